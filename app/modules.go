@@ -77,7 +77,8 @@ func (c *services) assemble(list []feature) error {
 	s := c.store
 	c.access = &access.Directory{Reader: c.reader, Controls: c.store, Catalog: c.catalog, Clock: c.clock}
 	c.cases = &cases.Service{
-		Access: c.access, Reader: c.reader, Commands: c.writer, Drafts: s, Files: s, Blobs: c.blobs, Inbox: s, Engine: c.engine,
+		Access: c.access, Reader: c.reader, People: c.reader, Lists: c.reader, Templates: c.reader,
+		Commands: c.writer, Drafts: s, Files: s, Blobs: c.blobs, Inbox: s, Engine: c.engine,
 		Catalog: c.catalog, Intakes: c.intakes, Definitions: s, FormReads: c.judges, Clock: c.clock, Logger: c.log,
 	}
 	signIn := auth.Deps{

@@ -357,11 +357,11 @@ func (s *Service) Target(ctx context.Context, o Action, t *Target) (*procedure.H
 		h.Role = t.Role
 		return &h, requireOtherHolder(access.From(ctx), o, h)
 	}
-	user, _, err := s.Reader.UserByLogin(ctx, t.User)
+	user, _, err := s.People.UserByLogin(ctx, t.User)
 	if err != nil {
 		return nil, err
 	}
-	posts, err := s.Reader.PostsOf(ctx, user.ID, s.Clock.Today())
+	posts, err := s.People.PostsOf(ctx, user.ID, s.Clock.Today())
 	if err != nil {
 		return nil, err
 	}

@@ -44,7 +44,7 @@ func (s *Service) postTitle(ctx context.Context, unit record.Unit, role procedur
 	if !role.Own() {
 		return "", procedure.Invalidf("target.role", "没有「%s」这种岗位。", role)
 	}
-	held, err := s.Reader.Officers(ctx, s.Clock.Today(), role)
+	held, err := s.People.Officers(ctx, s.Clock.Today(), role)
 	if err != nil {
 		return "", err
 	}

@@ -42,7 +42,7 @@ func (s *Service) fitCosigner(ctx context.Context, m Loaded, t record.Task, to p
 			if o.Owner != nil {
 				signer = *o.Owner
 			}
-			people, err := s.Reader.Incumbents(ctx, signer, s.Clock.Today())
+			people, err := s.People.Incumbents(ctx, signer, s.Clock.Today())
 			switch {
 			case err != nil:
 				return err
@@ -53,7 +53,7 @@ func (s *Service) fitCosigner(ctx context.Context, m Loaded, t record.Task, to p
 			}
 		}
 	}
-	people, err := s.Reader.Incumbents(ctx, to, s.Clock.Today())
+	people, err := s.People.Incumbents(ctx, to, s.Clock.Today())
 	if len(people) > 0 && !slices.ContainsFunc(people, func(p procedure.Person) bool { return !slices.Contains(taken, p.User) }) {
 		return SecondSeat(to, t.Title)
 	}

@@ -217,14 +217,14 @@ func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, err
 			idle = append(idle, c.Number)
 		}
 	}
-	waits, err := s.Reader.OpenWaits(ctx, idle)
+	waits, err := s.Lists.OpenWaits(ctx, idle)
 	if err != nil {
 		return nil, err
 	}
 	if err := s.countChildren(ctx, waits); err != nil {
 		return nil, err
 	}
-	stuck, err := s.Reader.StuckCauses(ctx, open)
+	stuck, err := s.Lists.StuckCauses(ctx, open)
 	if err != nil {
 		return nil, err
 	}

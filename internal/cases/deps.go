@@ -22,14 +22,17 @@ import (
 
 // Service reads cases and acts on them. The principal comes with the context: see access.NewContext.
 type Service struct {
-	Access   *access.Directory
-	Reader   Reader
-	Commands Commands
-	Drafts   Drafts
-	Files    Files
-	Blobs    Blobs
-	Inbox    Inbox
-	Engine   Engine
+	Access    *access.Directory
+	Reader    Reader
+	People    People
+	Lists     Lists
+	Templates Templates
+	Commands  Commands
+	Drafts    Drafts
+	Files     Files
+	Blobs     Blobs
+	Inbox     Inbox
+	Engine    Engine
 
 	Catalog func() []procedure.Procedure
 	Intakes map[procedure.Kind]procedure.Intake
@@ -46,12 +49,10 @@ type Service struct {
 	pinnedRules pinnedCache
 }
 
-// Reader is the part of the store that this package reads. Refusals are *procedure.Error; every other error is a fault. Methods that take
+// Reader reads single cases and what they are checked against. Refusals are *procedure.Error; every other error is a fault. Methods that take
 // only a number are called after Case or CaseDesk has checked the scope.
 type Reader interface {
 	procedure.ClaimReader
-	procedure.Staffing
-	vacancy.Posts
 	Attachments(ctx context.Context, ids []string) ([]record.Attachment, error)
 	// Calendar returns a version of the calendar. The empty version means the current one.
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
@@ -67,48 +68,62 @@ type Reader interface {
 	CaseForm(ctx context.Context, number string) (json.RawMessage, error)
 	CaseNotices(ctx context.Context, number string) ([]record.Notice, error)
 	CaseWaits(ctx context.Context, number string) ([]record.Wait, error)
-	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
 	Command(ctx context.Context, id string) (record.Command, error)
 	DoubtedAnswers(ctx context.Context, number string) ([]record.DoubtedAnswer, error)
-	Counts(ctx context.Context, scope record.Scope, today string) (record.Counts, error)
 	// DistrictRules returns the rules in force in a district.
 	DistrictRules(ctx context.Context, district string) (rules.District, error)
-	// DocumentTemplateFile returns the Word file of a version, or nil for the built-in template.
-	DocumentTemplateFile(ctx context.Context, v document.TemplateVersion) ([]byte, error)
-	DocumentTemplates(ctx context.Context, district string) (document.Versions, error)
 	Draft(ctx context.Context, user, id string) (record.Draft, error)
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
-	// FillExpected sets Optional and Expected on the unfinished tasks of a list.
-	FillExpected(ctx context.Context, tasks []record.Task) error
 	// Family returns the linked cases that are within the scope, or nil if there are none.
 	Family(ctx context.Context, scope record.Scope, number string) (*record.Family, error)
-	// Filers returns who filed each of the cases.
-	Filers(ctx context.Context, numbers []string) (map[string]procedure.Actor, error)
 	// HaltedSince returns when a technical failure stopped a case, or nil if none does now.
 	HaltedSince(ctx context.Context, number string) (*time.Time, error)
 	// OpenDesks returns the cases with open tasks, each with those tasks and with the placeholder tasks for missing
 	// posts.
 	OpenDesks(ctx context.Context) ([]record.Desk, error)
-	// OpenWaits returns the open waits of the cases.
-	OpenWaits(ctx context.Context, numbers []string) ([]record.Wait, error)
 	// Preparations returns the preparations of some units, newest first, without those submitted before since.
 	Preparations(ctx context.Context, units []string, since time.Time) ([]record.Preparation, error)
-	// PostsOf returns the posts that are in force on a day.
-	PostsOf(ctx context.Context, user, day string) ([]record.Post, error)
 	// Superiors returns, by task id, the post to which each open task of a case can be reported; it is zero if there is none.
 	Superiors(ctx context.Context, p procedure.Procedure, desk record.Desk, day string) (map[string]procedure.Holder, error)
-	// StuckCauses returns, by case number, the causes of the incidents that hold the cases.
-	StuckCauses(ctx context.Context, numbers []string) (map[string][]record.Focus, error)
 	Task(ctx context.Context, scope record.Scope, id string) (record.Task, error)
-	Tasks(ctx context.Context, scope record.Scope, filter record.TaskFilter) (record.Page[record.Task], error)
-	Users(ctx context.Context, f record.UserFilter) ([]record.User, error)
-	UserByLogin(ctx context.Context, login string) (user record.User, passwordHash string, err error)
 	// VerifyCase recomputes the chain of a case, its head and the hash of its form.
 	VerifyCase(ctx context.Context, number string) (record.Verification, error)
-	// StaffSinceFiling returns all who have held a post in a unit since a case was filed. An empty unit is the one that filed it.
-	StaffSinceFiling(ctx context.Context, number, unit, today string) ([]record.User, error)
 	// Visible reports which of the cases are within the scope.
 	Visible(ctx context.Context, scope record.Scope, numbers []string) (map[string]bool, error)
+}
+
+// People reads accounts and who holds which post, for the targets of actions, recusals and vacancies.
+type People interface {
+	procedure.Staffing
+	vacancy.Posts
+	// PostsOf returns the posts that are in force on a day.
+	PostsOf(ctx context.Context, user, day string) ([]record.Post, error)
+	// StaffSinceFiling returns all who have held a post in a unit since a case was filed. An empty unit is the one that filed it.
+	StaffSinceFiling(ctx context.Context, number, unit, today string) ([]record.User, error)
+	UserByLogin(ctx context.Context, login string) (user record.User, passwordHash string, err error)
+	Users(ctx context.Context, f record.UserFilter) ([]record.User, error)
+}
+
+// Lists reads many cases or tasks at once, for the workbench and the list of cases.
+type Lists interface {
+	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
+	Counts(ctx context.Context, scope record.Scope, today string) (record.Counts, error)
+	// Filers returns who filed each of the cases.
+	Filers(ctx context.Context, numbers []string) (map[string]procedure.Actor, error)
+	// FillExpected sets Optional and Expected on the unfinished tasks of a list.
+	FillExpected(ctx context.Context, tasks []record.Task) error
+	// OpenWaits returns the open waits of the cases.
+	OpenWaits(ctx context.Context, numbers []string) ([]record.Wait, error)
+	// StuckCauses returns, by case number, the causes of the incidents that hold the cases.
+	StuckCauses(ctx context.Context, numbers []string) (map[string][]record.Focus, error)
+	Tasks(ctx context.Context, scope record.Scope, filter record.TaskFilter) (record.Page[record.Task], error)
+}
+
+// Templates reads the districts' templates of documents.
+type Templates interface {
+	// DocumentTemplateFile returns the Word file of a version, or nil for the built-in template.
+	DocumentTemplateFile(ctx context.Context, v document.TemplateVersion) ([]byte, error)
+	DocumentTemplates(ctx context.Context, district string) (document.Versions, error)
 }
 
 // Definitions reads published definitions.

@@ -9,7 +9,7 @@ import (
 
 // Counts returns the counters of a principal's workbench, including unread messages.
 func (s *Service) Counts(ctx context.Context, who *access.Principal) (record.Counts, error) {
-	c, err := s.Reader.Counts(ctx, who.Scope, s.Clock.Today())
+	c, err := s.Lists.Counts(ctx, who.Scope, s.Clock.Today())
 	if err != nil {
 		return c, err
 	}

@@ -25,7 +25,7 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 	if m.superiors, err = s.superiors(ctx, m); err != nil {
 		return nil, err
 	}
-	if err := s.Reader.FillExpected(ctx, m.Tasks); err != nil {
+	if err := s.Lists.FillExpected(ctx, m.Tasks); err != nil {
 		return nil, err
 	}
 	m.Case.StateName = m.proc.StateName(m.Case.State)

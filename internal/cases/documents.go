@@ -103,7 +103,7 @@ func (s *Service) Documents(ctx context.Context, number string) ([]DocumentView,
 	if err != nil {
 		return nil, err
 	}
-	templates, err := s.Reader.DocumentTemplates(ctx, m.Case.District)
+	templates, err := s.Templates.DocumentTemplates(ctx, m.Case.District)
 	if err != nil {
 		return nil, err
 	}

@@ -17,14 +17,14 @@ func (m Loaded) context(ctx context.Context) context.Context { return access.New
 // printer fills documents of one kind into a file, and opens each version of a template once.
 type printer struct {
 	document.File
-	reader  Reader
-	kind    document.Kind
-	current bool
-	opened  map[document.TemplateVersion]*document.Template
+	templates Templates
+	kind      document.Kind
+	current   bool
+	opened    map[document.TemplateVersion]*document.Template
 }
 
 func (s *Service) printer(k document.Kind, current bool) *printer {
-	return &printer{reader: s.Reader, kind: k, current: current, opened: map[document.TemplateVersion]*document.Template{}}
+	return &printer{templates: s.Templates, kind: k, current: current, opened: map[document.TemplateVersion]*document.Template{}}
 }
 
 func (p *printer) addDocument(ctx context.Context, c record.Case, d document.Document[any]) error {
@@ -36,7 +36,7 @@ func (p *printer) addDocument(ctx context.Context, c record.Case, d document.Doc
 }
 
 func (p *printer) add(ctx context.Context, district string, head document.Head, data any) error {
-	versions, err := p.reader.DocumentTemplates(ctx, district)
+	versions, err := p.templates.DocumentTemplates(ctx, district)
 	if err != nil {
 		return err
 	}
@@ -46,7 +46,7 @@ func (p *printer) add(ctx context.Context, district string, head document.Head, 
 	}
 	version := versions.InForce(p.kind.Key, at)
 	if p.opened[version] == nil {
-		content, err := p.reader.DocumentTemplateFile(ctx, version)
+		content, err := p.templates.DocumentTemplateFile(ctx, version)
 		if err != nil {
 			return err
 		}

@@ -40,7 +40,7 @@ func (s *Service) Duplicates(ctx context.Context, task string) ([]DuplicateCase,
 	filter := record.CaseFilter{Kind: m.Case.Kind, Open: new(true), Area: own.Community, Sort: "started", Limit: 200}
 	open, err := record.ReadAll(func(after string) (record.Page[record.Case], error) {
 		filter.After = after
-		return s.Reader.Cases(ctx, m.who.Scope, filter)
+		return s.Lists.Cases(ctx, m.who.Scope, filter)
 	})
 	if err != nil {
 		return nil, err

@@ -50,7 +50,7 @@ func (s *Service) preparableTasks(ctx context.Context) ([]record.Task, error) {
 	if len(signers.Holders) == 0 {
 		return nil, nil
 	}
-	page, err := s.Reader.Tasks(ctx, record.Scope{signers}, record.TaskFilter{Box: record.BoxTodo, Limit: 200})
+	page, err := s.Lists.Tasks(ctx, record.Scope{signers}, record.TaskFilter{Box: record.BoxTodo, Limit: 200})
 	if err != nil {
 		return nil, err
 	}

@@ -28,7 +28,7 @@ func (s *Service) Signers(ctx context.Context) ([]*access.Principal, error) {
 	if len(signers) == 0 {
 		return nil, nil
 	}
-	held, err := s.Reader.Officers(ctx, s.Clock.Today(), access.PreparedFor()...)
+	held, err := s.People.Officers(ctx, s.Clock.Today(), access.PreparedFor()...)
 	return slices.DeleteFunc(signers, func(in *access.Principal) bool {
 		return !slices.ContainsFunc(held, func(p record.Post) bool { return p.Unit == in.Active.Unit && p.Role == in.Active.Role })
 	}), err

@@ -223,7 +223,7 @@ func (s *Service) fitTarget(ctx context.Context, m Loaded, t record.Task, c proc
 		if !gets {
 			continue
 		}
-		_, why, err := s.seating(m, stage.Name, s.Reader).Check(ctx, *c.Target, postUnit)
+		_, why, err := s.seating(m, stage.Name, s.People).Check(ctx, *c.Target, postUnit)
 		if err != nil {
 			return err
 		}

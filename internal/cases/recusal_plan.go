@@ -16,12 +16,12 @@ func (s *Service) planRecusals(ctx context.Context, kind procedure.Kind, who pro
 		if !known || len(step.Who) == 0 || stage.Seat.Where == procedure.AtTarget || !p.ExcludesApplicant(stage, who.Actor.Role) {
 			continue
 		}
-		holders, err := s.Reader.Holders(ctx, procedure.HolderQuery{District: who.District, InitiatorUnit: unit, Communities: []string{unit},
+		holders, err := s.People.Holders(ctx, procedure.HolderQuery{District: who.District, InitiatorUnit: unit, Communities: []string{unit},
 			Seat: stage.Seat, Day: today})
 		if err != nil {
 			return err
 		}
-		seating := procedure.Seating{Staffing: s.Reader, District: who.District, Initiator: unit, Day: today,
+		seating := procedure.Seating{Staffing: s.People, District: who.District, Initiator: unit, Day: today,
 			Recusal: procedure.NewRecusal(who.Actor, true, nil, nil), Sign: stage.Sign, Above: stage.EscalateTo}
 		assigned, err := seating.Assign(ctx, holders, nil)
 		if err != nil {

@@ -11,7 +11,7 @@ import (
 // RecusedUsers returns, by task id, who must stay out of the open tasks of some cases: people in a task's post, and the applicant, who
 // might get it as a deputy.
 func (s *Service) RecusedUsers(ctx context.Context, numbers []string) (map[string][]string, error) {
-	staffing := &cachedStaffing{Staffing: s.Reader, people: map[procedure.Holder][]procedure.Person{}}
+	staffing := &cachedStaffing{Staffing: s.People, people: map[procedure.Holder][]procedure.Person{}}
 	recused := map[string][]string{}
 	for _, number := range numbers {
 		desk, err := s.Reader.CurrentDesk(ctx, access.Everything, number)

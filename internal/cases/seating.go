@@ -19,7 +19,7 @@ import (
 
 // Incumbents implements procedure.Staffing.
 func (s *Service) Incumbents(ctx context.Context, h procedure.Holder, day string) ([]procedure.Person, error) {
-	return s.Reader.Incumbents(ctx, h, day)
+	return s.People.Incumbents(ctx, h, day)
 }
 
 // Parties returns the parties that a case's form names. The case need not have any event yet.
@@ -44,7 +44,7 @@ func (s *Service) StaffChanged(ctx context.Context) {
 
 // formChanged follows an answer that has changed the form of a case, which may name other parties now.
 func (s *Service) formChanged(ctx context.Context, number string) {
-	if err := s.reseatCase(ctx, number, s.Reader); err != nil {
+	if err := s.reseatCase(ctx, number, s.People); err != nil {
 		s.Logger.WarnContext(ctx, "open tasks are not reseated yet", "case", number, "error", err)
 	}
 }
@@ -58,7 +58,7 @@ func (s *Service) Reseat(ctx context.Context) error {
 	// A pass may run out of time: blocked cases come first.
 	rank := map[bool]int{false: 1}
 	slices.SortStableFunc(desks, func(a, b record.Desk) int { return rank[a.Case.Unmanned] - rank[b.Case.Unmanned] })
-	staffing := &cachedStaffing{Staffing: s.Reader, people: map[procedure.Holder][]procedure.Person{}}
+	staffing := &cachedStaffing{Staffing: s.People, people: map[procedure.Holder][]procedure.Person{}}
 	var faults []error
 	for _, desk := range desks {
 		changes, err := s.seatChanges(ctx, desk, staffing)

@@ -17,7 +17,7 @@ import (
 // Tasks lists the session's tasks, each with its answers.
 func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[TaskRow], error) {
 	who := access.From(ctx)
-	page, err := s.Reader.Tasks(ctx, who.Scope, f)
+	page, err := s.Lists.Tasks(ctx, who.Scope, f)
 	if err != nil {
 		return nil, err
 	}
@@ -25,7 +25,7 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 	if err != nil {
 		return nil, err
 	}
-	if err := s.Reader.FillExpected(ctx, page.Items); err != nil {
+	if err := s.Lists.FillExpected(ctx, page.Items); err != nil {
 		return nil, err
 	}
 	rows := record.Page[TaskRow]{Next: page.Next, Items: make([]TaskRow, 0, len(page.Items))}
@@ -35,11 +35,11 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 			numbers = append(numbers, t.Case)
 		}
 	}
-	filers, err := s.Reader.Filers(ctx, numbers)
+	filers, err := s.Lists.Filers(ctx, numbers)
 	if err != nil {
 		return nil, err
 	}
-	stuck, err := s.Reader.StuckCauses(ctx, numbers)
+	stuck, err := s.Lists.StuckCauses(ctx, numbers)
 	if err != nil {
 		return nil, err
 	}
@@ -162,7 +162,7 @@ func (s *Service) Task(ctx context.Context, id string) (*TaskDetail, error) {
 		return nil, err
 	}
 	one := []record.Task{t}
-	if err := s.Reader.FillExpected(ctx, one); err != nil {
+	if err := s.Lists.FillExpected(ctx, one); err != nil {
 		return nil, err
 	}
 	t = one[0]

@@ -68,7 +68,7 @@ func (s *Service) withFormerStaff(ctx context.Context, number string, parties []
 			continue
 		}
 		if _, read := staff[party.Unit]; !read {
-			users, err := s.Reader.StaffSinceFiling(ctx, number, party.Unit, s.Clock.Today())
+			users, err := s.People.StaffSinceFiling(ctx, number, party.Unit, s.Clock.Today())
 			if err != nil {
 				return nil, err
 			}

@@ -115,7 +115,7 @@ func (s *Service) warnOfEnterers(ctx context.Context, m Loaded) ([]AccountNote, 
 	var shared []record.Control
 	people := map[string]access.Controllers{}
 	for _, unit := range units {
-		users, err := s.Reader.Users(ctx, record.UserFilter{Unit: unit, InUse: true})
+		users, err := s.People.Users(ctx, record.UserFilter{Unit: unit, InUse: true})
 		if err != nil {
 			return nil, err
 		}

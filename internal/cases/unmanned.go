@@ -23,7 +23,7 @@ func (s *Service) holdersOn(ctx context.Context, h procedure.Holder, day string)
 		return nil, err
 	}
 	holds := func(p record.Post) bool { return access.Confers(p, h, units) && p.From <= day && !p.Ended(day) }
-	users, err := s.Reader.Users(ctx, filter)
+	users, err := s.People.Users(ctx, filter)
 	return slices.DeleteFunc(users, func(u record.User) bool { return !slices.ContainsFunc(u.Posts, holds) }), err
 }
 

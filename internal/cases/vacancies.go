@@ -12,7 +12,7 @@ import (
 // vacancies returns a warning for each vacant post at which a filing would stop.
 func (s *Service) vacancies(ctx context.Context, kind procedure.Kind, who procedure.Filer, form json.RawMessage) (procedure.Findings, error) {
 	units := access.From(ctx).Units()
-	roster, err := vacancy.Load(ctx, s.Reader, units, who.District, s.Clock.Today())
+	roster, err := vacancy.Load(ctx, s.People, units, who.District, s.Clock.Today())
 	if err != nil {
 		return nil, err
 	}

@@ -104,7 +104,7 @@ func (s *Service) listTemplates(ctx context.Context, in *templatesInput) (*rest.
 	if err != nil {
 		return nil, err
 	}
-	versions, err := s.Cases.Reader.DocumentTemplates(ctx, district.Code)
+	versions, err := s.Cases.Templates.DocumentTemplates(ctx, district.Code)
 	if err != nil {
 		return nil, err
 	}
@@ -152,7 +152,7 @@ func (s *Service) districtTemplate(ctx context.Context, path TemplatePath) (t di
 	if t.kind, err = s.Cases.DocumentKind(path.Kind); err != nil {
 		return t, err
 	}
-	t.versions, err = s.Cases.Reader.DocumentTemplates(ctx, t.district.Code)
+	t.versions, err = s.Cases.Templates.DocumentTemplates(ctx, t.district.Code)
 	return t, err
 }
 
@@ -170,7 +170,7 @@ func (s *Service) version(ctx context.Context, in *templateVersionInput) (docume
 	case i < 0 || t.versions[i].Builtin():
 		content, err = t.kind.Builtin()
 	default:
-		content, err = s.Cases.Reader.DocumentTemplateFile(ctx, t.versions[i])
+		content, err = s.Cases.Templates.DocumentTemplateFile(ctx, t.versions[i])
 	}
 	return t.kind, content, err
 }

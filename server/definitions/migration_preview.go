@@ -87,7 +87,7 @@ func (s *Service) previewRow(ctx context.Context, number string, version int, ca
 		return MigrationRow{}, err
 	}
 	row := MigrationRow{Case: number, From: t.kase.Version, Now: t.kase.NextTitle, Refusal: t.Refusal, Notes: t.Notes}
-	waits, err := s.Cases.Reader.OpenWaits(ctx, []string{number})
+	waits, err := s.Cases.Lists.OpenWaits(ctx, []string{number})
 	if err != nil {
 		return row, err
 	}

@@ -40,7 +40,10 @@ type Reader interface {
 	admin.Reader
 	auth.Reader
 	caseapi.Reader
+	cases.Lists
+	cases.People
 	cases.Reader
+	cases.Templates
 	opsapi.Reader
 	reporting.Reader
 	server.Reader
@@ -127,7 +130,8 @@ func (w *World) assemble(c Config) {
 	a := &App{Reader: c.Reader, Blobs: BlobStore{w}, Clock: k, Logger: log, PublicURL: c.PublicURL}
 	w.App = a
 	a.Access = &access.Directory{Reader: c.Reader, Controls: w.Store, Catalog: catalog, Clock: k}
-	a.Cases = &cases.Service{Access: a.Access, Reader: c.Reader, Commands: f, Drafts: f, Files: f, Blobs: a.Blobs, Inbox: f, Engine: &w.Engine,
+	a.Cases = &cases.Service{Access: a.Access, Reader: c.Reader, People: c.Reader, Lists: c.Reader, Templates: c.Reader,
+		Commands: f, Drafts: f, Files: f, Blobs: a.Blobs, Inbox: f, Engine: &w.Engine,
 		Catalog: catalog, Intakes: c.Intakes, Definitions: f, FormReads: formReads{w.Store}, Clock: k, Logger: log}
 	a.Auth = auth.New(auth.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, People: f, Logins: c.Logins, Sessions: f.Sessions(), Audit: f, SSO: c.SSO,
 		Clock: k, Proxies: proxies, Site: c.Site, Logger: log, PlainHTTP: c.PlainHTTP, HashParams: auth.CheapHashParams(), Demo: c.Demo, DemoPassword: Password})

@@ -2,11 +2,9 @@ package app
 
 import (
 	"context"
-	"errors"
 	"slices"
 
 	"gongzhi/internal/installation/config"
-
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
@@ -109,7 +107,7 @@ func (r *applying) CurrentList(ctx context.Context, district string) (procedure.
 		return procedure.List{}, err
 	}
 	v, err := r.List(ctx, owner, "")
-	if none(err) {
+	if procedure.IsNotFound(err) {
 		err = nil
 	}
 	return procedure.List{Brought: v.Brought(), Items: v.Items}, err
@@ -118,7 +116,7 @@ func (r *applying) CurrentList(ctx context.Context, district string) (procedure.
 // Filed implements procedure.Cases.
 func (r *applying) Filed(ctx context.Context, number string) (*procedure.Filed, error) {
 	c, err := r.Case(ctx, record.Scope{{Everything: true}}, number)
-	if none(err) {
+	if procedure.IsNotFound(err) {
 		return nil, nil
 	}
 	if err != nil {
@@ -135,10 +133,4 @@ func (r *applying) Filed(ctx context.Context, number string) (*procedure.Filed, 
 	current, err := r.CaseForm(ctx, number)
 	f.Form = current
 	return f, err
-}
-
-// none tells whether an error says that there is no such thing.
-func none(err error) bool {
-	var refusal *procedure.Error
-	return errors.As(err, &refusal) && refusal.Kind == procedure.NotFound
 }

@@ -73,7 +73,7 @@ func (s *Service) unverified(ctx context.Context) ([]AccountCheck, error) {
 			continue
 		}
 		for _, p := range u.Posts {
-			if p.To != "" && p.To < s.Clock.Today() {
+			if p.Ended(s.Clock.Today()) {
 				continue
 			}
 			a.protected = a.protected || slices.Contains(protectedRoles, p.Role)

@@ -45,7 +45,7 @@ func (s *Service) needsApproval(ctx context.Context, rows []record.Post) (bool, 
 // caller's own posts and account need none.
 func (s *Service) guardedPost(ctx context.Context, posts []record.Post, roles []procedure.Role) (*record.Post, error) {
 	for _, p := range posts {
-		if p.User == access.From(ctx).User.ID || p.To != "" && p.To < s.Clock.Today() || !slices.Contains(roles, p.Role) {
+		if p.User == access.From(ctx).User.ID || p.Ended(s.Clock.Today()) || !slices.Contains(roles, p.Role) {
 			continue
 		}
 		if separated, err := s.separatedAt(ctx, p.Unit); err != nil || separated {
@@ -154,7 +154,7 @@ func (s *Service) requireUnguardedDuties(ctx context.Context, c record.CustomPos
 	}
 	for _, p := range posts {
 		own := len(added) > 0 && p.User == access.From(ctx).User.ID
-		if p.Custom != c.ID || p.To != "" && p.To < s.Clock.Today() || !gives && !takes && !own {
+		if p.Custom != c.ID || p.Ended(s.Clock.Today()) || !gives && !takes && !own {
 			continue
 		}
 		if separated, err := s.separatedAt(ctx, p.Unit); err != nil {

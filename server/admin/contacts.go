@@ -9,7 +9,6 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/auth"
 	"gongzhi/server/rest"
 )
 
@@ -103,17 +102,12 @@ func (s *Service) changeContact(ctx context.Context, in *rest.IDBody[ContactInpu
 		return nil, err
 	}
 	if change.Workplace != nil && old != "" {
-		if err := s.endSessions(ctx, u.ID); err != nil {
+		if err := s.Auth.EndAllSessions(ctx, u.ID); err != nil {
 			return nil, err
 		}
 	}
 	all, err = s.Reader.Contacts(ctx, u.ID)
 	return rest.Answer(UserContact{all[u.ID], post != nil}), err
-}
-
-// endSessions signs out whoever has signed in with a workplace account that was replaced.
-func (s *Service) endSessions(ctx context.Context, user string) error {
-	return s.Auth.EndSessions(ctx, user, func(auth.StoredSession) bool { return true })
 }
 
 // checkWorkplace refuses a workplace account before anybody is asked to approve it, and returns the post because of which somebody must.
@@ -210,7 +204,7 @@ func (s *Service) settleWorkplaces(ctx context.Context, list []StaffContact) {
 		case c.post != nil:
 			err = s.proposeWorkplace(ctx, record.User{ID: c.User, Name: c.Name}, *c.post, c.After.Workplace)
 		case c.After.Workplace != "" && c.Before.Workplace != "":
-			err, note = s.endSessions(ctx, c.User), "已经改好，但原来的登录没有退出"
+			err, note = s.Auth.EndAllSessions(ctx, c.User), "已经改好，但原来的登录没有退出"
 		}
 		if err != nil {
 			s.Logger.ErrorContext(ctx, "an imported workplace account has not been settled", "error", err)

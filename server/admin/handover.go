@@ -47,7 +47,7 @@ func (s *Service) workOf(ctx context.Context, login string) (w OpenWork, err err
 			}
 		}
 		switch {
-		case p.To != "" && p.To < s.Clock.Today():
+		case p.Ended(s.Clock.Today()):
 		case units[p.Unit].MergedInto != "": // it follows the post in the successor
 			court.Holders = append(court.Holders, procedure.Holder{Unit: p.Unit, Role: p.Role})
 		case guarded || slices.Contains(procedure.Separated(), p.Role) || !access.InArea(units[p.Unit], access.From(ctx).Area):
@@ -80,7 +80,7 @@ func (s *Service) handOver(ctx context.Context, in *rest.IDBody[Handover]) (*res
 		return nil, err
 	}
 	today, reason := s.Clock.Today(), strings.TrimSpace(in.Body.Reason)
-	seats := slices.DeleteFunc(slices.Concat(w.Posts, to.Posts), func(p record.Post) bool { return p.From > today || p.To != "" && p.To < today })
+	seats := slices.DeleteFunc(slices.Concat(w.Posts, to.Posts), func(p record.Post) bool { return p.From > today || p.Ended(today) })
 	switch {
 	case reason == "":
 		return nil, procedure.Invalidf("opinion.required", "请写明交接的原因。")

@@ -69,7 +69,7 @@ func (s *Service) bindIdentity(ctx context.Context, in *rest.IDBody[IdentityBind
 	if err := s.Auth.Logins.AssignLogin(ctx, u.ID, login); err != nil || u.ID == access.From(ctx).User.ID {
 		return rest.Answer(v), err
 	}
-	return rest.Answer(v), s.Auth.EndSessions(ctx, u.ID, func(auth.StoredSession) bool { return true })
+	return rest.Answer(v), s.Auth.EndAllSessions(ctx, u.ID)
 }
 
 // checkBinding refuses before anybody is asked to approve.

@@ -285,5 +285,5 @@ func (s *Service) resetFactor(ctx context.Context, in *rest.IDPath) (*rest.Reply
 	if err := s.Auth.Logins.DropFactor(ctx, u.ID); err != nil {
 		return nil, err
 	}
-	return rest.Answer(v), s.Auth.EndSessions(ctx, u.ID, func(auth.StoredSession) bool { return true })
+	return rest.Answer(v), s.Auth.EndAllSessions(ctx, u.ID)
 }

@@ -105,7 +105,7 @@ func accountsItem(users []record.User, today string) SetupItem {
 	var idle []string
 	working := false
 	for _, u := range users {
-		posts := slices.DeleteFunc(slices.Clone(u.Posts), func(p record.Post) bool { return p.To != "" && p.To < today })
+		posts := slices.DeleteFunc(slices.Clone(u.Posts), func(p record.Post) bool { return p.Ended(today) })
 		if len(posts) == 0 {
 			idle = append(idle, u.Name)
 		}

@@ -92,6 +92,11 @@ func (s *Service) EndSessions(ctx context.Context, user string, match func(Store
 	return s.Sessions.End(ctx, names...)
 }
 
+// EndAllSessions signs a user out everywhere.
+func (s *Service) EndAllSessions(ctx context.Context, user string) error {
+	return s.EndSessions(ctx, user, func(StoredSession) bool { return true })
+}
+
 func (s *Service) listSessions(ctx context.Context, _ *rest.None) (*rest.Reply[[]OwnSession], error) {
 	all, err := s.sessionsOf(ctx, access.From(ctx).User.ID)
 	if err != nil {

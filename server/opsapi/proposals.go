@@ -12,7 +12,6 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/auth"
 	"gongzhi/server/rest"
 )
 
@@ -74,7 +73,7 @@ func (s *Service) confirmWatched(ctx context.Context, area string, p ops.Proposa
 		return nil, err
 	}
 	if w.Factor || w.Identity != nil || w.Workplace != nil {
-		if err := s.Auth.EndSessions(ctx, w.User, func(auth.StoredSession) bool { return true }); err != nil {
+		if err := s.Auth.EndAllSessions(ctx, w.User); err != nil {
 			return nil, err
 		}
 	}

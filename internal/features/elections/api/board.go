@@ -76,15 +76,10 @@ func (s *Service) everyCase(ctx context.Context, f record.CaseFilter) ([]record.
 	if len(f.Kinds) == 0 {
 		return nil, nil
 	}
-	var all []record.Case
-	for first := true; first || f.After != ""; first = false {
-		page, err := s.Reader.Cases(ctx, access.From(ctx).Scope, f)
-		if err != nil {
-			return nil, err
-		}
-		all, f.After = append(all, page.Items...), page.Next
-	}
-	return all, nil
+	return record.ReadAll(func(after string) (record.Page[record.Case], error) {
+		f.After = after
+		return s.Reader.Cases(ctx, access.From(ctx).Scope, f)
+	})
 }
 
 // listElections is the board of whoever follows many elections. What has failed stands first, then what is late, then what is due first.

@@ -137,14 +137,13 @@ func (s *Service) casesOf(ctx context.Context, wanted func(procedure.Kind) bool,
 			f.Kinds = append(f.Kinds, kind)
 		}
 	}
-	for first := len(f.Kinds) > 0; first || f.After != ""; first = false {
-		page, err := s.Reader.Cases(ctx, access.Everything, f)
-		if err != nil {
-			return nil, err
-		}
-		all, f.After = append(all, page.Items...), page.Next
+	if len(f.Kinds) == 0 {
+		return nil, nil
 	}
-	return all, nil
+	return record.ReadAll(func(after string) (record.Page[record.Case], error) {
+		f.After = after
+		return s.Reader.Cases(ctx, access.Everything, f)
+	})
 }
 
 // invitations are the purchases that have invited suppliers, whoever looks.

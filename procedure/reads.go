@@ -9,8 +9,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Reads is the read access that the core gives to intakes. Each intake declares the parts that it needs. A feature adds its own parts
-// in its package below a kind, as purchasing.Reads does.
+// Reads is the read access that the core gives to intakes. A feature adds its own parts in its package below a kind, as
+// purchasing.Reads does.
 type Reads interface {
 	Calendars
 	Staffing

@@ -9,11 +9,13 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/convention"
 	"gongzhi/store/storetest"
 )
 
 // testRenameWhileRunning: what a case publishes or awaits after a renaming or a merge has the new name; earlier notices keep theirs.
 func testRenameWhileRunning(t *testing.T, b storetest.Bundle) {
+	b = b.Reopen(t, storetest.WithCatalog(convention.Procedure()))
 	storetest.SaveTree(t, b)
 	old := unitOf(t, b, "0101").Name
 	kase := storetest.File(t, b.Store, "convention", "XW", "0101", storetest.Now, `{}`)

@@ -169,9 +169,15 @@ func AuditReorganisation(o *Reorganiser) error {
 
 // NameOwnCases names the running elections and votes of the merged unit. They do not end by themselves, though its committee is gone.
 func NameOwnCases(o *Reorganiser) error {
+	var kinds []procedure.Kind
+	for _, p := range o.store.Reader().Catalog() {
+		if p.Voters != "" {
+			kinds = append(kinds, p.Kind)
+		}
+	}
 	var numbers []string
 	err := o.TX.Table(casesTable).Joins("JOIN filings ON filings.case_number = cases.number").
-		Where("cases.open = ? AND cases.kind IN ?", true, []string{"election", "by-election", "recall", "party", "consent", "convention"}).
+		Where("cases.open = ? AND cases.kind IN ?", true, kinds).
 		Where("(cases.unit = ? OR filings.form LIKE ?)", o.Unit, `%"`+o.Unit+`"%`).Order("cases.number").Pluck("cases.number", &numbers).Error
 	if err != nil {
 		return fmt.Errorf("read the elections and votes of the unit: %w", err)

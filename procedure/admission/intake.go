@@ -10,20 +10,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// reads is the read access needed to validate an application.
-type reads interface {
-	procedure.Calendars
-	procedure.Seats
-	procedure.Units
-	procedure.Merges
-	procedure.Lists
-	procedure.Cases
-	procedure.TitledCases
-}
-
 // intake validates applications for admission. It also previews the change of the list, and finds other departments that ask for the
 // same work.
-type intake struct{ reads }
+type intake struct{ procedure.Reads }
 
 // Intake returns the validator of applications.
 func Intake(r procedure.Reads) procedure.Intake {

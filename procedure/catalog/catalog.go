@@ -40,78 +40,75 @@ type Reads interface {
 	purchasing.Reads
 }
 
-// entry is a procedure with the validator of its applications.
+// entry is a procedure with its intake.
 type entry struct {
 	procedure func() procedure.Procedure
-	intake    func(Reads) procedure.Intake
+	intake    procedure.Intake
 	feature   string // the module that its cases need; empty: none
-
-	// Only those of its feature are set.
-	pollHooks     func(polling.Reads) polling.Hooks
-	electionHooks func(electing.Reads) electing.Hooks
-	purchaseHooks func(purchasing.Reads) purchasing.Hooks
 }
 
-// coreEntry registers a procedure that needs no feature.
-func coreEntry(p func() procedure.Procedure, intake func(procedure.Reads) procedure.Intake) entry {
-	return entry{procedure: p, intake: func(r Reads) procedure.Intake { return intake(r) }}
+// entries returns the procedures in the order of the catalogue.
+func entries(r Reads) []entry {
+	return []entry{
+		{admission.Procedure, admission.Intake(r), ""},
+		{refusal.Procedure, refusal.Intake(r), ""},
+		{revision.Procedure, revision.Intake(r), ""},
+		{consent.Procedure, consent.Intake(r), Polls},
+		{convention.Procedure, convention.Intake(r), ""},
+		{programme.Procedure, programme.Intake(r), Elections},
+		{party.Procedure, party.Intake(r), ""},
+		{election.Procedure, election.Intake(r), Elections},
+		{recall.Procedure, recall.Intake(r), Elections},
+		{departure.Procedure, departure.Intake(r), Elections},
+		{byelection.Procedure, byelection.Intake(r), Elections},
+		{ruling.Complaints, ruling.ComplaintIntake(r), Elections},
+		{ruling.Annulments, ruling.AnnulmentIntake(r), Elections},
+		{ruling.Postponements, ruling.PostponementIntake(r), Elections},
+		{small.Procedure, small.Intake(r), Purchases},
+		{purchase.Procedure, purchase.Intake(r), Purchases},
+		{remedy.Inquiries, remedy.InquiryIntake(r), Purchases},
+		{remedy.Challenges, remedy.ChallengeIntake(r), Purchases},
+		{remedy.Complaints, remedy.ComplaintIntake(r), Purchases},
+		{grant.Procedure, grant.Intake(r), Purchases},
+		{project.Procedure, project.Intake(r), Purchases},
+	}
 }
 
-// pollEntry registers a procedure of the polls feature.
-func pollEntry(p func() procedure.Procedure, intake func(polling.Reads) procedure.Intake,
-	hooks func(polling.Reads) polling.Hooks) entry {
-	return entry{procedure: p, intake: func(r Reads) procedure.Intake { return intake(r) }, feature: Polls, pollHooks: hooks}
+// PollHooks returns the hooks that the polls feature calls, by kind.
+func PollHooks(r Reads) map[procedure.Kind]polling.Hooks {
+	return map[procedure.Kind]polling.Hooks{consent.Kind: consent.Hooks(r)}
 }
 
-// electionEntry registers a procedure of the elections feature. hooks may be nil.
-func electionEntry(p func() procedure.Procedure, intake func(electing.Reads) procedure.Intake,
-	hooks func(electing.Reads) electing.Hooks) entry {
-	return entry{procedure: p, intake: func(r Reads) procedure.Intake { return intake(r) }, feature: Elections, electionHooks: hooks}
+// ElectionHooks returns the hooks that the elections feature calls, by kind.
+func ElectionHooks(r Reads) map[procedure.Kind]electing.Hooks {
+	return map[procedure.Kind]electing.Hooks{
+		party.Kind:            party.Hooks(r), // it runs without the feature, which only prints its papers
+		election.Kind:         election.Hooks(r),
+		recall.Kind:           recall.Hooks(r),
+		departure.Kind:        departure.Hooks(r),
+		byelection.Kind:       byelection.Hooks(r),
+		electing.Postponement: ruling.PostponementHooks(r),
+	}
 }
 
-// partyEntry registers Party elections. They run without the elections feature, which only prints their papers.
-func partyEntry() entry {
-	e := coreEntry(party.Procedure, party.Intake)
-	e.electionHooks = party.Hooks
-	return e
-}
-
-// purchaseEntry registers a procedure of the purchases feature.
-func purchaseEntry(p func() procedure.Procedure, intake func(purchasing.Reads) procedure.Intake,
-	hooks func(purchasing.Reads) purchasing.Hooks) entry {
-	return entry{procedure: p, intake: func(r Reads) procedure.Intake { return intake(r) }, feature: Purchases, purchaseHooks: hooks}
-}
-
-// entries are in the order of the catalogue.
-var entries = []entry{
-	coreEntry(admission.Procedure, admission.Intake),
-	coreEntry(refusal.Procedure, refusal.Intake),
-	coreEntry(revision.Procedure, revision.Intake),
-	pollEntry(consent.Procedure, consent.Intake, consent.Hooks),
-	coreEntry(convention.Procedure, convention.Intake),
-	electionEntry(programme.Procedure, programme.Intake, nil),
-	partyEntry(),
-	electionEntry(election.Procedure, election.Intake, election.Hooks),
-	electionEntry(recall.Procedure, recall.Intake, recall.Hooks),
-	electionEntry(departure.Procedure, departure.Intake, departure.Hooks),
-	electionEntry(byelection.Procedure, byelection.Intake, byelection.Hooks),
-	electionEntry(ruling.Complaints, ruling.ComplaintIntake, nil),
-	electionEntry(ruling.Annulments, ruling.AnnulmentIntake, nil),
-	electionEntry(ruling.Postponements, ruling.PostponementIntake, ruling.PostponementHooks),
-	purchaseEntry(small.Procedure, small.Intake, small.Hooks),
-	purchaseEntry(purchase.Procedure, purchase.Intake, purchase.Hooks),
-	purchaseEntry(remedy.Inquiries, remedy.InquiryIntake, remedy.Hooks),
-	purchaseEntry(remedy.Challenges, remedy.ChallengeIntake, remedy.Hooks),
-	purchaseEntry(remedy.Complaints, remedy.ComplaintIntake, remedy.Hooks),
-	purchaseEntry(grant.Procedure, grant.Intake, grant.Hooks),
-	purchaseEntry(project.Procedure, project.Intake, project.Hooks),
+// PurchaseHooks returns the hooks that the purchases feature calls, by kind.
+func PurchaseHooks(r Reads) map[procedure.Kind]purchasing.Hooks {
+	return map[procedure.Kind]purchasing.Hooks{
+		small.Kind:         small.Hooks(r),
+		purchase.Kind:      purchase.Hooks(r),
+		purchase.Inquiry:   remedy.Hooks(r),
+		purchase.Challenge: remedy.Hooks(r),
+		purchase.Complaint: remedy.Hooks(r),
+		grant.Kind:         grant.Hooks(r),
+		grant.Project:      project.Hooks(r),
+	}
 }
 
 // All returns the procedures in the order of the catalogue.
 func All() []procedure.Procedure {
-	all := make([]procedure.Procedure, len(entries))
-	for i, e := range entries {
-		all[i] = e.procedure()
+	var all []procedure.Procedure
+	for _, e := range entries(nil) {
+		all = append(all, e.procedure())
 	}
 	return all
 }
@@ -120,41 +117,8 @@ func All() []procedure.Procedure {
 // cases.
 func Intakes(r Reads) map[procedure.Kind]procedure.Intake {
 	all := map[procedure.Kind]procedure.Intake{}
-	for _, e := range entries {
-		all[e.procedure().Kind] = e.intake(r)
-	}
-	return all
-}
-
-// PollHooks returns the hooks of the procedures of the polls feature, by kind.
-func PollHooks(r Reads) map[procedure.Kind]polling.Hooks {
-	all := map[procedure.Kind]polling.Hooks{}
-	for _, e := range entries {
-		if e.pollHooks != nil {
-			all[e.procedure().Kind] = e.pollHooks(r)
-		}
-	}
-	return all
-}
-
-// ElectionHooks returns the hooks that the elections feature calls, by kind.
-func ElectionHooks(r Reads) map[procedure.Kind]electing.Hooks {
-	all := map[procedure.Kind]electing.Hooks{}
-	for _, e := range entries {
-		if e.electionHooks != nil {
-			all[e.procedure().Kind] = e.electionHooks(r)
-		}
-	}
-	return all
-}
-
-// PurchaseHooks returns the hooks of the procedures of the purchases feature, by kind.
-func PurchaseHooks(r Reads) map[procedure.Kind]purchasing.Hooks {
-	all := map[procedure.Kind]purchasing.Hooks{}
-	for _, e := range entries {
-		if e.purchaseHooks != nil {
-			all[e.procedure().Kind] = e.purchaseHooks(r)
-		}
+	for _, e := range entries(r) {
+		all[e.procedure().Kind] = e.intake
 	}
 	return all
 }
@@ -172,7 +136,7 @@ func Find(kind procedure.Kind) (procedure.Procedure, bool) {
 // Features returns, by kind, the feature without which a procedure cannot run. Procedures that need none are left out.
 func Features() map[procedure.Kind]string {
 	all := map[procedure.Kind]string{}
-	for _, e := range entries {
+	for _, e := range entries(nil) {
 		if e.feature != "" {
 			all[e.procedure().Kind] = e.feature
 		}
@@ -182,7 +146,7 @@ func Features() map[procedure.Kind]string {
 
 // Topic returns the kinds that the overview shows under a feature: those that need it, and Party elections among the elections.
 func Topic(feature string) (kinds []procedure.Kind) {
-	for _, e := range entries {
+	for _, e := range entries(nil) {
 		if kind := e.procedure().Kind; e.feature == feature || feature == Elections && kind == party.Kind {
 			kinds = append(kinds, kind)
 		}

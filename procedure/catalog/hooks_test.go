@@ -1,7 +1,9 @@
 package catalog
 
 import (
+	"maps"
 	"reflect"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -36,6 +38,13 @@ func TestEveryFunctionServesSomeProcedure(t *testing.T) {
 	assert.Empty(t, unsetFields(PollHooks(nil)))
 	assert.Empty(t, unsetFields(ElectionHooks(nil)))
 	assert.Empty(t, unsetFields(PurchaseHooks(nil)))
+}
+
+func TestEveryProcedureOfPollsAndPurchasesHasHooks(t *testing.T) {
+	t.Parallel()
+	assert.ElementsMatch(t, Topic(Polls), slices.Collect(maps.Keys(PollHooks(nil))))
+	assert.ElementsMatch(t, Topic(Purchases), slices.Collect(maps.Keys(PurchaseHooks(nil))))
+	assert.Subset(t, Topic(Elections), slices.Collect(maps.Keys(ElectionHooks(nil))))
 }
 
 // A caller tests one function of a pair for nil, and then calls the other too.

@@ -9,15 +9,7 @@ import (
 	"gongzhi/procedure/consent/polling"
 )
 
-// reads is the read access needed to validate a vote before it begins.
-type reads interface {
-	procedure.Calendars
-	procedure.Seats
-	procedure.Units
-	polling.Votes
-}
-
-type intake struct{ reads }
+type intake struct{ polling.Reads }
 
 // Intake returns the validator of votes that are proposed.
 func Intake(r polling.Reads) procedure.Intake {

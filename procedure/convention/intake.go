@@ -9,15 +9,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// reads is the read access needed to validate a revision.
-type reads interface {
-	procedure.Calendars
-	procedure.Seats
-	procedure.Units
-	procedure.Cases
-}
-
-type intake struct{ reads }
+type intake struct{ procedure.Reads }
 
 // Intake returns the validator of revisions.
 func Intake(r procedure.Reads) procedure.Intake {

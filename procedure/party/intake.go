@@ -15,16 +15,7 @@ import (
 	"gongzhi/rules"
 )
 
-// reads is the read access needed to validate an election.
-type reads interface {
-	procedure.Calendars
-	procedure.Seats
-	procedure.Units
-	procedure.Merges
-	procedure.Cases
-}
-
-type intake struct{ reads }
+type intake struct{ procedure.Reads }
 
 // Intake returns the validator of elections of a Party organisation.
 func Intake(r procedure.Reads) procedure.Intake {

@@ -16,7 +16,7 @@ import (
 
 // recorded is a case's record.
 type recorded struct {
-	reads
+	procedure.Reads
 	events []procedure.Event
 }
 

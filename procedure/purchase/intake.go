@@ -12,18 +12,7 @@ import (
 	"gongzhi/rules"
 )
 
-// reads is the read access needed to validate a purchase.
-type reads interface {
-	procedure.Calendars
-	procedure.Staffing
-	procedure.Units
-	procedure.Merges
-	procedure.Cases
-	purchasing.Books
-	purchasing.Offers
-}
-
-type intake struct{ reads }
+type intake struct{ purchasing.Reads }
 
 // Intake returns the validator of purchases.
 func Intake(r purchasing.Reads) procedure.Intake {

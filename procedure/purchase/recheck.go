@@ -88,7 +88,7 @@ func ListOwn(ctx context.Context, r purchasing.Reads, who procedure.Filer) ([]ru
 }
 
 // unmerged reads as if no unit had taken over another.
-type unmerged struct{ reads }
+type unmerged struct{ purchasing.Reads }
 
 // MergedInto implements procedure.Merges.
 func (unmerged) MergedInto(context.Context, string) ([]string, error) { return nil, nil }

@@ -11,14 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// reads is the read access needed to validate a refusal.
-type reads interface {
-	procedure.Units
-	procedure.Lists
-	procedure.Admissions
-}
-
-type intake struct{ reads }
+type intake struct{ procedure.Reads }
 
 // Intake returns the validator of refusals.
 func Intake(r procedure.Reads) procedure.Intake {

@@ -9,14 +9,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// reads is the read access needed to validate a revision.
-type reads interface {
-	procedure.Lists
-	procedure.Cases
-}
-
 // intake validates revisions and previews how each will change the list.
-type intake struct{ reads }
+type intake struct{ procedure.Reads }
 
 // Intake returns the validator of revisions.
 func Intake(r procedure.Reads) procedure.Intake {

@@ -12,16 +12,7 @@ import (
 	"gongzhi/rules"
 )
 
-// reads is the read access needed to validate a call.
-type reads interface {
-	procedure.Calendars
-	procedure.Seats
-	procedure.Units
-	procedure.Cases
-	purchasing.Offers
-}
-
-type intake struct{ reads }
+type intake struct{ purchasing.Reads }
 
 // Intake returns the validator of calls.
 func Intake(r purchasing.Reads) procedure.Intake {

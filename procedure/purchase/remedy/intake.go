@@ -12,17 +12,8 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// reads is the read access needed to validate a remedy.
-type reads interface {
-	procedure.Calendars
-	procedure.Seats
-	procedure.Units
-	procedure.Merges
-	procedure.Cases
-}
-
 type intake struct {
-	reads
+	purchasing.Reads
 	of func() procedure.Procedure
 }
 

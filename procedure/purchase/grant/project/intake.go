@@ -11,15 +11,7 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// reads is the read access needed to validate a project.
-type reads interface {
-	procedure.Units
-	procedure.Cases
-	purchasing.Books
-	purchasing.Offers
-}
-
-type intake struct{ reads }
+type intake struct{ purchasing.Reads }
 
 // Intake returns the validator of projects.
 func Intake(r purchasing.Reads) procedure.Intake {

@@ -33,7 +33,7 @@ require (
 	go.opentelemetry.io/otel/sdk v1.46.0
 	go.opentelemetry.io/otel/trace v1.46.0
 	go.temporal.io/api v1.63.5
-	go.temporal.io/sdk v1.50.0 // workflows, timers, retries; no scheduler of our own
+	go.temporal.io/sdk v1.50.0 // workflows, their timers and retries, and the schedules that run once in a cluster
 	go.temporal.io/server v1.32.1 // the embedded engine, for cmd/gongzhi only
 	go.uber.org/zap v1.28.0 // the embedded engine's log
 	go.yaml.in/yaml/v3 v3.0.5 // procedures as files; tests read the alert rules

@@ -13,12 +13,13 @@ import (
 	"time"
 
 	"go.opentelemetry.io/otel/trace"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/app/faults"
 	"gongzhi/internal/engine"
 	"gongzhi/internal/installation/binding"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/installation/keyring"
+	"gongzhi/internal/jobs"
 	"gongzhi/internal/maintenance/repair"
 	"gongzhi/procedure"
 	"gongzhi/server"
@@ -60,6 +61,7 @@ type App struct {
 	kinds       kinds
 	instruments instruments
 	log         *slog.Logger
+	jobs        jobs.Runner
 	ending      []resource
 	http        *http.Server
 	failed      chan error
@@ -94,6 +96,7 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 	if err := a.tell(ctx, cfg, p); err != nil {
 		return err
 	}
+	a.jobs = jobs.Runner{Log: a.log, Now: time.Now}
 	a.log.InfoContext(ctx, "starting", "version", config.Version())
 	s, err := a.openStore(ctx, cfg)
 	if err != nil {
@@ -102,7 +105,7 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 	if err := keyring.Check(ctx, cfg.Keys(), s, false); err != nil { // before either kind of key is noted
 		return err
 	}
-	a.followPublished(s)
+	a.startJobs(jobs.Job{Name: "definitions", Title: "读取新发布的事项", Every: publishedEvery, Run: s.ReadPublished})
 
 	cases, machine, err := a.connect(ctx, cfg)
 	if err != nil {
@@ -171,12 +174,9 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 	if err := a.watched(cfg, p, s, clients{cases, sweeps}, k); err != nil || !p.Server {
 		return err
 	}
-	fallback.start()
-	a.background("retention", c.eraseExpired)
+	a.startJobs(fallback.job(), jobs.Job{Name: "retention", Title: "删除到期的个人信息", Every: clearEvery, AtStart: true, Run: c.eraseExpired})
 	for _, m := range c.modules {
-		if m.Run != nil {
-			a.background(m.Name, m.Run)
-		}
+		a.startJobs(m.Jobs...)
 	}
 	api, err := a.api(c)
 	if err != nil {

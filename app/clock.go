@@ -154,12 +154,12 @@ type demoClock struct{ *services }
 // has the detectors run.
 func (c demoClock) Jump(ctx context.Context, to time.Time) (procedure.Clock, error) {
 	if c.notifier != nil {
-		c.tryDigests(ctx)
+		c.runSkippedJob(ctx, c.queueDigests)
 		if _, err := c.fanOut(ctx); err != nil {
 			return procedure.Clock{}, err
 		}
 	}
-	defer c.eraseOnce(ctx)
+	defer c.runSkippedJob(ctx, c.eraseExpired)
 	if sweeper, ok := c.sweeper.(*fallbackSweep); ok {
 		defer sweeper.sweepAfterJump()
 	}
@@ -168,3 +168,10 @@ func (c demoClock) Jump(ctx context.Context, to time.Time) (procedure.Clock, err
 
 // sinceEngine maps moments of the engine to case time.
 func (k *clock) sinceEngine(t time.Time) time.Time { return k.Mapping().Case(t) }
+
+// runSkippedJob runs a job's work for a jump. A failure does not fail the jump: the job's next run retries it.
+func (c demoClock) runSkippedJob(ctx context.Context, run func(context.Context) error) {
+	if err := run(ctx); err != nil {
+		c.log.WarnContext(ctx, "a job failed in a jump of the clock", "error", err)
+	}
+}

@@ -7,13 +7,13 @@ import (
 
 	commonpb "go.temporal.io/api/common/v1"
 	"go.temporal.io/sdk/client"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/internal/engine"
 	"gongzhi/internal/installation/binding"
 	"gongzhi/internal/installation/codec"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/installation/keyring"
-	"gongzhi/internal/module"
+	"gongzhi/internal/jobs"
 	"gongzhi/store/stores"
 )
 
@@ -66,13 +66,12 @@ const engineCheckEvery = 10 * time.Second
 
 // watchEngine ends the program when its engine was replaced, or the database has moved to another one: two engines must not run one case.
 func (a *App) watchEngine(cfg config.Config, s *stores.Store, m *engine.Inspector) {
-	a.background("engine identity", func(ctx context.Context) error {
-		return module.Every(ctx, engineCheckEvery, func(ctx context.Context) {
-			ctx, cancel := context.WithTimeout(ctx, engineCheckEvery)
-			defer cancel()
-			if _, err := binding.Check(ctx, cfg, s, m); errors.Is(err, binding.ErrWrongEngine) { // 系统健康 tells of one that is away
-				a.fail(err)
-			}
-		})
-	})
+	a.startJobs(jobs.Job{Name: "engine-identity", Title: "核对流程引擎", Every: engineCheckEvery, Run: func(ctx context.Context) error {
+		ctx, cancel := context.WithTimeout(ctx, engineCheckEvery)
+		defer cancel()
+		if _, err := binding.Check(ctx, cfg, s, m); errors.Is(err, binding.ErrWrongEngine) { // 系统健康 tells of one that is away
+			a.fail(err)
+		}
+		return nil
+	}})
 }

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"gongzhi/internal/jobs"
 	"gongzhi/internal/ops"
 	"gongzhi/server/opsapi"
 )
@@ -49,49 +50,38 @@ func newFallbackSweep(
 	return l
 }
 
-// start watches until close.
-func (l *fallbackSweep) start() {
-	l.wait.Go(func() {
-		tick := time.NewTicker(watchEvery)
-		defer tick.Stop()
-		w := watchman{since: time.Now(), limit: othersLook}
-		for {
-			select {
-			case <-l.ctx.Done():
-				return
-			case <-tick.C:
-				l.round(&w)
-			}
-		}
-	})
+// job returns the job that runs the detectors in this server when no worker does.
+func (l *fallbackSweep) job() jobs.Job {
+	w := &watchman{since: time.Now(), limit: othersLook}
+	run := func(ctx context.Context) error { return l.sweepIfNeeded(ctx, w) }
+	return jobs.Job{Name: "fallback-sweep", Title: "备用检测", Every: watchEvery, Run: run}
 }
 
-// round looks if nobody else has looked for too long, and when the engine goes or comes back.
-func (l *fallbackSweep) round(w *watchman) {
-	at, err := l.lastLook()
-	if err != nil || !l.engineChanged() && !w.due(at, time.Now()) { // a database that does not answer is seen by readyz
-		return
+// sweepIfNeeded runs the detectors if nobody has run them for too long, and when the engine goes down or comes back.
+func (l *fallbackSweep) sweepIfNeeded(ctx context.Context, w *watchman) error {
+	at, err := l.lastLook(ctx)
+	if err != nil || !l.engineChanged(ctx) && !w.due(at, time.Now()) {
+		return err
 	}
-	l.log.WarnContext(l.ctx, "no worker has looked for what stands still: this server does")
-	if err := l.look(l.ctx); err != nil {
-		l.log.ErrorContext(l.ctx, "the look of this server failed", "error", err)
-	}
-	if at, err = l.lastLook(); err == nil {
+	l.log.WarnContext(ctx, "no worker has looked for what stands still: this server does")
+	failure := l.look(ctx)
+	if at, err = l.lastLook(ctx); err == nil {
 		w.looked(at, time.Now())
 	}
+	return errors.Join(failure, err)
 }
 
-func (l *fallbackSweep) engineChanged() bool {
-	ctx, cancel := context.WithTimeout(l.ctx, watchEvery/2)
+func (l *fallbackSweep) engineChanged(running context.Context) bool {
+	ctx, cancel := context.WithTimeout(running, watchEvery/2)
 	defer cancel()
 	was := l.down
-	l.down = l.ping != nil && l.ping(ctx) != nil && l.ctx.Err() == nil
+	l.down = l.ping != nil && l.ping(ctx) != nil && running.Err() == nil
 	return l.down != was
 }
 
 // lastLook is when anybody has looked last, in case time.
-func (l *fallbackSweep) lastLook() (last time.Time, err error) {
-	runs, err := l.runs(l.ctx)
+func (l *fallbackSweep) lastLook(ctx context.Context) (last time.Time, err error) {
+	runs, err := l.runs(ctx)
 	for _, r := range runs {
 		if r.At.After(last) {
 			last = r.At
@@ -100,7 +90,7 @@ func (l *fallbackSweep) lastLook() (last time.Time, err error) {
 	return last, err
 }
 
-// Sweep implements server.Sweeper: a worker looks, or where none does in time, this server.
+// Sweep implements opsapi.Sweeper: a worker looks, or where none does in time, this server.
 func (l *fallbackSweep) Sweep(ctx context.Context, id string) error {
 	waiting, cancel := context.WithTimeout(ctx, workerLooks)
 	defer cancel()
@@ -138,7 +128,7 @@ func (l *fallbackSweep) look(ctx context.Context) error {
 	l.wait.Go(func() {
 		l.mu.Lock()
 		defer l.mu.Unlock()
-		done <- errors.Join(l.ctx.Err(), l.run(l.ctx))
+		done <- errors.Join(l.ctx.Err(), jobs.Recover(func() error { return l.run(l.ctx) }))
 	})
 	select {
 	case err := <-done:

@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/jobs"
 	"gongzhi/internal/ops"
 )
 
@@ -53,8 +54,9 @@ func TestLookout(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		k := &looks{begun: time.Now()}
 		l := k.fallbackSweep(sweeps{})
-		l.start()
 		defer l.close()
+		stop := (&jobs.Runner{Log: l.log, Now: time.Now}).Start(l.job())
+		defer stop()
 		for range 20 { // the worker
 			time.Sleep(70 * time.Second)
 			k.note(time.Now())

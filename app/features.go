@@ -2,7 +2,6 @@ package app
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"gongzhi/calendar"
@@ -92,19 +91,6 @@ func (a *App) startModules(ctx context.Context, c *services, list []feature) err
 		}
 	}
 	return nil
-}
-
-// background runs work in a goroutine until the program closes. If it fails before, the program ends.
-func (a *App) background(name string, work func(context.Context) error) {
-	ctx, cancel := context.WithCancel(context.Background())
-	done := make(chan struct{})
-	go func() {
-		defer close(done)
-		if err := work(ctx); err != nil && ctx.Err() == nil {
-			a.fail(fmt.Errorf("%s: %w", name, err))
-		}
-	}()
-	a.onClose(name, func(context.Context) error { cancel(); <-done; return nil })
 }
 
 func errMissingFeature() *procedure.Error {

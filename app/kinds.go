@@ -1,7 +1,6 @@
 package app
 
 import (
-	"context"
 	"slices"
 	"time"
 
@@ -86,21 +85,3 @@ func (k kinds) carry(w sdkworker.Worker) {
 
 // publishedEvery is how long it takes at most until a program knows what another one has published.
 const publishedEvery = 2 * time.Second
-
-// followPublished reads what districts publish as long as the program runs.
-func (a *App) followPublished(s *stores.Store) {
-	following, cancel := context.WithCancel(context.Background())
-	done := make(chan struct{})
-	go func() {
-		defer close(done)
-		for tick := time.Tick(publishedEvery); ; {
-			select {
-			case <-following.Done():
-				return
-			case <-tick:
-				_ = s.ReadPublished(following) // what was read last holds meanwhile; 系统健康 tells of a database that is away
-			}
-		}
-	}()
-	a.onClose("definitions", func(context.Context) error { cancel(); <-done; return nil })
-}

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	sdkworker "go.temporal.io/sdk/worker"
+
+	"gongzhi/internal/jobs"
 )
 
 // SoftMemory is the soft memory limit of the Go runtime. Freezing a roll of a million lines makes much garbage; near the limit it is collected
@@ -65,24 +67,19 @@ func gcPercent(live uint64) int { return int(min(max(100*minHeadroom/max(live, 1
 // watch loosens the limit for a program that does little but sweep, and tightens it for one that rests. The runtime would sweep
 // after two minutes of rest and give back piece by piece.
 func (l limit) watch(ctx context.Context) {
-	tick := time.NewTicker(memoryEvery)
-	defer tick.Stop()
 	last := heapNow()
 	before := last
-	for n := 1; ; n++ {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-		}
+	ticks := 0
+	jobs.Repeat(ctx, memoryEvery, func() {
+		ticks++
 		paceGC() // not during the start: what it leaves in use stays for good, and should lie close together
 		now := heapNow()
 		if now.short(last) {
 			debug.SetMemoryLimit(l.looser(debug.SetMemoryLimit(-1)))
 		}
 		last = now
-		if n%restTicks != 0 {
-			continue
+		if ticks%restTicks != 0 {
+			return
 		}
 		if now.rests(before) {
 			debug.SetMemoryLimit(l.resting(now.live))
@@ -91,7 +88,7 @@ func (l limit) watch(ctx context.Context) {
 			}
 		}
 		before = now
-	}
+	})
 }
 
 // looser is the limit one half further on.

@@ -101,11 +101,13 @@ func (c *services) assemble(list []feature) error {
 
 	messages := notifyapi.New(notifyapi.Deps{Access: c.access, Notifying: c.notifying, Clock: c.clock}).Module()
 	office := workplaceapi.New(workplaceapi.Deps{Link: c.workplace, Verification: c.cfg.Workplace.Verification, Reader: c.reader, Audit: s,
-		Clock: c.clock, Logger: c.log}).Module()
+		Clock: c.clock}).Module()
+	checks := module.Checks(append([]module.Module{messages, office}, c.features...))
+	checks = append(checks, module.Check{What: "后台任务的情况", Run: c.checkJobs})
 	c.ops = opsapi.New(opsapi.Deps{
 		Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, Incidents: s, Views: s, Proposals: s, Batches: s, Deliveries: s,
 		Sweeper: c.sweeper, Inspector: c.machine, Starter: c.starter, Vitals: c.vitals, Storage: c.storage, Console: c.temporalConsole, Version: config.Version(),
-		Checks: append(messages.Checks, module.Checks(append([]module.Module{office}, c.features...))...), UnnamedProxy: &c.unnamedProxy, Clock: c.clock, Logger: c.log,
+		Checks: checks, UnnamedProxy: &c.unnamedProxy, Clock: c.clock, Logger: c.log,
 	})
 	c.modules = append([]module.Module{
 		c.auth.Module(c.features),
@@ -124,7 +126,7 @@ func (c *services) assemble(list []feature) error {
 			Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, People: c.writer, Audit: s, Proposals: s, Rules: s, Clock: c.clock, Logger: c.log,
 			Outbox: s, Channels: c.notifying.Channels, PublicURL: c.cfg.PublicURL,
 		}).Module(),
-		feedback.New(feedback.Deps{Access: c.access, Store: s, KeepDays: c.periods.Private, Clock: c.clock, Logger: c.log}).Module(),
+		feedback.New(feedback.Deps{Access: c.access, Store: s, KeepDays: c.periods.Private, Clock: c.clock}).Module(),
 		messages,
 		office,
 		c.ops.Module(),

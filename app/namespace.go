@@ -10,6 +10,8 @@ import (
 	"go.temporal.io/api/workflowservice/v1"
 	"go.temporal.io/sdk/client"
 	"google.golang.org/protobuf/types/known/durationpb"
+
+	"gongzhi/internal/jobs"
 )
 
 const (
@@ -38,18 +40,13 @@ func ensureNamespace(ctx context.Context, c client.Client, name string) error {
 	if err != nil && !errors.As(err, &exists) {
 		return fmt.Errorf("make namespace %s: %w", name, err)
 	}
-	again := time.NewTicker(namespaceAgain)
-	defer again.Stop()
-	for {
+	jobs.Poll(ctx, namespaceAgain, func() bool {
 		// Any call that goes through the list of namespaces shows whether it is in there.
-		_, err := service.ListSchedules(ctx, &workflowservice.ListSchedulesRequest{Namespace: name, MaximumPageSize: 1})
-		if !errors.As(err, &missing) {
-			return err
-		}
-		select {
-		case <-again.C:
-		case <-ctx.Done():
-			return fmt.Errorf("namespace %s is not served: %w", name, err)
-		}
+		_, err = service.ListSchedules(ctx, &workflowservice.ListSchedulesRequest{Namespace: name, MaximumPageSize: 1})
+		return !errors.As(err, &missing)
+	})
+	if err != nil {
+		return fmt.Errorf("namespace %s is not served: %w", name, err)
 	}
+	return nil
 }

@@ -19,16 +19,10 @@ type digestDay struct {
 // digestLimit bounds one run of the digests. Its cost follows the number of cases that are due or late.
 const digestLimit = 10 * time.Minute
 
-// tryDigests queues today's digests if they are due. After a failure the next call tries again.
-func (c *services) tryDigests(running context.Context) {
-	ctx, cancel := context.WithTimeout(running, digestLimit)
-	defer cancel()
-	if err := c.queueDigests(ctx); err != nil && running.Err() == nil {
-		c.log.WarnContext(ctx, "digests were not queued", "error", err)
-	}
-}
-
+// queueDigests queues today's digests if they are due.
 func (c *services) queueDigests(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, digestLimit)
+	defer cancel()
 	c.digested.Lock()
 	defer c.digested.Unlock()
 	now := c.caseClock.Now()
@@ -51,7 +45,7 @@ func (c *services) fanOut(ctx context.Context) (notify.Fanned, error) {
 	return c.notifier.FanOutMessages(ctx)
 }
 
-// remindInApp is tryDigests and fanOut for a program without a worker. It makes only in-app deliveries, until no message waits.
+// remindInApp is queueDigests and fanOut for a program without a worker. It makes only in-app deliveries, until no message waits.
 func (c *services) remindInApp(ctx context.Context) error {
 	err := errors.Join(c.store.QueueIncidents(ctx, c.caseClock.Now()), c.queueDigests(ctx))
 	for f := (notify.Fanned{More: true}); f.More && err == nil; {

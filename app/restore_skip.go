@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"gongzhi/internal/module"
+	"gongzhi/internal/jobs"
 	"gongzhi/store/stores"
 )
 
@@ -24,9 +24,8 @@ func (a *App) watchRestores(ctx context.Context, s *stores.Store) {
 	if err := check(ctx); err != nil { // a hosted PostgreSQL may withhold the functions that identify it
 		a.log.WarnContext(ctx, "a restore with PostgreSQL's own tools may go unnoticed", "error", err)
 	}
-	a.background("restores", func(ctx context.Context) error {
-		return module.Every(ctx, restoreCheckEvery, func(ctx context.Context) {
-			_ = check(ctx) // 系统健康 reports a database that is away
-		})
-	})
+	a.startJobs(jobs.Job{Name: "restores", Title: "检查数据库是否恢复过", Every: restoreCheckEvery, Run: func(ctx context.Context) error {
+		_ = check(ctx) // with such a PostgreSQL it always fails; 系统健康 reports a database that is away
+		return nil
+	}})
 }

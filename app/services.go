@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"go.temporal.io/sdk/client"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/activities"
 	"gongzhi/internal/access"
@@ -17,7 +16,9 @@ import (
 	platformclock "gongzhi/internal/clock"
 	"gongzhi/internal/domain/personal"
 	"gongzhi/internal/engine"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/installation/filestore"
+	"gongzhi/internal/jobs"
 	"gongzhi/internal/maintenance/repair"
 	"gongzhi/internal/module"
 	"gongzhi/internal/notify/channel"
@@ -40,6 +41,7 @@ type services struct {
 	cfg      config.Config
 	demo     *Demo
 	log      *slog.Logger
+	jobs     *jobs.Runner
 	clock    platformclock.Clock
 	proxies  rest.Proxies
 	site     rest.Site
@@ -93,7 +95,8 @@ type blobStore interface {
 func (a *App) services(cfg config.Config, demo *Demo, eng *engine.Engine, sweeps client.Client, k *clock, m repair.Repairer) (_ *services, err error) {
 	s := a.Store
 	c := &services{
-		cfg: cfg, demo: demo, log: telemetry.RequestLogger(a.log), clock: platformclock.Clock{Engine: k.engineNow, Mapping: k.Mapping, Wall: time.Now},
+		cfg: cfg, demo: demo, log: telemetry.RequestLogger(a.log), jobs: &a.jobs,
+		clock: platformclock.Clock{Engine: k.engineNow, Mapping: k.Mapping, Wall: time.Now},
 		store: s, reader: reads{s.Reader(), k}, writer: people{s, k, a.kinds}, sessions: s.Sessions(), caseClock: k, engine: eng, tell: eng.Tell,
 		kinds: a.kinds, judges: judging(cfg, s.Reader()), forecaster: a.forecaster(s, k), machine: m, starter: starter(sweeps),
 	}

@@ -94,7 +94,7 @@ func (a *App) watched(cfg config.Config, p Parts, s *stores.Store, c clients, k 
 			return err
 		}
 	}
-	err = errors.Join(m.Watch(databaseSource(s, k), time.Now), m.Watch(engineSource(cfg, c), time.Now))
+	err = errors.Join(m.Watch(databaseSource(s, k), time.Now), m.Watch(engineSource(cfg, c), time.Now), m.Watch(jobsSource(&a.jobs), time.Now))
 	if err != nil {
 		return err
 	}

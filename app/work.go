@@ -16,6 +16,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/engine"
+	"gongzhi/internal/jobs"
 	"gongzhi/internal/notify"
 	"gongzhi/procedure/catalog"
 	"gongzhi/store/stores"
@@ -47,10 +48,6 @@ func (a *App) work(ctx context.Context, built *services, c clients, hands *worke
 		notifier.Senders[notify.Workplace] = built.workplace
 	}
 	built.notifier = notifier
-	messagesDue := func(ctx context.Context) (bool, error) {
-		f, err := built.fanOut(ctx)
-		return f.More || f.Due, err
-	}
 	sdkworker.SetBinaryChecksum(config.Version()) // histories name the release; the SDK would read the whole program for a digest at each start
 	hands.make = func() ([]runner, error) {
 		o := sdkworker.Options{WorkerStopTimeout: stopLimit / 2, OnFatalError: a.fail, DeploymentOptions: worker.Versioned(cfg.WorkerVersion())}
@@ -60,16 +57,7 @@ func (a *App) work(ctx context.Context, built *services, c clients, hands *worke
 		o.Interceptors, o.MaxConcurrentWorkflowTaskPollers = around, Pollers
 		w := worker.Cases(c.cases, engine.TaskQueue, o, acts...)
 		a.kinds.carry(w)
-		prompter := func(name string, former time.Duration, due func(context.Context) (bool, error)) *worker.Prompter {
-			return &worker.Prompter{Client: c.sweeps, Name: name, Former: former, Rarely: rarely, Every: tellEvery, Due: due, Log: a.log}
-		}
-		messages := prompter(workflows.MessagesWorkflow, tellEvery, messagesDue)
-		messages.Fallback = func(ctx context.Context) error { // operators must hear that the engine is down
-			_, err := notifier.SendDeliveries(ctx)
-			return err
-		}
-		digests := &worker.Ticker{Every: tellEvery, Do: built.tryDigests} // apart, so that a long run delays no other message
-		return []runner{w, h, messages, digests, prompter(worker.Chores, sweepEvery, choresDue(s, k))}, nil
+		return []runner{w, h, &jobGroup{runner: &a.jobs, list: built.workerJobs(c.sweeps)}}, nil
 	}
 	if err := hands.Start(); err != nil {
 		return fmt.Errorf("workers: %w", err)
@@ -84,6 +72,25 @@ func (a *App) work(ctx context.Context, built *services, c clients, hands *worke
 		}
 	}
 	return nil
+}
+
+// workerJobs returns the jobs that run as long as the workers do.
+func (c *services) workerJobs(sweeps client.Client) []jobs.Job {
+	messages := &worker.Prompter{Client: sweeps, Name: workflows.MessagesWorkflow, Former: tellEvery, Rarely: rarely}
+	messages.Due = func(ctx context.Context) (bool, error) {
+		f, err := c.fanOut(ctx)
+		return f.More || f.Due, err
+	}
+	messages.Fallback = func(ctx context.Context) error { // operators must hear that the engine is down
+		_, err := c.notifier.SendDeliveries(ctx)
+		return err
+	}
+	chores := &worker.Prompter{Client: sweeps, Name: worker.Chores, Former: sweepEvery, Rarely: rarely, Due: choresDue(c.store, c.caseClock)}
+	return []jobs.Job{
+		{Name: "messages", Title: "发送提醒", Every: tellEvery, Run: messages.Prompt},
+		{Name: "digests", Title: "每日、每周汇总", Every: tellEvery, Run: c.queueDigests}, // apart, so that a long run delays no other message
+		{Name: "housekeeping", Title: "例行事务", Every: tellEvery, Run: chores.Prompt},
+	}
 }
 
 // caseActivities are the values whose methods are the activities of cases: the core's, and those of the modules.

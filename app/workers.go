@@ -7,6 +7,7 @@ import (
 	"go.temporal.io/sdk/client"
 
 	"gongzhi/app/faults"
+	"gongzhi/internal/jobs"
 	"gongzhi/procedure"
 )
 
@@ -15,6 +16,20 @@ type runner interface {
 	Start() error
 	Stop()
 }
+
+// jobGroup is a list of jobs as a runner.
+type jobGroup struct {
+	runner *jobs.Runner
+	list   []jobs.Job
+	stop   func()
+}
+
+func (g *jobGroup) Start() error {
+	g.stop = g.runner.Start(g.list...)
+	return nil
+}
+
+func (g *jobGroup) Stop() { g.stop() }
 
 // workers are the workers of a program. A worker that was stopped cannot be started again, so that each time they are made anew; only a
 // demonstration stops them before its end.

@@ -2,10 +2,11 @@ package worker
 
 import (
 	"context"
-	"time"
 
 	"go.temporal.io/sdk/activity"
 	"go.temporal.io/sdk/interceptor"
+
+	"gongzhi/internal/jobs"
 )
 
 // Beating returns an interceptor that sends heartbeats while an activity with a heartbeat timeout runs. Progress is in the database, so
@@ -29,19 +30,8 @@ func (h *heartbeatInbound) ExecuteActivity(ctx context.Context, in *interceptor.
 	if every <= 0 {
 		return h.Next.ExecuteActivity(ctx, in)
 	}
-	done := make(chan struct{})
-	defer close(done)
-	go func() {
-		tick := time.NewTicker(every)
-		defer tick.Stop()
-		for {
-			select {
-			case <-tick.C:
-				activity.RecordHeartbeat(ctx)
-			case <-done:
-				return
-			}
-		}
-	}()
+	running, stop := context.WithCancel(context.WithoutCancel(ctx))
+	defer stop()
+	go jobs.Repeat(running, every, func() { activity.RecordHeartbeat(ctx) })
 	return h.Next.ExecuteActivity(ctx, in)
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"log/slog"
 	"time"
 
 	enumspb "go.temporal.io/api/enums/v1"
@@ -72,34 +71,21 @@ func Retime(ctx context.Context, c client.Client, name string, former, every tim
 		}})
 }
 
-// Prompter polls for work and triggers a schedule as soon as there is some. Temporal stores every run, even an empty one, so the schedule's
-// own interval is long.
+// Prompter triggers a schedule as soon as it has work. Temporal stores every run, even an empty one, so the schedule's own interval is long.
 type Prompter struct {
 	Client client.Client
 	Name   string
-	// Former and Rarely are the schedule's interval in earlier releases and now. Every is how often Due is polled.
-	Former, Rarely, Every time.Duration
-	Due                   func(ctx context.Context) (bool, error)
+	// Former and Rarely are the schedule's interval in earlier releases and now.
+	Former, Rarely time.Duration
+	Due            func(ctx context.Context) (bool, error)
 	// Fallback does the work in this process when the engine does not answer; optional.
 	Fallback func(ctx context.Context) error
-	Log      *slog.Logger
 
 	retimed bool
-	ticker  Ticker
 }
 
-// Start polls in the background until Stop.
-func (p *Prompter) Start() error {
-	p.ticker.Every = p.Every
-	p.ticker.Do = func(ctx context.Context) {
-		if err := p.prompt(ctx); err != nil && ctx.Err() == nil {
-			p.Log.WarnContext(ctx, "a schedule was not prompted", "kind", p.Name, "error", err)
-		}
-	}
-	return p.ticker.Start()
-}
-
-func (p *Prompter) prompt(running context.Context) error {
+// Prompt triggers the schedule if work is due. It is the run of a job.
+func (p *Prompter) Prompt(running context.Context) error {
 	ctx, cancel := context.WithTimeout(running, 30*time.Second)
 	defer cancel()
 	due, err := p.Due(ctx)
@@ -120,6 +106,3 @@ func (p *Prompter) prompt(running context.Context) error {
 	}
 	return trigger(ctx, p.Client, p.Name)
 }
-
-// Stop ends the polling and waits for a poll in progress.
-func (p *Prompter) Stop() { p.ticker.Stop() }

@@ -16,6 +16,7 @@ import (
 
 	"gongzhi/activities"
 	"gongzhi/internal/embedded"
+	"gongzhi/internal/jobs"
 )
 
 // looks fails the first times, and counts.
@@ -80,10 +81,11 @@ func TestSchedule(t *testing.T) {
 
 	require.NoError(t, Retime(t.Context(), c, Sweep, time.Minute, 2*time.Hour), "an operator's choice")
 	var due atomic.Bool
-	p := &Prompter{Client: c, Name: Sweep, Former: time.Second, Rarely: 1000 * time.Hour, Every: 50 * time.Millisecond, Log: slog.New(slog.DiscardHandler),
+	p := &Prompter{Client: c, Name: Sweep, Former: time.Second, Rarely: 1000 * time.Hour,
 		Due: func(context.Context) (bool, error) { return due.Load(), nil }}
-	require.NoError(t, p.Start())
-	defer p.Stop()
+	runner := &jobs.Runner{Log: slog.New(slog.DiscardHandler), Now: time.Now}
+	stop := runner.Start(jobs.Job{Every: 50 * time.Millisecond, Run: p.Prompt})
+	defer stop()
 	require.Eventually(t, func() bool {
 		d, err := handle.Describe(t.Context())
 		return err == nil && d.Schedule.Spec.Intervals[0].Every == p.Rarely
@@ -108,6 +110,6 @@ func TestPrompterFallback(t *testing.T) {
 		done = true
 		return nil
 	}
-	require.ErrorContains(t, p.prompt(t.Context()), "no engine")
+	require.ErrorContains(t, p.Prompt(t.Context()), "no engine")
 	require.True(t, done)
 }

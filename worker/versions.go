@@ -9,6 +9,8 @@ import (
 	"go.temporal.io/sdk/client"
 	"go.temporal.io/sdk/worker"
 	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/internal/jobs"
 )
 
 // deployment is the name under which Temporal keeps the versions of our workers.
@@ -33,16 +35,11 @@ func TakeOver(ctx context.Context, c client.Client, version string) error {
 // Arrive makes a version current unless it has been active before, so that a restarted older worker takes no work back. It waits until Temporal has
 // seen the version poll, and reports whether the version is current.
 func Arrive(ctx context.Context, c client.Client, namespace, version string) (current bool, err error) {
-	for again := time.Tick(time.Second); ; {
-		if current, err = arrive(ctx, c, namespace, version); err == nil {
-			return current, nil
-		}
-		select {
-		case <-again:
-		case <-ctx.Done():
-			return false, err
-		}
-	}
+	jobs.Poll(ctx, time.Second, func() bool {
+		current, err = arrive(ctx, c, namespace, version)
+		return err == nil
+	})
+	return current, err
 }
 
 func arrive(ctx context.Context, c client.Client, namespace, version string) (bool, error) {

@@ -52,6 +52,14 @@ groups:
           summary: 上一次定时备份没有成功
           description: 日志里找 backup failed。程序每小时再试一次。
 
+      - alert: 后台任务不正常
+        expr: gongzhi_job_unhealthy == 1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} 的后台任务 {{ $labels.name }} 一直失败，或者很久没有做完"
+          description: 日志里找 job failed。找不到的是没有做完，重启这个程序。
+
       - alert: 操作没有确认
         expr: max(gongzhi_commands_oldest_seconds) > 300
         for: 1m

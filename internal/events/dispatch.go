@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/jobs"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
@@ -46,9 +47,8 @@ const (
 )
 
 // Dispatch starts to serve every subscription that is not being served by this process, and returns without waiting.
-func (d *Dispatcher) Dispatch(ctx context.Context) {
+func (d *Dispatcher) Dispatch(ctx context.Context) error {
 	all, err := d.Queue.Subscriptions(ctx, "")
-	d.report(ctx, err)
 	for _, sub := range all {
 		if sub.State != record.SubscriptionActive {
 			continue
@@ -58,21 +58,25 @@ func (d *Dispatcher) Dispatch(ctx context.Context) {
 		}
 		d.running.Go(func() {
 			defer d.serving.Delete(sub.ID)
-			for more := true; more; {
-				var err error
-				more, err = d.step(ctx, sub.Account, sub.ID)
-				d.report(ctx, err)
+			err := jobs.Recover(func() error { return d.serve(ctx, sub) })
+			if err != nil && ctx.Err() == nil && procedure.AsError(err) == nil { // a refusal: the subscription has just been deleted
+				d.Logger.WarnContext(ctx, "events are not pushed yet", "error", err)
 			}
 		})
 	}
+	return err
 }
 
 // Wait returns when what Dispatch has started is done.
 func (d *Dispatcher) Wait() { d.running.Wait() }
 
-func (d *Dispatcher) report(ctx context.Context, err error) {
-	if err != nil && ctx.Err() == nil && procedure.AsError(err) == nil { // a refusal: the subscription has just been deleted
-		d.Logger.WarnContext(ctx, "events are not pushed yet", "error", err)
+// serve sends the pushes of a subscription until none is due.
+func (d *Dispatcher) serve(ctx context.Context, sub record.Subscription) error {
+	for {
+		more, err := d.step(ctx, sub.Account, sub.ID)
+		if err != nil || !more {
+			return err
+		}
 	}
 }
 

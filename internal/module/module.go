@@ -4,10 +4,10 @@ package module
 
 import (
 	"context"
-	"time"
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/domain/document"
+	"gongzhi/internal/jobs"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -44,24 +44,10 @@ type Module struct {
 
 	// Start runs once in every process, after the database is unlocked and before any request or activity. An error stops the program.
 	Start func(context.Context) error
-	// Run does background work in a server until its context ends.
-	Run func(context.Context) error
-	// Close waits for pending writes, after the last request and before the database is closed.
+	// Jobs are the periodic work that every server runs.
+	Jobs []jobs.Job
+	// Close waits for pending writes, after the last request and job and before the database is closed.
 	Close func()
-}
-
-// Every calls work at once and then at an interval, until the context ends.
-func Every(ctx context.Context, interval time.Duration, work func(context.Context)) error {
-	tick := time.NewTicker(interval)
-	defer tick.Stop()
-	for ctx.Err() == nil {
-		work(ctx)
-		select {
-		case <-ctx.Done():
-		case <-tick.C:
-		}
-	}
-	return ctx.Err()
 }
 
 // Entry returns a menu with the named entry if shown is true, else nil.

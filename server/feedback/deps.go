@@ -4,12 +4,12 @@ package feedback
 
 import (
 	"context"
-	"log/slog"
 	"time"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/access/policy"
 	"gongzhi/internal/clock"
+	"gongzhi/internal/jobs"
 	"gongzhi/internal/module"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
@@ -24,7 +24,6 @@ type Deps struct {
 	// KeepDays is how long feedback is kept once it is closed; 0: for ever.
 	KeepDays int
 	Clock    clock.Clock
-	Logger   *slog.Logger
 }
 
 // Store keeps feedback. Its writes queue the messages and append to the audit log in the same transaction.
@@ -50,7 +49,8 @@ func New(d Deps) *Service { return &Service{Deps: d} }
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
 	answers := policy.Policy{Who: policy.InRole, Roles: []procedure.Role{procedure.Admin, procedure.Supervision, procedure.Auditor}, Object: policy.Visible}
-	return module.Module{Name: "feedback", Run: s.run, Routes: []rest.Route{
+	sweep := jobs.Job{Name: "feedback", Title: "投诉建议的提醒和到期删除", Every: sweepEvery, AtStart: true, Run: s.Sweep}
+	return module.Module{Name: "feedback", Jobs: []jobs.Job{sweep}, Routes: []rest.Route{
 		rest.Get("/me/feedback", "ownFeedback", access.Owns, "我的投诉建议", rest.Bind(s.listOwn)),
 		rest.Get("/me/feedback/desks", "feedbackDesks", access.Owns, "投诉建议可以交给谁", rest.Bind(s.listDesks)),
 		rest.Post("/me/feedback", "writeFeedback", access.Owns, "提交投诉建议", rest.Once(s.write)).Creating().

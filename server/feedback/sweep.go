@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"time"
 
-	"gongzhi/internal/module"
 	"gongzhi/internal/notify"
 )
 
@@ -14,14 +13,6 @@ const (
 	sweepEvery  = time.Minute
 	remindEvery = 7 * 24 * time.Hour
 )
-
-func (s *Service) run(ctx context.Context) error {
-	return module.Every(ctx, sweepEvery, func(ctx context.Context) {
-		if err := s.Sweep(ctx); err != nil && ctx.Err() == nil {
-			s.Logger.ErrorContext(ctx, "feedback is not swept", "error", err)
-		}
-	})
-}
 
 // Sweep reminds the readers of waiting feedback once a week, and erases what has been kept long enough. Several servers may run it at once.
 func (s *Service) Sweep(ctx context.Context) error {

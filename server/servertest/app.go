@@ -156,7 +156,7 @@ func (w *World) assemble(c Config) {
 		connections.New(connections.Deps{Store: f, Caller: caller{}}).Module(),
 		residents.New(residents.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Residents: f, Clock: k, Logger: log}).Module(),
 		reporting.New(reporting.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, Registers: f, Indicators: f, Clock: k, Topics: module.Topics(features)}).Module(),
-		feedback.New(feedback.Deps{Access: a.Access, Store: w.Store, Clock: k, Logger: log}).Module(),
+		feedback.New(feedback.Deps{Access: a.Access, Store: w.Store, Clock: k}).Module(),
 	}, features...)
 	a.Cases.DocumentKinds = module.Documents(modules)
 	a.Server, err = server.New(server.Options{Modules: modules, Access: a.Access, Auth: a.Auth, Cases: a.Cases, Reader: c.Reader, News: f, Audit: f,

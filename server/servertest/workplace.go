@@ -15,7 +15,7 @@ import (
 // WithWorkplace adds the module of the workplace app, without an app. World.Vendor gives it one.
 func WithWorkplace(c *Config) {
 	c.Features = append(c.Features, func(w *World) Feature {
-		return workplaceapi.New(workplaceapi.Deps{Reader: w.Store, Audit: w.Store, Clock: w.App.Clock, Logger: w.App.Logger})
+		return workplaceapi.New(workplaceapi.Deps{Reader: w.Store, Audit: w.Store, Clock: w.App.Clock})
 	})
 }
 

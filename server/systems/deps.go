@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/events"
+	"gongzhi/internal/jobs"
 	"gongzhi/internal/module"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
@@ -84,7 +85,10 @@ func New(d Deps) *Service {
 
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
-	return module.Module{Name: "systems", Routes: s.routes(), Detectors: []ops.Detector{detector{s}}, Run: s.run}
+	return module.Module{Name: "systems", Routes: s.routes(), Detectors: []ops.Detector{detector{s}}, Close: s.Dispatcher.Wait, Jobs: []jobs.Job{
+		{Name: "pushes", Title: "向对接系统推送事件", Every: dispatchEvery, Run: s.Dispatcher.Dispatch},
+		{Name: "service-accounts", Title: "检查对接系统的令牌和推送", Every: choresEvery, AtStart: true, Run: s.Chores},
+	}}
 }
 
 const (
@@ -93,20 +97,6 @@ const (
 	// keepPushes is how long the delivery log keeps a push after its last attempt.
 	keepPushes = 30 * 24 * time.Hour
 )
-
-func (s *Service) run(ctx context.Context) error {
-	defer s.Dispatcher.Wait()
-	var chores time.Time
-	return module.Every(ctx, dispatchEvery, func(ctx context.Context) {
-		s.Dispatcher.Dispatch(ctx)
-		if now := s.Clock.Engine(); now.After(chores) {
-			chores = now.Add(choresEvery)
-			if err := s.Chores(ctx); err != nil && ctx.Err() == nil {
-				s.Logger.WarnContext(ctx, "the chores of service accounts are not done yet", "error", err)
-			}
-		}
-	})
-}
 
 func (s *Service) routes() []rest.Route {
 	const account, subscription = "/service-accounts/{code}", "/service-accounts/{code}/subscriptions/{id}"

@@ -5,7 +5,6 @@ package workplaceapi
 import (
 	"context"
 	"io"
-	"log/slog"
 	"net/http"
 	"time"
 
@@ -13,6 +12,7 @@ import (
 	"gongzhi/internal/access/policy"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/domain/staff"
+	"gongzhi/internal/jobs"
 	"gongzhi/internal/module"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
@@ -28,7 +28,6 @@ type Deps struct {
 	Reader       staff.Directory
 	Audit        AuditLog
 	Clock        clock.Clock
-	Logger       *slog.Logger
 }
 
 // AuditLog is the audit log (管理记录).
@@ -56,7 +55,8 @@ func (s *Service) Module() module.Module {
 		return m
 	}
 	m.Checks = []module.Check{{What: s.Link.Vendor().Title() + "的情况", Run: s.conditions}}
-	m.Run = func(ctx context.Context) error { return module.Every(ctx, workplace.FollowEvery, s.followUp) }
+	followUp := func(ctx context.Context) error { return s.Link.FollowUp(ctx, s.Clock.Today()) }
+	m.Jobs = []jobs.Job{{Name: "workplace", Title: "核对" + s.Link.Vendor().Title() + "的消息和待办", Every: workplace.FollowEvery, Run: followUp}}
 	if s.Verification != "" {
 		m.Pages = []rest.Page{{Name: "workplace", Prefix: "/WW_verify_" + s.Verification + ".txt", Handler: http.HandlerFunc(s.verify)}}
 	}
@@ -66,12 +66,6 @@ func (s *Service) Module() module.Module {
 func (s *Service) verify(w http.ResponseWriter, _ *http.Request) {
 	w.Header().Set("Content-Type", "text/plain; charset=utf-8")
 	_, _ = io.WriteString(w, s.Verification) // the vendor asks again
-}
-
-func (s *Service) followUp(ctx context.Context) {
-	if err := s.Link.FollowUp(ctx, s.Clock.Today()); err != nil && ctx.Err() == nil {
-		s.Logger.WarnContext(ctx, "workplace app", "error", err)
-	}
 }
 
 // WorkplaceStatus is the condition of the app.

@@ -49,7 +49,7 @@ var Table = []Layer{
 	{Name: "recount", Folders: []string{"verify"}, Never: impure},
 	{Name: "primitives", Folders: []string{"internal/platform/seal", "internal/platform/groupcommit"}, Never: impure},
 	// The platform knows nothing of cases.
-	{Name: "platform", Folders: []string{"internal/platform", "internal/telemetry"}, Uses: []string{"primitives", "platform"}, Never: frameworks},
+	{Name: "platform", Folders: []string{"internal/platform", "internal/jobs", "internal/telemetry"}, Uses: []string{"primitives", "platform"}, Never: frameworks},
 	{Name: "law", Folders: []string{"calendar", "rules", "procedure", "internal/identity"}, Uses: []string{"law"}, Never: impure},
 	{Name: "domain", Folders: []string{"internal/domain", "internal/record", "internal/clock", "internal/notify", "internal/sampleform"},
 		Uses: pure, Never: impure},

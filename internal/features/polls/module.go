@@ -6,8 +6,6 @@ import (
 	"log/slog"
 	"time"
 
-	"golang.org/x/sync/errgroup"
-
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
@@ -17,6 +15,7 @@ import (
 	"gongzhi/internal/features/polls/api"
 	"gongzhi/internal/features/polls/ballot"
 	pollstore "gongzhi/internal/features/polls/store"
+	"gongzhi/internal/jobs"
 	"gongzhi/internal/module"
 	"gongzhi/internal/ops"
 	"gongzhi/procedure"
@@ -51,9 +50,7 @@ type Deps struct {
 func New(d Deps) (module.Module, polling.Votes) {
 	s, secret := pollstore.New(d.Store.Core), secrets{d.Store}
 	box := &ballot.Box{Store: s, Clock: d.CaseTime}
-	checkpointer := &ballot.Checkpointer{Store: s, Secret: secret, Now: d.Clock.Now, Failed: func(number string, err error) {
-		d.Logger.Error("checkpoint not signed", "poll", number, "error", err)
-	}}
+	checkpointer := &ballot.Checkpointer{Store: s, Secret: secret, Now: d.Clock.Now}
 	if len(d.CheckpointDirs) > 0 {
 		checkpointer.Copies = copies(d.CheckpointDirs)
 	}
@@ -74,7 +71,10 @@ func New(d Deps) (module.Module, polling.Votes) {
 	m.Detectors = []ops.Detector{ops.LostDetector{Votes: s.Reader}}
 	m.Abandon, m.Close = acts.VoidPoll, box.Wait
 	m.Start = func(ctx context.Context) error {
-		if err := checkpointer.Look(ctx); err != nil {
+		err := checkpointer.Look(ctx, func(number string, err error) {
+			d.Logger.ErrorContext(ctx, "checkpoint not signed", "poll", number, "error", err)
+		})
+		if err != nil {
 			return err
 		}
 		if err := voidAbandoned(ctx, d.Store, acts); err != nil {
@@ -82,16 +82,10 @@ func New(d Deps) (module.Module, polling.Votes) {
 		}
 		return nil
 	}
-	m.Run = func(ctx context.Context) error {
-		var g errgroup.Group
-		g.Go(func() error { return checkpointer.Run(ctx) })
-		if len(d.Witnesses) > 0 {
-			courier := ballot.Courier{Store: s, Witnesses: d.Witnesses, Now: d.Clock.Wall, Failed: func(number string, err error) {
-				d.Logger.Error("checkpoint not brought to its witnesses", "poll", number, "error", err)
-			}}
-			g.Go(func() error { return module.Every(ctx, lookForDue, courier.Round) })
-		}
-		return g.Wait()
+	m.Jobs = []jobs.Job{{Name: "checkpoints", Title: "给表决的检查点签名", Every: ballot.SignEvery, Run: checkpointer.SignOpenPolls}}
+	if len(d.Witnesses) > 0 {
+		courier := ballot.Courier{Store: s, Witnesses: d.Witnesses, Now: d.Clock.Wall}
+		m.Jobs = append(m.Jobs, jobs.Job{Name: "witnesses", Title: "给见证人发检查点", Every: lookForDue, AtStart: true, Run: courier.SendDue})
 	}
 	return m, reads{s.Reader}
 }

@@ -4,7 +4,6 @@ package purchases
 import (
 	"context"
 	"log/slog"
-	"sync"
 	"time"
 
 	"gongzhi/internal/access"
@@ -14,6 +13,7 @@ import (
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/features/purchases/smallpapers"
 	purchasestore "gongzhi/internal/features/purchases/store"
+	"gongzhi/internal/jobs"
 	"gongzhi/internal/module"
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
@@ -63,21 +63,13 @@ func New(d Deps) (module.Module, Reads) {
 	m.Remind = func(ctx context.Context) error {
 		return remindContracts(ctx, s, d.Store.Reader(), d.Store, d.Clock.Now())
 	}
-	m.Run = func(ctx context.Context) error {
-		var messages sync.WaitGroup
-		defer messages.Wait()
-		messages.Go(func() {
-			_ = module.Every(ctx, tellEvery, func(ctx context.Context) { // it ends with the context
-				if err := service.TellSuppliers(ctx); err != nil && ctx.Err() == nil {
-					d.Logger.Warn("a supplier was not told of an event", "error", err)
-				}
-			})
-		})
-		return module.Every(ctx, clearEvery, func(ctx context.Context) {
-			if _, err := safe.Clear(ctx); err != nil && ctx.Err() == nil {
-				d.Logger.Error("files of former offers are not deleted", "error", err)
-			}
-		})
+	clearFiles := func(ctx context.Context) error {
+		_, err := safe.Clear(ctx)
+		return err
+	}
+	m.Jobs = []jobs.Job{
+		{Name: "supplier-messages", Title: "通知供应商", Every: tellEvery, AtStart: true, Run: service.TellSuppliers},
+		{Name: "former-offers", Title: "删除换下的响应文件", Every: clearEvery, AtStart: true, Run: clearFiles},
 	}
 	return m, Reads{s.Reader, d.Store.Reader(), safe}
 }

@@ -13,8 +13,8 @@ import (
 )
 
 const (
-	// interval is how often a Checkpointer looks for polls that have grown: twice in the 60 s that may lie between checkpoints.
-	interval = 30 * time.Second
+	// SignEvery is the interval at which SignOpenPolls should run: twice in the 60 s that may lie between checkpoints.
+	SignEvery = 30 * time.Second
 	// settle is how old the last checkpoint must be before a proof may ask for a new one: asking cannot make many.
 	settle = 20 * time.Second
 	// kept is how many leaves of all ledgers together stay in memory, 64 bytes each.
@@ -43,48 +43,29 @@ type Checkpointer struct {
 	Now    func() time.Time // case time
 	// Copies, if set, also stores the newest checkpoints outside the database.
 	Copies Copies
-	// Tick triggers a pass over all open polls. The default is every half minute.
-	Tick <-chan time.Time
-	// Failed is called with the error of one poll; the others continue. number is empty if the polls could not be
-	// listed.
-	Failed func(number string, err error)
 
 	mu      sync.Mutex
 	ledgers map[string]*Ledger
 	recent  []string // numbers, the one used last at the end
 }
 
-// Run signs a checkpoint for every open poll that has grown, until ctx ends.
-func (k *Checkpointer) Run(ctx context.Context) error {
-	tick := k.Tick
-	if tick == nil {
-		ticker := time.NewTicker(interval)
-		defer ticker.Stop()
-		tick = ticker.C
-	}
-	for {
-		select {
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-tick:
-			k.sweep(ctx)
+// SignOpenPolls signs a checkpoint for every open poll that has grown. The failure of one poll does not stop the others.
+func (k *Checkpointer) SignOpenPolls(ctx context.Context) error {
+	return forEachPoll(ctx, k.Store.OpenPolls, func(ctx context.Context, number string) error {
+		_, err := k.checkpoint(ctx, number, false)
+		return err
+	})
+}
+
+// forEachPoll calls work for each listed poll, and joins the errors.
+func forEachPoll(ctx context.Context, list func(context.Context) ([]string, error), work func(context.Context, string) error) error {
+	numbers, failures := list(ctx)
+	for _, number := range numbers {
+		if err := work(ctx, number); err != nil {
+			failures = errors.Join(failures, fmt.Errorf("poll %s: %w", number, err))
 		}
 	}
-}
-
-func (k *Checkpointer) sweep(ctx context.Context) {
-	numbers, err := k.Store.OpenPolls(ctx)
-	k.fail(ctx, "", err)
-	for _, number := range numbers {
-		_, err := k.checkpoint(ctx, number, false)
-		k.fail(ctx, number, err)
-	}
-}
-
-func (k *Checkpointer) fail(ctx context.Context, number string, err error) {
-	if err != nil && ctx.Err() == nil && k.Failed != nil {
-		k.Failed(number, err)
-	}
+	return failures
 }
 
 // Checkpoint returns a checkpoint of the whole ledger: the last one if nothing was added since, or a new one.

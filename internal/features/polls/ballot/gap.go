@@ -52,8 +52,8 @@ func Held() error {
 }
 
 // Look compares every externally stored checkpoint with the database, to detect a rollback. Call it before the first
-// ballot is accepted.
-func (k *Checkpointer) Look(ctx context.Context) error {
+// ballot is accepted. report is called for each poll that differs or cannot be compared.
+func (k *Checkpointer) Look(ctx context.Context, report func(number string, err error)) error {
 	if k.Copies == nil {
 		return nil
 	}
@@ -66,7 +66,9 @@ func (k *Checkpointer) Look(ctx context.Context) error {
 		if refusal := (*procedure.Error)(nil); errors.As(err, &refusal) && refusal.Code == CodePoll {
 			err = errors.New("was signed, and is not in the database: it is older than the vote")
 		}
-		k.fail(ctx, number, err)
+		if err != nil {
+			report(number, err)
+		}
 	}
 	return nil
 }

@@ -61,8 +61,7 @@ func TestOlderCopyIsHeld(t *testing.T) {
 			k = checkpointer(s)
 			k.Copies = kept
 			var told error
-			k.Failed = func(_ string, err error) { told = err }
-			require.NoError(t, k.Look(t.Context()))
+			require.NoError(t, k.Look(t.Context(), func(_ string, err error) { told = err }))
 			require.ErrorContains(t, told, c.says, name)
 		}
 		require.True(t, s.poll.Held)
@@ -93,9 +92,9 @@ func TestVoteThatIsGone(t *testing.T) {
 	signed, err := k.Checkpoint(t.Context(), number)
 	require.NoError(t, err)
 	var told []string
-	k.Failed = func(number string, err error) { told = append(told, number+": "+err.Error()) }
+	report := func(number string, err error) { told = append(told, number+": "+err.Error()) }
 	k.Copies = drawer{number: signed.Note, "XW-ZR-2026-015": signed.Note}
-	require.NoError(t, k.Look(t.Context()))
+	require.NoError(t, k.Look(t.Context(), report))
 	require.Equal(t, []string{"XW-ZR-2026-015: was signed, and is not in the database: it is older than the vote"}, told)
 }
 

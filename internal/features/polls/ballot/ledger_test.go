@@ -209,21 +209,12 @@ func TestKeeperSignsAtEveryTick(t *testing.T) {
 	t.Parallel()
 	s := vote(t, 9)
 	k := checkpointer(s)
-	tick := make(chan time.Time)
-	k.Tick = tick
-	k.Failed = func(number string, err error) { t.Errorf("%s: %v", number, err) }
-	ctx, stop := context.WithCancel(t.Context())
-	done := make(chan error)
-	go func() { done <- k.Run(ctx) }()
-	tick <- opens // nothing yet
-	s.cast(0, ballot.Yes)
-	tick <- opens
-	tick <- opens // when this is taken, the look before is over
-	s.cast(1, ballot.Yes)
-	tick <- opens
-	tick <- opens
-	stop()
-	require.ErrorIs(t, <-done, context.Canceled)
+	require.NoError(t, k.SignOpenPolls(t.Context())) // nothing yet
+	for i := range 2 {
+		s.cast(i, ballot.Yes)
+		require.NoError(t, k.SignOpenPolls(t.Context()))
+		require.NoError(t, k.SignOpenPolls(t.Context()))
+	}
 	require.Len(t, s.points, 2)
 	require.Equal(t, []int64{1, 2}, []int64{s.points[0].Size, s.points[1].Size})
 }
@@ -233,18 +224,7 @@ func TestKeeperTellsOfFailures(t *testing.T) {
 	s := vote(t, 9)
 	s.cast(0, ballot.Yes)
 	s.leaves[0].Index = 7
-	k := checkpointer(s)
-	tick := make(chan time.Time)
-	k.Tick = tick
-	failed := make(chan string, 1)
-	k.Failed = func(number string, _ error) { failed <- number }
-	ctx, stop := context.WithCancel(t.Context())
-	done := make(chan error)
-	go func() { done <- k.Run(ctx) }()
-	tick <- opens
-	require.Equal(t, number, <-failed)
-	stop()
-	<-done
+	require.ErrorContains(t, checkpointer(s).SignOpenPolls(t.Context()), "poll "+number)
 }
 
 func TestManyReadersOneLedger(t *testing.T) {

@@ -42,8 +42,6 @@ type Courier struct {
 	Store     courierStore
 	Witnesses []Witness
 	Now       func() time.Time // of the machine
-	// Failed is called with store errors. Delivery failures are recorded in the store.
-	Failed func(number string, err error)
 }
 
 // Retries use exponential backoff between these delays, and continue until the vote is final.
@@ -53,20 +51,12 @@ const (
 	sendTimeout    = 30 * time.Second // for one attempt
 )
 
-// Round sends every witness the checkpoints that are due.
-func (c Courier) Round(ctx context.Context) {
-	numbers, err := c.Store.WitnessedPolls(ctx)
-	if err != nil {
-		c.Failed("", err)
-	}
-	for _, number := range numbers {
-		if err := c.vote(ctx, number); err != nil && ctx.Err() == nil {
-			c.Failed(number, err)
-		}
-	}
+// SendDue sends every witness the checkpoints that are due. It returns the errors of the store; failed deliveries are stored.
+func (c Courier) SendDue(ctx context.Context) error {
+	return forEachPoll(ctx, c.Store.WitnessedPolls, c.sendPoll)
 }
 
-func (c Courier) vote(ctx context.Context, number string) error {
+func (c Courier) sendPoll(ctx context.Context, number string) error {
 	poll, err := c.Store.Poll(ctx, number)
 	if err != nil {
 		return err

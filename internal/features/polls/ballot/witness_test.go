@@ -47,7 +47,7 @@ func TestWitnessesGetCheckpoints(t *testing.T) {
 	now := opens
 	var got []int64
 	var refuses error
-	c := ballot.Courier{Store: d, Now: func() time.Time { return now }, Failed: func(_ string, err error) { t.Error(err) },
+	c := ballot.Courier{Store: d, Now: func() time.Time { return now },
 		Witnesses: []ballot.Witness{{Name: "街道", Every: time.Hour, Send: func(_ context.Context, _ string, c ballot.Checkpoint) error {
 			if refuses == nil {
 				got = append(got, c.Size)
@@ -57,7 +57,7 @@ func TestWitnessesGetCheckpoints(t *testing.T) {
 	round := func(passed time.Duration, want ...int64) {
 		t.Helper()
 		now = now.Add(passed)
-		c.Round(t.Context())
+		require.NoError(t, c.SendDue(t.Context()))
 		require.Equal(t, want, got)
 	}
 	grow := func(i int) {

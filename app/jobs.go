@@ -1,0 +1,51 @@
+package app
+
+import (
+	"context"
+	"fmt"
+
+	"gongzhi/internal/jobs"
+	"gongzhi/internal/module"
+	"gongzhi/internal/telemetry"
+)
+
+// startJobs runs jobs until the program closes.
+func (a *App) startJobs(list ...jobs.Job) {
+	stop := a.jobs.Start(list...)
+	a.onClose("jobs", func(context.Context) error { stop(); return nil })
+}
+
+// checkJobs is the health check that reports each job of this process that is stalled or keeps failing.
+func (c *services) checkJobs(context.Context) (all []module.Condition, _ error) {
+	for _, s := range c.jobs.Statuses() {
+		var trouble string
+		switch {
+		case s.Stalled:
+			trouble = "很久没有做完，不再运行，请运维人员重启程序"
+		case s.Failing:
+			trouble = fmt.Sprintf("连续 %d 次没有成功，还在重试，原因已写入日志", s.Failures)
+		default:
+			continue
+		}
+		all = append(all, module.Condition{Level: module.LevelDegraded, Text: "后台任务「" + s.Title + "」" + trouble})
+	}
+	return all, nil
+}
+
+// jobsSource gives the status of this process's jobs as metrics.
+func jobsSource(r *jobs.Runner) telemetry.Source {
+	return telemetry.Source{Name: "jobs", Gauges: []telemetry.Gauge{
+		{Name: "gongzhi_job_failures", Help: "How many of the latest runs of a background job have failed in a row.", Label: "name"},
+		{Name: "gongzhi_job_unhealthy", Help: "1 if a background job keeps failing, or a run does not end.", Label: "name"},
+	}, Read: func(_ context.Context, say func(name, label string, value float64)) error {
+		for _, s := range r.Statuses() {
+			unhealthy := 0.0
+			if s.Failing || s.Stalled {
+				unhealthy = 1
+			}
+			say("gongzhi_job_failures", s.Name, float64(s.Failures))
+			say("gongzhi_job_unhealthy", s.Name, unhealthy)
+		}
+		return nil
+	}}
+}

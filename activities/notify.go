@@ -2,15 +2,15 @@ package activities
 
 import (
 	"context"
-	"errors"
 	"net/url"
 	"slices"
-	"sync"
+	"sort"
 	"time"
 
 	"go.temporal.io/sdk/activity"
 
 	"gongzhi/internal/notify"
+	"gongzhi/internal/retry"
 	"gongzhi/procedure"
 )
 
@@ -37,11 +37,8 @@ const (
 	deliveryBatch = 500
 	// DeliveryLimit is the timeout of one batch. The claim on deliveries that are not settled expires shortly after it.
 	DeliveryLimit = 3 * time.Minute
-	claimSlack    = time.Minute
-	// destinationLimit is the timeout for one destination, and maxDestinations the number of destinations served concurrently.
+	// destinationLimit is the timeout for one destination. Twice of it, the length of a claim, must exceed DeliveryLimit.
 	destinationLimit = 2 * time.Minute
-	maxDestinations  = 16
-	settleLimit      = 20 * time.Second
 )
 
 func (p *Notifier) tick() notify.Tick {
@@ -70,50 +67,29 @@ type Posted struct {
 
 // SendDeliveries sends at most 500 deliveries. Destinations are served concurrently, so one that does not answer delays no other.
 func (p *Notifier) SendDeliveries(ctx context.Context) (Posted, error) {
-	t := p.tick()
-	list, err := p.Outbox.ClaimDeliveries(ctx, t, t.Engine.Add(DeliveryLimit+claimSlack), deliveryBatch)
-	if err != nil || len(list) == 0 {
-		return Posted{}, err
-	}
 	ctx, cancel := untilWorkerStops(ctx)
 	defer cancel()
-	var (
-		total Posted
-		stuck bool
-		errs  []error
-		mu    sync.Mutex
-		work  sync.WaitGroup
-		slots = make(chan struct{}, maxDestinations)
-	)
-	for _, to := range p.groupByDestination(list) {
-		slots <- struct{}{}
-		work.Go(func() {
-			defer func() { <-slots }()
-			results, failing := p.deliver(ctx, to)
-			// What left must be written down even when this program is told to stop.
-			settling, cancel := context.WithTimeout(context.WithoutCancel(ctx), settleLimit)
-			defer cancel()
-			err := p.Outbox.SettleDeliveries(settling, list[0].Claim, results)
-			mu.Lock()
-			defer mu.Unlock()
-			errs = append(errs, err)
-			stuck = stuck || failing
-			for _, r := range results {
-				switch r.State {
-				case notify.Sent:
-					total.Sent++
-				case notify.Failed:
-					total.Failed++
-				default:
-					total.Again++
-				}
-			}
-		})
+	outcomes, err := retry.Loop[notify.Delivery]{
+		Policy: notify.Retries, Now: p.Now, Timeout: destinationLimit, History: notify.Delivery.History,
+		Claim: func(ctx context.Context, _, until time.Time) ([]notify.Delivery, error) {
+			return p.Outbox.ClaimDeliveries(ctx, p.tick(), until, deliveryBatch)
+		},
+		Destination: p.destination, Send: p.send, Settle: p.settle,
+	}.Run(ctx)
+	total := Posted{More: len(outcomes) == deliveryBatch}
+	for _, o := range outcomes {
+		switch {
+		case o.Err == nil:
+			total.Sent++
+		case o.Next.IsZero():
+			total.Failed++
+		default:
+			total.Again++
+			// After a failure the rest waits for the next run: it may be for the same destination.
+			total.More = total.More && full(o.Err)
+		}
 	}
-	work.Wait()
-	// When a station fails, what is left waits for the next run: it may be for the same station.
-	total.More = len(list) == deliveryBatch && !stuck
-	return total, errors.Join(errs...)
+	return total, err
 }
 
 // untilWorkerStops returns a context that ends as soon as the worker begins to stop. That leaves the rest of its grace period for recording
@@ -134,42 +110,23 @@ func untilWorkerStops(ctx context.Context) (context.Context, context.CancelFunc)
 	return ctx, cancel
 }
 
-// destination holds what goes to one server or robot: a parcel for each delivery.
-type destination struct {
-	sender     notify.Sender // nil: the channel is not set up any more
-	parcels    []notify.Parcel
-	deliveries []notify.Delivery
-}
-
-// groupByDestination groups deliveries by destination, in their order.
-func (p *Notifier) groupByDestination(list []notify.Delivery) map[string]*destination {
-	destinations := map[string]*destination{}
-	for _, d := range list {
-		parcel := p.parcel(d)
-		sender := p.Senders[d.Channel]
-		station := string(d.Channel)
-		if sender != nil && d.Channel != notify.Webhook && !d.Choice.Addressed(d.Channel) {
-			sender, station = unaddressed(d.Channel), station+" without an address"
-		} else if sender != nil {
-			station += " " + sender.Station(parcel)
-		}
-		to := destinations[station]
-		if to == nil {
-			to = &destination{sender: sender}
-			destinations[station] = to
-		}
-		to.parcels, to.deliveries = append(to.parcels, parcel), append(to.deliveries, d)
+// whyUnsendable returns why a delivery cannot be sent any more, or "": its channel or its address was removed after it was queued.
+func (p *Notifier) whyUnsendable(d notify.Delivery) string {
+	switch {
+	case p.Senders[d.Channel] == nil:
+		return notify.Unconfigured(d.Channel)
+	case d.Channel != notify.Webhook && !d.Choice.Addressed(d.Channel):
+		return "没有" + d.Channel.AddressTitle()
 	}
-	return destinations
+	return ""
 }
 
-// unaddressed refuses the parcels of a channel whose address was removed or lost after they were queued.
-type unaddressed notify.Channel
-
-func (unaddressed) Station(notify.Parcel) string { return "" }
-
-func (c unaddressed) Send(_ context.Context, parcels []notify.Parcel) []error {
-	return slices.Repeat([]error{&notify.PermanentError{Reason: "没有" + notify.Channel(c).AddressTitle()}}, len(parcels))
+// destination names the server or robot to which a delivery goes. Unsendable deliveries are grouped by their reason.
+func (p *Notifier) destination(d notify.Delivery) string {
+	if why := p.whyUnsendable(d); why != "" {
+		return why
+	}
+	return string(d.Channel) + " " + p.Senders[d.Channel].Station(p.parcel(d))
 }
 
 func (p *Notifier) parcel(d notify.Delivery) notify.Parcel {
@@ -215,33 +172,34 @@ func (p *Notifier) link(number string) string {
 	return p.PublicURL + "/cases/" + url.PathEscape(number)
 }
 
-// deliver sends a destination's load and returns the result of each delivery. failing reports that some are to be retried.
-func (p *Notifier) deliver(ctx context.Context, to *destination) (results []notify.Result, failing bool) {
-	var errs []error
-	if to.sender == nil {
-		for _, d := range to.deliveries {
-			errs = append(errs, &notify.PermanentError{Reason: notify.Unconfigured(d.Channel)})
-		}
-	} else {
-		sending, cancel := context.WithTimeout(ctx, destinationLimit)
-		defer cancel()
-		switch to.deliveries[0].Channel {
-		case notify.Webhook:
-			to.urgentFirst()
-			errs = SendToRobot(sending, p.Outbox, to.sender, to.parcels, p.Now)
-		case notify.Mail:
-			to.urgentFirst()
-			errs = rateLimit{"邮件服务器", "smtp", p.MailsPerMinute}.send(sending, p.Outbox, to.sender, to.parcels, p.Now())
-		default:
-			errs = to.sender.Send(sending, to.parcels)
-		}
+// send sends the deliveries of one destination. Where a rate limit may postpone some, the urgent ones go first.
+func (p *Notifier) send(ctx context.Context, list []notify.Delivery) []error {
+	if why := p.whyUnsendable(list[0]); why != "" {
+		return slices.Repeat([]error{&retry.PermanentError{Reason: why}}, len(list))
 	}
-	now := p.Now()
-	at := p.Clock().Case(now)
-	for i, d := range to.deliveries {
-		r := notify.Settle(d, errs[i], now, at)
-		failing = failing || r.State == notify.Queued && !full(errs[i])
-		results = append(results, r)
+	channel := list[0].Channel
+	if channel == notify.Webhook || channel == notify.Mail {
+		sort.SliceStable(list, func(i, j int) bool { return list[i].Kind.Urgent() && !list[j].Kind.Urgent() })
 	}
-	return results, failing
+	parcels := make([]notify.Parcel, len(list))
+	for i, d := range list {
+		parcels[i] = p.parcel(d)
+	}
+	sender := p.Senders[channel]
+	switch channel {
+	case notify.Webhook:
+		return SendToRobot(ctx, p.Outbox, sender, parcels, p.Now)
+	case notify.Mail:
+		return rateLimit{"邮件服务器", "smtp", p.MailsPerMinute}.send(ctx, p.Outbox, sender, parcels, p.Now())
+	}
+	return sender.Send(ctx, parcels)
+}
+
+// settle stores the outcomes of the deliveries of one destination.
+func (p *Notifier) settle(ctx context.Context, list []notify.Delivery, outcomes []retry.Outcome) error {
+	results := make([]notify.Result, len(list))
+	for i, o := range outcomes {
+		results[i] = notify.Settle(list[i], o, p.Clock().Case(o.At))
+	}
+	return p.Outbox.SettleDeliveries(ctx, list[0].Claim, results)
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/notify"
+	"gongzhi/internal/retry"
 	"gongzhi/procedure"
 )
 
@@ -224,7 +225,7 @@ func TestRobotRefuses(t *testing.T) {
 	d := &drawer{results: map[string]notify.Result{}}
 	choice := notify.Choice{URL: "https://dingtalk", Form: notify.DingTalk}
 	d.waiting = []notify.Delivery{delivery("a", "li", notify.Webhook, choice)}
-	_, err := notifier(d, map[notify.Channel]notify.Sender{notify.Webhook: &bag{fail: &notify.PermanentError{Reason: "关键词不符"}}}).SendDeliveries(t.Context())
+	_, err := notifier(d, map[notify.Channel]notify.Sender{notify.Webhook: &bag{fail: &retry.PermanentError{Reason: "关键词不符"}}}).SendDeliveries(t.Context())
 	require.NoError(t, err)
 	require.Equal(t, "关键词不符", d.said["https://dingtalk"])
 	require.Equal(t, notify.Failed, d.results["a"].State)

@@ -5,10 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"sort"
 	"time"
 
 	"gongzhi/internal/notify"
+	"gongzhi/internal/retry"
 )
 
 // Robots stores the rate limit and the last error of each chat robot (机器人).
@@ -47,7 +47,7 @@ func (p rateLimit) send(ctx context.Context, robots Robots, sender notify.Sender
 		errs = sender.Send(ctx, parcels[:granted])
 	}
 	for i := range parcels[granted:] {
-		errs = append(errs, &notify.Postponed{
+		errs = append(errs, &retry.Postponed{
 			Reason: fmt.Sprintf("%s每分钟至多收 %d 条，按次序发出", p.title, p.most), Until: free.Add(time.Duration(i/p.most) * time.Minute),
 		})
 	}
@@ -57,7 +57,7 @@ func (p rateLimit) send(ctx context.Context, robots Robots, sender notify.Sender
 // lastAnswer returns the robot's last final answer: why it refused the message, or empty if it accepted it.
 func lastAnswer(errs []error) (refusal string, known bool) {
 	for _, err := range errs {
-		var permanent *notify.PermanentError
+		var permanent *retry.PermanentError
 		switch {
 		case err == nil:
 			refusal, known = "", true
@@ -70,24 +70,6 @@ func lastAnswer(errs []error) (refusal string, known bool) {
 
 // full reports whether a delivery waits only because its robot takes no more for now.
 func full(err error) bool {
-	var postponed *notify.Postponed
+	var postponed *retry.Postponed
 	return errors.As(err, &postponed) && !postponed.Until.IsZero()
-}
-
-// urgentFirst puts what cannot wait before everything else that goes to the same robot.
-func (to *destination) urgentFirst() {
-	sort.Stable(byUrgency{to})
-}
-
-type byUrgency struct{ *destination }
-
-func (l byUrgency) Len() int { return len(l.parcels) }
-
-func (l byUrgency) Less(i, j int) bool {
-	return l.parcels[i].Kind.Urgent() && !l.parcels[j].Kind.Urgent()
-}
-
-func (l byUrgency) Swap(i, j int) {
-	l.parcels[i], l.parcels[j] = l.parcels[j], l.parcels[i]
-	l.deliveries[i], l.deliveries[j] = l.deliveries[j], l.deliveries[i]
 }

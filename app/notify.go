@@ -14,6 +14,7 @@ import (
 	"gongzhi/activities"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
+	"gongzhi/internal/retry"
 	"gongzhi/server/notifyapi"
 	"gongzhi/store/stores"
 )
@@ -47,7 +48,7 @@ func notifying(cfg config.Config, s *stores.Store, log *slog.Logger) (notifyapi.
 	if robots := senders[notify.Webhook]; robots != nil {
 		n.Robot = func(ctx context.Context, p notify.Parcel) error {
 			err := activities.SendToRobot(ctx, s, robots, []notify.Parcel{p}, time.Now)[0]
-			if postponed := (*notify.Postponed)(nil); errors.As(err, &postponed) { // nobody keeps a message of this kind for later
+			if postponed := (*retry.Postponed)(nil); errors.As(err, &postponed) { // nobody keeps a message of this kind for later
 				return errors.New("机器人这一分钟收到的消息已经够多，请过一分钟再试")
 			}
 			return err

@@ -70,7 +70,7 @@ func TestTenThousandReminders(t *testing.T) {
 				for _, d := range claimed {
 					require.False(t, sent[d.ID])
 					sent[d.ID] = true
-					results = append(results, notify.Settle(d, nil, storetest.Now, storetest.Now))
+					results = append(results, notify.Settle(d, notify.Retries.Judge(d.History(), nil, storetest.Now), storetest.Now))
 				}
 				if more {
 					require.NoError(t, s.SettleDeliveries(ctx, claimed[0].Claim, results))

@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
+	"gongzhi/internal/retry"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 	"gongzhi/store/peoplestore"
@@ -80,8 +81,8 @@ func testStandby(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, b.Tell(ctx, []notify.Message{{Source: "1", Kind: notify.Urged, At: storetest.Now, To: storetest.Office, Case: "XW-ZR-2026-001"}}))
 	cards := claimedAt(t, b, storetest.Now, notify.Workplace, notify.SMS)
 	require.Len(t, cards, 2)
-	require.NoError(t, b.SettleDeliveries(ctx, cards[0].Claim, []notify.Result{notify.Settle(cards[0], nil, storetest.Now, storetest.Now),
-		notify.Settle(cards[1], &notify.PermanentError{Reason: "用量用完", Channel: true}, storetest.Now, storetest.Now)}))
+	require.NoError(t, b.SettleDeliveries(ctx, cards[0].Claim, []notify.Result{notify.Settle(cards[0], notify.Retries.Judge(cards[0].History(), nil, storetest.Now), storetest.Now),
+		notify.Settle(cards[1], notify.Retries.Judge(cards[1].History(), &retry.PermanentError{Reason: "用量用完", Channel: true}, storetest.Now), storetest.Now)}))
 	require.Empty(t, claimedAt(t, b, storetest.Now.Add(2*time.Minute), notify.Workplace, notify.SMS))
 	texts := claimedAt(t, b, storetest.Now.Add(3*time.Minute), notify.Workplace, notify.SMS)
 	require.Len(t, texts, 1)
@@ -143,9 +144,9 @@ func testResidentTexts(t *testing.T, b storetest.Bundle) {
 	joined := file("13900003333")
 	unsent := claimedAt(t, b, calendar.DateOf(storetest.Now).Start().Add(12*time.Hour), notify.SMS)[0]
 	settle := func(d notify.Delivery, err error) {
-		require.NoError(t, b.SettleDeliveries(ctx, d.Claim, []notify.Result{notify.Settle(d, err, storetest.Now, storetest.Now)}))
+		require.NoError(t, b.SettleDeliveries(ctx, d.Claim, []notify.Result{notify.Settle(d, notify.Retries.Judge(d.History(), err, storetest.Now), storetest.Now)}))
 	}
-	settle(unsent, &notify.PermanentError{Reason: "没有回答"})
+	settle(unsent, &retry.PermanentError{Reason: "没有回答"})
 	s.Add(procedure.CaseJoined, storetest.Officer, "", procedure.Joined{Case: joined.Number, Into: s.Number})
 	s.Add(procedure.TaskOpened, procedure.SystemEngine, "", procedure.Opened{Task: s.Number + "/2", Stage: "callback", Round: 1, Holder: storetest.Office,
 		Options: []procedure.Option{{Answer: procedure.Agree, Resident: "满意"}}})
@@ -169,7 +170,7 @@ func testResidentTexts(t *testing.T, b storetest.Bundle) {
 	last := claimedAt(t, b, later.Case, notify.SMS)
 	require.Len(t, last, 1)
 	require.Contains(t, last[0].Text, "已办结")
-	settle(last[0], &notify.PermanentError{Reason: "余额不足", Channel: true})
+	settle(last[0], &retry.PermanentError{Reason: "余额不足", Channel: true})
 	lost, err := b.Undelivered(ctx, 10)
 	require.NoError(t, err)
 	require.Len(t, lost, 1, "though the case is closed")

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
+	"gongzhi/internal/retry"
 	"gongzhi/procedure"
 	"gongzhi/server"
 )
@@ -146,7 +147,7 @@ func TestSenders(t *testing.T) {
 	errs := all[notify.SMS].Send(t.Context(), []notify.Parcel{{Case: "1"}, {Case: "2"}, {Case: "3"}})
 	require.Equal(t, []string{"1", "3"}, gateway.cases)
 	require.NoError(t, errors.Join(errs[0], errs[2]))
-	var permanent *notify.PermanentError
+	var permanent *retry.PermanentError
 	require.ErrorAs(t, errs[1], &permanent)
 	require.NoError(t, f.SetFault(t.Context(), server.Fault{Fault: Delivery, Case: "2"}, false))
 	require.NoError(t, errors.Join(all[notify.SMS].Send(t.Context(), []notify.Parcel{{Case: "2"}})...))

@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
+	"gongzhi/internal/retry"
 )
 
 // Detectors lets one detector fail.
@@ -104,7 +105,7 @@ func (r refusing) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	var at []int
 	for i, p := range parcels {
 		if r.faults.has(Delivery, p.Case) {
-			errs[i] = &notify.PermanentError{Reason: "演示故障：号码是空号"}
+			errs[i] = &retry.PermanentError{Reason: "演示故障：号码是空号"}
 			continue
 		}
 		rest, at = append(rest, p), append(at, i)

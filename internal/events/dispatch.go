@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/jobs"
 	"gongzhi/internal/record"
+	"gongzhi/internal/retry"
 	"gongzhi/procedure"
 )
 
@@ -40,11 +41,7 @@ type Dispatcher struct {
 	running sync.WaitGroup
 }
 
-const (
-	queueBatch = 200
-	// lease is how long a claimed push is left to its sender. It exceeds Timeout.
-	lease = time.Minute
-)
+const queueBatch = 200
 
 // Dispatch starts to serve every subscription that is not being served by this process, and returns without waiting.
 func (d *Dispatcher) Dispatch(ctx context.Context) error {
@@ -93,19 +90,21 @@ func (d *Dispatcher) step(ctx context.Context, account, id string) (more bool, e
 	if more, err = d.enqueue(ctx, sub, who); err != nil {
 		return false, err
 	}
-	now := d.Now()
-	if now.Before(sub.NotBefore) {
+	if d.Now().Before(sub.NotBefore) {
 		return more, nil
 	}
-	p, err := d.Queue.ClaimPush(ctx, id, now, now.Add(lease))
-	if p == nil || err != nil {
-		return more && err == nil, err
-	}
-	outcome, err := d.attempt(ctx, sub, who, *p)
-	if err == nil {
-		err = d.Queue.SettlePush(ctx, *p, outcome)
-	}
-	return err == nil, err
+	outcomes, err := retry.Loop[attempt]{
+		Policy: retries, Now: d.Now, Timeout: 2 * Timeout, // the client's own timeout comes first
+		Claim: func(ctx context.Context, now, until time.Time) ([]attempt, error) {
+			return d.claim(ctx, sub, who, now, until)
+		},
+		History: attempt.history,
+		Send:    retry.SendEach(func(ctx context.Context, a *attempt) error { return d.send(ctx, sub, a) }),
+		Settle: retry.SettleEach(func(ctx context.Context, a attempt, o retry.Outcome) error {
+			return d.Queue.SettlePush(ctx, a.push, a.outcome(o))
+		}),
+	}.Run(ctx)
+	return more || len(outcomes) > 0, err
 }
 
 func (d *Dispatcher) enqueue(ctx context.Context, sub record.Subscription, who *access.Principal) (more bool, err error) {
@@ -128,14 +127,15 @@ func PushOf(subscription string, e FeedEvent) (record.Push, error) {
 	return record.Push{Subscription: subscription, ID: e.ID, Position: e.position, Case: e.Data.Case, Type: e.Type, Body: string(body)}, err
 }
 
-// attempt sends a push, unless the account has lost sight of its case since it was queued. After an error the lease runs out.
-func (d *Dispatcher) attempt(ctx context.Context, sub record.Subscription, who *access.Principal, p record.Push) (record.PushOutcome, error) {
-	if p.Case != "" {
-		visible, err := d.Queue.Visible(ctx, who.Scope, []string{p.Case})
-		if err != nil || !visible[p.Case] {
-			return record.PushOutcome{State: record.PushWithheld, Attempt: record.PushAttempt{At: d.Now(), Error: "这个对接系统已经无权查看该办件，没有发送"}}, err
-		}
+// claim leases the next push of a subscription, if one is due, and checks that the account still sees its case.
+func (d *Dispatcher) claim(ctx context.Context, sub record.Subscription, who *access.Principal, now, until time.Time) ([]attempt, error) {
+	p, err := d.Queue.ClaimPush(ctx, sub.ID, now, until)
+	if p == nil || err != nil {
+		return nil, err
 	}
-	r := d.send(ctx, sub, p)
-	return judge(p, r, d.Now()), ctx.Err()
+	if p.Case == "" {
+		return []attempt{{push: *p}}, nil
+	}
+	visible, err := d.Queue.Visible(ctx, who.Scope, []string{p.Case})
+	return []attempt{{push: *p, withheld: !visible[p.Case]}}, err
 }

@@ -3,6 +3,7 @@ package events
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -12,6 +13,7 @@ import (
 	"gongzhi/internal/platform/netfault"
 	"gongzhi/internal/platform/webhook"
 	"gongzhi/internal/record"
+	"gongzhi/internal/retry"
 )
 
 const (
@@ -23,35 +25,44 @@ const (
 	maxDrained = 16 << 10
 )
 
-// pauses lie between the ten attempts, as the Standard Webhooks specification suggests: about 76 hours in all.
-var pauses = []time.Duration{5 * time.Second, 5 * time.Minute, 30 * time.Minute, 2 * time.Hour, 5 * time.Hour, 10 * time.Hour, 14 * time.Hour,
-	20 * time.Hour, 24 * time.Hour}
+// retries is the schedule that the Standard Webhooks specification suggests: ten attempts in about 76 hours.
+var retries = retry.Policy{MaxAttempts: 10, Waits: []time.Duration{
+	5 * time.Second, 5 * time.Minute, 30 * time.Minute, 2 * time.Hour, 5 * time.Hour, 10 * time.Hour, 14 * time.Hour, 20 * time.Hour, 24 * time.Hour,
+}}
 
-// response is what a receiver has answered, or why it has not. failure never quotes the URL, which may hold a secret.
-type response struct {
+// attempt is a claimed push and, once it is sent, the receiver's response.
+type attempt struct {
+	push       record.Push
+	withheld   bool // the account has lost sight of the case since the push was queued
 	status     int
 	retryAfter string
-	failure    string
 }
 
-func (d *Dispatcher) send(ctx context.Context, sub record.Subscription, p record.Push) response {
+func (a attempt) history() retry.History { return retry.History{Failures: a.push.Failures} }
+
+// send posts a push. The error is shown in the delivery log, so it never quotes the URL, which may hold a secret.
+func (d *Dispatcher) send(ctx context.Context, sub record.Subscription, a *attempt) error {
+	if a.withheld {
+		return errors.New("这个对接系统已经无权查看该办件，没有发送")
+	}
 	if sub.URL == "" || sub.Secret == "" {
-		return response{failure: "订阅的地址和密钥已不能解密，请重新填写地址并更换密钥"}
+		return errors.New("订阅的地址和密钥已不能解密，请重新填写地址并更换密钥")
 	}
 	if err := d.Check(sub.URL); err != nil {
-		return response{failure: "接收地址被拒绝：" + err.Error()}
+		return fmt.Errorf("接收地址被拒绝：%w", err)
 	}
-	r, err := signed(ctx, sub, p, d.Now())
+	r, err := signed(ctx, sub, a.push, d.Now())
 	if err != nil {
-		return response{failure: "接收地址或者签名密钥无效"}
+		return errors.New("接收地址或者签名密钥无效")
 	}
 	answer, err := d.Client.Do(r)
 	if err != nil {
-		return response{failure: failureOf(err)}
+		return errors.New(failureOf(err))
 	}
 	defer answer.Body.Close()
 	_, _ = io.CopyN(io.Discard, answer.Body, maxDrained) // the status decides
-	return response{status: answer.StatusCode, retryAfter: answer.Header.Get("Retry-After")}
+	a.status, a.retryAfter = answer.StatusCode, answer.Header.Get("Retry-After")
+	return checkStatus(a.status)
 }
 
 func signed(ctx context.Context, sub record.Subscription, p record.Push, now time.Time) (*http.Request, error) {
@@ -69,33 +80,40 @@ func failureOf(err error) string {
 	return cmp.Or(string(netfault.Of(err)), "连接不成功，或者对方的回答不是 HTTP")
 }
 
-// judge decides what a response means for a push and its subscription.
-func judge(p record.Push, r response, now time.Time) record.PushOutcome {
-	o := record.PushOutcome{State: record.PushPending, Attempt: record.PushAttempt{At: now, Status: r.status, Error: r.failure}}
+// checkStatus returns nil if an HTTP status means that a push has arrived.
+func checkStatus(status int) error {
 	switch {
-	case r.failure != "":
-	case r.status/100 == 2:
-		o.State = record.PushDelivered
+	case status/100 == 2:
+		return nil
+	case status/100 == 3:
+		return fmt.Errorf("对方要求转到别的地址（%d）。推送不跟随跳转，请填写最终的地址", status)
+	case status == http.StatusGone:
+		return errors.New("对方回答 410，不再接收，订阅已停止")
+	}
+	return fmt.Errorf("对方回答 %d", status)
+}
+
+// outcome returns what the result of an attempt means for the push and its subscription.
+func (a attempt) outcome(result retry.Outcome) record.PushOutcome {
+	o := record.PushOutcome{State: record.PushDelivered, Attempt: record.PushAttempt{At: result.At, Status: a.status}}
+	if result.Err == nil {
 		return o
-	case r.status/100 == 3:
-		o.Attempt.Error = fmt.Sprintf("对方要求转到别的地址（%d）。推送不跟随跳转，请填写最终的地址", r.status)
-	case r.status == http.StatusGone:
-		o.Gone, o.Attempt.Error = true, "对方回答 410，不再接收，订阅已停止"
-	default:
-		o.Attempt.Error = fmt.Sprintf("对方回答 %d", r.status)
 	}
-	if pause := webhook.RetryAfter(r.retryAfter, now); pause > 0 {
-		o.NotBefore = now.Add(pause)
+	o.Attempt.Error, o.Gone = result.Err.Error(), a.status == http.StatusGone
+	if pause := webhook.RetryAfter(a.retryAfter, result.At); pause > 0 {
+		o.NotBefore = result.At.Add(pause)
 	}
-	if p.Type == Ping || p.Failures >= len(pauses) {
+	switch {
+	case a.withheld:
+		o.State = record.PushWithheld
+	case a.push.Type == Ping || result.Next.IsZero():
 		o.State = record.PushFailed
-		return o
-	}
-	o.Due = now.Add(pauses[p.Failures])
-	if o.Gone {
-		o.Due = now // it is the first to go when the subscription is resumed
-	} else if o.Due.Before(o.NotBefore) {
-		o.Due = o.NotBefore
+	case o.Gone:
+		o.State, o.Due = record.PushPending, result.At // it is the first to go when the subscription is resumed
+	case result.Next.Before(o.NotBefore):
+		o.State, o.Due = record.PushPending, o.NotBefore
+	default:
+		o.State, o.Due = record.PushPending, result.Next
 	}
 	return o
 }

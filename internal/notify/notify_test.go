@@ -11,6 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
+	"gongzhi/internal/retry"
 	"gongzhi/procedure"
 )
 
@@ -91,11 +92,11 @@ func TestSettle(t *testing.T) {
 	began := now
 	d := notify.Delivery{ID: "d", Kind: notify.Urged, Attempts: 1, Began: &began, Held: now, Choice: notify.Usual()}
 
-	require.Equal(t, notify.Sent, notify.Settle(d, nil, now, now).State)
+	require.Equal(t, notify.Sent, notify.Settle(d, notify.Retries.Judge(d.History(), nil, now), now).State)
 
 	var gaps []time.Duration
 	for d.Attempts = 1; d.Attempts <= 12; d.Attempts++ {
-		r := notify.Settle(d, errors.New("连接不上"), now, now)
+		r := notify.Settle(d, notify.Retries.Judge(d.History(), errors.New("连接不上"), now), now)
 		require.Equal(t, notify.Queued, r.State)
 		require.Equal(t, "连接不上", r.Reason)
 		gaps = append(gaps, r.Next.Sub(now))
@@ -104,22 +105,22 @@ func TestSettle(t *testing.T) {
 		640 * time.Second, 1280 * time.Second, 30 * time.Minute, 30 * time.Minute, 30 * time.Minute, 30 * time.Minute}, gaps)
 
 	d.Attempts = 40
-	r := notify.Settle(d, errors.New("连接不上"), now.Add(23*time.Hour), now)
+	r := notify.Settle(d, notify.Retries.Judge(d.History(), errors.New("连接不上"), now.Add(23*time.Hour)), now)
 	require.Equal(t, notify.Queued, r.State, "the last one within a day")
-	r = notify.Settle(d, errors.New("连接不上"), now.Add(23*time.Hour+31*time.Minute), now)
+	r = notify.Settle(d, notify.Retries.Judge(d.History(), errors.New("连接不上"), now.Add(23*time.Hour+31*time.Minute)), now)
 	require.Equal(t, notify.Failed, r.State, "given up after a day")
 
 	d.Attempts = 1
-	require.Equal(t, notify.Failed, notify.Settle(d, &notify.PermanentError{Reason: "拒收"}, now, now).State, "no repetition helps")
-	r = notify.Settle(d, &notify.Postponed{Reason: "连接不上"}, now, now)
+	require.Equal(t, notify.Failed, notify.Settle(d, notify.Retries.Judge(d.History(), &retry.PermanentError{Reason: "拒收"}, now), now).State, "no repetition helps")
+	r = notify.Settle(d, notify.Retries.Judge(d.History(), &retry.Postponed{Reason: "连接不上"}, now), now)
 	require.Equal(t, notify.Queued, r.State)
 	require.Zero(t, r.Attempts, "it was not tried")
 
 	night := at(t, "2026-09-07 21:10")
-	r = notify.Settle(d, errors.New("连接不上"), now, night)
+	r = notify.Settle(d, notify.Retries.Judge(d.History(), errors.New("连接不上"), now), night)
 	require.Equal(t, at(t, "2026-09-08 08:00"), r.Held.In(calendar.Zone), "a repetition keeps the quiet hours")
 	d.Kind = notify.Red
-	require.Equal(t, now, notify.Settle(d, errors.New("连接不上"), now, night).Held)
+	require.Equal(t, now, notify.Settle(d, notify.Retries.Judge(d.History(), errors.New("连接不上"), now), night).Held)
 }
 
 func TestTemplates(t *testing.T) {

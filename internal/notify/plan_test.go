@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
+	"gongzhi/internal/retry"
 )
 
 func TestWaysAndWhyThereAreNone(t *testing.T) {
@@ -41,9 +42,9 @@ func TestAFaultOfTheChannelIsToldFromOneOfThePerson(t *testing.T) {
 	now := at(t, "2026-09-07 10:00")
 	fault := func(err error) string {
 		d := notify.Delivery{Channel: notify.SMS}
-		d.Reason = notify.Settle(d, err, now, now).Reason
+		d.Reason = notify.Settle(d, notify.Retries.Judge(d.History(), err, now), now).Reason
 		return d.ChannelFault()
 	}
-	require.Equal(t, "余额不足", fault(&notify.PermanentError{Reason: "余额不足", Channel: true}))
-	require.Empty(t, fault(&notify.PermanentError{Reason: "手机号无效"}))
+	require.Equal(t, "余额不足", fault(&retry.PermanentError{Reason: "余额不足", Channel: true}))
+	require.Empty(t, fault(&retry.PermanentError{Reason: "手机号无效"}))
 }

@@ -4,70 +4,47 @@ import (
 	"errors"
 	"strings"
 	"time"
+
+	"gongzhi/internal/retry"
 )
 
-// Retries use exponential backoff from minBackoff to maxBackoff.
-const (
-	minBackoff = 10 * time.Second
-	maxBackoff = 30 * time.Minute
-	// TryFor is how long after its first attempt a delivery is given up.
-	TryFor = 24 * time.Hour
-)
+// TryFor is how long after its first attempt a delivery is given up.
+const TryFor = 24 * time.Hour
 
-// backoff returns the delay after a number of attempts.
-func backoff(attempts int) time.Duration {
-	if attempts > 8 {
-		return maxBackoff
+// Retries is the retry policy of deliveries.
+var Retries = retry.Policy{Waits: retry.Doubling(10*time.Second, 30*time.Minute), TryFor: TryFor}
+
+// History returns what has happened to a claimed delivery. The claim has already counted the current attempt.
+func (d Delivery) History() retry.History {
+	h := retry.History{Failures: d.Attempts - 1}
+	if d.Began != nil {
+		h.Began = *d.Began
 	}
-	return min(minBackoff<<max(attempts-1, 0), maxBackoff)
+	return h
 }
 
-// Settle returns the next state of a delivery after an attempt that ended with err. now is engine time and at is case
-// time.
-func Settle(d Delivery, err error, now, at time.Time) Result {
-	r := Result{ID: d.ID, State: Sent, Attempts: d.Attempts, Next: now, Held: d.Held, At: at}
-	if err == nil {
+// Settle returns the next state of a delivery after an attempt. at is the case time of the outcome.
+func Settle(d Delivery, o retry.Outcome, at time.Time) Result {
+	r := Result{ID: d.ID, State: Sent, Attempts: d.Attempts, Next: o.At, Held: d.Held, At: at}
+	if o.Err == nil {
 		return r
 	}
-	r.State, r.Reason = Failed, err.Error()
-	var permanent *PermanentError
-	if errors.As(err, &permanent) {
-		if permanent.Channel {
-			r.Reason = channelFault + r.Reason
-		}
-		return r
-	}
-	var postponed *Postponed
-	if errors.As(err, &postponed) {
-		r.Attempts-- // it was not tried
-	}
-	r.Next = now.Add(backoff(r.Attempts))
-	if postponed != nil && !postponed.Until.IsZero() {
-		r.Next = postponed.Until
-	}
-	if d.Began != nil && r.Next.After(d.Began.Add(TryFor)) {
-		if d.Channel != Webhook { // one server takes the messages of everybody
-			r.Reason = channelFault + r.Reason
-		}
-		return r
-	}
-	r.State = Queued
-	if !d.Choice.wakes(Message{Kind: d.Kind, Emergency: d.Message.Emergency}, d.Channel) {
-		if end, quiet := d.Choice.quiet(at); quiet {
+	r.State, r.Attempts, r.Reason = Failed, o.Failures, o.Err.Error()
+	permanent, isPermanent := errors.AsType[*retry.PermanentError](o.Err)
+	switch {
+	case !o.Next.IsZero():
+		r.State, r.Next = Queued, o.Next
+		if end, quiet := d.Choice.quiet(at); quiet && !d.Choice.wakes(Message{Kind: d.Kind, Emergency: d.Message.Emergency}, d.Channel) {
 			r.Held = end
 		}
+	case isPermanent && permanent.Channel,
+		!isPermanent && d.Channel != Webhook: // one server takes the messages of everybody
+		r.Reason = channelFault + r.Reason
 	}
 	return r
 }
 
-// PermanentError is a permanent error that must not be retried, such as a rejected address or an unconfigured channel.
-type PermanentError struct {
-	Reason string
-	// Channel means that the cause is not the recipient's: a wrong key, an exhausted quota. Failures with the same reason are one incident.
-	Channel bool
-}
-
-// channelFault begins the stored reason of a PermanentError with Channel.
+// channelFault begins the stored reason of a failure whose cause is the same for all recipients.
 const channelFault = "渠道故障："
 
 // ChannelFault returns the reason of a failed delivery if its cause is the same for all recipients, or else "".
@@ -77,16 +54,3 @@ func (d Delivery) ChannelFault() string {
 	}
 	return ""
 }
-
-// Error returns the reason, in Chinese.
-func (e *PermanentError) Error() string { return e.Reason }
-
-// Postponed means that a delivery was not attempted: its server has just failed for another delivery, or is rate
-// limited.
-type Postponed struct {
-	Reason string
-	Until  time.Time // engine time of the next attempt; zero: after the usual backoff
-}
-
-// Error returns the reason, in Chinese.
-func (e *Postponed) Error() string { return e.Reason }

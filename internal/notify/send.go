@@ -36,8 +36,8 @@ func TaskLink(caseLink, task string) string { return caseLink + "?act=" + url.Qu
 
 // Sender sends letters through one channel.
 type Sender interface {
-	// Send sends parcels with the same Station and returns one error for each: nil if it was accepted, a PermanentError if
-	// a retry cannot help, a Postponed if it was not attempted.
+	// Send sends parcels with the same Station and returns one error for each: nil if it was accepted, a retry.PermanentError
+	// if a retry cannot help, a retry.Postponed if it was not attempted.
 	Send(ctx context.Context, parcels []Parcel) []error
 	// Station returns the key of a parcel's destination server. Parcels are grouped by it, so that an unresponsive
 	// server delays only its own.

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"time"
+
+	"gongzhi/internal/retry"
 )
 
 // Receipts is the part of an App whose vendor accepts a message first and delivers or drops it later.
@@ -12,16 +14,17 @@ type Receipts interface {
 	Outcome(ctx context.Context, receipt string) (known bool, dropped string, err error)
 }
 
-// askAfter are the waits before each request for an outcome. Each costs a call, and the vendor answers for 24 hours.
-var askAfter = []time.Duration{5 * time.Second, time.Minute, 10 * time.Minute, time.Hour, 6 * time.Hour}
+// firstAsk is the wait before the first request for an outcome, and askAgain the policy of the others. Each costs a call, and the vendor
+// answers for 24 hours.
+const firstAsk = 5 * time.Second
+
+var askAgain = retry.Policy{MaxAttempts: 5, Waits: []time.Duration{time.Minute, 10 * time.Minute, time.Hour, 6 * time.Hour}}
 
 const (
 	// FollowEvery is the interval at which FollowUp should run.
 	FollowEvery = 5 * time.Second
-	// A batch is leased for longer than its calls can take, so that no other process repeats them.
 	followBatch = 100
-	followLimit = time.Minute
-	followLease = 2 * time.Minute
+	followLimit = time.Minute // for the calls of one batch
 	keepSends   = 48 * time.Hour
 )
 
@@ -43,34 +46,42 @@ func concernsAll(err error) bool {
 	return err != nil && ClassOf(err) != NoMember && ClassOf(err) != Refused
 }
 
+// followReceipts asks the vendor what has become of the messages that it has accepted.
 func (l *Link) followReceipts(ctx context.Context, receipts Receipts) error {
-	list, err := l.Store.ClaimReceipts(ctx, l.Now(), l.Now().Add(followLease), followBatch)
-	if err != nil {
-		return err
+	var failure error              // of the last call
+	dropped := map[string]string{} // the vendor's reasons, by receipt
+	_, err := retry.Loop[Sent]{
+		Policy: askAgain, Now: l.Now, Timeout: followLimit,
+		Claim: func(ctx context.Context, now, until time.Time) ([]Sent, error) {
+			return l.Store.ClaimReceipts(ctx, now, until, followBatch)
+		},
+		History: func(s Sent) retry.History { return retry.History{Failures: s.Asked} },
+		Send: retry.SendEach(func(ctx context.Context, s *Sent) error {
+			known := false
+			if !concernsAll(failure) {
+				known, dropped[s.Receipt], failure = receipts.Outcome(ctx, s.Receipt)
+				l.note(ctx, Outcomes, failure)
+			}
+			if !known {
+				return errors.New(l.Vendor().Title() + "收下了，但查不到有没有送达")
+			}
+			return nil
+		}),
+		Settle: retry.SettleEach(func(ctx context.Context, s Sent, o retry.Outcome) error {
+			return l.settleReceipt(ctx, s, o, dropped[s.Receipt])
+		}),
+	}.Run(ctx)
+	return err
+}
+
+// settleReceipt stores the result of one request. dropped is why the vendor has dropped the message, if it has.
+func (l *Link) settleReceipt(ctx context.Context, s Sent, o retry.Outcome, dropped string) error {
+	if unknown := dropped == l.Vendor().Title()+noMember.reason; unknown || o.Err == nil && dropped == "" {
+		l.logged(ctx, l.Store.NoteWorkplaceMember(ctx, s.User, !unknown))
 	}
-	calls, cancel := context.WithTimeout(ctx, followLimit)
-	defer cancel()
-	var failure error
-	for _, s := range list {
-		known, reason := false, ""
-		if !concernsAll(failure) {
-			known, reason, failure = receipts.Outcome(calls, s.Receipt)
-			l.note(calls, Outcomes, failure)
-		}
-		if unknown := reason == l.Vendor().Title()+noMember.reason; unknown || known && reason == "" {
-			l.logged(ctx, l.Store.NoteWorkplaceMember(ctx, s.User, !unknown))
-		}
-		s.Asked, s.Next = s.Asked+1, time.Time{}
-		switch {
-		case known:
-		case s.Asked < len(askAfter):
-			s.Next = l.Now().Add(askAfter[s.Asked])
-		default:
-			reason = l.Vendor().Title() + "收下了，但查不到有没有送达"
-		}
-		if err := l.Store.SettleReceipt(ctx, s, known && reason != "", reason); err != nil {
-			return err
-		}
+	s.Asked, s.Next = s.Asked+1, o.Next
+	if o.Err != nil && o.Next.IsZero() {
+		return l.Store.SettleReceipt(ctx, s, false, o.Err.Error())
 	}
-	return nil
+	return l.Store.SettleReceipt(ctx, s, o.Err == nil && dropped != "", dropped)
 }

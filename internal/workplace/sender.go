@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/retry"
 )
 
 // Sent is an attempt at a delivery that the vendor has answered.
@@ -45,12 +46,12 @@ func (l *Link) Send(ctx context.Context, parcels []notify.Parcel) []error {
 		switch {
 		case !ok:
 		case failure.Class == Exhausted:
-			stop = &notify.PermanentError{Reason: failure.Reason, Channel: true}
+			stop = &retry.PermanentError{Reason: failure.Reason, Channel: true}
 			errs[i] = stop
 		case failure.Class == NoMember || failure.Class == Refused:
-			errs[i] = &notify.PermanentError{Reason: failure.Reason}
+			errs[i] = &retry.PermanentError{Reason: failure.Reason}
 		default: // retried, so that they go out once the operator has corrected the cause
-			stop = &notify.Postponed{Reason: failure.Error()}
+			stop = &retry.Postponed{Reason: failure.Error()}
 		}
 	}
 	return errs
@@ -66,7 +67,7 @@ func (l *Link) send(ctx context.Context, p notify.Parcel) error {
 			continue
 		}
 		if free := times[limit.Most-1].Add(limit.Within); free.After(l.Now()) {
-			return &notify.Postponed{Until: free, Reason: fmt.Sprintf("%s每人每%s至多收 %d 条，多的会被丢掉，所以稍后再发", l.Vendor().Title(), limit.Title, limit.Most)}
+			return &retry.Postponed{Until: free, Reason: fmt.Sprintf("%s每人每%s至多收 %d 条，多的会被丢掉，所以稍后再发", l.Vendor().Title(), limit.Title, limit.Most)}
 		}
 	}
 	receipt, err := l.App.Send(ctx, p.Choice.Workplace, l.card(p, answered))
@@ -75,7 +76,7 @@ func (l *Link) send(ctx context.Context, p notify.Parcel) error {
 		s := Sent{Delivery: p.ID, N: answered, User: p.Person.User, At: l.Now(), Receipt: receipt}
 		ctx := context.WithoutCancel(ctx)
 		if receipt != "" {
-			s.Next = s.At.Add(askAfter[0])
+			s.Next = s.At.Add(firstAsk)
 		} else {
 			l.logged(ctx, l.Store.NoteWorkplaceMember(ctx, s.User, err == nil))
 		}

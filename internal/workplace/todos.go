@@ -2,10 +2,12 @@ package workplace
 
 import (
 	"context"
+	"errors"
 	"net/url"
 	"time"
 
 	"gongzhi/internal/notify"
+	"gongzhi/internal/retry"
 )
 
 // TodoList is the part of an App that keeps a list of to-dos (待办) for each person.
@@ -43,39 +45,38 @@ type Todo struct {
 	Due  time.Time
 }
 
-const (
-	minRetry = 10 * time.Second
-	maxRetry = 15 * time.Minute
-)
+// todoRetries is the retry policy of the calls for a to-do.
+var todoRetries = retry.Policy{Waits: retry.Doubling(10*time.Second, 15*time.Minute)}
 
+// followTodos brings the to-dos that differ from their tasks in line with them.
 func (l *Link) followTodos(ctx context.Context, vendor TodoList, day string) error {
-	list, err := l.Store.ClaimTodos(ctx, day, l.Now(), l.Now().Add(followLease), followBatch)
-	if err != nil {
-		return err
-	}
-	calls, cancel := context.WithTimeout(ctx, followLimit)
-	defer cancel()
-	var failure error
-	for _, t := range list {
-		switch {
-		case t.Ended && (t.Owner == "" || t.Created && t.Remote == ""): // nothing to close
-			err = l.Store.DeleteTodo(ctx, t.Source)
-		case concernsAll(failure):
-			err = l.settleTodo(ctx, t, failure)
-		default:
-			failure = l.followTodo(calls, vendor, &t)
-			if _, fromVendor := failure.(*Error); failure != nil && !fromVendor {
+	var failure error // of the last call
+	_, err := retry.Loop[Todo]{
+		Policy: todoRetries, Now: l.Now, Timeout: followLimit,
+		Claim: func(ctx context.Context, now, until time.Time) ([]Todo, error) {
+			return l.Store.ClaimTodos(ctx, day, now, until, followBatch)
+		},
+		History: func(t Todo) retry.History { return retry.History{Failures: t.Failures} },
+		Send: retry.SendEach(func(ctx context.Context, t *Todo) error {
+			if t.Ended && (t.Owner == "" || t.Created && t.Remote == "") { // nothing to close
+				return nil
+			}
+			if concernsAll(failure) {
 				return failure
 			}
-			l.note(calls, Todos, failure)
-			err = l.settleTodo(ctx, t, failure)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
+			failure = l.followTodo(ctx, vendor, t)
+			if !isStoreError(failure) {
+				l.note(ctx, Todos, failure)
+			}
+			return failure
+		}),
+		Settle: retry.SettleEach(l.settleTodo),
+	}.Run(ctx)
+	return err
 }
+
+// isStoreError reports whether followTodo has failed in the database, not at the vendor.
+func isStoreError(err error) bool { return err != nil && !errors.As(err, new(*Error)) }
 
 // followTodo makes the calls that one to-do needs.
 func (l *Link) followTodo(ctx context.Context, vendor TodoList, t *Todo) (err error) {
@@ -115,17 +116,18 @@ func (l *Link) followTodo(ctx context.Context, vendor TodoList, t *Todo) (err er
 // maxRefusals is how often the vendor may refuse to close a to-do, as it does for somebody who has left. That takes about a day.
 const maxRefusals = 100
 
-func (l *Link) settleTodo(ctx context.Context, t Todo, failure error) error {
-	switch class := ClassOf(failure); {
-	case failure == nil && t.Ended,
-		failure != nil && class == NoMember, // the message to that account fails too, and is reported
-		failure != nil && class == Refused && t.Ended && t.Failures >= maxRefusals:
+func (l *Link) settleTodo(ctx context.Context, t Todo, o retry.Outcome) error {
+	switch class := ClassOf(o.Err); {
+	case isStoreError(o.Err):
+		return o.Err
+	case o.Err == nil && t.Ended,
+		class == NoMember, // the message to that account fails too, and is reported
+		class == Refused && t.Ended && t.Failures >= maxRefusals:
 		return l.Store.DeleteTodo(ctx, t.Source)
-	case failure == nil:
-		t.Failures, t.Reason, t.Next = 0, "", l.Now()
+	case o.Err == nil:
+		t.Failures, t.Reason, t.Next = 0, "", o.At
 	default:
-		t.Reason, t.Next = failure.Error(), l.Now().Add(min(minRetry<<min(t.Failures, 10), maxRetry))
-		t.Failures++
+		t.Failures, t.Reason, t.Next = o.Failures, o.Err.Error(), o.Next
 	}
 	return l.Store.SaveTodo(ctx, t)
 }

@@ -8,6 +8,7 @@ import (
 	"unicode"
 
 	"gongzhi/internal/notify"
+	"gongzhi/internal/retry"
 )
 
 // What is wrong with the robot itself: no repetition mends it, its owner has to.
@@ -61,7 +62,7 @@ func accepted(form notify.Form, text []byte) error {
 			words += "，原话「" + w + "」"
 		}
 		if why := permanent[form][*a.code]; why != "" {
-			return &notify.PermanentError{Reason: "机器人拒绝了：" + why + "（" + words + "）"}
+			return &retry.PermanentError{Reason: "机器人拒绝了：" + why + "（" + words + "）"}
 		}
 		return errors.New("机器人拒绝了（" + words + "）")
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/wneessen/go-mail"
 
 	"gongzhi/internal/notify"
+	"gongzhi/internal/retry"
 )
 
 const mailTimeout = 20 * time.Second
@@ -131,7 +132,7 @@ func (m *Mail) Send(ctx context.Context, parcels []notify.Parcel) []error {
 			down = errors.New("发送超时")
 			fallthrough
 		case down != nil:
-			errs[i] = &notify.Postponed{Reason: down.Error()}
+			errs[i] = &retry.Postponed{Reason: down.Error()}
 		default:
 			var again bool
 			if errs[i], again = m.one(ctx, l, p); again {
@@ -185,7 +186,7 @@ func (m *Mail) one(ctx context.Context, l *session, p notify.Parcel) (err error,
 		l.drop()
 	}
 	if code >= 500 {
-		return &notify.PermanentError{Reason: fmt.Sprintf("邮件服务器拒收（%d）", code)}, false
+		return &retry.PermanentError{Reason: fmt.Sprintf("邮件服务器拒收（%d）", code)}, false
 	}
 	return fmt.Errorf("邮件服务器暂不接收（%d）", code), false
 }
@@ -210,10 +211,10 @@ func endedBefore(err error) bool {
 func (m *Mail) message(p notify.Parcel) (*mail.Msg, error) {
 	msg := mail.NewMsg()
 	if err := msg.FromFormat(m.from.Name, m.from.Address); err != nil {
-		return nil, &notify.PermanentError{Reason: "发件人地址无效"}
+		return nil, &retry.PermanentError{Reason: "发件人地址无效"}
 	}
 	if err := msg.To(p.Choice.Address); err != nil {
-		return nil, &notify.PermanentError{Reason: "邮件地址无效"}
+		return nil, &retry.PermanentError{Reason: "邮件地址无效"}
 	}
 	msg.Subject(p.Subject)
 	msg.SetMessageIDWithValue(p.ID + "@" + m.domain)

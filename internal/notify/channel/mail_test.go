@@ -23,6 +23,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/notify"
+	"gongzhi/internal/retry"
 )
 
 // post is a mail server in this process.
@@ -146,7 +147,7 @@ func TestMail(t *testing.T) {
 		mailTo("li@example.cn", "a1"), mailTo("gone@example.cn", "a2"), mailTo("full@example.cn", "a3"), mailTo("wang@example.cn", "a4"),
 	})
 	require.NoError(t, errs[0])
-	var permanent *notify.PermanentError
+	var permanent *retry.PermanentError
 	require.ErrorAs(t, errs[1], &permanent)
 	require.Equal(t, "邮件服务器拒收（550）", permanent.Reason)
 	require.EqualError(t, errs[2], "邮件服务器暂不接收（452）")
@@ -199,9 +200,9 @@ func TestMailTrouble(t *testing.T) {
 	} {
 		errs := p.channel(t, c.change).Send(t.Context(), []notify.Parcel{mailTo("li@example.cn", "a1"), mailTo("li@example.cn", "a2")})
 		require.ErrorContains(t, errs[0], c.want, name)
-		var permanent *notify.PermanentError
+		var permanent *retry.PermanentError
 		require.False(t, errors.As(errs[0], &permanent), name)
-		var postponed *notify.Postponed
+		var postponed *retry.Postponed
 		require.ErrorAs(t, errs[1], &postponed, name)
 	}
 	require.Empty(t, p.mails)
@@ -244,10 +245,10 @@ func TestMailThatComesTooFast(t *testing.T) {
 	p.refuse["li@example.cn"] = &smtp.SMTPError{Code: 550, Message: "Sender frequency limited"}
 	errs := p.channel(t, func(c *MailConfig) { c.Hello = "out.example.cn" }).
 		Send(t.Context(), []notify.Parcel{mailTo("gone@example.cn", "1"), mailTo("li@example.cn", "2"), mailTo("wang@example.cn", "3")})
-	require.ErrorAs(t, errs[0], new(*notify.PermanentError))
+	require.ErrorAs(t, errs[0], new(*retry.PermanentError))
 	require.ErrorContains(t, errs[1], "频率")
-	require.NotErrorAs(t, errs[1], new(*notify.PermanentError))
-	require.ErrorAs(t, errs[2], new(*notify.Postponed), "the rest waits")
+	require.NotErrorAs(t, errs[1], new(*retry.PermanentError))
+	require.ErrorAs(t, errs[2], new(*retry.Postponed), "the rest waits")
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	require.Equal(t, "out.example.cn", p.hello)

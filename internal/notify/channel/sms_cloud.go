@@ -17,6 +17,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/netfault"
 	"gongzhi/internal/record"
+	"gongzhi/internal/retry"
 )
 
 // CloudSMSConfig is an account at an SMS provider.
@@ -139,7 +140,7 @@ func (s *CloudSMS) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	for i, p := range parcels {
 		deadline, limited := ctx.Deadline()
 		if rest == nil && (ctx.Err() != nil || i > 0 && limited && time.Until(deadline) < s.client.Timeout) { //gongzhi:wallclock a context's deadline is real time
-			rest = &notify.Postponed{Reason: "这一批短信太多，稍后接着发"}
+			rest = &retry.Postponed{Reason: "这一批短信太多，稍后接着发"}
 		}
 		errs[i] = rest
 		if rest == nil {
@@ -156,20 +157,20 @@ var providerCode = regexp.MustCompile(`^[A-Za-z0-9_.:-]{1,64}$`)
 func (s *CloudSMS) send(ctx context.Context, p notify.Parcel) (own, rest error) {
 	mobiles := record.Mobiles(p.Choice.Phone)
 	if len(mobiles) == 0 {
-		return &notify.PermanentError{Reason: "不是中国大陆的手机号，" + s.title + "不能发"}, nil
+		return &retry.PermanentError{Reason: "不是中国大陆的手机号，" + s.title + "不能发"}, nil
 	}
 	var connected atomic.Bool
 	r, err := s.provider.request(httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { connected.Store(true) }}), mobiles[0], p)
 	if err != nil {
-		return &notify.PermanentError{Reason: "短信写不出来"}, nil
+		return &retry.PermanentError{Reason: "短信写不出来"}, nil
 	}
 	answer, err := s.client.Do(r)
 	if err != nil && !connected.Load() {
 		err = s.unreachable(err)
-		if errors.As(err, new(*notify.PermanentError)) {
+		if errors.As(err, new(*retry.PermanentError)) {
 			return err, err
 		}
-		return err, &notify.Postponed{Reason: err.Error()}
+		return err, &retry.Postponed{Reason: err.Error()}
 	}
 	if err != nil {
 		return s.unknown("没有回答")
@@ -192,10 +193,10 @@ func (s *CloudSMS) send(ctx context.Context, p notify.Parcel) (own, rest error) 
 		return s.unknown("的回答读不懂")
 	}
 	reason := fmt.Sprintf("%s拒绝了：%s（%s）", s.title, known.why, code)
-	own = &notify.PermanentError{Reason: reason, Channel: known.reach != thisNumber}
+	own = &retry.PermanentError{Reason: reason, Channel: known.reach != thisNumber}
 	switch known.reach {
 	case thisMoment:
-		return errors.New(reason), &notify.Postponed{Reason: reason}
+		return errors.New(reason), &retry.Postponed{Reason: reason}
 	case everything:
 		return own, own
 	}
@@ -204,13 +205,13 @@ func (s *CloudSMS) send(ctx context.Context, p notify.Parcel) (own, rest error) 
 
 // unknown is the outcome of a request that may have been accepted.
 func (s *CloudSMS) unknown(what string) (own, rest error) {
-	return &notify.PermanentError{Reason: s.title + what + "，不知道短信发出没有；为免重复，不自动重发", Channel: true}, &notify.Postponed{Reason: s.title + what}
+	return &retry.PermanentError{Reason: s.title + what + "，不知道短信发出没有；为免重复，不自动重发", Channel: true}, &retry.Postponed{Reason: s.title + what}
 }
 
 // unreachable says why no connection was made. The error itself has the request's address, with the recipient in it.
 func (s *CloudSMS) unreachable(err error) error {
 	if errors.Is(err, errInner) {
-		return &notify.PermanentError{Reason: s.title + "的地址属于内部网络，请把它的网段写进 GONGZHI_WEBHOOK_HOSTS", Channel: true}
+		return &retry.PermanentError{Reason: s.title + "的地址属于内部网络，请把它的网段写进 GONGZHI_WEBHOOK_HOSTS", Channel: true}
 	}
 	if cause := netfault.Of(err); cause != "" {
 		return fmt.Errorf("连不上%s：%s", s.title, cause)

@@ -18,6 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/notify"
+	"gongzhi/internal/retry"
 )
 
 // The worked example of https://help.aliyun.com/document_detail/2593177.html. No request is sent.
@@ -113,11 +114,11 @@ func sendThree(t *testing.T, c CloudSMSConfig, hosts string) (outcomes []string,
 	}
 	for _, err := range s.Send(t.Context(), parcels) {
 		require.NotRegexp(t, smsSecret+"|1380000000", fmt.Sprint(err))
-		outcome, permanent := "retry", (*notify.PermanentError)(nil)
+		outcome, permanent := "retry", (*retry.PermanentError)(nil)
 		switch {
 		case err == nil:
 			outcome = "sent"
-		case errors.As(err, new(*notify.Postponed)):
+		case errors.As(err, new(*retry.Postponed)):
 			outcome = "later"
 		case errors.As(err, &permanent):
 			outcome = map[bool]string{true: "channel", false: "person"}[permanent.Channel]

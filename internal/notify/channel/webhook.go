@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"gongzhi/internal/notify"
+	"gongzhi/internal/retry"
 )
 
 const (
@@ -68,27 +69,27 @@ func (w *Webhook) Send(ctx context.Context, parcels []notify.Parcel) []error {
 		if down == nil {
 			errs[i] = w.post(ctx, p)
 			w.wait(ctx, p.Choice.Form.Pause())
-			var permanent *notify.PermanentError
+			var permanent *retry.PermanentError
 			if errs[i] != nil && !errors.As(errs[i], &permanent) {
 				down = errs[i]
 			}
 			continue
 		}
-		errs[i] = &notify.Postponed{Reason: down.Error()}
+		errs[i] = &retry.Postponed{Reason: down.Error()}
 	}
 	return errs
 }
 
 func (w *Webhook) post(ctx context.Context, p notify.Parcel) error {
 	if p.Choice.Lost {
-		return &notify.PermanentError{Reason: "机器人的地址和密钥已不能读取，请本人在「通知设置」里重新填写"}
+		return &retry.PermanentError{Reason: "机器人的地址和密钥已不能读取，请本人在「通知设置」里重新填写"}
 	}
 	u, err := url.Parse(p.Choice.URL)
 	if err != nil {
-		return &notify.PermanentError{Reason: "机器人地址无效"}
+		return &retry.PermanentError{Reason: "机器人地址无效"}
 	}
 	if err := w.allowed.check(u); err != nil {
-		return &notify.PermanentError{Reason: "机器人地址被拒绝，" + err.Error()}
+		return &retry.PermanentError{Reason: "机器人地址被拒绝，" + err.Error()}
 	}
 	r, err := w.request(ctx, u, p)
 	if err != nil {
@@ -102,14 +103,14 @@ func (w *Webhook) post(ctx context.Context, p notify.Parcel) error {
 	text, err := io.ReadAll(io.LimitReader(answer.Body, maxAnswer))
 	switch code := answer.StatusCode; {
 	case code >= 300 && code < 400:
-		return &notify.PermanentError{Reason: fmt.Sprintf("机器人要求转到别处（%d），已拒绝", code)}
+		return &retry.PermanentError{Reason: fmt.Sprintf("机器人要求转到别处（%d），已拒绝", code)}
 	case code == http.StatusRequestTimeout || code == http.StatusTooManyRequests || code >= 500:
 		return fmt.Errorf("机器人回答 %d", code)
 	case code >= 400:
-		if err := accepted(p.Choice.Form, text); errors.As(err, new(*notify.PermanentError)) {
+		if err := accepted(p.Choice.Form, text); errors.As(err, new(*retry.PermanentError)) {
 			return err // it says more than the status
 		}
-		return &notify.PermanentError{Reason: fmt.Sprintf("机器人回答 %d", code)}
+		return &retry.PermanentError{Reason: fmt.Sprintf("机器人回答 %d", code)}
 	case err != nil:
 		return reasonOf(err)
 	}
@@ -153,7 +154,7 @@ func (w *Webhook) request(ctx context.Context, u *url.URL, p notify.Parcel) (*ht
 	}
 	r, err := http.NewRequestWithContext(ctx, http.MethodPost, target.String(), bytes.NewReader(body))
 	if err != nil {
-		return nil, &notify.PermanentError{Reason: "机器人地址无效"}
+		return nil, &retry.PermanentError{Reason: "机器人地址无效"}
 	}
 	r.Header.Set("Content-Type", "application/json; charset=utf-8")
 	r.Header.Set("User-Agent", "gongzhi")
@@ -201,7 +202,7 @@ func reasonOf(err error) error {
 	)
 	switch {
 	case errors.Is(err, errInner):
-		return &notify.PermanentError{Reason: "机器人" + errInner.Error()}
+		return &retry.PermanentError{Reason: "机器人" + errInner.Error()}
 	case errors.As(err, &timeout) && timeout.Timeout():
 		return errors.New("机器人在 5 秒内没有回答")
 	case errors.As(err, &dns):

@@ -24,6 +24,7 @@ import (
 	"golang.org/x/net/dns/dnsmessage"
 
 	"gongzhi/internal/notify"
+	"gongzhi/internal/retry"
 )
 
 var stamp = time.Date(2026, 9, 7, 9, 0, 0, 0, time.UTC)
@@ -165,7 +166,7 @@ func TestWebhookAnswers(t *testing.T) {
 		address, got := robot(t, c.status, c.answer)
 		err := open(t, address).Send(t.Context(), []notify.Parcel{parcel(address, c.form)})[0]
 		require.ErrorContains(t, err, c.want, name)
-		var permanent *notify.PermanentError
+		var permanent *retry.PermanentError
 		require.Equal(t, c.permanent, errors.As(err, &permanent), name)
 		require.NotContains(t, err.Error(), "key=")
 		require.Len(t, got(), 1, name)
@@ -178,7 +179,7 @@ func TestWebhookDown(t *testing.T) {
 	address, got := robot(t, 500, "")
 	errs := open(t, address).Send(t.Context(), []notify.Parcel{parcel(address, notify.Plain), parcel(address, notify.Plain), parcel(address, notify.Plain)})
 	require.Len(t, got(), 1)
-	var postponed *notify.Postponed
+	var postponed *retry.Postponed
 	require.False(t, errors.As(errs[0], &postponed))
 	require.ErrorAs(t, errs[1], &postponed)
 	require.ErrorAs(t, errs[2], &postponed)
@@ -229,7 +230,7 @@ func TestWebhookInner(t *testing.T) {
 		a, err := ParseAllowed(host)
 		require.NoError(t, err)
 		err = NewWebhook(a, time.Now).Send(t.Context(), []notify.Parcel{parcel(host, notify.Plain)})[0]
-		var permanent *notify.PermanentError
+		var permanent *retry.PermanentError
 		require.ErrorAs(t, err, &permanent)
 		require.Contains(t, permanent.Reason, "内部网络")
 	}

@@ -2,8 +2,10 @@ package ballot
 
 import (
 	"context"
-	"fmt"
+	"slices"
 	"time"
+
+	"gongzhi/internal/retry"
 )
 
 // Witness is an outside party that keeps the checkpoints of votes (见证人). With a checkpoint it can later prove that
@@ -44,66 +46,80 @@ type Courier struct {
 	Now       func() time.Time // of the machine
 }
 
-// Retries use exponential backoff between these delays, and continue until the vote is final.
-const (
-	minSendBackoff = time.Minute
-	maxSendBackoff = time.Hour
-	sendTimeout    = 30 * time.Second // for one attempt
-)
+// witnessRetries is the retry policy of checkpoints. Attempts continue until the vote is final.
+var witnessRetries = retry.Policy{Waits: retry.Doubling(time.Minute, time.Hour)}
+
+// sendTimeout bounds one attempt.
+const sendTimeout = 30 * time.Second
+
+// sending is a claimed delivery of a checkpoint, with the state of its witness before the attempt.
+type sending struct {
+	to         Witness
+	before     Sent
+	checkpoint Checkpoint
+}
 
 // SendDue sends every witness the checkpoints that are due. It returns the errors of the store; failed deliveries are stored.
 func (c Courier) SendDue(ctx context.Context) error {
 	return forEachPoll(ctx, c.Store.WitnessedPolls, c.sendPoll)
 }
 
+// sendPoll sends the last checkpoint of one poll to the witnesses for whom it is due.
 func (c Courier) sendPoll(ctx context.Context, number string) error {
+	_, err := retry.Loop[sending]{
+		Policy: witnessRetries, Now: c.Now, Timeout: sendTimeout,
+		Claim: func(ctx context.Context, now, until time.Time) ([]sending, error) {
+			return c.claim(ctx, number, now, until)
+		},
+		History:     func(s sending) retry.History { return retry.History{Failures: s.before.Failures} },
+		Destination: func(s sending) string { return s.to.Name },
+		Send:        retry.SendEach(func(ctx context.Context, s *sending) error { return s.to.Send(ctx, number, s.checkpoint) }),
+		Settle: retry.SettleEach(func(ctx context.Context, s sending, o retry.Outcome) error {
+			return c.Store.SaveSending(ctx, number, s.stateAfter(o))
+		}),
+	}.Run(ctx)
+	return err
+}
+
+// claim leases the deliveries of a poll's last checkpoint that are due.
+func (c Courier) claim(ctx context.Context, number string, now, until time.Time) (due []sending, _ error) {
 	poll, err := c.Store.Poll(ctx, number)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	last, err := c.Store.LastCheckpoints(ctx, number, 1)
 	if err != nil || len(last) == 0 {
-		return err
+		return nil, err
 	}
 	sendings, err := c.Store.Sendings(ctx, number)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	for _, w := range c.Witnesses {
 		s := Sent{Witness: w.Name}
-		for _, known := range sendings {
-			if known.Witness == w.Name {
-				s = known
-			}
+		if i := slices.IndexFunc(sendings, func(known Sent) bool { return known.Witness == w.Name }); i >= 0 {
+			s = sendings[i]
 		}
 		atOnce := !poll.TakesSheets() && s.Failures == 0
-		if s.At != nil && s.Size == last[0].Size || c.Now().Before(s.Next) && !atOnce {
+		if s.At != nil && s.Size == last[0].Size || now.Before(s.Next) && !atOnce {
 			continue
 		}
-		claimed, err := c.Store.ClaimSending(ctx, number, s, c.Now().Add(2*sendTimeout))
+		claimed, err := c.Store.ClaimSending(ctx, number, s, until)
 		if err != nil {
-			return err
+			return nil, err
 		}
-		if !claimed {
-			continue
-		}
-		if err := c.Store.SaveSending(ctx, number, c.send(ctx, w, number, s, last[0])); err != nil {
-			return fmt.Errorf("what %s has: %w", w.Name, err)
+		if claimed {
+			due = append(due, sending{w, s, last[0]})
 		}
 	}
-	return nil
+	return due, nil
 }
 
-// send makes one attempt, and says when the next is due.
-func (c Courier) send(ctx context.Context, w Witness, number string, s Sent, last Checkpoint) Sent {
-	within, cancel := context.WithTimeout(ctx, sendTimeout)
-	defer cancel()
-	err := w.Send(within, number, last)
-	now := c.Now()
-	if err != nil {
-		s.Next = now.Add(min(minSendBackoff<<min(s.Failures, 10), maxSendBackoff))
-		s.Failures, s.Reason = s.Failures+1, err.Error()
-		return s
+// stateAfter returns the state of the witness after an attempt.
+func (s sending) stateAfter(o retry.Outcome) Sent {
+	if o.Err == nil {
+		return Sent{Witness: s.to.Name, Size: s.checkpoint.Size, At: &o.At, Next: o.At.Add(s.to.Every)}
 	}
-	return Sent{Witness: w.Name, Size: last.Size, At: &now, Next: now.Add(w.Every)}
+	s.before.Failures, s.before.Reason, s.before.Next = o.Failures, o.Err.Error(), o.Next
+	return s.before
 }

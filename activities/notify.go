@@ -2,6 +2,7 @@ package activities
 
 import (
 	"context"
+	"fmt"
 	"net/url"
 	"slices"
 	"sort"
@@ -24,10 +25,11 @@ type Outbox interface {
 
 // Notifier holds the dependencies of the notification activities. It has no loop of its own: a Temporal schedule runs them.
 type Notifier struct {
-	Outbox  Outbox
-	Senders map[notify.Channel]notify.Sender // of the channels that are set up
-	Now     func() time.Time                 // engine time
-	Clock   func() procedure.Clock
+	Outbox   Outbox
+	Senders  map[notify.Channel]notify.Sender // of the channels that are set up
+	External notify.Sender                    // of the messages to people without an account
+	Now      func() time.Time                 // engine time
+	Clock    func() procedure.Clock
 	// PublicURL is the base of links in messages; if it is empty they have no link.
 	PublicURL      string
 	MailsPerMinute int // 0: unlimited
@@ -113,9 +115,9 @@ func untilWorkerStops(ctx context.Context) (context.Context, context.CancelFunc)
 // whyUnsendable returns why a delivery cannot be sent any more, or "": its channel or its address was removed after it was queued.
 func (p *Notifier) whyUnsendable(d notify.Delivery) string {
 	switch {
-	case p.Senders[d.Channel] == nil:
+	case p.senderOf(d) == nil:
 		return notify.Unconfigured(d.Channel)
-	case d.Channel != notify.Webhook && !d.Choice.Addressed(d.Channel):
+	case d.Kind != notify.ToExternal && d.Channel != notify.Webhook && !d.Choice.Addressed(d.Channel):
 		return "没有" + d.Channel.AddressTitle()
 	}
 	return ""
@@ -126,11 +128,19 @@ func (p *Notifier) destination(d notify.Delivery) string {
 	if why := p.whyUnsendable(d); why != "" {
 		return why
 	}
-	return string(d.Channel) + " " + p.Senders[d.Channel].Station(p.parcel(d))
+	return fmt.Sprint(d.Channel, d.Kind == notify.ToExternal, p.senderOf(d).Station(p.parcel(d)))
+}
+
+func (p *Notifier) senderOf(d notify.Delivery) notify.Sender {
+	if d.Kind == notify.ToExternal {
+		return p.External
+	}
+	return p.Senders[d.Channel]
 }
 
 func (p *Notifier) parcel(d notify.Delivery) notify.Parcel {
-	parcel := notify.Parcel{ID: d.ID, Letter: d.Letter, Person: d.Person, Kind: d.Kind, Case: d.Case, Task: d.Task, At: d.At, Link: p.linkOf(d), Choice: d.Choice}
+	parcel := notify.Parcel{ID: d.ID, Letter: d.Letter, Person: d.Person, Kind: d.Kind, Case: d.Case, Task: d.Task, At: d.At,
+		Link: p.linkOf(d), Choice: d.Choice, External: d.Message.External}
 	if d.Kind.ForResident() {
 		parcel.Link, parcel.Result = "", d.Message.Remark
 	}
@@ -185,7 +195,7 @@ func (p *Notifier) send(ctx context.Context, list []notify.Delivery) []error {
 	for i, d := range list {
 		parcels[i] = p.parcel(d)
 	}
-	sender := p.Senders[channel]
+	sender := p.senderOf(list[0])
 	switch channel {
 	case notify.Webhook:
 		return SendToRobot(ctx, p.Outbox, sender, parcels, p.Now)

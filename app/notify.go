@@ -36,6 +36,15 @@ func (a *App) notifier(cfg config.Config, s *stores.Store, k *clock) (*activitie
 	}, nil
 }
 
+// sendExternal hands a message for somebody without an account to the module that has queued it.
+func (c *services) sendExternal(ctx context.Context, p notify.Parcel) error {
+	send := c.feature(p.External.Module).SendExternal
+	if send == nil {
+		return errMissingFeature()
+	}
+	return send(ctx, p)
+}
+
 // notifying is what the routes of messages stand on.
 func notifying(cfg config.Config, s *stores.Store, log *slog.Logger) (notifyapi.Notifying, error) {
 	senders, allowed, err := cfg.Senders(log)

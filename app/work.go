@@ -47,6 +47,7 @@ func (a *App) work(ctx context.Context, built *services, c clients, hands *worke
 	if built.workplace != nil {
 		notifier.Senders[notify.Workplace] = built.workplace
 	}
+	notifier.External = notify.SenderFunc(built.sendExternal)
 	built.notifier = notifier
 	sdkworker.SetBinaryChecksum(config.Version()) // histories name the release; the SDK would read the whole program for a digest at each start
 	hands.make = func() ([]runner, error) {

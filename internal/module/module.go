@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/domain/document"
 	"gongzhi/internal/jobs"
+	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -39,6 +40,8 @@ type Module struct {
 	Detectors []ops.Detector
 	// Remind queues the reminders that are due. It must be idempotent; an activity of the housekeeping calls it.
 	Remind func(context.Context) error
+	// SendExternal sends one of the messages that the module has queued for people without an account. A worker calls it for each attempt.
+	SendExternal notify.SenderFunc
 	// Abandon cleans up after a case that is closed without its workflow. It is called for cases of every kind.
 	Abandon func(ctx context.Context, number string) error
 

@@ -105,10 +105,10 @@ func (c Choice) Hold(m Message, ch Channel, now time.Time) time.Time {
 	return end
 }
 
-// wakes reports whether a message ignores quiet hours. One about an emergency does. So does an urgent kind, except as an SMS that the
-// person has not asked for: most periods end at midnight.
+// wakes reports whether a message ignores quiet hours. One about an emergency does, and one to somebody without an account. So does an
+// urgent kind, except as an SMS that the person has not asked for: most periods end at midnight.
 func (c Choice) wakes(m Message, ch Channel) bool {
-	return m.Emergency || m.Kind.Urgent() && (ch != SMS || c.Wants(SMS))
+	return m.Emergency || m.Kind == ToExternal || m.Kind.Urgent() && (ch != SMS || c.Wants(SMS))
 }
 
 // quiet reports whether it is quiet at a moment, and until when.

@@ -164,6 +164,7 @@ type Message struct {
 	Except    []string            `json:"except,omitempty"`   // users who are not told, because it reports their own act
 	FiledAs   procedure.Role      `json:"filed_as,omitempty"` // To is the applicant, in this post: once he has left it, its holders are told
 	Lines     []Line              `json:"lines,omitempty"`
+	External  *External           `json:"external,omitempty"`
 	Rest      map[Urgency]int     `json:"rest,omitempty"` // how many lines are not listed
 }
 

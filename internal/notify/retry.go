@@ -37,6 +37,8 @@ func Settle(d Delivery, o retry.Outcome, at time.Time) Result {
 		if end, quiet := d.Choice.quiet(at); quiet && !d.Choice.wakes(Message{Kind: d.Kind, Emergency: d.Message.Emergency}, d.Channel) {
 			r.Held = end
 		}
+	case d.Kind == ToExternal: // no operator could mend or resend it, so it must not count as a failure on the health page
+		r.State = Dropped
 	case isPermanent && permanent.Channel,
 		!isPermanent && d.Channel != Webhook: // one server takes the messages of everybody
 		r.Reason = channelFault + r.Reason

@@ -18,6 +18,8 @@ type Parcel struct {
 	Link   string    // to the case; empty: none
 	Result string    // of a message to a resident: 已办结
 	Choice Choice    // with the recipient's addresses
+	// External is set instead of the letter, the person and the addresses in a parcel of the kind ToExternal.
+	External *External
 }
 
 // ForHolder reports whether a parcel is about a task of its recipient. An escalation goes to a superior.

@@ -46,9 +46,12 @@ func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error
 				return err
 			}
 			for _, m := range messages {
-				if m.Kind.ForResident() {
+				switch {
+				case m.Kind.ForResident():
 					err = s.fanResident(c.TX, &f, m, mobiles[m.Case])
-				} else {
+				case m.Kind == notify.ToExternal:
+					err = f.fanExternal(m)
+				default:
 					err = f.fan(m)
 				}
 				if err != nil {
@@ -182,6 +185,15 @@ func (f *fanOut) fan(m notify.Message) error {
 		}
 	}
 	return nil
+}
+
+// fanExternal makes the delivery of a message to somebody without an account, if he can be reached.
+func (f *fanOut) fanExternal(m notify.Message) error {
+	f.settle(m, 1) // no post is vacant
+	if m.External.Channel == "" {
+		return nil
+	}
+	return f.add(notify.ExternalDelivery(m, f.tick))
 }
 
 func (f *fanOut) add(d notify.Delivery) error {

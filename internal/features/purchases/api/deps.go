@@ -62,9 +62,11 @@ func New(d Deps) *Service {
 	return &Service{Deps: d, aside: func(f func()) { go f() }}
 }
 
+const moduleName = "purchases"
+
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
-	return module.Module{Name: "purchases", Routes: s.routes(), Documents: s.documentSource().Kinds(),
+	return module.Module{Name: moduleName, Routes: s.routes(), SendExternal: s.sendMessage, Documents: s.documentSource().Kinds(),
 		Pages:   []rest.Page{{Name: "supplier", Prefix: suppliersPath, Handler: s.supplierPages()}, {Name: "expert", Prefix: expertsPath, Handler: s.expertPages()}},
 		Schemas: rest.Schemas{Prefixes: map[string]string{rest.PackageOf[contracts.Terms](): "Contract", rest.PackageOf[purchasing.Standings](): "Bid"}},
 		Cases: &cases.Extension{Serves: s.servesPurchase, Blockers: s.ledgerBlockers, Complete: s.completeForm, Detail: s.purchaseDetail, Archive: s.purchaseArchive,
@@ -95,7 +97,7 @@ type Reader interface {
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
 }
 
-// Outbox queues messages to officials. Tell is idempotent by source and holder.
+// Outbox queues messages to officials and suppliers. Tell is idempotent by source and holder.
 type Outbox interface {
 	Tell(ctx context.Context, list []notify.Message) error
 }

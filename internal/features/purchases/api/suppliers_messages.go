@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -10,20 +11,36 @@ import (
 	"time"
 
 	"gongzhi/internal/features/purchases/bidding"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/retry"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
-	"gongzhi/server/auth"
 	"gongzhi/server/rest"
 )
 
-// recentFor is how long after an event its message is sent. It is shorter than the throttle that keeps a message from being sent twice.
-const recentFor = auth.LockFor * 2 / 3
+// recentFor is how long after an event its messages are queued.
+const recentFor = 10 * time.Minute
+
+// messageRef is what the outbox keeps of a message to a supplier. It has no text and no address, and does not tell who takes part in a
+// purchase: that is secret until the offers are opened.
+type messageRef struct {
+	// Case, Seq and Alias name an event and one of its recipients.
+	Case  string `json:"case,omitempty"`
+	Seq   int64  `json:"seq,omitempty"`
+	Alias string `json:"alias,omitempty"`
+	// Reset, Code and Confirmed name the request for a new password, or its confirmation.
+	Reset     string `json:"reset,omitempty"`
+	Code      string `json:"code,omitempty"`
+	Confirmed bool   `json:"confirmed,omitempty"`
+}
+
+var errOutdated = &retry.PermanentError{Reason: "内容已经过时，不再发送"}
 
 // announcedNotices are the kinds of notice of which participants are told: corrections, results and terminations.
 var announcedNotices = []string{"change", "void", "result", "list", "nobody"}
 
-// TellSuppliers sends suppliers a mail or an SMS about recent events in the purchases in which they take part. Each message is tried once
-// and only points to the supplier's pages.
+// TellSuppliers queues a mail or an SMS for suppliers about recent events in the purchases in which they take part. A message only points
+// to the supplier's pages.
 func (s *Service) TellSuppliers(ctx context.Context) error {
 	if s.sendsCodes() == "" {
 		return nil
@@ -50,19 +67,101 @@ func (s *Service) TellSuppliers(ctx context.Context) error {
 }
 
 func (s *Service) tellOfEvent(ctx context.Context, t tenderView, e procedure.Event) error {
-	subject, text, to, err := s.message(ctx, t, e)
+	_, _, to, err := s.message(ctx, t, e)
 	if err != nil || len(to) == 0 {
 		return err
 	}
-	first, err := s.Auth.Throttle(ctx, fmt.Sprintf("message %s %s %d", suppliersPath, t.Number, e.Seq), "", auth.LockFor, 1)
-	if err != nil || !first {
+	key, err := s.Bidding.Key.Of(ctx, t.Number)
+	if err != nil {
 		return err
 	}
 	var failed []error
 	for _, who := range to {
-		failed = append(failed, s.writeTo(ctx, who, subject, "“"+t.Title+"”（"+t.Number+"）"+text+"请登录供应商网页查看。"))
+		failed = append(failed, s.queueMessage(ctx, who, messageRef{Case: t.Number, Seq: e.Seq, Alias: key.MessageAlias(e.Seq, who.ID)}))
 	}
 	return errors.Join(failed...)
+}
+
+// tellOfReset queues the message that officials have requested or confirmed a new password. It also queues one for a credit code without
+// an account, because the time taken must not reveal whether there is one. The reset is already stored, so a failure is only logged.
+func (s *Service) tellOfReset(ctx context.Context, r bidding.Recovery) {
+	who, err := s.resetAccount(ctx, r)
+	if err == nil {
+		err = s.queueMessage(ctx, who, messageRef{Reset: r.ID, Code: r.Code, Confirmed: r.Confirmed})
+	}
+	if err != nil {
+		s.Logger.WarnContext(ctx, "a supplier was not told of a password reset", "error", err)
+	}
+}
+
+// queueMessage adds a message to the outbox, unless it is there already.
+func (s *Service) queueMessage(ctx context.Context, who bidding.Supplier, ref messageRef) error {
+	encoded, err := json.Marshal(ref)
+	if err != nil {
+		return err
+	}
+	way, _ := s.wayTo(who)
+	return s.Outbox.Tell(ctx, []notify.Message{{
+		Source: fmt.Sprintf("supplier.%s%s.%t", ref.Alias, ref.Reset, ref.Confirmed), Kind: notify.ToExternal, At: s.Clock.Now(),
+		External: &notify.External{Module: moduleName, Channel: way, Ref: encoded},
+	}})
+}
+
+// sendMessage implements module.Module.SendExternal.
+func (s *Service) sendMessage(ctx context.Context, p notify.Parcel) error {
+	var ref messageRef
+	if err := json.Unmarshal(p.External.Ref, &ref); err != nil {
+		return err
+	}
+	if ref.Reset != "" {
+		return s.sendResetMessage(ctx, p.ID, ref)
+	}
+	return s.sendEventMessage(ctx, p.ID, ref)
+}
+
+// sendEventMessage sends the message about an event, if it still concerns the supplier.
+func (s *Service) sendEventMessage(ctx context.Context, id string, ref messageRef) error {
+	t, err := s.invited(ctx, ref.Case)
+	if err != nil {
+		return err
+	}
+	events, err := s.Reader.Events(ctx, ref.Case, ref.Seq-1, 1)
+	if err != nil || len(events) == 0 {
+		return cmp.Or[error](err, errOutdated)
+	}
+	subject, text, to, err := s.message(ctx, t, events[0])
+	if err != nil {
+		return err
+	}
+	key, err := s.Bidding.Key.Of(ctx, ref.Case)
+	if err != nil {
+		return err
+	}
+	for _, who := range to {
+		if key.MessageAlias(ref.Seq, who.ID) == ref.Alias {
+			return s.writeTo(ctx, id, who, subject, "“"+t.Title+"”（"+t.Number+"）"+text+"请登录供应商网页查看。")
+		}
+	}
+	return errOutdated
+}
+
+// sendResetMessage tells a supplier what officials have done to its account.
+func (s *Service) sendResetMessage(ctx context.Context, id string, ref messageRef) error {
+	all, err := s.Bidding.Store.Recoveries(ctx, ref.Code)
+	i := slices.IndexFunc(all, func(r bidding.Recovery) bool { return r.ID == ref.Reset })
+	if err != nil || i < 0 {
+		return cmp.Or[error](err, errOutdated)
+	}
+	r := all[i]
+	who, err := s.resetAccount(ctx, r)
+	if err != nil {
+		return err
+	}
+	subject, text := "有人申请重设贵单位的密码", r.UnitName+"的"+r.By.Name+"申请重设贵单位的密码，正在等待复核。"
+	if ref.Confirmed {
+		subject, text = "贵单位的密码已经重设", describeReset(r)+"。原来的密码已经失效。"
+	}
+	return s.writeTo(ctx, id, who, subject, text+"不是贵单位要求的，请在供应商网页点「忘记密码」重新设置，核对递交的文件，并向区里的督查部门反映。")
 }
 
 // message says what suppliers are told of an event, and which of them. Most events have no recipient.

@@ -1,19 +1,83 @@
 package api_test
 
 import (
+	"context"
+	"errors"
 	"net/http"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/activities"
 	purchaseapi "gongzhi/internal/features/purchases/api"
 	"gongzhi/internal/features/purchases/purchasestest"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/retry"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/server/servertest"
 )
+
+// sendQueued does what a worker does with the outbox.
+func sendQueued(m purchasestest.Market) {
+	m.T.Helper()
+	n := activities.Notifier{Outbox: m.Store, Now: m.App.Clock.Engine, Clock: procedure.RealClock}
+	n.External = servertest.FeatureOf[*purchaseapi.Service](m.World).Module().SendExternal
+	_, err := n.FanOutMessages(m.T.Context())
+	require.NoError(m.T, err)
+	_, err = n.SendDeliveries(m.T.Context())
+	require.NoError(m.T, err)
+}
+
+func TestMessageToASupplierIsRetriedAndNamesNobody(t *testing.T) {
+	t.Parallel()
+	m := newMarket(t)
+	sent, service := sendsMail(m), servertest.FeatureOf[*purchaseapi.Service](m.World)
+	firm, form := &purchasestest.Browser{M: m}, purchasestest.Registration(purchasestest.Sunny)
+	form.Set("mail", "cen@example.cn")
+	require.Equal(t, http.StatusSeeOther, firm.Post("/gys/register", form).Code)
+	require.Equal(t, http.StatusSeeOther, firm.Sends("/gys/unit", nil, "授权.txt:授权").Code)
+	require.Equal(t, http.StatusSeeOther, firm.Offers("912000", "送餐").Code)
+	var failure error
+	service.Post = func(_ context.Context, _ notify.Channel, p notify.Parcel) error {
+		*sent = append(*sent, p)
+		return failure
+	}
+	correct := func() {
+		m.AppendEvents(purchasestest.Bought, procedure.NewEvent(procedure.NoticePosted, m.App.Clock.Now(), procedure.SystemEngine, "", procedure.Posted{What: "change"}))
+		m.Touch(purchasestest.Bought)
+		require.NoError(t, service.TellSuppliers(t.Context()))
+		sendQueued(m)
+	}
+	count := func(condition string) int {
+		return m.Number("SELECT count(*) FROM deliveries WHERE kind = 'external' AND " + condition)
+	}
+
+	failure = errors.New("连接不上")
+	correct()
+	require.Equal(t, 1, count("state = 'queued'"))
+	failure = nil
+	m.After(10 * time.Second)
+	sendQueued(m)
+	require.Equal(t, 1, count("state = 'sent' AND attempts = 2"))
+	require.Len(t, *sent, 2)
+	require.Equal(t, (*sent)[0].ID, (*sent)[1].ID)
+	require.Equal(t, "cen@example.cn", (*sent)[1].Choice.Address)
+
+	who, _, err := service.Bidding.Store.Supplier(t.Context(), purchasestest.Sunny)
+	require.NoError(t, err)
+	for _, secret := range []string{who.ID, who.Code, who.Name, who.Contact, who.Phone, who.Mail, "有更正"} {
+		for _, table := range []string{"outbox", "deliveries"} {
+			require.Zero(t, m.Number("SELECT count(*) FROM "+table+" WHERE body LIKE '%external%' AND source || user_id || body LIKE '%"+secret+"%'"), secret)
+		}
+	}
+	require.Zero(t, count("case_number <> ''"), "the case's page would show who has made an offer")
+
+	failure = &retry.PermanentError{Reason: "邮件地址无效"}
+	correct()
+	require.Equal(t, 1, count("state = 'dropped'"), "a supplier's wrong address does not degrade the system's health")
+}
 
 func TestSuppliersAreToldOnce(t *testing.T) {
 	t.Parallel()
@@ -36,6 +100,7 @@ func TestSuppliersAreToldOnce(t *testing.T) {
 		m.Touch(purchasestest.Bought)
 		for range 2 {
 			require.NoError(t, service.TellSuppliers(t.Context()))
+			sendQueued(m)
 		}
 		for _, p := range *sent {
 			phones = append(phones, p.Choice.Phone)

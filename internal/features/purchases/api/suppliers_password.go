@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/retry"
 	"gongzhi/procedure"
 	"gongzhi/server/auth"
 	"gongzhi/server/rest"
@@ -125,7 +126,8 @@ func (s *Service) reachSupplier(ctx context.Context, code string) error {
 	if err := s.Bidding.Store.SaveReset(ctx, who.ID, bidding.Reset{Code: hash, Until: s.Clock.Engine().Add(sentFor)}); err != nil {
 		return err
 	}
-	return s.writeTo(ctx, who, "设置新密码",
+	// Only the hash of a code is stored, so this message cannot wait in the outbox. The supplier can ask for another.
+	return s.writeTo(ctx, rand.Text(), who, "设置新密码",
 		"重设码 "+spokenCode(secret)+"，15 分钟内有效，用来设置“政府购买服务·供应商”网页的新密码。不是您申请的，请不要告诉任何人。")
 }
 
@@ -140,31 +142,14 @@ func (s *Service) wayTo(who bidding.Supplier) (notify.Channel, notify.Choice) {
 	return "", notify.Choice{}
 }
 
-// writeTo sends a supplier a message, if it can be reached.
-func (s *Service) writeTo(ctx context.Context, who bidding.Supplier, subject, text string) error {
+// writeTo makes one attempt to send a supplier a message. A repeated attempt has the same id.
+func (s *Service) writeTo(ctx context.Context, id string, who bidding.Supplier, subject, text string) error {
 	way, choice := s.wayTo(who)
 	if way == "" {
-		return nil
+		return &retry.PermanentError{Reason: "没有能用的邮箱或者手机号"}
 	}
-	return s.Post(ctx, way, notify.Parcel{ID: rand.Text(), At: s.Clock.Now(), Person: notify.Person{Name: who.Contact}, Choice: choice,
+	return s.Post(ctx, way, notify.Parcel{ID: id, At: s.Clock.Now(), Person: notify.Person{Name: who.Contact}, Choice: choice,
 		Letter: notify.Letter{Subject: "供应商网页：" + subject, Text: text}})
-}
-
-// tellSupplier tells the supplier with a credit code, if there is one, what officials did to its account. It does so
-// after the response, whose timing must not reveal whether the account exists.
-func (s *Service) tellSupplier(ctx context.Context, code, subject, text string) {
-	ctx = context.WithoutCancel(ctx)
-	s.aside(func() {
-		ctx, cancel := context.WithTimeout(ctx, rest.RequestTimeout)
-		defer cancel()
-		who, _, err := s.Bidding.Store.Supplier(ctx, code)
-		if err == nil {
-			err = s.writeTo(ctx, who, subject, text+"不是贵单位要求的，请在供应商网页点「忘记密码」重新设置，核对递交的文件，并向区里的督查部门反映。")
-		}
-		if err != nil && procedure.AsError(err) == nil {
-			s.Logger.WarnContext(ctx, "a supplier was not told of a password reset", "error", err)
-		}
-	})
 }
 
 // mobile is a number that gets text messages; empty: it is none.

@@ -119,7 +119,7 @@ func (s *Service) requestReset(ctx context.Context, by procedure.Actor, code str
 	if err := s.Bidding.Store.RequestRecovery(ctx, r); err != nil {
 		return nil, err
 	}
-	s.tellSupplier(ctx, code, "有人申请重设贵单位的密码", r.UnitName+"的"+by.Name+"申请重设贵单位的密码，正在等待复核。")
+	s.tellOfReset(ctx, r)
 	return rest.Answer(ResetCode{Code: spokenCode(secret), Until: r.At.Add(givenFor), ID: r.ID, Pending: true}), s.askForDecision(ctx, r, units[by.Unit].District, known)
 }
 
@@ -258,7 +258,7 @@ func (s *Service) decideReset(ctx context.Context, in *rest.IDBody[SupplierReset
 		return nil, err
 	}
 	if r.Confirmed {
-		s.tellSupplier(ctx, r.Code, "贵单位的密码已经重设", describeReset(r)+"。原来的密码已经失效。")
+		s.tellOfReset(ctx, r)
 	}
 	return rest.ReplyOf(s.viewReset(ctx, r))
 }

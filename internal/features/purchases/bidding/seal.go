@@ -41,6 +41,12 @@ func (k Key) name(r Round, who string) string {
 	return hex.EncodeToString(name[:16])
 }
 
+// MessageAlias stands for a supplier in the message about one event. It cannot be joined with an offer or with another message.
+func (k Key) MessageAlias(seq int64, supplier string) string {
+	alias := seal.Key(k).For(fmt.Sprintf("message %d %q", seq, supplier))
+	return hex.EncodeToString(alias[:16])
+}
+
 // lock is that of a round.
 func (k Key) lock(r Round) seal.Lock { return k.derive(r, "seal", "").Lock() }
 

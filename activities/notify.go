@@ -11,7 +11,7 @@ import (
 	"go.temporal.io/sdk/activity"
 
 	"gongzhi/internal/notify"
-	"gongzhi/internal/retry"
+	"gongzhi/internal/platform/retry"
 	"gongzhi/procedure"
 )
 

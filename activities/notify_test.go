@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/notify"
-	"gongzhi/internal/retry"
+	"gongzhi/internal/platform/retry"
 	"gongzhi/procedure"
 )
 

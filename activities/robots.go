@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"gongzhi/internal/notify"
-	"gongzhi/internal/retry"
+	"gongzhi/internal/platform/retry"
 )
 
 // Robots stores the rate limit and the last error of each chat robot (机器人).

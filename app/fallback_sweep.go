@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/internal/jobs"
 	"gongzhi/internal/ops"
+	"gongzhi/internal/platform/panics"
 	"gongzhi/server/opsapi"
 )
 
@@ -128,7 +129,7 @@ func (l *fallbackSweep) look(ctx context.Context) error {
 	l.wait.Go(func() {
 		l.mu.Lock()
 		defer l.mu.Unlock()
-		done <- errors.Join(l.ctx.Err(), jobs.Recover(func() error { return l.run(l.ctx) }))
+		done <- errors.Join(l.ctx.Err(), panics.Catch(func() error { return l.run(l.ctx) }))
 	})
 	select {
 	case err := <-done:

@@ -14,7 +14,7 @@ import (
 	"gongzhi/activities"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
-	"gongzhi/internal/retry"
+	"gongzhi/internal/platform/retry"
 	"gongzhi/server/notifyapi"
 	"gongzhi/store/stores"
 )

@@ -11,8 +11,8 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
+	"gongzhi/internal/platform/retry"
 	"gongzhi/internal/record"
-	"gongzhi/internal/retry"
 	"gongzhi/procedure"
 	"gongzhi/server"
 )

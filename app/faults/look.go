@@ -8,7 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
-	"gongzhi/internal/retry"
+	"gongzhi/internal/platform/retry"
 )
 
 // Detectors lets one detector fail.

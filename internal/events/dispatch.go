@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/jobs"
+	"gongzhi/internal/platform/panics"
+	"gongzhi/internal/platform/retry"
 	"gongzhi/internal/record"
-	"gongzhi/internal/retry"
 	"gongzhi/procedure"
 )
 
@@ -55,7 +55,7 @@ func (d *Dispatcher) Dispatch(ctx context.Context) error {
 		}
 		d.running.Go(func() {
 			defer d.serving.Delete(sub.ID)
-			err := jobs.Recover(func() error { return d.serve(ctx, sub) })
+			err := panics.Catch(func() error { return d.serve(ctx, sub) })
 			if err != nil && ctx.Err() == nil && procedure.AsError(err) == nil { // a refusal: the subscription has just been deleted
 				d.Logger.WarnContext(ctx, "events are not pushed yet", "error", err)
 			}

@@ -11,9 +11,9 @@ import (
 
 	"gongzhi/internal/notify/channel"
 	"gongzhi/internal/platform/netfault"
+	"gongzhi/internal/platform/retry"
 	"gongzhi/internal/platform/webhook"
 	"gongzhi/internal/record"
-	"gongzhi/internal/retry"
 )
 
 const (

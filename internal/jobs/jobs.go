@@ -6,12 +6,12 @@ package jobs
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"log/slog"
-	"runtime/debug"
 	"slices"
 	"sync"
 	"time"
+
+	"gongzhi/internal/platform/panics"
 )
 
 // Job is work that a process repeats. The runs of one job never overlap.
@@ -103,7 +103,7 @@ func (r *Runner) runOnce(ctx context.Context, s *state) {
 	s.runningSince = r.Now()
 	r.mu.Unlock()
 
-	err := Recover(func() error { return s.Run(ctx) })
+	err := panics.Catch(func() error { return s.Run(ctx) })
 
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -140,16 +140,6 @@ func (r *Runner) Statuses() []Status {
 		}
 	}
 	return list
-}
-
-// Recover calls work, and returns its panic as an error with the stack. A job wraps the goroutines that it starts in it.
-func Recover(work func() error) (err error) {
-	defer func() {
-		if p := recover(); p != nil {
-			err = fmt.Errorf("panic: %v\n%s", p, debug.Stack())
-		}
-	}()
-	return work()
 }
 
 // Repeat calls work after each interval until ctx ends. Use it directly only for work that cannot fail and has no status to report.

@@ -10,8 +10,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/platform/retry"
 	"gongzhi/internal/record"
-	"gongzhi/internal/retry"
 	"gongzhi/procedure"
 )
 

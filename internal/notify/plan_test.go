@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/notify"
+	"gongzhi/internal/platform/retry"
 	"gongzhi/internal/record"
-	"gongzhi/internal/retry"
 )
 
 func TestWaysAndWhyThereAreNone(t *testing.T) {

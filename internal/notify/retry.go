@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/internal/retry"
+	"gongzhi/internal/platform/retry"
 )
 
 // TryFor is how long after its first attempt a delivery is given up.

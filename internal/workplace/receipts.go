@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"gongzhi/internal/retry"
+	"gongzhi/internal/platform/retry"
 )
 
 // Receipts is the part of an App whose vendor accepts a message first and delivers or drops it later.

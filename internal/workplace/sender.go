@@ -9,7 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/notify"
-	"gongzhi/internal/retry"
+	"gongzhi/internal/platform/retry"
 )
 
 // Sent is an attempt at a delivery that the vendor has answered.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"gongzhi/internal/notify"
-	"gongzhi/internal/retry"
+	"gongzhi/internal/platform/retry"
 )
 
 // TodoList is the part of an App that keeps a list of to-dos (待办) for each person.

@@ -47,7 +47,8 @@ var (
 var Table = []Layer{
 	// A recount is worth something only if it shares no code with the count.
 	{Name: "recount", Folders: []string{"verify"}, Never: impure},
-	{Name: "primitives", Folders: []string{"internal/platform/seal", "internal/platform/groupcommit"}, Never: impure},
+	{Name: "primitives", Folders: []string{"internal/platform/seal", "internal/platform/groupcommit", "internal/platform/panics",
+		"internal/platform/retry"}, Uses: []string{"primitives"}, Never: impure},
 	// The platform knows nothing of cases.
 	{Name: "platform", Folders: []string{"internal/platform", "internal/jobs", "internal/telemetry"}, Uses: []string{"primitives", "platform"}, Never: frameworks},
 	{Name: "law", Folders: []string{"calendar", "rules", "procedure", "internal/identity"}, Uses: []string{"law"}, Never: impure},

@@ -8,7 +8,7 @@ import (
 	"unicode"
 
 	"gongzhi/internal/notify"
-	"gongzhi/internal/retry"
+	"gongzhi/internal/platform/retry"
 )
 
 // What is wrong with the robot itself: no repetition mends it, its owner has to.

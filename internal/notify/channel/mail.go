@@ -17,7 +17,7 @@ import (
 	"github.com/wneessen/go-mail"
 
 	"gongzhi/internal/notify"
-	"gongzhi/internal/retry"
+	"gongzhi/internal/platform/retry"
 )
 
 const mailTimeout = 20 * time.Second

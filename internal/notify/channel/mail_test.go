@@ -23,7 +23,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/notify"
-	"gongzhi/internal/retry"
+	"gongzhi/internal/platform/retry"
 )
 
 // post is a mail server in this process.

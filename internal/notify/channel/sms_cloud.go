@@ -16,8 +16,8 @@ import (
 
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/netfault"
+	"gongzhi/internal/platform/retry"
 	"gongzhi/internal/record"
-	"gongzhi/internal/retry"
 )
 
 // CloudSMSConfig is an account at an SMS provider.

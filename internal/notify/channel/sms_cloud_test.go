@@ -18,7 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/notify"
-	"gongzhi/internal/retry"
+	"gongzhi/internal/platform/retry"
 )
 
 // The worked example of https://help.aliyun.com/document_detail/2593177.html. No request is sent.

@@ -19,7 +19,7 @@ import (
 	"time"
 
 	"gongzhi/internal/notify"
-	"gongzhi/internal/retry"
+	"gongzhi/internal/platform/retry"
 )
 
 const (

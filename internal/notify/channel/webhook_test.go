@@ -24,7 +24,7 @@ import (
 	"golang.org/x/net/dns/dnsmessage"
 
 	"gongzhi/internal/notify"
-	"gongzhi/internal/retry"
+	"gongzhi/internal/platform/retry"
 )
 
 var stamp = time.Date(2026, 9, 7, 9, 0, 0, 0, time.UTC)

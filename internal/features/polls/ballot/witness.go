@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/internal/retry"
+	"gongzhi/internal/platform/retry"
 )
 
 // Witness is an outside party that keeps the checkpoints of votes (见证人). With a checkpoint it can later prove that

@@ -13,7 +13,7 @@ import (
 	purchaseapi "gongzhi/internal/features/purchases/api"
 	"gongzhi/internal/features/purchases/purchasestest"
 	"gongzhi/internal/notify"
-	"gongzhi/internal/retry"
+	"gongzhi/internal/platform/retry"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/server/servertest"

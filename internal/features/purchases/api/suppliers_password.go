@@ -12,7 +12,7 @@ import (
 
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/notify"
-	"gongzhi/internal/retry"
+	"gongzhi/internal/platform/retry"
 	"gongzhi/procedure"
 	"gongzhi/server/auth"
 	"gongzhi/server/rest"

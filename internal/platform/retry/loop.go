@@ -8,7 +8,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"gongzhi/internal/jobs"
+	"gongzhi/internal/platform/panics"
 )
 
 // Loop delivers the items of a queue at least once. Any number of processes may run it on one queue.
@@ -52,7 +52,7 @@ func (l Loop[T]) Run(ctx context.Context) ([]Outcome, error) {
 			defer cancel()
 			return l.Settle(settling, group, outcomes[i])
 		}
-		work.Go(func() error { return jobs.Recover(deliver) })
+		work.Go(func() error { return panics.Catch(deliver) })
 	}
 	err = work.Wait()
 	return slices.Concat(outcomes...), err

@@ -50,15 +50,13 @@ func (a *App) work(ctx context.Context, built *services, c clients, hands *worke
 	notifier.External = notify.SenderFunc(built.sendExternal)
 	built.notifier = notifier
 	sdkworker.SetBinaryChecksum(config.Version()) // histories name the release; the SDK would read the whole program for a digest at each start
-	hands.make = func() ([]runner, error) {
+	hands.make = func() []runner {
 		o := sdkworker.Options{WorkerStopTimeout: stopLimit / 2, OnFatalError: a.fail, DeploymentOptions: worker.Versioned(cfg.WorkerVersion())}
-		h := worker.Housekeeping(c.sweeps, chores, watch, o)
-		worker.Batches(h, batches)
-		worker.Messages(h, notifier)
+		h := worker.Housekeeping(c.sweeps, o, chores, watch, batches, notifier)
 		o.Interceptors, o.MaxConcurrentWorkflowTaskPollers = around, Pollers
 		w := worker.Cases(c.cases, engine.TaskQueue, o, acts...)
 		a.kinds.carry(w)
-		return []runner{w, h, &jobGroup{runner: &a.jobs, list: built.workerJobs(c.sweeps)}}, nil
+		return []runner{w, h, &jobGroup{runner: &a.jobs, list: built.workerJobs(c.sweeps)}}
 	}
 	if err := hands.Start(); err != nil {
 		return fmt.Errorf("workers: %w", err)

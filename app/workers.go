@@ -34,7 +34,7 @@ func (g *jobGroup) Stop() { g.stop() }
 // workers are the workers of a program. A worker that was stopped cannot be started again, so that each time they are made anew; only a
 // demonstration stops them before its end.
 type workers struct {
-	make func() ([]runner, error) // the last one is stopped first
+	make func() []runner // the last one is stopped first
 
 	mu   sync.Mutex
 	team []runner
@@ -47,18 +47,14 @@ func (c *workers) Start() error {
 	if c.team != nil || c.make == nil { // they work already, or this program has none
 		return nil
 	}
-	team, err := c.make()
-	for _, w := range team {
-		if err == nil {
-			if err = w.Start(); err == nil {
-				c.team = append(c.team, w)
-			}
+	for _, w := range c.make() {
+		if err := w.Start(); err != nil {
+			c.leave()
+			return err
 		}
+		c.team = append(c.team, w)
 	}
-	if err != nil {
-		c.leave()
-	}
-	return err
+	return nil
 }
 
 // Stop implements faults.Plant.

@@ -23,9 +23,9 @@ func TestCrew(t *testing.T) {
 	var said []string
 	hired := 0
 	var fails error
-	c := &workers{make: func() ([]runner, error) {
+	c := &workers{make: func() []runner {
 		hired++
-		return []runner{hand{name: "cases", said: &said}, hand{name: "sweeps", said: &said, fails: fails}}, nil
+		return []runner{hand{name: "cases", said: &said}, hand{name: "sweeps", said: &said, fails: fails}}
 	}}
 	require.NoError(t, c.Start())
 	require.NoError(t, c.Start(), "they work already")

@@ -46,7 +46,7 @@ func TestSchedule(t *testing.T) {
 	require.NoError(t, err)
 	t.Cleanup(c.Close)
 	l := &looks{fail: 3}
-	w := Housekeeping(c, &activities.Housekeeping{}, &activities.Watch{Sweeper: l}, sdkworker.Options{})
+	w := Housekeeping(c, sdkworker.Options{}, &activities.Housekeeping{}, &activities.Watch{Sweeper: l})
 	require.NoError(t, w.Start())
 	t.Cleanup(w.Stop)
 

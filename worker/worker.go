@@ -8,7 +8,6 @@ import (
 	"go.temporal.io/sdk/worker"
 	"go.temporal.io/sdk/workflow"
 
-	"gongzhi/activities"
 	"gongzhi/procedure"
 	"gongzhi/workflows"
 )
@@ -36,13 +35,17 @@ func Cases(c client.Client, queue string, options worker.Options, acts ...any) w
 }
 
 // Housekeeping returns the worker of the scheduled workflows. They run in their own namespace with a retention of one day: a run
-// every minute would otherwise fill Temporal's database.
-func Housekeeping(c client.Client, chores *activities.Housekeeping, watch *activities.Watch, options worker.Options) worker.Worker {
+// every minute would otherwise fill Temporal's database. The methods of acts are registered as activities.
+func Housekeeping(c client.Client, options worker.Options, acts ...any) worker.Worker {
 	options.Interceptors = append(slices.Clone(options.Interceptors), Beating())
 	w := worker.New(c, Sweeps, options)
 	w.RegisterWorkflowWithOptions(workflows.Housekeeping, workflow.RegisterOptions{Name: Chores})
 	w.RegisterWorkflowWithOptions(workflows.Sweep, workflow.RegisterOptions{Name: Sweep})
-	w.RegisterActivity(chores)
-	w.RegisterActivity(watch)
+	w.RegisterWorkflowWithOptions(workflows.Batch, workflow.RegisterOptions{Name: workflows.BatchWorkflow})
+	w.RegisterWorkflowWithOptions(workflows.Messages, workflow.RegisterOptions{Name: workflows.MessagesWorkflow})
+	w.RegisterWorkflowWithOptions(workflows.Deliveries, workflow.RegisterOptions{Name: workflows.DeliveriesWorkflow})
+	for _, a := range acts {
+		w.RegisterActivity(a)
+	}
 	return w
 }

@@ -128,14 +128,12 @@ func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.T
 	var rows []deliveryRow
 	var choices map[string]notify.Choice
 	claim := rand.Text()
-	text := `UPDATE deliveries SET state = 'sending', claim = ?, next_at = ?, attempts = attempts + 1,
-		began = CASE WHEN began = 9223372036854775807 THEN ? ELSE began END
-		WHERE id IN (SELECT id FROM deliveries WHERE ` + waiting + ` ORDER BY held, n LIMIT ?)`
-	if s.db.Postgres() { // others take others
-		text = `UPDATE deliveries SET state = 'sending', claim = ?, next_at = ?, attempts = attempts + 1,
-			began = CASE WHEN began = 9223372036854775807 THEN ? ELSE began END
-			WHERE id IN (SELECT id FROM deliveries WHERE ` + waiting + ` ORDER BY held, n LIMIT ? FOR UPDATE SKIP LOCKED)`
+	due := "SELECT id FROM deliveries WHERE " + waiting + " ORDER BY held, n LIMIT ?"
+	if s.db.Postgres() { // concurrent senders take different rows
+		due += " FOR UPDATE SKIP LOCKED"
 	}
+	text := `UPDATE deliveries SET state = 'sending', claim = ?, next_at = ?, attempts = attempts + 1,
+		began = CASE WHEN began = 9223372036854775807 THEN ? ELSE began END WHERE id IN (` + due + ")"
 	err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		rows = nil
 		if err := tx.Exec(deleteStandby, db.Micros(t.Case), db.Micros(t.Engine), notify.Standby).Error; err != nil {

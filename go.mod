@@ -7,7 +7,7 @@ require (
 	filippo.io/edwards25519 v1.2.0 // sealed ballots that can be added up
 	github.com/alexedwards/argon2id v1.0.0 // passwords
 	github.com/alexedwards/scs/v2 v2.9.0 // sessions that can be taken back, in our own store
-	github.com/boombuler/barcode v1.1.0 // the QR code on the public page of a poll
+	github.com/boombuler/barcode v1.1.0 // QR codes on documents and public pages
 	github.com/compose-spec/compose-go/v2 v2.16.2 // tests read the Compose files
 	github.com/coreos/go-oidc/v3 v3.22.0 // sign-in with the city's identity
 	github.com/danielgtaylor/huma/v2 v2.37.2 // checks input and writes OpenAPI from Go types

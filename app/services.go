@@ -139,6 +139,7 @@ func (a *App) forHTTP(ctx context.Context, c *services) error {
 	if c.site, err = c.cfg.Site(); err != nil {
 		return err
 	}
+	c.site.Training = c.demo != nil
 	a.Base = c.site.Base
 	provider, err := c.cfg.IdentityProvider()
 	if err != nil {

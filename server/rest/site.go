@@ -21,6 +21,8 @@ type Site struct {
 	Origin string   // of the public URL, as a browser writes it; empty without one
 	Base   string   // the path of the public URL without a final slash: "/gongzhi", or ""
 	Frames []string // the origins that may show the pages in a frame
+	// Training marks the server-rendered pages of a demonstration or a training district.
+	Training bool
 }
 
 var (

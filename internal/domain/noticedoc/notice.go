@@ -2,19 +2,11 @@
 package noticedoc
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	_ "embed"
-	"fmt"
-	"image"
-	"image/draw"
-	"image/png"
 	"slices"
 	"strings"
-
-	"github.com/boombuler/barcode"
-	"github.com/boombuler/barcode/qr"
 
 	"gongzhi/internal/domain/document"
 	"gongzhi/internal/domain/document/docx"
@@ -94,23 +86,7 @@ func SheetOf(n record.Notice, units record.Tree, link string) (s Sheet, err erro
 		if n.Objections != "" && strings.HasSuffix(link, n.ID) {
 			s.Scan = "有异议，请扫码提出"
 		}
-		s.Code, err = qrCode(link)
+		s.Code, err = document.QRCode(link, 22)
 	}
 	return s, err
-}
-
-func qrCode(link string) (document.Image, error) {
-	const pixels, millimetres = 8, 22 // of a module; of the code
-	code, err := qr.Encode(link, qr.M, qr.Auto)
-	if err == nil {
-		code, err = barcode.Scale(code, code.Bounds().Dx()*pixels, code.Bounds().Dy()*pixels)
-	}
-	if err != nil {
-		return document.Image{}, fmt.Errorf("the QR code of a notice: %w", err)
-	}
-	grey := image.NewGray(code.Bounds())
-	draw.Draw(grey, grey.Bounds(), code, image.Point{}, draw.Src)
-	var file bytes.Buffer
-	err = png.Encode(&file, grey)
-	return document.Image{PNG: file.Bytes(), Width: millimetres, Height: millimetres}, err
 }

@@ -1,10 +1,8 @@
 package api
 
 import (
-	"bytes"
 	"context"
-	_ "embed"
-	"html/template"
+	"embed"
 	"net/http"
 	"net/url"
 	"slices"
@@ -20,13 +18,14 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/server/htmlpage"
 	"gongzhi/server/rest"
 )
 
 //go:embed noticeboard.html
-var boardText string
+var boardFile embed.FS
 
-var boardTemplate = template.Must(template.New("board").Parse(boardText))
+var boardTemplate = htmlpage.Screen(boardFile, nil, "noticeboard.html")
 
 // boardPage is the notice board of an election, for residents without an account.
 type boardPage struct {
@@ -75,7 +74,7 @@ func (s *Service) boardCase(r *http.Request) (record.Case, error) {
 // noticeBoard serves the notices of an election, the newest first.
 func (s *Service) noticeBoard(g *gin.Context) {
 	if err := s.writeBoard(g); err != nil {
-		rest.Explain(g.Request.Context(), s.Logger, err).Write(g.Writer)
+		htmlpage.SendError(g, s.Logger, err)
 	}
 }
 
@@ -96,7 +95,8 @@ func (s *Service) writeBoard(g *gin.Context) error {
 	if err != nil {
 		return err
 	}
-	return boardFor(g, kase, notices, day, calendar.DateOf(s.Clock.Now()))
+	boardTemplate.Send(g, s.Logger, http.StatusOK, boardFor(kase, notices, day, calendar.DateOf(s.Clock.Now())))
+	return nil
 }
 
 // pollingDay is the day on which people vote next; zero where they have voted, or nobody knows the day.
@@ -136,7 +136,7 @@ func calls(notices []record.Notice, day, today calendar.Date) *votingDay {
 	return nil
 }
 
-func boardFor(g *gin.Context, kase record.Case, notices []record.Notice, day, today calendar.Date) error {
+func boardFor(kase record.Case, notices []record.Notice, day, today calendar.Date) boardPage {
 	page := boardPage{Title: kase.Title, Now: today.Long(), Voting: calls(notices, day, today)}
 	for _, n := range slices.Backward(notices) {
 		n.Body = n.Body.Layout()
@@ -152,13 +152,7 @@ func boardFor(g *gin.Context, kase record.Case, notices []record.Notice, day, to
 		}
 		page.Notices = append(page.Notices, shown)
 	}
-	var out bytes.Buffer
-	if err := boardTemplate.Execute(&out, page); err != nil {
-		return err
-	}
-	g.Header("Cache-Control", "no-store")
-	rest.WriteHTML(g, http.StatusOK, out.Bytes())
-	return nil
+	return page
 }
 
 // mask hides the given names of residents, and tells whether there were any. The first row of a table says what its columns are.

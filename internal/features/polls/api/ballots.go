@@ -1,28 +1,19 @@
 package api
 
 import (
-	"bytes"
-	_ "embed"
-	"html/template"
+	"context"
 	"net/http"
 	"slices"
 	"strings"
 
-	"github.com/gin-gonic/gin"
-
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/rules"
-	"gongzhi/server/rest"
+	"gongzhi/server/htmlpage"
 )
 
 // ballotsSuffix is where the list of the ballots of a vote is to be read and printed, below the vote's public page.
 const ballotsSuffix = "/ballots"
-
-//go:embed ballots.html
-var ballotsText string
-
-var ballotsTemplate = template.Must(template.New("ballots").Funcs(template.FuncMap{"spaced": spaced, "area": squareMetres}).Parse(ballotsText))
 
 // spaced writes the number of a ballot in groups of four, as people read it.
 func spaced(number string) string {
@@ -54,32 +45,20 @@ type castBallots struct {
 	Numbers []string
 }
 
-// ballots serves the two lists of a sealed vote, once it is counted. Nobody finds a ballot on them but the own one.
-func (h *Handlers) ballots(g *gin.Context, number string) {
-	ctx := g.Request.Context()
-	if !h.mayReadAll(g) {
-		return
-	}
-	defer func() { <-h.exports }()
-	poll, err := h.Store.Poll(ctx, number)
-	if err != nil {
-		h.noticeFailed(g, err)
-		return
-	}
+// ballotsPage returns the two lists of a sealed vote, once it is counted. A voter finds no ballot on them but their own.
+func (h *Handlers) ballotsPage(ctx context.Context, poll ballot.Poll) (any, error) {
 	if !listed(poll) {
-		rest.WriteHTML(g, http.StatusNotFound, []byte(plainPage("票表还没有公布", "计票以后在这里查看。")))
-		return
+		return nil, htmlpage.Message{Status: http.StatusNotFound, Title: "票表还没有公布", Text: "计票以后在这里查看。"}
 	}
 	read := func(after string, limit int) ([]ballot.CountedVoter, error) {
-		return h.Store.CountedVoters(ctx, number, after, limit)
+		return h.Store.CountedVoters(ctx, poll.Number, after, limit)
 	}
-	page := ballotsPage{Poll: poll, Back: urlpath.PublicPage(number), ByArea: poll.Options.Counting == rules.ByOwner}
+	page := ballotsPage{Poll: poll, Back: urlpath.PublicPage(poll.Number), ByArea: poll.Options.Counting == rules.ByOwner}
 	lists, err := ballot.PublishLists(read, false, func(v ballot.ListedVoter) {
 		page.Voters = append(page.Voters, listedVoter{Masked: v.Masked, Area: v.Area, Voted: v.Sealed != ""})
 	})
 	if err != nil {
-		h.noticeFailed(g, err)
-		return
+		return nil, err
 	}
 	page.Total = len(lists.Ballots)
 	for _, c := range []ballot.Choice{ballot.Yes, ballot.No, ballot.Abstain} {
@@ -91,13 +70,7 @@ func (h *Handlers) ballots(g *gin.Context, number string) {
 		}
 		page.Cast = append(page.Cast, cast)
 	}
-	var out bytes.Buffer
-	if err := ballotsTemplate.Execute(&out, page); err != nil {
-		h.noticeFailed(g, err)
-		return
-	}
-	g.Header("Cache-Control", "no-store")
-	rest.WriteHTML(g, http.StatusOK, out.Bytes())
+	return page, nil
 }
 
 // listed reports whether there is a list of ballots to read.

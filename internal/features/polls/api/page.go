@@ -1,8 +1,9 @@
 package api
 
 import (
-	"bytes"
-	_ "embed"
+	"context"
+	"embed"
+	"encoding/base64"
 	"errors"
 	"html/template"
 	"net/http"
@@ -14,17 +15,26 @@ import (
 	"github.com/gin-gonic/gin"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/domain/document"
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/procedure"
 	"gongzhi/rules"
+	"gongzhi/server/htmlpage"
 	"gongzhi/server/rest"
 )
 
-//go:embed page.html
-var noticeText string
+//go:embed *.html
+var pageFiles embed.FS
 
-var noticeTemplate = template.Must(template.New("notice").Funcs(template.FuncMap{"spaced": spaced}).Parse(noticeText))
+var (
+	pageFuncs       = template.FuncMap{"spaced": spaced, "area": squareMetres, "moment": formatMoment, "threshold": formatThreshold, "qr": qrURL}
+	noticeTemplate  = htmlpage.Screen(pageFiles, pageFuncs, "page.html")
+	wallTemplate    = htmlpage.Wall(pageFiles, pageFuncs, "roll.html")
+	ballotsTemplate = htmlpage.Wall(pageFiles, pageFuncs, "ballots.html")
+)
+
+var errNoPoll = htmlpage.Message{Status: http.StatusNotFound, Title: "没有这个表决", Text: "请核对网址，或向组织单位询问。"}
 
 // noticePage is what the template shows.
 type noticePage struct {
@@ -33,7 +43,6 @@ type noticePage struct {
 	State string
 	Shown string // last day on which the roll is on display; empty: it is not
 	Check *receiptCheck
-	QR    *qrDrawing // of the newest checkpoint
 	Rows  []noticeRow
 }
 
@@ -64,59 +73,70 @@ func (h *Handlers) Page(g *gin.Context) {
 	reads := g.Request.Method == http.MethodGet || g.Request.Method == http.MethodHead
 	switch {
 	case err != nil || number == "" || strings.Contains(number, "/") || !reads || roll && ballots:
-		h.noticeMissing(g)
+		err = errNoPoll
 	case roll:
-		h.wall(g, number)
+		err = h.sendList(g, number, wallTemplate, h.rollPage)
 	case ballots:
-		h.ballots(g, number)
+		err = h.sendList(g, number, ballotsTemplate, h.ballotsPage)
 	default:
-		h.notice(g, number)
+		err = h.sendNotice(g, number)
+	}
+	if refusal := procedure.AsError(err); refusal != nil && refusal.Kind == procedure.NotFound {
+		err = errNoPoll
+	}
+	if err != nil {
+		htmlpage.SendError(g, h.Logger, err)
 	}
 }
 
-// notice serves the page of a vote: whole, as the server writes it.
-func (h *Handlers) notice(g *gin.Context, number string) {
-	page := noticePage{Self: urlpath.PublicPage(number)}
-	var err error
-	if page.Poll, err = h.publicView(g.Request.Context(), number); err != nil {
-		h.noticeFailed(g, err)
-		return
+// sendList responds with a list for the wall. A list reads the whole poll, so it shares the few slots of exports.
+func (h *Handlers) sendList(g *gin.Context, number string, t htmlpage.Template, read func(context.Context, ballot.Poll) (any, error)) error {
+	select {
+	case h.exports <- struct{}{}:
+		defer func() { <-h.exports }()
+	default:
+		g.Header("Retry-After", "30")
+		return htmlpage.Message{Status: http.StatusTooManyRequests, Title: "正在有人查看", Text: "请过半分钟再打开。"}
 	}
-	page.State = pollStates[page.Poll.State]
-	if page.Poll.State == ballot.Preparing {
+	poll, err := h.Store.Poll(g.Request.Context(), number)
+	if err != nil {
+		return err
+	}
+	page, err := read(g.Request.Context(), poll)
+	if err != nil {
+		return err
+	}
+	t.Send(g, h.Logger, http.StatusOK, page)
+	return nil
+}
+
+// sendNotice responds with the main page of a vote.
+func (h *Handlers) sendNotice(g *gin.Context, number string) error {
+	poll, err := h.publicView(g.Request.Context(), number)
+	if err != nil {
+		return err
+	}
+	page := noticePage{Poll: poll, Self: urlpath.PublicPage(number), State: pollStates[poll.State]}
+	if poll.State == ballot.Preparing {
 		shown, err := h.rollShown(g.Request.Context(), number)
 		if err != nil {
-			h.noticeFailed(g, err)
-			return
+			return err
 		}
 		if shown != nil && shown.State == "running" {
 			page.Shown = shown.Deadline.Day.Long()
 		}
 	}
-	if len(page.Poll.Checkpoints) > 0 {
-		qr, err := qrOf(page.Poll.Checkpoints[0].Note)
-		if err != nil {
-			h.noticeFailed(g, err)
-			return
-		}
-		page.QR = &qr
-	}
-	if r := page.Poll.Result; r != nil {
-		page.Rows = noticeRows(*r)
+	if poll.Result != nil {
+		page.Rows = noticeRows(*poll.Result)
 	}
 	if asked := g.Query("receipt"); asked != "" {
-		if page.Check, err = h.checkReceipt(g, number, asked); err != nil {
-			h.noticeFailed(g, err)
-			return
+		page.Check, err = h.checkReceipt(g, number, asked)
+		if err != nil {
+			return err
 		}
 	}
-	var out bytes.Buffer
-	if err := noticeTemplate.Execute(&out, page); err != nil {
-		h.noticeFailed(g, err)
-		return
-	}
-	g.Header("Cache-Control", "no-store")
-	rest.WriteHTML(g, http.StatusOK, out.Bytes())
+	noticeTemplate.Send(g, h.Logger, http.StatusOK, page)
+	return nil
 }
 
 func (h *Handlers) checkReceipt(g *gin.Context, number, asked string) (*receiptCheck, error) {
@@ -140,24 +160,10 @@ func (h *Handlers) shortTime(t time.Time) string {
 	return t.Format("1月2日 15:04")
 }
 
-func (h *Handlers) noticeMissing(g *gin.Context) {
-	rest.WriteHTML(g, http.StatusNotFound, []byte(plainPage("没有这个表决", "请核对网址，或向组织单位询问。")))
-}
-
-func (h *Handlers) noticeFailed(g *gin.Context, err error) {
-	p := rest.Explain(g.Request.Context(), h.Logger, err)
-	if p.Status == http.StatusNotFound {
-		h.noticeMissing(g)
-		return
-	}
-	rest.WriteHTML(g, p.Status, []byte(plainPage(p.Title, p.Detail)))
-}
-
-// plainPage is a page of one sentence.
-func plainPage(title, text string) string {
-	return `<!doctype html><html lang="zh-CN"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><title>` +
-		template.HTMLEscapeString(title) + `</title></head><body style="font-size:1.25rem;margin:2rem"><h1>` +
-		template.HTMLEscapeString(title) + `</h1><p>` + template.HTMLEscapeString(text) + `</p></body></html>`
+// qrURL returns the QR code of a text as the source of an image.
+func qrURL(text string) (template.URL, error) {
+	code, err := document.QRCode(text, 0)
+	return template.URL("data:image/png;base64," + base64.StdEncoding.EncodeToString(code.PNG)), err
 }
 
 func noticeRows(r ballot.Result) []noticeRow {
@@ -179,11 +185,11 @@ func (p noticePage) Window() string {
 	if p.Poll.Opens == nil || p.Poll.Closes == nil {
 		return "还没有确定。"
 	}
-	return p.Time(*p.Poll.Opens) + " 至 " + rest.EndTime(*p.Poll.Closes)
+	return formatMoment(*p.Poll.Opens) + " 至 " + rest.EndTime(*p.Poll.Closes)
 }
 
-// Time formats a time in China Standard Time.
-func (noticePage) Time(t time.Time) string {
+// formatMoment formats a time in China Standard Time.
+func formatMoment(t time.Time) string {
 	return calendar.DateOf(t).Long() + t.In(calendar.Zone).Format(" 15:04")
 }
 
@@ -191,12 +197,7 @@ func (noticePage) Time(t time.Time) string {
 func (p noticePage) ByArea() bool { return p.Poll.counting == rules.ByOwner }
 
 // Heads names what is counted by heads.
-func (p noticePage) Heads() string {
-	if p.Poll.counting == rules.ByHousehold {
-		return "户数"
-	}
-	return "人数"
-}
+func (p noticePage) Heads() string { return headUnit(p.Poll.counting) + "数" }
 
 // Weight formats a weight.
 func (p noticePage) Weight(w rules.Weight) string {
@@ -207,8 +208,8 @@ func (p noticePage) Weight(w rules.Weight) string {
 	return text
 }
 
-// Ratio formats a test's threshold: 不少于 3/4, 超过 1/2.
-func (noticePage) Ratio(r rules.Ratio) string {
+// formatThreshold formats a test's threshold: 不少于 3/4, 超过 1/2.
+func formatThreshold(r rules.Ratio) string {
 	word := "不少于"
 	if r.Strict {
 		word = "超过"

@@ -34,7 +34,7 @@ func TestNoticePage(t *testing.T) {
 	require.Contains(t, page, template.HTMLEscapeString(question))
 	require.NotContains(t, page, "示例-")
 	for _, shown := range []string{"正在表决", "2026年9月21日（周一） 09:00 至 2026年9月22日（周二） 10:00", roll[0].Fingerprint, "计票单位：业主", "12 人，专有部分面积 960.00 平方米",
-		"一人至多代理 3 户", "gongzhi/" + servertest.PollNumber + "\n2\n", `<svg class="qr"`} {
+		"一人至多代理 3 户", "gongzhi/" + servertest.PollNumber + "\n2\n", `<img class="qr" src="data:image/png;base64,iVBOR`} {
 		require.Contains(t, page, shown)
 	}
 	require.NotContains(t, page, "<h2>初步统计结果")

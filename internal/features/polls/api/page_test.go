@@ -1,9 +1,13 @@
 package api
 
 import (
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
 
+	"github.com/gin-gonic/gin"
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/features/polls/ballot"
@@ -18,12 +22,14 @@ func TestResultComesFirst(t *testing.T) {
 		verdict, err := rules.Judge(sample(t).Rule, totals)
 		require.NoError(t, err)
 		r := &ballot.Result{Totals: totals, Verdict: verdict}
-		var out strings.Builder
-		require.NoError(t, noticeTemplate.Execute(&out, noticePage{
+		out := httptest.NewRecorder()
+		g, _ := gin.CreateTestContext(out)
+		g.Request = httptest.NewRequest(http.MethodGet, "/", nil)
+		noticeTemplate.Send(g, slog.Default(), http.StatusOK, noticePage{
 			Poll: PublicPoll{State: ballot.Final, Result: r, Headline: verdict.Headline(), Bars: resultBars(verdict), counting: rules.ByOwner},
 			Rows: noticeRows(ballot.Result{Totals: totals}),
-		}))
-		_, page, _ := strings.Cut(out.String(), "</h1>")
+		})
+		_, page, _ := strings.Cut(out.Body.String(), "</h1>")
 		return strings.TrimSpace(page)
 	}
 	totals := rules.Totals{Counting: rules.ByOwner, All: weight(80), Yes: weight(45), No: weight(10), Abstain: weight(4)}

@@ -1,28 +1,19 @@
 package api
 
 import (
-	"bytes"
-	_ "embed"
-	"html/template"
+	"context"
 	"net/http"
 	"slices"
 	"strconv"
 
-	"github.com/gin-gonic/gin"
-
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/rules"
-	"gongzhi/server/rest"
+	"gongzhi/server/htmlpage"
 )
 
 // wallSuffix is where the roll of a vote is to be read and printed, below the vote's public page.
 const wallSuffix = "/roll"
-
-//go:embed wall.html
-var wallText string
-
-var wallTemplate = template.Must(template.New("wall").Funcs(template.FuncMap{"area": squareMetres}).Parse(wallText))
 
 // wallPage is a roll as it hangs on the notice board.
 type wallPage struct {
@@ -42,65 +33,32 @@ type wallBuilding struct {
 	Lines []ballot.WallLine
 }
 
-// wall serves the roll to print for the notice board. It reads the whole roll, so that only few are written at the same time.
-func (h *Handlers) wall(g *gin.Context, number string) {
-	ctx := g.Request.Context()
-	if !h.mayReadAll(g) {
-		return
-	}
-	defer func() { <-h.exports }()
-	poll, err := h.Store.Poll(ctx, number)
-	if err != nil {
-		h.noticeFailed(g, err)
-		return
-	}
+// rollPage returns the roll to print for the notice board.
+func (h *Handlers) rollPage(ctx context.Context, poll ballot.Poll) (any, error) {
 	if poll.Anonymous {
-		rest.WriteHTML(g, http.StatusGone, []byte(plainPage("清册已经删除", "保存期满，清册上的个人信息已经删除。表决结果和回执照常可以核对。")))
-		return
+		return nil, htmlpage.Message{Status: http.StatusGone, Title: "清册已经删除", Text: "保存期满，清册上的个人信息已经删除。表决结果和回执照常可以核对。"}
 	}
-	shown, err := h.rollShown(ctx, number)
+	shown, err := h.rollShown(ctx, poll.Number)
 	if err != nil {
-		h.noticeFailed(g, err)
-		return
+		return nil, err
 	}
 	if shown == nil { // it is still being made
-		rest.WriteHTML(g, http.StatusNotFound, []byte(plainPage("清册还没有公示", "公示以后在这里查看。")))
-		return
+		return nil, htmlpage.Message{Status: http.StatusNotFound, Title: "清册还没有公示", Text: "公示以后在这里查看。"}
 	}
-	roll, lines, err := ballot.Wall(ctx, h.Store, number)
+	roll, lines, err := ballot.Wall(ctx, h.Store, poll.Number)
 	if err != nil {
-		h.noticeFailed(g, err)
-		return
+		return nil, err
 	}
 	head, err := h.pollHead(ctx, poll)
 	if err != nil {
-		h.noticeFailed(g, err)
-		return
+		return nil, err
 	}
 	page := wallPage{Poll: poll, Roll: roll, Total: roll.Total.Text(poll.Options.Counting), Host: head.Organiser,
-		Owner: poll.Options.Counting.Label(), ByArea: poll.Options.Counting == rules.ByOwner, Back: urlpath.PublicPage(number), Buildings: byBuilding(lines)}
+		Owner: poll.Options.Counting.Label(), ByArea: poll.Options.Counting == rules.ByOwner, Back: urlpath.PublicPage(poll.Number), Buildings: byBuilding(lines)}
 	if shown.State == "running" {
 		page.Until = shown.Deadline.Day.Long()
 	}
-	var out bytes.Buffer
-	if err := wallTemplate.Execute(&out, page); err != nil {
-		h.noticeFailed(g, err)
-		return
-	}
-	g.Header("Cache-Control", "no-store")
-	rest.WriteHTML(g, http.StatusOK, out.Bytes())
-}
-
-// mayReadAll acquires one of the few slots for reading a whole vote, or responds that none is free.
-func (h *Handlers) mayReadAll(g *gin.Context) bool {
-	select {
-	case h.exports <- struct{}{}:
-		return true
-	default:
-		g.Header("Retry-After", "30")
-		rest.WriteHTML(g, http.StatusTooManyRequests, []byte(plainPage("正在有人查看", "请过半分钟再打开。")))
-		return false
-	}
+	return page, nil
 }
 
 // byBuilding puts the lines of each building together, in the order in which people count buildings.

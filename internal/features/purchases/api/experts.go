@@ -1,10 +1,8 @@
 package api
 
 import (
-	"bytes"
 	"cmp"
 	"context"
-	"html/template"
 	"net/http"
 	"strconv"
 	"strings"
@@ -16,6 +14,7 @@ import (
 	"gongzhi/internal/identity"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/server/htmlpage"
 	"gongzhi/server/rest"
 )
 
@@ -25,7 +24,7 @@ const expertsPath = "/ps"
 
 const expertCookie = "gongzhi-ps"
 
-var expertTemplate = template.Must(template.ParseFS(templates, "templates/experts/page.html"))
+var expertTemplate = htmlpage.Screen(templates, nil, "templates/experts/page.html")
 
 var (
 	errLink = procedure.Errorf(procedure.NotFound, committee.CodeLink,
@@ -84,20 +83,15 @@ func (s *Service) expertRoute(handle expertHandler) gin.HandlerFunc {
 }
 
 func (s *Service) showExpert(g *gin.Context, page expertPage, err error) {
-	ctx, status := g.Request.Context(), http.StatusOK
+	status := http.StatusOK
 	if err != nil {
-		p := rest.Explain(ctx, s.Logger, err)
-		status, page.Error = p.Status, p.Detail
+		m := htmlpage.Explain(g, s.Logger, err)
+		status, page.Error = m.Status, m.Text
 	} else if page.next != "" {
 		rest.SeeOther(g, page.next)
 		return
 	}
-	var out bytes.Buffer
-	if err := expertTemplate.Execute(&out, page); err != nil {
-		rest.Explain(ctx, s.Logger, err).Write(g.Writer)
-		return
-	}
-	rest.WriteHTML(g, status, out.Bytes())
+	expertTemplate.Send(g, s.Logger, status, page)
 }
 
 // admitExpert finds a member who proves to hold the link, while the meeting for which it was made lasts.

@@ -12,7 +12,6 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // publicNotice is a notice as anybody sees it.
@@ -74,15 +73,12 @@ func (s *Service) casePage(ctx context.Context, v supplierVisit) (supplierPage, 
 }
 
 // noticeFile sends an attachment that is public with a notice.
-func (s *Service) noticeFile(g *gin.Context) {
-	ctx, cancel := context.WithTimeout(g.Request.Context(), rest.ExportTimeout)
-	defer cancel()
+func (s *Service) noticeFile(ctx context.Context, g *gin.Context) error {
 	file, err := s.publicFile(ctx, g.Param("number"), g.Param("file"))
 	if err != nil {
-		s.showSupplier(ctx, g, supplierPage{}, err)
-		return
+		return err
 	}
-	s.sendAttachment(ctx, g, file)
+	return s.sendAttachment(ctx, g, file)
 }
 
 func (s *Service) publicFile(ctx context.Context, number, id string) (record.Attachment, error) {

@@ -1,7 +1,7 @@
 package api
 
 import (
-	"bytes"
+	"cmp"
 	"context"
 	"net/http"
 	"net/url"
@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/server/htmlpage"
 	"gongzhi/server/rest"
 )
 
@@ -112,12 +113,12 @@ func (s *Service) supplierPages() http.Handler {
 		takesFiles := r.method == post && (r.path == "/unit" || r.path == "/cg/:number/offer" || r.path == "/cg/:number/letter")
 		pages.Handle(r.method, suppliersPath+r.path, s.supplierPage(r.handle, r.known, takesFiles))
 	}
-	pages.GET(suppliersPath+"/cg/:number/papers/:file", s.tenderPaper)
-	pages.GET(suppliersPath+"/cg/:number/files/:file", s.letterFile)
-	pages.GET(suppliersPath+"/cg/:number/ws/:kind/:id", s.supplierDocument)
-	pages.GET(suppliersPath+"/cg/:number/notices/:file", s.noticeFile)
+	pages.GET(suppliersPath+"/cg/:number/papers/:file", s.supplierDownload(s.tenderPaper))
+	pages.GET(suppliersPath+"/cg/:number/files/:file", s.supplierDownload(s.letterFile))
+	pages.GET(suppliersPath+"/cg/:number/ws/:kind/:id", s.supplierDownload(s.supplierDocument))
+	pages.GET(suppliersPath+"/cg/:number/notices/:file", s.supplierDownload(s.noticeFile))
 	missing := func(g *gin.Context) {
-		s.showSupplier(g.Request.Context(), g, supplierPage{}, procedure.Errorf(procedure.NotFound, "route.not_found", "没有这个页面，请核对网址。"))
+		s.showSupplier(g, supplierPage{}, procedure.Errorf(procedure.NotFound, "route.not_found", "没有这个页面，请核对网址。"))
 	}
 	pages.NoRoute(missing)
 	pages.NoMethod(missing)
@@ -170,21 +171,18 @@ func (s *Service) supplierPage(handle supplierHandler, known, takesFiles bool) g
 		if err == nil && page.Who != nil && page.next == "" {
 			page.LastReset, err = s.recentReset(ctx, page.Who)
 		}
-		s.showSupplier(ctx, g, page, err)
+		s.showSupplier(g, page, err)
 	}
 }
 
 // showSupplier writes a page, with what was refused in its place.
-func (s *Service) showSupplier(ctx context.Context, g *gin.Context, page supplierPage, err error) {
+func (s *Service) showSupplier(g *gin.Context, page supplierPage, err error) {
 	status := http.StatusOK
 	if err != nil {
-		p := rest.Explain(ctx, s.Logger, err)
-		status, page.Error = p.Status, p.Detail
-		for name, values := range p.GetHeaders() {
-			g.Writer.Header()[name] = values
-		}
+		m := htmlpage.Explain(g, s.Logger, err)
+		status, page.Error = m.Status, m.Text
 		if page.Show == "" {
-			page.Show, page.Title = "error", p.Title
+			page.Show, page.Title = "error", m.Title
 		}
 	} else if page.next != "" {
 		rest.SeeOther(g, page.next)
@@ -193,12 +191,19 @@ func (s *Service) showSupplier(ctx context.Context, g *gin.Context, page supplie
 	page.Sends, page.Mails = s.sendsCodes(), s.sendsOver(notify.Mail)
 	page.Framed = g.GetHeader("Sec-Fetch-Dest") == "iframe"
 	page.Today = calendar.DateOf(s.Clock.Now()).Long()
-	var out bytes.Buffer
-	if err := renderPage(&out, page); err != nil {
-		rest.Explain(ctx, s.Logger, err).Write(g.Writer)
-		return
+	cmp.Or(pageTemplates[page.Show], pageTemplates["error"]).Send(g, s.Logger, status, page)
+}
+
+// supplierDownload serves a file. send returns an error only before it has responded, and the error is shown as a page.
+func (s *Service) supplierDownload(send func(context.Context, *gin.Context) error) gin.HandlerFunc {
+	return func(g *gin.Context) {
+		ctx, cancel := context.WithTimeout(g.Request.Context(), rest.ExportTimeout)
+		defer cancel()
+		if err := send(ctx, g); err != nil {
+			who, _ := s.supplier(ctx) // for the header only
+			s.showSupplier(g, supplierPage{Who: who}, err)
+		}
 	}
-	rest.WriteHTML(g, status, out.Bytes())
 }
 
 // supplier is who has signed in; nil: nobody.

@@ -123,16 +123,14 @@ func (s *Service) remedyOf(ctx context.Context, c record.Case) (*purchasing.Reme
 }
 
 // supplierDocument sends a document as a Word file.
-func (s *Service) supplierDocument(g *gin.Context) {
-	ctx, cancel := context.WithTimeout(g.Request.Context(), rest.ExportTimeout)
-	defer cancel()
+func (s *Service) supplierDocument(ctx context.Context, g *gin.Context) error {
 	file, err := s.fillIssued(ctx, g.Param("number"), g.Param("kind"), g.Param("id"))
 	if err != nil {
-		s.showSupplier(ctx, g, supplierPage{}, err)
-		return
+		return err
 	}
 	g.Header("Content-Disposition", rest.Disposition(file.Title+".docx"))
 	g.Data(http.StatusOK, rest.DOCX, file.Word())
+	return nil
 }
 
 func (s *Service) fillIssued(ctx context.Context, number, kind, id string) (*document.File, error) {

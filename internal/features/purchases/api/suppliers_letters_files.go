@@ -109,35 +109,31 @@ func (s *Service) addAnswer(ctx context.Context, desk record.Desk, v *ownLetter)
 }
 
 // letterFile sends a supplier a file of one of its letters, or of the answer to one.
-func (s *Service) letterFile(g *gin.Context) {
-	ctx, cancel := context.WithTimeout(g.Request.Context(), rest.ExportTimeout)
-	defer cancel()
+func (s *Service) letterFile(ctx context.Context, g *gin.Context) error {
 	who, err := s.supplier(ctx)
-	var letters []ownLetter
-	if err == nil {
-		letters, err = s.ownLetters(ctx, g.Param("number"), who)
+	if err != nil {
+		return err
+	}
+	letters, err := s.ownLetters(ctx, g.Param("number"), who)
+	if err != nil {
+		return err
 	}
 	var files []record.Attachment
 	for _, l := range letters {
 		files = slices.Concat(files, l.Files, l.AnswerFiles)
 	}
 	i := slices.IndexFunc(files, func(a record.Attachment) bool { return a.ID == g.Param("file") })
-	if err == nil && i < 0 {
-		err = procedure.Errorf(procedure.NotFound, "attachment.not_found", "没有这个文件。来函和答复的附件，只有来函的单位登录以后才能下载。")
+	if i < 0 {
+		return procedure.Errorf(procedure.NotFound, "attachment.not_found", "没有这个文件。来函和答复的附件，只有来函的单位登录以后才能下载。")
 	}
-	if err != nil {
-		s.showSupplier(ctx, g, supplierPage{Who: who}, err)
-		return
-	}
-	s.sendAttachment(ctx, g, files[i])
+	return s.sendAttachment(ctx, g, files[i])
 }
 
 // sendAttachment answers with a stored file.
-func (s *Service) sendAttachment(ctx context.Context, g *gin.Context, a record.Attachment) {
+func (s *Service) sendAttachment(ctx context.Context, g *gin.Context, a record.Attachment) error {
 	content, err := s.Cases.Blobs.Open(ctx, a.SHA256)
 	if err != nil {
-		s.showSupplier(ctx, g, supplierPage{}, err)
-		return
+		return err
 	}
 	defer content.Close()
 	h := g.Writer.Header()
@@ -149,4 +145,5 @@ func (s *Service) sendAttachment(ctx context.Context, g *gin.Context, a record.A
 	if _, err := io.Copy(g.Writer, content); err != nil {
 		s.Logger.InfoContext(ctx, "download broke off", "error", err)
 	}
+	return nil
 }

@@ -316,17 +316,14 @@ func (s *Service) aboutTender(ctx context.Context, v supplierVisit) (supplierPag
 }
 
 // tenderPaper sends one of the documents of a purchase to whoever wants to take part.
-func (s *Service) tenderPaper(g *gin.Context) {
-	ctx, cancel := context.WithTimeout(g.Request.Context(), rest.ExportTimeout)
-	defer cancel()
+func (s *Service) tenderPaper(ctx context.Context, g *gin.Context) error {
 	t, err := s.invited(ctx, g.Param("number"))
-	i := slices.IndexFunc(t.Papers, func(a record.Attachment) bool { return a.ID == g.Param("file") })
-	if err == nil && i < 0 {
-		err = procedure.Errorf(procedure.NotFound, "attachment.not_found", "没有这个文件，它可能已经更正。请回到前一页重新下载。")
-	}
 	if err != nil {
-		s.showSupplier(ctx, g, supplierPage{}, err)
-		return
+		return err
 	}
-	s.sendAttachment(ctx, g, t.Papers[i])
+	i := slices.IndexFunc(t.Papers, func(a record.Attachment) bool { return a.ID == g.Param("file") })
+	if i < 0 {
+		return procedure.Errorf(procedure.NotFound, "attachment.not_found", "没有这个文件，它可能已经更正。请回到前一页重新下载。")
+	}
+	return s.sendAttachment(ctx, g, t.Papers[i])
 }

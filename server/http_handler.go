@@ -77,7 +77,8 @@ func withLimit(next http.Handler) http.Handler {
 			return
 		}
 		within := rest.RequestTimeout
-		if strings.HasPrefix(r.URL.Path, urlpath.API+"/public/") && strings.HasSuffix(r.URL.Path, "/export") {
+		export := strings.HasPrefix(r.URL.Path, urlpath.API+"/public/") && strings.HasSuffix(r.URL.Path, "/export")
+		if export || strings.HasPrefix(r.URL.Path, urlpath.API+"/documents/") { // a document may have thousands of pages
 			within = rest.ExportTimeout
 		}
 		if strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/form-data") { // the work begins when the files have arrived

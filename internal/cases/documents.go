@@ -125,6 +125,8 @@ type DocumentChoice struct {
 	IDs []string
 	// Current fills today's template in place of the one that was in force at each act.
 	Current bool
+	// Filter becomes document.Case.Filter.
+	Filter map[string]string
 }
 
 // FillDocuments returns the chosen documents in one file. Cases that have none yet are skipped, and so are specimens among
@@ -145,7 +147,7 @@ func (s *Service) FillDocuments(ctx context.Context, key string, choice Document
 		if err != nil {
 			return nil, err
 		}
-		found, err := s.documentsOf(ctx, m, k)
+		found, err := s.documentsOf(ctx, m, k, choice.Filter)
 		if err != nil {
 			return nil, err
 		}
@@ -180,7 +182,7 @@ func (s *Service) FillDocuments(ctx context.Context, key string, choice Document
 	return &p.File, nil
 }
 
-func (s *Service) documentsOf(ctx context.Context, m Loaded, k document.Kind) ([]document.Document[any], error) {
+func (s *Service) documentsOf(ctx context.Context, m Loaded, k document.Kind, filter map[string]string) ([]document.Document[any], error) {
 	if !k.Serves(m.Case.Kind) {
 		return nil, nil
 	}
@@ -191,6 +193,7 @@ func (s *Service) documentsOf(ctx context.Context, m Loaded, k document.Kind) ([
 	if err != nil {
 		return nil, err
 	}
+	c.Filter = filter
 	return k.List(m.context(ctx), c)
 }
 

@@ -5,6 +5,7 @@ import (
 	"io"
 	"net/http"
 	"slices"
+	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -79,6 +80,7 @@ type documentInput struct {
 	Kind    string   `path:"kind" maxLength:"80"`
 	IDs     []string `query:"id" maxItems:"200" doc:"absent: all documents of the kind"`
 	Current bool     `query:"current" doc:"fill today's template in place of the one that was in force at the act"`
+	Filter  []string `query:"filter,explode" maxItems:"10" doc:"key=value, which narrows a paper in bulk; those of polls take building, text and silent=true"`
 }
 
 func (s *Service) caseDocuments(ctx context.Context, in *rest.CasePath) (*rest.Reply[DocumentList], error) {
@@ -98,7 +100,12 @@ func (s *Service) listDocuments(ctx context.Context, in *CasesQuery) (*rest.Repl
 }
 
 func (s *Service) fill(ctx context.Context, in *documentInput) (*document.File, error) {
-	return s.Cases.FillDocuments(ctx, in.Kind, cases.DocumentChoice{Cases: in.numbers(), IDs: in.IDs, Current: in.Current})
+	filter := map[string]string{}
+	for _, pair := range in.Filter {
+		key, value, _ := strings.Cut(pair, "=")
+		filter[key] = value
+	}
+	return s.Cases.FillDocuments(ctx, in.Kind, cases.DocumentChoice{Cases: in.numbers(), IDs: in.IDs, Current: in.Current, Filter: filter})
 }
 
 func (s *Service) documentPage(ctx context.Context, in *documentInput) (*rest.Stream, error) {

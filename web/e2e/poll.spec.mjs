@@ -111,25 +111,32 @@ for (const size of ["wide", "phone"]) {
       on(async (page) => {
         await board(page, organiser, vote);
         await page.getByRole("link", { name: "打印投票口令信" }).click();
-        await page.locator(".paper-secret").nth(14).waitFor();
-        codes = await page.locator(".paper-secret").allInnerTexts();
+        const secrets = page.locator("p:has-text('输入您的投票口令：') + p");
+        await secrets.nth(14).waitFor();
+        codes = await secrets.allInnerTexts();
+        assert.equal(await page.getByRole("img", { name: "二维码" }).count(), 15);
         await shot(page, `letters-${size}`);
         assert.equal(new Set(codes).size, 15);
         for (const code of codes) {
           assert.match(code, /^([0-9A-HJKMNP-TV-Z]{4}-){3}[0-9A-HJKMNP-TV-Z]{4}$/);
         }
         const type = await page
-          .locator(".paper-text")
+          .getByText("投票口令等于您的票")
           .first()
           .evaluate((e) => Number.parseFloat(getComputedStyle(e).fontSize));
         assert.ok(type >= 16, `old eyes do not read a letter of ${type} pixels`);
         const letters = readPdf(await page.pdf({ preferCSSPageSize: true, printBackground: true }));
         assert.deepEqual([letters.pages, letters.size], [15, [595, 842]], "a letter is not one sheet of A4");
         await page.goto(`/polls/${vote.number}/sheets`);
-        await page.locator(".paper-choices").nth(14).waitFor();
+        await page.getByText("□ 弃权").nth(14).waitFor();
         await shot(page, `sheets-${size}`);
         const sheets = readPdf(await page.pdf({ preferCSSPageSize: true, printBackground: true }));
         assert.deepEqual([sheets.pages, sheets.size], [15, [595, 842]], "a ballot is not one sheet of A4");
+        await page.goto(`/polls/${vote.number}/visits?silent=true`);
+        await page.getByRole("heading", { name: "走访单" }).waitFor();
+        await shot(page, `visits-${size}`);
+        await page.goto(`/polls/${vote.number}/visits?silent=true&text=甲,乙`);
+        await page.getByText("没有要打印走访单的人家").waitFor();
       }),
     );
 

@@ -68,6 +68,8 @@ type Case struct {
 	Tasks   []record.Task
 	Notices []record.Notice
 	Units   record.Tree
+	// Filter narrows a paper in bulk, such as to one building. Each kind defines its keys. It is empty in a listing.
+	Filter map[string]string
 }
 
 // UnitName returns the name that a unit had at a time.

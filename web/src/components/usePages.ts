@@ -11,14 +11,8 @@ export const printQueryOptions = {
 };
 
 /** Loads a list page by page with the server's cursor. */
-export function usePages<T>(
-  queryKey: QueryKey,
-  read: (after: string | undefined) => Promise<Page<T>>,
-  enabled = true,
-  options: Partial<typeof printQueryOptions> = {},
-) {
+export function usePages<T>(queryKey: QueryKey, read: (after: string | undefined) => Promise<Page<T>>, enabled = true) {
   const query = useInfiniteQuery({
-    ...options,
     queryKey,
     enabled,
     initialPageParam: undefined as string | undefined,

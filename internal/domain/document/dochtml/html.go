@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"hash/fnv"
 	"io"
+	"strconv"
 	"strings"
 
 	"gongzhi/internal/domain/document/docx"
@@ -67,8 +68,9 @@ func (w *writer) put(texts ...string) {
 // rule adds a rule once, with its name in place of every &. The name is a hash, so that several documents can share a page of the console.
 func (w *writer) rule(css string) (name string) {
 	h := fnv.New64a()
-	_, _ = io.WriteString(h, css) // a hash does not fail
-	if name = fmt.Sprintf("d%010x", h.Sum64()>>24); !w.rules[name] {
+	_, _ = io.WriteString(h, css)                  // a hash does not fail
+	name = "d" + strconv.FormatUint(h.Sum64(), 36) // all 64 bits: a collision would print one letter's QR code on another
+	if !w.rules[name] {
 		w.rules[name] = true
 		w.css.WriteString(strings.ReplaceAll(css, "&", name) + "\n")
 	}

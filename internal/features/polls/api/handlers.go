@@ -30,7 +30,7 @@ func New(d Deps) *Handlers {
 
 // Module returns what the handlers add to the program.
 func (h *Handlers) Module() module.Module {
-	return module.Module{Name: "polls", Routes: h.routes(), Remind: h.sendReminders,
+	return module.Module{Name: "polls", Routes: h.routes(), Documents: h.documents(), Remind: h.sendReminders,
 		Pages:   []rest.Page{rest.PublicPages(h.Proxies, h.Page, nil)},
 		Schemas: rest.Schemas{Aliases: []rest.Alias{rest.AliasOf[ballot.PollState, pollState]()}},
 		Cases: &cases.Extension{

@@ -43,7 +43,7 @@ type noticePage struct {
 	State string
 	Shown string // last day on which the roll is on display; empty: it is not
 	Check *receiptCheck
-	Rows  []noticeRow
+	Rows  []countRow
 }
 
 // receiptCheck is the answer to somebody who asks for a receipt.
@@ -55,9 +55,6 @@ type receiptCheck struct {
 	Listed string
 	Why    string
 }
-
-// noticeRow is one line of the count.
-type noticeRow struct{ Name, Heads, Area string }
 
 var pollStates = map[ballot.PollState]string{
 	ballot.Preparing: "准备中，还没有开始表决。", ballot.Open: "正在表决。", ballot.Closed: "表决已经结束，正在计票。",
@@ -127,7 +124,7 @@ func (h *Handlers) sendNotice(g *gin.Context, number string) error {
 		}
 	}
 	if poll.Result != nil {
-		page.Rows = noticeRows(*poll.Result)
+		page.Rows = countRows(*poll.Result)
 	}
 	if asked := g.Query("receipt"); asked != "" {
 		page.Check, err = h.checkReceipt(g, number, asked)
@@ -164,20 +161,6 @@ func (h *Handlers) shortTime(t time.Time) string {
 func qrURL(text string) (template.URL, error) {
 	code, err := document.QRCode(text, 0)
 	return template.URL("data:image/png;base64," + base64.StdEncoding.EncodeToString(code.PNG)), err
-}
-
-func noticeRows(r ballot.Result) []noticeRow {
-	t := r.Totals
-	row := func(name string, w rules.Weight) noticeRow {
-		return noticeRow{Name: name, Heads: grouped(w.Heads), Area: squareMetres(w.Area)}
-	}
-	choices := []noticeRow{row("同意", t.Yes), row("不同意", t.No), row("弃权", t.Abstain)}
-	if r.AreasWithheld {
-		for i := range choices {
-			choices[i].Area = "不公布"
-		}
-	}
-	return append(append([]noticeRow{row("清册总数", t.All)}, choices...), row("已签收未表决", t.Signed))
 }
 
 // Window formats the voting period.

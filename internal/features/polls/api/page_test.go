@@ -27,7 +27,7 @@ func TestResultComesFirst(t *testing.T) {
 		g.Request = httptest.NewRequest(http.MethodGet, "/", nil)
 		noticeTemplate.Send(g, slog.Default(), http.StatusOK, noticePage{
 			Poll: PublicPoll{State: ballot.Final, Result: r, Headline: verdict.Headline(), Bars: resultBars(verdict), counting: rules.ByOwner},
-			Rows: noticeRows(ballot.Result{Totals: totals}),
+			Rows: countRows(ballot.Result{Totals: totals}),
 		})
 		_, page, _ := strings.Cut(out.Body.String(), "</h1>")
 		return strings.TrimSpace(page)

@@ -149,6 +149,8 @@ func TestCodesAreInNoLog(t *testing.T) {
 	c.Do(http.MethodPost, "/vote/cast", `{"code":"`+code+`"`)
 	letters := w.As("director").Do(http.MethodPost, "/polls/"+servertest.PollNumber+"/letters", `{}`)
 	require.Contains(t, letters.Body.String(), code, "control: here it is shown")
+	require.Contains(t, printed(w, "director", "letters", "").Body.String(), code)
+	require.Contains(t, printedText(w, "director", "letters", ""), code)
 	w.API.Store = broken{w.Polls}
 	c.Do(http.MethodPost, "/vote/open", map[string]string{"code": code})
 	require.Contains(t, w.Log.String(), `"route":"/vote/open"`)

@@ -3,7 +3,6 @@ package api
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 
 	"gongzhi/internal/features/polls/ballot"
@@ -85,8 +84,7 @@ func (h *Handlers) VoterBallots(ctx context.Context, in *voterPath) (*rest.Reply
 	return rest.Answer(out), nil
 }
 
-// Letters returns the personal codes to print. They are derived from the installation's secret each time and never
-// stored, not even as an idempotent response. The print run is recorded before the codes are sent.
+// Letters returns a page of the personal codes to print.
 func (h *Handlers) Letters(ctx context.Context, in *lettersInput) (*rest.Reply[Letters], error) {
 	m, err := h.printing(ctx, in.Number)
 	if err != nil {
@@ -100,28 +98,40 @@ func (h *Handlers) Letters(ctx context.Context, in *lettersInput) (*rest.Reply[L
 	if out.Poll, err = h.pollHead(ctx, m.poll); err != nil {
 		return nil, err
 	}
-	secret, err := ballot.FindCodeSecret(ctx, h.Secret, h.Store, in.Number)
+	if err := h.Readings.Print(ctx, m.kase, "投票口令信", in.Body.After); err != nil {
+		return nil, err
+	}
+	out.Items, err = h.issueLetters(ctx, m, in.Body, voters.Items)
+	return rest.Answer(out), err
+}
+
+// issueLetters returns the personal codes of some voters, and records who took them. The codes are derived from the installation's
+// secret each time and never stored, not even as an idempotent response.
+func (h *Handlers) issueLetters(ctx context.Context, m loadedPoll, in LettersInput, voters []ballot.Voter) (letters []CodeLetter, err error) {
+	if len(voters) == 0 {
+		return nil, nil
+	}
+	number := m.poll.Number
+	secret, err := ballot.FindCodeSecret(ctx, h.Secret, h.Store, number)
 	if err != nil {
 		return nil, err
 	}
 	base := h.Proxies.Origin(ctx, h.PublicURL)
-	for _, v := range voters.Items {
-		code := secret.Code(in.Number, v.No)
-		out.Items = append(out.Items, CodeLetter{No: v.No, Address: v.Address, Names: v.Names, Units: v.Units, Code: code, Link: base + "/v#" + code})
+	for _, v := range voters {
+		code := secret.Code(number, v.No)
+		letters = append(letters, CodeLetter{No: v.No, Address: v.Address, Names: v.Names, Units: v.Units, Code: code, Link: base + "/v#" + code})
 	}
-	if len(out.Items) > 0 {
-		_, _, err := h.Store.VoterByCode(ctx, ballot.CodeHash(out.Items[0].Code))
-		if refusal := (*procedure.Error)(nil); errors.As(err, &refusal) {
-			err = fmt.Errorf("the secret of this program is not the one with which the codes of %s were made", in.Number)
-		}
-		if err != nil {
-			return nil, err
-		}
+	_, _, err = h.Store.VoterByCode(ctx, ballot.CodeHash(letters[0].Code))
+	if procedure.AsError(err) != nil {
+		return nil, fmt.Errorf("the secret of this program is not the one with which the codes of %s were made", number)
 	}
-	if err := h.Readings.Print(ctx, m.kase, "投票口令信", in.Body.After); err != nil {
+	if err != nil {
 		return nil, err
 	}
-	return rest.Answer(out), h.keepRun(ctx, m, in.Body, out.Items)
+	return letters, h.Store.AddLetters(ctx, number, in.After, ballot.LetterRun{
+		By: m.actor.User, Name: m.actor.Title(), At: h.Clock.Now(), Building: in.Building, Silent: in.Silent,
+		First: letters[0].No, Last: letters[len(letters)-1].No, Letters: int64(len(letters)),
+	})
 }
 
 // printing is the vote whose letters or ballot sheets its organiser prints. Either names who votes and until when, so that the roll
@@ -141,17 +151,6 @@ func (h *Handlers) printing(ctx context.Context, number string) (loadedPoll, err
 		return m, procedure.Errorf(procedure.Conflict, ballot.CodeTerms, "投票口令信和表决票上要写明什么时候表决，表决公告发布以后才能打印。")
 	}
 	return m, nil
-}
-
-// keepRun keeps who took which letters out, and when.
-func (h *Handlers) keepRun(ctx context.Context, m loadedPoll, in LettersInput, letters []CodeLetter) error {
-	if len(letters) == 0 {
-		return nil
-	}
-	return h.Store.AddLetters(ctx, m.poll.Number, in.After, ballot.LetterRun{
-		By: m.actor.User, Name: m.actor.Title(), At: h.Clock.Now(), Building: in.Building, Silent: in.Silent,
-		First: letters[0].No, Last: letters[len(letters)-1].No, Letters: int64(len(letters)),
-	})
 }
 
 // PrintSheets returns the numbered ballot sheets to print.

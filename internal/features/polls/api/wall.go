@@ -25,12 +25,13 @@ type wallPage struct {
 	Owner     string
 	ByArea    bool
 	Back      string
-	Buildings []wallBuilding
+	Buildings []building[ballot.WallLine]
 }
 
-type wallBuilding struct {
+// building is the part of a list that belongs to one building.
+type building[T any] struct {
 	Name  string
-	Lines []ballot.WallLine
+	Lines []T
 }
 
 // rollPage returns the roll to print for the notice board.
@@ -54,7 +55,8 @@ func (h *Handlers) rollPage(ctx context.Context, poll ballot.Poll) (any, error) 
 		return nil, err
 	}
 	page := wallPage{Poll: poll, Roll: roll, Total: roll.Total.Text(poll.Options.Counting), Host: head.Organiser,
-		Owner: poll.Options.Counting.Label(), ByArea: poll.Options.Counting == rules.ByOwner, Back: urlpath.PublicPage(poll.Number), Buildings: byBuilding(lines)}
+		Owner: poll.Options.Counting.Label(), ByArea: poll.Options.Counting == rules.ByOwner, Back: urlpath.PublicPage(poll.Number),
+		Buildings: byBuilding(lines, func(l ballot.WallLine) string { return l.Building })}
 	if shown.State == "running" {
 		page.Until = shown.Deadline.Day.Long()
 	}
@@ -62,19 +64,20 @@ func (h *Handlers) rollPage(ctx context.Context, poll ballot.Poll) (any, error) 
 }
 
 // byBuilding puts the lines of each building together, in the order in which people count buildings.
-func byBuilding(lines []ballot.WallLine) []wallBuilding {
+func byBuilding[T any](lines []T, nameOf func(T) string) []building[T] {
 	at := map[string]int{}
-	var all []wallBuilding
+	var all []building[T]
 	for _, l := range lines {
-		i, known := at[l.Building]
+		name := nameOf(l)
+		i, known := at[name]
 		if !known {
 			i = len(all)
-			at[l.Building] = i
-			all = append(all, wallBuilding{Name: l.Building})
+			at[name] = i
+			all = append(all, building[T]{Name: name})
 		}
 		all[i].Lines = append(all[i].Lines, l)
 	}
-	slices.SortStableFunc(all, func(a, b wallBuilding) int { return natural(a.Name, b.Name) })
+	slices.SortStableFunc(all, func(a, b building[T]) int { return natural(a.Name, b.Name) })
 	for i := range all {
 		if _, err := strconv.Atoi(all[i].Name); err == nil {
 			all[i].Name += " 号楼"

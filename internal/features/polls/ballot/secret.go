@@ -74,7 +74,7 @@ func (s Secret) Codes(number string, voters int) iter.Seq2[string, Digest] {
 	return func(yield func(string, Digest) bool) {
 		keys := s.deriver()
 		for n := range voters {
-			if no := voterNo(n+1, voters); !yield(no, CodeHash(keys.code(number, no))) {
+			if no := VoterNo(n+1, voters); !yield(no, CodeHash(keys.code(number, no))) {
 				return
 			}
 		}

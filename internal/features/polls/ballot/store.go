@@ -104,6 +104,7 @@ type VoterFilter struct {
 	Building string
 	Silent   bool   // without a ballot
 	Text     string // part of the address, a name or a unit
+	Last     string // the highest voter number; empty: any
 }
 
 // Error codes of votes. Each message is written where the error arises.

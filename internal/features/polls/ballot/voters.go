@@ -117,7 +117,7 @@ func buildVoters(number string, lines iter.Seq[Line], roll rules.Roll, s Secret)
 				yield(Voter{}, err)
 				return
 			}
-			v.No = voterNo(i+1, len(roll.Entries))
+			v.No = VoterNo(i+1, len(roll.Entries))
 			v.Pseudonym = keys.pseudonym(number, v.No)
 			if !yield(v, nil) {
 				return
@@ -126,8 +126,8 @@ func buildVoters(number string, lines iter.Seq[Line], roll rules.Roll, s Secret)
 	}
 }
 
-// voterNo is the number of a voter, 1 … all.
-func voterNo(n, all int) string {
+// VoterNo returns the number of the nth of all voters, padded so that numbers sort as text.
+func VoterNo(n, all int) string {
 	no := strconv.Itoa(n)
 	return strings.Repeat("0", max(4, len(strconv.Itoa(all)))-len(no)) + no
 }

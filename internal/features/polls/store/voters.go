@@ -118,6 +118,9 @@ func (r *Reader) Voters(ctx context.Context, number string, f ballot.VoterFilter
 		if f.Building != "" {
 			q = q.Where("building = ? AND no BETWEEN ? AND ?", f.Building, building.FirstNo, building.LastNo)
 		}
+		if f.Last != "" {
+			q = q.Where("no <= ?", f.Last)
+		}
 		if f.Silent {
 			q = q.Where("choice = ''")
 		}

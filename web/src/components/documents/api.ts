@@ -16,9 +16,10 @@ export function useDocuments(cases: string[]) {
 
 const querySerializer = { array: { style: "form", explode: false } } as const;
 
-function request({ kind, cases, id, current }: DocumentChoice) {
-  const query = { case: cases, ...(id ? { id: [id] } : {}), ...(current ? { current } : {}) };
-  return { params: { path: { kind }, query }, querySerializer };
+function request({ kind, cases, id, current, filter = [] }: DocumentChoice) {
+  // Cases are separated by commas. A filter may hold one, so it is repeated instead.
+  const query = { case: [cases.join(",")], ...(id ? { id: [id] } : {}), ...(current ? { current } : {}), filter };
+  return { params: { path: { kind }, query } };
 }
 
 /** Reads documents as HTML, once for each visit: a reading of a voters' roll is audited, and may be large. */

@@ -7,6 +7,8 @@ export interface DocumentChoice {
   id?: string | undefined;
   /** Fill today's template in place of the one that was in force at the act. */
   current?: boolean | undefined;
+  /** Conditions such as «building=3», which narrow a paper in bulk. */
+  filter?: string[] | undefined;
 }
 
 /** The page that shows documents for printing. With `print` it opens the browser's dialog. */

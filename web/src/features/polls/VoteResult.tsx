@@ -1,17 +1,12 @@
-import { useQuery } from "@tanstack/react-query";
-import { api, data } from "../../api/client";
-import { keys } from "../../api/keys";
 import type { SlotProps } from "../../app/feature";
 import { Loaded } from "../../components/Loaded";
+import { usePublicPoll } from "./api";
 import { ResultBars } from "./ResultBars";
 
 /** Shows the result of the vote that a notice announces, as a headline and bars. */
 export default function VoteResult({ notice }: SlotProps["noticeFigures"]) {
   const { case: number, from } = notice;
-  const query = useQuery({
-    queryKey: keys.poll(number, "public"),
-    queryFn: () => data(api.GET("/api/v1/public/polls/{number}", { params: { path: { number } } })),
-  });
+  const query = usePublicPoll(number);
   return (
     <Loaded query={query} rows={6}>
       {({ result, headline, bars }) =>

@@ -4,7 +4,7 @@ import { keys } from "../../api/keys";
 import type { Board, Choice, DoorResult, PollRow, RollReport, SheetResult } from "../../api/types";
 import { checkForm, type Import, importForm } from "../../components/ImportReport";
 import type { Answers } from "../../components/Questions";
-import { printQueryOptions, usePages } from "../../components/usePages";
+import { usePages } from "../../components/usePages";
 import { withBase } from "../../lib/base";
 import { compact } from "../../lib/filters";
 
@@ -58,19 +58,21 @@ interface VoterFilter {
   text?: string;
 }
 
-const votersOf = (number: string, query: VoterFilter & { limit: number; print?: boolean; after?: string }) =>
-  data(api.GET("/api/v1/polls/{number}/voters", { params: { path: { number }, query } }));
-
 export function useVoters(number: string, filter: VoterFilter) {
   return usePages(keys.poll(number, "voters", filter), (after) =>
-    votersOf(number, { limit: 50, ...filter, ...compact({ after }) }),
+    data(
+      api.GET("/api/v1/polls/{number}/voters", {
+        params: { path: { number }, query: { limit: 50, ...filter, ...compact({ after }) } },
+      }),
+    ),
   );
 }
 
-/** Loads the voters for a printout. */
-export function usePrintedVoters(number: string, filter: VoterFilter) {
-  const read = (after?: string) => votersOf(number, { limit: 100, print: true, ...filter, ...compact({ after }) });
-  return usePages(["papers", "visits", number, filter], read, true, printQueryOptions);
+export function usePublicPoll(number: string) {
+  return useQuery({
+    queryKey: keys.poll(number, "public"),
+    queryFn: () => data(api.GET("/api/v1/public/polls/{number}", { params: { path: { number } } })),
+  });
 }
 
 export type SheetFilter = "once" | "different" | "aside" | "late";

@@ -12,12 +12,10 @@ export const polls: Feature = {
     { path: "/polls/:number", lazy: () => import("./PollPage") },
     { path: "/polls/:number/door", lazy: () => import("./DoorPage") },
   ],
-  printRoutes: [
-    { path: "/polls/:number/letters", lazy: () => import("./print/LettersPage") },
-    { path: "/polls/:number/sheets", lazy: () => import("./print/SheetsPage") },
-    { path: "/polls/:number/tally", lazy: () => import("./print/TallyPage") },
-    { path: "/polls/:number/visits", lazy: () => import("./print/VisitsPage") },
-  ],
+  printRoutes: ["letters", "sheets", "tally", "visits"].map((paper) => ({
+    path: `/polls/:number/${paper}`,
+    lazy: () => import("./PrintoutPage"),
+  })),
   menu: [{ key: "votes", to: "/polls", label: "表决", Icon: AuditOutlined }],
   caseLinks: (detail) =>
     hasPoll(detail) ? [{ to: `/polls/${encodeURIComponent(detail.case.number)}`, label: "表决板", primary: true }] : [],

@@ -1,6 +1,6 @@
 import { PrinterOutlined } from "@ant-design/icons";
 import { Alert, Button } from "antd";
-import { useEffect } from "react";
+import { type ReactNode, useEffect } from "react";
 import { Link, useSearchParams } from "react-router";
 import { useDocumentPage, useDocuments } from "../../components/documents/api";
 import { choiceOf, type DocumentChoice } from "../../components/documents/choice";
@@ -16,10 +16,17 @@ export function Component() {
   return <Documents {...choiceOf(query)} />;
 }
 
-export function Documents({ kind, cases, id }: DocumentChoice) {
+interface Props extends DocumentChoice {
+  /** Replaces the link back to the case. */
+  back?: ReactNode;
+  /** Shown above the documents, and not printed. */
+  children?: ReactNode;
+}
+
+export function Documents({ kind, cases, id, filter, back, children }: Props) {
   const [search, set] = useFilters();
   const current = search.has("current");
-  const choice = { kind, cases, id, current };
+  const choice = { kind, cases, id, current, filter };
   const page = useDocumentPage(choice);
   const changed = useDocuments(cases).data?.some((d) => d.kind === kind && (!id || d.id === id) && d.newer_template);
   const ready = page.data !== undefined;
@@ -34,13 +41,14 @@ export function Documents({ kind, cases, id }: DocumentChoice) {
   return (
     <div className="print-page">
       <div className="print-bar">
-        {only && !second ? (
-          <Link to={`/cases/${encodeURIComponent(only)}?tab=documents`}>回到办件</Link>
-        ) : (
-          <Button type="link" onClick={() => window.history.back()}>
-            返回
-          </Button>
-        )}
+        {back ??
+          (only && !second ? (
+            <Link to={`/cases/${encodeURIComponent(only)}?tab=documents`}>回到办件</Link>
+          ) : (
+            <Button type="link" onClick={() => window.history.back()}>
+              返回
+            </Button>
+          ))}
         <span className="document-buttons">
           <DownloadButton {...choice} />
           <Button
@@ -65,6 +73,7 @@ export function Documents({ kind, cases, id }: DocumentChoice) {
           }
         />
       )}
+      {children && <div className="document-note">{children}</div>}
       <main>
         <Loaded query={page} rows={12}>
           {(html) => <DocumentView html={html} />}

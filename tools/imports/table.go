@@ -106,7 +106,7 @@ var Table = []Layer{
 
 // knowers are the folders that may know every kind of procedure: the catalogue, the demo, and tests. A programme of renewal opens the elections of
 // both committees of a community.
-var knowers = []string{"procedure/catalog", "procedure/election/programme", "internal/demo", "internal/sampleform", "server/servertest", "internal/features/elections/electionstest", "test"}
+var knowers = []string{"procedure/catalog", "procedure/election/programme", "internal/demo", "internal/sampleform", "server/servertest", "internal/features/elections/electionstest", "internal/features/polls/pollstest", "test"}
 
 // ports are the packages of hooks and reads below a kind, each with the one feature that may import it. They hold no law, so every
 // procedure may import them too.

@@ -4,7 +4,6 @@ package pollstest
 import (
 	"context"
 	"fmt"
-	pollstore "gongzhi/internal/features/polls/store"
 	"strings"
 	"testing"
 	"time"
@@ -15,7 +14,10 @@ import (
 	"gongzhi/internal/domain/roll"
 	pollapi "gongzhi/internal/features/polls/api"
 	"gongzhi/internal/features/polls/ballot"
+	pollstore "gongzhi/internal/features/polls/store"
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
+	"gongzhi/procedure/consent/polling"
 	"gongzhi/rules"
 	"gongzhi/server/servertest"
 )
@@ -39,6 +41,7 @@ func With(c *servertest.Config) {
 		w.T.Cleanup(box.Wait)
 		return pollapi.New(pollapi.Deps{Access: a.Access, Cases: a.Cases, Reader: a.Reader, Messages: w.Store, TableAnswers: w.Store, Readings: roll.Readings{AuditLog: w.Store},
 			Proxies: a.Auth.Proxies, Clock: a.Clock, Logger: a.Logger, Store: s, Box: box, Secret: Secret(), PublicURL: a.PublicURL,
+			Hooks:        map[procedure.Kind]polling.Hooks{consent.Kind: consent.Hooks(nil)},
 			Checkpointer: &ballot.Checkpointer{Store: s, Secret: Secret(), Now: a.Clock.Now}})
 	})
 }

@@ -15,6 +15,7 @@ type History struct {
 	Last     Moment
 	Entries  []StageEntry
 	Exits    []StageExit // only those with an answer
+	Tasks    []OpenedTask
 	Answers  []TaskAnswer
 	Notices  []PostedNotice
 	Children []ChildNews // as they were opened
@@ -45,10 +46,18 @@ type StageExit struct {
 	Left
 }
 
+// OpenedTask is a TaskOpened event.
+type OpenedTask struct {
+	Moment
+	Opened
+}
+
 // TaskAnswer is a TaskAnswered event.
 type TaskAnswer struct {
 	Moment
 	Answered
+	// Previous is the form before the answer; nil: as it was filed.
+	Previous json.RawMessage
 }
 
 // PostedNotice is a NoticePosted event.
@@ -139,11 +148,13 @@ func (h *History) add(m Moment, payload any) {
 		if p.Answer != NoAnswer {
 			h.Exits = append(h.Exits, StageExit{m, p})
 		}
+	case Opened:
+		h.Tasks = append(h.Tasks, OpenedTask{m, p})
 	case Answered:
 		if p.Amends != nil && len(m.Fields) > 0 {
 			m.Form = m.Fields
 		}
-		h.Answers = append(h.Answers, TaskAnswer{m, p})
+		h.Answers = append(h.Answers, TaskAnswer{m, p, h.Last.Form})
 	case Posted:
 		h.Notices = append(h.Notices, PostedNotice{m, p})
 	case Child:
@@ -179,4 +190,14 @@ func (h History) LastAnswer(stage string) (TaskAnswer, bool) {
 		}
 	}
 	return TaskAnswer{}, false
+}
+
+// LastOpinion returns the opinion of the last answer that is one of a stage's own. Advice of added signers is not.
+func (h History) LastOpinion(stage Stage) string {
+	for _, a := range slices.Backward(h.Answers) {
+		if _, own := stage.Option(a.Answer); own && a.Stage == stage.Name {
+			return a.Note
+		}
+	}
+	return ""
 }

@@ -11,8 +11,8 @@ import (
 
 // homeCare is 居家养老 for two communities, bought by 竞争性磋商 across the National Day break of 2026: each act on its last day.
 func homeCare() purchase.Form {
-	return purchase.Form{Title: "居家养老服务", Communities: []string{"0101", "0102"}, Channel: rules.Talks, Budget: 960_000_00, Deposit: 10_000_00, Weight: 20, Deduction: 10,
-		From: date("2026-12-01"), Until: date("2027-11-30"), Start: date("2026-09-24")}
+	return purchase.Form{Title: "居家养老服务", Communities: []string{"0101", "0102"}, Channel: rules.Talks, Budget: 960_000_00, Deposit: 10_000_00,
+		ScoringRules: purchase.ScoringRules{Weight: 20, Deduction: 10}, From: date("2026-12-01"), Until: date("2027-11-30"), Start: date("2026-09-24")}
 }
 
 func purchaseFacts(f purchase.Form) json.RawMessage {

@@ -21,7 +21,7 @@ func (c purchaseCase) beginAsLot() {
 
 // repeats reports whether the last answer with a form was a repeated one of the parent.
 func (c purchaseCase) repeats() bool {
-	return c.matter.Lot > 0 && strings.HasPrefix(c.asOf.Command, c.filing.Parent.Case+".")
+	return c.matter.Lot > 0 && purchase.IsRepeated(c.asOf.Command, c.filing.Parent)
 }
 
 // divide opens the lots of a purchase whose notice is out, takes corrections until offers close, and ends when the lots have.

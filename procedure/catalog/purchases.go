@@ -20,7 +20,7 @@ func ListOwnPurchases(ctx context.Context, r purchasing.Reads, buyer procedure.F
 // ReadPurchaseLimit returns the purchase limit of a case, in yuan. It is 0 for a renewal that is still open, which is not held to it yet.
 func ReadPurchaseLimit(ctx context.Context, r purchasing.Reads, filing procedure.Filing) (int64, error) {
 	if filing.Kind == purchase.Kind {
-		kase, err := purchase.ReadRecord[purchase.Form](ctx, r, filing.Case)
+		kase, err := purchase.Read(ctx, r, filing.Case)
 		if err != nil || kase == nil || kase.Form.IsRenewal() && kase.Filed.State.Open() {
 			return 0, err
 		}

@@ -60,8 +60,8 @@ func (i intake) mandate(ctx context.Context, f Form, street, streetName string, 
 		RoleName: procedure.PurchaseAgent.Title(), User: agents[0].User, UserName: agents[0].Name}}, nil
 }
 
-// agency checks the mandate where it can be written, and the agency's own interest where it could have one.
-func (k *checker) agency(stage string) {
+// agency holds an agent to the mandate. If there is an agency, it then runs the stage's own check of it, which may be nil.
+func (k *checker) agency(own func(*checker)) {
 	a := k.form.Agency
 	switch {
 	case k.ByAgent && a != k.Stored.Agency:
@@ -69,15 +69,24 @@ func (k *checker) agency(stage string) {
 	case a == (Agency{}):
 	case k.ByAgent && a.Until.Before(k.Today):
 		k.Block("purchase.agency", "", "委托已于%s到期，这一步请采购单位自己办理", a.Until.Long())
-	case stage == Opening.Name:
-		if slices.ContainsFunc(k.form.Bidders, func(b Bidder) bool { return b.Passed && a.bids(b) }) {
-			k.Block("purchase.agency", "bidders", "%s是本项目的代理机构，不能同时是供应商：它的资格审查不能通过", a.Name)
-		}
-	case stage == Evaluation.Name:
-		k.agencyJudges()
-	case !k.ByAgent && slices.Contains([]string{"", Need.Name, Invitation.Name, Again.Name}, stage):
+	case own != nil:
+		own(k)
+	}
+}
+
+// agencyMandate checks the mandate that the buyer has entered.
+func (k *checker) agencyMandate() {
+	if !k.ByAgent {
 		k.agencyTerms()
 		k.agent()
+	}
+}
+
+// agencyBids keeps the agency from qualifying as a bidder.
+func (k *checker) agencyBids() {
+	a := k.form.Agency
+	if slices.ContainsFunc(k.form.Bidders, func(b Bidder) bool { return b.Passed && a.bids(b) }) {
+		k.Block("purchase.agency", "bidders", "%s是本项目的代理机构，不能同时是供应商：它的资格审查不能通过", a.Name)
 	}
 }
 

@@ -1,13 +1,14 @@
 package purchase
 
 import (
+	"cmp"
 	"context"
 	"fmt"
-	"slices"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -37,20 +38,20 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 	if stage != Award.Name && stage != Signature.Name && !deposits {
 		return "", nil
 	}
-	r, err := ReadRecord[Form](ctx, i, number)
+	r, err := Read(ctx, i, number)
 	if err != nil || r == nil {
 		return "", err
 	}
 	if deposits {
-		return depositNote(stage, r.Events), nil
+		return r.State.Refund.warning(stage), nil
 	}
-	rule, _, err := ruleOf(r.History.Pinned)
+	rule, _, err := ruleOf(r.State.Pinned)
 	if err != nil {
 		return "", err
 	}
-	o, found := r.Form.candidate(rule, r.History.Candidate)
+	o, found := r.Form.candidate(rule, r.State.Candidate)
 	if stage == Signature.Name {
-		o, found = r.Form.winner(rule, r.History)
+		o, found = r.Form.winner(rule, r.State.Result())
 	}
 	if !found {
 		return "", nil
@@ -58,61 +59,66 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 	return fmt.Sprintf("%s，报价 %s 元", r.Form.label(o), rules.Yuan(o.Price)), nil
 }
 
-// winner is the offer that the last notice of the result names. The notice decides, so that a signed contract keeps its supplier when a later
-// release ranks differently.
-func (f Form) winner(rule rules.PurchaseRule, h History) (Offer, bool) {
+// warning keeps whoever returns deposits at a stage from paying twice; empty: none were returned under an earlier result.
+func (r Refund) warning(stage string) string {
+	switch {
+	case stage == Winner.Name && r.Replaced:
+		return "它当时没有成交，保证金已于" + r.Day.Long() + "登记退还：没有再交的，不要重复退还，直接确认"
+	case stage == Losers.Name && !r.Day.IsZero():
+		return "原成交供应商" + r.Winner + "以外各家的，已于" + r.Day.Long() + "登记退还：只退还没有退过的"
+	}
+	return ""
+}
+
+// winner is the offer that a result names. Its recorded facts decide, so that a signed contract keeps its supplier when a later release
+// ranks differently.
+func (f Form) winner(rule rules.PurchaseRule, a Announcement) (Offer, bool) {
 	if f.IsRenewal() {
 		return f.renewedOffer()
 	}
-	if i := slices.IndexFunc(f.Offers, func(o Offer) bool { return f.announces(h.AwardNotice, o) }); i >= 0 {
-		return f.Offers[i], true
+	if a.former {
+		return f.formerWinner(rule, a)
 	}
-	return f.candidate(rule, h.Award)
+	for _, o := range f.Offers {
+		if w := a.Winner; w != nil && o.Price == w.Price && f.firmOf(o).Same(identity.Firm{Name: w.Name, Code: w.Code}) {
+			return o, true
+		}
+	}
+	return Offer{}, false
 }
 
-// awardedFirm is the announced winner, with the credit code of its sealed offer where the form has none.
-func (i intake) awardedFirm(ctx context.Context, number string, raw []byte, events []procedure.Event) (firm identity.Firm, found bool, err error) {
-	f, err := Parse(raw)
-	if err != nil {
-		return firm, false, err
+// sealedOffers returns the offers that came online in the last round; none before they are opened.
+func (i intake) sealedOffers(ctx context.Context, r *Record) ([]purchasing.OpenedOffer, error) {
+	tender := r.Form.tender(r.State.Tenders)
+	if last := tender.Last(); last == nil || !last.Opened {
+		return nil, nil
 	}
-	h, err := HistoryOf(events)
-	if err != nil {
-		return firm, false, err
-	}
-	rule, _, err := ruleOf(h.Pinned)
-	if err != nil {
-		return firm, false, err
-	}
-	won, found := f.winner(rule, h)
-	if firm = f.firmOf(won); !found || firm.Code != "" {
-		return firm, found, nil
-	}
-	tender, err := i.Tender(raw, events)
-	if last := tender.Last(); err != nil || last == nil || !last.Opened {
-		return firm, err == nil, err
-	}
-	sealed, err := i.OpenedOffers(ctx, number, tender)
-	if at := firm.Find(sealedFirms(sealed)); len(at) == 1 {
+	return i.OpenedOffers(ctx, r.Filed.Number, tender)
+}
+
+// codedFirmOf is firmOf with the credit code of the sealed offer where the form has none.
+func (f Form) codedFirmOf(o Offer, sealed []purchasing.OpenedOffer) identity.Firm {
+	firm := f.firmOf(o)
+	if at := firm.Find(sealedFirms(sealed)); firm.Code == "" && len(at) == 1 {
 		firm.Code = sealed[at[0]].Code
 	}
-	return firm, true, err
+	return firm
 }
 
 // signingDay is the day on the contract, or else the day on which the signing was recorded. It is zero before that.
-func (f Form) signingDay(h History) calendar.Date {
-	if recorded := h.Days[Signed]; recorded.IsZero() || f.SignedOn.IsZero() {
+func (f Form) signingDay(recorded calendar.Date) calendar.Date {
+	if recorded.IsZero() {
 		return recorded
 	}
-	return f.SignedOn
+	return cmp.Or(f.SignedOn, recorded)
 }
 
 // HasNextCandidate reports whether somebody is ranked after the candidate that the purchase has come to.
-func (f Form) HasNextCandidate(h History) (bool, error) {
-	rule, pack, err := ruleOf(h.Pinned)
-	if err != nil || h.Candidate == 0 || f.failed(rule, pack) {
+func (f Form) HasNextCandidate(s State) (bool, error) {
+	rule, pack, err := ruleOf(s.Pinned)
+	if err != nil || s.Candidate == 0 || f.failed(rule, pack) {
 		return false, err
 	}
-	_, found := f.candidate(rule, h.Candidate+1)
+	_, found := f.candidate(rule, s.Candidate+1)
 	return found, nil
 }

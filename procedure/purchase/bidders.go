@@ -2,6 +2,7 @@ package purchase
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"strings"
 
@@ -84,9 +85,38 @@ func (f Form) TookPart(supplier identity.Firm) bool {
 	return slices.ContainsFunc(f.Bidders, func(b Bidder) bool { return slices.ContainsFunc(b.firms(), supplier.Same) })
 }
 
+// loadOffers reads what suppliers have submitted online. The stored form says when it is opened: a typed one must not move that moment.
+func (i intake) loadOffers(ctx context.Context, _ Form, c *Context) (err error) {
+	tender := c.Stored.tender(c.Tenders)
+	if c.Offered, err = i.OpenedOffers(ctx, c.Case, tender); err != nil {
+		return err
+	}
+	if last := tender.Last(); last != nil && len(last.Finals) > 0 {
+		c.Finals.Rounds = last.Finals
+		c.Finals.Prices, c.Finals.Sealed, err = i.FinalPrices(ctx, c.Case, tender)
+	}
+	return err
+}
+
+// openingProposals lists the sealed offers while no bidder is entered.
+func (k *checker) openingProposals() map[string]any {
+	if len(k.form.Bidders) > 0 || len(k.Offered) == 0 {
+		return nil
+	}
+	return map[string]any{"bidders": k.bidderProposals()}
+}
+
+// deriveOpening completes the bidders, and clears the final prices of an earlier round.
+func (k *checker) deriveOpening() map[string]any {
+	derived := map[string]any{"final_day": nil, "final_at": nil, "final_paper": nil, "final_round": nil, "final_record": nil}
+	if rows := k.completeBidders(); rows != nil {
+		derived["bidders"] = rows
+	}
+	return derived
+}
+
 // opening checks the list of bidders against the sealed offers.
 func (k *checker) opening() {
-	k.completeBidders()
 	f := k.form
 	if k.Today.Before(f.Open) {
 		k.Block("purchase.open_early", "bidders", "%s才截止，在此以前不得开启响应文件（%s）", f.Open.Long(), procedure.BasisOf(k.Pack.Figures[window[f.Channel]].Source).Text)
@@ -127,6 +157,18 @@ func (k *checker) opening() {
 	k.soleSupplier("bidders", f.passed(), "只给公示的那一家勾选「通过资格审查」")
 	if err := f.tooFew(k.rule, k.Pack, f.passed()); err != nil {
 		k.Warn(rules.CodeSuppliers, "bidders", "%s", saidBy(err))
+	}
+	k.publishedSupplier()
+}
+
+// publishedSupplier lets only the supplier qualify whom the notice of a single source has named.
+func (k *checker) publishedSupplier() {
+	f := k.form
+	for _, b := range f.Bidders {
+		if b.Passed && f.Channel == rules.SoleSource && f.Sole.Supplier != "" && !identity.SameName(b.Name, f.Sole.Supplier) {
+			k.Block("purchase.sole_source", "bidders", "公示的唯一供应商是%s，不是%s：是同一家的，请照公示的名称填写；改向别家采购的，不勾选「通过资格审查」，重新采购时另行公示",
+				f.Sole.Supplier, b.Name)
+		}
 	}
 }
 

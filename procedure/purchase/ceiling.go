@@ -26,9 +26,6 @@ func (f Form) overLimit(price int64) string {
 	return fmt.Sprintf("报价 %s 元高于%s %s 元", rules.Yuan(price), limit, rules.Yuan(f.Limit()))
 }
 
-// ceilingStages may set the ceiling after the filing. Once the notice is out, only a correction (更正) does.
-var ceilingStages = []string{Need.Name, Invitation.Name, Change.Name, Again.Name}
-
 // ceiling keeps it within the budget.
 func (k *checker) ceiling() {
 	switch f := k.form; {

@@ -13,28 +13,28 @@ import (
 )
 
 // ChallengeDeadline returns the last day for a 质疑 of the documents, a step or the result. It is zero while there is nothing to challenge.
-func (f Form) ChallengeDeadline(about purchasing.LetterAbout, h History, cal *calendar.Calendar, pack rules.Pack, today calendar.Date) (calendar.Date, error) {
-	from, begun := h.Days[Start]
+func (f Form) ChallengeDeadline(about purchasing.LetterAbout, s State, cal *calendar.Calendar, pack rules.Pack, today calendar.Date) (calendar.Date, error) {
+	from, begun := s.Days[Start]
 	if !begun {
 		return calendar.Date{}, nil
 	}
 	var planned calendar.Date
 	switch about {
 	case purchasing.AboutOutcome:
-		return f.resultChallengeEnd(h, cal, pack), nil
+		return f.resultChallengeEnd(s, cal, pack), nil
 	case purchasing.AboutDocuments:
-		plan, err := f.plan(cal, pack, h.Days, calendar.Date{}, today)
+		plan, err := f.plan(cal, pack, s.Days, calendar.Date{}, today)
 		if err != nil {
 			return calendar.Date{}, err
 		}
 		step, _ := plan.Step("documents_challenge")
-		if h.Documents.After(from) { // a correction can be challenged from its own day
-			from = h.Documents
+		if s.Documents.After(from) { // a correction can be challenged from its own day
+			from = s.Documents
 		}
 		planned = step.Day
 	default:
 		for _, step := range []string{Open, Reported, Decided} {
-			if d, done := h.Days[step]; done && d.After(from) {
+			if d, done := s.Days[step]; done && d.After(from) {
 				from = d
 			}
 		}
@@ -48,8 +48,8 @@ func (f Form) ChallengeDeadline(about purchasing.LetterAbout, h History, cal *ca
 
 // resultChallengeEnd is the last day on which the result can be challenged: below the limit, the last day of its display. It is zero until
 // the result is announced.
-func (f Form) resultChallengeEnd(h History, cal *calendar.Calendar, pack rules.Pack) calendar.Date {
-	announced, done := h.Days[Result]
+func (f Form) resultChallengeEnd(s State, cal *calendar.Calendar, pack rules.Pack) calendar.Date {
+	announced, done := s.Days[Result]
 	if !done {
 		return calendar.Date{}
 	}
@@ -67,7 +67,7 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now ti
 	if stage != Signature.Name && stage != Appraisal.Name {
 		return nil, nil
 	}
-	r, err := ReadRecord[Form](ctx, i, number)
+	r, err := Read(ctx, i, number)
 	if err != nil || r == nil {
 		return nil, err
 	}
@@ -77,9 +77,9 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now ti
 	if r.Form.IsRenewal() {
 		return i.refusedRenewal(ctx, r.Form.Origin.Case, RenewalSignature())
 	}
-	refusal, err := r.Form.unlawfulAward(r.History)
+	refusal, err := r.Form.unlawfulAward(r.State)
 	if refusal == nil && err == nil {
-		refusal, err = i.unansweredChallenge(ctx, r.Filed, r.Form, r.History, calendar.DateOf(now))
+		refusal, err = i.unansweredChallenge(ctx, r.Filed, r.Form, r.State, calendar.DateOf(now))
 	}
 	if refusal == nil {
 		return nil, err
@@ -88,13 +88,13 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now ti
 }
 
 // unlawfulAward finds an announced result that the report does not support. Earlier releases announced such results.
-func (f Form) unlawfulAward(h History) (*procedure.Error, error) {
-	rule, pack, err := ruleOf(h.Pinned)
+func (f Form) unlawfulAward(s State) (*procedure.Error, error) {
+	rule, pack, err := ruleOf(s.Pinned)
 	if err != nil {
 		return nil, err
 	}
 	const wayOn = "请选择「供应商拒绝签订，改由下一名」，在意见里写明实际原因；没有可以成交的供应商，就转入重新采购。"
-	switch won, found := f.winner(rule, h); {
+	switch won, found := f.winner(rule, s.Result()); {
 	case !found || won.Void:
 		return procedure.Errorf(procedure.Conflict, "purchase.award", "公告的成交供应商没有有效的响应，不能签订合同（%s第六十三条）。%s", lawTender, wayOn), nil
 	case f.failed(rule, pack):
@@ -104,8 +104,8 @@ func (f Form) unlawfulAward(h History) (*procedure.Error, error) {
 }
 
 // unansweredChallenge finds a timely 质疑 that is still a letter, or a case that has not ended.
-func (i intake) unansweredChallenge(ctx context.Context, filed procedure.Filed, f Form, h History, today calendar.Date) (*procedure.Error, error) {
-	pack, cal, err := procedure.Law(ctx, i, h.Pinned, PackID)
+func (i intake) unansweredChallenge(ctx context.Context, filed procedure.Filed, f Form, s State, today calendar.Date) (*procedure.Error, error) {
+	pack, cal, err := procedure.Law(ctx, i, s.Pinned, PackID)
 	if err != nil {
 		return nil, err
 	}
@@ -131,16 +131,16 @@ func (i intake) unansweredChallenge(ctx context.Context, filed procedure.Filed, 
 		if form.Purchase != filed.Number {
 			continue
 		}
-		events, err := i.Events(ctx, c.Number, 0, 0)
+		challenge, err := purchasing.ReadState(ctx, i, c.Number, purchasing.FoldHistory)
 		if err != nil {
 			return nil, err
 		}
-		if !slices.ContainsFunc(events, entersDismissal) {
+		if !challenge.HasEntered(purchasing.LetterDismissal) { // a later step does not make a dismissed one timely
 			letters, wayOn = append(letters, purchasing.Letter{By: form.By, Received: form.Received, About: form.About}), append(wayOn, "请先办结 "+c.Number)
 		}
 	}
 	for n, l := range letters {
-		deadline, err := f.ChallengeDeadline(l.About, h, cal, pack, today)
+		deadline, err := f.ChallengeDeadline(l.About, s, cal, pack, today)
 		if err != nil {
 			return nil, err
 		}
@@ -149,12 +149,4 @@ func (i intake) unansweredChallenge(ctx context.Context, filed procedure.Filed, 
 		}
 	}
 	return nil, nil
-}
-
-// DismissalStage is the stage of a 质疑 that was outside its period when it came. A later step of the purchase does not make it timely.
-const DismissalStage = "dismissal"
-
-func entersDismissal(e procedure.Event) bool {
-	var p procedure.Entered
-	return e.Type == procedure.StageEntered && json.Unmarshal(e.Data, &p) == nil && p.Stage == DismissalStage
 }

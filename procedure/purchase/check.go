@@ -2,6 +2,7 @@ package purchase
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -25,9 +26,14 @@ type Context struct {
 	ByAgent bool
 	// Communities are those of the street, in use.
 	Communities []string
-	// History and Stored are the record and the form in force of a purchase under way.
-	History
+	// Case, State and Stored are the number, the state and the form in force of a purchase under way. Unit is the street.
+	Case, Unit string
+	State
 	Stored Form
+	// LastUsed has the contacts, the place and the qualifications to propose.
+	LastUsed Form
+	Served   string                   // the names of the communities
+	Book     *purchasing.ContractBook // nil: no contract is registered
 	// Accepted are the items of the part that is accepted now, as the contract ledger has them.
 	Accepted []Checked
 	// TerminatedOn is the day on which the book has the contract ended early; zero: it has not.
@@ -65,34 +71,81 @@ func (k *checker) ruled(field string, err error, figures ...string) {
 func (k *checker) source(key string) string { return k.Pack.Figures[key].Source.Article }
 func (k *checker) figure(key string) int64  { return k.Pack.Figures[key].Value }
 
+// stageCheck is what is done with the form at a stage, in the order of its fields. Any of them may be missing.
+type stageCheck struct {
+	// load adds to the context what only this stage needs.
+	load []loader
+	// propose returns values for the fields that nobody has filled in yet.
+	propose func(*checker) map[string]any
+	// derive returns the values that are stored with the answer although nobody types them. It may complete the form for the checks.
+	derive func(*checker) map[string]any
+	check  func(*checker)
+	// agency checks the agency, if there is one.
+	agency func(*checker)
+}
+
+type loader func(i intake, ctx context.Context, f Form, c *Context) error
+
+// stageChecks has the stages with a form, by name; the empty stage is the filing.
+var stageChecks = map[string]stageCheck{
+	"": {load: []loader{intake.loadLastUsed}, propose: (*checker).filingProposals, check: (*checker).filing,
+		agency: (*checker).agencyMandate},
+	Need.Name: {load: []loader{intake.loadLastUsed}, propose: (*checker).needProposals, check: (*checker).need,
+		agency: (*checker).agencyMandate},
+	Invitation.Name: {load: []loader{intake.loadLastUsed, intake.loadServed}, propose: (*checker).invitationProposals,
+		derive: (*checker).deriveInvitation, check: (*checker).invitation, agency: (*checker).agencyMandate},
+	Change.Name: {derive: (*checker).deriveChange, check: (*checker).change},
+	Opening.Name: {load: []loader{intake.loadOffers}, propose: (*checker).openingProposals, derive: (*checker).deriveOpening,
+		check: (*checker).opening, agency: (*checker).agencyBids},
+	FinalCall.Name: {load: []loader{intake.loadOffers}, propose: (*checker).finalCallProposals, derive: (*checker).deriveFinalCall,
+		check: (*checker).finalCall},
+	Evaluation.Name: {load: []loader{intake.loadOffers}, propose: (*checker).evaluationProposals, derive: (*checker).deriveEvaluation,
+		check: (*checker).evaluation, agency: (*checker).agencyJudges},
+	Notice.Name: {load: []loader{intake.loadServed}, propose: (*checker).resultProposals, derive: (*checker).deriveServed,
+		check: (*checker).result},
+	Again.Name:        {propose: (*checker).againProposals, check: (*checker).again, agency: (*checker).agencyMandate},
+	RenewalTerms.Name: {check: (*checker).renewalTerms},
+	Signature.Name: {load: []loader{intake.loadServed}, propose: (*checker).signatureProposals, derive: (*checker).deriveServed,
+		check: (*checker).signature},
+	Acceptance.Name: {load: []loader{intake.loadServed, intake.loadBook}, propose: (*checker).acceptanceProposals,
+		derive: (*checker).deriveAcceptance, check: (*checker).acceptance},
+	Correction.Name: {load: []loader{intake.loadBook}, propose: (*checker).correctionProposals, derive: (*checker).deriveCorrection},
+	Termination.Name: {load: []loader{intake.loadBook}, propose: (*checker).terminationDay, derive: (*checker).terminationDay,
+		check: (*checker).termination},
+}
+
 // Check validates a form at a stage; the empty stage is the filing.
-func Check(f Form, stage string, c Context) []procedure.Finding {
+func Check(f Form, stage string, c Context) (result procedure.Check) {
 	k := checker{Context: c, form: f}
 	var err error
 	k.rule, err = rules.NewPurchaseRule(c.Pack.Values())
 	k.ruled("", err)
-	at := map[string]func(){
-		"": k.filing, Need.Name: k.need, Invitation.Name: k.invitation, Change.Name: k.change, Opening.Name: k.opening,
-		FinalCall.Name:  k.finalCall,
-		Evaluation.Name: k.evaluation, Again.Name: k.again, Signature.Name: k.signature, Acceptance.Name: k.acceptance, Termination.Name: k.termination,
-		RenewalTerms.Name: k.renewalTerms,
+	at := stageChecks[stage]
+	if at.propose != nil {
+		result.Proposed = at.propose(&k)
 	}
-	if stage == "" || slices.Contains(ceilingStages, stage) {
-		k.ceiling()
+	if at.derive != nil {
+		result.Derived = at.derive(&k)
 	}
-	if check := at[stage]; check != nil {
-		check()
+	if at.check != nil {
+		at.check(&k)
 	}
-	if slices.Contains([]string{"", Need.Name, Invitation.Name, Again.Name}, stage) {
-		k.lots()
-		k.renewals()
+	k.agency(at.agency)
+	result.Findings = k.Findings
+	return result
+}
+
+// filingProposals are the street's last contact, and the channel that the sum leads to.
+func (k *checker) filingProposals() map[string]any {
+	proposed := k.LastUsed.Contact.propose(nil, "contact")
+	if choice, err := k.choice(); err == nil && k.form.Channel == "" {
+		return withValue(proposed, "channel", choice.Open[0])
 	}
-	k.agency(stage)
-	k.noticeFields(stage)
-	return k.Findings
+	return proposed
 }
 
 func (k *checker) filing() {
+	k.ceiling()
 	k.RequireText("title", "项目名称", k.form.Title, 60)
 	k.RequireText("item", "采购品目", k.form.Item, 60)
 	k.nature()
@@ -110,12 +163,21 @@ func (k *checker) filing() {
 	}
 	if err := rules.CheckMoney("预算金额", k.form.Budget); err != nil {
 		k.ruled("budget", err)
-		return
+	} else {
+		k.ruled("deposit", k.rule.CheckBidBond(k.form.Deposit, k.form.Budget))
+		k.method()
+		k.reserve()
+		k.begin()
 	}
-	k.ruled("deposit", k.rule.CheckBidBond(k.form.Deposit, k.form.Budget))
-	k.method()
-	k.reserve()
-	k.begin()
+	k.commonTerms()
+}
+
+// commonTerms checks what the filing, the need and a new start can all change: lots, renewals, the contact and the qualifications.
+func (k *checker) commonTerms() {
+	k.lots()
+	k.renewals()
+	k.Findings = append(k.Findings, k.form.Contact.Check("contact", "采购单位")...)
+	k.within("qualifications", "特定资格要求", k.form.Qualifications, 2000)
 }
 
 // never says what is bought from nobody, and why.

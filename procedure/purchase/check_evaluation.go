@@ -11,9 +11,14 @@ import (
 	"gongzhi/rules"
 )
 
+// deriveEvaluation completes the report, and says how its final prices came.
+func (k *checker) deriveEvaluation() (derived map[string]any) {
+	k.form, derived = completeReport(k.form, k.Context)
+	return withText(derived, "final_record", k.finalRecord())
+}
+
 // evaluation checks the report: the committee, the offers against the opening, and the ranking against the published scoring rules.
 func (k *checker) evaluation() {
-	k.form, _ = completeReport(k.form, k.Context)
 	f := k.form
 	k.meeting()
 	k.committee()
@@ -243,10 +248,13 @@ func (k *checker) offerProposals() []map[string]any {
 	return offers
 }
 
-// evaluationProposals are the day of the meeting, the offers to be judged, and the ranking.
+// evaluationProposals are the day of the meeting, the committee of another lot, the offers to be judged, and the ranking.
 func (k *checker) evaluationProposals() map[string]any {
 	f, proposed := completeReport(k.form, k.Context)
 	proposed["meeting.day"] = k.Today
+	if len(f.Judges) == 0 && len(k.SiblingJudges) > 0 {
+		proposed["judges"] = k.SiblingJudges
+	}
 	if len(f.Offers) == 0 && len(f.Judges) == 0 { // with a committee, an empty list is an answer
 		delete(proposed, "ranking")
 		proposed["offers"] = k.offerProposals()

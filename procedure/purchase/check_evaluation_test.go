@@ -35,7 +35,7 @@ func reported(t *testing.T, channel rules.Channel) *trial {
 
 // found returns the codes of the findings of a level, and their messages.
 func (r *trial) found(stage string, level procedure.Weight) (codes []string, text string) {
-	for _, f := range Check(r.Form, stage, r.c) {
+	for _, f := range Check(r.Form, stage, r.c).Findings {
 		if f.Level == level {
 			codes, text = append(codes, f.Code), text+f.Message
 		}
@@ -59,7 +59,7 @@ func (r *trial) finds(stage string, level procedure.Weight, code, words string) 
 // doubts requires a warning that the record keeps, and that it names no bidder: those are private.
 func (r *trial) doubts(stage, code string) {
 	r.t.Helper()
-	found := Check(r.Form, stage, r.c)
+	found := Check(r.Form, stage, r.c).Findings
 	at := slices.IndexFunc(found, func(f procedure.Finding) bool { return f.Code == code && f.Doubt })
 	require.GreaterOrEqual(r.t, at, 0, "%v", found)
 	require.Equal(r.t, procedure.Warn, found[at].Level)
@@ -68,7 +68,7 @@ func (r *trial) doubts(stage, code string) {
 	}
 }
 
-func (r *trial) ranking() any { return proposals(r.Form, Reported, r.c)["ranking"] }
+func (r *trial) ranking() any { return Check(r.Form, Reported, r.c).Proposed["ranking"] }
 
 func (r *trial) candidates() int {
 	facts, err := r.Facts(rules.District{}, "")
@@ -338,7 +338,7 @@ func TestSplitByAnotherSpelling(t *testing.T) {
 	r.passes("")
 	r.finds("", procedure.Warn, rules.CodePurchaseSplit, "品目相近")
 	r.Item = "助餐服务"
-	require.Empty(t, Check(r.Form, "", r.c))
+	require.Empty(t, Check(r.Form, "", r.c).Findings)
 }
 
 func TestSplitCountsByBudgetYear(t *testing.T) {

@@ -2,6 +2,7 @@ package purchase
 
 import (
 	"cmp"
+	"strings"
 
 	"gongzhi/calendar"
 	"gongzhi/rules"
@@ -31,6 +32,44 @@ func (k *checker) termAfterNotice(notice calendar.Date, chosen map[string]calend
 	}
 }
 
+// resultProposals is the address that the notice of a single source has given.
+func (k *checker) resultProposals() map[string]any {
+	if k.form.Channel != rules.SoleSource {
+		return nil
+	}
+	return withText(nil, "awardee.address", k.form.Sole.Address)
+}
+
+// result checks what the notice of the result needs beside the report.
+func (k *checker) result() {
+	f := k.form
+	k.within("awardee.address", "地址", f.Awardee.Address, 100)
+	k.within("awardee.phone", "电话", f.Awardee.Phone, 40)
+	if oneLine(f.Awardee.Address) == "" && Lawful(f.Channel) {
+		k.Warn("purchase.notice_incomplete", "awardee.address", "请填写成交供应商的地址，结果公告须写明（%s第四十三条）", lawDetail)
+	}
+	if won, found := f.candidate(k.rule, k.Candidate); found && strings.TrimSpace(won.Declared) != "" {
+		k.Warn("purchase.declaration_file", "awardee", "请把%s的《中小企业声明函》作为附件上传，它须随结果公开（%s第十三条）。文件名里有“%s”的附件任何人都能下载，其他附件不公开",
+			f.label(won), lawSmall, declarationWord)
+	}
+}
+
+// signatureProposals are a contract that is signed today and paid at once.
+func (k *checker) signatureProposals() map[string]any {
+	f, proposed := k.form, withText(nil, "contract_no", k.Case)
+	won, found := f.winner(k.rule, k.Result())
+	if !found {
+		return proposed
+	}
+	if f.IsRenewal() {
+		won.Price = min(f.Offers[0].Price, f.Budget)
+	}
+	proposed = withValue(proposed, "signed_on", k.Today)
+	proposed["pay_within"] = k.figure("payment")
+	proposed["parts"] = []Part{{Day: f.Until, Price: won.Price}}
+	return proposed
+}
+
 // signature checks that the contract says what was announced and offered, and was signed on a day on which it could be.
 func (k *checker) signature() {
 	f := k.form
@@ -38,6 +77,7 @@ func (k *checker) signature() {
 	k.signingDay()
 	k.movedTerm()
 	k.renewedContract()
+	k.within("contract_no", "合同编号", f.ContractNo, 60)
 	var sum int64
 	last := f.From.AddDays(-1)
 	for i, p := range f.Parts {
@@ -51,7 +91,7 @@ func (k *checker) signature() {
 		k.Doubt("purchase.last_part", "parts", "最后一期到%s，服务期限却到%s：此后的服务没有验收就已付清，请对照合同核对（%s第四十五条）",
 			last.Long(), f.Until.Long(), lawDetail)
 	}
-	won, found := f.winner(k.rule, k.History)
+	won, found := f.winner(k.rule, k.Result())
 	switch {
 	case !found:
 		k.Block("purchase.award", "parts", "还没有确定供应商")
@@ -76,7 +116,7 @@ func (k *checker) signingDay() {
 		return
 	}
 	if day.Before(k.Today) {
-		if end := f.resultChallengeEnd(k.History, k.Calendar, k.Pack); !day.After(end) {
+		if end := f.resultChallengeEnd(k.State, k.Calendar, k.Pack); !day.After(end) {
 			k.Block("purchase.signed_on", "signed_on", "对采购结果提出异议的期限到%s，%s起才能签订合同（%s）。日期写错的请改正；提前签了的，请双方重新签署",
 				end.Long(), end.AddDays(1).Long(), Protests.Text)
 			return

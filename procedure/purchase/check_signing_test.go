@@ -112,7 +112,7 @@ func (w signingRecord) Filed(_ context.Context, number string) (*procedure.Filed
 
 func (w signingRecord) Events(_ context.Context, number string, _ int64, _ int) ([]procedure.Event, error) {
 	if number == w.untimely {
-		return []procedure.Event{procedure.NewEvent(procedure.StageEntered, time.Time{}, procedure.SystemEngine, "", procedure.Entered{Stage: DismissalStage})}, nil
+		return []procedure.Event{procedure.NewEvent(procedure.StageEntered, time.Time{}, procedure.SystemEngine, "", procedure.Entered{Stage: purchasing.LetterDismissal})}, nil
 	}
 	left := func(stage, on string) procedure.Event {
 		return procedure.NewEvent(procedure.StageLeft, day(w.t, on).Start(), procedure.SystemEngine, "", procedure.Left{Stage: stage, Answer: procedure.Submit})

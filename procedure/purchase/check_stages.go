@@ -1,15 +1,24 @@
 package purchase
 
 import (
+	"cmp"
+	"context"
 	"slices"
 	"strings"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
+
+// needProposals are the contact and the qualifications of the street's last purchase.
+func (k *checker) needProposals() map[string]any {
+	return withText(k.LastUsed.Contact.propose(nil, "contact"), "qualifications", k.LastUsed.Qualifications)
+}
 
 // need: market players are asked before the need is fixed; a survey of the last year serves again.
 func (k *checker) need() {
+	k.ceiling()
 	k.RequireText("need", "需求", k.form.Need, 5000)
 	k.term()
 	k.termAfterNotice(k.form.Start, nil)
@@ -28,6 +37,7 @@ func (k *checker) need() {
 	if n := int64(len(f.Asked)); n < k.figure("survey_asked") {
 		k.Block("purchase.asked", "asked", "至少调查 %d 家供应商，现在 %d 家（%s）", k.figure("survey_asked"), n, k.source("survey_asked"))
 	}
+	k.commonTerms()
 }
 
 // plan is that of the purchase as it stands. One that has begun is counted from the day on which it did.
@@ -40,12 +50,46 @@ func (k *checker) plan(chosen map[string]calendar.Date) (procedure.DayPlan, bool
 	return p, err == nil
 }
 
+// invitationProposals are the first day for the opening, the scoring rules of the previous round, and the street's usual contacts and place.
+func (k *checker) invitationProposals() map[string]any {
+	proposed := k.scoringProposals()
+	if p, ok := k.plan(nil); ok && k.form.Open.IsZero() {
+		s, _ := p.Step(Open)
+		proposed["open"], proposed["open_at"] = s.Day, usualHour
+	}
+	if k.form.Channel == rules.SoleSource {
+		proposed = k.LastUsed.Finance.propose(proposed, "finance")
+	}
+	return withText(k.LastUsed.Contact.propose(proposed, "contact"), "place", k.LastUsed.Place)
+}
+
+func (k *checker) deriveInvitation() map[string]any {
+	return withText(k.deriveTerms(k.rule.ConsortiumLeast), "served", k.Served)
+}
+
+// deriveTerms brings the closing hour of a notice into the stored format, and adds the deduction for consortia that it publishes.
+// usualRate is that deduction where none was ever entered.
+func (k *checker) deriveTerms(usualRate int64) map[string]any {
+	if hour, ok := readHour(k.form.OpenAt); ok {
+		k.form.OpenAt = hour
+	}
+	derived := withText(nil, "open_at", k.form.OpenAt)
+	if rate := k.consortiumRateToPublish(usualRate); rate > 0 && rate != k.form.ConsortiumDeduction {
+		return withValue(derived, "consortium_deduction", rate)
+	}
+	return derived
+}
+
 // invitation checks what the notice publishes: the time for offers, the scoring rules and the term of the service.
 func (k *checker) invitation() {
+	k.ceiling()
 	k.closing()
 	k.scoringToPublish()
 	k.term()
 	k.termAfterNotice(k.Today, map[string]calendar.Date{Open: k.form.Open})
+	k.lots()
+	k.renewals()
+	k.noticeFields()
 }
 
 // closing: the offers have their time.
@@ -65,14 +109,31 @@ func (k *checker) closing() {
 	}
 }
 
-// change: one that comes late postpones the opening.
+// deriveChange keeps the published closing hour if the correction has none, and writes a correction of the need into the need. It adds no
+// deduction for consortia by itself.
+func (k *checker) deriveChange() map[string]any {
+	k.form.OpenAt = cmp.Or(k.form.OpenAt, k.Stored.OpenAt)
+	need, _ := k.form.correctedNeed(k.Today)
+	return withText(k.deriveTerms(0), "need", need)
+}
+
 func (k *checker) change() {
+	k.ceiling()
 	k.RequireText("change", "澄清、修改的内容", k.form.Change, 2000)
 	k.notEarlier()
 	k.closing()
 	if k.form.statesScoring() || k.ScoringPublished {
 		k.scoringToPublish()
 	}
+	k.lateChange()
+	k.noticeFields()
+	if _, whyNot := k.form.correctedNeed(k.Today); whyNot != "" {
+		k.Warn("purchase.change_need", "change_was", "%s", whyNot)
+	}
+}
+
+// lateChange demands that a correction which comes late postpones the opening.
+func (k *checker) lateChange() {
 	fits := func(open calendar.Date) bool {
 		p, _ := k.plan(map[string]calendar.Date{Open: open})
 		s, there := p.Step("clarify")
@@ -110,7 +171,16 @@ func (k *checker) names(field string, n int, name func(int) string) {
 	}
 }
 
+// againProposals gives the reason for reserving nothing when the round before had too few small firms.
+func (k *checker) againProposals() map[string]any {
+	if f := k.form; f.Reserve != KeptOpen || strings.TrimSpace(f.KeptWhy) != "" || !f.deserted(k.rule) {
+		return nil
+	}
+	return map[string]any{"kept_why": "上一次采购符合要求的供应商太少"}
+}
+
 func (k *checker) again() {
+	k.ceiling()
 	k.RequireText("need", "需求", k.form.Need, 5000)
 	k.term()
 	k.termAfterNotice(k.form.Start, nil)
@@ -122,6 +192,33 @@ func (k *checker) again() {
 	if k.form.Start.Before(k.Today) {
 		k.Block("purchase.start", "start", "重新发布采购公告的日期不能早于今天")
 	}
+	k.commonTerms()
+}
+
+// loadBook reads the contract ledger.
+func (i intake) loadBook(ctx context.Context, f Form, c *Context) (err error) {
+	if c.Book, err = i.ContractBook(ctx, c.Case); err != nil || c.Book == nil {
+		return err
+	}
+	c.Accepted, c.TerminatedOn = Judged(f.booked(c.Book, c.Paid+1)), c.Book.TerminatedOn
+	return nil
+}
+
+// acceptanceProposals are the verdicts that the ledger has.
+func (k *checker) acceptanceProposals() map[string]any {
+	if len(k.form.Checked) > 0 || len(k.Accepted) == 0 {
+		return nil
+	}
+	return map[string]any{"checked": k.Accepted}
+}
+
+// deriveAcceptance takes the details of the acceptance and the last day for paying from the ledger.
+func (k *checker) deriveAcceptance() map[string]any {
+	if k.Book == nil {
+		return k.deriveServed()
+	}
+	milestones := k.form.booked(k.Book, k.Paid+1)
+	return withText(map[string]any{"booked": bookedOf(k.Book.Number, milestones), "pay_by": payBy(milestones)}, "served", k.Served)
 }
 
 func (k *checker) acceptance() {
@@ -135,6 +232,14 @@ func (k *checker) acceptance() {
 	if n := k.form.refused(); n > 0 {
 		k.Warn("purchase.refused", "checked", "%d 项不合格：整改后再次验收，本期款项暂不支付", n)
 	}
+}
+
+// terminationDay takes the day from the ledger, if it has one.
+func (k *checker) terminationDay() map[string]any {
+	if k.TerminatedOn.IsZero() {
+		return nil
+	}
+	return map[string]any{"terminated_on": k.TerminatedOn}
 }
 
 // termination holds the day to the contract ledger, where it was entered.

@@ -17,15 +17,19 @@ func homeCare(t testing.TB) Form {
 	t.Helper()
 	return Form{Title: "五个社区居家养老服务", Item: "养老服务", Nature: "service", Communities: []string{"0101", "0102"}, Need: "为 75 岁以上独居老人送餐、助浴。",
 		From: day(t, "2026-12-01"), Until: day(t, "2027-11-30"), Budget: 960_000_00, BudgetLine: "居家养老（2026）", Channel: rules.Talks, Start: day(t, "2026-09-24"),
-		Contact: Contact{"周六", "010-5550100", "梧桐路 1 号"}, Place: "街道办事处 301 室", Awardee: Awardee{"春晖路 8 号", "010-5550188"},
+		Contact: Contact{"周六", "010-5550100", "梧桐路 1 号"}, Awardee: Awardee{"春晖路 8 号", "010-5550188"},
 		Reserve: KeptOpen, KeptWhy: "按政策优先由社会组织承接",
-		Survey: day(t, "2026-08-18"), Asked: []string{"甲", "乙", "丙"}, Heard: "增加助浴。", Open: day(t, "2026-10-12"), Change: "更正联系电话。",
-		Bidders: []Bidder{{Name: "甲", Passed: true}, {Name: "乙", Passed: true}, {Name: "丙", Passed: true}, {Name: "丁"}}, Weight: 20, Deduction: 10,
-		Judges: []rules.Assessor{{Name: "一", Expert: true}, {Name: "二", Expert: true}, {Name: "三", Expert: true}, {Name: "四", Expert: true}, {Name: "五"}},
-		Offers: []Offer{{Name: "甲", Price: 900_000_00, Points: "381"}, {Name: "乙", Code: codeC, Price: 864_000_00, Small: true, Points: "367.5", Declared: "小型企业"},
-			{Name: "丙", Code: codeD, Price: 912_000_00, Small: true, Points: "373", Declared: "微型企业"}},
-		Parts:   []Part{{day(t, "2027-05-31"), 456_000_00}, {day(t, "2027-11-30"), 456_000_00}},
-		Checked: []Checked{{Item: "送餐", Passed: true}, {Item: "助浴", Passed: true}}}
+		NeedSurvey:    NeedSurvey{Survey: day(t, "2026-08-18"), Asked: []string{"甲", "乙", "丙"}, Heard: "增加助浴。"},
+		Solicitation:  Solicitation{Open: day(t, "2026-10-12"), Place: "街道办事处 301 室"},
+		ScoringRules:  ScoringRules{Weight: 20, Deduction: 10},
+		Clarification: Clarification{Change: "更正联系电话。"},
+		Bidders:       []Bidder{{Name: "甲", Passed: true}, {Name: "乙", Passed: true}, {Name: "丙", Passed: true}, {Name: "丁"}},
+		Report: Report{
+			Judges: []rules.Assessor{{Name: "一", Expert: true}, {Name: "二", Expert: true}, {Name: "三", Expert: true}, {Name: "四", Expert: true}, {Name: "五"}},
+			Offers: []Offer{{Name: "甲", Price: 900_000_00, Points: "381"}, {Name: "乙", Code: codeC, Price: 864_000_00, Small: true, Points: "367.5", Declared: "小型企业"},
+				{Name: "丙", Code: codeD, Price: 912_000_00, Small: true, Points: "373", Declared: "微型企业"}}},
+		ContractTerms: ContractTerms{Parts: []Part{{day(t, "2027-05-31"), 456_000_00}, {day(t, "2027-11-30"), 456_000_00}}},
+		Delivery:      Delivery{Checked: []Checked{{Item: "送餐", Passed: true}, {Item: "助浴", Passed: true}}}}
 }
 
 func contextOf(t testing.TB, today string) Context {
@@ -33,7 +37,7 @@ func contextOf(t testing.TB, today string) Context {
 	pack, err := rules.Load(PackID)
 	require.NoError(t, err)
 	return Context{Today: day(t, today), Calendar: calendar.Official(), Pack: pack, Stored: homeCare(t), Communities: []string{"0101", "0102"},
-		History: History{Award: 1, Days: map[string]calendar.Date{Start: day(t, "2026-09-24")}}}
+		State: State{Results: []Announcement{{Place: 1, former: true}}, Days: map[string]calendar.Date{Start: day(t, "2026-09-24")}}}
 }
 
 // TestCheck has a row for everything that is refused, with its article where there is one, and the row that just passes.
@@ -114,7 +118,7 @@ func TestCheck(t *testing.T) {
 		"which was explained":              {Reported, "2026-10-12", func(f *Form, _ *Context) { f.Offers[0].Price, f.Offers[0].Proof = 400_000_00, "自有食堂" }, "", ""},
 		"as it was offered":                {Signed, "2026-11-20", func(*Form, *Context) {}, "", ""},
 		"a fen more than offered":          {Signed, "2026-11-20", func(f *Form, _ *Context) { f.Parts[0].Price++ }, "purchase.contract", "第四十六条"},
-		"at the price of another":          {Signed, "2026-11-20", func(_ *Form, c *Context) { c.Award = 2 }, "purchase.contract", "乙"},
+		"at the price of another":          {Signed, "2026-11-20", func(_ *Form, c *Context) { c.Results[0].Place = 2 }, "purchase.contract", "乙"},
 		"parts that turn negative":         {Signed, "2026-11-20", func(f *Form, _ *Context) { f.Parts[0].Price, f.Parts[1].Price = math.MaxInt64, math.MaxInt64 }, "purchase.part", ""},
 		"a part after the end":             {Signed, "2026-11-20", func(f *Form, _ *Context) { f.Parts[1].Day = day(t, "2027-12-01") }, "purchase.part", ""},
 		"nothing was looked at":            {Accepted, "2027-06-01", func(f *Form, _ *Context) { f.Checked = nil }, "form.required", ""},
@@ -127,7 +131,7 @@ func TestCheck(t *testing.T) {
 			f, c := homeCare(t), contextOf(t, r.today)
 			r.change(&f, &c)
 			codes, text := []string{}, ""
-			for _, found := range Check(f, r.stage, c) {
+			for _, found := range Check(f, r.stage, c).Findings {
 				if found.Level == procedure.Block {
 					codes, text = append(codes, found.Code), text+found.Message
 				}
@@ -207,24 +211,24 @@ func TestRanked(t *testing.T) {
 func TestProposals(t *testing.T) {
 	t.Parallel()
 	for budget, want := range map[int64]rules.Channel{299_999_99: rules.BelowLimit, 300_000_00: rules.Talks, 1_999_999_99: rules.Talks, 2_000_000_00: rules.Tender} {
-		require.Equal(t, map[string]any{"channel": want}, proposals(Form{Item: "养老服务", Budget: budget}, "", contextOf(t, "2026-08-20")))
+		require.Equal(t, map[string]any{"channel": want}, Check(Form{Item: "养老服务", Budget: budget}, "", contextOf(t, "2026-08-20")).Proposed)
 	}
 	c := contextOf(t, "2026-09-24")
-	require.Equal(t, map[string]any{"open": day(t, "2026-10-09"), "open_at": "09:30", "weight": int64(20), "deduction": int64(10)}, proposals(Form{Channel: rules.Talks}, Invitation.Name, c))
+	require.Equal(t, map[string]any{"open": day(t, "2026-10-09"), "open_at": "09:30", "weight": int64(20), "deduction": int64(10)}, Check(Form{Channel: rules.Talks}, Invitation.Name, c).Proposed)
 	f := homeCare(t)
 	f.Judges, f.Offers = nil, nil
-	require.Equal(t, map[string]any{"meeting.day": c.Today, "offers": []map[string]any{{"name": "甲"}, {"name": "乙"}, {"name": "丙"}}}, proposals(f, Evaluation.Name, c), "丁 did not pass")
+	require.Equal(t, map[string]any{"meeting.day": c.Today, "offers": []map[string]any{{"name": "甲"}, {"name": "乙"}, {"name": "丙"}}}, Check(f, Evaluation.Name, c).Proposed, "丁 did not pass")
 	c.Offered, f.Channel = []purchasing.OpenedOffer{{Name: "乙", Code: codeA, Fen: 5}}, rules.Tender
-	require.Equal(t, map[string]any{"meeting.day": c.Today, "offers": []map[string]any{{"name": "甲"}, {"name": "乙", "code": codeA, "price": int64(5)}, {"name": "丙"}}}, proposals(f, Evaluation.Name, c))
-	require.Equal(t, map[string]any{"bidders": []Bidder{{Name: "乙", Code: codeA, Price: 5}}}, proposals(Form{}, Opening.Name, c), "nobody types who has handed in")
+	require.Equal(t, map[string]any{"meeting.day": c.Today, "offers": []map[string]any{{"name": "甲"}, {"name": "乙", "code": codeA, "price": int64(5)}, {"name": "丙"}}}, Check(f, Evaluation.Name, c).Proposed)
+	require.Equal(t, map[string]any{"bidders": []Bidder{{Name: "乙", Code: codeA, Price: 5}}}, Check(Form{}, Opening.Name, c).Proposed, "nobody types who has handed in")
 	f = homeCare(t)
-	require.Equal(t, map[string]any{"meeting.day": c.Today, "ranking": "1. 丙 912,000.00 元，93.55 分\n2. 乙 864,000.00 元，93.50 分\n3. 甲 900,000.00 元，93.48 分"}, proposals(f, Evaluation.Name, c))
+	require.Equal(t, map[string]any{"meeting.day": c.Today, "ranking": "1. 丙 912,000.00 元，93.55 分\n2. 乙 864,000.00 元，93.50 分\n3. 甲 900,000.00 元，93.48 分"}, Check(f, Evaluation.Name, c).Proposed)
 	f.Checked, c.Accepted = nil, []Checked{{Item: "送餐", Passed: true}, {Item: "助浴", Note: "人手不足"}}
-	require.Equal(t, map[string]any{"checked": c.Accepted}, proposals(f, Acceptance.Name, c), "nobody types it twice")
+	require.Equal(t, map[string]any{"checked": c.Accepted}, Check(f, Acceptance.Name, c).Proposed, "nobody types it twice")
 	f = homeCare(t)
 	f.KeptWhy, f.Bidders = "", f.Bidders[:2]
-	require.Equal(t, map[string]any{"kept_why": "上一次采购符合要求的供应商太少"}, proposals(f, Again.Name, c))
+	require.Equal(t, map[string]any{"kept_why": "上一次采购符合要求的供应商太少"}, Check(f, Again.Name, c).Proposed)
 	f = homeCare(t)
 	f.Parts = nil
-	require.Equal(t, map[string]any{"signed_on": c.Today, "pay_within": int64(30), "parts": []Part{{f.Until, 912_000_00}}}, proposals(f, Signature.Name, c))
+	require.Equal(t, map[string]any{"signed_on": c.Today, "pay_within": int64(30), "parts": []Part{{f.Until, 912_000_00}}}, Check(f, Signature.Name, c).Proposed)
 }

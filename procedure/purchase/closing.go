@@ -58,17 +58,6 @@ func (f Facts) Closes() time.Time { return atHour(f.Open, f.OpenAt) }
 // ClosingText states when offers close.
 func (f Facts) ClosingText() string { return ClosingText(f.Open, f.OpenAt) }
 
-// withClosingHour returns the form of a notice with its hour in the stored format. A correction without an hour keeps the published one.
-func (f Form) withClosingHour(stage string, stored Form) Form {
-	if f.OpenAt == "" && stage == Change.Name {
-		f.OpenAt = stored.OpenAt
-	}
-	if hour, ok := readHour(f.OpenAt); ok {
-		f.OpenAt = hour
-	}
-	return f
-}
-
 // hour checks a typed time of day, and reports whether it can be read.
 func (k *checker) hour(field, typed string) bool {
 	hour, ok := readHour(typed)

@@ -52,17 +52,12 @@ func (f Form) consortiumRate() int64 {
 	return f.ConsortiumDeduction
 }
 
-// consortiumRateToPublish is the rate of a notice or its correction: the one entered, or else the former one, or else the lowest of the law.
-// A correction does not add a rate by itself.
-func (k *checker) consortiumRateToPublish(stage string) int64 {
+// consortiumRateToPublish is the rate of a notice or its correction: the one entered, or else the former one, or else the usual one.
+func (k *checker) consortiumRateToPublish(usual int64) int64 {
 	if !k.form.deductsForConsortia() {
 		return 0
 	}
-	rate := cmp.Or(k.form.ConsortiumDeduction, k.Stored.ConsortiumDeduction)
-	if stage == Invitation.Name {
-		return cmp.Or(rate, k.rule.ConsortiumLeast)
-	}
-	return rate
+	return cmp.Or(k.form.ConsortiumDeduction, k.Stored.ConsortiumDeduction, usual)
 }
 
 // consortiumTerms checks the rate that is to be published.
@@ -268,21 +263,4 @@ func (k *checker) qualification(row int) {
 	case k.form.smallOnly() && b.Code == "":
 		k.Doubt("purchase.small_code", "bidders", "本次采购专门面向中小企业，第 %d 家供应商没有填写统一社会信用代码，系统无法核对它是不是企业", row+1)
 	}
-}
-
-// derivedTerms are the values that a notice and an opening store without anybody typing them; nil: there are none.
-func derivedTerms(f Form, stage string, c Context) map[string]any {
-	k := checker{Context: c, form: f}
-	k.rule, _ = rules.NewPurchaseRule(c.Pack.Values()) // Check says what is wrong with it
-	switch stage {
-	case Invitation.Name, Change.Name:
-		if rate := k.consortiumRateToPublish(stage); rate > 0 && rate != f.ConsortiumDeduction {
-			return map[string]any{"consortium_deduction": rate}
-		}
-	case Opening.Name:
-		if rows := k.completeBidders(); rows != nil {
-			return map[string]any{"bidders": rows}
-		}
-	}
-	return nil
 }

@@ -44,7 +44,7 @@ func joint(t *testing.T, channel rules.Channel, share int64) *trial {
 func TestCeiling(t *testing.T) {
 	t.Parallel()
 	r := reported(t, rules.Talks)
-	for _, stage := range append([]string{""}, ceilingStages...) {
+	for _, stage := range []string{"", Need.Name, Invitation.Name, Change.Name, Again.Name} {
 		r.Ceiling = r.Budget + 1
 		r.finds(stage, procedure.Block, "purchase.ceiling", "不能高于预算")
 		r.Ceiling = r.Budget
@@ -69,7 +69,7 @@ func TestCeiling(t *testing.T) {
 	r.passes(Reported)
 
 	r.Channel, r.Offers, r.Judges = rules.Tender, nil, nil
-	require.Equal(t, "报价 955,000.00 元高于最高限价 949,999.99 元", proposals(r.Form, Reported, r.c)["offers"].([]map[string]any)[2]["proof"])
+	require.Equal(t, "报价 955,000.00 元高于最高限价 949,999.99 元", Check(r.Form, Reported, r.c).Proposed["offers"].([]map[string]any)[2]["proof"])
 }
 
 func TestLowPriceIsMeasuredAgainstTheCeiling(t *testing.T) {
@@ -113,8 +113,8 @@ func TestConsortiumDeduction(t *testing.T) {
 func TestConsortiumRateIsPublished(t *testing.T) {
 	t.Parallel()
 	f, c := homeCare(t), contextOf(t, "2026-09-24")
-	require.Equal(t, map[string]any{"consortium_deduction": int64(4)}, derivedTerms(f, Invitation.Name, c))
-	require.Nil(t, derivedTerms(f, Change.Name, c), "a correction adds no rule by itself")
+	require.Equal(t, map[string]any{"consortium_deduction": int64(4)}, Check(f, Invitation.Name, c).Derived)
+	require.Nil(t, Check(f, Change.Name, c).Derived, "a correction adds no rule by itself")
 	r := &trial{t: t, Form: f, c: c}
 	r.ConsortiumDeduction = 7
 	r.finds(Start, procedure.Block, rules.CodeScoring, "4% 至 6%")
@@ -132,7 +132,7 @@ func TestSealedConsortiumAtTheOpening(t *testing.T) {
 	for _, typed := range []string{"甲", "联合体（甲、戊）"} {
 		r.Bidders[0].Name = typed
 		r.passes(Open)
-		require.Equal(t, Bidder{Name: "甲", Code: codeA, Passed: true, Members: pair(40)}, derivedTerms(r.Form, Open, r.c)["bidders"].([]Bidder)[0])
+		require.Equal(t, Bidder{Name: "甲", Code: codeA, Passed: true, Members: pair(40)}, Check(r.Form, Open, r.c).Derived["bidders"].([]Bidder)[0])
 	}
 	r.Bidders[0].Members = pair(41)
 	r.finds(Open, procedure.Block, purchasing.CodeConsortium, "须与网上递交的一致")
@@ -145,7 +145,7 @@ func TestPaperConsortium(t *testing.T) {
 	r := joint(t, rules.Talks, 40)
 	r.Bidders[0].Members[0] = purchasing.ConsortiumMember{Share: 60}
 	r.passes(Open)
-	require.Equal(t, pair(40), derivedTerms(r.Form, Open, r.c)["bidders"].([]Bidder)[0].Members, "the lead is typed once")
+	require.Equal(t, pair(40), Check(r.Form, Open, r.c).Derived["bidders"].([]Bidder)[0].Members, "the lead is typed once")
 	for words, spoil := range map[string]func(m []purchasing.ConsortiumMember){
 		"合计 101%":  func(m []purchasing.ConsortiumMember) { m[1].Share++ },
 		"没有填写或者有误": func(m []purchasing.ConsortiumMember) { m[1].Code = "" },
@@ -175,7 +175,7 @@ func TestMemberBidsTwice(t *testing.T) {
 		r.finds(Open, procedure.Block, "purchase.excluded", "相关的响应都无效")
 		r.Bidders[3].Passed = false
 		r.passes(Open)
-		require.Contains(t, derivedTerms(r.Form, Open, r.c)["bidders"].([]Bidder)[3].Why, "第二十二条", name)
+		require.Contains(t, Check(r.Form, Open, r.c).Derived["bidders"].([]Bidder)[3].Why, "第二十二条", name)
 	}
 	r := joint(t, rules.Talks, 40)
 	r.Bidders[3], r.Bidders[0].Members[1].Unsigned = Bidder{Name: "戊", Passed: true}, true

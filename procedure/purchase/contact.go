@@ -1,12 +1,6 @@
 package purchase
 
-import (
-	"encoding/json"
-	"slices"
-
-	"gongzhi/calendar"
-	"gongzhi/procedure"
-)
+import "gongzhi/calendar"
 
 // Contact is how suppliers reach the buyer. Notices publish it.
 type Contact struct {
@@ -36,24 +30,12 @@ type Awardee struct {
 	Phone   string `json:"phone,omitempty"`
 }
 
-// AwardeeOf returns the address of the present winner. A result that was announced without a form has none: the form then holds that
-// of an earlier winner.
-func AwardeeOf(f Form, events []procedure.Event) Awardee {
-	if _, answer, found := lastAnswer(events, Notice.Name); found && answer.Amends == nil {
+// awardee returns the address of the present winner. stale is State.StaleAwardee.
+func (f Form) awardee(stale bool) Awardee {
+	if stale {
 		return Awardee{}
 	}
 	return f.Awardee
-}
-
-// lastAnswer finds the last answer to a stage, and its index among the events.
-func lastAnswer(events []procedure.Event, stage string) (int, procedure.Answered, bool) {
-	for i, e := range slices.Backward(events) {
-		var a procedure.Answered
-		if e.Type == procedure.TaskAnswered && json.Unmarshal(e.Data, &a) == nil && a.Stage == stage {
-			return i, a, true
-		}
-	}
-	return 0, procedure.Answered{}, false
 }
 
 // Booked is what the contract ledger says of the last acceptance, beside its verdicts.

@@ -7,32 +7,24 @@ import (
 	"unicode/utf8"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
 )
 
-// longestNeed is the limit of the field need, in characters.
-const longestNeed = 5000
-
-// correctNeed appends a correction that quotes the need to the need itself, so that every later notice and paper carries it.
-func (f Form) correctNeed(check *procedure.Check, today calendar.Date) {
+// correctedNeed returns the need with a correction that quotes it appended, so that every later notice and paper carries it. Otherwise the
+// need is empty, and whyNot may have a warning.
+func (f Form) correctedNeed(today calendar.Date) (need, whyNot string) {
 	was := oneLine(f.ChangeWas)
-	if was == "" {
-		return
-	}
-	need := fmt.Sprintf("%s\n%s更正：“%s”更正为“%s”。", f.Need, today.Long(), was, oneLine(f.Change))
-	why := ""
+	need = fmt.Sprintf("%s\n%s更正：“%s”更正为“%s”。", f.Need, today.Long(), was, oneLine(f.Change))
 	switch {
+	case was == "":
+		return "", ""
 	case !f.quotes(f.Need) && slices.ContainsFunc(f.Lots, func(l Lot) bool { return f.quotes(l.Need) }): // the lot corrects its own
+		return "", ""
 	case !f.quotes(f.Need):
-		why = "需求里没有这段原文，这次更正不会写进以后的公告和合同的服务内容。更正的是需求的，请照抄需求里的原文"
-	case utf8.RuneCountInString(need) > longestNeed:
-		why = "需求加上这次更正就超过了字数，更正不会写进以后的公告和合同的服务内容：请写得短一些，或者签订合同时附上更正公告"
-	default:
-		check.Derived = withValue(check.Derived, "need", need)
+		return "", "需求里没有这段原文，这次更正不会写进以后的公告和合同的服务内容。更正的是需求的，请照抄需求里的原文"
+	case utf8.RuneCountInString(need) > needLength:
+		return "", "需求加上这次更正就超过了字数，更正不会写进以后的公告和合同的服务内容：请写得短一些，或者签订合同时附上更正公告"
 	}
-	if why != "" {
-		check.Findings = append(check.Findings, procedure.Finding{Level: procedure.Warn, Code: "purchase.change_need", Field: "change_was", Message: why})
-	}
+	return need, ""
 }
 
 // quotes reports whether a correction replaces words of a need.

@@ -2,8 +2,6 @@ package purchase
 
 import (
 	"context"
-	"encoding/json"
-	"maps"
 	"slices"
 	"strings"
 
@@ -35,11 +33,11 @@ func CorrectionOf(segment string, asks []string, after string, during ...string)
 func SettleCorrections(ctx context.Context, cases procedure.Cases, number, stage string, book *purchasing.ContractBook) (*purchasing.Settlement, error) {
 	var texts []string
 	if len(book.Corrections) > 0 {
-		events, err := cases.Events(ctx, number, 0, 0)
+		h, err := purchasing.ReadState(ctx, cases, number, purchasing.FoldHistory)
 		if err != nil {
 			return nil, err
 		}
-		for _, c := range purchasing.Unrecorded(book, events) {
+		for _, c := range purchasing.Unrecorded(book, h) {
 			texts = append(texts, c.Text)
 		}
 	}
@@ -54,41 +52,36 @@ func SettleCorrections(ctx context.Context, cases procedure.Cases, number, stage
 	return nil, nil
 }
 
-// Passed reports whether a case has left a stage with an answer other than giving it up.
-func Passed(events []procedure.Event, stage string) bool {
-	return slices.ContainsFunc(events, func(e procedure.Event) bool {
-		var left procedure.Left
-		return e.Type == procedure.StageLeft && json.Unmarshal(e.Data, &left) == nil && left.Stage == stage &&
-			left.Answer != procedure.NoAnswer && left.Answer != procedure.Abandon
-	})
-}
-
 // TakenOver is part of purchasing.Hooks.
 func (i intake) TakenOver(ctx context.Context, number string, m purchasing.BookedMilestone) (t purchasing.Taken, err error) {
-	r, err := ReadRecord[Form](ctx, i, number)
+	r, err := Read(ctx, i, number)
 	if err != nil || r == nil {
 		return t, err
 	}
-	part, paying := r.Form.partOf(m), 0
-	for _, e := range r.Events {
-		var entered procedure.Entered
-		if e.Type == procedure.StageLeft && Passed([]procedure.Event{e}, Payment.Name) {
-			paying = 0
-		} else if e.Type == procedure.StageEntered && json.Unmarshal(e.Data, &entered) == nil && entered.Stage == Payment.Name {
-			paying = 1
-		}
-	}
-	h := r.History
-	t.Closing, t.Returned = Passed(r.Events, Termination.Name), Passed(r.Events, FinalAccount.Name)
-	t.Paid, t.Accepted = part <= h.Paid || t.Returned, part <= h.Paid+paying
-	t.Assessed = t.Accepted || part == h.Paid+1 && !h.Checked.IsZero()
+	part, s := r.Form.partOf(m), r.State
+	t.Closing, t.Returned = s.HasPassed(Termination.Name), s.HasPassed(FinalAccount.Name)
+	t.Paid = part <= s.Paid || t.Returned
+	t.Accepted = part <= s.Paid || part == s.Paid+1 && s.Paying
+	t.Assessed = t.Accepted || part == s.Paid+1 && !s.Checked.IsZero()
 	return t, nil
 }
 
-// corrections returns the fields that the amendment writes: the items of the part that was accepted last, and the text of the notice.
-func (f Form) corrections(book *purchasing.ContractBook, h History, events []procedure.Event) map[string]any {
-	part := h.Paid
-	if !h.Checked.IsZero() {
+// correctionProposals shows the items as the amendment will record them.
+func (k *checker) correctionProposals() map[string]any {
+	if checked := k.deriveCorrection()["checked"]; checked != nil {
+		return map[string]any{"checked": checked}
+	}
+	return nil
+}
+
+// deriveCorrection returns the fields that the amendment writes: the items of the part that was accepted last, and what its notice says.
+func (k *checker) deriveCorrection() map[string]any {
+	f, book := k.Stored, k.Book
+	if book == nil {
+		return nil
+	}
+	part := k.Paid
+	if !k.Checked.IsZero() {
 		part++
 	}
 	fields := map[string]any{"checked": nil, "booked": nil}
@@ -96,14 +89,17 @@ func (f Form) corrections(book *purchasing.ContractBook, h History, events []pro
 		fields["checked"], fields["booked"] = checked, bookedOf(book.Number, f.booked(book, part))
 	}
 	var lines []string
-	unrecorded := purchasing.Unrecorded(book, events)
+	var results []CorrectedResult
+	unrecorded := purchasing.Unrecorded(book, k.History)
 	for _, m := range book.Milestones {
 		if slices.ContainsFunc(unrecorded, func(c purchasing.BookCorrection) bool { return c.Acceptance && c.Milestone == m.Name }) {
-			lines = append(lines, f.correctionText(m, events))
+			lines = append(lines, f.correctionText(m, k.State))
+			results = append(results, CorrectedResult{m.Name, correctedResult(m)})
 		}
 	}
 	if len(lines) > 0 {
 		fields["corrected"] = append(slices.Clone(f.Corrected), strings.Join(lines, "\n"))
+		fields["corrected_results"] = results
 	}
 	return fields
 }
@@ -122,31 +118,4 @@ func payBy(milestones []purchasing.BookedMilestone) any {
 		return nil
 	}
 	return first
-}
-
-// fromBook adds to the check of an acceptance or a correction what the book decides.
-func (i intake) fromBook(ctx context.Context, who procedure.Filer, check *procedure.Check) error {
-	if who.Stage != Acceptance.Name && who.Stage != Correction.Name {
-		return nil
-	}
-	r, err := ReadRecord[Form](ctx, i, who.Case)
-	if err != nil || r == nil {
-		return err
-	}
-	book, err := i.ContractBook(ctx, who.Case)
-	if err != nil || book == nil {
-		return err
-	}
-	if check.Derived == nil {
-		check.Derived = map[string]any{}
-	}
-	if who.Stage == Acceptance.Name {
-		check.Derived["pay_by"] = payBy(r.Form.booked(book, r.History.Paid+1))
-		return nil
-	}
-	maps.Copy(check.Derived, r.Form.corrections(book, r.History, r.Events))
-	if checked := check.Derived["checked"]; checked != nil {
-		check.Proposed = map[string]any{"checked": checked}
-	}
-	return nil
 }

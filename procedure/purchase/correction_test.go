@@ -14,13 +14,14 @@ import (
 func TestReversedChangeIsRevokedInPublic(t *testing.T) {
 	t.Parallel()
 	const change, revoked = "签订补充合同 B-1", purchasing.Revoked + "签订补充合同 B-1"
-	notices := func(texts ...string) (events []procedure.Event) {
+	notices := func(texts ...string) State {
+		var events []procedure.Event
 		for _, text := range texts {
 			events = append(events, procedure.Event{Type: procedure.NoticePosted, Data: json.RawMessage(`{"what":"contract_change"}`), Note: text + "\n"})
 		}
-		return events
+		return folded(t, events...)
 	}
-	require.Empty(t, unpublished([]string{revoked}, nil), "it was never public")
+	require.Empty(t, unpublished([]string{revoked}, notices()), "it was never public")
 	require.Equal(t, []string{revoked}, unpublished([]string{revoked}, notices(change)))
 	require.Empty(t, unpublished([]string{revoked}, notices(change, revoked)))
 	require.Empty(t, unpublished([]string{revoked, change}, notices(change)), "it was entered again")
@@ -33,18 +34,24 @@ func TestCorrectionQuotesTheNoticeOfItsPart(t *testing.T) {
 	first := written(t, f, PaperAccepted)
 	second := strings.NewReplacer("第 1 期", "第 2 期", "送餐", "陪诊").Replace(first)
 	events := []procedure.Event{postedOn(t, "2027-06-01", PaperAccepted, first), postedOn(t, "2027-12-01", PaperAccepted, second)}
-	says(t, f.correctionText(purchasing.BookedMilestone{Name: "上半年", Due: f.Parts[0].Day}, events), "首次公告日期：2027年6月1日", "原内容：送餐")
-	says(t, f.correctionText(purchasing.BookedMilestone{Name: "下半年", Due: f.Parts[1].Day}, events), "首次公告日期：2027年12月1日", "原内容：陪诊")
+	says(t, f.correctionText(purchasing.BookedMilestone{Name: "上半年", Due: f.Parts[0].Day}, folded(t, events...)), "首次公告日期：2027年6月1日", "原内容：送餐")
+	says(t, f.correctionText(purchasing.BookedMilestone{Name: "下半年", Due: f.Parts[1].Day}, folded(t, events...)), "首次公告日期：2027年12月1日", "原内容：陪诊")
 }
 
 func TestCorrectionPublishesOnlyAcceptances(t *testing.T) {
 	t.Parallel()
-	f := Form{Parts: []Part{{}}}
 	book := &purchasing.ContractBook{Milestones: []purchasing.BookedMilestone{{Name: "全年", Unjudged: true}},
 		Corrections: []purchasing.BookCorrection{{Milestone: "全年", Text: "冲销支付"}}}
-	require.NotContains(t, f.corrections(book, History{Paid: 1}, nil), "corrected")
+	derived := func(events ...procedure.Event) map[string]any {
+		c := contextOf(t, "2027-12-01")
+		c.Book, c.State, c.Stored.Parts = book, folded(t, events...), []Part{{}}
+		c.Paid = 1
+		return Check(c.Stored, Correction.Name, c).Derived
+	}
+	require.NotContains(t, derived(), "corrected")
 	book.Corrections = append(book.Corrections, purchasing.BookCorrection{Milestone: "全年", Acceptance: true, Text: "冲销验收"})
-	require.Equal(t, []string{"更正内容：“全年”原来的验收结果撤销，重新验收以后另行公布。"}, f.corrections(book, History{Paid: 1}, nil)["corrected"])
+	require.Equal(t, []string{"更正内容：“全年”原来的验收结果撤销，重新验收以后另行公布。"}, derived()["corrected"])
+	require.Equal(t, []CorrectedResult{{"全年", "“全年”原来的验收结果撤销，重新验收以后另行公布。"}}, derived()["corrected_results"])
 	recorded := []procedure.Event{{Type: procedure.TaskAnswered, Data: json.RawMessage(`{"stage":"correction","answer":"publish"}`), Note: "冲销支付\n冲销验收"}}
-	require.NotContains(t, f.corrections(book, History{Paid: 1}, recorded), "corrected")
+	require.NotContains(t, derived(recorded...), "corrected")
 }

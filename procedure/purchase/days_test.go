@@ -48,26 +48,6 @@ func TestDays(t *testing.T) {
 	}
 }
 
-// TestHistory: the last round of a stage counts, one that came to nothing does not, and the notice says who has won.
-func TestHistory(t *testing.T) {
-	t.Parallel()
-	at := func(s string, kind procedure.EventType, payload any) procedure.Event {
-		return procedure.NewEvent(kind, day(t, s).Start().Add(10*time.Hour), procedure.SystemEngine, "", payload)
-	}
-	h, err := HistoryOf([]procedure.Event{
-		at("2026-09-24", procedure.StageEntered, procedure.Entered{Stage: Start}),
-		at("2026-09-24", procedure.StageLeft, procedure.Left{Stage: Start, Answer: procedure.Publish}),
-		at("2026-10-12", procedure.StageLeft, procedure.Left{Stage: Change.Name}),
-		at("2026-10-12", procedure.StageLeft, procedure.Left{Stage: Open, Answer: procedure.Submit}),
-		at("2026-10-23", procedure.NoticePosted, procedure.Posted{What: "result-1"}),
-		at("2026-12-17", procedure.NoticePosted, procedure.Posted{What: "result-2"}),
-		at("2026-12-18", procedure.StageEntered, procedure.Entered{Stage: Open}),
-		at("2027-06-01", procedure.StageLeft, procedure.Left{Stage: Payment.Name, Answer: procedure.Paid}),
-	})
-	require.NoError(t, err)
-	require.Equal(t, History{Days: days(t, Start, "2026-09-24", Payment.Name, "2027-06-01"), Award: 2, Announced: day(t, "2026-12-17"), Paid: 1}, h)
-}
-
 // purchased is a purchase whose second supplier has signed, because the first did not.
 type purchased struct {
 	purchasing.Reads

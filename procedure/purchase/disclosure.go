@@ -3,7 +3,7 @@ package purchase
 import (
 	"cmp"
 	"fmt"
-	"strings"
+	"slices"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
@@ -14,6 +14,9 @@ import (
 // discloser follows the notices of a purchase. Each round is a process of its own, but a lot's first round is part of its parent's.
 type discloser struct {
 	purchasing.Disclosure
+	state      State
+	rule       rules.PurchaseRule
+	pack       rules.Pack
 	number     string
 	lot        int
 	failures   int
@@ -36,12 +39,19 @@ func (intake) Disclose(filed []byte, events []procedure.Event) (purchasing.Discl
 	case o != nil:
 		d.Renews = o.Case
 	}
-	postings, children, err := purchasing.Postings(filed, events, Kind)
-	d.number, d.Parts = events[0].Case, children // a renewal among them names no parent
-	for i := 0; i < len(postings) && err == nil; i++ {
-		err = d.add(postings[i])
+	if d.state, err = Fold(events); err != nil {
+		return d.Disclosure, err
 	}
-	return d.Disclosure, err
+	if d.rule, d.pack, err = ruleOf(d.state.Pinned); err != nil {
+		return d.Disclosure, err
+	}
+	d.number, d.Parts = events[0].Case, purchasing.ListChildren(d.state.History, Kind) // a renewal among them names no parent
+	for _, p := range purchasing.Postings(filed, d.state.History) {
+		if err := d.add(p); err != nil {
+			return d.Disclosure, err
+		}
+	}
+	return d.Disclosure, nil
 }
 
 func (d *discloser) process(failures int) string {
@@ -54,13 +64,17 @@ func (d *discloser) process(failures int) string {
 	return d.number
 }
 
-func (d *discloser) add(p purchasing.Posting) (err error) {
+func (d *discloser) add(p purchasing.Posting) error {
 	f, err := Parse(p.Form)
 	if err != nil {
 		return err
 	}
+	var published Publication // stays zero for the end of the case
+	if i := slices.IndexFunc(d.state.Publications, func(o Publication) bool { return o.Index == p.Index }); i >= 0 {
+		published = d.state.Publications[i]
+	}
 	n := p.Notice(d.process(d.failures))
-	n.Agency, n.Repeats = oneLine(f.Agency.Name), Excerpt(p.Text)
+	n.Agency, n.Repeats = oneLine(f.Agency.Name), published.Repeats
 	if d.failures > 0 {
 		n.Retries = d.process(d.failures - 1)
 	} else {
@@ -73,12 +87,13 @@ func (d *discloser) add(p purchasing.Posting) (err error) {
 		n.Step, n.Title, n.Need, n.Budget = purchasing.Planned, f.Title, f.Need, f.Budget
 	case p.What == PaperStart:
 		f.invites(&n, purchasing.Invited)
-		err = d.terms(&n, p)
+		d.terms(&n, f)
 	case p.What == PaperChange:
 		f.invites(&n, purchasing.Amended)
-		err = d.terms(&n, p)
+		d.terms(&n, f)
 	case awardOf(p.What) > 0:
-		n.Step, err = purchasing.Awarded, d.awards(&n, f, p)
+		n.Step = purchasing.Awarded
+		d.awards(&n, f, published.Result)
 		if len(n.Awards) > 0 {
 			n.Tenderers = f.tenderers()
 		}
@@ -86,21 +101,23 @@ func (d *discloser) add(p purchasing.Posting) (err error) {
 		if d.Renews != "" && d.award == "" { // a renewal has no earlier notice
 			f.invites(&n, purchasing.Contracted)
 			n.Renewal = "原合同的采购方式是" + f.Channel.Label() + "。" + n.Renewal
-			n.Channel, err = rules.SoleSource, d.awards(&n, f, p)
+			n.Channel = rules.SoleSource
+			d.awards(&n, f, published.Result)
 		}
 		n.Step, n.Award, d.contracted = purchasing.Contracted, d.award, true
-		err = cmp.Or(err, f.publicContract(&n, p))
+		n.Contract = &purchasing.PublicContract{Number: oneLine(cmp.Or(f.Booked.Number, f.ContractNo)), Title: f.Title,
+			Signed: f.signingDay(published.Signed), Term: f.period()}
 	case p.What == PaperVoid && !p.Last:
 		n.Step, n.Withdrawn = purchasing.Failed, d.withdraw()
 		d.failures, d.announced, d.Notices = d.failures+1, false, append(d.Notices, n)
 		return nil
-	case p.What == PaperVoid || p.Aborted() && d.announced && !d.contracted:
+	case p.What == PaperVoid || purchasing.Aborted(p.Closed) && d.announced && !d.contracted:
 		n.Step, n.Withdrawn = purchasing.Cancelled, d.withdraw()
 	default:
 		return nil
 	}
 	d.announced, d.Notices = true, append(d.Notices, n)
-	return err
+	return nil
 }
 
 // withdraw returns the award that stood until now, if any.
@@ -112,19 +129,11 @@ func (d *discloser) withdraw() (ids []string) {
 	return ids
 }
 
-func (d *discloser) awards(n *purchasing.Notice, f Form, p purchasing.Posting) error {
-	h, err := HistoryOf(p.Before)
-	if err != nil {
-		return err
-	}
-	rule, _, err := ruleOf(h.Pinned)
-	if err != nil {
-		return err
-	}
+func (d *discloser) awards(n *purchasing.Notice, f Form, result Announcement) {
 	n.Withdrawn = d.withdraw()
-	won, found := f.winner(rule, h)
+	won, found := f.winner(d.rule, result)
 	if !found {
-		return nil
+		return
 	}
 	firms := f.MembersOf(won)
 	firm := f.firmOf(won)
@@ -132,7 +141,6 @@ func (d *discloser) awards(n *purchasing.Notice, f Form, p purchasing.Posting) e
 		firms = []purchasing.ConsortiumMember{{Name: firm.Name, Code: firm.Code}}
 	}
 	d.award, n.Awards = n.ID, []purchasing.PublicAward{{ID: n.ID, Firms: firms, Fen: won.Price}}
-	return nil
 }
 
 // invites adds what an invitation states.
@@ -148,37 +156,18 @@ func (f Form) invites(n *purchasing.Notice, step purchasing.Step) {
 }
 
 // terms adds the rules of the evaluation, and to a correction what it changes. Contacts are left out: they name people.
-func (d *discloser) terms(n *purchasing.Notice, p purchasing.Posting) error {
-	posted, err := newNotice(p.Posted, p.Form, p.Before)
-	if err != nil {
-		return err
-	}
-	criteria := func(f Form) string {
-		return strings.TrimPrefix(f.scoringNotice(posted.rule, posted.pack), scoringHeading)
-	}
-	was, f := d.invited, posted.form
-	d.invited, n.Criteria = f, criteria(f)
+func (d *discloser) terms(n *purchasing.Notice, f Form) {
+	n.Criteria = f.publishedScoring(d.rule, d.pack)
 	if scored(f.Channel) {
 		n.Basis = purchasing.HighestScore
 	} else if f.Channel != rules.SoleSource {
 		n.Basis = purchasing.LowestPrice
 	}
-	if n.Step != purchasing.Amended {
-		return nil
+	f.Contact = Contact{}
+	if n.Step == purchasing.Amended {
+		n.Change = blocks.Join(Field("原内容", f.ChangeWas), Field("更正内容", f.Change), f.changesSince(d.invited, d.rule, d.pack)).String()
 	}
-	changes := blocks.Join(Field("原内容", f.ChangeWas), Field("更正内容", f.Change))
-	for _, c := range []struct{ title, old, now string }{
-		{"截止和开启时间", was.closingMoment(), f.closingMoment()},
-		{"地点", oneLine(was.Place), oneLine(f.Place)},
-		{"最高限价", was.ceilingText(), f.ceilingText()},
-		{"评审办法", criteria(was), n.Criteria},
-	} {
-		if c.old != c.now {
-			changes = blocks.Join(changes, Field(c.title+"原为", cmp.Or(c.old, none)), Field(c.title+"现为", cmp.Or(c.now, none)))
-		}
-	}
-	n.Change = changes.String()
-	return nil
+	d.invited = f
 }
 
 // tenderers returns everybody who was recorded at the opening. A credit code may be known from the evaluation only.
@@ -193,10 +182,4 @@ func (f Form) tenderers() (all []purchasing.ConsortiumMember) {
 		all = append(all, purchasing.ConsortiumMember{Name: firm.Name, Code: firm.Code})
 	}
 	return all
-}
-
-func (f Form) publicContract(n *purchasing.Notice, p purchasing.Posting) error {
-	h, err := HistoryOf(p.Before)
-	n.Contract = &purchasing.PublicContract{Number: oneLine(cmp.Or(f.Booked.Number, f.ContractNo)), Title: f.Title, Signed: f.signingDay(h), Term: f.period()}
-	return err
 }

@@ -3,9 +3,7 @@ package purchase
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"slices"
-	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -13,346 +11,309 @@ import (
 	"gongzhi/rules"
 )
 
-// dossierReader builds the dossier of a purchase from its events.
-type dossierReader struct {
+// dossierBuilder builds the dossier of a purchase from its state.
+type dossierBuilder struct {
 	intake
-	Timeline
-	purchasing.Dossier
-	number string
-	pinned procedure.Filing
-	rule   rules.PurchaseRule
-	pack   rules.Pack
+	*Record
+	dossier purchasing.Dossier
+	number  string
+	rule    rules.PurchaseRule
+	pack    rules.Pack
+}
 
-	round       int
-	announced   time.Time // the notice of the round; zero: there is none yet
-	invitation  string    // the id of that notice
-	corrections []purchasing.Correction
-	// awarded tells that the last award stands, and signed that its contract is signed.
-	awarded bool
-	signed  bool
+// occasion is an act with the form that was in force then, or a draft with what is entered so far.
+type occasion struct {
+	purchasing.Act
+	form Form
 }
 
 // Dossier is part of purchasing.Hooks.
-func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Unsent) (purchasing.Dossier, error) {
-	r, err := i.readDossier(ctx, number)
+func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Unsent) (d purchasing.Dossier, err error) {
+	r, err := Read(ctx, i, number)
 	if err != nil || r == nil {
-		return purchasing.Dossier{}, err
+		return d, err
 	}
-	if r.filed.State.Open() {
-		err = r.drafts(ctx, unsent)
+	b := dossierBuilder{intake: i, Record: r, number: number}
+	if b.rule, b.pack, err = ruleOf(r.State.Pinned); err != nil {
+		return d, err
 	}
-	return r.Dossier, err
-}
-
-// readDossier reads the acts on record; nil: there is no such case.
-func (i intake) readDossier(ctx context.Context, number string) (*dossierReader, error) {
-	record, err := ReadRecord[Form](ctx, i, number)
-	if err != nil || record == nil {
-		return nil, err
-	}
-	f := record.Form
-	r := &dossierReader{intake: i, number: number, pinned: record.History.Pinned, round: 1}
-	if r.rule, r.pack, err = ruleOf(r.pinned); err != nil {
-		return nil, err
-	}
-	if r.Timeline, err = TimelineOf(record.Filed, record.Events); err != nil {
-		return nil, err
-	}
-	r.Dossier = purchasing.Dossier{Figures: procedure.Figures(r.pack), Channel: f.Channel, Divided: len(f.Lots) > 0, Renewal: f.IsRenewal(),
+	f := r.Form
+	b.dossier = purchasing.Dossier{Figures: procedure.Figures(b.pack), Channel: f.Channel, Divided: len(f.Lots) > 0, Renewal: f.IsRenewal(),
 		ProjectNumber: f.ProjectNumber(number)}
-	for n := range record.Events {
-		if err := r.read(ctx, n); err != nil {
-			return nil, err
+	for n, round := range r.State.Rounds {
+		if err := b.addRound(ctx, n+1, round); err != nil {
+			return d, err
 		}
 	}
-	if r.signed {
-		r.last(func(c *purchasing.Contract) { c.TerminatedOn = f.TerminatedOn })
+	if err := b.addAwards(ctx); err != nil {
+		return d, err
 	}
-	return r, nil
+	if r.Filed.State.Open() {
+		err = b.addDrafts(ctx, unsent)
+	}
+	return b.dossier, err
 }
 
-// read takes up the event with an index.
-func (r *dossierReader) read(ctx context.Context, n int) error {
-	e, left := r.Timeline.Events[n], r.Left(n)
-	switch {
-	case e.Type == procedure.NoticePosted:
-		var p procedure.Posted
-		if err := json.Unmarshal(e.Data, &p); err != nil {
+// recorded returns the occasion of an event at a stage.
+func (b *dossierBuilder) recorded(m procedure.Moment, stage procedure.Stage, round int) (occasion, error) {
+	f, err := b.FormAt(m)
+	return occasion{purchasing.Act{At: m.At, Stage: stage.Name, Round: round}, f}, err
+}
+
+// addRound adds the documents, the opening and the evaluation of round no. The last two remain true when the round has failed.
+func (b *dossierBuilder) addRound(ctx context.Context, no int, round Round) error {
+	for _, version := range round.Versions {
+		if purchasing.Uploaded(b.State.History, Invitation.Name, version.Moment) {
+			continue
+		}
+		o, err := b.recorded(version.Moment, Invitation, no)
+		if err != nil {
 			return err
 		}
-		if p.What == PaperStart {
-			r.invitation = p.Notice
+		if version.What == PaperChange {
+			o.Stage = Change.Name
 		}
-		return r.notice(ctx, n, p.What)
-	case e.Type == procedure.ClockStarted && r.awarded:
-		var p procedure.Clocked
-		if json.Unmarshal(e.Data, &p) == nil && p.Clock == SigningClock {
-			r.Awards[len(r.Awards)-1].SignBy = p.Deadline.Day
+		if !round.Ended.IsZero() {
+			o.Void = "本次采购已于" + round.Ended.Long() + "终止"
 		}
-	case e.Type == procedure.StageEntered:
-		var p procedure.Entered
-		if json.Unmarshal(e.Data, &p) == nil && p.Stage == Award.Name {
-			r.revoke(e.At, "质疑或者投诉成立")
+		b.addSolicitation(o)
+	}
+	if round.Opening == nil {
+		return nil
+	}
+	o, err := b.recorded(*round.Opening, Opening, no)
+	if err != nil {
+		return err
+	}
+	if err := b.addOpening(ctx, o, true); err != nil || round.Evaluation == nil {
+		return err
+	}
+	if o, err = b.recorded(*round.Evaluation, Evaluation, no); err != nil {
+		return err
+	}
+	return b.addEvaluation(ctx, o)
+}
+
+// addAwards adds the announced results and the signed contracts, without those whose text is the buyer's own.
+func (b *dossierBuilder) addAwards(ctx context.Context) error {
+	for _, result := range b.State.Results {
+		o, err := b.recorded(result.Moment, Notice, result.Round)
+		if err != nil {
+			return err
 		}
-	case left.Answer == Declined:
-		r.revoke(e.At, "供应商没有签订合同")
-	case left.Stage == Opening.Name:
-		return r.opening(ctx, r.act(n, left.Stage), r.Forms[n], n, true)
-	case left.Stage == Evaluation.Name:
-		return r.evaluation(ctx, r.act(n, left.Stage), r.Forms[n], n)
-	case left.Stage == Signature.Name && left.Answer == procedure.Submit:
-		r.signed = true
-		if r.OwnContract = r.Uploaded(Signature.Name, n); !r.OwnContract {
-			return r.contract(ctx, r.act(n, left.Stage), r.Forms[n], n)
+		o.Void = voidMark(result.Void)
+		if err := b.addAward(ctx, o, result); err != nil {
+			return err
+		}
+	}
+	for _, signing := range b.State.Signings {
+		b.dossier.OwnContract = purchasing.Uploaded(b.State.History, Signature.Name, signing.Moment)
+		if b.dossier.OwnContract {
+			continue
+		}
+		o, err := b.recorded(signing.Moment, Signature, signing.Round)
+		if err != nil {
+			return err
+		}
+		o.Void = voidMark(signing.Void)
+		if err := b.addContract(ctx, o, signing); err != nil {
+			return err
 		}
 	}
 	return nil
 }
 
-func (r *dossierReader) act(n int, stage string) purchasing.Act {
-	return purchasing.Act{At: r.Timeline.Events[n].At, Stage: stage, Round: r.round}
+// voidMark is what a void award or contract is marked with. A round that ends after its award does so because of a remedy.
+func voidMark(v Voiding) string {
+	if v.Cause == roundEnded {
+		v.Cause = remedyUpheld
+	}
+	return v.String()
 }
 
-func (r *dossierReader) notice(ctx context.Context, n int, what string) error {
-	at := r.Timeline.Events[n].At
-	switch place := awardOf(what); {
-	case place > 0:
-		r.revoke(at, "质疑或者投诉成立")
-		return r.award(ctx, r.act(n, Notice.Name), r.Forms[n], n, place)
-	case what == PaperStart:
-		r.announced = at
-		if !r.Uploaded(Invitation.Name, n) {
-			return r.solicitation(r.act(n, Invitation.Name), r.Forms[n])
-		}
-	case what == PaperChange && !r.Uploaded(Invitation.Name, n):
-		return r.solicitation(r.act(n, Change.Name), r.Forms[n])
-	case what == PaperContract:
-		r.last(func(c *purchasing.Contract) { c.Published = true })
-	case what == PaperVoid:
-		r.revoke(at, "质疑或者投诉成立")
-		r.endRound(at)
-	}
-	return nil
-}
-
-// last changes the contract that was signed last, unless it is the buyer's own text.
-func (r *dossierReader) last(change func(*purchasing.Contract)) {
-	if len(r.Contracts) > 0 && !r.OwnContract {
-		change(&r.Contracts[len(r.Contracts)-1])
-	}
-}
-
-// revoke marks the standing award, and a contract signed on it, as void.
-func (r *dossierReader) revoke(at time.Time, why string) {
-	void := why + "，采购结果已于" + calendar.DateOf(at).Long() + "作废"
-	if r.awarded {
-		r.Awards[len(r.Awards)-1].Void = void
-	}
-	if r.signed {
-		r.last(func(c *purchasing.Contract) { c.Void = void })
-	}
-	r.awarded, r.signed = false, false
-}
-
-// endRound marks the documents of a failed round. Its records of the opening and the evaluation remain true.
-func (r *dossierReader) endRound(at time.Time) {
-	for n := range r.Solicitations {
-		if s := &r.Solicitations[n]; s.Round == r.round {
-			s.Void = "本次采购已于" + calendar.DateOf(at).Long() + "终止"
-		}
-	}
-	r.round, r.announced, r.corrections = r.round+1, time.Time{}, nil
-}
-
-// drafts adds the acts that the case is waiting for.
-func (r *dossierReader) drafts(ctx context.Context, unsent purchasing.Unsent) error {
-	last := len(r.Timeline.Events) - 1
+// addDrafts adds the acts that the case is waiting for.
+func (b *dossierBuilder) addDrafts(ctx context.Context, unsent purchasing.Unsent) error {
+	s := b.State
+	result := s.Result()
+	awarded := result.Place > 0 && result.Void == Voiding{}
+	signed := slices.ContainsFunc(s.Signings, func(signing Signing) bool { return signing.Void == Voiding{} })
 	for _, d := range []struct {
 		stage procedure.Stage
 		due   bool
-		add   func(purchasing.Act, json.RawMessage) error
 	}{
-		{Invitation, r.announced.IsZero() && !r.Renewal, r.solicitation},
-		{Change, r.Awaits(Change.Name) && unsent.Stage == Change.Name, r.solicitation},
-		{Opening, r.Awaits(Opening.Name), func(a purchasing.Act, form json.RawMessage) error {
-			return r.opening(ctx, a, form, last, unsent.Stage == Opening.Name)
-		}},
-		{Evaluation, r.Awaits(Evaluation.Name), func(a purchasing.Act, form json.RawMessage) error { return r.evaluation(ctx, a, form, last) }},
-		{Notice, r.Awaits(Notice.Name), func(a purchasing.Act, form json.RawMessage) error {
-			h, err := HistoryOf(r.Timeline.Events)
-			return cmp.Or(err, r.award(ctx, a, form, last, h.Candidate))
-		}},
-		{Signature, (r.awarded || r.Awaits(Signature.Name)) && !r.signed, func(a purchasing.Act, form json.RawMessage) error { return r.contract(ctx, a, form, last) }},
+		{Invitation, s.round().Invitation == nil && !b.Form.IsRenewal()},
+		{Change, s.Awaits(Change.Name) && unsent.Stage == Change.Name},
+		{Opening, s.Awaits(Opening.Name)},
+		{Evaluation, s.Awaits(Evaluation.Name)},
+		{Notice, s.Awaits(Notice.Name)},
+		{Signature, (awarded || s.Awaits(Signature.Name)) && !signed},
 	} {
 		if !d.due {
 			continue
 		}
-		form, err := r.DraftForm(Procedure(), d.stage, unsent)
+		form, err := b.DraftForm(Procedure(), d.stage, unsent)
 		if err != nil {
 			return err
 		}
-		act := r.Draft(d.stage.Name)
-		act.Round = r.round
-		if err := d.add(act, form); err != nil {
+		o := occasion{purchasing.DraftAct(s.History, d.stage.Name), form}
+		o.Round = len(s.Rounds)
+		switch o.Stage {
+		case Invitation.Name, Change.Name:
+			b.addSolicitation(o)
+		case Opening.Name:
+			err = b.addOpening(ctx, o, unsent.Stage == Opening.Name)
+		case Evaluation.Name:
+			err = b.addEvaluation(ctx, o)
+		case Notice.Name:
+			err = b.addAward(ctx, o, Announcement{Place: s.Candidate})
+		case Signature.Name:
+			err = b.addContract(ctx, o, Signing{Result: result, StaleAwardee: s.StaleAwardee})
+		}
+		if err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (r *dossierReader) solicitation(act purchasing.Act, raw json.RawMessage) error {
-	f, err := Parse(raw)
-	if err != nil {
-		return err
+func (b *dossierBuilder) addSolicitation(o occasion) {
+	f := o.form
+	s := purchasing.Solicitation{Act: o.Act, Project: b.withScoring(f).project(b.number), DefaultScoring: f.competes() && !f.statesScoring()}
+	if all := b.dossier.Solicitations; len(all) > 0 && all[len(all)-1].Round == o.Round {
+		previous := &all[len(all)-1]
+		previous.Replaced = !o.Draft
+		s.Corrections = slices.Clone(previous.Corrections)
 	}
-	corrections := r.corrections
-	if act.Stage == Change.Name {
+	if o.Stage == Change.Name {
 		c := purchasing.Correction{Text: f.Change}
-		if !act.Draft {
-			c.At = act.At
+		if !o.Draft {
+			c.At = o.At
 		}
-		corrections = append(slices.Clone(corrections), c)
+		s.Corrections = append(s.Corrections, c)
 	}
-	if !act.Draft {
-		r.corrections = corrections
-		for n := range r.Solicitations {
-			if s := &r.Solicitations[n]; s.Round == r.round {
-				s.Replaced = true
-			}
-		}
-	}
-	s := purchasing.Solicitation{Act: act, Corrections: corrections, DefaultScoring: f.competes() && !f.statesScoring()}
-	if s.DefaultScoring {
-		f = f.withDefaultScoring(r.rule, r.pack)
-	}
-	s.Project = f.project(r.number)
-	r.Solicitations = append(r.Solicitations, s)
-	return nil
+	b.dossier.Solicitations = append(b.dossier.Solicitations, s)
 }
 
-// sealed returns the online offers of the round that an event belongs to. They are read only if the form lacks something that they have.
-func (r *dossierReader) sealed(ctx context.Context, f Form, n int) ([]purchasing.OpenedOffer, error) {
-	if len(f.Bidders) > 0 && !slices.ContainsFunc(f.Bidders, func(b Bidder) bool { return b.Code == "" || b.Price == 0 }) {
+// withScoring returns a form with the scoring rules that its notice publishes.
+func (b *dossierBuilder) withScoring(f Form) Form {
+	if f.competes() && !f.statesScoring() {
+		return f.withDefaultScoring(b.rule, b.pack)
+	}
+	return f
+}
+
+// readOffers returns the online offers of an occasion's round. They are read only if the form lacks something that they have.
+func (b *dossierBuilder) readOffers(ctx context.Context, o occasion) ([]purchasing.OpenedOffer, error) {
+	bidders := o.form.Bidders
+	if len(bidders) > 0 && !slices.ContainsFunc(bidders, func(b Bidder) bool { return b.Code == "" || b.Price == 0 }) {
 		return nil, nil
 	}
-	tender, err := r.Tender(r.Forms[n], r.Timeline.Events[:n+1])
-	if err != nil {
-		return nil, err
-	}
-	offers, err := r.OpenedOffers(ctx, r.number, tender)
+	rounds := b.State.Tenders[:b.State.Rounds[o.Round-1].Tenders]
+	offers, err := b.OpenedOffers(ctx, b.number, o.form.tender(rounds))
 	if procedure.AsError(err) != nil { // the list of offers reports a damaged one
 		return nil, nil
 	}
 	return offers, err
 }
 
-// opening adds a record of the opening. reviewed tells that the form has the results of the qualification review.
-func (r *dossierReader) opening(ctx context.Context, act purchasing.Act, raw json.RawMessage, n int, reviewed bool) error {
-	f, err := Parse(raw)
+// addOpening adds a record of the opening. reviewed tells that the form has the results of the qualification review.
+func (b *dossierBuilder) addOpening(ctx context.Context, o occasion, reviewed bool) error {
+	offered, err := b.readOffers(ctx, o)
 	if err != nil {
 		return err
 	}
-	k := checker{form: f}
-	if k.Offered, err = r.sealed(ctx, f, n); err != nil {
-		return err
-	}
-	if act.Draft && len(f.Bidders) == 0 {
+	f := o.form
+	k := checker{Context: Context{Offered: offered}, form: f}
+	if o.Draft && len(f.Bidders) == 0 {
 		f.Bidders, reviewed = k.bidderProposals(), false
 	}
-	o := purchasing.Opening{Act: act, Project: f.project(r.number)}
-	for _, b := range f.Bidders {
-		known := k.recorded(b)
-		bid := purchasing.Bid{Name: purchasing.BidderName(b.Name, b.Members), Code: known.Code, Members: b.Members, First: known.Price}
+	opening := purchasing.Opening{Act: o.Act, Project: f.project(b.number)}
+	for _, bidder := range f.Bidders {
+		known := k.recorded(bidder)
+		bid := purchasing.Bid{Name: bidder.Label(), Code: known.Code, Members: bidder.Members, First: known.Price}
 		if reviewed {
-			bid.Qualified = &b.Passed
+			bid.Qualified = &bidder.Passed
 		}
-		if reviewed && !b.Passed {
-			bid.Why = b.Why
+		if reviewed && !bidder.Passed {
+			bid.Why = bidder.Why
 		}
-		o.Bids = append(o.Bids, bid)
+		opening.Bids = append(opening.Bids, bid)
 	}
-	r.Openings = append(slices.DeleteFunc(r.Openings, func(old purchasing.Opening) bool { return old.Round == o.Round }), o)
+	others := slices.DeleteFunc(b.dossier.Openings, func(old purchasing.Opening) bool { return old.Round == o.Round })
+	b.dossier.Openings = append(others, opening)
 	return nil
 }
 
-// standings returns a form with its published scoring rules, and the rows of its evaluation.
-func (r *dossierReader) standings(ctx context.Context, raw json.RawMessage, n int) (Form, Standings, error) {
-	f, err := Parse(raw)
+// standings returns an occasion's form with its published scoring rules, and the rows of its evaluation.
+func (b *dossierBuilder) standings(ctx context.Context, o occasion) (Form, Standings, error) {
+	f := b.withScoring(o.form)
+	offered, err := b.readOffers(ctx, o)
 	if err != nil {
 		return f, Standings{}, err
 	}
-	if f.competes() && !f.statesScoring() {
-		f = f.withDefaultScoring(r.rule, r.pack)
-	}
-	sealed, err := r.sealed(ctx, f, n)
-	if err != nil {
-		return f, Standings{}, err
-	}
-	s, err := f.Standings(r.pinned, sealed)
+	s, err := f.Standings(b.State.Pinned, offered)
 	return f, s, err
 }
 
-func (r *dossierReader) evaluation(ctx context.Context, act purchasing.Act, raw json.RawMessage, n int) error {
-	f, s, err := r.standings(ctx, raw, n)
+func (b *dossierBuilder) addEvaluation(ctx context.Context, o occasion) error {
+	f, s, err := b.standings(ctx, o)
 	if err != nil {
 		return err
 	}
-	e := f.evaluation(s, act.Draft && len(f.Offers) == 0)
-	e.Act, e.Project, e.Announced, e.Notice = act, f.project(r.number), r.announced, r.invitation
-	r.Evaluations = append(slices.DeleteFunc(r.Evaluations, func(old purchasing.Evaluation) bool { return old.Round == e.Round }), e)
+	e := f.evaluation(s, o.Draft && len(f.Offers) == 0)
+	e.Act, e.Project = o.Act, f.project(b.number)
+	if invitation := b.State.Rounds[o.Round-1].Invitation; invitation != nil {
+		e.Announced, e.Notice = invitation.At, invitation.Notice
+	}
+	others := slices.DeleteFunc(b.dossier.Evaluations, func(old purchasing.Evaluation) bool { return old.Round == o.Round })
+	b.dossier.Evaluations = append(others, e)
 	return nil
 }
 
-// winning returns the row of the winner at an event: of the announced one, or of the candidate at a place if that is not 0.
-func (r *dossierReader) winning(ctx context.Context, raw json.RawMessage, n, place int) (f Form, bid purchasing.Bid, found bool, err error) {
-	f, s, err := r.standings(ctx, raw, n)
-	if err != nil {
-		return f, bid, false, err
-	}
-	h, err := HistoryOf(r.Timeline.Events[:n+1])
-	won, found := f.winner(r.rule, h)
-	if place > 0 {
-		won, found = f.candidate(r.rule, place)
-	}
+// winningBid returns the row of the offer that has won.
+func (f Form) winningBid(won Offer, s Standings) purchasing.Bid {
 	firm := f.firmOf(won)
-	bid = purchasing.Bid{Name: firm.Name, Code: firm.Code}
+	bid := purchasing.Bid{Name: firm.Name, Code: firm.Code}
 	if row, listed := s.Of(firm); listed {
 		bid = BidOf(row)
 		bid.Name = purchasing.BidderName(row.Name, row.Members)
 	}
 	bid.Final = won.Price
-	return f, bid, found, err
+	return bid
 }
 
-func (r *dossierReader) award(ctx context.Context, act purchasing.Act, raw json.RawMessage, n, place int) error {
-	candidate := 0
-	if act.Draft {
-		candidate = place
+// addAward adds a result. A draft is for the candidate at its place.
+func (b *dossierBuilder) addAward(ctx context.Context, o occasion, result Announcement) error {
+	f, s, err := b.standings(ctx, o)
+	won, found := f.winner(b.rule, result)
+	if o.Draft {
+		won, found = f.candidate(b.rule, result.Place)
 	}
-	f, bid, found, err := r.winning(ctx, raw, n, candidate)
 	if err != nil || !found {
 		return err
 	}
-	r.awarded = !act.Draft
-	r.Awards = append(r.Awards, purchasing.Award{Act: act, Project: f.project(r.number), Place: place, Winner: bid})
+	award := purchasing.Award{Act: o.Act, Project: f.project(b.number), Place: result.Place, Winner: f.winningBid(won, s), SignBy: result.SignBy}
+	b.dossier.Awards = append(b.dossier.Awards, award)
 	return nil
 }
 
-func (r *dossierReader) contract(ctx context.Context, act purchasing.Act, raw json.RawMessage, n int) error {
-	f, bid, found, err := r.winning(ctx, raw, n, 0)
+func (b *dossierBuilder) addContract(ctx context.Context, o occasion, signing Signing) error {
+	f, s, err := b.standings(ctx, o)
+	won, found := f.winner(b.rule, signing.Result)
 	if err != nil || !found {
 		return err
 	}
-	c := purchasing.Contract{Act: act, Project: f.project(r.number), Provider: bid, SignedOn: f.SignedOn, ContractNumber: f.ContractNo}
-	awardee := AwardeeOf(f, r.Timeline.Events[:n+1])
-	c.ProviderContact = purchasing.Party{Address: awardee.Address, Phone: awardee.Phone}
-	if r.awarded {
-		c.Place = r.Awards[len(r.Awards)-1].Place
+	awardee := f.awardee(signing.StaleAwardee)
+	c := purchasing.Contract{Act: o.Act, Project: f.project(b.number), Place: signing.Result.Place, Provider: f.winningBid(won, s),
+		ProviderContact: purchasing.Party{Address: awardee.Address, Phone: awardee.Phone}, ContractNumber: f.ContractNo,
+		SignedOn: f.SignedOn, PayWithin: f.PayWithin, Bond: f.Bond, Published: signing.Published}
+	if !o.Draft {
+		c.SignedOn = cmp.Or(f.SignedOn, calendar.DateOf(o.At))
 	}
-	if !act.Draft {
-		c.SignedOn = cmp.Or(f.SignedOn, calendar.DateOf(act.At))
+	if !o.Draft && o.Void == "" {
+		c.TerminatedOn = b.Form.TerminatedOn
 	}
-	c.Parts, c.PayWithin, c.Bond = f.contractParts(c.SignedOn), f.PayWithin, f.Bond
-	r.Contracts = append(r.Contracts, c)
+	c.Parts = f.contractParts(c.SignedOn)
+	b.dossier.Contracts = append(b.dossier.Contracts, c)
 	return nil
 }

@@ -1,7 +1,6 @@
 package purchase
 
 import (
-	"encoding/json"
 	"slices"
 	"time"
 
@@ -38,9 +37,6 @@ type FinalPrices struct {
 	FinalRecord string `json:"final_record,omitempty"`
 }
 
-// finalFields are the names of those fields. An opening clears them.
-var finalFields = []string{"final_day", "final_at", "final_paper", "final_round", "final_record"}
-
 // PaperPrice is the final price of a bidder whose offer came on paper.
 type PaperPrice struct {
 	Name  string `json:"name"`
@@ -75,46 +71,4 @@ func (f Form) finalBidders() (all []purchasing.FinalBidder) {
 		all = append(all, bidder)
 	}
 	return all
-}
-
-// addFinalRounds derives the rounds of final prices from the events, each within its round of offers.
-func addFinalRounds(rounds []purchasing.TenderRound, events []procedure.Event) error {
-	no := 0
-	end := func() {
-		if no > 0 {
-			for i := range rounds[no-1].Finals {
-				rounds[no-1].Finals[i].Ended = true
-			}
-		}
-	}
-	for _, e := range events {
-		if e.Type == procedure.CaseClosed {
-			end()
-		}
-		if e.Type != procedure.TaskAnswered && e.Type != procedure.StageEntered {
-			continue
-		}
-		var p procedure.Answered // of a stage that was entered it has the name
-		if err := json.Unmarshal(e.Data, &p); err != nil {
-			return err
-		}
-		switch {
-		case p.Stage == Start && p.Answer == procedure.Publish:
-			no++
-		case p.Stage == Decided || p.Stage == Again.Name:
-			end()
-		case p.Stage == FinalCall.Name && p.Amends != nil && p.Answer == procedure.Submit && no > 0:
-			f, err := Parse(e.Fields)
-			if err != nil {
-				return err
-			}
-			r := &rounds[no-1]
-			if f.FinalRound > len(r.Finals) || len(r.Finals) == 0 {
-				r.Finals = append(r.Finals, purchasing.FinalRound{From: e.At})
-			}
-			last := &r.Finals[len(r.Finals)-1]
-			last.Until, last.Changed, last.Note, last.Bidders = f.finalUntil(), e.At, e.Note, f.finalBidders()
-		}
-	}
-	return nil
 }

@@ -1,7 +1,6 @@
 package purchase
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -22,16 +21,6 @@ type Finals struct {
 	Now    time.Time
 }
 
-func (i intake) finals(ctx context.Context, number string, t purchasing.Tender, now time.Time) (f Finals, err error) {
-	f.Now = now
-	if t.Last() == nil || len(t.Last().Finals) == 0 {
-		return f, nil
-	}
-	f.Rounds = t.Last().Finals
-	f.Prices, f.Sealed, err = i.FinalPrices(ctx, number, t)
-	return f, err
-}
-
 // next is the number of the round that a call changes or opens.
 func (f Finals) next() int {
 	if f.Sealed {
@@ -42,6 +31,12 @@ func (f Finals) next() int {
 
 func minuteText(t time.Time) string {
 	return ClosingText(calendar.DateOf(t), t.In(calendar.Zone).Format("15:04"))
+}
+
+// deriveFinalCall brings the closing hour into the stored format, and numbers the round.
+func (k *checker) deriveFinalCall() map[string]any {
+	hour, _ := readHour(k.form.FinalAt)
+	return map[string]any{"final_at": hour, "final_round": k.Finals.next()}
 }
 
 // finalCall checks a call for final prices.
@@ -225,30 +220,4 @@ func (k *checker) finalSteps(bidder int) (steps []string) {
 		steps = append(steps, "书面报价 "+rules.Yuan(o.Price)+" 元，经办人在截止以后录入")
 	}
 	return steps
-}
-
-// derivedTimes adds what is computed of closing hours and final prices to the values that are stored with an answer.
-func derivedTimes(derived map[string]any, f Form, stage string, c Context) map[string]any {
-	if derived == nil {
-		derived = map[string]any{}
-	}
-	switch stage {
-	case Invitation.Name, Change.Name:
-		if f.OpenAt != "" {
-			derived["open_at"] = f.OpenAt
-		}
-	case Opening.Name:
-		for _, field := range finalFields {
-			derived[field] = nil
-		}
-	case FinalCall.Name:
-		derived["final_at"], _ = readHour(f.FinalAt)
-		derived["final_round"] = c.Finals.next()
-	case Evaluation.Name:
-		k := checker{Context: c, form: f}
-		if record := k.finalRecord(); record != "" {
-			derived["final_record"] = record
-		}
-	}
-	return derived
 }

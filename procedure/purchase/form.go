@@ -33,60 +33,92 @@ type Form struct {
 	Origin   *Origin `json:"origin,omitempty"`
 	Renewals int     `json:"renewals,omitempty"` // how often the contract may be renewed for a year
 
-	Contact        Contact `json:"contact,omitzero"`
-	Agency         Agency  `json:"agency,omitzero"`
-	Qualifications string  `json:"qualifications,omitempty"` // beyond those of the law
-
-	Sole        Sole         `json:"sole,omitzero"`
-	SoleExperts []SoleExpert `json:"sole_experts,omitempty"`
-	Finance     Contact      `json:"finance,omitzero"`     // takes objections to a single source
-	ChangeWas   string       `json:"change_was,omitempty"` // the wording that Change replaces
-	Awardee     Awardee      `json:"awardee,omitzero"`     // read it with AwardeeOf
-	ContractNo  string       `json:"contract_no,omitempty"`
-	Booked      Booked       `json:"booked,omitzero"`
-	Served      string       `json:"served,omitempty"` // the names of the communities, for notices
+	Contact Contact `json:"contact,omitzero"`
+	Agency  Agency  `json:"agency,omitzero"`
 
 	Reserve   Reserve `json:"reserve,omitempty"`
 	Kept      int64   `json:"kept,omitempty"`       // for small and medium firms
 	KeptSmall int64   `json:"kept_small,omitempty"` // of it for small and micro firms
 	KeptWhy   string  `json:"kept_why,omitempty"`   // nothing is
 
-	Survey calendar.Date `json:"survey,omitzero"`
-	Asked  []string      `json:"asked,omitempty"`
-	Heard  string        `json:"heard,omitempty"`
-
-	Open    calendar.Date `json:"open,omitzero"`
-	OpenAt  string        `json:"open_at,omitempty"` // the closing hour, 09:30; empty: 00:00
-	Place   string        `json:"place,omitempty"`   // of the opening
-	Change  string        `json:"change,omitempty"`
-	Bidders []Bidder      `json:"bidders,omitempty"`
-
+	// What the stages add, in their order. The JSON of the form stays flat.
+	NeedSurvey
+	Solicitation
+	ScoringRules
+	Clarification
+	Bidders []Bidder `json:"bidders,omitempty"`
 	FinalPrices
+	Report
+	Awardee Awardee `json:"awardee,omitzero"` // read it with Form.awardee
+	ContractTerms
+	Delivery
+}
 
-	Meeting   Meeting          `json:"meeting,omitzero"`
-	Judges    []rules.Assessor `json:"judges,omitempty"`
-	Weight    int64            `json:"weight,omitempty"`    // of the price among 100 points
-	Deduction int64            `json:"deduction,omitempty"` // percent off the price of small firms
+// NeedSurvey has the fields of the stage Need.
+type NeedSurvey struct {
+	Qualifications string        `json:"qualifications,omitempty"` // beyond those of the law
+	Survey         calendar.Date `json:"survey,omitzero"`
+	Asked          []string      `json:"asked,omitempty"`
+	Heard          string        `json:"heard,omitempty"`
+}
+
+// Solicitation has the fields of the stage Invitation, beside ScoringRules.
+type Solicitation struct {
+	Open   calendar.Date `json:"open,omitzero"`
+	OpenAt string        `json:"open_at,omitempty"` // the closing hour, 09:30; empty: 00:00
+	Place  string        `json:"place,omitempty"`   // of the opening
+	Served string        `json:"served,omitempty"`  // the names of the communities, for notices
+
+	Sole        Sole         `json:"sole,omitzero"`
+	SoleExperts []SoleExpert `json:"sole_experts,omitempty"`
+	Finance     Contact      `json:"finance,omitzero"` // takes objections to a single source
+}
+
+// ScoringRules are the 评审办法, which the invitation publishes.
+type ScoringRules struct {
+	Weight    int64 `json:"weight,omitempty"`    // of the price among 100 points
+	Deduction int64 `json:"deduction,omitempty"` // percent off the price of small firms
 	// ConsortiumDeduction is the percent off the price of a consortium whose small firms hold enough of the contract.
-	ConsortiumDeduction int64 `json:"consortium_deduction,omitempty"`
+	ConsortiumDeduction int64       `json:"consortium_deduction,omitempty"`
+	Criteria            []Criterion `json:"criteria,omitempty"` // beside the price
+}
 
-	Criteria []Criterion   `json:"criteria,omitempty"` // beside the price
-	Offers   []Offer       `json:"offers,omitempty"`
-	Sheets   []Sheet       `json:"sheets,omitempty"`
-	Signs    []Sign        `json:"signs,omitempty"`
-	Replaced []Replacement `json:"replaced,omitempty"`
-	TieBy    TieBreak      `json:"tie_by,omitempty"`
-	TieNote  string        `json:"tie_note,omitempty"`
-	Ranking  string        `json:"ranking,omitempty"` // as it is read by whoever decides
+// Clarification has the fields of the stage Change.
+type Clarification struct {
+	ChangeWas string `json:"change_was,omitempty"` // the wording that Change replaces
+	Change    string `json:"change,omitempty"`
+}
 
-	SignedOn calendar.Date `json:"signed_on,omitzero"` // the day on the paper
-	Parts    []Part        `json:"parts,omitempty"`
+// Report has the fields of the stage Evaluation.
+type Report struct {
+	Meeting  Meeting          `json:"meeting,omitzero"`
+	Judges   []rules.Assessor `json:"judges,omitempty"`
+	Offers   []Offer          `json:"offers,omitempty"`
+	Sheets   []Sheet          `json:"sheets,omitempty"`
+	Signs    []Sign           `json:"signs,omitempty"`
+	Replaced []Replacement    `json:"replaced,omitempty"`
+	TieBy    TieBreak         `json:"tie_by,omitempty"`
+	TieNote  string           `json:"tie_note,omitempty"`
+	Ranking  string           `json:"ranking,omitempty"` // as it is read by whoever decides
+}
+
+// ContractTerms has the fields of the stage Signature.
+type ContractTerms struct {
+	SignedOn   calendar.Date `json:"signed_on,omitzero"` // the day on the paper
+	ContractNo string        `json:"contract_no,omitempty"`
+	Parts      []Part        `json:"parts,omitempty"`
 	PaymentTerms
-	Checked []Checked `json:"checked,omitempty"`
+}
 
-	TerminatedOn calendar.Date `json:"terminated_on,omitzero"` // from the book of the contract
-	PayBy        calendar.Date `json:"pay_by,omitzero"`        // of the part that was accepted last, from the book
-	Corrected    []string      `json:"corrected,omitempty"`    // the notices that have corrected an acceptance
+// Delivery has the fields that the stages of the service take from the contract ledger.
+type Delivery struct {
+	Checked      []Checked     `json:"checked,omitempty"`
+	Booked       Booked        `json:"booked,omitzero"`
+	PayBy        calendar.Date `json:"pay_by,omitzero"` // of the part that was accepted last
+	TerminatedOn calendar.Date `json:"terminated_on,omitzero"`
+	// Corrected are the texts of the notices that have corrected an acceptance, and CorrectedResults the facts of the last one.
+	Corrected        []string          `json:"corrected,omitempty"`
+	CorrectedResults []CorrectedResult `json:"corrected_results,omitempty"`
 }
 
 // Part is a part of the service that is accepted and paid by itself.

@@ -30,75 +30,11 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	c := Context{Today: calendar.DateOf(now)}
-	if c.Pack, c.Calendar, err = procedure.Law(ctx, i, who, PackID); err != nil {
+	c, err := i.loadContext(ctx, form, who, now)
+	if err != nil {
 		return procedure.Check{}, err
 	}
-	if c.Communities, err = i.CommunitiesOf(ctx, who.Actor.Unit); err != nil {
-		return procedure.Check{}, err
-	}
-	if c.Earlier, err = i.earlier(ctx, who); err != nil {
-		return procedure.Check{}, err
-	}
-	if who.Case != "" {
-		r, err := ReadRecord[Form](ctx, i, who.Case)
-		if err != nil || r == nil {
-			return procedure.Check{}, cmp.Or[error](err, procedure.Errorf(procedure.NotFound, "case.not_found", "没有这个办件。"))
-		}
-		c.History, c.Stored = r.History, r.Form
-		if err := cmp.Or(i.withSiblings(ctx, &c), i.withPreviousYear(ctx, &c)); err != nil {
-			return procedure.Check{}, err
-		}
-		if who.Stage == Opening.Name || who.Stage == Evaluation.Name || who.Stage == FinalCall.Name {
-			tender, err := i.Tender(r.Filed.Form, r.Events) // the typed form must not move the moment at which offers are opened
-			if err != nil {
-				return procedure.Check{}, err
-			}
-			if c.Offered, err = i.OpenedOffers(ctx, who.Case, tender); err != nil {
-				return procedure.Check{}, err
-			}
-			if c.Finals, err = i.finals(ctx, who.Case, tender, now); err != nil {
-				return procedure.Check{}, err
-			}
-		}
-		if who.Stage == Acceptance.Name || who.Stage == Termination.Name {
-			book, err := i.ContractBook(ctx, who.Case)
-			if err != nil {
-				return procedure.Check{}, err
-			}
-			c.Accepted = Judged(form.booked(book, c.Paid+1))
-			if book != nil {
-				c.TerminatedOn = book.TerminatedOn
-			}
-		}
-	}
-	if c.Agents, err = i.agents(ctx, cmp.Or(form.Agency, c.Stored.Agency), who.Actor.Unit, c.Today); err != nil {
-		return procedure.Check{}, err
-	}
-	c.ByAgent = who.Case != "" && slices.ContainsFunc(c.Agents, func(p procedure.Person) bool { return p.User == who.Actor.User })
-	form = form.withClosingHour(who.Stage, c.Stored)
-	check := procedure.Check{Findings: Check(form, who.Stage, c)}
-	check.Proposed = proposals(form, who.Stage, c)
-	if who.Stage == Evaluation.Name {
-		check.Proposed = withCommittee(check.Proposed, form, c)
-		_, check.Derived = completeReport(form, c)
-	}
-	if derived := derivedTerms(form, who.Stage, c); derived != nil {
-		check.Derived = derived
-	}
-	if who.Stage == Termination.Name {
-		check.Derived = check.Proposed
-	}
-	check.Derived = derivedTimes(check.Derived, form, who.Stage, c)
-	if who.Stage == Change.Name {
-		form.correctNeed(&check, c.Today)
-	}
-	if err := i.addNoticeFields(ctx, &check, form, who, c); err != nil {
-		return procedure.Check{}, err
-	}
-	if err := i.fromBook(ctx, who, &check); err != nil {
-		return procedure.Check{}, err
-	}
+	check := Check(form, who.Stage, c)
 	if who.Case != "" { // it is under way: the plan is known
 		return check, nil
 	}
@@ -107,44 +43,35 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	return check, err
 }
 
-// proposals are values for what nobody has filled in yet: the channel that the sum leads to, the first day for the opening, the suppliers who
-// may be ranked, a contract that is paid at once.
-func proposals(f Form, stage string, c Context) map[string]any {
-	k := checker{Context: c, form: f}
-	k.rule, _ = rules.NewPurchaseRule(c.Pack.Values()) // Check has said what is wrong with it
-	switch {
-	case stage == "" && f.Channel == "":
-		if choice, err := k.choice(); err == nil {
-			return map[string]any{"channel": choice.Open[0]}
+// loadContext reads what a form is validated against at the filer's stage.
+func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, now time.Time) (c Context, err error) {
+	c = Context{Today: calendar.DateOf(now), Case: who.Case, Unit: who.Actor.Unit, Finals: Finals{Now: now}}
+	if c.Pack, c.Calendar, err = procedure.Law(ctx, i, who, PackID); err != nil {
+		return c, err
+	}
+	if c.Communities, err = i.CommunitiesOf(ctx, c.Unit); err != nil {
+		return c, err
+	}
+	if c.Earlier, err = i.earlier(ctx, who); err != nil {
+		return c, err
+	}
+	if who.Case != "" {
+		r, err := i.record(ctx, who.Case)
+		if err != nil {
+			return c, err
 		}
-	case stage == Again.Name:
-		return f.openNext(k.rule)
-	case stage == Invitation.Name:
-		proposed := k.scoringProposals()
-		if p, ok := k.plan(nil); ok && f.Open.IsZero() {
-			s, _ := p.Step(Open)
-			proposed["open"], proposed["open_at"] = s.Day, usualHour
-		}
-		return proposed
-	case stage == Opening.Name && len(f.Bidders) == 0 && len(c.Offered) > 0:
-		return map[string]any{"bidders": k.bidderProposals()}
-	case stage == FinalCall.Name:
-		return k.finalCallProposals()
-	case stage == Evaluation.Name:
-		return k.evaluationProposals()
-	case stage == Acceptance.Name && len(f.Checked) == 0 && len(c.Accepted) > 0: // it stands in the book of the contract
-		return map[string]any{"checked": c.Accepted}
-	case stage == Termination.Name && !c.TerminatedOn.IsZero():
-		return map[string]any{"terminated_on": c.TerminatedOn}
-	case stage == Signature.Name:
-		if f.IsRenewal() && len(f.Offers) > 0 {
-			return map[string]any{"signed_on": c.Today, "pay_within": c.Pack.Figures["payment"].Value, "parts": []Part{{Day: f.Until, Price: min(f.Offers[0].Price, f.Budget)}}}
-		}
-		if won, found := f.winner(k.rule, c.History); found {
-			return map[string]any{"signed_on": c.Today, "pay_within": c.Pack.Figures["payment"].Value, "parts": []Part{{Day: f.Until, Price: won.Price}}}
+		c.State, c.Stored = r.State, r.Form
+	}
+	if c.Agents, err = i.agents(ctx, cmp.Or(f.Agency, c.Stored.Agency), c.Unit, c.Today); err != nil {
+		return c, err
+	}
+	c.ByAgent = who.Case != "" && slices.ContainsFunc(c.Agents, func(p procedure.Person) bool { return p.User == who.Actor.User })
+	for _, load := range append([]loader{intake.loadSiblings, intake.loadPreviousYear}, stageChecks[who.Stage].load...) {
+		if err := load(i, ctx, f, &c); err != nil {
+			return c, err
 		}
 	}
-	return nil
+	return c, nil
 }
 
 // earlier is what the unit and the units merged into it have bought, in cases and by contracts alone.

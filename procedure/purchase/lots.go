@@ -77,17 +77,16 @@ func (f Form) LotsText() string {
 	return strings.Join(lines, "\n")
 }
 
-// excerptMark is in the text of a lot's notice that repeats one of its parent.
-const excerptMark = "本文摘自整个项目的公告"
-
 // AsExcerpt marks a lot's notice as its part of the notice of the parent.
 func AsExcerpt(n procedure.Posted, parent string) procedure.Posted {
-	n.Text = fmt.Sprintf("%s（%s），只列出本包的内容。\n%s", excerptMark, parent, n.Text)
+	n.Text = fmt.Sprintf("本文摘自整个项目的公告（%s），只列出本包的内容。\n%s", parent, n.Text)
 	return n
 }
 
-// Excerpt reports whether the text of a notice is that of a lot which repeats its parent's. Lists of notices show only the parent's.
-func Excerpt(text string) bool { return strings.HasPrefix(text, excerptMark) }
+// IsRepeated reports whether a lot's command repeats an answer of its parent. The id of such a command begins with the parent's number.
+func IsRepeated(command string, parent *procedure.Parent) bool {
+	return parent != nil && strings.HasPrefix(command, parent.Case+".")
+}
 
 // The longest texts of a lot, in characters. With the project's they must fit into the lot's own form.
 const (

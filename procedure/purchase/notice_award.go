@@ -3,12 +3,10 @@ package purchase
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/purchase/purchasing"
@@ -16,37 +14,6 @@ import (
 )
 
 // The notices from the result on.
-
-// The fields by which a recorded result is matched to its offer. They precede all free text, and their names must not change.
-const (
-	winnerName = "供应商名称"
-	winnerCode = "统一社会信用代码"
-)
-
-// winnerPrice matches the name of the third such field, which depends on the method.
-var winnerPrice = regexp.MustCompile("\n(?:成交|中标)金额：")
-
-// announces reports whether the recorded body of a result notice names an offer as the winner.
-func (f Form) announces(body string, o Offer) bool {
-	if strings.HasPrefix(body, "供应商：") { // the one-line layout of earlier releases
-		return strings.HasPrefix(body, fmt.Sprintf("供应商：%s；成交价：%s 元", f.label(o), rules.Yuan(o.Price)))
-	}
-	at := winnerPrice.FindStringIndex(body)
-	if at == nil {
-		return false
-	}
-	head, rest := body[:at[0]], body[at[1]:]
-	value := func(name string) string {
-		_, after, _ := strings.Cut(head, "\n"+name+"：")
-		line, _, _ := strings.Cut(after, "\n")
-		return line
-	}
-	named := identity.Firm{Name: value(winnerName), Code: value(winnerCode)}
-	if named.Name == f.supplierName(o) { // a consortium is matched by its lead firm
-		named.Name = f.firmOf(o).Name
-	}
-	return strings.HasPrefix(rest, inYuan(o.Price)) && f.firmOf(o).Same(named)
-}
 
 // supplierName names the firm or the consortium that made an offer, as its contract does.
 func (f Form) supplierName(o Offer) string {
@@ -65,14 +32,8 @@ func (f Form) committee() string {
 	return strings.Join(names, "、")
 }
 
-// A result with the field declarationField makes those attachments of its answer public that have declarationWord in their names.
-const (
-	declarationField = "《中小企业声明函》"
-	declarationWord  = "声明函"
-)
-
-// partField names the part of the service that a notice of acceptance is about.
-const partField = "本次验收"
+// declarationWord is in the names of those attachments of a result that are public: the winner's declarations of its size.
+const declarationWord = "声明函"
 
 // consortium lists the members of the consortium that made an offer; empty: a single firm did.
 func (f Form) consortium(o Offer) blocks.Body {
@@ -100,18 +61,20 @@ func (n *notice) result(place int) error {
 		n.Section(award+"信息", blocks.Text("没有可以"+award+"的供应商"))
 		return nil
 	}
-	standings, err := f.Standings(n.history.Pinned, nil)
+	standings, err := f.Standings(n.state.Pinned, nil)
 	if err != nil {
 		return err
 	}
 	firm := f.firmOf(won)
+	n.facts.Winner = &NamedWinner{Name: firm.Name, Code: firm.Code, Supplier: f.supplierName(won), Price: won.Price}
+	n.facts.Files = strings.TrimSpace(won.Declared) != ""
 	row, _ := standings.Of(firm)
 	score := Field("评审总得分", row.Total)
 	if !standings.Scored && f.competes() && row.Evaluated != "" {
 		score = Field("评审报价（价格扣除以后）", row.Evaluated+" 元")
 	}
-	n.Section(award+"信息", Field(winnerName, f.supplierName(won)), Field(winnerCode, firm.Code), f.consortium(won),
-		Field("供应商地址", oneLine(AwardeeOf(f, n.before).Address)), Field(award+"金额", inYuan(won.Price)), score)
+	n.Section(award+"信息", Field("供应商名称", f.supplierName(won)), Field("统一社会信用代码", firm.Code), f.consortium(won),
+		Field("供应商地址", oneLine(f.awardee(n.state.StaleAwardee).Address)), Field(award+"金额", inYuan(won.Price)), score)
 	n.Section("主要标的信息", Field("名称", oneLine(f.Item)), Field("服务范围、要求和标准", f.Need), Field("服务时间", n.term()), n.place())
 	if f.Channel == rules.SoleSource {
 		n.Item("单一来源采购人员名单", f.committee())
@@ -128,11 +91,9 @@ func (n *notice) result(place int) error {
 	if place > 1 {
 		notes = append(notes, fmt.Sprintf("排在前面的不能%s，由第 %d 名候选供应商%[1]s。", award, place))
 	}
-	if place != n.history.Award {
-		if voided := n.history.voidedResult(); voided != "" {
-			_, cause := voidNotices(n.before) // which lack the entries of stages
-			notes = append(notes, cmp.Or(cause, remedyUpheld)+"，"+voided)
-		}
+	if last, voided := n.state.Result(), n.state.voidedResult(); place != last.Place && voided != "" {
+		cause := cmp.Or(last.Void.Cause, remedyUpheld) // a remedy shows only in the entry of a stage, which a writer does not get
+		notes = append(notes, cause+"，"+voided)
 	}
 	if slices.Contains(f.tied(n.rule), f.label(won)) && f.TieBy != "" {
 		notes = append(notes, "与其他供应商并列，"+tieBreakTitles[f.TieBy]+"确定名次。")
@@ -140,7 +101,7 @@ func (n *notice) result(place int) error {
 	if Lawful(f.Channel) {
 		notes = append(notes, fmt.Sprintf("对结果有异议的，可以在公告期限届满之日起 %d 个工作日内，书面向采购人提出质疑。", n.pack.Figures["challenge"].Value))
 	}
-	n.Section("其他补充事宜", blocks.Text(notes...), Field(declarationField, won.Declared))
+	n.Section("其他补充事宜", blocks.Text(notes...), Field("《中小企业声明函》", won.Declared))
 	n.contacts()
 	return nil
 }
@@ -152,16 +113,13 @@ func (n *notice) contractHead() Offer {
 	n.Item("合同名称", n.title()+"合同")
 	n.Item("项目编号", n.number())
 	n.Item("项目名称", n.title())
-	won, _ := f.winner(n.rule, n.history)
-	awardee := AwardeeOf(f, n.before)
+	won, _ := f.winner(n.rule, n.state.Result())
+	awardee := f.awardee(n.state.StaleAwardee)
 	n.Section("合同主体", Field("采购人（甲方）", n.posted.Signed), Field("甲方地址", oneLine(f.Contact.Address)), Field("甲方联系方式", oneLine(f.Contact.Phone)),
-		Field("供应商（乙方）", f.supplierName(won)), Field(winnerCode, f.firmOf(won).Code), f.consortium(won),
+		Field("供应商（乙方）", f.supplierName(won)), Field("统一社会信用代码", f.firmOf(won).Code), f.consortium(won),
 		Field("乙方地址", oneLine(awardee.Address)), Field("乙方联系方式", oneLine(awardee.Phone)))
 	return won
 }
-
-// contractFileLine starts the line of a contract notice whose attachments are public. Notices of earlier releases lack it.
-const contractFileLine = "附件：合同文本"
 
 func (n *notice) contract() {
 	f := n.form
@@ -169,14 +127,15 @@ func (n *notice) contract() {
 	n.Section("合同主要信息", Field("主要标的名称", oneLine(f.Item)), Field("服务要求", f.Need), Field("主要标的数量", "1 项"), Field("主要标的单价", price),
 		Field("合同金额", price), Field("履约期限", n.term()), Field("履约地点", f.Served), Field("续签", f.RenewalText()), Field("采购方式", f.Channel.Label()))
 	signed := f.SignedOn
-	if at, _, found := lastAnswer(n.before, Signed); found && signed.IsZero() { // a form without the day was signed on the day of the answer
-		signed = calendar.DateOf(n.before[at].At)
+	if answer, found := n.state.LastAnswer(Signed); found && signed.IsZero() { // a form without the day was signed on the day of the answer
+		signed = calendar.DateOf(answer.At)
 	}
 	n.Item("合同签订日期", signed.Long())
 	n.Item("合同公告日期", calendar.DateOf(n.posted.From).Long())
 	n.Section("其他补充事宜")
-	if at, _, found := lastAnswer(n.before, Contract.Name); found && len(n.before[at].Files) > 0 {
-		n.Text(contractFileLine + "，在采购人的供应商网页 " + PagePath + n.history.Pinned.Case + " 下载。")
+	if answer, _ := n.state.LastAnswer(Contract.Name); len(answer.Files) > 0 {
+		n.facts.Files = true
+		n.Text("附件：合同文本，在采购人的供应商网页 " + PagePath + n.state.Pinned.Case + " 下载。")
 	}
 }
 
@@ -184,9 +143,11 @@ func (n *notice) contract() {
 func (n *notice) contractChange(title string, stage procedure.Stage) {
 	won := n.contractHead()
 	n.Section("原合同主要信息", Field("合同金额", inYuan(won.Price)), Field("履约期限", n.term()))
-	text := stage.LastOpinion(n.before)
+	text := n.state.LastOpinion(stage)
 	if stage.Name == TerminationNotice.Name { // the ledger's line is public, the clerk's opinion below it is not
 		text, _, _ = strings.Cut(text, "\n")
+	} else {
+		n.facts.Changes = text + "\n"
 	}
 	n.Section(title, blocks.Text(text))
 	n.Item("公告日期", calendar.DateOf(n.posted.From).Long())
@@ -196,10 +157,11 @@ func (n *notice) acceptance() {
 	f, b := n.form, n.form.Booked
 	n.contractHead()
 	part := ""
-	if i := n.history.Paid; len(f.Parts) > 1 && i < len(f.Parts) {
+	if i := n.state.Paid; len(f.Parts) > 1 && i < len(f.Parts) {
+		n.facts.Part = i + 1
 		part = fmt.Sprintf("第 %d 期（共 %d 期），服务至 %s", i+1, len(f.Parts), f.Parts[i].Day.Long())
 	}
-	n.Section("合同主要信息", Field("服务内容", oneLine(f.Item)), Field("服务要求", f.Need), Field("服务期限", n.term()), n.place(), Field(partField, part))
+	n.Section("合同主要信息", Field("服务内容", oneLine(f.Item)), Field("服务要求", f.Need), Field("服务期限", n.term()), n.place(), Field("本次验收", part))
 	day, users := "", ""
 	if !b.Day.IsZero() {
 		day = b.Day.Long()
@@ -209,7 +171,9 @@ func (n *notice) acceptance() {
 	}
 	n.Item("验收日期", day)
 	n.Section("验收组成员（应当邀请服务对象参与）", blocks.Text(strings.Join(b.Group, "、"), users))
-	n.Section("验收意见", VerdictRows(f.Checked), Field("服务对象的意见", b.Opinion))
+	verdicts := blocks.Join(VerdictRows(f.Checked), Field("服务对象的意见", b.Opinion))
+	n.facts.Verdicts = procedure.FullStop(strings.ReplaceAll(verdicts.String(), "\n", "；"))
+	n.Section("验收意见", verdicts)
 	rework := ""
 	if f.refused() > 0 {
 		rework = "不合格的项目整改后再次验收，另行公告。"

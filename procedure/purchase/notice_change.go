@@ -2,7 +2,6 @@ package purchase
 
 import (
 	"context"
-	"encoding/json"
 	"slices"
 	"strings"
 
@@ -29,13 +28,13 @@ func (i intake) settlesChange(ctx context.Context, number string) (*purchasing.S
 	if err != nil {
 		return nil, err
 	}
-	events, err := i.Events(ctx, number, 0, 0)
+	s, err := purchasing.ReadState(ctx, i, number, Fold)
 	if err != nil {
 		return nil, err
 	}
 	var changes []string
 	if book != nil {
-		changes = unpublished(book.Changes, events)
+		changes = unpublished(book.Changes, s)
 	}
 	if len(changes) == 0 {
 		return lacks("到合同里登记变更", "purchase.unchanged", "合同里没有还未公告的变更：请先在合同里登记补充合同或者变更，内容自动带到这里。")
@@ -44,13 +43,10 @@ func (i intake) settlesChange(ctx context.Context, number string) (*purchasing.S
 }
 
 // unpublished returns the changes that the notices do not state, and the revocations of those that they still do.
-func unpublished(changes []string, events []procedure.Event) (due []string) {
+func unpublished(changes []string, s State) (due []string) {
 	var notices strings.Builder
-	for _, e := range events {
-		var p procedure.Posted
-		if e.Type == procedure.NoticePosted && json.Unmarshal(e.Data, &p) == nil && p.What == PaperContractChange {
-			notices.WriteString(e.Note)
-		}
+	for _, p := range s.Publications {
+		notices.WriteString(p.Stated.Changes)
 	}
 	for _, c := range changes {
 		change, revoked := strings.CutPrefix(c, purchasing.Revoked)

@@ -1,7 +1,6 @@
 package purchase
 
 import (
-	"encoding/json"
 	"fmt"
 	"strings"
 
@@ -15,38 +14,20 @@ import (
 
 // correctionText is what the notice says of one milestone: when its result was published, that result, the last correction, and the
 // present result.
-func (f Form) correctionText(m purchasing.BookedMilestone, events []procedure.Event) string {
-	const now = "更正内容"
-	var first, was, since string
-	for _, e := range events {
-		var p procedure.Posted
-		if e.Type != procedure.NoticePosted || json.Unmarshal(e.Data, &p) != nil {
-			continue
+func (f Form) correctionText(m purchasing.BookedMilestone, s State) string {
+	var accepted, since blocks.Body
+	for _, p := range s.Publications {
+		day := calendar.DateOf(p.At).Long()
+		if part := p.Stated.Part; p.What == PaperAccepted && (part == 0 || part == f.partOf(m)) {
+			accepted, since = blocks.Join(Field("首次公告日期", day), Field("原内容", p.Stated.Verdicts)), nil
 		}
-		part, day := fieldOf(e.Note, partField), calendar.DateOf(e.At).Long()
-		if p.What == PaperAccepted && (part == "" || strings.HasPrefix(part, fmt.Sprintf("第 %d 期", f.partOf(m)))) {
-			first, was, since = day, publishedVerdicts(e.Note), ""
-		}
-		if _, rest, found := strings.Cut(e.Note, "\n"+now+"：“"+m.Name+"”"); found && p.What == PaperCorrected {
-			line, _, _ := strings.Cut(rest, "\n")
-			since = Field(day+"曾更正为", "“"+m.Name+"”"+line).String()
+		for _, c := range p.Stated.Corrected {
+			if c.Milestone == m.Name {
+				since = Field(day+"曾更正为", c.Result)
+			}
 		}
 	}
-	return blocks.Join(Field("首次公告日期", first), Field("原内容", was), blocks.Text(since), Field(now, correctedResult(m))).String()
-}
-
-// publishedVerdicts returns the verdicts in the body of a notice of acceptance, in one line. Earlier releases wrote nothing else there.
-func publishedVerdicts(body string) string {
-	if _, rest, found := strings.Cut(body, "、验收意见\n"); found {
-		body = rest
-		if end := strings.LastIndex(rest, "、其他补充事宜"); end >= 0 {
-			body = rest[:max(strings.LastIndex(rest[:end], "\n"), 0)]
-		}
-	}
-	if body == "" {
-		return ""
-	}
-	return procedure.FullStop(strings.ReplaceAll(body, "\n", "；"))
+	return blocks.Join(accepted, since, Field("更正内容", correctedResult(m))).String()
 }
 
 // correctedResult is the present result of a milestone, for the public.
@@ -69,6 +50,7 @@ func correctedResult(m purchasing.BookedMilestone) string {
 
 // correctedAcceptance writes the notice of the latest correction.
 func (n *notice) correctedAcceptance() {
+	n.facts.Corrected = n.form.CorrectedResults
 	n.contractHead()
 	n.Section("更正信息", blocks.Text(n.form.Corrected[max(len(n.form.Corrected)-1, 0):]...))
 	n.Item("更正日期", calendar.DateOf(n.posted.From).Long())

@@ -14,43 +14,18 @@ import (
 	"gongzhi/rules"
 )
 
-// noticeFields checks the fields that only notices need. Older clients do not send them, so an absent one is a warning; one that is
-// half filled in is refused.
-func (k *checker) noticeFields(stage string) {
+// noticeFields checks the fields that only an invitation and its corrections need. Older clients do not send them, so an absent one is a
+// warning; one that is half filled in is refused.
+func (k *checker) noticeFields() {
 	f := k.form
-	switch stage {
-	case "", Need.Name, Again.Name:
-		k.Findings = append(k.Findings, f.Contact.Check("contact", "采购单位")...)
-		k.within("qualifications", "特定资格要求", f.Qualifications, 2000)
-	case Invitation.Name, Change.Name:
-		k.Findings = append(k.Findings, f.Contact.Check("contact", "采购单位")...)
-		k.within("place", "地点", f.Place, 100)
-		k.within("change_was", "原来的内容", f.ChangeWas, 2000)
-		if oneLine(f.Place) == "" && f.competes() {
-			k.Warn("purchase.notice_incomplete", "place", "请填写递交和开启响应文件的地点，公告须写明（%s第十三条）", lawTender)
-		}
-		if f.Channel == rules.SoleSource {
-			k.soleNotice()
-		}
-	case Opening.Name:
-		for _, b := range f.Bidders {
-			if b.Passed && f.Channel == rules.SoleSource && f.Sole.Supplier != "" && !identity.SameName(b.Name, f.Sole.Supplier) {
-				k.Block("purchase.sole_source", "bidders", "公示的唯一供应商是%s，不是%s：是同一家的，请照公示的名称填写；改向别家采购的，不勾选「通过资格审查」，重新采购时另行公示",
-					f.Sole.Supplier, b.Name)
-			}
-		}
-	case Notice.Name:
-		k.within("awardee.address", "地址", f.Awardee.Address, 100)
-		k.within("awardee.phone", "电话", f.Awardee.Phone, 40)
-		if oneLine(f.Awardee.Address) == "" && Lawful(f.Channel) {
-			k.Warn("purchase.notice_incomplete", "awardee.address", "请填写成交供应商的地址，结果公告须写明（%s第四十三条）", lawDetail)
-		}
-		if won, found := f.candidate(k.rule, k.Candidate); found && strings.TrimSpace(won.Declared) != "" {
-			k.Warn("purchase.declaration_file", "awardee", "请把%s的《中小企业声明函》作为附件上传，它须随结果公开（%s第十三条）。文件名里有“%s”的附件任何人都能下载，其他附件不公开",
-				f.label(won), lawSmall, declarationWord)
-		}
-	case Signature.Name:
-		k.within("contract_no", "合同编号", f.ContractNo, 60)
+	k.Findings = append(k.Findings, f.Contact.Check("contact", "采购单位")...)
+	k.within("place", "地点", f.Place, 100)
+	k.within("change_was", "原来的内容", f.ChangeWas, 2000)
+	if oneLine(f.Place) == "" && f.competes() {
+		k.Warn("purchase.notice_incomplete", "place", "请填写递交和开启响应文件的地点，公告须写明（%s第十三条）", lawTender)
+	}
+	if f.Channel == rules.SoleSource {
+		k.soleNotice()
 	}
 }
 
@@ -98,53 +73,17 @@ func (k *checker) soleNotice() {
 	k.Findings = append(k.Findings, f.Finance.Check("finance", "财政部门")...)
 }
 
-// addNoticeFields adds to a check what the notices need and is known already: proposals from the street's earlier purchases, the
-// place of service, and the ledger's details of an acceptance.
-func (i intake) addNoticeFields(ctx context.Context, check *procedure.Check, f Form, who procedure.Filer, c Context) error {
-	if slices.Contains([]string{Invitation.Name, Notice.Name, Signature.Name, Acceptance.Name}, who.Stage) && len(f.Communities) > 0 {
-		names, err := i.UnitNames(ctx, f.Communities...)
-		if err != nil {
-			return err
-		}
-		check.Derived = withValue(check.Derived, "served", strings.Join(names, "、"))
+// loadServed reads the names of the communities, which notices give as the place of service.
+func (i intake) loadServed(ctx context.Context, f Form, c *Context) error {
+	if len(f.Communities) == 0 {
+		return nil
 	}
-	if who.Stage == Acceptance.Name {
-		book, err := i.ContractBook(ctx, who.Case)
-		if book != nil {
-			check.Derived = withValue(check.Derived, "booked", bookedOf(book.Number, f.booked(book, c.Paid+1)))
-		}
-		return err
-	}
-	propose := func(field, value string) {
-		if value != "" {
-			check.Proposed = withValue(check.Proposed, field, value)
-		}
-	}
-	switch who.Stage {
-	case Notice.Name:
-		if f.Channel == rules.SoleSource {
-			propose("awardee.address", f.Sole.Address)
-		}
-	case Signature.Name:
-		propose("contract_no", who.Case)
-	case "", Need.Name, Invitation.Name:
-		last, err := i.lastUsed(ctx, who.Actor.Unit, f.Item, c.Stored)
-		if err != nil {
-			return err
-		}
-		check.Proposed = last.Contact.propose(check.Proposed, "contact")
-		if who.Stage == Need.Name {
-			propose("qualifications", last.Qualifications)
-		}
-		if who.Stage == Invitation.Name {
-			propose("place", last.Place)
-		}
-		if who.Stage == Invitation.Name && f.Channel == rules.SoleSource {
-			check.Proposed = last.Finance.propose(check.Proposed, "finance")
-		}
-	}
-	return nil
+	names, err := i.UnitNames(ctx, f.Communities...)
+	c.Served = strings.Join(names, "、")
+	return err
 }
+
+func (k *checker) deriveServed() map[string]any { return withText(nil, "served", k.Served) }
 
 // propose adds a contact to the proposals for a form, part by part, so that what was typed stays.
 func (c Contact) propose(proposed map[string]any, field string) map[string]any {
@@ -166,6 +105,15 @@ func ProposeContact(ctx context.Context, cases procedure.Cases, unit string, pro
 	return proposed, err
 }
 
+// withText is withValue for a text that is not empty.
+func withText(values map[string]any, field, text string) map[string]any {
+	if text == "" {
+		return values
+	}
+	return withValue(values, field, text)
+}
+
+// withValue sets a field among values, which may be nil.
 func withValue(values map[string]any, field string, value any) map[string]any {
 	if values == nil {
 		values = map[string]any{}
@@ -174,21 +122,23 @@ func withValue(values map[string]any, field string, value any) map[string]any {
 	return values
 }
 
-// lastUsed fills the contacts, the place and the qualifications that a form lacks with those of the unit's latest purchase that has them.
+// loadLastUsed fills the contacts, the place and the qualifications that the stored form lacks with those of the unit's latest purchase that has them.
 // Qualifications carry over only between purchases of a similar item.
-func (i intake) lastUsed(ctx context.Context, unit, item string, last Form) (Form, error) {
-	all, err := i.Concerning(ctx, unit, Kind)
+func (i intake) loadLastUsed(ctx context.Context, f Form, c *Context) error {
+	last := c.Stored
+	all, err := i.Concerning(ctx, c.Unit, Kind)
 	for _, o := range slices.Backward(all) {
 		old, wrong := Parse(o.Form)
-		if wrong != nil || o.Unit != unit {
+		if wrong != nil || o.Unit != c.Unit {
 			continue
 		}
 		last.Contact, last.Finance, last.Place = cmp.Or(last.Contact, old.Contact), cmp.Or(last.Finance, old.Finance), cmp.Or(last.Place, old.Place)
-		if old.Item == item || identity.SimilarItem(old.Item, item) {
+		if old.Item == f.Item || identity.SimilarItem(old.Item, f.Item) {
 			last.Qualifications = cmp.Or(last.Qualifications, old.Qualifications)
 		}
 	}
-	return last, err
+	c.LastUsed = last
+	return err
 }
 
 // bookedOf sums up the acceptances of a part's milestones.

@@ -2,9 +2,7 @@ package purchase
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
-	"slices"
 	"strings"
 
 	"gongzhi/calendar"
@@ -67,12 +65,13 @@ func (n *notice) invitation() {
 		n.soleSource()
 		return
 	}
-	offer, page := f.offerWord()+"文件", "采购人的供应商网页 "+PagePath+n.history.Pinned.Case
+	offer, page := f.offerWord()+"文件", "采购人的供应商网页 "+PagePath+n.state.Pinned.Case
 	title, again := n.title(), ""
-	if ended := n.endedRounds(); len(ended) > 0 {
-		title += fmt.Sprintf("（第 %d 次）", len(ended)+1)
-		again = "本项目上一次采购已于 " + ended[len(ended)-1].Long() + "公告终止，本次是重新采购。"
+	if round := len(n.state.Rounds); round > 1 {
+		title += fmt.Sprintf("（第 %d 次）", round)
+		again = "本项目上一次采购已于 " + n.state.Rounds[round-2].Ended.Long() + "公告终止，本次是重新采购。"
 	}
+	n.facts.Scoring = f.competes()
 	documents := channels[f.Channel].papers
 	n.Text("项目概况", fmt.Sprintf("%s的潜在供应商应获取%s，并于 %s前提交%s。", title, documents, f.closingMoment(), offer), again)
 	n.Section("项目基本情况", Field("项目编号", n.number()), Field("项目名称", title), Field("采购方式", f.Channel.Label()),
@@ -98,22 +97,6 @@ func (n *notice) invitation() {
 	n.Section("公告期限", blocks.Text(period))
 	n.Section("其他补充事宜", Field("保证金", f.depositText()), blocks.Text(n.depositTerms()), Field("代理服务费", f.feeLine()), blocks.Text(f.scoringNotice(n.rule, n.pack)))
 	n.contacts()
-}
-
-// endedRounds returns the days on which earlier rounds were declared terminated. A notice that was posted again counts once.
-func (n *notice) endedRounds() (days []calendar.Date) {
-	running := false
-	for _, e := range n.before {
-		var p procedure.Posted
-		switch {
-		case e.Type != procedure.NoticePosted || json.Unmarshal(e.Data, &p) != nil:
-		case p.What == PaperStart:
-			running = true
-		case p.What == PaperVoid && running:
-			running, days = false, append(days, calendar.DateOf(e.At))
-		}
-	}
-	return days
 }
 
 // period is a notice period that the pack states in working days.
@@ -180,66 +163,58 @@ func (n *notice) soleSource() {
 }
 
 // correction has the old and the new wording: of the documents as typed, and of the notice by comparing the forms.
-func (n *notice) correction() error {
-	f := n.form
-	was, err := n.formBefore(Change.Name)
-	if err != nil {
-		return err
-	}
-	changes := blocks.Join(Field("原内容", f.ChangeWas), Field("更正内容", f.Change))
-	what := "采购文件"
-	for _, c := range []struct{ title, old, now string }{
-		{"截止和开启时间", was.closingMoment(), f.closingMoment()},
-		{"地点", oneLine(was.Place), oneLine(f.Place)},
-		{"最高限价", was.ceilingText(), f.ceilingText()},
-		{"联系方式", oneLine(was.Contact.Lines().String()), oneLine(f.Contact.Lines().String())},
-		{"评审办法", strings.TrimPrefix(was.scoringNotice(n.rule, n.pack), scoringHeading), strings.TrimPrefix(f.scoringNotice(n.rule, n.pack), scoringHeading)},
-	} {
-		if c.old != c.now {
-			what = "采购公告、采购文件"
-			changes = blocks.Join(changes, Field(c.title+"原为", cmp.Or(c.old, none)), Field(c.title+"现为", cmp.Or(c.now, none)))
+func (n *notice) correction() (err error) {
+	f, was := n.form, n.form
+	if answer, _ := n.state.LastAnswer(Change.Name); answer.Previous != nil {
+		if was, err = Parse(answer.Previous); err != nil {
+			return err
 		}
+	}
+	what, changes := "采购文件", f.changesSince(was, n.rule, n.pack)
+	if len(changes) > 0 {
+		what = "采购公告、采购文件"
 	}
 	first := ""
-	for _, e := range n.before {
-		var p procedure.Posted
-		if e.Type == procedure.NoticePosted && json.Unmarshal(e.Data, &p) == nil && p.What == PaperStart {
-			first = calendar.DateOf(e.At).Long()
-		}
+	if invitation := n.state.round().Invitation; invitation != nil {
+		first = calendar.DateOf(invitation.At).Long()
 	}
 	n.Section("项目基本情况", Field("原公告的采购项目编号", n.number()), Field("原公告的采购项目名称", n.title()), Field("首次公告日期", first))
-	n.Section("更正信息", Field("更正事项", what), changes, Field("更正日期", calendar.DateOf(n.posted.From).Long()))
+	n.Section("更正信息", Field("更正事项", what), Field("原内容", f.ChangeWas), Field("更正内容", f.Change), changes,
+		Field("更正日期", calendar.DateOf(n.posted.From).Long()))
 	scoring := ""
-	if f.statesScoring() || n.history.ScoringPublished {
+	if f.statesScoring() || n.state.ScoringPublished {
 		scoring = f.scoringNotice(n.rule, n.pack)
 	}
+	n.facts.Scoring = scoring != ""
 	n.Section("其他补充事宜", Field(f.offerWord()+"截止时间", f.closingMoment()), blocks.Text(scoring))
 	n.contacts()
 	return nil
 }
 
-// formBefore is the form as it stood before the last answer to a stage, or the present one if the log has no earlier version.
-func (n *notice) formBefore(stage string) (Form, error) {
-	at, _, _ := lastAnswer(n.before, stage)
-	for _, e := range slices.Backward(n.before[:at]) {
-		var a procedure.Answered
-		if e.Type == procedure.TaskAnswered && json.Unmarshal(e.Data, &a) == nil && a.Amends != nil && len(e.Fields) > 0 {
-			return Parse(e.Fields)
+// changesSince has a row with the old and one with the new wording for each published term that differs from an earlier form.
+func (f Form) changesSince(was Form, rule rules.PurchaseRule, pack rules.Pack) (rows blocks.Body) {
+	for _, c := range []struct{ title, old, now string }{
+		{"截止和开启时间", was.closingMoment(), f.closingMoment()},
+		{"地点", oneLine(was.Place), oneLine(f.Place)},
+		{"最高限价", was.ceilingText(), f.ceilingText()},
+		{"联系方式", oneLine(was.Contact.Lines().String()), oneLine(f.Contact.Lines().String())},
+		{"评审办法", was.publishedScoring(rule, pack), f.publishedScoring(rule, pack)},
+	} {
+		if c.old != c.now {
+			rows = blocks.Join(rows, Field(c.title+"原为", cmp.Or(c.old, none)), Field(c.title+"现为", cmp.Or(c.now, none)))
 		}
 	}
-	return n.form, nil
+	return rows
 }
-
-// refundLead begins the sentence of a cancellation about the deposits.
-const refundLead = "应当退还的保证金"
 
 func (n *notice) cancellation() {
 	n.Section("项目基本情况", Field("采购项目编号", n.number()), Field("采购项目名称", n.title()))
-	n.Section("项目终止的原因", blocks.Text(n.form.voidReason(n.before)))
+	n.Section("项目终止的原因", blocks.Text(n.form.voidReason(n.state)))
 	deposits := ""
 	if n.form.Deposit > 0 {
-		deposits = fmt.Sprintf("%s，自本公告发布之日起 %d 个工作日内退还，请按下面的联系方式办理。", refundLead, n.pack.Figures[Losers.Within.Figure].Value)
+		n.facts.Refund = true
+		deposits = fmt.Sprintf("应当退还的保证金，自本公告发布之日起 %d 个工作日内退还，请按下面的联系方式办理。", n.pack.Figures[Losers.Within.Figure].Value)
 	}
-	n.Section("其他补充事宜", blocks.Text(n.history.voidedResult(), deposits))
+	n.Section("其他补充事宜", blocks.Text(n.state.voidedResult(), deposits))
 	n.contacts()
 }

@@ -49,16 +49,6 @@ func Field(name, value string) blocks.Body {
 	return blocks.Pair(name, value)
 }
 
-// fieldOf returns the value of the last line of a body that Field has written under a name.
-func fieldOf(body, name string) string {
-	at := strings.LastIndex(body, "\n"+name+"：")
-	if at < 0 {
-		return ""
-	}
-	line, _, _ := strings.Cut(body[at+1:], "\n")
-	return strings.TrimPrefix(line, name+"：")
-}
-
 // DisplayRow states the period of a notice's display, or nothing if its end is not known yet.
 func DisplayRow(n procedure.Posted) blocks.Body {
 	last, err := calendar.ParseDate(n.Until)
@@ -93,33 +83,33 @@ const PagePath = "/gys/cg/"
 // notice is a notice of a purchase that is being written.
 type notice struct {
 	Layout
-	posted  procedure.Posted
-	form    Form
-	before  []procedure.Event
-	history History
-	rule    rules.PurchaseRule
-	pack    rules.Pack
+	posted procedure.Posted
+	form   Form
+	state  State
+	facts  NoticeFacts
+	rule   rules.PurchaseRule
+	pack   rules.Pack
 }
 
 func newNotice(posted procedure.Posted, raw []byte, before []procedure.Event) (n *notice, err error) {
-	n = &notice{posted: posted, before: before}
+	n = &notice{posted: posted}
 	if n.form, err = Parse(raw); err != nil {
 		return nil, err
 	}
-	if n.history, err = HistoryOf(before); err != nil {
+	if n.state, err = Fold(before); err != nil {
 		return nil, err
 	}
-	n.rule, n.pack, err = ruleOf(n.history.Pinned)
+	n.rule, n.pack, err = ruleOf(n.state.Pinned)
 	return n, err
 }
 
 // number is the project's number. A lot and a renewal have that of the purchase that they continue, followed by their own.
 func (n *notice) number() string {
-	own := n.history.Pinned.Case
+	own := n.state.Pinned.Case
 	if n.form.Origin != nil {
 		return n.form.ProjectNumber(own) + "（本件编号 " + own + "）"
 	}
-	return n.history.Pinned.Case
+	return n.state.Pinned.Case
 }
 
 func (n *notice) title() string { return oneLine(n.form.Title) }

@@ -135,7 +135,7 @@ func TestContactIsWholeOrAbsent(t *testing.T) {
 		f := homeCare(t)
 		f.Contact = contact
 		var level procedure.Weight
-		for _, found := range Check(f, "", contextOf(t, "2026-08-20")) {
+		for _, found := range Check(f, "", contextOf(t, "2026-08-20")).Findings {
 			level = found.Level
 		}
 		require.Equal(t, want, level, contact)

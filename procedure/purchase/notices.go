@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"strconv"
 	"strings"
 
 	"gongzhi/procedure"
@@ -88,7 +89,7 @@ func (intake) WriteNotice(posted procedure.Posted, raw []byte, before []procedur
 	case PaperVoid:
 		n.cancellation()
 	case PaperResult:
-		err = n.result(cmp.Or(awardOf(posted.What), n.history.Candidate)) // a preview has no place in its code
+		err = n.result(cmp.Or(awardOf(posted.What), n.state.Candidate)) // a preview has no place in its code
 	case PaperContract:
 		n.contract()
 	case PaperContractChange:
@@ -100,38 +101,26 @@ func (intake) WriteNotice(posted procedure.Posted, raw []byte, before []procedur
 	case PaperAccepted:
 		n.acceptance()
 	}
-	return procedure.Content{Body: n.Body}, err
+	return procedure.Content{Body: n.Body, Facts: n.facts}, err
 }
 
-// voidReason says why a round has come to nothing (政府采购法第三十六条): by the last event that can end one.
-func (f Form) voidReason(before []procedure.Event) (reason string) {
-	for _, e := range before {
-		var left procedure.Left
-		var remedy procedure.Child
-		var closed procedure.Closed
-		switch {
-		case e.Type == procedure.CaseClosed && json.Unmarshal(e.Data, &closed) == nil:
-			reason = AbortReason("采购", closed.Outcome, e.Note)
-		case e.Type == procedure.ChildEnded && json.Unmarshal(e.Data, &remedy) == nil:
-			if remedy.Outcome != nil && remedy.Outcome.Asks != procedure.NoAnswer {
-				reason = "质疑或者投诉成立。"
-			}
-		case e.Type != procedure.StageLeft || json.Unmarshal(e.Data, &left) != nil || left.Answer == procedure.NoAnswer:
-		case left.Answer == Hold:
-			reason = "对单一来源的异议成立。"
-		case left.Stage == Open:
-			reason = fmt.Sprintf("合格的供应商不足，有 %d 家。", f.passed())
-		case left.Stage == Reported:
-			reason = fmt.Sprintf("有效的%s不足，有 %d 家。", f.offerWord(), f.valid())
-		case left.Answer == Next || left.Answer == Declined:
-			reason = "候选供应商都不能" + f.awardWord() + "。"
-		}
+// voidReason says why a round has come to nothing (政府采购法第三十六条).
+func (f Form) voidReason(s State) string {
+	if s.Closing != nil {
+		return AbortReason("采购", *s.Closing)
 	}
-	return reason
+	return map[Setback]string{
+		ObjectionUpheld: "对单一来源的异议成立。",
+		TooFewQualified: fmt.Sprintf("合格的供应商不足，有 %d 家。", f.passed()),
+		TooFewValid:     fmt.Sprintf("有效的%s不足，有 %d 家。", f.offerWord(), f.valid()),
+		NoCandidateLeft: "候选供应商都不能" + f.awardWord() + "。",
+		RemedyUpheld:    "质疑或者投诉成立。",
+	}[s.Setback]
 }
 
 // AbortReason says why a purchase or a call (what) was ended early, with the reason that the person gave.
-func AbortReason(what string, o procedure.Outcome, note string) string {
+func AbortReason(what string, c procedure.Closing) string {
+	o, note := c.Outcome, c.Note
 	reason := o.Result
 	if o.State == procedure.Withdrawn || o.State == procedure.Cancelled {
 		return procedure.FullStop(cmp.Or(strings.TrimSpace(note), "本次"+what+"已经撤销"))
@@ -143,14 +132,14 @@ func AbortReason(what string, o procedure.Outcome, note string) string {
 }
 
 // voidedResult declares the last published result void; empty: none stands.
-func (h History) voidedResult() string {
+func (s State) voidedResult() string {
 	switch {
-	case h.Announced.IsZero():
+	case s.Announced.IsZero():
 		return ""
-	case h.Contracted:
-		return h.Announced.Long() + "公告的采购结果作废，据此签订的合同已经撤销。"
+	case s.Contracted:
+		return s.Announced.Long() + "公告的采购结果作废，据此签订的合同已经撤销。"
 	}
-	return h.Announced.Long() + "公告的采购结果作废。"
+	return s.Announced.Long() + "公告的采购结果作废。"
 }
 
 // said is an acceptance in words: 送餐：合格；助浴：不合格（人手不足）.
@@ -197,4 +186,14 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ pr
 		return nil, nil
 	}
 	return []procedure.Posted{f.Paper(what)}, nil
+}
+
+// awardOf is whom a notice of the result names, by his place in the evaluation; 0: it is another notice.
+func awardOf(what string) int {
+	place, is := strings.CutPrefix(what, PaperResult+"-")
+	n, err := strconv.Atoi(place)
+	if !is || err != nil {
+		return 0
+	}
+	return n
 }

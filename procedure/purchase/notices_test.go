@@ -50,7 +50,7 @@ func TestVoidNoticeGivesTheReason(t *testing.T) {
 		"质疑或者投诉成立":      {opened, ruled(Anew), left(Evaluation, procedure.NoAnswer)},
 		"都不能成交":         {opened, reported, left(Signature, Declined)},
 	} {
-		require.Contains(t, f.voidReason(events), want)
+		require.Contains(t, f.voidReason(folded(t, events...)), want)
 	}
 }
 

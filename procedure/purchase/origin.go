@@ -60,7 +60,7 @@ func (i intake) ChildForm(ctx context.Context, parent procedure.Parent) (json.Ra
 	}
 	maps.DeleteFunc(fields, func(name string, _ json.RawMessage) bool { return !slices.Contains(keep, name) })
 	raw, err := json.Marshal(fields)
-	return raw, r.History.Pinned, err
+	return raw, r.State.Pinned, err
 }
 
 // RepeatedForm is part of procedure.Intake. A correction brings only what it has changed, so that a lot keeps its own corrections, and
@@ -71,15 +71,15 @@ func (i intake) RepeatedForm(ctx context.Context, rep procedure.Repetition) (jso
 		return nil, err
 	}
 	lot, err := i.record(ctx, rep.Child)
-	if err != nil || !lot.Filed.State.Open() || slices.ContainsFunc(lot.Events, entersRestart) {
+	if err != nil || !lot.Filed.State.Open() || lot.State.HasEntered(Again.Name) {
 		return nil, err
 	}
-	if _, published := lot.History.Days[Start]; published && rep.Stage == Invitation.Name {
+	if _, published := lot.State.Days[Start]; published && rep.Stage == Invitation.Name {
 		return nil, nil
 	}
 	after, before := parent.Form.LotForm(lot.Form.Origin.Lot), lot.Form
 	if rep.Stage == Change.Name {
-		was, err := formBefore(parent.Events, rep.AsOf.Command)
+		was, err := Parse(parent.State.formBefore(rep.AsOf.Command))
 		if err != nil {
 			return nil, err
 		}
@@ -100,24 +100,14 @@ func (i intake) RepeatedForm(ctx context.Context, rep procedure.Repetition) (jso
 // closingKey orders the moments at which offers close.
 func (f Form) closingKey() string { return f.Open.String() + f.OpenAt }
 
-func entersRestart(e procedure.Event) bool {
-	var p procedure.Entered
-	return e.Type == procedure.StageEntered && json.Unmarshal(e.Data, &p) == nil && p.Stage == Again.Name
-}
-
-// formBefore is the form as the last answer before a command has left it.
-func formBefore(events []procedure.Event, command string) (Form, error) {
-	var raw json.RawMessage
-	for _, e := range events {
-		if e.Command == command {
-			break
-		}
-		var p procedure.Answered
-		if e.Type == procedure.TaskAnswered && json.Unmarshal(e.Data, &p) == nil && p.Amends != nil {
-			raw = e.Fields
+// formBefore returns the form as the last answer before a command has left it. The command's own events may not be recorded yet.
+func (s State) formBefore(command string) json.RawMessage {
+	for _, a := range s.Answers {
+		if a.Command == command {
+			return a.Previous
 		}
 	}
-	return Parse(raw)
+	return s.Last.Form
 }
 
 // withChanges gives a form those of some fields that differ between two others.
@@ -148,26 +138,13 @@ func fieldsOf(f Form) (fields map[string]json.RawMessage, err error) {
 	return fields, json.Unmarshal(raw, &fields)
 }
 
-// record reads a purchase that must exist.
-func (i intake) record(ctx context.Context, number string) (*Record[Form], error) {
-	r, err := ReadRecord[Form](ctx, i, number)
-	if r == nil && err == nil {
-		err = procedure.Errorf(procedure.NotFound, "case.not_found", "没有这个办件。")
-	}
-	return r, err
-}
-
 // ReadLots reads the cases of a purchase's lots, in their order. One that has no case yet is nil.
-func ReadLots(ctx context.Context, cases procedure.Cases, parent Form, events []procedure.Event) ([]*Record[Form], error) {
-	lots := make([]*Record[Form], len(parent.Lots))
-	for _, e := range events {
-		var child procedure.Child
-		if e.Type != procedure.ChildOpened || json.Unmarshal(e.Data, &child) != nil {
-			continue
-		}
+func ReadLots(ctx context.Context, cases procedure.Cases, parent *Record) ([]*Record, error) {
+	lots := make([]*Record, len(parent.Form.Lots))
+	for _, child := range parent.State.Children {
 		if n := lotOf(child.Key); n > 0 && n <= len(lots) {
 			var err error
-			if lots[n-1], err = ReadRecord[Form](ctx, cases, child.Case); err != nil {
+			if lots[n-1], err = Read(ctx, cases, child.Case); err != nil {
 				return nil, err
 			}
 		}
@@ -181,17 +158,17 @@ func (i intake) Lots(ctx context.Context, number string) ([]purchasing.Lot, erro
 	if err != nil || len(r.Form.Lots) == 0 {
 		return nil, err
 	}
-	records, err := ReadLots(ctx, i, r.Form, r.Events)
+	records, err := ReadLots(ctx, i, r)
 	if err != nil {
 		return nil, err
 	}
-	rule, _, err := ruleOf(r.History.Pinned)
+	rule, _, err := ruleOf(r.State.Pinned)
 	var all []purchasing.Lot
 	for n, row := range r.Form.Lots {
 		lot := purchasing.Lot{No: n + 1, Title: row.Title, Need: row.Need, Budget: row.Budget, Ceiling: row.Ceiling}
 		if own := records[n]; own != nil {
-			lot.Case, lot.Ceiling, lot.Terminated = own.Filed.Number, own.Form.Ceiling, Passed(own.Events, Termination.Name)
-			if won, found := own.Form.winner(rule, own.History); found && !own.History.Announced.IsZero() {
+			lot.Case, lot.Ceiling, lot.Terminated = own.Filed.Number, own.Form.Ceiling, own.State.HasPassed(Termination.Name)
+			if won, found := own.Form.winner(rule, own.State.Result()); found && !own.State.Announced.IsZero() {
 				lot.Winner, lot.Price = own.Form.label(won), won.Price
 			}
 		}
@@ -200,9 +177,9 @@ func (i intake) Lots(ctx context.Context, number string) ([]purchasing.Lot, erro
 	return all, err
 }
 
-// withSiblings adds to the context of a lot what it takes from the purchase as a whole: the budget that decides on the method, and the
+// loadSiblings adds to the context of a lot what it takes from the purchase as a whole: the budget that decides on the method, and the
 // committee of another lot. The other lots are in that budget, so they are not counted against splitting again.
-func (i intake) withSiblings(ctx context.Context, c *Context) error {
+func (i intake) loadSiblings(ctx context.Context, _ Form, c *Context) error {
 	if !c.Stored.IsLot() {
 		return nil
 	}
@@ -210,10 +187,10 @@ func (i intake) withSiblings(ctx context.Context, c *Context) error {
 	if err != nil {
 		return err
 	}
-	lots, err := ReadLots(ctx, i, parent.Form, parent.Events)
+	lots, err := ReadLots(ctx, i, parent)
 	c.WholeBudget = parent.Form.Budget
 	c.Earlier = slices.DeleteFunc(c.Earlier, func(b rules.Bought) bool {
-		return b.Number == parent.Filed.Number || slices.ContainsFunc(lots, func(lot *Record[Form]) bool { return lot != nil && lot.Filed.Number == b.Number })
+		return b.Number == parent.Filed.Number || slices.ContainsFunc(lots, func(lot *Record) bool { return lot != nil && lot.Filed.Number == b.Number })
 	})
 	for _, lot := range lots {
 		if lot != nil && len(lot.Form.Judges) > 0 && lot.Filed.Number != c.Pinned.Case {
@@ -221,14 +198,4 @@ func (i intake) withSiblings(ctx context.Context, c *Context) error {
 		}
 	}
 	return err
-}
-
-// withCommittee adds the committee of another lot to the proposals for a report that names none yet.
-func withCommittee(proposed map[string]any, f Form, c Context) map[string]any {
-	if len(f.Judges) > 0 || len(c.SiblingJudges) == 0 {
-		return proposed
-	}
-	all := map[string]any{"judges": c.SiblingJudges}
-	maps.Copy(all, proposed)
-	return all
 }

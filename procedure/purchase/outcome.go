@@ -1,8 +1,6 @@
 package purchase
 
 import (
-	"encoding/json"
-
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
@@ -11,61 +9,42 @@ import (
 
 // Outcomes is part of purchasing.Hooks.
 func (intake) Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*purchasing.Outcome, error) {
+	s, err := Fold(events)
+	if err != nil {
+		return nil, err
+	}
 	all := map[int]*purchasing.Outcome{}
-	var form json.RawMessage // as it was at the event
-	var round int
-	var opened, reported bool // in this round
-	for i, e := range events {
-		var p struct {
-			Stage, What string
-			Answer      procedure.Answer
-			Amends      *procedure.Amends
-		}
-		if e.Type != procedure.TaskAnswered && e.Type != procedure.StageEntered && e.Type != procedure.NoticePosted {
+	voided := map[int]bool{} // the rounds in which the firm has lost its award, which it is told from then on
+	for _, p := range s.Publications {
+		round := s.Rounds[p.Round-1]
+		if awardOf(p.What) == 0 && p.What != PaperVoid || round.Opening == nil || voided[p.Round] {
 			continue
 		}
-		if err := json.Unmarshal(e.Data, &p); err != nil {
+		own, err := s.outcomeAt(p, firm, round.Evaluation != nil)
+		switch {
+		case err != nil:
 			return nil, err
-		}
-		if p.Amends != nil {
-			form = e.Fields
-		}
-		switch own := all[round]; {
-		case p.Stage == Start && p.Answer == procedure.Publish:
-			round, opened, reported = round+1, false, false
-		case own != nil && own.Won && p.Stage == Termination.Name && p.Answer == procedure.Submit:
+		case own == nil:
+			continue
+		case own.Won && p.Void != Voiding{}:
+			own.Won, own.Verdict = false, "贵单位的成交结果已经作废，通知书不再有效"
+			voided[p.Round] = true
+		case own.Won && s.HasPassed(Termination.Name):
 			own.Won, own.Verdict = false, "与贵单位的合同已经解除"
-		case p.Amends != nil:
-			opened, reported = opened || p.Stage == Open, reported || p.Stage == Reported
-		case own != nil && own.Won && (p.Stage == Decided || p.Stage == Again.Name || p.What == PaperVoid):
-			own.Won, own.Verdict = false, awardVoided
-		case own != nil && own.Verdict == awardVoided: // it stays so for this round
-		case opened && (awardOf(p.What) > 0 || p.What == PaperVoid):
-			told, err := outcomeAt(form, events[:i+1], firm, reported, p.What != PaperVoid)
-			if err != nil {
-				return nil, err
-			}
-			if told != nil {
-				all[round] = told
-			}
 		}
+		all[round.Tenders] = own
 	}
 	return all, nil
 }
 
-const awardVoided = "贵单位的成交结果已经作废，通知书不再有效"
-
-// outcomeAt is a firm's outcome when a result, or the end of the round, is published with the last event; nil: it did not bid.
-func outcomeAt(raw []byte, events []procedure.Event, firm identity.Firm, reported, awarded bool) (*purchasing.Outcome, error) {
-	f, err := Parse(raw)
+// outcomeAt is a firm's outcome when a result or the end of a round is published; nil: it did not bid. reported tells that the round has
+// been evaluated.
+func (s State) outcomeAt(p Publication, firm identity.Firm, reported bool) (*purchasing.Outcome, error) {
+	f, err := Parse(p.Form)
 	if err != nil {
 		return nil, err
 	}
-	h, err := HistoryOf(events)
-	if err != nil {
-		return nil, err
-	}
-	table, err := f.Standings(h.Pinned, nil)
+	table, err := f.Standings(s.Pinned, nil)
 	row, bid := table.Of(firm)
 	if err != nil || !bid {
 		return nil, err
@@ -79,11 +58,11 @@ func outcomeAt(raw []byte, events []procedure.Event, firm identity.Firm, reporte
 		return own, nil
 	}
 	own.Price, own.PriceScore, own.OtherScore, own.Total, own.Rank = rules.Yuan(row.FinalPrice), row.PriceScore, row.OtherScore, row.Total, row.Rank
-	if !awarded {
+	if p.What == PaperVoid {
 		return own, nil
 	}
-	rule, _, err := ruleOf(h.Pinned)
-	won, found := f.winner(rule, h)
+	rule, _, err := ruleOf(s.Pinned)
+	won, found := f.winner(rule, p.Result)
 	own.Verdict = "贵单位没有成交"
 	if own.Won = found && f.label(won) == row.Label; own.Won {
 		own.Verdict = "贵单位成交"

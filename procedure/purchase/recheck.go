@@ -3,7 +3,6 @@ package purchase
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -19,7 +18,7 @@ func (i intake) Recheck(ctx context.Context, number, stage string) (procedure.Fi
 	if !slices.Contains([]string{Funding.Name, Counsel.Name, General.Name, Focused.Name}, stage) {
 		return nil, nil
 	}
-	r, err := ReadRecord[Form](ctx, i, number)
+	r, err := Read(ctx, i, number)
 	if err != nil || r == nil || r.Form.IsLot() || r.Form.IsRenewal() {
 		return nil, err
 	}
@@ -43,7 +42,7 @@ func (i intake) recheckTotal(ctx context.Context, filed procedure.Filed, own rul
 	if err != nil {
 		return nil, err
 	}
-	history, err := HistoryOf(started)
+	history, err := purchasing.FoldHistory(started)
 	if err != nil {
 		return nil, err
 	}
@@ -109,7 +108,11 @@ func (i intake) listPreceding(ctx context.Context, who procedure.Filer, filed ti
 		if err != nil {
 			return nil, err
 		}
-		if len(events) == 0 || cmp.Or(events[0].At.Compare(filed), cmp.Compare(b.Number, who.Case)) < 0 || isApproved(events) {
+		h, err := purchasing.FoldHistory(events)
+		if err != nil {
+			return nil, err
+		}
+		if len(events) == 0 || cmp.Or(events[0].At.Compare(filed), cmp.Compare(b.Number, who.Case)) < 0 || isApproved(h) {
 			preceding = append(preceding, b)
 		}
 	}
@@ -118,28 +121,12 @@ func (i intake) listPreceding(ctx context.Context, who procedure.Filer, filed ti
 
 // isApproved reports whether a purchase has had its last approval. Which that is in a small purchase depends on its tier, so it is known
 // by what follows: the display, the signing or the acceptance.
-func isApproved(events []procedure.Event) bool {
-	agreed := false // at the stage that was left last
-	for _, e := range events {
-		var step procedure.Left
-		switch e.Type {
-		case procedure.StageLeft:
-			agreed = json.Unmarshal(e.Data, &step) == nil && step.Answer == procedure.Agree
-			if agreed && (step.Stage == Focused.Name || step.Stage == RenewalFunding.Name) {
-				return true
-			}
-		case procedure.StageEntered:
-			agreed = false
-			if json.Unmarshal(e.Data, &step) == nil && (step.Stage == purchasing.SmallSigning || step.Stage == purchasing.SmallAcceptance) {
-				return true
-			}
-		case procedure.NoticePosted:
-			if agreed {
-				return true
-			}
-		}
-	}
-	return false
+func isApproved(h procedure.History) bool {
+	reviewed := slices.ContainsFunc(h.Exits, func(e procedure.StageExit) bool {
+		return e.Answer == procedure.Agree && (e.Stage == Focused.Name || e.Stage == RenewalFunding.Name)
+	})
+	displayed := slices.ContainsFunc(h.Notices, func(n procedure.PostedNotice) bool { return n.What == purchasing.SmallDisplay })
+	return reviewed || displayed || h.HasEntered(purchasing.SmallSigning) || h.HasEntered(purchasing.SmallAcceptance)
 }
 
 // ListNumbers lists the numbers of purchases, the last few of a long list.

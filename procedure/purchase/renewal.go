@@ -127,20 +127,21 @@ func (k *checker) methodOfAllYears() {
 }
 
 // renewalForm is the form of the year that follows a contract: the same service from the same supplier.
-func (i intake) renewalForm(ctx context.Context, r *Record[Form]) (Form, error) {
+func (i intake) renewalForm(ctx context.Context, r *Record) (Form, error) {
 	f := r.Form
-	rule, pack, err := ruleOf(r.History.Pinned)
+	rule, pack, err := ruleOf(r.State.Pinned)
 	if err != nil {
 		return f, err
 	}
-	won, found := f.winner(rule, r.History)
-	if !found || !r.History.Contracted || !f.renewable(pack) {
+	won, found := f.winner(rule, r.State.Result())
+	if !found || !r.State.Contracted || !f.renewable(pack) {
 		return f, procedure.Errorf(procedure.Conflict, "purchase.renewal", "这份合同不能续签。")
 	}
-	firm, _, err := i.awardedFirm(ctx, r.Filed.Number, r.Filed.Form, r.Events)
+	sealed, err := i.sealedOffers(ctx, r)
 	if err != nil {
 		return f, err
 	}
+	firm := f.codedFirmOf(won, sealed)
 	origin, bidder := Origin{Title: f.Title, Awarded: r.Filed.Number, Since: f.From}, Bidder{Name: firm.Name, Passed: true}
 	if f.IsRenewal() {
 		origin, won = *f.Origin, f.Offers[0]
@@ -151,7 +152,7 @@ func (i intake) renewalForm(ctx context.Context, r *Record[Form]) (Form, error) 
 	origin.Year, bidder.Code = f.year()+1, firm.Code
 	next := f
 	next.Origin, next.Title = &origin, fmt.Sprintf("%s（第 %d 年续签）", origin.Title, origin.Year)
-	next.Bidders, next.Awardee = []Bidder{bidder}, AwardeeOf(f, r.Events)
+	next.Bidders, next.Awardee = []Bidder{bidder}, f.awardee(r.State.StaleAwardee)
 	next.Offers = []Offer{{Name: bidder.Name, Code: firm.Code, Price: won.Price, Small: won.Small, Declared: won.Declared}}
 	next.Deposit, next.Ceiling, next.Kept, next.KeptSmall, next.Agency = 0, 0, 0, 0, Agency{}
 	next.ContractNo, next.From = "", f.Until.AddDays(1)
@@ -223,8 +224,8 @@ func (k *checker) renewedContract() {
 	}
 }
 
-// withPreviousYear adds to the context of a renewal when the contract before it ends.
-func (i intake) withPreviousYear(ctx context.Context, c *Context) error {
+// loadPreviousYear adds to the context of a renewal when the contract before it ends.
+func (i intake) loadPreviousYear(ctx context.Context, _ Form, c *Context) error {
 	if !c.Stored.IsRenewal() {
 		return nil
 	}

@@ -126,11 +126,3 @@ func (k *checker) declarations() {
 		}
 	}
 }
-
-// openNext is what the form of a new start says when the round before had too few small firms.
-func (f Form) openNext(rule rules.PurchaseRule) map[string]any {
-	if f.Reserve != KeptOpen || strings.TrimSpace(f.KeptWhy) != "" || !f.deserted(rule) {
-		return nil
-	}
-	return map[string]any{"kept_why": "上一次采购符合要求的供应商太少"}
-}

@@ -14,9 +14,6 @@ import (
 // The scoring rules (评审办法) are published with the notice and can be corrected until offers close. A notice that states none publishes the
 // default of the rule pack; rules entered with the report are then accepted only if they rank the offers as that default does.
 
-// scoringHeading starts the scoring rules in a notice. Notices of earlier releases lack it: it is how the record tells them apart.
-const scoringHeading = "【评审办法】"
-
 const scoringLaw = lawDetail + "第三十四条：采购文件没有规定的评审标准，不得作为评审的依据"
 
 // scoringFields are the fields of the form that hold the scoring rules.
@@ -60,15 +57,23 @@ func (f Form) scoringText() string {
 	return text
 }
 
-// scoringNotice is the paragraph of a notice that publishes the scoring rules; empty where suppliers do not compete under the law.
-func (f Form) scoringNotice(rule rules.PurchaseRule, pack rules.Pack) string {
+// publishedScoring is the scoring rules as a notice states them; empty where suppliers do not compete under the law.
+func (f Form) publishedScoring(rule rules.PurchaseRule, pack rules.Pack) string {
 	switch {
 	case !f.competes():
 		return ""
 	case f.statesScoring():
-		return scoringHeading + f.scoringText() + "。"
+		return f.scoringText() + "。"
 	}
-	return scoringHeading + "见采购文件。采购文件没有写明的：" + f.withDefaultScoring(rule, pack).scoringText() + "。"
+	return "见采购文件。采购文件没有写明的：" + f.withDefaultScoring(rule, pack).scoringText() + "。"
+}
+
+// scoringNotice is the paragraph of a notice with publishedScoring.
+func (f Form) scoringNotice(rule rules.PurchaseRule, pack rules.Pack) string {
+	if !f.competes() {
+		return ""
+	}
+	return "【评审办法】" + f.publishedScoring(rule, pack)
 }
 
 // scoringToPublish checks the scoring rules of a notice or of its correction.
@@ -133,14 +138,14 @@ func (i intake) LockedFields(ctx context.Context, number, stage string) ([]strin
 	if stage != Evaluation.Name && stage != Invitation.Name && stage != Again.Name {
 		return nil, nil
 	}
-	r, err := ReadRecord[Form](ctx, i, number)
+	r, err := Read(ctx, i, number)
 	if r != nil && stage != Evaluation.Name {
 		if r.Form.IsLot() {
 			return []string{"lots"}, err
 		}
 		return nil, err
 	}
-	if err != nil || r == nil || !r.History.ScoringPublished || !r.Form.statesScoring() {
+	if err != nil || r == nil || !r.State.ScoringPublished || !r.Form.statesScoring() {
 		return []string{"ranking"}, err
 	}
 	return append([]string{"ranking"}, scoringFields...), nil
@@ -208,7 +213,7 @@ func (k *checker) scoringProposals() map[string]any {
 	if source.Deduction > 0 && k.form.Reserve != KeptWhole && k.form.Reserve != KeptPart {
 		proposed["deduction"] = source.Deduction
 	}
-	if rate := k.consortiumRateToPublish(Invitation.Name); rate > 0 {
+	if rate := k.consortiumRateToPublish(k.rule.ConsortiumLeast); rate > 0 {
 		proposed["consortium_deduction"] = rate
 	}
 	if source.Weight > 0 && scored(k.form.Channel) {

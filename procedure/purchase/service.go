@@ -2,11 +2,9 @@ package purchase
 
 import (
 	"context"
-	"encoding/json"
 	"slices"
 	"strings"
 
-	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
@@ -18,47 +16,11 @@ func (i intake) Purchases(ctx context.Context, who procedure.Filer) ([]rules.Bou
 	return all, err
 }
 
-// signableFrom is the day on which the signing with the present winner was first asked for; zero: it was not, or a remedy has cancelled it.
-func signableFrom(events []procedure.Event) (day calendar.Date, err error) {
-	for _, e := range events {
-		if e.Type != procedure.StageEntered && e.Type != procedure.StageLeft {
-			continue
-		}
-		var p procedure.Entered // of a stage that was left it has the name
-		if err := json.Unmarshal(e.Data, &p); err != nil {
-			return day, err
-		}
-		switch {
-		case p.Stage == Award.Name || p.Stage == Again.Name:
-			day = calendar.Date{}
-		case p.Stage == Signature.Name && day.IsZero():
-			day = calendar.DateOf(e.At)
-		}
-	}
-	return day, nil
-}
-
 // Heard is part of purchasing.Hooks.
 func (i intake) Heard(ctx context.Context, number string) (said []string, err error) {
-	events, err := i.Events(ctx, number, 0, 0)
-	for _, e := range events {
-		if e.Type != procedure.TaskAnswered && e.Type != procedure.StageLeft {
-			continue
-		}
-		var p procedure.Answered // of a stage that was left it has the name
-		if err := json.Unmarshal(e.Data, &p); err != nil {
-			return nil, err
-		}
-		switch {
-		case e.Type == procedure.StageLeft && p.Stage == Payment.Name: // the next part begins
-			said = nil
-		case e.Type == procedure.TaskAnswered && p.Stage == Opinion.Name:
-			line := p.Holder.UnitName + "：" + p.Label
-			if e.Note != "" {
-				line += "，" + e.Note
-			}
-			said = append(said, line)
-		}
+	s, err := purchasing.ReadState(ctx, i, number, Fold)
+	for _, a := range s.Opinions {
+		said = append(said, a.Holder.UnitName+"："+joined("，", a.Label, a.Note))
 	}
 	return said, err
 }
@@ -154,11 +116,11 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 
 // settlesPart says what the book has for the acceptance or the payment of the part that the case has come to.
 func (i intake) settlesPart(ctx context.Context, number, stage string, book *purchasing.ContractBook) (*purchasing.Settlement, error) {
-	r, err := ReadRecord[Form](ctx, i, number)
+	r, err := Read(ctx, i, number)
 	if err != nil || r == nil {
 		return nil, err
 	}
-	f, h := r.Form, r.History
+	f, h := r.Form, r.State
 	owed, s := int64(0), &purchasing.Settlement{}
 	for _, m := range f.booked(book, h.Paid+1) {
 		bad := slices.ContainsFunc(m.Items, func(item purchasing.AcceptedItem) bool { return !item.Passed })

@@ -58,7 +58,7 @@ func TestSettlesTermination(t *testing.T) {
 		{FinalAccount, overpaid, "purchase.unpaid", ""},
 		{FinalAccount, ended, "", "结算的 200,000.00 元已经结清。"},
 	} {
-		s, err := intake{booked{form: Form{Parts: []Part{{}}}, book: c.book}}.Settles(t.Context(), "XW-CG-2026-001", c.stage.Name)
+		s, err := intake{booked{form: Form{ContractTerms: ContractTerms{Parts: []Part{{}}}}, book: c.book}}.Settles(t.Context(), "XW-CG-2026-001", c.stage.Name)
 		require.NoError(t, err)
 		require.Equal(t, c.says, s.Says, c.stage.Name)
 		if c.lacks == "" {
@@ -78,8 +78,6 @@ func TestSignableFrom(t *testing.T) {
 	}
 	events := []procedure.Event{entered(Award, -15), entered(Signature, 0), entered(Signature, 9), entered(Award, 12), entered(Signature, 30)}
 	for n, want := range []calendar.Date{{}, first, first, {}, first.AddDays(30)} {
-		day, err := signableFrom(events[:n+1])
-		require.NoError(t, err)
-		require.Equal(t, want, day)
+		require.Equal(t, want, folded(t, events[:n+1]...).SignableFrom)
 	}
 }

@@ -57,7 +57,7 @@ func TestSheets(t *testing.T) {
 			t.Parallel()
 			f, said := sheeted(t), []string{}
 			r.spoil(&f)
-			for _, found := range Check(f, Reported, contextOf(t, "2026-10-12")) {
+			for _, found := range Check(f, Reported, contextOf(t, "2026-10-12")).Findings {
 				if found.Level == procedure.Block {
 					said = append(said, found.Message)
 				}

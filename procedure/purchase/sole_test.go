@@ -12,8 +12,8 @@ import (
 func TestOnlyThePublishedSoleSupplierQualifies(t *testing.T) {
 	t.Parallel()
 	findings := func(b Bidder) procedure.Findings {
-		k := checker{form: Form{Channel: rules.SoleSource, Sole: Sole{Supplier: "安康养老"}, Bidders: []Bidder{b}}}
-		k.noticeFields(Opening.Name)
+		k := checker{form: Form{Channel: rules.SoleSource, Solicitation: Solicitation{Sole: Sole{Supplier: "安康养老"}}, Bidders: []Bidder{b}}}
+		k.publishedSupplier()
 		return k.Findings
 	}
 	require.Empty(t, findings(Bidder{Name: "安康养老", Passed: true}))

@@ -39,25 +39,18 @@ func (i intake) Standings(ctx context.Context, number string, raw []byte, now ti
 	if err != nil {
 		return Standings{}, err
 	}
-	r, err := ReadRecord[Form](ctx, i, number)
-	if err != nil || r == nil {
-		return Standings{}, cmp.Or[error](err, procedure.Errorf(procedure.NotFound, "case.not_found", "没有这个办件。"))
-	}
-	tender, err := i.Tender(r.Filed.Form, r.Events)
+	r, err := i.record(ctx, number)
 	if err != nil {
 		return Standings{}, err
 	}
-	k := checker{Context: Context{History: r.History, Stored: r.Form}}
-	if k.Offered, err = i.OpenedOffers(ctx, number, tender); err != nil {
+	k := checker{Context: Context{Case: number, State: r.State, Stored: r.Form, Finals: Finals{Now: now}}}
+	if err := i.loadOffers(ctx, form, &k.Context); err != nil {
 		return Standings{}, err
 	}
-	if k.Finals, err = i.finals(ctx, number, tender, now); err != nil {
+	if k.rule, k.Pack, err = ruleOf(r.State.Pinned); err != nil {
 		return Standings{}, err
 	}
-	if k.rule, k.Pack, err = ruleOf(r.History.Pinned); err != nil {
-		return Standings{}, err
-	}
-	if r.History.ScoringPublished && r.Form.statesScoring() {
+	if r.State.ScoringPublished && r.Form.statesScoring() {
 		form.Weight, form.Deduction, form.Criteria = r.Form.Weight, r.Form.Deduction, r.Form.Criteria
 		form.ConsortiumDeduction = r.Form.ConsortiumDeduction
 	}
@@ -65,7 +58,7 @@ func (i intake) Standings(ctx context.Context, number string, raw []byte, now ti
 	return k.standings(), nil
 }
 
-// Standings returns the table of the evaluation that the form holds, under the rules of the case (History.Pinned). opened are the offers
+// Standings returns the table of the evaluation that the form holds, under the rules of the case (State.Pinned). opened are the offers
 // that came online; they supply credit codes and first prices that the form lacks, and may be nil. An unfinished evaluation gives what can be
 // computed so far.
 func (f Form) Standings(r procedure.Rules, opened []purchasing.OpenedOffer) (Standings, error) {

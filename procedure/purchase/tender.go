@@ -2,33 +2,35 @@ package purchase
 
 import (
 	"encoding/json"
-	"time"
+	"slices"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
-// Tender is part of purchasing.Hooks. A purchase from a single source invites nobody, and one with lots takes its offers there.
+// Tender is part of purchasing.Hooks.
 func (intake) Tender(raw []byte, events []procedure.Event) (purchasing.Tender, error) {
 	f, err := Parse(raw)
 	if err != nil {
 		return purchasing.Tender{}, err
 	}
-	t := purchasing.Tender{Title: f.Title, Need: f.Need, Channel: f.Channel.Label(), Budget: f.Budget,
-		Ceiling: f.Ceiling, Consortia: f.AdmitsConsortia(), Reserved: f.smallOnly(), Final: priceIsFinal(f.Channel)}
-	var until time.Time
-	if !f.Open.IsZero() {
-		until = f.Closes()
+	s, err := Fold(events)
+	return f.tender(s.Tenders), err
+}
+
+// tender returns what suppliers are told about some rounds, the last of which closes as the form says. A purchase from a single source
+// invites nobody, and one with lots takes its offers there.
+func (f Form) tender(rounds []purchasing.TenderRound) purchasing.Tender {
+	t := purchasing.Tender{Title: f.Title, Need: f.Need, Channel: f.Channel.Label(), Budget: f.Budget, Ceiling: f.Ceiling,
+		Consortia: f.AdmitsConsortia(), Reserved: f.smallOnly(), Final: priceIsFinal(f.Channel), Rounds: slices.Clone(rounds)}
+	if last := t.Last(); last != nil && !f.Open.IsZero() {
+		last.Until = f.Closes()
 	}
-	t.Rounds, err = purchasing.TenderSteps{Invites: Start, Changes: Change.Name, Opens: Open, Ends: Again.Name}.Rounds(events, until)
 	for i := range t.Rounds {
 		t.Rounds[i].Taking = t.Rounds[i].Taking && f.Channel != rules.SoleSource && len(f.Lots) == 0
 	}
-	if err == nil {
-		err = addFinalRounds(t.Rounds, events)
-	}
-	return t, err
+	return t
 }
 
 // Registration is part of purchasing.Hooks.

@@ -19,8 +19,8 @@ func TestNeededFieldsAreRefusedWhenEmpty(t *testing.T) {
 		require.Contains(t, hints.Needed, field)
 		blocks := func(f procedure.Finding) bool { return f.Level == procedure.Block && f.Field == field }
 		form, c := homeCare(t), contextOf(t, "2026-08-20")
-		require.False(t, slices.ContainsFunc(Check(form, "", c), blocks), field)
+		require.False(t, slices.ContainsFunc(Check(form, "", c).Findings, blocks), field)
 		form.Reserve, form.KeptWhy = reserve, ""
-		require.True(t, slices.ContainsFunc(Check(form, "", c), blocks), field)
+		require.True(t, slices.ContainsFunc(Check(form, "", c).Findings, blocks), field)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 )
@@ -66,10 +67,7 @@ func (c *checker) purchase() {
 func (c *checker) award(notice entry, round int) {
 	f := form[purchaseForm](c, notice)
 	valid := slices.DeleteFunc(slices.Clone(f.Offers), func(o bid) bool { return o.Void })
-	winners := slices.DeleteFunc(slices.Clone(f.Offers), func(o bid) bool {
-		named := strings.Contains(notice.Note, "供应商名称："+o.Name+"\n") || strings.Contains(notice.Note, "供应商："+o.Name) // two layouts
-		return !named || !strings.Contains(notice.Note, "："+rules.Yuan(o.Price)+" 元")
-	})
+	winners := c.findWinners(notice, f.Offers)
 	if len(winners) > 0 && !slices.ContainsFunc(winners, func(o bid) bool { return !o.Void }) {
 		c.report("purchase.invalid", notice, "%s的响应已被认定无效，却被公告为成交供应商", winners[0].Name)
 	}
@@ -85,4 +83,17 @@ func (c *checker) award(notice entry, round int) {
 			c.report("purchase.price", notice, "%s递交的报价是 %s 元，评审用的却是 %s 元", o.Name, rules.Yuan(prices[0]), rules.Yuan(o.Price))
 		}
 	}
+}
+
+// findWinners returns the offers that the notice of a result names.
+func (c *checker) findWinners(notice entry, offers []bid) []bid {
+	var recorded struct{ Facts *struct{ Winner bid } }
+	c.decode(notice.Event, notice.Fields, &recorded)
+	return slices.DeleteFunc(slices.Clone(offers), func(o bid) bool {
+		if recorded.Facts == nil {
+			return !formerlyNames(notice, o)
+		}
+		w := recorded.Facts.Winner
+		return o.Price != w.Price || !identity.Firm{Name: o.Name, Code: o.Code}.Same(identity.Firm{Name: w.Name, Code: w.Code})
+	})
 }

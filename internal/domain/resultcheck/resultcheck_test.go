@@ -51,6 +51,9 @@ func TestCheck(t *testing.T) {
 		return append(events{answer("start", "publish", ""), answer("report", "submit", `{"channel":"`+channel+`","offers":[`+offers+`]}`),
 			notice("result-1", "供应商：甲；成交价：1.00 元")}, then...)
 	}
+	reworded := func(winner string) procedure.Event {
+		return event(procedure.NoticePosted, procedure.Posted{What: "result-2"}, `{"facts":{"winner":`+winner+`}}`)
+	}
 	const first, others = `{"name":"甲","price":100}`, `,{"name":"乙","price":200},{"name":"丙","price":300}`
 	waits := func(days int) procedure.Event {
 		return event(procedure.WaitOpened, procedure.Waiting{What: "challenge", Until: new(day.AddDate(0, 0, days))}, "")
@@ -61,38 +64,40 @@ func TestCheck(t *testing.T) {
 		events events
 		want   string
 	}{
-		"another decides":            {"admission", events{answer("decision", "agree", "")}, ""},
-		"the applicant corrects":     {"admission", events{by(procedure.Actor{User: "applicant"}, answer("correction", "submit", ""))}, ""},
-		"the applicant decides":      {"admission", events{by(procedure.Actor{User: "applicant"}, answer("decision", "agree", ""))}, "self_approval"},
-		"his deputy decides":         {"admission", events{by(procedure.Actor{User: "other", For: "applicant"}, answer("decision", "agree", ""))}, "self_approval"},
-		"all seats filled":           {"party", events{closed("应选 5 人，当选 5 人")}, ""},
-		"one too many":               {"party", events{closed("应选 5 人，当选 6 人")}, "election.seats"},
-		"vetted":                     {"election", append(vetted("甲"), elected, filed), ""},
-		"written in":                 {"election", append(vetted("乙"), counted(1, `{"elected":["甲"],"write_ins":["甲"]}`), filed), ""},
-		"nominated later":            {"election", slices.Concat(vetted("乙"), revetted("甲"), events{elected, filed}), ""},
-		"written in, then standing":  {"election", append(vetted("乙"), hadVotes, counted(2, `{"elected":["甲"]}`), filed), ""},
-		"listed without vetting":     {"election", append(vetted("乙"), answer("final", "submit", `{"people":[{"name":"甲"}]}`), hadVotes, elected, filed), "election.unvetted"},
-		"never vetted":               {"by-election", append(vetted("乙"), elected, filed), "election.unvetted"},
-		"voided":                     {"election", append(vetted("甲"), elected, bar, elected, filed), "election.voided"},
-		"voided, not yet filed":      {"election", append(vetted("甲"), elected, bar, elected), ""},
-		"voided and elected again":   {"election", append(vetted("甲"), elected, bar, counted(2, `{"elected":["甲"]}`), filed), ""},
-		"secretary with 24 of 46":    {"party", ruled("object", "24"), ""},
-		"secretary with 23 of 46":    {"party", ruled("object", "23"), "party.leader"},
-		"23 by the other reading":    {"party", ruled("agree", "23"), ""},
-		"a sound tender":             {"purchase", awarded("tender", first+others), ""},
-		"an invalid winner":          {"purchase", awarded("talks", `{"name":"甲","price":100,"void":true}`+others), "purchase.invalid"},
-		"an award that was voided":   {"purchase", awarded("talks", first, notice("void", "")), ""},
-		"talks with one":             {"purchase", awarded("talks", first), "purchase.too_few"},
-		"talks with two":             {"purchase", awarded("talks", first+`,{"name":"乙"}`), ""},
-		"a tender with two":          {"purchase", awarded("tender", first+`,{"name":"乙","void":true},{"name":"丙"}`), "purchase.too_few"},
-		"an overtyped price":         {"purchase", awarded("tender", `{"name":"甲","price":90}`+others), "purchase.price"},
-		"an overtyped price by code": {"purchase", awarded("tender", `{"name":"甲","code":"A","price":90}`+others), "purchase.price"},
-		"a namesake's paper offer":   {"purchase", awarded("tender", `{"name":"甲","code":"B","price":90}`+others), ""},
-		"a corrected price":          {"purchase", awarded("tender", `{"name":"甲","price":90,"correction":"sum"}`+others), ""},
-		"a last offer in talks":      {"purchase", awarded("talks", `{"name":"甲","price":90}`+others), ""},
-		"a timely challenge":         {"purchase", awarded("talks", first+others, waits(9), signed), "purchase.challenge"},
-		"a late challenge":           {"purchase", awarded("talks", first+others, waits(8), signed), ""},
-		"a registered challenge":     {"purchase", awarded("talks", first+others, waits(9), event(procedure.ChildOpened, procedure.Child{Case: "ZY-1"}, ""), signed), ""},
+		"another decides":             {"admission", events{answer("decision", "agree", "")}, ""},
+		"the applicant corrects":      {"admission", events{by(procedure.Actor{User: "applicant"}, answer("correction", "submit", ""))}, ""},
+		"the applicant decides":       {"admission", events{by(procedure.Actor{User: "applicant"}, answer("decision", "agree", ""))}, "self_approval"},
+		"his deputy decides":          {"admission", events{by(procedure.Actor{User: "other", For: "applicant"}, answer("decision", "agree", ""))}, "self_approval"},
+		"all seats filled":            {"party", events{closed("应选 5 人，当选 5 人")}, ""},
+		"one too many":                {"party", events{closed("应选 5 人，当选 6 人")}, "election.seats"},
+		"vetted":                      {"election", append(vetted("甲"), elected, filed), ""},
+		"written in":                  {"election", append(vetted("乙"), counted(1, `{"elected":["甲"],"write_ins":["甲"]}`), filed), ""},
+		"nominated later":             {"election", slices.Concat(vetted("乙"), revetted("甲"), events{elected, filed}), ""},
+		"written in, then standing":   {"election", append(vetted("乙"), hadVotes, counted(2, `{"elected":["甲"]}`), filed), ""},
+		"listed without vetting":      {"election", append(vetted("乙"), answer("final", "submit", `{"people":[{"name":"甲"}]}`), hadVotes, elected, filed), "election.unvetted"},
+		"never vetted":                {"by-election", append(vetted("乙"), elected, filed), "election.unvetted"},
+		"voided":                      {"election", append(vetted("甲"), elected, bar, elected, filed), "election.voided"},
+		"voided, not yet filed":       {"election", append(vetted("甲"), elected, bar, elected), ""},
+		"voided and elected again":    {"election", append(vetted("甲"), elected, bar, counted(2, `{"elected":["甲"]}`), filed), ""},
+		"secretary with 24 of 46":     {"party", ruled("object", "24"), ""},
+		"secretary with 23 of 46":     {"party", ruled("object", "23"), "party.leader"},
+		"23 by the other reading":     {"party", ruled("agree", "23"), ""},
+		"a sound tender":              {"purchase", awarded("tender", first+others), ""},
+		"an invalid winner":           {"purchase", awarded("talks", `{"name":"甲","price":100,"void":true}`+others), "purchase.invalid"},
+		"an invalid winner on record": {"purchase", awarded("talks", `{"name":"甲","price":100,"void":true}`+others, reworded(first)), "purchase.invalid"},
+		"a valid winner on record":    {"purchase", awarded("talks", `{"name":"甲","price":100,"void":true}`+others, reworded(`{"name":"乙","price":200}`)), ""},
+		"an award that was voided":    {"purchase", awarded("talks", first, notice("void", "")), ""},
+		"talks with one":              {"purchase", awarded("talks", first), "purchase.too_few"},
+		"talks with two":              {"purchase", awarded("talks", first+`,{"name":"乙"}`), ""},
+		"a tender with two":           {"purchase", awarded("tender", first+`,{"name":"乙","void":true},{"name":"丙"}`), "purchase.too_few"},
+		"an overtyped price":          {"purchase", awarded("tender", `{"name":"甲","price":90}`+others), "purchase.price"},
+		"an overtyped price by code":  {"purchase", awarded("tender", `{"name":"甲","code":"A","price":90}`+others), "purchase.price"},
+		"a namesake's paper offer":    {"purchase", awarded("tender", `{"name":"甲","code":"B","price":90}`+others), ""},
+		"a corrected price":           {"purchase", awarded("tender", `{"name":"甲","price":90,"correction":"sum"}`+others), ""},
+		"a last offer in talks":       {"purchase", awarded("talks", `{"name":"甲","price":90}`+others), ""},
+		"a timely challenge":          {"purchase", awarded("talks", first+others, waits(9), signed), "purchase.challenge"},
+		"a late challenge":            {"purchase", awarded("talks", first+others, waits(8), signed), ""},
+		"a registered challenge":      {"purchase", awarded("talks", first+others, waits(9), event(procedure.ChildOpened, procedure.Child{Case: "ZY-1"}, ""), signed), ""},
 	} {
 		started := by(procedure.Actor{User: "applicant"}, event(procedure.CaseStarted, procedure.Started{Filing: procedure.Filing{Kind: c.kind}}, ""))
 		all := slices.Concat(events{started}, c.events)

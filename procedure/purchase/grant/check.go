@@ -1,6 +1,7 @@
 package grant
 
 import (
+	"context"
 	"errors"
 	"slices"
 	"strings"
@@ -20,6 +21,7 @@ type Context struct {
 	Pack        rules.Pack
 	Communities []string                 // of the street, in use
 	Offered     []purchasing.OpenedOffer // in all rounds, once they are opened
+	Served      []string                 // the names of the communities with a need
 	Screened    []Proposal               // as the screening has registered them
 }
 
@@ -28,6 +30,7 @@ type checker struct {
 	Context
 	form Form
 	procedure.Findings
+	derived map[string]any // the values that are stored with the answer
 }
 
 // ruled takes up what package rules refuses.
@@ -43,17 +46,50 @@ func (k *checker) ruled(field string, err error) {
 
 func (k *checker) figure(key string) int64 { return k.Pack.Figures[key].Value }
 
+// stageCheck is what is done with the form at a stage. Only check is required.
+type stageCheck struct {
+	// load adds to the context what only this stage needs.
+	load func(i intake, ctx context.Context, f Form, number string, c *Context) error
+	// propose returns values for the fields that nobody has filled in yet.
+	propose func(*checker) map[string]any
+	check   func(*checker)
+}
+
+// stageChecks has the stages whose form is checked, by name; the empty stage is the filing.
+var stageChecks = map[string]stageCheck{
+	"":             {propose: (*checker).filingProposals, check: (*checker).filing},
+	Revision.Name:  {check: (*checker).filing},
+	Notice.Name:    {load: intake.loadServed, propose: (*checker).noticeProposals, check: (*checker).notice},
+	Change.Name:    {check: (*checker).change},
+	Screening.Name: {load: intake.loadOffered, propose: (*checker).missingProposals, check: (*checker).screening},
+	Review.Name:    {load: intake.loadScreened, check: (*checker).review},
+	Selection.Name: {propose: (*checker).selectionProposals, check: (*checker).selection},
+}
+
 // Check validates a form at a stage; the empty stage is the filing.
-func Check(f Form, stage string, c Context) []procedure.Finding {
+func Check(f Form, stage string, c Context) (result procedure.Check) {
+	at, checked := stageChecks[stage]
+	if !checked {
+		return result
+	}
+	if at.propose != nil {
+		result.Proposed = at.propose(&checker{Context: c, form: f})
+	}
 	k := checker{Context: c, form: f}
-	at := map[string]func(){
-		"": k.filing, Revision.Name: k.filing, Notice.Name: k.notice, Change.Name: k.change, Screening.Name: k.screening,
-		Review.Name: k.review, Selection.Name: k.selection,
+	at.check(&k)
+	return procedure.Check{Findings: k.Findings, Proposed: result.Proposed, Derived: k.derived}
+}
+
+// filingProposals is the score table of the rule pack.
+func (k *checker) filingProposals() map[string]any {
+	if len(k.form.Criteria) > 0 {
+		return nil
 	}
-	if check := at[stage]; check != nil {
-		check()
+	var lines []purchase.Criterion
+	for _, key := range []string{"score_need", "score_plan", "score_team", "score_budget", "score_lasting"} {
+		lines = append(lines, purchase.Criterion{Name: k.Pack.Figures[key].Title, Most: k.figure(key)})
 	}
-	return k.Findings
+	return map[string]any{"criteria": lines}
 }
 
 func (k *checker) filing() {
@@ -131,7 +167,21 @@ func (k *checker) closing(published calendar.Date) calendar.Date {
 	return d.Day
 }
 
+func (i intake) loadServed(ctx context.Context, f Form, _ string, c *Context) (err error) {
+	c.Served, err = i.UnitNames(ctx, f.Communities()...)
+	return err
+}
+
+// noticeProposals is the first day on which the call can end.
+func (k *checker) noticeProposals() map[string]any {
+	if !k.form.Last.IsZero() {
+		return nil
+	}
+	return map[string]any{"last": k.closing(k.Today)}
+}
+
 func (k *checker) notice() {
+	k.derived = map[string]any{"served": k.Served}
 	first := k.closing(k.Today)
 	switch last := k.form.Last; {
 	case last.IsZero():
@@ -161,26 +211,4 @@ func (k *checker) change() {
 		return
 	}
 	k.before(k.form.Last)
-}
-
-// proposed are values for what nobody has filled in yet.
-func proposed(f Form, stage string, c Context) map[string]any {
-	k := checker{Context: c, form: f}
-	switch {
-	case stage == "" && len(f.Criteria) == 0:
-		var lines []purchase.Criterion
-		for _, key := range []string{"score_need", "score_plan", "score_team", "score_budget", "score_lasting"} {
-			lines = append(lines, purchase.Criterion{Name: c.Pack.Figures[key].Title, Most: c.Pack.Figures[key].Value})
-		}
-		return map[string]any{"criteria": lines}
-	case stage == Notice.Name && f.Last.IsZero():
-		return map[string]any{"last": k.closing(c.Today)}
-	case stage == Screening.Name: // those of an earlier round stand there already
-		return missing(f, c.Offered)
-	case stage == Selection.Name && len(f.Grants) == 0:
-		if ranked, err := f.ranked(); err == nil {
-			return map[string]any{"grants": f.spread(ranked, k.figure("pass_score"))}
-		}
-	}
-	return nil
 }

@@ -1,6 +1,7 @@
 package grant
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -11,6 +12,11 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
+
+func (i intake) loadOffered(ctx context.Context, f Form, number string, c *Context) (err error) {
+	c.Offered, err = offered(ctx, i, f, number)
+	return err
+}
 
 // screening: nobody who has handed in a proposal is left out, and whoever does not pass is told why.
 func (k *checker) screening() {
@@ -44,6 +50,20 @@ func (k *checker) screening() {
 		}
 		taken[i] = true
 	}
+}
+
+// loadScreened reads the proposals as they were handed in, and as the screening has registered them.
+func (i intake) loadScreened(ctx context.Context, f Form, number string, c *Context) error {
+	filed, err := i.Filed(ctx, number)
+	if err != nil || filed == nil {
+		return err
+	}
+	stored, err := Parse(filed.Form)
+	if err != nil {
+		return err
+	}
+	c.Screened = stored.Proposals
+	return i.loadOffered(ctx, f, number, c)
 }
 
 // review: enough people judge, none of whom has to do with a proposal, and their sheets are whole.
@@ -80,6 +100,15 @@ func (k *checker) review() {
 	}
 	_, err := f.ranked()
 	k.ruled("sheets", err)
+}
+
+// selectionProposals is the list as the ranking gives it.
+func (k *checker) selectionProposals() map[string]any {
+	ranked, err := k.form.ranked()
+	if err != nil || len(k.form.Grants) > 0 {
+		return nil
+	}
+	return map[string]any{"grants": k.form.spread(ranked, k.figure("pass_score"))}
 }
 
 // selection: the list follows the ranking, and the budget has the money.
@@ -135,11 +164,12 @@ func (f Form) rowOf(o purchasing.OpenedOffer) int {
 	return -1
 }
 
-// missing are the proposals that were handed in and are not registered yet, or were replaced since.
-func missing(f Form, offered []purchasing.OpenedOffer) map[string]any {
+// missingProposals are the proposals that were handed in and are not registered yet, or were replaced since.
+func (k *checker) missingProposals() map[string]any {
+	f := k.form
 	var fresh []Proposal
 	rows := map[string]any{}
-	for _, o := range offered {
+	for _, o := range k.Offered {
 		p := Proposal{Name: o.Name, Code: o.Code, Title: o.Project, Price: o.Fen}
 		switch i := f.rowOf(o); {
 		case i < 0:

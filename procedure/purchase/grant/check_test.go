@@ -57,7 +57,7 @@ func neighbours(t *testing.T) Form {
 // refusals are what stands against a form, in one text.
 func refusals(f Form, stage string, c Context) string {
 	var said []string
-	for _, found := range Check(f, stage, c) {
+	for _, found := range Check(f, stage, c).Findings {
 		if found.Level == procedure.Block {
 			said = append(said, found.Message)
 		}
@@ -152,7 +152,7 @@ func TestCheck_BelowTheMark(t *testing.T) {
 	f.Grants[2].Fen = 10_000_00
 	require.Contains(t, refusals(f, Selection.Name, c), "低于 75 分")
 	f.Grants = nil
-	f.Grants = proposed(f, Selection.Name, c)["grants"].([]Grant)
+	f.Grants = Check(f, Selection.Name, c).Proposed["grants"].([]Grant)
 	require.Equal(t, Grant{Name: "丙", Points: "70.00", Why: "得分低于 75 分"}, f.Grants[2])
 	require.Empty(t, refusals(f, Selection.Name, c))
 }
@@ -162,14 +162,14 @@ func TestProposed(t *testing.T) {
 	t.Parallel()
 	c := contextOf(t, "2026-08-05")
 	sum := int64(0)
-	for _, line := range proposed(Form{}, "", c)["criteria"].([]purchase.Criterion) {
+	for _, line := range Check(Form{}, "", c).Proposed["criteria"].([]purchase.Criterion) {
 		sum += line.Most
 	}
 	require.Equal(t, int64(100), sum)
-	require.Equal(t, day(t, "2026-08-20"), proposed(Form{}, Notice.Name, c)["last"])
+	require.Equal(t, day(t, "2026-08-20"), Check(Form{}, Notice.Name, c).Proposed["last"])
 	c.Offered = []purchasing.OpenedOffer{{Name: "甲", Fen: 60_000_00, Project: "陪聊"}, {Name: "戊", Fen: 2, Project: "助餐"}}
-	require.Len(t, proposed(Form{}, Screening.Name, c)["proposals"], 2)
-	require.Equal(t, map[string]any{"proposals.4": Proposal{Name: "戊", Title: "助餐", Price: 2}}, proposed(neighbours(t), Screening.Name, c))
+	require.Len(t, Check(Form{}, Screening.Name, c).Proposed["proposals"], 2)
+	require.Equal(t, map[string]any{"proposals.4": Proposal{Name: "戊", Title: "助餐", Price: 2}}, Check(neighbours(t), Screening.Name, c).Proposed)
 }
 
 // An organisation that has handed in another proposal since is not taken by its old one unawares.
@@ -177,11 +177,11 @@ func TestCheck_HandedInAgain(t *testing.T) {
 	t.Parallel()
 	f, c := neighbours(t), contextOf(t, "2026-08-21")
 	c.Offered = []purchasing.OpenedOffer{{Name: "甲", Fen: 60_000_00, Project: "陪聊"}, {Name: "乙", Fen: 45_000_00, Project: "助行"}}
-	found := Check(f, Screening.Name, c)
+	found := Check(f, Screening.Name, c).Findings
 	require.Len(t, found, 1)
 	require.Equal(t, procedure.Block, found[0].Level)
 	require.Contains(t, found[0].Message, "乙网上递交的是《助行》，申请 45,000.00 元")
-	require.Equal(t, int64(45_000_00), proposed(f, Screening.Name, c)["proposals.1.price"])
+	require.Equal(t, int64(45_000_00), Check(f, Screening.Name, c).Proposed["proposals.1.price"])
 }
 
 // Two organisations of one name are told apart by their credit codes, and equal proposals by a stated reason.
@@ -192,7 +192,7 @@ func TestCheck_NamesakesAndTies(t *testing.T) {
 	f.Proposals, f.Sheets, f.Budget = f.Proposals[:1], nil, 60_000_00
 	require.Contains(t, refusals(f, Screening.Name, c), "91510100MA0000004X")
 	f.Proposals = nil
-	f.Proposals = proposed(f, Screening.Name, c)["proposals"].([]Proposal)
+	f.Proposals = Check(f, Screening.Name, c).Proposed["proposals"].([]Proposal)
 	for i := range f.Proposals {
 		f.Proposals[i].Passed = true
 		for _, judge := range f.Judges {
@@ -203,9 +203,9 @@ func TestCheck_NamesakesAndTies(t *testing.T) {
 	f.Grants = []Grant{{Name: "甲（91510100MA0000004X）", Points: "80.00", Fen: 60_000_00}, {Name: "甲（52510100MJ0000018W）", Points: "80.00"}}
 	require.Empty(t, refusals(f, Selection.Name, c))
 	doubt := func(f procedure.Finding) bool { return f.Doubt && f.Code == "grant.tie" }
-	require.True(t, slices.ContainsFunc(Check(f, Selection.Name, c), doubt))
+	require.True(t, slices.ContainsFunc(Check(f, Selection.Name, c).Findings, doubt))
 	f.Grants[0].Why = "抽签确定"
-	require.False(t, slices.ContainsFunc(Check(f, Selection.Name, c), doubt))
+	require.False(t, slices.ContainsFunc(Check(f, Selection.Name, c).Findings, doubt))
 	first, _ := f.At(1)
 	require.Equal(t, "助行", first.Title)
 }

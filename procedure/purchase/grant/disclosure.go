@@ -15,17 +15,17 @@ func AwardID(call string, place int) string { return fmt.Sprintf("%s-p%d", call,
 
 // Disclose is part of purchasing.Hooks. The proposed list is no award: objections may change it.
 func (intake) Disclose(filed []byte, events []procedure.Event) (d purchasing.Disclosure, err error) {
-	postings, projects, err := purchasing.Postings(filed, events, Project)
+	s, err := Fold(events)
 	if err != nil {
 		return d, err
 	}
-	d.Parts = projects
-	for _, p := range postings {
+	d.Parts = purchasing.ListChildren(s.History, Project)
+	for _, p := range purchasing.Postings(filed, s.History) {
 		f, err := Parse(p.Form)
 		if err != nil {
 			return d, err
 		}
-		n := p.Notice(p.Event.Case)
+		n := p.Notice(p.Case)
 		award := func(place int, fen int64) {
 			proposal, _ := f.At(place)
 			n.Step = purchasing.Awarded

@@ -2,9 +2,7 @@ package grant
 
 import (
 	"context"
-	"encoding/json"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
@@ -12,17 +10,12 @@ import (
 
 // Dossier is part of purchasing.Hooks: a call has the experts' reviews. A repeated review is a round of its own.
 func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Unsent) (d purchasing.Dossier, err error) {
-	r, err := purchase.ReadRecord[Form](ctx, i, number)
+	r, err := purchasing.ReadRecord[Form](ctx, i, number, Fold)
 	if err != nil || r == nil {
 		return d, err
 	}
-	t, err := purchase.TimelineOf(r.Filed, r.Events)
-	if err != nil {
-		return d, err
-	}
 	d.Channel = rules.Grant
-	add := func(act purchasing.Act, raw json.RawMessage) error {
-		f, err := Parse(raw)
+	add := func(act purchasing.Act, f Form) {
 		act.Round = len(d.Evaluations) + 1
 		e := purchasing.Evaluation{Act: act, Blank: len(f.Sheets) == 0,
 			Project: purchasing.Project{Number: number, Title: f.Title, Channel: rules.Grant, Budget: f.Budget, Criteria: f.Criteria}}
@@ -35,22 +28,21 @@ func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Un
 			e.Bids = append(e.Bids, b)
 		}
 		d.Evaluations = append(d.Evaluations, e)
-		return err
 	}
-	for n, e := range r.Events {
-		if left := t.Left(n); left.Stage == Review.Name && left.Answer == procedure.Submit {
-			if err := add(purchasing.Act{At: e.At, Stage: Review.Name}, t.Forms[n]); err != nil {
-				return d, err
-			}
+	for _, review := range r.State.Reviews {
+		f, err := r.FormAt(review)
+		if err != nil {
+			return d, err
 		}
+		add(purchasing.Act{At: review.At, Stage: Review.Name}, f)
 	}
-	if !t.Awaits(Review.Name) {
+	if !r.State.Awaits(Review.Name) {
 		return d, nil
 	}
-	form, err := t.DraftForm(Procedure(), Review, unsent)
+	f, err := r.DraftForm(Procedure(), Review, unsent)
 	if err != nil {
 		return d, err
 	}
-	err = add(t.Draft(Review.Name), form)
-	return d, err
+	add(purchasing.DraftAct(r.State.History, Review.Name), f)
+	return d, nil
 }

@@ -27,7 +27,8 @@ type Form struct {
 	Until      calendar.Date        `json:"until,omitzero"`
 	Criteria   []purchase.Criterion `json:"criteria"`
 
-	Last      calendar.Date `json:"last,omitzero"` // on which proposals can come
+	Last      calendar.Date `json:"last,omitzero"`    // on which proposals can come
+	Served    []string      `json:"served,omitempty"` // the names of Communities, for the notice
 	Change    string        `json:"change,omitempty"`
 	Proposals []Proposal    `json:"proposals,omitempty"`
 

@@ -56,23 +56,12 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if c.Communities, err = i.CommunitiesOf(ctx, who.Actor.Unit); err != nil {
 		return procedure.Check{}, err
 	}
-	if who.Stage == Screening.Name || who.Stage == Review.Name {
-		if c.Offered, err = offered(ctx, i, raw, who.Case); err != nil {
+	if load := stageChecks[who.Stage].load; load != nil {
+		if err := load(i, ctx, form, who.Case, &c); err != nil {
 			return procedure.Check{}, err
 		}
 	}
-	if who.Stage == Review.Name {
-		filed, err := i.Filed(ctx, who.Case)
-		if err != nil || filed == nil {
-			return procedure.Check{}, err
-		}
-		stored, err := Parse(filed.Form)
-		if err != nil {
-			return procedure.Check{}, err
-		}
-		c.Screened = stored.Proposals
-	}
-	check := procedure.Check{Findings: Check(form, who.Stage, c), Proposed: proposed(form, who.Stage, c)}
+	check := Check(form, who.Stage, c)
 	if who.Case != "" {
 		return check, nil
 	}
@@ -103,7 +92,7 @@ func Read(ctx context.Context, r Records, number string) (*Form, error) {
 	if err != nil {
 		return nil, err
 	}
-	offers, err := offered(ctx, r, filed.Form, number)
+	offers, err := offered(ctx, r, f, number)
 	for _, o := range offers {
 		if i := f.rowOf(o); i >= 0 && f.Proposals[i].Code == "" {
 			f.Proposals[i].Code = o.Code
@@ -114,15 +103,12 @@ func Read(ctx context.Context, r Records, number string) (*Form, error) {
 
 // offered are the proposals of all rounds: an extension keeps those that came before. Of an organisation that has handed in another one since,
 // the last counts.
-func offered(ctx context.Context, i Records, raw []byte, number string) (all []purchasing.OpenedOffer, err error) {
-	events, err := i.Events(ctx, number, 0, 0)
+func offered(ctx context.Context, i Records, f Form, number string) (all []purchasing.OpenedOffer, err error) {
+	s, err := purchasing.ReadState(ctx, i, number, Fold)
 	if err != nil {
 		return nil, err
 	}
-	t, err := intake{}.Tender(raw, events)
-	if err != nil {
-		return nil, err
-	}
+	t := f.tender(s)
 	at, rounds := map[string]int{}, t.Rounds
 	for n := range rounds {
 		t.Rounds = rounds[:n+1]

@@ -11,14 +11,8 @@ import (
 	"gongzhi/rules"
 )
 
-// The first line of a call's notice lists the communities between these two texts.
-const (
-	callOpening = "面向社会组织征集社区公益项目，服务"
-	callClosing = "。申报截止："
-)
-
 // callText tells an organisation what is wanted, who may apply, where, and how proposals are scored.
-func (f Form) callText(n procedure.Posted, filing procedure.Filing) (blocks.Body, error) {
+func (f Form) callText(filing procedure.Filing) (blocks.Body, error) {
 	pack, err := filing.Load(PackID)
 	if err != nil {
 		return nil, err
@@ -28,19 +22,17 @@ func (f Form) callText(n procedure.Posted, filing procedure.Filing) (blocks.Body
 		conditions = "只限民政部门登记的社会组织。" + conditions
 	}
 	budget := fmt.Sprintf("%s 元，每个项目最多 %s 元，预计资助 %d 个项目", rules.Yuan(f.Budget), rules.Yuan(f.Ceiling), f.Expected)
-	return blocks.Join(blocks.Text("需求：", f.needLines(n)), purchase.Field("申报条件", conditions), blocks.Pair("总预算", budget),
+	return blocks.Join(blocks.Text("需求：", f.needLines()), purchase.Field("申报条件", conditions), blocks.Pair("总预算", budget),
 		purchase.Field("资金来源", f.Source), f.termLine(), f.scoringLine(pack.Figures["pass_score"].Value), applyLine(filing.Case)), nil
 }
 
-// needLines lists the needs with their communities. The form has only their codes: the names are in the notice's first line, in the order
-// of Communities.
-func (f Form) needLines(n procedure.Posted) string {
-	listed, _, found := strings.Cut(strings.TrimPrefix(n.Text, callOpening), callClosing)
-	names, codes := strings.Split(listed, "、"), f.Communities()
+// needLines lists the needs with the names of their communities.
+func (f Form) needLines() string {
+	names, codes := f.Served, f.Communities()
 	var lines []string
 	for i, need := range f.Needs {
 		about := need.Field
-		if found && len(names) == len(codes) {
+		if len(names) == len(codes) {
 			about = names[slices.Index(codes, need.Community)] + " · " + about
 		}
 		lines = append(lines, fmt.Sprintf("%d. %s：%s", i+1, about, need.Text))

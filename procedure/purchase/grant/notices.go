@@ -29,7 +29,7 @@ func (f Facts) Paper(what string) procedure.Posted {
 	title, text := "", ""
 	switch kind, _, _ := strings.Cut(what, "-"); kind {
 	case PaperCall:
-		title, text = "征集公告", callOpening+strings.Join(f.Places, "、")+callClosing+f.Last.Long()+" 24 时。"
+		title, text = "征集公告", "面向社会组织征集社区公益项目，服务"+strings.Join(f.Places, "、")+"。申报截止："+f.Last.Long()+" 24 时。"
 	case PaperChange:
 		title, text = "更正公告", "征集公告有更正。申报截止："+f.Last.Long()+" 24 时。"
 	case PaperList:
@@ -54,55 +54,50 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Eve
 	if err != nil {
 		return procedure.Content{}, err
 	}
-	filing, err := procedure.FilingOf(before)
+	s, err := Fold(before)
 	if err != nil {
 		return procedure.Content{}, err
 	}
-	body, err := f.noticeBody(n, filing, before)
-	return procedure.Content{Body: blocks.Join(body, purchase.Field("征集编号", filing.Case), f.Contact.Lines())}, err
+	body, err := f.noticeBody(n, s)
+	return procedure.Content{Body: blocks.Join(body, purchase.Field("征集编号", s.Pinned.Case), f.Contact.Lines())}, err
 }
 
-func (f Form) noticeBody(n procedure.Posted, filing procedure.Filing, before []procedure.Event) (blocks.Body, error) {
+func (f Form) noticeBody(n procedure.Posted, s State) (blocks.Body, error) {
 	if place, is := strings.CutPrefix(n.What, PaperNext+"-"); is {
 		at, err := strconv.Atoi(place)
 		p, there := f.At(at)
 		if err != nil || !there {
 			return nil, err
 		}
-		return blocks.Join(f.declined(before), blocks.Pair("递补", fmt.Sprintf("第 %d 名 %s《%s》，资助 %s 元", at, p.Name, p.Title, rules.Yuan(p.Price))),
+		return blocks.Join(f.declined(s), blocks.Pair("递补", fmt.Sprintf("第 %d 名 %s《%s》，资助 %s 元", at, p.Name, p.Title, rules.Yuan(p.Price))),
 			blocks.Text("此前公布的资助名单与本公告不一致的，以本公告为准。")), nil
 	}
 	switch n.What {
 	case PaperCall:
-		return f.callText(n, filing)
+		return f.callText(s.Pinned)
 	case PaperChange:
-		return blocks.Join(blocks.Text(f.Change), f.termLine(), applyLine(filing.Case)), nil
+		return blocks.Join(blocks.Text(f.Change), f.termLine(), applyLine(s.Pinned.Case)), nil
 	case PaperList:
-		return blocks.Join(blocks.Text(f.lines(), voidedList(before)), purchase.DisplayRow(n)), nil
+		return blocks.Join(blocks.Text(f.lines(), voidedList(s)), purchase.DisplayRow(n)), nil
 	case PaperVoid:
-		var closed procedure.Closed
-		if last := len(before) - 1; last >= 0 && before[last].Type == procedure.CaseClosed && json.Unmarshal(before[last].Data, &closed) == nil {
-			return blocks.Pair("理由", purchase.AbortReason("征集", closed.Outcome, before[last].Note)), nil
+		if s.Closing != nil {
+			return blocks.Pair("理由", purchase.AbortReason("征集", *s.Closing)), nil
 		}
 	case PaperNobody:
-		return blocks.Text(voidedList(before)), nil
+		return blocks.Text(voidedList(s)), nil
 	case PaperResult:
 		return blocks.Join(blocks.Text(f.lines()), purchase.Field("公示期内的异议和处理", f.Answers)), nil
 	case PaperSummary:
-		return f.results(before)
+		return f.results(s), nil
 	}
 	return nil, nil
 }
 
 // declined has a row for each organisation that has given up its grant so far.
-func (f Form) declined(events []procedure.Event) (rows blocks.Body) {
-	for _, e := range events {
-		var child procedure.Child
-		if e.Type != procedure.ChildEnded || json.Unmarshal(e.Data, &child) != nil || child.Outcome == nil || child.Outcome.Asks != purchase.Next {
-			continue
-		}
-		place, _ := strconv.Atoi(child.Key)
-		if p, there := f.At(place); there {
+func (f Form) declined(s State) (rows blocks.Body) {
+	for _, project := range s.Outcomes {
+		place, _ := strconv.Atoi(project.Key)
+		if p, there := f.At(place); there && project.Outcome != nil && project.Outcome.Asks == purchase.Next {
 			rows = blocks.Join(rows, blocks.Pair("放弃资助", fmt.Sprintf("第 %d 名 %s《%s》", place, p.Name, p.Title)))
 		}
 	}
@@ -110,33 +105,22 @@ func (f Form) declined(events []procedure.Event) (rows blocks.Body) {
 }
 
 // voidedList declares void a list against which an objection was upheld; empty: there is none.
-func voidedList(before []procedure.Event) string {
-	for _, e := range before {
-		var left procedure.Left
-		if e.Type == procedure.StageLeft && json.Unmarshal(e.Data, &left) == nil && left.Stage == Objections.Name && left.Answer == purchase.Hold {
-			return "因异议成立，此前公示的拟资助名单作废。"
-		}
+func voidedList(s State) string {
+	if !s.ListVoided {
+		return ""
 	}
-	return ""
+	return "因异议成立，此前公示的拟资助名单作废。"
 }
 
 // results are what the projects have come to, by the record of the call.
-func (f Form) results(events []procedure.Event) (blocks.Body, error) {
-	var rows blocks.Body
-	for _, e := range events {
-		if e.Type != procedure.ChildEnded {
-			continue
-		}
-		var child procedure.Child
-		if err := json.Unmarshal(e.Data, &child); err != nil {
-			return nil, err
-		}
+func (f Form) results(s State) (rows blocks.Body) {
+	for _, child := range s.Outcomes {
 		place, _ := strconv.Atoi(child.Key)
 		if p, there := f.At(place); there && child.Outcome != nil {
 			rows = blocks.Join(rows, blocks.Pair(p.Name+"《"+p.Title+"》", child.Outcome.Result))
 		}
 	}
-	return rows, nil
+	return rows
 }
 
 // publishes are the notices that answers publish.

@@ -39,7 +39,10 @@ func TestCallSaysWhoMayApplyWhereAndHowItIsScored(t *testing.T) {
 	t.Parallel()
 	f := neighbours(t)
 	f.Needs = append(f.Needs, Need{"0101", "青少年", "放学没人管"})
-	call := f.Facts("梧桐里街道", []string{"东社区", "西社区"}).Paper(PaperCall)
+	c := contextOf(t, "2026-08-05")
+	c.Served = []string{"东社区", "西社区"}
+	f.Served, _ = Check(f, Notice.Name, c).Derived["served"].([]string)
+	call := procedure.Posted{What: PaperCall}
 	require.Contains(t, noticeText(t, call, f), "申报条件：在本区开展服务。")
 	f.Social = true
 	text := noticeText(t, call, f)
@@ -47,8 +50,8 @@ func TestCallSaysWhoMayApplyWhereAndHowItIsScored(t *testing.T) {
 		"资金来源：社区公益金", "评分表：需求 60 分，方案 40 分。", "低于 60 分的不资助", " /gys/cg/CT-1 ", "征集编号：CT-1"} {
 		require.Contains(t, text, words)
 	}
-	ambiguous := f.Facts("梧桐里街道", []string{"东、南社区", "西社区"}).Paper(PaperCall)
-	require.Contains(t, noticeText(t, ambiguous, f), "2. 助残：")
+	f.Served = nil // an earlier release took the answer
+	require.Contains(t, noticeText(t, call, f), "2. 助残：")
 	require.Contains(t, noticeText(t, procedure.Posted{What: PaperChange}, f), "项目时间：2026年10月12日（周一）至 2027年10月11日")
 }
 

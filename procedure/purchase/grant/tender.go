@@ -1,7 +1,7 @@
 package grant
 
 import (
-	"time"
+	"slices"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
@@ -14,16 +14,18 @@ func (intake) Tender(raw []byte, events []procedure.Event) (purchasing.Tender, e
 	if err != nil {
 		return purchasing.Tender{}, err
 	}
+	s, err := Fold(events)
+	return f.tender(s), err
+}
+
+func (f Form) tender(s State) purchasing.Tender {
 	t := purchasing.Tender{Title: f.Title, Need: f.Conditions, Channel: rules.Grant.Label(), Budget: f.Budget, Final: true,
-		Call: &purchasing.Call{Most: f.Ceiling, Social: f.Social}}
+		Call: &purchasing.Call{Most: f.Ceiling, Social: f.Social}, Rounds: slices.Clone(s.Tenders)}
 	for _, n := range f.Needs {
 		t.Call.Needs = append(t.Call.Needs, purchasing.CallNeed{Unit: n.Community, Field: n.Field, Text: n.Text})
 	}
-	steps := purchasing.TenderSteps{Invites: Notice.Name, Changes: Change.Name, Opens: Screening.Name}
-	var until time.Time
-	if !f.Last.IsZero() {
-		until = f.Last.End()
+	if last := t.Last(); last != nil && !f.Last.IsZero() {
+		last.Until = f.Last.End()
 	}
-	t.Rounds, err = steps.Rounds(events, until)
-	return t, err
+	return t
 }

@@ -1,7 +1,6 @@
 package purchasing
 
 import (
-	"encoding/json"
 	"slices"
 	"strings"
 
@@ -24,12 +23,10 @@ type Taken struct {
 }
 
 // Unrecorded returns the corrections of a book that no answer of its case has recorded.
-func Unrecorded(book *ContractBook, events []procedure.Event) []BookCorrection {
+func Unrecorded(book *ContractBook, h procedure.History) []BookCorrection {
 	return slices.DeleteFunc(slices.Clone(book.Corrections), func(c BookCorrection) bool {
-		return slices.ContainsFunc(events, func(e procedure.Event) bool {
-			var a procedure.Answered
-			return e.Type == procedure.TaskAnswered && strings.Contains(e.Note, c.Text) && json.Unmarshal(e.Data, &a) == nil &&
-				a.Stage == CorrectionStage && a.Answer == procedure.Publish
+		return slices.ContainsFunc(h.Answers, func(a procedure.TaskAnswer) bool {
+			return a.Stage == CorrectionStage && a.Answer == procedure.Publish && strings.Contains(a.Note, c.Text)
 		})
 	})
 }

@@ -1,7 +1,6 @@
 package purchasing
 
 import (
-	"encoding/json"
 	"fmt"
 	"time"
 
@@ -98,54 +97,45 @@ type PublicAward struct {
 
 // Posting is a notice as it was first posted, or the end of the case, with the form of that moment.
 type Posting struct {
-	procedure.Posted
-	Event  procedure.Event
-	Form   []byte
+	procedure.PostedNotice
 	Closed procedure.CaseState // empty: it is a notice
 	Last   bool                // the case ends with this notice
-	Before []procedure.Event   // including Event
 }
 
-// Postings returns the notices and the end of a case, and the numbers of its children of a kind.
-func Postings(filed []byte, events []procedure.Event, child procedure.Kind) (all []Posting, children []string, err error) {
-	form := filed
-	for i, e := range events {
-		p := Posting{Event: e, Form: form, Before: events[:i+1], Last: i+1 < len(events) && events[i+1].Type == procedure.CaseClosed}
-		switch {
-		case e.Type == procedure.TaskAnswered:
-			var a procedure.Answered
-			err = json.Unmarshal(e.Data, &a)
-			if a.Amends != nil && len(e.Fields) > 0 {
-				form = e.Fields
-			}
-		case e.Type == procedure.ChildOpened:
-			var c procedure.Child
-			err = json.Unmarshal(e.Data, &c)
-			if c.Kind == child && c.Case != "" {
-				children = append(children, c.Case)
-			}
-		case e.Type == procedure.NoticePosted && e.Actor.User == "": // an operator only posts one again
-			err = json.Unmarshal(e.Data, &p.Posted)
-			all = append(all, p)
-		case e.Type == procedure.CaseClosed:
-			var c procedure.Closed
-			err = json.Unmarshal(e.Data, &c)
-			p.Closed = c.Outcome.State
-			all = append(all, p)
-		}
-		if err != nil {
-			return nil, nil, err
+// Postings returns the notices and the end of a case. filed is the form as it was filed.
+func Postings(filed []byte, h procedure.History) (all []Posting) {
+	for _, n := range h.Notices {
+		if n.Actor.User == "" { // an operator only posts one again
+			all = append(all, Posting{PostedNotice: n, Last: h.Closing != nil && h.Closing.Index == n.Index+1})
 		}
 	}
-	return all, children, nil
+	if c := h.Closing; c != nil {
+		all = append(all, Posting{PostedNotice: procedure.PostedNotice{Moment: c.Moment}, Closed: c.Outcome.State})
+	}
+	for i := range all {
+		if all[i].Form == nil {
+			all[i].Form = filed
+		}
+	}
+	return all
+}
+
+// ListChildren returns the numbers of a case's children of a kind.
+func ListChildren(h procedure.History, kind procedure.Kind) (numbers []string) {
+	for _, c := range h.Children {
+		if c.Kind == kind && c.Case != "" {
+			numbers = append(numbers, c.Case)
+		}
+	}
+	return numbers
 }
 
 // Notice begins the notice of a posting.
 func (p Posting) Notice(process string) Notice {
-	return Notice{ID: fmt.Sprintf("%s-%d", p.Event.Case, p.Event.Seq), At: p.Event.At, Buyer: p.Signed, Case: p.Event.Case, Heading: p.Title, Process: process}
+	return Notice{ID: fmt.Sprintf("%s-%d", p.Case, p.Seq), At: p.At, Buyer: p.Signed, Case: p.Case, Heading: p.Title, Process: process}
 }
 
-// Aborted reports whether the posting is an end other than by performing or terminating a contract.
-func (p Posting) Aborted() bool {
-	return p.Closed != "" && p.Closed != procedure.Completed && p.Closed != procedure.Revoked
+// Aborted reports whether a case has ended in a state other than by performing or terminating a contract.
+func Aborted(state procedure.CaseState) bool {
+	return state != "" && state != procedure.Completed && state != procedure.Revoked
 }

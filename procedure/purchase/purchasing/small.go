@@ -22,6 +22,9 @@ const (
 	Rework          procedure.Answer = "rework"
 )
 
+// SmallDisplay is the code of the notice that displays an approved purchase.
+const SmallDisplay = "choice"
+
 // SmallForm is the form of a small purchase. Other purchases, the ledger and the documents read it. Money is in fen.
 type SmallForm struct {
 	Title       string        `json:"title"`

@@ -1,7 +1,6 @@
 package purchasing
 
 import (
-	"encoding/json"
 	"time"
 
 	"gongzhi/procedure"
@@ -70,46 +69,31 @@ type TenderSteps struct {
 	Ends    string // it begins when a round has come to nothing before; empty: none does
 }
 
-// Rounds derives the rounds from a case's events. until is when the last one ends according to the current application;
-// zero if not known yet.
-func (s TenderSteps) Rounds(events []procedure.Event, until time.Time) (all []TenderRound, err error) {
-	var r *TenderRound
-	for _, e := range events {
-		switch e.Type {
-		case procedure.TaskAnswered:
-			var p procedure.Answered
-			if err := json.Unmarshal(e.Data, &p); err != nil {
-				return nil, err
-			}
-			if p.Stage == s.Invites && p.Answer == procedure.Publish {
-				all = append(all, TenderRound{From: e.At, Taking: true})
-				r = &all[len(all)-1]
-			}
-			if r != nil && (p.Stage == s.Invites || p.Stage == s.Changes) {
-				r.Papers = append(r.Papers, e.Files...)
-			}
-		case procedure.TaskOpened:
-			var p procedure.Opened
-			if err := json.Unmarshal(e.Data, &p); err != nil {
-				return nil, err
-			}
-			if r == nil || p.Stage != s.Opens && (s.Ends == "" || p.Stage != s.Ends) {
-				continue
-			}
-			if p.Stage == s.Opens && !r.Opened {
-				r.Opened, r.Until = true, e.At
-			}
-			r.Taking = false
-		case procedure.CaseClosed:
-			if r != nil {
-				r.Taking = false
-			}
+// Apply returns the rounds of a tender after one more event. It may change them in place.
+func (s TenderSteps) Apply(rounds []TenderRound, m procedure.Moment, payload any) []TenderRound {
+	if p, is := payload.(procedure.Answered); is && p.Stage == s.Invites && p.Answer == procedure.Publish {
+		rounds = append(rounds, TenderRound{From: m.At, Taking: true})
+	}
+	if len(rounds) == 0 {
+		return nil
+	}
+	r := &rounds[len(rounds)-1]
+	switch p := payload.(type) {
+	case procedure.Answered:
+		if p.Stage == s.Invites || p.Stage == s.Changes {
+			r.Papers = append(r.Papers, m.Files...)
 		}
+	case procedure.Opened:
+		if p.Stage == s.Opens && !r.Opened {
+			r.Opened, r.Until = true, m.At
+		}
+		if p.Stage == s.Opens || p.Stage == s.Ends {
+			r.Taking = false
+		}
+	case procedure.Closed:
+		r.Taking = false
 	}
-	if r != nil && !until.IsZero() {
-		r.Until = until
-	}
-	return all, nil
+	return rounds
 }
 
 // FinalCallStage is the amendment with which the buyer calls for final prices.

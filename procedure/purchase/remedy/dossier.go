@@ -2,7 +2,6 @@ package remedy
 
 import (
 	"context"
-	"encoding/json"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -22,12 +21,12 @@ var replies = map[procedure.Answer]string{
 
 // Dossier is part of purchasing.Hooks: the letter, its answers, and the written reply to a 质疑.
 func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Unsent) (d purchasing.Dossier, err error) {
-	r, err := purchase.ReadRecord[Form](ctx, i, number)
+	r, err := purchasing.ReadRecord[Form](ctx, i, number, Fold)
 	if err != nil || r == nil {
 		return d, err
 	}
 	f := r.Form
-	d.Figures = r.History.Pinned.Figures
+	d.Figures = r.State.Pinned.Figures
 	d.Remedy = &purchasing.Remedy{Purchase: f.Purchase, By: f.By, Code: f.Code, Received: f.Received, About: purchasing.LetterAbout(f.About).Title(), Points: f.Points}
 	bought, err := i.Filed(ctx, f.Purchase)
 	if err != nil || bought == nil {
@@ -38,12 +37,15 @@ func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Un
 		return d, err
 	}
 	d.Remedy.Project, d.Remedy.Number, d.Channel = of.Title, of.ProjectNumber(f.Purchase), of.Channel
-	reply, err := readReply(r, d.Remedy, unsent)
-	if err != nil || reply == nil {
-		return d, err
+	for _, a := range r.State.Answers {
+		d.Remedy.Steps = append(d.Remedy.Steps, purchasing.RemedyStep{At: a.At, Title: a.Title, Label: a.Label, Opinion: a.Note})
+	}
+	reply := r.State.reply(unsent)
+	if reply == nil {
+		return d, nil
 	}
 	d.Remedy.Reply = reply
-	pack, cal, err := procedure.Law(ctx, i, r.History.Pinned, purchase.PackID)
+	pack, cal, err := procedure.Law(ctx, i, r.State.Pinned, purchase.PackID)
 	if err != nil {
 		return d, err
 	}
@@ -59,36 +61,20 @@ func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Un
 	return d, err
 }
 
-// readReply adds the answered tasks to a remedy, and returns the reply to a 质疑 or its draft; nil: there is none.
-func readReply(r *purchase.Record[Form], remedy *purchasing.Remedy, unsent purchasing.Unsent) (reply *purchasing.Reply, err error) {
-	t, err := purchase.TimelineOf(r.Filed, r.Events)
-	if err != nil {
-		return nil, err
-	}
-	reasons := map[procedure.Answer]string{} // of whoever decides, not of advisers
-	advice := map[string]bool{}
-	for n, e := range r.Events {
-		var answered procedure.Answered
-		var opened procedure.Opened
-		switch left := t.Left(n); {
-		case e.Type == procedure.TaskOpened && json.Unmarshal(e.Data, &opened) == nil:
-			advice[opened.Task] = opened.Added != ""
-		case e.Type == procedure.TaskAnswered && json.Unmarshal(e.Data, &answered) == nil:
-			remedy.Steps = append(remedy.Steps, purchasing.RemedyStep{At: e.At, Title: answered.Title, Label: answered.Label, Opinion: e.Note})
-			if !advice[answered.Task] {
-				reasons[answered.Answer] = e.Note
-			}
-		case (left.Stage == Answer.Name || left.Stage == Dismissal.Name) && replies[left.Answer] != "" && !t.Uploaded(left.Stage, n):
-			reply = &purchasing.Reply{Act: purchasing.Act{At: e.At, Stage: left.Stage}, Ruling: replies[left.Answer], Reasons: reasons[left.Answer]}
+// reply returns the written reply to a 质疑, or its draft; nil: there is none.
+func (s State) reply(unsent purchasing.Unsent) *purchasing.Reply {
+	for _, stage := range []string{Dismissal.Name, Answer.Name} {
+		if !s.Awaits(stage) {
+			continue
 		}
-	}
-	for _, stage := range []string{Answer.Name, Dismissal.Name} {
-		if t.Awaits(stage) {
-			reply = &purchasing.Reply{Act: t.Draft(stage)}
+		draft := &purchasing.Reply{Act: purchasing.DraftAct(s.History, stage)}
+		if unsent.Stage == stage {
+			draft.Ruling, draft.Reasons = replies[unsent.Answer], unsent.Opinion
 		}
-		if t.Awaits(stage) && unsent.Stage == stage {
-			reply.Ruling, reply.Reasons = replies[unsent.Answer], unsent.Opinion
-		}
+		return draft
 	}
-	return reply, nil
+	if s.Ruling == nil || purchasing.Uploaded(s.History, s.Ruling.Stage, s.Ruling.Moment) {
+		return nil
+	}
+	return &purchasing.Reply{Act: purchasing.Act{At: s.Ruling.At, Stage: s.Ruling.Stage}, Ruling: replies[s.Ruling.Answer], Reasons: s.Reasons}
 }

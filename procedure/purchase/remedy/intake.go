@@ -159,28 +159,29 @@ func (i intake) inTime(ctx context.Context, k *checker, bought *procedure.Filed)
 		k.Block("form.required", "about", "请选择质疑什么")
 		return nil
 	}
-	of, h, err := i.standing(ctx, bought)
+	r, _, err := i.standing(ctx, bought)
 	if err != nil {
 		return err
 	}
-	pack, cal, err := procedure.Law(ctx, i, h.Pinned, purchase.PackID)
+	of, s := r.Form, r.State
+	pack, cal, err := procedure.Law(ctx, i, s.Pinned, purchase.PackID)
 	if err != nil {
 		return err
 	}
-	if _, opened := h.Days[purchase.Open]; opened && f.About != Documents && f.By != "" && !of.TookPart(f.supplier()) {
+	if _, opened := s.Days[purchase.Open]; opened && f.About != Documents && f.By != "" && !of.TookPart(f.supplier()) {
 		k.Warn("remedy.outsider", "by", "开标时登记的供应商里没有%s。只有参加了本次采购的供应商才能质疑采购过程和结果：请核对名称，确实没有参加的，在答复里说明（%s第十一条）", f.By, lawProtests)
 	}
-	end, err := of.ChallengeDeadline(purchasing.LetterAbout(f.About), h, cal, pack, k.today)
+	end, err := of.ChallengeDeadline(purchasing.LetterAbout(f.About), s, cal, pack, k.today)
 	if err != nil {
 		return err
 	}
 	article := pack.Figures["challenge"].Source.Article
-	switch signed := cmp.Or(of.SignedOn, h.Days[purchase.Signed]); {
+	switch signed := cmp.Or(of.SignedOn, s.Days[purchase.Signed]); {
 	case end.IsZero():
 		k.Block("remedy.early", "about", "这一环节还没有结束，供应商可以先询问")
 	case f.Received.After(end):
 		k.Block("remedy.late", "received", "质疑最迟须在%s提出（%s）", end.Long(), article)
-	case h.Contracted && !signed.Before(f.Received):
+	case s.Contracted && !signed.Before(f.Received):
 		k.Warn("remedy.signed_meanwhile", "received", "合同在%s签订，当时这件质疑已经收到、还没有答复，本应暂停签订（%s第五十四条）。仍须登记和答复，并请向负责人和财政部门说明", signed.Long(), lawDetail)
 	}
 	return nil
@@ -230,7 +231,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	if err != nil || bought == nil {
 		return procedure.Filing{}, "", err
 	}
-	of, h, err := i.standing(ctx, bought)
+	r, _, err := i.standing(ctx, bought)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
@@ -239,7 +240,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 		return procedure.Filing{}, "", err
 	}
 	p := i.of()
-	title := of.Title + "：" + p.Name
+	title := r.Form.Title + "：" + p.Name
 	facts := Facts{Title: title, Buyer: bought.Unit, Host: names[0], Received: form.Received, Holds: form.Holds, Online: who.Actor.Role == procedure.Supplier}
 	if p.Kind == purchase.Challenge {
 		k := checker{form: form, today: calendar.DateOf(now)}
@@ -248,7 +249,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 		}
 		facts.Untimely = slices.ContainsFunc(k.Findings, func(f procedure.Finding) bool { return f.Level == procedure.Block })
 		facts.Early = slices.ContainsFunc(k.Findings, func(f procedure.Finding) bool { return f.Code == "remedy.early" })
-		facts.Holds = !facts.Untimely && (form.Holds || !h.Serving) // only a running service depends on the tick
+		facts.Holds = !facts.Untimely && (form.Holds || !r.State.Serving) // only a running service depends on the tick
 	}
 	filing, err := p.File(who, facts)
 	filing.Parent = &procedure.Parent{Case: bought.Number}

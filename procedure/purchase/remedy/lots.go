@@ -23,11 +23,11 @@ func (i intake) rightCase(ctx context.Context, k *checker, bought *procedure.Fil
 	if i.of().Kind != purchase.Challenge {
 		return nil
 	}
-	r, err := purchase.ReadRecord[purchase.Form](ctx, i, bought.Number)
+	r, err := purchase.Read(ctx, i, bought.Number)
 	if err != nil {
 		return err
 	}
-	lots, err := purchase.ReadLots(ctx, i, r.Form, r.Events)
+	lots, err := purchase.ReadLots(ctx, i, r)
 	var numbers []string
 	for n, lot := range lots {
 		if lot != nil {
@@ -62,13 +62,13 @@ func (i intake) sameProject(ctx context.Context, challenged, named string) strin
 }
 
 // lotsServed reports whether the contract of some lot is being performed or has ended, and whether that is so of all that have not failed.
-func (i intake) lotsServed(ctx context.Context, parent purchase.Form, events []procedure.Event) (some, all bool, err error) {
-	lots, err := purchase.ReadLots(ctx, i, parent, events)
+func (i intake) lotsServed(ctx context.Context, parent *purchase.Record) (some, all bool, err error) {
+	lots, err := purchase.ReadLots(ctx, i, parent)
 	all = true
 	for _, lot := range lots {
 		switch {
 		case lot == nil:
-		case lot.History.Serving || !lot.Form.TerminatedOn.IsZero():
+		case lot.State.Serving || !lot.Form.TerminatedOn.IsZero():
 			some = true
 		case lot.Filed.State.Open():
 			all = false

@@ -1,8 +1,6 @@
 package remedy
 
 import (
-	"encoding/json"
-
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
@@ -10,12 +8,10 @@ import (
 
 // NoticeDuties is part of purchasing.Hooks: the decision on a 投诉 is published in the designated medium (财政部令第94号 art. 34).
 func (intake) NoticeDuties(_ *calendar.Calendar, _ []byte, events []procedure.Event, _ map[string]calendar.Date) (map[string]purchasing.NoticeDuty, error) {
+	s, err := Fold(events)
 	duties := map[string]purchasing.NoticeDuty{}
-	for _, e := range events {
-		var p procedure.Posted
-		if e.Type == procedure.NoticePosted && json.Unmarshal(e.Data, &p) == nil {
-			duties[p.Notice] = purchasing.NoticeDuty{Required: true}
-		}
+	for _, n := range s.Notices {
+		duties[n.Notice] = purchasing.NoticeDuty{Required: true}
 	}
-	return duties, nil
+	return duties, err
 }

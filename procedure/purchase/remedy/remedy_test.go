@@ -72,9 +72,11 @@ func (w world) Filed(_ context.Context, number string) (*procedure.Filed, error)
 	var form any
 	switch number {
 	case "XW-CG-1":
-		f.Kind, form = purchase.Kind, purchase.Form{Title: "居家养老服务", Channel: rules.Talks, Start: day(w.t, "2026-09-24"), Open: day(w.t, "2026-10-12"),
-			TerminatedOn: w.terminated, Budget: 100, Weight: 20, Judges: []rules.Assessor{{Name: "一"}}, Bidders: []purchase.Bidder{{Name: "甲", Passed: true}, {Name: "乙", Passed: true}},
-			Offers: []purchase.Offer{{Name: "甲", Price: 90, Points: "70"}, {Name: "乙", Price: 90, Points: "60"}}}
+		f.Kind, form = purchase.Kind, purchase.Form{Title: "居家养老服务", Channel: rules.Talks, Start: day(w.t, "2026-09-24"), Solicitation: purchase.Solicitation{Open: day(w.t, "2026-10-12")},
+			Delivery: purchase.Delivery{TerminatedOn: w.terminated}, Budget: 100, ScoringRules: purchase.ScoringRules{Weight: 20},
+			Bidders: []purchase.Bidder{{Name: "甲", Passed: true}, {Name: "乙", Passed: true}},
+			Report: purchase.Report{Judges: []rules.Assessor{{Name: "一"}},
+				Offers: []purchase.Offer{{Name: "甲", Price: 90, Points: "70"}, {Name: "乙", Price: 90, Points: "60"}}}}
 		if w.ended {
 			f.State = procedure.Completed
 		}

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/purchasing"
 )
 
 // NameSubject is part of procedure.Intake. It repeats the warnings of the registration for whoever answers a 质疑: a letter that came
@@ -55,49 +56,34 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time
 	if err != nil || bought == nil {
 		return nil, err
 	}
-	of, h, err := i.standing(ctx, bought)
+	r, someServed, err := i.standing(ctx, bought)
 	if err != nil {
 		return nil, err
 	}
 	refuse := func(text string) *procedure.Error {
 		return procedure.Errorf(procedure.Conflict, "remedy.ruling", "%s（%s第十六条、第三十二条）。", text, lawProtests)
 	}
-	if h.Serving || !of.TerminatedOn.IsZero() { // a terminated contract is wound up: the purchase does not return to its candidates
+	if r.State.Serving || !r.Form.TerminatedOn.IsZero() { // a terminated contract is wound up: the purchase does not return to its candidates
 		performed := refuse("合同已经履行或者解除，不能再改由下一名成交或者重新采购：请选择「合同已经履行或者解除」一项；没有这一项的，选择「继续采购」，在意见里写明赔偿责任")
 		return map[procedure.Answer]*procedure.Error{purchase.Next: performed, purchase.Anew: performed}, nil
 	}
 	refused := map[procedure.Answer]*procedure.Error{Compensate: refuse("合同还没有开始履行：影响结果的，请选择由下一名成交，或者重新采购")}
-	events, err := i.Events(ctx, bought.Number, 0, 0)
-	if err != nil {
-		return nil, err
-	}
-	some, _, err := i.lotsServed(ctx, of, events)
-	if err != nil {
-		return nil, err
-	}
-	if some { // the other lots can still start anew
+	if someServed { // the other lots can still start anew
 		delete(refused, Compensate)
 	}
-	next, err := of.HasNextCandidate(h)
+	next, err := r.Form.HasNextCandidate(r.State)
 	if !next || !bought.State.Open() {
 		refused[purchase.Next] = refuse("现在没有下一名候选供应商：影响结果的，请选择重新采购")
 	}
 	return refused, err
 }
 
-// standing reads the form and the record of a purchase.
-func (i intake) standing(ctx context.Context, bought *procedure.Filed) (purchase.Form, purchase.History, error) {
-	form, err := purchase.Parse(bought.Form)
-	if err != nil {
-		return form, purchase.History{}, err
+// standing reads a purchase. One with lots counts as being served once all of them are; someServed tells that one is.
+func (i intake) standing(ctx context.Context, bought *procedure.Filed) (r *purchase.Record, someServed bool, err error) {
+	r, err = purchasing.RequireRecord[purchase.Form](ctx, i, bought.Number, purchase.Fold)
+	if err != nil || len(r.Form.Lots) == 0 {
+		return r, false, err
 	}
-	events, err := i.Events(ctx, bought.Number, 0, 0)
-	if err != nil {
-		return form, purchase.History{}, err
-	}
-	h, err := purchase.HistoryOf(events)
-	if err == nil && len(form.Lots) > 0 {
-		_, h.Serving, err = i.lotsServed(ctx, form, events)
-	}
-	return form, h, err
+	someServed, r.State.Serving, err = i.lotsServed(ctx, r)
+	return r, someServed, err
 }

@@ -35,23 +35,45 @@ type checker struct {
 	derived map[string]any
 }
 
+// stageChecks says what is done with the form at each stage that has one; the empty stage is the filing.
+var stageChecks = map[string]struct {
+	check   func(*checker)
+	propose func(*checker) map[string]any // values for the fields that nobody has filled in yet; may be nil
+}{
+	"":              {(*checker).application, (*checker).applicationProposals},
+	Revision.Name:   {check: (*checker).revision},
+	Signing.Name:    {(*checker).signing, (*checker).signingProposals},
+	Acceptance.Name: {(*checker).acceptance, (*checker).acceptanceProposals},
+	Payment.Name:    {(*checker).payment, (*checker).paymentProposals},
+}
+
 // Check validates a form at a stage; the empty stage is the filing.
-func Check(f Form, stage string, c Context) procedure.Check {
+func Check(f Form, stage string, c Context) (result procedure.Check) {
 	k := checker{Context: c, form: f, derived: map[string]any{}}
-	switch stage {
-	case "":
-		k.application()
-	case Revision.Name:
-		k.application()
-		k.clearLaterStages()
-	case Signing.Name:
-		k.signing()
-	case Acceptance.Name:
-		k.acceptance()
-	case Payment.Name:
-		k.payment()
+	at := stageChecks[stage]
+	if at.check != nil {
+		at.check(&k)
 	}
-	return procedure.Check{Findings: k.Findings, Derived: k.derived}
+	if at.propose != nil {
+		result.Proposed = at.propose(&k)
+	}
+	result.Findings, result.Derived = k.Findings, k.derived
+	return result
+}
+
+// applicationProposals are today as the day of the purchase, and the item and the budget line of the street's last purchase of the same thing.
+func (k *checker) applicationProposals() map[string]any {
+	f := k.form
+	proposed := map[string]any{"from": k.Today}
+	for _, c := range k.Others {
+		if f.Title != "" && identity.SameItem(c.Title, f.Title) {
+			proposed["item"] = c.Item
+		}
+		if f.Item != "" && identity.SameItem(c.Item, f.Item) && c.From.Year == cmp.Or(f.From, k.Today).Year {
+			proposed["budget_line"] = c.BudgetLine
+		}
+	}
+	return proposed
 }
 
 func (k *checker) application() {
@@ -105,8 +127,9 @@ func (k *checker) withWarnings(summary string) string {
 	return strings.Join(lines, "\n")
 }
 
-// clearLaterStages removes what was entered on an approval that the revision replaces.
-func (k *checker) clearLaterStages() {
+// revision checks the application again, and removes what was entered on the approval that it replaces.
+func (k *checker) revision() {
+	k.application()
 	k.derived["signed_on"], k.derived["accepted_on"], k.derived["final"], k.derived["why_over"], k.derived["why_unmet"] = nil, nil, nil, nil, nil
 	if k.Stored.Variance != "" {
 		k.derived["variance"] = "申请已经修改，原来的验收不再算数。"

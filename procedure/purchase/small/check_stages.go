@@ -22,6 +22,8 @@ func (k *checker) past(field, name string, day calendar.Date) bool {
 	return false
 }
 
+func (k *checker) signingProposals() map[string]any { return map[string]any{"signed_on": k.Today} }
+
 func (k *checker) signing() {
 	f := k.form
 	k.days()
@@ -40,6 +42,10 @@ func (k *checker) signing() {
 	if err == nil && (moved.overLimit || moved.tier.No > approved.tier.No) {
 		k.Block(rules.CodePurchaseSplit, "from", "改到 %d 年开始，%s，超出了批准的一档。请选择「%s」", f.From.Year, moved, revise.Label)
 	}
+}
+
+func (k *checker) acceptanceProposals() map[string]any {
+	return map[string]any{"accepted_on": k.Today, "final": k.form.Amount}
 }
 
 func (k *checker) acceptance() {
@@ -118,6 +124,8 @@ func (k *checker) unmet(t Tier) {
 			departure, shortestReason, revise.Label)
 	}
 }
+
+func (k *checker) paymentProposals() map[string]any { return map[string]any{"paid_on": k.Today} }
 
 func (k *checker) payment() {
 	f := k.form

@@ -2,66 +2,24 @@ package small
 
 import (
 	"context"
-	"encoding/json"
 	"strings"
 	"time"
 	"unicode/utf8"
 
-	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
-// record is a stored case.
-type record struct {
-	unit         string
-	form         Form
-	signableFrom calendar.Date // when the signing was first asked for after the last approval
-	signed       bool
-}
-
-func (i intake) record(ctx context.Context, number string) (r record, err error) {
-	filed, err := i.Filed(ctx, number)
-	if err != nil {
-		return r, err
-	}
-	if filed == nil {
-		return r, procedure.Errorf(procedure.NotFound, "case.not_found", "没有这个办件。")
-	}
-	r.unit = filed.Unit
-	if r.form, err = Parse(filed.Form); err != nil {
-		return r, err
-	}
-	events, err := i.Events(ctx, number, 0, 0)
-	for _, e := range events {
-		if e.Type != procedure.StageEntered {
-			continue
-		}
-		var entered procedure.Entered
-		if err := json.Unmarshal(e.Data, &entered); err != nil {
-			return r, err
-		}
-		r.signed = entered.Stage == Performance.Name
-		switch {
-		case entered.Stage == Revision.Name:
-			r.signableFrom = calendar.Date{}
-		case entered.Stage == Signing.Name && r.signableFrom.IsZero():
-			r.signableFrom = calendar.DateOf(e.At)
-		}
-	}
-	return r, err
-}
-
 // SignedContract is part of purchasing.Hooks.
 func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.SignedContract, error) {
-	r, err := i.record(ctx, number)
-	if err != nil || !r.signed {
+	r, err := purchasing.RequireRecord[Form](ctx, i, number, Fold)
+	if err != nil || !r.State.Signed {
 		return nil, err
 	}
-	f := r.form
+	f := r.Form
 	if len(f.Communities) == 0 {
-		if f.Communities, err = i.CommunitiesOf(ctx, r.unit); err != nil {
+		if f.Communities, err = i.CommunitiesOf(ctx, r.Filed.Unit); err != nil {
 			return nil, err
 		}
 	}

@@ -40,11 +40,11 @@ func (i intake) context(ctx context.Context, f Form, who procedure.Filer, now ti
 	if c.Earlier, err = purchase.Earlier(ctx, i.Reads, who); err != nil || who.Case == "" {
 		return c, err
 	}
-	r, err := i.record(ctx, who.Case)
+	r, err := purchasing.RequireRecord[Form](ctx, i, who.Case, Fold)
 	if err != nil {
 		return c, err
 	}
-	c.Stored, c.SignableFrom = r.form, r.signableFrom
+	c.Stored, c.SignableFrom = r.Form, r.State.SignableFrom
 	if who.Stage == Payment.Name && identity.FoldReference(f.Voucher) != "" {
 		c.VoucherIn, err = i.voucherIn(ctx, who, f)
 	}
@@ -62,32 +62,10 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		return procedure.Check{}, err
 	}
 	check := Check(form, who.Stage, c)
-	switch who.Stage {
-	case Signing.Name:
-		check.Proposed = map[string]any{"signed_on": c.Today}
-	case Acceptance.Name:
-		check.Proposed = map[string]any{"accepted_on": c.Today, "final": form.Amount}
-	case Payment.Name:
-		check.Proposed = map[string]any{"paid_on": c.Today}
-	case "":
-		check.Proposed = proposals(form, c)
+	if who.Stage == "" {
 		check.Plan, err = i.timetable(ctx, form, c, who, now)
 	}
 	return check, err
-}
-
-// proposals are today as the day of the purchase, and the item and the budget line of the street's last purchase of the same thing.
-func proposals(f Form, known Context) map[string]any {
-	proposed := map[string]any{"from": known.Today}
-	for _, c := range known.Others {
-		if f.Title != "" && identity.SameItem(c.Title, f.Title) {
-			proposed["item"] = c.Item
-		}
-		if f.Item != "" && identity.SameItem(c.Item, f.Item) && c.From.Year == cmp.Or(f.From, known.Today).Year {
-			proposed["budget_line"] = c.BudgetLine
-		}
-	}
-	return proposed
 }
 
 // timetable lays out the steps before the purchase, if everybody uses their full period.

@@ -4,19 +4,19 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"slices"
 	"strings"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
 // The codes of the notices: of an approved purchase, and of an approved overrun.
 const (
-	PaperChoice  = "choice"
+	PaperChoice  = purchasing.SmallDisplay
 	PaperOverrun = "overrun"
 )
 
@@ -43,6 +43,10 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Eve
 	if err != nil {
 		return procedure.Content{}, err
 	}
+	s, err := Fold(before)
+	if err != nil {
+		return procedure.Content{}, err
+	}
 	var body blocks.Body
 	row := func(head, text string) { body = blocks.Join(body, blocks.Pair(head, text)) }
 	if len(before) > 0 {
@@ -58,7 +62,7 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Eve
 		row("金额", rules.Yuan(f.Amount)+" 元")
 	}
 	if n.What == purchase.PaperVoid {
-		row("终止的理由", endReason(before))
+		row("终止的理由", endReason(s))
 		return procedure.Content{Body: body}, nil
 	}
 	row("报价的供应商", fmt.Sprintf("%d 家", len(f.Quotes)+1))
@@ -78,20 +82,16 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Eve
 }
 
 // endReason says why a purchase has ended early. An approver's opinion is not public.
-func endReason(events []procedure.Event) string {
-	for _, e := range slices.Backward(events) {
-		var closed procedure.Closed
-		var a procedure.Answered
-		switch {
-		case e.Type == procedure.CaseClosed && e.Command != "" && json.Unmarshal(e.Data, &closed) == nil:
-			return purchase.AbortReason("采购", closed.Outcome, e.Note)
-		case e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &a) != nil:
-		case a.Answer == procedure.Abandon:
-			return procedure.FullStop(cmp.Or(strings.TrimSpace(e.Note), "不再购买"))
-		case a.Answer == procedure.Object:
+func endReason(s State) string {
+	if s.Closing != nil && s.Closing.Command != "" {
+		return purchase.AbortReason("采购", *s.Closing)
+	}
+	if len(s.Answers) > 0 {
+		switch last := s.Answers[len(s.Answers)-1]; last.Answer {
+		case procedure.Abandon:
+			return procedure.FullStop(cmp.Or(strings.TrimSpace(last.Note), "不再购买"))
+		case procedure.Object:
 			return "重新报批没有获得批准。"
-		default:
-			return "不再购买。"
 		}
 	}
 	return "不再购买。"

@@ -90,8 +90,8 @@ func (s *Service) checkVoid(ctx context.Context, b *contracts.Book, hooks purcha
 			return procedure.Errorf(procedure.Conflict, contracts.CodeVoid, "办件 %s 已经记下第 %d 笔验收：请先冲销它，在办件里更正，再作废。", b.Case, e.Seq)
 		}
 	}
-	events, err := s.Reader.Events(ctx, b.Case, 0, 0)
-	if err == nil && len(purchasing.Unrecorded(b.ForCase(), events)) > 0 {
+	h, err := purchasing.ReadState(ctx, s.Reader, b.Case, purchasing.FoldHistory)
+	if err == nil && len(purchasing.Unrecorded(b.ForCase(), h)) > 0 {
 		return procedure.Errorf(procedure.Conflict, contracts.CodeVoid, "请先在办件 %s 里办理「更正验收和支付」，再作废。", b.Case)
 	}
 	return err
@@ -110,8 +110,8 @@ func (s *Service) viewCase(ctx context.Context, b *contracts.Book, v *ContractVi
 	if !kase.State.Open() || kase.Number == "" || !slices.ContainsFunc(b.Entries, func(e contracts.Entry) bool { return e.Corrects }) {
 		return nil
 	}
-	events, err := s.Reader.Events(ctx, b.Case, 0, 0)
-	v.Unrecorded = len(purchasing.Unrecorded(b.ForCase(), events)) > 0
+	h, err := purchasing.ReadState(ctx, s.Reader, b.Case, purchasing.FoldHistory)
+	v.Unrecorded = len(purchasing.Unrecorded(b.ForCase(), h)) > 0
 	return err
 }
 

@@ -5,7 +5,6 @@ import (
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/hex"
-	"encoding/json"
 	"fmt"
 	"io"
 	"net/http"
@@ -89,19 +88,17 @@ func (s *Service) enclosed(ctx context.Context, l bidding.Letter) ([]record.Atta
 
 // addAnswer adds the answer that closed the case of a letter, with its files. The advice of added signers is not part of it.
 func (s *Service) addAnswer(ctx context.Context, desk record.Desk, v *ownLetter) error {
-	events, err := s.everyEvent(ctx, desk.Case.Number)
+	h, err := purchasing.ReadState(ctx, s.Reader, desk.Case.Number, purchasing.FoldHistory)
 	if err != nil {
 		return err
 	}
-	for _, e := range slices.Backward(events) {
-		var p procedure.Answered
-		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &p) != nil ||
-			!slices.Contains([]string{purchasing.LetterReply, purchasing.LetterRuling, purchasing.LetterDismissal}, p.Stage) {
+	for _, a := range slices.Backward(h.Answers) {
+		if !slices.Contains([]string{purchasing.LetterReply, purchasing.LetterRuling, purchasing.LetterDismissal}, a.Stage) {
 			continue
 		}
-		if slices.ContainsFunc(desk.Tasks, func(t record.Task) bool { return t.ID == p.Task && t.Added == "" && t.Answer == p.Answer }) {
-			v.Answer, v.Answered = e.Note, preciseTime(e.At)
-			v.AnswerFiles, err = s.attachments(ctx, e.Files)
+		if slices.ContainsFunc(desk.Tasks, func(t record.Task) bool { return t.ID == a.Task && t.Added == "" && t.Answer == a.Answer }) {
+			v.Answer, v.Answered = a.Note, preciseTime(a.At)
+			v.AnswerFiles, err = s.attachments(ctx, a.Files)
 			return err
 		}
 	}

@@ -2,10 +2,8 @@ package project
 
 import (
 	"context"
-	"encoding/json"
 	"slices"
 	"strings"
-	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -38,23 +36,6 @@ func (f Form) paidIn(m purchasing.BookedMilestone) string {
 	return Rest.Name
 }
 
-// accepted is when the project was accepted last; zero: never.
-func accepted(events []procedure.Event) (at time.Time, err error) {
-	for _, e := range events {
-		if e.Type != procedure.StageLeft {
-			continue
-		}
-		var left procedure.Left
-		if err := json.Unmarshal(e.Data, &left); err != nil {
-			return at, err
-		}
-		if left.Stage == Acceptance.Name {
-			at = e.At
-		}
-	}
-	return at, nil
-}
-
 // Settles is part of purchasing.Hooks.
 func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.Settlement, error) {
 	if !slices.Contains([]string{First.Name, Second.Name, Acceptance.Name, Settlement.Name, Rest.Name, Refund.Name, Correction.Name, Closing.Name}, stage) {
@@ -67,14 +48,11 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	if book == nil {
 		return lacks("project.unregistered", "资助协议还没有登记。拨款、验收和结算登记在合同里，这里直接读取。")
 	}
-	filed, err := i.Filed(ctx, number)
-	if err != nil || filed == nil {
+	r, err := i.read(ctx, number)
+	if err != nil || r == nil {
 		return nil, err
 	}
-	f, err := Parse(filed.Form)
-	if err != nil {
-		return nil, err
-	}
+	f := r.Form
 	if slices.Contains([]string{First.Name, Second.Name, Acceptance.Name}, stage) && slices.ContainsFunc(f.booked(book, stage), func(m purchasing.BookedMilestone) bool {
 		return m.Stopped || m.Advance && book.Spent != nil && len(m.Payments) == 0
 	}) {
@@ -89,17 +67,9 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	case Correction.Name:
 		return i.settlesCorrection(ctx, number, f, book)
 	case Acceptance.Name:
-		events, err := i.Events(ctx, number, 0, 0)
-		if err != nil {
-			return nil, err
-		}
-		before, err := accepted(events)
-		if err != nil {
-			return nil, err
-		}
 		for _, m := range f.booked(book, stage) {
 			bad := slices.ContainsFunc(m.Items, func(item purchasing.AcceptedItem) bool { return !item.Passed })
-			if m.Unjudged || bad && !m.Judged.After(before) {
+			if m.Unjudged || bad && !m.Judged.After(r.State.Accepted) {
 				return lacks("project.unjudged", "请先在合同里逐项验收“%s”，结论自动带到这里。", m.Name)
 			}
 		}
@@ -124,15 +94,9 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 
 // CheckSettlement is part of purchasing.Hooks: a project is settled after its last day, or once its case has asked for that.
 func (i intake) CheckSettlement(ctx context.Context, number string, today calendar.Date) error {
-	r, err := purchase.ReadRecord[Form](ctx, i, number)
-	if err != nil || r == nil || !r.Filed.State.Open() || today.After(r.Form.Until) {
+	r, err := i.read(ctx, number)
+	if err != nil || r == nil || !r.Filed.State.Open() || today.After(r.Form.Until) || r.State.Settling {
 		return err
-	}
-	for _, e := range r.Events {
-		var task procedure.Opened
-		if e.Type == procedure.TaskOpened && json.Unmarshal(e.Data, &task) == nil && task.Stage == Settlement.Name {
-			return nil
-		}
 	}
 	return procedure.Errorf(procedure.Conflict, "project.running", "项目到%s才期满，还不能结算。提前结束的，先在办件 %s 里办理「%s」。", r.Form.Until.Long(), number, Termination.Title)
 }

@@ -3,12 +3,9 @@ package project
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/identity"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/grant"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
@@ -28,30 +25,26 @@ func (f Form) parts(firstDue calendar.Date) (all []purchasing.ContractPart) {
 
 // SignedContract is part of purchasing.Hooks: the agreement on the grant.
 func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.SignedContract, error) {
-	r, err := purchase.ReadRecord[Form](ctx, i, number)
+	r, err := i.read(ctx, number)
 	if err != nil || r == nil {
 		return nil, err
 	}
-	f, events, h := r.Form, r.Events, r.History
-	day, signed := h.Days[Agreement.Name]
-	if !signed {
+	f, s := r.Form, r.State
+	if s.Signing == nil {
 		return nil, nil
 	}
 	call, err := grant.Read(ctx, i, f.Call)
 	if err != nil || call == nil {
 		return nil, err
 	}
-	due, err := firstDue(events)
-	if err != nil {
-		return nil, err
-	}
-	if due = cmp.Or(due, f.From); due.After(f.Until) {
+	due := cmp.Or(s.FirstDue, f.From)
+	if due.After(f.Until) {
 		due = f.Until
 	}
 	p, _ := call.At(f.Place)
 	c := &purchasing.SignedContract{Title: title(p), Item: rules.Grant.Label(), Communities: f.Communities, Channel: rules.Grant, Provider: p.Name,
-		Others: map[string]string{}, Budget: f.Fen, BudgetLine: call.Source, Earliest: cmp.Or(f.SignedOn, calendar.DateOf(events[0].At)), Signed: cmp.Or(f.SignedOn, day),
-		Term: rules.Term{From: f.From.String(), Until: f.Until.String()}, Parts: f.parts(due)}
+		Others: map[string]string{}, Budget: f.Fen, BudgetLine: call.Source, Earliest: cmp.Or(f.SignedOn, s.Opened),
+		Signed: cmp.Or(f.SignedOn, calendar.DateOf(s.Signing.At)), Term: rules.Term{From: f.From.String(), Until: f.Until.String()}, Parts: f.parts(due)}
 	c.ProviderCode, _ = identity.CreditCode(p.Code)
 	for _, other := range call.Proposals {
 		if other.Code != "" && other.Code != p.Code {
@@ -59,21 +52,4 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 		}
 	}
 	return c, nil
-}
-
-// firstDue is the last day for the first instalment; zero: there is none.
-func firstDue(events []procedure.Event) (calendar.Date, error) {
-	for _, e := range events {
-		if e.Type != procedure.TaskOpened {
-			continue
-		}
-		var task procedure.Opened
-		if err := json.Unmarshal(e.Data, &task); err != nil {
-			return calendar.Date{}, err
-		}
-		if task.Stage == First.Name && task.Day != "" {
-			return calendar.ParseDate(task.Day)
-		}
-	}
-	return calendar.Date{}, nil
 }

@@ -2,7 +2,6 @@ package project
 
 import (
 	"context"
-	"encoding/json"
 	"slices"
 
 	"gongzhi/procedure"
@@ -16,25 +15,21 @@ var Correction = purchase.CorrectionOf("实施", []string{"checked", "heard", "s
 
 // TakenOver is part of purchasing.Hooks. The case takes over no acceptance but the last instalment's.
 func (i intake) TakenOver(ctx context.Context, number string, m purchasing.BookedMilestone) (t purchasing.Taken, err error) {
-	r, err := purchase.ReadRecord[Form](ctx, i, number)
+	r, err := i.read(ctx, number)
 	if err != nil || r == nil {
 		return t, err
 	}
-	paidIn := r.Form.paidIn(m)
-	settling := slices.ContainsFunc(r.Events, func(e procedure.Event) bool {
-		var entered procedure.Entered
-		return e.Type == procedure.StageEntered && json.Unmarshal(e.Data, &entered) == nil && entered.Stage == Settlement.Name
-	})
-	t.Assessed = paidIn == Rest.Name && purchase.Passed(r.Events, Acceptance.Name)
-	t.Accepted, t.Paid = t.Assessed && settling, purchase.Passed(r.Events, paidIn)
-	t.Closing, t.Returned = purchase.Passed(r.Events, Settlement.Name), purchase.Passed(r.Events, Refund.Name)
+	paidIn, s := r.Form.paidIn(m), r.State
+	t.Assessed = paidIn == Rest.Name && s.HasPassed(Acceptance.Name)
+	t.Accepted, t.Paid = t.Assessed && s.HasEntered(Settlement.Name), s.HasPassed(paidIn)
+	t.Closing, t.Returned = s.HasPassed(Settlement.Name), s.HasPassed(Refund.Name)
 	return t, nil
 }
 
 // checkCorrection sets the fields of the acceptance to what the book has now, if the case has come to it.
 func (i intake) checkCorrection(ctx context.Context, number string, c Context) (procedure.Check, error) {
-	events, err := i.Events(ctx, number, 0, 0)
-	if !purchase.Passed(events, Acceptance.Name) || len(c.Accepted) == 0 {
+	s, err := purchasing.ReadState(ctx, i, number, Fold)
+	if !s.HasPassed(Acceptance.Name) || len(c.Accepted) == 0 {
 		return procedure.Check{Derived: map[string]any{"checked": nil, "heard": nil, "satisfied": nil}}, err
 	}
 	fields := map[string]any{"checked": c.Accepted, "heard": c.Heard, "satisfied": c.Satisfied}

@@ -12,9 +12,9 @@ func (intake) Disclose(filed []byte, events []procedure.Event) (d purchasing.Dis
 	if err != nil {
 		return d, err
 	}
-	postings, _, err := purchasing.Postings(filed, events, "")
+	s, err := Fold(events)
 	d.Parent = f.Call
-	for _, p := range postings {
+	for _, p := range purchasing.Postings(filed, s.History) {
 		n, award := p.Notice(f.Call), grant.AwardID(f.Call, f.Place)
 		switch {
 		case p.What == PaperResult:

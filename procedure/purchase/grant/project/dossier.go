@@ -5,8 +5,6 @@ import (
 	"context"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/grant"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
@@ -14,37 +12,29 @@ import (
 
 // Dossier is part of purchasing.Hooks: a project has its agreement.
 func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Unsent) (d purchasing.Dossier, err error) {
-	r, err := purchase.ReadRecord[Form](ctx, i, number)
+	r, err := i.read(ctx, number)
 	if err != nil || r == nil {
 		return d, err
 	}
-	t, err := purchase.TimelineOf(r.Filed, r.Events)
-	if err != nil {
-		return d, err
-	}
-	d.Channel, d.Figures = rules.Grant, r.History.Pinned.Figures
+	s := r.State
+	d.Channel, d.Figures = rules.Grant, s.Pinned.Figures
 	var c purchasing.Contract
-	var form []byte
-	for n, e := range r.Events {
-		switch left := t.Left(n); {
-		case left.Stage == Agreement.Name && left.Answer == procedure.Submit && !t.Uploaded(Agreement.Name, n):
-			c.Act, form = purchasing.Act{At: e.At, Stage: Agreement.Name}, t.Forms[n]
-		case left.Stage == Termination.Name && left.Answer == procedure.Submit, left.Stage == Midterm.Name && left.Answer == procedure.Revoke:
-			c.TerminatedOn = calendar.DateOf(e.At)
-		}
-	}
-	if t.Awaits(Agreement.Name) {
-		c.Act = t.Draft(Agreement.Name)
-		if form, err = t.DraftForm(Procedure(), Agreement, unsent); err != nil {
-			return d, err
-		}
-	}
-	if form == nil {
+	var f Form
+	switch {
+	case s.Awaits(Agreement.Name):
+		c.Act = purchasing.DraftAct(s.History, Agreement.Name)
+		f, err = r.DraftForm(Procedure(), Agreement, unsent)
+	case s.Signing != nil && !purchasing.Uploaded(s.History, Agreement.Name, *s.Signing):
+		c.Act = purchasing.Act{At: s.Signing.At, Stage: Agreement.Name}
+		f, err = r.FormAt(*s.Signing)
+	default:
 		return d, nil
 	}
-	f, err := Parse(form)
 	if err != nil {
 		return d, err
+	}
+	if s.Stopped != nil {
+		c.TerminatedOn = calendar.DateOf(s.Stopped.At)
 	}
 	call, err := grant.Read(ctx, i, f.Call)
 	if err != nil || call == nil {

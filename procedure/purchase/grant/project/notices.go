@@ -24,19 +24,13 @@ func (intake) WriteNotice(_ procedure.Posted, raw []byte, before []procedure.Eve
 	if err != nil {
 		return procedure.Content{}, err
 	}
+	s, err := Fold(before)
+	if err != nil {
+		return procedure.Content{}, err
+	}
 	ended := ""
-	refunded := false
-	for _, e := range before {
-		var left procedure.Left
-		switch {
-		case e.Type != procedure.StageLeft || json.Unmarshal(e.Data, &left) != nil:
-		case left.Stage == Termination.Name && left.Answer == procedure.Submit:
-			ended = "项目提前终止"
-		case left.Stage == Midterm.Name && left.Answer == procedure.Revoke:
-			ended = "项目没有通过中期评估，提前终止"
-		case left.Stage == Refund.Name && left.Answer == procedure.Received:
-			refunded = true
-		}
+	if s.Stopped != nil {
+		ended = map[string]string{Termination.Name: "项目提前终止", Midterm.Name: "项目没有通过中期评估，提前终止"}[s.Stopped.Stage]
 	}
 	var lines []string
 	if f.Heard > 0 {
@@ -45,7 +39,7 @@ func (intake) WriteNotice(_ procedure.Posted, raw []byte, before []procedure.Eve
 	if f.Spent != nil {
 		lines = append(lines, fmt.Sprintf("资助 %s 元，认定支出 %s 元", rules.Yuan(f.Fen), rules.Yuan(*f.Spent)))
 	}
-	if refunded {
+	if s.Refunded {
 		lines = append(lines, "已拨付而没有用完的资助款已经退回")
 	}
 	return procedure.Content{Body: blocks.Join(blocks.Text(ended), purchase.VerdictRows(f.Checked), blocks.Text(lines...))}, nil

@@ -1,0 +1,13 @@
+package resultcheck
+
+import (
+	"strings"
+
+	"gongzhi/rules"
+)
+
+// formerlyNames reports whether the text of a result names an offer. Earlier releases recorded no facts, and had two layouts.
+func formerlyNames(notice entry, o bid) bool {
+	named := strings.Contains(notice.Note, "供应商名称："+o.Name+"\n") || strings.Contains(notice.Note, "供应商："+o.Name)
+	return named && strings.Contains(notice.Note, "："+rules.Yuan(o.Price)+" 元")
+}

@@ -1,0 +1,99 @@
+package purchase
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/identity"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// Earlier releases recorded no facts with a notice. This file reads them from its text, in the wording of those releases.
+
+var (
+	formerPrice     = regexp.MustCompile("\n(?:成交|中标)金额：")
+	formerCorrected = regexp.MustCompile(`\n更正内容：(“(.*?)”(?:的验收结果以本公告为准|原来的验收结果撤销).*)`)
+)
+
+// formerFacts returns the facts of a notice that has none recorded. Of a winner it knows only the name that was printed.
+func formerFacts(n procedure.PostedNotice) *NoticeFacts {
+	var facts NoticeFacts
+	switch kind, _, _ := strings.Cut(n.What, "-"); kind {
+	case PaperStart, PaperChange:
+		facts.Scoring = strings.Contains(n.Note, "【评审办法】")
+	case PaperResult:
+		facts.Winner = &NamedWinner{Supplier: fieldOf(n.Note, "供应商名称")}
+		facts.Files = strings.Contains(n.Note, "\n《中小企业声明函》：")
+	case PaperContract:
+		facts.Files = strings.Contains(n.Note, "\n附件：合同文本")
+	case PaperVoid:
+		facts.Refund = strings.Contains(n.Note, "应当退还的保证金")
+	case PaperAccepted:
+		_, _ = fmt.Sscanf(fieldOf(n.Note, "本次验收"), "第 %d 期", &facts.Part) // a contract with one part names none
+		facts.Verdicts = publishedVerdicts(n.Note)
+	case PaperCorrected:
+		for _, m := range formerCorrected.FindAllStringSubmatch(n.Note, -1) {
+			facts.Corrected = append(facts.Corrected, CorrectedResult{Milestone: m[2], Result: m[1]})
+		}
+	case PaperContractChange:
+		facts.Changes = n.Note
+	}
+	return &facts
+}
+
+// formerWinner returns the offer that the text of a result names, or else the one at its place in the ranking.
+func (f Form) formerWinner(rule rules.PurchaseRule, a Announcement) (Offer, bool) {
+	if i := slices.IndexFunc(f.Offers, func(o Offer) bool { return f.announces(a.Note, o) }); i >= 0 {
+		return f.Offers[i], true
+	}
+	return f.candidate(rule, a.Place)
+}
+
+// announces reports whether the recorded body of a result notice names an offer as the winner.
+func (f Form) announces(body string, o Offer) bool {
+	if strings.HasPrefix(body, "供应商：") { // the one-line layout of the first release
+		return strings.HasPrefix(body, fmt.Sprintf("供应商：%s；成交价：%s 元", f.label(o), rules.Yuan(o.Price)))
+	}
+	at := formerPrice.FindStringIndex(body)
+	if at == nil {
+		return false
+	}
+	head, rest := body[:at[0]], body[at[1]:]
+	value := func(name string) string {
+		_, after, _ := strings.Cut(head, "\n"+name+"：")
+		line, _, _ := strings.Cut(after, "\n")
+		return line
+	}
+	named := identity.Firm{Name: value("供应商名称"), Code: value("统一社会信用代码")}
+	if named.Name == f.supplierName(o) { // a consortium is matched by its lead firm
+		named.Name = f.firmOf(o).Name
+	}
+	return strings.HasPrefix(rest, rules.Yuan(o.Price)+" 元") && f.firmOf(o).Same(named)
+}
+
+// fieldOf returns the value of the last line of a body that begins with a name and a colon.
+func fieldOf(body, name string) string {
+	at := strings.LastIndex(body, "\n"+name+"：")
+	if at < 0 {
+		return ""
+	}
+	line, _, _ := strings.Cut(body[at+1:], "\n")
+	return strings.TrimPrefix(line, name+"：")
+}
+
+// publishedVerdicts returns the verdicts in the body of a notice of acceptance, in one line. The first release wrote nothing else there.
+func publishedVerdicts(body string) string {
+	if _, rest, found := strings.Cut(body, "、验收意见\n"); found {
+		body = rest
+		if end := strings.LastIndex(rest, "、其他补充事宜"); end >= 0 {
+			body = rest[:max(strings.LastIndex(rest[:end], "\n"), 0)]
+		}
+	}
+	if body == "" {
+		return ""
+	}
+	return procedure.FullStop(strings.ReplaceAll(body, "\n", "；"))
+}

@@ -1,0 +1,64 @@
+package project
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+)
+
+// State is what the events of a project say.
+type State struct {
+	procedure.History
+	Opened  calendar.Date
+	Signing *procedure.Moment // of the agreement; nil: it is not signed
+	// FirstDue is the last day for the first instalment; zero: there is none.
+	FirstDue calendar.Date
+	Accepted time.Time // when the project was accepted last; zero: never
+	// Stopped is the answer that has ended the project early, at Termination or Midterm; nil: none has.
+	Stopped *procedure.StageExit
+	// Settling tells that the settlement has been asked for.
+	Settling bool
+	Refunded bool // the surplus has come back
+}
+
+// Fold computes the state of a project from its events.
+func Fold(events []procedure.Event) (s State, err error) {
+	err = s.History.Fold(events, s.apply)
+	return s, err
+}
+
+func (s *State) apply(m procedure.Moment, payload any) (err error) {
+	s.Opened = cmp.Or(s.Opened, calendar.DateOf(m.At))
+	switch p := payload.(type) {
+	case procedure.Entered:
+		if p.Stage == Agreement.Name {
+			s.Signing = nil
+		}
+	case procedure.Opened:
+		s.Settling = s.Settling || p.Stage == Settlement.Name
+		if p.Stage == First.Name && p.Day != "" && s.FirstDue.IsZero() {
+			s.FirstDue, err = calendar.ParseDate(p.Day)
+		}
+	case procedure.Left:
+		switch {
+		case p.Stage == Agreement.Name && p.Answer == procedure.Submit:
+			s.Signing = &m
+		case p.Stage == Acceptance.Name:
+			s.Accepted = m.At
+		case p.Stage == Termination.Name && p.Answer == procedure.Submit, p.Stage == Midterm.Name && p.Answer == procedure.Revoke:
+			s.Stopped = &procedure.StageExit{Moment: m, Left: p}
+		case p.Stage == Refund.Name && p.Answer == procedure.Received:
+			s.Refunded = true
+		}
+	}
+	return err
+}
+
+// read reads a project. It returns nil if there is no such case.
+func (i intake) read(ctx context.Context, number string) (*purchasing.Record[Form, State], error) {
+	return purchasing.ReadRecord[Form](ctx, i, number, Fold)
+}

@@ -1,0 +1,49 @@
+package grant
+
+import (
+	"encoding/json"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/purchasing"
+)
+
+// State is what the events of a call say.
+type State struct {
+	procedure.History
+	// Tenders are the invitations to submit proposals: one more with each extension.
+	Tenders []purchasing.TenderRound
+	Reviews []procedure.Moment // a review is repeated when an objection is upheld
+	// ListVoided tells that an objection to a displayed list was upheld.
+	ListVoided bool
+	// Calls counts the notices that have called for proposals.
+	Calls int
+	// Listed is the form with which a list, or the end without one, was published last; nil: neither was.
+	Listed json.RawMessage
+}
+
+// Fold computes the state of a call from its events.
+func Fold(events []procedure.Event) (s State, err error) {
+	err = s.History.Fold(events, s.apply)
+	return s, err
+}
+
+func (s *State) apply(m procedure.Moment, payload any) error {
+	steps := purchasing.TenderSteps{Invites: Notice.Name, Changes: Change.Name, Opens: Screening.Name}
+	s.Tenders = steps.Apply(s.Tenders, m, payload)
+	switch p := payload.(type) {
+	case procedure.Left:
+		if p.Stage == Review.Name && p.Answer == procedure.Submit {
+			s.Reviews = append(s.Reviews, m)
+		}
+		s.ListVoided = s.ListVoided || p.Stage == Objections.Name && p.Answer == purchase.Hold
+	case procedure.Posted:
+		switch {
+		case p.What == PaperCall && m.Actor.User == "": // an operator may post it again
+			s.Calls++
+		case p.What == PaperList || p.What == PaperResult || p.What == PaperNobody:
+			s.Listed = m.Form
+		}
+	}
+	return nil
+}

@@ -1,0 +1,18 @@
+package purchasing
+
+import (
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// Uploaded reports whether the last task of a stage before an event demanded a file. Earlier releases made no documents, so that file is
+// the stage's document.
+func Uploaded(h procedure.History, stage string, at procedure.Moment) bool {
+	for _, task := range slices.Backward(h.Tasks) {
+		if task.Index <= at.Index && task.Stage == stage && task.Added == "" {
+			return len(task.Options) > 0 && task.Options[0].Attachment
+		}
+	}
+	return false
+}

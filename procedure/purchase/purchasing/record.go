@@ -1,0 +1,101 @@
+package purchasing
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// Record is a stored case whose form is an F and whose state is an S.
+type Record[F, S any] struct {
+	Filed procedure.Filed
+	// Form is the form in force. In an activity that is the form as of its command (procedure.AsOf), which the events may not show yet.
+	Form  F
+	State S
+}
+
+// ReadRecord reads a case and folds its events. It returns nil if there is no such case.
+func ReadRecord[F, S any](ctx context.Context, cases procedure.Cases, number string, fold func([]procedure.Event) (S, error)) (*Record[F, S], error) {
+	filed, err := cases.Filed(ctx, number)
+	if err != nil || filed == nil {
+		return nil, err
+	}
+	r := &Record[F, S]{Filed: *filed}
+	if r.Form, err = procedure.Decode[F](filed.Form); err != nil {
+		return nil, err
+	}
+	if r.State, err = ReadState(ctx, cases, number, fold); err != nil {
+		return nil, err
+	}
+	return r, nil
+}
+
+// RequireRecord is ReadRecord for a case that must exist.
+func RequireRecord[F, S any](ctx context.Context, cases procedure.Cases, number string, fold func([]procedure.Event) (S, error)) (*Record[F, S], error) {
+	r, err := ReadRecord[F](ctx, cases, number, fold)
+	if r == nil && err == nil {
+		return nil, procedure.Errorf(procedure.NotFound, "case.not_found", "没有这个办件。")
+	}
+	return r, err
+}
+
+// EventReader reads the events of a case.
+type EventReader interface {
+	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
+}
+
+// ReadState folds all events of a case.
+func ReadState[S any](ctx context.Context, r EventReader, number string, fold func([]procedure.Event) (S, error)) (state S, err error) {
+	events, err := r.Events(ctx, number, 0, 0)
+	if err != nil {
+		return state, err
+	}
+	return fold(events)
+}
+
+// FoldHistory folds only what all procedures share. It serves readers that do not know the kind of a case.
+func FoldHistory(events []procedure.Event) (h procedure.History, err error) {
+	err = h.Fold(events, nil)
+	return h, err
+}
+
+// FormAt returns the form that was in force at an event, or the present one if no answer had changed it by then.
+func (r *Record[F, S]) FormAt(m procedure.Moment) (F, error) {
+	if m.Form == nil {
+		return r.Form, nil
+	}
+	return procedure.Decode[F](m.Form)
+}
+
+// DraftForm returns the current form without the answers of an earlier round to a stage, and with what is entered there now.
+func (r *Record[F, S]) DraftForm(p procedure.Procedure, stage procedure.Stage, unsent Unsent) (draft F, err error) {
+	var form, entered map[string]json.RawMessage
+	if err := json.Unmarshal(r.Filed.Form, &form); err != nil {
+		return draft, err
+	}
+	if unsent.Stage == stage.Name && len(unsent.Form) > 0 && json.Unmarshal(unsent.Form, &entered) != nil {
+		return draft, procedure.Errorf(procedure.Invalid, "form.invalid", "填写的内容无法读取，请刷新页面后重试。")
+	}
+	for _, field := range stage.Asks {
+		if stage.Anew && (entered != nil || !slices.Contains(p.Early, field)) {
+			delete(form, field)
+		}
+	}
+	for _, field := range p.Writable(stage.Name) {
+		if value := entered[field]; value != nil {
+			form[field] = value
+		}
+	}
+	raw, err := json.Marshal(form)
+	if err != nil {
+		return draft, err
+	}
+	return procedure.Decode[F](raw)
+}
+
+// DraftAct returns the act of a stage that is still to be answered.
+func DraftAct(h procedure.History, stage string) Act {
+	return Act{At: h.Last.At, Draft: true, Stage: stage}
+}

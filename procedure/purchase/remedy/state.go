@@ -1,0 +1,36 @@
+package remedy
+
+import (
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// State is what the events of a 询问, a 质疑 or a 投诉 say.
+type State struct {
+	procedure.History
+	// Ruling is the answer that has decided a 质疑; nil: there is none. Reasons are those of whoever gave it.
+	Ruling  *procedure.StageExit
+	Reasons string
+}
+
+// Fold computes the state of a remedy from its events.
+func Fold(events []procedure.Event) (s State, err error) {
+	err = s.History.Fold(events, s.apply)
+	return s, err
+}
+
+func (s *State) apply(m procedure.Moment, payload any) error {
+	left, is := payload.(procedure.Left)
+	if !is || left.Stage != Answer.Name && left.Stage != Dismissal.Name || replies[left.Answer] == "" {
+		return nil
+	}
+	s.Ruling = &procedure.StageExit{Moment: m, Left: left}
+	for _, a := range s.Answers {
+		advice := slices.ContainsFunc(s.Tasks, func(t procedure.OpenedTask) bool { return t.Task == a.Task && t.Added != "" })
+		if a.Answer == left.Answer && !advice {
+			s.Reasons = a.Note
+		}
+	}
+	return nil
+}

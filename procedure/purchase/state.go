@@ -1,0 +1,390 @@
+package purchase
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+)
+
+// State is what the events of a purchase say. Checks, notices, documents and open data read it, never the events.
+type State struct {
+	procedure.History
+	Days map[string]calendar.Date // on which its stages ended, by name
+
+	// Rounds are the attempts to award the purchase. The last is the current one; a folded state has at least one.
+	Rounds []Round
+	// Tenders are the invitations to submit offers, one in each round that has published its notice.
+	Tenders []purchasing.TenderRound
+	// ScoringPublished tells that a notice of the current round has published scoring rules.
+	ScoringPublished bool
+	Documents        calendar.Date // on which the documents were last published or corrected
+	// Candidate is the place in the ranking that the current round has come to; 0: nobody is ranked yet.
+	Candidate int
+	Setback   Setback
+
+	Publications []Publication
+	Results      []Announcement
+	// Announced is the day of the result that no later notice has declared void; zero: there is none. Contracted tells that a contract was
+	// signed on it.
+	Announced  calendar.Date
+	Contracted bool
+	// StaleAwardee tells that the last result was announced without a form, which therefore holds the address of an earlier winner.
+	StaleAwardee bool
+	Refund       Refund
+	Holds        []Pause // by remedies, ended ones only
+	heldSince    calendar.Date
+
+	// SignableFrom is the day on which the signing with the present winner was first asked for; zero: it was not, or a remedy has
+	// cancelled it.
+	SignableFrom calendar.Date
+	Signings     []Signing
+
+	Serving bool // the service has begun
+	Paid    int  // parts of the contract
+	// Of the part that is not paid yet: what the communities have said, when it was accepted last (zero: never), and whether its payment
+	// is asked for.
+	Opinions []procedure.TaskAnswer
+	Checked  time.Time
+	Paying   bool
+}
+
+// Round is one attempt to award the purchase.
+type Round struct {
+	// Tenders is how many of State.Tenders there were by its end.
+	Tenders    int
+	Invitation *procedure.PostedNotice  // nil: it is not published yet
+	Versions   []procedure.PostedNotice // the invitation and its corrections
+	// Opening and Evaluation are the ends of those stages; nil: the round has not come so far.
+	Opening, Evaluation *procedure.Moment
+	Ended               calendar.Date // on which it was declared to have come to nothing; zero: it was not
+}
+
+// Publication is a notice with the facts that it states.
+type Publication struct {
+	procedure.PostedNotice
+	Stated NoticeFacts
+	Round  int // from 1
+	// Repeats tells that it is a lot's copy of a notice of the whole purchase.
+	Repeats     bool
+	PublicFiles []string // attachments
+	// Result is the last result and Signed the day on which a signing was recorded, both as they were with this notice.
+	Result Announcement
+	Signed calendar.Date
+	Void   Voiding // only of a result and of a contract
+}
+
+// Announcement is a published result.
+type Announcement struct {
+	procedure.Moment
+	Round  int
+	Place  int          // in the ranking, from 1
+	Winner *NamedWinner // nil: the notice names nobody
+	SignBy calendar.Date
+	Void   Voiding
+	former bool // the notice has no recorded facts: see formerWinner
+}
+
+// Signing is the recorded signing of a contract.
+type Signing struct {
+	procedure.Moment
+	Round        int
+	Result       Announcement // on which it was signed; a renewal has none
+	StaleAwardee bool         // see State
+	Published    bool
+	Void         Voiding
+}
+
+// Voiding says when and why a result, and a contract on it, ceased to stand. It is zero while they stand.
+type Voiding struct {
+	Day   calendar.Date
+	Cause string // in Chinese
+}
+
+// The causes of a Voiding.
+const (
+	winnerDeclined = "供应商没有签订合同"
+	remedyUpheld   = "质疑或者投诉成立"
+	roundEnded     = "本次采购终止"
+)
+
+// String says it in Chinese; empty: the result stands.
+func (v Voiding) String() string {
+	if v.Cause == "" {
+		return ""
+	}
+	return v.Cause + "，采购结果已于" + v.Day.Long() + "作废"
+}
+
+// Setback is the last thing that has happened at which a round can come to nothing.
+type Setback int
+
+// The setbacks.
+const (
+	ObjectionUpheld Setback = iota + 1 // to a single source
+	TooFewQualified
+	TooFewValid
+	NoCandidateLeft
+	RemedyUpheld
+)
+
+// Refund is the first return of the losers' deposits in the current round.
+type Refund struct {
+	Day      calendar.Date // zero: there has been none
+	Winner   string        // the supplier whose deposit was kept then
+	Replaced bool          // another result has been announced since
+}
+
+// Pause is a time for which a remedy held the purchase.
+type Pause struct{ From, Until calendar.Date }
+
+// Record is a stored purchase.
+type Record = purchasing.Record[Form, State]
+
+// Read reads a purchase. It returns nil if there is no such case.
+func Read(ctx context.Context, cases procedure.Cases, number string) (*Record, error) {
+	return purchasing.ReadRecord[Form](ctx, cases, number, Fold)
+}
+
+// record reads a purchase that must exist.
+func (i intake) record(ctx context.Context, number string) (*Record, error) {
+	return purchasing.RequireRecord[Form](ctx, i, number, Fold)
+}
+
+// CandidateSubject is the subject of the task that decides on a candidate. Fold reads the place from it.
+const CandidateSubject = "第 %d 名候选供应商"
+
+// Fold computes the state of a purchase from its events. The writer of a notice passes only some types of events (procedure.Writer): what
+// follows from tasks, waits, clocks and the entries of stages is then missing.
+func Fold(events []procedure.Event) (State, error) {
+	s := State{Days: map[string]calendar.Date{}, Rounds: make([]Round, 1)}
+	err := s.History.Fold(events, s.apply)
+	return s, err
+}
+
+// Result returns the last result, whether it stands or not. It is zero if there is none.
+func (s State) Result() Announcement {
+	if len(s.Results) == 0 {
+		return Announcement{}
+	}
+	return s.Results[len(s.Results)-1]
+}
+
+func (s *State) round() *Round { return &s.Rounds[len(s.Rounds)-1] }
+
+func (s *State) apply(m procedure.Moment, payload any) error {
+	steps := purchasing.TenderSteps{Invites: Start, Changes: Change.Name, Opens: Open, Ends: Again.Name}
+	s.Tenders = steps.Apply(s.Tenders, m, payload)
+	s.round().Tenders = len(s.Tenders)
+	switch p := payload.(type) {
+	case procedure.Entered:
+		s.enterStage(calendar.DateOf(m.At), p.Stage)
+	case procedure.Left:
+		s.leaveStage(m, p)
+	case procedure.Opened:
+		if p.Stage == Decided {
+			_, _ = fmt.Sscanf(p.Subject, CandidateSubject, &s.Candidate) // the task of an added signer may have no subject
+		}
+	case procedure.Answered:
+		return s.addAnswer(s.Answers[len(s.Answers)-1])
+	case procedure.Posted:
+		return s.addNotice(s.Notices[len(s.Notices)-1])
+	case procedure.Waiting:
+		if p.What == procedure.WaitRemedy && m.Type == procedure.WaitOpened {
+			s.heldSince = calendar.DateOf(m.At)
+		} else if p.What == procedure.WaitRemedy {
+			s.Holds = append(s.Holds, Pause{s.heldSince, calendar.DateOf(m.At)})
+		}
+	case procedure.Clocked:
+		if p.Clock == SigningClock && len(s.Results) > 0 {
+			s.Results[len(s.Results)-1].SignBy = p.Deadline.Day
+		}
+	case procedure.Child:
+		if p.Outcome != nil && p.Outcome.Asks != procedure.NoAnswer {
+			s.Setback = RemedyUpheld
+		}
+	case procedure.Phased:
+		s.Serving = s.Serving || p.State == procedure.Executing
+	case procedure.Closed:
+		s.endFinals()
+	}
+	return nil
+}
+
+func (s *State) enterStage(day calendar.Date, stage string) {
+	delete(s.Days, stage)
+	s.updateSignable(day, stage)
+	switch stage {
+	case Decided:
+		s.endFinals()
+		s.voidResult(day, remedyUpheld)
+	case Again.Name:
+		s.endFinals()
+	case Payment.Name:
+		s.Paying = true
+	}
+}
+
+// updateSignable sets SignableFrom when a stage is entered or left.
+func (s *State) updateSignable(day calendar.Date, stage string) {
+	switch stage {
+	case Decided, Again.Name:
+		s.SignableFrom = calendar.Date{}
+	case Signed:
+		s.SignableFrom = cmp.Or(s.SignableFrom, day)
+	}
+}
+
+func (s *State) leaveStage(m procedure.Moment, left procedure.Left) {
+	day := calendar.DateOf(m.At)
+	s.updateSignable(day, left.Stage)
+	switch left.Answer {
+	case procedure.NoAnswer:
+		return
+	case Declined:
+		s.Setback = NoCandidateLeft
+		s.voidResult(day, winnerDeclined)
+		return
+	case Next:
+		s.Setback = NoCandidateLeft
+	case Hold:
+		s.Setback = ObjectionUpheld
+	}
+	s.Days[left.Stage] = day
+	switch left.Stage {
+	case Open:
+		s.round().Opening, s.Setback = &m, TooFewQualified
+	case Reported:
+		s.round().Evaluation, s.Setback = &m, TooFewValid
+	case Losers.Name:
+		if winner := s.Result().Winner; s.Refund.Day.IsZero() && winner != nil {
+			s.Refund.Winner = winner.Supplier
+		}
+		s.Refund.Day = cmp.Or(s.Refund.Day, day)
+	case Signed:
+		s.Contracted = true
+		s.Signings = append(s.Signings, Signing{Moment: m, Round: len(s.Rounds), Result: s.Result(), StaleAwardee: s.StaleAwardee})
+	case Acceptance.Name:
+		s.Checked = m.At
+	case Payment.Name:
+		s.Paid++
+		s.Opinions, s.Checked, s.Paying = nil, time.Time{}, false
+	}
+}
+
+func (s *State) addAnswer(a procedure.TaskAnswer) error {
+	switch {
+	case a.Stage == Notice.Name:
+		s.StaleAwardee = a.Amends == nil
+	case a.Stage == Opinion.Name:
+		s.Opinions = append(s.Opinions, a)
+	case a.Stage == FinalCall.Name && a.Amends != nil && a.Answer == procedure.Submit && len(s.Tenders) > 0:
+		f, err := Parse(a.Form)
+		if err != nil {
+			return err
+		}
+		t := &s.Tenders[len(s.Tenders)-1]
+		if f.FinalRound > len(t.Finals) || len(t.Finals) == 0 {
+			t.Finals = append(t.Finals, purchasing.FinalRound{From: a.At})
+		}
+		last := &t.Finals[len(t.Finals)-1]
+		last.Until, last.Changed, last.Note, last.Bidders = f.finalUntil(), a.At, a.Note, f.finalBidders()
+	}
+	return nil
+}
+
+// endFinals ends the calls for final prices of the last tender.
+func (s *State) endFinals() {
+	if len(s.Tenders) == 0 {
+		return
+	}
+	finals := s.Tenders[len(s.Tenders)-1].Finals
+	for i := range finals {
+		finals[i].Ended = true
+	}
+}
+
+func (s *State) addNotice(n procedure.PostedNotice) error {
+	facts, err := procedure.NoticeFacts[NoticeFacts](n.Event)
+	if err != nil {
+		return err
+	}
+	former := facts == nil
+	if former {
+		facts = formerFacts(n)
+	}
+	p := Publication{PostedNotice: n, Stated: *facts, Round: len(s.Rounds)}
+	switch day, place := calendar.DateOf(n.At), awardOf(n.What); {
+	case n.What == PaperStart:
+		s.round().Invitation, s.Refund = &n, Refund{}
+		s.addVersion(&p, Invitation)
+	case n.What == PaperChange:
+		s.addVersion(&p, Change)
+	case place > 0:
+		s.voidResult(day, remedyUpheld)
+		s.Results = append(s.Results, Announcement{Moment: n.Moment, Round: p.Round, Place: place, Winner: facts.Winner, former: former})
+		s.Announced, s.Contracted = day, false
+		s.Refund.Replaced = !s.Refund.Day.IsZero()
+		p.PublicFiles = s.publicFiles(*facts, Notice)
+	case n.What == PaperContract:
+		if len(s.Signings) > 0 {
+			s.Signings[len(s.Signings)-1].Published = true
+		}
+		p.PublicFiles = s.publicFiles(*facts, Contract)
+	case n.What == PaperVoid:
+		s.endRound(day)
+	}
+	p.Result, p.Signed = s.Result(), s.Days[Signed]
+	s.Publications = append(s.Publications, p)
+	return nil
+}
+
+// addVersion adds the invitation or the correction that the answer to a stage has published.
+func (s *State) addVersion(p *Publication, stage procedure.Stage) {
+	round := s.round()
+	round.Versions = append(round.Versions, p.PostedNotice)
+	s.ScoringPublished = s.ScoringPublished || p.Stated.Scoring
+	s.Documents = calendar.DateOf(p.At)
+	answer, _ := s.LastAnswer(stage.Name)
+	p.Repeats = IsRepeated(answer.Command, s.Pinned.Parent)
+}
+
+// publicFiles returns the attachments of the last answer to a stage, if its notice makes them public.
+func (s *State) publicFiles(facts NoticeFacts, stage procedure.Stage) []string {
+	if !facts.Files {
+		return nil
+	}
+	answer, _ := s.LastAnswer(stage.Name)
+	return answer.Files
+}
+
+// endRound begins another round. A notice that repeats the end of one changes nothing.
+func (s *State) endRound(day calendar.Date) {
+	s.voidResult(day, roundEnded)
+	s.Candidate, s.ScoringPublished = 0, false
+	s.Announced, s.Contracted = calendar.Date{}, false
+	if s.round().Invitation != nil {
+		s.round().Ended = day
+		s.Rounds = append(s.Rounds, Round{Tenders: len(s.Tenders)})
+	}
+}
+
+// voidResult marks the result that stands as void, with the contract on it and their notices.
+func (s *State) voidResult(day calendar.Date, cause string) {
+	mark := func(v *Voiding) { *v = cmp.Or(*v, Voiding{day, cause}) }
+	for i := range s.Results {
+		mark(&s.Results[i].Void)
+	}
+	for i := range s.Signings {
+		mark(&s.Signings[i].Void)
+	}
+	for i, p := range s.Publications {
+		if awardOf(p.What) > 0 || p.What == PaperContract {
+			mark(&s.Publications[i].Void)
+		}
+	}
+}

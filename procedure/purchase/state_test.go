@@ -1,0 +1,154 @@
+package purchase
+
+import (
+	"encoding/json"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+)
+
+func folded(t *testing.T, events ...procedure.Event) State {
+	t.Helper()
+	s, err := Fold(events)
+	require.NoError(t, err)
+	return s
+}
+
+func eventOn(t *testing.T, on string, kind procedure.EventType, payload any) procedure.Event {
+	t.Helper()
+	return procedure.NewEvent(kind, day(t, on).Start().Add(10*time.Hour), procedure.SystemEngine, "", payload)
+}
+
+// recordedNotice returns the event of a notice twice: with its facts and a text that says nothing, and with its text alone, as earlier
+// releases recorded it.
+func recordedNotice(t *testing.T, f Form, what string, before ...procedure.Event) (present, former procedure.Event) {
+	t.Helper()
+	posted := procedure.Posted{Notice: what, What: what}
+	content, err := intake{}.WriteNotice(posted, encoded(t, f), before)
+	require.NoError(t, err)
+	facts, err := json.Marshal(content.Facts)
+	require.NoError(t, err)
+	present = eventOn(t, "2026-10-23", procedure.NoticePosted, posted)
+	former = present
+	present.Note, former.Note = "另一种写法", content.Body.String()
+	present.Fields, err = json.Marshal(procedure.NoticeRecord{Facts: facts})
+	require.NoError(t, err)
+	return present, former
+}
+
+// The last round of a stage counts, and one that came to nothing does not.
+func TestFoldDays(t *testing.T) {
+	t.Parallel()
+	s := folded(t,
+		eventOn(t, "2026-09-24", procedure.StageEntered, procedure.Entered{Stage: Start}),
+		eventOn(t, "2026-09-24", procedure.StageLeft, procedure.Left{Stage: Start, Answer: procedure.Publish}),
+		eventOn(t, "2026-10-12", procedure.StageLeft, procedure.Left{Stage: Change.Name}),
+		eventOn(t, "2026-10-12", procedure.StageLeft, procedure.Left{Stage: Open, Answer: procedure.Submit}),
+		eventOn(t, "2026-10-23", procedure.NoticePosted, procedure.Posted{What: "result-1"}),
+		eventOn(t, "2026-12-17", procedure.NoticePosted, procedure.Posted{What: "result-2"}),
+		eventOn(t, "2026-12-18", procedure.StageEntered, procedure.Entered{Stage: Open}),
+		eventOn(t, "2027-06-01", procedure.StageLeft, procedure.Left{Stage: Payment.Name, Answer: procedure.Paid}),
+	)
+	require.Equal(t, days(t, Start, "2026-09-24", Payment.Name, "2027-06-01"), s.Days)
+	require.Equal(t, []any{2, day(t, "2026-12-17"), 1}, []any{s.Result().Place, s.Announced, s.Paid})
+}
+
+func TestFoldVoidsResultsAndEndsRounds(t *testing.T) {
+	t.Parallel()
+	f := homeCare(t)
+	first, _ := recordedNotice(t, f, "result-1")
+	second, _ := recordedNotice(t, f, "result-2")
+	events := []procedure.Event{
+		postedOn(t, "2026-09-24", PaperStart, ""),
+		first,
+		eventOn(t, "2026-10-26", procedure.StageLeft, procedure.Left{Stage: Losers.Name, Answer: procedure.Submit}),
+		eventOn(t, "2026-11-12", procedure.StageLeft, procedure.Left{Stage: Signed, Answer: Declined}),
+		second,
+		eventOn(t, "2026-11-20", procedure.StageLeft, procedure.Left{Stage: Signed, Answer: procedure.Submit}),
+		postedOn(t, "2026-11-21", PaperContract, ""),
+	}
+	s := folded(t, events...)
+	require.Equal(t, []Voiding{{day(t, "2026-11-12"), winnerDeclined}, {}}, []Voiding{s.Results[0].Void, s.Results[1].Void})
+	require.Equal(t, Refund{Day: day(t, "2026-10-26"), Winner: "丙", Replaced: true}, s.Refund)
+	require.Len(t, s.Signings, 1)
+	require.Equal(t, []any{"乙", true, true}, []any{s.Signings[0].Result.Winner.Name, s.Signings[0].Published, s.Contracted})
+
+	s = folded(t, append(events, postedOn(t, "2026-11-25", PaperVoid, ""))...)
+	ended := Voiding{day(t, "2026-11-25"), roundEnded}
+	require.Equal(t, []Voiding{ended, ended, ended}, []Voiding{s.Results[1].Void, s.Signings[0].Void, s.Publications[3].Void})
+	require.Equal(t, winnerDeclined, s.Results[0].Void.Cause)
+	require.Len(t, s.Rounds, 2)
+	require.False(t, s.Contracted)
+}
+
+func TestFoldRefusesWhatItCannotRead(t *testing.T) {
+	t.Parallel()
+	facts := postedOn(t, "2026-10-23", "result-1", "")
+	facts.Fields = json.RawMessage(`{"facts":{"winner":"甲"}}`)
+	for _, damaged := range []procedure.Event{{Type: procedure.NoticePosted, Data: json.RawMessage(`{"what":1}`)}, facts} {
+		_, err := Fold([]procedure.Event{damaged})
+		require.Error(t, err)
+	}
+}
+
+// The announced winner stays, whatever its notice's wording and however the offers are ranked later.
+func TestWinnerIsRecorded(t *testing.T) {
+	t.Parallel()
+	f := homeCare(t)
+	present, former := recordedNotice(t, f, "result-1")
+	rule, _, err := ruleOf(procedure.Filing{})
+	require.NoError(t, err)
+	f.Offers[0].Points = "400"
+	first, _ := f.candidate(rule, 1)
+	require.Equal(t, "甲", first.Name)
+	for _, e := range []procedure.Event{present, former} {
+		won, found := f.winner(rule, folded(t, e).Result())
+		require.True(t, found)
+		require.Equal(t, "丙", won.Name)
+	}
+	f.Offers = f.Offers[:2]
+	_, found := f.winner(rule, folded(t, present).Result())
+	require.False(t, found, "nobody takes the place of a recorded winner")
+}
+
+// The text of a notice without facts gives those that are recorded today.
+func TestFormerNoticesHaveTheSameFacts(t *testing.T) {
+	t.Parallel()
+	f := homeCare(t)
+	f.Deposit, f.Booked.Opinion = 10_000_00, "菜再软些"
+	corrected := purchasing.BookedMilestone{Name: "上半年"}
+	f.Corrected = []string{f.correctionText(corrected, State{})}
+	f.CorrectedResults = []CorrectedResult{{corrected.Name, correctedResult(corrected)}}
+	attached := answeredWith(t, Contract.Name, nil)
+	attached.Files = []string{"contract.pdf"}
+	for what, want := range map[string]NoticeFacts{
+		PaperIntent:    {},
+		PaperStart:     {Scoring: true},
+		PaperChange:    {Scoring: true},
+		PaperVoid:      {Refund: true},
+		PaperContract:  {Files: true},
+		PaperAccepted:  {Part: 1, Verdicts: "送餐：合格；助浴：合格；服务对象的意见：菜再软些。"},
+		PaperCorrected: {Corrected: f.CorrectedResults},
+	} {
+		present, former := recordedNotice(t, f, what, attached)
+		require.Equal(t, want, folded(t, present).Publications[0].Stated, what)
+		require.Equal(t, want, folded(t, former).Publications[0].Stated, "former %s", what)
+	}
+	present, former := recordedNotice(t, f, "result-1")
+	require.Equal(t, NoticeFacts{Files: true, Winner: &NamedWinner{"丙", codeD, "丙", 912_000_00}}, folded(t, present).Publications[0].Stated)
+	require.Equal(t, NoticeFacts{Files: true, Winner: &NamedWinner{Supplier: "丙"}}, folded(t, former).Publications[0].Stated)
+}
+
+func TestFoldKnowsARepeatedNotice(t *testing.T) {
+	t.Parallel()
+	started := eventOn(t, "2026-09-24", procedure.CaseStarted, procedure.Started{Filing: procedure.Filing{Parent: &procedure.Parent{Case: "CG-1"}}})
+	for command, want := range map[string]bool{"CG-1.lot-1.40": true, "typed": false} {
+		answer := answeredWith(t, Start, nil)
+		answer.Command = command
+		require.Equal(t, want, folded(t, started, answer, postedOn(t, "2026-09-24", PaperStart, "")).Publications[0].Repeats)
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/grant"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/procedure/purchase/remedy"
 )
 
@@ -36,7 +37,7 @@ func (a *agenda) disputed() {
 			return own.files(login, kind, l)()
 		})
 	}
-	letter(18, challenge, buying, purchase.Challenge, remedy.Form{By: f.Asked[1], About: remedy.Documents, Points: "要求 30 分钟内送达，排斥了区外的供应商。"})
+	letter(18, challenge, buying, purchase.Challenge, remedy.Form{By: f.Asked[1], About: purchasing.AboutDocuments, Points: "要求 30 分钟内送达，排斥了区外的供应商。"})
 	a.in(19, challenge.hands(deciding, remedy.Answer.Name, procedure.Object, nil))
 	letter(20, a.story(), regulating, purchase.Complaint, remedy.Form{By: f.Asked[1], Points: "不服质疑答复，请求删去送达时间的要求。"})
 	a.in(20, p.inquires(careProvider, "法定节假日是否供餐？"))
@@ -47,7 +48,7 @@ func (a *agenda) grants() {
 	f := grant.Form{Title: "望潮街道 2026 年公益创投", Budget: 120_000_00, Source: "社区公益金", Ceiling: 60_000_00, Expected: 1,
 		Needs:      []grant.Need{{Community: "0201", Field: "为老", Text: "独居老人白天没有人说话"}},
 		Conditions: "依法登记，在本区开展过服务。", From: civil("2026-12-01"), Until: civil("2027-11-30"),
-		Criteria: []purchase.Criterion{{Name: "切合需求", Most: 60}, {Name: "方案可行", Most: 40}}}
+		Criteria: []purchasing.Criterion{{Name: "切合需求", Most: 60}, {Name: "方案可行", Most: 40}}}
 	a.in(20, a.story().files("jd02.wei", grant.Kind, f))
 
 	const who = "示例-邻里互助社"
@@ -60,7 +61,7 @@ func (a *agenda) grants() {
 	a.in(18, p.hands(buying, grant.Screening.Name, procedure.Submit, f))
 	for _, judge := range []string{"示例-岑评", "示例-卞评", "示例-邵评"} {
 		f.Judges = append(f.Judges, grant.Judge{Name: judge})
-		f.Sheets = append(f.Sheets, purchase.Sheet{Expert: judge, Bidder: who, Marks: "52 33", Total: "85"})
+		f.Sheets = append(f.Sheets, purchasing.Sheet{Expert: judge, Bidder: who, Marks: "52 33", Total: "85"})
 	}
 	a.in(18, p.hands(buying, grant.Review.Name, procedure.Submit, f))
 	f.Grants = []grant.Grant{{Name: who, Points: "85.00", Fen: 50_000_00}}

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/procedure/purchase/remedy"
 	"gongzhi/rules"
 )
@@ -237,7 +238,7 @@ func (b *buyer) challenged() error {
 	if err != nil {
 		return err
 	}
-	letter := remedy.Form{Purchase: b.number, By: b.form.Asked[1], Received: civil("2026-11-02"), About: remedy.Outcome, Points: "评分有误，请求复核。", Holds: true}
+	letter := remedy.Form{Purchase: b.number, By: b.form.Asked[1], Received: civil("2026-11-02"), About: purchasing.AboutOutcome, Points: "评分有误，请求复核。", Holds: true}
 	own := *b.player
 	if own.number, err = c.File(b.ctx, purchase.Challenge, letter); err != nil {
 		return err

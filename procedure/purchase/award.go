@@ -45,13 +45,9 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 	if deposits {
 		return r.State.Refund.warning(stage), nil
 	}
-	rule, _, err := ruleOf(r.State.Pinned)
-	if err != nil {
-		return "", err
-	}
-	o, found := r.Form.candidate(rule, r.State.Candidate)
+	o, found := r.Form.candidate(r.State.rule, r.State.Candidate)
 	if stage == Signature.Name {
-		o, found = r.Form.winner(rule, r.State.Result())
+		o, found = r.Form.winner(r.State.rule, r.State.Result())
 	}
 	if !found {
 		return "", nil
@@ -114,11 +110,7 @@ func (f Form) signingDay(recorded calendar.Date) calendar.Date {
 }
 
 // HasNextCandidate reports whether somebody is ranked after the candidate that the purchase has come to.
-func (f Form) HasNextCandidate(s State) (bool, error) {
-	rule, pack, err := ruleOf(s.Pinned)
-	if err != nil || s.Candidate == 0 || f.failed(rule, pack) {
-		return false, err
-	}
-	_, found := f.candidate(rule, s.Candidate+1)
-	return found, nil
+func (f Form) HasNextCandidate(s State) bool {
+	_, found := f.candidate(s.rule, s.Candidate+1)
+	return found && s.Candidate > 0 && !f.failed(s.rule, s.pack)
 }

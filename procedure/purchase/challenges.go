@@ -77,8 +77,8 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now ti
 	if r.Form.IsRenewal() {
 		return i.refusedRenewal(ctx, r.Form.Origin.Case, RenewalSignature())
 	}
-	refusal, err := r.Form.unlawfulAward(r.State)
-	if refusal == nil && err == nil {
+	refusal := r.Form.unlawfulAward(r.State)
+	if refusal == nil {
 		refusal, err = i.unansweredChallenge(ctx, r.Filed, r.Form, r.State, calendar.DateOf(now))
 	}
 	if refusal == nil {
@@ -88,19 +88,16 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now ti
 }
 
 // unlawfulAward finds an announced result that the report does not support. Earlier releases announced such results.
-func (f Form) unlawfulAward(s State) (*procedure.Error, error) {
-	rule, pack, err := ruleOf(s.Pinned)
-	if err != nil {
-		return nil, err
-	}
+func (f Form) unlawfulAward(s State) *procedure.Error {
+	rule, pack := s.rule, s.pack
 	const wayOn = "请选择「供应商拒绝签订，改由下一名」，在意见里写明实际原因；没有可以成交的供应商，就转入重新采购。"
 	switch won, found := f.winner(rule, s.Result()); {
 	case !found || won.Void:
-		return procedure.Errorf(procedure.Conflict, "purchase.award", "公告的成交供应商没有有效的响应，不能签订合同（%s第六十三条）。%s", lawTender, wayOn), nil
+		return procedure.Errorf(procedure.Conflict, "purchase.award", "公告的成交供应商没有有效的响应，不能签订合同（%s第六十三条）。%s", lawTender, wayOn)
 	case f.failed(rule, pack):
-		return procedure.Errorf(procedure.Conflict, rules.CodeSuppliers, "有效的响应不足，不能签订合同：%s。%s", saidBy(f.tooFew(rule, pack, f.valid())), wayOn), nil
+		return procedure.Errorf(procedure.Conflict, rules.CodeSuppliers, "有效的响应不足，不能签订合同：%s。%s", saidBy(f.tooFew(rule, pack, f.valid())), wayOn)
 	}
-	return nil, nil
+	return nil
 }
 
 // unansweredChallenge finds a timely 质疑 that is still a letter, or a case that has not ended.

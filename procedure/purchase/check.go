@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
@@ -238,12 +237,7 @@ func (k *checker) method() {
 // similarItems asks about purchases of the same year whose item resembles this one, if counting them would close the chosen channel.
 func (k *checker) similarItems() {
 	merged := *k
-	merged.Earlier = slices.Clone(k.Earlier)
-	for i, b := range merged.Earlier {
-		if identity.SimilarItem(b.Item, k.form.Item) {
-			merged.Earlier[i].Item = k.form.Item
-		}
-	}
+	merged.Earlier = purchasing.MergeSimilar(k.Earlier, k.form.Item)
 	if choice, err := merged.choice(); err == nil && choice.Check(k.form.Channel) != nil {
 		k.Warn(rules.CodePurchaseSplit, "item", "本年度的采购 %s 品目相近。如果是同一品目，%s", strings.Join(choice.With, "、"), saidBy(choice.Check(k.form.Channel)))
 	}

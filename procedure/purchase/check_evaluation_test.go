@@ -213,7 +213,7 @@ func TestScoringIsFixedByTheNotice(t *testing.T) {
 	t.Parallel()
 	for name, change := range map[string]func(*Form){
 		"weight": func(f *Form) { f.Weight = 10 }, "deduction": func(f *Form) { f.Deduction = 20 },
-		"criteria": func(f *Form) { f.Criteria = []Criterion{{Name: "服务方案", Most: 80}} },
+		"criteria": func(f *Form) { f.Criteria = []purchasing.Criterion{{Name: "服务方案", Most: 80}} },
 	} {
 		t.Log(name)
 		r := dependsOnWeight(t)
@@ -298,11 +298,11 @@ func TestNamesakes(t *testing.T) {
 	r.passes(Reported)
 	require.Contains(t, r.ranking(), "1. 甲（"+codeA+"） 500,000.00 元")
 
-	r.Criteria = []Criterion{{Name: "服务方案", Most: 80}}
+	r.Criteria = []purchasing.Criterion{{Name: "服务方案", Most: 80}}
 	r.c.Stored = r.Form
 	for _, judge := range r.Judges {
 		for _, bidder := range []string{codeA, "甲（" + codeB + "）", " 丙"} {
-			r.Sheets = append(r.Sheets, Sheet{Expert: judge.Name + " ", Bidder: bidder, Marks: "70", Total: "70"})
+			r.Sheets = append(r.Sheets, purchasing.Sheet{Expert: judge.Name + " ", Bidder: bidder, Marks: "70", Total: "70"})
 		}
 	}
 	r.passes(Reported)

@@ -229,7 +229,7 @@ func (k *checker) acceptance() {
 	if len(k.Accepted) > 0 && !slices.Equal(k.form.Checked, k.Accepted) {
 		k.Block("purchase.booked", "checked", "验收结果以合同里登记的为准，这里不能另外填写：%s", said(k.Accepted))
 	}
-	if n := k.form.refused(); n > 0 {
+	if n := CountRefused(k.form.Checked); n > 0 {
 		k.Warn("purchase.refused", "checked", "%d 项不合格：整改后再次验收，本期款项暂不支付", n)
 	}
 }

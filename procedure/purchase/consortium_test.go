@@ -84,9 +84,7 @@ func TestLowPriceIsMeasuredAgainstTheCeiling(t *testing.T) {
 func TestConsortiumDeduction(t *testing.T) {
 	t.Parallel()
 	evaluated := func(r *trial) string {
-		s, err := r.Standings(rules.District{}, nil)
-		require.NoError(t, err)
-		row, found := s.Of(identity.Firm{Code: codeE})
+		row, found := standingsOf(t, r.Form).Of(identity.Firm{Code: codeE})
 		require.True(t, found)
 		return row.Evaluated
 	}
@@ -95,7 +93,7 @@ func TestConsortiumDeduction(t *testing.T) {
 		r.Offers[0].Declared = declaredByMembers(r.Bidders[0].Members)
 		r.passes(Reported)
 		require.Equal(t, want, evaluated(r), share)
-		s, _ := r.Standings(rules.District{}, nil)
+		s := standingsOf(t, r.Form)
 		notes := map[int64]string{30: "联合体，小微企业份额 30%，报价扣除 5%", 99: "联合体，小微企业份额 99%，报价扣除 5%"}
 		require.Equal(t, notes[share], r.Form.evaluation(s, false).Bids[0].Note)
 		require.Contains(t, r.ranking(), "1. 联合体（甲、戊） 500,000.00 元")

@@ -16,11 +16,7 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 		return nil, err
 	}
 	f, s := r.Form, r.State
-	rule, _, err := ruleOf(s.Pinned)
-	if err != nil {
-		return nil, err
-	}
-	won, found := f.winner(rule, s.Result())
+	won, found := f.winner(s.rule, s.Result())
 	if !found || s.Days[Signed].IsZero() || s.SignableFrom.IsZero() {
 		return nil, nil
 	}

@@ -30,26 +30,20 @@ func CorrectionOf(segment string, asks []string, after string, during ...string)
 
 // SettleCorrections says what the amendment records, and blocks any other stage while there is something to record. It returns nil if
 // that stage can go on.
-func SettleCorrections(ctx context.Context, cases procedure.Cases, number, stage string, book *purchasing.ContractBook) (*purchasing.Settlement, error) {
+func SettleCorrections(h procedure.History, stage string, book *purchasing.ContractBook) *purchasing.Settlement {
 	var texts []string
-	if len(book.Corrections) > 0 {
-		h, err := purchasing.ReadState(ctx, cases, number, purchasing.FoldHistory)
-		if err != nil {
-			return nil, err
-		}
-		for _, c := range purchasing.Unrecorded(book, h) {
-			texts = append(texts, c.Text)
-		}
+	for _, c := range purchasing.Unrecorded(book, h) {
+		texts = append(texts, c.Text)
 	}
 	switch correcting := stage == purchasing.CorrectionStage; {
 	case correcting && len(texts) == 0:
-		return lacks("到合同里冲销", "purchase.uncorrected", "合同里没有须记入办件的改动。验收、支付写错的，先在合同的「经过」里点「冲销」，再重新登记。")
+		return purchasing.Lacks("到合同里冲销", "purchase.uncorrected", "合同里没有须记入办件的改动。验收、支付写错的，先在合同的「经过」里点「冲销」，再重新登记。")
 	case correcting:
-		return &purchasing.Settlement{Says: strings.Join(texts, "\n")}, nil
+		return &purchasing.Settlement{Says: strings.Join(texts, "\n")}
 	case len(texts) > 0:
-		return lacks("", "purchase.correction_due", "办件记下的验收或者支付已在合同里改动：请先在本办件里办理「%s」。", Correction.Title)
+		return purchasing.Lacks("", "purchase.correction_due", "办件记下的验收或者支付已在合同里改动：请先在本办件里办理「%s」。", Correction.Title)
 	}
-	return nil, nil
+	return nil
 }
 
 // TakenOver is part of purchasing.Hooks.

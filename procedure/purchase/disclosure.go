@@ -15,8 +15,6 @@ import (
 type discloser struct {
 	purchasing.Disclosure
 	state      State
-	rule       rules.PurchaseRule
-	pack       rules.Pack
 	number     string
 	lot        int
 	failures   int
@@ -40,9 +38,6 @@ func (intake) Disclose(filed []byte, events []procedure.Event) (purchasing.Discl
 		d.Renews = o.Case
 	}
 	if d.state, err = Fold(events); err != nil {
-		return d.Disclosure, err
-	}
-	if d.rule, d.pack, err = ruleOf(d.state.Pinned); err != nil {
 		return d.Disclosure, err
 	}
 	d.number, d.Parts = events[0].Case, purchasing.ListChildren(d.state.History, Kind) // a renewal among them names no parent
@@ -131,7 +126,7 @@ func (d *discloser) withdraw() (ids []string) {
 
 func (d *discloser) awards(n *purchasing.Notice, f Form, result Announcement) {
 	n.Withdrawn = d.withdraw()
-	won, found := f.winner(d.rule, result)
+	won, found := f.winner(d.state.rule, result)
 	if !found {
 		return
 	}
@@ -157,7 +152,7 @@ func (f Form) invites(n *purchasing.Notice, step purchasing.Step) {
 
 // terms adds the rules of the evaluation, and to a correction what it changes. Contacts are left out: they name people.
 func (d *discloser) terms(n *purchasing.Notice, f Form) {
-	n.Criteria = f.publishedScoring(d.rule, d.pack)
+	n.Criteria = f.publishedScoring(d.state)
 	if scored(f.Channel) {
 		n.Basis = purchasing.HighestScore
 	} else if f.Channel != rules.SoleSource {
@@ -165,7 +160,7 @@ func (d *discloser) terms(n *purchasing.Notice, f Form) {
 	}
 	f.Contact = Contact{}
 	if n.Step == purchasing.Amended {
-		n.Change = blocks.Join(Field("原内容", f.ChangeWas), Field("更正内容", f.Change), f.changesSince(d.invited, d.rule, d.pack)).String()
+		n.Change = blocks.Join(Field("原内容", f.ChangeWas), Field("更正内容", f.Change), f.changesSince(d.invited, d.state)).String()
 	}
 	d.invited = f
 }

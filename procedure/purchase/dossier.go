@@ -8,7 +8,6 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
-	"gongzhi/rules"
 )
 
 // dossierBuilder builds the dossier of a purchase from its state.
@@ -17,8 +16,6 @@ type dossierBuilder struct {
 	*Record
 	dossier purchasing.Dossier
 	number  string
-	rule    rules.PurchaseRule
-	pack    rules.Pack
 }
 
 // occasion is an act with the form that was in force then, or a draft with what is entered so far.
@@ -34,11 +31,8 @@ func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Un
 		return d, err
 	}
 	b := dossierBuilder{intake: i, Record: r, number: number}
-	if b.rule, b.pack, err = ruleOf(r.State.Pinned); err != nil {
-		return d, err
-	}
 	f := r.Form
-	b.dossier = purchasing.Dossier{Figures: procedure.Figures(b.pack), Channel: f.Channel, Divided: len(f.Lots) > 0, Renewal: f.IsRenewal(),
+	b.dossier = purchasing.Dossier{Figures: procedure.Figures(b.State.pack), Channel: f.Channel, Divided: len(f.Lots) > 0, Renewal: f.IsRenewal(),
 		ProjectNumber: f.ProjectNumber(number)}
 	for n, round := range r.State.Rounds {
 		if err := b.addRound(ctx, n+1, round); err != nil {
@@ -197,7 +191,7 @@ func (b *dossierBuilder) addSolicitation(o occasion) {
 // withScoring returns a form with the scoring rules that its notice publishes.
 func (b *dossierBuilder) withScoring(f Form) Form {
 	if f.competes() && !f.statesScoring() {
-		return f.withDefaultScoring(b.rule, b.pack)
+		return f.withDefaultScoring(b.State.rule, b.State.pack)
 	}
 	return f
 }
@@ -245,14 +239,10 @@ func (b *dossierBuilder) addOpening(ctx context.Context, o occasion, reviewed bo
 }
 
 // standings returns an occasion's form with its published scoring rules, and the rows of its evaluation.
-func (b *dossierBuilder) standings(ctx context.Context, o occasion) (Form, Standings, error) {
+func (b *dossierBuilder) standings(ctx context.Context, o occasion) (Form, purchasing.Standings, error) {
 	f := b.withScoring(o.form)
 	offered, err := b.readOffers(ctx, o)
-	if err != nil {
-		return f, Standings{}, err
-	}
-	s, err := f.Standings(b.State.Pinned, offered)
-	return f, s, err
+	return f, f.standings(b.State, offered), err
 }
 
 func (b *dossierBuilder) addEvaluation(ctx context.Context, o occasion) error {
@@ -271,7 +261,7 @@ func (b *dossierBuilder) addEvaluation(ctx context.Context, o occasion) error {
 }
 
 // winningBid returns the row of the offer that has won.
-func (f Form) winningBid(won Offer, s Standings) purchasing.Bid {
+func (f Form) winningBid(won Offer, s purchasing.Standings) purchasing.Bid {
 	firm := f.firmOf(won)
 	bid := purchasing.Bid{Name: firm.Name, Code: firm.Code}
 	if row, listed := s.Of(firm); listed {
@@ -285,9 +275,9 @@ func (f Form) winningBid(won Offer, s Standings) purchasing.Bid {
 // addAward adds a result. A draft is for the candidate at its place.
 func (b *dossierBuilder) addAward(ctx context.Context, o occasion, result Announcement) error {
 	f, s, err := b.standings(ctx, o)
-	won, found := f.winner(b.rule, result)
+	won, found := f.winner(b.State.rule, result)
 	if o.Draft {
-		won, found = f.candidate(b.rule, result.Place)
+		won, found = f.candidate(b.State.rule, result.Place)
 	}
 	if err != nil || !found {
 		return err
@@ -299,7 +289,7 @@ func (b *dossierBuilder) addAward(ctx context.Context, o occasion, result Announ
 
 func (b *dossierBuilder) addContract(ctx context.Context, o occasion, signing Signing) error {
 	f, s, err := b.standings(ctx, o)
-	won, found := f.winner(b.rule, signing.Result)
+	won, found := f.winner(b.State.rule, signing.Result)
 	if err != nil || !found {
 		return err
 	}

@@ -46,11 +46,11 @@ func (f Form) project(number string) purchasing.Project {
 }
 
 // BidOf converts a row for a dossier.
-func BidOf(s Standing) purchasing.Bid {
-	qualified := s.Status != BidUnqualified
+func BidOf(s purchasing.Standing) purchasing.Bid {
+	qualified := s.Status != purchasing.BidUnqualified
 	b := purchasing.Bid{Name: s.Label, Code: s.Code, Members: s.Members, Qualified: &qualified, Why: s.Why, Small: s.Small, First: s.FirstPrice, Final: s.FinalPrice,
 		Evaluated: s.Evaluated, PriceScore: s.PriceScore, OtherScore: s.OtherScore, Total: s.Total, Rank: s.Rank}
-	if s.Status != BidValid {
+	if s.Status != purchasing.BidValid {
 		b.Invalid = s.Status.Title()
 	}
 	for _, m := range s.Sheets {
@@ -60,7 +60,7 @@ func BidOf(s Standing) purchasing.Bid {
 }
 
 // evaluation returns the committee's work. While it is blank, no qualified bidder has dropped out.
-func (f Form) evaluation(s Standings, blank bool) purchasing.Evaluation {
+func (f Form) evaluation(s purchasing.Standings, blank bool) purchasing.Evaluation {
 	e := purchasing.Evaluation{Day: f.Meeting.Day, Members: f.Judges, Blank: blank, Failed: s.Failed && !blank, Talks: f.Meeting.Talks, Dissent: f.Meeting.Dissent,
 		Finals: f.FinalRecord}
 	for _, r := range f.Replaced {
@@ -75,11 +75,11 @@ func (f Form) evaluation(s Standings, blank bool) purchasing.Evaluation {
 	}
 	for _, row := range s.Bidders {
 		b := BidOf(row)
-		if blank && row.Status != BidUnqualified {
+		if blank && row.Status != purchasing.BidUnqualified {
 			b.Invalid, b.Why = "", ""
 		}
 		o := f.offerOf(row.Label)
-		if row.Status == BidValid {
+		if row.Status == purchasing.BidValid {
 			var notes []string
 			if row.Mixed {
 				notes = append(notes, fmt.Sprintf("联合体，小微企业份额 %d%%，报价扣除 %d%%", smallShare(row.Members), f.consortiumRate()))

@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -79,8 +80,8 @@ type ScoringRules struct {
 	Weight    int64 `json:"weight,omitempty"`    // of the price among 100 points
 	Deduction int64 `json:"deduction,omitempty"` // percent off the price of small firms
 	// ConsortiumDeduction is the percent off the price of a consortium whose small firms hold enough of the contract.
-	ConsortiumDeduction int64       `json:"consortium_deduction,omitempty"`
-	Criteria            []Criterion `json:"criteria,omitempty"` // beside the price
+	ConsortiumDeduction int64                  `json:"consortium_deduction,omitempty"`
+	Criteria            []purchasing.Criterion `json:"criteria,omitempty"` // beside the price
 }
 
 // Clarification has the fields of the stage Change.
@@ -91,15 +92,15 @@ type Clarification struct {
 
 // Report has the fields of the stage Evaluation.
 type Report struct {
-	Meeting  Meeting          `json:"meeting,omitzero"`
-	Judges   []rules.Assessor `json:"judges,omitempty"`
-	Offers   []Offer          `json:"offers,omitempty"`
-	Sheets   []Sheet          `json:"sheets,omitempty"`
-	Signs    []Sign           `json:"signs,omitempty"`
-	Replaced []Replacement    `json:"replaced,omitempty"`
-	TieBy    TieBreak         `json:"tie_by,omitempty"`
-	TieNote  string           `json:"tie_note,omitempty"`
-	Ranking  string           `json:"ranking,omitempty"` // as it is read by whoever decides
+	Meeting  Meeting                  `json:"meeting,omitzero"`
+	Judges   []rules.Assessor         `json:"judges,omitempty"`
+	Offers   []Offer                  `json:"offers,omitempty"`
+	Sheets   []purchasing.Sheet       `json:"sheets,omitempty"`
+	Signs    []purchasing.Sign        `json:"signs,omitempty"`
+	Replaced []purchasing.Replacement `json:"replaced,omitempty"`
+	TieBy    TieBreak                 `json:"tie_by,omitempty"`
+	TieNote  string                   `json:"tie_note,omitempty"`
+	Ranking  string                   `json:"ranking,omitempty"` // as it is read by whoever decides
 }
 
 // ContractTerms has the fields of the stage Signature.
@@ -171,7 +172,7 @@ func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 // Facts returns what the workflow decides on.
 func (f Form) Facts(r procedure.Rules, street string) (Facts, error) {
 	facts := Facts{Title: f.Title, Host: street, Communities: f.Communities, Channel: f.Channel, Start: f.Start, Open: f.Open, From: f.From,
-		Urgent: f.Urgent, Deposit: f.Deposit > 0, SignedOn: f.SignedOn, TerminatedOn: f.TerminatedOn, Refused: f.refused()}
+		Urgent: f.Urgent, Deposit: f.Deposit > 0, SignedOn: f.SignedOn, TerminatedOn: f.TerminatedOn, Refused: CountRefused(f.Checked)}
 	facts.OpenAt, facts.FinalUntil = f.OpenAt, f.finalUntil()
 	facts.PayBy, facts.Corrected = f.PayBy, len(f.Corrected)
 	for _, p := range f.Parts {
@@ -195,9 +196,9 @@ func (f Form) Facts(r procedure.Rules, street string) (Facts, error) {
 	return facts, nil
 }
 
-// refused is how many items of the last acceptance were not good.
-func (f Form) refused() (n int) {
-	for _, c := range f.Checked {
+// CountRefused returns how many items of an acceptance were not good.
+func CountRefused(checked []Checked) (n int) {
+	for _, c := range checked {
 		if !c.Passed {
 			n++
 		}

@@ -52,19 +52,16 @@ func (f Form) consortium(o Offer) blocks.Body {
 }
 
 // result names the winner and the committee: nobody is told the names of the experts before.
-func (n *notice) result(place int) error {
+func (n *notice) result(place int) {
 	f, award := n.form, n.form.awardWord()
 	n.Item("项目编号", n.number())
 	n.Item("项目名称", n.title())
-	won, found := f.candidate(n.rule, place)
+	won, found := f.candidate(n.state.rule, place)
 	if !found { // an earlier release counted an invalid offer among the candidates
 		n.Section(award+"信息", blocks.Text("没有可以"+award+"的供应商"))
-		return nil
+		return
 	}
-	standings, err := f.Standings(n.state.Pinned, nil)
-	if err != nil {
-		return err
-	}
+	standings := f.standings(n.state, nil)
 	firm := f.firmOf(won)
 	n.facts.Winner = &NamedWinner{Name: firm.Name, Code: firm.Code, Supplier: f.supplierName(won), Price: won.Price}
 	n.facts.Files = strings.TrimSpace(won.Declared) != ""
@@ -95,15 +92,14 @@ func (n *notice) result(place int) error {
 		cause := cmp.Or(last.Void.Cause, remedyUpheld) // a remedy shows only in the entry of a stage, which a writer does not get
 		notes = append(notes, cause+"，"+voided)
 	}
-	if slices.Contains(f.tied(n.rule), f.label(won)) && f.TieBy != "" {
+	if slices.Contains(f.tied(n.state.rule), f.label(won)) && f.TieBy != "" {
 		notes = append(notes, "与其他供应商并列，"+tieBreakTitles[f.TieBy]+"确定名次。")
 	}
 	if Lawful(f.Channel) {
-		notes = append(notes, fmt.Sprintf("对结果有异议的，可以在公告期限届满之日起 %d 个工作日内，书面向采购人提出质疑。", n.pack.Figures["challenge"].Value))
+		notes = append(notes, fmt.Sprintf("对结果有异议的，可以在公告期限届满之日起 %d 个工作日内，书面向采购人提出质疑。", n.state.pack.Figures["challenge"].Value))
 	}
 	n.Section("其他补充事宜", blocks.Text(notes...), Field("《中小企业声明函》", won.Declared))
 	n.contacts()
-	return nil
 }
 
 // contractHead adds the five sections that open every notice about a contract, and returns the winner's offer.
@@ -113,7 +109,7 @@ func (n *notice) contractHead() Offer {
 	n.Item("合同名称", n.title()+"合同")
 	n.Item("项目编号", n.number())
 	n.Item("项目名称", n.title())
-	won, _ := f.winner(n.rule, n.state.Result())
+	won, _ := f.winner(n.state.rule, n.state.Result())
 	awardee := f.awardee(n.state.StaleAwardee)
 	n.Section("合同主体", Field("采购人（甲方）", n.posted.Signed), Field("甲方地址", oneLine(f.Contact.Address)), Field("甲方联系方式", oneLine(f.Contact.Phone)),
 		Field("供应商（乙方）", f.supplierName(won)), Field("统一社会信用代码", f.firmOf(won).Code), f.consortium(won),
@@ -175,7 +171,7 @@ func (n *notice) acceptance() {
 	n.facts.Verdicts = procedure.FullStop(strings.ReplaceAll(verdicts.String(), "\n", "；"))
 	n.Section("验收意见", verdicts)
 	rework := ""
-	if f.refused() > 0 {
+	if CountRefused(f.Checked) > 0 {
 		rework = "不合格的项目整改后再次验收，另行公告。"
 	}
 	n.Section("其他补充事宜", blocks.Text(rework))

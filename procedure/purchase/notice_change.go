@@ -1,7 +1,6 @@
 package purchase
 
 import (
-	"context"
 	"slices"
 	"strings"
 
@@ -22,24 +21,16 @@ var ContractChange = procedure.Stage{Name: purchasing.ChangeStage, Title: "合�
 		During: slices.Concat(Termination.Amends.During, []string{procedure.WaitRemedy, TerminationNotice.Name, TerminationFiling.Name, FinalAccount.Name, Performance.Name, Archive.Name}),
 		Closed: "合同签订以后、归档以前才能公告合同变更"}}
 
-// settlesChange returns the changes in the ledger that no notice has published.
-func (i intake) settlesChange(ctx context.Context, number string) (*purchasing.Settlement, error) {
-	book, err := i.ContractBook(ctx, number)
-	if err != nil {
-		return nil, err
-	}
-	s, err := purchasing.ReadState(ctx, i, number, Fold)
-	if err != nil {
-		return nil, err
-	}
+// settleChange returns the changes in the ledger that no notice has published.
+func settleChange(book *purchasing.ContractBook, s State) *purchasing.Settlement {
 	var changes []string
 	if book != nil {
 		changes = unpublished(book.Changes, s)
 	}
 	if len(changes) == 0 {
-		return lacks("到合同里登记变更", "purchase.unchanged", "合同里没有还未公告的变更：请先在合同里登记补充合同或者变更，内容自动带到这里。")
+		return purchasing.Lacks("到合同里登记变更", "purchase.unchanged", "合同里没有还未公告的变更：请先在合同里登记补充合同或者变更，内容自动带到这里。")
 	}
-	return &purchasing.Settlement{Says: strings.Join(changes, "\n")}, nil
+	return &purchasing.Settlement{Says: strings.Join(changes, "\n")}
 }
 
 // unpublished returns the changes that the notices do not state, and the revocations of those that they still do.

@@ -29,7 +29,7 @@ func (intake) NoticeDuties(cal *calendar.Calendar, raw []byte, events []procedur
 			d.Part = fmt.Sprintf("第 %d 期", p.Stated.Part)
 		}
 		if p.Stated.Refund {
-			d.Refund, _ = cal.AddWorkdays(calendar.DateOf(p.At), int(n.pack.Figures[Losers.Within.Figure].Value))
+			d.Refund, _ = cal.AddWorkdays(calendar.DateOf(p.At), int(n.state.pack.Figures[Losers.Within.Figure].Value))
 		}
 		if own, day := calendar.DateOf(p.At), placed[p.Notice]; d.Required && day.After(own) {
 			recount, short, err := n.recount(cal, p, placed)
@@ -61,7 +61,7 @@ func (n *notice) recount(cal *calendar.Calendar, p Publication, placed map[strin
 	const kept, report = "期限仍然足够。", "期限不足，请向财政部门报告。"
 	f, s := n.form, n.state
 	what, day := p.What, placed[p.Notice]
-	figure := func(key string) int { return int(n.pack.Figures[key].Value) }
+	figure := func(key string) int { return int(n.state.pack.Figures[key].Value) }
 	if what == PaperIntent {
 		first, began := day.AddDays(figure("intent")), s.nextInvitation(p, placed)
 		text = fmt.Sprintf("从那天算起，最早%s才能发布采购公告：", first.Long())
@@ -92,7 +92,7 @@ func (n *notice) recount(cal *calendar.Calendar, p Publication, placed map[strin
 		return text + kept, false, nil
 	}
 	draft := Draft{Channel: f.Channel, Start: day, Chosen: map[string]calendar.Date{Open: f.Open}}
-	plan, err := Make(cal, draft, n.pack)
+	plan, err := Make(cal, draft, n.state.pack)
 	if err != nil {
 		return "", false, err
 	}

@@ -41,7 +41,7 @@ func (n *notice) intent() {
 	n.Section("采购需求概况", blocks.Text(f.Need, f.lotNeeds()), Field("服务期限", n.term()))
 	n.Item("预算金额", inYuan(f.Budget)+"（"+inWan(f.Budget)+" 万元）")
 	start := f.Start
-	if first := calendar.DateOf(n.posted.From).AddDays(int(n.pack.Figures["intent"].Value)); !n.posted.From.IsZero() && start.Before(first) {
+	if first := calendar.DateOf(n.posted.From).AddDays(int(n.state.pack.Figures["intent"].Value)); !n.posted.From.IsZero() && start.Before(first) {
 		start = first // the reviews have taken longer than planned
 	}
 	n.Item("预计采购时间", fmt.Sprintf("%d年%d月", start.Year, start.Month))
@@ -95,13 +95,13 @@ func (n *notice) invitation() {
 		period = n.period("tender_notice")
 	}
 	n.Section("公告期限", blocks.Text(period))
-	n.Section("其他补充事宜", Field("保证金", f.depositText()), blocks.Text(n.depositTerms()), Field("代理服务费", f.feeLine()), blocks.Text(f.scoringNotice(n.rule, n.pack)))
+	n.Section("其他补充事宜", Field("保证金", f.depositText()), blocks.Text(n.depositTerms()), Field("代理服务费", f.feeLine()), blocks.Text(f.scoringNotice(n.state)))
 	n.contacts()
 }
 
 // period is a notice period that the pack states in working days.
 func (n *notice) period(figure string) string {
-	return fmt.Sprintf("自本公告发布之日起 %d 个工作日。", n.pack.Figures[figure].Value)
+	return fmt.Sprintf("自本公告发布之日起 %d 个工作日。", n.state.pack.Figures[figure].Value)
 }
 
 func (f Form) depositText() string {
@@ -118,7 +118,7 @@ func (n *notice) depositTerms() string {
 	}
 	return fmt.Sprintf("保证金在截止时间以前以非现金形式交纳，收款账户请向采购人询问。未%[1]s的，自%[1]s通知书发出之日起 %[2]d 个工作日内退还；"+
 		"%[1]s的，自合同签订之日起 %[3]d 个工作日内退还。不予退还的情形见%[4]s。",
-		n.form.awardWord(), n.pack.Figures[Losers.Within.Figure].Value, n.pack.Figures[Winner.Within.Figure].Value, channels[n.form.Channel].papers)
+		n.form.awardWord(), n.state.pack.Figures[Losers.Within.Figure].Value, n.state.pack.Figures[Winner.Within.Figure].Value, channels[n.form.Channel].papers)
 }
 
 func (f Form) ceilingText() string {
@@ -170,7 +170,7 @@ func (n *notice) correction() (err error) {
 			return err
 		}
 	}
-	what, changes := "采购文件", f.changesSince(was, n.rule, n.pack)
+	what, changes := "采购文件", f.changesSince(was, n.state)
 	if len(changes) > 0 {
 		what = "采购公告、采购文件"
 	}
@@ -183,7 +183,7 @@ func (n *notice) correction() (err error) {
 		Field("更正日期", calendar.DateOf(n.posted.From).Long()))
 	scoring := ""
 	if f.statesScoring() || n.state.ScoringPublished {
-		scoring = f.scoringNotice(n.rule, n.pack)
+		scoring = f.scoringNotice(n.state)
 	}
 	n.facts.Scoring = scoring != ""
 	n.Section("其他补充事宜", Field(f.offerWord()+"截止时间", f.closingMoment()), blocks.Text(scoring))
@@ -192,13 +192,13 @@ func (n *notice) correction() (err error) {
 }
 
 // changesSince has a row with the old and one with the new wording for each published term that differs from an earlier form.
-func (f Form) changesSince(was Form, rule rules.PurchaseRule, pack rules.Pack) (rows blocks.Body) {
+func (f Form) changesSince(was Form, s State) (rows blocks.Body) {
 	for _, c := range []struct{ title, old, now string }{
 		{"截止和开启时间", was.closingMoment(), f.closingMoment()},
 		{"地点", oneLine(was.Place), oneLine(f.Place)},
 		{"最高限价", was.ceilingText(), f.ceilingText()},
 		{"联系方式", oneLine(was.Contact.Lines().String()), oneLine(f.Contact.Lines().String())},
-		{"评审办法", was.publishedScoring(rule, pack), f.publishedScoring(rule, pack)},
+		{"评审办法", was.publishedScoring(s), f.publishedScoring(s)},
 	} {
 		if c.old != c.now {
 			rows = blocks.Join(rows, Field(c.title+"原为", cmp.Or(c.old, none)), Field(c.title+"现为", cmp.Or(c.now, none)))
@@ -213,7 +213,7 @@ func (n *notice) cancellation() {
 	deposits := ""
 	if n.form.Deposit > 0 {
 		n.facts.Refund = true
-		deposits = fmt.Sprintf("应当退还的保证金，自本公告发布之日起 %d 个工作日内退还，请按下面的联系方式办理。", n.pack.Figures[Losers.Within.Figure].Value)
+		deposits = fmt.Sprintf("应当退还的保证金，自本公告发布之日起 %d 个工作日内退还，请按下面的联系方式办理。", n.state.pack.Figures[Losers.Within.Figure].Value)
 	}
 	n.Section("其他补充事宜", blocks.Text(n.state.voidedResult(), deposits))
 	n.contacts()

@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -87,20 +88,11 @@ type notice struct {
 	form   Form
 	state  State
 	facts  NoticeFacts
-	rule   rules.PurchaseRule
-	pack   rules.Pack
 }
 
-func newNotice(posted procedure.Posted, raw []byte, before []procedure.Event) (n *notice, err error) {
-	n = &notice{posted: posted}
-	if n.form, err = Parse(raw); err != nil {
-		return nil, err
-	}
-	if n.state, err = Fold(before); err != nil {
-		return nil, err
-	}
-	n.rule, n.pack, err = ruleOf(n.state.Pinned)
-	return n, err
+func newNotice(posted procedure.Posted, raw []byte, before []procedure.Event) (*notice, error) {
+	f, s, err := purchasing.ParseAndFold[Form](raw, before, Fold)
+	return &notice{posted: posted, form: f, state: s}, err
 }
 
 // number is the project's number. A lot and a renewal have that of the purchase that they continue, followed by their own.

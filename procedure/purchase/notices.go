@@ -89,7 +89,7 @@ func (intake) WriteNotice(posted procedure.Posted, raw []byte, before []procedur
 	case PaperVoid:
 		n.cancellation()
 	case PaperResult:
-		err = n.result(cmp.Or(awardOf(posted.What), n.state.Candidate)) // a preview has no place in its code
+		n.result(cmp.Or(awardOf(posted.What), n.state.Candidate)) // a preview has no place in its code
 	case PaperContract:
 		n.contract()
 	case PaperContractChange:

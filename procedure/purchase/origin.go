@@ -162,19 +162,18 @@ func (i intake) Lots(ctx context.Context, number string) ([]purchasing.Lot, erro
 	if err != nil {
 		return nil, err
 	}
-	rule, _, err := ruleOf(r.State.Pinned)
 	var all []purchasing.Lot
 	for n, row := range r.Form.Lots {
 		lot := purchasing.Lot{No: n + 1, Title: row.Title, Need: row.Need, Budget: row.Budget, Ceiling: row.Ceiling}
 		if own := records[n]; own != nil {
 			lot.Case, lot.Ceiling, lot.Terminated = own.Filed.Number, own.Form.Ceiling, own.State.HasPassed(Termination.Name)
-			if won, found := own.Form.winner(rule, own.State.Result()); found && !own.State.Announced.IsZero() {
+			if won, found := own.Form.winner(own.State.rule, own.State.Result()); found && !own.State.Announced.IsZero() {
 				lot.Winner, lot.Price = own.Form.label(won), won.Price
 			}
 		}
 		all = append(all, lot)
 	}
-	return all, err
+	return all, nil
 }
 
 // loadSiblings adds to the context of a lot what it takes from the purchase as a whole: the budget that decides on the method, and the

@@ -44,13 +44,12 @@ func (s State) outcomeAt(p Publication, firm identity.Firm, reported bool) (*pur
 	if err != nil {
 		return nil, err
 	}
-	table, err := f.Standings(s.Pinned, nil)
-	row, bid := table.Of(firm)
-	if err != nil || !bid {
-		return nil, err
+	row, bid := f.standings(s, nil).Of(firm)
+	if !bid {
+		return nil, nil
 	}
 	own := &purchasing.Outcome{Verdict: "本次采购已经终止，没有供应商成交"}
-	if row.Status == BidUnqualified || reported && row.Status != BidValid {
+	if row.Status == purchasing.BidUnqualified || reported && row.Status != purchasing.BidValid {
 		own.Verdict, own.Why = row.Status.Title(), row.Why
 		return own, nil
 	}
@@ -61,11 +60,10 @@ func (s State) outcomeAt(p Publication, firm identity.Firm, reported bool) (*pur
 	if p.What == PaperVoid {
 		return own, nil
 	}
-	rule, _, err := ruleOf(s.Pinned)
-	won, found := f.winner(rule, p.Result)
+	won, found := f.winner(s.rule, p.Result)
 	own.Verdict = "贵单位没有成交"
 	if own.Won = found && f.label(won) == row.Label; own.Won {
 		own.Verdict = "贵单位成交"
 	}
-	return own, err
+	return own, nil
 }

@@ -22,7 +22,7 @@ func (i intake) Recheck(ctx context.Context, number, stage string) (procedure.Fi
 	if err != nil || r == nil || r.Form.IsLot() || r.Form.IsRenewal() {
 		return nil, err
 	}
-	return i.recheckTotal(ctx, r.Filed, r.Form.bought(number))
+	return RecheckTotal(ctx, i.Reads, r.Filed, r.Form.bought(number))
 }
 
 // bought returns a purchase as the rule against splitting counts it.
@@ -34,10 +34,7 @@ func (f Form) bought(number string) rules.Bought {
 // RecheckTotal adds the buyer's other purchases of the same item and year to one that is up for approval. It warns of the total if there
 // are any, and blocks a purchase below the limit that those before it take up to the limit.
 func RecheckTotal(ctx context.Context, r purchasing.Reads, filed procedure.Filed, own rules.Bought) (procedure.Findings, error) {
-	return intake{r}.recheckTotal(ctx, filed, own)
-}
-
-func (i intake) recheckTotal(ctx context.Context, filed procedure.Filed, own rules.Bought) (procedure.Findings, error) {
+	i := intake{r}
 	started, err := i.Events(ctx, filed.Number, 0, 1)
 	if err != nil {
 		return nil, err

@@ -129,11 +129,8 @@ func (k *checker) methodOfAllYears() {
 // renewalForm is the form of the year that follows a contract: the same service from the same supplier.
 func (i intake) renewalForm(ctx context.Context, r *Record) (Form, error) {
 	f := r.Form
-	rule, pack, err := ruleOf(r.State.Pinned)
-	if err != nil {
-		return f, err
-	}
-	won, found := f.winner(rule, r.State.Result())
+	pack := r.State.pack
+	won, found := f.winner(r.State.rule, r.State.Result())
 	if !found || !r.State.Contracted || !f.renewable(pack) {
 		return f, procedure.Errorf(procedure.Conflict, "purchase.renewal", "这份合同不能续签。")
 	}
@@ -251,8 +248,8 @@ func (i intake) refusedRenewal(ctx context.Context, number string, s procedure.S
 		return nil, err
 	case !r.Form.TerminatedOn.IsZero() || book != nil && book.Termination != "":
 		why = fmt.Sprintf("%s 的合同已经提前解除，不能续签：请选择「%s」，另行采购。", number, wayOn)
-	case r.Form.refused() > 0:
-		why = fmt.Sprintf("%s 最近一次验收有 %d 项不合格：整改、验收合格以后才能续签，否则请选择「%s」。", number, r.Form.refused(), wayOn)
+	case CountRefused(r.Form.Checked) > 0:
+		why = fmt.Sprintf("%s 最近一次验收有 %d 项不合格：整改、验收合格以后才能续签，否则请选择「%s」。", number, CountRefused(r.Form.Checked), wayOn)
 	default:
 		return nil, nil
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/identity"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -58,22 +59,22 @@ func (f Form) scoringText() string {
 }
 
 // publishedScoring is the scoring rules as a notice states them; empty where suppliers do not compete under the law.
-func (f Form) publishedScoring(rule rules.PurchaseRule, pack rules.Pack) string {
+func (f Form) publishedScoring(s State) string {
 	switch {
 	case !f.competes():
 		return ""
 	case f.statesScoring():
 		return f.scoringText() + "。"
 	}
-	return "见采购文件。采购文件没有写明的：" + f.withDefaultScoring(rule, pack).scoringText() + "。"
+	return "见采购文件。采购文件没有写明的：" + f.withDefaultScoring(s.rule, s.pack).scoringText() + "。"
 }
 
 // scoringNotice is the paragraph of a notice with publishedScoring.
-func (f Form) scoringNotice(rule rules.PurchaseRule, pack rules.Pack) string {
+func (f Form) scoringNotice(s State) string {
 	if !f.competes() {
 		return ""
 	}
-	return "【评审办法】" + f.publishedScoring(rule, pack)
+	return "【评审办法】" + f.publishedScoring(s)
 }
 
 // scoringToPublish checks the scoring rules of a notice or of its correction.
@@ -113,7 +114,7 @@ func (k *checker) scoringAsPublished() bool {
 	if !k.ScoringPublished || !published.statesScoring() {
 		return true
 	}
-	sameCriterion := func(a, b Criterion) bool {
+	sameCriterion := func(a, b purchasing.Criterion) bool {
 		return identity.SameName(a.Name, b.Name) && a.Most == b.Most && a.Objective == b.Objective
 	}
 	field := ""

@@ -60,29 +60,29 @@ func Judged(milestones []purchasing.BookedMilestone) (all []Checked) {
 	return all
 }
 
-func lacks(first, code, format string, args ...any) (*purchasing.Settlement, error) {
-	return &purchasing.Settlement{Lacks: procedure.Errorf(procedure.Conflict, code, format, args...), First: first}, nil
-}
-
 // Settles is part of purchasing.Hooks: acceptance, payment, termination and archive depend on the contract ledger.
 func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.Settlement, error) {
-	if stage == ContractChange.Name {
-		return i.settlesChange(ctx, number)
-	}
 	ending := slices.Contains([]string{Termination.Name, TerminationNotice.Name, FinalAccount.Name}, stage)
-	if !ending && !slices.Contains([]string{Acceptance.Name, Payment.Name, Correction.Name, Archive.Name}, stage) {
+	if !ending && !slices.Contains([]string{Acceptance.Name, Payment.Name, Correction.Name, ContractChange.Name, Archive.Name}, stage) {
 		return nil, nil
 	}
 	book, err := i.ContractBook(ctx, number)
 	if err != nil {
 		return nil, err
 	}
+	r, err := Read(ctx, i, number)
+	if err != nil || r == nil {
+		return nil, err
+	}
+	if stage == ContractChange.Name {
+		return settleChange(book, r.State), nil
+	}
 	if book == nil {
-		return lacks("", "purchase.unregistered", "合同还没有登记。验收、支付和解除登记在合同里，这里直接读取。")
+		return purchasing.Lacks("", "purchase.unregistered", "合同还没有登记。验收、支付和解除登记在合同里，这里直接读取。"), nil
 	}
 	if stage == Correction.Name || stage == Payment.Name || stage == Archive.Name {
-		if s, err := SettleCorrections(ctx, i, number, stage, book); s != nil || err != nil {
-			return s, err
+		if s := SettleCorrections(r.State.History, stage, book); s != nil {
+			return s, nil
 		}
 	}
 	signed, err := i.SignedContract(ctx, number)
@@ -91,11 +91,11 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	}
 	switch {
 	case signed != nil && book.Signed.Before(signed.Earliest):
-		return lacks("", "purchase.cancelled", "登记的是已被撤销的那份合同：请先作废它（已经付款的，登记解除），再登记与%s签订的合同。", signed.Provider)
+		return purchasing.Lacks("", "purchase.cancelled", "登记的是已被撤销的那份合同：请先作废它（已经付款的，登记解除），再登记与%s签订的合同。", signed.Provider), nil
 	case ending && book.Termination == "":
-		return lacks("到合同里登记解除", "purchase.unterminated", "请先在合同里点「解除合同」，登记事由、日期和结算，结果自动带到这里。")
+		return purchasing.Lacks("到合同里登记解除", "purchase.unterminated", "请先在合同里点「解除合同」，登记事由、日期和结算，结果自动带到这里。"), nil
 	case stage == FinalAccount.Name && (book.Owed > 0 || book.Back > 0):
-		return lacks("到合同里结清", "purchase.unpaid", "款项还没有结清：%s。", strings.Join(book.Left, "；"))
+		return purchasing.Lacks("到合同里结清", "purchase.unpaid", "款项还没有结清：%s。", strings.Join(book.Left, "；")), nil
 	case stage == FinalAccount.Name:
 		says := "合同台账里没有应付的款项。"
 		if *book.Spent > 0 {
@@ -107,37 +107,32 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	case ending:
 		return &purchasing.Settlement{Says: book.Termination}, nil
 	case stage == Archive.Name && len(book.Left) > 0:
-		return lacks("", "purchase.unsettled", "合同还有没办完的事，不能归档：%s。", strings.Join(book.Left, "；"))
+		return purchasing.Lacks("", "purchase.unsettled", "合同还有没办完的事，不能归档：%s。", strings.Join(book.Left, "；")), nil
 	case stage == Archive.Name:
 		return &purchasing.Settlement{}, nil
 	}
-	return i.settlesPart(ctx, number, stage, book)
+	return r.Form.settlePart(r.State, stage, book), nil
 }
 
-// settlesPart says what the book has for the acceptance or the payment of the part that the case has come to.
-func (i intake) settlesPart(ctx context.Context, number, stage string, book *purchasing.ContractBook) (*purchasing.Settlement, error) {
-	r, err := Read(ctx, i, number)
-	if err != nil || r == nil {
-		return nil, err
-	}
-	f, h := r.Form, r.State
+// settlePart says what the book has for the acceptance or the payment of the part that the case has come to.
+func (f Form) settlePart(state State, stage string, book *purchasing.ContractBook) *purchasing.Settlement {
 	owed, s := int64(0), &purchasing.Settlement{}
-	for _, m := range f.booked(book, h.Paid+1) {
+	for _, m := range f.booked(book, state.Paid+1) {
 		bad := slices.ContainsFunc(m.Items, func(item purchasing.AcceptedItem) bool { return !item.Passed })
 		switch {
 		case m.Stopped:
-			return lacks("", "purchase.terminated", "合同已经解除，“%s”不再履行：请在本办件里办理「%s」。", m.Name, Termination.Title)
+			return purchasing.Lacks("", "purchase.terminated", "合同已经解除，“%s”不再履行：请在本办件里办理「%s」。", m.Name, Termination.Title)
 		case stage == Payment.Name && (m.Unjudged || bad): // its acceptance was reversed
-			return lacks("到合同里逐项验收", "purchase.unjudged", "“%s”在合同里还没有通过验收：请先逐项验收，再登记支付。", m.Name)
+			return purchasing.Lacks("到合同里逐项验收", "purchase.unjudged", "“%s”在合同里还没有通过验收：请先逐项验收，再登记支付。", m.Name)
 		case stage == Payment.Name:
 			owed += m.Owed
 			s.Says += strings.Join(m.Payments, "")
-		case m.Unjudged || bad && !m.Judged.After(h.Checked):
-			return lacks("到合同里逐项验收", "purchase.unjudged", "请先在合同里逐项验收“%s”，结论自动带到这里。", m.Name)
+		case m.Unjudged || bad && !m.Judged.After(state.Checked):
+			return purchasing.Lacks("到合同里逐项验收", "purchase.unjudged", "请先在合同里逐项验收“%s”，结论自动带到这里。", m.Name)
 		}
 	}
 	if owed > 0 {
-		return lacks("到合同里登记支付", "purchase.unpaid", "第 %d 期已经验收的 %s 元还没有支付：请先在合同里登记支付。", h.Paid+1, rules.Yuan(owed))
+		return purchasing.Lacks("到合同里登记支付", "purchase.unpaid", "第 %d 期已经验收的 %s 元还没有支付：请先在合同里登记支付。", state.Paid+1, rules.Yuan(owed))
 	}
-	return s, nil
+	return s
 }

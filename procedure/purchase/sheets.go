@@ -24,7 +24,7 @@ func (f Form) criteria(rest int64) []rules.Criterion {
 }
 
 // ReadCriteria converts the lines of a score table for package rules.
-func ReadCriteria(lines []Criterion) (all []rules.Criterion) {
+func ReadCriteria(lines []purchasing.Criterion) (all []rules.Criterion) {
 	for _, c := range lines {
 		all = append(all, rules.Criterion{Name: c.Name, Most: c.Most * 100, Objective: c.Objective})
 	}
@@ -32,7 +32,7 @@ func ReadCriteria(lines []Criterion) (all []rules.Criterion) {
 }
 
 // ReadSheets parses the marks. It refuses text that is not a number (rules.CodeScoreSheet).
-func ReadSheets(sheets []Sheet) ([]rules.ScoreSheet, error) {
+func ReadSheets(sheets []purchasing.Sheet) ([]rules.ScoreSheet, error) {
 	all := make([]rules.ScoreSheet, len(sheets))
 	for i, s := range sheets {
 		all[i] = rules.ScoreSheet{Expert: s.Expert, Bidder: s.Bidder, Total: purchasing.Hundredths(s.Total)}
@@ -78,7 +78,7 @@ func (f Form) beside(s rules.Scoring, left []rules.Offer) (map[string]*big.Rat, 
 
 // validSheets are the sheets of valid offers, with members and suppliers named as in their own lists. A supplier is given by label, by credit
 // code, or by a name that only one offer has.
-func (f Form) validSheets() (all []Sheet) {
+func (f Form) validSheets() (all []purchasing.Sheet) {
 	firms := make([]identity.Firm, len(f.Offers))
 	labels := make([]identity.Firm, len(f.Offers))
 	for i, o := range f.Offers {

@@ -8,20 +8,21 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
 // sheeted is 居家养老 with the sheets of all members in place of their sums: 76.2, 73.5 and 74.6 points on average.
 func sheeted(t *testing.T) Form {
 	f := homeCare(t)
-	f.Criteria = []Criterion{{Name: "服务方案", Most: 50}, {Name: "同类业绩", Most: 30, Objective: true}}
+	f.Criteria = []purchasing.Criterion{{Name: "服务方案", Most: 50}, {Name: "同类业绩", Most: 30, Objective: true}}
 	for i := range f.Offers {
 		f.Offers[i].Points = ""
 	}
 	for i, judge := range f.Judges {
 		for bidder, plan := range map[string]float64{"甲": 46.2, "乙": 43.5, "丙": 44.6} {
 			mark := plan + float64(i-2) // their mean stays
-			f.Sheets = append(f.Sheets, Sheet{Expert: judge.Name, Bidder: bidder, Marks: fmt.Sprintf("%.1f  30", mark), Total: fmt.Sprintf("%.1f", mark+30)})
+			f.Sheets = append(f.Sheets, purchasing.Sheet{Expert: judge.Name, Bidder: bidder, Marks: fmt.Sprintf("%.1f  30", mark), Total: fmt.Sprintf("%.1f", mark+30)})
 		}
 	}
 	return f

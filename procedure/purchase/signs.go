@@ -13,11 +13,11 @@ const CodeSign = "purchase.sign"
 
 // CheckSigns asks for the committee's decision, with its reason, on each sign of collusion. Where it has found collusion, the report must
 // not rank those who colluded: at least two of the bidders named. strike says how the form takes a bidder out.
-func CheckSigns(signs []Sign, s Standings, strike string) (found procedure.Findings) {
+func CheckSigns(signs []purchasing.Sign, s purchasing.Standings, strike string) (found procedure.Findings) {
 	for _, sign := range signs {
 		out := 0
 		for _, b := range s.Bidders {
-			if b.Status != BidValid && slices.Contains(sign.Bidders, b.Label) {
+			if b.Status != purchasing.BidValid && slices.Contains(sign.Bidders, b.Label) {
 				out++
 			}
 		}

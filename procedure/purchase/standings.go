@@ -8,47 +8,23 @@ import (
 	"time"
 
 	"gongzhi/internal/identity"
-	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
-// The table of an evaluation and its parts, which the feature of purchases reads too.
-type (
-	Standings   = purchasing.Standings
-	Standing    = purchasing.Standing
-	MemberMarks = purchasing.MemberMarks
-	BidStatus   = purchasing.BidStatus
-	Criterion   = purchasing.Criterion
-	Sheet       = purchasing.Sheet
-	Sign        = purchasing.Sign
-	Replacement = purchasing.Replacement
-)
-
-// The statuses of a bidder.
-const (
-	BidValid       = purchasing.BidValid
-	BidUnqualified = purchasing.BidUnqualified
-	BidInvalid     = purchasing.BidInvalid
-	BidLeft        = purchasing.BidLeft
-)
-
 // Standings is part of purchasing.Hooks. Published scoring rules hold whatever the form says.
-func (i intake) Standings(ctx context.Context, number string, raw []byte, now time.Time) (Standings, error) {
+func (i intake) Standings(ctx context.Context, number string, raw []byte, now time.Time) (purchasing.Standings, error) {
 	form, err := Parse(raw)
 	if err != nil {
-		return Standings{}, err
+		return purchasing.Standings{}, err
 	}
 	r, err := i.record(ctx, number)
 	if err != nil {
-		return Standings{}, err
+		return purchasing.Standings{}, err
 	}
-	k := checker{Context: Context{Case: number, State: r.State, Stored: r.Form, Finals: Finals{Now: now}}}
+	k := checker{Context: Context{Case: number, State: r.State, Stored: r.Form, Pack: r.State.pack, Finals: Finals{Now: now}}, rule: r.State.rule}
 	if err := i.loadOffers(ctx, form, &k.Context); err != nil {
-		return Standings{}, err
-	}
-	if k.rule, k.Pack, err = ruleOf(r.State.Pinned); err != nil {
-		return Standings{}, err
+		return purchasing.Standings{}, err
 	}
 	if r.State.ScoringPublished && r.Form.statesScoring() {
 		form.Weight, form.Deduction, form.Criteria = r.Form.Weight, r.Form.Deduction, r.Form.Criteria
@@ -58,28 +34,23 @@ func (i intake) Standings(ctx context.Context, number string, raw []byte, now ti
 	return k.standings(), nil
 }
 
-// Standings returns the table of the evaluation that the form holds, under the rules of the case (State.Pinned). opened are the offers
-// that came online; they supply credit codes and first prices that the form lacks, and may be nil. An unfinished evaluation gives what can be
-// computed so far.
-func (f Form) Standings(r procedure.Rules, opened []purchasing.OpenedOffer) (Standings, error) {
-	rule, pack, err := ruleOf(r)
-	if err != nil {
-		return Standings{}, err
-	}
-	k := checker{Context: Context{Pack: pack, Offered: opened}, form: f, rule: rule}
-	return k.standings(), nil
+// standings returns the table of the evaluation that the form holds, under the rules of its case. opened are the offers that came online;
+// they supply credit codes and first prices that the form lacks, and may be nil. An unfinished evaluation gives what can be computed so far.
+func (f Form) standings(s State, opened []purchasing.OpenedOffer) purchasing.Standings {
+	k := checker{Context: Context{Pack: s.pack, Offered: opened}, form: f, rule: s.rule}
+	return k.standings()
 }
 
-func (k *checker) standings() Standings {
+func (k *checker) standings() purchasing.Standings {
 	f := k.form
 	scoring := f.scoring(k.rule)
-	s := Standings{Scored: scored(f.Channel), Deduction: scoring.Deduction, Criteria: []Criterion{}, Experts: append([]string{}, f.experts()...),
-		Failed: f.failed(k.rule, k.Pack), Informal: !Lawful(f.Channel), Bidders: []Standing{}}
+	s := purchasing.Standings{Scored: scored(f.Channel), Deduction: scoring.Deduction, Criteria: []purchasing.Criterion{}, Experts: append([]string{}, f.experts()...),
+		Failed: f.failed(k.rule, k.Pack), Informal: !Lawful(f.Channel), Bidders: []purchasing.Standing{}}
 	if s.Scored {
 		s.Weight, s.Criteria = f.Weight, append(s.Criteria, f.Criteria...)
 		summed := len(f.Sheets) == 0 && slices.ContainsFunc(f.Offers, func(o Offer) bool { return o.Points != "" })
 		if len(f.Criteria) == 0 && len(scoring.Criteria) == 1 && !summed { // one mark for everything beside the price
-			s.Criteria = []Criterion{{Name: scoring.Criteria[0].Name, Most: scoring.Criteria[0].Most / 100}}
+			s.Criteria = []purchasing.Criterion{{Name: scoring.Criteria[0].Name, Most: scoring.Criteria[0].Most / 100}}
 		}
 	}
 	for _, b := range f.Bidders {
@@ -102,10 +73,10 @@ func (k *checker) standings() Standings {
 }
 
 // standing is a bidder's row without its points.
-func (k *checker) standing(b Bidder) Standing {
+func (k *checker) standing(b Bidder) purchasing.Standing {
 	f, known := k.form, k.recorded(b)
-	row := Standing{Label: f.bidderLabel(b), Name: b.Name, Members: b.Members, Status: BidValid, FirstPrice: known.Price,
-		Sheets: []MemberMarks{}}
+	row := purchasing.Standing{Label: f.bidderLabel(b), Name: b.Name, Members: b.Members, Status: purchasing.BidValid, FirstPrice: known.Price,
+		Sheets: []purchasing.MemberMarks{}}
 	row.Code, _ = identity.CreditCode(known.Code)
 	if len(b.Members) == 0 {
 		row.NonEnterprise = identity.NonEnterprise(row.Code)
@@ -117,11 +88,11 @@ func (k *checker) standing(b Bidder) Standing {
 	at := slices.IndexFunc(f.Offers, func(o Offer) bool { return f.label(o) == row.Label })
 	switch {
 	case !b.Passed:
-		row.Status, row.Why = BidUnqualified, b.Why
+		row.Status, row.Why = purchasing.BidUnqualified, b.Why
 	case at < 0 && priceIsFinal(f.Channel):
-		row.Status, row.Why = BidInvalid, "评审报告没有列出它的报价"
+		row.Status, row.Why = purchasing.BidInvalid, "评审报告没有列出它的报价"
 	case at < 0:
-		row.Status, row.Why = BidLeft, "没有提交最后报价"
+		row.Status, row.Why = purchasing.BidLeft, "没有提交最后报价"
 	default:
 		o := f.Offers[at]
 		row.FinalPrice = o.Price
@@ -130,24 +101,24 @@ func (k *checker) standing(b Bidder) Standing {
 			row.Code = f.firmOf(o).Code
 		}
 		if over := f.overLimit(o.Price); o.Void || over != "" {
-			row.Status, row.Why = BidInvalid, cmp.Or(o.Proof, over)
+			row.Status, row.Why = purchasing.BidInvalid, cmp.Or(o.Proof, over)
 		}
 	}
 	return row
 }
 
 // AddSheets enters the members' marks for the valid bidders. It returns the exact mean of each bidder whose sheets are all there and correct.
-func AddSheets(s *Standings, scoring rules.Scoring, sheets []Sheet) map[string]*big.Rat {
+func AddSheets(s *purchasing.Standings, scoring rules.Scoring, sheets []purchasing.Sheet) map[string]*big.Rat {
 	means := map[string]*big.Rat{}
 	for i := range s.Bidders {
 		b := &s.Bidders[i]
-		if b.Status != BidValid || len(s.Criteria) == 0 {
+		if b.Status != purchasing.BidValid || len(s.Criteria) == 0 {
 			continue
 		}
 		var correct []rules.ScoreSheet
 		for _, expert := range s.Experts {
-			marks := MemberMarks{Expert: expert, Marks: []string{}}
-			if at := slices.IndexFunc(sheets, func(t Sheet) bool { return t.Expert == expert && t.Bidder == b.Label }); at >= 0 {
+			marks := purchasing.MemberMarks{Expert: expert, Marks: []string{}}
+			if at := slices.IndexFunc(sheets, func(t purchasing.Sheet) bool { return t.Expert == expert && t.Bidder == b.Label }); at >= 0 {
 				marks.Online = sheets[at].Online
 				if read, err := ReadSheets(sheets[at : at+1]); err == nil && len(scoring.CheckSheets([]string{expert}, []string{b.Label}, read)) == 0 {
 					correct, marks.Total = append(correct, read[0]), purchasing.Points(read[0].Total)
@@ -173,7 +144,7 @@ func AddSheets(s *Standings, scoring rules.Scoring, sheets []Sheet) map[string]*
 }
 
 // AddScores enters the price score of each valid offer, and the total of those that have a mean.
-func AddScores(s *Standings, scoring rules.Scoring, valid []rules.Offer, means map[string]*big.Rat) {
+func AddScores(s *purchasing.Standings, scoring rules.Scoring, valid []rules.Offer, means map[string]*big.Rat) {
 	known, complete := map[string]*big.Rat{}, map[string]bool{}
 	for _, o := range valid {
 		mean := means[o.Bidder]
@@ -200,7 +171,7 @@ func AddScores(s *Standings, scoring rules.Scoring, valid []rules.Offer, means m
 }
 
 // AddRanks enters the final order. tied are the labels of the bidders with equal scores and prices.
-func AddRanks(s *Standings, ranked []rules.Scored, tied []string) {
+func AddRanks(s *purchasing.Standings, ranked []rules.Scored, tied []string) {
 	for _, r := range ranked {
 		b := rowOf(s, r.Bidder)
 		b.Rank, b.Tied = r.Rank, slices.Contains(tied, r.Bidder)
@@ -208,9 +179,9 @@ func AddRanks(s *Standings, ranked []rules.Scored, tied []string) {
 }
 
 // rowOf returns the row of a valid bidder, or one outside the table for an offer that no qualified bidder made.
-func rowOf(s *Standings, label string) *Standing {
-	if at := slices.IndexFunc(s.Bidders, func(b Standing) bool { return b.Label == label && b.Status == BidValid }); at >= 0 {
+func rowOf(s *purchasing.Standings, label string) *purchasing.Standing {
+	if at := slices.IndexFunc(s.Bidders, func(b purchasing.Standing) bool { return b.Label == label && b.Status == purchasing.BidValid }); at >= 0 {
 		return &s.Bidders[at]
 	}
-	return &Standing{}
+	return &purchasing.Standing{}
 }

@@ -12,11 +12,9 @@ import (
 	"gongzhi/rules"
 )
 
-func standingsOf(t *testing.T, f Form, opened ...purchasing.OpenedOffer) Standings {
+func standingsOf(t *testing.T, f Form, opened ...purchasing.OpenedOffer) purchasing.Standings {
 	t.Helper()
-	s, err := f.Standings(rules.District{}, opened)
-	require.NoError(t, err)
-	return s
+	return f.standings(folded(t), opened)
 }
 
 func TestStandings(t *testing.T) {
@@ -31,7 +29,7 @@ func TestStandings(t *testing.T) {
 	require.True(t, found)
 	require.Equal(t, []any{int64(950_000_00), int64(900_000_05), "810,000.05", "20.00", []string{"43.50", "30.00"}, "73.50", "93.50", 2},
 		[]any{second.FirstPrice, second.FinalPrice, second.Evaluated, second.PriceScore, second.Means, second.OtherScore, second.Total, second.Rank})
-	require.Equal(t, MemberMarks{Expert: f.Judges[0].Name, Marks: []string{"41.5", "30"}, Total: "71.5"}, second.Sheets[0])
+	require.Equal(t, purchasing.MemberMarks{Expert: f.Judges[0].Name, Marks: []string{"41.5", "30"}, Total: "71.5"}, second.Sheets[0])
 	require.Equal(t, []string{"甲", "18.00", "94.20"}, []string{s.Ranked()[0].Label, s.Ranked()[0].PriceScore, s.Ranked()[0].Total})
 	require.Len(t, s.Ranked(), 2)
 	for i, want := range [][2]string{{"invalid", "没有盖章"}, {"unqualified", "没有执照"}, {"left", "没有提交最后报价"}} {
@@ -40,7 +38,7 @@ func TestStandings(t *testing.T) {
 		require.Empty(t, b.Total)
 	}
 
-	f.Sheets = slices.DeleteFunc(f.Sheets, func(s Sheet) bool { return s.Bidder == "乙" && s.Expert == f.Judges[0].Name })
+	f.Sheets = slices.DeleteFunc(f.Sheets, func(s purchasing.Sheet) bool { return s.Bidder == "乙" && s.Expert == f.Judges[0].Name })
 	s = standingsOf(t, f)
 	require.Empty(t, s.Ranked(), "a sheet is missing")
 	require.Equal(t, []string{"94.20", "20.00", ""}, []string{s.Bidders[0].Total, s.Bidders[1].PriceScore, s.Bidders[1].Total})

@@ -9,11 +9,16 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules"
 )
 
 // State is what the events of a purchase say. Checks, notices, documents and open data read it, never the events.
 type State struct {
 	procedure.History
+	// rule and pack are those of the pinned filing.
+	rule rules.PurchaseRule
+	pack rules.Pack
+
 	Days map[string]calendar.Date // on which its stages ended, by name
 
 	// Rounds are the attempts to award the purchase. The last is the current one; a folded state has at least one.
@@ -163,6 +168,10 @@ const CandidateSubject = "第 %d 名候选供应商"
 func Fold(events []procedure.Event) (State, error) {
 	s := State{Days: map[string]calendar.Date{}, Rounds: make([]Round, 1)}
 	err := s.History.Fold(events, s.apply)
+	if err != nil {
+		return s, err
+	}
+	s.rule, s.pack, err = ruleOf(s.Pinned)
 	return s, err
 }
 

@@ -11,11 +11,7 @@ import (
 
 // Tender is part of purchasing.Hooks.
 func (intake) Tender(raw []byte, events []procedure.Event) (purchasing.Tender, error) {
-	f, err := Parse(raw)
-	if err != nil {
-		return purchasing.Tender{}, err
-	}
-	s, err := Fold(events)
+	f, s, err := purchasing.ParseAndFold[Form](raw, events, Fold)
 	return f.tender(s.Tenders), err
 }
 

@@ -9,7 +9,6 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
@@ -85,9 +84,9 @@ func (k *checker) filingProposals() map[string]any {
 	if len(k.form.Criteria) > 0 {
 		return nil
 	}
-	var lines []purchase.Criterion
+	var lines []purchasing.Criterion
 	for _, key := range []string{"score_need", "score_plan", "score_team", "score_budget", "score_lasting"} {
-		lines = append(lines, purchase.Criterion{Name: k.Pack.Figures[key].Title, Most: k.figure(key)})
+		lines = append(lines, purchasing.Criterion{Name: k.Pack.Figures[key].Title, Most: k.figure(key)})
 	}
 	return map[string]any{"criteria": lines}
 }

@@ -54,12 +54,8 @@ func (k *checker) screening() {
 
 // loadScreened reads the proposals as they were handed in, and as the screening has registered them.
 func (i intake) loadScreened(ctx context.Context, f Form, number string, c *Context) error {
-	filed, err := i.Filed(ctx, number)
-	if err != nil || filed == nil {
-		return err
-	}
-	stored, err := Parse(filed.Form)
-	if err != nil {
+	stored, err := purchasing.ReadForm[Form](ctx, i, number, Kind)
+	if err != nil || stored == nil {
 		return err
 	}
 	c.Screened = stored.Proposals

@@ -38,14 +38,14 @@ func neighbours(t *testing.T) Form {
 		Title: "社区公益创投", Needs: []Need{{"0101", "为老", "独居老人没人说话"}, {"0102", "助残", "出门难"}}, Budget: 120_000_00, Source: "社区公益金", Ceiling: 60_000_00,
 		Contact:  purchase.Contact{Name: "周六", Phone: "010-5550100", Address: "梧桐路 1 号"},
 		Expected: 2, Conditions: "在本区开展服务。", From: day(t, "2026-10-12"), Until: day(t, "2027-10-11"),
-		Criteria: []purchase.Criterion{{Name: "需求", Most: 60}, {Name: "方案", Most: 40}}, Last: day(t, "2026-08-20"),
+		Criteria: []purchasing.Criterion{{Name: "需求", Most: 60}, {Name: "方案", Most: 40}}, Last: day(t, "2026-08-20"),
 		Proposals: []Proposal{{Name: "甲", Title: "陪聊", Price: 60_000_00, Passed: true}, {Name: "乙", Title: "助行", Price: 50_000_00, Passed: true},
 			{Name: "丙", Title: "义诊", Price: 40_000_00, Passed: true}, {Name: "丁", Title: "旅游", Price: 10_000_00, Why: "不是公益项目"}},
 		Judges: []Judge{{Name: "一"}, {Name: "二", Ties: []string{"丁"}}, {Name: "三"}},
 	}
 	for _, judge := range f.Judges {
 		for bidder, plan := range map[string]int{"甲": 30, "乙": 40, "丙": 20} {
-			f.Sheets = append(f.Sheets, purchase.Sheet{Expert: judge.Name, Bidder: bidder, Marks: fmt.Sprintf("50 %d", plan), Total: fmt.Sprint(50 + plan)})
+			f.Sheets = append(f.Sheets, purchasing.Sheet{Expert: judge.Name, Bidder: bidder, Marks: fmt.Sprintf("50 %d", plan), Total: fmt.Sprint(50 + plan)})
 		}
 	}
 	ranked, err := f.ranked()
@@ -162,7 +162,7 @@ func TestProposed(t *testing.T) {
 	t.Parallel()
 	c := contextOf(t, "2026-08-05")
 	sum := int64(0)
-	for _, line := range Check(Form{}, "", c).Proposed["criteria"].([]purchase.Criterion) {
+	for _, line := range Check(Form{}, "", c).Proposed["criteria"].([]purchasing.Criterion) {
 		sum += line.Most
 	}
 	require.Equal(t, int64(100), sum)
@@ -196,7 +196,7 @@ func TestCheck_NamesakesAndTies(t *testing.T) {
 	for i := range f.Proposals {
 		f.Proposals[i].Passed = true
 		for _, judge := range f.Judges {
-			f.Sheets = append(f.Sheets, purchase.Sheet{Expert: judge.Name, Bidder: f.label(f.Proposals[i]), Marks: "50 30", Total: "80"})
+			f.Sheets = append(f.Sheets, purchasing.Sheet{Expert: judge.Name, Bidder: f.label(f.Proposals[i]), Marks: "50 30", Total: "80"})
 		}
 	}
 	require.Empty(t, refusals(f, Review.Name, c))

@@ -9,35 +9,36 @@ import (
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
 // Form is the application. The street files what it calls for; the rest comes stage by stage. Money is in fen.
 type Form struct {
-	Title      string               `json:"title"`
-	Needs      []Need               `json:"needs"`
-	Budget     int64                `json:"budget"`
-	Source     string               `json:"source"`           // 资金来源
-	Ceiling    int64                `json:"ceiling"`          // for one project
-	Expected   int                  `json:"expected"`         // projects
-	Social     bool                 `json:"social,omitempty"` // only social organisations may propose one
-	Contact    purchase.Contact     `json:"contact,omitzero"`
-	Conditions string               `json:"conditions"`
-	From       calendar.Date        `json:"from,omitzero"` // of the projects
-	Until      calendar.Date        `json:"until,omitzero"`
-	Criteria   []purchase.Criterion `json:"criteria"`
+	Title      string                 `json:"title"`
+	Needs      []Need                 `json:"needs"`
+	Budget     int64                  `json:"budget"`
+	Source     string                 `json:"source"`           // 资金来源
+	Ceiling    int64                  `json:"ceiling"`          // for one project
+	Expected   int                    `json:"expected"`         // projects
+	Social     bool                   `json:"social,omitempty"` // only social organisations may propose one
+	Contact    purchase.Contact       `json:"contact,omitzero"`
+	Conditions string                 `json:"conditions"`
+	From       calendar.Date          `json:"from,omitzero"` // of the projects
+	Until      calendar.Date          `json:"until,omitzero"`
+	Criteria   []purchasing.Criterion `json:"criteria"`
 
 	Last      calendar.Date `json:"last,omitzero"`    // on which proposals can come
 	Served    []string      `json:"served,omitempty"` // the names of Communities, for the notice
 	Change    string        `json:"change,omitempty"`
 	Proposals []Proposal    `json:"proposals,omitempty"`
 
-	Judges   []Judge                `json:"judges,omitempty"`
-	Sheets   []purchase.Sheet       `json:"sheets,omitempty"`
-	Signs    []purchase.Sign        `json:"signs,omitempty"`
-	Replaced []purchase.Replacement `json:"replaced,omitempty"`
-	Grants   []Grant                `json:"grants,omitempty"`
-	Answers  string                 `json:"answers,omitempty"` // objections, and what was said to them
+	Judges   []Judge                  `json:"judges,omitempty"`
+	Sheets   []purchasing.Sheet       `json:"sheets,omitempty"`
+	Signs    []purchasing.Sign        `json:"signs,omitempty"`
+	Replaced []purchasing.Replacement `json:"replaced,omitempty"`
+	Grants   []Grant                  `json:"grants,omitempty"`
+	Answers  string                   `json:"answers,omitempty"` // objections, and what was said to them
 }
 
 // Need is what a community wants.

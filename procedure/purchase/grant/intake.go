@@ -84,21 +84,17 @@ type Records interface {
 
 // Read returns the current form of a call, with the credit codes of the proposals that came online; nil if there is no such call.
 func Read(ctx context.Context, r Records, number string) (*Form, error) {
-	filed, err := r.Filed(ctx, number)
-	if err != nil || filed == nil || filed.Kind != Kind {
+	f, err := purchasing.ReadForm[Form](ctx, r, number, Kind)
+	if err != nil || f == nil {
 		return nil, err
 	}
-	f, err := Parse(filed.Form)
-	if err != nil {
-		return nil, err
-	}
-	offers, err := offered(ctx, r, f, number)
+	offers, err := offered(ctx, r, *f, number)
 	for _, o := range offers {
 		if i := f.rowOf(o); i >= 0 && f.Proposals[i].Code == "" {
 			f.Proposals[i].Code = o.Code
 		}
 	}
-	return &f, err
+	return f, err
 }
 
 // offered are the proposals of all rounds: an extension keeps those that came before. Of an organisation that has handed in another one since,

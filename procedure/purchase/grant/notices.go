@@ -9,6 +9,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -50,11 +51,7 @@ func (f Facts) Paper(what string) procedure.Posted {
 
 // WriteNotice is part of procedure.Intake: what a notice says of organisations and money, and whom to ask about it.
 func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
-	f, err := Parse(raw)
-	if err != nil {
-		return procedure.Content{}, err
-	}
-	s, err := Fold(before)
+	f, s, err := purchasing.ParseAndFold[Form](raw, before, Fold)
 	if err != nil {
 		return procedure.Content{}, err
 	}

@@ -3,7 +3,6 @@ package grant
 import (
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
 )
 
@@ -21,7 +20,7 @@ func (intake) Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*p
 	switch {
 	case !proposed:
 		return nil, nil
-	case row.Status != purchase.BidValid:
+	case row.Status != purchasing.BidValid:
 		return map[int]*purchasing.Outcome{s.Calls: {Verdict: row.Status.Title(), Why: row.Why}}, nil
 	case row.Rank == 0:
 		return nil, nil

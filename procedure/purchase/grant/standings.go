@@ -7,25 +7,26 @@ import (
 
 	"gongzhi/internal/identity"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
 // Standings is part of purchasing.Hooks.
-func (intake) Standings(_ context.Context, _ string, raw []byte, _ time.Time) (purchase.Standings, error) {
+func (intake) Standings(_ context.Context, _ string, raw []byte, _ time.Time) (purchasing.Standings, error) {
 	f, err := Parse(raw)
 	return f.Standings(), err
 }
 
 // Standings returns the table of the review that the form holds. An unfinished review gives what can be computed so far.
-func (f Form) Standings() purchase.Standings {
-	s := purchase.Standings{Scored: true, Criteria: append([]purchase.Criterion{}, f.Criteria...), Experts: append([]string{}, f.experts()...),
-		Bidders: []purchase.Standing{}}
+func (f Form) Standings() purchasing.Standings {
+	s := purchasing.Standings{Scored: true, Criteria: append([]purchasing.Criterion{}, f.Criteria...), Experts: append([]string{}, f.experts()...),
+		Bidders: []purchasing.Standing{}}
 	for _, p := range f.Proposals {
-		row := purchase.Standing{Label: f.label(p), Name: p.Name, Status: purchase.BidValid, FirstPrice: p.Price, FinalPrice: p.Price,
-			Sheets: []purchase.MemberMarks{}}
+		row := purchasing.Standing{Label: f.label(p), Name: p.Name, Status: purchasing.BidValid, FirstPrice: p.Price, FinalPrice: p.Price,
+			Sheets: []purchasing.MemberMarks{}}
 		row.Code, _ = identity.CreditCode(p.Code)
 		if !p.Passed {
-			row.Status, row.Why = purchase.BidUnqualified, p.Why
+			row.Status, row.Why = purchasing.BidUnqualified, p.Why
 		}
 		s.Bidders = append(s.Bidders, row)
 	}
@@ -38,7 +39,7 @@ func (f Form) Standings() purchase.Standings {
 }
 
 // countedSheets are the sheets with organisations named by their labels. Those on a proposal that has dropped out since do not count.
-func (f Form) countedSheets() (counted []purchase.Sheet) {
+func (f Form) countedSheets() (counted []purchasing.Sheet) {
 	for _, s := range f.Sheets {
 		p, known := f.proposal(s.Bidder)
 		if known {

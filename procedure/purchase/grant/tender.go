@@ -10,11 +10,7 @@ import (
 
 // Tender is part of purchasing.Hooks: organisations hand in their proposals where suppliers hand in offers.
 func (intake) Tender(raw []byte, events []procedure.Event) (purchasing.Tender, error) {
-	f, err := Parse(raw)
-	if err != nil {
-		return purchasing.Tender{}, err
-	}
-	s, err := Fold(events)
+	f, s, err := purchasing.ParseAndFold[Form](raw, events, Fold)
 	return f.tender(s), err
 }
 

@@ -60,3 +60,8 @@ type Settlement struct {
 	// Says is the text that the case's event log copies from the ledger: 2027年6月2日支付 456,000.00 元，凭证 P-1。
 	Says string
 }
+
+// Lacks returns the settlement of a stage that cannot be answered yet. first is Settlement.First.
+func Lacks(first, code, format string, args ...any) *Settlement {
+	return &Settlement{Lacks: procedure.Errorf(procedure.Conflict, code, format, args...), First: first}
+}

@@ -41,6 +41,25 @@ func RequireRecord[F, S any](ctx context.Context, cases procedure.Cases, number 
 	return r, err
 }
 
+// ReadForm reads the form in force of a case, without its events. It returns nil if there is no such case of that kind.
+func ReadForm[F any](ctx context.Context, cases procedure.Cases, number string, kind procedure.Kind) (*F, error) {
+	filed, err := cases.Filed(ctx, number)
+	if err != nil || filed == nil || filed.Kind != kind {
+		return nil, err
+	}
+	form, err := procedure.Decode[F](filed.Form)
+	return &form, err
+}
+
+// ParseAndFold decodes a form strictly, and folds the events of its case.
+func ParseAndFold[F, S any](raw []byte, events []procedure.Event, fold func([]procedure.Event) (S, error)) (form F, state S, err error) {
+	if form, err = procedure.Decode[F](raw); err != nil {
+		return form, state, err
+	}
+	state, err = fold(events)
+	return form, state, err
+}
+
 // EventReader reads the events of a case.
 type EventReader interface {
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 )
@@ -170,4 +171,15 @@ func (all SmallCases) Bought() []rules.Bought {
 		bought[i] = rules.Bought{Number: c.Number, Item: c.Item, Day: c.From.String(), Budget: fen, Channel: rules.BelowLimit}
 	}
 	return bought
+}
+
+// MergeSimilar returns purchases in which the items that only resemble one count as the same.
+func MergeSimilar(all []rules.Bought, item string) []rules.Bought {
+	all = slices.Clone(all)
+	for i, b := range all {
+		if identity.SimilarItem(b.Item, item) {
+			all[i].Item = item
+		}
+	}
+	return all
 }

@@ -27,13 +27,9 @@ func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Un
 	}
 	f := r.Form
 	d.Figures = r.State.Pinned.Figures
-	d.Remedy = &purchasing.Remedy{Purchase: f.Purchase, By: f.By, Code: f.Code, Received: f.Received, About: purchasing.LetterAbout(f.About).Title(), Points: f.Points}
-	bought, err := i.Filed(ctx, f.Purchase)
-	if err != nil || bought == nil {
-		return d, err
-	}
-	of, err := purchase.Parse(bought.Form)
-	if err != nil {
+	d.Remedy = &purchasing.Remedy{Purchase: f.Purchase, By: f.By, Code: f.Code, Received: f.Received, About: f.About.Title(), Points: f.Points}
+	of, err := purchasing.ReadForm[purchase.Form](ctx, i, f.Purchase, purchase.Kind)
+	if err != nil || of == nil {
 		return d, err
 	}
 	d.Remedy.Project, d.Remedy.Number, d.Channel = of.Title, of.ProjectNumber(f.Purchase), of.Channel

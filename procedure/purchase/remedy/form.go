@@ -1,35 +1,23 @@
 package remedy
 
 import (
-	"strings"
-	"unicode/utf8"
-
 	"gongzhi/calendar"
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 )
 
 // Form is what the office registers that has received the letter.
 type Form struct {
-	Purchase  string        `json:"purchase"`            // number of the case
-	Challenge string        `json:"challenge,omitempty"` // of the 质疑 that a 投诉 follows
-	By        string        `json:"by"`                  // the supplier
-	Code      string        `json:"code,omitempty"`      // its 统一社会信用代码
-	Received  calendar.Date `json:"received,omitzero"`
-	About     About         `json:"about,omitempty"`
-	Points    string        `json:"points"`
-	Holds     bool          `json:"holds,omitempty"` // it may change the result
+	Purchase  string                 `json:"purchase"`            // number of the case
+	Challenge string                 `json:"challenge,omitempty"` // of the 质疑 that a 投诉 follows
+	By        string                 `json:"by"`                  // the supplier
+	Code      string                 `json:"code,omitempty"`      // its 统一社会信用代码
+	Received  calendar.Date          `json:"received,omitzero"`
+	About     purchasing.LetterAbout `json:"about,omitempty"`
+	Points    string                 `json:"points"`
+	Holds     bool                   `json:"holds,omitempty"` // it may change the result
 }
-
-// About is what a 质疑 is directed against: each has its own last day.
-type About string
-
-// What a 质疑 can be directed against.
-const (
-	Documents About = "documents" // 采购文件
-	Steps     About = "steps"     // 采购过程
-	Outcome   About = "outcome"   // 采购结果
-)
 
 // Facts holds what the workflow decides on.
 type Facts struct {
@@ -63,14 +51,8 @@ func (k *checker) texts() {
 	if _, valid := identity.CreditCode(k.form.Code); k.form.Code != "" && !valid {
 		k.Block("remedy.code", "code", "统一社会信用代码有误，请对照来函核对；不知道的可以不填")
 	}
-	for _, t := range []struct {
-		field, name, text string
-		most              int
-	}{{"by", "供应商", k.form.By, 60}, {"points", "事项和理由", k.form.Points, 5000}} {
-		if n := utf8.RuneCountInString(t.text); strings.TrimSpace(t.text) == "" || n > t.most {
-			k.Block("form.required", t.field, "请填写%s，最多 %d 字", t.name, t.most)
-		}
-	}
+	k.RequireText("by", "供应商", k.form.By, 60)
+	k.RequireText("points", "事项和理由", k.form.Points, 5000)
 	switch {
 	case k.form.Received.IsZero():
 		k.Block("form.required", "received", "请填写收到的日期")

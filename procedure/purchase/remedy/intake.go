@@ -118,12 +118,16 @@ func (i intake) against(ctx context.Context, k *checker, who procedure.Filer) er
 		k.Block("remedy.ended", "purchase", "这次采购已经结束")
 		return nil
 	}
-	if err := i.rightCase(ctx, k, bought, who); err != nil || k.blocks("purchase") {
-		return err
-	}
 	switch i.of().Kind {
 	case purchase.Challenge:
-		return i.inTime(ctx, k, bought)
+		r, _, err := i.standing(ctx, bought.Number)
+		if err != nil {
+			return err
+		}
+		if err := i.rightCase(ctx, k, r, who); err != nil || k.blocks("purchase") {
+			return err
+		}
+		return i.inTime(ctx, k, r)
 	case purchase.Complaint:
 		if err := i.follows(ctx, k, who); err != nil {
 			return err
@@ -153,25 +157,21 @@ func (i intake) abuse(ctx context.Context, k *checker, who procedure.Filer) erro
 }
 
 // inTime refuses a 质疑 that comes after its last day, and points out one from a supplier that did not bid.
-func (i intake) inTime(ctx context.Context, k *checker, bought *procedure.Filed) error {
+func (i intake) inTime(ctx context.Context, k *checker, r *purchase.Record) error {
 	f := k.form
-	if f.About != Documents && f.About != Steps && f.About != Outcome {
+	if f.About != purchasing.AboutDocuments && f.About != purchasing.AboutSteps && f.About != purchasing.AboutOutcome {
 		k.Block("form.required", "about", "请选择质疑什么")
 		return nil
-	}
-	r, _, err := i.standing(ctx, bought)
-	if err != nil {
-		return err
 	}
 	of, s := r.Form, r.State
 	pack, cal, err := procedure.Law(ctx, i, s.Pinned, purchase.PackID)
 	if err != nil {
 		return err
 	}
-	if _, opened := s.Days[purchase.Open]; opened && f.About != Documents && f.By != "" && !of.TookPart(f.supplier()) {
+	if _, opened := s.Days[purchase.Open]; opened && f.About != purchasing.AboutDocuments && f.By != "" && !of.TookPart(f.supplier()) {
 		k.Warn("remedy.outsider", "by", "开标时登记的供应商里没有%s。只有参加了本次采购的供应商才能质疑采购过程和结果：请核对名称，确实没有参加的，在答复里说明（%s第十一条）", f.By, lawProtests)
 	}
-	end, err := of.ChallengeDeadline(purchasing.LetterAbout(f.About), s, cal, pack, k.today)
+	end, err := of.ChallengeDeadline(f.About, s, cal, pack, k.today)
 	if err != nil {
 		return err
 	}
@@ -227,11 +227,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	bought, err := i.Filed(ctx, form.Purchase)
-	if err != nil || bought == nil {
-		return procedure.Filing{}, "", err
-	}
-	r, _, err := i.standing(ctx, bought)
+	r, _, err := i.standing(ctx, form.Purchase)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
@@ -241,10 +237,10 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	}
 	p := i.of()
 	title := r.Form.Title + "：" + p.Name
-	facts := Facts{Title: title, Buyer: bought.Unit, Host: names[0], Received: form.Received, Holds: form.Holds, Online: who.Actor.Role == procedure.Supplier}
+	facts := Facts{Title: title, Buyer: r.Filed.Unit, Host: names[0], Received: form.Received, Holds: form.Holds, Online: who.Actor.Role == procedure.Supplier}
 	if p.Kind == purchase.Challenge {
 		k := checker{form: form, today: calendar.DateOf(now)}
-		if err := i.inTime(ctx, &k, bought); err != nil {
+		if err := i.inTime(ctx, &k, r); err != nil {
 			return procedure.Filing{}, "", err
 		}
 		facts.Untimely = slices.ContainsFunc(k.Findings, func(f procedure.Finding) bool { return f.Level == procedure.Block })
@@ -252,6 +248,6 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 		facts.Holds = !facts.Untimely && (form.Holds || !r.State.Serving) // only a running service depends on the tick
 	}
 	filing, err := p.File(who, facts)
-	filing.Parent = &procedure.Parent{Case: bought.Number}
+	filing.Parent = &procedure.Parent{Case: r.Filed.Number}
 	return filing, title, err
 }

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/purchasing"
 )
 
 // The documents of a purchase with lots are challenged in the parent, which passes the remedy on to every lot. What follows the closing is
@@ -19,14 +20,7 @@ func (k *checker) blocks(field string) bool {
 }
 
 // rightCase names the case under which a 质疑 is registered, where the letter gives the number of another one of the same project.
-func (i intake) rightCase(ctx context.Context, k *checker, bought *procedure.Filed, who procedure.Filer) error {
-	if i.of().Kind != purchase.Challenge {
-		return nil
-	}
-	r, err := purchase.Read(ctx, i, bought.Number)
-	if err != nil {
-		return err
-	}
+func (i intake) rightCase(ctx context.Context, k *checker, r *purchase.Record, who procedure.Filer) error {
 	lots, err := purchase.ReadLots(ctx, i, r)
 	var numbers []string
 	for n, lot := range lots {
@@ -37,9 +31,9 @@ func (i intake) rightCase(ctx context.Context, k *checker, bought *procedure.Fil
 	switch about := k.form.About; {
 	case r.Form.IsRenewal():
 		k.Block("remedy.renewal", "purchase", "这是续签的办件，没有采购文件和评审。质疑当初的采购的，请填写 %s；询问续签情况的，请登记为询问", r.Form.Origin.Awarded)
-	case len(numbers) > 0 && (about == Steps || about == Outcome):
+	case len(numbers) > 0 && (about == purchasing.AboutSteps || about == purchasing.AboutOutcome):
 		k.Block("remedy.lot", "purchase", "各采购包分别评审和成交，请改填被质疑的那个包的编号：%s。涉及几个包的，每个包登记一件", strings.Join(numbers, "，"))
-	case r.Form.IsLot() && about == Documents && who.Actor.Role != procedure.Supplier:
+	case r.Form.IsLot() && about == purchasing.AboutDocuments && who.Actor.Role != procedure.Supplier:
 		k.Fine("remedy.lot", "purchase", "只针对第 %d 包。涉及整个项目的采购文件的，请改填 %s：登记一次，对每个包都有效", r.Form.Origin.Lot, r.Form.Origin.Case)
 	}
 	return err
@@ -48,10 +42,9 @@ func (i intake) rightCase(ctx context.Context, k *checker, bought *procedure.Fil
 // sameProject tells whoever has named another case of the challenged project which number to give; empty: the two are not related.
 func (i intake) sameProject(ctx context.Context, challenged, named string) string {
 	project := func(number string) string {
-		if filed, err := i.Filed(ctx, number); err == nil && filed != nil { // without the hint the refusal is still true
-			if f, err := purchase.Parse(filed.Form); err == nil && f.IsLot() {
-				return f.Origin.Case
-			}
+		f, err := purchasing.ReadForm[purchase.Form](ctx, i, number, purchase.Kind)
+		if err == nil && f != nil && f.IsLot() { // without the hint the refusal is still true
+			return f.Origin.Case
 		}
 		return number
 	}

@@ -110,7 +110,7 @@ func (w world) Events(context.Context, string, int64, int) ([]procedure.Event, e
 // TestLetters: on its last day a letter is in time, a day later it is refused with the day and the article.
 func TestLetters(t *testing.T) {
 	t.Parallel()
-	letter := Form{Purchase: "XW-CG-1", By: "乙", Points: "评分有误。", Received: day(t, "2026-11-04"), About: Outcome}
+	letter := Form{Purchase: "XW-CG-1", By: "乙", Points: "评分有误。", Received: day(t, "2026-11-04"), About: purchasing.AboutOutcome}
 	of := func(change func(*Form)) Form {
 		f := letter
 		change(&f)
@@ -134,11 +134,11 @@ func TestLetters(t *testing.T) {
 		"at the street's successor":       {ChallengeIntake, world{}, "XW-03", letter, "", ""},
 		"the result, a day later":         {ChallengeIntake, world{}, "XW-01", late(letter, "2026-11-05"), "remedy.late", "第十条"},
 		"the result is not known":         {ChallengeIntake, world{early: true}, "XW-01", letter, "remedy.early", ""},
-		"the documents, on the last day":  {ChallengeIntake, world{}, "XW-01", late(of(func(f *Form) { f.About = Documents }), "2026-10-19"), "", ""},
-		"the documents, a day later":      {ChallengeIntake, world{}, "XW-01", late(of(func(f *Form) { f.About = Documents }), "2026-10-20"), "remedy.late", "10月19日"},
-		"a correction, on the last day":   {ChallengeIntake, corrected, "XW-01", late(of(func(f *Form) { f.About = Documents }), "2026-10-21"), "", ""},
-		"a correction, a day later":       {ChallengeIntake, corrected, "XW-01", late(of(func(f *Form) { f.About = Documents }), "2026-10-22"), "remedy.late", "10月21日"},
-		"a step, on the last day":         {ChallengeIntake, world{}, "XW-01", late(of(func(f *Form) { f.About = Steps }), "2026-10-30"), "", ""},
+		"the documents, on the last day":  {ChallengeIntake, world{}, "XW-01", late(of(func(f *Form) { f.About = purchasing.AboutDocuments }), "2026-10-19"), "", ""},
+		"the documents, a day later":      {ChallengeIntake, world{}, "XW-01", late(of(func(f *Form) { f.About = purchasing.AboutDocuments }), "2026-10-20"), "remedy.late", "10月19日"},
+		"a correction, on the last day":   {ChallengeIntake, corrected, "XW-01", late(of(func(f *Form) { f.About = purchasing.AboutDocuments }), "2026-10-21"), "", ""},
+		"a correction, a day later":       {ChallengeIntake, corrected, "XW-01", late(of(func(f *Form) { f.About = purchasing.AboutDocuments }), "2026-10-22"), "remedy.late", "10月21日"},
+		"a step, on the last day":         {ChallengeIntake, world{}, "XW-01", late(of(func(f *Form) { f.About = purchasing.AboutSteps }), "2026-10-30"), "", ""},
 		"nobody says against what":        {ChallengeIntake, world{}, "XW-01", of(func(f *Form) { f.About = "" }), "form.required", ""},
 		"of another street":               {ChallengeIntake, world{}, "XW-02", letter, "remedy.purchase", ""},
 		"of a purchase that has ended":    {ChallengeIntake, world{ended: true}, "XW-01", letter, "remedy.ended", ""},
@@ -236,9 +236,9 @@ func TestRegistration(t *testing.T) {
 		form Form
 	}{
 		purchasing.AboutQuestion:  {purchase.Inquiry, Form{Purchase: "XW-CG-1", By: "乙", Points: "何时开标？", Received: day(t, "2026-11-04")}},
-		purchasing.AboutDocuments: {purchase.Challenge, Form{Purchase: "XW-CG-1", By: "乙", Points: "何时开标？", Received: day(t, "2026-11-04"), About: Documents, Holds: true}},
-		purchasing.AboutSteps:     {purchase.Challenge, Form{Purchase: "XW-CG-1", By: "乙", Points: "何时开标？", Received: day(t, "2026-11-04"), About: Steps, Holds: true}},
-		purchasing.AboutOutcome:   {purchase.Challenge, Form{Purchase: "XW-CG-1", By: "乙", Points: "何时开标？", Received: day(t, "2026-11-04"), About: Outcome, Holds: true}},
+		purchasing.AboutDocuments: {purchase.Challenge, Form{Purchase: "XW-CG-1", By: "乙", Points: "何时开标？", Received: day(t, "2026-11-04"), About: purchasing.AboutDocuments, Holds: true}},
+		purchasing.AboutSteps:     {purchase.Challenge, Form{Purchase: "XW-CG-1", By: "乙", Points: "何时开标？", Received: day(t, "2026-11-04"), About: purchasing.AboutSteps, Holds: true}},
+		purchasing.AboutOutcome:   {purchase.Challenge, Form{Purchase: "XW-CG-1", By: "乙", Points: "何时开标？", Received: day(t, "2026-11-04"), About: purchasing.AboutOutcome, Holds: true}},
 	} {
 		kind, raw, err := in.Registration(purchasing.Letter{Case: "XW-CG-1", By: "乙", Received: day(t, "2026-11-04"), About: about, Points: "何时开标？"})
 		require.NoError(t, err)
@@ -265,11 +265,11 @@ func findingCodes(t *testing.T, in procedure.Intake, unit string, f Form) (codes
 func TestStanding(t *testing.T) {
 	t.Parallel()
 	w := world{t: t}
-	letter := Form{Purchase: "XW-CG-1", By: " 乙", Points: "评分有误。", Received: day(t, "2026-10-19"), About: Outcome}
+	letter := Form{Purchase: "XW-CG-1", By: " 乙", Points: "评分有误。", Received: day(t, "2026-10-19"), About: purchasing.AboutOutcome}
 	require.Empty(t, findingCodes(t, ChallengeIntake(w), "XW-01", letter))
 	letter.By = "戊"
 	require.Equal(t, []string{"remedy.outsider"}, findingCodes(t, ChallengeIntake(w), "XW-01", letter))
-	letter.About = Documents
+	letter.About = purchasing.AboutDocuments
 	require.Empty(t, findingCodes(t, ChallengeIntake(w), "XW-01", letter), "a potential supplier may challenge the documents")
 	letter.Code = "123"
 	require.Equal(t, []string{"remedy.code"}, findingCodes(t, ChallengeIntake(w), "XW-01", letter))
@@ -298,7 +298,7 @@ func TestChallengeFacts(t *testing.T) {
 		"online, a day late": {"2026-11-05", procedure.Supplier, nil, [3]bool{false, true, true}},
 		"during the service": {"2026-11-04", procedure.StreetOffice, []procedure.Event{serving()}, [3]bool{}},
 	} {
-		raw, err := json.Marshal(Form{Purchase: "XW-CG-1", By: "乙", Points: "评分有误。", Received: day(t, c.received), About: Outcome})
+		raw, err := json.Marshal(Form{Purchase: "XW-CG-1", By: "乙", Points: "评分有误。", Received: day(t, c.received), About: purchasing.AboutOutcome})
 		require.NoError(t, err)
 		who := procedure.Filer{District: "XW", Actor: procedure.Actor{Unit: "XW-01", Role: c.role}}
 		filing, _, err := ChallengeIntake(world{t: t, more: c.more}).File(t.Context(), raw, who, day(t, "2026-11-05").Start())
@@ -338,7 +338,7 @@ func TestRefusedRulings(t *testing.T) {
 
 func TestChallengeThatLayUnregisteredAtTheSigning(t *testing.T) {
 	t.Parallel()
-	raw, err := json.Marshal(Form{Purchase: "XW-CG-1", By: "乙", Points: "评分有误。", Received: day(t, "2026-11-04"), About: Outcome})
+	raw, err := json.Marshal(Form{Purchase: "XW-CG-1", By: "乙", Points: "评分有误。", Received: day(t, "2026-11-04"), About: purchasing.AboutOutcome})
 	require.NoError(t, err)
 	at := day(t, "2026-11-06").Start()
 	codes := func(more ...procedure.Event) (all []string) {

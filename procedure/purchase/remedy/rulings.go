@@ -16,12 +16,16 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 	if stage != Receipt.Name && stage != Answer.Name {
 		return "", nil
 	}
-	form, bought, err := i.letter(ctx, number)
-	if err != nil || bought == nil {
+	form, err := purchasing.ReadForm[Form](ctx, i, number, i.of().Kind)
+	if err != nil || form == nil {
 		return "", err
 	}
-	k := checker{form: form, today: form.Received}
-	if err := i.inTime(ctx, &k, bought); err != nil {
+	r, _, err := i.standing(ctx, form.Purchase)
+	if err != nil {
+		return "", err
+	}
+	k := checker{form: *form, today: form.Received}
+	if err := i.inTime(ctx, &k, r); err != nil {
 		return "", err
 	}
 	hints := map[string]string{"remedy.outsider": "开标时登记的供应商里没有" + form.By, "remedy.signed_meanwhile": "合同是在收到质疑以后签订的"}
@@ -34,29 +38,16 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 	return strings.Join(said, "；"), nil
 }
 
-// letter reads the form of a remedy and finds its purchase; nil: there is no such case.
-func (i intake) letter(ctx context.Context, number string) (form Form, bought *procedure.Filed, err error) {
-	own, err := i.Filed(ctx, number)
-	if err != nil || own == nil {
-		return form, nil, err
-	}
-	if form, err = Parse(own.Form); err != nil {
-		return form, nil, err
-	}
-	bought, err = i.Filed(ctx, form.Purchase)
-	return form, bought, err
-}
-
 // RefusedAnswers is part of procedure.Intake: a ruling may only order what the purchase can still do.
 func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Answer.Name && stage != Decision.Name {
 		return nil, nil
 	}
-	_, bought, err := i.letter(ctx, number)
-	if err != nil || bought == nil {
+	form, err := purchasing.ReadForm[Form](ctx, i, number, i.of().Kind)
+	if err != nil || form == nil {
 		return nil, err
 	}
-	r, someServed, err := i.standing(ctx, bought)
+	r, someServed, err := i.standing(ctx, form.Purchase)
 	if err != nil {
 		return nil, err
 	}
@@ -71,16 +62,15 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time
 	if someServed { // the other lots can still start anew
 		delete(refused, Compensate)
 	}
-	next, err := r.Form.HasNextCandidate(r.State)
-	if !next || !bought.State.Open() {
+	if !r.Form.HasNextCandidate(r.State) || !r.Filed.State.Open() {
 		refused[purchase.Next] = refuse("现在没有下一名候选供应商：影响结果的，请选择重新采购")
 	}
-	return refused, err
+	return refused, nil
 }
 
 // standing reads a purchase. One with lots counts as being served once all of them are; someServed tells that one is.
-func (i intake) standing(ctx context.Context, bought *procedure.Filed) (r *purchase.Record, someServed bool, err error) {
-	r, err = purchasing.RequireRecord[purchase.Form](ctx, i, bought.Number, purchase.Fold)
+func (i intake) standing(ctx context.Context, number string) (r *purchase.Record, someServed bool, err error) {
+	r, err = purchasing.RequireRecord[purchase.Form](ctx, i, number, purchase.Fold)
 	if err != nil || len(r.Form.Lots) == 0 {
 		return r, false, err
 	}

@@ -203,7 +203,9 @@ func (k *checker) referToPurchase(t total) {
 
 // similarItems warns of purchases whose item resembles this one, if counting them would raise the tier or reach the limit.
 func (k *checker) similarItems(own total) {
-	t, err := k.withSimilar(k.form.Item).totalOf(k.form, own.own)
+	merged := k.Context
+	merged.Earlier = purchasing.MergeSimilar(k.Earlier, k.form.Item)
+	t, err := merged.totalOf(k.form, own.own)
 	if err != nil || t.tier.No == own.tier.No && !t.overLimit {
 		return
 	}

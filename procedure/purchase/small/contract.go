@@ -47,9 +47,9 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	case err != nil:
 		return nil, err
 	case book == nil:
-		return &purchasing.Settlement{Lacks: conflict("purchase.unregistered", "合同还没有登记。验收、支付和解除登记在合同里，这里直接读取。")}, nil
+		return purchasing.Lacks("", "purchase.unregistered", "合同还没有登记。验收、支付和解除登记在合同里，这里直接读取。"), nil
 	case len(book.Left) > 0:
-		return &purchasing.Settlement{Lacks: conflict("purchase.unsettled", "合同还有没办完的事：%s。", strings.Join(book.Left, "；")), First: "到合同里验收、支付"}, nil
+		return purchasing.Lacks("到合同里验收、支付", "purchase.unsettled", "合同还有没办完的事：%s。", strings.Join(book.Left, "；")), nil
 	}
 	says := "合同编号：" + book.Number + "。" + book.Termination
 	for _, m := range book.Milestones {

@@ -39,11 +39,7 @@ func (f Facts) Termination() procedure.Posted {
 
 // WriteNotice is part of procedure.Intake.
 func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
-	f, err := Parse(raw)
-	if err != nil {
-		return procedure.Content{}, err
-	}
-	s, err := Fold(before)
+	f, s, err := purchasing.ParseAndFold[Form](raw, before, Fold)
 	if err != nil {
 		return procedure.Content{}, err
 	}

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/rules"
@@ -27,17 +26,6 @@ func (c Context) totalOf(f Form, fen int64) (total, error) {
 	choice, err := rules.ChooseChannel(rules.Purchase{Item: f.Item, Kind: rules.Services, Day: f.From.String(), Budget: fen}, c.Earlier, c.Pack.Limits())
 	return total{item: strings.TrimSpace(f.Item), year: f.From.Year, own: fen, fen: choice.Total, with: choice.With, tier: TierOf(c.Pack, choice.Total),
 		overLimit: !slices.Contains(choice.Open, rules.BelowLimit)}, err
-}
-
-// withSimilar returns the context in which the items that only resemble one count as the same.
-func (c Context) withSimilar(item string) Context {
-	c.Earlier = slices.Clone(c.Earlier)
-	for i, b := range c.Earlier {
-		if identity.SimilarItem(b.Item, item) {
-			c.Earlier[i].Item = item
-		}
-	}
-	return c
 }
 
 // String says in Chinese how the total comes about.

@@ -46,7 +46,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 		return nil, err
 	}
 	if book == nil {
-		return lacks("project.unregistered", "资助协议还没有登记。拨款、验收和结算登记在合同里，这里直接读取。")
+		return purchasing.Lacks("", "project.unregistered", "资助协议还没有登记。拨款、验收和结算登记在合同里，这里直接读取。"), nil
 	}
 	r, err := i.read(ctx, number)
 	if err != nil || r == nil {
@@ -56,35 +56,35 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	if slices.Contains([]string{First.Name, Second.Name, Acceptance.Name}, stage) && slices.ContainsFunc(f.booked(book, stage), func(m purchasing.BookedMilestone) bool {
 		return m.Stopped || m.Advance && book.Spent != nil && len(m.Payments) == 0
 	}) {
-		return lacks("project.settled", "协议已经在合同里结算，这一期不再履行：请在本办件里办理「%s」。", Termination.Title)
+		return purchasing.Lacks("", "project.settled", "协议已经在合同里结算，这一期不再履行：请在本办件里办理「%s」。", Termination.Title), nil
 	}
 	if stage == Settlement.Name || stage == Closing.Name {
-		if s, err := purchase.SettleCorrections(ctx, i, number, stage, book); s != nil || err != nil {
-			return s, err
+		if s := purchase.SettleCorrections(r.State.History, stage, book); s != nil {
+			return s, nil
 		}
 	}
 	switch stage {
 	case Correction.Name:
-		return i.settlesCorrection(ctx, number, f, book)
+		return f.settleCorrection(r.State, book), nil
 	case Acceptance.Name:
 		for _, m := range f.booked(book, stage) {
 			bad := slices.ContainsFunc(m.Items, func(item purchasing.AcceptedItem) bool { return !item.Passed })
 			if m.Unjudged || bad && !m.Judged.After(r.State.Accepted) {
-				return lacks("project.unjudged", "请先在合同里逐项验收“%s”，结论自动带到这里。", m.Name)
+				return purchasing.Lacks("", "project.unjudged", "请先在合同里逐项验收“%s”，结论自动带到这里。", m.Name), nil
 			}
 		}
 	case Settlement.Name:
 		if book.Spent == nil {
-			return lacks("project.unsettled", "请先在合同里登记结算，认定的支出自动带到这里。")
+			return purchasing.Lacks("", "project.unsettled", "请先在合同里登记结算，认定的支出自动带到这里。"), nil
 		}
 	case Refund.Name:
 		if book.Back > 0 {
-			return lacks("project.unreturned", "还有结余 %s 元没有退回：收到后在合同里登记。", rules.Yuan(book.Back))
+			return purchasing.Lacks("", "project.unreturned", "还有结余 %s 元没有退回：收到后在合同里登记。", rules.Yuan(book.Back)), nil
 		}
 		return &purchasing.Settlement{Says: strings.Join(book.Returns, "")}, nil
 	case Closing.Name:
 		if len(book.Left) > 0 {
-			return lacks("project.left", "合同还有没办完的事，不能归档：%s。", strings.Join(book.Left, "；"))
+			return purchasing.Lacks("", "project.left", "合同还有没办完的事，不能归档：%s。", strings.Join(book.Left, "；")), nil
 		}
 	default:
 		return paidFor(f.booked(book, stage))
@@ -107,17 +107,13 @@ func paidFor(milestones []purchasing.BookedMilestone) (*purchasing.Settlement, e
 	for _, m := range milestones {
 		switch {
 		case m.Unjudged:
-			return lacks("project.unjudged", "请先在合同里逐项验收“%s”，验收后才能拨付。", m.Name)
+			return purchasing.Lacks("", "project.unjudged", "请先在合同里逐项验收“%s”，验收后才能拨付。", m.Name), nil
 		case m.Owed > 0:
-			return lacks("project.unpaid", "“%s”的 %s 元还没有拨付：请先在合同里登记支付。", m.Name, rules.Yuan(m.Owed))
+			return purchasing.Lacks("", "project.unpaid", "“%s”的 %s 元还没有拨付：请先在合同里登记支付。", m.Name, rules.Yuan(m.Owed)), nil
 		}
 		s.Says += strings.Join(m.Payments, "")
 	}
 	return s, nil
-}
-
-func lacks(code, format string, args ...any) (*purchasing.Settlement, error) {
-	return &purchasing.Settlement{Lacks: procedure.Errorf(procedure.Conflict, code, format, args...)}, nil
 }
 
 // PaymentStage is part of purchasing.Hooks.

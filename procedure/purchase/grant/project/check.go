@@ -23,6 +23,7 @@ type Context struct {
 	// Accepted are the items of the last instalment, as the book has them, with the people who took part.
 	Accepted         []purchase.Checked
 	Heard, Satisfied int64
+	Assessed         bool // the case has recorded an acceptance
 }
 
 // checker collects the findings on a form at a stage.
@@ -30,16 +31,34 @@ type checker struct {
 	Context
 	form Form
 	procedure.Findings
+	derived map[string]any // the values that are stored with the answer
+}
+
+// stageChecks says what is done with the form at each stage that has one; the empty stage is the filing.
+var stageChecks = map[string]struct {
+	booked  bool // it reads the contract ledger
+	check   func(*checker)
+	propose func(*checker) map[string]any // values for the fields that nobody has filled in yet; may be nil
+}{
+	"":              {check: (*checker).filing},
+	Agreement.Name:  {check: (*checker).agreement, propose: (*checker).agreementProposals},
+	Acceptance.Name: {booked: true, check: (*checker).acceptance, propose: (*checker).acceptanceProposals},
+	Correction.Name: {booked: true, check: (*checker).correction, propose: (*checker).correctionProposals},
+	Settlement.Name: {booked: true, check: (*checker).settlement, propose: (*checker).settlementProposals},
 }
 
 // Check validates a form at a stage; the empty stage is the filing.
-func Check(f Form, stage string, c Context) []procedure.Finding {
+func Check(f Form, stage string, c Context) (result procedure.Check) {
 	k := checker{Context: c, form: f}
-	at := map[string]func(){"": k.filing, Agreement.Name: k.agreement, Acceptance.Name: k.acceptance, Settlement.Name: k.settlement}
-	if check := at[stage]; check != nil {
-		check()
+	at := stageChecks[stage]
+	if at.check != nil {
+		at.check(&k)
 	}
-	return k.Findings
+	if at.propose != nil {
+		result.Proposed = at.propose(&k)
+	}
+	result.Findings, result.Derived = k.Findings, k.derived
+	return result
 }
 
 func (k *checker) filing() {
@@ -50,6 +69,23 @@ func (k *checker) filing() {
 	if p, there := k.Call.At(k.form.Place); !there || k.form.Fen < 1 || k.form.Fen > p.Price {
 		k.Block("project.place", "place", "资助名单里没有第 %d 名，或者金额不符", k.form.Place)
 	}
+}
+
+// agreementProposals are the term of the call and the usual instalments.
+func (k *checker) agreementProposals() map[string]any {
+	if k.Call == nil || !k.form.From.IsZero() {
+		return nil
+	}
+	first, second, rest := instalments(k.form.Fen, k.Pack)
+	from, until := k.Call.From, k.Call.Until
+	if from.Before(k.Today) {
+		from = k.Today
+	}
+	if !until.After(from.AddDays(1)) { // the announced term has passed: its length stays
+		until = from.AddDays(k.Call.From.DaysUntil(until))
+	}
+	return map[string]any{"communities": k.Call.Communities(), "from": from, "until": until, "mid": from.AddDays(from.DaysUntil(until) / 2),
+		"first": first, "second": second, "rest": rest}
 }
 
 // agreement: the instalments make the grant, and the last of them waits for the acceptance.
@@ -86,13 +122,21 @@ func (k *checker) agreement() {
 	}
 }
 
+// acceptanceProposals are the verdicts that the ledger has.
+func (k *checker) acceptanceProposals() map[string]any {
+	if len(k.form.Checked) > 0 || len(k.Accepted) == 0 {
+		return nil
+	}
+	return map[string]any{"checked": k.Accepted, "heard": k.Heard, "satisfied": k.Satisfied}
+}
+
 // acceptance: every item has a verdict, and people who were served have taken part.
 func (k *checker) acceptance() {
 	f := k.form
 	if len(f.Checked) == 0 {
 		k.Block("form.required", "checked", "请按协议逐项填写验收结果")
 	}
-	seen, refused := map[string]bool{}, 0
+	seen := map[string]bool{}
 	for i, c := range f.Checked {
 		name := strings.TrimSpace(c.Item)
 		switch {
@@ -102,9 +146,6 @@ func (k *checker) acceptance() {
 			k.Block("project.item", "checked", "“%s”不合格，请写明原因", name)
 		}
 		seen[name] = true
-		if !c.Passed {
-			refused++
-		}
 	}
 	if f.Heard < 1 || f.Heard > 1_000_000 || f.Satisfied < 0 || f.Satisfied > f.Heard {
 		k.Block("project.heard", "heard", "验收须有服务对象参加：请填写听取了多少人的意见、其中多少人满意（本平台设定）")
@@ -115,9 +156,17 @@ func (k *checker) acceptance() {
 	if k.Heard > 0 && (f.Heard != k.Heard || f.Satisfied != k.Satisfied) {
 		k.Block("project.booked", "heard", "合同里登记的验收有 %d 名服务对象参加、%d 人满意：以合同里的为准，这里不能另外填写", k.Heard, k.Satisfied)
 	}
-	if refused > 0 {
+	if refused := purchase.CountRefused(f.Checked); refused > 0 {
 		k.Warn("project.refused", "checked", "%d 项不合格：整改后再次验收，或者结算时核减", refused)
 	}
+}
+
+// settlementProposals is the sum that the ledger recognises.
+func (k *checker) settlementProposals() map[string]any {
+	if k.form.Spent != nil || k.Spent == nil {
+		return nil
+	}
+	return map[string]any{"spent": *k.Spent}
 }
 
 // settlement says what is still to be paid, or comes back.
@@ -137,25 +186,4 @@ func (k *checker) settlement() {
 	default:
 		k.Fine("project.even", "spent", "已拨付的正好等于支出，不用再付，也不用退回")
 	}
-}
-
-// proposed are values for what nobody has filled in yet.
-func proposed(f Form, stage string, c Context) map[string]any {
-	switch {
-	case stage == Agreement.Name && c.Call != nil && f.From.IsZero():
-		first, second, rest := instalments(f.Fen, c.Pack)
-		from, until := c.Call.From, c.Call.Until
-		if from.Before(c.Today) {
-			from = c.Today
-		}
-		if !until.After(from.AddDays(1)) { // the announced term has passed: its length stays
-			until = from.AddDays(c.Call.From.DaysUntil(until))
-		}
-		return map[string]any{"communities": c.Call.Communities(), "from": from, "until": until, "mid": from.AddDays(from.DaysUntil(until) / 2), "first": first, "second": second, "rest": rest}
-	case stage == Settlement.Name && f.Spent == nil && c.Spent != nil:
-		return map[string]any{"spent": *c.Spent}
-	case stage == Acceptance.Name && len(f.Checked) == 0 && len(c.Accepted) > 0: // it stands in the book of the agreement
-		return map[string]any{"checked": c.Accepted, "heard": c.Heard, "satisfied": c.Satisfied}
-	}
-	return nil
 }

@@ -2,9 +2,9 @@ package project
 
 import (
 	"context"
+	"maps"
 	"slices"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
 )
@@ -26,23 +26,27 @@ func (i intake) TakenOver(ctx context.Context, number string, m purchasing.Booke
 	return t, nil
 }
 
-// checkCorrection sets the fields of the acceptance to what the book has now, if the case has come to it.
-func (i intake) checkCorrection(ctx context.Context, number string, c Context) (procedure.Check, error) {
-	s, err := purchasing.ReadState(ctx, i, number, Fold)
-	if !s.HasPassed(Acceptance.Name) || len(c.Accepted) == 0 {
-		return procedure.Check{Derived: map[string]any{"checked": nil, "heard": nil, "satisfied": nil}}, err
+// correctionProposals are the fields of the acceptance as the ledger has them now, if the case has come to it.
+func (k *checker) correctionProposals() map[string]any {
+	if !k.Assessed || len(k.Accepted) == 0 {
+		return nil
 	}
-	fields := map[string]any{"checked": c.Accepted, "heard": c.Heard, "satisfied": c.Satisfied}
-	return procedure.Check{Derived: fields, Proposed: fields}, err
+	return map[string]any{"checked": k.Accepted, "heard": k.Heard, "satisfied": k.Satisfied}
 }
 
-// settlesCorrection holds the amendment back until a reversed acceptance is made again, unless the settlement has ended that. Nothing of it
+// correction stores those fields, or clears them.
+func (k *checker) correction() {
+	k.derived = map[string]any{"checked": nil, "heard": nil, "satisfied": nil}
+	maps.Copy(k.derived, k.correctionProposals())
+}
+
+// settleCorrection holds the amendment back until a reversed acceptance is made again, unless the settlement has ended that. Nothing of it
 // is public yet.
-func (i intake) settlesCorrection(ctx context.Context, number string, f Form, book *purchasing.ContractBook) (*purchasing.Settlement, error) {
+func (f Form) settleCorrection(s State, book *purchasing.ContractBook) *purchasing.Settlement {
 	for _, m := range f.booked(book, Acceptance.Name) {
 		if m.Unjudged && slices.ContainsFunc(book.Corrections, func(c purchasing.BookCorrection) bool { return c.Acceptance && c.Milestone == m.Name }) {
-			return lacks("project.unjudged", "“%s”的验收已经冲销：请先在合同里重新逐项验收，结论自动带到这里。", m.Name)
+			return purchasing.Lacks("", "project.unjudged", "“%s”的验收已经冲销：请先在合同里重新逐项验收，结论自动带到这里。", m.Name)
 		}
 	}
-	return purchase.SettleCorrections(ctx, i, number, Correction.Name, book)
+	return purchase.SettleCorrections(s.History, Correction.Name, book)
 }

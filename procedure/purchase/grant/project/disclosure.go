@@ -8,11 +8,7 @@ import (
 
 // Disclose is part of purchasing.Hooks. An agreement has no notice of its own, so it becomes public with the project's result.
 func (intake) Disclose(filed []byte, events []procedure.Event) (d purchasing.Disclosure, err error) {
-	f, err := Parse(filed)
-	if err != nil {
-		return d, err
-	}
-	s, err := Fold(events)
+	f, s, err := purchasing.ParseAndFold[Form](filed, events, Fold)
 	d.Parent = f.Call
 	for _, p := range purchasing.Postings(filed, s.History) {
 		n, award := p.Notice(f.Call), grant.AwardID(f.Call, f.Place)

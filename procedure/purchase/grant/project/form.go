@@ -54,11 +54,7 @@ func (f Form) Facts(title, street string) Facts {
 	if f.Spent != nil {
 		facts.Spent = *f.Spent
 	}
-	for _, c := range f.Checked {
-		if !c.Passed {
-			facts.Refused++
-		}
-	}
+	facts.Refused = purchase.CountRefused(f.Checked)
 	return facts
 }
 

@@ -19,16 +19,6 @@ func Intake(r purchasing.Reads) procedure.Intake {
 	return procedure.Intake{Check: i.Check, File: i.File, Announce: i.Announce, WriteNotice: i.WriteNotice, Suppose: i.Suppose}
 }
 
-// call is the call that has granted the money; nil: there is none.
-func (i intake) call(ctx context.Context, number string) (*grant.Form, error) {
-	filed, err := i.Filed(ctx, number)
-	if err != nil || filed == nil || filed.Kind != grant.Kind {
-		return nil, err
-	}
-	f, err := grant.Parse(filed.Form)
-	return &f, err
-}
-
 // Check is part of procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
@@ -39,29 +29,34 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if c.Pack, err = who.Load(grant.PackID); err != nil {
 		return procedure.Check{}, err
 	}
-	if c.Call, err = i.call(ctx, form.Call); err != nil {
+	if c.Call, err = purchasing.ReadForm[grant.Form](ctx, i, form.Call, grant.Kind); err != nil {
 		return procedure.Check{}, err
 	}
 	if !who.Filed.IsZero() {
 		c.Granted = calendar.DateOf(who.Filed)
 	}
-	if who.Stage == Settlement.Name || who.Stage == Acceptance.Name || who.Stage == Correction.Name {
-		book, err := i.ContractBook(ctx, who.Case)
-		if err != nil {
+	if stageChecks[who.Stage].booked {
+		if err := i.loadBook(ctx, form, who, &c); err != nil {
 			return procedure.Check{}, err
 		}
-		if book != nil {
-			milestones := form.booked(book, who.Stage)
-			c.Accepted, c.Spent, c.Paid = purchase.Judged(milestones), book.Spent, book.PaidBefore
-			for _, m := range milestones {
-				c.Heard, c.Satisfied = c.Heard+m.Asked, c.Satisfied+m.Satisfied
-			}
-		}
 	}
-	if who.Stage == Correction.Name {
-		return i.checkCorrection(ctx, who.Case, c)
+	return Check(form, who.Stage, c), nil
+}
+
+// loadBook reads what the contract ledger has of the last instalment, and whether the case has taken it over.
+func (i intake) loadBook(ctx context.Context, f Form, who procedure.Filer, c *Context) error {
+	book, err := i.ContractBook(ctx, who.Case)
+	if err != nil || book == nil {
+		return err
 	}
-	return procedure.Check{Findings: Check(form, who.Stage, c), Proposed: proposed(form, who.Stage, c)}, nil
+	milestones := f.booked(book, who.Stage)
+	c.Accepted, c.Spent, c.Paid = purchase.Judged(milestones), book.Spent, book.PaidBefore
+	for _, m := range milestones {
+		c.Heard, c.Satisfied = c.Heard+m.Asked, c.Satisfied+m.Satisfied
+	}
+	s, err := purchasing.ReadState(ctx, i, who.Case, Fold)
+	c.Assessed = s.HasPassed(Acceptance.Name)
+	return err
 }
 
 // File is part of procedure.Intake.
@@ -70,7 +65,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ tim
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	call, err := i.call(ctx, form.Call)
+	call, err := purchasing.ReadForm[grant.Form](ctx, i, form.Call, grant.Kind)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}

@@ -7,6 +7,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -20,11 +21,7 @@ func (f Facts) Paper() procedure.Posted {
 
 // WriteNotice is part of procedure.Intake: an early end, the verdict on each item, who was heard, and the money.
 func (intake) WriteNotice(_ procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
-	f, err := Parse(raw)
-	if err != nil {
-		return procedure.Content{}, err
-	}
-	s, err := Fold(before)
+	f, s, err := purchasing.ParseAndFold[Form](raw, before, Fold)
 	if err != nil {
 		return procedure.Content{}, err
 	}

@@ -38,7 +38,7 @@ func helping(t *testing.T) Form {
 	t.Helper()
 	spent := int64(38_800_00)
 	f := Form{Call: "XW-CT-2026-001", Place: 1, Fen: 50_000_00, Heard: 20, Satisfied: 18, Spent: &spent, Checked: []purchase.Checked{{Item: "互助活动", Passed: true}}}
-	p := proposed(f, Agreement.Name, contextOf(t))
+	p := Check(f, Agreement.Name, contextOf(t)).Proposed
 	f.Communities = p["communities"].([]string)
 	f.From, f.Until, f.Mid = p["from"].(calendar.Date), p["until"].(calendar.Date), p["mid"].(calendar.Date)
 	f.First, f.Second, f.Rest = p["first"].(int64), p["second"].(int64), p["rest"].(int64)
@@ -89,7 +89,7 @@ func TestCheck(t *testing.T) {
 	} {
 		f, context, said := helping(t), contextOf(t), []string{}
 		c.spoil(&f, &context)
-		for _, found := range Check(f, c.stage, context) {
+		for _, found := range Check(f, c.stage, context).Findings {
 			if found.Level == procedure.Block {
 				said = append(said, found.Message)
 			}
@@ -108,7 +108,7 @@ func TestSettlement(t *testing.T) {
 	for spent, says := range map[int64]string{38_800_00: "退回结余 1,200.00 元", 50_000_00: "尾款 10,000.00 元", 40_000_00: "不用再付", 0: "退回结余 40,000.00 元"} {
 		f := helping(t)
 		f.Spent = &spent
-		found := Check(f, Settlement.Name, contextOf(t))
+		found := Check(f, Settlement.Name, contextOf(t)).Findings
 		require.Len(t, found, 1)
 		require.Contains(t, found[0].Message, says)
 	}
@@ -205,9 +205,9 @@ func TestTermBeyondTheCallIsPointedOut(t *testing.T) {
 	t.Parallel()
 	f, c := helping(t), contextOf(t)
 	c.Call.Until = f.Until
-	require.Empty(t, Check(f, Agreement.Name, c))
+	require.Empty(t, Check(f, Agreement.Name, c).Findings)
 	c.Call.Until = f.Until.AddDays(-1)
-	found := Check(f, Agreement.Name, c)
+	found := Check(f, Agreement.Name, c).Findings
 	require.Len(t, found, 1)
 	require.Equal(t, procedure.Warn, found[0].Level)
 }

@@ -1,6 +1,7 @@
 package procedure
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -200,4 +201,18 @@ func (h History) LastOpinion(stage Stage) string {
 		}
 	}
 	return ""
+}
+
+// EventReader reads the events of a case.
+type EventReader interface {
+	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]Event, error)
+}
+
+// ReadState reads the events of a case and folds them with its procedure's Fold.
+func ReadState[S any](ctx context.Context, r EventReader, number string, fold func([]Event) (S, error)) (state S, err error) {
+	events, err := r.Events(ctx, number, 0, 0)
+	if err != nil {
+		return state, err
+	}
+	return fold(events)
 }

@@ -128,7 +128,7 @@ func (i intake) unansweredChallenge(ctx context.Context, filed procedure.Filed, 
 		if form.Purchase != filed.Number {
 			continue
 		}
-		challenge, err := purchasing.ReadState(ctx, i, c.Number, purchasing.FoldHistory)
+		challenge, err := procedure.ReadState(ctx, i, c.Number, purchasing.FoldHistory)
 		if err != nil {
 			return nil, err
 		}

@@ -18,7 +18,7 @@ func (i intake) Purchases(ctx context.Context, who procedure.Filer) ([]rules.Bou
 
 // Heard is part of purchasing.Hooks.
 func (i intake) Heard(ctx context.Context, number string) (said []string, err error) {
-	s, err := purchasing.ReadState(ctx, i, number, Fold)
+	s, err := procedure.ReadState(ctx, i, number, Fold)
 	for _, a := range s.Opinions {
 		said = append(said, a.Holder.UnitName+"："+joined("，", a.Label, a.Note))
 	}

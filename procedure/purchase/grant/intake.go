@@ -100,7 +100,7 @@ func Read(ctx context.Context, r Records, number string) (*Form, error) {
 // offered are the proposals of all rounds: an extension keeps those that came before. Of an organisation that has handed in another one since,
 // the last counts.
 func offered(ctx context.Context, i Records, f Form, number string) (all []purchasing.OpenedOffer, err error) {
-	s, err := purchasing.ReadState(ctx, i, number, Fold)
+	s, err := procedure.ReadState(ctx, i, number, Fold)
 	if err != nil {
 		return nil, err
 	}

@@ -26,7 +26,7 @@ func ReadRecord[F, S any](ctx context.Context, cases procedure.Cases, number str
 	if r.Form, err = procedure.Decode[F](filed.Form); err != nil {
 		return nil, err
 	}
-	if r.State, err = ReadState(ctx, cases, number, fold); err != nil {
+	if r.State, err = procedure.ReadState(ctx, cases, number, fold); err != nil {
 		return nil, err
 	}
 	return r, nil
@@ -58,20 +58,6 @@ func ParseAndFold[F, S any](raw []byte, events []procedure.Event, fold func([]pr
 	}
 	state, err = fold(events)
 	return form, state, err
-}
-
-// EventReader reads the events of a case.
-type EventReader interface {
-	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
-}
-
-// ReadState folds all events of a case.
-func ReadState[S any](ctx context.Context, r EventReader, number string, fold func([]procedure.Event) (S, error)) (state S, err error) {
-	events, err := r.Events(ctx, number, 0, 0)
-	if err != nil {
-		return state, err
-	}
-	return fold(events)
 }
 
 // FoldHistory folds only what all procedures share. It serves readers that do not know the kind of a case.

@@ -90,7 +90,7 @@ func (s *Service) checkVoid(ctx context.Context, b *contracts.Book, hooks purcha
 			return procedure.Errorf(procedure.Conflict, contracts.CodeVoid, "办件 %s 已经记下第 %d 笔验收：请先冲销它，在办件里更正，再作废。", b.Case, e.Seq)
 		}
 	}
-	h, err := purchasing.ReadState(ctx, s.Reader, b.Case, purchasing.FoldHistory)
+	h, err := procedure.ReadState(ctx, s.Reader, b.Case, purchasing.FoldHistory)
 	if err == nil && len(purchasing.Unrecorded(b.ForCase(), h)) > 0 {
 		return procedure.Errorf(procedure.Conflict, contracts.CodeVoid, "请先在办件 %s 里办理「更正验收和支付」，再作废。", b.Case)
 	}
@@ -110,7 +110,7 @@ func (s *Service) viewCase(ctx context.Context, b *contracts.Book, v *ContractVi
 	if !kase.State.Open() || kase.Number == "" || !slices.ContainsFunc(b.Entries, func(e contracts.Entry) bool { return e.Corrects }) {
 		return nil
 	}
-	h, err := purchasing.ReadState(ctx, s.Reader, b.Case, purchasing.FoldHistory)
+	h, err := procedure.ReadState(ctx, s.Reader, b.Case, purchasing.FoldHistory)
 	v.Unrecorded = len(purchasing.Unrecorded(b.ForCase(), h)) > 0
 	return err
 }

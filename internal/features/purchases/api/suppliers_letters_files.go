@@ -88,7 +88,7 @@ func (s *Service) enclosed(ctx context.Context, l bidding.Letter) ([]record.Atta
 
 // addAnswer adds the answer that closed the case of a letter, with its files. The advice of added signers is not part of it.
 func (s *Service) addAnswer(ctx context.Context, desk record.Desk, v *ownLetter) error {
-	h, err := purchasing.ReadState(ctx, s.Reader, desk.Case.Number, purchasing.FoldHistory)
+	h, err := procedure.ReadState(ctx, s.Reader, desk.Case.Number, purchasing.FoldHistory)
 	if err != nil {
 		return err
 	}

@@ -54,7 +54,7 @@ func (i intake) loadBook(ctx context.Context, f Form, who procedure.Filer, c *Co
 	for _, m := range milestones {
 		c.Heard, c.Satisfied = c.Heard+m.Asked, c.Satisfied+m.Satisfied
 	}
-	s, err := purchasing.ReadState(ctx, i, who.Case, Fold)
+	s, err := procedure.ReadState(ctx, i, who.Case, Fold)
 	c.Assessed = s.HasPassed(Acceptance.Name)
 	return err
 }

@@ -14,7 +14,7 @@ import (
 // rest.WriteHTML or rest.Path.
 func TestResponsesKeepTheBasePath(t *testing.T) {
 	t.Parallel()
-	mistake := regexp.MustCompile(`\.Redirect\(|\.Data\(.*text/html|Cookie\{.*Path: +"/|(Where|Location)\b[^(\n]*[=:,] +rest\.Prefix`)
+	mistake := regexp.MustCompile(`\.Redirect\(|\.Data\(.*text/html|Cookie\{.*Path: +"/|(Where|Location)\b[^(\n]*[=:,] +urlpath\.API`)
 	for _, line := range []string{`g.Redirect(303, "/gys")`, `g.Data(200, "text/html", page)`, `http.Cookie{Name: n, Path: "/"}`, `Where: urlpath.API + id`} {
 		require.Regexp(t, mistake, line)
 	}

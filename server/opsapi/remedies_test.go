@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/servertest"
 )
@@ -180,7 +181,7 @@ func TestRemedy_Republish(t *testing.T) {
 	r := servertest.Read[opsapi.RemedyResult](t, c.Do(http.MethodPost, short+"/remedies", `{"remedy":"republish","version":1,"reason":"公示不足","notice":"n1","days":15}`))
 	require.True(t, r.Results[0].Done, r.Results[0].Text)
 	stored := w.Commands()[subKeyOf(t, w)]
-	require.Equal(t, &procedure.Posted{What: "roll", Title: roll.Title, Text: roll.Text}, stored.Notice)
+	require.Equal(t, &procedure.Posted{What: "roll", Title: roll.Title, Text: roll.Text, Body: blocks.Text(roll.Text)}, stored.Notice)
 	require.Equal(t, 15, stored.Days)
 
 	w.CloseCase(servertest.SampleNumber, procedure.Completed)

@@ -134,7 +134,7 @@ for (const size of ["wide", "phone"]) {
         assert.deepEqual([sheets.pages, sheets.size], [15, [595, 842]], "a ballot is not one sheet of A4");
         await page.goto(`/polls/${vote.number}/visits?silent=true`);
         await page.getByRole("heading", { name: "走访单" }).waitFor();
-        await shot(page, `visits-${size}`);
+        await shot(page, `visit-list-${size}`);
         await page.goto(`/polls/${vote.number}/visits?silent=true&text=甲,乙`);
         await page.getByText("没有要打印走访单的人家").waitFor();
       }),

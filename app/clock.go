@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"gongzhi/internal/installation/config"
-
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/stores"

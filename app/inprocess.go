@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"go.temporal.io/sdk/client"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/internal/engine"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/maintenance/repair"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/recovery"

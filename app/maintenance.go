@@ -8,9 +8,8 @@ import (
 	"io"
 	"log/slog"
 
-	"gongzhi/internal/installation/config"
-
 	"gongzhi/internal/features/purchases"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/installation/keyring"
 	"gongzhi/internal/maintenance/integrity"
 	"gongzhi/internal/maintenance/keys"

@@ -4,13 +4,12 @@ import (
 	"context"
 	"slices"
 
-	"gongzhi/internal/installation/config"
-
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/features/elections"
 	"gongzhi/internal/features/polls"
 	"gongzhi/internal/features/purchases"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/module"
 	"gongzhi/internal/notify"
 	"gongzhi/procedure/catalog"

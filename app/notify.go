@@ -9,9 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/internal/installation/config"
-
 	"gongzhi/activities"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/platform/retry"

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"gongzhi/internal/installation/config"
 
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/notify/channel"
 )

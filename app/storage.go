@@ -14,9 +14,9 @@ import (
 	"gocloud.dev/blob"
 	"gocloud.dev/gcerrors"
 	"golang.org/x/sync/singleflight"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/internal/installation/backupfile"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/installation/filestore"
 	"gongzhi/internal/installation/keyring"
 	"gongzhi/internal/maintenance/backup"

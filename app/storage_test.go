@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	"gongzhi/internal/installation/config"
 
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/installation/filestore"
 	"gongzhi/internal/maintenance/backup"
 	"gongzhi/server/opsapi"

@@ -12,12 +12,12 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/internal/demo"
 	pollapi "gongzhi/internal/features/polls/api"
 	"gongzhi/internal/features/polls/ballot"
 	pollstore "gongzhi/internal/features/polls/store"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/maintenance/repair"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"

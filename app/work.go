@@ -10,12 +10,12 @@ import (
 	"go.temporal.io/sdk/client"
 	"go.temporal.io/sdk/interceptor"
 	sdkworker "go.temporal.io/sdk/worker"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/activities"
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/engine"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/jobs"
 	"gongzhi/internal/notify"
 	"gongzhi/procedure/catalog"

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
@@ -102,10 +101,7 @@ func (s *Store) WriteDailyAudit(ctx context.Context, d record.AuditEntry) error 
 
 // lockAuditLog keeps everybody else from adding to the record until the transaction ends, and reads where it stands.
 func lockAuditLog(tx *gorm.DB, chain *auditChainRow) error {
-	if err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Take(chain).Error; err != nil {
-		return fmt.Errorf("lock the record of deeds: %w", err)
-	}
-	return nil
+	return db.ErrorOf(db.ForUpdate(tx).Take(chain), "lock the record of deeds")
 }
 
 // Audit appends an entry to the audit log in the caller's transaction, unless the context has no actor. It locks the log, so call it last.
@@ -144,10 +140,8 @@ func chainAudit(tx *gorm.DB, d record.AuditEntry) error {
 	if err := tx.Create(&row).Error; err != nil {
 		return fmt.Errorf("write a deed: %w", err)
 	}
-	if err := tx.Model(&chain).Updates(map[string]any{"head": end.Head, "hash": end.Hash}).Error; err != nil {
-		return fmt.Errorf("advance the record of deeds: %w", err)
-	}
-	return nil
+	result := tx.Model(&chain).Updates(map[string]any{"head": end.Head, "hash": end.Hash})
+	return db.ErrorOf(result, "advance the record of deeds")
 }
 
 // AppendChange adds a change to a list, unless before and after are equal.
@@ -203,10 +197,7 @@ func (s *Store) ClearOldAuditEntries(ctx context.Context) error {
 		if err := tx.Where("seq <= ?", last.Seq).Delete(&auditRow{}).Error; err != nil {
 			return fmt.Errorf("remove old deeds: %w", err)
 		}
-		err = tx.Model(&auditChainRow{ID: 1}).Updates(map[string]any{"gone": last.Seq, "anchor": last.Hash}).Error
-		if err != nil {
-			return fmt.Errorf("keep where the record of deeds begins: %w", err)
-		}
-		return nil
+		result := tx.Model(&auditChainRow{ID: 1}).Updates(map[string]any{"gone": last.Seq, "anchor": last.Hash})
+		return db.ErrorOf(result, "keep where the record of deeds begins")
 	})
 }

@@ -191,13 +191,9 @@ func (r *Reader) kindOf(ctx context.Context, number string) (string, error) {
 
 // bodies reads rows of a case that are shown as they are, in the order of the events that made them.
 func bodies[V any](tx *gorm.DB, table, number string) ([]V, error) {
-	var rows []bodyRow
-	err := tx.Table(table).Select("case_number, id, seq, body").Where("case_number = ?", number).
-		Order("seq, id").Find(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("read %s: %w", table, err)
-	}
-	return db.Convert(rows, func(row bodyRow) (V, error) { return db.Decode[V](row.Body) })
+	q := tx.Table(table).Select("case_number, id, seq, body").Where("case_number = ?", number).
+		Order("seq, id")
+	return db.List(q, ""+table, func(row bodyRow) (V, error) { return db.Decode[V](row.Body) })
 }
 
 // Events returns the events of a case after a sequence number, in order; limit 0 returns all.

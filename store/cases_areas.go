@@ -59,10 +59,7 @@ func saveAreas(tx *gorm.DB, holders []holderRow) error {
 	if len(rows) == 0 {
 		return nil
 	}
-	if err := db.Once(tx, "path", "case_number").CreateInBatches(rows, 500).Error; err != nil {
-		return fmt.Errorf("write the places of cases: %w", err)
-	}
-	return nil
+	return db.ErrorOf(db.Once(tx, "path", "case_number").CreateInBatches(rows, 500), "write the places of cases")
 }
 
 // moveAreas follows units that have moved in the tree, or are new: the cases they ever held lie elsewhere now.

@@ -39,10 +39,7 @@ func (s *Store) SaveAttachment(ctx context.Context, a record.Attachment) error {
 		ID: a.ID, Name: a.Name, Type: a.Type, Size: a.Size, SHA256: a.SHA256, ByUser: a.By, ByName: a.ByName,
 		Unit: a.Unit, At: db.Micros(a.At),
 	}
-	if err := s.db.Write(ctx).Create(&row).Error; err != nil {
-		return fmt.Errorf("store the attachment: %w", err)
-	}
-	return nil
+	return db.ErrorOf(s.db.Write(ctx).Create(&row), "store the attachment")
 }
 
 func (r attachmentRow) attachment() record.Attachment {
@@ -104,13 +101,9 @@ func erasePapers(tx *gorm.DB, number string, fields []string) error {
 
 // Attachment finds a file by its id; record.CodeAttachment when there is none. Whether the reader may have it depends on its case.
 func (r *Reader) Attachment(ctx context.Context, id string) (record.Attachment, error) {
-	var row attachmentRow
-	err := r.db.Read(ctx).Where("id = ?", id).Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return record.Attachment{}, db.NotFound(record.CodeAttachment, "附件不存在")
-	}
+	row, err := db.One[attachmentRow](r.db.Read(ctx).Where("id = ?", id), "the attachment", db.NotFound(record.CodeAttachment, "附件不存在"))
 	if err != nil {
-		return record.Attachment{}, fmt.Errorf("read the attachment: %w", err)
+		return record.Attachment{}, err
 	}
 	return row.attachment(), nil
 }

@@ -94,11 +94,8 @@ func markRead(out *db.Script, c record.Command) error {
 
 // applyLaterReads clears the unread flag of the copies that were read after their cases had closed. The condition is on copy_reads.
 func applyLaterReads(tx *gorm.DB, of condition) error {
-	err := tx.Exec("UPDATE copies SET unread = FALSE WHERE (case_number, id) IN (SELECT case_number, copy FROM copy_reads WHERE "+of.sql+")", of.args...).Error
-	if err != nil {
-		return fmt.Errorf("mark copies as read: %w", err)
-	}
-	return nil
+	result := tx.Exec("UPDATE copies SET unread = FALSE WHERE (case_number, id) IN (SELECT case_number, copy FROM copy_reads WHERE "+of.sql+")", of.args...)
+	return db.ErrorOf(result, "mark copies as read")
 }
 
 // readLater adds to copies that they were read after their case had been closed.

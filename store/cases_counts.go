@@ -72,15 +72,12 @@ func (d countDeltas) write(c *db.Script) error {
 
 // recount computes desk_counts from the tasks and copies.
 func recount(tx *gorm.DB) error {
-	err := tx.Exec(`INSERT INTO desk_counts
+	result := tx.Exec(`INSERT INTO desk_counts
 		SELECT '', '', '', actor_user, actor_for, kind, count(*) FROM tasks JOIN cases ON number = case_number
 			WHERE tasks.state = 'done' AND (actor_user <> '' OR actor_for <> '') GROUP BY actor_user, actor_for, kind
 		UNION ALL SELECT holder_unit, holder_role, holder_user, '', '', kind, count(*) FROM copies JOIN cases ON number = case_number
-			WHERE unread GROUP BY holder_unit, holder_role, holder_user, kind`).Error
-	if err != nil {
-		return fmt.Errorf("recompute the desk's counts: %w", err)
-	}
-	return nil
+			WHERE unread GROUP BY holder_unit, holder_role, holder_user, kind`)
+	return db.ErrorOf(result, "recompute the desk's counts")
 }
 
 // Counts returns the numbers of the 工作台, all as of one moment. Today is the civil day in case time.

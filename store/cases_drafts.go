@@ -74,11 +74,7 @@ func (s *Store) SaveDraft(ctx context.Context, d record.Draft) (record.Draft, er
 
 // DeleteDraft removes a draft. Removing one that is gone is no error.
 func (s *Store) DeleteDraft(ctx context.Context, user, id string) error {
-	err := s.db.Write(ctx).Where("user_id = ? AND id = ?", user, id).Delete(&draftRow{}).Error
-	if err != nil {
-		return fmt.Errorf("delete the draft: %w", err)
-	}
-	return nil
+	return db.ErrorOf(s.db.Write(ctx).Where("user_id = ? AND id = ?", user, id).Delete(&draftRow{}), "delete the draft")
 }
 
 func (r draftRow) draft() (record.Draft, error) {
@@ -91,23 +87,14 @@ func (r draftRow) draft() (record.Draft, error) {
 
 // Drafts lists a user's drafts, last saved first.
 func (r *Reader) Drafts(ctx context.Context, user string) ([]record.Draft, error) {
-	var rows []draftRow
-	err := r.db.Read(ctx).Where("user_id = ?", user).Order("saved DESC, id").Find(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("read drafts: %w", err)
-	}
-	return db.Convert(rows, r.vault.openDraft)
+	return db.List(r.db.Read(ctx).Where("user_id = ?", user).Order("saved DESC, id"), "drafts", r.vault.openDraft)
 }
 
 // Draft finds a user's draft; CodeDraft when there is none.
 func (r *Reader) Draft(ctx context.Context, user, id string) (record.Draft, error) {
-	var row draftRow
-	err := r.db.Read(ctx).Where("user_id = ? AND id = ?", user, id).Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return record.Draft{}, db.NotFound(CodeDraft, "草稿不存在")
-	}
+	row, err := db.One[draftRow](r.db.Read(ctx).Where("user_id = ? AND id = ?", user, id), "the draft", db.NotFound(CodeDraft, "草稿不存在"))
 	if err != nil {
-		return record.Draft{}, fmt.Errorf("read the draft: %w", err)
+		return record.Draft{}, err
 	}
 	return r.vault.openDraft(row)
 }

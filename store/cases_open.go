@@ -23,10 +23,8 @@ func (r *Reader) CaseTitles(ctx context.Context, numbers []string) (map[string]s
 // CountOpen counts the open cases.
 func (r *Reader) CountOpen(ctx context.Context) (int64, error) {
 	var n int64
-	if err := r.db.Read(ctx).Model(&caseRow{}).Where("open = ?", true).Count(&n).Error; err != nil {
-		return 0, fmt.Errorf("count the open cases: %w", err)
-	}
-	return n, nil
+	result := r.db.Read(ctx).Model(&caseRow{}).Where("open = ?", true).Count(&n)
+	return n, db.ErrorOf(result, "count the open cases")
 }
 
 // EachOpenCase iterates over the open cases. Since is when one last changed.

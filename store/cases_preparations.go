@@ -46,11 +46,8 @@ func (s *Store) SavePreparation(ctx context.Context, p record.Preparation) (reco
 		} else {
 			result = tx.Model(&preparationRow{}).Where("id = ? AND version = ?", p.ID, read).Select("version", "at", "state", "body").Updates(row)
 		}
-		if result.Error != nil {
-			return fmt.Errorf("save the preparation: %w", result.Error)
-		}
-		if result.RowsAffected == 0 {
-			return db.Conflict(CodePreparationStale, "这份代拟稿刚被别人处理过，请刷新页面")
+		if err := db.RequireChange(result, "save the preparation", db.Conflict(CodePreparationStale, "这份代拟稿刚被别人处理过，请刷新页面")); err != nil {
+			return err
 		}
 		return tellOfPreparation(tx, p)
 	})
@@ -58,21 +55,14 @@ func (s *Store) SavePreparation(ctx context.Context, p record.Preparation) (reco
 
 // DeletePreparation removes a preparation. Removing one that is gone is no error.
 func (s *Store) DeletePreparation(ctx context.Context, id string) error {
-	if err := s.db.Write(ctx).Where("id = ?", id).Delete(&preparationRow{}).Error; err != nil {
-		return fmt.Errorf("delete the preparation: %w", err)
-	}
-	return nil
+	return db.ErrorOf(s.db.Write(ctx).Where("id = ?", id).Delete(&preparationRow{}), "delete the preparation")
 }
 
 // Preparations returns the preparations of some units, newest first. Those submitted before since are left out.
 func (r *Reader) Preparations(ctx context.Context, units []string, since time.Time) ([]record.Preparation, error) {
-	var rows []preparationRow
-	err := r.db.Read(ctx).Where("unit IN ? AND (state <> ? OR at >= ?)", units, string(record.PreparationSubmitted), db.Micros(since)).
-		Order("at DESC, id").Find(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("read preparations: %w", err)
-	}
-	return db.Convert(rows, r.vault.openPreparation)
+	q := r.db.Read(ctx).Where("unit IN ? AND (state <> ? OR at >= ?)", units, string(record.PreparationSubmitted), db.Micros(since)).
+		Order("at DESC, id")
+	return db.List(q, "preparations", r.vault.openPreparation)
 }
 
 // tellOfPreparation tells the signer of a preparation that waits, and the author of one that was returned. The message has no title: that

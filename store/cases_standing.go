@@ -2,13 +2,13 @@ package store
 
 import (
 	"context"
-	"fmt"
 
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/store/db"
 )
 
 // segment is the part of the stage bar in which a row of cases is.
@@ -25,11 +25,8 @@ func (r *Reader) member(name string) clause.Expr {
 // Standings counts the open cases of a procedure that the scope sees, in no order.
 func (r *Reader) Standings(ctx context.Context, s record.Scope, kind procedure.Kind) ([]record.Standing, error) {
 	var all []record.Standing
-	err := within(r.db.Read(ctx).Table(casesTable), s, casesTable, "number").Where("open = ? AND kind = ?", true, string(kind)).
+	result := within(r.db.Read(ctx).Table(casesTable), s, casesTable, "number").Where("open = ? AND kind = ?", true, string(kind)).
 		Select("? AS segment, count(*) AS cases, count(CASE WHEN card = 'yellow' THEN 1 END) AS yellow, count(CASE WHEN card = 'red' THEN 1 END) AS red", r.segment()).
-		Group("segment").Scan(&all).Error
-	if err != nil {
-		return nil, fmt.Errorf("count where cases stand: %w", err)
-	}
-	return all, nil
+		Group("segment").Scan(&all)
+	return all, db.ErrorOf(result, "count where cases stand")
 }

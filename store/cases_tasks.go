@@ -15,14 +15,10 @@ import (
 
 // Task finds a task of a case that the scope sees; CodeTask for a foreign one as for an unknown one.
 func (r *Reader) Task(ctx context.Context, s record.Scope, id string) (record.Task, error) {
-	var row taskRow
 	c := seen(s, tasksTable, "case_number")
-	err := r.db.Read(ctx).Where("id = ?", id).Where(c.sql, c.args...).Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return record.Task{}, db.NotFound(CodeTask, "没有这项待办，或您无权查看")
-	}
+	row, err := db.One[taskRow](r.db.Read(ctx).Where("id = ?", id).Where(c.sql, c.args...), "the task", db.NotFound(CodeTask, "没有这项待办，或您无权查看"))
 	if err != nil {
-		return record.Task{}, fmt.Errorf("read the task: %w", err)
+		return record.Task{}, err
 	}
 	return r.task(row.Body)
 }
@@ -36,12 +32,8 @@ func (r *Reader) task(body string) (record.Task, error) {
 
 // CaseTasks returns all tasks of a case, in the order they were opened.
 func (r *Reader) CaseTasks(ctx context.Context, number string) ([]record.Task, error) {
-	var rows []taskRow
-	err := r.db.Read(ctx).Where("case_number = ?", number).Order("opened_seq").Find(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("read the tasks of the case: %w", err)
-	}
-	return db.Convert(rows, func(row taskRow) (record.Task, error) { return r.task(row.Body) })
+	q := r.db.Read(ctx).Where("case_number = ?", number).Order("opened_seq")
+	return db.List(q, "the tasks of the case", func(row taskRow) (record.Task, error) { return r.task(row.Body) })
 }
 
 // taskOrders are the orders of the boxes; the empty box holds every task that the scope sees.

@@ -2,10 +2,10 @@ package store
 
 import (
 	"context"
-	"fmt"
 	"iter"
 
 	"gongzhi/procedure"
+	"gongzhi/store/db"
 )
 
 // running is a condition on cases, joined with the units that filed them.
@@ -56,12 +56,9 @@ func (r *Reader) RejectedTitled(ctx context.Context, district string, kind proce
 }
 
 func (r *Reader) titles(ctx context.Context, which condition, order string, limit int) (rows []titleRow, err error) {
-	err = r.db.Read(ctx).Table(casesTable).Select("cases.number, ? AS title", r.member("title")).Joins("JOIN units ON units.code = cases.unit").
-		Where(which.sql, which.args...).Order(order).Limit(limit).Scan(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("read the titles of cases: %w", err)
-	}
-	return rows, nil
+	result := r.db.Read(ctx).Table(casesTable).Select("cases.number, ? AS title", r.member("title")).Joins("JOIN units ON units.code = cases.unit").
+		Where(which.sql, which.args...).Order(order).Limit(limit).Scan(&rows)
+	return rows, db.ErrorOf(result, "read the titles of cases")
 }
 
 // yieldTitled yields the cases whose title matches, and reports whether the caller wants more.

@@ -181,10 +181,7 @@ func (r *Reader) index(tx *gorm.DB, forms []searchForm) error {
 	if len(named) == 0 {
 		return nil
 	}
-	if err := db.Once(tx, "case_number", "unit").CreateInBatches(named, 500).Error; err != nil {
-		return fmt.Errorf("index the units of the forms: %w", err)
-	}
-	return nil
+	return db.ErrorOf(db.Once(tx, "case_number", "unit").CreateInBatches(named, 500), "index the units of the forms")
 }
 
 // procedureOf returns the procedure of a case, a definition in the version that the case was filed under; nil if it is unknown.

@@ -116,10 +116,8 @@ func (r *Reader) Feedback(ctx context.Context, f record.FeedbackFilter) (page re
 
 // CountFeedback counts what Feedback would list on all its pages.
 func (r *Reader) CountFeedback(ctx context.Context, f record.FeedbackFilter) (n int64, _ error) {
-	if err := r.feedbackQuery(ctx, f).Count(&n).Error; err != nil {
-		return 0, fmt.Errorf("count feedback: %w", err)
-	}
-	return n, nil
+	result := r.feedbackQuery(ctx, f).Count(&n)
+	return n, db.ErrorOf(result, "count feedback")
 }
 
 // AddFeedback stores a complaint or suggestion with its messages. It refuses one beyond the limits.
@@ -194,11 +192,8 @@ func (s *Store) closeFeedback(ctx context.Context, id, what string, tell []notif
 
 // FeedbackToldBefore returns the waiting feedback whose desk was last notified before a time.
 func (r *Reader) FeedbackToldBefore(ctx context.Context, before time.Time) ([]record.Feedback, error) {
-	var rows []feedbackRow
-	if err := r.db.Read(ctx).Omit("body").Where("closed_at = 0 AND told_at <= ?", db.Micros(before)).Order("at, id").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read waiting feedback: %w", err)
-	}
-	return db.Convert(rows, r.feedbackOf)
+	q := r.db.Read(ctx).Omit("body").Where("closed_at = 0 AND told_at <= ?", db.Micros(before)).Order("at, id")
+	return db.List(q, "waiting feedback", r.feedbackOf)
 }
 
 // RemindOfFeedback queues reminders, unless the feedback has been closed meanwhile.

@@ -130,10 +130,7 @@ func (s *Store) AllocateListVersion(
 		}
 		version = listVersion(year, int(n))
 		row := allocationRow{ID: key, District: district, Year: year, N: int(n), Version: version, Base: base}
-		if err := tx.Create(&row).Error; err != nil {
-			return fmt.Errorf("give the list version: %w", err)
-		}
-		return nil
+		return db.ErrorOf(tx.Create(&row), "give the list version")
 	})
 	if errors.Is(err, errGiven) {
 		err = nil
@@ -173,15 +170,11 @@ func (r *Reader) ListOwner(ctx context.Context, district string) (string, error)
 
 // Lists returns the versions of a district's list without their items, newest first; of all districts for the empty one.
 func (r *Reader) Lists(ctx context.Context, district string) ([]record.ListVersion, error) {
-	var rows []listRow
 	q := r.db.Read(ctx).Order("year DESC, n DESC, district")
 	if district != "" {
 		q = q.Where("district = ?", district)
 	}
-	if err := q.Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read lists: %w", err)
-	}
-	return db.Convert(rows, listRow.version)
+	return db.List(q, "lists", listRow.version)
 }
 
 // List returns a version of a district's list with its items; the newest for the empty version. CodeList when there is

@@ -68,11 +68,8 @@ func importList(tx *gorm.DB, v record.ListVersion) error {
 		items[i] = listItemRow{District: row.District, Year: row.Year, N: row.N, Position: i, Body: body}
 	}
 	result := db.Once(tx, "district", "year", "n").Create(&row)
-	if result.Error != nil {
-		return fmt.Errorf("import the list: %w", result.Error)
-	}
-	if result.RowsAffected == 0 {
-		return db.Conflict(CodeListExists, "%s 的清单 %s 已存在", v.District, v.Version)
+	if err := db.RequireChange(result, "import the list", db.Conflict(CodeListExists, "%s 的清单 %s 已存在", v.District, v.Version)); err != nil {
+		return err
 	}
 	if err := tx.Create(&notice).Error; err != nil {
 		return fmt.Errorf("announce the list: %w", err)
@@ -80,11 +77,8 @@ func importList(tx *gorm.DB, v record.ListVersion) error {
 	if err := tx.CreateInBatches(items, 100).Error; err != nil {
 		return fmt.Errorf("import the items: %w", err)
 	}
-	err = tx.Exec(`INSERT INTO counters (district, prefix, year, n) VALUES (?, ?, ?, ?)
+	result := tx.Exec(`INSERT INTO counters (district, prefix, year, n) VALUES (?, ?, ?, ?)
 		ON CONFLICT (district, prefix, year) DO UPDATE SET n = excluded.n WHERE counters.n < excluded.n`,
-		row.District, listCounter, row.Year, row.N).Error
-	if err != nil {
-		return fmt.Errorf("count the list: %w", err)
-	}
-	return nil
+		row.District, listCounter, row.Year, row.N)
+	return db.ErrorOf(result, "count the list")
 }

@@ -2,11 +2,8 @@ package store
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
-
-	"gorm.io/gorm"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure/blocks"
@@ -103,28 +100,20 @@ func (r *Reader) Notices(ctx context.Context, f record.NoticeFilter) (record.Pag
 	if f.Open { // as record.Notice.Open
 		q = q.Where("("+inForce+" AND (until_day = '' OR until_day >= ?) OR objections_day >= ?)", f.Today, f.Today)
 	}
-	q, limit, err := noticeOrder.Page(q, f.After, f.Limit)
+	rows, next, err := db.ReadPage(noticeOrder, q, f.After, f.Limit, func(n noticeRow) (int64, string) { return n.Published, n.ID })
 	if err != nil {
 		return page, err
 	}
-	var rows []noticeRow
-	if err := q.Find(&rows).Error; err != nil {
-		return page, fmt.Errorf("read notices: %w", err)
-	}
-	rows, page.Next = db.Cut(noticeOrder, rows, limit, func(n noticeRow) (int64, string) { return n.Published, n.ID })
+	page.Next = next
 	page.Items, err = r.shown(ctx, rows)
 	return page, err
 }
 
 // Notice finds a notice by its id; CodeNotice when there is none.
 func (r *Reader) Notice(ctx context.Context, id string) (record.Notice, error) {
-	var row noticeRow
-	err := r.db.Read(ctx).Where("id = ?", id).Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return record.Notice{}, db.NotFound(CodeNotice, "没有这份公告")
-	}
+	row, err := db.One[noticeRow](r.db.Read(ctx).Where("id = ?", id), "the notice", db.NotFound(CodeNotice, "没有这份公告"))
 	if err != nil {
-		return record.Notice{}, fmt.Errorf("read the notice: %w", err)
+		return record.Notice{}, err
 	}
 	list, err := r.shown(ctx, []noticeRow{row})
 	if err != nil {

@@ -152,35 +152,25 @@ func (s *Store) SettleCommand(ctx context.Context, id string, end record.Command
 	if end.State != record.CommandDone && end.State != record.CommandRefused {
 		return db.Invalid(CodeFilter, "操作的结果 %.40q 无效", end.State)
 	}
-	err := s.db.Write(ctx).Model(&commandRow{}).Where("id = ? AND state = ?", id, record.CommandPending).
+	result := s.db.Write(ctx).Model(&commandRow{}).Where("id = ? AND state = ?", id, record.CommandPending).
 		Select("state", "refusal", "code", "reason", "kept").Updates(commandRow{
 		State: string(end.State), Refusal: string(end.Refusal), Code: end.Code, Reason: end.Reason, Kept: end.Kept,
-	}).Error
-	if err != nil {
-		return fmt.Errorf("settle the command: %w", err)
-	}
-	return nil
+	})
+	return db.ErrorOf(result, "settle the command")
 }
 
 // TouchCommand counts one more attempt to send a command.
 func (s *Store) TouchCommand(ctx context.Context, id string) error {
-	err := s.db.Write(ctx).Model(&commandRow{}).Where("id = ?", id).
-		Update("attempts", gorm.Expr("attempts + 1")).Error
-	if err != nil {
-		return fmt.Errorf("count the attempt: %w", err)
-	}
-	return nil
+	result := s.db.Write(ctx).Model(&commandRow{}).Where("id = ?", id).
+		Update("attempts", gorm.Expr("attempts + 1"))
+	return db.ErrorOf(result, "count the attempt")
 }
 
 // PendingCommands lists commands stored before a moment of engine time and not settled, oldest first.
 func (r *Reader) PendingCommands(ctx context.Context, olderThan time.Time, limit int) ([]record.Command, error) {
-	var rows []commandRow
-	err := r.db.Read(ctx).Where("state = ? AND stored < ?", record.CommandPending, db.Micros(olderThan)).
-		Order("stored, id").Limit(limit).Find(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("read pending commands: %w", err)
-	}
-	return db.Convert(rows, func(row commandRow) (record.Command, error) { return r.openCommand(r.db.Read(ctx), row) })
+	q := r.db.Read(ctx).Where("state = ? AND stored < ?", record.CommandPending, db.Micros(olderThan)).
+		Order("stored, id").Limit(limit)
+	return db.List(q, "pending commands", func(row commandRow) (record.Command, error) { return r.openCommand(r.db.Read(ctx), row) })
 }
 
 // Command finds a command by its id; CodeCommand when there is none.

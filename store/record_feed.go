@@ -79,11 +79,7 @@ func (s *Store) Changes(ctx context.Context, after int64, limit int) ([]record.C
 	if err := s.updateFeed(ctx); err != nil {
 		return nil, err
 	}
-	var rows []changeRow
-	if err := s.db.Read(ctx).Where("id > ?", after).Order("id").Limit(limit).Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the feed: %w", err)
-	}
-	return db.Convert(rows, changeRow.change)
+	return db.List(s.db.Read(ctx).Where("id > ?", after).Order("id").Limit(limit), "the feed", changeRow.change)
 }
 
 // LastChange returns the position of the newest change, where a new reader begins. It is 0 if the feed is empty.
@@ -106,9 +102,5 @@ func (r *Reader) VisibleChanges(ctx context.Context, scope record.Scope, types [
 	if number != "" {
 		q = q.Where("case_number = ?", number)
 	}
-	var rows []changeRow
-	if err := q.Order("id").Limit(limit).Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the feed: %w", err)
-	}
-	return db.Convert(rows, changeRow.change)
+	return db.List(q.Order("id").Limit(limit), "the feed", changeRow.change)
 }

@@ -3,7 +3,6 @@ package store
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 
 	"gorm.io/gorm"
@@ -67,13 +66,9 @@ func (r *Reader) CaseForm(ctx context.Context, number string) (json.RawMessage, 
 }
 
 func (r *Reader) filing(ctx context.Context, number string, allVersions bool) (record.Filing, error) {
-	var row filingRow
-	err := r.db.Read(ctx).Where("case_number = ?", number).Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return record.Filing{}, db.NotFound(CodeCase, "没有编号为 %s 的办件", number)
-	}
+	row, err := db.One[filingRow](r.db.Read(ctx).Where("case_number = ?", number), "the filing", db.NotFound(CodeCase, "没有编号为 %s 的办件", number))
 	if err != nil {
-		return record.Filing{}, fmt.Errorf("read the filing: %w", err)
+		return record.Filing{}, err
 	}
 	files, err := db.Decode[[]string](row.Files)
 	if err != nil {

@@ -60,12 +60,9 @@ const inputsDays = 365
 
 // eraseInputs deletes the inputs of the cases that closed long ago.
 func (s *Store) eraseInputs(ctx context.Context, now time.Time) error {
-	err := s.db.Write(ctx).Exec("DELETE FROM case_inputs WHERE case_number IN (SELECT number FROM cases WHERE NOT open AND changed_at < ?)",
-		db.Micros(now.AddDate(0, 0, -inputsDays))).Error
-	if err != nil {
-		return fmt.Errorf("erase the inputs of closed cases: %w", err)
-	}
-	return nil
+	result := s.db.Write(ctx).Exec("DELETE FROM case_inputs WHERE case_number IN (SELECT number FROM cases WHERE NOT open AND changed_at < ?)",
+		db.Micros(now.AddDate(0, 0, -inputsDays)))
+	return db.ErrorOf(result, "erase the inputs of closed cases")
 }
 
 // Inputs returns the inputs of a case since its last checkpoint, in order. A case that an earlier release began may have none.

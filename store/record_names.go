@@ -2,13 +2,13 @@ package store
 
 import (
 	"encoding/json"
-	"errors"
 	"fmt"
 
 	"gorm.io/gorm"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
+	"gongzhi/store/db"
 )
 
 // completeNotice adds to the event of a notice what does not pass through the workflow: the present names of units, the part that
@@ -51,13 +51,9 @@ func (s *Store) writeNotice(tx *gorm.DB, number string, n procedure.Posted, befo
 	if intake.WriteNotice == nil || err != nil {
 		return none, err
 	}
-	var filing filingRow
-	err = tx.Where("case_number = ?", number).Take(&filing).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return none, nil
-	}
-	if err != nil {
-		return none, fmt.Errorf("read the filing: %w", err)
+	filing, found, err := db.Optional[filingRow](tx.Where("case_number = ?", number), "the filing")
+	if !found {
+		return none, err
 	}
 	past, err := earlierOf(tx, number, before, procedure.CaseStarted, procedure.TaskAnswered, procedure.StageLeft,
 		procedure.BallotCounted, procedure.NoticePosted, procedure.ChildEnded)

@@ -22,14 +22,11 @@ func caseNumber(district, prefix string, year int, n int64) string {
 // the numbers that restores have skipped, because the lost data may have had it.
 func next(tx *gorm.DB, district, prefix string, year int) (int64, error) {
 	var n int64
-	err := tx.Raw(`INSERT INTO counters (district, prefix, year, n)
+	result := tx.Raw(`INSERT INTO counters (district, prefix, year, n)
 		VALUES (?, ?, ?, 1 + (SELECT COALESCE(sum(skipped), 0) FROM restores WHERE last_year >= ?))
 		ON CONFLICT (district, prefix, year) DO UPDATE SET n = counters.n + 1 RETURNING n`,
-		district, prefix, year, year).Scan(&n).Error
-	if err != nil {
-		return 0, fmt.Errorf("count: %w", err)
-	}
-	return n, nil
+		district, prefix, year, year).Scan(&n)
+	return n, db.ErrorOf(result, "count")
 }
 
 // SetCounter makes n the last number given, for a district that numbered cases before. It never goes back.
@@ -38,13 +35,7 @@ func (s *Store) SetCounter(ctx context.Context, district, prefix string, year in
 		result := tx.Exec(`INSERT INTO counters (district, prefix, year, n) VALUES (?, ?, ?, ?)
 			ON CONFLICT (district, prefix, year) DO UPDATE SET n = excluded.n WHERE counters.n <= excluded.n`,
 			district, prefix, year, n)
-		if result.Error != nil {
-			return fmt.Errorf("set the counter: %w", result.Error)
-		}
-		if result.RowsAffected == 0 {
-			return db.Conflict(CodeCounter, "编号只能向前：%s-%s-%d 已编至 %d 之后", district, prefix, year, n)
-		}
-		return nil
+		return db.RequireChange(result, "set the counter", db.Conflict(CodeCounter, "编号只能向前：%s-%s-%d 已编至 %d 之后", district, prefix, year, n))
 	})
 }
 

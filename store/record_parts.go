@@ -2,24 +2,20 @@ package store
 
 import (
 	"encoding/json"
-	"errors"
 	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
 
 	"gongzhi/procedure"
+	"gongzhi/store/db"
 )
 
 // formBefore returns the decrypted form that is in force before an event; nil: the case has no filing.
 func (s *Store) formBefore(tx *gorm.DB, number string, before []procedure.Event) ([]byte, error) {
-	var filing filingRow
-	err := tx.Where("case_number = ?", number).Take(&filing).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, fmt.Errorf("read the filing: %w", err)
+	filing, found, err := db.Optional[filingRow](tx.Where("case_number = ?", number), "the filing")
+	if !found {
+		return nil, err
 	}
 	answers, err := lastAmendment(tx, number)
 	if err != nil {

@@ -106,10 +106,7 @@ func (s *Store) stopAppends(tx *gorm.DB) error {
 	if !s.db.Postgres() {
 		return nil
 	}
-	if err := tx.Exec("LOCK TABLE chains IN EXCLUSIVE MODE").Error; err != nil {
-		return fmt.Errorf("stop appends: %w", err)
-	}
-	return nil
+	return db.ErrorOf(tx.Exec("LOCK TABLE chains IN EXCLUSIVE MODE"), "stop appends")
 }
 
 func (s *Store) dropProjections(tx *gorm.DB) error {

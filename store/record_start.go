@@ -8,7 +8,6 @@ import (
 	"fmt"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
@@ -137,12 +136,9 @@ func followers(tx *gorm.DB, number string) (n int64, err error) {
 	}
 	const withdrawn = "EXISTS (SELECT 1 FROM cases WHERE cases.number = filings.case_number AND cases.state = ?)"
 	const refused = "EXISTS (SELECT 1 FROM commands WHERE commands.id = filings.command AND commands.state = 'refused')"
-	err = tx.Model(&filingRow{}).Where("reapplies = ?", number).
-		Where("NOT "+withdrawn+" AND NOT "+refused, string(procedure.Withdrawn)).Count(&n).Error
-	if err != nil {
-		return 0, fmt.Errorf("count reapplications: %w", err)
-	}
-	return n, nil
+	result := tx.Model(&filingRow{}).Where("reapplies = ?", number).
+		Where("NOT "+withdrawn+" AND NOT "+refused, string(procedure.Withdrawn)).Count(&n)
+	return n, db.ErrorOf(result, "count reapplications")
 }
 
 // mayFollow refuses one application too many for the same case. The filing of that case stays locked until the transaction
@@ -151,7 +147,7 @@ func mayFollow(tx *gorm.DB, f procedure.Filing) error {
 	if f.Follows == "" {
 		return nil
 	}
-	err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("case_number = ?", f.Follows).Take(&filingRow{}).Error
+	err := db.ForUpdate(tx).Where("case_number = ?", f.Follows).Take(&filingRow{}).Error
 	if errors.Is(err, gorm.ErrRecordNotFound) {
 		return db.NotFound(CodeCase, "没有编号为 %.40s 的办件", f.Follows)
 	}

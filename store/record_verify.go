@@ -2,7 +2,6 @@ package store
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"gorm.io/gorm"
@@ -17,13 +16,9 @@ func (r *Reader) VerifyCase(ctx context.Context, number string) (record.Verifica
 	v := record.Verification{Case: number, Broken: []record.Break{}}
 	tx := r.db.Read(ctx)
 	err := tx.Transaction(func(tx *gorm.DB) error { // one moment: the case may go on meanwhile
-		var chain chainRow
-		err := tx.Where("case_number = ?", number).Take(&chain).Error
-		if errors.Is(err, gorm.ErrRecordNotFound) {
-			return db.NotFound(CodeCase, "没有编号为 %.40s 的办件", number)
-		}
+		chain, err := db.One[chainRow](tx.Where("case_number = ?", number), "the chain", db.NotFound(CodeCase, "没有编号为 %.40s 的办件", number))
 		if err != nil {
-			return fmt.Errorf("read the chain: %w", err)
+			return err
 		}
 		var rows []eventRow
 		if err := tx.Where("case_number = ? AND seq <= ?", number, chain.Head).Order("seq").Find(&rows).Error; err != nil {
@@ -87,13 +82,9 @@ func (w *walk) end(chain chainRow) []record.Break {
 }
 
 func verifyForm(tx *gorm.DB, v *record.Verification, former formerCheck) error {
-	var filing filingRow
-	err := tx.Where("case_number = ?", v.Case).Take(&filing).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return nil
-	}
-	if err != nil {
-		return fmt.Errorf("read the filing: %w", err)
+	filing, found, err := db.Optional[filingRow](tx.Where("case_number = ?", v.Case), "the filing")
+	if !found {
+		return err
 	}
 	if db.Hash([]byte(filing.Form)) != filing.FormHash && !former.form(filing) {
 		v.Broken = append(v.Broken, record.Break{Why: "申报表与其摘要不符，申报内容被改动过"})

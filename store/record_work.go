@@ -2,7 +2,6 @@ package store
 
 import (
 	"encoding/json"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -10,6 +9,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
+	"gongzhi/store/db"
 )
 
 // detail adds to a list on which a case puts its own matter, and to its notice, what the communities are to do and on what terms
@@ -69,13 +69,9 @@ func (s *Store) detailList(tx *gorm.DB, e *procedure.Event, before []procedure.E
 	if intake.ListEntry == nil || err != nil {
 		return err
 	}
-	var filing filingRow
-	err = tx.Where("case_number = ?", e.Case).Take(&filing).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return nil
-	}
-	if err != nil {
-		return fmt.Errorf("read the filing: %w", err)
+	filing, found, err := db.Optional[filingRow](tx.Where("case_number = ?", e.Case), "the filing")
+	if !found {
+		return err
 	}
 	answers, err := earlier(tx, e.Case, procedure.TaskAnswered, before)
 	if err != nil {

@@ -278,12 +278,9 @@ func namedEntries(tx *gorm.DB, reader record.RegisterReader) *gorm.DB {
 // newestEntry is the last entry under a name: of the unit if it has one, or else of its district. Zero: there is none.
 func newestEntry(tx *gorm.DB, reader record.RegisterReader, district, unit, nameID string) (registerEntryRow, error) {
 	var e registerEntryRow
-	err := namedEntries(tx, reader).Select("*, CASE WHEN unit = ? THEN 1 ELSE 0 END AS own", unit).Where("name_id = ? AND district = ?", nameID, district).
-		Order("own DESC, at DESC, case_number DESC, seq DESC").Limit(1).Scan(&e).Error
-	if err != nil {
-		return e, fmt.Errorf("look for a name in a register: %w", err)
-	}
-	return e, nil
+	result := namedEntries(tx, reader).Select("*, CASE WHEN unit = ? THEN 1 ELSE 0 END AS own", unit).Where("name_id = ? AND district = ?", nameID, district).
+		Order("own DESC, at DESC, case_number DESC, seq DESC").Limit(1).Scan(&e)
+	return e, db.ErrorOf(result, "look for a name in a register")
 }
 
 // Registered implements procedure.Registers. The values are as the forms had them, which may be those of other procedures.

@@ -123,11 +123,8 @@ func (s *Store) ImportRegister(ctx context.Context, district string, p procedure
 	}
 	return head.record(), s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		written := db.Once(tx, "id").Create(&head)
-		if written.Error != nil {
-			return fmt.Errorf("save the import: %w", written.Error)
-		}
-		if written.RowsAffected == 0 {
-			return db.Conflict("register.moved", "本单位刚刚向这本台账导入过，这一次没有导入。请重新核对文件。")
+		if err := db.RequireChange(written, "save the import", db.Conflict("register.moved", "本单位刚刚向这本台账导入过，这一次没有导入。请重新核对文件。")); err != nil {
+			return err
 		}
 		keyed, err := s.keyedValues(tx, p)
 		if err != nil {

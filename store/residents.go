@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/record"
+	"gongzhi/store/db"
 )
 
 type residentCodeRow struct {
@@ -20,10 +21,8 @@ func (residentCodeRow) TableName() string { return "resident_codes" }
 
 // KeepResidentCode links a resident's lookup code (查询码) to the command that filed the case. It is idempotent.
 func (s *Store) KeepResidentCode(ctx context.Context, digest, command string, notice int) error {
-	if err := s.db.Write(ctx).Clauses(clause.OnConflict{DoNothing: true}).Create(&residentCodeRow{digest, command, notice}).Error; err != nil {
-		return fmt.Errorf("keep the code of a resident: %w", err)
-	}
-	return nil
+	result := s.db.Write(ctx).Clauses(clause.OnConflict{DoNothing: true}).Create(&residentCodeRow{digest, command, notice})
+	return db.ErrorOf(result, "keep the code of a resident")
 }
 
 // ReplaceResidentCode makes a code the only one of its filing, and writes the audit entry. It is idempotent.

@@ -5,7 +5,6 @@ import (
 	"fmt"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/domain/personal"
 	"gongzhi/internal/record"
@@ -126,7 +125,7 @@ func (s *Store) HoldRoll(ctx context.Context, number string, held bool, h person
 // lockRoll lines up those who hold a roll and those who erase it, and begins the line that the record will have of it.
 func lockRoll(tx *gorm.DB, number string) (record.AuditEntry, error) {
 	var row caseRow
-	if err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("number = ?", number).Take(&row).Error; err != nil {
+	if err := db.ForUpdate(tx).Where("number = ?", number).Take(&row).Error; err != nil {
 		return record.AuditEntry{}, fmt.Errorf("lock the case of a roll: %w", err)
 	}
 	kase, err := db.Decode[record.Case](row.Body)

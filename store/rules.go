@@ -35,11 +35,8 @@ func (r ruleVersionRow) version() (record.RuleVersion, error) {
 
 // RuleVersions returns at most limit versions of a district's rules, newest first.
 func (r *Reader) RuleVersions(ctx context.Context, district string, limit int) ([]record.RuleVersion, error) {
-	var rows []ruleVersionRow
-	if err := r.db.Read(ctx).Where("district = ?", district).Order("version DESC").Limit(limit).Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the rules of %s: %w", district, err)
-	}
-	return db.Convert(rows, ruleVersionRow.version)
+	q := r.db.Read(ctx).Where("district = ?", district).Order("version DESC").Limit(limit)
+	return db.List(q, "the rules of "+district, ruleVersionRow.version)
 }
 
 // DistrictRules returns the rules in force in a district; the zero value if it has changed none.

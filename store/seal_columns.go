@@ -2,11 +2,11 @@ package store
 
 import (
 	"context"
-	"fmt"
 
 	"gongzhi/internal/platform/seal"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/store/db"
 	"gongzhi/store/rolls"
 )
 
@@ -65,11 +65,8 @@ type KeyedCase struct {
 
 // KeyedCases returns all cases that have not ended, by number.
 func (r *Reader) KeyedCases(ctx context.Context) (all []KeyedCase, _ error) {
-	err := r.db.Read(ctx).Raw(`SELECT filings.case_number AS number, filings.key_id, COALESCE(cases.kind, '') AS kind, COALESCE(cases.state, '') AS state
+	result := r.db.Read(ctx).Raw(`SELECT filings.case_number AS number, filings.key_id, COALESCE(cases.kind, '') AS kind, COALESCE(cases.state, '') AS state
 		FROM filings JOIN commands ON commands.id = filings.command LEFT JOIN cases ON cases.number = filings.case_number
-		WHERE cases.open OR cases.number IS NULL AND commands.state = ? ORDER BY filings.case_number`, string(record.CommandPending)).Scan(&all).Error
-	if err != nil {
-		return nil, fmt.Errorf("read the keys of open cases: %w", err)
-	}
-	return all, nil
+		WHERE cases.open OR cases.number IS NULL AND commands.state = ? ORDER BY filings.case_number`, string(record.CommandPending)).Scan(&all)
+	return all, db.ErrorOf(result, "read the keys of open cases")
 }

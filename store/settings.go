@@ -19,10 +19,7 @@ func (settingRow) TableName() string { return "settings" }
 
 // SaveSetting stores a named value, such as the clock of a demo.
 func (s *Store) SaveSetting(ctx context.Context, name, value string) error {
-	if err := db.Replace(s.db.Write(ctx), "id").Create(&settingRow{ID: name, Value: value}).Error; err != nil {
-		return fmt.Errorf("save the setting: %w", err)
-	}
-	return nil
+	return db.ErrorOf(db.Replace(s.db.Write(ctx), "id").Create(&settingRow{ID: name, Value: value}), "save the setting")
 }
 
 // KeepSetting stores a value unless there is one, and returns the stored value: of several processes that start together, the first wins.

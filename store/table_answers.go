@@ -38,10 +38,7 @@ func (s *Store) KeepTableAnswers(ctx context.Context, unit string, answers map[s
 			}
 			rows = append(rows, tableAnswerRow{Unit: unit, Question: question, Answer: answers[question], ByWhom: by, Saved: db.Micros(at)})
 		}
-		if err := db.Replace(tx, "unit", "question").Create(&rows).Error; err != nil {
-			return fmt.Errorf("keep the answers: %w", err)
-		}
-		return nil
+		return db.ErrorOf(db.Replace(tx, "unit", "question").Create(&rows), "keep the answers")
 	})
 }
 

@@ -214,22 +214,14 @@ func (s *Store) CaseTime(tx *gorm.DB) time.Time {
 func (r *Reader) Units(ctx context.Context) ([]record.Unit, error) { return readUnits(r.db.Read(ctx)) }
 
 func readUnits(q *gorm.DB) ([]record.Unit, error) {
-	var rows []UnitRow
-	if err := q.Order("path").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read units: %w", err)
-	}
-	return db.Convert(rows, UnitRow.unit)
+	return db.List(q.Order("path"), "units", UnitRow.unit)
 }
 
 // Unit finds a unit by its code; CodeUnit when there is none.
 func (r *Reader) Unit(ctx context.Context, code string) (record.Unit, error) {
-	var row UnitRow
-	err := r.db.Read(ctx).Where("code = ?", code).Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return record.Unit{}, db.NotFound(CodeUnit, "单位 %.40q 不存在", code)
-	}
+	row, err := db.One[UnitRow](r.db.Read(ctx).Where("code = ?", code), "the unit", db.NotFound(CodeUnit, "单位 %.40q 不存在", code))
 	if err != nil {
-		return record.Unit{}, fmt.Errorf("read the unit: %w", err)
+		return record.Unit{}, err
 	}
 	return row.unit()
 }

@@ -10,12 +10,12 @@ import (
 	"os"
 
 	"github.com/spf13/cobra"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/app"
 	"gongzhi/cmd/internal/program"
 	"gongzhi/cmd/internal/records"
 	"gongzhi/internal/installation/codec"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/maintenance/repair"
 )
 

@@ -8,10 +8,10 @@ import (
 	"os"
 
 	"github.com/spf13/cobra"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/app"
 	"gongzhi/cmd/internal/program"
+	"gongzhi/internal/installation/config"
 )
 
 func main() {

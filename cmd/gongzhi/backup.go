@@ -5,9 +5,9 @@ import (
 	"path/filepath"
 
 	"github.com/spf13/cobra"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/internal/embedded"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/maintenance/backup"
 )
 

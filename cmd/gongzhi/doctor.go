@@ -5,14 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"net/url"
 	"os"
 	"path/filepath"
 	"strings"
 
-	"gongzhi/internal/installation/config"
-
 	"gongzhi/internal/embedded"
+	"gongzhi/internal/installation/config"
+	"gongzhi/internal/installation/datadir"
 	"gongzhi/internal/maintenance/doctor"
 )
 
@@ -30,8 +29,8 @@ func onFolder(d *doctor.Diagnosis) error {
 	cfg := &d.Config
 	d.Folder = dir
 	d.StoredEngine = func(ctx context.Context) (string, error) { return embedded.StoredIdentity(ctx, dir) }
-	cfg.DatabaseURL, cfg.BallotKeyFile = "sqlite:"+filepath.Join(dir, "gongzhi.db"), filepath.Join(dir, "ballot.key")
-	cfg.BlobURL = (&url.URL{Scheme: "file", Path: filepath.Join(dir, "files")}).String()
+	cfg.DatabaseURL, cfg.BallotKeyFile = "sqlite:"+filepath.Join(dir, datadir.RecordFile), filepath.Join(dir, datadir.KeyFile)
+	cfg.BlobURL = datadir.FilesURL(dir)
 	address, credential, _ := strings.Cut(string(pem), "\n")
 	cfg.TemporalAddress, cfg.TemporalNamespace, cfg.TemporalAccess = address, embedded.DefaultNamespace, config.SharedCredential(credential)
 	return nil

@@ -10,10 +10,9 @@ import (
 	"path/filepath"
 	"time"
 
-	"gongzhi/internal/installation/config"
-
 	"gongzhi/internal/embedded"
 	"gongzhi/internal/installation/backupfile"
+	"gongzhi/internal/installation/config"
 )
 
 // startEngine starts the embedded engine of a data folder. With unwanted, stop removes a file that this start has made: an empty engine

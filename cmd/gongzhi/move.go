@@ -6,11 +6,12 @@ import (
 	"path/filepath"
 
 	"github.com/spf13/cobra"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/app"
 	"gongzhi/cmd/internal/records"
 	"gongzhi/internal/embedded"
+	"gongzhi/internal/installation/config"
+	"gongzhi/internal/installation/datadir"
 	"gongzhi/internal/maintenance/move"
 )
 
@@ -21,7 +22,7 @@ func moveCommand() *cobra.Command {
 			"搬到哪里，取自集群的设置：GONGZHI_DATABASE_URL（空库）、GONGZHI_BLOB_URL、GONGZHI_CHECKPOINT_DIR、GONGZHI_TEMPORAL_…、GONGZHI_PAYLOAD_KEY。\n" +
 			"GONGZHI_BALLOT_KEY 须是数据目录里 ballot.key 的内容。",
 		RunE: func(c *cobra.Command, _ []string) error {
-			if _, err := os.Stat(filepath.Join(o.Dir, "gongzhi.db")); err != nil {
+			if _, err := os.Stat(filepath.Join(o.Dir, datadir.RecordFile)); err != nil {
 				return fmt.Errorf("%s 不是单机的数据目录，里面读不到 gongzhi.db；是备份文件的，先用 gongzhi restore 恢复成目录：%w", o.Dir, err)
 			}
 			cfg, err := config.Load(os.Getenv)

@@ -15,12 +15,12 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/app"
 	"gongzhi/internal/demo"
 	"gongzhi/internal/embedded"
 	"gongzhi/internal/installation/binding"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/installation/datadir"
 	"gongzhi/internal/maintenance/backup"
 	"gongzhi/store"
@@ -156,8 +156,8 @@ func (u *up) config(ctx context.Context, eng *embedded.Server, log *slog.Logger)
 	if err != nil {
 		return cfg, app.Parts{}, err
 	}
-	cfg.DatabaseURL, cfg.BlobURL = "sqlite:"+filepath.Join(dir, "gongzhi.db"), "file://"+files+"?no_tmp_dir=true"
-	cfg.BallotKeyFile = filepath.Join(dir, "ballot.key")
+	cfg.DatabaseURL, cfg.BlobURL = "sqlite:"+filepath.Join(dir, datadir.RecordFile), "file://"+files+"?no_tmp_dir=true"
+	cfg.BallotKeyFile = filepath.Join(dir, datadir.KeyFile)
 	cfg.TemporalAddress, cfg.TemporalNamespace, cfg.Listen = eng.HostPort(), eng.Namespace(), u.listen
 	cfg.TemporalAccess, cfg.WorkerVersions = config.SharedCredential(eng.Credential()), ""
 	if u.metrics != "" {

@@ -118,6 +118,17 @@ func (o Order[K]) Sorted(q *gorm.DB) *gorm.DB {
 	return q.Order(o.by + ", " + o.id)
 }
 
+// ReadPage reads the rows of a query that follow a cursor, and returns the cursor of the next page. key gives a row's place in the order.
+func ReadPage[R any, K Key](o Order[K], q *gorm.DB, after string, limit int, key func(R) (K, string)) (rows []R, next string, _ error) {
+	q, limit, err := o.Page(q, after, limit)
+	if err != nil {
+		return nil, "", err
+	}
+	result := q.Find(&rows)
+	rows, next = Cut(o, rows, limit, key)
+	return rows, next, ErrorOf(result, "read a page of "+o.list)
+}
+
 // Cut takes the row too many off and makes the cursor of the next page.
 func Cut[R any, K Key](o Order[K], rows []R, limit int, key func(R) (K, string)) ([]R, string) {
 	if len(rows) <= limit {

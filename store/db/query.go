@@ -7,10 +7,12 @@ import (
 	"database/sql"
 	"encoding/hex"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"strings"
 
 	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
 )
 
 // MaxRune sorts after every character, so that the texts with a prefix p are those from p to p+MaxRune.
@@ -75,4 +77,57 @@ func Hash(b []byte) string {
 func KeyOf(parts ...string) string {
 	sum := sha256.Sum256([]byte(strings.Join(parts, "\x00")))
 	return hex.EncodeToString(sum[:16])
+}
+
+// ForUpdate makes a query lock the rows that it reads until the transaction ends. On SQLite the only writer holds the whole file anyway.
+func ForUpdate(tx *gorm.DB) *gorm.DB { return tx.Clauses(clause.Locking{Strength: "UPDATE"}) }
+
+// Optional returns the first row of a query. found is false if there is none, and after an error. what names the row in an error.
+func Optional[R any](q *gorm.DB, what string) (row R, found bool, _ error) {
+	result := q.Take(&row)
+	if errors.Is(result.Error, gorm.ErrRecordNotFound) {
+		return row, false, nil
+	}
+	return row, result.Error == nil, ErrorOf(result, "read "+what)
+}
+
+// One is Optional for a row that must exist. It returns missing if there is none.
+func One[R any](q *gorm.DB, what string, missing error) (R, error) {
+	row, found, err := Optional[R](q, what)
+	if !found && err == nil {
+		return row, missing
+	}
+	return row, err
+}
+
+// List returns the rows of a query, converted. what names them in an error.
+func List[R, V any](q *gorm.DB, what string, convert func(R) (V, error)) ([]V, error) {
+	var rows []R
+	if err := q.Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read %s: %w", what, err)
+	}
+	return Convert(rows, convert)
+}
+
+// Column returns one column of the rows of a query. what names them in an error.
+func Column[V any](q *gorm.DB, column, what string) ([]V, error) {
+	var values []V
+	result := q.Pluck(column, &values)
+	return values, ErrorOf(result, "read "+what)
+}
+
+// ErrorOf returns the error of a statement, or nil. action says what the statement was to do.
+func ErrorOf(result *gorm.DB, action string) error {
+	if result.Error != nil {
+		return fmt.Errorf("%s: %w", action, result.Error)
+	}
+	return nil
+}
+
+// RequireChange is ErrorOf for a statement that must change a row. It returns unchanged if it has not.
+func RequireChange(result *gorm.DB, action string, unchanged error) error {
+	if result.Error == nil && result.RowsAffected == 0 {
+		return unchanged
+	}
+	return ErrorOf(result, action)
 }

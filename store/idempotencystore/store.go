@@ -113,20 +113,14 @@ func (s *Store) FinishKey(ctx context.Context, user, key string, answer []byte) 
 	if err != nil {
 		return err
 	}
-	err = s.db.Write(ctx).Model(&keyRow{}).Where("user_id = ? AND id = ?", user, key).
-		Updates(map[string]any{"done": true, "answer": []byte(sealed)}).Error
-	if err != nil {
-		return fmt.Errorf("store the answer: %w", err)
-	}
-	return nil
+	result := s.db.Write(ctx).Model(&keyRow{}).Where("user_id = ? AND id = ?", user, key).
+		Updates(map[string]any{"done": true, "answer": []byte(sealed)})
+	return db.ErrorOf(result, "store the answer")
 }
 
 // ReleaseKey frees a key after a refusal or an error, so that the request can be retried.
 func (s *Store) ReleaseKey(ctx context.Context, user, key string) error {
-	err := s.db.Write(ctx).Where("user_id = ? AND id = ? AND done = ?", user, key, false).
-		Delete(&keyRow{}).Error
-	if err != nil {
-		return fmt.Errorf("give the key back: %w", err)
-	}
-	return nil
+	result := s.db.Write(ctx).Where("user_id = ? AND id = ? AND done = ?", user, key, false).
+		Delete(&keyRow{})
+	return db.ErrorOf(result, "give the key back")
 }

@@ -82,10 +82,7 @@ func (s *Store) SaveNotifyChoice(ctx context.Context, user string, c notify.Choi
 	if err != nil {
 		return err
 	}
-	if err := db.Replace(s.db.Write(ctx), "user_id").Create(&row).Error; err != nil {
-		return fmt.Errorf("save how somebody wants to be told: %w", err)
-	}
-	return nil
+	return db.ErrorOf(db.Replace(s.db.Write(ctx), "user_id").Create(&row), "save how somebody wants to be told")
 }
 
 // NotifyTemplates returns the templates that an administrator has changed or reset. Reset ones have no text.

@@ -3,7 +3,6 @@ package notifystore
 import (
 	"context"
 	"database/sql"
-	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -65,15 +64,10 @@ func (r *Reader) CaseDeliveries(ctx context.Context, number, after string, limit
 }
 
 func deliveryPage(q *gorm.DB, o db.Order[int64], after string, limit int) (record.Page[notify.Delivery], error) {
-	q, limit, err := o.Page(q, after, limit)
+	rows, next, err := db.ReadPage(o, q, after, limit, func(d deliveryRow) (int64, string) { return d.N, d.ID })
 	if err != nil {
 		return record.Page[notify.Delivery]{}, err
 	}
-	var rows []deliveryRow
-	if err := q.Find(&rows).Error; err != nil {
-		return record.Page[notify.Delivery]{}, fmt.Errorf("read deliveries: %w", err)
-	}
-	rows, next := db.Cut(o, rows, limit, func(d deliveryRow) (int64, string) { return d.N, d.ID })
 	items, err := db.Convert(rows, deliveryRow.delivery)
 	return record.Page[notify.Delivery]{Items: items, Next: next}, err
 }
@@ -114,21 +108,14 @@ func (s *Store) ReadMessage(ctx context.Context, user, id string, at time.Time) 
 
 // ReadMessages marks a user's messages as read, up to the newest that the user has seen.
 func (s *Store) ReadMessages(ctx context.Context, user, through string, at time.Time) error {
-	var row deliveryRow
 	tx := s.db.Write(ctx)
-	err := tx.Where("id = ? AND user_id = ? AND channel = 'inapp'", through, user).Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return db.NotFound(CodeMessage, "没有这条消息")
-	}
+	row, err := db.One[deliveryRow](tx.Where("id = ? AND user_id = ? AND channel = 'inapp'", through, user), "the message", db.NotFound(CodeMessage, "没有这条消息"))
 	if err != nil {
-		return fmt.Errorf("look for the message: %w", err)
+		return err
 	}
-	err = tx.Model(&deliveryRow{}).Where("user_id = ? AND channel = 'inapp' AND state = 'sent' AND n <= ?", user, row.N).
-		Updates(map[string]any{"state": string(notify.Read), "read_at": db.Micros(at)}).Error
-	if err != nil {
-		return fmt.Errorf("read the messages: %w", err)
-	}
-	return nil
+	result := tx.Model(&deliveryRow{}).Where("user_id = ? AND channel = 'inapp' AND state = 'sent' AND n <= ?", user, row.N).
+		Updates(map[string]any{"state": string(notify.Read), "read_at": db.Micros(at)})
+	return db.ErrorOf(result, "read the messages")
 }
 
 // MessagesAfter names the users who got in-app messages after a delivery's number, and the newest number: for the live view.
@@ -194,29 +181,19 @@ func (r *Reader) NotifyBacklog(ctx context.Context, t notify.Tick) (notify.Backl
 // read the same message in the platform nor got it over another channel. The result for a resident matters until the newest
 // delivery is a week later. In order, at most limit.
 func (r *Reader) Undelivered(ctx context.Context, limit int) ([]notify.Delivery, error) {
-	var rows []deliveryRow
-	err := r.db.Read(ctx).Table("deliveries AS d").Where("d.state = 'failed'").
+	q := r.db.Read(ctx).Table("deliveries AS d").Where("d.state = 'failed'").
 		Where("EXISTS (SELECT 1 FROM cases WHERE cases.number = d.case_number AND cases.open)"+
 			" OR d.kind = ? AND d.at > (SELECT at FROM deliveries ORDER BY n DESC LIMIT 1) - ?", string(notify.Progress), (7 * 24 * time.Hour).Microseconds()).
 		Where("d.task = '' OR EXISTS (SELECT 1 FROM tasks WHERE tasks.id = d.task AND tasks.open)").
 		Where(`NOT EXISTS (SELECT 1 FROM deliveries r WHERE r.case_number = d.case_number AND r.source = d.source AND r.user_id = d.user_id
 			AND (r.state = 'read' OR r.state = 'sent' AND r.channel <> 'inapp'))`).
-		Order("d.n").Limit(limit).Find(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("read what did not arrive: %w", err)
-	}
-	return db.Convert(rows, deliveryRow.delivery)
+		Order("d.n").Limit(limit)
+	return db.List(q, "what did not arrive", deliveryRow.delivery)
 }
 
 // RetryDelivery queues a failed delivery of a case again; CodeDelivery if it has not failed.
 func (s *Store) RetryDelivery(ctx context.Context, number, id string, now time.Time) error {
 	result := s.db.Write(ctx).Model(&deliveryRow{}).Where("id = ? AND case_number = ? AND state = 'failed'", id, number).
 		Updates(map[string]any{"state": string(notify.Queued), "attempts": 0, "began": db.Never, "next_at": db.Micros(now), "reason": ""})
-	if result.Error != nil {
-		return fmt.Errorf("queue the delivery: %w", result.Error)
-	}
-	if result.RowsAffected == 0 {
-		return db.Conflict(CodeDelivery, "这一条没有失败，不需要重发")
-	}
-	return nil
+	return db.RequireChange(result, "queue the delivery", db.Conflict(CodeDelivery, "这一条没有失败，不需要重发"))
 }

@@ -18,20 +18,13 @@ import (
 func (s *Store) ReserveRobot(ctx context.Context, address string, wanted, perMinute int, now time.Time) (granted int, free time.Time, err error) {
 	id := s.robotID(address)
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		var sent []int64
-		err := db.Each(tx, func(rows *sql.Rows) error {
-			var text string
-			err := rows.Scan(&text)
-			if err == nil {
-				sent, err = db.Decode[[]int64](text)
-			}
-			return err
-		}, `INSERT INTO robots (id, sent, refusal, refused) VALUES (?, '[]', '', 0) ON CONFLICT (id) DO UPDATE SET id = excluded.id RETURNING sent`,
-			[]any{id}) // the row is locked from here on
+		// The statement locks the row, and returns exactly one.
+		rows, err := db.Gather(tx, "a robot's messages", db.ScanBody[[]int64], `INSERT INTO robots (id, sent, refusal, refused)
+			VALUES (?, '[]', '', 0) ON CONFLICT (id) DO UPDATE SET id = excluded.id RETURNING sent`, id)
 		if err != nil {
-			return fmt.Errorf("look at a robot: %w", err)
+			return err
 		}
-		sent = slices.DeleteFunc(sent, func(at int64) bool { return at <= db.Micros(now.Add(-time.Minute)) })
+		sent := slices.DeleteFunc(rows[0], func(at int64) bool { return at <= db.Micros(now.Add(-time.Minute)) })
 		granted = max(0, min(wanted, perMinute-len(sent)))
 		for range granted {
 			sent = append(sent, db.Micros(now))
@@ -54,13 +47,10 @@ func (s *Store) ReserveRobot(ctx context.Context, address string, wanted, perMin
 
 // NoteRobot stores why a robot refused the last message; empty means that it accepted it.
 func (s *Store) NoteRobot(ctx context.Context, address, refusal string, now time.Time) error {
-	err := s.db.Write(ctx).Exec(`INSERT INTO robots (id, sent, refusal, refused) VALUES (?, '[]', ?, ?)
+	result := s.db.Write(ctx).Exec(`INSERT INTO robots (id, sent, refusal, refused) VALUES (?, '[]', ?, ?)
 		ON CONFLICT (id) DO UPDATE SET refusal = excluded.refusal, refused = excluded.refused WHERE robots.refusal <> excluded.refusal`,
-		s.robotID(address), refusal, db.Micros(now)).Error
-	if err != nil {
-		return fmt.Errorf("note what a robot said: %w", err)
-	}
-	return nil
+		s.robotID(address), refusal, db.Micros(now))
+	return db.ErrorOf(result, "note what a robot said")
 }
 
 // RobotRefusal returns why a robot refused the last message, or "".

@@ -3,7 +3,6 @@ package notifystore
 import (
 	"cmp"
 	"context"
-	"database/sql"
 	"fmt"
 
 	"gongzhi/internal/notify"
@@ -77,13 +76,8 @@ func (s *Store) renewChoice(key []string, body string) (string, seal.Age) {
 // sealPlainChoices encrypts the addresses that an early release stored in plain text.
 func (s *Store) sealPlainChoices(ctx context.Context) error {
 	var plain []choiceRow
-	err := db.Each(s.db.Write(ctx), func(rows *sql.Rows) error {
-		var r choiceRow
-		err := rows.Scan(&r.UserID, &r.Body)
-		plain = append(plain, r)
-		return err
-	}, `SELECT user_id, body FROM notify_choices WHERE body LIKE '%"url":%' OR body LIKE '%"secret":%'
-		OR body LIKE '%"address":%' OR body LIKE '%"phone":%'`, nil)
+	err := s.db.Write(ctx).Where(`body LIKE '%"url":%' OR body LIKE '%"secret":%'
+		OR body LIKE '%"address":%' OR body LIKE '%"phone":%'`).Find(&plain).Error
 	if err != nil {
 		return fmt.Errorf("look for what is not sealed: %w", err)
 	}

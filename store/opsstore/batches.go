@@ -3,12 +3,10 @@ package opsstore
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"time"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
@@ -116,15 +114,11 @@ func watched(q *gorm.DB, area string) *gorm.DB {
 // Batches lists the batches of an area, the newest first, a page at a time.
 func (r *Reader) Batches(ctx context.Context, area, after string, limit int) (record.Page[ops.Batch], error) {
 	var page record.Page[ops.Batch]
-	q, limit, err := batchOrder.Page(watched(r.db.Read(ctx), area), after, limit)
+	rows, next, err := db.ReadPage(batchOrder, watched(r.db.Read(ctx), area), after, limit, func(row batchRow) (int64, string) { return row.At, row.ID })
 	if err != nil {
 		return page, err
 	}
-	var rows []batchRow
-	if err := q.Find(&rows).Error; err != nil {
-		return page, fmt.Errorf("read the batches: %w", err)
-	}
-	rows, page.Next = db.Cut(batchOrder, rows, limit, func(row batchRow) (int64, string) { return row.At, row.ID })
+	page.Next = next
 	if page.Items, err = db.Convert(rows, batchRow.batch); err != nil {
 		return page, err
 	}
@@ -137,13 +131,9 @@ func (r *Reader) Batch(ctx context.Context, area, id string) (ops.Batch, error) 
 }
 
 func batchIn(tx *gorm.DB, area, id string) (ops.Batch, error) {
-	var row batchRow
-	err := watched(tx.Where("id = ?", id), area).Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return ops.Batch{}, db.NotFound(CodeBatch, "没有这一批处置，或您无权查看")
-	}
+	row, err := db.One[batchRow](watched(tx.Where("id = ?", id), area), "the batch", db.NotFound(CodeBatch, "没有这一批处置，或您无权查看"))
 	if err != nil {
-		return ops.Batch{}, fmt.Errorf("read the batch: %w", err)
+		return ops.Batch{}, err
 	}
 	b, err := row.batch()
 	if err != nil {
@@ -187,15 +177,11 @@ func (r *Reader) BatchItems(
 	if state != "" {
 		q = q.Where("state = ?", string(state))
 	}
-	q, limit, err := itemOrder.Page(q, after, limit)
+	rows, next, err := db.ReadPage(itemOrder, q, after, limit, func(row batchItemRow) (int64, string) { return row.N, row.CaseNumber })
 	if err != nil {
 		return page, err
 	}
-	var rows []batchItemRow
-	if err := q.Find(&rows).Error; err != nil {
-		return page, fmt.Errorf("read the cases of the batch: %w", err)
-	}
-	rows, page.Next = db.Cut(itemOrder, rows, limit, func(row batchItemRow) (int64, string) { return row.N, row.CaseNumber })
+	page.Next = next
 	page.Items, err = db.Convert(rows, batchItemRow.item)
 	return page, err
 }
@@ -204,7 +190,7 @@ func (r *Reader) BatchItems(
 func (s *Store) ActOnBatch(ctx context.Context, area, id string, a ops.BatchAct) (b ops.Batch, err error) {
 	a.At = db.Clean(a.At)
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		old, err := batchIn(tx.Clauses(clause.Locking{Strength: "UPDATE"}), area, id)
+		old, err := batchIn(db.ForUpdate(tx), area, id)
 		if err != nil {
 			return err
 		}
@@ -233,12 +219,7 @@ func batchAudit(what string, b ops.Batch) record.AuditEntry {
 
 // RunningBatches returns the ids of the batches that need a worker.
 func (r *Reader) RunningBatches(ctx context.Context) ([]string, error) {
-	var ids []string
-	err := r.db.Read(ctx).Model(&batchRow{}).Where("state = 'running'").Order("id").Pluck("id", &ids).Error
-	if err != nil {
-		return nil, fmt.Errorf("read the running batches: %w", err)
-	}
-	return ids, nil
+	return db.Column[string](r.db.Read(ctx).Model(&batchRow{}).Where("state = 'running'").Order("id"), "id", "the running batches")
 }
 
 // NextItem returns the next case of a batch: the first planned one, or else the unanswered one that was sent longest ago. found is false when
@@ -260,10 +241,7 @@ func (r *Reader) NextItem(ctx context.Context, id string) (item ops.BatchItem, f
 
 // SettleItem stores the result for a case of a batch. The first result is final.
 func (s *Store) SettleItem(ctx context.Context, id string, n int64, state ops.ItemState, text string, at time.Time) error {
-	err := s.db.Write(ctx).Model(&batchItemRow{}).Where("batch = ? AND n = ? AND state IN ('planned', 'sent')", id, n).
-		Select("state", "text", "at").Updates(batchItemRow{State: string(state), Text: text, At: db.Micros(at)}).Error
-	if err != nil {
-		return fmt.Errorf("note the result of a case: %w", err)
-	}
-	return nil
+	result := s.db.Write(ctx).Model(&batchItemRow{}).Where("batch = ? AND n = ? AND state IN ('planned', 'sent')", id, n).
+		Select("state", "text", "at").Updates(batchItemRow{State: string(state), Text: text, At: db.Micros(at)})
+	return db.ErrorOf(result, "note the result of a case")
 }

@@ -2,7 +2,6 @@ package opsstore
 
 import (
 	"context"
-	"fmt"
 
 	"gorm.io/gorm/clause"
 
@@ -36,41 +35,28 @@ func (s *Store) NoteFault(ctx context.Context, f record.Fault) error {
 	text := []rune(f.Error)
 	row := faultRow{CaseNumber: f.Case, Run: f.Run, Activity: f.Activity, Type: f.Type, Attempt: int64(f.Attempt),
 		Error: string(text[:min(len(text), longestError)]), First: db.Micros(f.First), Last: db.Micros(f.Last)}
-	err := s.db.Write(ctx).Clauses(clause.OnConflict{
+	result := s.db.Write(ctx).Clauses(clause.OnConflict{
 		Columns:   []clause.Column{{Name: "case_number"}, {Name: "run"}, {Name: "activity"}},
 		DoUpdates: clause.AssignmentColumns([]string{"attempt", "error", "last"}),
-	}).Create(&row).Error
-	if err != nil {
-		return fmt.Errorf("note the fault of %s: %w", f.Case, err)
-	}
-	return nil
+	}).Create(&row)
+	return db.ErrorOf(result, "note the fault of "+f.Case)
 }
 
 // ClearFault deletes the fault of an activity that has ended.
 func (s *Store) ClearFault(ctx context.Context, number, run, activity string) error {
-	err := s.db.Write(ctx).Delete(&faultRow{CaseNumber: number, Run: run, Activity: activity}).Error
-	if err != nil {
-		return fmt.Errorf("clear the fault of %s: %w", number, err)
-	}
-	return nil
+	result := s.db.Write(ctx).Delete(&faultRow{CaseNumber: number, Run: run, Activity: activity})
+	return db.ErrorOf(result, "clear the fault of "+number)
 }
 
 // DoubtFaults marks the faults of a case as stale before a manual retry: counting starts again, and an activity that succeeds at its first
 // attempt clears no fault.
 func (s *Store) DoubtFaults(ctx context.Context, number string) error {
-	err := s.db.Write(ctx).Model(&faultRow{}).Where("case_number = ?", number).Update("last", 0).Error
-	if err != nil {
-		return fmt.Errorf("doubt the faults of %s: %w", number, err)
-	}
-	return nil
+	result := s.db.Write(ctx).Model(&faultRow{}).Where("case_number = ?", number).Update("last", 0)
+	return db.ErrorOf(result, "doubt the faults of "+number)
 }
 
 // Faults lists the activities that have failed at least so many times in a row and have not come to an end, the oldest first.
 func (r *Reader) Faults(ctx context.Context, attempts int32) ([]record.Fault, error) {
-	var rows []faultRow
-	err := r.db.Read(ctx).Where("attempt >= ?", attempts).Order("first, case_number, run, activity").Find(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("read the faults: %w", err)
-	}
-	return db.Convert(rows, faultRow.fault)
+	q := r.db.Read(ctx).Where("attempt >= ?", attempts).Order("first, case_number, run, activity")
+	return db.List(q, "the faults", faultRow.fault)
 }

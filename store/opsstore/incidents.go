@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
-	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -162,10 +161,8 @@ func (s *Store) lockKind(tx *gorm.DB, kind ops.Kind) (runRow, error) {
 		text += " FOR UPDATE" // the only writer of SQLite holds the whole file
 	}
 	var row runRow
-	if err := tx.Raw(text, string(kind)).Scan(&row).Error; err != nil {
-		return row, fmt.Errorf("lock the detector: %w", err)
-	}
-	return row, nil
+	result := tx.Raw(text, string(kind)).Scan(&row)
+	return row, db.ErrorOf(result, "lock the detector")
 }
 
 // Fold implements ops.IncidentStore. A run that began before the last stored one is stale, and dropped.
@@ -336,13 +333,5 @@ func lastOK(r runRow) int64 {
 }
 
 func incidentIn(tx *gorm.DB, area, id string) (incidentRow, error) {
-	var row incidentRow
-	err := inArea(tx.Where("id = ?", id), area).Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return row, db.NotFound(store.CodeIncident, "没有这件事，或您无权查看")
-	}
-	if err != nil {
-		return row, fmt.Errorf("read the incident: %w", err)
-	}
-	return row, nil
+	return db.One[incidentRow](inArea(tx.Where("id = ?", id), area), "the incident", db.NotFound(store.CodeIncident, "没有这件事，或您无权查看"))
 }

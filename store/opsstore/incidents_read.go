@@ -67,20 +67,16 @@ func (r *Reader) Incidents(ctx context.Context, area string, f ops.Filter) (reco
 	if f.Text != "" {
 		q = store.Containing(q, "search", f.Text)
 	}
-	q, limit, err := o.Page(q, f.After, f.Limit)
-	if err != nil {
-		return page, err
-	}
-	var rows []incidentRow
-	if err := q.Find(&rows).Error; err != nil {
-		return page, fmt.Errorf("read incidents: %w", err)
-	}
-	rows, page.Next = db.Cut(o, rows, limit, func(row incidentRow) (int64, string) {
+	rows, next, err := db.ReadPage(o, q, f.After, f.Limit, func(row incidentRow) (int64, string) {
 		if f.State == ops.Resolved {
 			return row.Ended, row.ID
 		}
 		return row.Place, row.ID
 	})
+	if err != nil {
+		return page, err
+	}
+	page.Next = next
 	seen, err := r.lastSeen(ctx)
 	if err != nil {
 		return page, err
@@ -134,15 +130,11 @@ func (r *Reader) IncidentCases(
 ) (record.Page[ops.Affected], error) {
 	var page record.Page[ops.Affected]
 	err := r.db.Planned(ctx, func(tx *gorm.DB) error {
-		q, limit, err := affectedOrder.Page(db.Fresh(tx).Model(&affectedRow{}).Where("incident = ?", id).Where(affected(s)), after, limit)
+		rows, next, err := db.ReadPage(affectedOrder, db.Fresh(tx).Model(&affectedRow{}).Where("incident = ?", id).Where(affected(s)), after, limit, func(row affectedRow) (string, string) { return row.CaseNumber, row.Task })
 		if err != nil {
 			return err
 		}
-		var rows []affectedRow
-		if err := q.Find(&rows).Error; err != nil {
-			return err
-		}
-		rows, page.Next = db.Cut(affectedOrder, rows, limit, func(row affectedRow) (string, string) { return row.CaseNumber, row.Task })
+		page.Next = next
 		page.Items, err = titled(tx, rows)
 		return err
 	})
@@ -211,11 +203,7 @@ func (r *Reader) FirstCases(ctx context.Context, s record.Scope, ids []string, n
 
 // IncidentHistory returns the changes of an incident, oldest first.
 func (r *Reader) IncidentHistory(ctx context.Context, id string) ([]ops.Entry, error) {
-	var rows []entryRow
-	if err := r.db.Read(ctx).Where("incident = ?", id).Order("n").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the history of the incident: %w", err)
-	}
-	return db.Convert(rows, entryRow.entry)
+	return db.List(r.db.Read(ctx).Where("incident = ?", id).Order("n"), "the history of the incident", entryRow.entry)
 }
 
 // IncidentCounts returns the numbers of live incidents, and of those opened and ended on each of the last days.
@@ -297,12 +285,8 @@ func (r *Reader) incidentTrend(ctx context.Context, area string, today calendar.
 
 // StandingCauses returns the causes of a kind's incidents that are live, or were closed while the cause persisted.
 func (r *Reader) StandingCauses(ctx context.Context, kind ops.Kind) ([]string, error) {
-	var causes []string
-	err := r.db.Read(ctx).Model(&incidentRow{}).Where("kind = ? AND (live OR quiet)", string(kind)).Order("cause").Pluck("cause", &causes).Error
-	if err != nil {
-		return nil, fmt.Errorf("read the causes of incidents: %w", err)
-	}
-	return causes, nil
+	q := r.db.Read(ctx).Model(&incidentRow{}).Where("kind = ? AND (live OR quiet)", string(kind)).Order("cause")
+	return db.Column[string](q, "cause", "the causes of incidents")
 }
 
 // LiveIncidents counts the live incidents by kind.
@@ -323,9 +307,5 @@ func (r *Reader) LiveIncidents(ctx context.Context) (map[ops.Kind]int64, error) 
 
 // FindIncidents returns the incidents of a query on their table, oldest first and without their cases.
 func FindIncidents(q *gorm.DB) ([]ops.Incident, error) {
-	var rows []incidentRow
-	if err := q.Order("opened, id").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read incidents: %w", err)
-	}
-	return db.Convert(rows, func(row incidentRow) (ops.Incident, error) { return row.incident(nil) })
+	return db.List(q.Order("opened, id"), "incidents", func(row incidentRow) (ops.Incident, error) { return row.incident(nil) })
 }

@@ -3,13 +3,11 @@ package opsstore
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"strings"
 	"time"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/notify"
@@ -105,11 +103,7 @@ func (r *Reader) Proposals(ctx context.Context, area string, state ops.ProposalS
 		}
 		q = q.Where("(at, id) "+than+" (?, ?)", last.At, last.ID)
 	}
-	var rows []proposalRow
-	if err := q.Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the proposals: %w", err)
-	}
-	return db.Convert(rows, proposalRow.proposal)
+	return db.List(q, "the proposals", proposalRow.proposal)
 }
 
 // Proposal finds a proposal about an incident that an area sees; CodeProposal for a foreign one as for an unknown one.
@@ -128,15 +122,7 @@ func proposed(q *gorm.DB, area string) *gorm.DB {
 }
 
 func proposalIn(q *gorm.DB, area, id string) (proposalRow, error) {
-	var row proposalRow
-	err := proposed(q, area).Where("id = ?", id).Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return row, db.NotFound(CodeProposal, "没有这项待复核的处置")
-	}
-	if err != nil {
-		return row, fmt.Errorf("read the proposal: %w", err)
-	}
-	return row, nil
+	return db.One[proposalRow](proposed(q, area).Where("id = ?", id), "the proposal", db.NotFound(CodeProposal, "没有这项待复核的处置"))
 }
 
 // DecideProposal confirms or declines a proposal of an area, once, by another person than the one who made it. It returns the proposal. What
@@ -144,7 +130,7 @@ func proposalIn(q *gorm.DB, area, id string) (proposalRow, error) {
 func (s *Store) DecideProposal(ctx context.Context, area, id string, state ops.ProposalState, by, name, opinion string, at time.Time) (p ops.Proposal, err error) {
 	at = db.Clean(at)
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		row, err := proposalIn(tx.Clauses(clause.Locking{Strength: "UPDATE"}), area, id)
+		row, err := proposalIn(db.ForUpdate(tx), area, id)
 		if err != nil {
 			return err
 		}
@@ -235,7 +221,7 @@ func (r *Reader) RuleProposal(ctx context.Context, district string, version int)
 // WithdrawProposal declines a pending proposal without a second person. name is who withdraws it.
 func (s *Store) WithdrawProposal(ctx context.Context, id, name string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		row, err := proposalIn(tx.Clauses(clause.Locking{Strength: "UPDATE"}), "", id)
+		row, err := proposalIn(db.ForUpdate(tx), "", id)
 		if err != nil {
 			return err
 		}

@@ -2,7 +2,6 @@ package opsstore
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"gorm.io/gorm"
@@ -49,13 +48,7 @@ func (s *Store) SaveView(ctx context.Context, v ops.View) (ops.View, error) {
 			ON CONFLICT (id) DO UPDATE SET user_name = excluded.user_name, page = excluded.page, name = excluded.name,
 				query = excluded.query, saved = excluded.saved WHERE saved_views.user_id = excluded.user_id`,
 			db.Tuples{{row.ID, row.UserID, row.UserName, row.Page, row.Name, row.Query, row.Saved}})
-		if result.Error != nil {
-			return fmt.Errorf("save the view: %w", result.Error)
-		}
-		if result.RowsAffected == 0 {
-			return db.NotFound(store.CodeView, "没有这个视图，或它属于别人")
-		}
-		return nil
+		return db.RequireChange(result, "save the view", db.NotFound(store.CodeView, "没有这个视图，或它属于别人"))
 	})
 	if err != nil {
 		return v, err
@@ -66,13 +59,7 @@ func (s *Store) SaveView(ctx context.Context, v ops.View) (ops.View, error) {
 // DeleteView removes a view of a user; CodeView when there is none.
 func (s *Store) DeleteView(ctx context.Context, user, id string) error {
 	result := s.db.Write(ctx).Where("id = ? AND user_id = ?", id, user).Delete(&viewRow{})
-	if result.Error != nil {
-		return fmt.Errorf("delete the view: %w", result.Error)
-	}
-	if result.RowsAffected == 0 {
-		return db.NotFound(store.CodeView, "没有这个视图，或它属于别人")
-	}
-	return nil
+	return db.RequireChange(result, "delete the view", db.NotFound(store.CodeView, "没有这个视图，或它属于别人"))
 }
 
 // Views lists the views of a user, by name; of one page, unless it is empty.
@@ -81,22 +68,14 @@ func (r *Reader) Views(ctx context.Context, user, page string) ([]ops.View, erro
 	if page != "" {
 		q = q.Where("page = ?", page)
 	}
-	var rows []viewRow
-	if err := q.Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read views: %w", err)
-	}
-	return db.Convert(rows, viewRow.view)
+	return db.List(q, "views", viewRow.view)
 }
 
 // View finds a view by its id, whoever keeps it; CodeView when there is none.
 func (r *Reader) View(ctx context.Context, id string) (ops.View, error) {
-	var row viewRow
-	err := r.db.Read(ctx).Where("id = ?", id).Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return ops.View{}, db.NotFound(store.CodeView, "没有这个视图，它可能已被删除")
-	}
+	row, err := db.One[viewRow](r.db.Read(ctx).Where("id = ?", id), "the view", db.NotFound(store.CodeView, "没有这个视图，它可能已被删除"))
 	if err != nil {
-		return ops.View{}, fmt.Errorf("read the view: %w", err)
+		return ops.View{}, err
 	}
 	return row.view()
 }

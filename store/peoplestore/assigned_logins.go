@@ -80,11 +80,8 @@ func assignLogin(tx *gorm.DB, user, login string) error {
 	if login != "" {
 		what = "指定统一身份认证的登录名"
 		bound := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&identityRow{assigned, login, user})
-		if bound.Error != nil {
-			return fmt.Errorf("bind the login: %w", bound.Error)
-		}
-		if bound.RowsAffected == 0 {
-			return db.Conflict("identity.taken", "%s 已经绑定在另一个账号上，请先解除", login)
+		if err := db.RequireChange(bound, "bind the login", db.Conflict("identity.taken", "%s 已经绑定在另一个账号上，请先解除", login)); err != nil {
+			return err
 		}
 	}
 	area, err := store.AreaOfUnit(tx, holder.Home)
@@ -102,10 +99,7 @@ func claimBinding(tx *gorm.DB, user string, kind record.ControlKind) error {
 	if !known {
 		return nil
 	}
-	err := tx.Model(&controlRow{}).Where("user_id = ? AND kind = ? AND cleared = 0", user, string(kind)).
-		Update("claimed", db.Micros(by.At)).Error
-	if err != nil {
-		return fmt.Errorf("record the use of a bound identity: %w", err)
-	}
-	return nil
+	result := tx.Model(&controlRow{}).Where("user_id = ? AND kind = ? AND cleared = 0", user, string(kind)).
+		Update("claimed", db.Micros(by.At))
+	return db.ErrorOf(result, "record the use of a bound identity")
 }

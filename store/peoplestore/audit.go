@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -16,11 +15,8 @@ import (
 
 // userAsIs reads an account that is about to change, and keeps others from changing it.
 func userAsIs(tx *gorm.DB, id string) (row userRow, err error) {
-	err = tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("id = ?", id).Limit(1).Find(&row).Error
-	if err != nil {
-		return row, fmt.Errorf("read the user: %w", err)
-	}
-	return row, nil
+	result := db.ForUpdate(tx).Where("id = ?", id).Limit(1).Find(&row)
+	return row, db.ErrorOf(result, "read the user")
 }
 
 // auditUser says how an account changed; old is what it was, without an id: there was none.

@@ -150,10 +150,8 @@ func auditContact(tx *gorm.DB, holder userRow, old, now record.Contact) (err err
 
 // NoteWorkplaceMember stores whether the app knows the workplace account of a user.
 func (s *Store) NoteWorkplaceMember(ctx context.Context, user string, known bool) error {
-	if err := s.db.Write(ctx).Model(&contactRow{}).Where("user_id = ? AND refused = ?", user, known).Update("refused", !known).Error; err != nil {
-		return fmt.Errorf("note whether a workplace account is known: %w", err)
-	}
-	return nil
+	result := s.db.Write(ctx).Model(&contactRow{}).Where("user_id = ? AND refused = ?", user, known).Update("refused", !known)
+	return db.ErrorOf(result, "note whether a workplace account is known")
 }
 
 // UseWorkplace records a sign-in through the workplace app. The first one with a binding starts the period of its control again.

@@ -65,10 +65,7 @@ func takeControl(tx *gorm.DB, user string, kind record.ControlKind) error {
 	if kind == record.ControlFactor { // the password stays as it was
 		row.Claimed = row.At
 	}
-	if err := tx.Create(&row).Error; err != nil {
-		return fmt.Errorf("record who controls the account: %w", err)
-	}
-	return nil
+	return db.ErrorOf(tx.Create(&row), "record who controls the account")
 }
 
 // claimAccount records that the caller has replaced the password that somebody else gave his account, and reports whether there was one.
@@ -209,10 +206,7 @@ func (s *Store) MarkControls(ctx context.Context, number string, marks []record.
 	for i, m := range marks {
 		rows[i] = controlMarkRow{number, m.Step, m.Control.ID, true}
 	}
-	if err := db.Once(s.db.Write(ctx), "case_number", "step", "control", "shared").Create(&rows).Error; err != nil {
-		return fmt.Errorf("mark the case: %w", err)
-	}
-	return nil
+	return db.ErrorOf(db.Once(s.db.Write(ctx), "case_number", "step", "control", "shared").Create(&rows), "mark the case")
 }
 
 // ControlMarks returns the marks of a case, in the order of their controls.

@@ -46,11 +46,7 @@ func (r customPostRow) customPost() (record.CustomPost, error) {
 
 // CustomPosts returns the custom posts of all districts, in the order of their titles.
 func (r *Reader) CustomPosts(ctx context.Context) ([]record.CustomPost, error) {
-	var rows []customPostRow
-	if err := r.db.Read(ctx).Order("title, owner").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read custom posts: %w", err)
-	}
-	return db.Convert(rows, customPostRow.customPost)
+	return db.List(r.db.Read(ctx).Order("title, owner"), "custom posts", customPostRow.customPost)
 }
 
 func readCustomPost(tx *gorm.DB, id string) (record.CustomPost, error) {
@@ -101,10 +97,8 @@ func putCustomPost(tx *gorm.DB, c record.CustomPost) error {
 	if err != nil {
 		return err
 	}
-	if err := db.Replace(tx, "id").Create(&customPostRow{c.ID, c.Owner, c.Title, duties, c.Version, string(c.Role)}).Error; err != nil {
-		return fmt.Errorf("save the custom post: %w", err)
-	}
-	return nil
+	result := db.Replace(tx, "id").Create(&customPostRow{c.ID, c.Owner, c.Title, duties, c.Version, string(c.Role)})
+	return db.ErrorOf(result, "save the custom post")
 }
 
 // ChangeCustomPost renames a custom post and changes its duties, for all who hold it today or later. c.Version is the version that was

@@ -2,7 +2,6 @@ package peoplestore
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"time"
 
@@ -75,11 +74,8 @@ func (s *Store) RevokeDelegation(ctx context.Context, id string, at time.Time) e
 		result := tx.Model(&delegationRow{}).
 			Where("id = ? AND revoked = ?", id, db.Never).
 			Update("revoked", db.Micros(at))
-		if result.Error != nil {
-			return fmt.Errorf("revoke the delegation: %w", result.Error)
-		}
-		if result.RowsAffected == 0 {
-			return db.NotFound(store.CodeDelegation, "委托不存在或已撤销")
+		if err := db.RequireChange(result, "revoke the delegation", db.NotFound(store.CodeDelegation, "委托不存在或已撤销")); err != nil {
+			return err
 		}
 		var row delegationRow
 		if err := tx.Select(delegationColumns).Where("id = ?", id).Take(&row).Error; err != nil {
@@ -91,13 +87,9 @@ func (s *Store) RevokeDelegation(ctx context.Context, id string, at time.Time) e
 
 // Delegation finds a delegation by its id; CodeDelegation when there is none.
 func (r *Reader) Delegation(ctx context.Context, id string) (record.Delegation, error) {
-	var row delegationRow
-	err := r.delegationQuery(ctx).Where("delegations.id = ?", id).Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return record.Delegation{}, db.NotFound(store.CodeDelegation, "委托不存在")
-	}
+	row, err := db.One[delegationRow](r.delegationQuery(ctx).Where("delegations.id = ?", id), "the delegation", db.NotFound(store.CodeDelegation, "委托不存在"))
 	if err != nil {
-		return record.Delegation{}, fmt.Errorf("read the delegation: %w", err)
+		return record.Delegation{}, err
 	}
 	return row.delegation()
 }

@@ -3,7 +3,6 @@ package peoplestore
 import (
 	"context"
 	"encoding/hex"
-	"errors"
 	"fmt"
 
 	"gorm.io/gorm"
@@ -35,13 +34,9 @@ func factorOwner(user string) string { return "factor " + user }
 
 // Factor returns a user's second factor, or the zero value.
 func (s *Store) Factor(ctx context.Context, user string) (record.Factor, error) {
-	var row factorRow
-	err := s.db.Read(ctx).Where("user_id = ?", user).Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return record.Factor{}, nil
-	}
-	if err != nil {
-		return record.Factor{}, fmt.Errorf("read the second factor: %w", err)
+	row, found, err := db.Optional[factorRow](s.db.Read(ctx).Where("user_id = ?", user), "the second factor")
+	if !found {
+		return record.Factor{}, err
 	}
 	f := record.Factor{Since: db.Moment(row.Since)}
 	f.Prepared, _ = s.core.Vault().Open(row.Prepared, factorOwner(user)) // one that is lost is prepared anew
@@ -64,12 +59,9 @@ func (s *Store) PrepareFactor(ctx context.Context, user, secret string) error {
 	if err != nil {
 		return err
 	}
-	err = s.db.Write(ctx).Exec(`INSERT INTO factors (user_id, secret, prepared, since, step) VALUES (?, '', ?, 0, 0)
-		ON CONFLICT (user_id) DO UPDATE SET prepared = excluded.prepared`, user, sealed).Error
-	if err != nil {
-		return fmt.Errorf("prepare the second factor: %w", err)
-	}
-	return nil
+	result := s.db.Write(ctx).Exec(`INSERT INTO factors (user_id, secret, prepared, since, step) VALUES (?, '', ?, 0, 0)
+		ON CONFLICT (user_id) DO UPDATE SET prepared = excluded.prepared`, user, sealed)
+	return db.ErrorOf(result, "prepare the second factor")
 }
 
 // StartFactor activates the pending secret, with the time step of its first code and new recovery codes. It returns false if another secret
@@ -121,10 +113,7 @@ func (s *Store) setRecoveries(tx *gorm.DB, user string, recoveries []string) err
 	for i, code := range recoveries {
 		rows[i] = recoveryRow{user, s.recoveryDigests(user, code)[0]}
 	}
-	if err := tx.Create(&rows).Error; err != nil {
-		return fmt.Errorf("keep the recovery codes: %w", err)
-	}
-	return nil
+	return db.ErrorOf(tx.Create(&rows), "keep the recovery codes")
 }
 
 func (s *Store) recoveryDigests(user, code string) (all []string) {
@@ -167,11 +156,8 @@ func dropFactor(tx *gorm.DB, user string) error {
 		return fmt.Errorf("forget the recovery codes: %w", err)
 	}
 	result := tx.Where("user_id = ?", user).Delete(&factorRow{})
-	if result.Error != nil {
-		return fmt.Errorf("take the second factor away: %w", result.Error)
-	}
-	if result.RowsAffected == 0 {
-		return db.NotFound(store.CodeFactor, "没有设置动态口令")
+	if err := db.RequireChange(result, "take the second factor away", db.NotFound(store.CodeFactor, "没有设置动态口令")); err != nil {
+		return err
 	}
 	what := "清除动态口令"
 	if by, _ := record.AuditActorOf(tx.Statement.Context); by.By.User == user {

@@ -108,11 +108,8 @@ func (r *Reader) streets(ctx context.Context, communities []string) ([]store.Uni
 		above = append(above, strings.Split(strings.Trim(u.Path, "/"), "/")...)
 	}
 	var rows []store.UnitRow
-	err = r.db.Read(ctx).Where("code IN ? AND level = ?", above, string(procedure.Street)).Order("code").Find(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("read streets: %w", err)
-	}
-	return rows, nil
+	result := r.db.Read(ctx).Where("code IN ? AND level = ?", above, string(procedure.Street)).Order("code").Find(&rows)
+	return rows, db.ErrorOf(result, "read streets")
 }
 
 // unitsWithPost finds the units of a case's district that have a post. With Seat.EveryUnit it also finds the other units of that level.

@@ -2,7 +2,6 @@ package peoplestore
 
 import (
 	"context"
-	"fmt"
 
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
@@ -23,10 +22,8 @@ func (r *Reader) Identified(ctx context.Context, issuer, subject string) (users 
 	if subject == "" {
 		q = q.Where("user_id IN (SELECT user_id FROM sessions)")
 	}
-	if err := q.Pluck("user_id", &users).Error; err != nil {
-		return nil, fmt.Errorf("read the identities: %w", err)
-	}
-	return users, nil
+	result := q.Pluck("user_id", &users)
+	return users, db.ErrorOf(result, "read the identities")
 }
 
 // BindIdentity binds an account to a subject until the account is shut. A new one is made with it, without a password. A password
@@ -39,11 +36,8 @@ func (s *Store) BindIdentity(ctx context.Context, issuer, subject string, u reco
 			}
 		}
 		bound := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&identityRow{issuer, subject, u.ID})
-		if bound.Error != nil {
-			return fmt.Errorf("bind the identity: %w", bound.Error)
-		}
-		if bound.RowsAffected == 0 {
-			return db.Conflict("sso.taken", "账号 %s 已经属于统一身份认证里的另一个人。确实是您的，请系统管理员重新绑定。", u.ID)
+		if err := db.RequireChange(bound, "bind the identity", db.Conflict("sso.taken", "账号 %s 已经属于统一身份认证里的另一个人。确实是您的，请系统管理员重新绑定。", u.ID)); err != nil {
+			return err
 		}
 		if err := claimBinding(tx, u.ID, record.ControlIdentity); err != nil {
 			return err

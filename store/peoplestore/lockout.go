@@ -54,26 +54,17 @@ func (s *Store) LoginAttempt(
 
 // DropLoginAttempt uncounts an attempt whose password was never checked.
 func (s *Store) DropLoginAttempt(ctx context.Context, key string) error {
-	err := s.db.Write(ctx).Model(&attemptRow{}).Where("name = ? AND n > 0", key).Update("n", gorm.Expr("n - 1")).Error
-	if err != nil {
-		return fmt.Errorf("take the attempt back: %w", err)
-	}
-	return nil
+	result := s.db.Write(ctx).Model(&attemptRow{}).Where("name = ? AND n > 0", key).Update("n", gorm.Expr("n - 1"))
+	return db.ErrorOf(result, "take the attempt back")
 }
 
 // ClearLoginAttempts resets the counters of keys after a successful sign-in.
 func (s *Store) ClearLoginAttempts(ctx context.Context, keys ...string) error {
-	if err := s.db.Write(ctx).Where("name IN ?", keys).Delete(&attemptRow{}).Error; err != nil {
-		return fmt.Errorf("forget the attempts: %w", err)
-	}
-	return nil
+	return db.ErrorOf(s.db.Write(ctx).Where("name IN ?", keys).Delete(&attemptRow{}), "forget the attempts")
 }
 
 // clearOldAttempts forgets the attempts of days ago.
 func (s *Store) clearOldAttempts(ctx context.Context) error {
-	err := s.db.Write(ctx).Where("at < ?", db.Micros(s.core.EngineTime().Add(-keepAttempts))).Delete(&attemptRow{}).Error
-	if err != nil {
-		return fmt.Errorf("forget old attempts: %w", err)
-	}
-	return nil
+	result := s.db.Write(ctx).Where("at < ?", db.Micros(s.core.EngineTime().Add(-keepAttempts))).Delete(&attemptRow{})
+	return db.ErrorOf(result, "forget old attempts")
 }

@@ -27,20 +27,13 @@ func (s *Store) retirePassword(tx *gorm.DB, user string) error {
 	if err != nil {
 		return fmt.Errorf("keep the former password: %w", err)
 	}
-	err = tx.Exec(`DELETE FROM former_passwords WHERE user_id = ? AND until NOT IN
-		(SELECT until FROM former_passwords WHERE user_id = ? ORDER BY until DESC LIMIT ?)`, user, user, MaxFormer).Error
-	if err != nil {
-		return fmt.Errorf("forget older passwords: %w", err)
-	}
-	return nil
+	result := tx.Exec(`DELETE FROM former_passwords WHERE user_id = ? AND until NOT IN
+		(SELECT until FROM former_passwords WHERE user_id = ? ORDER BY until DESC LIMIT ?)`, user, user, MaxFormer)
+	return db.ErrorOf(result, "forget older passwords")
 }
 
 // FormerPasswords returns the hashes of a user's previous passwords, newest first.
 func (r *Reader) FormerPasswords(ctx context.Context, user string, limit int) ([]string, error) {
-	var hashes []string
-	err := r.db.Read(ctx).Model(&formerPasswordRow{}).Where("user_id = ?", user).Order("until DESC").Limit(limit).Pluck("hash", &hashes).Error
-	if err != nil {
-		return nil, fmt.Errorf("read former passwords: %w", err)
-	}
-	return hashes, nil
+	q := r.db.Read(ctx).Model(&formerPasswordRow{}).Where("user_id = ?", user).Order("until DESC").Limit(limit)
+	return db.Column[string](q, "hash", "former passwords")
 }

@@ -2,11 +2,9 @@ package peoplestore
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
@@ -96,13 +94,9 @@ func endPost(tx *gorm.DB, id, day string) error {
 	if err := LockAdmins(tx); err != nil {
 		return err
 	}
-	var old postRow
-	err = tx.Clauses(clause.Locking{Strength: "UPDATE"}).Select(postColumns).Where("id = ?", id).Take(&old).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return db.NotFound(store.CodePost, "岗位不存在")
-	}
+	old, err := db.One[postRow](db.ForUpdate(tx).Select(postColumns).Where("id = ?", id), "the post", db.NotFound(store.CodePost, "岗位不存在"))
 	if err != nil {
-		return fmt.Errorf("read the post: %w", err)
+		return err
 	}
 	if err := requireOwnPost(tx, old); err != nil {
 		return err
@@ -137,11 +131,7 @@ func (r *Reader) postQuery(ctx context.Context) *gorm.DB {
 }
 
 func (r *Reader) posts(q *gorm.DB) ([]record.Post, error) {
-	var rows []postRow
-	if err := q.Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read posts: %w", err)
-	}
-	return db.Convert(rows, postRow.post)
+	return db.List(q, "posts", postRow.post)
 }
 
 // valid limits a query to posts that hold on a civil day.

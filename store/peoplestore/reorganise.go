@@ -14,12 +14,9 @@ import (
 // standingPosts returns the posts of some units that have not ended before the day of the reorganisation.
 func standingPosts(o *store.Reorganiser, units any) ([]postRow, error) {
 	var posts []postRow
-	err := o.TX.Select(postColumns+", users.name AS user_name").Joins("LEFT JOIN users ON users.id = posts.user_id").
-		Where("posts.unit IN (?) AND (posts.to_day = '' OR posts.to_day >= ?)", units, o.Day.String()).Order("posts.role, posts.id").Find(&posts).Error
-	if err != nil {
-		return nil, fmt.Errorf("read the posts: %w", err)
-	}
-	return posts, nil
+	result := o.TX.Select(postColumns+", users.name AS user_name").Joins("LEFT JOIN users ON users.id = posts.user_id").
+		Where("posts.unit IN (?) AND (posts.to_day = '' OR posts.to_day >= ?)", units, o.Day.String()).Order("posts.role, posts.id").Find(&posts)
+	return posts, db.ErrorOf(result, "read the posts")
 }
 
 func (p postRow) title() string { return p.UserName + "（" + p.RoleName + "）" }
@@ -145,8 +142,6 @@ func MoveTrust(o *store.Reorganiser) error {
 // widenTrust trusts a first officer of a joining street in the district, of which he becomes the officer.
 func widenTrust(o *store.Reorganiser, user string) error {
 	street := o.After[o.Unit]
-	if err := o.TX.Model(&controlRow{}).Where("user_id = ? AND anchor = ?", user, street.Path).Update("anchor", record.AreaOf(street)).Error; err != nil {
-		return fmt.Errorf("trust the officer in the district: %w", err)
-	}
-	return nil
+	result := o.TX.Model(&controlRow{}).Where("user_id = ? AND anchor = ?", user, street.Path).Update("anchor", record.AreaOf(street))
+	return db.ErrorOf(result, "trust the officer in the district")
 }

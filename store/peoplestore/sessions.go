@@ -47,13 +47,10 @@ func (x Sessions) CommitCtx(ctx context.Context, token string, data []byte, expi
 
 // Keep creates or updates a user's session. It does not revive an ended one, which a request in flight might try.
 func (x Sessions) Keep(ctx context.Context, user, token string, data []byte, expiry time.Time) error {
-	err := x.s.db.Write(ctx).Exec(`INSERT INTO sessions (token, user_id, data, expiry) VALUES (?, ?, ?, ?)
+	result := x.s.db.Write(ctx).Exec(`INSERT INTO sessions (token, user_id, data, expiry) VALUES (?, ?, ?, ?)
 		ON CONFLICT (token) DO UPDATE SET user_id = excluded.user_id, data = excluded.data, expiry = excluded.expiry WHERE sessions.expiry > ?`,
-		db.Hash([]byte(token)), user, data, db.Micros(expiry), db.Micros(x.s.core.EngineTime())).Error
-	if err != nil {
-		return fmt.Errorf("save the session: %w", err)
-	}
-	return nil
+		db.Hash([]byte(token)), user, data, db.Micros(expiry), db.Micros(x.s.core.EngineTime()))
+	return db.ErrorOf(result, "save the session")
 }
 
 // Of returns the data of a user's sessions, by the names that End takes.
@@ -71,21 +68,14 @@ func (x Sessions) Of(ctx context.Context, user string) (map[string][]byte, error
 
 // End ends sessions by the names that Of gives. Their rows stay until no request can be under way in them.
 func (x Sessions) End(ctx context.Context, names ...string) error {
-	err := x.s.db.Write(ctx).Model(&sessionRow{}).Where("token IN ?", names).
-		Updates(map[string]any{"data": []byte{}, "expiry": db.Micros(x.s.core.EngineTime())}).Error
-	if err != nil {
-		return fmt.Errorf("end the sessions: %w", err)
-	}
-	return nil
+	result := x.s.db.Write(ctx).Model(&sessionRow{}).Where("token IN ?", names).
+		Updates(map[string]any{"data": []byte{}, "expiry": db.Micros(x.s.core.EngineTime())})
+	return db.ErrorOf(result, "end the sessions")
 }
 
 // DeleteCtx ends a session.
 func (x Sessions) DeleteCtx(ctx context.Context, token string) error {
-	err := x.s.db.Write(ctx).Where("token = ?", db.Hash([]byte(token))).Delete(&sessionRow{}).Error
-	if err != nil {
-		return fmt.Errorf("end the session: %w", err)
-	}
-	return nil
+	return db.ErrorOf(x.s.db.Write(ctx).Where("token = ?", db.Hash([]byte(token))).Delete(&sessionRow{}), "end the session")
 }
 
 // Find, Commit and Delete complete the interface; scs calls the ones with a context.

@@ -2,7 +2,6 @@ package peoplestore
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"gorm.io/gorm"
@@ -79,11 +78,8 @@ func (s *Store) createUser(tx *gorm.DB, u record.User, passwordHash string) erro
 		row.Home = by.By.Unit
 	}
 	result := db.Once(tx, "id").Create(&row)
-	if result.Error != nil {
-		return fmt.Errorf("create the user: %w", result.Error)
-	}
-	if result.RowsAffected == 0 {
-		return db.Conflict(store.CodeUserExists, "账号 %.40q 已存在", u.ID)
+	if err := db.RequireChange(result, "create the user", db.Conflict(store.CodeUserExists, "账号 %.40q 已存在", u.ID)); err != nil {
+		return err
 	}
 	if err := takeControl(tx, u.ID, record.ControlCreated); err != nil {
 		return err
@@ -186,13 +182,9 @@ func change(tx *gorm.DB, model any, key, id string, values map[string]any, absen
 
 // UserByLogin finds an account with all its posts and the hash of its password; CodeUser when there is none.
 func (r *Reader) UserByLogin(ctx context.Context, id string) (record.User, string, error) {
-	var row userRow
-	err := r.db.Read(ctx).Where("id = ?", id).Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return record.User{}, "", db.NotFound(store.CodeUser, "账号 %.40q 不存在", id)
-	}
+	row, err := db.One[userRow](r.db.Read(ctx).Where("id = ?", id), "the user", db.NotFound(store.CodeUser, "账号 %.40q 不存在", id))
 	if err != nil {
-		return record.User{}, "", fmt.Errorf("read the user: %w", err)
+		return record.User{}, "", err
 	}
 	u := row.user()
 	if u.Posts, err = r.posts(r.postQuery(ctx).Where("posts.user_id = ?", id)); err != nil {

@@ -30,7 +30,7 @@ func SealFormer(ctx context.Context, d *db.DB, among clause.Expr, seal func(tx *
 		}
 		err := d.Transaction(ctx, func(tx *gorm.DB) error {
 			var own []formerRow
-			if err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("roll = ?", left[0].Roll).Find(&own).Error; err != nil || len(own) == 0 {
+			if err := db.ForUpdate(tx).Where("roll = ?", left[0].Roll).Find(&own).Error; err != nil || len(own) == 0 {
 				return err // another program has sealed it
 			}
 			if err := seal(tx, own[0].Roll); err != nil {

@@ -81,10 +81,7 @@ func (r Roll) StoreTexts(tx *gorm.DB, parts ...*Texts) error {
 
 // DropTexts forgets everybody on the roll.
 func (r Roll) DropTexts(tx *gorm.DB) error {
-	if err := tx.Where("roll = ?", r.number).Delete(&textsRow{}).Error; err != nil {
-		return fmt.Errorf("drop the texts of a roll: %w", err)
-	}
-	return nil
+	return db.ErrorOf(tx.Where("roll = ?", r.number).Delete(&textsRow{}), "drop the texts of a roll")
 }
 
 // unspaced removes the spaces and dots with which names are padded or divided.

@@ -62,15 +62,11 @@ func joinWords[T ~string](list []T) string {
 }
 
 func readServices(q *gorm.DB) ([]record.ServiceAccount, error) {
-	var rows []serviceRow
-	err := q.Select(`service_accounts.*, units.name AS unit_name, units.path, users.name AS responsible_name,
+	q = q.Select(`service_accounts.*, units.name AS unit_name, units.path, users.name AS responsible_name,
 		CASE WHEN units.level = 'district' THEN units.code ELSE units.district END AS district`).
 		Joins("JOIN units ON units.code = service_accounts.unit").Joins("JOIN users ON users.id = service_accounts.responsible").
-		Order("service_accounts.code").Find(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("read service accounts: %w", err)
-	}
-	return db.Convert(rows, serviceRow.account)
+		Order("service_accounts.code")
+	return db.List(q, "service accounts", serviceRow.account)
 }
 
 func readService(q *gorm.DB, code string) (record.ServiceAccount, error) {
@@ -111,11 +107,8 @@ func (s *Store) CreateServiceAccount(ctx context.Context, a record.ServiceAccoun
 			return err
 		}
 		made := db.Once(tx, "code").Create(&row)
-		if made.Error != nil {
-			return fmt.Errorf("create the service account: %w", made.Error)
-		}
-		if made.RowsAffected == 0 {
-			return db.Conflict("service.exists", "代码 %s 已经有对接系统在用，请换一个", a.Code)
+		if err := db.RequireChange(made, "create the service account", db.Conflict("service.exists", "代码 %s 已经有对接系统在用，请换一个", a.Code)); err != nil {
+			return err
 		}
 		return auditServiceChange(tx, "新建对接系统", record.ServiceAccount{Code: a.Code})
 	})

@@ -48,10 +48,7 @@ func insertPushes(tx *gorm.DB, subscription string, pushes []record.Push, now ti
 		rows[i] = pushRow{Subscription: subscription, ID: p.ID, Place: p.Position, CaseNumber: p.Case, Type: string(p.Type), Body: p.Body,
 			State: string(record.PushPending), Queued: db.Micros(now), Due: db.Micros(now), Attempts: "[]"}
 	}
-	if err := db.Once(tx, "subscription", "id").Create(&rows).Error; err != nil {
-		return fmt.Errorf("queue the pushes: %w", err)
-	}
-	return nil
+	return db.ErrorOf(db.Once(tx, "subscription", "id").Create(&rows), "queue the pushes")
 }
 
 // QueuePushes moves a subscription from its position to another, and queues the pushes for the changes in between. It does nothing if
@@ -81,10 +78,8 @@ func (s *Store) QueueTestPush(ctx context.Context, account string, p record.Push
 }
 
 func endPause(tx *gorm.DB, subscription string) error {
-	if err := tx.Model(&subscriptionRow{ID: subscription}).Update("not_before", 0).Error; err != nil {
-		return fmt.Errorf("end the pause of the subscription: %w", err)
-	}
-	return nil
+	result := tx.Model(&subscriptionRow{ID: subscription}).Update("not_before", 0)
+	return db.ErrorOf(result, "end the pause of the subscription")
 }
 
 // ClaimPush leases the push of a subscription that has been due longest, until a moment. It returns nil if none is due, or if another
@@ -139,10 +134,8 @@ func (s *Store) SettlePush(ctx context.Context, p record.Push, o record.PushOutc
 				return fmt.Errorf("hold the subscription: %w", err)
 			}
 		}
-		if err := tx.Model(&pushRow{}).Where("subscription = ? AND id = ? AND due = ?", p.Subscription, p.ID, db.Micros(p.Due)).Updates(values).Error; err != nil {
-			return fmt.Errorf("settle the push: %w", err)
-		}
-		return nil
+		result := tx.Model(&pushRow{}).Where("subscription = ? AND id = ? AND due = ?", p.Subscription, p.ID, db.Micros(p.Due)).Updates(values)
+		return db.ErrorOf(result, "settle the push")
 	})
 }
 
@@ -224,8 +217,6 @@ func (r *Reader) PushTroubles(ctx context.Context) (map[string]record.PushTroubl
 
 // ClearPushes removes from the log the pushes that ended before a moment.
 func (s *Store) ClearPushes(ctx context.Context, before time.Time) error {
-	if err := s.db.Write(ctx).Where("state <> ? AND due < ?", string(record.PushPending), db.Micros(before)).Delete(&pushRow{}).Error; err != nil {
-		return fmt.Errorf("clear old pushes: %w", err)
-	}
-	return nil
+	result := s.db.Write(ctx).Where("state <> ? AND due < ?", string(record.PushPending), db.Micros(before)).Delete(&pushRow{})
+	return db.ErrorOf(result, "clear old pushes")
 }

@@ -42,11 +42,7 @@ func (r tokenRow) token() (record.ServiceToken, error) {
 }
 
 func readTokens(q *gorm.DB) ([]record.ServiceToken, error) {
-	var rows []tokenRow
-	if err := q.Order("issued DESC, id").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read tokens: %w", err)
-	}
-	return db.Convert(rows, tokenRow.token)
+	return db.List(q.Order("issued DESC, id"), "tokens", tokenRow.token)
 }
 
 // ServiceTokens returns all tokens that an account has had, newest first.
@@ -111,8 +107,6 @@ func (s *Store) RevokeServiceToken(ctx context.Context, account, id string, at t
 
 // NoteTokenUse stores when and from which address a token was last used.
 func (s *Store) NoteTokenUse(ctx context.Context, id, from string, at time.Time) error {
-	if err := s.db.Write(ctx).Model(&tokenRow{ID: id}).Updates(map[string]any{"used": db.Micros(at), "used_from": from}).Error; err != nil {
-		return fmt.Errorf("note the use of the token: %w", err)
-	}
-	return nil
+	result := s.db.Write(ctx).Model(&tokenRow{ID: id}).Updates(map[string]any{"used": db.Micros(at), "used_from": from})
+	return db.ErrorOf(result, "note the use of the token")
 }

@@ -15,11 +15,10 @@ import (
 	"sync"
 	"time"
 
-	"gongzhi/internal/installation/config"
-
 	"gongzhi/app"
 	"gongzhi/calendar"
 	"gongzhi/internal/apiclient"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/maintenance/repair"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"

@@ -18,10 +18,10 @@ import (
 	"go.temporal.io/api/workflowservice/v1"
 	"go.temporal.io/sdk/client"
 	sdklog "go.temporal.io/sdk/log"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/demo"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"

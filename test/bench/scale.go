@@ -13,9 +13,9 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/internal/embedded"
+	"gongzhi/internal/installation/config"
 )
 
 // size is how many a cluster has of each.

@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/app"
 	"gongzhi/internal/apiclient"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/maintenance/integrity"
 	"gongzhi/procedure"
 	"gongzhi/store"

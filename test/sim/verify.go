@@ -4,9 +4,8 @@ import (
 	"context"
 	"strings"
 
-	"gongzhi/internal/installation/config"
-
 	"gongzhi/app"
+	"gongzhi/internal/installation/config"
 )
 
 // verifyResults runs the check of `gongzhi verify all` on the cases of a seed. What it names is a wrong result, or a false alarm.

@@ -10,10 +10,9 @@ import (
 	"sync"
 	"time"
 
-	"gongzhi/internal/installation/config"
-
 	"gongzhi/app"
 	"gongzhi/calendar"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/test/sim/memengine"

@@ -16,11 +16,11 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.temporal.io/sdk/client"
 	sdklog "go.temporal.io/sdk/log"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/demo"
 	"gongzhi/internal/embedded"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/internal/sampleform"

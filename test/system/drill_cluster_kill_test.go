@@ -9,9 +9,9 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/internal/embedded"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/ops"
 	"gongzhi/procedure/admission"
 	"gongzhi/store/storetest"

@@ -11,11 +11,11 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/app"
 	"gongzhi/internal/demo"
 	"gongzhi/internal/installation/backupfile"
+	"gongzhi/internal/installation/config"
 	"gongzhi/procedure"
 	"gongzhi/store/stores"
 	"gongzhi/store/storetest"

@@ -24,11 +24,11 @@ import (
 	sdkworker "go.temporal.io/sdk/worker"
 	"go.temporal.io/sdk/workflow"
 	"go.yaml.in/yaml/v3"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/app"
 	"gongzhi/internal/demo"
 	"gongzhi/internal/embedded"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/telemetry"
 	"gongzhi/internal/telemetry/temporal"
 	"gongzhi/procedure"

@@ -24,7 +24,7 @@ var sqlWrappers = map[string]map[string][]int{
 	"gongzhi/store":             {"FilterCases": {2}, "VisibleCases": {1, 2}, "Containing": {1}, "ContainingPhrase": {1}},
 	"gongzhi/store/peoplestore": {"Confers": {0, 1, 2}},
 	"gongzhi/store/db": {
-		"Each": {2}, "Gather": {3}, "RequireRow": {1}, "Insert": {1}, "Add": {0}, "Change": {1}, "Bulk": {0, 1},
+		"Each": {2}, "Gather": {3}, "RequireRow": {1}, "Column": {1}, "Insert": {1}, "Add": {0}, "Change": {1}, "Bulk": {0, 1},
 		"Containing": {1}, "Ascending": {1, 2}, "Descending": {1, 2}, "Alphabetic": {1, 2},
 	},
 }

@@ -17,6 +17,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/events"
+	"gongzhi/internal/platform/durable"
 	"gongzhi/procedure"
 )
 
@@ -138,7 +139,7 @@ func (w watcher) followFeed(ctx context.Context, after, cursorFile string) error
 			}
 		}
 		if after = page.Next; cursorFile != "" && after != saved {
-			if err := saveCursor(cursorFile, after); err != nil {
+			if err := durable.WriteFile(cursorFile, []byte(after+"\n"), 0o666); err != nil { // an empty file would mean "from now on"
 				return fmt.Errorf("位置记不下来：%w", err)
 			}
 			saved = after
@@ -149,19 +150,6 @@ func (w watcher) followFeed(ctx context.Context, after, cursorFile string) error
 			}
 		}
 	}
-}
-
-// saveCursor replaces the file atomically and durably: an empty one would mean "from now on".
-func saveCursor(name, cursor string) error {
-	file, err := os.Create(name + ".new")
-	if err != nil {
-		return err
-	}
-	_, err = file.WriteString(cursor + "\n")
-	if err := errors.Join(err, file.Sync(), file.Close()); err != nil {
-		return err
-	}
-	return os.Rename(file.Name(), name)
 }
 
 func printEvent(w io.Writer, e cases.EventView) {

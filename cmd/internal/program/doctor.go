@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	"gongzhi/internal/installation/config"
 
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/maintenance/doctor"
 	"gongzhi/internal/record"
 )

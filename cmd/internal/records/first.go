@@ -30,7 +30,7 @@ func (d *database) change(c *cobra.Command, f func(context.Context, *stores.Stor
 	if err != nil {
 		return err
 	}
-	made, err := f(record.WithAuditActor(c.Context(), atTheMachine()), s)
+	made, err := f(AsOperator(c.Context()), s)
 	if err = errors.Join(err, s.Close()); err != nil {
 		return err
 	}
@@ -173,4 +173,9 @@ func addUnit(ctx context.Context, s *stores.Store, in admin.NewUnit) (string, er
 		return fmt.Sprintf("已建立单位 %s（%s），没有上级。这个街道单独使用，区级岗位也设在街道；以后可以用 unit move 划到区里", u.Code, u.Name), nil
 	}
 	return fmt.Sprintf("已建立单位 %s（%s），没有上级", u.Code, u.Name), nil
+}
+
+// AsOperator returns a context whose audit entries name the account that runs the command.
+func AsOperator(ctx context.Context) context.Context {
+	return record.WithAuditActor(ctx, atTheMachine())
 }

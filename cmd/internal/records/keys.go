@@ -5,12 +5,14 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/spf13/cobra"
-	"gongzhi/internal/installation/config"
 
+	"gongzhi/app"
+	"gongzhi/internal/installation/config"
+	"gongzhi/internal/installation/datadir"
 	"gongzhi/internal/installation/keyring"
-	"gongzhi/internal/record"
 	"gongzhi/store/stores"
 )
 
@@ -18,7 +20,7 @@ import (
 func (d *database) settings() (config.Config, error) {
 	cfg, err := config.Load(os.Getenv)
 	if d.url+d.known == "" {
-		cfg.BallotKeyFile = filepath.Join(d.data, "ballot.key")
+		cfg.BallotKeyFile = filepath.Join(d.data, datadir.KeyFile)
 	}
 	return cfg, err
 }
@@ -52,7 +54,7 @@ func keyCommand(url string) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			report, err := keyring.GiveUp(record.WithAuditActor(c.Context(), atTheMachine()), cfg.Keys(), s, args[0], yes)
+			report, err := keyring.GiveUp(AsOperator(c.Context()), cfg.Keys(), s, args[0], yes)
 			if err == nil {
 				fmt.Fprintln(c.OutOrStdout(), report)
 			}
@@ -62,4 +64,29 @@ func keyCommand(url string) *cobra.Command {
 	key := &cobra.Command{Use: "key", Short: "密钥"}
 	key.AddCommand(giveUp, retireCommand(url))
 	return key
+}
+
+func retireCommand(url string) *cobra.Command {
+	d := database{known: url}
+	var dry bool
+	retire := d.flags(&cobra.Command{Use: "retire ballot|payload", Short: "更换密钥以后，重新加密并停用旧的表决密钥或者引擎密钥；不用停机，可以反复执行", Args: cobra.ExactArgs(1),
+		RunE: func(c *cobra.Command, args []string) error {
+			cfg, err := d.settings()
+			if err != nil {
+				return err
+			}
+			if d.url+d.known == "" { // the engine of a data folder names itself there while it runs
+				text, _ := os.ReadFile(filepath.Join(d.data, "engine.pem"))
+				address, credential, _ := strings.Cut(string(text), "\n")
+				cfg.TemporalAddress, cfg.TemporalNamespace, cfg.TemporalAccess = address, "gongzhi", config.SharedCredential(credential)
+			}
+			if cfg.DatabaseURL, err = d.address(); err != nil {
+				return err
+			}
+			return d.use(c, func(s *stores.Store) error {
+				return app.RetireKeys(AsOperator(c.Context()), c.OutOrStdout(), cfg, s, args[0], dry)
+			})
+		}})
+	retire.Flags().BoolVar(&dry, "dry-run", false, "只清点，不作改动")
+	return retire
 }

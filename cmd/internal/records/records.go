@@ -4,18 +4,16 @@ package records
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"io"
-	"net/url"
 	"os"
 	"path/filepath"
 	"time"
 
 	"github.com/spf13/cobra"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/app"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/installation/datadir"
 	"gongzhi/internal/installation/keyring"
 	"gongzhi/internal/maintenance/integrity"
@@ -59,7 +57,7 @@ func (d *database) address() (string, error) {
 	if err := datadir.CheckNotMoved(dir); err != nil && !d.verifies { // what is written here would never reach the cluster
 		return "", err
 	}
-	return "sqlite:" + filepath.Join(dir, "gongzhi.db"), nil
+	return "sqlite:" + filepath.Join(dir, datadir.RecordFile), nil
 }
 
 func (d *database) connect(c *cobra.Command) (*stores.Store, error) {
@@ -90,13 +88,11 @@ func rebuildCommand(url string) *cobra.Command {
 	d := database{known: url}
 	return d.flags(&cobra.Command{Use: "rebuild", Short: "从记录重建全部页面数据", Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			s, err := d.open(c)
-			if err != nil {
+			return d.use(c, func(s *stores.Store) error {
+				r, err := s.Rebuild(c.Context())
+				fmt.Fprintf(c.OutOrStdout(), "重建 %d 件办件、%d 条记录，用时 %s\n", r.Cases, r.Events, r.Took.Round(time.Millisecond))
 				return err
-			}
-			r, err := s.Rebuild(c.Context())
-			fmt.Fprintf(c.OutOrStdout(), "重建 %d 件办件、%d 条记录，用时 %s\n", r.Cases, r.Events, r.Took.Round(time.Millisecond))
-			return errors.Join(err, s.Close())
+			})
 		}})
 }
 
@@ -115,15 +111,13 @@ func verifyCommand(url string) *cobra.Command {
 		}}))
 	verify.AddCommand(d.flags(&cobra.Command{Use: "deeds", Short: "核验管理记录的链", Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			s, err := d.open(c)
-			if err != nil {
-				return err
-			}
-			v, err := s.VerifyAuditLog(c.Context())
-			if err == nil {
-				err = report(c.OutOrStdout(), "管理记录", v)
-			}
-			return errors.Join(err, s.Close())
+			return d.use(c, func(s *stores.Store) error {
+				v, err := s.VerifyAuditLog(c.Context())
+				if err != nil {
+					return err
+				}
+				return report(c.OutOrStdout(), "管理记录", v)
+			})
 		}}))
 	verify.AddCommand(d.flags(&cobra.Command{Use: "all", Short: "核验全部办件的记录链和附件，以及管理记录；列出结果不合规定的办件", Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error { return d.verifyAll(c) }}))
@@ -147,11 +141,11 @@ func (d *database) useUnlocked(c *cobra.Command, use func(*stores.Store, config.
 		return err
 	}
 	if d.url+d.known == "" {
-		files, err := filepath.Abs(filepath.Join(d.data, "files"))
+		dir, err := filepath.Abs(d.data)
 		if err != nil {
 			return err
 		}
-		cfg.BlobURL = (&url.URL{Scheme: "file", Path: files}).String()
+		cfg.BlobURL = datadir.FilesURL(dir)
 	}
 	return d.use(c, func(s *stores.Store) error {
 		if _, err := keyring.Unlock(c.Context(), s, cfg.Keys()); err != nil {

@@ -12,9 +12,9 @@ import (
 	"go.temporal.io/api/serviceerror"
 	"go.temporal.io/api/workflowservice/v1"
 	"go.temporal.io/sdk/client"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/internal/engine"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/record"
 	"gongzhi/store/stores"
 )

@@ -221,9 +221,7 @@ func (c Config) Check(server, worker bool) error {
 	if _, err := c.TemporalAccess.Secured(); err != nil {
 		errs = append(errs, err)
 	}
-	if err := c.checkWorkplace(); err != nil {
-		errs = append(errs, err)
-	}
+	errs = append(errs, c.checkWorkplace())
 	if _, err := c.IdentityProvider(); err != nil {
 		errs = append(errs, err)
 	}
@@ -257,9 +255,7 @@ func (c Config) Check(server, worker bool) error {
 	if _, err := c.Periods(); err != nil {
 		errs = append(errs, err)
 	}
-	if err := c.Backup.check(); err != nil {
-		errs = append(errs, err)
-	}
+	errs = append(errs, c.Backup.check())
 	if _, err := c.consoleBase(); err != nil {
 		errs = append(errs, err)
 	}

@@ -52,7 +52,10 @@ func (m Mark) Write(dir string) error {
 	if err != nil {
 		return err
 	}
-	return durable.WriteFile(MarkPath(dir), append(text, '\n'), 0o644)
+	if err := durable.WriteFile(MarkPath(dir), append(text, '\n'), 0o644); err != nil {
+		return err
+	}
+	return os.Chmod(MarkPath(dir), 0o644) // whatever the umask is
 }
 
 // CheckNotMoved refuses a data folder that was moved to a cluster, or whose move was interrupted.

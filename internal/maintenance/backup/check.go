@@ -9,13 +9,13 @@ import (
 	"time"
 
 	historypb "go.temporal.io/api/history/v1"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/engine"
 	"gongzhi/internal/features/polls"
 	"gongzhi/internal/installation/backupfile"
 	"gongzhi/internal/installation/codec"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/installation/datadir"
 	"gongzhi/internal/installation/keyring"
 	"gongzhi/internal/maintenance/integrity"

@@ -12,9 +12,9 @@ import (
 
 	"gocloud.dev/blob"
 	"gocloud.dev/gcerrors"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/internal/installation/backupfile"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/installation/datadir"
 	"gongzhi/internal/installation/filestore"
 	"gongzhi/internal/maintenance/doctor"

@@ -13,9 +13,8 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/internal/installation/config"
-
 	"gongzhi/internal/installation/backupfile"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/installation/datadir"
 	"gongzhi/internal/installation/keyring"
 	"gongzhi/internal/maintenance/integrity"

@@ -14,9 +14,9 @@ import (
 	"time"
 
 	"go.temporal.io/sdk/client"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/internal/installation/codec"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/installation/datadir"
 	"gongzhi/internal/installation/keyring"
 	"gongzhi/procedure"

@@ -15,8 +15,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	"gongzhi/internal/installation/config"
 
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/installation/datadir"
 	"gongzhi/internal/installation/datadir/datadirtest"
 	"gongzhi/internal/installation/keyring"

@@ -11,10 +11,10 @@ import (
 
 	"go.temporal.io/api/serviceerror"
 	"go.temporal.io/sdk/client"
-	"gongzhi/internal/installation/config"
 	"google.golang.org/grpc/codes"
 
 	"gongzhi/internal/engine"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/platform/netfault"
 	"gongzhi/internal/record"

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"gongzhi/internal/installation/config"
 
+	"gongzhi/internal/installation/config"
 	"gongzhi/server/rest"
 )
 

@@ -10,11 +10,11 @@ import (
 	"strings"
 
 	commonpb "go.temporal.io/api/common/v1"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/internal/engine"
 	"gongzhi/internal/installation/binding"
 	"gongzhi/internal/installation/codec"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/installation/keyring"
 	"gongzhi/internal/maintenance/repair"
 	"gongzhi/internal/record"

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"gongzhi/internal/installation/config"
-
 	"gongzhi/internal/installation/keyring"
 	"gongzhi/internal/maintenance/repair"
 	"gongzhi/internal/record"

@@ -10,9 +10,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 	commonpb "go.temporal.io/api/common/v1"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/internal/installation/codec"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/installation/keyring"
 	"gongzhi/internal/platform/seal"
 	"gongzhi/internal/record"

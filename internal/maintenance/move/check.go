@@ -11,9 +11,9 @@ import (
 	"time"
 
 	commonpb "go.temporal.io/api/common/v1"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/internal/features/polls"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/installation/datadir"
 	"gongzhi/internal/installation/keyring"
 	"gongzhi/internal/maintenance/doctor"

@@ -13,12 +13,11 @@ import (
 	"strconv"
 	"time"
 
-	"gongzhi/internal/installation/config"
-
 	"gongzhi/internal/engine"
 	"gongzhi/internal/features/polls"
 	"gongzhi/internal/installation/backupfile"
 	"gongzhi/internal/installation/binding"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/installation/datadir"
 	"gongzhi/internal/installation/filestore"
 	"gongzhi/internal/installation/keyring"

@@ -13,9 +13,9 @@ import (
 	"time"
 
 	"golang.org/x/sync/errgroup"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/internal/installation/binding"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/record"
 	"gongzhi/internal/recovery"
 	"gongzhi/procedure"

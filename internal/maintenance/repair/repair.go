@@ -7,9 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/internal/installation/config"
-
 	"gongzhi/internal/engine"
+	"gongzhi/internal/installation/config"
 	"gongzhi/internal/module"
 	"gongzhi/internal/record"
 	"gongzhi/internal/recovery"

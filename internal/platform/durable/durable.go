@@ -16,7 +16,6 @@ func WriteFile(name string, content []byte, mode fs.FileMode) error {
 		return err
 	}
 	_, err = f.Write(content)
-	_ = f.Chmod(mode) // against the umask; some file systems have no modes
 	if err := errors.Join(err, f.Sync(), f.Close()); err != nil {
 		return err
 	}

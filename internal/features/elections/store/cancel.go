@@ -5,14 +5,15 @@ import (
 	"fmt"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
+
+	"gongzhi/store/db"
 )
 
 // CancelBallot implements count.Store.
 func (w *Writer) CancelBallot(ctx context.Context, number string, n int) (gone bool, err error) {
 	err = w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var ballots []ballotRow
-		if err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("case_number = ? AND n = ?", number, n).Find(&ballots).Error; err != nil {
+		if err := db.ForUpdate(tx).Where("case_number = ? AND n = ?", number, n).Find(&ballots).Error; err != nil {
 			return fmt.Errorf("lock the ballot: %w", err)
 		}
 		var sheets, papers int64
@@ -25,10 +26,7 @@ func (w *Writer) CancelBallot(ctx context.Context, number string, n int) (gone b
 		if gone = sheets+papers == 0; !gone || len(ballots) == 0 {
 			return nil
 		}
-		if err := tx.Delete(&ballots[0]).Error; err != nil {
-			return fmt.Errorf("delete the ballot: %w", err)
-		}
-		return nil
+		return db.ErrorOf(tx.Delete(&ballots[0]), "delete the ballot")
 	})
 	return gone, err
 }

@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/record"
@@ -61,32 +60,21 @@ func noBallot(number string, n int) error {
 
 // ElectionBallots implements count.Reader.
 func (r *Reader) ElectionBallots(ctx context.Context, number string) ([]count.Ballot, error) {
-	var rows []ballotRow
-	if err := r.db.Read(ctx).Where("case_number = ?", number).Order("n").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the ballots: %w", err)
-	}
-	return db.Convert(rows, ballotRow.ballot)
+	return db.List(r.db.Read(ctx).Where("case_number = ?", number).Order("n"), "the ballots", ballotRow.ballot)
 }
 
 // CountSheets implements count.Reader.
 func (r *Reader) CountSheets(ctx context.Context, number string, n int) ([]count.Sheet, error) {
-	var ballot ballotRow
-	err := r.db.Read(ctx).Where("case_number = ? AND n = ?", number, n).Take(&ballot).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return nil, noBallot(number, n)
-	}
+	ballot, err := db.One[ballotRow](r.db.Read(ctx).Where("case_number = ? AND n = ?", number, n), "the ballot", noBallot(number, n))
 	if err != nil {
-		return nil, fmt.Errorf("read the ballot: %w", err)
+		return nil, err
 	}
 	b, err := ballot.ballot()
 	if err != nil {
 		return nil, err
 	}
-	var rows []sheetRow
-	if err := r.db.Read(ctx).Where("case_number = ? AND n = ? AND round = ?", number, n, b.Round).Order("station").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the count sheets: %w", err)
-	}
-	return db.Convert(rows, func(r sheetRow) (count.Sheet, error) { return db.Decode[count.Sheet](r.Body) })
+	q := r.db.Read(ctx).Where("case_number = ? AND n = ? AND round = ?", number, n, b.Round).Order("station")
+	return db.List(q, "the count sheets", func(r sheetRow) (count.Sheet, error) { return db.Decode[count.Sheet](r.Body) })
 }
 
 // LastBallots returns the latest ballot of each case. Cases without a ballot are left out.
@@ -138,10 +126,7 @@ func (w *Writer) OpenBallot(ctx context.Context, number string, b count.Ballot) 
 	if err != nil {
 		return err
 	}
-	if err := db.Once(w.db.Write(ctx), "case_number", "n").Create(&row).Error; err != nil {
-		return fmt.Errorf("open the ballot: %w", err)
-	}
-	return nil
+	return db.ErrorOf(db.Once(w.db.Write(ctx), "case_number", "n").Create(&row), "open the ballot")
 }
 
 // EnterCount implements count.Store.
@@ -230,13 +215,9 @@ func (w *Writer) ReopenSheets(ctx context.Context, number string, n, round int) 
 // changeBallot runs f while a ballot is locked, and saves what f changed of it.
 func (w *Writer) changeBallot(ctx context.Context, number string, n int, f func(*gorm.DB, *count.Ballot) error) error {
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
-		var row ballotRow
-		err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("case_number = ? AND n = ?", number, n).Take(&row).Error
-		if errors.Is(err, gorm.ErrRecordNotFound) {
-			return noBallot(number, n)
-		}
+		row, err := db.One[ballotRow](db.ForUpdate(tx).Where("case_number = ? AND n = ?", number, n), "the ballot", noBallot(number, n))
 		if err != nil {
-			return fmt.Errorf("lock the ballot: %w", err)
+			return err
 		}
 		b, err := row.ballot()
 		if err != nil {
@@ -249,9 +230,6 @@ func (w *Writer) changeBallot(ctx context.Context, number string, n int, f func(
 		if err != nil || after == row {
 			return err
 		}
-		if err := tx.Save(&after).Error; err != nil {
-			return fmt.Errorf("keep the ballot: %w", err)
-		}
-		return nil
+		return db.ErrorOf(tx.Save(&after), "keep the ballot")
 	})
 }

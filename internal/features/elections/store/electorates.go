@@ -114,11 +114,8 @@ func (r *Reader) Electorate(ctx context.Context, number string) (electorate.Roll
 
 // ElectorateVersions implements electorate.Reader.
 func (r *Reader) ElectorateVersions(ctx context.Context, number string) ([]electorate.Edition, error) {
-	var rows []versionRow
-	if err := r.db.Read(ctx).Where("case_number = ?", number).Order("version DESC").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the versions of a voters' roll: %w", err)
-	}
-	return db.Convert(rows, versionRow.version)
+	q := r.db.Read(ctx).Where("case_number = ?", number).Order("version DESC")
+	return db.List(q, "the versions of a voters' roll", versionRow.version)
 }
 
 // ElectorateGroups implements electorate.Reader.
@@ -129,11 +126,8 @@ func (r *Reader) ElectorateGroups(ctx context.Context, number string) ([]elector
 // groups counts the groups of some voters, in the order in which these stand.
 func groups(voters *gorm.DB) ([]electorate.ResidentGroup, error) {
 	var all []electorate.ResidentGroup
-	err := voters.Model(&voterRow{}).Select("residents AS name, COUNT(*) AS voters").Group("residents").Order("MIN(no)").Scan(&all).Error
-	if err != nil {
-		return nil, fmt.Errorf("count the groups of a voters' roll: %w", err)
-	}
-	return all, nil
+	result := voters.Model(&voterRow{}).Select("residents AS name, COUNT(*) AS voters").Group("residents").Order("MIN(no)").Scan(&all)
+	return all, db.ErrorOf(result, "count the groups of a voters' roll")
 }
 
 // RollVoters implements electorate.Reader.

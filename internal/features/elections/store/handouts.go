@@ -2,7 +2,6 @@ package store
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"gorm.io/gorm"
@@ -100,13 +99,9 @@ func (w *Writer) HandOut(ctx context.Context, number string, h electorate.Handou
 		if !roll.Settled {
 			return db.Conflict(electorate.CodeHandout, "选民名单还没有确定，不能登记领票")
 		}
-		var voter voterRow
-		err := tx.Where("case_number = ? AND no = ? AND until = 0", number, h.No).Take(&voter).Error
-		if errors.Is(err, gorm.ErrRecordNotFound) {
-			return db.NotFound(electorate.CodeNone, "名单上没有第 %.10s 号", h.No)
-		}
+		voter, err := db.One[voterRow](tx.Where("case_number = ? AND no = ? AND until = 0", number, h.No), "a voter", db.NotFound(electorate.CodeNone, "名单上没有第 %.10s 号", h.No))
 		if err != nil {
-			return fmt.Errorf("read a voter: %w", err)
+			return err
 		}
 		var last handoutRow
 		err = tx.Where("case_number = ? AND ballot = ? AND no = ?", number, h.Ballot, h.No).Order("turn DESC").Limit(1).Find(&last).Error
@@ -149,11 +144,8 @@ func (w *Writer) TakeBackHandout(ctx context.Context, number string, h electorat
 		return err
 	}
 	return w.change(ctx, number, func(tx *gorm.DB, _ *rollRow) error {
-		err := tx.Model(&handoutRow{}).Where("case_number = ? AND ballot = ? AND no = ? AND back_at = 0", number, h.Ballot, h.No).
-			Updates(map[string]any{"back_by": h.Name, "back_at": db.Micros(h.At)}).Error
-		if err != nil {
-			return fmt.Errorf("take back that a voter has collected a ballot paper: %w", err)
-		}
-		return nil
+		result := tx.Model(&handoutRow{}).Where("case_number = ? AND ballot = ? AND no = ? AND back_at = 0", number, h.Ballot, h.No).
+			Updates(map[string]any{"back_by": h.Name, "back_at": db.Micros(h.At)})
+		return db.ErrorOf(result, "take back that a voter has collected a ballot paper")
 	})
 }

@@ -7,7 +7,6 @@ import (
 	"strconv"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/features/elections/count"
@@ -31,7 +30,7 @@ func (w *Writer) AddIncident(ctx context.Context, number string, n int, i electi
 		if !b.Decide(i, stations) {
 			return nil
 		}
-		if _, err := readRoll(tx.Clauses(clause.Locking{Strength: "UPDATE"}), number); err != nil { // waits for handouts in progress
+		if _, err := readRoll(db.ForUpdate(tx), number); err != nil { // waits for handouts in progress
 			return err
 		}
 		for _, station := range i.Stations {

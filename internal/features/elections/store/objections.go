@@ -2,7 +2,6 @@ package store
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"gorm.io/gorm"
@@ -58,10 +57,7 @@ func (w *Writer) AddRollObjection(ctx context.Context, number string, o electora
 		if kept.Body, err = people.Seal(kept.whose(), o); err != nil {
 			return err
 		}
-		if err := db.Once(tx, "case_number", "id").Create(&kept).Error; err != nil {
-			return fmt.Errorf("keep the objection: %w", err)
-		}
-		return nil
+		return db.ErrorOf(db.Once(tx, "case_number", "id").Create(&kept), "keep the objection")
 	})
 	return o, err
 }
@@ -72,13 +68,9 @@ func (w *Writer) AnswerRollObjection(ctx context.Context, number string, o elect
 		return err
 	}
 	return w.change(ctx, number, func(tx *gorm.DB, _ *rollRow) error {
-		var row objectionRow
-		err := tx.Where("case_number = ? AND id = ?", number, o.ID).Take(&row).Error
-		if errors.Is(err, gorm.ErrRecordNotFound) {
-			return db.NotFound(electorate.CodeObjection, "没有编号为 %.40q 的申诉", o.ID)
-		}
+		row, err := db.One[objectionRow](tx.Where("case_number = ? AND id = ?", number, o.ID), "the objection", db.NotFound(electorate.CodeObjection, "没有编号为 %.40q 的申诉", o.ID))
 		if err != nil {
-			return fmt.Errorf("read the objection: %w", err)
+			return err
 		}
 		people, err := w.rolls.Roll(tx, number)
 		if err != nil {
@@ -97,9 +89,6 @@ func (w *Writer) AnswerRollObjection(ctx context.Context, number string, o elect
 		if row.Body, err = people.Seal(row.whose(), old); err != nil {
 			return err
 		}
-		if err := tx.Save(&row).Error; err != nil {
-			return fmt.Errorf("answer the objection: %w", err)
-		}
-		return nil
+		return db.ErrorOf(tx.Save(&row), "answer the objection")
 	})
 }

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/procedure"
@@ -24,7 +23,7 @@ func noRoll(number string) error {
 // change runs f while a roll is locked, and saves what f changed of it.
 func (w *Writer) change(ctx context.Context, number string, f func(*gorm.DB, *rollRow) error) error {
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
-		row, err := readRoll(tx.Clauses(clause.Locking{Strength: "UPDATE"}), number)
+		row, err := readRoll(db.ForUpdate(tx), number)
 		if err != nil {
 			return err
 		}
@@ -35,10 +34,7 @@ func (w *Writer) change(ctx context.Context, number string, f func(*gorm.DB, *ro
 		if err := f(tx, &row); err != nil || row == before {
 			return err
 		}
-		if err := tx.Save(&row).Error; err != nil {
-			return fmt.Errorf("save the voters' roll: %w", err)
-		}
-		return nil
+		return db.ErrorOf(tx.Save(&row), "save the voters' roll")
 	})
 }
 
@@ -89,10 +85,8 @@ func newest(tx *gorm.DB, row rollRow) (versionRow, error) {
 	if row.Version == 0 {
 		return v, nil
 	}
-	if err := tx.Where("case_number = ? AND version = ?", row.CaseNumber, row.Version).Take(&v).Error; err != nil {
-		return v, fmt.Errorf("read the voters' roll: %w", err)
-	}
-	return v, nil
+	result := tx.Where("case_number = ? AND version = ?", row.CaseNumber, row.Version).Take(&v)
+	return v, db.ErrorOf(result, "read the voters' roll")
 }
 
 // add stores voters who stand on the roll from a version on, and that version.
@@ -118,10 +112,7 @@ func add(tx *gorm.DB, people rolls.Roll, row *rollRow, voters []electorate.Elect
 	if err := db.CheckText(v.Why, v.By); err != nil {
 		return err
 	}
-	if err := tx.Create(&stored).Error; err != nil {
-		return fmt.Errorf("store a version of the voters' roll: %w", err)
-	}
-	return nil
+	return db.ErrorOf(tx.Create(&stored), "store a version of the voters' roll")
 }
 
 // CorrectElectorate implements electorate.Store.
@@ -133,11 +124,8 @@ func (w *Writer) CorrectElectorate(ctx context.Context, number string, strike []
 		v.Version = row.Version + 1
 		for _, no := range strike {
 			done := tx.Model(&voterRow{}).Where("case_number = ? AND no = ? AND until = 0", number, no).Update("until", v.Version)
-			if done.Error != nil {
-				return fmt.Errorf("strike a voter off: %w", done.Error)
-			}
-			if done.RowsAffected == 0 {
-				return db.NotFound(electorate.CodeNone, "名单上没有第 %.10s 号", no)
+			if err := db.RequireChange(done, "strike a voter off", db.NotFound(electorate.CodeNone, "名单上没有第 %.10s 号", no)); err != nil {
+				return err
 			}
 		}
 		var rows []voterRow

@@ -56,18 +56,11 @@ func (r checkpointRow) checkpoint() (ballot.Checkpoint, error) {
 
 // Checkpoints lists all checkpoints of a poll, oldest first.
 func (r *Reader) Checkpoints(ctx context.Context, number string) ([]ballot.Checkpoint, error) {
-	var rows []checkpointRow
-	if err := r.db.Read(ctx).Where("poll = ?", number).Order("size").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the checkpoints: %w", err)
-	}
-	return db.Convert(rows, checkpointRow.checkpoint)
+	return db.List(r.db.Read(ctx).Where("poll = ?", number).Order("size"), "the checkpoints", checkpointRow.checkpoint)
 }
 
 // LastCheckpoints lists the newest checkpoints of a poll, newest first.
 func (r *Reader) LastCheckpoints(ctx context.Context, number string, limit int) ([]ballot.Checkpoint, error) {
-	var rows []checkpointRow
-	if err := r.db.Read(ctx).Where("poll = ?", number).Order("size DESC").Limit(pageOf(limit)).Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the last checkpoints: %w", err)
-	}
-	return db.Convert(rows, checkpointRow.checkpoint)
+	q := r.db.Read(ctx).Where("poll = ?", number).Order("size DESC").Limit(pageOf(limit))
+	return db.List(q, "the last checkpoints", checkpointRow.checkpoint)
 }

@@ -71,10 +71,7 @@ func (f *freezing) save(codes iter.Seq2[string, ballot.Digest], voters iter.Seq2
 		return err
 	}
 	sums := slices.SortedFunc(maps.Values(f.sums), func(a, b *sumRow) int { return strings.Compare(a.Building, b.Building) })
-	if err := f.script.TX.CreateInBatches(sums, rollBatch).Error; err != nil {
-		return fmt.Errorf("store the sums: %w", err)
-	}
-	return nil
+	return db.ErrorOf(f.script.TX.CreateInBatches(sums, rollBatch), "store the sums")
 }
 
 func (f *freezing) add(v ballot.Voter) error {

@@ -57,10 +57,7 @@ func (w *Writer) HoldPoll(ctx context.Context, number string, g ballot.Gap) (boo
 		}
 		p.Held, p.Gaps, held = true, p.Gaps+1, true
 		row := gapRow{Poll: number, N: p.Gaps, Size: g.Size, Signed: db.Micros(g.Signed), Leaves: g.Leaves, Note: g.Note, Found: db.Micros(db.Clean(g.Found))}
-		if err := tx.Create(&row).Error; err != nil {
-			return fmt.Errorf("keep the gap: %w", err)
-		}
-		return nil
+		return db.ErrorOf(tx.Create(&row), "keep the gap")
 	})
 	return held, err
 }
@@ -90,18 +87,12 @@ func (w *Writer) ResumePoll(ctx context.Context, number, reason string, by proce
 
 // Gaps returns the gaps in a poll's ledger, oldest first.
 func (r *Reader) Gaps(ctx context.Context, number string) ([]ballot.Gap, error) {
-	var rows []gapRow
-	if err := r.db.Read(ctx).Where("poll = ?", number).Order("n").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the gaps: %w", err)
-	}
-	return db.Convert(rows, gapRow.gap)
+	return db.List(r.db.Read(ctx).Where("poll = ?", number).Order("n"), "the gaps", gapRow.gap)
 }
 
 // HeldPolls returns the numbers of the polls that are suspended because of a gap.
 func (r *Reader) HeldPolls(ctx context.Context) ([]string, error) {
 	numbers := []string{}
-	if err := r.db.Read(ctx).Model(&pollRow{}).Where("held = ?", true).Order("number").Pluck("number", &numbers).Error; err != nil {
-		return nil, fmt.Errorf("read held polls: %w", err)
-	}
-	return numbers, nil
+	result := r.db.Read(ctx).Model(&pollRow{}).Where("held = ?", true).Order("number").Pluck("number", &numbers)
+	return numbers, db.ErrorOf(result, "read held polls")
 }

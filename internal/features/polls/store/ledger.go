@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/store/db"
@@ -63,7 +62,7 @@ func (w *Writer) lockBallots(script *db.Script, casts []ballot.Cast, clock func(
 		byPoll[c.Number] = append(byPoll[c.Number], c)
 	}
 	var rows []pollRow
-	err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("number IN ?", slices.Sorted(maps.Keys(byPoll))).
+	err := db.ForUpdate(tx).Where("number IN ?", slices.Sorted(maps.Keys(byPoll))).
 		Order("number").Find(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("lock the polls: %w", err)

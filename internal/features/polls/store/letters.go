@@ -63,20 +63,13 @@ func (w *Writer) AddLetters(ctx context.Context, number, after string, l ballot.
 		default:
 			row.N = last.N + 1
 		}
-		if err := db.Replace(tx, "poll", "n").Create(&row).Error; err != nil {
-			return fmt.Errorf("keep the run of letters: %w", err)
-		}
-		return nil
+		return db.ErrorOf(db.Replace(tx, "poll", "n").Create(&row), "keep the run of letters")
 	})
 }
 
 // LetterRuns lists the runs of letters, newest first.
 func (r *Reader) LetterRuns(ctx context.Context, number string, limit int) ([]ballot.LetterRun, error) {
-	var rows []letterRow
-	if err := r.db.Read(ctx).Where("poll = ?", number).Order("n DESC").Limit(pageOf(limit)).Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the runs of letters: %w", err)
-	}
-	return db.Convert(rows, letterRow.run)
+	return db.List(r.db.Read(ctx).Where("poll = ?", number).Order("n DESC").Limit(pageOf(limit)), "the runs of letters", letterRow.run)
 }
 
 // Papers returns the supporting documents of each version of a voter's ballot, by version.

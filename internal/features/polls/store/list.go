@@ -2,7 +2,6 @@ package store
 
 import (
 	"context"
-	"fmt"
 
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/record"
@@ -20,15 +19,11 @@ func (r *Reader) PollPage(ctx context.Context, s record.Scope, f ballot.PollFilt
 	if f.State != "" {
 		q = q.Where("state = ?", string(f.State))
 	}
-	q, limit, err := newest.Page(q, f.After, f.Limit)
+	rows, next, err := db.ReadPage(newest, q, f.After, f.Limit, func(p pollRow) (int64, string) { return p.Prepared, p.Number })
 	if err != nil {
 		return page, err
 	}
-	var rows []pollRow
-	if err := q.Find(&rows).Error; err != nil {
-		return page, fmt.Errorf("read polls: %w", err)
-	}
-	rows, page.Next = db.Cut(newest, rows, limit, func(p pollRow) (int64, string) { return p.Prepared, p.Number })
+	page.Next = next
 	numbers := make([]string, len(rows))
 	for i, row := range rows {
 		numbers[i] = row.Number

@@ -2,7 +2,6 @@ package store
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"strconv"
 
@@ -73,10 +72,7 @@ func (w *Writer) AddObjection(ctx context.Context, number string, o ballot.Objec
 			return err
 		}
 		row := objectionRow{Poll: number, ID: o.ID, N: n + 1, About: o.About, Body: body}
-		if err := tx.Create(&row).Error; err != nil {
-			return fmt.Errorf("keep the objection: %w", err)
-		}
-		return nil
+		return db.ErrorOf(tx.Create(&row), "keep the objection")
 	})
 	return o, err
 }
@@ -101,13 +97,9 @@ func (w *Writer) sealObjection(tx *gorm.DB, number string, o ballot.Objection) (
 }
 
 func (w *Writer) objection(tx *gorm.DB, number, id string) (ballot.Objection, bool, error) {
-	var row objectionRow
-	err := tx.Where("poll = ? AND id = ?", number, id).Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return ballot.Objection{}, false, nil
-	}
-	if err != nil {
-		return ballot.Objection{}, false, fmt.Errorf("read the objection: %w", err)
+	row, found, err := db.Optional[objectionRow](tx.Where("poll = ? AND id = ?", number, id), "the objection")
+	if !found {
+		return ballot.Objection{}, false, err
 	}
 	people, err := w.rolls.Roll(tx, number)
 	if err != nil {
@@ -144,12 +136,9 @@ func (w *Writer) AnswerObjection(ctx context.Context, number string, o ballot.Ob
 		if err != nil {
 			return err
 		}
-		err = tx.Model(&objectionRow{}).Where("poll = ? AND id = ?", number, o.ID).
-			Updates(map[string]any{"answered": true, "body": body}).Error
-		if err != nil {
-			return fmt.Errorf("answer the objection: %w", err)
-		}
-		return nil
+		result := tx.Model(&objectionRow{}).Where("poll = ? AND id = ?", number, o.ID).
+			Updates(map[string]any{"answered": true, "body": body})
+		return db.ErrorOf(result, "answer the objection")
 	})
 }
 

@@ -6,10 +6,10 @@ import (
 	"slices"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/record"
+	"gongzhi/store/db"
 )
 
 // paperRow is an uploaded file, as far as ballots need to know it. The rest of its row is the business of cases.
@@ -34,7 +34,7 @@ func lockPapers(tx *gorm.DB, casts []ballot.Cast) (papers, error) {
 		return nil, nil // on the web
 	}
 	var rows []paperRow
-	if err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("id IN ?", ids).Order("id").Find(&rows).Error; err != nil {
+	if err := db.ForUpdate(tx).Where("id IN ?", ids).Order("id").Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the files of ballots: %w", err)
 	}
 	p := papers{}

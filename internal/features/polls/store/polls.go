@@ -2,12 +2,10 @@ package store
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"time"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/procedure"
@@ -134,15 +132,7 @@ func (w *Writer) PreparePoll(ctx context.Context, t ballot.Terms) error {
 
 // lockPoll keeps everybody else who writes of the poll waiting until this transaction ends.
 func lockPoll(tx *gorm.DB, number string) (pollRow, error) {
-	var row pollRow
-	err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("number = ?", number).Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return row, noPoll(number)
-	}
-	if err != nil {
-		return row, fmt.Errorf("lock the poll: %w", err)
-	}
-	return row, nil
+	return db.One[pollRow](db.ForUpdate(tx).Where("number = ?", number), "the poll", noPoll(number))
 }
 
 // changePoll runs f while the poll is locked, and saves what f changed of its row.
@@ -161,10 +151,7 @@ func (w *Writer) scriptPoll(ctx context.Context, number string, f func(c *db.Scr
 		if err := f(c, &p); err != nil || p == before {
 			return err
 		}
-		if err := tx.Save(&p).Error; err != nil {
-			return fmt.Errorf("save the poll: %w", err)
-		}
-		return nil
+		return db.ErrorOf(tx.Save(&p), "save the poll")
 	})
 }
 

@@ -3,11 +3,8 @@ package store
 import (
 	"context"
 	"database/sql"
-	"errors"
 	"fmt"
 	"strings"
-
-	"gorm.io/gorm"
 
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/rules"
@@ -24,46 +21,28 @@ func (r *Reader) Poll(ctx context.Context, number string) (ballot.Poll, error) {
 }
 
 func (r *Reader) poll(ctx context.Context, number string) (pollRow, error) {
-	var row pollRow
-	err := r.db.Read(ctx).Where("number = ?", number).Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return row, noPoll(number)
-	}
-	if err != nil {
-		return row, fmt.Errorf("read the poll: %w", err)
-	}
-	return row, nil
+	return db.One[pollRow](r.db.Read(ctx).Where("number = ?", number), "the poll", noPoll(number))
 }
 
 // PollsOf lists the polls that a unit organised, newest first.
 func (r *Reader) PollsOf(ctx context.Context, unit string, limit int) ([]ballot.Poll, error) {
-	var rows []pollRow
-	err := r.db.Read(ctx).Where("unit = ?", unit).Order("prepared DESC, number DESC").Limit(pageOf(limit)).Find(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("read polls: %w", err)
-	}
-	return db.Convert(rows, pollRow.poll)
+	q := r.db.Read(ctx).Where("unit = ?", unit).Order("prepared DESC, number DESC").Limit(pageOf(limit))
+	return db.List(q, "polls", pollRow.poll)
 }
 
 // OpenPolls returns the numbers of the polls that are open, or closed without a result.
 func (r *Reader) OpenPolls(ctx context.Context) ([]string, error) {
 	numbers := []string{}
-	err := r.db.Read(ctx).Model(&pollRow{}).Where("state IN ?", []string{string(ballot.Open), string(ballot.Closed)}).
-		Order("number").Pluck("number", &numbers).Error
-	if err != nil {
-		return nil, fmt.Errorf("read open polls: %w", err)
-	}
-	return numbers, nil
+	result := r.db.Read(ctx).Model(&pollRow{}).Where("state IN ?", []string{string(ballot.Open), string(ballot.Closed)}).
+		Order("number").Pluck("number", &numbers)
+	return numbers, db.ErrorOf(result, "read open polls")
 }
 
 // AnnouncedPolls returns the numbers of the polls whose notice names their days, and which have not opened.
 func (r *Reader) AnnouncedPolls(ctx context.Context) (numbers []string, err error) {
-	err = r.db.Read(ctx).Model(&pollRow{}).Where("state = ? AND opens <> ?", string(ballot.Preparing), db.Never).
-		Order("number").Pluck("number", &numbers).Error
-	if err != nil {
-		return nil, fmt.Errorf("read announced polls: %w", err)
-	}
-	return numbers, nil
+	result := r.db.Read(ctx).Model(&pollRow{}).Where("state = ? AND opens <> ?", string(ballot.Preparing), db.Never).
+		Order("number").Pluck("number", &numbers)
+	return numbers, db.ErrorOf(result, "read announced polls")
 }
 
 // CountBallots computes the totals from the ballots, not from the running sums.
@@ -119,23 +98,15 @@ func (r *Reader) Overruled(ctx context.Context, number string) (bool, error) {
 
 // LeafByTracker finds a ledger entry by the tracker on its receipt.
 func (r *Reader) LeafByTracker(ctx context.Context, number, tracker string) (ballot.LeafRow, error) {
-	var row leafRow
-	err := r.db.Read(ctx).Where("poll = ? AND tracker = ?", number, strings.ToUpper(tracker)).Order("idx").Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return ballot.LeafRow{}, db.NotFound(ballot.CodeReceipt, "没有编号为 %.40q 的回执", tracker)
-	}
+	row, err := db.One[leafRow](r.db.Read(ctx).Where("poll = ? AND tracker = ?", number, strings.ToUpper(tracker)).Order("idx"), "the ledger", db.NotFound(ballot.CodeReceipt, "没有编号为 %.40q 的回执", tracker))
 	if err != nil {
-		return ballot.LeafRow{}, fmt.Errorf("read the ledger: %w", err)
+		return ballot.LeafRow{}, err
 	}
 	return row.leaf()
 }
 
 // Ballots returns all versions of a voter's ballot, oldest first.
 func (r *Reader) Ballots(ctx context.Context, number, voter string) ([]ballot.Receipt, error) {
-	var rows []leafRow
-	err := r.db.Read(ctx).Where("poll = ? AND voter = ? AND kind = ?", number, voter, leafBallot).Order("n").Find(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("read the ballots of a voter: %w", err)
-	}
-	return db.Convert(rows, leafRow.receipt)
+	q := r.db.Read(ctx).Where("poll = ? AND voter = ? AND kind = ?", number, voter, leafBallot).Order("n")
+	return db.List(q, "the ballots of a voter", leafRow.receipt)
 }

@@ -122,10 +122,8 @@ func rollVersion(tx *gorm.DB, number string, version int) (pollRollRow, error) {
 	if version == 0 {
 		return row, nil
 	}
-	if err := tx.Where("poll = ? AND version = ?", number, version).Take(&row).Error; err != nil {
-		return row, fmt.Errorf("read the roll: %w", err)
-	}
-	return row, nil
+	result := tx.Where("poll = ? AND version = ?", number, version).Take(&row)
+	return row, db.ErrorOf(result, "read the roll")
 }
 
 // FreezeRoll stores the voters of a version, which must be the newest. Freezing a frozen roll changes nothing.

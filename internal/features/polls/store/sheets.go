@@ -248,10 +248,7 @@ func saveSheet(tx *gorm.DB, people rolls.Roll, number string, doc sheetDoc) (err
 	if row.Body, err = people.Seal(row.whose(), doc); err != nil {
 		return err
 	}
-	if err := db.Replace(tx, "poll", "voter").Create(&row).Error; err != nil {
-		return fmt.Errorf("keep the sheet: %w", err)
-	}
-	return nil
+	return db.ErrorOf(db.Replace(tx, "poll", "voter").Create(&row), "keep the sheet")
 }
 
 // countedSheet is the receipt of the ballot that a sheet became.

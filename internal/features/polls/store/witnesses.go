@@ -36,21 +36,14 @@ func (r witnessRow) sent() (ballot.Sent, error) {
 // WitnessedPolls returns the numbers of the polls that have opened and are not final.
 func (r *Reader) WitnessedPolls(ctx context.Context) ([]string, error) {
 	numbers := []string{}
-	err := r.db.Read(ctx).Model(&pollRow{}).Where("state IN ? AND leaves > 0", []string{string(ballot.Open), string(ballot.Closed), string(ballot.Counted)}).
-		Order("number").Pluck("number", &numbers).Error
-	if err != nil {
-		return nil, fmt.Errorf("read witnessed polls: %w", err)
-	}
-	return numbers, nil
+	result := r.db.Read(ctx).Model(&pollRow{}).Where("state IN ? AND leaves > 0", []string{string(ballot.Open), string(ballot.Closed), string(ballot.Counted)}).
+		Order("number").Pluck("number", &numbers)
+	return numbers, db.ErrorOf(result, "read witnessed polls")
 }
 
 // Sendings returns the delivery state of a poll's checkpoints for each witness.
 func (r *Reader) Sendings(ctx context.Context, number string) ([]ballot.Sent, error) {
-	var rows []witnessRow
-	if err := r.db.Read(ctx).Where("poll = ?", number).Order("witness").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read what witnesses have: %w", err)
-	}
-	return db.Convert(rows, witnessRow.sent)
+	return db.List(r.db.Read(ctx).Where("poll = ?", number).Order("witness"), "what witnesses have", witnessRow.sent)
 }
 
 // FailedSendings returns the failing deliveries to witnesses, with their reasons, by poll.
@@ -95,9 +88,6 @@ func (w *Writer) SaveSending(ctx context.Context, number string, s ballot.Sent) 
 		row.Sent = db.Micros(*s.At)
 	}
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
-		if err := tx.Save(&row).Error; err != nil {
-			return fmt.Errorf("keep what a witness has: %w", err)
-		}
-		return nil
+		return db.ErrorOf(tx.Save(&row), "keep what a witness has")
 	})
 }

@@ -2,12 +2,10 @@ package store
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"time"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/store/db"
@@ -75,10 +73,7 @@ func (w *Writer) sealFormer(tx *gorm.DB, roll string) error {
 			return err
 		}
 	}
-	if err := db.Replace(tx, "id").CreateInBatches(&rows, 500).Error; err != nil {
-		return fmt.Errorf("seal the suppliers: %w", err)
-	}
-	return nil
+	return db.ErrorOf(db.Replace(tx, "id").CreateInBatches(&rows, 500), "seal the suppliers")
 }
 
 // roundRow is the lock of a round.
@@ -104,13 +99,9 @@ func (r offerRow) sealed() (bidding.Sealed, error) {
 }
 
 func (r *Reader) supplier(ctx context.Context, where, value string) (who bidding.Supplier, password string, err error) {
-	var row supplierRow
-	err = r.db.Read(ctx).Where(where, value).Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return who, "", db.NotFound(bidding.CodeSupplier, "没有这家供应商。")
-	}
+	row, err := db.One[supplierRow](r.db.Read(ctx).Where(where, value), "a supplier", db.NotFound(bidding.CodeSupplier, "没有这家供应商。"))
 	if err != nil {
-		return who, "", fmt.Errorf("read a supplier: %w", err)
+		return who, "", err
 	}
 	who, err = row.supplier(r.safe)
 	return who, row.Password, err
@@ -149,13 +140,7 @@ func (w *Writer) AddSupplier(ctx context.Context, s bidding.Supplier, passwordHa
 		return err
 	}
 	added := db.Once(w.db.Write(ctx), "code").Create(&row)
-	if added.Error != nil {
-		return fmt.Errorf("register a supplier: %w", added.Error)
-	}
-	if added.RowsAffected == 0 {
-		return db.Conflict(bidding.CodeRegistered, "这个统一社会信用代码已经注册过。请直接登录；不是您单位注册的，请联系采购单位。")
-	}
-	return nil
+	return db.RequireChange(added, "register a supplier", db.Conflict(bidding.CodeRegistered, "这个统一社会信用代码已经注册过。请直接登录；不是您单位注册的，请联系采购单位。"))
 }
 
 // locked runs f while nobody else can write into a round. The clock is read once the lock is held: who has waited until the end is late.
@@ -165,7 +150,7 @@ func (w *Writer) locked(ctx context.Context, round string, clock func(time.Time)
 		if err := db.Once(tx, "name").Create(&row).Error; err != nil {
 			return fmt.Errorf("begin a round of offers: %w", err)
 		}
-		if err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("name = ?", round).Take(&row).Error; err != nil {
+		if err := db.ForUpdate(tx).Where("name = ?", round).Take(&row).Error; err != nil {
 			return fmt.Errorf("lock a round of offers: %w", err)
 		}
 		now, err := w.db.Clock(tx, clock)

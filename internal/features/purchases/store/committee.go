@@ -7,7 +7,6 @@ import (
 	"fmt"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/features/purchases/committee"
 	"gongzhi/internal/identity"
@@ -50,11 +49,8 @@ func openMember(tx *gorm.DB, safe *rolls.Safe, row memberRow) (m committee.Membe
 
 // Members implements committee.Store.
 func (r *Reader) Members(ctx context.Context, of committee.Meeting) ([]committee.Member, error) {
-	var rows []memberRow
-	if err := r.db.Read(ctx).Where("case_number = ? AND round = ?", of.Case, of.Round).Order("place, id").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read a committee: %w", err)
-	}
-	return db.Convert(rows, func(row memberRow) (committee.Member, error) { return openMember(r.db.Read(ctx), r.safe, row) })
+	q := r.db.Read(ctx).Where("case_number = ? AND round = ?", of.Case, of.Round).Order("place, id")
+	return db.List(q, "a committee", func(row memberRow) (committee.Member, error) { return openMember(r.db.Read(ctx), r.safe, row) })
 }
 
 // Member implements committee.Store.
@@ -123,7 +119,7 @@ func lockMember(tx *gorm.DB, of committee.Meeting, id string) (row memberRow, er
 	if err := db.Once(tx, "id").Create(&row).Error; err != nil {
 		return row, fmt.Errorf("add a member of a committee: %w", err)
 	}
-	if err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("id = ?", id).Take(&row).Error; err != nil {
+	if err := db.ForUpdate(tx).Where("id = ?", id).Take(&row).Error; err != nil {
 		return row, fmt.Errorf("lock a member of a committee: %w", err)
 	}
 	var pending int64

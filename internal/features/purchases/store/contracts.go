@@ -41,22 +41,15 @@ func (entryRow) TableName() string { return "contract_entries" }
 
 // Contracts implements contracts.Reader.
 func (r *Reader) Contracts(ctx context.Context) ([]contracts.Summary, error) {
-	var rows []contractRow
-	if err := r.db.Read(ctx).Order("signed DESC, id").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the contracts: %w", err)
-	}
-	return db.Convert(rows, func(r contractRow) (contracts.Summary, error) { return db.Decode[contracts.Summary](r.Summary) })
+	q := r.db.Read(ctx).Order("signed DESC, id")
+	return db.List(q, "the contracts", func(r contractRow) (contracts.Summary, error) { return db.Decode[contracts.Summary](r.Summary) })
 }
 
 // Contract implements contracts.Reader.
 func (r *Reader) Contract(ctx context.Context, id string) (*contracts.Book, error) {
-	var row contractRow
-	err := r.db.Read(ctx).Where("id = ?", id).Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return nil, none()
-	}
+	row, err := db.One[contractRow](r.db.Read(ctx).Where("id = ?", id), "a contract", none())
 	if err != nil {
-		return nil, fmt.Errorf("read a contract: %w", err)
+		return nil, err
 	}
 	b, err := book(r.db.Read(ctx), row)
 	if err == nil && len(b.Entries) == 0 {
@@ -120,7 +113,7 @@ func (w *Writer) WriteContract(ctx context.Context, id string, e contracts.Entry
 			return err
 		}
 		var row contractRow
-		err = tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("id = ?", id).Take(&row).Error
+		err = db.ForUpdate(tx).Where("id = ?", id).Take(&row).Error
 		switch {
 		case errors.Is(err, gorm.ErrRecordNotFound) && e.Agreed != nil:
 			return db.Conflict(contracts.CodeNumber, "编号为 %.60s 的合同已经登记。", e.Agreed.Number)
@@ -171,7 +164,7 @@ func lockOthers(tx *gorm.DB, id string, e contracts.Entry) ([]contractRow, error
 		return nil, nil
 	}
 	var rows []contractRow
-	err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("unit IN (SELECT unit FROM contracts WHERE id = ?)", id).Order("id").Find(&rows).Error
+	err := db.ForUpdate(tx).Where("unit IN (SELECT unit FROM contracts WHERE id = ?)", id).Order("id").Find(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("lock the contracts of a buyer: %w", err)
 	}
@@ -196,8 +189,5 @@ func keep(tx *gorm.DB, row contractRow, b *contracts.Book, head string) error {
 	if err := tx.Create(&entryRow{Contract: row.ID, Seq: last.Seq, Body: body, Chain: row.Head}).Error; err != nil {
 		return fmt.Errorf("write into a contract: %w", err)
 	}
-	if err := tx.Save(&row).Error; err != nil {
-		return fmt.Errorf("sum a contract up: %w", err)
-	}
-	return nil
+	return db.ErrorOf(tx.Save(&row), "sum a contract up")
 }

@@ -73,11 +73,7 @@ func (r *Reader) FormerOffers(ctx context.Context, bidders []string) ([]bidding.
 
 // FormerOffersOf implements bidding.Reader.
 func (r *Reader) FormerOffersOf(ctx context.Context, round string) ([]bidding.Former, error) {
-	var rows []formerRow
-	if err := r.db.Read(ctx).Where("round = ?", round).Order("ended, at").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the former offers of a round: %w", err)
-	}
-	return db.Convert(rows, formerRow.former)
+	return db.List(r.db.Read(ctx).Where("round = ?", round).Order("ended, at"), "the former offers of a round", formerRow.former)
 }
 
 // maxCleared is how many offers are cleared at a time.
@@ -104,8 +100,6 @@ func (w *Writer) UnclearedOffers(ctx context.Context, clock func(time.Time) time
 
 // ClearOffer implements bidding.Store.
 func (w *Writer) ClearOffer(ctx context.Context, f bidding.Former) error {
-	if err := w.db.Write(ctx).Model(&formerRow{}).Where("print = ?", f.Fingerprint).Update("files", nil).Error; err != nil {
-		return fmt.Errorf("note that files are deleted: %w", err)
-	}
-	return nil
+	result := w.db.Write(ctx).Model(&formerRow{}).Where("print = ?", f.Fingerprint).Update("files", nil)
+	return db.ErrorOf(result, "note that files are deleted")
 }

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/procedure/purchase/purchasing"
@@ -44,7 +43,7 @@ func (w *Writer) AddLetter(ctx context.Context, l bidding.Letter, clock func(tim
 	}
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var who supplierRow
-		if err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("id = ?", l.Supplier.ID).Take(&who).Error; err != nil {
+		if err := db.ForUpdate(tx).Where("id = ?", l.Supplier.ID).Take(&who).Error; err != nil {
 			return fmt.Errorf("lock a supplier: %w", err)
 		}
 		var before []letterRow
@@ -69,9 +68,6 @@ func (w *Writer) AddLetter(ctx context.Context, l bidding.Letter, clock func(tim
 			return err
 		}
 		row := letterRow{ID: l.ID, CaseNumber: l.Case, Supplier: who.ID, About: string(l.About), Points: l.Points, At: db.Micros(now)}
-		if err := db.Once(tx, "id").Create(&row).Error; err != nil {
-			return fmt.Errorf("keep a letter: %w", err)
-		}
-		return nil
+		return db.ErrorOf(db.Once(tx, "id").Create(&row), "keep a letter")
 	})
 }

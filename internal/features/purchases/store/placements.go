@@ -23,11 +23,8 @@ func (placementRow) TableName() string { return "notice_placements" }
 
 // Placements implements placement.Store.
 func (r *Reader) Placements(ctx context.Context, number string) ([]placement.Placement, error) {
-	var rows []placementRow
-	if err := r.db.Read(ctx).Where("case_number = ?", number).Order("seq, id").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the placements: %w", err)
-	}
-	return db.Convert(rows, func(row placementRow) (placement.Placement, error) { return db.Decode[placement.Placement](row.Body) })
+	q := r.db.Read(ctx).Where("case_number = ?", number).Order("seq, id")
+	return db.List(q, "the placements", func(row placementRow) (placement.Placement, error) { return db.Decode[placement.Placement](row.Body) })
 }
 
 // AddPlacement implements placement.Store.

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/record"
@@ -45,18 +44,12 @@ func saveRecovery(tx *gorm.DB, r bidding.Recovery) error {
 	if err != nil {
 		return err
 	}
-	if err := db.Replace(tx, "id").Create(&recoveryRow{ID: r.ID, Code: r.Code, At: db.Micros(r.At), Secret: r.Secret, Body: body}).Error; err != nil {
-		return fmt.Errorf("save a password reset: %w", err)
-	}
-	return nil
+	result := db.Replace(tx, "id").Create(&recoveryRow{ID: r.ID, Code: r.Code, At: db.Micros(r.At), Secret: r.Secret, Body: body})
+	return db.ErrorOf(result, "save a password reset")
 }
 
 func recoveries(query *gorm.DB) ([]bidding.Recovery, error) {
-	var rows []recoveryRow
-	if err := query.Order("at, id").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read password resets: %w", err)
-	}
-	return db.Convert(rows, recoveryRow.recovery)
+	return db.List(query.Order("at, id"), "password resets", recoveryRow.recovery)
 }
 
 // voidCodes voids a supplier's sent code and the codes of all its resets.
@@ -64,10 +57,7 @@ func voidCodes(tx *gorm.DB, who supplierRow) error {
 	if err := tx.Where("supplier = ?", who.ID).Delete(&resetRow{}).Error; err != nil {
 		return fmt.Errorf("void a sent reset code: %w", err)
 	}
-	if err := tx.Model(&recoveryRow{}).Where("code = ?", who.Code).Update("secret", "").Error; err != nil {
-		return fmt.Errorf("void reset codes: %w", err)
-	}
-	return nil
+	return db.ErrorOf(tx.Model(&recoveryRow{}).Where("code = ?", who.Code).Update("secret", ""), "void reset codes")
 }
 
 // setPassword replaces the password of a locked supplier, voids its other codes and saves the reset.
@@ -82,10 +72,8 @@ func setPassword(tx *gorm.DB, who supplierRow, hash string, r bidding.Recovery) 
 }
 
 func lockSupplier(tx *gorm.DB, where, value string) (row supplierRow, err error) {
-	if err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where(where, value).Limit(1).Find(&row).Error; err != nil {
-		return row, fmt.Errorf("lock a supplier: %w", err)
-	}
-	return row, nil
+	result := db.ForUpdate(tx).Where(where, value).Limit(1).Find(&row)
+	return row, db.ErrorOf(result, "lock a supplier")
 }
 
 // Recoveries implements bidding.Reader.
@@ -132,7 +120,7 @@ func (w *Writer) DecideRecovery(ctx context.Context, r bidding.Recovery, d biddi
 			return err
 		}
 		var row recoveryRow
-		if err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("id = ?", r.ID).Take(&row).Error; err != nil {
+		if err := db.ForUpdate(tx).Where("id = ?", r.ID).Take(&row).Error; err != nil {
 			return fmt.Errorf("lock a password reset: %w", err)
 		}
 		if r, err = row.recovery(); err != nil {
@@ -167,10 +155,8 @@ func (r *Reader) Reset(ctx context.Context, supplier string) (bidding.Reset, err
 
 // SaveReset implements bidding.Store.
 func (w *Writer) SaveReset(ctx context.Context, supplier string, r bidding.Reset) error {
-	if err := db.Replace(w.db.Write(ctx), "supplier").Create(&resetRow{Supplier: supplier, Code: r.Code, Until: db.Micros(r.Until)}).Error; err != nil {
-		return fmt.Errorf("keep a code for a new password: %w", err)
-	}
-	return nil
+	result := db.Replace(w.db.Write(ctx), "supplier").Create(&resetRow{Supplier: supplier, Code: r.Code, Until: db.Micros(r.Until)})
+	return db.ErrorOf(result, "keep a code for a new password")
 }
 
 // ResetPassword implements bidding.Store.

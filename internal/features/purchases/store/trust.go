@@ -4,14 +4,13 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	core "gongzhi/store"
 	"slices"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/record"
+	core "gongzhi/store"
 	"gongzhi/store/db"
 )
 
@@ -32,10 +31,8 @@ func (r mandateRow) mandate() (bidding.Mandate, error) {
 }
 
 func mandateRows(tx *gorm.DB, supplier string) (rows []mandateRow, err error) {
-	if err := tx.Where("supplier = ?", supplier).Order("at, id").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the mandates: %w", err)
-	}
-	return rows, nil
+	result := tx.Where("supplier = ?", supplier).Order("at, id").Find(&rows)
+	return rows, db.ErrorOf(result, "read the mandates")
 }
 
 // Mandates implements bidding.Reader.
@@ -101,10 +98,7 @@ func (w *Writer) AddMandate(ctx context.Context, m bidding.Mandate) error {
 		if len(rows) > 0 {
 			row.At = max(row.At, rows[len(rows)-1].At+1) // the clock of cases may stand
 		}
-		if err := tx.Create(&row).Error; err != nil {
-			return fmt.Errorf("keep a mandate: %w", err)
-		}
-		return nil
+		return db.ErrorOf(tx.Create(&row), "keep a mandate")
 	})
 }
 
@@ -115,7 +109,7 @@ func (w *Writer) JudgeMandate(ctx context.Context, supplier, id string, v biddin
 	}
 	err = w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var row mandateRow
-		if err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("supplier = ? AND id = ?", supplier, id).Limit(1).Find(&row).Error; err != nil {
+		if err := db.ForUpdate(tx).Where("supplier = ? AND id = ?", supplier, id).Limit(1).Find(&row).Error; err != nil {
 			return fmt.Errorf("lock a mandate: %w", err)
 		}
 		if row.ID == "" {

@@ -15,11 +15,11 @@ import (
 	"time"
 
 	"go.temporal.io/sdk/workflow"
-	"gongzhi/internal/installation/config"
 
 	"gongzhi/app"
 	"gongzhi/internal/demo"
 	"gongzhi/internal/embedded"
+	"gongzhi/internal/installation/config"
 	"gongzhi/procedure"
 	"gongzhi/procedure/refusal"
 	"gongzhi/server/auth"

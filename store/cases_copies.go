@@ -114,7 +114,7 @@ func (r *Reader) readLater(ctx context.Context, copies []record.Copy) error {
 	for _, row := range rows {
 		for i := range copies {
 			if c := &copies[i]; c.Case == row.CaseNumber && c.ID == row.Copy {
-				c.ReadAt, c.ReadBy = ptr(db.Moment(row.At)), row.Reader
+				c.ReadAt, c.ReadBy = new(db.Moment(row.At)), row.Reader
 			}
 		}
 	}

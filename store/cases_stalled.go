@@ -51,11 +51,7 @@ func (r *Reader) Circles(ctx context.Context, least int) ([]ops.Circle, error) {
 	lists, err := db.Gather(r.db.Read(ctx), "cases that go in circles", scan, `SELECT cases.body, cases.unit, coalesce(units.name, cases.unit)
 		FROM cases LEFT JOIN units ON units.code = cases.unit WHERE cases.open AND cases.returned >= 3 AND cases.returned >= ?
 		ORDER BY cases.number`, least)
-	var all []ops.Circle
-	for _, list := range lists {
-		all = append(all, list...)
-	}
-	return all, err
+	return slices.Concat(lists...), err
 }
 
 // returnsIndexed is from how many returns on the index of cases that go in circles holds a case.

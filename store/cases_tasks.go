@@ -125,7 +125,7 @@ func (r *Reader) nameApplicants(ctx context.Context, tasks []record.Task) error 
 	for _, row := range rows {
 		var closed *time.Time
 		if !row.Open {
-			closed = ptr(db.Moment(row.ChangedAt))
+			closed = new(db.Moment(row.ChangedAt))
 		}
 		if units[row.Number], err = (UnitRow{Name: row.Name, Former: row.Former}).nameIn(closed); err != nil {
 			return err

@@ -44,7 +44,7 @@ func (r *Reader) feedbackOf(row feedbackRow) (record.Feedback, error) {
 	f := record.Feedback{ID: row.ID, Kind: row.Kind, Desk: row.Desk, State: row.State, Unit: row.Unit, User: row.UserID, UserName: row.UserName,
 		About: row.About, AboutName: row.AboutName, AnsweredBy: row.AnsweredBy, At: time.UnixMicro(row.At).UTC()}
 	if row.State != record.FeedbackWaiting {
-		f.ClosedAt = ptr(time.UnixMicro(row.ClosedAt).UTC())
+		f.ClosedAt = new(time.UnixMicro(row.ClosedAt).UTC())
 	}
 	opened := true
 	if row.Body != "" {

@@ -77,7 +77,7 @@ func importList(tx *gorm.DB, v record.ListVersion) error {
 	if err := tx.CreateInBatches(items, 100).Error; err != nil {
 		return fmt.Errorf("import the items: %w", err)
 	}
-	result := tx.Exec(`INSERT INTO counters (district, prefix, year, n) VALUES (?, ?, ?, ?)
+	result = tx.Exec(`INSERT INTO counters (district, prefix, year, n) VALUES (?, ?, ?, ?)
 		ON CONFLICT (district, prefix, year) DO UPDATE SET n = excluded.n WHERE counters.n < excluded.n`,
 		row.District, listCounter, row.Year, row.N)
 	return db.ErrorOf(result, "count the list")

@@ -198,7 +198,7 @@ func summarizeTasks(c *record.Case, open []record.Task) {
 	c.NextTitle = next.Title
 	c.NextWho = next.Holder.Title()
 	if o := next.Overdue; o != nil { // the case is late, whoever has it now
-		c.NextDue = ptr(db.Clean(o.Due))
+		c.NextDue = new(db.Clean(o.Due))
 		c.NextDay = o.Day
 		if next.Card != red || o.By == nil || *o.By != next.Holder {
 			c.NextWho += lateOnArrival

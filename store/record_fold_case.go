@@ -243,5 +243,3 @@ func ballotCounted(*fold, procedure.Event, procedure.Counted) error { return nil
 func unknown(e procedure.Event, what, name string) error {
 	return db.Invalid(CodeReference, "记录第 %d 项（%s）所指的%s %.80q 不存在", e.Seq, e.Type, what, name)
 }
-
-func ptr(t time.Time) *time.Time { return &t }

@@ -21,7 +21,7 @@ func caseJoined(f *fold, e procedure.Event, p procedure.Joined) error {
 	case p.Undone:
 		f.c.JoinedTo, f.c.JoinedAt = "", nil
 	default:
-		f.c.JoinedTo, f.c.JoinedAt = p.Into, ptr(db.Clean(e.At))
+		f.c.JoinedTo, f.c.JoinedAt = p.Into, new(db.Clean(e.At))
 	}
 	return nil
 }

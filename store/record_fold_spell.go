@@ -111,7 +111,7 @@ func (f *fold) spellOf(t *taskDoc) {
 // spellLeft folds the time of a holder who was late when a task left him: the delay stays with his unit.
 func (f *fold) spellLeft(t *taskDoc, e procedure.Event) {
 	left := *t
-	left.ID, left.State, left.ClosedAt, left.Late = t.ID+"/"+t.Holder.Unit, record.TaskDone, ptr(db.Clean(e.At)), true
+	left.ID, left.State, left.ClosedAt, left.Late = t.ID+"/"+t.Holder.Unit, record.TaskDone, new(db.Clean(e.At)), true
 	f.spellOf(&left)
 }
 

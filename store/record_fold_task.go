@@ -74,7 +74,7 @@ func taskUnmanned(f *fold, e procedure.Event, p procedure.Tasked) error {
 	if err == nil {
 		t.Unmanned, t.AllRecused = true, p.Recused
 		if e.Command != "" {
-			t.VacatedAt = ptr(db.Clean(e.At))
+			t.VacatedAt = new(db.Clean(e.At))
 		}
 	}
 	return err
@@ -89,7 +89,7 @@ func taskRead(f *fold, e procedure.Event, p procedure.Tasked) error {
 	}
 	if c != nil {
 		if c.ReadAt == nil {
-			c.ReadAt, c.ReadBy = ptr(db.Clean(e.At)), e.Actor.Title()
+			c.ReadAt, c.ReadBy = new(db.Clean(e.At)), e.Actor.Title()
 		}
 		return nil
 	}
@@ -99,7 +99,7 @@ func taskRead(f *fold, e procedure.Event, p procedure.Tasked) error {
 	}
 	t.Unmanned = t.AllRecused
 	if t.ReadAt == nil {
-		t.ReadAt, t.ReadBy = ptr(db.Clean(e.At)), e.Actor.Title()
+		t.ReadAt, t.ReadBy = new(db.Clean(e.At)), e.Actor.Title()
 	}
 	return nil
 }
@@ -122,7 +122,7 @@ func taskReminded(f *fold, e procedure.Event, p procedure.Reminded) error {
 	if p.To != nil { // the superior must be able to see what was reported
 		t.Escalated = p.To.Renamed(e).Told()
 		if !e.Actor.System() {
-			t.ToldAt = ptr(db.Clean(e.At))
+			t.ToldAt = new(db.Clean(e.At))
 		}
 		f.hold(*p.To)
 	}
@@ -133,7 +133,7 @@ func taskUrged(f *fold, e procedure.Event, p procedure.Urged) error {
 	t, err := f.task(e, p.Task)
 	if err == nil {
 		t.Urged++
-		t.UrgedAt, t.UrgedToday = ptr(db.Clean(e.At)), p.Nth
+		t.UrgedAt, t.UrgedToday = new(db.Clean(e.At)), p.Nth
 	}
 	return err
 }
@@ -213,7 +213,7 @@ func (t *taskDoc) redate(e procedure.Event, p procedure.Redated) {
 	switch {
 	case p.Overdue == nil:
 	case ahead: // its holder begins afresh
-		t.Worst, t.Since, t.Stood = "", ptr(db.Clean(e.At)), nil
+		t.Worst, t.Since, t.Stood = "", new(db.Clean(e.At)), nil
 	default: // it is back with one who was late
 		t.Card, t.Worst, t.Since = red, red, nil
 	}
@@ -228,7 +228,7 @@ func taskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
 		t.Holder = p.Holder
 	}
 	t.State = record.TaskDone
-	t.ClosedAt = ptr(db.Clean(e.At))
+	t.ClosedAt = new(db.Clean(e.At))
 	t.Card = ""
 	t.Paused = false
 	t.Unmanned, t.AllRecused = false, false
@@ -345,7 +345,7 @@ func taskClosed(f *fold, e procedure.Event, p procedure.Dropped) error {
 		return err
 	}
 	t.State = record.TaskClosed
-	t.ClosedAt = ptr(db.Clean(e.At))
+	t.ClosedAt = new(db.Clean(e.At))
 	t.WhyClosed = p.Why
 	t.Card = ""
 	t.Paused, t.Unmanned, t.AllRecused, t.Suspended = false, false, false, nil

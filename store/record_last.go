@@ -7,18 +7,16 @@ import (
 	"fmt"
 
 	"gongzhi/procedure"
+	"gongzhi/store/db"
 )
 
 // LastEvent returns the last event of a case, or the zero event if it has none. Its private fields stay encrypted.
 func (r *Reader) LastEvent(ctx context.Context, number string) (procedure.Event, error) {
-	var rows []eventRow
-	if err := r.db.Read(ctx).Where("case_number = ?", number).Order("seq DESC").Limit(1).Find(&rows).Error; err != nil {
-		return procedure.Event{}, fmt.Errorf("read the last event of %s: %w", number, err)
+	row, found, err := db.Optional[eventRow](r.db.Read(ctx).Where("case_number = ?", number).Order("seq DESC"), "the last event of "+number)
+	if !found {
+		return procedure.Event{}, err
 	}
-	if len(rows) == 0 {
-		return procedure.Event{}, nil
-	}
-	return rows[0].event()
+	return row.event()
 }
 
 // CaseOfCommand returns the number of a command's case, or "" if there is no such command. It needs no key.

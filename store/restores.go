@@ -105,12 +105,9 @@ func countSkippedNumbers(backedUp, now time.Time) int64 {
 
 // NextRestore returns the first restore after a position of the feed, or nil.
 func (r *Reader) NextRestore(ctx context.Context, after int64) (*record.Restore, error) {
-	var rows []restoreRow
-	if err := r.db.Read(ctx).Where("place > ?", after).Order("place").Limit(1).Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the restores: %w", err)
+	row, found, err := db.Optional[restoreRow](r.db.Read(ctx).Where("place > ?", after).Order("place"), "the next restore")
+	if !found {
+		return nil, err
 	}
-	if len(rows) == 0 {
-		return nil, nil
-	}
-	return rows[0].restore(), nil
+	return row.restore(), nil
 }

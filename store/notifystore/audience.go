@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"database/sql"
 	"fmt"
+	"maps"
 	"slices"
 
 	"gorm.io/gorm"
@@ -141,10 +142,7 @@ func (a *audience) readDeputies(tx *gorm.DB) error {
 	if len(names) == 0 {
 		return nil
 	}
-	from := make([]string, 0, len(names))
-	for user := range names {
-		from = append(from, user)
-	}
+	from := slices.Collect(maps.Keys(names))
 	return db.Each(tx, func(rows *sql.Rows) error {
 		var giver, kinds string
 		var d deputy

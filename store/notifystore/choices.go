@@ -5,6 +5,8 @@ import (
 	"context"
 	"database/sql"
 	"fmt"
+	"maps"
+	"slices"
 	"time"
 
 	"gorm.io/gorm"
@@ -41,10 +43,7 @@ func choicesOf(tx *gorm.DB, users []string) (map[string]choiceDoc, error) {
 	if len(users) == 0 {
 		return choices, nil
 	}
-	asked := make([]string, 0, len(choices))
-	for user := range choices {
-		asked = append(asked, user)
-	}
+	asked := slices.Collect(maps.Keys(choices))
 	err := db.Each(tx, func(rows *sql.Rows) error {
 		var user, body string
 		if err := rows.Scan(&user, &body); err != nil {

@@ -2,7 +2,6 @@ package notifystore
 
 import (
 	"context"
-	"database/sql"
 	"fmt"
 	"slices"
 	"strconv"
@@ -98,20 +97,8 @@ func (s *Store) lockOutbox(tx *gorm.DB) (int64, error) {
 }
 
 func pendingMessages(tx *gorm.DB) ([]notify.Message, error) {
-	var list []notify.Message
-	err := db.Each(tx, func(rows *sql.Rows) error {
-		var body string
-		if err := rows.Scan(&body); err != nil {
-			return err
-		}
-		m, err := db.Decode[notify.Message](body)
-		list = append(list, m)
-		return err
-	}, "SELECT body FROM outbox WHERE fanned = 9223372036854775807 ORDER BY at, source LIMIT ?", []any{fanBatch})
-	if err != nil {
-		return nil, fmt.Errorf("read the outbox: %w", err)
-	}
-	return list, nil
+	return db.Gather(tx, "the outbox", db.ScanBody[notify.Message],
+		"SELECT body FROM outbox WHERE fanned = 9223372036854775807 ORDER BY at, source LIMIT ?", fanBatch)
 }
 
 // fanOut is one transaction's work.

@@ -2,8 +2,6 @@ package opsstore
 
 import (
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"fmt"
 	"slices"
 	"strconv"
@@ -156,13 +154,7 @@ func (s *Store) lockKind(tx *gorm.DB, kind ops.Kind) (runRow, error) {
 	if err := db.Once(tx, "kind").Create(&first).Error; err != nil {
 		return first, fmt.Errorf("note the detector: %w", err)
 	}
-	text := "SELECT kind, at, took, found, error, last_ok FROM detector_runs WHERE kind = ?"
-	if s.db.Postgres() {
-		text += " FOR UPDATE" // the only writer of SQLite holds the whole file
-	}
-	var row runRow
-	result := tx.Raw(text, string(kind)).Scan(&row)
-	return row, db.ErrorOf(result, "lock the detector")
+	return db.One[runRow](db.ForUpdate(tx).Where("kind = ?", string(kind)), "the detector's run", gorm.ErrRecordNotFound)
 }
 
 // Fold implements ops.IncidentStore. A run that began before the last stored one is stale, and dropped.
@@ -275,8 +267,7 @@ func digestOf(cases []ops.Affected) string {
 		lines[i] = a.Number + "\n" + a.Task
 	}
 	slices.Sort(lines)
-	sum := sha256.Sum256([]byte(strings.Join(lines, "\n") + strconv.Itoa(len(lines))))
-	return hex.EncodeToString(sum[:])
+	return db.Hash([]byte(strings.Join(lines, "\n") + strconv.Itoa(len(lines))))
 }
 
 // ActOnIncident applies a user's action to an incident that an area sees; CodeIncident if it is unknown or not visible.

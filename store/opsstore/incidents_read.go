@@ -4,6 +4,7 @@ import (
 	"context"
 	"database/sql"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -239,11 +240,7 @@ func (r *Reader) IncidentCounts(ctx context.Context, area string, today calendar
 }
 
 func (r *Reader) unitCounts(ctx context.Context, counts map[string]int) ([]ops.UnitCount, error) {
-	codes := make([]string, 0, len(counts))
-	for code := range counts {
-		codes = append(codes, code)
-	}
-	units, err := store.UnitsByCode(r.db.Read(ctx), codes)
+	units, err := store.UnitsByCode(r.db.Read(ctx), slices.Collect(maps.Keys(counts)))
 	if err != nil {
 		return nil, err
 	}

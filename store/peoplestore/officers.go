@@ -89,15 +89,12 @@ func apart(tx *gorm.DB, p postRow) error {
 	if p.ToDay != "" {
 		q = q.Where("from_day <= ?", p.ToDay)
 	}
-	var others []postRow
-	if err := q.Select(postColumns).Limit(1).Find(&others).Error; err != nil {
-		return fmt.Errorf("read the other posts: %w", err)
-	}
-	if len(others) == 0 {
-		return nil
+	other, found, err := db.Optional[postRow](q.Select(postColumns), "the other posts")
+	if !found {
+		return err
 	}
 	return db.Conflict(store.CodeApart, "一个人不能同时担任%s和%s：请另选一位，或者先免去原来的岗位",
-		procedure.Role(others[0].Role).Title(), procedure.Role(p.Role).Title())
+		procedure.Role(other.Role).Title(), procedure.Role(p.Role).Title())
 }
 
 // SettleWatched does what was asked for about an officer or the rules, if it is confirmed, and returns what is kept of the request: a

@@ -21,7 +21,7 @@ func Confers(unit, role, user string) string {
 		" OR " + user + " <> '' AND " + role + " = '' AND posts.role NOT IN ('unit.reader', 'district.reader')))"
 }
 
-// givenHolder is a table with one row for confers, made of three arguments.
+// givenHolder is a table with one row for Confers, made of three arguments.
 const givenHolder = "(SELECT CAST(? AS TEXT) AS u, CAST(? AS TEXT) AS r, CAST(? AS TEXT) AS p) AS held"
 
 // StaffSince returns everybody who has held a post in a unit at some time between a moment and today. Units that were merged count as one.

@@ -62,9 +62,9 @@ func (s *Store) CountWorkplaceCall(ctx context.Context, month string) error {
 // NoteWorkplaceFault implements workplace.Store.
 func (s *Store) NoteWorkplaceFault(ctx context.Context, f workplace.Fault) error {
 	if f.Reason == "" {
-		return workplaceError("clear a fault", s.db.Write(ctx).Where("part = ?", string(f.Part)).Delete(&workplaceFaultRow{}).Error)
+		return db.ErrorOf(s.db.Write(ctx).Where("part = ?", string(f.Part)).Delete(&workplaceFaultRow{}), "clear a fault of the workplace app")
 	}
-	return workplaceError("note a fault", db.Replace(s.db.Write(ctx), "part").Create(&workplaceFaultRow{string(f.Part), f.Reason, db.Micros(f.Until)}).Error)
+	return db.ErrorOf(db.Replace(s.db.Write(ctx), "part").Create(&workplaceFaultRow{string(f.Part), f.Reason, db.Micros(f.Until)}), "note a fault of the workplace app")
 }
 
 // WorkplaceStatus implements workplace.Store.
@@ -97,7 +97,7 @@ func (r *Reader) WorkplaceSends(ctx context.Context, user, delivery string) (tim
 // NoteWorkplaceSend implements workplace.Store.
 func (s *Store) NoteWorkplaceSend(ctx context.Context, m workplace.Sent) error {
 	row := workplaceSendRow{m.Delivery, m.N, m.User, db.Micros(m.At), m.Receipt, m.Asked, microsOrNever(m.Next)}
-	return workplaceError("note a message", db.Once(s.db.Write(ctx), "delivery", "n").Create(&row).Error)
+	return db.ErrorOf(db.Once(s.db.Write(ctx), "delivery", "n").Create(&row), "note a message of the workplace app")
 }
 
 // ClaimReceipts implements workplace.Store. It waits for the sender to settle a delivery, which would overwrite the outcome.

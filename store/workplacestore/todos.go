@@ -33,7 +33,7 @@ func (workplaceTodoRow) TableName() string { return "workplace_todos" }
 // WantTodo implements workplace.Store.
 func (s *Store) WantTodo(ctx context.Context, t workplace.Todo) error {
 	row := workplaceTodoRow{Source: t.Source, Task: t.Task, UserID: t.User, Account: t.Account, Deadline: db.Never}
-	return workplaceError("ask for a to-do", s.db.Write(ctx).Clauses(clause.OnConflict{DoNothing: true}).Create(&row).Error)
+	return db.ErrorOf(s.db.Write(ctx).Clauses(clause.OnConflict{DoNothing: true}).Create(&row), "ask for a to-do of the workplace app")
 }
 
 // dueTodos selects the to-dos that need a call. One is wanted while its task is open and held by a post of its user, or of somebody
@@ -100,5 +100,5 @@ func (s *Store) SaveTodo(ctx context.Context, t workplace.Todo) error {
 
 // DeleteTodo implements workplace.Store.
 func (s *Store) DeleteTodo(ctx context.Context, source string) error {
-	return workplaceError("delete a to-do", s.db.Write(ctx).Where("source = ?", source).Delete(&workplaceTodoRow{}).Error)
+	return db.ErrorOf(s.db.Write(ctx).Where("source = ?", source).Delete(&workplaceTodoRow{}), "delete a to-do of the workplace app")
 }

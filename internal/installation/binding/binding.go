@@ -1,3 +1,4 @@
+// Package binding ties a database to the one engine that runs its cases, and refuses any other.
 package binding
 
 import (
@@ -25,7 +26,7 @@ const EngineSetting = "engine.id"
 // RecoveringSetting keeps the identity of the engine into which cases were last rebuilt. It is written before they are.
 const RecoveringSetting = "engine.recovering"
 
-// MovingEngine is the value of engineSetting from the copy of a moved folder until its cases are rebuilt.
+// MovingEngine is the value of EngineSetting from the copy of a moved folder until its cases are rebuilt.
 const MovingEngine = "单机"
 
 // ErrWrongEngine is wrapped by the refusal of an engine that is empty or belongs to another database.
@@ -34,6 +35,7 @@ var ErrWrongEngine = errors.New("engine.wrong")
 // Relation is what an engine is to a database, judged by their cases.
 type Relation int
 
+// The relations.
 const (
 	Unused        Relation = iota // the engine has none, and the database no open one
 	Own                           // they have one in common
@@ -46,6 +48,7 @@ const (
 // sampled is how many open cases of each side are looked up on the other.
 const sampled = 20
 
+// Relate judges what an engine is to a database by a sample of their cases.
 func Relate(ctx context.Context, s *stores.Store, m *engine.Inspector) (Relation, error) {
 	recorded, err := s.LastChanged(ctx, sampled)
 	if err != nil {
@@ -116,7 +119,7 @@ func refuseEngine(ctx context.Context, cfg config.Config, s *stores.Store, id st
 	return cmp.Or(err, err2, err3, Refusal(cfg, r, open))
 }
 
-// Bind is checkEngine for a program that starts. A database that has no engine yet gets this one.
+// Bind is Check for a program that starts. A database that has no engine yet gets this one.
 func Bind(ctx context.Context, cfg config.Config, s *stores.Store, m *engine.Inspector) error {
 	id, err := Check(ctx, cfg, s, m)
 	if err != nil {
@@ -129,6 +132,7 @@ func Bind(ctx context.Context, cfg config.Config, s *stores.Store, m *engine.Ins
 	return err
 }
 
+// Refusal tells the operator why an engine is refused and what to do. open is the number of open cases.
 func Refusal(cfg config.Config, r Relation, open int64) error {
 	check, replace, command := "先核对 GONGZHI_TEMPORAL_ADDRESS 和 GONGZHI_TEMPORAL_NAMESPACE。", "换一个空的命名空间", "gongzhi-server recover"
 	if file, folder := strings.CutPrefix(cfg.DatabaseURL, "sqlite:"); folder {

@@ -1,3 +1,4 @@
+// Package codec encrypts the payloads that go through Temporal.
 package codec
 
 import (
@@ -26,6 +27,7 @@ type Sealer struct {
 	ID   string                 // of the one that writes
 }
 
+// ParseKey reads one key of 64 hexadecimal digits.
 func ParseKey(text string) ([]byte, error) {
 	key, err := hex.DecodeString(strings.TrimSpace(text))
 	if err != nil || len(key) != 32 {
@@ -118,6 +120,7 @@ func Converters(key string) (converter.DataConverter, converter.FailureConverter
 	return data, failure, nil
 }
 
+// IsSealed reports whether a Sealer has encrypted a payload.
 func IsSealed(p *commonpb.Payload) bool {
 	return string(p.GetMetadata()[converter.MetadataEncoding]) == encoding
 }

@@ -53,6 +53,7 @@ func (b BackupSettings) MaxAge() (time.Duration, error) {
 	return time.Duration(hours) * time.Hour, nil
 }
 
+// CheckPassphrase refuses a passphrase that is too short.
 func (b BackupSettings) CheckPassphrase() error {
 	if b.Passphrase != "" && utf8.RuneCountInString(b.Passphrase) < leastPassphrase {
 		return fmt.Errorf("GONGZHI_BACKUP_PASSPHRASE 至少要 %d 个字符", leastPassphrase)

@@ -40,10 +40,12 @@ func (c Config) Senders(log *slog.Logger) (map[notify.Channel]notify.Sender, cha
 	return senders, allowed, errors.Join(errs...)
 }
 
+// MailConfig returns the settings of the mail channel.
 func (c Config) MailConfig(log *slog.Logger) channel.MailConfig {
 	return channel.MailConfig{Address: c.SMTPAddress, User: c.SMTPUser, Password: c.SMTPPassword, From: c.SMTPFrom, TLS: c.SMTPTLS, Hello: c.SMTPHello, Log: log}
 }
 
+// MailsPerMinute returns the limit of mails; 0 is none.
 func (c Config) MailsPerMinute() int { n, _ := strconv.Atoi(c.SMTPPace); return n }
 
 // FileSMS returns the channel that writes text messages for a local gateway, or nil.

@@ -1,3 +1,4 @@
+// Package config reads and checks the settings, and builds the connections that they describe.
 package config
 
 import (

@@ -1,3 +1,4 @@
+// Package datadir describes the data folder of one machine: its files, and the mark of a folder that was moved to a cluster.
 package datadir
 
 import (

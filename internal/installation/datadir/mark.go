@@ -19,15 +19,17 @@ const markFile = "moved.json"
 // Mark is the content of markFile.
 type Mark struct {
 	Note string    `json:"note"` // for whoever opens the file
-	ID   string    `json:"id"`   // the target has it in moveSetting
+	ID   string    `json:"id"`   // the target has it in the setting move.id
 	To   string    `json:"to"`   // the database, without credentials
 	At   time.Time `json:"at"`
 	AsIs bool      `json:"as_is"` // the folder had faults, which the operator accepted
 	Done bool      `json:"done"`
 }
 
+// WayBack tells how to undo a move. It takes the path of the mark.
 const WayBack = "要退回单机：先停下集群的全部 server 和 worker，再删除 %s。搬迁以后在集群上办的事不会回来"
 
+// MarkPath returns the path of a folder's mark.
 func MarkPath(dir string) string { return filepath.Join(dir, markFile) }
 
 // ReadMark returns the zero value for a folder that has no mark.
@@ -70,6 +72,7 @@ func CheckNotMoved(dir string) error {
 	return m.Refusal(dir)
 }
 
+// Refusal says why a marked folder cannot be used.
 func (m Mark) Refusal(dir string) error {
 	state := "已在 %s 搬到集群（%s），请用 gongzhi-server 和 gongzhi-worker。"
 	if !m.Done {

@@ -1,3 +1,4 @@
+// Package filestore keeps the contents of attachments in a folder or an S3-compatible store.
 package filestore
 
 import (

@@ -36,6 +36,7 @@ func ParseBallotKeys(text string) (keys []seal.Key, publics []string, _ error) {
 	return keys, publics, nil
 }
 
+// ErrOtherBallotKey refuses ballot keys that lack one which has written.
 var ErrOtherBallotKey = errors.New("表决密钥不是这个数据库用的那一个：名单上的人打不开，已发出的口令会全部失效，检查点也接不上。" +
 	"请从备份恢复原来的密钥（ballot.key 或 GONGZHI_BALLOT_KEY）再启动；更换过的，新的写在前，用过的都写在逗号后面。" +
 	"确实丢了的，见命令 key give-up ballot（ballot.key_wrong）")
@@ -123,6 +124,7 @@ func ReadBallotKeys(k Keys) (keys []seal.Key, publics []string, _ error) {
 	return keys, publics, nil
 }
 
+// BallotPrints returns the fingerprints of the given ballot keys.
 func BallotPrints(k Keys) ([]string, error) {
 	_, publics, err := ReadBallotKeys(k)
 	return publics, err

@@ -1,3 +1,4 @@
+// Package keyring reads the installation's keys, and checks them against the fingerprints in its database.
 package keyring
 
 import (
@@ -32,6 +33,7 @@ func PrintSetting(setting string, i int) string {
 	return setting + "." + strconv.Itoa(i+1)
 }
 
+// ReadPrints returns the fingerprints that are stored under a setting.
 func ReadPrints(ctx context.Context, s SettingReader, setting string) (all Prints, _ error) {
 	for {
 		kept, there, err := s.Setting(ctx, PrintSetting(setting, len(all)))
@@ -118,6 +120,7 @@ type Kind struct {
 	Given                func(Keys) (prints []string, _ error)
 }
 
+// Kinds returns the two kinds of key.
 func Kinds() []Kind {
 	return []Kind{
 		{"ballot", "表决密钥", BallotSetting, "GONGZHI_BALLOT_KEY", "用它加密的业主清册、选民名单、响应文件、供应商资料和办件里的保密内容，再也打不开；已发出的投票口令全部作废；" +
@@ -129,6 +132,7 @@ func Kinds() []Kind {
 	}
 }
 
+// KindNamed finds a kind by its name on the command line.
 func KindNamed(name string) (Kind, error) {
 	for _, kind := range Kinds() {
 		if kind.Name == name {

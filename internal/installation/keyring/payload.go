@@ -16,6 +16,7 @@ import (
 // program could read what it writes. Keys that have written later are kept under the same name with .2, .3 and so on.
 const PayloadSetting = "payload.key"
 
+// The refusals of payload keys that lack one which has written.
 var (
 	ErrNoPayloadKey = errors.New("这个数据库的办件在流程引擎里是加密的，而本程序没有设置 GONGZHI_PAYLOAD_KEY。" +
 		"请把原来的密钥写进 GONGZHI_PAYLOAD_KEY 再启动，server 和 worker 须相同。确实丢了的，见命令 key give-up payload（payload.key_missing）")

@@ -9,7 +9,7 @@ import (
 )
 
 // Retired begins the fingerprint of a key that programs no longer need and that must not write again. After that of a ballot key comes the
-// key itself, encrypted with the current one: see withRetired.
+// key itself, encrypted with the current one: see WithRetired.
 const Retired = "retired "
 
 // ParseRetired splits a kept fingerprint that is marked as retired.

@@ -1,3 +1,4 @@
+// Package backup writes, restores and checks the backups of a data folder or a cluster.
 package backup
 
 import (

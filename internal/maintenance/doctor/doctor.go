@@ -1,4 +1,4 @@
-// Package doctor runs the checks of the doctor command, explains their errors and prints the report. The checks themselves are in app.
+// Package doctor tries every configured connection, explains the errors and prints a report.
 package doctor
 
 import (

@@ -1,3 +1,4 @@
+// Package integrity verifies the stored records and attachments, and checks the results of cases against the rules.
 package integrity
 
 import (

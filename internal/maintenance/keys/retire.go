@@ -1,3 +1,4 @@
+// Package keys retires former keys after a rotation.
 package keys
 
 import (
@@ -17,7 +18,7 @@ import (
 // keyNeed is a running case, or other work in the engine, that needs a former key.
 type keyNeed struct{ name, why string }
 
-// retirement is one run of RetireKeys.
+// retirement is one run of Retire.
 type retirement struct {
 	cfg    config.Config
 	store  *stores.Store

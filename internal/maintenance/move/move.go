@@ -1,3 +1,4 @@
+// Package move moves the data of one machine to a cluster.
 package move
 
 import (
@@ -32,7 +33,7 @@ import (
 // moveSetting holds the id of the move that has filled a database. It is committed with the rows.
 const moveSetting = "move.id"
 
-// Options configures Move.
+// Options are the flags of the command.
 type Options struct {
 	Dir    string // the data folder; the caller holds its lock
 	DryRun bool   // check everything, and change neither side
@@ -47,7 +48,7 @@ type Deps struct {
 	Repairer  repair.Opener
 }
 
-// move is one run of Move.
+// move is one call of Run.
 type move struct {
 	Options
 	Deps

@@ -37,7 +37,7 @@ func (m Repairer) Rebuild(ctx context.Context, number string, drift record.Drift
 	return errors.Join(err, batch.Finish(ctx))
 }
 
-// rebuildInBatch is rebuild in a batch that is not dry, and that the caller finishes.
+// rebuildInBatch is Rebuild in a batch that is not dry, and that the caller finishes.
 func (m Repairer) rebuildInBatch(ctx context.Context, batch *recovery.Batch, number string, drift record.Drift, by record.RepairRequest) error {
 	if drift == record.InStep || drift == record.Long {
 		return m.replaceRun(ctx, batch, number, by)
@@ -45,7 +45,7 @@ func (m Repairer) rebuildInBatch(ctx context.Context, batch *recovery.Batch, num
 	return batch.Recover(ctx, number)
 }
 
-// TryRebuild returns the error that rebuild would return, and changes nothing.
+// TryRebuild returns the error that Rebuild would return, and changes nothing.
 func (m Repairer) TryRebuild(ctx context.Context, number string) error {
 	return m.Recovery.Batch(record.RepairRequest{}, true).Recover(ctx, number)
 }

@@ -1,3 +1,4 @@
+// Package repair makes the engine agree with the record: for one case on an operator's request, or for all with Recover.
 package repair
 
 import (

@@ -1,3 +1,4 @@
+// Package datadirtest makes data folders for tests.
 package datadirtest
 
 import (

@@ -7,10 +7,13 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"time"
 
 	"gongzhi/internal/features/purchases"
 	"gongzhi/internal/installation/config"
 	"gongzhi/internal/installation/keyring"
+	"gongzhi/internal/jobs"
+	"gongzhi/internal/maintenance/backup"
 	"gongzhi/internal/maintenance/integrity"
 	"gongzhi/internal/maintenance/keys"
 	"gongzhi/internal/maintenance/move"
@@ -19,7 +22,7 @@ import (
 	"gongzhi/store/stores"
 )
 
-// This file gives the commands of internal/maintenance the parts of the program that they need.
+// This file gives the commands of internal/maintenance the parts of the program that they need, and runs the periodic ones.
 
 // Recover is repair.Recover with the program's workflows and features.
 func Recover(ctx context.Context, cfg config.Config, out io.Writer, o repair.RecoverOptions) error {
@@ -93,4 +96,49 @@ func withRepairer(ctx context.Context, cfg config.Config, use func(repair.Repair
 		return err
 	}
 	return use(c.machine)
+}
+
+// restoreCheckEvery is how often a running program looks whether its database has been restored.
+const restoreCheckEvery = 10 * time.Second
+
+// watchRestores does what the command restore does for a database that was restored with PostgreSQL's own tools. The first check ends
+// before the program gives out anything.
+func (a *App) watchRestores(ctx context.Context, s *stores.Store) {
+	check := func(ctx context.Context) error {
+		restore, err := s.DetectRestore(ctx, time.Now())
+		if restore != nil {
+			a.log.WarnContext(ctx, "database was restored: numbers are skipped", "skipped", restore.Skipped, "kept_until", restore.KeptUntil)
+		}
+		return err
+	}
+	if err := check(ctx); err != nil { // a hosted PostgreSQL may withhold the functions that identify it
+		a.log.WarnContext(ctx, "a restore with PostgreSQL's own tools may go unnoticed", "error", err)
+	}
+	a.startJobs(jobs.Job{Name: "restores", Title: "检查数据库是否恢复过", Every: restoreCheckEvery, Run: func(ctx context.Context) error {
+		_ = check(ctx) // with such a PostgreSQL it always fails; 系统健康 reports a database that is away
+		return nil
+	}})
+}
+
+// BackUpDaily takes the daily backup of a data folder while the program runs, if the settings ask for one.
+func (a *App) BackUpDaily(f backup.Folder) {
+	s, err := f.Config.Backup.Schedule()
+	if err != nil || s.Dir == "" { // New has refused wrong settings
+		return
+	}
+	f.HasKeys = true
+	s.Take = func(ctx context.Context, to string) error { return f.Backup(ctx, io.Discard, to, false) }
+	run := func(ctx context.Context) error {
+		name, err := s.Tick(ctx, time.Now())
+		if name != "" {
+			a.log.InfoContext(ctx, "backup written and checked", "file", name)
+		}
+		if err == nil || ctx.Err() != nil {
+			return nil
+		}
+		// The next attempt is an hour later, so the setting reports the failure until then.
+		a.log.ErrorContext(ctx, "backup failed", "error", err)
+		return a.Store.SaveSetting(ctx, backup.FailedSetting, time.Now().Format(time.RFC3339Nano))
+	}
+	a.startJobs(jobs.Job{Name: "backup", Title: "定时备份", Every: 20 * time.Second, AtStart: true, StalledAfter: 12 * time.Hour, Run: run})
 }

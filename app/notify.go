@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/platform/retry"
+	"gongzhi/internal/workplace"
 	"gongzhi/server/notifyapi"
 	"gongzhi/store/stores"
 )
@@ -93,4 +94,16 @@ func (f failures) FailedDeliveries(ctx context.Context) ([]ops.FailedDelivery, e
 		})
 	}
 	return list, err
+}
+
+// linkWorkplace connects to the app in 企业微信 or 钉钉, if there is one, and adds it to the channels that are set up.
+func (c *services) linkWorkplace() (err error) {
+	if !c.cfg.Workplace.On() {
+		return nil
+	}
+	c.notifying.Channels = slices.DeleteFunc(notify.Outside(), func(ch notify.Channel) bool {
+		return ch != notify.Workplace && !slices.Contains(c.notifying.Channels, ch)
+	})
+	c.workplace, err = workplace.Open(c.cfg.Workplace, c.store, strings.TrimSuffix(c.cfg.PublicURL, "/"), time.Now, c.log)
+	return err
 }

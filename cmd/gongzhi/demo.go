@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"time"
 
@@ -54,25 +55,19 @@ func demoCommand() *cobra.Command {
 			return nil
 		}}
 	consent.Flags().BoolVar(&open, "open", false, "只演到槐荫社区的表决开始，打印几个投票口令，供自己投票")
-	c.AddCommand(&cobra.Command{Use: "admission", Short: "社区工作准入：从申请到退出，以及被负面清单拦下的反例", Args: cobra.NoArgs,
-		RunE: func(c *cobra.Command, _ []string) error {
-			return demo.Admission(c.Context(), base, c.OutOrStdout())
-		}}, &cobra.Command{Use: "stuck", Short: "运行监控：每种卡点各造一件，列出清单，逐件处置，清单回到空（一两分钟）", Args: cobra.NoArgs,
-		RunE: func(c *cobra.Command, _ []string) error {
-			return demo.Stuck(c.Context(), base, c.OutOrStdout())
-		}}, &cobra.Command{Use: "election", Short: "两委换届：槐荫社区选出党组织，三个社区选出居民委员会，有一次性选满的，有另行选举的，有差一人另定选举日的", Args: cobra.NoArgs,
-		RunE: func(c *cobra.Command, _ []string) error {
-			return demo.Election(c.Context(), base, c.OutOrStdout())
-		}}, &cobra.Command{Use: "procurement", Short: "政府购买服务：三个社区的居家养老，质疑期间暂停签约，分两期验收（演示须从 2026-08-03 开始：up --demo --now " + demo.PurchaseFrom + "）", Args: cobra.NoArgs,
-		RunE: func(c *cobra.Command, _ []string) error {
-			return demo.Purchase(c.Context(), base, c.OutOrStdout())
-		}}, &cobra.Command{Use: "report", Short: "我要报事：路灯不亮，从居民的手机到回访；再由系统管理员自己设计、发布一个事项", Args: cobra.NoArgs,
-		RunE: func(c *cobra.Command, _ []string) error {
-			return demo.Report(c.Context(), base, c.OutOrStdout())
-		}}, &cobra.Command{Use: "library", Short: "事项模板：协商议事、述职评议、惠民资金等十个，各办一件", Args: cobra.NoArgs,
-		RunE: func(c *cobra.Command, _ []string) error {
-			return demo.Library(c.Context(), base, c.OutOrStdout())
-		}}, consent, jump)
+	story := func(play func(context.Context, string, io.Writer) error, command *cobra.Command) *cobra.Command {
+		command.Args = cobra.NoArgs
+		command.RunE = func(c *cobra.Command, _ []string) error { return play(c.Context(), base, c.OutOrStdout()) }
+		return command
+	}
+	c.AddCommand(
+		story(demo.Admission, &cobra.Command{Use: "admission", Short: "社区工作准入：从申请到退出，以及被负面清单拦下的反例"}),
+		story(demo.Stuck, &cobra.Command{Use: "stuck", Short: "运行监控：每种卡点各造一件，列出清单，逐件处置，清单回到空（一两分钟）"}),
+		story(demo.Election, &cobra.Command{Use: "election", Short: "两委换届：槐荫社区选出党组织，三个社区选出居民委员会，有一次性选满的，有另行选举的，有差一人另定选举日的"}),
+		story(demo.Purchase, &cobra.Command{Use: "procurement", Short: "政府购买服务：三个社区的居家养老，质疑期间暂停签约，分两期验收（演示须从 2026-08-03 开始：up --demo --now " + demo.PurchaseFrom + "）"}),
+		story(demo.Report, &cobra.Command{Use: "report", Short: "我要报事：路灯不亮，从居民的手机到回访；再由系统管理员自己设计、发布一个事项"}),
+		story(demo.Library, &cobra.Command{Use: "library", Short: "事项模板：协商议事、述职评议、惠民资金等十个，各办一件"}),
+		consent, jump)
 	return c
 }
 

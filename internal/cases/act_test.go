@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 	"gongzhi/server/auth"
 	"gongzhi/server/caseapi"
 	"gongzhi/server/servertest"
@@ -271,7 +272,7 @@ func TestCaseActions(t *testing.T) {
 			require.Equal(t, c.status, r.Code, r.Body.String())
 			require.Equal(t, procedure.Action(c.body["action"].(string)), w.Sent[0].Action)
 			if c.body["notice"] != nil {
-				require.Equal(t, &procedure.Posted{Title: "表决公告", Text: "全文"}, w.Sent[0].Notice)
+				require.Equal(t, &procedure.Posted{Title: "表决公告", Text: "全文", Body: blocks.Text("全文")}, w.Sent[0].Notice)
 				require.Equal(t, 15, w.Sent[0].Days)
 			}
 		})

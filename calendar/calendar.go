@@ -139,7 +139,7 @@ func (c *Calendar) DayOff(d Date) string {
 	return c.note(d)
 }
 
-// note says in Chinese why d is worked or not; it is empty for an ordinary weekday.
+// describeDay says in Chinese why d is a working day or a day off; it is empty for an ordinary weekday.
 func (c *Calendar) note(d Date) string {
 	if label, off := c.off[d]; off {
 		return label
@@ -183,7 +183,7 @@ func weekend(d Date) bool {
 	return w == time.Saturday || w == time.Sunday
 }
 
-// longestCount keeps AddWorkdays from walking for ever on absurd numbers.
+// maxWorkdayCount bounds the loop of AddWorkdays.
 const longestCount = 36_500
 
 // AddWorkdays returns the n-th working day after d, or before d when n is negative. d itself is not counted; for n = 0

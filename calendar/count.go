@@ -1,6 +1,7 @@
 package calendar
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -47,8 +48,8 @@ func (c *Calendar) Deadline(anchor time.Time, r Rule, pauses []Pause) (Deadline,
 	return d, nil
 }
 
-// checkPauses keeps the pauses near the anchor, so that no count runs for ever and
-// no span is longer than a time.Duration holds (292 years).
+// checkPauses refuses pauses far from the anchor's year, so that every count ends and no span is longer than a time.Duration
+// holds (292 years). It also refuses a pause that ends before it begins.
 func checkPauses(year int, pauses []Pause) error {
 	for _, p := range pauses {
 		for _, t := range []*time.Time{&p.From, p.To} {
@@ -78,8 +79,8 @@ func clonePauses(pauses []Pause) []Pause {
 	return out
 }
 
-// pausedOn finds the pause that takes the day out of the count: the days after the
-// stop, up to and including the day of the restart. A pause without an end wins.
+// findPause returns the pause that takes the day out of the count. A pause covers the days after the stop, up to and including
+// the day of the restart. A pause without an end is preferred.
 func pausedOn(d Date, pauses []Pause) (p Pause, ok bool) {
 	for _, q := range pauses {
 		if !d.After(DateOf(q.From)) || (q.To != nil && d.After(DateOf(*q.To))) {
@@ -93,7 +94,7 @@ func pausedOn(d Date, pauses []Pause) (p Pause, ok bool) {
 	return p, ok
 }
 
-// stoppedOn finds the pause that begins on a day which itself still counts.
+// pauseStartNote returns the ledger's note for a day on which a pause begins, or "". That day itself still counts.
 func stoppedOn(d Date, pauses []Pause) string {
 	for _, p := range pauses {
 		if DateOf(p.From) == d && (p.To == nil || DateOf(*p.To) != d) {
@@ -104,10 +105,7 @@ func stoppedOn(d Date, pauses []Pause) string {
 }
 
 func ground(p Pause) string {
-	if p.Ground == "" {
-		return "未注明事由"
-	}
-	return p.Ground
+	return cmp.Or(p.Ground, "未注明事由")
 }
 
 // length returns the number of days or working days that the period takes from
@@ -124,7 +122,7 @@ func (p Period) length(start Date, sign int) int {
 	}
 }
 
-// daysAfter counts forward in days or working days.
+// countDaysForward completes a forward deadline in days or working days.
 func (c *Calendar) daysAfter(d *Deadline) {
 	start := DateOf(d.Anchor)
 	working := d.Rule.Period.Unit == Workday
@@ -161,8 +159,8 @@ func (c *Calendar) daysAfter(d *Deadline) {
 	d.Due = day.End()
 }
 
-// paused books the day when a pause takes it out. When the pause has no end the
-// deadline stays open and keeps what is left.
+// recordIfPaused adds the day to the ledger and returns true if a pause covers it. If the pause has no end, the deadline becomes
+// Open with the remaining days.
 func (d *Deadline) paused(day Date, need, count int) bool {
 	p, ok := pausedOn(day, d.Pauses)
 	if !ok {
@@ -206,7 +204,7 @@ func (c *Calendar) rollForward(d *Deadline, day Date, count int) Date {
 	}
 }
 
-// daysBefore counts backward in days or working days. Its ledger runs backward too.
+// countDaysBackward completes a backward deadline in days or working days. Its ledger runs backward too.
 func (c *Calendar) daysBefore(d *Deadline) {
 	start := DateOf(d.Anchor)
 	working := d.Rule.Period.Unit == Workday
@@ -242,6 +240,7 @@ func (c *Calendar) daysBefore(d *Deadline) {
 	d.Due = day.End()
 }
 
+// rollBackward moves a last day that is a day off to the previous working day.
 func (c *Calendar) rollBack(d *Deadline, day Date, count int) Date {
 	d.Provisional = d.Provisional || !c.Loaded(day.Year)
 	if c.IsWorkday(day) {
@@ -264,7 +263,6 @@ func (d *Deadline) add(day Date, s Status, count int, note string) {
 	d.Ledger = append(d.Ledger, LedgerDay{Date: day, Status: s, Count: count, Note: note})
 }
 
-// finish marks the last line as the last day.
 func (d *Deadline) finish(day Date, note string) {
 	last := &d.Ledger[len(d.Ledger)-1]
 	last.Status, last.Note = StatusDue, join(last.Note, note)

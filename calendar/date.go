@@ -37,7 +37,7 @@ func civil(t time.Time) Date {
 	return Date{Year: y, Month: m, Day: d}
 }
 
-// utc gives the day a position on a line without zones, for arithmetic only.
+// utc returns midnight of the day in UTC, for arithmetic only.
 func (d Date) utc() time.Time { return time.Date(d.Year, d.Month, d.Day, 0, 0, 0, 0, time.UTC) }
 
 // IsZero reports whether d is the zero Date, which means "no day".

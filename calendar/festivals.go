@@ -71,7 +71,7 @@ func statutoryOf(year int) []statutoryDay {
 	return days
 }
 
-// checkFestivals finds the statutory days that would be worked, and names them all.
+// checkFestivals returns an error that lists all statutory days which the table makes working days.
 func (t YearTable) checkFestivals(off, work map[Date]bool) error {
 	if t.Year < firstFestivals {
 		return nil

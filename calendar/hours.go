@@ -3,17 +3,17 @@ package calendar
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 )
 
-// span is a stretch of time out of the count; an open one has no end.
+// pauseSpan is a stretch of time that does not count; an open one has no end.
 type span struct {
 	from, to time.Time
 	open     bool
 }
 
-// spans returns the pauses after the anchor, in order and merged, so that an
-// overlap is left out once.
+// mergePauses returns the parts of the pauses after the anchor, sorted and merged so that an overlap counts once.
 func spans(anchor time.Time, pauses []Pause) []span {
 	var all []span
 	for _, p := range pauses {
@@ -80,7 +80,6 @@ func (c *Calendar) hoursBefore(d *Deadline) {
 	last.Note = join(last.Note, "至 "+clock(d.Due))
 }
 
-// hourLedger writes one line for every day from the anchor to end.
 func (d *Deadline) hourLedger(end time.Time, need time.Duration, out []span) {
 	d.add(DateOf(d.Anchor), StatusStart, 0, "自 "+clock(d.Anchor)+" 起算")
 	for day := DateOf(d.Anchor); !day.After(DateOf(end)); day = day.AddDays(1) {
@@ -113,19 +112,16 @@ func (d *Deadline) hourLedger(end time.Time, need time.Duration, out []span) {
 }
 
 func (d *Deadline) groundsOn(from, to time.Time) string {
-	text := ""
+	var reasons []string
 	for _, p := range d.Pauses {
 		if p.From.Before(to) && (p.To == nil || p.To.After(from)) {
-			if text != "" {
-				text += "、"
-			}
-			text += ground(p)
+			reasons = append(reasons, ground(p))
 		}
 	}
-	return text
+	return strings.Join(reasons, "、")
 }
 
-// elapsed is the time between from and to that the spans do not take out.
+// countedTime returns the time between from and to, less the spans.
 func elapsed(from, to time.Time, out []span) time.Duration {
 	run := to.Sub(from)
 	for _, s := range out {

@@ -46,7 +46,7 @@ func transcribeNotice(text string) (Transcript, error) {
 		return Transcript{}, refuse(CodeNotice, "没有读出放假安排：请粘贴通知全文，包括「一、元旦：」到「国庆节：」各条")
 	}
 	for _, s := range a.sections {
-		if s.regional { // it may share days with a national holiday, which keeps them
+		if s.regional { // days that it shares with a national holiday belong to that one
 			s.off = slices.Compact(slices.SortedFunc(slices.Values(s.off), Date.Compare))
 			for _, other := range a.sections {
 				if !other.regional {
@@ -64,7 +64,7 @@ func without(days, others []Date) []Date {
 	return slices.DeleteFunc(slices.Clone(days), func(d Date) bool { return slices.Contains(others, d) })
 }
 
-// notice gathers the holidays of a notice, passage by passage.
+// noticeParser collects the holidays of a notice, passage by passage.
 type notice struct {
 	arrangement
 	sections []*section
@@ -76,7 +76,7 @@ const (
 	mostDays     = 366 // of one holiday
 )
 
-// read adds the holiday of a passage, and a note for every date in it that it leaves out.
+// readPassage adds the holiday of a passage, and a note for every date in the passage that it does not use.
 func (a *notice) read(p passage) error {
 	if p.name == "" || p.year != "" && p.year != strconv.Itoa(a.year) || p.tentative && a.named(p.name) != nil {
 		a.readPast(p.sentences)
@@ -103,7 +103,7 @@ func (a *notice) read(p passage) error {
 	return nil
 }
 
-// readPast goes through sentences that belong to no holiday. Only an extension is read.
+// readOtherSentences handles sentences that belong to no holiday: it applies extensions and notes all other dates.
 func (a *notice) readPast(sentences []string) {
 	for _, sentence := range sentences {
 		if a.extend(sentence) {
@@ -127,7 +127,8 @@ func (a *notice) named(name string) *section {
 	return nil
 }
 
-// extend applies a sentence that moves the last day of a holiday already read, and reports whether it was one beyond doubt.
+// applyExtension applies a sentence that moves the last day of a holiday already read. It returns false and changes nothing
+// unless the sentence is unambiguously such an extension.
 func (a *notice) extend(sentence string) bool {
 	m := noticeExtension.FindStringSubmatch(sentence)
 	if m == nil {
@@ -176,9 +177,9 @@ type section struct {
 	text      string // the sentences that order something
 	mentions  []mention
 	off, work []Date
-	said      []Date // days of which it has not been said yet whether they are off
-	open      bool   // the next day ends a span
-	resting   int    // how many of said are followed by a word that may mean a day off
+	said      []Date // days not yet declared off or worked
+	open      bool   // the next date ends a range
+	resting   int    // how many pending days are followed by a word that may mean a day off
 	group     int    // how many days the last words were about
 }
 
@@ -189,7 +190,7 @@ func (s *section) refuse(format string, args ...any) error {
 // nearby is how many days a further day off may lie from the holiday's others.
 const nearby = 7
 
-// readSentences reads a passage as far as it is about this holiday, and returns the sentences after that.
+// readSentences reads the sentences of a passage that are about this holiday, and returns the remaining ones.
 func (s *section) readSentences(sentences []string, asides *arrangement) (rest []string, err error) {
 	s.joined = strings.Contains(strings.Join(sentences, ""), "连休")
 	for i, sentence := range sentences {
@@ -256,7 +257,7 @@ func (s *section) distant(day Date, others []Date) bool {
 
 var otherFestival = regexp.MustCompile(`\p{Han}` + festivalEnd + `(?:$|[^假日])`)
 
-// read takes the days of a sentence, and what it says of them.
+// readDays parses the dates in a sentence and records whether they are off or worked.
 func (s *section) read(body string) error {
 	body = offFirst.ReplaceAllString(body, "${1}放假$2")
 	for _, m := range noticeWord.FindAllStringSubmatch(body, -1) {
@@ -292,7 +293,7 @@ func (s *section) read(body string) error {
 	return nil
 }
 
-// settle says of the days named last what they are. «放假» comes again in «放假调休», about no other days.
+// takePendingDays appends the pending days to days and clears them. There may be none: «放假» recurs in «放假调休».
 func (s *section) settle(days []Date) []Date {
 	if len(s.said) > 0 {
 		s.group = len(s.said)
@@ -305,7 +306,7 @@ func (s *section) settle(days []Date) []Date {
 // longestBreak is more days than a holiday ever had: a longer span is a mistake.
 const longestBreak = 31
 
-// day adds a day, or the span that it ends. A month that is not written is that of the day before.
+// addDay adds a matched date, or the range that it ends, to the pending days. A missing month is that of the previous date.
 func (s *section) day(m []string) error {
 	d := Date{Year: s.year}
 	if n := len(s.said); n > 0 {

@@ -74,13 +74,13 @@ func (s *section) cutMentions(sentence string) (string, error) {
 	return strings.Join(kept, ","), nil
 }
 
-// mention is a clause that names days and says nothing of them that the table holds.
+// mention is a clause that names days without making them off or worked.
 type mention struct {
 	text string
 	days []Date
 }
 
-// splitClauses splits at the commas outside parentheses.
+// splitClauses splits a sentence at the commas outside parentheses.
 func splitClauses(sentence string) []string {
 	var clauses []string
 	depth, from := 0, 0
@@ -97,7 +97,7 @@ func splitClauses(sentence string) []string {
 	return append(clauses, sentence[from:])
 }
 
-// hasUnreadDate reports whether a sentence that is read has a date which section.read passes over.
+// hasUnreadDate reports whether a sentence has a date that section.readDays does not parse.
 func hasUnreadDate(sentence string) bool {
 	if !noticeDay.MatchString(sentence) {
 		return anyDate.MatchString(sentence)
@@ -118,7 +118,7 @@ const (
 	notePartly = "「%s」里有日期没有读入，请对照年历核对。"
 )
 
-// leaveOut notes a text that is not read, if it has a date.
+// noteUnreadText adds a note that quotes a text which was not used, if the text contains a date.
 func (a *arrangement) leaveOut(note, text string) {
 	at := anyDate.FindStringIndex(text)
 	if at == nil {
@@ -140,7 +140,7 @@ var fullWidth = strings.NewReplacer(",", "，", ":", "：", "(", "（", ")", "�
 // mostNotes is how many notes a notice gets; the rest are counted.
 const mostNotes = 30
 
-// briefNotes drops repeated notes and keeps to mostNotes.
+// limitNotes drops repeated notes and replaces those beyond maxNotes by their number.
 func briefNotes(notes []string) []string {
 	seen := map[string]bool{}
 	notes = slices.DeleteFunc(notes, func(n string) bool {

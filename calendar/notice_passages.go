@@ -44,12 +44,11 @@ type passage struct {
 	sentences []string
 }
 
-// regional reports whether the passage names a holiday other than the seven national ones.
 func (p passage) regional() bool {
 	return strings.Trim(national.ReplaceAllString(p.name, ""), "、和及与暨") != ""
 }
 
-// plain takes off white space and gives the signs of ASCII their usual width.
+// normalizeText removes white space and converts full-width ASCII characters to half-width.
 func plain(text string) string {
 	return strings.Map(func(r rune) rune {
 		switch {
@@ -62,7 +61,7 @@ func plain(text string) string {
 	}, text)
 }
 
-// joinLines makes one plain line of a text. Copied text breaks lines anywhere, so a break ends a sentence only in front of a heading.
+// joinLines normalizes a text into one line. Copied text breaks lines anywhere, so a break ends a sentence only before a heading.
 func joinLines(text string) string {
 	var b strings.Builder
 	last := ""
@@ -79,14 +78,15 @@ func joinLines(text string) string {
 	return b.String()
 }
 
-// wrapped reports whether a line continues a name, or the words about a day, that the line before began.
+// continuesLine reports whether line continues a name, or the words about a day, that the previous line began.
 func wrapped(last, line string) bool {
 	label, _, _ := strings.Cut(line, ":")
 	return strings.HasSuffix(last, "、") || len(nationalTail.FindString(last+label)) > len(label) ||
 		!numbered.MatchString(line) && (strings.HasSuffix(last, "日") || strings.HasSuffix(last, ")"))
 }
 
-// passagesOf divides a plain text. The closing paragraph and a signature end the list of holidays; the signature's date is left out.
+// splitPassages divides a normalized text into passages. The closing paragraph and a signature end the list of holidays; the
+// signature's date is dropped.
 func passagesOf(text string) []passage {
 	text = signature.ReplaceAllString(text, "$1\n$2")
 	text = strings.ReplaceAll(text, afterHolidays, "\n"+afterHolidays)
@@ -136,7 +136,8 @@ func headingInSentence(sentence string) (before string, p passage, body string) 
 	return m[1], passage{name: withoutQuotes.Replace(m[3]), year: m[2], tentative: true}, m[4]
 }
 
-// heading returns the passage that the words in front of a colon begin, and the text before its name. It has no name if they begin none.
+// parseHeading returns the passage that the label before a colon begins, and the text before the holiday's name. The passage has
+// no name if the label is not a heading.
 func heading(label, body string, closed bool) (before string, p passage) {
 	label = label[:afterName.FindStringIndex(label)[0]]
 	before = beforeName.FindString(label)
@@ -161,7 +162,6 @@ func heading(label, body string, closed bool) (before string, p passage) {
 	return before, p
 }
 
-// saysOff reports whether a text gives a day off.
 func saysOff(text string) bool {
 	return noticeDay.MatchString(text) && (strings.Contains(text, "放假") || strings.Contains(text, "补休"))
 }

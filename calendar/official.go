@@ -9,7 +9,7 @@ import (
 	"sync"
 )
 
-// data are the published years, and under former the transcriptions that earlier releases had in their place.
+// data holds the published years; data/former has the tables that earlier releases shipped instead.
 //
 //go:embed data/*.json data/former/*.json
 var data embed.FS
@@ -34,7 +34,7 @@ func embedded(pattern string) ([]YearTable, error) {
 	return tables, nil
 }
 
-// official is parsed once; a Calendar cannot be changed by whoever holds it.
+// official is the embedded calendar, parsed once. It can be shared because a Calendar is immutable.
 var official = sync.OnceValues(func() (*Calendar, error) {
 	tables, err := embedded("data/*.json")
 	if err != nil {

@@ -1,6 +1,9 @@
 package calendar
 
-import "fmt"
+import (
+	"cmp"
+	"fmt"
+)
 
 // Unit is what a period is counted in.
 type Unit string
@@ -146,17 +149,10 @@ func (r Rule) OnWorkday() Rule {
 	return r
 }
 
-// normal fills in the meaning of empty fields.
 func (r Rule) normal() Rule {
-	if r.Direction == "" {
-		r.Direction = After
-	}
-	if r.Kind == "" {
-		r.Kind = Due
-	}
-	if r.Roll == "" {
-		r.Roll = None
-	}
+	r.Direction = cmp.Or(r.Direction, After)
+	r.Kind = cmp.Or(r.Kind, Due)
+	r.Roll = cmp.Or(r.Roll, None)
 	return r
 }
 

@@ -60,7 +60,7 @@ func ParseYear(data []byte) (YearTable, error) {
 	return t, t.Validate()
 }
 
-// readTable reads strict JSON.
+// decodeTable decodes strict JSON without validating the table.
 func readTable(data []byte) (YearTable, error) {
 	if len(data) > maxTableBytes {
 		return YearTable{}, refuse(CodeTableSyntax, "节假日数据过大：%d 字节，至多 %d 字节", len(data), maxTableBytes)
@@ -145,7 +145,7 @@ func checkFields(data []byte) error {
 // the years 2008 to 2060), a year after those, and a year with too few working days.
 func (t YearTable) Validate() error { return t.check(t.checkFestivals) }
 
-// check is Validate with a choice of the statutory days that are looked for.
+// validateWith is Validate with the given check of the statutory days.
 func (t YearTable) check(statutory func(off, work map[Date]bool) error) error {
 	switch {
 	case t.Year < firstYear || t.Year > lastYear:
@@ -180,6 +180,7 @@ func (t YearTable) check(statutory func(off, work map[Date]bool) error) error {
 	return t.checkHolidays(off)
 }
 
+// daySet returns the days as a set. It refuses a day that is invalid, of another year or repeated.
 func (t YearTable) set(field string, days []Date) (map[Date]bool, error) {
 	set := make(map[Date]bool, len(days))
 	for _, d := range days {
@@ -196,8 +197,8 @@ func (t YearTable) set(field string, days []Date) (map[Date]bool, error) {
 	return set, nil
 }
 
-// checkFixed finds a statutory day of fixed date that would be worked: all that New asks for. It looks
-// at 2025 and later only: 2 May is a statutory day since the revision of 2024.
+// checkFixedDays refuses a table in which a statutory day of fixed date is a working day; New requires no more. It checks 2025
+// and later only: 2 May is a statutory day since the revision of 2024.
 func (t YearTable) checkFixed(off, work map[Date]bool) error {
 	if t.Year < 2025 {
 		return nil

@@ -85,10 +85,8 @@ func (d Deadline) Sentence(now time.Time) string {
 }
 
 func (d Deadline) leftUnit() Unit {
-	switch u := d.Rule.Period.Unit; u {
-	case Hour, Workday:
+	if u := d.Rule.Period.Unit; u == Hour || u == Workday {
 		return u
-	default:
-		return Day
 	}
+	return Day
 }

@@ -59,7 +59,7 @@ func (t YearTable) checkDays() error {
 	return err
 }
 
-// listing is one day of the usual public form.
+// listedDay is one day in the common open-data format.
 type listing struct {
 	Name string `json:"name"`
 	Date Date   `json:"date"`

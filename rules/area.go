@@ -29,7 +29,6 @@ func ParseArea(text string, most int64) (area int64, why string) {
 	return n, ""
 }
 
-// allDigits reports whether text is one or more ASCII digits.
 func allDigits(text string) bool {
 	return text != "" && strings.Trim(text, "0123456789") == ""
 }

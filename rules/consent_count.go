@@ -130,8 +130,7 @@ func CountRoll(units []RollUnit, o RollOptions) (Roll, error) {
 	return roll, nil
 }
 
-// checkedUnits returns the units in order of their places and codes, with their owners as
-// sorted sets, or the first thing that cannot be.
+// normalizeUnits returns the units sorted by place and code, with their owners as sorted sets, or the first validation error.
 func checkedUnits(units []RollUnit, c Counting) ([]RollUnit, error) {
 	sorted := slices.Clone(units)
 	slices.SortFunc(sorted, func(a, b RollUnit) int { return strings.Compare(a.Code, b.Code) })
@@ -185,7 +184,7 @@ func (u RollUnit) check(c Counting) error {
 	return nil
 }
 
-// add appends the entries of the units, which are in their order, so that the first unit of an entry is met first.
+// addEntries groups the sorted units into entries and adds up the roll's total.
 func (r *Roll) add(units []RollUnit, o RollOptions) error {
 	first := firstOfBuyer(units, o)
 	at := make([]int, len(units)) // by the index of an entry's first unit: the index of the entry
@@ -220,8 +219,8 @@ func (r *Roll) add(units []RollUnit, o RollOptions) error {
 	return nil
 }
 
-// firstOfBuyer returns for every unit the index of the first unit of the same entry: the
-// connected components of units that share a handle.
+// firstOfBuyer returns for every unit the index of the first unit of the same entry. Entries are the connected components of
+// units that share a buyer key.
 func firstOfBuyer(units []RollUnit, o RollOptions) []int {
 	first := make([]int, len(units))
 	find := func(i int) int {
@@ -250,8 +249,8 @@ func firstOfBuyer(units []RollUnit, o RollOptions) []int {
 	return first
 }
 
-// handles returns the names by which a unit is joined with others. The developer's
-// handle is empty, and that of several owners begins with a space, as no owner's id can.
+// buyerKeys returns the keys by which a unit is grouped with others. The developer's key is empty, and that of joint owners
+// begins with a space, as no owner's id can.
 func (u RollUnit) handles(o RollOptions) []string {
 	switch {
 	case o.Counting != ByOwner:

@@ -90,8 +90,8 @@ func (r ConsentRule) prospect(t Totals) Prospect {
 	return WillPass
 }
 
-// leastParticipants returns who takes part at the end at least. Where silent votes
-// follow the majority, that is everybody once yes holds more than half of the roll.
+// minParticipants returns the lowest participation with which the vote can end. Where silent votes follow the majority, that is
+// everybody once yes holds more than half of the roll.
 func (r ConsentRule) leastParticipants(t Totals) Weight {
 	if r.Silent == SilentFollows {
 		if t.leads(t.Yes, t.All.minus(t.Yes)) {

@@ -142,9 +142,9 @@ func (r ConsentRule) weigh(t Totals) ([]TestResult, Outcome) {
 	return results, Passed
 }
 
-// beside278 answers the question that every poll must answer, because a poll that
-// passes by its own rule can still fall short of the law. The clause that adds silent
-// owners to the majority is left aside: its validity for art. 278 is doubtful.
+// compareWithArt278 says whether the totals also satisfy art. 278, because a poll that passes by its own rule can still fall
+// short of the law. It returns nil if r is that article. The clause that adds silent owners to the majority is ignored: its
+// validity for art. 278 is doubtful.
 func (r ConsentRule) beside278(t Totals) *Art278 {
 	if r.Art278 {
 		return nil
@@ -162,7 +162,7 @@ func (r ConsentRule) beside278(t Totals) *Art278 {
 	return &Art278{Known: true, Text: "本次表决的人数和面积不满足《民法典》第二百七十八条对第六项至第八项事项的要求。"}
 }
 
-// share shows part of whole: 74.99%（5,249,999/7,000,000）.
+// formatShare formats part of whole: 74.99%（5,249,999/7,000,000）.
 func share(m Measure, part, whole int64) string {
 	if m == Area {
 		return fmt.Sprintf("%s（%s/%s 平方米）", PercentFloor(part, whole), squareMetres(part), squareMetres(whole))
@@ -170,10 +170,9 @@ func share(m Measure, part, whole int64) string {
 	return fmt.Sprintf("%s（%s/%s）", PercentFloor(part, whole), grouped(part), grouped(whole))
 }
 
-// squareMetres writes an area in 0.01 m²: 5,440.00.
+// formatArea formats an area given in 0.01 m² as m²: 5,440.00.
 func squareMetres(area int64) string { return fmt.Sprintf("%s.%02d", grouped(area/100), area%100) }
 
-// grouped writes a count with a comma before every third digit.
 func grouped(n int64) string {
 	digits := strconv.FormatInt(n, 10)
 	var b strings.Builder

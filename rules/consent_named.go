@@ -1,6 +1,5 @@
 package rules
 
-// quorum and consent build the tests that the named rules are made of.
 func quorum(m Measure, r Ratio) ConsentTest {
 	return ConsentTest{Key: "quorum." + string(m), Measure: m, Part: Participants, Whole: Everybody, Ratio: r}
 }
@@ -22,7 +21,7 @@ func source278(text string) Source {
 	return Source{Article: "民法典第二百七十八条", Text: text, Tag: TextRead}
 }
 
-// sourceSeed75 is advice of a policy article; the reading of it is a product default.
+// sourceSeed75 returns the source of the 75% rules: a policy article's advice, whose interpretation is a product default.
 func sourceSeed75(text string) Source {
 	return Source{Article: "政策文章的建议，不是法律规定；读法为本平台设定", Text: text, Tag: Default}
 }

@@ -35,7 +35,7 @@ func (r ConsentRule) plain(t ConsentTest, c Counting, all Weight) string {
 	return line + "。"
 }
 
-// amount writes a count of m with its unit: 1,230 户, 4,320.00 平方米.
+// formatAmount formats a count of m with its unit: 1,230 户, 4,320.00 平方米.
 func (m Measure) amount(n int64, c Counting) string {
 	if m == Area {
 		return squareMetres(n) + " 平方米"

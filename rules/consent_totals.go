@@ -14,7 +14,6 @@ type Totals struct {
 
 func (t Totals) cast() Weight { return t.Yes.plus(t.No).plus(t.Abstain) }
 
-// open returns the entries that have cast no ballot.
 func (t Totals) open() Weight { return t.All.minus(t.cast()) }
 
 // check refuses totals that no roll can have.

@@ -27,7 +27,7 @@ func (m ElectionMode) Label() string {
 	return map[ElectionMode]string{AllVoters: "全体有选举权的居民", HouseholdReps: "每户派代表", ResidentReps: "居民代表"}[m]
 }
 
-// Office is what somebody is elected to (职务).
+// Office is a position that a person is elected to (职务).
 type Office string
 
 // The offices, from the highest down. WomanMember is a seat among the members that only a woman can have: a second ballot is held for
@@ -92,7 +92,6 @@ type Election struct {
 	Second bool `json:"second,omitempty"`
 }
 
-// contest finds the contest for an office.
 func (e Election) contest(o Office) (Contest, bool) {
 	i := slices.IndexFunc(e.Contests, func(c Contest) bool { return c.Office == o })
 	if i < 0 {
@@ -101,7 +100,6 @@ func (e Election) contest(o Office) (Contest, bool) {
 	return e.Contests[i], true
 }
 
-// related reports whether two people are close relatives.
 func (e Election) related(a, b string) bool {
 	return slices.ContainsFunc(e.Relatives, func(p [2]string) bool { return p == [2]string{a, b} || p == [2]string{b, a} })
 }
@@ -109,7 +107,7 @@ func (e Election) related(a, b string) bool {
 func (e Election) isWoman(v Votes) bool { return slices.Contains(e.Women, v.Name) }
 func (e Election) woman(s Seated) bool  { return slices.Contains(e.Women, s.Name) }
 
-// validate refuses what is no election at all. What is one and breaks the law is found by Faults.
+// validate refuses a malformed election. Faults reports the violations of the law in a well-formed one.
 func (e Election) validate() error {
 	if e.Mode.Label() == "" {
 		return refuse(CodeElection, "选举方式 %.60q 无效", e.Mode)

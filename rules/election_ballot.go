@@ -2,10 +2,10 @@ package rules
 
 import "slices"
 
-// Ballot is one paper ballot: the names marked for each office.
+// Ballot is one ballot paper: the names marked for each office.
 type Ballot map[Office][]string
 
-// Tally counts ballots one by one and leaves out what is void. Issued and SignedIn are not on the papers: the caller adds them.
+// Tally counts ballot papers into a count sheet, without the void votes. The caller adds Issued and SignedIn.
 func (e Election) Tally(ballots []Ballot) CountSheet {
 	s := CountSheet{Returned: int64(len(ballots)), Offices: make([]OfficeCount, len(e.Contests))}
 	for i, c := range e.Contests {
@@ -23,7 +23,7 @@ func (e Election) Tally(ballots []Ballot) CountSheet {
 	return s
 }
 
-// read counts the part of one ballot that is about the office.
+// addMarks counts the names that one ballot paper marks for the office.
 func (o *OfficeCount) read(names []string, seats int64, void bool) {
 	switch {
 	case void || int64(len(names)) > seats:
@@ -61,7 +61,7 @@ func (e Election) voidsAll(b Ballot) bool {
 	return false
 }
 
-// distinct leaves out a name that is written twice: it is one vote.
+// uniqueNames removes repeated names: a name written twice is one vote.
 func distinct(names []string) []string {
 	for i, name := range names {
 		if slices.Contains(names[:i], name) {

@@ -136,10 +136,10 @@ func (e Election) Quorate(returned int64) (enough bool, least int64) {
 	return ratio.OK(returned, e.Voters), ratio.Least(e.Voters)
 }
 
-// turnout decides whether the vote elects anybody.
+// checkTurnout returns whether the ballot is valid, void or short of its quorum, with the comparisons made.
 func (e Election) turnout(s CountSheet) (ElectionState, []ElectionTest) {
 	var tests []ElectionTest
-	if s.Returned > 0 { // of nothing nothing can be more
+	if s.Returned > 0 { // a ratio of zero ballots would fail
 		tests = append(tests, normReturned.test("", s.Issued, s.Returned))
 		if !tests[0].Pass {
 			return ElectionVoid, tests
@@ -162,7 +162,7 @@ func (e Election) next(r ElectionResult) ElectionNext {
 		open += o.Open
 	}
 	for _, s := range r.Left {
-		if !s.Sitting { // who sat before leaves a vacancy for another by-election
+		if !s.Sitting { // an earlier member's seat is filled by another by-election
 			open++
 		}
 	}

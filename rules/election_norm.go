@@ -23,7 +23,7 @@ func (t ElectionTest) String() string {
 	return fmt.Sprintf("%s/%s，须%s，%s", grouped(t.Part), grouped(t.Whole), t.Ratio, verdict)
 }
 
-// norm is a comparison that a law asks for.
+// threshold is a ratio that a law requires, with its rule id and article.
 type norm struct {
 	rule, article string
 	ratio         Ratio
@@ -46,7 +46,7 @@ var (
 	normAskedReps = norm{"rcl2025.recall_petition_reps", lawCommittee + "第二十条", AtLeast1of3}
 )
 
-// turnout is how many must take part when an election or a recall is held in mode m.
+// quorum returns the share that must take part in an election or a recall held in mode m.
 func (m ElectionMode) turnout() norm {
 	if m == ResidentReps {
 		return normReps

@@ -49,10 +49,10 @@ func (e Election) stands(name string) bool {
 	return slices.ContainsFunc(e.Contests, func(c Contest) bool { return hasName(c.Candidates, name) })
 }
 
-// eligible reports whether somebody can still be elected to an office on a second ballot.
+// isEligible reports whether a person can still be elected to an office on a second ballot.
 func (e Election) eligible(name string, o Office) bool {
 	seated := slices.ContainsFunc(e.Seated, func(s Seated) bool {
-		// Of relatives the one in the higher office stays: who stands for a lower one cannot win.
+		// Of two relatives the one in the higher office stays, so a candidate for a lower office cannot win.
 		return identity.SameName(s.Name, name) || e.related(s.Name, name) && (s.Sitting || rank(s.Office) <= rank(o))
 	})
 	return !seated && !hasName(e.Barred, name) && (o != WomanMember || slices.Contains(e.Women, name))

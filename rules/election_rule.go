@@ -11,7 +11,6 @@ const (
 	BySignedIn TurnoutBasis = "signed_in"
 )
 
-// of returns who takes part by a count sheet.
 func (b TurnoutBasis) of(s CountSheet) int64 {
 	switch b {
 	case ByIssued:
@@ -79,7 +78,7 @@ func (f *figureReader) value(key string) int64 {
 	return n
 }
 
-// choose returns the option that a figure points to.
+// readOption returns the option whose index is the value of a figure.
 func choose[T any](f *figureReader, key string, options ...T) T {
 	n := f.value(key)
 	if n < 0 || n >= int64(len(options)) {

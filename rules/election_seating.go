@@ -2,12 +2,12 @@ package rules
 
 import "slices"
 
-// seating gives the seats of one ballot to people, from the highest office down. It stops where only a re-vote can tell who goes first.
+// seating assigns the seats of one ballot, from the highest office down. It stops at a tie that needs a re-vote.
 type seating struct {
 	e       Election
 	check   sheetCheck // for the sheets of re-votes
 	elects  norm
-	cast    int64        // the whole of which elects asks a share
+	cast    int64        // the number of ballots to which elects applies
 	revotes []CountSheet // held and not yet used
 	revote  *Revote      // due and not yet held
 	seated  []Seated
@@ -15,7 +15,7 @@ type seating struct {
 	err     error
 }
 
-// earlier seats those of an office who have their seat from before this ballot, unless it has given a higher office to them or to a relative.
+// seatIncumbents seats the earlier holders of an office, unless this ballot has elected them or a relative to a higher one.
 func (c *seating) earlier(o Office) {
 	for _, s := range c.e.Seated {
 		switch {
@@ -32,22 +32,22 @@ func (c *seating) sits(name string) bool {
 	return slices.ContainsFunc(c.seated, func(s Seated) bool { return s.Name == name })
 }
 
-// barred reports whether somebody cannot sit: his election is void, or a close relative sits already. Who sat before a by-election keeps
-// his seat, whatever office a relative would be elected to.
+// isBarred reports whether a person cannot take a seat: their election is void, they have retired, or a close relative is seated.
+// A member from before a by-election keeps the seat, whatever office a relative would be elected to.
 func (c *seating) barred(name string) bool {
 	related := func(s Seated) bool { return c.e.related(name, s.Name) }
 	return slices.Contains(c.e.Barred, name) || hasName(c.e.Retired, name) || slices.ContainsFunc(c.seated, related) ||
 		slices.ContainsFunc(c.e.Seated, func(s Seated) bool { return s.Sitting && related(s) })
 }
 
-// ineligible reports whether it was known before this ballot that somebody cannot sit, so that he takes no place in the order of votes.
+// wasIneligible reports whether a person was known before this ballot to be unable to sit, and so is not ranked.
 func (c *seating) ineligible(name string) bool {
 	return slices.Contains(c.e.BarredBefore, name) || c.e.Second && slices.ContainsFunc(c.e.Seated, func(s Seated) bool {
 		return c.e.related(name, s.Name) && (s.Sitting || slices.Contains(c.seated, s))
 	})
 }
 
-// passedOver reports whether somebody has withdrawn or died and takes no place in the order of votes. Nobody votes again on such a person,
+// isPassedOver reports whether a person has withdrawn or died and is not ranked. Such a person is never part of a re-vote,
 // whatever the local rule.
 func (c *seating) passedOver(v Votes, passed []Votes, seats int64) bool {
 	if !hasName(c.e.Retired, v.Name) {
@@ -59,12 +59,10 @@ func (c *seating) passedOver(v Votes, passed []Votes, seats int64) bool {
 	return !c.e.Rule.RetiredKeepPlace || slices.Contains(tied, v)
 }
 
-// hasWoman reports whether a woman sits on the committee.
 func (c *seating) hasWoman() bool {
 	return slices.ContainsFunc(c.seated, c.e.woman) || slices.ContainsFunc(c.e.Seated, func(s Seated) bool { return s.Sitting && c.e.woman(s) })
 }
 
-// fill decides one contest.
 func (c *seating) fill(contest Contest, votes []Votes) OfficeResult {
 	o := contest.Office
 	r := OfficeResult{Office: o, Seats: contest.Seats, Need: c.elects.ratio.Least(c.cast), Tests: make([]ElectionTest, len(votes)), Elected: []string{}}
@@ -115,8 +113,8 @@ func (c *seating) fill(contest Contest, votes []Votes) OfficeResult {
 	return r
 }
 
-// choose picks who has the votes for a seat; needsWoman asks for a woman among them. ok is false when a re-vote is due: then in holds those
-// who do not depend on it.
+// pickWinners returns those with the most votes for the seats; needsWoman requires a woman among them. If a re-vote is due, ok is
+// false and in holds only those who do not depend on it.
 func (c *seating) choose(o Office, passed []Votes, seats int64, needsWoman bool) (in []Votes, ok bool) {
 	sure, tied := cut(passed, seats)
 	women := only(passed, c.e.isWoman)
@@ -138,7 +136,7 @@ func (c *seating) choose(o Office, passed []Votes, seats int64, needsWoman bool)
 	return c.revoted(o, slices.Concat(first, sure), tied, seats)
 }
 
-// revoted adds those of tied to sure whom re-votes choose for the seats that are left.
+// breakTies returns sure plus those of tied whom re-votes choose for the remaining seats. ok is false if a re-vote is due.
 func (c *seating) revoted(o Office, sure, tied []Votes, seats int64) (in []Votes, ok bool) {
 	in = slices.Clone(sure)
 	for len(tied) > 0 {
@@ -154,8 +152,8 @@ func (c *seating) revoted(o Office, sure, tied []Votes, seats int64) (in []Votes
 	return in, true
 }
 
-// seat gives seats to people who have the votes, with more votes first. Close relatives of those who sit give way; of relatives with equal
-// votes a re-vote tells who goes first. It returns false while that is due.
+// seatWinners seats the winners in order of votes, skipping close relatives of those seated. Relatives with equal votes need a
+// re-vote; it returns false while one is due.
 func (c *seating) seat(o Office, in []Votes) bool {
 	in = slices.Clone(in)
 	byVotes(in)
@@ -177,7 +175,7 @@ func (c *seating) seat(o Office, in []Votes) bool {
 	return true
 }
 
-// family returns the first of some people and all whom close relationship joins to him among them.
+// familyOfFirst returns the first of people and all among them who are linked to that person by close relationships.
 func (c *seating) family(people []Votes) []Votes {
 	family := []Votes{people[0]}
 	for i := 0; i < len(family); i++ {
@@ -188,7 +186,7 @@ func (c *seating) family(people []Votes) []Votes {
 	return family
 }
 
-// seatCertain seats those who have a seat whatever a re-vote brings: nobody with the votes is related to them.
+// seatCertain seats the winners whom no re-vote can affect: those without a relative among the people with enough votes.
 func (c *seating) seatCertain(o Office, in, passed []Votes) {
 	for _, v := range in {
 		related := func(w Votes) bool { return c.e.related(v.Name, w.Name) }
@@ -198,8 +196,8 @@ func (c *seating) seatCertain(o Office, in, passed []Votes) {
 	}
 }
 
-// again takes the next re-vote, which must be among these people, and returns its votes in order. held is false when there is none: then it
-// is due.
+// takeRevote consumes the next re-vote, which must be among these people, and returns its sorted votes. If there is none, it
+// records the re-vote as due and returns false.
 func (c *seating) again(o Office, people []Votes, seats int64) (votes []Votes, held bool) {
 	due := Revote{Office: o, Seats: seats, Names: names(people)}
 	if c.revote != nil || c.err != nil {
@@ -214,7 +212,7 @@ func (c *seating) again(o Office, people []Votes, seats int64) (votes []Votes, h
 	return votes, c.err == nil
 }
 
-// finish returns what was wrong with the re-votes: one too many, if nothing else.
+// revoteError returns the first error in the re-votes, or an error if one of them was not needed.
 func (c *seating) finish() error {
 	if c.err == nil && len(c.revotes) > 0 {
 		return refuse(CodeRevote, "多了一次重新投票：没有得票相同而须重新投票的人")
@@ -222,10 +220,10 @@ func (c *seating) finish() error {
 	return c.err
 }
 
-// votes reads the sheet of the re-vote.
+// readSheet validates the count sheet of the re-vote and returns its sorted votes.
 func (r Revote) votes(k sheetCheck, s CountSheet) ([]Votes, error) {
 	k.contests = []Contest{{Office: r.Office, Seats: r.Seats, Candidates: r.Names}}
-	for _, f := range k.run(s) { // ballots too many void a re-vote too: it is held again and never counted
+	for _, f := range k.run(s) { // excess ballots void a re-vote too: it is repeated, not counted
 		return nil, &Error{Code: f.Code, Text: "重新投票：" + f.Text}
 	}
 	votes := slices.Clone(s.Offices[0].Votes)

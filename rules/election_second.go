@@ -22,13 +22,13 @@ func (e Election) SecondBallot(r ElectionResult) (second Election, ok bool) {
 	second = e
 	second.Second, second.Seated, second.Contests, second.Runners = true, r.Seated, nil, nil
 	for _, o := range CommitteeOffices() {
-		open, stand := int64(0), []Votes(nil)
+		var open, women int64
+		var stand []Votes
 		for _, s := range r.Left {
 			if s.Office == o && !s.Sitting {
 				open++
 			}
 		}
-		women := int64(0)
 		if i := slices.IndexFunc(r.Offices, func(f OfficeResult) bool { return f.Office == o }); i >= 0 {
 			open += r.Offices[i].Open
 			women = r.Offices[i].ForWomen
@@ -51,7 +51,7 @@ func (e Election) SecondBallot(r ElectionResult) (second Election, ok bool) {
 	return second, len(second.Contests) > 0
 }
 
-// stand returns those whom ballots named for an office and who can still be elected to it, in the order of their votes.
+// runnersUp returns those who got votes for an office and can still be elected to it, in order of votes.
 func (e Election) stand(r OfficeResult) []Votes {
 	var stand []Votes
 	for _, t := range r.Tests {
@@ -65,7 +65,7 @@ func (e Election) stand(r OfficeResult) []Votes {
 
 func rank(o Office) int { return slices.Index(CommitteeOffices(), o) }
 
-// most returns the names of the first n of some people, and of all who have as many votes as the last of them.
+// topNames returns the names of the first n of ranked, and of all who are tied with the last of them.
 func most(ranked []Votes, n int64) []string {
 	var names []string
 	for i, v := range ranked {

@@ -50,14 +50,13 @@ func (f *faults) add(code string, o Office, name, format string, args ...any) {
 }
 
 func faultOf(err error) Fault {
-	var own *Error
-	if errors.As(err, &own) {
+	if own, ok := errors.AsType[*Error](err); ok {
 		return Fault{Code: own.Code, Text: own.Text}
 	}
 	return Fault{Code: CodeElection, Text: err.Error()}
 }
 
-// refusal returns the first fault that no ballot can have, as an error.
+// firstError returns the first recording error. Faults that only void the vote are not errors.
 func (f faults) refusal() error {
 	for _, fault := range f {
 		if !fault.Voids {
@@ -88,8 +87,8 @@ func (e Election) sheetCheck() sheetCheck {
 	}
 }
 
-// sheetCheck compares a count sheet with its ballot. roll, turnout and marks are the articles: who may vote, who takes part, and how many
-// a ballot may name.
+// sheetCheck validates a count sheet against its ballot. roll, turnout and marks are the articles to cite on who may vote, who
+// takes part, and how many names a ballot paper may mark.
 type sheetCheck struct {
 	contests             []Contest
 	voters               int64
@@ -159,7 +158,6 @@ func (k sheetCheck) office(f *faults, c Contest, o OfficeCount, returned int64) 
 	}
 }
 
-// plausible reports whether every number is one that a community can have.
 func (s CountSheet) plausible() bool {
 	ok := func(n ...int64) bool { return slices.Min(n) >= 0 && slices.Max(n) <= largestCount }
 	if !ok(s.SignedIn, s.Issued, s.Returned) {

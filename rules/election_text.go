@@ -48,7 +48,7 @@ func (r OfficeResult) String() string {
 	return text
 }
 
-// voidText is what comes of more ballots than were given out.
+// voidText describes a ballot in which more ballot papers were returned than issued.
 const voidText = "收回的选票多于发出的选票，投票无效，须重新投票。"
 
 // String describes the result in Chinese, for the minutes and the notice.
@@ -80,7 +80,7 @@ func (r ElectionResult) String() string {
 	return b.String()
 }
 
-// stays names those who were elected before a second ballot that has failed.
+// describeEarlierWinners says that those elected before a failed second ballot stay elected; "" if there are none.
 func (r ElectionResult) stays() string {
 	var elected []string
 	for _, s := range r.Seated {

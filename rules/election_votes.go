@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// cut divides people in the order of their votes: whom the seats reach for certain, and those with equal votes among whom the seats end.
+// splitAtSeats splits people sorted by votes into those sure of a seat and those tied for the last seats.
 func cut(ranked []Votes, seats int64) (sure, tied []Votes) {
 	if int64(len(ranked)) <= seats {
 		return ranked, nil
@@ -20,7 +20,7 @@ func cut(ranked []Votes, seats int64) (sure, tied []Votes) {
 	return only(ranked, func(v Votes) bool { return v.For > last }), only(ranked, func(v Votes) bool { return v.For == last })
 }
 
-// byVotes puts people with more votes first, and leaves those with equal votes as they stand on the ballot.
+// sortByVotes sorts by descending votes; ties keep their order on the ballot paper.
 func byVotes(votes []Votes) {
 	slices.SortStableFunc(votes, func(a, b Votes) int { return cmp.Compare(b.For, a.For) })
 }
@@ -45,7 +45,7 @@ func names(votes []Votes) []string {
 
 func all(votes []Votes, is func(Votes) bool) bool { return len(only(votes, is)) == len(votes) }
 
-// sameNames returns those of people whom others name too, in the order of others.
+// selectByName returns those of people whose names are in others, in the order of others.
 func sameNames(people, others []Votes) []Votes {
 	var same []Votes
 	for _, o := range others {

@@ -13,11 +13,11 @@ var (
 		"不得", "禁止", "严禁", "不再", "要求", "安排", "布置", "下达", "组织", "参与", "参加", "承担", "配合", "协助", "协同", "从事", "开展", "进行",
 		"负责", "做好", "完成", "代替", "代为", "代办", "对", "向", "将", "让", "由", "各类", "各种", "有关", "相关",
 	}
-	whom     = []string{"社区", "居委会", "居民委员会", "居民", "辖区"} // of 居民协商 they are a part
+	whom     = []string{"社区", "居委会", "居民委员会", "居民", "辖区"} // removed only before 3 characters: 居民协商 stays whole
 	trailing = []string{"工作", "任务", "指标", "事项", "要求", "情况", "活动", "协助", "之类", "等", "类", "的"}
 )
 
-// common are words that ordinary work is made of. None of them says alone what a matter is.
+// commonWords occur in most descriptions of work. None of them alone identifies a matter.
 var common = []string{
 	"宣传", "登记", "走访", "统计", "报表", "报送", "上报", "填报", "检查", "巡查", "排查", "调查", "服务", "会议", "管理", "信息", "台账", "材料", "资料",
 	"通知", "商户", "企业", "群众", "人员", "入户", "考核", "评比", "评估", "监督", "下载", "关注", "注册", "安装", "使用", "证明", "盖章", "培训", "陪同",
@@ -40,7 +40,7 @@ func Keywords(title string) []string {
 	return out
 }
 
-// pieces cuts a title where it names several things. What stands in brackets explains.
+// splitTitle splits a title into the things that it names, and drops explanations in brackets.
 func pieces(title string) []string {
 	var b strings.Builder
 	depth := 0
@@ -91,17 +91,17 @@ func hasHan(word string) bool {
 	return strings.ContainsFunc(word, func(r rune) bool { return unicode.Is(unicode.Han, r) })
 }
 
-// A measure is a word such as 下载率, 关注数, 注册量: what a target is set for. Lists forbid it under one name, departments ask for it
-// under another.
+// measureEnds are the last characters of a measure: a word for which a target is set, such as 下载率, 关注数, 注册量. Lists forbid a
+// measure under one name, and departments ask for it under another.
 const measureEnds = "率量数"
 
-// otherWords begin with the end of a measure and are something else: 关注数据安全, 登记率先完成.
+// nonMeasureFollowers are the characters after which a measure's ending begins another word: 关注数据安全, 登记率先完成.
 var otherWords = map[rune]string{'数': "据字码学", '率': "先领", '量': "化刑"}
 
-// targets say that a number is asked for.
+// targetVerbs introduce a number that is demanded.
 var targets = []string{"达到", "达", "须达", "应达", "不低于", "不少于", "不得低于", "不得少于", "超过", "完成"}
 
-// marks make a count a target.
+// targetMarkers are the words after a count that make it a target.
 var marks = append([]string{"指标", "目标", "排名", "通报", "考核", "纳入", "任务"}, targets...)
 
 // measures returns the measures in a word: 扫码率 in 商户扫码率.
@@ -148,7 +148,7 @@ func cutAny(text string, words []string) (string, bool) {
 	return text, false
 }
 
-// startsWithNumber leaves out ages: 关注达到 80 岁的老人 asks for no number.
+// startsWithNumber reports whether text begins with a number that is not an age: 关注达到 80 岁的老人 sets no target.
 func startsWithNumber(text string) bool {
 	rest := strings.TrimLeftFunc(text, unicode.IsDigit)
 	return len(rest) < len(text) && !strings.HasPrefix(rest, "岁") && !strings.HasPrefix(rest, "周岁")

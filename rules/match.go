@@ -25,7 +25,7 @@ type Hit struct {
 
 const (
 	keywordScore = 100
-	// leastOverlap and leastGroups keep a chance likeness from being a hit.
+	// minOverlap is, with minSharedBigrams, the threshold that keeps a chance likeness from being a hit.
 	leastOverlap = 60
 	leastGroups  = 2
 )
@@ -136,7 +136,8 @@ func match(item Item, parts []string, groups map[string]bool) (Hit, bool) {
 	return h, keywords > 0 || similar
 }
 
-// forbidden are the words that decide alone: the keywords, and for a Negative item without any those that its title gives.
+// decisiveWords returns the words that alone make a hit: the item's keywords or, for a Negative item without any, those derived
+// from its title.
 func forbidden(item Item) []string {
 	if item.Kind != Negative || len(item.Keywords) > 0 {
 		return item.Keywords
@@ -162,9 +163,8 @@ func affirmed(parts []string, key string) bool {
 	})
 }
 
-// found reports whether the runs, joined, contain key at least once without a negation
-// directly before it, and with what is wanted after it. A negation at the end of
-// another run does not count: otherwise "费用不含。" would hide the sentence after it.
+// containsFollowedBy reports whether the joined runs contain key without a negation directly before it, followed by text that
+// wanted accepts. A negation at the end of another run does not count: otherwise "费用不含。" would hide the next sentence.
 func found(parts []string, key string, wanted func(after string) bool) bool {
 	if key == "" {
 		return false
@@ -189,9 +189,8 @@ func found(parts []string, key string, wanted func(after string) bool) bool {
 	}
 }
 
-// normalise cuts a text into runs of letters and digits, with full-width forms made
-// half-width and letters made small. It holds no separators, so that a word broken
-// up by spaces or punctuation is found when the runs are joined.
+// splitIntoRuns splits a text into runs of letters and digits, half-width and in lower case. Separators are dropped, so that a
+// word broken up by spaces or punctuation is found when the runs are joined.
 func normalise(text string) []string {
 	return strings.FieldsFunc(strings.Map(func(r rune) rune {
 		if r >= 0xFF01 && r <= 0xFF5E { // full-width ASCII

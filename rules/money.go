@@ -87,7 +87,7 @@ func normalYuan(typed string) string {
 	return strings.Join(strings.Fields(strings.Map(halfWidth, typed)), " ")
 }
 
-// halfWidth undoes what an input method makes of digits and signs.
+// toHalfWidth converts the digits and signs that a Chinese input method produces to their usual forms.
 func halfWidth(r rune) rune {
 	switch {
 	case r >= '！' && r <= '～':

@@ -109,10 +109,10 @@ func Load(id string) (Pack, error) {
 	return p, err
 }
 
-// parsed holds the embedded packs that have been read, by id: a check of a form asks for its pack several times.
+// packCache holds the embedded packs already parsed, by id: validating a form loads its pack several times.
 var parsed sync.Map
 
-// clone shares nothing with p.
+// clone returns a deep copy of p's figures and overrides.
 func (p Pack) clone() Pack {
 	p.Figures, p.Overrides = maps.Clone(p.Figures), slices.Clone(p.Overrides)
 	for key, f := range p.Figures {
@@ -252,7 +252,7 @@ func (f Figure) check(value int64) error {
 	return nil
 }
 
-// over lays p over its base. A place may not redefine a figure that law has fixed.
+// mergeOnto returns p with the figures of its base added. It refuses to redefine a figure that the law fixes.
 func (p Pack) over(base Pack) (Pack, error) {
 	figures := maps.Clone(base.Figures)
 	for key, f := range p.Figures {

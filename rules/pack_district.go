@@ -89,7 +89,7 @@ func (f Figure) Range() (least, most int64) {
 	return least, most
 }
 
-// allows refuses a setting for the inherited figure f.
+// checkSetting returns an error if the district may not apply s to the inherited figure f.
 func (d District) allows(f Figure, s Setting) error {
 	least, most := f.Range()
 	switch {
@@ -116,7 +116,6 @@ func (f Figure) boundText(bound int64) string {
 	return spaced(f.textOf(bound))
 }
 
-// spaced puts a space before a text that begins with a digit.
 func spaced(text string) string {
 	if text != "" && text[0] >= '0' && text[0] <= '9' {
 		return " " + text
@@ -173,19 +172,19 @@ func (d District) Check() ([]Objection, error) {
 	faulty, seen := map[string]bool{}, map[[2]string]bool{}
 	for _, s := range d.Settings {
 		f, known := inherited[s.Pack].Figures[s.Key]
-		var no error
+		var refusal error
 		switch {
 		case !known:
-			no = refuse(CodeFigureUnknown, "规则包 %.60q 没有数值 %.60q", s.Pack, s.Key)
+			refusal = refuse(CodeFigureUnknown, "规则包 %.60q 没有数值 %.60q", s.Pack, s.Key)
 		case seen[[2]string{s.Pack, s.Key}]:
-			no = refuse(CodePackInvalid, "“%s”设定了两次", f.Title)
+			refusal = refuse(CodePackInvalid, "“%s”设定了两次", f.Title)
 		default:
-			no = d.allows(f, s)
+			refusal = d.allows(f, s)
 		}
 		seen[[2]string{s.Pack, s.Key}] = true
-		faulty[s.Pack] = faulty[s.Pack] || no != nil
-		if no = cmp.Or(no, s.checkDocument(f.Title)); no != nil {
-			found = append(found, objection(s.Pack, s.Key, no))
+		faulty[s.Pack] = faulty[s.Pack] || refusal != nil
+		if refusal = cmp.Or(refusal, s.checkDocument(f.Title)); refusal != nil {
+			found = append(found, objection(s.Pack, s.Key, refusal))
 		}
 	}
 	for _, id := range DistrictPacks() {

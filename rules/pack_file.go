@@ -58,7 +58,7 @@ func (d District) Import(raw []byte) (District, error) {
 	return file.Normalized(), nil
 }
 
-// loadVersion loads an embedded pack, and refuses if it has another version.
+// loadVersion loads an embedded pack, and returns an error if it has another version.
 func loadVersion(id, version string) (Pack, error) {
 	p, err := Load(id)
 	if err == nil && p.Version != version {

@@ -2,6 +2,7 @@ package rules
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 )
@@ -63,7 +64,7 @@ func (p Pack) Limits() Limits {
 	return Limits{Kind: Services, Limit: limit.Value, Tender: p.Figures[TenderThreshold].Value, Source: limit.Source}
 }
 
-// inProvince lays the rules of a province, and the newest purchase limits of a budget level there, over p, which it modifies.
+// applyProvince applies a province's rules, and its newest purchase limits for a budget level, to p. It modifies p's figures.
 func (p Pack) inProvince(name string, level Level) (Pack, error) {
 	layers, err := provinceLayers()
 	if err != nil {
@@ -102,8 +103,6 @@ func (p Pack) inProvince(name string, level Level) (Pack, error) {
 		}
 		p.Figures[key], p.Local[key] = f, own.Source
 	}
-	for key, source := range layers[i].Provisions[p.ID] {
-		p.Local[key] = source
-	}
+	maps.Copy(p.Local, layers[i].Provisions[p.ID])
 	return p, nil
 }

@@ -112,5 +112,4 @@ func (p Pack) contradictions() (found []Objection) {
 	return found
 }
 
-// invisible reports whether r is a control or formatting character, or a line break.
 func invisible(r rune) bool { return unicode.In(r, unicode.Cc, unicode.Cf, unicode.Zl, unicode.Zp) }

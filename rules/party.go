@@ -169,7 +169,7 @@ func (e PartyElection) Count(s CountSheet, revotes ...CountSheet) (PartyResult, 
 	return r, nil
 }
 
-// opened decides whether the meeting can elect anybody.
+// checkTurnout returns whether the ballot is valid, void or short of its quorum, and adds the comparisons to r.
 func (e PartyElection) opened(s CountSheet, r *PartyResult) ElectionState {
 	quorum := normPartyQuorum
 	quorum.ratio.Strict = e.Rule.QuorumExceeds
@@ -179,7 +179,7 @@ func (e PartyElection) opened(s CountSheet, r *PartyResult) ElectionState {
 	if !t.Pass {
 		return ElectionTooFew
 	}
-	if s.Returned > 0 { // of nothing nothing can be more
+	if s.Returned > 0 { // a ratio of zero ballots would fail
 		t = normPartyReturned.test("", s.Issued, s.Returned)
 		r.Tests = append(r.Tests, t)
 		if !t.Pass {
@@ -189,8 +189,8 @@ func (e PartyElection) opened(s CountSheet, r *PartyResult) ElectionState {
 	return ElectionValid
 }
 
-// passed returns who has more than half of the base, and who has it of those present only while both readings are asked; each in the
-// order of votes.
+// findMajorities returns, in order of votes, those with more than half of the base and, under MajorityBoth, those with more than
+// half of those present only. It adds the comparisons to r.
 func (e PartyElection) passed(s CountSheet, r *PartyResult) (elected, confirm []Votes) {
 	for _, v := range s.Offices[0].Votes {
 		due, present := normPartyDue.test(v.Name, v.For, e.Due), normPartyPresent.test(v.Name, v.For, s.SignedIn)

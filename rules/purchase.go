@@ -61,13 +61,12 @@ func CheckMoney(what string, fen int64) error {
 
 // Yuan formats fen as yuan without any rounding: 960000 → 9,600.00.
 func Yuan(fen int64) string {
-	if fen < 0 { // the lowest number has no opposite, its parts have
+	if fen < 0 { // negate the parts: math.MinInt64 itself cannot be negated
 		return fmt.Sprintf("-%s.%02d", grouped(-(fen / 100)), -(fen % 100))
 	}
 	return fmt.Sprintf("%s.%02d", grouped(fen/100), fen%100)
 }
 
-// percent is the share of p in a hundred, and whatever is more.
 func percent(p int64) Ratio { return Ratio{Num: p, Den: 100} }
 
 // over reports whether part is more than p percent of whole.

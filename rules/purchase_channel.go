@@ -139,7 +139,8 @@ func (p Purchase) check() error {
 	return CheckMoney("采购预算", p.Budget)
 }
 
-// splits reports whether b and p count as one. What was tendered, or admitted by the finance department, evades nothing.
+// countsWith reports whether b and p count as one purchase. One that was tendered, or approved by the finance department, does
+// not.
 func (b Bought) splits(p Purchase) bool {
 	year, err := yearOf(b.Day)
 	now, _ := yearOf(p.Day)

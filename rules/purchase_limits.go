@@ -61,7 +61,7 @@ func FindLimits(all []Limits, province string, level Level, kind PurchaseKind, d
 	return found, nil
 }
 
-// yearOf is the fiscal year of a day: the calendar year.
+// fiscalYear returns the fiscal year of a day, which is its calendar year.
 func yearOf(day string) (int, error) {
 	at, err := time.Parse(time.DateOnly, day)
 	if err != nil {

@@ -8,7 +8,7 @@ import (
 
 // LowRates are the percentages below which an offer is reviewed (异常低价审查). A purchase document may raise them.
 type LowRates struct {
-	Average int64 `json:"average"` // of the mean of all offers whose papers are in order
+	Average int64 `json:"average"` // of the mean of all offers that passed the review
 	Next    int64 `json:"next"`    // of the next lowest offer
 	Ceiling int64 `json:"ceiling"` // of the ceiling; without one, of the budget
 }

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// Offer is the final price of a bidder whose documents passed the review.
+// Offer is the final price of a bidder whose offer passed the review.
 type Offer struct {
 	Bidder string `json:"bidder"`
 	Fen    int64  `json:"fen"`

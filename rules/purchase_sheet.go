@@ -76,7 +76,7 @@ func (s Scoring) CheckTable() error {
 	return err
 }
 
-// sum adds up the weights. It refuses a line without a name, one that is there twice, and one that weighs nothing or more than everything.
+// sumWeights adds up the weights. It refuses a criterion that is unnamed or repeated, or not above 0 and at most 100 points.
 func (s Scoring) sum(article string) (int64, error) {
 	sum := s.Price
 	for i, c := range s.Criteria {
@@ -187,5 +187,5 @@ func (s Scoring) Average(experts, bidders []string, sheets []ScoreSheet) (map[st
 	return mean, nil
 }
 
-// points writes hundredths of a point: 92.50. It is Yuan under another name.
+// formatPoints formats hundredths of a point: 92.50.
 func points(hundredths int64) string { return Yuan(hundredths) }

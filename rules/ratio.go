@@ -61,8 +61,7 @@ func (r Ratio) Least(whole int64) int64 {
 	if !r.Valid() || whole <= 0 {
 		return Unreachable
 	}
-	product := new(big.Int).Mul(big.NewInt(whole), big.NewInt(r.Num))
-	least, rest := new(big.Int).QuoRem(product, big.NewInt(r.Den), new(big.Int))
+	least, rest := new(big.Int).QuoRem(product(whole, r.Num), big.NewInt(r.Den), new(big.Int))
 	if r.Strict || rest.Sign() != 0 {
 		least.Add(least, big.NewInt(1))
 	}
@@ -87,7 +86,7 @@ func PercentFloor(part, whole int64) string {
 	if part < 0 || whole <= 0 {
 		return "—"
 	}
-	points := new(big.Int).Mul(big.NewInt(part), big.NewInt(10_000))
+	points := product(part, 10_000)
 	points.Quo(points, big.NewInt(whole))
 	percent, hundredths := new(big.Int).QuoRem(points, big.NewInt(100), new(big.Int))
 	return fmt.Sprintf("%s.%02d%%", percent, hundredths.Int64())

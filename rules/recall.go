@@ -27,7 +27,7 @@ func (r Recall) Ballot() Election {
 	return Election{Mode: r.Mode, Voters: r.Voters, Rule: r.Rule, Contests: []Contest{{Office: Recalled, Seats: int64(len(r.Members)), Candidates: r.Members}}}
 }
 
-// recall is the vote on a recall that a ballot is; ok is false when it elects somebody.
+// asRecall returns the recall that the ballot represents; ok is false for an ordinary election.
 func (e Election) recall() (r Recall, ok bool) {
 	if len(e.Contests) != 1 || e.Contests[0].Office != Recalled {
 		return Recall{}, false
@@ -35,7 +35,7 @@ func (e Election) recall() (r Recall, ok bool) {
 	return Recall{Mode: e.Mode, Voters: e.Voters, Rule: e.Rule, Members: e.Contests[0].Candidates}, true
 }
 
-// check finds what cannot be on a sheet of the vote, and what voids it.
+// checkSheet returns the impossible numbers on a count sheet, and those that void the vote.
 func (r Recall) check(s CountSheet) faults {
 	if r.Mode.Label() == "" || len(r.Members) == 0 {
 		return faults{{Code: CodeElection, Text: "罢免须写明投票方式和被罢免的人"}}
@@ -72,8 +72,8 @@ func (r Recall) Count(s CountSheet) (RecallResult, error) {
 	return result, nil
 }
 
-// result is what the vote has decided, as an election says it: Elected are those who are recalled. Nothing follows a vote in which too few
-// took part: nobody is recalled.
+// countAsElection returns the recall's result as an ElectionResult whose Elected are those recalled. If too few took part, nobody
+// is recalled and no further vote follows.
 func (r Recall) result(s CountSheet) (ElectionResult, error) {
 	got, err := r.Count(s)
 	if err != nil {
@@ -95,7 +95,6 @@ func (r Recall) result(s CountSheet) (ElectionResult, error) {
 	return all, nil
 }
 
-// recalled says in Chinese what a vote on a recall has decided.
 func (r ElectionResult) recalled() string {
 	switch r.State {
 	case ElectionVoid:

@@ -1,13 +1,14 @@
 package verify
 
 import (
+	"cmp"
 	"encoding/hex"
 	"fmt"
 
 	"golang.org/x/mod/sumdb/tlog"
 )
 
-// readLeaf takes one line of the ledger.
+// addLeaf checks one line of the ledger and adds it to the recount.
 func (v *recount) readLeaf(l leafLine) {
 	index := int64(len(v.leaves))
 	if l.Index != index {
@@ -56,7 +57,7 @@ func (v *recount) readLeaf(l leafLine) {
 	v.times = append(v.times, at.UnixMicro())
 }
 
-// readBallot checks one ballot and lets it count instead of the voter's earlier one.
+// addBallot checks one ballot and makes it replace the voter's earlier one.
 func (v *recount) readBallot(index int64, b ballotLeaf) {
 	if b.rule != v.head.Rule.ID {
 		v.fail(ballotRule, "第 %d 号按规则 %q", index, b.rule)
@@ -108,7 +109,7 @@ func (v *recount) readClose(index int64, c closeLeaf) {
 	}
 }
 
-// count adds up the ballots that count, by the weights of the roll.
+// sumBallots adds up each voter's last ballot, with the weights of the roll.
 func (v *recount) count() {
 	for _, who := range v.roll {
 		switch {
@@ -124,7 +125,7 @@ func (v *recount) count() {
 	}
 }
 
-// finishRoll compares the roll with what was published of it.
+// checkRoll compares the roll with its published fingerprint and totals.
 func (v *recount) finishRoll() {
 	v.begin(rollMasked, rollTotal)
 	print := hex.EncodeToString(v.mask.Sum(nil))
@@ -138,7 +139,6 @@ func (v *recount) finishRoll() {
 	}
 }
 
-// finishClose compares the closing leaf with the recount.
 func (v *recount) finishClose() {
 	v.begin(closeOnce, ledgerSize)
 	if size := int64(len(v.leaves)); size != v.head.Leaves {
@@ -167,7 +167,7 @@ func (v *recount) finishClose() {
 			v.fail(closeTotals, "%s：截止记录 %s，重新计票 %s", part.name, part.told, part.found)
 		}
 	}
-	// Who signed is in the file only where the rule counts it. Elsewhere it can be no more than all who are silent.
+	// The export lists who signed only if the rule counts them. Otherwise their weight is only bounded by that of the non-voters.
 	if v.head.Rule.Silent == "abstainIfSigned" {
 		if c.totals.Signed != v.totals.Signed {
 			v.fail(closeSigned, "截止记录 %s，重新计算 %s", c.totals.Signed, v.totals.Signed)
@@ -180,7 +180,7 @@ func (v *recount) finishClose() {
 	v.totals.Signed = c.totals.Signed
 }
 
-// finishResult judges anew and compares.
+// checkResult applies the rule to the recounted totals and compares the outcome with the published result.
 func (v *recount) finishResult() {
 	v.begin(resultTotals, resultTests, resultOutcome, resultArticle278)
 	h := v.head
@@ -224,10 +224,7 @@ func (v *recount) finishResult() {
 
 // OutcomeName returns the Chinese name of an outcome.
 func OutcomeName(o string) string {
-	if name := map[string]string{"passed": "通过", "rejected": "未通过", "invalid": "参与未达规定比例，表决不成立"}[o]; name != "" {
-		return name
-	}
-	return o
+	return cmp.Or(map[string]string{"passed": "通过", "rejected": "未通过", "invalid": "参与未达规定比例，表决不成立"}[o], o)
 }
 
 func (o outcome) String() string { return fmt.Sprintf("%d/%d%s", o.Left, o.Right, metName(o.Met)) }
@@ -241,7 +238,7 @@ func metName(met bool) string {
 
 func (w Weight) String() string { return fmt.Sprintf("%d 人 %s 平方米", w.Heads, metres(w.Area)) }
 
-// metres writes an area in 0.01 m².
+// formatArea formats an area given in 0.01 m² as m².
 func metres(area int64) string {
 	if area < 0 {
 		return fmt.Sprintf("%d/100", area)

@@ -2,6 +2,7 @@ package verify
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/base64"
 	"encoding/hex"
 	"encoding/json"
@@ -17,7 +18,7 @@ import (
 // pace is the longest allowed interval between checkpoints while ballots come in.
 const pace = 60 * time.Second
 
-// point is what a checkpoint states.
+// checkpoint is the content of a signed checkpoint.
 type point struct {
 	origin string
 	size   int64
@@ -25,7 +26,7 @@ type point struct {
 	at     time.Time
 }
 
-// readPoint reads the signed text of a checkpoint: origin, size, root, time.
+// parseCheckpoint parses the signed text of a checkpoint: origin, size, root, time.
 func readPoint(text string) (point, bool) {
 	lines := strings.Split(text, "\n")
 	if len(lines) != 5 || lines[4] != "" {
@@ -38,7 +39,7 @@ func readPoint(text string) (point, bool) {
 	return p, f.whole() && err == nil
 }
 
-// open returns the text of a note, and whether it bears a valid signature of the key.
+// openNote returns the text of a signed note, and whether its signature is valid for the key.
 func (v *recount) open(signed string) (string, bool) {
 	if v.verifier != nil {
 		if n, err := note.Open([]byte(signed), note.VerifierList(v.verifier)); err == nil {
@@ -91,7 +92,7 @@ func (v *recount) finishCheckpoints() {
 	v.checkRoots(all)
 }
 
-// published reads the checkpoints known from elsewhere.
+// readKnownCheckpoints parses the checkpoints that the user obtained elsewhere, and reports invalid ones.
 func (v *recount) published() []stated {
 	if len(v.known.Checkpoints) == 0 {
 		v.skip(pointPublished, "没有给出公示过的检查点：签发者若重做全部账本，只有对照公示过的检查点才能发现")
@@ -112,7 +113,7 @@ func (v *recount) published() []stated {
 	return all
 }
 
-// checkPace warns when a ballot waited too long for the checkpoint that covers it. The first that is covered waited longest.
+// checkPace warns if the oldest ballot that a checkpoint newly covers waited too long for it. from is that ballot's index.
 func (v *recount) checkPace(from int64, p point, name string) {
 	if from >= int64(len(v.times)) || from >= p.size {
 		return
@@ -124,7 +125,7 @@ func (v *recount) checkPace(from int64, p point, name string) {
 
 // checkRoots computes the root at every stated size in one pass over the ledger.
 func (v *recount) checkRoots(all []stated) {
-	slices.SortStableFunc(all, func(a, b stated) int { return int(min(max(a.size-b.size, -1), 1)) })
+	slices.SortStableFunc(all, func(a, b stated) int { return cmp.Compare(a.size, b.size) })
 	var tree frontier
 	for _, s := range all {
 		if s.size > int64(len(v.leaves)) {
@@ -177,7 +178,8 @@ func (f *frontier) root() tlog.Hash {
 	return root
 }
 
-// finishSeal checks that the file is as it was exported. Its own line, which no digest covers, must have its one exact form.
+// checkSeal checks that the file is unchanged since its export. No digest covers the seal's own line, so that line must be in its
+// canonical form.
 func (v *recount) finishSeal() {
 	v.begin(formatSeal)
 	if v.seal == nil {
@@ -202,7 +204,7 @@ func (v *recount) finishSeal() {
 	}
 }
 
-// exactSeal reports whether the line is the one way to write a seal with one signature.
+// isCanonicalSeal reports whether line is the canonical encoding of a seal with one signature.
 func exactSeal(line []byte, signed string) bool {
 	end := strings.LastIndex(signed, " ")
 	signature, err := base64.StdEncoding.Strict().DecodeString(strings.TrimSuffix(signed[end+1:], "\n"))

@@ -140,20 +140,20 @@ func allChecks() []Check {
 	}
 }
 
-// checks collects what is found. A check that is never begun is skipped: it never counts as passed.
+// checks collects the findings. A check that is never begun is skipped: it never counts as passed.
 type checks struct {
 	list []Check
 	at   map[string]*Check
 }
 
-// Of an export in which ballots can be read everything is counted again from them; of a sealed one the sums are proven.
+// The checks that apply to one kind of export only: readable ballots are recounted, while for sealed ones the sums are proven.
 var (
 	onlySealed = []string{listOrder, listCount, listClosed, sealedProof, sealedHeads, sealedArea, ownBallot}
 	onlyOpen   = []string{rollUnique, rollMasked, ledgerOrder, ballotRule, ballotVoter, ballotVersion, ballotRevision, ballotPaper, ballotWeight,
 		ballotChannel, ballotWindow, pointPace}
 )
 
-// made are the checks that apply to an export.
+// applicableTo returns the checks that apply to the export with this header.
 func (c *checks) made(h header) []Check {
 	others := onlySealed
 	if isSealed(h.Format) {
@@ -176,7 +176,7 @@ func newChecksOf(list []Check) *checks {
 	return c
 }
 
-// begin tells that the checks are made: they pass unless something is found.
+// begin marks checks as run: they pass unless a finding is added.
 func (c *checks) begin(codes ...string) {
 	for _, code := range codes {
 		if c.at[code].State == Skipped {
@@ -185,7 +185,7 @@ func (c *checks) begin(codes ...string) {
 	}
 }
 
-// skip says why a check is not made.
+// skip records why a check is not run.
 func (c *checks) skip(code, why string) { c.at[code].Detail = why }
 
 func (c *checks) fail(code, format string, args ...any) { c.found(code, Failed, format, args) }

@@ -12,17 +12,16 @@ import (
 	"golang.org/x/text/encoding/unicode"
 )
 
-// A file that somebody opened in an editor and saved often has other line ends and another encoding. That is undone before the file
-// is read, and remembered. Nothing is forgiven by it: seal, signatures and digests are checked on what comes out, and only the
-// very text that was exported satisfies them.
+// An editor that saves a file often changes its line ends and encoding. Both are restored before the file is read. This weakens no
+// check: seal, signatures and digests are verified on the restored text, and only the exported text satisfies them.
 
-// sniffed is how much of a file tells its encoding: the first line of an export has Chinese text early.
+// sniffBytes is how much of a file is read to detect its encoding: an export has Chinese text early in its first line.
 const sniffed = 4 << 10
 
-// decoded gives a file in UTF-8 without a mark at its beginning, and tells whether it was anything else.
+// toUTF8 returns a reader of the file in UTF-8 without a byte order mark, and reports whether that needed a conversion.
 func decoded(r io.Reader) (io.Reader, bool) {
 	in := bufio.NewReader(r)
-	start, _ := in.Peek(sniffed) // what cannot be read now cannot be read later either
+	start, _ := in.Peek(sniffed) // a read error recurs when the file is read
 	if mark := []byte("\uFEFF"); bytes.HasPrefix(start, mark) {
 		_, _ = in.Discard(len(mark)) // it has just been seen
 		return in, true
@@ -33,7 +32,7 @@ func decoded(r io.Reader) (io.Reader, bool) {
 	return in, false
 }
 
-// encodingOf is the encoding of a text that is not in UTF-8, or nil.
+// detectEncoding returns the encoding of a text that is not UTF-8, or nil.
 func encodingOf(start []byte) encoding.Encoding {
 	if bytes.HasPrefix(start, []byte{0xFF, 0xFE}) || bytes.HasPrefix(start, []byte{0xFE, 0xFF}) {
 		return unicode.UTF16(unicode.LittleEndian, unicode.ExpectBOM) // the mark says which end comes first
@@ -56,7 +55,7 @@ func encodingOf(start []byte) encoding.Encoding {
 	return nil
 }
 
-// lineEnds makes every line end "\n". An export has no "\r" of its own: JSON writes it as an escape.
+// newlineReader converts every line end to "\n". An export has no "\r" of its own: JSON escapes it.
 type lineEnds struct {
 	r       io.Reader
 	after   bool // the last byte was "\r"
@@ -88,7 +87,7 @@ func (e *lineEnds) Read(p []byte) (int, error) {
 	}
 }
 
-// savedNote is a signed note as it was signed, whatever it was copied through, also when other text stands around it.
+// extractNote restores a signed note from a copy that has another encoding, other line ends or surrounding text.
 func savedNote(signed string) string {
 	text, _ := decoded(strings.NewReader(signed))
 	b, err := io.ReadAll(&lineEnds{r: text})

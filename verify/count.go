@@ -7,7 +7,7 @@ import (
 	"slices"
 )
 
-// plus adds, and stays at the largest number rather than turn negative: no published total can be that large.
+// plus returns the sum, saturating instead of overflowing: no published total can be that large.
 func (w Weight) plus(o Weight) Weight { return Weight{add(w.Heads, o.Heads), add(w.Area, o.Area)} }
 
 func (w Weight) minus(o Weight) Weight { return Weight{w.Heads - o.Heads, w.Area - o.Area} }
@@ -21,12 +21,10 @@ func add(a, b int64) int64 {
 	return a + b
 }
 
-// cast is what took part with a ballot.
 func (t Totals) cast() Weight { return t.Yes.plus(t.No).plus(t.Abstain) }
 
-// groups are the groups that tests compare. Silent votes count as the rule says: not at all (none); who signed takes part
-// (abstainIfSigned); or all silent votes join the option that leads each other one in heads, and where area counts in area
-// (followMajority).
+// groups returns the weights that tests compare. Silent voters count as the rule says: not at all (none); as participants if they
+// signed (abstainIfSigned); or for the option that leads every other in heads and, where area counts, in area (followMajority).
 func (t Totals) groups(silent string, area bool) map[string]Weight {
 	agree, part := t.Yes, t.cast()
 	switch silent {
@@ -46,8 +44,7 @@ func (t Totals) groups(silent string, area bool) map[string]Weight {
 	return map[string]Weight{"all": t.All, "participants": part, "yes": agree}
 }
 
-// reached reports whether part of whole reaches num/den: part×den against num×whole, in whole numbers of any size. Of nothing
-// nothing is reached.
+// reachesRatio reports whether part/whole reaches num/den, in exact arithmetic. It is false for an empty whole.
 func reached(part, whole, num, den int64, strict bool) bool {
 	if whole <= 0 {
 		return false
@@ -60,13 +57,12 @@ func reached(part, whole, num, den int64, strict bool) bool {
 	return left.Cmp(right) >= 0
 }
 
-// judge makes every test and returns the outcome.
+// applyRule evaluates every test, and returns the results and the outcome of the vote.
 func judge(tests []test, groups map[string]Weight) ([]outcome, string) {
 	results := measure(tests, groups)
 	return results, decide(tests, results)
 }
 
-// measure makes each test by itself.
 func measure(tests []test, groups map[string]Weight) []outcome {
 	results := make([]outcome, len(tests))
 	for i, t := range tests {
@@ -80,7 +76,7 @@ func measure(tests []test, groups map[string]Weight) []outcome {
 	return results
 }
 
-// decide returns the outcome. A test of who takes part is a quorum: when one fails, the other results are marked as deciding nothing.
+// decideOutcome returns the outcome of the vote. If a quorum test fails, it marks the other results as deciding nothing.
 func decide(tests []test, results []outcome) string {
 	valid, agreed := true, true
 	for i, t := range tests {
@@ -102,9 +98,9 @@ func decide(tests []test, results []outcome) string {
 	return "passed"
 }
 
-// article278 reports whether the vote also satisfies art. 278 of the Civil Code for what needs three quarters: two thirds take part,
-// and of those three quarters agree, in heads and in area. Only a count by owners has area. The clause that joins silent votes to
-// the majority is left aside.
+// checkArticle278 reports whether the vote also satisfies art. 278 of the Civil Code for matters that need three quarters: two
+// thirds take part, and three quarters of those agree, in heads and in area. Only a count by owners has area. The clause that
+// adds silent votes to the majority is ignored.
 func article278(t Totals, silent, counting string) law278 {
 	if counting != "owner" {
 		return law278{}
@@ -118,7 +114,7 @@ func article278(t Totals, silent, counting string) law278 {
 		reached(yes.Heads, part.Heads, 3, 4, false) && reached(yes.Area, part.Area, 3, 4, false)}
 }
 
-// sane tells what is wrong with a test of the rule, or nothing.
+// problem returns what is wrong with a test of the rule, or "".
 func (t test) sane() string {
 	switch {
 	case t.Key == "":

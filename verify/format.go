@@ -9,9 +9,9 @@ import (
 	"time"
 )
 
-// format is the export that this package reads. In an overruled one, a voter has replaced a ballot that was taken at the door by one cast
-// with the own code, which counts where ballots may be changed. In a sealed one nobody can read a ballot: see sealed.go. The fourth is
-// sealed too, and may lack the area of each choice: see withheld.go.
+// The formats of an export. In formatOverruled a voter may replace a ballot taken at the door by one cast with their own code, if
+// ballots may be changed. In formatSealed no ballot is readable: see sealed.go. formatWithheld is sealed too, and may lack the area
+// of each choice: see withheld.go.
 const (
 	format    = "gongzhi.vote/1"
 	overruled = "gongzhi.vote/2"
@@ -21,7 +21,6 @@ const (
 
 func isSealed(format string) bool { return format == sealed || format == withheld }
 
-// longest is the longest line that is read.
 const longest = 1 << 20
 
 // Weight is voting weight: heads, and area in 0.01 m².
@@ -102,7 +101,6 @@ type test struct {
 	} `json:"ratio"`
 }
 
-// outcome is what the result says of one test.
 type outcome struct {
 	Key     string `json:"key"`
 	Left    int64  `json:"left"`
@@ -130,7 +128,7 @@ type maskedLine struct {
 	Fingerprint string `json:"fingerprint"`
 }
 
-// leafLine has the hash alone where the text would show how somebody voted.
+// leafLine is one leaf of the ledger. It has only the hash where the text would reveal a voter's choice.
 type leafLine struct {
 	Index int64  `json:"index"`
 	Text  string `json:"text"`
@@ -165,7 +163,7 @@ type checkpointLine struct {
 	Note string `json:"note"`
 }
 
-// line is every line but the first: exactly one of them.
+// line is any line of the export after the header. Exactly one field is set.
 type line struct {
 	Voter      *voterLine      `json:"voter"`
 	Masked     *maskedLine     `json:"masked"`
@@ -178,7 +176,8 @@ type line struct {
 	Lists  *listsLine    `json:"lists"`
 }
 
-// section is the part of the file a line belongs to; parts follow in this order. A sealed export has lines of its own.
+// section returns the section of the file that the line belongs to. ok is false unless the line has exactly one field, of a kind
+// that the format allows.
 func (l line) section(format string) (section int, ok bool) {
 	kinds := 0
 	for i, present := range []bool{l.Voter != nil || l.Listed != nil, l.Ballot != nil, l.Masked != nil || l.Lists != nil, l.Leaf != nil,
@@ -206,11 +205,11 @@ const (
 
 var errTooLong = errors.New("line too long")
 
-// lines reads a file line by line, as it was exported.
+// lineReader reads an export line by line, restoring its original encoding and line ends.
 type lines struct {
 	in    *bufio.Reader
 	ends  *lineEnds
-	saved bool // in another form than the exported one, beside its line ends
+	saved bool // the encoding, empty lines or the last newline differ from the export
 	no    int64
 }
 
@@ -220,7 +219,7 @@ func newLines(r io.Reader) *lines {
 	return &lines{in: bufio.NewReaderSize(ends, longest), ends: ends, saved: saved}
 }
 
-// next returns the next line that is not empty, with its end, until io.EOF. The bytes are good until the next call.
+// next returns the next non-empty line with its newline, or io.EOF. The bytes are valid until the next call.
 func (l *lines) next() ([]byte, error) {
 	for {
 		text, err := l.in.ReadSlice('\n')
@@ -240,10 +239,10 @@ func (l *lines) next() ([]byte, error) {
 	}
 }
 
-// reformed reports whether the lines that were read had another form than the exported one.
+// wasReformatted reports whether the lines read so far had to be restored to their exported form.
 func (l *lines) reformed() bool { return l.saved || l.ends.changed }
 
-// decodeLine reads a line. A field that is not known, or more behind the object, would be something that nobody checks.
+// decodeLine decodes a line. It refuses unknown fields and trailing data, which no check would cover.
 func decodeLine(text []byte, l *line) error {
 	dec := json.NewDecoder(bytes.NewReader(text))
 	dec.DisallowUnknownFields()

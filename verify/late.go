@@ -3,10 +3,9 @@ package verify
 import "time"
 
 // Paper and door ballots that were received in time may be entered after the close. The ledger is in the order of entry, so they are its
-// last ballots; the header gives the index of the first and their number. No file can prove when a paper was received: the marks tell the
+// last ballots; the header gives the index of the first and their number. No file can prove when a ballot paper came in: the marks tell the
 // reader how many ballots rest on the word of those who entered and witnessed them.
 
-// markedLate reports whether the header marks a ballot as entered after the close.
 func (h header) markedLate(index int64) bool { return h.Late != nil && index >= h.Late.From }
 
 // inWindow reports whether a ballot's time and channel agree with the window and with its mark.
@@ -17,7 +16,7 @@ func (h header) inWindow(index int64, at time.Time, channel string) bool {
 	return !at.Before(h.Opens) && at.Before(h.Closes)
 }
 
-// finishLate checks that the marks cover exactly the end of the ledger.
+// checkLateMarks checks that the ballots marked as late are exactly the last ones of the ledger.
 func (v *recount) finishLate() {
 	late := v.head.Late
 	if late == nil {

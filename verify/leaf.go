@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// moment is the time in leaves and checkpoints: UTC with six digits of a second.
+// timeLayout is the format of times in leaves and checkpoints: UTC with microseconds.
 const moment = "2006-01-02T15:04:05.000000Z"
 
 // ballotLeaf is an accepted ballot.
@@ -27,7 +27,7 @@ type closeLeaf struct {
 	noAreas bool   // the choices have only heads
 }
 
-// fields reads "name value" lines in a fixed order. One text has one reading, and one reading one text.
+// fieldReader reads "name value" lines in a fixed order. It accepts only the canonical text of each value.
 type fields struct {
 	rest string
 	bad  bool
@@ -71,7 +71,8 @@ func (f *fields) weight(name string) Weight {
 
 func (f *fields) whole() bool { return !f.bad && f.rest == "" }
 
-// readLeaf reads the text of a leaf: one of the two, or neither. Those of a sealed vote have one line more.
+// parseLeaf parses a leaf as a ballot or a closing leaf; both results are nil if it is neither. The leaves of a sealed vote have
+// one more line.
 func readLeaf(text string) (*ballotLeaf, *closeLeaf) {
 	kind, rest, _ := strings.Cut(text, "\n")
 	f := fields{rest: rest}

@@ -38,7 +38,7 @@ type Receipt struct {
 	salt string
 }
 
-// receiptFile is what a voter keeps: the proof as the server gives it, or the file that the voting page saves, which has it inside.
+// receiptFile is a voter's receipt: either the proof as the server returns it, or the voting page's file that contains it.
 type receiptFile struct {
 	proof
 	Saved *proof `json:"proof"`
@@ -107,12 +107,12 @@ func VerifyReceipt(r io.Reader, key string) (Receipt, error) {
 	return receipt, nil
 }
 
-// short are the first 80 bits of a digest as people read them.
+// shortCode encodes the first 80 bits of a digest in Crockford's base 32.
 func short(digest [32]byte) string {
 	return base32.NewEncoding("0123456789ABCDEFGHJKMNPQRSTVWXYZ").EncodeToString(digest[:10])
 }
 
-// finishOwn looks for the ballots of those who have given their receipts: only they can tell whether their choice was sealed.
+// checkReceipts looks up the ballots of the given receipts. Only a receipt shows that a sealed choice is the voter's.
 func (v *recount) finishOwn() {
 	if len(v.known.Receipts) == 0 {
 		v.skip(ownBallot, "没有给出回执：封票里装的是不是本人的选择，只有本人能用回执核对")

@@ -27,7 +27,7 @@ const sealedText = "gongzhi commitment 1\n"
 // sealedSize is the size of C plus a challenge and a response for each of the three values.
 const sealedSize = 32 + 3*2*32
 
-// curve are the points that every sealed choice is made of: value times J.
+// curve holds the points value·J of the three choices.
 type curve struct{ yes, no, abstain *edwards25519.Point }
 
 func newCurve() curve {
@@ -50,7 +50,7 @@ func newCurve() curve {
 	return c
 }
 
-// sealedPoint reads C. There is one way to write a point.
+// parseCommitment decodes C. It returns nil unless the encoding is canonical.
 func sealedPoint(text []byte) *edwards25519.Point {
 	p, err := edwards25519.NewIdentityPoint().SetBytes(text)
 	if err != nil || !bytes.Equal(p.Bytes(), text) {
@@ -88,7 +88,7 @@ func (c curve) proven(number string, sealed []byte) bool {
 	return err == nil && sum.Equal(asked) == 1
 }
 
-// seal makes C again from what a receipt says, or nothing.
+// commit recomputes C from a receipt's choice and salt; it returns nil if they are invalid.
 func (c curve) seal(choice, salt string) []byte {
 	value := map[string]*edwards25519.Point{"yes": c.yes, "no": c.no, "abstain": c.abstain}[choice]
 	text, err := hex.DecodeString(salt)
@@ -103,7 +103,7 @@ func (c curve) seal(choice, salt string) []byte {
 	return p.Add(p, value).Bytes()
 }
 
-// opened reports whether the sum of some sealed choices has these three parts and that sum of salts.
+// opensTo reports whether a sum of commitments opens to the three totals with the given sum of salts.
 func (c curve) opened(sum *edwards25519.Point, salts string, yes, no, abstain int64) bool {
 	text, err := hex.DecodeString(salts)
 	if err != nil {
@@ -119,7 +119,7 @@ func (c curve) opened(sum *edwards25519.Point, salts string, yes, no, abstain in
 	return told.Equal(sum) == 1
 }
 
-// times is a number that is not negative, as a factor.
+// toScalar converts a non-negative number to a scalar.
 func times(n int64) *edwards25519.Scalar {
 	var little [32]byte
 	for i := 0; n > 0; i, n = i+1, n>>8 {
@@ -132,18 +132,17 @@ func times(n int64) *edwards25519.Scalar {
 	return s
 }
 
-// sealedVote is what is read of the two lists.
+// sealedVote holds the two lists of a sealed export: the voters and the ballots.
 type sealedVote struct {
-	choices [][]byte // sealed, of those who voted
-	areas   []int64  // theirs
+	choices [][]byte // the sealed choices of those who voted
+	areas   []int64  // the areas of the same voters
 	places  map[string]int
 	ballots map[string]string // choice by number
-	last    string            // number
+	last    string            // the previous ballot's number
 	counted Totals            // heads, from the second list
 	lists   *listsLine
 }
 
-// readListed takes one line of the first list.
 func (v *recount) readListed(l listedLine) {
 	s := &v.sealed
 	fmt.Fprintf(v.mask, "voter\t%s\t%s\t%d\t%d\t%t\t%s\n", l.Masked, l.Building, l.Heads, l.Area, l.Signed, l.Sealed)
@@ -170,7 +169,6 @@ func (v *recount) readListed(l listedLine) {
 	s.choices, s.areas = append(s.choices, sealed), append(s.areas, l.Area)
 }
 
-// readListedBallot takes one line of the second list.
 func (v *recount) readListedBallot(l listedBallot) {
 	s := &v.sealed
 	fmt.Fprintf(v.mask, "ballot\t%s\t%s\n", l.Number, l.Choice)
@@ -194,11 +192,11 @@ func (v *recount) readListedBallot(l listedBallot) {
 	}
 }
 
-// together is how many sealed choices are multiplied and added at a time: it takes less than one by one.
+// commitmentBatch is how many commitments are multiplied and added at a time, which is faster than one by one.
 const together = 256
 
-// countSealed proves the sums of a sealed vote: the heads that the second list has, and the areas that the closing leaf says, or the
-// header where the leaf has none.
+// checkSealedSums checks the proofs of a sealed vote, and that its commitments add up to the heads on the list of ballots and to
+// the areas in the closing leaf (or in the header, if the leaf has none).
 func (v *recount) countSealed() {
 	v.begin(sealedProof, sealedHeads, listCount)
 	if v.head.AreasWithheld {
@@ -253,7 +251,7 @@ func (v *recount) countSealed() {
 	}
 }
 
-// firstUnproven checks all proofs, on all processors, and returns the place of one that does not hold, or -1.
+// findInvalidProof verifies all proofs in parallel and returns the index of the first invalid one, or -1.
 func (c curve) firstUnproven(number string, choices [][]byte) int {
 	var wait sync.WaitGroup
 	workers := runtime.GOMAXPROCS(0)

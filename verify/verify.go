@@ -12,6 +12,7 @@ import (
 	"hash"
 	"io"
 	"slices"
+	"strings"
 	"time"
 
 	"golang.org/x/mod/sumdb/note"
@@ -99,7 +100,7 @@ type recount struct {
 
 	sum  hash.Hash // of all lines before the seal
 	seal []byte    // the seal's line
-	file *lines    // tells whether an editor has saved it in another form
+	file *lines    // knows whether an editor changed the encoding or line ends
 
 	voters map[[10]byte]int32 // pseudonym: place in roll
 	roll   []voter
@@ -125,12 +126,11 @@ type voter struct {
 	Weight
 	n      int64
 	choice byte // y, n, a, or 0
-	paper  bool // what is signed on paper is replaced by nothing
-	door   bool // signed at the door: replaced by the voter's own word in an overruled export, otherwise by nothing
+	paper  bool // a signed ballot paper can never be replaced
+	door   bool // signed at the door: only the voter's online ballot replaces it, and only in formatOverruled
 	signed bool
 }
 
-// read reads the file once, line by line.
 func (v *recount) read(r io.Reader) error {
 	in := newLines(r)
 	v.file = in
@@ -199,7 +199,7 @@ func (v *recount) take(l line) {
 	}
 }
 
-// readHeader reads the first line and makes the checks that it alone allows.
+// readHeader parses the first line and runs the checks that need only the header. It returns false if the line is no header.
 func (v *recount) readHeader(text []byte) bool {
 	h := &v.head
 	if json.Unmarshal(text, h) != nil || h.Format != format && h.Format != overruled && !isSealed(h.Format) ||
@@ -231,7 +231,7 @@ func (v *recount) readHeader(text []byte) bool {
 	return true
 }
 
-// readKey chooses the key by which signatures are checked: the one that is known, otherwise that of the file.
+// chooseKey selects the key that verifies signatures: the one that the user gave, or else the export's own.
 func (v *recount) readKey() {
 	v.begin(keyOrigin)
 	h := v.head
@@ -290,7 +290,7 @@ func countingName(counting string) string {
 	return map[string]string{"owner": "业主", "household": "户", "resident18": "年满十八周岁的居民"}[counting]
 }
 
-// readVoter takes one line of the masked roll.
+// addVoter checks one line of the masked roll and adds it.
 func (v *recount) readVoter(l voterLine) {
 	fmt.Fprintf(v.mask, "%s\t%s\t%s\t%d\t%d\n", l.Pseudonym, l.Masked, l.Building, l.Heads, l.Area)
 	id, ok := pseudonym(l.Pseudonym)
@@ -305,7 +305,7 @@ func (v *recount) readVoter(l voterLine) {
 	v.roll = append(v.roll, voter{Weight: Weight{l.Heads, l.Area}, signed: l.Signed})
 }
 
-// weigh adds a voter to the roll. By owner every head has an area, otherwise nobody has any.
+// addVoterWeight adds a voter's weight to the roll's total. It must be one head, with an area only in a count by owners.
 func (v *recount) weigh(masked string, w Weight) {
 	if w.Heads != 1 || w.Area < 0 || (w.Area > 0) != (v.head.Options.Counting == "owner") {
 		v.fail(rollWeight, "%s：%d 人，%s 平方米", masked, w.Heads, metres(w.Area))
@@ -313,15 +313,10 @@ func (v *recount) weigh(masked string, w Weight) {
 	v.totals.All = v.totals.All.plus(w)
 }
 
-// pseudonym reads 20 hexadecimal digits in lower case.
+// parsePseudonym decodes 20 lower-case hexadecimal digits.
 func pseudonym(text string) (id [10]byte, ok bool) {
-	if len(text) != 20 {
+	if len(text) != 20 || strings.Trim(text, "0123456789abcdef") != "" {
 		return id, false
-	}
-	for i := range len(text) {
-		if !(text[i] >= '0' && text[i] <= '9' || text[i] >= 'a' && text[i] <= 'f') {
-			return id, false
-		}
 	}
 	_, err := hex.Decode(id[:], []byte(text))
 	return id, err == nil

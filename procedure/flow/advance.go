@@ -14,10 +14,10 @@ import (
 // Visit is a line on the path of a Walk, with the inputs it was evaluated with.
 type Visit struct {
 	At     int
-	Inputs Values // see dependsOn
+	Inputs Values // see dependencies
 }
 
-// Change is the form after a line.
+// Change describes the form after a line has been carried out.
 type Change struct {
 	Form   Values
 	Filled bool // the line's answer brought a form, which drops the fields of later stages
@@ -30,8 +30,9 @@ func Communities(codes []string) Value {
 	return Value{Name: string(procedure.AtCommunities), Is: strings.Join(slices.Sorted(slices.Values(codes)), " ")}
 }
 
-// Advance is Next with the conditions evaluated again. A return that asked for 直达 goes the whole way when it would skip a line whose
-// inputs changed, and a correction (补正) leads back to the first line that read a corrected field. before is the form as the line saw it.
+// Advance is Next with the conditions evaluated again. A return that asked for 直达 repeats all lines if it would skip one whose
+// inputs changed, and a correction (补正) leads back to the first line that read a corrected field. before is the form before the
+// line.
 func (d *Definition) Advance(w Walk, list []Line, r Result, before Values, change Change) (Walk, []Act) {
 	allowed := func() bool { return change.Allowed == nil || change.Allowed() }
 	if change.Filled {
@@ -83,21 +84,21 @@ func onPath(path []Visit, at int) int {
 	return slices.IndexFunc(path, func(v Visit) bool { return v.At == at })
 }
 
-// refusal reports whether a line always ends the case without completing it. No approval is needed for that.
+// isRefusal reports whether the line at an index always ends the case without completing it, which needs no approval.
 func refusal(list []Line, at int) bool {
 	at = afterDocuments(list, at)
 	return at < len(list) && len(list[at].When) == 0 && list[at].End != nil && list[at].End.State != procedure.Completed
 }
 
-// maySkip reports whether the lines between a returned stage and the stage that returned it still stand. onward is the line to which the
-// returned stage's answer leads.
+// canSkip reports whether the results of the lines between a returned stage and the stage that returned it are still valid.
+// onward is the line to which the returned stage's answer leads.
 func (d *Definition) maySkip(list []Line, skipped []Visit, onward int, values Values, filled bool) bool {
 	return len(skipped) > 0 && skipped[0].At == onward && !slices.ContainsFunc(skipped, func(v Visit) bool {
 		return d.outdated(v, values) || filled && slices.ContainsFunc(flatten(list[v.At:v.At+1]), func(l *Line) bool { return len(d.askedAt(l.Name)) > 0 })
 	})
 }
 
-// outdated reports whether an input of a visit has changed. A field that a stage fills in may have been dropped since; that changes nothing.
+// hasChangedInputs reports whether an input of a visit has changed. A stage's field that was dropped since does not count.
 func (d *Definition) outdated(v Visit, values Values) bool {
 	return slices.ContainsFunc(v.Inputs, func(was Value) bool {
 		is := values.Get(was.Name)
@@ -119,8 +120,8 @@ func (d *Definition) outgrown(l Line, answer procedure.Answer, before, after Val
 	return before.Hold(tests) && !after.Hold(tests)
 }
 
-// inputs are the values that the current line of a walk depends on and that can change while the line stays on the path: filed fields,
-// where a stage corrects them, and the fields and answers of earlier stages, where a return can skip the line.
+// changeableInputs returns the values that the walk's current line depends on and that can change while it stays on the path:
+// filed fields, if a stage corrects them, and the fields and answers of earlier stages, if a return can skip the line.
 func (d *Definition) inputs(list []Line, w Walk, values Values) (inputs Values) {
 	correctable := d.correctable()
 	returns := slices.ContainsFunc(list, func(l Line) bool { return l.Ask != nil && len(l.Ask.Back) > 0 })
@@ -144,10 +145,9 @@ func (d *Definition) inputs(list []Line, w Walk, values Values) (inputs Values) 
 	return inputs
 }
 
-// dependsOn names what decides whether a line is carried out, by whom, with which answers and with which fields; also the sums that it approves, what a notice
-// says, what a linked case takes or a call sends, and until when a wait lasts.
-// The lines within a repetition are left out: each period evaluates them anew, and a period that is
-// over cannot be repeated.
+// dependencies returns the names that decide whether a line is carried out, by whom, and with which answers and fields; also the
+// sums that it approves, the values that its notice, linked case or call uses, and the end of its wait. Lines in a repetition are
+// left out: each period evaluates them anew, and a past period cannot be repeated.
 func (d *Definition) dependsOn(l Line) (names []string) {
 	tests := slices.Clone(l.When)
 	switch {
@@ -173,14 +173,15 @@ func (d *Definition) dependsOn(l Line) (names []string) {
 	}
 	names = append(names, namesIn(tests...)...)
 	if l.Every == nil {
-		for _, inner := range slices.Concat(l.lists()...) {
+		for _, inner := range slices.Concat(l.Lists()...) {
 			names = append(names, d.dependsOn(inner)...)
 		}
 	}
 	return names
 }
 
-// shapes names the filed fields that decide which fields a stage asks for, or bound them. Private ones never reach the workflow.
+// shapingFields returns the filed fields that select or bound a stage's fields, except private ones, which never reach the
+// workflow.
 func (d *Definition) shapes(stage string) []string {
 	names := d.computedFrom(stage)
 	for _, name := range d.askedAt(stage) {
@@ -192,7 +193,7 @@ func (d *Definition) shapes(stage string) []string {
 	return slices.DeleteFunc(names, func(name string) bool { return !d.filed(name) || len(d.Field(name).Only) > 0 })
 }
 
-// approved names the filed sums of money to which a stage can agree. Private ones never reach the workflow.
+// approvedAmounts returns the filed money fields that a stage can approve, except private ones, which never reach the workflow.
 func (d *Definition) approved(l Line) (names []string) {
 	if l.Ask == nil || l.Ask.Corrects || l.Ask.Answer(procedure.Agree) == nil && !slices.ContainsFunc(l.Ask.Answers, Answer.saysYes) {
 		return nil
@@ -205,7 +206,8 @@ func (d *Definition) approved(l Line) (names []string) {
 	return names
 }
 
-// taken names the filed fields that a line gives to the case it opens. Private ones never reach the workflow.
+// fieldsPassedToChild returns the filed fields that a line copies to its linked case, except private ones, which never reach the
+// workflow.
 func (d *Definition) taken(l Line) []string {
 	if l.Open == nil {
 		return nil
@@ -215,7 +217,6 @@ func (d *Definition) taken(l Line) []string {
 	return slices.DeleteFunc(names, func(name string) bool { return !d.filed(name) || len(d.Field(name).Only) > 0 })
 }
 
-// askedAt names the fields that a stage fills in.
 func (d *Definition) askedAt(stage string) (names []string) {
 	for _, f := range d.Form {
 		if f.At == stage {
@@ -225,7 +226,7 @@ func (d *Definition) askedAt(stage string) (names []string) {
 	return names
 }
 
-// filed reports whether a name is a field of the filing.
+// isFiledField reports whether name is a field that is filled in when the case is filed.
 func (d *Definition) filed(name string) bool {
 	f := d.Field(name)
 	return f != nil && f.At == ""

@@ -105,7 +105,7 @@ func (d *Definition) ReplacePost(old, with procedure.Role) {
 	}
 }
 
-// unbound says why a placeholder is still there.
+// reportUnboundUnit adds a flaw for a placeholder that is not bound, with advice that depends on how many departments match.
 func (c *checker) unbound(u NamedUnit, departments []NamedUnit) {
 	names := func(u NamedUnit) string { return "「" + u.Name + "」" }
 	switch found := u.candidates(departments); len(found) {

@@ -51,7 +51,6 @@ func (d *Definition) CallFailedStage(line string) procedure.Stage {
 	return s
 }
 
-// call checks a line that calls another system.
 func (c *checker) call(call Call, in place) {
 	c.said(call.Title, "这一步的名称", 20)
 	c.connection(call.Connection)
@@ -81,7 +80,7 @@ func (c *checker) connection(name string) {
 	c.short(name, "外部系统的名称", 20)
 }
 
-// callWarnings names the private fields that leave the platform, and fields that are still empty when they are sent.
+// warnAboutCall warns of private fields that leave the platform, and of fields that are still empty when they are sent.
 func (c *checker) callWarnings(l Line) {
 	if len(l.Call.Private) > 0 {
 		c.warn("call.private", "保密的%s会发给「%s」。请确认对方有权得到，并且已经告知填写的人", joined(l.Call.Private, c.d.fieldWord), l.Call.Connection)

@@ -48,11 +48,12 @@ const (
 	maxTasks   = 600
 )
 
+// checker collects the flaws and warnings of a definition.
 type checker struct {
 	d        *Definition
 	flaws    []Flaw
 	warnings []Flaw
-	at       Flaw // the place that is being looked at; its Message is the place in words
+	at       Flaw // the location being checked; its Message describes the location
 	names    []string
 }
 
@@ -78,7 +79,7 @@ var (
 	prefixPattern = regexp.MustCompile(`^[A-Z]{2,4}$`)
 )
 
-// reserved reports whether a name means something already, here or to the kit. A browser finds «constructor» in every form.
+// isReservedName reports whether this package or the workflows already use a name. In a browser every form has a «constructor».
 func reserved(name string) bool {
 	return placed(name) || procedure.ReservedClock(name) || slices.Contains([]string{Onward, Back, OwnClock, Unit, Round, "target", "constructor"}, name)
 }
@@ -95,7 +96,7 @@ func (c *checker) name(name string) {
 	c.names = append(c.names, name)
 }
 
-// said insists on a text.
+// requireText is checkLength for a text that must not be blank.
 func (c *checker) said(text, what string, most int) {
 	if procedure.IsBlank(text) {
 		c.flaw("text.missing", "请写明%s", what)
@@ -103,7 +104,7 @@ func (c *checker) said(text, what string, most int) {
 	c.short(text, what, most)
 }
 
-// short bounds a text; only long ones have several lines.
+// checkLength checks that a text has at most most characters, and only one line unless the limit is 500 or more.
 func (c *checker) short(text, what string, most int) {
 	switch {
 	case utf8.RuneCountInString(text) > most:
@@ -187,7 +188,7 @@ func (c *checker) whole() {
 		c.clock(k)
 	}
 	c.list(d.Order, place{tasks: 1})
-	c.at = (Flaw{})
+	c.at = Flaw{}
 	if !slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Ask != nil }) {
 		c.flaw("order.empty", "至少要有一个环节")
 	}
@@ -220,10 +221,9 @@ func (c *checker) periods(all []Period) {
 	}
 }
 
-// period checks one that has no conditions.
 func (c *checker) period(p Period) { c.periods([]Period{p}) }
 
-// possible is all that a test may name of a field or a line.
+// possibleValues returns the values that a test may compare a field or a line's answer with.
 func (d *Definition) possible(name string) (all []string) {
 	f, l := d.Field(name), d.Line(name)
 	switch {
@@ -256,7 +256,7 @@ func count(facts ...bool) (n int) {
 	return n
 }
 
-// placedWho checks a post that the kit finds by itself.
+// checkPlacedWho is checkWho for a post that must be at one of the built-in places.
 func (c *checker) placedWho(w Who) {
 	if !placed(w.At) {
 		c.flaw("seat.nobody", "请选择发起单位、所在社区、所在街道或全区")
@@ -265,7 +265,7 @@ func (c *checker) placedWho(w Who) {
 	c.who(w, place{})
 }
 
-// who finds stages that nobody can hold.
+// checkWho checks that a holder of the post can be found where w looks for one.
 func (c *checker) who(w Who, in place) {
 	c.named(w)
 	if c.d.naming(w.At) != nil {

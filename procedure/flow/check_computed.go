@@ -11,7 +11,7 @@ import (
 // maxBands is how many bands a field may have.
 const maxBands = 12
 
-// computed checks how a field is computed. Sources stand earlier in the form, so there is no cycle.
+// checkComputed checks how a field is computed. Its sources must stand earlier in the form, so there is no cycle.
 func (c *checker) computed(f Field) {
 	how := f.Computed
 	if how == nil {
@@ -56,7 +56,7 @@ func (c *checker) computed(f Field) {
 	c.forStaff(f)
 }
 
-// misfit says what a way of computing needs that a field or its sources are not; empty: they fit.
+// typeMismatch says which types a field's operation needs if the field or its sources lack them, or returns "".
 func (d *Definition) misfit(f Field) string {
 	how := f.Computed
 	is := func(i int, types ...procedure.FieldType) bool {
@@ -106,7 +106,8 @@ func (c *checker) bands(f Field) {
 	}
 }
 
-// forStaff keeps a count of cases from residents: anybody could enter somebody else's number and learn whether that person has applied.
+// checkStaffOnly checks that residents cannot learn a count of cases: they could enter another person's identity number and see
+// whether that person has applied.
 func (c *checker) forStaff(f Field) {
 	if !f.ForStaff() || !c.d.Public {
 		return
@@ -129,8 +130,8 @@ func (c *checker) forStaff(f Field) {
 	}
 }
 
-// mayHoldUp reports whether values of earlier stages can make the intake refuse a computed field at a stage that has no answer without
-// its form. The exploration finds such values at the limits of conditions; this also covers those that lie between.
+// canBlockStage reports whether values of earlier stages can make the intake refuse a computed field at a stage whose answers all
+// need the form. The explorer tries values at the limits of conditions; this also covers those in between.
 func (d *Definition) mayHoldUp(f Field) bool {
 	s := d.Stage(f.At)
 	if f.Computed == nil || s == nil || len(s.Back) > 0 ||
@@ -144,7 +145,8 @@ func (d *Definition) mayHoldUp(f Field) bool {
 		!slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return !o.TakesForm() })
 }
 
-// computedWarnings warns of a stage that may have no answer, of a test that rounding can decide, and of a refusal that tells a resident about earlier cases.
+// warnAboutComputed warns of a stage that may have no usable answer, of a test that rounding can decide, and of a refusal that
+// reveals earlier cases to a resident.
 func (c *checker) computedWarnings() {
 	for _, f := range c.d.Form {
 		c.at = Flaw{Field: f.Name, Message: "栏目「" + f.Title + "」"}

@@ -7,15 +7,15 @@ import (
 	"gongzhi/procedure"
 )
 
-// District tells the checker about the units and people of the district in which a definition is to be published.
+// District gives the checker access to the units and people of the district in which a definition is to be published.
 type District interface {
 	// Unit finds a unit of the district by its code.
 	Unit(code string) (DistrictUnit, bool)
-	// Departments returns those in use.
+	// Departments returns the departments in use.
 	Departments() []NamedUnit
 	// Holders returns the logins of those who hold a post in a unit today.
 	Holders(unit string, role procedure.Role) []string
-	// Votes returns how many would be asked in a seat today, at most and at least: that may depend on where a case is filed.
+	// Votes returns the most and the fewest holders that a seat would ask today, depending on where a case is filed.
 	Votes(seat procedure.Seat) (most, least int)
 }
 
@@ -26,7 +26,7 @@ type DistrictUnit struct {
 	Known      []string // the names that the unit with the given code has or had
 }
 
-// CheckIn returns what stands against the units, posts and people that a valid definition names, in one district. PostTitles must be set.
+// CheckIn checks the units, posts and people that a valid definition names against one district. PostTitles must be set.
 func (d *Definition) CheckIn(district District) (flaws, warnings []Flaw) {
 	c := &checker{d: d}
 	for _, w := range d.posts() {
@@ -72,7 +72,7 @@ func (c *checker) unitsIn(district District, w Who) {
 	}
 }
 
-// votesIn finds a count that those who are asked today could not reach.
+// checkQuorumIn checks that the district has enough holders today to reach a stage's quorum.
 func (c *checker) votesIn(district District, s *Stage) {
 	seat := c.d.Seat(s.Who)
 	if !seat.Growing() {

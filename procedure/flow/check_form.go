@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -41,13 +42,13 @@ func (c *checker) form() {
 	}
 }
 
-// always reports whether every filing has a field.
+// isAlwaysFiled reports whether every filing has a value for a field.
 func (c *checker) always(name string) bool {
 	f := c.d.Field(name)
 	return f != nil && f.At == "" && !f.Optional && len(f.When) == 0 && f.Type != procedure.FieldYes
 }
 
-// earlier reports whether a field of some types is filled in before another.
+// isEarlierField reports whether the named field has one of the types and is filled in before the field than.
 func (c *checker) earlier(name string, than Field, types ...procedure.FieldType) bool {
 	at := func(name string) int { return slices.IndexFunc(c.d.Form, func(f Field) bool { return f.Name == name }) }
 	f := c.d.Field(name)
@@ -104,7 +105,7 @@ func (c *checker) field(f Field) {
 	}
 }
 
-// private sees to it that a field which some may not read reaches them in no other way.
+// checkPrivacy checks that personal data is private, and that no line shows a private field to users who may not read it.
 func (c *checker) private(f Field) {
 	if len(f.Only) == 0 {
 		if f.Type == procedure.FieldPhone && c.d.ofResident(f) {
@@ -125,12 +126,7 @@ func (c *checker) private(f Field) {
 		c.flaw("form.private", "同意告知须是同时填写的一个勾选栏目")
 	}
 	for _, l := range c.d.Lines() {
-		taken := false
-		if l.Open != nil {
-			for _, ours := range l.Open.Take {
-				taken = taken || ours == f.Name
-			}
-		}
+		taken := l.Open != nil && slices.Contains(slices.Collect(maps.Values(l.Open.Take)), f.Name)
 		switch {
 		case l.Enter != nil && slices.Contains(l.needs(), f.Name):
 			c.flaw("form.private", "它是保密的，不能作台账里一行的名称。请另选一个栏目作名称，把它放在「还记」里")
@@ -143,10 +139,9 @@ func (c *checker) private(f Field) {
 	}
 }
 
-// fills reports whether a line is a stage that answers with the form.
+// submitsForm reports whether a line is a stage whose answer includes the form.
 func (d *Definition) fills(l Line) bool {
 	return l.Ask != nil && (l.Ask.Corrects || slices.ContainsFunc(d.Form, func(f Field) bool { return f.At == l.Name }))
 }
 
-// ofResident reports whether residents fill a field in.
 func (d *Definition) ofResident(f Field) bool { return d.Public && f.At == "" }

@@ -22,7 +22,7 @@ func (d *Definition) fieldsRead(l Line) []string {
 	return append(names, d.formReads(l.Name)...)
 }
 
-// formReads names the fields on which those of a stage depend; the empty stage is the filing.
+// formDependencies returns the fields on which the fields of a stage depend; the empty stage is the filing.
 func (d *Definition) formReads(stage string) (names []string) {
 	for _, name := range d.askedAt(stage) {
 		f := d.Field(name)
@@ -31,7 +31,7 @@ func (d *Definition) formReads(stage string) (names []string) {
 	return names
 }
 
-// lanes checks that a line uses no field of another lane, and of other sets only the total.
+// checkLaneFields checks that a line uses no field of another lane, and of other sets only the total.
 func (c *checker) lanes(l Line, in place) {
 	d := c.d
 	var whole []string // a total cannot stand for these
@@ -85,7 +85,7 @@ func (c *checker) lanes(l Line, in place) {
 	}
 }
 
-// asksByIt reports whether a field decides if a stage asks for another.
+// controlsStageFields reports whether a field decides which fields a stage asks for.
 func (d *Definition) asksByIt(stage, field string) bool {
 	return slices.ContainsFunc(d.askedAt(stage), func(name string) bool { return slices.Contains(namesIn(d.Field(name).When...), field) })
 }
@@ -105,8 +105,8 @@ func (s state) emptied(fields Values) state {
 	return s
 }
 
-// joined returns the ways on after the lists of a line, each with its result. The explorer follows one unit, and the others may have
-// entered anything: so a total is any number up to its limit, unless nobody has entered one.
+// joinLanes returns the trails that continue after the nested lists of a line, each with its result. The explorer follows one
+// unit, and the others may have entered anything, so a total is any number up to its limit, unless nothing was entered.
 func (e *explorer) joined(l Line, before state, inner trail) (all []trail, results []Result) {
 	r := Result{Go: inner.Out, Learnt: inner.Known}
 	if l.Each != nil && inner.Out == "" { // every unit has answers of its own
@@ -152,7 +152,7 @@ func (e *explorer) joined(l Line, before state, inner trail) (all []trail, resul
 	return all, results
 }
 
-// totals returns one total of a field for each way in which the tests outside a line can come out.
+// sampleTotals returns one total of a field for each possible outcome of the tests outside a line.
 func (e *explorer) totals(f Field, l Line, entered bool) []int64 {
 	if !entered {
 		return []int64{0}

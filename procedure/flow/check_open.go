@@ -30,7 +30,7 @@ type childChoice struct {
 	Title string
 }
 
-// childFields are the fields that the filing of a procedure may have.
+// childFields returns the fields of a procedure's filing, by name.
 func childFields(p procedure.Procedure) map[string]childField {
 	var schema struct{ Properties map[string]childField }
 	var ui struct{ Widgets map[string]string }
@@ -48,7 +48,7 @@ func childFields(p procedure.Procedure) map[string]childField {
 	return schema.Properties
 }
 
-// choice finds one by its code, or else by its title.
+// findChoice returns the choice with this code or else this title, or nil.
 func (f childField) choice(value any) *childChoice {
 	return cmp.Or(first(f.OneOf, func(c childChoice) bool { return c.Const == value }), first(f.OneOf, func(c childChoice) bool { return c.Title == value }))
 }
@@ -105,7 +105,8 @@ func (d *Definition) CheckOpen(l Line, child procedure.Procedure) (flaws, warnin
 	return c.flaws, c.warnings
 }
 
-// taken checks that every value of our field is one of theirs. A post that files the case can shorten a text.
+// checkCopiedField checks that the child's field accepts every value of the parent's. A post that files the case can shorten a
+// text.
 func (c *checker) taken(ours Field, theirs childField, byPost bool) {
 	plain, fits, limit := theirs.Type == "string" && theirs.Format == "" && !theirs.isUnit() && theirs.widget != "date", false, theirs.MaxLength
 	switch ours.Type {
@@ -158,7 +159,7 @@ func (c *checker) constant(value any, theirs childField) {
 	}
 }
 
-// admits reports whether a field can hold a value of JSON.
+// accepts reports whether the field can hold a decoded JSON value.
 func (f childField) admits(value any) bool {
 	within := func(n float64, least, most *int64) bool {
 		return (least == nil || n >= float64(*least)) && (most == nil || n <= float64(*most))
@@ -186,7 +187,7 @@ func constantWords(value any) string {
 	return string(text)
 }
 
-// mayLack reports whether some way comes to a line while a field is empty. A tick that is not set is a value.
+// canBeEmptyAt reports whether some path reaches a line while a field is empty. An unticked checkbox is not empty.
 func (d *Definition) mayLack(line, field string) (lacks bool) {
 	if d.Field(field).Type == procedure.FieldYes {
 		return false

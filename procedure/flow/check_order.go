@@ -8,14 +8,14 @@ import (
 	"gongzhi/procedure"
 )
 
-// place is where in the order a list lies.
+// listContext describes where in the order a list of lines lies.
 type place struct {
-	around []Line // the lines to which it can lead
-	each   *Field // whose units it is done for
-	beside bool   // others run beside it
+	around []Line // the lines to which the list can jump
+	each   *Field // the field for whose units the list runs, or nil
+	beside bool   // other lists run in parallel
 	every  bool
 	depth  int
-	tasks  int64 // how often a case may go through it
+	tasks  int64 // how often a case may run the list
 }
 
 func (c *checker) list(list []Line, in place) {
@@ -39,7 +39,7 @@ func (c *checker) list(list []Line, in place) {
 		switch {
 		case l.Ask != nil:
 			c.stage(list, i, in)
-		case len(l.lists()) > 0:
+		case len(l.Lists()) > 0:
 			c.nested(l, in)
 		default:
 			c.plain(l, in)
@@ -95,13 +95,14 @@ func (c *checker) nested(l Line, in place) {
 		in.beside = true
 		c.apart(l.Side)
 	}
-	for _, list := range l.lists() {
+	for _, list := range l.Lists() {
 		c.inLine(l)
 		c.list(list, in)
 	}
 }
 
-// apart sees to it that no lane reads what another writes: which of them is first nobody knows. So they can be proven one by one.
+// checkLanesIndependent checks that no lane reads what another writes. Their order is unknown, and the explorer checks them one
+// by one.
 func (c *checker) apart(lanes []Lane) {
 	for i, lane := range lanes {
 		for j, other := range lanes {
@@ -117,7 +118,7 @@ func (c *checker) apart(lanes []Lane) {
 	}
 }
 
-// plain checks a line in which nobody acts.
+// checkAutomaticLine checks a line that is neither a stage nor has nested lists.
 func (c *checker) plain(l Line, in place) {
 	c.leads(l.Go, in)
 	c.short(l.Phase, "转入执行的说明", 200)
@@ -165,7 +166,7 @@ func (c *checker) dated(field string) bool {
 	return f != nil && f.Type == procedure.FieldDate
 }
 
-// act checks what is done to a clock; aside: there is a stage that has gone aside.
+// checkClockAct checks an operation on a clock. aside says that it belongs to a detour from a stage (Answer.Aside).
 func (c *checker) act(a Act, in place, aside bool) {
 	switch {
 	case a.Clock == OwnClock && (!aside || a.Do == Start || a.Do == Stop):
@@ -282,7 +283,7 @@ func (c *checker) naming(n Naming) {
 	}
 }
 
-// signing: where several answer, only a refusal can lead elsewhere, since the step has one answer.
+// checkSigning checks a stage that several holders answer. It has one result, so only a refusal may lead to another line.
 func (c *checker) signing(s *Stage) {
 	switch s.Sign {
 	case procedure.Single, procedure.Any:
@@ -299,7 +300,7 @@ func (c *checker) signing(s *Stage) {
 	}
 }
 
-// silence checks that a stage can end unanswered. The explorer checks that this is no consent.
+// checkSilence checks that a stage may end unanswered. The explorer checks that silence does not amount to consent.
 func (c *checker) silence(s *Stage, in place) {
 	if s.Silence == "" {
 		return

@@ -32,7 +32,7 @@ func (d *Definition) hasColumns(e Entry) bool {
 	return len(e.Fields) > 0 && !slices.ContainsFunc(e.Fields, func(name string) bool { return d.Field(name) == nil })
 }
 
-// Posts reports whether a public notice of the procedure uses a field.
+// PublishesField reports whether a notice of the procedure publishes a field.
 func (d *Definition) Posts(field string) bool {
 	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Show != nil && slices.Contains(l.needs(), field) })
 }

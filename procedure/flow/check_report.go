@@ -9,7 +9,6 @@ import (
 // minReason is the room that a reopening needs in its text field: 500 characters of the resident, and a case number.
 const minReason = 550
 
-// reporting checks the settings for emergencies and for reopening.
 func (c *checker) reporting() {
 	d := c.d
 	c.at = Flaw{Message: "紧急事项"}
@@ -64,7 +63,6 @@ func (c *checker) reportingAnswers(l Line, in place) {
 	}
 }
 
-// revised checks one field that an answer changes.
 func (c *checker) revised(l Line, a Answer, name string) {
 	f := c.d.Field(name)
 	if !c.always(name) || len(f.Only) > 0 || f.Type != procedure.FieldChoice && name != c.d.Concerned {

@@ -32,7 +32,7 @@ func (c *checker) named(w Who) {
 	}
 }
 
-// superior checks who is told when a stage is late. Only one is told.
+// checkSuperior checks who is notified when a stage is late: one unit's post or one person.
 func (c *checker) superior(w Who) {
 	c.placedWho(w)
 	if len(w.Units) > 1 || w.Everyone {
@@ -40,7 +40,6 @@ func (c *checker) superior(w Who) {
 	}
 }
 
-// chosen checks an answer with which people are chosen.
 func (c *checker) chosen(n Naming) {
 	c.short(n.Title, "选定的人的称呼", 20)
 	if n.People < 0 || n.People > maxChosen {
@@ -54,7 +53,6 @@ func (c *checker) chosen(n Naming) {
 	}
 }
 
-// quorum checks a stage whose answers are counted.
 func (c *checker) quorum(s *Stage) {
 	q, most := s.Quorum, c.d.mostAsked(s.Who)
 	switch {

@@ -25,10 +25,10 @@ func (d *Definition) Procedure() procedure.Procedure {
 	return p
 }
 
-// describe adds the stages of a list; around are the lists in which it lies.
+// compileList adds the stages of a list to p; around are the lines of the enclosing lists.
 func (d *Definition) describe(p *procedure.Procedure, around []Line, list []Line) {
 	for i, l := range list {
-		for _, inner := range l.lists() {
+		for _, inner := range l.Lists() {
 			d.describe(p, slices.Concat(list, around), inner)
 		}
 		if l.Open != nil {
@@ -41,7 +41,7 @@ func (d *Definition) describe(p *procedure.Procedure, around []Line, list []Line
 			continue
 		}
 		s := d.stage(list, i, around)
-		if len(l.Ask.Within) == 1 { // otherwise only the case knows
+		if len(l.Ask.Within) == 1 { // otherwise the period depends on the case's values
 			p.Figures[l.Name] = int64(l.Ask.Within[0].N)
 		}
 		if !slices.Contains(p.Segments, s.Segment) {
@@ -63,7 +63,7 @@ func (d *Definition) stage(list []Line, i int, around []Line) procedure.Stage {
 	if k := d.Clock(s.On); k != nil {
 		within = k.Within
 	}
-	for _, period := range within { // what is left is told in days where it can be: a task that ends within a day says so itself
+	for _, period := range within { // prefer days for the remaining time: a task due within a day shows its hours anyway
 		if out.Within == nil || out.Within.Unit == calendar.Hour || period.Unit == calendar.Workday {
 			out.Within = &procedure.Span{Figure: name, Unit: period.Unit}
 		}
@@ -100,8 +100,8 @@ func (d *Definition) stage(list []Line, i int, around []Line) procedure.Stage {
 	return out
 }
 
-// option is an answer as a button. next tells that it always leads to a stage of the same list and to nothing else: only then is there
-// somebody before whose answer it can be taken back.
+// compileOption converts an answer to a button. next reports that the answer always leads directly to a stage of the same list;
+// only then can it be taken back until that stage answers.
 func (d *Definition) option(a Answer, list []Line, i int, around []Line) (o procedure.Option, next bool) {
 	o = procedure.Option{Answer: a.Answer, Label: a.Label, Said: a.word(), Effect: procedure.Forward, Opinion: a.Opinion, Attachment: a.Attachment,
 		Danger: a.Danger, Told: a.Told, Resident: a.Resident, Applicant: a.Resident != "" && list[i].Ask.Corrects, SkipsForm: a.SkipsForm, Pays: a.Pays}
@@ -138,7 +138,7 @@ func (d *Definition) option(a Answer, list []Line, i int, around []Line) (o proc
 	next = byPerson(to) && i >= 0
 	for i >= 0 && i+1 < len(list) && len(list[i+1].When) == 0 && (to.Clock != nil || to.Enter != nil || to.Copy != nil || to.Issue != nil || to.Call != nil || to.Phase != "") {
 		i++
-		to = &list[i] // people ask who comes next, not what is written down on the way
+		to = &list[i] // the button names the next stage, not the automatic lines before it
 	}
 	switch {
 	case to.Ask != nil:
@@ -167,7 +167,7 @@ func placed(at string) bool {
 	return slices.Contains([]procedure.Where{procedure.AtInitiator, procedure.AtDistrict, procedure.AtStreets, procedure.AtCommunities}, procedure.Where(at))
 }
 
-// naming is the first answer that names somebody so; nil: there is none.
+// findNaming returns the Naming of the first answer that assigns holders under this name, or nil.
 func (d *Definition) naming(as string) *Naming {
 	for _, l := range d.Lines() {
 		if l.Ask == nil {
@@ -195,7 +195,7 @@ func (d *Definition) several(w Who) bool {
 	return false
 }
 
-// later reports whether one stage stands after another in the order, and not in a lane beside it; the empty one is the filing.
+// isLater reports whether stage comes after than in the order, and not in a parallel lane. The empty stage is the filing.
 func (d *Definition) later(stage, than string) bool {
 	lines := d.Lines()
 	at := func(name string) int { return slices.IndexFunc(lines, func(l *Line) bool { return l.Name == name }) }

@@ -45,7 +45,7 @@ type Band struct {
 // maxAge is the highest age that a form can have.
 const maxAge = 150
 
-// op is how a field is computed; empty: somebody fills it in.
+// op returns the operation that computes a field, or "" if a user fills it in.
 func (f Field) op() Op {
 	if f.Computed == nil {
 		return ""
@@ -53,10 +53,9 @@ func (f Field) op() Op {
 	return f.Computed.Op
 }
 
-// ForStaff reports whether residents must never learn a field's value: it tells whether somebody has applied.
+// ForStaff reports whether residents must never learn a field's value, because it reveals whether a person has applied.
 func (f Field) ForStaff() bool { return f.op() == OpCases }
 
-// bandTests returns the conditions of all bands of a field.
 func (f Field) bandTests() (all []Test) {
 	if f.Computed != nil {
 		for _, b := range f.Computed.Bands {
@@ -74,7 +73,6 @@ func (f Field) sources() []string {
 	return slices.DeleteFunc(slices.Concat(f.Computed.Of, namesIn(f.bandTests()...)), func(name string) bool { return name == FiledOn })
 }
 
-// computedFields names the fields that nobody fills in.
 func (d *Definition) computedFields() (names []string) {
 	for _, f := range d.Form {
 		if f.Computed != nil {
@@ -118,7 +116,7 @@ func (f Field) decimals() int {
 // overflow stands for a result above every limit.
 const overflow = math.MaxInt64 / 4
 
-// mulDiv returns a·b/c rounded down, and whether nothing was lost.
+// mulDiv returns a·b/c rounded down, and whether the division was exact.
 func mulDiv(a, b, c int64) (n int64, exact bool) {
 	high, low := bits.Mul64(uint64(a), uint64(b)) //nolint:gosec // no value is negative
 	if high >= uint64(c) {                        //nolint:gosec // as above
@@ -128,7 +126,8 @@ func mulDiv(a, b, c int64) (n int64, exact bool) {
 	return int64(min(quotient, overflow)), rest == 0   //nolint:gosec // it is at most overflow
 }
 
-// arithmetic returns the function of a sum of fields, a difference, a product or a quotient. A divisor must not be 0.
+// arithmeticFunc returns the function that computes a sum of fields, a difference, a product or a quotient. A divisor must not be
+// 0.
 func (d *Definition) arithmetic(f Field) func(of []int64) (n int64, exact bool) {
 	switch f.op() {
 	case OpSum:
@@ -153,7 +152,8 @@ func (d *Definition) arithmetic(f Field) func(of []int64) (n int64, exact bool) 
 	return func(of []int64) (int64, bool) { return mulDiv(of[0], of[1]*up, down) }
 }
 
-// age returns the full years between two days; -1 before the birth. Somebody born on 29 February is a year older on the 28th.
+// age returns the full years between two days, or -1 before the birth. A birthday on 29 February falls on the 28th in other
+// years.
 func age(born, on calendar.Date) int64 {
 	years := on.Year - born.Year
 	if on.Before(born.AddMonths(12 * years)) {
@@ -164,12 +164,12 @@ func age(born, on calendar.Date) int64 {
 
 func (p Period) gap() Gap { return Gap{N: p.N, Unit: p.Unit} }
 
-// band returns the index of the first band whose tests hold, or -1.
+// matchingBand returns the index of the first band whose tests hold, or -1.
 func (c *Computed) band(values Values) int {
 	return slices.IndexFunc(c.Bands, func(b Band) bool { return values.Hold(b.When) })
 }
 
-// withSources adds to some names those of the fields from which they are computed.
+// withSources returns names plus the fields from which they are computed, directly or indirectly.
 func (d *Definition) withSources(names []string) []string {
 	for _, f := range slices.Backward(d.Form) {
 		if slices.Contains(names, f.Name) {
@@ -179,7 +179,7 @@ func (d *Definition) withSources(names []string) []string {
 	return names
 }
 
-// computed translates how a template computes a field into the names of a copy.
+// translateComputed returns a template's Computed with the field names of the copy.
 func (names counterparts) computed(c *Computed) *Computed {
 	if c == nil {
 		return nil

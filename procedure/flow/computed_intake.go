@@ -13,7 +13,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// computing is what a reading has found out about computed fields and identity numbers.
+// computedState holds what the validation of a form has found about computed fields and identity numbers.
 type computing struct {
 	derived map[string]any // nil: empty
 	unknown []string       // computed fields with a source that is wrong
@@ -21,14 +21,14 @@ type computing struct {
 	cases   map[string][]procedure.PersonCase // by identity number
 }
 
-// outcome is a computed value, or why there is none.
+// computedValue is a computed value, or the reason why there is none.
 type outcome struct {
 	n       int64 // or missing
 	rounded bool
 	why     string // it is missing although its sources are filled in
 }
 
-// compute gives a computed field its value. A stage that writes none of its sources keeps the stored one, which no answer can change.
+// computeField sets the value of a computed field. A stage that changes none of its sources keeps the stored value.
 func (r *reading) compute(ctx context.Context, f Field, form map[string]json.RawMessage) (err error) {
 	d, o := r.Definition, outcome{n: missing}
 	anew := d.computedAt(f, r.who.Stage)
@@ -67,7 +67,7 @@ func (r *reading) compute(ctx context.Context, f Field, form map[string]json.Raw
 	return nil
 }
 
-// judgeComputed tells a computed value to whoever may know it, and refuses one that is out of its bounds.
+// checkComputedValue adds a finding that shows a computed value to a user who may see it, and refuses a value out of bounds.
 func (r *reading) judgeComputed(f Field, o outcome) {
 	shown := f.shown(o.n)
 	if f.ForStaff() && r.who.Actor.Role == procedure.Resident { // the checker allows it no bounds
@@ -97,7 +97,7 @@ func (r *reading) judgeComputed(f Field, o outcome) {
 	}
 }
 
-// shown returns a value of a field as people read it, with the unit of an age or a count of cases.
+// formatValue formats a value for display, with the unit of an age or of a count of cases.
 func (f Field) shown(n int64) string {
 	if f.Type == procedure.FieldDate {
 		return dayOf(n).Long()
@@ -149,7 +149,7 @@ func (r *reading) evaluate(ctx context.Context, f Field, form map[string]json.Ra
 
 var errNoPersons = errors.New("the intake cannot look up the cases of a person")
 
-// casesOf looks up the cases with an identity number, once for each reading.
+// loadCasesOf returns the cases with an identity number, cached for this validation.
 func (r *reading) casesOf(ctx context.Context, number string) ([]procedure.PersonCase, error) {
 	persons, ok := r.Reads.(procedure.Persons)
 	if found, known := r.cases[number]; known {
@@ -192,7 +192,6 @@ func (r *reading) countCases(ctx context.Context, f Field, stored json.RawMessag
 	return outcome{n: n}, nil
 }
 
-// counted selects the cases that a field counts.
 func (d *Definition) counted(f Field, values Values, own string, all []procedure.PersonCase) []procedure.PersonCase {
 	filed, c := dayOf(values.Get(FiledOn).number()), f.Computed
 	return slices.DeleteFunc(slices.Clone(all), func(other procedure.PersonCase) bool {
@@ -203,8 +202,8 @@ func (d *Definition) counted(f Field, values Values, own string, all []procedure
 	})
 }
 
-// alike reports whether a form has the same person and choices. Unless exactly, what one side lacks counts as the same, because an
-// earlier version may not have asked for it, and so does a choice that this version no longer offers.
+// hasSamePersonAndChoices compares a stored form with values. Unless exactly is set, a value that one side lacks counts as equal,
+// because an earlier version may not have asked for it; so does a choice that this version no longer offers.
 func (d *Definition) alike(f Field, values Values, raw json.RawMessage, exactly bool) bool {
 	var form map[string]json.RawMessage
 	_ = json.Unmarshal(raw, &form) // it was read when it was stored

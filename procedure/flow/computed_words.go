@@ -5,13 +5,13 @@ import (
 	"strings"
 )
 
-// Title is the word for an operation that a file may have in place of its code.
+// Title returns the Chinese word for an operation, which a file may use in place of its code.
 func (o Op) Title() string {
 	return map[Op]string{OpSum: "合计", OpCount: "行数", OpDifference: "相减", OpProduct: "相乘", OpQuotient: "相除", OpAge: "周岁", OpAfter: "之后",
 		OpBands: "分档", OpCases: "件数"}[o]
 }
 
-// computedWords says how a field is computed; empty: somebody fills it in.
+// describeComputed says how a field is computed, or returns "" if a user fills it in.
 func (d *Definition) computedWords(f Field) string {
 	c := f.Computed
 	if c == nil {
@@ -60,7 +60,6 @@ func (d *Definition) computedWords(f Field) string {
 	return strings.Join(bands, "；否则，")
 }
 
-// column returns the column that is summed, or nil.
 func (d *Definition) column(c *Computed) *Field {
 	if len(c.Of) != 1 || d.Field(c.Of[0]) == nil {
 		return nil
@@ -68,7 +67,6 @@ func (d *Definition) column(c *Computed) *Field {
 	return d.Field(c.Of[0]).Column(c.Column)
 }
 
-// rounds reports whether a field's value may have lost a remainder.
 func (d *Definition) rounds(f Field) bool {
 	places := 0
 	for _, name := range f.sources() {
@@ -77,7 +75,7 @@ func (d *Definition) rounds(f Field) bool {
 	return f.op() == OpQuotient || f.op() == OpProduct && places > f.decimals()
 }
 
-// computedHints tells the console which fields it shows and does not ask for, and how each comes about.
+// addComputedHints adds the computed fields, each with its description, to the console's layout hints.
 func (d *Definition) computedHints(hints map[string]any) {
 	how := map[string]string{}
 	for _, name := range d.computedFields() {

@@ -33,7 +33,7 @@ func (g Gap) months() int {
 	return 0
 }
 
-// from returns the first day that is at least the gap after another.
+// addTo returns the day that lies the gap after day.
 func (g Gap) from(day calendar.Date) calendar.Date {
 	if n := g.months(); n != 0 {
 		return day.AddMonths(n)
@@ -43,22 +43,16 @@ func (g Gap) from(day calendar.Date) calendar.Date {
 
 // dates returns the names of the earlier and the later day of a test on dates. gap is nil for any other test.
 func (t Test) dates() (earlier, later string, gap *Gap) {
-	other := func(g *Gap) string {
-		if g.Of == "" {
-			return FiledOn
-		}
-		return g.Of
-	}
 	switch {
 	case t.Before != nil:
-		return t.Of, other(t.Before), t.Before
+		return t.Of, cmp.Or(t.Before.Of, FiledOn), t.Before
 	case t.After != nil:
-		return other(t.After), t.Of, t.After
+		return cmp.Or(t.After.Of, FiledOn), t.Of, t.After
 	}
 	return "", "", nil
 }
 
-// least returns the smallest number that meets a test against a figure.
+// threshold returns the smallest number that meets a test against a constant; ok is false for any other test.
 func (t Test) least() (n int64, ok bool) {
 	switch {
 	case t.AtLeast != nil:
@@ -69,7 +63,7 @@ func (t Test) least() (n int64, ok bool) {
 	return 0, false
 }
 
-// leaves returns the tests with their alternatives, as one list of tests without alternatives.
+// flattenTests returns the tests and their alternatives as one list, without nesting.
 func leaves(tests []Test) (all []Test) {
 	for _, t := range tests {
 		alternatives := t.Or
@@ -94,12 +88,10 @@ func namesIn(tests ...Test) (names []string) {
 	return names
 }
 
-// since2 reports whether a test needs format 2.
 func (t Test) since2() bool {
 	return t.MoreThan != nil || t.Before != nil || t.After != nil || len(t.Or) > 0
 }
 
-// allTests returns every test of a definition.
 func (d *Definition) allTests() []Test {
 	all := slices.Concat(d.Discreet, d.Urgent)
 	for _, f := range d.Form {
@@ -132,7 +124,7 @@ func (c *checker) tests(all []Test) {
 	}
 	for _, t := range leaves(all) {
 		f, l := cmp.Or(c.d.Field(t.Of), c.d.figure(t.Of)), c.d.Line(t.Of)
-		numeric := f != nil && (f.Type == procedure.FieldNumber || f.Type == procedure.FieldMoney)
+		numeric := f != nil && f.summable()
 		_, _, gap := t.dates()
 		switch {
 		case f == nil && (l == nil || l.Ask == nil && l.Open == nil):
@@ -163,7 +155,7 @@ func (c *checker) tests(all []Test) {
 	}
 }
 
-// formTests checks tests that the pages of a form evaluate too. These know neither alternatives nor dates.
+// checkFormTests checks tests that the form's page evaluates too. The page supports neither alternatives nor dates.
 func (c *checker) formTests(all []Test) {
 	c.tests(all)
 	if slices.ContainsFunc(all, func(t Test) bool { return len(t.Or) > 0 || t.Before != nil || t.After != nil }) {
@@ -171,7 +163,7 @@ func (c *checker) formTests(all []Test) {
 	}
 }
 
-// either describes a test with its alternatives. Beside other tests they stand in brackets.
+// describeWithAlternatives describes a test and its alternatives, in brackets unless it is the only test.
 func (d *Definition) either(t Test, alone bool) string {
 	words := d.test(t)
 	for _, o := range t.Or {
@@ -183,7 +175,7 @@ func (d *Definition) either(t Test, alone bool) string {
 	return words
 }
 
-// figureWords describes a test against a figure. A sum that is one fen above whole yuan reads as «more than» these.
+// describeThreshold describes a test against a constant. An amount one fen above whole yuan reads as «more than» those yuan.
 func figureWords(t Test, f Field) string {
 	n, _ := t.least()
 	exceeds := t.MoreThan != nil || f.Type == procedure.FieldMoney && n%100 == 1
@@ -202,7 +194,6 @@ func figureWords(t Test, f Field) string {
 	return "达到 " + figure
 }
 
-// dateWords describes a test on dates.
 func (d *Definition) dateWords(t Test) string {
 	_, _, gap := t.dates()
 	words := "晚于"
@@ -220,7 +211,7 @@ func (d *Definition) dateWords(t Test) string {
 	return words + when(t.Not, "不") + "满 " + calendar.Period{N: gap.N, Unit: gap.Unit}.String()
 }
 
-// blank returns what a text shows for a field that may be left empty; "" for a field that must have a value there.
+// emptyText returns what a text shows for a field that is left empty, or "" if the field must have a value.
 func (f Field) blank() string {
 	switch {
 	case f.Type == procedure.FieldYes:
@@ -231,7 +222,7 @@ func (f Field) blank() string {
 	return ""
 }
 
-// blanks returns the words for the empty fields that texts show. They have no value for a test.
+// emptyFieldTexts returns display texts for the empty fields that texts quote. Tests still see these fields as empty.
 func (d *Definition) blanks(form Values) (all Values) {
 	for _, l := range d.Lines() {
 		for _, text := range l.texts() {

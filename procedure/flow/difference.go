@@ -15,7 +15,7 @@ type Difference struct {
 	After  string `json:"after" doc:"empty: it has gone"`
 }
 
-// statement is one thing that a definition says, under a key that stays from version to version.
+// statement is one described setting of a definition, under a key that is stable across versions.
 type statement struct{ key, what, says string }
 
 // Differences returns the changes between two versions, in Chinese. An element added or removed as a whole is listed once.

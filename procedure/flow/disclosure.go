@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Disclosure is a field whose value tells something about private fields to people who may not read those.
+// Disclosure is a field whose value reveals something about private fields to people who may not read those.
 type Disclosure struct {
 	Field   Field
 	Private []Field // from which it is computed, or on which it depends

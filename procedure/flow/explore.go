@@ -12,22 +12,22 @@ import (
 // The checker is a model checker: it explores every state of every list with Walk.Next. Lanes neither change clocks nor read each other's
 // answers and fields, so it explores them one after the other and avoids a state explosion.
 
-// maxStates keeps a check below a second or two.
+// maxStates bounds the states explored, so that a check takes at most a second or two.
 const maxStates = 40_000
 
-// maxFilled does the same for the forms that stages fill in: a correction leads from every form to every other.
+// maxFilled bounds the forms that stages fill in: a correction leads from every form to every other.
 const maxFilled = 120_000
 
 // Way is one path through a definition, from the filing to an end.
 type Way struct {
 	Form    Values // as filed
 	Steps   []Step
-	End     string // the line
-	Overdue string // a clock that everybody lets run out on it
+	End     string // the line that ends the case
+	Overdue string // a clock that is left to run out on this path
 	Raced   bool   // its result depends on timing: a clock runs out, or it leaves lanes of which another may be quicker
 }
 
-// Step is what people do at a stage, or how a linked case ends. One without an answer says that the lanes of its line are left here.
+// Step is an action at a stage, or the end of a linked case. A step without an answer means that the lanes of its line are left.
 type Step struct {
 	Line string
 	Result
@@ -47,24 +47,24 @@ const (
 	stopped
 )
 
-// state is all that decides how a list goes on.
+// state holds everything that determines how a list continues.
 type state struct {
 	Walk
 	form   Values
 	clocks map[string]clockState // never changed in place
 	end    string                // the line that has closed the case
-	timed  bool                  // somebody has acted or time has passed since the list began
+	timed  bool                  // a user has acted or time has passed since the list began
 }
 
 func (s state) values() Values { return s.form.With(s.Known...) }
 
-// trail leads from one state to another: one line, or a whole list.
+// trail is a path from one state to another, through one line or a whole list.
 type trail struct {
 	state
 	steps []Step
 	marks []string // the lines and answers that it passes
 	asked []asking // in a definition with clocks
-	takes bool     // time
+	takes bool
 	raced bool
 
 	unusual int
@@ -75,19 +75,20 @@ func (t trail) then(next trail) trail {
 		takes: t.takes || next.takes, raced: t.raced || next.raced}
 }
 
-// way is a trail through the whole order.
+// toWay converts a trail through the whole order.
 func (t trail) way() Way {
 	return Way{Form: t.steps[0].Form, Steps: t.steps[1:], End: t.end, Raced: t.raced}
 }
 
+// explorer searches the states of a definition for flaws and for the paths that cover it.
 type explorer struct {
 	*checker
 	kit        procedure.Procedure
 	conditions []Test
 	tested     []string           // names whose value matters
-	needed     []string           // names of which it matters whether they have one
-	summands   []string           // tested names of which it does not
-	visit      func(Line, Values) // is told of every line that is carried out; nil: nobody is
+	needed     []string           // names of which only the presence of a value matters
+	summands   []string           // tested names for which an empty value equals 0
+	visit      func(Line, Values) // if set, is called for every line that is carried out
 	states     int
 	reached    map[string]bool  // marks
 	lost       map[clockAt]bool // how a clock that ran at a stage stands when the case comes back there
@@ -128,7 +129,7 @@ func (e *explorer) matters(name string) bool {
 	return slices.Contains(e.tested, name) || slices.Contains(e.needed, name)
 }
 
-// all are the ways through the order, for every form; the first step of each is its filing.
+// exploreAllFilings returns the trails through the order for every form; the first step of each is its filing.
 func (e *explorer) all() (all []trail) {
 	var filings []trail
 	for _, form := range e.forms(nil, "") {
@@ -164,7 +165,7 @@ func (c *checker) explore() Proof {
 	if e.states > maxStates {
 		return Proof{Flaws: []Flaw{{Code: "size", Message: "条件和分支的组合太多，走不完：请减少条件，或者拆成两个事项"}}, States: e.states}
 	}
-	met := c.flaws // on the way: mostly they follow from those below
+	met := c.flaws // found during the search; most follow from the lost clocks, so they come after those
 	c.flaws = nil
 	e.lostClocks()
 	c.flaws = append(c.flaws, met...)
@@ -176,7 +177,7 @@ func (c *checker) explore() Proof {
 	return Proof{c.flaws, ways, e.states}
 }
 
-// key tells states apart, by no more than what some line will look at.
+// stateKey identifies a state by only those values that some line reads.
 func (e *explorer) key(s state) string {
 	parts := []string{fmt.Sprint(s.At, s.timed, pathKey(s.Path), pathKey(s.Returned)), s.Out, s.Straight, s.Aside, s.end}
 	for _, v := range slices.Concat(s.form, s.Known) {
@@ -195,7 +196,7 @@ func (e *explorer) key(s state) string {
 	return strings.Join(parts, "\n")
 }
 
-// pathKey tells paths apart up to their last line that has inputs: nothing leads back to those after it.
+// pathKey identifies a path up to its last line that has inputs: nothing leads back to later lines.
 func pathKey(path []Visit) (key []string) {
 	for len(path) > 0 && len(path[len(path)-1].Inputs) == 0 {
 		path = path[:len(path)-1]
@@ -222,13 +223,13 @@ type edge struct {
 	to *node
 }
 
-// through finds the ways through a list: some to every state in which it can end, which together pass all that can be passed.
+// exploreList returns trails through a list that reach every end state and together cover every reachable line and answer.
 func (e *explorer) through(list []Line, begin state) []trail {
 	begin.Walk, begin.timed = Walk{Known: begin.Known}, false
 	return e.search(list, []trail{{state: begin}}, false)
 }
 
-// search is through for several beginnings, which share their states.
+// exploreFrom is exploreList for several beginnings, which share their states.
 func (e *explorer) search(list []Line, beginnings []trail, top bool) []trail {
 	var nodes []*node
 	known := map[string]*node{}
@@ -271,7 +272,7 @@ func (e *explorer) search(list []Line, beginnings []trail, top bool) []trail {
 	return trails(nodes)
 }
 
-// deadEnds gives every node its shortest way to an end, and names the first that has none.
+// checkDeadEnds gives every node its shortest path to an end, and reports a node that has none.
 func (e *explorer) deadEnds(list []Line, nodes []*node) {
 	before := map[*node][]*node{}
 	var queue []*node
@@ -291,7 +292,7 @@ func (e *explorer) deadEnds(list []Line, nodes []*node) {
 			}
 		}
 	}
-	// What leads into a trap is not at fault, and neither is a line within which something is: the last that is found lies in it.
+	// Report the last node found, which lies in the trap: not the lines that lead there, nor one whose nested list has the flaw.
 	for _, n := range slices.Backward(nodes) {
 		if !n.ends {
 			if len(n.edges) > 0 && !slices.ContainsFunc(nodes, func(o *node) bool { return !o.ends && len(o.edges) == 0 }) {
@@ -303,7 +304,7 @@ func (e *explorer) deadEnds(list []Line, nodes []*node) {
 	}
 }
 
-// spin finds circles in which nobody acts and no time passes.
+// checkIdleLoops reports cycles in which no user acts and no time passes.
 func (e *explorer) spin(list []Line, n *node) {
 	const open, done = 1, 2
 	if n.spinning == open {
@@ -322,7 +323,7 @@ func (e *explorer) spin(list []Line, n *node) {
 	n.spinning = done
 }
 
-// trails are the shortest to every end, and the shortest through every edge that passes something new.
+// collectTrails returns the shortest trail to every end, and the shortest through every edge with a new mark.
 func trails(nodes []*node) (all []trail) {
 	var to func(*node) trail
 	to = func(n *node) trail {
@@ -361,8 +362,8 @@ func trails(nodes []*node) (all []trail) {
 	return all
 }
 
-// covering picks short trails that together pass all that any does. The first is the usual one: it completes the case, with the
-// fewest answers that are not the first of their stage.
+// selectCoveringTrails picks short trails that together have all marks. The first is the usual one: it completes the case with
+// the fewest answers that are not the first of their stage.
 func (e *explorer) covering(all []trail) (few []trail) {
 	unusual := func(t trail) (n int) {
 		if t.end == "" || e.d.Line(t.end).End.State != procedure.Completed {
@@ -389,7 +390,7 @@ func (e *explorer) covering(all []trail) (few []trail) {
 	return few
 }
 
-// unreached names the first of every run of lines to which nothing leads, and answers that are never offered.
+// reportUnreachable reports the first of every run of unreachable lines, and answers that are never offered.
 func (e *explorer) unreached(list []Line) {
 	for i, l := range list {
 		e.inLine(l)
@@ -404,7 +405,7 @@ func (e *explorer) unreached(list []Line) {
 				}
 			}
 		default:
-			for _, inner := range l.lists() {
+			for _, inner := range l.Lists() {
 				e.unreached(inner)
 			}
 		}

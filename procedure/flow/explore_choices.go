@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// selections returns values of a field of several choices: one for each combination of test results that some selection gives.
-// Options that no test tells apart count once, and so do those that only decide whether a field is asked on which no line depends.
+// sampleSelections returns values of a multiple-choice field, one for each possible combination of test results. Options that no
+// test distinguishes count once, as do those that only decide whether an irrelevant field is asked.
 func (e *explorer) selections(f Field) (all []Value) {
 	var tests []Test
 	for _, l := range e.d.Lines() {

@@ -2,13 +2,13 @@ package flow
 
 import "maps"
 
-// asking is a stage with the clocks as they stand when it is asked.
+// stageClocks holds the states of the clocks when a stage is asked.
 type asking struct {
 	stage  string
 	clocks map[string]clockState
 }
 
-// clockAt is how a clock stands at a stage.
+// clockAt is the state of one clock at a stage.
 type clockAt struct {
 	stage, clock string
 	is           clockState
@@ -47,7 +47,6 @@ func (e *explorer) findLostClocks(nodes []*node) {
 	}
 }
 
-// lostClocks reports what findLostClocks has noted.
 func (e *explorer) lostClocks() {
 	for _, l := range e.d.Lines() {
 		for _, k := range e.d.Clocks {
@@ -64,7 +63,7 @@ func (e *explorer) lostClocks() {
 	}
 }
 
-// move does to the clocks of a state what a line says.
+// applyClockActs returns the state after some clock operations, and reports those that the clock's state does not allow.
 func (e *explorer) move(s state, acts ...Act) state {
 	for _, a := range acts {
 		was, is := s.clocks[a.Clock], runs
@@ -83,7 +82,7 @@ func (e *explorer) move(s state, acts ...Act) state {
 		clocks := map[string]clockState{}
 		maps.Copy(clocks, s.clocks)
 		clocks[a.Clock] = is
-		if is == stopped && e.d.Clock(a.Clock) == nil { // that of a stage begins anew anyway
+		if is == stopped && e.d.Clock(a.Clock) == nil { // a stage's own clock restarts anyway
 			delete(clocks, a.Clock)
 		}
 		s.clocks = clocks

@@ -5,7 +5,7 @@ import "slices"
 // A way usually tries one unusual answer, which is easy to read. With many answers there would be a thousand ways, and rehearsing them
 // would take minutes. Each way then tries as many as it can.
 
-// manyMarks is the number of lines and answers in a list from which ways combine them.
+// manyMarks is the number of lines and answers in a list from which each path tries several unusual answers.
 const manyMarks = 300
 
 func combines(nodes []*node) bool {
@@ -20,7 +20,7 @@ func combines(nodes []*node) bool {
 	return len(marks) >= manyMarks
 }
 
-// combine extends a trail that has come to n by edges that pass something new, and returns where it then stands.
+// extendTrail extends a trail that ends at n, preferring edges with new marks, and returns it with its new last node.
 func combine(t trail, n *node, passed map[string]bool) (trail, *node) {
 	for last := t; n.onward != nil && len(t.steps) < maxLines; {
 		for _, mark := range last.marks {

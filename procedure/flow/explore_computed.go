@@ -42,12 +42,11 @@ func (d *Definition) tied(f Field) (names []string) {
 	return names
 }
 
-// rowCount returns the field that counts some rows, or nil.
 func (d *Definition) rowCount(rows string) *Field {
 	return first(d.Form, func(f Field) bool { return f.op() == OpCount && f.Computed.Of[0] == rows })
 }
 
-// trackComputed makes computed fields and their sources matter. An empty summand need not be told from 0.
+// trackComputed marks computed fields and their sources as relevant. An empty summand is treated like 0.
 func (e *explorer) trackComputed() {
 	var more []string
 	for _, f := range e.d.Form {
@@ -71,7 +70,7 @@ func (e *explorer) trackComputed() {
 	e.tested = append(e.tested, more...)
 }
 
-// computedSlot is the slot of a field that is computed now, or by a later stage. form has the choices, rows and identity numbers.
+// computedSlot returns the slot of a field that this or a later stage computes. form has the choices, rows and identity numbers.
 func (e *explorer) computedSlot(g *group, f Field, form Values, stage string) fieldSlot {
 	later := e.d.later(f.At, stage)
 	slot := fieldSlot{free: true, judged: true, later: later, computed: true,
@@ -99,7 +98,7 @@ func (e *explorer) computedSlot(g *group, f Field, form Values, stage string) fi
 	return slot
 }
 
-// withoutUncomputable empties the computed fields of which a source is empty.
+// withoutUncomputable empties the computed fields that have an empty source.
 func (g *group) withoutUncomputable(slots []fieldSlot) []fieldSlot {
 	for v, f := range g.fields {
 		empty := func(name string) bool { return g.index(name) >= 0 && slots[g.index(name)].empty() }
@@ -113,7 +112,7 @@ func (g *group) withoutUncomputable(slots []fieldSlot) []fieldSlot {
 
 func (s fieldSlot) empty() bool { return !s.free && s.value == missing }
 
-// withComputed adds to a system what ties its computed fields to their sources, except for bands.
+// withComputed returns the system with the constraints between computed fields and their sources, except for bands.
 func (g *group) withComputed(s system, slots []fieldSlot, at func(name string) int) system {
 	for v, f := range g.fields {
 		if !slots[v].computed || f.op() == OpBands {
@@ -170,7 +169,7 @@ func (g *group) withRows(s system, f Field, at func(name string) int) system {
 	return s.between(v, fewest*least, rows.most()*most)
 }
 
-// exactlyAfter says that the day high is a gap after the day low.
+// exactlyAfter returns the inequalities that make the day high exactly a gap after the day low.
 func exactlyAfter(high, low int, gap Gap) []inequality {
 	q := atLeastAfter(high, low, gap)
 	beyond := q
@@ -179,8 +178,8 @@ func exactlyAfter(high, low int, gap Gap) []inequality {
 	return []inequality{q, beyond.not()}
 }
 
-// withBands gives the banded fields from v on their values, and calls each if the system then has a solution. outcome has one digit for
-// each field and each test of the group.
+// forEachBand assigns every possible band to the banded fields from v on, and calls each for the systems that have a solution.
+// outcome has one digit for each field and each test of the group.
 func (g *group) withBands(s system, slots []fieldSlot, outcome string, v int, each func(outcome string, s system)) {
 	for v < len(slots) && (!slots[v].computed || g.fields[v].op() != OpBands) {
 		v++
@@ -221,13 +220,13 @@ func (g *group) withBands(s system, slots []fieldSlot, outcome string, v int, ea
 	}
 }
 
-// computes reports whether a group has a computed field.
 func (g *group) computes() bool {
 	return slices.ContainsFunc(g.fields, func(f Field) bool { return f.Computed != nil })
 }
 
-// computedChoices is choices for a group with computed fields. It takes one solution for each outcome of what is filled in now. Where later
-// stages build on it, it adds solutions with each field that they read at and next to its limits, the others as low and as high as they go.
+// sampleComputedValues is sampleValues for a group with computed fields. It takes one solution for each outcome of the fields
+// filled in now. If later stages depend on them, it adds solutions with each such field at and next to its limits, and the others
+// as low and as high as possible.
 func (g *group) computedChoices(slots []fieldSlot, steps *int) (all [][]int64) {
 	now := g.until(slots, func(v int) bool { return slots[v].later })
 	later := slices.ContainsFunc(slots, func(s fieldSlot) bool { return s.later })
@@ -275,7 +274,7 @@ func (g *group) computedChoices(slots []fieldSlot, steps *int) (all [][]int64) {
 	return all
 }
 
-// until returns slots in which some fields stay empty.
+// withEmptySlots returns a copy of slots in which the selected fields are empty.
 func (g *group) until(slots []fieldSlot, empty func(v int) bool) []fieldSlot {
 	cut := slices.Clone(slots)
 	for v := range cut {
@@ -344,7 +343,7 @@ func (g *group) limitsForLater(slots []fieldSlot, steps *int, witness func([]int
 	return all
 }
 
-// lowest and highest are the extreme values that a definition itself allows for a number.
+// lowestValue returns the lowest value to try for a number, or the usual value of a date.
 func (g *group) lowest(v int, earlier []int64) int64 {
 	if g.fields[v].Type == procedure.FieldDate {
 		return g.usual(v, earlier)
@@ -369,7 +368,7 @@ func (g *group) usualComputed(f Field, earlier []int64) (n int64, ok bool) {
 	return 0, false
 }
 
-// bandMarks names the bands that apply in a form that a stage has filled in, and notes that they were reached.
+// markBands returns the marks of the bands that apply in a stage's form, and records them as reached.
 func (e *explorer) bandMarks(form Values, stage string) (marks []string) {
 	for _, f := range e.d.Form {
 		if f.op() == OpBands && f.At == stage && form.Get(f.Name).Is != "" {
@@ -382,7 +381,6 @@ func (e *explorer) bandMarks(form Values, stage string) (marks []string) {
 
 func bandMark(f Field, i int) string { return fmt.Sprint(f.Name, " band ", i) }
 
-// unreachedBands names the bands that never apply.
 func (e *explorer) unreachedBands() {
 	for _, f := range e.d.Form {
 		if f.op() != OpBands || f.At != "" && !e.reached[f.At] {
@@ -397,7 +395,7 @@ func (e *explorer) unreachedBands() {
 	}
 }
 
-// computedDays returns the inequalities that keep the ages and the computed dates of a form when its days are moved.
+// computedDateRules returns the inequalities that preserve the ages and computed dates of a form when its days are moved.
 func (d *Definition) computedDays(form Values, at func(name string) int) (all []inequality) {
 	for _, f := range d.Form {
 		if f.op() != OpAge && f.op() != OpAfter || at(f.Computed.Of[0]) < 0 {

@@ -7,8 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Dated returns a way for a case that is filed today: the days that tests depend on are moved so that every test has the same result.
-// A way that can happen only in another month keeps its own days.
+// ShiftToToday returns a path for a case that is filed today: the days that tests depend on are moved so that every test has the
+// same result. A path that is possible only in another month keeps its own days.
 func (d *Definition) Dated(w Way, today calendar.Date) Way {
 	filed := w.Form.Get(FiledOn).number()
 	if filed == missing {

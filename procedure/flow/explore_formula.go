@@ -17,7 +17,7 @@ func (f formula) falls(argument int) bool {
 	return argument == 1 && (f.op == OpDifference || f.op == OpQuotient || f.op == OpAge)
 }
 
-// narrow removes from the bounds of s the values that no values of the other variables fit. It changes s in place.
+// narrow removes from the bounds of s the values that cannot satisfy the formula. It changes s in place.
 func (f formula) narrow(s system) (changed, ok bool) {
 	for _, highest := range []bool{false, true} {
 		corner := make([]int64, len(f.in)) // the arguments of the lowest or the highest result
@@ -94,7 +94,7 @@ func (f formula) implied(s system) (all []inequality) {
 	return all
 }
 
-// withImplied returns a system for diverges alone.
+// withImplied returns the system with its formulas' implied inequalities, for use by diverges only.
 func (s system) withImplied() system {
 	for _, f := range s.formulas {
 		s.rules = slices.Concat(s.rules, f.implied(s))
@@ -102,7 +102,7 @@ func (s system) withImplied() system {
 	return s
 }
 
-// search returns a solution by bisection, near the wanted values; nil: there is none, or the steps are used up.
+// findSolution returns a solution near the wanted values, by bisection, or nil if there is none or the steps are used up.
 func (s system) search(wanted func(v int, earlier []int64) int64) []int64 {
 	s, ok := s.solve()
 	if !ok {

@@ -7,7 +7,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// mark names what a way passes at a line. All but the first answer are unusual.
+// answerMark returns the coverage mark of a line's nth answer. A "!" marks all but the first as unusual.
 func mark(l Line, n int, what string) string {
 	if n > 0 {
 		return l.Name + "!" + what
@@ -15,7 +15,7 @@ func mark(l Line, n int, what string) string {
 	return l.Name + " " + what
 }
 
-// line lists all that can come of the line at which a list stands.
+// exploreLine returns the trails through the current line of a list.
 func (e *explorer) line(list []Line, s state) (all []trail) {
 	l, values := list[s.At], s.values()
 	after := func(t trail, r Result) {
@@ -49,7 +49,7 @@ func (e *explorer) line(list []Line, s state) (all []trail) {
 	switch {
 	case l.Ask != nil:
 		e.ask(l, t, after)
-	case len(l.lists()) > 0:
+	case len(l.Lists()) > 0:
 		for _, inner := range e.within(l, t) {
 			ways, results := e.joined(l, s, inner)
 			for i, way := range ways {
@@ -86,7 +86,7 @@ func (e *explorer) unknown(l Line, name string) {
 	e.flaw("text.unknown", "到这里时，%s可能还没有", e.d.called(name))
 }
 
-// ask goes through the answers of a stage, its returns and its silence.
+// exploreStage calls after for each answer of a stage, each return and its silence.
 func (e *explorer) ask(l Line, t trail, after func(trail, Result)) {
 	s, values := l.Ask, t.values()
 	if len(e.d.Clocks) > 0 {
@@ -158,9 +158,10 @@ func (e *explorer) ask(l Line, t trail, after func(trail, Result)) {
 	}
 }
 
-// within are the ways through the lists within a line. Those that leave have Out or end; they know only what their own lane has learnt.
+// exploreNestedLists returns the trails through the lists within a line. A trail that leaves them has Out or end set, and knows
+// only the values of its own lane.
 func (e *explorer) within(l Line, t trail) (all []trail) {
-	lists, reset := l.lists(), e.d.Reset(l)
+	lists, reset := l.Lists(), e.d.Reset(l)
 	t.state = t.emptied(reset)
 	if l.Every != nil {
 		lists, t.takes = slices.Repeat(lists, l.Every.Times), true
@@ -210,12 +211,11 @@ func (e *explorer) within(l Line, t trail) (all []trail) {
 	return append(all, going...)
 }
 
-// covers reports whether one trail passes all that another does.
 func covers(t, other trail) bool {
 	return !slices.ContainsFunc(other.marks, func(mark string) bool { return !slices.Contains(t.marks, mark) })
 }
 
-// formsAfter is forms for a stage, computed once and counted.
+// cachedForms is sampleForms for a stage, cached and limited in number.
 func (e *explorer) formsAfter(old Values, stage string) []Values {
 	corrects := e.d.Stage(stage).Corrects
 	kept := slices.DeleteFunc(slices.Clone(old), func(v Value) bool { return corrects && e.d.filed(v.Name) })
@@ -231,7 +231,7 @@ func (e *explorer) formsAfter(old Values, stage string) []Values {
 	return e.after[key]
 }
 
-// forms are all that a form can be after a stage, as far as the order can tell them apart. The empty stage is the filing.
+// sampleForms returns all forms after a stage that the order can distinguish. The empty stage is the filing.
 func (e *explorer) forms(old Values, stage string) []Values {
 	all := []Values{{}}
 	for _, f := range e.d.Form {
@@ -281,7 +281,7 @@ func (e *explorer) forms(old Values, stage string) []Values {
 	return all
 }
 
-// example names the numbers and days with which a flaw was found, unless an earlier form has shown it for the same line.
+// describeExample lists the numbers and days with which a flaw was found. The first example for each line is reused.
 func (e *explorer) example(form Values) string {
 	if words, ok := e.examples[e.at.Line]; ok {
 		return words
@@ -297,7 +297,7 @@ func (e *explorer) example(form Values) string {
 	return e.examples[e.at.Line]
 }
 
-// candidates are values of a field outside the groups, one for each way in which the tests of it can come out.
+// sampleFieldValues returns values of a field outside the groups, one for each outcome of the tests on it.
 func (e *explorer) candidates(f Field, form Values) []Value {
 	var tests []Test
 	for _, t := range e.conditions {

@@ -60,7 +60,7 @@ func (d *Definition) groups(tests []Test) (all []*group) {
 	of := map[string]*group{}
 	for _, f := range fields {
 		name := find(f.Name)
-		if f.Type != procedure.FieldNumber && f.Type != procedure.FieldMoney && name != find(FiledOn) {
+		if !f.summable() && name != find(FiledOn) {
 			continue
 		}
 		if of[name] == nil {
@@ -78,7 +78,7 @@ func (d *Definition) groups(tests []Test) (all []*group) {
 	return slices.DeleteFunc(all, func(g *group) bool { return g.index(FiledOn) == 0 && len(g.fields) == 1 })
 }
 
-// meaning is equal for tests on numbers or days that say the same, or the opposite.
+// canonicalKey returns the same key for tests on numbers or days that are equivalent or opposite.
 func (t Test) meaning() string {
 	if earlier, later, gap := t.dates(); gap != nil {
 		return fmt.Sprintln(earlier, later, gap.from(epoch), gap.months())
@@ -99,13 +99,12 @@ type fieldSlot struct {
 	value    int64 // unless free
 	free     bool
 	optional bool
-	judged   bool   // its bounds apply; the intake does not judge again what was given earlier
+	judged   bool   // its bounds apply; the intake does not validate earlier values again
 	later    bool   // a later stage fills it in
 	computed bool   // it follows from its sources
 	known    string // for each test of its bands: 1, 0, or ? if the choices so far do not decide it
 }
 
-// span is the range of a field.
 func (f Field) span() (least, most int64) {
 	switch {
 	case f.Name == FiledOn:
@@ -119,7 +118,7 @@ func (f Field) span() (least, most int64) {
 	return f.Least, f.most()
 }
 
-// limits returns the inequalities that the intake demands of a field. at finds the variable of a name; -1: it has no value.
+// boundRules returns the inequalities that the intake enforces on a field. at returns a name's variable, or -1 if it is empty.
 func (f Field) limits(at func(name string) int) (all []inequality) {
 	own := at(f.Name)
 	switch bound := at(f.Within); {
@@ -196,7 +195,6 @@ type result struct {
 	met bool
 }
 
-// cases splits a system by the result of a test.
 func (s system) cases(t Test, at func(name string) int) []result {
 	if slices.ContainsFunc(namesIn(t), func(name string) bool { return at(name) < 0 }) {
 		return []result{{s, false}}
@@ -211,7 +209,7 @@ func (s system) cases(t Test, at func(name string) int) []result {
 	}
 	base := at(t.Share.Of)
 	q, some := atLeastShare(v, base, t.Share.Num, t.Share.Den, t.Share.Strict), s.between(base, 1, math.MaxInt64)
-	return []result{{some.with(q), true}, {some.with(q.not()), false}, {s.between(base, 0, 0), false}} // no share of nothing is reached
+	return []result{{some.with(q), true}, {some.with(q.not()), false}, {s.between(base, 0, 0), false}} // no share of a zero base is reached
 }
 
 // usual is the value that a rehearsal shows for a field where no test needs another.
@@ -245,9 +243,9 @@ func (f Field) arbitrary(n int64) bool {
 	return f.Most == 0 && n > f.most()/10
 }
 
-// choices returns values for the fields that are filled in now: one set for each outcome of the tests, those on later fields included.
-// Where values restrict what later stages can fill in, it adds those at and next to the limits of each outcome. Sets that leave the
-// same outcomes open count once.
+// sampleValues returns values for the fields that are filled in now: one set for each outcome of the tests, including those on
+// later fields. Where values restrict later stages, it adds those at and next to the limits of each outcome. Sets that leave the
+// same outcomes feasible count once.
 func (g *group) choices(slots []fieldSlot, steps *int) (all [][]int64) {
 	if g.computes() {
 		return g.computedChoices(slots, steps)
@@ -302,7 +300,6 @@ func (g *group) choices(slots []fieldSlot, steps *int) (all [][]int64) {
 	return all
 }
 
-// leftOpen lists the outcomes that stay feasible with some values.
 func (g *group) leftOpen(slots []fieldSlot, values []int64, steps *int) string {
 	slots = slices.Clone(slots)
 	for v, s := range slots {
@@ -326,7 +323,7 @@ func (g *group) unusual(values []int64) (n int) {
 	return n
 }
 
-// number reads the value of a number or a day.
+// number returns a number, or the day number of a date, or missing.
 func (v Value) number() int64 {
 	if n, err := strconv.ParseInt(v.Is, 10, 64); err == nil {
 		return n
@@ -337,7 +334,7 @@ func (v Value) number() int64 {
 	return missing
 }
 
-// numbered returns the value of a number or a day.
+// valueOfNumber converts a number, or a day number, to a Value of the field.
 func (f Field) numbered(n int64) Value {
 	if f.Type == procedure.FieldDate {
 		return Value{Name: f.Name, Is: dayOf(n).String(), Text: dayOf(n).Long()}
@@ -346,7 +343,7 @@ func (f Field) numbered(n int64) Value {
 	return v
 }
 
-// fill returns all that the fields of a group can be after a stage. form has the choices and ticks after it.
+// sampleGroup returns the distinguishable values of a group's fields after a stage. form has the choices and checkboxes after it.
 func (e *explorer) fill(g *group, form, old Values, stage string) []Values {
 	slots := make([]fieldSlot, len(g.fields))
 	for v, f := range g.fields {

@@ -19,7 +19,6 @@ type inequality struct {
 	adds     [2]int64
 }
 
-// not returns the negation.
 func (q inequality) not() inequality {
 	return inequality{high: q.low, low: q.high, num: q.den, den: q.num, adds: [2]int64{1 - q.adds[1], 1 - q.adds[0]},
 		up: func(n int64) int64 { return q.down(n) + 1 }, down: func(n int64) int64 { return q.up(n) - 1 }}
@@ -40,7 +39,7 @@ func dayNumber(d calendar.Date) int64 { return int64(epoch.DaysUntil(d)) }
 
 func dayOf(n int64) calendar.Date { return epoch.AddDays(int(n)) }
 
-// atLeastAfter says that the day high is at least a gap after the day low.
+// atLeastAfter returns the inequality that makes the day high at least a gap after the day low.
 func atLeastAfter(high, low int, gap Gap) inequality {
 	days := int64(gap.N)
 	q := inequality{high: high, low: low, num: 1, den: 1, adds: [2]int64{days, days},
@@ -73,7 +72,6 @@ type system struct {
 // maxSolverSteps bounds the time for ratios so close to each other that propagation takes millions of rounds.
 const maxSolverSteps = 20_000_000
 
-// between restricts a variable.
 func (s system) between(v int, least, most int64) system {
 	s.least, s.most = slices.Clone(s.least), slices.Clone(s.most)
 	s.least[v], s.most[v] = max(s.least[v], least), min(s.most[v], most)

@@ -5,7 +5,8 @@ import (
 	"strings"
 )
 
-// FailedCount says with its figures why a jump is taken on a share that is not reached, such as a quorum; empty for any other line.
+// ExplainFailedCount explains, with the numbers, a jump that is taken because a share such as a quorum was not reached. It
+// returns "" for any other line.
 func (d *Definition) FailedCount(l Line, values Values) string {
 	var reasons []string
 	for _, t := range leaves(l.When) {

@@ -20,13 +20,11 @@ var columnTypes = []procedure.FieldType{
 	procedure.FieldDate, procedure.FieldChoice, procedure.FieldYes, procedure.FieldID,
 }
 
-// since2 reports whether a field needs format 2.
 func (f Field) since2() bool {
 	return f.Places != 0 || f.Unit != "" || f.Least != 0 || f.Happened != "" ||
 		slices.Contains([]procedure.FieldType{procedure.FieldChoices, procedure.FieldID, procedure.FieldRows}, f.Type)
 }
 
-// widensForResidents reports whether residents fill in a type of field that format 1 does not let them.
 func (d *Definition) widensForResidents(f Field) bool {
 	return d.ofResident(f) && slices.Contains([]procedure.FieldType{procedure.FieldNumber, procedure.FieldMoney, procedure.FieldDate}, f.Type)
 }
@@ -44,12 +42,12 @@ func (f Field) identifying() bool {
 		slices.ContainsFunc(f.Columns, func(c Field) bool { return c.Type == procedure.FieldID || c.Type == procedure.FieldPhone })
 }
 
-// samePlaces reports whether the stored values of two fields can be compared. A missing field is another flaw.
+// hasSamePlaces reports whether two fields have the same decimal places. An unknown field passes: it is reported elsewhere.
 func (d *Definition) samePlaces(f Field, other string) bool {
 	return d.Field(other) == nil || d.Field(other).Places == f.Places
 }
 
-// measures checks the decimal places, the unit and the least value of a field.
+// checkNumberSettings checks the decimal places, the unit and the minimum of a field.
 func (c *checker) measures(f Field) {
 	c.short(f.Unit, "计量单位", 10)
 	counted := []procedure.FieldType{procedure.FieldNumber, procedure.FieldMoney, procedure.FieldChoices, procedure.FieldRows}
@@ -74,7 +72,7 @@ func (c *checker) measures(f Field) {
 	}
 }
 
-// columns checks the columns of rows. Their names are their own: a field may have the same.
+// checkColumns checks the columns of a table. Column names have their own namespace.
 func (c *checker) columns(f Field) {
 	if (f.Type == procedure.FieldRows) != (len(f.Columns) > 0) || len(f.Columns) > maxColumns {
 		c.flaw("form.columns", "表格栏目，也只有它，要有 1 至 %d 列", maxColumns)
@@ -89,7 +87,7 @@ func (c *checker) columns(f Field) {
 		switch {
 		case !slices.Contains(columnTypes, column.Type):
 			c.flaw("form.columns", "一列只能是%s", joined(columnTypes, func(t procedure.FieldType) string { return typeWords[t] }))
-		case !storedAlike(plain, column):
+		case !equal(plain, column):
 			c.flaw("form.columns", "一列只能设名称、类型、说明、选项、上下限和是否必填；谁来填、何时填、谁能看，请设在整个表格上")
 		case slices.ContainsFunc(f.Columns[:i], func(o Field) bool { return o.Title == column.Title }):
 			c.flaw("name.twice", "有两列叫这个名字")
@@ -100,7 +98,6 @@ func (c *checker) columns(f Field) {
 	c.at, c.names = at, names
 }
 
-// typeWord names the type of a field with its decimal places, unit and columns.
 func (f Field) typeWord() string {
 	var details []string
 	if f.Places > 0 {

@@ -48,7 +48,7 @@ func (f Field) scale() int64 {
 	return scale
 }
 
-// figure writes a value or a limit of the field with its unit.
+// formatNumber formats a value or a limit of the field with its unit.
 func (f Field) figure(n int64) string {
 	if f.Type == procedure.FieldMoney {
 		return rules.Yuan(n) + " 元"
@@ -56,7 +56,6 @@ func (f Field) figure(n int64) string {
 	return procedure.NumberText(n, min(f.Places, maxPlaces), f.Unit)
 }
 
-// registerColumn describes the field for a register.
 func (f Field) registerColumn() procedure.Column {
 	c := procedure.Column{Title: f.Title, Field: f.Name, Type: f.Type, Private: len(f.Only) > 0, Places: f.Places, Unit: f.Unit}
 	for _, column := range f.Columns {
@@ -65,7 +64,6 @@ func (f Field) registerColumn() procedure.Column {
 	return c
 }
 
-// chosen returns the value of several choices.
 func (f Field) chosen(choices []Choice) Value {
 	return Value{Name: f.Name, Is: joined(choices, func(c Choice) string { return c.Title }), Chosen: choices}
 }
@@ -143,7 +141,7 @@ func (r *reading) card(f Field, text string) {
 	}
 }
 
-// rows judges a table. A finding about a cell has the path members.0.name, and its message names the row and the column.
+// checkRows validates a table. A finding about a cell has the path members.0.name, and its message names the row and the column.
 func (r *reading) rows(ctx context.Context, f Field, v Value) error {
 	switch n := int64(len(v.Rows)); {
 	case n > f.most():
@@ -168,7 +166,7 @@ func (r *reading) rows(ctx context.Context, f Field, v Value) error {
 	return nil
 }
 
-// row judges the cells of a row as a form of their own.
+// checkRow validates the cells of a row as a form of their own.
 func (r *reading) row(ctx context.Context, f Field, row Values, above []Values) ([]procedure.Finding, error) {
 	cells := &reading{intake: r.intake, who: r.who, today: r.today}
 	if len(row) == 0 {

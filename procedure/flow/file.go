@@ -95,11 +95,7 @@ func (d *Definition) Text() []byte {
 	if Readable(d.Format) {
 		stored.Format = d.NeededFormat()
 	}
-	text, err := json.Marshal(stored)
-	if err != nil {
-		panic(err) // it has nothing but texts, numbers and lists
-	}
-	return text
+	return encoded(stored)
 }
 
 // Digest returns the SHA-256 of a definition's text, in hex.
@@ -121,7 +117,7 @@ func (d *Definition) File() ([]byte, error) {
 	return out.Bytes(), err
 }
 
-// yamlOf reads JSON in the order of its members. What has nothing within it stands on one line.
+// jsonToYAML converts JSON to YAML in the order of its members. A list or object of scalars stands on one line.
 func yamlOf(from *json.Decoder) (*yaml.Node, error) {
 	from.UseNumber()
 	token, err := from.Token()
@@ -138,7 +134,7 @@ func yamlOf(from *json.Decoder) (*yaml.Node, error) {
 			n.Style = yaml.DoubleQuotedStyle
 		}
 	case json.Delim:
-		n = (&yaml.Node{Kind: yaml.SequenceNode, Style: yaml.FlowStyle})
+		n = &yaml.Node{Kind: yaml.SequenceNode, Style: yaml.FlowStyle}
 		if token == '{' {
 			n.Kind = yaml.MappingNode
 		}

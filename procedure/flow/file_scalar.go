@@ -56,7 +56,8 @@ var (
 // maxInteger is the largest integer that a browser holds exactly.
 const maxInteger = 1<<53 - 1
 
-// integer reads decimal digits of either width; leading zeros mean nothing. An amount that looks like yuan is refused: the format counts fen.
+// readInteger reads half- or full-width decimal digits; leading zeros are ignored. It refuses an amount that looks like yuan,
+// because the format counts fen.
 func (r *fileReader) integer(n *yaml.Node, at slot) (any, error) {
 	text := folded(n.Value)
 	if based, err := strconv.ParseInt(text, 0, 54); err == nil && strings.ContainsAny(text, "xob") {
@@ -93,7 +94,7 @@ func (r *fileReader) integer(n *yaml.Node, at slot) (any, error) {
 	return value, nil
 }
 
-// constant reads a value whose type only another procedure's form knows, so it refuses what could be read in two ways.
+// readConstant reads a value whose type only another procedure's form knows, so it refuses an ambiguous one.
 func (r *fileReader) constant(n *yaml.Node, at slot) (any, error) {
 	switch tag := n.ShortTag(); {
 	case tag == "!!bool":

@@ -26,7 +26,7 @@ type fileReader struct {
 // maxNesting keeps a definition within the depth that the API takes.
 const maxNesting = 30
 
-// slot is the place of a value.
+// valueSlot describes the position of a value in the file, which decides how it is read.
 type slot struct {
 	key    string
 	tag    reflect.StructTag
@@ -44,7 +44,7 @@ func resolved(n *yaml.Node) *yaml.Node { return cmp.Or(n.Alias, n) }
 
 func folded(text string) string { return strings.ToLower(strings.TrimSpace(width.Fold.String(text))) }
 
-// refuse names a typing mistake in the node's line if there is one: it explains a wrong structure better than the structure does.
+// errorAt returns an error for a node. A typing mistake in the node's line replaces the message, as the likelier cause.
 func (r *fileReader) refuse(n *yaml.Node, format string, args ...any) error {
 	if n.Line >= 1 && n.Line <= len(r.lines) {
 		if says := typoIn(r.lines[n.Line-1]); says != "" {
@@ -65,7 +65,7 @@ func (r *fileReader) visit(n *yaml.Node, depth int) error {
 	return nil
 }
 
-// members lists a mapping with what it merges (<<). Its own keys come first and override merged ones.
+// readMembers returns the members of a mapping, including merged ones (<<). Its own keys come first and override merged ones.
 func (r *fileReader) members(n *yaml.Node, depth int) (all []member, err error) {
 	var merged []*yaml.Node
 	seen := map[string]int{}
@@ -111,16 +111,16 @@ func memberText(all []member, key string) string {
 	return ""
 }
 
-// writtenField is what the reading of other values needs of a field or a column.
+// fieldFromMembers returns the name, title, type and decimal places of a field or column, which reading other values needs.
 func writtenField(all []member) Field {
-	places, _ := strconv.Atoi(folded(memberText(all, "places"))) // value reports the error
+	places, _ := strconv.Atoi(folded(memberText(all, "places"))) // readValue reports the error
 	return Field{Name: memberText(all, "name"), Title: memberText(all, "title"), Type: procedure.FieldType(memberText(all, "type")), Places: places}
 }
 
 // survey collects the names and the fields of a file, on which the reading of other values depends.
 func (r *fileReader) survey(n *yaml.Node) {
 	if n.Kind == yaml.MappingNode {
-		all, _ := r.members(n, 0) // value reports the error
+		all, _ := r.members(n, 0) // readValue reports the error
 		name := cmp.Or(memberText(all, "name"), memberText(all, "as"))
 		r.names = append(r.names, name)
 		if name != "" && memberText(all, "type") != "" {

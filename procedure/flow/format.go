@@ -25,7 +25,7 @@ type Definition struct {
 	Discreet []Test `json:"discreet,omitempty"`
 	Title    string `json:"title" doc:"of a case: a text"`
 	// Urgent says when a case is an emergency: its title says so, the resident is shown the emergency numbers, and the superior of a late
-	// stage is told at once.
+	// stage is notified at once.
 	Urgent []Test     `json:"urgent,omitempty"`
 	Reopen *Reopening `json:"reopen,omitempty"`
 	// Schedule has cases filed without anybody asking (按期发起).
@@ -118,7 +118,7 @@ type Who struct {
 	At   string         `json:"at" doc:"initiator, district, streets, communities; or a field of one unit, what an answer names, or unit within each"`
 	// Units narrow the district to some units. One that is merged later leads to its successor.
 	Units []NamedUnit `json:"units,omitempty"`
-	// Person is asked by name while he holds the post in the one named unit. Afterwards the post is asked.
+	// Person is asked by name while holding the post in the one named unit. Afterwards the post is asked.
 	Person   *NamedPerson `json:"person,omitempty"`
 	Everyone bool         `json:"everyone,omitempty" doc:"each holder of the post is asked; absent: one for each unit"`
 }
@@ -200,7 +200,7 @@ type Answer struct {
 	SkipsForm bool `json:"skips_form,omitempty"`
 	// Pays: money has been paid. The case can no longer be withdrawn, and counts as an earlier case however it ends.
 	Pays bool `json:"pays,omitempty"`
-	// Of a public procedure: the resident reads its opinion, or may give the answer himself with these words (回访, or 补正 where the stage corrects).
+	// Of a public procedure: the resident reads its opinion, or may give the answer with these words (回访, or 补正 where the stage corrects).
 	Told     bool   `json:"told,omitempty"`
 	Resident string `json:"resident,omitempty"`
 
@@ -322,14 +322,14 @@ type End struct {
 const (
 	Onward   = "next"   // the next line, for silence
 	Back     = "back"   // the stage that has gone aside
-	OwnClock = "stage"  // its period
+	OwnClock = "stage"  // the period of that stage
 	Unit     = "unit"   // within Each
 	Round    = "period" // within Every
 	Yes      = "yes"    // a ticked checkbox
 )
 
-// lists are those within a line.
-func (l Line) lists() [][]Line {
+// Lists returns the lists nested directly in a line.
+func (l Line) Lists() [][]Line {
 	switch {
 	case l.Each != nil:
 		return [][]Line{l.Each.Do}
@@ -352,7 +352,7 @@ func (d *Definition) Lines() []*Line { return flatten(d.Order) }
 func flatten(list []Line) (all []*Line) {
 	for i := range list {
 		all = append(all, &list[i])
-		for _, inner := range list[i].lists() {
+		for _, inner := range list[i].Lists() {
 			all = append(all, flatten(inner)...)
 		}
 	}

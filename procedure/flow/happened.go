@@ -16,7 +16,7 @@ const (
 	DuringStage Happened = "during_stage" // from the day on which its stage opened until today
 )
 
-// Title returns the bound in words; empty: there is no such bound.
+// Title returns the bound in Chinese, or "" for an unknown one.
 func (h Happened) Title() string {
 	return map[Happened]string{ByToday: "不晚于填写当天", DuringStage: "在这一步开始到填写当天之间"}[h]
 }
@@ -33,7 +33,7 @@ func (c *checker) happened(f Field) {
 	}
 }
 
-// happened refuses a day that has not come, or that lies before its stage.
+// checkPastDate refuses a day in the future, or one before its stage opened.
 func (r *reading) happened(f Field, day calendar.Date) {
 	filed, opened := r.values.Get(FiledOn).number(), calendar.DateOf(r.who.Opened)
 	switch {
@@ -47,8 +47,8 @@ func (r *reading) happened(f Field, day calendar.Date) {
 	}
 }
 
-// HappenedOn returns the form of a rehearsal in which what a stage records has happened today, and what earlier stages recorded is as it was
-// before. Where that would change the result of a condition, it returns the form as it is.
+// HappenedOn returns a rehearsal's form with the past dates of a stage set to today, and those of earlier stages as in before. If
+// that would change the result of a condition, it returns the form unchanged.
 func (d *Definition) HappenedOn(today calendar.Date, stage string, form, before Values) Values {
 	moved := slices.Clone(form)
 	for _, f := range d.Form {

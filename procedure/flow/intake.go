@@ -40,7 +40,7 @@ func (p *Published) Intake(r Reads) procedure.Intake {
 	return procedure.Intake{Check: i.Check, File: i.File, Parties: i.Parties, Concerned: i.Concerned}
 }
 
-// limits are how much a field of each type holds: unless it says less, and at most.
+// fieldLimits are the default and the maximum limit of each field type.
 var limits = map[procedure.FieldType][2]int64{
 	procedure.FieldText: {80, 200}, procedure.FieldLong: {2000, 10_000}, procedure.FieldPhone: {24, 24},
 	procedure.FieldNumber: {1e9, 1e9}, procedure.FieldMoney: {1e13, 1e13}, procedure.FieldUnits: {50, 200},
@@ -50,7 +50,7 @@ var limits = map[procedure.FieldType][2]int64{
 
 func (f Field) most() int64 { return cmp.Or(f.Most, limits[f.Type][0]*f.scale()) }
 
-// reading is a form while it is judged.
+// formReader holds the values and findings of a form while it is validated.
 type reading struct {
 	intake
 	who      procedure.Filer
@@ -89,11 +89,11 @@ func (i intake) read(ctx context.Context, raw []byte, who procedure.Filer, now t
 			return nil, err
 		}
 		asked := !d.later(f.At, who.Stage) && r.values.Hold(f.When)
-		// What was given earlier is not judged again: a day may have passed since, and a unit gone out of use.
+		// Earlier values are not validated again: a date may have passed since, or a unit been disabled.
 		judged := f.At == who.Stage || f.At == "" && d.Stage(who.Stage) != nil && d.Stage(who.Stage).Corrects ||
 			slices.Contains(d.Stage(who.Stage).Revised(), f.Name)
 		switch {
-		case !asked && v.Is != "" && (judged || d.later(f.At, who.Stage)): // not what an earlier stage gave before a correction made it needless
+		case !asked && v.Is != "" && (judged || d.later(f.At, who.Stage)): // an earlier stage's value may outlive a correction
 			r.block("form.unasked", f, "这里不用填写「%s」", f.Title)
 		case !asked:
 		case v.Is != "":
@@ -111,7 +111,7 @@ func (i intake) read(ctx context.Context, raw []byte, who procedure.Filer, now t
 
 var errMalformed = procedure.Errorf(procedure.Invalid, "form.malformed", "表格格式不对：有不认识的栏目，或内容类型不符")
 
-// value reads what stands in a field; an empty one is nothing.
+// parseValue decodes a field's JSON. An empty field gives a Value whose Is is empty.
 func (f Field) value(raw json.RawMessage) (Value, error) {
 	v := Value{Name: f.Name}
 	if len(raw) == 0 || string(raw) == "null" {
@@ -149,7 +149,7 @@ func (f Field) value(raw json.RawMessage) (Value, error) {
 		if f.Type == procedure.FieldUnit {
 			v.Holders = []procedure.Holder{{Unit: v.Is}}
 		} else if f.Type == procedure.FieldID {
-			card, _ := identity.ParseCard(v.Is) // take refuses one that is none
+			card, _ := identity.ParseCard(v.Is) // addValue refuses an invalid number
 			v.Is = cmp.Or(card.Number, v.Is)
 		}
 	}
@@ -163,7 +163,7 @@ func (r *reading) block(code string, f Field, format string, args ...any) {
 	r.findings = append(r.findings, procedure.Finding{Level: procedure.Block, Code: code, Field: f.Name, Message: fmt.Sprintf(format, args...)})
 }
 
-// take judges a value, and adds what people read of it.
+// addValue validates a value and adds it with its display text. Findings are discarded unless judged is set.
 func (r *reading) take(ctx context.Context, f Field, v Value, judged bool) (err error) {
 	before := len(r.findings)
 	switch f.Type {
@@ -208,7 +208,7 @@ func (r *reading) text(f Field, text string) {
 	}
 }
 
-// isPhoneNumber reports whether somebody could be called under a text: digits of either width, with what people put between them.
+// isPhoneNumber reports whether a text is a plausible telephone number: half- or full-width digits with the usual separators.
 func isPhoneNumber(text string) bool {
 	digits := strings.Map(func(c rune) rune {
 		if unicode.In(c, unicode.White_Space, unicode.Dash) || strings.ContainsRune("()+转", c) {
@@ -223,7 +223,7 @@ func isPhoneNumber(text string) bool {
 }
 
 func (r *reading) number(f Field, text string) {
-	n, _ := strconv.ParseInt(text, 10, 64) // it was written as one
+	n, _ := strconv.ParseInt(text, 10, 64) // parseValue formatted it
 	bound, none := strconv.ParseInt(r.values.Get(f.Within).Is, 10, 64)
 	switch {
 	case n < f.Least && f.Least > 0:
@@ -310,7 +310,7 @@ func (r *reading) units(ctx context.Context, f Field, v *Value) error {
 	return err
 }
 
-// own is the community of whoever files, where the form asks for the one that is concerned; empty: he may choose.
+// ownCommunity returns the filer's community if the form must name it as the one concerned, or "" if the filer may choose.
 func (r *reading) own() string {
 	f := r.Definition.Field(r.Definition.Concerned)
 	if f == nil || f.Type != procedure.FieldUnit || r.who.Case != "" || r.who.Actor.Role.Level() != procedure.Community {
@@ -319,7 +319,7 @@ func (r *reading) own() string {
 	return r.who.Actor.Unit
 }
 
-// Check is part of procedure.Intake.
+// Check validates a form, and returns the findings with the computed and the suggested values.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	r, err := i.read(ctx, raw, who, now)
 	if err != nil {
@@ -334,7 +334,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	return procedure.Check{Findings: slices.Compact(r.findings), Proposed: proposed, Derived: r.derived, Persons: persons}, err
 }
 
-// propose offers fields from the rows of registers that the form names: nobody is asked twice.
+// proposeValues suggests values from the register rows that the form names, so that users need not enter them again.
 func (r *reading) propose(ctx context.Context) (map[string]any, error) {
 	proposed := map[string]any{}
 	if own := r.own(); own != "" {
@@ -366,17 +366,11 @@ func (r *reading) propose(ctx context.Context) (map[string]any, error) {
 
 // FiledIn returns the unit in which a resident's form is filed. It does not validate the form; Check does.
 func (p *Published) FiledIn(raw []byte) string {
-	community, discreet := p.Definition.community(raw)
-	if discreet {
+	class := p.Definition.Classify(raw)
+	if class.Discreet {
 		return p.Procedure.District
 	}
-	return community
-}
-
-// community is the one that a form concerns, and whether the case is kept from it.
-func (d *Definition) community(raw []byte) (code string, discreet bool) {
-	class := d.Classify(raw)
-	return class.Community, class.Discreet
+	return class.Community
 }
 
 func (f Field) choice(title string) *Choice {
@@ -386,7 +380,7 @@ func (f Field) choice(title string) *Choice {
 // maxTitle is how long the title of a case is at most, in characters.
 const maxTitle = 80
 
-// File is part of procedure.Intake.
+// File returns the filing of a form, and the title of its case.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	r, err := i.read(ctx, raw, who, now)
 	if err != nil {
@@ -399,8 +393,8 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	facts := i.Definition.Facts(r.values, procedure.Holder{Unit: who.Actor.Unit, UnitName: host[0]})
 	p := i.Procedure
 	f := procedure.Filing{Kind: p.Kind, Version: p.Version, District: who.District, Initiator: who.Actor, Definition: p.Definition}
-	if community, discreet := i.Definition.community(raw); discreet {
-		f.KeptFrom = community
+	if class := i.Definition.Classify(raw); class.Discreet {
+		f.KeptFrom = class.Community
 	}
 	title := facts.Title
 	facts.Title = "" // it quotes the form, such as the place of a complaint: the store adds it to the record

@@ -30,7 +30,7 @@ var (
 	partWords = map[string]string{procedure.PartOpinion: "的意见", procedure.PartUnit: "的办理单位"}
 )
 
-// variables are those of all texts but the title.
+// variables returns the variables of all texts but the title.
 func (i *Issue) variables() []string {
 	if i == nil {
 		return nil
@@ -38,7 +38,7 @@ func (i *Issue) variables() []string {
 	return slices.Concat(variables(i.To), variables(i.Text), variables(i.Signed))
 }
 
-// quoted splits a variable that is a part of a stage's answer. stage is empty for any other.
+// splitAnswerVariable splits a variable such as review.opinion into stage and part. Both are empty for any other variable.
 func (d *Definition) quoted(name string) (stage, part string) {
 	if stage, part, _ = strings.Cut(name, "."); d.Stage(stage) == nil || partWords[part] == "" {
 		return "", ""
@@ -46,7 +46,6 @@ func (d *Definition) quoted(name string) (stage, part string) {
 	return stage, part
 }
 
-// quotedStages names the stages of whose answers a line quotes a part.
 func (d *Definition) quotedStages(l Line) (stages []string) {
 	for _, name := range l.Issue.variables() {
 		if stage, _ := d.quoted(name); stage != "" {
@@ -56,7 +55,7 @@ func (d *Definition) quotedStages(l Line) (stages []string) {
 	return stages
 }
 
-// dottedWord is what people call a fact of the case or a part of an answer; "" for any other name.
+// describeDottedName returns the Chinese name of a fact of the case or a part of an answer, or "" for any other name.
 func (d *Definition) dottedWord(name string) string {
 	if stage, part := d.quoted(name); stage != "" {
 		return d.Stage(stage).Title + partWords[part]
@@ -75,12 +74,12 @@ func (d *Definition) issueReads(l Line) []string {
 	return append(names, d.quotedStages(l)...)
 }
 
-// issueNeeds is issueReads with the private fields, which must have values too.
+// documentRequirements is documentInputs plus the private fields, which must have values too.
 func (d *Definition) issueNeeds(l Line) []string {
 	return append(d.issueReads(l), slices.DeleteFunc(l.Issue.variables(), func(name string) bool { return !d.isPrivate(name) })...)
 }
 
-// Letter returns what the record keeps of a line's document. values include the facts of the case.
+// Letter returns a line's document as it is stored in the event log. values include the facts of the case.
 func (d *Definition) Letter(l Line, values Values) procedure.IssuedLetter {
 	i := l.Issue
 	letter := procedure.IssuedLetter{Line: l.Name, Subject: strings.TrimSpace(values.Get(Unit).Is + " " + values.Get(Round).Is),
@@ -124,7 +123,7 @@ func refusalBehind(from *Line, lists ...[]Line) *End {
 	return nil
 }
 
-// issuing tells whoever answers which document follows, and whether it quotes an opinion.
+// describeIssuing says, for an answer's button, which document follows and whether it quotes an opinion.
 func (d *Definition) issuing(l *Line) string {
 	if l.Issue == nil {
 		return ""
@@ -196,11 +195,10 @@ func (d *Definition) reissues(list []Line, skipped []Visit, answered int, filled
 	})
 }
 
-// lists returns the order and all lists within it.
 func (d *Definition) lists() [][]Line {
 	all := [][]Line{d.Order}
 	for _, l := range d.Lines() {
-		all = append(all, l.lists()...)
+		all = append(all, l.Lists()...)
 	}
 	return all
 }

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"cmp"
 	"slices"
 
 	"gongzhi/procedure"
@@ -9,7 +10,7 @@ import (
 // A field that a stage asks for in a side, an each or a separate every belongs to its lane. The order reads it like an answer: it is empty
 // whenever the list begins, and known from the stage on. After an each or an every its name means the total.
 
-// frame is one list around a line: that with the number lane within line.
+// enclosingList is one list around a line: the list with the index lane within line.
 type frame struct {
 	line *Line
 	lane int
@@ -21,7 +22,7 @@ func framesOf(list []Line, name string) (frames []frame, found bool) {
 		if list[i].Name == name {
 			return nil, true
 		}
-		for n, inner := range list[i].lists() {
+		for n, inner := range list[i].Lists() {
 			if frames, found = framesOf(inner, name); found {
 				return append([]frame{{&list[i], n}}, frames...), true
 			}
@@ -46,7 +47,7 @@ func (d *Definition) beside(a, b string) bool {
 	})
 }
 
-// hasSets reports whether a line keeps one set of fields for each unit or period.
+// hasSets reports whether a line stores one set of fields for each unit or period.
 func (d *Definition) hasSets(l Line) bool {
 	return l.Every != nil && l.Every.Separate || l.Each != nil && len(d.fieldsIn(l)) > 0
 }
@@ -101,7 +102,7 @@ func (d *Definition) usesLanes() bool {
 	return len(d.Unfilled()) > 0 || slices.ContainsFunc(d.Lines(), func(l *Line) bool { return d.hasSets(*l) })
 }
 
-// lane describes a stage to the server.
+// compileLane returns the procedure.Lane of a stage.
 func (d *Definition) lane(stage string) procedure.Lane {
 	lane := procedure.Lane{Scope: d.Scope(stage), Own: d.inLane(stage) && len(d.askedAt(stage)) > 0}
 	if !lane.Own {
@@ -117,7 +118,7 @@ func (d *Definition) lane(stage string) procedure.Lane {
 
 func (f Field) unfilled() Value { return Value{Name: f.Name, Text: f.blank()} }
 
-// emptied returns empty values for the fields of lanes that pass a test.
+// emptyLaneValues returns empty values for the lanes' fields that the predicate selects.
 func (d *Definition) emptied(is func(Field) bool) (empty Values) {
 	for _, f := range d.Form {
 		if d.inLane(f.At) && is(f) {
@@ -132,7 +133,7 @@ func (d *Definition) Unfilled() Values { return d.emptied(func(Field) bool { ret
 
 // Reset returns the values with which the lists of a line begin: the fields of its lanes are empty, and so are those of later lanes.
 func (d *Definition) Reset(l Line) Values {
-	if len(l.lists()) == 0 || !slices.ContainsFunc(d.fieldsIn(l), func(f Field) bool { return d.inLane(f.At) }) || l.Every != nil && !l.Every.Separate {
+	if len(l.Lists()) == 0 || !slices.ContainsFunc(d.fieldsIn(l), func(f Field) bool { return d.inLane(f.At) }) || l.Every != nil && !l.Every.Separate {
 		return nil
 	}
 	return d.emptied(func(f Field) bool { return d.later(f.At, l.Name) })
@@ -149,7 +150,7 @@ func (d *Definition) Own(stage string, form Values) Values {
 	return own
 }
 
-// dropped empties the known values that an answer with a form drops: those of later stages.
+// dropLaterValues returns known with the lane fields of later stages emptied, as an answer that includes the form requires.
 func (d *Definition) dropped(known Values, stage string) Values {
 	if empty := d.emptied(func(f Field) bool { return known.Get(f.Name).Is != "" && d.later(f.At, stage) }); empty != nil {
 		return known.With(empty...)
@@ -215,7 +216,7 @@ func (d *Definition) summed(l Line) []Field {
 
 func totalName(l Line, f Field) string { return l.Name + " " + f.Name }
 
-// unitsOf names the field that lists the units for which a line has sets; empty: it has none.
+// unitsField returns the field that lists the units for which a line has sets, or "".
 func (d *Definition) unitsOf(line string) string {
 	if each := d.Scope(line).Units; each != "" {
 		return d.Line(each).Each.Of
@@ -236,9 +237,7 @@ func (d *Definition) RowAt(l Line, values Values) procedure.Registered {
 	if scope == (procedure.Scope{}) {
 		return row
 	}
-	if row.Key == "" {
-		row.Key = procedure.KeyCase
-	}
+	row.Key = cmp.Or(row.Key, procedure.KeyCase)
 	var named []procedure.Column
 	for _, f := range d.setColumns(l.Name) {
 		named = append(named, procedure.Column{Title: f.Title, Field: f.Name, Type: f.Type})
@@ -258,8 +257,8 @@ func (d *Definition) setColumns(line string) (columns []Field) {
 	return columns
 }
 
-// table names the member of the form that keeps the sets of a field: that of its stage, or its own if it is private. No field's name
-// begins with a capital letter.
+// tableName returns the member of the form that stores the sets of a field: its stage's table, or its own if it is private. No
+// field's name begins with a capital letter.
 func (f Field) table() string {
 	if len(f.Only) > 0 {
 		return procedure.TablePrefix + f.Name
@@ -276,10 +275,7 @@ func (d *Definition) tables() (tables []Field) {
 		t := first(tables, func(t Field) bool { return t.Name == f.table() })
 		if t == nil {
 			title := when(d.Scope(f.At).Units != "", "各单位") + when(d.Scope(f.At).Periods != "", "各期") + "填写的"
-			title += when(len(f.Only) == 0, "内容")
-			if len(f.Only) > 0 {
-				title += f.Title
-			}
+			title += when(len(f.Only) == 0, "内容") + when(len(f.Only) > 0, f.Title)
 			tables = append(tables, Field{Name: f.table(), Title: title, Type: procedure.FieldRows, Optional: true, Most: maxTasks, At: f.At,
 				Only: f.Only, Columns: d.setColumns(f.At)})
 			t = &tables[len(tables)-1]
@@ -289,8 +285,8 @@ func (d *Definition) tables() (tables []Field) {
 	return tables
 }
 
-// tableHints completes the layout of the tables: the widgets of rows within them, and who reads all of a private one. A stage that is
-// done for each unit does not; its task brings the values of its own set.
+// addTableHints adds to the layout the widgets of rows nested in the tables, and the stages that may read a whole private table.
+// A stage that runs for each unit may not: its task carries the values of its own set.
 func (d *Definition) tableHints(widgets map[string]string, only map[string][]string) {
 	for _, t := range d.tables() {
 		for _, f := range t.Columns {
@@ -316,7 +312,6 @@ func (d *Definition) computedFrom(stage string) []string {
 	return slices.DeleteFunc(d.withSources(d.askedAt(stage)), func(name string) bool { return !d.filed(name) })
 }
 
-// storedTables describes the tables to the server.
 func (d *Definition) storedTables() (all []procedure.Table) {
 	for _, t := range d.tables() {
 		table := procedure.Table{Name: t.Name, Stage: t.At, Of: d.unitsOf(t.At)}
@@ -330,7 +325,7 @@ func (d *Definition) storedTables() (all []procedure.Table) {
 	return all
 }
 
-// setWords says how often a stage's fields are filled in; empty: once.
+// describeSets says how often a stage's fields are filled in, or returns "" for once.
 func (d *Definition) setWords(stage string) string {
 	switch s := d.Scope(stage); {
 	case s.Units != "" && s.Periods != "":
@@ -343,10 +338,9 @@ func (d *Definition) setWords(stage string) string {
 	return ""
 }
 
-// members returns all that a stored form can have: the fields and the tables.
+// formMembers returns everything that a stored form can contain: the fields and the tables.
 func (d *Definition) members() []Field { return slices.Concat(d.Form, d.tables()) }
 
-// foreign reports whether a form cannot have a member of some name.
 func (d *Definition) foreign(name string) bool {
 	return d.Field(name) == nil && !slices.ContainsFunc(d.tables(), func(t Field) bool { return t.Name == name })
 }

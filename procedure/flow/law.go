@@ -1,7 +1,6 @@
 package flow
 
 import (
-	"encoding/json"
 	"slices"
 	"strings"
 	"sync"
@@ -10,7 +9,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// law is what the fixed marks of a template imply: the lines and fields that a copy must keep. law_order.go guards their order.
+// legalRules are what the Fixed marks of a template imply: the lines and fields that a copy must keep. law_order.go checks their
+// order.
 type law struct {
 	template *Definition
 	fields   []string // that a fixed test reads, or that must lie a fixed period ahead
@@ -24,7 +24,7 @@ type law struct {
 // summons is how a meeting is called: a stage sets its day, a notice announces it, and the case waits for it.
 type summons struct{ stage, notice, wait string }
 
-// laws are those of the library's templates that fix something.
+// templateRules are the legal rules of all templates that have any.
 var laws = sync.OnceValue(func() (all []*law) {
 	for _, name := range Templates() {
 		if l := lawOf(Template(name)); len(l.lines) > 0 {
@@ -50,11 +50,7 @@ func Unlawful(d *Definition) (flaws []Flaw) {
 
 func lawOf(t *Definition) *law {
 	w := &law{template: t}
-	add := func(list *[]string, name string) {
-		if name != "" && !slices.Contains(*list, name) {
-			*list = append(*list, name)
-		}
-	}
+	add := func(list *[]string, name string) { *list = addNew(*list, name) }
 	lines := t.Lines()
 	for _, f := range t.Form {
 		if f.Ahead == nil || !f.Ahead.Fixed {
@@ -116,7 +112,7 @@ func lawOf(t *Definition) *law {
 	return w
 }
 
-// comparison is a copy while it is compared with the law of a template.
+// comparison holds the state of checking a copy against the legal rules of a template.
 type comparison struct {
 	*checker
 	*law
@@ -164,7 +160,7 @@ func (c *comparison) keepsField(f Field) {
 		want.Computed.Period = mine.Computed.Period
 	}
 	want.Only = mine.Only // the checker refuses a private field that a line reads
-	if !storedAlike(want, *mine) || !sameTests(c.names.tests(f.When), mine.When) {
+	if !equal(want, *mine) || !sameTests(c.names.tests(f.When), mine.When) {
 		c.flaw("fixed", "法律规定的人数或期限要看它。它的类型、上限、以哪个栏目为限、谁来填、何时填、是否必填，须和模板一样")
 	}
 	if f.Type == procedure.FieldChoice {
@@ -225,7 +221,7 @@ func (c *comparison) keepsLine(l Line) {
 	// The checker proves that a notice's required fields have values, so keeping them also rules out a path on which one of them is dropped.
 	for _, name := range l.needs() {
 		f, ours := t.Field(name), c.names[name]
-		figure := f != nil && (f.Type == procedure.FieldNumber || f.Type == procedure.FieldMoney || f.Type == procedure.FieldDate)
+		figure := f != nil && (f.summable() || f.Type == procedure.FieldDate)
 		switch {
 		case l.Show == nil || !figure && !slices.Contains(c.fields, name) || ours == "":
 		case !slices.Contains(mine.needs(), ours):
@@ -236,7 +232,7 @@ func (c *comparison) keepsLine(l Line) {
 	}
 }
 
-// keepsPeriods reports whether the fixed periods of a line stand. Those of a notice and a wait are minimums.
+// keepsPeriods reports whether the copy keeps the fixed periods of a line. Those of a notice and a wait may be longer.
 func (c *comparison) keepsPeriods(l, mine Line) bool {
 	theirs, ours := c.template.periods(l), c.d.periods(mine)
 	if !slices.ContainsFunc(theirs, func(p Period) bool { return p.Fixed }) {
@@ -248,23 +244,15 @@ func (c *comparison) keepsPeriods(l, mine Line) bool {
 	})
 }
 
-// atLeast reports whether a period is never shorter than another.
 func atLeast(p, least Period) bool {
 	days := map[calendar.Unit]int{calendar.Workday: 1, calendar.Month: 28, calendar.Year: 365}[p.Unit]
 	return p.Unit == least.Unit && p.N >= least.N || least.Unit == calendar.Day && p.N*days >= least.N
 }
 
-// sameTests compares tests as whole values, except for their marks.
+// sameTests reports whether two lists of tests are equal, ignoring Fixed.
 func sameTests(a, b []Test) bool {
 	return slices.EqualFunc(a, b, func(t, o Test) bool {
 		t.Fixed = o.Fixed
-		return storedAlike(t, o)
+		return equal(t, o)
 	})
-}
-
-// storedAlike compares two values as they are stored, where an empty list and none are the same.
-func storedAlike[T Test | Field](a, b T) bool {
-	x, _ := json.Marshal(a) // they have nothing but texts, numbers and lists
-	y, _ := json.Marshal(b)
-	return slices.Equal(x, y)
 }

@@ -75,15 +75,15 @@ func newGraph(d *Definition, decided []string) *graph {
 func (g *graph) link(list []Line, after string) {
 	for _, l := range slices.Backward(list) {
 		g.after[l.Name] = after
-		for _, inner := range l.lists() {
+		for _, inner := range l.Lists() {
 			g.link(inner, after)
 		}
 		after = l.Name
 	}
 }
 
-// exits reports where a line leads when its condition holds. A direct return needs no arc of its own: Advance skips only lines whose
-// inputs are unchanged.
+// addExits calls add for each line that can follow l when its condition holds. A direct return needs no arc of its own: Advance
+// skips only lines whose inputs are unchanged.
 func (g *graph) exits(l *Line, add func(to string, answer procedure.Answer, done bool)) {
 	next := func(to string) string {
 		if to == "" || to == Onward {
@@ -94,8 +94,8 @@ func (g *graph) exits(l *Line, add func(to string, answer procedure.Answer, done
 	switch {
 	case l.End != nil:
 		add("", procedure.NoAnswer, true)
-	case len(l.lists()) > 0:
-		for _, inner := range l.lists() {
+	case len(l.Lists()) > 0:
+		for _, inner := range l.Lists() {
 			add(inner[0].Name, procedure.NoAnswer, true)
 		}
 	case l.investigation() != "":
@@ -160,7 +160,8 @@ type reached struct {
 	first map[*vertex]bool
 }
 
-// search finds what a case can come to without taking a closed arc: after a line was carried out, or from the filing if from is empty.
+// search returns the vertices reachable without a closed arc, after the line from was carried out, or from the filing if from is
+// empty.
 func (g *graph) search(from string, closed func(arc) bool) reached {
 	r := reached{by: map[*vertex]arc{}, first: map[*vertex]bool{}}
 	visit := func(a arc, first bool) {
@@ -198,7 +199,6 @@ func (r reached) find(line string) *vertex {
 	return nil
 }
 
-// path returns the arcs that lead to a vertex.
 func (r reached) path(to *vertex) (arcs []arc) {
 	for v := to; r.by[v].from != nil; v = r.by[v].from {
 		arcs = append(arcs, r.by[v])

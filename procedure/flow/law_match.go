@@ -9,7 +9,7 @@ import (
 
 // A file may have lost its template line, and its lines and fields may have other names. They are then recognised by their titles.
 
-// governing returns the templates whose law applies to a definition: the one that it names, and the one that it resembles most.
+// applicableRules returns the legal rules of the template that a definition names, and of the one that it resembles most.
 func governing(d *Definition) (all []*law) {
 	var best *law
 	most := 0
@@ -93,7 +93,7 @@ func sameVerb(l, o *Line) bool {
 
 func completes(l *Line) bool { return l.End != nil && l.End.State == procedure.Completed }
 
-// caption is what people know a line by, without its variables.
+// caption returns the title by which users know a line, without its variables.
 func caption(l *Line) string {
 	switch {
 	case l.Ask != nil:
@@ -122,7 +122,7 @@ func (m counterparts) tests(all []Test) []Test {
 	return all
 }
 
-// lines returns those of some lines of the template that the copy has, in its names.
+// translateLines returns the copy's names for lines of the template, skipping those that the copy lacks.
 func (m counterparts) lines(names []string) (all []string) {
 	for _, name := range names {
 		if m[name] != "" {
@@ -132,7 +132,7 @@ func (m counterparts) lines(names []string) (all []string) {
 	return all
 }
 
-// original returns the template's name for a name of the copy; empty: it is new.
+// templateName returns the template's name for a name of the copy, or "" if the name is new.
 func (m counterparts) original(name string) string {
 	for theirs, ours := range m {
 		if ours == name {

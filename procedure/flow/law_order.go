@@ -48,7 +48,8 @@ func (c *comparison) keepsOrder() {
 	o.noFalseSuccess()
 }
 
-// counts are the stages at which heads are counted: the votes, and the template's other way of deciding, such as a consultation.
+// countingStages returns the stages that count heads: the votes, and the template's other ways of deciding, such as a
+// consultation.
 func (o ordering) counts() []string {
 	all := slices.Clone(o.votes)
 	for _, l := range o.template.Lines() {
@@ -61,7 +62,8 @@ func (o ordering) counts() []string {
 	return all
 }
 
-// guards are the counts, each line of the law, and each pair of displays: a decision is published by one notice or by another.
+// listGuards returns the guards: the counting stages, each fixed line, and each pair of displays, since either notice may publish
+// a decision.
 func (o ordering) guards() (all [][]string) {
 	if len(o.votes) > 0 {
 		all = append(all, o.counts())
@@ -82,14 +84,14 @@ func (g *graph) avoiding(from string, guard []string, returns bool) reached {
 	return g.search(from, func(a arc) bool { return a.done && slices.Contains(guard, a.from.line.Name) || a.returns && !returns })
 }
 
-// untested searches without coming to a test, and without failing any of the others: so they may stand in any order.
+// searchWithoutTest searches without reaching the line test and without failing any test of all, so their order does not matter.
 func (g *graph) untested(from, test string, all []string) reached {
 	return g.search(from, func(a arc) bool {
 		return a.from.line.Name == test || a.done && slices.Contains(all, a.from.line.Name) || a.returns && from != ""
 	})
 }
 
-// obeys checks one rule; from and guard are its lines in the copy.
+// checkRule reports whether the copy obeys one rule, and adds a flaw if not; from and guard are the rule's lines in the copy.
 func (o ordering) obeys(r rule, from string, guard []string) bool {
 	failed := slices.Contains(o.failures, r.from)
 	returns := !slices.Contains(o.votes, r.from) // a count that has not failed may be returned for correction
@@ -150,7 +152,8 @@ func (o ordering) bypassed(path []arc, to *Line, guard []string, failed bool) {
 	o.flaw("fixed", "%s不经过%s就能走到%s。这是法律规定的，不能绕过", when(failed, "到会人数不够或者表决没有通过以后，"), words, o.d.called(to.Name))
 }
 
-// ownQuorums requires the district's own quorums to be tested before a success, and holds their failure to the rules of the law's first.
+// checkOwnQuorums requires the district's own quorums to be tested before a success, and applies the rules of the template's
+// first failed test to their failure.
 func (o ordering) ownQuorums(guards [][]string) {
 	for _, own := range o.quorums {
 		if slices.ContainsFunc(guards, func(guard []string) bool { return !o.obeys(rule{o.failures[0], guard}, own, o.names.lines(guard)) }) {
@@ -179,7 +182,8 @@ func (o ordering) meetingsInOrder() {
 	}
 }
 
-// noticeAtOnce refuses what takes time between setting the day and announcing it: the fixed period is counted from the former.
+// checkNoticeIsImmediate refuses a line that takes time between setting a meeting's day and announcing it, because the fixed
+// period is counted from the former.
 func (o ordering) noticeAtOnce(s summons) {
 	if s.stage == "" || s.notice == "" {
 		return
@@ -195,8 +199,8 @@ func (o ordering) noticeAtOnce(s summons) {
 	}
 }
 
-// otherEnds guards the ends at which the template completes a case without any line of the law, because the matter is handed over. Once
-// it is being carried out, only the stages that hand it over in the template lead there.
+// checkHandoverEnds checks the ends at which the template completes a case without any fixed line, because the matter is handed
+// over. In the execution phase, only the stages that hand it over in the template may lead there.
 func (o ordering) otherEnds() {
 	free := o.theirs.avoiding("", o.lines, true)
 	early := o.theirs.search("", func(a arc) bool { return a.from.line.Phase != "" })

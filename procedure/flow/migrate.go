@@ -11,7 +11,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Migration is what becomes of a running case under another version of its definition.
+// Migration is the effect of moving a running case to another version of its definition.
 type Migration struct {
 	Refusal string `json:"refusal,omitempty"` // why it cannot move; everything else is empty then
 
@@ -41,9 +41,9 @@ type migrator struct {
 	clocks    map[string]Verb // the last operation on each clock on the way to the position
 }
 
-// Migrate decides where a case would stand under the next version. It walks that version from its first line with the case's values and the
-// answers given, and must arrive at the lines where the case waits without meeting anything that the case has not passed. It is pure: the dry
-// run and the workflow both call it. Whatever it does not know, it compares as a whole value, and refuses if that differs.
+// Migrate decides where a case would stand under the next version. It walks that version from its first line with the case's
+// values and answers, and must arrive at the lines where the case waits without meeting one that the case has not passed. It is
+// pure: the dry run and the workflow both call it. Constructs without a rule of their own must be equal in both versions.
 func Migrate(old, next *Definition, at Position, form Refit) Migration {
 	m, before := newMigrator(old, next, at, form), newMigrator(old, old, at, Refit{Facts: at.Facts})
 	m.checkCase(form)
@@ -65,7 +65,7 @@ func newMigrator(old, next *Definition, at Position, form Refit) *migrator {
 		is:  form.Facts.Values.With(append(next.Unfilled(), Communities(form.Facts.Communities))...)}
 }
 
-// refuse keeps the first reason.
+// refuse records why the case cannot migrate; the first reason wins.
 func (m *migrator) refuse(format string, args ...any) {
 	if m.Refusal == "" {
 		m.Refusal = fmt.Sprintf(format, args...)
@@ -156,7 +156,7 @@ func (m *migrator) checkClocks(before map[string]Verb) {
 	}
 }
 
-// reckon gives a running clock a longer period. A deadline never comes earlier, and one that has been missed stays missed.
+// extendClock extends a running clock if the new period is longer. A deadline never moves earlier, and a missed one stays missed.
 func (m *migrator) reckon(k *RunningClock, title string, old, next Period) {
 	if k == nil || old.Length() == next.Length() {
 		return
@@ -199,7 +199,7 @@ func encoded(v any) []byte {
 	return text
 }
 
-// equal compares parts of definitions as whole values.
+// equalJSON compares two parts of definitions as they are stored, where an empty list equals a missing one.
 func equal[T any](a, b T) bool { return bytes.Equal(encoded(a), encoded(b)) }
 
 // CleanupOf is Cleanup for the rows in a case's event log. versions are those that the case may have had, its present one first.

@@ -20,7 +20,7 @@ type Refit struct {
 	Missing []string `json:"missing,omitempty"` // required or newly computed fields without a value, also those of later stages
 }
 
-// Refit reads the stored form of a case of the old version under this one. who is its applicant.
+// Refit reads the stored form of a case of the old version under this version. who is its applicant.
 func (p *Published) Refit(ctx context.Context, reads Reads, old *Published, raw []byte, who procedure.Filer, now time.Time) (Refit, error) {
 	from, to := old.Definition, p.Definition
 	var form map[string]json.RawMessage
@@ -118,7 +118,7 @@ func fieldRefusal(from, to *Definition, f Field, v Value, stored bool) string {
 	return ""
 }
 
-// widens reports whether somebody could read a private field under the new version who cannot under the old one.
+// widensAccess reports whether the new version shows a private field to users who cannot read it under the old one.
 func widens(from, to *Definition, was, is Field) bool {
 	return len(is.Only) == 0 || is.Shared != "" && is.Shared != was.Shared || slices.ContainsFunc(is.Only, func(name string) bool {
 		old, next := from.Stage(name), to.Stage(name)
@@ -133,10 +133,11 @@ func (f Field) outline() Field {
 	return f
 }
 
-// admits reports whether a number is within bounds that have changed. The checker has proven the order only for such numbers.
+// acceptsStoredNumber reports whether a stored number is within the new bounds. The checker has proven the order only for such
+// numbers.
 func (f Field) admits(v Value, old *Field, form Values) bool {
 	n, err := strconv.ParseInt(v.Is, 10, 64)
-	if old == nil || err != nil || f.Type != procedure.FieldNumber && f.Type != procedure.FieldMoney {
+	if old == nil || err != nil || !f.summable() {
 		return true
 	}
 	bound, none := strconv.ParseInt(form.Get(f.Within).Is, 10, 64)

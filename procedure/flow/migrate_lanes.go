@@ -7,7 +7,7 @@ import "slices"
 
 const changedLanes = "本件已经到了同时办理、逐个单位或定期办理的步骤，新版改了其中各自填写的栏目，或者新用到了它们"
 
-// sameLanes reports whether the values of lanes under one version serve the next.
+// sameLanes reports whether the values of lanes under the old version are sufficient for the next.
 func sameLanes(old, next *Definition) bool {
 	outlines := func(d *Definition) (all []Field) {
 		for _, f := range d.Form {

@@ -21,7 +21,8 @@ type retrace struct {
 	carried []Done
 }
 
-// list walks the new version of a list as far as the track has come in the old one. It also returns the answers on that way.
+// migrateList walks the new version of a list as far as the track has come in the old one. It also returns the answers on that
+// path.
 func (m *migrator) list(from, to []Line, t *Track, known Values) (*Track, Values) {
 	r := &retrace{migrator: m, from: from, track: t, before: m.was.With(t.Walk.Known...), after: m.is.With(t.Walk.Known...), walk: Walk{Known: known.With(t.Own...)}}
 	out := &Track{ID: t.ID, Own: t.Own}
@@ -65,7 +66,7 @@ func (m *migrator) list(from, to []Line, t *Track, known Values) (*Track, Values
 	return out, r.walk.Known
 }
 
-// holds evaluates the new conditions of something. Unchanged ones keep their result, because values may have been revised since.
+// stillHolds evaluates the new conditions. Unchanged ones keep their result held, because values may have been revised since.
 func (r *retrace) holds(old, next []Test, held bool) bool {
 	if slices.EqualFunc(old, next, equal) && r.before.Hold(old) == r.after.Hold(next) {
 		return held
@@ -73,7 +74,7 @@ func (r *retrace) holds(old, next []Test, held bool) bool {
 	return r.is.With(r.walk.Known...).Hold(next)
 }
 
-// pass goes over one line before the position.
+// replayLine advances the walk over one line that lies before the case's position.
 func (r *retrace) pass(to []Line) {
 	line := to[r.walk.At]
 	var old *Line
@@ -95,7 +96,7 @@ func (r *retrace) pass(to []Line) {
 		if done == nil && line.Clock == nil {
 			r.note("新版在前面有%s，不补做", r.next.called(line.Name))
 		}
-	case len(line.lists()) > 0 && done != nil && equal(old.outline(), line.outline()):
+	case len(line.Lists()) > 0 && done != nil && equal(old.outline(), line.outline()):
 		inner, result = r.lanes(*old, line, done.Inner)
 	case done == nil:
 		r.refuse("按新版须先经过%s，本件没有经过", r.next.called(line.Name))
@@ -151,7 +152,6 @@ func (r *retrace) ended(old Line) Result {
 	return result
 }
 
-// operate notes what happens to clocks on the way.
 func (r *retrace) operate(acts ...Act) {
 	for _, a := range acts {
 		switch was := r.clocks[a.Clock]; {
@@ -163,7 +163,7 @@ func (r *retrace) operate(acts ...Act) {
 	}
 }
 
-// answered returns the answer that a stage has given, if it stands under the new version.
+// pastAnswer returns the answer that a stage gave, and refuses the migration if the new version does not allow it.
 func (r *retrace) answered(old, line Line) Result {
 	result := Result{Answer: procedure.Answer(r.track.Walk.Known.Get(old.Name).Is)}
 	r.operate(Act{Do: Start, Clock: line.Ask.On})
@@ -215,9 +215,9 @@ func (r *retrace) checkWait(old, line Line) {
 	}
 }
 
-// lanes walks the lists within a line. Of lanes that one of them has left, only that one counts.
+// migrateLanes walks the lists within a line. If one lane has jumped out of them, only that lane counts.
 func (r *retrace) lanes(old, line Line, tracks []*Track) (out []*Track, result Result) {
-	from, to := old.lists(), line.lists()
+	from, to := old.Lists(), line.Lists()
 	left := slices.IndexFunc(tracks, func(t *Track) bool { return t.Walk.Out != "" })
 	for i, t := range tracks {
 		if left >= 0 && i != left {
@@ -234,7 +234,7 @@ func (r *retrace) lanes(old, line Line, tracks []*Track) (out []*Track, result R
 	return out, result
 }
 
-// checkRepeats refuses if the new version has, after the place up to which the list is done, a line that the case has carried out.
+// checkRepeats refuses if the new version would repeat, after the index upTo, a line that the case has carried out.
 func (r *retrace) checkRepeats(to []Line, upTo int) {
 	for _, at := range r.track.behind() {
 		old := r.from[at]
@@ -253,7 +253,7 @@ func (r *retrace) checkRepeats(to []Line, upTo int) {
 	}
 }
 
-// stand decides on the line at which the case waits.
+// migrateCurrentLine migrates the line at which the case waits.
 func (r *retrace) stand(old, line Line, out *Track) {
 	w, done := r.track.Walk, Done{Line: line.Name}
 	if slices.ContainsFunc(w.Path, func(v Visit) bool { return r.old.outdated(v, r.before) }) {
@@ -271,7 +271,7 @@ func (r *retrace) stand(old, line Line, out *Track) {
 		out.Again = r.standAtStage(old, line)
 	case !equal(old.outline(), line.outline()):
 		r.refuse("本件正在%s，新版改了这一步", r.old.called(old.Name))
-	case len(line.lists()) > 0:
+	case len(line.Lists()) > 0:
 		tracks := r.track.done(old.Name).Inner
 		if line.Every != nil && (len(tracks) == 0 || tracks[0].ID == 0) { // a period that is over is not repeated
 			r.Stands = append(r.Stands, Stand{Title: r.next.verb(line)})
@@ -333,12 +333,12 @@ func sameHolders(old, next *Definition, was, is *Stage) bool {
 	return equal(was.Who, is.Who) && equal(old.Seat(was.Who), next.Seat(is.Who)) && was.Sign == is.Sign && equal(was.Quorum, is.Quorum)
 }
 
-// counterpart returns the place of the old line that a new one continues, or -1. Stages, linked cases and calls go by their names. Other lines are
-// often numbered automatically, so what they say counts first.
+// counterpartIndex returns the index of the old line that a new one continues, or -1. Stages, linked cases and calls match by
+// name. Other lines are often numbered automatically, so they match by content first.
 func counterpart(from, to []Line, l Line) int {
 	alike := func(a, b Line) bool {
-		if len(a.lists()) > 0 {
-			return a.kind() == b.kind() && slices.ContainsFunc(flatten(slices.Concat(a.lists()...)), func(in *Line) bool {
+		if len(a.Lists()) > 0 {
+			return a.kind() == b.kind() && slices.ContainsFunc(flatten(slices.Concat(a.Lists()...)), func(in *Line) bool {
 				return in.Ask != nil && (&Definition{Order: []Line{b}}).Stage(in.Name) != nil
 			})
 		}
@@ -370,7 +370,8 @@ func (l Line) kind() string {
 	return string(text[:max(0, slices.Index(text, ':'))])
 }
 
-// incidental reports whether a line neither decides anything nor has a period. A migration does not make up for one that lies behind.
+// isIncidental reports whether a line neither decides anything nor has a period. A migration skips such a line before the
+// position.
 func (l Line) incidental() bool {
 	return l.Call != nil || l.Copy != nil || l.Issue != nil || l.Enter != nil || l.Clock != nil || l.Phase != "" || l.Show != nil && l.Show.For == nil
 }

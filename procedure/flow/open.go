@@ -63,7 +63,6 @@ func Decision(o procedure.Outcome) (answer procedure.CaseState, decided bool) {
 	return procedure.Rejected, end == procedure.Rejected || end == procedure.Refused || end == procedure.Revoked
 }
 
-// opened are the kinds of case that a definition opens.
 func (d *Definition) opened() (kinds []procedure.Kind) {
 	for _, l := range d.Lines() {
 		if l.Open != nil && !slices.Contains(kinds, l.Open.Kind) {
@@ -106,7 +105,6 @@ func Nesting(kind procedure.Kind, all map[procedure.Kind]*Definition) []Flaw {
 	return c.flaws
 }
 
-// pathTo is a chain of kinds from one to another, both included; nil: there is none.
 func pathTo(edges map[procedure.Kind][]procedure.Kind, from, to procedure.Kind, seen map[procedure.Kind]bool) []procedure.Kind {
 	if from == to {
 		return []procedure.Kind{to}

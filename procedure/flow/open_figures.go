@@ -26,7 +26,7 @@ const (
 	figureWinners = ".winners"
 )
 
-// figures describes those of a line as fields, so that the checker decides conditions on them as it does on a form.
+// figureFields describes the figures of a line's vote or election as fields, so that the checker treats them like a form.
 func (l Line) figures() []Field {
 	if l.Open == nil {
 		return nil
@@ -45,7 +45,6 @@ func (l Line) figures() []Field {
 	return nil
 }
 
-// figure finds a figure by its name; nil: there is none.
 func (d *Definition) figure(name string) *Field {
 	line, _, dotted := strings.Cut(name, ".")
 	if !dotted || d.Line(line) == nil {
@@ -90,8 +89,8 @@ func (s Step) Vote() *procedure.VoteResult {
 	return &procedure.VoteResult{All: number(figureAll), Cast: number(figureCast), Agreed: number(figureAgreed), Seated: number(figureSeated)}
 }
 
-// figures are values of a line's figures, one set for each way in which the tests of them can come out. The rule of the vote is not
-// known here, so any figures may come with either answer.
+// sampleFigures returns values of a line's figures, one set for each outcome of the tests on them. The rule of the vote is
+// unknown here, so any figures may come with either answer.
 func (e *explorer) figures(l Line) []Values {
 	fields := l.figures()
 	if len(fields) == 0 {

@@ -41,7 +41,7 @@ func (d *Definition) StartStage(line string) procedure.Stage {
 	return d.filedByPost(s, *o)
 }
 
-// filedByPost gives a stage to the post of a line, and has its first answer come with the child's form.
+// assignToFilingPost assigns a stage to the post that files the linked case, and makes its first answer include the child's form.
 func (d *Definition) filedByPost(s procedure.Stage, o Open) procedure.Stage {
 	s.Seat, s.Segment = d.Seat(*o.Who), o.Name()
 	s.Excludes = d.excludes(s.Seat)
@@ -52,7 +52,6 @@ func (d *Definition) filedByPost(s procedure.Stage, o Open) procedure.Stage {
 	return s
 }
 
-// describeOpen adds the stages of a line that opens a case.
 func (d *Definition) describeOpen(p *procedure.Procedure, l Line) {
 	if o := l.Open; o.Who != nil {
 		s := d.StartStage(l.Name)
@@ -81,7 +80,7 @@ func (o Open) Constants(values Values) map[string]any {
 	return form
 }
 
-// written are the child's fields in Write.
+// writtenFields returns the sorted keys of Write.
 func (o Open) written() []string {
 	//workflowcheck:ignore the keys are sorted
 	return slices.Sorted(maps.Keys(o.Write))
@@ -127,7 +126,7 @@ func (d *Definition) Openers(o Open) []procedure.Role {
 	return d.Starts
 }
 
-// written checks a text for a field of the child.
+// checkWrittenText checks that a field of the child accepts a composed text.
 func (c *checker) written(text string, theirs childField) {
 	if theirs.Type != "string" || len(theirs.OneOf) > 0 || theirs.Format != "" || theirs.widget != "" && theirs.widget != "textarea" {
 		c.flaw("order.open", "它的「%s」不是文字栏目，不能写成一句话带过去", theirs.Title)
@@ -150,8 +149,8 @@ func Untypable(child procedure.Procedure) []string {
 	return names
 }
 
-// Given returns the fields that the post cannot change in the form of a child, out of what the parent gives. A text that is too long for
-// the child is left to the post to shorten. unitName finds the name of a unit by its code.
+// GivenFields returns the fields of a child's form that the parent supplies and the post cannot change. A text that is too long
+// for the child is left to the post to shorten. unitName returns the name of a unit by its code.
 func Given(child procedure.Procedure, form map[string]json.RawMessage, unitName func(string) string) (given []procedure.GivenField) {
 	fields := childFields(child)
 	for _, name := range slices.Sorted(maps.Keys(fields)) {
@@ -170,7 +169,6 @@ func Given(child procedure.Procedure, form map[string]json.RawMessage, unitName 
 	return given
 }
 
-// words is a value of the field as people read it.
 func (f childField) words(value any, unitName func(string) string) string {
 	switch v := value.(type) {
 	case bool:
@@ -206,7 +204,7 @@ func (d *Definition) openWords(o Open) string {
 	return "发起另一个事项，等它办结"
 }
 
-// givenWords describes the child of a line and what it is given, in the child's own words as far as Children has them.
+// describeChildInputs describes a line's linked case and the values passed to it, with the child's titles if Children has them.
 func (d *Definition) givenWords(o Open) []string {
 	child := d.Children[o.Kind]
 	fields := childFields(child)
@@ -248,7 +246,7 @@ func (o *Open) keptBy(mine *Open) bool {
 	})
 }
 
-// asks returns the post that gets a task at a line; nil: none does.
+// assignee returns the post that gets a task at a line, or nil.
 func (l Line) asks() *Who {
 	switch {
 	case l.Ask != nil:

@@ -9,15 +9,15 @@ import (
 	"gongzhi/procedure"
 )
 
-// A field of type file is a named paper, such as a 户口簿. The intake counts its files; whose they are is checked where they join the case.
+// A field of type file is a named attachment, such as a 户口簿. The intake counts its files; their owner is checked when they are
+// attached to the case.
 
-// How many files a paper has: unless it says otherwise, and at most.
+// The default and the maximum limit of files in one field.
 const (
 	usualFiles = 10
 	maxFiles   = 30
 )
 
-// filesValue reads the attachment ids of a paper.
 func (f Field) filesValue(raw json.RawMessage) (Value, error) {
 	var ids []string
 	if json.Unmarshal(raw, &ids) != nil || slices.ContainsFunc(ids, func(id string) bool { return id == "" || strings.Contains(id, " ") }) {
@@ -36,7 +36,7 @@ func (r *reading) files(f Field, v Value) {
 	}
 }
 
-// paper refuses a paper in a register, whose readers could not open it.
+// checkAttachmentField refuses an attachment field in a register, whose readers could not open the files.
 func (c *checker) paper(f Field) {
 	entered := func(e Entry) bool { return slices.Contains(e.Fields, f.Name) }
 	if f.Type == procedure.FieldFile && slices.ContainsFunc(c.d.entries(), entered) {

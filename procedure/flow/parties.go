@@ -11,16 +11,16 @@ import (
 // transfer cannot hand them the complaint.
 const accused procedure.PartyKind = "accused"
 
-// Parties is part of procedure.Intake.
+// Parties returns the parties to a case: the community that a discreet case may complain of, or none.
 func (i intake) Parties(_ context.Context, form []byte) ([]procedure.Party, error) {
-	community, discreet := i.Definition.community(form)
-	if !discreet {
+	class := i.Definition.Classify(form)
+	if !class.Discreet {
 		return nil, nil
 	}
-	return []procedure.Party{{Kind: accused, Unit: community, Why: "在本件投诉涉及的社区任职"}}, nil
+	return []procedure.Party{{Kind: accused, Unit: class.Community, Why: "在本件投诉涉及的社区任职"}}, nil
 }
 
-// excludes are the parties that recuse themselves from a stage. A stage that the definition gives to a community stays its own.
+// recusedParties returns the parties that must recuse themselves from a stage; none if the definition assigns it to a community.
 func (d *Definition) excludes(seat procedure.Seat) []procedure.PartyKind {
 	if len(d.Discreet) == 0 || seat.Role.Level() == procedure.Community {
 		return nil

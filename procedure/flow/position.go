@@ -56,7 +56,7 @@ type Asking struct {
 	Signers bool               `json:"signers,omitempty"` // an added signer or a helper has still to answer
 }
 
-// Reach notes that the walk has come to a line, and whether that is carried out.
+// Reach records that the walk has reached a line, and whether the line is carried out.
 func (t *Track) Reach(line string, carried bool) {
 	t.Done = slices.DeleteFunc(t.Done, func(d Done) bool { return d.Line == line })
 	if carried {
@@ -68,7 +68,7 @@ func (t *Track) done(line string) *Done {
 	return first(t.Done, func(d Done) bool { return d.Line == line })
 }
 
-// behind returns the places of the lines that led to where the walk stands or has ended, in their order.
+// passedIndexes returns the indexes of the lines that led to the walk's position or end, in order.
 func (t *Track) behind() (places []int) {
 	for _, v := range t.Walk.Path {
 		places = append(places, v.At)
@@ -78,9 +78,6 @@ func (t *Track) behind() (places []int) {
 	}
 	return places
 }
-
-// Lists returns the lists within a line.
-func (l Line) Lists() [][]Line { return l.lists() }
 
 // Clock returns the running clock with the given name, or nil.
 func (p Position) Clock(name string) *RunningClock {

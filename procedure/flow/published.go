@@ -34,7 +34,6 @@ func Publish(text []byte, district string, kind procedure.Kind, version int) (*P
 	return &Published{&d, text, p}, err
 }
 
-// schema is the form in JSON Schema, with its fields in their order.
 func (d *Definition) schema() (json.RawMessage, error) { return objectSchema(d.Name, d.members()) }
 
 // objectSchema describes a form, or a row of a table.
@@ -102,7 +101,7 @@ func (f Field) schema() map[string]any {
 	return s
 }
 
-// layout are the hints by which the console lays the form out: a section for the filing, and one for each stage that asks.
+// layoutHints returns the console's hints for the form: a section for the filing, and one for each stage with fields.
 func (d *Definition) layout() map[string]any {
 	type section struct {
 		Title  string   `json:"title"`
@@ -172,7 +171,7 @@ func (d *Definition) layout() map[string]any {
 
 func inCommunity(r procedure.Role) bool { return r.Level() == procedure.Community }
 
-// widget names the control for a field's type; empty: the schema says enough.
+// widget returns the control for a field's type, or "" if the schema is enough.
 func (f Field) widget() string {
 	switch f.Type {
 	case procedure.FieldLong:
@@ -201,7 +200,6 @@ func (d *Definition) mergesByName(e Entry) bool {
 	return d.hasColumns(e) && d.Row(e).WithDefaults().Key == procedure.KeyName
 }
 
-// entries are all that the order writes into registers.
 func (d *Definition) entries() (all []Entry) {
 	for _, l := range d.Lines() {
 		if l.Enter != nil {
@@ -211,7 +209,7 @@ func (d *Definition) entries() (all []Entry) {
 	return all
 }
 
-// asked lists the values of other fields with which a field is asked for.
+// askingConditions returns, for each field that f depends on, the values with which f is asked for.
 func (d *Definition) asked(f Field) map[string]any {
 	when := map[string]any{}
 	for _, t := range f.When {

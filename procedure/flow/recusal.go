@@ -6,13 +6,12 @@ import (
 	"gongzhi/procedure"
 )
 
-// markJudging finds the stages at which the post that files a case would approve it: the applicant recuses himself from them, although
-// the post is his own. Such a stage can turn the application down, or agrees to it where no other post is ever asked.
+// markJudging marks the stages at which the post that files a case would approve it, so that the applicant is recused from them.
+// Such a stage can reject the application, or agrees to it where no other post is ever asked.
 //
-// One exception is a first check that a post follows which cannot file or is of another level, by a post that files for others:
-// a community's committees, whoever enters
-// what residents bring, or one of several posts that may file. That check is still not for somebody who filed the case in
-// another post.
+// The exception is a first check by a post that files for others (a community's committees, a post that enters residents'
+// applications, or one of several posts that may file), if a post follows that cannot file or is of another level. An applicant
+// who filed in another post is still recused from that check.
 func (d *Definition) markJudging(p *procedure.Procedure) {
 	for i := range p.Stages {
 		s := &p.Stages[i]
@@ -31,8 +30,8 @@ func (d *Definition) markJudging(p *procedure.Procedure) {
 	}
 }
 
-// markCallBacks keeps a call back (回访), the stage that a resident may answer himself, from those whose work it asks about: the stages
-// of other posts that reply to the resident.
+// markCallBacks excludes from a call back (回访), the stage that a resident may answer, those whose work it asks about: the holders
+// of other posts' stages that reply to the resident.
 func markCallBacks(stages []procedure.Stage) {
 	for i := range stages {
 		s := &stages[i]
@@ -47,8 +46,8 @@ func markCallBacks(stages []procedure.Stage) {
 	}
 }
 
-// resubmits reports whether a stage corrects the application and sends it back to an earlier stage (补正). To give the application up there is
-// no decision on it.
+// resubmits reports whether a stage corrects the application and sends it back to an earlier stage (补正). Giving the application
+// up there is not a decision on it.
 func (d *Definition) resubmits(stage *Line) bool {
 	return stage.Ask.Corrects && slices.ContainsFunc(stage.Ask.Answers, func(a Answer) bool {
 		to := d.Line(a.Then)
@@ -67,8 +66,8 @@ func (d *Definition) rejects(stage *Line) bool {
 	})
 }
 
-// choosesEnd reports whether a stage decides how the case ends, whatever state the ends have: an answer ends it otherwise than consent does,
-// or all answers end it, and not in the same way.
+// choosesEnd reports whether a stage decides how the case ends, whatever the ends' states: an answer reaches another end than
+// consent does, or all answers end the case and not in the same way.
 func (d *Definition) choosesEnd(stage *Line) bool {
 	g, answers := newRoutes(d, stage, nil), stage.Ask.Answers
 	ends := make([][]*Line, len(answers))

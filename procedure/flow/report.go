@@ -18,10 +18,8 @@ type Reopening struct {
 	Reason string `json:"reason" doc:"the long text that takes the old number and what the resident says"`
 }
 
-// Prefixes of a case's title, which every list and message shows.
-const (
-	reopenedPrefix = "【重办】"
-)
+// reopenedPrefix begins the title of a reopened case, which every list and message shows.
+const reopenedPrefix = "【重办】"
 
 // usesReporting reports whether a definition has any construct of this file.
 func (d *Definition) usesReporting() bool {
@@ -30,7 +28,6 @@ func (d *Definition) usesReporting() bool {
 	})
 }
 
-// revisable reports whether some answer changes a filed field.
 func (d *Definition) revisable() bool {
 	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return len(l.Ask.Revised()) > 0 })
 }
@@ -67,7 +64,7 @@ func (d *Definition) titlePrefix(form Values) string {
 	return when(d.IsUrgent(form), procedure.EmergencyMark) + when(d.Reopen != nil && form.Get(d.Reopen.Mark).Is != "", reopenedPrefix)
 }
 
-// Class is what decides who sees a case, and how soon.
+// Class holds the facts of a form that decide who sees the case and how urgent it is.
 type Class struct {
 	Community        string
 	Discreet, Urgent bool
@@ -102,7 +99,8 @@ func (d *Definition) ReopenedForm(old []byte, number, reason string) (json.RawMe
 	return json.Marshal(form)
 }
 
-// unasked returns the filed fields that a revision has made needless, to be removed: consent to pass a telephone on does not hold for a complaint.
+// obsoleteFields returns the filed fields that a revision makes obsolete, each set to nil for removal: consent to pass on a
+// telephone number does not hold for a complaint.
 func (r *reading) unasked() map[string]any {
 	revised, removed := r.Definition.Stage(r.who.Stage).Revised(), map[string]any{}
 	for _, f := range r.Definition.Form {
@@ -113,9 +111,9 @@ func (r *reading) unasked() map[string]any {
 	return removed
 }
 
-// compileReporting adds to a compiled stage what this file defines.
+// compileReporting adds conditional silence, revisions and joining to a compiled stage.
 func (s *Stage) compileReporting(out *procedure.Stage) {
-	if len(s.SilenceWhen) > 0 { // only the case knows
+	if len(s.SilenceWhen) > 0 { // it depends on the case's values
 		out.Silence = procedure.Duty
 	}
 	for i, a := range s.Answers {
@@ -143,7 +141,6 @@ func (d *Definition) reportingStatements(all *statements) {
 	all.add("11", "居民要求重办", words)
 }
 
-// reportingWords are what an answer does before it leads on.
 func (d *Definition) reportingWords(a Answer) []string {
 	switch {
 	case len(a.Revises) > 0:

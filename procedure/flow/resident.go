@@ -7,7 +7,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// What residents do in a running case: the applicant corrects his application (补正), and anybody objects to a notice on display.
+// What residents do in a running case: the applicant corrects the application (补正), and anybody objects to a notice on display.
 
 // How a display that takes objections ends.
 const (
@@ -23,7 +23,8 @@ func (l Line) investigation() string {
 	return l.Show.Objections
 }
 
-// afterDisplay returns the place in a list that follows a display with objections. Without any, their stage is passed over.
+// indexAfterDisplay returns the index of the line after a display that takes objections. Without objections their stage is
+// skipped.
 func afterDisplay(list []Line, at int, result procedure.Answer) int {
 	stage := index(list, list[at].investigation())
 	switch {
@@ -35,7 +36,6 @@ func afterDisplay(list []Line, at int, result procedure.Answer) int {
 	return at + 1
 }
 
-// investigations names the stages to which objections lead.
 func (d *Definition) investigations() (stages []string) {
 	for _, l := range d.Lines() {
 		if l.investigation() != "" {
@@ -50,12 +50,11 @@ func (d *Definition) involvesResidents() bool {
 	return len(d.investigations()) > 0 || slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Ask != nil && l.Ask.ofApplicant() })
 }
 
-// ofApplicant reports whether the resident may correct his application at a stage himself.
 func (s *Stage) ofApplicant() bool {
 	return s.Corrects && slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Resident != "" })
 }
 
-// ResidentFields are the fields that a resident fills in, and those computed from them that he may see.
+// ResidentFields returns the fields that a resident fills in, and the computed ones that the resident may see.
 func (d *Definition) ResidentFields() []Field {
 	return slices.DeleteFunc(slices.Clone(d.Form), func(f Field) bool { return f.At != "" || d.SetOnReopening(f.Name) || f.ForStaff() })
 }
@@ -83,7 +82,7 @@ func (c *checker) objections(list []Line, l Line, in place) {
 	}
 }
 
-// residentAnswer checks an answer that the resident reads or gives, or that asks him for a correction.
+// checkResidentAnswer checks an answer that the resident reads or gives, or that asks the resident for a correction.
 func (c *checker) residentAnswer(list []Line, i int, a Answer) {
 	l, to := list[i], c.d.Line(a.Then)
 	if a.Then == "" && i+1 < len(list) {
@@ -101,7 +100,7 @@ func (c *checker) residentAnswer(list []Line, i int, a Answer) {
 	}
 }
 
-// display goes through both ends of a display that takes objections.
+// exploreDisplay calls after for both results of a display that takes objections.
 func (e *explorer) display(l Line, t trail, after func(trail, Result)) {
 	for n, result := range []procedure.Answer{Unopposed, Opposed} {
 		r := Result{Answer: result}
@@ -109,7 +108,7 @@ func (e *explorer) display(l Line, t trail, after func(trail, Result)) {
 	}
 }
 
-// objectionWords continues the sentence of a display.
+// describeObjections returns the clause on objections that follows the description of a display.
 func (d *Definition) objectionWords(l Line) string {
 	if l.investigation() == "" {
 		return ""

@@ -38,16 +38,15 @@ func (c Cycle) Title() string {
 	return map[Cycle]string{Monthly: "每月", Quarterly: "每季度", Yearly: "每年"}[c]
 }
 
-// months is the length of a cycle; 0: it is none.
+// months returns the length of a cycle, or 0 for an unknown one.
 func (c Cycle) months() int { return map[Cycle]int{Monthly: 1, Quarterly: 3, Yearly: 12}[c] }
 
 // Occurrence is one period of a schedule.
 type Occurrence struct {
-	First  calendar.Date `json:"-"` // of the period
-	Day    calendar.Date `json:"day" doc:"on which its cases are filed"`
-	Period string        `json:"period" doc:"that they are about"`
-	// Provisional: the holidays of that year are not known yet.
-	Provisional bool `json:"provisional,omitempty" doc:"the holidays of that year are not known yet"`
+	First       calendar.Date `json:"-"` // of the period
+	Day         calendar.Date `json:"day" doc:"on which its cases are filed"`
+	Period      string        `json:"period" doc:"that they are about"`
+	Provisional bool          `json:"provisional,omitempty" doc:"the holidays of that year are not known yet"`
 }
 
 // occurrence returns the period that lies n periods after that of a day.
@@ -85,7 +84,7 @@ func (s *Schedule) Next(cal *calendar.Calendar, today calendar.Date, count int) 
 	return next
 }
 
-// Valid reports whether a schedule has dates.
+// Valid reports whether the schedule has a valid cycle, month and day.
 func (s *Schedule) Valid() bool {
 	return s != nil && s.Every.months() > 0 && s.Month >= 0 && s.Month <= s.Every.months() && s.Day >= 1 && s.Day <= 31
 }
@@ -107,7 +106,7 @@ func (d *Definition) scheduledPost() Who {
 // longestPeriod is the length of 2027年第1季度, in characters.
 const longestPeriod = 9
 
-// schedule proves that a scheduled filing is accepted although nobody types anything.
+// checkSchedule checks that a scheduled filing is accepted without any user input.
 func (c *checker) schedule() {
 	d, s := c.d, c.d.Schedule
 	if s == nil || len(d.Starts) == 0 {
@@ -136,7 +135,7 @@ func (c *checker) schedule() {
 	}
 }
 
-// untyped finds the fields that a scheduled filing would have to fill in.
+// checkScheduledForm checks that the title names period and unit, and that a scheduled filing needs no other field.
 func (c *checker) untyped(s *Schedule) {
 	if names := variables(c.d.Title); !slices.Contains(names, s.PeriodField) || !slices.Contains(names, s.UnitField) {
 		c.flaw("schedule", "办件的标题里要有%s和%s，各期、各单位的办件才分得清", c.d.called(s.UnitField), c.d.called(s.PeriodField))

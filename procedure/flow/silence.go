@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -9,8 +10,9 @@ import (
 
 // SilenceConsents returns the consenting answer that silence at a stage would amount to for a case with these values, or nil.
 //
-// Silence is followed through every line in which nobody decides. It is consent when it reaches an approval that way, or a deciding stage to
-// which consent would have led. It is not when it reaches a refusal, the stage itself, or somebody who decides instead.
+// It follows silence through every line at which no person decides. Silence is consent if it reaches an approval that way, or a
+// deciding stage to which consent would have led. It is not if it reaches a refusal, the stage itself, or a person who decides
+// instead.
 func (d *Definition) SilenceConsents(stage string, values Values) *Answer {
 	own := d.Line(stage)
 	if own.Ask.Silence == "" || own.Ask.Sign == procedure.Collect { // a consultation decides nothing
@@ -31,10 +33,7 @@ func (d *Definition) SilenceConsents(stage string, values Values) *Answer {
 		case slices.ContainsFunc(granting, leadsThere):
 			return first(granting, leadsThere)
 		case approves(reached) || !slices.ContainsFunc(granting, func(a Answer) bool { return g.completes(a, reached) }):
-			if explicit != nil {
-				return explicit
-			}
-			return &granting[0]
+			return cmp.Or(explicit, &granting[0])
 		}
 	}
 	return nil
@@ -76,7 +75,7 @@ func (g *routes) link(list []Line, after *Line) {
 	for i := len(list) - 1; i >= 0; i-- {
 		l, lane := &list[i], after
 		g.after[l] = after
-		for _, inner := range slices.Backward(l.lists()) {
+		for _, inner := range slices.Backward(l.Lists()) {
 			g.link(inner, lane)
 			if !slices.Contains(flatten(list[i:i+1]), g.own) {
 				lane = &inner[0]
@@ -86,7 +85,7 @@ func (g *routes) link(list []Line, after *Line) {
 	}
 }
 
-// target is the line that a name leads to from another.
+// target returns the line that a jump by name leads to; the empty name means the next line.
 func (g *routes) target(from *Line, name string) *Line {
 	if name == "" || name == Onward {
 		return g.after[from]
@@ -104,7 +103,8 @@ func (g *routes) leads(from *Line, a Answer) []*Line {
 	})
 }
 
-// reach lists the lines that can be carried out after an answer of the stage. It does not go beyond the stage itself, or a line that stops it.
+// reachableAfter returns the lines that can be carried out after an answer of the stage. It stops at the stage itself and at
+// lines for which stops is true.
 func (g *routes) reach(a Answer, stops func(*Line) bool) (reached []*Line) {
 	values := g.values.With(Value{Name: g.own.Name, Is: string(a.Answer)})
 	seen := map[*Line]bool{nil: true}
@@ -137,8 +137,8 @@ func (g *routes) reach(a Answer, stops func(*Line) bool) (reached []*Line) {
 				next = g.after[stage]
 			}
 			queue = append(queue, next, stage)
-		case len(l.lists()) > 0:
-			queue = append(queue, &l.lists()[0][0])
+		case len(l.Lists()) > 0:
+			queue = append(queue, &l.Lists()[0][0])
 		default:
 			queue = append(queue, g.target(l, l.Go))
 		}
@@ -146,7 +146,7 @@ func (g *routes) reach(a Answer, stops func(*Line) bool) (reached []*Line) {
 	return reached
 }
 
-// completes reports whether the case can be completed after an answer, without the stage itself again and without another line.
+// canComplete reports whether the case can be completed after an answer without passing the stage again or the line without.
 func (g *routes) completes(a Answer, without *Line) bool {
 	return slices.ContainsFunc(g.reach(a, func(l *Line) bool { return l == without }), func(l *Line) bool { return l.End != nil && approves(l) })
 }

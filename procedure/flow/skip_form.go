@@ -1,12 +1,7 @@
 package flow
 
-import (
-	"slices"
+import "slices"
 
-	"gongzhi/procedure"
-)
-
-// skipsForms reports whether some answer is given without the fields of its stage.
 func (d *Definition) skipsForms() bool {
 	return slices.ContainsFunc(d.Lines(), func(l *Line) bool {
 		return l.Ask != nil && slices.ContainsFunc(l.Ask.Answers, func(a Answer) bool { return a.SkipsForm })
@@ -18,7 +13,7 @@ func (c *checker) needlessFields() {
 	kit := c.d.Procedure()
 	for _, l := range c.d.Lines() {
 		f := first(c.d.Form, func(f Field) bool {
-			return f.At == l.Name && !f.Optional && f.Computed == nil && (f.Type == procedure.FieldMoney || f.Type == procedure.FieldNumber)
+			return f.At == l.Name && !f.Optional && f.Computed == nil && f.summable()
 		})
 		if l.Ask == nil || f == nil {
 			continue

@@ -8,7 +8,6 @@ import (
 
 // Stages that another system answers. It reports facts and results; people decide.
 
-// awaited describes a stage to the system that answers it.
 func (d *Definition) awaited(l Line) procedure.Awaited {
 	a := procedure.Awaited{Step: l.Name, Title: l.Ask.Title}
 	for _, answer := range l.Ask.Answers {
@@ -38,7 +37,7 @@ func (m *migrator) checkSystem(reached Line) {
 	}
 }
 
-// systemStage refuses what only people may do at a stage.
+// checkSystemStage checks that a stage which another system answers does nothing that only people may do.
 func (c *checker) systemStage(l Line, in place) {
 	s := l.Ask
 	if s.System == "" {
@@ -104,5 +103,4 @@ func (d *Definition) systemDecides(own *Line, values Values) string {
 	return ""
 }
 
-// byPerson reports whether a line is a stage that only people answer.
 func byPerson(l *Line) bool { return l.Ask != nil && l.Ask.System == "" }

@@ -7,7 +7,7 @@ import (
 
 // What the lines of a definition read.
 
-// tests are all of a line itself, with those of the periods that it may start.
+// testsOf returns the tests of a line, without nested lines, including those of the periods that it may start.
 func (d *Definition) tests(l Line) []Test {
 	tests := slices.Clone(l.When)
 	for _, p := range d.periods(l) {
@@ -22,7 +22,7 @@ func (d *Definition) tests(l Line) []Test {
 	return tests
 }
 
-// periods are all of a line itself, with those of the clocks that it starts.
+// periodsOf returns the periods of a line, without nested lines, including those of the clocks that it starts.
 func (d *Definition) periods(l Line) (all []Period) {
 	add := func(p *Period) {
 		if p != nil {
@@ -50,7 +50,6 @@ func (d *Definition) periods(l Line) (all []Period) {
 	return all
 }
 
-// acts are all that a line itself may do to clocks.
 func (l Line) acts() (all []Act) {
 	if l.Clock != nil {
 		return []Act{*l.Clock}
@@ -63,7 +62,7 @@ func (l Line) acts() (all []Act) {
 	return all
 }
 
-// needs are the names whose values a line uses, apart from its tests.
+// neededNames returns the names whose values a line uses outside its tests.
 func (l Line) needs() (names []string) {
 	at := func(w Who) {
 		if !placed(w.At) {
@@ -97,12 +96,12 @@ func (l Line) needs() (names []string) {
 	return slices.DeleteFunc(names, func(name string) bool { return name == "" })
 }
 
-// reads are all names at whose values a line itself looks.
+// namesRead returns all names whose values a line reads, without nested lines.
 func (d *Definition) reads(l Line) []string {
 	return slices.Concat(l.needs(), d.issueReads(l), namesIn(d.tests(l)...))
 }
 
-// used are all names at whose values the order looks.
+// usedNames returns all names whose values the order reads.
 func (d *Definition) used() (names []string) {
 	for _, l := range d.Lines() {
 		names = append(names, d.reads(*l)...)
@@ -116,7 +115,7 @@ func (d *Definition) used() (names []string) {
 	return names
 }
 
-// writes are the names to which a line itself gives values.
+// namesWritten returns the names to which a line assigns values, without nested lines.
 func (l Line) writes() (names []string) {
 	if l.Ask != nil || l.Open != nil {
 		names = []string{l.Name}
@@ -134,7 +133,7 @@ func (l Line) writes() (names []string) {
 	return names
 }
 
-// texts are those of a line itself that may have variables.
+// texts returns the texts of a line that may contain variables.
 func (l Line) texts() []string {
 	switch {
 	case l.Show != nil:

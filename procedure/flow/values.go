@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -25,7 +26,7 @@ type Value struct {
 	Name    string             `json:"name"`
 	Is      string             `json:"is"`              // as a test reads it; numbers stay as they are written
 	Group   string             `json:"group,omitempty"` // of a choice
-	Text    string             `json:"text,omitempty"`  // as people read it; empty: the same
+	Text    string             `json:"text,omitempty"`  // for display; if empty, Is is shown
 	Holders []procedure.Holder `json:"holders,omitempty"`
 	Chosen  []Choice           `json:"chosen,omitempty"` // of several choices
 	Rows    []Values           `json:"-"`                // of a table, each with its filled cells; only the intake has them
@@ -57,6 +58,7 @@ func (vs Values) holds(t Test) bool {
 	return vs.meets(t) != t.Not || slices.ContainsFunc(t.Or, vs.holds)
 }
 
+// meetsIgnoringNot evaluates the comparison of a test, without its Not and Or.
 func (vs Values) meets(t Test) bool {
 	v := vs.Get(t.Of)
 	n, err := strconv.ParseInt(v.Is, 10, 64)
@@ -86,10 +88,7 @@ func (vs Values) Period(of []Period) Period {
 func (vs Values) Fill(text string) string {
 	return fill(text, func(name string) string {
 		v := vs.Get(name)
-		if v.Text != "" {
-			return v.Text
-		}
-		return v.Is
+		return cmp.Or(v.Text, v.Is)
 	})
 }
 
@@ -106,7 +105,6 @@ func fill(text string, with func(name string) string) string {
 	}
 }
 
-// variables are the names in a text.
 func variables(text string) (names []string) {
 	fill(text, func(name string) string { names = append(names, name); return "" })
 	return names

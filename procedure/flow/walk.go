@@ -9,10 +9,10 @@ import (
 
 // Walk is the interpreter's position and state in one list of lines. It is plain data, so a saved Walk can be restored (撤回).
 type Walk struct {
-	At       int    // the line; the length of the list: it has come to its end
-	Out      string // a line of a list around it, for which it was left
+	At       int    // the index of the current line; the list's length at its end
+	Out      string // the line of an enclosing list to which the walk has jumped
 	Straight string // the stage that has returned the matter and wants it straight back (直达)
-	Aside    string // the stage that has gone aside, whose period goes on
+	Aside    string // the stage that is on a detour (Answer.Aside), while its period runs
 	Known    Values // answers, and whom they named
 
 	Path     []Visit // the lines that led here, without loops; Advance keeps it
@@ -26,8 +26,8 @@ type Result struct {
 	Also     []procedure.Holder // where several people are named
 	ReturnTo string
 	Mode     procedure.ReturnMode
-	Go       string // the line that it names, or for which a list within it was left
-	Learnt   Values // in the lists within it
+	Go       string // the line to jump to, named by the line itself or by a nested list
+	Learnt   Values // the values that nested lists or a linked case produced
 }
 
 // Over reports whether a list has ended or was left.
@@ -60,7 +60,7 @@ func (w Walk) Next(list []Line, r Result) (Walk, []Act) {
 	return w, acts
 }
 
-// answered takes up the answer of a stage, and names the line to which it leads.
+// applyAnswer records the answer of a stage, and returns the line to which it leads and its clock operations.
 func (w *Walk) answered(line Line, r Result) (to string, acts []Act) {
 	straight := w.Straight
 	w.Straight = ""
@@ -72,11 +72,11 @@ func (w *Walk) answered(line Line, r Result) (to string, acts []Act) {
 			w.Straight = line.Name
 		}
 	case r.Answer == procedure.Silent:
-		a = (&Answer{Answer: r.Answer})
+		a = &Answer{Answer: r.Answer}
 		if line.Ask.Silence != Onward {
 			a.Then = line.Ask.Silence
 		}
-	case a == nil: // of somebody who signed after it, where several are heard
+	case a == nil: // the answer of an added signer, at a stage with several holders
 		a = &line.Ask.Answers[0]
 	}
 	w.Known = w.Known.With(Value{Name: line.Name, Is: string(a.Answer), Text: a.word()})
@@ -108,7 +108,8 @@ func (w *Walk) answered(line Line, r Result) (to string, acts []Act) {
 	return to, acts
 }
 
-// goesAside reports whether the period of a stage may outlast a round: it is a clock of the stage's name then.
+// hasDetour reports whether an answer is marked Aside. The stage's period then outlasts a round, as a clock with the stage's
+// name.
 func (s *Stage) goesAside() bool {
 	return slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Aside })
 }
@@ -117,7 +118,7 @@ func index(list []Line, name string) int {
 	return slices.IndexFunc(list, func(l Line) bool { return l.Name == name })
 }
 
-// word is the answer as the record sums it up.
+// summary returns the answer's wording in the event log.
 func (a Answer) word() string {
 	if a.Said == "" && a.Label != "" {
 		return strings.TrimSuffix(a.Label, "…")

@@ -77,7 +77,7 @@ func (c *checker) joinedPeriods(l Line) {
 	}
 }
 
-// rarePost warns of a post that at least half of the units lack in which it may be looked for.
+// warnAboutRarePost warns of a post that is vacant in at least half of the units where it may be looked up.
 func (c *checker) rarePost(w Who, staff Staffing) {
 	if c.d.naming(w.At) != nil || procedure.Where(w.At) == procedure.AtDistrict { // only units that have it are asked
 		return

@@ -50,7 +50,7 @@ func (d *Definition) ChoosesPeople(w Who) bool {
 	return n != nil && n.People > 0
 }
 
-// mostAsked returns how many seats a Who has at most; 0: only the district or the case can tell.
+// maxSeats returns how many seats a Who has at most, or 0 if that depends on the district or the case.
 func (d *Definition) mostAsked(w Who) int {
 	switch n := d.naming(w.At); {
 	case n != nil:
@@ -71,7 +71,6 @@ type located struct {
 	at Flaw
 }
 
-// whos returns every Who of the definition.
 func (d *Definition) whos() []located {
 	all := []located{{d.Above, Flaw{Message: "超期报给谁"}}}
 	if d.Schedule != nil && len(d.Schedule.Units) > 0 {
@@ -140,7 +139,7 @@ func (d *Definition) whoNeedsFormat2() bool {
 
 func (d *Definition) postTitle(r procedure.Role) string { return cmp.Or(d.PostTitles[r], r.Title()) }
 
-// assignee is what people call those whom an answer names.
+// assigneeTitle returns the Chinese name for the unit or people that an answer assigns.
 func (n *Naming) assignee() string {
 	if n.People > 0 {
 		return cmp.Or(n.Title, "选定的人")
@@ -184,7 +183,7 @@ func (s *Stage) signWords() string {
 	return signWords[s.Sign]
 }
 
-// value is what later lines know of those whom an answer has named.
+// value returns the value by which later lines refer to the holders that an answer assigned.
 func (n *Naming) value(r Result) Value {
 	v := Value{Name: n.As, Is: r.Named.Unit, Holders: append([]procedure.Holder{r.Named}, r.Also...)}
 	v.Text = procedure.Titles(v.Holders)

@@ -34,7 +34,7 @@ func (d *Definition) numbered(list []Line, above string, depth int, each func(l 
 	for i, l := range list {
 		no := above + strconv.Itoa(i+1)
 		each(l, no, depth)
-		for n, inner := range l.lists() {
+		for n, inner := range l.Lists() {
 			lane := ""
 			if len(l.Side) > 0 {
 				lane = string([]rune("甲乙丙丁戊己庚辛壬癸")[n%10])
@@ -44,7 +44,7 @@ func (d *Definition) numbered(list []Line, above string, depth int, each func(l 
 	}
 }
 
-// called is what people call a name.
+// displayName returns the Chinese name of a field, line or assignee, for messages.
 func (d *Definition) called(name string) string {
 	f, l := cmp.Or(d.Field(name), d.figure(name)), d.Line(name)
 	switch {
@@ -170,7 +170,7 @@ func (d *Definition) act(a Act) string {
 	return words
 }
 
-// text shows what stands for the variables of a text.
+// describeText replaces the variables of a text by their Chinese names in brackets.
 func (d *Definition) text(text string) string {
 	return fill(text, func(name string) string {
 		switch f, s := cmp.Or(d.Field(name), d.figure(name)), d.Stage(name); {
@@ -221,15 +221,12 @@ func (d *Definition) test(t Test) string {
 		return of + figureWords(t, *cmp.Or(f, &Field{}))
 	case t.Before != nil || t.After != nil:
 		return of + d.dateWords(t)
-	case t.Share != nil && t.Share.Num == t.Share.Den:
-		if t.Share.Strict {
-			return either("超过", "没有超过") + d.fieldWord(t.Share.Of)
-		}
-		return either("达到", "不到") + d.fieldWord(t.Share.Of)
-	case t.Share != nil && t.Share.Strict:
-		return either("超过", "没有超过") + fmt.Sprintf("%s的 %d/%d", d.fieldWord(t.Share.Of), t.Share.Num, t.Share.Den)
 	case t.Share != nil:
-		return either("达到", "不到") + fmt.Sprintf("%s的 %d/%d", d.fieldWord(t.Share.Of), t.Share.Num, t.Share.Den)
+		base := d.fieldWord(t.Share.Of) + when(t.Share.Num != t.Share.Den, fmt.Sprintf("的 %d/%d", t.Share.Num, t.Share.Den))
+		if t.Share.Strict {
+			return either("超过", "没有超过") + base
+		}
+		return either("达到", "不到") + base
 	case f != nil && f.Type == procedure.FieldYes:
 		return either("勾了", "没有勾")
 	case f != nil && f.Type == procedure.FieldChoices:
@@ -286,7 +283,7 @@ func (d *Definition) answers(s *Stage) []string {
 	return all
 }
 
-// Told summarises a path in Chinese by what is unusual on it and by its end.
+// Summarize summarises a path in Chinese by its unusual steps and its end.
 func (d *Definition) Told(w Way) string {
 	if k := d.Clock(w.Overdue); k != nil {
 		return "拖到「" + k.Title + "」过了还没有办"

@@ -41,10 +41,10 @@ func Transcribe(text []byte) (Transcript, error) {
 		return transcribeList(public.Year, public.Papers, public.Days)
 	}
 	t, err := readTable(text)
-	if err == nil {
-		err = t.checkDays()
+	if err != nil {
+		return Transcript{Notes: []string{}}, err
 	}
-	return Transcript{Table: t, Notes: []string{}}, err
+	return Transcript{Table: t, Notes: []string{}}, t.checkDays()
 }
 
 // checkDays refuses days that do not exist, belong to another year or come twice.

@@ -103,10 +103,11 @@ func Load(id string) (Pack, error) {
 		return p.(Pack).clone(), nil
 	}
 	p, err := parseEmbedded(id)
-	if err == nil {
-		parsed.Store(id, p.clone())
+	if err != nil {
+		return p, err
 	}
-	return p, err
+	parsed.Store(id, p.clone())
+	return p, nil
 }
 
 // packCache holds the embedded packs already parsed, by id: validating a form loads its pack several times.

@@ -31,10 +31,10 @@ type provinceFigure struct {
 
 var provinceLayers = sync.OnceValues(func() (all []provinceLayer, err error) {
 	raw, err := data.ReadFile("data/provinces/provinces.json")
-	if err == nil {
-		err = decode(raw, &all)
-	}
 	if err != nil {
+		return nil, fmt.Errorf("rules: provinces: %w", err)
+	}
+	if err := decode(raw, &all); err != nil {
 		return nil, fmt.Errorf("rules: provinces: %w", err)
 	}
 	return all, nil

@@ -65,7 +65,8 @@ func (d *Definition) misfit(f Field) string {
 	money := func(i int) bool { return is(i, procedure.FieldMoney) }
 	like := func(o *Field) bool { return o != nil && o.Type == f.Type && o.Places == f.Places }
 	allLike := !slices.ContainsFunc(how.Of, func(name string) bool { return !like(d.Field(name)) })
-	numeric, whole := f.Type == procedure.FieldNumber || f.Type == procedure.FieldMoney, f.Type == procedure.FieldNumber && f.Places == 0
+	numeric := f.summable()
+	whole := f.Type == procedure.FieldNumber && f.Places == 0
 	one := len(how.Of) == 1
 	two := numeric && len(how.Of) == 2 && is(0, procedure.FieldNumber, procedure.FieldMoney) && is(1, procedure.FieldNumber, procedure.FieldMoney)
 	inMoney := count(f.Type == procedure.FieldMoney)

@@ -136,7 +136,8 @@ func (e *explorer) joined(l Line, before state, inner trail) (all []trail, resul
 		for i, t := range all {
 			for _, n := range e.totals(f, l, last >= 0 || before.Known.Get(f.Name).Is != "") {
 				t, r := t, results[i]
-				r.Learnt, t.steps = r.Learnt.With(f.numbered(n)), slices.Clone(t.steps)
+				r.Learnt = r.Learnt.With(f.numbered(n))
+				t.steps = slices.Clone(t.steps)
 				if last >= 0 {
 					t.steps[last].Totals = t.steps[last].Totals.With(Value{Name: totalName(l, f), Is: strconv.FormatInt(n, 10)})
 				}
@@ -144,7 +145,8 @@ func (e *explorer) joined(l Line, before state, inner trail) (all []trail, resul
 				ways, ends = append(ways, t), append(ends, r)
 			}
 		}
-		if all, results = ways, ends; len(all) > maxStates/20 {
+		all, results = ways, ends
+		if len(all) > maxStates/20 {
 			e.states += maxStates + 1
 			return nil, nil
 		}

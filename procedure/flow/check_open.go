@@ -108,7 +108,8 @@ func (d *Definition) CheckOpen(l Line, child procedure.Procedure) (flaws, warnin
 // checkCopiedField checks that the child's field accepts every value of the parent's. A post that files the case can shorten a
 // text.
 func (c *checker) taken(ours Field, theirs childField, byPost bool) {
-	plain, fits, limit := theirs.Type == "string" && theirs.Format == "" && !theirs.isUnit() && theirs.widget != "date", false, theirs.MaxLength
+	plain := theirs.Type == "string" && theirs.Format == "" && !theirs.isUnit() && theirs.widget != "date"
+	fits, limit := false, theirs.MaxLength
 	switch ours.Type {
 	case procedure.FieldChoice:
 		fits = plain

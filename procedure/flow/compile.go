@@ -106,7 +106,8 @@ func (d *Definition) option(a Answer, list []Line, i int, around []Line) (o proc
 	o = procedure.Option{Answer: a.Answer, Label: a.Label, Said: a.word(), Effect: procedure.Forward, Opinion: a.Opinion, Attachment: a.Attachment,
 		Danger: a.Danger, Told: a.Told, Resident: a.Resident, Applicant: a.Resident != "" && list[i].Ask.Corrects, SkipsForm: a.SkipsForm, Pays: a.Pays}
 	if a.Names != nil {
-		o.To, o.Label = &procedure.Addressee{Role: a.Names.Role, Levels: a.Names.Levels, People: a.Names.People, Least: a.Names.Least}, strings.TrimSuffix(a.Label, "…")+"…"
+		o.To = &procedure.Addressee{Role: a.Names.Role, Levels: a.Names.Levels, People: a.Names.People, Least: a.Names.Least}
+		o.Label = strings.TrimSuffix(a.Label, "…") + "…"
 	}
 	i++
 	if a.Then != "" {

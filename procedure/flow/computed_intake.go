@@ -151,14 +151,16 @@ var errNoPersons = errors.New("the intake cannot look up the cases of a person")
 
 // loadCasesOf returns the cases with an identity number, cached for this validation.
 func (r *reading) casesOf(ctx context.Context, number string) ([]procedure.PersonCase, error) {
-	persons, ok := r.Reads.(procedure.Persons)
 	if found, known := r.cases[number]; known {
 		return found, nil
-	} else if !ok {
+	}
+	persons, ok := r.Reads.(procedure.Persons)
+	if !ok {
 		return nil, errNoPersons
 	}
 	found, seen, err := persons.CasesOfPerson(ctx, r.Procedure.Kind, number)
-	r.cases[number], r.persons = found, append(r.persons, procedure.PersonSeen{Kind: r.Procedure.Kind, Number: number, Seen: seen})
+	r.cases[number] = found
+	r.persons = append(r.persons, procedure.PersonSeen{Kind: r.Procedure.Kind, Number: number, Seen: seen})
 	return found, err
 }
 
@@ -227,7 +229,8 @@ func (p *Published) CountedCases(ctx context.Context, persons procedure.Persons,
 	d, values := p.Definition, Values{{Name: FiledOn, Is: calendar.DateOf(filed).String()}}
 	for _, f := range d.Form {
 		v, _ := f.value(form[f.Name]) // it was read when it was stored
-		if values = append(values, v); !f.ForStaff() || values.Get(f.Computed.Of[0]).Is == "" {
+		values = append(values, v)
+		if !f.ForStaff() || values.Get(f.Computed.Of[0]).Is == "" {
 			continue
 		}
 		found, _, err := persons.CasesOfPerson(ctx, p.Procedure.Kind, values.Get(f.Computed.Of[0]).Is)

@@ -103,7 +103,8 @@ func newExplorer(c *checker) *explorer {
 	e := &explorer{checker: c, kit: c.d.Procedure(), reached: map[string]bool{}, lost: map[clockAt]bool{},
 		examples: map[string]string{}, after: map[string][]Values{}}
 	for _, l := range c.d.Lines() {
-		e.needed, e.conditions = append(e.needed, c.d.requires(*l)...), append(e.conditions, leaves(c.d.tests(*l))...)
+		e.needed = append(e.needed, c.d.requires(*l)...)
+		e.conditions = append(e.conditions, leaves(c.d.tests(*l))...)
 	}
 	for _, f := range c.d.Form {
 		e.conditions = slices.Concat(e.conditions, f.When, leaves(f.bandTests()))

@@ -33,7 +33,8 @@ func (e *explorer) selections(f Field) (all []Value) {
 	for i := 0; i < len(found) && int64(len(found[i].chosen)) < f.most(); i++ {
 		for _, c := range f.Choices {
 			if both := new(big.Int).Or(found[i].met, met[c]); !seen[both.String()] {
-				found, seen[both.String()] = append(found, selection{append(slices.Clip(found[i].chosen), c), both}), true
+				found = append(found, selection{append(slices.Clip(found[i].chosen), c), both})
+				seen[both.String()] = true
 			}
 		}
 		if len(found) > maxStates/20 {

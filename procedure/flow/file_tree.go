@@ -190,7 +190,8 @@ func (r *fileReader) object(n *yaml.Node, t reflect.Type, at slot) (any, error) 
 	}
 	out, fields := map[string]any{}, jsonFields(t)
 	for _, m := range all {
-		inner, known := slot{key: m.key.Value, depth: at.depth}, t.Kind() == reflect.Map && m.key.Kind == yaml.ScalarNode
+		inner := slot{key: m.key.Value, depth: at.depth}
+		known := t.Kind() == reflect.Map && m.key.Kind == yaml.ScalarNode
 		var typ reflect.Type
 		if known {
 			typ = t.Elem()

@@ -166,7 +166,8 @@ func (g *graph) search(from string, closed func(arc) bool) reached {
 	r := reached{by: map[*vertex]arc{}, first: map[*vertex]bool{}}
 	visit := func(a arc, first bool) {
 		if _, seen := r.by[a.to]; !seen && a.to != nil {
-			r.order, r.by[a.to], r.first[a.to] = append(r.order, a.to), a, first
+			r.order = append(r.order, a.to)
+			r.by[a.to], r.first[a.to] = a, first
 		}
 	}
 	if from == "" {

@@ -34,7 +34,8 @@ func (m *migrator) list(from, to []Line, t *Track, known Values) (*Track, Values
 	var current *Line
 	target := -1
 	if t.ID != 0 {
-		if current = &from[min(t.Walk.At, len(from)-1)]; t.Walk.Over(from) || t.done(current.Name) == nil {
+		current = &from[min(t.Walk.At, len(from)-1)]
+		if t.Walk.Over(from) || t.done(current.Name) == nil {
 			m.refuse("本件正在流转，请稍后再试")
 		}
 		if target = slices.IndexFunc(to, func(l Line) bool { return counterpart(from, to, l) == t.Walk.At }); target < 0 {
@@ -295,7 +296,8 @@ func (r *retrace) standAtStage(old, line Line) (again bool) {
 	if len(s.Offered(r.after)) == 0 {
 		r.refuse("按新版，「%s」对本件没有可用的答复", s.Title)
 	}
-	stand, running := Stand{Title: s.Title, Who: r.next.who(s.Who) + s.signWords(), Clock: asking.Clock}, r.at.Clock(asking.Clock)
+	stand := Stand{Title: s.Title, Who: r.next.who(s.Who) + s.signWords(), Clock: asking.Clock}
+	running := r.at.Clock(asking.Clock)
 	if sameHolders(r.old, r.next, old.Ask, s) && equal(old.Ask.outline(), s.outline()) {
 		if len(s.Within) > 0 {
 			r.reckon(running, s.Title, r.before.Period(old.Ask.Within), r.after.Period(s.Within))

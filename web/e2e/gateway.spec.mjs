@@ -104,7 +104,7 @@ for (const [strips, code] of [
       for (const [name, value] of Object.entries(typed)) {
         await page.locator(`input[name=${name}]`).fill(value);
       }
-      await page.locator("main button.main").click();
+      await page.locator("main button").click();
       await button(page, "退出").waitFor();
       await linksStay(page);
 

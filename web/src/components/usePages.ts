@@ -11,8 +11,14 @@ export const printQueryOptions = {
 };
 
 /** Loads a list page by page with the server's cursor. */
-export function usePages<T>(queryKey: QueryKey, read: (after: string | undefined) => Promise<Page<T>>, enabled = true) {
+export function usePages<T>(
+  queryKey: QueryKey,
+  read: (after: string | undefined) => Promise<Page<T>>,
+  enabled = true,
+  options: Partial<typeof printQueryOptions> = {},
+) {
   const query = useInfiniteQuery({
+    ...options,
     queryKey,
     enabled,
     initialPageParam: undefined as string | undefined,

@@ -331,15 +331,19 @@ func TestEverySettingIsInTheHandbook(t *testing.T) {
 	}
 }
 
-// TestEveryOptionalInterfaceIsDescribed keeps the guide's list as complete as the one that the catalogue's test has.
-func TestEveryOptionalInterfaceIsDescribed(t *testing.T) {
+// TestEveryFunctionOfAnIntakeIsDescribed keeps the guide's list complete.
+func TestEveryFunctionOfAnIntakeIsDescribed(t *testing.T) {
 	t.Parallel()
 	p := read(t)
-	optional := regexp.MustCompile(`reflect\.TypeFor\[(\w+\.\w+)\]`).FindAllStringSubmatch(p.files["procedure/catalog/optional_test.go"], -1)
-	require.NotEmpty(t, optional)
-	for _, m := range optional {
-		assert.True(t, strings.Contains(p.files["docs/add-a-procedure.md"], "`"+m[1]+"`"), m[1])
+	const file = "procedure/intake.go"
+	described := 0
+	for name := range goNames(t, map[string]string{file: p.files[file]}) {
+		if function, is := strings.CutPrefix(name, "procedure.Intake."); is {
+			assert.True(t, strings.Contains(p.files["docs/add-a-procedure.md"], "`"+function+"`"), function)
+			described++
+		}
 	}
+	require.NotZero(t, described)
 }
 
 var (

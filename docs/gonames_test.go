@@ -40,6 +40,9 @@ func goNames(t *testing.T, files map[string]string) map[string]bool {
 				add("", n.Name)
 				for _, member := range members(n.Type) {
 					add(n.Name.Name+".", member.Names...)
+					for _, promoted := range members(embedded(parsed, member)) {
+						add(n.Name.Name+".", promoted.Names...)
+					}
 				}
 			default:
 				return true
@@ -61,6 +64,21 @@ func receiver(f *ast.FuncDecl) (owner string) {
 		})
 	}
 	return owner
+}
+
+// embedded returns the type that a member embeds, if the same file declares it; else nil.
+func embedded(file *ast.File, member *ast.Field) (typ ast.Expr) {
+	name, local := member.Type.(*ast.Ident)
+	if !local || len(member.Names) > 0 {
+		return nil
+	}
+	ast.Inspect(file, func(n ast.Node) bool {
+		if spec, is := n.(*ast.TypeSpec); is && spec.Name.Name == name.Name {
+			typ = spec.Type
+		}
+		return typ == nil
+	})
+	return typ
 }
 
 func members(typ ast.Expr) []*ast.Field {

@@ -22,9 +22,13 @@ import (
 
 func newRegistry(modules []module.Module) huma.Registry {
 	prefixes := map[string]string{rest.PackageOf[procedure.Procedure](): "Procedure", rest.PackageOf[calendar.Calendar](): "Calendar"}
-	registry := huma.NewMapRegistry("#/components/schemas/", func(t reflect.Type, hint string) string { return schemaName(prefixes, t, hint) })
+	names := map[reflect.Type]string{}
+	registry := huma.NewMapRegistry("#/components/schemas/", func(t reflect.Type, hint string) string {
+		return cmp.Or(names[t], schemaName(prefixes, t, hint))
+	})
 	for _, m := range modules {
 		maps.Copy(prefixes, m.Schemas.Prefixes)
+		maps.Copy(names, m.Schemas.Names)
 		for _, alias := range m.Schemas.Aliases {
 			registry.RegisterTypeAlias(alias.Type, alias.Schema)
 		}

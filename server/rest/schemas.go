@@ -10,6 +10,8 @@ import (
 type Schemas struct {
 	// Prefixes maps a package path to the prefix of its schema names, to keep types of the same name apart.
 	Prefixes map[string]string
+	// Names has the published names of types that the prefix of their package would name otherwise.
+	Names map[reflect.Type]string
 	// Aliases describe and validate a type by the schema of another.
 	Aliases []Alias
 }

@@ -42,3 +42,19 @@ func TestHistoryFold(t *testing.T) {
 	damaged := Event{Case: "X-1", Seq: 7, Type: StageLeft, Data: json.RawMessage(`{"stage":1}`)}
 	require.ErrorContains(t, new(History).Fold([]Event{damaged}, nil), "event 7 of X-1")
 }
+
+func TestLastOpinionPassesOverAdvice(t *testing.T) {
+	t.Parallel()
+	answer := func(stage string, a Answer, note string) Event {
+		e := NewEvent(TaskAnswered, time.Time{}, SystemEngine, "", Answered{Stage: stage, Answer: a})
+		e.Note = note
+		return e
+	}
+	s := Stage{Name: "notice", Options: []Option{{Answer: Publish}}}
+	events := []Event{answer("notice", Publish, "first"), answer("notice", Publish, "second"), answer("notice", Agree, "advice"), answer("other", Publish, "other")}
+	var all, advice History
+	require.NoError(t, all.Fold(events, nil))
+	require.Equal(t, "second", all.LastOpinion(s))
+	require.NoError(t, advice.Fold(events[2:], nil))
+	require.Empty(t, advice.LastOpinion(s))
+}

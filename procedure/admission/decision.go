@@ -125,23 +125,12 @@ func (i intake) addedNegativeWork(ctx context.Context, decided, reviewed Form, w
 
 // applied returns the scope as the applicant has filed or last corrected it. The form in force may have been narrowed by an earlier decision.
 func (i intake) applied(ctx context.Context, number string) (Facts, error) {
-	events, err := i.Events(ctx, number, 0, 0)
+	s, err := procedure.ReadState(ctx, i, number, Fold)
 	if err != nil {
 		return Facts{}, err
 	}
-	var scope json.RawMessage // a form and its facts name these fields alike
-	for _, e := range events {
-		var started procedure.Started
-		var answer procedure.Answered
-		switch {
-		case e.Type == procedure.CaseStarted && json.Unmarshal(e.Data, &started) == nil:
-			scope = started.Filing.Facts
-		case e.Type == procedure.TaskAnswered && json.Unmarshal(e.Data, &answer) == nil && answer.Stage == Correction.Name && answer.Amends != nil:
-			scope = e.Fields
-		}
-	}
 	var facts Facts
-	if err := json.Unmarshal(scope, &facts); err != nil {
+	if err := json.Unmarshal(s.applied, &facts); err != nil {
 		return Facts{}, fmt.Errorf("the application of %s: %w", number, err)
 	}
 	return facts, nil

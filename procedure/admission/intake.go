@@ -224,7 +224,7 @@ func (i intake) Publishes(ctx context.Context, number string) (procedure.ListPre
 	if err != nil || kase.State != procedure.Running {
 		return procedure.ListPreview{Changes: []procedure.ItemChange{}}, err
 	}
-	events, err := i.Events(ctx, number, 0, 0)
+	s, err := procedure.ReadState(ctx, i, number, Fold)
 	if err != nil {
 		return procedure.ListPreview{}, err
 	}
@@ -236,7 +236,7 @@ func (i intake) Publishes(ctx context.Context, number string) (procedure.ListPre
 	if err != nil {
 		return procedure.ListPreview{}, err
 	}
-	conditions, why := Conditions(events), "准入"
+	conditions, why := s.Conditions(), "准入"
 	if conditions != "" {
 		why = "附条件准入"
 	}

@@ -2,7 +2,6 @@ package admission
 
 import (
 	"context"
-	"encoding/json"
 	"slices"
 	"strings"
 
@@ -139,8 +138,8 @@ func (i intake) reapplied(ctx context.Context, named procedure.Filed, who proced
 	if named.State != procedure.Rejected {
 		return e, nil
 	}
-	events, err := i.Events(ctx, named.Number, 0, 0)
-	e.Reason = rejectionReason(events)
+	s, err := procedure.ReadState(ctx, i, named.Number, Fold)
+	e.Reason = s.rejectionReason()
 	return e, err
 }
 
@@ -156,20 +155,4 @@ func (i intake) firstApplication(ctx context.Context, number string) (first stri
 		number = form.Reapplies
 	}
 	return first, followers, nil
-}
-
-// rejectionReason returns the beginning of the opinion with which the joint meeting rejected a case.
-func rejectionReason(events []procedure.Event) string {
-	for _, e := range slices.Backward(events) {
-		var a procedure.Answered
-		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &a) != nil || a.Stage != Decision.Name || a.Answer != procedure.Object {
-			continue
-		}
-		reason := []rune(strings.TrimRight(strings.Join(strings.Fields(e.Note), " "), "。"))
-		if len(reason) > reasonLength {
-			return string(reason[:reasonLength]) + "…"
-		}
-		return string(reason)
-	}
-	return ""
 }

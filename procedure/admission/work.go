@@ -1,7 +1,6 @@
 package admission
 
 import (
-	"encoding/json"
 	"strings"
 
 	"gongzhi/calendar"
@@ -34,8 +33,12 @@ func (intake) ListEntry(form []byte, answers []procedure.Event, names func([]str
 	if err != nil {
 		return nil, nil // a form of another shape: the list says what the workflow knows
 	}
+	s, err := Fold(answers)
+	if err != nil {
+		return nil, err
+	}
 	communities, err := names(f.Communities)
-	w := f.Work(communities, Conditions(answers))
+	w := f.Work(communities, s.Conditions())
 	return &w, err
 }
 
@@ -59,36 +62,4 @@ func long(day string) string {
 		return day
 	}
 	return d.Long()
-}
-
-// Conditions returns the terms on which the joint meeting admitted the matter, from the events of the case in order. What was
-// decided before a return, or taken back, does not count.
-func Conditions(events []procedure.Event) string {
-	type said struct {
-		answer procedure.Answer
-		note   string
-	}
-	var round int
-	var last map[string]said // by task: one decision may be given, taken back and given again
-	var order []string
-	for _, e := range events {
-		var a procedure.Answered
-		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &a) != nil || a.Stage != Decision.Name {
-			continue
-		}
-		if a.Round > round {
-			round, last, order = a.Round, map[string]said{}, nil
-		}
-		if _, again := last[a.Task]; !again {
-			order = append(order, a.Task)
-		}
-		last[a.Task] = said{a.Answer, e.Note}
-	}
-	var terms []string
-	for _, task := range order {
-		if s := last[task]; s.answer == procedure.AgreeIf && s.note != "" {
-			terms = append(terms, s.note)
-		}
-	}
-	return strings.Join(terms, "\n")
 }

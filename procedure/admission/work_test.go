@@ -27,7 +27,11 @@ func TestConditionsAreThoseOfTheLastDecision(t *testing.T) {
 		"taken back": {[]procedure.Event{answered("a", 1, procedure.AgreeIf, "旧"), answered("a", 1, procedure.Agree, "")}, ""},
 		"returned":   {[]procedure.Event{answered("a", 1, procedure.AgreeIf, "旧"), answered("b", 2, procedure.AgreeIf, "新")}, "新"},
 	} {
-		if got := Conditions(c.events); got != c.want {
+		s, err := Fold(c.events)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := s.Conditions(); got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 	}

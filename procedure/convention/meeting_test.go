@@ -17,9 +17,10 @@ func TestAMeetingFollowsItsNotice(t *testing.T) {
 			procedure.Posted{What: PaperMeeting, Least: &calendar.Period{N: 10, Unit: calendar.Day}})
 	}
 	events := []procedure.Event{notice(-30, procedure.SystemEngine), notice(0, procedure.SystemEngine), notice(12, procedure.Actor{User: "operator"})}
+	s, err := Fold(events)
+	require.NoError(t, err)
 	for days, want := range map[int]procedure.Weight{-1: procedure.Block, 0: procedure.Warn, 9: procedure.Warn, 10: ""} {
-		found, err := heldAfterNotice(called.AddDays(days), events)
-		require.NoError(t, err)
+		found := heldAfterNotice(called.AddDays(days), s)
 		var got procedure.Weight
 		for _, f := range found {
 			got += f.Level

@@ -41,7 +41,7 @@ func namesOf(people []Person) string {
 }
 
 // selection checks that a list is a selection from those who were vetted.
-func (k *checker) selection(h history) {
+func (k *checker) selection(h *history) {
 	const remedy = "要增加或者更正的，请在「正式候选人」点「补充提名」，由街道审查"
 	for _, p := range k.form.People {
 		at := indexOf(h.vetted, p)
@@ -81,7 +81,10 @@ func (k *checker) withoutDuty(p Person, remedy string) {
 }
 
 // renomination checks a further nomination. Before the final list is published, the whole list may change; afterwards people are only added.
-func (k *checker) renomination(h history) {
+func (k *checker) renomination(h *history) {
+	if hint := h.mistaken(); hint != "" {
+		k.Warn("election.withdrawn", "people", "%s", hint)
+	}
 	if h.nominating == Final.Name {
 		k.nomination()
 		return
@@ -109,7 +112,8 @@ func (k *checker) renomination(h history) {
 		return
 	}
 	k.distinct()
-	next := k.enoughCandidates(h)
+	k.enoughCandidates(h)
+	next := h.last.next(k.form)
 	for _, p := range added {
 		if !slices.ContainsFunc(next, func(c rules.Contest) bool { return hasName(c.Candidates, p.Name) }) {
 			k.Block("election.renomination", "people", "%s不能列入这次投票：只为候选人不够的缺额提名；已经当选、当选无效的人和当选人的近亲属不能提名，妇女名额只提名妇女（%s第八条、第十九条）",
@@ -118,28 +122,24 @@ func (k *checker) renomination(h history) {
 	}
 }
 
-// enoughCandidates warns of a second ballot that has too few candidates, and returns its contests. No law forbids holding it: voters can
-// write a name in.
-func (k *checker) enoughCandidates(h history) []rules.Contest {
-	list, _ := k.form.Election(k.figures) // the rule plays no part
-	next := h.last.next(list)
-	for _, c := range next {
+// enoughCandidates warns of a second ballot that has too few candidates. No law forbids holding it: voters can write a name in.
+func (k *checker) enoughCandidates(h *history) {
+	for _, c := range h.last.next(k.form) {
 		if c.Short() {
 			k.Warn("election.renomination", "people", "%s缺 %d 人，候选人只有 %d 人：宜先补充提名，使候选人多于名额（%s）；不补充的，选民可以另选他人",
 				c.Office.Label(), c.Seats, len(c.Candidates), k.sources.Cite(provisionRenomination))
 		}
 	}
-	return next
 }
 
 // voided checks whose election is declared void: somebody who is elected now. Earlier rulings stand.
-func (k *checker) voided(h history) {
+func (k *checker) voided(h *history) {
 	elected, found := h.last.elected(), false
 	for _, name := range k.form.Barred {
 		switch near := slices.IndexFunc(elected, func(e string) bool { return identity.BareName(e) == identity.BareName(name) }); {
 		case hasName(elected, name):
 			found = true
-		case hasName(h.barred, name):
+		case hasName(h.recorded.Barred, name):
 		case near >= 0:
 			k.Block("election.barred", "barred", "“%.30s”是不是%s？请照选举结果填写姓名", name, elected[near])
 			return
@@ -148,7 +148,7 @@ func (k *checker) voided(h history) {
 			return
 		}
 	}
-	for _, name := range h.barred {
+	for _, name := range h.recorded.Barred {
 		if !hasName(k.form.Barred, name) {
 			k.Block("election.barred", "barred", "%s的当选已经公告无效，请保留在名单里，把这次的人加在后面", name)
 		}

@@ -3,6 +3,7 @@ package election
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/identity"
@@ -13,6 +14,9 @@ import (
 // checker collects the findings on a form at a stage.
 type checker struct {
 	form    Form
+	stage   string // empty: the filing
+	number  string // of the case
+	now     time.Time
 	figures map[string]int64
 	sources rules.Sources
 	today   calendar.Date
@@ -28,22 +32,11 @@ type checker struct {
 
 // Check validates a form at a stage; the empty stage is the filing. The plan of its days is validated separately.
 func Check(f Form, stage string, figures map[string]int64, today calendar.Date) []procedure.Finding {
-	k := checker{form: f, figures: figures, today: today}
-	k.stage(stage)
+	k := checker{form: f, stage: stage, figures: figures, today: today}
+	if check := rulesByStage[stage].alone; check != nil {
+		check(&k)
+	}
 	return k.Findings
-}
-
-// stage checks what can be judged from the form alone.
-func (k *checker) stage(stage string) {
-	at := map[string]func(){
-		"": k.filing, Committee.Name: k.committee, Method.Name: k.method, Roll.Name: k.roll, Nomination.Name: k.nomination,
-		Preselection.Name: k.candidates, Final.Name: k.candidates, StandDown.Name: k.standDown, EarlyLeave.Name: k.standDown,
-		Place.Name: k.place, Proxies.Name: k.proxies, Arrange.Name: k.next,
-		MoveNext.Name: k.next, NewDay.Name: k.newDay, MoveDay.Name: k.newDay, Bar.Name: k.barred, Leaders.Name: k.supervisors,
-	}
-	if check := at[stage]; check != nil {
-		check()
-	}
 }
 
 func (k *checker) filing() {

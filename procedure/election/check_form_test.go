@@ -98,8 +98,7 @@ func TestAnOrganiserIsNominated(t *testing.T) {
 	require.Len(t, found, 1)
 	require.Equal(t, procedure.Warn, found[0].Level)
 	require.Contains(t, found[0].Message, "由甲二递补（城市居民委员会组织法（2025年修订）第十五条）")
-	text, err := f.NoticeBody(procedure.Posted{What: PaperReplaced}, nil)
-	require.NoError(t, err)
+	text := f.noticeBody(procedure.Posted{What: PaperReplaced}, State{})
 	require.Equal(t, "不再担任：子\n递补：甲二", text.String())
 
 	f.People[1].Name = "甲二" // who is nominated too

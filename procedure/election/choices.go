@@ -42,8 +42,7 @@ func (i Shared) choices(ctx context.Context, number string, raw []byte) (map[str
 	if h.last == nil {
 		return lists, nil
 	}
-	list, _ := f.Election(nil)            // the rule plays no part
-	for _, c := range h.last.next(list) { // write-ins stand in a second ballot by their votes
+	for _, c := range h.last.next(f) { // write-ins stand in a second ballot by their votes
 		for _, name := range c.Candidates {
 			if !hasName(h.withdrawn, name) && !slices.ContainsFunc(h.standing, func(p Person) bool { return p.among([]string{name}) }) {
 				lists["standing"] = append(lists["standing"], electing.Choice{Name: name})

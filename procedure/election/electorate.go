@@ -35,35 +35,29 @@ func (f *Form) mentions() (all []mention) {
 	return slices.DeleteFunc(all, func(m mention) bool { return strings.TrimSpace(m.name) == "" })
 }
 
-// listAt is the list of people that a stage enters.
-var listAt = map[string]string{
-	Nomination.Name: "people", Renomination.Name: "people", Preselection.Name: "people", Final.Name: "people", StandDown.Name: "people", EarlyLeave.Name: "people",
-	Place.Name: "staff", Proxies.Name: "proxies",
-}
-
-// onRoll compares the form with the voters' roll: how many may vote, and which lines its names mean. It returns values to propose.
-func (k *checker) onRoll(ctx context.Context, rolls electing.Electorates, who procedure.Filer, h history) (proposed map[string]any, err error) {
-	voters, err := rolls.VotersOn(ctx, who.Case)
+// onRoll compares the form with the voters' roll: how many may vote, and which lines its names mean. field is the list
+// of people that the stage enters; empty: it enters none.
+func (k *checker) onRoll(ctx context.Context, rolls electing.Electorates, h *history, field string) error {
+	voters, err := rolls.VotersOn(ctx, k.number)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	switch {
-	case who.Stage == Final.Name:
+	case k.stage == Final.Name:
 		k.rollSize(h, voters)
-	case who.Stage != Roll.Name:
+	case k.stage != Roll.Name:
 	case voters == 0:
 		k.Warn("election.no_roll", "voters", "还没有导入选民名单：年龄、政治权利和重复登记都没有核对。请先在“选民名单”里导入")
 	case k.form.Voters == 0:
-		proposed = map[string]any{"voters": voters}
+		k.propose("voters", voters)
 	case k.form.Voters != voters:
 		k.Block("election.voters", "voters", "选民名单上有 %d 人，这里填写的是 %d 人", voters, k.form.Voters)
 	}
-	if voters > 0 && who.Stage != Roll.Name {
+	if voters > 0 && k.stage != Roll.Name {
 		k.form.Voters = voters
 	}
-	field := listAt[who.Stage]
 	if field == "" {
-		return proposed, nil
+		return nil
 	}
 	mentions := k.form.mentions()
 	lines := declared(mentions)
@@ -72,24 +66,24 @@ func (k *checker) onRoll(ctx context.Context, rolls electing.Electorates, who pr
 		for i, m := range mentions {
 			names[i] = m.name
 		}
-		if lines, err = rolls.Namesakes(ctx, who.Case, names); err != nil {
-			return nil, err
+		if lines, err = rolls.Namesakes(ctx, k.number, names); err != nil {
+			return err
 		}
 		if field == "people" {
-			struck, err := rolls.StruckOff(ctx, who.Case, names)
+			struck, err := rolls.StruckOff(ctx, k.number, names)
 			if err != nil {
-				return nil, err
+				return err
 			}
-			mentions = k.withoutStruck(who.Stage, h, mentions, electing.IndexRoll(lines), electing.IndexRoll(struck))
+			mentions = k.withoutStruck(h, mentions, electing.IndexRoll(lines), electing.IndexRoll(struck))
 		}
 	}
 	if strangers := k.identify(mentions, electing.IndexRoll(lines), field, voters > 0); voters > 0 && len(strangers) > 0 {
-		k.strangers(who.Stage, strangers)
+		k.strangers(field, strangers)
 	}
 	if field == "people" || field == "staff" {
 		k.noteNamesakes(electing.IndexRoll(lines))
 	}
-	return proposed, nil
+	return nil
 }
 
 // declared stands for a roll that is kept on paper: the lines whose numbers the form gives.
@@ -145,7 +139,7 @@ func choices(prefix string, lines []electing.RollLine) string {
 }
 
 // strangers says who is not on the roll.
-func (k *checker) strangers(stage string, strangers []mention) {
+func (k *checker) strangers(field string, strangers []mention) {
 	var names []string
 	for _, m := range strangers {
 		names = append(names, m.name)
@@ -153,9 +147,9 @@ func (k *checker) strangers(stage string, strangers []mention) {
 	names = slices.Compact(slices.Sorted(slices.Values(names)))
 	said := strings.Join(names[:min(len(names), 5)], "、")
 	switch {
-	case listAt[stage] == "people":
+	case field == "people":
 		k.Warn("election.stranger", "people", "选民名单上没有%s，请核对", said)
-	case stage != Proxies.Name:
+	case field != "proxies":
 	case k.form.Mode == rules.AllVoters:
 		for _, m := range strangers {
 			k.Block("election.proxy", m.row, "选民名单上没有%s：只有选民可以委托和接受委托（%s第十九条）", m.name, lawCommittee)

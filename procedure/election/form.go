@@ -200,11 +200,17 @@ func (f Form) contests() []rules.Contest {
 }
 
 // crowded reports whether there are more nominees for an office than may stand: a pre-selection is needed.
-func (f Form) crowded(figures map[string]int64) bool {
-	return slices.ContainsFunc(f.contests(), func(c rules.Contest) bool {
-		margin := figures[marginFigure(c.Office)]
-		return int64(len(c.Candidates)) > c.Seats+margin
-	})
+func (f Form) crowded(figures map[string]int64) bool { return len(f.crowdedContests(figures)) > 0 }
+
+// crowdedContests returns the contests of that pre-selection. Their Seats are how many may stand.
+func (f Form) crowdedContests(figures map[string]int64) (crowded []rules.Contest) {
+	for _, c := range f.contests() {
+		c.Seats += figures[marginFigure(c.Office)]
+		if int64(len(c.Candidates)) > c.Seats {
+			crowded = append(crowded, c)
+		}
+	}
+	return crowded
 }
 
 // Facts holds what the workflow decides on: days and numbers, nobody's name.

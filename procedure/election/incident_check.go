@@ -81,11 +81,12 @@ func (p Polling) judge(ctx context.Context, r Records, who procedure.Filer, now 
 	if k.poll, err = r.LastPoll(ctx, who.Case); err != nil {
 		return k, err
 	}
-	events, err := r.Events(ctx, who.Case, 0, 0)
+	s, err := procedure.ReadState(ctx, r, who.Case, electing.Fold)
 	if err != nil {
 		return k, err
 	}
-	k.submitted, k.published = countSubmitted(events, k.poll.Ballot)
+	k.published = len(s.Counts) > 0 && s.LastCount().Ballot == k.poll.Ballot
+	k.submitted = k.published || s.SinceCount().LastExit(procedure.Submit, Count.Name).Stage != ""
 	if who.Stage == AddStation.Name {
 		return k, k.add(ctx, r, who.Case)
 	}
@@ -109,22 +110,6 @@ func (p Polling) judge(ctx context.Context, r Records, who procedure.Filer, now 
 		err = k.void(ctx, r, who.Case)
 	}
 	return k, err
-}
-
-// countSubmitted reports whether a count of the latest ballot has gone to the witness, and whether its result was announced.
-func countSubmitted(events []procedure.Event, ballot int) (submitted, published bool) {
-	for _, e := range slices.Backward(events) {
-		var left procedure.Left
-		var counted procedure.Counted
-		switch {
-		case e.Type == procedure.BallotCounted:
-			published = json.Unmarshal(e.Data, &counted) == nil && counted.Ballot == ballot
-			return submitted || published, published
-		case e.Type == procedure.StageLeft && json.Unmarshal(e.Data, &left) == nil && left.Stage == Count.Name && left.Answer == procedure.Submit:
-			submitted = true
-		}
-	}
-	return submitted, false
 }
 
 func (k *incident) today() calendar.Date { return calendar.DateOf(k.now) }

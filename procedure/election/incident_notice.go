@@ -130,8 +130,8 @@ func (k *incident) additions() (subject, text string) {
 }
 
 // NoticeBody returns what the recorder adds to the notice of a decision: the reason, and where people vote. See Intake.WriteNotice.
-func (p Polling) NoticeBody(n procedure.Posted, before []procedure.Event) blocks.Body {
-	body := blocks.Pair("理由", incidentAt(n.What).LastOpinion(before))
+func (p Polling) NoticeBody(n procedure.Posted, state electing.State) blocks.Body {
+	body := blocks.Pair("理由", state.LastOpinion(incidentAt(n.What)))
 	switch {
 	case n.What == AddStation.Name:
 		body = blocks.Join(body, Places(p.Hours, p.Stations))

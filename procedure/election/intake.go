@@ -16,12 +16,10 @@ type intake struct{ Shared }
 
 // Intake returns the validator of elections.
 func Intake(r electing.Reads) procedure.Intake {
-	i := intake{NewShared(r, Parse)}
-	return procedure.Intake{
-		Check: i.Check, File: i.File, Inherit: i.Inherit, Parties: i.Parties, RefusedAnswers: i.RefusedAnswers,
-		LockedFields: i.LockedFields, NameSubject: i.NameSubject, Announce: i.Announce, WriteNotice: i.WriteNotice,
-		Winners: i.Winners, PlanDays: i.PlanDays, Suppose: i.Suppose,
-	}
+	i := newIntake(r)
+	all := i.Intake()
+	all.Check, all.File, all.Inherit, all.Winners = i.Check, i.File, i.Inherit, i.Winners
+	return all
 }
 
 // Check is part of procedure.Intake.
@@ -234,13 +232,4 @@ func (f Form) Facts(r procedure.Rules, cal *calendar.Calendar, community, street
 		}
 	}
 	return facts, nil
-}
-
-// PlanDays is part of procedure.Intake.
-func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
-	f, err := Parse(in.Form)
-	if err != nil {
-		return procedure.DayPlan{}, err
-	}
-	return f.PlanFrom(in.Calendar, in.Events, in.Other, in.Today)
 }

@@ -2,12 +2,9 @@ package election
 
 import (
 	"context"
-	"encoding/json"
 	"slices"
 	"strings"
-	"time"
 
-	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election/electing"
@@ -44,23 +41,23 @@ var LateLeave = leaving(procedure.Stage{Name: "late_leave", Title: "发票后退
 	Count.Name, PollRuling.Name, WaitStationPoll, Witnessing.Name, Arrange.Name, WaitNextBallot, WriteInVetting.Name, Review.Name)
 
 // leave checks the lists of those who have left, and lets the next by votes step in where too few stand.
-func (k *checker) leave(h history, stage string) {
+func (k *checker) leave(h *history) {
 	withdrew := except(k.form.Withdrawn, k.form.Died)
 	k.names("deceased", "去世的候选人", k.form.Died, 0, 60)
-	if stage != Final.Name { // whose list may have been shortened
-		k.form.Died = union(h.died, k.form.Died...)
+	if k.stage != Final.Name { // whose list may have been shortened
+		k.form.Died = union(h.recorded.Died, k.form.Died...)
 	}
-	if h.last != nil || stage == LateLeave.Name { // a later ballot takes its candidates from the count, and only these lists keep somebody off it
+	if h.last != nil || k.stage == LateLeave.Name { // a later ballot takes its candidates from the count, and only these lists keep somebody off it
 		withdrew = except(union(h.withdrawn, withdrew...), k.form.Died)
 	}
-	if restores(stage) { // only reinstated takes these off the lists
+	if restores(k.stage) { // only reinstated takes these off the lists
 		withdrew = union(withdrew, except(h.offList, k.form.Died)...)
 	}
 	k.setLeft(withdrew)
-	if fresh := except(k.form.Withdrawn, h.withdrawn); len(fresh) > 0 && (stage == EarlyLeave.Name || stage == LateLeave.Name) {
+	if fresh := except(k.form.Withdrawn, h.withdrawn); len(fresh) > 0 && (k.stage == EarlyLeave.Name || k.stage == LateLeave.Name) {
 		k.derive("retired", union(k.form.Retired, fresh...))
 	}
-	if stage == LateLeave.Name {
+	if k.stage == LateLeave.Name {
 		k.reinstate(h)
 	} else if !h.decided {
 		k.stepIn(h)
@@ -68,13 +65,11 @@ func (k *checker) leave(h history, stage string) {
 }
 
 // leaveMeanwhile records the candidates who leave while others are being nominated. Those who left before stay on the lists.
-func (k *checker) leaveMeanwhile(h history) {
+func (k *checker) leaveMeanwhile(h *history) {
 	k.names("withdrawn", "退出或者去世的候选人", k.form.Withdrawn, 0, 60)
 	fresh := except(k.form.Withdrawn, h.withdrawn)
-	list, _ := k.form.Election(nil) // the rule plays no part
-	list.Withdrawn = h.withdrawn
 	unknown := Form{People: slices.Concat(h.standing, h.vetted)}.notStanding(fresh)
-	for _, c := range h.last.next(list) {
+	for _, c := range h.nextBefore(k.form) {
 		unknown = except(unknown, c.Candidates)
 	}
 	for _, name := range fresh {
@@ -84,7 +79,7 @@ func (k *checker) leaveMeanwhile(h history) {
 			k.Block("election.withdrawn", "withdrawn", "%.30s现在不是候选人。这次才提名的人不参选的，从名单里删去即可", name)
 		}
 	}
-	k.form.Died = union(h.died, k.form.Died...)
+	k.form.Died = union(h.recorded.Died, k.form.Died...)
 	k.setLeft(except(union(Form{People: h.standing}.notStanding(h.withdrawn), k.form.Withdrawn...), k.form.Died))
 	if len(fresh)+len(k.form.Reinstated) > 0 && !h.decided {
 		k.stepIn(h)
@@ -104,7 +99,7 @@ func (k *checker) setLeft(withdrew []string) {
 }
 
 // reserves are those who were vetted for an office, do not stand and have not left, by their votes in a pre-selection.
-func (k *checker) reserves(h history, o rules.Office) []Person {
+func (k *checker) reserves(h *history, o rules.Office) []Person {
 	next := slices.DeleteFunc(slices.Clone(h.vetted), func(p Person) bool {
 		return p.Office != o || indexOf(k.form.People, p) >= 0 || p.among(k.form.Withdrawn) || p.among(h.withdrawn)
 	})
@@ -114,7 +109,7 @@ func (k *checker) reserves(h history, o rules.Office) []Person {
 
 // stepIn adds the next by the votes of the pre-selection to each office for which too few stand (四川 art. 23). Among equal votes the
 // election committee has to choose.
-func (k *checker) stepIn(h history) {
+func (k *checker) stepIn(h *history) {
 	if len(k.form.Withdrawn) == 0 {
 		return
 	}
@@ -132,8 +127,8 @@ func (k *checker) stepIn(h history) {
 }
 
 // unissued refuses to change a ballot that is in use.
-func (k *checker) unissued(ctx context.Context, r Records, number string, h history, now time.Time) error {
-	poll, err := r.LastPoll(ctx, number)
+func (k *checker) unissued(ctx context.Context, r Records, h *history) error {
+	poll, err := r.LastPoll(ctx, k.number)
 	closes, timed := electing.ClosingTime(k.form.Hours, poll.Day)
 	const remedy = "选票不能再改：请点「不再变更」，改办「%s」"
 	switch {
@@ -141,7 +136,7 @@ func (k *checker) unissued(ctx context.Context, r Records, number string, h hist
 		k.Block("election.issued", "withdrawn", "已经有人领票、录入了计票单，或者对投票站作出了决定，"+remedy, LateLeave.Title)
 	case h.last != nil && h.last.Result.Next == rules.NextRevote:
 		k.Block("election.issued", "withdrawn", "这次只在得票相同的人之间投票，"+remedy, LateLeave.Title)
-	case timed && !now.Before(closes):
+	case timed && !k.now.Before(closes):
 		k.Block("election.issued", "withdrawn", "公布的投票时间（%s）已经结束，"+remedy, k.form.Hours, LateLeave.Title)
 	default:
 		k.Warn("election.unissued", "withdrawn", "公布的投票时间是%s。请先问过每个投票站：只要发出过一张选票，"+remedy, k.form.Hours, LateLeave.Title)
@@ -150,14 +145,12 @@ func (k *checker) unissued(ctx context.Context, r Records, number string, h hist
 }
 
 // retirement checks who leaves once ballot papers are out: a candidate, or somebody who is elected or stands in the next ballot.
-func (k *checker) retirement(h history) {
+func (k *checker) retirement(h *history) {
 	known := h.last.elected()
 	for _, p := range h.standing {
 		known = union(known, p.Name)
 	}
-	list, _ := k.form.Election(nil) // the rule plays no part
-	list.Withdrawn = h.withdrawn
-	for _, c := range h.last.next(list) {
+	for _, c := range h.nextBefore(k.form) {
 		known = union(known, c.Candidates...)
 	}
 	known = except(known, h.withdrawn)
@@ -188,62 +181,27 @@ func (k *checker) retirement(h history) {
 }
 
 // departures is the part of a notice that says who has just withdrawn and who has died.
-func (f Form) departures(before []procedure.Event) blocks.Body {
-	var earlier, latest, late, back []string // late: who left by LateLeave; back: whom the last answer has reinstated
-	for _, e := range before {
-		var a procedure.Answered
-		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &a) != nil {
-			continue
-		}
-		earlier, latest = union(earlier, latest...), nil
-		var form Form
-		if a.Amends != nil && json.Unmarshal(e.Fields, &form) == nil {
-			form.Drop()
-			earlier, latest = form.notStanding(earlier), form.Withdrawn
-		}
-		back = nil
-		if a.Stage == LateLeave.Name && len(e.Fields) > 0 && a.Amends != nil {
-			back = except(late, latest)
-			earlier, late = except(earlier, back), union(except(late, back), except(latest, earlier)...)
-		}
-	}
-	_, struck := offBallotCorrections(before)
+func (f Form) departures(c candidateChanges) blocks.Body {
 	return blocks.Join(
-		blocks.NamesRow("退出", except(f.Withdrawn, slices.Concat(earlier, f.Died))),
-		blocks.NamesRow("去世", except(f.Died, earlier)),
-		blocks.NamesRow("此前登记有误，现予撤销，得票照常计入当选", back),
-		blocks.NamesRow("此前登记有误，现予撤销；选票不改，最近一次投票的另选得票照常计入当选", struck))
+		blocks.NamesRow("退出", except(f.Withdrawn, slices.Concat(c.leftBefore, f.Died))),
+		blocks.NamesRow("去世", except(f.Died, c.leftBefore)),
+		blocks.NamesRow("此前登记有误，现予撤销，得票照常计入当选", c.reinstated),
+		blocks.NamesRow("此前登记有误，现予撤销；选票不改，最近一次投票的另选得票照常计入当选", c.reinstatedStruck))
 }
 
 // calledOff is the line of a notice which says that the latest LateLeave has cancelled an announced ballot; empty: it has not.
-func (f Form) calledOff(before []procedure.Event) (line string) {
-	announced := false
-	for _, e := range before {
-		var a procedure.Answered
-		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &a) != nil || a.Answer != procedure.Submit {
-			continue
-		}
-		switch a.Stage {
-		case Arrange.Name:
-			announced = true
-		case EarlyLeave.Name, LateLeave.Name:
-			line = ""
-			if announced && calendar.DateOf(e.At).Before(f.Next) {
-				line = "原定" + f.Next.Long() + "的再次投票取消；还须再次投票的，日期和候选人另行公告。"
-			}
-			announced = false
-		}
+func (f Form) calledOff(c candidateChanges) string {
+	if c.calledOffOn.IsZero() || !c.calledOffOn.Before(f.Next) {
+		return ""
 	}
-	return line
+	return "原定" + f.Next.Long() + "的再次投票取消；还须再次投票的，日期和候选人另行公告。"
 }
 
 // changedBallot is the part of a notice that says who has left, and who stands now.
-func (f Form) changedBallot(what string, before []procedure.Event) (blocks.Body, error) {
-	last, err := lastCount(before)
+func (f Form) changedBallot(what string, s State) blocks.Body {
 	contests := f.contests()
-	if !last.wholeList() {
-		list, _ := f.Election(nil) // the rule plays no part
-		contests = last.next(list)
+	if !s.last.wholeList() {
+		contests = s.last.next(f)
 	}
 	next := ""
 	if slices.ContainsFunc(contests, rules.Contest.Short) {
@@ -254,5 +212,11 @@ func (f Form) changedBallot(what string, before []procedure.Event) (blocks.Body,
 	} else if what == PaperReprinted {
 		next = "投票照常进行，使用更改后的选票。"
 	}
-	return blocks.Join(f.departures(before), f.alsoChanged(before), listed(contests), blocks.Text(f.namesakeNote(), next)), err
+	return blocks.Join(f.departures(s.changes), f.alsoChanged(s.changes), listed(contests), blocks.Text(f.namesakeNote(), next))
+}
+
+// nextBefore returns the contests of the next ballot as they were before the withdrawals that the form brings.
+func (h *history) nextBefore(f Form) []rules.Contest {
+	f.Withdrawn, f.Unfit = h.withdrawn, nil
+	return h.last.next(f)
 }

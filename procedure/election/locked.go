@@ -5,17 +5,15 @@ import (
 	"slices"
 )
 
-// LockedFields is part of procedure.Intake.
-func (i intake) LockedFields(ctx context.Context, number, stage string) ([]string, error) {
-	return Form{}.LockedFields(ctx, i, number, stage)
-}
-
-// LockedFields returns the fields that a stage of an election or a by-election has no use for in this case.
-func (f Form) LockedFields(ctx context.Context, r Records, number, stage string) (locked []string, err error) {
+// listLockedFields returns the fields that a stage has no use for in this case.
+func (i Shared) listLockedFields(ctx context.Context, number, stage string) (locked []string, err error) {
 	if !slices.Contains([]string{Nomination.Name, Preselection.Name, StandDown.Name, EarlyLeave.Name, Renomination.Name, Arrange.Name}, stage) {
 		return nil, nil
 	}
-	h, err := f.history(ctx, r, number)
+	h, err := Form{Partial: i.partial}.history(ctx, i, number)
+	if err != nil {
+		return nil, err
+	}
 	if h.settlesPeople(stage) {
 		locked = append(locked, "people")
 	}
@@ -26,21 +24,21 @@ func (f Form) LockedFields(ctx context.Context, r Records, number, stage string)
 	if stage == Arrange.Name && (h.last == nil || len(h.last.runners(h.withdrawn)) == 0) {
 		locked = append(locked, "runners")
 	}
-	return locked, err
+	return locked, nil
 }
 
 // settlesPeople reports whether votes decide the list of people at a stage, so that an answer need not bring it. They do not where somebody
 // could step in who was in no pre-selection, or has as many votes as another.
-func (h history) settlesPeople(stage string) bool {
+func (h *history) settlesPeople(stage string) bool {
 	switch {
-	case len(h.entered) == 0:
+	case len(h.recorded.entered) == 0:
 		return false
 	case stage == Preselection.Name:
 		return true
 	case stage != StandDown.Name && stage != EarlyLeave.Name:
 		return false
 	}
-	f := Form{Selection: Selection{Ranking: h.ranking}}
+	f := Form{Selection: Selection{Ranking: h.recorded.Ranking}}
 	reserves := slices.DeleteFunc(slices.Clone(h.vetted), func(p Person) bool { return indexOf(h.standing, p) >= 0 || p.among(h.withdrawn) })
 	for i, p := range reserves {
 		_, ranked := f.rankOf(p)

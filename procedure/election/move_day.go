@@ -57,20 +57,20 @@ var MoveNext = procedure.Stage{Name: "move_next", Title: "再次投票改期", S
 const maxSearchDays = 90
 
 // anotherDay checks a new election day against what has happened, and says what follows from it.
-func (k *checker) anotherDay(h history, stage string) error {
-	if h.voting && stage == MoveDay.Name {
+func (k *checker) anotherDay(h *history) error {
+	if h.voting && k.stage == MoveDay.Name {
 		k.Block("election.day", "day", "居民已经投票，选举日不能变更：再次投票的日期由选举委员会公布")
 		return nil
 	}
 	if !k.form.Day.After(k.today) { // Check has refused it
 		return nil
 	}
-	p, tooSoon, err := k.tryDay(h, stage, k.form.Day)
+	p, tooSoon, err := k.tryDay(h, k.form.Day)
 	if err != nil {
 		return err
 	}
 	if len(tooSoon) > 0 {
-		return k.refuseDay(h, stage, tooSoon)
+		return k.refuseDay(h, tooSoon)
 	}
 	if _, published := p.draft.Chosen[RollAgain]; p.draft.Renewed && !published {
 		k.Warn("election.roll_again", "day", "选举日推迟超过 %d 日，选民名单须重新核实并公布（%s）", k.figures["postponement"], k.sources.Cite("postponement"))
@@ -84,8 +84,8 @@ func (k *checker) anotherDay(h history, stage string) error {
 }
 
 // tryDay lists the legal minimum periods that an election day would cut short.
-func (k *checker) tryDay(h history, stage string, day calendar.Date) (p progress, tooSoon []string, err error) {
-	if p, err = h.progress.after(stage, k.today, day); err != nil {
+func (k *checker) tryDay(h *history, day calendar.Date) (p progress, tooSoon []string, err error) {
+	if p, err = h.progress.after(k.stage, k.today, day); err != nil {
 		return p, nil, err
 	}
 	plan, err := p.plan(day, k.today)
@@ -104,11 +104,11 @@ func (k *checker) tryDay(h history, stage string, day calendar.Date) (p progress
 }
 
 // refuseDay refuses the day of the form, and names the first one that is lawful.
-func (k *checker) refuseDay(h history, stage string, why []string) error {
+func (k *checker) refuseDay(h *history, why []string) error {
 	found := procedure.Finding{Level: procedure.Block, Code: codeLate, Field: "day", Message: strings.Join(slices.Compact(why), "；")}
 	for n := 1; n <= maxSearchDays && found.Earliest == ""; n++ {
 		day := later(k.form.Day, k.today).AddDays(n)
-		_, tooSoon, err := k.tryDay(h, stage, day)
+		_, tooSoon, err := k.tryDay(h, day)
 		if err != nil {
 			return err
 		}
@@ -133,23 +133,24 @@ func (f Facts) Due(stage string) calendar.Date {
 
 // newElection holds the day of a repeated election to the local limit, if there is one: that of a new election day after too few have
 // voted, and that of a vote which replaces a void one. A later day is only warned of once no day within the limit is possible.
-func (k *checker) newElection(h history, stage string) {
+func (k *checker) newElection(h *history) {
 	days := k.figures["new_election"]
 	field, day := "day", k.form.Day
 	switch {
 	case days == 0 || h.last == nil:
 		return
-	case (stage == Arrange.Name || stage == MoveNext.Name) && h.last.Result.Next == rules.NextRevote:
+	case k.stage == Arrange.Name || k.stage == MoveNext.Name:
+		if h.last.Result.Next != rules.NextRevote {
+			return
+		}
 		field, day = "next", k.form.Next
-	case stage != NewDay.Name && stage != MoveDay.Name:
-		return
 	}
-	last := h.countedOn.AddDays(int(days))
+	last := calendar.DateOf(h.LastCount().At).AddDays(int(days))
 	if !day.After(last) {
 		return
 	}
 	report := k.Warn
-	if _, tooSoon, err := k.tryDay(h, stage, last); last.After(k.today) && (field == "next" || err == nil && len(tooSoon) == 0) {
+	if _, tooSoon, err := k.tryDay(h, last); last.After(k.today) && (field == "next" || err == nil && len(tooSoon) == 0) {
 		report = k.Block
 	}
 	report("election.new_election", field, "选举无效的，须在 %d 日内重新选举，最迟%s（%s）", days, last.Long(), k.sources.Cite("new_election"))

@@ -2,7 +2,6 @@ package election
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -31,81 +30,78 @@ var duties = []struct {
 	label string
 }{{Scrutineer, "监票人"}, {Issuer, "发票人"}, {Caller, "唱票人"}, {Counter, "计票人"}, {MobileBox, "流动票箱工作人员"}, {WriterFor, "代写人"}}
 
-// WriteNotice is part of procedure.Intake: who is on a list, and who was elected.
-func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
-	f, err := Parse(raw)
+// writeNotice returns the part of a notice that names people: who is on a list, and who was elected.
+func (i Shared) writeNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
+	f, err := i.parse(raw)
 	if err != nil {
 		return procedure.Content{}, err
 	}
-	body, err := f.NoticeBody(n, before)
-	return procedure.Content{Body: body}, err
+	s, err := Fold(before)
+	return procedure.Content{Body: f.noticeBody(n, s)}, err
 }
 
-// NoticeBody returns the part of an election's or by-election's notice that names people: see Intake.WriteNotice.
-func (f Form) NoticeBody(n procedure.Posted, before []procedure.Event) (blocks.Body, error) {
+func (f Form) noticeBody(n procedure.Posted, s State) blocks.Body {
 	if IsIncident(n.What) {
-		return f.Polling().NoticeBody(n, before), nil
+		return f.Polling().NoticeBody(n, s.State)
 	}
 	switch n.What {
 	case PaperAudit:
-		return blocks.Text(Audit.LastOpinion(before)), nil
+		return blocks.Text(s.LastOpinion(Audit))
 	case PaperCorrected:
-		return blocks.Text(cmp.Or(f.resizedWhy(before), Objections.LastOpinion(before))), nil
+		return blocks.Text(cmp.Or(f.resizedWhy(s), s.LastOpinion(Objections)))
 	case PaperCommittee:
-		return blocks.Names(f.Organisers), nil
+		return blocks.Names(f.Organisers)
 	case PaperDelegates:
-		return blocks.Names(f.Representatives), nil
+		return blocks.Names(f.Representatives)
 	case PaperReplaced:
 		if next := f.successors(); len(next) > 0 {
-			return blocks.Join(blocks.NamesRow("不再担任", f.stepping()), blocks.NamesRow("递补", next)), nil
+			return blocks.Join(blocks.NamesRow("不再担任", f.stepping()), blocks.NamesRow("递补", next))
 		}
-		return blocks.Names(f.stepping()), nil
+		return blocks.Names(f.stepping())
 	case PaperNominees:
 		f.Ranking = nil // this notice says stroke order, also in a repeated election that has inherited a pre-selection
-		return blocks.Join(f.listed(), blocks.Text(f.quota())), nil
+		return blocks.Join(f.listed(), blocks.Text(f.quota()))
 	case PaperFinal:
-		return blocks.Join(f.listed(), blocks.Text(f.orderNote()+f.quota())), nil
+		return blocks.Join(f.listed(), blocks.Text(f.orderNote()+f.quota()))
 	case PaperPreselected:
-		return blocks.Join(f.listed(), blocks.Text(f.quota()), f.preselectionResult()), nil
+		return blocks.Join(f.listed(), blocks.Text(f.quota()), f.preselectionResult())
 	case PaperDay:
-		return blocks.Text(f.quota()), nil
+		return blocks.Text(f.quota())
 	case PaperNewDay:
-		seats, err := f.openSeats(before)
-		return blocks.Join(reason(before), seats), err
+		return blocks.Join(s.moveReason(), f.openSeats(s.last))
 	case PaperRenominated:
-		list, err := f.nextBallot(n.What, before)
-		return blocks.Join(f.alsoChanged(before), list), err
+		return blocks.Join(f.alsoChanged(s.changes), f.nextBallot(n.What, s.last))
 	case PaperAgain:
-		return f.again(before)
+		return f.again(s)
 	case PaperStoodDown, PaperReprinted:
-		return f.changedBallot(n.What, before)
+		return f.changedBallot(n.What, s)
 	case PaperRetired:
-		return blocks.Join(f.departures(before), blocks.Text(f.calledOff(before))), nil
+		return blocks.Join(f.departures(s.changes), blocks.Text(f.calledOff(s.changes)))
 	case PaperPlace:
-		return Places(f.Hours, f.Stations), nil
+		return Places(f.Hours, f.Stations)
 	case PaperStaff:
-		return f.serving(), nil
+		return f.serving()
 	case PaperMobile:
-		return f.boxes(), nil
+		return f.boxes()
 	case PaperWriters:
-		return blocks.Names(f.with(WriterFor)), nil
+		return blocks.Names(f.with(WriterFor))
 	case PaperProxies:
 		if len(f.Proxies) == 0 {
-			return blocks.Text("没有人委托他人投票。"), nil
+			return blocks.Text("没有人委托他人投票。")
 		}
 		rows := []blocks.Row{{Head: "委托人", Text: "受托人"}}
 		for _, p := range f.Proxies {
 			rows = append(rows, blocks.Row{Head: electing.WithRollNumber(p.Voter, p.VoterNo), Text: electing.WithRollNumber(p.Agent, p.AgentNo)})
 		}
-		return blocks.Table("", rows...), nil
+		return blocks.Table("", rows...)
 	case PaperBarred:
-		return f.newlyBarred(before)
+		return f.newlyBarred(s.last)
 	case PaperLeaders:
-		return blocks.Names(f.Supervisors), nil
+		return blocks.Names(f.Supervisors)
 	case PaperResult:
-		return Result(before)
+		return Result(s.State)
 	}
-	return nil, nil
+	return nil
 }
 
 // listed are the people of the ballot, by office.
@@ -122,77 +118,59 @@ func listed(contests []rules.Contest) (rows blocks.Body) {
 }
 
 // nextBallot lists the seats and the candidates of the coming ballot.
-func (f Form) nextBallot(what string, before []procedure.Event) (blocks.Body, error) {
-	last, err := lastCount(before)
-	if err != nil || what != PaperAgain && last.wholeList() {
-		return f.listed(), err
+func (f Form) nextBallot(what string, last *counted) blocks.Body {
+	if what != PaperAgain && last.wholeList() {
+		return f.listed()
 	}
-	list, _ := f.Election(nil) // the rule plays no part
-	return listed(last.next(list)), nil
+	return listed(last.next(f))
 }
 
 // again is the part of a notice that says what a further ballot is about, and how people vote in it.
-func (f Form) again(before []procedure.Event) (blocks.Body, error) {
-	last, err := lastCount(before)
-	if err != nil {
-		return nil, err
-	}
-	list, err := f.nextBallot(PaperAgain, before)
+func (f Form) again(s State) blocks.Body {
 	var scope, proxies string
 	switch {
-	case last == nil:
-	case last.Result.Next == rules.NextRevote:
+	case s.last == nil:
+	case s.last.Result.Next == rules.NextRevote:
 		scope = "这次只在得票相同的人之间投票。"
-	case len(last.elected()) > 0:
+	case len(s.last.elected()) > 0:
 		scope = "这次是另行选举，只选缺额，已经当选的不受影响。"
 	}
 	if len(f.Proxies) > 0 {
 		proxies = "已经公布的委托仍然有效，不办理新的委托。"
 	}
-	return blocks.Join(reason(before), blocks.Text(scope), list, Places(f.Hours, f.Stations), blocks.Text(proxies)), err
+	return blocks.Join(s.moveReason(), blocks.Text(scope), f.nextBallot(PaperAgain, s.last), Places(f.Hours, f.Stations), blocks.Text(proxies))
 }
 
 // openSeats says what is voted on, once there has been a ballot.
-func (f Form) openSeats(before []procedure.Event) (blocks.Body, error) {
-	last, err := lastCount(before)
-	if err != nil || last == nil {
-		return nil, err
+func (f Form) openSeats(last *counted) blocks.Body {
+	if last == nil {
+		return nil
 	}
 	scope := ""
 	if len(last.elected()) > 0 {
 		scope = "已经当选的不受影响，这次只选缺额。"
 	}
-	list, err := f.nextBallot(PaperNewDay, before)
-	return blocks.Join(blocks.Text(scope), list), err
+	return blocks.Join(blocks.Text(scope), f.nextBallot(PaperNewDay, last))
 }
 
 // newlyBarred are those whose election the latest ruling voids.
-func (f Form) newlyBarred(before []procedure.Event) (blocks.Body, error) {
-	last, err := lastCount(before)
+func (f Form) newlyBarred(last *counted) blocks.Body {
 	names := slices.DeleteFunc(slices.Clone(f.Barred), func(name string) bool { return !hasName(last.elected(), name) })
 	if len(names) == 0 {
 		names = f.Barred
 	}
-	return blocks.Names(names), err
+	return blocks.Names(names)
 }
 
-// reason is why the day of a ballot was moved by an amendment; empty: it was set after a vote.
-func reason(before []procedure.Event) (row blocks.Body) {
-	for _, e := range before {
-		var a procedure.Answered
-		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &a) != nil || a.Answer != procedure.Submit {
-			continue
-		}
-		switch a.Stage {
-		case MoveDay.Name:
-			row = blocks.Pair("理由", e.Note)
-		case MoveNext.Name:
-			row = blocks.Pair("改期理由", e.Note)
-		case NewDay.Name, Arrange.Name:
-			row = nil
-		}
+// moveReason is why the day of a ballot was moved by an amendment; empty: it was set after a vote.
+func (s State) moveReason() blocks.Body {
+	switch s.dayAnswer.Stage {
+	case MoveDay.Name:
+		return blocks.Pair("理由", s.dayAnswer.Note)
+	case MoveNext.Name:
+		return blocks.Pair("改期理由", s.dayAnswer.Note)
 	}
-	return row
+	return nil
 }
 
 // with are those who have a duty.
@@ -236,38 +214,24 @@ func Places(hours string, stations []Station) blocks.Body {
 }
 
 // replacing says that the last result takes the place of an earlier one of the same ballot; empty: it is the first.
-func replacing(before []procedure.Event) (note string) {
-	var recounted, first int64 // by Seq: the events come grouped by type
-	for _, e := range before {
-		var a procedure.Answered
-		if e.Type == procedure.TaskAnswered && json.Unmarshal(e.Data, &a) == nil && a.Answer == Recount {
-			recounted = e.Seq
-		}
+func replacing(s electing.State) string {
+	last := s.LastCount()
+	first := s.Counts[slices.IndexFunc(s.Counts, func(c electing.Count) bool { return c.Ballot == last.Ballot })]
+	if first.Index == last.Index {
+		return ""
 	}
-	ballot := 0
-	for _, e := range before {
-		var c procedure.Counted
-		if e.Type != procedure.BallotCounted || json.Unmarshal(e.Data, &c) != nil {
-			continue
-		}
-		note = ""
-		if c.Ballot == ballot {
-			note = fmt.Sprintf("本公告代替此前公布的第 %d 次投票的结果，以本公告为准。", ballot)
-			if recounted > first {
-				note = "按申诉的处理要求，选票已经重新清点。" + note
-			}
-			continue
-		}
-		ballot, first = c.Ballot, e.Seq
+	note := fmt.Sprintf("本公告代替此前公布的第 %d 次投票的结果，以本公告为准。", last.Ballot)
+	if slices.ContainsFunc(s.Answers, func(a procedure.TaskAnswer) bool { return a.Answer == Recount && a.Index > first.Index }) {
+		return "按申诉的处理要求，选票已经重新清点。" + note
 	}
 	return note
 }
 
 // Result formats the last result with its names, one office per line, followed by everybody's votes.
-func Result(before []procedure.Event) (blocks.Body, error) {
-	r, err := lastCount(before)
+func Result(s electing.State) blocks.Body {
+	r := lastTally(s)
 	if r == nil {
-		return nil, err
+		return nil
 	}
 	text := r.Result.String()
 	for _, o := range r.Result.Offices {
@@ -299,7 +263,7 @@ func Result(before []procedure.Event) (blocks.Body, error) {
 			body = blocks.Join(body, blocks.Pair(o.Office.Label()+"当选所需", fmt.Sprintf("至少 %d 票", o.Need)))
 		}
 	}
-	lines := append(slices.Clone(r.Incidents), replacing(before))
+	lines := append(slices.Clone(r.Incidents), replacing(s))
 	if len(r.Void) > 0 {
 		lines = append(lines, strings.Join(r.Void, "、")+"收回的选票多于公布的流动投票人数，没有计入。")
 	}
@@ -309,7 +273,7 @@ func Result(before []procedure.Event) (blocks.Body, error) {
 	for _, q := range r.Doubts {
 		lines = append(lines, q.String())
 	}
-	return blocks.Join(body, blocks.Text(lines...)), nil
+	return blocks.Join(body, blocks.Text(lines...))
 }
 
 // standing says who has a seat and which seats are open. Some have theirs from an earlier ballot, and a ruling or the election to a higher

@@ -1,11 +1,8 @@
 package election
 
 import (
-	"encoding/json"
 	"slices"
 	"strings"
-
-	"gongzhi/procedure"
 )
 
 // This file takes back a mistaken withdrawal or death of somebody who is not on the ballot: a reserve or a write-in, a candidate who was
@@ -14,25 +11,11 @@ import (
 // unseatable are those whose votes give them no seat.
 func (f Form) unseatable() []string { return union(f.Retired, f.Died...) }
 
-// leftOffBallot follows who leaves with an answer without being on the ballot, and whose record the answer takes back.
-func (h *history) leftOffBallot(stage string, before, form Form) {
-	h.struck = except(h.struck, except(h.struck, form.unseatable()))
-	if stage != Final.Name && !restores(stage) {
-		return
-	}
-	h.struck = union(h.struck, except(form.unseatable(), before.unseatable())...)
-	if restores(stage) {
-		back := except(h.offList, form.Withdrawn)
-		h.offList, h.withdrawn = except(h.offList, back), except(h.withdrawn, back)
-	}
-	h.offList = union(h.offList, Form{People: h.standing}.notStanding(except(form.Withdrawn, h.withdrawn))...)
-}
-
 // restoreOffList takes a reserve or a write-in off the lists of those who have left. A reserve replaces whoever has stepped in with fewer
 // votes.
-func (k *checker) restoreOffList(h history, name string) history {
+func (k *checker) restoreOffList(h *history, name string) {
 	names := []string{name}
-	h.offList, h.withdrawn, h.died = except(h.offList, names), except(h.withdrawn, names), except(h.died, names)
+	h.offList, h.withdrawn, h.recorded.Died = except(h.offList, names), except(h.withdrawn, names), except(h.recorded.Died, names)
 	k.form.Died, k.form.Retired = except(k.form.Died, names), except(k.form.Retired, names)
 	k.derive("retired", nil)
 	if len(k.form.Retired) > 0 {
@@ -56,14 +39,10 @@ func (k *checker) restoreOffList(h history, name string) history {
 		}
 	}
 	k.Warn("election.reinstated", "reinstated", "%s的登记撤销以后，%s", name, then)
-	return h
 }
 
 // correctDeaths lets a repeated election nominate those whose death the void one has recorded by mistake.
-func (k *checker) correctDeaths(h history, stage string) {
-	if stage != Nomination.Name && stage != Renomination.Name {
-		return
-	}
+func (k *checker) correctDeaths(h *history) {
 	k.derive("reinstated", nil)
 	others := except(k.form.Reinstated, h.diedBefore)
 	for _, name := range except(k.form.Reinstated, others) {
@@ -74,34 +53,7 @@ func (k *checker) correctDeaths(h history, stage string) {
 		k.Warn("election.reinstated", "reinstated", "%s在原来的选举里登记为去世：撤销以后可以被提名，仍须经街道审查", name)
 	}
 	k.form.Reinstated = others
-	if stage == Nomination.Name && len(others) > 0 {
+	if k.stage == Nomination.Name && len(others) > 0 {
 		k.Block("election.reinstated", "reinstated", "%s没有在原来的选举里登记去世，不用撤销", strings.Join(others, "、"))
 	}
-}
-
-// offBallotCorrections returns whose record the latest answers have taken back without putting them on the ballot: before ballot papers
-// were issued, and with the last answer after that.
-func offBallotCorrections(events []procedure.Event) (early, late []string) {
-	var h history
-	var before Form
-	for _, e := range events {
-		var a procedure.Answered
-		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &a) != nil {
-			continue
-		}
-		late = nil
-		if slices.Contains([]string{Final.Name, StandDown.Name, EarlyLeave.Name, Arrange.Name}, a.Stage) {
-			early = nil
-		}
-		offList, struck := h.offList, h.struck
-		form, err := h.answered(e, before)
-		if err != nil {
-			continue
-		}
-		before, early = form, union(early, form.notStanding(except(offList, h.offList))...)
-		if a.Stage == LateLeave.Name {
-			late = except(struck, h.struck)
-		}
-	}
-	return early, late
 }

@@ -19,8 +19,8 @@ var candidatesRecuse = procedure.RecusalRule{Excludes: []procedure.PartyKind{Can
 // communityRecuses marks the stages in which the street judges the election, or the outgoing committee.
 var communityRecuses = procedure.RecusalRule{Excludes: []procedure.PartyKind{Candidate, procedure.Electing}}
 
-// Parties is part of procedure.Intake.
-func (i Shared) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) {
+// listParties returns those who are recused: see Form.Parties.
+func (i Shared) listParties(_ context.Context, raw []byte) ([]procedure.Party, error) {
 	f, err := i.parse(raw)
 	return f.Parties(), err
 }

@@ -71,26 +71,22 @@ func (f Form) byVotes(names []string) []string {
 }
 
 // preselect checks the count of a pre-selection and keeps those who go on. A form without votes brings the remaining people itself.
-func (k *checker) preselect(h history) {
+func (k *checker) preselect(h *history) {
 	f := k.form
 	f.People, f.Ranking = h.standing, nil
-	var crowded []rules.Contest
+	crowded := f.crowdedContests(k.figures) // a ballot may name as many as go on
 	var rows []PreVotes
-	for _, c := range f.contests() {
-		c.Seats += k.figures[marginFigure(c.Office)]
-		if int64(len(c.Candidates)) > c.Seats { // a ballot may name as many as go on
-			crowded = append(crowded, c)
-			for _, name := range c.Candidates {
-				rows = append(rows, PreVotes{Name: name, Office: c.Office})
-			}
+	for _, c := range crowded {
+		for _, name := range c.Candidates {
+			rows = append(rows, PreVotes{Name: name, Office: c.Office})
 		}
 	}
 	k.propose("pre_votes", rows)
-	if len(f.PreVotes) == 0 || slices.EqualFunc(f.PreVotes, h.preVotes, func(a, b PreVotes) bool { return a.Name == b.Name && compareVotes(a, b) == 0 }) && !k.form.crowded(k.figures) {
+	if len(f.PreVotes) == 0 || slices.EqualFunc(f.PreVotes, h.recorded.PreVotes, func(a, b PreVotes) bool { return a.Name == b.Name && compareVotes(a, b) == 0 }) && !k.form.crowded(k.figures) {
 		k.withoutVotes(crowded)
 		return
 	}
-	k.setPeople(h.entered)
+	k.setPeople(h.recorded.entered)
 	found := len(k.Findings)
 	rows = k.preVotes(rows)
 	if len(k.Findings) == found {
@@ -269,7 +265,7 @@ func (k *checker) unmarked(ranked []PreVotes) {
 }
 
 // inVoteOrder refuses a final list that passes over somebody who had more votes in the pre-selection and has not withdrawn.
-func (k *checker) inVoteOrder(h history) {
+func (k *checker) inVoteOrder(h *history) {
 	for _, c := range k.form.offices() {
 		for _, next := range k.reserves(h, c.Office) {
 			at := slices.IndexFunc(k.form.People, func(p Person) bool {

@@ -22,6 +22,10 @@ type progress struct {
 	shifted bool
 }
 
+func newProgress(cal *calendar.Calendar, pack rules.Pack, partial, enrolled bool) progress {
+	return progress{cal: cal, pack: pack, draft: Draft{Running: true, Partial: partial, Enrolled: enrolled, Chosen: map[string]calendar.Date{}}}
+}
+
 // plan is the plan for an election day.
 func (p progress) plan(day, today calendar.Date) (Plan, error) {
 	p.draft.Day, p.draft.Today = day, today
@@ -98,7 +102,11 @@ func (p *progress) announce(on, day calendar.Date, windows ...window) error {
 
 // PlanFrom plans an election that is under way, or a by-election: see Intake.PlanDays.
 func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, today calendar.Date) (procedure.DayPlan, error) {
-	h, err := f.fold(cal, events)
+	state, err := Fold(events)
+	if err != nil {
+		return procedure.DayPlan{}, err
+	}
+	h, err := newHistory(state, cal, f.Partial)
 	if err != nil {
 		return procedure.DayPlan{}, err
 	}
@@ -117,7 +125,7 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 		}
 	}
 	omitted := func(s Step) bool { // on the election day, a list of proxies that nobody needed is no longer asked for
-		if s.Key == Meeting.Name && !h.met && (h.counting || h.ballots > 0) { // its task has ended; the street is told when it files the result
+		if s.Key == Meeting.Name && !h.met && (h.counting || h.LastCount().Ballot > 0) { // its task has ended; the street is told when it files the result
 			return true
 		}
 		return !f.has(s.Key, h.figures) || h.taken(s.Key) || s.Key == Proxies.Name && !s.Chosen && len(f.Proxies) == 0 && !today.Before(f.Day)

@@ -2,46 +2,15 @@ package election
 
 import (
 	"cmp"
-	"encoding/json"
 	"slices"
 	"strings"
-
-	"gongzhi/procedure"
 )
 
 // A withdrawal or a death that LateLeave has recorded by mistake is taken back with the same amendment. That is possible while the
 // person is on the latest ballot: counting it again then gives the true result.
 
-// leftLate follows who can be reinstated, and puts back those whom an answer has reinstated.
-func (h *history) leftLate(stage string, form Form) {
-	switch stage {
-	case EarlyLeave.Name: // the ballot is opened again without them
-		h.reinstatable = nil
-	case LateLeave.Name:
-		back := except(h.reinstatable, form.Withdrawn)
-		h.reinstatable = union(except(h.reinstatable, back), except(form.Withdrawn, h.withdrawn)...)
-		h.withdrawn = except(h.withdrawn, back)
-		for _, p := range form.People {
-			if p.among(back) {
-				h.standing = append(slices.Clone(h.standing), p)
-			}
-		}
-	}
-}
-
-// enteredStage notes that another ballot is open.
-func (h *history) enteredStage(e procedure.Event) error {
-	var entered struct{ Stage string }
-	err := json.Unmarshal(e.Data, &entered)
-	h.counting = h.counting || entered.Stage == Count.Name
-	if entered.Stage == Count.Name && h.called {
-		h.reinstatable, h.called = nil, false
-	}
-	return err
-}
-
 // reinstate takes those whom the form reinstates off the lists of those who have left.
-func (k *checker) reinstate(h history) {
+func (k *checker) reinstate(h *history) {
 	k.derive("reinstated", nil)
 	back := k.form.Reinstated
 	if len(back) == 0 {

@@ -41,7 +41,7 @@ func (f Form) Repeating(ctx context.Context, r Records) (*Repeating, error) {
 	if err != nil || i < 0 {
 		return nil, err
 	}
-	void, err := readHeld(ctx, r, rulings[i].Election)
+	void, err := FindHeld(ctx, r, rulings[i].Election)
 	return &Repeating{rulings[i], void}, err
 }
 
@@ -94,21 +94,8 @@ func (p *progress) resume(r Repeat, on calendar.Date) error {
 	return p.announce(on, r.Day, nominations)
 }
 
-// resumed reads from the filing whether the case repeats an election.
-func (h *history) resumed(filing procedure.Filing, on calendar.Date) error {
-	var facts Facts
-	if len(filing.Facts) == 0 {
-		return nil
-	}
-	if err := json.Unmarshal(filing.Facts, &facts); err != nil || facts.Repeat == nil {
-		return err
-	}
-	h.repeat = facts.Repeat
-	return h.progress.resume(*h.repeat, on)
-}
-
 // taken reports whether the void election has taken a step for this one. Objections to a roll that is published again are heard again.
-func (h history) taken(step string) bool {
+func (h *history) taken(step string) bool {
 	return h.repeat.stands(step) && !(h.progress.draft.Renewed && (step == "objection" || step == Objections.Name))
 }
 
@@ -117,12 +104,12 @@ func (h *history) inherit(ctx context.Context, r Records, f Form) error {
 	if h.repeat == nil {
 		return nil
 	}
-	void, err := readHeld(ctx, r, h.repeat.Of)
+	void, err := FindHeld(ctx, r, h.repeat.Of)
 	if err != nil {
 		return err
 	}
 	// Whoever is nominated here was recorded by mistake: see correctDeaths.
-	h.diedBefore = Form{People: slices.Concat(h.entered, h.standing, h.vetted)}.notStanding(union(void.history.diedBefore, void.Asked.Died...))
+	h.diedBefore = Form{People: slices.Concat(h.recorded.entered, h.standing, h.vetted)}.notStanding(union(void.history.diedBefore, void.Asked.Died...))
 	rulings, err := RulingsOn(ctx, r, h.repeat.Of)
 	for _, ruling := range rulings {
 		if ruling.Scope != electing.Whole {

@@ -13,9 +13,8 @@ import (
 )
 
 // begun returns the history of a repeated election that is filed today.
-func (f Form) begun(g Repeating, cal *calendar.Calendar, pack rules.Pack, today calendar.Date) (history, error) {
-	h := history{figures: pack.Values(), repeat: new(g.repeat(f)),
-		progress: progress{cal: cal, pack: pack, draft: Draft{Running: true, Partial: f.Partial, Enrolled: f.Enrolled, Chosen: map[string]calendar.Date{}}}}
+func (f Form) begun(g Repeating, cal *calendar.Calendar, pack rules.Pack, today calendar.Date) (*history, error) {
+	h := &history{State: State{repeat: new(g.repeat(f))}, figures: pack.Values(), progress: newProgress(cal, pack, f.Partial, f.Enrolled)}
 	err := h.progress.resume(*h.repeat, today)
 	return h, err
 }
@@ -63,7 +62,7 @@ func (f Form) CheckRepeat(ctx context.Context, r Records, who procedure.Filer, n
 		if err != nil {
 			return progress{}, nil, err
 		}
-		return k.tryDay(h, "", day)
+		return k.tryDay(h, day)
 	}
 	err = k.repeatDay(*g, try)
 	return k.Findings, err

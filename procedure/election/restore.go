@@ -2,63 +2,36 @@ package election
 
 import (
 	"cmp"
-	"encoding/json"
 	"slices"
 	"strings"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 )
 
 // A withdrawal or a death that was recorded by mistake before ballot papers were issued is taken back by putting the person on the list
 // of candidates again. For a later one, see reinstate.
 
-// leaver is a candidate who has left the list since the last count, with the list as it was until then.
-type leaver struct {
-	Person
-	before []Person
-}
-
 // restores reports whether a stage can put a leaver back.
 func restores(stage string) bool {
 	return stage == StandDown.Name || stage == EarlyLeave.Name || stage == Renomination.Name
 }
 
-func (h history) leaverNames() (names []string) {
+func (h *history) leaverNames() (names []string) {
 	for _, l := range h.leavers {
 		names = append(names, l.Name)
 	}
 	return union(names, h.offList...)
 }
 
-// leftEarly follows who leaves the list with an answer, and who is on it again.
-func (h *history) leftEarly(stage string, form Form) {
-	var still []leaver
-	for _, l := range h.leavers {
-		if !restores(stage) || indexOf(form.People, l.Person) < 0 {
-			still = append(still, l)
-			continue
-		}
-		h.withdrawn = slices.DeleteFunc(slices.Clone(h.withdrawn), func(name string) bool { return l.among([]string{name}) })
-		h.standing = append(slices.DeleteFunc(slices.Clone(h.standing), func(p Person) bool { return indexOf(form.People, p) < 0 && !p.among(form.Withdrawn) }), l.Person)
-	}
-	for _, p := range h.standing {
-		if p.among(form.Withdrawn) && (stage == Final.Name || restores(stage)) {
-			still = append(still, leaver{p, h.standing})
-		}
-	}
-	h.leavers = still
-}
-
-// restore puts those whom the form reinstates back on the list. It returns the history as if they had not left.
-func (k *checker) restore(h history) history {
+// restore puts those whom the form reinstates back on the list. It changes the history as if they had not left.
+func (k *checker) restore(h *history) {
 	k.derive("reinstated", nil)
 	if wrong := except(k.form.Reinstated, h.leaverNames()); len(wrong) > 0 {
 		k.Block("election.reinstated", "reinstated", "%s的登记不能在这里撤销。可以撤销的：%s", strings.Join(wrong, "、"), cmp.Or(strings.Join(h.leaverNames(), "、"), "没有"))
-		return h
+		return
 	}
 	if len(k.form.entered) == 0 && len(k.form.Reinstated) > 0 {
-		k.setPeople(h.entered)
+		k.setPeople(h.recorded.entered)
 	}
 	for _, l := range h.leavers {
 		if !hasName(k.form.Reinstated, l.Name) {
@@ -67,7 +40,7 @@ func (k *checker) restore(h history) history {
 		others := func(names []string) []string {
 			return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return l.among([]string{name}) })
 		}
-		h.withdrawn, h.died, h.standing = others(h.withdrawn), others(h.died), append(slices.Clone(h.standing), l.Person)
+		h.withdrawn, h.recorded.Died, h.standing = others(h.withdrawn), others(h.recorded.Died), append(slices.Clone(h.standing), l.Person)
 		k.form.Died, k.form.Retired = others(k.form.Died), others(k.form.Retired)
 		k.derive("retired", nil)
 		if len(k.form.Retired) > 0 {
@@ -87,14 +60,13 @@ func (k *checker) restore(h history) history {
 	}
 	for _, name := range h.offList {
 		if hasName(k.form.Reinstated, name) {
-			h = k.restoreOffList(h, name)
+			k.restoreOffList(h, name)
 		}
 	}
-	return h
 }
 
 // standIn returns the last of those who have joined the candidates for a leaver's office since he left, if enough stand without him.
-func (k *checker) standIn(h history, l leaver) (Person, bool) {
+func (k *checker) standIn(h *history, l leaver) (Person, bool) {
 	standing := slices.DeleteFunc(slices.Clone(h.standing), func(p Person) bool { return p.Office != l.Office || p.among(k.form.Withdrawn) })
 	joined := slices.DeleteFunc(slices.Clone(standing), func(p Person) bool { return indexOf(l.before, p) >= 0 })
 	slices.SortStableFunc(joined, k.form.compareRanks)
@@ -107,7 +79,7 @@ func (k *checker) standIn(h history, l leaver) (Person, bool) {
 }
 
 // mistaken tells how a leaver is put back; empty: there is none.
-func (h history) mistaken() string {
+func (h *history) mistaken() string {
 	names := slices.DeleteFunc(h.leaverNames(), func(name string) bool { return !hasName(h.withdrawn, name) })
 	if len(names) == 0 {
 		return ""
@@ -117,33 +89,13 @@ func (h history) mistaken() string {
 
 // alsoChanged are the lines of a notice that name those whom the latest change of the candidates has put back, and those who have left
 // during its further nomination.
-func (f Form) alsoChanged(before []procedure.Event) blocks.Body {
-	var left, back, meanwhile []string
-	for _, e := range before {
-		var a procedure.Answered
-		var form Form
-		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &a) != nil {
-			continue
-		}
-		if slices.Contains([]string{Final.Name, StandDown.Name, EarlyLeave.Name, Arrange.Name}, a.Stage) {
-			back, meanwhile = nil, nil
-		}
-		if a.Amends == nil || json.Unmarshal(e.Fields, &form) != nil {
-			continue
-		}
-		form.Drop()
-		still := form.notStanding(left)
-		if restores(a.Stage) {
-			back = union(back, except(left, still)...)
-		}
-		if a.Stage == Renomination.Name {
-			meanwhile = union(form.notStanding(meanwhile), except(form.Withdrawn, left)...)
-		}
-		left = union(still, form.Withdrawn...)
-	}
-	withdrew := except(meanwhile, f.Died)
-	return blocks.Join(blocks.NamesRow("退出", withdrew), blocks.NamesRow("去世", except(meanwhile, withdrew)),
-		blocks.NamesRow("此前登记退出或者去世有误，现予撤销，仍是候选人", back))
+func (f Form) alsoChanged(c candidateChanges) blocks.Body {
+	withdrew := except(c.leftMeanwhile, f.Died)
+	return blocks.Join(
+		blocks.NamesRow("退出", withdrew),
+		blocks.NamesRow("去世", except(c.leftMeanwhile, withdrew)),
+		blocks.NamesRow("此前登记退出或者去世有误，现予撤销，仍是候选人", c.restored),
+		blocks.NamesRow("此前登记退出或者去世有误，现予撤销", c.restoredOffList))
 }
 
 // notStanding returns those of some names that are not on the list of candidates.

@@ -10,8 +10,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Review validates the form of a running election or by-election at a stage: by itself, and against the voters' roll, the event log and
-// the plan.
+// Review validates the form of a running election or by-election at a stage, by the stage's rules.
 func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	if IsIncident(who.Stage) {
 		return f.Polling().CheckIncident(ctx, r, who, now)
@@ -20,83 +19,26 @@ func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now ti
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	k := checker{form: f, figures: h.progress.pack.Values(), sources: h.progress.pack.Local, today: calendar.DateOf(now), vetted: h.vetted}
+	k := checker{form: f, stage: who.Stage, number: who.Case, now: now, today: calendar.DateOf(now),
+		figures: h.progress.pack.Values(), sources: h.progress.pack.Local, vetted: h.vetted}
 	k.form.Deceased = union(f.Deceased, h.diedBefore...)
-	if who.Stage == Preselection.Name { // its turnout counts from the imported roll, if there is one
-		voters, err := r.VotersOn(ctx, who.Case)
-		if err != nil {
-			return procedure.Check{}, err
-		}
-		k.form.Voters = cmp.Or(voters, f.Voters)
-	}
-	k.correctDeaths(h, who.Stage)
-	if restores(who.Stage) {
-		h = k.restore(h)
-	}
-	k.complete(h, who.Stage)
-	if k.unsettled || slices.Contains([]string{Vetting.Name, Revetting.Name, WriteInVetting.Name}, who.Stage) {
-		return procedure.Check{Findings: k.Findings, Proposed: k.proposed, Derived: k.derived}, nil
-	}
-	proposed, err := k.onRoll(ctx, r, who, h)
-	if err != nil {
-		return procedure.Check{}, err
-	}
-	for field, value := range proposed {
-		k.propose(field, value)
-	}
-	if who.Stage == Nomination.Name {
-		k.windowOpen(h)
-	}
-	k.stage(who.Stage)
-	switch who.Stage {
-	case Nomination.Name:
-		k.returning(h)
-		k.womanStands(h)
-	case Preselection.Name, Final.Name:
-		k.selection(h)
-		k.inVoteOrder(h)
-		k.womanStands(h)
-	case StandDown.Name, EarlyLeave.Name:
-		k.withdrawal(h, who.Stage)
-		k.inVoteOrder(h)
-		k.womanStands(h)
-	case LateLeave.Name:
-		k.retirement(h)
-	case Renomination.Name:
-		if hint := h.mistaken(); hint != "" {
-			k.Warn("election.withdrawn", "people", "%s", hint)
-		}
-		k.renomination(h)
-		k.returning(h)
-		k.womanStands(h)
-	case Arrange.Name:
-		k.enoughCandidates(h)
-	case Bar.Name:
-		k.voided(h)
-	case Leaders.Name:
-		k.independent(h)
-	}
-	k.newElection(h, who.Stage)
-	if err := k.withinTerm(ctx, r, who); err != nil {
-		return procedure.Check{}, err
-	}
-	if err := k.annulledSeats(ctx, r, who, h); err != nil {
-		return procedure.Check{}, err
-	}
-	switch {
-	case who.Stage == EarlyLeave.Name:
-		err = k.unissued(ctx, r, who.Case, h, now)
-	case who.Stage == MoveDay.Name, who.Stage == NewDay.Name:
-		err = k.anotherDay(h, who.Stage)
-	case who.Stage == Proxies.Name && len(f.Proxies) == 0: // the period protects a list; without one, the poll can be held
-	case !f.Day.IsZero():
-		err = k.ahead(h, who.Stage)
-	}
+	err = rulesByStage[who.Stage].run(ctx, r, &k, h)
 	return procedure.Check{Findings: k.Findings, Proposed: k.proposed, Derived: k.derived}, err
 }
 
+// loadVoters takes the number of voters from the imported roll, if there is one.
+func (k *checker) loadVoters(ctx context.Context, r Records, _ *history) error {
+	voters, err := r.VotersOn(ctx, k.number)
+	k.form.Voters = cmp.Or(voters, k.form.Voters)
+	return err
+}
+
 // ahead reports the findings on the steps that are still to be taken.
-func (k *checker) ahead(h history, stage string) error {
+func (k *checker) ahead(h *history) error {
+	stage := k.stage
+	if k.form.Day.IsZero() || stage == Proxies.Name && len(k.form.Proxies) == 0 { // the period protects a list; without one, the poll can be held
+		return nil
+	}
 	p, err := h.progress.after(stage, k.today, k.form.Day)
 	if err != nil {
 		return err
@@ -118,7 +60,7 @@ func (k *checker) ahead(h history, stage string) error {
 }
 
 // windowOpen says that a list which is submitted early does not end the nominations.
-func (k *checker) windowOpen(h history) {
+func (k *checker) windowOpen(h *history) {
 	if last, announced := h.progress.draft.Chosen[nominations.to]; announced && !k.today.After(last) {
 		k.nominating = true
 		k.Warn("election.nominations_open", "people", "提名到%s截止，截止以后才交街道审查；在此以前收到的提名可以继续登记", last.Long())

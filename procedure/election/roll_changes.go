@@ -1,20 +1,18 @@
 package election
 
 import (
-	"encoding/json"
 	"slices"
 	"strings"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
 // resized reports whether a form gives the roll another size than was published.
-func (h history) resized(f Form) bool { return h.roll.Voters > 0 && f.Voters != h.roll.Voters }
+func (h *history) resized(f Form) bool { return h.roll.Voters > 0 && f.Voters != h.roll.Voters }
 
 // rollSize checks a change of the number from which the quorum is counted. imported is the size of the imported roll; 0: it is on paper.
-func (k *checker) rollSize(h history, imported int64) {
+func (k *checker) rollSize(h *history, imported int64) {
 	switch f := k.form; {
 	case !h.resized(f), imported > 0 && f.Voters == imported:
 	case imported > 0:
@@ -30,36 +28,27 @@ func (k *checker) rollSize(h history, imported int64) {
 }
 
 // resizedWhy is the reason for a correction that comes with the final list; empty: it comes with the answer to the objections.
-func (f Form) resizedWhy(before []procedure.Event) string {
-	for _, e := range slices.Backward(before) {
-		var a procedure.Answered
-		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &a) != nil {
-			continue
-		}
-		switch a.Stage {
-		case Final.Name:
-			return strings.TrimSpace(f.RollNote)
-		case Objections.Name:
-			return ""
-		}
+func (f Form) resizedWhy(s State) string {
+	if !s.finalAfterObjections {
+		return ""
 	}
-	return ""
+	return strings.TrimSpace(f.RollNote)
 }
 
 // withoutStruck reports the nominees who were struck off the roll, and returns the other mentions. Where all voters vote, such a person is
 // no voter of the community any more, and no list of candidates is published with him.
-func (k *checker) withoutStruck(stage string, h history, mentions []mention, roll, struck electing.RollIndex) []mention {
+func (k *checker) withoutStruck(h *history, mentions []mention, roll, struck electing.RollIndex) []mention {
 	return slices.DeleteFunc(mentions, func(m mention) bool {
 		if m.field != "people" || len(roll.Find(m.name, *m.no)) > 0 || len(struck.Find(m.name, *m.no)) == 0 {
 			return false
 		}
 		const code = "election.struck"
 		switch name := electing.WithRollNumber(m.name, *m.no); {
-		case k.form.Mode == rules.AllVoters && stage == Final.Name:
+		case k.form.Mode == rules.AllVoters && k.stage == Final.Name:
 			k.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请从候选人里去掉；人数不够的，点「补充提名」", name, lawCommittee)
-		case k.form.Mode == rules.AllVoters && (stage == StandDown.Name || stage == EarlyLeave.Name):
+		case k.form.Mode == rules.AllVoters && (k.stage == StandDown.Name || k.stage == EarlyLeave.Name):
 			k.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请写进“退出的候选人”", name, lawCommittee)
-		case k.form.Mode == rules.AllVoters && stage == Renomination.Name && !(Form{People: h.standing}).stands(m.name, *m.no):
+		case k.form.Mode == rules.AllVoters && k.stage == Renomination.Name && !(Form{People: h.standing}).stands(m.name, *m.no):
 			k.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请提名别的人", name, lawCommittee)
 		default:
 			k.Warn(code, "people", "%s已经从名单上除名，请核对是否还有被选举权", name)

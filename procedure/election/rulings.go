@@ -2,7 +2,6 @@ package election
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -58,9 +57,8 @@ func RulingsOn(ctx context.Context, cases procedure.Cases, number string) (elect
 	return all.About(number), err
 }
 
-// NameSubject is part of procedure.Intake. It tells the street of the rulings on a result that it is about to file, and of
-// void boxes that may have decided it.
-func (i Shared) NameSubject(ctx context.Context, number, stage, _ string) (string, error) {
+// describeDisputes tells the street of the rulings on a result that it is about to file, and of void boxes that may have decided it.
+func (i Shared) describeDisputes(ctx context.Context, number, stage, _ string) (string, error) {
 	if stage != Review.Name {
 		return "", nil
 	}
@@ -68,7 +66,8 @@ func (i Shared) NameSubject(ctx context.Context, number, stage, _ string) (strin
 	if err != nil {
 		return "", err
 	}
-	said, err := decisiveBoxes(ctx, i, number)
+	s, err := procedure.ReadState(ctx, i, number, Fold)
+	said := s.decisiveBoxes()
 	for _, r := range rulings {
 		said = append(said, strings.TrimSuffix(r.Text, "。")+"（"+r.Case+"）")
 	}
@@ -76,34 +75,18 @@ func (i Shared) NameSubject(ctx context.Context, number, stage, _ string) (strin
 }
 
 // decisiveBoxes has a sentence for each ballot whose void boxes are not harmless by its latest count.
-func decisiveBoxes(ctx context.Context, cases procedure.Cases, number string) (said []string, err error) {
-	events, err := cases.Events(ctx, number, 0, 0)
-	if err != nil {
-		return nil, err
-	}
-	seen := map[int]bool{}
-	for i, e := range slices.Backward(events) {
-		var c procedure.Counted
-		if e.Type != procedure.BallotCounted || json.Unmarshal(e.Data, &c) != nil || seen[c.Ballot] || len(e.Fields) == 0 {
-			continue
-		}
-		seen[c.Ballot] = true
-		result, err := lastCount(events[:i+1])
-		if err != nil {
-			return nil, err
-		}
-		for _, effect := range []electing.VoidEffect{electing.VoidMayChange, electing.VoidChanges, electing.VoidTooFew, electing.VoidUnknown} {
-			if slices.Contains(result.Incidents, effect.Text()+"。") {
-				said = slices.Insert(said, 0, fmt.Sprintf("第 %d 次投票有票箱作废，%s", c.Ballot, effect.Text()))
-			}
+func (s State) decisiveBoxes() (said []string) {
+	for i, c := range s.Counts {
+		superseded := i+1 < len(s.Counts) && s.Counts[i+1].Ballot == c.Ballot
+		if !superseded && c.Tally != nil && c.Tally.Voided != "" && c.Tally.Voided != electing.VoidHarmless {
+			said = append(said, fmt.Sprintf("第 %d 次投票有票箱作废，%s", c.Ballot, c.Tally.Voided.Text()))
 		}
 	}
-	return said, nil
+	return said
 }
 
-// RefusedAnswers is part of procedure.Intake. It allows a recount only when a complaint has ordered one, and then
-// holds back the filing until it is done.
-func (i Shared) RefusedAnswers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
+// guardReview allows a recount only when a complaint has ordered one, and then holds back the filing until it is done.
+func (i Shared) guardReview(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Review.Name {
 		return nil, nil
 	}
@@ -116,11 +99,11 @@ func (i Shared) RefusedAnswers(ctx context.Context, number, stage string, _ time
 		if r.Recount.IsZero() {
 			continue
 		}
-		events, err := i.Events(ctx, number, 0, 0)
+		s, err := procedure.ReadState(ctx, i, number, Fold)
 		if err != nil {
 			return nil, err
 		}
-		if !slices.ContainsFunc(events, func(e procedure.Event) bool { return e.Type == procedure.BallotCounted && e.At.After(r.Recount) }) {
+		if !s.LastCount().At.After(r.Recount) {
 			refused := map[procedure.Answer]*procedure.Error{procedure.Agree: procedure.Errorf(procedure.Conflict, "election.recount_ordered",
 				"申诉 %s 的处理机关要求重新清点。请先重新清点，或者在那个办件里登记清点的结果，再备案。", r.Case)}
 			if void := annulment(rulings); void != "" {
@@ -145,20 +128,18 @@ func annulment(rulings electing.Rulings) string {
 }
 
 // annulledSeats keeps an election from filling a seat that a ruling has given to a repeated election.
-func (k *checker) annulledSeats(ctx context.Context, r Records, who procedure.Filer, h history) error {
+func (k *checker) annulledSeats(ctx context.Context, r Records, h *history) error {
 	field, names := "withdrawn", except(k.form.Withdrawn, h.withdrawn)
-	if who.Stage == Bar.Name {
-		field, names = "barred", except(k.form.Barred, h.barred)
-	} else if who.Stage != LateLeave.Name {
-		return nil
+	if k.stage == Bar.Name {
+		field, names = "barred", except(k.form.Barred, h.recorded.Barred)
 	}
-	rulings, err := RulingsOn(ctx, r, who.Case)
+	rulings, err := RulingsOn(ctx, r, k.number)
 	for _, name := range names {
 		if rulings.Unseats(name) {
 			k.Block(codeAnnulled, field, "%s的当选已经认定无效，缺额由重新选举补足，这里不用再登记。他又是重新选举的候选人的，请到那个办件里办理", name)
 		}
 	}
-	if void := annulment(rulings); void != "" && who.Stage == LateLeave.Name && len(k.form.Reinstated) > 0 {
+	if void := annulment(rulings); void != "" && k.stage == LateLeave.Name && len(k.form.Reinstated) > 0 {
 		k.Block(codeAnnulled, "reinstated", "%s 已经按现在的结果认定部分当选无效，登记不能再撤销。对结果有异议的，请发起「选举结果申诉」", void)
 	}
 	return err
@@ -166,15 +147,15 @@ func (k *checker) annulledSeats(ctx context.Context, r Records, who procedure.Fi
 
 // withinTerm compares a later election day with the end of the sitting committee's term. Only the district government postpones a 换届
 // (四川 art. 6). Where the local law is not known to say so, the day passes with a warning.
-func (k *checker) withinTerm(ctx context.Context, r Records, who procedure.Filer) error {
-	if who.Stage != MoveDay.Name || k.form.Partial || k.form.Repeats != "" {
+func (k *checker) withinTerm(ctx context.Context, r Records, _ *history) error {
+	if k.form.Partial || k.form.Repeats != "" {
 		return nil
 	}
 	ends, err := r.TermEnds(ctx, k.form.Community)
 	if err != nil || ends.IsZero() || !k.form.Day.After(ends) {
 		return err
 	}
-	filed, err := r.Filed(ctx, who.Case)
+	filed, err := r.Filed(ctx, k.number)
 	if err != nil || filed == nil {
 		return err
 	}

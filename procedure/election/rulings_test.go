@@ -36,7 +36,9 @@ func TestWithinTerm_OnlyTheLocalLawRefusesADayAfterTheTerm(t *testing.T) {
 		day, err := calendar.ParseDate(row.day)
 		require.NoError(t, err)
 		k := checker{form: Form{Day: day}, figures: map[string]int64{LateFigure: row.forbidden}}
-		require.NoError(t, k.withinTerm(t.Context(), endingTerm{}, procedure.Filer{Stage: row.stage}))
+		if consult := rulesByStage[row.stage].consult; consult != nil {
+			require.NoError(t, consult(&k, t.Context(), endingTerm{}, nil))
+		}
 		var got procedure.Weight
 		for _, f := range k.Findings {
 			got = f.Level

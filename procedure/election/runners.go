@@ -28,7 +28,7 @@ func (c *counted) runners(left []string) (all []Runner) {
 }
 
 // decline proposes the candidates of a second ballot, and withdraws those who do not want to stand (art. 19, 四川 art. 35).
-func (k *checker) decline(h history) {
+func (k *checker) decline(h *history) {
 	k.derive("runners", nil)
 	if h.last == nil {
 		return
@@ -50,8 +50,7 @@ func (k *checker) decline(h history) {
 	if len(declined) > 0 {
 		k.setLeft(except(union(h.withdrawn, declined...), k.form.Died))
 	}
-	list, _ := k.form.Election(nil) // the rule plays no part
-	next := h.last.next(list)
+	next := h.last.next(k.form)
 	for _, c := range next {
 		k.Fine("election.runners", "runners", "这次投票：%s", listed([]rules.Contest{c}).String())
 	}
@@ -75,13 +74,12 @@ func (f Form) staffAmong(contests []rules.Contest) (names []string) {
 }
 
 // shortAfter reports whether the withdrawals that a form brings leave the coming ballot with too few candidates.
-func (h history) shortAfter(f Form) bool {
-	list, _ := f.Election(nil) // the rule plays no part
-	return len(except(f.Withdrawn, h.withdrawn)) > 0 && slices.ContainsFunc(h.last.next(list), rules.Contest.Short)
+func (h *history) shortAfter(f Form) bool {
+	return len(except(f.Withdrawn, h.withdrawn)) > 0 && slices.ContainsFunc(h.last.next(f), rules.Contest.Short)
 }
 
 // selected adds to the facts what an answer has made of the list of people.
-func (h history) selected(f Form, stage string, facts Facts) Facts {
+func (h *history) selected(f Form, stage string, facts Facts) Facts {
 	switch stage {
 	case Vetting.Name, Revetting.Name:
 		facts.Lacking = facts.Short
@@ -90,7 +88,7 @@ func (h history) selected(f Form, stage string, facts Facts) Facts {
 	case StandDown.Name, EarlyLeave.Name:
 		facts.Short = facts.Short || h.decided && h.shortAfter(f)
 	case WriteInVetting.Name:
-		facts.Voided = len(except(f.Barred, h.barred)) > 0
+		facts.Voided = len(except(f.Barred, h.recorded.Barred)) > 0
 	}
 	return facts
 }

@@ -73,32 +73,18 @@ func (k *checker) keepPeople(keep func(Person) bool) {
 	k.setPeople(slices.DeleteFunc(slices.Clone(k.form.entered), func(p Person) bool { return indexOf(out, p) >= 0 }))
 }
 
-// complete derives what a stage makes of the list of people, before the form is checked.
-func (k *checker) complete(h history, stage string) {
-	if len(k.form.entered) == 0 && h.settlesPeople(stage) {
-		k.setPeople(h.entered)
-	}
-	switch stage {
-	case Nomination.Name:
-		k.derive("checks", nil)
-	case Renomination.Name:
-		k.derive("checks", nil)
-		k.leaveMeanwhile(h)
-	case Vetting.Name, Revetting.Name:
-		k.vetNominees(h)
-	case WriteInVetting.Name:
-		k.vetWriteIns(h)
-	case Preselection.Name:
-		k.preselect(h)
-	case Final.Name, StandDown.Name, EarlyLeave.Name, LateLeave.Name:
-		k.leave(h, stage)
-	case Arrange.Name:
-		k.decline(h)
+// keepList fills in the list of people where votes decide it and the answer has not brought it.
+func (k *checker) keepList(h *history) {
+	if len(k.form.entered) == 0 && h.settlesPeople(k.stage) {
+		k.setPeople(h.recorded.entered)
 	}
 }
 
+// clearChecks removes the decisions of an earlier vetting.
+func (k *checker) clearChecks(*history) { k.derive("checks", nil) }
+
 // womanStands warns of a list without a woman, unless one sits already (art. 8).
-func (k *checker) womanStands(h history) {
+func (k *checker) womanStands(h *history) {
 	woman := slices.ContainsFunc(k.form.People, func(p Person) bool { return p.Sex == female })
 	if !woman && len(k.form.People) > 0 && !h.decided && (!k.form.Partial || k.form.needsWoman()) {
 		k.Warn("election.no_woman", "people", "名单里没有妇女：居民委员会成员中至少要有 1 名妇女（%s第八条），没有妇女当选的，须留出一个名额另行选举。宜提名妇女", lawCommittee)

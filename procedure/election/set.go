@@ -172,8 +172,8 @@ func (f Facts) Unlocked(stage string, answer procedure.Answer) (all []Hung) {
 	return all
 }
 
-// Announce is part of procedure.Intake.
-func (Shared) Announce(facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs) ([]procedure.Posted, error) {
+// announce returns the notices that an answer publishes, without their names.
+func announce(facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil {
 		return nil, err

@@ -112,7 +112,7 @@ func TestNoticesNamePeople(t *testing.T) {
 	})
 	require.NoError(t, err)
 	names := func(what string) string {
-		text, err := intake{}.WriteNotice(procedure.Posted{What: what}, raw, nil)
+		text, err := Intake(nil).WriteNotice(procedure.Posted{What: what}, raw, nil)
 		require.NoError(t, err)
 		return text.Body.String()
 	}

@@ -32,7 +32,7 @@ func (k *checker) standDown() {
 
 // withdrawal compares the form with the candidates until now: nobody is left out in silence, and whoever steps in was nominated for the
 // office and vetted.
-func (k *checker) withdrawal(h history, stage string) {
+func (k *checker) withdrawal(h *history) {
 	f, free := k.form, map[rules.Office]int{}
 	for _, p := range h.standing {
 		switch {
@@ -72,7 +72,7 @@ func (k *checker) withdrawal(h history, stage string) {
 		k.successor(h, p, free[p.Office] >= 0)
 	}
 	k.shortage(h)
-	if stage == EarlyLeave.Name {
+	if k.stage == EarlyLeave.Name {
 		k.Warn("election.reprint", "withdrawn", "提交以后选票和计票单随即更改：须重印，或者在每张选票上划去姓名、补上递补的人，再发票")
 		return
 	}
@@ -86,7 +86,7 @@ func (k *checker) withdrawal(h history, stage string) {
 }
 
 // successor checks somebody who steps in.
-func (k *checker) successor(h history, p Person, free bool) {
+func (k *checker) successor(h *history, p Person, free bool) {
 	switch at := indexOf(h.vetted, p); {
 	case at < 0 || h.vetted[at].Office != p.Office:
 		k.Block("election.successor", "people", "%s没有被提名为%s并通过资格审查，不能递补（%s第十八条）。没有人递补的照常提交，随后补充提名", p.Name, p.Office.Label(), lawCommittee)
@@ -107,12 +107,11 @@ func (k *checker) successor(h history, p Person, free bool) {
 
 // onNextBallot reports whether a person on the form's list stands in the ballot that follows a count.
 func (f Form) onNextBallot(last *counted, p Person) bool {
-	list, _ := f.Election(nil) // the rule plays no part
-	return last.wholeList() || slices.ContainsFunc(last.next(list), func(c rules.Contest) bool { return p.among(c.Candidates) })
+	return last.wholeList() || slices.ContainsFunc(last.next(f), func(c rules.Contest) bool { return p.among(c.Candidates) })
 }
 
 // shortage has the next by votes step in where too few stand. With nobody left, people are nominated again (四川 art. 23).
-func (k *checker) shortage(h history) {
+func (k *checker) shortage(h *history) {
 	limit := ""
 	if choice, set := h.figures[ShortageFigure]; set && choice != SameDay { // elections of earlier releases lack it
 		limit = "。投票日以前没有办完的，那天不投票，另定日期"

@@ -2,17 +2,16 @@ package election
 
 import (
 	"encoding/json"
+	"slices"
 
 	"gongzhi/procedure"
 )
 
-// Suppose is part of procedure.Intake.
-func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) { return Suppose(s) }
-
-// Suppose returns the happy-path results of the stages that an election shares with a by-election: the nominees are entered once.
-func Suppose(s procedure.Supposing) (procedure.Supposed, error) {
+// suppose returns the results of the stages of an election or a by-election when all goes well: the nominees are entered once.
+func suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	if s.Stage != Nomination.Name {
-		return procedure.Supposed{Unknown: s.Stage == NewDay.Name || s.Stage == Arrange.Name || s.Stage == Renomination.Name || s.Stage == PollRuling.Name}, nil
+		unknown := []string{SchemeStage, NewDay.Name, Arrange.Name, Renomination.Name, PollRuling.Name}
+		return procedure.Supposed{Unknown: slices.Contains(unknown, s.Stage)}, nil
 	}
 	var f Facts
 	if err := json.Unmarshal(s.Facts, &f); err != nil {

@@ -96,13 +96,13 @@ func (f Form) failedBefore(name string) (Ground, bool) {
 func (p Person) numbered() string { return electing.WithRollNumber(p.written(), p.No) }
 
 // decide checks the decisions on some people, records them, and returns those who fail.
-func (k *checker) decide(h history, pending []Person) (failed []Person) {
+func (k *checker) decide(h *history, pending []Person) (failed []Person) {
 	sources, list := k.grounds()
 	k.Fine("election.negative_list", "checks", "有下列情形之一的不合格：%s。情形和理由只有审查的岗位和督查、审计能看，请不要写进办理意见", list)
 	var rows, stored []Decision
 	var undecided []Person
 	grounds, names := slices.Clone(k.form.Grounds), k.form.Unfit
-	if slices.Equal(k.form.Checks, h.checks) { // those of the round before, as a client sends them back
+	if slices.Equal(k.form.Checks, h.recorded.Checks) { // those of the round before, as a client sends them back
 		k.form.Checks = nil
 	}
 	checks := slices.DeleteFunc(slices.Clone(k.form.Checks), func(d Decision) bool {
@@ -176,7 +176,7 @@ func (k *checker) decide(h history, pending []Person) (failed []Person) {
 }
 
 // vetNominees decides on those who have not been vetted for their office. Who fails leaves the list.
-func (k *checker) vetNominees(h history) {
+func (k *checker) vetNominees(h *history) {
 	failed := k.decide(h, slices.DeleteFunc(slices.Clone(k.form.People), func(p Person) bool {
 		at := indexOf(h.vetted, p)
 		return at >= 0 && h.vetted[at].Office == p.Office
@@ -194,7 +194,7 @@ func (k *checker) vetNominees(h history) {
 }
 
 // returning warns of nominees who have failed a vetting. It names no ground: the election committee may not read it.
-func (k *checker) returning(h history) {
+func (k *checker) returning(h *history) {
 	for _, p := range k.form.People {
 		if _, again := k.form.failedBefore(p.numbered()); again && indexOf(h.vetted, p) < 0 {
 			k.Warn("election.unfit", "people", "%s此前资格审查不合格：再次提名的，街道须写明理由才能改为合格", p.Name)
@@ -208,7 +208,7 @@ func (f Form) unvetted(elected []string) []string {
 }
 
 // vetWriteIns decides on write-ins who are elected. The election of one who fails is void.
-func (k *checker) vetWriteIns(h history) {
+func (k *checker) vetWriteIns(h *history) {
 	var pending []Person
 	names := k.form.unvetted(h.last.elected())
 	for _, name := range names {

@@ -7,7 +7,7 @@ import (
 
 // Winners is part of procedure.Intake: 甲（主任）、乙（委员）.
 func (i intake) Winners(ctx context.Context, number string) (string, error) {
-	held, err := readHeld(ctx, i, number)
+	held, err := FindHeld(ctx, i, number)
 	var names []string
 	for _, m := range held.Winners {
 		names = append(names, m.Name+"（"+m.Office.Label()+"）")

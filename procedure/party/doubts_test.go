@@ -23,7 +23,7 @@ func TestImplausibleCountsWithoutAnExplanationRaiseADoubt(t *testing.T) {
 		m.Held, m.Due, m.Present = today, 40, 40
 		f := Form{Term: 5, Seats: 3, People: six[:4], Meeting: m}
 		doubted := func() bool {
-			found := Check(f, Assembly.Name, pack.Values(), today, History{})
+			found := Check(f, Assembly.Name, pack.Values(), today, State{})
 			require.False(t, slices.ContainsFunc(found, func(f procedure.Finding) bool { return f.Level == procedure.Block }), says)
 			return slices.ContainsFunc(found, func(f procedure.Finding) bool { return f.Doubt })
 		}
@@ -45,6 +45,6 @@ func TestACandidateWithoutARowRaisesADoubt(t *testing.T) {
 	f := met(35, 34, 33, 30, 25, 0)
 	f.Votes = f.Votes[:5]
 	require.Empty(t, blocked(t, f, Assembly.Name))
-	found := Check(f, Assembly.Name, pack.Values(), today, History{})
+	found := Check(f, Assembly.Name, pack.Values(), today, State{})
 	require.True(t, slices.ContainsFunc(found, func(f procedure.Finding) bool { return f.Doubt && f.Code == "party.candidate" }))
 }

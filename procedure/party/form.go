@@ -95,46 +95,57 @@ func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 type checker struct {
 	form    Form
 	figures map[string]int64
-	history History
+	today   calendar.Date
+	state   State
 	procedure.Findings
 }
 
+// rulesByStage has for each stage that brings a form its check, and the values that it proposes. The empty stage is the filing.
+var rulesByStage = map[string]struct {
+	check   func(*checker)
+	propose func(f Form, figures map[string]int64) map[string]any
+}{
+	"":             {check: (*checker).request},
+	Request.Name:   {check: (*checker).request},
+	Reply.Name:     {check: (*checker).departments},
+	Recommend.Name: {check: (*checker).people},
+	MoveDay.Name:   {check: (*checker).moved},
+	Assembly.Name:  {check: (*checker).meeting, propose: proposeVotes},
+	Runoff.Name:    {check: (*checker).runoff, propose: proposeRunoff},
+	Session.Name:   {check: (*checker).leaders},
+}
+
 // Check validates a form at a stage; the empty stage is the filing.
-func Check(f Form, stage string, figures map[string]int64, today calendar.Date, h History) []procedure.Finding {
-	k := checker{form: f, figures: figures, history: h}
-	switch stage {
-	case MoveDay.Name:
-		k.moved(today)
-	case "", Request.Name:
-		if f.Term < 1 || f.Term > 99 {
-			k.Block("form.required", "term", "请填写本届是第几届")
-		}
-		switch {
-		case f.Day.IsZero():
-			k.Block("party.day", "day", "请填写党员大会的日期")
-		case !f.Day.After(today):
-			k.Block("party.day", "day", "党员大会的日期须晚于今天")
-		}
-		switch {
-		case f.Seats == 0:
-			k.Block("party.seats", "seats", "请填写委员名额，3 至 11 人")
-		case f.Seats < 3 || f.Seats > 11:
-			k.Block("party.seats", "seats", "委员名额应为 3 至 11 人")
-		}
-	case Reply.Name:
-		if len(f.Departments) == 0 {
-			k.Block("form.required", "departments", "请选择参加联审的部门")
-		}
-	case Recommend.Name:
-		k.people()
-	case Assembly.Name:
-		k.meeting(today)
-	case Runoff.Name:
-		k.runoff(today)
-	case Session.Name:
-		k.leaders()
+func Check(f Form, stage string, figures map[string]int64, today calendar.Date, s State) []procedure.Finding {
+	k := checker{form: f, figures: figures, today: today, state: s}
+	if check := rulesByStage[stage].check; check != nil {
+		check(&k)
 	}
 	return k.Findings
+}
+
+func (k *checker) request() {
+	f := k.form
+	if f.Term < 1 || f.Term > 99 {
+		k.Block("form.required", "term", "请填写本届是第几届")
+	}
+	if f.Day.IsZero() {
+		k.Block("party.day", "day", "请填写党员大会的日期")
+	} else {
+		k.moved()
+	}
+	switch {
+	case f.Seats == 0:
+		k.Block("party.seats", "seats", "请填写委员名额，3 至 11 人")
+	case f.Seats < 3 || f.Seats > 11:
+		k.Block("party.seats", "seats", "委员名额应为 3 至 11 人")
+	}
+}
+
+func (k *checker) departments() {
+	if len(k.form.Departments) == 0 {
+		k.Block("form.required", "departments", "请选择参加联审的部门")
+	}
 }
 
 func (k *checker) names(field, what string, names []string) {
@@ -168,7 +179,7 @@ func (k *checker) leaders() {
 	}
 	leaders := append([]string{k.form.Secretary}, k.form.Deputies...)
 	k.names("deputies", "书记、副书记", leaders)
-	members := k.form.members(k.figures, k.history.Ruling)
+	members := k.form.members(k.figures, k.state.Ruling)
 	for i, name := range leaders {
 		field := "deputies"
 		if i == 0 {

@@ -35,16 +35,15 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	history, err := i.history(ctx, who.Case)
-	if err != nil {
-		return procedure.Check{}, err
+	var s State
+	if who.Case != "" {
+		if s, err = procedure.ReadState(ctx, i, who.Case, Fold); err != nil {
+			return procedure.Check{}, err
+		}
 	}
-	check := procedure.Check{Findings: Check(form, who.Stage, pack.Values(), calendar.DateOf(now), history)}
-	switch {
-	case who.Stage == Assembly.Name && len(form.Votes) == 0 && len(form.People) > 0:
-		check.Proposed = map[string]any{"votes": blankVotes(strokes.Sorted(form.People))}
-	case who.Stage == Runoff.Name && len(form.Again) == 0:
-		check.Proposed = map[string]any{"again": blankVotes(form.count(pack.Values(), form.Due).tied)}
+	check := procedure.Check{Findings: Check(form, who.Stage, pack.Values(), calendar.DateOf(now), s)}
+	if propose := rulesByStage[who.Stage].propose; propose != nil {
+		check.Proposed = propose(form, pack.Values())
 	}
 	if who.Case != "" {
 		return check, nil
@@ -56,6 +55,22 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	check.Findings = append(check.Findings, against...)
 	check.Plan, err = i.plan(ctx, pack, who, form.home(who.Actor.Unit), now)
 	return check, err
+}
+
+// proposeVotes lists the candidates on a sheet that is still empty.
+func proposeVotes(f Form, _ map[string]int64) map[string]any {
+	if len(f.Votes) > 0 || len(f.People) == 0 {
+		return nil
+	}
+	return map[string]any{"votes": blankVotes(strokes.Sorted(f.People))}
+}
+
+// proposeRunoff lists those who are tied on a sheet that is still empty.
+func proposeRunoff(f Form, figures map[string]int64) map[string]any {
+	if len(f.Again) > 0 {
+		return nil
+	}
+	return map[string]any{"again": blankVotes(f.count(figures, f.Due).tied)}
 }
 
 // blankVotes is a sheet with names and no numbers.
@@ -193,22 +208,21 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Eve
 	if err != nil {
 		return procedure.Content{}, err
 	}
+	s, err := Fold(before)
+	if err != nil {
+		return procedure.Content{}, err
+	}
 	switch n.What {
 	case PaperMoved:
-		return procedure.Content{Body: blocks.Join(blocks.Pair("新的日期", f.Day.Long()), blocks.Pair("理由", MoveDay.LastOpinion(before)))}, nil
+		return procedure.Content{Body: blocks.Join(blocks.Pair("新的日期", f.Day.Long()), blocks.Pair("理由", s.LastOpinion(MoveDay)))}, nil
 	case PaperCandidates:
 		return procedure.Content{Body: blocks.Join(blocks.Names(strokes.Sorted(f.People)), blocks.Text("按姓氏笔画排列。"))}, nil
 	case PaperResult:
-		filed, err := procedure.FilingOf(before)
+		pack, err := s.Pinned.Load(PackID)
 		if err != nil {
 			return procedure.Content{}, err
 		}
-		pack, err := filed.Load(PackID)
-		if err != nil {
-			return procedure.Content{}, err
-		}
-		history, err := historyOf(before)
-		members := f.members(pack.Values(), history.Ruling)
+		members := f.members(pack.Values(), s.Ruling)
 		text := "委员：" + strings.Join(members, "、") + "；书记：" + spelled(members, f.Secretary)
 		var deputies []string
 		for _, name := range f.Deputies {
@@ -217,7 +231,7 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Eve
 		if len(deputies) > 0 {
 			text += "；副书记：" + strings.Join(deputies, "、")
 		}
-		return procedure.Content{Body: blocks.Text(text)}, err
+		return procedure.Content{Body: blocks.Text(text)}, nil
 	}
 	return procedure.Content{}, nil
 }

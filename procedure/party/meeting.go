@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/calendar"
 	"gongzhi/rules"
 )
 
@@ -24,8 +23,8 @@ func (k *checker) counted() bool {
 	return true
 }
 
-func (k *checker) meeting(today calendar.Date) {
-	k.held(today)
+func (k *checker) meeting() {
+	k.held()
 	if k.form.Due < 1 {
 		k.Block("form.required", "due", "请填写应到会人数")
 		return
@@ -68,16 +67,16 @@ func (k *checker) meeting(today calendar.Date) {
 }
 
 // held keeps the meeting after the display of the candidates, and after the meeting that it repeats.
-func (k *checker) held(today calendar.Date) {
-	switch held, h := k.form.Held, k.history; {
+func (k *checker) held() {
+	switch held, s := k.form.Held, k.state; {
 	case held.IsZero():
 		k.Block("form.required", "held", "请填写开会日期")
-	case held.After(today):
+	case held.After(k.today):
 		k.Block("party.held", "held", "开会日期不能晚于今天")
-	case !h.DisplayEnd.IsZero() && !held.After(h.DisplayEnd):
-		k.Block("party.held", "held", "候选人公示到%s止，党员大会须在公示期满后召开（%s）。日期写错的请改正；提前开的会不算数，请重新召开后登记", h.DisplayEnd.Long(), Display.Text)
-	case held.Before(h.LastMeeting):
-		k.Block("party.held", "held", "上一次会议在%s，重新召开的会议不能比它早：请核对日期", h.LastMeeting.Long())
+	case !s.DisplayEnd.IsZero() && !held.After(s.DisplayEnd):
+		k.Block("party.held", "held", "候选人公示到%s止，党员大会须在公示期满后召开（%s）。日期写错的请改正；提前开的会不算数，请重新召开后登记", s.DisplayEnd.Long(), Display.Text)
+	case held.Before(s.LastMeeting):
+		k.Block("party.held", "held", "上一次会议在%s，重新召开的会议不能比它早：请核对日期", s.LastMeeting.Long())
 	}
 }
 
@@ -100,8 +99,8 @@ func (k *checker) sheetNames(t tally) {
 }
 
 // runoff checks the vote among those whom the street's ruling has left tied.
-func (k *checker) runoff(today calendar.Date) {
-	if !k.counted() || !k.runoffMeeting(today) {
+func (k *checker) runoff() {
+	if !k.counted() || !k.runoffMeeting() {
 		return
 	}
 	switch t := k.form.countReturned(k.figures, max(k.form.Present, k.form.RunoffPresent), k.form.RunoffReturned); {
@@ -117,7 +116,7 @@ func (k *checker) runoff(today calendar.Date) {
 }
 
 // runoffMeeting reports whether the later meeting could elect: it needs the same quorum as the first.
-func (k *checker) runoffMeeting(today calendar.Date) bool {
+func (k *checker) runoffMeeting() bool {
 	f := k.form
 	sheet := f.sheet(nil)
 	sheet.SignedIn, sheet.Issued, sheet.Returned = f.RunoffPresent, f.RunoffIssued, f.RunoffReturned
@@ -126,7 +125,7 @@ func (k *checker) runoffMeeting(today calendar.Date) bool {
 	switch {
 	case f.RunoffHeld.IsZero():
 		k.Block("form.required", "runoff_held", "请填写再次开会的日期")
-	case f.RunoffHeld.After(today) || f.RunoffHeld.Before(f.Held):
+	case f.RunoffHeld.After(k.today) || f.RunoffHeld.Before(f.Held):
 		k.Block("party.held", "runoff_held", "再次开会的日期不能晚于今天，也不能早于上一次会议（%s）", f.Held.Long())
 	case f.RunoffPresent < 1 || f.RunoffIssued < 1 || f.RunoffReturned < 1:
 		k.Block("form.required", "runoff_present", "请填写再次开会的实到会人数、发出和收回的选票")

@@ -1,9 +1,6 @@
 package party
 
-import (
-	"gongzhi/calendar"
-	"gongzhi/procedure"
-)
+import "gongzhi/procedure"
 
 // PaperMoved is the notice of another day for the members' meeting.
 const PaperMoved = "moved"
@@ -17,8 +14,8 @@ var MoveDay = procedure.Stage{Name: "move_day", Title: "党员大会改期", Seg
 		Closed: "党员大会已经选举，不能再改期。请接着办理后面的环节"}}
 
 // moved checks the new day.
-func (k *checker) moved(today calendar.Date) {
-	if !k.form.Day.After(today) {
+func (k *checker) moved() {
+	if !k.form.Day.After(k.today) {
 		k.Block("party.day", "day", "党员大会的日期须晚于今天")
 	}
 }

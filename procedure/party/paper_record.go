@@ -19,39 +19,35 @@ func record(raw []byte, events []procedure.Event) (r electing.PartyRecord, err e
 	if err != nil {
 		return r, err
 	}
-	acts, err := electing.ReadActs(events)
+	s, err := Fold(events)
 	if err != nil {
 		return r, err
 	}
-	history, err := historyOf(events)
-	if err != nil {
-		return r, err
-	}
-	figures := acts.Filing.Figures
-	r = electing.PartyRecord{Community: f.home(acts.Filing.Initiator.Unit), Term: f.Term, Seats: f.Seats, Candidates: strokes.Sorted(f.People),
-		Superior: acts.Last(procedure.Agree, Approve.Name).Unit,
-		Approved: acts.Fact(Approve.Name, procedure.Agree, "街道党工委批准候选人以后"), Elected: electing.Fact{WaitsFor: "党员大会选出委员以后"}}
+	figures := s.Pinned.Figures
+	r = electing.PartyRecord{Community: f.home(s.Pinned.Initiator.Unit), Term: f.Term, Seats: f.Seats, Candidates: strokes.Sorted(f.People),
+		Superior: s.DecidingUnit(Approve.Name, procedure.Agree),
+		Approved: s.Fact(Approve.Name, procedure.Agree, "街道党工委批准候选人以后"), Elected: electing.Fact{WaitsFor: "党员大会选出委员以后"}}
 	t := f.count(figures, f.Due)
-	if acts.Open(Runoff.Name) {
-		r.RunoffDue.At = acts.Latest(Base.Name)
+	if s.Awaits(Runoff.Name) {
+		r.RunoffDue.At = s.LastPassed(Base.Name)
 		r.Runoff = rules.Contest{Office: rules.PartyMember, Seats: f.Seats - int64(len(t.elected)+len(t.confirm)), Candidates: strokes.Sorted(t.tied)}
 	}
-	if acts.Open(Assembly.Name, Base.Name, Runoff.Name) || !acts.Open(Session.Name) && acts.Latest(Session.Name).IsZero() {
+	if s.AwaitsAny(Assembly.Name, Base.Name, Runoff.Name) || !s.Awaits(Session.Name) && s.LastPassed(Session.Name).IsZero() {
 		return r, nil
 	}
-	r.Elected = electing.Fact{At: acts.Latest(Assembly.Name, Base.Name, Runoff.Name, Session.Name)}
-	r.Meetings, r.Members, r.Explanation = f.meetings(), f.members(figures, history.Ruling), f.Explanation
+	r.Elected = electing.Fact{At: s.LastPassed(Assembly.Name, Base.Name, Runoff.Name, Session.Name)}
+	r.Meetings, r.Members, r.Explanation = f.meetings(), f.members(figures, s.Ruling), f.Explanation
 	if int64(len(r.Members)) < f.Seats && f.Fewer > 0 && rules.FewerSeats(f.Fewer, f.Present).Pass {
 		r.Fewer = f.Fewer
 	}
 	switch doubtful := strings.Join(slices.Concat(t.confirm, t.tied), "、"); {
 	case doubtful == "":
-	case history.Ruling == procedure.Agree:
+	case s.Ruling == procedure.Agree:
 		r.Ruling = doubtful + "的赞成票超过实到会人数的一半、没有超过应到会人数的一半，经街道党工委认定当选。"
-	case history.Ruling == procedure.Object:
+	case s.Ruling == procedure.Object:
 		r.Ruling = doubtful + "的赞成票超过实到会人数的一半、没有超过应到会人数的一半，经街道党工委认定没有当选。"
 	}
-	if !acts.Open(Session.Name) { // while it is open, the form may still name a secretary whom the street has not approved
+	if !s.Awaits(Session.Name) { // while it is open, the form may still name a secretary whom the street has not approved
 		r.Secretary = spelled(r.Members, f.Secretary)
 		for _, name := range f.Deputies {
 			r.Deputies = append(r.Deputies, spelled(r.Members, name))

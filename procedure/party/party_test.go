@@ -53,7 +53,7 @@ func TestMeeting(t *testing.T) {
 			t.Parallel()
 			f := Form{Term: 5, Seats: c.seats, People: six[:len(c.votes)], Meeting: Meeting{Held: today, Due: c.due, Present: c.present,
 				Issued: c.present, Returned: c.returned, Votes: c.votes, Again: c.again, More: c.more, Fewer: c.fewer}}
-			findings := Check(f, Assembly.Name, pack.Values(), today, History{})
+			findings := Check(f, Assembly.Name, pack.Values(), today, State{})
 			require.NotEmpty(t, findings)
 			require.Equal(t, c.code, findings[0].Code, findings[0].Message)
 			if c.field != "" {
@@ -90,7 +90,7 @@ func TestCheck(t *testing.T) {
 		"a secretary of the elected": {Session.Name, Form{Seats: 3, Secretary: "甲", Meeting: Meeting{Due: 30, Present: 28, Issued: 28, Returned: 28, Votes: votes(27, 24, 20)}}, ""},
 	} {
 		var blocked []string
-		for _, f := range Check(c.form, c.stage, pack.Values(), today, History{}) {
+		for _, f := range Check(c.form, c.stage, pack.Values(), today, State{}) {
 			if f.Level == procedure.Block {
 				blocked = append(blocked, f.Code)
 			}

@@ -2,8 +2,6 @@ package byelection
 
 import (
 	"context"
-	"encoding/json"
-	"slices"
 	"time"
 
 	"gongzhi/procedure"
@@ -18,11 +16,9 @@ type intake struct{ election.Shared }
 // Intake returns the validator of by-elections.
 func Intake(r electing.Reads) procedure.Intake {
 	i := newIntake(r)
-	return procedure.Intake{
-		Check: i.Check, File: i.File, Inherit: i.Inherit, Parties: i.Parties, RefusedAnswers: i.RefusedAnswers,
-		LockedFields: i.LockedFields, NameSubject: i.NameSubject, Announce: i.Announce, WriteNotice: i.WriteNotice,
-		PlanDays: i.PlanDays, Suppose: i.Suppose,
-	}
+	all := i.Intake()
+	all.Check, all.File, all.Inherit = i.Check, i.File, i.Inherit
+	return all
 }
 
 // Hooks returns the hooks of by-elections.
@@ -34,7 +30,7 @@ func Hooks(r electing.Reads) electing.Hooks {
 }
 
 func newIntake(r electing.Reads) intake {
-	return intake{election.NewShared(r, func(raw []byte) (election.Form, error) {
+	return intake{election.NewPartial(r, func(raw []byte) (election.Form, error) {
 		f, err := Parse(raw)
 		return f.Form, err
 	})}
@@ -87,21 +83,8 @@ func (i intake) enrols(ctx context.Context, number string, figures map[string]in
 	if number == "" {
 		return election.Enrols(figures), nil
 	}
-	events, err := i.Events(ctx, number, 0, 1)
-	if err != nil {
-		return false, err
-	}
-	return filedEnrolled(events)
-}
-
-// filedEnrolled reads the same from the first event of a case.
-func filedEnrolled(events []procedure.Event) (bool, error) {
-	if len(events) == 0 {
-		return false, nil
-	}
-	var started procedure.Started
-	err := json.Unmarshal(events[0].Data, &started)
-	return election.Enrols(started.Filing.Figures), err
+	s, err := procedure.ReadState(ctx, i, number, electing.Fold)
+	return election.Enrols(s.Pinned.Figures), err
 }
 
 // proposed is what is known of the committee, for fields that nobody has filled in.
@@ -142,11 +125,11 @@ func (i intake) filing(ctx context.Context, check procedure.Check, f Form, again
 		if other, err := Parse(r.Form); err != nil || other.Community != f.Community {
 			continue
 		}
-		events, err := i.Events(ctx, r.Number, 0, 0)
+		s, err := procedure.ReadState(ctx, i, r.Number, committee.Fold)
 		if err != nil {
 			return check, err
 		}
-		if !slices.ContainsFunc(events, certifies) { // one that is on file may open the next before it closes
+		if !s.Certified { // one that is on file may open the next before it closes
 			found.Block("election.running", "community", "这个社区的补选 %s 还没有办结", r.Number)
 		}
 	}
@@ -160,11 +143,6 @@ func (i intake) filing(ctx context.Context, check procedure.Check, f Form, again
 	check.Plan = append(t.Plan, procedure.PlanStep{Stage: election.Count.Name, Title: "提名、审查和投票", Who: []string{"选举委员会"},
 		Basis: procedure.Basis{Text: lawCommittee + "第十八条、第十九条", Tag: "T"}})
 	return check, err
-}
-
-func certifies(e procedure.Event) bool {
-	var left procedure.Left
-	return e.Type == procedure.StageLeft && json.Unmarshal(e.Data, &left) == nil && left.Stage == election.Review.Name && left.Answer == procedure.Agree
 }
 
 // membersLeft counts the members of the committee as it is now.
@@ -206,26 +184,4 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	}
 	filing, err := Procedure().File(who, facts)
 	return filing, facts.Title, err
-}
-
-// WriteNotice is part of procedure.Intake.
-func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
-	f, err := Parse(raw)
-	if err != nil {
-		return procedure.Content{}, err
-	}
-	body, err := f.NoticeBody(n, before)
-	return procedure.Content{Body: body}, err
-}
-
-// PlanDays is part of procedure.Intake. Before the scheme there is no day to plan from.
-func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
-	f, err := Parse(in.Form)
-	if err != nil || f.Day.IsZero() && in.Other.IsZero() {
-		return procedure.DayPlan{Steps: []procedure.DayStep{}, Findings: []procedure.Finding{}}, err
-	}
-	if f.Enrolled, err = filedEnrolled(in.Events); err != nil {
-		return procedure.DayPlan{}, err
-	}
-	return f.PlanFrom(in.Calendar, in.Events, in.Other, in.Today)
 }

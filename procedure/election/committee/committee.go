@@ -158,58 +158,31 @@ func changesOf(ctx context.Context, cases procedure.Cases, f procedure.Filed, ru
 	if err := json.Unmarshal(f.Form, &asked); err != nil {
 		return nil, fmt.Errorf("the form of %s: %w", f.Number, err)
 	}
-	events, err := cases.Events(ctx, f.Number, 0, 0)
+	s, err := procedure.ReadState(ctx, cases, f.Number, Fold)
 	if err != nil {
 		return nil, err
 	}
 	// The result of an election may be set aside until the street has put it on file.
 	final := f.Kind != election.Kind && f.Kind != ByElection || f.State == procedure.Completed
+	if s.Reviewed {
+		final = s.Certified
+	}
 	var last change
-	for _, e := range events {
-		switch {
-		case e.Type == procedure.BallotCounted && len(e.Fields) > 0:
-			b, err := Ballot(e)
-			if err != nil {
-				return nil, err
-			}
-			if b.Result.State != rules.ElectionValid {
-				continue
-			}
-			if counted := calendar.DateOf(e.At); counted.Before(asked.Day) { // a later election day was only for the seats left open
-				asked.Day = counted
-			}
-			last = change{e.At, func(c *Committee) { c.take(f, asked, b) }}
-		case e.Type == procedure.StageLeft:
-			var left procedure.Left
-			if json.Unmarshal(e.Data, &left) == nil && left.Stage == election.Review.Name {
-				final = left.Answer == procedure.Agree
-			}
-		case f.Kind == Departure && e.Type == procedure.NoticePosted:
-			var n procedure.Posted
-			if err := json.Unmarshal(e.Data, &n); err == nil && n.What == PaperChange {
-				last = change{e.At, func(c *Committee) { c.depart(asked) }}
-			}
+	switch {
+	case len(s.Valid) > 0:
+		if first := calendar.DateOf(s.Valid[0].At); first.Before(asked.Day) { // a later election day was only for the seats left open
+			asked.Day = first
 		}
+		count := s.Valid[len(s.Valid)-1]
+		last = change{count.At, func(c *Committee) { c.take(f, asked, count.Tally) }}
+	case f.Kind == Departure && !s.ChangePublished.IsZero():
+		last = change{s.ChangePublished, func(c *Committee) { c.depart(asked) }}
 	}
 	return ruled(f, last, final, rulings), nil
 }
 
-// Counted is a ballot's result as the event log stores it.
-type Counted struct {
-	Result rules.ElectionResult `json:"result"`
-	Women  []string             `json:"women"`
-}
-
-// Ballot decodes a ballot's result from its event.
-func Ballot(e procedure.Event) (b Counted, err error) {
-	if err = json.Unmarshal(e.Fields, &b); err != nil {
-		err = fmt.Errorf("the result of a ballot of %s: %w", e.Case, err)
-	}
-	return b, err
-}
-
 // take changes the committee by the result of a ballot.
-func (c *Committee) take(f procedure.Filed, asked form, b Counted) {
+func (c *Committee) take(f procedure.Filed, asked form, b *electing.Tally) {
 	if f.Kind == Recall {
 		for _, o := range b.Result.Offices {
 			c.leave(o.Elected...)
@@ -231,14 +204,7 @@ func (c *Committee) take(f procedure.Filed, asked form, b Counted) {
 			continue
 		}
 		c.leave(s.Name) // his former office
-		m := election.Member{Name: s.Name, Office: s.Office, Sex: "male"}
-		if s.Office == rules.WomanMember { // the seat was hers by law, and is one of the members'
-			m.Office = rules.Member
-		}
-		if slices.Contains(b.Women, s.Name) {
-			m.Sex = "female"
-		}
-		c.Members = append(c.Members, m)
+		c.Members = append(c.Members, election.SeatedMember(b, s))
 		if !s.Sitting {
 			c.Elected[s.Name] = asked.Day
 		}

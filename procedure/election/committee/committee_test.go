@@ -53,8 +53,8 @@ func TestOf(t *testing.T) {
 	of := func() Committee { c, err := Of(t.Context(), p, "0201"); require.NoError(t, err); return c }
 	require.False(t, of().Known())
 
-	seated := func(women []string, names ...string) Counted {
-		c := Counted{Women: women, Result: rules.ElectionResult{State: rules.ElectionValid}}
+	seated := func(women []string, names ...string) electing.Tally {
+		c := electing.Tally{Women: women, Result: rules.ElectionResult{State: rules.ElectionValid}}
 		for i, name := range names {
 			office := rules.Member
 			if i == 0 {
@@ -71,7 +71,7 @@ func TestOf(t *testing.T) {
 	require.EqualValues(t, 5, of().Size())
 	require.Equal(t, []election.Member{{Name: "甲", Office: rules.Chair, Sex: "male"}, {Name: "乙", Office: rules.Member, Sex: "female"}}, of().Members[:2])
 
-	recalled := Counted{Result: rules.ElectionResult{State: rules.ElectionValid, Offices: []rules.OfficeResult{{Office: rules.Recalled, Elected: []string{"丙"}}}}}
+	recalled := electing.Tally{Result: rules.ElectionResult{State: rules.ElectionValid, Offices: []rules.OfficeResult{{Office: rules.Recalled, Elected: []string{"丙"}}}}}
 	p.add(t, Recall, procedure.Running, `{}`, 10, procedure.BallotCounted, procedure.Counted{}, recalled)
 	p.add(t, Departure, procedure.Running, `{"name":"甲"}`, 11, procedure.NoticePosted, procedure.Posted{What: PaperChange}, nil)
 	p.add(t, Departure, procedure.Rejected, `{"name":"乙"}`, 12, procedure.NoticePosted, procedure.Posted{What: "other"}, nil)
@@ -96,8 +96,8 @@ func TestOfWhileCasesOverlap(t *testing.T) {
 	t.Parallel()
 	p := past{events: map[string][]procedure.Event{}}
 	names := func() string { c, err := Of(t.Context(), p, "0201"); require.NoError(t, err); return c.Names() }
-	result := func(seated ...rules.Seated) Counted {
-		return Counted{Result: rules.ElectionResult{State: rules.ElectionValid, Seated: seated}}
+	result := func(seated ...rules.Seated) electing.Tally {
+		return electing.Tally{Result: rules.ElectionResult{State: rules.ElectionValid, Seated: seated}}
 	}
 	p.add(t, election.Kind, procedure.Running, `{}`, 3, procedure.BallotCounted, procedure.Counted{}, result(rules.Seated{Name: "甲"}, rules.Seated{Name: "乙"}))
 	p.then(procedure.StageLeft, procedure.Left{Stage: election.Review.Name, Answer: procedure.Object})

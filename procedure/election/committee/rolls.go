@@ -38,11 +38,11 @@ func RollsOf(ctx context.Context, cases procedure.Cases, electorates electing.El
 		if _, later := rolls[asked.Mode]; later {
 			continue
 		}
-		events, err := cases.Events(ctx, f.Number, 0, 0)
+		s, err := procedure.ReadState(ctx, cases, f.Number, Fold)
 		if err != nil {
 			return nil, err
 		}
-		if !slices.ContainsFunc(events, publishesRoll) {
+		if !s.RollPublished {
 			continue
 		}
 		imported, err := electorates.VotersOn(ctx, f.Number)
@@ -52,11 +52,6 @@ func RollsOf(ctx context.Context, cases procedure.Cases, electorates electing.El
 		rolls[asked.Mode] = Roll{f.Number, cmp.Or(imported, asked.Voters)}
 	}
 	return rolls, nil
-}
-
-func publishesRoll(e procedure.Event) bool {
-	var left procedure.Left
-	return e.Type == procedure.StageLeft && json.Unmarshal(e.Data, &left) == nil && left.Stage == election.Roll.Name && left.Answer == procedure.Submit
 }
 
 // Least returns the roll of a mode or, for want of one, the largest roll of a narrower mode: there are no fewer voters than households, and no fewer

@@ -1,7 +1,6 @@
 package electing
 
 import (
-	"encoding/json"
 	"time"
 
 	"gongzhi/calendar"
@@ -103,8 +102,8 @@ type Coming struct {
 // Confirmed is a result as it was announced. A ballot has several if somebody's election was voided afterwards.
 type Confirmed struct {
 	procedure.Counted
-	At     time.Time
-	Result json.RawMessage // with names, as the count stored it
+	At    time.Time
+	Tally *Tally // nil: the event has only the numbers
 	// Listed is when the candidates of the ballot were published.
 	Listed time.Time
 }

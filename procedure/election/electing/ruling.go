@@ -85,30 +85,29 @@ func ReadRuling(f procedure.Filed, events []procedure.Event) (Ruling, error) {
 	if form.Community != "" {
 		r.Communities = []string{form.Community}
 	}
-	for _, e := range events {
-		var data struct{ What, Stage string }
-		if e.Type != procedure.NoticePosted && e.Type != procedure.StageEntered && e.Type != procedure.StageLeft {
-			continue
-		}
-		if err := json.Unmarshal(e.Data, &data); err != nil {
-			return r, fmt.Errorf("event %d of %s: %w", e.Seq, f.Number, err)
-		}
-		switch {
-		case data.What == PaperAnnulled:
-			r.At, r.Scope, r.Unseated, r.From = e.At, form.Scope, form.Winners, form.From
-		case data.What == PaperPostponed:
-			r.At, r.Until = e.At, form.Until
-		case data.What == PaperDecided:
-			r.At = e.At
-		case e.Type == procedure.StageEntered && strings.HasPrefix(data.Stage, RecountStage) && f.State.Open():
-			r.Recount = e.At
-		case e.Type == procedure.StageLeft:
+	err := new(procedure.History).Fold(events, func(m procedure.Moment, payload any) error {
+		switch p := payload.(type) {
+		case procedure.Posted:
+			switch p.What {
+			case PaperAnnulled:
+				r.At, r.Scope, r.Unseated, r.From = m.At, form.Scope, form.Winners, form.From
+			case PaperPostponed:
+				r.At, r.Until = m.At, form.Until
+			case PaperDecided:
+				r.At = m.At
+			}
+		case procedure.Entered:
+			if strings.HasPrefix(p.Stage, RecountStage) && f.State.Open() {
+				r.Recount = m.At
+			}
+		case procedure.Left:
 			r.Recount = time.Time{}
 		}
-	}
+		return nil
+	})
 	r.Pending = r.At.IsZero() && f.State.Open()
 	r.Text = r.sentence()
-	return r, nil
+	return r, err
 }
 
 // sentence is empty for a case that has ended without a decision.

@@ -31,27 +31,40 @@ type checker struct {
 	procedure.Findings
 }
 
+// rulesByStage has for each stage that brings a form its check, and the values that it proposes for empty fields. The empty stage is the
+// filing. For the incidents at polling stations, see election.Polling.
+var rulesByStage = map[string]struct {
+	check   func(*checker)
+	propose func(Form, committee.Context) map[string]any
+}{
+	"":           {check: (*checker).filing, propose: proposeFiling},
+	Defence.Name: {check: (*checker).defence},
+	Call.Name:    {check: (*checker).call, propose: proposeCall},
+	Again.Name:   {check: (*checker).again},
+}
+
 // Examine validates a form at a stage; the empty stage is the filing.
 func Examine(f Form, stage string, c Context) []procedure.Finding {
 	k := checker{Form: f, Context: c}
-	switch stage {
-	case "":
-		k.filing()
-	case Defence.Name:
-		if utf8.RuneCountInString(f.Defence) > 2000 {
-			k.Block("form.required", "defence", "申辩意见最多 2000 字")
-		}
-		k.verified()
-		k.unverified()
-	case Call.Name:
-		k.call()
-	case Again.Name:
-		if !f.Next.After(c.Today) {
-			k.Block("election.next", "next", "请选择重新投票的日期，须晚于今天")
-		}
-		k.Findings = append(k.Findings, election.CheckHours(f.Hours)...)
+	if check := rulesByStage[stage].check; check != nil {
+		check(&k)
 	}
 	return k.Findings
+}
+
+func (k *checker) defence() {
+	if utf8.RuneCountInString(k.Defence) > 2000 {
+		k.Block("form.required", "defence", "申辩意见最多 2000 字")
+	}
+	k.verified()
+	k.unverified()
+}
+
+func (k *checker) again() {
+	if !k.Next.After(k.Today) {
+		k.Block("election.next", "next", "请选择重新投票的日期，须晚于今天")
+	}
+	k.Findings = append(k.Findings, election.CheckHours(k.Hours)...)
 }
 
 func (k *checker) filing() {

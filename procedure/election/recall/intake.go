@@ -57,7 +57,10 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 			return procedure.Check{}, err
 		}
 	}
-	check := procedure.Check{Findings: Examine(form, who.Stage, against), Proposed: form.proposed(who.Stage, against.Context)}
+	check := procedure.Check{Findings: Examine(form, who.Stage, against)}
+	if propose := rulesByStage[who.Stage].propose; propose != nil {
+		check.Proposed = propose(form, against.Context)
+	}
 	if who.Case != "" { // it is under way: the plan is known
 		return check, nil
 	}
@@ -68,24 +71,26 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	return check, err
 }
 
-// proposed is what the record knows, for the fields of a stage that nobody has filled in.
-func (f Form) proposed(stage string, c committee.Context) map[string]any {
+// proposeFiling proposes the size of the committee, and of the group whose members have signed.
+func proposeFiling(f Form, c committee.Context) map[string]any {
 	all := map[string]any{}
-	switch stage {
-	case "":
-		if c.Committee.Known() && f.Serving == 0 {
-			all["serving"] = len(c.Committee.Members)
-		}
-		if voters := c.Rolls[f.By].Voters; voters > 0 && f.All == 0 {
-			all["all"] = voters
-		}
-	case Call.Name:
-		if c.Committee.Known() && f.Mode == "" {
-			all["mode"] = c.Committee.Mode
-		}
-		if voters, _ := f.electorate(cmp.Or(f.Mode, c.Committee.Mode), c.Rolls); voters > 0 && f.Voters == 0 {
-			all["voters"] = voters
-		}
+	if c.Committee.Known() && f.Serving == 0 {
+		all["serving"] = len(c.Committee.Members)
+	}
+	if voters := c.Rolls[f.By].Voters; voters > 0 && f.All == 0 {
+		all["all"] = voters
+	}
+	return all
+}
+
+// proposeCall proposes who votes and how many they are, as at the last election.
+func proposeCall(f Form, c committee.Context) map[string]any {
+	all := map[string]any{}
+	if c.Committee.Known() && f.Mode == "" {
+		all["mode"] = c.Committee.Mode
+	}
+	if voters, _ := f.electorate(cmp.Or(f.Mode, c.Committee.Mode), c.Rolls); voters > 0 && f.Voters == 0 {
+		all["voters"] = voters
 	}
 	return all
 }
@@ -130,29 +135,17 @@ func (i intake) earlier(ctx context.Context, community, self string, figures map
 
 // failed are those of a recall that has ended for whom the vote did not pass; nobody when none was held.
 func (i intake) failed(ctx context.Context, e Earlier, figures map[string]int64) (Earlier, error) {
-	events, err := i.Events(ctx, e.Number, 0, 0)
-	if err != nil {
-		return e, err
-	}
+	s, err := procedure.ReadState(ctx, i, e.Number, Fold)
 	people := e.People
 	e.People = nil
-	for _, event := range events {
-		if event.Type != procedure.BallotCounted || len(event.Fields) == 0 {
+	for _, v := range s.Votes {
+		if v.State == rules.ElectionVoid || v.State == rules.ElectionTooFew && figures["recall_again_few"] == 0 {
 			continue
 		}
-		b, err := committee.Ballot(event)
-		if err != nil {
-			return e, err
-		}
-		if b.Result.State == rules.ElectionVoid || b.Result.State == rules.ElectionTooFew && figures["recall_again_few"] == 0 {
-			continue
-		}
-		e.People = slices.DeleteFunc(slices.Clone(people), func(name string) bool {
-			return slices.ContainsFunc(b.Result.Offices, func(o rules.OfficeResult) bool { return slices.Contains(o.Elected, name) })
-		})
-		e.Again = calendar.DateOf(event.At).AddMonths(int(figures["recall_again"]))
+		e.People = slices.DeleteFunc(slices.Clone(people), func(name string) bool { return slices.Contains(v.Recalled, name) })
+		e.Again = v.On.AddMonths(int(figures["recall_again"]))
 	}
-	return e, nil
+	return e, err
 }
 
 // plan is the timetable, if everybody uses their full period.
@@ -244,13 +237,13 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Eve
 	if err != nil {
 		return procedure.Content{}, err
 	}
-	body, err := f.noticeBody(n, before)
-	return procedure.Content{Body: body}, err
+	s, err := Fold(before)
+	return procedure.Content{Body: f.noticeBody(n, s)}, err
 }
 
-func (f Form) noticeBody(n procedure.Posted, before []procedure.Event) (blocks.Body, error) {
+func (f Form) noticeBody(n procedure.Posted, s State) blocks.Body {
 	if election.IsIncident(n.What) {
-		return f.polling().NoticeBody(n, before), nil
+		return f.polling().NoticeBody(n, s.State)
 	}
 	switch n.What {
 	case PaperVote:
@@ -263,33 +256,17 @@ func (f Form) noticeBody(n procedure.Posted, before []procedure.Event) (blocks.B
 			voters += "（" + note + "）"
 		}
 		return blocks.Join(blocks.Pair("被提出罢免的成员", f.listed()), blocks.Pair("事实和理由", f.Reasons), blocks.Pair("本人申辩", said),
-			blocks.Pair("有权投票", voters), election.Places(f.Hours, f.Stations)), nil
+			blocks.Pair("有权投票", voters), election.Places(f.Hours, f.Stations))
 	case PaperAgain:
-		return election.Places(f.Hours, f.Stations), nil
+		return election.Places(f.Hours, f.Stations)
 	case electing.PaperResult:
-		return election.Result(before)
+		return election.Result(s.State)
 	case committee.PaperChange:
-		return recalled(before)
-	}
-	return nil, nil
-}
-
-// recalled are those whom the last vote has recalled.
-func recalled(before []procedure.Event) (blocks.Body, error) {
-	var names []string
-	for _, e := range before {
-		if e.Type != procedure.BallotCounted || len(e.Fields) == 0 {
-			continue
-		}
-		b, err := committee.Ballot(e)
-		if err != nil {
-			return nil, err
-		}
-		for _, o := range b.Result.Offices {
-			names = o.Elected
+		if last := len(s.Votes) - 1; last >= 0 {
+			return blocks.Names(s.Votes[last].Recalled)
 		}
 	}
-	return blocks.Names(names), nil
+	return nil
 }
 
 // PlanDays is part of procedure.Intake: a recall has one day, that of the vote.

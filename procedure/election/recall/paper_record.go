@@ -13,13 +13,13 @@ func record(raw []byte, events []procedure.Event) (r electing.Record, err error)
 	if err != nil {
 		return r, err
 	}
-	acts, err := electing.ReadActs(events)
+	s, err := Fold(events)
 	if err != nil {
 		return r, err
 	}
-	r = electing.Record{Community: f.Community, Subject: "居民委员会成员罢免", Figures: acts.Filing.Figures, Day: f.Day, Hours: f.Hours,
-		Places: election.PlacesOf(f.Stations), Counts: acts.Counts(Call.Name, Again.Name),
-		Arranged: acts.Fact(Call.Name, procedure.Submit, "公布投票的日期以后")}
+	r = electing.Record{Community: f.Community, Subject: "居民委员会成员罢免", Figures: s.Pinned.Figures, Day: f.Day, Hours: f.Hours,
+		Places: election.PlacesOf(f.Stations), Counts: s.Confirmed(Call.Name, Again.Name),
+		Arranged: s.Fact(Call.Name, procedure.Submit, "公布投票的日期以后")}
 	for _, p := range f.People {
 		r.People = append(r.People, electing.Person{Name: p.Name, Office: p.Office})
 	}
@@ -27,7 +27,7 @@ func record(raw []byte, events []procedure.Event) (r electing.Record, err error)
 	case n == 0:
 		r.Coming = electing.Coming{Fact: r.Arranged, Day: f.Day}
 	case r.Counts[n-1].Next == rules.NextAnew:
-		r.Coming = electing.Coming{Fact: acts.SinceCount().Fact(Again.Name, procedure.Submit, "公布重新投票的日期以后"), Day: f.Next}
+		r.Coming = electing.Coming{Fact: s.SinceCount().Fact(Again.Name, procedure.Submit, "公布重新投票的日期以后"), Day: f.Next}
 	}
 	r.Election, _, err = elect(raw, r.Figures)
 	return r, err

@@ -229,12 +229,11 @@ func (k *checker) superseded(ctx context.Context) error {
 // propose fills in what the case has said already: the reason of the decision, and the winners among the accused.
 func (k *checker) propose(ctx context.Context, seated []election.Member) error {
 	if k.Reason == "" {
-		events, err := k.reads.Events(ctx, k.who.Case, 0, 0)
+		s, err := procedure.ReadState(ctx, k.reads, k.who.Case, Fold)
 		if err != nil {
 			return err
 		}
-		k.proposed["reason"] = cmp.Or(Street.Recount.LastOpinion(events), District.Recount.LastOpinion(events),
-			Street.Decide.LastOpinion(events), District.Decide.LastOpinion(events), k.Points)
+		k.proposed["reason"] = cmp.Or(s.Reason, k.Points)
 	}
 	accused := names(seated, func(m election.Member) bool { return committee.Named(k.Accused, m.Name) })
 	if k.Scope == electing.Winners && len(k.Winners) == 0 && len(accused) > 0 {
@@ -282,7 +281,7 @@ func (k *checker) unseated(seated []election.Member) []string {
 
 // repeat checks the day of the repeated election, as its filing will be checked.
 func (k *checker) repeat(ctx context.Context) error {
-	held, err := k.held(ctx, k.reads)
+	held, err := election.FindHeld(ctx, k.reads, k.Election)
 	if err != nil {
 		return err
 	}

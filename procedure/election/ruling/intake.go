@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -82,25 +81,13 @@ func complaint(ctx context.Context, cases procedure.Cases, number string) (*proc
 	return filed, f, err
 }
 
-// held reads the election that a form is about.
-func (f Form) held(ctx context.Context, r committee.Reads) (election.Held, error) {
-	filed, err := r.Filed(ctx, f.Election)
-	if err != nil {
-		return election.Held{}, err
-	}
-	if filed == nil {
-		return election.Held{}, fmt.Errorf("there is no election %s", f.Election)
-	}
-	return election.ReadHeld(ctx, r, *filed)
-}
-
 // File is part of procedure.Intake. The case belongs to the election that it is about.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	f, err := Parse(raw)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	held, err := f.held(ctx, i)
+	held, err := election.FindHeld(ctx, i, f.Election)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
@@ -149,16 +136,8 @@ func government(ctx context.Context, units procedure.Units, district string) (st
 
 // decidedByDistrict reports at which level a case is decided.
 func (i intake) decidedByDistrict(ctx context.Context, number string) (bool, error) {
-	events, err := i.Events(ctx, number, 0, 1)
-	if err != nil || len(events) == 0 {
-		return false, err
-	}
-	var started procedure.Started
-	var facts Facts
-	if err = json.Unmarshal(events[0].Data, &started); err == nil {
-		err = json.Unmarshal(started.Filing.Facts, &facts)
-	}
-	return facts.District, err
+	s, err := procedure.ReadState(ctx, i, number, Fold)
+	return s.District, err
 }
 
 // Parties is part of procedure.Intake: the candidates and winners, the community, and whom the complaint is against. They are
@@ -168,7 +147,7 @@ func (i intake) Parties(ctx context.Context, raw []byte) ([]procedure.Party, err
 	if err != nil {
 		return nil, err
 	}
-	held, err := f.held(ctx, i)
+	held, err := election.FindHeld(ctx, i, f.Election)
 	if err != nil {
 		return nil, err
 	}

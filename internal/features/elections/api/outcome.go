@@ -2,7 +2,6 @@ package api
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
 
@@ -70,23 +69,15 @@ func (s *Service) announcedOf(ctx context.Context, kind procedure.Procedure, num
 	if err != nil {
 		return a, err
 	}
-	last, witnessing := 0, false
-	for _, e := range events {
-		switch e.Type {
-		case procedure.BallotCounted:
-			var c procedure.Counted
-			err = json.Unmarshal(e.Data, &c)
-			last, witnessing = c.Ballot, false
-		case procedure.StageEntered:
-			var entered procedure.Entered
-			err = json.Unmarshal(e.Data, &entered)
-			stage, _ := kind.Stage(entered.Stage)
-			witnessing = witnessing || len(stage.Confirms) > 0
-		}
-		if err != nil {
-			return a, fmt.Errorf("event %d of %s: %w", e.Seq, number, err)
-		}
+	state, err := electing.Fold(events)
+	if err != nil {
+		return a, err
 	}
+	last := state.LastCount().Ballot
+	witnessing := slices.ContainsFunc(state.SinceCount().Entries, func(e procedure.StageEntry) bool {
+		stage, _ := kind.Stage(e.Stage)
+		return len(stage.Confirms) > 0
+	})
 	ballots, err := s.Counting.ElectionBallots(ctx, number)
 	if witnessing && len(ballots) == last { // the ballot that was announced is counted again
 		last--

@@ -195,7 +195,8 @@ func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err 
 	}
 	j.Counted, j.Excess, j.Unlisted = r.summary(ballots[at]), len(r.Excess), len(r.Unlisted)
 	j.Doubtful = len(r.Doubts)
-	r.Incidents, j.Voided = ballots[at].incidentNotes(ballots[:at], sheets)
+	r.Incidents, r.Voided = ballots[at].incidentNotes(ballots[:at], sheets)
+	j.Voided = r.Voided
 	if err := c.judgeCandidates(ctx, o, ballots[at], now, &r, &j); err != nil {
 		return j, err
 	}

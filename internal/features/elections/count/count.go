@@ -70,28 +70,8 @@ func (b Ballot) Contests() []rules.Contest {
 	return b.Election.Contests
 }
 
-// Result is the result of a ballot.
-type Result struct {
-	Sheet rules.CountSheet `json:"sheet"`          // all stations together
-	Void  []string         `json:"void,omitempty"` // mobile boxes with more ballots than voters: they do not count
-	// Excess are stations that returned more ballots than they issued. They count: the law compares the totals only (四川 art. 30).
-	Excess []string `json:"excess,omitempty"`
-	// Doubts are the stations whose sheets are implausible. The witness is asked for a reason to confirm such a result.
-	Doubts []electing.Questioned `json:"doubts,omitempty"`
-	Result rules.ElectionResult  `json:"result"`
-	// Open holds the contests of the next ballot, before any further nomination. It is empty if no ballot follows.
-	Open []rules.Contest `json:"open,omitempty"`
-	// Runners step in, by their votes, for candidates of Open who withdraw.
-	Runners []rules.Runners `json:"runners,omitempty"`
-	Women   []string        `json:"women,omitempty"`
-	Barred  []string        `json:"barred,omitempty"`
-	// Unlisted are those of the elected whose right to be elected the voters' roll puts in doubt.
-	Unlisted []string `json:"unlisted,omitempty"`
-	// Incidents say in Chinese which boxes were voided or polled again, and what voiding did to the result.
-	Incidents []string  `json:"incidents,omitempty"`
-	Signed    []string  `json:"signed"` // who entered the sheets
-	At        time.Time `json:"at"`
-}
+// Result is the count of a ballot, with names.
+type Result electing.Tally
 
 // Held is the voting progress of a case: its last ballot with the sheets, and the last result, which may be that of
 // an earlier ballot.

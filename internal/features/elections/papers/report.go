@@ -3,7 +3,6 @@ package papers
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"reflect"
 	"slices"
@@ -78,14 +77,10 @@ func (s Source) announced(ctx context.Context, e election) (all []announced, err
 	}
 	for _, c := range e.Counts {
 		at := slices.IndexFunc(rounds, func(r round) bool { return r.N == c.Ballot })
-		if at < 0 || len(c.Result) == 0 {
+		if at < 0 || c.Tally == nil {
 			continue
 		}
-		a := announced{Confirmed: c, ballot: rounds[at]}
-		if err := json.Unmarshal(c.Result, &a.result); err != nil {
-			return nil, fmt.Errorf("the result of ballot %d of %s: %w", c.Ballot, e.kase.Number, err)
-		}
-		all = append(all, a)
+		all = append(all, announced{Confirmed: c, ballot: rounds[at], result: count.Result(*c.Tally)})
 	}
 	return all, nil
 }

@@ -9,17 +9,30 @@ import (
 // Shared is the part of an intake that elections and by-elections have in common.
 type Shared struct {
 	electing.Reads
-	parse func([]byte) (Form, error)
+	parse   func([]byte) (Form, error)
+	partial bool // see Form.Partial
 }
 
-// NewShared returns that part for a procedure whose application parse decodes.
-func NewShared(r electing.Reads, parse func([]byte) (Form, error)) Shared { return Shared{r, parse} }
+// NewPartial returns that part for by-elections, whose application parse decodes.
+func NewPartial(r electing.Reads, parse func([]byte) (Form, error)) Shared {
+	return Shared{r, parse, true}
+}
+
+func newIntake(r electing.Reads) intake { return intake{Shared{r, Parse, false}} }
 
 // Hooks returns the hooks of elections.
 func Hooks(r electing.Reads) electing.Hooks {
-	hooks := NewShared(r, Parse).Hooks()
+	hooks := newIntake(r).Hooks()
 	hooks.Reported, hooks.Meetings, hooks.TermRules = reportFigures, listMeetings, loadTermRules
 	return hooks
+}
+
+// Intake returns the functions of an intake that elections and by-elections have in common.
+func (i Shared) Intake() procedure.Intake {
+	return procedure.Intake{
+		Parties: i.listParties, RefusedAnswers: i.guardReview, LockedFields: i.listLockedFields, NameSubject: i.describeDisputes,
+		Announce: announce, WriteNotice: i.writeNotice, PlanDays: i.planDays, Suppose: suppose,
+	}
 }
 
 // Hooks returns the hooks that elections and by-elections have in common.
@@ -28,6 +41,15 @@ func (i Shared) Hooks() electing.Hooks {
 		Elect: i.elect, Hours: i.hours, Franchise: i.franchise, Choices: i.choices, Series: series, Record: i.record,
 		ResolveWriteIns: i.resolveWriteIns, Unlisted: i.unlisted, Unvetted: i.unvetted, Profiles: i.profiles,
 	}
+}
+
+// planDays plans a running case. A by-election has no day to plan from before its scheme.
+func (i Shared) planDays(in procedure.Planning) (procedure.DayPlan, error) {
+	f, err := i.parse(in.Form)
+	if err != nil || f.Day.IsZero() && in.Other.IsZero() {
+		return procedure.DayPlan{Steps: []procedure.DayStep{}, Findings: []procedure.Finding{}}, err
+	}
+	return f.PlanFrom(in.Calendar, in.Events, in.Other, in.Today)
 }
 
 func (i Shared) elect(raw []byte, figures map[string]int64) (rules.Election, []electing.Station, error) {

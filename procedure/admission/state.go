@@ -1,0 +1,75 @@
+package admission
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+)
+
+// State is what the events of an admission say.
+type State struct {
+	procedure.History
+	// applied is the scope as the applicant has filed or last corrected it. A form and its facts name these fields alike.
+	applied json.RawMessage
+	// decisions are the answers of the joint meeting in its last round. Of one that was taken back and given again, only the last is here.
+	decisions []procedure.TaskAnswer
+	// rejection is the opinion with which the joint meeting has last objected.
+	rejection string
+}
+
+// Fold computes the state from the events of a case.
+func Fold(events []procedure.Event) (s State, err error) {
+	err = s.History.Fold(events, s.apply)
+	return s, err
+}
+
+func (s *State) apply(m procedure.Moment, payload any) error {
+	switch p := payload.(type) {
+	case procedure.Started:
+		s.applied = p.Filing.Facts
+	case procedure.Answered:
+		if p.Stage == Correction.Name && p.Amends != nil {
+			s.applied = m.Fields
+		}
+		if p.Stage == Decision.Name {
+			s.applyDecision(procedure.TaskAnswer{Moment: m, Answered: p})
+		}
+	}
+	return nil
+}
+
+func (s *State) applyDecision(a procedure.TaskAnswer) {
+	if a.Answer == procedure.Object {
+		s.rejection = a.Note
+	}
+	if len(s.decisions) > 0 && a.Round > s.decisions[0].Round {
+		s.decisions = nil
+	}
+	if i := slices.IndexFunc(s.decisions, func(o procedure.TaskAnswer) bool { return o.Task == a.Task }); i >= 0 {
+		s.decisions[i] = a
+		return
+	}
+	s.decisions = append(s.decisions, a)
+}
+
+// Conditions returns the terms on which the joint meeting admitted the matter, one on each line.
+func (s State) Conditions() string {
+	var terms []string
+	for _, a := range s.decisions {
+		if a.Answer == procedure.AgreeIf && a.Note != "" {
+			terms = append(terms, a.Note)
+		}
+	}
+	return strings.Join(terms, "\n")
+}
+
+// rejectionReason returns the beginning of the opinion with which the joint meeting rejected the case.
+func (s State) rejectionReason() string {
+	reason := []rune(strings.TrimRight(strings.Join(strings.Fields(s.rejection), " "), "。"))
+	if len(reason) > reasonLength {
+		return string(reason[:reasonLength]) + "…"
+	}
+	return string(reason)
+}

@@ -1,0 +1,29 @@
+package convention
+
+import (
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// State is what the events of a revision of the convention say.
+type State struct {
+	procedure.History
+	// Called is the day on which the meeting was last called; zero: it was not. NoticeDays is the least notice that it needs.
+	Called     calendar.Date
+	NoticeDays int
+}
+
+// Fold computes the state from the events of a case.
+func Fold(events []procedure.Event) (s State, err error) {
+	err = s.History.Fold(events, nil)
+	for _, n := range s.Notices {
+		if n.What != PaperMeeting || !n.Actor.System() { // an operator only displays it again
+			continue
+		}
+		s.Called, s.NoticeDays = calendar.DateOf(n.At), 0
+		if n.Least != nil {
+			s.NoticeDays = n.Least.N
+		}
+	}
+	return s, err
+}

@@ -1,0 +1,52 @@
+package committee
+
+import (
+	"time"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+// State is what the events of an election, a by-election, a recall or a departure say about the committee.
+type State struct {
+	electing.State
+	// Reviewed tells that the street's review of the result has ended, and Certified that it has put the result on file.
+	Reviewed, Certified bool
+	RollPublished       bool
+	// Valid are the counts of the valid ballots, with their names.
+	Valid []electing.Count
+	// ChangePublished is when the notice was posted that a member has left; zero: it was not.
+	ChangePublished time.Time
+}
+
+// Fold computes the state from the events of a case.
+func Fold(events []procedure.Event) (s State, err error) {
+	err = s.History.Fold(events, s.apply)
+	return s, err
+}
+
+func (s *State) apply(m procedure.Moment, payload any) error {
+	if err := s.State.Apply(m, payload); err != nil {
+		return err
+	}
+	switch p := payload.(type) {
+	case procedure.Counted:
+		if c := s.LastCount(); c.Tally != nil && c.Tally.Result.State == rules.ElectionValid {
+			s.Valid = append(s.Valid, c)
+		}
+	case procedure.Left:
+		if p.Stage == election.Review.Name {
+			s.Reviewed, s.Certified = true, p.Answer == procedure.Agree
+		}
+		if p.Stage == election.Roll.Name && p.Answer == procedure.Submit {
+			s.RollPublished = true
+		}
+	case procedure.Posted:
+		if p.What == PaperChange {
+			s.ChangePublished = m.At
+		}
+	}
+	return nil
+}

@@ -1,0 +1,63 @@
+package election
+
+import (
+	"slices"
+
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+// counted is the tally of a ballot. Its methods accept nil, which means that nobody has voted.
+type counted electing.Tally
+
+// elected are those whom this election has given a seat.
+func (c *counted) elected() (names []string) {
+	if c == nil {
+		return nil
+	}
+	for _, s := range c.Result.Seated {
+		if !s.Sitting {
+			names = append(names, s.Name)
+		}
+	}
+	return names
+}
+
+// wholeList reports whether the following ballot has all candidates: it is the first, or too few took part before anybody had a seat.
+func (c *counted) wholeList() bool {
+	return c == nil || len(c.Result.Seated) == 0 && c.Result.State == rules.ElectionTooFew
+}
+
+// next is what the following ballot asks, with the candidates of a form.
+func (c *counted) next(f Form) []rules.Contest {
+	switch {
+	case c == nil:
+		return nil
+	case c.Result.Next == rules.NextRevote:
+		return c.Open
+	}
+	list, _ := f.Election(nil) // the rule plays no part
+	return rules.Election{Contests: c.Open, Runners: c.Runners, Seated: c.Result.Seated, Women: c.Women, Barred: c.Barred}.Refill(list).Contests
+}
+
+// lastTally returns the latest count that has its names.
+func lastTally(s electing.State) *counted {
+	for _, c := range slices.Backward(s.Counts) {
+		if c.Tally != nil {
+			return (*counted)(c.Tally)
+		}
+	}
+	return nil
+}
+
+// SeatedMember returns the member who has a seat by a count. The seat that is reserved for a woman is one of the members'.
+func SeatedMember(t *electing.Tally, s rules.Seated) Member {
+	m := Member{Name: s.Name, Office: s.Office, Sex: "male"}
+	if s.Office == rules.WomanMember {
+		m.Office = rules.Member
+	}
+	if slices.Contains(t.Women, s.Name) {
+		m.Sex = female
+	}
+	return m
+}

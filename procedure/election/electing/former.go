@@ -1,0 +1,17 @@
+package electing
+
+// formerVoidEffects are the sentences by which a Tally without the field Voided says what its void boxes have done. They never change.
+var formerVoidEffects = map[string]VoidEffect{
+	"作废的选票无论投给谁，都不改变结果。":          VoidHarmless,
+	"作废的选票数足以改变结果。":               VoidMayChange,
+	"按已经录入的计票单，计入与不计入作废的票箱，结果不同。": VoidChanges,
+	"不计作废的票箱，参加投票的人数达不到规定。":       VoidTooFew,
+	"其他票箱还没有计完票，不能排除作废会改变结果。":     VoidUnknown,
+}
+
+// readFormerVoidEffect sets Voided in a tally that an earlier release has stored. The sentence is the last of its incidents.
+func (t *Tally) readFormerVoidEffect() {
+	if n := len(t.Incidents); n > 0 && t.Voided == "" {
+		t.Voided = formerVoidEffects[t.Incidents[n-1]]
+	}
+}

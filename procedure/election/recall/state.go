@@ -1,0 +1,38 @@
+package recall
+
+import (
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+// State is what the events of a recall say.
+type State struct {
+	electing.State
+	// Votes are the counted votes, in order.
+	Votes []Vote
+}
+
+// Vote is the result of one vote on a recall.
+type Vote struct {
+	On       calendar.Date
+	State    rules.ElectionState
+	Recalled []string
+}
+
+// Fold computes the state from the events of a case.
+func Fold(events []procedure.Event) (s State, err error) {
+	s.State, err = electing.Fold(events)
+	for _, c := range s.Counts {
+		if c.Tally == nil {
+			continue
+		}
+		v := Vote{On: calendar.DateOf(c.At), State: c.Tally.Result.State}
+		for _, o := range c.Tally.Result.Offices {
+			v.Recalled = append(v.Recalled, o.Elected...)
+		}
+		s.Votes = append(s.Votes, v)
+	}
+	return s, err
+}

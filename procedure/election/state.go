@@ -1,0 +1,226 @@
+package election
+
+import (
+	"encoding/json"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/identity/strokes"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+// State is what the events of an election or a by-election say. Checks, notices and papers read nothing else of its record.
+type State struct {
+	electing.State
+	// recorded is the form as the last answer has left it; zero while it is as it was filed.
+	recorded Form
+	repeat   *Repeat     // nil: it repeats no void election
+	steps    []takenStep // in order
+
+	// roll is the form with which the roll was published last, or the scheme of a by-election that has none of its own.
+	roll      Form
+	heard     bool // the objections to that roll are answered
+	corrected bool // and with a correction and its reason
+	// finalAfterObjections tells that the final list was answered later than the objections.
+	finalAfterObjections bool
+
+	// Who is nominated.
+	nominated    []electing.Person     // everybody who was put before the street
+	unreviewed   []electing.Person     // the list that the street is about to vet
+	preselection electing.Preselection // the offices of the last list that was too long
+	vetted       []Person              // everybody whom the street has found eligible
+	standing     []Person              // the list in force; a further nomination counts once it is vetted
+	nominating   string                // the stage that last asked for a further nomination
+	met          bool                  // the candidates' meeting is recorded
+
+	// Who has left: see state_leavers.go.
+	withdrawn []string // and those who have died
+	leavers   []leaver
+	// reinstatable are those who have left since the latest ballot was opened.
+	reinstatable []string
+	// offList are the reserves and write-ins who have left since the last count. struck left before ballot papers were issued, and take no
+	// seat as write-ins either.
+	offList, struck []string
+	changes         candidateChanges
+
+	// The ballots.
+	last     *counted // the latest count; nil: nobody has voted
+	voting   bool     // from a count until another election day is set
+	called   bool     // another ballot was announced since the latest one was opened
+	counting bool     // a ballot is open, or open again
+	// decided tells that a ballot was valid: whatever follows is about the seats that it left open. decidedEarlier is the same without the
+	// latest ballot, which can be counted again.
+	decided, decidedEarlier bool
+	// dayAnswer is the last answer that has set or moved the day of a ballot.
+	dayAnswer procedure.TaskAnswer
+}
+
+// takenStep is a stage that has ended, with the day on which it did and the election day at that time.
+type takenStep struct {
+	stage           string
+	on, electionDay calendar.Date
+}
+
+// Fold computes the state from the events of a case. The writer of a notice gets no StageEntered events, so reinstatable, called and
+// counting are not for notices.
+func Fold(events []procedure.Event) (s State, err error) {
+	err = s.History.Fold(events, s.apply)
+	return s, err
+}
+
+func (s *State) apply(m procedure.Moment, payload any) error {
+	lastBallot := s.LastCount().Ballot
+	if err := s.State.Apply(m, payload); err != nil {
+		return err
+	}
+	switch p := payload.(type) {
+	case procedure.Started:
+		return s.applyFiling(p.Filing)
+	case procedure.Answered:
+		return s.applyAnswer(procedure.TaskAnswer{Moment: m, Answered: p})
+	case procedure.Entered:
+		s.applyEntry(p.Stage)
+	case procedure.Left:
+		s.applyExit(p, calendar.DateOf(m.At))
+	case procedure.Counted:
+		if p.Ballot != lastBallot {
+			s.decidedEarlier = s.decided
+		}
+		s.last, s.decided = lastTally(s.State), s.decidedEarlier || p.State == rules.ElectionValid
+		s.voting, s.counting = true, false
+		s.leavers, s.offList = nil, nil
+	}
+	return nil
+}
+
+func (s *State) applyFiling(filing procedure.Filing) error {
+	if len(filing.Facts) == 0 {
+		return nil
+	}
+	var facts Facts
+	err := json.Unmarshal(filing.Facts, &facts)
+	s.repeat = facts.Repeat
+	return err
+}
+
+func (s *State) applyAnswer(a procedure.TaskAnswer) error {
+	s.changes.begin(a)
+	if a.Amends != nil && len(a.Fields) > 0 {
+		var form Form
+		if err := json.Unmarshal(a.Fields, &form); err != nil {
+			return err
+		}
+		form.Drop()
+		s.applyForm(a, form)
+	}
+	switch a.Stage {
+	case Objections.Name, Final.Name:
+		s.finalAfterObjections = a.Stage == Final.Name
+	case Vetting.Name:
+		s.nominated = s.allNominated()
+	case Revetting.Name:
+		s.nominated = s.allNominated()
+		s.notePreselection(a.At)
+	case Nominees.Name:
+		s.notePreselection(a.At)
+	case MoveDay.Name, MoveNext.Name, NewDay.Name, Arrange.Name:
+		if a.Answer == procedure.Submit {
+			s.dayAnswer = a
+		}
+	}
+	return nil
+}
+
+// applyForm takes over the form that an answer has brought.
+func (s *State) applyForm(a procedure.TaskAnswer, form Form) {
+	s.applyLeavers(a.Stage, form)
+	switch a.Stage {
+	case Roll.Name, SchemeStage:
+		s.roll, s.corrected, s.heard = form, false, false
+	case Nomination.Name:
+		s.standing = form.People
+		s.noteNominees(form.People, a.At)
+	case Renomination.Name:
+		s.noteNominees(form.People, a.At)
+	case Preselection.Name, Final.Name, StandDown.Name, EarlyLeave.Name:
+		s.standing = form.People
+	}
+	s.standing = slices.DeleteFunc(slices.Clone(s.standing), func(p Person) bool { return p.among(form.Withdrawn) })
+	s.recorded = form
+}
+
+func (s *State) applyEntry(stage string) {
+	if stage != Count.Name {
+		return
+	}
+	s.counting = true
+	if s.called {
+		s.reinstatable, s.called = nil, false
+	}
+}
+
+func (s *State) applyExit(left procedure.Left, on calendar.Date) {
+	if left.Answer == procedure.NoAnswer || left.Answer == procedure.Abandon {
+		return
+	}
+	s.met = s.met || left.Stage == Meeting.Name
+	s.called = s.called || left.Stage == Arrange.Name || left.Stage == NewDay.Name
+	switch {
+	case left.Answer == Nominate, left.Stage == StandDown.Name, left.Stage == EarlyLeave.Name, left.Stage == Arrange.Name:
+		s.nominating = left.Stage
+		return
+	case left.Answer == Replace:
+		return
+	case left.Stage == Vetting.Name, left.Stage == Revetting.Name:
+		people := s.recorded.People
+		earlier := slices.DeleteFunc(s.vetted, func(p Person) bool { return indexOf(people, p) >= 0 })
+		s.vetted, s.standing = slices.Concat(people, earlier), people
+	case left.Stage == Objections.Name:
+		s.corrected, s.heard = left.Answer == procedure.Publish, true
+	case left.Stage == NewDay.Name:
+		s.voting = false
+	}
+	s.steps = append(s.steps, takenStep{left.Stage, on, s.recorded.Day})
+}
+
+// noteNominees replaces the list that the street is about to vet. Whoever was entered before keeps that time.
+func (s *State) noteNominees(people []Person, at time.Time) {
+	earlier := slices.Concat(s.nominated, s.unreviewed)
+	s.unreviewed = nil
+	for _, nominee := range people {
+		p := nominee.onPaper()
+		p.At = at
+		if i := slices.IndexFunc(earlier, p.Is); i >= 0 {
+			p.At = earlier[i].At
+		}
+		s.unreviewed = append(s.unreviewed, p)
+	}
+}
+
+// allNominated returns everybody whom the street has vetted or is about to. An entry that was corrected before the vetting is left out.
+func (s State) allNominated() []electing.Person {
+	all := slices.Clone(s.nominated)
+	for _, p := range s.unreviewed {
+		if i := slices.IndexFunc(all, p.Is); i >= 0 {
+			all[i] = p
+		} else {
+			all = append(all, p)
+		}
+	}
+	return all
+}
+
+// notePreselection keeps the offices for which the list in force has too many nominees, if there are any.
+func (s *State) notePreselection(at time.Time) {
+	crowded := s.recorded.crowdedContests(s.Pinned.Figures)
+	if len(crowded) == 0 {
+		return
+	}
+	for i, c := range crowded {
+		crowded[i].Candidates = strokes.Sorted(c.Candidates)
+	}
+	s.preselection = electing.Preselection{Fact: electing.Fact{At: at}, Contests: crowded}
+}

@@ -1,0 +1,137 @@
+package election
+
+import (
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// This file has the part of Fold that follows who withdraws or dies, and whose withdrawal or death is taken back as a mistake.
+
+// leaver is a candidate who has left the list since the last count, with the list as it was until then.
+type leaver struct {
+	Person
+	before []Person
+}
+
+// applyLeavers follows who leaves and who returns with the form of an answer. s.recorded is still the form before it.
+func (s *State) applyLeavers(stage string, form Form) {
+	offList, struck := s.offList, s.struck
+	s.followOffBallot(stage, form)
+	s.followLateLeavers(stage, form)
+	s.followEarlyLeavers(stage, form)
+	s.withdrawn = union(s.withdrawn, form.Withdrawn...)
+	s.changes.applyForm(stage, form, except(offList, s.offList), except(struck, s.struck))
+}
+
+// followOffBallot follows who leaves with an answer without being on the ballot, and whose record the answer takes back.
+func (s *State) followOffBallot(stage string, form Form) {
+	s.struck = except(s.struck, except(s.struck, form.unseatable()))
+	if stage != Final.Name && !restores(stage) {
+		return
+	}
+	s.struck = union(s.struck, except(form.unseatable(), s.recorded.unseatable())...)
+	if restores(stage) {
+		back := except(s.offList, form.Withdrawn)
+		s.offList, s.withdrawn = except(s.offList, back), except(s.withdrawn, back)
+	}
+	s.offList = union(s.offList, Form{People: s.standing}.notStanding(except(form.Withdrawn, s.withdrawn))...)
+}
+
+// followLateLeavers follows who can be reinstated, and puts back those whom an answer has reinstated.
+func (s *State) followLateLeavers(stage string, form Form) {
+	switch stage {
+	case EarlyLeave.Name: // the ballot is opened again without them
+		s.reinstatable = nil
+	case LateLeave.Name:
+		back := except(s.reinstatable, form.Withdrawn)
+		s.reinstatable = union(except(s.reinstatable, back), except(form.Withdrawn, s.withdrawn)...)
+		s.withdrawn = except(s.withdrawn, back)
+		for _, p := range form.People {
+			if p.among(back) {
+				s.standing = append(slices.Clone(s.standing), p)
+			}
+		}
+	}
+}
+
+// followEarlyLeavers follows who leaves the list with an answer, and who is on it again.
+func (s *State) followEarlyLeavers(stage string, form Form) {
+	var still []leaver
+	for _, l := range s.leavers {
+		if !restores(stage) || indexOf(form.People, l.Person) < 0 {
+			still = append(still, l)
+			continue
+		}
+		s.withdrawn = slices.DeleteFunc(slices.Clone(s.withdrawn), func(name string) bool { return l.among([]string{name}) })
+		s.standing = append(slices.DeleteFunc(slices.Clone(s.standing), func(p Person) bool { return indexOf(form.People, p) < 0 && !p.among(form.Withdrawn) }), l.Person)
+	}
+	for _, p := range s.standing {
+		if p.among(form.Withdrawn) && (stage == Final.Name || restores(stage)) {
+			still = append(still, leaver{p, s.standing})
+		}
+	}
+	s.leavers = still
+}
+
+// candidateChanges is what notices say about the latest changes of the candidates.
+type candidateChanges struct {
+	// Of the last answer.
+	leftBefore       []string // who had left before it
+	leftWith         []string // who has left according to its form
+	reinstated       []string // whose LateLeave it has taken back
+	reinstatedStruck []string // the same, of people who are not on the ballot
+
+	// Since the last answer that published a list of candidates, that answer included.
+	restored        []string // who stands again
+	restoredOffList []string // whose record was taken back without putting them on the ballot
+	leftMeanwhile   []string // who has left during a further nomination
+
+	left     []string // everybody who has left and does not stand again
+	leftLate []string // everybody who has left by LateLeave
+
+	ballotAnnounced bool          // another ballot is announced, and nobody has left since
+	calledOffOn     calendar.Date // when the last EarlyLeave or LateLeave came after such an announcement; zero: it did not
+}
+
+// begin starts the changes of an answer.
+func (c *candidateChanges) begin(a procedure.TaskAnswer) {
+	c.leftBefore, c.leftWith = union(c.leftBefore, c.leftWith...), nil
+	c.reinstated, c.reinstatedStruck = nil, nil
+	if slices.Contains([]string{Final.Name, StandDown.Name, EarlyLeave.Name, Arrange.Name}, a.Stage) {
+		c.restored, c.restoredOffList, c.leftMeanwhile = nil, nil, nil
+	}
+	if a.Answer != procedure.Submit {
+		return
+	}
+	switch a.Stage {
+	case Arrange.Name:
+		c.ballotAnnounced = true
+	case EarlyLeave.Name, LateLeave.Name:
+		c.calledOffOn = calendar.Date{}
+		if c.ballotAnnounced {
+			c.calledOffOn = calendar.DateOf(a.At)
+		}
+		c.ballotAnnounced = false
+	}
+}
+
+// applyForm adds what the form of that answer changes. offList and struck are those whom it has taken off the State's lists of these names.
+func (c *candidateChanges) applyForm(stage string, form Form, offList, struck []string) {
+	c.leftBefore, c.leftWith = form.notStanding(c.leftBefore), form.Withdrawn
+	c.restoredOffList = union(c.restoredOffList, form.notStanding(offList)...)
+	stillOut := form.notStanding(c.left)
+	if restores(stage) {
+		c.restored = union(c.restored, except(c.left, stillOut)...)
+	}
+	switch stage {
+	case Renomination.Name:
+		c.leftMeanwhile = union(form.notStanding(c.leftMeanwhile), except(form.Withdrawn, c.left)...)
+	case LateLeave.Name:
+		c.reinstated, c.reinstatedStruck = except(c.leftLate, c.leftWith), struck
+		c.leftLate = union(except(c.leftLate, c.reinstated), except(c.leftWith, c.leftBefore)...)
+		c.leftBefore = except(c.leftBefore, c.reinstated)
+	}
+	c.left = union(stillOut, form.Withdrawn...)
+}

@@ -96,7 +96,7 @@ func messageID(call procedure.SystemCall, caseUID string) string {
 	return fmt.Sprintf("%s_%x", call.ID(), digest[:6])
 }
 
-// Try sends a message without a case, also to a disabled connection.
+// Try sends a test message, which has no case, also to a disabled connection.
 func (c *Caller) Try(ctx context.Context, k record.Connection, id string) error {
 	return c.post(ctx, k, "test_"+id, "connection.test", Data{Connection: k.Name})
 }
@@ -124,7 +124,6 @@ func (c *Caller) fields(ctx context.Context, call procedure.SystemCall) ([]Field
 	return fields, nil
 }
 
-// unitNames returns the names for a unit's code, or for a list of codes.
 func (c *Caller) unitNames(ctx context.Context, value json.RawMessage) (string, error) {
 	codes := []string{""}
 	if json.Unmarshal(value, &codes[0]) != nil && json.Unmarshal(value, &codes) != nil {

@@ -89,7 +89,7 @@ func unreached(err error) error {
 	return &record.CallFailure{Reason: "连接不上，或者对方的回答不是 HTTP", Transient: true}
 }
 
-// accepted returns nil for a status 2xx, unless it comes with a web page: gateways answer so with their sign-in page.
+// checkResponse returns nil for a 2xx status, unless the body is a web page: gateways respond so with their sign-in page.
 func (p poster) accepted(r *http.Response) error {
 	f := &record.CallFailure{Reason: fmt.Sprintf("对方回答 %d", r.StatusCode)}
 	switch code := r.StatusCode; {

@@ -86,7 +86,7 @@ func (o Options) dynamicValues() dynamicconfig.StaticClient {
 		// Nor does it put a busy namespace behind the others, which left the processor idle for a sixth of a morning's reminders. If the
 		// timer of the sweep waits too long behind them, a server looks itself (app/fallback_sweep.go).
 		dynamicconfig.QueueMoveGroupTaskCountBase.Key(): 0,
-		// A second with more timers than two pages hold is no fault: by default the third look at it puts it behind all later ones.
+		// A second with more timers than two pages hold is normal: by default the third look at it puts it behind all later ones.
 		dynamicconfig.QueueReaderStuckCriticalAttempts.Key():                    1000,
 		dynamicconfig.VisibilityProcessorSchedulerWorkerCount.Key():             schedulerWorkers,
 		dynamicconfig.MemoryTimerProcessorSchedulerWorkerCount.Key():            schedulerWorkers,
@@ -156,7 +156,7 @@ func newEngine(store *config.SQL, dynamic dynamicconfig.StaticClient, ports []in
 }
 
 // pickPorts finds n free ports on the loopback address; a first port other than 0 is taken as it is. All are held at
-// once, so that they differ, and given free just before the engine binds them.
+// once, so that they differ, and released just before the engine binds them.
 func pickPorts(n, first int) ([]int, error) {
 	ports := make([]int, 0, n)
 	for i := range n {

@@ -183,7 +183,6 @@ func (d dataFile) publishFresh() error {
 	return syncPath(d.dir)
 }
 
-// stamp is the content of the stamp table.
 type stamp struct{ hash, version string }
 
 func (d dataFile) readStamp(ctx context.Context) (s stamp, err error) {
@@ -258,7 +257,6 @@ func globQuote(path string) string {
 	return strings.NewReplacer(`\`, `\\`, "*", `\*`, "?", `\?`, "[", `\[`).Replace(path)
 }
 
-// syncPath fsyncs a file or a folder.
 func syncPath(path string) error {
 	file, err := os.Open(path)
 	if err != nil {

@@ -7,6 +7,7 @@
 package embedded
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
@@ -97,14 +98,10 @@ func start(ctx context.Context, o Options, pick func(n, first int) ([]int, error
 	if err != nil {
 		return nil, err
 	}
-	s, err := startLocked(ctx, o, port, lock, pick)
-	if err != nil {
-		return nil, err
-	}
-	return s, nil
+	return startLocked(ctx, o, port, lock, pick)
 }
 
-// complete fills in the defaults and checks what was given.
+// withDefaults validates the options, and returns them with the defaults filled in, and the frontend's port.
 func (o Options) complete() (Options, int, error) {
 	if o.Dir == "" {
 		return o, 0, fail(CodeOptions, nil, "未指定数据目录")
@@ -114,17 +111,12 @@ func (o Options) complete() (Options, int, error) {
 		return o, 0, fail(CodeOptions, err, "数据目录 %s 无效", o.Dir)
 	}
 	o.Dir = dir
-	if o.Namespace == "" {
-		o.Namespace = DefaultNamespace
-	}
-	if o.Retention == 0 {
-		o.Retention = DefaultRetention
-	}
+	o.Namespace = cmp.Or(o.Namespace, DefaultNamespace)
+	o.Retention = cmp.Or(o.Retention, DefaultRetention)
+	o.HostPort = cmp.Or(o.HostPort, net.JoinHostPort(loopback, "0"))
+	o.Logger = cmp.Or(o.Logger, slog.Default())
 	if o.Retention < time.Hour {
 		return o, 0, fail(CodeOptions, nil, "引擎记录保留期 %s 过短，至少一小时", o.Retention)
-	}
-	if o.HostPort == "" {
-		o.HostPort = net.JoinHostPort(loopback, "0")
 	}
 	host, text, err := net.SplitHostPort(o.HostPort)
 	if err != nil || host != loopback {
@@ -134,9 +126,6 @@ func (o Options) complete() (Options, int, error) {
 	if err != nil {
 		return o, 0, fail(CodeOptions, err, "引擎端口 %s 无效", text)
 	}
-	if o.Logger == nil {
-		o.Logger = slog.Default()
-	}
 	if o.Credential == "" {
 		if o.Credential, err = NewCredential(); err != nil {
 			return o, 0, fail(CodeStart, err, "无法生成引擎的凭据")
@@ -145,12 +134,9 @@ func (o Options) complete() (Options, int, error) {
 	return o, int(port), nil
 }
 
-// namespaces lists every namespace with its retention.
 func (o Options) namespaces() map[string]time.Duration {
-	all := maps.Clone(o.Beside)
-	if all == nil {
-		all = map[string]time.Duration{}
-	}
+	all := map[string]time.Duration{}
+	maps.Copy(all, o.Beside)
 	all[o.Namespace] = o.Retention
 	return all
 }
@@ -248,7 +234,7 @@ func (s *Server) launch(port int, pick func(n, first int) ([]int, error)) error 
 	return nil
 }
 
-// buildEngine turns the panic of a fatal log line into an error. The listeners are bound in this goroutine.
+// buildEngine calls newEngine and turns the panic of a fatal log line into an error. The listeners are bound in this goroutine.
 func buildEngine(store *config.SQL, dynamic dynamicconfig.StaticClient, ports []int, secured mutualTLS, logger engineLogger) (engine temporal.Server, err error) {
 	defer func() {
 		if r := recover(); r != nil {
@@ -266,16 +252,14 @@ func (s *Server) shutdown() error {
 	s.logger.stopping.Store(true)
 	done := make(chan error, 1)
 	go func() { done <- s.engine.Stop() }()
-	timer := time.NewTimer(s.limit)
-	defer timer.Stop()
 	select {
 	case err := <-done:
 		if err = errors.Join(err, s.removeCredential(), s.data.settle(context.Background())); err != nil {
 			err = fail(CodeStop, err, "引擎停止时出错")
 		}
 		return errors.Join(err, s.lock.release())
-	case <-timer.C:
-		// The engine may still write: giving the folder free now would let a second one in.
+	case <-time.After(s.limit):
+		// The engine may still write: unlocking the folder now would let a second one in.
 		return fail(CodeStopLate, nil, "引擎未能在 %s 内停止，数据目录在进程结束前保持锁定", s.limit)
 	}
 }

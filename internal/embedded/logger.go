@@ -27,10 +27,8 @@ func (e *fatalError) Error() string {
 
 func (e *fatalError) Unwrap() error { return e.cause }
 
-// expected holds the beginnings of warnings that follow from how this package configures the engine.
-var expected = [...]string{
-	"HTTP API port has not been set.", // Nexus is not used
-}
+// noHTTPPortWarning begins a warning that follows from how this package configures the engine: Nexus is not used.
+const noHTTPPortWarning = "HTTP API port has not been set."
 
 // engineLogger writes the engine's warnings and errors to slog. The engine's own logger ends the process on Fatal;
 // here Fatal panics instead, so that the host process keeps its stack trace and its deferred functions.
@@ -65,12 +63,9 @@ func (l engineLogger) Info(string, ...tag.Tag) {}
 
 // Warn writes the line unless the engine is stopping.
 func (l engineLogger) Warn(message string, tags ...tag.Tag) {
-	for _, prefix := range expected {
-		if strings.HasPrefix(message, prefix) {
-			return
-		}
+	if !strings.HasPrefix(message, noHTTPPortWarning) {
+		l.write(slog.LevelWarn, message, tags)
 	}
-	l.write(slog.LevelWarn, message, tags)
 }
 
 // Error writes the line unless the engine is stopping.
@@ -111,10 +106,7 @@ func (l engineLogger) emit(level slog.Level, message string, tags []tag.Tag) {
 		return
 	}
 	attrs := make([]slog.Attr, 0, len(l.tags)+len(tags))
-	for _, t := range l.tags {
-		attrs = append(attrs, slog.Any(t.Key(), valueOf(t)))
-	}
-	for _, t := range tags {
+	for _, t := range slices.Concat(l.tags, tags) {
 		attrs = append(attrs, slog.Any(t.Key(), valueOf(t)))
 	}
 	l.out.LogAttrs(ctx, level, message, attrs...)

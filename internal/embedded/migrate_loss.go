@@ -34,6 +34,7 @@ func requireNoLoss(ctx context.Context, conn *sql.Conn) error {
 	return nil
 }
 
+// findLostData names an old table, or those of its columns, that have data and are absent from the new schema.
 func lostOf(ctx context.Context, conn *sql.Conn, table string) (lost []string, _ error) {
 	note := func(name, condition string) error {
 		found, err := texts(ctx, conn, fmt.Sprintf("SELECT ? FROM old.%s WHERE %s LIMIT 1", identifier(table), condition), name)

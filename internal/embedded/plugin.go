@@ -18,7 +18,7 @@ import (
 	"gongzhi/internal/platform/sqlitepool"
 )
 
-// pluginName is the engine's SQLite plugin with one read of ours, on connections of ours (writes.go).
+// pluginName names the engine's SQLite plugin with our own timer query and connection pool (writes.go).
 const pluginName = "gongzhi-sqlite"
 
 func init() { enginesql.RegisterPlugin(pluginName, plugin{}) } // the engine knows plugins by name only
@@ -70,7 +70,7 @@ type engineDB interface {
 	VerifyVersion() error
 }
 
-// timersURI opens the file of the engine for reading. Both must write moments alike: SQLite compares them as text.
+// timersURI returns the URI for reading the engine's file. Its time format must be the writer's: SQLite compares times as text.
 func timersURI(cfg *config.SQL) string {
 	v := url.Values{"mode": {"rw"}, "_time_format": {"sqlite"}, "_pragma": {"query_only=1", "busy_timeout=10000"}}
 	return "file:" + cfg.DatabaseName + "?" + v.Encode()
@@ -82,7 +82,7 @@ type timerDB struct {
 	timers *sql.DB
 }
 
-// The second condition says what the engine's says; the first is what the index can look up.
+// dueTimers selects what the engine's query does, with a plain lower bound that the index can look up.
 const dueTimers = `SELECT visibility_timestamp, task_id, data, data_encoding FROM timer_tasks
  WHERE shard_id = ? AND visibility_timestamp >= ? AND visibility_timestamp < ? AND (visibility_timestamp > ? OR task_id >= ?)
  ORDER BY visibility_timestamp, task_id LIMIT ?`
@@ -109,12 +109,12 @@ func (d *timerDB) RangeSelectFromTimerTasks(ctx context.Context, f sqlplugin.Tim
 	return out, rows.Err()
 }
 
-// Close ends both.
+// Close closes the timers' connection and the engine's database.
 func (d *timerDB) Close() error { return errors.Join(d.timers.Close(), d.engineDB.Close()) }
 
-var earliest = time.Date(1000, 1, 1, 0, 0, 0, 0, time.UTC) // what the engine writes for no moment
+var earliest = time.Date(1000, 1, 1, 0, 0, 0, 0, time.UTC) // how the engine stores the zero time
 
-// moment is a time as the engine writes it.
+// toStoredTime converts a time to the form in which the engine stores it.
 func moment(t time.Time) time.Time {
 	if t.IsZero() {
 		return earliest

@@ -33,7 +33,7 @@ func makeNamespace(store *config.SQL, name string, retention time.Duration) erro
 	return nil
 }
 
-// waitUntilServing returns when the frontend answers for the namespaces, whose retentions it brings to what was asked.
+// waitUntilServing waits until the frontend is healthy, and then sets the retention of each namespace.
 func (s *Server) waitUntilServing(ctx context.Context, namespaces map[string]time.Duration) (err error) {
 	conn, err := grpc.NewClient("passthrough:///"+s.hostPort,
 		grpc.WithTransportCredentials(credentials.NewTLS(s.TLS())),
@@ -76,7 +76,6 @@ func watchHealth(ctx context.Context, conn *grpc.ClientConn) error {
 	}
 }
 
-// keepFor sets the retention of a namespace that was made with another one.
 func keepFor(ctx context.Context, conn *grpc.ClientConn, name string, retention time.Duration) error {
 	frontend := workflowservice.NewWorkflowServiceClient(conn)
 	have, err := frontend.DescribeNamespace(ctx, &workflowservice.DescribeNamespaceRequest{Namespace: name})

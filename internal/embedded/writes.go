@@ -20,8 +20,8 @@ import (
 // exchanging guards the pool that all parts of an engine share.
 var exchanging sync.Mutex
 
-// keepStatements gives the engine's plugin, before it has asked anything, a pool whose connection keeps what it has compiled. The plugin names
-// its driver itself and has no setting for that, so its field is found by name; with another version of the engine the tests say so.
+// installCachingPool replaces the plugin's pool, before its first query, with one that caches compiled statements. The plugin has
+// no setting for its driver, so its field is found by reflection; the tests fail if a new engine version moves it.
 func keepStatements(db sqlplugin.DB, cfg *config.SQL) (*sqlitepool.Log, error) {
 	field := reflect.ValueOf(db).Elem().FieldByName("db")
 	if !field.IsValid() || field.Type() != reflect.TypeFor[*sqlx.DB]() {
@@ -45,7 +45,7 @@ func keepStatements(db sqlplugin.DB, cfg *config.SQL) (*sqlitepool.Log, error) {
 	return log, errors.Join(err, former.Close())
 }
 
-// writerURI opens the file as the engine's plugin does.
+// writerURI returns the URI with which the engine's plugin would open the file.
 func writerURI(cfg *config.SQL) string {
 	v := url.Values{"mode": {cfg.ConnectAttributes["mode"]}, "_time_format": {"sqlite"}}
 	for name, value := range cfg.ConnectAttributes {
@@ -93,17 +93,17 @@ func (t groupSyncTx) Commit() error {
 	return t.log.Sync()
 }
 
-// InsertIntoHistoryNode adds events. They belong to a workflow once its state names them, which is written next.
+// InsertIntoHistoryNode adds events without an fsync. They count only once the workflow's state, written next, names them.
 func (d groupSyncDB) InsertIntoHistoryNode(ctx context.Context, row *sqlplugin.HistoryNodeRow) (sql.Result, error) {
 	return d.engineDB.InsertIntoHistoryNode(sqlitepool.Unsynced(ctx), row)
 }
 
-// InsertIntoVisibility lists a workflow. The engine repeats that until it has written down that it is done.
+// InsertIntoVisibility lists a workflow without an fsync. The engine repeats the write until it has recorded it as done.
 func (d groupSyncDB) InsertIntoVisibility(ctx context.Context, row *sqlplugin.VisibilityRow) (sql.Result, error) {
 	return d.engineDB.InsertIntoVisibility(sqlitepool.Unsynced(ctx), row)
 }
 
-// ReplaceIntoVisibility is repeated in the same way.
+// ReplaceIntoVisibility updates a workflow's listing without an fsync, for the same reason as InsertIntoVisibility.
 func (d groupSyncDB) ReplaceIntoVisibility(ctx context.Context, row *sqlplugin.VisibilityRow) (sql.Result, error) {
 	return d.engineDB.ReplaceIntoVisibility(sqlitepool.Unsynced(ctx), row)
 }

@@ -21,8 +21,7 @@ import (
 func (m *Inspector) AnyInput(ctx context.Context) (*commonpb.Payload, error) {
 	for _, query := range open {
 		r, err := m.client.ListWorkflow(ctx, &workflowservice.ListWorkflowExecutionsRequest{Namespace: m.namespace, Query: query, PageSize: 1})
-		var absent *serviceerror.NamespaceNotFound
-		if errors.As(err, &absent) {
+		if errors.As(err, new(*serviceerror.NamespaceNotFound)) {
 			return nil, nil
 		}
 		if err != nil {
@@ -65,9 +64,8 @@ func (m *Inspector) Forget(ctx context.Context, number string) error {
 
 // BegunSince returns the numbers of the cases whose workflows started after t, open or closed.
 func (m *Inspector) BegunSince(ctx context.Context, t time.Time) (numbers []string, err error) {
-	err = m.list(ctx, "WorkflowId STARTS_WITH 'case:' AND StartTime > '"+t.UTC().Format(time.RFC3339)+"'", func(w *workflowpb.WorkflowExecutionInfo) error {
+	err = m.list(ctx, "WorkflowId STARTS_WITH 'case:' AND StartTime > '"+t.UTC().Format(time.RFC3339)+"'", func(w *workflowpb.WorkflowExecutionInfo) {
 		numbers = append(numbers, strings.TrimPrefix(w.GetExecution().GetWorkflowId(), "case:"))
-		return nil
 	})
 	return numbers, err
 }
@@ -76,7 +74,7 @@ func (m *Inspector) BegunSince(ctx context.Context, t time.Time) (numbers []stri
 func (m *Inspector) Terminate(ctx context.Context, in record.Inside, by record.RepairRequest) error {
 	_, err := m.client.WorkflowService().TerminateWorkflowExecution(ctx, &workflowservice.TerminateWorkflowExecutionRequest{Namespace: m.namespace,
 		WorkflowExecution: &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run}, Identity: identity(by), Reason: by.Reason})
-	if errors.As(err, new(*serviceerror.NotFound)) { // it has ended
+	if isNotFound(err) { // it has ended
 		return nil
 	}
 	return err

@@ -1,5 +1,5 @@
 // Package engine is the Temporal client of the services: it delivers stored commands to the workflows of their cases,
-// and inspects and repairs workflows. Its errors are either refusals (*procedure.Error) or faults after which the
+// and inspects and repairs workflows. Its errors are either refusals (*procedure.Error) or failures after which the
 // result is unknown.
 package engine
 
@@ -35,7 +35,7 @@ type Recorder interface {
 type Engine struct {
 	client   client.Client
 	record   Recorder
-	searched bool // see Search
+	searched bool // see EnableSearch
 	limiter  caseLimiter
 }
 
@@ -59,7 +59,6 @@ func (e *Engine) Send(ctx context.Context, c record.Command) (procedure.Receipt,
 	}
 }
 
-// hasType reports whether a workflow has returned an error of some type.
 func hasType(err error, kind string) bool {
 	app, is := errors.AsType[*temporal.ApplicationError](err)
 	return is && app.Type() == kind
@@ -77,7 +76,7 @@ func (e *Engine) sendOnce(ctx context.Context, c record.Command) (procedure.Rece
 		}
 		return handle.Get(ctx, &r)
 	})
-	if errors.As(err, new(*serviceerror.NotFound)) || hasType(err, record.CodeRunFailed) && c.Filing == nil { // a filing stays pending
+	if isNotFound(err) || hasType(err, record.CodeRunFailed) && c.Filing == nil { // a filing stays pending
 		return procedure.Receipt{}, e.explainMissingRun(ctx, c.Case)
 	}
 	if err != nil {
@@ -125,34 +124,34 @@ func (e *Engine) Recover(ctx context.Context, filing procedure.Filing, head int6
 	return nil
 }
 
-// translate turns what the engine says into a refusal where it is one.
+// toRefusal converts an engine error to a *procedure.Error if it is a refusal or the workflow has ended. Other errors pass
+// through.
 func translate(err error) error {
-	var app *temporal.ApplicationError
-	if errors.As(err, &app) && app.HasDetails() {
+	if app, ok := errors.AsType[*temporal.ApplicationError](err); ok && app.HasDetails() {
 		var kind string
 		if app.Details(&kind) == nil && kind != "" {
 			return &procedure.Error{Code: app.Type(), Message: app.Message(), Kind: procedure.Refusal(kind)}
 		}
 	}
-	var gone *serviceerror.NotFound
-	if errors.As(err, &gone) {
+	if isNotFound(err) {
 		return procedure.CaseOver()
 	}
 	return err
 }
 
+func isNotFound(err error) bool { return errors.As(err, new(*serviceerror.NotFound)) }
+
 // Tell sends a signal to open cases, for example that the demo clock or the calendar changed. It skips cases that
 // have just ended.
 func (e *Engine) Tell(ctx context.Context, numbers []string, signal string, payload any) error {
-	var faults []error
+	var errs []error
 	for _, number := range numbers {
 		err := e.client.SignalWorkflow(ctx, procedure.WorkflowID(number), "", signal, payload)
-		var gone *serviceerror.NotFound
-		if err != nil && !errors.As(err, &gone) {
-			faults = append(faults, fmt.Errorf("%s: %w", number, err))
+		if err != nil && !isNotFound(err) {
+			errs = append(errs, fmt.Errorf("%s: %w", number, err))
 		}
 	}
-	return errors.Join(faults...)
+	return errors.Join(errs...)
 }
 
 // Healthy runs the engine's health check.

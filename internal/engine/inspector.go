@@ -2,7 +2,6 @@ package engine
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -11,7 +10,6 @@ import (
 	enumspb "go.temporal.io/api/enums/v1"
 	failurepb "go.temporal.io/api/failure/v1"
 	historypb "go.temporal.io/api/history/v1"
-	"go.temporal.io/api/serviceerror"
 	workflowpb "go.temporal.io/api/workflow/v1"
 	"go.temporal.io/api/workflowservice/v1"
 	"go.temporal.io/sdk/client"
@@ -37,8 +35,8 @@ func NewInspector(c client.Client, namespace string) *Inspector {
 // pageSize is how many workflows one answer of the engine lists at most. An engine whose own limit is lower gives fewer.
 const pageSize = 10_000
 
-// open are the queries of all cases that are not over; also one that is held counts. Each asks for one state: the engine's database has
-// an index of states, which it does not use for several at once. It would go through all workflows then, those that are over too.
+// openCaseQueries select the running and the paused cases. Each asks for one state: the engine's database does not use its index
+// of states for several at once, and would scan the closed workflows too.
 var open = []string{
 	"ExecutionStatus = 'Running' AND WorkflowId STARTS_WITH 'case:'",
 	"ExecutionStatus = 'Paused' AND WorkflowId STARTS_WITH 'case:'",
@@ -48,18 +46,16 @@ var open = []string{
 // next successful task.
 func (m *Inspector) Problems(ctx context.Context) ([]record.Problem, error) {
 	var all []record.Problem
-	err := m.list(ctx, "TemporalReportedProblems IS NOT NULL AND ExecutionStatus = 'Running'", func(w *workflowpb.WorkflowExecutionInfo) error {
-		number, ok := strings.CutPrefix(w.GetExecution().GetWorkflowId(), "case:")
-		if !ok {
-			return nil
+	err := m.list(ctx, "TemporalReportedProblems IS NOT NULL AND ExecutionStatus = 'Running'", func(w *workflowpb.WorkflowExecutionInfo) {
+		if number, ok := strings.CutPrefix(w.GetExecution().GetWorkflowId(), "case:"); ok {
+			all = append(all, record.Problem{Case: number, Cause: cause(w.GetSearchAttributes())})
 		}
-		all = append(all, record.Problem{Case: number, Cause: cause(w.GetSearchAttributes())})
-		return nil
 	})
 	return all, err
 }
 
-// cause reads «cause=WorkflowTaskFailedCauseNonDeterministicError» from what the engine has marked a workflow with.
+// problemCause extracts the cause from the engine's mark on a failing workflow:
+// cause=WorkflowTaskFailedCauseNonDeterministicError.
 func cause(attributes *commonpb.SearchAttributes) string {
 	text := string(attributes.GetIndexedFields()["TemporalReportedProblems"].GetData())
 	_, after, ok := strings.Cut(text, "cause=")
@@ -86,9 +82,8 @@ func (m *Inspector) Open(ctx context.Context) (int64, error) {
 // EachOpen calls f for each case with an open workflow.
 func (m *Inspector) EachOpen(ctx context.Context, f func(record.Opened)) error {
 	for _, query := range open {
-		err := m.list(ctx, query, func(w *workflowpb.WorkflowExecutionInfo) error {
+		err := m.list(ctx, query, func(w *workflowpb.WorkflowExecutionInfo) {
 			f(record.Opened{Case: strings.TrimPrefix(w.GetExecution().GetWorkflowId(), "case:"), Since: w.GetStartTime().AsTime()})
-			return nil
 		})
 		if err != nil {
 			return err
@@ -97,7 +92,7 @@ func (m *Inspector) EachOpen(ctx context.Context, f func(record.Opened)) error {
 	return nil
 }
 
-func (m *Inspector) list(ctx context.Context, query string, f func(*workflowpb.WorkflowExecutionInfo) error) error {
+func (m *Inspector) list(ctx context.Context, query string, f func(*workflowpb.WorkflowExecutionInfo)) error {
 	var token []byte
 	for {
 		r, err := m.client.ListWorkflow(ctx, &workflowservice.ListWorkflowExecutionsRequest{
@@ -106,9 +101,7 @@ func (m *Inspector) list(ctx context.Context, query string, f func(*workflowpb.W
 			return fmt.Errorf("list the cases of the engine: %w", err)
 		}
 		for _, w := range r.GetExecutions() {
-			if err := f(w); err != nil {
-				return err
-			}
+			f(w)
 		}
 		if token = r.GetNextPageToken(); len(token) == 0 {
 			return nil
@@ -120,8 +113,7 @@ func (m *Inspector) list(ctx context.Context, query string, f func(*workflowpb.W
 func (m *Inspector) Inside(ctx context.Context, number string) (in record.Inside, ok bool, err error) {
 	id := procedure.WorkflowID(number)
 	r, err := m.client.DescribeWorkflowExecution(ctx, id, "")
-	var gone *serviceerror.NotFound
-	if errors.As(err, &gone) {
+	if isNotFound(err) {
 		return in, false, nil
 	}
 	if err != nil {
@@ -140,15 +132,13 @@ func (m *Inspector) Inside(ctx context.Context, number string) (in record.Inside
 		u := record.Unfinished{ID: a.GetActivityId(), Type: a.GetActivityType().GetName(), Attempt: a.GetAttempt(),
 			State: strings.ToLower(a.GetState().String()), Error: m.messageOf(a.GetLastFailure()), Since: a.GetScheduledTime().AsTime()}
 		if next := a.GetNextAttemptScheduleTime(); next != nil {
-			at := next.AsTime()
-			u.Next = &at
+			u.Next = new(next.AsTime())
 		}
 		in.Pending = append(in.Pending, u)
 	}
 	return in, true, nil
 }
 
-// lastFailure is why the workflow code failed last. The engine has written it into the history.
 func (m *Inspector) lastFailure(ctx context.Context, id, run string) (string, error) {
 	e, err := m.lastEvent(ctx, id, run, enumspb.EVENT_TYPE_WORKFLOW_TASK_FAILED)
 	if err != nil || e == nil {
@@ -165,7 +155,7 @@ func (m *Inspector) messageOf(f *failurepb.Failure) string {
 	return f.GetMessage()
 }
 
-// lastEvent looks for an event of some kinds from the end of a history.
+// lastEvent returns the latest history event of one of the kinds, or nil if the last ten pages have none.
 func (m *Inspector) lastEvent(ctx context.Context, id, run string, kinds ...enumspb.EventType) (*historypb.HistoryEvent, error) {
 	var token []byte
 	for range 10 { // it lies near the end, or what is asked for is not there
@@ -220,8 +210,7 @@ func (m *Inspector) eachPending(ctx context.Context, number string, f func(*comm
 	}
 	at := &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run}
 	for _, a := range in.Pending {
-		var gone *serviceerror.NotFound
-		if err := f(at, a); err != nil && !errors.As(err, &gone) { // it has just ended
+		if err := f(at, a); err != nil && !isNotFound(err) { // it has just ended
 			return fmt.Errorf("%s of %s: %w", a.Type, number, err)
 		}
 	}
@@ -254,5 +243,5 @@ func (m *Inspector) Rewind(ctx context.Context, number string, by record.RepairR
 	return nil
 }
 
-// identity is how the engine's own histories name a person.
+// operatorIdentity returns the name under which the engine's history records the user who asked for a repair.
 func identity(by record.RepairRequest) string { return "user:" + by.Actor.User }

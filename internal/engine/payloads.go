@@ -18,11 +18,10 @@ import (
 // Unfinished returns the ids of the namespace's workflows that are not over, cases and others.
 func (m *Inspector) Unfinished(ctx context.Context) (ids []string, _ error) {
 	for _, status := range []string{"Running", "Paused"} {
-		err := m.list(ctx, "ExecutionStatus = '"+status+"'", func(w *workflowpb.WorkflowExecutionInfo) error {
+		err := m.list(ctx, "ExecutionStatus = '"+status+"'", func(w *workflowpb.WorkflowExecutionInfo) {
 			ids = append(ids, w.GetExecution().GetWorkflowId())
-			return nil
 		})
-		if err != nil && !errors.As(err, new(*serviceerror.NamespaceNotFound)) { // the first worker makes that of the housekeeping
+		if err != nil && !errors.As(err, new(*serviceerror.NamespaceNotFound)) { // the first worker creates the housekeeping namespace
 			return nil, err
 		}
 	}
@@ -34,7 +33,7 @@ func (m *Inspector) Unfinished(ctx context.Context) (ids []string, _ error) {
 func (m *Inspector) EachPayload(ctx context.Context, id string, f func(*commonpb.Payload)) (known bool, _ error) {
 	for history := m.client.GetWorkflowHistory(ctx, id, "", false, enumspb.HISTORY_EVENT_FILTER_TYPE_ALL_EVENT); history.HasNext(); {
 		event, err := history.Next()
-		if errors.As(err, new(*serviceerror.NotFound)) {
+		if isNotFound(err) {
 			return false, nil
 		}
 		if err == nil {
@@ -57,7 +56,6 @@ func visitPayloads(ctx context.Context, e *historypb.HistoryEvent, f func(*commo
 	return proxy.VisitPayloads(ctx, e, proxy.VisitPayloadsOptions{SkipSearchAttributes: true, Visitor: visitor})
 }
 
-// readable reports whether every payload of a history event can be decrypted and parsed.
 func readable(ctx context.Context, data converter.DataConverter, e *historypb.HistoryEvent) (bool, error) {
 	all := true
 	err := visitPayloads(ctx, e, func(p *commonpb.Payload) { all = all && readablePayload(data, p) })

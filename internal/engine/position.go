@@ -7,7 +7,7 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// Position asks a running case of a definition where it stands. A query leaves nothing in the history.
+// Position queries the running workflow of a definition for its current position. A query leaves nothing in the history.
 func (e *Engine) Position(ctx context.Context, number string) (p flow.Position, err error) {
 	answer, err := e.client.QueryWorkflow(ctx, procedure.WorkflowID(number), "", flow.PositionQuery)
 	if err != nil {

@@ -85,7 +85,7 @@ func (m *Inspector) Progress(ctx context.Context, in record.Inside, seq int64, w
 // pageLimit is how long a page of a history is waited for. The client retries a damaged one for as long as it may.
 const pageLimit = 5 * time.Second
 
-// pageBack reads a page of a history from its end. Both results are nil if the engine cannot read it, and answers otherwise.
+// readPageBackward reads a page of a history from its end. It returns nil, nil if the engine is up but cannot read the page.
 func (m *Inspector) pageBack(ctx context.Context, in record.Inside, size int32, token []byte) (*workflowservice.GetWorkflowExecutionHistoryReverseResponse, error) {
 	for range 2 { // an engine that has just come back is not taken for damaged
 		limited, cancel := context.WithTimeout(ctx, pageLimit)
@@ -105,7 +105,7 @@ func (m *Inspector) pageBack(ctx context.Context, in record.Inside, size int32, 
 	return nil, nil
 }
 
-// LastSeq returns the last event of a case that an event of its history shows the workflow to have had.
+// LastSeq returns the sequence number of the last case event that a history event proves the workflow to have produced.
 func LastSeq(data converter.DataConverter, e *historypb.HistoryEvent) (int64, error) {
 	events, recorded, err := carried(data, e, map[int64]bool{})
 	if len(events) > 0 {
@@ -114,7 +114,7 @@ func LastSeq(data converter.DataConverter, e *historypb.HistoryEvent) (int64, er
 	return recorded, err
 }
 
-// carried returns the events of a case that a history event holds, and the last one that it shows to have been on record.
+// decodeCaseEvents returns the case events in a history event, and the last sequence number that it proves to have been recorded.
 func carried(data converter.DataConverter, e *historypb.HistoryEvent, written map[int64]bool) (events []procedure.Event, recorded int64, err error) {
 	switch e.GetEventType() {
 	case enumspb.EVENT_TYPE_WORKFLOW_EXECUTION_UPDATE_COMPLETED:
@@ -151,7 +151,7 @@ func carried(data converter.DataConverter, e *historypb.HistoryEvent, written ma
 func (m *Inspector) FiledBy(ctx context.Context, number string) (string, error) {
 	r, err := m.client.WorkflowService().GetWorkflowExecutionHistory(ctx, &workflowservice.GetWorkflowExecutionHistoryRequest{
 		Namespace: m.namespace, Execution: &commonpb.WorkflowExecution{WorkflowId: procedure.WorkflowID(number)}, MaximumPageSize: 1})
-	if errors.As(err, new(*serviceerror.NotFound)) {
+	if isNotFound(err) {
 		return "", nil
 	}
 	if err != nil {

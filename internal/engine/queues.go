@@ -16,7 +16,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Lane holds the statistics of one task type of a task queue.
+// Lane holds the statistics of one task type (workflow or activity) of a task queue. It is unrelated to a workflow's lanes.
 type Lane struct {
 	Kind     string   // workflow, activity
 	Pollers  []Poller // those that get work, most recent first; the engine forgets them after some minutes
@@ -32,7 +32,7 @@ type Lane struct {
 type Poller struct {
 	Identity string // process@host@
 	Seen     time.Time
-	Build    string // empty: not told
+	Build    string // empty if the worker reports none
 }
 
 var laneKinds = []struct {
@@ -90,7 +90,7 @@ func (m *Inspector) Serves(ctx context.Context, queue, version string) error {
 	return nil
 }
 
-// build is what a worker says of its version, by the newer way or by the older one.
+// buildID returns a poller's build id from its deployment options, or else from the deprecated version capabilities.
 func build(p *taskqueuepb.PollerInfo) string {
 	if id := p.GetDeploymentOptions().GetBuildId(); id != "" {
 		return id
@@ -144,10 +144,9 @@ func (m *Inspector) Retention(ctx context.Context) (time.Duration, error) {
 // Namespace returns the Inspector's namespace.
 func (m *Inspector) Namespace() string { return m.namespace }
 
-// known says in words what an engine without the namespace means.
+// explainMissingNamespace replaces a NamespaceNotFound error with a refusal in Chinese. Other errors pass through.
 func (m *Inspector) known(err error) error {
-	var missing *serviceerror.NamespaceNotFound
-	if errors.As(err, &missing) {
+	if errors.As(err, new(*serviceerror.NamespaceNotFound)) {
 		return procedure.Errorf(procedure.NotFound, "engine.namespace", "引擎里没有命名空间 %s，办理程序还没有启动过", m.namespace)
 	}
 	return err

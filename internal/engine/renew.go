@@ -7,7 +7,6 @@ import (
 	"time"
 
 	enumspb "go.temporal.io/api/enums/v1"
-	"go.temporal.io/api/serviceerror"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -76,7 +75,7 @@ func (e *Engine) explainMissingRun(ctx context.Context, number string) error {
 func (e *Engine) beingRebuilt(ctx context.Context, number string) (bool, error) {
 	id := procedure.WorkflowID(number)
 	described, err := e.client.DescribeWorkflowExecution(ctx, id, "")
-	if errors.As(err, new(*serviceerror.NotFound)) {
+	if isNotFound(err) {
 		return false, nil
 	}
 	if err != nil {

@@ -29,7 +29,7 @@ type Queue interface {
 // Dispatcher delivers events to subscriptions, at least once. Each subscription has its own goroutine, so a slow receiver delays no other.
 type Dispatcher struct {
 	Queue Queue
-	// Principal returns that of a service account, or nil if it is disabled.
+	// Principal returns the principal of a service account, or nil if it is disabled.
 	Principal func(ctx context.Context, code string) (*access.Principal, error)
 	// Check refuses a URL that is not on the allow-list, and Client is the client that enforces the rest of it.
 	Check  func(url string) error
@@ -107,6 +107,7 @@ func (d *Dispatcher) step(ctx context.Context, account, id string) (more bool, e
 	return more || len(outcomes) > 0, err
 }
 
+// enqueue queues pushes for the next batch of events after the subscription's position, and reports whether more follow.
 func (d *Dispatcher) enqueue(ctx context.Context, sub record.Subscription, who *access.Principal) (more bool, err error) {
 	b, err := Read(ctx, d.Queue, who, Query{After: sub.Position, Types: sub.Types, Limit: queueBatch})
 	if err != nil || b.Next == sub.Position {

@@ -80,7 +80,6 @@ func failureOf(err error) string {
 	return cmp.Or(string(netfault.Of(err)), "连接不成功，或者对方的回答不是 HTTP")
 }
 
-// checkStatus returns nil if an HTTP status means that a push has arrived.
 func checkStatus(status int) error {
 	switch {
 	case status/100 == 2:

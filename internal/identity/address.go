@@ -43,7 +43,7 @@ var (
 	dotted      = regexp.MustCompile(`^[0-9]+(\.[0-9]+)+$`)
 )
 
-// readAddress cuts one address.
+// readAddress splits one address into its parts. The result has no Room if the text has no known form.
 func readAddress(text string) Address {
 	text = dashes.Replace(strings.Join(strings.Fields(strings.ToUpper(norm.NFKC.String(text))), ""))
 	if dotted.MatchString(text) {
@@ -124,8 +124,8 @@ func ReadAddresses(texts []string) []Address {
 	return all
 }
 
-// common is what all estates begin with, as far as a name or a street ends there. Where some homes have none and the others have one, that
-// one is meant.
+// commonPrefix returns the prefix that all estates share, cut after the last word for a place or street. A single estate is its
+// own prefix, even if some homes have none.
 func common(estates map[string]bool) string {
 	first, none := "", estates[""]
 	names := 0

@@ -12,7 +12,6 @@ import (
 // What people write between entries. A space and 和 also stand within one of them.
 var (
 	marks       = regexp.MustCompile(`\s*[;,、丶﹑､|\\]\s*|[\t\r ]*\n\s*`)
-	slash       = regexp.MustCompile(`/`)
 	conjunction = regexp.MustCompile(`\s*[和与及&+]\s*`)
 	loose       = regexp.MustCompile(`\s*[和与及&+]\s*|[\s\x{3000}\x{00A0}]+`)
 )
@@ -31,9 +30,9 @@ func Parts(cell string) []string {
 	return parts
 }
 
-// entries cuts at slashes too, which in a share are part of the fraction.
+// splitEntries is Parts that also splits at slashes. It does not suit shares, where a slash is part of the fraction.
 func entries(cell string) []string {
-	return Parts(slash.ReplaceAllString(strings.Map(halfWidth, cell), ";"))
+	return Parts(strings.ReplaceAll(strings.Map(halfWidth, cell), "/", ";"))
 }
 
 // halfWidth writes the marks between entries in half width, and leaves everything else as it is.
@@ -62,7 +61,7 @@ func ReadNumbers(cell string) (numbers []Number, why string) {
 	return numbers, ""
 }
 
-// readSpaced reads words between which there are only spaces: these stand within a number as well as between two.
+// readSpacedNumbers parses words as one number or as several: a space may stand within a number or between two.
 func readSpaced(words []string) ([]Number, string) {
 	n, why := ReadNumber(strings.Join(words, " "))
 	if len(words) < 2 || why == "" && (n.card && n.Complete() || !alike(words)) {
@@ -178,7 +177,6 @@ var surnameFirst = regexp.MustCompile(`^[A-Za-z][A-Za-z' -]*[,，] ?[A-Za-z][A-Z
 // organisation is how names end that often have a space or 和 in them and are one owner.
 var organisation = regexp.MustCompile(`(公司|集团|中心|银行|委员会|合作社|企业|厂|店|学校|医院|局)\s*([（(].*[）)])?$`)
 
-// short tells of one character, which is no name.
 func short(name string) bool { return utf8.RuneCountInString(FoldName(name)) < 2 }
 
 func han(r rune) bool { return unicode.Is(unicode.Han, r) }

@@ -104,6 +104,8 @@ func stem(name string, endings []string) string {
 	return folded
 }
 
+// namesOverlap reports whether two names are equal and not empty, or one contains the other and that has at least minStem
+// characters.
 func overlap(a, b string) bool {
 	if len(a) > len(b) {
 		a, b = b, a

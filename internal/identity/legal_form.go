@@ -10,7 +10,7 @@ var nonEnterprises = []struct{ prefix, name string }{
 }
 
 // NonEnterprise returns the Chinese name of an organisation's kind if its credit code shows that it is no enterprise, such as 社会组织.
-// It is empty for an enterprise, for an invalid code, and where the code does not decide it (see Enterprise).
+// It is empty for an enterprise, for an invalid code, and where the code does not decide it (see IsEnterprise).
 func NonEnterprise(typed string) string {
 	code, valid := CreditCode(typed)
 	for _, kind := range nonEnterprises {
@@ -22,7 +22,7 @@ func NonEnterprise(typed string) string {
 }
 
 // Enterprise reports whether a credit code is that of an enterprise or a sole trader (个体工商户). Law firms, cooperatives and rural
-// collectives are neither this nor a NonEnterprise: authorities differ about them.
+// collectives are neither enterprises nor named by NonEnterpriseKind: authorities differ about them.
 func Enterprise(typed string) bool {
 	code, valid := CreditCode(typed)
 	return valid && (strings.HasPrefix(code, "91") || strings.HasPrefix(code, "92"))

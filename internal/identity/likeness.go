@@ -26,7 +26,6 @@ const surnames = "王李张刘陈杨黄赵吴周徐孙马朱胡郭何林高罗�
 // frequentSurnames is how many at the beginning of surnames are frequent ones.
 const frequentSurnames = 200
 
-// compoundSurnames have two characters.
 var compoundSurnames = strings.Fields("欧阳 歐陽 上官 司马 司徒 司空 诸葛 东方 独孤 南宫 夏侯 尉迟 公孙 皇甫 长孙 宇文 慕容 令狐 轩辕 端木 闻人 澹台 申屠 太史 钟离 鲜于 完颜 " +
 	"呼延 赫连 淳于 万俟 濮阳 百里 东郭 西门 南门 第五 左丘 拓跋 即墨 相里 叶赫")
 

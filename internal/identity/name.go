@@ -25,5 +25,4 @@ func FoldName(name string) string {
 // SameName reports whether two names are equal after FoldName.
 func SameName(a, b string) bool { return a == b || FoldName(a) == FoldName(b) }
 
-// variant tells of the characters that choose the shape of the one before.
 func variant(r rune) bool { return r >= 0xFE00 && r <= 0xFE0F || r >= 0xE0100 && r <= 0xE01EF }

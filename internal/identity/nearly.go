@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// compareNearly asks about people whose names are nearly one, such as 王芳 and 王芳（女）, and whose numbers show the same. In a district
-// many people of other names have one masked number: the names must say it too.
+// compareSimilarNames asks about people with similar names, such as 王芳 and 王芳（女）, whose visible digits agree. In a district many
+// people share a masked number, so the names must be similar too.
 func (c *comparison) compareNearly() {
 	ends := map[string][]int{} // by the last places, which every way of masking shows
 	var order []string
@@ -27,12 +27,12 @@ func (c *comparison) compareNearly() {
 	}
 }
 
-// lastPlaces are those behind the day of birth.
+// lastPlaces is the bit mask of the four places after the date of birth.
 const lastPlaces = uint64(1<<places - 1<<bornTo)
 
-// askNearly finds names that are nearly one among people whose numbers end alike.
+// askSimilarNames asks about similar names among people whose numbers end alike, and joins those who are one person.
 func (c *comparison) askNearly(people []int) {
-	const most = 5 // who are written alike: whoever has more doubts than that looks at the list himself
+	const most = 5 // people indexed under one form; with more, the user has to check the list
 	written := map[string][]int{}
 	var rare []int // who has an uncommon character in the name
 	for n, i := range people {
@@ -69,8 +69,8 @@ func (c *comparison) askNearly(people []int) {
 	}
 }
 
-// nearly lists the forms by which a name is found, and those under which it finds the names that are nearly the same: one begins or ends
-// with the other, or of three or more characters all but one are alike.
+// similarityKeys returns the keys under which a name is indexed, and those that find similar names: one begins or ends with the
+// other, or they have three or more characters and differ in one.
 func nearly(name string) (stored, wanted []string) {
 	const most = 12 // characters; longer names are those of companies
 	runes := []rune(name)
@@ -92,7 +92,7 @@ func nearly(name string) (stored, wanted []string) {
 	return stored, wanted
 }
 
-// agrees reports whether no place that both numbers show is another.
+// agrees reports whether two numbers are equal in every place that both show.
 func (n Number) agrees(other Number) bool {
 	both := n.known() & other.known()
 	return n.only(both) == other.only(both)

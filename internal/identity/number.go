@@ -3,6 +3,7 @@ package identity
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -125,7 +126,7 @@ func readCard(row string) (Number, string) {
 	return n, ""
 }
 
-// readOld reads 15 digits. Their check is not known, and whoever has copied one may have mistaken it: it does not count.
+// readOldCard reads an identity number of 15 digits. The check digit is left unknown: a copy that has one may have it wrong.
 func readOld(row string) (Number, string) {
 	full := row[:bornFrom] + "19" + row[bornFrom:]
 	born := day(full[bornFrom:bornTo])
@@ -182,7 +183,7 @@ func readOther(text string) (Number, string) {
 	return n, ""
 }
 
-// compact leaves the digits, the letters and a «*» for each hidden place.
+// compactNumber keeps the digits and letters of a text, and writes * for each masked place.
 func compact(text string) string {
 	const marks = "*×✕●○•■□█#_" // one of them hides a place
 	const rows = "-.·?~—–‐−"    // several in a row do, one alone parts the digits
@@ -200,12 +201,11 @@ func compact(text string) string {
 	return hiddenRow.ReplaceAllStringFunc(b.String(), func(x string) string { return strings.Repeat("*", len(x)) })
 }
 
-// hide leaves the day of birth out.
 func hide(number string) string {
 	return number[:bornFrom] + strings.Repeat("*", bornTo-bornFrom) + number[bornTo:]
 }
 
-// day reads a day written as 19700101; zero for none, and for one on which nobody who lives was born.
+// parseBirthDate parses a date written as 19700101. It returns zero if the date is invalid or outside the years 1880 to 2099.
 func day(text string) calendar.Date {
 	t, err := time.Parse("20060102", text)
 	if err != nil || t.Year() < 1880 || t.Year() > 2099 {
@@ -214,7 +214,7 @@ func day(text string) calendar.Date {
 	return calendar.Date{Year: t.Year(), Month: t.Month(), Day: t.Day()}
 }
 
-// check is the last place of an identity number, computed from the 17 before.
+// checkDigit computes the last place of an identity number from the 17 before it.
 func check(number string) string {
 	sum := 0
 	for i, r := range number {
@@ -237,11 +237,5 @@ func company(number string) bool {
 }
 
 func longest(rows []string) string {
-	most := ""
-	for _, row := range rows {
-		if len(row) > len(most) {
-			most = row
-		}
-	}
-	return most
+	return slices.MaxFunc(append(rows, ""), func(a, b string) int { return len(a) - len(b) })
 }

@@ -61,6 +61,7 @@ type comparison struct {
 	first    []int // towards the first mention of the same person
 }
 
+// find returns the first mention of the person whom mention i names (union-find).
 func (c *comparison) find(i int) int {
 	for c.first[i] != i {
 		c.first[i] = c.first[c.first[i]]
@@ -80,7 +81,8 @@ type person struct {
 	at     int // mention
 }
 
-// compareNumbers tells those apart who have one name. The numbers of which most is known come first: what is hidden is held against them.
+// compareNumbers groups the mentions of one name by their numbers. It takes the most complete numbers first, and compares the
+// masked ones with them.
 func (c *comparison) compareNumbers(mentions []int) {
 	written := map[string][]int{} // by number
 	circles := map[string][]int{}
@@ -138,7 +140,8 @@ func (c *comparison) compareNumbers(mentions []int) {
 	}
 }
 
-// possible leaves out those whose complete number is known to be another.
+// dropContradicted removes the people whose complete number has another digest than known. One with that digest is returned
+// alone.
 func (c *comparison) possible(people []person, known string) []person {
 	if known == "" {
 		return people
@@ -155,7 +158,8 @@ func (c *comparison) possible(people []person, known string) []person {
 	return open
 }
 
-// fits joins a mention with the one of the people whom its number fits.
+// joinMatching joins mention i with the first of people who is the same person, asking if in doubt. It reports whether it found
+// one.
 func (c *comparison) fits(i int, people []person) bool {
 	m := c.mentions[i]
 	for _, p := range people {
@@ -193,7 +197,7 @@ func (c *comparison) compareNames() {
 	}
 }
 
-// known has a bit for each place that is known.
+// knownPlaces returns a bit mask of the places that are not masked.
 func (n Number) known() uint64 {
 	places := uint64(0)
 	for i := range len(n.text) {
@@ -204,7 +208,7 @@ func (n Number) known() uint64 {
 	return places
 }
 
-// sure reports whether so much of both numbers is known, and alike, that they are one: as much as a masked number shows.
+// isCertainMatch reports whether two agreeing numbers share as many known places as a masked number shows.
 func (p person) sure(n Number) bool {
 	return bits.OnesCount64(p.number.known()&n.known()) >= openDigits
 }
@@ -212,6 +216,7 @@ func (p person) sure(n Number) bool {
 // index finds people by numbers of which only some places are known, however many people there are.
 type index map[shape]*shelf
 
+// shape is the length of a number and the mask of its known places.
 type shape struct {
 	length int
 	known  uint64
@@ -256,7 +261,7 @@ func (x index) fitting(n Number) []person {
 	return found
 }
 
-// only is the number as far as the places go.
+// digitsAt returns the characters of the number at the places in a bit mask.
 func (n Number) only(places uint64) string {
 	text := make([]byte, 0, len(n.text))
 	for i := range len(n.text) {

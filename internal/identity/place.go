@@ -28,7 +28,7 @@ func (p Place) KeyWithoutStair() string {
 	return strings.Join(slices.Concat(building, room), " ")
 }
 
-// parts are the words of building, stair and room, without what the room repeats of the others.
+// parts returns the words of building, stair and room, without what the room repeats of the other two.
 func (p Place) parts() (building, stair, room []string) {
 	building, stair, room = words(p.Building), words(p.Stair), words(p.Room)
 	before := slices.Concat(building, stair)
@@ -109,20 +109,19 @@ func (p Place) Shorter() []Shorter {
 	return all
 }
 
-// isWord tells of a word that is neither a number nor a letter.
 func isWord(word string) bool { return strings.ContainsFunc(word, han) }
 
-// lastWord is the index of the last such word, -1 for none.
+// lastHanIndex returns the index of the last word with a Han character, or -1.
 func lastWord(words []string) int {
-	for i := len(words) - 1; i >= 0; i-- {
-		if isWord(words[i]) {
+	for i, word := range slices.Backward(words) {
+		if isWord(word) {
 			return i
 		}
 	}
 	return -1
 }
 
-// leftOut are the words that the shorter list does not have.
+// omittedWords returns the words that are missing from shorter, a subsequence of words.
 func leftOut(words, shorter []string) []string {
 	var out []string
 	for i := len(words) - 1; i >= 0; i-- {
@@ -197,7 +196,8 @@ var (
 	above  = regexp.MustCompile(`^\s*(?:第|F|L)?\s*([0-9]+)`)
 )
 
-// words are the numbers and texts of a part of an address, without leading zeros and without the words for building, stair and room.
+// addressWords splits a part of an address into numbers and texts, without leading zeros and the words for building, stair and
+// room.
 func words(part string) []string {
 	if plain(part) {
 		return []string{trimZeros(part)}
@@ -211,14 +211,8 @@ func words(part string) []string {
 	return found
 }
 
-// plain tells of a text of digits alone, as most parts of most lists are.
 func plain(part string) bool {
-	for i := range len(part) {
-		if part[i] < '0' || part[i] > '9' {
-			return false
-		}
-	}
-	return part != ""
+	return part != "" && !strings.ContainsFunc(part, func(r rune) bool { return r < '0' || r > '9' })
 }
 
 func trimZeros(digits string) string {
@@ -253,7 +247,7 @@ var (
 	letterO = regexp.MustCompile(`([0-9])O([0-9])`)
 )
 
-// figures writes the Chinese numbers up to 99 in figures.
+// toArabicNumerals rewrites Chinese numbers up to 99, and those spelt digit by digit, in Arabic numerals.
 func figures(text string) string {
 	text = letterO.ReplaceAllString(spelt.ReplaceAllStringFunc(formal.Replace(text), digit.Replace), "${1}0$2")
 	return numeral.ReplaceAllStringFunc(text, func(row string) string {
@@ -261,18 +255,18 @@ func figures(text string) string {
 		if !cut {
 			tens, ones = "", row
 		}
-		digit := func(s string, none int) (int, bool) {
+		digit := func(s string) (int, bool) {
 			if s == "" {
-				return none, true
+				return 0, true
 			}
 			i := strings.Index("一二三四五六七八九", s)
 			return i/len("一") + 1, i >= 0 && len(s) == len("一")
 		}
-		t, okT := digit(tens, 0)
+		t, okT := digit(tens)
 		if cut && tens == "" {
 			t = 1
 		}
-		o, okO := digit(ones, 0)
+		o, okO := digit(ones)
 		if !okT || !okO {
 			return row
 		}

@@ -55,7 +55,7 @@ func Reveals(name string) bool {
 	return HasNumber(name) || birthday.MatchString(name) || maxDigits(name) >= bornTo-bornFrom
 }
 
-// ContactReveals is Reveals for a text that contains telephone numbers.
+// ContactReveals is NameReveals for a text that contains telephone numbers.
 func ContactReveals(contact string) bool {
 	if !digits(contact, 6) {
 		return false
@@ -72,13 +72,12 @@ func ContactReveals(contact string) bool {
 	return false
 }
 
-// dated tells of a text that says a day.
 func dated(text string) bool {
 	text = norm.NFKC.String(text)
 	return birthday.MatchString(text) || someDay.MatchString(text)
 }
 
-// digits reports whether there are at least n: most texts have fewer and need no closer look.
+// hasDigits reports whether a text has at least n digits. Most texts have fewer and need no closer look.
 func digits(text string, n int) bool {
 	for _, r := range text {
 		if unicode.IsNumber(r) {

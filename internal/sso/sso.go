@@ -56,12 +56,13 @@ func New(c Config) (*Provider, error) {
 	return &Provider{Config: c, client: &http.Client{Timeout: 5 * time.Second}}, nil
 }
 
+// isSecureURL reports whether a URL is https, or http on the loopback address.
 func isSafe(u *url.URL) bool {
 	return u.Scheme == "https" && u.Host != "" || u.Scheme == "http" && (u.Hostname() == "localhost" || net.ParseIP(u.Hostname()).IsLoopback())
 }
 
 func (p *Provider) discover() (*oidc.Provider, error) {
-	found, err, _ := p.asking.Do("", func() (any, error) { // for all who ask meanwhile, so in nobody's context
+	found, err, _ := p.asking.Do("", func() (any, error) { // shared by concurrent callers, so it uses no caller's context
 		return oidc.NewProvider(oidc.ClientContext(context.Background(), p.client), p.Issuer)
 	})
 	if err != nil {
@@ -75,7 +76,7 @@ func (p *Provider) discover() (*oidc.Provider, error) {
 type Attempt struct {
 	Secret string // random; state, nonce and verifier come from it
 	Back   string // where the provider sends the browser
-	Fresh  bool   // the provider has to ask the person again, though it knows him
+	Fresh  bool   // the provider must authenticate the user again, even within its session
 }
 
 func (a Attempt) derive(purpose string) string {
@@ -95,7 +96,7 @@ func (p *Provider) Begin(a Attempt) (string, error) {
 		return "", err
 	}
 	options := []oauth2.AuthCodeOption{oidc.Nonce(a.derive("nonce")), oauth2.S256ChallengeOption(a.derive("verifier"))}
-	if a.Fresh { // with it the token must say when he was asked (OpenID Connect Core, 3.1.2.1)
+	if a.Fresh { // with max_age the token must have auth_time (OpenID Connect Core, 3.1.2.1)
 		options = append(options, oauth2.SetAuthURLParam("max_age", "60"))
 	}
 	return p.flow(at, a).AuthCodeURL(a.derive("state"), options...), nil
@@ -104,11 +105,11 @@ func (p *Provider) Begin(a Attempt) (string, error) {
 // Identity is a user whom the provider has authenticated.
 type Identity struct {
 	Issuer, Subject string
-	Session         string // the provider's own, if it tells
+	Session         string // the provider's session id, if it sends one
 	Login, Name     string
-	Welcome         bool      // an account is made for him if there is none
-	Asked           time.Time // when he last showed the provider who he is
-	Token           string    // shown to it when he leaves
+	Welcome         bool      // an account is created if the user has none
+	Asked           time.Time // when the user last authenticated with the provider
+	Token           string    // the ID token, which is sent back at logout
 }
 
 // Finish checks the state, exchanges the authorisation code and verifies the ID token.
@@ -156,6 +157,7 @@ type claims map[string]any
 
 func (c claims) text(name string) string { s, _ := c[name].(string); return s }
 
+// satisfy reports whether the claims satisfy a rule of Config.Create: "yes", or claim=value.
 func (c claims) meet(rule string) bool {
 	name, value, _ := strings.Cut(rule, "=")
 	list, _ := c[name].([]any)

@@ -14,7 +14,6 @@ type Check struct {
 	Ask  func(ctx context.Context) error
 }
 
-// checkTimeout limits one check.
 const checkTimeout = 2 * time.Second
 
 // Handler serves /metrics, /healthz and /readyz. It is for monitoring systems and runs on its own listener, because

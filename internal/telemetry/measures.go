@@ -52,7 +52,7 @@ func (m *Measures) Answered(method, route string, status int, took time.Duration
 	}
 }
 
-// known keeps callers from inventing methods, each of which would be a series of its own.
+// methodLabel returns a standard HTTP method as it is and any other as "other", so that clients cannot create new series.
 func known(method string) string {
 	switch method {
 	case http.MethodGet, http.MethodHead, http.MethodPost, http.MethodPut, http.MethodDelete, http.MethodPatch, http.MethodOptions:
@@ -66,7 +66,7 @@ func (m *Measures) Pool(name string, pool *sql.DB) error {
 	return m.registry.Register(collectors.NewDBStatsCollector(pool, name))
 }
 
-// Scrapes at the same time are refused beyond scrapers: each reads the database when what was read is no longer fresh.
+// Limits of scrapes, which read the database once the cached values are stale. scrapers is how many may run at once.
 const (
 	scrapers      = 4
 	scrapeTimeout = 10 * time.Second

@@ -69,6 +69,7 @@ func (w *watched) Collect(to chan<- prometheus.Metric) {
 	}
 }
 
+// readings returns the source's metrics, and reads them again if the cached ones are older than freshFor.
 func (w *watched) readings() []prometheus.Metric {
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -64,7 +64,7 @@ func (CaseOfParent) Shutdown(context.Context) error { return nil }
 // ForceFlush implements sdktrace.SpanProcessor.
 func (CaseOfParent) ForceFlush(context.Context) error { return nil }
 
-// caseOf is the attribute that names a span's case; not valid where it has none.
+// caseOf returns a span's case attribute, which is not Valid if the span has none.
 func caseOf(s sdktrace.ReadOnlySpan) attribute.KeyValue {
 	for _, a := range s.Attributes() {
 		if a.Key == Case {

@@ -55,10 +55,7 @@ var (
 func newDingTalk(c Config, meter Meter, now func() time.Time) *dingTalk {
 	d := &dingTalk{newTransport(DingTalk, dingTalkPerSecond, now), c, meter}
 	d.issue = func(ctx context.Context) (string, int, error) {
-		var got struct {
-			Token   string `json:"access_token"`
-			Seconds int    `json:"expires_in"`
-		}
+		var got tokenResponse
 		err := d.withStatus(ctx, request{method: http.MethodPost, url: c.API + "/v1.0/oauth2/" + url.PathEscape(c.CorpID) + "/token",
 			body: object{"client_id": c.ClientID, "client_secret": c.Secret, "grant_type": "client_credentials"}}, &got)
 		return got.Token, got.Seconds, err
@@ -84,7 +81,6 @@ func (d *dingTalk) withStatus(ctx context.Context, r request, answer any) error 
 	return DingTalk.refusal(dingTalkCodes, said.Code, said.Message)
 }
 
-// old calls the old API.
 func (d *dingTalk) old(ctx context.Context, path string, body object, answer any) error {
 	return d.authorised(ctx, func(token string) error {
 		return d.withErrcode(ctx, request{method: http.MethodPost, url: d.config.OldAPI + path + "?access_token=" + url.QueryEscape(token), body: body},
@@ -120,11 +116,6 @@ type dingTalkMember struct {
 	Closed  bool   `json:"disable_status"`
 }
 
-func (*dingTalk) noMember() *Error {
-	return &Error{Class: NoMember, Reason: DingTalk.Title() + noMember.reason}
-}
-
-// member reads a member who is active.
 func (d *dingTalk) member(ctx context.Context, account string) (dingTalkMember, error) {
 	var got struct{ Result dingTalkMember }
 	err := d.old(ctx, "/topapi/v2/user/get", object{"userid": account}, &got)

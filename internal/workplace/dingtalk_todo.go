@@ -15,7 +15,7 @@ func (d *dingTalk) todoCall(ctx context.Context, method, owner, path string, bod
 	}))
 }
 
-// says reports whether the vendor has refused with these words. All mistakes in a to-do have the same code.
+// hasVendorMessage reports whether the vendor's error message contains words. All errors about a to-do have the same code.
 func says(err error, words string) bool {
 	e, ok := err.(*Error)
 	return ok && strings.Contains(e.words, words)

@@ -12,7 +12,7 @@ const (
 	Setup                  // the operator must correct a setting, here or at the vendor
 	Exhausted              // the monthly quota is used up
 	NoMember               // the account is unknown, closed, or outside of the app's range
-	Outsider               // whoever signs in does not belong to the organisation
+	Outsider               // the user who signs in does not belong to the organisation
 	BadCode                // the authorisation code is used, expired or forged
 	Refused                // the vendor refuses this request for another reason
 	expired                // the access token has ended
@@ -37,7 +37,7 @@ func (e *Error) Error() string {
 
 // ClassOf returns the class of an error, and Down for one of another type.
 func ClassOf(err error) Class {
-	if e := (*Error)(nil); errors.As(err, &e) {
+	if e, ok := errors.AsType[*Error](err); ok {
 		return e.Class
 	}
 	return Down
@@ -49,7 +49,7 @@ type meaning struct {
 	reason, advice string
 }
 
-// refusal explains an error code. Its reason begins with the vendor's name.
+// explainCode returns the error for a vendor's error code. Its reason begins with the vendor's name.
 func (v Vendor) refusal(meanings map[string]meaning, code, words string) *Error {
 	m, known := meanings[code]
 	if !known {

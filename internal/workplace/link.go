@@ -28,7 +28,7 @@ type Store interface {
 	// vendor has answered about one delivery.
 	WorkplaceSends(ctx context.Context, user, delivery string) (times []time.Time, answered int, err error)
 	NoteWorkplaceSend(ctx context.Context, s Sent) error
-	// NoteWorkplaceMember stores whether the last message to a user has found his account.
+	// NoteWorkplaceMember stores whether the last message to a user found the user's account.
 	NoteWorkplaceMember(ctx context.Context, user string, known bool) error
 	// ClaimReceipts returns the messages whose outcome is to be asked for, and leases them until a time.
 	ClaimReceipts(ctx context.Context, now, until time.Time, limit int) ([]Sent, error)
@@ -36,7 +36,7 @@ type Store interface {
 	SettleReceipt(ctx context.Context, s Sent, failed bool, reason string) error
 	ForgetWorkplaceSends(ctx context.Context, before time.Time) error
 
-	// WantTodo notes that a user should have a to-do for a task, unless he has one.
+	// WantTodo notes that a user should have a to-do for a task, unless one exists.
 	WantTodo(ctx context.Context, t Todo) error
 	// ClaimTodos returns the to-dos that differ from their tasks on a day of case time, and leases them until a time.
 	ClaimTodos(ctx context.Context, day string, now, until time.Time, limit int) ([]Todo, error)

@@ -52,7 +52,7 @@ const (
 
 func monthOf(t time.Time) string { return t.In(calendar.Zone).Format("2006-01") }
 
-// note records whether a part works. Errors about one person or one request show that it does.
+// recordPartStatus stores whether a part works, judging by err. An error about one person or one request shows that it does.
 func (l *Link) note(ctx context.Context, p Part, err error) {
 	if ctx.Err() != nil { // the caller has given up, which says nothing about the vendor
 		return

@@ -31,5 +31,4 @@ func plain(text string) string {
 	}, text))
 }
 
-// line is plain on one line.
 func line(text string) string { return strings.ReplaceAll(plain(text), "\n", " ") }

@@ -22,8 +22,8 @@ type TodoList interface {
 	CloseTodo(ctx context.Context, t Todo) error
 }
 
-// Todo is the entry for a task in one person's list. It is asked for by the first message about the task that he gets through the app, and
-// closed when the task is no longer his, whatever the cause.
+// Todo is the entry for a task in one person's list. The first message about the task through the app creates it, and it is
+// closed when the person no longer holds the task, whatever the cause.
 type Todo struct {
 	Source              string // the delivery that asked for it; the vendor refuses a second to-do from one source
 	Task, User, Account string
@@ -45,7 +45,6 @@ type Todo struct {
 	Due  time.Time
 }
 
-// todoRetries is the retry policy of the calls for a to-do.
 var todoRetries = retry.Policy{Waits: retry.Doubling(10*time.Second, 15*time.Minute)}
 
 // followTodos brings the to-dos that differ from their tasks in line with them.

@@ -37,6 +37,11 @@ type transport struct {
 	until time.Time
 }
 
+type tokenResponse struct {
+	Token   string `json:"access_token"`
+	Seconds int    `json:"expires_in"`
+}
+
 func newTransport(v Vendor, perSecond int, now func() time.Time) *transport {
 	return &transport{vendor: v, now: now, pace: rate.NewLimiter(rate.Limit(perSecond), max(perSecond/4, 1)), lock: make(chan struct{}, 1),
 		client: &http.Client{Timeout: callTimeout, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}}
@@ -169,6 +174,10 @@ func (t *transport) unreachable(err error) *Error {
 	return &Error{Reason: "连不上" + t.vendor.Title() + "：" + cmp.Or(string(cause), "请求没有完成"), Advice: cause.Advice()}
 }
 
+func (t *transport) noMember() *Error {
+	return &Error{Class: NoMember, Reason: t.vendor.Title() + noMember.reason}
+}
+
 func (t *transport) unreadable(status int) *Error {
 	if status >= 500 {
 		return &Error{Reason: fmt.Sprintf("%s的服务器出错（HTTP %d）", t.vendor.Title(), status)}
@@ -185,5 +194,4 @@ func encode(v any) []byte {
 	return bytes.TrimSpace(b.Bytes())
 }
 
-// object is a JSON object in a request.
 type object = map[string]any

@@ -41,10 +41,7 @@ var weComCodes = map[string]meaning{
 func newWeCom(c Config, now func() time.Time) *weCom {
 	w := &weCom{newTransport(WeCom, weComPerSecond, now), c}
 	w.issue = func(ctx context.Context) (string, int, error) {
-		var got struct {
-			Token   string `json:"access_token"`
-			Seconds int    `json:"expires_in"`
-		}
+		var got tokenResponse
 		query := url.Values{"corpid": {c.CorpID}, "corpsecret": {c.Secret}}
 		err := w.withErrcode(ctx, request{method: http.MethodGet, url: c.API + "/cgi-bin/gettoken?" + query.Encode()}, weComCodes, &got)
 		return got.Token, got.Seconds, err
@@ -69,7 +66,7 @@ func (*weCom) Limits() []Limit {
 	return []Limit{{30, time.Minute, "分钟"}, {1000, time.Hour, "小时"}}
 }
 
-// Entry has the parameters in the documented order, which the vendor's page checks.
+// Entry returns the authorisation URL, with its parameters in the documented order, which the vendor's page checks.
 func (w *weCom) Entry(back, state string) Entry {
 	return Entry{URL: w.config.Authorize + "?appid=" + url.QueryEscape(w.config.CorpID) + "&redirect_uri=" + url.QueryEscape(back) +
 		"&response_type=code&scope=snsapi_base&state=" + url.QueryEscape(state) + "&agentid=" + w.config.AgentID + "#wechat_redirect"}
@@ -103,10 +100,6 @@ func (w *weCom) Identify(ctx context.Context, code string) (string, error) {
 		return "", w.noMember()
 	}
 	return who.Account, err
-}
-
-func (*weCom) noMember() *Error {
-	return &Error{Class: NoMember, Reason: WeCom.Title() + noMember.reason}
 }
 
 func (w *weCom) Send(ctx context.Context, account string, c Card) (string, error) {

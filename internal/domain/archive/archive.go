@@ -24,7 +24,7 @@ import (
 const (
 	Format  = "gongzhi.case/1"
 	KeyName = "gongzhi/archive"
-	Papers  = "材料/"      // a folder; all beside it are texts
+	Papers  = "材料/"      // the folder of the attachments; every file outside it is a text
 	People  = "人员.txt"   // names and logins of those who have acted, one a line
 	Private = "保密栏目.txt" // names of the form's private fields, one a line; absent if it has none
 
@@ -87,7 +87,7 @@ func (a *Archive) TakenOut() []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(a.proof.Files)), func(name string) bool { return !IsAttachment(name) || a.Attachments[name] != nil })
 }
 
-// IsAttachment tells the name of an attachment from that of a text.
+// IsAttachment reports whether a file name is that of an attachment rather than a text.
 func IsAttachment(name string) bool { return strings.HasPrefix(name, Papers) }
 
 // Sign creates a signed archive. key is the signer's public key.
@@ -113,7 +113,7 @@ func Sign(about string, texts map[string][]byte, attachments map[string]Attachme
 	return a, err
 }
 
-// line returns what is signed of a file: its hash, how many letters it has if it is a text, and its name. It also returns its size.
+// signedLine returns the signed line of a file (its hash, its number of characters if it is a text, its name) and its size.
 func (a *Archive) line(name string) (_ string, size int64, err error) {
 	n, attachment := a.proof.Files[name], a.Attachments[name]
 	content, there := a.Texts[name]
@@ -170,6 +170,7 @@ func Open(file io.ReaderAt, size int64, key string) (*Archive, error) {
 	return check(texts, attachments, key)
 }
 
+// verifyFiles checks the signature, and that no file is missing, changed or added. It removes the proof from files.
 func check(files map[string][]byte, attachments map[string]Attachment, key string) (*Archive, error) {
 	a := &Archive{Texts: files, Attachments: attachments}
 	if json.Unmarshal(files[proofFile], &a.proof) != nil {

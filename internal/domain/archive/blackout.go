@@ -65,7 +65,7 @@ func (a *Archive) BlackOut(words, keep []string) error {
 	return nil
 }
 
-// wordPattern matches a word as it is, and as JSON has it.
+// wordPattern returns a pattern that matches a word both as it is and JSON-escaped.
 func wordPattern(word string) (*regexp.Regexp, error) {
 	quoted, _ := json.Marshal(word) // a string cannot fail
 	return regexp.Compile(regexp.QuoteMeta(word) + "|" + regexp.QuoteMeta(string(quoted[1:len(quoted)-1])))
@@ -80,7 +80,7 @@ func (a *Archive) has(p *regexp.Regexp) bool {
 	return false
 }
 
-// blacken looks for numbers, private fields and each pattern in the text as it was: one name may be a part of another.
+// redactText blacks out numbers, private fields and patterns. It searches the original text, as one name may be part of another.
 func blacken(text []byte, patterns []*regexp.Regexp, private []string) []rune {
 	after := bytes.Runes(text)
 	for _, at := range numbers(after) {

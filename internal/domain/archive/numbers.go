@@ -58,7 +58,8 @@ func separates(r rune) bool {
 	return unicode.In(r, unicode.Zs, unicode.Pd, unicode.Cf) || slices.Contains([]rune("\t\\.·()−_"), r)
 }
 
-// numbers tries every start. A number with separators must begin and end where a group does, or dates in a row would be taken for one.
+// findNumbers returns the ranges of the identity and telephone numbers in the run. A number with separators must begin and end
+// where a group does, or consecutive dates would be taken for one.
 func (d digitRun) numbers() (found [][2]int) {
 	startsGroup := func(i int) bool { return i == 0 || i == len(d.at) || d.at[i] > d.at[i-1]+1 || d.digits[i] == 'X' }
 	for from := 0; from+minDigits <= len(d.digits); from++ {

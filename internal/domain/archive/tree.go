@@ -13,14 +13,14 @@ import (
 // Black replaces a redacted character.
 const Black = '█'
 
-// node proves a stretch of letters. It has one of the three.
+// node is the proof for a range of characters. Exactly one of its fields is set.
 type node struct {
-	Seed   []byte `json:"seed,omitempty"`   // all can be read
-	Hash   []byte `json:"hash,omitempty"`   // all are black
+	Seed   []byte `json:"seed,omitempty"`   // no character is redacted
+	Hash   []byte `json:"hash,omitempty"`   // every character is redacted
 	Halves []node `json:"halves,omitempty"` // the first is the shorter one
 }
 
-// What a hash is of.
+// Prefixes that keep the kinds of hashes apart.
 const (
 	ofLetter byte = iota
 	ofHalves
@@ -50,7 +50,7 @@ func allBlack(text []rune) bool {
 	return !slices.ContainsFunc(text, func(r rune) bool { return r != Black })
 }
 
-// root is the hash of a text.
+// rootHash returns the Merkle root of a text, or errProof if the node does not match its redactions.
 func (n node) root(text []rune) ([]byte, error) {
 	switch {
 	case n.black() && allBlack(text):
@@ -70,7 +70,7 @@ func (n node) root(text []rune) ([]byte, error) {
 	return sum(ofHalves, first, second), err
 }
 
-// blacked is the proof of a text that has more black letters than the one which n is known to prove.
+// redact returns the proof of after, which is before with more characters redacted. n must be a valid proof of before.
 func (n node) blacked(before, after []rune) node {
 	if slices.Equal(before, after) {
 		return n

@@ -29,7 +29,7 @@ func NewPlanner(cal *calendar.Calendar, district rules.District) (Planner, error
 	return Planner{calendar: cal, figures: pack.Figures}, err
 }
 
-// plan gives an item the expected day and the basis of a figure.
+// setExpectedDay returns the item with the expected day and the basis that the figure key gives it.
 func (p Planner) plan(item Item, key string) Item {
 	figure := p.figures[key]
 	day, _ := p.calendar.AddWorkdays(calendar.DateOf(item.Since), int(figure.Value))
@@ -105,7 +105,7 @@ func (p Planner) SuspensionItem(c record.Case) Item {
 	return p.plan(item, PeriodFigure)
 }
 
-// pausedSince is when the pause began that has not ended.
+// pausedSince returns the start of the deadline's current pause, or its anchor if it has none.
 func pausedSince(d calendar.Deadline) time.Time {
 	for _, p := range d.Pauses {
 		if p.To == nil {

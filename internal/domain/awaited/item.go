@@ -104,7 +104,7 @@ func DeadlineItem(t record.Task) Item {
 	return item
 }
 
-// MinLapses is how many rounds in a row must end by silence before their holder is raised. It is a product default [D].
+// MinLapses is how many rounds in a row must end by silence before an incident is raised. It is a product default [D].
 const MinLapses = 2
 
 // LapsesItem returns the item of a task whose holder let the rounds before it end by silence. It is late from the start, and its cause
@@ -121,5 +121,5 @@ func LapsesItem(t record.Task) Item {
 	return item
 }
 
-// lastDay is the last day that counts before a moment: 24:00 is 00:00 of the next.
+// lastDay returns the last day of a period that ends at due: for midnight, the day before.
 func lastDay(due time.Time) calendar.Date { return calendar.DateOf(procedure.LastMoment(due)) }

@@ -82,7 +82,6 @@ func (p Posts) atOrAbove(role procedure.Role, unit string) []procedure.Holder {
 	return found
 }
 
-// inDistrict returns the held posts of a role in a unit's district.
 func (p Posts) inDistrict(role procedure.Role, unit string) []procedure.Holder {
 	var found []procedure.Holder
 	for _, code := range p.held[role] {

@@ -44,7 +44,8 @@ func (s Sheet) Checked(catalog []procedure.Procedure) (Sheet, error) {
 				return s, refuse("有两项指标都叫「%s」，请改掉一个。", one.Title)
 			}
 			titles[one.Title] = true
-			one.Source, one.Each = one.Source.bare(catalog), one.Each && !one.Source.Way.Share()
+			one.Source = one.Source.bare(catalog)
+			one.Each = one.Each && !one.Source.Way.Share()
 			if why := one.wrong(catalog); why != "" {
 				return s, refuse("「%s」%s。", one.Title, why)
 			}
@@ -58,7 +59,6 @@ func (s Sheet) Checked(catalog []procedure.Procedure) (Sheet, error) {
 	return clean, nil
 }
 
-// bare keeps of a source what its way uses.
 func (s Source) bare(catalog []procedure.Procedure) Source {
 	if s.Way.OfRegister() {
 		return Source{Way: s.Way, Register: strings.TrimSpace(s.Register), State: strings.TrimSpace(s.State)}
@@ -81,7 +81,7 @@ func (s Source) Procedure(catalog []procedure.Procedure) (procedure.Procedure, b
 	return catalog[i], true
 }
 
-// wrong completes a sentence that begins with the title; empty: nothing is.
+// validate returns why the indicator is invalid, as the rest of a Chinese sentence that begins with its title, or "".
 func (i Indicator) wrong(catalog []procedure.Procedure) string {
 	s := i.Source
 	switch {

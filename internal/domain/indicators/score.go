@@ -58,7 +58,7 @@ type Item struct {
 
 // Listing selects a page of the items behind a tally.
 type Listing struct {
-	Counts *bool // nil: the whole
+	Counts *bool // only items that count, or only those that do not; nil: all
 	After  string
 	Limit  int
 }

@@ -61,7 +61,7 @@ func Changes(before, after Sheet, catalog []procedure.Procedure) []record.AuditC
 	return list
 }
 
-// lines are the indicators in words by their titles, and the titles in order.
+// describeIndicators returns a Chinese description of each indicator by its title, and the titles in order.
 func (s Sheet) lines(catalog []procedure.Procedure) (map[string]string, []string) {
 	lines := map[string]string{}
 	var titles []string

@@ -22,17 +22,12 @@ type column struct {
 	set     func(*procedure.ListItem, string) (why string)
 }
 
-func plain(to func(*procedure.ListItem) *string) (func(procedure.ListItem) string, func(*procedure.ListItem, string) string) {
-	return func(i procedure.ListItem) string { return *to(&i) },
-		func(i *procedure.ListItem, text string) string { *to(i) = text; return "" }
-}
-
 // columns are those of the template, in order.
 var columns = func() []column {
 	text := func(head string, limit int, need bool, help string, to func(*procedure.ListItem) *string, alike ...string) column {
-		c := column{head: head, alike: alike, need: need, help: help, limit: limit}
-		c.text, c.set = plain(to)
-		return c
+		return column{head: head, alike: alike, need: need, help: help, limit: limit,
+			text: func(i procedure.ListItem) string { return *to(&i) },
+			set:  func(i *procedure.ListItem, text string) string { *to(i) = text; return "" }}
 	}
 	return []column{
 		text("序号", 10, false, "可以不填，由系统编号；改已有的事项时保留原来的序号", func(i *procedure.ListItem) *string { return &i.No }, "编号", "项号", "序", "No"),

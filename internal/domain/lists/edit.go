@@ -54,7 +54,7 @@ func Edit(entries []ListEntry, current []procedure.ListItem) ([]procedure.ListIt
 	return r.report.Items, nil
 }
 
-// item returns the entry as an item, or why it is invalid. was is the item of the same number in force: what is unchanged stays as it is.
+// toItem returns the entry as an item, or why it is invalid. was is the current item of that number, for unchanged fields.
 func (e ListEntry) item(was procedure.ListItem) (item procedure.ListItem, why string) {
 	given := procedure.ListItem{No: e.No, Title: strings.Join(strings.Fields(e.Title), " "), Kind: e.Kind, Department: e.Department, Part: e.Part,
 		Frequency: e.Frequency, Basis: e.Basis, Keywords: e.Keywords, ValidUntil: e.ValidUntil}

@@ -150,13 +150,12 @@ func (r *reader) keywords(item procedure.ListItem) (words []string, fault string
 	return item.Keywords, wordsFault(item.Keywords)
 }
 
-// derived returns the keywords that a title gives.
 func derived(title string) []string {
 	words := rules.Keywords(title)
 	return words[:min(len(words), maxWords)]
 }
 
-// wordsFault says why keywords that a person has typed on the page cannot be used. A single character would match nearly every matter.
+// checkKeywords returns why typed keywords cannot be used, or "". A single character would match nearly every matter.
 func wordsFault(words []string) string {
 	if len(words) > maxWords {
 		return fmt.Sprintf("最多 %d 个", maxWords)
@@ -169,11 +168,10 @@ func wordsFault(words []string) string {
 	return table.Cell{Text: strings.Join(words, "、")}.Unfit(columns[wordsColumn].limit)
 }
 
-// sameItem reports whether two items are the same item in different versions.
 func sameItem(a, b procedure.ListItem) bool { return a.Kind == b.Kind && a.Title == b.Title }
 
-// number gives every item a unique number. An office's three lists often each begin with 1; then all items are
-// renumbered, which it reports.
+// numberItems gives every item a unique number. An office's three lists often each begin with 1; then it renumbers all items and
+// returns true.
 func (r *reader) number() (again bool) {
 	items, used := r.report.Items, map[string]bool{}
 	again = slices.ContainsFunc(items, func(i procedure.ListItem) bool {

@@ -16,7 +16,7 @@ const (
 	Reporter Audience = "reporter" // a resident who reports a problem
 	// Applicant is a resident who files any other procedure. Version 1 is the reporter's, which applicants were shown too.
 	Applicant Audience = "applicant"
-	// Complainer is a resident whose case is kept from his community. Version 1 is the reporter's, which complainers were shown too.
+	// Complainer is a resident whose case is hidden from the community. Version 1 is the reporter's, which complainers were shown too.
 	Complainer Audience = "complainer"
 	Objector   Audience = "objector" // somebody who objects to a notice on display
 	Supplier   Audience = "supplier"

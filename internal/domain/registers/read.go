@@ -144,6 +144,7 @@ func (r *reader) read(row *table.Row) *line {
 // withheld is what an export has in place of a private value, after its width was folded.
 const withheld = "(保密)"
 
+// rowID returns the id by which a row is merged with a stored one, or "" if the row has no key.
 func (r *reader) identify(row record.ImportedRow) string {
 	switch {
 	case r.Identify != nil:
@@ -159,7 +160,7 @@ func (r *reader) identify(row record.ImportedRow) string {
 	return ""
 }
 
-// check applies the rules of the form, and those on the units.
+// checkLine rejects the cells of a line that break the form's rules or name a unit outside the importer's area.
 func (r *reader) check(l *line) {
 	for i := range l.Cells {
 		if why := l.problems[i]; why != "" {

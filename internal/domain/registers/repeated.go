@@ -71,7 +71,8 @@ func (r *reader) leaveStored(lines []*line) map[string]record.RegisterRow {
 	return byID
 }
 
-// askSame asks once whether lines without a key that read like another are that one. They may be namesakes, or a second payment.
+// askSame asks once whether lines without a key are duplicates of the rows that they equal. They may be namesakes, or a second
+// payment.
 func (r *reader) askSame(l *line, about, other string) bool {
 	answer, _ := r.table.Ask(table.Question{Row: l.Row.Number, About: "same\n" + about,
 		Text:    l.At() + "的“" + table.Shorten(l.Text(0)) + "”和" + other + "内容相同。这样的各行怎么办？",
@@ -80,7 +81,7 @@ func (r *reader) askSame(l *line, about, other string) bool {
 	return answer != "other"
 }
 
-// findRepeated finds the rows that stand twice in the file. Of two with one key and different contents nobody knows which holds.
+// handleDuplicates leaves out repeated rows of the file, and rejects both of two rows with one key and different contents.
 func (r *reader) findRepeated(lines []*line) {
 	first := map[string]*line{}
 	key := slices.IndexFunc(r.layout.Columns[:len(r.fields())], func(c table.Column) bool { return c.Kind == table.Document })

@@ -53,10 +53,8 @@ var (
 // Template returns the empty table of a register as an .xlsx file.
 func Template(r Register) ([]byte, error) { return table.Template(r.layout().Spec, "xlsx") }
 
-// isKey reports whether a field holds the number by which rows are merged.
 func (r Register) isKey(field string) bool { return r.Key == procedure.KeyField && field == r.KeyField }
 
-// imports reports whether the values of a column are stored.
 func imports(c procedure.Column) bool {
 	return !c.Private && c.Type != procedure.FieldRows && c.Type != procedure.FieldFile
 }
@@ -105,7 +103,6 @@ func (l *layout) add(c table.Column) int {
 	return len(l.Columns) - 1
 }
 
-// free returns a heading that no column has yet.
 func (l *layout) free(head string) string {
 	if slices.ContainsFunc(l.Columns, func(c table.Column) bool { return c.Head == head }) {
 		return "台账" + head
@@ -134,7 +131,6 @@ func (r Register) subject(c *table.Column) {
 	}
 }
 
-// ignored returns a column whose cells are not examined.
 func ignored(head string, t procedure.FieldType, unit string) table.Column {
 	c := table.Column{Head: head, Kind: table.Ignored, Extra: true, Units: []string{unit, "元"}}
 	if t == procedure.FieldID || documentTitle.MatchString(head) {
@@ -194,7 +190,7 @@ func wordOf(list []string, text string) string {
 	return ""
 }
 
-// folded is a text as table.Column.Means gets it.
+// foldText normalizes width, case and spaces, as the table reader does before it calls table.Column.Means.
 func folded(text string) string {
 	return strings.ToUpper(strings.Join(strings.Fields(norm.NFKC.String(text)), ""))
 }

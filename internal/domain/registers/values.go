@@ -21,7 +21,6 @@ var (
 	decimal    = regexp.MustCompile(`^([0-9]{1,12}|[0-9]{1,3}(?:,[0-9]{3}){1,3})(?:\.([0-9]+))?$`)
 )
 
-// text returns a stored value as people read it.
 func text(c record.RegisterCell) string {
 	return procedure.Column{Type: c.Type, Places: c.Places, Unit: c.Unit, Columns: c.Columns}.Text(c.Value)
 }
@@ -74,7 +73,7 @@ func parts(text string) []string {
 	return slices.DeleteFunc(separators.Split(text, -1), func(part string) bool { return part == "" })
 }
 
-// number reads a decimal as an integer of the field's last place.
+// parseNumber parses a decimal as an integer in units of the field's last place: 1.5 with two places is 150.
 func number(f *flow.Field, cell table.Cell) (n int64, why string) {
 	text := strings.TrimSuffix(folded(cell.Text), folded(f.Unit))
 	m := decimal.FindStringSubmatch(text)
@@ -116,7 +115,7 @@ func choices(f *flow.Field, text string) (chosen []string, why string) {
 	return chosen, ""
 }
 
-// phone returns the first number of a cell that the form takes, or "". A telephone number costs no row.
+// pickPhone returns the first number of a cell that the form accepts, or "". A bad number gets a note and rejects no row.
 func (r *reader) phone(row *table.Row, column int, f *flow.Field) string {
 	whole := row.Text(column)
 	candidates := slices.Concat([]string{whole}, parts(strings.ReplaceAll(whole, "/", ",")), strings.Fields(whole))

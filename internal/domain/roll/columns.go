@@ -34,17 +34,17 @@ var (
 // adultMonths is the age from which a person votes (民法典第十七条).
 const adultMonths = 18 * 12
 
-// Adulthood is the days between which a person turns 18. The zero value means that nothing tells.
+// Adulthood is the range of days within which a person turns 18. The zero value means that it is unknown.
 type Adulthood struct{ First, Last calendar.Date }
 
-// AdulthoodOf returns what an identity number tells.
+// AdulthoodOf returns the day on which the holder of an identity number turns 18, or zero if the birth date is masked.
 func AdulthoodOf(n identity.Number) Adulthood {
 	day, _ := n.Of18()
 	return Adulthood{day, day}
 }
 
-// ReadAdulthood returns what a row tells: by its identity number, or else by its column born (Born), or else by its column age (Age), which is
-// taken to be about the age on day. It rejects a row whose day of birth contradicts its number.
+// ReadAdulthood returns when a row's person turns 18: from the identity number, else from the column born, else from the column
+// age, taken as the approximate age on day. It rejects a row whose birth date contradicts its number.
 func ReadAdulthood(row *table.Row, n identity.Number, born, age int, day calendar.Date) Adulthood {
 	known := AdulthoodOf(n)
 	cell := row.Cells[born]

@@ -11,7 +11,7 @@ import (
 	"gongzhi/internal/identity"
 )
 
-// Places says where a Spec has the columns that tell a home.
+// Places holds the indexes of the Spec's columns that locate a home.
 type Places struct {
 	Estate, Building, Stair, Floor, Room, Address int
 	// Exact: building and room must be known. Otherwise an address that cannot be split is kept as the room.
@@ -23,8 +23,8 @@ func (p Places) Of(row *table.Row) identity.Place {
 	return identity.Place{Building: row.Text(p.Building), Stair: row.Text(p.Stair), Floor: row.Text(p.Floor), Room: row.Text(p.Room)}
 }
 
-// wholeAddress reports whether a text is an address of its own where it stands under another heading. Numbers without a word, such as
-// 1-1-101, are one only where a room is expected: elsewhere they are codes.
+// isWholeAddress reports whether a text under another heading is a complete address. Bare numbers, such as 1-1-101, count only in
+// the room column: elsewhere they are codes.
 func wholeAddress(head, text string) bool {
 	a := identity.ReadAddresses([]string{text})[0]
 	return a.Room != "" && (head == "房号" || strings.ContainsFunc(text, func(r rune) bool { return unicode.Is(unicode.Han, r) }))
@@ -52,7 +52,6 @@ func (p Places) Read(t *table.Table) {
 	p.prefixEstates(t)
 }
 
-// split puts the parts of an address into their columns.
 func (p Places) split(t *table.Table, row *table.Row, text string, a identity.Address) {
 	from := row.Cells[p.Address]
 	switch {
@@ -73,8 +72,8 @@ func (p Places) split(t *table.Table, row *table.Row, text string, a identity.Ad
 	row.Cells[p.Address] = table.Cell{}
 }
 
-// askNumbers asks what the numbers of an address count that has no words for it: 1-101 may be building and room, or stair and room. It
-// reports whether the address can be used.
+// askNumbers asks what the bare numbers of an address mean: 1-101 may be building and room, or stair and room. It reports whether
+// the address can be used.
 func (p Places) askNumbers(t *table.Table, row *table.Row, a *identity.Address) bool {
 	const storey = "floor"
 	choices := []table.Choice{{Value: yes, Label: "楼栋、房号"}, {Value: no, Label: "不是，改好再导入"}}

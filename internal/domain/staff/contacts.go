@@ -21,7 +21,6 @@ type mention struct {
 	row   *table.Row
 }
 
-// cellOf names one column of one person.
 type cellOf struct {
 	login  string
 	column int

@@ -11,7 +11,6 @@ import (
 	"gongzhi/procedure"
 )
 
-// maxTitle is the maximum length of a custom post's title, in characters.
 const maxTitle = 20
 
 // builtIn returns the built-in role that a title names. The usual names of the three separated officers count as theirs.

@@ -42,7 +42,6 @@ type DirectoryNote struct {
 	Why     string `json:"why"`
 }
 
-// entry is one person of the directory with the row that he gets.
 type entry struct {
 	Listed
 	departments [][]string // the main one first
@@ -152,7 +151,6 @@ func (d *directory) unitKey(name string) string {
 	return strings.TrimPrefix(name, "区")
 }
 
-// merge returns each person once, in the order of the directory.
 func merge(listed []Listed) (people []*entry) {
 	byAccount := map[string]*entry{}
 	for _, l := range listed {
@@ -218,7 +216,7 @@ func endsWith(name string, endings ...string) bool {
 	return slices.ContainsFunc(endings, func(e string) bool { return strings.HasSuffix(name, e) })
 }
 
-// match decides whose row a person gets. A workplace account signs in, so a name alone never ties it to an existing account.
+// matchAccount matches a person with an existing account or a new one. A workplace account signs in, so a name alone is no match.
 func (d *directory) match(e *entry) {
 	for _, path := range e.departments {
 		if u, found := d.unitOf(path); found && !slices.ContainsFunc(e.units, func(known record.Unit) bool { return known.Code == u.Code }) {
@@ -252,7 +250,7 @@ func (d *directory) match(e *entry) {
 	}
 }
 
-// mayBe reports whether a namesake may be the same person: one in another unit who has a workplace account of his own is not.
+// mayBeSamePerson reports whether a namesake may be this person. One in another unit with another workplace account is not.
 func (d *directory) mayBe(e *entry, u record.User) bool {
 	return d.known.Contacts[u.ID].Workplace == "" || e.worksWith(u)
 }
@@ -263,7 +261,7 @@ func (e *entry) worksWith(u record.User) bool {
 	})
 }
 
-// existing gives a person the row of his account, which names one of its units and no post.
+// useExistingAccount fills the entry from the person's account. Its row names one of the account's units and no post.
 func (d *directory) existing(e *entry, u record.User) {
 	if !d.known.Own[u.ID] {
 		e.left = "已经填在一个不归您管的账号上"
@@ -286,6 +284,7 @@ func (d *directory) existing(e *entry, u record.User) {
 	}
 }
 
+// planNewAccount gives the entry an unused login, and leaves it out if it has no unit or no title.
 func (d *directory) newcomer(e *entry) {
 	e.isNew, e.login = true, strings.ToLower(e.Account)
 	if _, taken := d.known.Users[e.login]; taken || d.newLogins[e.login] || !loginPattern.MatchString(e.login) || strings.Trim(e.login, "0123456789.-") == "" {

@@ -12,7 +12,7 @@ type Known struct {
 	Users  map[string]record.User // all, by login, with their posts
 	Custom []record.CustomPost    // all
 	Area   string                 // path of the units that the administrator governs
-	Own    map[string]bool        // the logins that he governs
+	Own    map[string]bool        // the logins that the administrator governs
 	Today  string
 
 	Contacts map[string]record.Contact // all, by login
@@ -49,7 +49,8 @@ func Know(ctx context.Context, d Directory, area, today string) (Known, error) {
 				return k, err
 			}
 			for _, u := range users {
-				k.Users[u.ID], k.Own[u.ID], f.After = u, area != "", u.ID
+				k.Users[u.ID], k.Own[u.ID] = u, area != ""
+				f.After = u.ID
 			}
 			if len(users) < f.Limit {
 				break

@@ -39,7 +39,6 @@ type reader struct {
 	Report
 }
 
-// placedRow is a row with the unit that it names.
 type placedRow struct {
 	*table.Row
 	unit record.Unit
@@ -78,7 +77,7 @@ func Read(name string, content []byte, answers map[string]string, known Known) (
 	return r.Report, nil
 }
 
-// code is a cell as it is typed on a keyboard for Latin letters.
+// codeText returns a cell as a code: full-width characters are folded, and a trailing .0 is removed.
 func code(c table.Cell) string { return width.Fold.String(c.Whole()) }
 
 var loginPattern = regexp.MustCompile(`^[a-z0-9][a-z0-9._-]{1,63}$`)

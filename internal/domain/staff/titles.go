@@ -37,7 +37,7 @@ func (r *reader) custom(title string, unit record.Unit) (found record.CustomPost
 	return found, ok
 }
 
-// askTitles asks what each unknown title means, and keeps the answers for appointment.
+// askTitles asks what each unknown title means, and stores the answers for postsForTitle.
 func (r *reader) askTitles(rows []placedRow) {
 	var unknown []*unknownTitle
 	for _, row := range rows {

@@ -14,7 +14,6 @@ import (
 
 var codePattern = regexp.MustCompile(`^[A-Za-z0-9-]{1,32}$`)
 
-// above is at which level the parent of a unit is.
 var above = map[procedure.Level]procedure.Level{
 	procedure.District: procedure.City, procedure.Department: procedure.District, procedure.Street: procedure.District, procedure.Community: procedure.Street,
 }
@@ -45,7 +44,7 @@ func (r *reader) index(u record.Unit) {
 	}
 }
 
-// named are the governed units that a cell may mean.
+// unitsNamed returns the governed units whose code or name is in a cell.
 func (r *reader) named(c table.Cell) []record.Unit {
 	if u, there := r.known.Units[code(c)]; there && strings.HasPrefix(u.Path, r.known.Area) {
 		return []record.Unit{u}
@@ -53,7 +52,7 @@ func (r *reader) named(c table.Cell) []record.Unit {
 	return slices.Clone(r.byName[identity.FoldName(c.Text)])
 }
 
-// described is the new unit of a row, or the cell that keeps it from being one.
+// parseNewUnit returns the new unit that a row describes, or the invalid column and the reason.
 func (r *reader) described(row *table.Row) (u record.Unit, column int, why string) {
 	u = record.Unit{Code: code(row.Cells[unitCode]), Name: row.Cells[unitName].Text, Level: levels[row.Cells[unitLevel].Text]}
 	parents := r.named(row.Cells[unitParent])
@@ -83,7 +82,7 @@ func (r *reader) described(row *table.Row) (u record.Unit, column int, why strin
 	return u.Below(parent), 0, ""
 }
 
-// unit finds the one unit that fits all that a row says.
+// findUnit returns the one unit in use that matches a row's name, code and parent. Otherwise it rejects the row.
 func (r *reader) unit(row *table.Row) (record.Unit, bool) {
 	own, parents := code(row.Cells[unitCode]), r.named(row.Cells[unitParent])
 	found := slices.DeleteFunc(r.named(row.Cells[unitName]), func(u record.Unit) bool {

@@ -58,8 +58,8 @@ func (b *block) sample(at int) string {
 	return ""
 }
 
-// imply gives a required Word column the value that the name of the sheet or the title of a section is a word for: 车位, 负面清单. It holds
-// where the column is absent or empty.
+// inferFromTitles gives a required Word column the word that the sheet's name or a section's title stands for: 车位, 负面清单. The word
+// applies where the column is absent or empty.
 func (f *finder) imply(b *block) {
 	for i, c := range f.spec.Columns {
 		if !isChoice(c) {
@@ -84,7 +84,7 @@ func (f *finder) imply(b *block) {
 	}
 }
 
-// readSections takes the values of a column from the titles of the sections. Of a title that is no word of a Word column, the user is asked.
+// readSections takes the values of a column from the section titles. It asks about a title that is no word of a Word column.
 func (f *finder) readSections(b *block, column int) {
 	c, word := f.spec.Columns[column], b.fixed[column]
 	for _, s := range b.sections {
@@ -195,6 +195,7 @@ func (f *finder) sources(b *block, c Column) (choices []Choice) {
 // titledPart is a building or a group in a title: 第一居民小组选民登记表.
 var titledPart = regexp.MustCompile(`第?[0-9一二三四五六七八九十]+(号楼|栋|幢|(居民|村民)?小?组|网格)`)
 
+// titlePart returns the building or group that a title above the headings names, or "".
 func (b *block) titlePart() string {
 	for _, l := range b.above {
 		if part := titledPart.FindString(lineText(l)); part != "" {
@@ -212,7 +213,6 @@ func (b *block) columnKey(at int) string {
 	return columnName(at)
 }
 
-// take assigns an unused column of the sheet to a column of the Spec.
 func (b *block) take(column int, key string) {
 	if i := slices.IndexFunc(b.unused, func(at int) bool { return b.columnKey(at) == key }); i >= 0 {
 		b.columns[column] = append(b.columns[column], b.unused[i])
@@ -220,7 +220,6 @@ func (b *block) take(column int, key string) {
 	}
 }
 
-// has reports whether the block has values for a column of the Spec.
 func (b *block) has(column int) bool {
 	return b.columns[column] != nil || b.fixed[column] != "" || slices.ContainsFunc(b.sections, func(s *section) bool { return s.values[column] != "" })
 }

@@ -35,7 +35,6 @@ type block struct {
 	units     map[int]string // by Money column of the Spec
 }
 
-// headRow returns the number of the last row of the headings.
 func (b *block) headRow() int { return b.headRows[len(b.headRows)-1].number }
 
 // owns reports whether a column of the sheet belongs to the block.
@@ -56,7 +55,7 @@ func (b *block) title(at int) string {
 	return columnName(at) + " 列"
 }
 
-// given returns the headings, by which the answers about them are found again.
+// headingsKey joins the headings into the key under which answers about them are found again.
 func (b *block) given() string {
 	var keys []string
 	for _, h := range b.heads {
@@ -67,10 +66,8 @@ func (b *block) given() string {
 	return strings.Join(keys, "\n")
 }
 
-// maxBlocks is how many tables below each other a sheet may have.
 const maxBlocks = 100
 
-// blocks finds the tables of a sheet.
 func (f *finder) blocks(s *sheet) []*block {
 	best, most := -1, min(len(f.spec.Columns)/3, 1) // one column is enough only in a table of two
 	for i, l := range s.rows[:min(len(s.rows), maxAbove)] {
@@ -237,7 +234,6 @@ func (f *finder) missingColumns(headings map[int][]int) (columns []int) {
 	return columns
 }
 
-// hasSubstitute reports whether the headings have a substitute for a column.
 func (f *finder) hasSubstitute(column int, headings map[int][]int) bool {
 	for i := range headings {
 		if slices.Contains(f.spec.Columns[column].Instead, f.Head(i)) {

@@ -18,13 +18,12 @@ type Cell struct {
 	Month   bool // with Date: a spreadsheet shows only its year and month
 	Struck  bool // all or a part of it is struck through; Text is the whole
 	Formula bool // Text is the result that was stored with it
-	Fault   bool // #REF! and the like
+	Fault   bool // an error value, such as #REF!
 	Joined  bool // the value is not the row's own: of a merged cell that begins elsewhere, or one answer for all rows
 	Across  bool // with Joined: the merged cell begins in a column to the left
 }
 
-// Unfit returns in Chinese why a cell is unusable in any column, or "" if it is usable. The parameter is the maximum
-// length in characters.
+// WhyUnusable returns in Chinese why a cell is unusable in any column, or "". most is the maximum length in characters.
 func (c Cell) Unfit(most int) string {
 	switch {
 	case c.Fault:
@@ -41,10 +40,9 @@ func (c Cell) Unfit(most int) string {
 	return ""
 }
 
-// lostText is the error message for a name or code that has lost characters: see Cell.Lost.
+// lostText is the error message for a name or code that has lost characters: see Cell.HasLostCharacters.
 const lostText = "有问号或者空框，可能是保存时丢失了生僻字，请改存为 .xlsx 或“CSV UTF-8”后补上"
 
-// placeholder matches the placeholders that people write into a cell without a value.
 var placeholder = regexp.MustCompile(`(?i)^([-/\\‐–—―_]+|无|暂无|没有|n/a|null)$`)
 
 // Nothing reports whether a text is a placeholder for "no value", such as 无 or a dash. Otherwise one person named 无

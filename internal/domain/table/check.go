@@ -48,7 +48,7 @@ var (
 	countryCode = regexp.MustCompile(`(^|[；;,，、/(（ ])\+ ?([0-9])`)
 )
 
-// tidy removes from each cell what no reader sees or means: marks for nothing, invisible characters, line breaks.
+// tidyCells removes placeholders, invisible characters and line breaks from all cells.
 func (t *Table) tidy() {
 	for _, row := range t.Rows {
 		for i, c := range t.spec.Columns {
@@ -133,7 +133,7 @@ func (t *Table) fillDown() {
 // maxWords is how many unknown words of one column are asked about. A column with more of them says something else.
 const maxWords = 20
 
-// askable is what may be a word. Of two words in one cell nobody knows which one holds.
+// askable matches a text that may be a single word. A cell with two words is ambiguous and is not asked about.
 var askable = regexp.MustCompile(`^[^/／、,，;；0-9]+$`)
 
 // readWords replaces each value of a Word column with its word, and asks once for each value that is none.
@@ -188,7 +188,6 @@ func (t *Table) AskBlank(row *Row, column int) string {
 	return cmp.Or(answer, c.Words[0])
 }
 
-// choices offers the words of a column.
 func (c Column) choices() []Choice {
 	choices := make([]Choice, len(c.Words))
 	for i, w := range c.Words {
@@ -262,7 +261,7 @@ func (c Column) reveals(text string) bool {
 	return false
 }
 
-// normal makes texts alike that are the same to a person: the width of digits and marks. Names and prose stay as written.
+// normalize returns a cell's text with the width of digits and punctuation folded. Names and prose stay as written.
 func (c Column) normal(cell Cell) string {
 	switch c.Kind {
 	case Prose:

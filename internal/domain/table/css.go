@@ -59,12 +59,10 @@ func parseAppearance(declarations string) (a appearance) {
 	return a
 }
 
-// with returns the appearance after later declarations.
 func (a appearance) with(later appearance) appearance {
 	return appearance{cmp.Or(later.decoration, a.decoration), cmp.Or(later.format, a.format), a.hidden || later.hidden, a.overflow || later.overflow}
 }
 
-// readClasses adds the rules of a style sheet that select by class.
 func readClasses(classes map[string]appearance, css string) {
 	for rule := range strings.SplitSeq(cssComment.ReplaceAllString(css, ""), "}") {
 		at := strings.LastIndexByte(rule, '{')

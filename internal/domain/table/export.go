@@ -15,7 +15,7 @@ type Sheet struct {
 
 const numberWidth = 9
 
-// Workbook writes a report as .xlsx, set up for printing under title. Text is safeCells with SafeCell.
+// Workbook writes a report as .xlsx, set up for printing under title. Text is escaped with SafeCell.
 func Workbook(title string, sheets []Sheet) ([]byte, error) {
 	bold := &excelize.Style{Font: &excelize.Font{Bold: true}, Alignment: wrapped()}
 	layouts := make([]sheetLayout, len(sheets))
@@ -36,7 +36,6 @@ func Workbook(title string, sheets []Sheet) ([]byte, error) {
 	return writeXLSX(layouts)
 }
 
-// safeCells applies SafeCell to the strings of a row, in place.
 func safeCells(row []any) []any {
 	for i, cell := range row {
 		if text, ok := cell.(string); ok {

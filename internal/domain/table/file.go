@@ -44,9 +44,8 @@ func (s Spec) unsupported(what string) error {
 
 // decodingRefusal says in Chinese why a file could not be decoded.
 func (s Spec) decodingRefusal(err error) error {
-	var refusal *procedure.Error
 	switch {
-	case errors.As(err, &refusal):
+	case errors.As(err, new(*procedure.Error)):
 		return err
 	case errors.Is(err, errSize):
 		return s.tooLarge()

@@ -16,6 +16,7 @@ type finder struct {
 	blocked  bool              // a question about the columns is open
 }
 
+// findTable finds the blocks of all sheets, matches their columns, and reads their rows unless a question is open.
 func (f *finder) find(sheets []sheet) error {
 	var all []*block
 	for i := range sheets {
@@ -150,7 +151,6 @@ func (f *finder) dropRepeatedSheets(all []*block) []*block {
 	})
 }
 
-// errNoHeadings refuses a file without headings, and says what was searched.
 func (f *finder) errNoHeadings(sheets []sheet) error {
 	var looked []string
 	var found map[int][]int
@@ -171,7 +171,6 @@ func (f *finder) errNoHeadings(sheets []sheet) error {
 		cmp.Or(f.heads(f.missingColumns(found)), f.heads(f.missingColumns(nil))), strings.Join(looked[:min(len(looked), 5)], "；"))
 }
 
-// errMissingColumns refuses a block that lacks required columns and has no candidates for them.
 func (f *finder) errMissingColumns(b *block) error {
 	return f.spec.refuse("columns", "缺少必需的列：%s。%s是表头：%s。请下载模板对照", f.heads(b.missing), at(b.sheet, b.headRow()), quoted(b.heads))
 }

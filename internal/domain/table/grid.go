@@ -27,14 +27,13 @@ type grid struct {
 // mergedRange is a range of merged cells; the first one holds the value. Rows count from 1, columns from 0.
 type mergedRange struct{ top, left, bottom, right int }
 
-// place is the position of a cell.
 type place struct {
 	row    int  // from 1
 	column int  // from 0
 	hidden bool // the row is hidden
 }
 
-// put stores a cell. rest is its text without what is struck through. Two different values for one place are a fault of the file.
+// put stores a cell. rest is its text without the struck-through part. Two different values for one place are an error.
 func (g *grid) put(p place, c Cell, rest string) error {
 	c.Fault = c.Fault || faulty(c.Text)
 	c.Struck = rest != c.Text

@@ -227,7 +227,6 @@ func (n names) isUpperRow(upper, heads line) bool {
 	return len(both) > len(alone) || repeats(both) < repeats(alone)
 }
 
-// repeats counts the columns that several headings name.
 func repeats(columns map[int][]int) (n int) {
 	for _, cells := range columns {
 		if len(cells) > 1 {

@@ -157,7 +157,6 @@ func (h *htmlReader) start(t html.Token) error {
 	return h.lineBreak(t.Data)
 }
 
-// element returns the element that a tag opens.
 func (h *htmlReader) element(t html.Token) (element, appearance) {
 	e := *h.top()
 	switch e.tag = t.Data; e.tag {

@@ -18,10 +18,10 @@ var (
 	neutral = regexp.MustCompile(`^(?i:sheet|table|page|工作表|表格?|附[表件])?([-\s0-9A-Za-z#第一二三四五六七八九十东西南北中上下]*` +
 		`(号?楼|栋|幢|座|单元|层|(居民|村民)?小?组|网格|片|页|期|批|阶段|季度|半年|年度?|部分)?){1,3}$|(社区|街道|镇|局|委员会|办公室)$|` +
 		`^(在册|在职|在岗|现有|全部|全体|正式|户籍|常住)?(业主|住户|居民|选民|人员|房屋|数据)?(清册|名册|花名册|名单|明细|信息|登记|汇总|总)?表?$`)
-	// alarming is a text that is asked about by itself, in whatever column it stands.
+	// alarming matches a text that suggests that its row does not count. Each gets its own question, in any column.
 	alarming = regexp.MustCompile(`死亡|已故|已亡|亡故|身故|病故|去世|过世|离世|逝世|殁|(^|[（(])[故亡]($|[)）])|拆除|有误|不在本|注销|销户|迁出|迁走|迁往|搬走|搬离|搬迁|过户|卖给|已卖|转让|空挂|不予|剥夺|剥权|服刑|(无|没有)(选举|表决|投票)权|` +
 		`未成年|未满|不参[加选]|租户|租客|承租|未交[付房]|未售|未出售|离职|辞职|调离|调出|免职|作废|取消|删除|废止|撤销`)
-	// cancelled is what is alarming even within free text.
+	// cancelled matches the words that get a question even within free text.
 	cancelled = regexp.MustCompile(`已经?(废止|取消|作废|收回|撤销|删除)`)
 	// affirming is a text that says no more than that the row counts.
 	affirming = regexp.MustCompile(`^(业主|业主本人|本人|户主|产权人|权利人|正常|在住|自住|常住|健在|在职|在岗|有效|已售|已交付|已交房|已入住|已登记|已核实|中国|健康|良好)$`)

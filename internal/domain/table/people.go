@@ -15,7 +15,7 @@ const signs = "△▲※☆★◆◇●○#＃"
 var (
 	// bracketed is a remark behind a name, with what follows it.
 	bracketed = regexp.MustCompile(`\s*[（(【\[]([^（()）【】\[\]]+)[）)】\]](\s*(?:$|[;；,，、/|\s]))`)
-	// signed is a sign that refers to a footnote, with the groups of bracketed.
+	// footnoteMark matches a sign that refers to a footnote. It has the same groups as bracketedRemark.
 	signed = regexp.MustCompile(`([` + signs + `]+)()`)
 	// distinguishing is a remark that tells namesakes apart and stays in the name: 王芳（女）, 王芳（3-1-201）.
 	distinguishing = regexp.MustCompile(`^([男女大小老甲乙丙丁]|[A-Za-z .]+|.*[0-9０-９].*|[一二三四五六七八九十]+(组|栋|号楼)|(普通|有限|特殊普通)合伙|个体工商户|筹)$`)
@@ -103,6 +103,7 @@ func (t *Table) checkName(row *Row, column int) bool {
 	return !row.Faulty(column)
 }
 
+// askOthers asks whether a name that ends in 等 means "and others", and reports whether it does.
 func (t *Table) askOthers(row *Row, column int, name string) bool {
 	answer, _ := t.Ask(Question{
 		Row: row.Number, Column: t.Head(column), About: "others\n" + name,

@@ -1,6 +1,7 @@
 package table
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"slices"
@@ -38,19 +39,14 @@ type Interview struct {
 
 // Ask records a question and returns its answer, if one of its choices was given. A repeated question is recorded once.
 func (i *Interview) Ask(q Question) (answer string, answered bool) {
-	about := q.About
-	if about == "" {
-		about = q.Text
-	}
-	sum := sha256.Sum256([]byte(q.Column + "\n" + about))
+	sum := sha256.Sum256([]byte(q.Column + "\n" + cmp.Or(q.About, q.Text)))
 	q.ID = hex.EncodeToString(sum[:12])
 	answer = i.Answers[q.ID]
 	answered = slices.ContainsFunc(q.Choices, func(c Choice) bool { return c.Value == answer && answer != "" })
-	if answered {
-		q.Answer = answer
-	} else {
-		q.Answer, answer = "", ""
+	if !answered {
+		answer = ""
 	}
+	q.Answer = answer
 	if !i.asked[q.ID] {
 		if i.asked == nil {
 			i.asked = map[string]bool{}

@@ -99,7 +99,6 @@ func (f *finder) findRecords(b *block) {
 	slices.SortStableFunc(b.skipped, func(x, y Note) int { return x.Row - y.Row })
 }
 
-// placedCell is a cell with its column of the sheet.
 type placedCell struct {
 	Cell
 	at int
@@ -157,7 +156,6 @@ func (f *finder) skipReason(b *block, l *line) (why, title string) {
 	return "", ""
 }
 
-// isWhole reports whether a line has a value in each required column.
 func (f *finder) isWhole(b *block, l *line) bool {
 	for i, cells := range b.columns {
 		if c := cellAt(l.cells, cells[0]); f.spec.Columns[i].Required && (c.Text == "" || c.Across) {
@@ -209,7 +207,6 @@ func (f *finder) isSection(b *block, l *line, c placedCell, complete bool) bool 
 	return answer != "no"
 }
 
-// titlesSection reports whether a text reads like the title of a section.
 func (f *finder) titlesSection(text string) bool {
 	text = squeezed(text)
 	return numbering.MatchString(text) || sectionTitle.MatchString(bareTitle(text)) || f.wordOf(text)
@@ -217,7 +214,7 @@ func (f *finder) titlesSection(text string) bool {
 
 // wordOf reports whether a title is a word of a required column: 负面清单.
 func (f *finder) wordOf(title string) bool {
-	return slices.ContainsFunc(f.spec.Columns, func(c Column) bool { return c.Required && c.Kind == Word && c.Meaning(bareTitle(title)) != "" })
+	return slices.ContainsFunc(f.spec.Columns, func(c Column) bool { return isChoice(c) && c.Meaning(bareTitle(title)) != "" })
 }
 
 // repeatsHeadings reports whether a line repeats a row of the headings, as on a later page.

@@ -23,7 +23,6 @@ const (
 // maxAsked is how many different values of one column are asked about one by one. The rows of further ones are rejected.
 const maxAsked = 50
 
-// maxListed is how many values a question quotes.
 const maxListed = 5
 
 // rowChoices returns the answers to the question what becomes of some rows. kept is the label of the first.
@@ -35,7 +34,7 @@ func (t *Table) rowChoices(kept string) []Choice {
 	return append(choices, Choice{Value: leaveOut, Label: "不列入"}, Choice{Value: pointOut, Label: "逐行指出来，改好再导入"})
 }
 
-// decide applies an answer from rowChoices to a row. f says what was found in it.
+// applyAnswer applies an answer from rowChoices to a row. f describes the finding that was asked about.
 func (t *Table) decide(row *Row, answer string, f fault) {
 	switch n, outcome := strings.CutPrefix(answer, asOutcome); {
 	case row.left != "":
@@ -70,7 +69,6 @@ func (m remark) apply(t *Table, b *block, r record, row *Row) {
 	t.decide(row, m.verdicts[text], fault{column: -1, head: m.title, value: excerpt(text), why: why})
 }
 
-// askEach asks about each value that wanted selects.
 func (f *finder) askEach(m *remark, c *contents, wanted func(string) bool) {
 	asked := 0
 	for _, v := range c.values {
@@ -89,8 +87,8 @@ func (f *finder) askEach(m *remark, c *contents, wanted func(string) bool) {
 	}
 }
 
-// askTogether asks one question about all values of a column that have none yet, if they distinguish rows. The user may also
-// answer that it is one of the absent columns, which it then returns; otherwise it returns -1.
+// askAllValues asks one question about all undecided values of a column, if they distinguish rows. If the user answers that it is
+// one of the absent columns, it returns that column, and otherwise -1.
 func (f *finder) askTogether(m *remark, c *contents, absent []int) int {
 	varied := len(c.values) > 1 || c.blank > 0
 	values := slices.DeleteFunc(slices.Clone(c.values), func(v string) bool {
@@ -168,7 +166,8 @@ func (c *contents) valueOf(answer string) string {
 	return ""
 }
 
-// askFootnote asks about the rows whose subject a footnote names. If an alarming one names none, the user has to confirm that it changes none.
+// askFootnote asks about the rows whose subject a footnote names. If an alarming footnote names no row, the user must confirm the
+// import.
 func (f *finder) askFootnote(text string, rows []*Row) {
 	named := false
 	for _, row := range rows {

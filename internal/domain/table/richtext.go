@@ -54,7 +54,6 @@ func (r *runReader) visit(open []string, token xml.Token) {
 	}
 }
 
-// take returns the text and starts the next one.
 func (r *runReader) take() richText {
 	whole := trimValue(unescape(string(r.whole)))
 	left := func(part []byte) string {
@@ -74,5 +73,4 @@ func switchedOn(t xml.StartElement) bool {
 	return value == "" || isTrue(value)
 }
 
-// isTrue reads a boolean of XML.
 func isTrue(value string) bool { return value == "1" || strings.EqualFold(value, "true") }

@@ -12,7 +12,7 @@ type Row struct {
 	Number int    // as the spreadsheet numbers it; of a .csv the line of the file
 	Cells  []Cell
 
-	stored string // see Stored
+	stored string // see NewStoredRow
 	faults []fault
 	left   string // why it is left out
 	merged bool   // into another row
@@ -30,7 +30,7 @@ type fault struct {
 // rejected. label names it in messages.
 func Stored(label string) *Row { return &Row{stored: label} }
 
-// IsStored reports whether the row was made by Stored.
+// IsStored reports whether the row was made by NewStoredRow.
 func (r *Row) IsStored() bool { return r.stored != "" }
 
 // At returns the position of the row in Chinese.
@@ -63,7 +63,7 @@ func (r *Row) Reject(column int, format string, args ...any) {
 	}
 }
 
-// discard is Reject for a cell from which nothing can be read.
+// rejectUnusable rejects a cell from which nothing can be read, so that Text returns "" for it.
 func (r *Row) discard(column int, why string) {
 	if !r.Faulty(column) {
 		r.faults = append(r.faults, fault{column: column, value: r.Cells[column].Text, why: why, unusable: true})
@@ -154,7 +154,6 @@ func (t *Table) Merge(into, row *Row, appended ...int) {
 	row.merged, row.faults = true, nil
 }
 
-// entrySeparator stands between the entries of a cell.
 const entrySeparator = "；"
 
 // Split adds a second row for each row of which derive makes one, such as for the parking space that stands beside a home. derive gets a
@@ -174,7 +173,6 @@ func (t *Table) Split(derive func(row, second *Row) bool) {
 	t.all, t.Rows = all, slices.DeleteFunc(slices.Clone(all), func(r *Row) bool { return r.left != "" || r.merged })
 }
 
-// reasons returns all that is wrong with a row, in one text.
 func (t *Table) reasons(row *Row) string {
 	texts := make([]string, len(row.faults))
 	for i, f := range row.faults {

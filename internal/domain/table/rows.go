@@ -8,7 +8,6 @@ import (
 	"strings"
 )
 
-// readAll turns the records of the blocks into rows.
 func (f *finder) readAll(all []*block) {
 	var counts []string
 	for _, b := range all {
@@ -25,7 +24,7 @@ func (f *finder) readAll(all []*block) {
 	}
 }
 
-// read takes the records of one block.
+// readBlock turns the records of one block into rows, and asks about the struck-through text and remarks that concern them.
 func (f *finder) read(b *block) {
 	f.describe(b)
 	erase := f.askStruck(b)
@@ -67,7 +66,6 @@ func (f *finder) read(b *block) {
 
 func isOwn(c Cell) bool { return c != Cell{} && !c.Joined }
 
-// describe notes how a block is read.
 func (f *finder) describe(b *block) {
 	if len(b.above) > 0 {
 		f.Note(b.label, b.headRow(), "是表头，上面 %d 行没有读", len(b.above))
@@ -128,7 +126,6 @@ func (f *finder) cells(b *block, r record, erase bool) []Cell {
 	return cells
 }
 
-// reads reports whether a column of the sheet is read.
 func (b *block) reads(at int) bool {
 	return b.owns(at) && !slices.Contains(b.unused, at) && b.head(at).key() != reasonHead
 }
@@ -162,7 +159,6 @@ func (f *finder) compareImplied(b *block, r record, row *Row) {
 	}
 }
 
-// struck reports whether a record has struck-through text in a column that is read.
 func (b *block) struck(r record) bool {
 	for at, c := range r.cells {
 		if c.Struck && b.reads(at) {

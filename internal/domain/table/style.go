@@ -19,7 +19,6 @@ type style struct {
 	unit   string // follows the number and multiplies it: 万元
 }
 
-// readStyles reads the formats of cells.
 func (b *workbook) readStyles(name string) error {
 	type format struct{ number, font int }
 	var formats []format

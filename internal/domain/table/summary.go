@@ -10,7 +10,6 @@ import (
 // MaxReported is the most entries of one kind that a Summary lists.
 const MaxReported = 500
 
-// previewRows is how many rows a Summary shows.
 const previewRows = 10
 
 // Summary is the part of a report that all imports share. Nothing has been stored.
@@ -90,7 +89,7 @@ func (t *Table) Summary() Summary {
 	return s
 }
 
-// reportedQuestions cuts the list. Answered questions give way to open ones, so that the user can always go on.
+// limitQuestions cuts the list to MaxReported. It drops answered questions first, so that the user can always continue.
 func reportedQuestions(all []Question) []Question {
 	excess := len(all) - MaxReported
 	all = slices.DeleteFunc(append([]Question{}, all...), func(q Question) bool {
@@ -140,7 +139,6 @@ func (c Column) display(cell Cell) string {
 // reasonHead is the heading by which a file of corrections is recognised.
 const reasonHead = "不能导入的原因"
 
-// maxCorrections is how many rows a file of corrections holds.
 const maxCorrections = 5000
 
 // OfferCorrections adds the file of corrections, if rows are rejected and no question is open. It has the columns of the template and the

@@ -99,7 +99,6 @@ func (t *Table) understand() {
 	}
 }
 
-// maxNotes is how many notes a report has.
 const maxNotes = 200
 
 // Note adds a note on a row, or on a whole sheet (row 0) or file.

@@ -147,7 +147,6 @@ func mostlyUTF8(content []byte) bool {
 	return good > 20*broken
 }
 
-// separators are what programs write between the columns.
 var separators = []rune{',', ';', '\t', '，', '|'}
 
 // declared reads the line sep=; with which some programs tell Excel the separator.

@@ -61,7 +61,6 @@ func (c *contents) classify() {
 	}
 }
 
-// holds reports whether the values would do for a column of a kind.
 func (c *contents) holds(kind Kind) bool {
 	switch kind {
 	case Amount, Money:
@@ -246,7 +245,7 @@ func (f *finder) candidates(b *block, at int, c *contents, harmless bool) (colum
 			}
 			fits = c.kind == Text && (c.mostly(word) || !flag.MatchString(c.key) && len(c.values) <= maxWords && slices.ContainsFunc(c.values, word))
 		case Name:
-			fits = c.kind == Text && column.Several && !flag.MatchString(c.key) && c.mostly(func(v string) bool { return identity.LooksLikeName(v) })
+			fits = c.kind == Text && column.Several && !flag.MatchString(c.key) && c.mostly(identity.LooksLikeName)
 		case Text:
 			if column.Sparse && column.Extra && !b.has(i) && f.mayBeEstate(b, at, c, harmless) {
 				columns = append(columns, i)
@@ -291,7 +290,6 @@ func (f *finder) mayBeEstate(b *block, at int, c *contents, harmless bool) bool 
 
 func isHan(r rune) bool { return unicode.Is(unicode.Han, r) }
 
-// askCandidates asks which column of the Spec an unused one is.
 func (f *finder) askCandidates(b *block, c *contents, candidates []int) (answer string) {
 	q := Question{Column: c.title, About: "candidate\n" + b.given(),
 		Text: fmt.Sprintf("“%s”这一列写着“%s”等，是不是“%s”？", c.title, excerpt(c.values[0]), strings.ReplaceAll(f.heads(candidates), "、", "”或者“"))}

@@ -21,10 +21,7 @@ func unescape(text string) string {
 	return escaped.ReplaceAllStringFunc(text, func(run string) string {
 		var units []uint16
 		for ; run != ""; run = run[7:] {
-			n, err := strconv.ParseUint(run[2:6], 16, 16)
-			if err != nil {
-				return run // the pattern lets none through
-			}
+			n, _ := strconv.ParseUint(run[2:6], 16, 16) // the pattern matches only four hex digits
 			units = append(units, uint16(n))
 		}
 		return string(utf16.Decode(units))
@@ -43,10 +40,7 @@ func trimValue(text string) string {
 		}
 	}
 	if inner, ok := strings.CutPrefix(text, "'"); ok {
-		if whole, ok := strings.CutSuffix(inner, "'"); ok {
-			inner = whole
-		}
-		return strings.TrimFunc(inner, blank)
+		return strings.TrimFunc(strings.TrimSuffix(inner, "'"), blank)
 	}
 	return text
 }
@@ -76,8 +70,7 @@ func Shorten(text string) string {
 // Invisible reports whether a rune is a control or format character, such as a direction override. The private-use area is not:
 // population registers keep rare characters of names there.
 func Invisible(r rune) bool {
-	return unicode.Is(unicode.Cc, r) || unicode.Is(unicode.Cf, r) || unicode.Is(unicode.Zl, r) || unicode.Is(unicode.Zp, r) ||
-		r == unicode.ReplacementChar
+	return unicode.In(r, unicode.Cc, unicode.Cf, unicode.Zl, unicode.Zp) || r == unicode.ReplacementChar
 }
 
 // exactDigits is how many digits a spreadsheet's number keeps.

@@ -42,7 +42,7 @@ func readWorkbook(content []byte, spec Spec) ([]sheet, []Note, error) {
 }
 
 // openWorkbook refuses an archive by the sizes it declares, before anything is unpacked; a part that unpacks to more than it
-// declares is a fault of its own (archive/zip).
+// declares makes archive/zip return an error.
 func openWorkbook(content []byte, spec Spec) (*workbook, error) {
 	archive, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
 	if err != nil {
@@ -112,7 +112,7 @@ func (b *workbook) read() ([]sheet, []Note, error) {
 	return sheets, notes, nil
 }
 
-// part parses one part.
+// parsePart calls visit for each XML token of a file in the archive.
 func (b *workbook) part(name string, visit visitor) error {
 	file := b.parts[name]
 	if file == nil {
@@ -128,7 +128,6 @@ func (b *workbook) part(name string, visit visitor) error {
 	return walkXML(decoder, visit)
 }
 
-// countingReader counts the unpacked bytes.
 type countingReader struct {
 	from io.Reader
 	book *workbook
@@ -216,7 +215,6 @@ func partName(source, reference string) string {
 	return path.Clean(reference)[1:]
 }
 
-// readShared reads the texts that cells name by number.
 func (b *workbook) readShared(name string) error {
 	var runs runReader
 	return b.part(name, func(open []string, token xml.Token) error {
@@ -243,7 +241,7 @@ func (b *workbook) sharedText(n int) richText {
 	return richText{whole: b.shared[n], plain: b.shared[n]}
 }
 
-// columnOf is the column of a cell's name, from 0, and its row: A1 is 0 and 1.
+// parseCellName returns the column, from 0, and the row of a cell's name: A1 is 0 and 1.
 func columnOf(name string) (column, row int, ok bool) {
 	n := 0
 	name = strings.ToUpper(strings.ReplaceAll(name, "$", ""))
@@ -260,7 +258,7 @@ func columnOf(name string) (column, row int, ok bool) {
 	return 0, 0, false
 }
 
-// columnName is the reverse of columnOf.
+// columnName returns the letters of a column, counted from 0.
 func columnName(column int) string {
 	name := ""
 	for n := column + 1; n > 0; n = (n - 1) / 26 {
@@ -269,12 +267,6 @@ func columnName(column int) string {
 	return name
 }
 
-// digits tells whether text is one or more ASCII digits.
 func digits(text string) bool {
-	for _, r := range text {
-		if r < '0' || r > '9' {
-			return false
-		}
-	}
-	return text != ""
+	return text != "" && !strings.ContainsFunc(text, func(r rune) bool { return r < '0' || r > '9' })
 }

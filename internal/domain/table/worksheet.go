@@ -7,7 +7,6 @@ import (
 	"strings"
 )
 
-// sheetReader is the state of reading one sheet of an .xlsx file.
 type sheetReader struct {
 	book     *workbook
 	grid     grid
@@ -171,7 +170,6 @@ func (s *sheetReader) endCell() error {
 	return s.grid.put(s.at, c, format.rest(c.Text))
 }
 
-// truthCell returns the cell for a stored boolean.
 func truthCell(value string) Cell {
 	if isTrue(value) {
 		return Cell{Text: "是"}

@@ -123,7 +123,7 @@ func (l *elementLimiter) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// within tells whether the innermost open elements are names.
+// isWithin reports whether the innermost open elements are names, in that order.
 func within(open []string, names ...string) bool {
 	return len(open) >= len(names) && slices.Equal(open[len(open)-len(names):], names)
 }
@@ -137,7 +137,7 @@ func attribute(t xml.StartElement, name string) string {
 	return ""
 }
 
-// integer is the value of a numeric attribute, or 0.
+// intAttribute returns the value of a numeric attribute, or 0.
 func integer(t xml.StartElement, name string) int {
 	n, err := strconv.ParseInt(strings.TrimSpace(attribute(t, name)), 10, 32)
 	if err != nil {

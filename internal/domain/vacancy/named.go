@@ -33,7 +33,7 @@ func (r *Roster) Holders(unit string, role procedure.Role) (logins []string) {
 	return logins
 }
 
-// Votes returns how many a case of a procedure asks in a seat, at most and at least.
+// Votes returns the most and the fewest holders that one case of a procedure asks in a seat.
 func (r *Roster) Votes(p procedure.Procedure, s procedure.Seat) (most, least int) {
 	in := r.lookups(p, s)
 	if !s.Everyone {

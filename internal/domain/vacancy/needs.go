@@ -70,8 +70,8 @@ func stages(p procedure.Procedure, catalog []procedure.Procedure) []procedure.St
 	return slices.DeleteFunc(all, func(s procedure.Stage) bool { return s.Optional || s.Amends != nil || s.Seat.Role == "" })
 }
 
-// collect adds what a procedure needs anywhere in the district: to be filed, to be handled, and to report delays to. An empty reason stands
-// for the stage.
+// collectDemands adds the posts that a procedure needs anywhere in the district: to be filed, to be handled, and to report delays
+// to. If reason is empty, the title of each stage is used.
 func (r *Roster) collect(list *demands, p procedure.Procedure, catalog []procedure.Procedure, reason string) {
 	add := func(role procedure.Role, stage string, in []record.Unit) {
 		if reason != "" {
@@ -150,7 +150,6 @@ func (r *Roster) Filing(p procedure.Procedure, catalog []procedure.Procedure, un
 	return found
 }
 
-// texts collects the strings of a JSON value.
 func texts(value any, into map[string]bool) {
 	switch v := value.(type) {
 	case string:

@@ -53,8 +53,6 @@ func New(units map[string]record.Unit, district string, held, ever []record.Post
 	slices.SortFunc(r.units, func(a, b record.Unit) int { return cmp.Compare(a.Path, b.Path) })
 	for _, p := range held {
 		r.held[seat{p.Unit, p.Role}], r.had[seat{p.Unit, p.Role}] = true, true
-	}
-	for _, p := range held {
 		if u := units[p.Unit]; u.Code == district || u.District == district {
 			r.posts = append(r.posts, p)
 		}
@@ -82,7 +80,6 @@ func (r *Roster) where(match func(record.Unit) bool) []record.Unit {
 	return slices.DeleteFunc(slices.Clone(r.units), func(u record.Unit) bool { return !match(u) })
 }
 
-// files reports whether somebody can file a procedure in a unit.
 func (r *Roster) files(p procedure.Procedure, u record.Unit) bool {
 	return p.Public && u.Level == procedure.Community ||
 		r.held[seat{u.Code, p.Initiator}] || slices.ContainsFunc(p.Also, func(role procedure.Role) bool { return r.held[seat{u.Code, role}] })

@@ -1,6 +1,7 @@
 package temporal
 
 import (
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -15,18 +16,10 @@ func Measures(registry prometheus.Registerer) client.MetricsHandler {
 	return handler{meters: &meters{registry: registry}}
 }
 
-// labels are those that every measure has. The library names others, or leaves some out: Prometheus wants them alike.
+// labels are the labels of every metric. The SDK varies its tags, but Prometheus needs one fixed set.
 var labels = [...]string{
 	"namespace", "task_queue", "workflow_type", "activity_type", "operation", "worker_type", "poller_type", "failure_reason", "status_code",
 }
-
-var labelOf = func() map[string]int {
-	at := map[string]int{}
-	for i, l := range labels {
-		at[l] = i
-	}
-	return at
-}()
 
 // handler is a set of values for the labels. It is copied, not changed.
 type handler struct {
@@ -34,7 +27,7 @@ type handler struct {
 	values [len(labels)]string
 }
 
-// meters are the measures by their names: the library makes them up as it goes.
+// meters holds the metrics by name. The SDK creates them on first use.
 type meters struct {
 	registry prometheus.Registerer
 	byName   sync.Map
@@ -46,9 +39,9 @@ var latencyBuckets = []float64{.005, .01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10,
 // WithTags implements client.MetricsHandler.
 func (h handler) WithTags(tags map[string]string) client.MetricsHandler {
 	for name, value := range tags {
-		i, ok := labelOf[name]
+		i := slices.Index(labels[:], name)
 		switch {
-		case !ok:
+		case i < 0:
 			continue
 		case value == "none":
 			value = ""
@@ -60,7 +53,7 @@ func (h handler) WithTags(tags map[string]string) client.MetricsHandler {
 	return h
 }
 
-// vec finds or makes a measure. Two that make the same at once get the same.
+// loadOrRegister returns the metric of a name, and creates and registers it on first use. It is safe for concurrent use.
 func vec[V prometheus.Collector](m *meters, name string, make func() V) (V, bool) {
 	if known, ok := m.byName.Load(name); ok {
 		v, ok := known.(V)

@@ -59,7 +59,7 @@ func get(h map[string]*commonpb.Payload) trace.SpanContext {
 	return trace.SpanContextFromContext(propagation.TraceContext{}.Extract(context.Background(), propagation.MapCarrier{"traceparent": text}))
 }
 
-// about says which workflow a span belongs to: a case by its number.
+// workflowAttribute returns the span attribute that names a workflow: for a case, its number.
 func about(id string) trace.SpanStartEventOption {
 	if number, ok := strings.CutPrefix(id, "case:"); ok {
 		return trace.WithAttributes(telemetry.Case.String(number))
@@ -67,7 +67,7 @@ func about(id string) trace.SpanStartEventOption {
 	return trace.WithAttributes(attribute.String("temporal.workflow", id))
 }
 
-// end ends a span. Texts of errors stay out: a refusal may name a person. A refusal is an answer and no fault.
+// endSpan ends a span and records the error's type, but not its text, which may name a person. A refusal does not fail the span.
 func end(span trace.Span, err error) {
 	defer span.End()
 	if err == nil {
@@ -90,7 +90,7 @@ func (t *tracing) InterceptClient(next interceptor.ClientOutboundInterceptor) in
 	return &calls{ClientOutboundInterceptorBase: interceptor.ClientOutboundInterceptorBase{Next: next}, tracing: t}
 }
 
-// calls are the calls to the engine.
+// calls traces a client's calls to the engine.
 type calls struct {
 	interceptor.ClientOutboundInterceptorBase
 	tracing *tracing
@@ -135,7 +135,7 @@ func (t *tracing) InterceptWorkflow(
 	return &inside{WorkflowInboundInterceptorBase: interceptor.WorkflowInboundInterceptorBase{Next: next}, tracing: t}
 }
 
-// inside is one run of a workflow. Its coroutines run one at a time.
+// workflowInterceptor traces one run of a workflow. Its coroutines run one at a time.
 type inside struct {
 	interceptor.WorkflowInboundInterceptorBase
 	tracing  *tracing
@@ -173,7 +173,7 @@ func (i *inside) ExecuteUpdate(ctx workflow.Context, in *interceptor.UpdateInput
 	return i.Next.ExecuteUpdate(ctx, in)
 }
 
-// carry hands what happens now to what it causes.
+// propagateSpan passes the span of the current update, or else of the run's start, to the activity being scheduled.
 func (i *inside) carry(ctx workflow.Context) {
 	if workflow.IsReplaying(ctx) {
 		return

@@ -195,13 +195,13 @@ func startLocked(ctx context.Context, o Options, port int, lock *folderLock, pic
 		}()
 		return nil, fail(CodeNotReady, context.Cause(ctx), "引擎未能在限定时间内启动")
 	}
-	if err == nil {
-		err = s.waitUntilServing(ctx, o.namespaces())
-	}
-	if err == nil {
-		err = s.writeCredential()
-	}
 	if err != nil {
+		return nil, errors.Join(err, s.stop())
+	}
+	if err := s.waitUntilServing(ctx, o.namespaces()); err != nil {
+		return nil, errors.Join(err, s.stop())
+	}
+	if err := s.writeCredential(); err != nil {
 		return nil, errors.Join(err, s.stop())
 	}
 	return s, nil

@@ -51,8 +51,13 @@ func lostOf(ctx context.Context, conn *sql.Conn, table string) (lost []string, _
 	}
 	dropped, err := texts(ctx, conn, `SELECT name FROM pragma_table_xinfo(?1, 'old') WHERE hidden = 0
 		AND name NOT IN (SELECT name FROM pragma_table_xinfo(?1, 'main') WHERE hidden = 0) ORDER BY cid`, table)
-	for i := 0; err == nil && i < len(dropped); i++ {
-		err = note("列 "+table+"."+dropped[i], identifier(dropped[i])+" IS NOT NULL")
+	if err != nil {
+		return nil, err
 	}
-	return lost, err
+	for _, column := range dropped {
+		if err := note("列 "+table+"."+column, identifier(column)+" IS NOT NULL"); err != nil {
+			return nil, err
+		}
+	}
+	return lost, nil
 }

@@ -101,7 +101,8 @@ func (d *timerDB) RangeSelectFromTimerTasks(ctx context.Context, f sqlplugin.Tim
 		if err := rows.Scan(&r.VisibilityTimestamp, &r.TaskID, &r.Data, &r.DataEncoding); err != nil {
 			return nil, err
 		}
-		if r.VisibilityTimestamp = r.VisibilityTimestamp.UTC(); r.VisibilityTimestamp.Equal(earliest) {
+		r.VisibilityTimestamp = r.VisibilityTimestamp.UTC()
+		if r.VisibilityTimestamp.Equal(earliest) {
 			r.VisibilityTimestamp = time.Time{}
 		}
 		out = append(out, r)

@@ -94,7 +94,8 @@ func ReadAddresses(texts []string) []Address {
 	all := make([]Address, len(texts))
 	estates := map[string]bool{}
 	for i, text := range texts {
-		if all[i] = readAddress(text); all[i].Room != "" && !all[i].House {
+		all[i] = readAddress(text)
+		if all[i].Room != "" && !all[i].House {
 			estates[all[i].estate] = true
 		}
 	}

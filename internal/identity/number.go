@@ -116,7 +116,8 @@ const noNumber = "是日期，不是证件号码"
 // readCard reads 18 digits, of which the last may be an X. Companies have as many, without a day of birth (GB 32100).
 func readCard(row string) (Number, string) {
 	n := Number{text: row, full: row, shown: hide(row), card: true}
-	if n.born = day(row[bornFrom:bornTo]); n.born.IsZero() && !company(row) {
+	n.born = day(row[bornFrom:bornTo])
+	if n.born.IsZero() && !company(row) {
 		return Number{}, "第 7 至 14 位不是出生日期，请核对"
 	}
 	// A spreadsheet that takes a number for an amount keeps 15 places of it. One in a thousand ends in three zeros by itself.

@@ -34,7 +34,8 @@ func (p Place) Rooms() []Place {
 		if i > 0 && !nextRoom.MatchString(text) {
 			return nil
 		}
-		if text = strings.TrimRight(text, "室号房"); i > 0 && len(text) < len(first[2]) {
+		text = strings.TrimRight(text, "室号房")
+		if i > 0 && len(text) < len(first[2]) {
 			text = first[2][:len(first[2])-len(text)] + text
 		}
 		rooms[i] = p

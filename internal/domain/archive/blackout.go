@@ -30,7 +30,8 @@ func (a *Archive) BlackOut(words, keep []string) error {
 		}
 	}
 	for _, word := range slices.Concat(words, people) {
-		if word = strings.TrimSpace(strings.ToValidUTF8(word, "")); allBlack([]rune(word)) {
+		word = strings.TrimSpace(strings.ToValidUTF8(word, ""))
+		if allBlack([]rune(word)) {
 			continue
 		}
 		p, err := wordPattern(word)

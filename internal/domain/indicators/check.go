@@ -37,7 +37,8 @@ func (s Sheet) Checked(catalog []procedure.Procedure) (Sheet, error) {
 		}
 		systems[kept.Title] = true
 		for m, one := range system.Indicators {
-			switch one.Title = strings.TrimSpace(one.Title); {
+			one.Title = strings.TrimSpace(one.Title)
+			switch {
 			case one.Title == "":
 				return s, refuse("「%s」的第 %d 项指标还没有名称。", kept.Title, m+1)
 			case titles[one.Title]:

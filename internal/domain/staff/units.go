@@ -38,7 +38,8 @@ func (r *reader) addUnits(rows []*table.Row) {
 
 func (r *reader) index(u record.Unit) {
 	for _, name := range []string{u.Name, u.OwnName} {
-		if name = identity.FoldName(name); name != "" && strings.HasPrefix(u.Path, r.known.Area) {
+		name = identity.FoldName(name)
+		if name != "" && strings.HasPrefix(u.Path, r.known.Area) {
 			r.byName[name] = append(r.byName[name], u)
 		}
 	}

@@ -93,7 +93,8 @@ func (f *finder) blocks(s *sheet) []*block {
 			cells[i] = l.cells
 		}
 		b.heads = headingsOf(cells...)
-		if best = slices.IndexFunc(b.lines, func(l line) bool { return f.beginsTable(b, l) }); best >= 0 {
+		best = slices.IndexFunc(b.lines, func(l line) bool { return f.beginsTable(b, l) })
+		if best >= 0 {
 			end := best
 			for end > 0 && best-end < 2 && filled(b.lines[end-1]) == 1 { // its title
 				end--
@@ -150,7 +151,8 @@ func (f *finder) halves(b *block) []*block {
 		half.label = strings.TrimSpace(fmt.Sprintf("%s %s 列起", b.sheet, columnName(from)))
 		half.heads, half.foreign = slices.Clone(b.heads), make([]bool, f.spec.Limits.Columns)
 		for at := begin; at < len(half.foreign); at++ {
-			if half.foreign[at] = at < from || at >= to; half.foreign[at] && at < len(half.heads) {
+			half.foreign[at] = at < from || at >= to
+			if half.foreign[at] && at < len(half.heads) {
 				half.heads[at] = nil
 			}
 		}

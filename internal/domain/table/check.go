@@ -56,7 +56,8 @@ func (t *Table) tidy() {
 			if cell.Text == "" || cell.Fault {
 				continue
 			}
-			if cell.Text = c.tidy(cell.Text); cell.Text == "" || Nothing(cell.Text) && c.Meaning(cell.Text) == "" {
+			cell.Text = c.tidy(cell.Text)
+			if cell.Text == "" || Nothing(cell.Text) && c.Meaning(cell.Text) == "" {
 				*cell = Cell{}
 			}
 		}

@@ -125,7 +125,8 @@ func (g *grid) finish() ([]line, error) {
 			if m.top < l.number || m.left >= len(l.cells) || l.cells[m.left] == (Cell{}) {
 				continue // empty
 			}
-			if open = append(open, value{m, l.cells[m.left], l.rest[m.left]}); len(open) > g.spec.Limits.Columns {
+			open = append(open, value{m, l.cells[m.left], l.rest[m.left]})
+			if len(open) > g.spec.Limits.Columns {
 				return nil, errShape // they overlap, which no spreadsheet allows
 			}
 		}

@@ -136,7 +136,8 @@ func (h *htmlReader) start(t html.Token) error {
 	}
 	e, look := h.element(t)
 	if !slices.Contains(voidTags, t.Data) {
-		if h.open = append(h.open, e); len(h.open) > maxOpenElements {
+		h.open = append(h.open, e)
+		if len(h.open) > maxOpenElements {
 			return errShape
 		}
 	}
@@ -159,7 +160,8 @@ func (h *htmlReader) start(t html.Token) error {
 
 func (h *htmlReader) element(t html.Token) (element, appearance) {
 	e := *h.top()
-	switch e.tag = t.Data; e.tag {
+	e.tag = t.Data
+	switch e.tag {
 	case "table":
 		e.table, e.group, e.row = len(h.open), len(h.open), len(h.open)
 	case "thead", "tbody", "tfoot":

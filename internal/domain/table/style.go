@@ -35,7 +35,8 @@ func (b *workbook) readStyles(name string) error {
 		case within(open, "fonts", "font", "strike"):
 			struck[len(struck)-1] = switchedOn(start)
 		case within(open, "cellXfs", "xf"):
-			if formats = append(formats, format{integer(start, "numFmtId"), integer(start, "fontId")}); len(formats) > maxStyles {
+			formats = append(formats, format{integer(start, "numFmtId"), integer(start, "fontId")})
+			if len(formats) > maxStyles {
 				return errSize
 			}
 		}

@@ -83,7 +83,8 @@ func (s *sheetReader) start(open []string, t xml.StartElement) error {
 	switch {
 	case within(open, "sheetData", "row"):
 		s.at = place{row: s.at.row + 1, column: -1, hidden: isTrue(attribute(t, "hidden"))}
-		if s.numbered = attribute(t, "r") != ""; s.numbered {
+		s.numbered = attribute(t, "r") != ""
+		if s.numbered {
 			s.at.row = integer(t, "r")
 		}
 		if s.at.row < 1 {

@@ -31,6 +31,8 @@ type Filing struct {
 	// KeptFrom is the community that the case complains about. Its staff see the case only once it is assigned to them: not because one of
 	// them entered it, nor as somebody's deputy.
 	KeptFrom string `json:"kept_from,omitempty"`
+	// Urgency is set by a defined procedure. Filings of earlier releases have none.
+	Urgency Urgency `json:"urgency,omitempty"`
 	// Reference is the number that the case has in the system that filed it.
 	Reference string `json:"reference,omitempty"`
 	// Definition is the digest of a procedure defined as data. Its Text is added when the filing is sent to Temporal, so that replay needs
@@ -228,7 +230,23 @@ type Outcome struct {
 	Asks Answer `json:"asks,omitempty"`
 	// Vote is set where a vote or an election tells the definition that opened it.
 	Vote *VoteResult `json:"vote,omitempty"`
+	// Brief is Result without its advice to the applicant; empty: it has none.
+	Brief string `json:"brief,omitempty"`
+	// Mandates is set by an election that has formed a committee.
+	Mandates *Mandates `json:"mandates,omitempty"`
 }
 
-// EmergencyMark begins the title of a case that its definition classifies as an emergency.
-const EmergencyMark = "【紧急】"
+// Mandates counts the seats of a committee, and those that an election has filled.
+type Mandates struct {
+	Seats  int64 `json:"seats"`
+	Filled int64 `json:"filled"`
+}
+
+// Urgency says whether a definition classifies a case as an emergency.
+type Urgency string
+
+// The urgencies.
+const (
+	Ordinary  Urgency = "ordinary"
+	Emergency Urgency = "emergency"
+)

@@ -100,7 +100,8 @@ type Amended struct {
 	// Filled: the answer has only filled in what its stage asks for, which is no correction.
 	Filled bool `json:"filled,omitempty"`
 	// KeptFrom is that of the revised application: see Filing.KeptFrom.
-	KeptFrom string `json:"kept_from,omitempty"`
+	KeptFrom string  `json:"kept_from,omitempty"`
+	Urgency  Urgency `json:"urgency,omitempty"` // of the revised application
 	// Part is what the answer of a lane has changed. The record applies it to the form in force, so it outdates no other answer.
 	Part *Part `json:"part,omitempty"`
 }

@@ -301,7 +301,8 @@ type Amends struct {
 	Title   string `json:"title"`
 	Filled  bool   `json:"filled,omitempty"` // the stage has filled in fields of its own: nothing was wrong
 	// KeptFrom: the case has turned out to be a complaint about this community. See Filing.KeptFrom.
-	KeptFrom string `json:"kept_from,omitempty"`
+	KeptFrom string  `json:"kept_from,omitempty"`
+	Urgency  Urgency `json:"urgency,omitempty"` // see Filing.Urgency
 	// Community is the one that the case concerns from now on, if a revision has changed it.
 	Community string `json:"community,omitempty"`
 	Part      *Part  `json:"part,omitempty"` // see Amended.Part
@@ -311,14 +312,35 @@ type Amends struct {
 type Dropped struct {
 	Task string `json:"task"`
 	Why  string `json:"why"` // 中文
+	// Cause is the code of that reason. Events of earlier releases have none: read it with Reason.
+	Cause DropCause `json:"cause,omitempty"`
 }
 
-// WhySilent is the reason for closing a task whose holder did not answer in time, where silence is noted.
-const WhySilent = "逾期未反馈"
+// DropCause says why a task was closed without an answer.
+type DropCause string
 
-// WhyTakenBack is the reason for closing a task whose answer was taken back after its round had ended. The stage's next round asks again,
-// and the other holders' answers remain valid in it.
-const WhyTakenBack = "决定已撤回，本环节重新办理"
+// The causes.
+const (
+	DropSilent DropCause = "silent" // its holder did not answer in time, where silence is noted
+	// DropTakenBack: its answer was taken back after its round had ended. The stage's next round asks again, and the other holders'
+	// answers remain valid in it.
+	DropTakenBack DropCause = "taken_back"
+	DropSeated    DropCause = "seated"     // it was the task of a missing post, whose new holders get tasks of their own
+	DropMoot      DropCause = "moot"       // what it was there for has not happened, such as a withdrawal
+	DropCaseEnded DropCause = "case_ended" // its case has ended
+	DropUnneeded  DropCause = "unneeded"   // any other: the stage goes on or ends without it
+)
+
+// Reason returns why the task was closed. It is empty for the zero value.
+func (d Dropped) Reason() DropCause {
+	if d.Cause == "" && d.Why != "" {
+		return formerDropCause(d.Why)
+	}
+	return d.Cause
+}
+
+// WhySilent is the wording of DropSilent.
+const WhySilent = "逾期未反馈"
 
 // Waiting is the payload of WaitOpened and WaitClosed: what the case waits for, on whom, and until when.
 type Waiting struct {
@@ -365,8 +387,8 @@ type Posted struct {
 	// Body is the notice as blocks. A workflow sets it only where its text is more than paragraphs: see WithBody. Recorded returns the
 	// whole body, with what the recorder has added. Events of earlier releases have none.
 	Body blocks.Body `json:"body,omitempty"`
-	// Facts are what the notice states, in a type of its procedure. Only the recorder adds them: see Recorded and NoticeFacts.
-	Facts json.RawMessage `json:"facts,omitempty"`
+	// Facts are what the notice states, in a type of its procedure: see NoticeFacts. A workflow sets them only if they name nobody.
+	Facts json.RawMessage `json:"stated,omitempty"`
 }
 
 // MaxDisplay is the longest that an operator may display a notice again (补公示), in days. It is a product default [D].

@@ -39,6 +39,16 @@ func (p Posted) WithBody(parts ...blocks.Body) Posted {
 	return p
 }
 
+// WithFacts returns the notice with facts that name nobody. It panics if they cannot be encoded, which is a programming error.
+func (p Posted) WithFacts(facts any) Posted {
+	encoded, err := json.Marshal(facts)
+	if err != nil {
+		panic(err)
+	}
+	p.Facts = encoded
+	return p
+}
+
 // Blocks returns the body of a notice that is being published: its blocks, or else its text as paragraphs.
 func (p Posted) Blocks() blocks.Body { return p.Body.Or(p.Text) }
 

@@ -42,9 +42,6 @@ func NoPost(district string, r Role) Holder {
 // Missing reports whether the holder is the placeholder from NoPost.
 func (h Holder) Missing() bool { return h.UnitName == noPost && h.User == "" }
 
-// WhySeated is the reason for closing the task of a missing post: its new holders get tasks of their own.
-const WhySeated = "岗位已经任命，改交任职的单位办理"
-
 // Post names a holder with his post: «槐荫社区的社区主任», or the person.
 func (h Holder) Post() string {
 	if h.User != "" || h.Role == "" {

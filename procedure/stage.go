@@ -177,6 +177,8 @@ type Option struct {
 	Said    string `json:"said,omitempty"` // the answer as the record sums it up: 「已提交」; empty: the common word
 	Effect  Effect `json:"effect"`         // what it does to the control flow
 	Opinion bool   `json:"opinion"`        // an opinion is compulsory
+	// Instructs: the label tells its user what to write, so papers show Word in its place.
+	Instructs bool `json:"-"`
 	// Attachment: at least one file is compulsory (拨付凭证).
 	Attachment bool `json:"attachment,omitempty"`
 	Danger     bool `json:"danger,omitempty"`

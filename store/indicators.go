@@ -190,7 +190,7 @@ func punctuality(t record.Task) string {
 	switch {
 	case taskIsOpen(t):
 		return "超期未办"
-	case t.State == record.TaskClosed && t.WhyClosed != procedure.WhySilent:
+	case t.State == record.TaskClosed && t.ClosedFor() != procedure.DropSilent:
 		return "超期未办，后来不用再办"
 	case t.State == record.TaskClosed:
 		return procedure.WhySilent

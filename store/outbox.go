@@ -173,7 +173,7 @@ func (o *outbox) add(f *fold, e procedure.Event) error {
 				return err
 			}
 		}
-		if m.MarksEmergency() {
+		if m.Task != "" && f.c.IsEmergency() {
 			if m.Emergency, err = o.public(f.c); err != nil {
 				return err
 			}

@@ -23,7 +23,7 @@ func caseStarted(f *fold, e procedure.Event, p procedure.Started) error {
 	f.c.Case = record.Case{
 		Number: f.number, Kind: p.Filing.Kind, Version: p.Filing.Version, Title: p.Title, State: procedure.Running,
 		District: p.Filing.District, Unit: by.Unit, Initiator: by.User, InitiatorName: by.Name, InitiatorRole: by.Role, StartedAt: db.Clean(e.At),
-		Reference: p.Filing.Reference, Responsible: by.Responsible, Issuer: by.Issuer,
+		Reference: p.Filing.Reference, Responsible: by.Responsible, Issuer: by.Issuer, Urgency: p.Filing.Urgency,
 	}
 	if p.Filing.Parent != nil {
 		f.c.Parent = p.Filing.Parent.Case

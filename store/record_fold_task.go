@@ -41,7 +41,7 @@ func (f *fold) countLapses(p procedure.Opened) (int, error) {
 	lapsed := 0
 	for _, it := range tasks {
 		t := &it.value
-		if t.WhyClosed == procedure.WhySilent && t.Stage == p.Stage && t.Round == p.Round-1 && t.Post().Same(post) {
+		if t.ClosedFor() == procedure.DropSilent && t.Stage == p.Stage && t.Round == p.Round-1 && t.Post().Same(post) {
 			lapsed = max(lapsed, t.Lapsed+1)
 		}
 	}
@@ -244,6 +244,7 @@ func taskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
 	t.Disputed = disputed(e.Fields)
 	f.spellOf(t)
 	if err == nil && p.Amends != nil {
+		f.c.Urgency = p.Amends.Urgency
 		err = cmp.Or(f.amend(e.Seq, p.Amends.Title), f.reroute(*p.Amends))
 	}
 	return cmp.Or(err, f.supersede(e, t))
@@ -280,7 +281,7 @@ func repeats(later, earlier *record.Task) bool {
 	}
 	samePeople := later.Holder.Same(earlier.Holder) && later.Post().Same(earlier.Post()) &&
 		later.ActorUser == earlier.ActorUser && later.ActorFor == earlier.ActorFor
-	return samePeople && later.State == earlier.State && later.Answer == earlier.Answer && later.WhyClosed == earlier.WhyClosed
+	return samePeople && later.State == earlier.State && later.Answer == earlier.Answer && later.ClosedFor() == earlier.ClosedFor()
 }
 
 // disputed are the fields of the application that an answer names as wrong.
@@ -321,7 +322,8 @@ func taskReopened(f *fold, e procedure.Event, p procedure.Tasked) error {
 	if err != nil {
 		return err
 	}
-	t.State, t.ClosedAt, t.WhyClosed = record.TaskOpen, nil, ""
+	t.State, t.ClosedAt = record.TaskOpen, nil
+	t.WhyClosed, t.DropCause = "", ""
 	t.Superseded = false
 	t.Answer = procedure.NoAnswer
 	t.Label = ""
@@ -346,10 +348,10 @@ func taskClosed(f *fold, e procedure.Event, p procedure.Dropped) error {
 	}
 	t.State = record.TaskClosed
 	t.ClosedAt = new(db.Clean(e.At))
-	t.WhyClosed = p.Why
+	t.WhyClosed, t.DropCause = p.Why, p.Cause
 	t.Card = ""
 	t.Paused, t.Unmanned, t.AllRecused, t.Suspended = false, false, false, nil
-	if p.Why == procedure.WhySilent {
+	if p.Reason() == procedure.DropSilent {
 		f.spellOf(t)
 	}
 	return f.supersede(e, t)

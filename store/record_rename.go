@@ -15,7 +15,7 @@ import (
 
 // renameUnits returns the workflow's part of a notice with the present names of the units that were renamed or merged since its case began.
 func (s *Store) renameUnits(tx *gorm.DB, number string, n procedure.Posted, before []procedure.Event) (procedure.NoticeRecord, error) {
-	r := procedure.NoticeRecord{Body: n.Blocks()}
+	r := procedure.NoticeRecord{Body: n.Blocks(), Facts: n.Facts}
 	units, err := readUnits(tx.Where("district = (SELECT units.district FROM cases JOIN units ON units.code = cases.unit WHERE cases.number = ?)", number))
 	if err != nil || !slices.ContainsFunc(units, func(u record.Unit) bool { return len(u.Former) > 0 }) {
 		return r, err

@@ -23,10 +23,11 @@ func same(a, b procedure.Event) bool {
 // wording are the parts of a payload that hold the program's own words.
 var wording = []string{
 	"basis", "title", "segment", "does", "options", "label", "subject", "text", "why", "for", "court", "result", "part", "body",
+	"stated", "brief",
 }
 
 // later are the parts of a payload that the first releases did not write. They follow from what those wrote, or from the case alone.
-var later = []string{"lane", "returns", "what", "least", "outside", "seat"}
+var later = []string{"lane", "returns", "what", "least", "outside", "seat", "cause", "mandates"}
 
 // unworded leaves the words out of a payload.
 func unworded(data json.RawMessage) json.RawMessage {

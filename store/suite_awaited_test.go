@@ -173,7 +173,7 @@ func testAwaitedLapses(t *testing.T, b storetest.Bundle) {
 	for round := 1; round <= 2; round++ {
 		task, items := open(round)
 		require.Empty(t, items)
-		s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{Task: task, Why: procedure.WhySilent})
+		s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{Task: task, Cause: procedure.DropSilent, Why: procedure.WhySilent})
 	}
 	third, items := open(3)
 	require.Len(t, items, 1)

@@ -91,7 +91,7 @@ func testIndicatorTimely(t *testing.T, b storetest.Bundle) {
 	s.AnswerTask(open(1, osmanthus, endOf(time.September, 2)), "办理", osmanthus, false)
 	late := open(2, osmanthus, endOf(time.September, 2))
 	s.SetDay(time.September, 4, 9).AnswerTask(late, "办理", osmanthus, true)
-	s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{Task: open(5, osmanthus, endOf(time.September, 5)), Why: procedure.WhySilent})
+	s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{Task: open(5, osmanthus, endOf(time.September, 5)), Cause: procedure.DropSilent, Why: procedure.WhySilent})
 	open(6, osmanthus, endOf(time.September, 7))
 	s.AnswerTask(open(7, storetest.StreetB, endOf(time.September, 9)), "办理", storetest.StreetB, false)
 	// Not looked at: what is not due yet, what has no deadline, and what was dropped in time.

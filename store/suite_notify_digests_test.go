@@ -317,7 +317,7 @@ func testDigestAfterLapses(t *testing.T, b storetest.Bundle) {
 			Task: task, Stage: "confirm", Title: "确认", Round: round, Holder: firstDirector, Due: new(last.End()), Day: last.String(),
 		})
 		if round < 3 {
-			s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{Task: task, Why: procedure.WhySilent})
+			s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{Task: task, Cause: procedure.DropSilent, Why: procedure.WhySilent})
 		}
 	}
 	dueOn(s, firstDirector, 2)

@@ -18,7 +18,7 @@ func testLapsedTask(t *testing.T, b storetest.Bundle) {
 	storetest.AppendAll(t, b, s)
 	fanOut(t, b, tick())
 	s.Remind(task, procedure.RungRed)
-	s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{Task: task, Why: procedure.WhySilent})
+	s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{Task: task, Cause: procedure.DropSilent, Why: procedure.WhySilent})
 	storetest.AppendAll(t, b, s)
 	require.Zero(t, fanOut(t, b, tick()).Nobody)
 	require.Equal(t, []string{"lapsed", "opened"}, messagesOf(t, b, "zhou"))

@@ -56,7 +56,7 @@ func testSpells(t *testing.T, b storetest.Bundle) {
 	// Nobody answered: closed by the clock. 22 and 23 and 24: 3 working days.
 	silent := s.SetDay(time.September, 21, 9).OpenTask(hearing, storetest.StreetB, endOf(time.September, 24))
 	s.SetDay(time.September, 25, 0).Remind(silent, procedure.RungRed)
-	s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{Task: silent, Why: procedure.WhySilent})
+	s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{Task: silent, Cause: procedure.DropSilent, Why: procedure.WhySilent})
 	// Withdrawn without an answer: no figure.
 	gone := s.SetDay(time.September, 21, 9).OpenTask(hearing, storetest.StreetB, nil)
 	s.Add(procedure.TaskClosed, procedure.SystemEngine, "", procedure.Dropped{Task: gone, Why: "办件已撤销"})

@@ -50,7 +50,7 @@ func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 	case procedure.Abandon:
 		return c.Close(procedure.Withdrawn, "申请单位放弃补正")
 	case procedure.Object:
-		return c.Close(procedure.Rejected, admission.Rejection(c.filing.Figures))
+		return c.CloseWith(admission.Rejection(c.filing.Figures))
 	}
 
 	c.Approve()

@@ -184,7 +184,8 @@ func (c Case) finishRound(r *round, a asking) *round {
 	}
 	for _, t := range r.tasks {
 		if t.live() {
-			c.drop(c.ctx, t, r.why())
+			cause, why := r.why()
+			c.drop(c.ctx, t, cause, why)
 		}
 	}
 	if r.clock != nil && stage.Clock == "" {
@@ -350,8 +351,9 @@ func (c Case) alarm(r *round, a procedure.Alarm) {
 			c.escalateAtOnce(t)
 		}
 		if a.Rung == procedure.RungRed && r.stage.Silence != procedure.Duty {
-			t.state, t.answer, t.shut = silent, procedure.Silent, procedure.WhySilent
-			c.emit(c.ctx, procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{Task: t.id, Why: procedure.WhySilent})
+			dropped := t.close(procedure.DropSilent, procedure.WhySilent)
+			t.state, t.answer = silent, procedure.Silent
+			c.emit(c.ctx, procedure.TaskClosed, procedure.SystemClock, "", dropped)
 		}
 	}
 	if a.Rung == procedure.RungRed && r.stage.Silence != procedure.Duty {

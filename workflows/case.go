@@ -289,7 +289,8 @@ func (f *caseState) amend(cmd procedure.Command, at procedure.Stage) *procedure.
 		f.amended = f.seq + 1
 	}
 	filled := a.Filled || at.Anew && f.filing.Definition != "" // a stage of a definition writes no other fields
-	return &procedure.Amends{Version: f.amends + 1, Title: a.Title, Filled: filled, KeptFrom: a.KeptFrom, Community: community, Part: a.Part}
+	return &procedure.Amends{Version: f.amends + 1, Title: a.Title, Filled: filled, KeptFrom: a.KeptFrom, Urgency: a.Urgency,
+		Community: community, Part: a.Part}
 }
 
 // Ask sets what this case's outcome demands of the case that it is about.
@@ -307,6 +308,11 @@ func (f *caseState) end(o procedure.Outcome, by procedure.Actor, command string)
 
 // Close records how the case ended and finishes the workflow. An earlier outcome, such as a withdrawal, takes precedence over the arguments.
 func (c Case) Close(state procedure.CaseState, result string) (procedure.Outcome, error) {
+	return c.CloseWith(procedure.Outcome{State: state, Result: result})
+}
+
+// CloseWith is Close for an outcome that has more than a state and a sentence.
+func (c Case) CloseWith(outcome procedure.Outcome) (procedure.Outcome, error) {
 	c.finishAmendments()
 	ctx, cancel := workflow.NewDisconnectedContext(c.ctx)
 	defer cancel()
@@ -322,12 +328,13 @@ func (c Case) Close(state procedure.CaseState, result string) (procedure.Outcome
 	if c.expired {
 		by = procedure.SystemSchedule
 	}
-	c.end(procedure.Outcome{State: state, Result: result, Asks: c.asks}, by, "")
+	outcome.Asks = c.asks
+	c.end(outcome, by, "")
 	if c.alarmed > 0 { // nothing is recorded after the case has been closed
 		c.fail(workflow.Await(ctx, func() bool { return c.alarmed == 0 }))
 	}
 	for _, t := range c.open() {
-		c.drop(ctx, t, "办件已结束："+c.outcome.Result)
+		c.drop(ctx, t, procedure.DropCaseEnded, "办件已结束："+c.outcome.Result)
 	}
 	for _, k := range c.clocks {
 		c.stop(ctx, k)

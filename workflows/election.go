@@ -37,9 +37,10 @@ func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	}
 	elected := c.hold()
 	c.handOver()
-	result := fmt.Sprintf("新一届居民委员会已产生：应选 %d 人，当选 %d 人", matter.Chairs+matter.Vices+matter.Members, elected.Sitting)
+	mandates := &procedure.Mandates{Seats: matter.Chairs + matter.Vices + matter.Members, Filled: elected.Sitting}
+	result := fmt.Sprintf("新一届居民委员会已产生：应选 %d 人，当选 %d 人", mandates.Seats, mandates.Filled)
 	c.Report(procedure.VoteResult{All: elected.Voters, Cast: elected.Returned, Seated: elected.Sitting, Text: result})
-	return c.Close(procedure.Completed, result)
+	return c.CloseWith(procedure.Outcome{State: procedure.Completed, Result: result, Mandates: mandates})
 }
 
 // hold has people vote, on another day when too few took part or the day was missed.

@@ -62,8 +62,7 @@ func (c Case) actOnTask(cmd procedure.Command) error {
 	case procedure.ActRemoveSigner:
 		o := c.tasks[cmd.Removed]
 		c.release(c.ctx, o)
-		o.state, o.shut = closed, "减签"
-		c.emit(c.ctx, procedure.TaskClosed, cmd.Actor, cmd.ID, procedure.Dropped{Task: o.id, Why: o.shut})
+		c.emit(c.ctx, procedure.TaskClosed, cmd.Actor, cmd.ID, o.close(procedure.DropUnneeded, "减签"))
 		c.awaken(t.round)
 	case procedure.ActTakeBack:
 		c.takeBack(t, cmd)
@@ -155,7 +154,7 @@ func (c Case) takeBack(t *task, cmd procedure.Command) {
 		c.unturn(t)
 		return
 	}
-	c.drop(c.ctx, t, procedure.WhyTakenBack)
+	c.drop(c.ctx, t, procedure.DropTakenBack, "决定已撤回，本环节重新办理")
 	for _, o := range c.on(t.round.lane) { // the next step ends without an answer
 		if o.round.opened > t.round.opened {
 			o.round.undone = t
@@ -183,7 +182,7 @@ func (c Case) unturn(t *task) {
 		if !r.follows(o, t) || !o.live() {
 			continue
 		}
-		c.drop(c.ctx, o, "前一位已撤回决定")
+		c.drop(c.ctx, o, procedure.DropUnneeded, "前一位已撤回决定")
 		if o.added == "" {
 			again = append(again, assignment{Holder: o.holder})
 		}

@@ -41,7 +41,8 @@ func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 	}
 	c.Post(matter.Paper(party.PaperResult))
 	c.Decide(party.Handover)
-	return c.Close(procedure.Completed, fmt.Sprintf("新一届党组织已产生：应选 %d 人，当选 %d 人", matter.Seats, elected))
+	result := fmt.Sprintf("新一届党组织已产生：应选 %d 人，当选 %d 人", matter.Seats, elected)
+	return c.CloseWith(procedure.Outcome{State: procedure.Completed, Result: result, Mandates: &procedure.Mandates{Seats: matter.Seats, Filled: elected}})
 }
 
 // electPartyCommittee has the members meet until they have elected a committee, and tells how many sit on it.

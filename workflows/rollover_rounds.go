@@ -69,6 +69,7 @@ type savedTask struct {
 	Answer   procedure.Answer     `json:"answer,omitempty"`
 	Actor    procedure.Actor      `json:"actor,omitzero"`
 	Shut     string               `json:"shut,omitempty"`
+	Cause    procedure.DropCause  `json:"cause,omitempty"`
 	ReturnTo string               `json:"return_to,omitempty"`
 	Mode     procedure.ReturnMode `json:"mode,omitempty"`
 	To       *procedure.Holder    `json:"to,omitempty"`
@@ -134,6 +135,7 @@ func (r *round) save() savedRound {
 func (t *task) save() savedTask {
 	s := savedTask{ID: t.id, Seat: t.seat, Post: t.post, Holder: t.holder, Recused: t.recused, Owner: t.owner, Added: t.added,
 		State: t.state, Read: t.read, Urges: t.urges, Told: t.told, Unmanned: t.unmanned, Answer: t.answer, Actor: t.actor, Shut: t.shut,
+		Cause:    t.cause,
 		ReturnTo: t.returnTo, Mode: t.mode, To: t.to, Also: t.also, Joins: t.joins}
 	if t.parent != nil {
 		s.Parent = t.parent.id
@@ -194,6 +196,7 @@ func (c Case) restoreRound(s savedRound) *round {
 func (s savedTask) restore() *task {
 	t := &task{id: s.ID, seat: s.Seat, post: s.Post, holder: s.Holder, recused: s.Recused, owner: s.Owner, added: s.Added,
 		state: s.State, read: s.Read, urges: s.Urges, told: s.Told, unmanned: s.Unmanned, answer: s.Answer, actor: s.Actor, shut: s.Shut,
+		cause:    procedure.Dropped{Why: s.Shut, Cause: s.Cause}.Reason(),
 		returnTo: s.ReturnTo, mode: s.Mode, to: s.To, also: s.Also, joins: s.Joins}
 	if !s.OwnDue.IsZero() {
 		t.own = &ownDeadline{due: s.OwnDue, alarm: s.OwnAlarm}

@@ -87,7 +87,7 @@ func (c Case) unman(t *task, recused *procedure.Recused, command string) {
 
 // awaitsPosts reports whether a task stands, or stood, for a post that no unit had when its stage opened.
 func (t *task) awaitsPosts() bool {
-	return t.holder.Missing() && (t.live() || t.shut == procedure.WhySeated)
+	return t.holder.Missing() && (t.live() || t.cause == procedure.DropSeated)
 }
 
 // unseated are those of some places that a round does not have yet.
@@ -143,8 +143,8 @@ func (c Case) fillPosts(missing *task, cmd procedure.Command) {
 	r := missing.round
 	places := r.unseated(cmd.Seats)
 	if missing.live() {
-		missing.state, missing.shut = closed, procedure.WhySeated
-		c.emit(c.ctx, procedure.TaskClosed, procedure.SystemEngine, cmd.ID, procedure.Dropped{Task: missing.id, Why: missing.shut})
+		dropped := missing.close(procedure.DropSeated, "岗位已经任命，改交任职的单位办理")
+		c.emit(c.ctx, procedure.TaskClosed, procedure.SystemEngine, cmd.ID, dropped)
 	}
 	for _, s := range places {
 		if r.stage.Sign == procedure.InTurn && slices.ContainsFunc(r.tasks, (*task).live) {

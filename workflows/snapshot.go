@@ -70,7 +70,8 @@ func (t *task) snapshot(f *caseState) procedure.TaskSnapshot {
 	if t.state == done {
 		u.Label = t.label()
 	} else if !u.Live || u.Late {
-		u.Shut = cmp.Or(t.shut, r.why())
+		_, why := r.why()
+		u.Shut = cmp.Or(t.shut, why)
 	}
 	if r.clock != nil && !r.clock.stopped {
 		snapshot := r.clock.snapshot()

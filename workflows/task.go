@@ -1,7 +1,6 @@
 package workflows
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -52,10 +51,11 @@ type task struct {
 	actor    procedure.Actor
 	returnTo string
 	mode     procedure.ReturnMode
-	to       *procedure.Holder  // whom the answer names
-	also     []procedure.Holder // where it names several people
-	shut     string             // why it was closed without an answer
-	joins    string             // the case that the answer joins this one to
+	to       *procedure.Holder   // whom the answer names
+	also     []procedure.Holder  // where it names several people
+	shut     string              // why it was closed without an answer
+	cause    procedure.DropCause // the code of shut
+	joins    string              // the case that the answer joins this one to
 }
 
 // label is what was answered, as its button says it.
@@ -111,9 +111,14 @@ func (t *task) otherPost() *procedure.Holder {
 }
 
 // drop closes a task that nobody needs to answer any more.
-func (c Case) drop(ctx workflow.Context, t *task, why string) {
-	t.state, t.shut = closed, why
-	c.emit(ctx, procedure.TaskClosed, procedure.SystemEngine, "", procedure.Dropped{Task: t.id, Why: why})
+func (c Case) drop(ctx workflow.Context, t *task, cause procedure.DropCause, why string) {
+	c.emit(ctx, procedure.TaskClosed, procedure.SystemEngine, "", t.close(cause, why))
+}
+
+// close marks a task as closed without an answer, and returns the payload of that event.
+func (t *task) close(cause procedure.DropCause, why string) procedure.Dropped {
+	t.state, t.cause, t.shut = closed, cause, why
+	return procedure.Dropped{Task: t.id, Cause: cause, Why: why}
 }
 
 // standing finds the answer given in a seat before a step was asked again.
@@ -239,26 +244,29 @@ func (r *round) summary(count map[procedure.Answer]int) string {
 var besides = []procedure.Option{{Answer: procedure.Known}, {Answer: procedure.Return}, {Answer: procedure.Silent}}
 
 // why says why a task of a settled step needs no answer.
-func (r *round) why() string {
+func (r *round) why() (procedure.DropCause, string) {
 	if r.undone != nil {
-		return "前一环节已撤回"
+		return procedure.DropUnneeded, "前一环节已撤回"
 	}
 	if r.replaced {
-		return "办件改按新版办理，本环节重新交办"
+		return procedure.DropUnneeded, "办件改按新版办理，本环节重新交办"
 	}
 	if r.off {
-		return "已由运行监控退回重办"
+		return procedure.DropUnneeded, "已由运行监控退回重办"
 	}
 	if r.moot != nil && r.moot() {
-		return cmp.Or(r.overtaken, "事项已结束")
+		if r.overtaken == "" {
+			return procedure.DropMoot, "事项已结束"
+		}
+		return procedure.DropUnneeded, r.overtaken
 	}
 	if r.counted() && r.certain() {
-		return r.stage.Title + "的结果已经确定"
+		return procedure.DropUnneeded, r.stage.Title + "的结果已经确定"
 	}
 	for _, t := range r.tasks {
 		if t.state == done && t.added == "" {
-			return fmt.Sprintf("%s已由%s办理", r.stage.Title, t.actor.Title())
+			return procedure.DropUnneeded, fmt.Sprintf("%s已由%s办理", r.stage.Title, t.actor.Title())
 		}
 	}
-	return "本环节已结束"
+	return procedure.DropUnneeded, "本环节已结束"
 }

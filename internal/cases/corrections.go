@@ -151,7 +151,7 @@ func (s *Service) corrected(ctx context.Context, m Loaded, t record.Task, sent j
 		c.warnings = keptWarnings(m.proc, c.check.Findings)
 	}
 	renewed, title, err := intake.File(ctx, c.form, who, s.Clock.Now())
-	c.amended = &procedure.Amended{Title: title, Facts: renewed.Facts, Base: m.Case.Seq, Filled: w.Filled}
+	c.amended = &procedure.Amended{Title: title, Urgency: renewed.Urgency, Facts: renewed.Facts, Base: m.Case.Seq, Filled: w.Filled}
 	c.form, c.amended.Part = m.proc.Unfocus(t.Stage, t.Set, stored, c.form)
 	if stage.Revises() {
 		c.amended.KeptFrom = renewed.KeptFrom

@@ -101,7 +101,8 @@ type CaseRow struct {
 // DeadlineView is a clock of a case with its remaining time.
 type DeadlineView struct {
 	record.Deadline
-	Left *procedure.TimeLeft `json:"left,omitempty" doc:"while it runs"`
+	Left      *procedure.TimeLeft `json:"left,omitempty" doc:"while it runs"`
+	StateName string              `json:"state_name,omitempty" doc:"in a case's detail: whether it runs, and else whether it was kept"`
 }
 
 // WaitView is a wait of a case with its remaining time.

@@ -46,13 +46,15 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 		v.AlsoFor = alsoFor[t.ID]
 		d.Tasks = append(d.Tasks, v)
 	}
-	for _, deadline := range m.deadlines {
-		deadline.Deadline.Ledger = nil
-		d.Deadlines = append(d.Deadlines, s.deadlineView(deadline, cal))
-	}
 	waits, err := s.Reader.CaseWaits(ctx, number)
 	if err != nil {
 		return nil, err
+	}
+	for _, deadline := range m.deadlines {
+		deadline.Deadline.Ledger = nil
+		v := s.deadlineView(deadline, cal)
+		v.StateName = deadline.StateName(waits, m.Tasks)
+		d.Deadlines = append(d.Deadlines, v)
 	}
 	if err := s.countChildren(ctx, waits); err != nil {
 		return nil, err

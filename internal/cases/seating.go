@@ -154,7 +154,7 @@ func (s *Service) seatChanges(ctx context.Context, desk record.Desk, staffing pr
 		var seats []procedure.Assignment
 		seating := s.seating(m, t.Stage, staffing)
 		switch {
-		case t.Holder.Missing() && (t.Unfinished() || t.WhyClosed == procedure.WhySeated):
+		case t.Holder.Missing() && (t.Unfinished() || t.ClosedFor() == procedure.DropSeated):
 			seats, err = s.newPosts(ctx, m, seating, t)
 		case t.Unfinished():
 			seats, err = m.changedHolder(ctx, seating, t, substitutes)

@@ -109,7 +109,7 @@ func (d *timeline) change(t *task, e procedure.Event) {
 	case procedure.TaskAnswered:
 		t.to, t.late = e.At, payload[procedure.Answered](d, e).Late
 	case procedure.TaskClosed:
-		t.to, t.silent = e.At, payload[procedure.Dropped](d, e).Why == procedure.WhySilent
+		t.to, t.silent = e.At, payload[procedure.Dropped](d, e).Reason() == procedure.DropSilent
 		t.unused = !t.silent
 	case procedure.TaskReopened:
 		t.to = time.Time{}

@@ -164,16 +164,18 @@ func (s CaseState) reportExecution(e procedure.Event) ([]Message, error) {
 }
 
 // reportEnd tells the objectors of a case that closes. The applicant gets the message Closed.
-func (s CaseState) reportEnd(e procedure.Event) []Message {
+func (s CaseState) reportEnd(e procedure.Event) ([]Message, error) {
+	var p procedure.Closed
+	if err := json.Unmarshal(e.Data, &p); err != nil {
+		return nil, err
+	}
 	m := newMessage(e, s.Case)
 	m.Kind, m.Except = Decided, append(s.lastActors(e), s.Case.Initiator)
-	m.Remark = s.result()
-	if s.Case.State == procedure.Rejected {
-		m.Remark, _, _ = strings.Cut(m.Remark, "；") // the rest is advice to the applicant
-	} else { // a rejection is news also after a review was passed
+	m.Remark = cmp.Or(p.Outcome.Brief, s.result())
+	if s.Case.State != procedure.Rejected { // a rejection is news also after a review was passed
 		m.Source = decisionSource(e.Case)
 	}
-	return s.toObjectors(m)
+	return s.toObjectors(m), nil
 }
 
 // result words how the case has ended.

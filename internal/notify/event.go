@@ -30,7 +30,7 @@ var rungs = map[procedure.Rung]Kind{
 func Of(e procedure.Event, c record.Case, task func(id string) (record.Task, error)) (Message, error) {
 	m := newMessage(e, c)
 	from := e.Actor.Title()
-	if strings.HasPrefix(from, "系统·") {
+	if e.Actor.System() {
 		from = "系统"
 	}
 	switch e.Type {
@@ -119,12 +119,6 @@ func (m *Message) MarkOptional(stage procedure.Stage) {
 	if stage.MayBeOptional() {
 		m.Remark = "这一项需要时再办"
 	}
-}
-
-// MarksEmergency reports whether a message is about a task in a case whose title has the mark of an emergency. The mark counts only in
-// public procedures: elsewhere an applicant may have typed it.
-func (m Message) MarksEmergency() bool {
-	return m.Task != "" && strings.HasPrefix(m.Title, procedure.EmergencyMark)
 }
 
 // lastOf is the last day of a task's period, with the time where it ends within the day: a period in hours.

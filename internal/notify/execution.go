@@ -50,7 +50,7 @@ func (s CaseState) reportEndOfExecution(e procedure.Event) ([]Message, error) {
 			continue
 		}
 		holders = append(holders, t.Holder)
-		if t.WhyClosed == procedure.WhySilent {
+		if t.ClosedFor() == procedure.DropSilent {
 			silent = appendOnce(silent, t.Holder.Title())
 		}
 	}

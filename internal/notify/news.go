@@ -39,8 +39,12 @@ func (s CaseState) News(e procedure.Event) ([]Message, error) {
 	case procedure.CasePhased:
 		return s.reportExecution(e)
 	case procedure.CaseClosed:
+		objectors, err := s.reportEnd(e)
+		if err != nil {
+			return nil, err
+		}
 		list, err := s.reportEndOfExecution(e)
-		return append(s.reportEnd(e), list...), err
+		return append(objectors, list...), err
 	case procedure.TaskClosed:
 		return s.reportLapse(e)
 	case procedure.ClockPaused, procedure.ClockRedated:
@@ -75,7 +79,7 @@ func isApplicant(h procedure.Holder, c record.Case) bool {
 // reportLapse tells the holder of a task that has ended without his answer, and the applicant once of all that end at that moment.
 func (s CaseState) reportLapse(e procedure.Event) ([]Message, error) {
 	var p procedure.Dropped
-	if err := json.Unmarshal(e.Data, &p); err != nil || p.Why != procedure.WhySilent {
+	if err := json.Unmarshal(e.Data, &p); err != nil || p.Reason() != procedure.DropSilent {
 		return nil, err
 	}
 	i := slices.IndexFunc(s.Tasks, func(t record.Task) bool { return t.ID == p.Task })
@@ -94,7 +98,7 @@ func (s CaseState) reportLapse(e procedure.Event) ([]Message, error) {
 		if lastOf(t) != own.Day {
 			continue
 		}
-		if t.ID != lapsed.ID && t.WhyClosed == procedure.WhySilent { // the applicant was told with that one
+		if t.ID != lapsed.ID && t.ClosedFor() == procedure.DropSilent { // the applicant was told with that one
 			return []Message{own}, nil
 		}
 		stage, _ := s.Procedure.Stage(t.Stage)

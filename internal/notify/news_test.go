@@ -67,8 +67,12 @@ func (s *story) execute(text string) []string {
 }
 
 func (s *story) close(state procedure.CaseState, result string) []string {
-	s.Case.State, s.Case.Result = state, result
-	return s.news(procedure.CaseClosed, procedure.SystemEngine, procedure.Closed{})
+	return s.closeWith(procedure.Outcome{State: state, Result: result})
+}
+
+func (s *story) closeWith(o procedure.Outcome) []string {
+	s.Case.State, s.Case.Result = o.State, o.Result
+	return s.news(procedure.CaseClosed, procedure.SystemEngine, procedure.Closed{Outcome: o})
 }
 
 // news returns the texts of an event's messages, each beginning with its recipient's unit.
@@ -205,7 +209,7 @@ func TestObjectorsHearOfARefusal(t *testing.T) {
 	s.answer(admission.JointReview, "联席会议", 1, procedure.Object)
 	require.Empty(t, s.decide(admission.Decision, "联席会议", 1, procedure.Object), "the case closes")
 	require.Equal(t, []string{"街道，您在「听取街道意见」提过意见的 N「摸底」已有结果：联席会议不予准入。"},
-		s.close(procedure.Rejected, admission.Rejection(map[string]int64{admission.Reapplications: 1})), "but not who has refused it himself")
+		s.closeWith(admission.Rejection(map[string]int64{admission.Reapplications: 1})), "but not who has refused it himself")
 }
 
 func TestAVoteIsTheDecision(t *testing.T) {

@@ -33,7 +33,7 @@ type Notice struct {
 	// Kind is the procedure of the case; it is read with the notice, and empty where there is no case.
 	Kind procedure.Kind `json:"kind,omitempty"`
 	// Body has the blocks of which Text is the plain text.
-	Body blocks.Body `json:"body" doc:"the text as blocks"`
+	Body blocks.Body `json:"body,omitzero" required:"true" doc:"the text as blocks"`
 	// Former is set if an earlier release recorded the notice without blocks. Its Body is then inferred from its Text.
 	Former bool `json:"-"`
 }

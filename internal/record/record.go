@@ -49,6 +49,17 @@ type Case struct {
 	JoinedTo string     `json:"joined_to,omitempty" doc:"the case with which it is handled (并案)"`
 	JoinedAt *time.Time `json:"joined_at,omitempty"`
 	Joined   []string   `json:"joined,omitempty" doc:"the cases that are joined to it"`
+	// Urgency is empty for a built-in procedure, and for a case of an earlier release: see IsEmergency.
+	Urgency procedure.Urgency `json:"urgency,omitempty"`
+}
+
+// IsEmergency reports whether the case's definition classifies it as an emergency. For a case of an earlier release that is reliable only
+// in a public procedure: elsewhere an applicant may have typed the mark into the title.
+func (c Case) IsEmergency() bool {
+	if c.Urgency == "" {
+		return formerEmergency(c.Title)
+	}
+	return c.Urgency == procedure.Emergency
 }
 
 // Filer returns who filed the case, with unit and role.

@@ -20,7 +20,7 @@ func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time)
 	var halted []string
 	for _, t := range d.Tasks {
 		stage, _ := of.Stage(t.Stage)
-		if of.IsSealedBy(t.Stage) && (t.State == TaskDone || t.WhyClosed == procedure.WhySilent) {
+		if of.IsSealedBy(t.Stage) && (t.State == TaskDone || t.ClosedFor() == procedure.DropSilent) {
 			snapshot.Sealed = true
 		}
 		snapshot.Sealed = snapshot.Sealed || t.Paid()
@@ -79,7 +79,7 @@ func (d Desk) taskSnapshots(of procedure.Procedure, clockSnapshots []procedure.C
 		if _, known := entered[r]; !known {
 			entered[r] = int64(i)
 		}
-		again[r] = again[r] || t.WhyClosed == procedure.WhyTakenBack
+		again[r] = again[r] || t.ClosedFor() == procedure.DropTakenBack
 	}
 	running := map[string]*procedure.ClockSnapshot{}
 	for i, k := range clockSnapshots {

@@ -66,6 +66,7 @@ type Task struct {
 	ActorFor    string                `json:"actor_for,omitempty"` // whom the actor represented (代理)
 	Late        bool                  `json:"late,omitempty"`
 	WhyClosed   string                `json:"why_closed,omitempty"`
+	DropCause   procedure.DropCause   `json:"drop_cause,omitempty" doc:"the code of why_closed; tasks of earlier releases have none"`
 	Seq         int64                 `json:"seq"` // event that changed it last
 	Handed      *Handed               `json:"handed,omitempty"`
 	Disputed    []string              `json:"disputed,omitempty"` // fields of the application that the answer wants corrected
@@ -128,4 +129,9 @@ type Copy struct {
 	At        time.Time        `json:"at"`
 	ReadAt    *time.Time       `json:"read_at,omitempty"`
 	ReadBy    string           `json:"read_by,omitempty"`
+}
+
+// ClosedFor returns why the task was closed without an answer; empty: it was not.
+func (t Task) ClosedFor() procedure.DropCause {
+	return procedure.Dropped{Why: t.WhyClosed, Cause: t.DropCause}.Reason()
 }

@@ -19,7 +19,7 @@ func matches(recorded, emitted procedure.Event) bool {
 // uncompared are the members of payloads that hold words, exact times, or what can change without an event.
 var uncompared = []string{
 	"basis", "title", "segment", "does", "options", "label", "subject", "text", "why", "for", "court", "result", "part", "name", "unit_name",
-	"role_name", "user_name", "signed", "series", "missing", "ground", "changes", "body",
+	"role_name", "user_name", "signed", "series", "missing", "ground", "changes", "body", "stated", "brief",
 	"from", "since", "anchor", "pauses",
 	"lane", "calendar_version", "provisional", "holds",
 }

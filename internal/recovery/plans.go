@@ -267,7 +267,7 @@ func (a *attempt) takenBack(stage string) bool {
 	for _, e := range slices.Backward(a.events[:a.matched]) {
 		switch e.Type {
 		case procedure.TaskClosed:
-			if d := payload[procedure.Dropped](e); d.Why == procedure.WhyTakenBack {
+			if d := payload[procedure.Dropped](e); d.Reason() == procedure.DropTakenBack {
 				undone[d.Task] = true
 			}
 		case procedure.TaskOpened:

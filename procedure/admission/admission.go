@@ -142,15 +142,17 @@ func span(figure string) *procedure.Span {
 // Execution is the basis on which a matter ends by itself.
 var Execution = procedure.Basis{Text: "临时事项到期自动退出；长期事项至撤销或清单调整为止", Tag: "D"}
 
-// Rejection returns the result of an application that the joint meeting has rejected, with the right to apply again if the rules give one.
-func Rejection(figures map[string]int64) string {
+// Rejection returns the outcome of an application that the joint meeting has turned down.
+func Rejection(figures map[string]int64) procedure.Outcome {
+	const rejected = "联席会议不予准入"
+	advice := "；有新的事实可以再申请"
 	switch figures[Reapplications] {
 	case 0:
-		return "联席会议不予准入"
+		advice = ""
 	case 1:
-		return "联席会议不予准入；有新的事实可以再申请一次"
+		advice += "一次"
 	}
-	return "联席会议不予准入；有新的事实可以再申请"
+	return procedure.Outcome{State: procedure.Rejected, Result: rejected + advice, Brief: rejected}
 }
 
 // Supervisor returns the seat to which complaints and refusals are copied.

@@ -47,6 +47,11 @@ func Text(texts ...string) Body {
 // Heading returns a heading.
 func Heading(text string) Body { return Body{{Kind: KindHeading, Text: text}} }
 
+var numerals = []string{"一", "二", "三", "四", "五", "六", "七", "八", "九", "十", "十一", "十二"}
+
+// NumberedHeading returns the nth heading of an official paper, from 1 to 12: 三、标题.
+func NumberedHeading(n int, title string) Body { return Heading(numerals[n-1] + "、" + title) }
+
 // Names returns a list of names, or nothing if there are none.
 func Names(names []string) Body {
 	if len(names) == 0 {

@@ -16,7 +16,7 @@ func good() Form {
 		Counting: rules.ByOwner, BuyerKey: rules.ExactSet, Silent: rules.SilentAbsent, Proposer: ByCommittee}
 }
 
-func blocks(f Form, failed ...Earlier) []string {
+func refusals(f Form, failed ...Earlier) []string {
 	var out []string
 	for _, x := range Check(f, Context{Today: day("2026-11-22"), Failed: failed}) {
 		if x.Level == procedure.Block {
@@ -36,7 +36,7 @@ func day(s string) calendar.Date {
 
 func TestCheck(t *testing.T) {
 	t.Parallel()
-	require.Empty(t, blocks(good()))
+	require.Empty(t, refusals(good()))
 	for name, tc := range map[string]struct {
 		change func(*Form)
 		code   string
@@ -57,7 +57,7 @@ func TestCheck(t *testing.T) {
 			t.Parallel()
 			f := good()
 			tc.change(&f)
-			require.Equal(t, []string{tc.code}, blocks(f))
+			require.Equal(t, []string{tc.code}, refusals(f))
 		})
 	}
 }
@@ -66,15 +66,15 @@ func TestCheck(t *testing.T) {
 func TestCheck_CoolOff(t *testing.T) {
 	t.Parallel()
 	f := good()
-	require.Equal(t, []string{"consent.cool_off"}, blocks(f, Earlier{"XW-BJ-2026-001", f.Scheme(), day("2026-11-23")}))
-	require.Empty(t, blocks(f, Earlier{"XW-BJ-2026-001", f.Scheme(), day("2026-11-22")}))
+	require.Equal(t, []string{"consent.cool_off"}, refusals(f, Earlier{"XW-BJ-2026-001", f.Scheme(), day("2026-11-23")}))
+	require.Empty(t, refusals(f, Earlier{"XW-BJ-2026-001", f.Scheme(), day("2026-11-22")}))
 	named := f
 	named.Title = f.Estate + "增设充电桩"
 	require.Equal(t, named.Title, named.Scheme(), "the estate is named once")
 	for _, stored := range []string{named.Title, f.Estate + "：" + named.Title} {
-		require.Equal(t, []string{"consent.cool_off"}, blocks(named, Earlier{"XW-BJ-2026-001", stored, day("2026-11-23")}), stored)
+		require.Equal(t, []string{"consent.cool_off"}, refusals(named, Earlier{"XW-BJ-2026-001", stored, day("2026-11-23")}), stored)
 	}
-	require.Empty(t, blocks(f, Earlier{"XW-BJ-2026-001", "听雨花园：车库照明", day("2026-11-23")}))
+	require.Empty(t, refusals(f, Earlier{"XW-BJ-2026-001", "听雨花园：车库照明", day("2026-11-23")}))
 }
 
 // What is doubtful in law is said, and does not block.

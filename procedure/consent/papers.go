@@ -2,10 +2,12 @@ package consent
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 )
 
 // The notices of a vote. The preview and the published text both come from here.
@@ -23,23 +25,16 @@ const (
 // chapter is a part of a notice under its own heading.
 type chapter struct{ title, text string }
 
-var numerals = []string{"一", "二", "三", "四", "五", "六", "七", "八"}
-
 // chapters numbers the parts of a notice as official papers do. Parts without text are left out.
-func chapters(parts ...chapter) string {
-	var b strings.Builder
-	n := 0
-	for _, p := range parts {
-		if p.text == "" {
-			continue
+func chapters(parts ...chapter) (body blocks.Body) {
+	parts = slices.DeleteFunc(parts, func(p chapter) bool { return p.text == "" })
+	for i, p := range parts {
+		if i < len(parts)-1 {
+			p.text += "\n" // the plain text has an empty line between chapters
 		}
-		if n > 0 {
-			b.WriteString("\n\n")
-		}
-		b.WriteString(numerals[n] + "、" + p.title + "\n" + p.text)
-		n++
+		body = blocks.Join(body, blocks.NumberedHeading(i+1, p.title), blocks.Text(p.text))
 	}
-	return b.String()
+	return body
 }
 
 // RollPaper returns the notice of a roll that is on display until a day (清册公示).
@@ -50,13 +45,12 @@ func (f Facts) RollPaper(r procedure.RollHead, until calendar.Date) procedure.Po
 	}
 	return procedure.Posted{
 		What: PaperRoll, Title: f.Title + "：清册公示", Signed: f.Host, Until: until.String(), Objections: until.String(),
-		Text: chapters(
-			chapter{"公示什么", fmt.Sprintf("清册第 %d 版已核定，现予公示：共 %d 张表决票，%s。按楼栋排列的名单随本公告张贴，姓名、证件号码和电话已隐去。",
-				r.Version, r.Voters, r.Total.Text(f.Options.Counting))},
-			chapter{"公示到哪天", "公示到" + until.Long() + " 24:00为止。清册有更正的，从更正之日起重新公示。"},
-			chapter{"有异议怎么办", "对" + subjects + "有异议的，请在公示期内向组织者提出，由组织者在表决前复核并答复。"},
-			chapter{"核对", "清册核对码（SHA-256）：" + r.Fingerprint + "。清册改一个字，核对码就不同。"}),
-	}
+	}.WithBody(chapters(
+		chapter{"公示什么", fmt.Sprintf("清册第 %d 版已核定，现予公示：共 %d 张表决票，%s。按楼栋排列的名单随本公告张贴，姓名、证件号码和电话已隐去。",
+			r.Version, r.Voters, r.Total.Text(f.Options.Counting))},
+		chapter{"公示到哪天", "公示到" + until.Long() + " 24:00为止。清册有更正的，从更正之日起重新公示。"},
+		chapter{"有异议怎么办", "对" + subjects + "有异议的，请在公示期内向组织者提出，由组织者在表决前复核并答复。"},
+		chapter{"核对", "清册核对码（SHA-256）：" + r.Fingerprint + "。清册改一个字，核对码就不同。"}))
 }
 
 // NoticePaper returns the notice of a vote (表决公告). reveals tells voters what the published result reveals.
@@ -75,14 +69,13 @@ func (f Facts) NoticePaper(d procedure.Dates, reveals string) (procedure.Posted,
 	}
 	return procedure.Posted{
 		What: PaperVote, Title: f.Title + "：表决公告", Signed: f.Host, Until: d.Notice.Day.String(),
-		Text: chapters(
-			chapter{"表决什么", f.Question + "\n提议人：" + f.ProposedBy() + "。"},
-			chapter{"通过后做什么、多少钱、谁出", effect},
-			chapter{"什么时候表决", f.when(d)},
-			chapter{"怎样表决", f.how()},
-			chapter{"怎样计票", rule},
-			chapter{"怎样公布", after}),
-	}, nil
+	}.WithBody(chapters(
+		chapter{"表决什么", f.Question + "\n提议人：" + f.ProposedBy() + "。"},
+		chapter{"通过后做什么、多少钱、谁出", effect},
+		chapter{"什么时候表决", f.when(d)},
+		chapter{"怎样表决", f.how()},
+		chapter{"怎样计票", rule},
+		chapter{"怎样公布", after})), nil
 }
 
 // when says from when to when people vote.

@@ -33,7 +33,7 @@ func TestCheck_WhoProposes(t *testing.T) {
 			if !strings.Contains(" "+strings.Join(allowed, " ")+" ", " "+by+" ") {
 				want = []string{"consent.proposer"}
 			}
-			require.Equal(t, want, blocks(f), "%s by %s", animal, by)
+			require.Equal(t, want, refusals(f), "%s by %s", animal, by)
 		}
 	}
 	for name, change := range map[string]func(*Form){
@@ -43,7 +43,7 @@ func TestCheck_WhoProposes(t *testing.T) {
 	} {
 		f := good()
 		change(&f)
-		require.Len(t, blocks(f), 1, name)
+		require.Len(t, refusals(f), 1, name)
 	}
 }
 
@@ -79,10 +79,10 @@ func TestCheck_Petition(t *testing.T) {
 			require.Contains(t, found[0].Message, tc.says)
 		})
 	}
-	require.Empty(t, blocks(petition()), "exactly a fifth of both")
+	require.Empty(t, refusals(petition()), "exactly a fifth of both")
 	empty := good()
 	empty.Proposer = ByPetition
-	require.Len(t, blocks(empty), 4, "it says everything that is missing")
+	require.Len(t, refusals(empty), 4, "it says everything that is missing")
 }
 
 // Where one of the two shares is enough (四川) an area that falls short does not stand against it.
@@ -90,7 +90,7 @@ func TestCheck_PetitionOfOneShare(t *testing.T) {
 	t.Parallel()
 	f := petition()
 	f.PetitionArea = "1439.99"
-	require.Equal(t, []string{"consent.petition"}, blocks(f))
+	require.Equal(t, []string{"consent.petition"}, refusals(f))
 	for _, x := range Check(f, Context{Today: day("2026-11-22"), Either: true}) {
 		require.NotEqual(t, procedure.Block, x.Level, x.Message)
 	}

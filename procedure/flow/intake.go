@@ -396,6 +396,10 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	if class := i.Definition.Classify(raw); class.Discreet {
 		f.KeptFrom = class.Community
 	}
+	f.Urgency = procedure.Ordinary
+	if facts.Urgent {
+		f.Urgency = procedure.Emergency
+	}
 	title := facts.Title
 	facts.Title = "" // it quotes the form, such as the place of a complaint: the store adds it to the record
 	f.Facts, err = json.Marshal(facts)

@@ -61,7 +61,7 @@ func (d *Definition) SetOnReopening(field string) bool {
 }
 
 func (d *Definition) titlePrefix(form Values) string {
-	return when(d.IsUrgent(form), procedure.EmergencyMark) + when(d.Reopen != nil && form.Get(d.Reopen.Mark).Is != "", reopenedPrefix)
+	return when(d.IsUrgent(form), "【紧急】") + when(d.Reopen != nil && form.Get(d.Reopen.Mark).Is != "", reopenedPrefix)
 }
 
 // Class holds the facts of a form that decide who sees the case and how urgent it is.

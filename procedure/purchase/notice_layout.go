@@ -21,24 +21,19 @@ type Layout struct {
 // none fills a section without content, as the official platform does.
 const none = "/"
 
-var numerals = []string{"一", "二", "三", "四", "五", "六", "七", "八", "九", "十", "十一", "十二"}
-
 // Text adds paragraphs outside the sections.
 func (l *Layout) Text(texts ...string) { l.Body = append(l.Body, blocks.Text(texts...)...) }
 
 // Section adds a numbered heading with parts below it.
 func (l *Layout) Section(title string, parts ...blocks.Body) {
-	l.Body = blocks.Join(l.Body, blocks.Heading(l.heading(title)), blocks.Join(parts...).Or(none))
+	l.sections++
+	l.Body = blocks.Join(l.Body, blocks.NumberedHeading(l.sections, title), blocks.Join(parts...).Or(none))
 }
 
 // Item adds a numbered heading with its value on the same line.
 func (l *Layout) Item(title, value string) {
-	l.Body = blocks.Join(l.Body, blocks.Heading(l.heading(title)+"："+cmp.Or(oneLine(value), none)))
-}
-
-func (l *Layout) heading(title string) string {
 	l.sections++
-	return numerals[l.sections-1] + "、" + title
+	l.Body = blocks.Join(l.Body, blocks.NumberedHeading(l.sections, title+"："+cmp.Or(oneLine(value), none)))
 }
 
 // Field returns a row of a table, or nothing without a value.

@@ -161,9 +161,13 @@ func (s *Service) tellSuccessor(ctx context.Context, tasks []cases.HandedTask, s
 		if err != nil {
 			return err
 		}
+		kase, err := s.Cases.Reader.Case(ctx, access.Everything, t.Case)
+		if err != nil {
+			return err
+		}
 		m := notify.HandedOver("handover."+rest.CallOf(ctx).Key, t, successor, access.From(ctx).User.Title(), s.Clock.Now())
 		p, _ := s.Cases.Procedure(t.Kind)
-		m.Emergency = p.Public && m.MarksEmergency()
+		m.Emergency = p.Public && kase.IsEmergency()
 		messages = append(messages, m)
 	}
 	return s.Outbox.Tell(ctx, messages)

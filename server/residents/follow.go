@@ -218,9 +218,9 @@ func (f *Followed) add(t record.Task) {
 			f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: who + "：" + o.Word()})
 		}
 	}
-	if t.WhyClosed == procedure.WhySilent && slices.ContainsFunc(t.Options, corrects) {
+	if t.ClosedFor() == procedure.DropSilent && slices.ContainsFunc(t.Options, corrects) {
 		f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: "到期没有收到您的补正"})
-	} else if t.WhyClosed == procedure.WhySilent {
+	} else if t.ClosedFor() == procedure.DropSilent {
 		f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: who + "到期没有答复，已转下一步"})
 	}
 }

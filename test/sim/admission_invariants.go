@@ -115,8 +115,9 @@ func (a *admissionAudit) followEvent(e cases.EventView) {
 	a.followEmergency(e)
 	a.followExecution(e)
 	var p struct {
-		Task, Clock, Why string
-		Amends           *procedure.Amends
+		Task, Clock string
+		Cause       procedure.DropCause
+		Amends      *procedure.Amends
 	}
 	a.c.Decode(e.Data, &p)
 	switch e.Type {
@@ -130,7 +131,7 @@ func (a *admissionAudit) followEvent(e cases.EventView) {
 			a.decidedAt = e.At
 		}
 	case procedure.TaskClosed:
-		if p.Why == procedure.WhyTakenBack {
+		if p.Cause == procedure.DropTakenBack {
 			a.takeBack(approvalStep(a.seats[p.Task].round.stage))
 		}
 	}

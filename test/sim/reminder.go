@@ -236,7 +236,7 @@ func (a *reminderAudit) followTask(e cases.EventView) {
 		procedure.Redated
 		Holder   procedure.Holder
 		Deadline *procedure.Redated
-		Why      string
+		Cause    procedure.DropCause
 		Answer   procedure.Answer
 	}
 	a.c.Decode(e.Data, &p)
@@ -250,12 +250,12 @@ func (a *reminderAudit) followTask(e cases.EventView) {
 		t.answer, t.actor = p.Answer, e.Actor
 	case procedure.TaskClosed:
 		t.live = false
-		t.lapsed = p.Why == procedure.WhySilent
+		t.lapsed = p.Cause == procedure.DropSilent
 		if t.lapsed {
 			a.fresh = append(a.fresh, sentReminder{kind: notify.Lapsed, at: e.At, to: t.holder()})
 		}
 		noted, known := a.silence(t)
-		if p.Why == procedure.WhySilent && (known && !noted || !simultaneous(t.redAt, e.At)) {
+		if p.Cause == procedure.DropSilent && (known && !noted || !simultaneous(t.redAt, e.At)) {
 			a.c.Failf("reminder.silence", "%s is closed as unanswered at %s", t.title, formatMoment(e.At))
 		}
 	case procedure.TaskReopened:

@@ -2,7 +2,6 @@ package sim
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"gongzhi/calendar"
@@ -99,7 +98,7 @@ func (a *reminderAudit) checkReminder(e cases.EventView) {
 	case p.Late == nil && t.own != nil && t.blockedAt.IsZero() && takeReminder(&t.own.pending, p.Rung, e.At):
 		a.c.W.coverage.reach(ownDeadlineMissed)
 	case may && takeReminder(&t.pending, p.Rung, e.At):
-		if p.Rung == procedure.RungRed && a.c.Procedure.Defined && strings.HasPrefix(a.c.Case.Title, procedure.EmergencyMark) {
+		if p.Rung == procedure.RungRed && a.c.Procedure.Defined && a.c.Case.IsEmergency() {
 			// An emergency is reported at once (docs/handbook/reports.md).
 			t.pending = append(t.pending, expectedReminder{procedure.RungEscalate, e.At, e.At, !must || !t.clock.hasSuperior})
 		}

@@ -203,7 +203,7 @@ func (a *roundAudit) openSeat(e cases.EventView) {
 func (a *roundAudit) followSeat(e cases.EventView) {
 	var p struct {
 		procedure.Answered
-		Why string
+		Cause procedure.DropCause
 	}
 	a.c.Decode(e.Data, &p)
 	s := a.seats[p.Task]
@@ -224,11 +224,11 @@ func (a *roundAudit) followSeat(e cases.EventView) {
 		}
 	case procedure.TaskClosed:
 		s.live = false
-		s.silent = p.Why == procedure.WhySilent
-		if p.Why == procedure.WhySeated {
+		s.silent = p.Cause == procedure.DropSilent
+		if p.Cause == procedure.DropSeated {
 			s.round.units = a.rules[s.round.stage].units(a.c)
 		}
-		if p.Why == procedure.WhyTakenBack {
+		if p.Cause == procedure.DropTakenBack {
 			a.takenBack = s
 			a.next = []string{s.round.stage}
 			a.voidOpenRounds()

@@ -135,7 +135,7 @@ func (w *World) checkOpenAt(task string, to *Actor, m notifyapi.MessageView) {
 			continue
 		}
 		t := c.Tasks[i]
-		lapsed := t.WhyClosed == procedure.WhySilent && simultaneous(m.At, *t.ClosedAt)
+		lapsed := t.ClosedFor() == procedure.DropSilent && simultaneous(m.At, *t.ClosedAt)
 		if lapsed || m.At.After(*t.ClosedAt) {
 			c.Failf("silence.closed-task", "%s %s closes at %s, and %s gets %q at %s: %s",
 				t.Stage, t.ID, formatMoment(*t.ClosedAt), to.name, m.Kind, formatMoment(m.At), m.Subject)

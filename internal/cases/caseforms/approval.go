@@ -106,8 +106,8 @@ func approvalOf(d *cases.CaseDetail, of document.Case) (approval, error) {
 	const titleLength = 30
 	c := d.Case
 	a := approval{Name: formName(c), Title: c.Title, ShortTitle: c.Title, Resident: byResident(c), Unit: c.UnitName, Clerk: c.InitiatorName,
-		Filed: calendar.DateOf(c.StartedAt).Long(), Closed: c.ClosedAt != nil, Standing: cmp.Or(c.Result, standing(d)), Tallies: tallies(d.Tasks),
-		Opinions: append(opinions(d.Tasks), ending(of)...), Seals: []string{"申请单位", "受理单位", "审定单位"}, AsOf: moment(asOf(c)), Events: d.Head.Seq, Hash: d.Head.Hash}
+		Filed: calendar.DateOf(c.StartedAt).Long(), Closed: c.ClosedAt != nil, Standing: cmp.Or(c.Result, standing(of.Procedure, d)), Tallies: tallies(d.Tasks),
+		Opinions: append(opinions(of.Procedure, d.Tasks), ending(of)...), Seals: []string{"申请单位", "受理单位", "审定单位"}, AsOf: moment(asOf(c)), Events: d.Head.Seq, Hash: d.Head.Hash}
 	if runes := []rune(c.Title); len(runes) > titleLength {
 		a.ShortTitle = string(runes[:titleLength-1]) + "…"
 	}
@@ -118,7 +118,7 @@ func approvalOf(d *cases.CaseDetail, of document.Case) (approval, error) {
 		a.Attachments = append(a.Attachments, file.Name)
 	}
 	for _, v := range d.Deadlines {
-		a.Deadlines = append(a.Deadlines, deadlineOf(v.Deadline, d))
+		a.Deadlines = append(a.Deadlines, deadlineOf(v))
 	}
 	f, err := newForm(d.Filing, of.Units, c.ClosedAt)
 	if err != nil {
@@ -129,9 +129,9 @@ func approvalOf(d *cases.CaseDetail, of document.Case) (approval, error) {
 }
 
 // standing says where a running case is, without the days left, which do not stay true on paper.
-func standing(d *cases.CaseDetail) string {
+func standing(p procedure.Procedure, d *cases.CaseDetail) string {
 	parts := []string{d.Case.StateName}
-	if d.Case.StateName == "执行中" {
+	if d.Case.State == procedure.Executing && !p.AtOnce {
 		parts[0] = "已批准，执行中"
 	}
 	if d.Case.Suspended != nil {
@@ -149,32 +149,15 @@ func standing(d *cases.CaseDetail) string {
 	return strings.Join(parts, "；")
 }
 
-func deadlineOf(d record.Deadline, of *cases.CaseDetail) deadline {
-	out := deadline{Title: d.Title, From: moment(d.Deadline.Anchor), Length: "至指定日期", Due: cmp.Or(d.Deadline.Day.Long(), "待恢复后计算"), Basis: d.Basis.Text}
+func deadlineOf(v cases.DeadlineView) deadline {
+	d := v.Deadline
+	out := deadline{Title: d.Title, From: moment(d.Deadline.Anchor), Length: "至指定日期", Due: cmp.Or(d.Deadline.Day.Long(), "待恢复后计算"),
+		State: v.StateName, Basis: d.Basis.Text}
 	if p := d.Deadline.Rule.Period; p.N > 0 {
 		out.Length = p.String()
 	}
 	if d.Deadline.Provisional {
 		out.Due += "（暂定）"
-	}
-	// A period that is waited out, such as a display, is neither kept nor missed.
-	awaited := slices.ContainsFunc(of.Waits, func(w cases.WaitView) bool { return w.For == d.Title+"届满" })
-	dropped := slices.ContainsFunc(of.Tasks, func(t cases.TaskView) bool { return t.Clock == d.Clock && droppedAtEnd(t) })
-	switch {
-	case d.State == "paused":
-		out.State = "已暂停"
-	case d.State != "stopped":
-		out.State = "计时中"
-	case d.Stopped == nil || d.Deadline.Due.IsZero():
-		out.State = "已结束"
-	case d.Stopped.Before(d.Deadline.Due) && (awaited || dropped):
-		out.State = "中途停止"
-	case d.Stopped.Before(d.Deadline.Due):
-		out.State = "按期结束"
-	case awaited:
-		out.State = "已届满"
-	default:
-		out.State = "到期后结束"
 	}
 	return out
 }

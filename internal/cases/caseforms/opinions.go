@@ -14,13 +14,13 @@ import (
 )
 
 // opinions lists the tasks that have ended, by stage and round in the order in which these began.
-func opinions(tasks []cases.TaskView) (all []opinion) {
+func opinions(p procedure.Procedure, tasks []cases.TaskView) (all []opinion) {
 	ended := slices.DeleteFunc(slices.Clone(tasks), func(t cases.TaskView) bool { return t.Unfinished() || t.ClosedAt == nil || lapsed(t) })
 	slices.SortStableFunc(ended, func(a, b cases.TaskView) int { return a.OpenedAt.Compare(b.OpenedAt) })
 	for _, group := range grouped(ended, func(t cases.TaskView) string { return fmt.Sprint(t.Stage, "#", t.Round) }) {
 		for _, t := range group {
 			o := opinion{Stage: group[0].Title, Unit: t.Holder.UnitName, By: cmp.Or(t.ActorName, "系统"), At: moment(*t.ClosedAt),
-				Text: strings.TrimSpace(said(t) + "\n" + t.Opinion)}
+				Text: strings.TrimSpace(said(p, t) + "\n" + t.Opinion)}
 			if t.Round > 1 {
 				o.Stage += fmt.Sprintf("（第 %d 轮）", t.Round)
 			}
@@ -52,23 +52,18 @@ func ending(c document.Case) []opinion {
 	return nil
 }
 
-// droppedAtEnd reports whether a task was still open when its case ended.
-func droppedAtEnd(t cases.TaskView) bool {
-	return t.State == record.TaskClosed && strings.HasPrefix(t.WhyClosed, "办件已结束")
-}
-
 // lapsed reports whether a task was closed in time because nothing called for it: a withdrawal when nobody withdrew, or any task of a case that
 // has ended.
 func lapsed(t cases.TaskView) bool {
-	return (t.State == record.TaskClosed && t.WhyClosed == "事项已结束" || droppedAtEnd(t)) && t.Card == "" && !t.Late
+	cause := t.ClosedFor()
+	return (cause == procedure.DropMoot || cause == procedure.DropCaseEnded) && t.Card == "" && !t.Late
 }
 
 // said returns how a task ended. A button that tells its user what to write gives way to the words of the record.
-func said(t cases.TaskView) string {
-	for _, o := range t.Options {
-		if o.Label == t.Label && o.Effect == procedure.Forward && strings.Contains(o.Label, "写明") {
-			return o.Word()
-		}
+func said(p procedure.Procedure, t cases.TaskView) string {
+	stage, _ := p.Stage(t.Stage)
+	if o, _ := stage.Option(t.Answer); o.Instructs && t.Added == "" {
+		return o.Word()
 	}
 	return cmp.Or(t.Label, t.WhyClosed)
 }

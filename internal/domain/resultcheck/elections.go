@@ -1,27 +1,21 @@
 package resultcheck
 
 import (
-	"regexp"
 	"slices"
-	"strconv"
 
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 )
 
-var seatsAndElected = regexp.MustCompile(`应选 (\d+) 人，当选 (\d+) 人`)
-
-// seats reads the sentence with which an election has ended.
+// seats checks that an election has not filled more seats than there are.
 func (c *checker) seats() {
 	last := c.entries[len(c.entries)-1]
-	m := seatsAndElected.FindStringSubmatch(last.Outcome.Result)
+	m := last.Outcome.Mandates
 	if m == nil {
-		return
+		m = formerMandates(last.Outcome.Result)
 	}
-	seats, _ := strconv.Atoi(m[1]) // digits
-	elected, _ := strconv.Atoi(m[2])
-	if elected > seats {
-		c.report("election.seats", last, "应选 %d 人，当选 %d 人：当选的多于名额", seats, elected)
+	if m != nil && m.Filled > m.Seats {
+		c.report("election.seats", last, "应选 %d 人，当选 %d 人：当选的多于名额", m.Seats, m.Filled)
 	}
 }
 

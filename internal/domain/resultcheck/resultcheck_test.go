@@ -70,6 +70,7 @@ func TestCheck(t *testing.T) {
 		"his deputy decides":          {"admission", events{by(procedure.Actor{User: "other", For: "applicant"}, answer("decision", "agree", ""))}, "self_approval"},
 		"all seats filled":            {"party", events{closed("应选 5 人，当选 5 人")}, ""},
 		"one too many":                {"party", events{closed("应选 5 人，当选 6 人")}, "election.seats"},
+		"one too many, in any words":  {"party", events{event(procedure.CaseClosed, procedure.Closed{Outcome: procedure.Outcome{Mandates: &procedure.Mandates{Seats: 5, Filled: 6}}}, "")}, "election.seats"},
 		"vetted":                      {"election", append(vetted("甲"), elected, filed), ""},
 		"written in":                  {"election", append(vetted("乙"), counted(1, `{"elected":["甲"],"write_ins":["甲"]}`), filed), ""},
 		"nominated later":             {"election", slices.Concat(vetted("乙"), revetted("甲"), events{elected, filed}), ""},

@@ -178,7 +178,7 @@ func (m Repairer) close(ctx context.Context, number string, by record.RepairRequ
 	c := &closing{ctx: ctx, store: m.Store, features: m.Features, kase: desk.Case, at: by.At}
 	for _, t := range desk.Tasks {
 		if t.State == record.TaskOpen || t.State == record.TaskBlocked {
-			c.add(procedure.TaskClosed, procedure.SystemEngine, procedure.Dropped{Task: t.ID, Why: why})
+			c.add(procedure.TaskClosed, procedure.SystemEngine, procedure.Dropped{Task: t.ID, Cause: procedure.DropUnneeded, Why: why})
 		}
 	}
 	for _, d := range deadlines {

@@ -178,3 +178,9 @@ type Move struct {
 	Case, Stage, Reason string
 	Day                 calendar.Date
 }
+
+// ComplaintDecision holds the facts of the notice PaperDecided, which the written answer to the complainant repeats.
+type ComplaintDecision struct {
+	Election string `json:"election"` // its name
+	Decision string `json:"decision"` // with the period for an appeal
+}

@@ -149,12 +149,15 @@ func (f Facts) Annulled() procedure.Posted {
 
 // Decided returns the notice of the decision on a complaint. It says nothing about the complainant.
 func (f Facts) Decided(outcome string, figures map[string]int64) procedure.Posted {
-	n := procedure.Posted{What: electing.PaperDecided, Title: f.Name + "：申诉处理结果公告", Signed: f.Host,
-		Text: fmt.Sprintf("%s收到对%s结果的书面申诉。经调查，%s。\n申诉人对处理决定不服的，可以在 %d 日内向上一级机关书面申请复核。", f.Received.Long(), f.Name, outcome, figures[AppealFigure])}
+	title, received := "申诉处理结果公告", "结果的书面申诉"
+	decision := fmt.Sprintf("经调查，%s。\n申诉人对处理决定不服的，可以在 %d 日内向上一级机关书面申请复核。", outcome, figures[AppealFigure])
 	if f.Appeal {
-		n.Title, n.Text = f.Name+"：申诉复核结果公告", fmt.Sprintf("%s收到对%s申诉处理决定的复核申请。经复核，%s。", f.Received.Long(), f.Name, outcome)
+		title, received = "申诉复核结果公告", "申诉处理决定的复核申请"
+		decision = "经复核，" + outcome + "。"
 	}
-	return n
+	n := procedure.Posted{What: electing.PaperDecided, Title: f.Name + "：" + title, Signed: f.Host,
+		Text: f.Received.Long() + "收到对" + f.Name + received + "。" + decision}
+	return n.WithFacts(electing.ComplaintDecision{Election: f.Name, Decision: decision})
 }
 
 // Outcome words the answer that ends a complaint; empty: the answer does not end it.

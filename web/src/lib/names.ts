@@ -46,28 +46,6 @@ export const signs: Record<string, string> = {
 
 export const added: Record<string, string> = { before: "前加签", after: "后加签", helper: "委派" };
 
-/**
- * The state of a deadline's count. One that has ended says whether it did so in time. A period that is waited out, such
- * as a display, is neither kept nor missed; nor is that of a task which was dropped when its case ended.
- */
-export function clockState(
-  d: { clock?: string; title?: string; state: string; stopped?: string; deadline: { due?: string } },
-  of?: { waits: { for: string }[]; tasks: { clock?: string; why_closed?: string }[] },
-): string {
-  if (d.state !== "stopped") {
-    return d.state === "paused" ? "已暂停" : "计时中";
-  }
-  if (!d.stopped || !d.deadline.due) {
-    return "已结束";
-  }
-  const awaited = of?.waits.some((w) => w.for === `${d.title ?? ""}届满`) ?? false;
-  if (Date.parse(d.stopped) >= Date.parse(d.deadline.due)) {
-    return awaited ? "已届满" : "到期后结束";
-  }
-  const dropped = of?.tasks.some((t) => t.clock === d.clock && t.why_closed?.startsWith("办件已结束"));
-  return awaited || dropped ? "中途停止" : "按期结束";
-}
-
 export const tags: Record<string, string> = {
   T: "已核对条文",
   X: "见于摘录",

@@ -7,13 +7,13 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/domain/document"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election/electing"
 )
 
@@ -49,8 +49,9 @@ func Answers() document.Kind {
 
 func list(_ context.Context, c document.Case) ([]document.Document[Answer], error) {
 	var form struct {
-		By, Round string
-		Received  calendar.Date
+		By, Round, Reason string
+		Winners           []string
+		Received          calendar.Date
 	}
 	if err := json.Unmarshal(c.Form, &form); err != nil {
 		return nil, fmt.Errorf("the form of %s: %w", c.Number, err)
@@ -67,12 +68,19 @@ func list(_ context.Context, c document.Case) ([]document.Document[Answer], erro
 		decides := func(t record.Task) bool { return t.ID == data.Task && t.Added == "" && t.Owner == nil }
 		switch {
 		case data.What == electing.PaperDecided:
-			a.Election, _, _ = strings.Cut(data.Title, "：")
-			_, a.Decision, _ = strings.Cut(data.Text, "。") // the first sentence says when it was received
-			a.Signed = data.Signed
+			decided, err := procedure.NoticeFacts[electing.ComplaintDecision](e)
+			if err != nil {
+				return nil, err
+			}
+			if decided == nil {
+				decided = formerDecision(data.Title, data.Text)
+			}
+			a.Election, a.Decision, a.Signed = decided.Election, decided.Decision, data.Signed
 			return []document.Document[Answer]{{At: e.At, Data: func(context.Context) (Answer, error) { return a, nil }}}, nil
-		case e.Note != "" && (data.What == electing.PaperAnnulled || slices.ContainsFunc(c.Tasks, decides)):
-			a.Reasons = strings.TrimPrefix(e.Note, "理由：")
+		case data.What == electing.PaperAnnulled:
+			a.Reasons = blocks.Join(blocks.Text(form.Reason), blocks.NamesRow("当选无效", form.Winners)).String()
+		case e.Note != "" && slices.ContainsFunc(c.Tasks, decides):
+			a.Reasons = e.Note
 		}
 	}
 	if !c.State.Open() { // it was withdrawn

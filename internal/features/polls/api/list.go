@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
 
@@ -42,6 +43,7 @@ type PollRow struct {
 	Turnout   Turnout          `json:"turnout"`
 	Prospects Prospects        `json:"prospects"`
 	Result    string           `json:"result,omitempty" doc:"通过 or 未通过, once it is known"`
+	Passed    bool             `json:"passed,omitempty" doc:"the result is known, and is 通过"`
 	Next      PollNext         `json:"next"`
 }
 
@@ -86,7 +88,8 @@ func (h *Handlers) pollRow(ctx context.Context, l ballot.Listed) (PollRow, error
 	row := PollRow{
 		Number: p.Number, Title: p.Title, Estate: p.Estate, Unit: p.Unit, Rule: p.Rule.Title, Counting: p.Options.Counting.Label(), Platform: p.Platform, State: p.State,
 		Opens: p.Opens, Closes: p.Closes, Extended: p.Extended, Result: outcome(p),
-		Next: PollNext{Title: l.Case.NextTitle, Who: l.Case.NextWho, Day: l.Case.NextDay, Card: l.Case.Card, State: l.Case.State},
+		Passed: p.Result != nil && p.Result.Verdict.Outcome == rules.Passed,
+		Next:   PollNext{Title: l.Case.NextTitle, Who: l.Case.NextWho, Day: l.Case.NextDay, Card: l.Case.Card, State: l.Case.State},
 	}
 	cal, err := h.Reader.Calendar(ctx, "")
 	if err != nil {

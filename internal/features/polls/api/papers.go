@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 )
 
 // Paper is the preview of a vote's notice, shown to the person about to publish it.
@@ -17,6 +18,7 @@ type Paper struct {
 	Answer procedure.Answer `json:"answer" doc:"the answer that publishes it"`
 	Title  string           `json:"title"`
 	Text   string           `json:"text"`
+	Body   blocks.Body      `json:"body" doc:"the text as it is laid out"`
 	Signed string           `json:"signed,omitempty"`
 	Day    string           `json:"day" doc:"civil day on which it would be published"`
 }
@@ -49,7 +51,8 @@ func (h *Handlers) paper(ctx context.Context, kind procedure.Kind, p ballot.Poll
 			return nil, err
 		}
 		if posted != nil {
-			return &Paper{Answer: answer, Title: posted.Title, Text: posted.Text, Signed: posted.Signed, Day: h.Clock.Today()}, nil
+			return &Paper{Answer: answer, Title: posted.Title, Text: posted.Text, Body: posted.Blocks().Layout(),
+				Signed: posted.Signed, Day: h.Clock.Today()}, nil
 		}
 	}
 	return nil, nil

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"iter"
-	"strings"
 	"sync"
 	"time"
 
@@ -47,6 +46,7 @@ type Frozen struct {
 // Tally is the summary of a count. The poll's Result has the details.
 type Tally struct {
 	Passed bool      `json:"passed"`
+	Word   string    `json:"word,omitempty"` // the result in one word: see Outcome
 	Text   string    `json:"text"`
 	Short  string    `json:"short"` // the tests that were not met
 	At     time.Time `json:"at"`    // when it was found
@@ -62,8 +62,10 @@ type Tally struct {
 
 // Outcome returns the result in one word.
 func (t Tally) Outcome() string {
-	word, _, _ := strings.Cut(t.Text, "：")
-	return word
+	if t.Word == "" {
+		return formerOutcome(t)
+	}
+	return t.Word
 }
 
 // Answering is the input of ReadyPoll: an answer that somebody wants to give.

@@ -73,7 +73,7 @@ func (r Result) Tally() Tally {
 	if r.Marks() != "" {
 		text += "。" + r.Marks()
 	}
-	return Tally{Passed: r.Verdict.Outcome == rules.Passed, At: r.At, Text: text, Marks: r.Marks(),
+	return Tally{Passed: r.Verdict.Outcome == rules.Passed, Word: r.Verdict.Outcome.Label(), At: r.At, Text: text, Marks: r.Marks(),
 		Short: strings.Join(short, "；") + "，不足规定的比例",
 		All:   r.Totals.All.Heads, Cast: r.Totals.Yes.Heads + r.Totals.No.Heads + r.Totals.Abstain.Heads, Agreed: r.Totals.Yes.Heads}
 }

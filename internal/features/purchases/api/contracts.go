@@ -96,19 +96,20 @@ type ContractAccount struct {
 
 // ContractLine is one entry of the contract's ledger.
 type ContractLine struct {
-	Seq      int                 `json:"seq"`
-	What     string              `json:"what"`
-	Text     string              `json:"text"`
-	By       string              `json:"by"`
-	At       time.Time           `json:"at"`
-	Moves    []contracts.Posting `json:"moves"`
-	Undo     bool                `json:"undo,omitempty" doc:"it is a payment that can be taken back"`
-	Reverse  bool                `json:"reverse,omitempty" doc:"the session may reverse it, whatever its kind"`
-	Reversed bool                `json:"reversed,omitempty" doc:"a later entry has reversed it"`
-	Pending  bool                `json:"pending,omitempty" doc:"it adds budget, or registers a contract without a case, and awaits its review"`
-	Demands  string              `json:"demands,omitempty" doc:"of a contract without a case: what a case would have required"`
-	Review   bool                `json:"review,omitempty" doc:"the session may review it"`
-	Warnings []procedure.Finding `json:"warnings,omitempty" doc:"the doubts with which it was accepted"`
+	Seq       int                 `json:"seq"`
+	What      string              `json:"what"`
+	Text      string              `json:"text"`
+	By        string              `json:"by"`
+	At        time.Time           `json:"at"`
+	Moves     []contracts.Posting `json:"moves"`
+	Agreement bool                `json:"agreement,omitempty" doc:"it is the contract itself or a supplement to it"`
+	Undo      bool                `json:"undo,omitempty" doc:"it is a payment that can be taken back"`
+	Reverse   bool                `json:"reverse,omitempty" doc:"the session may reverse it, whatever its kind"`
+	Reversed  bool                `json:"reversed,omitempty" doc:"a later entry has reversed it"`
+	Pending   bool                `json:"pending,omitempty" doc:"it adds budget, or registers a contract without a case, and awaits its review"`
+	Demands   string              `json:"demands,omitempty" doc:"of a contract without a case: what a case would have required"`
+	Review    bool                `json:"review,omitempty" doc:"the session may review it"`
+	Warnings  []procedure.Finding `json:"warnings,omitempty" doc:"the doubts with which it was accepted"`
 }
 
 // ContractRights is which entries the session may add.
@@ -266,7 +267,7 @@ func (s *Service) contractView(h heldContract, l contracts.Limits) ContractView 
 	}
 	for _, e := range slices.Backward(b.Entries) {
 		line := ContractLine{Seq: e.Seq, What: b.What(e), Text: b.Line(e, place), By: e.By.Title(), At: e.At, Moves: []contracts.Posting{},
-			Reversed: b.Undone(e.Seq), Pending: b.AwaitsReview(e.Seq) && !b.Void, Demands: e.Demands, Warnings: e.Warnings}
+			Agreement: b.IsAgreement(e.Seq), Reversed: b.Undone(e.Seq), Pending: b.AwaitsReview(e.Seq) && !b.Void, Demands: e.Demands, Warnings: e.Warnings}
 		if e.Review != nil && b.IsAgreement(e.Review.Seq) {
 			line.What = "复核合同"
 		}

@@ -4,7 +4,7 @@ import type { CaseDetail, Deadline } from "../../api/types";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { DueTag } from "../../components/Tags";
 import { moment, shortDay } from "../../lib/dates";
-import { clockState, tags, units } from "../../lib/names";
+import { tags, units } from "../../lib/names";
 import { useLedger } from "./api";
 import { LedgerTable } from "./LedgerTable";
 import { TimeBars } from "./TimeBars";
@@ -49,7 +49,7 @@ function Clock({ of: d, detail, first }: { of: Deadline; detail: CaseDetail; fir
         <div>
           <h3>
             {d.title}{" "}
-            <span className={`tag ${d.state === "running" ? "tag-accent" : "tag-grey"}`}>{clockState(d, detail)}</span>
+            <span className={`tag ${d.state === "running" ? "tag-accent" : "tag-grey"}`}>{d.state_name}</span>
           </h3>
           <p className="muted">
             自 {moment(d.deadline.anchor)} 起{" "}

@@ -168,7 +168,7 @@ function TurnoutOf({ of: p }: { of: PollRow }) {
 
 function Chance({ of: p }: { of: PollRow }) {
   const [words, tone] = p.result
-    ? [p.result, p.result === "通过" ? "accent" : "yellow"]
+    ? [p.result, p.passed ? "accent" : "yellow"]
     : (chanceLabels[p.prospects.certain ? `${p.prospects.chance}!` : p.prospects.chance] ?? ["", "grey"]);
   return (
     <div className="poll-chance">

@@ -3,9 +3,9 @@ import type { SlotProps } from "../../app/feature";
 import { Loaded } from "../../components/Loaded";
 import { endMoment, longDay } from "../../lib/dates";
 import { amount, choiceLabels, formatRatio, grouped, outcomeLabels, squareMetres } from "../../lib/votes";
+import { NoticeBody } from "../notices/NoticeBody";
 import { useBoard } from "./api";
 import { EntryStatus } from "./EntryStatus";
-import { NoticeText } from "./NoticeText";
 import { AreaAdvice } from "./Secrecy";
 import { MarkedSheets } from "./SheetLists";
 import { VotingDays } from "./VotingDays";
@@ -37,7 +37,7 @@ function Brief({ board, stage, answer }: { board: Board; stage: string; answer: 
           <summary>公告将这样张贴</summary>
           <article className="notice-paper notice-preview">
             <h3>{paper.title}</h3>
-            <NoticeText text={paper.text} />
+            <NoticeBody body={paper.body} />
             <p className="notice-sign">
               {paper.signed}
               <br />

@@ -8,7 +8,7 @@ export const registration = 1;
 
 /** Whether an entry is the contract itself or a supplement to it. Both have the same reviewers. */
 export const isAgreement = (c: Contract, seq: number) =>
-  seq === registration || c.lines.some((l) => l.seq === seq && l.what === "补充合同");
+  seq === registration || c.lines.some((l) => l.seq === seq && l.agreement);
 
 /** Whether an item still awaits a verdict. */
 export const isOpen = (item: Pick<ItemState, "verdict">): boolean => !item.verdict || item.verdict === "rework";

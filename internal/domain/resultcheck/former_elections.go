@@ -1,0 +1,21 @@
+package resultcheck
+
+import (
+	"regexp"
+	"strconv"
+
+	"gongzhi/procedure"
+)
+
+var formerSeats = regexp.MustCompile(`应选 (\d+) 人，当选 (\d+) 人`)
+
+// formerMandates reads the seats from the sentence with which an earlier release has ended an election. nil: it has none.
+func formerMandates(result string) *procedure.Mandates {
+	m := formerSeats.FindStringSubmatch(result)
+	if m == nil {
+		return nil
+	}
+	seats, _ := strconv.ParseInt(m[1], 10, 64) // digits
+	filled, _ := strconv.ParseInt(m[2], 10, 64)
+	return &procedure.Mandates{Seats: seats, Filled: filled}
+}

@@ -1,0 +1,40 @@
+package record
+
+import (
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// StateName says whether a deadline runs, and else whether it was kept. A period that is waited out, such as a display, is neither kept
+// nor missed; nor is that of a task which was dropped when its case ended. waits and tasks are those of its case.
+func (d Deadline) StateName(waits []Wait, tasks []Task) string {
+	switch {
+	case d.State == "paused":
+		return "已暂停"
+	case d.State != "stopped":
+		return "计时中"
+	case d.Stopped == nil || d.Deadline.Due.IsZero():
+		return "已结束"
+	}
+	awaited := slices.ContainsFunc(waits, d.isAwaitedBy)
+	dropped := slices.ContainsFunc(tasks, func(t Task) bool { return t.Clock == d.Clock && t.ClosedFor() == procedure.DropCaseEnded })
+	early := d.Stopped.Before(d.Deadline.Due)
+	switch {
+	case early && (awaited || dropped):
+		return "中途停止"
+	case early:
+		return "按期结束"
+	case awaited:
+		return "已届满"
+	}
+	return "到期后结束"
+}
+
+// isAwaitedBy reports whether a wait is for the end of the deadline's period.
+func (d Deadline) isAwaitedBy(w Wait) bool {
+	if w.What == "" {
+		return formerAwaits(w, d)
+	}
+	return w.Outside && w.What == d.Clock
+}

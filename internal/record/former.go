@@ -1,0 +1,11 @@
+package record
+
+import "strings"
+
+// Earlier releases recorded some things only in words. Those words are read here, for the records that have no code.
+
+// formerAwaits reports whether a wait is for the end of a deadline's period.
+func formerAwaits(w Wait, d Deadline) bool { return w.For == d.Title+"届满" }
+
+// formerEmergency reports whether the title of a case marks it as an emergency.
+func formerEmergency(title string) bool { return strings.HasPrefix(title, "【紧急】") }

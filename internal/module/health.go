@@ -12,9 +12,12 @@ const (
 	LevelDown     Level = "down"
 )
 
+// Values lists the values of the type, for the API.
+func (Level) Values() []Level { return []Level{LevelNormal, LevelDegraded, LevelDown} }
+
 // Condition is a health status with a sentence that explains it.
 type Condition struct {
-	Level Level  `json:"level" enum:"normal,degraded,down"`
+	Level Level  `json:"level"`
 	Text  string `json:"text"`
 }
 

@@ -58,6 +58,9 @@ const (
 	VoteNews Kind = "vote_news" // 告知表决的组织者和入户的人：参与情况、要办的事
 )
 
+// Values lists the values of the type, for the API.
+func (Kind) Values() []Kind { return append(Kinds(), Digest, Received, Progress) }
+
 // Kinds lists the kinds that are sent to staff, in the order of the page of templates.
 func Kinds() []Kind {
 	return []Kind{Opened, Moved, Reopened, Early, Yellow, Due, Red, Lapsed, Escalated, Urged, Copied, Update, Delayed, Decided, Closed, Ended,

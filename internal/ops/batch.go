@@ -30,13 +30,18 @@ const (
 	ItemFailed  ItemState = "failed"  // the program or the machine failed
 )
 
+// Values lists the values of the type, for the API.
+func (ItemState) Values() []ItemState {
+	return []ItemState{ItemPlanned, ItemSent, ItemDone, ItemSkipped, ItemFailed}
+}
+
 // BatchItem is one case of a batch. The set of cases is fixed when the batch is created.
 type BatchItem struct {
 	N      int64     `json:"n"`
 	Number string    `json:"case"`
 	Title  string    `json:"title,omitempty"`
 	Task   string    `json:"task,omitempty"`
-	State  ItemState `json:"state" enum:"planned,sent,done,skipped,failed"`
+	State  ItemState `json:"state"`
 	Plan   string    `json:"plan"`           // what will happen, or why nothing will, as it was found when the batch was made
 	Text   string    `json:"text,omitempty"` // what happened
 	At     time.Time `json:"at"`             // of the last of these

@@ -35,6 +35,9 @@ const (
 	Oversized   Kind = "oversized"    // a case is near a limit of the engine
 )
 
+// Values lists the values of the type, for the API.
+func (Kind) Values() []Kind { return Kinds() }
+
 // Kinds lists all kinds in the order of the list.
 func Kinds() []Kind {
 	return []Kind{NoEngine, Code, NoWorker, Disagree, Sweeping, Retrying, Unmanned, ChildFailed, Clock, Lost, Overdue, Silent, Circling, Undelivered, Workplace, Systems, Oversized}

@@ -33,6 +33,9 @@ const (
 	Redeliver Remedy = "redeliver"
 )
 
+// Values lists the values of the type, for the API.
+func (Remedy) Values() []Remedy { return Remedies() }
+
 // Remedies lists all remedies.
 func Remedies() []Remedy {
 	return []Remedy{Urge, Reassign, Escalate, Extend, SendBack, Resume, Copy, Terminate, Suspend, Continue, Republish, Retry, Hold, Rewind, Reconcile, Abandon, Redeliver}
@@ -116,6 +119,9 @@ const (
 	Declined  ProposalState = "declined"
 )
 
+// Values lists the values of the type, for the API.
+func (ProposalState) Values() []ProposalState { return []ProposalState{Pending, Confirmed, Declined} }
+
 // Proposal is a request that awaits a second person's approval (复核): a remedy, or a change to a separated role
 // (record.Watched).
 type Proposal struct {
@@ -133,7 +139,7 @@ type Proposal struct {
 	ByName   string          `json:"by_name"`
 	Post     string          `json:"-"` // in which post it was proposed
 	At       time.Time       `json:"at"`
-	State    ProposalState   `json:"state" enum:"pending,confirmed,declined"`
+	State    ProposalState   `json:"state"`
 	Second   string          `json:"second,omitempty"`
 	Named    string          `json:"second_name,omitempty"`
 	Opinion  string          `json:"opinion,omitempty" doc:"the second person's reason"`

@@ -2,6 +2,8 @@ package record
 
 import (
 	"context"
+	"maps"
+	"slices"
 	"strings"
 	"time"
 
@@ -35,6 +37,9 @@ const (
 	AuditLog        AuditKind = "record"     // of the record itself: its oldest part was removed
 )
 
+// Values lists the values of the type, for the API.
+func (AuditKind) Values() []AuditKind { return slices.Sorted(maps.Keys(auditTitles)) }
+
 var auditTitles = map[AuditKind]string{
 	AuditAccount: "账号", AuditPost: "岗位", AuditUnit: "单位", AuditCalendar: "工作日历", AuditList: "清单", AuditTemplate: "模板", AuditTerm: "届满日期",
 	AuditDelegation: "委托", AuditSignIn: "登录", AuditRefusal: "越权被拒", AuditOperation: "运行监控", AuditLog: "管理记录", AuditRegister: "台账",
@@ -53,7 +58,7 @@ type AuditEntry struct {
 	By      procedure.Actor `json:"by"`
 	Post    string          `json:"post,omitempty" doc:"unit and post of whoever did it, as they were called then"`
 	Address string          `json:"address,omitempty" doc:"from where; empty: at the machine itself"`
-	Kind    AuditKind       `json:"kind" enum:"account,post,unit,calendar,list,template,term,delegation,sign_in,refusal,operation,supplier,roll,retention,export,definition,indicators,feedback,record"`
+	Kind    AuditKind       `json:"kind"`
 	What    string          `json:"what" doc:"what was done: 停用账号"`
 	Thing   string          `json:"thing,omitempty" doc:"to whom or what: a login, a code, an id"`
 	Name    string          `json:"name,omitempty" doc:"of that, as it was called then"`

@@ -11,6 +11,9 @@ const (
 	DeskOversight FeedbackDesk = "oversight" // 督查、审计
 )
 
+// Values lists the values of the type, for the API.
+func (FeedbackDesk) Values() []FeedbackDesk { return []FeedbackDesk{DeskAdmin, DeskOversight} }
+
 // FeedbackState is the state of a complaint or suggestion.
 type FeedbackState string
 
@@ -25,7 +28,7 @@ const (
 type Feedback struct {
 	ID         string        `json:"id"`
 	Kind       string        `json:"kind" enum:"complaint,suggestion"`
-	Desk       FeedbackDesk  `json:"desk" enum:"admin,oversight"`
+	Desk       FeedbackDesk  `json:"desk"`
 	State      FeedbackState `json:"state" enum:"waiting,answered,withdrawn"`
 	Unit       string        `json:"unit"`
 	User       string        `json:"user"`

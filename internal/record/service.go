@@ -113,6 +113,11 @@ const (
 	PushWithheld  PushState = "withheld" // the account could no longer see the case
 )
 
+// Values lists the values of the type, for the API.
+func (PushState) Values() []PushState {
+	return []PushState{PushPending, PushDelivered, PushFailed, PushWithheld}
+}
+
 // Push is the delivery of one event to one subscription. Its times are engine time.
 type Push struct {
 	Subscription string              `json:"-"`
@@ -121,7 +126,7 @@ type Push struct {
 	Case         string              `json:"case,omitempty"`
 	Type         procedure.EventType `json:"type"`
 	Body         string              `json:"body"`
-	State        PushState           `json:"state" enum:"pending,delivered,failed,withheld"`
+	State        PushState           `json:"state"`
 	Failures     int                 `json:"failures" doc:"since it was queued or resent"`
 	Queued       time.Time           `json:"queued"`
 	Due          time.Time           `json:"due" doc:"of the next attempt, while it is pending"`

@@ -17,11 +17,11 @@ import (
 
 // AuditQuery filters audit entries.
 type AuditQuery struct {
-	Person string `query:"person" maxLength:"64" doc:"in the login or the name of whoever did it"`
-	Thing  string `query:"thing" maxLength:"80" doc:"in the login, the code or the name of that to which it was done"`
-	Kind   string `query:"kind" enum:"account,post,unit,calendar,list,template,term,delegation,sign_in,refusal,operation,supplier,roll,retention,export,definition,indicators,feedback,record"`
-	From   string `query:"from" maxLength:"10" doc:"first day"`
-	To     string `query:"to" maxLength:"10" doc:"last day"`
+	Person string           `query:"person" maxLength:"64" doc:"in the login or the name of whoever did it"`
+	Thing  string           `query:"thing" maxLength:"80" doc:"in the login, the code or the name of that to which it was done"`
+	Kind   record.AuditKind `query:"kind"`
+	From   string           `query:"from" maxLength:"10" doc:"first day"`
+	To     string           `query:"to" maxLength:"10" doc:"last day"`
 }
 
 type auditPageInput struct {
@@ -34,7 +34,7 @@ const signInsShown = 50
 
 // filter converts the query to a filter within the auditor's area.
 func (in AuditQuery) filter(ctx context.Context) (record.AuditFilter, error) {
-	f := record.AuditFilter{Area: access.From(ctx).Area, Person: strings.TrimSpace(in.Person), Thing: strings.TrimSpace(in.Thing), Kind: record.AuditKind(in.Kind)}
+	f := record.AuditFilter{Area: access.From(ctx).Area, Person: strings.TrimSpace(in.Person), Thing: strings.TrimSpace(in.Thing), Kind: in.Kind}
 	if in.From != "" {
 		day, err := calendar.ParseDate(in.From)
 		if err != nil {

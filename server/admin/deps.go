@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/server/auth"
+	"gongzhi/server/rest"
 )
 
 // Deps are the dependencies of the Service. All are required unless they say otherwise.
@@ -52,7 +53,7 @@ func New(d Deps) *Service {
 
 // Module returns the service's routes.
 func (s *Service) Module() module.Module {
-	return module.Module{Name: "admin", Routes: s.routes()}
+	return module.Module{Name: "admin", Routes: s.routes(), Schemas: rest.Schemas{Aliases: []rest.Alias{rest.EnumOf[record.AuditKind]()}}}
 }
 
 // Reader is the part of the store that this package reads.

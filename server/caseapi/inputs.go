@@ -44,17 +44,17 @@ type casesInput struct {
 
 // CaseQuery is the filter of the case list and of its export.
 type CaseQuery struct {
-	Segment string `query:"segment" maxLength:"32" doc:"part of the stage bar"`
-	Kind    string `query:"kind" maxLength:"64"`
-	State   string `query:"state" enum:"running,executing,completed,rejected,refused,withdrawn,cancelled,revoked,lapsed,terminated"`
-	Open    string `query:"open" enum:"true,false"`
-	Card    string `query:"card" enum:"yellow,red"`
-	Unit    string `query:"unit" maxLength:"32" doc:"subtree of this unit"`
-	Area    string `query:"area" maxLength:"32" doc:"filed or ever held by this unit, or by one below it"`
-	Focus   string `query:"focus" enum:"late,soon,ended,stuck,unmanned,fault,child_failed,clock,lost,silent,circling,suspended" doc:"the cases behind a number of the overview"`
-	Mine    bool   `query:"mine"`
-	Text    string `query:"text" maxLength:"100" doc:"words in any order, each in the number, title, unit, applicant or the form's unrestricted fields"`
-	Sort    string `query:"sort" enum:"due,started,changed" default:"due"`
+	Segment string              `query:"segment" maxLength:"32" doc:"part of the stage bar"`
+	Kind    string              `query:"kind" maxLength:"64"`
+	State   procedure.CaseState `query:"state" enum:"running,executing,completed,rejected,refused,withdrawn,cancelled,revoked,lapsed,terminated"`
+	Open    string              `query:"open" enum:"true,false"`
+	Card    string              `query:"card" enum:"yellow,red"`
+	Unit    string              `query:"unit" maxLength:"32" doc:"subtree of this unit"`
+	Area    string              `query:"area" maxLength:"32" doc:"filed or ever held by this unit, or by one below it"`
+	Focus   string              `query:"focus" enum:"late,soon,ended,stuck,unmanned,fault,child_failed,clock,lost,silent,circling,suspended" doc:"the cases behind a number of the overview"`
+	Mine    bool                `query:"mine"`
+	Text    string              `query:"text" maxLength:"100" doc:"words in any order, each in the number, title, unit, applicant or the form's unrestricted fields"`
+	Sort    string              `query:"sort" enum:"due,started,changed" default:"due"`
 }
 
 type eventsInput struct {

@@ -50,7 +50,8 @@ func New(d Deps) *Service { return &Service{Deps: d} }
 func (s *Service) Module() module.Module {
 	answers := policy.Policy{Who: policy.InRole, Roles: []procedure.Role{procedure.Admin, procedure.Supervision, procedure.Auditor}, Object: policy.Visible}
 	sweep := jobs.Job{Name: "feedback", Title: "投诉建议的提醒和到期删除", Every: sweepEvery, AtStart: true, Run: s.Sweep}
-	return module.Module{Name: "feedback", Jobs: []jobs.Job{sweep}, Routes: []rest.Route{
+	schemas := rest.Schemas{Aliases: []rest.Alias{rest.EnumOf[record.FeedbackDesk]()}}
+	return module.Module{Name: "feedback", Schemas: schemas, Jobs: []jobs.Job{sweep}, Routes: []rest.Route{
 		rest.Get("/me/feedback", "ownFeedback", access.Owns, "我的投诉建议", rest.Bind(s.listOwn)),
 		rest.Get("/me/feedback/desks", "feedbackDesks", access.Owns, "投诉建议可以交给谁", rest.Bind(s.listDesks)),
 		rest.Post("/me/feedback", "writeFeedback", access.Owns, "提交投诉建议", rest.Once(s.write)).Creating().

@@ -25,7 +25,7 @@ const (
 // FeedbackInput is a new complaint or suggestion.
 type FeedbackInput struct {
 	Kind  string              `json:"kind" enum:"complaint,suggestion"`
-	Desk  record.FeedbackDesk `json:"desk" enum:"admin,oversight"`
+	Desk  record.FeedbackDesk `json:"desk"`
 	About string              `json:"about,omitempty" maxLength:"64" doc:"one of the desks' people, who must neither read nor answer it"`
 	Text  string              `json:"text" maxLength:"2000" text:"lines"`
 }
@@ -45,7 +45,7 @@ type FeedbackView struct {
 
 // FeedbackReader is a person who answers at a desk.
 type FeedbackReader struct {
-	Desk record.FeedbackDesk `json:"desk" enum:"admin,oversight"`
+	Desk record.FeedbackDesk `json:"desk"`
 	User string              `json:"user"`
 	Name string              `json:"name"`
 	Post string              `json:"post" doc:"unit and title"`

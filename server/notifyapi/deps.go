@@ -34,7 +34,7 @@ func New(d Deps) *Service {
 func (s *Service) Module() module.Module {
 	return module.Module{Name: "notify", Routes: s.routes(),
 		Checks:  []module.Check{module.NewCheck("提醒发送的情况", s.backlog, undelivered)},
-		Schemas: rest.Schemas{Aliases: []rest.Alias{rest.AliasOf[notify.Kind, messageKind]()}},
+		Schemas: rest.Schemas{Aliases: []rest.Alias{rest.EnumOf[notify.Kind]()}},
 	}
 }
 

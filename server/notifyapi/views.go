@@ -3,8 +3,6 @@ package notifyapi
 import (
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/server/rest"
@@ -182,12 +180,4 @@ type MessageKindPath struct {
 type messageTemplateInput struct {
 	MessageKindPath
 	Body TemplateInput
-}
-
-// messageKind lists the values of notify.Kind in the OpenAPI document.
-type messageKind string
-
-// Schema implements huma.SchemaProvider.
-func (messageKind) Schema(huma.Registry) *huma.Schema {
-	return rest.OneOf(append(notify.Kinds(), notify.Digest, notify.Received, notify.Progress))
 }

@@ -59,7 +59,7 @@ type batchRemediesInput struct {
 type batchItemsInput struct {
 	rest.IDPath
 	rest.Paging
-	State ops.ItemState `query:"state" enum:"planned,sent,done,skipped,failed"`
+	State ops.ItemState `query:"state"`
 }
 
 // BatchView is a batch with what the session may do with it now.

@@ -62,7 +62,8 @@ func New(d Deps) *Service {
 func (s *Service) Module() module.Module {
 	return module.Module{Name: "ops", Routes: s.routes(), Schemas: rest.Schemas{
 		Prefixes: map[string]string{rest.PackageOf[ops.Counts](): "Ops"},
-		Aliases:  []rest.Alias{rest.AliasOf[ops.Kind, incidentKind](), rest.AliasOf[ops.Remedy, remedyName]()},
+		Aliases: []rest.Alias{rest.EnumOf[ops.Kind](), rest.EnumOf[ops.Remedy](), rest.EnumOf[ops.ProposalState](),
+			rest.EnumOf[ops.ItemState](), rest.EnumOf[module.Level]()},
 	}}
 }
 

@@ -1,8 +1,6 @@
 package opsapi
 
 import (
-	"github.com/danielgtaylor/huma/v2"
-
 	"gongzhi/internal/cases"
 	"gongzhi/internal/ops"
 	"gongzhi/procedure"
@@ -59,7 +57,7 @@ type RemedyOrder struct {
 }
 
 type proposalsInput struct {
-	State ops.ProposalState `query:"state" enum:"pending,confirmed,declined" default:"pending"`
+	State ops.ProposalState `query:"state" default:"pending"`
 	After string            `query:"after" maxLength:"80" doc:"the last id of the page before; a page shorter than limit is the last"`
 	Limit int               `query:"limit" minimum:"1" maximum:"200" default:"200"`
 }
@@ -89,15 +87,3 @@ type viewInput struct {
 	ViewPath
 	Body ViewInput
 }
-
-// incidentKind lists the values of ops.Kind in the OpenAPI document.
-type incidentKind string
-
-// Schema implements huma.SchemaProvider.
-func (incidentKind) Schema(huma.Registry) *huma.Schema { return rest.OneOf(ops.Kinds()) }
-
-// remedyName lists the values of ops.Remedy in the OpenAPI document.
-type remedyName string
-
-// Schema implements huma.SchemaProvider.
-func (remedyName) Schema(huma.Registry) *huma.Schema { return rest.OneOf(ops.Remedies()) }

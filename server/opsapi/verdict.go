@@ -21,7 +21,7 @@ type Trouble struct {
 
 // HealthVerdict is the overall health status: whether what the screens show can be relied on.
 type HealthVerdict struct {
-	Level module.Level `json:"level" enum:"normal,degraded,down"`
+	Level module.Level `json:"level"`
 	Word  string       `json:"word" doc:"正常, 降级 or 故障"`
 	Why   []string     `json:"why" doc:"each reason in a sentence, the worst first"`
 }

@@ -19,19 +19,26 @@ type Schemas struct {
 // Alias pairs a type with the type that provides its schema.
 type Alias struct{ Type, Schema reflect.Type }
 
-// AliasOf returns the alias that describes T by the schema of S.
-func AliasOf[T any, S huma.SchemaProvider]() Alias {
-	return Alias{reflect.TypeFor[T](), reflect.TypeFor[S]()}
+// Enumeration is a string type that lists its values.
+type Enumeration[T any] interface {
+	~string
+	Values() []T
+}
+
+// EnumOf returns the alias that gives every field of type T its values. A field that takes fewer narrows them with its own tag.
+func EnumOf[T Enumeration[T]]() Alias { return Alias{reflect.TypeFor[T](), reflect.TypeFor[enum[T]]()} }
+
+// enum provides the schema of T.
+type enum[T Enumeration[T]] string
+
+// Schema implements huma.SchemaProvider.
+func (enum[T]) Schema(huma.Registry) *huma.Schema {
+	s := &huma.Schema{Type: huma.TypeString}
+	for _, v := range T("").Values() {
+		s.Enum = append(s.Enum, string(v))
+	}
+	return s
 }
 
 // PackageOf returns the path of a type's package.
 func PackageOf[T any]() string { return reflect.TypeFor[T]().PkgPath() }
-
-// OneOf returns the schema of a string enum. A field that takes fewer values narrows it with its own tag.
-func OneOf[T ~string](values []T) *huma.Schema {
-	s := &huma.Schema{Type: huma.TypeString, Enum: make([]any, len(values))}
-	for i, v := range values {
-		s.Enum[i] = string(v)
-	}
-	return s
-}

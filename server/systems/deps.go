@@ -85,7 +85,8 @@ func New(d Deps) *Service {
 
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
-	return module.Module{Name: "systems", Routes: s.routes(), Detectors: []ops.Detector{detector{s}}, Close: s.Dispatcher.Wait, Jobs: []jobs.Job{
+	schemas := rest.Schemas{Aliases: []rest.Alias{rest.EnumOf[record.PushState]()}}
+	return module.Module{Name: "systems", Schemas: schemas, Routes: s.routes(), Detectors: []ops.Detector{detector{s}}, Close: s.Dispatcher.Wait, Jobs: []jobs.Job{
 		{Name: "pushes", Title: "向对接系统推送事件", Every: dispatchEvery, Run: s.Dispatcher.Dispatch},
 		{Name: "service-accounts", Title: "检查对接系统的令牌和推送", Every: choresEvery, AtStart: true, Run: s.Chores},
 	}}

@@ -136,7 +136,7 @@ type SubscriptionSecret struct {
 type pushesInput struct {
 	PartPath
 	rest.Paging
-	State record.PushState `query:"state" enum:"pending,delivered,failed,withheld"`
+	State record.PushState `query:"state"`
 }
 
 // Resend is the body that sends events again.

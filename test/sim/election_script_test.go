@@ -30,14 +30,17 @@ const scriptedCommunity = "0101"
 func scriptElection(t *testing.T, script func(e *scriptedElection)) {
 	t.Helper()
 	t.Parallel()
-	model := Model{Name: "scripted", Kinds: []procedure.Kind{"election", "by-election", "recall", "departure"}}
-	playScript(t, scriptSeed, model, func(w *World) {
-		e := &scriptedElection{t: t, Case: &Case{W: w}}
-		e.to("2026-09-23")
-		e.street, e.director = w.Appoint(w.StreetOf(scriptedCommunity), procedure.StreetOffice), w.Appoint(scriptedCommunity, procedure.CommunityDirector)
-		e.organiser, e.witness = w.Appoint(scriptedCommunity, procedure.ElectionCommittee), w.Appoint(scriptedCommunity, procedure.Witness)
-		script(e)
-	})
+	playScript(t, scriptSeed, electionScriptModel, func(w *World) { script(newScriptedElection(t, w)) })
+}
+
+var electionScriptModel = Model{Name: "scripted", Kinds: []procedure.Kind{"election", "by-election", "recall", "departure"}}
+
+func newScriptedElection(t *testing.T, w *World) *scriptedElection {
+	e := &scriptedElection{t: t, Case: &Case{W: w}}
+	e.to("2026-09-23")
+	e.street, e.director = w.Appoint(w.StreetOf(scriptedCommunity), procedure.StreetOffice), w.Appoint(scriptedCommunity, procedure.CommunityDirector)
+	e.organiser, e.witness = w.Appoint(scriptedCommunity, procedure.ElectionCommittee), w.Appoint(scriptedCommunity, procedure.Witness)
+	return e
 }
 
 func (e *scriptedElection) file(kind procedure.Kind, form Object) {

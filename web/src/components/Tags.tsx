@@ -1,3 +1,4 @@
+import type { operations } from "../api/schema";
 import type { TimeLeft } from "../api/types";
 import { useToday } from "../app/now";
 import { dueToday, hourOf, shortDay } from "../lib/dates";
@@ -83,6 +84,8 @@ export function StateTag({ state, name }: { state: string; name?: string }) {
   return <span className={`tag tag-${colour}`}>{name ?? text}</span>;
 }
 
+type CaseStateCode = NonNullable<NonNullable<operations["cases"]["parameters"]["query"]>["state"]>;
+
 const words = {
   running: ["办理中", "accent"],
   executing: ["执行中", "accent"],
@@ -94,7 +97,7 @@ const words = {
   revoked: ["撤销批准", "grey"],
   lapsed: ["失效", "grey"],
   terminated: ["终止", "grey"],
-} satisfies Record<string, [string, string]>;
+} satisfies Record<CaseStateCode, [string, string]>;
 
 export const caseStates = Object.keys(words) as (keyof typeof words)[];
 

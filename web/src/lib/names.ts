@@ -1,4 +1,4 @@
-import type { AuditEntry } from "../api/types";
+import type { AuditEntry, Labels, Schemas } from "../api/types";
 
 interface HolderLike {
   unit_name: string;
@@ -36,7 +36,7 @@ export function isSystem(a: { user?: string }): boolean {
 }
 
 /** The label of each way in which several holders answer one stage. */
-export const signs: Record<string, string> = {
+export const signs: Labels<Schemas["FlowStage"]["sign"]> = {
   all: "会签",
   any: "或签",
   in_turn: "依次",
@@ -54,7 +54,7 @@ export const tags: Record<string, string> = {
   D: "平台默认，可由本地调整",
 };
 
-export const listKinds: Record<string, string> = { duty: "职责清单", assist: "协助清单", negative: "负面清单" };
+export const listKinds: Labels<Schemas["ListHit"]["kind"]> = { duty: "职责清单", assist: "协助清单", negative: "负面清单" };
 
 export const auditKinds: Record<AuditEntry["kind"], string> = {
   account: "账号",
@@ -73,12 +73,13 @@ export const auditKinds: Record<AuditEntry["kind"], string> = {
   retention: "保存期限",
   export: "导出档案",
   indicators: "指标",
+  register: "台账",
   definition: "事项设计",
   feedback: "投诉建议",
   record: "管理记录",
 };
 
-export const levels: Record<string, string> = {
+export const levels: Labels<Schemas["NewUnit"]["level"]> = {
   city: "市",
   district: "区",
   department: "区级部门",
@@ -86,7 +87,7 @@ export const levels: Record<string, string> = {
   community: "社区",
 };
 
-export const units: Record<string, string> = {
+export const units: Labels<Schemas["FlowPeriod"]["unit"]> = {
   hour: "小时",
   day: "日（自然日）",
   workday: "个工作日",

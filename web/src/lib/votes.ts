@@ -1,20 +1,22 @@
 // Words and numbers of votes. Heads and areas are integers (areas in 0.01 m²); a share is never a float: it is compared
 // and rounded down with big integers, and shown beside its fraction.
 
+import type { Labels, Schemas } from "../api/types";
+
 interface Ratio {
   num: number;
   den: number;
   strict: boolean;
 }
 
-export const choiceLabels: Record<string, string> = { yes: "同意", no: "不同意", abstain: "弃权" };
-export const channelLabels: Record<string, string> = { web: "网上", paper: "纸质", door: "入户" };
+export const choiceLabels: Labels<Schemas["VoteInput"]["choice"]> = { yes: "同意", no: "不同意", abstain: "弃权" };
+export const channelLabels: Labels<Schemas["ChannelCount"]["channel"]> = { web: "网上", paper: "纸质", door: "入户" };
 export const pollKindLabels: Record<string, string> = {
   OWNER_278: "业主共同决定",
   RESIDENT_POLL: "居民表决",
   UNIT_LIFT: "单元加装电梯",
 };
-export const pollStates: Record<string, [string, string]> = {
+export const pollStates: Labels<Schemas["PollRow"]["state"], [string, string]> = {
   preparing: ["准备中", "grey"],
   open: ["表决中", "accent"],
   closed: ["已截止，待计票", "yellow"],

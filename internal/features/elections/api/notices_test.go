@@ -17,6 +17,7 @@ import (
 	"gongzhi/internal/features/elections/electionstest"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/server/rest"
@@ -35,9 +36,14 @@ func hang(v *servertest.World, t *testing.T, payloads ...any) {
 	}
 }
 
-func posted(id, what, title, no, text string, local bool) procedure.Posted {
+func posted(id, what, title, no string, local bool, body ...blocks.Body) procedure.Posted {
 	return procedure.Posted{Notice: electionstest.ElectionNumber + "." + id, What: what, Title: title, Series: "槐荫社区第 7 届居民委员会换届选举公告", No: no, Subject: title,
-		Text: text, Signed: "槐荫社区居民选举委员会", From: servertest.Monday, Local: local}
+		Signed: "槐荫社区居民选举委员会", From: servertest.Monday, Local: local}.WithBody(body...)
+}
+
+// asFormer removes the blocks of the stored notices, as earlier releases stored them.
+func asFormer(v *servertest.World) {
+	v.Exec("UPDATE notices SET body = json_remove(body, '$.body')")
 }
 
 // A resident reads the notices of an election without an account: the newest first, and of residents who hold no office only the surname.
@@ -48,8 +54,8 @@ func TestResidentsReadTheNoticesOfAnElection(t *testing.T) {
 	require.Equal(t, http.StatusOK, page.Code)
 	require.Contains(t, page.Body.String(), "还没有公布公告")
 
-	hang(v, t, posted("n3", "final", "正式候选人公告", "9", "主任（应选 1 人）：王小明、李大力\n委员（应选 4 人）：<b>赵</b>、钱一", false),
-		posted("n4", "proxies", "委托投票名单公告", "13", "名单如下：\n委托人：受托人\n孙老太：周小妹", true))
+	hang(v, t, posted("n3", "final", "正式候选人公告", "9", false, blocks.Pair("主任（应选 1 人）", "王小明、李大力"), blocks.Pair("委员（应选 4 人）", "<b>赵</b>、钱一")),
+		posted("n4", "proxies", "委托投票名单公告", "13", true, blocks.Text("名单如下："), blocks.Pair("委托人", "受托人"), blocks.Pair("孙老太", "周小妹")))
 	text := v.Get("/gs/" + electionstest.ElectionNumber).Body.String()
 	require.Less(t, strings.Index(text, "委托投票名单公告"), strings.Index(text, "正式候选人公告"))
 	require.Contains(t, text, "王小明、李大力")
@@ -64,17 +70,22 @@ func TestResidentsReadTheNoticesOfAnElection(t *testing.T) {
 	n := servertest.Read[cases.NoticeView](t, v.As("street").Do(http.MethodGet, "/notices/"+electionstest.ElectionNumber+".n4", nil))
 	require.True(t, strings.HasSuffix(n.PublicLink, "/gs/"+electionstest.ElectionNumber), n.PublicLink)
 	require.Equal(t, "孙老太", n.Body[1].Rows[1].Head, "the notice board has whole names")
+
+	asFormer(v)
+	require.Equal(t, text, v.Get("/gs/"+electionstest.ElectionNumber).Body.String())
 }
 
 // On the page of an election stands first when and where people vote, until they have.
 func TestResidentsSeeWhereToVote(t *testing.T) {
 	t.Parallel()
 	v := electionstest.Electing(t)
-	place := "投票日是2026年11月22日。请到下列地点投票：\n投票时间：8:00 至 18:00\n第一投票站：居委会"
-	hang(v, t, posted("n3", "place", "投票时间和地点公告", "10", place, false))
+	place := election.Places("8:00 至 18:00", []election.Station{{Name: "第一投票站", Place: "居委会"}})
+	hang(v, t, posted("n3", "place", "投票时间和地点公告", "10", false, blocks.Text("投票日是2026年11月22日。请到下列地点投票："), place))
 	text := v.Get("/gs/" + electionstest.ElectionNumber).Body.String()
 	require.Contains(t, text, "投票日<br>2026年11月22日（周日）")
 	require.Less(t, strings.Index(text, "8:00"), strings.Index(text, "第 10 号"))
+	asFormer(v)
+	require.Equal(t, text, v.Get("/gs/"+electionstest.ElectionNumber).Body.String())
 
 	v.Later(62*24*time.Hour - 3*time.Hour) // seven in the morning
 	require.Contains(t, v.Get("/gs/"+electionstest.ElectionNumber).Body.String(), "今天投票<br>2026年11月22日（周日）")
@@ -90,7 +101,7 @@ func TestResidentsSeeWhereToVote(t *testing.T) {
 func TestNoticeIsAFileOfWord(t *testing.T) {
 	t.Parallel()
 	v := electionstest.Electing(t)
-	hang(v, t, posted("n3", "final", "正式候选人公告", "9", "名单如下：\n甲、乙", false))
+	hang(v, t, posted("n3", "final", "正式候选人公告", "9", false, blocks.Text("名单如下："), blocks.Names([]string{"甲", "乙"})))
 	r := v.As("street").Do(http.MethodGet, "/notices/"+electionstest.ElectionNumber+".n3/docx", nil)
 	require.Equal(t, http.StatusOK, r.Code)
 	require.Equal(t, rest.DOCX, r.Header().Get("Content-Type"))

@@ -5,8 +5,6 @@ package api
 import (
 	"context"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"gongzhi/internal/cases"
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/module"
@@ -32,7 +30,7 @@ func New(d Deps) *Handlers {
 func (h *Handlers) Module() module.Module {
 	return module.Module{Name: "polls", Routes: h.routes(), Documents: h.documents(), Remind: h.sendReminders,
 		Pages:   []rest.Page{rest.PublicPages(h.Proxies, h.Page, nil)},
-		Schemas: rest.Schemas{Aliases: []rest.Alias{rest.AliasOf[ballot.PollState, pollState]()}},
+		Schemas: rest.Schemas{Aliases: []rest.Alias{rest.EnumOf[ballot.PollState](), rest.EnumOf[ballot.Choice]()}},
 		Cases: &cases.Extension{
 			Serves:   func(p procedure.Procedure) bool { return p.Board == procedure.Polls },
 			Blockers: h.blockers, MayReadBallotFiles: h.MaySeePapers,
@@ -47,9 +45,3 @@ func (h *Handlers) Module() module.Module {
 		},
 	}
 }
-
-// pollState lists the values of ballot.PollState in the OpenAPI document.
-type pollState string
-
-// Schema implements huma.SchemaProvider.
-func (pollState) Schema(huma.Registry) *huma.Schema { return rest.OneOf(ballot.States()) }

@@ -36,6 +36,9 @@ const (
 	Void      PollState = "void"    // the case ended before
 )
 
+// Values lists the values of the type, for the API.
+func (PollState) Values() []PollState { return States() }
+
 // States lists the states of a vote in their order.
 func States() []PollState { return []PollState{Preparing, Open, Closed, Counted, Final, Void} }
 
@@ -159,6 +162,9 @@ const (
 	No      Choice = "no"      // 不同意
 	Abstain Choice = "abstain" // 弃权
 )
+
+// Values lists the values of the type, for the API.
+func (Choice) Values() []Choice { return []Choice{Yes, No, Abstain} }
 
 // Valid reports whether the choice is one of the three.
 func (c Choice) Valid() bool { return c == Yes || c == No || c == Abstain }

@@ -72,6 +72,7 @@ func (s *Service) Module() module.Module {
 		Schemas: rest.Schemas{
 			Prefixes: map[string]string{rest.PackageOf[contracts.Terms](): "Contract", rest.PackageOf[purchasing.Standings](): "Bid"},
 			Names:    map[reflect.Type]string{reflect.TypeFor[purchasing.ConsortiumMember](): "ProcedureConsortiumMember"},
+			Aliases:  []rest.Alias{rest.EnumOf[bidding.Trust](), rest.EnumOf[contracts.BondKind]()},
 		},
 		Cases: &cases.Extension{Serves: s.servesPurchase, Blockers: s.ledgerBlockers, Complete: s.completeForm, Detail: s.purchaseDetail, Archive: s.purchaseArchive,
 			NoticeText: s.printedText, MarkNotices: s.markNotices},

@@ -54,7 +54,7 @@ type OpenedOffer struct {
 	Files     []OpenedFile                  `json:"files"`
 	At        time.Time                     `json:"at"`
 
-	Trust      bidding.Trust `json:"trust" enum:"unproven,waiting,confirmed,refused" doc:"whether the supplier is known to act for his organisation"`
+	Trust      bidding.Trust `json:"trust" doc:"whether the supplier is known to act for his organisation"`
 	AfterReset bool          `json:"after_reset,omitempty" doc:"it was submitted after a reset of the password"`
 }
 

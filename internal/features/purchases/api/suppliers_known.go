@@ -20,7 +20,7 @@ type KnownSupplier struct {
 	Contact string        `json:"contact"`
 	Phone   string        `json:"phone"`
 	At      time.Time     `json:"at" doc:"registered"`
-	Trust   bidding.Trust `json:"trust" enum:"unproven,waiting,confirmed,refused" doc:"whether he is known to act for his organisation"`
+	Trust   bidding.Trust `json:"trust" doc:"whether he is known to act for his organisation"`
 	Mandate *MandateView  `json:"mandate,omitempty" doc:"his last 授权委托书"`
 }
 

@@ -40,6 +40,9 @@ const (
 	Distrust  Trust = "refused"
 )
 
+// Values lists the values of the type, for the API.
+func (Trust) Values() []Trust { return []Trust{Unproven, Waiting, Confirmed, Distrust} }
+
 // Trust returns the mandate's verification state. A supplier's state is that of its last mandate.
 func (m Mandate) Trust() Trust {
 	switch {

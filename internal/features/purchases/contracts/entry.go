@@ -123,7 +123,7 @@ type Change struct {
 
 // Refund gives a deposit back. After a breach part of a performance bond can be kept, or all of it.
 type Refund struct {
-	Kind BondKind      `json:"kind" enum:"bid,performance"`
+	Kind BondKind      `json:"kind"`
 	Day  calendar.Date `json:"day"`
 	Kept int64         `json:"kept,omitempty" doc:"what the buyer keeps, as the contract says of a breach"`
 	Why  string        `json:"why,omitempty" maxLength:"500" doc:"of what is kept: which breach, and what the contract says of it"`

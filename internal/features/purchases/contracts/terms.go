@@ -84,6 +84,9 @@ const (
 	PerformanceBond BondKind = "performance" // 履约保证金
 )
 
+// Values lists the values of the type, for the API.
+func (BondKind) Values() []BondKind { return []BondKind{BidBond, PerformanceBond} }
+
 var bondTitles = map[BondKind]string{BidBond: "投标保证金", PerformanceBond: "履约保证金"}
 
 // Title returns the deposit in Chinese.
@@ -91,7 +94,7 @@ func (k BondKind) Title() string { return bondTitles[k] }
 
 // Bond is a deposit that the buyer holds.
 type Bond struct {
-	Kind BondKind      `json:"kind" enum:"bid,performance"`
+	Kind BondKind      `json:"kind"`
 	Fen  int64         `json:"fen"`
 	Due  calendar.Date `json:"due" required:"false" doc:"the last day to give it back; of a bid bond it is reckoned"`
 }

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/url"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -26,10 +27,12 @@ END`
 const otherWords = "另一种说法"
 
 // rewordNotices replaces the words of each notice as it is stored, in its event and in its projection. Its codes, days and facts stay.
+// So does the plain text in the event that calls a vote: the simulated voters read their days from it, as residents do.
 var rewordNotices = strings.NewReplacer("WORDS", "'"+otherWords+"'", "BLOCKS", `json('[{"kind":"text","text":"`+otherWords+`"}]')`).Replace(`
 CREATE TRIGGER reword_event AFTER INSERT ON events WHEN NEW.type = 'notice.posted' BEGIN
 	UPDATE events SET note = WORDS,
-		data = json_replace(data, '$.title', WORDS, '$.subject', WORDS, '$.text', WORDS, '$.body', BLOCKS),
+		data = json_replace(data, '$.title', WORDS, '$.subject', WORDS, '$.body', BLOCKS,
+			'$.text', CASE WHEN data ->> 'what' IN ('vote', 'extended') THEN data ->> 'text' ELSE WORDS END),
 		fields = CASE WHEN json_valid(fields) THEN json_replace(fields, '$.title', WORDS, '$.text', WORDS, '$.body', BLOCKS) ELSE fields END
 	WHERE case_number = NEW.case_number AND seq = NEW.seq;
 END;
@@ -102,6 +105,9 @@ func lastViolation(r Result) string {
 // reprints are the kinds of document that print a notice.
 var reprints = []string{"notice"}
 
+// linkedTitle matches the title under which the open data link to a notice.
+var linkedTitle = regexp.MustCompile(`("documentType":"\w+","format":"text/html","id":"[^"]*","title":")[^"]*`)
+
 // resultsOf returns all that the cases of a world have come to, apart from the stored words of their notices.
 func resultsOf(t *testing.T, w *World, db *sql.DB) []string {
 	t.Helper()
@@ -118,7 +124,8 @@ func resultsOf(t *testing.T, w *World, db *sql.DB) []string {
 				results = append(results, fmt.Sprintf("%s %d %s %s %s %s", c.Number, e.Seq, e.Type, e.Data, e.Note, e.Fields))
 			}
 		}
-		results = append(results, fmt.Sprint(c.Number, c.Case.State, c.Case.Result, c.Form()), string(w.Auditor.Get("/public/ocds/"+c.Number).Body))
+		results = append(results, fmt.Sprint(c.Number, c.Case.State, c.Case.Result, c.Form()))
+		results = append(results, linkedTitle.ReplaceAllString(string(w.Auditor.Get("/public/ocds/"+c.Number).Body), "$1"))
 		results = append(results, papersOf(c)...)
 	}
 	var rows string

@@ -281,7 +281,7 @@ func repeats(later, earlier *record.Task) bool {
 	}
 	samePeople := later.Holder.Same(earlier.Holder) && later.Post().Same(earlier.Post()) &&
 		later.ActorUser == earlier.ActorUser && later.ActorFor == earlier.ActorFor
-	return samePeople && later.State == earlier.State && later.Answer == earlier.Answer && later.ClosedFor() == earlier.ClosedFor()
+	return samePeople && later.State == earlier.State && later.Answer == earlier.Answer && later.WhyClosed == earlier.WhyClosed
 }
 
 // disputed are the fields of the application that an answer names as wrong.

@@ -30,7 +30,7 @@ func New(d Deps) *Handlers {
 func (h *Handlers) Module() module.Module {
 	return module.Module{Name: "polls", Routes: h.routes(), Documents: h.documents(), Remind: h.sendReminders,
 		Pages:   []rest.Page{rest.PublicPages(h.Proxies, h.Page, nil)},
-		Schemas: rest.Schemas{Aliases: []rest.Alias{rest.EnumOf[ballot.PollState](), rest.EnumOf[ballot.Choice]()}},
+		Schemas: rest.Schemas{Aliases: []rest.Alias{rest.EnumOf[ballot.PollState]()}},
 		Cases: &cases.Extension{
 			Serves:   func(p procedure.Procedure) bool { return p.Board == procedure.Polls },
 			Blockers: h.blockers, MayReadBallotFiles: h.MaySeePapers,

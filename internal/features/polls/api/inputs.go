@@ -110,7 +110,7 @@ type sheetsInput struct {
 // SheetInput is one person's entry of a paper ballot.
 type SheetInput struct {
 	Voter    string        `json:"voter" minLength:"1" maxLength:"20" doc:"number of the sheet: 0001"`
-	Choice   ballot.Choice `json:"choice"`
+	Choice   ballot.Choice `json:"choice" enum:"yes,no,abstain"`
 	Files    []string      `json:"files,omitempty" maxItems:"10"`
 	Proxy    string        `json:"proxy,omitempty" maxLength:"50" doc:"who votes for the voter: a voter's number, or a name"`
 	Signed   string        `json:"signed,omitempty" maxLength:"80" doc:"the signed list (attachment) that lets paper replace a web ballot"`
@@ -125,7 +125,7 @@ type sheetInput struct {
 // DoorInput is a ballot taken at the door.
 type DoorInput struct {
 	Voter       string        `json:"voter" minLength:"1" maxLength:"20"`
-	Choice      ballot.Choice `json:"choice"`
+	Choice      ballot.Choice `json:"choice" enum:"yes,no,abstain"`
 	Files       []string      `json:"files,omitempty" maxItems:"10" doc:"photo of the signed sheet; the witness who confirms needs none"`
 	Witness     string        `json:"witness,omitempty" maxLength:"50" doc:"name of the second person at the door, who confirms with an account of his own; left out by the witness"`
 	Proxy       string        `json:"proxy,omitempty" maxLength:"50"`
@@ -206,7 +206,7 @@ type CodeInput struct {
 // VoteInput is a ballot cast with a personal code.
 type VoteInput struct {
 	Code   string        `json:"code" minLength:"1" maxLength:"64"`
-	Choice ballot.Choice `json:"choice"`
+	Choice ballot.Choice `json:"choice" enum:"yes,no,abstain"`
 	Notice int           `json:"notice,omitempty" minimum:"0" doc:"version of the notice about personal data that the voter was shown"`
 }
 

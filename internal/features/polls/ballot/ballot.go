@@ -163,9 +163,6 @@ const (
 	Abstain Choice = "abstain" // 弃权
 )
 
-// Values lists the values of the type, for the API.
-func (Choice) Values() []Choice { return []Choice{Yes, No, Abstain} }
-
 // Valid reports whether the choice is one of the three.
 func (c Choice) Valid() bool { return c == Yes || c == No || c == Abstain }
 

@@ -28,6 +28,9 @@ var narrowed = []string{
 	"opsapi.BatchIncidents.State", "opsapi.BatchOrder.Remedy", "record.CustomPost.Level",
 }
 
+// unlisted are the constants that the API does not offer, by their types.
+var unlisted = map[string][]string{"internal/notify.Kind": {"Trial", "ToExternal"}}
+
 // sourceFile is a Go file of the product. dir is relative to the module's root.
 type sourceFile struct {
 	dir string
@@ -157,6 +160,6 @@ func TestValuesListsTheConstantsOfItsType(t *testing.T) {
 				each(list, func(id *ast.Ident) { delete(missing, id.Name) })
 			}
 		})
-		assert.Empty(t, missing, name)
+		assert.ElementsMatch(t, unlisted[name], slices.Collect(maps.Keys(missing)), name)
 	}
 }

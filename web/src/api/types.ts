@@ -7,7 +7,8 @@ type S = components["schemas"];
 export type Schemas = S;
 
 /** A label for each value of one of the API's enumerations: a missing value fails the type check. Any string may be looked up. */
-export type Labels<Value extends string | undefined, Label = string> = Record<NonNullable<Value>, Label> & Record<string, Label>;
+export type Labels<Value extends string | undefined, Label = string> = Record<NonNullable<Value>, Label> &
+  Record<string, Label>;
 
 export type ActionOffer = S["ActionOffer"];
 export type Attachment = S["Attachment"];

@@ -54,7 +54,11 @@ export const tags: Record<string, string> = {
   D: "平台默认，可由本地调整",
 };
 
-export const listKinds: Labels<Schemas["ListHit"]["kind"]> = { duty: "职责清单", assist: "协助清单", negative: "负面清单" };
+export const listKinds: Labels<Schemas["ListHit"]["kind"]> = {
+  duty: "职责清单",
+  assist: "协助清单",
+  negative: "负面清单",
+};
 
 export const auditKinds: Record<AuditEntry["kind"], string> = {
   account: "账号",

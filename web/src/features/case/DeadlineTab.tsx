@@ -48,8 +48,7 @@ function Clock({ of: d, detail, first }: { of: Deadline; detail: CaseDetail; fir
       <div className="clock-head">
         <div>
           <h3>
-            {d.title}{" "}
-            <span className={`tag ${d.state === "running" ? "tag-accent" : "tag-grey"}`}>{d.state_name}</span>
+            {d.title} <span className={`tag ${d.state === "running" ? "tag-accent" : "tag-grey"}`}>{d.state_name}</span>
           </h3>
           <p className="muted">
             自 {moment(d.deadline.anchor)} 起{" "}

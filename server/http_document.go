@@ -59,7 +59,7 @@ var pinnedNames = map[string]string{
 	"ProcedureListHit": "ListHit", "ProcedurePlanStep": "PlanStep", "ProcedureMoney": "Money", "ProcedureListPreview": "ListPreview",
 	"ProcedureItemChange": "ItemChange", "ProcedureAlikeCase": "AlikeCase",
 	"ActionView": "ActionOffer", "ArchiveFile": "ArchivePaper", "AuditEntry": "Deed", "AuditChange": "DeedChange", "PageAuditEntry": "PageDeed",
-	"ProcedureSuspension": "ProcedureStillness", "RemedyAction": "RemedyOffer", "BidConsortiumMember": "ProcedureConsortiumMember",
+	"ProcedureSuspension": "ProcedureStillness", "RemedyAction": "RemedyOffer",
 }
 
 // schemaName keeps types of the same name in different packages apart: record.Stage is Stage, procedure.Stage is ProcedureStage.

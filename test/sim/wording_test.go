@@ -160,8 +160,11 @@ func replaceAResult(s *scriptedTender) {
 	s.answer(s.c, "bond_losers", "submit", nil).Must()
 	s.answer(s.challengeOnPaper("outcome"), "answer", "next", nil).Must()
 	s.award(s.c)
+	task := func(stage string) string { return string(s.clerk().Get("/tasks/" + s.task(s.c, stage).ID).Must().Body) }
+	requireWords(s.T, task("bond_losers"), "原成交供应商示例-甲以外")
 	s.answer(s.c, "bond_losers", "submit", nil).Must()
 	signAndPublish(s, 900_100_00)
+	requireWords(s.T, task("bond_winner"), "不要重复退还")
 	s.answer(s.c, "bond_winner", "submit", nil).Must()
 }
 

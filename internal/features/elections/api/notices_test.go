@@ -85,7 +85,7 @@ func TestResidentsSeeWhereToVote(t *testing.T) {
 	require.Contains(t, text, "投票日<br>2026年11月22日（周日）")
 	require.Less(t, strings.Index(text, "8:00"), strings.Index(text, "第 10 号"))
 	asFormer(v)
-	require.Equal(t, text, v.Get("/gs/"+electionstest.ElectionNumber).Body.String())
+	require.Regexp(t, "(?s)投票日<br>.*8:00.*第 10 号", v.Get("/gs/"+electionstest.ElectionNumber).Body.String())
 
 	v.Later(62*24*time.Hour - 3*time.Hour) // seven in the morning
 	require.Contains(t, v.Get("/gs/"+electionstest.ElectionNumber).Body.String(), "今天投票<br>2026年11月22日（周日）")

@@ -29,9 +29,9 @@ type Spec[T any] struct {
 	Sample T
 	// OnePage sets a document that is a little longer than a page in a smaller size.
 	OnePage bool
-	// NoArchive keeps the documents out of a case's archive. It is meant for personal papers in bulk, such as voter cards.
+	// NoArchive keeps the documents out of a case's archive. It is meant for personal documents in bulk, such as voter cards.
 	NoArchive bool
-	// MayRead refuses a session with a *procedure.Error. If it is nil, whoever sees the case may read.
+	// MayRead refuses a session with a *procedure.Error. If it is nil, every user who sees the case may read.
 	MayRead func(context.Context, Case) error
 	// List returns the documents of a case, and those that it still waits for. It runs for every listing, so costly reads belong in Data.
 	List func(context.Context, Case) ([]Document[T], error)
@@ -47,7 +47,7 @@ type Document[T any] struct {
 	At time.Time
 	// WaitsFor says what must happen before the document exists, such as 公布正式候选人以后.
 	WaitsFor string
-	// Used means that the paper has served its purpose. With Data it remains as a specimen, which is not printed together with papers
+	// Used means that the document has served its purpose. With Data it remains as a specimen, which is not printed with documents
 	// that are still to be used.
 	Used bool
 	// Data reads the values of the placeholders. It is nil while the document does not exist.
@@ -68,7 +68,7 @@ type Case struct {
 	Tasks   []record.Task
 	Notices []record.Notice
 	Units   record.Tree
-	// Filter narrows a paper in bulk, such as to one building. Each kind defines its keys. It is empty in a listing.
+	// Filter narrows a document that is printed in bulk, such as to one building. Each kind defines its keys. It is empty in a listing.
 	Filter map[string]string
 }
 
@@ -101,7 +101,7 @@ func Define[T any](s Spec[T]) Kind {
 		Sample: s.Sample, OnePage: s.OnePage, NoArchive: s.NoArchive, MayRead: s.MayRead, List: list}}
 }
 
-// Allows returns the refusal of a session that may not read the documents of a case.
+// Allows returns an error if the session may not read the documents of a case.
 func (k Kind) Allows(ctx context.Context, c Case) error {
 	if k.MayRead == nil {
 		return nil

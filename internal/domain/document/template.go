@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"reflect"
+	"slices"
 	"time"
 
 	"gongzhi/internal/domain/document/dochtml"
@@ -42,7 +43,7 @@ func (k Kind) Builtin() ([]byte, error) {
 	return file.Bytes(), nil
 }
 
-// Open reads a Word file as a template of the kind; nil stands for the built-in one. A file that is unfit is refused with its cause.
+// Open reads a Word file as a template of the kind; nil stands for the built-in one. An invalid file is refused with its cause.
 func (k Kind) Open(content []byte) (*Template, error) {
 	own, common, err := k.Placeholders()
 	if err != nil {
@@ -85,13 +86,8 @@ func (f *File) Add(t *Template, head Head, data any) {
 	}
 	for i, s := range filled.Sections {
 		if i == 0 {
-			props := docx.New("w:sectPr")
-			for _, p := range s.Props.Kids {
-				if p.Name != "w:type" { // the default type starts a page
-					props.Add(p)
-				}
-			}
-			s.Props = props
+			isType := func(p *docx.Node) bool { return p.Name == "w:type" } // the default type starts a page
+			s.Props = docx.New("w:sectPr").Add(slices.DeleteFunc(slices.Clone(s.Props.Kids), isType)...)
 		}
 		if t.onePage {
 			s = s.Fit()

@@ -46,7 +46,7 @@ type Deps struct {
 // clearEvery is the interval at which the files of former offers are deleted.
 const clearEvery = 10 * time.Minute
 
-// tellEvery is the interval at which suppliers are told of new events.
+// notifyEvery is the interval at which suppliers are notified of new events.
 const tellEvery = time.Minute
 
 // New builds the module, and what intakes read of its tables. It calls none of the dependencies.

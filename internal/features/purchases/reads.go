@@ -2,7 +2,6 @@ package purchases
 
 import (
 	"context"
-	"errors"
 	"slices"
 
 	"gongzhi/internal/features/purchases/bidding"
@@ -88,7 +87,7 @@ func (r Reads) UnregisteredLetters(ctx context.Context, number string) (list []p
 	letters, err := r.Letters(ctx, number)
 	for _, l := range letters {
 		filed, err := r.core.Command(ctx, l.Key())
-		if refusal := (*procedure.Error)(nil); err != nil && (!errors.As(err, &refusal) || refusal.Kind != procedure.NotFound) {
+		if err != nil && !procedure.IsNotFound(err) {
 			return nil, err
 		}
 		if filed.State != record.CommandDone {

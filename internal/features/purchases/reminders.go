@@ -45,8 +45,8 @@ func reminderLeads(ctx context.Context, r districtRules) (map[string]int, error)
 	return leads, err
 }
 
-// remindContracts tells the buying street what is soon due: a payment, the return of a deposit, a milestone. A message's source names
-// the contract and the day, so the outbox drops repeats.
+// remindContracts notifies the buying street of what is soon due: a payment, the return of a deposit, a milestone. A message's source
+// names the contract and the day, so the outbox drops repeats.
 func remindContracts(ctx context.Context, s contractLister, districts districtRules, outbox api.Outbox, now time.Time) error {
 	leads, err := reminderLeads(ctx, districts)
 	if err != nil {

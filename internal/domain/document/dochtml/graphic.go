@@ -69,7 +69,8 @@ func (w *writer) graphic(g *docx.Node) {
 	w.put("</div>")
 }
 
-// position places a floating graphic relative to its paragraph. One that is placed on the page stands as if its paragraph began the page.
+// positionStyle returns the CSS that places a floating graphic relative to its paragraph. A graphic that is positioned on the page is
+// placed as if its paragraph began the page.
 func (w *writer) position(anchor *docx.Node, width int) string {
 	if anchor == nil {
 		return ""

@@ -65,7 +65,8 @@ func (w *writer) put(texts ...string) {
 	}
 }
 
-// rule adds a rule once, with its name in place of every &. The name is a hash, so that several documents can share a page of the console.
+// addRule adds a CSS rule once, with its name in place of every &, and returns the name. The name is a hash, so that several documents
+// can share a page of the console.
 func (w *writer) rule(css string) (name string) {
 	h := fnv.New64a()
 	_, _ = io.WriteString(h, css)                  // a hash does not fail
@@ -181,7 +182,7 @@ func (w *writer) run(r *docx.Node) {
 	w.put("</span>")
 }
 
-// symbol returns a character of a symbol font. Forms use these for boxes and ticks.
+// symbolText returns the Unicode equivalent of a character of a symbol font. Forms use these for boxes and ticks.
 func symbol(n *docx.Node) string {
 	code := strings.ToUpper(n.Attr("w:char"))
 	return cmp.Or(map[string]string{"52": "☑", "FE": "☑", "FC": "✓", "50": "✓", "FB": "✗", "A1": "○", "99": "○"}[code[max(0, len(code)-2):]], "□")

@@ -22,7 +22,7 @@ func (w *writer) pageRule(s docx.Section, first bool) string {
 	return w.rule(css)
 }
 
-// marginBoxes returns all six boxes. An empty one keeps the browser from printing its own title and address there.
+// marginBoxes returns the CSS of all six margin boxes. An empty box stops the browser from printing its own title and address there.
 func marginBoxes(s docx.Section, first bool) (css string) {
 	for _, edge := range []docx.Attr{{Name: "w:hdr", Value: "top"}, {Name: "w:ftr", Value: "bottom"}} {
 		var root *docx.Node

@@ -10,7 +10,7 @@ import (
 	"gongzhi/internal/domain/document/docx"
 )
 
-// pt writes twips as a length.
+// pt formats twips as a CSS length in points.
 func pt(twips int) string { return strconv.FormatFloat(float64(twips)/20, 'f', -1, 64) + "pt" }
 
 var hexColour = regexp.MustCompile(`^[0-9A-Fa-f]{6}$`)
@@ -22,7 +22,7 @@ func colour(value, otherwise string) string {
 	return otherwise
 }
 
-// quoted returns a CSS string. Everything but letters, digits and spaces of ASCII is escaped.
+// cssString quotes a text for CSS. It escapes all ASCII characters but letters, digits and spaces.
 func quoted(text string) string {
 	var b strings.Builder
 	for _, r := range text {
@@ -114,7 +114,7 @@ func paragraphStyle(p *docx.Node) string {
 
 var sides = []string{"top", "right", "bottom", "left"}
 
-// side returns one side of a set of borders or margins, under either of its names.
+// findSide returns one side of a set of borders or margins. Word also calls the left side "start" and the right one "end".
 func side(set *docx.Node, name string) *docx.Node {
 	return cmp.Or(set.Child("w:"+name), set.Child("w:"+map[string]string{"left": "start", "right": "end"}[name]))
 }

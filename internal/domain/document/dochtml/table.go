@@ -31,7 +31,7 @@ func (w *writer) table(t *docx.Node, room int) {
 		w.put(`<col class="`, w.style("width:"+percent(c, width)), `">`)
 	}
 	w.put("</colgroup>")
-	// Rows are held back until those that are merged with them have come.
+	// Rows are buffered until all rows that are merged with them have been read.
 	var held []*docx.Node
 	first := true
 	for row := range t.Children {
@@ -57,13 +57,12 @@ func percent(part, whole int) string {
 
 func isHeader(row *docx.Node) bool { return row.Child("w:trPr").On("w:tblHeader") }
 
-// continues reports whether a cell is merged with the one above.
 func continues(cell *docx.Node) bool {
 	merge := cell.Child("w:tcPr", "w:vMerge")
 	return merge != nil && merge.Attr("w:val") != "restart"
 }
 
-// cellsOf returns the cells of a row by the column in which they begin.
+// cellsOf returns the cells of a row, and the grid column in which each begins.
 func cellsOf(row *docx.Node) (columns []int, cells []*docx.Node) {
 	at := max(0, row.Child("w:trPr", "w:gridBefore").Int("w:val"))
 	for _, cell := range row.Kids {
@@ -74,7 +73,7 @@ func cellsOf(row *docx.Node) (columns []int, cells []*docx.Node) {
 	return columns, cells
 }
 
-// rows writes rows that belong together. first and last say whether they begin and end the table.
+// writeRows writes the header rows, or a group of rows with merged cells. first and last say whether they begin and end the table.
 func (w *writer) rows(table *docx.Node, grid []int, rows []*docx.Node, first, last bool) {
 	element := "td"
 	if first && isHeader(rows[0]) {

@@ -43,7 +43,7 @@ func scale(root *Node, sixteenths int) {
 	}
 }
 
-// height estimates the height of the paragraphs and tables in an element, in twips.
+// estimateHeight returns the height of the paragraphs and tables in an element, in twips.
 func height(n *Node, width int) (total int) {
 	const cellMargins, border = 216, 15
 	for _, block := range n.Kids {

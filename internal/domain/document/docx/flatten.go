@@ -49,7 +49,7 @@ type cascade struct {
 	pitch  int
 }
 
-// chain returns a style after those that it is based on. Without an id it is the default style of a type.
+// styleChain returns a style, preceded by the styles that it is based on. An empty id means the default style of the type kind.
 func (c *cascade) chain(kind, id string) (styles []*Node) {
 	const maxChain = 12
 	for s := cmp.Or(c.styles[id], c.styles["default "+kind]); s.Attr("w:type") == kind && len(styles) < maxChain; s = c.styles[s.Val("w:basedOn")] {
@@ -72,7 +72,7 @@ func setProps(n, props *Node) {
 	n.Kids = slices.Insert(slices.DeleteFunc(n.Kids, func(k *Node) bool { return k.Name == props.Name }), 0, props)
 }
 
-// apply formats a subtree. styles are those of the table or paragraph around it.
+// applyStyles gives a subtree direct formatting. styles are those of the table or paragraph around it.
 func (c *cascade) apply(n *Node, styles []*Node) {
 	defaults := c.Styles.Child("w:docDefaults")
 	switch n.Name {

@@ -53,7 +53,7 @@ type Margin struct {
 // Open reads a file, and keeps only what is harmless. Every error is a refusal that names its cause.
 func Open(content []byte) (*File, error) { return open(content, maxUnpacked) }
 
-// open is Open with a limit on the bytes of XML that are parsed.
+// openWithLimit is Open with a limit on the bytes of XML that are parsed.
 func open(content []byte, maxXML int) (*File, error) {
 	r, err := newReader(content)
 	if err != nil {

@@ -53,7 +53,7 @@ func rank(set string, p *Node) int {
 	return strings.Index(order[set], " "+strings.TrimPrefix(p.Name, "w:")+" ")
 }
 
-// override lays a property over an inherited one, which may be nil.
+// overrideProperty returns the property p combined with the inherited one, base, which may be nil.
 func override(base, p *Node) *Node {
 	switch {
 	case order[p.Name] != "":

@@ -7,10 +7,10 @@ import (
 	"strings"
 )
 
-// unwrapped elements give way to their content: links, content controls and tracked insertions.
+// unwrappedElements are replaced by their content: links, content controls and tracked insertions.
 var unwrapped = strings.Fields("w:hyperlink w:sdt w:sdtContent w:smartTag w:customXml w:ins w:moveTo w:bdo w:dir")
 
-// dropped elements go with their content: tracked deletions, comments, and what only an editor needs.
+// droppedElements are removed with their content: tracked deletions, comments, and what only an editor needs.
 var dropped = strings.Fields(`w:del w:moveFrom w:moveFromRangeStart w:moveFromRangeEnd w:moveToRangeStart w:moveToRangeEnd w:sdtPr w:sdtEndPr
 	w:smartTagPr w:customXmlPr w:proofErr w:bookmarkStart w:bookmarkEnd w:permStart w:permEnd w:commentRangeStart w:commentRangeEnd
 	w:commentReference w:lastRenderedPageBreak w:numPicBullet w:lvlPicBulletId w:background w:latentStyles w:fldData a:extLst a:hlinkClick a:hlinkHover`)
@@ -58,7 +58,7 @@ func (s *sanitiser) children(n *Node) error {
 	return nil
 }
 
-// element returns what stands in place of an element.
+// cleanElement returns the harmless nodes that replace an element.
 func (s *sanitiser) element(n *Node) ([]*Node, error) {
 	if what := unsupported(n); what != "" {
 		return nil, refuse("unsupported", "模板里有%s，不能用。请删去，或者改成普通的文字、表格、图片。", what)

@@ -1,8 +1,6 @@
 package docx
 
-import (
-	"unicode/utf8"
-)
+import "unicode/utf8"
 
 // The limits of an upload, which keep filling it quick. Templates that are already stored open without them.
 const (

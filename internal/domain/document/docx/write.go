@@ -53,7 +53,7 @@ func (f *File) Write(out io.Writer) error {
 	return z.Close()
 }
 
-// Bytes returns the file.
+// Bytes returns the content of the .docx file.
 func (f *File) Bytes() []byte {
 	var out bytes.Buffer
 	_ = f.Write(&out) // a buffer does not fail
@@ -98,7 +98,8 @@ func (p *packer) body(sections []Section, yield func(*Node) bool) {
 	}
 }
 
-// references adds the headers and footers of a section. A missing one is written empty, or Word would repeat that of the section before.
+// addMargins adds the headers and footers of a section as parts, and returns the references to them. A missing one is written empty,
+// or Word would repeat that of the section before.
 func (p *packer) references(s Section) (all []*Node) {
 	for _, place := range []Attr{{"w:hdr", "header"}, {"w:ftr", "footer"}} {
 		for _, pages := range []string{"default", "first"} {
@@ -216,19 +217,13 @@ func (e *encoder) node(n *Node) {
 		e.node(k)
 	}
 	if n.More != nil {
-		e.more(n)
+		n.More(func(k *Node) bool {
+			e.node(k)
+			return e.err == nil
+		})
 	}
 	e.put("</", n.Name, ">")
 	e.afterTable = n.Name == "w:tbl"
-}
-
-func (e *encoder) more(n *Node) {
-	for k := range n.More {
-		e.node(k)
-		if e.err != nil {
-			return
-		}
-	}
 }
 
 func (e *encoder) image(img *Image) (id string) {

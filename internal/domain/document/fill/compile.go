@@ -158,7 +158,7 @@ func (c *compiler) resolve(t *tag) *step {
 	return &step{tag: t}
 }
 
-// holderOf returns the list or group that has a placeholder, or nil.
+// findEnclosingField returns the list or group that contains the placeholder with a name, or nil.
 func holderOf(fields []*Field, name string) *Field {
 	for _, f := range fields {
 		if named(f.Fields, name) != nil {
@@ -233,14 +233,8 @@ func (c *compiler) missing(fields []*Field, within string) (names []string) {
 
 // singleBraces refuses a paragraph that has the name of a placeholder in single braces, which would be printed as it stands.
 func (c *compiler) singleBraces(p *docx.Node) error {
-	var text strings.Builder
-	for _, k := range p.Kids {
-		if t := k.Child("w:t"); t != nil && k.Name == "w:r" {
-			text.WriteString(t.Text)
-		}
-	}
 	fields := slices.Concat(c.scopes...)
-	for _, m := range singlePattern.FindAllStringSubmatch(text.String(), -1) {
+	for _, m := range singlePattern.FindAllStringSubmatch(runText(p), -1) {
 		if t := parseTag(m[1]); named(fields, t.name) != nil || holderOf(fields, t.name) != nil {
 			return refuse("braces", "“%s”只有一层大括号，会原样印出来。请写成 %s。", m[0], t)
 		}

@@ -7,7 +7,6 @@ import (
 	"gongzhi/internal/domain/document/docx"
 )
 
-// drawing returns an inline picture.
 func drawing(img Image, name string) *docx.Node {
 	const emuPerMillimetre = 36000
 	n := docx.New
@@ -20,7 +19,7 @@ func drawing(img Image, name string) *docx.Node {
 		n("a:graphic").Add(n("a:graphicData", "uri", "http://schemas.openxmlformats.org/drawingml/2006/picture").Add(picture))))
 }
 
-// counts are the items so far of each numbered list, by level.
+// listCounts holds the number of items so far in each numbered list, by level.
 type counts map[string]*[9]int
 
 // next returns the number of a list's next paragraph, such as （二）.

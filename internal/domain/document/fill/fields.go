@@ -94,7 +94,7 @@ func (f *Field) setType(t reflect.Type) (err error) {
 
 func (f *Field) repeats() bool { return f.Type == List || f.Type == Texts }
 
-// written returns the field as a template names it.
+// tagText returns the field as it is written in a template, with its braces.
 func (f *Field) written() string {
 	if f.Type == List || f.Type == Group {
 		return "{{#" + f.Name + "}}…{{/" + f.Name + "}}"
@@ -111,7 +111,6 @@ func named(fields []*Field, name string) *Field {
 	return nil
 }
 
-// format returns a value as it is printed.
 func format(v reflect.Value) string {
 	switch v = reflect.Indirect(v); {
 	case !v.IsValid():
@@ -140,7 +139,7 @@ func format(v reflect.Value) string {
 	return t.In(calendar.Zone).Format("2006年1月2日")
 }
 
-// present reports whether a block is shown for a value.
+// hasValue reports whether a value is neither zero nor empty, so that its block is shown.
 func present(v reflect.Value) bool {
 	if v.Kind() == reflect.Slice {
 		return v.Len() > 0

@@ -112,7 +112,8 @@ func (f *filler) element(s *step, sc *scope) *docx.Node {
 	return n
 }
 
-// numbered reports whether a step has a numbered paragraph. Such a table is filled at once, because a lazy one may be read twice.
+// hasNumberedParagraph reports whether a step contains a list item. A table with one is filled at once, because a lazily filled table
+// may be read twice.
 func numbered(s *step) bool { return s.item != nil || slices.ContainsFunc(s.kids, numbered) }
 
 func (f *filler) paragraph(s *step, p *docx.Node) *docx.Node {

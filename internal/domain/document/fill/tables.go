@@ -62,7 +62,7 @@ func (f *filler) divide(s *step, sc *scope, list reflect.Value, yield func(*docx
 	}
 	for i, cell := range cells {
 		own := &docx.Node{Name: cell.Name, Kids: cell.Kids}
-		f.shares[own] = (share{i, len(cells)})
+		f.shares[own] = share{i, len(cells)}
 		if !yield(own) {
 			return false
 		}

@@ -78,13 +78,7 @@ func (all tags) find(n *docx.Node) error {
 	if n.Name != "w:p" {
 		return nil
 	}
-	var text strings.Builder
-	for _, k := range n.Kids {
-		if t := k.Child("w:t"); t != nil && k.Name == "w:r" {
-			text.WriteString(t.Text)
-		}
-	}
-	whole := text.String()
+	whole := runText(n)
 	if half := halfPattern.FindString(tagPattern.ReplaceAllString(whole, " ")); half != "" {
 		return refuse("braces", "“%s”的大括号没有配对。占位符前后各要两个大括号，写在同一段里。", half)
 	}
@@ -115,6 +109,17 @@ func (all tags) find(n *docx.Node) error {
 		}
 	}
 	return nil
+}
+
+// runText joins the text of a paragraph's own runs.
+func runText(p *docx.Node) string {
+	var text strings.Builder
+	for _, k := range p.Kids {
+		if t := k.Child("w:t"); t != nil && k.Name == "w:r" {
+			text.WriteString(t.Text)
+		}
+	}
+	return text.String()
 }
 
 // pair links the start and the end of every block, and returns the starts in document order.
@@ -158,6 +163,7 @@ func (all tags) lift(n *docx.Node) {
 	n.Kids = kids
 }
 
+// soleBlockTags returns the block tags of a paragraph or row that contains nothing else, or nil.
 func (all tags) onlyTags(n *docx.Node) (only []*docx.Node) {
 	if n.Name != "w:p" && n.Name != "w:tr" {
 		return nil

@@ -74,7 +74,7 @@ type options map[string]string
 
 func (o options) has(name string) bool { _, ok := o[name]; return ok }
 
-// options parses words. known lists the allowed names between spaces.
+// parseOptions parses words of the form name or name=value. known lists the allowed names between spaces.
 func (c *compiler) options(words, known string) options {
 	o := options{}
 	for word := range strings.FieldsSeq(words) {
@@ -151,7 +151,7 @@ func (c *compiler) styles() *docx.Node {
 // fonts are the names of the fonts that the option font takes.
 var fonts = map[string]string{"小标宋": "方正小标宋简体", "仿宋": "仿宋_GB2312", "黑体": "黑体", "楷体": "楷体", "宋体": "宋体"}
 
-// fontTable names what stands in for the two fonts that a computer may lack.
+// fontTable names substitutes for the two fonts that a computer may lack.
 func fontTable() *docx.Node {
 	font := func(name, other string) *docx.Node {
 		return docx.New("w:font", "w:name", fonts[name]).Add(docx.Val("w:altName", other), docx.Val("w:charset", "86"), docx.Val("w:family", "roman"))

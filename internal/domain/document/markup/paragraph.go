@@ -20,7 +20,7 @@ func (c *compiler) cut(line, known string) (options, string) {
 	return c.options(words[1:], known), strings.TrimLeft(text, " ")
 }
 
-// over returns defaults with options laid over them.
+// withDefaults returns the defaults overridden by o.
 func (o options) over(defaults options) options {
 	all := options{}
 	maps.Copy(all, defaults)

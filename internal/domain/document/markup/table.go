@@ -124,7 +124,7 @@ func (c *compiler) rowProps(o options) *docx.Node {
 	return props
 }
 
-// cell returns a cell. Of the options of its first paragraph, the later ones inherit the alignment.
+// compileCell returns a table cell. Its later paragraphs inherit only the alignment from the options of the first.
 func (c *compiler) cell(lines []string, own, defaults options, column, span int) *docx.Node {
 	t, width := c.table, 0
 	for _, w := range t.columns[column : column+span] {

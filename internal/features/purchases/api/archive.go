@@ -16,8 +16,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// purchaseArchive adds offers, letters, remedies and the contract's ledger to the archive of a case. What names a bidder or quotes one has a
-// Label, so that a redacted export loses it.
+// addArchiveFiles adds offers, letters, remedies and the contract's ledger to the archive of a case. A file that names or quotes a
+// bidder has a Label, so that a redacted export leaves it out.
 func (s *Service) purchaseArchive(ctx context.Context, c record.Case, list *cases.Archive) error {
 	for _, add := range []func(context.Context, record.Case, *cases.Archive) error{s.originFiles, s.offerFiles, s.committeeFiles, s.letterFiles, s.placementFiles, s.remedyFiles,
 		s.contractFiles, s.projectFiles} {
@@ -28,12 +28,12 @@ func (s *Service) purchaseArchive(ctx context.Context, c record.Case, list *case
 	return nil
 }
 
-// textFile is the content of a paper that consists of some lines.
+// textFile returns the Content function of an archive file that consists of lines of text.
 func textFile(lines ...string) func(context.Context) ([]byte, error) {
 	return func(context.Context) ([]byte, error) { return []byte(strings.Join(lines, "\n") + "\n"), nil }
 }
 
-// offerFiles are the offers of suppliers, once they are opened and for whoever may read them.
+// archiveOffers adds the suppliers' offers, if they are opened and the session may read them.
 func (s *Service) offerFiles(ctx context.Context, c record.Case, list *cases.Archive) error {
 	if s.Hooks[c.Kind].Tender == nil {
 		return nil
@@ -141,7 +141,7 @@ func finalLines(name string, f FinalPriceRound) []string {
 	return lines
 }
 
-// letterFiles are the letters of suppliers that are no cases of their own.
+// archiveLetters adds the suppliers' letters that have not become cases of their own.
 func (s *Service) letterFiles(ctx context.Context, c record.Case, list *cases.Archive) error {
 	if s.Hooks[c.Kind].Tender == nil {
 		return nil
@@ -160,7 +160,7 @@ func (s *Service) letterFiles(ctx context.Context, c record.Case, list *cases.Ar
 	return nil
 }
 
-// linkedCases are the children of a case, and the cases of its letters that never joined it: a 质疑 that was not admitted.
+// linkedCases returns the children of a case, and the cases of its letters that are not its children: each 质疑 that was not admitted.
 func (s *Service) linkedCases(ctx context.Context, c record.Case) (all []record.Case, err error) {
 	scope := access.From(ctx).Scope
 	family, err := s.Cases.Reader.Family(ctx, scope, c.Number)
@@ -188,7 +188,7 @@ func (s *Service) linkedCases(ctx context.Context, c record.Case) (all []record.
 	return all, err
 }
 
-// remedyFiles are the text of each 询问, 质疑 and 投诉 with its answers and its documents. Their attachments come with the linked cases.
+// archiveRemedies adds the text of each 询问, 质疑 and 投诉 with its answers and documents. Their attachments come with the linked cases.
 func (s *Service) remedyFiles(ctx context.Context, c record.Case, list *cases.Archive) error {
 	linked, err := s.linkedCases(ctx, c)
 	if err != nil {
@@ -222,7 +222,7 @@ func (s *Service) remedyFiles(ctx context.Context, c record.Case, list *cases.Ar
 	return nil
 }
 
-// contractFiles are the books of a case's contracts, cancelled ones too.
+// archiveContracts adds the books of a case's contracts, cancelled ones too.
 func (s *Service) contractFiles(ctx context.Context, c record.Case, list *cases.Archive) error {
 	all, err := s.Contracts.Contracts(ctx)
 	for _, summary := range slices.Backward(all) {

@@ -22,7 +22,7 @@ func archiveWordsOf(c record.Case) archiveWords {
 	return archiveWords{"采购", "供应商", "响应文件", "报价"}
 }
 
-// projectFiles says where the papers of a call's projects are.
+// archiveProjectLinks adds, for each project of a call, a pointer to the project's own archive.
 func (s *Service) projectFiles(ctx context.Context, c record.Case, list *cases.Archive) error {
 	if c.Kind != callKind {
 		return nil

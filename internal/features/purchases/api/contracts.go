@@ -112,7 +112,7 @@ type ContractLine struct {
 	Warnings  []procedure.Finding `json:"warnings,omitempty" doc:"the doubts with which it was accepted"`
 }
 
-// ContractRights is which entries the session may add.
+// ContractRights says which entries the session may add.
 type ContractRights struct {
 	Buy    bool `json:"buy" doc:"everything"`
 	Serve  bool `json:"serve" doc:"records of service"`
@@ -121,7 +121,6 @@ type ContractRights struct {
 
 var serving = []procedure.Role{procedure.StreetOffice, procedure.CommunityDirector}
 
-// sees reports whether the session may see what concerns some units.
 func (s *Service) sees(ctx context.Context, codes []string, units map[string]record.Unit) bool {
 	return slices.ContainsFunc(codes, func(code string) bool {
 		return slices.ContainsFunc(access.From(ctx).Scope, func(g record.Grant) bool {
@@ -171,7 +170,7 @@ func (s *Service) listContracts(ctx context.Context, in *contractsInput) (*rest.
 	return rest.Answer(page), nil
 }
 
-// heldContract is a contract that the session sees, and as whom it may write.
+// visibleContract is a contract that the session sees, with the actors as which it may write each kind of entry.
 type heldContract struct {
 	id                      string
 	book                    *contracts.Book
@@ -185,7 +184,7 @@ func (h heldContract) serves(community string) bool {
 	return h.may.Buy || h.may.Serve && access.BelowAny(h.units[community].Path, []string{h.units[h.server.Unit].Path})
 }
 
-// contract reads a contract. One that the session may not see does not exist.
+// loadContract reads a contract with the session's rights to it. A contract that the session may not see is not found.
 func (s *Service) contract(ctx context.Context, id string) (h heldContract, err error) {
 	h.id = id
 	if h.book, err = s.Contracts.Contract(ctx, id); err != nil {
@@ -197,7 +196,7 @@ func (s *Service) contract(ctx context.Context, id string) (h heldContract, err 
 	if !s.sees(ctx, append([]string{h.book.Unit}, h.book.Communities...), h.units) {
 		return h, procedure.Errorf(procedure.NotFound, contracts.CodeNone, "没有这份合同。")
 	}
-	seats := access.From(ctx).Seats("") // delegations for some procedures only are none for contracts
+	seats := access.From(ctx).Seats("") // a delegation that is limited to some procedures does not cover contracts
 	h.buyer, h.may.Buy = access.Acting(seats, access.Buyers, h.book.Unit, h.units)
 	h.reviewer, h.may.Review = access.Acting(seats, reviewing, h.book.Unit, h.units)
 	h.server, h.may.Serve = h.buyer, h.may.Buy
@@ -238,7 +237,7 @@ func (s *Service) getContract(ctx context.Context, in *rest.IDPath) (*rest.Reply
 	return rest.Answer(v), err
 }
 
-// accounts are those of the ledger in the order of a page.
+// ledgerAccounts are the accounts in the order in which the contract's page shows them.
 var accounts = []contracts.Account{contracts.Funds, contracts.Granted, contracts.Open, contracts.Owed, contracts.Claim, contracts.Paid, contracts.Held, contracts.Given, contracts.Forfeit}
 
 func (s *Service) contractView(h heldContract, l contracts.Limits) ContractView {
@@ -284,7 +283,7 @@ func (s *Service) contractView(h heldContract, l contracts.Limits) ContractView 
 	return v
 }
 
-// offerActions says of each line what the session can do with it.
+// addLineActions marks the lines of the view that the session can reverse or review.
 func (s *Service) offerActions(ctx context.Context, h heldContract, v *ContractView) error {
 	for i := range v.Lines {
 		line := &v.Lines[i]

@@ -11,7 +11,7 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// caseOf returns the case of a contract; its number is empty if there is none.
+// loadContractCase returns the case of a contract, or the zero value if there is none.
 func (s *Service) caseOf(ctx context.Context, b *contracts.Book) (record.Case, error) {
 	if b.Case == "" {
 		return record.Case{}, nil
@@ -23,12 +23,12 @@ func (s *Service) caseOf(ctx context.Context, b *contracts.Book) (record.Case, e
 	return kase, err
 }
 
-// archived reports whether a book is closed with its case. One that still has something to do stays open until that is done.
+// isArchived reports whether a book is closed with its case. A book with an open obligation stays open until that is met.
 func archived(b *contracts.Book, kase record.Case) bool {
 	return (kase.State == procedure.Completed || kase.State == procedure.Revoked) && b.Finished() && !b.Unsettled()
 }
 
-// fitCase refuses an entry that would make the contract's case untrue, and marks one that the case must record.
+// checkEntryAgainstCase refuses an entry that would contradict the contract's case, and marks one that the case must record.
 func (s *Service) fitCase(ctx context.Context, h heldContract, e *contracts.Entry) error {
 	b := h.book
 	kase, err := s.caseOf(ctx, b)
@@ -115,7 +115,7 @@ func (s *Service) viewCase(ctx context.Context, b *contracts.Book, v *ContractVi
 	return err
 }
 
-// revokeChange opens the notice of a contract's changes if its case has published one that is now reversed.
+// openChangeRevocation opens the task for a new change notice, if the contract's case has published a change that is now reversed.
 func (s *Service) revokeChange(ctx context.Context, b *contracts.Book) error {
 	kase, err := s.caseOf(ctx, b)
 	settles := s.Hooks[kase.Kind].Settles

@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// payBy returns the last day for the money that an acceptance or a settlement makes due. A grant's project has periods of its own, and its
-// book keeps to them.
+// paymentDeadline returns the last day to pay the money that an acceptance or a settlement makes due. The project of a grant has
+// periods of its own, which its book follows.
 func (s *Service) payBy(ctx context.Context, b *contracts.Book, e contracts.Entry) (calendar.Date, error) {
 	var day calendar.Date
 	due := purchasing.AfterAcceptance

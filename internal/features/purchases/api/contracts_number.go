@@ -29,7 +29,7 @@ func (s *Service) completeForm(ctx context.Context, c record.Case, t record.Task
 	return form, found, err
 }
 
-// numbered returns the buyer's contract that has a number, other than the one in force of this case; nil: there is none.
+// findContractByNumber returns the buyer's contract with a number, or nil. It skips void contracts and the one in force of case c.
 func (s *Service) numbered(ctx context.Context, c record.Case, number string) (*contracts.Summary, error) {
 	if oneLine(number) == "" {
 		return nil, nil

@@ -21,7 +21,7 @@ type ContractAwaited struct {
 	SignedKnown bool            `json:"signed_known,omitempty" doc:"the purchase has recorded the date on the paper, so it cannot be changed"`
 }
 
-// awaitedContracts are those of the purchases under way for which the session may register one.
+// listAwaitedContracts lists the signed contracts of open purchases that the session has yet to register.
 func (s *Service) awaitedContracts(ctx context.Context, _ *rest.None) (*rest.Reply[[]ContractAwaited], error) {
 	list := []ContractAwaited{}
 	who := access.From(ctx)
@@ -32,12 +32,11 @@ func (s *Service) awaitedContracts(ctx context.Context, _ *rest.None) (*rest.Rep
 	if err != nil {
 		return nil, err
 	}
-	open := true
 	for kind, hooks := range s.Hooks {
 		if hooks.SignedContract == nil {
 			continue
 		}
-		cases, err := s.Reader.Cases(ctx, who.Scope, record.CaseFilter{Kind: kind, Open: &open, Limit: 200})
+		cases, err := s.Reader.Cases(ctx, who.Scope, record.CaseFilter{Kind: kind, Open: new(true), Limit: 200})
 		if err != nil {
 			return nil, err
 		}
@@ -58,7 +57,8 @@ func (s *Service) awaitedContracts(ctx context.Context, _ *rest.None) (*rest.Rep
 	return rest.Answer(list), nil
 }
 
-// contractOf finds the contract of a purchase; nil: there is none, or nothing for the session to do.
+// contractLink returns the link from a purchase to its contract. The id is empty if the session has yet to register the contract, and
+// the result is nil if there is nothing to open or register.
 func (s *Service) contractOf(ctx context.Context, kase record.Case) (*cases.CaseContract, error) {
 	signedContract := s.Hooks[kase.Kind].SignedContract
 	if signedContract == nil {
@@ -77,21 +77,15 @@ func (s *Service) contractOf(ctx context.Context, kase record.Case) (*cases.Case
 	return &cases.CaseContract{}, nil
 }
 
-// heard is what the communities have answered in the purchase of a contract, for whoever accepts the service.
+// communityFeedback returns what the communities have answered in the purchase of a contract, if the session accepts the service.
 func (s *Service) heard(ctx context.Context, h heldContract) ([]string, error) {
-	if h.book.Case == "" || !h.may.Buy {
+	if !h.may.Buy {
 		return nil, nil
 	}
-	kase, err := s.Reader.Case(ctx, access.Everything, h.book.Case)
-	if procedure.AsError(err) != nil { // there is no such case
-		return nil, nil
-	}
-	if err != nil {
-		return nil, err
-	}
+	kase, err := s.caseOf(ctx, h.book)
 	heard := s.Hooks[kase.Kind].Heard
-	if heard == nil {
-		return nil, nil
+	if err != nil || heard == nil {
+		return nil, err
 	}
 	return heard(ctx, h.book.Case)
 }
@@ -122,8 +116,8 @@ func (s *Service) ledgerBlockers(ctx context.Context, p procedure.Procedure, t r
 	return blocked, nil
 }
 
-// openAmendment opens the task in which a case takes up an entry of the book. Where the case refuses that now, as under a remedy,
-// its own steps point to the amendment later. Any other error fails the request, whose repetition writes nothing twice.
+// openAmendment opens the task in which a case records an entry of the book. If the case refuses that now, as during a remedy, its own
+// steps point to the amendment later. Any other error fails the request, which can be repeated safely.
 func (s *Service) openAmendment(ctx context.Context, number, stage string) error {
 	_, err := s.Cases.ActOnCase(ctx, rest.CallOf(ctx), number, cases.CaseAction{Action: procedure.ActAmend, Stage: stage}, s.Auth.RequireProof)
 	if procedure.AsError(err) != nil {
@@ -132,7 +126,7 @@ func (s *Service) openAmendment(ctx context.Context, number, stage string) error
 	return err
 }
 
-// toBook is where people write into the book of a purchase's contract, or begin it. label says what they do there, if anybody knows.
+// ledgerStep returns a link to the book of a purchase's contract, or to its registration if there is none. label is optional.
 func (s *Service) toBook(ctx context.Context, number, label string) (*cases.FirstStep, error) {
 	id, err := s.bookOf(ctx, number)
 	if id == "" {
@@ -141,7 +135,7 @@ func (s *Service) toBook(ctx context.Context, number, label string) (*cases.Firs
 	return &cases.FirstStep{Label: cmp.Or(label, "打开合同"), Link: "/contracts/" + url.PathEscape(id)}, err
 }
 
-// bookOf is the contract that is registered for a case; empty: none is.
+// findContractID returns the id of the contract in force of a case, or "".
 func (s *Service) bookOf(ctx context.Context, number string) (string, error) {
 	all, err := s.Contracts.Contracts(ctx)
 	if i := slices.IndexFunc(all, func(c contracts.Summary) bool { return c.Of(number) }); i >= 0 {

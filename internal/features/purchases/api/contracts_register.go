@@ -15,10 +15,9 @@ import (
 	"gongzhi/rules"
 )
 
-// fromPurchase refuses a contract that is not the one to which its purchase has led: nobody signs before the time for a 质疑 is over, and
-// what was awarded is what is signed.
-// It completes the entry with the case's values, its doubts and what a second person must review. id is that of the contract if the
-// request was sent before.
+// checkTermsAgainstCase refuses a contract that differs from the award of its purchase, or that the purchase has not signed yet:
+// signing waits for the end of the period for a 质疑. It completes the entry with the case's values, its warnings and what a second
+// person must review. id is that of the contract if the request was sent before.
 func (s *Service) fromPurchase(ctx context.Context, id string, e *contracts.Entry) error {
 	terms := *e.Agreed
 	kase, err := s.Access.VisibleCase(ctx, terms.Case)
@@ -47,7 +46,7 @@ func (s *Service) fromPurchase(ctx context.Context, id string, e *contracts.Entr
 	}
 	if other, err := s.numbered(ctx, kase, signed.Number); err != nil {
 		return err
-	} else if other != nil { // it has taken the number since the signing
+	} else if other != nil { // another contract has taken the number since the signing
 		signed.Number = ""
 	}
 	e.Warnings = terms.CaseDoubts(*signed)
@@ -57,8 +56,8 @@ func (s *Service) fromPurchase(ctx context.Context, id string, e *contracts.Entr
 	return err
 }
 
-// withoutCase holds a contract without a case to the purchase limits, together with everything else that its buyer and the units
-// merged into it have bought. It completes the entry with its doubts and with what a case would have required.
+// checkTermsWithoutCase checks a contract without a case against the purchase limits, together with all other purchases of its buyer
+// and of the units merged into it. It completes the entry with its warnings and with what a case would have required.
 func (s *Service) withoutCase(ctx context.Context, id string, e *contracts.Entry, who procedure.Filer, l contracts.Limits) error {
 	terms := *e.Agreed
 	earlier, err := s.otherPurchases(ctx, id, terms.Unit, who)
@@ -73,7 +72,7 @@ func (s *Service) withoutCase(ctx context.Context, id string, e *contracts.Entry
 	return err
 }
 
-// supplementWithoutCase holds a supplement to a contract without a case to the purchase limit, and has it reviewed as the contract was.
+// checkSupplementWithoutCase checks a supplement to a contract without a case against the purchase limit, and marks it for review.
 func (s *Service) supplementWithoutCase(ctx context.Context, h heldContract, e *contracts.Entry) error {
 	b := h.book
 	if e.Supplement == nil || b.Case != "" || slices.ContainsFunc(b.Entries, func(o contracts.Entry) bool { return o.Key == e.Key }) {
@@ -168,13 +167,10 @@ func (s *Service) inForce(ctx context.Context, b *contracts.Book, e ContractEntr
 
 // checkSettlement asks the case of a grant whether its project is over. One whose work is all accepted is settled early with a warning.
 func (s *Service) checkSettlement(ctx context.Context, b *contracts.Book, e *contracts.Entry) error {
-	if b.Case == "" || !b.Unsettled() {
+	if !b.Unsettled() {
 		return nil
 	}
-	kase, err := s.Reader.Case(ctx, access.Everything, b.Case)
-	if procedure.AsError(err) != nil { // there is no such case
-		return nil
-	}
+	kase, err := s.caseOf(ctx, b)
 	checkSettlement := s.Hooks[kase.Kind].CheckSettlement
 	if checkSettlement == nil || err != nil {
 		return err
@@ -192,18 +188,12 @@ func cancelledText(b *contracts.Book) string {
 	return "这份合同已在采购 " + b.Case + " 里被撤销：请作废登记；已经付款的，以「质疑或者投诉成立」为事由登记解除"
 }
 
-// cancelledInCase reports whether a remedy has cancelled a contract. known is false where no case can tell.
+// isCancelledInCase reports whether a remedy has cancelled a contract. known is false if no case records the signing.
 func (s *Service) cancelledInCase(ctx context.Context, b *contracts.Book) (cancelled, known bool, err error) {
-	kase, err := s.Reader.Case(ctx, access.Everything, b.Case)
-	if procedure.AsError(err) != nil { // there is no such case
-		return false, false, nil
-	}
-	if err != nil {
-		return false, false, err
-	}
+	kase, err := s.caseOf(ctx, b)
 	signedContract := s.Hooks[kase.Kind].SignedContract
-	if signedContract == nil {
-		return false, false, nil
+	if err != nil || signedContract == nil {
+		return false, false, err
 	}
 	signed, err := signedContract(ctx, b.Case)
 	return signed == nil || b.Signed.Before(signed.Earliest), true, err

@@ -56,8 +56,9 @@ func (s *Service) demands(ctx context.Context, t contracts.Terms, who procedure.
 	return text + "审批不在本系统里。", err
 }
 
-// recheckReview returns the demands on an entry of a contract without a case with the year's total as it is now; empty: it is another
-// entry. It refuses an approval that takes the purchases below the limit up to it. Contracts that nobody has approved do not count for that.
+// recheckReview returns what a case would have required of a pending contract or supplement without a case, by the year's current
+// total, and "" for any other entry. It refuses an approval that brings the purchases below the limit up to that limit; contracts that
+// are not approved do not count towards it.
 func (s *Service) recheckReview(ctx context.Context, h heldContract, r contracts.Review) (string, error) {
 	b := h.book
 	if b.Case != "" || !b.IsAgreement(r.Seq) || !b.AwaitsReview(r.Seq) {
@@ -96,7 +97,7 @@ func (s *Service) recheckReview(ctx context.Context, h heldContract, r contracts
 	return demands, err
 }
 
-// headAvailable reports whether the buyer has a head who did not write an entry.
+// hasIndependentHead reports whether the buyer has a head who did not write the entry seq.
 func (s *Service) headAvailable(ctx context.Context, b *contracts.Book, seq int) (bool, error) {
 	manned, err := s.Reader.Manned(ctx, procedure.Holder{Unit: b.Unit, Role: procedure.StreetHead}, s.Clock.Today())
 	if err != nil || !manned {
@@ -106,8 +107,8 @@ func (s *Service) headAvailable(ctx context.Context, b *contracts.Book, seq int)
 	return !slices.ContainsFunc(posts, func(p record.Post) bool { return p.Unit == b.Unit && p.Role == procedure.StreetHead }), err
 }
 
-// reviewerOf returns as whom the session may review an entry. The contract itself is for the head of the street or the district's
-// government office, and for a colleague of the clerk only where no head is available.
+// reviewActor returns the actor as which the session may review an entry. A contract or supplement is reviewed by the head of the
+// street or the district's government office, and by a colleague of the clerk only if no head is available.
 func (s *Service) reviewerOf(ctx context.Context, h heldContract, seq int) (by procedure.Actor, may bool, err error) {
 	if !h.book.IsAgreement(seq) {
 		return h.reviewer, h.may.Review, nil
@@ -125,7 +126,7 @@ func (s *Service) reviewerOf(ctx context.Context, h heldContract, seq int) (by p
 	return h.reviewer, h.may.Review && !available, err
 }
 
-// toldOfContract returns who is asked to review a contract without a case.
+// contractReviewers returns the posts that are asked to review a contract or a supplement.
 func (s *Service) toldOfContract(ctx context.Context, b *contracts.Book, seq int) ([]procedure.Holder, error) {
 	if available, err := s.headAvailable(ctx, b, seq); err != nil || available {
 		return []procedure.Holder{{Unit: b.Unit, Role: procedure.StreetHead}}, err
@@ -139,7 +140,7 @@ func (s *Service) toldOfContract(ctx context.Context, b *contracts.Book, seq int
 	return append(above, procedure.Holder{Unit: b.Unit, Role: procedure.StreetOffice}), err
 }
 
-// tellReviewers tells the reviewers about the entries that await them.
+// notifyReviewers queues a message to the reviewers of each entry that awaits its review.
 func (s *Service) tellReviewers(ctx context.Context, id string, b *contracts.Book) (err error) {
 	var list []notify.Message
 	for _, e := range b.Entries {
@@ -162,9 +163,6 @@ func (s *Service) tellReviewers(ctx context.Context, id string, b *contracts.Boo
 			list = append(list, notify.Message{Source: fmt.Sprintf("contract.%s.review.%d", id, e.Seq), Kind: notify.Funding, At: e.At, Title: b.Title,
 				TaskTitle: what, From: e.By.Title(), Contract: id, To: to})
 		}
-	}
-	if len(list) == 0 {
-		return nil
 	}
 	return s.Outbox.Tell(ctx, list)
 }

@@ -34,7 +34,6 @@ type ContractEntry struct {
 	Review      *contracts.Review      `json:"review,omitempty"`
 }
 
-// parts is how many of them are there.
 func (e ContractEntry) parts() (n int) {
 	for _, there := range []bool{e.Work != nil, e.Acceptance != nil, e.Payment != nil, e.Undo != nil, e.Void != nil, e.Supplement != nil, e.Change != nil, e.Fund != nil, e.Refund != nil, e.Settlement != nil, e.Return != nil, e.Termination != nil, e.Review != nil} {
 		if there {
@@ -46,7 +45,7 @@ func (e ContractEntry) parts() (n int) {
 
 var errNotBuying = procedure.Errorf(procedure.Forbidden, "contract.forbidden", "只有购买服务的街道可以登记合同、验收和支付；社区可以填写服务记录。请切换到相应的岗位。")
 
-// after is the last day of a period that begins with a day.
+// periodEnd returns the last day of a period of n units that is counted from day.
 func (s *Service) after(ctx context.Context, day calendar.Date, n int, unit calendar.Unit) (calendar.Date, error) {
 	if !day.Valid() {
 		return calendar.Date{}, procedure.Invalidf(contracts.CodeDay, "请填写日期。")
@@ -94,7 +93,7 @@ func (s *Service) write(ctx context.Context, id string, by procedure.Actor, of c
 	return s.Contracts.WriteContract(ctx, id, e, limits, calendar.DateOf(s.Clock.Now()))
 }
 
-// streetOf returns the street that a new contract belongs to, as far as its terms tell: that of its purchase, or of its communities.
+// streetOfTerms returns the street that a new contract belongs to: that of its purchase, or else of its first community.
 func (s *Service) streetOf(ctx context.Context, terms contracts.Terms, units map[string]record.Unit) string {
 	if kase, err := s.Access.VisibleCase(ctx, terms.Case); err == nil {
 		return kase.Unit
@@ -105,7 +104,7 @@ func (s *Service) streetOf(ctx context.Context, terms contracts.Terms, units map
 	return ""
 }
 
-// registerContract begins the book of a contract.
+// registerContract creates the book of a contract.
 func (s *Service) registerContract(ctx context.Context, in *rest.Body[contracts.Terms]) (*rest.Reply[ContractView], error) {
 	return procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*rest.Reply[ContractView], error) {
 		return s.attemptRegistration(ctx, in)
@@ -183,7 +182,7 @@ func (s *Service) attemptRegistration(ctx context.Context, in *rest.Body[contrac
 	return s.getContract(ctx, &rest.IDPath{ID: id})
 }
 
-// writeContract adds to the book of a contract.
+// writeContract adds an entry to the book of a contract.
 func (s *Service) writeContract(ctx context.Context, in *rest.IDBody[ContractEntry]) (*rest.Reply[ContractView], error) {
 	h, err := s.contract(ctx, in.ID)
 	if err != nil {
@@ -300,7 +299,7 @@ type scheduleInput struct {
 	}]
 }
 
-// scheduleTemplate is an empty table of milestones.
+// scheduleTemplate returns an empty workbook for the milestones of a contract.
 func (s *Service) scheduleTemplate(context.Context, *rest.None) (*rest.Stream, error) {
 	content, err := contracts.Template()
 	if err != nil {

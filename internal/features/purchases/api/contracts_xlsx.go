@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"slices"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/domain/table"
@@ -9,7 +10,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// contractsXLSX is the register: a row for each contract that the session sees.
+// exportContracts returns a workbook with a row for each contract that the session sees.
 func (s *Service) contractsXLSX(ctx context.Context, in *ContractFilter) (*rest.Stream, error) {
 	rows, err := s.visibleContracts(ctx, in.Unit)
 	if err != nil {
@@ -39,7 +40,7 @@ func (s *Service) contractsXLSX(ctx context.Context, in *ContractFilter) (*rest.
 	return rest.File(title+".xlsx", rest.XLSX, content), nil
 }
 
-// contractXLSX is one contract: its milestones item by item, everything that was written down, and the ledger.
+// exportContract returns a workbook of one contract: its milestones item by item, its entries and its postings.
 func (s *Service) contractXLSX(ctx context.Context, in *rest.IDPath) (*rest.Stream, error) {
 	h, err := s.contract(ctx, in.ID)
 	if err != nil {
@@ -57,8 +58,7 @@ func (s *Service) contractXLSX(ctx context.Context, in *rest.IDPath) (*rest.Stre
 	}
 	lines := table.Sheet{Name: "经过", Texts: []float64{7, 17, 14, 16, 90}, Heads: []any{"序号", "登记时间", "事项", "登记人", "内容"}}
 	ledger := table.Sheet{Name: "账簿", Texts: []float64{7, 14, 18, 18, 14}, Heads: []any{"序号", "事项", "转出", "转入", "金额（元）"}}
-	for i := len(v.Lines) - 1; i >= 0; i-- {
-		line := v.Lines[i]
+	for _, line := range slices.Backward(v.Lines) {
 		if line.Reversed {
 			line.What += "（已冲销）"
 		}

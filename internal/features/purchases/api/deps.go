@@ -36,7 +36,8 @@ type Deps struct {
 	Contracts  contracts.Store
 	Placements placement.Store
 	Outbox     Outbox
-	// Committees keeps the links and marks of those who evaluate. PublicURL is the base of their links and of the public pages; empty: that of the request.
+	// Committees stores the links and marks of committee members. PublicURL is the base of these links and of the public pages;
+	// if it is empty, the request's origin is used.
 	Committees committee.Store
 	PublicURL  string
 	// Channels are the configured notification channels. Post sends one email or SMS synchronously; it is nil if
@@ -51,11 +52,11 @@ type Deps struct {
 // Service holds the handlers.
 type Service struct {
 	Deps
-	listings keptNotices
-	tenders  keptTenders
+	listings cache[[]listedNotice]    // by case number, until the case's next event
+	tenders  cache[purchasing.Tender] // by case number, until the case's next event
 	uploads  uploads
-	examined examinedFiles
-	aside    func(func()) // runs something after the answer
+	examined cache[committee.File] // by blob key, because a report is checked whenever typing pauses
+	aside    func(func())          // runs a function without delaying the response
 }
 
 // New returns the service.

@@ -23,7 +23,7 @@ type Evaluation struct {
 	Signs     []purchasing.Sign     `json:"signs"`
 }
 
-// CommitteeMember is a member with what he or she has done through a link.
+// CommitteeMember is a member of the committee, with the marks and actions entered through a link.
 type CommitteeMember struct {
 	Name     string             `json:"name"`
 	Expert   bool               `json:"expert"`
@@ -65,7 +65,7 @@ func (s *Service) meetingOf(ctx context.Context, c record.Case) (meeting, error)
 	return meeting{committee.Meeting{Case: c.Number, Round: len(t.Rounds)}, c, t, hooks}, err
 }
 
-// completed is a typed form with what the server keeps of the evaluation.
+// completedReport is the form of an evaluation report, completed with the stored marks and the signs of collusion.
 type completed struct {
 	form     json.RawMessage
 	report   committee.Report
@@ -93,7 +93,7 @@ func (s *Service) complete(ctx context.Context, m meeting, form json.RawMessage)
 	return c, err
 }
 
-// completeReport implements cases.Extension.Complete.
+// completeReport adds the stored marks and the signs of collusion to the form of the evaluation stage. Other forms stay unchanged.
 func (s *Service) completeReport(ctx context.Context, c record.Case, t record.Task, form json.RawMessage) (json.RawMessage, []procedure.Finding, error) {
 	if s.Hooks[c.Kind].EvaluationStage != t.Stage {
 		return form, nil, nil
@@ -106,7 +106,7 @@ func (s *Service) completeReport(ctx context.Context, c record.Case, t record.Ta
 	return done.form, done.findings, err
 }
 
-// typing returns the meeting of a case whose report the session is typing.
+// loadTypedReport returns the meeting of a case and the report that the session is typing for it.
 func (s *Service) typing(ctx context.Context, number string, form json.RawMessage) (meeting, cases.TypedForm, error) {
 	c, err := s.Access.VisibleCase(ctx, number)
 	if err != nil {
@@ -120,8 +120,8 @@ func (s *Service) typing(ctx context.Context, number string, form json.RawMessag
 	return m, typed, err
 }
 
-// completeDraft completes a typed report for the drafts of its papers. Any other form, and that of somebody who does not type the report,
-// stays as it is.
+// completeDraft completes a typed report for the drafts of its documents. Any other form, and the form of a user who does not hold the
+// report's task, is returned unchanged.
 func (s *Service) completeDraft(ctx context.Context, number, stage string, form json.RawMessage) (json.RawMessage, error) {
 	m, typed, err := s.typing(ctx, number, form)
 	done := completed{form: form}
@@ -184,7 +184,7 @@ func (s *Service) caseEvaluation(ctx context.Context, in *rest.CasePath) (*rest.
 // noSitting is the round of a stage that is not open: no link is valid.
 const noSitting = -1
 
-// evaluationTask returns the latest task of a meeting's stage, or the zero value if its round has not come to it.
+// evaluationTask returns the latest task of a meeting's stage, or the zero value if the current round has not reached that stage.
 func (s *Service) evaluationTask(ctx context.Context, m meeting) (last record.Task, err error) {
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, m.Case)
 	for _, t := range desk.Tasks {

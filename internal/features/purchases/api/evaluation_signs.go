@@ -4,15 +4,14 @@ import (
 	"context"
 	"io"
 	"slices"
-	"sync"
 
 	"gongzhi/internal/features/purchases/committee"
 	"gongzhi/internal/identity"
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// meetingOffers returns the opened offers that a meeting evaluates. An extended call keeps those of its earlier rounds; an organisation's
-// last one counts.
+// meetingOffers returns the opened offers that a meeting evaluates. An extended call includes the offers of its earlier rounds; only
+// the last offer of each organisation counts.
 func (s *Service) meetingOffers(ctx context.Context, m meeting) (all []openedOffer, err error) {
 	for i, r := range m.tender.Rounds {
 		if !r.Opened || m.tender.Call == nil && i+1 < m.Round {
@@ -31,7 +30,7 @@ func (s *Service) meetingOffers(ctx context.Context, m meeting) (all []openedOff
 	return all, nil
 }
 
-// offerOf finds the offer of a bidder; false: it came on paper.
+// findOffer returns the online offer of a bidder, and false if the bidder submitted on paper.
 func offerOf(offers []openedOffer, name, code string) (openedOffer, bool) {
 	firms := make([]identity.Firm, len(offers))
 	for i, o := range offers {
@@ -70,7 +69,7 @@ func (s *Service) signs(ctx context.Context, m meeting, standings purchasing.Sta
 	return committee.Signs(bids, template), err
 }
 
-// buyersTemplate is the need, and the files and documents that the buyer has published in any round.
+// buyersTemplate returns what the buyer has published in any round: the description of the need, the attachments and the documents.
 func (s *Service) buyersTemplate(ctx context.Context, m meeting) (committee.Template, error) {
 	var ids []string
 	for _, r := range m.tender.Rounds {
@@ -104,20 +103,10 @@ func (s *Service) buyersTemplate(ctx context.Context, m meeting) (committee.Temp
 	return template, err
 }
 
-// examinedFiles caches what was read of files, by blob key: a report is checked whenever typing pauses.
-type examinedFiles struct {
-	mu  sync.Mutex
-	all map[string]committee.File
-}
-
-const maxExaminedFiles = 5000
-
-// examine returns what is compared of a file. Of one that cannot be read it returns what is known, so that the report can still be sent.
+// examineFile returns the digest and authors of a file, cached by key. If the file cannot be read it returns known, so that the report
+// can still be sent.
 func (s *Service) examine(ctx context.Context, key string, known committee.File, read func() ([]byte, error)) committee.File {
-	s.examined.mu.Lock()
-	f, cached := s.examined.all[key]
-	s.examined.mu.Unlock()
-	if cached {
+	if f, cached := s.examined.get(key, 0); cached {
 		f.Name = known.Name
 		return f
 	}
@@ -126,12 +115,7 @@ func (s *Service) examine(ctx context.Context, key string, known committee.File,
 		s.Logger.WarnContext(ctx, "a file is not compared with other offers", "error", err)
 		return known
 	}
-	f = committee.Examine(known.Name, content)
-	s.examined.mu.Lock()
-	defer s.examined.mu.Unlock()
-	if s.examined.all == nil || len(s.examined.all) >= maxExaminedFiles {
-		s.examined.all = map[string]committee.File{}
-	}
-	s.examined.all[key] = f
+	f := committee.Examine(known.Name, content)
+	s.examined.put(key, 0, f)
 	return f
 }

@@ -42,7 +42,7 @@ type expertVisit struct {
 
 func (v expertVisit) path() string { return expertsPath + "/" + v.member.ID }
 
-// expertHandler makes a page. What it returns with a refusal is shown with it.
+// expertHandler builds a page. A page that it returns with an error is shown with the error's message.
 type expertHandler func(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error)
 
 func (s *Service) expertPages() http.Handler {
@@ -94,7 +94,7 @@ func (s *Service) showExpert(g *gin.Context, page expertPage, err error) {
 	expertTemplate.Send(g, s.Logger, status, page)
 }
 
-// admitExpert finds a member who proves to hold the link, while the meeting for which it was made lasts.
+// admitExpert loads the member with an id. It returns errLink unless proves accepts the member and the link's meeting is still open.
 func (s *Service) admitExpert(ctx context.Context, id string, proves func(*committee.Member) bool) (v expertVisit, err error) {
 	if v.member, err = s.Committees.Member(ctx, id); err != nil {
 		return v, err
@@ -119,7 +119,7 @@ func (s *Service) admitExpert(ctx context.Context, id string, proves func(*commi
 }
 
 func browserCookie(g *gin.Context) string {
-	cookie, _ := g.Cookie(expertCookie) // none matches no browser
+	cookie, _ := g.Cookie(expertCookie) // a missing cookie matches no link
 	return cookie
 }
 
@@ -127,7 +127,8 @@ func usedBy(g *gin.Context) func(*committee.Member) bool {
 	return func(m *committee.Member) bool { return m.UsedBy(browserCookie(g)) }
 }
 
-// enterExpert takes the secret of a link. It changes nothing, so the clerk or a chat program may look at a link without using it up.
+// openExpertLink checks the secret of a link and shows the declaration. It stores nothing, so the clerk or a chat program can open a
+// link without using it up.
 func (s *Service) enterExpert(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
 	typed := form.Line("link")
 	id, secret, _ := strings.Cut(typed[strings.LastIndexByte(typed, '#')+1:], ".")
@@ -143,7 +144,7 @@ func (s *Service) enterExpert(ctx context.Context, g *gin.Context, form rest.For
 	return declarationPage(v, secret), nil
 }
 
-// changeAsExpert changes a member in his or her own name, if the proof still holds under the lock.
+// changeAsExpert applies change with the member as the actor, if proves still accepts the member under the lock.
 func (s *Service) changeAsExpert(ctx context.Context, g *gin.Context, v expertVisit, proves func(*committee.Member) bool, change func(*committee.Member, committee.Act) error) error {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
@@ -193,7 +194,7 @@ func (s *Service) declareTies(ctx context.Context, g *gin.Context, form rest.For
 	return expertPage{next: v.path()}, nil
 }
 
-// admitBrowser admits the browser that keeps a member's link.
+// admitBrowser is admitExpert for the browser to which the member's link is bound.
 func (s *Service) admitBrowser(ctx context.Context, g *gin.Context) (expertVisit, error) {
 	v, err := s.admitExpert(ctx, g.Param("id"), (*committee.Member).Declared)
 	if err == nil && !usedBy(g)(&v.member) {
@@ -202,7 +203,7 @@ func (s *Service) admitBrowser(ctx context.Context, g *gin.Context) (expertVisit
 	return v, err
 }
 
-// recuseLater takes a tie that a member finds in the offers.
+// recuseLater recuses a member who finds a tie to a bidder while reading the offers.
 func (s *Service) recuseLater(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
 	v, err := s.admitBrowser(ctx, g)
 	if err != nil {
@@ -267,7 +268,7 @@ func (s *Service) sendExpertFile(ctx context.Context, g *gin.Context) error {
 	if err != nil {
 		return err
 	}
-	bidder, _ := strconv.Atoi(g.Param("bidder")) // what is no number is 0, and places count from 1
+	bidder, _ := strconv.Atoi(g.Param("bidder")) // a malformed number is 0, and positions count from 1
 	file, _ := strconv.Atoi(g.Param("file"))
 	var o openedOffer
 	if all := v.member.Link.Bidders; bidder >= 1 && bidder <= len(all) {

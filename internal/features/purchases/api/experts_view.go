@@ -15,7 +15,7 @@ import (
 
 // expertPage is what a member's page shows. It never has another member's name or marks.
 type expertPage struct {
-	Show   string // enter, declare, score, recused; empty: only the error
+	Show   string // enter, declare, score or recused; empty shows only the error
 	Error  string
 	Saved  bool
 	Path   string
@@ -110,7 +110,7 @@ func (s *Service) scoringPage(ctx context.Context, v expertVisit, typed func(com
 	return page, err
 }
 
-// bidderFinals words a bidder's final prices. A sealed round has no entries.
+// describeFinalPrices returns a line for each of a bidder's final prices. A sealed round has none.
 func bidderFinals(rounds []FinalPriceRound, bidder identity.Firm) (lines []string) {
 	for _, r := range rounds {
 		firms := make([]identity.Firm, len(r.Prices))
@@ -142,7 +142,7 @@ func (b *expertBidder) showOffer(o openedOffer, files string) {
 	}
 }
 
-// storedSigns are the signs of collusion among the bidders that the opening has recorded.
+// storedSigns returns the signs of collusion among the bidders that the opening has recorded.
 func (s *Service) storedSigns(ctx context.Context, m meeting) ([]purchasing.Sign, error) {
 	form, err := s.Reader.CaseForm(ctx, m.Case)
 	if err != nil {

@@ -22,7 +22,7 @@ type PurchaseLot struct {
 	Visible bool   `json:"visible" doc:"the caller may open its case"`
 }
 
-// lotsOf returns the lots of a case; none if it is not divided.
+// lotsOf returns the lots of a case, or nil if it is not divided.
 func (s *Service) lotsOf(ctx context.Context, c record.Case) ([]purchasing.Lot, error) {
 	if lots := s.Hooks[c.Kind].Lots; lots != nil {
 		return lots(ctx, c.Number)
@@ -75,7 +75,7 @@ func lotStatus(c record.Case, lot purchasing.Lot) string {
 	return "正在采购"
 }
 
-// originFiles links the archive of a lot or a renewal to the case that it continues, which has the earlier papers.
+// archiveParentLink links the archive of a lot or a renewal to the case that it continues, which has the earlier documents.
 func (s *Service) originFiles(ctx context.Context, c record.Case, list *cases.Archive) error {
 	if s.Hooks[c.Kind].Lots == nil || c.Parent == "" {
 		return nil

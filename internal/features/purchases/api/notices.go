@@ -59,7 +59,7 @@ type PlacementEntry struct {
 	Retract bool          `json:"retract,omitempty" doc:"the notice has not appeared after all"`
 }
 
-// published is what a case has published.
+// caseNotices holds the notices of a case, with their publication duties and placements.
 type published struct {
 	notices []record.Notice
 	duties  map[string]purchasing.NoticeDuty
@@ -67,7 +67,7 @@ type published struct {
 	current map[string]placement.Placement
 }
 
-// advertises reports whether the notices of a kind of case are this feature's.
+// publishesNotices reports whether this feature handles the notices of a kind of case.
 func (s *Service) advertises(kind procedure.Kind) bool {
 	return s.Hooks[kind].NoticeDuties != nil || s.servesPurchase(procedure.Procedure{Kind: kind})
 }
@@ -107,8 +107,8 @@ func (s *Service) published(ctx context.Context, c record.Case) (p published, er
 	return p, err
 }
 
-// invitationMedium says where and when a notice that invites suppliers was published; empty: that is not recorded. A lot's excerpt was
-// published as the notice of its project.
+// invitationMedium returns where and when a notice that invites suppliers was published, or "" if that is not recorded. For a lot's
+// excerpt it returns the placement of the project's notice.
 func (s *Service) invitationMedium(ctx context.Context, c record.Case, notice string) (string, calendar.Date, error) {
 	p, err := s.published(ctx, c)
 	if err != nil {
@@ -143,8 +143,8 @@ func viewPlacement(p placement.Placement) PlacementView {
 	return v
 }
 
-// noticePublisher returns the actor as which the session publishes the notices of a case: whoever conducts a purchase, and otherwise the
-// post that files such cases.
+// noticePublisher returns the actor as which the session publishes the notices of a case: the buyer or agent of a purchase, and
+// otherwise the post that files such cases.
 func (s *Service) noticePublisher(ctx context.Context, c record.Case) (procedure.Actor, bool, error) {
 	p, _ := s.Cases.Procedure(c.Kind)
 	if !s.advertises(c.Kind) || s.servesPurchase(p) {
@@ -233,7 +233,7 @@ func (s *Service) placeNotice(ctx context.Context, in *rest.CaseBody[PlacementEn
 	return out, s.Cases.LogPlacement(ctx, call, c, by, "《"+p.label(n)+"》"+entry.Text()+out.Body.Notices[at].Late)
 }
 
-// placementFiles adds to an archive where each notice appeared, and which lack that record.
+// archivePlacements adds where each notice appeared, and which required placements are not recorded.
 func (s *Service) placementFiles(ctx context.Context, c record.Case, list *cases.Archive) error {
 	p, err := s.published(ctx, c)
 	for _, n := range p.notices {
@@ -251,9 +251,8 @@ func (s *Service) placementFiles(ctx context.Context, c record.Case, list *cases
 		} else if !p.duties[n.ID].Required && len(lines) == 0 {
 			continue
 		}
-		text := strings.Join(append([]string{n.Title, what, ""}, lines...), "\n") + "\n"
 		list.Add("公告", cases.ArchiveFile{Name: p.label(n) + "的发布记录", What: what, At: at, Link: cases.CasePage(c.Number, "?tab=notices"),
-			Content: func(context.Context) ([]byte, error) { return []byte(text), nil }})
+			Content: textFile(append([]string{n.Title, what, ""}, lines...)...)})
 	}
 	return err
 }

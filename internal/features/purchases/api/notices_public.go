@@ -3,7 +3,6 @@ package api
 import (
 	"context"
 	"slices"
-	"sync"
 	"time"
 
 	"github.com/gin-gonic/gin"
@@ -56,7 +55,7 @@ func (s *Service) publicNotices(ctx context.Context, v supplierVisit, number str
 	return all, nil
 }
 
-// casePage is the public page of a case: that of its tender, or only its notices while it has invited nobody.
+// casePage returns the public page of a case: its tender, or only its notices if it has not invited suppliers yet.
 func (s *Service) casePage(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, missing := s.tenderPage(ctx, v)
 	if refusal := procedure.AsError(missing); refusal == nil || refusal.Code != "tender.not_found" {
@@ -74,42 +73,34 @@ func (s *Service) casePage(ctx context.Context, v supplierVisit) (supplierPage, 
 
 // noticeFile sends an attachment that is public with a notice.
 func (s *Service) noticeFile(ctx context.Context, g *gin.Context) error {
-	file, err := s.publicFile(ctx, g.Param("number"), g.Param("file"))
+	none := procedure.Errorf(procedure.NotFound, "attachment.not_found", "没有这个文件，请回到公告重新下载。")
+	c, err := s.Reader.Case(ctx, access.Everything, g.Param("number"))
+	if procedure.AsError(err) != nil {
+		return none
+	}
 	if err != nil {
 		return err
 	}
-	return s.sendAttachment(ctx, g, file)
-}
-
-func (s *Service) publicFile(ctx context.Context, number, id string) (record.Attachment, error) {
-	none := procedure.Errorf(procedure.NotFound, "attachment.not_found", "没有这个文件，请回到公告重新下载。")
-	c, err := s.Reader.Case(ctx, access.Everything, number)
-	if procedure.AsError(err) != nil {
-		return record.Attachment{}, none
-	}
-	if err != nil {
-		return record.Attachment{}, err
-	}
 	p, err := s.published(ctx, c)
 	if err != nil {
-		return record.Attachment{}, err
+		return err
 	}
 	for _, n := range p.notices {
 		files, err := s.publicFiles(ctx, p.duties[n.ID])
 		if err != nil {
-			return record.Attachment{}, err
+			return err
 		}
-		if at := slices.IndexFunc(files, func(f record.Attachment) bool { return f.ID == id }); at >= 0 {
-			return files[at], nil
+		if at := slices.IndexFunc(files, func(f record.Attachment) bool { return f.ID == g.Param("file") }); at >= 0 {
+			return s.sendAttachment(ctx, g, files[at])
 		}
 	}
-	return record.Attachment{}, none
+	return none
 }
 
 // recentDays is how long the home page lists a notice that has no period of its own.
 const recentDays = 30
 
-// noticeBoard is the lists of notices on the home page, each with the newest first.
+// noticeBoard holds the lists of notices on the home page, each with the newest first.
 type noticeBoard struct{ Hearings, Intents, Recent []listedNotice }
 
 // listedNotice is a line of a noticeBoard.
@@ -120,24 +111,10 @@ type listedNotice struct {
 	early                   bool
 }
 
-// keptNotices caches the listed notices of each case until its next event.
-type keptNotices struct {
-	mu  sync.Mutex
-	all map[string]keptList
-}
-
-type keptList struct {
-	seq  int64
-	list []listedNotice
-}
-
 // listed returns the notices of a case, oldest first.
 func (s *Service) listed(ctx context.Context, c record.Case) (list []listedNotice, err error) {
-	s.listings.mu.Lock()
-	kept, known := s.listings.all[c.Number]
-	s.listings.mu.Unlock()
-	if known && kept.seq == c.Seq {
-		return kept.list, nil
+	if cached, found := s.listings.get(c.Number, c.Seq); found {
+		return cached, nil
 	}
 	p, err := s.published(ctx, c)
 	if err != nil {
@@ -154,12 +131,7 @@ func (s *Service) listed(ctx context.Context, c record.Case) (list []listedNotic
 		list = append(list, listedNotice{Title: n.Title + p.voidMark(n), Path: tenderPath(c.Number), Buyer: n.Signed, Day: calendar.DateOf(n.From).Long(),
 			Until: until, from: n.From, early: p.duties[n.ID].Early})
 	}
-	s.listings.mu.Lock()
-	defer s.listings.mu.Unlock()
-	if s.listings.all == nil || len(s.listings.all) >= maxKeptTenders {
-		s.listings.all = map[string]keptList{}
-	}
-	s.listings.all[c.Number] = keptList{c.Seq, list}
+	s.listings.put(c.Number, c.Seq, list)
 	return list, nil
 }
 
@@ -179,7 +151,7 @@ func (b *noticeBoard) add(c record.Case, list []listedNotice, today calendar.Dat
 	}
 }
 
-// homePage is the suppliers' home page with the notices that run.
+// homePage returns the suppliers' home page with the current notices.
 func (s *Service) homePage(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.supplierHome(ctx, v)
 	if err != nil {

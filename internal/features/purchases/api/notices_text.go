@@ -14,16 +14,16 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// blankOrigin is filled in by hand.
+// blankOrigin is a blank to fill in by hand. It is printed if no public URL is configured.
 const blankOrigin = "＿＿＿＿＿＿＿＿"
 
-// printedOrigin is the origin of the public pages in a text that leaves the system. That of the request will not do: officials often work
-// on an internal address.
+// printedOrigin returns the origin of the public pages for printed and copied texts. The request's origin would be wrong, because
+// officials often work on an internal address.
 func (s *Service) printedOrigin() string {
 	return cmp.Or(strings.TrimSuffix(s.PublicURL, "/"), blankOrigin)
 }
 
-// printedText is the text of a notice as it leaves the system.
+// printedText returns the text of a notice with full addresses, for printing and copying.
 func (s *Service) printedText(text string) string { return withOrigin(text, s.printedOrigin()) }
 
 // withOrigin completes the paths of public pages in the text of a notice.
@@ -31,7 +31,7 @@ func withOrigin(text, origin string) string {
 	return strings.ReplaceAll(text, " "+suppliersPath+"/cg/", " "+origin+suppliersPath+"/cg/")
 }
 
-// voidMark follows the title of a notice that no longer stands.
+// voidMark returns the suffix for the title of a void notice, or "".
 func (p published) voidMark(n record.Notice) string {
 	if p.duties[n.ID].Void == "" {
 		return ""
@@ -39,7 +39,7 @@ func (p published) voidMark(n record.Notice) string {
 	return "（已作废）"
 }
 
-// voidLine says why a notice no longer stands; empty: it stands.
+// voidLine returns the reason why a notice is void, or "".
 func (p published) voidLine(n record.Notice) string {
 	if why := p.duties[n.ID].Void; why != "" {
 		return "已作废：" + why + "。"
@@ -47,7 +47,7 @@ func (p published) voidLine(n record.Notice) string {
 	return ""
 }
 
-// text is that of a notice, headed by the reason if it no longer stands.
+// text returns the text of a notice, headed by the reason if it is void.
 func (p published) text(n record.Notice) string { return blocks.Text(p.voidLine(n), n.Text).String() }
 
 // markNotices implements cases.Extension.MarkNotices.
@@ -60,7 +60,7 @@ func (s *Service) markNotices(ctx context.Context, c record.Case, notices []reco
 	return err
 }
 
-// label is the title of a notice, with its position, part and day if the case has others of that title.
+// label returns the title of a notice, with its position, part and day if the case has others of that title.
 func (p published) label(n record.Notice) string {
 	same := slices.DeleteFunc(slices.Clone(p.notices), func(o record.Notice) bool { return o.Title != n.Title })
 	if len(same) < 2 {
@@ -76,10 +76,7 @@ func (p published) label(n record.Notice) string {
 
 // publicFiles returns the attachments that are public with a notice.
 func (s *Service) publicFiles(ctx context.Context, duty purchasing.NoticeDuty) ([]record.Attachment, error) {
-	if len(duty.Files) == 0 {
-		return nil, nil
-	}
-	files, err := s.Reader.Attachments(ctx, duty.Files)
+	files, err := s.attachments(ctx, duty.Files)
 	return slices.DeleteFunc(files, func(f record.Attachment) bool { return !strings.Contains(f.Name, duty.FileWord) }), err
 }
 
@@ -87,7 +84,7 @@ func noticeFilePath(number string, f record.Attachment) string {
 	return tenderPath(number) + "/notices/" + url.PathEscape(f.ID)
 }
 
-// noticeCopy is a notice as it is pasted into the official platform, with the addresses of its public files.
+// noticeCopy returns a notice as it is pasted into the official platform, with the addresses of its public files.
 func (s *Service) noticeCopy(ctx context.Context, n record.Notice, duty purchasing.NoticeDuty) (string, error) {
 	lines := []string{n.Title, s.printedText(n.Text)}
 	files, err := s.publicFiles(ctx, duty)

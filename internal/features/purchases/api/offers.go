@@ -78,10 +78,10 @@ type openedOffer struct {
 	round bidding.Round
 }
 
-// openedRounds are what the session sees of the offers of a case.
+// openedRounds is what the session sees of the offers of a case.
 type openedRounds struct {
 	offers []openedOffer
-	former []bidding.Former // that no longer stood when these were opened
+	former []bidding.Former // replaced or withdrawn before the opening
 	last   bidding.Round
 	opened []bidding.Round
 	unit   string // of the buyer
@@ -90,8 +90,8 @@ type openedRounds struct {
 	state  string // as in CaseOffers
 }
 
-// openedOffers are those of one round; 0 is what stands now: what an extended call for projects has got before still counts, and a purchase that
-// begins anew has nothing but its last round.
+// loadOpenedOffers returns the offers of round no. With 0 it returns those that count now: of all rounds of an extended call for
+// projects, or of the last round of a purchase.
 func (s *Service) openedOffers(ctx context.Context, number string, no int) (v openedRounds, err error) {
 	v.state = "none"
 	c, err := s.Access.VisibleCase(ctx, number)
@@ -136,7 +136,7 @@ func (s *Service) openedOffers(ctx context.Context, number string, no int) (v op
 		v.state = "open"
 	case r.Taking:
 		v.state = "sealed"
-	} // or it ended before: what was handed in stays sealed
+	} // otherwise the round ended before its opening, and its offers stay sealed
 	return v, nil
 }
 
@@ -217,7 +217,7 @@ func (s *Service) openOfferFile(ctx context.Context, in *offerFileInput) (f bidd
 		return f, nil, err
 	}
 	if opened.state == "sealed" && in.Offer > len(opened.offers) {
-		if _, err := s.Bidding.Open(ctx, opened.last); err != nil { // it says why, and since when one may
+		if _, err := s.Bidding.Open(ctx, opened.last); err != nil { // its error says that the offers are still sealed
 			return f, nil, err
 		}
 	}

@@ -157,7 +157,7 @@ func (s *Service) prefixOf(ctx context.Context, unit string, q PrefixQuery) (str
 	return cmp.Or(q.Prefix, own, contracts.DefaultPrefix), err
 }
 
-// contractRelease is the present state of a contract as open data.
+// contractRelease returns the current state of a contract as open data.
 func (s *Service) contractRelease(ctx context.Context, in *releaseInput) (*rest.Reply[contracts.Release], error) {
 	h, err := s.contract(ctx, in.ID)
 	if err != nil {
@@ -175,7 +175,8 @@ func (s *Service) contractRelease(ctx context.Context, in *releaseInput) (*rest.
 	return rest.Answer(release), err
 }
 
-// publicReleases is the public history of a purchase. Its schema is the standard's: early releases lack fields that a contract's has.
+// publicReleases returns the public history of a purchase as raw JSON in the standard's schema, because early releases lack fields
+// that the release of a contract has.
 func (s *Service) publicReleases(ctx context.Context, in *publicReleasesInput) (*rest.Reply[json.RawMessage], error) {
 	pub := contracts.Publication{URI: "urn:gongzhi:purchase:" + url.PathEscape(in.Purchase)}
 	sources, err := s.sources(ctx, in.Purchase, &pub)

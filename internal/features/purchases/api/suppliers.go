@@ -20,10 +20,10 @@ import (
 	"gongzhi/server/rest"
 )
 
-// suppliersPath is where suppliers (供应商) have their pages: whole as the server writes them, without a script.
+// suppliersPath is the root of the pages for suppliers (供应商). They are rendered on the server and need no script.
 const suppliersPath = "/gys"
 
-// A supplier signs in under a cookie of his own: neither he nor an official is ever taken for the other.
+// Suppliers have a session cookie of their own, so that a supplier is never mistaken for an official or the reverse.
 const (
 	secureSupplier = "__Host-gongzhi-gys"
 	plainSupplier  = "gongzhi-gys"
@@ -57,9 +57,9 @@ type supplierPage struct {
 	Rounds    []roundView
 	Resets    []ownReset
 	LastReset string          // when the password was last reset, or a reset requested; empty if not recently
-	Sends     string          // over which ways codes for a new password are sent; empty: over none
+	Sends     string          // the channels that send reset codes, in Chinese; empty if none does
 	Mails     bool            // mail is one of them
-	Personal  personal.Notice // what becomes of the data of somebody who registers
+	Personal  personal.Notice // the privacy notice for the registration
 	Framed    bool            // the page is shown in a frame, where the browser may refuse the cookie
 	Today     string
 	next      string // the page to go to instead
@@ -74,10 +74,10 @@ type supplierVisit struct {
 	unread error
 }
 
-// A supplierHandler makes a page. What it returns with a refusal is shown with it.
+// supplierHandler builds a page. A page that it returns with an error is shown with the error's message.
 type supplierHandler func(ctx context.Context, v supplierVisit) (supplierPage, error)
 
-// supplierPages returns the handler of the pages of suppliers. Nothing there is compressed: a supplier types into what he reads.
+// supplierPages returns the handler of the suppliers' pages. Responses are not compressed, because they echo what the supplier typed.
 func (s *Service) supplierPages() http.Handler {
 	pages := rest.NewGin(s.Proxies)
 	const get, post = http.MethodGet, http.MethodPost
@@ -125,8 +125,8 @@ func (s *Service) supplierPages() http.Handler {
 	return rest.NoStore(s.Auth.WithSession(secureSupplier, plainSupplier, pages))
 }
 
-// supplierPage answers with a page. The time limit of the request begins once its files have arrived: over a slow line they take minutes.
-// Files are read from suppliers who have signed in alone: nobody else can fill the memory.
+// supplierRoute wraps a page handler; known requires a signed-in supplier. The request's time limit begins once its files have
+// arrived, which takes minutes over a slow line. Only signed-in suppliers' files are read, so that nobody else can fill the memory.
 func (s *Service) supplierPage(handle supplierHandler, known, takesFiles bool) gin.HandlerFunc {
 	return func(g *gin.Context) {
 		v := supplierVisit{Context: g}
@@ -175,7 +175,7 @@ func (s *Service) supplierPage(handle supplierHandler, known, takesFiles bool) g
 	}
 }
 
-// showSupplier writes a page, with what was refused in its place.
+// showSupplier renders a page with the message of err, or redirects to page.next.
 func (s *Service) showSupplier(g *gin.Context, page supplierPage, err error) {
 	status := http.StatusOK
 	if err != nil {
@@ -206,7 +206,7 @@ func (s *Service) supplierDownload(send func(context.Context, *gin.Context) erro
 	}
 }
 
-// supplier is who has signed in; nil: nobody.
+// signedInSupplier returns the supplier of the session, or nil.
 func (s *Service) supplier(ctx context.Context) (*bidding.Supplier, error) {
 	var who bidding.Supplier
 	valid, err := s.Auth.CheckSession(ctx, keySupplier, supplierIdle, func(id string) (_ string, err error) {
@@ -220,7 +220,6 @@ func (s *Service) supplier(ctx context.Context) (*bidding.Supplier, error) {
 	return &who, nil
 }
 
-// enterSupplier signs a supplier in.
 func (s *Service) enterSupplier(ctx context.Context, who bidding.Supplier, passwordHash string) error {
 	return s.Auth.StartSession(ctx, keySupplier, who.ID, access.Fingerprint(passwordHash))
 }

@@ -3,7 +3,6 @@ package api
 import (
 	"context"
 	"crypto/rand"
-	"errors"
 	"net/http"
 	"net/url"
 	"strconv"
@@ -18,10 +17,10 @@ import (
 	"gongzhi/server/rest"
 )
 
-// maxRegistered is how many suppliers may register from one address within the time of a lock: people of one office share it.
+// maxRegistered is how many suppliers may register from one address within auth.LockFor. The people of one office share an address.
 const maxRegistered = 20
 
-// maxRegisteredDaily is the same for a calendar day.
+// maxRegisteredDaily is how many suppliers may register from one address on a calendar day.
 const maxRegisteredDaily = 50
 
 func registerPage(form rest.Form) supplierPage {
@@ -32,12 +31,12 @@ func loginPage(form rest.Form) supplierPage {
 	return supplierPage{Show: "login", Title: "供应商登录", Form: form}
 }
 
-// cameFrom remembers the purchase from which somebody came to sign in.
+// returnForm returns a form that remembers the purchase from which the visitor came to sign in.
 func cameFrom(v supplierVisit) rest.Form {
 	return rest.Form{Values: url.Values{"cg": {v.Query("cg")}}}
 }
 
-// backTo is the page of that purchase, or the first one.
+// redirectBack redirects to the purchase that the form remembers, or to the home page.
 func backTo(form rest.Form) supplierPage {
 	if number := form.Line("cg"); number != "" {
 		return supplierPage{next: tenderPath(number)}
@@ -53,7 +52,7 @@ func (s *Service) showSupplierLogin(_ context.Context, v supplierVisit) (supplie
 	return loginPage(cameFrom(v)), nil
 }
 
-// shownNotice is the version of the notice that stood on the form.
+// shownNoticeVersion returns the version of the privacy notice that the form showed.
 func shownNotice(form rest.Form) int {
 	version, err := strconv.Atoi(form.Get("notice"))
 	if err != nil {
@@ -119,7 +118,7 @@ func (s *Service) supplierLogin(ctx context.Context, v supplierVisit) (supplierP
 		return page, err
 	}
 	who, hash, err := s.Bidding.Store.Supplier(ctx, code)
-	if refusal := (*procedure.Error)(nil); err != nil && !errors.As(err, &refusal) {
+	if err != nil && procedure.AsError(err) == nil {
 		return page, err
 	}
 	ok, err := s.Auth.IsPassword(ctx, suppliersPath+" "+code, v.form.Get("password"), hash)

@@ -53,7 +53,7 @@ func (p supplierPage) MemberForm() memberForm {
 		TypedAll: slices.ContainsFunc(rows[shown:], typed), LeadMayBeSmall: identity.NonEnterprise(p.Who.Code) == ""}
 }
 
-// Excluded says why the supplier that has signed in cannot take part; empty: it can.
+// Excluded returns why the signed-in supplier cannot take part, or "".
 func (p supplierPage) Excluded() string {
 	if p.Who == nil || !p.Tender.Reserved {
 		return ""
@@ -61,8 +61,8 @@ func (p supplierPage) Excluded() string {
 	return purchasing.ReservedAgainst([]identity.Firm{{Name: p.Who.Name, Code: p.Who.Code}})
 }
 
-// readMembers reads the members of a consortium from the offer form; none: the supplier bids alone. It refuses firms that the notice excludes.
-// It does not look at other offers: a refusal would disclose them.
+// readMembers reads the members of a consortium from the offer form, or nil if the supplier bids alone. It refuses firms that the
+// notice excludes. It does not look at other offers, because a refusal would disclose them.
 func readMembers(t purchasing.Tender, lead bidding.Supplier, form rest.Form) (members []purchasing.ConsortiumMember, err error) {
 	if rows := memberRows(form); slices.ContainsFunc(rows, func(r memberRow) bool { return !r.blank() }) {
 		if !t.Consortia {

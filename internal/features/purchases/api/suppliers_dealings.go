@@ -25,9 +25,9 @@ func (d dealings) has(supplier string) bool {
 	return has
 }
 
-// mandate returns the last of a supplier's mandates that the buyer may see. Uploading one during a sealed round
-// suggests an offer, so it is withheld until an opening. The exception answers a rejection made during that round: the
-// supplier could offer without it.
+// visibleMandate returns the last of a supplier's mandates that the buyer may see. Uploading one during a sealed round suggests an
+// offer, so it is withheld until an opening. A mandate that answers a rejection made during that round is shown, because the supplier
+// could have made an offer without it.
 func (d dealings) mandate(all bidding.Mandates) (shown bidding.Mandate) {
 	for _, m := range all {
 		first := slices.IndexFunc(shown.Verdicts, func(v bidding.Verdict) bool { return !v.Confirmed })
@@ -77,7 +77,7 @@ func (s *Service) dealingsIn(ctx context.Context, tenders []tenderView, supplier
 	return d, nil
 }
 
-// dealingsOf returns the dealings of the units that buys accepts.
+// dealingsOf returns the dealings of the units for which buys is true.
 func (s *Service) dealingsOf(ctx context.Context, buys func(unit string) bool, suppliers ...string) (dealings, error) {
 	all, err := s.invitations(ctx, nil)
 	if err != nil {

@@ -68,10 +68,11 @@ func (s *Service) supplierPapers(ctx context.Context, number string, who *biddin
 
 // issuedTo returns a case with the documents that a supplier may read. An unknown case has none.
 func (s *Service) issuedTo(ctx context.Context, number string, who *bidding.Supplier) (c record.Case, readable []papers.Issued, err error) {
-	if c, err = s.Reader.Case(ctx, access.Everything, number); err != nil {
-		if procedure.AsError(err) != nil {
-			err = nil
-		}
+	c, err = s.Reader.Case(ctx, access.Everything, number)
+	if procedure.AsError(err) != nil {
+		return c, nil, nil
+	}
+	if err != nil {
 		return c, nil, err
 	}
 	units, err := s.Access.Units(ctx)
@@ -124,27 +125,23 @@ func (s *Service) remedyOf(ctx context.Context, c record.Case) (*purchasing.Reme
 
 // supplierDocument sends a document as a Word file.
 func (s *Service) supplierDocument(ctx context.Context, g *gin.Context) error {
-	file, err := s.fillIssued(ctx, g.Param("number"), g.Param("kind"), g.Param("id"))
+	who, err := s.supplier(ctx)
+	if err != nil {
+		return err
+	}
+	c, issued, err := s.issuedTo(ctx, g.Param("number"), who)
+	if err != nil {
+		return err
+	}
+	at := slices.IndexFunc(issued, func(d papers.Issued) bool { return d.Kind.Key == g.Param("kind") && d.ID == g.Param("id") })
+	if at < 0 {
+		return procedure.Errorf(procedure.NotFound, "document.not_found", "没有这份文书，或者它不是发给您的。发给您的文书，请登录以后在采购的页面里下载。")
+	}
+	file, err := s.Cases.FillIssued(ctx, issued[at].Kind, c, issued[at].Document)
 	if err != nil {
 		return err
 	}
 	g.Header("Content-Disposition", rest.Disposition(file.Title+".docx"))
 	g.Data(http.StatusOK, rest.DOCX, file.Word())
 	return nil
-}
-
-func (s *Service) fillIssued(ctx context.Context, number, kind, id string) (*document.File, error) {
-	who, err := s.supplier(ctx)
-	if err != nil {
-		return nil, err
-	}
-	c, issued, err := s.issuedTo(ctx, number, who)
-	if err != nil {
-		return nil, err
-	}
-	at := slices.IndexFunc(issued, func(d papers.Issued) bool { return d.Kind.Key == kind && d.ID == id })
-	if at < 0 {
-		return nil, procedure.Errorf(procedure.NotFound, "document.not_found", "没有这份文书，或者它不是发给您的。发给您的文书，请登录以后在采购的页面里下载。")
-	}
-	return s.Cases.FillIssued(ctx, issued[at].Kind, c, issued[at].Document)
 }

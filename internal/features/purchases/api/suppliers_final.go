@@ -26,7 +26,7 @@ func (s *Service) finalRounds(ctx context.Context, number string, t purchasing.T
 	return s.Bidding.Finals(ctx, roundOf(number, t, no), t.Rounds[no-1].Finals)
 }
 
-// ownFinals returns those rounds to which a supplier was invited, the last one first.
+// ownFinals returns the rounds of final prices to which a supplier was invited, the last one first.
 func (s *Service) ownFinals(ctx context.Context, t tenderView, no int, who *bidding.Supplier) (own []finalView, err error) {
 	finals, err := s.finalRounds(ctx, t.Number, t.Tender, no)
 	if err != nil || len(finals) == 0 {
@@ -53,7 +53,7 @@ func (s *Service) ownFinals(ctx context.Context, t tenderView, no int, who *bidd
 	return own, nil
 }
 
-// finalDue returns the closing time of a final price that a supplier has yet to submit; empty: none is due.
+// finalDue returns the closing time of a final price that a supplier has yet to submit, or "".
 func (s *Service) finalDue(ctx context.Context, t tenderView, who *bidding.Supplier) (string, error) {
 	calls := t.last.Finals
 	if len(calls) == 0 || calls[len(calls)-1].Ended {
@@ -66,7 +66,7 @@ func (s *Service) finalDue(ctx context.Context, t tenderView, who *bidding.Suppl
 	return own[0].Until, err
 }
 
-// aboutFinal is aboutTender with the last round of final prices.
+// loadFinalPage returns the page of a purchase and its last round of final prices.
 func (s *Service) aboutFinal(ctx context.Context, v supplierVisit) (page supplierPage, f bidding.Final, err error) {
 	if page, err = s.aboutTender(ctx, v); err != nil {
 		return page, f, err
@@ -82,7 +82,7 @@ func (s *Service) aboutFinal(ctx context.Context, v supplierVisit) (page supplie
 	return page, finals[len(finals)-1], nil
 }
 
-// checkFinal shows a final price back. It stores nothing.
+// previewFinalPrice shows a final price for confirmation. It stores nothing.
 func (s *Service) checkFinal(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, f, err := s.aboutFinal(ctx, v)
 	if err != nil {
@@ -105,7 +105,6 @@ func (s *Service) checkFinal(ctx context.Context, v supplierVisit) (supplierPage
 	return page, nil
 }
 
-// putFinal seals a final price.
 func (s *Service) putFinal(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, f, err := s.aboutFinal(ctx, v)
 	if err != nil {

@@ -46,7 +46,7 @@ func knownSupplier(k bidding.Known) KnownSupplier {
 	return v
 }
 
-// listSuppliers lists the suppliers with whom the session deals: those whose mandate waits, then by credit code.
+// listSuppliers lists the suppliers with whom the session deals: first those whose mandate awaits review, then by credit code.
 func (s *Service) listSuppliers(ctx context.Context, _ *rest.None) (*rest.Reply[[]KnownSupplier], error) {
 	all, err := s.Bidding.Store.Suppliers(ctx)
 	if err != nil {
@@ -95,8 +95,7 @@ type verdictInput struct {
 	Body    MandateVerdict
 }
 
-// MandateVerdict is an official's decision on whether an account acts for its
-// organisation.
+// MandateVerdict is an official's decision on whether an account acts for its organisation.
 type MandateVerdict struct {
 	Confirmed bool   `json:"confirmed"`
 	Why       string `json:"why,omitempty" maxLength:"200" doc:"needed where it is not confirmed: the supplier reads it"`

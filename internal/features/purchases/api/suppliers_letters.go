@@ -33,7 +33,7 @@ type ownLetter struct {
 	closed           bool
 }
 
-// registeredAs is the case of a letter; empty: it is not registered yet.
+// letterCaseNumber returns the number of the case that was filed for a letter, or "".
 func (s *Service) registeredAs(ctx context.Context, l bidding.Letter) (string, error) {
 	c, err := s.Reader.Command(ctx, l.Key())
 	if procedure.AsError(err) != nil {
@@ -45,7 +45,7 @@ func (s *Service) registeredAs(ctx context.Context, l bidding.Letter) (string, e
 	return c.Case, err
 }
 
-// ownLetters are those that a supplier has written about a purchase.
+// ownLetters returns the letters that a supplier has written about a purchase.
 func (s *Service) ownLetters(ctx context.Context, number string, who *bidding.Supplier) (own []ownLetter, err error) {
 	if who == nil {
 		return nil, nil
@@ -90,7 +90,7 @@ func (s *Service) letterProgress(ctx context.Context, number string, v *ownLette
 	return s.addAnswer(ctx, desk, v)
 }
 
-// sendLetter takes a letter to the buyer. It becomes a case, and so a task, at once.
+// sendLetter stores a supplier's letter to the buyer. It becomes a case, and so a task, at once.
 func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.aboutTender(ctx, v)
 	if err = cmp.Or(err, v.unread); err != nil {
@@ -135,7 +135,7 @@ func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage
 			return page, procedure.Errorf(procedure.Conflict, bidding.CodeLetter, "来函已经收到，附件没有存下。请重新选择同样的附件，再发送一次。")
 		}
 	}
-	// Sent again, the letter is the same one, and so is its message.
+	// A repeated letter has the same key, so the outbox drops its message.
 	return supplierPage{next: page.Tender.Path + "?done=letter"}, s.Outbox.Tell(ctx, []notify.Message{{
 		Source: l.Key(), Kind: notify.Written, At: s.Clock.Now(), Case: l.Case, Title: page.Tender.Title, TaskTitle: l.About.Title(),
 		To: procedure.Holder{Unit: page.Tender.unit, Role: procedure.StreetOffice},
@@ -159,8 +159,8 @@ type SupplierLetter struct {
 	Round    int       `json:"round" doc:"of the purchase in which it came, from 1"`
 }
 
-// addressed are the letters about a purchase that the session may read. may tells whether it answers for them; the agent, and who
-// examines the case, only read.
+// loadReadableLetters returns the letters about a purchase that the session may read. may reports whether it may also register them;
+// the agent and the examiners of the case only read.
 func (s *Service) addressed(ctx context.Context, number string) (all []bidding.Letter, c record.Case, may bool, err error) {
 	if c, err = s.Access.VisibleCase(ctx, number); err != nil {
 		return nil, c, false, err
@@ -213,8 +213,8 @@ type LetterJudgement struct {
 	Holds bool `json:"holds,omitempty" doc:"has no effect: every timely 质疑 stops the signing from its arrival until it is answered"`
 }
 
-// registerLetter answers the task with which a timely 质疑 is registered, and tells the case of any letter. It first files a letter that is no
-// case yet. An untimely 质疑 is refused: it is closed by its own task.
+// registerLetter answers the task that registers a timely 质疑, and returns the case of any letter. It first files a letter that has no
+// case yet. It refuses an untimely 质疑, which is closed by its own task.
 func (s *Service) registerLetter(ctx context.Context, in *letterInput) (*cases.FilingResult, error) {
 	all, c, may, err := s.addressed(ctx, in.Number)
 	if err != nil {

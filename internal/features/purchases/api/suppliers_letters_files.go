@@ -26,7 +26,7 @@ type enclosure struct {
 	content []byte
 }
 
-// enclosures checks the files of a letter, also against what the supplier has enclosed before.
+// checkEnclosures validates the files of a letter, and the quota that they share with the supplier's earlier letters.
 func enclosures(page supplierPage, sent []rest.FormFile, earlier []ownLetter) ([]enclosure, error) {
 	if len(sent) == 0 {
 		return nil, nil
@@ -74,7 +74,6 @@ func (s *Service) attachments(ctx context.Context, ids []string) ([]record.Attac
 	return s.Reader.Attachments(ctx, ids)
 }
 
-// enclosed returns the files that were filed with a letter.
 func (s *Service) enclosed(ctx context.Context, l bidding.Letter) ([]record.Attachment, error) {
 	filed, err := s.Reader.Command(ctx, l.Key())
 	if procedure.AsError(err) != nil {
@@ -126,7 +125,6 @@ func (s *Service) letterFile(ctx context.Context, g *gin.Context) error {
 	return s.sendAttachment(ctx, g, files[i])
 }
 
-// sendAttachment answers with a stored file.
 func (s *Service) sendAttachment(ctx context.Context, g *gin.Context, a record.Attachment) error {
 	content, err := s.Cases.Blobs.Open(ctx, a.SHA256)
 	if err != nil {

@@ -59,13 +59,13 @@ func (s *Service) fileLetter(ctx context.Context, l bidding.Letter, f letterFili
 	return *filed, nil
 }
 
-// startLetter starts the case of a letter that has just been kept.
+// startLetterCase files and starts the case of a letter that has just been stored.
 func (s *Service) startLetter(ctx context.Context, number, id string, files []enclosure) error {
 	about, err := s.Reader.Case(ctx, access.Everything, number)
 	if err != nil {
 		return err
 	}
-	all, err := s.Bidding.Store.Letters(ctx, number) // the store has given the letter its moment
+	all, err := s.Bidding.Store.Letters(ctx, number) // the store has set the letter's time of arrival
 	at := slices.IndexFunc(all, func(l bidding.Letter) bool { return l.ID == id })
 	if err != nil || at < 0 {
 		return err
@@ -82,7 +82,7 @@ func (s *Service) startLetter(ctx context.Context, number, id string, files []en
 	return err
 }
 
-// letterNotes are the findings on a 质疑 that is not answered yet. registered is its case; empty: it has none.
+// letterNotes returns the intake's findings on a 质疑 that is not answered yet. registered is the number of its case, or "".
 func (s *Service) letterNotes(ctx context.Context, l bidding.Letter, about record.Case, registered string) (notes []string, err error) {
 	if l.About == purchasing.AboutQuestion || !about.State.Open() {
 		return nil, nil
@@ -104,7 +104,7 @@ func (s *Service) letterNotes(ctx context.Context, l bidding.Letter, about recor
 	return notes, err
 }
 
-// untimely refuses to register a 质疑 that came outside its period, and names the case in which it is closed.
+// refuseUntimely returns the error for a 质疑 that came outside its period. The error names the case in which it is closed.
 func (s *Service) untimely(ctx context.Context, f letterFiling, number string) error {
 	check, err := f.intake.Check(ctx, f.form, f.who, s.Clock.Now())
 	if err != nil {

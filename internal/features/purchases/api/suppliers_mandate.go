@@ -12,7 +12,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// mandateView is how far a supplier has shown that he acts for his organisation.
+// mandateView shows the state of the proof that a supplier acts for its organisation.
 type mandateView struct {
 	Trust bidding.Trust
 	File  string
@@ -49,7 +49,8 @@ func (s *Service) showMandate(ctx context.Context, v supplierVisit) (supplierPag
 	return page, err
 }
 
-// sendMandate takes a letter with the seal of the organisation. Nothing records from which purchase the supplier comes.
+// uploadMandate stores a letter of authorisation with the organisation's stamp. Nothing records from which purchase the supplier
+// comes.
 func (s *Service) sendMandate(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, earlier, err := s.mandatePage(ctx, v)
 	if err = cmp.Or(err, v.unread); err != nil {
@@ -89,7 +90,7 @@ func (s *Service) sendMandate(ctx context.Context, v supplierVisit) (supplierPag
 	return supplierPage{next: t.Path}, err
 }
 
-// askForReview tells the streets that may see a supplier's last mandate that it waits. The message is named after the
+// notifyOfMandate notifies the streets that may see a supplier's last mandate that it awaits review. The message is named after the
 // first mandate since the last review, so a street gets it once. It names no purchase.
 func (s *Service) askForReview(ctx context.Context, all bidding.Mandates) error {
 	first := len(all)
@@ -114,9 +115,6 @@ func (s *Service) askForReview(ctx context.Context, all bidding.Mandates) error 
 			list = append(list, notify.Message{Source: "mandate." + all[first].ID, Kind: notify.Mandate, At: last.At, Title: "授权委托书", TaskTitle: "授权委托书",
 				To: procedure.Holder{Unit: unit, Role: procedure.StreetOffice}})
 		}
-	}
-	if len(list) == 0 {
-		return nil
 	}
 	return s.Outbox.Tell(ctx, list)
 }

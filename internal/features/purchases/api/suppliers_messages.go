@@ -21,8 +21,8 @@ import (
 // recentFor is how long after an event its messages are queued.
 const recentFor = 10 * time.Minute
 
-// messageRef is what the outbox keeps of a message to a supplier. It has no text and no address, and does not tell who takes part in a
-// purchase: that is secret until the offers are opened.
+// messageRef is what the outbox stores of a message to a supplier. It has no text and no address, and does not reveal who takes part
+// in a purchase: that is secret until the offers are opened.
 type messageRef struct {
 	// Case, Seq and Alias name an event and one of its recipients.
 	Case  string `json:"case,omitempty"`
@@ -36,7 +36,7 @@ type messageRef struct {
 
 var errOutdated = &retry.PermanentError{Reason: "内容已经过时，不再发送"}
 
-// announcedNotices are the kinds of notice of which participants are told: corrections, results and terminations.
+// announcedNotices are the kinds of notice of which participants are notified: corrections, results and terminations.
 var announcedNotices = []string{"change", "void", "result", "list", "nobody"}
 
 // TellSuppliers queues a mail or an SMS for suppliers about recent events in the purchases in which they take part. A message only points
@@ -85,7 +85,7 @@ func (s *Service) tellOfEvent(ctx context.Context, t tenderView, e procedure.Eve
 // tellOfReset queues the message that officials have requested or confirmed a new password. It also queues one for a credit code without
 // an account, because the time taken must not reveal whether there is one. The reset is already stored, so a failure is only logged.
 func (s *Service) tellOfReset(ctx context.Context, r bidding.Recovery) {
-	who, err := s.resetAccount(ctx, r)
+	who, err := s.resetAccount(ctx, r.Code)
 	if err == nil {
 		err = s.queueMessage(ctx, who, messageRef{Reset: r.ID, Code: r.Code, Confirmed: r.Confirmed})
 	}
@@ -145,7 +145,7 @@ func (s *Service) sendEventMessage(ctx context.Context, id string, ref messageRe
 	return errOutdated
 }
 
-// sendResetMessage tells a supplier what officials have done to its account.
+// sendResetMessage notifies a supplier that officials have requested or confirmed a reset of its password.
 func (s *Service) sendResetMessage(ctx context.Context, id string, ref messageRef) error {
 	all, err := s.Bidding.Store.Recoveries(ctx, ref.Code)
 	i := slices.IndexFunc(all, func(r bidding.Recovery) bool { return r.ID == ref.Reset })
@@ -153,7 +153,7 @@ func (s *Service) sendResetMessage(ctx context.Context, id string, ref messageRe
 		return cmp.Or[error](err, errOutdated)
 	}
 	r := all[i]
-	who, err := s.resetAccount(ctx, r)
+	who, err := s.resetAccount(ctx, r.Code)
 	if err != nil {
 		return err
 	}
@@ -164,7 +164,7 @@ func (s *Service) sendResetMessage(ctx context.Context, id string, ref messageRe
 	return s.writeTo(ctx, id, who, subject, text+"不是贵单位要求的，请在供应商网页点「忘记密码」重新设置，核对递交的文件，并向区里的督查部门反映。")
 }
 
-// message says what suppliers are told of an event, and which of them. Most events have no recipient.
+// composeMessage returns the message to suppliers about an event, and its recipients. Most events have no recipient.
 func (s *Service) message(ctx context.Context, t tenderView, e procedure.Event) (subject, text string, to []bidding.Supplier, err error) {
 	var p struct {
 		Stage, What, Case string
@@ -183,10 +183,7 @@ func (s *Service) message(ctx context.Context, t tenderView, e procedure.Event) 
 		return "请提交最后报价", "正在征集最后报价，" + rest.EndTime(until) + " 截止。", to, err
 	case e.Type == procedure.NoticePosted && slices.Contains(announcedNotices, kind):
 		to, err = s.participants(ctx, t)
-		subject = map[string]string{"change": "有更正", "void": "已经终止", "nobody": "已经终止"}[kind]
-		if subject == "" {
-			subject = "已经公布结果"
-		}
+		subject = cmp.Or(map[string]string{"change": "有更正", "void": "已经终止", "nobody": "已经终止"}[kind], "已经公布结果")
 		return subject, subject + "。", to, err
 	case e.Type == procedure.ChildEnded && p.Case != "":
 		to, err = s.senderOf(ctx, t.Number, p.Case)
@@ -208,7 +205,7 @@ func (s *Service) awaitedFinals(ctx context.Context, t tenderView) (until time.T
 	return last.Call.Until, invited, nil
 }
 
-// participants are the suppliers who have an offer in the last round of a tender, or have written about it.
+// participants returns the suppliers who have an offer in the last round of a tender, or have written about it.
 func (s *Service) participants(ctx context.Context, t tenderView) (all []bidding.Supplier, err error) {
 	known, err := s.Bidding.Store.Suppliers(ctx)
 	if err != nil {

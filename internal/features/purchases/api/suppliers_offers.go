@@ -3,7 +3,6 @@ package api
 import (
 	"cmp"
 	"context"
-	"iter"
 	"time"
 
 	"gongzhi/calendar"
@@ -12,25 +11,20 @@ import (
 	"gongzhi/server/rest"
 )
 
-// maxOffered is how many files an offer may have.
 const maxOffered = 5
 
-// preciseTime writes a moment on which something depends.
+// preciseTime formats a time in Chinese, to the second.
 func preciseTime(t time.Time) string {
 	return calendar.DateOf(t).Long() + t.In(calendar.Zone).Format(" 15:04:05")
 }
 
-// chunks are the parts of a fingerprint that one can read out.
-func chunks(text string) iter.Seq[string] {
-	return func(yield func(string) bool) {
-		const n = 4
-		for ; len(text) > n; text = text[n:] {
-			if !yield(text[:n]) {
-				return
-			}
-		}
-		yield(text)
+// chunks splits a fingerprint or a code into groups of four characters, which are easy to read aloud.
+func chunks(text string) (groups []string) {
+	const n = 4
+	for ; len(text) > n; text = text[n:] {
+		groups = append(groups, text[:n])
 	}
+	return append(groups, text)
 }
 
 // readOffer reads the typed part of an offer, and refuses a supplier who cannot make one.
@@ -59,8 +53,8 @@ func (s *Service) readOffer(page supplierPage, v supplierVisit) (o bidding.Offer
 	return o, bidding.CheckPrice(o.Price)
 }
 
-// confirmOffer turns the page of a tender into the one that shows an offer back and takes its files. Files are chosen last, so that no
-// correction of the sum loses them.
+// confirmOffer turns the page of a tender into the one that shows an offer for confirmation and takes its files. Files are chosen
+// last, so that no correction of the sum loses them.
 func confirmOffer(page supplierPage, o bidding.Offer) supplierPage {
 	c := confirming(page.Form.Values)
 	if c.Readings == nil {
@@ -71,7 +65,7 @@ func confirmOffer(page supplierPage, o bidding.Offer) supplierPage {
 	return page
 }
 
-// checkOffer shows an offer back, or asks what an ambiguous sum means. It stores nothing.
+// previewOffer shows an offer for confirmation, or asks what an ambiguous sum means. It stores nothing.
 func (s *Service) checkOffer(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.aboutTender(ctx, v)
 	if err != nil {
@@ -87,7 +81,7 @@ func (s *Service) checkOffer(ctx context.Context, v supplierVisit) (supplierPage
 	return confirmOffer(page, o), nil
 }
 
-// putOffer takes an offer. Nothing of it is kept before it is sealed.
+// submitOffer seals and stores an offer. Nothing of it is stored unsealed.
 func (s *Service) putOffer(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.aboutTender(ctx, v)
 	if err != nil {
@@ -117,7 +111,7 @@ func (s *Service) putOffer(ctx context.Context, v supplierVisit) (supplierPage, 
 	return supplierPage{next: t.Path + "?done=offer"}, nil
 }
 
-// offeredFiles are the files of an offer by name and type, as far as they are taken.
+// checkUploadedFiles validates the number, names and types of uploaded files, and returns them without their content.
 func offeredFiles(sent []rest.FormFile) ([]bidding.File, error) {
 	if len(sent) > maxOffered {
 		return nil, procedure.Invalidf("offer.files", "最多上传 %d 个文件，请合并以后重新上传。", maxOffered)
@@ -140,7 +134,6 @@ func offeredFiles(sent []rest.FormFile) ([]bidding.File, error) {
 	return files, nil
 }
 
-// dropOffer takes one's offer back.
 func (s *Service) dropOffer(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.aboutTender(ctx, v)
 	if err != nil {

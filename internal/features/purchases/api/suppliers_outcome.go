@@ -32,7 +32,7 @@ func (s *Service) ownOutcomes(ctx context.Context, t tenderView, who *bidding.Su
 	return all, err
 }
 
-// rounds names all rounds of the tender for the safe.
+// rounds returns all rounds of the tender as bidding.Safe identifies them.
 func (t tenderView) rounds() []bidding.Round {
 	rounds := make([]bidding.Round, len(t.Rounds))
 	for i := range t.Rounds {

@@ -3,7 +3,6 @@ package api
 import (
 	"context"
 	"crypto/rand"
-	"errors"
 	"net/http"
 	"slices"
 	"strconv"
@@ -18,25 +17,23 @@ import (
 	"gongzhi/server/rest"
 )
 
-// A supplier who has forgotten his password gets a code: by mail or text message where the installation sends any, otherwise from an official who
-// has looked at his papers.
+// A supplier that has forgotten its password gets a reset code: by mail or SMS if the installation sends any, otherwise from an
+// official who has checked its credentials.
 const (
-	sentFor     = 15 * time.Minute // how long a code is good that was sent
-	givenFor    = 24 * time.Hour   // and one that an official has given
-	maxSent     = 3                // codes to one account within the time of a lock
+	sentFor     = 15 * time.Minute // of a code sent by mail or SMS
+	givenFor    = 24 * time.Hour   // of a code that an official hands over
+	maxSent     = 3                // to one account within auth.LockFor
 	resetLength = 12
 )
 
-// newResetCode has signs that nobody takes for another: no 0, 1, 8 or 9 is among them.
+// newResetCode returns a random code without the easily misread digits 0, 1, 8 and 9.
 func newResetCode() string { return rand.Text()[:resetLength] }
 
-// readResetCode reads one as people type it.
 func readResetCode(typed string) string {
 	return strings.ToUpper(strings.NewReplacer("-", "", " ", "", "－", "").Replace(typed))
 }
 
-// spokenCode is a code in groups.
-func spokenCode(code string) string { return strings.Join(slices.Collect(chunks(code)), "-") }
+func spokenCode(code string) string { return strings.Join(chunks(code), "-") }
 
 func forgottenPage(form rest.Form) supplierPage {
 	return supplierPage{Show: "forgotten", Title: "忘记密码", Form: form}
@@ -54,7 +51,7 @@ func (s *Service) showNewPassword(_ context.Context, v supplierVisit) (supplierP
 	return newPasswordPage(cameFrom(v)), nil
 }
 
-// sendsCodes says over which ways codes can be sent, in Chinese; empty: over none.
+// describeCodeChannels names in Chinese the channels over which reset codes can be sent, or returns "".
 func (s *Service) sendsCodes() string {
 	var ways []string
 	if s.sendsOver(notify.Mail) {
@@ -70,7 +67,7 @@ func (s *Service) sendsOver(way notify.Channel) bool {
 	return s.Post != nil && slices.Contains(s.Channels, way)
 }
 
-// sendResetCode answers everybody alike, and at once: whether there is such an account, and how it can be reached, is looked up afterwards.
+// requestResetCode gives every visitor the same response at once. The account and its address are looked up in the background.
 func (s *Service) sendResetCode(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page := forgottenPage(v.form)
 	code, err := bidding.ReadCode(v.form.Get("code"))
@@ -103,12 +100,9 @@ func (s *Service) sendResetCode(ctx context.Context, v supplierVisit) (supplierP
 	return next, nil
 }
 
-// reachSupplier sends a code to a supplier, if there is one with that 统一社会信用代码 who can be reached.
+// deliverResetCode sends a reset code to the supplier with a credit code, if there is one and it can be reached.
 func (s *Service) reachSupplier(ctx context.Context, code string) error {
-	who, _, err := s.Bidding.Store.Supplier(ctx, code)
-	if procedure.AsError(err) != nil {
-		return nil
-	}
+	who, err := s.resetAccount(ctx, code)
 	if err != nil {
 		return err
 	}
@@ -152,7 +146,7 @@ func (s *Service) writeTo(ctx context.Context, id string, who bidding.Supplier, 
 		Letter: notify.Letter{Subject: "供应商网页：" + subject, Text: text}})
 }
 
-// mobile is a number that gets text messages; empty: it is none.
+// mobileNumber returns the 11 digits of a Chinese mobile number, or "" if phone is not one.
 func mobile(phone string) string {
 	digits := strings.Map(func(r rune) rune {
 		if r < '0' || r > '9' {
@@ -196,7 +190,7 @@ func (s *Service) matchReset(ctx context.Context, who bidding.Supplier, code, ty
 
 var errResetCode = rest.NewProblem(http.StatusUnauthorized, bidding.CodeReset, "统一社会信用代码或者重设码不正确，或者重设码已经过期、还没有通过复核。连续输错 5 次，15 分钟内不能从此处重设。")
 
-// renewPassword sets a password for a code. Whoever was signed in with the old one is signed out.
+// renewPassword sets a new password in exchange for a reset code. Sessions with the old password end.
 func (s *Service) renewPassword(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page := newPasswordPage(v.form)
 	if err := s.Auth.MayHaveSession(v.Request); err != nil {
@@ -210,8 +204,8 @@ func (s *Service) renewPassword(ctx context.Context, v supplierVisit) (supplierP
 	if err != nil {
 		return page, err
 	}
-	who, _, err := s.Bidding.Store.Supplier(ctx, code)
-	if refusal := (*procedure.Error)(nil); err != nil && !errors.As(err, &refusal) {
+	who, err := s.resetAccount(ctx, code)
+	if err != nil {
 		return page, err
 	}
 	reset, err := s.matchReset(ctx, who, code, readResetCode(v.form.Get("reset")))

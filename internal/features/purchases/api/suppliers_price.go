@@ -59,7 +59,7 @@ func confirming(typed url.Values) *confirmation {
 	return c
 }
 
-// CeilingYuan returns the 最高限价 in yuan; empty: there is none.
+// CeilingYuan returns the 最高限价 in yuan, or "" if there is none.
 func (t tenderView) CeilingYuan() string {
 	if t.Tender.Ceiling == 0 {
 		return ""

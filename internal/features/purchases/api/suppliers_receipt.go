@@ -3,7 +3,6 @@ package api
 import (
 	"context"
 	"fmt"
-	"slices"
 	"time"
 
 	"gongzhi/internal/features/purchases/bidding"
@@ -48,7 +47,7 @@ func (t tenderView) viewOffer(o bidding.Offer) *offerView {
 	for _, f := range o.Files {
 		file := fileView{Name: f.Name, Size: sizeText(int64(f.Size))}
 		if f.SHA256 != "" {
-			file.SHA256 = slices.Collect(chunks(f.SHA256))
+			file.SHA256 = chunks(f.SHA256)
 		}
 		v.Files = append(v.Files, file)
 	}
@@ -68,14 +67,14 @@ func sizeText(bytes int64) string {
 // viewReceipt shows a receipt. What is still sealed is concealed if officials have reset the password since it came, because they may hold
 // the account. reset is the result of lastOfficialReset.
 func (t tenderView) viewReceipt(r bidding.Receipt, opened bool, reset time.Time) *receiptView {
-	v := &receiptView{At: preciseTime(r.At), Fingerprint: slices.Collect(chunks(r.Fingerprint)), Files: r.Files}
+	v := &receiptView{At: preciseTime(r.At), Fingerprint: chunks(r.Fingerprint), Files: r.Files}
 	if v.Concealed = !opened && !reset.Before(r.At); !v.Concealed && r.Offer.Fingerprint != "" {
 		v.Offer = t.viewOffer(r.Offer)
 	}
 	return v
 }
 
-// lastOfficialReset is when officials last made a supplier's password void; zero: never.
+// lastOfficialReset returns when officials last voided a supplier's password, or the zero time.
 func (s *Service) lastOfficialReset(ctx context.Context, who *bidding.Supplier) (last time.Time, err error) {
 	all, err := s.Bidding.Store.Recoveries(ctx, who.Code)
 	for _, r := range all {

@@ -19,7 +19,7 @@ import (
 // A reset by an official always needs a second person, whether or not the supplier has a sealed offer: the need for
 // one reveals nothing, and a code cannot be obtained alone in advance of an offer.
 
-// reviewers are the roles that decide a reset: the head of the requesting street, and the district's confirmers.
+// resetDeciderRoles returns the roles that decide a reset: the head of the requesting street, and the district's confirmers.
 func reviewers() []procedure.Role {
 	return append([]procedure.Role{procedure.StreetHead}, access.Confirmers...)
 }
@@ -39,8 +39,6 @@ type ResetCode struct {
 type SupplierResetRequest struct {
 	Code string `json:"code" maxLength:"40" doc:"统一社会信用代码"`
 }
-
-type resetRequestInput struct{ Body SupplierResetRequest }
 
 // SupplierReset is a request to reset a supplier's password.
 type SupplierReset struct {
@@ -94,7 +92,7 @@ func (s *Service) giveResetCode(ctx context.Context, in *rest.IDPath) (*rest.Rep
 }
 
 // requestResetByCode gives the same answer whether or not the credit code has an account.
-func (s *Service) requestResetByCode(ctx context.Context, in *resetRequestInput) (*rest.Reply[ResetCode], error) {
+func (s *Service) requestResetByCode(ctx context.Context, in *rest.Body[SupplierResetRequest]) (*rest.Reply[ResetCode], error) {
 	code, err := bidding.ReadCode(in.Body.Code)
 	if err != nil {
 		return nil, err
@@ -123,25 +121,26 @@ func (s *Service) requestReset(ctx context.Context, by procedure.Actor, code str
 	return rest.Answer(ResetCode{Code: spokenCode(secret), Until: r.At.Add(givenFor), ID: r.ID, Pending: true}), s.askForDecision(ctx, r, units[by.Unit].District, known)
 }
 
-// resetAccount returns the supplier of a request, or the zero value if there is no such account.
-func (s *Service) resetAccount(ctx context.Context, r bidding.Recovery) (bidding.Supplier, error) {
-	who, _, err := s.Bidding.Store.Supplier(ctx, r.Code)
+// findSupplier returns the supplier with a credit code, or the zero value if there is no such account.
+func (s *Service) resetAccount(ctx context.Context, code string) (bidding.Supplier, error) {
+	who, _, err := s.Bidding.Store.Supplier(ctx, code)
 	if procedure.AsError(err) != nil {
 		return bidding.Supplier{}, nil
 	}
 	return who, err
 }
 
-// resetSubject returns the resetAccount of a request, and whether the requesting street deals with it.
+// resetSubject returns the supplier of a request, or the zero value, and whether the requesting street deals with it.
 func (s *Service) resetSubject(ctx context.Context, r bidding.Recovery) (who bidding.Supplier, known bool, err error) {
-	if who, err = s.resetAccount(ctx, r); err != nil {
+	if who, err = s.resetAccount(ctx, r.Code); err != nil {
 		return who, false, err
 	}
 	d, err := s.unitDealings(ctx, r.By.Unit, who.ID)
 	return who, d.has(who.ID), err
 }
 
-// resetSeat returns the context in the session's post that is concerned with a request, the strongest first.
+// withResetSeat switches the context to the session's most senior post that is concerned with a request, and reports whether there is
+// one.
 func resetSeat(ctx context.Context, units map[string]record.Unit, r bidding.Recovery) (_ context.Context, concerned bool) {
 	for _, roles := range [][]procedure.Role{access.Confirmers, {procedure.StreetHead}, access.Buyers} {
 		match := func(p record.Post) bool {
@@ -158,7 +157,7 @@ func resetSeat(ctx context.Context, units map[string]record.Unit, r bidding.Reco
 	return ctx, false
 }
 
-// mayDecideReset returns why the user, in the post of resetSeat, is not the second person of a request, or nil.
+// checkResetDecider returns why the user, in the post that withResetSeat chose, may not decide a request, or nil.
 func mayDecideReset(ctx context.Context, r bidding.Recovery, known bool) *procedure.Error {
 	who := access.From(ctx)
 	switch {
@@ -178,7 +177,7 @@ func (s *Service) viewReset(ctx context.Context, r bidding.Recovery) (SupplierRe
 		if mayDecideReset(ctx, r, false) != nil {
 			return v, nil
 		}
-		who, err := s.resetAccount(ctx, r)
+		who, err := s.resetAccount(ctx, r.Code)
 		v.Name = who.Name
 		return v, err
 	}
@@ -276,8 +275,8 @@ func (s *Service) mayConfirmReset(ctx context.Context, units map[string]record.U
 	return s.Access.RequireTwoPeople(ctx, access.Step{Title: "重设供应商的密码", Unit: r.By.Unit}, record.Act{User: r.By.User, At: r.At})
 }
 
-// requireNewcomer bounds a reset for a supplier with whom the requesting street does not deal. No other street may
-// deal with it, and if it has submitted offers, one of them must be in the street's district.
+// requireNewcomer limits a reset for a supplier with whom the requesting street does not deal. No other street may deal with it, and
+// if it has submitted offers, one of them must be in the street's district.
 func (s *Service) requireNewcomer(ctx context.Context, units map[string]record.Unit, r bidding.Recovery, who bidding.Supplier) error {
 	if who.ID == "" {
 		return procedure.Conflictf(bidding.CodeArea, "这个统一社会信用代码没有注册过。请点「不同意」，让对方直接注册。")

@@ -35,8 +35,8 @@ func (s *Service) offerActs(ctx context.Context, tenders []tenderView, supplier 
 	var rounds []bidding.Round
 	var of []tenderView
 	for _, t := range tenders {
-		for i := range t.Rounds {
-			rounds, of = append(rounds, roundOf(t.Number, t.Tender, i+1)), append(of, t)
+		for _, r := range t.rounds() {
+			rounds, of = append(rounds, r), append(of, t)
 		}
 	}
 	receipts, err := s.Bidding.Receipts(ctx, rounds, supplier)
@@ -71,7 +71,7 @@ type ownReset struct {
 	Since []string // what was done with the account afterwards
 }
 
-// resetShownFor is how long every page tells a supplier of a reset.
+// resetShownFor is how long every page warns a supplier of a reset.
 const resetShownFor = 30 * 24 * time.Hour
 
 // recentReset returns the time of a supplier's last reset or request, if it is recent.

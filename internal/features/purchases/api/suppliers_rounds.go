@@ -10,7 +10,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// roundView is one time that suppliers were invited, as one of them sees it afterwards.
+// roundView is one bidding round, as a supplier sees it afterwards.
 type roundView struct {
 	No      int
 	Until   string // empty: it ended before anybody could say when
@@ -22,7 +22,7 @@ type roundView struct {
 	Letters []ownLetter
 }
 
-// formerView is an offer that no longer stands.
+// formerView is an offer that was replaced or withdrawn.
 type formerView struct {
 	Receipt receiptView
 	How     string
@@ -30,7 +30,7 @@ type formerView struct {
 }
 
 func viewFormer(f bidding.Former, now time.Time) formerView {
-	v := formerView{Receipt: receiptView{At: preciseTime(f.At), Fingerprint: slices.Collect(chunks(f.Fingerprint))}, How: preciseTime(f.Ended) + " 撤回"}
+	v := formerView{Receipt: receiptView{At: preciseTime(f.At), Fingerprint: chunks(f.Fingerprint)}, How: preciseTime(f.Ended) + " 撤回"}
 	if f.Replaced {
 		v.How = preciseTime(f.Ended) + " 由新的一份代替"
 	}
@@ -43,7 +43,7 @@ func viewFormer(f bidding.Former, now time.Time) formerView {
 	return v
 }
 
-// roundAt is in which round of a purchase something was written, from 1.
+// roundAt returns the number of the round of a purchase that was current at a time, from 1.
 func roundAt(t purchasing.Tender, at time.Time) int {
 	for i, r := range slices.Backward(t.Rounds) {
 		if !at.Before(r.From) {
@@ -63,7 +63,7 @@ func roundState(r purchasing.TenderRound) string {
 	return "没有开启就终止了：递交的内容仍然加密，谁也看不到"
 }
 
-// ownRounds is everything that a supplier has handed in and written about a purchase, round by round, the last one first.
+// ownRoundsPage shows everything that a supplier has submitted and written about a purchase, the last round first.
 func (s *Service) ownRounds(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.aboutTender(ctx, v)
 	if err != nil {

@@ -55,31 +55,44 @@ func (t tenderView) Paper() string {
 // Most formats the maximum that one project of a call may request, in yuan.
 func (t tenderView) Most() string { return rules.Yuan(t.Call.Most) }
 
-// maxKeptTenders bounds keptTenders.
-const maxKeptTenders = 5000
+// maxCached is the number of entries at which a cache is emptied.
+const maxCached = 5000
 
-// keptTenders keeps what was read last: a purchase is the same until something happens in it.
-type keptTenders struct {
-	mu  sync.Mutex
-	all map[string]keptTender
+// cache holds one version of a value for each key. Its zero value is ready for concurrent use.
+type cache[V any] struct {
+	mu      sync.Mutex
+	entries map[string]cacheEntry[V]
 }
 
-type keptTender struct {
-	seq int64
-	of  purchasing.Tender
+type cacheEntry[V any] struct {
+	version int64
+	value   V
 }
 
-// tenderOf is what a case has invited suppliers to; ok is false for a case that never did.
+func (c *cache[V]) get(key string, version int64) (V, bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	e, found := c.entries[key]
+	return e.value, found && e.version == version
+}
+
+func (c *cache[V]) put(key string, version int64, value V) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.entries == nil || len(c.entries) >= maxCached {
+		c.entries = map[string]cacheEntry[V]{}
+	}
+	c.entries[key] = cacheEntry[V]{version, value}
+}
+
+// loadTender returns the tender of a case. ok is false if the case has never invited suppliers.
 func (s *Service) tenderOf(ctx context.Context, c record.Case) (t purchasing.Tender, ok bool, err error) {
 	readTender := s.Hooks[c.Kind].Tender
 	if readTender == nil {
 		return t, false, nil
 	}
-	s.tenders.mu.Lock()
-	kept, known := s.tenders.all[c.Number]
-	s.tenders.mu.Unlock()
-	if known && kept.seq == c.Seq {
-		return kept.of, len(kept.of.Rounds) > 0, nil
+	if cached, found := s.tenders.get(c.Number, c.Seq); found {
+		return cached, len(cached.Rounds) > 0, nil
 	}
 	current, err := s.Reader.CaseForm(ctx, c.Number)
 	if err != nil {
@@ -92,12 +105,7 @@ func (s *Service) tenderOf(ctx context.Context, c record.Case) (t purchasing.Ten
 	if t, err = readTender(current, events); err != nil {
 		return t, false, err
 	}
-	s.tenders.mu.Lock()
-	defer s.tenders.mu.Unlock()
-	if s.tenders.all == nil || len(s.tenders.all) >= maxKeptTenders {
-		s.tenders.all = map[string]keptTender{}
-	}
-	s.tenders.all[c.Number] = keptTender{c.Seq, t}
+	s.tenders.put(c.Number, c.Seq, t)
 	return t, len(t.Rounds) > 0, nil
 }
 
@@ -112,7 +120,7 @@ func (s *Service) everyEvent(ctx context.Context, number string) (all []procedur
 	}
 }
 
-// roundOf names a round of a purchase for the safe.
+// roundOf returns a round of a purchase as bidding.Safe identifies it.
 func roundOf(number string, t purchasing.Tender, no int) bidding.Round {
 	return bidding.Round{Case: number, No: no, Until: t.Rounds[no-1].Until}
 }
@@ -129,7 +137,7 @@ func (s *Service) viewTender(c record.Case, t purchasing.Tender) tenderView {
 	return v
 }
 
-// casesOf returns all cases of the wanted kinds, whoever looks. open is that of record.CaseFilter.
+// loadCasesOfKinds returns all cases of the wanted kinds, regardless of the session's scope. open is that of record.CaseFilter.
 func (s *Service) casesOf(ctx context.Context, wanted func(procedure.Kind) bool, open *bool) (all []record.Case, err error) {
 	f := record.CaseFilter{Open: open, Limit: 200}
 	for kind := range s.Hooks {
@@ -146,7 +154,7 @@ func (s *Service) casesOf(ctx context.Context, wanted func(procedure.Kind) bool,
 	})
 }
 
-// invitations are the purchases that have invited suppliers, whoever looks.
+// listTenders returns the purchases that have invited suppliers, regardless of the session's scope.
 func (s *Service) invitations(ctx context.Context, open *bool) (all []tenderView, err error) {
 	found, err := s.casesOf(ctx, func(kind procedure.Kind) bool { return s.Hooks[kind].Tender != nil }, open)
 	if err != nil {
@@ -167,13 +175,12 @@ func (s *Service) invitations(ctx context.Context, open *bool) (all []tenderView
 	return all, nil
 }
 
-// supplierHome lists what offers can be handed in for now, and where one's own are.
+// supplierHome lists the tenders that take offers now, and those in which the supplier has an offer.
 func (s *Service) supplierHome(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page := supplierPage{Show: "home", Title: "政府购买服务、公益创投"}
 	var open *bool
 	if v.who == nil { // what has ended is of interest only to those who took part
-		yes := true
-		open = &yes
+		open = new(true)
 	}
 	all, err := s.invitations(ctx, open)
 	if err != nil {
@@ -198,7 +205,7 @@ func (s *Service) supplierHome(ctx context.Context, v supplierVisit) (supplierPa
 	return page, nil
 }
 
-// addReceipts adds those that a supplier has; nil: nobody has signed in.
+// addReceipts adds a supplier's receipts to the tenders. who is nil without a login.
 func (s *Service) addReceipts(ctx context.Context, views []tenderView, who *bidding.Supplier) error {
 	if who == nil {
 		return nil
@@ -222,7 +229,7 @@ func (s *Service) addReceipts(ctx context.Context, views []tenderView, who *bidd
 func (s *Service) invited(ctx context.Context, number string) (v tenderView, err error) {
 	none := procedure.Errorf(procedure.NotFound, "tender.not_found", "没有这个采购或者征集，也可能还没有发布公告。请核对网址。")
 	c, err := s.Reader.Case(ctx, access.Everything, number)
-	if refusal := procedure.AsError(err); refusal != nil {
+	if procedure.AsError(err) != nil {
 		return v, none
 	}
 	if err != nil {
@@ -241,13 +248,11 @@ func (s *Service) invited(ctx context.Context, number string) (v tenderView, err
 			return v, err
 		}
 	}
-	if len(v.last.Papers) > 0 {
-		v.Papers, err = s.Reader.Attachments(ctx, v.last.Papers)
-	}
+	v.Papers, err = s.attachments(ctx, v.last.Papers)
 	return v, err
 }
 
-// placed names the communities of a call.
+// withCommunityNames returns a copy of a call with the names of its communities in place of their codes.
 func (s *Service) placed(ctx context.Context, c purchasing.Call) (*purchasing.Call, error) {
 	units, err := s.Access.Units(ctx)
 	c.Needs = slices.Clone(c.Needs)
@@ -278,15 +283,14 @@ func (s *Service) tenderPage(ctx context.Context, v supplierVisit) (supplierPage
 	return page, nil
 }
 
-// aboutTender is the page of one purchase.
+// loadTenderPage returns the page of one purchase, without its documents.
 func (s *Service) aboutTender(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	t, err := s.invited(ctx, v.Param("number"))
 	if err != nil {
 		return supplierPage{}, err
 	}
 	views := []tenderView{t}
-	err = s.addReceipts(ctx, views, v.who)
-	if err != nil {
+	if err := s.addReceipts(ctx, views, v.who); err != nil {
 		return supplierPage{}, err
 	}
 	page := supplierPage{Show: "tender", Title: t.Title, Tender: &views[0], Form: v.form}
@@ -315,7 +319,7 @@ func (s *Service) aboutTender(ctx context.Context, v supplierVisit) (supplierPag
 	return page, err
 }
 
-// tenderPaper sends one of the documents of a purchase to whoever wants to take part.
+// sendTenderAttachment sends a public attachment of a tender.
 func (s *Service) tenderPaper(ctx context.Context, g *gin.Context) error {
 	t, err := s.invited(ctx, g.Param("number"))
 	if err != nil {

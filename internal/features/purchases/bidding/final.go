@@ -102,7 +102,7 @@ func (s Safe) SubmitFinal(ctx context.Context, f Final, who Supplier, fen int64)
 	return s.putFinal(ctx, f, Offer{Supplier: who, Price: fen})
 }
 
-// Leave seals a supplier's word that it leaves the negotiation.
+// Leave seals a supplier's statement that it leaves the negotiation.
 func (s Safe) Leave(ctx context.Context, f Final, who Supplier) error {
 	return s.putFinal(ctx, f, Offer{Supplier: who})
 }

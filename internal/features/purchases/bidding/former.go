@@ -17,7 +17,7 @@ type Former struct {
 	Ended       time.Time
 	Replaced    bool      // by another one; otherwise it was taken back
 	Clears      time.Time // when its files are deleted
-	Files       []byte    // their keys, sealed; nil once they are deleted, or where there were none
+	Files       []byte    // the encrypted blob keys of its files; nil once they are deleted, or if there were none
 }
 
 // Keep returns how long the files of a replaced or withdrawn offer are retained under the rules of its case.
@@ -26,7 +26,7 @@ func Keep(r procedure.Rules) (time.Duration, error) {
 	return time.Duration(pack.Figures["former_offers"].Value) * 24 * time.Hour, err
 }
 
-// keep is Keep for a case.
+// retention returns how long the files of a case's replaced and withdrawn offers are retained.
 func (s Safe) keep(ctx context.Context, number string) (time.Duration, error) {
 	if s.Filed == nil {
 		return Keep(procedure.Filing{})
@@ -38,21 +38,24 @@ func (s Safe) keep(ctx context.Context, number string) (time.Duration, error) {
 	return Keep(filed)
 }
 
-// sealFiles seals the keys of an offer's files apart from the offer: whoever deletes them opens no offer. The bidder tells which purchase it is
-// to nobody, so that the key is one for all rounds.
+// encryptFileKeys encrypts the blob keys of an offer's files apart from the offer, so that the files can be deleted without opening
+// it. A bidder's pseudonym does not reveal the purchase, so one key serves all rounds.
 func (k Key) sealFiles(bidder string, files []File) ([]byte, error) {
 	if len(files) == 0 {
 		return nil, nil
 	}
-	keys := make([]string, len(files))
-	for i, f := range files {
-		keys[i] = f.Key
-	}
-	text, err := json.Marshal(keys)
+	text, err := json.Marshal(blobKeys(files))
 	if err != nil {
 		return nil, fmt.Errorf("encode the keys of files: %w", err)
 	}
 	return k.lock(Round{}).Seal("files "+bidder, padded(text)), nil
+}
+
+func blobKeys(files []File) (keys []string) {
+	for _, f := range files {
+		keys = append(keys, f.Key)
+	}
+	return keys
 }
 
 // Formers returns a supplier's replaced and withdrawn offers, by index in rounds.
@@ -82,8 +85,7 @@ func (s Safe) Replaced(ctx context.Context, r Round) ([]Former, error) {
 	return s.Store.FormerOffersOf(ctx, round)
 }
 
-// Clear deletes the files of former offers whose retention is over, and returns the number of offers. Their records
-// are kept.
+// Clear deletes the files of former offers whose retention is over, and returns the number of offers. Their records are kept.
 func (s Safe) Clear(ctx context.Context) (n int, err error) {
 	due, err := s.Store.UnclearedOffers(ctx, s.Clock)
 	if err != nil {
@@ -113,7 +115,7 @@ func (s Safe) Clear(ctx context.Context) (n int, err error) {
 	return n, nil
 }
 
-// delete deletes files. One that is gone already is no fault: the program may have ended in between.
+// deleteBlobs deletes files. A missing file is not an error, because the program may have stopped during an earlier attempt.
 func (s Safe) delete(ctx context.Context, keys []string) error {
 	for _, key := range keys {
 		if err := s.Blobs.Delete(ctx, key); err != nil {

@@ -8,8 +8,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Mandate is a letter of authorisation (授权委托书) with an organisation's seal. An official compares it with the
-// account.
+// Mandate is a letter of authorisation (授权委托书) with an organisation's stamp. An official compares it with the account.
 type Mandate struct {
 	ID       string    `json:"id"`
 	Supplier string    `json:"supplier"` // id
@@ -34,8 +33,8 @@ type Trust string
 
 // The states of trust, in the order in which an account goes through them.
 const (
-	Unproven  Trust = "unproven" // he has sent no mandate
-	Waiting   Trust = "waiting"  // nobody has looked at it yet
+	Unproven  Trust = "unproven" // the supplier has sent no mandate
+	Waiting   Trust = "waiting"  // the mandate is not reviewed yet
 	Confirmed Trust = "confirmed"
 	Distrust  Trust = "refused"
 )
@@ -86,9 +85,8 @@ func (m Mandate) TrustFor(from time.Time) Trust {
 	return m.Trust()
 }
 
-// MayOffer returns an error if the supplier has no mandate or a rejected one. An unreviewed mandate is enough, so
-// that a supplier does not depend on how quickly an official works. Offers already accepted stay valid whatever the
-// review finds.
+// MayOffer returns an error if the supplier has no mandate or a rejected one. An unreviewed mandate is enough, so that a supplier does
+// not depend on how quickly an official works. Offers already accepted stay valid whatever the review finds.
 func (t Trust) MayOffer() error {
 	switch t {
 	case Unproven:

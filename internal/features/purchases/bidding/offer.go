@@ -16,8 +16,7 @@ type Round struct {
 	No   int // from 1
 	// Final numbers a round of final prices within it, from 1; 0 is the round of the offers themselves.
 	Final int
-	// Until is the deadline, at which offers are opened. An offer that arrives exactly then is
-	// late.
+	// Until is the deadline, at which offers are opened. An offer that arrives exactly then is late.
 	Until time.Time
 }
 
@@ -49,8 +48,7 @@ type File struct {
 	Agreement bool `json:"agreement,omitempty"`
 }
 
-// Receipt confirms that an offer arrived, and when. Whoever opens the offers sees the same
-// fingerprint.
+// Receipt confirms that an offer arrived, and when. The buyer sees the same fingerprint at the opening.
 type Receipt struct {
 	At          time.Time
 	Fingerprint string
@@ -59,10 +57,10 @@ type Receipt struct {
 	Offer Offer
 }
 
-// maxStatement is how long the words of an offer are; whatever is longer belongs into a file.
+// maxStatement is the most characters in an offer's statement or a letter. Longer texts belong in a file.
 const maxStatement = 5000
 
-// CheckPrice refuses a price that is no amount.
+// CheckPrice refuses a price that is not a valid amount of money.
 func CheckPrice(fen int64) error {
 	if err := rules.CheckMoney("报价", fen); err != nil {
 		return procedure.Errorf(procedure.Invalid, CodePrice, "%s。", strings.TrimSuffix(err.Error(), "。"))
@@ -70,7 +68,7 @@ func CheckPrice(fen int64) error {
 	return nil
 }
 
-// Bidder names who makes the offer: a consortium with all its members.
+// Bidder returns the name of the supplier, or of its consortium with all members.
 func (o Offer) Bidder() string { return purchasing.BidderName(o.Supplier.Name, o.Members) }
 
 // Check validates the price and the statement.

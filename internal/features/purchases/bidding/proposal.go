@@ -42,7 +42,7 @@ func ReadLines(typed string) (all []Line, err error) {
 var budgetLine = regexp.MustCompile(`^(.*?) ((?:人民币 ?)?(?:[¥￥] ?)?[^ ]+?(?: ?[万亿])?(?: ?元整?)?)$`)
 
 func readLine(text string) (l Line, err error) {
-	name, amount := "", ""
+	var name, amount string
 	if m := budgetLine.FindStringSubmatch(strings.Join(strings.Fields(strings.NewReplacer("：", " ", ":", " ").Replace(text)), " ")); m != nil {
 		name, amount = m[1], m[2]
 	}

@@ -45,7 +45,7 @@ func (u Usage) Admit(size int64) error {
 	return nil
 }
 
-// Mandates are those of one supplier, oldest first.
+// Mandates are the mandates of one supplier, oldest first.
 type Mandates []Mandate
 
 // Last returns the mandate in force, or the zero value.

@@ -20,14 +20,13 @@ type Blobs interface {
 	Delete(ctx context.Context, key string) error
 }
 
-// Safe stores offers encrypted, and decrypts them only after their round's deadline. The API has no other way to read
-// one.
+// Safe stores offers encrypted, and decrypts them only after their round's deadline. The API has no other way to read one.
 type Safe struct {
 	Store Store
-	Blobs Blobs // of the files; a safe without them hands out none
+	Blobs Blobs // holds the files; without it no file can be read
 	Key   Keys
-	Clock func(time.Time) time.Time // the time of cases, by that of the database
-	// Filed returns the filing of a case, whose rules say how long former offers are kept; nil: the embedded pack does.
+	Clock func(time.Time) time.Time // converts the database's time to case time
+	// Filed returns the filing of a case, whose rules say how long former offers are retained. If nil, the embedded pack applies.
 	Filed func(ctx context.Context, number string) (procedure.Filing, error)
 }
 
@@ -71,14 +70,10 @@ func (s Safe) put(ctx context.Context, r Round, o, current Offer) (Receipt, erro
 		return key.sealOffer(r, bidder, o)
 	})
 	if err != nil && procedure.AsError(err) == nil {
-		return Receipt{}, err // it may be kept all the same
+		return Receipt{}, err // the offer may have been stored, so its files must stay
 	}
 	if err != nil {
-		keys := make([]string, len(added))
-		for i, f := range added {
-			keys[i] = f.Key
-		}
-		return Receipt{}, errors.Join(err, s.delete(context.WithoutCancel(ctx), keys))
+		return Receipt{}, errors.Join(err, s.delete(context.WithoutCancel(ctx), blobKeys(added)))
 	}
 	return Receipt{At: kept.At, Fingerprint: Fingerprint(kept.Body), Files: len(o.Files)}, nil
 }
@@ -137,18 +132,7 @@ func (s Safe) Open(ctx context.Context, r Round) ([]Offer, error) {
 	if err != nil {
 		return nil, err
 	}
-	round := key.name(r, "")
-	kept, err := s.Store.EndRound(ctx, round, r.Until, s.Clock)
-	if err != nil {
-		return nil, err
-	}
-	offers := make([]Offer, len(kept))
-	for i, k := range kept {
-		if offers[i], err = key.openOffer(r, k.Bidder, k.Body); err != nil {
-			return nil, err
-		}
-	}
-	return offers, nil
+	return key.OffersOf(r, func(round string) ([]Sealed, error) { return s.Store.EndRound(ctx, round, r.Until, s.Clock) })
 }
 
 // PutFile encrypts and stores a file of an offer.
@@ -184,7 +168,7 @@ func (s Safe) File(ctx context.Context, r Round, o Offer, f File) ([]byte, error
 	return key.open(r, "file "+o.Supplier.ID, content)
 }
 
-// bidders are the names that stand for a supplier in some rounds, and the places of these in the list.
+// bidderPseudonyms returns a supplier's pseudonym in each round, and the index in rounds of each pseudonym.
 func (s Safe) bidders(ctx context.Context, rounds []Round, supplier string) (at map[string]int, bidders []string, _ error) {
 	at, bidders = map[string]int{}, make([]string, len(rounds))
 	for i, r := range rounds {

@@ -15,19 +15,19 @@ import (
 // Key encrypts offers at rest, so that the database or a copy of it reveals neither what was offered nor by whom.
 type Key seal.Key
 
-// Keys returns the key of a purchase, which keeps the one under which it was filed across key rotations. The empty
-// number has a key too.
+// Keys returns the key of a purchase. A purchase keeps the key under which it was filed across key rotations. The empty number has a
+// key too.
 type Keys interface {
 	Of(ctx context.Context, number string) (Key, error)
 }
 
-// Of implements Keys where there is only one.
+// Of implements Keys with the same key for all purchases.
 func (k Key) Of(context.Context, string) (Key, error) { return k, nil }
 
 // NewKey derives the key from that of a case.
 func NewKey(secret [32]byte) Key { return Key(seal.Key(secret).For("gongzhi offers 1")) }
 
-// derive is a key for one purpose within one round.
+// derive returns a key for one purpose within one round.
 func (k Key) derive(r Round, purpose, who string) seal.Key {
 	if r.Final > 0 {
 		purpose = fmt.Sprintf("final %d %s", r.Final, purpose)
@@ -35,19 +35,19 @@ func (k Key) derive(r Round, purpose, who string) seal.Key {
 	return seal.Key(k).For(fmt.Sprintf("%s %q %d %q", purpose, r.Case, r.No, who))
 }
 
-// name stands for a round, or for a supplier within it: rows of two purchases cannot be joined.
+// pseudonym returns the stored name of a round, or with who that of a supplier within it. Rows of two purchases cannot be joined by
+// it.
 func (k Key) name(r Round, who string) string {
 	name := k.derive(r, "name", who)
 	return hex.EncodeToString(name[:16])
 }
 
-// MessageAlias stands for a supplier in the message about one event. It cannot be joined with an offer or with another message.
+// MessageAlias returns a supplier's pseudonym in the message about one event. It cannot be joined with an offer or another message.
 func (k Key) MessageAlias(seq int64, supplier string) string {
 	alias := seal.Key(k).For(fmt.Sprintf("message %d %q", seq, supplier))
 	return hex.EncodeToString(alias[:16])
 }
 
-// lock is that of a round.
 func (k Key) lock(r Round) seal.Lock { return k.derive(r, "seal", "").Lock() }
 
 func (k Key) open(r Round, owner string, sealed []byte) ([]byte, error) {
@@ -65,7 +65,6 @@ func broken() error {
 // step is the block size to which an offer is padded, so that its length does not reveal an extra digit of the price.
 const step = 1024
 
-// sealOffer seals an offer.
 func (k Key) sealOffer(r Round, bidder string, o Offer) ([]byte, error) {
 	text, err := json.Marshal(o)
 	if err != nil {
@@ -90,8 +89,7 @@ func (k Key) openOffer(r Round, bidder string, sealed []byte) (o Offer, err erro
 	return o, nil
 }
 
-// Fingerprint returns the hash of an encrypted offer. It reveals nothing of the content, and changes if the
-// ciphertext does.
+// Fingerprint returns the hash of an encrypted offer. It reveals nothing of the content, and changes if the ciphertext does.
 func Fingerprint(sealed []byte) string {
 	sum := sha256.Sum256(sealed)
 	return hex.EncodeToString(sum[:16])

@@ -23,8 +23,7 @@ type Reader interface {
 	Usage(ctx context.Context, round, bidder string) (Usage, error)
 	// Reset returns the reset code that was sent to a supplier, or the zero value if there is none.
 	Reset(ctx context.Context, supplier string) (Reset, error)
-	// FormerOffers returns the former offers of the bidders, and FormerOffersOf those of a round, in the order in
-	// which they ended.
+	// FormerOffers returns the former offers of the bidders, and FormerOffersOf those of a round, in the order in which they ended.
 	FormerOffers(ctx context.Context, bidders []string) ([]Former, error)
 	FormerOffersOf(ctx context.Context, round string) ([]Former, error)
 	// SealedOffers returns the encrypted offers of the bidders, given by pseudonym.
@@ -70,8 +69,7 @@ type Sealed struct {
 }
 
 // Store persists suppliers and their offers. clock converts the database's time to case time. The time is read after
-// the round is locked, so a write that waited for the lock past the deadline is late. A late write fails with
-// CodeLate.
+// the round is locked, so a write that waited for the lock past the deadline is late. A late write fails with CodeLate.
 type Store interface {
 	Reader
 	// AddSupplier registers a supplier. It returns CodeRegistered if the credit code already has an account.
@@ -92,16 +90,13 @@ type Store interface {
 	AddMandate(ctx context.Context, m Mandate) error
 	// JudgeMandate adds a verdict to one of a supplier's mandates. It returns CodeMandate if there is no such mandate.
 	JudgeMandate(ctx context.Context, supplier, id string, v Verdict) (Mandate, error)
-	// PutOffer stores an offer, replacing the bidder's earlier one, whose record is kept. seal is called with the
-	// time of arrival.
+	// PutOffer stores an offer, replacing the bidder's earlier one, whose record is kept. seal is called with the time of arrival.
 	PutOffer(ctx context.Context, h Handover, clock func(time.Time) time.Time, seal func(at time.Time) ([]byte, error)) (Sealed, error)
 	// DropOffer withdraws an offer and keeps its record. It returns CodeNone if there is none.
 	DropOffer(ctx context.Context, h Handover, clock func(time.Time) time.Time) error
-	// UnclearedOffers returns a batch of former offers whose files are due for deletion. ClearOffer records the
-	// deletion.
+	// UnclearedOffers returns a batch of former offers whose files are due for deletion. ClearOffer records the deletion.
 	UnclearedOffers(ctx context.Context, clock func(time.Time) time.Time) ([]Former, error)
 	ClearOffer(ctx context.Context, f Former) error
-	// EndRound closes a round to further offers and returns them in order of arrival. Before the deadline it returns
-	// CodeSealed.
+	// EndRound closes a round to further offers and returns them in order of arrival. Before the deadline it returns CodeSealed.
 	EndRound(ctx context.Context, round string, until time.Time, clock func(time.Time) time.Time) ([]Sealed, error)
 }

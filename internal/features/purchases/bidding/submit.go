@@ -65,7 +65,6 @@ func (s Safe) Submit(ctx context.Context, r Round, o Offer, contents [][]byte) (
 	return s.put(ctx, r, o, current)
 }
 
-// repeats reports whether the offer has the content of a stored one.
 func (o Offer) repeats(stored Offer) bool {
 	return stored.Fingerprint != "" && o.Price == stored.Price && o.Project == stored.Project && o.Statement == stored.Statement &&
 		slices.Equal(o.Lines, stored.Lines) && slices.Equal(o.Members, stored.Members) && slices.Equal(o.Files, stored.Files)

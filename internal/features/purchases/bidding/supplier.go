@@ -93,7 +93,7 @@ func (s Supplier) Check() (Supplier, error) {
 	return s, nil
 }
 
-// digit makes a 0 of every digit and leaves everything else out.
+// digitToZero maps every digit to 0 and drops all other characters, for strings.Map.
 func digit(r rune) rune {
 	if r >= '0' && r <= '9' {
 		return '0'
@@ -101,7 +101,7 @@ func digit(r rune) rune {
 	return -1
 }
 
-// line reads a text of one line.
+// readTextField collapses the white space of a required field and validates it. title names the field in the error.
 func line(typed, title string, most int) (string, error) {
 	text := strings.Join(strings.Fields(typed), " ")
 	if n := utf8.RuneCountInString(text); n == 0 || n > most || !utf8.ValidString(text) || strings.ContainsFunc(text, control) {
@@ -110,7 +110,7 @@ func line(typed, title string, most int) (string, error) {
 	return text, nil
 }
 
-// control reports whether a character has no place in a text.
+// isForbiddenControl reports whether r is a control or text-direction character other than a line feed or a tab.
 func control(r rune) bool {
 	return r < ' ' && r != '\n' && r != '\t' || r == 0x7f || r >= 0x202a && r <= 0x202e || r >= 0x2066 && r <= 0x2069
 }

@@ -15,7 +15,7 @@ import (
 	"unicode/utf8"
 )
 
-// defaultAuthors are names that computers and programs come with, as letters returns them.
+// defaultAuthors are the preset author names of computers and programs, as foldText returns them.
 var defaultAuthors = []string{"administrator", "admin", "user", "windowsuser", "windows用户", "微软用户", "microsoftofficeuser", "microsoft", "wps", "wpsoffice",
 	"kingsoft", "lenovo", "dell", "hp", "asus", "huawei", "pc", "author", "作者", "unknown", "anonymous", "pythondocx", "openpyxl", "apachepoi", "camscanner", "扫描全能王"}
 

@@ -89,7 +89,7 @@ type Act struct {
 	At time.Time
 }
 
-// Store keeps members, encrypted.
+// Store stores members, encrypted.
 type Store interface {
 	// Members returns those of a meeting, the earliest first.
 	Members(ctx context.Context, m Meeting) ([]Member, error)
@@ -133,8 +133,8 @@ func requireReason(why, ask string) (string, error) {
 	return why, nil
 }
 
-// Invite gives the member a new link, which ends the previous one. Whoever holds a new link can change the marks, so a member who has
-// scored gets one only for a reason.
+// Invite gives the member a new link, which ends the previous one. The holder of a new link can change the marks, so a member who has
+// scored gets one only with a reason.
 func (m *Member) Invite(a Act, link Link, secret, why string) (err error) {
 	if m.Replaced != "" {
 		return procedure.Errorf(procedure.Conflict, CodeMember, "%s已经更换。更换错了的，请先撤销更换。", m.Name)

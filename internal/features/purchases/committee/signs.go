@@ -43,7 +43,7 @@ const minStatement = 30
 
 // trait is something that bidders should not have in common.
 type trait struct {
-	kind, says string // says has the bidders and what they share
+	kind, says string // says is a format for the bidders and the value that they share
 	// values returns a bid's values: how each is compared, and how it is shown.
 	values func(Bid, Template) [][2]string
 }
@@ -152,7 +152,7 @@ func pricePatterns(bids []Bid) (all []purchasing.Sign) {
 	return all
 }
 
-// phoneDigits are the digits of a number without the country's code and the trunk prefix.
+// phoneDigits returns the digits of a number without the country's code and the trunk prefix.
 func phoneDigits(phone string) string {
 	digits := strings.TrimLeft(strings.Map(func(r rune) rune {
 		if r = halfWidth(r); r < '0' || r > '9' {
@@ -166,7 +166,7 @@ func phoneDigits(phone string) string {
 	return digits
 }
 
-// letters is a text without spaces and punctuation.
+// foldText returns the letters and digits of a text, in lower case.
 func letters(text string) string {
 	return strings.Map(func(r rune) rune {
 		if !unicode.IsLetter(r) && !unicode.IsDigit(r) {

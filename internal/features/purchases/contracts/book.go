@@ -3,7 +3,6 @@ package contracts
 import (
 	"encoding/json"
 	"fmt"
-	"maps"
 	"slices"
 
 	"gongzhi/calendar"
@@ -37,8 +36,7 @@ type Stage struct {
 	Paid       int64         `json:"paid"`
 	PayBy      calendar.Date `json:"pay_by,omitzero"` // of what is not paid; zero: nothing is owed
 	Served     int64         `json:"served"`
-	// Asked, Satisfied and Heard are the recipients' feedback that the communities recorded. An acceptance starts
-	// from them.
+	// Asked, Satisfied and Heard are the recipients' feedback that the communities recorded. An acceptance starts from them.
 	Asked     int64   `json:"asked,omitempty"`
 	Satisfied int64   `json:"satisfied,omitempty"`
 	Heard     []Heard `json:"heard,omitempty"`
@@ -67,18 +65,16 @@ type ItemState struct {
 
 // Settled reports whether nothing is left to accept.
 func (s Stage) Settled() bool {
-	return !slices.ContainsFunc(s.Items, func(i ItemState) bool { return i.open() })
+	return !slices.ContainsFunc(s.Items, ItemState.open)
 }
 
-// stopped reports whether an item was given up unaccepted.
 func (s Stage) stopped() bool {
 	return slices.ContainsFunc(s.Items, func(i ItemState) bool { return i.Verdict == Stopped })
 }
 
 func (i ItemState) open() bool { return i.Verdict == "" || i.Verdict == Rework }
 
-// Fold builds a book from its entries. It does not validate them again, because limits may have changed since they
-// were accepted.
+// Fold builds a book from its entries. It does not validate them again, because limits may have changed since they were accepted.
 func Fold(entries []Entry) (*Book, error) {
 	b := &Book{undone: map[int]bool{}}
 	for i, e := range entries {
@@ -113,7 +109,7 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 	return next, err == nil, err
 }
 
-// same reports whether two entries say the same, whoever writes them when.
+// hasSameContent reports whether two entries are equal apart from their author, time and the fields that the server computes.
 func (e Entry) same(o Entry) bool {
 	e.Seq, e.By, e.At, e.Pending, e.Demands, e.Corrects = o.Seq, o.By, o.At, o.Pending, o.Demands, o.Corrects
 	e.Warnings = o.Warnings
@@ -122,7 +118,7 @@ func (e Entry) same(o Entry) bool {
 	return err == nil && err2 == nil && string(one) == string(other)
 }
 
-// apply writes an entry that was judged.
+// apply adds a validated entry to the book's state.
 func (b *Book) apply(e Entry) {
 	b.Entries = append(b.Entries, e)
 	switch {
@@ -166,7 +162,7 @@ func (b *Book) apply(e Entry) {
 
 func (b *Book) agree(seq int, t Terms) {
 	b.Terms, b.Balances = t, map[Account]int64{}
-	for account := range maps.Keys(accountTitles) {
+	for account := range accountTitles {
 		b.Balances[account] = 0
 	}
 	for _, f := range t.Funds {
@@ -196,7 +192,6 @@ func (b *Book) stage(seq int, m Milestone, supplement string) {
 	b.Stages = append(b.Stages, s)
 }
 
-// count adds a record of service.
 func (s *Stage) count(w Work) {
 	s.Served, s.Asked, s.Satisfied = s.Served+w.People, s.Asked+w.Asked, s.Satisfied+w.Satisfied
 	if w.Opinion != "" {
@@ -204,7 +199,6 @@ func (s *Stage) count(w Work) {
 	}
 }
 
-// judge sets the verdicts of an acceptance.
 func (s *Stage) judge(a Acceptance) {
 	for _, j := range a.Items {
 		item := &s.Items[j.Item-1]
@@ -239,7 +233,7 @@ func (b *Book) pay(seq int, p Payment) {
 	s.PayBy = b.payBy(p.Milestone, s.Paid)
 }
 
-// payBy is the day by which the next fen of a milestone must be paid: that of the first acceptance whose money is not all paid.
+// nextPaymentDeadline returns the deadline of the first acceptance of a milestone that the sum paid does not cover, or zero.
 func (b *Book) payBy(milestone int, paid int64) calendar.Date {
 	switch s := b.Stages[milestone-1]; {
 	case paid >= s.Accepted:
@@ -270,7 +264,7 @@ func (b *Book) bond(kind BondKind) Bond {
 	return Bond{}
 }
 
-// Total is the price with the supplements that stand.
+// Total returns the price with the supplements that are not reversed.
 func (b *Book) Total() (fen int64) {
 	for _, s := range b.Stages {
 		if !s.Reversed {

@@ -51,7 +51,7 @@ func (b *Book) grant(seq int, f Fund) {
 	b.post(seq, Granted, Funds, f.Fen)
 }
 
-// judgeFund bounds added budget: no year needs more than the whole contract costs.
+// checkFund validates added budget. No year needs more than the whole contract costs.
 func (b *Book) judgeFund(f Fund, today calendar.Date) error {
 	if err := f.check(b.Terms); err != nil {
 		return err
@@ -127,12 +127,12 @@ func (b *Book) FundsOf(year int) (fen int64) {
 	return fen
 }
 
-// Drawn is what was paid out of a year's budget: in that year, and in the next one beyond the next one's own budget (结转, 预算法第四十二条).
+// Drawn returns what was paid out of a year's budget: in that year, and in the next year beyond that year's own budget (结转, 预算法第四十二条).
 func (b *Book) Drawn(year int) int64 {
 	return min(b.PaidIn(year), b.FundsOf(year)) + max(b.PaidIn(year+1)-b.FundsOf(year+1), 0)
 }
 
-// available is what can still be paid in a year: the rest of its own budget, and then that of the year before.
+// availableFunds returns what can still be paid in a year: the rest of its own budget, and then that of the year before.
 func (b *Book) available(year int) int64 {
 	own := b.FundsOf(year) - b.Drawn(year)
 	if b.PaidIn(year+1) > b.FundsOf(year+1) { // the next year has drawn on this one, so this one never went beyond its own

@@ -1,6 +1,7 @@
 package contracts
 
 import (
+	"cmp"
 	"slices"
 
 	"gongzhi/calendar"
@@ -16,7 +17,7 @@ type closing struct {
 	before []Stage       // the milestones until then, for a reversal
 }
 
-// close fixes the final sum, and ends the items that were not accepted.
+// fixFinalSum sets what the provider gets in all, and stops the items that were not accepted.
 func (b *Book) close(seq int, day calendar.Date, total int64, payBy calendar.Date) {
 	b.closing = &closing{seq: seq, day: day, total: total, payBy: payBy, before: slices.Clone(b.Stages)}
 	for i := range b.Stages {
@@ -30,8 +31,7 @@ func (b *Book) close(seq int, day calendar.Date, total int64, payBy calendar.Dat
 	}
 }
 
-// Return is a repayment of money paid beyond the final sum. It goes back to its source and cannot be spent again
-// under this contract.
+// Return is a repayment of money paid beyond the final sum. It goes back to its source and cannot be spent again under this contract.
 type Return struct {
 	Fen     int64         `json:"fen"`
 	Day     calendar.Date `json:"day"`
@@ -46,7 +46,7 @@ func (b *Book) Back() int64 {
 	return max(b.Balances[Paid]-b.closing.total, 0)
 }
 
-// surplus names the money that comes back.
+// surplusName returns the Chinese word for the money that the provider must return.
 func (b *Book) surplus() string {
 	if b.Channel == rules.Grant {
 		return "结余"
@@ -58,7 +58,7 @@ func (b *Book) judgeReturn(r Return, today calendar.Date) error {
 	if b.closing == nil {
 		return conflict(CodeEntry, "资助结算或者合同解除以后才有须退回的款项。支付写错的，可以冲销。")
 	}
-	if err := first(ruled(rules.CheckMoney("退回金额", r.Fen)), b.since(r.Day, today)); err != nil {
+	if err := cmp.Or(ruled(rules.CheckMoney("退回金额", r.Fen)), b.since(r.Day, today)); err != nil {
 		return err
 	}
 	if blank(r.Voucher) {
@@ -74,8 +74,8 @@ func (b *Book) judgeReturn(r Return, today calendar.Date) error {
 		return invalid(CodeDay, "合同%s才解除，退回的日期不能早于这一天（民法典第五百六十六条）。请核对凭证；款项确实先到的，填写解除日期，在凭证号后写明到账日期。", t.Day.Long())
 	}
 	var paid int64 // by that day
-	for _, e := range b.Entries {
-		if e.Payment != nil && !b.Undone(e.Seq) && !e.Payment.Day.After(r.Day) {
+	for _, e := range b.Standing() {
+		if e.Payment != nil && !e.Payment.Day.After(r.Day) {
 			paid += e.Payment.Fen
 		}
 	}
@@ -93,7 +93,7 @@ func (b *Book) What(e Entry) string {
 	return e.What()
 }
 
-// Released is the budget that a termination has given back, with the overpayment that has been returned since.
+// Released returns the budget that a termination has freed, with the overpayment that has been returned since.
 func (b *Book) Released() int64 {
 	if b.Termination() == nil {
 		return 0

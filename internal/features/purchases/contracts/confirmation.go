@@ -84,7 +84,7 @@ func (b *Book) WithSupplement(s Supplement, l Limits, earlier []rules.Bought) (T
 	return t, ruled(err)
 }
 
-// YearTotal is the budget of a contract together with the buyer's other purchases of the same item in the same year.
+// YearTotal returns the budget of a contract together with the buyer's other purchases of the same item in the same year.
 func (t Terms) YearTotal(l Limits, earlier []rules.Bought) (int64, error) {
 	choice, err := t.chooseChannel(earlier, l)
 	return choice.Total, ruled(err)

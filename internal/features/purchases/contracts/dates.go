@@ -1,6 +1,8 @@
 package contracts
 
 import (
+	"cmp"
+
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/rules"
@@ -14,7 +16,6 @@ func (b *Book) since(day, today calendar.Date) error {
 	return nil
 }
 
-// begun refuses a day before the first day of service.
 func (b *Book) begun(day calendar.Date) error {
 	if day.String() < b.Term.From {
 		return invalid(CodeDay, "服务从 %s 开始，日期不能早于这一天。", b.Term.From)
@@ -25,7 +26,7 @@ func (b *Book) begun(day calendar.Date) error {
 // judgeAcceptanceDay refuses an acceptance before its work can have begun, or before an earlier acceptance of the same milestone.
 // The milestone of a supplement begins when the supplement is signed.
 func (b *Book) judgeAcceptanceDay(a Acceptance, today calendar.Date) error {
-	if err := first(b.since(a.Day, today), b.begun(a.Day)); err != nil {
+	if err := cmp.Or(b.since(a.Day, today), b.begun(a.Day)); err != nil {
 		return err
 	}
 	s := b.Stages[a.Milestone-1]
@@ -81,7 +82,7 @@ func (b *Book) judgePaymentDay(p Payment) error {
 	return nil
 }
 
-// paidBy is what was paid for a milestone by a day.
+// paidBy returns what was paid for a milestone up to and including a day.
 func (b *Book) paidBy(milestone int, day calendar.Date) (fen int64) {
 	for _, e := range b.Standing() {
 		if p := e.Payment; p != nil && p.Milestone == milestone && !p.Day.After(day) {
@@ -91,7 +92,7 @@ func (b *Book) paidBy(milestone int, day calendar.Date) (fen int64) {
 	return fen
 }
 
-// acceptedBy is the value of the items of a milestone that were accepted by a day.
+// acceptedBy returns the value of the items of a milestone that were accepted up to and including a day.
 func (b *Book) acceptedBy(milestone int, day calendar.Date) (fen int64) {
 	for _, e := range b.Standing() {
 		if a := e.Acceptance; a != nil && a.Milestone == milestone && !a.Day.After(day) {
@@ -101,7 +102,7 @@ func (b *Book) acceptedBy(milestone int, day calendar.Date) (fen int64) {
 	return fen
 }
 
-// value is what one acceptance adds to the sum owed.
+// acceptedValue returns what one acceptance adds to the sum owed.
 func (b *Book) value(a Acceptance) (fen int64) {
 	for _, j := range a.Items {
 		switch j.Verdict {
@@ -114,7 +115,7 @@ func (b *Book) value(a Acceptance) (fen int64) {
 	return fen
 }
 
-// judgeSettlementDay refuses a settlement that is dated before an acceptance or a payment on which it counts.
+// checkSettlementDay refuses a settlement that is dated before an acceptance or a payment.
 func (b *Book) judgeSettlementDay(day calendar.Date) error {
 	for _, e := range b.Standing() {
 		if e.Acceptance != nil && day.Before(e.Acceptance.Day) || e.Payment != nil && day.Before(e.Payment.Day) {

@@ -6,10 +6,10 @@ import (
 	"gongzhi/rules"
 )
 
-// anyYear makes withVoucher compare the vouchers of all years.
+// anyYear makes paymentsWithVoucher compare the vouchers of all years.
 const anyYear = 0
 
-// voucher is the payment or the return that an entry records, as a payment; nil: it is neither.
+// asPayment returns the payment or the return that an entry records as a Payment, or nil for any other entry.
 func (e Entry) voucher() *Payment {
 	if r := e.Return; r != nil {
 		return &Payment{Fen: r.Fen, Day: r.Day, Voucher: r.Voucher}
@@ -17,7 +17,7 @@ func (e Entry) voucher() *Payment {
 	return e.Payment
 }
 
-// withVoucher returns the book's payments or returns that have the voucher of an entry, in its direction and in a year.
+// paymentsWithVoucher returns the book's payments of a year that have the voucher of e. If e is a return, it searches the returns.
 func (b *Book) withVoucher(e Entry, year int) (found []Payment) {
 	for _, o := range b.Entries {
 		old := o.voucher()

@@ -33,8 +33,7 @@ type Entry struct {
 	Review      *Review      `json:"review,omitempty"`
 
 	// Pending marks an entry that needs a Review: added budget counts only after it, and a contract without a case, or a supplement
-	// to one, is paid only after it.
-	// Earlier releases wrote both without one.
+	// to one, is paid only after it. Earlier releases wrote both without a review.
 	Pending bool `json:"pending,omitempty"`
 	// Demands tells the reviewer of a contract without a case what a case would have required. A review has it as of its own day.
 	Demands string `json:"demands,omitempty"`
@@ -166,7 +165,7 @@ func (e Entry) What() string {
 	return ""
 }
 
-// milestone returns the place of the milestone that an entry is about, or 0.
+// milestoneNumber returns the position of the milestone that an entry is about, from 1, or 0.
 func (e Entry) milestone() int {
 	switch {
 	case e.Work != nil:
@@ -185,10 +184,9 @@ func (e Entry) movesMoney() bool { return e.Payment != nil || e.Return != nil }
 
 func blank(text string) bool { return strings.TrimSpace(text) == "" }
 
-// shortestReason is in characters.
 const shortestReason = 4
 
-// isReason reports whether a text can be a reason. A word such as 无 is none.
+// isReason reports whether a text is long enough to be a reason. A word such as 无 is not.
 func isReason(text string) bool {
 	return utf8.RuneCountInString(strings.TrimSpace(text)) >= shortestReason
 }

@@ -1,14 +1,15 @@
 package contracts
 
 import (
+	"cmp"
+
 	"gongzhi/calendar"
 	"gongzhi/rules"
 )
 
 // A grant (公益创投) is paid before anybody knows what the work costs. Once it is over its expenses are settled: the rest is paid, or comes back.
 
-// Settlement fixes the recognised expenses of a grant (结算). From then on only that amount is owed, whatever was
-// agreed and accepted.
+// Settlement fixes the recognised expenses of a grant (结算). From then on only that amount is owed, whatever was agreed and accepted.
 type Settlement struct {
 	Spent int64         `json:"spent" doc:"fen that are recognised"`
 	Day   calendar.Date `json:"day"`
@@ -16,10 +17,10 @@ type Settlement struct {
 	PayBy calendar.Date `json:"pay_by" required:"false" doc:"reckoned from the day, whatever is sent"`
 }
 
-// Unsettled reports whether it is a grant whose expenses nobody has settled.
+// Unsettled reports whether the contract is a grant whose expenses are not settled yet.
 func (b *Book) Unsettled() bool { return b.Channel == rules.Grant && !b.Void && b.closing == nil }
 
-// settle ends what was agreed: nothing is left to accept, and the last instalment is what is still due.
+// applySettlement fixes the final sum of a grant. Nothing is left to accept, and the last instalment becomes what is still due.
 func (b *Book) settle(seq int, s Settlement) {
 	b.close(seq, s.Day, s.Spent, s.PayBy)
 	for i := range b.Stages {
@@ -45,5 +46,5 @@ func (b *Book) judgeSettlement(s Settlement, today calendar.Date) error {
 	case blank(s.Text):
 		return invalid(CodeEntry, "请写明谁核对了票据，核减了什么。")
 	}
-	return first(b.since(s.Day, today), b.judgeSettlementDay(s.Day))
+	return cmp.Or(b.since(s.Day, today), b.judgeSettlementDay(s.Day))
 }

@@ -1,6 +1,7 @@
 package contracts
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -60,7 +61,7 @@ func (b *Book) judge(e Entry, l Limits, today calendar.Date) error {
 	return invalid(CodeEntry, "没有写明要登记什么。")
 }
 
-// at returns a milestone by its place.
+// stageAt returns the milestone at a position, from 1, or an error if there is none or it was reversed.
 func (b *Book) at(milestone int) (Stage, error) {
 	if milestone < 1 || milestone > len(b.Stages) || b.Stages[milestone-1].Reversed {
 		return Stage{}, invalid(CodeMilestone, "合同没有第 %d 个节点。", milestone)
@@ -86,7 +87,7 @@ func (b *Book) judgeWork(w Work, today calendar.Date) error {
 	case !slices.Contains(b.Communities, w.Community):
 		return invalid(CodeEntry, "这个社区不在合同的服务范围内。")
 	}
-	return first(b.since(w.Day, today), b.begun(w.Day))
+	return cmp.Or(b.since(w.Day, today), b.begun(w.Day))
 }
 
 func (b *Book) judgeAcceptance(a Acceptance, today calendar.Date) error {
@@ -126,7 +127,7 @@ func (b *Book) judgeAcceptance(a Acceptance, today calendar.Date) error {
 	if a.PayBy.Before(a.Day) {
 		return invalid(CodeDay, "付款期限早于验收日。")
 	}
-	return first(checkGroup(a.Group), b.judgeAcceptanceDay(a, today))
+	return cmp.Or(checkGroup(a.Group), b.judgeAcceptanceDay(a, today))
 }
 
 func (b *Book) judgePayment(p Payment, today calendar.Date) error {
@@ -134,7 +135,7 @@ func (b *Book) judgePayment(p Payment, today calendar.Date) error {
 	if err != nil {
 		return err
 	}
-	if err := first(b.checkConfirmed(), b.checkSupplementConfirmed(s), ruled(rules.CheckMoney("支付金额", p.Fen)), b.since(p.Day, today)); err != nil {
+	if err := cmp.Or(b.checkConfirmed(), b.checkSupplementConfirmed(s), ruled(rules.CheckMoney("支付金额", p.Fen)), b.since(p.Day, today)); err != nil {
 		return err
 	}
 	if blank(p.Voucher) {
@@ -193,7 +194,7 @@ func (b *Book) judgeSupplement(s Supplement, l Limits, today calendar.Date) erro
 	if err != nil {
 		return err
 	}
-	if err := first(s.Milestone.check(from, until), b.since(s.Signed, today)); err != nil {
+	if err := cmp.Or(s.Milestone.check(from, until), b.since(s.Signed, today)); err != nil {
 		return err
 	}
 	if s.Milestone.Due.Before(s.Signed) {

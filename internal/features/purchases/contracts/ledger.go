@@ -32,7 +32,7 @@ type Posting struct {
 	Fen  int64   `json:"fen"`
 }
 
-// post moves money. Nothing moves nowhere.
+// post moves money between two accounts. An amount of 0 makes no posting.
 func (b *Book) post(seq int, from, to Account, fen int64) {
 	if fen == 0 {
 		return

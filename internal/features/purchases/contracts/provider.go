@@ -9,13 +9,13 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// ProviderDoubts warns where the buyer's contracts have a firm's credit code under another name, or its name under another code, and
-// the terms give no reason. A pair that one of them has already raises no doubt again.
+// ProviderDoubts warns if the buyer's contracts have a firm's credit code under another name, or its name under another code, and the
+// terms give no reason. A pair of name and code that one of these contracts already has raises no warning.
 func (t Terms) ProviderDoubts(ctx context.Context, r Reader) (found procedure.Findings, err error) {
 	if isReason(t.Renamed) {
 		return nil, nil
 	}
-	summaries, err := r.Contracts(ctx)
+	books, err := readBooks(ctx, r, func(s Summary) bool { return s.Unit == t.Unit && !s.Void })
 	if err != nil {
 		return nil, err
 	}
@@ -24,17 +24,7 @@ func (t Terms) ProviderDoubts(ctx context.Context, r Reader) (found procedure.Fi
 		contract string
 	}
 	var all []known
-	for _, s := range summaries {
-		if s.Unit != t.Unit || s.Void {
-			continue
-		}
-		b, err := r.Contract(ctx, s.ID)
-		if refusal := procedure.AsError(err); refusal != nil && refusal.Code == CodeBroken {
-			continue
-		}
-		if err != nil {
-			return nil, err
-		}
+	for _, b := range books {
 		for _, firm := range b.Provider.firms() {
 			all = append(all, known{firm, b.Number})
 		}
@@ -53,7 +43,7 @@ func (t Terms) ProviderDoubts(ctx context.Context, r Reader) (found procedure.Fi
 	return found, nil
 }
 
-// renaming puts on record why the provider differs from that of an earlier contract.
+// describeRenaming returns the sentence that says why the provider differs from that of an earlier contract, or "".
 func (t Terms) renaming() string {
 	if blank(t.Renamed) {
 		return ""

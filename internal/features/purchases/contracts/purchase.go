@@ -10,7 +10,7 @@ import (
 	"gongzhi/rules"
 )
 
-// FromPurchase returns the terms that a purchase has established. Whoever registers the contract adds the rest.
+// FromPurchase returns the terms that a purchase has established. The user who registers the contract adds the rest.
 func FromPurchase(number string, c purchasing.SignedContract) Terms {
 	t := Terms{Number: c.Number, Title: c.Title, Item: c.Item, Communities: c.Communities, Case: number, Channel: c.Channel, Provider: Provider{Name: c.Provider, Code: c.ProviderCode, Members: c.Members}, Budget: c.Budget,
 		Signed: c.Signed, Term: c.Term, PayWithin: c.PayWithin, Funds: []Fund{}, Milestones: []Milestone{}}
@@ -22,16 +22,13 @@ func FromPurchase(number string, c purchasing.SignedContract) Terms {
 	}
 	for i, p := range c.Parts {
 		t.Price += p.Fen
-		name := p.Name
-		if name == "" {
-			name = fmt.Sprintf("第 %d 期", i+1)
-		}
+		name := cmp.Or(p.Name, fmt.Sprintf("第 %d 期", i+1))
 		t.Milestones = append(t.Milestones, Milestone{Name: name, Due: p.Due, Advance: p.Advance, SetOff: p.SetOff, Items: []Item{{Name: cmp.Or(p.What, c.Item), Standard: p.Standard, Fen: p.Fen}}})
 	}
 	return t
 }
 
-// firstYear is the first year in which a contract needs money: that in which its service begins, or an advance falls due.
+// firstYear returns the first year in which a contract needs money: that in which its service begins, or an advance falls due.
 func firstYear(c purchasing.SignedContract) int {
 	from, _ := calendar.ParseDate(c.Term.From)
 	year := from.Year

@@ -51,7 +51,7 @@ func (t Terms) MatchCase(c purchasing.SignedContract) (Terms, error) {
 	return t, t.matchParts(known.Milestones)
 }
 
-// withinTerm reports whether a term is the agreed one, or is postponed by less than a year and no longer.
+// isWithinTerm reports whether a term is the agreed one, or is postponed by less than a year without being longer.
 func withinTerm(term, agreed rules.Term) bool {
 	var days [4]calendar.Date
 	for i, text := range []string{term.From, term.Until, agreed.From, agreed.Until} {
@@ -87,9 +87,9 @@ func (t Terms) CaseDoubts(c purchasing.SignedContract) (found procedure.Findings
 	return found
 }
 
-// matchParts holds the milestones to the parts in which the case accepts and pays. A part may be split into several milestones, and a
-// purchase may pay some of its price in advance. The advance of a grant is an instalment of its own. What a part's milestones leave of its
-// price is set off against the advance, and noted in the last of them.
+// matchParts checks the milestones against the parts in which the case accepts and pays. A part may be split into several milestones,
+// and a purchase may pay some of its price in advance. The advance of a grant is an instalment of its own. What a part's milestones
+// leave of its price is set off against the advance, and noted in the last of them.
 func (t Terms) matchParts(parts []Milestone) error {
 	var advance int64
 	var due calendar.Date // of the advance
@@ -181,7 +181,7 @@ func (t Terms) chooseChannel(earlier []rules.Bought, l Limits) (rules.ChannelCho
 		Approved: rules.NamesApproval(t.Approval)}, earlier, l.Thresholds)
 }
 
-// checkChannel refuses a method that the year's sum of the item closes.
+// checkChannel refuses a procurement method that the year's total for the item does not allow.
 func (t Terms) checkChannel(earlier []rules.Bought, l Limits) error {
 	choice, err := t.chooseChannel(earlier, l)
 	if err != nil || slices.Contains(choice.Open, rules.BelowLimit) { // below the limit the buyer's own rules choose the method
@@ -190,7 +190,8 @@ func (t Terms) checkChannel(earlier []rules.Bought, l Limits) error {
 	return l.Local.Annotate(choice.Check(t.Channel), rules.PurchaseLimit, rules.TenderThreshold)
 }
 
-// budgetYear is the fiscal year towards which a contract counts: that in which its service begins, unless its first budget is a later one.
+// budgetYear returns the fiscal year towards which a contract counts: that in which its service begins, or of its first budget if
+// later.
 func (t Terms) budgetYear() int {
 	from, _ := calendar.ParseDate(t.Term.From) // Check refuses a bad one
 	if len(t.Funds) == 0 {
@@ -199,7 +200,7 @@ func (t Terms) budgetYear() int {
 	return max(from.Year, slices.MinFunc(t.Funds, func(a, b Fund) int { return a.Year - b.Year }).Year)
 }
 
-// distinction puts on record why the item was not counted with a similar one.
+// describeDistinction returns the sentence that says why the item was not counted with a similar one, or "".
 func (t Terms) distinction() string {
 	if blank(t.Distinct) {
 		return ""
@@ -210,22 +211,14 @@ func (t Terms) distinction() string {
 // Purchases adds to the purchases that a unit has made in cases those that only its books know, for the rule against splitting (化整为零).
 // A contract that ended early counts with its final sum. The contract with the id except is left out.
 func Purchases(ctx context.Context, r Reader, unit, except string, cases []rules.Bought) ([]rules.Bought, error) {
-	summaries, err := r.Contracts(ctx)
+	books, err := readBooks(ctx, r, func(s Summary) bool {
+		return s.Unit == unit && s.ID != except && !s.Void && !s.Annulled && (s.Case == "" || s.Terminated)
+	})
 	if err != nil {
 		return nil, err
 	}
 	all := slices.Clone(cases)
-	for _, s := range summaries {
-		if s.Unit != unit || s.ID == except || s.Void || s.Annulled || s.Case != "" && !s.Terminated {
-			continue
-		}
-		b, err := r.Contract(ctx, s.ID)
-		if refusal := procedure.AsError(err); refusal != nil && refusal.Code == CodeBroken {
-			continue
-		}
-		if err != nil {
-			return nil, err
-		}
+	for _, b := range books {
 		bought := rules.Bought{Number: b.Number, Item: b.Item, Day: b.Signed.String(), Budget: b.Budget, BudgetYear: b.budgetYear(),
 			Channel: b.Channel, Approved: rules.NamesApproval(b.Approval)}
 		if i := slices.IndexFunc(all, func(o rules.Bought) bool { return o.Number == b.Case }); i >= 0 {

@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// period is a term from its first to its last second; zero if it is not known.
+// termPeriod returns a term from its first to its last second, or zero if it is not known.
 func period(t rules.Term) ocdsPeriod {
 	from, err := calendar.ParseDate(t.From)
 	until, err2 := calendar.ParseDate(t.Until)
@@ -28,7 +28,8 @@ func announcedContract(a award) ocdsContract {
 	return c
 }
 
-// sign applies the notice of a contract. It fixes the contract's id: the number, or the award's id if that is unknown or taken.
+// applyContractNotice adds a contract to its award. It fixes the contract's id: the number, or the award's id if that is unknown or
+// taken.
 func (p *process) sign(n purchasing.Notice) (tags []string) {
 	a := p.award(n.Award)
 	if a == nil || n.Contract == nil {
@@ -82,7 +83,7 @@ func (b *Book) transactions(buyer, supplier ocdsRef) []ocdsTransaction {
 	return all
 }
 
-// contract maps the entries of a book that stand.
+// toOCDSContract converts the entries of a book that are not reversed.
 func (b *Book) contract(award string, buyer, supplier ocdsRef) ocdsContract {
 	c := ocdsContract{ID: b.Number, AwardID: award, Title: b.Title, Status: "active", Period: period(b.Term), Value: cny(b.Total()), DateSigned: b.Signed.Start(), number: b.Number}
 	if b.closing != nil {
@@ -122,7 +123,7 @@ func (b *Book) contract(award string, buyer, supplier ocdsRef) ocdsContract {
 	return c
 }
 
-// milestone measures an advance by what was paid, and work by the value that was accepted.
+// toOCDSMilestone converts a milestone. The status of an advance follows what was paid, and that of work what was accepted.
 func (b *Book) milestone(place int, s Stage) ocdsMilestone {
 	m := ocdsMilestone{ID: fmt.Sprint(place), Title: s.Name, Type: "delivery", DueDate: s.Due.Start()}
 	var done int64
@@ -156,7 +157,7 @@ func (b *Book) milestone(place int, s Stage) ocdsMilestone {
 	return m
 }
 
-// tag is the release tag of an entry; empty: open data does not depend on it.
+// releaseTag returns the OCDS tag of an entry, or "" if the entry does not change the open data.
 func (b *Book) tag(e Entry) string {
 	switch subject := b.Subject(e); {
 	case subject.Work != nil || subject.Fund != nil || subject.Review != nil:

@@ -48,7 +48,7 @@ type change struct {
 	apply       func(p *process) ([]string, error)
 }
 
-// second is a time as releases state it. Merge tools order releases by the text of their dates.
+// releaseTime returns a time in China's zone, cut to the second. Merge tools order releases by the text of their dates.
 func second(t time.Time) time.Time { return t.In(calendar.Zone).Truncate(time.Second) }
 
 // Releases returns the public history of a purchase or a call, which comes first among the sources, with its lots or projects.
@@ -223,7 +223,7 @@ func (b StoredBook) alone() []change {
 	return all
 }
 
-// run applies changes in order. Each that alters its process makes a release, at least a second after the one before.
+// applyChanges applies changes in order. Each that alters its process makes a release, at least a second after the one before.
 func run(pub Publication, changes []change) (all []*process, err error) {
 	for _, c := range changes {
 		i := slices.IndexFunc(all, func(p *process) bool { return p.id == c.process })

@@ -17,7 +17,6 @@ func (r ocdsRelease) MarshalJSON() ([]byte, error) {
 	return json.Marshal(overlay(r.earlier, now, nulled))
 }
 
-// tree returns the release as generic JSON.
 func (r ocdsRelease) tree() (tree any, err error) {
 	type plain ocdsRelease
 	raw, err := json.Marshal(plain(r))
@@ -69,7 +68,8 @@ func idOf(v any) any {
 
 func unchanged(v any) any { return v }
 
-// nulled deletes a value. The schema requires the ids of objects, and admits no null for an object or a list of objects.
+// nullOut returns the JSON that deletes a value in a merge. The schema requires the ids of objects, and admits no null for an object
+// or a list of objects.
 func nulled(v any) any {
 	switch v := v.(type) {
 	case map[string]any:

@@ -78,7 +78,7 @@ func (p *process) ref(firm purchasing.ConsortiumMember, id string) ocdsRef {
 	return p.codeless[i]
 }
 
-// document links to a notice on the public page of its case. It is empty for what has no notice of its own.
+// noticeDocuments returns the link to a notice on the public page of its case, or nil if n has no text of its own.
 func (p *process) document(n purchasing.Notice, kind string) []ocdsDocument {
 	if n.Heading == "" || n.Repeats {
 		return nil
@@ -86,7 +86,8 @@ func (p *process) document(n purchasing.Notice, kind string) []ocdsDocument {
 	return []ocdsDocument{{n.ID, kind, n.Heading, p.page(n.Case), second(n.At), "text/html"}}
 }
 
-// method maps a channel. With a public invitation anybody can take part, whatever the channel is called.
+// ocdsMethod returns the OCDS procurement method of a channel. With a public invitation anybody can take part, whatever the channel is
+// called.
 func method(c rules.Channel, invited bool) string {
 	switch {
 	case c == rules.SoleSource || c == rules.Grant && !invited:
@@ -97,7 +98,7 @@ func method(c rules.Channel, invited bool) string {
 	return "open"
 }
 
-// announce applies a notice, and returns the tags of its release.
+// applyNotice updates the process from a notice, and returns the tags of its release.
 func (p *process) announce(n purchasing.Notice) (tags []string) {
 	t := &p.tender
 	p.buyer.Name = cmp.Or(n.Buyer, p.buyer.Name)
@@ -274,7 +275,6 @@ func (p *process) state() ocdsRelease {
 	return r
 }
 
-// party gives an organisation a role.
 func (r *ocdsRelease) party(ref ocdsRef, code, role string) {
 	i := slices.IndexFunc(r.Parties, func(o ocdsParty) bool { return o.ID == ref.ID })
 	if i < 0 {

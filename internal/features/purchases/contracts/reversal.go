@@ -87,7 +87,7 @@ func (b *Book) dependsOn(later, e Entry) bool {
 	return false
 }
 
-// addedBy returns the place of the milestone that a supplement has added.
+// milestoneAddedBy returns the position of the milestone that the supplement in entry seq has added.
 func (b *Book) addedBy(seq int) int {
 	return 1 + slices.IndexFunc(b.Stages, func(s Stage) bool { return s.seq == seq })
 }

@@ -91,7 +91,8 @@ func ReadSchedule(name string, content []byte, answers map[string]string) (Sched
 // subItem begins an item that may be a part of the one above it.
 var subItem = regexp.MustCompile(`^\s*([（(]?其中|[（(][0-9][)）]|[①-⑨])`)
 
-// isPart asks once whether such items are parts, unless the first item is written so too.
+// isSubItem reports whether a row only details the item above it. It asks the user once about rows that look so, unless the first row
+// looks so too.
 func isPart(t *table.Table, row *table.Row) bool {
 	if subItem.MatchString(t.Rows[0].Text(colItem)) || !subItem.MatchString(row.Text(colItem)) && !strings.HasPrefix(row.Text(colName), "其中") {
 		return false
@@ -102,7 +103,7 @@ func isPart(t *table.Table, row *table.Row) bool {
 	return answer != "no"
 }
 
-// add takes a row or rejects it, and returns heads with the milestone of the row.
+// addRow adds the item of a row or rejects the row, and returns heads with the row's milestone.
 func (s *Schedule) add(row *table.Row, heads []Milestone) []Milestone {
 	line := func(text string) string { return strings.Join(strings.Fields(text), " ") }
 	m := Milestone{Name: line(row.Require(colName)), Advance: row.Text(colAdvance) == table.Yes}
@@ -137,7 +138,6 @@ func (s *Schedule) add(row *table.Row, heads []Milestone) []Milestone {
 	return heads
 }
 
-// amount reads the price of an item.
 func amount(row *table.Row) int64 {
 	if row.Require(colFen) == "" {
 		return 0

@@ -1,6 +1,7 @@
 package contracts
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -58,7 +59,7 @@ func (b *Book) Termination() *Termination {
 	return nil
 }
 
-// worth is the value of the accepted items, and the sum of the agreed advances.
+// acceptedAndAdvanced returns the value of the accepted items, and the sum of the agreed advances.
 func (b *Book) worth() (accepted, advances int64) {
 	for _, s := range b.Stages {
 		if s.Advance && !s.Reversed {
@@ -127,7 +128,7 @@ func (b *Book) judgeTermination(t Termination, today calendar.Date) error {
 	case t.Earned > 0 && accepted == 0:
 		return invalid(CodeAbove, "还没有验收过任何服务，预付款须全部退回。已经做了一部分的，先逐项验收，减价接收（民法典第五百六十六条）。")
 	}
-	return first(b.since(t.Day, today), b.judgeTerminationDay(t.Day))
+	return cmp.Or(b.since(t.Day, today), b.judgeTerminationDay(t.Day))
 }
 
 // terminate stops the open items, limits what is owed to the value of the accepted work, and frees the rest of the budget.
@@ -151,7 +152,7 @@ func (b *Book) terminate(seq int, t Termination) {
 	b.post(seq, Funds, Granted, b.Freed)
 }
 
-// terminated is the public account of a termination: day, ground and sum.
+// describeTermination returns the public text of a termination: day, ground and sum.
 func (b *Book) terminated(t Termination) string {
 	text := fmt.Sprintf("与%s的合同 %s 于%s解除，事由：%s。", b.Provider.Label(), b.Number, t.Day.Long(), t.Ground.Title())
 	if in := b.Termination(); in == nil || *in != t { // it was reversed

@@ -20,22 +20,22 @@ import (
 const (
 	CodeNone      = "contract.none"      // no such contract
 	CodeNumber    = "contract.number"    // the buyer has a contract of that number
-	CodeTerms     = "contract.terms"     // what is to be agreed does not fit together
+	CodeTerms     = "contract.terms"     // the terms are incomplete or inconsistent
 	CodeBudget    = "contract.budget"    // more than there is money for
 	CodeMilestone = "contract.milestone" // no such milestone, or nothing is left to do there
 	CodeAbove     = "contract.above"     // more than what was accepted
-	CodeTwice     = "contract.twice"     // the same again
-	CodeDay       = "contract.day"       // a day that cannot be
+	CodeTwice     = "contract.twice"     // a duplicate entry
+	CodeDay       = "contract.day"       // an impossible date
 	CodeOpinion   = "contract.opinion"   // those who receive the service were not heard
 	CodeBond      = "contract.bond"      // no such deposit is held
 	CodeEntry     = "contract.entry"     // no such entry, or it cannot be taken back
-	CodeVoid      = "contract.void"      // taken back, or too late to be
+	CodeVoid      = "contract.void"      // the contract is void, or can no longer be voided
 	CodeBroken    = "contract.broken"    // changed in the database
 	CodePurchase  = "contract.purchase"  // not the contract to which its purchase has led
 	CodeProvider  = "contract.provider"  // name and credit code do not match those of an earlier contract
 	CodeSecond    = "contract.second"    // another person must decide
 	CodeClosed    = "contract.closed"    // its case is archived
-	CodeMoved     = "contract.moved"     // the same key for something else
+	CodeMoved     = "contract.moved"     // the request's key was used for another entry
 )
 
 // Terms is what buyer and provider have agreed.
@@ -124,7 +124,7 @@ func (m Milestone) Sum() (fen int64) {
 	return fen
 }
 
-// by cites the article from which a refusal follows. The laws on purchases hold neither for a grant nor below the purchase limit.
+// cite returns an article in brackets for an error message, or "". The laws on purchases apply neither to a grant nor below the limit.
 func (t Terms) by(article string) string {
 	if t.Channel == rules.Grant || t.Channel == rules.BelowLimit && strings.HasPrefix(article, "政府采购法") {
 		return ""
@@ -132,13 +132,9 @@ func (t Terms) by(article string) string {
 	return "（" + article + "）"
 }
 
-// ruled turns a refusal of package rules into one that people get.
+// fromRuleError converts an error of package rules to a refusal that users see, and returns any other error unchanged.
 func ruled(err error) error {
-	if err == nil {
-		return nil
-	}
-	var own *rules.Error
-	if errors.As(err, &own) {
+	if own, ok := errors.AsType[*rules.Error](err); ok {
 		return procedure.Errorf(procedure.Invalid, own.Code, "%s", procedure.FullStop(own.Text))
 	}
 	return err
@@ -152,21 +148,10 @@ func conflict(code, format string, args ...any) error {
 	return procedure.Errorf(procedure.Conflict, code, format, args...)
 }
 
-// first returns the first error.
-func first(errs ...error) error {
-	for _, err := range errs {
-		if err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// Check validates terms against the law and for consistency. maxPayDays is the longest payment period that a contract
-// may allow.
+// Check validates terms against the law and for consistency. maxPayDays is the longest payment period that a contract may allow.
 func (t Terms) Check(r rules.PurchaseRule, maxPayDays int) error {
 	for _, text := range []struct{ is, name string }{{t.Number, "合同编号"}, {t.Title, "合同名称"}, {t.Item, "采购品目"}, {t.Provider.Name, "承接单位"}} {
-		if strings.TrimSpace(text.is) == "" {
+		if blank(text.is) {
 			return invalid(CodeTerms, "请填写%s。", text.name)
 		}
 	}
@@ -176,7 +161,7 @@ func (t Terms) Check(r rules.PurchaseRule, maxPayDays int) error {
 	if t.Channel.Label() == "" || len(t.Communities) == 0 {
 		return invalid(CodeTerms, "请选择采购方式，以及为哪些社区服务。")
 	}
-	if err := first(ruled(rules.CheckMoney("合同金额", t.Price)), ruled(rules.CheckMoney("采购预算", t.Budget)), t.checkTerm(r)); err != nil {
+	if err := cmp.Or(ruled(rules.CheckMoney("合同金额", t.Price)), ruled(rules.CheckMoney("采购预算", t.Budget)), t.checkTerm(r)); err != nil {
 		return err
 	}
 	from, _ := calendar.ParseDate(t.Term.From)
@@ -202,10 +187,10 @@ func (t Terms) Check(r rules.PurchaseRule, maxPayDays int) error {
 			return invalid(CodeBudget, "%d 年的预算 %s 元超过采购预算 %s 元：批复里还有其他项目的，只填这份合同的部分。", f.Year, rules.Yuan(f.Fen), rules.Yuan(t.Budget))
 		}
 	}
-	return first(t.Provider.checkMembers(), t.checkBonds(r), t.checkMilestones(from, until))
+	return cmp.Or(t.Provider.checkMembers(), t.checkBonds(r), t.checkMilestones(from, until))
 }
 
-// checkTerm holds a contract to the time that the law leaves it. How long a grant runs its call has said.
+// checkTerm checks the contract's duration against the legal limit. The duration of a grant is set by its call instead.
 func (t Terms) checkTerm(r rules.PurchaseRule) error {
 	if err := cmp.Or(calendar.CheckTyped(t.Term.From), calendar.CheckTyped(t.Term.Until)); err != nil {
 		return invalid(CodeDay, "期限的起止%s。", err)
@@ -225,7 +210,7 @@ func (f Fund) check(t Terms) error {
 	if f.Year < t.Signed.Year || f.Year > t.Signed.Year+4 {
 		return invalid(CodeBudget, "%d 年不在合同期内。", f.Year)
 	}
-	if strings.TrimSpace(f.Basis) == "" {
+	if blank(f.Basis) {
 		return invalid(CodeBudget, "请写明 %d 年预算的批复文件。", f.Year)
 	}
 	return ruled(rules.CheckMoney("年度预算", f.Fen))
@@ -240,7 +225,7 @@ func (t Terms) checkBonds(r rules.PurchaseRule) error {
 		if b.Kind == PerformanceBond {
 			err = r.CheckPerformanceBond(b.Fen, t.Price)
 		}
-		if err := first(ruled(err), ruled(rules.CheckMoney(b.Kind.Title(), b.Fen))); err != nil {
+		if err := cmp.Or(ruled(err), ruled(rules.CheckMoney(b.Kind.Title(), b.Fen))); err != nil {
 			return err
 		}
 		if b.Due.Before(t.Signed) {
@@ -275,14 +260,14 @@ func (t Terms) checkMilestones(from, until calendar.Date) error {
 }
 
 func (m Milestone) check(from, until calendar.Date) error {
-	if strings.TrimSpace(m.Name) == "" || len(m.Items) == 0 {
+	if blank(m.Name) || len(m.Items) == 0 {
 		return invalid(CodeMilestone, "每个节点须有名称，并写明至少一项服务内容。")
 	}
 	if m.Due.Before(from) || m.Due.After(until) {
 		return invalid(CodeDay, "节点“%s”的完成日期须在合同期限 %s 至 %s 之内。", m.Name, from, until)
 	}
 	for i, item := range m.Items {
-		if strings.TrimSpace(item.Name) == "" || slices.ContainsFunc(m.Items[:i], func(o Item) bool { return o.Name == item.Name }) {
+		if blank(item.Name) || slices.ContainsFunc(m.Items[:i], func(o Item) bool { return o.Name == item.Name }) {
 			return invalid(CodeMilestone, "节点“%s”的服务内容“%.60s”没有名称或者写了两次。", m.Name, item.Name)
 		}
 		if err := rules.CheckMoney("“"+item.Name+"”的金额", item.Fen); err != nil {

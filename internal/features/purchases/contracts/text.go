@@ -11,8 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Line describes an entry in one Chinese sentence. place returns the name of a community by
-// its code.
+// Line describes an entry in one Chinese sentence. place returns the name of a community by its code.
 func (b *Book) Line(e Entry, place func(code string) string) string {
 	yuan, on := rules.Yuan, calendar.Date.Long
 	stage := func(n int) string { return "“" + b.Stages[n-1].Name + "”" }
@@ -27,8 +26,8 @@ func (b *Book) Line(e Entry, place func(code string) string) string {
 		return fmt.Sprintf("%s支付 %s 元（%s），凭证 %s。", on(e.Payment.Day), yuan(e.Payment.Fen), stage(e.Payment.Milestone), e.Payment.Voucher)
 	case e.Void != nil:
 		return "登记作废：" + e.Void.Why
-	case e.Undo != nil && b.Entries[e.Undo.Seq-1].Return != nil:
-		r := b.Entries[e.Undo.Seq-1].Return
+	case e.Undo != nil && b.Subject(e).Return != nil:
+		r := b.Subject(e).Return
 		return fmt.Sprintf("冲销第 %d 笔退回 %s 元（凭证 %s）：%s", e.Undo.Seq, yuan(r.Fen), r.Voucher, e.Undo.Why)
 	case e.Undo != nil && b.Subject(e).Payment == nil:
 		return fmt.Sprintf("冲销第 %d 笔%s：%s", e.Undo.Seq, b.What(b.Subject(e)), e.Undo.Why)
@@ -71,7 +70,6 @@ func (b *Book) Line(e Entry, place func(code string) string) string {
 	return ""
 }
 
-// heard is what those say who were served; empty: nobody was asked.
 func (w Work) heard() string {
 	text := ""
 	if w.Asked > 0 {
@@ -106,8 +104,8 @@ func (b *Book) accepted(a Acceptance) string {
 	return fmt.Sprintf("%s验收“%s”：%s。%s%s%s", a.Day.Long(), s.Name, strings.Join(items, "，"), s.Early(a), group, heard)
 }
 
-// Early says how long before the milestone's end an acceptance has passed work in full; empty: it has not. Finishing early is lawful,
-// so it is shown with its reason to those who pay and audit.
+// Early says how long before the milestone's end an acceptance has passed work in full, or returns "". Finishing early is lawful, so
+// it is shown with its reason to those who pay and audit.
 func (s Stage) Early(a Acceptance) string {
 	if !a.Day.Before(s.Due) || !slices.ContainsFunc(a.Items, func(j Judged) bool { return j.Verdict == Passed }) {
 		return ""

@@ -7,15 +7,26 @@ import (
 	"gongzhi/procedure"
 )
 
-// WithVoucher returns the number of the unit's contract in which a payment of that year has the voucher; empty: none has.
+// WithVoucher returns the number of the unit's contract in which a payment of that year has the voucher, or "".
 func WithVoucher(ctx context.Context, r Reader, unit, voucher string, year int) (string, error) {
+	books, err := readBooks(ctx, r, func(s Summary) bool { return s.Unit == unit })
+	payment := Entry{Payment: &Payment{Voucher: voucher, Day: calendar.Date{Year: year}}}
+	for _, b := range books {
+		if !b.Void && len(b.withVoucher(payment, year)) > 0 {
+			return b.Number, nil
+		}
+	}
+	return "", err
+}
+
+// readBooks returns the books of the wanted contracts, without those whose terms were altered in the database.
+func readBooks(ctx context.Context, r Reader, wanted func(Summary) bool) (books []*Book, err error) {
 	summaries, err := r.Contracts(ctx)
 	if err != nil {
-		return "", err
+		return nil, err
 	}
-	payment := Entry{Payment: &Payment{Voucher: voucher, Day: calendar.Date{Year: year}}}
 	for _, s := range summaries {
-		if s.Unit != unit {
+		if !wanted(s) {
 			continue
 		}
 		b, err := r.Contract(ctx, s.ID)
@@ -23,11 +34,9 @@ func WithVoucher(ctx context.Context, r Reader, unit, voucher string, year int) 
 			continue
 		}
 		if err != nil {
-			return "", err
+			return nil, err
 		}
-		if !b.Void && len(b.withVoucher(payment, year)) > 0 {
-			return b.Number, nil
-		}
+		books = append(books, b)
 	}
-	return "", nil
+	return books, nil
 }

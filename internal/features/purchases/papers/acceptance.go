@@ -57,7 +57,7 @@ func (s Source) acceptance() document.Kind {
 	})
 }
 
-// acceptances are the certificates of all acceptances, and a blank one for each part that is still to be accepted.
+// acceptances returns the certificates of all acceptances, and a blank one for each part that is still to be accepted.
 func (f file) acceptances(books []book) (all []paper[Acceptance]) {
 	for _, b := range books {
 		times := map[int]int{}
@@ -85,7 +85,7 @@ func (f file) acceptances(books []book) (all []paper[Acceptance]) {
 	return all
 }
 
-// certificate is the part of a certificate that does not depend on the verdicts. nth counts the acceptances of the milestone.
+// newCertificate returns a certificate without its verdicts. nth counts the acceptances of the milestone.
 func (f file) certificate(b book, act purchasing.Act, milestone, nth int) paper[Acceptance] {
 	part := b.Stages[milestone-1].Name + when(nth > 1, fmt.Sprintf("，第 %d 次验收", nth))
 	d := Acceptance{Head: f.head(act, purchasing.Project{Number: cmp.Or(f.ProjectNumber, f.Number), Title: b.Title, Channel: b.Channel}, "供现场填写、签字，验收结果尚未登记"),

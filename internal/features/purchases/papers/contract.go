@@ -91,7 +91,7 @@ type book struct {
 	*contracts.Book
 }
 
-// books returns those that were registered for a case, void ones too, the oldest first.
+// loadBooks returns the books that were registered for a case, void ones too, the oldest first.
 func (s Source) books(ctx context.Context, number string) (all []book, err error) {
 	registered, err := s.Contracts.Contracts(ctx)
 	for _, c := range registered {
@@ -118,7 +118,7 @@ func bookOf(c purchasing.Contract, books []book) *contracts.Book {
 	return nil
 }
 
-// withBooks gives papers the books of their case.
+// withBooks adapts a function that needs the books of a case for newListFunc.
 func withBooks[T any](s Source, papers func(file, []book) []paper[T]) func(context.Context, file) ([]paper[T], error) {
 	return func(ctx context.Context, f file) ([]paper[T], error) {
 		books, err := s.books(ctx, f.Number)
@@ -126,7 +126,7 @@ func withBooks[T any](s Source, papers func(file, []book) []paper[T]) func(conte
 	}
 }
 
-// signedHead is the head of a contract or an agreement.
+// signedHead returns the head of a contract or an agreement. ended is the format of its status after a termination.
 func (f file) signedHead(c purchasing.Contract, ended string) Head {
 	h := f.head(c.Act, c.Project, "待签文本，双方签字盖章以后生效")
 	h.Day = day(c.SignedOn)

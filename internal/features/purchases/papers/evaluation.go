@@ -114,7 +114,6 @@ func (s Source) scoreSheet() document.Kind {
 	})
 }
 
-// valid are the bids that the committee scores.
 func valid(e purchasing.Evaluation) []purchasing.Bid {
 	return slices.DeleteFunc(slices.Clone(e.Bids), func(b purchasing.Bid) bool { return b.Invalid != "" })
 }
@@ -143,7 +142,7 @@ func marksOf(b purchasing.Bid, member int) purchasing.Marks {
 	return b.Marks[member]
 }
 
-// scoreSheetData is the sheet of the member with an index; -1 gives a blank one.
+// scoreSheetData returns the sheet of the member with an index, or a blank one for -1.
 func (f file) scoreSheetData(e purchasing.Evaluation, member int) ScoreSheet {
 	d := ScoreSheet{Head: f.head(e.Act, e.Project, "供评审人员打分、签字，尚未登记"), Member: blank}
 	if member >= 0 {
@@ -184,7 +183,7 @@ type Result struct {
 	Note       string   `doc:"说明" help:"无效、退出的理由，报价的修正"`
 }
 
-// results are the qualified bidders, the ranked ones first.
+// resultRows returns the rows of the qualified bidders, the ranked ones first.
 func results(e purchasing.Evaluation, members int) (all []Result) {
 	bids := slices.DeleteFunc(slices.Clone(e.Bids), func(b purchasing.Bid) bool { return b.Qualified != nil && !*b.Qualified })
 	slices.SortStableFunc(bids, func(a, b purchasing.Bid) int { return cmp.Or(a.Rank, len(bids)+1) - cmp.Or(b.Rank, len(bids)+1) })

@@ -46,7 +46,7 @@ type Head struct {
 	Lawful  bool   `doc:"适用政府采购法" help:"限额以下的采购和公益创投不适用"`
 }
 
-// head returns the common placeholders of an act. draft is what a draft says of itself.
+// head returns the common placeholders of an act. draft is the status note that a draft shows.
 func (f file) head(a purchasing.Act, p purchasing.Project, draft string) Head {
 	h := Head{Words: wordsOf(p.Channel), Project: p.Title, Number: p.Number, Method: p.Channel.Label(), Buyer: f.UnitName(f.Unit, a.At), Agency: p.Agency.Name,
 		Day: dayOf(a.At), Lawful: p.Channel != rules.BelowLimit && p.Channel != rules.Grant}
@@ -62,7 +62,6 @@ func (f file) head(a purchasing.Act, p purchasing.Project, draft string) Head {
 	return h
 }
 
-// places names the communities that are served.
 func (f file) places(a purchasing.Act, codes []string) string {
 	names := make([]string, len(codes))
 	for i, code := range codes {
@@ -73,7 +72,7 @@ func (f file) places(a purchasing.Act, codes []string) string {
 
 func term(p purchasing.Project) string { return day(p.From) + "至" + day(p.Until) }
 
-// closing is the moment at which offers close and are opened.
+// formatClosingTime returns the moment at which offers close and are opened.
 func closing(p purchasing.Project) string {
 	switch {
 	case p.Closes.IsZero():

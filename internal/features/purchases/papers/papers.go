@@ -1,4 +1,4 @@
-// Package papers defines the documents (文书) of purchases and grants. It words the facts of a purchasing.Dossier and of the contract's book.
+// Package papers defines the documents (文书) of purchases and grants. They are filled from a purchasing.Dossier and the contract's book.
 package papers
 
 import (
@@ -95,7 +95,8 @@ type paper[T any] struct {
 	data      T
 }
 
-// list returns the List function of a kind. waits says what the first document of a running case waits for; empty: it will have none.
+// newListFunc returns the List function of a kind. waits says what the first document of an open case waits for, or "" if it will have
+// none.
 func list[T any](s Source, papers func(context.Context, file) ([]paper[T], error), waits func(file) (title, what string)) func(context.Context, document.Case) ([]document.Document[T], error) {
 	return func(ctx context.Context, c document.Case) (all []document.Document[T], err error) {
 		f, err := s.read(ctx, c)
@@ -115,7 +116,7 @@ func list[T any](s Source, papers func(context.Context, file) ([]paper[T], error
 	}
 }
 
-// document returns the paper for a list. Titles name nobody: the index of a redacted archive keeps them.
+// toDocument returns the entry for a list of documents. Titles name nobody, because the index of a redacted archive keeps them.
 func (p paper[T]) document() document.Document[T] {
 	var notes []string
 	if p.Round > 1 {

@@ -89,7 +89,7 @@ func (f file) reports() (all []paper[Report]) {
 	return all
 }
 
-// conclusion is the recommendation with its reasons.
+// conclusion returns the committee's recommendation with its reasons.
 func conclusion(e purchasing.Evaluation) []string {
 	ranked := slices.DeleteFunc(slices.Clone(e.Bids), func(b purchasing.Bid) bool { return b.Rank == 0 })
 	slices.SortStableFunc(ranked, func(a, b purchasing.Bid) int { return a.Rank - b.Rank })

@@ -70,7 +70,7 @@ type Factor struct {
 	Kind string `doc:"评分方式" help:"客观分或者由评审人员独立打分"`
 }
 
-// factors are those of a project. One that names none has a single factor for all points beside the price.
+// scoredFactors returns the factors of a project. A project that names none has a single factor for all points beside the price.
 func factors(p purchasing.Project) (all []Factor) {
 	criteria := p.Criteria
 	if len(criteria) == 0 && scored(p.Channel) && p.Weight < 100 {
@@ -146,7 +146,7 @@ func (f file) solicitationData(s purchasing.Solicitation) Solicitation {
 	return d
 }
 
-// smallFirms are the terms for small and medium firms (财库〔2020〕46号 art. 12).
+// smallFirmTerms returns the terms for small and medium firms (财库〔2020〕46号 art. 12).
 func (f file) smallFirms(p purchasing.Project) (terms []string) {
 	switch {
 	case p.SmallOnly:

@@ -20,12 +20,12 @@ type Placement struct {
 	Medium string          `json:"medium,omitempty"`
 	Where  string          `json:"where,omitempty"` // a web address, or a reference
 	Day    calendar.Date   `json:"day,omitzero"`    // zero: the record retracts the one before
-	Why    string          `json:"why,omitempty"`   // the one before was wrong
+	Why    string          `json:"why,omitempty"`   // why the previous record is corrected or retracted
 	By     procedure.Actor `json:"by"`
 	At     time.Time       `json:"at"`
 }
 
-// Store keeps the placements of cases.
+// Store stores the placements of cases.
 type Store interface {
 	// Placements returns those of a case, oldest first.
 	Placements(ctx context.Context, number string) ([]Placement, error)

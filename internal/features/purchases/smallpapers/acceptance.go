@@ -87,7 +87,7 @@ func listAcceptance(_ context.Context, c document.Case) ([]document.Document[acc
 	return []document.Document[acceptance]{doc}, nil
 }
 
-// overrun says by how much the final sum is above the approved one, and whether it may be paid; empty: it is not above.
+// describeOverrun says by how much the final sum exceeds the approved one and whether it may be paid, or returns "".
 func overrun(c document.Case, f purchasing.SmallForm, accepted record.Task) string {
 	if f.Final <= f.Amount {
 		return ""

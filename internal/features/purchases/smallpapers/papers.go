@@ -34,7 +34,8 @@ func purchaseOf(c document.Case, f purchasing.SmallForm, at time.Time) Purchase 
 	return Purchase{Street: c.UnitName(c.Unit, at), Title: f.Title, Item: f.Item, Need: f.Need, Supplier: f.Supplier}
 }
 
-// answers returns the answered tasks of the present version of the application in order, and the answer that brought that version; nil: the filing did.
+// answeredTasks returns the answered tasks of the application's current version in order, and the task that submitted that version,
+// which is nil for the first version.
 func answers(c document.Case) (since []record.Task, revision *record.Task) {
 	done := slices.DeleteFunc(slices.Clone(c.Tasks), func(t record.Task) bool { return t.State != record.TaskDone || t.Added != "" })
 	slices.SortFunc(done, func(a, b record.Task) int { return cmp.Compare(a.Seq, b.Seq) })

@@ -16,7 +16,7 @@ type supplierRow struct {
 	ID       string `gorm:"primaryKey"`
 	Code     string
 	Name     string
-	Contact  string // sealed, as phone and mail are
+	Contact  string // encrypted, as Phone and Mail are
 	Phone    string
 	Password string
 	Mail     string
@@ -26,10 +26,10 @@ type supplierRow struct {
 
 func (supplierRow) TableName() string { return "suppliers" }
 
-// suppliers is the roll on which whom one reaches at suppliers stands.
+// suppliersRoll names the roll whose key encrypts the suppliers' contact details.
 const suppliers = "suppliers"
 
-// reached are the columns that are sealed, by whose they are.
+// contactColumns returns the encrypted columns, by the label under which each is encrypted.
 func (r *supplierRow) reached() map[string]*string {
 	return map[string]*string{"contact " + r.ID: &r.Contact, "phone " + r.ID: &r.Phone, "mail " + r.ID: &r.Mail}
 }
@@ -47,7 +47,6 @@ func (r supplierRow) supplier(safe *rolls.Safe) (bidding.Supplier, error) {
 	return bidding.Supplier{ID: r.ID, Code: r.Code, Name: r.Name, Contact: r.Contact, Phone: r.Phone, Mail: r.Mail, At: db.Moment(r.At), Notice: r.Notice}, nil
 }
 
-// seal seals whom one reaches there.
 func (r *supplierRow) seal(safe *rolls.Safe) error {
 	people, err := safe.Standing(suppliers)
 	if err != nil {
@@ -59,7 +58,7 @@ func (r *supplierRow) seal(safe *rolls.Safe) error {
 	return nil
 }
 
-// sealFormer seals the suppliers from before there was a key for them.
+// encryptOldSuppliers encrypts the contact details that were stored before they had a key.
 func (w *Writer) sealFormer(tx *gorm.DB, roll string) error {
 	if roll != suppliers {
 		return nil
@@ -143,7 +142,8 @@ func (w *Writer) AddSupplier(ctx context.Context, s bidding.Supplier, passwordHa
 	return db.RequireChange(added, "register a supplier", db.Conflict(bidding.CodeRegistered, "这个统一社会信用代码已经注册过。请直接登录；不是您单位注册的，请联系采购单位。"))
 }
 
-// locked runs f while nobody else can write into a round. The clock is read once the lock is held: who has waited until the end is late.
+// withRoundLock runs f in a transaction that holds the lock of a round. The clock is read once the lock is held, so a request that
+// waited past the deadline is late.
 func (w *Writer) locked(ctx context.Context, round string, clock func(time.Time) time.Time, f func(tx *gorm.DB, now time.Time) error) error {
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		row := roundRow{Name: round}
@@ -218,10 +218,7 @@ func (w *Writer) EndRound(ctx context.Context, round string, until time.Time, cl
 		if now.Before(until) {
 			return db.Conflict(bidding.CodeSealed, "响应文件到截止时间才能开启，在此以前谁也不能查看（招标投标法第二十二条、第三十六条）。")
 		}
-		if err := tx.Where("round = ?", round).Order("at, bidder").Find(&rows).Error; err != nil {
-			return fmt.Errorf("read the offers: %w", err)
-		}
-		return nil
+		return db.ErrorOf(tx.Where("round = ?", round).Order("at, bidder").Find(&rows), "read the offers")
 	})
 	if err != nil {
 		return nil, err

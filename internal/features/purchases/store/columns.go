@@ -1,10 +1,9 @@
 package store
 
-import (
-	"gongzhi/store/rolls"
-)
+import "gongzhi/store/rolls"
 
-// sealedColumns declares what can be encrypted again of purchases. Offers cannot: a receipt has the hash of their ciphertext.
+// encryptedColumns lists the columns that a key rotation encrypts again. Offers are left out: a receipt has the hash of their
+// ciphertext.
 func sealedColumns(safe *rolls.Safe) []rolls.Column {
 	all := []rolls.Column{{Title: "评审专家和评分", Table: "committee_members", Name: "body", Key: []string{"id"}, With: []string{"case_number"},
 		Renew: func(row []string, value string) (string, rolls.Age) {

@@ -90,7 +90,7 @@ func book(tx *gorm.DB, row contractRow) (*contracts.Book, error) {
 	return b, nil
 }
 
-// link is the hash of an entry: it covers all before it.
+// chainHash returns the hash of an entry, which covers all entries before it.
 func link(before, body string) string {
 	sum := sha256.Sum256([]byte(before + "\n" + body))
 	return hex.EncodeToString(sum[:])
@@ -171,7 +171,7 @@ func lockOthers(tx *gorm.DB, id string, e contracts.Entry) ([]contractRow, error
 	return slices.DeleteFunc(rows, func(r contractRow) bool { return r.ID == id }), nil
 }
 
-// keep stores the last entry of a book, and what the list says of it.
+// saveLastEntry stores the last entry of a book, and updates the contract's summary.
 func keep(tx *gorm.DB, row contractRow, b *contracts.Book, head string) error {
 	last := b.Entries[len(b.Entries)-1]
 	body, err := db.Encode(last)

@@ -29,7 +29,7 @@ func (r formerRow) former() (bidding.Former, error) {
 	return bidding.Former{Bidder: r.Bidder, At: db.Moment(r.At), Fingerprint: r.Print, Ended: db.Moment(r.Ended), Replaced: r.Replaced, Clears: db.Moment(r.Clears), Files: r.Files}, nil
 }
 
-// retire takes the offer of a bidder away, if there is one, and keeps that it was there.
+// retireOffer moves the offer of a bidder to the former offers, and reports whether there was one.
 func retire(tx *gorm.DB, h bidding.Handover, now time.Time, replaced bool) (was bool, err error) {
 	var old []offerRow
 	if err := tx.Where("bidder = ? AND round = ?", h.Bidder, h.Round).Find(&old).Error; err != nil {
@@ -52,10 +52,7 @@ func retire(tx *gorm.DB, h bidding.Handover, now time.Time, replaced bool) (was 
 	if err := tx.Create(&row).Error; err != nil {
 		return true, fmt.Errorf("keep that there was an offer: %w", err)
 	}
-	if err := tx.Delete(&old[0]).Error; err != nil {
-		return true, fmt.Errorf("take an offer away: %w", err)
-	}
-	return true, nil
+	return true, db.ErrorOf(tx.Delete(&old[0]), "take an offer away")
 }
 
 // FormerOffers implements bidding.Reader.
@@ -87,10 +84,8 @@ func (w *Writer) UnclearedOffers(ctx context.Context, clock func(time.Time) time
 		if err != nil {
 			return err
 		}
-		if err := tx.Where("files IS NOT NULL AND clears <= ?", db.Micros(now)).Order("clears").Limit(maxCleared).Find(&rows).Error; err != nil {
-			return fmt.Errorf("look for files to delete: %w", err)
-		}
-		return nil
+		due := tx.Where("files IS NOT NULL AND clears <= ?", db.Micros(now)).Order("clears").Limit(maxCleared)
+		return db.ErrorOf(due.Find(&rows), "look for files to delete")
 	})
 	if err != nil {
 		return nil, err

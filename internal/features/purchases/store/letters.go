@@ -26,11 +26,8 @@ func (letterRow) TableName() string { return "supplier_letters" }
 
 // Letters implements bidding.Reader.
 func (r *Reader) Letters(ctx context.Context, number string) ([]bidding.Letter, error) {
-	var rows []letterRow
-	if err := r.db.Read(ctx).Where("case_number = ?", number).Order("at, id").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the letters: %w", err)
-	}
-	return db.Convert(rows, func(l letterRow) (bidding.Letter, error) {
+	q := r.db.Read(ctx).Where("case_number = ?", number).Order("at, id")
+	return db.List(q, "the letters", func(l letterRow) (bidding.Letter, error) {
 		who, _, err := r.SupplierByID(ctx, l.Supplier)
 		return bidding.Letter{ID: l.ID, Case: l.CaseNumber, Supplier: who, About: purchasing.LetterAbout(l.About), Points: l.Points, At: db.Moment(l.At)}, err
 	})

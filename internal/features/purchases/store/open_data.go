@@ -23,10 +23,8 @@ func prefixSetting(district string) string { return "ocds.prefix." + district }
 // OpenDataPrefix implements contracts.Store.
 func (r *Reader) OpenDataPrefix(ctx context.Context, district string) (string, error) {
 	var row settingRow
-	if err := r.db.Read(ctx).Where("id = ?", prefixSetting(district)).Limit(1).Find(&row).Error; err != nil {
-		return "", fmt.Errorf("read the prefix of open data: %w", err)
-	}
-	return row.Value, nil
+	result := r.db.Read(ctx).Where("id = ?", prefixSetting(district)).Limit(1).Find(&row)
+	return row.Value, db.ErrorOf(result, "read the prefix of open data")
 }
 
 // SetOpenDataPrefix implements contracts.Store.

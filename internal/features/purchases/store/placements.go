@@ -42,11 +42,8 @@ func (w *Writer) AddPlacement(ctx context.Context, number, title string, p place
 			return fmt.Errorf("count the placements: %w", err)
 		}
 		added := db.Once(tx, "id").Create(&placementRow{ID: p.ID, CaseNumber: number, Seq: before + 1, Body: body})
-		if added.Error != nil {
-			return fmt.Errorf("add a placement: %w", added.Error)
-		}
-		if added.RowsAffected == 0 {
-			return nil
+		if err := db.ErrorOf(added, "add a placement"); err != nil || added.RowsAffected == 0 {
+			return err
 		}
 		return core.Audit(tx, record.AuditEntry{Kind: record.AuditOperation, What: "登记公告的发布情况", Thing: number, Name: title,
 			Changes: []record.AuditChange{{Name: "发布情况", After: p.Text()}}})

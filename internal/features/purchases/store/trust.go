@@ -96,7 +96,7 @@ func (w *Writer) AddMandate(ctx context.Context, m bidding.Mandate) error {
 		}
 		row := mandateRow{ID: m.ID, Supplier: m.Supplier, At: db.Micros(m.At), Body: body}
 		if len(rows) > 0 {
-			row.At = max(row.At, rows[len(rows)-1].At+1) // the clock of cases may stand
+			row.At = max(row.At, rows[len(rows)-1].At+1) // case time may stand still
 		}
 		return db.ErrorOf(tx.Create(&row), "keep a mandate")
 	})
@@ -119,11 +119,8 @@ func (w *Writer) JudgeMandate(ctx context.Context, supplier, id string, v biddin
 			return err
 		}
 		before := len(m.Verdicts)
-		if m, err = m.Judge(v); err != nil {
+		if m, err = m.Judge(v); err != nil || len(m.Verdicts) == before {
 			return err
-		}
-		if len(m.Verdicts) == before {
-			return nil
 		}
 		if row.Body, err = db.Encode(m); err != nil {
 			return err
@@ -140,7 +137,7 @@ func (w *Writer) JudgeMandate(ctx context.Context, supplier, id string, v biddin
 	return m, err
 }
 
-// noteSupplier says what an official did about a supplier.
+// auditSupplier writes to the audit log what an official did about a supplier.
 func (w *Writer) noteSupplier(tx *gorm.DB, what, supplier, why string) error {
 	var row supplierRow
 	if err := tx.Where("id = ?", supplier).Take(&row).Error; err != nil {

@@ -28,9 +28,10 @@ type Template struct {
 
 // Placeholders returns the placeholders of the kind, followed by those of Head.
 func (k Kind) Placeholders() (own, common []*fill.Field, err error) {
-	if own, err = fill.FieldsOf(k.data); err == nil {
-		common, err = fill.FieldsOf(reflect.TypeFor[Head]())
+	if own, err = fill.FieldsOf(k.data); err != nil {
+		return nil, nil, err
 	}
+	common, err = fill.FieldsOf(reflect.TypeFor[Head]())
 	return own, common, err
 }
 

@@ -165,7 +165,8 @@ func (s *sanitiser) picture(n *Node) (bool, error) {
 			}
 		}
 	}
-	if n.Attrs, n.Image = nil, s.images[name]; n.Image == nil {
+	n.Attrs, n.Image = nil, s.images[name]
+	if n.Image == nil {
 		return false, refuse("image", "模板里的图片只能是 PNG、JPG 或 GIF 格式的。请换一张。")
 	}
 	return true, nil

@@ -43,10 +43,10 @@ func (f *File) Write(out io.Writer) error {
 		packed{"_rels/.rels", relationships(targets{{"main", "officeDocument", "word/document.xml"}})}, packed{"[Content_Types].xml", p.contentTypes()})
 	for _, file := range p.files {
 		w, err := z.Create(file.name)
-		if err == nil {
-			_, err = w.Write(file.content)
-		}
 		if err != nil {
+			return err
+		}
+		if _, err := w.Write(file.content); err != nil {
 			return err
 		}
 	}

@@ -68,9 +68,10 @@ func (s *Service) fitCase(ctx context.Context, h heldContract, e *contracts.Entr
 		}
 	}
 	taken, err := hooks.TakenOver(ctx, b.Case, b.MilestoneOf(*e))
-	if err == nil {
-		e.Corrects, err = b.Corrects(*e, taken)
+	if err != nil {
+		return err
 	}
+	e.Corrects, err = b.Corrects(*e, taken)
 	return err
 }
 

@@ -316,8 +316,9 @@ func (s *Service) readSchedule(_ context.Context, in *scheduleInput) (*rest.Repl
 		return nil, err
 	}
 	schedule, err := contracts.ReadSchedule(upload.Name, upload.Content, upload.Answers)
-	if err == nil {
-		err = schedule.OfferCorrections()
+	if err != nil {
+		return nil, err
 	}
+	err = schedule.OfferCorrections()
 	return rest.Answer(schedule), err
 }

@@ -102,7 +102,8 @@ func (s *Service) openedOffers(ctx context.Context, number string, no int) (v op
 		return v, err
 	}
 	t, invites, err := s.tenderOf(ctx, c)
-	if v.count = len(t.Rounds); err != nil || !invites || no > v.count {
+	v.count = len(t.Rounds)
+	if err != nil || !invites || no > v.count {
 		return v, err
 	}
 	v.unit, v.tender = c.Unit, t

@@ -111,11 +111,11 @@ func (s *Service) putFinal(ctx context.Context, v supplierVisit) (supplierPage, 
 		return page, err
 	}
 	fen, err := bidding.ReadFinal(v.form.Get("price"))
-	if err == nil {
-		err = s.Bidding.SubmitFinal(ctx, f, *v.who, fen)
+	if err != nil {
+		return page, err
 	}
 	page.next = page.Tender.Path + "?done=final"
-	return page, err
+	return page, s.Bidding.SubmitFinal(ctx, f, *v.who, fen)
 }
 
 // leaveTalks records that a supplier names no final price.

@@ -35,9 +35,10 @@ func (s *Service) mandatePage(ctx context.Context, v supplierVisit) (supplierPag
 		form = cameFrom(v)
 	}
 	page := supplierPage{Show: "mandate", Title: "单位核实", Form: form, Mandate: viewMandate(all.Last())}
-	if err == nil {
-		page.Resets, err = s.ownResets(ctx, v.who, all)
+	if err != nil {
+		return page, all, err
 	}
+	page.Resets, err = s.ownResets(ctx, v.who, all)
 	return page, all, err
 }
 

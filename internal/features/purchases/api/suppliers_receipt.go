@@ -68,7 +68,8 @@ func sizeText(bytes int64) string {
 // the account. reset is the result of lastOfficialReset.
 func (t tenderView) viewReceipt(r bidding.Receipt, opened bool, reset time.Time) *receiptView {
 	v := &receiptView{At: preciseTime(r.At), Fingerprint: chunks(r.Fingerprint), Files: r.Files}
-	if v.Concealed = !opened && !reset.Before(r.At); !v.Concealed && r.Offer.Fingerprint != "" {
+	v.Concealed = !opened && !reset.Before(r.At)
+	if !v.Concealed && r.Offer.Fingerprint != "" {
 		v.Offer = t.viewOffer(r.Offer)
 	}
 	return v

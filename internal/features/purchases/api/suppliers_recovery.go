@@ -183,7 +183,8 @@ func (s *Service) viewReset(ctx context.Context, r bidding.Recovery) (SupplierRe
 	}
 	who, known, err := s.resetSubject(ctx, r)
 	no := mayDecideReset(ctx, r, known)
-	if v.MayDecide = no == nil; !v.MayDecide {
+	v.MayDecide = no == nil
+	if !v.MayDecide {
 		v.WhyNot = no.Message
 	}
 	if known || v.MayDecide {

@@ -264,10 +264,10 @@ func (s *Service) placed(ctx context.Context, c purchasing.Call) (*purchasing.Ca
 
 func (s *Service) tenderPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.aboutTender(ctx, v)
-	if err == nil {
-		err = s.addDocuments(ctx, &page, v.who)
-	}
 	if err != nil {
+		return page, err
+	}
+	if err := s.addDocuments(ctx, &page, v.who); err != nil {
 		return page, err
 	}
 	switch done := v.Query("done"); {

@@ -23,7 +23,7 @@ type player struct {
 	clients map[string]*apiclient.Client
 	number  string
 	wrong   []error
-	// meanwhile plays what other stories do before the time goes on to a moment; nil: there are none.
+	// meanwhile plays the other stories' steps before the clock advances to a moment; nil if there are none.
 	meanwhile func(to time.Time) error
 }
 
@@ -31,17 +31,15 @@ type player struct {
 // every date or state that is not what the law and the calendar say.
 func Admission(ctx context.Context, base string, out io.Writer) error {
 	p := newPlayer(ctx, base, out)
-	if err := p.admission(); err != nil {
-		return errors.Join(append(p.wrong, err)...)
-	}
-	return errors.Join(p.wrong...)
+	err := inTurn(p.refused, p.filed, p.heard, p.decided, p.published, p.handedOver, p.carriedOut)
+	return errors.Join(append(p.wrong, err)...)
 }
 
 func newPlayer(ctx context.Context, base string, out io.Writer) *player {
 	return &player{ctx: ctx, base: base, out: out, clients: map[string]*apiclient.Client{}}
 }
 
-// at moves the demo's time to a moment; time only goes forward.
+// advanceTo moves the demo's clock forward to a moment (2006-01-02 15:04). It fails if the clock is already on a later day.
 func (p *player) at(moment string) error {
 	to, err := time.ParseInLocation("2006-01-02 15:04", moment, calendar.Zone)
 	if err != nil {
@@ -65,7 +63,6 @@ func (p *player) at(moment string) error {
 	return fmt.Errorf("演示时间已是 %s，早于它的 %s 演不了：请换一个新的数据目录", now.Format("2006-01-02 15:04"), moment)
 }
 
-// jump sets the demo's time.
 func (p *player) jump(to time.Time) error {
 	return p.post("ops.bai", "/clock/jump", map[string]any{"to": to.In(calendar.Zone).Format(time.RFC3339)}, nil)
 }
@@ -94,7 +91,7 @@ func (p *player) note(format string, args ...any) {
 	fmt.Fprintf(p.out, format+"\n", args...)
 }
 
-// expect compares what is with what must be.
+// expect prints whether got equals want, and records a mismatch.
 func (p *player) expect(what string, got, want any) {
 	if got == want {
 		fmt.Fprintf(p.out, "                  ✓ %s：%v\n", what, got)
@@ -121,7 +118,6 @@ func (p *player) waitForEnd(what string) (d apiclient.CaseDetail, err error) {
 	return d, err
 }
 
-// expectResult waits until the case has ended, and checks its result.
 func (p *player) expectResult(what, want string) error {
 	d, err := p.waitForEnd("办结")
 	if err != nil {
@@ -131,7 +127,7 @@ func (p *player) expectResult(what, want string) error {
 	return nil
 }
 
-// task waits for the task of a stage that is in the court of a person's post.
+// waitForTask waits until a stage has an open task for a user's first post.
 func (p *player) task(login, stage string) (task record.Task, err error) {
 	var seat Seat
 	for _, person := range People() {
@@ -148,9 +144,17 @@ func (p *player) task(login, stage string) (task record.Task, err error) {
 	return task, err
 }
 
-// answer has a person answer the task of a stage that is in the court of one of his posts.
 func (p *player) answer(login, stage string, answer procedure.Answer, opinion string) error {
 	return p.do(login, stage, answer, map[string]any{"opinion": opinion})
+}
+
+func (p *player) answerAll(stage string, answer procedure.Answer, opinion string, logins ...string) error {
+	for _, login := range logins {
+		if err := p.answer(login, stage, answer, opinion); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // answerWithFile uploads a sample PDF under a name, and answers a task with it. The opinion may be empty, and the form nil.
@@ -166,7 +170,7 @@ func (p *player) answerWithFile(login, stage string, answer procedure.Answer, na
 	return p.do(login, stage, answer, body)
 }
 
-// do answers a task with all that goes with the answer.
+// answerWithBody waits for a user's task at a stage, and answers it with the other fields in body.
 func (p *player) do(login, stage string, answer procedure.Answer, body map[string]any) error {
 	c, err := p.as(login)
 	if err != nil {
@@ -190,7 +194,6 @@ func (p *player) do(login, stage string, answer procedure.Answer, body map[strin
 	return nil
 }
 
-// due reads the day by which an open task of a stage must be done.
 func (p *player) due(stage string) (string, error) {
 	d, err := p.look()
 	if err != nil {

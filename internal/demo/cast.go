@@ -12,7 +12,7 @@ import (
 	"gongzhi/internal/features/polls/ballot"
 )
 
-// cast has everybody vote: some on paper, read by two people, one at the door, the others with the code of their letter.
+// castBallots casts the story's ballots: some on paper, one at the door, and the others online with their voting codes.
 func (v *vote) cast() error {
 	if err := v.open(); err != nil {
 		return err
@@ -47,7 +47,6 @@ func (v *vote) cast() error {
 	return v.checkReceipt(resident, last)
 }
 
-// open waits until the window is open.
 func (v *vote) open() error {
 	return apiclient.WaitUntil(v.ctx, "表决开始", func() (bool, error) {
 		var b struct{ Poll ballot.Poll }
@@ -72,7 +71,7 @@ func (v *vote) letters() (all []letter, err error) {
 	}
 }
 
-// paperVote: two people read the sheet.
+// castOnPaper has two users enter the same ballot paper.
 func (v *vote) onPaper(l letter, choice ballot.Choice) error {
 	for _, login := range []string{v.organiser, v.witness} {
 		if err := v.post(login, "/polls/"+v.number+"/sheets", map[string]any{"voter": l.No, "choice": choice}, nil); err != nil {
@@ -82,7 +81,7 @@ func (v *vote) onPaper(l letter, choice ballot.Choice) error {
 	return nil
 }
 
-// atDoor: whoever enters the ballot with its photo names the witness, who confirms it.
+// castAtDoor has the organiser enter a ballot with its photo, and the witness confirm it.
 func (v *vote) atDoor(l letter, choice ballot.Choice) error {
 	c, err := v.as(v.organiser)
 	if err != nil {
@@ -113,8 +112,7 @@ func (v *vote) checkReceipt(resident *apiclient.Client, r ballot.Receipt) error 
 	var proof ballot.Proof
 	err := apiclient.WaitUntil(v.ctx, "回执的证明", func() (bool, error) {
 		err := resident.Get(v.ctx, "/public/polls/"+v.number+"/receipts/"+r.Tracker, &proof)
-		var problem *apiclient.Problem
-		if errors.As(err, &problem) && problem.Status == http.StatusConflict { // the next checkpoint has it
+		if problem, ok := errors.AsType[*apiclient.Problem](err); ok && problem.Status == http.StatusConflict { // the next checkpoint has it
 			return false, nil
 		}
 		return err == nil, err

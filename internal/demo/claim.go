@@ -16,8 +16,8 @@ const (
 	Training Use = "demo.training"
 )
 
-// Claim gives an empty database a use, and returns the use that the database has: the first claim holds for good. It refuses a
-// production database, which would get virtual time and accounts whose password everybody knows.
+// Claim marks an empty database with a use, and returns the database's use: the first claim is permanent. It refuses a production
+// database, which would get virtual time and accounts with a public password.
 func Claim(ctx context.Context, s Seeder, use Use) (Use, error) {
 	for _, earlier := range []Use{Fictional, Training} {
 		if _, claimed, err := s.Setting(ctx, string(earlier)); err != nil || claimed {

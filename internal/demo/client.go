@@ -47,7 +47,6 @@ func (p *player) post(login, path string, body, into any) error {
 	return p.send(login, http.MethodPost, path, body, into)
 }
 
-// attach uploads a sample PDF under a name, and returns its id.
 func (p *player) attach(login, name string) (string, error) {
 	c, err := p.as(login)
 	if err != nil {
@@ -60,7 +59,7 @@ func (p *player) attach(login, name string) (string, error) {
 	return id, nil
 }
 
-// wholeHost keeps cookies for the whole host, so that a server with a base path can be addressed without it.
+// hostWideJar stores cookies for the whole host, so that a server with a base path can be addressed without it.
 type wholeHost struct{ http.CookieJar }
 
 // SetCookies implements http.CookieJar.

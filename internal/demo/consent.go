@@ -18,7 +18,7 @@ import (
 	"gongzhi/verify"
 )
 
-// vote is one of the votes of the story.
+// vote is a poll that the demo plays.
 type vote struct {
 	*player
 	number    string
@@ -30,7 +30,7 @@ type vote struct {
 	form      consent.Form
 	roll      []ballot.Line
 	choices   func(all []letter) map[string]ballot.Choice // by number of the ballot
-	paper     int                                         // so many of them come in on paper, one at the door, the rest by the web
+	paper     int                                         // how many are cast offline, the last one at the door
 	outcome   rules.Outcome
 	why       string // the fraction that decides
 }
@@ -43,8 +43,8 @@ type letter struct {
 	Code  string
 }
 
-// Consent plays three votes side by side: 听雨花园 passes once and fails once by one head, and 1,230 of 1,640 households of 槐荫 are
-// exactly three quarters, which is carried on to the appraisal by residents. It returns an error for everything that is not as the law and the arithmetic have it.
+// Consent plays three polls side by side: 听雨花园 passes one and fails one by one vote; 槐荫 passes with exactly three quarters
+// (1,230 of 1,640 households) and continues to the residents' appraisal. It returns an error for every unexpected result.
 func Consent(ctx context.Context, base string, out io.Writer) error {
 	p := newPlayer(ctx, base, out)
 	votes := stories(p)
@@ -57,31 +57,30 @@ func Consent(ctx context.Context, base string, out io.Writer) error {
 		clock string
 		then  func(*vote) error
 	}{{"roll", (*vote).announce}, {"notice", (*vote).cast}, {"voting", (*vote).count}, {"opinions", (*vote).settle}} {
-		for _, v := range votes {
-			err := v.pass(act.clock)
-			if err == nil {
-				err = act.then(v)
+		err := each(votes, func(v *vote) error {
+			if err := v.pass(act.clock); err != nil {
+				return err
 			}
-			if err != nil {
-				return errors.Join(append(p.wrong, fmt.Errorf("%s：%w", v.name, err))...)
-			}
+			return act.then(v)
+		})
+		if err != nil {
+			return errors.Join(append(p.wrong, err)...)
 		}
 	}
-	return errors.Join(append(p.wrong, votes[len(votes)-1].carryOut())...)
+	err := votes[len(votes)-1].carryOut()
+	return errors.Join(append(p.wrong, err)...)
 }
 
-// OpenVote plays the poll of households until its window is open, and returns its number and the personal codes of all voters. Whoever
-// counts along reads its running result.
+// OpenVote plays the poll of households until voting opens, and returns its number and all voting codes. Its running result is
+// visible.
 func OpenVote(ctx context.Context, base string, out io.Writer) (number string, codes []string, err error) {
 	p := newPlayer(ctx, base, out)
 	votes := stories(p)
 	v := votes[len(votes)-1]
 	v.form.Hidden = new(false)
-	for _, act := range []func() error{v.propose, v.showRoll, func() error { return v.pass("roll") }, v.announce,
-		func() error { return v.pass("notice") }, v.open} {
-		if err := act(); err != nil {
-			return v.number, nil, fmt.Errorf("%s：%w", v.name, err)
-		}
+	err = inTurn(v.propose, v.showRoll, func() error { return v.pass("roll") }, v.announce, func() error { return v.pass("notice") }, v.open)
+	if err != nil {
+		return v.number, nil, fmt.Errorf("%s：%w", v.name, err)
 	}
 	letters, err := v.letters()
 	for _, l := range letters {
@@ -99,7 +98,6 @@ func each(votes []*vote, act func(*vote) error) error {
 	return nil
 }
 
-// stories are case 3 and case 4 of the worked estate, and the poll of households.
 func stories(p *player) []*vote {
 	facade := sampleform.OwnersVote("外墙与屋面改造", "更换外墙保温和屋面防水，工期 120 日；预算 60 万元，从住宅专项维修资金列支。")
 	facade.LateEntry = true // as the console files a vote
@@ -128,7 +126,7 @@ func stories(p *player) []*vote {
 	}
 }
 
-// fiftyNine has the developer and 58 owners of one home take part; the developer and yes of them agree.
+// chooseFor59Voters has the developer and 58 owners of one home vote; the developer and the first yes owners agree.
 func fiftyNine(yes int) func([]letter) map[string]ballot.Choice {
 	return func(all []letter) map[string]ballot.Choice {
 		out := map[string]ballot.Choice{}
@@ -177,7 +175,6 @@ func (v *vote) propose() error {
 	return v.with(v.organiser, "deliberation", procedure.Submit, "", "协商记录.pdf")
 }
 
-// with answers a task with a file.
 func (v *vote) with(login, stage string, a procedure.Answer, opinion, file string) error {
 	v.player.number = v.number
 	return v.answerWithFile(login, stage, a, file, opinion, nil)
@@ -207,7 +204,7 @@ func (v *vote) announce() error {
 	return v.with(v.organiser, "scheme", procedure.Submit, "", "改造方案.pdf")
 }
 
-// pass jumps to the end of a period of the case, and waits until the case has noticed.
+// passDeadline advances the demo past the deadline of one of the case's clocks, and waits until that clock has stopped.
 func (v *vote) pass(clock string) error {
 	v.player.number = v.number
 	var due time.Time
@@ -237,7 +234,6 @@ func (v *vote) pass(clock string) error {
 	})
 }
 
-// after moves the demo's time to a moment, unless it is later already.
 func (v *vote) after(to time.Time) error {
 	now, err := v.now()
 	if err != nil || now.After(to) {
@@ -253,7 +249,7 @@ func (v *vote) count() error {
 	return v.answer(v.witness, "witness", procedure.Agree, "")
 }
 
-// settle ends the vote, prints why it came out so, and recounts it from what is public.
+// settleAndVerify ends the poll, prints and checks its verdict, and recounts it from the public export.
 func (v *vote) settle() error {
 	if err := v.answer(v.organiser, "settle", procedure.Submit, ""); err != nil {
 		return err
@@ -303,7 +299,6 @@ func (v *vote) recount(verdict rules.Verdict) error {
 	return nil
 }
 
-// gate tells whether the project may start.
 func (v *vote) gate() error {
 	v.player.number = v.number
 	want := procedure.Executing
@@ -316,7 +311,6 @@ func (v *vote) gate() error {
 	return v.reaches(want)
 }
 
-// reaches waits until the case is in a state.
 func (v *vote) reaches(want procedure.CaseState) error {
 	var d apiclient.CaseDetail
 	err := apiclient.WaitUntil(v.ctx, "办件的去向", func() (bool, error) {

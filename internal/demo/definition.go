@@ -11,7 +11,7 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// editor is the page on which an administrator writes a procedure: it asks what that page asks.
+// editor sends the requests of the page on which an administrator designs a procedure.
 type editor struct {
 	*player
 	open struct {
@@ -33,7 +33,7 @@ type editor struct {
 
 const designer = "admin.shui"
 
-// asks is the act of a request about the definition, whose answer is the definition as it is then.
+// requestStep returns a step that sends a request about the definition, and stores the returned definition in e.open.
 func (e *editor) asks(login, method, path string, body map[string]any) func() error {
 	return func() error {
 		if e.open.Kind == "" {
@@ -49,7 +49,7 @@ func (e *editor) asks(login, method, path string, body map[string]any) func() er
 	}
 }
 
-// edits is the act of changing the draft, and of reading what the page finds.
+// editStep returns a step that changes and saves the draft, and stores the result of its check in e.proof.
 func (e *editor) edits(what string, change func(d *flow.Definition)) func() error {
 	return func() error {
 		change(&e.open.Definition)
@@ -67,7 +67,7 @@ func (e *editor) publishes() error {
 	return err
 }
 
-// ownProcedure: 活动场地借用 is made from the smallest template, with a mistake on the way, and a case outlives its version.
+// playOwnProcedure designs 活动场地借用 from the simplest template, fixes a flaw, and shows that a case keeps its version.
 func (p *player) ownProcedure() error {
 	e := &editor{player: p}
 	return inTurn(
@@ -109,7 +109,7 @@ func (p *player) ownProcedure() error {
 		p.verified)
 }
 
-// lendRoom changes the template. Its first answer passes the new stage by.
+// makeRoomLoan turns the template into 活动场地借用, with a deliberate flaw: the first answer skips the new approval stage.
 func lendRoom(d *flow.Definition) {
 	own := procedure.Basis{Text: "本区设定", Tag: "D"}
 	d.Name, d.Prefix, d.Summary = "活动场地借用", "CD", "社区借用街道的场地，审批以后公示。"

@@ -19,7 +19,7 @@ import (
 	"gongzhi/rules"
 )
 
-// race is the election of one community.
+// communityElection is a residents' committee election that the demo plays.
 type race struct {
 	*player
 	name, street, chair, organiser, witness string // of the community; logins
@@ -34,9 +34,10 @@ type race struct {
 	settle                                  func(*race) error // what the first ballot leads to
 }
 
-// Election plays the election of a Party organisation, which goes first, and then three of residents' committees side by side, from the day on which the street fixes the election day to the certificates: every voter of
-// 潮声 may vote, and one seat is left to a second ballot, because exactly half is not a majority; in 石榴巷 one of each household; in 灯塔
-// the residents' representatives, of whom exactly two thirds come, which is one too few: they elect on another day. It returns an error for everything that is not as the law and the arithmetic have it.
+// Election plays a Party organisation's election, and then three residents' committee elections side by side. In 潮声 all voters
+// vote, and one seat needs a second ballot because exactly half is no majority. In 石榴巷 each household votes. In 灯塔 exactly
+// two thirds of the representatives come, one too few, so they vote on another day. It returns an error for every unexpected
+// result.
 func Election(ctx context.Context, base string, out io.Writer) error {
 	all := newPlayer(ctx, base, out)
 	if err := all.party(); err != nil {
@@ -64,7 +65,7 @@ func Election(ctx context.Context, base string, out io.Writer) error {
 	return errors.Join(append(all.wrong, err)...)
 }
 
-// act is what happens in every election at a moment.
+// timedStep is a step that every election takes at a moment.
 type act struct {
 	moment string
 	then   func(*race) error
@@ -121,7 +122,6 @@ func elections(p *player) []*race {
 	return []*race{tide, lane, light}
 }
 
-// fill answers a task with the application as it stands then.
 func (r *race) fill(login, stage string) error {
 	return r.do(login, stage, procedure.Submit, map[string]any{"form": r.form})
 }
@@ -140,7 +140,7 @@ func (r *race) board() (b electionBoard, err error) {
 	return b, err
 }
 
-// deploy has each street open the elections of its communities in one step.
+// fileProgrammes has each street file the programme that opens its communities' elections, and waits for their case numbers.
 func deploy(p *player, races []*race) error {
 	of := map[string][]*race{}
 	for _, r := range races {
@@ -204,8 +204,8 @@ func (r *race) open() error {
 	return r.answer(r.street, election.Audit.Name, procedure.Publish, "审计没有发现问题。")
 }
 
-// request: the secretary finds the election of his Party organisation on his desk. The street answers that it waits for another year, so that
-// the residents' committee is elected without it.
+// declinePartyElection has the secretary request the Party organisation's election and the street decline it, so that the
+// residents' committee is elected without it.
 func (r *race) request() error {
 	own := *r.player
 	own.number = r.party
@@ -216,7 +216,7 @@ func (r *race) request() error {
 	return own.answer(r.street, party.Reply.Name, procedure.Object, "党组织去年已经换届。")
 }
 
-// organise: a committee has five members at least.
+// organise chooses the organisers, shows that fewer than five seats are refused, and adopts the election method.
 func (r *race) organise() error {
 	if err := r.chooseOrganisers(); err != nil {
 		return err
@@ -258,7 +258,6 @@ func (r *race) nominate() error {
 	return r.fill(r.organiser, election.Nomination.Name)
 }
 
-// vet: the nominations have closed.
 func (r *race) vet() error {
 	if err := r.answer(r.street, election.Vetting.Name, procedure.Agree, ""); err != nil {
 		return err
@@ -266,7 +265,6 @@ func (r *race) vet() error {
 	return r.answer(r.organiser, election.Nominees.Name, procedure.Publish, "")
 }
 
-// hear: the time for objections to the roll is over.
 func (r *race) hear() error {
 	return r.answer(r.organiser, election.Objections.Name, procedure.Submit, "")
 }
@@ -288,12 +286,11 @@ func (r *race) place() error {
 	return r.fill(r.organiser, election.Proxies.Name)
 }
 
-// meet: the residents hear the candidates on a Friday evening.
 func (r *race) meet() error {
 	return r.answer(r.organiser, election.Meeting.Name, procedure.Submit, "11月20日晚 7 时在社区党群服务中心召开，居民提问 6 个，候选人都已回答。")
 }
 
-// count: two people enter the sheet apart. The first has misread a number, and both are told which.
+// countBallot has two users enter the count sheet separately. The first enters a wrong number, and then corrects it.
 func (r *race) count() error {
 	err := apiclient.WaitUntil(r.ctx, "计票单", func() (bool, error) {
 		b, err := r.board()
@@ -343,7 +340,7 @@ func (r *race) count() error {
 	return nil
 }
 
-// again arranges the second ballot, for which the two stand who have the most votes of those without a seat.
+// arrangeSecondBallot sets up a second ballot between the two unelected candidates with the most votes.
 func (r *race) again() error {
 	r.form.Next = r.form.Day.AddDays(7)
 	if err := r.fill(r.organiser, election.Arrange.Name); err != nil {

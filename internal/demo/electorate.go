@@ -19,7 +19,7 @@ func PersonNumber(born string, n int) string {
 	return text + "10X98765432"[sum%11:sum%11+1]
 }
 
-// somebody is the n-th invented resident of a community, with his number.
+// inventResident returns the name and identity number of a community's n-th invented resident.
 func somebody(community string, n int) (name, number string) {
 	const surnames, first, second = "陈林周吴郑王冯褚卫蒋沈韩杨朱秦尤许何吕施", "安平原桦兰宁成亮和文", "明芳强丽军敏伟静磊燕"
 	pick := func(of string, i int) string { r := []rune(of); return string(r[i%len(r)]) }
@@ -27,10 +27,9 @@ func somebody(community string, n int) (name, number string) {
 	return name, PersonNumber(fmt.Sprintf("%d%02d%02d", 1940+n%60, 1+n/60%12, 1+5*int(community[1]-'0')+int(community[3]-'0')), n%1000)
 }
 
-// roll is a voters' roll as a community brings it, with somebody who is one day too young. guest lives in another community.
+// rollFile returns a roll as CSV, with one person a day too young. If guest is set, one voter is from that community.
 func (r *race) roll(guest string) ([]byte, error) {
 	var out bytes.Buffer
-	w := csv.NewWriter(&out)
 	rows := [][]string{{"姓名", "身份证号", "居民小组", "楼栋", "单元", "房号", "类别", "是否登记"},
 		{"示例-吴小满", PersonNumber("20081123", 1), "1组", "1", "1", "101", "本地户籍", "是"}}
 	for n := range int(r.voters) {
@@ -41,13 +40,13 @@ func (r *race) roll(guest string) ([]byte, error) {
 		name, number := somebody(of, n)
 		rows = append(rows, []string{name, number, fmt.Sprintf("%d组", 1+n/60), fmt.Sprint(1 + n/60), fmt.Sprint(1 + n/30%2), fmt.Sprint(101 + n%30/5*100 + n%5), "本地户籍", "是"})
 	}
-	if err := w.WriteAll(rows); err != nil {
+	if err := csv.NewWriter(&out).WriteAll(rows); err != nil {
 		return nil, err
 	}
 	return out.Bytes(), nil
 }
 
-// enrol brings the voters' roll and checks what the system leaves out of it.
+// uploadRoll uploads the voters' roll, and checks which entries the server omits or flags.
 func (r *race) enrol() error {
 	c, err := r.as(r.organiser)
 	if err != nil {
@@ -72,11 +71,10 @@ func (r *race) enrol() error {
 	r.expect("可以列入选民名单的人", report.Good, r.voters)
 	r.expect("差一天满 18 周岁的人不列入", len(report.Left), 1)
 	r.expect("同时在别的社区名单上的人", len(report.Twice), map[bool]int{true: 1}[r.guest != ""])
-	var v electorate.Edition
-	return c.Upload(r.ctx, path, "选民名单.csv", file, map[string]string{"accept": "true"}, &v)
+	return c.Upload(r.ctx, path, "选民名单.csv", file, map[string]string{"accept": "true"}, new(electorate.Edition))
 }
 
-// settleRoll strikes the guest off, without which the roll is not settled, and enrols another.
+// correctRoll shows that a voter on two communities' rolls blocks the roll, and replaces that voter.
 func (r *race) settleRoll() error {
 	if r.guest == "" {
 		return nil

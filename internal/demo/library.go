@@ -17,7 +17,7 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// sample is a case of a template: who files it, and what is written where the form wants words.
+// sample is a sample case of a template: its applicant, and the values of its text fields.
 type sample struct {
 	template, by string
 	texts        map[string]string
@@ -45,7 +45,7 @@ func samples() []sample {
 	}
 }
 
-// Library plays every template but 我要报事 on its usual way, each stage by whoever holds it, and prints the transcripts.
+// Library plays the usual path of every template except 我要报事, and prints the transcripts.
 func Library(ctx context.Context, base string, out io.Writer) error {
 	p := newPlayer(ctx, base, out)
 	for _, s := range samples() {
@@ -58,7 +58,7 @@ func Library(ctx context.Context, base string, out io.Writer) error {
 	return errors.Join(p.wrong...)
 }
 
-// walk is a sample on the first way that the checker finds.
+// walk plays a sample along the first path that flow.Check finds.
 type walk struct {
 	*player
 	sample
@@ -67,7 +67,7 @@ type walk struct {
 	way       flow.Way
 	filed     calendar.Date
 	form      map[string]any
-	said      map[string]flow.Step // by round: all who are asked in one say the same
+	said      map[string]flow.Step // all holders in one round give the same answer
 }
 
 func (p *player) walking(s sample) *walk {
@@ -75,7 +75,7 @@ func (p *player) walking(s sample) *walk {
 	return &walk{player: p, sample: s, community: "0101", def: def, way: flow.Check(def).Ways[0], form: map[string]any{}, said: map[string]flow.Step{}}
 }
 
-// fill makes a form of what the way needs at a stage.
+// fillForm sets w.form to the values that the path needs at a stage.
 func (w *walk) fill(values flow.Values, stage, login string) error {
 	now, err := w.now()
 	form := map[string]any{}
@@ -143,7 +143,7 @@ func (w *walk) file() error {
 	return w.files(w.by, kindOf(w.template), w.form)()
 }
 
-// next answers the first open task that the way comes to. It tells whether there was one.
+// answerNext answers the first open task on the path, and reports whether there was one.
 func (w *walk) next(d apiclient.CaseDetail) (bool, error) {
 	for _, t := range d.Tasks {
 		round := fmt.Sprint(t.Stage, "#", t.Round)
@@ -167,10 +167,11 @@ func (w *walk) say(t record.Task, step flow.Step) error {
 	holding := func(is func(Seat) bool) Person {
 		return people[slices.IndexFunc(people, func(p Person) bool { return is(p.Posts[0]) })]
 	}
-	if step.Answer == flow.FileChild { // the template gives all that the child requires
-		return w.do(holding(func(s Seat) bool { return s == Seat{t.Holder.Unit, t.Holder.Role} }).Login, t.Stage, step.Answer, map[string]any{})
+	login, body := holding(func(s Seat) bool { return s == Seat{t.Holder.Unit, t.Holder.Role} }).Login, map[string]any{}
+	if step.Answer == flow.FileChild { // the template supplies all that the child requires
+		return w.do(login, t.Stage, step.Answer, body)
 	}
-	login, a, body := holding(func(s Seat) bool { return s == Seat{t.Holder.Unit, t.Holder.Role} }).Login, w.def.Stage(t.Stage).Answer(step.Answer), map[string]any{}
+	a := w.def.Stage(t.Stage).Answer(step.Answer)
 	if a.Opinion {
 		body["opinion"] = "情况属实。"
 	}
@@ -193,12 +194,10 @@ func (w *walk) say(t record.Task, step flow.Step) error {
 	return w.do(login, t.Stage, step.Answer, body)
 }
 
-// attachTitled uploads a sample file that is named after a title, and returns its id.
 func (w *walk) attachTitled(login, title string) (string, error) {
 	return w.attach(login, strings.ReplaceAll(title, "/", "／")+".pdf")
 }
 
-// goesOn is the act of answering what is open.
 func (w *walk) goesOn() error {
 	d, err := w.look()
 	if err == nil {
@@ -207,7 +206,7 @@ func (w *walk) goesOn() error {
 	return err
 }
 
-// toTheEnd answers what is asked, and lets time pass when nothing is.
+// playToEnd answers tasks and skips waits until the case ends or waits for a child case.
 func (w *walk) toTheEnd() error {
 	for {
 		d, err := w.look()
@@ -234,7 +233,7 @@ func (w *walk) toTheEnd() error {
 	}
 }
 
-// waits lets the time pass for which a case waits, and then waits for the case.
+// skipWait advances the clock past the case's earliest wait, and waits for the case's next event.
 func (w *walk) waits(d apiclient.CaseDetail) error {
 	now, err := w.now()
 	if err != nil {
@@ -256,7 +255,6 @@ func (w *walk) waits(d apiclient.CaseDetail) error {
 	})
 }
 
-// advance is the act of answering all that can be answered today.
 func (w *walk) advance() error {
 	now, err := w.now()
 	if err != nil {
@@ -276,8 +274,8 @@ func (w *walk) advance() error {
 	})
 }
 
-// library plans a case of every template, and three reports. Those that registers and indicators count begin early enough to get that far;
-// the others are a step or two on their way.
+// planTemplateCases plans a case of every template, and three reports. Those that registers and indicators count begin early
+// enough to get that far; the others take a step or two.
 func (a *agenda) library() {
 	weeks := map[string][]int{
 		"deliberation": {11, 14, 17, 20}, "appraisal": {16, 19, 20}, "major": {19}, "pairing": {20}, "conference": {16, 19}, "survey": {16, 19, 20},

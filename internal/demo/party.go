@@ -6,8 +6,8 @@ import (
 	"gongzhi/procedure/party"
 )
 
-// party plays the election of 槐荫社区's Party organisation. 37 of the 46 who are due come, as many as have to. Who has 24 votes is elected,
-// who has 23 only if a majority is one of those present, which the street decides, and 18 are not enough by either reading.
+// playPartyElection plays the election of 槐荫社区's Party organisation. 37 of 46 members attend, just the quorum. 24 votes
+// elect, 23 only if a majority of those present suffices (the street decides), and 18 do not.
 func (p *player) party() error {
 	const secretary, office = "sq0101.jing", "jd01.jin"
 	departments := map[string]string{"XW-ZZB": "zzb.he", "XW-JW": "jw.cao"}

@@ -20,10 +20,10 @@ const (
 // lastWeek is the one before the present.
 const lastWeek = 20
 
-// week is the Wednesday of a week of the past. People work on that day only: every jump of the clock wakes every open case.
+// week returns the Wednesday of week n of the past. Stories act on that day only: every jump of the clock wakes every open case.
 func week(n int) calendar.Date { return civil("2026-04-15").AddDays(7 * n) }
 
-// agenda is what the stories of the past have still to do.
+// agenda holds the remaining steps of the stories that make up the demo's past.
 type agenda struct {
 	*player
 	entries  []entry
@@ -36,8 +36,8 @@ type entry struct {
 	do  func() error
 }
 
-// Past plays five months of work on a demonstration that has just begun at PastFrom, and leaves it at Present with cases in all
-// states, and writes its progress. One that was ended on the way keeps what it has; one that is at Present or later is left alone.
+// Past plays five months of work on a demo that has just begun at PastFrom, writes its progress, and leaves it at Present with
+// cases in all states. An interrupted run is not resumed; a demo at Present or later is left alone.
 func Past(ctx context.Context, base string, progress io.Writer) error {
 	a := &agenda{progress: progress, player: newPlayer(ctx, base, io.Discard)}
 	now, err := a.now()
@@ -77,7 +77,7 @@ func (a *agenda) play() error {
 	return errors.Join(append(b.wrong, a.until(week(lastWeek+1).Start()))...)
 }
 
-// until does what is to be done on the days before a moment.
+// runUntil runs the entries planned for the days before a moment.
 func (a *agenda) until(to time.Time) error {
 	for ; len(a.entries) > 0 && a.entries[0].day.End().Before(to); a.entries = a.entries[1:] {
 		e := a.entries[0]
@@ -92,14 +92,13 @@ func (a *agenda) until(to time.Time) error {
 	return nil
 }
 
-// in plans something for a week. What would happen after the last one is left to the visitor.
+// planInWeek schedules steps for week n. Steps after lastWeek are dropped, and left to the visitor.
 func (a *agenda) in(n int, acts ...func() error) {
 	if n <= lastWeek {
 		a.entries = append(a.entries, entry{week(n), func() error { return inTurn(acts...) }})
 	}
 }
 
-// story is a player for one more case.
 func (a *agenda) story() *player { return new(*a.player) }
 
 func inTurn(acts ...func() error) error {

@@ -21,38 +21,36 @@ import (
 	"gongzhi/rules"
 )
 
-// files is the act of filing a case.
+// fileStep returns a step that files a case and makes it the player's current one.
 func (p *player) files(login string, kind procedure.Kind, form any) func() error {
 	return func() error {
 		c, err := p.as(login)
 		if err == nil {
 			p.number, err = c.File(p.ctx, kind, form)
 		}
-		if problem := (*apiclient.Problem)(nil); errors.As(err, &problem) {
+		if problem, ok := errors.AsType[*apiclient.Problem](err); ok {
 			return fmt.Errorf("%s：%w %v", kind, err, problem.Errors)
 		}
 		return err
 	}
 }
 
-// requests is the act of sending a request whose answer does not matter.
+// sendStep returns a step that sends a request and discards the response.
 func (p *player) requests(login, method, path string, body map[string]any) func() error {
 	return func() error { return p.send(login, method, path, body, nil) }
 }
 
-// says is the act of some people who give the same answer.
+// answerStep returns a step that calls answerAll, and adds the case's number to its error.
 func (p *player) says(stage string, answer procedure.Answer, opinion string, logins ...string) func() error {
 	return func() error {
-		for _, login := range logins {
-			if err := p.answer(login, stage, answer, opinion); err != nil {
-				return fmt.Errorf("%s：%w", p.number, err)
-			}
+		if err := p.answerAll(stage, answer, opinion, logins...); err != nil {
+			return fmt.Errorf("%s：%w", p.number, err)
 		}
 		return nil
 	}
 }
 
-// opens is the act of waiting for a case that another one opens, before the clock goes on.
+// awaitChildStep returns a step that waits until a case of a kind exists, so that the clock does not advance first.
 func (p *player) opens(kind procedure.Kind) func() error {
 	return func() error {
 		return apiclient.WaitUntil(p.ctx, "子办件", func() (bool, error) {
@@ -70,12 +68,12 @@ const (
 	smooth     fate = iota
 	slow            // the office is a week late
 	returned        // it waits to be completed
-	completed       // it was, a week later
+	completed       // it is returned, and completed a week later
 	turnedDown      // by the office
 	opposed         // by a community, and then by the joint meeting
 	forgotten       // by one department
 	unread          // by the office
-	orphaned        // whoever has it has left
+	orphaned        // its holder's account is disabled
 )
 
 // application is an admission of the past, for the first few communities.
@@ -112,7 +110,7 @@ func (a *agenda) admissions() {
 	}
 }
 
-// admit plans an application week by week, as far as its fate and the present let it come.
+// planAdmission plans an application week by week, until its fate or the present stops it.
 func (a *agenda) admit(m application) {
 	p, f, n := a.story(), sampleform.Admission(), m.week
 	f.Title, f.Content, f.Need, f.Exit = m.title, m.work, "社区熟悉情况，居民信得过", "到期自动退出"
@@ -162,7 +160,7 @@ func (a *agenda) admit(m application) {
 	a.in(m.week+9, p.says("progress", procedure.Report, "已经做完，没有加码。", asked...))
 }
 
-// orphan gives the formal review to a colleague whose account is shut then, without a handover.
+// transferToLeaver transfers the formal review to a new colleague, and disables that account without a handover.
 func (p *player) orphan() error {
 	const login = "office.gu"
 	task, err := p.task("office.qian", "formal-review")
@@ -187,7 +185,7 @@ func (a *agenda) refusals() {
 	}
 }
 
-// votes are one that has passed, one that is open, and one whose roll hangs.
+// planVotes plans three polls: one that has passed, one that is open, and one whose roll is on display.
 func (a *agenda) votes() {
 	for _, m := range []struct {
 		week          int
@@ -213,7 +211,7 @@ func (a *agenda) votes() {
 	a.in(19, v.propose, v.showRoll)
 }
 
-// midterm is a member who is gone, for whom a by-election opens, and one whose recall is asked for.
+// planDepartureAndRecall plans a member's death, which opens a by-election, and a request to recall another member.
 func (a *agenda) midterm() {
 	gone := a.story()
 	a.in(19, gone.files("jd01.jin", departure.Kind, departure.Form{Community: "0101", Name: "示例-海平", Cause: departure.Death,

@@ -8,14 +8,14 @@ import (
 	"gongzhi/procedure/admission"
 )
 
-// secondPost gives one of the suggested accounts two posts: the director of 槐荫社区 also looks after a grid.
+// planSecondPost gives a suggested account a second post: the director of 槐荫社区 is also a grid worker.
 func (a *agenda) secondPost() {
 	a.in(lastWeek, a.requests("admin.shui", http.MethodPost, "/posts",
 		map[string]any{"user": "sq0101.tao", "unit": "0101", "role": procedure.GridWorker, "from": week(lastWeek)}))
 }
 
-// newCommunity adds what a real district has: a community named like one in another street, whose head is named like that one's, holds two
-// posts (一肩挑) and has a task in each. Its other posts are vacant.
+// planNewCommunity adds what a real district has: a community and its head with the same names as in another street. The head
+// holds two posts (一肩挑) and has a task in each; the other posts are vacant.
 func (a *agenda) newCommunity() {
 	const code, head = "0203", "sq0203.tao"
 	admin := func(path string, body map[string]any) func() error {

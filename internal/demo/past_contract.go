@@ -5,7 +5,7 @@ import (
 	"gongzhi/rules"
 )
 
-// contract is a small service contract in its first part.
+// planContract plans a small service contract whose first milestone is under way.
 func (a *agenda) contract() {
 	b := &buyer{player: a.story(), form: homeCare(a.player).form}
 	items := []contracts.Item{{Name: "上门维修", Standard: "报修后两日内上门", Fen: 30_000_00}, {Name: "安全检查", Standard: "每户每季度一次", Fen: 15_000_00}}

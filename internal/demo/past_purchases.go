@@ -8,12 +8,12 @@ import (
 	"gongzhi/procedure/purchase/remedy"
 )
 
-// hands is the act of answering with a paper, and with the completed form if there is one.
+// attachStep returns a step that answers a task with an attachment, and with form unless it is nil.
 func (p *player) hands(login, stage string, answer procedure.Answer, form any) func() error {
 	return func() error { return p.answerWithFile(login, stage, answer, "附件.pdf", "见附件。", form) }
 }
 
-// disputed is a purchase about whose documents one supplier asks, while another challenges them and then complains.
+// planDisputedPurchase plans a purchase with one supplier's inquiry, and another's challenge and complaint.
 func (a *agenda) disputed() {
 	p := a.story()
 	f := homeCare(p).form
@@ -43,7 +43,7 @@ func (a *agenda) disputed() {
 	a.in(20, p.inquires(careProvider, "法定节假日是否供餐？"))
 }
 
-// grants are a call for projects that has funded one, and a call that has just been filed.
+// planGrants plans a call for projects that has funded one, and a call that has just been filed.
 func (a *agenda) grants() {
 	f := grant.Form{Title: "望潮街道 2026 年公益创投", Budget: 120_000_00, Source: "社区公益金", Ceiling: 60_000_00, Expected: 1,
 		Needs:      []grant.Need{{Community: "0201", Field: "为老", Text: "独居老人白天没有人说话"}},

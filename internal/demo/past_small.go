@@ -6,7 +6,7 @@ import (
 	"gongzhi/procedure/purchase/small"
 )
 
-// smallPurchases are one of 3,000 yuan that is paid, and one with three quotes that waits for its approval.
+// planSmallPurchases plans one of 3,000 yuan that is paid, and one with three quotes that awaits approval.
 func (a *agenda) smallPurchases() {
 	p := a.story()
 	f := small.Form{Title: "邻里节的音响租赁", Item: "活动服务", Supplier: "示例-东风商行", Amount: 3000_00, BudgetLine: "社区工作经费", From: week(19)}

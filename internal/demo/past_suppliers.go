@@ -16,7 +16,6 @@ var (
 	otherProvider = contracts.Provider{Name: "示例-暖阳服务", Code: "91510100MA0000021N"}
 )
 
-// registers is the act of opening a supplier's account.
 func (p *player) registers(who contracts.Provider) func() error {
 	return func() error {
 		return p.supplierPost(apiclient.New(p.base), "/register", url.Values{
@@ -25,7 +24,7 @@ func (p *player) registers(who contracts.Provider) func() error {
 	}
 }
 
-// inquires is the act of sending a question about the player's purchase. It puts the supplier on the buyer's list.
+// inquiryStep returns a step in which a supplier asks about the player's purchase, which puts it on the buyer's list.
 func (p *player) inquires(who contracts.Provider, question string) func() error {
 	return func() error {
 		c := apiclient.New(p.base)

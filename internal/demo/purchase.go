@@ -51,12 +51,8 @@ func Purchase(ctx context.Context, base string, out io.Writer) error {
 	if err := p.at("2026-08-03 09:10"); err != nil {
 		return fmt.Errorf("采购意向要提前 30 日公开，演示须从 8 月开始：gongzhi up --demo --now %s：%w", PurchaseFrom, err)
 	}
-	for _, act := range []func() error{b.overlong, b.filed, b.reviewed, b.offered, b.awarded, b.challenged, b.signed, b.registered, b.served, b.archived} {
-		if err := act(); err != nil {
-			return errors.Join(append(p.wrong, err)...)
-		}
-	}
-	return errors.Join(p.wrong...)
+	err := inTurn(b.overlong, b.filed, b.reviewed, b.offered, b.awarded, b.challenged, b.signed, b.registered, b.served, b.archived)
+	return errors.Join(append(p.wrong, err)...)
 }
 
 func homeCare(p *player) *buyer {
@@ -66,17 +62,15 @@ func homeCare(p *player) *buyer {
 	return &buyer{player: p, form: f}
 }
 
-// fill answers a task with the form as the street has completed it, and with a file.
+// answerWithForm answers the street's task with the current form and an attachment.
 func (b *buyer) fill(stage string, answer procedure.Answer) error {
 	return b.answerWithFile(buying, stage, answer, "附件.pdf", "", b.form)
 }
 
-// signs answers a task with a paper.
 func (b *buyer) signs(login, stage string, answer procedure.Answer, opinion string) error {
 	return b.answerWithFile(login, stage, answer, "附件.pdf", opinion, nil)
 }
 
-// days reads the plan of the purchase: the day of a step, and the first and the last that the law leaves.
 func (b *buyer) days() (map[string]procedure.DayStep, error) {
 	var plan struct{ Line []procedure.DayStep }
 	err := b.get(buying, "/cases/"+b.number+"/days", &plan)
@@ -87,19 +81,18 @@ func (b *buyer) days() (map[string]procedure.DayStep, error) {
 	return all, err
 }
 
-// on checks when a task is due, and goes to that day.
+// advanceToDueDay checks that a stage's task is due on day, and advances the clock to it.
 func (b *buyer) on(stage, day string) error {
 	got, err := b.due(stage)
 	if err != nil {
 		return err
 	}
-	stages := purchase.Procedure()
-	s, _ := stages.Stage(stage)
+	s, _ := purchase.Procedure().Stage(stage)
 	b.expect(s.Title+"的最后一天", got, day)
 	return b.at(day + " 10:00")
 }
 
-// overlong: 37 months are too long.
+// fileOverlongService checks that a service of 37 months is refused.
 func (b *buyer) overlong() error {
 	c, err := b.as(buying)
 	if err != nil {
@@ -128,12 +121,10 @@ func (b *buyer) filed() error {
 	return err
 }
 
-// reviewed: from the opinions of the communities to the review.
+// playReviews plays the stages from the communities' opinions to the last review.
 func (b *buyer) reviewed() error {
-	for _, login := range directors[:len(b.form.Communities)] {
-		if err := b.answer(login, purchase.Voices.Name, procedure.Agree, ""); err != nil {
-			return err
-		}
+	if err := b.answerAll(purchase.Voices.Name, procedure.Agree, "", directors[:len(b.form.Communities)]...); err != nil {
+		return err
 	}
 	if err := b.at("2026-08-11 10:00"); err != nil {
 		return err
@@ -165,7 +156,7 @@ func (b *buyer) reviewed() error {
 	return b.signs("jd01.ren", purchase.Focused.Name, procedure.Agree, "")
 }
 
-// offered: documents go out before the break, and the offers are opened after it.
+// inviteAndOpenOffers publishes the notice before the National Day break, and opens the offers after it.
 func (b *buyer) offered() error {
 	if err := b.at("2026-09-24 09:00"); err != nil {
 		return err
@@ -191,7 +182,7 @@ func (b *buyer) offered() error {
 	return b.fill(purchase.Opening.Name, procedure.Submit)
 }
 
-// awarded: report, decision and notice, each on its last day.
+// evaluateAndAward submits the report, the decision and the result notice, each on its last day.
 func (b *buyer) awarded() error {
 	if err := b.on(purchase.Reported, "2026-10-14"); err != nil {
 		return err
@@ -229,7 +220,7 @@ func (b *buyer) awarded() error {
 	return b.answer(buying, purchase.Losers.Name, procedure.Submit, "")
 }
 
-// challenged: while the 质疑 is answered nobody signs.
+// playChallenge files and rejects a 质疑, and checks that the signing waits for the answer.
 func (b *buyer) challenged() error {
 	if err := b.at("2026-11-02 10:00"); err != nil {
 		return err
@@ -266,7 +257,7 @@ func (b *buyer) challenged() error {
 	return (&buyer{player: &own}).signs(deciding, remedy.Answer.Name, procedure.Object, "经复核，评分无误。")
 }
 
-// signed: the contract, and what follows from it. A 投诉 that comes a day too late is refused.
+// signContract signs the contract, performs the duties that follow, and files a late 投诉.
 func (b *buyer) signed() error {
 	if err := b.at("2026-11-20 10:00"); err != nil {
 		return err

@@ -12,7 +12,6 @@ import (
 	"gongzhi/rules"
 )
 
-// booked is a contract as its page shows it.
 type booked struct {
 	ID       string
 	Stages   []contracts.Stage
@@ -20,10 +19,9 @@ type booked struct {
 	Finished bool
 }
 
-// parts are the items of each part of the contract, which are accepted one by one.
 var parts = []contracts.Item{{Name: "送餐", Standard: "每周五次", Fen: 256_000_00}, {Name: "助浴", Standard: "每人每月一次", Fen: 120_000_00}, {Name: "回访", Standard: "每周一次", Fen: 80_000_00}}
 
-// registered: what the purchase knows stands in the contract already; the street adds its number, its budget and the items.
+// registerContract adds the number, the funds and the items to the prefilled contract, and registers it.
 func (b *buyer) registered() error {
 	c, err := b.as(buying)
 	if err != nil {
@@ -53,10 +51,9 @@ func (b *buyer) registered() error {
 	return nil
 }
 
-// writes adds an entry to the book of the contract.
 func (b *buyer) writes(login, part string, entry any) error {
 	body := map[string]any{part: entry}
-	var now booked // what an answer leaves out must not stay from the one before
+	var now booked // fields that the response omits must not keep their old values
 	if err := b.post(login, "/contracts/"+b.contract.ID+"/entries", body, &now); err != nil {
 		return err
 	}
@@ -64,7 +61,6 @@ func (b *buyer) writes(login, part string, entry any) error {
 	return nil
 }
 
-// noted: each community writes down what was done there.
 func (b *buyer) noted(part int, day calendar.Date) error {
 	for i, login := range directors[:len(b.form.Communities)] {
 		w := contracts.Work{Milestone: part, Community: b.form.Communities[i], Day: day, People: 60, Text: "送餐、助浴和回访，按月汇总"}
@@ -75,8 +71,7 @@ func (b *buyer) noted(part int, day calendar.Date) error {
 	return nil
 }
 
-// inspected: the items of a part are judged one by one, together with those who are served, in the book of the contract and then in the case.
-// bad is one that must be done again.
+// acceptPart records a part's acceptance in the contract ledger and then in the case. bad names an item that fails, if any.
 func (b *buyer) inspected(part int, day calendar.Date, bad string) error {
 	a := contracts.Acceptance{Milestone: part, Day: day, Asked: 40, Satisfied: 38, Opinion: "送餐准时，助浴预约不便",
 		Group: []string{"示例-金经办", "示例-陶主任"}}
@@ -99,7 +94,7 @@ func (b *buyer) inspected(part int, day calendar.Date, bad string) error {
 	return b.fill(purchase.Acceptance.Name, procedure.Submit)
 }
 
-// paid pays what was accepted of a part. A fen more is refused.
+// payPart pays the accepted amount of a part, after checking that one fen more is refused.
 func (b *buyer) paid(part int, day calendar.Date, last string) error {
 	s := b.contract.Stages[part-1]
 	b.expect(fmt.Sprintf("合同台账：第 %d 期付款的最后一天", part), s.PayBy.String(), last)
@@ -118,7 +113,7 @@ func (b *buyer) paid(part int, day calendar.Date, last string) error {
 	return nil
 }
 
-// settled: everything is accepted and paid, and the ledger sums to zero.
+// expectSettled checks that the contract is finished and that its accounts sum to zero.
 func (b *buyer) settled() {
 	sum := int64(0)
 	for _, a := range b.contract.Accounts {

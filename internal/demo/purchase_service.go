@@ -5,7 +5,7 @@ import (
 	"gongzhi/procedure/purchase"
 )
 
-// served: two parts. Of the first an item is refused, mended and accepted, and only then it is paid.
+// playService accepts and pays both parts. In the first, an item fails and is rectified before the payment.
 func (b *buyer) served() error {
 	for i, part := range []struct {
 		accept, pay string // the last day for the payment
@@ -14,10 +14,8 @@ func (b *buyer) served() error {
 		if err := b.at(part.accept); err != nil {
 			return err
 		}
-		for _, login := range directors[:len(b.form.Communities)] {
-			if err := b.answer(login, purchase.Opinion.Name, procedure.Satisfied, ""); err != nil {
-				return err
-			}
+		if err := b.answerAll(purchase.Opinion.Name, procedure.Satisfied, "", directors[:len(b.form.Communities)]...); err != nil {
+			return err
 		}
 		today, bad := civil(part.accept[:len("2006-01-02")]), ""
 		if part.bad {

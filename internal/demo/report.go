@@ -14,15 +14,15 @@ import (
 	"gongzhi/internal/apiclient"
 )
 
-// Report plays 我要报事 from a resident's phone to the call back, and then a procedure that an administrator makes himself. It returns an
-// error for every date that is not what the district's matrix and the calendar say.
+// Report plays 我要报事 from a resident's phone to the call back, and then a procedure that an administrator designs. It returns
+// an error for every date that differs from the district's matrix and the calendar.
 func Report(ctx context.Context, base string, out io.Writer) error {
 	p := newPlayer(ctx, base, out)
 	err := inTurn(p.lampIsOut, p.ownProcedure)
 	return errors.Join(append(p.wrong, err)...)
 }
 
-// nightPicture is a dark street with one lamp that burns.
+// nightPicture returns a JPEG of a dark street with one lit lamp.
 func nightPicture() []byte {
 	picture := image.NewGray(image.Rect(0, 0, 640, 480))
 	for y := range 480 {
@@ -31,11 +31,11 @@ func nightPicture() []byte {
 		}
 	}
 	var file bytes.Buffer
-	_ = jpeg.Encode(&file, picture, nil) // memory takes it
+	_ = jpeg.Encode(&file, picture, nil) // writing to memory cannot fail
 	return file.Bytes()
 }
 
-// reports is the act of a resident who reports something.
+// reportStep returns a step in which a resident files a report. It stores the receipt in kept.
 func (p *player) reports(form map[string]any, kept *apiclient.ReportReceipt, pictures ...[]byte) func() error {
 	return func() (err error) {
 		*kept, err = apiclient.New(p.base).FileReport(p.ctx, kindOf("report"), form, pictures...)
@@ -44,7 +44,7 @@ func (p *player) reports(form map[string]any, kept *apiclient.ReportReceipt, pic
 	}
 }
 
-// lampIsOut is the worked example: 路灯不亮 on a Friday evening.
+// playBrokenLampReport plays the worked example: 路灯不亮 on a Friday evening.
 func (p *player) lampIsOut() error {
 	const phone = "13900000731"
 	var r apiclient.ReportReceipt
@@ -102,7 +102,7 @@ func (p *player) lampIsOut() error {
 		p.verified)
 }
 
-// stageEnds is the act of checking the last day of a stage.
+// expectDueDayStep returns a step that checks the due day of a stage's task.
 func (p *player) stageEnds(stage, what, day string) func() error {
 	return func() error {
 		got, err := p.due(stage)
@@ -111,7 +111,7 @@ func (p *player) stageEnds(stage, what, day string) func() error {
 	}
 }
 
-// clockEnds is the same for a clock.
+// expectClockEndStep returns a step that checks the last day of one of the case's clocks.
 func (p *player) clockEnds(clock, what, day string) func() error {
 	return func() error {
 		d, err := p.look()

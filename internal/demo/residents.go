@@ -10,9 +10,9 @@ import (
 	"gongzhi/procedure/consent"
 )
 
-// carryOut takes a poll of residents that has passed through the meeting of all residents, 居务公开 and the works to the appraisal.
+// carryOut continues a passed residents' poll through the residents' meeting, 居务公开 and the works to the appraisal.
 func (v *vote) carryOut() error {
-	for _, act := range []func() error{
+	return inTurn(
 		func() error { return v.evening(11) }, // the meeting is called ten days before (居委会组织法第二十六条)
 		func() error { return v.with(v.organiser, "meeting", procedure.Agree, "", "会议记录.pdf") },
 		v.shown,
@@ -29,12 +29,7 @@ func (v *vote) carryOut() error {
 		func() error { return v.evening(7) },
 		func() error { return v.with(v.witness, "appraisal", procedure.Satisfied, "", "评议表.pdf") },
 		func() error { return v.reaches(procedure.Completed) },
-	} {
-		if err := act(); err != nil {
-			return err
-		}
-	}
-	return nil
+	)
 }
 
 // evening moves the demo's time to the evening so many days from now.
@@ -46,7 +41,7 @@ func (v *vote) evening(days int) error {
 	return v.after(calendar.DateOf(now).AddDays(days).Start().Add(19 * time.Hour))
 }
 
-// shown holds 居务公开 to the 15 days of the law, of which the first does not count.
+// expectDisplayPeriod checks that 居务公开 lasts the legal 15 days, not counting the first.
 func (v *vote) shown() error {
 	v.player.number = v.number
 	return apiclient.WaitUntil(v.ctx, "居务公开", func() (bool, error) {

@@ -78,7 +78,7 @@ func HuaiyinHouseholds() []ballot.Line {
 	return lines
 }
 
-// homes are the units of buildings 1, 2 … with so many stairs, floors and rooms on a floor, in order.
+// generateHomes returns the units of buildings 1, 2 … with the given stairs, floors and rooms per floor, in order.
 func homes(buildings, stairs, floors, rooms int) []ballot.Line {
 	var lines []ballot.Line
 	for b := 1; b <= buildings; b++ {
@@ -100,7 +100,6 @@ func homes(buildings, stairs, floors, rooms int) []ballot.Line {
 // surnames are the first of 百家姓.
 var surnames = []rune("赵钱孙李周吴郑王冯陈褚卫蒋沈韩杨朱秦尤许何吕施张孔曹严华金魏陶姜戚谢邹喻柏水窦章云苏潘葛奚范彭郎鲁韦昌马苗凤花方俞任袁柳")
 
-// owner is the invented person i: 示例-赵一.
 func owner(i int) ballot.Owner {
 	return ballot.Owner{
 		Name: fmt.Sprintf("示例-%c%s", surnames[i%len(surnames)], numeral(i/len(surnames)+1)),

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"gongzhi/calendar"
@@ -35,7 +36,7 @@ type Seeder interface {
 	Setting(ctx context.Context, name string) (string, bool, error)
 }
 
-// seeded is the setting that says that the district is complete: a seeding that was cut off is done again.
+// seededSetting is set once the district is complete, so that an interrupted seeding is repeated.
 const seeded = "demo.seeded"
 
 var units = []record.Unit{
@@ -73,7 +74,7 @@ type Person struct {
 	Posts       []Seat
 }
 
-// Tries are the accounts with which a visitor begins, and what to try as each of them.
+// SuggestedAccounts returns the logins with which a visitor begins, and what to try as each.
 func Tries() map[string]string {
 	return map[string]string{
 		"tjj.sun":     "请社区协助一件工作：发起准入申请",
@@ -205,14 +206,13 @@ func Seed(ctx context.Context, s Seeder, hash func(password string) (string, err
 	return s.SaveSetting(ctx, seeded, "1")
 }
 
-// exists tells whether something was there already.
 func exists(err error) bool {
 	var refusal *procedure.Error
 	return errors.As(err, &refusal) && refusal.Kind == procedure.Conflict
 }
 
-// seedLibrary publishes the templates as they are. It leaves to the visitor the one from which he begins his own, and those that a copy
-// must bind to the district.
+// seedLibrary publishes the templates unchanged, except "simple", from which a visitor starts a new procedure, and those that a
+// copy must bind to the district.
 func seedLibrary(ctx context.Context, s Seeder) error {
 	for _, name := range flow.Templates() {
 		if name == "simple" || flow.Template(name).NeedsBinding() {
@@ -227,7 +227,7 @@ func seedLibrary(ctx context.Context, s Seeder) error {
 	return nil
 }
 
-// kindOf is under which the district has published a template.
+// kindOf returns the kind under which the district has published a template.
 func kindOf(template string) procedure.Kind { return procedure.Kind("xw-" + template) }
 
 // seedLists publishes the list of 2026 and one small revision, so that there is something to compare.
@@ -241,7 +241,7 @@ func seedLists(ctx context.Context, s Seeder) error {
 		items[i] = procedure.ListItem{No: it.No, Title: it.Title, Kind: string(it.Kind), Department: it.Department, Part: it.Part,
 			Frequency: it.Frequency, Basis: it.Basis, Keywords: it.Keywords}
 	}
-	first := append([]procedure.ListItem(nil), items...)
+	first := slices.Clone(items)
 	for i := range first {
 		if first[i].No == "15" { // the revision narrowed it to informing
 			first[i].Part = "通知并登记"

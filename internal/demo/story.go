@@ -15,16 +15,6 @@ import (
 
 var directors = []string{"sq0101.tao", "sq0102.jiang", "sq0103.qi", "sq0201.xie", "sq0202.zou"}
 
-func (p *player) admission() error {
-	for _, act := range []func() error{p.refused, p.filed, p.heard, p.decided, p.published, p.handedOver, p.carriedOut} {
-		if err := act(); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// refused: the counter-example is on the negative list.
 func (p *player) refused() error {
 	if err := p.at("2026-09-07 09:05"); err != nil {
 		return err
@@ -79,10 +69,8 @@ func (p *player) heard() error {
 	if err := p.at("2026-09-08 10:00"); err != nil {
 		return err
 	}
-	for _, login := range []string{"jd01.jin", "jd02.wei"} {
-		if err := p.answer(login, "street-hearing", procedure.Agree, ""); err != nil {
-			return err
-		}
+	if err := p.answerAll("street-hearing", procedure.Agree, "", "jd01.jin", "jd02.wei"); err != nil {
+		return err
 	}
 	if err := p.at("2026-09-10 10:00"); err != nil {
 		return err
@@ -103,10 +91,8 @@ func (p *player) decided() error {
 	if err := p.at("2026-09-18 10:00"); err != nil {
 		return err
 	}
-	for _, login := range []string{"zzb.he", "sgb.lv", "mzj.shi", "czj.zhang", "sfj.kong", "jw.cao"} {
-		if err := p.answer(login, "joint-review", procedure.Agree, ""); err != nil {
-			return err
-		}
+	if err := p.answerAll("joint-review", procedure.Agree, "", "zzb.he", "sgb.lv", "mzj.shi", "czj.zhang", "sfj.kong", "jw.cao"); err != nil {
+		return err
 	}
 	if err := p.at("2026-09-28 15:00"); err != nil {
 		return err
@@ -140,7 +126,7 @@ func (p *player) published() error {
 	return nil
 }
 
-// following is the version that comes after one of 2026. Other cases may have changed the list before.
+// nextListVersion returns the list version after v, which is of 2026. Other cases may have changed the list before.
 func following(v record.ListVersion) string {
 	n, _ := strconv.Atoi(strings.TrimPrefix(v.Version, "2026.")) // another year: the comparison fails
 	return fmt.Sprint("2026.", n+1)
@@ -153,7 +139,7 @@ func (p *player) list() (record.ListVersion, error) {
 	return v, err
 }
 
-// handedOver: the first community refuses until the money is there.
+// playHandover plays the funding and the handover; one community refuses until its money has arrived.
 func (p *player) handedOver() error {
 	if err := p.at("2026-10-12 10:00"); err != nil {
 		return err
@@ -175,10 +161,8 @@ func (p *player) handedOver() error {
 		return err
 	}
 	p.expect("费未到时的状态", d.Case.State, procedure.Running)
-	for _, login := range directors[:4] {
-		if err := p.answer(login, "handover", procedure.Received, ""); err != nil {
-			return err
-		}
+	if err := p.answerAll("handover", procedure.Received, "", directors[:4]...); err != nil {
+		return err
 	}
 	if err := p.at("2026-10-14 10:00"); err != nil {
 		return err
@@ -202,10 +186,8 @@ func (p *player) carriedOut() error {
 		if err := p.at(month); err != nil {
 			return err
 		}
-		for _, login := range directors {
-			if err := p.answer(login, "progress", procedure.Report, "本期 6 人·天，支出正常，无加码"); err != nil {
-				return err
-			}
+		if err := p.answerAll("progress", procedure.Report, "本期 6 人·天，支出正常，无加码", directors...); err != nil {
+			return err
 		}
 	}
 	before, err := p.list()
@@ -234,7 +216,6 @@ func (p *player) carriedOut() error {
 	return p.verified()
 }
 
-// verified: the record's chain is whole.
 func (p *player) verified() error {
 	var v struct {
 		OK     bool  `json:"ok"`

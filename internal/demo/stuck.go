@@ -14,20 +14,20 @@ import (
 	"gongzhi/procedure/admission"
 )
 
-// stuck is the story of an operator's morning: every kind of standstill is made, found, mended and gone.
+// incidentStory plays an operator's morning: it causes each kind of incident, finds it, repairs it and sees it resolved.
 type stuck struct {
 	*player
-	tag      string // tells the cases of this story from those of another time
+	tag      string // distinguishes this run's cases from earlier ones
 	troubles []*trouble
-	left     []left // what is still open when everything is mended
+	left     []left // the cases that are still open after all repairs
 	before   *choice
 }
 
-// left is a case that whoever filed it withdraws at the end.
+// openCase is a case that its applicant withdraws at the end.
 type left struct{ login, number string }
 
-// Stuck makes one case of each kind of standstill on a running demonstration, prints the list, mends each through the API and shows
-// that nothing of it is left. It returns an error for every kind that is not found or not mended.
+// Stuck causes one incident of each kind on a running demo, prints the list, repairs each through the API and shows that none
+// remains. It returns an error for every kind that is not detected or not repaired.
 func Stuck(ctx context.Context, base string, out io.Writer) (err error) {
 	s := &stuck{player: newPlayer(ctx, base, out)}
 	now, err := s.now()
@@ -36,12 +36,7 @@ func Stuck(ctx context.Context, base string, out io.Writer) (err error) {
 	}
 	s.tag = now.Format("0102-150405")
 	defer func() { err = errors.Join(append(s.wrong, err, s.sound())...) }()
-	for _, act := range []func() error{s.makeSlow, s.makeLate, s.makeRest, s.breakProgram, s.mendAll, s.empty, s.whole, s.tidy} {
-		if err := act(); err != nil {
-			return err
-		}
-	}
-	return nil
+	return inTurn(s.makeSlow, s.makeLate, s.makeRest, s.breakProgram, s.mendAll, s.empty, s.whole, s.tidy)
 }
 
 func (s *stuck) pass(d time.Duration) error {
@@ -94,7 +89,7 @@ func (s *stuck) onCase(login, number string, action map[string]any) error {
 	return nil
 }
 
-// fault makes something that does not happen by itself, or takes it away.
+// setFault switches an injected demo fault on or off, for one case or, without a number, for the program.
 func (s *stuck) fault(name, number string, on bool) error {
 	body := map[string]any{"on": on}
 	if number != "" {
@@ -110,7 +105,7 @@ func (s *stuck) account(login string, enabled bool) error {
 	return s.send("admin.shui", http.MethodPut, "/users/"+login, map[string]any{"disabled": !enabled}, nil)
 }
 
-// failing tells whether an activity of a case fails again and again; it gives the case a moment to begin one.
+// isActivityFailing reports whether an activity of a case fails repeatedly. It waits briefly for one to begin.
 func (s *stuck) failing(number string) (failing bool, err error) {
 	tries := 0
 	err = apiclient.WaitUntil(s.ctx, number+" 的重试", func() (bool, error) {

@@ -10,7 +10,7 @@ import (
 	"gongzhi/calendar"
 )
 
-// trouble is one kind of standstill that the story has made.
+// stagedIncident is an incident that the story has caused, with the function that repairs it.
 type trouble struct {
 	kind   string
 	number string // of the case; empty: of the program
@@ -19,7 +19,7 @@ type trouble struct {
 	incident
 }
 
-// incident is a line of the list.
+// incident is a row of the operators' incident list.
 type incident struct {
 	ID        string                `json:"id"`
 	Kind      string                `json:"kind"`
@@ -37,12 +37,10 @@ func (s *stuck) add(kind, number string, mend func(*trouble) error) {
 	s.troubles = append(s.troubles, &trouble{kind: kind, number: number, mend: mend})
 }
 
-// sweep has the detectors look at once.
 func (s *stuck) sweep() error {
 	return s.post("ops.bai", "/incidents/sweep", map[string]any{}, nil)
 }
 
-// listed are the incidents of the list that a query chooses.
 func (s *stuck) listed(query url.Values) ([]incident, error) {
 	query.Set("limit", "200")
 	var page struct{ Items []incident }
@@ -50,7 +48,7 @@ func (s *stuck) listed(query url.Values) ([]incident, error) {
 	return page.Items, err
 }
 
-// find looks for a trouble on the list.
+// findIncident reports whether t is on the incident list, and copies its row into t.
 func (s *stuck) find(t *trouble) (bool, error) {
 	q := url.Values{"kind": {t.kind}}
 	if t.number != "" {
@@ -64,7 +62,6 @@ func (s *stuck) find(t *trouble) (bool, error) {
 	return true, nil
 }
 
-// found has the detectors look until every trouble is on the list.
 func (s *stuck) found() error {
 	s.note("检测，直到 %d 件都在清单上（反复重试要满 20 秒才算）", len(s.troubles))
 	return s.patiently(90*time.Second, func() (string, error) {
@@ -82,7 +79,7 @@ func (s *stuck) found() error {
 	})
 }
 
-// patiently sweeps until nothing is missing any more. What is missing at the end is an error.
+// sweepUntil sweeps every second until missing returns an empty text. After limit it returns that text as an error.
 func (s *stuck) patiently(limit time.Duration, missing func() (string, error)) error {
 	ctx, cancel := context.WithTimeout(s.ctx, limit)
 	defer cancel()

@@ -14,7 +14,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// mendAll mends one after the other, the program first: without it nothing else can be.
+// repairAll repairs the incidents in reverse order, so the program's come first, and waits until all are resolved.
 func (s *stuck) mendAll() error {
 	s.note("三、处置：")
 	for _, t := range slices.Backward(s.troubles) {
@@ -55,22 +55,14 @@ func (s *stuck) mendAll() error {
 	})
 }
 
-// sent tells whether the text message that was refused has left.
 func (s *stuck) sent() (bool, error) {
 	t := s.troubles[slices.IndexFunc(s.troubles, func(t *trouble) bool { return t.kind == "undelivered" })]
-	var page struct {
-		Items []struct{ Channel, State string }
-	}
+	type delivery struct{ Channel, State string }
+	var page struct{ Items []delivery }
 	err := s.get("ops.bai", "/cases/"+t.number+"/deliveries?limit=200", &page)
-	for _, d := range page.Items {
-		if d.Channel == "sms" && d.State == "sent" {
-			return true, err
-		}
-	}
-	return false, err
+	return slices.Contains(page.Items, delivery{"sms", "sent"}), err
 }
 
-// working waits until the workers have taken up their work.
 func (s *stuck) working() error {
 	t := s.troubles[slices.IndexFunc(s.troubles, func(t *trouble) bool { return t.kind == "no_worker" })]
 	return s.patiently(60*time.Second, func() (string, error) {
@@ -82,7 +74,7 @@ func (s *stuck) working() error {
 	})
 }
 
-// remedy carries out a remedy of the list on the case of a trouble; what cannot be undone is confirmed by 督查.
+// applyRepair applies an operator's repair to the case of an incident. 督查 confirms an irreversible one.
 func (s *stuck) remedy(t *trouble, order map[string]any) error {
 	c, err := s.as("ops.bai")
 	if err != nil {
@@ -102,13 +94,12 @@ func (s *stuck) remedy(t *trouble, order map[string]any) error {
 		}
 		order["version"] = t.Version
 		err := c.Post(s.ctx, "/incidents/"+t.ID+"/remedies", order, &r)
-		if apiclient.IsRefusal(err, "incident.stale") && tries < 5 {
-			continue
+		if err == nil {
+			break
 		}
-		if err != nil {
+		if !apiclient.IsRefusal(err, "incident.stale") || tries >= 5 {
 			return err
 		}
-		break
 	}
 	if r.Pending != "" {
 		second, err := s.as("dc.hua")
@@ -131,8 +122,8 @@ func (s *stuck) remedy(t *trouble, order map[string]any) error {
 	return nil
 }
 
-// repair has the engine repeat a failing step whose fault has been removed. The engine also repeats it unasked, and may be first: the
-// refusal of the remedy is then correct, provided that nothing of the case is failing.
+// retryFailingStep applies a repair that repeats a failing step whose fault has been removed. The engine also retries by itself
+// and may be first: a refusal is then accepted, provided that nothing of the case is failing.
 func (s *stuck) repair(t *trouble, order map[string]any) error {
 	refusal := s.remedy(t, order)
 	var problem *apiclient.Problem
@@ -154,7 +145,6 @@ func (s *stuck) repair(t *trouble, order map[string]any) error {
 	return nil
 }
 
-// empty shows that nothing of what was made is on the list any more.
 func (s *stuck) empty() error {
 	for _, t := range s.troubles {
 		fmt.Fprintf(s.out, "  【%s】%s\n", t.KindTitle, t.How)
@@ -190,7 +180,6 @@ func (s *stuck) empty() error {
 	return nil
 }
 
-// whole has the auditor verify the record of every case that was broken and mended.
 func (s *stuck) whole() error {
 	broken, whole := 0, 0
 	for _, t := range s.troubles {
@@ -210,7 +199,7 @@ func (s *stuck) whole() error {
 	return nil
 }
 
-// tidy has whoever filed the cases withdraw them, so that they do not become late by themselves.
+// withdrawOpenCases withdraws the story's remaining cases, so that they do not become overdue.
 func (s *stuck) tidy() error {
 	for _, l := range s.left {
 		if err := s.onCase(l.login, l.number, map[string]any{"action": procedure.ActWithdraw, "opinion": "演示完毕"}); err != nil {
@@ -221,7 +210,7 @@ func (s *stuck) tidy() error {
 	return nil
 }
 
-// sound takes away everything that was broken, whatever happened before.
+// removeFaults switches off all faults and restores the changed accounts, even if the context is cancelled.
 func (s *stuck) sound() error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(s.ctx), 30*time.Second)
 	defer cancel()
@@ -236,10 +225,7 @@ func (s *stuck) sound() error {
 		errs = append(errs, s.fault(f.Fault, f.Case, false))
 	}
 	if s.before != nil {
-		if c, err = s.as("wjj.wu"); err == nil {
-			err = c.Do(ctx, http.MethodPut, "/me/notify", s.before, nil)
-		}
-		errs = append(errs, err)
+		errs = append(errs, s.send("wjj.wu", http.MethodPut, "/me/notify", s.before, nil))
 	}
 	return errors.Join(errs...)
 }

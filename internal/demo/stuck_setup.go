@@ -10,7 +10,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// makeSlow makes what takes weeks: a vote that is lost, a notice, an expert who does not answer.
+// makeSlowIncidents causes those that take weeks: a poll that cannot pass, a notice shown too briefly, and a silent expert.
 func (s *stuck) makeSlow() error {
 	s.note("一、制造卡点。先做要等几周的：")
 	lost, err := s.poll("不可能通过的表决")
@@ -62,7 +62,7 @@ func (s *stuck) makeSlow() error {
 	return nil // the list will say what is missing
 }
 
-// loseVote brings a vote to where the ballots that are left are not enough: three of eight say no, on paper, which nobody can change.
+// loseVote makes a poll unable to pass: three of eight vote no, on paper, which cannot be changed.
 func (s *stuck) loseVote(v *vote) error {
 	if err := v.announce(); err != nil {
 		return err
@@ -89,7 +89,6 @@ func (s *stuck) loseVote(v *vote) error {
 	return nil
 }
 
-// makeLate makes a person late.
 func (s *stuck) makeLate() error {
 	late, err := s.apply("超期未办", "0201")
 	if err != nil {
@@ -112,17 +111,11 @@ func (s *stuck) makeLate() error {
 	return nil
 }
 
-// makeRest makes what is there at once.
 func (s *stuck) makeRest() error {
-	for _, act := range []func() error{s.makeUndelivered, s.makeMachine, s.makeUnmanned, s.makeChildFailed, s.makeCircling} {
-		if err := act(); err != nil {
-			return err
-		}
-	}
-	return s.found()
+	return inTurn(s.makeUndelivered, s.makeMachine, s.makeUnmanned, s.makeChildFailed, s.makeCircling, s.found)
 }
 
-// makeUndelivered has 示例-吴卫 told by a text message that the network refuses.
+// makeUndelivered causes a text message to 示例-吴卫 that the network refuses.
 func (s *stuck) makeUndelivered() error {
 	number, err := s.apply("提醒未送达", "0201")
 	if err != nil {
@@ -158,8 +151,8 @@ func (s *stuck) makeUndelivered() error {
 	return nil
 }
 
-// makeMachine makes the trouble of machines: a case that cannot write, one whose program fails, and one that was ended beside us.
-// The first two fail in the morning after, when a reminder is due and the time moves on.
+// makeTechnicalIncidents causes a case that cannot write its events, one whose code fails, and one ended directly in the engine.
+// The first two fail the next morning, when a reminder is due.
 func (s *stuck) makeMachine() error {
 	writes, err := s.apply("写不进记录", "0201")
 	if err != nil {
@@ -186,7 +179,7 @@ func (s *stuck) makeMachine() error {
 		return err
 	}
 	s.note("%s 被人用引擎自己的工具结束（演示故障）", ended)
-	s.left = s.left[:len(s.left)-1] // mending it ends it
+	s.left = s.left[:len(s.left)-1] // the repair ends the case
 	s.add("retrying", writes, func(t *trouble) error {
 		if err := s.fault("record", writes, false); err != nil {
 			return err
@@ -205,7 +198,7 @@ func (s *stuck) makeMachine() error {
 	return nil
 }
 
-// untilFailing moves on to the next mornings until a reminder of a case is due.
+// advanceUntilFailing advances morning by morning until the case's reminder is due and fails.
 func (s *stuck) untilFailing(number string) error {
 	for range 12 { // the longest holidays
 		now, err := s.now()
@@ -227,7 +220,7 @@ func (s *stuck) untilFailing(number string) error {
 	return fmt.Errorf("%s 的提醒没有到期", number)
 }
 
-// makeUnmanned closes the account of the only one who holds a post.
+// makeUnmanned disables the account of a post's only holder.
 func (s *stuck) makeUnmanned() error {
 	number, err := s.apply("岗位空缺", "0201")
 	if err != nil {
@@ -249,10 +242,9 @@ func (s *stuck) makeUnmanned() error {
 	return nil
 }
 
-// gone is who cannot act.
+// disabledLogin is the account that makeUnmanned disables.
 const gone = "sq0201.xie"
 
-// makeCircling sends a case back three times.
 func (s *stuck) makeCircling() error {
 	number, err := s.apply("反复退回", "0202")
 	if err != nil {
@@ -285,7 +277,7 @@ func (s *stuck) makeCircling() error {
 		}
 	}
 	s.note("%s 被退回三次", number)
-	s.left = s.left[:len(s.left)-1] // mending it ends it
+	s.left = s.left[:len(s.left)-1] // the repair ends the case
 	s.add("circling", number, func(t *trouble) error {
 		meeting := map[string]any{"unit": "XW-LXH", "user": "lxh.zhao"}
 		if err := s.remedy(t, map[string]any{"remedy": "copy", "reason": "请联席会议协调", "target": meeting}); err != nil {
@@ -297,7 +289,7 @@ func (s *stuck) makeCircling() error {
 	return nil
 }
 
-// breakProgram stops the workers and blinds a detector, which keeps no other from looking, and shows the list.
+// breakProgram stops the workers and breaks one detector, which does not affect the others, and prints the incident list.
 func (s *stuck) breakProgram() error {
 	s.add("sweeping", "", func(t *trouble) error { return s.fault("detector", "", false) })
 	s.add("no_worker", "", func(t *trouble) error { return s.fault("workers", "", false) })
@@ -318,7 +310,6 @@ func (s *stuck) breakProgram() error {
 	return nil
 }
 
-// choice is how a person is told.
 type choice struct {
 	Channels []string `json:"channels"`
 	Address  string   `json:"address,omitempty"`

@@ -32,13 +32,13 @@ func Entrusted(stage string) bool {
 	return slices.Contains([]string{Start, Change.Name, Open, FinalCall.Name, Reported, Result, Losers.Name, Winner.Name}, stage)
 }
 
-// Mandate is the agent who gets the entrusted tasks that open up to a day.
+// Mandate names the agent who is assigned the entrusted tasks that open on or before Until.
 type Mandate struct {
 	Agent procedure.Holder `json:"agent"`
 	Until calendar.Date    `json:"until"`
 }
 
-// agents returns the street's agents, if there is an agency.
+// listAgents returns the holders of the street's agent post, or none if the form names no agency.
 func (i intake) agents(ctx context.Context, a Agency, street string, today calendar.Date) ([]procedure.Person, error) {
 	if a == (Agency{}) {
 		return nil, nil
@@ -50,7 +50,7 @@ func (a Agency) named(agents []procedure.Person) []procedure.Person {
 	return slices.DeleteFunc(slices.Clone(agents), func(p procedure.Person) bool { return !identity.SameName(p.Name, a.Agent) })
 }
 
-// mandate returns nil if the form names no agent, or one who has left.
+// loadMandate returns the mandate of the form's agent, or nil if the form names none or the agent has left the post.
 func (i intake) mandate(ctx context.Context, f Form, street, streetName string, today calendar.Date) (*Mandate, error) {
 	agents, err := i.agents(ctx, f.Agency, street, today)
 	if agents = f.Agency.named(agents); err != nil || len(agents) != 1 {
@@ -60,7 +60,8 @@ func (i intake) mandate(ctx context.Context, f Form, street, streetName string, 
 		RoleName: procedure.PurchaseAgent.Title(), User: agents[0].User, UserName: agents[0].Name}}, nil
 }
 
-// agency holds an agent to the mandate. If there is an agency, it then runs the stage's own check of it, which may be nil.
+// checkAgency blocks an agent who edits the mandate or acts after it expired. Otherwise, if the form names an agency, it runs
+// own, the stage's check of the agency, which may be nil.
 func (k *checker) agency(own func(*checker)) {
 	a := k.form.Agency
 	switch {
@@ -74,7 +75,6 @@ func (k *checker) agency(own func(*checker)) {
 	}
 }
 
-// agencyMandate checks the mandate that the buyer has entered.
 func (k *checker) agencyMandate() {
 	if !k.ByAgent {
 		k.agencyTerms()
@@ -82,7 +82,6 @@ func (k *checker) agencyMandate() {
 	}
 }
 
-// agencyBids keeps the agency from qualifying as a bidder.
 func (k *checker) agencyBids() {
 	a := k.form.Agency
 	if slices.ContainsFunc(k.form.Bidders, func(b Bidder) bool { return b.Passed && a.bids(b) }) {
@@ -90,7 +89,6 @@ func (k *checker) agencyBids() {
 	}
 }
 
-// bids reports whether the agency is a bidder, or a member of one.
 func (a Agency) bids(b Bidder) bool {
 	return identity.SameName(b.Name, a.Name) || slices.ContainsFunc(b.Members, func(m purchasing.ConsortiumMember) bool { return identity.SameName(m.Name, a.Name) })
 }
@@ -135,7 +133,6 @@ func (k *checker) agent() {
 	}
 }
 
-// agencyJudges keeps the agency's staff off the committee.
 func (k *checker) agencyJudges() {
 	a := k.form.Agency
 	for _, judge := range k.form.Judges {

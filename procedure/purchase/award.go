@@ -12,7 +12,7 @@ import (
 	"gongzhi/rules"
 )
 
-// ruleOf reads the figures of a purchase.
+// loadRule returns the purchase rule pack and the rule built from its figures.
 func ruleOf(r procedure.Rules) (rules.PurchaseRule, rules.Pack, error) {
 	pack, err := r.Load(PackID)
 	if err != nil {
@@ -22,7 +22,7 @@ func ruleOf(r procedure.Rules) (rules.PurchaseRule, rules.Pack, error) {
 	return rule, pack, err
 }
 
-// candidate is the offer at a place of the ranking, from 1.
+// candidateAt returns the offer at a place of the ranking, from 1.
 func (f Form) candidate(rule rules.PurchaseRule, place int) (Offer, bool) {
 	ranked, err := f.Ranked(rule)
 	if err != nil || place < 1 || place > len(ranked) {
@@ -31,8 +31,8 @@ func (f Form) candidate(rule rules.PurchaseRule, place int) (Offer, bool) {
 	return f.offerOf(ranked[place-1].Bidder), true
 }
 
-// NameSubject is part of procedure.Intake: whoever confirms a candidate, or signs with one, is told who it is. Whoever returns
-// deposits is told which have been returned.
+// NameSubject is part of procedure.Intake. It names the supplier and price for the award and the signing, and warns of deposits
+// that were returned before.
 func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (string, error) {
 	deposits := stage == Losers.Name || stage == Winner.Name
 	if stage != Award.Name && stage != Signature.Name && !deposits {
@@ -55,7 +55,7 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 	return fmt.Sprintf("%s，报价 %s 元", r.Form.label(o), rules.Yuan(o.Price)), nil
 }
 
-// warning keeps whoever returns deposits at a stage from paying twice; empty: none were returned under an earlier result.
+// doubleRefundWarning warns of deposits that were returned under an earlier result; empty if there are none.
 func (r Refund) warning(stage string) string {
 	switch {
 	case stage == Winner.Name && r.Replaced:
@@ -66,8 +66,8 @@ func (r Refund) warning(stage string) string {
 	return ""
 }
 
-// winner is the offer that a result names. Its recorded facts decide, so that a signed contract keeps its supplier when a later release
-// ranks differently.
+// winningOffer returns the offer that a published result names. The recorded facts decide, so that a signed contract keeps its
+// supplier when a later release ranks differently.
 func (f Form) winner(rule rules.PurchaseRule, a Announcement) (Offer, bool) {
 	if f.IsRenewal() {
 		return f.renewedOffer()
@@ -101,7 +101,7 @@ func (f Form) codedFirmOf(o Offer, sealed []purchasing.OpenedOffer) identity.Fir
 	return firm
 }
 
-// signingDay is the day on the contract, or else the day on which the signing was recorded. It is zero before that.
+// signingDay returns the date on the contract, or else the day the signing was recorded; zero if it was not recorded.
 func (f Form) signingDay(recorded calendar.Date) calendar.Date {
 	if recorded.IsZero() {
 		return recorded
@@ -109,7 +109,7 @@ func (f Form) signingDay(recorded calendar.Date) calendar.Date {
 	return cmp.Or(f.SignedOn, recorded)
 }
 
-// HasNextCandidate reports whether somebody is ranked after the candidate that the purchase has come to.
+// HasNextCandidate reports whether another supplier is ranked after the current candidate.
 func (f Form) HasNextCandidate(s State) bool {
 	_, found := f.candidate(s.rule, s.Candidate+1)
 	return found && s.Candidate > 0 && !f.failed(s.rule, s.pack)

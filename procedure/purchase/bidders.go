@@ -18,7 +18,7 @@ type Bidder struct {
 	Code   string `json:"code,omitempty"`   // 统一社会信用代码
 	Price  int64  `json:"price,omitempty"`  // fen, as read out at the opening
 	Passed bool   `json:"passed,omitempty"` // 资格审查
-	Why    string `json:"why,omitempty"`    // it did not pass
+	Why    string `json:"why,omitempty"`    // why it did not pass
 	// Members are the firms of a consortium, the lead first. Name and Code are then the lead's.
 	Members []purchasing.ConsortiumMember `json:"members,omitempty"`
 }
@@ -56,7 +56,7 @@ func (f Form) label(o Offer) string {
 	return f.bidderLabel(Bidder{Name: firm.Name, Code: firm.Code, Members: f.MembersOf(o)})
 }
 
-// bidderLabel is Bidder.Label, with the credit code where it has a namesake.
+// bidderLabel returns Bidder.Label, followed by the credit code if another bidder has the same name.
 func (f Form) bidderLabel(b Bidder) string {
 	namesakes := 0
 	for _, other := range f.Bidders {
@@ -72,7 +72,6 @@ func (f Form) bidderLabel(b Bidder) string {
 
 func withCode(firm identity.Firm) string { return firm.Name + "（" + firm.Code + "）" }
 
-// offerOf finds an offer by its label.
 func (f Form) offerOf(label string) Offer {
 	if i := slices.IndexFunc(f.Offers, func(o Offer) bool { return f.label(o) == label }); i >= 0 {
 		return f.Offers[i]
@@ -85,7 +84,7 @@ func (f Form) TookPart(supplier identity.Firm) bool {
 	return slices.ContainsFunc(f.Bidders, func(b Bidder) bool { return slices.ContainsFunc(b.firms(), supplier.Same) })
 }
 
-// loadOffers reads what suppliers have submitted online. The stored form says when it is opened: a typed one must not move that moment.
+// loadOffers loads the online offers and final prices. It uses the stored form, so user input cannot move the opening.
 func (i intake) loadOffers(ctx context.Context, _ Form, c *Context) (err error) {
 	tender := c.Stored.tender(c.Tenders)
 	if c.Offered, err = i.OpenedOffers(ctx, c.Case, tender); err != nil {
@@ -98,7 +97,6 @@ func (i intake) loadOffers(ctx context.Context, _ Form, c *Context) (err error) 
 	return err
 }
 
-// openingProposals lists the sealed offers while no bidder is entered.
 func (k *checker) openingProposals() map[string]any {
 	if len(k.form.Bidders) > 0 || len(k.Offered) == 0 {
 		return nil
@@ -161,7 +159,7 @@ func (k *checker) opening() {
 	k.publishedSupplier()
 }
 
-// publishedSupplier lets only the supplier qualify whom the notice of a single source has named.
+// checkPublishedSupplier blocks qualifying any supplier but the one named in the single-source notice.
 func (k *checker) publishedSupplier() {
 	f := k.form
 	for _, b := range f.Bidders {
@@ -172,7 +170,7 @@ func (k *checker) publishedSupplier() {
 	}
 }
 
-// soleSupplier refuses a choice among n suppliers in a purchase from a single source.
+// checkSoleSupplier blocks a single-source purchase with n > 1 suppliers. instead is the advice to the user.
 func (k *checker) soleSupplier(field string, n int64, instead string) {
 	if k.form.Channel == rules.SoleSource && n > 1 {
 		k.Block("purchase.sole_source", field, "单一来源只能向一家供应商采购，这里有 %d 家（%s第三十一条）：请%s。确有几家能够承接的，一家也不选，终止后改用其他方式", n, lawBuy, instead)
@@ -185,13 +183,13 @@ func (k *checker) creditCode(field string, firm identity.Firm) {
 	}
 }
 
-// sealedOffer finds the offer that a supplier handed in online. It blocks a reference that is ambiguous or contradicts the record.
+// findOnlineOffer returns the index of a firm's offer in k.Offered. It blocks an ambiguous or contradictory firm.
 func (k *checker) sealedOffer(field string, firm identity.Firm) (index int, found bool) {
 	all := sealedFirms(k.Offered)
 	return k.resolve(field, firm, all, firm.Find(all))
 }
 
-// resolve returns the only match of a reference.
+// requireSingleMatch returns the only index in matches. It blocks several matches, and a match under another name.
 func (k *checker) resolve(field string, firm identity.Firm, among []identity.Firm, matches []int) (index int, found bool) {
 	switch {
 	case len(matches) == 0:
@@ -206,7 +204,6 @@ func (k *checker) resolve(field string, firm identity.Firm, among []identity.Fir
 	return matches[0], true
 }
 
-// bidderProposals lists the suppliers who handed in an offer online.
 func (k *checker) bidderProposals() (all []Bidder) {
 	for _, o := range k.Offered {
 		all = append(all, Bidder{Name: o.Name, Code: o.Code, Price: o.Fen, Members: o.Members})
@@ -217,7 +214,7 @@ func (k *checker) bidderProposals() (all []Bidder) {
 	return proposed.form.Bidders
 }
 
-// recorded is a bidder completed with the credit code and the price of its sealed offer.
+// withOnlineOffer returns b with the credit code and the price of its online offer, if it has one.
 func (k *checker) recorded(b Bidder) Bidder {
 	if at := b.firm().Find(sealedFirms(k.Offered)); len(at) == 1 && !k.secondBid(b, k.Offered[at[0]]) {
 		b.Code, b.Price = k.Offered[at[0]].Code, k.Offered[at[0]].Fen

@@ -14,7 +14,7 @@ func (f Form) Limit() int64 {
 	return f.Budget
 }
 
-// overLimit says why a price is invalid; empty: it is within the limit.
+// overLimitReason explains that a price exceeds Limit; empty if it does not.
 func (f Form) overLimit(price int64) string {
 	if price <= f.Limit() {
 		return ""
@@ -26,7 +26,6 @@ func (f Form) overLimit(price int64) string {
 	return fmt.Sprintf("报价 %s 元高于%s %s 元", rules.Yuan(price), limit, rules.Yuan(f.Limit()))
 }
 
-// ceiling keeps it within the budget.
 func (k *checker) ceiling() {
 	switch f := k.form; {
 	case f.Ceiling > f.Budget:
@@ -36,7 +35,7 @@ func (k *checker) ceiling() {
 	}
 }
 
-// priceAtOpening points out a price above the limit. It is no ground to refuse the offer or to fail its bidder's qualification.
+// warnOfPriceOverLimit only warns: at the opening such a price is no ground to refuse the offer or disqualify the bidder.
 func (k *checker) priceAtOpening(b Bidder) {
 	over := k.form.overLimit(k.recorded(b).Price)
 	switch {

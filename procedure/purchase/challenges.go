@@ -28,22 +28,15 @@ func (f Form) ChallengeDeadline(about purchasing.LetterAbout, s State, cal *cale
 			return calendar.Date{}, err
 		}
 		step, _ := plan.Step("documents_challenge")
-		if s.Documents.After(from) { // a correction can be challenged from its own day
-			from = s.Documents
-		}
+		from = laterOf(from, s.Documents) // a correction can be challenged from its own day
 		planned = step.Day
 	default:
 		for _, step := range []string{Open, Reported, Decided} {
-			if d, done := s.Days[step]; done && d.After(from) {
-				from = d
-			}
+			from = laterOf(from, s.Days[step])
 		}
 	}
 	day, _ := cal.AddWorkdays(from, int(pack.Figures["challenge"].Value))
-	if planned.After(day) {
-		return planned, nil
-	}
-	return day, nil
+	return laterOf(day, planned), nil
 }
 
 // resultChallengeEnd is the last day on which the result can be challenged: below the limit, the last day of its display. It is zero until
@@ -61,8 +54,8 @@ func (f Form) resultChallengeEnd(s State, cal *calendar.Calendar, pack rules.Pac
 	return day
 }
 
-// RefusedAnswers is part of procedure.Intake: no contract is signed on an unlawful result, or while a timely 质疑 is unanswered. The
-// workflow holds the signing too, but only for the challenges that have told it to.
+// RefusedAnswers is part of procedure.Intake. It refuses a signing on an unlawful result or with a timely 质疑 unanswered, and
+// the renewal of a failed contract. The workflow holds the signing too, but only for challenges that have signalled it.
 func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Signature.Name && stage != Appraisal.Name {
 		return nil, nil
@@ -87,7 +80,7 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now ti
 	return map[procedure.Answer]*procedure.Error{procedure.Submit: refusal}, nil
 }
 
-// unlawfulAward finds an announced result that the report does not support. Earlier releases announced such results.
+// refuseUnlawfulAward returns an error if the report does not support the announced result. Earlier releases allowed that.
 func (f Form) unlawfulAward(s State) *procedure.Error {
 	rule, pack := s.rule, s.pack
 	const wayOn = "请选择「供应商拒绝签订，改由下一名」，在意见里写明实际原因；没有可以成交的供应商，就转入重新采购。"
@@ -100,7 +93,7 @@ func (f Form) unlawfulAward(s State) *procedure.Error {
 	return nil
 }
 
-// unansweredChallenge finds a timely 质疑 that is still a letter, or a case that has not ended.
+// refuseIfChallenged returns a refusal if a timely 质疑 is an unregistered letter or an open case.
 func (i intake) unansweredChallenge(ctx context.Context, filed procedure.Filed, f Form, s State, today calendar.Date) (*procedure.Error, error) {
 	pack, cal, err := procedure.Law(ctx, i, s.Pinned, PackID)
 	if err != nil {

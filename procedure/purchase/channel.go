@@ -1,5 +1,5 @@
-// Package purchase describes 政府购买服务: a street buys services for its communities, by the channel that the law leaves for the sum, and
-// with every period of the law.
+// Package purchase describes 政府购买服务: a street buys services for its communities, by a method that the law allows for the amount, and
+// within all legal periods.
 package purchase
 
 import "gongzhi/rules"
@@ -7,7 +7,7 @@ import "gongzhi/rules"
 // PackID is the rule pack whose periods the plan is made from.
 const PackID = "purchase"
 
-// words are what the documents of a channel and its steps are called.
+// channelTitles holds the Chinese names of a procurement method's documents and steps.
 type words struct {
 	papers      string
 	start, open string // how it begins, and what happens when the time for offers is over
@@ -21,5 +21,5 @@ var channels = map[rules.Channel]words{
 	rules.BelowLimit:  {"询价通知", "向供应商询价", "报价截止，比选"},
 }
 
-// Lawful reports whether the law on government procurement applies to a channel, with its notices and remedies.
+// UnderProcurementLaw reports whether government procurement law, with its notices and remedies, applies to a method.
 func Lawful(c rules.Channel) bool { return c != rules.BelowLimit }

@@ -23,7 +23,7 @@ type Context struct {
 	// Agents hold the street's post for agencies. ByAgent: one of them has written the form.
 	Agents  []procedure.Person
 	ByAgent bool
-	// Communities are those of the street, in use.
+	// Communities are the codes of the street's active communities.
 	Communities []string
 	// Case, State and Stored are the number, the state and the form in force of a purchase under way. Unit is the street.
 	Case, Unit string
@@ -35,7 +35,7 @@ type Context struct {
 	Book     *purchasing.ContractBook // nil: no contract is registered
 	// Accepted are the items of the part that is accepted now, as the contract ledger has them.
 	Accepted []Checked
-	// TerminatedOn is the day on which the book has the contract ended early; zero: it has not.
+	// TerminatedOn is the day on which the contract was terminated, according to the ledger; zero if it was not.
 	TerminatedOn calendar.Date
 	// Offered is what suppliers have handed in online, once it is opened.
 	Offered []purchasing.OpenedOffer
@@ -55,22 +55,19 @@ type checker struct {
 	procedure.Findings
 }
 
-// ruled takes up what package rules refuses. It cites the local documents that set any of the figures.
+// blockOnRuleError adds err, if not nil, as a blocking finding, citing the local documents that set any of the figures.
 func (k *checker) ruled(field string, err error, figures ...string) {
-	var own *rules.Error
-	switch {
-	case errors.As(k.Pack.Local.Annotate(err, figures...), &own):
+	if own, ok := errors.AsType[*rules.Error](k.Pack.Local.Annotate(err, figures...)); ok {
 		k.Block(own.Code, field, "%s", own.Text)
-	case err != nil:
+	} else if err != nil {
 		k.Block("purchase.rule", field, "%v", err)
 	}
 }
 
-// source is the article of a figure, and figure its value.
 func (k *checker) source(key string) string { return k.Pack.Figures[key].Source.Article }
 func (k *checker) figure(key string) int64  { return k.Pack.Figures[key].Value }
 
-// stageCheck is what is done with the form at a stage, in the order of its fields. Any of them may be missing.
+// stageCheck holds the functions that process the form at a stage. They run in the order of the fields; each may be nil.
 type stageCheck struct {
 	// load adds to the context what only this stage needs.
 	load []loader
@@ -134,7 +131,7 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 	return result
 }
 
-// filingProposals are the street's last contact, and the channel that the sum leads to.
+// filingProposals proposes the street's last contact, and the first method that the amount allows.
 func (k *checker) filingProposals() map[string]any {
 	proposed := k.LastUsed.Contact.propose(nil, "contact")
 	if choice, err := k.choice(); err == nil && k.form.Channel == "" {
@@ -179,7 +176,7 @@ func (k *checker) commonTerms() {
 	k.within("qualifications", "特定资格要求", k.form.Qualifications, 2000)
 }
 
-// never says what is bought from nobody, and why.
+// prohibitedNatures names, by Form.Nature, what may never be bought as a service.
 var never = map[string]string{
 	"no_duty": "不属于政府职责的事项", "own_duty": "应当由政府直接履行的事项", "goods": "货物、工程和打包的工程",
 	"finance": "融资", "hiring": "招聘人员、劳务派遣、公益性岗位",
@@ -195,7 +192,7 @@ func (k *checker) nature() {
 	}
 }
 
-// term holds the service to one year, or to three where its content, its money and its price are steady.
+// checkServiceTerm limits the service to one year, or to three if its content, funding and price are steady.
 func (k *checker) term() {
 	f := k.form
 	if f.From.IsZero() || f.Until.IsZero() {
@@ -205,13 +202,10 @@ func (k *checker) term() {
 	k.ruled("until", k.rule.CheckTerm(f.period()), "term", "term_long")
 }
 
-// choice is in which ways the sum may be spent, together with what was bought of the same item for the same year: that in which the service begins.
+// allowedChannels returns the methods allowed for the budget plus the purchases of the same item in the year the service begins.
 func (k *checker) choice() (rules.ChannelChoice, error) {
 	f := k.form
-	day := k.Today
-	if !f.Start.IsZero() {
-		day = f.Start
-	}
+	day := cmp.Or(f.Start, k.Today)
 	return rules.ChooseChannel(rules.Purchase{Item: f.Item, Kind: rules.Services, Day: day.String(), Budget: cmp.Or(k.WholeBudget, f.Budget), BudgetYear: f.From.Year,
 		Approved: rules.NamesApproval(f.Approval)}, k.Earlier, k.Pack.Limits())
 }
@@ -234,7 +228,7 @@ func (k *checker) method() {
 	}
 }
 
-// similarItems asks about purchases of the same year whose item resembles this one, if counting them would close the chosen channel.
+// warnOfSimilarItems warns if adding the year's purchases of similar items would rule out the chosen method.
 func (k *checker) similarItems() {
 	merged := *k
 	merged.Earlier = purchasing.MergeSimilar(k.Earlier, k.form.Item)
@@ -243,7 +237,7 @@ func (k *checker) similarItems() {
 	}
 }
 
-// begin asks for a day that leaves the time for the intention to be public.
+// checkStartDay checks that the notice day is not past, and leaves time to publish the intention (采购意向) first.
 func (k *checker) begin() {
 	f := k.form
 	if f.Channel.Label() == "" {

@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// deriveEvaluation completes the report, and says how its final prices came.
+// deriveEvaluation completes the report, and records how each final price was submitted.
 func (k *checker) deriveEvaluation() (derived map[string]any) {
 	k.form, derived = completeReport(k.form, k.Context)
 	return withText(derived, "final_record", k.finalRecord())
@@ -73,7 +73,7 @@ func (k *checker) evaluation() {
 	}
 }
 
-// committee checks its size, and that nobody judges a bidder to whom he is tied.
+// checkCommittee checks the committee's size and its members' conflicts of interest with bidders.
 func (k *checker) committee() {
 	f := k.form
 	var names []string
@@ -103,7 +103,7 @@ func (k *checker) committee() {
 	}
 }
 
-// priced reports whether every valid offer has a price, and asks for those that are missing.
+// requirePrices blocks valid offers without a price, and reports whether there are none.
 func (k *checker) priced() bool {
 	var missing []string
 	for _, o := range k.form.Offers {
@@ -124,7 +124,7 @@ func (k *checker) priced() bool {
 	return false
 }
 
-// offers checks that each offer belongs to a qualified bidder and has the price on record. It reports whether nothing was blocked.
+// checkOffers checks that each offer is from a qualified bidder at the recorded price, and reports whether none was blocked.
 func (k *checker) offers() bool {
 	f, before := k.form, len(k.Findings)
 	bidders := f.bidderFirms()
@@ -152,8 +152,8 @@ func (k *checker) offers() bool {
 	return !slices.ContainsFunc(k.Findings[before:], func(found procedure.Finding) bool { return found.Level == procedure.Block })
 }
 
-// leftOut judges a qualified bidder without an offer. A supplier may leave a negotiation. A bid in a tender, and the lowest quote below
-// the limit, should be ranked or struck out with a reason, unless it exceeds the ceiling or nobody wins anyway.
+// warnOfOmittedBidder warns of a qualified bidder that the report omits. A supplier may leave a negotiation, but a tender bid or
+// the lowest quote should be ranked or struck out with a reason, unless it exceeds the ceiling or the round fails anyway.
 func (k *checker) leftOut(b Bidder) {
 	const code = "purchase.offer_left_out"
 	f, name := k.form, k.form.label(Offer{Name: b.Name, Code: b.Code})
@@ -173,7 +173,6 @@ func (k *checker) leftOut(b Bidder) {
 	}
 }
 
-// offer checks one offer against what its bidder submitted.
 func (k *checker) offer(o Offer, b Bidder) {
 	f, name, submitted := k.form, k.form.label(o), b.Price
 	if at, found := k.sealedOffer("offers", f.firmOf(o)); found {
@@ -208,7 +207,7 @@ func (k *checker) offer(o Offer, b Bidder) {
 	}
 }
 
-// lowOffers requires that an abnormally low offer is explained before anybody is ranked. It reports whether all are.
+// checkLowOffers blocks an abnormally low offer without an explanation, and reports whether there is none.
 func (k *checker) lowOffers() bool {
 	low, err := k.form.low(k.rule)
 	k.ruled("offers", err)
@@ -248,7 +247,7 @@ func (k *checker) offerProposals() []map[string]any {
 	return offers
 }
 
-// evaluationProposals are the day of the meeting, the committee of another lot, the offers to be judged, and the ranking.
+// evaluationProposals proposes the meeting day, the committee of another lot, the offers and the ranking.
 func (k *checker) evaluationProposals() map[string]any {
 	f, proposed := completeReport(k.form, k.Context)
 	proposed["meeting.day"] = k.Today
@@ -269,7 +268,7 @@ func (k *checker) evaluationProposals() map[string]any {
 // completeReport fills in what a report need not state: the published scoring rules and the ranking. It returns the form with those
 // rules, and the values to store.
 func completeReport(f Form, c Context) (Form, map[string]any) {
-	rule, _ := rules.NewPurchaseRule(c.Pack.Values()) // Check says what is wrong with it
+	rule, _ := rules.NewPurchaseRule(c.Pack.Values()) // Check reports the error
 	derived := map[string]any{}
 	if c.ScoringPublished && f.competes() {
 		published := c.Stored

@@ -10,12 +10,10 @@ import (
 
 const contractFirst = lawBuy + "第四十四条、第四十六条：先确定供应商、签订书面合同，再提供服务"
 
-// termAfterNotice blocks a service that would begin before suppliers are invited, and warns of one that begins before the planned signing.
+// checkTermAfterNotice blocks a service that begins before the notice, and warns if it begins before the planned signing.
 func (k *checker) termAfterNotice(notice calendar.Date, chosen map[string]calendar.Date) {
 	f := k.form
-	if notice.Before(k.Today) {
-		notice = k.Today
-	}
+	notice = laterOf(notice, k.Today)
 	if f.From.IsZero() {
 		return
 	}
@@ -32,7 +30,7 @@ func (k *checker) termAfterNotice(notice calendar.Date, chosen map[string]calend
 	}
 }
 
-// resultProposals is the address that the notice of a single source has given.
+// resultProposals proposes the supplier's address from the single-source notice.
 func (k *checker) resultProposals() map[string]any {
 	if k.form.Channel != rules.SoleSource {
 		return nil
@@ -40,7 +38,7 @@ func (k *checker) resultProposals() map[string]any {
 	return withText(nil, "awardee.address", k.form.Sole.Address)
 }
 
-// result checks what the notice of the result needs beside the report.
+// checkResultNotice checks the winner's contact details, and asks for its declaration of size as an attachment.
 func (k *checker) result() {
 	f := k.form
 	k.within("awardee.address", "地址", f.Awardee.Address, 100)
@@ -54,7 +52,7 @@ func (k *checker) result() {
 	}
 }
 
-// signatureProposals are a contract that is signed today and paid at once.
+// signatureProposals proposes a contract that is signed today and paid in one part.
 func (k *checker) signatureProposals() map[string]any {
 	f, proposed := k.form, withText(nil, "contract_no", k.Case)
 	won, found := f.winner(k.rule, k.Result())
@@ -70,7 +68,7 @@ func (k *checker) signatureProposals() map[string]any {
 	return proposed
 }
 
-// signature checks that the contract says what was announced and offered, and was signed on a day on which it could be.
+// checkSignature checks the signing day, and that the contract matches the announced term and the winning price.
 func (k *checker) signature() {
 	f := k.form
 	k.term()
@@ -105,12 +103,9 @@ func (k *checker) signature() {
 	}
 }
 
-// signingDay bounds the day on the paper; without one the contract is signed today.
+// checkSigningDay checks the date on the contract (today if empty) against the challenge period, holds and the term.
 func (k *checker) signingDay() {
-	f, day := k.form, k.form.SignedOn
-	if day.IsZero() {
-		day = k.Today
-	}
+	f, day := k.form, cmp.Or(k.form.SignedOn, k.Today)
 	if day.After(k.Today) {
 		k.Block("purchase.signed_on", "signed_on", "签订日期不能晚于今天：请在双方签字盖章以后再登记")
 		return
@@ -135,16 +130,13 @@ func (k *checker) signingDay() {
 	}
 }
 
-// movedTerm lets the announced term move or shrink, but not grow: its length is what suppliers priced.
+// checkChangedTerm lets the announced term move or shrink, but not grow: suppliers priced its length.
 func (k *checker) movedTerm() {
 	f, announced := k.form, k.Stored
 	if f.From == announced.From && f.Until == announced.Until || f.From.IsZero() || f.Until.Before(f.From) {
 		return
 	}
-	earliest := cmp.Or(f.SignedOn, k.Today)
-	if earliest.Before(announced.From) {
-		earliest = announced.From
-	}
+	earliest := laterOf(cmp.Or(f.SignedOn, k.Today), announced.From)
 	if !f.From.Before(earliest.AddMonths(12)) { // a whole budget year later: not what was announced and priced
 		k.Block("purchase.term_late", "from", "服务%s就可以开始，现在填的是%s，晚了一年以上：不得改变实质性内容（%s第四十六条）。年份写错的请改正；确实推迟这么久的，须按那一年的预算重新采购",
 			earliest.Long(), f.From.Long(), lawBuy)

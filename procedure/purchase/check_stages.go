@@ -11,19 +11,23 @@ import (
 	"gongzhi/rules"
 )
 
-// needProposals are the contact and the qualifications of the street's last purchase.
+// needProposals proposes the contact and the qualifications of the street's last purchase.
 func (k *checker) needProposals() map[string]any {
 	return withText(k.LastUsed.Contact.propose(nil, "contact"), "qualifications", k.LastUsed.Qualifications)
 }
 
-// need: market players are asked before the need is fixed; a survey of the last year serves again.
-func (k *checker) need() {
+func (k *checker) checkPlanFields() {
 	k.ceiling()
 	k.RequireText("need", "需求", k.form.Need, 5000)
 	k.term()
 	k.termAfterNotice(k.form.Start, nil)
 	k.method()
 	k.reserve()
+}
+
+// checkNeed checks the need and its market survey. A survey from the last year may be reused.
+func (k *checker) need() {
+	k.checkPlanFields()
 	k.RequireText("heard", "意见采纳情况", k.form.Heard, 2000)
 	f := k.form
 	switch first := k.Today.AddMonths(-int(k.figure("survey"))); {
@@ -40,17 +44,14 @@ func (k *checker) need() {
 	k.commonTerms()
 }
 
-// plan is that of the purchase as it stands. One that has begun is counted from the day on which it did.
+// currentPlan returns the schedule, counted from the day of the notice or else from today, and whether it could be made.
 func (k *checker) plan(chosen map[string]calendar.Date) (procedure.DayPlan, bool) {
-	start := k.Today
-	if day, begun := k.Days[Start]; begun {
-		start = day
-	}
+	start := cmp.Or(k.Days[Start], k.Today)
 	p, err := Make(k.Calendar, Draft{Channel: k.form.Channel, Start: start, Today: k.Today, Chosen: chosen}, k.Pack)
 	return p, err == nil
 }
 
-// invitationProposals are the first day for the opening, the scoring rules of the previous round, and the street's usual contacts and place.
+// invitationProposals proposes the earliest opening day, the previous round's scoring rules, and the usual contacts and place.
 func (k *checker) invitationProposals() map[string]any {
 	proposed := k.scoringProposals()
 	if p, ok := k.plan(nil); ok && k.form.Open.IsZero() {
@@ -92,7 +93,7 @@ func (k *checker) invitation() {
 	k.noticeFields()
 }
 
-// closing: the offers have their time.
+// checkClosing checks that the closing day and hour leave suppliers the legal time for their offers.
 func (k *checker) closing() {
 	p, ok := k.plan(map[string]calendar.Date{Open: k.form.Open})
 	if !ok {
@@ -132,7 +133,7 @@ func (k *checker) change() {
 	}
 }
 
-// lateChange demands that a correction which comes late postpones the opening.
+// checkLateChange blocks a correction that comes too close to the opening unless it postpones the opening.
 func (k *checker) lateChange() {
 	fits := func(open calendar.Date) bool {
 		p, _ := k.plan(map[string]calendar.Date{Open: open})
@@ -142,17 +143,13 @@ func (k *checker) lateChange() {
 	if k.form.Open.IsZero() || fits(k.form.Open) {
 		return
 	}
-	day := k.form.Open
-	if day.Before(k.Today) {
-		day = k.Today
-	}
+	day := laterOf(k.form.Open, k.Today)
 	for !fits(day) || !k.Calendar.IsWorkday(day) {
 		day = day.AddDays(1)
 	}
 	k.Block("purchase.late_change", "open", "离响应截止太近：截止日期至少顺延到%s（%s）", day.Long(), k.source(change[k.form.Channel]))
 }
 
-// saidBy is a refusal in words.
 func saidBy(err error) string {
 	if refusal := procedure.AsError(err); refusal != nil {
 		return refusal.Message
@@ -171,7 +168,7 @@ func (k *checker) names(field string, n int, name func(int) string) {
 	}
 }
 
-// againProposals gives the reason for reserving nothing when the round before had too few small firms.
+// againProposals proposes a reason for reserving nothing if the previous round had too few small firms.
 func (k *checker) againProposals() map[string]any {
 	if f := k.form; f.Reserve != KeptOpen || strings.TrimSpace(f.KeptWhy) != "" || !f.deserted(k.rule) {
 		return nil
@@ -180,12 +177,7 @@ func (k *checker) againProposals() map[string]any {
 }
 
 func (k *checker) again() {
-	k.ceiling()
-	k.RequireText("need", "需求", k.form.Need, 5000)
-	k.term()
-	k.termAfterNotice(k.form.Start, nil)
-	k.method()
-	k.reserve()
+	k.checkPlanFields()
 	if k.form.Reserve == KeptWhole && k.Stored.deserted(k.rule) {
 		k.ruled("reserve", k.rule.CheckReserved(k.Stored.passed()))
 	}
@@ -195,7 +187,7 @@ func (k *checker) again() {
 	k.commonTerms()
 }
 
-// loadBook reads the contract ledger.
+// loadBook loads the contract's ledger state, with the verdicts on the part that is being accepted.
 func (i intake) loadBook(ctx context.Context, f Form, c *Context) (err error) {
 	if c.Book, err = i.ContractBook(ctx, c.Case); err != nil || c.Book == nil {
 		return err
@@ -204,7 +196,6 @@ func (i intake) loadBook(ctx context.Context, f Form, c *Context) (err error) {
 	return nil
 }
 
-// acceptanceProposals are the verdicts that the ledger has.
 func (k *checker) acceptanceProposals() map[string]any {
 	if len(k.form.Checked) > 0 || len(k.Accepted) == 0 {
 		return nil
@@ -234,7 +225,6 @@ func (k *checker) acceptance() {
 	}
 }
 
-// terminationDay takes the day from the ledger, if it has one.
 func (k *checker) terminationDay() map[string]any {
 	if k.TerminatedOn.IsZero() {
 		return nil
@@ -242,7 +232,7 @@ func (k *checker) terminationDay() map[string]any {
 	return map[string]any{"terminated_on": k.TerminatedOn}
 }
 
-// termination holds the day to the contract ledger, where it was entered.
+// checkTermination blocks a termination day that differs from the contract ledger's.
 func (k *checker) termination() {
 	if day := k.form.TerminatedOn; !day.IsZero() && !k.TerminatedOn.IsZero() && day != k.TerminatedOn {
 		k.Block("purchase.terminated_on", "terminated_on", "合同里登记的解除日期是%s：请填写这一天，或者留空", k.TerminatedOn.Long())

@@ -78,7 +78,6 @@ func (k *checker) closingHour(earliest calendar.Date) {
 	}
 }
 
-// notEarlier refuses a correction that shortens the published time for offers.
 func (k *checker) notEarlier() {
 	f, was := k.form, k.Stored
 	if _, ok := readHour(f.OpenAt); f.Open.IsZero() || f.OpenAt != "" && !ok || !f.Closes().Before(was.Closes()) {

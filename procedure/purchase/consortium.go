@@ -20,7 +20,7 @@ func (b Bidder) Label() string { return purchasing.BidderName(b.Name, b.Members)
 
 func (b Bidder) firms() []identity.Firm { return purchasing.Firms(b.firm(), b.Members) }
 
-// consenting are the firms that stand behind a bid. A firm cannot be shut out by being named in an agreement that it has not signed.
+// consentingFirms returns the bidder and the members that signed its agreement. Merely being named in one excludes no firm.
 func (b Bidder) consenting() []identity.Firm {
 	all := []identity.Firm{b.firm()}
 	for _, m := range b.Members {
@@ -52,7 +52,7 @@ func (f Form) consortiumRate() int64 {
 	return f.ConsortiumDeduction
 }
 
-// consortiumRateToPublish is the rate of a notice or its correction: the one entered, or else the former one, or else the usual one.
+// consortiumRateToPublish returns the deduction for a notice: the one entered, else the stored one, else usual.
 func (k *checker) consortiumRateToPublish(usual int64) int64 {
 	if !k.form.deductsForConsortia() {
 		return 0
@@ -60,7 +60,6 @@ func (k *checker) consortiumRateToPublish(usual int64) int64 {
 	return cmp.Or(k.form.ConsortiumDeduction, k.Stored.ConsortiumDeduction, usual)
 }
 
-// consortiumTerms checks the rate that is to be published.
 func (k *checker) consortiumTerms() {
 	switch f := k.form; {
 	case f.deductsForConsortia():
@@ -70,7 +69,7 @@ func (k *checker) consortiumTerms() {
 	}
 }
 
-// consortiumShare is the percentage that small firms must hold for that deduction. The figure is fixed: no district or case has another.
+// minSmallShare returns the percentage that small firms must hold for that deduction. No district or case can change it.
 var consortiumShare = sync.OnceValue(func() int64 {
 	pack, _ := rules.Load(PackID) // it is embedded
 	return pack.Figures["consortium_share"].Value
@@ -86,7 +85,8 @@ func smallShare(members []purchasing.ConsortiumMember) (share int64) {
 	return share
 }
 
-// size says which deduction an offer earns. A consortium is small only if all members are, and earns nothing without their declarations.
+// sizeClass reports whether an offer earns the deduction for small firms (a consortium only if all members are small) or that for
+// mixed consortia. A consortium earns neither without its members' declarations.
 func (f Form) size(o Offer) (small, mixed bool) {
 	members := f.MembersOf(o)
 	if len(members) == 0 {
@@ -99,7 +99,7 @@ func (f Form) size(o Offer) (small, mixed bool) {
 	return share == 100, share < 100 && share >= consortiumShare() && f.consortiumRate() > 0
 }
 
-// declaredByMembers is what the members of a consortium have declared of their size; empty: none is small.
+// memberSizeDeclaration names a consortium's small members and their share; empty if none is small.
 func declaredByMembers(members []purchasing.ConsortiumMember) string {
 	var small []purchasing.ConsortiumMember
 	var places []string
@@ -134,8 +134,8 @@ func sameMembers(a, b []purchasing.ConsortiumMember) bool {
 	})
 }
 
-// withLead makes the row of a consortium and its first member name the same firm, so that the lead is typed once. The row may carry the
-// name of any member, who is then the lead, or that of the whole consortium.
+// withLead returns b with the lead firm as both the row's name and its first member, so that the lead is typed once. The row may
+// name any member, which becomes the lead, or the whole consortium.
 func (b Bidder) withLead() Bidder {
 	if len(b.Members) == 0 {
 		return b
@@ -201,7 +201,7 @@ func (k *checker) completeBidders() []Bidder {
 	return rows
 }
 
-// consortium checks the members of a row against the sealed offer. Those of a paper bid must be complete if it qualifies.
+// checkConsortium checks a row's members against its online offer. A qualified paper bid must list them completely.
 func (k *checker) consortium(b Bidder) {
 	const code = purchasing.CodeConsortium
 	if at := b.firm().Find(sealedFirms(k.Offered)); len(at) == 1 && !k.secondBid(b, k.Offered[at[0]]) {
@@ -230,7 +230,7 @@ func (k *checker) consortium(b Bidder) {
 	}
 }
 
-// exclusion says why the law does not let the bidder of a row qualify; empty: nothing on record excludes it.
+// exclusionReason returns why the law excludes the bidder in a row; empty if nothing on record does.
 func (k *checker) exclusion(row int) string {
 	f, b := k.form, k.recorded(k.form.Bidders[row])
 	switch {
@@ -249,7 +249,6 @@ func (k *checker) exclusion(row int) string {
 	return f.reservedAgainst(b)
 }
 
-// qualification refuses to qualify a bidder that the law excludes.
 func (k *checker) qualification(row int) {
 	b := k.recorded(k.form.Bidders[row])
 	switch why := k.exclusion(row); {

@@ -24,13 +24,13 @@ type SoleExpert struct {
 	Opinion  string `json:"opinion"`
 }
 
-// Awardee is how the winner is reached.
+// Awardee holds the winner's contact details.
 type Awardee struct {
 	Address string `json:"address,omitempty"`
 	Phone   string `json:"phone,omitempty"`
 }
 
-// awardee returns the address of the present winner. stale is State.StaleAwardee.
+// currentAwardee returns the winner's contact details, or none if they are stale (State.StaleAwardee).
 func (f Form) awardee(stale bool) Awardee {
 	if stale {
 		return Awardee{}
@@ -38,7 +38,7 @@ func (f Form) awardee(stale bool) Awardee {
 	return f.Awardee
 }
 
-// Booked is what the contract ledger says of the last acceptance, beside its verdicts.
+// Booked holds the details of the last acceptance from the contract ledger, without its verdicts.
 type Booked struct {
 	Number    string        `json:"number,omitempty"` // of the contract
 	Day       calendar.Date `json:"day,omitzero"`

@@ -9,7 +9,7 @@ import (
 	"gongzhi/rules"
 )
 
-// SignedContract is part of purchasing.Hooks: what the purchase knows of the contract that it has led to.
+// SignedContract is part of purchasing.Hooks. It returns the purchase's contract, or nil if none is signed.
 func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.SignedContract, error) {
 	r, err := Read(ctx, i, number)
 	if err != nil || r == nil {
@@ -34,12 +34,11 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 	return c, nil
 }
 
-// period is how long the service is given, and whether it may be longer than a year.
+// serviceTerm returns the dates of the service, and whether it may last longer than a year.
 func (f Form) period() rules.Term {
 	return rules.Term{From: f.From.String(), Until: f.Until.String(), Fixed: f.Steady, Continuous: f.Steady, Funded: f.Steady, Stable: f.Steady}
 }
 
-// rivals are the names of the other bidders, by their credit codes.
 func (f Form) rivals(winner identity.Firm, sealed []purchasing.OpenedOffer) map[string]string {
 	names := map[string]string{}
 	for _, firm := range append(f.bidderFirms(), sealedFirms(sealed)...) {

@@ -9,8 +9,8 @@ import (
 	"gongzhi/calendar"
 )
 
-// correctedNeed returns the need with a correction that quotes it appended, so that every later notice and paper carries it. Otherwise the
-// need is empty, and whyNot may have a warning.
+// correctedNeed returns the need with the correction appended, so that later notices and documents include it. If the correction
+// does not quote the need or makes it too long, need is empty and whyNot may hold a warning.
 func (f Form) correctedNeed(today calendar.Date) (need, whyNot string) {
 	was := oneLine(f.ChangeWas)
 	need = fmt.Sprintf("%s\n%s更正：“%s”更正为“%s”。", f.Need, today.Long(), was, oneLine(f.Change))
@@ -27,7 +27,7 @@ func (f Form) correctedNeed(today calendar.Date) (need, whyNot string) {
 	return need, ""
 }
 
-// quotes reports whether a correction replaces words of a need.
+// changeQuotes reports whether need contains the wording that the correction replaces.
 func (f Form) quotes(need string) bool {
 	was := strings.Join(strings.Fields(f.ChangeWas), "")
 	return was != "" && strings.Contains(strings.Join(strings.Fields(need), ""), was)

@@ -10,13 +10,13 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// Correction is the amendment of a purchase that follows a reversal in the book.
+// Correction is the amendment that updates a purchase after an entry of the contract ledger was reversed.
 var Correction = CorrectionOf("履约", []string{"checked"}, "改动记入经过；改动了验收的，同时公布验收结果更正公告",
 	WaitService, procedure.WaitRemedy, Opinion.Name, Acceptance.Name, Rectify.Name, Payment.Name,
 	TerminationNotice.Name, TerminationFiling.Name, FinalAccount.Name, Performance.Name, Archive.Name)
 
-// CorrectionOf returns the amendment in which a case records the corrections of its book. Its answer is Publish, with which the event
-// always copies the book's text.
+// NewCorrectionStage returns the amendment in which a case records corrections of its contract ledger. Its answer is Publish,
+// whose event always copies the ledger's text.
 func CorrectionOf(segment string, asks []string, after string, during ...string) procedure.Stage {
 	return procedure.Stage{Name: purchasing.CorrectionStage, Title: "更正验收和支付", Segment: segment, Does: "把合同里冲销、重新登记的验收和支付记入办件", Seat: buyer, EscalateTo: head,
 		Basis: by("本平台设定：办件和公告须与合同台账一致", "D"), Undated: "合同里冲销以后办理，办完才能归档",
@@ -28,8 +28,8 @@ func CorrectionOf(segment string, asks []string, after string, during ...string)
 		Amends: &procedure.Amendment{During: during, Closed: "办件还没有记下验收或者支付，不用更正：写错的，在合同的「经过」里冲销"}}
 }
 
-// SettleCorrections says what the amendment records, and blocks any other stage while there is something to record. It returns nil if
-// that stage can go on.
+// SettleCorrections returns the ledger's unrecorded corrections at the correction stage, and blocks any other stage while there
+// are some. It returns nil if that stage may proceed.
 func SettleCorrections(h procedure.History, stage string, book *purchasing.ContractBook) *purchasing.Settlement {
 	var texts []string
 	for _, c := range purchasing.Unrecorded(book, h) {
@@ -46,7 +46,7 @@ func SettleCorrections(h procedure.History, stage string, book *purchasing.Contr
 	return nil
 }
 
-// TakenOver is part of purchasing.Hooks.
+// TakenOver is part of purchasing.Hooks. It reports which ledger entries of a milestone the case has already recorded.
 func (i intake) TakenOver(ctx context.Context, number string, m purchasing.BookedMilestone) (t purchasing.Taken, err error) {
 	r, err := Read(ctx, i, number)
 	if err != nil || r == nil {
@@ -98,8 +98,8 @@ func (k *checker) deriveCorrection() map[string]any {
 	return fields
 }
 
-// payBy is the last day on which the book wants some milestones paid; nil: nothing was accepted. Those that are paid count only when
-// all are.
+// earliestPayDay returns the earliest payment deadline of the unpaid milestones, or of all if none is unpaid; nil if none was
+// accepted. Advances do not count.
 func payBy(milestones []purchasing.BookedMilestone) any {
 	var first calendar.Date
 	owing := slices.ContainsFunc(milestones, func(m purchasing.BookedMilestone) bool { return !m.Advance && m.Owed > 0 })

@@ -10,6 +10,13 @@ import (
 	"gongzhi/rules"
 )
 
+func laterOf(a, b calendar.Date) calendar.Date {
+	if a.Before(b) {
+		return b
+	}
+	return a
+}
+
 // PlanDays is part of procedure.Intake: a purchase is planned from the day of its notice.
 func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 	f, err := Parse(in.Form)
@@ -23,7 +30,8 @@ func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 	return f.plan(in.Calendar, pack, in.Done, in.Other, in.Today)
 }
 
-// plan takes the steps that were taken for what they are. A purchase that was started again has forgotten the days of its first round.
+// buildSchedule returns the schedule, with the actual days of the steps in done. other, if set, is a start day to try instead of
+// the form's. A restarted purchase ignores the days of its first round.
 func (f Form) plan(cal *calendar.Calendar, pack rules.Pack, done map[string]calendar.Date, other, today calendar.Date) (procedure.DayPlan, error) {
 	d := Draft{Channel: f.Channel, Start: f.Start, Today: today, Chosen: map[string]calendar.Date{}}
 	began, begun := done[Start]
@@ -33,14 +41,9 @@ func (f Form) plan(cal *calendar.Calendar, pack rules.Pack, done map[string]cale
 	case !other.IsZero():
 		d.Start = other
 	default:
-		if d.Start.Before(today) {
-			d.Start = today
-		}
+		d.Start = laterOf(d.Start, today)
 		if day, public := done[Intent]; public && !f.Urgent {
-			n := pack.Figures["intent"].Value
-			if first := day.AddDays(int(n)); d.Start.Before(first) {
-				d.Start = first
-			}
+			d.Start = laterOf(d.Start, day.AddDays(int(pack.Figures["intent"].Value)))
 		}
 	}
 	if begun && !f.Open.IsZero() {

@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// discloser follows the notices of a purchase. Each round is a process of its own, but a lot's first round is part of its parent's.
+// discloser builds a purchase's open data from its notices. Each round is a process; a lot's first round belongs to its parent's.
 type discloser struct {
 	purchasing.Disclosure
 	state      State
@@ -19,12 +19,12 @@ type discloser struct {
 	lot        int
 	failures   int
 	announced  bool   // the present round has a notice
-	award      string // that stands
+	award      string // the id of the award in force
 	contracted bool
 	invited    Form // at the last invitation or correction
 }
 
-// Disclose is part of purchasing.Hooks.
+// Disclose is part of purchasing.Hooks. It returns the open data of the purchase's notices.
 func (intake) Disclose(filed []byte, events []procedure.Event) (purchasing.Disclosure, error) {
 	var d discloser
 	f, err := Parse(filed)
@@ -115,7 +115,7 @@ func (d *discloser) add(p purchasing.Posting) error {
 	return nil
 }
 
-// withdraw returns the award that stood until now, if any.
+// withdrawAward clears the award in force, if any, and returns its id.
 func (d *discloser) withdraw() (ids []string) {
 	if d.award != "" {
 		ids = []string{d.award}
@@ -138,7 +138,6 @@ func (d *discloser) awards(n *purchasing.Notice, f Form, result Announcement) {
 	d.award, n.Awards = n.ID, []purchasing.PublicAward{{ID: n.ID, Firms: firms, Fen: won.Price}}
 }
 
-// invites adds what an invitation states.
 func (f Form) invites(n *purchasing.Notice, step purchasing.Step) {
 	n.Step, n.Title, n.Need, n.Item, n.Channel, n.Budget, n.Term = step, f.Title, f.Need, f.Item, f.Channel, f.Budget, f.period()
 	n.Ceiling, n.Renewal = f.Ceiling, f.RenewalText()
@@ -150,7 +149,7 @@ func (f Form) invites(n *purchasing.Notice, step purchasing.Step) {
 	}
 }
 
-// terms adds the rules of the evaluation, and to a correction what it changes. Contacts are left out: they name people.
+// addEvaluationTerms adds the scoring rules, and to a correction its changes. Contacts are omitted: they name people.
 func (d *discloser) terms(n *purchasing.Notice, f Form) {
 	n.Criteria = f.publishedScoring(d.state)
 	if scored(f.Channel) {
@@ -165,7 +164,7 @@ func (d *discloser) terms(n *purchasing.Notice, f Form) {
 	d.invited = f
 }
 
-// tenderers returns everybody who was recorded at the opening. A credit code may be known from the evaluation only.
+// tenderers returns all bidders recorded at the opening. A credit code may be known from the evaluation only.
 func (f Form) tenderers() (all []purchasing.ConsortiumMember) {
 	for _, b := range f.Bidders {
 		firm := f.firmOf(Offer{Name: b.Name, Code: b.Code})

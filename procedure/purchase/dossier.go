@@ -18,13 +18,13 @@ type dossierBuilder struct {
 	number  string
 }
 
-// occasion is an act with the form that was in force then, or a draft with what is entered so far.
+// actWithForm is an act with the form in force at that time, or a draft act with the input so far.
 type occasion struct {
 	purchasing.Act
 	form Form
 }
 
-// Dossier is part of purchasing.Hooks.
+// Dossier is part of purchasing.Hooks. It collects the facts that the purchase's documents print.
 func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Unsent) (d purchasing.Dossier, err error) {
 	r, err := Read(ctx, i, number)
 	if err != nil || r == nil {
@@ -48,7 +48,7 @@ func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Un
 	return b.dossier, err
 }
 
-// recorded returns the occasion of an event at a stage.
+// actAt returns the act recorded by an event at a stage, with the form in force then.
 func (b *dossierBuilder) recorded(m procedure.Moment, stage procedure.Stage, round int) (occasion, error) {
 	f, err := b.FormAt(m)
 	return occasion{purchasing.Act{At: m.At, Stage: stage.Name, Round: round}, f}, err
@@ -117,7 +117,7 @@ func (b *dossierBuilder) addAwards(ctx context.Context) error {
 	return nil
 }
 
-// voidMark is what a void award or contract is marked with. A round that ends after its award does so because of a remedy.
+// voidMark returns the text that marks a void award or contract. A round that ends after its award does so because of a remedy.
 func voidMark(v Voiding) string {
 	if v.Cause == roundEnded {
 		v.Cause = remedyUpheld
@@ -125,7 +125,6 @@ func voidMark(v Voiding) string {
 	return v.String()
 }
 
-// addDrafts adds the acts that the case is waiting for.
 func (b *dossierBuilder) addDrafts(ctx context.Context, unsent purchasing.Unsent) error {
 	s := b.State
 	result := s.Result()
@@ -196,7 +195,7 @@ func (b *dossierBuilder) withScoring(f Form) Form {
 	return f
 }
 
-// readOffers returns the online offers of an occasion's round. They are read only if the form lacks something that they have.
+// readOffers returns the online offers of an act's round, or nil if the form already has all codes and prices.
 func (b *dossierBuilder) readOffers(ctx context.Context, o occasion) ([]purchasing.OpenedOffer, error) {
 	bidders := o.form.Bidders
 	if len(bidders) > 0 && !slices.ContainsFunc(bidders, func(b Bidder) bool { return b.Code == "" || b.Price == 0 }) {
@@ -210,7 +209,7 @@ func (b *dossierBuilder) readOffers(ctx context.Context, o occasion) ([]purchasi
 	return offers, err
 }
 
-// addOpening adds a record of the opening. reviewed tells that the form has the results of the qualification review.
+// addOpening adds a record of the opening. reviewed reports that the form has the results of the qualification review.
 func (b *dossierBuilder) addOpening(ctx context.Context, o occasion, reviewed bool) error {
 	offered, err := b.readOffers(ctx, o)
 	if err != nil {
@@ -238,7 +237,7 @@ func (b *dossierBuilder) addOpening(ctx context.Context, o occasion, reviewed bo
 	return nil
 }
 
-// standings returns an occasion's form with its published scoring rules, and the rows of its evaluation.
+// loadStandings returns an act's form with its published scoring rules, and its evaluation table.
 func (b *dossierBuilder) standings(ctx context.Context, o occasion) (Form, purchasing.Standings, error) {
 	f := b.withScoring(o.form)
 	offered, err := b.readOffers(ctx, o)
@@ -260,7 +259,6 @@ func (b *dossierBuilder) addEvaluation(ctx context.Context, o occasion) error {
 	return nil
 }
 
-// winningBid returns the row of the offer that has won.
 func (f Form) winningBid(won Offer, s purchasing.Standings) purchasing.Bid {
 	firm := f.firmOf(won)
 	bid := purchasing.Bid{Name: firm.Name, Code: firm.Code}

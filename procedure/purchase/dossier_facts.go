@@ -45,7 +45,7 @@ func (f Form) project(number string) purchasing.Project {
 	return p
 }
 
-// BidOf converts a row for a dossier.
+// BidOf converts a row of the evaluation table to a dossier's bid.
 func BidOf(s purchasing.Standing) purchasing.Bid {
 	qualified := s.Status != purchasing.BidUnqualified
 	b := purchasing.Bid{Name: s.Label, Code: s.Code, Members: s.Members, Qualified: &qualified, Why: s.Why, Small: s.Small, First: s.FirstPrice, Final: s.FinalPrice,
@@ -59,7 +59,7 @@ func BidOf(s purchasing.Standing) purchasing.Bid {
 	return b
 }
 
-// evaluation returns the committee's work. While it is blank, no qualified bidder has dropped out.
+// evaluationFacts returns the evaluation for the dossier. If blank, nothing is entered and no qualified bidder is invalid.
 func (f Form) evaluation(s purchasing.Standings, blank bool) purchasing.Evaluation {
 	e := purchasing.Evaluation{Day: f.Meeting.Day, Members: f.Judges, Blank: blank, Failed: s.Failed && !blank, Talks: f.Meeting.Talks, Dissent: f.Meeting.Dissent,
 		Finals: f.FinalRecord}

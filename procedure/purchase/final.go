@@ -44,7 +44,6 @@ type PaperPrice struct {
 	Price int64  `json:"price,omitempty"` // fen; 0: it has not come yet
 }
 
-// negotiated reports whether several bidders name a final price after talks.
 func negotiated(c rules.Channel) bool { return c == rules.Talks || c == rules.Negotiation }
 
 // finalUntil is when the last round of final prices closes; zero: there is none.
@@ -55,7 +54,7 @@ func (f FinalPrices) finalUntil() time.Time {
 	return atHour(f.FinalDay, f.FinalAt)
 }
 
-// finalBidders are the qualified bidders, with the prices that were entered from paper.
+// finalBidders returns the qualified bidders, with the final prices that were entered from paper.
 func (f Form) finalBidders() (all []purchasing.FinalBidder) {
 	firms := f.bidderFirms()
 	for i, b := range f.Bidders {

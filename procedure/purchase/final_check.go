@@ -21,7 +21,7 @@ type Finals struct {
 	Now    time.Time
 }
 
-// next is the number of the round that a call changes or opens.
+// nextRound returns the number of the round that a call for final prices changes or opens.
 func (f Finals) next() int {
 	if f.Sealed {
 		return len(f.Rounds)
@@ -39,7 +39,6 @@ func (k *checker) deriveFinalCall() map[string]any {
 	return map[string]any{"final_at": hour, "final_round": k.Finals.next()}
 }
 
-// finalCall checks a call for final prices.
 func (k *checker) finalCall() {
 	f, finals := k.form, k.Finals
 	if !negotiated(f.Channel) {
@@ -80,7 +79,7 @@ func (k *checker) finalCall() {
 
 func (k *checker) bidOnline(b Bidder) bool { return len(b.firm().Find(sealedFirms(k.Offered))) == 1 }
 
-// finalCallProposals are a closing time two hours from now, and a row for each qualified bidder whose offer came on paper.
+// finalCallProposals proposes closing in two hours, and a row for each qualified bidder whose offer came on paper.
 func (k *checker) finalCallProposals() map[string]any {
 	until := k.Finals.Now.Add(2 * time.Hour).Truncate(30 * time.Minute)
 	proposed := map[string]any{"final_day": calendar.DateOf(until), "final_at": until.In(calendar.Zone).Format("15:04")}
@@ -96,7 +95,7 @@ func (k *checker) finalCallProposals() map[string]any {
 	return proposed
 }
 
-// submitted is the last that a bidder has submitted online in a closed round.
+// onlineFinalPrice returns the last final price that a bidder submitted online in a closed round.
 func (k *checker) submitted(b Bidder) (purchasing.FinalPrice, bool) {
 	known := k.recorded(b)
 	for _, p := range slices.Backward(k.Finals.Prices) {
@@ -107,7 +106,7 @@ func (k *checker) submitted(b Bidder) (purchasing.FinalPrice, bool) {
 	return purchasing.FinalPrice{}, false
 }
 
-// onPaper is a bidder's price as it was entered from paper for the last round, and the first round that had this price.
+// paperFinalPrice returns a bidder's latest final price entered from paper, and the first round that had this price.
 func (k *checker) onPaper(b Bidder) (fen int64, round int) {
 	for no, r := range k.Finals.Rounds {
 		for _, other := range r.Bidders {
@@ -131,7 +130,6 @@ func (k *checker) finalPriceOf(b Bidder) (fen int64, left bool) {
 	return fen, false
 }
 
-// reported is a bidder's offer in the report.
 func (k *checker) reported(bidder int) (Offer, bool) {
 	firms := k.form.bidderFirms()
 	for _, o := range k.form.Offers {
@@ -142,7 +140,7 @@ func (k *checker) reported(bidder int) (Offer, bool) {
 	return Offer{}, false
 }
 
-// finalPrices holds the report to the final prices. It reports whether nothing was blocked.
+// checkFinalPrices compares the report with the submitted final prices, and reports whether nothing was blocked.
 func (k *checker) finalPrices() bool {
 	const code = "purchase.final_price"
 	if len(k.Finals.Rounds) == 0 {
@@ -173,7 +171,7 @@ func (k *checker) finalPrices() bool {
 	return !slices.ContainsFunc(k.Findings[before:], func(found procedure.Finding) bool { return found.Level == procedure.Block })
 }
 
-// finalRecord says how each final price in the report came; empty: none were called for.
+// describeFinalPrices returns how each final price in the report was submitted; empty if none were called for.
 func (k *checker) finalRecord() string {
 	var lines []string
 	for no, r := range k.Finals.Rounds {
@@ -190,7 +188,6 @@ func (k *checker) finalRecord() string {
 	return strings.Join(lines, "\n")
 }
 
-// finalSteps lists what a bidder has submitted, and what the clerk has entered for it.
 func (k *checker) finalSteps(bidder int) (steps []string) {
 	b := k.form.Bidders[bidder]
 	for _, p := range k.Finals.Prices {

@@ -9,7 +9,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Form is the application. The street files what it needs and what it has for it; the rest comes stage by stage. Money is in fen.
+// Form is the application. The street files its need and budget; later stages add the other fields. Money is in fen.
 type Form struct {
 	Title       string        `json:"title"`
 	Item        string        `json:"item"` // 采购品目
@@ -38,9 +38,9 @@ type Form struct {
 	Agency  Agency  `json:"agency,omitzero"`
 
 	Reserve   Reserve `json:"reserve,omitempty"`
-	Kept      int64   `json:"kept,omitempty"`       // for small and medium firms
-	KeptSmall int64   `json:"kept_small,omitempty"` // of it for small and micro firms
-	KeptWhy   string  `json:"kept_why,omitempty"`   // nothing is
+	Kept      int64   `json:"kept,omitempty"`       // reserved for small and medium firms
+	KeptSmall int64   `json:"kept_small,omitempty"` // the part of Kept for small and micro firms
+	KeptWhy   string  `json:"kept_why,omitempty"`   // why nothing is reserved
 
 	// What the stages add, in their order. The JSON of the form stays flat.
 	NeedSurvey
@@ -100,12 +100,12 @@ type Report struct {
 	Replaced []purchasing.Replacement `json:"replaced,omitempty"`
 	TieBy    TieBreak                 `json:"tie_by,omitempty"`
 	TieNote  string                   `json:"tie_note,omitempty"`
-	Ranking  string                   `json:"ranking,omitempty"` // as it is read by whoever decides
+	Ranking  string                   `json:"ranking,omitempty"` // the text that the approver reads
 }
 
 // ContractTerms has the fields of the stage Signature.
 type ContractTerms struct {
-	SignedOn   calendar.Date `json:"signed_on,omitzero"` // the day on the paper
+	SignedOn   calendar.Date `json:"signed_on,omitzero"` // the date on the contract
 	ContractNo string        `json:"contract_no,omitempty"`
 	Parts      []Part        `json:"parts,omitempty"`
 	PaymentTerms
@@ -148,19 +148,19 @@ type Facts struct {
 	From        calendar.Date   `json:"from"`
 	Urgent      bool            `json:"urgent,omitempty"`
 	Deposit     bool            `json:"deposit,omitempty"`
-	Enough      bool            `json:"enough,omitempty"` // suppliers who compete
+	Enough      bool            `json:"enough,omitempty"` // enough suppliers have qualified
 	Ranked      int             `json:"ranked,omitempty"` // candidates; 0 when too few offers are valid
 	SignedOn    calendar.Date   `json:"signed_on,omitzero"`
 	Parts       []calendar.Date `json:"parts,omitempty"`
-	Refused     int             `json:"refused,omitempty"` // items of the last acceptance
+	Refused     int             `json:"refused,omitempty"` // failed items of the last acceptance
 	Mandate     *Mandate        `json:"mandate,omitempty"`
 
 	TerminatedOn calendar.Date `json:"terminated_on,omitzero"`
 	PayBy        calendar.Date `json:"pay_by,omitzero"`
-	Corrected    int           `json:"corrected,omitempty"` // how often an acceptance was
+	Corrected    int           `json:"corrected,omitempty"` // how often an acceptance was corrected
 
-	Lots    int  `json:"lots,omitempty"` // into which it is divided
-	Lot     int  `json:"lot,omitempty"`  // which one of its parent it is
+	Lots    int  `json:"lots,omitempty"` // the number of lots
+	Lot     int  `json:"lot,omitempty"`  // the number of this lot in its parent
 	Renewal bool `json:"renewal,omitempty"`
 	// RenewsAfter is the last day of a contract that another year may follow; zero: none may.
 	RenewsAfter calendar.Date `json:"renews_after,omitzero"`
@@ -196,7 +196,7 @@ func (f Form) Facts(r procedure.Rules, street string) (Facts, error) {
 	return facts, nil
 }
 
-// CountRefused returns how many items of an acceptance were not good.
+// CountRefused returns how many items of an acceptance failed.
 func CountRefused(checked []Checked) (n int) {
 	for _, c := range checked {
 		if !c.Passed {
@@ -206,7 +206,7 @@ func CountRefused(checked []Checked) (n int) {
 	return n
 }
 
-// valid is how many offers the committee has not struck out.
+// countValid returns how many offers are within the price limit and not struck out.
 func (f Form) valid() int64 { return int64(len(f.prices(func(o Offer) bool { return !o.Void }))) }
 
 // failed reports whether too few offers are valid for an award (废标). Below the limit no law sets a minimum of valid quotes.
@@ -214,7 +214,7 @@ func (f Form) failed(rule rules.PurchaseRule, pack rules.Pack) bool {
 	return f.valid() == 0 || Lawful(f.Channel) && f.tooFew(rule, pack, f.valid()) != nil
 }
 
-// tooFew says why a purchase cannot go on with so many suppliers; nil: it can.
+// checkEnoughSuppliers returns an error if passed suppliers are too few for the purchase to continue.
 func (f Form) tooFew(rule rules.PurchaseRule, pack rules.Pack, passed int64) error {
 	switch {
 	case passed == 0:

@@ -24,7 +24,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 	}
 }
 
-// Check is part of procedure.Intake.
+// Check is part of procedure.Intake. It validates a form at the filer's stage, and adds the timetable for a new filing.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -43,7 +43,6 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	return check, err
 }
 
-// loadContext reads what a form is validated against at the filer's stage.
 func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, now time.Time) (c Context, err error) {
 	c = Context{Today: calendar.DateOf(now), Case: who.Case, Unit: who.Actor.Unit, Finals: Finals{Now: now}}
 	if c.Pack, c.Calendar, err = procedure.Law(ctx, i, who, PackID); err != nil {
@@ -74,7 +73,7 @@ func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, no
 	return c, nil
 }
 
-// earlier is what the unit and the units merged into it have bought, in cases and by contracts alone.
+// listEarlier returns the other purchases of the unit and the units merged into it, from cases and from the contract ledger.
 func (i intake) earlier(ctx context.Context, who procedure.Filer) ([]rules.Bought, error) {
 	all, units, err := i.inCases(ctx, who)
 	if err != nil {
@@ -93,8 +92,8 @@ func (i intake) earlier(ctx context.Context, who procedure.Filer) ([]rules.Bough
 	return all, nil
 }
 
-// inCases returns the filer's unit with the units merged into it, and their purchase cases except those that came to nothing. Lots count
-// in the place of their parent.
+// listPurchaseCases returns the open and completed purchases of the filer's unit and the units merged into it, and those units.
+// Lots count instead of their parent.
 func (i intake) inCases(ctx context.Context, who procedure.Filer) (all []rules.Bought, units []string, err error) {
 	if units, err = purchasing.ClaimBuyer(ctx, i, who.Actor.Unit); err != nil {
 		return nil, nil, err
@@ -121,28 +120,23 @@ func (i intake) inCases(ctx context.Context, who procedure.Filer) (all []rules.B
 	return slices.DeleteFunc(all, func(b rules.Bought) bool { return divided[b.Number] }), units, nil
 }
 
-// timetable lays out the reviews, if everybody uses their full period, and then the days of the purchase, which cannot begin earlier.
+// buildTimetable schedules the reviews, each taking its full period, and then the steps of the purchase.
 func (i intake) timetable(ctx context.Context, f Form, c Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
 	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: procedure.Figures(c.Pack), Sources: c.Pack.Local, Communities: f.Communities}
 	at, start := now, f.Start
-	later := func(d calendar.Date) {
-		if start.Before(d) {
-			start = d
-		}
-	}
 	for _, s := range []procedure.Stage{Voices, Need, Funding, Counsel, General, Focused} {
 		var err error
 		if at, err = t.Stage(ctx, s, at); err != nil {
 			return nil, err
 		}
 		if s.Name == Counsel.Name && Lawful(f.Channel) && !f.Urgent { // the intention is published next
-			later(calendar.DateOf(at).AddDays(int(c.Pack.Figures["intent"].Value)))
+			start = laterOf(start, calendar.DateOf(at).AddDays(int(c.Pack.Figures["intent"].Value)))
 		}
 	}
 	if !possible(f.Start) || f.Channel.Label() == "" { // the findings say so
 		return t.Plan, nil
 	}
-	later(calendar.DateOf(at))
+	start = laterOf(start, calendar.DateOf(at))
 	for !c.Calendar.IsWorkday(start) {
 		start = start.AddDays(1)
 	}
@@ -155,7 +149,7 @@ func (i intake) timetable(ctx context.Context, f Form, c Context, who procedure.
 	return t.Plan, err
 }
 
-// File is part of procedure.Intake.
+// File is part of procedure.Intake. It returns the filing and the title of a form.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {

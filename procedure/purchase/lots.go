@@ -20,7 +20,7 @@ type Lot struct {
 	Ceiling     int64    `json:"ceiling,omitempty"`
 }
 
-// Awarded is what a lot tells its parent when its winner has been notified: the purchase as a whole can no longer be withdrawn.
+// Awarded is what a lot signals to its parent when its winner has been notified: the purchase as a whole can no longer be withdrawn.
 const Awarded procedure.Answer = "awarded"
 
 // Retry is opened when a lot could not be filed, or did not take over the notice or a correction of its parent.
@@ -77,7 +77,7 @@ func (f Form) LotsText() string {
 	return strings.Join(lines, "\n")
 }
 
-// AsExcerpt marks a lot's notice as its part of the notice of the parent.
+// AsExcerpt marks a lot's notice as an excerpt of its parent's notice.
 func AsExcerpt(n procedure.Posted, parent string) procedure.Posted {
 	n.Text = fmt.Sprintf("本文摘自整个项目的公告（%s），只列出本包的内容。\n%s", parent, n.Text)
 	return n
@@ -131,7 +131,7 @@ func (k *checker) lots() {
 	}
 }
 
-// lot checks one lot, and reports whether its budget is a sum of money.
+// checkLot checks lot n, and reports whether its budget is a valid amount.
 func (k *checker) lot(n int, lot Lot) bool {
 	k.RequireText("lots", fmt.Sprintf("第 %d 包的名称", n), lot.Title, lotTitleLength)
 	k.RequireText("lots", fmt.Sprintf("第 %d 包的需求", n), lot.Need, lotNeedLength)
@@ -153,7 +153,7 @@ func (k *checker) lot(n int, lot Lot) bool {
 	return true
 }
 
-// ownSteps are the steps of a plan that a case takes itself: a parent's end when offers close, and a lot does not publish the intention again.
+// ownSteps trims a schedule: a divided purchase's steps end when offers close, and a lot does not publish the intention again.
 func (f Form) ownSteps(steps []procedure.DayStep, done map[string]calendar.Date) []procedure.DayStep {
 	if last := slices.IndexFunc(steps, func(s procedure.DayStep) bool { return s.Key == Open }); len(f.Lots) > 0 && last >= 0 {
 		steps[last].Stage, steps[last].Title = "", steps[last].Title+"（以后的日程见各采购包）"

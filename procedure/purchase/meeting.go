@@ -9,7 +9,6 @@ type Meeting struct {
 	Dissent string        `json:"dissent,omitempty"` // of members who disagree with the report
 }
 
-// meeting checks that the committee met after the opening, and not in the future.
 func (k *checker) meeting() {
 	switch day := k.form.Meeting.Day; {
 	case day.IsZero():

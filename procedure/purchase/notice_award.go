@@ -20,7 +20,7 @@ func (f Form) supplierName(o Offer) string {
 	return oneLine(purchasing.BidderName(f.firmOf(o).Name, f.MembersOf(o)))
 }
 
-// committee lists those who evaluated, and marks the buyer's representatives.
+// committeeText lists the committee's members, and marks the buyer's representatives.
 func (f Form) committee() string {
 	var names []string
 	for _, j := range f.Judges {
@@ -35,7 +35,7 @@ func (f Form) committee() string {
 // declarationWord is in the names of those attachments of a result that are public: the winner's declarations of its size.
 const declarationWord = "声明函"
 
-// consortium lists the members of the consortium that made an offer; empty: a single firm did.
+// consortiumRow lists the members of the consortium that made an offer; empty for a single firm.
 func (f Form) consortium(o Offer) blocks.Body {
 	var names []string
 	for i, m := range f.MembersOf(o) {
@@ -51,7 +51,7 @@ func (f Form) consortium(o Offer) blocks.Body {
 	return Field("联合体成员", strings.Join(names, "、"))
 }
 
-// result names the winner and the committee: nobody is told the names of the experts before.
+// writeResult writes the result notice, which names the winner and, for the first time, the committee's members.
 func (n *notice) result(place int) {
 	f, award := n.form, n.form.awardWord()
 	n.Item("项目编号", n.number())
@@ -135,7 +135,7 @@ func (n *notice) contract() {
 	}
 }
 
-// contractChange publishes what the answer to a stage has taken over from the ledger.
+// writeContractChange writes the notice of a change or termination, from the ledger text in the stage's answer.
 func (n *notice) contractChange(title string, stage procedure.Stage) {
 	won := n.contractHead()
 	n.Section("原合同主要信息", Field("合同金额", inYuan(won.Price)), Field("履约期限", n.term()))

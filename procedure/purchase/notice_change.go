@@ -4,14 +4,13 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 )
 
 // ContractChange publishes the supplements and moved deadlines of the contract ledger. Such an entry opens it.
 var ContractChange = procedure.Stage{Name: purchasing.ChangeStage, Title: "合同变更公告", Segment: "履约", Does: "公告补充合同或者合同的变更", Seat: buyer, EscalateTo: head,
-	Basis: by("财办库〔2023〕243号：合同变更之日起 2 个工作日内公告", "X"), Within: span("contract_notice", calendar.Workday), RemindDays: 1,
+	Basis: by("财办库〔2023〕243号：合同变更之日起 2 个工作日内公告", "X"), Within: Workdays("contract_notice"), RemindDays: 1,
 	Editing: procedure.Editing{Corrects: true}, Optional: true, Binding: true,
 	Options: []procedure.Option{
 		{Answer: procedure.Publish, Label: "公告合同变更", Said: "已公告", Effect: procedure.Forward, Opinion: true, After: "合同里登记的变更和您写的说明随公告公开"},
@@ -21,7 +20,7 @@ var ContractChange = procedure.Stage{Name: purchasing.ChangeStage, Title: "合�
 		During: slices.Concat(Termination.Amends.During, []string{procedure.WaitRemedy, TerminationNotice.Name, TerminationFiling.Name, FinalAccount.Name, Performance.Name, Archive.Name}),
 		Closed: "合同签订以后、归档以前才能公告合同变更"}}
 
-// settleChange returns the changes in the ledger that no notice has published.
+// settleChange returns the ledger's unpublished changes for the stage ContractChange, or blocks it if there are none.
 func settleChange(book *purchasing.ContractBook, s State) *purchasing.Settlement {
 	var changes []string
 	if book != nil {
@@ -33,7 +32,7 @@ func settleChange(book *purchasing.ContractBook, s State) *purchasing.Settlement
 	return &purchasing.Settlement{Says: strings.Join(changes, "\n")}
 }
 
-// unpublished returns the changes that the notices do not state, and the revocations of those that they still do.
+// unpublishedChanges returns the changes that no notice states, and the revocations of changes that a notice still states.
 func unpublished(changes []string, s State) (due []string) {
 	var notices strings.Builder
 	for _, p := range s.Publications {

@@ -48,7 +48,6 @@ func correctedResult(m purchasing.BookedMilestone) string {
 	return oneLine(text)
 }
 
-// correctedAcceptance writes the notice of the latest correction.
 func (n *notice) correctedAcceptance() {
 	n.facts.Corrected = n.form.CorrectedResults
 	n.contractHead()

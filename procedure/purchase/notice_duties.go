@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// NoticeDuties is part of purchasing.Hooks.
+// NoticeDuties is part of purchasing.Hooks. It returns the legal duties of each notice, by its id.
 func (intake) NoticeDuties(cal *calendar.Calendar, raw []byte, events []procedure.Event, placed map[string]calendar.Date) (map[string]purchasing.NoticeDuty, error) {
 	n, err := newNotice(procedure.Posted{}, raw, events)
 	if err != nil {
@@ -55,8 +55,8 @@ func (s State) nextInvitation(after Publication, placed map[string]calendar.Date
 	return calendar.Date{}
 }
 
-// recount counts the period that begins with a notice from the day of its placement, and compares it with the later steps. short tells that the
-// period is not kept, or has yet to be waited out. The text is empty if no period begins with the notice.
+// recountPeriod recounts the period that a notice starts from the day it appeared in the designated medium. short reports that
+// later steps cut the period short, or that it is still running. text is empty if the notice starts no period.
 func (n *notice) recount(cal *calendar.Calendar, p Publication, placed map[string]calendar.Date) (text string, short bool, err error) {
 	const kept, report = "期限仍然足够。", "期限不足，请向财政部门报告。"
 	f, s := n.form, n.state

@@ -2,12 +2,12 @@ package purchase
 
 // NoticeFacts are what a notice states that later steps depend on. They are recorded with it, so that nothing depends on its wording.
 type NoticeFacts struct {
-	// Scoring tells that an invitation or a correction publishes the scoring rules.
+	// Scoring reports that an invitation or a correction publishes the scoring rules.
 	Scoring bool         `json:"scoring,omitempty"`
 	Winner  *NamedWinner `json:"winner,omitempty"` // of a result
-	// Files tells that a result or a contract makes attachments of its answer public.
+	// Files reports that a result or a contract makes attachments of its answer public.
 	Files bool `json:"files,omitempty"`
-	// Refund tells that a cancellation promises to return deposits.
+	// Refund reports that a cancellation promises to return deposits.
 	Refund bool `json:"refund,omitempty"`
 	// Of an acceptance: the part of the service, from 1 (0: there is only one), and the verdicts in one line.
 	Part     int    `json:"part,omitempty"`

@@ -14,8 +14,8 @@ import (
 	"gongzhi/rules"
 )
 
-// noticeFields checks the fields that only an invitation and its corrections need. Older clients do not send them, so an absent one is a
-// warning; one that is half filled in is refused.
+// checkNoticeFields checks the fields that only an invitation and its corrections need. Older clients do not send them, so a
+// missing one is a warning; one that is half filled in is blocked.
 func (k *checker) noticeFields() {
 	f := k.form
 	k.Findings = append(k.Findings, f.Contact.Check("contact", "采购单位")...)
@@ -35,7 +35,7 @@ func (k *checker) within(field, title, text string, most int) {
 	}
 }
 
-// Check returns the findings on the contact of a body (whose) in a field of a form.
+// Check validates the contact in a form's field. whose names the organisation in the messages.
 func (c Contact) Check(field, whose string) (found procedure.Findings) {
 	if c == (Contact{}) {
 		found.Warn("purchase.notice_incomplete", field, "请填写%s的联系人、电话和地址：不填的，公告里没有联系方式", whose)
@@ -50,7 +50,6 @@ func (c Contact) Check(field, whose string) (found procedure.Findings) {
 	return found
 }
 
-// soleNotice checks the contents of a 单一来源公示.
 func (k *checker) soleNotice() {
 	const law = "政府采购非招标采购方式管理办法第三十八条"
 	f := k.form
@@ -85,7 +84,7 @@ func (i intake) loadServed(ctx context.Context, f Form, c *Context) error {
 
 func (k *checker) deriveServed() map[string]any { return withText(nil, "served", k.Served) }
 
-// propose adds a contact to the proposals for a form, part by part, so that what was typed stays.
+// addToProposals proposes each part of a contact separately, so that parts the user has typed stay.
 func (c Contact) propose(proposed map[string]any, field string) map[string]any {
 	if c == (Contact{}) {
 		return proposed
@@ -105,7 +104,7 @@ func ProposeContact(ctx context.Context, cases procedure.Cases, unit string, pro
 	return proposed, err
 }
 
-// withText is withValue for a text that is not empty.
+// withText is like withValue, but skips an empty text.
 func withText(values map[string]any, field, text string) map[string]any {
 	if text == "" {
 		return values
@@ -141,14 +140,11 @@ func (i intake) loadLastUsed(ctx context.Context, f Form, c *Context) error {
 	return err
 }
 
-// bookedOf sums up the acceptances of a part's milestones.
 func bookedOf(number string, milestones []purchasing.BookedMilestone) Booked {
 	b := Booked{Number: number}
 	var opinions []string
 	for _, m := range milestones {
-		if m.Day.After(b.Day) {
-			b.Day = m.Day
-		}
+		b.Day = laterOf(b.Day, m.Day)
 		for _, name := range m.Group {
 			if !slices.Contains(b.Group, name) {
 				b.Group = append(b.Group, name)

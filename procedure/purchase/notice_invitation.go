@@ -25,7 +25,7 @@ func (n *notice) need() {
 	n.Section("怎样提出意见", blocks.Text("任何单位和个人都可以来电、来信或者当面提出，请写明项目编号。"), Field("采购人", n.posted.Signed), f.Contact.Lines())
 }
 
-// lotNeeds lists what each lot buys, without its money.
+// lotNeeds lists the need of each lot, without its budget.
 func (f Form) lotNeeds() string {
 	var lines []string
 	for i, l := range f.Lots {
@@ -34,7 +34,7 @@ func (f Form) lotNeeds() string {
 	return strings.Join(lines, "\n")
 }
 
-// intent has the columns of the table in 财库〔2020〕10号.
+// writeIntent writes the 采购意向 with the columns of the table in 财库〔2020〕10号.
 func (n *notice) intent() {
 	f := n.form
 	n.Item("采购项目名称", n.title())
@@ -54,7 +54,6 @@ func inWan(fen int64) string {
 	return strings.TrimSuffix(strings.TrimRight(fmt.Sprintf("%d.%06d", fen/1_000_000, fen%1_000_000), "0"), ".")
 }
 
-// closingMoment is the moment at which offers close.
 func (f Form) closingMoment() string {
 	return f.ClosingText() + "（北京时间）"
 }
@@ -99,7 +98,7 @@ func (n *notice) invitation() {
 	n.contacts()
 }
 
-// period is a notice period that the pack states in working days.
+// periodText states a notice period, which the rule pack has in working days.
 func (n *notice) period(figure string) string {
 	return fmt.Sprintf("自本公告发布之日起 %d 个工作日。", n.state.pack.Figures[figure].Value)
 }
@@ -128,7 +127,6 @@ func (f Form) ceilingText() string {
 	return cmp.Or(inYuan(f.Ceiling), "不另设，报价不得超过预算金额")
 }
 
-// reserveText is what is reserved for small and medium firms.
 func (f Form) reserveText() string {
 	small := ""
 	if f.KeptSmall > 0 {
@@ -145,7 +143,7 @@ func (f Form) reserveText() string {
 	return "见采购文件。"
 }
 
-// soleSource has the contents of 财政部令第74号 art. 38.
+// writeSoleSource writes the single-source notice that 财政部令第74号 art. 38 prescribes.
 func (n *notice) soleSource() {
 	f := n.form
 	n.Section("项目信息", Field("采购人", n.posted.Signed), Field("项目编号", n.number()), Field("项目名称", n.title()), Field("拟采购的服务的说明", f.Need),
@@ -162,7 +160,7 @@ func (n *notice) soleSource() {
 		blocks.Text("3. 采购代理机构"), f.Agency.lines().Or(none))
 }
 
-// correction has the old and the new wording: of the documents as typed, and of the notice by comparing the forms.
+// writeCorrection writes the old and new wording: of the documents as typed, and of the notice by comparing the forms.
 func (n *notice) correction() (err error) {
 	f, was := n.form, n.form
 	if answer, _ := n.state.LastAnswer(Change.Name); answer.Previous != nil {

@@ -73,7 +73,7 @@ func inYuan(fen int64) string {
 	return rules.Yuan(fen) + " 元"
 }
 
-// PagePath starts the path of a case's public page. Recorded notices name the page by its path; whoever shows one adds the origin.
+// PagePath starts the path of a case's public page. Recorded notices name the page by its path; the origin is added on display.
 const PagePath = "/gys/cg/"
 
 // notice is a notice of a purchase that is being written.
@@ -90,13 +90,13 @@ func newNotice(posted procedure.Posted, raw []byte, before []procedure.Event) (*
 	return &notice{posted: posted, form: f, state: s}, err
 }
 
-// number is the project's number. A lot and a renewal have that of the purchase that they continue, followed by their own.
+// projectNumber returns the case's number; for a lot or a renewal, that of the original purchase followed by its own.
 func (n *notice) number() string {
 	own := n.state.Pinned.Case
 	if n.form.Origin != nil {
 		return n.form.ProjectNumber(own) + "（本件编号 " + own + "）"
 	}
-	return n.state.Pinned.Case
+	return own
 }
 
 func (n *notice) title() string { return oneLine(n.form.Title) }
@@ -105,7 +105,6 @@ func (n *notice) term() string { return n.form.From.Long() + "至 " + n.form.Unt
 
 func (n *notice) place() blocks.Body { return Field("服务地点", n.form.Served) }
 
-// contacts adds the closing section of most notices.
 func (n *notice) contacts() {
 	c, a := n.form.Contact, n.form.Agency
 	n.Section("凡对本次公告内容提出询问，请按以下方式联系",
@@ -126,7 +125,6 @@ func (f Form) awardWord() string {
 	return "成交"
 }
 
-// offerWord is the official word for an offer.
 func (f Form) offerWord() string {
 	if f.Channel == rules.Tender {
 		return "投标"
@@ -134,7 +132,7 @@ func (f Form) offerWord() string {
 	return "响应"
 }
 
-// feeLine says what the agency gets, and from whom; empty: no fee is recorded.
+// feeLine states the agency's fee and who pays it; empty if no fee is recorded.
 func (f Form) feeLine() string {
 	a := f.Agency
 	switch {

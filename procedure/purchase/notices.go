@@ -13,14 +13,14 @@ import (
 	"gongzhi/rules"
 )
 
-// The codes of its notices (procedure.Posted.What).
+// The codes of a purchase's notices (procedure.Posted.What).
 const (
 	PaperNeed       = "need"       // 需求征求意见
 	PaperIntent     = "intent"     // 采购意向
 	PaperStart      = "start"      // 采购公告
 	PaperChange     = "change"     // 更正公告
 	PaperVoid       = "void"       // 终止公告: 废标, or a remedy that was upheld
-	PaperResult     = "result"     // 结果公告, followed by the place of whoever has won: result-1
+	PaperResult     = "result"     // 结果公告, followed by the winner's place: result-1
 	PaperContract   = "contract"   // 合同公告
 	PaperAccepted   = "accepted"   // 验收结果
 	PaperTerminated = "terminated" // 合同解除公告
@@ -104,7 +104,7 @@ func (intake) WriteNotice(posted procedure.Posted, raw []byte, before []procedur
 	return procedure.Content{Body: n.Body, Facts: n.facts}, err
 }
 
-// voidReason says why a round has come to nothing (政府采购法第三十六条).
+// voidReason returns why a round has failed (政府采购法第三十六条).
 func (f Form) voidReason(s State) string {
 	if s.Closing != nil {
 		return AbortReason("采购", *s.Closing)
@@ -120,18 +120,16 @@ func (f Form) voidReason(s State) string {
 
 // AbortReason says why a purchase or a call (what) was ended early, with the reason that the person gave.
 func AbortReason(what string, c procedure.Closing) string {
-	o, note := c.Outcome, c.Note
-	reason := o.Result
-	if o.State == procedure.Withdrawn || o.State == procedure.Cancelled {
-		return procedure.FullStop(cmp.Or(strings.TrimSpace(note), "本次"+what+"已经撤销"))
+	switch o := c.Outcome; {
+	case o.State == procedure.Withdrawn || o.State == procedure.Cancelled:
+		return procedure.FullStop(cmp.Or(strings.TrimSpace(c.Note), "本次"+what+"已经撤销"))
+	case c.Note != "":
+		return procedure.FullStop(o.Result + "：" + c.Note)
 	}
-	if note != "" {
-		reason += "：" + note
-	}
-	return procedure.FullStop(reason)
+	return procedure.FullStop(c.Outcome.Result)
 }
 
-// voidedResult declares the last published result void; empty: none stands.
+// voidResultText returns the sentence that declares the last published result void; empty if none is in force.
 func (s State) voidedResult() string {
 	switch {
 	case s.Announced.IsZero():
@@ -142,7 +140,7 @@ func (s State) voidedResult() string {
 	return s.Announced.Long() + "公告的采购结果作废。"
 }
 
-// said is an acceptance in words: 送餐：合格；助浴：不合格（人手不足）.
+// verdictText formats an acceptance in one line: 送餐：合格；助浴：不合格（人手不足）.
 func said(checked []Checked) string { return strings.Join(Verdicts(checked), "；") }
 
 // Verdicts formats each item of an acceptance as a line.
@@ -171,11 +169,11 @@ func VerdictRows(checked []Checked) (rows blocks.Body) {
 	return rows
 }
 
-// publishes are the notices that answers publish.
+// noticeOfStage maps a stage to the code of the notice that its answer publishes.
 var publishes = map[string]string{Publicity.Name: PaperIntent, Invitation.Name: PaperStart, Change.Name: PaperChange, Contract.Name: PaperContract, Acceptance.Name: PaperAccepted,
 	TerminationNotice.Name: PaperTerminated, Notice.Name: PaperResult, ContractChange.Name: PaperContractChange}
 
-// Announce is part of procedure.Intake.
+// Announce is part of procedure.Intake. It returns the notice that an answer will publish, if any.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil {
@@ -188,7 +186,7 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ pr
 	return []procedure.Posted{f.Paper(what)}, nil
 }
 
-// awardOf is whom a notice of the result names, by his place in the evaluation; 0: it is another notice.
+// awardedPlace returns the winner's place from the code of a result notice; 0 for any other notice.
 func awardOf(what string) int {
 	place, is := strings.CutPrefix(what, PaperResult+"-")
 	n, err := strconv.Atoi(place)

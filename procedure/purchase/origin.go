@@ -63,8 +63,8 @@ func (i intake) ChildForm(ctx context.Context, parent procedure.Parent) (json.Ra
 	return raw, r.State.Pinned, err
 }
 
-// RepeatedForm is part of procedure.Intake. A correction brings only what it has changed, so that a lot keeps its own corrections, and
-// it never brings the closing of a lot forward that was postponed by itself.
+// RepeatedForm is part of procedure.Intake. It returns a lot's form for repeating its parent's notice. A correction copies only
+// the changed fields, so the lot's own corrections stay, and never advances a closing that the lot has postponed.
 func (i intake) RepeatedForm(ctx context.Context, rep procedure.Repetition) (json.RawMessage, error) {
 	parent, err := i.record(ctx, rep.AsOf.Case)
 	if err != nil {
@@ -97,7 +97,7 @@ func (i intake) RepeatedForm(ctx context.Context, rep procedure.Repetition) (jso
 	return withChanges(lot.Filed.Form, before, after, Procedure().Writable(rep.Stage))
 }
 
-// closingKey orders the moments at which offers close.
+// closingKey returns the closing day and hour as a string that sorts by time.
 func (f Form) closingKey() string { return f.Open.String() + f.OpenAt }
 
 // formBefore returns the form as the last answer before a command has left it. The command's own events may not be recorded yet.
@@ -110,7 +110,7 @@ func (s State) formBefore(command string) json.RawMessage {
 	return s.Last.Form
 }
 
-// withChanges gives a form those of some fields that differ between two others.
+// applyChanges copies into form each of the named fields that differs between before and after.
 func withChanges(form json.RawMessage, before, after Form, names []string) (json.RawMessage, error) {
 	var fields map[string]json.RawMessage
 	was, errBefore := fieldsOf(before)
@@ -152,7 +152,7 @@ func ReadLots(ctx context.Context, cases procedure.Cases, parent *Record) ([]*Re
 	return lots, nil
 }
 
-// Lots is part of purchasing.Hooks.
+// Lots is part of purchasing.Hooks. It lists a purchase's lots, with their cases and announced winners.
 func (i intake) Lots(ctx context.Context, number string) ([]purchasing.Lot, error) {
 	r, err := i.record(ctx, number)
 	if err != nil || len(r.Form.Lots) == 0 {

@@ -7,14 +7,14 @@ import (
 	"gongzhi/rules"
 )
 
-// Outcomes is part of purchasing.Hooks.
+// Outcomes is part of purchasing.Hooks. It returns a firm's own published results, by round.
 func (intake) Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*purchasing.Outcome, error) {
 	s, err := Fold(events)
 	if err != nil {
 		return nil, err
 	}
 	all := map[int]*purchasing.Outcome{}
-	voided := map[int]bool{} // the rounds in which the firm has lost its award, which it is told from then on
+	voided := map[int]bool{} // the rounds in which the firm has lost its award, whose outcome is then final
 	for _, p := range s.Publications {
 		round := s.Rounds[p.Round-1]
 		if awardOf(p.What) == 0 && p.What != PaperVoid || round.Opening == nil || voided[p.Round] {
@@ -37,7 +37,7 @@ func (intake) Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*p
 	return all, nil
 }
 
-// outcomeAt is a firm's outcome when a result or the end of a round is published; nil: it did not bid. reported tells that the round has
+// outcomeAt is a firm's outcome when a result or the end of a round is published; nil: it did not bid. reported reports that the round has
 // been evaluated.
 func (s State) outcomeAt(p Publication, firm identity.Firm, reported bool) (*purchasing.Outcome, error) {
 	f, err := Parse(p.Form)

@@ -46,7 +46,7 @@ func (f Form) contractParts(signed calendar.Date) (parts []purchasing.ContractPa
 // usualPayDays is the period of an advance where the signing states none (保障中小企业款项支付条例第九条).
 const usualPayDays = 30
 
-// paymentTerms checks them against the price, which the parts add up to.
+// checkPaymentTerms checks the advance, the payment period and the performance bond against the contract price.
 func (k *checker) paymentTerms(price int64) {
 	f := k.form
 	if f.Advance < 0 || slices.ContainsFunc(f.contractParts(f.SignedOn), func(p purchasing.ContractPart) bool { return p.Fen <= 0 }) {

@@ -2,13 +2,14 @@ package purchase
 
 import (
 	"fmt"
+	"slices"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 )
 
-// Draft is the input of Make.
+// Draft is the input of MakePlan.
 type Draft struct {
 	Channel rules.Channel
 	// Start is the day on which the notice is published and documents go out: all others are counted from it.
@@ -29,45 +30,34 @@ func Make(cal *calendar.Calendar, d Draft, pack rules.Pack) (procedure.DayPlan, 
 		return procedure.DayPlan{}, procedure.Errorf(procedure.Invalid, "purchase.start", "采购开始的日期无效：请选择一个真实存在的日期。")
 	}
 	k := planner{cal: cal, draft: d, pack: pack, days: map[string]calendar.Date{}, why: map[string]procedure.Basis{}}
-	for _, r := range rows(d.Channel) {
-		if r.of(d.Channel) {
-			k.rows = append(k.rows, r)
-		}
-	}
+	k.rows = slices.DeleteFunc(rows(d.Channel), func(r row) bool { return !r.of(d.Channel) })
 	if err := k.accept(); err != nil {
 		return procedure.DayPlan{}, err
 	}
 	k.settle()
-	p := procedure.DayPlan{Steps: k.steps, Findings: k.findings, Calendar: cal.Version()}
-	if p.Findings == nil {
-		p.Findings = []procedure.Finding{}
-	}
-	return p, k.err
+	return procedure.DayPlan{Steps: k.steps, Findings: append([]procedure.Finding{}, k.findings...), Calendar: cal.Version()}, k.err
 }
 
-// possible reports whether a plan can have the day: the calendar counts the years around it.
+// isPlannable reports whether a date is valid and within the years that the calendar can count.
 func possible(d calendar.Date) bool { return d.Valid() && d.Year > 1900 && d.Year < 2100 }
 
-// planner finds the days of one plan. It keeps the first error.
+// planner computes the days of one plan. It records the first error.
 type planner struct {
 	cal      *calendar.Calendar
 	draft    Draft
 	pack     rules.Pack
 	rows     []row
 	days     map[string]calendar.Date   // of the steps that are known
-	why      map[string]procedure.Basis // there is an earliest day, by step
+	why      map[string]procedure.Basis // the basis of each step's earliest day
 	steps    []procedure.DayStep
 	findings []procedure.Finding
 	err      error
 }
 
-// accept refuses days that nobody can choose.
+// checkChosenDays refuses a chosen day that is invalid, or whose step has no day to choose.
 func (k *planner) accept() error {
 	for key, day := range k.draft.Chosen {
-		free := false
-		for _, r := range k.rows {
-			free = free || r.key == key && (r.free || r.event) && key != Start
-		}
+		free := key != Start && slices.ContainsFunc(k.rows, func(r row) bool { return r.key == key && (r.free || r.event) })
 		if !free || !possible(day) {
 			return procedure.Errorf(procedure.Invalid, "purchase.step", "“%.40s”这一天不能选择，或者日期无效。", key)
 		}
@@ -75,7 +65,7 @@ func (k *planner) accept() error {
 	return nil
 }
 
-// settle gives every step its day. What lies ahead of another step is counted back from it once that one has its day.
+// scheduleSteps computes and checks the day of every step. Steps that are counted back from another come in a second pass.
 func (k *planner) settle() {
 	found := map[string]procedure.DayStep{}
 	for _, back := range []bool{false, true} {
@@ -96,7 +86,7 @@ func (k *planner) settle() {
 	}
 }
 
-// step finds the day of one step; there is none while what it is counted from has not happened.
+// scheduleStep computes the day of one step. there is false while the step that it is counted from has not happened.
 func (k *planner) step(r row) (s procedure.DayStep, there bool) {
 	s = procedure.DayStep{Key: r.key, Title: r.title, Basis: procedure.Basis{Text: r.basis, Tag: string(rules.Default)}}
 	if r.by.figure != "" {
@@ -150,14 +140,14 @@ func (k *planner) step(r row) (s procedure.DayStep, there bool) {
 	return s, true
 }
 
-// computed is a deadline with the other details of its step.
+// stepDeadline is a deadline with its legal basis.
 type computed struct {
 	calendar.Deadline
 	raw   calendar.Date // before it moved over days off
 	basis procedure.Basis
 }
 
-// compute computes a limit, if the step that it counts from has happened.
+// computeDeadline returns the end of a legal period; ok is false if the step that it counts from has not happened.
 func (k *planner) compute(l limit) (r computed, ok bool) {
 	from, known := k.days[l.from]
 	if _, happened := k.days[l.when]; !known || l.when != "" && !happened {
@@ -194,7 +184,7 @@ func (k *planner) fail(err error) {
 	}
 }
 
-// judge compares a step with what the law leaves, and with today.
+// checkStep adds findings if a step's day is outside its legal limits, on a day off, or past.
 func (k *planner) judge(r row, s procedure.DayStep) {
 	says := func(level procedure.Weight, code, format string, args ...any) {
 		k.findings = append(k.findings, procedure.Finding{Level: level, Code: code, Field: r.key, Message: fmt.Sprintf(format, args...)})
@@ -224,7 +214,6 @@ func (k *planner) judge(r row, s procedure.DayStep) {
 	}
 }
 
-// before is the day itself, or the last working day before it.
 func (k *planner) before(d calendar.Date) calendar.Date {
 	for !k.cal.IsWorkday(d) {
 		d = d.AddDays(-1)

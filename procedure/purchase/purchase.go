@@ -54,6 +54,9 @@ func span(figure string, unit calendar.Unit) *procedure.Span {
 	return &procedure.Span{Figure: figure, Unit: unit}
 }
 
+// Workdays returns a period of as many working days as a figure of the rule pack states.
+func Workdays(figure string) *procedure.Span { return span(figure, calendar.Workday) }
+
 func done(label, said string) []procedure.Option {
 	return []procedure.Option{{Answer: procedure.Submit, Label: label, Said: said, Effect: procedure.Forward}}
 }
@@ -66,7 +69,7 @@ func back(label string) procedure.Option {
 	return procedure.Option{Answer: procedure.Return, Label: label, Effect: procedure.Back, Opinion: true}
 }
 
-// planned is said of a step whose day is one of the plan.
+// datedByPlan is the Undated text of a stage whose day comes from the plan.
 const planned = "按采购计划的日期"
 
 // planFields can be changed while no notice is out: when the need is settled, and before a new round.
@@ -84,7 +87,7 @@ var (
 		}}
 	Need = procedure.Stage{Name: "need", Title: "需求调查和定稿", Segment: "需求", Does: "完成需求调查，写定采购需求", Seat: buyer, EscalateTo: head,
 		Basis:  by(lawNeed+"第十条、第十一条：面向公众的服务须做需求调查；期限为本平台设定的 20 个工作日", "D"),
-		Within: span("needing", calendar.Workday), RemindDays: 3,
+		Within: Workdays("needing"), RemindDays: 3,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"qualifications", "survey", "asked", "heard"}, Writes: planFields},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "需求已写定，落实预算", Said: "需求已写定", Effect: procedure.Forward, Then: []string{"funding"}},
@@ -92,7 +95,7 @@ var (
 		}}
 	Funding = procedure.Stage{Name: "funding", Title: "预算和实施计划", Segment: "审查", Does: "核对预算，把采购实施计划备案", Seat: finance,
 		Basis:  by(lawBuy+"第三十三条、"+lawDetail+"第二十九条：按批准的预算编制实施计划并备案；期限为本平台设定的 10 个工作日", "D"),
-		Within: span("planning", calendar.Workday), RemindDays: 3, EscalateTo: procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict},
+		Within: Workdays("planning"), RemindDays: 3, EscalateTo: procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict},
 		Options: []procedure.Option{
 			{Answer: procedure.Accept, Label: "预算已落实，计划已备案", Said: "已备案", Effect: procedure.Forward, Then: []string{"counsel"}},
 			back("计划须修改，退回"),
@@ -100,7 +103,7 @@ var (
 		}}
 	Counsel = procedure.Stage{Name: "counsel", Title: "法律顾问审定", Segment: "审查", Does: "审定合同文本和风险处置措施", Seat: counsel, EscalateTo: head,
 		Basis:  by(lawNeed+"第二十三条、第二十五条：合同文本经法律顾问审定；期限为本平台设定的 5 个工作日", "D"),
-		Within: span("counsel", calendar.Workday), RemindDays: 2,
+		Within: Workdays("counsel"), RemindDays: 2,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "合同文本可以使用", Said: "已审定", Effect: procedure.Forward, Then: []string{Intent}},
 			back("合同文本须修改，退回"),
@@ -110,14 +113,14 @@ var (
 		Options: publish("公开采购意向")}
 	General = procedure.Stage{Name: "general", Title: "一般性审查", Segment: "审查", Does: "审查需求和实施计划是否完整、程序是否合规", Seat: reviewers, EscalateTo: head,
 		Basis:  by(lawNeed+"第二十九条、第三十条；期限为本平台设定的 5 个工作日", "D"),
-		Within: span("review", calendar.Workday), RemindDays: 2,
+		Within: Workdays("review"), RemindDays: 2,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "通过，转入重点审查", Said: "通过", Effect: procedure.Forward, Then: []string{"focused"}},
 			back("没有通过，修改后再审"),
 		}}
 	Focused = procedure.Stage{Name: "focused", Title: "重点审查", Segment: "审查", Does: "审查有没有歧视、是否充分竞争、政策是否落实、履约风险", Seat: reviewers, EscalateTo: head,
 		Basis:  by(lawNeed+"第三十一条：面向公众的服务须做重点审查；期限为本平台设定的 5 个工作日", "D"),
-		Within: span("review", calendar.Workday), RemindDays: 2,
+		Within: Workdays("review"), RemindDays: 2,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "通过，可以采购", Said: "通过", Effect: procedure.Forward, Attachment: true, Then: []string{Start}},
 			back("没有通过，修改后再审"),

@@ -16,14 +16,14 @@ type Offer struct {
 	Code  string `json:"code,omitempty"`  // 统一社会信用代码; needed only to tell namesakes apart
 	Price int64  `json:"price"`           // fen
 	Small bool   `json:"small,omitempty"` // a small or micro firm by its own declaration
-	// Points are what all members have given beside the price, together: their mean is an exact fraction. Where the sheets are entered they
-	// say it, and ways of buying that look at the price alone have none.
+	// Points is the sum of all members' marks beside the price, so that their mean is an exact fraction. It is unused where
+	// sheets are entered, and in methods that compare only prices.
 	Points string `json:"points,omitempty"`
 	Proof  string `json:"proof,omitempty"` // why it is invalid, or how the committee has judged the explanation of a very low offer
 	Void   bool   `json:"void,omitempty"`  // the committee has struck it out
 	// Declared is what the supplier has declared of its size (中小企业声明函).
 	Declared string `json:"declared,omitempty"`
-	// Correction is the ground on which Price differs from a submitted price that cannot be negotiated: a key of corrections.
+	// Correction is the ground on which Price differs from a submitted price that cannot be negotiated: a key of correctionGrounds.
 	Correction     string `json:"correction,omitempty"`
 	CorrectionNote string `json:"correction_note,omitempty"` // what was wrong, and how the supplier confirmed it
 	Tie            int64  `json:"tie,omitempty"`             // its place among equal offers, from 1
@@ -43,7 +43,7 @@ func priceIsFinal(c rules.Channel) bool { return c == rules.Tender || c == rules
 // scored reports whether the offers of a channel are scored. Otherwise the lowest price wins.
 func scored(c rules.Channel) bool { return c == rules.Tender || c == rules.Talks }
 
-// scoring is what the documents have said about the scores. Where small firms have had their share nothing is deducted from their price.
+// scoring returns the form's scoring rules. If a share is reserved for small firms, nothing is deducted from their prices.
 func (f Form) scoring(rule rules.PurchaseRule) rules.Scoring {
 	s := rules.Scoring{Channel: f.Channel, Price: fullMarks, Reserved: f.reserved(), Rounded: rule.Rounded}
 	if f.competes() {
@@ -56,7 +56,7 @@ func (f Form) scoring(rule rules.PurchaseRule) rules.Scoring {
 	return s
 }
 
-// low are the offers that must be explained before anybody is ranked. Those that are struck out are compared too.
+// lowOffers returns the offers that must be explained before the ranking. Struck-out offers are compared too.
 func (f Form) low(rule rules.PurchaseRule) ([]rules.LowOffer, error) {
 	compared := f.prices(func(Offer) bool { return true })
 	if len(compared) == 0 {
@@ -65,7 +65,7 @@ func (f Form) low(rule rules.PurchaseRule) ([]rules.LowOffer, error) {
 	return rule.LowRates().Review(compared, f.Limit(), nil)
 }
 
-// prices are some of the offers, each under its label. One above the limit is never among them.
+// selectOffers returns the offers within the price limit that include accepts, each under its label.
 func (f Form) prices(include func(Offer) bool) (all []rules.Offer) {
 	for _, o := range f.Offers {
 		if include(o) && o.Price <= f.Limit() {
@@ -121,7 +121,7 @@ func (f Form) order(rule rules.PurchaseRule, ranked []rules.Scored) string {
 	return strings.Join(lines, "\n")
 }
 
-// mean is what each of n members has given on average; nil: nobody can say.
+// meanPoints divides the sum points among n members; nil if points is no number or n is 0.
 func mean(points string, n int) *big.Rat {
 	if !decimal.MatchString(points) || n == 0 {
 		return nil

@@ -13,7 +13,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Recheck is part of procedure.Intake: the reviewers of a purchase are told the year's total as it is now.
+// Recheck is part of procedure.Intake. It shows reviewers the year's current total for the purchase's item.
 func (i intake) Recheck(ctx context.Context, number, stage string) (procedure.Findings, error) {
 	if !slices.Contains([]string{Funding.Name, Counsel.Name, General.Name, Focused.Name}, stage) {
 		return nil, nil
@@ -25,7 +25,6 @@ func (i intake) Recheck(ctx context.Context, number, stage string) (procedure.Fi
 	return RecheckTotal(ctx, i.Reads, r.Filed, r.Form.bought(number))
 }
 
-// bought returns a purchase as the rule against splitting counts it.
 func (f Form) bought(number string) rules.Bought {
 	return rules.Bought{Number: number, Item: f.Item, Day: f.Start.String(), Budget: f.Budget, BudgetYear: f.From.Year, Channel: f.Channel,
 		Approved: rules.NamesApproval(f.Approval)}
@@ -78,19 +77,19 @@ func RecheckTotal(ctx context.Context, r purchasing.Reads, filed procedure.Filed
 	return procedure.Findings{finding}, nil
 }
 
-// ListOwn is Earlier without the units merged into the filer's. What was lawful for each of two buyers stays so after their merger.
+// ListOwn is ListEarlier without the units merged into the filer's. What was lawful for each of two buyers stays so after a
+// merger.
 func ListOwn(ctx context.Context, r purchasing.Reads, who procedure.Filer) ([]rules.Bought, error) {
 	return intake{unmerged{r}}.earlier(ctx, who)
 }
 
-// unmerged reads as if no unit had taken over another.
 type unmerged struct{ purchasing.Reads }
 
 // MergedInto implements procedure.Merges.
 func (unmerged) MergedInto(context.Context, string) ([]string, error) { return nil, nil }
 
-// listPreceding returns those of some purchases that the filer's own unit makes below the limit and that take precedence over the filer's
-// case: contracts, cases that were filed earlier, and cases that have had their last approval.
+// listPreceding returns those of numbers that the filer's own unit buys below the limit and that take precedence over the filer's
+// case: contracts, cases filed earlier, and fully approved cases.
 func (i intake) listPreceding(ctx context.Context, who procedure.Filer, filed time.Time, numbers []string) ([]rules.Bought, error) {
 	all, err := intake{unmerged(i)}.earlier(ctx, who)
 	if err != nil {
@@ -126,7 +125,7 @@ func isApproved(h procedure.History) bool {
 	return reviewed || displayed || h.HasEntered(purchasing.SmallSigning) || h.HasEntered(purchasing.SmallAcceptance)
 }
 
-// ListNumbers lists the numbers of purchases, the last few of a long list.
+// ListNumbers joins case numbers for a message; of a long list it shows the last five and the count.
 func ListNumbers(all []string) string {
 	const most = 5
 	if len(all) <= most {

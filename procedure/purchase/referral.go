@@ -14,7 +14,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Earlier returns what the filer's unit and the units merged into it have bought: in cases of every kind, and by contracts alone.
+// ListEarlier returns the other purchases of the filer's unit and the units merged into it, from all cases and the contract
+// ledger.
 func Earlier(ctx context.Context, r purchasing.Reads, who procedure.Filer) ([]rules.Bought, error) {
 	return intake{r}.earlier(ctx, who)
 }

@@ -16,14 +16,14 @@ const (
 	monthsInYear = 12
 )
 
-// WaitRenewal is the wait until the question of a renewal is put.
+// WaitRenewal is the wait until the renewal appraisal opens.
 const WaitRenewal = "renewal"
 
-// Appraisal is the question in the running year. A renewal is a case of its own, which begins with the other two stages.
+// Appraisal decides during the running year whether to renew. A renewal is a new case that begins with the other two stages.
 var (
 	Appraisal = procedure.Stage{Name: "renewal_appraisal", Title: "续签考核", Segment: "履约", Does: "考核本年度的服务，决定是否续签", Seat: buyer, EscalateTo: head,
 		Basis:  by("本平台设定：公告载明可以续签的，考核合格、预算落实以后一年一签；期限为 10 个工作日", "D"),
-		Within: span("acceptance", calendar.Workday), RemindDays: 2,
+		Within: Workdays("acceptance"), RemindDays: 2,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "考核合格，办理续签", Said: "考核合格，续签", Effect: procedure.Forward, Opinion: true,
 				After: "下一年度另立一个办件：落实预算以后签订合同"},
@@ -32,7 +32,7 @@ var (
 		}}
 	RenewalTerms = procedure.Stage{Name: "renewal_terms", Title: "续签的期限和预算", Segment: "审查", Does: "核对下一年度的服务期限，填写预算", Seat: buyer, EscalateTo: head,
 		Basis:  by(lawBuy+"第三十三条：按批准的预算执行；期限为本平台设定的 5 个工作日", "D"),
-		Within: span("review", calendar.Workday), RemindDays: 2,
+		Within: Workdays("review"), RemindDays: 2,
 		Editing: procedure.Editing{Corrects: true, Writes: []string{"from", "until", "budget", "budget_line"}},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "报财政部门核对预算", Said: "已报送", Effect: procedure.Forward, Then: []string{"renewal_funding"}},
@@ -68,7 +68,6 @@ func (f Form) year() int {
 	return max(f.Origin.Year, 1)
 }
 
-// lastDay is the last day to which the first contract and its renewals may run.
 func (f Form) lastDay(pack rules.Pack) calendar.Date {
 	since := f.From
 	if f.IsRenewal() {
@@ -77,7 +76,6 @@ func (f Form) lastDay(pack rules.Pack) calendar.Date {
 	return since.AddMonths(int(pack.Figures["term_long"].Value)).AddDays(-1)
 }
 
-// renewable reports whether another year may follow this contract.
 func (f Form) renewable(pack rules.Pack) bool {
 	return f.year() <= f.Renewals && f.Until.Before(f.lastDay(pack))
 }
@@ -97,7 +95,7 @@ func (f Form) RenewalText() string {
 	return ""
 }
 
-// renewals checks what is announced: yearly contracts for a steady service, within the longest term.
+// checkRenewals checks the announced renewals: yearly contracts, for a steady service, within the longest term.
 func (k *checker) renewals() {
 	f, longest := k.form, k.figure("term_long")
 	most := int(longest/monthsInYear) - 1
@@ -114,7 +112,7 @@ func (k *checker) renewals() {
 	}
 }
 
-// methodOfAllYears warns where the budget of all years together would need another method. No national rule says which sum counts.
+// checkChannelForAllYears warns if the budget of all years would need another method. No national rule says which sum counts.
 func (k *checker) methodOfAllYears() {
 	all := *k
 	all.WholeBudget = cmp.Or(k.WholeBudget, k.form.Budget) * int64(k.form.Renewals+1)
@@ -172,7 +170,6 @@ func (f Form) renewedOffer() (Offer, bool) {
 	return o, true
 }
 
-// renewalTerms checks the term and the budget of a later year.
 func (k *checker) renewalTerms() {
 	f := k.form
 	k.term()
@@ -187,7 +184,7 @@ func (k *checker) renewalTerms() {
 	}
 }
 
-// renewedTerm holds a renewal to one year after the contract before it, and all years to the longest term.
+// checkRenewalPeriod limits a renewal to one year after the previous contract, and all years to the longest term.
 func (k *checker) renewedTerm() {
 	f := k.form
 	switch last := f.lastDay(k.Pack); {
@@ -201,7 +198,7 @@ func (k *checker) renewedTerm() {
 	}
 }
 
-// renewedContract checks the signing of a renewal: after its budget is confirmed, within that budget, and at no more than the awarded price.
+// checkRenewalContract checks that a renewal is signed after its budget is confirmed, within that and the awarded price.
 func (k *checker) renewedContract() {
 	f := k.form
 	o, found := f.renewedOffer()
@@ -221,7 +218,7 @@ func (k *checker) renewedContract() {
 	}
 }
 
-// loadPreviousYear adds to the context of a renewal when the contract before it ends.
+// loadPreviousYear loads, for a renewal, the last day of the previous contract.
 func (i intake) loadPreviousYear(ctx context.Context, _ Form, c *Context) error {
 	if !c.Stored.IsRenewal() {
 		return nil
@@ -233,8 +230,8 @@ func (i intake) loadPreviousYear(ctx context.Context, _ Form, c *Context) error 
 	return err
 }
 
-// refusedRenewal refuses the first answer of a stage, which renews, if the contract of a case has ended early or was not performed well.
-// The stage's second answer is the way on.
+// refuseRenewal refuses the first answer of s, which renews, if the case's contract was terminated or failed its last acceptance.
+// The message recommends the second answer.
 func (i intake) refusedRenewal(ctx context.Context, number string, s procedure.Stage) (map[procedure.Answer]*procedure.Error, error) {
 	r, err := i.record(ctx, number)
 	if err != nil {
@@ -268,7 +265,7 @@ func (f Form) renewalPlan(cal *calendar.Calendar, done map[string]calendar.Date)
 	}}
 }
 
-// renewalStep is the day on which the question of a renewal is put, if it will be.
+// renewalStep returns the step at which the renewal appraisal opens, if there will be one.
 func (f Form) renewalStep(pack rules.Pack) []procedure.DayStep {
 	if !f.renewable(pack) || len(f.Lots) > 0 || !f.TerminatedOn.IsZero() {
 		return nil

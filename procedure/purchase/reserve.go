@@ -14,14 +14,14 @@ import (
 // applies.
 type Reserve string
 
-// What a purchase keeps for them. One that was filed before anybody was asked has none of these.
+// The values of Reserve. A purchase filed before the field existed has none.
 const (
 	KeptWhole Reserve = "whole" // 专门面向中小企业
 	KeptPart  Reserve = "part"  // a share, by subcontract or together with a small firm
 	KeptOpen  Reserve = "open"  // nothing: for a reason
 )
 
-// reserved reports whether small firms have been served already, so that nothing is taken off their price in the scoring.
+// isReserved reports whether a share is reserved for small firms, so that their prices get no deduction.
 func (f Form) reserved() bool {
 	if f.Reserve == "" {
 		return f.Deduction == 0
@@ -32,7 +32,6 @@ func (f Form) reserved() bool {
 // competes reports whether suppliers compete under the law on government procurement.
 func (f Form) competes() bool { return slices.Contains(competing, f.Channel) }
 
-// passed is how many suppliers have passed the examination.
 func (f Form) passed() (n int64) {
 	for _, b := range f.Bidders {
 		if b.Passed {
@@ -42,12 +41,12 @@ func (f Form) passed() (n int64) {
 	return n
 }
 
-// deserted reports whether the round before had too few suppliers for one that is reserved.
+// hadTooFewForReserve reports whether the last opening had too few qualified bidders for a reserved purchase.
 func (f Form) deserted(rule rules.PurchaseRule) bool {
 	return len(f.Bidders) > 0 && rule.CheckReserved(f.passed()) != nil
 }
 
-// reserve: what suits small and medium firms is kept for them, or the reason stands in the file. Below the purchase limit nothing must be.
+// checkReserve requires a share for small and medium firms, or a reason for none, in a competitive purchase.
 func (k *checker) reserve() {
 	f := k.form
 	choice, err := k.choice()
@@ -68,10 +67,9 @@ func (k *checker) reserve() {
 	}
 }
 
-// smallOnly reports whether only small and medium enterprises may take part.
 func (f Form) smallOnly() bool { return f.Reserve == KeptWhole && f.competes() }
 
-// reservedAgainst says why the reservation excludes a bidder; empty: it does not.
+// reserveExclusion returns why the reservation for small firms excludes a bidder; empty if it does not.
 func (f Form) reservedAgainst(b Bidder) string {
 	if !f.smallOnly() {
 		return ""
@@ -118,7 +116,7 @@ func (k *checker) proposeVerdict(offer map[string]any, b Bidder) {
 	}
 }
 
-// declarations: whoever is scored as a small firm, or may take part because he is one, has declared it. The letter is published with the result.
+// checkSizeDeclarations requires a 中小企业声明函 of each valid offer that counts as small. It is published with the result.
 func (k *checker) declarations() {
 	for _, o := range k.form.Offers {
 		if !o.Void && (o.Small || k.form.Reserve == KeptWhole) && strings.TrimSpace(o.Declared) == "" {

@@ -20,10 +20,9 @@ const scoringLaw = lawDetail + "第三十四条：采购文件没有规定的评
 // scoringFields are the fields of the form that hold the scoring rules.
 var scoringFields = []string{"weight", "deduction", "criteria"}
 
-// noticeScoringFields are those, and the rate that only a notice or its correction sets.
+// noticeScoringFields are scoringFields and the rate that only a notice or its correction sets.
 var noticeScoringFields = append([]string{"consortium_deduction"}, scoringFields...)
 
-// statesScoring reports whether the form has scoring rules of its own.
 func (f Form) statesScoring() bool {
 	if scored(f.Channel) {
 		return f.Weight != 0 || f.Deduction != 0 || len(f.Criteria) > 0
@@ -40,7 +39,6 @@ func (f Form) withDefaultScoring(rule rules.PurchaseRule, pack rules.Pack) Form 
 	return f
 }
 
-// scoringText is the scoring rules in words.
 func (f Form) scoringText() string {
 	text := "符合要求的供应商中，报价最低的成交"
 	if scored(f.Channel) {
@@ -58,7 +56,7 @@ func (f Form) scoringText() string {
 	return text
 }
 
-// publishedScoring is the scoring rules as a notice states them; empty where suppliers do not compete under the law.
+// publishedScoringText states the scoring rules as a notice does; empty if the purchase is not competitive.
 func (f Form) publishedScoring(s State) string {
 	switch {
 	case !f.competes():
@@ -69,7 +67,7 @@ func (f Form) publishedScoring(s State) string {
 	return "见采购文件。采购文件没有写明的：" + f.withDefaultScoring(s.rule, s.pack).scoringText() + "。"
 }
 
-// scoringNotice is the paragraph of a notice with publishedScoring.
+// scoringParagraph returns publishedScoringText under its heading.
 func (f Form) scoringNotice(s State) string {
 	if !f.competes() {
 		return ""
@@ -77,7 +75,6 @@ func (f Form) scoringNotice(s State) string {
 	return "【评审办法】" + f.publishedScoring(s)
 }
 
-// scoringToPublish checks the scoring rules of a notice or of its correction.
 func (k *checker) scoringToPublish() {
 	k.consortiumTerms()
 	switch f := k.form; {
@@ -98,7 +95,7 @@ func (k *checker) scoringField() string {
 
 func (k *checker) lawfulScoring() {
 	f := k.form
-	f.ConsortiumDeduction = 0 // consortiumTerms reports it at its own field
+	f.ConsortiumDeduction = 0 // checkConsortiumDeduction reports it at its own field
 	switch {
 	case scored(f.Channel):
 		k.ruled("weight", k.rule.CheckScoring(f.scoring(k.rule)))
@@ -107,7 +104,7 @@ func (k *checker) lawfulScoring() {
 	}
 }
 
-// scoringAsPublished checks the scoring rules of the report. It reports false when they differ from the published ones.
+// checkScoringAsPublished checks the report's scoring rules, and returns false if they differ from the published ones.
 func (k *checker) scoringAsPublished() bool {
 	f, published := k.form, k.Stored
 	k.lawfulScoring()
@@ -152,7 +149,7 @@ func (i intake) LockedFields(ctx context.Context, number, stage string) ([]strin
 	return append([]string{"ranking"}, scoringFields...), nil
 }
 
-// lateScoring checks rules that were entered after the prices were known.
+// checkLateScoring blocks scoring rules entered after the opening if they rank differently from the published default.
 func (k *checker) lateScoring() {
 	f := k.form
 	switch {
@@ -205,7 +202,7 @@ func (f Form) rescore(rule rules.PurchaseRule, under rules.Scoring) ([]rules.Sco
 	return under.Rank(valid, marks)
 }
 
-// scoringProposals are the rules of the previous round for a new notice.
+// scoringProposals proposes the previous round's scoring rules for a new notice.
 func (k *checker) scoringProposals() map[string]any {
 	source, proposed := k.Stored, map[string]any{}
 	if !k.form.competes() {

@@ -10,13 +10,13 @@ import (
 	"gongzhi/rules"
 )
 
-// Purchases is part of purchasing.Hooks.
+// Purchases is part of purchasing.Hooks. It lists the purchase cases that count against splitting.
 func (i intake) Purchases(ctx context.Context, who procedure.Filer) ([]rules.Bought, error) {
 	all, _, err := i.inCases(ctx, who)
 	return all, err
 }
 
-// Heard is part of purchasing.Hooks.
+// Heard is part of purchasing.Hooks. It returns the communities' opinions on the part that is being accepted.
 func (i intake) Heard(ctx context.Context, number string) (said []string, err error) {
 	s, err := procedure.ReadState(ctx, i, number, Fold)
 	for _, a := range s.Opinions {
@@ -25,7 +25,7 @@ func (i intake) Heard(ctx context.Context, number string) (said []string, err er
 	return said, err
 }
 
-// booked are the milestones in the contract ledger that belong to a part of the contract, from 1: those that were to be done by its last day.
+// milestonesOfPart returns the ledger's milestones that are due within a part of the contract, from 1.
 func (f Form) booked(b *purchasing.ContractBook, part int) (in []purchasing.BookedMilestone) {
 	if b == nil || part < 1 || part > len(f.Parts) {
 		return nil
@@ -46,7 +46,7 @@ func (f Form) partOf(m purchasing.BookedMilestone) int {
 	return max(len(f.Parts), 1)
 }
 
-// Judged returns the ledger's verdicts on the items of a part. Items of different milestones may share a name.
+// CollectVerdicts returns the verdicts on all items. With several milestones, each item's name is prefixed by its milestone's.
 func Judged(milestones []purchasing.BookedMilestone) (all []Checked) {
 	for _, m := range milestones {
 		for _, item := range m.Items {
@@ -60,7 +60,7 @@ func Judged(milestones []purchasing.BookedMilestone) (all []Checked) {
 	return all
 }
 
-// Settles is part of purchasing.Hooks: acceptance, payment, termination and archive depend on the contract ledger.
+// Settles is part of purchasing.Hooks. It returns what a stage copies from the contract ledger, or what the ledger still lacks.
 func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.Settlement, error) {
 	ending := slices.Contains([]string{Termination.Name, TerminationNotice.Name, FinalAccount.Name}, stage)
 	if !ending && !slices.Contains([]string{Acceptance.Name, Payment.Name, Correction.Name, ContractChange.Name, Archive.Name}, stage) {
@@ -114,7 +114,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	return r.Form.settlePart(r.State, stage, book), nil
 }
 
-// settlePart says what the book has for the acceptance or the payment of the part that the case has come to.
+// settlePart is Settles for the acceptance or the payment of the contract's current part.
 func (f Form) settlePart(state State, stage string, book *purchasing.ContractBook) *purchasing.Settlement {
 	owed, s := int64(0), &purchasing.Settlement{}
 	for _, m := range f.booked(book, state.Paid+1) {

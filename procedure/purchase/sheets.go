@@ -14,7 +14,7 @@ import (
 // emptyMark holds the place of a mark that is not entered yet.
 const emptyMark = "_"
 
-// criteria are those of the documents; who enters the sums of the sheets alone has one for all of them.
+// criteria returns the published criteria or, if there are none, a single one worth rest hundredths of a point.
 func (f Form) criteria(rest int64) []rules.Criterion {
 	all := ReadCriteria(f.Criteria)
 	if len(all) == 0 && rest > 0 {
@@ -49,7 +49,6 @@ func ReadSheets(sheets []purchasing.Sheet) ([]rules.ScoreSheet, error) {
 	return all, nil
 }
 
-// experts are the members of the committee by name.
 func (f Form) experts() (names []string) {
 	for _, j := range f.Judges {
 		names = append(names, j.Name)
@@ -57,7 +56,7 @@ func (f Form) experts() (names []string) {
 	return names
 }
 
-// beside is what each supplier has been given beside the price, on average: from the sheets, or from their sums.
+// nonPriceScores returns each supplier's mean score beside the price, from the sheets or else from their sums.
 func (f Form) beside(s rules.Scoring, left []rules.Offer) (map[string]*big.Rat, error) {
 	if scored(f.Channel) && len(f.Sheets) > 0 {
 		sheets, err := ReadSheets(f.validSheets())

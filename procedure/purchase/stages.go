@@ -15,7 +15,7 @@ var (
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "发布公告，提供采购文件", Said: "已发布", Effect: procedure.Forward, Then: []string{Open}}}}
 	Objections = procedure.Stage{Name: "argument", Title: "单一来源异议", Segment: "采购", Does: "核对公示期内的异议，有异议的组织补充论证", Seat: buyer, EscalateTo: head,
 		Basis:  by("政府采购非招标采购方式管理办法（财政部令第74号）第四十条", "T"),
-		Within: span("single_argument", calendar.Workday), RemindDays: 2,
+		Within: Workdays("single_argument"), RemindDays: 2,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "没有异议，或者论证后异议不成立", Said: "异议不成立", Effect: procedure.Forward, Opinion: true, Then: []string{Open}},
 			{Answer: Hold, Label: "异议成立，改用其他采购方式", Said: "异议成立", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"again"}},
@@ -31,21 +31,21 @@ var (
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"bidders"}, Anew: true},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记开标结果", Said: "已登记", Effect: procedure.Forward, Then: []string{Reported}}}}
 	Evaluation = procedure.Stage{Name: Reported, Title: "评审报告", Segment: "采购", Does: "登记评审结果，送交评审报告", Seat: buyer, EscalateTo: head,
-		Basis: by(lawDetail+"第四十三条", "T"), Within: span("report", calendar.Workday), RemindDays: 1,
+		Basis: by(lawDetail+"第四十三条", "T"), Within: Workdays("report"), RemindDays: 1,
 		Editing: procedure.Editing{Corrects: true,
 			Asks: []string{"meeting", "judges", "replaced", "signs", "offers", "sheets", "tie_by", "tie_note", "ranking"}, Anew: true,
 			Writes: scoringFields},
-		// only where the notice stated none: see scoringAsPublished
+		// only where the notice stated none: see checkScoringAsPublished
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "送交评审报告", Said: "已送交", Effect: procedure.Forward, Then: []string{Decided}}}}
 	Award = procedure.Stage{Name: Decided, Title: "确定供应商", Segment: "采购", Does: "按评审报告的顺序确定供应商", Seat: head,
 		Basis:  by(lawDetail+"第四十三条：逾期未确定又没有理由的，视为确定排名第一的供应商", "T"),
-		Within: span("decision", calendar.Workday), RemindDays: 2, EscalateTo: procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict}, Silence: procedure.Noted,
+		Within: Workdays("decision"), RemindDays: 2, EscalateTo: procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict}, Silence: procedure.Noted,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "确定这名供应商", Said: "已确定", Effect: procedure.Forward, Then: []string{Result}},
 			{Answer: Next, Label: "依法不能确定，改由下一名", Said: "改由下一名", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{Decided}},
 		}}
 	Notice = procedure.Stage{Name: Result, Title: "结果公告和通知书", Segment: "采购", Does: "公告结果，发出通知书，告知其他供应商得分和排名", Seat: buyer, EscalateTo: head,
-		Basis: by(lawDetail+"第四十三条", "T"), Within: span("result", calendar.Workday), RemindDays: 1,
+		Basis: by(lawDetail+"第四十三条", "T"), Within: Workdays("result"), RemindDays: 1,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"awardee"}, Anew: true, FormOptional: true},
 		Options: publish("公告结果，发出通知书")}
 	Again = procedure.Stage{Name: "again", Title: "重新采购", Segment: "采购", Does: "决定重新采购、改用其他方式，还是不再采购", Seat: buyer, EscalateTo: head,
@@ -56,7 +56,7 @@ var (
 			{Answer: procedure.Abandon, Label: "不再采购", Said: "不再采购", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 	Losers = procedure.Stage{Name: "bond_losers", Title: "退还保证金", Segment: "签约", Does: "退还未成交供应商的保证金", Seat: buyer, EscalateTo: head,
-		Basis: by(lawDetail+"第三十三条", "T"), Within: span("bond_losers", calendar.Workday), RemindDays: 1, Options: done("已全部退还", "已退还")}
+		Basis: by(lawDetail+"第三十三条", "T"), Within: Workdays("bond_losers"), RemindDays: 1, Options: done("已全部退还", "已退还")}
 	Signature = procedure.Stage{Name: Signed, Title: "签订合同", Segment: "签约", Does: "与供应商签订合同", Seat: buyer, EscalateTo: head,
 		Basis: by(lawBuy+"第四十六条", "T"), Within: span("signing", calendar.Day), Clock: SigningClock, RemindDays: 5,
 		Editing: procedure.Editing{Corrects: true,
@@ -68,11 +68,11 @@ var (
 				After: "街道负责人确定下一名候选供应商；没有下一名的，转入重新采购"},
 		}}
 	Contract = procedure.Stage{Name: "contract_notice", Title: "合同公告", Segment: "签约", Does: "公告合同，附上删去秘密后的合同文本", Seat: buyer, EscalateTo: head,
-		Basis: by(lawDetail+"第五十条", "T"), Within: span("contract_notice", calendar.Workday), RemindDays: 1, Options: publish("公告合同")}
+		Basis: by(lawDetail+"第五十条", "T"), Within: Workdays("contract_notice"), RemindDays: 1, Options: publish("公告合同")}
 	Winner = procedure.Stage{Name: "bond_winner", Title: "退还成交供应商保证金", Segment: "签约", Does: "退还成交供应商的保证金", Seat: buyer, EscalateTo: head,
-		Basis: by(lawDetail+"第三十三条", "T"), Within: span("bond_winner", calendar.Workday), RemindDays: 1, Options: done("已退还", "已退还")}
+		Basis: by(lawDetail+"第三十三条", "T"), Within: Workdays("bond_winner"), RemindDays: 1, Options: done("已退还", "已退还")}
 	Copy = procedure.Stage{Name: "contract_filing", Title: "合同备案", Segment: "签约", Does: "把合同副本报财政部门备案", Seat: buyer, EscalateTo: head,
-		Basis: by(lawBuy+"第四十七条", "T"), Within: span("contract_filing", calendar.Workday), RemindDays: 2, Options: done("已报财政部门备案", "已备案")}
+		Basis: by(lawBuy+"第四十七条", "T"), Within: Workdays("contract_filing"), RemindDays: 2, Options: done("已报财政部门备案", "已备案")}
 )
 
 // SigningClock is the period in which the contract is signed. It is paused while a 质疑 or a 投诉 holds the purchase.

@@ -12,7 +12,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Standings is part of purchasing.Hooks. Published scoring rules hold whatever the form says.
+// Standings is part of purchasing.Hooks. It returns the evaluation table of a form; published scoring rules override the form's.
 func (i intake) Standings(ctx context.Context, number string, raw []byte, now time.Time) (purchasing.Standings, error) {
 	form, err := Parse(raw)
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 	"gongzhi/rules"
 )
 
-// State is what the events of a purchase say. Checks, notices, documents and open data read it, never the events.
+// State is the state of a purchase, folded from its events. Checks, notices, documents and open data read it, never the events.
 type State struct {
 	procedure.History
 	// rule and pack are those of the pinned filing.
@@ -25,20 +25,20 @@ type State struct {
 	Rounds []Round
 	// Tenders are the invitations to submit offers, one in each round that has published its notice.
 	Tenders []purchasing.TenderRound
-	// ScoringPublished tells that a notice of the current round has published scoring rules.
+	// ScoringPublished reports that a notice of the current round has published scoring rules.
 	ScoringPublished bool
 	Documents        calendar.Date // on which the documents were last published or corrected
-	// Candidate is the place in the ranking that the current round has come to; 0: nobody is ranked yet.
+	// Candidate is the current candidate's place in the ranking; 0: nobody is ranked yet.
 	Candidate int
 	Setback   Setback
 
 	Publications []Publication
 	Results      []Announcement
-	// Announced is the day of the result that no later notice has declared void; zero: there is none. Contracted tells that a contract was
+	// Announced is the day of the result that no later notice has declared void; zero: there is none. Contracted reports that a contract was
 	// signed on it.
 	Announced  calendar.Date
 	Contracted bool
-	// StaleAwardee tells that the last result was announced without a form, which therefore holds the address of an earlier winner.
+	// StaleAwardee reports that the last result was announced without a form, which therefore holds the address of an earlier winner.
 	StaleAwardee bool
 	Refund       Refund
 	Holds        []Pause // by remedies, ended ones only
@@ -66,7 +66,7 @@ type Round struct {
 	Versions   []procedure.PostedNotice // the invitation and its corrections
 	// Opening and Evaluation are the ends of those stages; nil: the round has not come so far.
 	Opening, Evaluation *procedure.Moment
-	Ended               calendar.Date // on which it was declared to have come to nothing; zero: it was not
+	Ended               calendar.Date // on which it was declared failed; zero: it was not
 }
 
 // Publication is a notice with the facts that it states.
@@ -74,7 +74,7 @@ type Publication struct {
 	procedure.PostedNotice
 	Stated NoticeFacts
 	Round  int // from 1
-	// Repeats tells that it is a lot's copy of a notice of the whole purchase.
+	// Repeats reports that it is a lot's copy of a notice of the whole purchase.
 	Repeats     bool
 	PublicFiles []string // attachments
 	// Result is the last result and Signed the day on which a signing was recorded, both as they were with this notice.
@@ -117,7 +117,7 @@ const (
 	roundEnded     = "本次采购终止"
 )
 
-// String says it in Chinese; empty: the result stands.
+// String states the cause and the day in Chinese; empty if the result is in force.
 func (v Voiding) String() string {
 	if v.Cause == "" {
 		return ""
@@ -125,7 +125,7 @@ func (v Voiding) String() string {
 	return v.Cause + "，采购结果已于" + v.Day.Long() + "作废"
 }
 
-// Setback is the last thing that has happened at which a round can come to nothing.
+// Setback is the reason that a termination notice would give if the round ended now.
 type Setback int
 
 // The setbacks.
@@ -155,7 +155,6 @@ func Read(ctx context.Context, cases procedure.Cases, number string) (*Record, e
 	return purchasing.ReadRecord[Form](ctx, cases, number, Fold)
 }
 
-// record reads a purchase that must exist.
 func (i intake) record(ctx context.Context, number string) (*Record, error) {
 	return purchasing.RequireRecord[Form](ctx, i, number, Fold)
 }
@@ -238,7 +237,6 @@ func (s *State) enterStage(day calendar.Date, stage string) {
 	}
 }
 
-// updateSignable sets SignableFrom when a stage is entered or left.
 func (s *State) updateSignable(day calendar.Date, stage string) {
 	switch stage {
 	case Decided, Again.Name:
@@ -306,7 +304,6 @@ func (s *State) addAnswer(a procedure.TaskAnswer) error {
 	return nil
 }
 
-// endFinals ends the calls for final prices of the last tender.
 func (s *State) endFinals() {
 	if len(s.Tenders) == 0 {
 		return

@@ -19,7 +19,7 @@ const (
 	Protest   = "challenge" // the last day for a 质疑 of the result
 	Signed    = "signed"
 
-	// What happens only when somebody acts: its day is known once he has.
+	// Steps that exist only once they have happened.
 	Objected   = "objected"   // an objection to a 单一来源公示
 	Challenged = "challenged" // a 质疑 was received
 	Complained = "complained" // a 投诉 was received
@@ -32,7 +32,7 @@ type counting int
 
 const (
 	within  counting = iota // the last day for an act; it moves over days off
-	least                   // so long at least: the day on which that has passed is the last of the time
+	least                   // a minimum period; the step's day is its last day
 	ahead                   // at least so long before the other step; an office publishes on a working day
 	longest                 // as long as an authority may take: it never moves
 )
@@ -44,15 +44,15 @@ type limit struct {
 	when string // it holds only when this has happened; empty: always
 }
 
-// row is one step of the plan.
+// stepRule defines one step of the plan.
 type row struct {
 	key, title string
 	in         []rules.Channel // none: every channel
 	by         limit           // sets the last day of the step, which is its day unless people have chosen another
 	free       bool            // people choose the day, within the limits
-	after      []limit         // have to be over: what belongs to others (within) on the day before, what is to be given (least) on the day itself
+	after      []limit         // periods that must have ended: countWithin by the day before, countAtLeast by the day itself
 	event      bool            // it is in the plan only when it has happened
-	basis      string          // why there is a step for which no figure stands
+	basis      string          // the basis of a step that has no figure
 }
 
 func (r row) of(c rules.Channel) bool { return len(r.in) == 0 || slices.Contains(r.in, c) }
@@ -64,14 +64,13 @@ var (
 	lawful    = []rules.Channel{rules.Tender, rules.Talks, rules.Negotiation, rules.SoleSource} // above the limit: the law on government procurement holds
 )
 
-// window, papers and change are the figures of the time for offers in each channel.
+// The keys of each method's figures: the time for offers, for providing the documents, and between a correction and the closing.
 var (
 	window = map[rules.Channel]string{rules.Tender: "tender_window", rules.Talks: "talks_window", rules.Negotiation: "negotiation_window", rules.SoleSource: "single_notice", rules.BelowLimit: "quotes"}
 	papers = map[rules.Channel]string{rules.Tender: "tender_documents", rules.Talks: "talks_documents"}
 	change = map[rules.Channel]string{rules.Tender: "tender_change", rules.Talks: "talks_change", rules.Negotiation: "negotiation_change"}
 )
 
-// begins are the periods before the offers are opened, or before talks begin.
 func begins(c rules.Channel) []limit {
 	if c != rules.SoleSource {
 		return []limit{{figure: window[c], from: Start, counting: least}}
@@ -79,7 +78,7 @@ func begins(c rules.Channel) []limit {
 	return []limit{{figure: window[c], from: Start}, {figure: "single_argument", from: "notice_objection", when: Objected}}
 }
 
-// rows lists the steps in the order in which people go through them.
+// stepRules returns the rules of all steps, in order, with the titles and figures of a method.
 func rows(c rules.Channel) []row {
 	w := channels[c]
 	all := []row{

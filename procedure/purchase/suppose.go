@@ -7,7 +7,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Suppose is part of procedure.Intake.
+// Suppose is part of procedure.Intake. It returns the outcome that a forecast assumes for a stage.
 func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	switch s.Stage {
 	case Invitation.Name:
@@ -27,7 +27,7 @@ func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	return procedure.Supposed{Unused: s.Stage == Change.Name}, nil
 }
 
-// supposeOpening has the offers opened on the day that the plan proposes.
+// supposeOpening assumes that the offers are opened on the day that the plan proposes.
 func supposeOpening(s procedure.Supposing) (procedure.Supposed, error) {
 	var f Facts
 	if err := json.Unmarshal(s.Facts, &f); err != nil {
@@ -38,10 +38,8 @@ func supposeOpening(s procedure.Supposing) (procedure.Supposed, error) {
 		return procedure.Supposed{}, err
 	}
 	plan, err := Make(s.Calendar, Draft{Channel: f.Channel, Start: s.Day, Today: s.Day}, pack)
-	for _, step := range plan.Steps {
-		if step.Key == Open {
-			return procedure.Supposed{Facts: map[string]any{"open": step.Day}, Text: "在日程排出的那一天开标"}, err
-		}
+	if step, ok := plan.Step(Open); ok {
+		return procedure.Supposed{Facts: map[string]any{"open": step.Day}, Text: "在日程排出的那一天开标"}, err
 	}
 	return procedure.Supposed{Unknown: true}, err
 }

@@ -9,14 +9,14 @@ import (
 	"gongzhi/rules"
 )
 
-// Tender is part of purchasing.Hooks.
+// Tender is part of purchasing.Hooks. It returns the invitation as suppliers see it.
 func (intake) Tender(raw []byte, events []procedure.Event) (purchasing.Tender, error) {
 	f, s, err := purchasing.ParseAndFold[Form](raw, events, Fold)
 	return f.tender(s.Tenders), err
 }
 
-// tender returns what suppliers are told about some rounds, the last of which closes as the form says. A purchase from a single source
-// invites nobody, and one with lots takes its offers there.
+// tender returns the invitation with the given rounds, the last of which closes as the form says. A single-source purchase takes
+// no offers, and a divided one takes them in its lots.
 func (f Form) tender(rounds []purchasing.TenderRound) purchasing.Tender {
 	t := purchasing.Tender{Title: f.Title, Need: f.Need, Channel: f.Channel.Label(), Budget: f.Budget, Ceiling: f.Ceiling,
 		Consortia: f.AdmitsConsortia(), Reserved: f.smallOnly(), Final: priceIsFinal(f.Channel), Rounds: slices.Clone(rounds)}
@@ -29,7 +29,7 @@ func (f Form) tender(rounds []purchasing.TenderRound) purchasing.Tender {
 	return t
 }
 
-// Registration is part of purchasing.Hooks.
+// Registration is part of purchasing.Hooks. It returns the kind and form of the case that registers a supplier's letter.
 func (intake) Registration(l purchasing.Letter) (procedure.Kind, json.RawMessage, error) {
 	kind, form := Inquiry, map[string]any{"purchase": l.Case, "by": l.By, "received": l.Received, "points": l.Points}
 	if l.Code != "" {

@@ -49,7 +49,6 @@ func (f Form) breakTies(ranked []rules.Scored) ([]rules.Scored, error) {
 	return ranked, nil
 }
 
-// tied returns the labels of the offers whose place depends on a tie-break.
 func (f Form) tied(rule rules.PurchaseRule) []string {
 	ranked, _ := f.score(rule) // offers that cannot be ranked are not tied
 	return slices.Concat(rules.Tied(ranked)...)

@@ -40,7 +40,7 @@ type ballotResult struct {
 	}
 }
 
-// writtenIn are the names on the sheet that are not on the list of candidates.
+// writeInNames returns the names on the count sheet that are not on the list of candidates.
 func (b ballotResult) writtenIn(f electionForm) (all []string) {
 	listed := names{}
 	for _, p := range f.People {
@@ -56,7 +56,7 @@ func (b ballotResult) writtenIn(f electionForm) (all []string) {
 	return all
 }
 
-// names is a set of people.
+// nameSet is a set of people's names, compared by identity.FoldName.
 type names map[string]bool
 
 func (n names) add(all ...string) {
@@ -67,7 +67,7 @@ func (n names) add(all ...string) {
 
 func (n names) has(name string) bool { return n[identity.FoldName(name)] }
 
-// election checks the committee whose result the street has filed: everybody was vetted or written in, and nobody's election is void.
+// checkElected reports members of the filed committee who were neither vetted nor written in, or whose election is void.
 func (c *checker) election() {
 	eligible, voided, ballot := names{}, names{}, 0
 	var last ballotResult
@@ -118,7 +118,7 @@ type partyForm struct {
 	Deputies           []string
 }
 
-// secretary: once the street has ruled that a majority is one of those who are due, nobody with fewer votes leads the committee.
+// checkPartyLeaders reports a secretary or deputy without a majority of those due, if the street has ruled that this counts.
 func (c *checker) secretary() {
 	strict := false
 	for _, e := range c.entries {
@@ -137,7 +137,7 @@ func (c *checker) secretary() {
 	}
 }
 
-// hadMajority looks at every meeting: a later one votes only on the seats that are open.
+// hadMajority reports whether a person won a majority of those due at any meeting: a later one votes only on open seats.
 func (c *checker) hadMajority(name string) bool {
 	return slices.ContainsFunc(c.entries, func(e entry) bool {
 		if e.Type != procedure.TaskAnswered {

@@ -33,7 +33,7 @@ var minValid = map[string]struct {
 	"negotiation": {2, "政府采购非招标采购方式管理办法第二十七条"},
 }
 
-// purchase checks the award that stands, and the signing.
+// checkPurchase checks the award in force, and that no timely challenge was unregistered at the signing.
 func (c *checker) purchase() {
 	var award *entry
 	var round, awardRound int

@@ -66,7 +66,7 @@ func (c *checker) report(code string, at entry, format string, args ...any) {
 	c.findings = append(c.findings, Finding{code, at.Seq, fmt.Sprintf(format, args...)})
 }
 
-// decode keeps the first error.
+// decode unmarshals raw, if not empty, and records the first error.
 func (c *checker) decode(e procedure.Event, raw json.RawMessage, into any) {
 	if len(raw) == 0 {
 		return
@@ -76,7 +76,7 @@ func (c *checker) decode(e procedure.Event, raw json.RawMessage, into any) {
 	}
 }
 
-// form is the application as the last answer that brought it had it, up to and including an event.
+// formAt decodes the form of the last answer that carried one, up to and including an event.
 func form[T any](c *checker, upTo entry) (f T) {
 	for i := len(c.entries) - 1; i >= 0; i-- {
 		if e := c.entries[i]; e.Seq <= upTo.Seq && e.Type == procedure.TaskAnswered && len(e.Fields) > 0 {
@@ -117,7 +117,7 @@ func Check(kase Case) ([]Finding, error) {
 	return c.findings, c.err
 }
 
-// selfApproval: nobody decides on his own application, in person or through a deputy.
+// checkSelfApproval reports applicants who decided on their own application, in person or through a deputy.
 func (c *checker) selfApproval() {
 	applicant := c.entries[0].Actor
 	for _, e := range c.entries {

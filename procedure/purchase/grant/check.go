@@ -18,7 +18,7 @@ type Context struct {
 	Today       calendar.Date
 	Calendar    *calendar.Calendar
 	Pack        rules.Pack
-	Communities []string                 // of the street, in use
+	Communities []string                 // the street's active communities
 	Offered     []purchasing.OpenedOffer // in all rounds, once they are opened
 	Served      []string                 // the names of the communities with a need
 	Screened    []Proposal               // as the screening has registered them
@@ -32,20 +32,17 @@ type checker struct {
 	derived map[string]any // the values that are stored with the answer
 }
 
-// ruled takes up what package rules refuses.
 func (k *checker) ruled(field string, err error) {
-	var own *rules.Error
-	switch {
-	case errors.As(err, &own):
+	if own, ok := errors.AsType[*rules.Error](err); ok {
 		k.Block(own.Code, field, "%s", own.Text)
-	case err != nil:
+	} else if err != nil {
 		k.Block("grant.rule", field, "%v", err)
 	}
 }
 
 func (k *checker) figure(key string) int64 { return k.Pack.Figures[key].Value }
 
-// stageCheck is what is done with the form at a stage. Only check is required.
+// stageCheck holds the functions that process the form at a stage. Only check is required.
 type stageCheck struct {
 	// load adds to the context what only this stage needs.
 	load func(i intake, ctx context.Context, f Form, number string, c *Context) error
@@ -79,7 +76,7 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 	return procedure.Check{Findings: k.Findings, Proposed: result.Proposed, Derived: k.derived}
 }
 
-// filingProposals is the score table of the rule pack.
+// filingProposals proposes the score table of the rule pack.
 func (k *checker) filingProposals() map[string]any {
 	if len(k.form.Criteria) > 0 {
 		return nil
@@ -134,14 +131,14 @@ func (k *checker) needs() {
 	}
 }
 
-// term leaves the time for proposals before the projects begin.
+// checkTerm checks the projects' dates, and that they begin after the earliest end of the call.
 func (k *checker) term() {
 	if first := k.closing(k.Today); k.length() && !k.form.From.After(first) {
 		k.Block("grant.term", "from", "今天发布公告，申报也要到%s才截止，项目须在这以后开始", first.Long())
 	}
 }
 
-// length holds the projects to a year, and reports whether they are.
+// checkProjectDates blocks dates that are missing, reversed, too far apart or too far ahead, and reports whether they are valid.
 func (k *checker) length() bool {
 	f := k.form
 	switch most := int(k.figure("project_term")); {
@@ -159,7 +156,7 @@ func (k *checker) length() bool {
 	return false
 }
 
-// closing is the first day on which a call that is published on a day can end.
+// earliestClosing returns the first day on which a call published on the given day can end.
 func (k *checker) closing(published calendar.Date) calendar.Date {
 	d, err := k.Calendar.Deadline(published.Start(), calendar.Within(calendar.Period{N: int(k.figure("window")), Unit: calendar.Day}), nil)
 	k.ruled("last", err)
@@ -171,7 +168,7 @@ func (i intake) loadServed(ctx context.Context, f Form, _ string, c *Context) (e
 	return err
 }
 
-// noticeProposals is the first day on which the call can end.
+// noticeProposals proposes the earliest closing day.
 func (k *checker) noticeProposals() map[string]any {
 	if !k.form.Last.IsZero() {
 		return nil
@@ -194,7 +191,6 @@ func (k *checker) notice() {
 	k.Findings[len(k.Findings)-1].Earliest = first.String()
 }
 
-// before keeps the end of the call ahead of the projects.
 func (k *checker) before(last calendar.Date) {
 	if !last.Before(k.form.From) {
 		k.Block("grant.window", "last", "申报截止日须早于项目开始的%s：请把项目时间顺延", k.form.From.Long())
@@ -202,7 +198,7 @@ func (k *checker) before(last calendar.Date) {
 	k.length()
 }
 
-// change: one that comes late postpones the end.
+// checkChange checks a correction of the call. A late one must postpone the closing day.
 func (k *checker) change() {
 	k.RequireText("change", "更正的内容", k.form.Change, 2000)
 	if first, _ := k.Calendar.AddWorkdays(k.Today, int(k.figure("change"))); k.form.Last.Before(first) {

@@ -18,7 +18,7 @@ func (i intake) loadOffered(ctx context.Context, f Form, number string, c *Conte
 	return err
 }
 
-// screening: nobody who has handed in a proposal is left out, and whoever does not pass is told why.
+// checkScreening checks that every online proposal is registered as submitted, and that each rejection has a reason.
 func (k *checker) screening() {
 	firms := k.form.firms()
 	for i, p := range k.form.Proposals {
@@ -45,7 +45,7 @@ func (k *checker) screening() {
 		switch {
 		case i < 0 || taken[i]:
 			k.Block("grant.left_out", "proposals", "%s递交了申报书，须登记，统一社会信用代码是 %s；不合格的，不勾选「通过初审」", o.Name, o.Code)
-		case !k.form.Proposals[i].is(o): // it has handed in another one since, or somebody has mistyped it
+		case !k.form.Proposals[i].is(o): // it was resubmitted or mistyped
 			k.Block("grant.differs", "proposals", "%s网上递交的是《%s》，申请 %s 元：请照此登记。资助少于申请的，在拟定资助名单时核减", o.Name, o.Project, rules.Yuan(o.Fen))
 		}
 		taken[i] = true
@@ -62,7 +62,7 @@ func (i intake) loadScreened(ctx context.Context, f Form, number string, c *Cont
 	return i.loadOffered(ctx, f, number, c)
 }
 
-// review: enough people judge, none of whom has to do with a proposal, and their sheets are whole.
+// checkReview checks the number of experts, their conflicts of interest, and that their score sheets are complete.
 func (k *checker) review() {
 	k.screening() // an objection may have changed who passes
 	k.asScreened()
@@ -98,7 +98,7 @@ func (k *checker) review() {
 	k.ruled("sheets", err)
 }
 
-// selectionProposals is the list as the ranking gives it.
+// selectionProposals proposes the list of grants that follows from the ranking.
 func (k *checker) selectionProposals() map[string]any {
 	ranked, err := k.form.ranked()
 	if err != nil || len(k.form.Grants) > 0 {
@@ -107,7 +107,7 @@ func (k *checker) selectionProposals() map[string]any {
 	return map[string]any{"grants": k.form.spread(ranked, k.figure("pass_score"))}
 }
 
-// selection: the list follows the ranking, and the budget has the money.
+// checkSelection checks that the list of grants follows the ranking and stays within the budget.
 func (k *checker) selection() {
 	f := k.form
 	ranked, err := f.ranked()
@@ -152,7 +152,7 @@ func (k *checker) selection() {
 	}
 }
 
-// rowOf is the row of the proposals that registers an online one; -1: none does.
+// rowOf returns the index in Proposals of an online proposal, or -1 if it is not registered.
 func (f Form) rowOf(o purchasing.OpenedOffer) int {
 	if at := (identity.Firm{Name: o.Name, Code: o.Code}).Find(f.firms()); len(at) == 1 {
 		return at[0]
@@ -160,7 +160,7 @@ func (f Form) rowOf(o purchasing.OpenedOffer) int {
 	return -1
 }
 
-// missingProposals are the proposals that were handed in and are not registered yet, or were replaced since.
+// missingProposals proposes rows for online proposals that are unregistered or were resubmitted.
 func (k *checker) missingProposals() map[string]any {
 	f := k.form
 	var fresh []Proposal
@@ -183,7 +183,7 @@ func (k *checker) missingProposals() map[string]any {
 	return rows
 }
 
-// is reports whether a row says what was handed in.
+// matchesOffer reports whether a row has the title and the amount of an online proposal.
 func (p Proposal) is(o purchasing.OpenedOffer) bool {
 	return p.Price == o.Fen && identity.SameName(p.Title, o.Project)
 }
@@ -199,7 +199,7 @@ func (k *checker) codeOf(p Proposal) string {
 	return code
 }
 
-// asScreened refuses at the review any change of the proposals other than who has passed. Those that came online are held to their offer.
+// checkUnchangedSinceScreening lets the review change only which proposals pass. Online ones must match their offer instead.
 func (k *checker) asScreened() {
 	f := k.form
 	if len(k.Screened) > 0 && len(k.Screened) != len(f.Proposals) {
@@ -215,5 +215,4 @@ func (k *checker) asScreened() {
 	}
 }
 
-// tied reports whether nothing puts one of two proposals before the other.
 func tied(a, b rules.Scored) bool { return a.TotalShown == b.TotalShown && a.Fen == b.Fen }

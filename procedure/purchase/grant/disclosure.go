@@ -34,7 +34,7 @@ func (intake) Disclose(filed []byte, events []procedure.Event) (d purchasing.Dis
 		switch what, place, _ := strings.Cut(p.What, "-"); what {
 		case PaperCall, PaperChange:
 			n.Step, n.Title, n.Item, n.Channel, n.Budget, n.Closes = purchasing.Invited, f.Title, rules.Grant.Label(), rules.Grant, f.Budget, f.Last.End()
-			n.Term = (rules.Term{From: f.From.String(), Until: f.Until.String()})
+			n.Term = rules.Term{From: f.From.String(), Until: f.Until.String()}
 			if what == PaperChange {
 				n.Step, n.Change = purchasing.Amended, f.Change
 			}

@@ -13,7 +13,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Form is the application. The street files what it calls for; the rest comes stage by stage. Money is in fen.
+// Form is the application. The street files the terms of the call; later stages add the rest. Money is in fen.
 type Form struct {
 	Title      string                 `json:"title"`
 	Needs      []Need                 `json:"needs"`
@@ -55,13 +55,13 @@ type Proposal struct {
 	Title  string `json:"title"`          // of the project
 	Price  int64  `json:"price"`          // what it asks for
 	Passed bool   `json:"passed,omitempty"`
-	Why    string `json:"why,omitempty"` // it has not passed, or what it still lacks
+	Why    string `json:"why,omitempty"` // why it has not passed, or what it still lacks
 }
 
 // Judge is an expert.
 type Judge struct {
 	Name string   `json:"name"`
-	Ties []string `json:"ties,omitempty"` // organisations with which he has to do
+	Ties []string `json:"ties,omitempty"` // organisations in which the expert has an interest
 }
 
 // Grant is what a proposal gets, in the order of the ranking.
@@ -86,11 +86,11 @@ type Facts struct {
 	Ranking     []Ranked      `json:"ranking,omitempty"`
 }
 
-// Ranked is a proposal at its place.
+// Ranked holds the amounts asked for and granted at one place of the ranking.
 type Ranked struct {
 	Asked   int64 `json:"asked"`
 	Fen     int64 `json:"fen,omitempty"`
-	Reserve bool  `json:"reserve,omitempty"` // it follows when another declines
+	Reserve bool  `json:"reserve,omitempty"` // it moves up when another organisation declines
 }
 
 // Parse decodes a form strictly.
@@ -121,8 +121,8 @@ func (f Form) Facts(street string, places []string) Facts {
 	return facts
 }
 
-// Next returns the place of the reserve proposal that follows when so much money is left, or 0. Only the first in reserve can: a better one is never
-// passed over. taken are the places already asked.
+// NextReserve returns the place of the first reserve proposal not in taken, or 0 if there is none or it asks for more than left
+// fen: a better proposal is never passed over.
 func (f Facts) Next(left int64, taken map[int]bool) int {
 	for i, r := range f.Ranking {
 		if !r.Reserve || taken[i+1] {
@@ -153,7 +153,7 @@ func (f Form) label(p Proposal) string {
 	return p.Name
 }
 
-// proposal finds a proposal by its label, however that is spelt.
+// findProposal finds a proposal by its label, exactly or else by identity.SameName.
 func (f Form) proposal(label string) (Proposal, bool) {
 	i := slices.IndexFunc(f.Proposals, func(p Proposal) bool { return f.label(p) == label })
 	if i < 0 {
@@ -184,7 +184,7 @@ func (f Form) scoring() rules.Scoring {
 	return rules.Scoring{Channel: rules.Grant, Criteria: purchase.ReadCriteria(f.Criteria)}
 }
 
-// judged are the proposals that have passed, and by name.
+// passedOffers returns the proposals that passed the screening, as offers, and their labels.
 func (f Form) judged() (offers []rules.Offer, names []string) {
 	for _, p := range f.Proposals {
 		if p.Passed {
@@ -194,7 +194,6 @@ func (f Form) judged() (offers []rules.Offer, names []string) {
 	return offers, names
 }
 
-// ranked puts the proposals in order, the best first.
 func (f Form) ranked() ([]rules.Scored, error) {
 	offers, names := f.judged()
 	if len(offers) == 0 { // objections have struck them all
@@ -212,7 +211,7 @@ func (f Form) ranked() ([]rules.Scored, error) {
 	return s.Rank(offers, points)
 }
 
-// spread is the list as the ranking gives it: the budget goes to the best, and who comes after them is in reserve.
+// allocateBudget grants the budget down the ranking. Unfunded proposals that reach the score pass are in reserve.
 func (f Form) spread(ranked []rules.Scored, pass int64) []Grant {
 	list := make([]Grant, len(ranked))
 	for i, fen := range rules.Spread(ranked, f.Budget, pass) {
@@ -224,7 +223,7 @@ func (f Form) spread(ranked []rules.Scored, pass int64) []Grant {
 	return list
 }
 
-// lines are the ranked proposals in words: 1. 暖阳社工《楼道互助》，92.50 分，资助 50,000.00 元.
+// grantListText formats the grants, one a line: 1. 暖阳社工《楼道互助》，92.50 分，资助 50,000.00 元.
 func (f Form) lines() string {
 	var lines []string
 	for i, g := range f.Grants {

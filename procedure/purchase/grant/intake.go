@@ -26,7 +26,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 // PlaceSubject is the subject of a task about one place of the ranking.
 const PlaceSubject = "第 %d 名"
 
-// NameSubject is part of procedure.Intake: whoever decides on a successor is told who it is, and what it costs.
+// NameSubject is part of procedure.Intake. At the stage Succession it names the reserve proposal and its amount.
 func (i intake) NameSubject(ctx context.Context, number, stage, subject string) (string, error) {
 	var place int
 	if n, _ := fmt.Sscanf(subject, PlaceSubject, &place); n == 0 || stage != Succession.Name {
@@ -43,7 +43,7 @@ func (i intake) NameSubject(ctx context.Context, number, stage, subject string) 
 	return fmt.Sprintf("%s《%s》，%s 元", f.label(p), p.Title, rules.Yuan(p.Price)), nil
 }
 
-// Check is part of procedure.Intake.
+// Check is part of procedure.Intake. It validates a form at the filer's stage, and adds the timetable for a new filing.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -97,8 +97,7 @@ func Read(ctx context.Context, r Records, number string) (*Form, error) {
 	return f, err
 }
 
-// offered are the proposals of all rounds: an extension keeps those that came before. Of an organisation that has handed in another one since,
-// the last counts.
+// listOnlineProposals returns each organisation's latest online proposal from all rounds: an extension keeps the earlier ones.
 func offered(ctx context.Context, i Records, f Form, number string) (all []purchasing.OpenedOffer, err error) {
 	s, err := procedure.ReadState(ctx, i, number, Fold)
 	if err != nil {
@@ -123,7 +122,7 @@ func offered(ctx context.Context, i Records, f Form, number string) (all []purch
 	return all, nil
 }
 
-// timetable lays out the way to the list of projects, if everybody uses their full period.
+// buildTimetable schedules the stages up to the list of grants, each taking its full period.
 func (i intake) timetable(ctx context.Context, c Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
 	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: procedure.Figures(c.Pack), Sources: c.Pack.Local}
 	at := now
@@ -145,7 +144,7 @@ func (i intake) timetable(ctx context.Context, c Context, who procedure.Filer, n
 	return t.Plan, nil
 }
 
-// File is part of procedure.Intake.
+// File is part of procedure.Intake. It returns the filing and the title of a form.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {

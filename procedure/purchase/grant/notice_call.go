@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// callText tells an organisation what is wanted, who may apply, where, and how proposals are scored.
+// callText returns the body of the call's notice: the needs, who may apply, where, and how proposals are scored.
 func (f Form) callText(filing procedure.Filing) (blocks.Body, error) {
 	pack, err := filing.Load(PackID)
 	if err != nil {
@@ -26,7 +26,6 @@ func (f Form) callText(filing procedure.Filing) (blocks.Body, error) {
 		purchase.Field("资金来源", f.Source), f.termLine(), f.scoringLine(pack.Figures["pass_score"].Value), applyLine(filing.Case)), nil
 }
 
-// needLines lists the needs with the names of their communities.
 func (f Form) needLines() string {
 	names, codes := f.Served, f.Communities()
 	var lines []string

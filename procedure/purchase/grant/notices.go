@@ -13,7 +13,7 @@ import (
 	"gongzhi/rules"
 )
 
-// The codes of its notices (procedure.Posted.What).
+// The codes of a call's notices (procedure.Posted.What).
 const (
 	PaperCall    = "call"    // 征集公告
 	PaperChange  = "change"  // 更正公告
@@ -49,7 +49,7 @@ func (f Facts) Paper(what string) procedure.Posted {
 	return procedure.Posted{What: what, Title: f.Title + "：" + title, Text: text, Signed: f.Host}
 }
 
-// WriteNotice is part of procedure.Intake: what a notice says of organisations and money, and whom to ask about it.
+// WriteNotice is part of procedure.Intake. It returns a notice's body, followed by the call's number and contact.
 func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, s, err := purchasing.ParseAndFold[Form](raw, before, Fold)
 	if err != nil {
@@ -101,7 +101,7 @@ func (f Form) declined(s State) (rows blocks.Body) {
 	return rows
 }
 
-// voidedList declares void a list against which an objection was upheld; empty: there is none.
+// voidListText returns the sentence that declares a list void after an upheld objection; empty if there was none.
 func voidedList(s State) string {
 	if !s.ListVoided {
 		return ""
@@ -109,7 +109,6 @@ func voidedList(s State) string {
 	return "因异议成立，此前公示的拟资助名单作废。"
 }
 
-// results are what the projects have come to, by the record of the call.
 func (f Form) results(s State) (rows blocks.Body) {
 	for _, child := range s.Outcomes {
 		place, _ := strconv.Atoi(child.Key)
@@ -120,14 +119,15 @@ func (f Form) results(s State) (rows blocks.Body) {
 	return rows
 }
 
-// publishes are the notices that answers publish.
+// noticeOfAnswer maps a stage and its answer to the code of the notice that they publish.
 var publishes = map[string]map[procedure.Answer]string{
 	Notice.Name: {procedure.Publish: PaperCall}, Change.Name: {procedure.Publish: PaperChange}, None.Name: {procedure.Abandon: PaperNobody},
 	Few.Name: {procedure.Abandon: PaperNobody}, Decision.Name: {procedure.Agree: PaperList, procedure.Object: PaperNobody},
 	Result.Name: {procedure.Publish: PaperResult},
 }
 
-// Announce is part of procedure.Intake. Which place follows, and what the projects have come to, the record of the case knows alone.
+// Announce is part of procedure.Intake. It returns the notice that an answer will publish, except those of a reserve's promotion
+// and of the projects' results, which need the event log.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil {

@@ -8,13 +8,13 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// State is what the events of a call say.
+// State is the state of a call, folded from its events.
 type State struct {
 	procedure.History
 	// Tenders are the invitations to submit proposals: one more with each extension.
 	Tenders []purchasing.TenderRound
 	Reviews []procedure.Moment // a review is repeated when an objection is upheld
-	// ListVoided tells that an objection to a displayed list was upheld.
+	// ListVoided reports that an objection to a displayed list was upheld.
 	ListVoided bool
 	// Calls counts the notices that have called for proposals.
 	Calls int

@@ -8,7 +8,7 @@ import (
 
 // ContractBook is the current state of a contract in the contract ledger.
 type ContractBook struct {
-	Number     string // as on the paper
+	Number     string // as on the signed contract
 	Signed     calendar.Date
 	Milestones []BookedMilestone
 	// Left is what is still to be done, in Chinese: to accept, to pay, to give back.
@@ -24,7 +24,7 @@ type ContractBook struct {
 	Returns    []string
 	// Changes are the supplements and moved deadlines, in Chinese, oldest first.
 	Changes []string
-	// Corrections are the entries that changed what the case had already taken over, oldest first.
+	// Corrections are the entries that changed what the case had already recorded, oldest first.
 	Corrections []BookCorrection
 }
 
@@ -41,7 +41,7 @@ type BookedMilestone struct {
 	Due              calendar.Date  // as it was agreed at first
 	Items            []AcceptedItem // those that were judged, as they were judged last; none of an advance
 	Unjudged         bool           // an item has no verdict at all
-	Judged           time.Time      // when somebody last did
+	Judged           time.Time      // when an item was last judged
 	Advance          bool           // paid without an acceptance
 	Stopped          bool           // an item was given up unaccepted
 	Asked, Satisfied int64          // people who took part in the last acceptance
@@ -50,7 +50,7 @@ type BookedMilestone struct {
 	Opinion          string         // of the service's users at that acceptance
 	PayBy            calendar.Date  // the last day to pay what is owed
 	Owed             int64          // accepted, and not paid
-	Payments         []string       // that count, in Chinese
+	Payments         []string       // those not reversed, in Chinese
 }
 
 // ReducedNote is the prefix of the note of an item that was accepted at a reduced price.

@@ -89,8 +89,8 @@ func Firms(bidder identity.Firm, members []ConsortiumMember) []identity.Firm {
 	return all
 }
 
-// ReservedAgainst says why firms cannot take part in a purchase that is reserved for small and medium enterprises; empty: their credit
-// codes do not exclude them.
+// ReserveExclusion returns why firms cannot take part in a purchase reserved for small and medium enterprises; empty if their
+// credit codes do not exclude them.
 func ReservedAgainst(firms []identity.Firm) string {
 	for _, firm := range firms {
 		if kind := identity.NonEnterprise(firm.Code); kind != "" {

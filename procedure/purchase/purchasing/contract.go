@@ -8,7 +8,7 @@ import (
 
 // SignedContract is a contract as recorded in the purchase case that led to it. Money is in fen.
 type SignedContract struct {
-	Number       string // on the paper; empty: the case does not know it
+	Number       string // on the contract; empty: the case does not know it
 	Title        string
 	Item         string // 采购品目
 	Communities  []string
@@ -19,7 +19,7 @@ type SignedContract struct {
 	Others       map[string]string  // the names of the other bidders, by their codes
 	Budget       int64
 	BudgetLine   string
-	// The date on the paper lies between Earliest and Signed. Both are the same where the case has asked for it.
+	// The date on the contract lies between Earliest and Signed. Both are the same where the case has asked for it.
 	Earliest, Signed calendar.Date
 	Term             rules.Term
 	Parts            []ContractPart
@@ -38,7 +38,7 @@ type ContractPart struct {
 	What, Standard string
 }
 
-// TerminationStage is the amendment that records in a Contractor's case that its contract was ended early.
+// TerminationStage is the amendment that records in a case that its contract was ended early.
 const TerminationStage = "termination"
 
 // Payment is a kind of payment under a grant.

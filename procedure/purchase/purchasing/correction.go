@@ -7,13 +7,13 @@ import (
 	"gongzhi/procedure"
 )
 
-// CorrectionStage is the amendment in which a Corrector's case records a correction of its contract's book.
+// CorrectionStage is the amendment in which a case records a correction of its contract ledger.
 const CorrectionStage = "correction"
 
 // Revoked starts a line of ContractBook.Changes that takes back the change which follows it.
 const Revoked = "以下变更登记有误，现予撤销："
 
-// Taken is what a case has taken over from the book.
+// Taken reports which entries of the contract ledger a case has already recorded.
 type Taken struct {
 	Assessed bool // an acceptance of the milestone
 	Accepted bool // and the case will not ask for another
@@ -22,7 +22,7 @@ type Taken struct {
 	Returned bool // the money that came back
 }
 
-// Unrecorded returns the corrections of a book that no answer of its case has recorded.
+// UnrecordedCorrections returns the ledger's corrections that no answer of the case has recorded.
 func Unrecorded(book *ContractBook, h procedure.History) []BookCorrection {
 	return slices.DeleteFunc(slices.Clone(book.Corrections), func(c BookCorrection) bool {
 		return slices.ContainsFunc(h.Answers, func(a procedure.TaskAnswer) bool {

@@ -26,7 +26,7 @@ const (
 	Invited         // offers are invited
 	Amended         // the invitation is changed
 	Awarded         // Notice.Awards are made, Notice.Withdrawn are void
-	Failed          // the round has come to nothing
+	Failed          // the round has failed
 	Cancelled       // the buyer has given it up
 	Contracted      // the contract on Notice.Award is public
 )
@@ -130,7 +130,7 @@ func ListChildren(h procedure.History, kind procedure.Kind) (numbers []string) {
 	return numbers
 }
 
-// Notice begins the notice of a posting.
+// Notice returns a notice with the posting's id, time, buyer, case and heading filled in.
 func (p Posting) Notice(process string) Notice {
 	return Notice{ID: fmt.Sprintf("%s-%d", p.Case, p.Seq), At: p.At, Buyer: p.Signed, Case: p.Case, Heading: p.Title, Process: process}
 }

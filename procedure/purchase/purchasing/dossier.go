@@ -9,7 +9,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Unsent is what somebody has entered in an open task and not sent yet. It is not validated, and fills drafts only.
+// Unsent is a user's input in an open task that is not submitted yet. It is not validated, and fills drafts only.
 type Unsent struct {
 	Stage   string
 	Form    json.RawMessage
@@ -37,7 +37,7 @@ type Dossier struct {
 	Remedy        *Remedy
 }
 
-// Act dates a fact.
+// Act is the time, stage and round of something that a document records.
 type Act struct {
 	// At is the time of the act, or of the last event for a draft.
 	At    time.Time
@@ -48,7 +48,7 @@ type Act struct {
 	Void string
 }
 
-// Party is how the buyer or its agency is reached.
+// Party holds the contact details of the buyer, its agency or a supplier.
 type Party struct{ Name, Phone, Address string }
 
 // Project is a purchase as it was at an act.
@@ -118,7 +118,7 @@ type Bid struct {
 	// Qualified is the result of the qualification review; nil: there is none yet.
 	Qualified *bool
 	Invalid   string // how it dropped out: 响应无效
-	Why       string // it dropped out
+	Why       string // why it dropped out
 	Note      string // how its price was corrected or explained
 	Small     bool
 
@@ -183,7 +183,7 @@ type Contract struct {
 	Parts           []ContractPart
 	PayWithin       int   // days from an acceptance; 0: those of the rule pack
 	Bond            int64 // 履约保证金
-	// Published tells that the notice of the contract is out.
+	// Published reports that the notice of the contract is out.
 	Published    bool
 	TerminatedOn calendar.Date
 	// Of a grant: the call's title, the source of the money, and the day of the midterm review.

@@ -10,7 +10,7 @@ import (
 type Criterion struct {
 	Name string `json:"name"`
 	Most int64  `json:"most"` // points
-	// Objective marks follow from a paper: all members give the same.
+	// Objective marks follow from documentary evidence: all members give the same.
 	Objective bool `json:"objective,omitempty"`
 }
 
@@ -55,7 +55,7 @@ type Replacement struct {
 
 var decimal = regexp.MustCompile(`^\d{1,6}(\.\d{1,2})?$`)
 
-// Hundredths reads points with at most two decimals; -1: they are no such number.
+// ParseHundredths converts points with at most two decimals to hundredths; -1 if the text is no such number.
 func Hundredths(points string) int64 {
 	points = strings.TrimSpace(points)
 	if !decimal.MatchString(points) {

@@ -6,8 +6,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Uploaded reports whether the last task of a stage before an event demanded a file. Earlier releases made no documents, so that file is
-// the stage's document.
+// RequiredUpload reports whether the last task of a stage before an event required an attachment. Earlier releases generated no
+// documents, so that attachment is the stage's document.
 func Uploaded(h procedure.History, stage string, at procedure.Moment) bool {
 	for _, task := range slices.Backward(h.Tasks) {
 		if task.Index <= at.Index && task.Stage == stage && task.Added == "" {

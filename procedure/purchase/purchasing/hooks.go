@@ -37,7 +37,7 @@ type Hooks struct {
 	SignedContract func(ctx context.Context, number string) (*SignedContract, error)
 	// Settles returns what the ledger holds for a stage that the case has reached, or nil if the stage does not depend on the ledger.
 	Settles func(ctx context.Context, number, stage string) (*Settlement, error)
-	// TakenOver returns what a case has taken over of a milestone, and of the book as a whole. Such a case records it when one of
+	// TakenOver returns which ledger entries of a milestone and the contract a case has recorded. The case is amended when one of
 	// those entries is reversed or replaced.
 	TakenOver func(ctx context.Context, number string, m BookedMilestone) (Taken, error)
 	// Heard returns the communities' feedback on the part of the contract that is being accepted: 槐荫社区：不满意，送餐常常晚到.

@@ -14,24 +14,14 @@ const (
 	AboutCall      LetterAbout = "call" // a question or an objection about a call for projects: the call itself answers it
 )
 
-// LetterAbouts are all of them.
+// LetterAbouts lists all values of LetterAbout.
 var LetterAbouts = []LetterAbout{AboutQuestion, AboutDocuments, AboutSteps, AboutOutcome, AboutCall}
 
 // Title returns the Chinese name of the kind of letter.
 func (a LetterAbout) Title() string {
-	switch a {
-	case AboutQuestion:
-		return "询问"
-	case AboutDocuments:
-		return "质疑采购文件"
-	case AboutSteps:
-		return "质疑采购过程"
-	case AboutOutcome:
-		return "质疑采购结果"
-	case AboutCall:
-		return "询问、异议"
-	}
-	return ""
+	return map[LetterAbout]string{
+		AboutQuestion: "询问", AboutDocuments: "质疑采购文件", AboutSteps: "质疑采购过程", AboutOutcome: "质疑采购结果", AboutCall: "询问、异议",
+	}[a]
 }
 
 // Letter is what a supplier has written about a case, as its buyer registers it.

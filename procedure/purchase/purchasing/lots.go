@@ -10,6 +10,6 @@ type Lot struct {
 	Case    string `json:"case,omitempty" doc:"the number of its own case, once the notice is published"`
 	Winner  string `json:"winner,omitempty" doc:"once the result is announced"`
 	Price   int64  `json:"price,omitempty"`
-	// Terminated tells that its contract was ended early.
+	// Terminated reports that its contract was ended early.
 	Terminated bool `json:"-"`
 }

@@ -13,11 +13,11 @@ type NoticeDuty struct {
 	Part         string   // of the service that it is about, if there are several
 	EndsContract bool     // it announces that the contract was terminated
 	Void         string   // why it no longer stands; empty: it does
-	// Cancels tells that it ends the purchase or its round. Refund is then the last day for returning the deposits, if there are any.
+	// Cancels reports that it ends the purchase or its round. Refund is then the last day for returning the deposits, if there are any.
 	Cancels bool
 	Refund  calendar.Date
-	// Late explains a period that was counted from the notice's own day although it appeared there later. Short tells that the period
-	// is not kept, or has yet to be waited out.
+	// Late explains a period that was counted from the notice's own day although the medium published it later. Short reports that the period
+	// was cut short, or is still running.
 	Late  string
 	Short bool
 }

@@ -3,7 +3,7 @@ package purchasing
 // Outcome is what a bidder is told of its own offer. It says nothing of any other.
 type Outcome struct {
 	Verdict string // in Chinese: 成交, 未通过资格审查
-	Why     string // its offer did not count
+	Why     string // why its offer did not count
 	Won     bool   // an award to it stands
 	// Price is in yuan. The scores are empty, and Rank is 0, where there are none.
 	Price, PriceScore, OtherScore, Total string

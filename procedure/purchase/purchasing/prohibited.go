@@ -11,8 +11,8 @@ var prohibited = []struct {
 	{"融资", []string{"融资", "借款", "垫资"}},
 }
 
-// Prohibited returns a warning in Chinese if a title or an item suggests hiring or financing; empty: neither does. Words prove nothing,
-// so the approver decides.
+// ProhibitedWarning returns a warning in Chinese if a title or an item suggests hiring or financing, and is otherwise empty.
+// Words prove nothing, so the approver decides.
 func Prohibited(title, item string) string {
 	text := strings.Join(strings.Fields(item+"，"+title), "")
 	for _, p := range prohibited {

@@ -79,7 +79,7 @@ type SmallCase struct {
 	SmallForm
 }
 
-// SmallCases are several of them.
+// SmallCases is a list of small purchases.
 type SmallCases []SmallCase
 
 // CaseReads is the read access that ReadSmallCases needs.
@@ -111,7 +111,7 @@ func ClaimPurchases(ctx context.Context, unit string) error {
 }
 
 // ReadSmallCases returns the small purchases of the filer's unit and of the units merged into it, without the filer's own case and those
-// that came to nothing.
+// that ended uncompleted.
 func ReadSmallCases(ctx context.Context, r CaseReads, who procedure.Filer) (all SmallCases, err error) {
 	units, err := ClaimBuyer(ctx, r, who.Actor.Unit)
 	if err != nil {

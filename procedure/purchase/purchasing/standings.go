@@ -41,7 +41,7 @@ type Standing struct {
 	Code    string             `json:"code"`
 	Members []ConsortiumMember `json:"members,omitempty"`
 	Status  BidStatus          `json:"status"`
-	Why     string             `json:"why"` // it is not valid
+	Why     string             `json:"why"` // why it is not valid
 	Low     string             `json:"low"` // why its price must be explained as abnormally low
 	Small   bool               `json:"small"`
 	Mixed   bool               `json:"mixed,omitempty"` // a consortium whose small firms earn it the deduction for consortia
@@ -87,7 +87,7 @@ func (s Standings) Of(firm identity.Firm) (Standing, bool) {
 		return s.Bidders[at[0]], true
 	}
 	for _, b := range s.Bidders {
-		if slices.ContainsFunc(b.Members, func(m ConsortiumMember) bool { return firm.Same(identity.Firm{Name: m.Name, Code: m.Code}) }) {
+		if slices.ContainsFunc(b.Members, func(m ConsortiumMember) bool { return firm.Same(MemberFirm(m)) }) {
 			return b, true
 		}
 	}

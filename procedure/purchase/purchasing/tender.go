@@ -48,7 +48,7 @@ type TenderRound struct {
 	Taking bool
 	// Opened: the buyer has been asked to open the offers.
 	Opened bool
-	Papers []string // attachments: the documents of the purchase, and what was changed in them
+	Papers []string // ids of attachments: the procurement documents and their changes
 	// Finals are the calls for final prices after the opening.
 	Finals []FinalRound
 }
@@ -66,7 +66,7 @@ type TenderSteps struct {
 	Invites string // its answer invites suppliers
 	Changes string // its answer publishes a change of the documents
 	Opens   string // it asks for the offers to be opened
-	Ends    string // it begins when a round has come to nothing before; empty: none does
+	Ends    string // it opens when a round has failed; empty if there is no such stage
 }
 
 // Apply returns the rounds of a tender after one more event. It may change them in place.

@@ -7,7 +7,7 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// Form is what the office registers that has received the letter.
+// Form holds a supplier's letter as the receiving office registers it.
 type Form struct {
 	Purchase  string                 `json:"purchase"`            // number of the case
 	Challenge string                 `json:"challenge,omitempty"` // of the 质疑 that a 投诉 follows
@@ -37,7 +37,7 @@ func (f Form) supplier() identity.Firm { return identity.Firm{Name: f.By, Code: 
 // Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
-// longest is how many months ago a letter can have come that is registered today. Every period in which it can matter is shorter.
+// maxLetterAge is the age in months beyond which a letter cannot be registered. All relevant periods are shorter.
 const longest = 12
 
 // checker collects the findings on a form.

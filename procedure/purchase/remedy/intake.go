@@ -32,7 +32,7 @@ func (i intake) functions() procedure.Intake {
 	}
 }
 
-// Check is part of procedure.Intake.
+// Check is part of procedure.Intake. It validates a letter, and lists the deadlines that run from its receipt.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -70,7 +70,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	return check, nil
 }
 
-// only is the purchase that the letter must be about, when there is no other.
+// proposeOnlyPurchase proposes the office's running purchase, if it has exactly one.
 func (i intake) only(ctx context.Context, who procedure.Filer) (map[string]any, error) {
 	merged, err := i.MergedInto(ctx, who.Actor.Unit)
 	if err != nil {
@@ -89,13 +89,13 @@ func (i intake) only(ctx context.Context, who procedure.Filer) (map[string]any, 
 	return map[string]any{"purchase": own[0]}, err
 }
 
-// concerns reports whether an office answers for a purchase: the street that buys, or the finance department of its district. merged are the
-// units that the office has taken over.
+// isResponsible reports whether the filer's office handles letters about a purchase: as the buying street or, for a 投诉, as the
+// district's finance department. merged are the units that the office has taken over.
 func (i intake) concerns(p procedure.Filed, who procedure.Filer, merged []string) bool {
 	return p.Unit == who.Actor.Unit || slices.Contains(merged, p.Unit) || i.of().Kind == purchase.Complaint && p.District == who.District
 }
 
-// against says what the purchase itself has against the letter: it must be under way, and the letter in time.
+// checkAgainstPurchase checks that the purchase exists and is open, and that the letter is admissible and in time.
 func (i intake) against(ctx context.Context, k *checker, who procedure.Filer) error {
 	f := k.form
 	if f.Purchase == "" {
@@ -137,7 +137,7 @@ func (i intake) against(ctx context.Context, k *checker, who procedure.Filer) er
 	return nil
 }
 
-// abuse tells the office of a supplier whose complaints have come to nothing again and again: he belongs on a list.
+// warnOfUnfoundedComplaints warns that a supplier with repeated unfounded complaints belongs on the bad-conduct list.
 func (i intake) abuse(ctx context.Context, k *checker, who procedure.Filer) error {
 	pack, _, err := procedure.Law(ctx, i, who, purchase.PackID)
 	if err != nil {
@@ -156,7 +156,7 @@ func (i intake) abuse(ctx context.Context, k *checker, who procedure.Filer) erro
 	return err
 }
 
-// inTime refuses a 质疑 that comes after its last day, and points out one from a supplier that did not bid.
+// checkChallengeInTime blocks a 质疑 that is too early or too late, and warns of one from a supplier that did not bid.
 func (i intake) inTime(ctx context.Context, k *checker, r *purchase.Record) error {
 	f := k.form
 	if f.About != purchasing.AboutDocuments && f.About != purchasing.AboutSteps && f.About != purchasing.AboutOutcome {
@@ -187,7 +187,7 @@ func (i intake) inTime(ctx context.Context, k *checker, r *purchase.Record) erro
 	return nil
 }
 
-// follows refuses a 投诉 without a 质疑 before it, and one that comes too late.
+// checkComplaintFollowsChallenge blocks a 投诉 without a preceding 质疑, and one that is too early or too late.
 func (i intake) follows(ctx context.Context, k *checker, who procedure.Filer) error {
 	f := k.form
 	first, err := i.Filed(ctx, f.Challenge)
@@ -245,7 +245,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 		}
 		facts.Untimely = slices.ContainsFunc(k.Findings, func(f procedure.Finding) bool { return f.Level == procedure.Block })
 		facts.Early = slices.ContainsFunc(k.Findings, func(f procedure.Finding) bool { return f.Code == "remedy.early" })
-		facts.Holds = !facts.Untimely && (form.Holds || !r.State.Serving) // only a running service depends on the tick
+		facts.Holds = !facts.Untimely && (form.Holds || !r.State.Serving) // only a running service depends on the form's checkbox
 	}
 	filing, err := p.File(who, facts)
 	filing.Parent = &procedure.Parent{Case: r.Filed.Number}

@@ -14,12 +14,11 @@ import (
 // The documents of a purchase with lots are challenged in the parent, which passes the remedy on to every lot. What follows the closing is
 // challenged in a lot.
 
-// blocks reports whether a finding refuses a field.
 func (k *checker) blocks(field string) bool {
 	return slices.ContainsFunc(k.Findings, func(f procedure.Finding) bool { return f.Level == procedure.Block && f.Field == field })
 }
 
-// rightCase names the case under which a 质疑 is registered, where the letter gives the number of another one of the same project.
+// checkChallengedCase points to the correct case if a 质疑 names a renewal, or the wrong one of a purchase and its lots.
 func (i intake) rightCase(ctx context.Context, k *checker, r *purchase.Record, who procedure.Filer) error {
 	lots, err := purchase.ReadLots(ctx, i, r)
 	var numbers []string
@@ -39,7 +38,7 @@ func (i intake) rightCase(ctx context.Context, k *checker, r *purchase.Record, w
 	return err
 }
 
-// sameProject tells whoever has named another case of the challenged project which number to give; empty: the two are not related.
+// sameProjectHint advises entering the challenged case's number if named belongs to the same project; otherwise empty.
 func (i intake) sameProject(ctx context.Context, challenged, named string) string {
 	project := func(number string) string {
 		f, err := purchasing.ReadForm[purchase.Form](ctx, i, number, purchase.Kind)
@@ -54,7 +53,8 @@ func (i intake) sameProject(ctx context.Context, challenged, named string) strin
 	return "：它登记在同一项目的 " + challenged + " 下，请改填这个编号"
 }
 
-// lotsServed reports whether the contract of some lot is being performed or has ended, and whether that is so of all that have not failed.
+// checkLotsInService reports whether some lot's contract is being performed or has ended, and whether that holds for all lots
+// that have not failed.
 func (i intake) lotsServed(ctx context.Context, parent *purchase.Record) (some, all bool, err error) {
 	lots, err := purchase.ReadLots(ctx, i, parent)
 	all = true

@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// NameSubject is part of procedure.Intake. It repeats the warnings of the registration for whoever answers a 质疑: a letter that came
-// online has shown them to nobody.
+// NameSubject is part of procedure.Intake. It repeats the registration's warnings in the tasks of a 质疑, since no user has seen
+// those of a letter that came online.
 func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (string, error) {
 	if stage != Receipt.Name && stage != Answer.Name {
 		return "", nil
@@ -68,7 +68,7 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time
 	return refused, nil
 }
 
-// standing reads a purchase. One with lots counts as being served once all of them are; someServed tells that one is.
+// readPurchase reads a purchase. A divided one counts as Serving once all lots are; someServed reports that one is.
 func (i intake) standing(ctx context.Context, number string) (r *purchase.Record, someServed bool, err error) {
 	r, err = purchasing.RequireRecord[purchase.Form](ctx, i, number, purchase.Fold)
 	if err != nil || len(r.Form.Lots) == 0 {

@@ -6,10 +6,10 @@ import (
 	"gongzhi/procedure"
 )
 
-// State is what the events of a 询问, a 质疑 or a 投诉 say.
+// State is the state of a 询问, 质疑 or 投诉, folded from its events.
 type State struct {
 	procedure.History
-	// Ruling is the answer that has decided a 质疑; nil: there is none. Reasons are those of whoever gave it.
+	// Ruling is the answer that has decided a 质疑; nil: there is none. Reasons is the opinion given with it.
 	Ruling  *procedure.StageExit
 	Reasons string
 }

@@ -61,7 +61,7 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 	return result
 }
 
-// applicationProposals are today as the day of the purchase, and the item and the budget line of the street's last purchase of the same thing.
+// applicationProposals proposes today's date, and the item and budget line of the street's last purchase of the same thing.
 func (k *checker) applicationProposals() map[string]any {
 	f := k.form
 	proposed := map[string]any{"from": k.Today}
@@ -127,7 +127,7 @@ func (k *checker) withWarnings(summary string) string {
 	return strings.Join(lines, "\n")
 }
 
-// revision checks the application again, and removes what was entered on the approval that it replaces.
+// checkRevision checks the application again, and clears the fields entered under the previous approval.
 func (k *checker) revision() {
 	k.application()
 	k.derived["signed_on"], k.derived["accepted_on"], k.derived["final"], k.derived["why_over"], k.derived["why_unmet"] = nil, nil, nil, nil, nil
@@ -162,7 +162,7 @@ func (k *checker) money(field, name string, fen int64) bool {
 	return false
 }
 
-// days holds a purchase to the pack's term, and to a beginning within as many months of its filing.
+// checkDates limits a purchase's length to the rule pack's term, and its start to as many months around the filing.
 func (k *checker) days() {
 	f, months := k.form, int(k.Pack.Figures["term"].Value)
 	rule := rules.PurchaseRule{Term: int64(months), TermLong: int64(months)}
@@ -178,7 +178,7 @@ func (k *checker) days() {
 	}
 }
 
-// timing blocks a service that began before the contract that its tier requires, and warns of any other purchase made before its approval.
+// checkStartAfterFiling blocks a start before the filing if the tier requires a contract, and otherwise warns of it.
 func (k *checker) timing(t Tier) {
 	f := k.form
 	switch {
@@ -191,7 +191,6 @@ func (k *checker) timing(t Tier) {
 	}
 }
 
-// referToPurchase blocks a total at or above the purchase limit.
 func (k *checker) referToPurchase(t total) {
 	f, limit := k.form, k.Pack.Figures[rules.PurchaseLimit]
 	finding := procedure.Finding{Level: procedure.Block, Code: "small.limit", Field: "amount",
@@ -201,7 +200,7 @@ func (k *checker) referToPurchase(t total) {
 	k.Findings = append(k.Findings, finding)
 }
 
-// similarItems warns of purchases whose item resembles this one, if counting them would raise the tier or reach the limit.
+// warnOfSimilarItems warns if adding the year's purchases of similar items would raise the tier or reach the limit.
 func (k *checker) similarItems(own total) {
 	merged := k.Context
 	merged.Earlier = purchasing.MergeSimilar(k.Earlier, k.form.Item)
@@ -217,8 +216,8 @@ func (k *checker) similarItems(own total) {
 	k.Warn(rules.CodePurchaseSplit, "item", "同一年度的 %s 品目相近。如果是同一品目，合计 %s 元，%s，品目须写成一样的", purchase.ListNumbers(similar), rules.Yuan(t.fen), result)
 }
 
-// sameSupplier warns of a purchase that seems to be filed twice, and of the year's purchases from the same supplier under other items, if
-// counting them would raise the tier or reach the limit.
+// warnOfSameSupplier warns of a likely duplicate, and if adding the year's other items from the same supplier would raise the
+// tier or reach the limit.
 func (k *checker) sameSupplier(own total) {
 	f, fen := k.form, own.fen
 	var twice, others []string
@@ -302,7 +301,7 @@ func (k *checker) needsReason(code, field, reason, departure, ask string) {
 	k.Warn(code, field, "%s，理由见申请表", departure)
 }
 
-// sum returns the sum that a form stands for at a stage.
+// amountAtStage returns the final amount at the acceptance and the payment, if entered, and otherwise the amount applied for.
 func sum(f Form, stage string) int64 {
 	if stage == Acceptance.Name || stage == Payment.Name {
 		return cmp.Or(f.Final, f.Amount)

@@ -77,7 +77,7 @@ func (k *checker) acceptance() {
 	}
 }
 
-// overrun says what a final sum above the approved one requires; empty: it is blocked.
+// checkOverrun checks a final amount above the approved one, and describes the approvals it needs; empty at the purchase limit.
 func (k *checker) overrun() string {
 	f := k.form
 	t, _ := k.totalOf(f, f.Final) // item and day were valid when they were stored
@@ -102,7 +102,7 @@ func (k *checker) overrun() string {
 // noContract is said of an overrun that reaches a tier with a written contract.
 const noContract = "须事先签订书面合同，这次没有签订"
 
-// unmet asks why a purchase lacks the quotes and the contract that the tier of its final sum requires.
+// checkUnmetTier requires a reason if the purchase lacks the quotes or the contract of its final amount's tier.
 func (k *checker) unmet(t Tier) {
 	f := k.form
 	var lacks []string

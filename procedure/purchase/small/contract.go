@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// SignedContract is part of purchasing.Hooks.
+// SignedContract is part of purchasing.Hooks. It returns the purchase's written contract, or nil if none is signed.
 func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.SignedContract, error) {
 	r, err := purchasing.RequireRecord[Form](ctx, i, number, Fold)
 	if err != nil || !r.State.Signed {
@@ -28,7 +28,7 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 		Parts: []purchasing.ContractPart{{Name: "全部完成", Due: f.LastDay(), Fen: f.Amount, What: f.Title, Standard: standard(f.Need)}}}, nil
 }
 
-// standard returns the requirements as one line of the ledger. Longer ones are referred to.
+// acceptanceStandard returns the need as one line for the ledger, or a reference to the contract if it is too long.
 func standard(need string) string {
 	const most = 200 // characters
 	if line := strings.Join(strings.Fields(need), " "); utf8.RuneCountInString(line) <= most {
@@ -37,7 +37,7 @@ func standard(need string) string {
 	return "见合同第一条"
 }
 
-// Settles is part of purchasing.Hooks: a purchase with a contract ends when nothing is left to do in the contract's book.
+// Settles is part of purchasing.Hooks. It blocks the stage Performance until nothing is left to do in the contract ledger.
 func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.Settlement, error) {
 	if stage != Performance.Name {
 		return nil, nil
@@ -63,7 +63,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	return &purchasing.Settlement{Says: says + strings.Join(book.Returns, "")}, nil
 }
 
-// RefusedAnswers is part of procedure.Intake: the case ends as the contract's book says.
+// RefusedAnswers is part of procedure.Intake. It refuses the answers to Performance that contradict the contract ledger.
 func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Performance.Name {
 		return nil, nil

@@ -26,5 +26,4 @@ type Facts struct {
 // Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
-// termOf returns the days of a purchase as a contract has them.
 func termOf(f Form) rules.Term { return rules.Term{From: f.From.String(), Until: f.LastDay().String()} }

@@ -25,7 +25,6 @@ func Intake(r purchasing.Reads) procedure.Intake {
 	}
 }
 
-// context reads what a form is validated against.
 func (i intake) context(ctx context.Context, f Form, who procedure.Filer, now time.Time) (c Context, err error) {
 	c.Today, c.Filed = calendar.DateOf(now), calendar.DateOf(cmp.Or(who.Filed, now))
 	if c.Pack, err = who.Load(purchase.PackID); err != nil {
@@ -51,7 +50,7 @@ func (i intake) context(ctx context.Context, f Form, who procedure.Filer, now ti
 	return c, err
 }
 
-// Check is part of procedure.Intake.
+// Check is part of procedure.Intake. It validates a form at the filer's stage, and adds the timetable for a new filing.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -68,7 +67,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	return check, err
 }
 
-// timetable lays out the steps before the purchase, if everybody uses their full period.
+// buildTimetable schedules the steps before the purchase, each taking its full period.
 func (i intake) timetable(ctx context.Context, f Form, c Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
 	total, wrong := c.totalOf(f, f.Amount)
 	if wrong != nil || total.overLimit { // the findings say so
@@ -100,7 +99,7 @@ func (i intake) timetable(ctx context.Context, f Form, c Context, who procedure.
 	return t.Plan, err
 }
 
-// File is part of procedure.Intake.
+// File is part of procedure.Intake. It returns the filing, with the form's tier, and the title.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	f, err := Parse(raw)
 	if err != nil {
@@ -123,7 +122,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	return filing, f.Title, err
 }
 
-// Suppose is part of procedure.Intake.
+// Suppose is part of procedure.Intake. A forecast assumes that the acceptance passes without an overrun.
 func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	if s.Stage != Acceptance.Name {
 		return procedure.Supposed{}, nil
@@ -131,7 +130,7 @@ func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	return procedure.Supposed{Facts: map[string]any{"accepted_on": s.Day, "overrun": false}, Text: "验收合格，实际金额不超过批准的"}, nil
 }
 
-// Purchases is part of purchasing.Hooks.
+// Purchases is part of purchasing.Hooks. It lists the small purchases that count against splitting.
 func (i intake) Purchases(ctx context.Context, who procedure.Filer) ([]rules.Bought, error) {
 	all, err := purchasing.ReadSmallCases(ctx, i, who)
 	return all.Bought(), err
@@ -149,7 +148,7 @@ func (i intake) CaseWithVoucher(ctx context.Context, who procedure.Filer, vouche
 	return all[at].Number, err
 }
 
-// voucherIn names the other case or the contract in which the street has used a form's voucher; empty: there is none.
+// findVoucherUse names the other case or the contract in which the street has used a form's voucher; empty if none.
 func (i intake) voucherIn(ctx context.Context, who procedure.Filer, f Form) (string, error) {
 	if number, err := i.CaseWithVoucher(ctx, who, f.Voucher, f.PaidOn.Year); err != nil || number != "" {
 		return "办件 " + number, err

@@ -37,7 +37,7 @@ func (f Facts) Termination() procedure.Posted {
 	return procedure.Posted{What: purchase.PaperVoid, Title: f.Title + "：终止公告", Text: "下列小额采购已经终止，此前的公示不再有效。", Signed: f.Host}
 }
 
-// WriteNotice is part of procedure.Intake.
+// WriteNotice is part of procedure.Intake. The body states the item, the supplier, the amounts and the reasons given.
 func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, s, err := purchasing.ParseAndFold[Form](raw, before, Fold)
 	if err != nil {

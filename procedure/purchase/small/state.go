@@ -9,7 +9,7 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// State is what the events of a small purchase say.
+// State is the state of a small purchase, folded from its events.
 type State struct {
 	procedure.History
 	// SignableFrom is the day on which the signing was first asked for after the last approval; zero: it was not.
@@ -55,7 +55,6 @@ func (s *State) apply(m procedure.Moment, payload any) error {
 	return nil
 }
 
-// voidDisplays marks all displays that still stand as void.
 func (s *State) voidDisplays(why string) {
 	for _, n := range s.Notices {
 		if n.What != purchase.PaperVoid {

@@ -63,13 +63,12 @@ func (t Tier) required(review, approval, meeting procedure.Stage) (stages []proc
 
 func (t Tier) name() string { return []string{"第一档", "第二档", "第三档"}[t.No-1] }
 
-// bounds says in Chinese which totals are in the tier.
 func (t Tier) bounds(pack rules.Pack) string {
 	second, third := pack.Figures["tier2_from"].Text(), pack.Figures["tier3_from"].Text()
 	return []string{"不足 " + second, "满 " + second + "，不足 " + third, "满 " + third}[t.No-1]
 }
 
-// steps says in Chinese what the tier requires. Quotes and a contract come before the purchase, so they are left out after it.
+// requirementsText lists in Chinese what the tier requires; quotes and a contract only if beforePurchase.
 func (t Tier) steps(beforePurchase bool) string {
 	quotes := "不必比价"
 	if t.Quotes > 1 {
@@ -124,7 +123,7 @@ func (t Tier) source(pack rules.Pack) string {
 	return strings.TrimSuffix(note, "）") + "，规定了" + strings.Join(local, "、") + "；其余为" + rules.PlatformDefault + "）"
 }
 
-// DescribeTier is part of purchasing.Hooks.
+// DescribeTier is part of purchasing.Hooks. It describes the tier of a year's total in fen.
 func (intake) DescribeTier(pack rules.Pack, total int64) string {
 	return TierOf(pack, total).Describe(pack)
 }

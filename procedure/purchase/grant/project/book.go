@@ -14,8 +14,7 @@ import (
 
 // Payments, acceptances and the settlement are entered in the contract ledger. The case reads them there.
 
-// booked are the milestones in the book that belong to an instalment, by the stage in which it is paid: what is paid at once, what was to be done
-// by half time, and the rest.
+// milestonesOfStage returns the ledger's milestones paid at the stage First or Second; for any other stage, those paid at Rest.
 func (f Form) booked(b *purchasing.ContractBook, stage string) []purchasing.BookedMilestone {
 	return slices.DeleteFunc(slices.Clone(b.Milestones), func(m purchasing.BookedMilestone) bool {
 		if stage == First.Name || stage == Second.Name {
@@ -25,7 +24,6 @@ func (f Form) booked(b *purchasing.ContractBook, stage string) []purchasing.Book
 	})
 }
 
-// paidIn is the stage in which a milestone is paid.
 func (f Form) paidIn(m purchasing.BookedMilestone) string {
 	switch {
 	case m.Advance:
@@ -36,7 +34,7 @@ func (f Form) paidIn(m purchasing.BookedMilestone) string {
 	return Rest.Name
 }
 
-// Settles is part of purchasing.Hooks.
+// Settles is part of purchasing.Hooks. It returns what a stage copies from the contract ledger, or what the ledger still lacks.
 func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.Settlement, error) {
 	if !slices.Contains([]string{First.Name, Second.Name, Acceptance.Name, Settlement.Name, Rest.Name, Refund.Name, Correction.Name, Closing.Name}, stage) {
 		return nil, nil
@@ -87,7 +85,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 			return purchasing.Lacks("", "project.left", "合同还有没办完的事，不能归档：%s。", strings.Join(book.Left, "；")), nil
 		}
 	default:
-		return paidFor(f.booked(book, stage))
+		return paidFor(f.booked(book, stage)), nil
 	}
 	return &purchasing.Settlement{}, nil
 }
@@ -101,19 +99,19 @@ func (i intake) CheckSettlement(ctx context.Context, number string, today calend
 	return procedure.Errorf(procedure.Conflict, "project.running", "项目到%s才期满，还不能结算。提前结束的，先在办件 %s 里办理「%s」。", r.Form.Until.Long(), number, Termination.Title)
 }
 
-// paidFor says what was paid for an instalment, or why it is not paid yet.
-func paidFor(milestones []purchasing.BookedMilestone) (*purchasing.Settlement, error) {
+// settleInstalment returns the payments of an instalment, or blocks the stage while it is unaccepted or unpaid.
+func paidFor(milestones []purchasing.BookedMilestone) *purchasing.Settlement {
 	s := &purchasing.Settlement{}
 	for _, m := range milestones {
 		switch {
 		case m.Unjudged:
-			return purchasing.Lacks("", "project.unjudged", "请先在合同里逐项验收“%s”，验收后才能拨付。", m.Name), nil
+			return purchasing.Lacks("", "project.unjudged", "请先在合同里逐项验收“%s”，验收后才能拨付。", m.Name)
 		case m.Owed > 0:
-			return purchasing.Lacks("", "project.unpaid", "“%s”的 %s 元还没有拨付：请先在合同里登记支付。", m.Name, rules.Yuan(m.Owed)), nil
+			return purchasing.Lacks("", "project.unpaid", "“%s”的 %s 元还没有拨付：请先在合同里登记支付。", m.Name, rules.Yuan(m.Owed))
 		}
 		s.Says += strings.Join(m.Payments, "")
 	}
-	return s, nil
+	return s
 }
 
 // PaymentStage is part of purchasing.Hooks.

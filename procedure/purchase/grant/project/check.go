@@ -19,7 +19,7 @@ type Context struct {
 	Call    *grant.Form   // nil: there is no such call
 	Granted calendar.Date // the day on which the project was opened
 	Paid    int64         // before the settlement, by the book
-	Spent   *int64        // what the book of the agreement recognises; nil: nothing yet
+	Spent   *int64        // the expenses that the ledger recognises; nil before the settlement
 	// Accepted are the items of the last instalment, as the book has them, with the people who took part.
 	Accepted         []purchase.Checked
 	Heard, Satisfied int64
@@ -71,7 +71,7 @@ func (k *checker) filing() {
 	}
 }
 
-// agreementProposals are the term of the call and the usual instalments.
+// agreementProposals proposes the call's communities and term, and the default instalments.
 func (k *checker) agreementProposals() map[string]any {
 	if k.Call == nil || !k.form.From.IsZero() {
 		return nil
@@ -88,7 +88,7 @@ func (k *checker) agreementProposals() map[string]any {
 		"first": first, "second": second, "rest": rest}
 }
 
-// agreement: the instalments make the grant, and the last of them waits for the acceptance.
+// checkAgreement checks the communities and dates, and that the instalments add up to the grant and leave a last one.
 func (k *checker) agreement() {
 	f := k.form
 	if len(f.Communities) == 0 || k.Call != nil && slices.ContainsFunc(f.Communities, func(c string) bool { return !slices.Contains(k.Call.Communities(), c) }) {
@@ -122,7 +122,7 @@ func (k *checker) agreement() {
 	}
 }
 
-// acceptanceProposals are the verdicts that the ledger has.
+// acceptanceProposals proposes the verdicts and the numbers of participants in the contract ledger.
 func (k *checker) acceptanceProposals() map[string]any {
 	if len(k.form.Checked) > 0 || len(k.Accepted) == 0 {
 		return nil
@@ -130,7 +130,7 @@ func (k *checker) acceptanceProposals() map[string]any {
 	return map[string]any{"checked": k.Accepted, "heard": k.Heard, "satisfied": k.Satisfied}
 }
 
-// acceptance: every item has a verdict, and people who were served have taken part.
+// checkAcceptance checks that every item has the ledger's verdict, and that users of the service took part.
 func (k *checker) acceptance() {
 	f := k.form
 	if len(f.Checked) == 0 {
@@ -161,7 +161,7 @@ func (k *checker) acceptance() {
 	}
 }
 
-// settlementProposals is the sum that the ledger recognises.
+// settlementProposals proposes the expenses that the contract ledger recognises.
 func (k *checker) settlementProposals() map[string]any {
 	if k.form.Spent != nil || k.Spent == nil {
 		return nil
@@ -169,7 +169,7 @@ func (k *checker) settlementProposals() map[string]any {
 	return map[string]any{"spent": *k.Spent}
 }
 
-// settlement says what is still to be paid, or comes back.
+// checkSettlement checks the recognised expenses, and states the amount still to be paid or refunded.
 func (k *checker) settlement() {
 	f := k.form
 	switch {

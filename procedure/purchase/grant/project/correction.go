@@ -9,11 +9,11 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// Correction is the amendment that follows a reversal in the book.
+// Correction is the amendment that follows a reversal in the contract ledger.
 var Correction = purchase.CorrectionOf("实施", []string{"checked", "heard", "satisfied"}, "改动记入经过，项目结果按更正以后的公布",
 	Midterm.Name, Mending.Name, Second.Name, WaitEnd, Opinion.Name, Acceptance.Name, Rework.Name, Settlement.Name, Rest.Name, Refund.Name, Closing.Name)
 
-// TakenOver is part of purchasing.Hooks. The case takes over no acceptance but the last instalment's.
+// TakenOver is part of purchasing.Hooks. It reports which ledger entries the case has recorded; of acceptances, only the last.
 func (i intake) TakenOver(ctx context.Context, number string, m purchasing.BookedMilestone) (t purchasing.Taken, err error) {
 	r, err := i.read(ctx, number)
 	if err != nil || r == nil {
@@ -26,7 +26,7 @@ func (i intake) TakenOver(ctx context.Context, number string, m purchasing.Booke
 	return t, nil
 }
 
-// correctionProposals are the fields of the acceptance as the ledger has them now, if the case has come to it.
+// correctionProposals proposes the acceptance as the ledger has it now, if the case has recorded one.
 func (k *checker) correctionProposals() map[string]any {
 	if !k.Assessed || len(k.Accepted) == 0 {
 		return nil
@@ -34,7 +34,7 @@ func (k *checker) correctionProposals() map[string]any {
 	return map[string]any{"checked": k.Accepted, "heard": k.Heard, "satisfied": k.Satisfied}
 }
 
-// correction stores those fields, or clears them.
+// deriveCorrection stores the values of correctionProposals, or clears the fields.
 func (k *checker) correction() {
 	k.derived = map[string]any{"checked": nil, "heard": nil, "satisfied": nil}
 	maps.Copy(k.derived, k.correctionProposals())

@@ -10,17 +10,17 @@ import (
 	"gongzhi/rules"
 )
 
-// Form is the application. The call files which place of its ranking gets how much; the rest comes stage by stage. Money is in fen.
+// Form is the application. The call files the project's place and grant; later stages add the rest. Money is in fen.
 type Form struct {
 	Call  string `json:"call"` // number of the case
 	Place int    `json:"place"`
 	Fen   int64  `json:"fen"`
 
 	Communities []string      `json:"communities,omitempty"` // that the project serves, of those of the call
-	SignedOn    calendar.Date `json:"signed_on,omitzero"`    // the date on the paper; zero: the day of the answer
+	SignedOn    calendar.Date `json:"signed_on,omitzero"`    // the date on the agreement; zero: the day of the answer
 	From        calendar.Date `json:"from,omitzero"`
 	Until       calendar.Date `json:"until,omitzero"`
-	Mid         calendar.Date `json:"mid,omitzero"` // of the check at half time
+	Mid         calendar.Date `json:"mid,omitzero"` // the day of the midterm review
 	First       int64         `json:"first,omitempty"`
 	Second      int64         `json:"second,omitempty"`
 	Rest        int64         `json:"rest,omitempty"`
@@ -28,7 +28,7 @@ type Form struct {
 	Checked   []purchase.Checked `json:"checked,omitempty"`
 	Heard     int64              `json:"heard,omitempty"` // people who were served and took part in the acceptance
 	Satisfied int64              `json:"satisfied,omitempty"`
-	Spent     *int64             `json:"spent,omitempty"` // what is recognised; nil: nobody has said
+	Spent     *int64             `json:"spent,omitempty"` // recognised expenses; nil until entered
 }
 
 // Facts holds what the workflow decides on.
@@ -58,7 +58,7 @@ func (f Form) Facts(title, street string) Facts {
 	return facts
 }
 
-// instalments proposes how a grant is paid, by the shares of the rule pack. What cannot be halved stays with the last one.
+// splitInstalments divides a grant by the rule pack's shares, in whole yuan. The last instalment takes the remainder.
 func instalments(fen int64, pack rules.Pack) (first, second, rest int64) {
 	const yuan = 100 // nobody transfers single fen
 	share := func(key string) int64 { return fen * pack.Figures[key].Value / 100 / yuan * yuan }

@@ -19,7 +19,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 	return procedure.Intake{Check: i.Check, File: i.File, Announce: i.Announce, WriteNotice: i.WriteNotice, Suppose: i.Suppose}
 }
 
-// Check is part of procedure.Intake.
+// Check is part of procedure.Intake. It validates a form at the filer's stage.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -43,7 +43,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	return Check(form, who.Stage, c), nil
 }
 
-// loadBook reads what the contract ledger has of the last instalment, and whether the case has taken it over.
+// loadBook loads the ledger's acceptance and settlement, and whether the case has recorded an acceptance.
 func (i intake) loadBook(ctx context.Context, f Form, who procedure.Filer, c *Context) error {
 	book, err := i.ContractBook(ctx, who.Case)
 	if err != nil || book == nil {
@@ -59,7 +59,7 @@ func (i intake) loadBook(ctx context.Context, f Form, who procedure.Filer, c *Co
 	return err
 }
 
-// File is part of procedure.Intake.
+// File is part of procedure.Intake. It returns the filing and the title of a form.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {

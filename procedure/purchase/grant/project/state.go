@@ -10,7 +10,7 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// State is what the events of a project say.
+// State is the state of a project, folded from its events.
 type State struct {
 	procedure.History
 	Opened  calendar.Date
@@ -20,7 +20,7 @@ type State struct {
 	Accepted time.Time // when the project was accepted last; zero: never
 	// Stopped is the answer that has ended the project early, at Termination or Midterm; nil: none has.
 	Stopped *procedure.StageExit
-	// Settling tells that the settlement has been asked for.
+	// Settling reports that the settlement has been asked for.
 	Settling bool
 	Refunded bool // the surplus has come back
 }

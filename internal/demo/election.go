@@ -56,12 +56,14 @@ func Election(ctx context.Context, base string, out io.Writer) error {
 		{"2026-11-03 09:00", (*race).settleRoll}, {"2026-11-03 10:00", (*race).hear}, {"2026-11-16 10:00", (*race).arrange},
 		{"2026-11-20 20:00", (*race).meet}, {"2026-11-22 20:00", (*race).count}, {"2026-11-24 10:00", func(r *race) error { return r.settle(r) }},
 	})
-	if err == nil {
-		err = play(all, races[:1], []act{{"2026-11-29 20:00", (*race).count}, {"2026-11-30 10:00", (*race).certify}})
+	if err != nil {
+		return errors.Join(append(all.wrong, err)...)
 	}
-	if err == nil {
-		err = play(all, races[2:], []act{{"2026-11-30 10:00", (*race).place}, {"2026-12-06 20:00", (*race).count}, {"2026-12-08 10:00", (*race).certify}})
+	err = play(all, races[:1], []act{{"2026-11-29 20:00", (*race).count}, {"2026-11-30 10:00", (*race).certify}})
+	if err != nil {
+		return errors.Join(append(all.wrong, err)...)
 	}
+	err = play(all, races[2:], []act{{"2026-11-30 10:00", (*race).place}, {"2026-12-06 20:00", (*race).count}, {"2026-12-08 10:00", (*race).certify}})
 	return errors.Join(append(all.wrong, err)...)
 }
 
@@ -73,12 +75,11 @@ type act struct {
 
 func play(all *player, races []*race, acts []act) error {
 	for _, act := range acts {
-		err := all.at(act.moment)
+		if err := all.at(act.moment); err != nil {
+			return fmt.Errorf("%s：%w", races[0].name, err)
+		}
 		for _, r := range races {
-			if err == nil {
-				err = act.then(r)
-			}
-			if err != nil {
+			if err := act.then(r); err != nil {
 				return fmt.Errorf("%s：%w", r.name, err)
 			}
 			all.wrong = append(all.wrong, r.wrong...)

@@ -200,9 +200,10 @@ func (w *walk) attachTitled(login, title string) (string, error) {
 
 func (w *walk) goesOn() error {
 	d, err := w.look()
-	if err == nil {
-		_, err = w.next(d)
+	if err != nil {
+		return err
 	}
+	_, err = w.next(d)
 	return err
 }
 
@@ -219,15 +220,17 @@ func (w *walk) toTheEnd() error {
 			return nil
 		}
 		answered, err := w.next(d)
-		forChild := func(wait record.Wait) bool { return wait.Closed == nil && wait.What == procedure.WaitChild }
-		if err == nil && !answered && slices.ContainsFunc(d.Waits, forChild) {
+		if err != nil {
+			return err
+		}
+		if answered {
+			continue
+		}
+		if slices.ContainsFunc(d.Waits, func(wait record.Wait) bool { return wait.Closed == nil && wait.What == procedure.WaitChild }) {
 			w.note("%s", d.Sentence.Text) // votes and elections have stories of their own
 			return nil
 		}
-		if err == nil && !answered {
-			err = w.waits(d)
-		}
-		if err != nil {
+		if err := w.waits(d); err != nil {
 			return err
 		}
 	}

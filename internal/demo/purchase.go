@@ -115,10 +115,11 @@ func (b *buyer) filed() error {
 		return err
 	}
 	b.number, err = c.File(b.ctx, purchase.Kind, b.form)
-	if err == nil {
-		b.note("梧桐里街道（%s）购买「%s」，编号 %s", c.Name, b.form.Title, b.number)
+	if err != nil {
+		return err
 	}
-	return err
+	b.note("梧桐里街道（%s）购买「%s」，编号 %s", c.Name, b.form.Title, b.number)
+	return nil
 }
 
 // playReviews plays the stages from the communities' opinions to the last review.

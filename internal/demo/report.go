@@ -67,11 +67,12 @@ func (p *player) lampIsOut() error {
 		func() error {
 			p.note("居民用手机报事「路灯不亮」，带一张照片：编号 %s，查询码 %s", r.Number, r.Code)
 			t, err := p.task("wg0101.gu", "grid")
-			if err == nil {
-				p.expect("网格员的期限（24 小时）", t.Due.In(zone).Format("2006-01-02 15:04"), t.OpenedAt.In(zone).AddDate(0, 0, 1).Format("2006-01-02 15:04"))
-				p.expect("到哪一天", t.Day, "2026-11-21")
+			if err != nil {
+				return err
 			}
-			return err
+			p.expect("网格员的期限（24 小时）", t.Due.In(zone).Format("2006-01-02 15:04"), t.OpenedAt.In(zone).AddDate(0, 0, 1).Format("2006-01-02 15:04"))
+			p.expect("到哪一天", t.Day, "2026-11-21")
+			return nil
 		},
 		p.clockEnds("total", "全程时限（5 个工作日）", "2026-11-27"),
 		reads("wg0101.gu", false),

@@ -53,7 +53,8 @@ func (a Agency) named(agents []procedure.Person) []procedure.Person {
 // loadMandate returns the mandate of the form's agent, or nil if the form names none or the agent has left the post.
 func (i intake) mandate(ctx context.Context, f Form, street, streetName string, today calendar.Date) (*Mandate, error) {
 	agents, err := i.agents(ctx, f.Agency, street, today)
-	if agents = f.Agency.named(agents); err != nil || len(agents) != 1 {
+	agents = f.Agency.named(agents)
+	if err != nil || len(agents) != 1 {
 		return nil, err
 	}
 	return &Mandate{Until: f.Agency.Until, Agent: procedure.Holder{Unit: street, UnitName: streetName, Role: procedure.PurchaseAgent,

@@ -126,7 +126,8 @@ func (i intake) unansweredChallenge(ctx context.Context, filed procedure.Filed, 
 			return nil, err
 		}
 		if !challenge.HasEntered(purchasing.LetterDismissal) { // a later step does not make a dismissed one timely
-			letters, wayOn = append(letters, purchasing.Letter{By: form.By, Received: form.Received, About: form.About}), append(wayOn, "请先办结 "+c.Number)
+			letters = append(letters, purchasing.Letter{By: form.By, Received: form.Received, About: form.About})
+			wayOn = append(wayOn, "请先办结 "+c.Number)
 		}
 	}
 	for n, l := range letters {

@@ -104,7 +104,8 @@ func (d *discloser) add(p purchasing.Posting) error {
 			Signed: f.signingDay(published.Signed), Term: f.period()}
 	case p.What == PaperVoid && !p.Last:
 		n.Step, n.Withdrawn = purchasing.Failed, d.withdraw()
-		d.failures, d.announced, d.Notices = d.failures+1, false, append(d.Notices, n)
+		d.failures++
+		d.announced, d.Notices = false, append(d.Notices, n)
 		return nil
 	case p.What == PaperVoid || purchasing.Aborted(p.Closed) && d.announced && !d.contracted:
 		n.Step, n.Withdrawn = purchasing.Cancelled, d.withdraw()

@@ -150,7 +150,8 @@ func bookedOf(number string, milestones []purchasing.BookedMilestone) Booked {
 				b.Group = append(b.Group, name)
 			}
 		}
-		b.Asked, b.Satisfied, opinions = b.Asked+m.Asked, b.Satisfied+m.Satisfied, append(opinions, m.Opinion)
+		b.Asked, b.Satisfied = b.Asked+m.Asked, b.Satisfied+m.Satisfied
+		opinions = append(opinions, m.Opinion)
 	}
 	b.Opinion = joined("；", opinions...)
 	return b

@@ -48,10 +48,11 @@ func (i intake) ChildForm(ctx context.Context, parent procedure.Parent) (json.Ra
 	var child Form
 	if n := lotOf(parent.Key); n > 0 && n <= len(r.Form.Lots) {
 		child = r.Form.LotForm(n)
-	} else if child, err = i.renewalForm(ctx, r); err == nil {
-		keep = append(keep, "bidders", "offers", "awardee")
 	} else {
-		return nil, nil, err
+		if child, err = i.renewalForm(ctx, r); err != nil {
+			return nil, nil, err
+		}
+		keep = append(keep, "bidders", "offers", "awardee")
 	}
 	child.Origin.Case = parent.Case
 	fields, err := fieldsOf(child)
@@ -135,7 +136,8 @@ func fieldsOf(f Form) (fields map[string]json.RawMessage, err error) {
 	if err != nil {
 		return nil, err
 	}
-	return fields, json.Unmarshal(raw, &fields)
+	err = json.Unmarshal(raw, &fields)
+	return fields, err
 }
 
 // ReadLots reads the cases of a purchase's lots, in their order. One that has no case yet is nil.

@@ -62,7 +62,8 @@ func (s State) outcomeAt(p Publication, firm identity.Firm, reported bool) (*pur
 	}
 	won, found := f.winner(s.rule, p.Result)
 	own.Verdict = "贵单位没有成交"
-	if own.Won = found && f.label(won) == row.Label; own.Won {
+	own.Won = found && f.label(won) == row.Label
+	if own.Won {
 		own.Verdict = "贵单位成交"
 	}
 	return own, nil

@@ -224,10 +224,11 @@ func (i intake) loadPreviousYear(ctx context.Context, _ Form, c *Context) error 
 		return nil
 	}
 	previous, err := i.record(ctx, c.Stored.Origin.Case)
-	if err == nil {
-		c.PreviousUntil = previous.Form.Until
+	if err != nil {
+		return err
 	}
-	return err
+	c.PreviousUntil = previous.Form.Until
+	return nil
 }
 
 // refuseRenewal refuses the first answer of s, which renews, if the case's contract was terminated or failed its last acceptance.

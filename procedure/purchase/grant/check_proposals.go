@@ -169,7 +169,8 @@ func (k *checker) missingProposals() map[string]any {
 		p := Proposal{Name: o.Name, Code: o.Code, Title: o.Project, Price: o.Fen}
 		switch i := f.rowOf(o); {
 		case i < 0:
-			rows[fmt.Sprintf("proposals.%d", len(f.Proposals)+len(fresh))], fresh = p, append(fresh, p)
+			rows[fmt.Sprintf("proposals.%d", len(f.Proposals)+len(fresh))] = p
+			fresh = append(fresh, p)
 		case !f.Proposals[i].is(o):
 			rows[fmt.Sprintf("proposals.%d.title", i)], rows[fmt.Sprintf("proposals.%d.price", i)] = p.Title, p.Price
 		}

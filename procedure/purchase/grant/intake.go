@@ -116,7 +116,8 @@ func offered(ctx context.Context, i Records, f Form, number string) (all []purch
 				all[place] = o
 				continue
 			}
-			at[o.Code+o.Name], all = len(all), append(all, o)
+			at[o.Code+o.Name] = len(all)
+			all = append(all, o)
 		}
 	}
 	return all, nil

@@ -53,7 +53,7 @@ func (i intake) sameProject(ctx context.Context, challenged, named string) strin
 	return "：它登记在同一项目的 " + challenged + " 下，请改填这个编号"
 }
 
-// checkLotsInService reports whether some lot's contract is being performed or has ended, and whether that holds for all lots
+// lotsInService reports whether some lot's contract is being performed or has ended, and whether that holds for all lots
 // that have not failed.
 func (i intake) lotsServed(ctx context.Context, parent *purchase.Record) (some, all bool, err error) {
 	lots, err := purchase.ReadLots(ctx, i, parent)

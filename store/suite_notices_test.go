@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 	"gongzhi/store"
 	"gongzhi/store/db"
 	"gongzhi/store/storetest"
@@ -102,7 +103,7 @@ func testNotices(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.Equal(t, record.Notice{
 		ID: shown, Case: "XW-ZR-2026-001", Kind: "admission", District: "XW", Title: "方案公示", Text: "可以提出异议", From: n.From,
-		Until: "2026-09-16", Objections: "2026-09-20",
+		Until: "2026-09-16", Objections: "2026-09-20", Body: blocks.Text("可以提出异议"),
 	}, n)
 	require.False(t, n.From.IsZero())
 	for id, by := range map[string]string{own: "2026.10", first: "2026.2", newest: "", other: ""} {
@@ -112,6 +113,7 @@ func testNotices(t *testing.T, b storetest.Bundle) {
 	}
 	require.Equal(t, record.Notice{
 		ID: other, District: "LH", Title: "社区工作清单（2026.1）", Text: "首版 A 类", From: storetest.Now.AddDate(0, 0, -8).UTC(), Version: "2026.1",
+		Body: blocks.Text("首版 A 类"),
 	}, func() record.Notice { n, err = b.Notice(ctx, other); return n }())
 	require.NoError(t, err)
 	_, err = b.Notice(ctx, "XW-ZR-2026-001")

@@ -26,8 +26,7 @@ func (s *Server) clockView(ctx context.Context, k procedure.Clock) (*rest.Reply[
 	}
 	if ok {
 		view.Next = &NextEvent{At: at}
-		open := true
-		page, err := s.Reader.Cases(ctx, access.Everything, record.CaseFilter{Open: &open, Sort: "due", Limit: 1})
+		page, err := s.Reader.Cases(ctx, access.Everything, record.CaseFilter{Open: new(true), Sort: "due", Limit: 1})
 		if err != nil {
 			return nil, err
 		}
@@ -47,24 +46,19 @@ func (s *Server) jump(ctx context.Context, in *rest.Body[JumpInput]) (*rest.Repl
 		return nil, procedure.ErrNotFound
 	}
 	now := s.Clock.Now()
-	var to time.Time
+	to, err := time.Parse(time.RFC3339, in.Body.To)
 	if in.Body.To == "next" {
-		at, ok, err := s.Reader.NextDue(ctx)
-		if err != nil {
+		var ok bool
+		if to, ok, err = s.Reader.NextDue(ctx); err != nil {
 			return nil, err
 		}
 		if !ok {
 			return nil, procedure.Conflictf("clock.nothing", "没有未到的期限，不必快进。")
 		}
-		to = at
-	} else {
-		at, err := time.Parse(time.RFC3339, in.Body.To)
-		if err != nil {
-			return nil, procedure.Invalidf("clock.time", "时间应写作 2026-09-28T09:00:00+08:00，或写 next。")
-		}
-		to = at
 	}
 	switch {
+	case err != nil:
+		return nil, procedure.Invalidf("clock.time", "时间应写作 2026-09-28T09:00:00+08:00，或写 next。")
 	case !to.After(now):
 		return nil, procedure.Invalidf("clock.past", "只能向前快进：现在已是 %s。", cases.ClockTime(now, now))
 	case to.Sub(now) > longestJump:

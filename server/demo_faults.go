@@ -7,7 +7,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Faults injects faults into the demo, so that remedies can be tried. It is nil in production.
+// Faults injects faults into the demo, so that repairs can be tried. It is nil in production.
 type Faults interface {
 	// Faults returns the active faults.
 	Faults() []Fault

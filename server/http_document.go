@@ -36,7 +36,7 @@ func newRegistry(modules []module.Module) huma.Registry {
 	return registry
 }
 
-// apiConfig is the OpenAPI document before any route is in it.
+// apiConfig returns the huma configuration with an OpenAPI document that has no routes yet.
 func apiConfig(registry huma.Registry) huma.Config {
 	doc := &huma.OpenAPI{
 		OpenAPI: "3.1.0",
@@ -74,13 +74,13 @@ func schemaName(prefixes map[string]string, t reflect.Type, hint string) string 
 	return cmp.Or(pinnedNames[name], name)
 }
 
-// operation is the OpenAPI operation of a route, with its policy in front of the handler.
+// operation returns the OpenAPI operation of a route, with the guard as its middleware.
 func (s *Server) operation(r rest.Route) huma.Operation {
 	op := huma.Operation{
 		OperationID: r.ID, Method: r.Method, Path: urlpath.API + r.Path, Summary: r.Summary, Description: r.Description, DefaultStatus: r.Status,
 		Tags: []string{strings.SplitN(strings.TrimPrefix(r.Path, "/"), "/", 2)[0]},
-		// Both are guarded before huma reads. Its own limit of time would end the connection of a request that waits for the
-		// engine as long, and with it the next request on it.
+		// The guard limits size and time before huma reads. huma's own timeout would close the connection of a request that
+		// waits that long for the engine, and so fail the next request on it.
 		MaxBodyBytes: -1, BodyReadTimeout: -1,
 		Middlewares: huma.Middlewares{s.guard(r)},
 		Responses:   map[string]*huma.Response{"default": rest.ProblemResponse(s.api.OpenAPI())},
@@ -104,7 +104,7 @@ func (s *Server) operation(r rest.Route) huma.Operation {
 	return op
 }
 
-// finishDocument makes the document say what the server does.
+// finishDocument adds the response 202 to the routes that may be pending, and applies rest.FinishDocument.
 func finishDocument(doc *huma.OpenAPI, routes []rest.Route) {
 	for _, r := range routes {
 		if r.Pending {
@@ -120,7 +120,7 @@ func finishDocument(doc *huma.OpenAPI, routes []rest.Route) {
 // Document returns the OpenAPI document of a server with these modules. Their handlers are registered and never called, so they need no database.
 func Document(modules []module.Module) ([]byte, error) { return documentAt(rest.Site{}, modules) }
 
-// documentAt is Document for a site, which may have a base path.
+// documentAt returns the OpenAPI document for a site, which may have a base path.
 func documentAt(site rest.Site, modules []module.Module) ([]byte, error) {
 	s, err := build(Options{Modules: modules}, newRegistry(modules))
 	if err != nil {

@@ -73,6 +73,7 @@ func (s *Server) caller(r *http.Request, p policy.Policy) (*access.Principal, er
 	return who, err
 }
 
+// admit runs the guard's checks. It returns the caller in the post for this route, and the request's idempotency key and digest.
 func (s *Server) admit(g *gin.Context, op *huma.Operation, r rest.Route) (who *access.Principal, c idempotency.Call, err error) {
 	if who, err = s.caller(g.Request, r.Policy); err != nil {
 		return who, c, err
@@ -120,7 +121,6 @@ func (s *Server) findFormProcedure(g *gin.Context, who *access.Principal) proced
 	return s.Cases.FindProcedure(access.NewContext(g.Request.Context(), who), body.Kind, cmp.Or(g.Param("number"), g.Param("id")))
 }
 
-// bearerToken returns the bearer token of a request. ok is false without one.
 func bearerToken(r *http.Request) (token string, ok bool) {
 	scheme, token, _ := strings.Cut(r.Header.Get("Authorization"), " ")
 	return strings.TrimSpace(token), strings.EqualFold(scheme, "Bearer")

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -38,7 +39,7 @@ func (s *Server) chain() http.Handler {
 		isAPI := strings.HasPrefix(r.URL.Path, "/api/")
 		switch page := s.page(r); {
 		case r.URL.Path == "/healthz":
-			s.healthz(w)
+			health(w, http.StatusOK, "ok")
 		case r.URL.Path == "/readyz":
 			s.readyz(w, r)
 		case page != nil:
@@ -54,7 +55,6 @@ func (s *Server) chain() http.Handler {
 	return s.Site.Mount(s.outer(csrf.Handler(mux)))
 }
 
-// page returns the handler of the module's page that a request is for, or nil.
 func (s *Server) page(r *http.Request) (handler http.Handler) {
 	for _, p := range s.pages {
 		switch {
@@ -93,7 +93,7 @@ func withLimit(next http.Handler) http.Handler {
 	})
 }
 
-// outer sets the response headers, recovers from panics and logs the request.
+// withObservation is middleware that sets the response headers, recovers from panics and logs the request.
 func (s *Server) outer(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		start := s.Clock.Engine()
@@ -124,7 +124,6 @@ func (s *Server) panicked(ctx context.Context, c *counting, v any) {
 	}
 }
 
-// secure sets the security headers.
 func secure(h http.Header, site rest.Site, tls bool) {
 	ancestors := strings.Join(site.Frames, " ")
 	if ancestors == "" {
@@ -138,8 +137,8 @@ func secure(h http.Header, site rest.Site, tls bool) {
 	h.Set("Cross-Origin-Opener-Policy", "same-origin")
 	h.Set("Cross-Origin-Resource-Policy", "same-origin")
 	h.Set("Permissions-Policy", "camera=(), microphone=(), geolocation=()")
-	if tls && site.Base == "" { // a shared host is the gateway's to bind
-		h.Set("Strict-Transport-Security", "max-age=31536000") // the sites below our name are not ours to bind
+	if tls && site.Base == "" { // on a shared host the gateway decides about HSTS
+		h.Set("Strict-Transport-Security", "max-age=31536000") // without subdomains, which belong to others
 	}
 }
 
@@ -151,16 +150,12 @@ type counting struct {
 }
 
 func (c *counting) WriteHeader(status int) {
-	if c.status == 0 {
-		c.status = status
-	}
+	c.status = cmp.Or(c.status, status)
 	c.ResponseWriter.WriteHeader(status)
 }
 
 func (c *counting) Write(b []byte) (int, error) {
-	if c.status == 0 {
-		c.status = http.StatusOK
-	}
+	c.status = cmp.Or(c.status, http.StatusOK)
 	n, err := c.ResponseWriter.Write(b)
 	c.bytes += int64(n)
 	return n, err
@@ -183,9 +178,7 @@ func (s *Server) noRoute(g *gin.Context) {
 	s.Console.ServeHTTP(g.Writer, g.Request)
 }
 
-func (s *Server) healthz(w http.ResponseWriter) { health(w, http.StatusOK, "ok") }
-
-// readyz says whether requests can be served: the database answers.
+// readyz is the readiness probe: it succeeds if the database responds.
 func (s *Server) readyz(w http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), pingTimeout)
 	defer cancel()

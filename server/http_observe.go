@@ -23,7 +23,7 @@ type Answered struct {
 	Method, Route string // Route is a pattern: /cases/{number}
 	Status        int
 	Took          time.Duration
-	Stream        bool // it lasts as long as somebody looks
+	Stream        bool // the live stream, which lasts as long as its page is open
 }
 
 const streamRoute = "/stream"

@@ -6,9 +6,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-var (
-	demoOperate = policy.Policy{Who: policy.InRole, Roles: access.Operators, Object: policy.DemoOnly}
-)
+var demoOperate = policy.Policy{Who: policy.InRole, Roles: access.Operators, Object: policy.DemoOnly}
 
 func (s *Server) routes() []rest.Route {
 	return []rest.Route{

@@ -53,7 +53,7 @@ type Options struct {
 	Console      http.Handler // optional: the console at /
 	Logger       *slog.Logger
 	Traces       trace.TracerProvider // optional
-	Measure      func(Answered)       // optional: told of each request when it is answered
+	Measure      func(Answered)       // optional: called after each response
 }
 
 // Reader is the part of the store that this package reads.
@@ -112,7 +112,7 @@ type Server struct {
 	handler  http.Handler
 	tracer   trace.Tracer // nil without traces
 	hub      *hub
-	document func() ([]byte, error) // of OpenAPI, made when it is first asked for
+	document func() ([]byte, error) // the OpenAPI document, built on first use
 }
 
 // New checks the options, registers every route and returns a Server that is ready to serve.
@@ -133,7 +133,7 @@ func New(o Options) (*Server, error) {
 	return s, nil
 }
 
-// build registers the routes and pages. It calls none of the dependencies.
+// newWithRoutes returns a Server with its routes and pages registered. It calls none of the dependencies.
 func build(o Options, schemas huma.Registry) (*Server, error) {
 	s := &Server{Options: o, gin: rest.NewGin(o.Proxies)}
 	s.api = &rest.API{API: humagin.New(s.gin, apiConfig(schemas)), Idempotency: o.Idempotency, Log: o.Logger}

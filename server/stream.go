@@ -106,7 +106,7 @@ func (s *Server) stream(ctx context.Context, in *streamInput) (*rest.Stream, err
 	}}, nil
 }
 
-// live is one running stream.
+// liveStream is the state of one client's stream.
 type live struct {
 	s    *Server
 	who  *access.Principal

@@ -16,7 +16,7 @@ type feed struct {
 	lastMessage int64
 }
 
-// newFeed starts at the present: what is already recorded is not news.
+// newFeed returns a feed that starts after the changes and messages already recorded.
 func newFeed(ctx context.Context, news News) (*feed, error) {
 	lastChange, err := news.LastChange(ctx)
 	if err != nil {
@@ -29,7 +29,6 @@ func newFeed(ctx context.Context, news News) (*feed, error) {
 	return &feed{news: news, lastChange: lastChange, lastMessage: lastMessage}, nil
 }
 
-// told returns the users who got messages since the last call.
 func (f *feed) told(ctx context.Context) (map[string]bool, error) {
 	users, last, err := f.news.MessagesAfter(ctx, f.lastMessage)
 	if err != nil {

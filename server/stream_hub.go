@@ -14,12 +14,12 @@ import (
 
 const (
 	pollEvery     = 500 * time.Millisecond
-	maxWaiting    = 64 // batches a slow reader may be behind; then it must come again
+	maxWaiting    = 64 // updates that a slow client may lag behind before it must reconnect
 	maxStreams    = 2000
 	streamsPerson = 10
 )
 
-// news is what the hub passes on: what was recorded, or a jump of the clock.
+// update is what the hub sends to streams: recorded changes and new messages, or a jump of the clock.
 type news struct {
 	changes  []record.Change
 	audience *record.Audience // of the changes; nil: unknown
@@ -50,7 +50,8 @@ type subscription struct {
 
 var errTooManyStreams = rest.NewProblem(http.StatusTooManyRequests, "stream.too_many", "打开的页面过多，实时更新已停止。请关闭一些页面。")
 
-// join starts the poller with the first stream. What is recorded after join has returned reaches the stream.
+// subscribe adds a stream for a user, and starts the poller if it is the first. The stream receives everything recorded after subscribe
+// returns.
 func (h *hub) join(ctx context.Context, user string) (*subscription, error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -145,7 +146,7 @@ func (h *hub) send(n news) {
 		select {
 		case sub.ch <- n:
 		default:
-			h.drop(sub) // it comes again with Last-Event-ID
+			h.drop(sub) // the client reconnects with Last-Event-ID
 		}
 	}
 }

@@ -6,6 +6,7 @@ package web
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"embed"
 	"fmt"
@@ -146,7 +147,6 @@ func isTwin(name string) bool {
 	return slices.ContainsFunc(codings, func(c coding) bool { return path.Ext(name) == c.suffix })
 }
 
-// takes reports whether a browser accepts a coding.
 func takes(r *http.Request, wanted string) bool {
 	for coding := range strings.SplitSeq(strings.Join(r.Header.Values("Accept-Encoding"), ","), ",") {
 		name, weight, _ := strings.Cut(coding, ";")
@@ -157,7 +157,7 @@ func takes(r *http.Request, wanted string) bool {
 	return false
 }
 
-// types do not depend on the machine's own table of MIME types.
+// mediaTypes maps extensions to media types, so that these do not depend on the machine's own table.
 var types = map[string]string{
 	".html": "text/html; charset=utf-8", ".js": "text/javascript; charset=utf-8", ".css": "text/css; charset=utf-8",
 	".json": "application/json", ".svg": "image/svg+xml", ".png": "image/png", ".ico": "image/x-icon",
@@ -165,11 +165,5 @@ var types = map[string]string{
 }
 
 func contentType(name string) string {
-	if t, ok := types[path.Ext(name)]; ok {
-		return t
-	}
-	if t := mime.TypeByExtension(path.Ext(name)); t != "" {
-		return t
-	}
-	return "application/octet-stream"
+	return cmp.Or(types[path.Ext(name)], mime.TypeByExtension(path.Ext(name)), "application/octet-stream")
 }

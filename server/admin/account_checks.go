@@ -12,7 +12,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// AccountChecks are the accounts of an area that somebody other than their holders may control (核实本人).
+// AccountChecks lists the accounts of an area that a person other than their holder may control (核实本人).
 type AccountChecks struct {
 	Accounts []AccountCheck `json:"accounts"`
 	Days     int            `json:"days" doc:"an account leaves the list by itself this many days after its holder has set a password"`
@@ -50,7 +50,7 @@ func (s *Service) accountChecks(ctx context.Context, _ *rest.None) (*rest.Reply[
 	return rest.Answer(AccountChecks{Accounts: accounts, Days: record.ControlDays}), err
 }
 
-// unverified returns the controlled accounts of the session's area, in the order of their logins.
+// listUnverifiedAccounts returns the accounts of the session's area that another person may still control, ordered by login.
 func (s *Service) unverified(ctx context.Context) ([]AccountCheck, error) {
 	who, accounts := access.From(ctx), []AccountCheck{}
 	open, err := s.Reader.OpenControls(ctx, s.Clock.Now())
@@ -93,8 +93,8 @@ func (s *Service) unverified(ctx context.Context) ([]AccountCheck, error) {
 	return accounts, s.explainChecks(ctx, accounts)
 }
 
-// explainChecks says for each account why the session may not verify it. The verifier must be another person than the holder and than
-// whoever made the changes.
+// explainChecks sets WhyNot on each account that the session may not verify. The verifier must be neither the holder nor the user who
+// made the changes.
 func (s *Service) explainChecks(ctx context.Context, accounts []AccountCheck) error {
 	who := access.From(ctx)
 	verifier, err := s.Access.ControllersOf(ctx, who.Area, record.Act{User: who.User.ID})
@@ -127,8 +127,8 @@ func (s *Service) explainChecks(ctx context.Context, accounts []AccountCheck) er
 	return nil
 }
 
-// verifyAccounts ends the controls of the chosen accounts. The body names the changes that the officer saw, so that a reset made since
-// is not verified with them.
+// verifyAccounts records that the chosen accounts are in their holders' hands. The body names the changes that the officer saw, so that a
+// later reset is not verified with them.
 func (s *Service) verifyAccounts(ctx context.Context, in *rest.Body[AccountVerification]) (*rest.Done, error) {
 	reason := strings.TrimSpace(in.Body.Reason)
 	if reason == "" {

@@ -16,11 +16,11 @@ import (
 
 // Once an area has its three officers, an administrator only proposes the changes of this file. Another officer approves them.
 
-// overseers check the work of others. Nobody removes one alone.
+// overseers are the roles that check the work of others. Removing their holder needs a second person.
 var overseers = append(procedure.Separated(), procedure.Supervision)
 
-// protectedRoles are the overseers and the roles that read private data of a whole district. Nobody alone gives such a post, or resets
-// the account of its holder.
+// protectedRoles are the overseers and the roles that read private data of a whole district. Appointing to such a post, or resetting its
+// holder's account, needs a second person.
 var protectedRoles = append(slices.Clone(overseers), procedure.Hotline)
 
 // separatedAt reports whether the area of a unit has its three officers.
@@ -32,8 +32,8 @@ func (s *Service) separatedAt(ctx context.Context, unit string) (bool, error) {
 	return s.Access.DutiesSeparated(ctx, area)
 }
 
-// needsApproval reports whether an appointment, given as the rows of its duties, needs a second person: a protected post does, and any
-// post for the administrator himself.
+// needsApproval reports whether an appointment, given as the rows of its duties, needs a second person: a protected post does, and so
+// does any post that administrators give themselves.
 func (s *Service) needsApproval(ctx context.Context, rows []record.Post) (bool, error) {
 	if rows[0].User != access.From(ctx).User.ID && !slices.ContainsFunc(rows, access.InRole(protectedRoles...)) {
 		return false, nil
@@ -55,7 +55,7 @@ func (s *Service) guardedPost(ctx context.Context, posts []record.Post, roles []
 	return nil, nil
 }
 
-// dutiesOf returns the rows of the appointment to which a post belongs: itself, or all duties of its custom post.
+// dutiesOf returns the rows of the appointment to which p belongs: p alone, or all duties of its custom post.
 func dutiesOf(p record.Post, among []record.Post) []record.Post {
 	if p.Custom == "" {
 		return []record.Post{p}
@@ -65,7 +65,6 @@ func dutiesOf(p record.Post, among []record.Post) []record.Post {
 	})
 }
 
-// holdBack takes the appointments that need approval out of a change, and returns them.
 func (s *Service) holdBack(ctx context.Context, change *record.Staffing) (waiting [][]record.Post, err error) {
 	var direct []record.Post
 	for _, p := range change.Posts {
@@ -107,7 +106,6 @@ func (s *Service) proposePost(ctx context.Context, rows []record.Post) error {
 		record.Watched{Post: p, Duties: rows[1:]})
 }
 
-// describeTerm says from when, and until when, a post is held.
 func describeTerm(p record.Post) (string, error) {
 	from, err := calendar.ParseDate(p.From)
 	if err != nil || p.To == "" {
@@ -124,7 +122,7 @@ func (s *Service) proposeAccount(ctx context.Context, label string, u record.Use
 		Sentence: u.Name + "（" + u.ID + "），" + p.UnitName + "的" + p.RoleName}, w)
 }
 
-// propose stores a proposal, visible to those who see the post that it concerns.
+// propose stores a proposal in the area of the unit of the post that it concerns.
 func (s *Service) propose(ctx context.Context, about record.Post, p ops.Proposal, w record.Watched) error {
 	unit, err := s.Reader.Unit(ctx, about.Unit) // not the cache: an import may have just created it
 	if err != nil {
@@ -139,8 +137,8 @@ func (s *Service) propose(ctx context.Context, about record.Post, p ops.Proposal
 	return s.Proposals.Propose(ctx, p)
 }
 
-// requireUnguardedDuties refuses to change the duties of a custom post where that would give or take, without a second person, what
-// needs one. The way on is to appoint to another post, or to end the appointments one by one.
+// requireUnguardedDuties refuses to change the duties of a custom post if its holders would gain or lose a role that needs a second
+// person. The administrator must then appoint to another post, or end the appointments one by one.
 func (s *Service) requireUnguardedDuties(ctx context.Context, c record.CustomPost, duties []procedure.Role) error {
 	added := slices.DeleteFunc(slices.Clone(duties), func(r procedure.Role) bool { return slices.Contains(c.Duties, r) })
 	gives := slices.ContainsFunc(added, func(r procedure.Role) bool { return slices.Contains(protectedRoles, r) })

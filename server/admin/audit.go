@@ -92,15 +92,13 @@ func (s *Service) auditXLSX(ctx context.Context, in *AuditQuery) (*rest.Stream, 
 	return rest.File("管理记录 "+s.Clock.Today()+".xlsx", rest.XLSX, content), err
 }
 
-// changesOf formats the changes of an entry for one cell.
 func changesOf(d record.AuditEntry) string {
 	var all []string
 	for _, c := range d.Changes {
-		text := c.Name + "：" + c.After
 		if c.Before != "" {
-			text = c.Name + "：" + c.Before + " → " + c.After
+			c.After = c.Before + " → " + c.After
 		}
-		all = append(all, text)
+		all = append(all, c.Name+"："+c.After)
 	}
 	return strings.Join(all, "；")
 }

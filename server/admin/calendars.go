@@ -32,7 +32,7 @@ func (s *Service) listCalendars(ctx context.Context, _ *rest.None) (*rest.Reply[
 		for _, d := range t.Work {
 			y.Work = append(y.Work, d.String())
 		}
-		if err := t.Validate(); err != nil { // loaded when less was asked for
+		if err := t.Validate(); err != nil { // it was loaded under laxer validation
 			y.Problem = err.Error()
 		}
 		view.Years = append(view.Years, y)
@@ -42,11 +42,7 @@ func (s *Service) listCalendars(ctx context.Context, _ *rest.None) (*rest.Reply[
 
 // readCalendar parses a year's holidays from pasted text. Nothing is stored.
 func (s *Service) readCalendar(_ context.Context, in *rest.Body[CalendarText]) (*rest.Reply[calendar.Transcript], error) {
-	got, err := calendar.Transcribe([]byte(in.Body.Text))
-	if err != nil {
-		return nil, err
-	}
-	return rest.Answer(got), nil
+	return rest.ReplyOf(calendar.Transcribe([]byte(in.Body.Text)))
 }
 
 // nextVersion returns the next version of a year's table: 2027-1, 2027-2.
@@ -63,7 +59,7 @@ func nextVersion(cal *calendar.Calendar, year int) string {
 	return fmt.Sprintf("%d-%d", year, n)
 }
 
-// previewCalendar says what a table would change before it is loaded. Nothing is stored.
+// previewCalendar returns the days and deadlines that a year's table would change. Nothing is stored.
 func (s *Service) previewCalendar(ctx context.Context, in *yearInput) (*rest.Reply[CalendarChanges], error) {
 	now, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
@@ -91,7 +87,7 @@ func (s *Service) previewCalendar(ctx context.Context, in *yearInput) (*rest.Rep
 	return rest.Answer(v), nil
 }
 
-// checkYear refuses an incomplete table, and gives one without a version the next version.
+// checkYear validates a year's table, and assigns the next version if it has none.
 func checkYear(now *calendar.Calendar, in *yearInput) error {
 	if in.Body.Version == "" {
 		in.Body.Version = nextVersion(now, in.Body.Year)
@@ -190,11 +186,8 @@ func (s *Service) redate(ctx context.Context, in *rest.Body[RedateOrder]) (*rest
 			numbers = append(numbers, d.Case)
 		}
 	}
-	var left int
-	if left = len(numbers) - maxRedated; left > 0 {
-		numbers = numbers[:maxRedated]
-	}
-	out := Redating{Left: max(left, 0), Refused: []RedateRefusal{}}
+	out := Redating{Left: max(len(numbers)-maxRedated, 0), Refused: []RedateRefusal{}}
+	numbers = numbers[:min(len(numbers), maxRedated)]
 	stored := make([]*record.Command, len(numbers))
 	for i, number := range numbers {
 		c := record.Command{Opinion: strings.TrimSpace(in.Body.Reason)}
@@ -214,7 +207,7 @@ func (s *Service) redate(ctx context.Context, in *rest.Body[RedateOrder]) (*rest
 			return nil
 		})
 	}
-	_ = g.Wait() // each end is looked at below
+	_ = g.Wait() // the errors are in ends
 	for i, end := range ends {
 		switch why := rest.Refusal(end); {
 		case end == nil:

@@ -14,7 +14,7 @@ import (
 
 // A workplace account signs in without a password, so setting one has the rules of a password reset.
 
-// UserContact is where the holder of an account is reached.
+// UserContact holds the phone, mail address and workplace account of a user.
 type UserContact struct {
 	record.Contact
 	Waits bool `json:"waits,omitempty" doc:"the workplace account changes once a second person has confirmed it"`
@@ -110,7 +110,7 @@ func (s *Service) changeContact(ctx context.Context, in *rest.IDBody[ContactInpu
 	return rest.Answer(UserContact{all[u.ID], post != nil}), err
 }
 
-// checkWorkplace refuses a workplace account before anybody is asked to approve it, and returns the post because of which somebody must.
+// checkWorkplace validates a new workplace account for u. It returns the post that makes the change need a second person, or nil.
 func (s *Service) checkWorkplace(ctx context.Context, u record.User, account string) (*record.Post, error) {
 	other, err := s.Reader.WorkplaceUser(ctx, account)
 	if err != nil {
@@ -132,8 +132,8 @@ func (s *Service) checkWorkplace(ctx context.Context, u record.User, account str
 	return post, s.Auth.RequireProof(ctx)
 }
 
-// workplaceGuard returns the post because of which a second person must approve a user's workplace account, or nil. An administrator's own
-// always needs one, and is not allowed where there is none.
+// workplaceGuard returns the post that makes a change of u's workplace account need a second person, or nil. A change of the caller's own
+// account always needs one, and is not allowed in an area without its three officers.
 func (s *Service) workplaceGuard(ctx context.Context, u record.User) (post *record.Post, allowed bool, err error) {
 	if who := access.From(ctx); who.User.ID == u.ID {
 		allowed, err = s.separatedAt(ctx, who.Active.Unit)
@@ -159,10 +159,11 @@ type StaffContact struct {
 	After  record.Contact `json:"after" doc:"an empty value stays as it was"`
 	Note   string         `json:"note,omitempty" doc:"why the workplace account is not set at once"`
 
-	post *record.Post // because of which the workplace account waits for a second person
+	post *record.Post // the post that makes the workplace account need a second person
 }
 
-// holdBackWorkplaces lists the contacts of an import, and takes out of the change those workplace accounts that the administrator cannot set alone.
+// holdBackWorkplaces lists the contacts of an import, and removes from change the workplace accounts that the administrator cannot set
+// alone.
 func (s *Service) holdBackWorkplaces(ctx context.Context, change *record.Staffing, users map[string]record.User, old map[string]record.Contact) ([]StaffContact, error) {
 	var list []StaffContact
 	for _, login := range slices.Sorted(maps.Keys(change.Contacts)) {
@@ -187,7 +188,7 @@ func (s *Service) holdBackWorkplaces(ctx context.Context, change *record.Staffin
 	return list, nil
 }
 
-// bindsExisting reports whether an import gives a workplace account to an account that is there already.
+// bindsExisting reports whether an import sets a workplace account on an existing account.
 func (v StaffReport) bindsExisting(change record.Staffing) bool {
 	return slices.ContainsFunc(v.Contacts, func(c StaffContact) bool {
 		return c.After.Workplace != "" && !slices.ContainsFunc(change.Users, func(u record.User) bool { return u.ID == c.User })

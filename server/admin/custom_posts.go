@@ -113,7 +113,8 @@ func (s *Service) postTypes(ctx context.Context, _ *rest.None) (*rest.Reply[Post
 	return rest.Answer(v), err
 }
 
-// checkedCustomPost validates a custom post. Its title must differ from those of the others that can be held in the same units.
+// validateCustomPost returns c normalised, with a role if it has a level. Its title must differ from those of the other custom posts that
+// can be held in the same units.
 func (s *Service) checkedCustomPost(ctx context.Context, c record.CustomPost) (record.CustomPost, error) {
 	c, invalid := staff.CheckCustomPost(c)
 	if invalid != nil {
@@ -177,7 +178,7 @@ func (s *Service) deleteCustomPost(ctx context.Context, in *rest.IDPath) (*rest.
 	return &rest.Done{}, s.People.DeleteCustomPost(ctx, in.ID, calendar.DateOf(s.Clock.Now()))
 }
 
-// appointToCustomPost gives the user of p all duties of a custom post, and returns the first.
+// appointToCustomPost appoints the user of p to all duties of a custom post, and returns the row of the first duty.
 func (s *Service) appointToCustomPost(ctx context.Context, id string, unit record.Unit, p record.Post) (*rest.Reply[record.Post], error) {
 	c, err := s.customPost(ctx, id)
 	if err != nil {

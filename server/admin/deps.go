@@ -73,7 +73,7 @@ type Reader interface {
 	Recipients(ctx context.Context, users []string) (map[string]notify.Choice, error)
 	// WorkplaceUser returns the login that has a workplace account, or "".
 	WorkplaceUser(ctx context.Context, account string) (string, error)
-	// OpenControls returns the controls of all enabled accounts that hold at a moment.
+	// OpenControls returns the creations and resets of enabled accounts that are still unverified at a time.
 	OpenControls(ctx context.Context, at time.Time) ([]record.Control, error)
 	vacancy.Posts
 	Post(ctx context.Context, id string) (record.Post, error)
@@ -90,7 +90,7 @@ type Reader interface {
 // People writes accounts, posts, units and calendars. The caller supplies the IDs of posts.
 type People interface {
 	AddUnit(ctx context.Context, u record.Unit) error
-	// AppointFirstOfficer is SavePost, and trusts the account in an area.
+	// AppointFirstOfficer saves a post and marks its account as trusted in an area.
 	AppointFirstOfficer(ctx context.Context, p record.Post, area string) error
 	ChangeContact(ctx context.Context, user string, c record.ContactChange) error
 	ChangeCustomPost(ctx context.Context, c record.CustomPost, today string) error

@@ -32,13 +32,14 @@ func (s *Service) openWork(ctx context.Context, in *rest.IDPath) (*rest.Reply[Op
 	return rest.ReplyOf(s.workOf(ctx, in.ID))
 }
 
+// collectOpenWork returns the posts and open tasks that a user can hand over, and the posts that cannot be handed over.
 func (s *Service) workOf(ctx context.Context, login string) (w OpenWork, err error) {
 	u, err := s.userInArea(ctx, login)
 	if err != nil {
 		return w, err
 	}
 	units := access.From(ctx).Units()
-	court := record.Grant{Holders: []procedure.Holder{{User: u.ID}}} // also what he has from posts that have ended
+	court := record.Grant{Holders: []procedure.Holder{{User: u.ID}}} // also the user's tasks from posts that have ended
 	for _, p := range u.Posts {
 		guarded := slices.ContainsFunc(dutiesOf(p, u.Posts), access.InRole(protectedRoles...))
 		if guarded {
@@ -48,7 +49,7 @@ func (s *Service) workOf(ctx context.Context, login string) (w OpenWork, err err
 		}
 		switch {
 		case p.Ended(s.Clock.Today()):
-		case units[p.Unit].MergedInto != "": // it follows the post in the successor
+		case units[p.Unit].MergedInto != "": // its tasks follow the post in the successor unit
 			court.Holders = append(court.Holders, procedure.Holder{Unit: p.Unit, Role: p.Role})
 		case guarded || slices.Contains(procedure.Separated(), p.Role) || !access.InArea(units[p.Unit], access.From(ctx).Area):
 			w.Stays = append(w.Stays, p)
@@ -140,7 +141,8 @@ func (s *Service) handOver(ctx context.Context, in *rest.IDBody[Handover]) (*res
 		Changes: []record.AuditChange{{Name: "接手人", After: to.Title()}, {Name: "原因", After: reason}}})
 }
 
-// chooseSeat returns the post in which a successor gets a task by name: one in the task's unit if he has any, and none that only reads.
+// chooseSeat returns the post in which a successor receives a task assigned by name: one in the task's unit if possible, and never a
+// read-only one.
 func chooseSeat(seats []record.Post, unit string) (seat record.Post, found bool) {
 	for _, p := range seats {
 		if !p.Role.ReadOnly() && (!found || p.Unit == unit) {
@@ -150,7 +152,7 @@ func chooseSeat(seats []record.Post, unit string) (seat record.Post, found bool)
 	return seat, found
 }
 
-// tellSuccessor announces the tasks that have come with the posts. No event does: they stay with their post.
+// notifySuccessor announces the tasks that came with the posts. They stay with their post, so no event announces them.
 func (s *Service) tellSuccessor(ctx context.Context, tasks []cases.HandedTask, successor string) error {
 	var messages []notify.Message
 	for _, handed := range tasks {

@@ -40,8 +40,8 @@ func (s *Service) userIdentity(ctx context.Context, in *rest.IDPath) (*rest.Repl
 	return rest.Answer(UserIdentity{On: s.Auth.SSO != nil, Login: login, SignedIn: signedIn, NameTaken: other != "" && other != u.ID}), err
 }
 
-// bindIdentity lets somebody sign in as an account, so it has the rules of a password reset. It ends the account's sessions, except those
-// of the administrator himself.
+// bindIdentity binds a login at the identity provider to an account. That login can then sign in, so the rules of a password reset apply.
+// The account's sessions end, unless it is the caller's own.
 func (s *Service) bindIdentity(ctx context.Context, in *rest.IDBody[IdentityBinding]) (*rest.Reply[Person], error) {
 	u, err := s.findChangeableUser(ctx, in.ID)
 	if err != nil {
@@ -72,7 +72,7 @@ func (s *Service) bindIdentity(ctx context.Context, in *rest.IDBody[IdentityBind
 	return rest.Answer(v), s.Auth.EndAllSessions(ctx, u.ID)
 }
 
-// checkBinding refuses before anybody is asked to approve.
+// checkBinding validates a binding before it is stored or proposed. An empty login removes the binding.
 func (s *Service) checkBinding(ctx context.Context, u record.User, login string) error {
 	switch {
 	case s.Auth.SSO == nil:

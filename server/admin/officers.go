@@ -19,7 +19,7 @@ type Officers struct {
 	Notes []string `json:"notes" doc:"what to mend, and what one office alone gives up"`
 }
 
-// singleOffice says what an area without its three officers gives up.
+// singleOfficeWarning describes the safeguards that an area without its three officers lacks.
 const singleOffice = "现在任命、停用和重置密码马上生效，没有第二个人复核：管理员一个人就能任自己为督查、看到投诉人的电话，也能重置两个账号、独自完成计票和会签。" +
 	"系统不拦，只记入管理记录。"
 
@@ -28,8 +28,8 @@ const verifyFirst = "新建和导入的账号可以直接审批、会签。计�
 	"重置过的账号，要同重置的人或者他新建、重置的另一个账号会签的，也要先核实。" +
 	"请本人修改密码，再请审计或者运行监控在「运行监控」→「核实本人」里确认。"
 
-// savePost stores a post that needs no approval. The first officers of an area are trusted, one for each role, unless they would stand
-// above a district that has its own.
+// savePost stores a post that needs no approval. The first holder of each separated role in an area is marked as trusted, unless the area
+// contains a district that has its own three officers.
 func (s *Service) savePost(ctx context.Context, p record.Post, area string) error {
 	if !slices.Contains(procedure.Separated(), p.Role) {
 		return s.People.SavePost(ctx, p)

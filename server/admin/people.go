@@ -70,8 +70,8 @@ func (s *Service) userInArea(ctx context.Context, login string) (record.User, er
 	return users[0], nil
 }
 
-// findChangeableUser is userInArea, and refuses an account that also has posts outside the administrator's area: whoever sets its
-// password could act there.
+// findChangeableUser returns an account in the administrator's area. It refuses one that also has posts outside the area, where an
+// administrator who sets its password could act.
 func (s *Service) findChangeableUser(ctx context.Context, login string) (record.User, error) {
 	who := access.From(ctx)
 	u, err := s.userInArea(ctx, login)
@@ -243,12 +243,10 @@ func (s *Service) endPost(ctx context.Context, in *rest.IDPath) (*postEnded, err
 	return &postEnded{http.StatusNoContent}, s.People.EndPost(ctx, in.ID, yesterday.String())
 }
 
-// person converts an account to its public view.
 func person(u record.User) Person {
 	return Person{User: u.ID, Name: u.Name, Disabled: u.Disabled, Posts: u.Posts}
 }
 
-// personViews converts accounts to their public views.
 func personViews(users []record.User) []Person {
 	views := make([]Person, len(users))
 	for i, u := range users {

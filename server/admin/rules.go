@@ -63,7 +63,7 @@ func (s *Service) previewRules(ctx context.Context, in *rest.Body[PackText]) (*r
 	return rest.Answer(v), err
 }
 
-// invalidPack turns a refusal of package rules into one of the request.
+// asInvalidPack converts a rules.Error to a refusal of the request, and returns other errors unchanged.
 func invalidPack(err error) error {
 	if no := (*rules.Error)(nil); errors.As(err, &no) {
 		return procedure.Invalidf(no.Code, "%s", procedure.FullStop(no.Text))
@@ -71,8 +71,8 @@ func invalidPack(err error) error {
 	return err
 }
 
-// pinnedCases returns those of the newest running cases that keep other values than changed has for their pack. more reports that there
-// are older ones.
+// findPinnedCases returns the running cases, among the newest 200, whose figures differ from those of their pack in changed. more reports
+// that older cases were not compared.
 func (s *Service) pinnedCases(ctx context.Context, scope record.Scope, changed map[string]rules.Pack) (list []PinnedCase, more bool, err error) {
 	running := record.CaseFilter{Open: new(true), Sort: "started", Limit: 200}
 	packs := map[procedure.Kind]string{}

@@ -38,7 +38,7 @@ type ruledDistrict struct {
 
 func (d ruledDistrict) inForce() record.RuleVersion { return d.versions[0] }
 
-// ruledDistrict finds a district of the session's area; without a code, the first.
+// findDistrictRules returns a district of the session's area with its rule versions. An empty code selects the first.
 func (s *Service) ruledDistrict(ctx context.Context, code string) (d ruledDistrict, err error) {
 	who := access.From(ctx)
 	units := who.Units()
@@ -246,7 +246,7 @@ func (s *Service) attemptRuleProposal(ctx context.Context, in *rest.Body[RulePro
 	return s.districtRules(ctx, &rulesInput{District: d.Code})
 }
 
-// refuseChoices returns the objections to choices as one refusal, or nil.
+// validateChoices returns all objections to a district's choices as one refusal, or nil.
 func refuseChoices(d rules.District) error {
 	objections, err := d.Check()
 	if err != nil || len(objections) == 0 {
@@ -293,7 +293,8 @@ func (s *Service) exportRules(ctx context.Context, in *ruleFileInput) (*rest.Str
 	return rest.File(fmt.Sprintf("%s规则 第%d版.json", d.Name, d.versions[i].Version), "application/json", file), err
 }
 
-// importRules returns the choices that a file leads to. It stores nothing, and refuses all that entering a document cannot mend.
+// importRules returns the choices that result from reading a file over the given ones. It stores nothing, and refuses every objection
+// except a missing source document, which the user can still enter.
 func (s *Service) importRules(_ context.Context, in *rest.Body[RuleImport]) (*rest.Reply[RuleChoices], error) {
 	next, err := in.Body.Choices.district().Import([]byte(in.Body.Text))
 	if err != nil {

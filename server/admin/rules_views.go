@@ -2,6 +2,7 @@ package admin
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -147,7 +148,7 @@ type RulePreview struct {
 	Packs    []RulePack    `json:"packs" doc:"as they would apply"`
 }
 
-// RuleDraft is a request about other choices for a district.
+// RuleDraft is a request to preview new choices for a district.
 type RuleDraft struct {
 	District string      `json:"district,omitempty" maxLength:"32" doc:"absent: the caller's"`
 	Choices  RuleChoices `json:"choices"`
@@ -160,7 +161,7 @@ type RuleProposalInput struct {
 	Reason string `json:"reason" minLength:"1" maxLength:"500" text:"lines"`
 }
 
-// RuleImport is a file to read over a district's choices.
+// RuleImport is a request to merge a rules file into a district's choices.
 type RuleImport struct {
 	Choices RuleChoices `json:"choices"`
 	Text    string      `json:"text" minLength:"1" maxLength:"200000" text:"lines"`
@@ -232,16 +233,10 @@ func changesBetween(old, next rules.District) ([]RuleChange, error) {
 		if err != nil {
 			return nil, err
 		}
-		var keys []string
-		for key, f := range is.Figures {
-			if before := was.Figures[key]; f.Value != before.Value || f.Source != before.Source {
-				keys = append(keys, key)
+		for _, key := range slices.Sorted(maps.Keys(is.Figures)) {
+			if f, before := is.Figures[key], was.Figures[key]; f.Value != before.Value || f.Source != before.Source {
+				changes = append(changes, RuleChange{Pack: is.Name, Title: f.Title, Was: before.Text(), Is: f.Text(), Source: f.Source.Article})
 			}
-		}
-		slices.Sort(keys)
-		for _, key := range keys {
-			f := is.Figures[key]
-			changes = append(changes, RuleChange{Pack: is.Name, Title: f.Title, Was: was.Figures[key].Text(), Is: f.Text(), Source: f.Source.Article})
 		}
 	}
 	same := func(c RuleChange) bool { return c.Was == c.Is } // only its source changes: these come last

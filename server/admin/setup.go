@@ -39,7 +39,6 @@ type setupInput struct {
 	District string `query:"district" maxLength:"32" doc:"for an administrator of a city; by default the first"`
 }
 
-// offered returns the procedures that a district can file.
 func (s *Service) offered(district string) []procedure.Procedure {
 	return slices.DeleteFunc(slices.Clone(s.Cases.Catalog()), func(p procedure.Procedure) bool { return !p.Offered(district) })
 }

@@ -75,14 +75,13 @@ func (s *Service) setupItems(ctx context.Context, district record.Unit, roster *
 }
 
 func unitsItem(district record.Unit, r *vacancy.Roster) SetupItem {
-	communities := len(r.Units(procedure.Community))
+	communities, departments := len(r.Units(procedure.Community)), r.Units(procedure.Department)
 	item := SetupItem{Key: "units", Title: "单位", State: setupDone, Link: SetupLink{"查看单位", "/admin/units"},
-		Text: fmt.Sprintf("%d 个部门、%d 个街道、%d 个社区。", len(r.Units(procedure.Department)), len(r.Units(procedure.Street)), communities)}
+		Text: fmt.Sprintf("%d 个部门、%d 个街道、%d 个社区。", len(departments), len(r.Units(procedure.Street)), communities)}
 	if communities == 0 {
 		item.State, item.Link, item.Text = setupMissing, linkImport, "还没有社区。一张表可以把部门、街道、社区连同人员一次建齐。"
 		return item
 	}
-	departments := r.Units(procedure.Department)
 	if len(departments) == 0 {
 		item.State = setupAdvised
 		item.Text += "还没有部门：社区拒绝一项工作时要选布置的部门。请把常来布置工作的部门建在" + district.Name + "下面。"
@@ -217,7 +216,8 @@ func addressItem(public string) SetupItem {
 	return item
 }
 
-// leftoverItems reminds of the district's duties that a street still holds from the time before it joined, where the district has them too.
+// leftoverItems returns a reminder about district-level posts that a street still holds from before it joined the district, if the
+// district has holders for them too.
 func leftoverItems(r *vacancy.Roster, units map[string]record.Unit) []SetupItem {
 	var leftover []string
 	for _, p := range r.Posts() {

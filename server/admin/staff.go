@@ -122,7 +122,7 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 	return rest.Answer(v), nil
 }
 
-// FirstPasswords gives each new account a password, and returns them by login.
+// FirstPasswords generates a password for each new account, stores its hash in change, and returns the passwords by login.
 func FirstPasswords(change *record.Staffing) (passwords map[string]string, err error) {
 	passwords, change.Hashes = map[string]string{}, map[string]string{}
 	for _, u := range change.Users {

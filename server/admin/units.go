@@ -10,7 +10,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// UnitView is a unit under the name that was entered for it.
+// UnitView is a unit with its name as entered, and a label that tells it from a unit of the same name.
 type UnitView struct {
 	record.Unit
 	Label string `json:"label,omitempty" doc:"the name to show, where its district has a namesake"`

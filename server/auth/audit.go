@@ -8,7 +8,6 @@ import (
 	"gongzhi/server/rest"
 )
 
-// auditSignIn writes a sign-in to the audit log.
 func (s *Service) auditSignIn(ctx context.Context, who *access.Principal) error {
 	ctx = record.WithAuditActor(ctx, s.Access.AuditActor(s.Proxies.Client(rest.RequestOf(ctx)), who))
 	return s.Audit.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditSignIn, What: "登录", Thing: who.User.ID, Name: who.User.Name})

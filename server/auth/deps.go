@@ -50,7 +50,7 @@ type Deps struct {
 	DemoPassword string
 	// DemoTries maps the logins that the demo login page offers first to what to try as each of them.
 	DemoTries map[string]string
-	// DemoBusy reports whether the demo's past cases are still being generated; nil: it has none.
+	// DemoBusy reports whether the demo's past cases are still being generated. It is nil if there are none.
 	DemoBusy func() bool
 }
 
@@ -119,9 +119,9 @@ type Logins interface {
 	Identified(ctx context.Context, issuer, subject string) ([]string, error)
 	// BindIdentity binds an account to a subject, and creates the account if isNew is set.
 	BindIdentity(ctx context.Context, issuer, subject string, u record.User, isNew bool) error
-	// AssignLogin replaces an account's bindings by a login at the identity provider; empty: by none.
+	// AssignLogin replaces an account's bindings by a login at the identity provider. An empty login removes them.
 	AssignLogin(ctx context.Context, user, login string) error
-	// AssignedLogin returns the login that an administrator has bound to an account, and whether somebody has signed in as it.
+	// AssignedLogin returns the login that an administrator has bound to an account, and whether it has been used to sign in.
 	AssignedLogin(ctx context.Context, user string) (login string, signedIn bool, err error)
 	// AssignedUser returns the account to which an administrator has bound a login, or "".
 	AssignedUser(ctx context.Context, login string) (string, error)
@@ -151,7 +151,7 @@ type Factors interface {
 // Sessions stores sessions under a hash of their token.
 type Sessions interface {
 	scs.CtxStore
-	// Keep is CommitCtx with the session's user; user is empty if the session is not an official's.
+	// Keep stores a session together with its user, who is empty if the session is not an official's.
 	Keep(ctx context.Context, user, token string, data []byte, expiry time.Time) error
 	// Of returns the data of a user's sessions by name, as End takes it.
 	Of(ctx context.Context, user string) (map[string][]byte, error)

@@ -94,10 +94,7 @@ type hasher struct {
 
 func newHasher(params *argon2id.Params) hasher {
 	decoy := sync.OnceValue(func() string {
-		hash, err := argon2id.CreateHash(rand.Text(), params)
-		if err != nil {
-			return ""
-		}
+		hash, _ := argon2id.CreateHash(rand.Text(), params) // empty after an error, which matches nothing
 		return hash
 	})
 	return hasher{params: params, slots: make(chan struct{}, hashers), decoy: decoy, compare: argon2id.ComparePasswordAndHash}
@@ -145,8 +142,8 @@ func (s *Service) login(ctx context.Context, in *rest.Body[LoginInput]) (*rest.R
 	return s.signIn(ctx, user, in.Body.Code, in.Body.Notice)
 }
 
-// signIn starts the session of a user whom a password or the identity provider has authenticated. kept names the values
-// that it carries over from the previous session.
+// signIn starts the session of a user whom a password or the identity provider has authenticated, after checking the second factor. kept
+// names the values to carry over from the previous session.
 func (s *Service) signIn(ctx context.Context, user record.User, code string, notice int, kept ...string) (*rest.Reply[Me], error) {
 	if err := s.secondFactor(ctx, user.ID, code); err != nil {
 		if errors.Is(err, errCodeWrong) {
@@ -248,12 +245,9 @@ func (s *Service) uncountAttempt(ctx context.Context, account, pair string) erro
 	return errors.Join(s.Logins.DropLoginAttempt(ctx, pair), s.Logins.DropLoginAttempt(ctx, account))
 }
 
-// wait sleeps, unless the request ends first.
 func wait(ctx context.Context, d time.Duration) error {
-	t := time.NewTimer(d)
-	defer t.Stop()
 	select {
-	case <-t.C:
+	case <-time.After(d):
 		return nil
 	case <-ctx.Done():
 		return ctx.Err()
@@ -264,18 +258,22 @@ func (s *Service) logout(ctx context.Context, _ *rest.None) (*rest.Done, error) 
 	return &rest.Done{}, SignOut(ctx)
 }
 
+// requirePassword refuses with a message unless password is the user's current one.
+func (s *Service) requirePassword(ctx context.Context, user, password, message string) error {
+	_, hash, err := s.Reader.UserByLogin(ctx, user)
+	if err != nil {
+		return err
+	}
+	if ok, err := s.IsPassword(ctx, user, password, hash); err != nil || ok {
+		return err
+	}
+	return procedure.Invalidf("password.wrong", "%s", message)
+}
+
 func (s *Service) changePassword(ctx context.Context, in *rest.Body[PasswordInput]) (*rest.Done, error) {
 	who := access.From(ctx)
-	_, hash, err := s.Reader.UserByLogin(ctx, who.User.ID)
-	if err != nil {
+	if err := s.requirePassword(ctx, who.User.ID, in.Body.Old, "原密码不正确，密码未修改。"); err != nil {
 		return nil, err
-	}
-	ok, err := s.IsPassword(ctx, who.User.ID, in.Body.Old, hash)
-	if err != nil {
-		return nil, err
-	}
-	if !ok {
-		return nil, procedure.Invalidf("password.wrong", "原密码不正确，密码未修改。")
 	}
 	if err := CheckPassword(who.User.ID, in.Body.New); err != nil {
 		return nil, err
@@ -292,7 +290,7 @@ func (s *Service) changePassword(ctx context.Context, in *rest.Body[PasswordInpu
 	return s.setPassword(ctx, who, in.Body.New)
 }
 
-// setPassword changes the password and keeps this session only.
+// setPassword changes the password, which ends all of the user's sessions except the current one.
 func (s *Service) setPassword(ctx context.Context, who *access.Principal, password string) (*rest.Done, error) {
 	hash, err := s.Hash(ctx, password)
 	if err != nil {

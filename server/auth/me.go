@@ -34,7 +34,8 @@ func (s *Service) meOf(ctx context.Context, who *access.Principal) (*rest.Reply[
 	return rest.Answer(me), nil
 }
 
-// menuOf merges the menus of all posts. An entry that only a later post has follows the one that it follows there.
+// menuOf merges the menus of all of a user's posts. An entry that only a later post has is inserted after its predecessor in that post's
+// menu.
 func (s *Service) menuOf(who *access.Principal) []string {
 	var merged []string
 	for _, in := range who.InEachPost() {
@@ -49,7 +50,6 @@ func (s *Service) menuOf(who *access.Principal) []string {
 	return merged
 }
 
-// menu lists the console's menu entries for a role.
 func (s *Service) menu(role procedure.Role, district string) []string {
 	menu := []string{"desk"}
 	if slices.Contains(access.Leaders(), role) {
@@ -95,7 +95,7 @@ func (s *Service) switchPost(ctx context.Context, in *rest.Body[PostInput]) (*re
 	return s.meOf(ctx, who)
 }
 
-// hasPublicPassword tells the demonstration from a training district, whose accounts are real people's.
+// hasPublicPassword reports whether this is the demonstration rather than a training district, whose accounts are real people's.
 func (s *Service) hasPublicPassword() bool { return s.Demo && s.DemoPassword != "" }
 
 func (s *Service) demoAccounts(ctx context.Context, _ *rest.None) (*rest.Reply[[]DemoAccount], error) {
@@ -124,7 +124,6 @@ func (s *Service) demoAccounts(ctx context.Context, _ *rest.None) (*rest.Reply[[
 	return rest.Answer(accounts), nil
 }
 
-// countOpenTasks counts a user's open tasks.
 func (s *Service) countOpenTasks(ctx context.Context, user string, post record.Post) (int, error) {
 	who, err := s.Access.Principal(ctx, user, access.PostID(post.ID))
 	if who == nil {

@@ -73,7 +73,7 @@ func (s *Service) WithSession(secureName, plainName string, next http.Handler) h
 		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			if has, err := r.Cookie(m.Cookie.Name); err == nil {
 				news := cookieFilter{w, has, r.Method == http.MethodDelete && strings.HasSuffix(r.URL.Path, "/session")}
-				defer news.drop() // of an answer without a body
+				defer news.drop() // for a response without a body
 				w = news
 			}
 			saved.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), baseKey{}, r.Context())))
@@ -91,7 +91,7 @@ func (s *Service) WithSession(secureName, plainName string, next http.Handler) h
 
 // cookieFilter filters Set-Cookie headers. It drops a cookie that the browser has just sent, and drops a deletion unless
 // the user signs out. The session manager sets both whenever it touches or ends a session, and a late response would
-// then overwrite the cookie of whoever has signed in since. A stale cookie is harmless.
+// then overwrite the cookie of a user who has signed in since. A stale cookie is harmless.
 type cookieFilter struct {
 	http.ResponseWriter
 	has    *http.Cookie
@@ -161,7 +161,6 @@ func (s *Service) Principal(ctx context.Context) (*access.Principal, error) {
 // maxUserAgent is how many bytes of the User-Agent header are stored.
 const maxUserAgent = 300
 
-// startOfficialSession starts the session of an official.
 func (s *Service) startOfficialSession(ctx context.Context, who *access.Principal, kept ...string) error {
 	if err := s.StartSession(ctx, keyUser, who.User.ID, who.Fingerprint, kept...); err != nil {
 		return err

@@ -27,7 +27,7 @@ func (c ctxStore) CommitCtx(ctx context.Context, token string, data []byte, expi
 	return c.Keep(ctx, h.text(keyUser), token, data, expiry)
 }
 
-// StoredSession is a session as the store keeps it.
+// StoredSession is a decoded session from the store.
 type StoredSession struct {
 	name   string // in the store
 	values map[string]any
@@ -144,14 +144,12 @@ var (
 	}
 )
 
-// browserOf describes the browser and system of a User-Agent header in Chinese.
 func browserOf(agent string) string {
 	named := func(list [][2]string) string {
-		i := slices.IndexFunc(list, func(k [2]string) bool { return strings.Contains(agent, k[0]) })
-		if i < 0 {
-			return ""
+		if i := slices.IndexFunc(list, func(k [2]string) bool { return strings.Contains(agent, k[0]) }); i >= 0 {
+			return list[i][1]
 		}
-		return list[i][1]
+		return ""
 	}
 	browser, system := named(browsers), named(systems)
 	switch {

@@ -39,7 +39,7 @@ func codeAt(secret []byte, step int64) string {
 	return fmt.Sprintf("%06d", binary.BigEndian.Uint32(sum[at:])&0x7fffffff%1_000_000)
 }
 
-// stepOf finds the time step near now that a code belongs to.
+// findCodeStep returns the time step near now for which a TOTP code is valid.
 func stepOf(secret, code string, now time.Time) (step int64, ok bool) {
 	key, err := secretText.DecodeString(secret)
 	if err != nil || secret == "" {

@@ -72,8 +72,7 @@ func (s *Service) myFactor(ctx context.Context, _ *rest.None) (*rest.Reply[Facto
 	needed, err := s.needsFactor(ctx, access.From(ctx).Posts)
 	v := FactorView{On: f.On(), Needed: needed, Recoveries: f.Recoveries}
 	if f.On() {
-		since := s.Clock.Mapping().Case(f.Since)
-		v.Since = &since
+		v.Since = new(s.Clock.Mapping().Case(f.Since))
 	}
 	return rest.Answer(v), err
 }

@@ -51,7 +51,7 @@ func (s *Service) RequireProofForPost(ctx context.Context, role procedure.Role) 
 	return s.RequireProof(ctx)
 }
 
-// prove re-authenticates the user: by code if there is a second factor, otherwise by password.
+// reauthenticate checks the user's code if there is a second factor, otherwise the password, and notes the time in the session.
 func (s *Service) prove(ctx context.Context, in *rest.Body[ProofInput]) (*rest.Done, error) {
 	user := access.From(ctx).User.ID
 	f, err := s.Logins.Factor(ctx, user)
@@ -62,18 +62,8 @@ func (s *Service) prove(ctx context.Context, in *rest.Body[ProofInput]) (*rest.D
 		if err := s.acceptCode(ctx, user, f, in.Body.Code); err != nil {
 			return nil, asInvalidCode(err)
 		}
-	} else {
-		_, hash, err := s.Reader.UserByLogin(ctx, user)
-		if err != nil {
-			return nil, err
-		}
-		ok, err := s.IsPassword(ctx, user, in.Body.Password, hash)
-		if err != nil {
-			return nil, err
-		}
-		if !ok {
-			return nil, procedure.Invalidf("password.wrong", "密码不正确。")
-		}
+	} else if err := s.requirePassword(ctx, user, in.Body.Password, "密码不正确。"); err != nil {
+		return nil, err
 	}
 	manager(ctx).Put(ctx, keyProved, s.Clock.Engine().Unix())
 	return &rest.Done{}, nil

@@ -68,11 +68,11 @@ func (s *Service) saveSignInRules(ctx context.Context, in *rest.Body[SignInRules
 		Changes: []record.AuditChange{{Name: "登录规则", After: said}}})
 }
 
-// needsFactor reports whether a user with these posts must have a second factor. The rules can require one of the three
+// needsFactor reports whether a user with these posts must have a second factor. The rules can require it of the holders of the three
 // separated posts.
 func (s *Service) needsFactor(ctx context.Context, posts []record.Post) (bool, error) {
 	r, err := s.SignInRules(ctx)
-	return r.Factor && slices.ContainsFunc(posts, func(p record.Post) bool { return slices.Contains(procedure.Separated(), p.Role) }), err
+	return r.Factor && slices.ContainsFunc(posts, access.InRole(procedure.Separated()...)), err
 }
 
 // pendingSetup returns the setup step that a user must complete after signing in, or "" if there is none. Sessions that
@@ -99,7 +99,6 @@ func (s *Service) pendingSetup(ctx context.Context, user record.User, posts []re
 	return access.FirstFactor, nil
 }
 
-// updatePendingSetup updates the session's pending setup step after the user has completed one.
 func (s *Service) updatePendingSetup(ctx context.Context) error {
 	if manager(ctx).GetString(ctx, keyFirst) == "" {
 		return nil

@@ -48,7 +48,7 @@ const (
 	ssoLogoutPath  = "/sso/logout"
 	ssoCodeTimeout = 5 * time.Minute // the time to give the code of a second factor
 
-	keySSOUser    = "vouched" // the account, while that code is waited for
+	keySSOUser    = "vouched" // the authenticated account, until the second factor is checked
 	keySSOToken   = "sso.token"
 	keySSOSession = "sso.session"
 )
@@ -59,7 +59,6 @@ var (
 	loginName    = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{1,63}$`)
 )
 
-// bySSO reports whether the session was started by single sign-on.
 func bySSO(ctx context.Context) bool { return manager(ctx).Exists(ctx, keySSOToken) }
 
 func (s *Service) offerSSO(context.Context, *rest.None) (*rest.Reply[SSOOffer], error) {
@@ -136,14 +135,14 @@ func (s *Service) vouch(ctx context.Context, user string, values map[string]stri
 	return err
 }
 
-// asSelf makes a user who is about to sign in the actor of what is recorded.
+// withUserAsAuditActor returns a context whose audit entries name a user who is about to sign in.
 func (s *Service) asSelf(ctx context.Context, u record.User) context.Context {
 	self := s.Access.AuditActor(s.Proxies.Client(rest.RequestOf(ctx)), nil)
 	self.By, self.Area = procedure.Actor{User: u.ID, Name: u.Name}, record.Everywhere
 	return record.WithAuditActor(ctx, self)
 }
 
-// authenticateSSO vouches for the account that the provider has authenticated.
+// authenticateSSO completes the provider's redirect, and starts a pending session for the authenticated account.
 func (s *Service) authenticateSSO(ctx context.Context, in SSOInput) error {
 	a, err := s.ssoAttempt(ctx, in.Secret)
 	if err != nil {
@@ -167,7 +166,8 @@ func (s *Service) auditFailedSSO(ctx context.Context) error {
 	return s.Audit.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditSignIn, What: "登录失败：统一身份认证", Area: record.Everywhere})
 }
 
-// accountOf finds the account of an identity: by login the first time, by subject from then on.
+// findOrBindAccount returns the account of an identity. The first time it finds or creates the account by login and binds it; from then
+// on it finds it by subject.
 func (s *Service) accountOf(ctx context.Context, who sso.Identity) (string, error) {
 	bound, err := s.Logins.Identified(ctx, who.Issuer, who.Subject)
 	if err != nil || len(bound) > 0 {

@@ -7,8 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// FoldLogin returns a login at the identity provider as it is compared. Only ASCII letters lose their case: the lower case of the Kelvin
-// sign is k.
+// FoldLogin normalises a login at the identity provider for comparison. It lowers only ASCII letters, because the lower case of the
+// Kelvin sign is k.
 func FoldLogin(login string) string {
 	return strings.Map(func(r rune) rune {
 		if r >= 'A' && r <= 'Z' {
@@ -18,8 +18,8 @@ func FoldLogin(login string) string {
 	}, login)
 }
 
-// accountNamed returns the account for a login at the identity provider: the one to which an administrator has bound it, or else that of
-// the same name, unless another login is bound to that.
+// findAccountByLogin returns the account for a login at the identity provider: the one to which an administrator has bound the login, or
+// else the account of the same name, unless another login is bound to that account.
 func (s *Service) accountNamed(ctx context.Context, login string) (string, error) {
 	folded := FoldLogin(login)
 	if user, err := s.Logins.AssignedUser(ctx, folded); err != nil || user != "" {

@@ -24,9 +24,9 @@ type WorkplaceApp interface {
 
 // WorkplaceAccounts finds the account for which an administrator has entered a workplace account.
 type WorkplaceAccounts interface {
-	// WorkplaceUser returns its login, or "".
+	// WorkplaceUser returns the login that has a workplace account, or "".
 	WorkplaceUser(ctx context.Context, account string) (string, error)
-	// UseWorkplace records a sign-in that way.
+	// UseWorkplace records that an account has signed in through the app.
 	UseWorkplace(ctx context.Context, login string) error
 }
 
@@ -49,7 +49,7 @@ func workplaceState(secret string) string {
 	return hex.EncodeToString(sum[:16])
 }
 
-// workplaceEntry refuses where there is no app, or where no session may start.
+// workplaceEntry returns how a page starts a sign-in in the app. It refuses if there is no app, or if no session may start.
 func (s *Service) workplaceEntry(ctx context.Context, secret string) (workplace.Entry, error) {
 	if s.Workplace == nil {
 		return workplace.Entry{}, procedure.Conflictf("workplace.off", "本系统没有接入企业微信或者钉钉。请用账号和密码登录。")
@@ -69,7 +69,7 @@ func (s *Service) finishWorkplace(ctx context.Context, in *rest.Body[SSOInput]) 
 
 var errWorkplaceFailed = rest.NewProblem(http.StatusUnauthorized, "workplace.failed", "这次登录已经过时，或者不是在这个页面上发起的。请再试一次。")
 
-// authenticateWorkplace is authenticateSSO for the app.
+// authenticateWorkplace redeems the app's authorisation code, and starts a pending session for its account.
 func (s *Service) authenticateWorkplace(ctx context.Context, in SSOInput) error {
 	entry, err := s.workplaceEntry(ctx, in.Secret)
 	if err != nil {
@@ -98,7 +98,7 @@ func (s *Service) authenticateWorkplace(ctx context.Context, in SSOInput) error 
 // workplaceAttempts is how many sign-ins one address may attempt in a minute.
 const workplaceAttempts = 120
 
-// workplaceUser returns the account of whoever an authorisation code belongs to, or a refusal that tells him what to do.
+// findWorkplaceUser returns the account to which an authorisation code belongs, or a refusal that says what the user can do.
 func (s *Service) workplaceUser(ctx context.Context, code string) (u record.User, err error) {
 	vendor := s.Workplace.Vendor().Title()
 	forbid := func(code, format string, args ...any) (record.User, error) {

@@ -17,8 +17,7 @@ func (s *Service) caseFilter(in CaseQuery) record.CaseFilter {
 		Segment: in.Segment, Text: in.Text, Sort: in.Sort, Area: in.Area, Focus: record.Focus(in.Focus), Now: s.Clock.Now(),
 	}
 	if in.Open != "" {
-		open := in.Open == "true"
-		f.Open = &open
+		f.Open = new(in.Open == "true")
 	}
 	return f
 }
@@ -34,8 +33,8 @@ func (s *Service) listCases(ctx context.Context, in *casesInput) (*rest.Reply[re
 	return rest.Answer(record.Page[cases.CaseRow]{Items: rows, Next: page.Next}), err
 }
 
-// caseDeadline gives one clock with its day-by-day ledger. A recorded deadline has none: it is computed again with the same
-// calendar, and must come out the same.
+// caseDeadline returns one clock with its day-by-day ledger. A recorded deadline has no ledger, so it is recomputed with the same
+// calendar and must come out the same.
 func (s *Service) caseDeadline(ctx context.Context, in *ClockPath) (*rest.Reply[record.Deadline], error) {
 	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
 		return nil, err
@@ -135,7 +134,6 @@ func (s *Service) startCase(ctx context.Context, in *rest.Body[cases.CaseInput])
 	return s.Cases.Start(ctx, rest.CallOf(ctx), in.Body)
 }
 
-// standings says how many open cases are in each part of a procedure, in its order.
 func (s *Service) standings(ctx context.Context, in *rest.KindPath) (*rest.Reply[[]record.Standing], error) {
 	p, ok := s.Cases.Procedure(procedure.Kind(in.Kind))
 	if !ok {

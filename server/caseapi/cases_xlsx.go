@@ -72,7 +72,7 @@ func waitsFor(c record.Case) string {
 
 var cardTitles = map[string]string{"yellow": "黄牌", "red": "红牌"}
 
-// warning is the most pressing remark on an open case.
+// caseWarning returns the most urgent remark on an open case, or "".
 func warning(c cases.CaseRow, now time.Time) string {
 	switch {
 	case !c.State.Open():

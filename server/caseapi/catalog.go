@@ -43,7 +43,7 @@ func (s *Service) listProcedures(ctx context.Context, _ *rest.None) (*rest.Reply
 	return rest.Answer(cards), nil
 }
 
-// listRoles gives every kind of post there is, in the order in which an administrator chooses.
+// listRoles returns all roles, in the order in which administrators choose from them.
 func (s *Service) listRoles(context.Context, *rest.None) (*rest.Reply[[]RoleView], error) {
 	views := []RoleView{}
 	for _, r := range procedure.Duties() {

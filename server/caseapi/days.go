@@ -19,7 +19,7 @@ type CaseDays struct {
 	Findings []procedure.Finding `json:"findings" doc:"what the law says against the days as they stand"`
 }
 
-// caseDays lays out the days of a case, as they were taken and as they are planned.
+// caseDays returns the timeline of a case: the days on which steps were done, and those that are planned.
 func (s *Service) caseDays(ctx context.Context, in *rest.CasePath) (*rest.Reply[CaseDays], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {
@@ -46,7 +46,8 @@ func (s *Service) caseDays(ctx context.Context, in *rest.CasePath) (*rest.Reply[
 	return rest.Answer(CaseDays{Line: untilEnd(line, kase, copies), Findings: []procedure.Finding{}}), err
 }
 
-// untilEnd drops what a case that has ended early never came to. Its last line is the end, with what the case said was left to do.
+// truncateAtEnd removes from the timeline of a case that ended early the steps that it never reached. It appends the end, with the case's
+// note on what remains to be done.
 func untilEnd(line []cases.DayMark, c record.Case, copies []record.Copy) []cases.DayMark {
 	end := cases.DayMark{DayStep: procedure.DayStep{Key: "end", Title: c.Result, Day: calendar.DateOf(*c.ClosedAt)}, State: "done"}
 	for _, told := range copies {
@@ -58,8 +59,9 @@ func untilEnd(line []cases.DayMark, c record.Case, copies []record.Copy) []cases
 	return append(line, end)
 }
 
-// progress says what of a plan is under way. A step whose task is open lasts until that is due, whatever was planned; one that no plan knows
-// has a line as long as it lasts. While a remedy holds the case, the steps that nobody can take are held; each time that it did has a line too.
+// markProgress returns a plan's timeline with the current state of each step. A step with an open task is moved to the task's due day,
+// and an open task that the plan lacks is added. Each suspension by a remedy is added too, and while one lasts the steps without a task
+// are marked as held.
 func progress(kind procedure.Procedure, plan []cases.DayMark, tasks []record.Task, waits []record.Wait, today calendar.Date) []cases.DayMark {
 	line, held := slices.Clone(plan), false
 	for _, t := range tasks {

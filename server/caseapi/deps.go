@@ -32,7 +32,7 @@ type Deps struct {
 	Periods     personal.Periods // how long the people on rolls are kept; the zero value: for ever
 	ArchiveKeys func(ctx context.Context, number string) (ArchiveKeys, error)
 	Lists       ListKeeper // optional: without it nobody imports a list
-	Forecaster  Forecaster // optional: without it nothing is played ahead
+	Forecaster  Forecaster // optional: without it there are no forecasts
 	PublicURL   string     // see rest.Proxies.Origin
 	Proxies     rest.Proxies
 	Clock       clock.Clock

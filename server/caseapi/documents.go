@@ -40,7 +40,7 @@ func (s *Service) documentRoutes() []rest.Route {
 	}
 }
 
-// documentKinds are the documents of every procedure.
+// documentKinds returns the kinds of document that every procedure has.
 func (s *Service) documentKinds() []document.Kind {
 	link := func(ctx context.Context, c document.Case, n record.Notice) string {
 		page := cases.ObjectionPage(c.Procedure, n)
@@ -130,7 +130,8 @@ func asWord(file *document.File, err error) (*rest.Stream, error) {
 	return streamed(rest.DOCX, "Content-Disposition", rest.Disposition(file.Title+".docx"), file.WriteWord), nil
 }
 
-// streamed sends what write produces. If that fails, the connection is broken off, so that nobody prints half of a register as the whole.
+// streamDocument sends what write produces. If that fails, the connection is aborted, so that a partial document cannot be taken for the
+// whole.
 func streamed(mediaType, header, value string, write func(io.Writer) error) *rest.Stream {
 	return &rest.Stream{Body: func(hc huma.Context) {
 		hc.SetHeader("Content-Type", mediaType)

@@ -30,7 +30,7 @@ func (s *Service) listDrafts(ctx context.Context, _ *rest.None) (*rest.Reply[[]D
 	return rest.ReplyOf(s.draftViews(ctx, readable))
 }
 
-// readableDraft returns a draft of the session's user, unless he has left the post in which he wrote it.
+// findReadableDraft returns a draft of the session's user, unless the user has left the post in which it was written.
 func (s *Service) readableDraft(ctx context.Context, id string) (record.Draft, error) {
 	d, err := s.Reader.Draft(ctx, access.From(ctx).User.ID, id)
 	if err != nil {
@@ -59,7 +59,7 @@ func (s *Service) draftView(ctx context.Context, d record.Draft) (*rest.Reply[Dr
 	return rest.Answer(views[0]), nil
 }
 
-// draftViews describes the files of drafts, so that a form opened again shows them by name.
+// draftViews returns drafts with their attachments, so that a reopened form can show the file names.
 func (s *Service) draftViews(ctx context.Context, drafts []record.Draft) ([]DraftView, error) {
 	var ids []string
 	for _, d := range drafts {

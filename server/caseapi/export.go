@@ -12,11 +12,9 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"time"
 
 	"golang.org/x/mod/sumdb/note"
 
-	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/domain/archive"
@@ -46,7 +44,7 @@ func (s *Service) archiveKey(ctx context.Context, in *rest.CasePath) (*rest.Repl
 	return rest.Answer(ArchiveKey{key}), err
 }
 
-// exportCase gives a case as one signed archive, without what the session may not read.
+// exportCase returns a case as one signed archive, without the data that the session may not read.
 func (s *Service) exportCase(ctx context.Context, in *rest.CaseBody[ExportInput]) (_ *rest.Stream, err error) {
 	export, err := s.Cases.Exportable(ctx, in.Number)
 	if err != nil {
@@ -111,15 +109,13 @@ func (s *Service) signedArchive(ctx context.Context, export cases.Export, attach
 	if err := errors.Join(err, keyErr); err != nil {
 		return nil, err
 	}
-	return archive.Sign(fmt.Sprintf("%s，%d 条记录，%s 导出", number, checked.Events, archiveTime(s.Clock.Now())), files, attachments.attachments, signer, key)
+	return archive.Sign(fmt.Sprintf("%s，%d 条记录，%s 导出", number, checked.Events, minute(s.Clock.Now())), files, attachments.attachments, signer, key)
 }
 
-func archiveTime(t time.Time) string { return t.In(calendar.Zone).Format("2006-01-02 15:04") }
-
-// namedPeople finds logins and names as procedure.Actor and procedure.Holder have them, wherever these stand in an event.
+// namedPeople matches the logins and names of procedure.Actor and procedure.Holder anywhere in an event's JSON.
 var namedPeople = regexp.MustCompile(`"(?:user|for|preparer)":("(?:[^"\\]|\\.)+"),"(?:name|user_name|for_name|preparer_name)":("(?:[^"\\]|\\.)+")`)
 
-// recordFiles are the application and the record as far as it was checked, for programs and in words.
+// recordFiles returns the archive's files for the form and the verified events, as JSON and as text, and the list of people named.
 func (s *Service) recordFiles(ctx context.Context, export cases.Export, checked record.Verification) (map[string][]byte, error) {
 	filing, err := s.Reader.CaseFiling(ctx, checked.Case)
 	if err != nil {
@@ -142,7 +138,7 @@ func (s *Service) recordFiles(ctx context.Context, export cases.Export, checked 
 			return nil, err
 		}
 		text, _ := units.Sentence(e)
-		fmt.Fprintf(&words, "%d. %s　%s\n", e.Seq, archiveTime(e.At), oneLine(text))
+		fmt.Fprintf(&words, "%d. %s　%s\n", e.Seq, minute(e.At), oneLine(text))
 		for line := range strings.Lines(e.Note) {
 			fmt.Fprintf(&words, "　　> %s\n", oneLine(line))
 		}
@@ -164,7 +160,8 @@ func (s *Service) recordFiles(ctx context.Context, export cases.Export, checked 
 // oneLine collapses whitespace, so that user input cannot forge a line of the file.
 func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
 
-// attachmentFiles adds the papers and their index. They are numbered: the name of a file could not be blacked out.
+// addAttachmentFiles adds a case's attachments, notices and their index to an archive. The files are numbered, because a file name could
+// not be blacked out.
 func (s *Service) attachmentFiles(ctx context.Context, export cases.Export, checked record.Verification, files map[string][]byte, attachments *spool) error {
 	kase, head := export.Case, "末条摘要 "+checked.Head
 	if len(export.Omitted) > 0 {
@@ -189,8 +186,8 @@ func (s *Service) attachmentFiles(ctx context.Context, export cases.Export, chec
 	for _, part := range parts {
 		index = fmt.Appendf(index, "\n%s\n", part.Title)
 		for _, p := range part.Papers {
-			index = fmt.Appendf(index, "　%s　%s\n", archiveTime(p.At), cmp.Or(p.Label, oneLine(p.Name)+"（"+oneLine(p.What)+"）"))
-			for _, name := range []string{p.By.Name, p.By.ForName, p.By.PreparerName} { // he may have acted in a linked case only
+			index = fmt.Appendf(index, "　%s　%s\n", minute(p.At), cmp.Or(p.Label, oneLine(p.Name)+"（"+oneLine(p.What)+"）"))
+			for _, name := range []string{p.By.Name, p.By.ForName, p.By.PreparerName} { // the person may have acted only in a linked case
 				if name != "" && !slices.Contains(strings.Split(string(files[archive.People]), "\n"), name) {
 					files[archive.People] = append(files[archive.People], name+"\n"...)
 				}

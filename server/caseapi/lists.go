@@ -31,7 +31,7 @@ func (s *Service) getList(ctx context.Context, in *listInput) (*rest.Reply[recor
 	return rest.Answer(list), err
 }
 
-// currentList returns the list in force. Its admitted items have the present names of their department and communities.
+// currentListWithPresentNames returns the list in force, with today's names of the department and communities in its admitted items.
 func (s *Service) currentList(ctx context.Context, district string) (record.ListVersion, error) {
 	list, err := s.Reader.List(ctx, district, "")
 	if err != nil {
@@ -70,7 +70,7 @@ func (s *Service) searchList(ctx context.Context, in *searchInput) (*rest.Reply[
 	return rest.ReplyOf(s.searched(ctx, in))
 }
 
-// searched looks a text up in the items in force, with the matcher that checks the forms.
+// findListHits searches the items in force, with the same matcher that checks forms.
 func (s *Service) searched(ctx context.Context, in *searchInput) ([]procedure.ListHit, error) {
 	list, err := s.currentList(ctx, in.District)
 	if procedure.IsNotFound(err) {
@@ -121,7 +121,7 @@ func (s *Service) askList(ctx context.Context, in *searchInput) (*rest.Reply[Lis
 	return rest.Answer(a), err
 }
 
-// withStart adds the first day to an answer about admitted work that has not begun. Until then the answer is not yes.
+// withStartDay adds the first day to an answer about admitted work that has not begun, and turns "yes" into "ask".
 func withStart(a ListAnswer, hits []procedure.ListHit, today calendar.Date) ListAnswer {
 	var starts []string
 	for _, h := range hits {
@@ -142,8 +142,8 @@ func withStart(a ListAnswer, hits []procedure.ListHit, today calendar.Date) List
 	return ListAnswer{Is: "ask", Title: "已经准入，还没有开始", Text: text}
 }
 
-// forCommunities narrows the answer yes to the communities for which the work was admitted. It answers for the caller's own community, or
-// for all of the district if the active post is not in one.
+// restrictToCommunities narrows the answer "yes" to the communities for which the work was admitted. It considers the caller's own
+// community, or all of the district if the active post is not in a community.
 func (s *Service) forCommunities(ctx context.Context, in *searchInput, hits []procedure.ListHit, yes ListAnswer) (ListAnswer, error) {
 	units := access.From(ctx).Units()
 	var bound []string
@@ -180,7 +180,8 @@ func (s *Service) forCommunities(ctx context.Context, in *searchInput, hits []pr
 	return yes, nil
 }
 
-// listAnswer is what the lists say: one negative item outweighs everything else. A duty permits only the work that it describes.
+// listAnswer derives from the matching items whether work may be asked of a community. One negative item outweighs all others, and a duty
+// permits only the work that it describes.
 func listAnswer(question string, hits []procedure.ListHit) ListAnswer {
 	on := func(kind string) bool {
 		return slices.ContainsFunc(hits, func(h procedure.ListHit) bool {

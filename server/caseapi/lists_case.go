@@ -21,7 +21,7 @@ func (s *Service) caseList(ctx context.Context, in *rest.CasePath) (*rest.Reply[
 	return rest.Answer(view), err
 }
 
-// alikeCases warns whoever decides that the same work is being applied for elsewhere.
+// listAlikeCases returns the other open applications for the same work or by the same person, as a warning to the decider.
 func (s *Service) alikeCases(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]procedure.AlikeCase], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {

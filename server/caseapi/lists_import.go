@@ -50,24 +50,20 @@ type listImportInput struct {
 	}]
 }
 
-// listTable gives the list in force as a table to fill in; without one it is empty.
+// listTable returns the list in force as a workbook to fill in, which is empty if there is no list.
 func (s *Service) listTable(ctx context.Context, in *DistrictPath) (*rest.Stream, error) {
 	current, err := s.current(ctx, in.District)
 	if err != nil {
 		return nil, err
 	}
 	content, err := lists.Write(lists.Own(current.Items))
-	if err != nil {
-		return nil, err
-	}
 	name := "社区工作清单.xlsx"
 	if current.Version != "" {
 		name = "社区工作清单（" + current.Version + "）.xlsx"
 	}
-	return rest.File(name, rest.XLSX, content), nil
+	return rest.File(name, rest.XLSX, content), err
 }
 
-// current is the list in force; one without a version when there is none.
 func (s *Service) current(ctx context.Context, district string) (record.ListVersion, error) {
 	list, err := s.Reader.List(ctx, district, "")
 	if procedure.IsNotFound(err) {
@@ -76,7 +72,7 @@ func (s *Service) current(ctx context.Context, district string) (record.ListVers
 	return list, err
 }
 
-// readList reads a file for the caller's own district.
+// readList parses an uploaded list for the caller's own district. It also returns the list in force.
 func (s *Service) readList(ctx context.Context, district string, file huma.FormFile, answered string) (lists.Report, record.ListVersion, error) {
 	defer file.Close()
 	if err := s.requireListKeeper(ctx, district, "导入"); err != nil {
@@ -109,13 +105,10 @@ func (s *Service) checkList(ctx context.Context, in *listCheckInput) (*rest.Repl
 	for _, n := range r.Notes {
 		view.Notes = append(view.Notes, n.String())
 	}
-	if view.Changes == nil {
-		view.Changes = []ItemChange{}
-	}
 	return rest.Answer(view), nil
 }
 
-// importList publishes a list that the office brings. Nothing is stored unless a person has seen what it changes.
+// importList publishes an uploaded list. Nothing is stored unless the user has confirmed the differences.
 func (s *Service) importList(ctx context.Context, in *listImportInput) (*rest.Reply[record.ListVersion], error) {
 	form := in.RawBody.Data()
 	if !form.Accept {

@@ -82,7 +82,7 @@ type templateUploadInput struct {
 	}]
 }
 
-// administered returns the districts of the session's area, and the one with a code; without a code, the first.
+// findAdministeredDistricts returns the districts of the session's area, and the one with a code. An empty code selects the first.
 func (s *Service) administered(ctx context.Context, code string) (all []TemplateDistrict, found record.Unit, err error) {
 	who := access.From(ctx)
 	units := who.Units()
@@ -156,7 +156,6 @@ func (s *Service) districtTemplate(ctx context.Context, path TemplatePath) (t di
 	return t, err
 }
 
-// version returns the Word file of a version.
 func (s *Service) version(ctx context.Context, in *templateVersionInput) (document.Kind, []byte, error) {
 	t, err := s.districtTemplate(ctx, in.TemplatePath)
 	if err != nil {
@@ -198,7 +197,7 @@ func (s *Service) sample(kind document.Kind, content []byte) (*document.File, er
 	return file, nil
 }
 
-// accepted returns an upload as it would be stored.
+// readTemplateUpload validates an uploaded template and returns it as it would be stored.
 func (s *Service) accepted(ctx context.Context, in *templateUploadInput) (t districtTemplate, file rest.FormFile, err error) {
 	if t, err = s.districtTemplate(ctx, in.TemplatePath); err != nil {
 		return t, file, err
@@ -241,7 +240,7 @@ func (s *Service) resetTemplate(ctx context.Context, in *TemplatePath) (*rest.Re
 	return s.addVersion(ctx, t, "恢复内置的文书模板", rest.FormFile{})
 }
 
-// addVersion puts a file in force; the zero file is the built-in template.
+// addVersion stores a file as the template in force. The zero file restores the built-in template.
 func (s *Service) addVersion(ctx context.Context, t districtTemplate, what string, file rest.FormFile) (*rest.Reply[document.TemplateVersion], error) {
 	old := t.versions.InForce(t.kind.Key, time.Time{})
 	v := document.TemplateVersion{District: t.district.Code, Kind: t.kind.Key, Version: old.Version + 1, Name: file.Name, By: access.From(ctx).User.Name, At: s.Clock.Now()}

@@ -41,7 +41,7 @@ func (s *Service) list(ctx context.Context, _ *rest.None) (*rest.Reply[Connectio
 	return rest.Answer(out), err
 }
 
-// problem says what has changed elsewhere since a connection was saved, so that it does not work any more.
+// describeProblem returns why a saved connection no longer works because of a change elsewhere, or "".
 func (s *Service) problem(c record.Connection, accounts []ConnectionAccount) string {
 	switch refused := s.Caller.Check(c.URL); {
 	case c.Lost:
@@ -70,7 +70,7 @@ func (s *Service) accounts(ctx context.Context) ([]ConnectionAccount, error) {
 	return usable, err
 }
 
-// definitionsInUse returns the versions of the caller's district that take new cases or have running ones.
+// definitionsInUse returns the definition versions of the caller's district that take new cases or have running ones.
 func (s *Service) definitionsInUse(ctx context.Context) (inUse []flow.Definition, err error) {
 	all, err := s.Store.Definitions(ctx, access.From(ctx).District)
 	if err != nil {

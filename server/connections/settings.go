@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// changed returns a connection with new settings, or the reason for refusing them. What is unchanged is not checked again, so that a
-// connection which has stopped working can still be disabled.
+// validateChange returns a connection with new settings, or a refusal. Unchanged settings are not checked again, so that a connection
+// which has stopped working can still be disabled.
 func (s *Service) changed(ctx context.Context, old record.Connection, change ConnectionChange) (record.Connection, error) {
 	c := old
 	c.URL, c.Account, c.Disabled = strings.TrimSpace(change.URL), change.Account, change.Disabled
@@ -63,7 +63,7 @@ func (s *Service) checkAddress(address string) error {
 	return nil
 }
 
-// origin returns the scheme and host of an address. Its path and query may hold a secret.
+// origin returns the scheme and host of an address, without the path and query, which may hold a secret.
 func origin(address string) string {
 	u, err := url.Parse(address)
 	if err != nil || u.Host == "" {

@@ -13,8 +13,8 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// bind fits the copy of a template to a district: its placeholders become departments, and its own posts the district's. A post that the
-// district lacks is created without duties or holders, so it gives nobody any right. What cannot be bound is left for the checker to name.
+// bindToDistrict replaces the placeholders in the copy of a template by a district's departments and custom posts. A post that the
+// district lacks is created without duties or holders, so it grants no rights. The checker reports what cannot be bound.
 func (s *Service) bind(ctx context.Context, district string, text *flow.Definition) error {
 	if !text.NeedsBinding() {
 		return nil

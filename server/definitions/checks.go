@@ -16,13 +16,13 @@ const (
 	maxCachedTexts = 32
 )
 
-// checked is what depends on the text of a definition alone. It is never modified.
+// checkResult holds the findings that depend only on the text of a definition. It is never modified.
 type checked struct {
 	digest   string
-	flaws    []flow.Flaw // of the checker; there are no ways then
+	flaws    []flow.Flaw // the checker's; with any there are no paths
 	unlawful []flow.Flaw
 	ways     []flow.Way
-	told     []string // the ways in words
+	told     []string // the paths in words
 	steps    int
 }
 
@@ -60,14 +60,15 @@ func (t turn) do(ctx context.Context, work func() error) error {
 	return work()
 }
 
-// checks is a process's cache of results, the most recently used last.
+// checkCache caches a process's check results, the most recently used last.
 type checks struct {
 	turn turn
 	mu   sync.Mutex
 	kept []*checked
 }
 
-// of checks a text unless the result is cached. A check that has begun is finished and cached, even if its request ends.
+// check returns the result for a definition, from the cache if possible. A check that has begun is finished and cached, even if its
+// request ends.
 func (cs *checks) of(ctx context.Context, d *flow.Definition) (*checked, error) {
 	digest := flow.Digest(d.Text())
 	c := cs.find(digest)

@@ -115,7 +115,7 @@ type definitionFileInput struct {
 
 var errNoDefinition = procedure.Errorf(procedure.NotFound, "definition.not_found", "本区没有这个事项。")
 
-// defined is a definition as it is stored, with the text that counts: its draft, or else the version in force.
+// loadedDefinition is a stored definition with its current text: the draft, or else the version in force.
 type defined struct {
 	record.Definition
 	text    *flow.Definition
@@ -163,7 +163,7 @@ func (s *Service) defined(ctx context.Context, kind string) (defined, error) {
 	return all[i], nil
 }
 
-// definedAt is one as whoever changes it has seen it.
+// loadDefinitionAtRevision loads a definition, and refuses if it has changed since the client read that revision.
 func (s *Service) definedAt(ctx context.Context, kind string, revision int64) (defined, error) {
 	d, err := s.defined(ctx, kind)
 	if err == nil && d.Revision != revision {
@@ -231,7 +231,7 @@ func (s *Service) getDefinition(ctx context.Context, in *rest.KindPath) (*rest.R
 	return rest.Answer(view), nil
 }
 
-// changes are those against the version before; of a first one, against its template.
+// diffDefinitions returns the differences between text and the version before it, or its template if before is nil.
 func (s *Service) changes(before, text *flow.Definition) []flow.Difference {
 	if before = cmp.Or(before, flow.Template(text.Template)); before == nil {
 		return nil
@@ -252,7 +252,7 @@ func (s *Service) saveDefined(ctx context.Context, d defined, v *record.Definiti
 	return s.getDefinition(ctx, &rest.KindPath{Kind: string(d.Kind)})
 }
 
-// maxDefinitions is how many a district may have: every program holds all of them.
+// maxDefinitions limits a district's definitions, because every process holds all of them in memory.
 const maxDefinitions = 200
 
 func (s *Service) createDefinition(ctx context.Context, in *rest.Body[NewDefinition]) (*rest.Reply[DefinitionView], error) {
@@ -294,7 +294,8 @@ func (s *Service) createDefinition(ctx context.Context, in *rest.Body[NewDefinit
 	return s.saveDefined(ctx, d, nil, d.entry("新建事项"))
 }
 
-// written is what comes from the editor, as a text of a definition. Which template it comes from is not the editor's to change.
+// normalizeDraft checks the size of a definition sent by the editor, names its lines and restores its template, which the editor may not
+// change.
 func (d defined) written(text *flow.Definition) (*flow.Definition, error) {
 	if len(text.Text()) > flow.MaxBytes {
 		return nil, procedure.Invalidf("definition.large", "事项定义最多 %d KB。", flow.MaxBytes>>10)
@@ -304,7 +305,7 @@ func (d defined) written(text *flow.Definition) (*flow.Definition, error) {
 	return text, nil
 }
 
-// draftDefinition keeps what has been written, whatever is wrong with it. What waited for a second person waits no more.
+// draftDefinition saves a draft even if it has flaws, and cancels a pending request for review.
 func (s *Service) draftDefinition(ctx context.Context, in *rest.KindBody[DefinitionDraft]) (*rest.Reply[DefinitionView], error) {
 	d, err := s.definedAt(ctx, in.Kind, in.Body.Revision)
 	if err != nil {

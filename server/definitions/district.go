@@ -57,7 +57,7 @@ func (s *Service) addDistrict(ctx context.Context, list *DefinitionList) error {
 	return nil
 }
 
-// titled returns a copy of a definition that knows today's titles of the district's own posts.
+// withPostTitles returns a copy of a definition with today's titles of the district's custom posts.
 func (s *Service) titled(ctx context.Context, d defined) (*flow.Definition, error) {
 	own, err := s.ownPosts(ctx, d.District)
 	text := *d.text
@@ -68,7 +68,7 @@ func (s *Service) titled(ctx context.Context, d defined) (*flow.Definition, erro
 	return &text, err
 }
 
-// staffFindings returns what stands against the units, posts and people that a valid definition names.
+// staffFindings checks the units, posts and people that a valid definition names against the district's staff.
 func (s *Service) staffFindings(ctx context.Context, d defined, roster *vacancy.Roster) (flaws, warnings []flow.Flaw, err error) {
 	units := access.From(ctx).Units()
 	text, err := s.titled(ctx, d)

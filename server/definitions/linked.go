@@ -12,7 +12,7 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// linkFindings judges a draft together with the procedures that it opens and with those that open it.
+// linkFindings checks a draft against the procedures that it opens and those that open it.
 func (s *Service) linkFindings(ctx context.Context, d defined, posts []record.Post) (flaws, warnings []flow.Flaw, err error) {
 	all, err := s.allDefined(ctx)
 	if err != nil {
@@ -47,7 +47,7 @@ func (s *Service) linkFindings(ctx context.Context, d defined, posts []record.Po
 	return slices.Concat(flaws, flow.Nesting(d.Kind, inForce), broken), warnings, err
 }
 
-// brokenParents finds the procedures in use that can open the version in force, and could not open the draft.
+// findBrokenParents returns a flaw for each procedure in use that can open the version in force but could not open the draft.
 func (s *Service) brokenParents(ctx context.Context, d defined, all []defined, posts []record.Post) (flaws []flow.Flaw, err error) {
 	if d.inForce == nil {
 		return nil, nil
@@ -84,7 +84,7 @@ func (s *Service) brokenParents(ctx context.Context, d defined, all []defined, p
 	return flaws, nil
 }
 
-// applicantOf is somebody in one of some posts; without a unit where nobody is.
+// sampleApplicant returns a filer who holds one of the roles. Its actor is empty if none of them is held.
 func applicantOf(roles []procedure.Role, district string, posts []record.Post) procedure.Filer {
 	who := procedure.Filer{District: district}
 	if i := slices.IndexFunc(posts, func(p record.Post) bool { return slices.Contains(roles, p.Role) }); i >= 0 {
@@ -93,7 +93,8 @@ func applicantOf(roles []procedure.Role, district string, posts []record.Post) p
 	return who
 }
 
-// checkOpen judges a line by the child's schema, and then lets the child's own check judge the values that the definition determines.
+// checkOpen validates a line that opens a child case: first against the child's schema, then by running the child's own check on the
+// values that the definition determines.
 func (s *Service) checkOpen(ctx context.Context, d *flow.Definition, l flow.Line, child procedure.Procedure, intake procedure.Intake,
 	who procedure.Filer) (flaws, warnings []flow.Flaw, err error) {
 	if flaws, warnings = d.CheckOpen(l, child); len(flaws) > 0 || who.Actor.Unit == "" {

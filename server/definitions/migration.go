@@ -32,7 +32,7 @@ type MigrationReview struct {
 	Reason string `json:"reason,omitempty" maxLength:"500" text:"lines" doc:"needed to decline"`
 }
 
-// MigrationView is the latest order of a definition. Without an id there has been none.
+// MigrationView is the latest migration order of a definition. ID is empty if there has been none.
 type MigrationView struct {
 	ID         string                 `json:"id,omitempty"`
 	State      record.MigrationState  `json:"state,omitempty" enum:"proposed,declined,running,finished"`
@@ -166,7 +166,7 @@ func (s *Service) continueMigration(ctx context.Context, in *rest.KindPath) (*re
 	return migrationView(ctx, m), cmp.Or(err, failed)
 }
 
-// migrateCase sets the result of a case, unless it returns an error.
+// migrateCase moves one case to the new version and records the outcome in c, unless it returns an error.
 func (s *Service) migrateCase(ctx context.Context, m record.Migration, c *record.MigrationCase) error {
 	id := idempotency.SubKey(m.ID, c.Case)
 	stored, err := s.Cases.Reader.Command(ctx, id)

@@ -55,7 +55,7 @@ func (s *Service) outdated(ctx context.Context, d defined) ([]record.Case, error
 	return slices.DeleteFunc(all, func(c record.Case) bool { return c.Version >= d.Version }), err
 }
 
-// previewMigration never writes.
+// previewMigration dry-runs the migration for one page of cases. It never writes.
 func (s *Service) previewMigration(ctx context.Context, in *previewInput) (*rest.Reply[MigrationPreview], error) {
 	d, err := s.defined(ctx, in.Kind)
 	if err != nil {

@@ -99,15 +99,15 @@ func (s *Service) proveDefinition(ctx context.Context, in *rest.KindBody[ProofRe
 	return rest.Answer(out), err
 }
 
-// findings are what the checker says of a definition in its district.
+// findings are the results of checking a definition in its district.
 type findings struct {
 	flaws, warnings []flow.Flaw
 	ways            []flow.Way
-	told            []string // the ways in words
+	told            []string // the paths in words
 	rehearsalKey    string   // what their rehearsal depends on: the text, and which posts anybody holds
 }
 
-// findingsOf are those of a definition itself, and what stands against it in its district.
+// collectFindings checks a definition by itself, and then against its district's staff, connections and other procedures.
 func (s *Service) findingsOf(ctx context.Context, d defined) (findings, error) {
 	proof, err := s.checks.of(ctx, d.text)
 	if err != nil {
@@ -148,13 +148,13 @@ func (s *Service) findingsOf(ctx context.Context, d defined) (findings, error) {
 	return found, err
 }
 
-// roster returns who holds which post in a district today.
 func (s *Service) roster(ctx context.Context, district string) (*vacancy.Roster, error) {
 	units := access.From(ctx).Units()
 	return vacancy.Load(ctx, s.Reader, units, district, s.Clock.Today())
 }
 
-// rehearseDraft refuses a draft that has a flaw, or a path that cannot be simulated. It waits for the rehearsal until a deadline.
+// rehearseDraft starts or continues the rehearsal of a draft, and waits for it for at most within. It refuses a draft that has a flaw, or
+// a path that cannot be simulated.
 func (s *Service) rehearseDraft(ctx context.Context, d defined, within time.Duration) (RehearsalProgress, error) {
 	if d.Draft == nil {
 		return RehearsalProgress{}, procedure.Conflictf("definition.unchanged", "没有要发布的修改。")
@@ -179,7 +179,7 @@ func (s *Service) rehearseDraft(ctx context.Context, d defined, within time.Dura
 
 const (
 	pollTime  = time.Second            // how long a request for progress waits
-	replyTime = 500 * time.Millisecond // what a request keeps of its time, to answer
+	replyTime = 500 * time.Millisecond // the time that a request reserves for its response
 )
 
 // rehearseDefinition starts the rehearsal of a draft and reports its progress. It never writes.
@@ -191,7 +191,8 @@ func (s *Service) rehearseDefinition(ctx context.Context, in *rest.KindBody[Revi
 	return rest.ReplyOf(s.rehearseDraft(ctx, d, pollTime))
 }
 
-// provenDraft waits for the rehearsal as long as the request may take, so that a client need not ask for progress.
+// requireRehearsedDraft refuses a draft unless its rehearsal passes. It waits as long as the request may take, so that a client need not
+// poll.
 func (s *Service) provenDraft(ctx context.Context, d defined) error {
 	progress, err := s.rehearseDraft(ctx, d, rest.RequestTimeout)
 	if err == nil && !progress.Finished {
@@ -233,7 +234,7 @@ func (s *Service) putInForce(ctx context.Context, d defined, confirmed string) (
 	return s.saveDefined(ctx, d, v, entry)
 }
 
-// mayConfirm says why somebody is not the second person of a draft.
+// checkConfirmer returns why a user may not confirm the draft as the second person, or nil.
 func (d defined) mayConfirm(who *access.Principal) error {
 	switch {
 	case d.Proposer == "":

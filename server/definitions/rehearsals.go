@@ -88,7 +88,7 @@ func (rs *rehearsals) currentLocked(kind procedure.Kind, key string) *rehearsal 
 	return nil
 }
 
-// start takes over the slot that its caller has acquired.
+// start runs a rehearsal in the background, unless one with that key exists. It releases the slot that its caller has acquired.
 func (rs *rehearsals) start(kind procedure.Kind, key string, total int, play func(context.Context, int) error) *rehearsal {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()

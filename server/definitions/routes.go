@@ -6,9 +6,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-var (
-	review = policy.Policy{Who: policy.InRole, Roles: access.Reviewers, Object: policy.Visible}
-)
+var review = policy.Policy{Who: policy.InRole, Roles: access.Reviewers, Object: policy.Visible}
 
 func (s *Service) routes() []rest.Route {
 	return []rest.Route{

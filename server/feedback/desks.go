@@ -12,8 +12,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// deskOf returns the desk at which one of a user's posts answers, or "". An administrator never answers for oversight, even after
-// appointing himself: that desk takes the complaints about administrators.
+// deskOf returns the desk at which a post answers feedback, or "". A user who is an administrator never answers for oversight, even with
+// such a post: that desk takes the complaints about administrators.
 func deskOf(post record.Post, all []record.Post) record.FeedbackDesk {
 	administers := slices.ContainsFunc(all, func(p record.Post) bool { return p.User == post.User && p.Role == procedure.Admin })
 	switch {
@@ -41,7 +41,7 @@ func (s *Service) roster(ctx context.Context) (r roster, err error) {
 
 func (r roster) area(p record.Post) string { return record.AreaOf(r.units[p.Unit]) }
 
-// covers reports whether a post answers what a desk gets from the unit of the feedback.
+// covers reports whether a post answers at the feedback's desk and for the feedback's unit.
 func (r roster) covers(p record.Post, f record.Feedback) bool {
 	return deskOf(p, r.posts) == f.Desk && access.InArea(r.units[f.Unit], r.area(p))
 }
@@ -57,7 +57,6 @@ func (r roster) readers(f record.Feedback) (found []record.Post) {
 	return found
 }
 
-// received returns the filter for the feedback that a user may answer.
 func (r roster) received(user string) record.FeedbackFilter {
 	f := record.FeedbackFilter{User: user, Received: true}
 	for _, p := range r.posts {

@@ -16,7 +16,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// The limits of one writer. That of waiting feedback holds for each desk, so silent administrators cannot block a complaint about them.
+// Limits for one writer. maxWaiting applies to each desk separately, so silent administrators cannot block a complaint about them.
 const (
 	perDay     = 5
 	maxWaiting = 10

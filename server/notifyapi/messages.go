@@ -38,8 +38,8 @@ func (s *Service) readMessages(ctx context.Context, in *rest.Body[ReadThrough]) 
 	return &rest.Done{}, s.Notifying.Messages.ReadMessages(ctx, access.From(ctx).User.ID, in.Body.Through, s.Clock.Now())
 }
 
-// caseDeliveries is the proof: who was told what of a case, when it was sent and when it was read. Addresses are personal and not
-// part of it.
+// caseDeliveries lists who was notified of what in a case, and when each message was sent and read. It omits addresses, which are
+// personal data.
 func (s *Service) caseDeliveries(ctx context.Context, in *deliveriesInput) (*rest.Reply[record.Page[DeliveryView]], error) {
 	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
 		return nil, err

@@ -6,9 +6,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-var (
-	operate = policy.Policy{Who: policy.InRole, Roles: access.Operators, Object: policy.Visible}
-)
+var operate = policy.Policy{Who: policy.InRole, Roles: access.Operators, Object: policy.Visible}
 
 func (s *Service) routes() []rest.Route {
 	return []rest.Route{

@@ -15,7 +15,6 @@ import (
 	"gongzhi/server/rest"
 )
 
-// channels says which channels outside of the platform are set up.
 func (s *Service) channels() []ChannelView {
 	var list []ChannelView
 	for _, c := range notify.Outside() {
@@ -107,7 +106,7 @@ func (s *Service) saveChoice(ctx context.Context, in *rest.Body[ChoiceInput]) (*
 	return s.choiceView(ctx, c)
 }
 
-// tryRobot sends a message to the person's own robot, as it was saved, and says what the robot answered.
+// tryRobot sends a test message to the user's saved chat robot, and returns the result.
 func (s *Service) tryRobot(ctx context.Context, _ *rest.None) (*rest.Reply[RobotTrial], error) {
 	who := access.From(ctx)
 	c, err := s.Notifying.Messages.NotifyChoice(ctx, who.User.ID)
@@ -176,10 +175,10 @@ func (s *Service) saveTemplate(ctx context.Context, in *messageTemplateInput) (*
 	return s.getTemplate(ctx, &in.MessageKindPath)
 }
 
-// templateProblem names the field that a refused template is refused for.
+// templateProblem adds the offending field to the refusal of a template, and returns other errors unchanged.
 func templateProblem(err error) error {
-	var part *notify.PartError
-	if !errors.As(err, &part) {
+	part, ok := errors.AsType[*notify.PartError](err)
+	if !ok {
 		return err
 	}
 	refusal := procedure.Invalidf(part.Refusal.Code, "%s", procedure.FullStop(part.Refusal.Message))

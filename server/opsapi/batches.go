@@ -16,7 +16,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// createBatch fixes the set of cases and dry-runs the remedy on each. Nothing is applied yet.
+// createBatch fixes the set of cases and dry-runs the repair on each. Nothing is applied yet.
 func (s *Service) createBatch(ctx context.Context, in *rest.Body[BatchOrder]) (*rest.Reply[BatchView], error) {
 	order := RemedyOrder{Remedy: in.Body.Remedy, Reason: in.Body.Reason, Target: in.Body.Target, Days: in.Body.Days}
 	details, err := s.validateBatch(ctx, in.Body, order)
@@ -27,7 +27,6 @@ func (s *Service) createBatch(ctx context.Context, in *rest.Body[BatchOrder]) (*
 	if err != nil {
 		return nil, err
 	}
-	area := monitoredArea(ctx)
 	raw, err := json.Marshal(order)
 	if err != nil {
 		return nil, fmt.Errorf("batch cannot be kept: %w", err)
@@ -35,7 +34,7 @@ func (s *Service) createBatch(ctx context.Context, in *rest.Body[BatchOrder]) (*
 	who := access.From(ctx)
 	b := ops.Batch{ID: idempotency.SubKey(rest.CallOf(ctx).Key, "batch"), Remedy: order.Remedy, Label: order.Remedy.Label(), Details: details, Chosen: set.words,
 		Reason: order.Reason, State: ops.BatchDraft, Version: 1, Second: order.Remedy.Second(), By: who.User.ID, ByName: who.User.Title(),
-		At: s.Clock.Now(), Area: area, Order: raw}
+		At: s.Clock.Now(), Area: monitoredArea(ctx), Order: raw}
 	b.History = []ops.Entry{{At: b.At, By: b.By, ByName: b.ByName, What: ops.BatchMade, Text: order.Reason}}
 	items, err := s.rehearseAll(ctx, order, set.cases)
 	if err != nil {
@@ -44,10 +43,7 @@ func (s *Service) createBatch(ctx context.Context, in *rest.Body[BatchOrder]) (*
 	if err := s.Batches.SaveBatch(ctx, b, items); err != nil {
 		return nil, err
 	}
-	if b, err = s.Batches.Batch(ctx, area, b.ID); err != nil {
-		return nil, err
-	}
-	return rest.Answer(batchView(who, b)), nil
+	return s.getBatch(ctx, &rest.IDPath{ID: b.ID})
 }
 
 // validateBatch refuses an order that cannot apply to any case, and returns a description of what it asks for.
@@ -82,7 +78,7 @@ func (s *Service) validateBatch(ctx context.Context, in BatchOrder, order Remedy
 	return strings.Join(parts, "；"), nil
 }
 
-// batchable returns the remedies allowed in a batch: those of a kind of incident or, for the empty kind, those of any
+// batchable returns the repairs allowed in a batch: those of a kind of incident or, for the empty kind, those of any
 // case. Returning a case and displaying a notice again need input per case, so they are excluded.
 func batchable(kind ops.Kind) []ops.Remedy {
 	all := []ops.Remedy{ops.Urge, ops.Reassign, ops.Escalate, ops.Extend, ops.Resume, ops.Copy, ops.Suspend, ops.Continue, ops.Terminate}
@@ -101,7 +97,7 @@ func (s *Service) batchRemedies(_ context.Context, in *batchRemediesInput) (*res
 	return rest.Answer(offers), nil
 }
 
-// batchView is a batch as somebody sees it: whoever watches reads, operators act.
+// batchView returns a batch with the actions that a user may take: watchers only read, operators act.
 func batchView(who *access.Principal, b ops.Batch) BatchView {
 	acts := who.Has(access.Operators...)
 	other := !b.Second || b.Confirmer != "" && b.Confirmer != who.User.ID
@@ -179,7 +175,7 @@ func (s *Service) startBatch(ctx context.Context, in *rest.IDBody[BatchDecision]
 	return out, nil
 }
 
-// provenForBatch requires re-authentication if a batch's remedy is irreversible.
+// provenForBatch requires re-authentication if a batch's repair is irreversible.
 func (s *Service) provenForBatch(ctx context.Context, id string) error {
 	b, err := s.Batches.Batch(ctx, monitoredArea(ctx), id)
 	if err != nil || !b.Second {
@@ -191,9 +187,7 @@ func (s *Service) provenForBatch(ctx context.Context, id string) error {
 func (s *Service) actOnBatch(ctx context.Context, id string, a ops.BatchAct) (*rest.Reply[BatchView], error) {
 	area := monitoredArea(ctx)
 	who := access.From(ctx)
-	a.By = who.User.ID
-	a.ByName = who.User.Title()
-	a.Post = who.Active.ID
+	a.By, a.ByName, a.Post = who.User.ID, who.User.Title(), who.Active.ID
 	a.At = s.Clock.Now()
 	if err := s.requireSecondForBatch(ctx, area, id, a.What); err != nil {
 		return nil, err
@@ -205,7 +199,7 @@ func (s *Service) actOnBatch(ctx context.Context, id string, a ops.BatchAct) (*r
 	return rest.Answer(batchView(who, b)), nil
 }
 
-// requireSecondForBatch checks that whoever approves an irreversible batch is another person than its author and than whoever runs it.
+// requireSecondForBatch checks that the confirmer of an irreversible batch is neither its author nor the user who runs it.
 func (s *Service) requireSecondForBatch(ctx context.Context, area, id, what string) error {
 	if what == ops.BatchStop {
 		return nil

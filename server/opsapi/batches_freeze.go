@@ -43,7 +43,6 @@ func (f *frozen) add(a ops.Affected) error {
 	return nil
 }
 
-// freeze chooses the cases of an order within the scope of the session.
 func (s *Service) freeze(ctx context.Context, in BatchOrder) (*frozen, error) {
 	f := &frozen{whole: in.Remedy.OfCase(), seen: map[ops.Affected]bool{}}
 	var err error
@@ -60,9 +59,9 @@ func (s *Service) freeze(ctx context.Context, in BatchOrder) (*frozen, error) {
 
 func (s *Service) freezeCases(ctx context.Context, in BatchCases, f *frozen) error {
 	f.words = s.describeCases(ctx, in)
-	open, n := true, 0
+	n := 0
 	// A batch changes what it selects, so its text is one phrase: the search for separate words would select more.
-	filter := record.CaseFilter{Kind: in.Kind, State: in.State, Open: &open, Card: in.Card, Unit: in.Unit, Phrase: in.Text, Sort: "started", Limit: batchPage}
+	filter := record.CaseFilter{Kind: in.Kind, State: in.State, Open: new(true), Card: in.Card, Unit: in.Unit, Phrase: in.Text, Sort: "started", Limit: batchPage}
 	for {
 		page, err := s.Reader.Cases(ctx, access.From(ctx).Scope, filter)
 		if err != nil {
@@ -83,7 +82,7 @@ func (s *Service) freezeCases(ctx context.Context, in BatchCases, f *frozen) err
 	}
 }
 
-// freezeCase adds a case, or each of its open tasks: those of a stage, if one is asked for.
+// selectCase adds a case to f, or each of its open tasks. A stage, if given, limits the tasks.
 func (s *Service) freezeCase(ctx context.Context, kase record.Case, stage string, f *frozen) error {
 	a := ops.Affected{Number: kase.Number, Title: kase.Title}
 	if f.whole && stage == "" {
@@ -139,7 +138,7 @@ func (s *Service) freezeIncidents(ctx context.Context, in BatchIncidents, f *fro
 	}
 }
 
-// freezeIncident adds the cases of an incident. One whose row is lost is named by the incident itself.
+// selectIncidentCases adds the cases of an incident to f. A case whose row is lost is taken from the incident's facts.
 func (s *Service) freezeIncident(ctx context.Context, i ops.Incident, f *frozen) error {
 	if i.State == ops.Resolved {
 		return procedure.Conflictf(ops.CodeOver, "这件事已经解决，没有可以处置的办件。")
@@ -166,7 +165,6 @@ func (s *Service) freezeIncident(ctx context.Context, i ops.Incident, f *frozen)
 	return nil
 }
 
-// describeCases is a filter of cases in words.
 func (s *Service) describeCases(ctx context.Context, in BatchCases) string {
 	kind, _ := s.Cases.Procedure(in.Kind)
 	parts := []string{"未办结的办件", kind.Name, map[procedure.CaseState]string{procedure.Running: "办理中", procedure.Executing: "执行中"}[in.State],
@@ -177,7 +175,7 @@ func (s *Service) describeCases(ctx context.Context, in BatchCases) string {
 	return describeRest(ctx, parts, in.Unit, in.Text)
 }
 
-// stageTitle is the title of a stage, of a kind or of whichever has one of that name.
+// stageTitle returns the title of a stage of a procedure. With an empty kind it searches all procedures.
 func (s *Service) stageTitle(kind procedure.Kind, name string) string {
 	for _, p := range s.Cases.Catalog() {
 		if stage, ok := p.Stage(name); ok && (kind == "" || p.Kind == kind) {
@@ -187,7 +185,6 @@ func (s *Service) stageTitle(kind procedure.Kind, name string) string {
 	return name
 }
 
-// describeIncidents is a filter of incidents in words.
 func describeIncidents(ctx context.Context, in BatchIncidents) string {
 	parts := []string{"卡住的事：" + in.Kind.Title(), map[ops.State]string{ops.Open: "待处置", ops.Acknowledged: "已知悉", ops.Assigned: "已指派"}[in.State]}
 	if in.ID != "" {

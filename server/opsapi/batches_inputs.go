@@ -28,7 +28,7 @@ type BatchIncidents struct {
 	Text     string    `json:"text,omitempty" maxLength:"100"`
 }
 
-// BatchOrder is a request to apply one remedy to many cases. Exactly one of Cases and Incidents
+// BatchOrder is a request to apply one repair to many cases. Exactly one of Cases and Incidents
 // selects them.
 type BatchOrder struct {
 	Cases     *BatchCases     `json:"cases,omitempty"`

@@ -32,7 +32,7 @@ func (s *Service) prepare(ctx context.Context, order RemedyOrder, action procedu
 	return s.Cases.PrepareOnTask(ctx, a.Task, *onTask)
 }
 
-// planRepair describes what a remedy on the engine or on a case's messages would do, or returns why there is nothing
+// planRepair describes what a repair on the engine or on a case's messages would do, or returns why there is nothing
 // to repair.
 func (s *Service) planRepair(ctx context.Context, remedy ops.Remedy, number string) (plan string, err error) {
 	plan = remedy.Label() + "。"
@@ -52,7 +52,7 @@ func (s *Service) planRepair(ctx context.Context, remedy ops.Remedy, number stri
 	return fmt.Sprintf("%s：没有送达的通知 %d 条。", remedy.Label(), len(failed)), err
 }
 
-// requireRepairable refuses an engine remedy for a case that does not need it.
+// requireRepairable refuses an engine repair for a case that does not need it.
 func (s *Service) requireRepairable(ctx context.Context, remedy ops.Remedy, number string) error {
 	in, known, err := s.Inspector.Inside(ctx, number)
 	switch {
@@ -69,7 +69,6 @@ func (s *Service) requireRepairable(ctx context.Context, remedy ops.Remedy, numb
 // dryRunConcurrency is how many cases a dry run checks in parallel, because the caller waits for the response.
 const dryRunConcurrency = 4
 
-// rehearseAll dry-runs the order on each case.
 func (s *Service) rehearseAll(ctx context.Context, order RemedyOrder, affected []ops.Affected) ([]ops.BatchItem, error) {
 	items, acts := make([]ops.BatchItem, len(affected)), make([]cases.Prepared, len(affected))
 	now := s.Clock.Now()
@@ -89,7 +88,7 @@ func (s *Service) rehearseAll(ctx context.Context, order RemedyOrder, affected [
 	return items, nil
 }
 
-// skipSecondSeats leaves one seat of each 会签 in a batch that gives all its tasks to the same holder.
+// skipSecondSeats skips all but one task of each 会签 in a batch that transfers its tasks to one holder, who may not sign twice.
 func skipSecondSeats(items []ops.BatchItem, acts []cases.Prepared) {
 	given := map[string]bool{}
 	for i, a := range acts {
@@ -104,7 +103,7 @@ func skipSecondSeats(items []ops.BatchItem, acts []cases.Prepared) {
 	}
 }
 
-// rehearse dry-runs the order on one case (预演): it finds what would happen, or why nothing would.
+// dryRunItem sets an item's plan to what the order would do to its case (预演), or to why it would do nothing.
 func (s *Service) rehearse(ctx context.Context, order RemedyOrder, item *ops.BatchItem) (a cases.Prepared, err error) {
 	item.State = ops.ItemPlanned
 	if action, onCase := order.Remedy.Action(); onCase {
@@ -120,7 +119,7 @@ func (s *Service) rehearse(ctx context.Context, order RemedyOrder, item *ops.Bat
 	return a, err
 }
 
-// plan says what would happen: «催办：「形式审查」，现由区委社会工作部准入办办理。»
+// describePlan returns what an action would do: «催办：「形式审查」，现由区委社会工作部准入办办理。»
 func plan(a cases.Prepared, order RemedyOrder) string {
 	text := order.Remedy.Label()
 	if a.Command.Target != nil {
@@ -138,7 +137,7 @@ func plan(a cases.Prepared, order RemedyOrder) string {
 // itemRetryDelay is how long a batch waits after a case that did not respond.
 const itemRetryDelay = 15 * time.Second
 
-// RunItems applies a batch's remedy to its next cases, at most n. It calls the heartbeat function beat before each
+// RunItems applies a batch's repair to its next cases, at most n. It calls the heartbeat function beat before each
 // and returns when that is false, because another worker takes over. more reports that items remain; after is the
 // delay before the next call.
 func (s *Service) RunItems(ctx context.Context, id string, n int, beat func() bool) (more bool, after time.Duration, err error) {
@@ -179,7 +178,7 @@ func (s *Service) RunItems(ctx context.Context, id string, n int, beat func() bo
 	return true, 0, nil
 }
 
-// endBatch is an act of the program. Somebody may have stopped the batch at the same moment: then there is nothing to end.
+// endBatch ends or stops a batch in the system's name. A refusal is ignored: a user may have stopped the batch at the same moment.
 func (s *Service) endBatch(ctx context.Context, id string, a ops.BatchAct) error {
 	a.At = s.Clock.Now()
 	_, err := s.Batches.ActOnBatch(ctx, "", id, a)
@@ -202,12 +201,11 @@ func (s *Service) runnerContext(ctx context.Context, b ops.Batch, item ops.Batch
 	return access.NewContext(rest.WithCall(ctx, idempotency.Call{User: b.Runner, Key: itemKey(b.ID, item)}), who.InActivePost()), "", nil
 }
 
-// itemKey returns the idempotency key of a batch item.
 func itemKey(batch string, item ops.BatchItem) string {
 	return idempotency.SubKey(batch, item.Number+"\n"+item.Task)
 }
 
-// runItem applies a batch's remedy to one case and returns the outcome. An error is a database fault, and the item is
+// runItem applies a batch's repair to one case and returns the outcome. An error comes from the database, and the item is
 // retried.
 func (s *Service) runItem(ctx context.Context, b ops.Batch, item ops.BatchItem) (ops.ItemState, string, error) {
 	var order RemedyOrder
@@ -242,8 +240,8 @@ func (s *Service) repairItem(ctx context.Context, order RemedyOrder, item ops.Ba
 	return s.repairInEngine(ctx, order, item.Number)
 }
 
-// itemCommand is the command of an item: the one that is stored already, whatever the case has come to since, or a new one that has been
-// checked as the person's own request would be.
+// loadOrStoreItemCommand returns an item's stored command, whatever has happened to the case since. If there is none, it validates a new
+// one like the user's own request and stores it.
 func (s *Service) itemCommand(ctx context.Context, order RemedyOrder, action procedure.Action, item ops.BatchItem) (*record.Command, error) {
 	key := rest.CallOf(ctx).Key
 	old, err := s.Reader.Command(ctx, key)
@@ -261,7 +259,7 @@ func (s *Service) itemCommand(ctx context.Context, order RemedyOrder, action pro
 	return s.Cases.Store(ctx, idempotency.ForKey(key), record.Command{Command: a.Command, Opinion: strings.TrimSpace(a.Input.Opinion)})
 }
 
-// itemOutcome says what came of a case. What a fault says is for the log.
+// itemOutcome converts the error of an item to its state and text. An internal error is logged and not shown.
 func (s *Service) itemOutcome(ctx context.Context, order RemedyOrder, item ops.BatchItem, err error) (ops.ItemState, string, error) {
 	switch why := rest.Refusal(err); {
 	case why != "":

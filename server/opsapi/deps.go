@@ -1,4 +1,4 @@
-// Package opsapi has the routes of the operations console (运行监控): incidents, remedies, batches and the health page. Its Service also runs
+// Package opsapi has the routes of the operations console (运行监控): incidents, repairs (ops.Remedy), batches and the health page. It also runs
 // batches for the worker, through the same checks.
 package opsapi
 
@@ -114,7 +114,7 @@ type Sweeper interface {
 	Sweep(ctx context.Context, id string) error
 }
 
-// Proposals stores remedies that await a second person's approval.
+// Proposals stores repairs that await a second person's approval.
 type Proposals interface {
 	Propose(ctx context.Context, p ops.Proposal) error
 	Proposals(ctx context.Context, area string, state ops.ProposalState, after string, limit int) ([]ops.Proposal, error)
@@ -135,7 +135,7 @@ type Inspector interface {
 	Abandon(ctx context.Context, number string, by record.RepairRequest) error
 }
 
-// Batches stores batches: fixed sets of cases with a remedy. area is as in Incidents; empty means all.
+// Batches stores batches: fixed sets of cases with a repair. area is as in Incidents; empty means all.
 type Batches interface {
 	SaveBatch(ctx context.Context, b ops.Batch, items []ops.BatchItem) error
 	Batches(ctx context.Context, area, after string, limit int) (record.Page[ops.Batch], error)

@@ -27,14 +27,14 @@ type Vitals interface {
 // Queue describes a task queue: what it carries, and what stops while no worker polls it.
 type Queue struct{ Name, Title, Stops string }
 
-// Lane holds the statistics of one task type of a queue.
+// Lane holds the statistics of one task type of a queue. It is unrelated to the lanes of a workflow.
 type Lane struct {
 	Kind     string   // workflow, activity
 	Pollers  []Poller // the last one first
 	Backlog  int64
-	Oldest   time.Duration // for how long the oldest work has lain
-	Added    float64       // a second
-	Taken    float64       // a second
+	Oldest   time.Duration // how long the oldest task has waited
+	Added    float64       // tasks per second
+	Taken    float64       // tasks per second
 	Versions record.Versions
 }
 
@@ -195,10 +195,9 @@ func part[T any](ctx context.Context, s *Service, what string, ask func(context.
 		return &v, ""
 	}
 	s.Logger.WarnContext(ctx, "a part of the machine has no answer", "part", what, "error", err)
-	var said *procedure.Error
-	switch {
-	case errors.As(err, &said):
-		return nil, procedure.FullStop(said.Message)
+	switch refusal, refused := errors.AsType[*procedure.Error](err); {
+	case refused:
+		return nil, procedure.FullStop(refusal.Message)
 	case bounded.Err() != nil:
 		return nil, fmt.Sprintf("%s在 %d 秒内没有回答。", what, int(componentTimeout.Seconds()))
 	}
@@ -207,7 +206,7 @@ func part[T any](ctx context.Context, s *Service, what string, ask func(context.
 
 var laneTitles = map[string]string{"workflow": "流程", "activity": "动作"}
 
-// view judges a lane as the detector does.
+// view returns the statistics with a state, by the same thresholds as the detector.
 func (l Lane) view(now time.Time) LaneView {
 	v := LaneView{
 		Kind: l.Kind, Title: laneTitles[l.Kind], State: "taken", Workers: []WorkerView{}, Backlog: l.Backlog, Oldest: seconds(l.Oldest), Added: l.Added, Taken: l.Taken,
@@ -216,8 +215,7 @@ func (l Lane) view(now time.Time) LaneView {
 	var last *time.Time
 	if len(l.Pollers) > 0 {
 		last = &l.Pollers[0].Seen
-		asked := seconds(now.Sub(*last))
-		v.Asked = &asked
+		v.Asked = new(seconds(now.Sub(*last)))
 	}
 	for _, p := range l.Pollers {
 		if ops.Asked(&p.Seen, now) {

@@ -10,7 +10,7 @@ import (
 	"gongzhi/internal/ops"
 )
 
-// Storage queries what holds the data beside the database. Each query may fail alone.
+// Storage queries the file store, the disks and the backups. Each query may fail alone.
 type Storage interface {
 	// Files writes, reads and deletes a small file in the file store.
 	Files(ctx context.Context) (FilesFigures, error)
@@ -40,14 +40,14 @@ type Disk struct {
 	Size  int64  `json:"size" doc:"bytes"`
 }
 
-// BackupFigures say how backups go.
+// BackupFigures is the status of the backups.
 type BackupFigures struct {
 	Age     *int64 `json:"age,omitempty" doc:"seconds since a backup last passed its check; absent if none did"`
 	Overdue bool   `json:"overdue" doc:"there has been no good backup for longer than the settings allow"`
 	Failed  bool   `json:"failed" doc:"the daily backup has failed since the last good one"`
 }
 
-// examineStorage queries the storage concurrently; nil if the service has none.
+// queryStorage queries the storage concurrently. It returns nil if the service has none.
 func (s *Service) examineStorage(ctx context.Context) *StorageView {
 	if s.Storage == nil {
 		return nil
@@ -67,7 +67,7 @@ func (s *Service) examineStorage(ctx context.Context) *StorageView {
 // fullDisk is the free space, in bytes, below which nothing can be saved.
 const fullDisk = 1 << 20
 
-// troubles leaves out the failure to read about backups if the database, which keeps that, is down.
+// troubles returns the problems of the storage. It omits a failed query of the backup status if the database, which stores it, is down.
 func (v *StorageView) troubles(databaseDown bool) (found []module.Condition) {
 	if v == nil {
 		return nil

@@ -59,7 +59,7 @@ func (s *Service) incidentViews(ctx context.Context, list []ops.Incident) ([]Inc
 	return views, nil
 }
 
-// incidentRights: an operator acts, the others read.
+// incidentRights returns what a user may do to an incident. Only operators may act.
 func incidentRights(who *access.Principal, i ops.Incident) IncidentRights {
 	acts, live := who.Has(access.Operators...), i.State != ops.Resolved
 	return IncidentRights{Acknowledge: acts && i.State == ops.Open, Assign: acts && live, Comment: acts, Resolve: acts && live}
@@ -147,11 +147,11 @@ func (s *Service) resolveIncident(ctx context.Context, in *rest.IDBody[IncidentR
 	return s.actOnIncident(ctx, in.ID, ops.Act{What: ops.Ended, Version: in.Body.Version, Text: in.Body.Text})
 }
 
-// assignIncident gives an incident to somebody who can see it: a post of those who watch over the area.
+// assignIncident assigns an incident to a user who holds a watcher's post in its area.
 func (s *Service) assignIncident(ctx context.Context, in *rest.IDBody[IncidentAssignment]) (*rest.Reply[IncidentView], error) {
 	area := monitoredArea(ctx)
 	if _, err := s.Incidents.Incident(ctx, area, in.ID); err != nil {
-		return nil, err // before anything is said of other people
+		return nil, err // first, so that nothing about other users is revealed
 	}
 	to, _, err := s.Reader.UserByLogin(ctx, in.Body.User)
 	if err != nil {

@@ -42,7 +42,7 @@ type IncidentAssignment struct {
 	Text    string `json:"text,omitempty" maxLength:"500" text:"lines"`
 }
 
-// RemedyOrder is a request to apply a remedy to the cases of an incident.
+// RemedyOrder is a request to apply a repair to the cases of an incident.
 type RemedyOrder struct {
 	Remedy   ops.Remedy           `json:"remedy"`
 	Version  int64                `json:"version" minimum:"1"`

@@ -11,7 +11,6 @@ import (
 	"gongzhi/server/rest"
 )
 
-// repairInEngine applies an order to a case's workflow in the engine.
 func (s *Service) repairInEngine(ctx context.Context, order RemedyOrder, number string) error {
 	by := record.RepairRequest{Actor: access.From(ctx).Actor(), Reason: order.Reason, ID: rest.CallOf(ctx).Key, At: s.Clock.Now()}
 	switch order.Remedy {
@@ -31,7 +30,6 @@ func (s *Service) repairInEngine(ctx context.Context, order RemedyOrder, number 
 	return fmt.Errorf("remedy %s does nothing", order.Remedy)
 }
 
-// caseInside is what the engine knows of a case, for those who operate it.
 func (s *Service) caseInside(ctx context.Context, in *rest.CasePath) (*rest.Reply[InsideView], error) {
 	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
 		return nil, err

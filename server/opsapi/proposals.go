@@ -23,7 +23,7 @@ func asSecond(ctx context.Context, p ops.Proposal) context.Context {
 	return access.Prefer(ctx, access.InRole(procedure.Separated()...))
 }
 
-// mayConfirm returns why the session's user may not decide a proposal, or nil. A remedy needs one of
+// mayConfirm returns why the session's user may not decide a proposal, or nil. A repair needs one of
 // access.Confirmers. A change to a separated role needs a user in another separated role than the proposer's, who is
 // not the affected user. A change to the rules needs any other user in a separated role.
 func (s *Service) mayConfirm(ctx context.Context, p ops.Proposal) (*procedure.Error, error) {
@@ -58,8 +58,8 @@ func (s *Service) mayConfirm(ctx context.Context, p ops.Proposal) (*procedure.Er
 	return no, nil
 }
 
-// confirmWatched applies an approved change to a separated role. It ends the sessions that the holder of a lost phone
-// may have.
+// confirmAdminChange applies an approved change to an account, a post or the rules. If it changes how a user signs in, it ends that
+// user's sessions, which the finder of a lost phone may have.
 func (s *Service) confirmWatched(ctx context.Context, area string, p ops.Proposal, opinion string) (*rest.Reply[RemedyResult], error) {
 	if err := s.Auth.RequireProof(ctx); err != nil {
 		return nil, err
@@ -94,14 +94,14 @@ func (s *Service) listProposals(ctx context.Context, in *proposalsInput) (*rest.
 	return rest.Answer(views), nil
 }
 
-// proposalView: whoever proposed it does not confirm it.
+// proposalView returns a proposal with whether the session may decide it, and why not. Its proposer never may.
 func (s *Service) proposalView(ctx context.Context, p ops.Proposal) (ProposalView, error) {
 	v := ProposalView{Proposal: p}
 	if p.State != ops.Pending {
 		return v, nil
 	}
 	var w record.Watched
-	if p.Incident == "" && json.Unmarshal(p.Order, &w) == nil && w.Post != nil { // mayConfirm reports what cannot be read
+	if p.Incident == "" && json.Unmarshal(p.Order, &w) == nil && w.Post != nil { // checkDecider reports what cannot be read
 		controllers, err := s.Access.ControllersOf(ctx, p.Area, record.Act{User: w.Post.User})
 		if err != nil {
 			return v, err
@@ -157,7 +157,7 @@ func (s *Service) proposalToDecide(ctx context.Context, id string) (area string,
 	return area, p, nil
 }
 
-// confirmProposal has a proposal carried out in the name of whoever made it, as far as that person may still do so.
+// confirmProposal approves a proposal and applies it. A repair runs in the proposer's name, with the proposer's current rights.
 func (s *Service) confirmProposal(ctx context.Context, in *rest.IDBody[SecondOpinion]) (*rest.Reply[RemedyResult], error) {
 	area, p, err := s.proposalToDecide(ctx, in.ID)
 	if err != nil {
@@ -180,7 +180,7 @@ func (s *Service) confirmProposal(ctx context.Context, in *rest.IDBody[SecondOpi
 	if err != nil {
 		return nil, err
 	}
-	if p.State == ops.Pending { // otherwise it is said who was first
+	if p.State == ops.Pending { // otherwise decideProposal reports who decided it
 		if err := s.requireApplicable(access.NewContext(ctx, proposer), order, p.Cases); err != nil {
 			return nil, err
 		}
@@ -197,7 +197,7 @@ func (s *Service) confirmProposal(ctx context.Context, in *rest.IDBody[SecondOpi
 }
 
 // requireApplicable refuses an order that none of the cases allows, so that nobody is asked to approve it and it is
-// not recorded as approved but not applied. Engine remedies are checked when they run.
+// not recorded as approved but not applied. Engine repairs are checked when they run.
 func (s *Service) requireApplicable(ctx context.Context, order RemedyOrder, cases []ops.Affected) error {
 	if _, onCase := order.Remedy.Action(); !onCase && order.Remedy != ops.Abandon {
 		return nil
@@ -228,7 +228,7 @@ func (s *Service) declineProposal(ctx context.Context, in *rest.IDBody[SecondOpi
 	return &rest.Done{}, err
 }
 
-// decideProposal notes what the second person says, in the proposal and in the history of its incident.
+// decideProposal records the second person's decision in the proposal and in the history of its incident.
 func (s *Service) decideProposal(ctx context.Context, area string, in *rest.IDBody[SecondOpinion], state ops.ProposalState) (ops.Incident, ops.Proposal, error) {
 	who := access.From(ctx)
 	p, err := s.Proposals.DecideProposal(ctx, area, in.ID, state, who.User.ID, who.User.Title(), in.Body.Reason, s.Clock.Now())
@@ -243,6 +243,6 @@ func (s *Service) decideProposal(ctx context.Context, area string, in *rest.IDBo
 	if state == ops.Declined {
 		text = "不同意" + p.Label
 	}
-	// Whoever comments on the incident at this moment must not keep from being done what was confirmed.
+	// recordOutcome retries, so that a concurrent comment on the incident cannot block the confirmed repair.
 	return i, p, s.recordOutcome(ctx, area, i.ID, ops.Act{What: ops.RemedyResult, Text: text + "：" + in.Body.Reason})
 }

@@ -12,7 +12,7 @@ import (
 
 var errDelivered = procedure.Conflictf("remedy.delivered", "这件办件没有需要重发的通知，可能已有人重发。")
 
-// undelivered are the messages about a case that did not arrive; a refusal when there are none.
+// listFailedDeliveries returns the failed deliveries of a case, or a refusal if there are none.
 func (s *Service) undelivered(ctx context.Context, number string) ([]notify.Delivery, error) {
 	all, err := record.ReadAll(func(after string) (record.Page[notify.Delivery], error) {
 		return s.Deliveries.CaseDeliveries(ctx, number, after, 200)
@@ -38,7 +38,7 @@ func (s *Service) redeliver(ctx context.Context, number string) error {
 		switch err := s.Deliveries.RetryDelivery(ctx, number, d.ID, s.Clock.Engine()); {
 		case err == nil:
 			again++
-		case rest.Refusal(err) == "": // otherwise somebody else was first
+		case rest.Refusal(err) == "": // a refusal means that another user has retried it
 			return err
 		}
 	}

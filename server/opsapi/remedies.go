@@ -17,15 +17,15 @@ import (
 	"gongzhi/server/rest"
 )
 
-// maxRemedied is how many cases one remedy may touch; more is the business of a batch.
+// maxRepairedCases limits the cases of one repair. More need a batch.
 const maxRemedied = 50
 
-// remedyOffers returns the remedies of an incident, each with the reason if it is not allowed now.
+// remedyOffers returns the repairs of an incident, each with the reason if it is not allowed now.
 func (s *Service) remedyOffers(ctx context.Context, i ops.Incident, affected []ops.Affected) ([]RemedyAction, error) {
 	offers := []RemedyAction{}
 	var m *cases.Loaded
 	var task *record.Task
-	if i.Count == 1 && len(affected) == 1 { // of one case it is known what it allows; of many each says for itself
+	if i.Count == 1 && len(affected) == 1 { // only a single case is checked in advance
 		one, err := s.Cases.Load(ctx, affected[0].Number)
 		switch {
 		case err == nil:
@@ -64,7 +64,7 @@ func (s *Service) remedyOffers(ctx context.Context, i ops.Incident, affected []o
 	return offers, nil
 }
 
-// take says what one case allows.
+// restrictToCase sets the action's inputs and refusal from what one case allows.
 func (o *RemedyAction) take(m cases.Loaded, task *record.Task, action procedure.Action) {
 	offers := m.CaseActions()
 	if task != nil {
@@ -79,8 +79,8 @@ func (o *RemedyAction) take(m cases.Loaded, task *record.Task, action procedure.
 	o.Needs.Ground, o.Needs.Removable = nil, nil
 }
 
-// concern keeps of the notices of a case those that the incident is about, with the days it misses. One that was never displayed has
-// no text that could be displayed again: the operator cannot write what the organiser has to say.
+// restrictToIncidentNotices limits the notices to republish to those that the incident is about, and sets the missing days. A notice that
+// was never displayed has no text to republish, and the operator cannot write it for the organiser.
 func (o *RemedyAction) concern(facts map[string]string, notices []record.Notice) {
 	o.Needs.Notice = slices.DeleteFunc(o.Needs.Notice, func(ref cases.NoticeRef) bool {
 		return !slices.ContainsFunc(notices, func(n record.Notice) bool { return n.ID == ref.Notice && n.What == facts[ops.FactNotice] })
@@ -91,12 +91,12 @@ func (o *RemedyAction) concern(facts map[string]string, notices []record.Notice)
 	}
 }
 
-// remediesNeed is what the remedies that act on cases ask for, where many cases are concerned.
+// repairInputs lists the inputs that repairs need when they apply to many cases.
 var remediesNeed = map[ops.Remedy]cases.Needs{
 	ops.Reassign: {Target: true}, ops.Copy: {Target: true}, ops.Extend: {Days: 30},
 }
 
-// remedy applies a remedy to the cases of an incident, or stores it for a second person's approval. The action and
+// remedy applies a repair to the cases of an incident, or stores it for a second person's approval. The action and
 // its outcome go into the incident's history; a change to a case is also in that case's record.
 func (s *Service) remedy(ctx context.Context, in *rest.IDBody[RemedyOrder]) (*rest.Reply[RemedyResult], error) {
 	area := monitoredArea(ctx)
@@ -148,7 +148,7 @@ func (s *Service) remedy(ctx context.Context, in *rest.IDBody[RemedyOrder]) (*re
 	return rest.Answer(RemedyResult{Results: []CaseRemedied{}, Pending: p.ID, Text: "已提出，等另一位同事复核后执行。"}), nil
 }
 
-// details say what exactly an order asks for, so that a second person knows what is confirmed.
+// describeOrder returns exactly what an order asks for, for the second person who confirms it.
 func details(order RemedyOrder, offers []RemedyAction) string {
 	var parts []string
 	if order.ReturnTo != "" {
@@ -175,7 +175,7 @@ func details(order RemedyOrder, offers []RemedyAction) string {
 	return strings.Join(parts, "；")
 }
 
-// chosen are the cases of an incident that a remedy is for: those named, or all of them.
+// selectRepairCases returns the cases of an incident that numbers names, or all of them if it is empty.
 func (s *Service) chosen(ctx context.Context, i ops.Incident, numbers []string) ([]ops.Affected, error) {
 	page, err := s.Incidents.IncidentCases(ctx, access.From(ctx).Scope, i.ID, "", maxRemedied)
 	if err != nil {

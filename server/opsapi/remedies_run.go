@@ -21,19 +21,20 @@ func (s *Service) applyRemedy(ctx context.Context, area string, i ops.Incident, 
 	for n, a := range cases {
 		r.Results[n] = CaseRemedied{Case: a.Number, Title: a.Title, Done: true, Text: "已" + order.Remedy.Label() + "。"}
 		err := s.remedyCase(ctx, order, a)
-		if refusal := rest.Refusal(err); refusal != "" {
+		switch refusal := rest.Refusal(err); {
+		case refusal != "":
 			r.Results[n].Done, r.Results[n].Text = false, refusal
-		} else if err != nil {
+		case err != nil:
 			s.Logger.ErrorContext(ctx, "remedy failed", "remedy", order.Remedy, "case", a.Number, "error", err)
 			r.Results[n].Done, r.Results[n].Text = false, "没有办成，系统出错；请稍后再试或联系运维。"
-		} else {
+		default:
 			done++
 			if order.Remedy == ops.Rewind {
 				r.Results[n].Text = "已重试，是否恢复以检测为准。"
 			}
 		}
 	}
-	// Before the detectors look: what they find then is told apart from what happened by itself.
+	// Recorded before the detectors run, so that they can tell a repaired incident from one that resolved itself.
 	outcome := ops.Act{What: ops.RemedyResult, Cured: done > 0,
 		Text: fmt.Sprintf("%s：%d 件已执行，%d 件未执行。", order.Remedy.Label(), done, len(cases)-done)}
 	if err := s.recordOutcome(ctx, area, i.ID, outcome); err != nil {
@@ -51,7 +52,7 @@ func (s *Service) applyRemedy(ctx context.Context, area string, i ops.Incident, 
 	return r, s.recordOutcome(ctx, area, i.ID, ops.Act{What: ops.RemedyResult, Text: "处置后检测：" + v.Text})
 }
 
-// judge runs the detectors and returns the remedy's outcome. The remedy is already applied, so a failed sweep is
+// judge runs the detectors and returns the repair's outcome. The repair is already applied, so a failed sweep is
 // reported in the verdict, not as an error.
 func (s *Service) judge(ctx context.Context, area string, l ops.Look, cases []ops.Affected) (ops.Verdict, error) {
 	waiting, cancel := context.WithTimeout(ctx, s.sweepTimeout)
@@ -99,7 +100,7 @@ func (s *Service) otherBlocker(ctx context.Context, area string, i ops.Incident,
 	return nil, nil
 }
 
-// holds reports whether an incident, which is about a case, holds up a certain task of it; without a task it is the case.
+// blocksTask reports whether an incident about a's case blocks a's task. It is true if a has no task.
 func (s *Service) holds(ctx context.Context, incident string, a ops.Affected) (bool, error) {
 	same := func(h ops.Affected) bool { return h.Number == a.Number && h.Task == a.Task }
 	for after := ""; a.Task != ""; {
@@ -114,7 +115,7 @@ func (s *Service) holds(ctx context.Context, incident string, a ops.Affected) (b
 	return true, nil
 }
 
-// recordOutcome writes into the history of an incident, whoever else writes there.
+// recordOutcome appends to the history of an incident, and retries if another write came first.
 func (s *Service) recordOutcome(ctx context.Context, area, id string, a ops.Act) error {
 	who := access.From(ctx)
 	a.By, a.ByName, a.At = who.User.ID, who.User.Title(), s.Clock.Now()
@@ -133,7 +134,7 @@ func (s *Service) recordOutcome(ctx context.Context, area, id string, a ops.Act)
 	return refusal
 }
 
-// remedyCase does what an order says to one case: as an action of the operator, checked and recorded like any other, or in the machine.
+// repairCase applies an order to one case: as an operator's action, checked and recorded like any other, or in the engine.
 func (s *Service) remedyCase(ctx context.Context, order RemedyOrder, a ops.Affected) error {
 	call := rest.CallOf(ctx).Part(a.Number + a.Task)
 	ctx = rest.WithCall(ctx, call)
@@ -153,7 +154,7 @@ func (s *Service) remedyCase(ctx context.Context, order RemedyOrder, a ops.Affec
 	return err
 }
 
-// asAction is an order as the action that it is: on a task, or on the case.
+// asAction converts an order to an action on a task or on the case. At most one of the two is not nil.
 func (order RemedyOrder) asAction(action procedure.Action, a ops.Affected) (*cases.TaskAction, *cases.CaseAction, error) {
 	switch {
 	case order.Remedy.OfCase():

@@ -20,10 +20,9 @@ func (s *Service) getView(ctx context.Context, in *ViewPath) (*rest.Reply[ops.Vi
 
 func (s *Service) saveView(ctx context.Context, in *viewInput) (*rest.Reply[ops.View], error) {
 	who := access.From(ctx)
-	v, err := s.Views.SaveView(ctx, ops.View{
+	return rest.ReplyOf(s.Views.SaveView(ctx, ops.View{
 		ID: in.ID, User: who.User.ID, UserName: who.User.Title(), Page: in.Body.Page, Name: in.Body.Name, Query: in.Body.Query, Saved: s.Clock.Now(),
-	})
-	return rest.Answer(v), err
+	}))
 }
 
 func (s *Service) deleteView(ctx context.Context, in *ViewPath) (*rest.Done, error) {

@@ -32,7 +32,7 @@ func (s *Service) verdict(ctx context.Context, h HealthView) HealthVerdict {
 	for _, t := range h.Troubles {
 		all = append(all, t.Condition)
 	}
-	if h.Database.Error == "" { // else the reason is said, and nothing more can be read
+	if h.Database.Error == "" { // without the database the checks cannot run
 		own := []module.Check{module.NewCheck("检测的情况", s.runs, RunsView.conditions), module.NewCheck("卡住的事", s.countIncidents, machineIncidents)}
 		for _, check := range append(own, s.Checks...) {
 			found, _ := part(ctx, s, check.What, check.Run)
@@ -47,7 +47,7 @@ func (s *Service) verdict(ctx context.Context, h HealthView) HealthVerdict {
 
 var levelWords = map[module.Level]string{module.LevelNormal: "正常", module.LevelDegraded: "降级", module.LevelDown: "故障"}
 
-// weigh returns the worst of the conditions.
+// verdictOf returns the level of the worst condition, with the texts of all that are not normal, the worst first.
 func weigh(all []module.Condition) HealthVerdict {
 	v := HealthVerdict{Level: module.LevelNormal, Why: []string{}}
 	all = slices.DeleteFunc(all, func(c module.Condition) bool { return c.Level == module.LevelNormal })
@@ -66,7 +66,7 @@ func badness(l module.Level) int {
 	return slices.Index([]module.Level{module.LevelNormal, module.LevelDegraded, module.LevelDown}, l)
 }
 
-// fresh says how old the list may be: since the oldest of the last good runs of the detectors.
+// freshness rates how stale the incident list may be, by the oldest of the detectors' last successful runs.
 func (v RunsView) fresh() module.Condition {
 	var never []string
 	for _, r := range v.Runs {
@@ -118,7 +118,7 @@ func machineIncidents(c ops.Counts) []module.Condition {
 	return all
 }
 
-// troubles are what is wrong with the queues, the database, the engine and the storage.
+// troubles returns the problems of the queues, the database, the engine and the storage.
 func (v HealthView) troubles() []Trouble {
 	found := []Trouble{}
 	in := func(part string, all []module.Condition) {
@@ -127,7 +127,7 @@ func (v HealthView) troubles() []Trouble {
 		}
 	}
 	for _, q := range v.Queues {
-		if q.Error == "" || v.Engine.Error == "" { // an engine that does not answer is said once
+		if q.Error == "" || v.Engine.Error == "" { // an unreachable engine is reported once
 			in("queues", q.troubles())
 		}
 	}
@@ -159,7 +159,7 @@ func (q QueueView) troubles() []module.Condition {
 	return found
 }
 
-// waits says after a comma what lies there; nothing where nothing does.
+// describeBacklog returns a clause, with a leading comma, about the waiting tasks, or "" if there are none.
 func waits(lanes ...LaneView) string {
 	n, oldest := int64(0), int64(0)
 	for _, l := range lanes {

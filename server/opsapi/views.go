@@ -27,7 +27,7 @@ type IncidentRights struct {
 	Resolve     bool `json:"resolve"`
 }
 
-// IncidentPage is an incident with its remedies, history and cases.
+// IncidentPage is an incident with its repairs, history and cases.
 type IncidentPage struct {
 	Incident IncidentView              `json:"incident"`
 	Remedies []RemedyAction            `json:"remedies"`
@@ -35,7 +35,7 @@ type IncidentPage struct {
 	Cases    record.Page[ops.Affected] `json:"cases"`   // a page of those that the session sees
 }
 
-// RemedyAction is a remedy as an action of an incident. One that is not allowed is listed too, with the reason.
+// RemedyAction is a repair as an action of an incident. One that is not allowed is listed too, with the reason.
 type RemedyAction struct {
 	Remedy  ops.Remedy  `json:"remedy"`
 	Label   string      `json:"label"`
@@ -46,7 +46,7 @@ type RemedyAction struct {
 	Needs   cases.Needs `json:"needs"` // beside a reason, which every remedy needs
 }
 
-// RemedyResult is what a remedy did.
+// RemedyResult is what a repair did.
 type RemedyResult struct {
 	Results []CaseRemedied `json:"results"`
 	Pending string         `json:"pending,omitempty"` // it waits for a second person, under this id
@@ -56,7 +56,7 @@ type RemedyResult struct {
 	Text    string         `json:"text"`
 }
 
-// ProposalView is a remedy that awaits approval, and whether the session may decide it.
+// ProposalView is a repair that awaits approval, and whether the session may decide it.
 type ProposalView struct {
 	ops.Proposal
 	MayDecide bool   `json:"may_decide"`
@@ -70,7 +70,7 @@ type InsideView struct {
 	URL string `json:"url,omitempty"`
 }
 
-// CaseRemedied is what a remedy did to one case.
+// CaseRemedied is what a repair did to one case.
 type CaseRemedied struct {
 	Case  string `json:"case"`
 	Title string `json:"title,omitempty"`

@@ -3,6 +3,7 @@ package reporting
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -15,7 +16,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// 期限看板: what falls due in the next days, by the unit in whose court it is.
+// 期限看板: what falls due in the next days, by the unit that holds the task.
 
 // BoardFilter chooses what the board shows.
 type BoardFilter struct {
@@ -132,7 +133,6 @@ func (u *DueUnit) add(c record.DueCell) {
 
 func nameOf(units map[string]record.Unit, code string) string { return cmp.Or(units[code].Name, code) }
 
-// namedOn returns the units with the names that they had at the end of a day.
 func namedOn(units map[string]record.Unit, day calendar.Date) map[string]record.Unit {
 	end := time.Date(day.Year, time.Month(day.Month), day.Day+1, 0, 0, 0, 0, calendar.Zone)
 	named := make(map[string]record.Unit, len(units))
@@ -143,7 +143,7 @@ func namedOn(units map[string]record.Unit, day calendar.Date) map[string]record.
 	return named
 }
 
-// above names the street of a community, unless its name does.
+// streetNameOf returns the name of a community's street. It is empty for other units, and if the community's name includes it.
 func above(units map[string]record.Unit, code string) string {
 	if u := units[code]; u.Level == procedure.Community && !strings.HasPrefix(u.Name, strings.TrimSuffix(units[u.Parent].Name, "办事处")) {
 		return units[u.Parent].Name
@@ -151,16 +151,11 @@ func above(units map[string]record.Unit, code string) string {
 	return ""
 }
 
-// inTree sorts unit codes as the tree of units is written: nobody is ranked.
+// codesInTreeOrder returns the keys of rows, which are unit codes, in the order of the tree, so that no unit is ranked.
 func inTree[V any](units map[string]record.Unit, rows map[string]V) []string {
-	codes := make([]string, 0, len(rows))
-	for code := range rows {
-		codes = append(codes, code)
-	}
-	slices.SortFunc(codes, func(a, b string) int {
+	return slices.SortedFunc(maps.Keys(rows), func(a, b string) int {
 		return cmp.Or(strings.Compare(units[a].Path, units[b].Path), strings.Compare(a, b))
 	})
-	return codes
 }
 
 func (s *Service) dueTasks(ctx context.Context, in *boardTasksInput) (*rest.Reply[record.Page[DueTask]], error) {

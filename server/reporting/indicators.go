@@ -66,7 +66,8 @@ type ScoredIndicator struct {
 	Score  indicators.Score `json:"score"`
 }
 
-// indicatorQuestion is what a session asks, once it may, with the sheet that applies.
+// resolveIndicatorQuery returns the unit and period that a session asks for, with the district's sheet. It refuses a unit that the
+// session does not oversee.
 func (s *Service) indicatorQuestion(ctx context.Context, in IndicatorChoice) (indicators.Question, indicators.Sheet, error) {
 	who := access.From(ctx).Prefer(func(p record.Post) bool { return access.SeesIndicators(p.Role) })
 	units := who.Units()

@@ -42,7 +42,6 @@ type IndicatorStage struct {
 	Options []procedure.Option `json:"options"`
 }
 
-// governedDistrict finds a district of the session's administrator.
 func (s *Service) governedDistrict(ctx context.Context, code string) (record.Unit, error) {
 	u, err := s.Access.GovernedUnit(ctx, code)
 	if err == nil && !u.IsDistrict() {

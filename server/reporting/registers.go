@@ -79,14 +79,14 @@ type RegisterEntryView struct {
 	Changes    []record.AuditChange `json:"changes" doc:"values that it wrote over; private ones only where one row is asked for, and if the session may read both"`
 }
 
-// oversees reports whether a session answers for the work of a unit, as in the reports: a delegation for some procedures oversees nobody.
+// oversees reports whether a session oversees a unit. A grant for only some procedures, as from a delegation, does not count.
 func oversees(who *access.Principal, u record.Unit) bool {
 	return slices.ContainsFunc(who.Scope, func(g record.Grant) bool {
 		return len(g.Kinds) == 0 && (g.Everything || access.BelowAny(u.Path, g.Paths))
 	})
 }
 
-// districtsOf are the district of a session, and after it those that it oversees, in the order of the tree.
+// districtsOf returns the district of a session, followed by those that it oversees, in the order of the tree.
 func districtsOf(who *access.Principal) []string {
 	units := who.Units()
 	var others []string
@@ -102,7 +102,7 @@ func districtsOf(who *access.Principal) []string {
 	return append([]string{who.District}, others...)
 }
 
-// among is the district that is asked for. One that is not among those given does not exist.
+// resolve returns the chosen district, or by default the first. One that is not in districts is reported as not found.
 func (c DistrictChoice) among(districts []string) (string, error) {
 	switch {
 	case c.District == "" && len(districts) > 0:
@@ -172,7 +172,7 @@ func registerRowView(row record.RegisterRow, units map[string]record.Unit) Regis
 	return v
 }
 
-// cellText is a value as people read it. One that is not what its type says is shown as it is kept.
+// cellText formats a cell for display. A value that does not match its type is shown as stored.
 func cellText(c record.RegisterCell, units map[string]record.Unit) string {
 	var code string
 	var codes []string

@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// registerReader is the session as a reader of registers. A post of a street or a community reads for its own unit, any other for its
-// whole district.
+// registerReader returns the scope and posts with which a session reads registers. A post of a street or a community reads for its own
+// unit, any other for its whole district.
 func registerReader(who *access.Principal) record.RegisterReader {
 	units := who.Units()
 	r := record.RegisterReader{Scope: who.Scope}
@@ -83,15 +83,17 @@ func (s *Service) addPrivateChanges(ctx context.Context, row *record.RegisterRow
 	return nil
 }
 
-// cachedForm reads the form of a case unless forms has it.
-func (s *Service) cachedForm(ctx context.Context, forms map[string]caseForm, number string) (form caseForm, err error) {
-	form, known := forms[number]
-	if !known {
-		if form, err = s.caseForm(ctx, number); err == nil {
-			forms[number] = form
-		}
+// cachedForm returns the form of a case as the session may read it, and caches it in forms.
+func (s *Service) cachedForm(ctx context.Context, forms map[string]caseForm, number string) (caseForm, error) {
+	if form, known := forms[number]; known {
+		return form, nil
 	}
-	return form, err
+	values, hidden, err := s.Cases.ReadableForm(ctx, number)
+	if err != nil && !procedure.IsNotFound(err) {
+		return caseForm{}, err
+	}
+	forms[number] = caseForm{unseen: err != nil, hidden: hidden, values: values}
+	return forms[number], nil
 }
 
 // caseForm is the current form of a case as the session may read it.
@@ -99,12 +101,4 @@ type caseForm struct {
 	unseen bool
 	hidden []string
 	values map[string]json.RawMessage
-}
-
-func (s *Service) caseForm(ctx context.Context, number string) (caseForm, error) {
-	values, hidden, err := s.Cases.ReadableForm(ctx, number)
-	if procedure.IsNotFound(err) {
-		return caseForm{unseen: true}, nil
-	}
-	return caseForm{hidden: hidden, values: values}, err
 }

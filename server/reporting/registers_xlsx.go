@@ -15,7 +15,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// registerXLSX is a register as a workbook: all rows that the filters leave, with all columns.
+// registerXLSX exports the rows of a register that match the filters, with all columns.
 func (s *Service) registerXLSX(ctx context.Context, in *RegisterChoice) (*rest.Stream, error) {
 	units := access.From(ctx).Units()
 	f, err := registerFilter(access.From(ctx), *in)
@@ -84,7 +84,7 @@ func registerLine(row record.RegisterRow, columns []record.RegisterColumn, units
 	return append(line, nameOf(units, row.Unit), row.State, last.String(), strings.Join(numbers, "、"))
 }
 
-// cellValue is a number where a spreadsheet can sum it with the rest of its column. All else stays text, however it looks.
+// cellValue returns a cell as a number if a spreadsheet can sum it with the rest of its column, and otherwise as text.
 func cellValue(cell record.RegisterCell, column record.RegisterColumn, units map[string]record.Unit) any {
 	var n int64
 	summed := cell.Type == column.Type && cell.Unit == column.Unit && json.Unmarshal(cell.Value, &n) == nil

@@ -29,7 +29,7 @@ type Figures struct {
 	Median          int `json:"median"`
 	P90             int `json:"p90"`
 	Longest         int `json:"longest"`
-	Dated           int `json:"dated"` // had a deadline: the whole of late
+	Dated           int `json:"dated"` // had a deadline; the denominator of LatePercent
 	Late            int `json:"late"`
 	LatePercent     int `json:"late_percent"` // rounded down
 	Silent          int `json:"silent"`       // of late: nobody answered (逾期未反馈)
@@ -70,7 +70,7 @@ type KindFigures struct {
 	Stages   []StageFigures `json:"stages"`
 }
 
-// WaitFigures are the figures of waits for somebody outside that ended in a period.
+// WaitFigures are the figures of the waits for an outside party that ended in a period.
 type WaitFigures struct {
 	Court   string `json:"court"`
 	Count   int    `json:"count"`
@@ -127,8 +127,7 @@ func (s *Service) report(ctx context.Context, in *reportInput) (PerformanceView,
 	if err != nil {
 		return PerformanceView{}, err
 	}
-	units := access.From(ctx).Units()
-	units = namedOn(units, f.To)
+	units := namedOn(access.From(ctx).Units(), f.To)
 	v := PerformanceView{From: f.From.String(), To: f.To.String(), Today: today.String(), Kind: in.Kind, Unit: in.Unit}
 	if in.Unit != "" {
 		v.Name = nameOf(units, in.Unit)
@@ -154,7 +153,7 @@ func (s *Service) report(ctx context.Context, in *reportInput) (PerformanceView,
 	return v, err
 }
 
-func sum(counts map[procedure.Kind]int) int {
+func sum[K comparable](counts map[K]int) int {
 	n := 0
 	for _, count := range counts {
 		n += count
@@ -162,10 +161,10 @@ func sum(counts map[procedure.Kind]int) int {
 	return n
 }
 
-// minMonths is how many months a report shows at least: one alone has no course.
+// minMonths is how many months a report shows at least, because a single month shows no trend.
 const minMonths = 6
 
-// monthFigures are the figures month by month, to the end of the period.
+// monthFigures returns the figures of each month up to the end of the period.
 func (s *Service) monthFigures(ctx context.Context, scope record.Scope, cal *calendar.Calendar, f record.SpellFilter) ([]MonthFigures, error) {
 	month := calendar.Date{Year: f.To.Year, Month: f.To.Month, Day: 1}.AddMonths(1 - minMonths)
 	if first := (calendar.Date{Year: f.From.Year, Month: f.From.Month, Day: 1}); first.Before(month) {
@@ -192,7 +191,7 @@ func (s *Service) monthFigures(ctx context.Context, scope record.Scope, cal *cal
 	return months, nil
 }
 
-// reportPeriod reads the days of a report. Without any it is the quarter so far.
+// parseReportPeriod parses the first and last day of a report. If both are empty, it returns the quarter so far.
 func reportPeriod(from, to string, today calendar.Date) (a, b calendar.Date, err error) {
 	if from == "" && to == "" {
 		return calendar.Date{Year: today.Year, Month: (today.Month-1)/3*3 + 1, Day: 1}, today, nil
@@ -225,7 +224,7 @@ func figuresOf(sums []record.SpellSum) Figures {
 	return all.figures()
 }
 
-// overdueNow counts the open tasks past their deadline, by unit: whoever answers nothing must not look fast.
+// countOverdueTasks counts the open tasks past their deadline by unit, so that a unit which answers nothing does not look fast.
 func (s *Service) overdueNow(ctx context.Context, scope record.Scope, unit string) (map[string]int, error) {
 	f, _ := s.dueFilter(BoardFilter{Unit: unit})
 	cells, err := s.Reader.DueBoard(ctx, scope, f)
@@ -255,7 +254,7 @@ func unitFigures(sums []record.SpellSum, units map[string]record.Unit, late map[
 	return rows
 }
 
-// kindFigures lists the procedures of which something ended, or the one that was asked for.
+// kindFigures returns the figures of the procedures with answered tasks, and of the procedure only even without any.
 func kindFigures(catalog []procedure.Procedure, sums []record.SpellSum, units map[string]record.Unit, only procedure.Kind) []KindFigures {
 	var list []KindFigures
 	for _, p := range catalog {
@@ -285,7 +284,8 @@ func sharesClock(p procedure.Procedure, stage procedure.Stage) bool {
 	})
 }
 
-// limitOf is the period of a stage by the rules in force in the reader's district; a case keeps the figures of the day on which it was filed.
+// stagePeriod returns a stage's period in words, and in working days if it is counted in those. It uses the rules in force in the
+// reader's district, although a case keeps those of its filing day.
 func limitOf(p procedure.Procedure, stage procedure.Stage) (string, int) {
 	if stage.Within == nil {
 		return "", 0

@@ -7,21 +7,13 @@ import (
 	"gongzhi/internal/record"
 )
 
-// spread is a histogram of durations in working days. Quantiles are exact, as with PostgreSQL's percentile_disc: the
-// smallest value that at least the given share of all values does not exceed.
+// histogram counts durations in working days. Quantiles are exact, as with PostgreSQL's percentile_disc: the smallest value that at least
+// the given share of all values does not exceed.
 type spread map[int]int
 
-func (s spread) count() int {
-	n := 0
-	for _, count := range s {
-		n += count
-	}
-	return n
-}
-
-// at is the quantile of a share in percent; 0 when nothing was counted.
+// percentile returns the given percentile, or 0 if nothing was counted.
 func (s spread) at(percent int) int {
-	need := (s.count()*percent + 99) / 100
+	need := (sum(s)*percent + 99) / 100
 	for _, days := range slices.Sorted(maps.Keys(s)) {
 		need -= s[days]
 		if need <= 0 {
@@ -39,7 +31,7 @@ func (s spread) longest() int {
 	return longest
 }
 
-// tally adds up what ended.
+// tally accumulates the durations and counts of finished tasks or waits.
 type tally struct {
 	days spread
 	sum  record.SpellSum
@@ -68,7 +60,7 @@ func (t *tally) figures() Figures {
 	}
 }
 
-// percent rounds down: what is not reached is not claimed.
+// percent returns part as a percentage of whole, rounded down so that it never overstates. It is 0 if whole is.
 func percent(part, whole int) int {
 	if whole == 0 {
 		return 0
@@ -76,7 +68,6 @@ func percent(part, whole int) int {
 	return part * 100 / whole
 }
 
-// tallies are tallies by name.
 type tallies map[string]*tally
 
 func (t tallies) of(name string) *tally {

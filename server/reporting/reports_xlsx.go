@@ -8,7 +8,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// performanceXLSX is the report as a workbook: the same figures as on the page.
+// performanceXLSX exports the report, with the same figures as the page.
 func (s *Service) performanceXLSX(ctx context.Context, in *reportInput) (*rest.Stream, error) {
 	v, err := s.report(ctx, in)
 	if err != nil {
@@ -27,7 +27,7 @@ var figureHeads = []any{
 
 func (f Figures) cells() []any {
 	if f.Count == 0 {
-		return []any{0} // no figure of nothing
+		return []any{0} // without tasks there are no statistics
 	}
 	return []any{f.Count, f.Median, f.P90, f.Longest, f.Dated, f.Late, f.LatePercent, f.Silent, f.Returned, f.ReturnedPercent, f.Yellow, f.Red}
 }
@@ -41,7 +41,7 @@ var reportNotes = []string{
 	"单位按编制次序排列，不排名；报表不含任何个人。",
 }
 
-// sheets are the figures first: a workbook opens on its first sheet.
+// reportSheets returns the sheets of a report. The notes come last, because a workbook opens on its first sheet.
 func sheets(v PerformanceView) []table.Sheet {
 	about := table.Sheet{Name: "说明", Heads: []any{"效能报表"}, Texts: []float64{110}, Rows: [][]any{
 		{"期间：" + v.From + " 至 " + v.To}, {fmt.Sprintf("办理 %d 次，涉及 %d 件办件", v.Figures.Count, v.Cases)}}}

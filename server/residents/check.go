@@ -19,7 +19,7 @@ type UnsentForm struct {
 	Form string         `json:"form" maxLength:"30000" doc:"JSON"`
 }
 
-// ComputedValue is what a computed field comes to.
+// ComputedValue is the value of a computed field, or why it is invalid.
 type ComputedValue struct {
 	Field   string `json:"field"`
 	Value   string `json:"value,omitempty" doc:"as people read it"`
@@ -87,7 +87,7 @@ func (s *Service) versionFor(ctx context.Context, b UnsentForm) (*flow.Published
 	return version, who, err
 }
 
-// fieldsOf returns the members of a form that some fields name.
+// pickFields returns the members of a JSON form that belong to the given fields.
 func fieldsOf(form []byte, fields []flow.Field) map[string]json.RawMessage {
 	var all map[string]json.RawMessage
 	_ = json.Unmarshal(form, &all) // what is no object has no fields

@@ -19,12 +19,12 @@ import (
 	"gongzhi/server/rest"
 )
 
-// An applicant corrects his application (补正) or withdraws it with his lookup code, whether he or a clerk has filed it.
+// An applicant corrects (补正) or withdraws an application with its tracking code, even if a clerk has filed it.
 
 // withdraw is sent like an answer, with the number of the case as its task.
 const withdraw procedure.Answer = "withdraw"
 
-// ResidentCorrection is a request to the applicant to correct his application.
+// ResidentCorrection asks the applicant to correct the application.
 type ResidentCorrection struct {
 	Answers  []FollowedAsk              `json:"answers" doc:"with which he sends the form"`
 	Missing  []string                   `json:"missing" doc:"what he was asked for"`
@@ -48,7 +48,6 @@ type correctionInput struct {
 	}]
 }
 
-// application returns the version of a case and its form in force.
 func (s *Service) application(ctx context.Context, k record.Case) (*flow.Published, []byte, error) {
 	version, err := s.Cases.Definitions.Published(ctx, k.Kind, k.Version)
 	if err != nil {
@@ -58,16 +57,16 @@ func (s *Service) application(ctx context.Context, k record.Case) (*flow.Publish
 	return version, form, err
 }
 
-// answerable reports whether a resident can answer a task now, if it has an answer for him.
+// isAnswerable reports whether a task is in a state in which a resident can answer it.
 func answerable(t record.Task) bool {
 	return t.State == record.TaskOpen && t.Owner == nil && t.Suspended == nil && t.Added == ""
 }
 
-// corrects reports whether the applicant gives an answer together with his form.
+// isCorrection reports whether the applicant gives this answer together with a corrected form.
 func corrects(o procedure.Option) bool { return o.Applicant && o.TakesForm() }
 
-// addApplicant adds what an applicant can do: correct and withdraw. It removes a call back from a case that a clerk has filed, since
-// the clerk has seen its code.
+// addApplicantActions adds what an applicant can do: correct and withdraw. It removes the follow-up question (回访) from a case that a
+// clerk has filed, since the clerk has seen its code.
 func (s *Service) addApplicant(ctx context.Context, f *Followed, desk record.Desk, version *flow.Published, filer procedure.Actor) error {
 	k, d := desk.Case, version.Definition
 	f.Application = audienceOf(d) == personal.Applicant
@@ -110,7 +109,7 @@ func (s *Service) addApplicant(ctx context.Context, f *Followed, desk record.Des
 	return nil
 }
 
-// addRequests adds what was told to the applicant on the way to a task, since its stage was last left.
+// addRequests adds the opinions and disputed fields that were addressed to the applicant since the open task's stage was last left.
 func (c *ResidentCorrection) addRequests(tasks []record.Task, open record.Task) {
 	since := int64(-1)
 	for _, t := range tasks {
@@ -133,7 +132,7 @@ func (c *ResidentCorrection) has(field string) bool {
 	return slices.ContainsFunc(c.Fields, func(f flow.Field) bool { return f.Name == field })
 }
 
-// correctionDue tells the applicant how long he has.
+// correctionDue returns a sentence with the deadline of a correction, or "" if none is running.
 func (s *Service) correctionDue(t record.Task, d *flow.Definition) string {
 	if t.Due == nil || t.Paused {
 		return ""
@@ -167,10 +166,10 @@ func (s *Service) correctAsResident(ctx context.Context, in *correctionInput) (*
 	return s.sendOnce(ctx, filed, func() (*record.Command, error) { return s.storeCorrection(ctx, filed, b, form, sent.Papers) })
 }
 
-// maxCorrections is how many corrections with new papers one address may send before it must pause.
+// maxCorrections is how many corrections with new attachments one address may send before it must pause.
 const maxCorrections = 60
 
-// storeCorrection validates and stores a corrected application. Its papers are stored only when the rest has passed.
+// storeCorrection validates and stores a corrected application. Its attachments are stored only when the rest has passed.
 func (s *Service) storeCorrection(ctx context.Context, filed record.Command, b ResidentAnswer, sent []byte, files []huma.FormFile) (*record.Command, error) {
 	now, err := s.followed(ctx, filed)
 	if err != nil {
@@ -223,8 +222,8 @@ func (s *Service) storeCorrection(ctx context.Context, filed record.Command, b R
 	return s.submit(ctx, filed, c)
 }
 
-// applied returns the filed fields with the applicant's changes. Whatever else he sends is dropped, so that no refusal tells him whether
-// he has guessed a field of the staff.
+// mergeForm returns the filed fields with the applicant's changes. Any other field that is sent is dropped, so that no refusal reveals
+// whether the applicant has guessed a field of the staff.
 func (c *ResidentCorrection) applied(d *flow.Definition, current, sent []byte) ([]byte, error) {
 	var own, others []flow.Field
 	for _, f := range d.Form {
@@ -241,7 +240,7 @@ func (c *ResidentCorrection) applied(d *flow.Definition, current, sent []byte) (
 	return json.Marshal(form)
 }
 
-// censored replaces the findings on fields of the staff, which may quote their values.
+// hideStaffFindings removes from a refusal the findings on fields of the staff, which may quote their values.
 func (c *ResidentCorrection) censored(err error) error {
 	p := procedure.AsError(err)
 	if p == nil || len(p.Fields) == 0 {

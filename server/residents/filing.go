@@ -24,10 +24,10 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Residents file public procedures (我要报事) without an account and follow them with a lookup code (查询码). Only what they type identifies
+// Residents file public procedures (我要报事) without an account and follow them with a tracking code (查询码). Only what they type identifies
 // them: neither their IP address nor the metadata of their pictures is stored.
 
-// ResidentCodes stores which lookup code belongs to which filing.
+// ResidentCodes stores which tracking code belongs to which filing.
 type ResidentCodes interface {
 	KeepResidentCode(ctx context.Context, digest, command string, notice int) error
 	// ReplaceResidentCode makes a code the only one of its filing.
@@ -52,7 +52,7 @@ type PublicForm struct {
 	Urgent      []flow.Test       `json:"urgent,omitempty" doc:"when all of these hold, the page shows the emergency numbers"`
 }
 
-// PublicComplaint is the privacy notice for a filing that is kept from the resident's community.
+// PublicComplaint is the privacy notice for a filing that is hidden from the resident's community.
 type PublicComplaint struct {
 	When   []flow.Test     `json:"when" doc:"it replaces the form's notice when all of these hold"`
 	Notice personal.Notice `json:"notice"`
@@ -75,7 +75,7 @@ type publicCaseInput struct {
 	}]
 }
 
-// PublicReceipt is the response to a resident's filing, with the lookup code.
+// PublicReceipt is the response to a resident's filing, with the tracking code.
 type PublicReceipt struct {
 	Number string `json:"number"`
 	Code   string `json:"code" doc:"16 digits; the same Idempotency-Key gives the same"`
@@ -179,7 +179,7 @@ func asResident(ctx context.Context, unit, digest string) context.Context {
 	return access.NewContext(rest.WithCall(ctx, idempotency.Call{User: by.User, Key: "r-" + idempotency.Digest("command", rest.CallOf(ctx).Key)[:40], Digest: digest}), who)
 }
 
-// CodeOf derives a case's lookup code (查询码) from the Idempotency-Key of its filing.
+// CodeOf derives a case's tracking code (查询码) from the Idempotency-Key of its filing.
 func CodeOf(key string) string {
 	sum := sha256.Sum256([]byte("code " + key))
 	return fmt.Sprintf("%016d", binary.BigEndian.Uint64(sum[:])%1e16)
@@ -210,7 +210,7 @@ func (s *Service) filePublicly(ctx context.Context, in *publicCaseInput) (*rest.
 	if err != nil {
 		return nil, err
 	}
-	// A page that has to make its pictures anew after a broken line sends other bytes for the same report.
+	// Only the number of pictures counts: a page that re-encodes them for a retry sends other bytes for the same report.
 	ctx = asResident(ctx, version.FiledIn(form), idempotency.Digest(sent.Kind, form, len(pictures)))
 	stored, err := s.Cases.StoredOnce(ctx, rest.CallOf(ctx), func() (*record.Command, error) {
 		return s.storeReport(ctx, p, version.Definition, form, pictures, papers, code, sent.Notice)
@@ -266,7 +266,7 @@ func (s *Service) storeReport(ctx context.Context, p procedure.Procedure, d *flo
 	return s.Cases.StoreFiling(ctx, cases.Application{CaseInput: in, Call: rest.CallOf(ctx), Intake: intake, Filer: who})
 }
 
-// rateLimit rate-limits an action by client address.
+// rateLimit counts an attempt at an action from the client's address, and refuses it beyond limit.
 func (s *Service) rateLimit(ctx context.Context, what string, limit int) error {
 	from, _ := record.AuditActorOf(ctx)
 	allowed, err := s.Auth.Throttle(ctx, "resident "+what, from.Address, residentPause, limit)

@@ -18,7 +18,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// ResidentCode is a lookup code (查询码) as typed.
+// ResidentCode is a tracking code (查询码) as typed.
 type ResidentCode struct {
 	Code string `json:"code" maxLength:"64"`
 }
@@ -79,7 +79,7 @@ const (
 
 var errWrongCode = procedure.Errorf(procedure.NotFound, "resident.code", "没有这个查询码。请核对 16 位数字。")
 
-// plainCode is a lookup code without what people type between its digits.
+// normalizeCode removes spaces and dashes from a typed tracking code, and folds full-width digits.
 func plainCode(typed string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsSpace(r) || unicode.Is(unicode.Dash, r) {
@@ -89,7 +89,7 @@ func plainCode(typed string) string {
 	}, width.Fold.String(typed))
 }
 
-// filingByCode finds the latest filing of a lookup code. Codes cannot be guessed; the rate limit only deters attempts.
+// filingByCode finds the latest filing of a tracking code. Codes cannot be guessed; the rate limit only deters attempts.
 func (s *Service) filingByCode(ctx context.Context, typed string) (record.Command, error) {
 	id, err := s.Residents.ResidentCommand(ctx, idempotency.Digest(plainCode(typed)))
 	if err != nil {
@@ -194,7 +194,7 @@ func (s *Service) followed(ctx context.Context, filed record.Command) (*rest.Rep
 	return rest.Answer(out), nil
 }
 
-// add adds one task to the view.
+// addTask adds a task's completed step, or the answers that the resident can give to it.
 func (f *Followed) add(t record.Task) {
 	who := t.Holder.UnitName
 	if t.Holder.Role == procedure.GridWorker {
@@ -238,7 +238,7 @@ func (s *Service) answerAsResident(ctx context.Context, in *rest.Body[ResidentAn
 	return s.sendOnce(ctx, filed, func() (*record.Command, error) { return s.storeAnswer(ctx, filed, b) })
 }
 
-// sendOnce stores a resident's command unless his key has one, sends it, and returns the case as it is then.
+// sendOnce stores a resident's command unless its idempotency key already has one, sends it, and returns the updated case.
 func (s *Service) sendOnce(ctx context.Context, filed record.Command, store func() (*record.Command, error)) (*rest.Reply[Followed], error) {
 	stored, err := procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*record.Command, error) {
 		return s.Cases.StoredOnce(ctx, rest.CallOf(ctx), store) // a correction can collide with another form of the same person
@@ -247,7 +247,7 @@ func (s *Service) sendOnce(ctx context.Context, filed record.Command, store func
 		return nil, err
 	}
 	err = s.Cases.SendAsResident(ctx, *stored)
-	if no := procedure.AsError(err); no != nil { // an official was quicker; the case's own words would name him
+	if no := procedure.AsError(err); no != nil { // an official was quicker, whom the case's own refusal would name
 		return nil, cmp.Or[error](s.Cases.Commands.SettleCommand(ctx, stored.ID, record.Refused(errNotAsked)), errNotAsked)
 	}
 	if err != nil {
@@ -258,7 +258,6 @@ func (s *Service) sendOnce(ctx context.Context, filed record.Command, store func
 
 var errNotAsked = procedure.Conflictf("resident.not_asked", "这件事现在不用您答复了，请刷新看看进展。")
 
-// asked refuses an answer or an objection that the resident cannot give now.
 func (s *Service) asked(ctx context.Context, filed record.Command, b ResidentAnswer) error {
 	now, err := s.followed(ctx, filed)
 	if err != nil {
@@ -274,7 +273,7 @@ func (s *Service) asked(ctx context.Context, filed record.Command, b ResidentAns
 	return among(asks, b)
 }
 
-// among refuses an answer that is not one of some, or lacks its reason.
+// checkAnswerIn refuses an answer that is not in asks, or that lacks a required opinion.
 func among(asks []FollowedAsk, b ResidentAnswer) error {
 	switch i := slices.IndexFunc(asks, func(a FollowedAsk) bool { return a.Task == b.Task && a.Answer == b.Answer }); {
 	case i < 0:
@@ -299,7 +298,7 @@ func (s *Service) storeAnswer(ctx context.Context, filed record.Command, b Resid
 	return s.submit(ctx, filed, record.Command{Command: c, Opinion: strings.TrimSpace(b.Opinion)})
 }
 
-// submit stores a command in the resident's name, whoever has filed the case.
+// storeResidentCommand stores a command in the resident's name, even if a clerk has filed the case.
 func (s *Service) submit(ctx context.Context, filed record.Command, c record.Command) (*record.Command, error) {
 	c.Case, c.Actor = filed.Case, procedure.ResidentOf(filed.Actor.Unit)
 	return s.Cases.Store(ctx, rest.CallOf(ctx), c)

@@ -28,7 +28,7 @@ type LetterChoice struct {
 	ID string `json:"id" maxLength:"20"`
 }
 
-// ResidentLetter is a document in words for a phone, and in the district's template for printing and saving.
+// ResidentLetter is a letter as plain text for a phone, and in the district's template for printing and saving.
 type ResidentLetter struct {
 	Title      string   `json:"title"`
 	No         string   `json:"no"`
@@ -43,7 +43,7 @@ type ResidentLetter struct {
 
 var errNoLetter = procedure.Errorf(procedure.NotFound, "document.not_found", "没有这份文书，请刷新进展。")
 
-// letters returns the documents of a case that are meant for its applicant. He may read all fields of the form.
+// loadLetters returns the letters of a case that are addressed to its applicant, who may read all fields of the form.
 func (s *Service) letters(ctx context.Context, desk record.Desk) (all []document.Document[caseforms.LetterText], err error) {
 	c := document.Case{Case: desk.Case, Tasks: desk.Tasks}
 	if c.Events, err = s.Cases.Reader.Events(ctx, c.Number, 0, 0); err != nil {

@@ -17,7 +17,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Anybody objects to a notice on display (公示异议), online or at a counter, and reads the reply with a lookup code of his own.
+// Anybody objects to a notice on display (公示异议), online or at a counter, and reads the reply with a separate tracking code.
 
 func (s *Service) objectionRoutes() []rest.Route {
 	return []rest.Route{
@@ -138,7 +138,7 @@ func (s *Service) takeObjection(ctx context.Context, in *rest.CaseBody[CounterOb
 	return s.raise(rest.WithCall(ctx, call), code, k, n, by, in.Body.NoticeObjection)
 }
 
-// raise stores and delivers an objection. Its code is stored first: until the command is, it opens nothing.
+// raiseObjection stores and delivers an objection. Its code is stored first, and is useless until the command is stored too.
 func (s *Service) raise(ctx context.Context, code string, k record.Case, n record.Notice, by procedure.Actor, o NoticeObjection,
 ) (*rest.Reply[PublicReceipt], error) {
 	stored, err := s.Cases.StoredOnce(ctx, rest.CallOf(ctx), func() (*record.Command, error) {
@@ -183,7 +183,7 @@ func (s *Service) replyToObjections(ctx context.Context, in *rest.CaseBody[Objec
 // errObjectorsCode refuses an objector's code wherever an applicant's is needed.
 var errObjectorsCode = procedure.Errorf(procedure.NotFound, "resident.objector", "这是异议的查询码，只能用来看异议的答复。")
 
-// followObjection shows an objector his objection and its reply, and nothing else of the case.
+// followObjection returns an objection and its reply to the objector, and nothing else of the case.
 func (s *Service) followObjection(ctx context.Context, code string) (*rest.Reply[Followed], error) {
 	id, err := s.Residents.ResidentCommand(ctx, idempotency.Digest(plainCode(code)))
 	if err != nil {

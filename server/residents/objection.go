@@ -18,7 +18,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// A resident objects without being asked: to a joining while the case is joined, and to the result for a while after the closing.
+// A resident can object unasked: to the merging of a case into another while that lasts, and to its result for a while after it closes.
 
 // The answers of an objection. Its task is the number of the case, which no task has as its id.
 const (
@@ -26,13 +26,13 @@ const (
 	reopen   procedure.Answer = "reopen"
 )
 
-// ResidentObjection is what the resident can do if the matter is not mended.
+// ResidentObjection is the objection that the resident can raise if the problem is not solved.
 type ResidentObjection struct {
 	FollowedAsk
 	Hint string `json:"hint" doc:"until when, and what follows"`
 }
 
-// objection returns what the resident of a case can object now, or nil.
+// availableObjection returns the objection that the resident of a case can raise now, or nil.
 func (s *Service) objection(ctx context.Context, k record.Case, d *flow.Definition) (*ResidentObjection, error) {
 	if k.State.Open() && k.JoinedTo != "" && k.Suspended == nil {
 		return &ResidentObjection{FollowedAsk{k.Number, separate, "不是同一件事，或者还没有解决", true}, "提交以后，您报的事单独办理。"}, nil
@@ -51,7 +51,7 @@ func (s *Service) objection(ctx context.Context, k record.Case, d *flow.Definiti
 	return &ResidentObjection{FollowedAsk{k.Number, reopen, "没有解决，要求重办", true}, "最迟 " + s.moment(last) + "可以要求重办，查询码不变。"}, nil
 }
 
-// moment is a deadline in words, with its time if it ends within a day.
+// formatDeadline formats the last day of a deadline, with the time unless it ends at midnight.
 func (s *Service) moment(d calendar.Deadline) string {
 	day := d.Day.Seen(s.Clock.Now())
 	if d.Due.Equal(calendar.DateOf(d.Due).Start()) {
@@ -60,12 +60,12 @@ func (s *Service) moment(d calendar.Deadline) string {
 	return day + d.Due.In(calendar.Zone).Format("15:04") + " "
 }
 
-// reopeningKey is the command id of the filing that reopens a case. Only the holder of the lookup code can compute it.
+// reopeningKey is the command id of the filing that reopens a case. Only the holder of the tracking code can compute it.
 func reopeningKey(code, number string) string {
 	return "r-" + idempotency.Digest("reopen", plainCode(code), number)[:40]
 }
 
-// latest follows the reopenings of a filing to the last one.
+// followReopenings returns the filing of the last reopening of a case, or filed if there is none.
 func (s *Service) latest(ctx context.Context, code string, filed record.Command) (record.Command, error) {
 	for {
 		next, err := s.Cases.Reader.Command(ctx, reopeningKey(code, filed.Case))
@@ -103,11 +103,7 @@ func (s *Service) storeReopening(ctx context.Context, filed record.Command, b Re
 	if err != nil {
 		return nil, err
 	}
-	version, err := s.Cases.Definitions.Published(ctx, kase.Kind, kase.Version)
-	if err != nil {
-		return nil, err
-	}
-	old, err := s.Cases.Reader.CaseForm(ctx, filed.Case)
+	version, old, err := s.application(ctx, kase)
 	if err != nil {
 		return nil, err
 	}
@@ -154,8 +150,8 @@ func requireFirstReport(d *flow.Definition, form []byte) error {
 	return nil
 }
 
-// addLeads adds what was done in the cases that a case is joined to, and returns the number of the one that is being handled. It leaves out
-// all that is about their residents: numbers, titles and call backs.
+// addLeadCaseSteps adds the steps of the cases into which a case was merged, and returns the number of the one that is being handled. It
+// omits everything about their residents: numbers, titles and follow-up questions.
 func (s *Service) addLeads(ctx context.Context, out *Followed, k record.Case) (string, error) {
 	leads, err := s.Cases.Leads(ctx, k)
 	if err != nil || len(leads) == 0 {

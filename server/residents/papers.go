@@ -16,18 +16,18 @@ import (
 	"gongzhi/server/rest"
 )
 
-// A resident has no account to own an upload, so his papers come in the same request as the form. The form lists each by a placeholder
+// A resident has no account to own an upload, so attachments come in the same request as the form. The form lists each by a placeholder
 // with the index of its part: "upload:0".
 
 const uploadPrefix = "upload:"
 
-// Limits of a resident's papers. The whole request is limited by rest.MaxFile.
+// Limits of a resident's attachments. The whole request is limited by rest.MaxFile.
 const (
 	maxPapers   = 30
 	maxPDFBytes = 10 << 20
 )
 
-// sentPaper is an uploaded paper, with its place in the form.
+// sentAttachment is an uploaded file, with its field and its index in that field.
 type sentPaper struct {
 	field   flow.Field
 	at      int
@@ -38,7 +38,8 @@ type sentPaper struct {
 
 var errUnmatched = procedure.Invalidf("paper.unmatched", "上传的材料和表里的对不上，请刷新页面，重新上传。")
 
-// paperLists returns the fields of a form, and the lists of those that are papers. What cannot be read the intake refuses.
+// attachmentLists returns the fields of a form, and the ids in each of its file fields. It ignores malformed JSON, which the intake
+// refuses.
 func paperLists(d *flow.Definition, form []byte) (fields map[string]json.RawMessage, lists map[string][]string) {
 	_ = json.Unmarshal(form, &fields)
 	lists = map[string][]string{}
@@ -111,7 +112,7 @@ func (p *sentPaper) unreadable() error {
 	return procedure.Invalidf("paper.unreadable", "「%s」的第 %d 个文件打不开，只收照片（JPEG、PNG）和 PDF；请重新拍一张。", p.field.Title, p.at+1)
 }
 
-// storePapers stores papers, and returns the form with their ids in place of the placeholders. The names of the files are not kept.
+// storePapers stores attachments, and returns the form with their ids in place of the placeholders. The names of the files are not kept.
 func (s *Service) storePapers(ctx context.Context, d *flow.Definition, form []byte, papers []sentPaper) (_ []byte, err error) {
 	if len(papers) == 0 {
 		return form, nil

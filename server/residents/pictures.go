@@ -71,7 +71,7 @@ func (s *Service) storePictures(ctx context.Context, pictures []picture.Picture)
 	return ids, nil
 }
 
-// clean works on one ordinary and one large picture at a time.
+// stripMetadata re-encodes a picture without its metadata. It works on one ordinary and one large picture at a time.
 func (s *Service) clean(ctx context.Context, p picture.Picture) (picture.Clean, error) {
 	slot := s.decoding
 	if p.Size() > ordinaryBytes || p.Memory() > ordinaryMemory {

@@ -9,7 +9,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// ResidentSlip (查询单) is what a clerk prints for the resident whose case he has filed.
+// ResidentSlip (查询单) is what a clerk prints for the resident after filing a case for that resident.
 type ResidentSlip struct {
 	Code   string          `json:"code" doc:"16 digits; the same Idempotency-Key gives the same"`
 	Notice personal.Notice `json:"notice"`
@@ -20,7 +20,7 @@ type slipInput struct {
 	Number string `path:"number" maxLength:"64"`
 }
 
-// issueSlip gives a case a new lookup code, which replaces the former one: a lost slip stops working.
+// issueSlip gives a case a new tracking code, which replaces the former one: a lost slip stops working.
 func (s *Service) issueSlip(ctx context.Context, in *slipInput) (*rest.Reply[ResidentSlip], error) {
 	m, err := s.Cases.Load(ctx, in.Number)
 	if err != nil {
@@ -44,8 +44,5 @@ func (s *Service) issueSlip(ctx context.Context, in *slipInput) (*rest.Reply[Res
 	call := rest.CallOf(ctx)
 	slip := ResidentSlip{CodeOf(idempotency.Digest("slip", in.Number, call.User, call.Key)), s.filerNotice(d.Definition, audience), s.texted(d.Definition, form)}
 	entry := record.AuditEntry{Kind: record.AuditExport, What: "打印居民查询单", Thing: in.Number}
-	if err := s.Residents.ReplaceResidentCode(ctx, idempotency.Digest(slip.Code), filing.Command, slip.Notice.Version, entry); err != nil {
-		return nil, err
-	}
-	return rest.Answer(slip), nil
+	return rest.ReplyOf(slip, s.Residents.ReplaceResidentCode(ctx, idempotency.Digest(slip.Code), filing.Command, slip.Notice.Version, entry))
 }

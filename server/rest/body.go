@@ -38,11 +38,10 @@ func ReadBody(g *gin.Context, op *huma.Operation, now time.Time) (canonical []by
 	}
 	defer setReadDeadline(g, now.Add(bodyTimeout))()
 	raw, err := io.ReadAll(http.MaxBytesReader(g.Writer, g.Request.Body, MaxBody))
+	if errors.As(err, new(*http.MaxBytesError)) {
+		return nil, NewProblem(http.StatusRequestEntityTooLarge, "input.too_large", "提交的内容超过 256 KiB，请精简文字，或改用附件。")
+	}
 	if err != nil {
-		var tooLarge *http.MaxBytesError
-		if errors.As(err, &tooLarge) {
-			return nil, NewProblem(http.StatusRequestEntityTooLarge, "input.too_large", "提交的内容超过 256 KiB，请精简文字，或改用附件。")
-		}
 		return nil, NewProblem(http.StatusBadRequest, "input.incomplete", "请求没有传完，请检查网络后重试。")
 	}
 	g.Request.Body = io.NopCloser(bytes.NewReader(raw))
@@ -74,14 +73,12 @@ func limitUpload(g *gin.Context) error {
 		return ErrFileTooLarge
 	}
 	g.Request.Body = http.MaxBytesReader(g.Writer, g.Request.Body, MaxFile+overhead)
-	if err := parseUpload(g.Request); err != nil {
-		if errors.Is(err, errFieldsTooLarge) {
-			return errFieldsTooLarge
-		}
-		var tooLarge *http.MaxBytesError
-		if errors.As(err, &tooLarge) {
-			return ErrFileTooLarge
-		}
+	switch err := parseUpload(g.Request); {
+	case errors.Is(err, errFieldsTooLarge):
+		return errFieldsTooLarge
+	case errors.As(err, new(*http.MaxBytesError)):
+		return ErrFileTooLarge
+	case err != nil:
 		return NewProblem(http.StatusBadRequest, "input.malformed", "上传的内容不完整，请重新选择文件上传。")
 	}
 	return nil

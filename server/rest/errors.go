@@ -8,6 +8,7 @@ import (
 	"errors"
 	"io"
 	"log/slog"
+	"maps"
 	"net"
 	"net/http"
 	"strconv"
@@ -100,8 +101,7 @@ var statuses = map[procedure.Refusal]int{
 // Explain converts any error to the problem that the caller may see. An internal error is logged under a reference
 // number and its cause is hidden.
 func Explain(ctx context.Context, log *slog.Logger, err error) *Problem {
-	var p *Problem
-	if errors.As(err, &p) {
+	if p, ok := errors.AsType[*Problem](err); ok {
 		return p
 	}
 	refusal := procedure.AsError(err)
@@ -111,7 +111,7 @@ func Explain(ctx context.Context, log *slog.Logger, err error) *Problem {
 		if !known {
 			return Fault(ctx, log, err)
 		}
-		p = NewProblem(status, refusal.Code, procedure.FullStop(refusal.Message))
+		p := NewProblem(status, refusal.Code, procedure.FullStop(refusal.Message))
 		p.Kept = refusal.Kept
 		for _, f := range refusal.Fields {
 			p.Errors = append(p.Errors, ProblemError(f))
@@ -145,8 +145,7 @@ func unreachable(err error) bool {
 	if errors.As(err, &said) { // PostgreSQL: the operator has ended it (57P), the connection is no more (08)
 		return strings.HasPrefix(said.SQLState(), "57P") || strings.HasPrefix(said.SQLState(), "08")
 	}
-	var network *net.OpError
-	return errors.As(err, &network) || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, driver.ErrBadConn)
+	return errors.As(err, new(*net.OpError)) || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, driver.ErrBadConn)
 }
 
 // Fault logs an internal error and returns a 500 problem that reveals only the reference number.
@@ -164,9 +163,7 @@ func Fault(ctx context.Context, log *slog.Logger, err error) *Problem {
 
 // Write sends the problem from a handler that does not go through huma.
 func (p *Problem) Write(w http.ResponseWriter) {
-	for name, values := range p.GetHeaders() {
-		w.Header()[name] = values
-	}
+	maps.Copy(w.Header(), p.GetHeaders())
 	w.Header().Set("Content-Type", ProblemType)
 	w.WriteHeader(p.Status)
 	_ = json.NewEncoder(w).Encode(p) // the caller may have gone away

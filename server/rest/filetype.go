@@ -90,7 +90,6 @@ func isText(found *mimetype.MIME) bool {
 	return false
 }
 
-// hasPart reports whether a zip archive has an entry.
 func hasPart(content []byte, part string) bool {
 	z, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
 	return err == nil && slices.ContainsFunc(z.File, func(f *zip.File) bool { return strings.TrimPrefix(f.Name, "/") == part })

@@ -43,8 +43,7 @@ func ReadForm(g *gin.Context, now time.Time, files int64) (f Form, err error) {
 	if f, err = readForm(g.Request); err == nil {
 		return f, nil
 	}
-	var tooLarge *http.MaxBytesError
-	if errors.As(err, &tooLarge) {
+	if errors.As(err, new(*http.MaxBytesError)) {
 		_, _ = io.Copy(io.Discard, io.LimitReader(body, maxDrained)) // the client may have disconnected
 		if files == 0 {
 			return f, NewProblem(http.StatusRequestEntityTooLarge, "input.too_large", "填写的内容过长，请缩短以后重新提交。")

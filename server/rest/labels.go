@@ -75,8 +75,8 @@ func describeError(operation string, e ProblemError) string {
 // NameFormField puts the title of a form's field into the refusal of a text in it, and returns any other error unchanged. A body is parsed
 // before its procedure is known, so find is called only for such a refusal.
 func NameFormField(err error, find func() procedure.Procedure) error {
-	var p *Problem
-	if !errors.As(err, &p) || p.Code != "input.control" || len(p.Errors) != 1 {
+	p, ok := errors.AsType[*Problem](err)
+	if !ok || p.Code != "input.control" || len(p.Errors) != 1 {
 		return err
 	}
 	refused := &p.Errors[0]

@@ -26,7 +26,7 @@ func (p Proxies) Origin(ctx context.Context, configured string) string {
 	return p.OriginOf(RequestOf(ctx), "")
 }
 
-// OriginOf is Origin for a server-rendered page, whose context holds no request.
+// OriginOf returns the same URL as Origin for a server-rendered page, whose context holds no request.
 func (p Proxies) OriginOf(r *http.Request, configured string) string {
 	if configured != "" {
 		return strings.TrimSuffix(configured, "/")

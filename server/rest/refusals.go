@@ -17,12 +17,10 @@ func RequireName(name string) (string, error) {
 
 // Refusal returns the user-facing message of a refusal or problem. It is empty for nil and for internal errors.
 func Refusal(err error) string {
-	var refusal *procedure.Error
-	var problem *Problem
-	switch {
-	case errors.As(err, &problem):
+	if problem, ok := errors.AsType[*Problem](err); ok {
 		return problem.Detail
-	case errors.As(err, &refusal):
+	}
+	if refusal, ok := errors.AsType[*procedure.Error](err); ok {
 		return procedure.FullStop(refusal.Message)
 	}
 	return ""

@@ -70,7 +70,6 @@ func (p Proxies) Unnamed(r *http.Request) (netip.Addr, bool) {
 	return from, from.IsLoopback() && r.Header.Get("X-Forwarded-For")+r.Header.Get("X-Forwarded-Proto") != "" && !p.forwarded(r)
 }
 
-// forwarded reports whether a request comes from one of the proxies.
 func (p Proxies) forwarded(r *http.Request) bool {
 	from, ok := Peer(r)
 	return ok && slices.ContainsFunc(p, func(n netip.Prefix) bool { return n.Contains(from) })

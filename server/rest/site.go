@@ -2,6 +2,7 @@ package rest
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -83,9 +84,7 @@ func (s Site) Mount(next http.Handler) http.Handler {
 		if s.holds(r.URL.EscapedPath()) {
 			u := *r.URL
 			u.Path, u.RawPath = strings.TrimPrefix(u.Path, s.Base), strings.TrimPrefix(u.RawPath, s.Base)
-			if u.Path == "" {
-				u.Path = "/"
-			}
+			u.Path = cmp.Or(u.Path, "/")
 			r.URL = &u
 		}
 		// A cookie that works in frames is also sent with the images and scripts that any other site loads from here. Ignore it there,

@@ -2,6 +2,7 @@ package rest
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -34,7 +35,6 @@ const strictMark = "\x00strict\x00"
 
 func (e *strictError) Error() string { return strictMark + e.code + "\x00" + e.path + "\x00" + e.text }
 
-// parseStrictError recovers a strictError from its message.
 func parseStrictError(message string) (e ProblemError, ok bool) {
 	rest, marked := strings.CutPrefix(message, strictMark)
 	parts := strings.SplitN(rest, "\x00", 3)
@@ -48,11 +48,7 @@ func parseStrictError(message string) (e ProblemError, ok bool) {
 // UTF-8, no control characters in texts, a bounded depth. encoding/json alone would take Title for title and the last of two
 // equal names, and replace broken UTF-8 in silence. Texts are normalised (procedure.NormalizeText), those of free JSON too.
 var strictFormat = huma.Format{
-	Marshal: func(w io.Writer, v any) error {
-		e := json.NewEncoder(w)
-		e.SetEscapeHTML(true)
-		return e.Encode(v)
-	},
+	Marshal: func(w io.Writer, v any) error { return json.NewEncoder(w).Encode(v) },
 	Unmarshal: func(data []byte, v any) error {
 		p := &parser{body: true}
 		tree, err := p.parse(data)
@@ -80,22 +76,17 @@ var strictFormat = huma.Format{
 
 // readJSON decodes JSON from a string, such as a form field, as strictly as a request body.
 func readJSON(text string, into any) error {
-	if err := strictFormat.Unmarshal([]byte(text), into); err != nil {
-		return malformed("", err)
-	}
-	return nil
+	return malformed("", strictFormat.Unmarshal([]byte(text), into))
 }
 
 // OneLine refuses a form field that has line breaks or control characters.
-func OneLine(field, text string) error {
-	if err := cleanText(field, text, false); err != nil {
-		return malformed("", err)
-	}
-	return nil
-}
+func OneLine(field, text string) error { return malformed("", cleanText(field, text, false)) }
 
-// malformed converts a strictError to a problem.
+// asInputProblem converts a strictError to a problem, and returns nil and other errors unchanged.
 func malformed(operation string, err error) error {
+	if err == nil {
+		return nil
+	}
 	e, ok := parseStrictError(err.Error())
 	if !ok {
 		return err
@@ -197,11 +188,8 @@ func (p *parser) object(path string, depth int) (any, error) {
 	object := map[string]any{}
 	for p.d.More() {
 		t, err := p.d.Token()
-		if err != nil {
-			return nil, &strictError{"input.malformed", path, "不是完整有效的 JSON"}
-		}
 		name, ok := t.(string)
-		if !ok {
+		if err != nil || !ok {
 			return nil, &strictError{"input.malformed", path, "不是完整有效的 JSON"}
 		}
 		if err := cleanText(path, name, false); err != nil {
@@ -259,7 +247,8 @@ func cleanText(path, s string, lines bool) error {
 	return nil
 }
 
-// forValidator turns numbers into what huma's validator knows. Only the validator sees these: the typed value is read from the text.
+// convertNumbers converts the numbers in a parsed value to the types that huma's validator knows. Only the validator sees the result: the
+// typed value is decoded from the text.
 func forValidator(tree any) any {
 	switch v := tree.(type) {
 	case map[string]any:
@@ -335,10 +324,10 @@ func checkShape(tree any, t reflect.Type, path string, tag reflect.StructTag) er
 	return nil
 }
 
-// shapes remembers fieldsOf by type: the types are those of the API, so there are few.
+// jsonFieldCache caches jsonFields by type. The types are those of the API, so there are few.
 var shapes sync.Map
 
-// fieldsOf gives the JSON names of a struct, those of embedded structs included.
+// jsonFields returns the fields of a struct by JSON name, including those of embedded structs.
 func fieldsOf(t reflect.Type) map[string]reflect.StructField {
 	if fields, ok := shapes.Load(t); ok {
 		return fields.(map[string]reflect.StructField)
@@ -349,13 +338,9 @@ func fieldsOf(t reflect.Type) map[string]reflect.StructField {
 			continue
 		}
 		name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
-		if name == "-" {
-			continue
+		if name != "-" {
+			fields[cmp.Or(name, f.Name)] = f
 		}
-		if name == "" {
-			name = f.Name
-		}
-		fields[name] = f
 	}
 	shapes.Store(t, fields)
 	return fields

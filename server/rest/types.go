@@ -73,7 +73,7 @@ func Written(log *slog.Logger, name, kind string, write func(io.Writer) error) *
 	}}
 }
 
-// StoredFile returns the download of a file that somebody uploaded, and closes content once it is sent. A browser that opens the file
+// StoredFile returns the download of an attachment, and closes content once it is sent. A browser that opens the file
 // sandboxes it, so that it runs nothing and reaches nothing.
 func StoredFile(log *slog.Logger, name, kind string, size int64, content io.ReadCloser) *Stream {
 	return storedFile(log, Disposition(name), "sandbox; default-src 'none'", kind, size, content)

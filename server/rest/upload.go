@@ -15,7 +15,7 @@ func Upload(file huma.FormFile, limit int64) ([]byte, error) {
 	return io.ReadAll(io.LimitReader(file, limit+1))
 }
 
-// NamedUpload is Upload for a file whose name is used. It refuses a name that FileName refuses.
+// NamedUpload reads a file like Upload, and returns it with its name. It refuses a name that FileName refuses.
 func NamedUpload(file huma.FormFile, limit int64) (FormFile, error) {
 	content, err := Upload(file, limit)
 	if err != nil {
@@ -42,7 +42,7 @@ type UploadedTable struct {
 	Answers map[string]string
 }
 
-// TableUpload is NamedUpload for a spreadsheet. answers is the form field that ParseAnswers reads.
+// TableUpload reads a spreadsheet like NamedUpload, with the form field answers, which ParseAnswers decodes.
 func TableUpload(file huma.FormFile, answers string, limit int64) (t UploadedTable, err error) {
 	t.FormFile, err = NamedUpload(file, limit)
 	if err != nil {

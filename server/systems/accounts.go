@@ -20,7 +20,7 @@ const defaultPerMinute = 300
 
 var errNoAccount = procedure.Errorf(procedure.NotFound, "service.not_found", "没有这个对接系统。")
 
-// officer returns the person's post with one of the roles whose area has the account.
+// findOfficerPost returns the user's post in one of the roles whose area contains the account.
 func officer(who *access.Principal, a record.ServiceAccount, roles ...procedure.Role) (post record.Post, ok bool) {
 	for _, in := range who.InEachPost() {
 		if slices.Contains(roles, in.Active.Role) && strings.HasPrefix(a.Path, in.Area) {
@@ -44,8 +44,8 @@ func (s *Service) inOffice(ctx context.Context, login string, a record.ServiceAc
 	return !person.User.Disabled && slices.ContainsFunc(person.Posts, near), err
 }
 
-// stillResponsible reports whether the responsible person holds the post for which he was chosen: one in the account's unit, or else
-// those that he had when an administrator last saved the account.
+// isStillResponsible reports whether an account's responsible person still holds a post in its unit, or else works in all the units held
+// when an administrator last saved the account.
 func (s *Service) stillResponsible(ctx context.Context, a record.ServiceAccount) (bool, error) {
 	if serves, err := s.inOffice(ctx, a.Responsible, a); err != nil || !serves {
 		return false, err
@@ -75,7 +75,7 @@ func (s *Service) rights(ctx context.Context, a record.ServiceAccount) (may Serv
 	return may, may.Operate || auditor, nil
 }
 
-// right is one of ServiceRights, with those who have it in words.
+// right selects one of ServiceRights, and describes its holders for a refusal.
 type right struct {
 	in  func(ServiceRights) bool
 	who string
@@ -175,7 +175,8 @@ func (s *Service) change(ctx context.Context, in *accountInput[ServiceChange]) (
 	return s.saved(ctx, a.Code)
 }
 
-// saved follows a change: the account's open tasks may have lost or regained their holder, and its responsible person may have work.
+// finishAccountChange returns a saved account. First it has its open tasks rechecked, which may have lost or regained their holder, and
+// reminds its responsible person of what needs attention.
 func (s *Service) saved(ctx context.Context, code string) (*rest.Reply[record.ServiceAccount], error) {
 	s.Cases.StaffChanged(ctx)
 	a, err := s.Store.ServiceAccount(ctx, code)
@@ -186,7 +187,6 @@ func (s *Service) saved(ctx context.Context, code string) (*rest.Reply[record.Se
 	return rest.Answer(a), nil
 }
 
-// applied returns an account with the settings.
 func (in ServiceSettings) applied(a record.ServiceAccount) record.ServiceAccount {
 	a.Name, a.Unit, a.Responsible = strings.TrimSpace(in.Name), in.Unit, strings.TrimSpace(in.Responsible)
 	a.Scopes, a.Kinds = slices.Compact(slices.Sorted(slices.Values(in.Scopes))), slices.Compact(slices.Sorted(slices.Values(in.Kinds)))
@@ -236,7 +236,6 @@ func (s *Service) checkGrant(ctx context.Context, old, a record.ServiceAccount) 
 	return cmp.Or(s.requireOtherHolder(ctx, old, a), s.requireOwnName(ctx, a), s.Auth.RequireProof(ctx))
 }
 
-// requireOwnName refuses the name of another account in the district.
 func (s *Service) requireOwnName(ctx context.Context, a record.ServiceAccount) error {
 	all, err := s.Store.ServiceAccounts(ctx, "")
 	if slices.ContainsFunc(all, func(o record.ServiceAccount) bool {
@@ -247,8 +246,8 @@ func (s *Service) requireOwnName(ctx context.Context, a record.ServiceAccount) e
 	return err
 }
 
-// requireOtherHolder refuses an administrator who would grant rights to a token that he has or can issue. As with posts, the rule applies
-// once the three officers have been appointed.
+// requireOtherHolder refuses an administrator who would grant rights to an account whose token that administrator has or can issue. As
+// with posts, the rule applies once the three officers have been appointed.
 func (s *Service) requireOtherHolder(ctx context.Context, old, a record.ServiceAccount) error {
 	if separated, err := s.Access.DutiesSeparated(ctx, a.Area()); err != nil || !separated {
 		return err

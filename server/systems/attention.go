@@ -22,7 +22,7 @@ type concern struct {
 	cause    string // stable while it lasts
 	text     string // follows the account's name
 	incident bool
-	// occasion distinguishes the messages about one cause; empty: nobody is told.
+	// occasion distinguishes the messages about one cause; if it is empty, no message is sent.
 	occasion string
 }
 
@@ -93,7 +93,7 @@ func subscriptionView(sub record.Subscription, trouble record.PushTrouble, now t
 	return v
 }
 
-// tokenConcerns takes the tokens newest first.
+// tokenConcerns returns the concerns about an account's tokens: missing, expiring or issued by a former holder. tokens is newest first.
 func tokenConcerns(a record.ServiceAccount, tokens []record.ServiceToken, now time.Time) (found []concern) {
 	valid := slices.DeleteFunc(slices.Clone(tokens), func(t record.ServiceToken) bool { return !t.ValidAt(now) })
 	switch {
@@ -148,7 +148,7 @@ func pushConcerns(v SubscriptionView, now time.Time) []concern {
 	return []concern{c}
 }
 
-// Chores tells the responsible persons of their accounts' concerns, and trims the delivery log. It is idempotent.
+// Chores notifies the responsible persons of their accounts' concerns, and trims the delivery log. It is idempotent.
 func (s *Service) Chores(ctx context.Context) error {
 	all, err := s.Store.ServiceAccounts(ctx, "")
 	if err != nil || len(all) == 0 {
@@ -160,7 +160,7 @@ func (s *Service) Chores(ctx context.Context) error {
 	return errors.Join(err, s.Store.ClearPushes(ctx, s.Clock.Engine().Add(-keepPushes)))
 }
 
-// remindNow follows a change that must not fail because of it. The chores try again.
+// remindOrLog sends an account's reminders and only logs an error, so that the change before it succeeds. Chores tries again.
 func (s *Service) remindNow(ctx context.Context, a record.ServiceAccount) {
 	if err := s.remind(ctx, a); err != nil {
 		s.Logger.WarnContext(ctx, "the responsible person is not told yet", "error", err)

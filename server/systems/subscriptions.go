@@ -32,7 +32,6 @@ func (s *Service) feed(ctx context.Context, in *feedInput) (*rest.Reply[FeedPage
 	return rest.Answer(FeedPage{Items: b.Events, Next: strconv.FormatInt(b.Next, 10), More: b.More}), err
 }
 
-// position reads a cursor of the feed.
 func (s *Service) position(ctx context.Context, cursor string) (int64, error) {
 	if cursor == "now" {
 		return s.Store.LastChange(ctx)
@@ -136,7 +135,8 @@ func (s *Service) rotateSecret(ctx context.Context, in *PartPath) (*rest.Reply[S
 	})
 }
 
-// served is account for a request that sends something to a subscription. It refuses one that is not being served.
+// authorizeSending authorises a request that sends to a subscription, and refuses if the account is disabled or the subscription is not
+// active.
 func (s *Service) served(ctx context.Context, in PartPath) (context.Context, error) {
 	ctx, a, err := s.account(ctx, in.Code, toOperate)
 	if err != nil {
@@ -192,8 +192,8 @@ func (s *Service) pushes(ctx context.Context, in *pushesInput) (*rest.Reply[reco
 	return rest.Answer(page), s.hideUnseen(ctx, page.Items)
 }
 
-// hideUnseen takes out of the log what it says of cases that the session may not see, beyond their numbers: the responsible person may
-// see less than the account.
+// hideInvisibleCases clears the bodies of pushes about cases that the session may not see: the responsible person may see less than the
+// account.
 func (s *Service) hideUnseen(ctx context.Context, pushes []record.Push) error {
 	var numbers []string
 	for _, p := range pushes {

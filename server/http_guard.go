@@ -55,7 +55,8 @@ func (s *Server) auditRefusal(ctx context.Context, r rest.Route, status int) {
 // a browser, so one without our prefix counts only where there is no session. Public routes ignore tokens.
 func (s *Server) caller(r *http.Request, p policy.Policy) (*access.Principal, error) {
 	token, sent := bearerToken(r)
-	if sent = sent && p.Who != policy.Public; !sent || !strings.HasPrefix(token, access.TokenPrefix) {
+	sent = sent && p.Who != policy.Public
+	if !sent || !strings.HasPrefix(token, access.TokenPrefix) {
 		if who, err := s.Auth.Principal(r.Context()); who != nil || err != nil || !sent || len(p.Scopes) == 0 {
 			return who, err
 		}

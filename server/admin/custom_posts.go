@@ -150,7 +150,8 @@ func (s *Service) changeCustomPost(ctx context.Context, in *rest.IDBody[CustomPo
 		return nil, err
 	}
 	old := c
-	if c.Level = cmp.Or(in.Body.Level, old.Level); old.Level != "" && c.Level != old.Level {
+	c.Level = cmp.Or(in.Body.Level, old.Level)
+	if old.Level != "" && c.Level != old.Level {
 		return nil, procedure.Conflictf("custom_post.level", "「%s」是%s的岗位，事项按这一级找人，不能改。别的层级请另设一个岗位。", old.Title, old.Level.Title())
 	}
 	c.Title, c.Duties, c.Version = in.Body.Title, in.Body.Duties, in.Body.Version
@@ -200,10 +201,11 @@ func (s *Service) appointToCustomPost(ctx context.Context, id string, unit recor
 	for i := range rows {
 		rows[i].ID = rand.Text()
 	}
-	if waits, err := s.needsApproval(ctx, rows); err != nil || waits {
-		if err == nil {
-			err = s.proposePost(ctx, rows)
-		}
+	switch waits, err := s.needsApproval(ctx, rows); {
+	case err != nil:
+		return nil, err
+	case waits:
+		err = s.proposePost(ctx, rows) // it marks rows[0] as waiting
 		return rest.Answer(rows[0]), err
 	}
 	return rest.Answer(rows[0]), s.People.Staff(ctx, record.Staffing{Posts: rows})

@@ -204,10 +204,11 @@ func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest
 		return s.appointToCustomPost(ctx, in.Body.Custom, unit, p)
 	}
 	rows := []record.Post{p}
-	if waits, err := s.needsApproval(ctx, rows); err != nil || waits {
-		if err == nil {
-			err = s.proposePost(ctx, rows)
-		}
+	switch waits, err := s.needsApproval(ctx, rows); {
+	case err != nil:
+		return nil, err
+	case waits:
+		err = s.proposePost(ctx, rows) // it marks rows[0] as waiting
 		return rest.Answer(rows[0]), err
 	}
 	return rest.Answer(p), s.savePost(ctx, p, record.AreaOf(unit))

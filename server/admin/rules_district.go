@@ -56,7 +56,8 @@ func (s *Service) ruledDistrict(ctx context.Context, code string) (d ruledDistri
 		return d, procedure.Errorf(procedure.NotFound, "rules.no_district", "您管理的范围里没有这个区。")
 	}
 	d.Unit = units[d.all[i].Code]
-	if d.versions, err = s.Rules.RuleVersions(ctx, d.Code, shownVersions+1); len(d.versions) <= shownVersions {
+	d.versions, err = s.Rules.RuleVersions(ctx, d.Code, shownVersions+1)
+	if len(d.versions) <= shownVersions {
 		d.versions = append(d.versions, record.RuleVersion{District: d.Code})
 	}
 	return d, err
@@ -276,13 +277,13 @@ func (s *Service) withdrawRules(ctx context.Context, in *rulesInput) (*rest.Done
 
 func (s *Service) exportRules(ctx context.Context, in *ruleFileInput) (*rest.Stream, error) {
 	streets, err := s.joinedRules(ctx, func(u record.Unit) bool { return u.Code == in.District })
+	if err != nil {
+		return nil, err
+	}
 	var d ruledDistrict
 	if len(streets) > 0 {
 		d = streets[0]
-	} else if err == nil {
-		d, err = s.ruledDistrict(ctx, in.District)
-	}
-	if err != nil {
+	} else if d, err = s.ruledDistrict(ctx, in.District); err != nil {
 		return nil, err
 	}
 	i := slices.IndexFunc(d.versions, func(v record.RuleVersion) bool { return in.Version == 0 || v.Version == in.Version })

@@ -73,9 +73,10 @@ func (s *Service) staffTable(ctx context.Context, _ *rest.None) (*rest.Stream, e
 
 func (s *Service) checkStaff(ctx context.Context, in *staffInput) (*rest.Reply[StaffReport], error) {
 	v, _, err := s.readStaff(ctx, in)
-	if err == nil {
-		err = v.OfferCorrections()
+	if err != nil {
+		return nil, err
 	}
+	err = v.OfferCorrections()
 	return rest.Answer(v), err
 }
 
@@ -168,11 +169,13 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport,
 	}
 	at := map[string]int{}
 	for _, u := range r.Users {
-		at[u.ID], v.People = len(v.People), append(v.People, StaffPerson{User: u.ID, Name: u.Name, New: true})
+		at[u.ID] = len(v.People)
+		v.People = append(v.People, StaffPerson{User: u.ID, Name: u.Name, New: true})
 	}
 	for _, p := range r.Posts {
 		if _, listed := at[p.User]; !listed {
-			at[p.User], v.People = len(v.People), append(v.People, StaffPerson{User: p.User, Name: known.Users[p.User].Name})
+			at[p.User] = len(v.People)
+			v.People = append(v.People, StaffPerson{User: p.User, Name: known.Users[p.User].Name})
 		}
 		v.People[at[p.User]].Posts = append(v.People[at[p.User]].Posts, p)
 	}

@@ -281,11 +281,11 @@ func (s *Service) changePassword(ctx context.Context, in *rest.Body[PasswordInpu
 	if in.Body.New == in.Body.Old {
 		return nil, procedure.Invalidf("password.same", "新密码不能与原密码相同。")
 	}
-	if n, was, err := s.isFormerPassword(ctx, who.User.ID, in.Body.New); err != nil || was {
-		if err == nil {
-			err = procedure.Invalidf("password.former", "这个密码以前用过。新密码不能与以前用过的最近 %d 个相同。", n)
-		}
+	switch n, was, err := s.isFormerPassword(ctx, who.User.ID, in.Body.New); {
+	case err != nil:
 		return nil, err
+	case was:
+		return nil, procedure.Invalidf("password.former", "这个密码以前用过。新密码不能与以前用过的最近 %d 个相同。", n)
 	}
 	return s.setPassword(ctx, who, in.Body.New)
 }

@@ -55,11 +55,11 @@ func (s *Service) acceptCode(ctx context.Context, user string, f record.Factor, 
 	if !ok {
 		return errCodeWrong
 	}
-	if ok, err := s.Logins.TakeStep(ctx, user, step); err != nil || !ok {
-		if err == nil {
-			err = errCodeWrong
-		}
+	switch unused, err := s.Logins.TakeStep(ctx, user, step); {
+	case err != nil:
 		return err
+	case !unused:
+		return errCodeWrong
 	}
 	return s.Logins.ClearLoginAttempts(ctx, account, pair)
 }

@@ -70,7 +70,8 @@ func (s *Service) exportCase(ctx context.Context, in *rest.CaseBody[ExportInput]
 	}
 	what := "档案"
 	if in.Body.BlackOut || len(in.Body.Words) > 0 {
-		if what, err = "档案（已涂黑）", a.BlackOut(in.Body.Words, nil); err != nil {
+		what = "档案（已涂黑）"
+		if err = a.BlackOut(in.Body.Words, nil); err != nil {
 			return nil, procedure.Invalidf("archive.word", "%v。", err)
 		}
 	}

@@ -19,12 +19,15 @@ func (s *Service) changed(ctx context.Context, old record.Connection, change Con
 		c.Token = bearerToken(*change.Token)
 	}
 	accounts, err := s.accounts(ctx)
-	if err == nil && c.URL != "" && c.URL != old.URL {
-		err = s.checkAddress(c.URL)
+	if err != nil {
+		return c, err
+	}
+	if c.URL != "" && c.URL != old.URL {
+		if err := s.checkAddress(c.URL); err != nil {
+			return c, err
+		}
 	}
 	switch {
-	case err != nil:
-		return c, err
 	case c.URL == "" && c.Account == "":
 		return c, procedure.Invalidf("connection.empty", "接收地址和答复用的账号至少要有一个。")
 	case c.Account != "" && c.Account != old.Account && !hasAccount(accounts, c.Account):

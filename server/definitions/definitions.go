@@ -183,6 +183,9 @@ func (d defined) entry(what string) record.AuditEntry {
 
 func (s *Service) listDefinitions(ctx context.Context, _ *rest.None) (*rest.Reply[DefinitionList], error) {
 	all, err := s.allDefined(ctx)
+	if err != nil {
+		return nil, err
+	}
 	list := DefinitionList{MayEdit: access.From(ctx).Has(procedure.Admin)}
 	for _, d := range all {
 		list.Items = append(list.Items, d.row())
@@ -196,7 +199,7 @@ func (s *Service) listDefinitions(ctx context.Context, _ *rest.None) (*rest.Repl
 			list.Posts = append(list.Posts, PostLevel{r, r.Title(), r.Level()})
 		}
 	}
-	err = cmp.Or(err, s.addDistrict(ctx, &list))
+	err = s.addDistrict(ctx, &list)
 	return rest.Answer(list), err
 }
 
@@ -226,7 +229,8 @@ func (s *Service) getDefinition(ctx context.Context, in *rest.KindPath) (*rest.R
 		if err != nil {
 			return nil, err
 		}
-		view.Versions, before = slices.Insert(view.Versions, 0, VersionView{v, s.changes(before, text)}), text
+		view.Versions = slices.Insert(view.Versions, 0, VersionView{v, s.changes(before, text)})
+		before = text
 	}
 	return rest.Answer(view), nil
 }

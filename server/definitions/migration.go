@@ -125,7 +125,8 @@ func (s *Service) reviewMigration(ctx context.Context, in *rest.KindBody[Migrati
 	case m.ID != in.Body.ID || m.State != record.MigrationProposed:
 		return nil, procedure.Conflictf("definition.unproposed", "这一批已经不在等复核，请刷新以后再看。")
 	case !in.Body.Agree:
-		if m.State, m.Declined = record.MigrationDeclined, strings.TrimSpace(in.Body.Reason); m.Declined == "" {
+		m.State, m.Declined = record.MigrationDeclined, strings.TrimSpace(in.Body.Reason)
+		if m.Declined == "" {
 			return nil, procedure.Invalidf("reason.required", "请写明为什么不同意。")
 		}
 		entry := d.entry(fmt.Sprintf("不同意在办的改按第 %d 版办理", m.Version))

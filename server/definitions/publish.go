@@ -259,7 +259,8 @@ func (s *Service) reviewDefinition(ctx context.Context, in *rest.KindBody[Defini
 		}
 		return s.putInForce(ctx, d, access.From(ctx).User.Name)
 	}
-	if d.Proposer, d.ProposerName, d.Declined = "", "", strings.TrimSpace(in.Body.Reason); d.Declined == "" {
+	d.Proposer, d.ProposerName, d.Declined = "", "", strings.TrimSpace(in.Body.Reason)
+	if d.Declined == "" {
 		return nil, procedure.Invalidf("reason.required", "请写明为什么不同意。")
 	}
 	entry := d.entry("不同意发布事项")

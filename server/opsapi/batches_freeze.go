@@ -110,11 +110,11 @@ func (s *Service) freezeIncidents(ctx context.Context, in BatchIncidents, f *fro
 	area := monitoredArea(ctx)
 	if in.ID != "" {
 		i, err := s.Incidents.Incident(ctx, area, in.ID)
-		if err == nil && i.Kind != in.Kind {
-			err = procedure.Invalidf("batch.kind", "这件事属于「%s」，不是「%s」。", i.Kind.Title(), in.Kind.Title())
-		}
 		if err != nil {
 			return err
+		}
+		if i.Kind != in.Kind {
+			return procedure.Invalidf("batch.kind", "这件事属于「%s」，不是「%s」。", i.Kind.Title(), in.Kind.Title())
 		}
 		return s.freezeIncident(ctx, i, f)
 	}

@@ -169,8 +169,9 @@ func (s *Service) examine(ctx context.Context, now time.Time) HealthView {
 		parts.Go(func() {
 			v.Queues[i] = QueueView{Name: q.Name, Title: q.Title, Stops: q.Stops, Lanes: []LaneView{}}
 			ask := func(ctx context.Context) ([]Lane, error) { return vitals.Lanes(ctx, q.Name) }
-			var lanes *[]Lane
-			if lanes, v.Queues[i].Error = part(ctx, s, "「"+q.Title+"」队列", ask); lanes == nil {
+			lanes, failure := part(ctx, s, "「"+q.Title+"」队列", ask)
+			if lanes == nil {
+				v.Queues[i].Error = failure
 				return
 			}
 			for _, l := range *lanes {

@@ -139,14 +139,16 @@ func (s *Service) registerRows(ctx context.Context, in *registerRowsInput) (*res
 	}
 	f.After, f.Limit = in.After, in.Limit
 	page, err := s.Registers.RegisterRows(ctx, access.From(ctx).Scope, f)
-	if err == nil {
-		err = s.addPrivateCells(ctx, page.Items)
-	}
-	if err == nil && in.Row != "" && len(page.Items) == 1 { // not for a list: it reads every case of the row
-		err = s.addPrivateChanges(ctx, &page.Items[0])
-	}
 	if err != nil {
 		return nil, err
+	}
+	if err := s.addPrivateCells(ctx, page.Items); err != nil {
+		return nil, err
+	}
+	if in.Row != "" && len(page.Items) == 1 { // not for a list: it reads every case of the row
+		if err := s.addPrivateChanges(ctx, &page.Items[0]); err != nil {
+			return nil, err
+		}
 	}
 	out := record.Page[RegisterRowView]{Next: page.Next}
 	for _, row := range page.Items {

@@ -147,13 +147,13 @@ func (s *Service) registerTemplate(ctx context.Context, in *RegisterTargetChoice
 // readRegister reads a file, and compares it with the rows that the session reads. It also returns the name of the file.
 func (s *Service) readRegister(ctx context.Context, t RegisterTarget, r registers.Register, file huma.FormFile, answers string) (registers.Report, string, error) {
 	upload, err := rest.TableUpload(file, answers, registers.MaxBytes)
-	if err == nil {
-		err = upload.CheckSize(registers.MaxBytes, errRegisterTooLarge)
-	}
-	if err == nil {
-		err = s.addStored(ctx, t, &r)
-	}
 	if err != nil {
+		return registers.Report{}, "", err
+	}
+	if err := upload.CheckSize(registers.MaxBytes, errRegisterTooLarge); err != nil {
+		return registers.Report{}, "", err
+	}
+	if err := s.addStored(ctx, t, &r); err != nil {
 		return registers.Report{}, "", err
 	}
 	report, err := registers.Read(upload.Name, upload.Content, upload.Answers, r)
@@ -183,9 +183,10 @@ func (s *Service) checkRegister(ctx context.Context, in *registerCheckInput) (*r
 	}
 	form := in.RawBody.Data()
 	report, _, err := s.readRegister(ctx, t, r, form.File, form.Answers)
-	if err == nil {
-		err = report.OfferCorrections()
+	if err != nil {
+		return nil, err
 	}
+	err = report.OfferCorrections()
 	return rest.Answer(RegisterReport{report}), err
 }
 

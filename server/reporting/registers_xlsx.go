@@ -50,10 +50,10 @@ func (s *Service) registerXLSX(ctx context.Context, in *RegisterChoice) (*rest.S
 	}
 	out.Heads, out.Texts = append(out.Heads, "记入单位", "状态", "最近记入", "来源办件"), append(out.Texts, 20, 10, 12, 40)
 	rows, err := s.Registers.WholeRegister(ctx, f)
-	if err == nil {
-		err = s.addPrivateCells(ctx, rows)
-	}
 	if err != nil {
+		return nil, err
+	}
+	if err := s.addPrivateCells(ctx, rows); err != nil {
 		return nil, err
 	}
 	for _, row := range rows {

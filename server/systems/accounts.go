@@ -233,7 +233,13 @@ func (s *Service) checkGrant(ctx context.Context, old, a record.ServiceAccount) 
 	if serves, err := s.inOffice(ctx, a.Responsible, a); err != nil || !serves {
 		return cmp.Or[error](err, procedure.Invalidf("service.responsible", "负责人须是本区在任的工作人员，账号没有停用。"))
 	}
-	return cmp.Or(s.requireOtherHolder(ctx, old, a), s.requireOwnName(ctx, a), s.Auth.RequireProof(ctx))
+	if err := s.requireOtherHolder(ctx, old, a); err != nil {
+		return err
+	}
+	if err := s.requireOwnName(ctx, a); err != nil {
+		return err
+	}
+	return s.Auth.RequireProof(ctx)
 }
 
 func (s *Service) requireOwnName(ctx context.Context, a record.ServiceAccount) error {

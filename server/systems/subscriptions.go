@@ -22,10 +22,10 @@ func (s *Service) feed(ctx context.Context, in *feedInput) (*rest.Reply[FeedPage
 		q.Types = append(q.Types, procedure.EventType(t))
 	}
 	err := checkTypes(q.Types)
-	if err == nil {
-		q.After, err = s.position(ctx, in.After)
-	}
 	if err != nil {
+		return nil, err
+	}
+	if q.After, err = s.position(ctx, in.After); err != nil {
 		return nil, err
 	}
 	b, err := events.Read(ctx, s.Store, access.From(ctx), q)
@@ -78,7 +78,10 @@ func (s *Service) subscribe(ctx context.Context, in *accountInput[NewSubscriptio
 	}
 	sub := record.Subscription{ID: rand.Text(), Account: a.Code, URL: strings.TrimSpace(in.Body.URL), Types: in.Body.Types, State: record.SubscriptionActive,
 		Secret: webhook.NewSecret()}
-	if err := cmp.Or(s.checkReceiver(sub.URL), checkTypes(sub.Types), s.Auth.RequireProof(ctx)); err != nil {
+	if err := cmp.Or(s.checkReceiver(sub.URL), checkTypes(sub.Types)); err != nil {
+		return nil, err
+	}
+	if err := s.Auth.RequireProof(ctx); err != nil {
 		return nil, err
 	}
 	if sub.Position, err = s.Store.LastChange(ctx); err != nil {
@@ -89,15 +92,22 @@ func (s *Service) subscribe(ctx context.Context, in *accountInput[NewSubscriptio
 
 func (s *Service) changeSubscription(ctx context.Context, in *partInput[SubscriptionChange]) (*rest.Done, error) {
 	ctx, a, err := s.account(ctx, in.Code, toSubscribe)
-	b, address := in.Body, strings.TrimSpace(in.Body.URL)
-	if err == nil && address != "" {
-		err = cmp.Or(s.checkReceiver(address), s.Auth.RequireProof(ctx))
-	}
-	if err == nil && b.Types != nil {
-		err = checkTypes(*b.Types)
-	}
 	if err != nil {
 		return nil, err
+	}
+	b, address := in.Body, strings.TrimSpace(in.Body.URL)
+	if address != "" {
+		if err := s.checkReceiver(address); err != nil {
+			return nil, err
+		}
+		if err := s.Auth.RequireProof(ctx); err != nil {
+			return nil, err
+		}
+	}
+	if b.Types != nil {
+		if err := checkTypes(*b.Types); err != nil {
+			return nil, err
+		}
 	}
 	return &rest.Done{}, s.Store.ChangeSubscription(ctx, a.Code, in.ID, "修改事件订阅", func(sub *record.Subscription) {
 		sub.URL = cmp.Or(address, sub.URL)
@@ -123,10 +133,10 @@ func (s *Service) unsubscribe(ctx context.Context, in *PartPath) (*rest.Done, er
 
 func (s *Service) rotateSecret(ctx context.Context, in *PartPath) (*rest.Reply[SubscriptionSecret], error) {
 	ctx, a, err := s.account(ctx, in.Code, toSubscribe)
-	if err == nil {
-		err = s.Auth.RequireProof(ctx)
-	}
 	if err != nil {
+		return nil, err
+	}
+	if err := s.Auth.RequireProof(ctx); err != nil {
 		return nil, err
 	}
 	secret := webhook.NewSecret()
@@ -179,10 +189,10 @@ func (s *Service) resend(ctx context.Context, in *partInput[Resend]) (*rest.Repl
 
 func (s *Service) pushes(ctx context.Context, in *pushesInput) (*rest.Reply[record.Page[record.Push]], error) {
 	ctx, a, err := s.account(ctx, in.Code, toSee)
-	if err == nil {
-		_, err = s.Store.Subscription(ctx, a.Code, in.ID)
-	}
 	if err != nil {
+		return nil, err
+	}
+	if _, err := s.Store.Subscription(ctx, a.Code, in.ID); err != nil {
 		return nil, err
 	}
 	page, err := s.Store.Pushes(ctx, in.ID, in.State, in.After, in.Limit)

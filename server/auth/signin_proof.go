@@ -17,7 +17,7 @@ const ProofLifetime = 10 * time.Minute
 
 // RequireProof demands re-authentication before an irreversible action, unless the user authenticated within
 // ProofLifetime. It applies to users with a second factor, and to all others if the sign-in rules say so. The console
-// then calls prove and repeats the request with the same idempotency key.
+// then calls reauthenticate and repeats the request with the same idempotency key.
 func (s *Service) RequireProof(ctx context.Context) error {
 	m := manager(ctx)
 	recent := func(key string) bool { return s.Clock.Engine().Sub(time.Unix(m.GetInt64(ctx, key), 0)) < ProofLifetime }

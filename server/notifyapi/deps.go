@@ -57,14 +57,10 @@ type Notifying struct {
 type Messages interface {
 	// Messages lists a user's in-app messages, newest first.
 	Messages(ctx context.Context, user string, unread bool, after string, limit int) (record.Page[notify.Delivery], error)
-	UnreadMessages(ctx context.Context, user string) (int, error)
 	// ReadMessage and ReadMessages mark messages as read. They return message.not_found for one that is not the
 	// user's.
 	ReadMessage(ctx context.Context, user, id string, at time.Time) error
 	ReadMessages(ctx context.Context, user, through string, at time.Time) error
-	// MessagesAfter returns the users with in-app messages after a sequence number, and the newest number.
-	MessagesAfter(ctx context.Context, after int64) (users map[string]bool, last int64, err error)
-	LastMessage(ctx context.Context) (int64, error)
 
 	NotifyChoice(ctx context.Context, user string) (notify.Choice, error)
 	SaveNotifyChoice(ctx context.Context, user string, c notify.Choice) error
@@ -82,6 +78,4 @@ type Messages interface {
 	CaseDeliveries(ctx context.Context, number, after string, limit int) (record.Page[notify.Delivery], error)
 	RetryDelivery(ctx context.Context, number, id string, now time.Time) error
 	NotifyBacklog(ctx context.Context, t notify.Tick) (notify.Backlog, error)
-	// Tell adds messages to the outbox. It is idempotent by source and holder.
-	Tell(ctx context.Context, list []notify.Message) error
 }

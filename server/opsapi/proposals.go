@@ -196,7 +196,7 @@ func (s *Service) confirmProposal(ctx context.Context, in *rest.IDBody[SecondOpi
 	return rest.ReplyOf(s.applyRemedy(access.NewContext(ctx, proposer), area, i, order, p.Cases))
 }
 
-// requireApplicable refuses an order that none of the cases allows, so that nobody is asked to approve it and it is
+// requireApplicable refuses an order that none of the cases allows, so that no user is asked to approve it and it is
 // not recorded as approved but not applied. Engine repairs are checked when they run.
 func (s *Service) requireApplicable(ctx context.Context, order RemedyOrder, cases []ops.Affected) error {
 	if _, onCase := order.Remedy.Action(); !onCase && order.Remedy != ops.Abandon {

@@ -13,7 +13,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// auditRow is a line of the record of what is done outside of cases (管理记录).
+// auditRow is an entry of the audit log (管理记录), which records actions outside cases.
 type auditRow struct {
 	Seq     int64 `gorm:"primaryKey;autoIncrement:false"`
 	At      int64
@@ -44,7 +44,7 @@ func (r auditRow) entry() (record.AuditEntry, error) {
 	}, err
 }
 
-// event is what the hash of a line covers: every column.
+// event converts the entry to the event whose hash it stores. The hash covers every column.
 func (r auditRow) event() (procedure.Event, error) {
 	data, err := db.Encode([]string{r.Post, r.Address, r.What, r.Thing, r.Name, r.Area, r.Changes})
 	return procedure.Event{
@@ -53,7 +53,7 @@ func (r auditRow) event() (procedure.Event, error) {
 	}, err
 }
 
-// auditChainRow says where the record ends, and where it begins: Gone lines before it have been removed, the last of them had the hash Anchor.
+// auditChainRow has the head of the audit log and its start: the first Gone entries were removed, and Anchor is the hash of the last.
 type auditChainRow struct {
 	ID     int64 `gorm:"primaryKey;autoIncrement:false"`
 	Head   int64
@@ -78,15 +78,12 @@ func (s *Store) WriteDailyAudit(ctx context.Context, d record.AuditEntry) error 
 	day := calendar.DateOf(auditActor.At).Start()
 	noted := func(tx *gorm.DB) (bool, error) {
 		var found []auditRow
-		err := tx.Select("seq").Where("thing = ? AND by_user = ? AND kind = ? AND what = ? AND at >= ?", d.Thing, auditActor.By.User, string(d.Kind), d.What, db.Micros(day)).
-			Limit(1).Find(&found).Error
-		if err != nil {
-			return false, fmt.Errorf("look for a deed of the day: %w", err)
-		}
-		return len(found) > 0, nil
+		result := tx.Select("seq").Where("thing = ? AND by_user = ? AND kind = ? AND what = ? AND at >= ?",
+			d.Thing, auditActor.By.User, string(d.Kind), d.What, db.Micros(day)).Limit(1).Find(&found)
+		return len(found) > 0, db.ErrorOf(result, "look for a deed of the day")
 	}
 	if already, err := noted(s.db.Read(ctx)); already || err != nil {
-		return err // mostly: nobody is kept waiting
+		return err // the usual case, which needs no lock
 	}
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if err := lockAuditLog(tx, &auditChainRow{}); err != nil {
@@ -99,7 +96,7 @@ func (s *Store) WriteDailyAudit(ctx context.Context, d record.AuditEntry) error 
 	})
 }
 
-// lockAuditLog keeps everybody else from adding to the record until the transaction ends, and reads where it stands.
+// lockAuditLog blocks other appends to the audit log until the transaction ends, and reads its head into chain.
 func lockAuditLog(tx *gorm.DB, chain *auditChainRow) error {
 	return db.ErrorOf(db.ForUpdate(tx).Take(chain), "lock the record of deeds")
 }
@@ -144,6 +141,14 @@ func chainAudit(tx *gorm.DB, d record.AuditEntry) error {
 	return db.ErrorOf(result, "advance the record of deeds")
 }
 
+// AuditInUnit is Audit for an entry that is filed under the area of a unit.
+func AuditInUnit(tx *gorm.DB, unit string, d record.AuditEntry) (err error) {
+	if d.Area, err = AreaOfUnit(tx, unit); err != nil {
+		return err
+	}
+	return Audit(tx, d)
+}
+
 // AppendChange adds a change to a list, unless before and after are equal.
 func AppendChange(list []record.AuditChange, name, before, after string) []record.AuditChange {
 	if before == after {
@@ -154,20 +159,17 @@ func AppendChange(list []record.AuditChange, name, before, after string) []recor
 
 // AreaOfUnit returns the path of a unit, under which audit entries about it are filed.
 func AreaOfUnit(tx *gorm.DB, unit string) (string, error) {
-	var row UnitRow
-	if err := tx.Where("code = ?", unit).Limit(1).Find(&row).Error; err != nil {
-		return "", fmt.Errorf("read the unit: %w", err)
-	}
-	return row.Path, nil
+	row, _, err := db.Optional[UnitRow](tx.Where("code = ?", unit), "the unit")
+	return row.Path, err
 }
 
-// ClearOldAuditEntries removes the months of the record that are over for longer than it is kept. What is left verifies from the hash of the last
-// line that went. A line says so.
+// ClearOldAuditEntries deletes the whole months of the audit log that are older than Options.KeepAudit, and audits the deletion. The
+// remaining entries verify from the hash of the last deleted one.
 func (s *Store) ClearOldAuditEntries(ctx context.Context) error {
 	if s.keepAudit == 0 {
 		return nil
 	}
-	var ends []auditRow // the first and the last: mostly there is nothing to do, and nobody is kept waiting
+	var ends []auditRow // the first and the last entry, read without a lock because there is usually nothing to delete
 	err := s.db.Read(ctx).Where("seq IN (SELECT MIN(seq) FROM deeds UNION SELECT MAX(seq) FROM deeds)").Order("seq").Find(&ends).Error
 	if err != nil {
 		return fmt.Errorf("read the record of deeds: %w", err)

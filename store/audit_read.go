@@ -63,7 +63,7 @@ func (r *Reader) AuditEntries(ctx context.Context, f record.AuditFilter) (record
 // VerifyAuditLog recomputes and checks the hash chain of the audit log.
 func (r *Reader) VerifyAuditLog(ctx context.Context) (record.Verification, error) {
 	v := record.Verification{Broken: []record.Break{}}
-	var moment []*sql.TxOptions // it may go on meanwhile; a transaction of SQLite is of one moment anyway
+	var moment []*sql.TxOptions // one snapshot, as the log may grow meanwhile; SQLite's transactions always read one
 	if r.db.Postgres() {
 		moment = append(moment, &sql.TxOptions{Isolation: sql.LevelRepeatableRead, ReadOnly: true})
 	}

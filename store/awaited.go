@@ -29,7 +29,7 @@ func (r *Reader) AwaitedBy(ctx context.Context, day calendar.Date) ([]awaited.It
 	return sortItems(append(items, due...)), err
 }
 
-// OverdueAt implements ops.AwaitedItems. The card is named so that the index of open tasks is a range for each.
+// OverdueAt implements ops.AwaitedItems. The query lists all cards so that it can scan one range of the index of open tasks for each.
 func (r *Reader) OverdueAt(ctx context.Context, by time.Time) ([]awaited.Item, error) {
 	tasks, err := db.Gather(r.db.Read(ctx), "due tasks", scanFiledTask, selectFiledTasks+`
 		WHERE open = TRUE AND card IN ('', 'yellow', 'red') AND due <= ? AND state = 'open'`, db.Micros(by))
@@ -114,7 +114,7 @@ func (r *Reader) newItemList(ctx context.Context, by time.Time) (*itemList, erro
 	return &itemList{expectations: r.newExpectations(), by: by, posts: posts}, err
 }
 
-// add keeps an item if it is late. post is whose superior is told.
+// add appends an item if it is late, with the superior of post as the one to notify.
 func (l *itemList) add(item awaited.Item, post procedure.Holder, escalateTo procedure.Seat, filer string) {
 	if item.Late(l.by) {
 		item.Superior = l.posts.Superior(post, escalateTo, filer)
@@ -122,7 +122,7 @@ func (l *itemList) add(item awaited.Item, post procedure.Holder, escalateTo proc
 	}
 }
 
-// addFollowed adds an item that is nobody's task.
+// addWithFollower adds an item that has no task. Its holder is the post that follows the case up.
 func (l *itemList) addFollowed(item awaited.Item, c record.Case, duty procedure.Role) {
 	item.Holder = l.posts.Follower(c, duty)
 	l.add(item, item.Holder, procedure.Seat{}, c.Unit)
@@ -134,7 +134,7 @@ type stagedTask struct {
 	stage procedure.Stage
 }
 
-// requiredTasks returns those of some tasks for which their cases wait.
+// requiredTasks returns the tasks that block their cases, with their stages. It leaves out optional ones and those of service accounts.
 func (l *itemList) requiredTasks(ctx context.Context, filed []filedTask) ([]stagedTask, error) {
 	tasks := make([]record.Task, len(filed))
 	for i, t := range filed {

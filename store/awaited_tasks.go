@@ -2,7 +2,6 @@ package store
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"gongzhi/calendar"
@@ -40,8 +39,8 @@ func (r *Reader) FillExpected(ctx context.Context, tasks []record.Task) error {
 	return nil
 }
 
-// skipOptional corrects what the cases of a list show of their open tasks: the projection counts optional ones, because the record
-// does not say which they are.
+// excludeOptionalTasks recomputes the task summary of listed cases without their optional tasks. The projection counts those, because
+// events do not say which tasks are optional.
 func (r *Reader) skipOptional(ctx context.Context, cases []record.Case) error {
 	e := r.newExpectations()
 	procedures := map[string]procedure.Procedure{}
@@ -72,7 +71,7 @@ func (r *Reader) skipOptional(ctx context.Context, cases []record.Case) error {
 	return nil
 }
 
-// expectations reads what optional tasks and expected days depend on, each thing once and only if it is needed.
+// expectations lazily reads and caches what optional tasks and expected days depend on.
 type expectations struct {
 	reader    *Reader
 	calendar  *calendar.Calendar
@@ -172,16 +171,12 @@ func (e *expectations) readCases(ctx context.Context, numbers, stages []string) 
 		return read
 	})
 	for some := range slices.Chunk(numbers, casesPerQuery) {
-		var rows []taskRow
-		q := e.reader.db.Read(ctx).Select("body").Where("case_number IN ?", some).Where(wanted.sql, wanted.args...)
-		if err := q.Order("case_number, opened_seq").Find(&rows).Error; err != nil {
-			return fmt.Errorf("read the tasks of the cases: %w", err)
+		q := e.reader.db.Read(ctx).Model(&taskRow{}).Where("case_number IN ?", some).Where(wanted.sql, wanted.args...)
+		tasks, err := db.Bodies[record.Task](q.Order("case_number, opened_seq"), "the tasks of the cases")
+		if err != nil {
+			return err
 		}
-		for _, row := range rows {
-			t, err := db.Decode[record.Task](row.Body)
-			if err != nil {
-				return err
-			}
+		for _, t := range tasks {
 			open := e.open[t.Case]
 			open.Tasks = append(open.Tasks, t)
 			e.open[t.Case] = open

@@ -3,7 +3,6 @@ package store
 import (
 	"context"
 	"database/sql"
-	"errors"
 	"fmt"
 	"strconv"
 
@@ -61,7 +60,7 @@ func (s *Store) AddReleasedYears(ctx context.Context) error {
 	return err
 }
 
-// saveCalendar keeps what a change makes of the current calendar; what names the year, for the record.
+// saveCalendar applies a change to the current calendar and stores the result, if it differs. what is the year, for the audit entry.
 func (s *Store) saveCalendar(ctx context.Context, what string, change func(*calendar.Calendar) (*calendar.Calendar, error)) (*calendar.Calendar, error) {
 	var saved *calendar.Calendar
 	err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
@@ -89,10 +88,10 @@ func (s *Store) saveCalendar(ctx context.Context, what string, change func(*cale
 	return saved, err
 }
 
-// newestCalendar is the last one saved, or the program's own (n = 0).
+// readNewestCalendar returns the last saved calendar and its serial number, or the built-in one and 0.
 func newestCalendar(tx *gorm.DB) (*calendar.Calendar, int64, error) {
 	var row calendarRow
-	// Nearly every request asks. With a limit for a parameter, PostgreSQL would plan it anew each time.
+	// Nearly every request runs this query. With LIMIT as a parameter, PostgreSQL would plan it again each time.
 	if err := tx.Where("n = (SELECT MAX(n) FROM calendars)").Find(&row).Error; err != nil {
 		return nil, 0, fmt.Errorf("read the calendar: %w", err)
 	}
@@ -109,13 +108,12 @@ func (r *Reader) Calendar(ctx context.Context, version string) (*calendar.Calend
 		c, _, err := newestCalendar(r.db.Read(ctx))
 		return c, err
 	}
-	var row calendarRow
-	err := r.db.Read(ctx).Where("version = ?", version).Order("n DESC").Take(&row).Error
-	if err == nil {
-		return row.calendar()
+	row, found, err := db.Optional[calendarRow](r.db.Read(ctx).Where("version = ?", version).Order("n DESC"), "the calendar")
+	if err != nil {
+		return nil, err
 	}
-	if !errors.Is(err, gorm.ErrRecordNotFound) {
-		return nil, fmt.Errorf("read the calendar: %w", err)
+	if found {
+		return row.calendar()
 	}
 	if c, ok := calendar.Released(version); ok {
 		return c, nil

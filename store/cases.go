@@ -14,7 +14,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// Case finds a case that the scope sees; CodeCase for a foreign one as for an unknown one.
+// Case returns a case that the scope sees. It returns CodeCase both for an invisible and for an unknown one.
 func (r *Reader) Case(ctx context.Context, s record.Scope, number string) (record.Case, error) {
 	var body string
 	var unit UnitRow
@@ -101,7 +101,7 @@ func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks s
 	return desk, nil
 }
 
-// caseList decodes rows and names their procedures and units.
+// decodeCases decodes rows for display: with the names of procedures and units, and without optional tasks.
 func (r *Reader) caseList(ctx context.Context, rows []caseRow) ([]record.Case, error) {
 	units := make([]string, 0, len(rows))
 	for _, row := range rows {
@@ -121,7 +121,7 @@ func (r *Reader) caseList(ctx context.Context, rows []caseRow) ([]record.Case, e
 	return list, r.renameAwaited(ctx, list)
 }
 
-// named decodes a case and names its procedure and its unit.
+// decodeCase decodes a case and fills in the names of its procedure and unit.
 func (r *Reader) named(body string, unit UnitRow) (record.Case, error) {
 	c, err := db.Decode[record.Case](body)
 	if err != nil {
@@ -156,12 +156,8 @@ func (r *Reader) OpenWaits(ctx context.Context, numbers []string) ([]record.Wait
 	if len(numbers) == 0 {
 		return nil, nil
 	}
-	var rows []waitRow
-	err := r.db.Read(ctx).Where("case_number IN ? AND "+stillOpen, numbers).Order("case_number, seq, id").Find(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("read what cases wait for: %w", err)
-	}
-	return db.Convert(rows, func(row waitRow) (record.Wait, error) {
+	q := r.db.Read(ctx).Where("case_number IN ? AND "+stillOpen, numbers).Order("case_number, seq, id")
+	return db.List(q, "what cases wait for", func(row waitRow) (record.Wait, error) {
 		w, err := db.Decode[record.Wait](row.Body)
 		return codedWait(w), err
 	})
@@ -189,11 +185,10 @@ func (r *Reader) kindOf(ctx context.Context, number string) (string, error) {
 	return r.kindName(kind), err
 }
 
-// bodies reads rows of a case that are shown as they are, in the order of the events that made them.
+// readCaseBodies decodes a case's rows in a projection table, in the order of the events that created them.
 func bodies[V any](tx *gorm.DB, table, number string) ([]V, error) {
-	q := tx.Table(table).Select("case_number, id, seq, body").Where("case_number = ?", number).
-		Order("seq, id")
-	return db.List(q, ""+table, func(row bodyRow) (V, error) { return db.Decode[V](row.Body) })
+	q := tx.Table(table).Select("case_number, id, seq, body").Where("case_number = ?", number).Order("seq, id")
+	return db.List(q, table, func(row bodyRow) (V, error) { return db.Decode[V](row.Body) })
 }
 
 // Events returns the events of a case after a sequence number, in order; limit 0 returns all.

@@ -14,7 +14,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// areaRow says that a case concerns a place: the path of a unit that held it, or of any unit above.
+// areaRow links a case to the path of a unit that has held it, or of any unit above that one.
 type areaRow struct {
 	Path       string `gorm:"primaryKey"`
 	CaseNumber string `gorm:"primaryKey"`
@@ -22,7 +22,7 @@ type areaRow struct {
 
 func (areaRow) TableName() string { return areasTable }
 
-// above lists a path and those above it: «/T/», «/T/XW/», «/T/XW/XW-01/».
+// pathPrefixes returns a path and those above it: «/T/», «/T/XW/», «/T/XW/XW-01/».
 func above(path string) []string {
 	var paths []string
 	for i, r := range path {
@@ -33,7 +33,7 @@ func above(path string) []string {
 	return paths
 }
 
-// saveAreas adds the places of holders.
+// saveAreas stores the areaRows for the units of some holders.
 func saveAreas(tx *gorm.DB, holders []holderRow) error {
 	if len(holders) == 0 {
 		return nil
@@ -62,7 +62,7 @@ func saveAreas(tx *gorm.DB, holders []holderRow) error {
 	return db.ErrorOf(db.Once(tx, "path", "case_number").CreateInBatches(rows, 500), "write the places of cases")
 }
 
-// moveAreas follows units that have moved in the tree, or are new: the cases they ever held lie elsewhere now.
+// recomputeAreas rewrites the areaRows of all cases that some new or moved units have ever held.
 func moveAreas(tx *gorm.DB, units ...string) error {
 	if len(units) == 0 {
 		return nil
@@ -87,7 +87,7 @@ func moveAreas(tx *gorm.DB, units ...string) error {
 	return nil
 }
 
-// validPath: a path names every unit from the top, between slashes.
+// isValidPath reports whether a path has the form «/T/XW/»: unit codes between single slashes.
 func validPath(path string) bool {
 	return len(path) > 2 && strings.HasPrefix(path, "/") && strings.HasSuffix(path, "/") && !strings.Contains(path, "//")
 }

@@ -72,25 +72,22 @@ func Attach(tx *gorm.DB, number string, ids []string) error {
 	return nil
 }
 
-// attachAll makes the files of a command part of its case, and gives each paper its field. A paper of another field is refused: it
-// would get other readers.
+// attachWithFields attaches a command's files to its case, and links each upload of a form to its field. It refuses an attachment of
+// another field, which would otherwise get different readers.
 func attachAll(tx *gorm.DB, number string, ids []string, papers []procedure.Paper) error {
 	if err := Attach(tx, number, ids); err != nil {
 		return err
 	}
 	for _, p := range papers {
 		result := tx.Model(&attachmentRow{}).Where("id = ? AND case_number = ? AND field IN ?", p.ID, number, []string{"", p.Field}).Update("field", p.Field)
-		if result.Error != nil {
-			return fmt.Errorf("name a paper: %w", result.Error)
-		}
-		if result.RowsAffected == 0 {
-			return record.UsedFile(p.ID)
+		if err := db.RequireChange(result, "name a paper", record.UsedFile(p.ID)); err != nil {
+			return err
 		}
 	}
 	return nil
 }
 
-// erasePapers deletes the papers of some fields of a case. RemoveErasedFiles deletes their contents.
+// eraseFieldAttachments deletes the attachments of some fields of a case. RemoveErasedFiles deletes their contents.
 func erasePapers(tx *gorm.DB, number string, fields []string) error {
 	return errors.Join(
 		tx.Exec("INSERT INTO erased_files (sha256) SELECT DISTINCT sha256 FROM attachments WHERE case_number = ? AND field IN ? ON CONFLICT DO NOTHING",

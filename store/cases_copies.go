@@ -2,7 +2,6 @@ package store
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"gorm.io/gorm"
@@ -12,8 +11,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// copyReadRow says that a copy (抄送) was read after its case had been closed. Before that, reading is an event; a closed record
-// does not grow any more.
+// copyReadRow records that a copy (抄送) was read after its case had closed. Until then reading is an event; a closed log takes no more.
 type copyReadRow struct {
 	CaseNumber string `gorm:"primaryKey"`
 	Copy       string `gorm:"primaryKey"`
@@ -26,9 +24,9 @@ const copyReadsTable = "copy_reads"
 
 func (copyReadRow) TableName() string { return copyReadsTable }
 
-// ReadCopy stores the command that marks a copy of a closed case as read (已阅), together with its effect. The same id with
-// the same request returns what is stored and fresh=false. CodeCaseOpen while the case still moves: then its workflow records
-// the reading. CodeCopyRead when somebody has read it before.
+// MarkCopyRead stores the command that marks a copy of a closed case as read (已阅), together with its effect. The same id with
+// the same request returns what is stored and fresh=false. It returns CodeCaseOpen for an open case, whose workflow records
+// the reading, and CodeCopyRead if the copy was read before.
 func (s *Store) ReadCopy(ctx context.Context, c record.Command) (stored record.Command, fresh bool, err error) {
 	if err := checkCommand(c); err != nil {
 		return record.Command{}, false, err
@@ -51,7 +49,7 @@ func (s *Store) ReadCopy(ctx context.Context, c record.Command) (stored record.C
 		if err != nil {
 			return fmt.Errorf("settle the command: %w", err)
 		}
-		// Not in the record, but news to the pages that show the copy.
+		// This is no event of the log, but the pages that show the copy must refresh.
 		return Announce(out, []procedure.Event{{Case: c.Case, Seq: chain.Head, Type: procedure.TaskRead, At: stored.At}})
 	})
 	return stored, fresh, err
@@ -59,23 +57,16 @@ func (s *Store) ReadCopy(ctx context.Context, c record.Command) (stored record.C
 
 func markRead(out *db.Script, c record.Command) error {
 	tx := out.TX
-	var kase caseRow
-	err := tx.Where("number = ?", c.Case).Take(&kase).Error
-	switch {
-	case errors.Is(err, gorm.ErrRecordNotFound):
-		return db.NotFound(CodeCase, "没有编号为 %.40s 的办件", c.Case)
-	case err != nil:
-		return fmt.Errorf("read the case: %w", err)
-	case kase.Open:
+	kase, err := db.One[caseRow](tx.Where("number = ?", c.Case), "the case", db.NotFound(CodeCase, "没有编号为 %.40s 的办件", c.Case))
+	if err != nil {
+		return err
+	}
+	if kase.Open {
 		return db.Conflict(CodeCaseOpen, "办件 %s 尚未办结，已阅由流程记入经过", c.Case)
 	}
-	var copied copyRow
-	err = tx.Where("case_number = ? AND id = ?", c.Case, c.Task).Take(&copied).Error
-	switch {
-	case errors.Is(err, gorm.ErrRecordNotFound):
-		return db.NotFound(CodeCopy, "没有这份抄送")
-	case err != nil:
-		return fmt.Errorf("read the copy: %w", err)
+	copied, err := db.One[copyRow](tx.Where("case_number = ? AND id = ?", c.Case, c.Task), "the copy", db.NotFound(CodeCopy, "没有这份抄送"))
+	if err != nil {
+		return err
 	}
 	mark := copyReadRow{CaseNumber: c.Case, Copy: c.Task, Command: c.ID, Reader: c.Actor.Title(), At: db.Micros(c.At)}
 	result := db.Once(tx, "case_number", "copy").Create(&mark)
@@ -98,7 +89,7 @@ func applyLaterReads(tx *gorm.DB, of condition) error {
 	return db.ErrorOf(result, "mark copies as read")
 }
 
-// readLater adds to copies that they were read after their case had been closed.
+// fillLaterReads sets ReadAt and ReadBy on the copies that were read after their case had closed.
 func (r *Reader) readLater(ctx context.Context, copies []record.Copy) error {
 	if len(copies) == 0 {
 		return nil

@@ -2,7 +2,6 @@ package store
 
 import (
 	"context"
-	"fmt"
 	"maps"
 	"slices"
 
@@ -57,20 +56,16 @@ func (d countDeltas) addFold(f *fold) {
 const addCounts = `INSERT INTO desk_counts (holder_unit, holder_role, holder_user, actor_user, actor_for, kind, n) VALUES ?
 	ON CONFLICT (holder_unit, holder_role, holder_user, actor_user, actor_for, kind) DO UPDATE SET n = desk_counts.n + excluded.n`
 
-// write locks the rows in the order of their keys, so that two transactions cannot deadlock.
+// write adds the deltas to desk_counts. It locks the rows in the order of their keys, so that two transactions cannot deadlock.
 func (d countDeltas) write(c *db.Script) error {
 	maps.DeleteFunc(d, func(_ countKey, n int) bool { return n == 0 })
 	keys := slices.SortedFunc(maps.Keys(d), func(a, b countKey) int { return slices.Compare(a.columns(), b.columns()) })
 	err := db.Insert(c, addCounts, keys, func(k countKey) []any {
 		return []any{k.holderUnit, k.holderRole, k.holderUser, k.actorUser, k.actorFor, string(k.kind), d[k]}
 	})
-	if err != nil {
-		return fmt.Errorf("update the desk's counts: %w", err)
-	}
-	return nil
+	return db.Wrap(err, "update the desk's counts")
 }
 
-// recount computes desk_counts from the tasks and copies.
 func recount(tx *gorm.DB) error {
 	result := tx.Exec(`INSERT INTO desk_counts
 		SELECT '', '', '', actor_user, actor_for, kind, count(*) FROM tasks JOIN cases ON number = case_number
@@ -94,14 +89,11 @@ func (r *Reader) Counts(ctx context.Context, s record.Scope, today string) (reco
 	})
 	err := r.db.Read(ctx).Raw("SELECT "+columns.sql+" FROM "+todo.sql, append(columns.args, todo.args...)...).Row().
 		Scan(&c.Todo, &c.Today, &c.Yellow, &c.Red, &c.Overdue, &c.Started, &c.Done, &c.Copied)
-	if err != nil {
-		return c, fmt.Errorf("count for the desk: %w", err)
-	}
-	return c, nil
+	return c, db.Wrap(err, "count for the desk")
 }
 
-// storedCount is the number of a table's rows that belong to one of some owners and meet a condition, read from desk_counts. That
-// table does not know which cases are kept from a grant; these are few, and are subtracted.
+// storedCount returns the SQL for how many rows of a table belong to some owners and meet a condition, read from desk_counts. That
+// table does not know which cases are hidden from a grant; these are few, and are subtracted.
 func storedCount(owners []owner, table string, counted condition) condition {
 	var all []owner
 	var kept []string

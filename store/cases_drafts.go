@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 
 	"gorm.io/gorm"
 
@@ -27,8 +26,8 @@ type draftRow struct {
 
 func (draftRow) TableName() string { return "drafts" }
 
-// SaveDraft stores an unsent form. Version 0 makes a new one; any other must be the version last saved, else CodeStale: somebody (or another
-// window) saved in between. It returns the draft with its new version.
+// SaveDraft stores an unsent form and returns it with its new version. Version 0 creates a draft. Any other must be the version last
+// saved, or the result is CodeStale.
 func (s *Store) SaveDraft(ctx context.Context, d record.Draft) (record.Draft, error) {
 	if err := db.CheckText(d.ID, d.Title, string(d.Form)); err != nil {
 		return record.Draft{}, err
@@ -63,11 +62,8 @@ func (s *Store) SaveDraft(ctx context.Context, d record.Draft) (record.Draft, er
 		result = tx.Model(&draftRow{}).Where("user_id = ? AND id = ? AND version = ?", d.User, d.ID, old).
 			Select("unit", "kind", "title", "form", "files", "saved", "version").Updates(row)
 	}
-	if result.Error != nil {
-		return record.Draft{}, fmt.Errorf("save the draft: %w", result.Error)
-	}
-	if result.RowsAffected == 0 {
-		return record.Draft{}, db.Conflict(CodeStale, "草稿已在别处保存过，请重新打开后再改")
+	if err := db.RequireChange(result, "save the draft", db.Conflict(CodeStale, "草稿已在别处保存过，请重新打开后再改")); err != nil {
+		return record.Draft{}, err
 	}
 	return d, nil
 }
@@ -125,8 +121,7 @@ func (s *Store) KeepOpinion(ctx context.Context, c record.Command) error {
 	return err
 }
 
-// absent tells whether a read found nothing.
 func absent(err error) bool {
-	var refusal *procedure.Error
-	return errors.As(err, &refusal) && refusal.Kind == procedure.NotFound
+	refusal, ok := errors.AsType[*procedure.Error](err)
+	return ok && refusal.Kind == procedure.NotFound
 }

@@ -14,7 +14,7 @@ import (
 
 // The lists of procedure.Cases: the projection, together with the filings and corrections that it does not have yet.
 
-// Running returns a district's open cases of a kind, with those that its units filed before they came to it.
+// Running returns a district's open cases of a kind, including those that its units filed before they joined it.
 func (r *Reader) Running(ctx context.Context, district string, kind procedure.Kind) ([]procedure.Filed, error) {
 	return r.listFiled(ctx, []procedure.Kind{kind}, running(district, kind), func(f procedure.Filed) bool { return f.District == district })
 }
@@ -98,6 +98,7 @@ func (r *Reader) readPendingFiling(ctx context.Context, c record.Command) (proce
 	}, err
 }
 
+// listProjected returns the projected cases that meet a condition, each with its current form, oldest first.
 func (r *Reader) listProjected(ctx context.Context, which condition) ([]procedure.Filed, error) {
 	var rows []struct{ Number, Kind, District, Unit, State, UnitName, Form, Body string }
 	err := r.db.Read(ctx).Table("cases").

@@ -73,7 +73,7 @@ func queryTerms(words []string, prefixMark string) (terms []string) {
 	return slices.Compact(terms)
 }
 
-// mayContain is the set of cases whose own text, form or tasks may contain all of some words, of which at least one is not blank.
+// fullTextCandidates selects the cases whose text, form or tasks may contain all of some words. At least one word must not be blank.
 func (r *Reader) mayContain(words ...string) condition {
 	closed := where("SELECT case_number FROM fts_terms CROSS JOIN fts_cases ON id = fts_terms.rowid WHERE fts_terms MATCH ?",
 		strings.Join(queryTerms(words, "*"), " AND ")+" OR "+anyText)
@@ -83,8 +83,8 @@ func (r *Reader) mayContain(words ...string) condition {
 	return unionAll(casesWhere(where("open = TRUE")), closed)
 }
 
-// searchCandidates returns sets of cases, each of which has all that searchCases finds for some words. Names of units change and are not in
-// the index: a word that occurs in one gets a set of its own.
+// searchCandidates returns sets of cases, each a superset of what searchCases finds for some words. Names of units change and are not in
+// the index, so a word that occurs in one gets a set of its own.
 func (r *Reader) searchCandidates(tx *gorm.DB, words []string) (sets []condition, err error) {
 	var plain []string
 	for _, word := range words {
@@ -123,10 +123,7 @@ func (r *Reader) indexClosed(tx *gorm.DB, numbers []string) error {
 			err = r.saveTerms(tx, number, strings.Join(indexTerms(strings.Join(texts[number], " ")), " "))
 		}
 	}
-	if err != nil {
-		return fmt.Errorf("index closed cases: %w", err)
-	}
-	return nil
+	return db.Wrap(err, "index closed cases")
 }
 
 func (r *Reader) saveTerms(tx *gorm.DB, number, terms string) error {
@@ -146,8 +143,5 @@ func (r *Reader) dropFullText(tx *gorm.DB) error {
 	if err == nil && !r.db.Postgres() {
 		err = tx.Exec("INSERT INTO fts_terms (fts_terms) VALUES ('delete-all')").Error
 	}
-	if err != nil {
-		return fmt.Errorf("drop the full-text index: %w", err)
-	}
-	return nil
+	return db.Wrap(err, "drop the full-text index")
 }

@@ -8,8 +8,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// KeptFromRole is the role of the holder row that marks a case as kept from a unit. The row names no unit and no user, so it shows the case
-// to nobody.
+// KeptFromRole returns the role of the holder row that marks a case as hidden from a unit. The row names no unit and no user, so it
+// makes the case visible to nobody.
 func KeptFromRole(unit string) string { return "kept_from:" + unit }
 
 // assignedToKept holds if the community of the row «kept», or its successor, has held the case.

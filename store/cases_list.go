@@ -105,7 +105,7 @@ func (r *Reader) firstCases(matching, keys *gorm.DB, n int, candidates func() ([
 	}
 }
 
-// intersectSmall returns the intersection of those sets of cases that have at most so many rows, if there are any.
+// intersectSmall intersects those sets of cases that have no more rows than most. found is false if all are larger.
 func intersectSmall(tx *gorm.DB, sets []condition, most int) (_ condition, found bool, err error) {
 	var small []condition
 	for _, set := range sets {
@@ -185,8 +185,8 @@ func (r *Reader) casesOfKinds(kinds []procedure.Kind, closed condition) conditio
 	return unionAll(casesWhere(of.and(where("open = TRUE"))), condition{"SELECT number AS case_number FROM " + r.closedByKind() + " WHERE " + closed.sql, closed.args})
 }
 
-// closedByKind names the table of cases in a query for the closed cases of some procedures.
-// Given eight or more procedures, SQLite would otherwise read all closed cases.
+// closedCasesTable returns the table expression for a query of the closed cases of some procedures. It names the index for SQLite,
+// which would otherwise read all closed cases when given eight or more procedures.
 func (r *Reader) closedByKind() string {
 	if r.db.Postgres() {
 		return casesTable
@@ -229,13 +229,13 @@ func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *g
 	return searchCases(q, f.Text)
 }
 
-// UnitsBelow chooses the codes of a unit and of all units below it.
+// UnitsBelow returns a subquery for the codes of a unit and of all units below it.
 func UnitsBelow(q *gorm.DB, unit string) *gorm.DB {
 	root := db.Fresh(q).Table("units AS root").Select("root.path").Where("root.code = ?", unit)
 	return db.Fresh(q).Table("units").Select("code").Where("path >= (?) AND path < (?) || ?", root, root, string(db.MaxRune))
 }
 
-// unitsNamed chooses the codes of the units whose present or former names contain a text.
+// unitsNamed returns a subquery for the codes of the units whose present or former names contain a text.
 func unitsNamed(q *gorm.DB, text string) *gorm.DB {
 	names := "lower(name)"
 	if !strings.ContainsFunc(text, func(c rune) bool { return c < utf8.RuneSelf }) { // the rest of the JSON is ASCII

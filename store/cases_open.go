@@ -3,7 +3,6 @@ package store
 import (
 	"context"
 	"database/sql"
-	"fmt"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -34,10 +33,7 @@ func (r *Reader) EachOpenCase(ctx context.Context, f func(record.Opened)) error 
 		f(o)
 		return err
 	}, "SELECT number, changed_at FROM cases WHERE open = ?", []any{true})
-	if err != nil {
-		return fmt.Errorf("read the open cases: %w", err)
-	}
-	return nil
+	return db.Wrap(err, "read the open cases")
 }
 
 // LastChanged returns the open cases that changed last, the latest first.
@@ -53,7 +49,7 @@ func scanOpened(rows *sql.Rows) (o record.Opened, err error) {
 	return o, err
 }
 
-// CaseSizes returns the open cases that have at least some events.
+// CaseSizes returns the open cases that have at least leastEvents events, with the number of their stored inputs.
 func (r *Reader) CaseSizes(ctx context.Context, leastEvents int64) ([]record.CaseSize, error) {
 	scan := func(rows *sql.Rows) (size record.CaseSize, err error) {
 		var changed int64
@@ -68,12 +64,9 @@ func (r *Reader) CaseSizes(ctx context.Context, leastEvents int64) ([]record.Cas
 
 // Standing returns the recorded state of a case, or "".
 func (r *Reader) Standing(ctx context.Context, number string) (procedure.CaseState, error) {
-	var states []string
-	if err := r.db.Read(ctx).Model(&caseRow{}).Where("number = ?", number).Pluck("state", &states).Error; err != nil {
-		return "", fmt.Errorf("read the state of %s: %w", number, err)
-	}
-	if len(states) == 0 {
-		return "", nil
+	states, err := db.Column[string](r.db.Read(ctx).Model(&caseRow{}).Where("number = ?", number), "state", "the state of "+number)
+	if err != nil || len(states) == 0 {
+		return "", err
 	}
 	return procedure.CaseState(states[0]), nil
 }

@@ -14,7 +14,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// casePersonRow says that a command brought a form with some identity number. It is erased with the private fields of its case.
+// casePersonRow records that a command's form contained an identity number. It is erased with the private fields of its case.
 type casePersonRow struct {
 	Person     string `gorm:"primaryKey"`
 	N          int64  `gorm:"primaryKey;autoIncrement:false"`
@@ -26,7 +26,8 @@ func (casePersonRow) TableName() string { return "case_persons" }
 
 var _ procedure.Persons = (*Reader)(nil)
 
-// personDigest stands for an identity number within one procedure. Its key is the installation's first secret, which rotation keeps.
+// personDigest returns the keyed digest of an identity number within one procedure. The key is the installation's first secret, which
+// survives rotation.
 func (r *Reader) personDigest(tx *gorm.DB, kind procedure.Kind, number string) (string, error) {
 	secret, err := r.safe.Secret(tx, "")
 	if err != nil {
@@ -43,11 +44,8 @@ func (s *Store) notePersons(tx *gorm.DB, c record.Command) error {
 			return err
 		}
 		created := db.Once(tx, "person", "n").Create(&casePersonRow{person, p.Seen + 1, c.Case, c.ID})
-		if created.Error != nil {
-			return fmt.Errorf("index the identity number: %w", created.Error)
-		}
-		if created.RowsAffected == 0 {
-			return errConcurrent()
+		if err := db.RequireChange(created, "index the identity number", errConcurrent()); err != nil {
+			return err
 		}
 	}
 	return nil
@@ -107,19 +105,11 @@ func (r *Reader) CasesOfPerson(ctx context.Context, kind procedure.Kind, number 
 
 // hasPaid reports whether an answer in a case says that money has been paid.
 func (r *Reader) hasPaid(ctx context.Context, number string) (bool, error) {
-	var bodies []string
-	if err := r.db.Read(ctx).Model(&taskRow{}).Where("case_number = ?", number).Pluck("body", &bodies).Error; err != nil {
-		return false, fmt.Errorf("read the tasks of a person's case: %w", err)
-	}
-	for _, body := range bodies {
-		if t, err := db.Decode[record.Task](body); err != nil || t.Paid() {
-			return err == nil, err
-		}
-	}
-	return false, nil
+	tasks, err := db.Bodies[record.Task](r.db.Read(ctx).Model(&taskRow{}).Where("case_number = ?", number), "the tasks of a person's case")
+	return slices.ContainsFunc(tasks, record.Task.Paid), err
 }
 
-// commandForm returns the form that an answer has brought; a filing has none of its own.
+// readCommandForm returns the form that came with an answer. The command of a filing has none.
 func (r *Reader) commandForm(tx *gorm.DB, id string) (json.RawMessage, error) {
 	row, err := findCommand(tx, id)
 	if err != nil {

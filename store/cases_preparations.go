@@ -65,7 +65,7 @@ func (r *Reader) Preparations(ctx context.Context, units []string, since time.Ti
 	return db.List(q, "preparations", r.vault.openPreparation)
 }
 
-// tellOfPreparation tells the signer of a preparation that waits, and the author of one that was returned. The message has no title: that
+// notifyOfPreparation notifies the signer of a waiting preparation, or the author of a returned one. The message has no title: the title
 // of a filing belongs to no case yet, and could not be erased with one.
 func tellOfPreparation(tx *gorm.DB, p record.Preparation) error {
 	m := notify.Message{Source: fmt.Sprintf("preparation.%s.%d", p.ID, p.Version), At: p.At, Case: p.Case, Procedure: p.Kind}

@@ -22,7 +22,7 @@ const holderName = `coalesce((SELECT coalesce(successor.name || '（原' || own.
 const holderNames = `CASE WHEN tasks.open THEN ` + holderName + ` ELSE coalesce((SELECT name FROM units WHERE code = tasks.holder_unit), '') END,
 	coalesce((SELECT former FROM units WHERE code = tasks.holder_unit), '')`
 
-// nameAtClosing gives a closed task the name that its unit had then.
+// setNameAtClosing sets the unit name of a closed task's holder to the name that the unit had when the task closed.
 func nameAtClosing(t *record.Task, unit UnitRow) error {
 	if t.ClosedAt == nil || unit.Former == "" {
 		return nil
@@ -32,8 +32,8 @@ func nameAtClosing(t *record.Task, unit UnitRow) error {
 	return err
 }
 
-// renamed returns a holder with its unit's present name, which is empty if the unit was never renamed. The holder of a post that no unit
-// has is recognised by its name, and keeps it.
+// withUnitName returns a holder with the given unit name, unless that is empty. The holder of a post that no unit has is recognised by
+// its name, and keeps it.
 func renamed(h procedure.Holder, name string) procedure.Holder {
 	if name != "" && !h.Missing() {
 		h.UnitName = name
@@ -41,14 +41,14 @@ func renamed(h procedure.Holder, name string) procedure.Holder {
 	return h
 }
 
-// renameNext updates whom a case is waiting for, if that is the holder.
+// renameNextHolder puts a unit's present name into Case.NextWho, if that names the holder h.
 func renameNext(c *record.Case, h procedure.Holder, name string) {
 	if rest, is := strings.CutPrefix(c.NextWho, h.Title()); is && (rest == "" || rest == lateOnArrival) {
 		c.NextWho = renamed(h, name).Title() + rest
 	}
 }
 
-// renameHolders gives the unfinished tasks of a list their units' present names.
+// renameHolders puts the present names of their units into the unfinished tasks of a list.
 func (r *Reader) renameHolders(ctx context.Context, tasks []record.Task) error {
 	open := map[string]*record.Task{}
 	for i, t := range tasks {
@@ -70,7 +70,7 @@ func (r *Reader) renameHolders(ctx context.Context, tasks []record.Task) error {
 	return nil
 }
 
-// renameAwaited gives the units that the cases of a list are waiting for their present names.
+// renameNextHolders puts the present names of units into Case.NextWho of some cases.
 func (r *Reader) renameAwaited(ctx context.Context, cases []record.Case) error {
 	var numbers []string
 	waiting := map[string]*record.Case{}

@@ -13,14 +13,13 @@ import (
 	"gongzhi/store/db"
 )
 
-// UnitsUnderPath chooses the codes of the units whose path begins with prefix. The path is compared as a range, which an index
-// serves and which has no wildcards.
+// UnitsUnderPath returns a subquery for the codes of the units whose path begins with prefix. The path is compared as a range, which an
+// index serves and which has no wildcards.
 func UnitsUnderPath(tx *gorm.DB, prefix string) *gorm.DB {
 	return db.Fresh(tx).Table("units").Select("code").Where("path >= ? AND path < ?", prefix, prefix+string(db.MaxRune))
 }
 
-// condition is a piece of SQL with its arguments: a scope is asked about in every request, and text is put together much
-// faster than GORM's own clauses.
+// condition is a piece of SQL with its arguments. Every request checks a scope, and text is built much faster than GORM's clauses.
 type condition struct {
 	sql  string
 	args []any
@@ -32,7 +31,6 @@ func (c condition) and(d condition) condition {
 	return condition{c.sql + " AND " + d.sql, append(slices.Clip(c.args), d.args...)}
 }
 
-// joined puts pieces of SQL together with a separator.
 func joined(separator string, list []condition) (all condition) {
 	for i, c := range list {
 		if i > 0 {
@@ -44,7 +42,7 @@ func joined(separator string, list []condition) (all condition) {
 	return all
 }
 
-// either joins conditions by OR; none of them is false.
+// either joins conditions by OR. The result is false for an empty list.
 func either(list []condition) condition {
 	if len(list) == 0 {
 		return where("1 = 0")
@@ -68,7 +66,7 @@ func within(q *gorm.DB, s record.Scope, table, column string) *gorm.DB {
 	return q.Where(c.sql, c.args...)
 }
 
-// seen is the condition that a scope sees the case of a row. It is checked row by row, so something else must keep the rows few.
+// visibleTo is the condition that a scope sees the case of a row. It is checked row by row, so another condition must limit the rows.
 func seen(s record.Scope, table, column string) condition {
 	var list []condition
 	for _, g := range s {
@@ -77,8 +75,8 @@ func seen(s record.Scope, table, column string) condition {
 	return either(list)
 }
 
-// sees are the cases of a grant, whatever their procedure: a unit of its subtrees, one of its posts or one of its people is
-// the initiator, or ever held a task or a copy.
+// visibleToGrant is the condition that a grant sees a case, whatever its procedure: a unit of its subtrees, one of its posts or one of
+// its users filed the case, or ever held a task or a copy.
 func sees(g record.Grant, table, column string) condition {
 	if g.Everything {
 		return where("1 = 1")
@@ -99,7 +97,7 @@ type holderGroup struct {
 	units      []string // none: any post of the user
 }
 
-// groupHolders groups the holders of a grant. A person in a post also has what was given to him by name in its unit without a role,
+// groupHolders groups the holders of a grant. A user in a post also gets what was assigned to that user in the unit without a role,
 // if withoutRole accepts the post's role.
 func groupHolders(holders []procedure.Holder, withoutRole func(procedure.Role) bool) (groups []holderGroup) {
 	add := func(unit string, role procedure.Role, user string) {
@@ -129,12 +127,12 @@ func anyRole(procedure.Role) bool { return true }
 
 func actingRole(r procedure.Role) bool { return !r.ReadOnly() }
 
-// enteredIn holds for the row of the person who entered a complaint in one of some units. That row names the district, so that his unit
-// does not see the case.
+// enteredIn holds for the holder row of the user who entered a complaint in one of some units. That row names the district, so that the
+// user's own unit does not see the case.
 const enteredIn = `EXISTS (SELECT 1 FROM cases AS filed
 	WHERE filed.number = case_holders.case_number AND filed.district = case_holders.unit AND filed.unit IN ?)`
 
-// holdersIn are the conditions for a grant's rows in case_holders, without the holders in units whose subtrees it sees anyway.
+// holderConditions selects a grant's rows in case_holders, without the holders in units whose subtrees the grant sees anyway.
 func holdersIn(g record.Grant) (held []condition) {
 	covered := map[string]bool{}
 	for _, prefix := range g.Paths {
@@ -154,7 +152,7 @@ func holdersIn(g record.Grant) (held []condition) {
 	return held
 }
 
-// seenCases is a set that contains the cases that a scope sees, some of them more than once. A scope that sees everything has none.
+// visibleCaseSet selects a superset of the cases that a scope sees, with duplicates. limited is false if the scope sees everything.
 func seenCases(s record.Scope) (set condition, limited bool) {
 	var paths []string
 	var held []condition
@@ -169,7 +167,7 @@ func seenCases(s record.Scope) (set condition, limited bool) {
 		condition{"SELECT case_number FROM " + holdersTable + " WHERE " + c.sql, c.args}), true
 }
 
-// ofKinds applies the limits of a grant to a condition: its procedures, and the complaints that are kept from it.
+// withGrantLimits adds the limits of a grant to a condition: its procedures, and the complaints that are hidden from it.
 func ofKinds(c condition, g record.Grant, table, column string) condition {
 	if len(g.KeptFrom) > 0 {
 		c = c.and(notKept(g.KeptFrom, table+"."+column))
@@ -184,7 +182,7 @@ func ofKinds(c condition, g record.Grant, table, column string) condition {
 		casesTable+".kind IN ?)", g.Kinds))
 }
 
-// people are the person, or those represented.
+// grantUsers returns the users of a grant: the signed-in user, or those whom that user represents.
 func people(g record.Grant) []string {
 	return slices.DeleteFunc(slices.Clone(g.Users), func(user string) bool { return user == "" })
 }
@@ -195,7 +193,7 @@ type owner struct {
 	grant record.Grant
 }
 
-// peopleIn returns the people of a scope as one column names them.
+// usersInColumn returns an owner for each user of a scope, which matches the rows that have the user in a column.
 func peopleIn(s record.Scope, column string) (owners []owner) {
 	for _, g := range s {
 		for _, user := range people(g) {
@@ -205,13 +203,13 @@ func peopleIn(s record.Scope, column string) (owners []owner) {
 	return owners
 }
 
-// actorsOf returns the people of a scope as those who answered a task, or for whom it was answered.
+// actorsOf returns owners that match the tasks answered by, or on behalf of, the users of a scope.
 func actorsOf(s record.Scope) []owner {
 	return append(peopleIn(s, "actor_user"), peopleIn(s, "actor_for")...)
 }
 
-// filersOf returns the posts of a scope's people as those in which cases were filed. A case whose post is not on record stays with its
-// filer while he works in the unit. A service account has what it has filed itself.
+// filersOf returns owners that match the cases filed in the posts of a scope's users. A case without a recorded post belongs to its
+// filer while the filer works in the unit. A service account owns what it has filed itself.
 func filersOf(s record.Scope) (owners []owner) {
 	for _, g := range s {
 		for _, h := range groupHolders(g.Holders, func(procedure.Role) bool { return false }) {
@@ -241,8 +239,8 @@ func holdersOf(s record.Scope, withoutRole func(procedure.Role) bool) (owners []
 	return owners
 }
 
-// eachOf returns for each owner the condition for its rows of a table. Further conditions stand beside each owner, so that one index
-// answers both.
+// ownerConditions returns for each owner the condition for its rows of a table. The conditions in also are repeated for each owner, so
+// that one index serves both.
 func eachOf(owners []owner, table string, also ...condition) (list []condition) {
 	column := "case_number"
 	if table == casesTable {
@@ -262,8 +260,8 @@ func anyOf(owners []owner, table string, also ...condition) condition {
 // maxParts limits the subqueries of rowsOfEach and firstOfEach. SQLite takes 500.
 const maxParts = 64
 
-// rowsOfEach is a subquery for some columns, among them a key, of the rows under any of some conditions. An index that has these columns
-// answers each condition; joined by OR, they make SQLite read every row from the table.
+// unionOfRows is a subquery for some columns, which must include a key, of the rows that meet any of some conditions. A covering index
+// serves each condition; joined by OR, they would make SQLite read every row from the table.
 func rowsOfEach(columns, table string, list []condition) condition {
 	if len(list) == 0 || len(list) > maxParts {
 		list = []condition{either(list)}
@@ -273,8 +271,8 @@ func rowsOfEach(columns, table string, list []condition) condition {
 	return condition{"(" + from + all.sql + ") AS parts", all.args}
 }
 
-// firstOfEach returns a query for the first rows of a sorted and limited query under any of some conditions. An index returns the rows of
-// each condition in order; joined by OR, all their rows would be read and sorted.
+// unionOfPages runs a sorted and limited query once for each condition, and unites the results. An index returns the rows of each
+// condition in order; joined by OR, all their rows would be read and sorted.
 func firstOfEach(page *gorm.DB, list []condition) *gorm.DB {
 	if len(list) == 0 || len(list) > maxParts {
 		c := either(list)
@@ -297,8 +295,8 @@ func Containing(q *gorm.DB, column, text string) *gorm.DB {
 	return q
 }
 
-// ContainingPhrase limits a query to rows whose search column contains a text. It is looked for as it was typed, too: names, and rows from
-// before an upgrade, are kept in the width in which they were written.
+// ContainingPhrase limits a query to rows whose search column contains a text, normalised or as typed: names, and rows of earlier
+// releases, are stored in the character width in which they were written.
 func ContainingPhrase(q *gorm.DB, column, text string) *gorm.DB {
 	return db.Containing(q, column, record.Searched(text), text)
 }

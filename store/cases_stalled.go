@@ -13,7 +13,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// What detectors ask for. Each question is one statement whose cost follows from what is open, never from what is closed.
+// The queries of the detectors. Each is one statement whose cost depends on the open cases, never on the closed ones.
 
 var (
 	_ ops.AwaitedItems   = (*Reader)(nil)
@@ -44,8 +44,7 @@ func (r *Reader) Circles(ctx context.Context, least int) ([]ops.Circle, error) {
 		}
 		return list, nil
 	}
-	// The index holds open cases from three times on: whoever asks for fewer would miss some.
-	if least < returnsIndexed {
+	if least < returnsIndexed { // the query would miss cases
 		return nil, fmt.Errorf("circles are indexed from %d on, not from %d", returnsIndexed, least)
 	}
 	lists, err := db.Gather(r.db.Read(ctx), "cases that go in circles", scan, `SELECT cases.body, cases.unit, coalesce(units.name, cases.unit)
@@ -54,7 +53,7 @@ func (r *Reader) Circles(ctx context.Context, least int) ([]ops.Circle, error) {
 	return slices.Concat(lists...), err
 }
 
-// returnsIndexed is from how many returns on the index of cases that go in circles holds a case.
+// minIndexedReturns is the number of returns from which a case is in the index that Circles uses.
 const returnsIndexed = 3
 
 // OpenDisplays implements ops.Displays.

@@ -11,10 +11,10 @@ import (
 	"gongzhi/store/db"
 )
 
-// segment is the part of the stage bar in which a row of cases is.
+// segmentExpr is the SQL for the segment of the stage bar that a case is in.
 func (r *Reader) segment() clause.Expr { return r.member("segment") }
 
-// member is a text member of a row's JSON body.
+// bodyMember is the SQL for a text member of a row's JSON body.
 func (r *Reader) member(name string) clause.Expr {
 	if r.db.Postgres() {
 		return gorm.Expr("(CAST(body AS json) ->> CAST(? AS TEXT))", name)
@@ -22,7 +22,7 @@ func (r *Reader) member(name string) clause.Expr {
 	return gorm.Expr("(body ->> ?)", name)
 }
 
-// Standings counts the open cases of a procedure that the scope sees, in no order.
+// Standings counts by segment the open cases of a procedure that the scope sees, in no order.
 func (r *Reader) Standings(ctx context.Context, s record.Scope, kind procedure.Kind) ([]record.Standing, error) {
 	var all []record.Standing
 	result := within(r.db.Read(ctx).Table(casesTable), s, casesTable, "number").Where("open = ? AND kind = ?", true, string(kind)).

@@ -13,7 +13,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// Task finds a task of a case that the scope sees; CodeTask for a foreign one as for an unknown one.
+// Task returns a task of a case that the scope sees. It returns CodeTask both for an invisible and for an unknown one.
 func (r *Reader) Task(ctx context.Context, s record.Scope, id string) (record.Task, error) {
 	c := seen(s, tasksTable, "case_number")
 	row, err := db.One[taskRow](r.db.Read(ctx).Where("id = ?", id).Where(c.sql, c.args...), "the task", db.NotFound(CodeTask, "没有这项待办，或您无权查看"))
@@ -23,7 +23,7 @@ func (r *Reader) Task(ctx context.Context, s record.Scope, id string) (record.Ta
 	return r.task(row.Body)
 }
 
-// task decodes a task and says what its procedure is called today.
+// decodeTask decodes a task and fills in the present name of its procedure.
 func (r *Reader) task(body string) (record.Task, error) {
 	t, err := db.Decode[record.Task](body)
 	t.KindName = r.kindName(t.Kind)
@@ -105,7 +105,7 @@ func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter)
 	return page, errors.Join(r.nameApplicants(ctx, page.Items), r.renameHolders(ctx, page.Items))
 }
 
-// nameApplicants says of each task of a list who filed its case.
+// fillApplicants sets Task.Applicant to the name of the unit that filed each task's case.
 func (r *Reader) nameApplicants(ctx context.Context, tasks []record.Task) error {
 	numbers := make([]string, len(tasks))
 	for i, t := range tasks {

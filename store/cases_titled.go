@@ -8,7 +8,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// running is a condition on cases, joined with the units that filed them.
+// runningInDistrict selects a district's open cases of a kind. The query must join the units that filed them.
 func running(district string, kind procedure.Kind) condition {
 	return where("cases.open = TRUE AND cases.kind = ?", string(kind)).and(filedIn(district))
 }

@@ -59,7 +59,7 @@ type searchForm struct {
 	corrected json.RawMessage // nil: the form as filed
 }
 
-// newForm reports whether some new events of a case, already folded into c, bring it a form.
+// formToIndex returns the form that new events bring to a case, by filing or correction, if any. They are already folded into c.
 func newForm(c caseDoc, list []procedure.Event) (searchForm, bool) {
 	if n := len(c.Amended); n > 0 && c.Amended[n-1] >= list[0].Seq {
 		return searchForm{c, list[c.Amended[n-1]-list[0].Seq].Fields}, true
@@ -72,11 +72,7 @@ func newForm(c caseDoc, list []procedure.Event) (searchForm, bool) {
 func (s *Store) IndexForms(ctx context.Context) error {
 	return s.indexMissing(s.db.Read(ctx), func(numbers []string, index func(*gorm.DB, []string) error) error {
 		return s.db.Transaction(ctx, func(tx *gorm.DB) error {
-			locks := make([]*addition, len(numbers))
-			for i, number := range numbers {
-				locks[i] = &addition{number: number}
-			}
-			if _, err := s.lockChains(tx, locks); err != nil { // or a correction could be overwritten by the form before it
+			if _, err := s.lockChains(tx, numbers); err != nil { // or a correction could be overwritten by the form before it
 				return err
 			}
 			return index(tx, numbers)
@@ -119,11 +115,8 @@ func (r *Reader) indexStored(tx *gorm.DB, numbers []string) error {
 		if err != nil || len(c.Amended) == 0 {
 			return searchForm{of: c}, err
 		}
-		var carrier []eventRow
-		if err := tx.Where("case_number = ? AND seq = ?", c.Number, c.Amended[len(c.Amended)-1]).Find(&carrier).Error; err != nil {
-			return searchForm{}, fmt.Errorf("read the correction: %w", err)
-		}
-		list, err := events(carrier)
+		q := tx.Where("case_number = ? AND seq = ?", c.Number, c.Amended[len(c.Amended)-1])
+		list, err := db.List(q, "the correction", eventRow.event)
 		if err != nil || len(list) == 0 {
 			return searchForm{of: c}, err
 		}
@@ -184,7 +177,7 @@ func (r *Reader) index(tx *gorm.DB, forms []searchForm) error {
 	return db.ErrorOf(db.Once(tx, "case_number", "unit").CreateInBatches(named, 500), "index the units of the forms")
 }
 
-// procedureOf returns the procedure of a case, a definition in the version that the case was filed under; nil if it is unknown.
+// procedureOf returns the procedure of a case in the case's version, or nil if it is unknown.
 func (r *Reader) procedureOf(tx *gorm.DB, c caseDoc) (*procedure.Procedure, error) {
 	if i := slices.IndexFunc(r.published.compiled, func(p procedure.Procedure) bool { return p.Kind == c.Kind }); i >= 0 {
 		return &r.published.compiled[i], nil

@@ -35,11 +35,8 @@ func LockClaims(tx *gorm.DB, claims []procedure.Claim, command string) error {
 		result := tx.Exec(`INSERT INTO claims (subject, version, command) VALUES (?, ?, ?)
 			ON CONFLICT (subject) DO UPDATE SET version = excluded.version, command = excluded.command WHERE claims.version = ?`,
 			claim.Subject, claim.Version+1, command, claim.Version)
-		if result.Error != nil {
-			return fmt.Errorf("lock the claim: %w", result.Error)
-		}
-		if result.RowsAffected == 0 {
-			return errConcurrent()
+		if err := db.RequireChange(result, "lock the claim", errConcurrent()); err != nil {
+			return err
 		}
 	}
 	return nil

@@ -26,8 +26,8 @@ func (connectionRow) TableName() string { return "connections" }
 
 func connectionOwner(id string) string { return "connection " + id }
 
-// Connections returns those of a district by name. A street that has joined a district shares its own with it; of two with one name, that
-// of the given unit comes first.
+// Connections returns a district's connections to other systems, by name. A street that has joined a district shares its own with it; of
+// two with one name, that of the given unit comes first.
 func (r *Reader) Connections(ctx context.Context, district string) ([]record.Connection, error) {
 	var rows []connectionRow
 	err := r.db.Read(ctx).Where(`district = ? OR district IN (SELECT code FROM units WHERE district <> '' AND district = (SELECT district FROM units WHERE code = ?))`,
@@ -79,12 +79,8 @@ func (s *Store) DeleteConnection(ctx context.Context, c record.Connection, entry
 
 func (s *Store) changeConnection(ctx context.Context, entry record.AuditEntry, change func(*gorm.DB) *gorm.DB) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		changed := change(tx)
-		if changed.Error != nil {
-			return fmt.Errorf("change a connection: %w", changed.Error)
-		}
-		if changed.RowsAffected == 0 {
-			return record.ErrConnectionMoved()
+		if err := db.RequireChange(change(tx), "change a connection", record.ErrConnectionMoved()); err != nil {
+			return err
 		}
 		return Audit(tx, entry)
 	})

@@ -23,7 +23,7 @@ func CopyFile(ctx context.Context, from, to string) error {
 	return Migrate(ctx, "sqlite:"+to)
 }
 
-// Sums reads every table of a SQLite database as Copy does.
+// Sums returns the row count and digest of every table of a SQLite database, and so finds the values that Copy would refuse.
 func Sums(ctx context.Context, url string) ([]TableSum, error) { return db.Sums(ctx, url) }
 
 // CheckEmpty refuses a PostgreSQL database that Copy would refuse. It writes nothing.

@@ -39,19 +39,15 @@ func (definitionVersionRow) TableName() string { return "definition_versions" }
 
 // Definitions returns a district's definitions, sorted by kind.
 func (r *Reader) Definitions(ctx context.Context, district string) ([]record.Definition, error) {
-	var rows []definitionRow
-	if err := r.db.Read(ctx).Where("district = ?", district).Order("kind").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the definitions: %w", err)
-	}
-	all := make([]record.Definition, len(rows))
-	for i, row := range rows {
-		all[i] = record.Definition{Kind: procedure.Kind(row.Kind), District: row.District, Revision: row.Revision, Version: row.Version,
+	q := r.db.Read(ctx).Where("district = ?", district).Order("kind")
+	return db.List(q, "the definitions", func(row definitionRow) (record.Definition, error) {
+		d := record.Definition{Kind: procedure.Kind(row.Kind), District: row.District, Revision: row.Revision, Version: row.Version,
 			Retired: row.Retired, Proposer: row.Proposer, ProposerName: row.ProposerName, Declined: row.Declined}
 		if row.Draft != "" {
-			all[i].Draft = []byte(row.Draft)
+			d.Draft = []byte(row.Draft)
 		}
-	}
-	return all, nil
+		return d, nil
+	})
 }
 
 // DefinitionVersions returns all published versions of a kind, oldest first.
@@ -60,16 +56,12 @@ func (r *Reader) DefinitionVersions(ctx context.Context, kind procedure.Kind) ([
 	if err := r.db.Read(ctx).Where("kind = ?", string(kind)).Order("version").Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the versions of %s: %w", kind, err)
 	}
-	var open []string
-	if err := r.db.Read(ctx).Table(casesTable).Where("open = ? AND kind = ?", true, string(kind)).Pluck("body", &open).Error; err != nil {
-		return nil, fmt.Errorf("read the open cases of %s: %w", kind, err)
+	open, err := r.RunningCases(ctx, kind)
+	if err != nil {
+		return nil, err
 	}
 	running := map[int]int{}
-	for _, body := range open {
-		c, err := db.Decode[caseDoc](body)
-		if err != nil {
-			return nil, err
-		}
+	for _, c := range open {
 		running[c.Version]++
 	}
 	all := make([]record.DefinitionVersion, len(rows))
@@ -98,11 +90,8 @@ func (s *Store) SaveDefinition(ctx context.Context, d record.Definition, v *reco
 		default:
 			written = tx.Model(&row).Where("revision = ?", d.Revision).Select("*").Updates(row)
 		}
-		if written.Error != nil {
-			return fmt.Errorf("store the definition: %w", written.Error)
-		}
-		if written.RowsAffected == 0 {
-			return record.StaleDefinition()
+		if err := db.RequireChange(written, "store the definition", record.StaleDefinition()); err != nil {
+			return err
 		}
 		if v != nil {
 			version := definitionVersionRow{Kind: row.Kind, Version: d.Version, Body: string(v.Text), ByName: v.By, Confirmed: v.Confirmed, At: db.Micros(v.At)}

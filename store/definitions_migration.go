@@ -2,7 +2,6 @@ package store
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
@@ -22,11 +21,8 @@ func (definitionMigrationRow) TableName() string { return "definition_migrations
 
 // RunningCases returns the open cases of a kind, sorted by number.
 func (r *Reader) RunningCases(ctx context.Context, kind procedure.Kind) ([]record.Case, error) {
-	var bodies []string
-	if err := r.db.Read(ctx).Table(casesTable).Where("open = ? AND kind = ?", true, string(kind)).Order("number").Pluck("body", &bodies).Error; err != nil {
-		return nil, fmt.Errorf("read the open cases of %s: %w", kind, err)
-	}
-	return db.Convert(bodies, func(body string) (record.Case, error) { return db.Decode[record.Case](body) })
+	q := r.db.Read(ctx).Table(casesTable).Where("open = ? AND kind = ?", true, string(kind)).Order("number")
+	return db.Bodies[record.Case](q, "the open cases of "+string(kind))
 }
 
 // Migration returns the latest migration order of a definition, or the zero value.
@@ -56,13 +52,8 @@ func (s *Store) SaveMigration(ctx context.Context, m record.Migration, entry rec
 		} else {
 			written = tx.Model(&row).Where("revision = ?", m.Revision-1).Select("*").Updates(row)
 		}
-		switch {
-		case written.Error != nil:
-			return fmt.Errorf("store the migration: %w", written.Error)
-		case written.RowsAffected == 0:
-			return record.StaleDefinition()
-		case entry.What == "":
-			return nil
+		if err := db.RequireChange(written, "store the migration", record.StaleDefinition()); err != nil || entry.What == "" {
+			return err
 		}
 		return Audit(tx, entry)
 	})

@@ -11,16 +11,16 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// published holds every version of every definition: each request asks for the catalogue, and a version never changes.
+// publishedCache holds every version of every definition: each request needs the catalogue, and a version never changes.
 type published struct {
 	compiled []procedure.Procedure // those that are written in Go
 	reading  sync.Mutex
 	last     atomic.Pointer[edition]
 }
 
-// edition is all that was published when it was last read. Nobody changes it.
+// edition is an immutable snapshot of all published definitions.
 type edition struct {
-	versions  map[procedure.Kind][]*flow.Published // the first one first
+	versions  map[procedure.Kind][]*flow.Published // oldest first
 	catalogue []procedure.Procedure
 }
 
@@ -30,7 +30,7 @@ func newPublished(compiled []procedure.Procedure) *published {
 	return p
 }
 
-// Catalog lists the procedures of the program, and behind them the newest version of each that a district has published.
+// Catalog returns the built-in procedures, followed by the newest version of each definition that a district has published.
 func (r *Reader) Catalog() []procedure.Procedure { return r.published.last.Load().catalogue }
 
 // ReadPublished reloads the definitions that any process has published or retired since the last call.
@@ -101,7 +101,7 @@ func (r *Reader) Pinned(ctx context.Context, f procedure.Filing) (procedure.Fili
 	return f, nil
 }
 
-// kindName is the Chinese name of a procedure on a row.
+// kindName returns the present Chinese name of a procedure.
 func (r *Reader) kindName(k procedure.Kind) string {
 	if versions := r.published.last.Load().versions[k]; len(versions) > 0 {
 		return versions[len(versions)-1].Procedure.Name

@@ -5,5 +5,5 @@
 // A case is a log of events (事件), hash-chained per case. What screens show are projections, updated in the transaction that appends the
 // events; Rebuild recomputes them.
 //
-// Refusals are *procedure.Error with a stable code; any other error is a fault of the database or the program.
+// Refusals are *procedure.Error with a stable code; any other error is a failure of the database or the program.
 package store

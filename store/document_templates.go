@@ -26,11 +26,8 @@ func (documentTemplateRow) TableName() string { return "document_templates" }
 
 // DocumentTemplates returns all versions of a district's templates, oldest first.
 func (r *Reader) DocumentTemplates(ctx context.Context, district string) (document.Versions, error) {
-	var rows []documentTemplateRow
-	if err := r.db.Read(ctx).Omit("content").Where("district = ?", district).Order("kind, version").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the templates of %s: %w", district, err)
-	}
-	return db.Convert(rows, func(r documentTemplateRow) (document.TemplateVersion, error) {
+	q := r.db.Read(ctx).Omit("content").Where("district = ?", district).Order("kind, version")
+	return db.List(q, "the templates of "+district, func(r documentTemplateRow) (document.TemplateVersion, error) {
 		return document.TemplateVersion{District: r.District, Kind: r.Kind, Version: r.Version, Name: r.Name, By: r.ByName, At: db.Moment(r.At)}, nil
 	})
 }
@@ -52,17 +49,15 @@ func (s *Store) AddDocumentTemplate(ctx context.Context, t document.TemplateVers
 	row := documentTemplateRow{District: t.District, Kind: t.Kind, Version: t.Version, Name: t.Name, ByName: t.By, At: db.Micros(t.At), Content: content}
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		made := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row)
-		if made.Error != nil {
-			return fmt.Errorf("store the template %s of %s: %w", t.Kind, t.District, made.Error)
-		}
-		if made.RowsAffected == 0 {
-			return db.Conflict("template.moved", "别人刚刚换过这份模板，您的没有保存。请刷新页面再看。")
+		moved := db.Conflict("template.moved", "别人刚刚换过这份模板，您的没有保存。请刷新页面再看。")
+		if err := db.RequireChange(made, "store the template "+t.Kind+" of "+t.District, moved); err != nil {
+			return err
 		}
 		return Audit(tx, entry)
 	})
 }
 
-// JoinDocumentTemplates says what becomes of the templates of a street that joins a district.
+// JoinDocumentTemplates explains to the user that a joining street's templates give way to the district's. It changes nothing.
 func JoinDocumentTemplates(o *Reorganiser) error {
 	var own int64
 	err := o.TX.Model(&documentTemplateRow{}).Where("district = ?", o.Unit).Count(&own).Error

@@ -62,7 +62,7 @@ func (r *Reader) CasesByNumber(ctx context.Context, numbers []string) (map[strin
 	return cases, err
 }
 
-// Vault returns what encrypts single values. It is nil before Unlock.
+// Vault returns the vault that encrypts single values. It is nil before Unlock.
 func (r *Reader) Vault() *Vault { return r.vault }
 
 // VisibleCases returns the SQL condition that a scope sees the case whose number is in a column of a table.

@@ -42,9 +42,9 @@ func feedbackAnswerOwner(id string) string { return "feedback answer " + id }
 
 func (r *Reader) feedbackOf(row feedbackRow) (record.Feedback, error) {
 	f := record.Feedback{ID: row.ID, Kind: row.Kind, Desk: row.Desk, State: row.State, Unit: row.Unit, User: row.UserID, UserName: row.UserName,
-		About: row.About, AboutName: row.AboutName, AnsweredBy: row.AnsweredBy, At: time.UnixMicro(row.At).UTC()}
+		About: row.About, AboutName: row.AboutName, AnsweredBy: row.AnsweredBy, At: db.Moment(row.At)}
 	if row.State != record.FeedbackWaiting {
-		f.ClosedAt = new(time.UnixMicro(row.ClosedAt).UTC())
+		f.ClosedAt = new(db.Moment(row.ClosedAt))
 	}
 	opened := true
 	if row.Body != "" {
@@ -150,13 +150,11 @@ func (s *Store) AddFeedback(ctx context.Context, f record.Feedback, limits recor
 	})
 }
 
-// finishFeedback queues the messages and writes the audit entry. The entry names neither the text nor the desk nor whom it is about: that
-// may be an auditor.
+// notifyAndAuditFeedback queues the messages and writes the audit entry. The entry has neither the text, the desk nor the person
+// complained about, who may be an auditor.
 func finishFeedback(tx *gorm.DB, what, id string, tell []notify.Message) error {
-	for _, m := range tell {
-		if err := EnqueueOne(tx, m); err != nil {
-			return err
-		}
+	if err := EnqueueOne(tx, tell...); err != nil {
+		return err
 	}
 	return Audit(tx, record.AuditEntry{Kind: record.AuditFeedback, What: what, Thing: id})
 }
@@ -180,11 +178,8 @@ func (s *Store) WithdrawFeedback(ctx context.Context, id string, at time.Time) e
 func (s *Store) closeFeedback(ctx context.Context, id, what string, tell []notify.Message, changes map[string]any) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		closed := tx.Model(&feedbackRow{}).Where("id = ? AND closed_at = 0", id).Updates(changes)
-		switch {
-		case closed.Error != nil:
-			return fmt.Errorf("close feedback: %w", closed.Error)
-		case closed.RowsAffected == 0:
-			return db.Conflict("feedback.closed", "这一条已经答复或者撤回了，请刷新页面。")
+		if err := db.RequireChange(closed, "close feedback", db.Conflict("feedback.closed", "这一条已经答复或者撤回了，请刷新页面。")); err != nil {
+			return err
 		}
 		return finishFeedback(tx, what, id, tell)
 	})
@@ -200,13 +195,10 @@ func (r *Reader) FeedbackToldBefore(ctx context.Context, before time.Time) ([]re
 func (s *Store) RemindOfFeedback(ctx context.Context, id string, at time.Time, tell []notify.Message) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		told := tx.Model(&feedbackRow{}).Where("id = ? AND closed_at = 0", id).Update("told_at", db.Micros(at))
-		err := told.Error
-		for _, m := range tell {
-			if err == nil && told.RowsAffected > 0 {
-				err = EnqueueOne(tx, m)
-			}
+		if told.Error != nil || told.RowsAffected == 0 {
+			return told.Error
 		}
-		return err
+		return EnqueueOne(tx, tell...)
 	})
 }
 

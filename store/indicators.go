@@ -18,7 +18,7 @@ import (
 
 // 指标: each source is one query, of which a tally is the count and a listing the rows. So the two cannot differ.
 
-// lookedAt is a row of such a query.
+// indicatorRow is a row of an indicator's query: a case, a task or a row of a register.
 type lookedAt struct {
 	ID     string
 	Number string // of the case; empty for a row of a register
@@ -28,20 +28,20 @@ type lookedAt struct {
 	Note   string // of a row: its state
 }
 
-// source is the query for the things that a source looks at, in the units that the scope oversees.
+// indicatorQuery returns the query for the indicatorRows of a source, in the units that the scope oversees.
 func (r *Reader) source(s record.Scope, src indicators.Source, q indicators.Question) (condition, error) {
 	first, last := q.Period.First, q.Period.Last()
 	from, until := db.Micros(first.Start()), db.Micros(last.End())
 	kind := string(src.Kind)
 	switch src.Way {
-	case indicators.Cases: // nothing follows the end of a case: its last change is that
+	case indicators.Cases: // the last change of a closed case is its end
 		c := where("kind = ? AND NOT open AND changed_at >= ? AND changed_at < ?", kind, from, until).and(r.workedOn(s, q.Unit))
 		return condition{`SELECT number AS id, number, unit, changed_at AS at, CASE WHEN state = 'completed' THEN 1 ELSE 0 END AS counts,
 			'' AS note FROM cases WHERE ` + c.sql, c.args}, nil
-	case indicators.Timely: // whoever answers nothing must not look punctual
+	case indicators.Timely: // unanswered tasks count too, or a unit that answers nothing would look punctual
 		ended := where("p.what = 'task' AND p.dated AND p.kind = ? AND p.closed >= ? AND p.closed <= ?", kind, dayNumber(first), dayNumber(last)).
 			and(overseen(s, "p.unit", q.Unit))
-		return union(condition{`SELECT t.id, t.case_number AS number, p.unit, t.closed_at AS at, CASE WHEN p.late THEN 0 ELSE 1 END AS counts, '' AS note
+		return unionAll(condition{`SELECT t.id, t.case_number AS number, p.unit, t.closed_at AS at, CASE WHEN p.late THEN 0 ELSE 1 END AS counts, '' AS note
 			FROM spells p JOIN tasks t ON t.id = p.id WHERE ` + ended.sql, ended.args}, unfinishedLate(s, src.Kind, q)), nil
 	case indicators.Answers:
 		// A matter that is done again is judged by its last round. Extra signers advise, and do not decide.
@@ -57,7 +57,7 @@ func (r *Reader) source(s record.Scope, src indicators.Source, q indicators.Ques
 				rank() OVER (PARTITION BY cases.number ORDER BY CAST(` + body + ` ->> 'round' AS BIGINT) DESC) AS back
 			FROM spells p JOIN tasks t ON t.id = p.id JOIN cases ON cases.number = p.case_number
 			WHERE ` + body + ` ->> 'added' IS NULL AND ` + c.sql + `) answered WHERE back = 1`, append([]any{src.Answers}, c.args...)}.and(except)
-		return union(answered, r.overdueBefore(s, src, q)), nil
+		return unionAll(answered, r.overdueBefore(s, src, q)), nil
 	case indicators.Rows, indicators.States:
 		rows := rowsBefore(record.AllEntries, q.District, src.Register, until, overseen(s, "unit", q.Unit))
 		return condition{`SELECT row_id AS id, '' AS number, unit, at, CASE WHEN ? IN ('', state) THEN 1 ELSE 0 END AS counts, state AS note
@@ -74,8 +74,8 @@ func (r *Reader) jsonOf(column string) string {
 	return column
 }
 
-// workedOn are the cases that a unit has filed, or in which it has had a task to its end: what a street takes in and a community settles
-// is the work of both. A copy is no work, nor is a task that came by mistake.
+// workedOnBy selects the cases that a unit has filed, or in which it has held a task to its end: a case that a street accepts and a
+// community settles is the work of both. Copies and misrouted tasks do not count.
 func (r *Reader) workedOn(s record.Scope, unit string) condition {
 	worked := overseen(s, "w.unit", unit)
 	return either([]condition{
@@ -96,14 +96,11 @@ func (r *Reader) IndicatorTally(ctx context.Context, s record.Scope, src indicat
 	err = r.db.Planned(ctx, func(tx *gorm.DB) error {
 		return among(tx, c).Select("count(*) AS whole, count(CASE WHEN counts = 1 THEN 1 END) AS part").Scan(&t).Error
 	})
-	if err != nil {
-		return t, fmt.Errorf("count an indicator: %w", err)
-	}
-	return t, nil
+	return t, db.Wrap(err, "count an indicator")
 }
 
-// IndicatorItems lists what IndicatorTally counts, the latest first, a page at a time. Whoever oversees a unit sees all cases in which it
-// had a hand, so none is named here that the scope could not open.
+// IndicatorItems lists what IndicatorTally counts, the latest first, a page at a time. A scope that oversees a unit sees all cases that
+// the unit worked on, so it can open every listed case.
 func (r *Reader) IndicatorItems(
 	ctx context.Context, s record.Scope, src indicators.Source, q indicators.Question, l indicators.Listing,
 ) (record.Page[indicators.Item], error) {
@@ -133,7 +130,7 @@ func (r *Reader) IndicatorItems(
 	return page, err
 }
 
-// itemsOf says of each thing what it is, and why it counts or does not.
+// describeIndicatorRows returns an item for each row, with its title and a note on why it counts or does not.
 func itemsOf(tx *gorm.DB, s record.Scope, way indicators.Way, found []lookedAt) ([]indicators.Item, error) {
 	if len(found) == 0 {
 		return nil, nil
@@ -166,11 +163,7 @@ func itemsOf(tx *gorm.DB, s record.Scope, way indicators.Way, found []lookedAt) 
 		}
 		return items, err
 	}
-	var bodies []string
-	if err := db.Fresh(tx).Table(tasksTable).Where("id IN ?", db.Padded(ids)).Pluck("body", &bodies).Error; err != nil {
-		return nil, fmt.Errorf("read the tasks: %w", err)
-	}
-	list, err := db.Convert(bodies, db.Decode[record.Task])
+	list, err := db.Bodies[record.Task](db.Fresh(tx).Table(tasksTable).Where("id IN ?", db.Padded(ids)), "the tasks")
 	tasks := make(map[string]record.Task, len(list))
 	for _, t := range list {
 		tasks[t.ID] = t
@@ -178,7 +171,7 @@ func itemsOf(tx *gorm.DB, s record.Scope, way indicators.Way, found []lookedAt) 
 	for i, id := range ids {
 		t := tasks[id]
 		note := cmp.Or(items[i].Note, t.Label)
-		if way == indicators.Timely || taskIsOpen(t) {
+		if way == indicators.Timely || t.Unfinished() {
 			note = cmp.Or(items[i].Note, punctuality(t))
 		}
 		items[i].Title, items[i].Note = t.CaseTitle, t.Title+"："+note
@@ -188,7 +181,7 @@ func itemsOf(tx *gorm.DB, s record.Scope, way indicators.Way, found []lookedAt) 
 
 func punctuality(t record.Task) string {
 	switch {
-	case taskIsOpen(t):
+	case t.Unfinished():
 		return "超期未办"
 	case t.State == record.TaskClosed && t.ClosedFor() != procedure.DropSilent:
 		return "超期未办，后来不用再办"

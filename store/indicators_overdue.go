@@ -9,16 +9,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// Work that was left undone belongs to the whole of a share. Otherwise a unit would score best by finishing nothing that went badly.
-
-// union joins queries with the same columns.
-func union(all ...condition) condition {
-	joined := all[0]
-	for _, c := range all[1:] {
-		joined = condition{joined.sql + " UNION ALL " + c.sql, slices.Concat(joined.args, c.args)}
-	}
-	return joined
-}
+// Unfinished work counts in the denominator of a ratio. Otherwise a unit would score best by finishing nothing that went badly.
 
 // stillOverdue selects the open tasks t of a procedure that were overdue in a period, also if they fell due before it.
 func stillOverdue(kind procedure.Kind, q indicators.Question) condition {
@@ -28,8 +19,8 @@ func stillOverdue(kind procedure.Kind, q indicators.Question) condition {
 	return where("t.open AND NOT t.paused AND cases.kind = ? AND t.due > 0 AND t.due <= ?", string(kind), min(db.Micros(q.Period.Last().End()), db.Micros(q.Now)))
 }
 
-// unfinishedLate is the query for overdue tasks that their holders never answered: open ones, those dropped after their deadline, and
-// those handed on after it, whose spell is named by the task and the unit.
+// unansweredLateTasks is the query for overdue tasks that their holders never answered: open ones, those closed after their deadline,
+// and those transferred after it, whose spell has the id «task/unit».
 func unfinishedLate(s record.Scope, kind procedure.Kind, q indicators.Question) condition {
 	first, last := q.Period.First, q.Period.Last()
 	from, until := db.Micros(first.Start()), db.Micros(last.End())
@@ -39,7 +30,7 @@ func unfinishedLate(s record.Scope, kind procedure.Kind, q indicators.Question) 
 		string(kind), from, string(record.TaskClosed), from, until, db.Never).and(overseen(s, "t.holder_unit", q.Unit))
 	handed := where("p.what = 'task' AND p.late AND p.kind = ? AND p.closed >= ? AND p.closed <= ?", string(kind), dayNumber(first), dayNumber(last)).
 		and(overseen(s, "p.unit", q.Unit))
-	return union(
+	return unionAll(
 		condition{"SELECT t.id, t.case_number, t.holder_unit, t.due - 1, 0, ''" + tasksOfCases + open.sql, open.args},
 		condition{"SELECT t.id, t.case_number, t.holder_unit, t.closed_at, 0, ''" + tasksOfCases + dropped.sql, dropped.args},
 		condition{`SELECT p.id, p.case_number, p.unit, p.closed * 86400000000, 0, '` + handedOnLate + `'
@@ -54,8 +45,8 @@ const (
 	caseOverdue  = "超过全程时限，还没有办完"
 )
 
-// reopenedNote is the SQL for the note of a call back, the task that a resident may answer, whose case he has reopened since; otherwise it is
-// empty. Such an answer does not count, whatever it was.
+// reopenedNote is the SQL for the note on a call-back task (one that a resident may answer) whose case the resident has reopened since,
+// and else for "". Such an answer does not count, whatever it was.
 func reopenedNote(task string) string {
 	return `CASE WHEN ` + task + ` ->> 'options' LIKE '%"resident":%' AND EXISTS (SELECT 1 FROM filings f WHERE f.reapplies = cases.number)
 		THEN '办结后居民要求重办' ELSE '' END`
@@ -67,7 +58,7 @@ func reopenedNote(task string) string {
 func (r *Reader) overdueBefore(s record.Scope, src indicators.Source, q indicators.Question) condition {
 	holds := overseen(s, "t.holder_unit", q.Unit)
 	task, late := stillOverdue(src.Kind, q).and(holds), r.overdueCase(src.Kind, q).and(either([]condition{holds, r.workedOn(s, q.Unit)}))
-	all := union(
+	all := unionAll(
 		condition{"SELECT t.id, t.case_number, t.due, '' AS note" + tasksOfCases + task.sql, task.args},
 		condition{"SELECT t.id, t.case_number, " + r.clockDue() + ", '" + caseOverdue + "' FROM deadlines d JOIN tasks t ON t.case_number = d.case_number" +
 			" JOIN cases ON cases.number = d.case_number WHERE " + late.sql, late.args})

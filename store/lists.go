@@ -54,7 +54,7 @@ type allocationRow struct {
 
 func (allocationRow) TableName() string { return "list_allocations" }
 
-// parseVersion reads «2026.3».
+// parseVersion splits a list version such as «2026.3» into year and number.
 func parseVersion(version string) (year, n int, err error) {
 	a, b, ok := strings.Cut(version, ".")
 	year, err1 := strconv.Atoi(a)
@@ -86,8 +86,8 @@ func (r listRow) version() (record.ListVersion, error) {
 	}, nil
 }
 
-// numbered gives added items their numbers: 2026.3-1 is the first one that version 2026.3 added. It follows from the record
-// alone, whatever is published before or after, and no number is ever given twice.
+// numberAddedItems returns the changes with numbers for the added items: 2026.3-1 is the first that version 2026.3 added. A number
+// depends on the event alone, not on other publications, and is never used twice.
 func numbered(version string, changes []procedure.ListChange) []procedure.ListChange {
 	changes = slices.Clone(changes)
 	n := 0
@@ -102,7 +102,7 @@ func numbered(version string, changes []procedure.ListChange) []procedure.ListCh
 
 func itemNumber(version string, n int) string { return fmt.Sprintf("%s-%d", version, n) }
 
-// listCounter numbers the versions of a district's list among the counters of cases.
+// listCounter is the prefix under which the table counters numbers the versions of a district's list.
 const listCounter = "list"
 
 // AllocateListVersion returns the next version of a district's list and its base: 2026.3 after 2026.2. The same key (case and step) always
@@ -111,19 +111,18 @@ func (s *Store) AllocateListVersion(
 	ctx context.Context, district string, year int, key string,
 ) (version, base string, err error) {
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		// The counter's row is the lock; it also numbers what is given and not published yet.
+		// The counter's row is the lock; it also numbers versions that are allocated and not published yet.
 		n, err := next(tx, district, listCounter, year)
 		if err != nil {
 			return err
 		}
-		var old allocationRow
-		err = tx.Where("id = ?", key).Take(&old).Error
-		if err == nil {
+		old, found, err := db.Optional[allocationRow](tx.Where("id = ?", key), "the list version")
+		if err != nil {
+			return err
+		}
+		if found {
 			version, base = old.Version, old.Base
 			return errGiven
-		}
-		if !errors.Is(err, gorm.ErrRecordNotFound) {
-			return fmt.Errorf("read the list version: %w", err)
 		}
 		if base, err = newestVersion(tx, district, year, int(n)); err != nil {
 			return err
@@ -141,7 +140,7 @@ func (s *Store) AllocateListVersion(
 // errGiven rolls the counter back when the key had its version already.
 var errGiven = errors.New("list version was given before")
 
-// newestVersion is the newest version before (year, n), given or published; empty when there is none.
+// newestVersion returns the newest allocated or published version before (year, n), or "".
 func newestVersion(tx *gorm.DB, district string, year, n int) (string, error) {
 	var newest listRow
 	for _, table := range []string{listsTable, "list_allocations"} {
@@ -161,9 +160,9 @@ func newestVersion(tx *gorm.DB, district string, year, n int) (string, error) {
 
 // ListOwner returns the district whose list is in force for the cases of a district: itself, or the one that a street has joined.
 func (r *Reader) ListOwner(ctx context.Context, district string) (string, error) {
-	var u UnitRow
-	if err := r.db.Read(ctx).Where("code = ? AND joined = ?", district, true).Limit(1).Find(&u).Error; err != nil {
-		return "", fmt.Errorf("read the district of the list: %w", err)
+	u, _, err := db.Optional[UnitRow](r.db.Read(ctx).Where("code = ? AND joined = ?", district, true), "the district of the list")
+	if err != nil {
+		return "", err
 	}
 	return cmp.Or(u.District, district), nil
 }
@@ -200,21 +199,16 @@ func (r *Reader) List(ctx context.Context, district, version string) (record.Lis
 	return v, err
 }
 
-// listItems starts from the last imported version and carries out the changes published after it. So it does with what cases published
-// between the version that the import was compared with and the import itself: whoever brought it had not seen them.
+// computeListItems returns the items of the last of some versions: those of the last import, with the changes published after it. It also
+// applies the changes published between the import's base and the import, which the importing user had not seen.
 func listItems(tx *gorm.DB, rows []listRow) ([]procedure.ListItem, error) {
 	from := len(rows) - 1
 	for from > 0 && rows[from].CaseNumber != "" {
 		from--
 	}
 	first := rows[from]
-	var stored []listItemRow
-	err := tx.Where("district = ? AND year = ? AND n = ?", first.District, first.Year, first.N).
-		Order("position").Find(&stored).Error
-	if err != nil {
-		return nil, fmt.Errorf("read the items: %w", err)
-	}
-	items, err := db.Convert(stored, func(row listItemRow) (procedure.ListItem, error) {
+	q := tx.Where("district = ? AND year = ? AND n = ?", first.District, first.Year, first.N).Order("position")
+	items, err := db.List(q, "the items", func(row listItemRow) (procedure.ListItem, error) {
 		return db.Decode[procedure.ListItem](row.Body)
 	})
 	if err != nil {
@@ -232,8 +226,7 @@ func listItems(tx *gorm.DB, rows []listRow) ([]procedure.ListItem, error) {
 	return items, nil
 }
 
-// applyChange shows what was published: a change to an item that is not on the list adds it. A case leaves such a change out when it
-// publishes.
+// applyChange applies a published change. A change to an item that is not on the list adds it, though cases publish no such change.
 func applyChange(items []procedure.ListItem, c procedure.ListChange) []procedure.ListItem {
 	i := slices.IndexFunc(items, func(it procedure.ListItem) bool { return it.No == c.Item.No })
 	switch {

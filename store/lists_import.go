@@ -39,11 +39,7 @@ func (s *Store) BringList(ctx context.Context, v record.ListVersion) (record.Lis
 		if err := importList(tx, v); err != nil {
 			return err
 		}
-		area, err := AreaOfUnit(tx, v.District)
-		if err != nil {
-			return err
-		}
-		return Audit(tx, record.AuditEntry{Kind: record.AuditList, What: "导入清单", Thing: v.District, Name: v.Why, Area: area,
+		return AuditInUnit(tx, v.District, record.AuditEntry{Kind: record.AuditList, What: "导入清单", Thing: v.District, Name: v.Why,
 			Changes: AppendChange(nil, "清单版本", v.Base, v.Version)})
 	})
 	return v, err

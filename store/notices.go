@@ -10,8 +10,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// noticeRow is a notice: of a case, or that a list was imported, which has no case. Every official may read it while it is
-// public, whoever sees the case: see readableNotices.
+// noticeRow is the notice of a case, or of an imported list, which has no case. Every official may read it while it is public, even
+// without access to the case: see readableNotices.
 type noticeRow struct {
 	CaseNumber    string `gorm:"primaryKey"`
 	ID            string `gorm:"primaryKey"`
@@ -35,7 +35,6 @@ func newNoticeRow(number, id string, seq int64, n record.Notice) (noticeRow, err
 	}, err
 }
 
-// importNotice is the notice of a list that was imported.
 func importNotice(v record.ListVersion) (noticeRow, error) {
 	n := record.Notice{
 		ID: v.District + "." + v.Version, District: v.District, Title: "社区工作清单（" + v.Version + "）", Text: v.Why, Body: blocks.Text(v.Why),
@@ -65,10 +64,8 @@ func readableNotices(s record.Scope, today string) condition {
 func (r *Reader) MayReadNotice(ctx context.Context, s record.Scope, id, today string) (bool, error) {
 	var n int64
 	c := readableNotices(s, today)
-	if err := r.db.Read(ctx).Table(noticesTable).Where("id = ?", id).Where(c.sql, c.args...).Count(&n).Error; err != nil {
-		return false, fmt.Errorf("read who may read the notice: %w", err)
-	}
-	return n > 0, nil
+	result := r.db.Read(ctx).Table(noticesTable).Where("id = ?", id).Where(c.sql, c.args...).Count(&n)
+	return n > 0, db.ErrorOf(result, "read who may read the notice")
 }
 
 var noticeOrder = db.Descending("notices", "published", "id")
@@ -131,12 +128,15 @@ func (r *Reader) CaseNotices(ctx context.Context, number string) ([]record.Notic
 	return r.shown(ctx, rows)
 }
 
-// shown decodes rows, and says of which procedure each is and which lists were replaced since.
+// decodeNotices decodes rows, and fills in each notice's procedure and the version that has replaced its list.
 func (r *Reader) shown(ctx context.Context, rows []noticeRow) ([]record.Notice, error) {
-	var districts []string
+	var districts, numbers []string
 	for _, row := range rows {
 		if row.Version != "" && !slices.Contains(districts, row.District) {
 			districts = append(districts, row.District)
+		}
+		if row.CaseNumber != "" {
+			numbers = append(numbers, row.CaseNumber)
 		}
 	}
 	var versions []listRow
@@ -151,12 +151,6 @@ func (r *Reader) shown(ctx context.Context, rows []noticeRow) ([]record.Notice, 
 	for i := range max(len(versions)-1, 0) {
 		if own, next := versions[i], versions[i+1]; own.District == next.District {
 			after[[2]string{own.District, own.Version}] = next.Version
-		}
-	}
-	var numbers []string
-	for _, row := range rows {
-		if row.CaseNumber != "" {
-			numbers = append(numbers, row.CaseNumber)
 		}
 	}
 	kinds, err := r.kindsOf(ctx, numbers)

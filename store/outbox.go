@@ -32,7 +32,7 @@ type outboxRow struct {
 
 func (outboxRow) TableName() string { return "outbox" }
 
-// insertOutbox passes over what is there: nobody is told of the same twice.
+// insertOutbox skips existing rows, so that nobody is notified of the same thing twice.
 const insertOutbox = `INSERT INTO outbox (source, unit, role, user_id, case_number, at, fanned, told, body) VALUES ?
 	ON CONFLICT (source, unit, role, user_id) DO NOTHING`
 
@@ -48,8 +48,8 @@ func newOutboxRow(m notify.Message) (outboxRow, error) {
 	}, err
 }
 
-// outbox takes the messages of events while they are folded: a message says what is true after its event. A rebuild has none:
-// what was sent stays sent.
+// outbox collects the messages of events while they are folded, so that each describes the state after its event. A rebuild has no
+// outbox and sends nothing again.
 type outbox struct {
 	rows      []outboxRow
 	procedure func(caseDoc) (*procedure.Procedure, error) // nil if it is unknown
@@ -67,13 +67,12 @@ func (r *Reader) newOutbox(tx *gorm.DB) outbox {
 	}}
 }
 
-// public reports whether residents file a case's procedure.
 func (o *outbox) public(c caseDoc) (bool, error) {
 	p, err := o.procedure(c)
 	return p != nil && p.Public, err
 }
 
-// markOptional marks the message about a new task by the task's stage.
+// markOptional marks the message about a new task if the task's stage is optional.
 func (o *outbox) markOptional(m *notify.Message, c caseDoc, task func(id string) (record.Task, error)) error {
 	p, err := o.procedure(c)
 	if err != nil || p == nil {
@@ -86,11 +85,7 @@ func (o *outbox) markOptional(m *notify.Message, c caseDoc, task func(id string)
 }
 
 func readCaseDocs(tx *gorm.DB, numbers []string) ([]caseDoc, error) {
-	var bodies []string
-	if err := db.Fresh(tx).Table(casesTable).Where("number IN ?", numbers).Order("number").Pluck("body", &bodies).Error; err != nil {
-		return nil, fmt.Errorf("read the cases of messages: %w", err)
-	}
-	return db.Convert(bodies, db.Decode[caseDoc])
+	return db.Bodies[caseDoc](db.Fresh(tx).Table(casesTable).Where("number IN ?", numbers).Order("number"), "the cases of messages")
 }
 
 // caseState returns what the messages to those who wait for a case are derived from, after an event has been folded.
@@ -116,18 +111,13 @@ func (r *Reader) caseState(tx *gorm.DB, f *fold, e procedure.Event) (notify.Case
 		state.Tasks = append(state.Tasks, it.value.Task)
 	}
 	state.Earlier = func(kind procedure.EventType) ([]procedure.Event, error) {
-		var rows []eventRow
-		err := db.Fresh(tx).Where("case_number = ? AND seq < ? AND type = ?", e.Case, e.Seq, string(kind)).
-			Order("seq").Find(&rows).Error
-		if err != nil {
-			return nil, fmt.Errorf("read the events of type %s: %w", kind, err)
-		}
-		return events(rows)
+		q := db.Fresh(tx).Where("case_number = ? AND seq < ? AND type = ?", e.Case, e.Seq, string(kind)).Order("seq")
+		return db.List(q, "the events of type "+string(kind), eventRow.event)
 	}
 	return state, nil
 }
 
-// addNews takes the messages of an event to those who wait for its case.
+// addNews collects the progress messages of an event for the users who wait for its case.
 func (o *outbox) addNews(f *fold, e procedure.Event) error {
 	if !notify.MayBeNews(e.Type) {
 		return nil
@@ -148,7 +138,7 @@ func (o *outbox) addNews(f *fold, e procedure.Event) error {
 	return nil
 }
 
-// add takes the messages of an event, if somebody is told of it.
+// add collects all messages that an event causes. It does nothing on a nil outbox.
 func (o *outbox) add(f *fold, e procedure.Event) error {
 	if o == nil {
 		return nil
@@ -198,7 +188,7 @@ func (o *outbox) add(f *fold, e procedure.Event) error {
 	return o.putJoined(m, f.c.Joined)
 }
 
-// putJoined takes a resident's message for the cases that are joined to his, and for those that are joined to them.
+// putJoined repeats a resident's message for the cases that are joined to its case (并案), directly or indirectly.
 func (o *outbox) putJoined(m notify.Message, numbers []string) error {
 	for seen := []string{m.Case}; len(numbers) > 0; {
 		joined, err := o.cases(numbers)
@@ -225,12 +215,9 @@ func (o *outbox) put(m notify.Message) error {
 	return err
 }
 
-// write puts the messages into the outbox: one statement more, and only when there are any.
+// write inserts the collected messages, if there are any.
 func (o *outbox) write(c *db.Script) error {
-	if err := db.Insert(c, insertOutbox, o.rows, outboxRow.values); err != nil {
-		return fmt.Errorf("write the outbox: %w", err)
-	}
-	return nil
+	return db.Wrap(db.Insert(c, insertOutbox, o.rows, outboxRow.values), "write the outbox")
 }
 
 // Tell queues messages that no event causes. It skips those whose source and holder are there already.
@@ -250,20 +237,21 @@ func Enqueue(c *db.Script, list []notify.Message) error {
 	return (&outbox{rows: rows}).write(c)
 }
 
-// EnqueueOne is Enqueue for one message and a transaction that is no script.
-func EnqueueOne(tx *gorm.DB, m notify.Message) error {
-	row, err := newOutboxRow(m)
-	if err == nil {
-		err = db.Once(tx, "source", "unit", "role", "user_id").Create(&row).Error
-	}
-	if err != nil {
-		return fmt.Errorf("queue the message: %w", err)
+// EnqueueInTx is Enqueue for a transaction that is not a script.
+func EnqueueOne(tx *gorm.DB, list ...notify.Message) error {
+	for _, m := range list {
+		row, err := newOutboxRow(m)
+		if err != nil {
+			return fmt.Errorf("queue the message: %w", err)
+		}
+		if err := db.Once(tx, "source", "unit", "role", "user_id").Create(&row).Error; err != nil {
+			return fmt.Errorf("queue the message: %w", err)
+		}
 	}
 	return nil
 }
 
-// OutboxBacklog counts the messages that are not handed out to persons yet. oldest is the case time of the first of them; nil when
-// there is none.
+// OutboxBacklog counts the messages that await their fan-out. oldest is the case time of the first, or nil.
 func (r *Reader) OutboxBacklog(ctx context.Context) (n int, oldest *time.Time, err error) {
 	var first sql.NullInt64
 	err = r.db.Read(ctx).Raw("SELECT count(*), min(at) FROM outbox WHERE fanned = 9223372036854775807").Row().Scan(&n, &first)
@@ -271,8 +259,7 @@ func (r *Reader) OutboxBacklog(ctx context.Context) (n int, oldest *time.Time, e
 		return 0, nil, fmt.Errorf("count what is not handed out: %w", err)
 	}
 	if first.Valid {
-		at := db.Moment(first.Int64)
-		oldest = &at
+		oldest = new(db.Moment(first.Int64))
 	}
 	return n, oldest, nil
 }
@@ -285,8 +272,5 @@ func (s *Store) markObsolete(c *db.Script, numbers []string) error {
 	if s.db.Postgres() {
 		rows += " FOR UPDATE OF deliveries SKIP LOCKED"
 	}
-	if err := c.Add("UPDATE deliveries SET obsolete = TRUE WHERE id IN ("+rows+")", db.Padded(numbers)); err != nil {
-		return fmt.Errorf("mark obsolete messages: %w", err)
-	}
-	return nil
+	return db.Wrap(c.Add("UPDATE deliveries SET obsolete = TRUE WHERE id IN ("+rows+")", db.Padded(numbers)), "mark obsolete messages")
 }

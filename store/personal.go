@@ -45,7 +45,7 @@ func (s *Store) RegisterPersonal(feature string, p Personal) {
 	s.personal.all[feature] = p
 }
 
-// hooks returns all of them, sorted by feature.
+// hooks returns the hooks of all features, sorted by feature.
 func (r *registry) hooks() (list []Personal) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

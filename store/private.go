@@ -46,7 +46,7 @@ type privateKey struct {
 
 func privateOwner(number string) string { return "private fields " + number }
 
-// privateFields returns the private fields of a filing's procedure, and whether the law keeps them («retained» in its ui.json).
+// privateFields returns the private fields of a filing's procedure, and whether the law requires keeping them («retained» in its ui.json).
 func (r *Reader) privateFields(tx *gorm.DB, f procedure.Filing) (fields []string, retained bool, err error) {
 	var c caseDoc
 	c.Kind, c.Version, c.District = f.Kind, f.Version, f.District
@@ -101,7 +101,7 @@ func findPrivateKey(tx *gorm.DB, number string) (*privateKeyRow, error) {
 	return &rows[0], nil
 }
 
-// privateKey returns the key of a case.
+// loadPrivateKey returns the decrypted key of a case, or nil if the case has no private fields.
 func (r *Reader) privateKey(tx *gorm.DB, number string) (*privateKey, error) {
 	row, err := findPrivateKey(tx, number)
 	if err != nil || row == nil {
@@ -123,7 +123,7 @@ func (r *Reader) privateKey(tx *gorm.DB, number string) (*privateKey, error) {
 // ErrPrivateLocked says that the store has not been given the key that decrypts a case's private fields.
 var ErrPrivateLocked = errors.New("保密栏目打不开：没有这个数据库的密钥（ballot.key 或 GONGZHI_BALLOT_KEY）")
 
-// seal moves the private fields of a form into sealedMember. After erasure it drops them.
+// seal moves the private fields of a form into encryptedMember. After erasure it drops them.
 func (k *privateKey) seal(tx *gorm.DB, form []byte) ([]byte, error) {
 	var members map[string]json.RawMessage
 	if k == nil || json.Unmarshal(form, &members) != nil {
@@ -157,7 +157,7 @@ func (k *privateKey) seal(tx *gorm.DB, form []byte) ([]byte, error) {
 	return json.Marshal(members)
 }
 
-// open reverses seal. After erasure the form has no private fields.
+// decryptForm reverses encryptForm. After erasure the form has no private fields.
 func (k *privateKey) open(form []byte) ([]byte, error) {
 	var members map[string]json.RawMessage
 	var sealed string
@@ -174,10 +174,10 @@ func (k *privateKey) open(form []byte) ([]byte, error) {
 	return json.Marshal(members)
 }
 
-// isSealed spares the forms without private fields the query for a key.
+// hasEncryptedFields is a cheap test that saves the query for a key when a form has no private fields.
 func isSealed(form []byte) bool { return bytes.Contains(form, []byte(`"`+sealedMember+`":`)) }
 
-// openForm decrypts a stored form of a case.
+// decryptCaseForm decrypts a stored form with the key of its case.
 func (r *Reader) openForm(tx *gorm.DB, number string, form []byte) ([]byte, error) {
 	if !isSealed(form) {
 		return form, nil
@@ -215,7 +215,7 @@ func (k *privateKey) commandRow(tx *gorm.DB, c record.Command) (_ commandRow, er
 	return newCommandRow(c)
 }
 
-// openCommand reverses commandRow. After erasure the digest matches no request.
+// decryptCommand reverses encryptCommand. After erasure the digest matches no request.
 func (r *Reader) openCommand(tx *gorm.DB, row commandRow) (record.Command, error) {
 	c, err := row.command()
 	sealed, is := strings.CutPrefix(c.Request, sealedRequest)
@@ -242,7 +242,7 @@ func preparationOwner(id string) string { return "preparation " + id }
 // sealedPrefix begins every text that the vault has encrypted, and no JSON.
 const sealedPrefix = "v1."
 
-// openText decrypts a column that an earlier release wrote in plain text.
+// decryptOrPlain decrypts a column, or returns it unchanged if an earlier release wrote it in plain text.
 func (v *Vault) openText(stored, owner string) (string, error) {
 	if !strings.HasPrefix(stored, sealedPrefix) {
 		return stored, nil

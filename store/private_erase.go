@@ -14,12 +14,12 @@ import (
 func (s *Store) privateRetention() Personal {
 	return Personal{
 		Rolls:      gorm.Expr("SELECT case_number FROM private_keys WHERE filled AND NOT retained"),
-		SealFormer: func(*gorm.DB, string) error { return nil }, // see sealFormerPrivate
+		SealFormer: func(*gorm.DB, string) error { return nil }, // see encryptLegacyPrivateFields
 		Erase:      map[personal.Part]func(*gorm.DB, string) error{personal.Private: s.erasePrivate},
 	}
 }
 
-// erasePrivate deletes the key of a case's private fields, their papers, and the unsent answers to its tasks, which may repeat them.
+// erasePrivate deletes the key of a case's private fields, their attachments, and the unsent answers to its tasks, which may repeat them.
 func (s *Store) erasePrivate(tx *gorm.DB, number string) error {
 	if err := tx.Model(&privateKeyRow{CaseNumber: number}).Update("secret", "").Error; err != nil {
 		return fmt.Errorf("delete the key of the private fields: %w", err)

@@ -50,10 +50,7 @@ func (s *Store) sealFormerPrivate(ctx context.Context) error {
 			return fmt.Errorf("encrypt the private fields of %s: %w", number, err)
 		}
 	}
-	if err := s.db.Transaction(ctx, s.sealFormerDrafts); err != nil {
-		return fmt.Errorf("encrypt drafts and preparations: %w", err)
-	}
-	return nil
+	return db.Wrap(s.db.Transaction(ctx, s.sealFormerDrafts), "encrypt drafts and preparations")
 }
 
 func (s *Store) sealFormerCase(tx *gorm.DB, number string) error {
@@ -153,7 +150,7 @@ func (k *privateKey) sealFormerCommands(tx *gorm.DB, start commandRow) error {
 	return nil
 }
 
-// sealFormerDrafts leaves alone what another program has saved in the meantime.
+// encryptLegacyDrafts encrypts plain-text drafts and preparations, except those that another program has saved in the meantime.
 func (s *Store) sealFormerDrafts(tx *gorm.DB) error {
 	var drafts []draftRow
 	var preparations []preparationRow
@@ -187,7 +184,7 @@ type formerCheck struct {
 	key    *privateKey // nil: erased, or the store has no key ring
 }
 
-// formerCheck returns the check of a case. Only with the key ring can it tell whether the list of hashes is authentic.
+// loadLegacyVerifier returns the verifier of a case. Only with the key ring can it check that the list of hashes is authentic.
 func (r *Reader) formerCheck(tx *gorm.DB, number string) (c formerCheck, _ error) {
 	row, err := findPrivateKey(tx, number)
 	if err != nil || row == nil || row.Former == "" {

@@ -26,7 +26,7 @@ const (
 	additionBudget = 30 * time.Second
 )
 
-// addition is one append that waits for its transaction.
+// pendingAppend is a call of Append that waits for its transaction.
 type addition struct {
 	number string
 	list   []procedure.Event
@@ -34,8 +34,8 @@ type addition struct {
 	cause  trace.SpanContext
 }
 
-// newAppends lets the appends that come in while a transaction runs share the next one, which saves its statements and its commit.
-// A case is never twice in one.
+// newAppendWriter returns a writer that groups the appends that arrive during a transaction into the next one, which saves statements
+// and commits. A group never has a case twice.
 func newAppends(write func(ctx context.Context, list []*addition) error) *groupcommit.Writer[*addition] {
 	return &groupcommit.Writer[*addition]{
 		Write: write, Key: func(a *addition) string { return a.number }, Most: maxAdditions, Budget: additionBudget,
@@ -61,7 +61,7 @@ func (s *Store) Append(ctx context.Context, number string, list []procedure.Even
 	return a.head, nil
 }
 
-// additions adds events to the records of several cases, each at most once, in one transaction: all or none.
+// appendTracedBatch is appendBatch within a span.
 func (s *Store) additions(ctx context.Context, batch []*addition) error {
 	ctx, span := s.db.Follow(ctx, "transaction", shared(batch)...)
 	err := s.together(ctx, batch)
@@ -69,8 +69,7 @@ func (s *Store) additions(ctx context.Context, batch []*addition) error {
 	return err
 }
 
-// shared says for whom else a transaction writes than for the one whose trace it is in, and for which cases: its statements are
-// those of all of them.
+// batchSpanOptions links the span of a shared transaction to the spans of all its appends, and names their cases.
 func shared(batch []*addition) []trace.SpanStartOption {
 	var links []trace.Link
 	var numbers []string
@@ -87,11 +86,16 @@ func shared(batch []*addition) []trace.SpanStartOption {
 	return []trace.SpanStartOption{trace.WithLinks(links...), trace.WithAttributes(of)}
 }
 
+// appendBatch appends events to the logs of several cases, each at most once, in one transaction.
 func (s *Store) together(ctx context.Context, batch []*addition) error {
 	slices.SortFunc(batch, func(a, b *addition) int { return strings.Compare(a.number, b.number) })
+	numbers := make([]string, len(batch))
+	for i, a := range batch {
+		numbers[i] = a.number
+	}
 	return s.db.SerialScript(ctx, func(c *db.Script) error {
 		tx := c.TX
-		chains, err := s.lockChains(tx, batch)
+		chains, err := s.lockChains(tx, numbers)
 		if err != nil {
 			return err
 		}
@@ -118,7 +122,7 @@ func (s *Store) together(ctx context.Context, batch []*addition) error {
 	})
 }
 
-// prepare checks what can be judged without the database.
+// prepareEvents validates events as far as it can without the database, and returns copies without the fields that the store sets.
 func prepare(number string, list []procedure.Event) ([]procedure.Event, error) {
 	if number == "" {
 		return nil, db.Invalid(CodeEvent, "缺少办件编号")
@@ -134,7 +138,6 @@ func prepare(number string, list []procedure.Event) ([]procedure.Event, error) {
 			return nil, db.Invalid(CodeEvent, "记录第 %d 项的内容不是有效的 JSON", e.Seq)
 		}
 		e.Case, e.At = number, db.Clean(e.At)
-		// These are the recorder's to give.
 		e.Note = ""
 		e.Fields = nil
 		e.Files = nil
@@ -145,14 +148,10 @@ func prepare(number string, list []procedure.Event) ([]procedure.Event, error) {
 	return prepared, nil
 }
 
-// lockChains keeps every other append to the cases waiting until this transaction ends. It locks them in the order of their
-// numbers: so does everybody else.
-func (s *Store) lockChains(tx *gorm.DB, batch []*addition) (map[string]chainRow, error) {
-	numbers := make([]string, len(batch))
-	for i, a := range batch {
-		numbers[i] = a.number
-	}
-	chains := make(map[string]chainRow, len(batch))
+// lockChains returns the heads of some cases' logs, creating missing ones, and blocks other appends to them until the transaction ends.
+// It locks in the order of the case numbers, which prevents deadlocks.
+func (s *Store) lockChains(tx *gorm.DB, numbers []string) (map[string]chainRow, error) {
+	chains := make(map[string]chainRow, len(numbers))
 	text := "SELECT case_number, head, hash FROM chains WHERE case_number IN ? ORDER BY case_number"
 	if s.db.Postgres() {
 		text += " FOR UPDATE" // the only writer of SQLite holds the whole file
@@ -171,7 +170,7 @@ func (s *Store) lockChains(tx *gorm.DB, batch []*addition) (map[string]chainRow,
 	if len(chains) == len(numbers) {
 		return chains, nil
 	}
-	var first []chainRow // the first append of a case; another may be the first too
+	var first []chainRow // cases without a log yet, which a concurrent append may be creating too
 	for _, number := range numbers {
 		if _, known := chains[number]; !known {
 			first = append(first, chainRow{CaseNumber: number})
@@ -186,7 +185,7 @@ func (s *Store) lockChains(tx *gorm.DB, batch []*addition) (map[string]chainRow,
 	return chains, nil
 }
 
-// beyond compares what is recorded already and returns the rest.
+// skipStoredEvents returns the events that are not stored yet. It refuses a gap, and an event that differs from the stored one.
 func beyond(tx *gorm.DB, chain chainRow, list []procedure.Event) ([]procedure.Event, error) {
 	if len(list) == 0 {
 		return nil, nil
@@ -197,13 +196,8 @@ func beyond(tx *gorm.DB, chain chainRow, list []procedure.Event) ([]procedure.Ev
 	if list[0].Seq == chain.Head+1 {
 		return list, nil
 	}
-	var rows []eventRow
-	err := tx.Where("case_number = ? AND seq >= ? AND seq <= ?", chain.CaseNumber, list[0].Seq, list[len(list)-1].Seq).
-		Order("seq").Find(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("read the record: %w", err)
-	}
-	old, err := events(rows)
+	q := tx.Where("case_number = ? AND seq >= ? AND seq <= ?", chain.CaseNumber, list[0].Seq, list[len(list)-1].Seq).Order("seq")
+	old, err := db.List(q, "the record", eventRow.event)
 	if err != nil {
 		return nil, err
 	}
@@ -215,7 +209,7 @@ func beyond(tx *gorm.DB, chain chainRow, list []procedure.Event) ([]procedure.Ev
 	return list[len(old):], nil
 }
 
-// part is what is new of one case: its chain as it stands, and the events that follow.
+// newEvents is the present head of one case's log and the events to append to it.
 type part struct {
 	chain chainRow
 	list  []procedure.Event
@@ -315,15 +309,15 @@ func (s *Store) afterClosing(c *db.Script, numbers []string) error {
 	return s.indexClosed(c.TX, numbers)
 }
 
-// cause is what one command caused.
+// commandEffect is the events that one command caused.
 type cause struct {
 	last  int64            // its last event
 	first *procedure.Event // its first event that a person caused, if there is one
 	kase  string
 }
 
-// join marks the commands that caused events as done, and gives the first event of each that a person caused what that person
-// wrote.
+// settleAndCopyCommands marks the commands that caused events as done. It copies each command's opinion, fields and files into the
+// first of its events whose actor is a person.
 func join(tx *gorm.DB, parts []part) error {
 	causes := map[string]*cause{}
 	for _, p := range parts {
@@ -346,7 +340,7 @@ func join(tx *gorm.DB, parts []part) error {
 	if len(causes) == 0 {
 		return nil
 	}
-	settled := make(db.Tuples, 0, len(causes)) // as texts, which is what PostgreSQL takes bare parameters of VALUES for
+	settled := make(db.Tuples, 0, len(causes)) // as texts: PostgreSQL gives untyped parameters of VALUES that type
 	for id, c := range causes {
 		first := int64(0)
 		if c.first != nil {
@@ -376,13 +370,10 @@ func join(tx *gorm.DB, parts []part) error {
 		c.first.Note, c.first.Fields, c.first.Files = sent.Opinion, sent.Fields, sent.Files
 		return withAmendedTitle(c.first, sent.Amended)
 	}
-	if err := db.Each(tx, said, settleCommands, []any{db.Padded(settled)}); err != nil {
-		return fmt.Errorf("settle the commands: %w", err)
-	}
-	return nil
+	return db.Wrap(db.Each(tx, said, settleCommands, []any{db.Padded(settled)}), "settle the commands")
 }
 
-// settleCommands: column1 to column3 are what both databases call the columns of VALUES.
+// settleCommands marks commands as done and returns them. Both databases call the columns of VALUES column1, column2 and so on.
 const settleCommands = `UPDATE commands SET state = 'done', refusal = '', code = '', reason = '', kept = '',
 	seq = CAST(v.column2 AS BIGINT), joined_seq = CASE WHEN joined_seq = 0 THEN CAST(v.column3 AS BIGINT) ELSE joined_seq END
 	FROM (VALUES ?) v WHERE id = v.column1

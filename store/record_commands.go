@@ -49,7 +49,7 @@ func (s *Store) SubmitCommand(ctx context.Context, c record.Command) (stored rec
 		return record.Command{}, false, err
 	}
 	claims := procedure.TakeClaims(ctx)
-	if len(c.Files)+len(c.Persons)+len(claims) == 0 { // one statement is whole by itself
+	if len(c.Files)+len(c.Persons)+len(claims) == 0 { // a single statement needs no transaction
 		return s.store(s.db.Write(ctx), c)
 	}
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
@@ -77,7 +77,7 @@ func checkCommand(c record.Command) error {
 	return db.CheckText(c.ID, c.Case, c.Opinion, string(c.Fields), c.Actor.Name)
 }
 
-// store inserts a command, or returns the one of the same id.
+// insertOrLoadCommand inserts a pending command and returns true, or returns the stored one with that id. CodeIdempotent if they differ.
 func (s *Store) store(tx *gorm.DB, c record.Command) (record.Command, bool, error) {
 	c.State = record.CommandPending
 	c.Stored = db.Clean(s.now())
@@ -113,7 +113,7 @@ func (s *Store) store(tx *gorm.DB, c record.Command) (record.Command, bool, erro
 	return stored, false, nil
 }
 
-// sealedCommandRow is the row of a new command. A filing has no case and no key yet: StartCase writes its digest.
+// newEncryptedCommandRow returns the row of a new command. A filing has no case and no key yet, so StartCase writes its digest later.
 func (s *Store) sealedCommandRow(tx *gorm.DB, c record.Command) (commandRow, error) {
 	if c.Case == "" && c.Filing != nil {
 		c.Request = ""
@@ -146,8 +146,8 @@ func (r commandRow) command() (record.Command, error) {
 	return c, err
 }
 
-// SettleCommand records the end of a pending command: done without an event, or refused with what its sender is answered.
-// The first end stands. A command whose effect is on record stays done.
+// SettleCommand records the outcome of a pending command: done without an event, or refused with the reason for its sender.
+// The first outcome is final. A command that has caused events stays done.
 func (s *Store) SettleCommand(ctx context.Context, id string, end record.CommandEnd) error {
 	if end.State != record.CommandDone && end.State != record.CommandRefused {
 		return db.Invalid(CodeFilter, "操作的结果 %.40q 无效", end.State)

@@ -21,7 +21,7 @@ const upsertChains = `INSERT INTO chains (case_number, head, hash) VALUES ?
 
 func (r chainRow) values() []any { return []any{r.CaseNumber, r.Head, r.Hash} }
 
-// link makes an event the last one of a chain.
+// link sets the hashes of an event and makes it the head of the chain.
 func (r *chainRow) link(e *procedure.Event) {
 	e.Prev = r.Hash
 	e.Hash = e.Sum()

@@ -12,19 +12,15 @@ import (
 
 // Linked cases (关联办件): a case keeps the numbers of those it has opened, and each of them that of its parent.
 
-// offspring is a case that another has opened.
 type offspring struct {
 	Number string `json:"number"`
-	Ends   bool   `json:"ends,omitempty"` // with its parent, when that ends early
+	Ends   bool   `json:"ends,omitempty"` // the child ends if its parent ends early
 }
 
 func childOpened(f *fold, _ procedure.Event, p procedure.Child) error {
 	f.c.Children = append(f.c.Children, offspring{Number: p.Case, Ends: p.Ends})
 	return nil
 }
-
-// childTold changes nothing but the case's last event: why a child was refused, and how it ended, is read from the record itself.
-func childTold(*fold, procedure.Event, procedure.Child) error { return nil }
 
 // Family returns the parent, children and siblings of a case that the scope sees, or nil.
 func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*record.Family, error) {
@@ -101,14 +97,11 @@ func (r *Reader) ChildrenEndingWith(ctx context.Context, number string) ([]strin
 	return numbers, err
 }
 
-// kin reads a case with the numbers of its children; an unknown one has none.
+// readCaseDoc returns the projection of a case, or the zero value if it has none.
 func (r *Reader) kin(ctx context.Context, number string) (caseDoc, error) {
-	var rows []caseRow
-	if err := r.db.Read(ctx).Select("body").Where("number = ?", number).Find(&rows).Error; err != nil {
-		return caseDoc{}, fmt.Errorf("read the case: %w", err)
+	docs, err := db.Bodies[caseDoc](r.db.Read(ctx).Table(casesTable).Where("number = ?", number), "the case")
+	if err != nil || len(docs) == 0 {
+		return caseDoc{}, err
 	}
-	if len(rows) == 0 {
-		return caseDoc{}, nil
-	}
-	return db.Decode[caseDoc](rows[0].Body)
+	return docs[0], nil
 }

@@ -27,6 +27,10 @@ type filingRow struct {
 
 func (filingRow) TableName() string { return "filings" }
 
+func findFiling(tx *gorm.DB, number string) (_ filingRow, found bool, _ error) {
+	return db.Optional[filingRow](tx.Where("case_number = ?", number), "the filing")
+}
+
 // CaseUID returns the random id that a case got when it was stored. Unlike its number, no other case has it after any restore. It is empty
 // for a case that an earlier release stored, and for an unknown number.
 func (r *Reader) CaseUID(ctx context.Context, number string) (string, error) {
@@ -47,8 +51,8 @@ func ReadCaseUIDs(tx *gorm.DB, numbers []string) (map[string]string, error) {
 	return uids, nil
 }
 
-// CaseFiling returns the application in force, with every wording where it was corrected (补正). The first is kept as it was filed,
-// each correction as the fields of the event that recorded it: both are covered by the hashes of the record.
+// CaseFiling returns the current form of a case, with all its versions if it was corrected (补正). The first version is stored as it was
+// filed, and each correction in the fields of its event: the hashes of the log cover both.
 func (r *Reader) CaseFiling(ctx context.Context, number string) (record.Filing, error) {
 	filing, err := r.filing(ctx, number, true)
 	if err != nil {
@@ -87,8 +91,8 @@ func (r *Reader) filing(ctx context.Context, number string, allVersions bool) (r
 	return filing, r.asOf(ctx, &filing)
 }
 
-// asOf puts in force the form of the command that the context names (procedure.AsOf), which need not be on record yet. The commands that
-// a forecast makes up are not stored: it reads the record.
+// applyCommandForm replaces the form by that of the command which the context names (procedure.AsOf), even if it has no event yet. The
+// commands of a forecast are not stored, and leave the form unchanged.
 func (r *Reader) asOf(ctx context.Context, f *record.Filing) error {
 	id := procedure.FormCommand(ctx, f.Case)
 	if id == "" {
@@ -110,27 +114,17 @@ func (r *Reader) asOf(ctx context.Context, f *record.Filing) error {
 	return err
 }
 
-// corrections adds what corrected an application, in order: every version, or only the last.
+// applyCorrections applies the corrections of a case to its filing and lists them in Versions: all in order, or only the last.
 func (r *Reader) corrections(ctx context.Context, f *record.Filing, all bool) error {
-	var rows []caseRow
-	if err := r.db.Read(ctx).Select("body").Where("number = ?", f.Case).Find(&rows).Error; err != nil {
-		return fmt.Errorf("read the case: %w", err)
-	}
-	if len(rows) == 0 { // it has not begun
-		return nil
-	}
-	c, err := db.Decode[caseDoc](rows[0].Body)
+	c, err := r.kin(ctx, f.Case)
 	if err != nil || len(c.Amended) == 0 {
 		return err
 	}
 	if !all {
 		c.Amended = c.Amended[len(c.Amended)-1:]
 	}
-	var carriers []eventRow
-	if err := r.db.Read(ctx).Where("case_number = ? AND seq IN ?", f.Case, c.Amended).Order("seq").Find(&carriers).Error; err != nil {
-		return fmt.Errorf("read the corrections: %w", err)
-	}
-	list, err := events(carriers)
+	q := r.db.Read(ctx).Where("case_number = ? AND seq IN ?", f.Case, c.Amended).Order("seq")
+	list, err := db.List(q, "the corrections", eventRow.event)
 	if err != nil {
 		return err
 	}

@@ -12,8 +12,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// fold turns the events of one case into what people see of it. Everything comes from the events: no clock, no table
-// beside the projections themselves. Folding a case from its first event gives the same rows as folding it bit by bit.
+// fold computes the projections of one case. It uses only the events and the projections themselves: no clock and no other table. So
+// folding a case from its first event gives the same rows as folding it append by append.
 type fold struct {
 	number    string
 	c         caseDoc
@@ -27,12 +27,12 @@ type fold struct {
 	lists     []listRow
 	entries   []registerEntryRow
 	spells    map[string]durationRow
-	told      *outbox // nil: nobody is told, as in a rebuild
+	told      *outbox // nil in a rebuild, which sends no messages
 
 	holdersReset bool // holders replace those that are stored
 }
 
-// newFold starts from what is there.
+// newFold returns a fold that starts from the stored projections of a case.
 func newFold(from projections, number string) (*fold, error) {
 	f := &fold{
 		number:    number,
@@ -55,7 +55,7 @@ func newFold(from projections, number string) (*fold, error) {
 // handler folds one kind of event.
 type handler func(f *fold, e procedure.Event) error
 
-// on reads the payload before it folds.
+// withPayload returns a handler that decodes the event's payload and passes it to do.
 func on[P any](do func(f *fold, e procedure.Event, p P) error) handler {
 	return func(f *fold, e procedure.Event) error {
 		var p P
@@ -66,13 +66,16 @@ func on[P any](do func(f *fold, e procedure.Event, p P) error) handler {
 	}
 }
 
+// checkOnly is for events that change no projection, because readers take them from the log itself. Their payload must still decode.
+func checkOnly[P any](*fold, procedure.Event, P) error { return nil }
+
 // handlers has one function per kind of event. It is never changed.
 var handlers = map[procedure.EventType]handler{
 	procedure.CaseStarted:    on(caseStarted),
 	procedure.CasePhased:     on(casePhased),
 	procedure.CaseClosed:     on(caseClosed),
 	procedure.CaseCopied:     on(caseCopied),
-	procedure.CaseComplained: on(caseComplained),
+	procedure.CaseComplained: on(checkOnly[procedure.Complained]),
 	procedure.CaseMigrated:   on(caseMigrated),
 	procedure.CaseJoined:     on(caseJoined),
 	procedure.CaseSuspended:  on(caseSuspended),
@@ -100,17 +103,17 @@ var handlers = map[procedure.EventType]handler{
 	procedure.WaitClosed:     on(waitClosed),
 	procedure.NoticePosted:   on(noticePosted),
 	procedure.ListPublished:  on(listPublished),
-	procedure.ReceiptIssued:  on(receiptIssued),
+	procedure.ReceiptIssued:  on(checkOnly[procedure.Issued]),
 	procedure.ChildOpened:    on(childOpened),
-	procedure.ChildRefused:   on(childTold),
-	procedure.ChildEnded:     on(childTold),
-	procedure.BallotCounted:  on(ballotCounted),
+	procedure.ChildRefused:   on(checkOnly[procedure.Child]),
+	procedure.ChildEnded:     on(checkOnly[procedure.Child]),
+	procedure.BallotCounted:  on(checkOnly[procedure.Counted]),
 
 	procedure.RegisterEntered: on(registerEntered),
 	procedure.NoticePlaced:    func(*fold, procedure.Event) error { return nil },
-	procedure.LetterIssued:    on(func(*fold, procedure.Event, procedure.IssuedLetter) error { return nil }),
-	procedure.AmendmentOpened: on(amendmentOpened),
-	procedure.CallEnded:       on(func(*fold, procedure.Event, procedure.Called) error { return nil }),
+	procedure.LetterIssued:    on(checkOnly[procedure.IssuedLetter]),
+	procedure.AmendmentOpened: on(checkOnly[procedure.Amending]),
+	procedure.CallEnded:       on(checkOnly[procedure.Called]),
 
 	// Objections are read from the record itself.
 	procedure.ObjectionRaised:   func(*fold, procedure.Event) error { return nil },
@@ -141,8 +144,8 @@ func (f *fold) apply(events []procedure.Event) error {
 	return nil
 }
 
-// summarize recomputes what a case shows of its open tasks. It is paused when one of them is, or when none has a date because a
-// clock of the case stands (补正).
+// summarize recomputes what a case shows of its open tasks. The case is paused if one of them is, or if none has a deadline because a
+// clock of the case is paused (补正).
 func (f *fold) summarize() error {
 	c := &f.c
 	tasks, err := f.tasks.current()
@@ -151,7 +154,7 @@ func (f *fold) summarize() error {
 	}
 	var open []*item[taskDoc]
 	for _, it := range tasks {
-		if taskIsOpen(it.value.Task) {
+		if it.value.Unfinished() {
 			open = append(open, it)
 		}
 	}
@@ -226,7 +229,7 @@ func (f *fold) hold(h procedure.Holder) {
 	}
 }
 
-// rows adds what was changed to w.
+// collectRows adds the rows that the fold has changed to w.
 func (f *fold) rows(w *rowset) error {
 	c, err := newCaseRow(f.c)
 	if err != nil {
@@ -253,11 +256,19 @@ func (f *fold) rows(w *rowset) error {
 	)
 }
 
-func gather[V, R any](to *[]R, s *shelf[V], number string, row func(string, string, int64, V) (R, error)) error {
-	rows, err := changed(s, number, row)
-	*to = append(*to, rows...)
-	return err
+// appendDirtyRows converts the changed items of a shelf to rows, in the order of their keys, and appends them.
+func gather[V, R any](to *[]R, s *shelf[V], number string, newRow func(number, key string, seq int64, v V) (R, error)) error {
+	for _, key := range slices.Sorted(maps.Keys(s.items)) {
+		if it := s.items[key]; it.dirty {
+			row, err := newRow(number, key, it.seq, it.value)
+			if err != nil {
+				return err
+			}
+			*to = append(*to, row)
+		}
+	}
+	return nil
 }
 
-// lateOnArrival follows the name of a holder who got a task after its period had run out.
+// lateOnArrival is the suffix for the name of a holder who got a task after its deadline.
 const lateOnArrival = "（接手时已超期）"

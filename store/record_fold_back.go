@@ -7,10 +7,10 @@ import (
 	"gongzhi/procedure"
 )
 
-// Which answers send a case back, and how often: a case that goes in circles shows in the list of what does not move.
+// Which answers send a case back, and how often: a case that goes in circles is reported as stuck.
 
-// backTo is the stage to which an answer sends the case back: the one that was chosen (退回), or one that follows the answer although
-// the case had been there before it first came to the stage that answers (补正、费未到、重新计票). Empty: it goes on.
+// returnTarget returns the stage to which an answer sends the case back, or "". That is the chosen stage (退回), or a following stage
+// that the case first entered before it first entered the answering one (补正、费未到、重新计票).
 func (f *fold) backTo(t *taskDoc, p procedure.Answered) (string, error) {
 	if p.Answer == procedure.Return {
 		return p.ReturnTo, nil
@@ -55,7 +55,7 @@ func (c *caseDoc) sentBack(from, to string, round int, at time.Time) {
 	}
 }
 
-// tookBack uncounts the return of a round: its giver took the decision back (撤回).
+// uncountReturn undoes countReturn for an answer that was taken back (撤回).
 func (c *caseDoc) tookBack(from, to string, round int) {
 	if r := c.pair(from, to); r != nil && r.Round == round && r.N > 0 {
 		r.N--

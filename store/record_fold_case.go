@@ -31,7 +31,7 @@ func caseStarted(f *fold, e procedure.Event, p procedure.Started) error {
 	if unit := p.Filing.KeptFrom; unit != "" {
 		f.hold(procedure.Holder{Role: procedure.Role(KeptFromRole(unit))})
 		if level := by.Role.Level(); level == procedure.Community || level == procedure.Street || by.Role == procedure.Service {
-			by.Unit = p.Filing.District // whoever has entered it sees it, his unit does not
+			by.Unit = p.Filing.District // the user who entered the complaint sees it, but not that user's unit
 		}
 	}
 	f.hold(procedure.Holder{Unit: by.Unit, Role: by.Role})
@@ -49,10 +49,9 @@ func casePhased(f *fold, _ procedure.Event, p procedure.Phased) error {
 }
 
 func caseClosed(f *fold, e procedure.Event, p procedure.Closed) error {
-	at := db.Clean(e.At)
 	f.c.State = p.Outcome.State
 	f.c.Result = p.Outcome.Result
-	f.c.ClosedAt = &at
+	f.c.ClosedAt = new(db.Clean(e.At))
 	f.c.Suspended = nil
 	return nil
 }
@@ -64,24 +63,18 @@ func caseCopied(f *fold, e procedure.Event, p procedure.Copied) error {
 	})
 }
 
-// caseComplained changes nothing but the case's last event: a report of 加码 is read from the record itself.
-func caseComplained(*fold, procedure.Event, procedure.Complained) error { return nil }
-
-// amendmentOpened neither: the stage and its task follow.
-func amendmentOpened(*fold, procedure.Event, procedure.Amending) error { return nil }
-
 func caseSuspended(f *fold, e procedure.Event, p procedure.Suspended) error {
 	return f.suspend(&procedure.Suspension{By: e.Actor.Title(), Since: db.Clean(p.Since), Why: e.Note})
 }
 
 func caseContinued(f *fold, _ procedure.Event, _ procedure.Suspended) error { return f.suspend(nil) }
 
-// suspend marks a case and its open tasks as lying still, or not.
+// setSuspension marks a case and its open tasks as suspended, or with nil as continued.
 func (f *fold) suspend(s *procedure.Suspension) error {
 	f.c.Suspended = s
 	tasks, err := f.tasks.current()
 	for _, it := range tasks {
-		if taskIsOpen(it.value.Task) {
+		if it.value.Unfinished() {
 			it.value.Suspended, it.dirty = s, true
 		}
 	}
@@ -105,8 +98,7 @@ func stageLeft(f *fold, e procedure.Event, p procedure.Left) error {
 	if s == nil {
 		return unknown(e, "环节", p.Stage)
 	}
-	at := db.Clean(e.At)
-	s.Left, s.Text = &at, p.Text
+	s.Left, s.Text = new(db.Clean(e.At)), p.Text
 	return nil
 }
 
@@ -116,7 +108,7 @@ func clockStarted(f *fold, e procedure.Event, p procedure.Clocked) error {
 	})
 }
 
-// clockChanged folds the pause (with its ground), the resumption and the end of a clock.
+// foldClockState returns the handler that sets a clock to a state: paused (with its ground), running or stopped.
 func clockChanged(state string) func(f *fold, e procedure.Event, p procedure.Clocked) error {
 	return func(f *fold, e procedure.Event, p procedure.Clocked) error {
 		d, err := f.deadlines.change(p.Clock)
@@ -137,14 +129,13 @@ func clockChanged(state string) func(f *fold, e procedure.Event, p procedure.Clo
 			stand(&d.Deadline, db.Clean(e.At), procedure.GroundTitle(p.Ground))
 		}
 		if state == "stopped" {
-			at := db.Clean(e.At)
-			d.Stopped = &at
+			d.Stopped = new(db.Clean(e.At))
 		}
 		return nil
 	}
 }
 
-// stand opens a pause in a deadline: the event that pauses a clock carries the dates from before.
+// openPause adds an open pause to a deadline that has none: the event that pauses a clock carries the deadline from before the pause.
 func stand(d *calendar.Deadline, from time.Time, ground string) {
 	if n := len(d.Pauses); n > 0 && d.Pauses[n-1].To == nil {
 		return
@@ -152,7 +143,7 @@ func stand(d *calendar.Deadline, from time.Time, ground string) {
 	d.Pauses = append(slices.Clone(d.Pauses), calendar.Pause{From: from, Ground: ground})
 }
 
-// clockRedated folds a deadline that was reckoned anew; the clock runs or stands as before.
+// foldClockRedated stores a recomputed deadline. The clock stays running or paused.
 func clockRedated(f *fold, e procedure.Event, p procedure.Clocked) error {
 	d, err := f.deadlines.change(p.Clock)
 	if err != nil {
@@ -161,7 +152,7 @@ func clockRedated(f *fold, e procedure.Event, p procedure.Clocked) error {
 	if d == nil {
 		return unknown(e, "期限", p.Clock)
 	}
-	d.Deadline, d.Basis = p.Deadline, p.Basis // an extension stands on a reason of its own
+	d.Deadline, d.Basis = p.Deadline, p.Basis // an extension has its own legal basis
 	d.Extended = d.Extended || e.Actor.Role == procedure.Operator
 	return nil
 }
@@ -201,7 +192,7 @@ func waitClosed(f *fold, e procedure.Event, p procedure.Waiting) error {
 func noticePosted(f *fold, e procedure.Event, p procedure.Posted) error {
 	p = p.Recorded(e)
 	text := p.Text
-	if e.Actor.System() && e.Note != "" { // what the recorder has added
+	if e.Actor.System() && e.Note != "" { // added by completeNotice
 		text = strings.TrimPrefix(text+"\n"+e.Note, "\n")
 	}
 	return f.notices.put(p.Notice, e.Seq, record.Notice{
@@ -213,7 +204,7 @@ func noticePosted(f *fold, e procedure.Event, p procedure.Posted) error {
 
 func listPublished(f *fold, e procedure.Event, p procedure.Published) error {
 	changes := numbered(p.Version, p.Changes)
-	if e.Actor.System() && len(e.Fields) > 0 { // what the recorder added to the entry of the case
+	if e.Actor.System() && len(e.Fields) > 0 { // added by completeListEntry
 		w, err := db.Decode[procedure.Work](string(e.Fields))
 		if err != nil {
 			return err
@@ -233,13 +224,7 @@ func listPublished(f *fold, e procedure.Event, p procedure.Published) error {
 	return err
 }
 
-// receiptIssued changes nothing but the case's last event: a receipt (拒绝回执) is read from the record itself.
-func receiptIssued(*fold, procedure.Event, procedure.Issued) error { return nil }
-
-// ballotCounted neither: the result is kept with its ballot, and here for whoever checks the record.
-func ballotCounted(*fold, procedure.Event, procedure.Counted) error { return nil }
-
-// unknown refuses an event about something the case has not: only a programming error in a workflow makes it.
+// errUnknownReference refuses an event that names something that its case does not have. Only a bug in a workflow causes that.
 func unknown(e procedure.Event, what, name string) error {
 	return db.Invalid(CodeReference, "记录第 %d 项（%s）所指的%s %.80q 不存在", e.Seq, e.Type, what, name)
 }

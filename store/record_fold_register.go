@@ -14,8 +14,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// How a case writes into a register (台账). Its entries belong to it alone, like all that is folded: cases that write the same row do not
-// wait for each other, and one can be folded anew without the others.
+// How a case writes into a register (台账). Like all projections, an entry belongs to one case: cases that write the same row do not
+// wait for each other, and one can be refolded without the others.
 
 // registerEntryRow is one event, or one imported row, that wrote into a register.
 type registerEntryRow struct {
@@ -45,8 +45,8 @@ type storedCell struct {
 
 func (registerEntryRow) TableName() string { return entriesTable }
 
-// detailRow gives an event the values of its columns, by their fields, from the application as it is in force at that moment. Private
-// values are left out, and the key is only a digest.
+// completeRegisterEntry copies the values of a register's columns from the current form into the event, by field. Private values are
+// left out, and the key is only a digest.
 func (s *Store) detailRow(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
 	var p procedure.Registered
 	if json.Unmarshal(e.Data, &p) != nil { // the fold refuses it
@@ -78,7 +78,7 @@ func (s *Store) detailRow(tx *gorm.DB, e *procedure.Event, before []procedure.Ev
 	return err
 }
 
-// typedValue is a value of a form as it is compared and searched. Empty: the field was left open.
+// normalValue returns a form value as the text that is compared and searched. It is empty for a field that was not filled in.
 func typedValue(value json.RawMessage) string {
 	var text string
 	if json.Unmarshal(value, &text) != nil {
@@ -91,7 +91,7 @@ func typedValue(value json.RawMessage) string {
 	return text
 }
 
-// registerEntered folds an entry. One without a name makes no row; its sentence in the record says so.
+// foldRegisterEntered adds an entry to a register. An entry without a name makes no row, which the event's sentence says.
 func registerEntered(f *fold, e procedure.Event, p procedure.Registered) error {
 	if len(e.Fields) == 0 || len(p.Columns) == 0 || !e.Actor.System() {
 		return nil
@@ -175,5 +175,5 @@ func saveEntries(tx *gorm.DB, entries []registerEntryRow) error {
 	return db.Upsert(tx, entries, "case_number", "seq")
 }
 
-// coded are the types whose values people never see as they are kept: a search would find what is not on the screen.
+// unsearchableTypes are stored in another form than they are shown, so a search would find what is not on the screen.
 var coded = []procedure.FieldType{procedure.FieldMoney, procedure.FieldYes, procedure.FieldUnit, procedure.FieldUnits}

@@ -26,8 +26,8 @@ func caseJoined(f *fold, e procedure.Event, p procedure.Joined) error {
 	return nil
 }
 
-// reroute follows a revision that has changed the community, or made the case a complaint. A resident's case is then where he should
-// have filed it. One that a clerk filed stays with the clerk's unit.
+// reroute applies a revision that has changed the community, or made the case a complaint. A resident's case moves to the unit where it
+// should have been filed. One that a clerk filed stays with the clerk's unit.
 func (f *fold) reroute(a procedure.Amends) error {
 	unit := a.Community
 	switch {
@@ -63,7 +63,7 @@ func (f *fold) keepFrom(unit string) {
 	f.hold(filer)
 }
 
-// clearHolders deletes who has held some cases, and where.
+// clearHolders deletes the holder and area rows of some cases.
 func clearHolders(tx *gorm.DB, numbers []string) error {
 	if len(numbers) == 0 {
 		return nil

@@ -23,7 +23,8 @@ type rowset struct {
 	holdersReset []string // cases whose stored holders are deleted first
 }
 
-// write adds the rows to the script. Those that a decision seldom has are written at once, after what they refer to.
+// write writes the rows and empties the set. Frequent tables go through the script; rare ones are written directly, after the rows
+// that they refer to.
 func (w *rowset) write(c *db.Script) error {
 	for _, write := range []func() error{
 		func() error { return clearHolders(c.TX, w.holdersReset) },
@@ -49,7 +50,6 @@ func (w *rowset) write(c *db.Script) error {
 	return nil
 }
 
-// before runs the script if rows follow that are not written through it.
 func (w *rowset) before(c *db.Script) error {
 	if len(w.holders)+len(w.copies)+len(w.waits)+len(w.notices)+len(w.lists)+len(w.entries) == 0 {
 		return nil

@@ -2,7 +2,6 @@ package store
 
 import (
 	"database/sql"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -62,7 +61,7 @@ func readProjections(tx *gorm.DB, parts []part) (projections, error) {
 	return from, from.read(selectCurrentRows, from.long)
 }
 
-// read runs a query of which each parameter is the list of cases.
+// read runs a query whose parameters are all the list of case numbers, and adds its rows to p.
 func (p projections) read(query string, numbers []string) error {
 	if len(numbers) == 0 {
 		return nil
@@ -76,13 +75,10 @@ func (p projections) read(query string, numbers []string) error {
 		return err
 	}
 	args := slices.Repeat([]any{db.Padded(numbers)}, strings.Count(query, "?"))
-	if err := db.Each(p.tx, scan, query, args); err != nil {
-		return fmt.Errorf("read what the cases show: %w", err)
-	}
-	return nil
+	return db.Wrap(db.Each(p.tx, scan, query, args), "read what the cases show")
 }
 
-// readRows reads the row of a case that has a key, or all its rows in the table if the key is empty.
+// readRows reads a case's row with a key in a projection table, or all the case's rows there if the key is empty.
 func readRows(tx *gorm.DB, table, number, key string) ([]storedRow, error) {
 	columns := "id, seq, body"
 	if table == tasksTable {
@@ -92,14 +88,10 @@ func readRows(tx *gorm.DB, table, number, key string) ([]storedRow, error) {
 	if key != "" {
 		q = q.Where("id = ?", key)
 	}
-	var rows []bodyRow
-	if err := q.Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read %s of %s: %w", table, number, err)
-	}
-	return db.Convert(rows, func(row bodyRow) (storedRow, error) { return storedRow{key: row.ID, seq: row.Seq, body: row.Body}, nil })
+	return db.List(q, table+" of "+number, func(row bodyRow) (storedRow, error) { return storedRow{row.ID, row.Seq, row.Body}, nil })
 }
 
-// shelf holds the rows of one table of one case while events are folded.
+// shelf caches one case's rows of one projection table during a fold, and tracks which have changed.
 type shelf[V any] struct {
 	items     map[string]*item[V]
 	undecoded []storedRow
@@ -118,7 +110,7 @@ type item[V any] struct {
 	stored *V
 }
 
-// newShelf returns the shelf of a table. isCurrent may be nil if current is never called.
+// newShelf returns the shelf of a table. isCurrent may be nil if currentItems is never called.
 func newShelf[V any](from projections, table, number string, isCurrent func(V) bool) *shelf[V] {
 	s := &shelf[V]{
 		items: map[string]*item[V]{}, undecoded: from.rows[[2]string{table, number}],
@@ -198,7 +190,7 @@ func (s *shelf[V]) put(key string, seq int64, value V) error {
 	return nil
 }
 
-// change hands out a value to be changed; nil when there is none.
+// edit marks the value of a key as changed and returns it, or nil if there is none.
 func (s *shelf[V]) change(key string) (*V, error) {
 	it, err := s.get(key)
 	if err != nil || it == nil {
@@ -232,21 +224,4 @@ func (s *shelf[V]) dirty() bool {
 		}
 	}
 	return false
-}
-
-// changed turns what was changed into rows, in the order of their keys.
-func changed[V, R any](s *shelf[V], number string, row func(number, key string, seq int64, v V) (R, error)) ([]R, error) {
-	var rows []R
-	for _, key := range slices.Sorted(maps.Keys(s.items)) {
-		it := s.items[key]
-		if !it.dirty {
-			continue
-		}
-		r, err := row(number, key, it.seq, it.value)
-		if err != nil {
-			return nil, err
-		}
-		rows = append(rows, r)
-	}
-	return rows, nil
 }

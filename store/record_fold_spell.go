@@ -14,7 +14,7 @@ import (
 )
 
 // How long things took (效能报表): a spell is made when a task is answered, or closed by its silence, and when a wait for somebody
-// outside ends. It follows from the events alone; working days are counted by whoever reads it.
+// outside ends. It follows from the events alone; the reader counts the working days.
 
 // durationRow is one spell. It names no person.
 type durationRow struct {
@@ -54,13 +54,13 @@ func dayNumber(d calendar.Date) int64 { return int64(epoch.DaysUntil(d)) }
 
 func dayOf(t time.Time) int64 { return dayNumber(calendar.DateOf(t)) }
 
-// span is a time in which the clock of a task stood.
+// pauseSpan is a period in which the clock of a task was paused.
 type span struct {
 	From time.Time  `json:"from"`
 	To   *time.Time `json:"to,omitempty"`
 }
 
-// stand notes that the clock of a task stands, or runs again.
+// trackPause opens or closes the task's last pauseSpan.
 func (t *taskDoc) stand(stands bool, at time.Time) {
 	n := len(t.Stood)
 	open := n > 0 && t.Stood[n-1].To == nil
@@ -72,7 +72,7 @@ func (t *taskDoc) stand(stands bool, at time.Time) {
 	}
 }
 
-// stood writes the times in which a clock stood; one that still stood when the task was done ends with it.
+// formatPauses returns pauses as ranges of day numbers, «20700-20703 20710-20711». One that is still open ends at end.
 func stood(list []span, end time.Time) string {
 	var days []string
 	for _, s := range list {
@@ -85,7 +85,7 @@ func stood(list []span, end time.Time) string {
 	return strings.Join(days, " ")
 }
 
-// spell keeps one row for each id: PostgreSQL writes a row once in a statement.
+// putSpell replaces an earlier spell with the same id, because PostgreSQL can write a row only once in a statement.
 func (f *fold) spell(row durationRow) {
 	if f.spells == nil {
 		f.spells = map[string]durationRow{}
@@ -94,7 +94,7 @@ func (f *fold) spell(row durationRow) {
 	f.spells[row.ID] = row
 }
 
-// spellOf folds the end of a task, or that it is open again.
+// putTaskSpell stores the spell of a task that has ended or was reopened.
 func (f *fold) spellOf(t *taskDoc) {
 	row := durationRow{
 		ID: t.ID, What: record.SpellTask, Stage: t.Stage, Unit: t.Holder.Unit, Opened: dayOf(*cmp.Or(t.Since, &t.OpenedAt)), Closed: db.Never,
@@ -108,19 +108,19 @@ func (f *fold) spellOf(t *taskDoc) {
 	f.spell(row)
 }
 
-// spellLeft folds the time of a holder who was late when a task left him: the delay stays with his unit.
+// putLateHolderSpell stores a spell for a holder who was late when a task moved on, so that the delay stays with that holder's unit.
 func (f *fold) spellLeft(t *taskDoc, e procedure.Event) {
 	left := *t
 	left.ID, left.State, left.ClosedAt, left.Late = t.ID+"/"+t.Holder.Unit, record.TaskDone, new(db.Clean(e.At)), true
 	f.spellOf(&left)
 }
 
-// waited folds a wait for somebody that ended.
+// putWaitSpell stores the spell of a wait that has ended. court names the party that was waited for.
 func (f *fold) waited(id, court string, from, to time.Time) {
 	f.spell(durationRow{ID: id, What: record.SpellWait, Unit: f.c.Unit, Court: cmp.Or(court, "外部单位"), Opened: dayOf(from), Closed: dayOf(to)})
 }
 
-// stoodStill folds a clock that stood and does not any more: whatever it stood for was a wait for somebody.
+// putPauseSpell stores the open pause of a clock that resumes or stops as a wait spell.
 func (f *fold) stoodStill(e procedure.Event, d record.Deadline) {
 	for _, p := range d.Deadline.Pauses {
 		if p.To != nil {

@@ -14,7 +14,7 @@ import (
 func taskOpened(f *fold, e procedure.Event, p procedure.Opened) error {
 	f.hold(p.Holder)
 	version := f.c.Version
-	if version == 1 { // left out, as in the tasks that were stored before there were others
+	if version == 1 { // omitted, as in the tasks that were stored before definitions had versions
 		version = 0
 	}
 	lapsed, err := f.countLapses(p)
@@ -48,7 +48,7 @@ func (f *fold) countLapses(p procedure.Opened) (int, error) {
 	return lapsed, err
 }
 
-// handed is what a person said when he gave a task to another.
+// handoverNote returns what a user wrote when passing a task to another, or nil.
 func handed(e procedure.Event, how procedure.Action) *record.Handed {
 	if e.Note == "" || e.Actor.System() {
 		return nil
@@ -56,7 +56,7 @@ func handed(e procedure.Event, how procedure.Action) *record.Handed {
 	return &record.Handed{By: e.Actor.Title(), How: how, Text: e.Note}
 }
 
-// task hands out a task to be changed by an event.
+// editTask returns a task for an event to change, or an error if the case has no such task.
 func (f *fold) task(e procedure.Event, id string) (*taskDoc, error) {
 	t, err := f.tasks.change(id)
 	if err != nil {
@@ -80,8 +80,8 @@ func taskUnmanned(f *fold, e procedure.Event, p procedure.Tasked) error {
 	return err
 }
 
-// taskRead records when a task or a copy was first opened (已阅), and by whom. Whoever opens a task can act on it: its post is
-// not empty any more.
+// foldTaskRead records when and by whom a task or a copy was first opened (已阅). A user who opens a task can act on it, so its post is
+// no longer vacant.
 func taskRead(f *fold, e procedure.Event, p procedure.Tasked) error {
 	c, err := f.copies.change(p.Task)
 	if err != nil {
@@ -138,13 +138,13 @@ func taskUrged(f *fold, e procedure.Event, p procedure.Urged) error {
 	return err
 }
 
-// taskMoved: 转办 passes the responsibility on; 委派 lends the task to a helper and remembers to whom it returns.
+// foldTaskMoved changes a task's holder. 转办 passes the responsibility on; 委派 lends the task and remembers the owner.
 func taskMoved(f *fold, e procedure.Event, p procedure.Moved) error {
 	t, err := f.task(e, p.Task)
 	if err != nil {
 		return err
 	}
-	if p.Late && p.How != procedure.ActDelegate { // who lends a task gets it back, and is counted then
+	if p.Late && p.How != procedure.ActDelegate { // a delegating holder gets the task back, and is counted then
 		f.spellLeft(t, e)
 	}
 	if p.Deadline != nil {
@@ -157,14 +157,10 @@ func taskMoved(f *fold, e procedure.Event, p procedure.Moved) error {
 		}
 		t.Recused = nil // back from the substitute
 	}
-	switch p.How {
-	case procedure.ActDelegate:
-		if t.Owner == nil {
-			owner := t.Holder
-			t.Owner = &owner
-		}
-	default:
+	if p.How != procedure.ActDelegate {
 		t.Owner = nil
+	} else if t.Owner == nil {
+		t.Owner = new(t.Holder)
 	}
 	// Holders who pass a task around get more time only once.
 	if p.How == procedure.ActTransfer && t.Due == nil && (t.Transferred == nil || e.Actor.Role == procedure.Operator) {
@@ -194,7 +190,6 @@ func taskUnblocked(f *fold, e procedure.Event, p procedure.Tasked) error {
 	return err
 }
 
-// taskRedated: without a moment the clock stands. A card falls when the new deadline still lies ahead.
 func taskRedated(f *fold, e procedure.Event, p procedure.Redated) error {
 	t, err := f.task(e, p.Task)
 	if err == nil {
@@ -203,6 +198,7 @@ func taskRedated(f *fold, e procedure.Event, p procedure.Redated) error {
 	return err
 }
 
+// redate sets a task's deadline; without one the task is paused. Its card is cleared unless the new deadline has passed.
 func (t *taskDoc) redate(e procedure.Event, p procedure.Redated) {
 	t.Due, t.Day, t.Paused, t.Overdue = db.CleanPtr(p.Due), p.Day, p.Due == nil, p.Overdue
 	t.stand(t.Paused, db.Clean(e.At))
@@ -250,7 +246,7 @@ func taskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
 	return cmp.Or(err, f.supersede(e, t))
 }
 
-// supersede marks, in a long case, the tasks that one which has just ended repeats. Rights, recusals and news ask whether somebody has
+// supersede marks, in a long case, the earlier tasks that the latest one repeats. Rights, recusals and messages ask whether a user has
 // held or answered a stage, or who did so last, and the latest of such tasks answers that as well as all of them.
 func (f *fold) supersede(e procedure.Event, latest *taskDoc) error {
 	if e.Seq <= longRecord {
@@ -259,7 +255,7 @@ func (f *fold) supersede(e procedure.Event, latest *taskDoc) error {
 	tasks, err := f.tasks.current()
 	busy := map[string]bool{} // lanes
 	for _, it := range tasks {
-		if taskIsOpen(it.value.Task) {
+		if it.value.Unfinished() {
 			busy[it.value.Lane] = true
 		}
 	}
@@ -284,7 +280,7 @@ func repeats(later, earlier *record.Task) bool {
 	return samePeople && later.State == earlier.State && later.Answer == earlier.Answer && later.WhyClosed == earlier.WhyClosed
 }
 
-// disputed are the fields of the application that an answer names as wrong.
+// disputedFields returns the fields of the form that an answer names as wrong.
 func disputed(fields json.RawMessage) []string {
 	var said struct {
 		Disputed []string `json:"disputed"`
@@ -295,7 +291,7 @@ func disputed(fields json.RawMessage) []string {
 	return said.Disputed
 }
 
-// amend puts a corrected application in force: its event carries the form, and everything that names the case names it anew.
+// amend notes the event that carries a corrected form, and puts the new title on the case, its tasks and its copies.
 func (f *fold) amend(seq int64, title string) error {
 	f.c.Amended = append(f.c.Amended, seq)
 	if title == f.c.Title {
@@ -316,7 +312,7 @@ func (f *fold) amend(seq int64, title string) error {
 	return err
 }
 
-// taskReopened: the decision was taken back (撤回) before the next person acted.
+// foldTaskReopened clears an answer that was taken back (撤回) before the next person acted.
 func taskReopened(f *fold, e procedure.Event, p procedure.Tasked) error {
 	t, err := f.task(e, p.Task)
 	if err != nil {

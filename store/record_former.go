@@ -10,10 +10,9 @@ import (
 	"gongzhi/store/db"
 )
 
-// The first releases recorded notices and waits that do not say what they are. Titles and courts are read here, for what was recorded
-// then, and nowhere else.
+// The first releases recorded notices and waits without a type. Only this file infers one from a title or a party, for those events.
 
-// code says of notices what they are and how long they must hang, where their record does not.
+// completeLegacyNotices fills in the type, minimum display period and legal basis of notices that were recorded without them.
 func (r *Reader) code(ctx context.Context, notices []*record.Notice) error {
 	former := func(n *record.Notice) bool { return n.What == "" && n.Until != "" && n.Case != "" }
 	var numbers []string
@@ -52,10 +51,10 @@ func (r *Reader) code(ctx context.Context, notices []*record.Notice) error {
 	return nil
 }
 
-// formerCourts were those of waits that are nobody's delay.
+// legacyOutsideCourts are the parties that early releases named in waits that are nobody's delay.
 var formerCourts = []string{procedure.Time, "业主、居民"}
 
-// codedWait says of a wait whether it is outside of anybody's hands, where its record does not.
+// completeLegacyWait sets Outside on a wait that was recorded without it, from the party that is waited for.
 func codedWait(w record.Wait) record.Wait {
 	w.Outside = w.Outside || w.What == "" && slices.Contains(formerCourts, w.Court)
 	return w

@@ -2,7 +2,6 @@ package store
 
 import (
 	"context"
-	"fmt"
 	"time"
 
 	"gongzhi/internal/record"
@@ -67,18 +66,9 @@ func (s *Store) eraseInputs(ctx context.Context, now time.Time) error {
 
 // Inputs returns the inputs of a case since its last checkpoint, in order. A case that an earlier release began may have none.
 func (r *Reader) Inputs(ctx context.Context, number string) ([]record.RecordedInputs, error) {
-	var rows []inputsRow
-	err := r.db.Read(ctx).Where("case_number = ?", number).Order("seq").Find(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("read the inputs of %s: %w", number, err)
-	}
-	list := make([]record.RecordedInputs, len(rows))
-	for i, row := range rows {
+	q := r.db.Read(ctx).Where("case_number = ?", number).Order("seq")
+	return db.List(q, "the inputs of "+number, func(row inputsRow) (record.RecordedInputs, error) {
 		inputs, err := db.Decode[procedure.Inputs](row.Body)
-		if err != nil {
-			return nil, err
-		}
-		list[i] = record.RecordedInputs{Seq: row.Seq, Inputs: inputs}
-	}
-	return list, nil
+		return record.RecordedInputs{Seq: row.Seq, Inputs: inputs}, err
+	})
 }

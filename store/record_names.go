@@ -8,7 +8,6 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
-	"gongzhi/store/db"
 )
 
 // completeNotice adds to the event of a notice what does not pass through the workflow: the present names of units, the part that
@@ -51,7 +50,7 @@ func (s *Store) writeNotice(tx *gorm.DB, number string, n procedure.Posted, befo
 	if intake.WriteNotice == nil || err != nil {
 		return none, err
 	}
-	filing, found, err := db.Optional[filingRow](tx.Where("case_number = ?", number), "the filing")
+	filing, found, err := findFiling(tx, number)
 	if !found {
 		return none, err
 	}
@@ -73,7 +72,7 @@ func (s *Store) writeNotice(tx *gorm.DB, number string, n procedure.Posted, befo
 	return intake.WriteNotice(n, form, past)
 }
 
-// detailCount adds the result of a ballot with its names to what the workflow says of it in numbers.
+// completeBallotCount adds the stored result of a ballot, which has names, to its event. The workflow reports only numbers.
 func detailCount(tx *gorm.DB, e *procedure.Event) error {
 	var p procedure.Counted
 	if json.Unmarshal(e.Data, &p) != nil {

@@ -18,8 +18,8 @@ func caseNumber(district, prefix string, year int, n int64) string {
 	return fmt.Sprintf("%s-%s-%d-%03d", district, prefix, year, n)
 }
 
-// next counts without gaps: the counter's row stays locked until the transaction ends, and goes back with it. A new counter begins after
-// the numbers that restores have skipped, because the lost data may have had it.
+// nextCounterValue increments a counter without gaps: its row stays locked until the transaction ends, and is rolled back with it. A new
+// counter begins after the numbers that restores have skipped, because the lost data may have used them.
 func next(tx *gorm.DB, district, prefix string, year int) (int64, error) {
 	var n int64
 	result := tx.Raw(`INSERT INTO counters (district, prefix, year, n)
@@ -45,7 +45,7 @@ var numberParts = regexp.MustCompile(`^(.+)-([^-]+)-(\d{4})-(\d{3,18})$`)
 func (s *Store) PassOver(ctx context.Context, number string) error {
 	part := numberParts.FindStringSubmatch(number)
 	if part == nil {
-		return nil // none that would be given
+		return nil // not a number that the store allocates
 	}
 	year, _ := strconv.Atoi(part[3])
 	n, _ := strconv.ParseInt(part[4], 10, 64)

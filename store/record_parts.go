@@ -2,7 +2,6 @@ package store
 
 import (
 	"encoding/json"
-	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
@@ -13,7 +12,7 @@ import (
 
 // formBefore returns the decrypted form that is in force before an event; nil: the case has no filing.
 func (s *Store) formBefore(tx *gorm.DB, number string, before []procedure.Event) ([]byte, error) {
-	filing, found, err := db.Optional[filingRow](tx.Where("case_number = ?", number), "the filing")
+	filing, found, err := findFiling(tx, number)
 	if !found {
 		return nil, err
 	}
@@ -35,15 +34,10 @@ func lastAmendment(tx *gorm.DB, number string) ([]procedure.Event, error) {
 	if err != nil || len(cases) == 0 || len(cases[0].Amended) == 0 {
 		return nil, err
 	}
-	var rows []eventRow
-	err = tx.Where("case_number = ? AND seq = ?", number, slices.Max(cases[0].Amended)).Find(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("read the last amendment: %w", err)
-	}
-	return events(rows)
+	return db.List(tx.Where("case_number = ? AND seq = ?", number, slices.Max(cases[0].Amended)), "the last amendment", eventRow.event)
 }
 
-// detailPart gives the answer of a lane the whole form: the one in force, with the part that the answer has changed. Its command was
+// completeLaneAnswer replaces the fields of a lane's answer by the whole current form with the answer's part applied. The command was
 // built on a form that other lanes may have changed since.
 func (s *Store) detailPart(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
 	var a procedure.Answered

@@ -166,10 +166,10 @@ const (
 	formUnitsTable = "case_form_units"
 )
 
-// SearchText lets a search ignore case and width.
+// SearchText joins texts for a search column, normalised in letter case and character width.
 func SearchText(parts ...string) string { return record.Searched(strings.Join(parts, "\n")) }
 
-// caseDoc is a case with what its page does not show.
+// caseDoc is the stored JSON of a case: record.Case and the fields that only the store uses.
 type caseDoc struct {
 	record.Case
 	Returns  []returned  `json:"returns,omitempty"`
@@ -201,27 +201,23 @@ func newCaseRow(c caseDoc) (caseRow, error) {
 	}, err
 }
 
-// taskDoc is a task with what its page does not show.
+// taskDoc is the stored JSON of a task: record.Task and the fields that only the store uses.
 type taskDoc struct {
 	record.Task
 	Back  string     `json:"back,omitempty"`  // the stage to which its answer sent the case back
 	Worst string     `json:"worst,omitempty"` // the worst card that it ever had
-	Stood []span     `json:"stood,omitempty"` // while its clock stood
-	Since *time.Time `json:"since,omitempty"` // when it came to a holder with a deadline of his own; nil: when it was opened
+	Stood []span     `json:"stood,omitempty"` // the pauses of its clock
+	Since *time.Time `json:"since,omitempty"` // when it came to a holder with a new deadline; nil: when it was opened
 	// Misrouted: a later revision has shown that the case belongs elsewhere. The task does not make the case the work of its unit.
 	Misrouted bool `json:"misrouted,omitempty"`
 	// Superseded: a later task repeats it. See fold.supersede.
 	Superseded bool `json:"superseded,omitempty"`
 }
 
-func taskIsOpen(t record.Task) bool {
-	return t.State == record.TaskOpen || t.State == record.TaskBlocked
-}
-
 func newTaskRow(number, id string, seq int64, t taskDoc) (taskRow, error) {
 	body, err := db.Encode(t)
 	return taskRow{
-		ID: id, CaseNumber: number, OpenedSeq: seq, State: string(t.State), Open: taskIsOpen(t.Task),
+		ID: id, CaseNumber: number, OpenedSeq: seq, State: string(t.State), Open: t.Unfinished(),
 		HolderUnit: t.Holder.Unit, HolderRole: string(t.Holder.Role), HolderUser: t.Holder.User,
 		Due: db.MicrosOr(t.Due, db.Never), Day: t.Day, Card: t.Card, Paused: t.Paused, ClosedAt: db.MicrosOr(t.ClosedAt, db.Never),
 		ActorUser: t.ActorUser, ActorFor: t.ActorFor,

@@ -67,7 +67,7 @@ func (s *Store) Refold(ctx context.Context, number string) error {
 		if len(known) == 0 {
 			return noCase(number)
 		}
-		if _, err := s.lockChains(c.TX, []*addition{{number: number}}); err != nil {
+		if _, err := s.lockChains(c.TX, []string{number}); err != nil {
 			return err
 		}
 		for _, row := range []any{&holderRow{}, &taskRow{}, &copyRow{}, &waitRow{}, &noticeRow{}, &listRow{}, &registerEntryRow{}, &formUnitRow{}} {
@@ -130,12 +130,9 @@ func (s *Store) dropProjections(tx *gorm.DB) error {
 	return s.dropFullText(tx)
 }
 
+// refold folds all events of a case from scratch into w, and returns their number.
 func refold(tx *gorm.DB, number string, w *rowset) (int64, error) {
-	var rows []eventRow
-	if err := tx.Where("case_number = ?", number).Order("seq").Find(&rows).Error; err != nil {
-		return 0, fmt.Errorf("read events: %w", err)
-	}
-	list, err := events(rows)
+	list, err := db.List(tx.Where("case_number = ?", number).Order("seq"), "events", eventRow.event)
 	if err != nil {
 		return 0, err
 	}

@@ -24,9 +24,9 @@ func (s *Store) renameUnits(tx *gorm.DB, number string, n procedure.Posted, befo
 	if err != nil || len(past) == 0 {
 		return r, err
 	}
-	var filing filingRow
-	if err := tx.Where("case_number = ?", number).Limit(1).Find(&filing).Error; err != nil {
-		return r, fmt.Errorf("read the filing: %w", err)
+	filing, _, err := findFiling(tx, number)
+	if err != nil {
+		return r, err
 	}
 	typed, err := s.openForm(tx, number, corrected(filing.Form, past))
 	if err != nil {

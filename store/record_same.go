@@ -7,10 +7,10 @@ import (
 	"gongzhi/procedure"
 )
 
-// same compares what the workflow gave, not what the recorder joined.
+// isSameEvent compares the parts of two events that come from the workflow, not those that the store adds.
 //
-// A case that runs on after a release makes the events anew that it does not know to be on record, and says them in the words of
-// the new release. Only what happened must be the same: the record keeps the words in which it was first written.
+// After an upgrade, a workflow may send stored events again in the wording of the new release. So wording is ignored, and the log keeps
+// the original.
 func same(a, b procedure.Event) bool {
 	bare := func(e procedure.Event, data json.RawMessage) string {
 		return procedure.Event{
@@ -29,7 +29,7 @@ var wording = []string{
 // later are the parts of a payload that the first releases did not write. They follow from what those wrote, or from the case alone.
 var later = []string{"lane", "returns", "what", "least", "outside", "seat", "cause", "mandates"}
 
-// unworded leaves the words out of a payload.
+// withoutWording returns a payload without wordingKeys and laterKeys, at any depth.
 func unworded(data json.RawMessage) json.RawMessage {
 	var v any
 	if json.Unmarshal(data, &v) != nil {

@@ -141,8 +141,8 @@ func followers(tx *gorm.DB, number string) (n int64, err error) {
 	return n, db.ErrorOf(result, "count reapplications")
 }
 
-// mayFollow refuses one application too many for the same case. The filing of that case stays locked until the transaction
-// ends, so that of two in the same moment the second finds the first.
+// checkReapplicationLimit refuses one reapplication too many for a case. That case's filing stays locked until the transaction ends, so
+// that the second of two concurrent filings counts the first.
 func mayFollow(tx *gorm.DB, f procedure.Filing) error {
 	if f.Follows == "" {
 		return nil

@@ -2,8 +2,6 @@ package store
 
 import (
 	"encoding/json"
-	"errors"
-	"fmt"
 
 	"gorm.io/gorm"
 
@@ -23,13 +21,9 @@ func withTitle(tx *gorm.DB, list []procedure.Event) ([]procedure.Event, error) {
 	if p.Title != "" {
 		return list, nil
 	}
-	var filing filingRow
-	err := tx.Where("case_number = ?", list[0].Case).Take(&filing).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return list, nil
-	}
-	if err != nil {
-		return nil, fmt.Errorf("read the filing: %w", err)
+	filing, found, err := findFiling(tx, list[0].Case)
+	if !found {
+		return list, err
 	}
 	p.Title = filing.Title
 	data, err := json.Marshal(p)
@@ -37,7 +31,7 @@ func withTitle(tx *gorm.DB, list []procedure.Event) ([]procedure.Event, error) {
 	return list, err
 }
 
-// withAmendedTitle does the same for the answer that brings a corrected application.
+// setAmendedTitle copies the new title from the command into an answer that corrects the form.
 func withAmendedTitle(e *procedure.Event, amended *procedure.Amended) (err error) {
 	var p procedure.Answered
 	if amended == nil || e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &p) != nil || p.Amends == nil || p.Amends.Title != "" {

@@ -2,7 +2,6 @@ package store
 
 import (
 	"context"
-	"fmt"
 
 	"gorm.io/gorm"
 
@@ -14,18 +13,12 @@ import (
 // VerifyCase checks the hash chain of a case's events, its head, and the hash of the form; CodeCase if it has no events.
 func (r *Reader) VerifyCase(ctx context.Context, number string) (record.Verification, error) {
 	v := record.Verification{Case: number, Broken: []record.Break{}}
-	tx := r.db.Read(ctx)
-	err := tx.Transaction(func(tx *gorm.DB) error { // one moment: the case may go on meanwhile
+	err := r.db.Read(ctx).Transaction(func(tx *gorm.DB) error { // one snapshot: the log may grow meanwhile
 		chain, err := db.One[chainRow](tx.Where("case_number = ?", number), "the chain", db.NotFound(CodeCase, "没有编号为 %.40s 的办件", number))
 		if err != nil {
 			return err
 		}
-		var rows []eventRow
-		if err := tx.Where("case_number = ? AND seq <= ?", number, chain.Head).Order("seq").Find(&rows).Error; err != nil {
-			return fmt.Errorf("read the record: %w", err)
-		}
-		v.Events = int64(len(rows))
-		list, err := events(rows)
+		list, err := db.List(tx.Where("case_number = ? AND seq <= ?", number, chain.Head).Order("seq"), "the record", eventRow.event)
 		if err != nil {
 			return err
 		}
@@ -33,24 +26,18 @@ func (r *Reader) VerifyCase(ctx context.Context, number string) (record.Verifica
 		if err != nil {
 			return err
 		}
-		v.Broken = append(v.Broken, breaks(chain, list, former)...)
-		if len(list) > 0 {
-			v.Head = list[len(list)-1].Hash
+		w := walk{former: former}
+		for _, e := range list {
+			w.on(e)
 		}
+		v.Events, v.Head = int64(len(list)), w.last.Hash
+		v.Broken = append(v.Broken, w.end(chain)...)
 		return verifyForm(tx, &v, former)
 	})
 	return v, err
 }
 
-func breaks(chain chainRow, list []procedure.Event, former formerCheck) []record.Break {
-	w := walk{former: former}
-	for _, e := range list {
-		w.on(e)
-	}
-	return w.end(chain)
-}
-
-// walk goes along a chain from where it begins, and finds where it does not hold.
+// chainVerifier checks the events of a hash chain in order, and collects the breaks.
 type walk struct {
 	last   chainRow
 	found  []record.Break
@@ -74,6 +61,7 @@ func (w *walk) on(e procedure.Event) {
 	w.last.Head, w.last.Hash = e.Seq, e.Hash
 }
 
+// finish compares the last event with the stored head, and returns all breaks.
 func (w *walk) end(chain chainRow) []record.Break {
 	if w.last.Head != chain.Head || w.last.Hash != chain.Hash {
 		w.add(0, "末项与登记的链头不符，记录被截去、增补或替换")
@@ -82,7 +70,7 @@ func (w *walk) end(chain chainRow) []record.Break {
 }
 
 func verifyForm(tx *gorm.DB, v *record.Verification, former formerCheck) error {
-	filing, found, err := db.Optional[filingRow](tx.Where("case_number = ?", v.Case), "the filing")
+	filing, found, err := findFiling(tx, v.Case)
 	if !found {
 		return err
 	}

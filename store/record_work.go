@@ -12,8 +12,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// detail adds to a list on which a case puts its own matter, and to its notice, what the communities are to do and on what terms
-// (Intake.ListEntry), and to an entry in a register its values. The record keeps it with the event.
+// completeEvents adds to new events, before they are hashed, the data that does not pass through the workflow: merged forms, list entries,
+// names in notices and escalations, results of ballots and values for registers.
 func (s *Store) detail(tx *gorm.DB, parts []part) error {
 	for _, p := range parts {
 		for i := range p.list {
@@ -42,14 +42,14 @@ func (s *Store) detail(tx *gorm.DB, parts []part) error {
 	return nil
 }
 
-// admits tells whether a published list holds the matter of the case itself as something new.
+// addsOwnItem reports whether a published list adds the work that the case itself has applied for.
 func admits(p procedure.Published, number string) bool {
 	return slices.ContainsFunc(p.Changes, func(c procedure.ListChange) bool { return c.Op == "add" && c.Item.Case == number })
 }
 
-// intakeOf is the intake of a case, which knows its texts; zero: there is none.
+// intakeOf returns the intake of a case's procedure, or the zero value.
 func (s *Store) intakeOf(tx *gorm.DB, number string, before []procedure.Event) (procedure.Intake, error) {
-	begun, err := earlier(tx, number, procedure.CaseStarted, before)
+	begun, err := earlierOf(tx, number, before, procedure.CaseStarted)
 	if err != nil || len(begun) == 0 {
 		return procedure.Intake{}, err
 	}
@@ -60,6 +60,7 @@ func (s *Store) intakeOf(tx *gorm.DB, number string, before []procedure.Event) (
 	return s.intakes[p.Filing.Kind], nil
 }
 
+// completeListEntry adds to a list on which a case puts its own work what the communities are to do, and on what terms (Intake.ListEntry).
 func (s *Store) detailList(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
 	var p procedure.Published
 	if json.Unmarshal(e.Data, &p) != nil || !admits(p, e.Case) {
@@ -69,11 +70,11 @@ func (s *Store) detailList(tx *gorm.DB, e *procedure.Event, before []procedure.E
 	if intake.ListEntry == nil || err != nil {
 		return err
 	}
-	filing, found, err := db.Optional[filingRow](tx.Where("case_number = ?", e.Case), "the filing")
+	filing, found, err := findFiling(tx, e.Case)
 	if !found {
 		return err
 	}
-	answers, err := earlier(tx, e.Case, procedure.TaskAnswered, before)
+	answers, err := earlierOf(tx, e.Case, before, procedure.TaskAnswered)
 	if err != nil {
 		return err
 	}
@@ -92,7 +93,7 @@ func (s *Store) detailList(tx *gorm.DB, e *procedure.Event, before []procedure.E
 	return err
 }
 
-// corrected is an application as it was last corrected (补正).
+// latestForm returns the form of the last answer that corrects it (补正), or else the filed one.
 func corrected(filed string, answers []procedure.Event) []byte {
 	form := []byte(filed)
 	for _, e := range answers {
@@ -110,7 +111,7 @@ func (s *Store) listedWork(tx *gorm.DB, number, version string, before []procedu
 	if intake.ListEntry == nil || err != nil {
 		return nil, err
 	}
-	lists, err := earlier(tx, number, procedure.ListPublished, before)
+	lists, err := earlierOf(tx, number, before, procedure.ListPublished)
 	if err != nil {
 		return nil, err
 	}
@@ -124,18 +125,9 @@ func (s *Store) listedWork(tx *gorm.DB, number, version string, before []procedu
 	return nil, nil
 }
 
-// earlier are the events of a kind on record and those about to be, in order.
-func earlier(tx *gorm.DB, number string, kind procedure.EventType, about []procedure.Event) ([]procedure.Event, error) {
-	return earlierOf(tx, number, about, kind)
-}
-
-// earlierOf is earlier for several types, in the order of the record.
+// readEarlierEvents returns a case's events of some types in order: the stored ones, and then those in about, which are being appended.
 func earlierOf(tx *gorm.DB, number string, about []procedure.Event, kinds ...procedure.EventType) ([]procedure.Event, error) {
-	var rows []eventRow
-	if err := tx.Where("case_number = ? AND type IN ?", number, kinds).Order("seq").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the record: %w", err)
-	}
-	list, err := events(rows)
+	list, err := db.List(tx.Where("case_number = ? AND type IN ?", number, kinds).Order("seq"), "the record", eventRow.event)
 	for _, e := range about {
 		if slices.Contains(kinds, e.Type) {
 			list = append(list, e)

@@ -17,11 +17,11 @@ import (
 
 var _ procedure.Registers = (*Reader)(nil)
 
-// inOrder is the order in which entries take effect. Two of one moment have one too, the same after a rebuild.
+// entryOrder is the order in which entries take effect. It is total, so that a rebuild does not change it.
 const inOrder = "at, case_number, seq"
 
-// rowsBefore are the rows of a register as they stood before a moment, of the units that a condition on «unit» chooses:
-// row_id, unit, at (of the last entry), state. They are made of the entries that a reader may read.
+// registerRowsBefore is the query for a register's rows as of a moment: row_id, unit, at (of the last entry) and state. units is a
+// condition on «unit». Only the entries that the reader may read count.
 func rowsBefore(reader record.RegisterReader, district, register string, moment int64, units condition) condition {
 	stated, chosen := readableEntries(reader, "s"), units.and(readableEntries(reader, "e"))
 	return condition{`SELECT row_id, unit, max(at) AS at, COALESCE((SELECT s.state FROM register_entries s
@@ -31,7 +31,7 @@ func rowsBefore(reader record.RegisterReader, district, register string, moment 
 		slices.Concat([]any{moment}, stated.args, []any{district, register, moment}, chosen.args)}
 }
 
-// among makes a table of a query, to be filtered and paged.
+// fromSubquery starts a query on the result of c, to be filtered and paged.
 func among(tx *gorm.DB, c condition) *gorm.DB {
 	return tx.Table("(?) AS found", gorm.Expr(c.sql, c.args...))
 }
@@ -78,7 +78,7 @@ func (r *Reader) Registers(ctx context.Context, reader record.RegisterReader, di
 	return list, nil
 }
 
-// chosenRows are the rows that a filter leaves, as rowsBefore has them.
+// filterRegisterRows returns the query for the rows that match a filter, with the columns of registerRowsBefore.
 func chosenRows(tx *gorm.DB, f record.RegisterFilter) (*gorm.DB, error) {
 	chosen := belowUnit("unit", f.Unit)
 	if f.ID != "" {
@@ -118,8 +118,8 @@ func (r *Reader) WholeRegister(ctx context.Context, f record.RegisterFilter) ([]
 	return all, nil
 }
 
-// RegisterRows lists rows, the one that was written last in front, a page at a time. The filter's reader limits the rows; the scope
-// decides of which cases more is said than their number.
+// RegisterRows lists rows, the last written first, a page at a time. The filter's reader limits the rows; the scope decides which cases
+// are shown with their title.
 func (r *Reader) RegisterRows(ctx context.Context, s record.Scope, f record.RegisterFilter) (record.Page[record.RegisterRow], error) {
 	var page record.Page[record.RegisterRow]
 	tx := r.db.Read(ctx)
@@ -147,7 +147,7 @@ func (r *Reader) RegisterRows(ctx context.Context, s record.Scope, f record.Regi
 	return page, nameCases(tx, s, ids, page.Items)
 }
 
-// registerRows puts rows together from the entries of a query, in the order of their ids as given. One without such entries is zero.
+// assembleRegisterRows builds the rows with some ids, in that order, from the entries of a query. A row without entries is zero.
 func registerRows(q *gorm.DB, ids []string) ([]record.RegisterRow, error) {
 	if len(ids) == 0 {
 		return nil, nil
@@ -173,7 +173,7 @@ func (e registerEntryRow) source() string {
 	return e.CaseNumber
 }
 
-// into brings a row up to date. What an entry leaves open stays as it was: not every procedure asks for every column.
+// applyTo merges the entry into a row. Cells that the entry lacks stay as they were: not every procedure asks for every column.
 func (e registerEntryRow) into(row *record.RegisterRow) error {
 	cells, err := db.Decode[[]storedCell](e.Body)
 	if err != nil {
@@ -205,7 +205,7 @@ func (e registerEntryRow) into(row *record.RegisterRow) error {
 	return nil
 }
 
-// nameCases gives the entries of rows the titles of those cases that a scope sees.
+// fillCaseTitles sets the case's title on those entries of some rows whose case the scope sees.
 func nameCases(tx *gorm.DB, s record.Scope, ids []string, rows []record.RegisterRow) error {
 	if len(ids) == 0 {
 		return nil
@@ -225,13 +225,9 @@ func nameCases(tx *gorm.DB, s record.Scope, ids []string, rows []record.Register
 	return nil
 }
 
-// casesByNumber reads the cases that a query on their table chooses.
+// readCaseMap returns the cases of a query on their table, by number.
 func casesByNumber(q *gorm.DB) (map[string]record.Case, error) {
-	var bodies []string
-	if err := q.Pluck("body", &bodies).Error; err != nil {
-		return nil, fmt.Errorf("read the cases: %w", err)
-	}
-	list, err := db.Convert(bodies, db.Decode[record.Case])
+	list, err := db.Bodies[record.Case](q, "the cases")
 	cases := make(map[string]record.Case, len(list))
 	for _, c := range list {
 		cases[c.Number] = c
@@ -239,7 +235,6 @@ func casesByNumber(q *gorm.DB) (map[string]record.Case, error) {
 	return cases, err
 }
 
-// maxNames is how many names are suggested.
 const maxNames = 10
 
 // RegisterNames suggests the names of rows that contain a text: each once, those of the unit first, then the one written last.
@@ -263,7 +258,7 @@ func (r *Reader) RegisterNames(ctx context.Context, reader record.RegisterReader
 		}
 		var row record.RegisterRow
 		var name string
-		if e.RowID != "" && e.into(&row) == nil && json.Unmarshal(row.Name.Value, &name) == nil { // a number is nothing to type into a text
+		if e.RowID != "" && e.into(&row) == nil && json.Unmarshal(row.Name.Value, &name) == nil { // numeric names are not suggested
 			names = append(names, name)
 		}
 	}

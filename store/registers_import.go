@@ -17,7 +17,7 @@ import (
 
 // An imported row is an entry whose case number is the ID of its import. It comes from no event, so a rebuild leaves it alone.
 
-// importedLabel stands where an entry of a case has the case's number.
+// importedLabel is shown in place of the case number of an imported entry.
 const importedLabel = "导入"
 
 type registerImportRow struct {
@@ -41,13 +41,12 @@ func (r registerImportRow) record() record.RegisterImport {
 		WithdrawnBy: r.WithdrawnBy,
 	}
 	if r.WithdrawnAt != 0 {
-		at := db.Moment(r.WithdrawnAt)
-		i.WithdrawnAt = &at
+		i.WithdrawnAt = new(db.Moment(r.WithdrawnAt))
 	}
 	return i
 }
 
-// readableImports is the condition on entries that leaves the imported ones which a scope reads: those of the units whose cases it sees.
+// readableImports selects the imported entries that a scope may read: those of the units whose cases it sees.
 func readableImports(s record.Scope, table string) condition {
 	var list []condition
 	for _, g := range s {
@@ -67,7 +66,7 @@ func readableImports(s record.Scope, table string) condition {
 	return where(table + ".imported_by <> ''").and(either(list))
 }
 
-// keyedValues returns a function that gives the values of an imported row with the digest of its key, as detailRow does for an event.
+// newKeyAdder returns a function that returns an imported row's values with the digest of its key, like completeRegisterEntry.
 func (s *Store) keyedValues(tx *gorm.DB, p procedure.Registered) (func(record.ImportedRow) map[string]json.RawMessage, error) {
 	digest, err := s.keyDigester(tx, p.Register)
 	return func(row record.ImportedRow) map[string]json.RawMessage {
@@ -102,15 +101,8 @@ func (r *Reader) RegisterImports(ctx context.Context, register string, units []s
 	if err := db.CheckText(register); err != nil {
 		return nil, err
 	}
-	var rows []registerImportRow
-	if err := r.db.Read(ctx).Where("register = ? AND unit IN ?", register, units).Order("at DESC, id DESC").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the imports of a register: %w", err)
-	}
-	list := make([]record.RegisterImport, len(rows))
-	for i, row := range rows {
-		list[i] = row.record()
-	}
-	return list, nil
+	q := r.db.Read(ctx).Where("register = ? AND unit IN ?", register, units).Order("at DESC, id DESC")
+	return db.List(q, "the imports of a register", func(row registerImportRow) (record.RegisterImport, error) { return row.record(), nil })
 }
 
 // ImportRegister stores rows and audits it. earlier is how many imports the unit had made into the register when the rows were compared
@@ -164,9 +156,5 @@ func (s *Store) WithdrawRegisterImport(ctx context.Context, id, by string, at ti
 }
 
 func (r registerImportRow) audit(tx *gorm.DB, what string, changes []record.AuditChange) error {
-	area, err := AreaOfUnit(tx, r.Unit)
-	if err != nil {
-		return err
-	}
-	return Audit(tx, record.AuditEntry{Kind: record.AuditRegister, What: what, Thing: r.ID, Name: r.Register, Area: area, Changes: changes})
+	return AuditInUnit(tx, r.Unit, record.AuditEntry{Kind: record.AuditRegister, What: what, Thing: r.ID, Name: r.Register, Changes: changes})
 }

@@ -17,9 +17,9 @@ import (
 )
 
 // Each entry of a register has its own readers and key, from the definition under which its case was filed. A reader's row is made of
-// the entries that he may read.
+// the entries that the reader may read.
 
-// readableEntries is the condition on register_entries, under a table name, that leaves what a reader may read.
+// readableEntries selects the entries that a reader may read. table is the name or alias of register_entries.
 func readableEntries(r record.RegisterReader, table string) condition {
 	list := []condition{where(table+".readers = ?", string(procedure.ReadersDistrict))}
 	if len(r.Scope) > 0 {
@@ -34,13 +34,12 @@ func readableEntries(r record.RegisterReader, table string) condition {
 	return either(list)
 }
 
-// entriesFor starts a query of the entries that a reader may read.
 func entriesFor(tx *gorm.DB, r record.RegisterReader) *gorm.DB {
 	c := readableEntries(r, entriesTable)
 	return db.Fresh(tx).Table(entriesTable).Where(c.sql, c.args...)
 }
 
-// readersColumn is district, case, or the roles of the named posts, each between commas.
+// readersColumn returns the value of the column readers: «district», «case», or the roles of the named posts, each between commas.
 func readersColumn(p procedure.Registered) string {
 	if p.Readers != procedure.ReadersPosts {
 		return string(p.Readers)
@@ -76,7 +75,8 @@ func normalDocument(text string) string {
 	return n.Hidden()
 }
 
-// keyDigester returns the digest that stands for a document number in one register. It uses the installation's first secret, so a rotation does not split rows.
+// keyDigester returns a function that digests a document number for one register. It uses the installation's first secret, so a
+// rotation does not split rows.
 func (s *Store) keyDigester(tx *gorm.DB, register string) (func(number string) json.RawMessage, error) {
 	secret, err := s.safe.Secret(tx, "")
 	if err != nil {
@@ -88,7 +88,7 @@ func (s *Store) keyDigester(tx *gorm.DB, register string) (func(number string) j
 	}, nil
 }
 
-// rowKey is what an entry shares with the others of its row; empty: its name. An entry whose key field identifies nobody has its own row.
+// rowKey returns the key that groups entries into a row, or "" if their name does. An entry whose key field identifies nobody has its own row.
 func rowKey(p procedure.Registered, number string, values map[string]json.RawMessage) string {
 	switch {
 	case p.Key == procedure.KeyName:

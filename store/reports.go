@@ -18,11 +18,10 @@ import (
 // 效能报表: what ended in a period, added up by how many working days it took. The sums are few however many tasks there were, and
 // any quantile follows from them exactly, on both databases alike.
 
-// yearBack is how many days before a period the working days are numbered for the database. What was opened before that is rare and
-// comes row by row.
+// numberedDaysBack is how many days before a period the working days are numbered for the database. Older spells are rare, and are
+// counted one by one in Go.
 const yearBack = 400
 
-// longestPeriod is how many days a report may be about.
 const longestPeriod = 366
 
 // SpellSums totals the durations of what ended in a period at the units that the scope oversees, in no order. It counts working days, without
@@ -81,7 +80,7 @@ func (r *Reader) SpellCases(ctx context.Context, s record.Scope, f record.SpellF
 	return counts, nil
 }
 
-// What SpellSums asks. days are NULL for what began before the working days are numbered.
+// The parts of the query of SpellSums. days are NULL for what began before the working days are numbered.
 const (
 	spellColumns = `SELECT kind, stage, unit, court, stood, opened, closed, dated, late, silent, returned, card, `
 
@@ -103,7 +102,7 @@ const (
 		FROM counted GROUP BY 1, 2, 3, 4, 5, 6`
 )
 
-// workdays numbers the working days from first on, for the database; what lies before is asked of the calendar.
+// workdays numbers the working days from first on, for the database. For earlier days it uses the calendar.
 type workdays struct {
 	cal   *calendar.Calendar
 	first calendar.Date
@@ -122,7 +121,6 @@ func newWorkdays(cal *calendar.Calendar, first, last calendar.Date) workdays {
 	return w
 }
 
-// array is the numbers as PostgreSQL reads them.
 func (w workdays) array() string {
 	texts := make([]string, len(w.n))
 	for i, n := range w.n {
@@ -131,7 +129,7 @@ func (w workdays) array() string {
 	return "{" + strings.Join(texts, ",") + "}"
 }
 
-// packed is the numbers, four bytes each.
+// fixedWidthText returns the numbers for SQLite, four bytes each.
 func (w workdays) packed() string {
 	var b strings.Builder
 	for _, n := range w.n {
@@ -160,8 +158,8 @@ func (w workdays) scan(rows *sql.Rows) (record.SpellSum, error) {
 	return s, err
 }
 
-// without counts the working days of a spell, «20700-20730», without those on which its clock stood, which follow: the day on which a
-// clock is stopped still counts, the day on which it is started again does not (see calendar.Pause).
+// countUnpausedDays counts the working days of the first range in a text, «20700-20730», less those of the pauses that follow it. The day
+// on which a clock is paused still counts, and the day on which it resumes does not (see calendar.Pause).
 func (w workdays) without(odd string) (int, error) {
 	n := 0
 	for i, part := range strings.Fields(odd) {

@@ -11,10 +11,10 @@ import (
 	"gongzhi/store/db"
 )
 
-// 期限看板: open tasks by the unit in whose court they are and by when they fall due. An index of the open tasks holds all that is
+// 期限看板: open tasks by the unit that holds them and by when they fall due. An index of the open tasks holds all that is
 // counted, so what is closed costs nothing.
 
-// courts are the units whose work a scope oversees: the subtrees of its grants. A grant for some procedures only oversees none.
+// inOverseenUnits is the condition that a column names a unit in the subtrees of a scope. A grant for some procedures only has none.
 func courts(s record.Scope, column string) condition {
 	var list []condition
 	for _, g := range s {
@@ -31,7 +31,7 @@ func courts(s record.Scope, column string) condition {
 	return either(list)
 }
 
-// belowUnit are the codes of a unit and of those below it.
+// inSubtree is the condition that a column names a unit or one below it. The empty unit selects all.
 func belowUnit(column, unit string) condition {
 	if unit == "" {
 		return where("1 = 1")
@@ -94,7 +94,7 @@ func (r *Reader) DueTasks(ctx context.Context, s record.Scope, f record.DueFilte
 	return page, r.renameHolders(ctx, page.Items)
 }
 
-// inColumn are the tasks that DueBoard counts in a column.
+// inBoardColumn selects the tasks that DueBoard counts in a column.
 func inColumn(f record.DueFilter) (condition, error) {
 	now := db.Micros(f.Now)
 	switch f.Column {
@@ -113,7 +113,7 @@ func inColumn(f record.DueFilter) (condition, error) {
 	if err != nil {
 		return condition{}, db.Invalid(CodeFilter, "期限看板的列 %.40q 无效", f.Column)
 	}
-	// The moment bounds what the index is searched for: it lies on the day, or is its end.
+	// The bounds on due let the index be used: a deadline lies on its day, or is that day's end.
 	return where("NOT paused AND due > ? AND due >= ? AND due <= ? AND day = ? AND day <= ?", now, db.Micros(day.Start()), db.Micros(day.End()),
 		f.Column, f.Last), nil
 }

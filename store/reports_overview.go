@@ -4,7 +4,6 @@ import (
 	"context"
 	"database/sql"
 	"errors"
-	"fmt"
 	"time"
 
 	"gorm.io/gorm"
@@ -23,10 +22,7 @@ func (r *Reader) Overview(ctx context.Context, s record.Scope, f record.Overview
 	err := r.db.Planned(ctx, func(tx *gorm.DB) error {
 		return errors.Join(r.countSegments(tx, chosen, f, &o), countParts(tx, visible, f, &o), r.countEnded(tx, chosen, f, &o), r.agenda(tx, chosen, f, &o))
 	})
-	if err != nil {
-		return o, fmt.Errorf("read the overview: %w", err)
-	}
-	return o, nil
+	return o, db.Wrap(err, "read the overview")
 }
 
 // countOpen groups the open cases of a query by two columns, and counts in each group those of each focus.

@@ -2,7 +2,6 @@ package store
 
 import (
 	"context"
-	"fmt"
 
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
@@ -38,17 +37,11 @@ func (s *Store) ReplaceResidentCode(ctx context.Context, digest, command string,
 		}
 		return Audit(tx, entry)
 	})
-	if err != nil {
-		return fmt.Errorf("replace the code of a resident: %w", err)
-	}
-	return nil
+	return db.Wrap(err, "replace the code of a resident")
 }
 
 // ResidentCommand returns the id of the command for a lookup code, or "".
 func (r *Reader) ResidentCommand(ctx context.Context, digest string) (string, error) {
-	var row residentCodeRow
-	if err := r.db.Read(ctx).Where("digest = ?", digest).Limit(1).Find(&row).Error; err != nil {
-		return "", fmt.Errorf("read the code of a resident: %w", err)
-	}
-	return row.Command, nil
+	row, _, err := db.Optional[residentCodeRow](r.db.Read(ctx).Where("digest = ?", digest), "the code of a resident")
+	return row.Command, err
 }

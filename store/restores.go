@@ -12,8 +12,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// A backup cannot know what was given out after it. So a restore skips more than can have been: the amount grows with real time, which
-// makes a second restore of the same backup skip what the first has given out too.
+// A backup cannot know which numbers were allocated after it, so a restore skips more than can have been. The amount grows with real
+// time, so a second restore of the same backup also skips the numbers that were allocated after the first.
 const (
 	minSkippedNumbers       = 1000
 	skippedNumbersPerSecond = 10

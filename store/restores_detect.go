@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/internal/record"
+	"gongzhi/store/db"
 )
 
 // instanceSetting keeps the result of selectInstance for the PostgreSQL database in which the programs have last run.
@@ -37,11 +38,8 @@ func (s *Store) DetectRestore(ctx context.Context, now time.Time) (restore *reco
 	}
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		changed := tx.Model(&settingRow{}).Where("id = ? AND value = ?", instanceSetting, kept).Update("value", instance)
-		if changed.Error != nil {
-			return fmt.Errorf("note the database instance: %w", changed.Error)
-		}
-		if changed.RowsAffected == 0 { // another program was first
-			return nil
+		if changed.Error != nil || changed.RowsAffected == 0 { // no row: another program was first
+			return db.ErrorOf(changed, "note the database instance")
 		}
 		restore, err = recordRestore(tx, time.Time{}, now)
 		return err

@@ -32,14 +32,14 @@ func (holdRow) TableName() string { return "roll_holds" }
 
 var rollParts = []personal.Part{personal.Phones, personal.Names, personal.Private}
 
-// rollPart is a part of the roll of a case, as far as it has come.
+// rollPart is the retention state of one part of a case's roll.
 type rollPart struct {
 	Number                       string
 	Open                         bool
 	ChangedAt, Announced, Erased int64
 }
 
-// withPart chooses the cases whose rolls have a part, as rollPart.
+// queryRollParts starts a query for the rollPart of each case whose roll has a part.
 func (r *Reader) withPart(tx *gorm.DB, part personal.Part) *gorm.DB {
 	return tx.Table("cases").Select("number, open, changed_at, COALESCE(announced, 0) AS announced, COALESCE(erased, 0) AS erased").
 		Joins("LEFT JOIN roll_erasures ON roll = number AND part = ?", part).
@@ -122,7 +122,7 @@ func (s *Store) HoldRoll(ctx context.Context, number string, held bool, h person
 	})
 }
 
-// lockRoll lines up those who hold a roll and those who erase it, and begins the line that the record will have of it.
+// lockRoll locks a case against concurrent holds and erasures of its roll, and returns an audit entry for the caller to complete.
 func lockRoll(tx *gorm.DB, number string) (record.AuditEntry, error) {
 	var row caseRow
 	if err := db.ForUpdate(tx).Where("number = ?", number).Take(&row).Error; err != nil {

@@ -16,9 +16,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// eraseUnsent deletes the drafts and preparations that nobody has saved for as long as private fields are kept, with the files that
-// never reached a case, and the claims of the drafts that were filed as long ago. What is about a case goes with that case's private
-// fields, and stays under its hold.
+// eraseOldDrafts deletes the drafts and preparations that were not saved within the retention period of private fields, their unattached
+// files, and the claims of drafts that were filed as long ago. Those about a case are erased with its private fields, and share its hold.
 func (s *Store) eraseUnsent(ctx context.Context, periods personal.Periods, now time.Time) error {
 	if periods.Private == 0 {
 		return nil

@@ -20,7 +20,7 @@ func (s *Store) EraseExpired(ctx context.Context, periods personal.Periods, now 
 	today := calendar.DateOf(now)
 	errs := []error{s.eraseUnsent(ctx, periods, now), s.eraseInputs(ctx, now)}
 	for _, part := range rollParts {
-		var ended int64 // the period of a case that ended before is over
+		var ended int64 // the retention period is over for cases that ended before this
 		if days := periods.Days(part); days > 0 {
 			ended = db.Micros(today.AddDays(-days).Start())
 		}
@@ -40,7 +40,7 @@ func (s *Store) EraseExpired(ctx context.Context, periods personal.Periods, now 
 		}
 		for _, roll := range rolls {
 			err := s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.expire(tx, due, roll.Number, part, now) })
-			if err != nil { // one that cannot be opened keeps no other
+			if err != nil { // a roll that cannot be decrypted must not block the others
 				errs = append(errs, fmt.Errorf("%s of %s: %w", part, roll.Number, err))
 			}
 		}
@@ -48,7 +48,7 @@ func (s *Store) EraseExpired(ctx context.Context, periods personal.Periods, now 
 	return errors.Join(errs...)
 }
 
-// expire takes the next step of one part, if it is still due once its roll is locked.
+// announceOrErase announces the erasure of a roll's part, or erases it if that was announced. It checks under the lock that it is still due.
 func (s *Store) expire(tx *gorm.DB, due func(*gorm.DB) *gorm.DB, number string, part personal.Part, now time.Time) error {
 	entry, err := lockRoll(tx, number)
 	if err != nil {

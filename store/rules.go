@@ -2,7 +2,6 @@ package store
 
 import (
 	"context"
-	"fmt"
 
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
@@ -56,11 +55,6 @@ func AddRuleVersion(tx *gorm.DB, v record.RuleVersion, p ops.Proposal) error {
 	}
 	row := ruleVersionRow{District: v.District, Version: v.Version, Body: body, Reason: p.Reason, ByName: p.ByName, Confirmed: p.Named, At: db.Micros(*p.Decided)}
 	made := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row)
-	if made.Error != nil {
-		return fmt.Errorf("store the rules of %s: %w", v.District, made.Error)
-	}
-	if made.RowsAffected == 0 {
-		return db.Conflict(CodeRulesStale, "提出以后，本区的规则已经改过：请选择不同意，由系统管理员在现行版本上重新提出")
-	}
-	return nil
+	return db.RequireChange(made, "store the rules of "+v.District,
+		db.Conflict(CodeRulesStale, "提出以后，本区的规则已经改过：请选择不同意，由系统管理员在现行版本上重新提出"))
 }

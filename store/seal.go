@@ -8,10 +8,10 @@ import (
 	"gongzhi/store/rolls"
 )
 
-// Vault seals what people entrust to us, so that whoever reads the database, or a copy of it, cannot use it.
+// Vault encrypts single values, so that a reader of the database or of a backup cannot use them.
 type Vault struct {
 	lock seal.Lock
-	keys []seal.Key // the first writes
+	keys []seal.Key // the first one encrypts
 }
 
 func newVault(ring seal.Ring) *Vault {
@@ -23,7 +23,7 @@ func newVault(ring seal.Ring) *Vault {
 	return v
 }
 
-// Seal binds the text to its owner: moved to somebody else's row, it cannot be opened.
+// Seal encrypts a text. owner identifies its row: moved to another row, the value cannot be decrypted.
 func (v *Vault) Seal(text, owner string) (string, error) {
 	if v == nil {
 		return "", errors.New("store: there is no key to seal with")
@@ -31,7 +31,7 @@ func (v *Vault) Seal(text, owner string) (string, error) {
 	return v.lock.SealText(owner, text), nil
 }
 
-// Open returns ok = false for what this key has not sealed for this owner.
+// Open decrypts what Seal returned. ok is false if the key or the owner differs.
 func (v *Vault) Open(sealed, owner string) (text string, ok bool) {
 	if v == nil {
 		return "", false
@@ -42,7 +42,7 @@ func (v *Vault) Open(sealed, owner string) (text string, ok bool) {
 // Renew encrypts a text again with the newest key, and reports which key it had.
 func (v *Vault) Renew(owner, sealed string) (string, seal.Age) { return v.lock.Renew(owner, sealed) }
 
-// Digests stand for a text, one for each key: only with that can another text be tried against it.
+// Digests returns a keyed digest of a text for each key, the newest first. Without the key, a guess cannot be tested against one.
 func (v *Vault) Digests(text string) (all [][]byte) {
 	for _, k := range v.keys {
 		all = append(all, k.Digest("digest "+text))
@@ -72,7 +72,7 @@ func (s *Store) Unlock(ring seal.Ring) {
 	s.safe.Unlock(ring)
 }
 
-// SealWithRing is SealWith for an installation that may have rotated its secret.
+// EncryptWithRing is EncryptWith for an installation that may have rotated its secret.
 func (s *Store) SealWithRing(ctx context.Context, ring seal.Ring) error {
 	s.Unlock(ring)
 	err := rolls.SealFormer(ctx, s.db, rollsOf(s.personal.withRolls()), s.personal.sealFormer)
@@ -93,5 +93,5 @@ func (s *Store) SealWithRing(ctx context.Context, ring seal.Ring) error {
 	return nil
 }
 
-// WipeFormer removes from the database's files the plain text that SealWith has replaced. If it fails, the next start tries again.
+// WipePlainText removes from the database's files the plain text that EncryptWith has replaced. If it fails, the next start tries again.
 func (s *Store) WipeFormer(ctx context.Context) error { return rolls.Wipe(ctx, s.db) }

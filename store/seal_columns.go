@@ -37,12 +37,12 @@ func (s *Store) SealedColumn(title, table, name string, owner func(key []string)
 	}}
 }
 
-// ByKey adapts the owner function of a table with one key column for SealedColumn.
+// ByKey adapts the owner function of a table with one key column for EncryptedColumn.
 func ByKey(owner func(string) string) func([]string) string {
 	return func(key []string) string { return owner(key[0]) }
 }
 
-// ByTwoKeys adapts the owner function of a table with two key columns for SealedColumn.
+// ByTwoKeys adapts the owner function of a table with two key columns for EncryptedColumn.
 func ByTwoKeys(owner func(string, string) string) func([]string) string {
 	return func(key []string) string { return owner(key[0], key[1]) }
 }

@@ -2,10 +2,7 @@ package store
 
 import (
 	"context"
-	"errors"
 	"fmt"
-
-	"gorm.io/gorm"
 
 	"gongzhi/store/db"
 )
@@ -33,13 +30,6 @@ func (s *Store) KeepSetting(ctx context.Context, name, value string) (string, er
 
 // Setting returns the value kept under a name, and whether there is one.
 func (r *Reader) Setting(ctx context.Context, name string) (string, bool, error) {
-	var row settingRow
-	err := r.db.Read(ctx).Where("id = ?", name).Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return "", false, nil
-	}
-	if err != nil {
-		return "", false, fmt.Errorf("read the setting: %w", err)
-	}
-	return row.Value, true, nil
+	row, found, err := db.Optional[settingRow](r.db.Read(ctx).Where("id = ?", name), "the setting")
+	return row.Value, found, err
 }

@@ -24,13 +24,13 @@ type Options struct {
 	Now func() time.Time
 	// Kinds names procedures on the rows that readers get: 社区工作准入.
 	Kinds map[procedure.Kind]string
-	// Catalog are the procedures of the program, before those that districts publish.
+	// Catalog has the built-in procedures. Reader.Catalog adds those that districts publish.
 	Catalog []procedure.Procedure
 	// Intakes know the texts of their cases. The store calls only their functions for notices and for the list.
 	Intakes map[procedure.Kind]procedure.Intake
-	// Traces, if there are any, follow statements.
+	// Traces, if set, gets spans for the statements of traced requests.
 	Traces trace.TracerProvider
-	// KeepAudit is how long the record of what is done outside of cases is kept. 0: for ever.
+	// KeepAudit is the retention period of the audit log. 0: for ever.
 	KeepAudit time.Duration
 	// AllowUnsafe opens a PostgreSQL that may lose what it confirmed. Only for the control of a durability test.
 	AllowUnsafe bool
@@ -47,13 +47,13 @@ type Store struct {
 	appends   *groupcommit.Writer[*addition]
 }
 
-// Reader reads. It has no method that writes, and on SQLite its connections cannot.
+// Reader has the methods that only read. On SQLite its connections cannot write.
 type Reader struct {
 	db       *db.Reader
 	safe     *rolls.Safe
 	personal registry
 	kinds    map[procedure.Kind]string
-	vault    *Vault // see SealWith
+	vault    *Vault // see EncryptWith
 
 	intakes   map[procedure.Kind]procedure.Intake
 	published *published

@@ -22,7 +22,7 @@ type tableAnswerRow struct {
 
 func (tableAnswerRow) TableName() string { return "table_answers" }
 
-// maxAnswers is how many answers of one unit are asked for again, the newest: a few for each kind of file.
+// maxAnswers is how many of a unit's newest answers are read: a few for each kind of file.
 const maxAnswers = 1000
 
 // KeepTableAnswers remembers a unit's answers to questions about the column headings of an imported table, by question id.
@@ -42,7 +42,7 @@ func (s *Store) KeepTableAnswers(ctx context.Context, unit string, answers map[s
 	})
 }
 
-// TableAnswers returns what KeepTableAnswers remembers of a unit.
+// TableAnswers returns what SaveTableAnswers has stored for a unit.
 func (r *Reader) TableAnswers(ctx context.Context, unit string) (map[string]string, error) {
 	var rows []tableAnswerRow
 	if err := r.db.Read(ctx).Where("unit = ?", unit).Order("saved DESC, question").Limit(maxAnswers).Find(&rows).Error; err != nil {

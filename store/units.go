@@ -67,7 +67,7 @@ func (s *Store) SaveUnit(ctx context.Context, u record.Unit) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.PutUnit(tx, u, false) })
 }
 
-// AddUnit adds a unit to the tree; CodeUnitExists when its code is taken, also by somebody who was faster by a moment.
+// AddUnit adds a unit to the tree. It returns CodeUnitExists if the code is taken, also by a concurrent request.
 func (s *Store) AddUnit(ctx context.Context, u record.Unit) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.PutUnit(tx, u, true) })
 }
@@ -98,12 +98,9 @@ func (s *Store) PutUnit(tx *gorm.DB, u record.Unit, once bool) error {
 	if once {
 		put = db.Once
 	}
-	result := put(tx, "code").Create(&row)
-	switch {
-	case result.Error != nil:
-		return fmt.Errorf("save the unit: %w", result.Error)
-	case result.RowsAffected == 0:
-		return db.Conflict(CodeUnitExists, "单位代码 %.40s 已被使用，请换一个", u.Code)
+	taken := db.Conflict(CodeUnitExists, "单位代码 %.40s 已被使用，请换一个", u.Code)
+	if err := db.RequireChange(put(tx, "code").Create(&row), "save the unit", taken); err != nil {
+		return err
 	}
 	if old.Path != u.Path {
 		if err := moveAreas(tx, u.Code); err != nil {

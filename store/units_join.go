@@ -11,7 +11,7 @@ import (
 
 // A street that was its own district joins a real one. What the district has applies; what it lacks is taken over from the street.
 
-// NameDepartments names the departments that the street had created below itself. Only a person can tell which of the district's they are.
+// DescribeDepartments lists for the user the departments that the street had created. Only a person can match them with the district's.
 func NameDepartments(o *Reorganiser) error {
 	var names []string
 	for _, code := range o.Moved {

@@ -167,7 +167,7 @@ func AuditReorganisation(o *Reorganiser) error {
 	return Audit(o.TX, d)
 }
 
-// NameOwnCases names the running elections and votes of the merged unit. They do not end by themselves, though its committee is gone.
+// DescribeOwnCases lists for the user the merged unit's running elections and votes, which go on though its committee is gone.
 func NameOwnCases(o *Reorganiser) error {
 	var kinds []procedure.Kind
 	for _, p := range o.store.Reader().Catalog() {

@@ -23,7 +23,7 @@ type Bulk struct {
 // The binary format of COPY. pgx writes it too, but looks for the way to encode each value anew: an eighth of the program's work on a roll.
 const copyHeader, copyTrailer = "PGCOPY\n\xff\r\n\x00" + "\x00\x00\x00\x00" + "\x00\x00\x00\x00", "\xff\xff"
 
-// Bulk begins rows with these columns, between which stand spaces.
+// Bulk starts a bulk insert into a table. The names of the columns are separated by spaces.
 func (c *Script) Bulk(table, columns string) *Bulk {
 	return &Bulk{script: c, table: table, columns: strings.Fields(columns)}
 }
@@ -62,7 +62,7 @@ func (b *Bulk) Row(values ...any) {
 
 const notBulk = "db: Bulk does not know the type of a value"
 
-// again copies a value, so that those of Row need not be on the heap.
+// cloneValue copies a value, so that the arguments of Row need not escape to the heap.
 func again(value any) any {
 	switch v := value.(type) {
 	case string:
@@ -77,7 +77,7 @@ func again(value any) any {
 	panic(notBulk)
 }
 
-// Write writes the rows at once, and leaves their room for the next.
+// Write inserts the rows at once, and keeps the buffer for the next ones.
 func (b *Bulk) Write() error {
 	defer func() { b.rows, b.encoded = nil, b.encoded[:0] }()
 	tx := b.script.TX

@@ -34,7 +34,7 @@ func CopyFile(ctx context.Context, from, to string) error {
 
 // CopyHooks are called by Copy. Both are required.
 type CopyHooks struct {
-	// Copied is told each table that was written and read back.
+	// Copied is called for each table that was written and read back.
 	Copied func(TableSum)
 	// BeforeCommit can still prevent the copy.
 	BeforeCommit func() error
@@ -259,6 +259,7 @@ func seededRows(ctx context.Context, files fs.FS, version int64) ([]TableSum, er
 	return Sums(ctx, "sqlite:"+d.path)
 }
 
+// checkOnlySeeded refuses a database in which a table has more rows than the migrations put there.
 func hasOnly(ctx context.Context, tx pgx.Tx, seeded []TableSum) error {
 	var filled []string
 	for _, t := range seeded {

@@ -81,7 +81,7 @@ func tablesOf(ctx context.Context, db *sql.DB) (all []table, _ error) {
 		if err := rows.Scan(&name, &column, &declared); err != nil {
 			return nil, err
 		}
-		if !slices.Contains([]string{"TEXT", "BLOB", "BIGINT", "BOOLEAN"}, declared) { // see typed
+		if !slices.Contains([]string{"TEXT", "BLOB", "BIGINT", "BOOLEAN"}, declared) { // see convertValue
 			return nil, Conflict(CodeDiffers, "表 %s 不是本程序建的，或者被手工改过：%s 的类型是 %s", name, column, declared)
 		}
 		if len(all) == 0 || all[len(all)-1].name != name {
@@ -161,7 +161,7 @@ func typed(declared string, value any) (any, error) {
 	return nil, fmt.Errorf("%s 类型的列里不能有这个 %T 值", declared, value)
 }
 
-// Sums reads every table of a SQLite database as Copy does, and so finds the values that Copy would refuse.
+// Sums returns the row count and digest of every table of a SQLite database, and so finds the values that Copy would refuse.
 func Sums(ctx context.Context, url string) (sums []TableSum, _ error) {
 	db, tables, err := openSource(ctx, url)
 	if err != nil {

@@ -12,16 +12,15 @@ import (
 	"gorm.io/gorm"
 )
 
-// Key is what a list is sorted by before its ids.
+// Key is the type of the column that a list is sorted by. Ties are sorted by id.
 type Key interface{ int64 | string }
 
-// cursor is the last row of a page. It only says where to go on: what is visible is decided anew on every page, so a
-// forged cursor shows nothing more.
+// cursor is the position of the last row of a page. Visibility is checked again on every page, so a forged cursor reveals nothing.
 type cursor[K Key] struct {
-	List string `json:"l"` // the list and its order: a cursor of one list does not fit another
+	List string `json:"l"` // the list and its order: a cursor is valid only there
 	Key  K      `json:"k"`
 	ID   string `json:"i"`
-	Sum  string `json:"s"` // finds damage
+	Sum  string `json:"s"` // a checksum
 }
 
 func (c cursor[K]) sum() string {
@@ -66,7 +65,7 @@ type Order[K Key] struct {
 // Ascending sorts a list by a column that holds moments or numbers, the smallest first. The name of the list marks its cursors.
 func Ascending(list, by, id string) Order[int64] { return Order[int64]{list: list, by: by, id: id} }
 
-// Descending sorts a list as Ascending does, the other way round.
+// Descending is like Ascending, with the largest first.
 func Descending(list, by, id string) Order[int64] {
 	return Order[int64]{list: list, by: by, id: id, desc: true}
 }
@@ -118,7 +117,7 @@ func (o Order[K]) Sorted(q *gorm.DB) *gorm.DB {
 	return q.Order(o.by + ", " + o.id)
 }
 
-// ReadPage reads the rows of a query that follow a cursor, and returns the cursor of the next page. key gives a row's place in the order.
+// ReadPage reads the rows of a query that follow a cursor, and returns the cursor of the next page. key returns a row's sort key and id.
 func ReadPage[R any, K Key](o Order[K], q *gorm.DB, after string, limit int, key func(R) (K, string)) (rows []R, next string, _ error) {
 	q, limit, err := o.Page(q, after, limit)
 	if err != nil {
@@ -129,7 +128,7 @@ func ReadPage[R any, K Key](o Order[K], q *gorm.DB, after string, limit int, key
 	return rows, next, ErrorOf(result, "read a page of "+o.list)
 }
 
-// Cut takes the row too many off and makes the cursor of the next page.
+// Cut removes the extra row that Order.Page has asked for, and returns the cursor of the next page, or "" on the last.
 func Cut[R any, K Key](o Order[K], rows []R, limit int, key func(R) (K, string)) ([]R, string) {
 	if len(rows) <= limit {
 		return rows, ""
@@ -139,7 +138,7 @@ func Cut[R any, K Key](o Order[K], rows []R, limit int, key func(R) (K, string))
 	return rows, cursor[K]{List: o.list, Key: by, ID: id}.String()
 }
 
-// Containing limits a query to rows whose column, in small letters, contains one of some texts; % and _ are plain characters.
+// Containing limits a query to rows whose lower-case column contains one of some texts; % and _ are plain characters.
 func Containing(q *gorm.DB, column string, texts ...string) *gorm.DB {
 	patterns := make([]any, len(texts))
 	for i, text := range texts {

@@ -21,22 +21,22 @@ const (
 	CodeText   = "text.invalid"
 )
 
-// NotFound refuses because there is no such thing.
+// NotFound returns a refusal because something does not exist.
 func NotFound(code, format string, args ...any) error {
 	return procedure.Errorf(procedure.NotFound, code, format, args...)
 }
 
-// Invalid refuses what cannot be right.
+// Invalid returns a refusal of malformed input.
 func Invalid(code, format string, args ...any) error {
 	return procedure.Errorf(procedure.Invalid, code, format, args...)
 }
 
-// Conflict refuses what does not fit what is there.
+// Conflict returns a refusal of a request that conflicts with the stored state.
 func Conflict(code, format string, args ...any) error {
 	return procedure.Errorf(procedure.Conflict, code, format, args...)
 }
 
-// CheckText refuses what PostgreSQL cannot keep, so that both databases keep the same.
+// CheckText refuses texts that PostgreSQL cannot store (NUL, invalid UTF-8), so that both databases accept the same.
 func CheckText(texts ...string) error {
 	for _, t := range texts {
 		if !utf8.ValidString(t) || strings.ContainsRune(t, 0) {
@@ -46,7 +46,7 @@ func CheckText(texts ...string) error {
 	return nil
 }
 
-// Twice tells whether a row was refused because its key is there already.
+// IsDuplicateKey reports whether an error is the violation of a unique or primary key.
 func Twice(err error) bool {
 	const uniqueViolation, primaryKey, unique = "23505", 1555, 2067
 	var postgres interface{ SQLState() string }

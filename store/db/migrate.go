@@ -73,7 +73,7 @@ func provider(d database, db *sql.DB, files fs.FS) (*goose.Provider, error) {
 	return p, nil
 }
 
-// checkSchema refuses a database whose schema is not the one that the files make, or a later one that still serves it.
+// checkSchema refuses a database unless it has the schema of the migration files, or a later one that is compatible with it.
 func checkSchema(ctx context.Context, d database, db *sql.DB, files fs.FS) error {
 	p, err := provider(d, db, files)
 	if err != nil {
@@ -95,7 +95,8 @@ func checkSchema(ctx context.Context, d database, db *sql.DB, files fs.FS) error
 	return nil
 }
 
-// serves tells whether a later schema has all that an earlier one had. Only the programs of a cluster work side by side.
+// isCompatibleWith reports whether the database's schema still supports programs of an earlier version. Only a cluster, on PostgreSQL,
+// runs several releases side by side.
 func serves(ctx context.Context, d database, db *sql.DB, earlier int64) bool {
 	var oldest int64
 	return d.kind == postgresKind && db.QueryRowContext(ctx, "SELECT value FROM settings WHERE id = 'schema.oldest'").Scan(&oldest) == nil && oldest <= earlier

@@ -11,10 +11,10 @@ import (
 // Never stands for a moment that does not exist: it sorts after every other.
 const Never int64 = math.MaxInt64
 
-// Micros is a moment as it is kept.
+// Micros returns a time as it is stored: in microseconds since 1970.
 func Micros(t time.Time) int64 { return t.UnixMicro() }
 
-// MicrosOr is Micros, or none without a moment.
+// MicrosOr is Micros, but returns none for nil.
 func MicrosOr(t *time.Time, none int64) int64 {
 	if t == nil {
 		return none
@@ -22,7 +22,7 @@ func MicrosOr(t *time.Time, none int64) int64 {
 	return t.UnixMicro()
 }
 
-// Moment reads what Micros gives.
+// Moment converts stored microseconds to a time in UTC.
 func Moment(us int64) time.Time { return time.UnixMicro(us).UTC() }
 
 // MomentPtr is Moment, or nil for Never.
@@ -30,24 +30,21 @@ func MomentPtr(us int64) *time.Time {
 	if us == Never {
 		return nil
 	}
-	t := Moment(us)
-	return &t
+	return new(Moment(us))
 }
 
-// Clean cuts a moment to what the database keeps.
+// Clean truncates a time to the precision of the database, in UTC.
 func Clean(t time.Time) time.Time { return t.UTC().Truncate(time.Microsecond) }
 
-// CleanPtr is Clean, or nil without a moment.
+// CleanPtr is Clean, but returns nil for nil.
 func CleanPtr(t *time.Time) *time.Time {
 	if t == nil {
 		return nil
 	}
-	c := Clean(*t)
-	return &c
+	return new(Clean(*t))
 }
 
-// Clock reads the clock of the database and turns it into case time. Whoever asks for it once he holds a lock counts the time that passed
-// while he waited.
+// Clock reads the database's time and converts it to case time with clock. Called after taking a lock, it includes the wait for the lock.
 func (r *Reader) Clock(tx *gorm.DB, clock func(time.Time) time.Time) (time.Time, error) {
 	now := "SELECT CAST(strftime('%s', 'now') || substr(strftime('%f', 'now'), 4) AS INTEGER) * 1000"
 	if r.Postgres() {

@@ -27,7 +27,7 @@ type Options struct {
 	URL string
 	// Migrations are those that the database must have gone through, see Migrate.
 	Migrations fs.FS
-	// Tracer, if there is one, follows statements.
+	// Tracer, if set, gets spans for the statements of traced requests.
 	Tracer trace.Tracer
 	// AllowUnsafe opens a PostgreSQL that may lose what it confirmed. Only for the control of a durability test.
 	AllowUnsafe bool
@@ -40,10 +40,10 @@ type DB struct {
 	*Reader
 	writers *gorm.DB
 	serial  *gorm.DB     // see SerialScript: SQLite's writers, or a connection of its own
-	tracer  trace.Tracer // nil: nobody is followed
+	tracer  trace.Tracer // nil: no tracing
 }
 
-// Reader reads. On SQLite its connections cannot write.
+// Reader has the connections for queries. On SQLite they cannot write.
 type Reader struct {
 	readers *gorm.DB
 	kind    kind
@@ -76,8 +76,8 @@ func parseURL(text string) (database, error) {
 	return database{}, Invalid(CodeURL, "数据库地址无效：应为 sqlite:/路径/gongzhi.db 或 postgres:// 地址")
 }
 
-// sqliteDSN: a transaction takes the write lock when it begins, so that two of them never wait for each other, and a
-// commit is on the disk before it is confirmed.
+// sqliteDSN returns the driver's address. A transaction takes the write lock when it begins, so that two cannot deadlock, and a commit
+// is on the disk before it is confirmed.
 func (d database) sqliteDSN(readOnly bool) string {
 	q := url.Values{"_txlock": {"immediate"}, "_pragma": {
 		"busy_timeout(10000)", "journal_mode(WAL)", "synchronous(FULL)", "foreign_keys(1)",
@@ -93,8 +93,7 @@ func (d database) sqliteDSN(readOnly bool) string {
 
 func (d database) openWriter() (*sql.DB, error) {
 	if d.kind == postgresKind {
-		db, err := sql.Open("pgx", d.dsn)
-		return limited(db, err, 2*runtime.NumCPU()+8)
+		return d.openPostgres(2*runtime.NumCPU() + 8)
 	}
 	return d.openSQLite(false, 1)
 }
@@ -104,11 +103,9 @@ func (d database) openSQLite(readOnly bool, connections int) (*sql.DB, error) {
 	return limited(db, err, connections)
 }
 
-// openSerial opens the one connection of PostgreSQL for transactions that come one after the other, see SerialScript. No connection has
-// to learn statements that another one knows.
-func (d database) openSerial() (*sql.DB, error) {
+func (d database) openPostgres(connections int) (*sql.DB, error) {
 	db, err := sql.Open("pgx", d.dsn)
-	return limited(db, err, 1)
+	return limited(db, err, connections)
 }
 
 func limited(db *sql.DB, err error, connections int) (*sql.DB, error) {
@@ -174,7 +171,7 @@ func open(ctx context.Context, d database, writer *sql.DB, o Options) (*DB, erro
 		}
 	}
 	if d.kind == postgresKind {
-		pool, err := d.openSerial()
+		pool, err := d.openPostgres(1) // for SerialScript: with one connection, each statement is prepared only once
 		if err != nil {
 			return nil, err
 		}
@@ -205,8 +202,8 @@ func (d database) gorm(pool *sql.DB) (*gorm.DB, error) {
 	return db, nil
 }
 
-// checkDurable: with any of these settings off, PostgreSQL confirms commits that a power cut undoes. The other modes of
-// synchronous_commit differ in what they wait for from standby servers; each of them waits for its own disk.
+// checkDurable refuses settings with which PostgreSQL confirms commits that a power cut undoes. All modes of synchronous_commit but off
+// wait for the local disk; they differ only in what they expect of standby servers.
 func checkDurable(ctx context.Context, db *sql.DB) error {
 	for _, name := range []string{"synchronous_commit", "fsync", "full_page_writes"} {
 		var value string
@@ -226,9 +223,8 @@ func (r *Reader) Postgres() bool { return r.kind == postgresKind }
 // Read begins a query.
 func (r *Reader) Read(ctx context.Context) *gorm.DB { return r.readers.WithContext(ctx) }
 
-// Planned reads with a plan made for the very values. PostgreSQL would make one for all of them once it has seen the statement a
-// few times, which takes a hundred times as long where the values lie at the end of an index. Compiling a plan (JIT) would take longer
-// than running it.
+// ReadWithCustomPlan runs read with query plans made for the actual values. After a few runs PostgreSQL would use a generic plan, which
+// takes a hundred times as long for values at the end of an index. JIT is off, because compiling would take longer than running.
 func (r *Reader) Planned(ctx context.Context, read func(*gorm.DB) error) error {
 	if !r.Postgres() {
 		return read(r.Read(ctx))
@@ -250,7 +246,7 @@ func (r *Reader) Ping(ctx context.Context) error {
 	return db.PingContext(ctx)
 }
 
-// Write begins a statement that writes, whole by itself.
+// Write begins a single statement that writes, outside any transaction.
 func (d *DB) Write(ctx context.Context) *gorm.DB { return d.writers.WithContext(ctx) }
 
 // Transaction runs f in one transaction.

@@ -21,7 +21,7 @@ const MaxRune = '\U0010FFFF'
 // Fresh starts a query without conditions on the connection or transaction of another.
 func Fresh(tx *gorm.DB) *gorm.DB { return tx.Session(&gorm.Session{NewDB: true}) }
 
-// Gather runs a query and returns what scan makes of each row. what names the rows in an error.
+// Gather runs a query and returns the result of scan for each row. what names the rows in an error.
 func Gather[V any](tx *gorm.DB, what string, scan func(*sql.Rows) (V, error), text string, args ...any) ([]V, error) {
 	var list []V
 	err := Each(tx, func(rows *sql.Rows) error {
@@ -74,10 +74,7 @@ func Hash(b []byte) string {
 }
 
 // KeyOf derives a key of 32 hex digits from some texts.
-func KeyOf(parts ...string) string {
-	sum := sha256.Sum256([]byte(strings.Join(parts, "\x00")))
-	return hex.EncodeToString(sum[:16])
-}
+func KeyOf(parts ...string) string { return Hash([]byte(strings.Join(parts, "\x00")))[:32] }
 
 // ForUpdate makes a query lock the rows that it reads until the transaction ends. On SQLite the only writer holds the whole file anyway.
 func ForUpdate(tx *gorm.DB) *gorm.DB { return tx.Clauses(clause.Locking{Strength: "UPDATE"}) }
@@ -116,12 +113,24 @@ func Column[V any](q *gorm.DB, column, what string) ([]V, error) {
 	return values, ErrorOf(result, "read "+what)
 }
 
-// ErrorOf returns the error of a statement, or nil. action says what the statement was to do.
-func ErrorOf(result *gorm.DB, action string) error {
-	if result.Error != nil {
-		return fmt.Errorf("%s: %w", action, result.Error)
+// Bodies decodes the JSON in the column body of a query's rows. what names them in an error.
+func Bodies[V any](q *gorm.DB, what string) ([]V, error) {
+	bodies, err := Column[string](q, "body", what)
+	if err != nil {
+		return nil, err
 	}
-	return nil
+	return Convert(bodies, Decode[V])
+}
+
+// ErrorOf returns the error of a statement, or nil. action says what the statement was to do.
+func ErrorOf(result *gorm.DB, action string) error { return Wrap(result.Error, action) }
+
+// Wrap prefixes an error with the action that failed. It returns nil for a nil error.
+func Wrap(err error, action string) error {
+	if err == nil {
+		return nil
+	}
+	return fmt.Errorf("%s: %w", action, err)
 }
 
 // RequireChange is ErrorOf for a statement that must change a row. It returns unchanged if it has not.

@@ -9,7 +9,7 @@ import (
 	"gorm.io/gorm/clause"
 )
 
-// Convert turns rows into what readers get.
+// Convert maps rows to values, and stops at the first error.
 func Convert[R, V any](rows []R, one func(R) (V, error)) ([]V, error) {
 	list := make([]V, 0, len(rows))
 	for _, row := range rows {
@@ -22,7 +22,7 @@ func Convert[R, V any](rows []R, one func(R) (V, error)) ([]V, error) {
 	return list, nil
 }
 
-// Encode turns a value into the JSON that a row keeps of it.
+// Encode returns the JSON of a value, for a text column.
 func Encode(v any) (string, error) {
 	b, err := json.Marshal(v)
 	if err != nil {
@@ -31,7 +31,7 @@ func Encode(v any) (string, error) {
 	return string(b), nil
 }
 
-// Decode reads what Encode gives, by the rules of encoding/json in about half of its time.
+// Decode reverses Encode, by the rules of encoding/json in about half of its time.
 func Decode[V any](body string) (V, error) {
 	var v V
 	if err := jsonv1.Unmarshal([]byte(body), &v); err != nil {
@@ -48,12 +48,12 @@ func columns(names []string) []clause.Column {
 	return list
 }
 
-// Once inserts a row unless one with the same key exists.
+// Once makes the following Create skip a row whose key exists.
 func Once(tx *gorm.DB, key ...string) *gorm.DB {
 	return tx.Clauses(clause.OnConflict{Columns: columns(key), DoNothing: true})
 }
 
-// Replace inserts a row, or writes over the one with the same key.
+// Replace makes the following Create overwrite a row whose key exists.
 func Replace(tx *gorm.DB, key ...string) *gorm.DB {
 	return tx.Clauses(clause.OnConflict{Columns: columns(key), UpdateAll: true})
 }

@@ -15,8 +15,8 @@ import (
 	"gorm.io/gorm"
 )
 
-// Script is a transaction with a part that only writes. PostgreSQL is sent its statements together and answers them together:
-// waiting for each answer cost more than the writing. On SQLite nothing lies in between, and each runs at once.
+// Script is a transaction that can queue writes. PostgreSQL gets the queued statements in one batch, because a round trip for each cost
+// more than the writing. SQLite has no round trips, and runs each at once.
 type Script struct {
 	TX     *gorm.DB  // for what is read, and for what must be written at once
 	conn   *sql.Conn // of PostgreSQL; nil runs each statement at once
@@ -29,8 +29,8 @@ func (d *DB) Script(ctx context.Context, f func(*Script) error) error {
 	return d.scriptOn(ctx, d.writers, f)
 }
 
-// SerialScript is Script for transactions that come one after the other anyway, and find everything by its key, however many rows a table
-// has: the server keeps their plans instead of making each anew. The settings end with the transaction, since a pooler may share the session.
+// SerialScript is Script for transactions that run one at a time and find all rows by key, however large a table is: PostgreSQL then reuses
+// their plans. The settings end with the transaction, since a pooler may share the session.
 func (d *DB) SerialScript(ctx context.Context, f func(*Script) error) error {
 	return d.scriptOn(ctx, d.serial, func(c *Script) error {
 		if d.Postgres() {
@@ -64,7 +64,7 @@ func (d *DB) scriptOn(ctx context.Context, pool *gorm.DB, f func(*Script) error)
 // Postgres reports whether the transaction runs on PostgreSQL.
 func (c *Script) Postgres() bool { return c.conn != nil }
 
-// Add takes a statement whose result nobody needs.
+// Add queues a statement whose result is not needed.
 func (c *Script) Add(text string, args ...any) error {
 	if c.conn == nil {
 		return c.TX.Exec(text, args...).Error
@@ -76,10 +76,10 @@ func (c *Script) Add(text string, args ...any) error {
 	return dry.Error
 }
 
-// ErrRows is the fault of a statement that has changed more or fewer rows than it must.
+// ErrRows is the error of a statement that has changed more or fewer rows than expected.
 var ErrRows = errors.New("the rows were changed by somebody who does not hold their lock")
 
-// Change is Add for a statement that changes exactly so many rows.
+// Change is Add for a statement that must change exactly the given number of rows, and fails with ErrRows otherwise.
 func (c *Script) Change(rows int, text string, args ...any) error {
 	exactly := func(n int64) error {
 		if n != int64(rows) {

@@ -12,7 +12,7 @@ type Setup struct {
 	ReadOnly   bool   // a standby, or a server set so
 }
 
-// Setup asks the database, on a connection that writes.
+// Setup reads the schema version and the durability settings, on a connection that writes.
 func (d *DB) Setup(ctx context.Context) (s Setup, _ error) {
 	pool, err := d.writers.DB()
 	if err != nil {

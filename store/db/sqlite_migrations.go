@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// sqliteWords are the few words that SQLite says otherwise: migrations are written for PostgreSQL.
+// sqliteWords translates the migrations, which are written for PostgreSQL, to SQLite.
 var sqliteWords = strings.NewReplacer(
 	` COLLATE "C"`, "", // SQLite compares text by its bytes anyway
 	"BYTEA", "BLOB",
@@ -34,7 +34,6 @@ func (f forSQLite) Open(name string) (fs.File, error) {
 	return translated{file, strings.NewReader(sqliteWords.Replace(string(text)))}, nil
 }
 
-// translated is a file with another text.
 type translated struct {
 	fs.File
 	text io.Reader

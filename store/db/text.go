@@ -12,9 +12,8 @@ import (
 	"gorm.io/gorm/clause"
 )
 
-// What every decision reads and writes is asked for in SQL text: GORM puts each clause together anew and goes through rows by
-// reflection, which was two thirds of what a decision left to the garbage collector. GORM still opens the transactions, numbers
-// the question marks as the database wants them, and knows the rest of the tables.
+// The statements that run for every answer are SQL text: GORM's clause building and reflection caused two thirds of an answer's garbage.
+// GORM still opens the transactions, numbers the placeholders, and handles the other tables.
 
 // Tuples are the rows behind VALUES: one question mark stands for all of them.
 type Tuples [][]any
@@ -46,8 +45,7 @@ func Insert[R any](c *Script, text string, rows []R, values func(R) []any) error
 	return nil
 }
 
-// Pieces cuts a list into pieces whose lengths are powers of two. Statements of every length would each be compiled anew; of these
-// few, all are soon known.
+// Pieces cuts a list into pieces whose lengths are powers of two. A statement is prepared for each length, so this keeps them few.
 func Pieces[L ~[]R, R any](rows L) iter.Seq[L] {
 	return func(yield func(L) bool) {
 		for len(rows) > 0 {
@@ -60,8 +58,8 @@ func Pieces[L ~[]R, R any](rows L) iter.Seq[L] {
 	}
 }
 
-// Padded repeats the last of a list until its length is a power of two, for the same reason. It is for what may be said twice: keys
-// that are looked for, rows that are joined.
+// Padded repeats the last element until the list's length is a power of two, which keeps prepared statements few. Use it only where
+// duplicates are harmless: keys to look for, rows to join.
 func Padded[L ~[]R, R any](list L) L {
 	list = slices.Clone(list)
 	for len(list)&(len(list)-1) != 0 {
@@ -70,7 +68,7 @@ func Padded[L ~[]R, R any](list L) L {
 	return list
 }
 
-// Each hands every row that a statement returns to scan.
+// Each runs a statement and calls scan for every row.
 func Each(tx *gorm.DB, scan func(*sql.Rows) error, text string, args []any) (err error) {
 	rows, err := tx.Raw(text, args...).Rows()
 	if err != nil {
@@ -85,7 +83,7 @@ func Each(tx *gorm.DB, scan func(*sql.Rows) error, text string, args []any) (err
 	return rows.Err()
 }
 
-// Repeated is a piece of SQL n times, with commas between.
+// Repeated returns a piece of SQL n times, separated by commas.
 func Repeated(piece string, n int) string {
 	return strings.TrimSuffix(strings.Repeat(piece+", ", n), ", ")
 }

@@ -13,7 +13,7 @@ import (
 	"gorm.io/gorm"
 )
 
-// tracing begins a span for each statement of somebody who is followed. What the program asks by itself, twice a second, is not.
+// tracing is a GORM plugin that starts a span for each statement of a traced request, and so none for background polling.
 // The text of a statement holds no values: they are bound, and the linter keeps texts constant.
 type tracing struct{ tracer trace.Tracer }
 
@@ -35,7 +35,6 @@ func (t tracing) Initialize(db *gorm.DB) error {
 
 type statementKey struct{}
 
-// traced is a statement that runs.
 type traced struct {
 	span  trace.Span
 	outer context.Context // given back to the statement, which may be used again
@@ -76,7 +75,6 @@ func describe(span trace.Span, text string) {
 	span.SetAttributes(attribute.String("db.query.text", text))
 }
 
-// trace has the statements of all pools followed.
 func (d *DB) trace(t trace.Tracer) error {
 	d.tracer = t
 	var used []*gorm.DB
@@ -92,7 +90,7 @@ func (d *DB) trace(t trace.Tracer) error {
 	return nil
 }
 
-// Follow begins a span for a piece of work, where somebody is followed. Finish ends it.
+// StartSpan starts a span if the context is traced, and else returns a no-op span. EndSpan ends it.
 func (d *DB) Follow(ctx context.Context, name string, options ...trace.SpanStartOption) (context.Context, trace.Span) {
 	if d.tracer == nil || !trace.SpanFromContext(ctx).IsRecording() {
 		return ctx, noop.Span{}
@@ -100,7 +98,7 @@ func (d *DB) Follow(ctx context.Context, name string, options ...trace.SpanStart
 	return d.tracer.Start(ctx, name, options...)
 }
 
-// Finish ends a span of Follow.
+// EndSpan ends a span, and marks it as failed if err is not nil.
 func Finish(span trace.Span, err error) {
 	if err != nil {
 		span.SetStatus(codes.Error, "")

@@ -6,7 +6,7 @@ import (
 	"fmt"
 )
 
-// Pools are the connections to the database, by what they are for.
+// Pools returns the connection pools by purpose.
 func (d *DB) Pools() (map[string]*sql.DB, error) {
 	writers, err := d.writers.DB()
 	if err != nil {
@@ -37,7 +37,7 @@ type Vitals struct {
 	Clients, MaxClients int
 }
 
-// Vitals asks the database how it is. It reads nothing that grows with what is kept.
+// Vitals returns the database's health figures. Its cost does not grow with the data.
 func (d *DB) Vitals(ctx context.Context) (Vitals, error) {
 	v := Vitals{Kind: string(d.kind)}
 	pools, err := d.Pools()

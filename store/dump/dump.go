@@ -24,8 +24,8 @@ type Moment struct {
 	conns     []*pgx.Conn
 }
 
-// Take takes snapshots, in their order, while the engine's database holds still; it is empty where there is none. Temporal changes a workflow
-// only under a shared lock on the row of its shard (txExecuteShardLocked), so the snapshots are what a crash in that moment would have left.
+// Take takes a snapshot of each database in all, in order, while it locks the database at engine, if any. Temporal changes a workflow only
+// under a shared lock on the row of its shard (txExecuteShardLocked), so the snapshots are what a crash in that moment would have left.
 func (m *Moment) Take(ctx context.Context, engine string, all []string) error {
 	m.snapshots = map[string]string{}
 	for _, address := range all {
@@ -65,14 +65,14 @@ func (m *Moment) export(ctx context.Context, all []string) error {
 	return nil
 }
 
-// Close gives the snapshots up.
+// Close releases the snapshots.
 func (m *Moment) Close() {
 	for _, conn := range m.conns {
 		_ = conn.Close(context.Background()) // it has only read
 	}
 }
 
-// Write dumps one of the databases. Which servers Temporal had stays out: a copy would join them.
+// Write dumps one of the databases, without Temporal's list of servers: a restored copy would join them.
 func (m *Moment) Write(ctx context.Context, address string, w io.Writer) error {
 	return run(ctx, address, nil, w, "pg_dump", "--format=custom", "--exclude-table-data=cluster_membership", "--snapshot="+m.snapshots[address])
 }
@@ -91,7 +91,7 @@ func Empty(ctx context.Context, address string) error {
 	return fmt.Errorf("数据库 %s 里已经有 %d 张表。恢复不覆盖任何东西，请用新建的空库", conn.Config().Database, n)
 }
 
-// Read fills a database from a dump, wholly or not at all. It all belongs to whoever connects.
+// Restore fills a database from a dump, in one transaction. The connecting role owns all objects.
 func Read(ctx context.Context, address string, r io.Reader) error {
 	if err := run(ctx, address, r, nil, "pg_restore", "--single-transaction", "--no-owner", "--no-privileges", "--no-comments"); err != nil {
 		return err
@@ -107,7 +107,7 @@ func Read(ctx context.Context, address string, r io.Reader) error {
 	return err
 }
 
-// run keeps the password out of the list of processes, and leaves out of the address what only our driver understands.
+// runTool runs pg_dump or pg_restore on a database. It hides the password from the process list, and drops parameters that only pgx knows.
 func run(ctx context.Context, address string, in io.Reader, out io.Writer, program string, args ...string) error {
 	config, err := pgx.ParseConfig(address)
 	u, wrong := url.Parse(address)

@@ -34,7 +34,7 @@ type keyRow struct {
 	ID       string `gorm:"primaryKey"`
 	Digest   string
 	Done     bool
-	Answer   []byte // sealed: it may name people
+	Answer   []byte // encrypted: it may name people
 	Reserved int64
 }
 
@@ -79,32 +79,31 @@ func (s *Store) ReserveKey(ctx context.Context, user, key, digest string) (answe
 		case old.Digest != digest:
 			return db.Conflict(store.CodeIdempotent, "同一请求编号（Idempotency-Key）已用于另一请求，请换用新的编号")
 		case old.Done:
-			answer = old.Answer // as it is where it was stored before an upgrade, for a day
+			answer = old.Answer // for a day after an upgrade, it may be in plain text
 			if text, ok := s.core.Vault().Open(string(old.Answer), keyOwner(user, key)); ok {
 				answer = []byte(text)
 			}
 			return nil
 		}
-		return s.takeOver(tx, old, now, &fresh)
+		if err := takeOver(tx, old, now); err != nil {
+			return err
+		}
+		fresh = true
+		return nil
 	})
 	return answer, fresh, err
 }
 
-// takeOver gives a reservation that nobody finished to one of those who ask for it.
-func (s *Store) takeOver(tx *gorm.DB, old keyRow, now time.Time, fresh *bool) error {
+// takeOverReservation renews an expired, unfinished reservation for one caller. All others get CodeRunning.
+func takeOver(tx *gorm.DB, old keyRow, now time.Time) error {
+	running := db.Conflict(store.CodeRunning, "同一请求正在处理，请稍候再试")
 	if now.Sub(db.Moment(old.Reserved)) < reservationLasts {
-		return db.Conflict(store.CodeRunning, "同一请求正在处理，请稍候再试")
+		return running
 	}
 	result := tx.Model(&keyRow{}).
 		Where("user_id = ? AND id = ? AND reserved = ? AND done = ?", old.UserID, old.ID, old.Reserved, false).
 		Update("reserved", db.Micros(now))
-	if result.Error != nil {
-		return fmt.Errorf("take the key over: %w", result.Error)
-	}
-	if *fresh = result.RowsAffected == 1; !*fresh {
-		return db.Conflict(store.CodeRunning, "同一请求正在处理，请稍候再试")
-	}
-	return nil
+	return db.RequireChange(result, "take the key over", running)
 }
 
 // FinishKey stores the answer of a reserved key.

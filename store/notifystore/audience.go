@@ -15,7 +15,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// audience is the people behind the addresses of some messages on a day.
+// audience has the users who hold, on one day, the posts that some messages are addressed to.
 type audience struct {
 	day    string
 	posts  map[[2]string][]notify.Person // who holds a post, by unit and role
@@ -24,14 +24,14 @@ type audience struct {
 	kept   keptStaff
 }
 
-// namedPerson is the person whom a message names, with the units and roles of his posts.
+// namedPerson is a user whom a message names, with the units and roles of that user's posts.
 type namedPerson struct {
 	notify.Person
 	posts []record.Post
 }
 
-// concerns reports whether he still holds the post through which a message comes to him. One that is about no case comes through none,
-// and the news of a vote also go to helpers from other units.
+// holdsPostFor reports whether the user still holds the post that a message is addressed to. A message about no case needs no post, nor
+// does the news of a vote, which also goes to helpers from other units.
 func (p namedPerson) concerns(m notify.Message) bool {
 	if m.Case == "" || m.To.Unit == "" || m.Kind == notify.VoteNews && m.FiledAs == "" {
 		return true
@@ -42,10 +42,10 @@ func (p namedPerson) concerns(m notify.Message) bool {
 	})
 }
 
-// deputy is one who looks after the posts of another (代理).
+// deputy is a user who acts for another under a delegation (代理).
 type deputy struct {
 	notify.Person
-	kinds []procedure.Kind
+	kinds []procedure.Kind // the delegated procedures; empty: all
 }
 
 func readAudience(tx *gorm.DB, messages []notify.Message, day string) (*audience, error) {
@@ -160,8 +160,8 @@ func (a *audience) readDeputies(tx *gorm.DB) error {
 		ORDER BY delegations.from_user, users.id`, []any{db.Never, a.day, a.day, from})
 }
 
-// of returns those who are told of a message: the holders first, then who looks after them. Everybody once.
-// It leaves out those who are recused, and their deputies.
+// recipientsOf returns the users to notify of a message, each once: the holders, and then their deputies. It leaves out the recused users
+// and their deputies.
 func (a *audience) of(m notify.Message, recused []string) []notify.Person {
 	if m.Kind.Personal() {
 		return []notify.Person{{User: m.To.User, Name: m.To.UserName}}
@@ -183,7 +183,7 @@ func (a *audience) of(m notify.Message, recused []string) []notify.Person {
 	}
 	for _, p := range holders {
 		for _, d := range a.deputy[p.User] {
-			if covers(d.kinds, m.Procedure) && !slices.Contains(recused, p.User) {
+			if (len(d.kinds) == 0 || slices.Contains(d.kinds, m.Procedure)) && !slices.Contains(recused, p.User) {
 				add(d.Person)
 			}
 		}
@@ -191,8 +191,8 @@ func (a *audience) of(m notify.Message, recused []string) []notify.Person {
 	return list
 }
 
-// holdersOf returns those to whom a message is addressed. The successors of an applicant are not told of a complaint that he entered:
-// it is kept from his unit.
+// holdersOf returns the users to whom a message is addressed. An applicant's successors are not notified of a complaint that the applicant
+// entered, because it is hidden from that unit.
 func (a *audience) holdersOf(m notify.Message) []notify.Person {
 	if m.To.User == "" {
 		return a.posts[[2]string{m.To.Unit, string(m.To.Role)}]
@@ -204,9 +204,4 @@ func (a *audience) holdersOf(m notify.Message) []notify.Person {
 		return nil
 	}
 	return a.posts[[2]string{m.To.Unit, string(m.FiledAs)}]
-}
-
-// covers tells whether a delegation is for a procedure: an empty list is for every one.
-func covers(kinds []procedure.Kind, kind procedure.Kind) bool {
-	return len(kinds) == 0 || slices.Contains(kinds, kind)
 }

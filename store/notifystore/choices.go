@@ -34,7 +34,7 @@ type templateRow struct {
 
 func (templateRow) TableName() string { return "notify_templates" }
 
-// choicesOf gives the choice of each of some users, without what is sealed.
+// readChoices returns the stored or default preferences of some users, without decrypting them.
 func choicesOf(tx *gorm.DB, users []string) (map[string]choiceDoc, error) {
 	choices := make(map[string]choiceDoc, len(users))
 	for _, user := range users {
@@ -133,7 +133,7 @@ func (s *Store) SaveNotifyTemplate(ctx context.Context, t notify.Template, user 
 	})
 }
 
-// allWords gives the words of every kind. A template that this program cannot use any more gives way to its own.
+// loadTemplates returns the parsed template of every kind. An edited template that no longer parses is replaced by the default.
 func allWords(tx *gorm.DB) (map[notify.Kind]notify.Words, error) {
 	words := map[notify.Kind]notify.Words{}
 	list, err := editedTemplates(tx)
@@ -141,7 +141,7 @@ func allWords(tx *gorm.DB) (map[notify.Kind]notify.Words, error) {
 		return nil, err
 	}
 	for _, t := range list {
-		if w, err := t.Parse(); err == nil { // one that was put back has no words
+		if w, err := t.Parse(); err == nil { // a reset template has no text, and does not parse
 			words[t.Kind] = w
 		}
 	}

@@ -16,7 +16,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// deliveryRow is one message to one person over one channel. Body is what is not asked for by column.
+// deliveryRow is one message to one person over one channel. Body is a deliveryDoc.
 type deliveryRow struct {
 	ID         string `gorm:"primaryKey"`
 	N          int64
@@ -52,7 +52,7 @@ func (r deliveryRow) values() []any {
 	}
 }
 
-// deliveryDoc is the body of a delivery: its words as they were when it was made, and its message.
+// deliveryDoc is the body of a delivery: its text as it was rendered, its recipient and its message.
 type deliveryDoc struct {
 	notify.Letter
 	Person  notify.Person  `json:"person"`
@@ -83,10 +83,9 @@ func (r deliveryRow) delivery() (notify.Delivery, error) {
 	return d, err
 }
 
-// waiting is the condition of the index of deliveries that are to be sent.
+// dueCondition selects the deliveries to send at a case time and an engine time. It matches their partial index.
 const waiting = "state IN ('queued', 'sending') AND held <= ? AND next_at <= ?"
 
-// due tells whether there are deliveries to be sent now.
 func (s *Store) due(ctx context.Context, t notify.Tick) (bool, error) {
 	n := 0
 	err := db.Each(s.db.Read(ctx), func(*sql.Rows) error { n++; return nil },
@@ -189,7 +188,7 @@ func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.T
 func (s *Store) SettleDeliveries(ctx context.Context, claim string, results []notify.Result) error {
 	return s.db.Script(ctx, func(c *db.Script) error {
 		for part := range slices.Chunk(results, 100) {
-			list := make(db.Tuples, len(part)) // as texts, see join
+			list := make(db.Tuples, len(part)) // as texts: PostgreSQL gives untyped parameters of VALUES that type
 			for i, r := range part {
 				sent := db.Never
 				if r.State == notify.Sent {

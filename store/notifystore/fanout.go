@@ -35,7 +35,7 @@ func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error
 			return err
 		}
 		read := len(messages)
-		messages = slices.DeleteFunc(messages, func(m notify.Message) bool { // it has come since the numbers were read
+		messages = slices.DeleteFunc(messages, func(m notify.Message) bool { // queued after the mobile numbers were read
 			_, known := mobiles[m.Case]
 			return m.Kind.ForResident() && t.Ready(notify.SMS) && !known
 		})
@@ -71,10 +71,7 @@ func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error
 		out.Deliveries = len(f.rows)
 		out.Nobody = f.nobody
 		out.More = read == fanBatch || read > len(messages)
-		if err := c.Add("UPDATE outbox_head SET last = ?, ran = ? WHERE id = 1", f.last, db.Micros(t.Engine)); err != nil {
-			return fmt.Errorf("note the fan-out: %w", err)
-		}
-		return nil
+		return db.Wrap(c.Add("UPDATE outbox_head SET last = ?, ran = ? WHERE id = 1", f.last, db.Micros(t.Engine)), "note the fan-out")
 	})
 	if err != nil {
 		return notify.Fanned{}, err
@@ -101,7 +98,7 @@ func pendingMessages(tx *gorm.DB) ([]notify.Message, error) {
 		"SELECT body FROM outbox WHERE fanned = 9223372036854775807 ORDER BY at, source LIMIT ?", fanBatch)
 }
 
-// fanOut is one transaction's work.
+// fanOut is the state of one transaction of FanOut.
 type fanOut struct {
 	tick    notify.Tick
 	day     string
@@ -147,6 +144,7 @@ func (f *fanOut) prepare(r *Reader, tx *gorm.DB, messages []notify.Message) erro
 	return err
 }
 
+// addForUsers adds the deliveries of a message to its holders and their deputies, unless the message is obsolete.
 func (f *fanOut) fan(m notify.Message) error {
 	people := f.people.of(m, nil)
 	if len(people) == 0 {
@@ -174,7 +172,7 @@ func (f *fanOut) fan(m notify.Message) error {
 	return nil
 }
 
-// fanExternal makes the delivery of a message to somebody without an account, if he can be reached.
+// addForExternal adds the delivery of a message to a recipient without an account, if a channel reaches that recipient.
 func (f *fanOut) fanExternal(m notify.Message) error {
 	f.settle(m, 1) // no post is vacant
 	if m.External.Channel == "" {
@@ -206,8 +204,5 @@ func (f *fanOut) write(c *db.Script) error {
 	}
 	err := c.Add(`UPDATE outbox SET fanned = ?, told = CAST(v.column5 AS BIGINT) FROM (VALUES ?) v
 		WHERE source = v.column1 AND unit = v.column2 AND role = v.column3 AND user_id = v.column4`, db.Micros(f.tick.Engine), f.told)
-	if err != nil {
-		return fmt.Errorf("settle the outbox: %w", err)
-	}
-	return nil
+	return db.Wrap(err, "settle the outbox")
 }

@@ -16,7 +16,7 @@ import (
 	"gongzhi/store/opsstore"
 )
 
-// QueueIncidents tells operators of each vacancy and technical failure that they have not been told of, and administrators of each vacancy.
+// QueueIncidents notifies operators, once, of each vacancy and technical failure, and administrators of each vacancy.
 func (s *Store) QueueIncidents(ctx context.Context, now time.Time) error {
 	tx := s.db.Read(ctx)
 	untold := func() *gorm.DB {
@@ -41,7 +41,7 @@ func (s *Store) QueueIncidents(ctx context.Context, now time.Time) error {
 	return s.core.Tell(ctx, list)
 }
 
-// liveIncidents is a query for the unresolved incidents of which people are told. Those about late people reach them in other ways.
+// liveIncidents is a query for the unresolved incidents that cause notifications. Late holders are reminded in other ways.
 func liveIncidents(tx *gorm.DB) *gorm.DB {
 	var kinds []string
 	for _, k := range ops.Kinds() {

@@ -13,7 +13,7 @@ import (
 	"gongzhi/store/peoplestore"
 )
 
-// keptStaff has, by number, the cases that are kept from a community (procedure.Filing.KeptFrom).
+// hiddenCases has, by number, the cases that are hidden from a community (procedure.Filing.KeptFrom).
 type keptStaff map[string]keptCase
 
 type keptCase struct {
@@ -29,7 +29,7 @@ func (k keptStaff) hides(m notify.Message, user string) bool {
 	return !assigned && slices.ContainsFunc(c.staff, func(u record.User) bool { return u.ID == user })
 }
 
-// readKeptStaff finds from whom the cases of some messages are kept on a day.
+// readHiddenCases returns the hidden cases among those of some messages, each with the staff of its community up to a day.
 func readKeptStaff(tx *gorm.DB, messages []notify.Message, day string) (keptStaff, error) {
 	kept := keptStaff{}
 	scan := func(rows *sql.Rows) error {

@@ -26,7 +26,7 @@ var (
 )
 
 // unread are in-app messages that nobody has read and that still ask for something. A message about a task stops asking when the task
-// is closed, or when a newer one about it arrives: a task counts once, however often its holder is reminded. For OFFSET see exists.
+// is closed, or when a newer one about it arrives: a task counts once, however often its holder is reminded. For OFFSET see exists in package store.
 const unread = `state = 'sent' AND obsolete = FALSE AND (task = ''
 	OR NOT EXISTS (SELECT 1 FROM tasks WHERE tasks.id = deliveries.task AND NOT tasks.open LIMIT 1 OFFSET 0)
 	AND NOT EXISTS (SELECT 1 FROM deliveries AS newer WHERE newer.user_id = deliveries.user_id AND newer.channel = 'inapp'
@@ -58,7 +58,7 @@ func (r *Reader) Messages(ctx context.Context, user string, only bool, after str
 	return page, nil
 }
 
-// CaseDeliveries lists who was told what of a case, in the order it was made.
+// CaseDeliveries lists the deliveries about a case, oldest first, a page at a time.
 func (r *Reader) CaseDeliveries(ctx context.Context, number, after string, limit int) (record.Page[notify.Delivery], error) {
 	return deliveryPage(r.db.Read(ctx).Where("case_number = ?", number), deliveriesInOrd, after, limit)
 }
@@ -118,7 +118,7 @@ func (s *Store) ReadMessages(ctx context.Context, user, through string, at time.
 	return db.ErrorOf(result, "read the messages")
 }
 
-// MessagesAfter names the users who got in-app messages after a delivery's number, and the newest number: for the live view.
+// MessagesAfter returns the users who got in-app messages after a delivery number, and the last number read, for the live view.
 func (r *Reader) MessagesAfter(ctx context.Context, after int64) (users map[string]bool, last int64, err error) {
 	users, last = map[string]bool{}, after
 	err = db.Each(r.db.Read(ctx), func(rows *sql.Rows) error {
@@ -171,8 +171,7 @@ func (r *Reader) NotifyBacklog(ctx context.Context, t notify.Tick) (notify.Backl
 		return b, fmt.Errorf("read what waits to be sent: %w", err)
 	}
 	if ran.Int64 > 0 {
-		at := db.Moment(ran.Int64)
-		b.Ran = &at
+		b.Ran = new(db.Moment(ran.Int64))
 	}
 	return b, nil
 }

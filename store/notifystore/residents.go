@@ -15,7 +15,7 @@ import (
 	"gongzhi/store"
 )
 
-// A resident's number stays in the private fields of his case, and is erased with them. No message or delivery holds it.
+// A resident's number stays in the private fields of the case, and is erased with them. No message or delivery holds it.
 
 // residentMobile returns the mobile number in a case's form, or "" if there is none that can be read.
 func (r *Reader) residentMobile(ctx context.Context, number string) (string, error) {
@@ -87,7 +87,7 @@ func (s *Store) countResidentText(tx *gorm.DB, day, mobile string, k notify.Kind
 	return earlier, nil
 }
 
-// fanResident makes the delivery of a resident's message, if he has left a mobile number.
+// addForResident adds the delivery of a resident's message, if the resident has left a mobile number.
 func (s *Store) fanResident(tx *gorm.DB, f *fanOut, m notify.Message, mobile string) error {
 	f.settle(m, 1) // no post is vacant
 	if mobile == "" {
@@ -100,7 +100,6 @@ func (s *Store) fanResident(tx *gorm.DB, f *fanOut, m notify.Message, mobile str
 	return f.add(notify.ResidentDelivery(m, earlier, f.tick))
 }
 
-// addressResidents fills in the numbers of the residents' deliveries among some.
 func (s *Store) addressResidents(ctx context.Context, list []notify.Delivery) error {
 	messages := make([]notify.Message, len(list))
 	for i, d := range list {

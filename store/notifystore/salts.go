@@ -20,11 +20,7 @@ func readDeliverySalts(tx *gorm.DB, messages []notify.Message) (salts deliverySa
 	if err := tx.Raw("SELECT COALESCE(CAST(max(place) AS TEXT), '') FROM restores").Scan(&salts.restore).Error; err != nil {
 		return salts, fmt.Errorf("read the last restore: %w", err)
 	}
-	numbers := make([]string, len(messages))
-	for i, m := range messages {
-		numbers[i] = m.Case
-	}
-	salts.cases, err = store.ReadCaseUIDs(tx, numbers)
+	salts.cases, err = store.ReadCaseUIDs(tx, casesOf(messages))
 	return salts, err
 }
 

@@ -10,14 +10,13 @@ import (
 	"gongzhi/store/db"
 )
 
-// choiceDoc is a choice as it is stored. What opens a person's robot to others is sealed: its secret, and its address, whose query is
-// often all that a robot asks for.
+// choiceDoc is a user's preferences as they are stored. Sealed holds the encrypted choiceSecrets. They include the robot's URL, whose query
+// is often its only credential.
 type choiceDoc struct {
 	notify.Choice
 	Sealed string `json:"sealed,omitempty"`
 }
 
-// entrusted is what is sealed of a choice.
 type entrusted struct {
 	URL     string `json:"url,omitempty"`
 	Secret  string `json:"secret,omitempty"`
@@ -25,7 +24,7 @@ type entrusted struct {
 	Phone   string `json:"phone,omitempty"`
 }
 
-// sealChoice is the row of a choice, with nothing in it that a reader of the database could use.
+// encryptChoice returns the row of a user's preferences, with the addresses and the secret encrypted.
 func (r *Reader) sealChoice(user string, c notify.Choice) (choiceRow, error) {
 	doc := choiceDoc{Choice: c}
 	if e := (entrusted{c.URL, c.Secret, c.Address, c.Phone}); e != (entrusted{}) {
@@ -42,7 +41,7 @@ func (r *Reader) sealChoice(user string, c notify.Choice) (choiceRow, error) {
 	return choiceRow{UserID: user, Body: body}, err
 }
 
-// openChoice gives a choice back whole. What the key cannot open is lost: the person has to give it again.
+// decryptChoice reverses encryptChoice. If the key does not match it sets Lost, and the user has to enter the addresses again.
 func (r *Reader) openChoice(user string, doc choiceDoc) (notify.Choice, error) {
 	c := doc.Choice
 	if doc.Sealed == "" {
@@ -55,7 +54,7 @@ func (r *Reader) openChoice(user string, doc choiceDoc) (notify.Choice, error) {
 	}
 	e, err := db.Decode[entrusted](text)
 	c.URL, c.Secret = e.URL, e.Secret
-	c.Address, c.Phone = cmp.Or(e.Address, c.Address), cmp.Or(e.Phone, c.Phone) // these were not sealed at first
+	c.Address, c.Phone = cmp.Or(e.Address, c.Address), cmp.Or(e.Phone, c.Phone) // early releases did not encrypt these
 	return c, err
 }
 
@@ -90,14 +89,14 @@ func (s *Store) sealPlainChoices(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if c.Lost { // what else there is stays until the person has given it again
+		if c.Lost { // the row stays as it is until the user enters the addresses again
 			continue
 		}
 		row, err := s.sealChoice(old.UserID, c)
 		if err != nil {
 			return err
 		}
-		// Not over what the person has saved in the meantime.
+		// The condition on body protects what the user has saved in the meantime.
 		err = s.db.Write(ctx).
 			Exec("UPDATE notify_choices SET body = ? WHERE user_id = ? AND body = ?", row.Body, old.UserID, old.Body).Error
 		if err != nil {

@@ -25,7 +25,7 @@ type batchRow struct {
 
 func (batchRow) TableName() string { return "batches" }
 
-// storedBatch is a batch with what its page does not show.
+// storedBatch is the stored JSON of a batch, with the fields that the API omits.
 type storedBatch struct {
 	ops.Batch
 	Post  string          `json:"post"`
@@ -88,11 +88,8 @@ func (s *Store) SaveBatch(ctx context.Context, b ops.Batch, items []ops.BatchIte
 	}
 	return s.db.Script(ctx, func(c *db.Script) error {
 		made := db.Once(c.TX, "id").Create(&row)
-		if made.Error != nil {
-			return fmt.Errorf("keep the batch: %w", made.Error)
-		}
-		if made.RowsAffected == 0 {
-			return nil
+		if made.Error != nil || made.RowsAffected == 0 {
+			return db.ErrorOf(made, "keep the batch")
 		}
 		if err := db.Insert(c, insertBatchItems, rows, batchItemRow.values); err != nil {
 			return fmt.Errorf("keep the cases of the batch: %w", err)
@@ -106,7 +103,7 @@ var (
 	itemOrder  = db.Ascending("batch.items", "n", "case_number")
 )
 
-// watched limits a query to the batches that may be seen by whoever watches over a subtree of units.
+// batchesInArea limits a query to the batches of a subtree of units.
 func watched(q *gorm.DB, area string) *gorm.DB {
 	return q.Where("area >= ? AND area < ?", area, area+string(db.MaxRune))
 }
@@ -125,7 +122,7 @@ func (r *Reader) Batches(ctx context.Context, area, after string, limit int) (re
 	return page, countItems(r.db.Read(ctx), page.Items)
 }
 
-// Batch finds a batch of an area; CodeBatch for a foreign one as for an unknown one.
+// Batch returns a batch of an area. It returns CodeBatch both for another area's and for an unknown one.
 func (r *Reader) Batch(ctx context.Context, area, id string) (ops.Batch, error) {
 	return batchIn(r.db.Read(ctx), area, id)
 }
@@ -144,7 +141,7 @@ func batchIn(tx *gorm.DB, area, id string) (ops.Batch, error) {
 	return list[0], err
 }
 
-// countItems counts what has become of the cases of batches.
+// countItems fills in how many items of each batch are in each state.
 func countItems(tx *gorm.DB, list []ops.Batch) error {
 	if len(list) == 0 {
 		return nil
@@ -212,7 +209,6 @@ func (s *Store) ActOnBatch(ctx context.Context, area, id string, a ops.BatchAct)
 
 var batchActs = map[string]string{ops.BatchConfirm: "复核同意", ops.BatchRun: "开始执行", ops.BatchStop: "停止执行", ops.BatchResume: "继续执行"}
 
-// batchAudit is what the record of deeds says about a batch.
 func batchAudit(what string, b ops.Batch) record.AuditEntry {
 	return record.AuditEntry{Kind: record.AuditOperation, What: what + "批量「" + b.Label + "」", Thing: b.ID, Name: b.Chosen, Changes: store.AppendChange(nil, "理由", "", b.Reason)}
 }

@@ -27,7 +27,6 @@ func (r faultRow) fault() (record.Fault, error) {
 		First: db.Moment(r.First), Last: db.Moment(r.Last)}, nil
 }
 
-// longestError is how much of an error is kept.
 const longestError = 2000
 
 // NoteFault records another failure of an activity, and keeps the time of the first.

@@ -93,7 +93,7 @@ func (r entryRow) entry() (ops.Entry, error) {
 	return ops.Entry{Incident: r.Incident, At: db.Moment(r.At), By: r.ByUser, ByName: r.ByName, What: r.What, Text: r.Text}, nil
 }
 
-// kindSpan is more microseconds than any moment has: kinds come first in the order of the list, then the oldest.
+// kindSpan exceeds any time in microseconds, so that sortKey orders by kind first and then by age.
 const kindSpan = 10_000_000_000_000_000
 
 func place(i ops.Incident) int64 {
@@ -118,8 +118,8 @@ func newIncidentRow(i ops.Incident, entries int64, affected string) (incidentRow
 	return row, err
 }
 
-// incident is the row as it is known. What is there and not missed was seen by the last run of its detector that went well: rows of
-// incidents that stay as they are, are not written anew each minute.
+// incident decodes the row. seen has the last successful run of each detector, which has seen every live incident that is not missing:
+// unchanged rows are not rewritten each minute.
 func (r incidentRow) incident(seen map[string]int64) (ops.Incident, error) {
 	i, err := db.Decode[ops.Incident](r.Body)
 	at := r.Seen
@@ -148,7 +148,7 @@ func (r runRow) run() (ops.Run, error) {
 	}, nil
 }
 
-// lockKind keeps every other change of incidents of a kind waiting until the transaction ends, and returns the kind's last run.
+// lockKind blocks other changes to the incidents of a kind until the transaction ends, and returns the kind's last run.
 func (s *Store) lockKind(tx *gorm.DB, kind ops.Kind) (runRow, error) {
 	first := runRow{Kind: string(kind), LastOK: db.Never}
 	if err := db.Once(tx, "kind").Create(&first).Error; err != nil {
@@ -201,7 +201,7 @@ func saveChanges(c *db.Script, known map[string]incidentRow, changes []ops.Chang
 	var rows []incidentRow
 	var cases []affectedRow
 	var entries []entryRow
-	var moved []string // whose cases are others now
+	var moved []string // incidents whose cases have changed
 	for _, change := range changes {
 		i, old := change.Incident, incidentRow{}
 		if change.New {
@@ -257,7 +257,7 @@ func saveChanges(c *db.Script, known map[string]incidentRow, changes []ops.Chang
 	return store.Announce(c, []procedure.Event{{Type: ops.ChangeType, At: db.Moment(entries[0].At)}})
 }
 
-// digestOf tells whether the cases of an incident are others than before.
+// digestCases returns a hash of an incident's cases, in any order, to detect that they have changed.
 func digestOf(cases []ops.Affected) string {
 	if len(cases) == 0 {
 		return ""
@@ -282,7 +282,7 @@ func (s *Store) ActOnIncident(ctx context.Context, area, id string, a ops.Act) (
 		if err != nil {
 			return err
 		}
-		if row, err = incidentIn(c.TX, area, id); err != nil { // as it is behind the lock
+		if row, err = incidentIn(c.TX, area, id); err != nil { // again, under the lock
 			return err
 		}
 		i, err := row.incident(map[string]int64{last.Kind: lastOK(last)})
@@ -305,7 +305,7 @@ func (s *Store) ActOnIncident(ctx context.Context, area, id string, a ops.Act) (
 		if err := saveChanges(c, map[string]incidentRow{id: row}, []ops.Change{change}); err != nil {
 			return err
 		}
-		if err := c.Run(); err != nil { // whoever holds the record of deeds waits for nobody
+		if err := c.Run(); err != nil { // first, so that no other lock is awaited while the audit log is locked
 			return err
 		}
 		return store.Audit(c.TX, record.AuditEntry{Kind: record.AuditOperation, What: change.History[0].Text, Thing: id, Name: i.Sentence.Text})

@@ -19,8 +19,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// inArea limits a query to the incidents that may be seen by whoever watches over a subtree of units: those in the court of one of
-// them, and those of the machine, which belong to nobody.
+// incidentsInArea limits a query to the incidents of the units in a subtree, and the technical ones, which have no unit.
 func inArea(q *gorm.DB, area string) *gorm.DB {
 	return q.Where("unit = ? OR unit IN (?)", "", store.UnitsUnderPath(q, area))
 }
@@ -86,7 +85,7 @@ func (r *Reader) Incidents(ctx context.Context, area string, f ops.Filter) (reco
 	return page, err
 }
 
-// Incident finds an incident that an area sees, without its cases; CodeIncident for a foreign one as for an unknown one.
+// Incident returns an incident that an area sees, without its cases. It returns CodeIncident for an invisible or unknown one.
 func (r *Reader) Incident(ctx context.Context, area, id string) (ops.Incident, error) {
 	row, err := incidentIn(r.db.Read(ctx), area, id)
 	if err != nil {
@@ -99,7 +98,7 @@ func (r *Reader) Incident(ctx context.Context, area, id string) (ops.Incident, e
 	return row.incident(seen)
 }
 
-// lastSeen is when each kind was looked for the last time with success.
+// readLastSuccesses returns the time of each detector's last successful run, by kind.
 func (r *Reader) lastSeen(ctx context.Context) (map[string]int64, error) {
 	var rows []runRow
 	if err := r.db.Read(ctx).Find(&rows).Error; err != nil {
@@ -114,14 +113,9 @@ func (r *Reader) lastSeen(ctx context.Context) (map[string]int64, error) {
 
 // Runs returns the last run of each detector, sorted by kind.
 func (r *Reader) Runs(ctx context.Context) ([]ops.Run, error) {
-	var rows []runRow
-	if err := r.db.Read(ctx).Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the runs of detectors: %w", err)
-	}
-	slices.SortFunc(rows, func(a, b runRow) int {
-		return slices.Index(ops.Kinds(), ops.Kind(a.Kind)) - slices.Index(ops.Kinds(), ops.Kind(b.Kind))
-	})
-	return db.Convert(rows, runRow.run)
+	runs, err := db.List(r.db.Read(ctx), "the runs of detectors", runRow.run)
+	slices.SortFunc(runs, func(a, b ops.Run) int { return slices.Index(ops.Kinds(), a.Kind) - slices.Index(ops.Kinds(), b.Kind) })
+	return runs, err
 }
 
 // IncidentCases lists the cases of an incident that the scope sees, by their numbers. A case without its row, which is an incident
@@ -139,10 +133,7 @@ func (r *Reader) IncidentCases(
 		page.Items, err = titled(tx, rows)
 		return err
 	})
-	if err != nil {
-		return page, fmt.Errorf("read the cases of the incident: %w", err)
-	}
-	return page, nil
+	return page, db.Wrap(err, "read the cases of the incident")
 }
 
 // affectedOrder is that of the table itself: an incident may have thousands of cases, of which a page reads no more than it shows.
@@ -154,7 +145,6 @@ func affected(s record.Scope) clause.Expr {
 		store.VisibleCases(s, affectedTable, "case_number"))
 }
 
-// titled are cases of incidents with what the cases show.
 func titled(tx *gorm.DB, rows []affectedRow) ([]ops.Affected, error) {
 	numbers := make([]string, len(rows))
 	for i, row := range rows {
@@ -252,7 +242,7 @@ func (r *Reader) unitCounts(ctx context.Context, counts map[string]int) ([]ops.U
 	return list, nil
 }
 
-// incidentTrend counts by civil day: +08:00, the zone of every day of ours, and days of equal length.
+// incidentTrend counts the incidents opened and ended on each of the last civil days. In UTC+8 all days have the same length.
 func (r *Reader) incidentTrend(ctx context.Context, area string, today calendar.Date) ([]ops.DayCount, error) {
 	first := today.AddDays(1 - ops.TrendDays)
 	list := make([]ops.DayCount, ops.TrendDays)

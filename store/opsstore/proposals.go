@@ -33,7 +33,7 @@ type proposalRow struct {
 
 func (proposalRow) TableName() string { return "proposals" }
 
-// kept is a proposal with what its page does not show.
+// storedProposal is the stored JSON of a proposal, with the field that the API omits.
 type kept struct {
 	ops.Proposal
 	Post string `json:"post"`
@@ -52,7 +52,7 @@ const (
 	CodeSame     = "remedy.same_person"
 )
 
-// Propose stores a remedy that needs a second person's approval. It is idempotent by id, and locks the claims of the context.
+// Propose stores a repair or change that needs a second person's approval. It is idempotent by id, and locks the claims of the context.
 func (s *Store) Propose(ctx context.Context, p ops.Proposal) error {
 	p.At = db.Clean(p.At)
 	body, err := db.Encode(kept{p, p.Post})
@@ -65,11 +65,8 @@ func (s *Store) Propose(ctx context.Context, p ops.Proposal) error {
 	}
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		made := db.Once(tx, "id").Create(&row)
-		if made.Error != nil {
-			return fmt.Errorf("keep the proposal: %w", made.Error)
-		}
-		if made.RowsAffected == 0 {
-			return nil
+		if made.Error != nil || made.RowsAffected == 0 {
+			return db.ErrorOf(made, "keep the proposal")
 		}
 		if err := store.LockClaims(tx, procedure.TakeClaims(ctx), ""); err != nil {
 			return err
@@ -83,7 +80,6 @@ func (s *Store) Propose(ctx context.Context, p ops.Proposal) error {
 	})
 }
 
-// proposalAudit is what the record of deeds says about a proposal.
 func proposalAudit(what string, p ops.Proposal) record.AuditEntry {
 	return record.AuditEntry{Kind: record.AuditOperation, What: what + "「" + p.Label + "」", Thing: p.ID, Name: p.Sentence,
 		Changes: store.AppendChange(store.AppendChange(nil, "理由", "", p.Reason), "复核意见", "", p.Opinion)}
@@ -106,7 +102,7 @@ func (r *Reader) Proposals(ctx context.Context, area string, state ops.ProposalS
 	return db.List(q, "the proposals", proposalRow.proposal)
 }
 
-// Proposal finds a proposal about an incident that an area sees; CodeProposal for a foreign one as for an unknown one.
+// Proposal returns a proposal that an area sees. It returns CodeProposal for an invisible or unknown one.
 func (r *Reader) Proposal(ctx context.Context, area, id string) (ops.Proposal, error) {
 	row, err := proposalIn(r.db.Read(ctx), area, id)
 	if err != nil {
@@ -125,8 +121,8 @@ func proposalIn(q *gorm.DB, area, id string) (proposalRow, error) {
 	return db.One[proposalRow](proposed(q, area).Where("id = ?", id), "the proposal", db.NotFound(CodeProposal, "没有这项待复核的处置"))
 }
 
-// DecideProposal confirms or declines a proposal of an area, once, by another person than the one who made it. It returns the proposal. What
-// is confirmed about one of the three officers is done in the same moment.
+// DecideProposal confirms or declines a proposal of an area, once, and returns it. It refuses the proposer. A confirmed change to
+// officers or rules is applied in the same transaction.
 func (s *Store) DecideProposal(ctx context.Context, area, id string, state ops.ProposalState, by, name, opinion string, at time.Time) (p ops.Proposal, err error) {
 	at = db.Clean(at)
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
@@ -173,7 +169,7 @@ func (s *Store) DecideProposal(ctx context.Context, area, id string, state ops.P
 	return p, err
 }
 
-// tellConfirmers tells the officers who can be the second person for a proposal about rules, posts or accounts.
+// notifyConfirmers notifies the officers who can be the second person for a proposal about rules, posts or accounts.
 func tellConfirmers(tx *gorm.DB, p ops.Proposal) error {
 	var posts []struct{ Unit, UserID, Path, District string }
 	day := calendar.DateOf(p.At).String()

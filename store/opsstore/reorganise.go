@@ -10,7 +10,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// MovePending keeps proposals and batches, which are stored by path, with their units.
+// MovePending updates the paths under which the proposals and batches of moved units are stored.
 func MovePending(o *store.Reorganiser) error {
 	for _, code := range o.Moved {
 		for _, table := range []string{"proposals", "batches"} {

@@ -71,7 +71,7 @@ func (r *Reader) Views(ctx context.Context, user, page string) ([]ops.View, erro
 	return db.List(q, "views", viewRow.view)
 }
 
-// View finds a view by its id, whoever keeps it; CodeView when there is none.
+// View returns any user's saved view by its id; CodeView when there is none.
 func (r *Reader) View(ctx context.Context, id string) (ops.View, error) {
 	row, err := db.One[viewRow](r.db.Read(ctx).Where("id = ?", id), "the view", db.NotFound(store.CodeView, "没有这个视图，它可能已被删除"))
 	if err != nil {

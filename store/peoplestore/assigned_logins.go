@@ -12,20 +12,17 @@ import (
 	"gongzhi/store/db"
 )
 
-// assigned is the issuer of those rows of identities in which an administrator has named a login. He cannot know the subject, which gets
-// its own row at the first sign-in. A provider's issuer is a URL.
+// assignedIssuer marks the rows of identities in which an administrator has assigned a login. The subject is unknown until the first
+// sign-in, and then gets its own row. A provider's issuer is a URL.
 const assigned = "assigned login"
 
 // AssignedUser returns the account to which an administrator has bound a login, or "".
 func (r *Reader) AssignedUser(ctx context.Context, login string) (string, error) {
-	var row identityRow
 	if db.CheckText(login) != nil {
 		return "", nil
 	}
-	if err := r.db.Read(ctx).Where("issuer = ? AND subject = ?", assigned, login).Limit(1).Find(&row).Error; err != nil {
-		return "", fmt.Errorf("read the identities: %w", err)
-	}
-	return row.UserID, nil
+	row, _, err := db.Optional[identityRow](r.db.Read(ctx).Where("issuer = ? AND subject = ?", assigned, login), "the identities")
+	return row.UserID, err
 }
 
 // AssignedLogin returns the login that an administrator has bound to an account, and whether a subject has signed in as the account.
@@ -84,15 +81,11 @@ func assignLogin(tx *gorm.DB, user, login string) error {
 			return err
 		}
 	}
-	area, err := store.AreaOfUnit(tx, holder.Home)
-	if err != nil {
-		return err
-	}
-	return store.Audit(tx, record.AuditEntry{Kind: record.AuditAccount, What: what, Thing: user, Name: holder.Name, Area: area,
+	return store.AuditInUnit(tx, holder.Home, record.AuditEntry{Kind: record.AuditAccount, What: what, Thing: user, Name: holder.Name,
 		Changes: []record.AuditChange{{Name: "登录名", Before: before, After: login}}})
 }
 
-// claimBinding starts the period of an account's unverified controls by binding anew. It is called at the binding, which leaves the
+// restartControlPeriod restarts the period of an account's unverified controls of a kind. It is called at a new binding, which leaves the
 // password as it was, and again at the first sign-in, so that waiting does not end the control.
 func claimBinding(tx *gorm.DB, user string, kind record.ControlKind) error {
 	by, known := record.AuditActorOf(tx.Statement.Context)

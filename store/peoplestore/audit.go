@@ -11,15 +11,15 @@ import (
 	"gongzhi/store/db"
 )
 
-// What the record of deeds says about accounts, posts, units and delegations. Nothing of it is asked of the database where nobody does it.
+// The audit entries about accounts, posts and delegations. None is written if the context has no actor.
 
-// userAsIs reads an account that is about to change, and keeps others from changing it.
+// lockUser locks and returns an account's row, or the zero value if there is none.
 func userAsIs(tx *gorm.DB, id string) (row userRow, err error) {
 	result := db.ForUpdate(tx).Where("id = ?", id).Limit(1).Find(&row)
 	return row, db.ErrorOf(result, "read the user")
 }
 
-// auditUser says how an account changed; old is what it was, without an id: there was none.
+// auditUser writes the audit entry for a changed account. old is its row before the change.
 func auditUser(tx *gorm.DB, old userRow, c record.UserChange) error {
 	now, err := userAsIs(tx, old.ID)
 	if err != nil {
@@ -44,13 +44,9 @@ func auditUser(tx *gorm.DB, old userRow, c record.UserChange) error {
 	case old.Disabled != now.Disabled:
 		d.What = "恢复账号"
 	}
-	if d.Area, err = store.AreaOfUnit(tx, now.Home); err != nil {
-		return err
-	}
-	return store.Audit(tx, d)
+	return store.AuditInUnit(tx, now.Home, d)
 }
 
-// auditFactor says what happened to somebody's second factor.
 func auditFactor(tx *gorm.DB, what, user string) error {
 	if _, known := record.AuditActorOf(tx.Statement.Context); !known {
 		return nil
@@ -59,18 +55,14 @@ func auditFactor(tx *gorm.DB, what, user string) error {
 	if err != nil {
 		return err
 	}
-	area, err := store.AreaOfUnit(tx, who.Home)
-	if err != nil {
-		return err
-	}
-	return store.Audit(tx, record.AuditEntry{Kind: record.AuditAccount, What: what, Thing: who.ID, Name: who.Name, Area: area})
+	return store.AuditInUnit(tx, who.Home, record.AuditEntry{Kind: record.AuditAccount, What: what, Thing: who.ID, Name: who.Name})
 }
 
 func auditNewUser(tx *gorm.DB, row userRow) error {
 	return store.Audit(tx, record.AuditEntry{Kind: record.AuditAccount, What: "新建账号", Thing: row.ID, Name: row.Name, Changes: store.AppendChange(nil, "姓名", "", row.Name)})
 }
 
-// auditPost says who got a post, or which post ended or changed; old has no id where there was none.
+// auditPost writes the audit entry for a new, changed or ended post. old is zero for a new one.
 func auditPost(tx *gorm.DB, old, now postRow) error {
 	if _, known := record.AuditActorOf(tx.Statement.Context); !known {
 		return nil

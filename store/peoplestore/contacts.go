@@ -28,7 +28,7 @@ func (contactRow) TableName() string { return "contacts" }
 
 func contactOwner(user string) string { return "contact " + user }
 
-// openContact decrypts a row. Addresses that the key does not open are missing, which the setup page then shows.
+// decryptContact decrypts a row. Addresses that cannot be decrypted are empty, which the setup page then shows.
 func (r *Reader) openContact(row contactRow) record.Contact {
 	text, _ := r.core.Vault().Open(row.Addresses, contactOwner(row.UserID))
 	phone, mail, _ := strings.Cut(text, " ")
@@ -65,11 +65,8 @@ func workplaceUser(tx *gorm.DB, account string) (string, error) {
 	if read, ok := record.ReadWorkplace(account); !ok || read != account {
 		return "", nil
 	}
-	var row contactRow
-	if err := tx.Where("workplace <> '' AND lower(workplace) = ?", strings.ToLower(account)).Limit(1).Find(&row).Error; err != nil {
-		return "", fmt.Errorf("read the contacts: %w", err)
-	}
-	return row.UserID, nil
+	row, _, err := db.Optional[contactRow](tx.Where("workplace <> '' AND lower(workplace) = ?", strings.ToLower(account)), "the contacts")
+	return row.UserID, err
 }
 
 // ChangeContact updates the contact of an account. A new workplace account counts as a reset by one person.
@@ -77,7 +74,7 @@ func (s *Store) ChangeContact(ctx context.Context, user string, c record.Contact
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.changeContactAlone(tx, user, c, resetAlone) })
 }
 
-// changeContactAlone calls control if the change lets another workplace account sign in.
+// changeContactWithControl changes a contact without a second person, and calls control if another workplace account can then sign in.
 func (s *Store) changeContactAlone(tx *gorm.DB, user string, c record.ContactChange, control func(*gorm.DB, string, record.ControlKind) error) error {
 	bound, err := s.changeContact(tx, user, c)
 	if err != nil || !bound {
@@ -131,7 +128,7 @@ func (s *Store) changeContact(tx *gorm.DB, user string, c record.ContactChange) 
 	return bound, auditContact(tx, holder, old, now)
 }
 
-func auditContact(tx *gorm.DB, holder userRow, old, now record.Contact) (err error) {
+func auditContact(tx *gorm.DB, holder userRow, old, now record.Contact) error {
 	e := record.AuditEntry{Kind: record.AuditAccount, What: "修改联系方式", Thing: holder.ID, Name: holder.Name}
 	if old.Phone != now.Phone {
 		e.Changes = append(e.Changes, record.AuditChange{Name: "手机", Before: old.Masked().Phone, After: now.Masked().Phone})
@@ -142,10 +139,7 @@ func auditContact(tx *gorm.DB, holder userRow, old, now record.Contact) (err err
 	if old.Workplace != now.Workplace {
 		e.What, e.Changes = record.ControlWorkplace.Title(), store.AppendChange(e.Changes, "企业微信或钉钉账号", old.Workplace, now.Workplace)
 	}
-	if e.Area, err = store.AreaOfUnit(tx, holder.Home); err != nil {
-		return err
-	}
-	return store.Audit(tx, e)
+	return store.AuditInUnit(tx, holder.Home, e)
 }
 
 // NoteWorkplaceMember stores whether the app knows the workplace account of a user.
@@ -158,11 +152,8 @@ func (s *Store) NoteWorkplaceMember(ctx context.Context, user string, known bool
 func (s *Store) UseWorkplace(ctx context.Context, user string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		first := tx.Model(&contactRow{}).Where("user_id = ? AND NOT used", user).Update("used", true)
-		if first.Error != nil {
-			return fmt.Errorf("record the use of a workplace account: %w", first.Error)
-		}
-		if first.RowsAffected == 0 {
-			return nil
+		if first.Error != nil || first.RowsAffected == 0 {
+			return db.ErrorOf(first, "record the use of a workplace account")
 		}
 		return claimBinding(tx, user, record.ControlWorkplace)
 	})

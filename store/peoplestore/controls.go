@@ -68,20 +68,17 @@ func takeControl(tx *gorm.DB, user string, kind record.ControlKind) error {
 	return db.ErrorOf(tx.Create(&row), "record who controls the account")
 }
 
-// claimAccount records that the caller has replaced the password that somebody else gave his account, and reports whether there was one.
+// claimAccount records that the caller has replaced the password that another user had set, and reports whether there was such a password.
 func claimAccount(tx *gorm.DB, user string) (bool, error) {
 	by, _ := record.AuditActorOf(tx.Statement.Context)
 	if by.By.User != user {
 		return false, nil
 	}
 	result := tx.Model(&controlRow{}).Where("user_id = ? AND claimed = 0", user).Update("claimed", db.Micros(by.At))
-	if result.Error != nil {
-		return false, fmt.Errorf("record that the holder has the account: %w", result.Error)
-	}
-	return result.RowsAffected > 0, nil
+	return result.RowsAffected > 0, db.ErrorOf(result, "record that the holder has the account")
 }
 
-// tellOfReset tells the holder of an account that somebody else has reset it.
+// notifyOfReset notifies the holder of an account that another user has reset it.
 func tellOfReset(tx *gorm.DB, user string, kind record.ControlKind, from string, at time.Time) error {
 	holder, err := userAsIs(tx, user)
 	if err != nil || holder.ID == "" {
@@ -91,7 +88,7 @@ func tellOfReset(tx *gorm.DB, user string, kind record.ControlKind, from string,
 		To: procedure.Holder{Unit: holder.Home, User: user}})
 }
 
-// resetAlone records a reset that no second person has approved, and tells the holder.
+// recordUnapprovedReset records the caller's control over an account reset without a second person, and notifies the holder.
 func resetAlone(tx *gorm.DB, user string, kind record.ControlKind) error {
 	by, _ := record.AuditActorOf(tx.Statement.Context)
 	if by.By.User == "" || by.By.User == user {
@@ -104,7 +101,7 @@ func resetAlone(tx *gorm.DB, user string, kind record.ControlKind) error {
 }
 
 // AppointFirstOfficer is SavePost for one of the first officers of an area. Nobody can verify their accounts yet, so they are trusted there.
-// Whoever was trusted there and is no officer any more loses the trust.
+// Users who were trusted there and are no longer officers lose the trust.
 func (s *Store) AppointFirstOfficer(ctx context.Context, p record.Post, area string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		serving := db.Fresh(tx).Model(&postRow{}).Select("user_id").Where("user_id IS NOT NULL AND role IN ? AND (to_day = '' OR to_day >= ?)",
@@ -155,7 +152,7 @@ func (r *Reader) OpenControls(ctx context.Context, at time.Time) ([]record.Contr
 		db.Micros(at.AddDate(0, 0, -record.ControlDays)))
 }
 
-// ClearControls records that the caller has verified accounts with their holders (核实本人), all or none. He vouches for the time since
+// ClearControls records that the caller has verified accounts with their holders (核实本人), all or none. That covers the time since
 // each holder last replaced a given password. It refuses if an account has been reset since the controls were read.
 func (s *Store) ClearControls(ctx context.Context, controls []record.Control, reason string) error {
 	by, _ := record.AuditActorOf(ctx)
@@ -231,7 +228,7 @@ func (r *Reader) ControlMarks(ctx context.Context, number string) ([]record.Cont
 	return marks, err
 }
 
-// AskToVerify tells officers that a step waits until they have verified the accounts of some people. Each is told once for a source.
+// AskToVerify notifies officers, once for each source, that a step waits until they have verified the accounts of some people.
 func (s *Store) AskToVerify(ctx context.Context, officers []record.Post, source, step, names string, at time.Time) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		for _, p := range officers {

@@ -50,12 +50,9 @@ func (r *Reader) CustomPosts(ctx context.Context) ([]record.CustomPost, error) {
 }
 
 func readCustomPost(tx *gorm.DB, id string) (record.CustomPost, error) {
-	var row customPostRow
-	if err := tx.Where("id = ?", id).Limit(1).Find(&row).Error; err != nil {
-		return record.CustomPost{}, fmt.Errorf("read the custom post: %w", err)
-	}
-	if row.ID == "" {
-		return record.CustomPost{}, db.NotFound(CodeCustomPost, "没有这个自设岗位，可能刚被删除")
+	row, err := db.One[customPostRow](tx.Where("id = ?", id), "the custom post", db.NotFound(CodeCustomPost, "没有这个自设岗位，可能刚被删除"))
+	if err != nil {
+		return record.CustomPost{}, err
 	}
 	return row.customPost()
 }
@@ -193,7 +190,7 @@ func requireNoTasks(tx *gorm.DB, c record.CustomPost, duties []procedure.Role, b
 		c.Title, len(tasks), strings.Join(examples, "、"), what)
 }
 
-// rewriteAppointments gives each appointment to a custom post the rows of its duties. The rows of a removed duty are deleted, not ended:
+// rewriteAppointments gives each appointment to a custom post one row for each duty. The rows of a removed duty are deleted, not ended:
 // a stage asks every unit of the district that has ever had its role. An appointment that is over keeps its title and gains no duty.
 func rewriteAppointments(tx *gorm.DB, c record.CustomPost, today string) error {
 	var rows []postRow

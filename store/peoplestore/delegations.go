@@ -118,11 +118,7 @@ func (r *Reader) DelegationsFrom(ctx context.Context, user string) ([]record.Del
 }
 
 func (r *Reader) delegations(ctx context.Context, q *gorm.DB) ([]record.Delegation, error) {
-	var rows []delegationRow
-	if err := q.Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read delegations: %w", err)
-	}
-	return db.Convert(rows, func(row delegationRow) (record.Delegation, error) {
+	return db.List(q, "delegations", func(row delegationRow) (record.Delegation, error) {
 		d, err := row.delegation()
 		if err == nil {
 			d.FromTitle, err = r.namesakeTitle(ctx, d.From)

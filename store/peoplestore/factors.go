@@ -29,7 +29,7 @@ type recoveryRow struct {
 
 func (recoveryRow) TableName() string { return "factor_recoveries" }
 
-// factorOwner is whose a sealed secret is: it opens nothing in another row, nor as anything else that is sealed.
+// factorOwner binds an encrypted TOTP secret to its user, so that it cannot be decrypted in another row or column.
 func factorOwner(user string) string { return "factor " + user }
 
 // Factor returns a user's second factor, or the zero value.
@@ -126,19 +126,13 @@ func (s *Store) recoveryDigests(user, code string) (all []string) {
 // TakeStep accepts a TOTP time step unless it or a later one was used before.
 func (s *Store) TakeStep(ctx context.Context, user string, step int64) (bool, error) {
 	result := s.db.Write(ctx).Model(&factorRow{}).Where("user_id = ? AND step < ?", user, step).Update("step", step)
-	if result.Error != nil {
-		return false, fmt.Errorf("accept the code: %w", result.Error)
-	}
-	return result.RowsAffected == 1, nil
+	return result.RowsAffected == 1, db.ErrorOf(result, "accept the code")
 }
 
 // TakeRecovery consumes a recovery code.
 func (s *Store) TakeRecovery(ctx context.Context, user, code string) (bool, error) {
 	result := s.db.Write(ctx).Where("user_id = ? AND digest IN ?", user, s.recoveryDigests(user, code)).Delete(&recoveryRow{})
-	if result.Error != nil {
-		return false, fmt.Errorf("accept the recovery code: %w", result.Error)
-	}
-	return result.RowsAffected == 1, nil
+	return result.RowsAffected == 1, db.ErrorOf(result, "accept the recovery code")
 }
 
 // DropFactor removes a user's second factor; CodeFactor if there is none.

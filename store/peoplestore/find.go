@@ -13,15 +13,15 @@ import (
 	"gongzhi/store"
 )
 
-// asFound is what people are found by: one post in its unit, and who holds it.
+// peopleSearchText is the SQL for the text in which people are searched: unit, post, name and login.
 const asFound = "lower(units.name || ' ' || posts.role_name || ' ' || users.name || ' ' || users.id)"
 
-// held joins posts with their units and those who hold them, also in former times.
+// joinHeldPosts starts a query of posts, past ones too, joined with their units and users.
 func held(q *gorm.DB) *gorm.DB {
 	return q.Table("posts").Joins("JOIN units ON units.code = posts.unit AND units.merged_into = ''").Joins("JOIN users ON users.id = posts.user_id")
 }
 
-// worded limits a query over posts, units and users to those in which every word of a text stands.
+// matchingPeople limits a query of joinHeldPosts to the rows whose peopleSearchText contains every word of a text.
 func worded(q *gorm.DB, text string) *gorm.DB {
 	for _, word := range strings.Fields(text) {
 		q = store.Containing(q, asFound, word)

@@ -12,10 +12,9 @@ import (
 	"gongzhi/store/db"
 )
 
-// Holders finds the units that hold a seat of a case, in order of their codes. Nobody need hold the post on the day:
-// a seat without a person is an incident for the case, never a reason to pass the unit over. In a district the units
-// in use that have such a post are meant, unless the seat says EveryUnit; everywhere else the units are given, and are returned even
-// without one.
+// Holders resolves a seat of a case to its holders, in the order of their unit codes. A vacant post is returned too: it causes an incident,
+// and its unit is never skipped. A seat in the district means the enabled units that have such a post, unless it says EveryUnit. For all
+// other seats the units are given, and are returned even without the post.
 func (r *Reader) Holders(ctx context.Context, q record.HolderQuery) ([]procedure.Holder, error) {
 	if q.Seat.Role == procedure.Service {
 		return r.systems.ServiceHolders(ctx, q)
@@ -79,7 +78,7 @@ func (r *Reader) seatUnits(ctx context.Context, q record.HolderQuery) ([]store.U
 	return nil, db.Invalid(store.CodeSeat, "岗位所在 %.40q 无效", q.Seat.Where)
 }
 
-// unitsBy finds units by their codes; one that does not exist is refused rather than passed over.
+// requireUnits returns units by their codes, and refuses an unknown code.
 func (r *Reader) unitsBy(ctx context.Context, codes []string) ([]store.UnitRow, error) {
 	var rows []store.UnitRow
 	if err := r.db.Read(ctx).Where("code IN ?", codes).Order("code").Find(&rows).Error; err != nil {
@@ -93,7 +92,6 @@ func (r *Reader) unitsBy(ctx context.Context, codes []string) ([]store.UnitRow, 
 	return rows, nil
 }
 
-// streets finds the streets (街道) above communities.
 func (r *Reader) streets(ctx context.Context, communities []string) ([]store.UnitRow, error) {
 	below, err := r.unitsBy(ctx, communities)
 	if err != nil || len(below) == 0 {

@@ -26,8 +26,8 @@ func (r *Reader) Identified(ctx context.Context, issuer, subject string) (users 
 	return users, db.ErrorOf(result, "read the identities")
 }
 
-// BindIdentity binds an account to a subject until the account is shut. A new one is made with it, without a password. A password
-// that somebody else gave the account is removed: the holder will not replace it.
+// BindIdentity binds an account to a subject until the account is disabled. With isNew it creates the account, without a password. It
+// removes a password that another user had set, because the holder will not replace it.
 func (s *Store) BindIdentity(ctx context.Context, issuer, subject string, u record.User, isNew bool) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if isNew {
@@ -47,7 +47,8 @@ func (s *Store) BindIdentity(ctx context.Context, issuer, subject string, u reco
 			return err
 		}
 		if given {
-			if err := change(tx, &userRow{}, "id", u.ID, map[string]any{"password_hash": "", "password_given": false}, nil); err != nil {
+			result := tx.Model(&userRow{}).Where("id = ?", u.ID).Updates(map[string]any{"password_hash": "", "password_given": false})
+			if err := db.ErrorOf(result, "change id"); err != nil {
 				return err
 			}
 		}

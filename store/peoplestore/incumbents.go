@@ -10,7 +10,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// Incumbents implements procedure.Staffing. Each comes with all the units in which he holds a post that day.
+// Incumbents implements procedure.Staffing. Each person comes with all the units in which they hold a post that day.
 func (r *Reader) Incumbents(ctx context.Context, h procedure.Holder, day string) ([]procedure.Person, error) {
 	if _, system := procedure.ServiceCode(h.User); system {
 		return r.systems.ServiceIncumbents(ctx, h.User)

@@ -10,7 +10,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// attemptRow counts the attempts at a password under one key, one after the other.
+// attemptRow counts the consecutive sign-in attempts under one key.
 type attemptRow struct {
 	Name string `gorm:"primaryKey"`
 	N    int
@@ -19,7 +19,7 @@ type attemptRow struct {
 
 func (attemptRow) TableName() string { return "login_attempts" }
 
-// keepAttempts is how long attempts are kept: longer than any lock.
+// attemptRetention is longer than any lockout.
 const keepAttempts = 24 * time.Hour
 
 // LoginAttempt counts a sign-in attempt before the password is checked, in one statement, so concurrent guesses cannot pass the limit. n is
@@ -63,7 +63,6 @@ func (s *Store) ClearLoginAttempts(ctx context.Context, keys ...string) error {
 	return db.ErrorOf(s.db.Write(ctx).Where("name IN ?", keys).Delete(&attemptRow{}), "forget the attempts")
 }
 
-// clearOldAttempts forgets the attempts of days ago.
 func (s *Store) clearOldAttempts(ctx context.Context) error {
 	result := s.db.Write(ctx).Where("at < ?", db.Micros(s.core.EngineTime().Add(-keepAttempts))).Delete(&attemptRow{})
 	return db.ErrorOf(result, "forget old attempts")

@@ -11,7 +11,7 @@ import (
 	"gongzhi/store"
 )
 
-// successors finds named units in the order given. A merged one leads to the unit that has taken it over, and each unit is returned once.
+// currentUnits returns units by their codes, in that order and each once, with merged units replaced by their successors.
 func (r *Reader) successors(ctx context.Context, codes []string) ([]store.UnitRow, error) {
 	var units []store.UnitRow
 	for _, code := range codes {

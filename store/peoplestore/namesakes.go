@@ -9,7 +9,7 @@ import (
 	"gongzhi/internal/record"
 )
 
-// qualify sets what tells a user from namesakes in the same district: the unit; if they share it, the only post; failing that, the login.
+// setQualifier sets what distinguishes a user from namesakes in the district: the unit; if they share it, the only post; or else the login.
 func (r *Reader) qualify(ctx context.Context, u *record.User, home string) error {
 	var rows []struct{ ID, Home, UnitName string }
 	err := r.db.Read(ctx).Raw(`SELECT users.id, users.home, own.name AS unit_name FROM users JOIN units ON units.code = users.home

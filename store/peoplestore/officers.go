@@ -17,7 +17,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// Officers returns the posts of some roles that people with open accounts hold on a civil day; without a day all that anybody ever held.
+// Officers returns the posts of some roles that enabled accounts hold on a civil day, or with an empty day all that were ever held.
 func (r *Reader) Officers(ctx context.Context, day string, roles ...procedure.Role) ([]record.Post, error) {
 	q := r.postQuery(ctx).Joins("JOIN users ON users.id = posts.user_id")
 	if slices.Contains(roles, procedure.AnyOwnRole) {
@@ -31,18 +31,15 @@ func (r *Reader) Officers(ctx context.Context, day string, roles ...procedure.Ro
 	return r.posts(q)
 }
 
-// LockAdmins keeps the posts of administrators as they are until the transaction ends: of two who end each other's, the second sees what
-// the first has done.
+// LockAdmins locks the administrators' posts until the transaction ends. If two administrators end each other's post, the second sees
+// what the first has done.
 func LockAdmins(tx *gorm.DB) error {
 	var ids []string
 	err := tx.Model(&postRow{}).Clauses(clause.Locking{Strength: "UPDATE"}).Where("role = ?", string(procedure.Admin)).Order("id").Pluck("id", &ids).Error
-	if err != nil {
-		return fmt.Errorf("lock the administrators: %w", err)
-	}
-	return nil
+	return db.Wrap(err, "lock the administrators")
 }
 
-// administered refuses a change after which nobody could administer the area of a unit any more.
+// requireAdmin refuses if no administrator is responsible for the area of a unit on a day.
 func administered(tx *gorm.DB, unit, day string) error {
 	var own store.UnitRow
 	if err := tx.Where("code = ?", unit).Take(&own).Error; err != nil {
@@ -61,13 +58,9 @@ func administered(tx *gorm.DB, unit, day string) error {
 	return db.Conflict(store.CodeLastAdmin, "这是最后一位系统管理员，之后没有人能管理账号。请先任命另一位")
 }
 
-// leavesAdmin refuses to shut the account of the last administrator.
+// requireOtherAdmin refuses if a user who has just been disabled was the last administrator of an area.
 func (s *Store) leavesAdmin(tx *gorm.DB, user string) error {
-	now := s.core.EngineTime()
-	if auditActor, known := record.AuditActorOf(tx.Statement.Context); known {
-		now = auditActor.At
-	}
-	day := calendar.DateOf(now).String()
+	day := calendar.DateOf(s.core.CaseTime(tx)).String()
 	var posts []postRow
 	if err := valid(tx, day).Select(postColumns).Where("user_id = ? AND role = ?", user, string(procedure.Admin)).Find(&posts).Error; err != nil {
 		return fmt.Errorf("read the posts: %w", err)
@@ -80,7 +73,7 @@ func (s *Store) leavesAdmin(tx *gorm.DB, user string) error {
 	return nil
 }
 
-// apart refuses a second one of the posts that exclude each other (三员分立) to somebody whose terms would overlap.
+// checkSeparationOfDuties refuses a post if its user holds another of the mutually exclusive posts (三员分立) in an overlapping term.
 func apart(tx *gorm.DB, p postRow) error {
 	if !slices.Contains(procedure.Separated(), procedure.Role(p.Role)) {
 		return nil
@@ -97,8 +90,8 @@ func apart(tx *gorm.DB, p postRow) error {
 		procedure.Role(other.Role).Title(), procedure.Role(p.Role).Title())
 }
 
-// SettleWatched does what was asked for about an officer or the rules, if it is confirmed, and returns what is kept of the request: a
-// password stays nowhere but with its account.
+// SettleProposedChange applies a proposal's change to an officer or to the rules, if it is confirmed. It returns the request for storing,
+// without the password's hash.
 func (s *Store) SettleWatched(tx *gorm.DB, request string, p ops.Proposal) (string, error) {
 	w, err := db.Decode[record.Watched](request)
 	if err != nil {

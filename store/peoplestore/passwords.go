@@ -20,7 +20,7 @@ func (formerPasswordRow) TableName() string { return "former_passwords" }
 // MaxFormer is how many former passwords of a person are kept.
 const MaxFormer = 10
 
-// retirePassword keeps the password that somebody has until now among his former ones.
+// retirePassword adds a user's current password to the former ones, and deletes all but the newest MaxFormer.
 func (s *Store) retirePassword(tx *gorm.DB, user string) error {
 	err := tx.Exec(`INSERT INTO former_passwords (user_id, until, hash) SELECT id, ?, password_hash FROM users WHERE id = ?
 		ON CONFLICT (user_id, until) DO NOTHING`, db.Micros(s.core.EngineTime()), user).Error

@@ -50,7 +50,7 @@ func savePost(tx *gorm.DB, p record.Post) error {
 		if err := tx.Model(&userRow{}).Where("id = ?", p.User).Update("home", row.Unit).Error; err != nil {
 			return fmt.Errorf("keep where somebody works: %w", err)
 		}
-		if old.ID == "" { // one that was given before this was asked stays, and its term may be changed
+		if old.ID == "" { // a post from before this rule stays, and its term may be changed
 			if err := apart(tx, row); err != nil {
 				return err
 			}
@@ -62,7 +62,7 @@ func savePost(tx *gorm.DB, p record.Post) error {
 	return auditPost(tx, old, row)
 }
 
-// checkTerm: both days are civil days, the last one inclusive or open.
+// checkTerm validates the first and the last civil day of a term. The last is inclusive, and may be empty.
 func checkTerm(from, to string) error {
 	first, err := calendar.ParseDate(from)
 	if err != nil {

@@ -88,7 +88,7 @@ func JoinCustomPosts(o *store.Reorganiser) error {
 }
 
 // JoinPosts settles the district's duties that the street held. Its administrator, operator and auditor would govern the whole
-// district, so their posts end where the district has its own. The other posts stay for the running cases: see afterJoining.
+// district, so their posts end where the district has its own. The other posts stay for the running cases: see narrowForJoinedStreets.
 func JoinPosts(o *store.Reorganiser) error {
 	posts, err := standingPosts(o, store.UnitsUnderPath(o.TX, o.After[o.To].Path))
 	if err != nil {
@@ -129,7 +129,7 @@ func JoinPosts(o *store.Reorganiser) error {
 	return nil
 }
 
-// MoveTrust keeps the first officers of a moved area trusted there. The area is stored by path.
+// MoveTrust updates the paths of moved areas in which first officers are trusted.
 func MoveTrust(o *store.Reorganiser) error {
 	for _, code := range o.Moved {
 		if err := o.TX.Model(&controlRow{}).Where("anchor = ?", o.Before[code].Path).Update("anchor", o.After[code].Path).Error; err != nil {
@@ -139,7 +139,7 @@ func MoveTrust(o *store.Reorganiser) error {
 	return nil
 }
 
-// widenTrust trusts a first officer of a joining street in the district, of which he becomes the officer.
+// widenTrust extends the trust in a first officer of a joining street to the whole district.
 func widenTrust(o *store.Reorganiser, user string) error {
 	street := o.After[o.Unit]
 	result := o.TX.Model(&controlRow{}).Where("user_id = ? AND anchor = ?", user, street.Path).Update("anchor", record.AreaOf(street))

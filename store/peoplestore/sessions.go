@@ -40,7 +40,7 @@ func (x Sessions) FindCtx(ctx context.Context, token string) ([]byte, bool, erro
 	return data, true, nil
 }
 
-// CommitCtx is Keep for a session that nobody looks for by its user.
+// CommitCtx is Save for a session without a user.
 func (x Sessions) CommitCtx(ctx context.Context, token string, data []byte, expiry time.Time) error {
 	return x.Keep(ctx, "", token, data, expiry)
 }
@@ -53,7 +53,7 @@ func (x Sessions) Keep(ctx context.Context, user, token string, data []byte, exp
 	return db.ErrorOf(result, "save the session")
 }
 
-// Of returns the data of a user's sessions, by the names that End takes.
+// OfUser returns the data of a user's sessions, by the hashes of their tokens.
 func (x Sessions) Of(ctx context.Context, user string) (map[string][]byte, error) {
 	var rows []sessionRow
 	if err := x.s.db.Read(ctx).Where("user_id = ? AND expiry > ?", user, db.Micros(x.s.core.EngineTime())).Find(&rows).Error; err != nil {
@@ -66,7 +66,7 @@ func (x Sessions) Of(ctx context.Context, user string) (map[string][]byte, error
 	return all, nil
 }
 
-// End ends sessions by the names that Of gives. Their rows stay until no request can be under way in them.
+// End ends sessions by the hashes that OfUser returns. Their rows stay until no request can still be running in them.
 func (x Sessions) End(ctx context.Context, names ...string) error {
 	result := x.s.db.Write(ctx).Model(&sessionRow{}).Where("token IN ?", names).
 		Updates(map[string]any{"data": []byte{}, "expiry": db.Micros(x.s.core.EngineTime())})
@@ -99,10 +99,7 @@ const endedKept = time.Minute
 // Sweep removes sessions that ended a while ago, and returns how many.
 func (x Sessions) Sweep(ctx context.Context) (int64, error) {
 	result := x.s.db.Write(ctx).Where("expiry <= ?", db.Micros(x.s.core.EngineTime().Add(-endedKept))).Delete(&sessionRow{})
-	if result.Error != nil {
-		return 0, fmt.Errorf("sweep sessions: %w", result.Error)
-	}
-	return result.RowsAffected, nil
+	return result.RowsAffected, db.ErrorOf(result, "sweep sessions")
 }
 
 // ClearLeftovers deletes ended sessions, old sign-in attempts and expired audit entries. Old idempotency keys are deleted by later writes.

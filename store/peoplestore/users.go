@@ -150,7 +150,11 @@ func (s *Store) changeUser(tx *gorm.DB, id string, c record.UserChange) error {
 			return err
 		}
 	}
-	if err := change(tx, &userRow{}, "id", id, values, db.NotFound(store.CodeUser, "账号 %.40q 不存在", id)); err != nil {
+	if len(values) == 0 {
+		values["id"] = id // only checks that the account exists
+	}
+	result := tx.Model(&userRow{}).Where("id = ?", id).Updates(values)
+	if err := db.RequireChange(result, "change id", db.NotFound(store.CodeUser, "账号 %.40q 不存在", id)); err != nil {
 		return err
 	}
 	if shuts && !old.Disabled {
@@ -162,22 +166,6 @@ func (s *Store) changeUser(tx *gorm.DB, id string, c record.UserChange) error {
 		}
 	}
 	return auditUser(tx, old, c)
-}
-
-// change sets columns of one row; absent is the refusal when there is none.
-func change(tx *gorm.DB, model any, key, id string, values map[string]any, absent error) error {
-	row := tx.Model(model).Where(map[string]any{key: id})
-	if len(values) == 0 {
-		values[key] = id // only whether it is there
-	}
-	result := row.Updates(values)
-	if result.Error != nil {
-		return fmt.Errorf("change %s: %w", key, result.Error)
-	}
-	if result.RowsAffected == 0 {
-		return absent
-	}
-	return nil
 }
 
 // UserByLogin finds an account with all its posts and the hash of its password; CodeUser when there is none.

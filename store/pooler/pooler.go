@@ -53,7 +53,7 @@ func backend(ctx context.Context, c *pgx.Conn) (pid uint32, _ error) {
 	return pid, err
 }
 
-// breaksStatements prepares and runs a statement of one name on two connections, as two programs would.
+// breaksStatements reports whether a prepared statement of one name fails when two connections use it, as two programs would.
 func breaksStatements(ctx context.Context, conns ...*pgconn.PgConn) (bool, error) {
 	const duplicate, unknown = "42P05", "26000"
 	name := "gongzhi_probe_" + rand.Text()

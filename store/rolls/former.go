@@ -10,7 +10,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// formerRow is a roll whose people are not sealed yet.
+// unencryptedRollRow names a roll that is still in plain text. The empty name asks for a Wipe.
 type formerRow struct {
 	Roll string `gorm:"primaryKey"`
 }
@@ -31,7 +31,7 @@ func SealFormer(ctx context.Context, d *db.DB, among clause.Expr, seal func(tx *
 		err := d.Transaction(ctx, func(tx *gorm.DB) error {
 			var own []formerRow
 			if err := db.ForUpdate(tx).Where("roll = ?", left[0].Roll).Find(&own).Error; err != nil || len(own) == 0 {
-				return err // another program has sealed it
+				return err // no row: another program has encrypted it
 			}
 			if err := seal(tx, own[0].Roll); err != nil {
 				return err

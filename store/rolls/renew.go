@@ -20,7 +20,7 @@ type Column struct {
 	Table, Name string
 	Key         []string // the primary key
 	With        []string // further columns that Renew needs
-	// Renew returns a value under the key that writes, and its age. row has Key and then With, as text.
+	// Renew returns a value encrypted with the current key, and the age of the stored one. row has Key and then With, as text.
 	Renew func(row []string, value string) (string, seal.Age)
 }
 
@@ -36,10 +36,10 @@ func (s *Safe) Texts() Column {
 	return s.Column("名单的检索内容", textsRow{}.TableName(), []string{"roll", "part"}, func(key []string) string { return "texts " + key[1] })
 }
 
-// Renew is seal.Lock.Renew for what Seal gives.
+// Renew encrypts a result of Seal again with the current key, and returns the age of the stored value.
 func (r Roll) Renew(whose, sealed string) (string, seal.Age) { return r.lock.Renew(whose, sealed) }
 
-// RenewAgent is Renew for what Agent gives.
+// RenewAgent is Renew for a result of EncryptAgent.
 func (r Roll) RenewAgent(sealed string) (string, seal.Age) {
 	name, err := r.OpenAgent(sealed)
 	if err != nil {
@@ -66,24 +66,24 @@ const (
 	Unreadable = seal.Unreadable
 )
 
-// Tally counts the values of a column that are not under the key that writes.
+// Tally counts the values of a column that are not encrypted with the current key.
 type Tally struct{ Former, Unreadable int }
 
 // renewBatch is the number of rows that are read, and written, at once.
 const renewBatch = 200
 
-// value is a value of a Column, in the types that the driver gives and takes.
+// staleValue is a value under a former key and its replacement, in the types of the driver.
 type value struct {
 	key           []any
 	stored, fresh any
 }
 
-// Count reads the whole column and changes nothing.
+// Count counts the column's values that are unreadable or under a former key. It changes nothing.
 func (c Column) Count(ctx context.Context, d *db.DB) (Tally, error) {
 	return c.walk(ctx, d, func([]value) error { return nil })
 }
 
-// Rewrite puts the values of a column under the key that writes, and tells done of each batch. It leaves a row that a program has changed
+// Rewrite encrypts the values of a column with the current key, and calls done after each batch. It skips a row that a program has changed
 // meanwhile or is changing, so repeat it until it finds none. It keeps no state: an interrupted run is run again.
 func (c Column) Rewrite(ctx context.Context, d *db.DB, done func(values int)) (Tally, error) {
 	return c.walk(ctx, d, func(batch []value) error {

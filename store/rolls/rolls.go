@@ -1,4 +1,4 @@
-// Package rolls seals the people on the rolls of votes and of elections, and finds them all the same.
+// Package rolls encrypts the personal data on the rolls of polls and elections, and searches it.
 package rolls
 
 import (
@@ -10,14 +10,14 @@ import (
 	"gongzhi/internal/platform/seal"
 )
 
-// Roll seals what lies on one roll.
+// Roll encrypts and decrypts the personal data of one roll.
 type Roll struct {
 	number string
 	ring   seal.Ring
 	lock   seal.Lock
 }
 
-// Seal seals a value for a row. Whose it is names the row within the roll.
+// Seal encrypts the JSON of a value. whose identifies its row within the roll.
 func (r Roll) Seal(whose string, v any) (string, error) {
 	text, err := json.Marshal(v)
 	if err != nil {
@@ -26,10 +26,10 @@ func (r Roll) Seal(whose string, v any) (string, error) {
 	return r.lock.SealColumn(whose, text), nil
 }
 
-// SealText seals what is encoded already.
+// SealText is Seal for a value that is already encoded.
 func (r Roll) SealText(whose, text string) string { return r.lock.SealText(whose, text) }
 
-// OpenText opens what SealText gives.
+// OpenText decrypts a result of SealText.
 func (r Roll) OpenText(whose, sealed string) (string, error) {
 	text, ok := r.lock.OpenText(whose, sealed)
 	if !ok {
@@ -38,14 +38,14 @@ func (r Roll) OpenText(whose, sealed string) (string, error) {
 	return text, nil
 }
 
-// Open opens what Seal gives.
+// Open decrypts and decodes a result of Seal.
 func Open[V any](r Roll, whose, sealed string) (V, error) {
 	var v V
 	err := r.OpenInto(&v, new([]byte), whose, sealed)
 	return v, err
 }
 
-// OpenInto is Open for whoever opens many, one after the other in the same room.
+// OpenInto is Open for many values in turn: it decodes into v, and reuses the buffer room.
 func (r Roll) OpenInto(v any, room *[]byte, whose, sealed string) error {
 	text, ok := r.lock.OpenColumn(room, whose, sealed)
 	if !ok {
@@ -57,7 +57,7 @@ func (r Roll) OpenInto(v any, room *[]byte, whose, sealed string) error {
 	return nil
 }
 
-// Reseal seals what a change makes of a sealed value.
+// Reseal decrypts a value, applies a change and encrypts the result.
 func Reseal[V any](r Roll, whose, sealed string, change func(V) V) (string, error) {
 	v, err := Open[V](r, whose, sealed)
 	if err != nil {
@@ -66,11 +66,11 @@ func Reseal[V any](r Roll, whose, sealed string, change func(V) V) (string, erro
 	return r.Seal(whose, change(v))
 }
 
-// Erased stands where somebody's words were.
+// Erased replaces a person's text after its retention period.
 const Erased = "（保存期满，已删除）"
 
-// Agent seals who votes for somebody: under one key the same name is the same in each row, by which those are found whom one person
-// represents. Nobody is nobody.
+// EncryptAgent encrypts the name of a voter's proxy deterministically, so that the rows with the same proxy can be found under one key.
+// The empty name stays empty.
 func (r Roll) Agent(name string) string {
 	if name == "" {
 		return ""
@@ -78,7 +78,7 @@ func (r Roll) Agent(name string) string {
 	return r.ring.Keys[0].For("agents").SealSame(name)
 }
 
-// OpenAgent opens what Agent gives.
+// DecryptAgent reverses EncryptAgent.
 func (r Roll) OpenAgent(sealed string) (string, error) {
 	if sealed == "" {
 		return "", nil
@@ -94,10 +94,10 @@ func (r Roll) strange(whose string) error {
 	return fmt.Errorf("%s on the roll of %s cannot be opened: it was changed, or sealed with another key", whose, r.number)
 }
 
-// Name stands for a name, to find it again.
+// Name returns the digest of a name under the current key, by which a row is found.
 func (r Roll) Name(name string) string { return nameDigest(r.ring.Keys[0], name) }
 
-// Names returns what Name gives under each key: a row has one of them.
+// Names returns the digest of a name under each key. A row has one of them.
 func (r Roll) Names(name string) (all []string) {
 	for _, k := range r.ring.Keys {
 		all = append(all, nameDigest(k, name))

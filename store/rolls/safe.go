@@ -10,7 +10,7 @@ import (
 	"gongzhi/internal/platform/seal"
 )
 
-// Safe seals rolls. It gets its secrets after the database was opened, which says whether they are the right ones; until then it refuses.
+// Safe derives the keys of rolls and cases. It refuses until Unlock, because its secrets are first checked against the opened database.
 type Safe struct {
 	ring seal.Ring
 	ids  sync.Map // caseIDs by the number of a case
@@ -29,7 +29,7 @@ var errLocked = errors.New("store: there is no key for the people on rolls")
 // Unlock gives the safe the secrets of the installation.
 func (s *Safe) Unlock(ring seal.Ring) { s.ring = ring }
 
-// KeyID names the secret of a case that is filed now.
+// KeyID returns the id of the secret under which new cases are filed, or "" before Unlock.
 func (s *Safe) KeyID() string {
 	if len(s.ring.Keys) == 0 {
 		return ""
@@ -37,7 +37,7 @@ func (s *Safe) KeyID() string {
 	return s.ring.ID(s.ring.Keys[0])
 }
 
-// Secret is the one under which a case was filed; for what is no case, the installation's first.
+// Secret returns the secret under which a case was filed, or the installation's first secret if there is no such case.
 func (s *Safe) Secret(tx *gorm.DB, number string) (seal.Key, error) {
 	secret, _, err := s.findSecret(tx, number)
 	return secret, err
@@ -75,7 +75,7 @@ func (s *Safe) findSecret(tx *gorm.DB, number string) (secret seal.Key, uid stri
 	return seal.Key{}, "", fmt.Errorf("%s was filed under key %s, which this program's GONGZHI_BALLOT_KEY lacks", number, ids.KeyID)
 }
 
-// Roll is the one of a case, unless the secret under which that was filed is missing.
+// Roll returns the roll of a case. It fails if the secret under which the case was filed is missing.
 func (s *Safe) Roll(tx *gorm.DB, number string) (Roll, error) {
 	if _, err := s.Secret(tx, number); err != nil {
 		return Roll{}, err
@@ -83,7 +83,7 @@ func (s *Safe) Roll(tx *gorm.DB, number string) (Roll, error) {
 	return s.Named(number), nil
 }
 
-// Standing is a roll that belongs to no case.
+// StandaloneRoll returns a roll that belongs to no case. It fails before Unlock.
 func (s *Safe) Standing(name string) (Roll, error) {
 	if len(s.ring.Keys) == 0 {
 		return Roll{}, errLocked
@@ -91,7 +91,8 @@ func (s *Safe) Standing(name string) (Roll, error) {
 	return s.Named(name), nil
 }
 
-// Named returns a roll of an unlocked safe. Each has keys of its own: two cannot be joined. A row has the secret that was writing at its time.
+// NamedRoll returns a roll of an unlocked safe. Each roll has its own keys, so that two cannot be matched against each other. A row is
+// encrypted with the secret that was current when it was written.
 func (s *Safe) Named(name string) Roll {
 	ring := s.ring.For(purpose + name)
 	return Roll{name, ring, ring.Cipher()}

@@ -12,13 +12,13 @@ import (
 	"gongzhi/store/db"
 )
 
-// Text is what is searched of somebody on a roll.
+// Text is the searchable texts of one person on a roll, with that person's number.
 type Text struct {
 	No    string
 	Texts []string
 }
 
-// textsRow is the texts of some people, sealed as one.
+// textsRow is the texts of some people, encrypted as one value.
 type textsRow struct {
 	Roll string `gorm:"primaryKey"`
 	Part int    `gorm:"primaryKey;autoIncrement:false"`
@@ -29,10 +29,10 @@ func (textsRow) TableName() string { return "roll_texts" }
 
 func (r textsRow) whose() string { return fmt.Sprint("texts ", r.Part) }
 
-// between stands between two people. No text that is stored has it.
+// personSeparator separates two people in a textsRow. No stored text contains it.
 const between = "\x00"
 
-// AddTexts adds people, whom Find finds from then on. Whoever calls it holds the lock of the roll.
+// AddTexts makes people searchable with Find. The caller must hold the lock of the roll.
 func (r Roll) AddTexts(tx *gorm.DB, people []Text) error {
 	var all Texts
 	for _, p := range people {
@@ -43,10 +43,10 @@ func (r Roll) AddTexts(tx *gorm.DB, people []Text) error {
 	return r.StoreTexts(tx, &all)
 }
 
-// Texts gathers what is searched of some hundred people.
+// Texts collects the searchable texts of some hundred people.
 type Texts struct{ all strings.Builder }
 
-// Add adds somebody.
+// Add appends the texts of one person.
 func (t *Texts) Add(p Text) error {
 	if err := db.CheckText(p.Texts...); err != nil {
 		return err
@@ -60,7 +60,7 @@ func (t *Texts) Add(p Text) error {
 	return nil
 }
 
-// StoreTexts is AddTexts of what was gathered before.
+// StoreTexts is AddTexts for texts that were collected beforehand, with one row for each part.
 func (r Roll) StoreTexts(tx *gorm.DB, parts ...*Texts) error {
 	var last int
 	if err := tx.Model(&textsRow{}).Select("COALESCE(MAX(part), 0)").Where("roll = ?", r.number).Scan(&last).Error; err != nil {
@@ -79,7 +79,7 @@ func (r Roll) StoreTexts(tx *gorm.DB, parts ...*Texts) error {
 	return nil
 }
 
-// DropTexts forgets everybody on the roll.
+// DropTexts deletes all searchable texts of the roll.
 func (r Roll) DropTexts(tx *gorm.DB) error {
 	return db.ErrorOf(tx.Where("roll = ?", r.number).Delete(&textsRow{}), "drop the texts of a roll")
 }
@@ -87,7 +87,7 @@ func (r Roll) DropTexts(tx *gorm.DB) error {
 // unspaced removes the spaces and dots with which names are padded or divided.
 var unspaced = strings.NewReplacer(" ", "", "\u00a0", "", "·", "", "•", "", "・", "")
 
-// Find gives the numbers of those after a number who have a text in one of theirs, or in their number, in order. Spaces are ignored.
+// Find returns, sorted, the numbers greater than after of the people whose texts or number contain a text. Spaces are ignored.
 func (r Roll) Find(tx *gorm.DB, text, after string) ([]string, error) {
 	wanted := unspaced.Replace(record.Searched(text))
 	var found []string
@@ -117,11 +117,10 @@ func (r Roll) Find(tx *gorm.DB, text, after string) ([]string, error) {
 	return slices.Compact(found), nil
 }
 
-// lookedFor is how many people are looked for in one statement.
 const lookedFor = 500
 
-// Chosen reads the first rows of a query, which has people in the order of their numbers after a number. With a text these are only those of
-// whom Find finds it.
+// ReadMatching reads up to limit rows of a query, which must list people by number, starting above after. With a text, it reads only the
+// people whom Find returns for it.
 func Chosen[R any](r Roll, tx *gorm.DB, text, after string, limit int, query func() *gorm.DB) ([]R, error) {
 	var rows []R
 	if text == "" {

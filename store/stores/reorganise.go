@@ -20,7 +20,7 @@ var errPreview = errors.New("preview")
 func (s *Store) Reorganise(ctx context.Context, r record.Reorganisation) (record.Reorganised, error) {
 	var out record.Reorganised
 	err := s.DB().Transaction(ctx, func(tx *gorm.DB) error {
-		if err := peoplestore.LockAdmins(tx); err != nil { // in the order of Staff
+		if err := peoplestore.LockAdmins(tx); err != nil { // the same order of locks as in ApplyStaffing
 			return err
 		}
 		o, err := s.BeginReorganisation(tx, r)

@@ -36,7 +36,6 @@ func (r pushRow) push() (record.Push, error) {
 		State: record.PushState(r.State), Failures: r.Failures, Queued: db.Moment(r.Queued), Due: db.Moment(r.Due), Attempts: attempts}, err
 }
 
-// keptAttempts is how many attempts the log keeps for each push.
 const keptAttempts = 20
 
 func insertPushes(tx *gorm.DB, subscription string, pushes []record.Push, now time.Time) error {
@@ -56,11 +55,8 @@ func insertPushes(tx *gorm.DB, subscription string, pushes []record.Push, now ti
 func (s *Store) QueuePushes(ctx context.Context, sub record.Subscription, to int64, pushes []record.Push, now time.Time) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		moved := tx.Model(&subscriptionRow{}).Where("id = ? AND place = ?", sub.ID, sub.Position).Update("place", to)
-		if moved.Error != nil {
-			return fmt.Errorf("advance the subscription: %w", moved.Error)
-		}
-		if moved.RowsAffected == 0 {
-			return nil
+		if moved.Error != nil || moved.RowsAffected == 0 {
+			return db.ErrorOf(moved, "advance the subscription")
 		}
 		return insertPushes(tx, sub.ID, pushes, now)
 	})
@@ -86,21 +82,15 @@ func endPause(tx *gorm.DB, subscription string) error {
 // server was first. A push whose sender dies is due again when its lease ends.
 func (s *Store) ClaimPush(ctx context.Context, subscription string, now, until time.Time) (*record.Push, error) {
 	var row pushRow
-	err := s.db.Read(ctx).Where("state = ? AND subscription = ? AND due <= ?", string(record.PushPending), subscription, db.Micros(now)).
-		Order("due, place").Limit(1).Find(&row).Error
-	if err != nil {
-		return nil, fmt.Errorf("look for a due push: %w", err)
-	}
-	if row.ID == "" {
-		return nil, nil
+	due := s.db.Read(ctx).Where("state = ? AND subscription = ? AND due <= ?", string(record.PushPending), subscription, db.Micros(now)).
+		Order("due, place").Limit(1).Find(&row)
+	if due.Error != nil || row.ID == "" {
+		return nil, db.ErrorOf(due, "look for a due push")
 	}
 	claimed := s.db.Write(ctx).Model(&pushRow{}).Where("subscription = ? AND id = ? AND state = ? AND due = ?", subscription, row.ID, row.State, row.Due).
 		Update("due", db.Micros(until))
-	if claimed.Error != nil {
-		return nil, fmt.Errorf("claim the push: %w", claimed.Error)
-	}
-	if claimed.RowsAffected == 0 {
-		return nil, nil
+	if claimed.Error != nil || claimed.RowsAffected == 0 {
+		return nil, db.ErrorOf(claimed, "claim the push")
 	}
 	row.Due = db.Micros(until)
 	p, err := row.push()
@@ -139,8 +129,8 @@ func (s *Store) SettlePush(ctx context.Context, p record.Push, o record.PushOutc
 	})
 }
 
-// ResendPushes makes a push due now with all its attempts ahead, or with an empty id all events that have failed and not arrived since. It
-// returns how many.
+// ResendPushes makes a push due now and resets its failures; with an empty id, all pushes that have failed and not arrived since. It
+// returns their number.
 func (s *Store) ResendPushes(ctx context.Context, account, subscription, id string, now time.Time) (n int64, err error) {
 	err = s.withSubscription(ctx, account, subscription, "重发事件", func(tx *gorm.DB, _ record.Subscription) ([]record.AuditChange, error) {
 		if err := endPause(tx, subscription); err != nil {

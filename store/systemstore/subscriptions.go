@@ -41,11 +41,7 @@ func subscriptionOwner(id string) string { return "subscription " + id }
 const maxSubscriptions = 5
 
 func (r *Reader) readSubscriptions(q *gorm.DB) ([]record.Subscription, error) {
-	var rows []subscriptionRow
-	if err := q.Order("created, id").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read subscriptions: %w", err)
-	}
-	return db.Convert(rows, func(row subscriptionRow) (_ record.Subscription, err error) {
+	return db.List(q.Order("created, id"), "subscriptions", func(row subscriptionRow) (_ record.Subscription, err error) {
 		var t subscriptionTarget
 		if text, ok := r.core.Vault().Open(row.Target, subscriptionOwner(row.ID)); ok {
 			t, err = db.Decode[subscriptionTarget](text)
@@ -55,7 +51,7 @@ func (r *Reader) readSubscriptions(q *gorm.DB) ([]record.Subscription, error) {
 	})
 }
 
-// Subscriptions returns those of an account, or all for an empty one, oldest first.
+// Subscriptions returns the subscriptions of an account, or all if account is empty, oldest first.
 func (r *Reader) Subscriptions(ctx context.Context, account string) ([]record.Subscription, error) {
 	q := r.db.Read(ctx)
 	if account != "" {
@@ -167,10 +163,7 @@ func (s *Store) DeleteSubscription(ctx context.Context, account, id string) erro
 		if err := tx.Where("subscription = ?", id).Delete(&pushRow{}).Error; err != nil {
 			return nil, fmt.Errorf("delete the pushes: %w", err)
 		}
-		if err := tx.Delete(&subscriptionRow{ID: id}).Error; err != nil {
-			return nil, fmt.Errorf("delete the subscription: %w", err)
-		}
-		return nil, nil
+		return nil, db.ErrorOf(tx.Delete(&subscriptionRow{ID: id}), "delete the subscription")
 	})
 }
 

@@ -2,7 +2,6 @@ package workplacestore
 
 import (
 	"context"
-	"fmt"
 	"time"
 
 	"gorm.io/gorm"
@@ -46,12 +45,7 @@ func momentOrZero(us int64) time.Time {
 	return db.Moment(us)
 }
 
-func workplaceError(what string, err error) error {
-	if err != nil {
-		return fmt.Errorf("%s of the workplace app: %w", what, err)
-	}
-	return nil
-}
+func workplaceError(what string, err error) error { return db.Wrap(err, what+" of the workplace app") }
 
 // CountWorkplaceCall implements workplace.Store.
 func (s *Store) CountWorkplaceCall(ctx context.Context, month string) error {

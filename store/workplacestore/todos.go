@@ -36,8 +36,8 @@ func (s *Store) WantTodo(ctx context.Context, t workplace.Todo) error {
 	return db.ErrorOf(s.db.Write(ctx).Clauses(clause.OnConflict{DoNothing: true}).Create(&row), "ask for a to-do of the workplace app")
 }
 
-// dueTodos selects the to-dos that need a call. One is wanted while its task is open and held by a post of its user, or of somebody
-// whom he represents, and while he has the same workplace account.
+// dueTodosQuery selects the to-dos that need a call. A to-do is wanted while its task is open and held by a post of its user, or of a
+// person whom the user represents, and while the user has the same workplace account.
 func dueTodos() string {
 	return `SELECT source, task, user_id, account, owner, created, remote, deadline, failures, next_at, wanted, COALESCE(due, 0), COALESCE(body, '')
 	FROM (SELECT w.*, tasks.due, tasks.body, CASE WHEN tasks.open

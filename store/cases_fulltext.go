@@ -118,12 +118,16 @@ func (r *Reader) indexClosed(tx *gorm.DB, numbers []string) error {
 		UNION ALL SELECT number, words FROM cases CROSS JOIN case_words WHERE number IN ? AND NOT open AND case_number = number
 		UNION ALL SELECT number, tasks.search FROM cases CROSS JOIN tasks WHERE number IN ? AND NOT cases.open AND case_number = number`,
 		[]any{numbers, numbers, numbers})
+	if err != nil {
+		return fmt.Errorf("index closed cases: %w", err)
+	}
 	for _, number := range slices.Sorted(maps.Keys(texts)) {
-		if err == nil {
-			err = r.saveTerms(tx, number, strings.Join(indexTerms(strings.Join(texts[number], " ")), " "))
+		terms := indexTerms(strings.Join(texts[number], " "))
+		if err := r.saveTerms(tx, number, strings.Join(terms, " ")); err != nil {
+			return fmt.Errorf("index closed cases: %w", err)
 		}
 	}
-	return db.Wrap(err, "index closed cases")
+	return nil
 }
 
 func (r *Reader) saveTerms(tx *gorm.DB, number, terms string) error {

@@ -72,10 +72,8 @@ func (r *Reader) Cases(ctx context.Context, s record.Scope, f record.CaseFilter)
 func (r *Reader) firstCases(matching, keys *gorm.DB, n int, candidates func() ([]condition, error)) ([]caseRow, error) {
 	matching, keys = matching.Limit(n).Session(&gorm.Session{}), keys.Session(&gorm.Session{})
 	walk := func(keys *gorm.DB, window int) (rows []caseRow, err error) {
-		if err = r.lookUp(matching, where("?", keys.Limit(window)), "candidate", casesTable, "number").Find(&rows).Error; err != nil {
-			err = fmt.Errorf("read cases: %w", err)
-		}
-		return rows, err
+		result := r.lookUp(matching, where("?", keys.Limit(window)), "candidate", casesTable, "number").Find(&rows)
+		return rows, db.ErrorOf(result, "read cases")
 	}
 	var sets []condition
 	for window := 4 * n; ; {
@@ -90,13 +88,13 @@ func (r *Reader) firstCases(matching, keys *gorm.DB, n int, candidates func() ([
 		}
 		window *= 6
 		set, found, err := intersectSmall(matching, sets, 2*window) // which is sure to fill the page
-		if err == nil && found {
+		if err != nil {
+			return nil, err
+		}
+		if found {
 			return walk(r.lookUp(keys, set, "case_number", casesTable, "number"), math.MaxInt32)
 		}
-		if err == nil {
-			_, found, err = intersectSmall(matching, []condition{where("?", keys)}, window)
-		}
-		if err != nil {
+		if _, found, err = intersectSmall(matching, []condition{where("?", keys)}, window); err != nil {
 			return nil, err
 		}
 		if found {

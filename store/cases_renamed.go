@@ -76,7 +76,8 @@ func (r *Reader) renameAwaited(ctx context.Context, cases []record.Case) error {
 	waiting := map[string]*record.Case{}
 	for i, c := range cases {
 		if c.NextWho != "" {
-			numbers, waiting[c.Number] = append(numbers, c.Number), &cases[i]
+			numbers = append(numbers, c.Number)
+			waiting[c.Number] = &cases[i]
 		}
 	}
 	if len(numbers) == 0 {

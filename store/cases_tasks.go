@@ -162,12 +162,16 @@ func (r *Reader) answered(page *gorm.DB, s record.Scope, f record.TaskFilter, o 
 		sets = append(sets, r.casesOfKinds([]procedure.Kind{f.Kind}, where("open = FALSE")))
 	}
 	set, few, err := intersectSmall(page, sets, maxTaskCases)
+	if err != nil {
+		return nil, err
+	}
 	mine := eachOf(actorsOf(s), tasksTable, where("state = 'done'"))
 	if few { // CASE keeps the indexes of actors out of the plan
 		c := either(mine)
-		return r.lookUp(page, condition{"SELECT case_number AS candidate FROM (" + set.sql + ") AS candidates", set.args}, "candidate", tasksTable, "case_number").Where("CASE WHEN "+c.sql+" THEN TRUE END", c.args...), nil
+		candidates := condition{"SELECT case_number AS candidate FROM (" + set.sql + ") AS candidates", set.args}
+		return r.lookUp(page, candidates, "candidate", tasksTable, "case_number").Where("CASE WHEN "+c.sql+" THEN TRUE END", c.args...), nil
 	}
-	return o.Sorted(firstOfEach(page, mine)).Limit(limit + 1), err
+	return o.Sorted(firstOfEach(page, mine)).Limit(limit + 1), nil
 }
 
 func filterTasks(q *gorm.DB, f record.TaskFilter) (*gorm.DB, error) {

@@ -255,9 +255,10 @@ func (v *Vault) openText(stored, owner string) (string, error) {
 }
 
 func (v *Vault) sealDraft(row draftRow) (_ draftRow, err error) {
-	if row.Title, err = v.Seal(row.Title, draftOwner(row.UserID, row.ID)); err == nil {
-		row.Form, err = v.Seal(row.Form, draftOwner(row.UserID, row.ID))
+	if row.Title, err = v.Seal(row.Title, draftOwner(row.UserID, row.ID)); err != nil {
+		return row, err
 	}
+	row.Form, err = v.Seal(row.Form, draftOwner(row.UserID, row.ID))
 	return row, err
 }
 

@@ -108,10 +108,11 @@ func (r *Reader) asOf(ctx context.Context, f *record.Filing) error {
 	if c.Amended != nil && c.Amended.Part != nil {
 		c.Fields = c.Amended.Part.Apply(f.Form, c.Fields)
 	}
-	if f.Form, err = compact(c.Fields); err == nil {
-		f.FormHash = db.Hash(f.Form)
+	if f.Form, err = compact(c.Fields); err != nil {
+		return err
 	}
-	return err
+	f.FormHash = db.Hash(f.Form)
+	return nil
 }
 
 // applyCorrections applies the corrections of a case to its filing and lists them in Versions: all in order, or only the last.

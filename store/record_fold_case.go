@@ -218,10 +218,11 @@ func listPublished(f *fold, e procedure.Event, p procedure.Published) error {
 	row, err := newListRow(record.ListVersion{
 		District: p.District, Version: p.Version, Base: p.Base, Why: p.Why, Case: f.number, Published: db.Clean(e.At),
 	}, changes)
-	if err == nil {
-		f.lists = append(f.lists, row)
+	if err != nil {
+		return err
 	}
-	return err
+	f.lists = append(f.lists, row)
+	return nil
 }
 
 // errUnknownReference refuses an event that names something that its case does not have. Only a bug in a workflow causes that.

@@ -71,13 +71,14 @@ func (f *fold) task(e procedure.Event, id string) (*taskDoc, error) {
 
 func taskUnmanned(f *fold, e procedure.Event, p procedure.Tasked) error {
 	t, err := f.task(e, p.Task)
-	if err == nil {
-		t.Unmanned, t.AllRecused = true, p.Recused
-		if e.Command != "" {
-			t.VacatedAt = new(db.Clean(e.At))
-		}
+	if err != nil {
+		return err
 	}
-	return err
+	t.Unmanned, t.AllRecused = true, p.Recused
+	if e.Command != "" {
+		t.VacatedAt = new(db.Clean(e.At))
+	}
+	return nil
 }
 
 // foldTaskRead records when and by whom a task or a copy was first opened (已阅). A user who opens a task can act on it, so its post is
@@ -131,11 +132,12 @@ func taskReminded(f *fold, e procedure.Event, p procedure.Reminded) error {
 
 func taskUrged(f *fold, e procedure.Event, p procedure.Urged) error {
 	t, err := f.task(e, p.Task)
-	if err == nil {
-		t.Urged++
-		t.UrgedAt, t.UrgedToday = new(db.Clean(e.At)), p.Nth
+	if err != nil {
+		return err
 	}
-	return err
+	t.Urged++
+	t.UrgedAt, t.UrgedToday = new(db.Clean(e.At)), p.Nth
+	return nil
 }
 
 // foldTaskMoved changes a task's holder. 转办 passes the responsibility on; 委派 lends the task and remembers the owner.
@@ -176,26 +178,29 @@ func taskMoved(f *fold, e procedure.Event, p procedure.Moved) error {
 
 func taskBlocked(f *fold, e procedure.Event, p procedure.Tasked) error {
 	t, err := f.task(e, p.Task)
-	if err == nil {
-		t.State = record.TaskBlocked
+	if err != nil {
+		return err
 	}
-	return err
+	t.State = record.TaskBlocked
+	return nil
 }
 
 func taskUnblocked(f *fold, e procedure.Event, p procedure.Tasked) error {
 	t, err := f.task(e, p.Task)
-	if err == nil {
-		t.State = record.TaskOpen
+	if err != nil {
+		return err
 	}
-	return err
+	t.State = record.TaskOpen
+	return nil
 }
 
 func taskRedated(f *fold, e procedure.Event, p procedure.Redated) error {
 	t, err := f.task(e, p.Task)
-	if err == nil {
-		t.redate(e, p)
+	if err != nil {
+		return err
 	}
-	return err
+	t.redate(e, p)
+	return nil
 }
 
 // redate sets a task's deadline; without one the task is paused. Its card is cleared unless the new deadline has passed.
@@ -233,17 +238,24 @@ func taskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
 	t.Opinion = e.Note
 	t.Late = p.Late
 	t.ActorName, t.ActorUser, t.ActorFor = e.Actor.Title(), e.Actor.User, e.Actor.For
-	t.Back, err = f.backTo(t, p)
+	if t.Back, err = f.backTo(t, p); err != nil {
+		return err
+	}
 	if t.Back != "" {
 		f.c.sentBack(p.Stage, t.Back, p.Round, db.Clean(e.At))
 	}
 	t.Disputed = disputed(e.Fields)
 	f.spellOf(t)
-	if err == nil && p.Amends != nil {
+	if p.Amends != nil {
 		f.c.Urgency = p.Amends.Urgency
-		err = cmp.Or(f.amend(e.Seq, p.Amends.Title), f.reroute(*p.Amends))
+		if err := f.amend(e.Seq, p.Amends.Title); err != nil {
+			return err
+		}
+		if err := f.reroute(*p.Amends); err != nil {
+			return err
+		}
 	}
-	return cmp.Or(err, f.supersede(e, t))
+	return f.supersede(e, t)
 }
 
 // supersede marks, in a long case, the earlier tasks that the latest one repeats. Rights, recusals and messages ask whether a user has

@@ -45,10 +45,10 @@ func (r *Reader) Registers(ctx context.Context, reader record.RegisterReader, di
 	}
 	entries := func() *gorm.DB { return entriesFor(r.db.Read(ctx), reader).Where("district = ?", district) }
 	err := entries().Select("register, heads, state").Group("register, heads, state").Order("min(at), register, heads, state").Scan(&shapes).Error
-	if err == nil {
-		err = entries().Select("register, count(DISTINCT row_id) AS n").Group("register").Scan(&counts).Error
-	}
 	if err != nil {
+		return nil, fmt.Errorf("read the registers: %w", err)
+	}
+	if err := entries().Select("register, count(DISTINCT row_id) AS n").Group("register").Scan(&counts).Error; err != nil {
 		return nil, fmt.Errorf("read the registers: %w", err)
 	}
 	rows := map[string]int{}
@@ -63,7 +63,8 @@ func (r *Reader) Registers(ctx context.Context, reader record.RegisterReader, di
 		}
 		i := slices.IndexFunc(list, func(known record.Register) bool { return known.Title == shape.Register })
 		if i < 0 {
-			i, list = len(list), append(list, record.Register{Title: shape.Register, Columns: []record.RegisterColumn{heads[0]}, Rows: rows[shape.Register]})
+			i = len(list)
+			list = append(list, record.Register{Title: shape.Register, Columns: []record.RegisterColumn{heads[0]}, Rows: rows[shape.Register]})
 		}
 		one := &list[i]
 		for _, head := range heads[1:] { // the first names the row, whatever this procedure calls it

@@ -86,11 +86,10 @@ func JoinIndicators(o *Reorganiser) error {
 // would get rules that nobody has confirmed for them, so the street's are only offered as a file.
 func JoinRules(o *Reorganiser) error {
 	var own, theirs []ruleVersionRow
-	err := o.TX.Where("district = ?", o.Unit).Order("version DESC").Limit(1).Find(&own).Error
-	if err == nil {
-		err = o.TX.Where("district = ?", o.To).Limit(1).Find(&theirs).Error
+	if err := o.TX.Where("district = ?", o.Unit).Order("version DESC").Limit(1).Find(&own).Error; err != nil {
+		return fmt.Errorf("read the rules: %w", err)
 	}
-	if err != nil {
+	if err := o.TX.Where("district = ?", o.To).Limit(1).Find(&theirs).Error; err != nil {
 		return fmt.Errorf("read the rules: %w", err)
 	}
 	inUse := len(theirs) > 0
@@ -105,7 +104,9 @@ func JoinRules(o *Reorganiser) error {
 	default:
 		o.Say("区里还没有自己的规则，也没有别的街道：街道的现行规则成为区里的第 1 版。")
 		first := own[0]
-		first.District, first.Version, first.Reason, first.At = o.To, 1, "沿用"+o.Before[o.Unit].Name+"的规则", db.Micros(o.store.CaseTime(o.TX))
+		first.District, first.Version = o.To, 1
+		first.Reason = "沿用" + o.Before[o.Unit].Name + "的规则"
+		first.At = db.Micros(o.store.CaseTime(o.TX))
 		if err := o.TX.Create(&first).Error; err != nil {
 			return fmt.Errorf("carry the rules over: %w", err)
 		}

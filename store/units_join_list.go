@@ -15,15 +15,19 @@ import (
 // the district's list. From then on the street's running cases publish there: see ListOwner.
 func JoinList(o *Reorganiser) error {
 	var own, theirs []listRow
-	err := o.TX.Where("district = ?", o.Unit).Order("year, n").Find(&own).Error
-	if err == nil {
-		err = o.TX.Where("district = ?", o.To).Order("year, n").Find(&theirs).Error
-	}
-	if err == nil && len(theirs) > 0 {
-		err = o.requireNoRevision()
-	}
-	if err != nil || len(own) == 0 {
+	if err := o.TX.Where("district = ?", o.Unit).Order("year, n").Find(&own).Error; err != nil {
 		return err
+	}
+	if err := o.TX.Where("district = ?", o.To).Order("year, n").Find(&theirs).Error; err != nil {
+		return err
+	}
+	if len(theirs) > 0 {
+		if err := o.requireNoRevision(); err != nil {
+			return err
+		}
+	}
+	if len(own) == 0 {
+		return nil
 	}
 	items, err := listItems(o.TX, own)
 	if err != nil {

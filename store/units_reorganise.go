@@ -111,10 +111,10 @@ func DescribeNewDistrict(o *Reorganiser) error {
 func DescribeCases(o *Reorganiser) error {
 	var running, tasks int64
 	err := o.TX.Table(casesTable).Where("open = ? AND number IN (SELECT case_number FROM case_holders WHERE unit IN ?)", true, o.Moved).Count(&running).Error
-	if err == nil {
-		err = o.TX.Table(tasksTable).Where("open = ? AND holder_unit = ?", true, o.Unit).Count(&tasks).Error
-	}
 	if err != nil {
+		return fmt.Errorf("count the work of the unit: %w", err)
+	}
+	if err := o.TX.Table(tasksTable).Where("open = ? AND holder_unit = ?", true, o.Unit).Count(&tasks).Error; err != nil {
 		return fmt.Errorf("count the work of the unit: %w", err)
 	}
 	to := o.After[o.To].Name

@@ -84,10 +84,10 @@ func PageSize(limit int) (int, error) {
 // Page adds order, cursor and limit to a query; one row more than asked for tells whether there is another page.
 func (o Order[K]) Page(q *gorm.DB, after string, limit int) (*gorm.DB, int, error) {
 	limit, err := PageSize(limit)
-	if err == nil {
-		q, err = o.After(q, after)
-	}
 	if err != nil {
+		return nil, 0, err
+	}
+	if q, err = o.After(q, after); err != nil {
 		return nil, 0, err
 	}
 	return q.Limit(limit + 1), limit, nil

@@ -70,10 +70,11 @@ func (c *Script) Add(text string, args ...any) error {
 		return c.TX.Exec(text, args...).Error
 	}
 	dry := c.TX.Session(&gorm.Session{DryRun: true}).Exec(text, args...) // GORM numbers the question marks
-	if dry.Error == nil {
-		c.queued.Queue(dry.Statement.SQL.String(), dry.Statement.Vars...)
+	if dry.Error != nil {
+		return dry.Error
 	}
-	return dry.Error
+	c.queued.Queue(dry.Statement.SQL.String(), dry.Statement.Vars...)
+	return nil
 }
 
 // ErrRows is the error of a statement that has changed more or fewer rows than expected.

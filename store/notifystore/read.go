@@ -3,6 +3,7 @@ package notifystore
 import (
 	"context"
 	"database/sql"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -149,24 +150,21 @@ func (r *Reader) LastMessage(ctx context.Context) (int64, error) {
 // NotifyBacklog counts the pending and the failed deliveries.
 func (r *Reader) NotifyBacklog(ctx context.Context, t notify.Tick) (notify.Backlog, error) {
 	var b notify.Backlog
-	var ran sql.NullInt64
-	tx := r.db.Read(ctx)
 	var err error
-	if b.Outbox, b.Oldest, err = r.core.OutboxBacklog(ctx); err == nil {
-		err = tx.Raw(`SELECT count(CASE WHEN held <= ? THEN 1 END), count(CASE WHEN held > ? THEN 1 END),
+	if b.Outbox, b.Oldest, err = r.core.OutboxBacklog(ctx); err != nil {
+		return b, fmt.Errorf("read what waits to be sent: %w", err)
+	}
+	tx := r.db.Read(ctx)
+	var ran sql.NullInt64
+	err = errors.Join(
+		tx.Raw(`SELECT count(CASE WHEN held <= ? THEN 1 END), count(CASE WHEN held > ? THEN 1 END),
 			count(CASE WHEN held <= ? AND attempts > 0 AND state = 'queued' THEN 1 END)
 			FROM deliveries WHERE state IN ('queued', 'sending')`, db.Micros(t.Case), db.Micros(t.Case), db.Micros(t.Case)).
-			Row().Scan(&b.Queued, &b.Held, &b.Retrying)
-	}
-	if err == nil {
-		err = tx.Raw("SELECT count(*) FROM deliveries WHERE state = 'failed'").Row().Scan(&b.Failed)
-	}
-	if err == nil {
-		err = tx.Raw("SELECT count(*) FROM outbox WHERE told = 0 AND fanned < 9223372036854775807").Row().Scan(&b.Nobody)
-	}
-	if err == nil {
-		err = tx.Raw("SELECT ran FROM outbox_head WHERE id = 1").Row().Scan(&ran)
-	}
+			Row().Scan(&b.Queued, &b.Held, &b.Retrying),
+		tx.Raw("SELECT count(*) FROM deliveries WHERE state = 'failed'").Row().Scan(&b.Failed),
+		tx.Raw("SELECT count(*) FROM outbox WHERE told = 0 AND fanned < 9223372036854775807").Row().Scan(&b.Nobody),
+		tx.Raw("SELECT ran FROM outbox_head WHERE id = 1").Row().Scan(&ran),
+	)
 	if err != nil {
 		return b, fmt.Errorf("read what waits to be sent: %w", err)
 	}

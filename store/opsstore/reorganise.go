@@ -31,11 +31,14 @@ func (s *Store) WithdrawRules(o *store.Reorganiser) error {
 	by, _ := record.AuditActorOf(o.TX.Statement.Context)
 	for _, row := range rows {
 		w, err := db.Decode[record.Watched](row.Request)
-		if err == nil && w.Rules.District == o.Unit {
-			o.Say("街道还在等复核的规则修改随之撤回；仍要改的，请在区里的规则包重新提出。")
-			err = s.withdraw(o.TX, row, cmp.Or(by.By.Name, "系统"))
-		}
 		if err != nil {
+			return err
+		}
+		if w.Rules.District != o.Unit {
+			continue
+		}
+		o.Say("街道还在等复核的规则修改随之撤回；仍要改的，请在区里的规则包重新提出。")
+		if err := s.withdraw(o.TX, row, cmp.Or(by.By.Name, "系统")); err != nil {
 			return err
 		}
 	}

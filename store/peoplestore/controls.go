@@ -4,6 +4,7 @@ import (
 	"context"
 	"database/sql"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -156,16 +157,14 @@ func (r *Reader) OpenControls(ctx context.Context, at time.Time) ([]record.Contr
 // each holder last replaced a given password. It refuses if an account has been reset since the controls were read.
 func (s *Store) ClearControls(ctx context.Context, controls []record.Control, reason string) error {
 	by, _ := record.AuditActorOf(ctx)
-	var users []string
 	ids, since := map[string][]string{}, map[string]int64{}
 	for _, c := range controls {
-		users, ids[c.User], since[c.User] = append(users, c.User), append(ids[c.User], c.ID), max(since[c.User], db.Micros(c.Claimed))
+		ids[c.User] = append(ids[c.User], c.ID)
+		since[c.User] = max(since[c.User], db.Micros(c.Claimed))
 	}
-	slices.Sort(users)
-	users = slices.Compact(users)
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var entries []record.AuditEntry
-		for _, user := range users {
+		for _, user := range slices.Sorted(maps.Keys(ids)) {
 			holder, err := userAsIs(tx, user)
 			if err != nil {
 				return err

@@ -120,12 +120,13 @@ func (r *Reader) DelegationsFrom(ctx context.Context, user string) ([]record.Del
 func (r *Reader) delegations(ctx context.Context, q *gorm.DB) ([]record.Delegation, error) {
 	return db.List(q, "delegations", func(row delegationRow) (record.Delegation, error) {
 		d, err := row.delegation()
-		if err == nil {
-			d.FromTitle, err = r.namesakeTitle(ctx, d.From)
+		if err != nil {
+			return d, err
 		}
-		if err == nil {
-			d.ToTitle, err = r.namesakeTitle(ctx, d.To)
+		if d.FromTitle, err = r.namesakeTitle(ctx, d.From); err != nil {
+			return d, err
 		}
+		d.ToTitle, err = r.namesakeTitle(ctx, d.To)
 		return d, err
 	})
 }

@@ -97,42 +97,51 @@ func (s *Store) SettleWatched(tx *gorm.DB, request string, p ops.Proposal) (stri
 	if err != nil {
 		return "", err
 	}
-	switch {
-	case p.State != ops.Confirmed:
-	case w.Rules != nil:
-		err = store.AddRuleVersion(tx, *w.Rules, p)
-	case w.Post != nil:
-		for _, post := range append([]record.Post{*w.Post}, w.Duties...) {
-			if err = savePost(tx, post); err != nil {
-				break
-			}
+	if p.State == ops.Confirmed {
+		if err := s.applyProposedChange(tx, w, p); err != nil {
+			return "", err
 		}
-	case w.Ends != "":
-		err = endOpenPost(tx, w.Ends, calendar.DateOf(*p.Decided).AddDays(-1).String())
-	case w.Disable, w.Enable:
-		err = s.changeUser(tx, w.User, record.UserChange{Disabled: &w.Disable})
-	case w.Identity != nil:
-		if err = tellOfReset(tx, w.User, record.ControlIdentity, p.ByName, *p.Decided); err == nil {
-			err = assignLogin(tx, w.User, *w.Identity)
-		}
-	case w.Workplace != nil:
-		if err = tellOfReset(tx, w.User, record.ControlWorkplace, p.ByName, *p.Decided); err == nil {
-			_, err = s.changeContact(tx, w.User, record.ContactChange{Workplace: w.Workplace})
-		}
-	case w.Factor:
-		if err = tellOfReset(tx, w.User, record.ControlFactor, p.ByName, *p.Decided); err == nil {
-			err = dropFactor(tx, w.User)
-		}
-	default:
-		if err = tellOfReset(tx, w.User, record.ControlPassword, p.ByName, *p.Decided); err == nil {
-			err = s.changeUser(tx, w.User, record.UserChange{PasswordHash: &w.Password, Given: true})
-		}
-	}
-	if err != nil {
-		return "", err
 	}
 	w.Password = ""
 	return db.Encode(w)
+}
+
+func (s *Store) applyProposedChange(tx *gorm.DB, w record.Watched, p ops.Proposal) error {
+	switch {
+	case w.Rules != nil:
+		return store.AddRuleVersion(tx, *w.Rules, p)
+	case w.Post != nil:
+		for _, post := range append([]record.Post{*w.Post}, w.Duties...) {
+			if err := savePost(tx, post); err != nil {
+				return err
+			}
+		}
+		return nil
+	case w.Ends != "":
+		return endOpenPost(tx, w.Ends, calendar.DateOf(*p.Decided).AddDays(-1).String())
+	case w.Disable, w.Enable:
+		return s.changeUser(tx, w.User, record.UserChange{Disabled: &w.Disable})
+	case w.Identity != nil:
+		if err := tellOfReset(tx, w.User, record.ControlIdentity, p.ByName, *p.Decided); err != nil {
+			return err
+		}
+		return assignLogin(tx, w.User, *w.Identity)
+	case w.Workplace != nil:
+		if err := tellOfReset(tx, w.User, record.ControlWorkplace, p.ByName, *p.Decided); err != nil {
+			return err
+		}
+		_, err := s.changeContact(tx, w.User, record.ContactChange{Workplace: w.Workplace})
+		return err
+	case w.Factor:
+		if err := tellOfReset(tx, w.User, record.ControlFactor, p.ByName, *p.Decided); err != nil {
+			return err
+		}
+		return dropFactor(tx, w.User)
+	}
+	if err := tellOfReset(tx, w.User, record.ControlPassword, p.ByName, *p.Decided); err != nil {
+		return err
+	}
+	return s.changeUser(tx, w.User, record.UserChange{PasswordHash: &w.Password, Given: true})
 }
 
 // endOpenPost is endPost unless the post has ended by that day already.

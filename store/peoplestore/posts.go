@@ -142,11 +142,11 @@ func valid(q *gorm.DB, day string) *gorm.DB {
 // Post finds a post by its id; CodePost when there is none.
 func (r *Reader) Post(ctx context.Context, id string) (record.Post, error) {
 	posts, err := r.posts(r.postQuery(ctx).Where("posts.id = ?", id))
-	if err == nil && len(posts) == 0 {
-		err = db.NotFound(store.CodePost, "岗位不存在")
-	}
 	if err != nil {
 		return record.Post{}, err
+	}
+	if len(posts) == 0 {
+		return record.Post{}, db.NotFound(store.CodePost, "岗位不存在")
 	}
 	return posts[0], nil
 }

@@ -72,12 +72,12 @@ func JoinCustomPosts(o *store.Reorganiser) error {
 		if slices.ContainsFunc(rows, func(other customPostRow) bool { return other.Owner == o.To && other.Title == row.Title }) {
 			row.Title += "（" + o.Before[o.Unit].Name + "）"
 		}
-		row.Owner, row.Version, titles = o.To, row.Version+1, append(titles, row.Title)
-		err := db.Replace(o.TX, "id").Create(&row).Error
-		if err == nil {
-			err = o.TX.Model(&postRow{}).Where("custom = ?", row.ID).Update("role_name", row.Title).Error
+		row.Owner, row.Version = o.To, row.Version+1
+		titles = append(titles, row.Title)
+		if err := db.Replace(o.TX, "id").Create(&row).Error; err != nil {
+			return fmt.Errorf("move the custom post: %w", err)
 		}
-		if err != nil {
+		if err := o.TX.Model(&postRow{}).Where("custom = ?", row.ID).Update("role_name", row.Title).Error; err != nil {
 			return fmt.Errorf("move the custom post: %w", err)
 		}
 	}

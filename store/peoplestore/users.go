@@ -133,7 +133,9 @@ func (s *Store) changeUser(tx *gorm.DB, id string, c record.UserChange) error {
 		values["disabled"] = *c.Disabled
 	}
 	if c.PasswordHash != nil {
-		values["password_hash"], values["password_since"], values["password_given"] = *c.PasswordHash, db.Micros(s.core.EngineTime()), c.Given
+		values["password_hash"] = *c.PasswordHash
+		values["password_since"] = db.Micros(s.core.EngineTime())
+		values["password_given"] = c.Given
 	}
 	shuts := c.Disabled != nil && *c.Disabled
 	if shuts {

@@ -63,9 +63,10 @@ func breaksStatements(ctx context.Context, conns ...*pgconn.PgConn) (bool, error
 		for i := 0; i < 2 && err == nil; i++ {
 			err = c.ExecPrepared(ctx, name, nil, nil, nil).Read().Err
 		}
-		if refused := (*pgconn.PgError)(nil); errors.As(err, &refused) && (refused.Code == duplicate || refused.Code == unknown) {
+		if refused, ok := errors.AsType[*pgconn.PgError](err); ok && (refused.Code == duplicate || refused.Code == unknown) {
 			return true, nil
-		} else if err != nil {
+		}
+		if err != nil {
 			return false, err
 		}
 	}

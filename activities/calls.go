@@ -13,7 +13,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Caller makes one attempt to deliver a call. A *record.CallFailure says why it has not arrived; any other error is a fault.
+// Caller makes one attempt to deliver a call. A *record.CallFailure says why it has not arrived; any other error is internal.
 type Caller interface {
 	Call(ctx context.Context, c procedure.SystemCall) error
 }
@@ -25,14 +25,14 @@ type Calls struct {
 
 // The schedule of attempts. The workflow's retry policy doubles the interval from a second to a minute.
 const (
-	quickAttempts    = 6  // before a post is told: about half a minute
+	quickAttempts    = 6  // before the failure is reported to a post: about half a minute
 	frequentAttempts = 15 // before the interval becomes slowInterval: about ten minutes
 	slowInterval     = 10 * time.Minute
 	maxInterval      = time.Hour
 )
 
 // CallSystem delivers a call, and is retried by Temporal. It returns why a call that is not persistent has failed, or "" if it has arrived.
-// The receiver tells repetitions by the call's id.
+// The receiver recognises repetitions by the call's id.
 func (a *Calls) CallSystem(ctx context.Context, c procedure.SystemCall) (failure string, err error) {
 	err = a.Caller.Call(ctx, c)
 	f, failed := errors.AsType[*record.CallFailure](err)

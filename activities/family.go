@@ -17,7 +17,7 @@ type CaseOpener interface {
 // Family holds the dependencies of the activity that opens child cases (子办件).
 type Family struct {
 	Opener CaseOpener
-	// Winners returns those whom a case has elected, as a text.
+	// Winners returns the names of the people whom a case has elected, as one text.
 	Winners func(ctx context.Context, child procedure.Child) (string, error)
 }
 

@@ -38,7 +38,7 @@ func (r *Housekeeping) ClearLeftovers(ctx context.Context) error {
 	return r.Leftovers.ClearLeftovers(ctx)
 }
 
-// Commands younger than grace are left to the request that brought them; a sweep takes at most batch of them.
+// Commands younger than relayGrace are left to the request that stored them. One call resends at most relayBatch commands.
 const (
 	grace = 5 * time.Second
 	batch = 500
@@ -93,8 +93,8 @@ func (r *Housekeeping) repeat(ctx context.Context, c record.Command, s *Swept) e
 	return nil
 }
 
-// refused is the end of a command that came too late: nobody waits for its answer any more, so what was written with it is kept
-// as a draft, as it would have been at once.
+// saveDraftOnRefusal returns the end of a command that was refused when it was resent. No request waits for the answer any more, so
+// after a conflict the user's opinion is saved as a draft here, as the request would have done.
 func (r *Housekeeping) refused(ctx context.Context, c record.Command, refusal *procedure.Error) (record.CommandEnd, error) {
 	end := record.Refused(refusal)
 	if refusal.Kind != procedure.Conflict || c.Action == procedure.ActStart || !c.HasWords() {
@@ -102,7 +102,7 @@ func (r *Housekeeping) refused(ctx context.Context, c record.Command, refusal *p
 	}
 	var unkept *procedure.Error
 	switch err := r.Opinions.KeepOpinion(ctx, c); {
-	case errors.As(err, &unkept): // it never will be: the command stays refused, and holds the words
+	case errors.As(err, &unkept): // a retry would not save it either; the refused command still holds the opinion
 		return end, nil
 	case err != nil:
 		return end, err
@@ -113,33 +113,22 @@ func (r *Housekeeping) refused(ctx context.Context, c record.Command, refusal *p
 }
 
 // FileScheduled files the cases whose day has come. It is idempotent.
-func (r *Housekeeping) FileScheduled(ctx context.Context) error {
-	if r.Scheduled == nil {
-		return nil
-	}
-	return r.Scheduled(ctx)
-}
+func (r *Housekeeping) FileScheduled(ctx context.Context) error { return runIfSet(ctx, r.Scheduled) }
 
 // RemindTerms reminds streets of committees whose terms end soon.
-func (r *Housekeeping) RemindTerms(ctx context.Context) error {
-	if r.TermReminders == nil {
-		return nil
-	}
-	return r.TermReminders(ctx)
-}
+func (r *Housekeeping) RemindTerms(ctx context.Context) error { return runIfSet(ctx, r.TermReminders) }
 
 // RemindContracts reminds streets of what is soon due under their contracts.
 func (r *Housekeeping) RemindContracts(ctx context.Context) error {
-	if r.ContractReminders == nil {
-		return nil
-	}
-	return r.ContractReminders(ctx)
+	return runIfSet(ctx, r.ContractReminders)
 }
 
-// RemindPolls tells organisers about turnout, and asks for the second entry of paper ballots.
-func (r *Housekeeping) RemindPolls(ctx context.Context) error {
-	if r.PollReminders == nil {
+// RemindPolls notifies organisers of the turnout, and asks for the second entry of paper ballots.
+func (r *Housekeeping) RemindPolls(ctx context.Context) error { return runIfSet(ctx, r.PollReminders) }
+
+func runIfSet(ctx context.Context, run func(context.Context) error) error {
+	if run == nil {
 		return nil
 	}
-	return r.PollReminders(ctx)
+	return run(ctx)
 }

@@ -147,10 +147,11 @@ func (p *Notifier) parcel(d notify.Delivery) notify.Parcel {
 	return parcel
 }
 
-// linkOf is where a message leads: the case, and where it has none the contract, or the communities that have to elect.
+// linkOf returns the URL of the page that a message is about: by default its case, or the desk if it has none.
 func (p *Notifier) linkOf(d notify.Delivery) string {
 	switch {
 	case p.PublicURL == "":
+		return ""
 	case d.Message.Page != "":
 		return p.PublicURL + d.Message.Page
 	case d.Kind == notify.TermEnds:
@@ -164,22 +165,13 @@ func (p *Notifier) linkOf(d notify.Delivery) string {
 	case d.Kind == notify.Review:
 		return p.PublicURL + "/ops"
 	case d.Kind == notify.Prepared || d.Kind == notify.Returned:
-		return p.link("")
+		return p.PublicURL + "/desk"
 	case d.Message.Contract != "":
 		return p.PublicURL + "/contracts/" + url.PathEscape(d.Message.Contract)
-	}
-	return p.link(d.Case)
-}
-
-// link is the address of a case, or of the desk.
-func (p *Notifier) link(number string) string {
-	switch {
-	case p.PublicURL == "":
-		return ""
-	case number == "":
+	case d.Case == "":
 		return p.PublicURL + "/desk"
 	}
-	return p.PublicURL + "/cases/" + url.PathEscape(number)
+	return p.PublicURL + "/cases/" + url.PathEscape(d.Case)
 }
 
 // send sends the deliveries of one destination. Where a rate limit may postpone some, the urgent ones go first.
@@ -205,7 +197,6 @@ func (p *Notifier) send(ctx context.Context, list []notify.Delivery) []error {
 	return sender.Send(ctx, parcels)
 }
 
-// settle stores the outcomes of the deliveries of one destination.
 func (p *Notifier) settle(ctx context.Context, list []notify.Delivery, outcomes []retry.Outcome) error {
 	results := make([]notify.Result, len(list))
 	for i, o := range outcomes {

@@ -22,7 +22,7 @@ type PlanRequest struct {
 	Target      string // the one unit, for seats at AtTarget
 	// OfEach: every one of Communities is asked in a round of its own, and Target is one of them.
 	OfEach bool
-	// Person is the one who was asked by name, instead of the post.
+	// Person is the user who was asked by name, instead of the post.
 	Person *procedure.Holder
 	// Chosen are the people whom an answer has named, instead of the post.
 	Chosen     []procedure.Holder `json:",omitempty"`
@@ -166,7 +166,7 @@ func (a *Activities) people(ctx context.Context, r PlanRequest, p *Plan) error {
 	return err
 }
 
-// streetsAbove answers a query for the streets of a case once for each of its communities that has a holder.
+// findStreetSuperiors returns the superior in the street of each community that has a holder, by the community's code.
 func (a *Activities) streetsAbove(ctx context.Context, query record.HolderQuery, holders []procedure.Holder) (map[string]procedure.Holder, error) {
 	streets := map[string]procedure.Holder{}
 	for _, h := range holders {
@@ -203,7 +203,7 @@ func Ladder(cal *calendar.Calendar, d calendar.Deadline, remindDays int, superio
 			all = append(all, procedure.Alarm{At: next.Start().Add(morning), Rung: procedure.RungEscalate})
 		}
 	}
-	all = Spread(all, number) // before what has passed is left out: within that minute a case may still be waiting for its second
+	all = Spread(all, number) // first: the jitter may move an alarm that has just passed into the future
 	// Past alarms do not fire late, except that the card that applies now is shown at once, and a red one is escalated at once.
 	card := -1
 	for i, alarm := range all {
@@ -224,8 +224,8 @@ func Ladder(cal *calendar.Calendar, d calendar.Deadline, remindDays int, superio
 	return out
 }
 
-// warnings are the reminders before a deadline passes: 提前提醒, 黄牌, 到期. Nobody is warned as he is asked: what lies before the period
-// began is left out, and a short period has its warnings within itself.
+// alarmsBeforeDue returns the reminders before a deadline passes: 提前提醒, 黄牌, 到期. It leaves out those that are not after the start
+// of the period. A short period has its reminders within itself.
 func warnings(cal *calendar.Calendar, d calendar.Deadline, remindDays int) []procedure.Alarm {
 	before := func(n int) time.Time { return workdayBefore(cal, d.Day, n).Start().Add(morning) }
 	early, yellow, due := before(remindDays), before(1), d.Day.Start().Add(morning)
@@ -233,7 +233,7 @@ func warnings(cal *calendar.Calendar, d calendar.Deadline, remindDays int) []pro
 	case d.Rule.Period.Unit == calendar.Hour: // it runs through nights and days off: when half, and when three quarters of it are over
 		half := time.Duration(d.Rule.Period.N) * time.Hour / 2
 		remindDays, yellow, due = 0, d.Due.Add(-half), d.Due.Add(-half/2)
-		if today := calendar.DateOf(d.Due.Add(-time.Nanosecond)).Start(); due.Before(today) { // it says «today»
+		if today := calendar.DateOf(d.Due.Add(-time.Nanosecond)).Start(); due.Before(today) { // the text of the due reminder says "today"
 			due = today
 		}
 	case short(cal, d):
@@ -246,8 +246,8 @@ func warnings(cal *calendar.Calendar, d calendar.Deadline, remindDays int) []pro
 	return slices.DeleteFunc(all, func(a procedure.Alarm) bool { return !a.At.After(d.Anchor) })
 }
 
-// short reports whether a period has no working day between that on which it begins and its last one, so that there is no day before on
-// which to warn. Pauses make no period short.
+// isShortPeriod reports whether a period has no working day between its first day and its last, and so no earlier day for a reminder.
+// Pauses are ignored.
 func short(cal *calendar.Calendar, d calendar.Deadline) bool {
 	last := d.Day
 	if len(d.Pauses) > 0 {
@@ -269,10 +269,8 @@ func workdayBefore(cal *calendar.Calendar, d calendar.Date, n int) calendar.Date
 	return d
 }
 
-// spread is how far the reminders of one moment lie apart at most.
 const spread = time.Minute
 
-// atHour reports whether a reminder comes at a time of the day that many have in common.
 func atHour(t time.Time) bool {
 	since := t.Sub(calendar.DateOf(t).Start())
 	return since == morning || since == afternoon

@@ -15,8 +15,7 @@ type Connections interface {
 	Connections(ctx context.Context, district string) ([]record.Connection, error)
 }
 
-// askSystem puts the service account of a stage's connection before the other holders. Without an account that can answer, only they
-// are asked.
+// addServiceAccount puts the service account of a stage's connection before the other holders, if that account exists and is enabled.
 func (a *Activities) askSystem(ctx context.Context, r PlanRequest, p *Plan) error {
 	all, err := a.Connections.Connections(ctx, r.District)
 	if err != nil {

@@ -19,7 +19,7 @@ type staffing struct {
 	Parties
 }
 
-// recused are those holders of an opening stage for whom only parties could act, each with his substitute.
+// findRecused returns the holders of an opening stage for which only parties to the case could act, each with its substitute.
 func (a *Activities) recused(ctx context.Context, r PlanRequest, holders []procedure.Holder) (list []procedure.Recused, err error) {
 	o := r.Opening
 	if o == nil || a.Parties == nil {

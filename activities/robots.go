@@ -54,22 +54,19 @@ func (p rateLimit) send(ctx context.Context, robots Robots, sender notify.Sender
 	return errs
 }
 
-// lastAnswer returns the robot's last final answer: why it refused the message, or empty if it accepted it.
+// lastAnswer returns the robot's last final response: why it refused the message, or "" if it accepted it. known is false without one.
 func lastAnswer(errs []error) (refusal string, known bool) {
 	for _, err := range errs {
-		var permanent *retry.PermanentError
-		switch {
-		case err == nil:
+		if err == nil {
 			refusal, known = "", true
-		case errors.As(err, &permanent):
+		} else if permanent, ok := errors.AsType[*retry.PermanentError](err); ok {
 			refusal, known = permanent.Reason, true
 		}
 	}
 	return refusal, known
 }
 
-// full reports whether a delivery waits only because its robot takes no more for now.
 func full(err error) bool {
-	var postponed *retry.Postponed
-	return errors.As(err, &postponed) && !postponed.Until.IsZero()
+	postponed, ok := errors.AsType[*retry.Postponed](err)
+	return ok && !postponed.Until.IsZero()
 }

@@ -10,7 +10,7 @@ import (
 	"gongzhi/store/stores"
 )
 
-// reads is the reading half of the store, in case time: it has no method that writes.
+// storeReader is the read-only part of the store, with queries that depend on the time bound to case time.
 type reads struct {
 	*stores.Reader
 	clock *clock
@@ -21,7 +21,7 @@ func (r reads) NextDue(ctx context.Context) (time.Time, bool, error) {
 	return r.Reader.NextDue(ctx, r.clock.Now())
 }
 
-// people is the store with what the server asks for in its own words.
+// storeWriter adapts the store to the interfaces through which the server writes.
 type people struct {
 	*stores.Store
 	clock *clock

@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"slices"
 	"syscall"
 	"time"
 
@@ -35,7 +36,7 @@ type Parts struct {
 	Logger *slog.Logger
 	// Traces gets the spans of the program. nil: those that the environment asks for.
 	Traces trace.TracerProvider
-	// Procedures are those that the program has beside the catalogue.
+	// Procedures are added to those of the catalogue.
 	Procedures []Procedure
 }
 
@@ -45,8 +46,8 @@ type Demo struct {
 	Now      time.Time // where virtual time begins
 	Speed    int64
 	Password string
-	Tries    map[string]string // whom the login page offers first, and what to try
-	Busy     func() bool       // its past is still being played; nil: it has none
+	Tries    map[string]string // the accounts that the login page offers first, each with what to try
+	Busy     func() bool       // reports whether the cases of past months are still being created; optional
 	// Seed fills an empty database.
 	Seed func(ctx context.Context, s *stores.Store) error
 }
@@ -55,7 +56,7 @@ type Demo struct {
 type App struct {
 	Addr    string // of the API, once it runs
 	Base    string // its base path, or ""
-	Metrics string // where its measures are, if it has any
+	Metrics string // the address of the metrics listener, or ""
 	Store   *stores.Store
 
 	kinds       kinds
@@ -63,7 +64,6 @@ type App struct {
 	log         *slog.Logger
 	jobs        jobs.Runner
 	ending      []resource
-	http        *http.Server
 	failed      chan error
 	faults      *faults.Faults // only of a demonstration
 }
@@ -102,7 +102,7 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 	if err != nil {
 		return err
 	}
-	if err := keyring.Check(ctx, cfg.Keys(), s, false); err != nil { // before either kind of key is noted
+	if err := keyring.Check(ctx, cfg.Keys(), s, false); err != nil { // before the fingerprint of either key is stored
 		return err
 	}
 	a.startJobs(jobs.Job{Name: "definitions", Title: "读取新发布的事项", Every: publishedEvery, Run: s.ReadPublished})
@@ -134,7 +134,7 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 		return errors.Join(err, errors.New("这个数据库属于演示（虚拟时间），正式环境拒绝使用。要接着演示或者培训，请用 gongzhi up --demo"))
 	}
 	if p.Server {
-		if err := tellCalendar(ctx, s, k.tell); err != nil { // the next start, or the next year, tells them
+		if err := tellCalendar(ctx, s, k.tell); err != nil { // retried at the next start, or when a year is loaded
 			a.log.WarnContext(ctx, "cases do not know the calendar yet", "error", err)
 		}
 	}
@@ -185,7 +185,7 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 	return a.serve(cfg, api)
 }
 
-// openStore opens the database, with the released calendars and what districts have published.
+// openStore opens the database, and loads the released calendars and the definitions that districts have published.
 func (a *App) openStore(ctx context.Context, cfg config.Config) (*stores.Store, error) {
 	names := map[procedure.Kind]string{}
 	for _, c := range a.kinds.all() {
@@ -201,26 +201,25 @@ func (a *App) openStore(ctx context.Context, cfg config.Config) (*stores.Store, 
 	return s, errors.Join(s.AddReleasedYears(ctx), s.ReadPublished(ctx), s.IndexForms(ctx), s.UpgradeRegisters(ctx))
 }
 
-// serve listens for the API and the console.
 func (a *App) serve(cfg config.Config, api *server.Server) error {
 	listener, err := listen(cfg.Listen)
 	if err != nil {
 		return err
 	}
 	a.Addr = listener.Addr().String()
-	a.http = &http.Server{Handler: api.Handler(), ReadHeaderTimeout: 10 * time.Second, IdleTimeout: 2 * time.Minute, MaxHeaderBytes: 64 << 10,
+	srv := &http.Server{Handler: api.Handler(), ReadHeaderTimeout: 10 * time.Second, IdleTimeout: 2 * time.Minute, MaxHeaderBytes: 64 << 10,
 		ErrorLog: slog.NewLogLogger(a.log.Handler(), slog.LevelWarn)}
-	a.onClose("http", func(ctx context.Context) error { return a.http.Shutdown(ctx) })
+	a.onClose("http", srv.Shutdown)
 	a.onClose("live streams", func(context.Context) error { api.Close(); return nil })
 	go func() {
-		if err := a.http.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
+		if err := srv.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
 			a.fail(err)
 		}
 	}()
 	return nil
 }
 
-// fail says why the program cannot go on. The first cause is told.
+// fail makes Run stop the program and return err. Only the first error is kept.
 func (a *App) fail(err error) {
 	select {
 	case a.failed <- err:
@@ -228,7 +227,6 @@ func (a *App) fail(err error) {
 	}
 }
 
-// listen opens the port of the API.
 func listen(address string) (net.Listener, error) {
 	l, err := net.Listen("tcp", address)
 	switch {
@@ -251,13 +249,13 @@ func (a *App) Run(ctx context.Context) error {
 	return errors.Join(cause, a.Close())
 }
 
-// Close releases everything in the reverse order of its making, each within a time limit.
+// Close releases all resources, the newest first, each within a time limit.
 func (a *App) Close() error {
 	var errs []error
-	for i := len(a.ending) - 1; i >= 0; i-- {
+	for _, r := range slices.Backward(a.ending) {
 		ctx, cancel := context.WithTimeout(context.Background(), stopLimit)
-		if err := a.ending[i].close(ctx); err != nil {
-			errs = append(errs, fmt.Errorf("close %s: %w", a.ending[i].name, err))
+		if err := r.close(ctx); err != nil {
+			errs = append(errs, fmt.Errorf("close %s: %w", r.name, err))
 		}
 		cancel()
 	}
@@ -265,8 +263,7 @@ func (a *App) Close() error {
 	return errors.Join(errs...)
 }
 
-// Limits in time of starting and stopping.
 const (
-	stopLimit  = 10 * time.Second
+	stopLimit  = 10 * time.Second // for closing one resource
 	sweepEvery = time.Minute
 )

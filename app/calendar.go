@@ -10,9 +10,8 @@ import (
 	"gongzhi/store/stores"
 )
 
-// tellCalendar has the cases reckon anew whose deadlines are provisional although their years have been loaded since. Whoever was told
-// has none of them any more, so that it may be asked again at any time: after a year was loaded, and when a program starts that may
-// have brought one.
+// signalCalendarChange makes cases recompute their provisional deadlines whose years have been loaded since. A signalled case has no
+// such deadline left, so the call may be repeated: after a year was loaded, and at each start, because a release may bring one.
 func tellCalendar(ctx context.Context, s *stores.Store, tell teller) error {
 	cal, err := s.Calendar(ctx, "")
 	if err != nil {

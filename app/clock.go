@@ -13,7 +13,7 @@ import (
 	"gongzhi/store/stores"
 )
 
-// clock is the time of cases. In production it is the engine's time and cannot be moved.
+// clock provides case time. In production that is the engine's time and cannot be moved.
 type clock struct {
 	mu      sync.Mutex
 	mapping procedure.Clock
@@ -32,7 +32,7 @@ type openCases interface {
 	Cases(ctx context.Context, s record.Scope, f record.CaseFilter) (record.Page[record.Case], error)
 }
 
-// teller signals cases.
+// signalFunc sends a signal to the workflows of cases.
 type teller func(ctx context.Context, numbers []string, signal string, payload any) error
 
 // Mapping returns the mapping from engine time to case time that filings carry.
@@ -45,10 +45,10 @@ func (k *clock) Mapping() procedure.Clock {
 	return k.mapping
 }
 
-// Now is the time of cases.
+// Now returns the current case time.
 func (k *clock) Now() time.Time { return k.Mapping().Case(k.engineNow()) }
 
-// engineNow is the time by which sessions, caches and retries live.
+// engineNow returns the time that sessions, caches and retries use.
 func (k *clock) engineNow() time.Time {
 	if k.skipped != nil {
 		return k.skipped.EngineNow()
@@ -56,8 +56,7 @@ func (k *clock) engineNow() time.Time {
 	return time.Now()
 }
 
-// restore gives a demo the time it had, or starts it at the given moment. A changed speed changes the mapping, and open cases
-// are told.
+// restore loads a demo's stored clock, or starts one at the given moment. If the speed has changed, open cases are signalled.
 func (k *clock) restore(ctx context.Context, start time.Time, speed int64) error {
 	old, known, err := storedClock(ctx, k.store)
 	if err != nil {
@@ -76,7 +75,7 @@ func (k *clock) restore(ctx context.Context, start time.Time, speed int64) error
 	return k.set(ctx, procedure.Clock{Since: now, At: old.Case(now), Speed: speed})
 }
 
-// storedClock reads the clock of a demo. A production database has none, and gets the real clock.
+// loadClock reads the clock of a demo. For a production database, which has none, it returns the real clock.
 func storedClock(ctx context.Context, s clockStore) (k procedure.Clock, known bool, err error) {
 	text, known, err := s.Setting(ctx, config.DemoClockSetting)
 	if err != nil || !known {
@@ -116,7 +115,6 @@ func (k *clock) set(ctx context.Context, next procedure.Clock) error {
 	return tellAll(ctx, k.store, k.tell, procedure.ClockSignal, next)
 }
 
-// tellAll signals every open case.
 func tellAll(ctx context.Context, cases openCases, tell teller, signal string, payload any) error {
 	open := true
 	filter := record.CaseFilter{Open: &open, Sort: "started", Limit: 200}
@@ -165,7 +163,7 @@ func (c demoClock) Jump(ctx context.Context, to time.Time) (procedure.Clock, err
 	return c.caseClock.Jump(ctx, to)
 }
 
-// sinceEngine maps moments of the engine to case time.
+// fromEngine converts engine time to case time.
 func (k *clock) sinceEngine(t time.Time) time.Time { return k.Mapping().Case(t) }
 
 // runSkippedJob runs a job's work for a jump. A failure does not fail the jump: the job's next run retries it.

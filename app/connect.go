@@ -17,7 +17,7 @@ import (
 	"gongzhi/store/stores"
 )
 
-// newEngine returns the sender of commands.
+// newEngine returns the sender of commands, with search attributes if the settings ask for them.
 func newEngine(ctx context.Context, cfg config.Config, cases client.Client, s *stores.Store) (*engine.Engine, error) {
 	eng := engine.New(cases, s)
 	if cfg.TemporalSearch != "yes" {
@@ -51,7 +51,7 @@ func (a *App) connect(ctx context.Context, cfg config.Config) (client.Client, *e
 	return cases, machine, keyring.CheckPayloadKey(ctx, cfg.PayloadKey, a.Store, sample)
 }
 
-// dial connects to a namespace of Temporal for as long as the program runs.
+// dial connects to a namespace of Temporal. The connection is closed with the program.
 func (a *App) dial(cfg config.Config, namespace string) (client.Client, error) {
 	c, err := cfg.Dial(namespace, a.log, a.instruments.join)
 	if err != nil {
@@ -61,7 +61,6 @@ func (a *App) dial(cfg config.Config, namespace string) (client.Client, error) {
 	return c, nil
 }
 
-// engineCheckEvery is how often a running program makes sure that it still has the database's engine.
 const engineCheckEvery = 10 * time.Second
 
 // watchEngine ends the program when its engine was replaced, or the database has moved to another one: two engines must not run one case.
@@ -69,7 +68,7 @@ func (a *App) watchEngine(cfg config.Config, s *stores.Store, m *engine.Inspecto
 	a.startJobs(jobs.Job{Name: "engine-identity", Title: "核对流程引擎", Every: engineCheckEvery, Run: func(ctx context.Context) error {
 		ctx, cancel := context.WithTimeout(ctx, engineCheckEvery)
 		defer cancel()
-		if _, err := binding.Check(ctx, cfg, s, m); errors.Is(err, binding.ErrWrongEngine) { // 系统健康 tells of one that is away
+		if _, err := binding.Check(ctx, cfg, s, m); errors.Is(err, binding.ErrWrongEngine) { // 系统健康 reports an unreachable engine
 			a.fail(err)
 		}
 		return nil

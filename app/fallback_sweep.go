@@ -14,33 +14,33 @@ import (
 	"gongzhi/server/opsapi"
 )
 
-// fallbackSweep has a server look for what stands still itself when nobody else does. The schedule of the sweeps is carried by the workers:
-// without one nobody would look, and that there is none would be seen last of all. Several servers may look at once, and a worker
-// with them: the folds of a kind wait for each other, and a look that began earlier than the one stored is dropped.
+// fallbackSweep runs the detectors in a server when no worker does. Workers run the scheduled sweeps, so otherwise the absence of all
+// workers would go undetected. Several servers and a worker may sweep at once: the findings of one kind are stored one after the
+// other, and those of a sweep that began before the stored one are dropped.
 type fallbackSweep struct {
-	engine opsapi.Sweeper // has a worker look
+	engine opsapi.Sweeper // asks a worker to sweep
 	run    func(ctx context.Context) error
 	runs   func(ctx context.Context) ([]ops.Run, error)
 	log    *slog.Logger
 	ping   func(ctx context.Context) error // of the engine; optional
-	down   bool                            // at the last one
+	down   bool                            // the last ping failed
 
 	ctx  context.Context // ends when the program closes
 	stop context.CancelFunc
 	wait sync.WaitGroup
-	mu   sync.Mutex // one look at a time
+	mu   sync.Mutex // one sweep at a time
 
 	jumps atomic.Int64 // of the clock
 }
 
-// How long nobody may have looked before a server does, and how often it looks as long as it is the only one. The first is more than
-// a period of the schedule with the longest sweep, so that a healthy system is left to its workers, and less than the 90 seconds
-// after which a fault has to be on the list.
+// A server sweeps after fallbackAfter without a sweep, and then every fallbackEvery until another process does. fallbackAfter exceeds
+// the schedule's interval plus the longest sweep, so that a healthy system is left to its workers, and is less than the 90 seconds
+// within which an incident must be listed.
 const (
 	othersLook  = 75 * time.Second
 	aloneEvery  = time.Minute
 	watchEvery  = 5 * time.Second
-	workerLooks = 5 * time.Second // of a sweep on demand: then the server looks itself
+	workerLooks = 5 * time.Second // for a sweep on demand; then the server sweeps itself
 )
 
 func newFallbackSweep(
@@ -80,7 +80,7 @@ func (l *fallbackSweep) engineChanged(running context.Context) bool {
 	return l.down != was
 }
 
-// lastLook is when anybody has looked last, in case time.
+// loadLastSweepTime returns when any process last ran a detector, in case time.
 func (l *fallbackSweep) lastLook(ctx context.Context) (last time.Time, err error) {
 	runs, err := l.runs(ctx)
 	for _, r := range runs {
@@ -91,7 +91,7 @@ func (l *fallbackSweep) lastLook(ctx context.Context) (last time.Time, err error
 	return last, err
 }
 
-// Sweep implements opsapi.Sweeper: a worker looks, or where none does in time, this server.
+// Sweep implements opsapi.Sweeper. It asks a worker to sweep, and sweeps in this server if none does in time.
 func (l *fallbackSweep) Sweep(ctx context.Context, id string) error {
 	waiting, cancel := context.WithTimeout(ctx, workerLooks)
 	defer cancel()
@@ -123,7 +123,7 @@ func (l *fallbackSweep) sweepAfterJump() {
 	})
 }
 
-// look goes on to its end when whoever asked for it does not wait any longer.
+// sweepLocally runs the detectors in this process. If ctx ends, it returns and the sweep goes on.
 func (l *fallbackSweep) look(ctx context.Context) error {
 	done := make(chan error, 1)
 	l.wait.Go(func() {
@@ -144,7 +144,7 @@ func (l *fallbackSweep) close() {
 	l.wait.Wait()
 }
 
-// watchman remembers the last look that it knows of and since when it is the last one, by this machine's clock: case time may jump,
+// sweepTimer remembers the last recorded sweep and since when it has been the last, by this machine's clock: case time may jump,
 // and the clocks of machines differ.
 type watchman struct {
 	last  time.Time
@@ -152,7 +152,7 @@ type watchman struct {
 	limit time.Duration
 }
 
-// due tells whether nobody has looked for too long, given the last look on record.
+// isDue reports whether no process has swept for too long, given the last recorded sweep. A new sweep restarts the timer.
 func (w *watchman) due(last, now time.Time) bool {
 	if !last.Equal(w.last) {
 		w.last, w.since, w.limit = last, now, othersLook
@@ -161,5 +161,4 @@ func (w *watchman) due(last, now time.Time) bool {
 	return now.Sub(w.since) >= w.limit
 }
 
-// looked notes the server's own look.
 func (w *watchman) looked(last, now time.Time) { w.last, w.since, w.limit = last, now, aloneEvery }

@@ -17,7 +17,7 @@ import (
 	"gongzhi/rules"
 )
 
-// addFeatures builds the modules of a list, and hands the case service and the intakes what they provide.
+// addFeatures builds the modules of the listed features, and connects them to the case service and the intakes.
 func (c *services) addFeatures(list []feature) error {
 	c.judges.Votes, c.judges.Electorates, c.judges.Books, c.judges.Offers = absent{}, absent{}, absent{}, absent{}
 	for _, f := range list {
@@ -97,7 +97,6 @@ func errMissingFeature() *procedure.Error {
 	return procedure.Errorf(procedure.Conflict, "feature.missing", "本系统没有安装办理这类事项所需的功能，请联系系统管理员")
 }
 
-// blockAll blocks every answer of a task.
 func blockAll(_ context.Context, _ procedure.Procedure, t record.Task) (map[procedure.Answer]cases.Blocker, error) {
 	all := map[procedure.Answer]cases.Blocker{}
 	for _, o := range t.Options {
@@ -106,7 +105,7 @@ func blockAll(_ context.Context, _ procedure.Procedure, t record.Task) (map[proc
 	return all, nil
 }
 
-// absent refuses the reads of a feature that the program lacks. An empty result would pass for a fact.
+// missingFeature returns an error for every read of a feature that the program lacks. An empty result would be taken for a fact.
 type absent struct{}
 
 func (absent) FailedVotes(context.Context, string) ([]polling.FailedVote, error) {

@@ -16,35 +16,30 @@ import (
 	"gongzhi/workflows"
 )
 
-// forecaster plays cases ahead with the workflows of the program, and with the half of the store that cannot write.
+// forecaster simulates cases with the program's workflows and the read-only part of the store.
 type forecaster struct {
 	store *stores.Reader
 	clock *clock
 	kinds kinds
-	turn  chan struct{} // one at a time: a play keeps a processor busy
+	turn  chan struct{} // one at a time: a simulation keeps a processor busy
 }
 
 func (a *App) forecaster(s *stores.Store, k *clock) forecaster {
 	return forecaster{s.Reader(), k, a.kinds, make(chan struct{}, 1)}
 }
 
-// Forecast implements server.Forecaster.
+// Forecast implements caseapi.Forecaster.
 func (f forecaster) Forecast(ctx context.Context, filing procedure.Filing, form json.RawMessage, assumed []procedure.Assumption) (out procedure.Forecast, err error) {
 	if err := f.wait(ctx); err != nil {
 		return out, err
 	}
 	defer func() { <-f.turn }()
-	c := forecast.Case{Procedure: f.kinds.find(filing.Kind), Workflow: workflows.Catalog()[filing.Kind], Filing: filing, Form: form,
+	c := forecast.Case{Procedure: f.kinds.find(filing.Kind), Workflow: f.kinds.workflow(filing), Filing: filing, Form: form,
 		Plan: (&activities.Activities{Directory: f.store, Calendars: f.store, Connections: f.store}).Plan,
 		Command: func(ctx context.Context, id string) (procedure.Command, error) {
 			stored, err := f.store.Command(ctx, id)
 			return stored.Command, err
 		}}
-	for _, own := range f.kinds.own {
-		if own.Kind == filing.Kind {
-			c.Workflow = own.Carry
-		}
-	}
 	c.Suppose = f.kinds.intakes(nil)[filing.Kind].Suppose
 	if filing.Definition != "" {
 		p, err := f.store.Published(ctx, filing.Kind, filing.Version)
@@ -67,7 +62,7 @@ func (f forecaster) Forecast(ctx context.Context, filing procedure.Filing, form 
 		c.Procedure, c.Suppose = p.Procedure, p.Definition.Suppose
 	}
 	poll, err := pollstore.NewReader(f.store.Reader).Poll(ctx, filing.Case)
-	if none := (*procedure.Error)(nil); err != nil && !errors.As(err, &none) {
+	if _, noPoll := errors.AsType[*procedure.Error](err); err != nil && !noPoll {
 		return out, err
 	}
 	c.Days = poll.Days
@@ -77,7 +72,7 @@ func (f forecaster) Forecast(ctx context.Context, filing procedure.Filing, form 
 	return forecast.Of(ctx, c, f.clock.Now(), assumed)
 }
 
-// Rehearse implements server.Rehearser.
+// Rehearse implements definitions.Rehearser.
 func (f forecaster) Rehearse(ctx context.Context, district string, d *flow.Definition, way flow.Way, from time.Time) (_ []procedure.DiaryLine, err error) {
 	if err := f.wait(ctx); err != nil {
 		return nil, err

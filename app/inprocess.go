@@ -32,7 +32,7 @@ type InProcess struct {
 	Handler http.Handler
 	// Activities are the values whose methods are the activities of cases and of housekeeping.
 	Activities []any
-	// Reseat is what every sweep does first: open tasks follow the posts and parties of today.
+	// Reseat reassigns open tasks to match today's posts and parties, as every sweep does first.
 	Reseat func(context.Context) error
 	// Detectors are those that a sweep runs.
 	Detectors []ops.Detector

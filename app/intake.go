@@ -14,7 +14,7 @@ import (
 	"gongzhi/store/stores"
 )
 
-// applying implements catalog.Reads, the read access of intakes.
+// intakeReader implements catalog.Reads, the read access of intakes.
 type applying struct {
 	*stores.Reader
 	numbers map[string]string // of notices
@@ -26,9 +26,8 @@ type applying struct {
 	purchasing.Offers
 }
 
-// judging is what the judges of applications read. The setting was checked when the program started.
 func judging(cfg config.Config, r *stores.Reader) *applying {
-	numbers, _ := catalog.NoticeNumbers(cfg.NoticeNumbers)
+	numbers, _ := catalog.NoticeNumbers(cfg.NoticeNumbers) // the setting was checked when the program started
 	return &applying{Reader: r, numbers: numbers}
 }
 
@@ -41,7 +40,7 @@ func (r *applying) UnitsAt(ctx context.Context, district string, level procedure
 	return unitsAt(all, district, level), err
 }
 
-// unitsAt are the units that new applications may name.
+// unitsAt returns the codes of a district's enabled units of one level, which new applications may name.
 func unitsAt(all []record.Unit, district string, level procedure.Level) []string {
 	if i := slices.IndexFunc(all, func(u record.Unit) bool { return u.Code == district && u.Joined }); i >= 0 {
 		district = all[i].District // of a case that a street filed while it was its own district
@@ -130,7 +129,6 @@ func (r *applying) Filed(ctx context.Context, number string) (*procedure.Filed, 
 	if f.Followers, err = r.Followers(ctx, number); err != nil {
 		return nil, err
 	}
-	current, err := r.CaseForm(ctx, number)
-	f.Form = current
+	f.Form, err = r.CaseForm(ctx, number)
 	return f, err
 }

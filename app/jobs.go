@@ -34,25 +34,19 @@ func (c *services) checkJobs(context.Context) (all []module.Condition, _ error) 
 	return all, nil
 }
 
-// jobsSource gives the status of this process's jobs as metrics.
 func jobsSource(r *jobs.Runner) telemetry.Source {
 	return telemetry.Source{Name: "jobs", Gauges: []telemetry.Gauge{
 		{Name: "gongzhi_job_failures", Help: "How many of the latest runs of a background job have failed in a row.", Label: "name"},
 		{Name: "gongzhi_job_unhealthy", Help: "1 if a background job keeps failing, or a run does not end.", Label: "name"},
-	}, Read: func(_ context.Context, say func(name, label string, value float64)) error {
+	}, Read: func(_ context.Context, say setGauge) error {
 		for _, s := range r.Statuses() {
-			unhealthy := 0.0
-			if s.Failing || s.Stalled {
-				unhealthy = 1
-			}
 			say("gongzhi_job_failures", s.Name, float64(s.Failures))
-			say("gongzhi_job_unhealthy", s.Name, unhealthy)
+			say("gongzhi_job_unhealthy", s.Name, boolGauge(s.Failing || s.Stalled))
 		}
 		return nil
 	}}
 }
 
-// clearEvery is how often the program looks for what has been kept long enough.
 const clearEvery = 10 * time.Minute
 
 // eraseExpired erases the personal data whose retention period is over. It runs in a server, which has the files.

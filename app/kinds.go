@@ -21,13 +21,13 @@ type Procedure struct {
 	Intake procedure.Intake
 }
 
-// kinds are the procedures of a program: those of the catalogue, its own, and once its store is open those that districts have published.
+// procedureSet holds a program's procedures: the catalogue, Parts.Procedures, and once the store is open, published definitions.
 type kinds struct {
 	own   []Procedure
 	store *stores.Reader
 }
 
-// all are the procedures of the program, those of the catalogue first.
+// all returns the procedures, those of the catalogue first.
 func (k kinds) all() []procedure.Procedure {
 	if k.store != nil {
 		return k.store.Catalog()
@@ -39,7 +39,6 @@ func (k kinds) all() []procedure.Procedure {
 	return list
 }
 
-// stage finds a stage of any procedure.
 func (k kinds) stage(kind procedure.Kind, name string) (procedure.Stage, bool) {
 	return k.find(kind).Stage(name)
 }
@@ -53,7 +52,7 @@ func (k kinds) find(kind procedure.Kind) procedure.Procedure {
 	return all[i]
 }
 
-// intakes are the judges of applications.
+// intakes returns the intake of each built-in or added procedure.
 func (k kinds) intakes(r catalog.Reads) map[procedure.Kind]procedure.Intake {
 	judges := catalog.Intakes(r)
 	for _, own := range k.own {
@@ -75,7 +74,7 @@ func (k kinds) workflow(f procedure.Filing) workflows.Func {
 	return workflows.Catalog()[f.Kind]
 }
 
-// carry lets a worker of the cases run the program's own procedures, and recovered cases of all.
+// registerWorkflows registers the workflows of the added procedures, and the workflow that continues a recovered case.
 func (k kinds) carry(w sdkworker.Worker) {
 	w.RegisterWorkflowWithOptions(workflows.Recovered(k.workflow), workflow.RegisterOptions{Name: record.RecoveredWorkflow})
 	for _, own := range k.own {
@@ -83,5 +82,4 @@ func (k kinds) carry(w sdkworker.Worker) {
 	}
 }
 
-// publishedEvery is how long it takes at most until a program knows what another one has published.
 const publishedEvery = 2 * time.Second

@@ -98,11 +98,10 @@ func withRepairer(ctx context.Context, cfg config.Config, use func(repair.Repair
 	return use(c.machine)
 }
 
-// restoreCheckEvery is how often a running program looks whether its database has been restored.
 const restoreCheckEvery = 10 * time.Second
 
 // watchRestores does what the command restore does for a database that was restored with PostgreSQL's own tools. The first check ends
-// before the program gives out anything.
+// before the program allocates any number.
 func (a *App) watchRestores(ctx context.Context, s *stores.Store) {
 	check := func(ctx context.Context) error {
 		restore, err := s.DetectRestore(ctx, time.Now())

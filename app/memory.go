@@ -40,7 +40,7 @@ func KeepMemory(ctx context.Context, cachedCases int) {
 	go l.watch(ctx)
 }
 
-// limit is the soft limit of memory, in bytes.
+// memoryLimit is the range of the soft memory limit, in bytes.
 type limit struct{ least, most int64 }
 
 const (
@@ -64,8 +64,8 @@ func paceGC() {
 
 func gcPercent(live uint64) int { return int(min(max(100*minHeadroom/max(live, 1), 100), 300)) }
 
-// watch loosens the limit for a program that does little but sweep, and tightens it for one that rests. The runtime would sweep
-// after two minutes of rest and give back piece by piece.
+// adjustPeriodically raises the limit while garbage collection dominates, and lowers it and releases memory when the program is idle.
+// The runtime would collect only after two idle minutes, and release memory piece by piece.
 func (l limit) watch(ctx context.Context) {
 	last := heapNow()
 	before := last
@@ -91,20 +91,20 @@ func (l limit) watch(ctx context.Context) {
 	})
 }
 
-// looser is the limit one half further on.
+// raise returns the current limit plus a half, up to the maximum.
 func (l limit) looser(is int64) int64 { return max(is, min(is+is/2, l.most)) }
 
 // resting is the limit of an idle program. It leaves room for as much garbage as there is live data: a worker with thousands of cached
 // cases would otherwise begin the morning's reminders by collecting all the time.
 func (l limit) resting(live uint64) int64 { return min(max(l.least, 2*int64(live)), l.most) }
 
-// heap is what the runtime says of its memory, in bytes, and of its work, in seconds of a processor.
+// heapStats holds the runtime's memory figures in bytes, and its CPU times in seconds.
 type heap struct {
-	allocs uint64 // asked for since the start
+	allocs uint64 // allocated since the start
 	live   uint64 // heap and stacks in use after the last collection
-	spare  uint64 // garbage since the last sweep, and what is free and not given back
+	spare  uint64 // garbage since the last collection, and free memory that has not been released
 	swept  float64
-	worked float64 // sweeping not counted
+	worked float64 // without garbage collection
 }
 
 func heapNow() heap {
@@ -125,8 +125,7 @@ func heapNow() heap {
 	}
 }
 
-// short tells whether more than a quarter of the work since was sweeping.
+// isGCHeavy reports whether garbage collection has taken more than a quarter of the CPU time since an earlier reading.
 func (h heap) short(since heap) bool { return 3*(h.swept-since.swept) > h.worked-since.worked }
 
-// rests tells whether little was asked for since.
 func (h heap) rests(since heap) bool { return h.allocs-since.allocs < restAllocs }

@@ -19,10 +19,8 @@ import (
 	"gongzhi/store/stores"
 )
 
-// tellEvery is how often what was recorded is told to people.
 const tellEvery = 10 * time.Second
 
-// notifier tells people what was recorded.
 func (a *App) notifier(cfg config.Config, s *stores.Store, k *clock) (*activities.Notifier, error) {
 	senders, _, err := cfg.Senders(a.log)
 	if err != nil {
@@ -36,7 +34,7 @@ func (a *App) notifier(cfg config.Config, s *stores.Store, k *clock) (*activitie
 	}, nil
 }
 
-// sendExternal hands a message for somebody without an account to the module that has queued it.
+// sendExternal hands a message for a person without an account to the module that has queued it.
 func (c *services) sendExternal(ctx context.Context, p notify.Parcel) error {
 	send := c.feature(p.External.Module).SendExternal
 	if send == nil {
@@ -45,7 +43,7 @@ func (c *services) sendExternal(ctx context.Context, p notify.Parcel) error {
 	return send(ctx, p)
 }
 
-// notifying is what the routes of messages stand on.
+// newNotifying builds the dependencies of the notification routes from the configured channels.
 func notifying(cfg config.Config, s *stores.Store, log *slog.Logger) (notifyapi.Notifying, error) {
 	senders, allowed, err := cfg.Senders(log)
 	n := notifyapi.Notifying{Messages: s, Webhook: allowed.Check}
@@ -57,7 +55,7 @@ func notifying(cfg config.Config, s *stores.Store, log *slog.Logger) (notifyapi.
 	if robots := senders[notify.Webhook]; robots != nil {
 		n.Robot = func(ctx context.Context, p notify.Parcel) error {
 			err := activities.SendToRobot(ctx, s, robots, []notify.Parcel{p}, time.Now)[0]
-			if postponed := (*retry.Postponed)(nil); errors.As(err, &postponed) { // nobody keeps a message of this kind for later
+			if _, postponed := errors.AsType[*retry.Postponed](err); postponed { // a message of this kind is not queued for a retry
 				return errors.New("机器人这一分钟收到的消息已经够多，请过一分钟再试")
 			}
 			return err
@@ -73,7 +71,7 @@ func notifying(cfg config.Config, s *stores.Store, log *slog.Logger) (notifyapi.
 	return n, err
 }
 
-// failures are what did not arrive, for the list of what does not move.
+// failedDeliveries reads the deliveries that were given up, for the detector of undelivered messages.
 type failures struct{ *stores.Reader }
 
 // maxFailures bounds one sweep; the causes are few: an address, a server.

@@ -15,7 +15,7 @@ import (
 	"gongzhi/worker"
 )
 
-// sweep joins the detectors of standstill with the store.
+// newSweep returns a sweep with the detectors of the core and of all modules.
 func (a *App) sweep(c *services) *ops.Sweep {
 	s, k := c.store, c.caseClock
 	r := s.Reader()
@@ -35,7 +35,7 @@ func (a *App) sweep(c *services) *ops.Sweep {
 	}
 }
 
-// fallbackSweep lets the server run the detectors where no worker does, once it is started.
+// setUpFallbackSweep builds the server's fallbackSweep, which is closed with the program. The caller starts its job.
 func (a *App) fallbackSweep(c *services, sweeps client.Client) *fallbackSweep {
 	sweep := sync.OnceValue(func() *ops.Sweep { return a.sweep(c) }) // the modules, which add detectors, are built later
 	run := func(ctx context.Context) error { return sweep().Run(ctx) }
@@ -45,7 +45,6 @@ func (a *App) fallbackSweep(c *services, sweeps client.Client) *fallbackSweep {
 	return l
 }
 
-// detectors are the detectors of the core, each with what it reads.
 func detectors(s *stores.Store, k *clock, m repair.Repairer, shown ops.Displays, own kinds) []ops.Detector {
 	r := s.Reader()
 	queues := func(ctx context.Context) ([]record.Queue, error) {
@@ -70,7 +69,7 @@ func detectors(s *stores.Store, k *clock, m repair.Repairer, shown ops.Displays,
 	}
 }
 
-// unconfirmed are the cases whose applications have been sent in vain for a while.
+// unconfirmedFilings returns a query for the cases whose filing the engine has not confirmed within a sweep's interval.
 func unconfirmed(r *stores.Reader) func(context.Context) ([]record.Opened, error) {
 	return func(ctx context.Context) ([]record.Opened, error) {
 		pending, err := r.PendingCommands(ctx, time.Now().Add(-sweepEvery), maxUnconfirmed)

@@ -10,7 +10,7 @@ import (
 	"gongzhi/internal/notify"
 )
 
-// digestDay is the last day whose digests this process has queued. The database keeps several processes from telling anybody twice.
+// digestDay is the last day whose digests this process has queued. The database prevents duplicates from several processes.
 type digestDay struct {
 	sync.Mutex
 	day calendar.Date

@@ -34,7 +34,7 @@ import (
 	"gongzhi/web"
 )
 
-// services is what the modules are built from, and once assemble has run, the modules.
+// services holds the dependencies of the modules and, once assemble has run, the modules.
 type services struct {
 	notifier *activities.Notifier // nil in a program without a worker
 	digested digestDay
@@ -91,7 +91,7 @@ type blobStore interface {
 	Delete(ctx context.Context, key string) error
 }
 
-// services gathers what server and worker both need. sweeps is the client of the housekeeping's namespace.
+// newServices builds what both server and worker need. sweeps is the client of the housekeeping's namespace.
 func (a *App) services(cfg config.Config, demo *Demo, eng *engine.Engine, sweeps client.Client, k *clock, m repair.Repairer) (_ *services, err error) {
 	s := a.Store
 	c := &services{
@@ -152,7 +152,7 @@ func (a *App) forHTTP(ctx context.Context, c *services) error {
 	return err
 }
 
-// api builds the server of the assembled modules, with the console.
+// newAPIServer builds the server of the assembled modules, with the console.
 func (a *App) api(c *services) (*server.Server, error) {
 	o := server.Options{
 		Modules: c.modules, Access: c.access, Auth: c.auth, Cases: c.cases, Reader: c.reader, News: c.store, Audit: c.store, Idempotency: c.store,

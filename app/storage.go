@@ -26,7 +26,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// probeKeeps is how long a good probe of the file store counts. A bucket with versioning keeps every probe.
+// probeValidFor is how long a successful probe of the file store is reused. A bucket with versioning stores every probe for good.
 const probeKeeps = 30 * time.Second
 
 // storage implements opsapi.Storage, and gives the same figures as metrics.
@@ -42,7 +42,7 @@ type storage struct {
 	probe  opsapi.FilesFigures
 }
 
-// newStorage also notes since when a backup is expected. A demonstration needs none.
+// newStorage returns a storage, and records since when a backup is expected. A demonstration needs no backup.
 func newStorage(ctx context.Context, cfg config.Config, bucket *blob.Bucket, settings keyring.Settings, demo bool) (*storage, error) {
 	s := &storage{cfg: cfg, bucket: bucket, settings: settings, now: time.Now}
 	if demo {
@@ -133,14 +133,12 @@ func (s *storage) Backup(ctx context.Context) (f opsapi.BackupFigures, failure e
 	return f, failure
 }
 
-// sources are the metrics of the storage. That of the file store is its gongzhi_source_up.
+// metricSources returns the metrics of the storage. The health of the file store is the gongzhi_source_up of its source.
 func (s *storage) sources() []telemetry.Source {
-	type sayer = func(name, label string, value float64)
-	number := map[bool]float64{true: 1}
 	return []telemetry.Source{
 		{Name: "files", Gauges: []telemetry.Gauge{
 			{Name: "gongzhi_files_probe_seconds", Help: "Time to write, read and delete a small file in the file store."},
-		}, Read: func(ctx context.Context, say sayer) error {
+		}, Read: func(ctx context.Context, say setGauge) error {
 			f, err := s.Files(ctx)
 			say("gongzhi_files_probe_seconds", "", float64(f.TookMS)/1000)
 			return err
@@ -148,7 +146,7 @@ func (s *storage) sources() []telemetry.Source {
 		{Name: "disks", Gauges: []telemetry.Gauge{
 			{Name: "gongzhi_disk_free_bytes", Help: "Free space under a folder of this program: data, files, backup.", Label: "place"},
 			{Name: "gongzhi_disk_size_bytes", Help: "Size of that file system.", Label: "place"},
-		}, Read: func(ctx context.Context, say sayer) error {
+		}, Read: func(ctx context.Context, say setGauge) error {
 			disks, err := s.Disks(ctx)
 			for _, d := range disks {
 				say("gongzhi_disk_free_bytes", d.Place, float64(d.Free))
@@ -160,19 +158,19 @@ func (s *storage) sources() []telemetry.Source {
 			{Name: "gongzhi_backup_age_seconds", Help: "Time since a backup last passed its check; absent if never."},
 			{Name: "gongzhi_backup_overdue", Help: "1 if there has been no good backup for GONGZHI_BACKUP_ALERT_HOURS."},
 			{Name: "gongzhi_backup_failed", Help: "1 if the daily backup has failed since the last good one."},
-		}, Read: func(ctx context.Context, say sayer) error {
+		}, Read: func(ctx context.Context, say setGauge) error {
 			f, err := s.Backup(ctx)
 			if f.Age != nil {
 				say("gongzhi_backup_age_seconds", "", float64(*f.Age))
 			}
-			say("gongzhi_backup_overdue", "", number[f.Overdue])
-			say("gongzhi_backup_failed", "", number[f.Failed])
+			say("gongzhi_backup_overdue", "", boolGauge(f.Overdue))
+			say("gongzhi_backup_failed", "", boolGauge(f.Failed))
 			return err
 		}},
 	}
 }
 
-// watchStorage gives the health page and the metrics the storage of a server.
+// watchStorage adds the server's storage to the health page and the metrics.
 func (a *App) watchStorage(ctx context.Context, c *services, bucket *blob.Bucket) error {
 	s, err := newStorage(ctx, c.cfg, bucket, c.store, c.demo != nil)
 	if err != nil {
@@ -190,7 +188,7 @@ func (a *App) watchStorage(ctx context.Context, c *services, bucket *blob.Bucket
 	return err
 }
 
-// servedBlobs is the file store of a server, whose failures are marked as its own.
+// servedBlobs is the file store of a server. It wraps the store's failures in rest.FileStoreError.
 type servedBlobs struct{ filestore.Blobs }
 
 func (b servedBlobs) Put(ctx context.Context, key string, content []byte, contentType string) error {

@@ -25,13 +25,13 @@ import (
 	"gongzhi/worker"
 )
 
-// instruments is what this program says about itself. What nobody has asked for is nil, and costs nothing.
+// instruments holds the program's metrics and traces. Each is nil unless it is configured.
 type instruments struct {
 	measures *telemetry.Measures
 	traces   trace.TracerProvider
 }
 
-// tell begins to measure, when somebody may ask, and to trace, when there is somebody to send traces to.
+// setUpTelemetry creates the logger, and the metrics and traces that are configured.
 func (a *App) tell(ctx context.Context, cfg config.Config, p Parts) error {
 	if cfg.MetricsListen != "" {
 		a.instruments.measures = telemetry.NewMeasures()
@@ -50,7 +50,6 @@ func (a *App) tell(ctx context.Context, cfg config.Config, p Parts) error {
 	return nil
 }
 
-// service is what the program is called in traces.
 func (p Parts) service() string {
 	switch {
 	case p.Server && p.Worker:
@@ -61,7 +60,6 @@ func (p Parts) service() string {
 	return "gongzhi-worker"
 }
 
-// join has the connection to the engine take part.
 func (t instruments) join(o *client.Options) {
 	if t.measures != nil {
 		o.MetricsHandler = temporal.Measures(t.measures.Registry())
@@ -71,7 +69,7 @@ func (t instruments) join(o *client.Options) {
 	}
 }
 
-// measure is told of each answered request; nil when nobody asks.
+// requestObserver returns the function that records the metrics of an answered request, or nil without metrics.
 func (t instruments) measure() func(server.Answered) {
 	if t.measures == nil {
 		return nil
@@ -79,7 +77,7 @@ func (t instruments) measure() func(server.Answered) {
 	return func(r server.Answered) { t.measures.Answered(r.Method, r.Route, r.Status, r.Took, r.Stream) }
 }
 
-// watched serves the measures and whether the program is ready, on a listener of its own: neither is for the public.
+// serveMetrics serves the metrics and the readiness probe, if configured. They have their own listener, because neither is public.
 func (a *App) watched(cfg config.Config, p Parts, s *stores.Store, c clients, k *clock) error {
 	m := a.instruments.measures
 	if m == nil {
@@ -123,7 +121,11 @@ func (a *App) watched(cfg config.Config, p Parts, s *stores.Store, c clients, k 
 	return nil
 }
 
-// databaseSource reads what the database knows.
+// setGauge reports one value of a metric.
+type setGauge = func(name, label string, value float64)
+
+func boolGauge(on bool) float64 { return map[bool]float64{true: 1}[on] }
+
 func databaseSource(s *stores.Store, k *clock) telemetry.Source {
 	return telemetry.Source{Name: "database", Gauges: []telemetry.Gauge{
 		{Name: "gongzhi_commands_pending", Help: "Commands stored and not confirmed yet."},
@@ -135,7 +137,7 @@ func databaseSource(s *stores.Store, k *clock) telemetry.Source {
 		{Name: "gongzhi_outbox_waiting", Help: "Messages that are not handed out to persons yet."},
 		{Name: "gongzhi_outbox_age_seconds", Help: "Time since messages were last handed out; absent if never."},
 		{Name: "gongzhi_deliveries", Help: "Deliveries that are not over, and those given up.", Label: "state"},
-	}, Read: func(ctx context.Context, say func(name, label string, value float64)) error {
+	}, Read: func(ctx context.Context, say setGauge) error {
 		now := time.Now()
 		pending, oldest, err := s.CommandBacklog(ctx)
 		if err != nil {
@@ -154,14 +156,10 @@ func databaseSource(s *stores.Store, k *clock) telemetry.Source {
 	}}
 }
 
-func sayRuns(ctx context.Context, s *stores.Store, k *clock, say func(name, label string, value float64)) error {
+func sayRuns(ctx context.Context, s *stores.Store, k *clock, say setGauge) error {
 	runs, err := s.Runs(ctx)
 	for _, r := range runs {
-		failed := 0.0
-		if r.Error != "" {
-			failed = 1
-		}
-		say("gongzhi_detector_failed", string(r.Kind), failed)
+		say("gongzhi_detector_failed", string(r.Kind), boolGauge(r.Error != ""))
 		say("gongzhi_detector_duration_seconds", string(r.Kind), r.Took.Seconds())
 		if r.LastOK != nil { // runs are dated in case time, which may run faster
 			say("gongzhi_detector_age_seconds", string(r.Kind), k.Mapping().Sleep(max(0, k.Now().Sub(*r.LastOK))).Seconds())
@@ -170,7 +168,7 @@ func sayRuns(ctx context.Context, s *stores.Store, k *clock, say func(name, labe
 	return err
 }
 
-func sayMail(ctx context.Context, s *stores.Store, k *clock, now time.Time, say func(name, label string, value float64)) error {
+func sayMail(ctx context.Context, s *stores.Store, k *clock, now time.Time, say setGauge) error {
 	b, err := s.NotifyBacklog(ctx, notify.Tick{Engine: now, Case: k.Now()})
 	if err != nil {
 		return err
@@ -185,7 +183,7 @@ func sayMail(ctx context.Context, s *stores.Store, k *clock, now time.Time, say 
 	return nil
 }
 
-// since is the age of a moment in seconds; 0 for no moment.
+// secondsSince returns the seconds from at to now, or 0 if at is zero or later.
 func since(now, at time.Time) float64 {
 	if at.IsZero() {
 		return 0
@@ -193,7 +191,7 @@ func since(now, at time.Time) float64 {
 	return max(0, now.Sub(at).Seconds())
 }
 
-// engineSource asks the engine how its queues are taken. It asks about queues, never about cases.
+// queueMetrics returns the metrics of the engine's task queues. It never queries single cases.
 func engineSource(cfg config.Config, c clients) telemetry.Source {
 	queues := map[string]func(context.Context) (record.Queue, error){
 		engine.TaskQueue: func(ctx context.Context) (record.Queue, error) {
@@ -208,7 +206,7 @@ func engineSource(cfg config.Config, c clients) telemetry.Source {
 		{Name: "gongzhi_queue_polled_age_seconds", Help: "Time since a worker last asked for work; absent if none ever did.", Label: "queue"},
 		{Name: "gongzhi_queue_backlog", Help: "Work that nobody has taken.", Label: "queue"},
 		{Name: "gongzhi_queue_oldest_seconds", Help: "Age of the oldest work that nobody has taken.", Label: "queue"},
-	}, Read: func(ctx context.Context, say func(name, label string, value float64)) error {
+	}, Read: func(ctx context.Context, say setGauge) error {
 		for name, ask := range queues {
 			q, err := ask(ctx)
 			if err != nil {

@@ -11,14 +11,14 @@ import (
 	"gongzhi/worker"
 )
 
-// vitals are how the machine is: its queues, its database and its engine.
+// vitals implements opsapi.Vitals: the figures of the queues, the database and the engine on the health page.
 type vitals struct {
 	store         *stores.Store
 	clock         *clock
 	cases, sweeps *engine.Inspector
 }
 
-// Queues implements server.Vitals.
+// Queues implements opsapi.Vitals.
 func (vitals) Queues() []opsapi.Queue {
 	return []opsapi.Queue{
 		{Name: engine.TaskQueue, Title: "办件", Stops: "办件停在原处，新的操作存着，等有程序时再办"},
@@ -26,7 +26,7 @@ func (vitals) Queues() []opsapi.Queue {
 	}
 }
 
-// Lanes implements server.Vitals.
+// Lanes implements opsapi.Vitals.
 func (v vitals) Lanes(ctx context.Context, queue string) ([]opsapi.Lane, error) {
 	m := v.cases
 	if queue == worker.Sweeps {
@@ -43,7 +43,7 @@ func (v vitals) Lanes(ctx context.Context, queue string) ([]opsapi.Lane, error) 
 	return lanes, err
 }
 
-// Database implements server.Vitals.
+// Database implements opsapi.Vitals.
 func (v vitals) Database(ctx context.Context) (opsapi.DatabaseFigures, error) {
 	var f opsapi.DatabaseFigures
 	asked := time.Now()
@@ -78,8 +78,8 @@ func (v vitals) Database(ctx context.Context) (opsapi.DatabaseFigures, error) {
 	return f, err
 }
 
-// waited is for how long of machine time something has waited that is dated in case time. A demonstration that was moved on has
-// waited for nothing longer than since then: what falls due in the days that it passed over carries their dates.
+// engineTimeSince returns the engine time that has passed since at, a moment of case time. In a demonstration it is at most the time
+// since the last jump, because what fell due in the skipped days is dated on those days.
 func waited(k procedure.Clock, now, at time.Time) time.Duration {
 	span := k.Sleep(max(0, k.Case(now).Sub(at)))
 	if k.Since.IsZero() {
@@ -88,7 +88,7 @@ func waited(k procedure.Clock, now, at time.Time) time.Duration {
 	return min(span, max(0, now.Sub(k.Since)))
 }
 
-// Engine implements server.Vitals.
+// Engine implements opsapi.Vitals.
 func (v vitals) Engine(ctx context.Context) (opsapi.EngineFigures, error) {
 	f := opsapi.EngineFigures{Namespace: v.cases.Namespace()}
 	asked := time.Now()

@@ -27,7 +27,6 @@ import (
 // clients are the connections to the two namespaces.
 type clients struct{ cases, sweeps client.Client }
 
-// work starts the workers.
 func (a *App) work(ctx context.Context, built *services, c clients, hands *workers, eng *engine.Engine) error {
 	cfg, s, k := built.cfg, built.store, built.caseClock
 	if err := ensureNamespace(ctx, c.cases, config.SweepsNamespace(cfg.TemporalNamespace)); err != nil {
@@ -92,7 +91,7 @@ func (c *services) workerJobs(sweeps client.Client) []jobs.Job {
 	}
 }
 
-// caseActivities are the values whose methods are the activities of cases: the core's, and those of the modules.
+// caseActivities returns the values whose methods are the activities of cases: the core's, and those of the modules.
 func (a *App) caseActivities(c *services) []any {
 	s := c.store
 	all := []any{&activities.Activities{Recorder: s, Directory: s, Calendars: s, Lists: s, Parties: c.cases, Connections: s},
@@ -115,10 +114,10 @@ func (c *services) housekeeping(eng *engine.Engine) *activities.Housekeeping {
 // task not taken within five seconds is replayed on another worker, and users' actions wait behind it. With enough, timers wait instead.
 const Pollers = 32
 
-// rarely is the interval of schedules that are prompted when they have something to do.
+// promptedScheduleEvery is the interval of the schedules that a worker.Prompter triggers when they have work.
 const rarely = 10 * time.Minute
 
-// choresDue tells when housekeeping cannot wait: for a command that nobody has confirmed, a batch, or the reminders of a new day.
+// newHousekeepingCheck returns a function that reports whether housekeeping is due: for an unconfirmed command, a batch or a new day.
 func choresDue(s *stores.Store, k *clock) func(context.Context) (bool, error) {
 	day := calendar.DateOf(k.Now())
 	return func(ctx context.Context) (bool, error) {
@@ -133,7 +132,7 @@ func choresDue(s *stores.Store, k *clock) func(context.Context) (bool, error) {
 	}
 }
 
-// arrive has the work of both namespaces move to a new version.
+// activateWorkerVersion routes the work of both namespaces to this version if it is new. It does nothing without worker versioning.
 func (a *App) arrive(ctx context.Context, cfg config.Config, c clients) error {
 	if cfg.WorkerVersion() == "" {
 		return nil

@@ -2,6 +2,7 @@ package app
 
 import (
 	"context"
+	"slices"
 	"sync"
 
 	"go.temporal.io/sdk/client"
@@ -11,7 +12,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// runner is a worker, or what runs as long as the workers do.
+// runner is a Temporal worker, or a group of jobs that runs as long as the workers do.
 type runner interface {
 	Start() error
 	Stop()
@@ -31,8 +32,8 @@ func (g *jobGroup) Start() error {
 
 func (g *jobGroup) Stop() { g.stop() }
 
-// workers are the workers of a program. A worker that was stopped cannot be started again, so that each time they are made anew; only a
-// demonstration stops them before its end.
+// workers starts and stops the workers of a program. A stopped worker cannot be restarted, so each start creates new ones. Only a
+// demonstration stops them before the program ends.
 type workers struct {
 	make func() []runner // the last one is stopped first
 
@@ -65,13 +66,13 @@ func (c *workers) Stop() {
 }
 
 func (c *workers) leave() {
-	for i := len(c.team) - 1; i >= 0; i-- {
-		c.team[i].Stop()
+	for _, w := range slices.Backward(c.team) {
+		w.Stop()
 	}
 	c.team = nil
 }
 
-// plant is what a demonstration can break.
+// plant implements faults.Plant.
 type plant struct {
 	*workers
 	cases client.Client

@@ -57,8 +57,7 @@ func trigger(ctx context.Context, c client.Client, name string) error {
 	return c.ScheduleClient().GetHandle(ctx, name).Trigger(ctx, client.ScheduleTriggerOptions{Overlap: enumspb.SCHEDULE_OVERLAP_POLICY_SKIP})
 }
 
-// Retime changes a schedule's interval to every if it still has the default of earlier releases, former. An interval chosen by an operator is
-// kept.
+// UpdateDefaultInterval sets a schedule's interval to every if it still is former, an earlier release's default. An operator's is kept.
 func Retime(ctx context.Context, c client.Client, name string, former, every time.Duration) error {
 	return c.ScheduleClient().GetHandle(ctx, name).Update(ctx, client.ScheduleUpdateOptions{
 		DoUpdate: func(in client.ScheduleUpdateInput) (*client.ScheduleUpdate, error) {

@@ -1,6 +1,5 @@
-// Package faults breaks a demonstration on purpose (演示故障), so that everything an operator may meet can be seen and mended: what
-// never happens by itself in a sound program has to be made. Nothing of it is installed in a program that is no demonstration, and
-// nothing of it writes into a record or into the history of a case.
+// Package faults injects failures into a demonstration (演示故障), so that operators can see and repair every kind of incident. It is
+// installed only in a demonstration, and writes neither to an event log nor to a workflow history.
 package faults
 
 import (
@@ -15,13 +14,13 @@ import (
 
 // The faults. All but Workers and Detector are of one case.
 const (
-	Record   = "record"   // what the case writes by itself cannot be written
-	Code     = "code"     // its program fails when the time is moved
-	Engine   = "engine"   // somebody ends it in the engine, beside the platform; this cannot be taken back
+	Record   = "record"   // the case's activities fail, so its workflow cannot record events
+	Code     = "code"     // its workflow panics when the clock jumps
+	Engine   = "engine"   // its workflow is terminated directly in the engine; this cannot be undone
 	Notice   = "notice"   // the notices that it has published look too short
 	Delivery = "delivery" // text messages about it are refused
 	Detector = "detector" // the detector of 反复退回 fails
-	Workers  = "workers"  // nobody carries cases or sweeps
+	Workers  = "workers"  // the workers are stopped
 )
 
 // titles name the faults, in the order of the list.
@@ -30,10 +29,9 @@ var titles = []struct{ name, title string }{
 	{Detector, "检测失败"}, {Workers, "办理程序停止"},
 }
 
-// ofCase tells whether a fault is of one case.
 func ofCase(name string) bool { return name != Detector && name != Workers }
 
-// Plant is what can be switched off and on as a whole.
+// Plant controls the engine and the workers of a demonstration.
 type Plant interface {
 	// End ends a case in the engine.
 	End(ctx context.Context, number string) error
@@ -42,7 +40,7 @@ type Plant interface {
 	Stop()
 }
 
-// Faults are the faults of a demonstration. They live in memory: a program that starts again is sound.
+// Faults holds the injected faults of a demonstration. They are in memory, so a restart clears them.
 type Faults struct {
 	plant Plant
 
@@ -52,7 +50,7 @@ type Faults struct {
 	seen  map[string]bool // the cases whose notices are known
 }
 
-// New makes a demonstration that is sound.
+// New returns Faults with none injected.
 func New(p Plant) *Faults {
 	return &Faults{plant: p, short: map[string]bool{}, seen: map[string]bool{}}
 }
@@ -103,14 +101,13 @@ func (f *Faults) set(x server.Fault, on bool) {
 	}
 }
 
-// has tells whether something is broken now.
 func (f *Faults) has(fault, number string) bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return slices.ContainsFunc(f.on, func(o server.Fault) bool { return o.Fault == fault && o.Case == number })
 }
 
-// caseOf is the number of the case that a workflow is of; empty where it is none.
+// caseOf returns the case number in a workflow id, or "" for a workflow that is not a case.
 func caseOf(workflow string) string {
 	number, ok := strings.CutPrefix(workflow, "case:")
 	if !ok {

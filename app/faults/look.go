@@ -11,7 +11,7 @@ import (
 	"gongzhi/internal/platform/retry"
 )
 
-// Detectors lets one detector fail.
+// Detectors returns the list with the detector of 反复退回 wrapped, so that it fails while the fault Detector is injected.
 func (f *Faults) Detectors(list []ops.Detector) []ops.Detector {
 	out := make([]ops.Detector, len(list))
 	for i, d := range list {
@@ -36,9 +36,8 @@ func (b blind) Detect(ctx context.Context, now time.Time) ([]ops.Finding, error)
 	return b.Detector.Detect(ctx, now)
 }
 
-// Displays lets the detector of 法定时限 read notices shorter than they are. A procedure that is right publishes none that is too
-// short; what is on record stays as it is. Only the notices that a case has already published look so: one that is published again
-// is read as it is, which mends it.
+// Displays wraps d so that the detector of 法定时限 sees a case's notices as shorter than they are; a correct procedure publishes none
+// that is too short. The event log does not change. Only notices that are already published are affected, so republishing repairs it.
 func (f *Faults) Displays(d ops.Displays) ops.Displays { return displays{d, f} }
 
 type displays struct {
@@ -57,7 +56,6 @@ func (d displays) OpenDisplays(ctx context.Context) ([]ops.Shown, error) {
 	return list, err
 }
 
-// lost is by how many days a notice looks too short.
 const lost = 3
 
 func shorter(until string) string {
@@ -68,7 +66,7 @@ func shorter(until string) string {
 	return day.AddDays(-lost).String()
 }
 
-// looksShort takes stock of the notices of a case when it is asked of the first one.
+// shouldLookShort reports whether a notice is to be shortened. The first call for a case selects the notices that it has at that time.
 func (f *Faults) looksShort(all []ops.Shown, n ops.Shown) bool {
 	if !f.has(Notice, n.Case) {
 		return false
@@ -86,7 +84,7 @@ func (f *Faults) looksShort(all []ops.Shown, n ops.Shown) bool {
 	return f.short[n.ID]
 }
 
-// Senders lets the text messages about a case be refused for good, as those to a number that does not exist are.
+// Senders wraps the SMS sender in all, so that messages about a case fail permanently, like those to a number that does not exist.
 func (f *Faults) Senders(all map[notify.Channel]notify.Sender) {
 	if s := all[notify.SMS]; s != nil {
 		all[notify.SMS] = refusing{s, f}

@@ -11,7 +11,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Interceptor breaks what a worker does for a case. It has to come after whoever notes the failures.
+// Interceptor returns the interceptor that injects the faults Record and Code. It must come after the one that records failures.
 func (f *Faults) Interceptor() interceptor.WorkerInterceptor { return &breaking{faults: f} }
 
 type breaking struct {
@@ -33,7 +33,7 @@ type failing struct {
 
 var errDisk = errors.New("演示故障：记录写不进去")
 
-// ExecuteActivity fails what a case does by itself. What it only reads, in a local activity, still works: that would fail unseen.
+// ExecuteActivity fails the activities of a case with the fault Record. Local activities only read, and their failure would not be seen.
 func (a *failing) ExecuteActivity(ctx context.Context, in *interceptor.ExecuteActivityInput) (any, error) {
 	info := activity.GetInfo(ctx)
 	if !info.IsLocalActivity && a.faults.has(Record, caseOf(info.WorkflowExecution.ID)) {
@@ -54,8 +54,7 @@ type panicking struct {
 	faults *Faults
 }
 
-// HandleSignal fails the step that begins with a jump of the clock, at every attempt until the fault is over. The engine keeps the
-// signal and that the step failed; nothing that the program would have done gets into the history.
+// HandleSignal panics on a jump of the clock while the case has the fault Code. The history gets only the signal and the failed task.
 func (w *panicking) HandleSignal(ctx workflow.Context, in *interceptor.HandleSignalInput) error {
 	if in.SignalName == procedure.ClockSignal && w.faults.has(Code, caseOf(workflow.GetInfo(ctx).WorkflowExecution.ID)) {
 		panic("演示故障：程序在这一步出错")

@@ -1,4 +1,4 @@
-// Command gongzhi-worker carries the cases of a cluster.
+// Command gongzhi-worker runs the workflows and activities of a cluster.
 package main
 
 import (

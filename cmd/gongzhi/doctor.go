@@ -15,7 +15,7 @@ import (
 	"gongzhi/internal/maintenance/doctor"
 )
 
-// onFolder gives the doctor the configuration with which up runs on a data folder.
+// configureForFolder sets the diagnosis to the configuration that the command up uses for its data folder.
 func onFolder(d *doctor.Diagnosis) error {
 	dir, err := filepath.Abs(d.Folder)
 	if err != nil {

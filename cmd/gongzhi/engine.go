@@ -15,8 +15,8 @@ import (
 	"gongzhi/internal/installation/config"
 )
 
-// startEngine starts the embedded engine of a data folder. With unwanted, stop removes a file that this start has made: an empty engine
-// must not stand where somebody may still put the right one back.
+// startEngine starts the embedded engine of a data folder. stop(true) also removes the engine's file if this start has created it: an
+// empty engine must not take the place to which the operator may still restore the right one.
 func startEngine(ctx context.Context, dir string, log *slog.Logger) (eng *embedded.Server, stop func(unwanted bool) error, err error) {
 	file := filepath.Join(dir, "temporal.db")
 	_, err = os.Stat(file)

@@ -26,7 +26,7 @@ import (
 	"gongzhi/store"
 )
 
-// up runs everything on one folder.
+// up holds the flags and the state of the command up, which runs the whole system on one data folder.
 type up struct {
 	data, listen string
 	metrics, log string
@@ -34,7 +34,7 @@ type up struct {
 	demo, past   bool
 	empty        bool
 	use          demo.Use    // of the folder; empty in production
-	playing      atomic.Bool // the past
+	playing      atomic.Bool // the demonstration's past cases are still being created
 	now          string
 	speed        int64
 }
@@ -113,7 +113,6 @@ func openLog(name string) (*os.File, error) {
 	return os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
 }
 
-// check refuses what can be judged from the command line.
 func (u *up) check(c *cobra.Command) error {
 	var errs []error
 	if !u.demo && (c.Flags().Changed("now") || c.Flags().Changed("speed")) {
@@ -143,6 +142,7 @@ func (u *up) check(c *cobra.Command) error {
 	return errors.Join(errs...)
 }
 
+// prepareConfig creates the attachments' folder, migrates the database, and returns the settings and parts for app.New.
 func (u *up) config(ctx context.Context, eng *embedded.Server, log *slog.Logger) (config.Config, app.Parts, error) {
 	dir, err := filepath.Abs(u.data)
 	if err != nil {
@@ -176,7 +176,7 @@ func (u *up) config(ctx context.Context, eng *embedded.Server, log *slog.Logger)
 	return cfg, parts, err
 }
 
-// announce tells a newcomer where to go. The text is written at once, so that whoever has read the address has the rest too.
+// announce prints the program's address and first steps. It writes once, so that a reader of the address has the rest too.
 func (u *up) announce(ctx context.Context, to io.Writer, a *app.App, took time.Duration) {
 	out := &strings.Builder{}
 	fmt.Fprintf(out, "共治已启动（%d 毫秒）：http://%s%s\n", took.Milliseconds(), a.Addr, a.Base)

@@ -53,7 +53,7 @@ func (u *up) prepareDemo(ctx context.Context, databaseURL string) (_ *app.Demo, 
 	return &app.Demo{Now: at, Speed: u.speed, Password: demo.Password, Tries: demo.Tries(), Busy: u.playing.Load, Seed: seed}, nil
 }
 
-// playPast fills the demonstration while it serves already, and announces it afterwards, so that the address is the last thing printed.
+// playPast creates the demonstration's past cases through the running API, and then calls announce, so that the address is printed last.
 func (u *up) playPast(ctx context.Context, out io.Writer, addr, base string, announce func()) {
 	if host, port, _ := net.SplitHostPort(addr); net.ParseIP(host).IsUnspecified() {
 		addr = net.JoinHostPort("127.0.0.1", port)
@@ -72,7 +72,6 @@ func (u *up) playPast(ctx context.Context, out io.Writer, addr, base string, ann
 	announce()
 }
 
-// announceAccounts lists the accounts of the demonstration.
 func (u *up) announceAccounts(out io.Writer) {
 	if u.empty {
 		fmt.Fprintln(out, "这个目录里已经是演示的星梧区，--empty 不起作用；培训请换一个目录。")

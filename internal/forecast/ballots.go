@@ -4,10 +4,11 @@ import (
 	"slices"
 
 	"gongzhi/internal/features/elections/count"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
 
-// judged is the next count, with what the record shows to have followed from it.
+// judgeBallot simulates the activity CountBallot: it returns the next count, with the consequences that the event log shows.
 func (p *simulation) judged(o count.Opening) count.Judged {
 	var counts []int // where the record has them
 	for i, e := range p.Events {
@@ -29,7 +30,7 @@ func (p *simulation) judged(o count.Opening) count.Judged {
 	if end := slices.IndexFunc(after, func(e procedure.Event) bool { return e.Type == procedure.BallotCounted }); end >= 0 {
 		after = after[:end]
 	}
-	if recorded(after, procedure.StageEntered, func(s procedure.Entered) bool { return s.Stage == "write_in_vetting" }) != nil {
+	if record.FirstPayload(after, procedure.StageEntered, func(s procedure.Entered) bool { return s.Stage == "write_in_vetting" }) != nil {
 		j.Unvetted = 1
 	}
 	return j

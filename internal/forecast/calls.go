@@ -12,7 +12,7 @@ type pendingCall struct {
 	result workflow.Settable
 }
 
-// call returns the future of a call. While the record is repeated it ends as that says; afterwards it arrives at once.
+// callSystem returns the future of a call. During the replay it ends as the event log says; afterwards it succeeds at once.
 func (p *simulation) call(ctx workflow.Context, c procedure.SystemCall) workflow.Future {
 	if len(p.Events) == 0 || p.present {
 		p.suppose("发给「" + c.Connection + "」的内容当天送到")

@@ -63,13 +63,13 @@ type simulation struct {
 	attempts map[string]int // to open other cases
 	timeline *timeline
 	calls    []pendingCall
-	present  bool // the record has been repeated
+	present  bool
 	over     bool
 	failed   error
 
 	supposed []string
-	hangs    string // on what the rest depends
-	distant  bool   // the rest lies beyond the years that are played
+	hangs    string // the title of the step whose outcome cannot be assumed
+	distant  bool   // the case does not end within maxYears
 }
 
 // Of simulates a case from now on and returns the forecast.
@@ -145,7 +145,7 @@ func (p *simulation) result() procedure.Forecast {
 		f.Sentence = fmt.Sprintf("%d 年内不会办结，只算到这里。", maxYears)
 	case o == nil:
 		f.Sentence = "以后的步骤太多，只算到这里。"
-	case o.State != procedure.Lapsed: // how it is decided is supposed, and no news
+	case o.State != procedure.Lapsed: // the result follows from the assumed answers, so it is not shown
 		f.End, f.Sentence = p.timeline.ended.String(), p.timeline.ended.Seen(p.now)+"办结。"
 	default:
 		f.End, f.Sentence = p.timeline.ended.String(), p.timeline.ended.Seen(p.now)+"结束："+procedure.FullStop(o.Result)
@@ -153,21 +153,19 @@ func (p *simulation) result() procedure.Forecast {
 	return f
 }
 
-// time is that of the case.
 func (p *simulation) time(ctx workflow.Context) time.Time { return p.clock.Case(workflow.Now(ctx)) }
 
-// sleep lets time pass, and at least the case come to rest.
+// sleep lets d pass. Even with 0 it waits until the case's workflow is blocked.
 func (p *simulation) sleep(ctx workflow.Context, d time.Duration) {
 	_ = workflow.Sleep(ctx, max(d, time.Microsecond)) // nobody cancels a simulation
 }
 
-// send gives the case a command.
 func (p *simulation) send(ctx workflow.Context, c procedure.Command) error {
 	if p.over {
 		return procedure.CaseOver()
 	}
 	c.Head, c.At = p.timeline.seq, p.time(ctx)
-	if c.Amended != nil { // its base is a line of the record, and a simulation numbers its own
+	if c.Amended != nil { // drop its base, an event number: a simulation numbers events differently
 		c.Amended = &procedure.Amended{Title: c.Amended.Title, Facts: c.Amended.Facts}
 	}
 	if c.Migrating != nil {

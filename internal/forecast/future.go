@@ -56,7 +56,7 @@ func (p *simulation) future(ctx workflow.Context) error {
 	return nil
 }
 
-// wake sets going what stands still by somebody's order. A case that does not stand refuses.
+// resumeIfSuspended lifts a suspension and resumes a paused clock. A case that has neither refuses the commands, which is ignored.
 func (p *simulation) wake(ctx workflow.Context) {
 	if p.send(ctx, procedure.Command{ID: "continue", Action: procedure.ActContinue, Actor: procedure.Actor{User: "forecast", Role: procedure.Operator}}) == nil {
 		p.suppose("今天解除挂起")
@@ -66,7 +66,7 @@ func (p *simulation) wake(ctx workflow.Context) {
 	}
 }
 
-// horizon is when the simulation stops, and what the case waits for then.
+// horizon returns when the simulation stops, and the title of the open-ended wait that stops it, if any.
 func (p *simulation) horizon() (time.Time, string) {
 	for _, s := range p.timeline.spans {
 		if s.endless && s.to.IsZero() {
@@ -76,7 +76,7 @@ func (p *simulation) horizon() (time.Time, string) {
 	return p.now.AddDate(maxYears, 0, 0), ""
 }
 
-// when is the moment at which a task is answered; one that has passed means at once.
+// answerTime returns when a task is assumed to be answered. A time in the past means at once.
 func (p *simulation) when(t *task) time.Time {
 	var day calendar.Date
 	for _, a := range p.assumed {
@@ -93,7 +93,7 @@ func (p *simulation) when(t *task) time.Time {
 	return t.from
 }
 
-// answer gives a task the first answer that leads on. When the same question comes again, it takes the next one.
+// answerTask sends the first answer that moves the case forward. When the same question comes again, it sends the next such answer.
 func (p *simulation) answer(ctx workflow.Context, t *task, given map[string][]procedure.Answer) error {
 	stage, _ := p.Procedure.Stage(t.Stage)
 	options, advises := t.Options, t.helper || t.Parent != ""

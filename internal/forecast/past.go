@@ -16,10 +16,10 @@ import (
 var ErrDiffers = procedure.Errorf(procedure.Conflict, "forecast.differs",
 	"这件事不能试算：照现在的岗位和工作日历重演一遍，和它实际的经过对不上。各项期限见「期限」。")
 
-// idle are the actions that move no day. The simulation computes by the calendar in force anyway.
+// dateNeutralActions change no date, so the replay skips them. The simulation uses the calendar in force anyway.
 var idle = []procedure.Action{procedure.ActStart, procedure.ActRead, procedure.ActUrge, procedure.ActCopy, procedure.ActEscalate, procedure.ActRepublish, procedure.ActRedate, procedure.ActPlace}
 
-// past repeats what the record says, and proves that it has led to the same open tasks with the same last days.
+// replayPast repeats the recorded commands and signals, and checks that they lead to the same open tasks with the same due days.
 func (p *simulation) past(ctx workflow.Context) error {
 	if len(p.Events) == 0 {
 		return nil
@@ -57,7 +57,7 @@ func (p *simulation) past(ctx workflow.Context) error {
 	return record.err
 }
 
-// reach goes to a moment. It jumps over nights: what fell due while no worker ran took effect when one came back.
+// advanceTo moves case time to at. It reaches another day by a jump: what fell due while no worker ran took effect when one came back.
 func (p *simulation) reach(ctx workflow.Context, at time.Time) {
 	now := p.time(ctx)
 	switch {
@@ -70,11 +70,11 @@ func (p *simulation) reach(ctx workflow.Context, at time.Time) {
 	}
 }
 
-// hear repeats the signal of which an event has come.
+// replaySignal sends the signal that caused a recorded event, if any.
 func (p *simulation) hear(ctx workflow.Context, e procedure.Event) {
 	switch e.Type {
 	case procedure.ChildOpened:
-		if child := payload[procedure.Child](p.timeline, e); child.Key == child.Case { // somebody has filed it about this one
+		if child := payload[procedure.Child](p.timeline, e); child.Key == child.Case { // a user filed it about this case
 			p.signal(ctx, procedure.FamilySignal, procedure.FamilyNews{Case: child.Case, Joins: &procedure.Joining{Child: child}})
 		}
 	case procedure.CallEnded:
@@ -90,7 +90,7 @@ func (p *simulation) hear(ctx workflow.Context, e procedure.Event) {
 			p.signal(ctx, procedure.FamilySignal, procedure.FamilyNews{Case: parent.After})
 		}
 	case procedure.TaskOpened:
-		// That the case before had ended in time, the record shows only by not waiting for it.
+		// If the preceding case had ended in time, the event log shows that only by having no wait for it.
 		o, parent := payload[procedure.Opened](p.timeline, e), p.Filing.Parent
 		if parent != nil && parent.After != "" && p.timeline.rounds[o.Stage+" "+o.Holder.Unit] == 0 {
 			p.signal(ctx, procedure.FamilySignal, procedure.FamilyNews{Case: parent.After})

@@ -19,20 +19,20 @@ import (
 
 const rehearsalKind procedure.Kind = "rehearsal"
 
-// rehearsal plays one way through a definition (预演), with the units of a district and its calendar.
+// rehearsal simulates one path through a definition (预演), with the units of a district and its calendar.
 type rehearsal struct {
 	*simulation
 	def   *flow.Definition
 	host  procedure.Holder
 	form  flow.Values
-	left  []flow.Step           // that have not been come to
-	asked map[string]*flow.Step // what is said in the open round of each stage
-	late  string                // the clock that is let run out
-	idle  time.Time             // until when nobody answers for that
-	read  int                   // events
+	left  []flow.Step           // the steps not reached yet
+	asked map[string]*flow.Step // the answer for the open round of each stage
+	late  string                // the clock that this path lets expire
+	idle  time.Time             // no task is answered before this time, so that it expires
+	read  int                   // how many events have been handled
 	err   error
 
-	objections []int // that are not answered
+	objections []int // the numbers of the open objections
 }
 
 // Rehearse simulates a path that the checker found through a definition, starting at now, and returns the resulting
@@ -61,7 +61,7 @@ func Rehearse(ctx context.Context, c Case, def *flow.Definition, way flow.Way, n
 	return r.timeline.events, cmp.Or(broken, r.err, r.failed, r.timeline.err)
 }
 
-// cast is the first unit of the district that has a post.
+// findHolder returns the first holder of a role in the district. It sets r.err if there is none.
 func (r *rehearsal) cast(role procedure.Role) procedure.Holder {
 	p, err := r.Plan(r.request, activities.PlanRequest{District: r.Filing.District, Now: r.now, People: true,
 		Seat: procedure.Seat{Role: role, Where: procedure.AtDistrict}})
@@ -75,7 +75,7 @@ func (r *rehearsal) cast(role procedure.Role) procedure.Holder {
 	return p.Holders[0]
 }
 
-// dress gives days and units to the fields that a stage has filled in.
+// fillForm puts real dates and units into the fields that a stage fills in, and returns the resulting facts.
 func (r *rehearsal) dress(form, totals flow.Values, stage string, now time.Time) *procedure.Amended {
 	form = slices.Clone(form)
 	for i, v := range form {
@@ -107,7 +107,7 @@ func (r *rehearsal) dress(form, totals flow.Values, stage string, now time.Time)
 	return &procedure.Amended{Title: facts.Title, Facts: raw}
 }
 
-// next takes the first step that is left for a line; nil: the way does not come there.
+// takeStep removes and returns the first remaining step for a line of the definition, or nil if the path does not reach it.
 func (r *rehearsal) next(line string) *flow.Step {
 	leaves := func(s flow.Step) bool { return s.Answer == procedure.NoAnswer }
 	for len(r.left) > 0 && leaves(r.left[0]) && len(r.asked) == 0 { // until then, what comes after it is not for the other lanes
@@ -122,7 +122,7 @@ func (r *rehearsal) next(line string) *flow.Step {
 	return &step
 }
 
-// follow reads what has happened: it finds the steps of new rounds, and ends the cases that were opened.
+// handleNewEvents chooses the steps of new rounds, raises objections, and ends the child cases that were opened.
 func (r *rehearsal) follow(ctx workflow.Context) {
 	for ; r.read < len(r.timeline.events); r.read++ {
 		switch e := r.timeline.events[r.read]; e.Type {

@@ -10,7 +10,7 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// object raises one objection to a notice, if the way has one there.
+// raiseObjection raises one objection to a notice, if the path has one there.
 func (r *rehearsal) object(ctx workflow.Context, n procedure.Posted) {
 	if n.Objections == "" {
 		return
@@ -21,7 +21,7 @@ func (r *rehearsal) object(ctx workflow.Context, n procedure.Posted) {
 	}
 }
 
-// reply answers the open objections before the holder of a task gives his answer.
+// dismissObjections dismisses the open objections, as the user who is about to send answer.
 func (r *rehearsal) reply(ctx workflow.Context, answer procedure.Command) {
 	if len(r.objections) == 0 {
 		return

@@ -9,8 +9,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// asSeated gives a stage the holders that it had when it opened in the real case: a post that nobody had then, or whose holders were
-// recused, may look different today.
+// applyRecordedHolders changes a plan to the holders that the stage had when it opened in the real case: a post that was vacant then,
+// or whose holders were recused, may look different today.
 func (p *simulation) asSeated(r activities.PlanRequest, plan activities.Plan) activities.Plan {
 	if r.Stage == "" {
 		return plan

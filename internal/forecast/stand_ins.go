@@ -11,7 +11,7 @@ import (
 
 type planner = func(context.Context, activities.PlanRequest) (activities.Plan, error)
 
-// withStandIns gives a rehearsal the people who have no account: those whom it chooses, and those whom a quorum lacks.
+// withStandIns wraps plan for a rehearsal: it treats chosen people as having accounts, and invents the members that a quorum lacks.
 func withStandIns(def *flow.Definition, plan planner) planner {
 	return func(ctx context.Context, r activities.PlanRequest) (activities.Plan, error) {
 		p, err := plan(ctx, r)

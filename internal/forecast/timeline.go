@@ -42,7 +42,7 @@ type task struct {
 	late, silent            bool
 }
 
-// key names a task alike in the record and in a simulation. Their ids differ: a simulation has no reminders.
+// key identifies a task in both the event log and a simulation. Their task ids differ, because a simulation has no reminders.
 func (t *task) key() string { return t.step + " " + t.seat.Unit }
 
 func newTimeline() *timeline {
@@ -59,7 +59,7 @@ func (d *timeline) round(what, unit string) string {
 	return fmt.Sprintf("%s#%d", what, d.rounds[what+" "+unit])
 }
 
-// write passes over what it knows already.
+// addEvents folds events into the timeline, and skips those that it already has.
 func (d *timeline) write(events ...procedure.Event) {
 	for _, e := range events {
 		if e.Seq <= d.seq {
@@ -125,7 +125,6 @@ func (d *timeline) open() (tasks []*task) {
 	return tasks
 }
 
-// standing are the last days of the open tasks.
 func (d *timeline) standing() map[string]string {
 	days := map[string]string{}
 	for _, t := range d.open() {
@@ -150,7 +149,7 @@ func (d *timeline) forgetEnded() {
 	d.spans = slices.DeleteFunc(d.spans, func(s *span) bool { return !s.to.IsZero() })
 }
 
-// steps puts together those who are asked the same.
+// steps returns the steps of the forecast. The tasks of several units in one round form one step.
 func (d *timeline) steps() []procedure.ForecastStep {
 	var steps []procedure.ForecastStep
 	for _, s := range d.spans {

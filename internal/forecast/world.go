@@ -11,11 +11,12 @@ import (
 	"gongzhi/activities"
 	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 )
 
-// enclosure puts a world between a workflow and all that it asks for.
+// simulationInterceptor routes a workflow's activities, signals and update handler to the simulation.
 type enclosure struct {
 	interceptor.WorkerInterceptorBase
 	p *simulation
@@ -90,7 +91,7 @@ func (p *simulation) channel(ctx workflow.Context, name string) workflow.Channel
 	return p.signals[name]
 }
 
-// activity answers as the record says, and beyond it as when all goes well. What is not named here hinders nothing.
+// simulateActivity returns an activity's recorded result or, beyond the event log, a successful one. Others return their zero value.
 func (p *simulation) activity(name string, args []any) (any, error) {
 	switch name {
 	case "Record":
@@ -105,7 +106,7 @@ func (p *simulation) activity(name string, args []any) (any, error) {
 		d.Schedule.Days = p.Days
 		return d.Schedule.From(p.Calendar, d.Published)
 	case "QuoratePoll":
-		return recorded(p.Events, procedure.NoticePosted, func(n procedure.Posted) bool { return n.What == "extended" }) == nil, nil
+		return record.FirstPayload(p.Events, procedure.NoticePosted, func(n procedure.Posted) bool { return n.What == "extended" }) == nil, nil
 	case "EndVoting":
 		return args[0].(ballot.Ending).LateEntry, nil
 	case "CountPoll":
@@ -118,13 +119,13 @@ func (p *simulation) activity(name string, args []any) (any, error) {
 		p.suppose("表决通过")
 		return ballot.Tally{Passed: true}, nil
 	case "ElectorateChanges":
-		return map[string]bool{"corrected": recorded(p.Events, procedure.NoticePosted, func(n procedure.Posted) bool { return n.What == "corrected" }) != nil}, nil
+		return map[string]bool{"corrected": record.FirstPayload(p.Events, procedure.NoticePosted, func(n procedure.Posted) bool { return n.What == "corrected" }) != nil}, nil
 	case "CountBallot":
 		return p.judged(args[0].(count.Opening)), nil
 	case "CancelBallot":
 		return true, nil
 	case "MoveElections":
-		if o := recorded(p.Events, procedure.TaskOpened, func(o procedure.Opened) bool { return o.Stage == "follow" }); o != nil {
+		if o := record.FirstPayload(p.Events, procedure.TaskOpened, func(o procedure.Opened) bool { return o.Stage == "follow" }); o != nil {
 			return []string{o.Subject}, nil
 		}
 	case "OpenCase":
@@ -133,7 +134,7 @@ func (p *simulation) activity(name string, args []any) (any, error) {
 	return nil, nil
 }
 
-// open is what the record says of the next attempt to open a case. One that it does not know yet succeeds.
+// openChild returns the recorded result of the next attempt to open a child case. An attempt beyond the event log succeeds.
 func (p *simulation) open(key string) procedure.Child {
 	earlier := p.attempts[key]
 	p.attempts[key]++
@@ -154,10 +155,10 @@ func (p *simulation) open(key string) procedure.Child {
 	return procedure.Child{Key: key, Name: "子办件", Case: "还没有发起"}
 }
 
-// count is the next count that the record has, or one that fills all seats.
+// nextCount returns the next recorded count, or else one that fills all seats.
 func (p *simulation) count(o count.Opening) count.Judged {
 	earlier := p.timeline.counts
-	if c := recorded(p.Events, procedure.BallotCounted, func(procedure.Counted) bool { earlier--; return earlier < 0 }); c != nil {
+	if c := record.FirstPayload(p.Events, procedure.BallotCounted, func(procedure.Counted) bool { earlier--; return earlier < 0 }); c != nil {
 		return count.Judged{Counted: *c}
 	}
 	p.suppose("投票有效，一次得出结果")
@@ -168,15 +169,4 @@ func (p *simulation) suppose(text string) {
 	if text != "" && !slices.Contains(p.supposed, text) {
 		p.supposed = append(p.supposed, text)
 	}
-}
-
-// recorded is the first payload of a kind of event that is wanted; nil: there is none.
-func recorded[P any](events []procedure.Event, kind procedure.EventType, wanted func(P) bool) *P {
-	for _, e := range events {
-		var payload P
-		if e.Type == kind && json.Unmarshal(e.Data, &payload) == nil && wanted(payload) {
-			return &payload
-		}
-	}
-	return nil
 }

@@ -72,10 +72,10 @@ func (a *attempt) IsOld(change string) bool {
 	return old
 }
 
-// pick makes a choice among n alternatives.
+// pick returns which of n alternatives this attempt takes at the choice key, and records the choice so that the search can revise it.
 func (a *attempt) pick(key string, n int, lasting bool) int {
 	picked := a.picks[key]
-	if picked >= n { // it was made for another course
+	if picked >= n { // the pick was made when this choice had more alternatives
 		picked = 0
 	}
 	if n > 1 && a.failure == nil {
@@ -185,7 +185,7 @@ func (a *attempt) lastOptions(b workflows.Blocked) (options []option) {
 
 func latestOf(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
 
-// recordOption lets the recorder return. That takes no time, unless the database was away.
+// recordOption returns the move in which the activity Record returns. That takes no time, unless the database was down.
 func (a *attempt) recordOption(c *workflows.Call, now time.Time) option {
 	return func(key string) (workflows.Move, bool) {
 		if next := a.events[a.matched].At; calendar.DateOf(next) != calendar.DateOf(now) && a.pick(key+" late", 2, false) == 1 {

@@ -11,7 +11,7 @@ import (
 // callsSystem is the activity that calls another system. It may be retried for days, and an event records when it returns.
 const callsSystem = "CallSystem"
 
-// systemOptions lets the call return that the next event names. Earlier calls of its line were cancelled.
+// systemOptions returns the move that ends the call which the next event names. Earlier calls of its line were cancelled.
 func systemOptions(calls []*workflows.Call, next procedure.Event) []option {
 	if next.Type != procedure.CallEnded {
 		return nil

@@ -26,7 +26,7 @@ func children(events []procedure.Event) (list []procedure.Child) {
 	return list
 }
 
-// mayBeHeld reports whether a case that was filed about this one is still open.
+// hasOpenCaseFiledAbout reports whether a case that was filed about this one, and so may suspend it, is still open.
 func mayBeHeld(events []procedure.Event) bool {
 	return slices.ContainsFunc(children(events), func(c procedure.Child) bool { return filedAbout(c) && c.Outcome == nil })
 }
@@ -115,14 +115,14 @@ func unshown(signals []Signal, filing procedure.Filing, events []procedure.Event
 	return list
 }
 
-// latest returns the signals of a case that still hold. Sending one of them again changes nothing.
+// currentSignals returns the signals of a case that no later one has replaced. Sending one of them again changes nothing.
 func latest(sent []Signal, closed bool) (list []Signal) {
 	for i, s := range sent {
 		replaced := slices.ContainsFunc(sent[i+1:], func(o Signal) bool {
 			return o.To == s.To && o.Name == s.Name && o.about() == s.about() && o.demands() == s.demands()
 		})
 		news, joins := s.Payload.(procedure.JoinNews)
-		if !replaced && (closed || !joins || news.Event != procedure.JoinReleased) { // whom an open case has released may have joined it again
+		if !replaced && (closed || !joins || news.Event != procedure.JoinReleased) { // a case that an open one released may have joined it again
 			list = append(list, s)
 		}
 	}

@@ -33,7 +33,7 @@ type opening struct {
 	tasks []procedure.Opened
 }
 
-// nextOpening returns nil if the next event enters no stage.
+// nextOpening returns the opening of the stage that the next event enters, or nil if it enters none.
 func (a *attempt) nextOpening() *opening {
 	return cached(a.search, fmt.Sprint("opening ", a.matched), func() (*opening, error) {
 		rest := a.events[a.matched:]
@@ -154,7 +154,7 @@ func (f fixedCalendar) Calendar(context.Context, string) (*calendar.Calendar, er
 	return f.cal, nil
 }
 
-// addressed returns the holders of a request that opens no stage: those who get the next copies, or who opens an amendment.
+// recordedAddressees returns the holders for a request that opens no stage: the recipients of the next copies, or an amendment's unit.
 func (a *attempt) addressed(r activities.PlanRequest) (holders []procedure.Holder) {
 	for _, e := range a.events[a.matched:] {
 		if e.Type == procedure.AmendmentOpened && holders == nil {
@@ -230,7 +230,7 @@ func (a *attempt) holders(key string, r activities.PlanRequest, lane string, tas
 	return p
 }
 
-// inOrder sorts holders as an earlier round had them. New ones come last.
+// sortLikeEarlierRound sorts holders in the order of earlier. New ones come last.
 func inOrder(holders, earlier []procedure.Holder) []procedure.Holder {
 	place := func(h procedure.Holder) uint { return uint(slices.IndexFunc(earlier, h.Same)) }
 	slices.SortStableFunc(holders, func(x, y procedure.Holder) int { return cmp.Compare(place(x), place(y)) })
@@ -281,7 +281,7 @@ func (a *attempt) takenBack(stage string) bool {
 	return false
 }
 
-// superior is to whom the record shows one of some tasks to be escalated, by an operator or else by the clock; nil: none is.
+// recordedSuperior returns the holder to which one of the tasks was escalated, by an operator if manual and else by the clock, or nil.
 func (a *attempt) superior(tasks []procedure.Opened, manual bool) *procedure.Holder {
 	if len(tasks) == 0 {
 		return nil

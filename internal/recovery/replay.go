@@ -18,7 +18,7 @@ func unrecoverable(format string, args ...any) error {
 	return procedure.Errorf(procedure.Conflict, CodeUnrecoverable, format, args...)
 }
 
-// replayed is the result of replaying one case.
+// replayResult is the result of replaying one case.
 type replayed struct {
 	filing      procedure.Filing
 	head        int64
@@ -27,11 +27,11 @@ type replayed struct {
 	heard       int  // signals of other cases that the search was given
 	script      []byte
 	sent        []Signal // as far as the search came
-	why         error    // it cannot be rebuilt
-	detail      error    // of that, for the log
+	why         error    // why the case cannot be rebuilt; nil if it can
+	detail      error    // the cause of why, for the log
 
 	missed []Signal // to this case; they may have been lost with the engine
-	doubt  error    // a signal to it may be unknown
+	doubt  error    // set if a signal to the case may be unknown
 }
 
 // replayer replays cases. Some signals leave no event, such as whether a complaint holds a purchase, so it replays their senders too.
@@ -56,7 +56,7 @@ func (r *replayer) replay(ctx context.Context, number string) (*replayed, error)
 	}
 }
 
-// visit replays a case unless nothing has changed for it. It returns nil for one that has led here and has no result yet.
+// visit replays a case unless nothing has changed for it. It returns nil for a case whose own replay is in progress and has no result yet.
 func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*replayed, error) {
 	last := r.known[number]
 	if r.visited[number] {
@@ -133,7 +133,7 @@ func (out *replayed) solve(s *search) error {
 	return nil
 }
 
-// differAt notes that the workflow does not reproduce an event.
+// noteMismatch records that the workflow does not reproduce an event.
 func (out *replayed) differAt(s *search, e procedure.Event, detail error) {
 	out.why = unrecoverable("按记录重演到第 %d 条（%s，%s）时，现在的程序得不出同样的结果", e.Seq, eventTime(e), e.Type)
 	out.sent = append(out.sent, implied(s.filing, s.events)...)
@@ -150,7 +150,7 @@ func (out *replayed) encode(script workflows.Script) (err error) {
 	return err
 }
 
-// load reads the record of a case.
+// loadCase reads a case's events, filing and workflow into s, and checks that the event log has no gap.
 func (r *replayer) load(s *search, number string) (err error) {
 	if s.events, err = r.Store.Events(s.ctx, number, 0, 0); err != nil {
 		return err
@@ -188,7 +188,7 @@ func (s *search) readCommands() (err error) {
 	return nil
 }
 
-// listen gives a search the signals that some cases have sent to its case.
+// collectSignals replays the senders, and adds to s the signals that they have sent to its case.
 func (r *replayer) listen(s *search, out *replayed, senders []string) error {
 	toOthers := func(signal Signal) bool { return signal.To != s.filing.Case }
 	var all []Signal

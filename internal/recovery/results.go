@@ -25,7 +25,7 @@ func activityName(c *workflows.Call) string {
 	return strings.TrimSuffix(name[strings.LastIndex(name, ".")+1:], "-fm")
 }
 
-// callOption lets a call return.
+// callOption returns the move in which a call returns at the given time.
 func (a *attempt) callOption(c *workflows.Call, at time.Time) option {
 	return func(key string) (workflows.Move, bool) {
 		m := workflows.Move{At: at, Call: c.ID}
@@ -64,7 +64,7 @@ func (a *attempt) results(c *workflows.Call) []any {
 	return cached(a.search, fmt.Sprint(past.Activity, a.matched, c.Args), func() ([]any, error) { return a.PastActivityResults(a.ctx, past) })
 }
 
-// opened is the child that the record shows next under the requested key.
+// recordedChild returns the result of OpenCase: the next child in the event log with the requested key.
 func opened(c record.PastCall) []any {
 	for _, e := range c.After {
 		if e.Type != procedure.ChildOpened && e.Type != procedure.ChildRefused {
@@ -106,7 +106,7 @@ func removedItems(c record.PastCall) []any {
 	return []any{items, nil}
 }
 
-// calendars lists those that may have been in force: that of the next deadline on record, that of the previous one, and today's.
+// possibleCalendars lists the calendars that may have been in force: those of the next and the previous recorded deadline, and today's.
 func (a *attempt) calendars() (list []*calendar.Calendar) {
 	var versions []string
 	if next := slices.IndexFunc(a.events[a.matched:], computesDeadline); next >= 0 {

@@ -100,7 +100,7 @@ func (s *search) improve(best *attempt, spent func() bool) *attempt {
 	return found
 }
 
-// try runs the workflow once.
+// runAttempt runs the workflow once with the given picks.
 func (s *search) try(picks map[string]int) *attempt {
 	s.attempts++
 	a := newAttempt(s, picks)
@@ -145,7 +145,7 @@ func (c choice) alternatives(matched int) (picks []int) {
 	return picks
 }
 
-// cached reads something once for all attempts.
+// readOnce returns the result of read, which it calls once per key for all attempts. An error is stored in s.err.
 func cached[T any](s *search, key string, read func() (T, error)) T {
 	if v, known := s.cache[key].(T); known {
 		return v

@@ -16,7 +16,7 @@ type Signal struct {
 	At time.Time
 }
 
-// about is the case whose news a signal carries.
+// subjectCase returns the number of the case whose news a signal carries.
 func (s Signal) about() string {
 	switch news := s.Payload.(type) {
 	case procedure.FamilyNews:

@@ -3,6 +3,7 @@
 package caseclient
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -50,11 +51,7 @@ func (o *options) flags(c *cobra.Command) *cobra.Command {
 }
 
 func (o *options) client(c *cobra.Command) (*client, error) {
-	server := o.server
-	if server == "" {
-		server = o.getenv(serverVariable)
-	}
-	base, err := apiBase(server, o.allowHTTP)
+	base, err := apiBase(cmp.Or(o.server, o.getenv(serverVariable)), o.allowHTTP)
 	if err != nil {
 		return nil, err
 	}
@@ -64,7 +61,6 @@ func (o *options) client(c *cobra.Command) (*client, error) {
 	return &client{base: base, token: token, reread: read, http: web, warn: c.ErrOrStderr(), pause: o.pause}, err
 }
 
-// arguments accepts from least to most arguments.
 func arguments(least, most int) cobra.PositionalArgs {
 	return func(c *cobra.Command, args []string) error {
 		if len(args) < least || len(args) > most {

@@ -31,7 +31,7 @@ func plain(text string) string {
 	}, text)
 }
 
-// output writes a value as one line of JSON, or decodes it for text. JSON keeps the fields that this program does not know.
+// printValue writes a value as one line of JSON, or decodes it and prints it with text. JSON keeps the fields unknown to this program.
 func output[T any](w io.Writer, asJSON bool, value any, text func(io.Writer, T)) error {
 	raw, err := json.Marshal(value)
 	if err != nil {
@@ -39,7 +39,7 @@ func output[T any](w io.Writer, asJSON bool, value any, text func(io.Writer, T))
 	}
 	var b strings.Builder
 	if asJSON {
-		for _, r := range string(raw) { // in compact JSON a hostile character can only be inside a string
+		for _, r := range string(raw) { // in compact JSON an unsafe character can only be inside a string
 			if hostile(r) && utf16.RuneLen(r) == 1 {
 				fmt.Fprintf(&b, `\u%04x`, r)
 			} else {
@@ -58,7 +58,6 @@ func output[T any](w io.Writer, asJSON bool, value any, text func(io.Writer, T))
 	return err
 }
 
-// columns returns how wide a text is in a terminal.
 func columns(text string) (n int) {
 	for _, r := range text {
 		switch kind := width.LookupRune(r).Kind(); {

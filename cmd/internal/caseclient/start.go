@@ -118,7 +118,7 @@ type filing struct {
 	in   cases.CaseInput
 }
 
-// attach uploads the files, and completes the input.
+// attach uploads the attachments of the case (files) and of its form fields (papers, each field=file), and completes the input.
 func (f *filing) attach(ctx context.Context, form map[string]json.RawMessage, files, papers []string) (err error) {
 	for _, name := range files {
 		id, err := f.upload(ctx, name)

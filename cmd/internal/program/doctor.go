@@ -16,8 +16,7 @@ import (
 	"gongzhi/internal/record"
 )
 
-// Doctor returns the command that tries the connections of a program. onFolder, which only the single machine has, adds what it
-// keeps in its data folder to the settings.
+// Doctor returns the command that checks a program's connections. onFolder adds the settings of the data folder; it is nil in a cluster.
 func Doctor(server bool, onFolder func(*doctor.Diagnosis) error) *cobra.Command {
 	d := doctor.Diagnosis{Server: server}
 	c := &cobra.Command{Use: "doctor", Short: "试一遍数据库、流程引擎、附件、邮件等各项连接，说明哪里不通、为什么；不改动数据", Args: cobra.NoArgs,
@@ -53,7 +52,7 @@ func Doctor(server bool, onFolder func(*doctor.Diagnosis) error) *cobra.Command 
 	return c
 }
 
-// unknownSettings returns the names that begin as ours do and that no program reads.
+// unknownSettings returns the GONGZHI_ variables in environ that no program reads.
 func unknownSettings(environ []string) (unknown []string) {
 	known := append(config.Variables(), settingsFile)
 	for _, e := range environ {

@@ -1,4 +1,4 @@
-// Package program is what the three programs do alike: their version, signals, and how a mistake ends them.
+// Package program holds what the three programs share: version, signal handling, settings files, the doctor command and exit codes.
 package program
 
 import (
@@ -16,7 +16,7 @@ import (
 	"gongzhi/internal/maintenance/integrity"
 )
 
-// Main runs a program until it ends or is asked to.
+// Main runs the root command with a context that SIGINT and SIGTERM cancel, and exits on an error.
 func Main(root *cobra.Command) {
 	root.SilenceUsage, root.SilenceErrors, root.Version = true, true, config.Version()
 	root.SetVersionTemplate("{{.Name}} {{.Version}}\n")
@@ -28,18 +28,18 @@ func Main(root *cobra.Command) {
 	Must(root.ExecuteContext(ctx))
 }
 
-// Must ends the program if something went wrong.
+// Must prints a non-nil error and exits: with 2 if only the results of cases break a rule, otherwise with 1.
 func Must(err error) {
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "错误："+err.Error())
-		if errors.As(err, new(integrity.WrongResults)) { // the record is whole
+		if errors.As(err, new(integrity.WrongResults)) { // the event logs are intact
 			os.Exit(2)
 		}
 		os.Exit(1)
 	}
 }
 
-// strict refuses a mistyped command. Cobra would print the help and end with 0, and a script would believe that it had worked.
+// rejectUnknownCommands makes a mistyped subcommand an error. Cobra would print the help and exit with 0, which a script takes for success.
 func strict(c *cobra.Command) {
 	if !c.HasSubCommands() {
 		return
@@ -58,7 +58,7 @@ func strict(c *cobra.Command) {
 	}
 }
 
-// Settings is the part of the help that names them.
+// SettingsHelp returns the part of the help text that lists the settings.
 func Settings() string {
 	return "设置取自环境变量和 " + settingsFolder + "/env（或者 " + settingsFile + " 指定的文件），环境变量优先（也可以用 名称_FILE 指向文件）：\n  " + strings.Join(config.Variables(), "\n  ")
 }

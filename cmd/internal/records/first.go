@@ -24,26 +24,21 @@ import (
 
 // The first units and accounts of an installation come from the command line, by the rules of the API; afterwards the console makes them.
 
-// change runs f on the database and says what it made.
+// applyChange runs f on the database as the operator, and prints the text that f returns.
 func (d *database) change(c *cobra.Command, f func(context.Context, *stores.Store) (string, error)) error {
-	s, err := d.open(c)
-	if err != nil {
+	var made string
+	err := d.use(c, func(s *stores.Store) (err error) {
+		made, err = f(AsOperator(c.Context()), s)
 		return err
-	}
-	made, err := f(AsOperator(c.Context()), s)
-	if err = errors.Join(err, s.Close()); err != nil {
+	})
+	if err != nil {
 		return err
 	}
 	fmt.Fprintln(c.OutOrStdout(), made)
 	return nil
 }
 
-// atTheMachine is who gives a command, as the record of deeds names him: the machine knows no more than his account there.
-func atTheMachine() record.AuditActor {
-	return record.AuditActor{By: procedure.Actor{Name: operator()}, Area: record.Everywhere, At: time.Now()}
-}
-
-// howTo says how a field is written, by its name in the API.
+// fieldHints describes the valid values of each field, by its name in the API.
 var howTo = map[string]string{
 	"id":     "登录名以小写字母或数字开头，只含小写字母、数字、点、下划线和连字符，2 至 64 个",
 	"code":   "单位编码只含字母、数字和连字符，至多 32 个",
@@ -52,7 +47,6 @@ var howTo = map[string]string{
 	"parent": "上级单位的编码至多 32 个字",
 }
 
-// check refuses what the API would refuse.
 func check(in any) error {
 	wrong, err := rest.FieldErrors(in)
 	if err != nil || len(wrong) == 0 {
@@ -85,7 +79,6 @@ func userCommand(url string) *cobra.Command {
 	return user
 }
 
-// roles lists what --role may be.
 func roles() string {
 	var all []string
 	for _, r := range procedure.Roles() {
@@ -94,7 +87,7 @@ func roles() string {
 	return strings.Join(all, "、")
 }
 
-// addUser makes an account with its post. All that can be wrong is looked at before the password is asked for.
+// addUser creates an account with its post. It validates the role and the unit before it reads the password.
 func addUser(ctx context.Context, s *stores.Store, u admin.NewUser, unit string, role procedure.Role, password io.Reader) (string, error) {
 	if !slices.Contains(procedure.Roles(), role) {
 		return "", fmt.Errorf("没有「%s」这种岗位，--role 只能是 %s", role, roles())
@@ -177,5 +170,5 @@ func addUnit(ctx context.Context, s *stores.Store, in admin.NewUnit) (string, er
 
 // AsOperator returns a context whose audit entries name the account that runs the command.
 func AsOperator(ctx context.Context) context.Context {
-	return record.WithAuditActor(ctx, atTheMachine())
+	return record.WithAuditActor(ctx, record.AuditActor{By: procedure.Actor{Name: operator()}, Area: record.Everywhere, At: time.Now()})
 }

@@ -16,7 +16,7 @@ import (
 	"gongzhi/store/stores"
 )
 
-// settings returns those of the environment, with the key file of the data folder if the command works on one.
+// loadSettings reads the settings from the environment, with the key file of the data folder if the command works on one.
 func (d *database) settings() (config.Config, error) {
 	cfg, err := config.Load(os.Getenv)
 	if d.url+d.known == "" {
@@ -25,7 +25,7 @@ func (d *database) settings() (config.Config, error) {
 	return cfg, err
 }
 
-// open opens the database, unless the keys at hand are not its own.
+// open opens the database, and returns an error if the configured keys are not the database's.
 func (d *database) open(c *cobra.Command) (*stores.Store, error) {
 	cfg, err := d.settings()
 	if err != nil {
@@ -75,7 +75,7 @@ func retireCommand(url string) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if d.url+d.known == "" { // the engine of a data folder names itself there while it runs
+			if d.url+d.known == "" { // a running embedded engine has written its address and credential to this file
 				text, _ := os.ReadFile(filepath.Join(d.data, "engine.pem"))
 				address, credential, _ := strings.Cut(string(text), "\n")
 				cfg.TemporalAddress, cfg.TemporalNamespace, cfg.TemporalAccess = address, "gongzhi", config.SharedCredential(credential)

@@ -20,7 +20,7 @@ import (
 	"gongzhi/store/stores"
 )
 
-// listCommand brings a district its list of community work, as the page 清单 does.
+// listCommand returns the commands that export and import a district's list of community work, as the page 清单 does.
 func listCommand(url string) *cobra.Command {
 	list := &cobra.Command{Use: "list", Short: "社区工作清单：下载表格、核对差别、导入"}
 	list.AddCommand(tableCommand(url), importCommand(url))
@@ -72,7 +72,7 @@ func importCommand(url string) *cobra.Command {
 	return c
 }
 
-// bring shows what a file changes, and stores it when somebody has agreed.
+// importList prints how a file differs from the list in force, and publishes it as a new version if yes is set.
 func bring(ctx context.Context, out io.Writer, s *stores.Store, f file, district, why string, yes bool) error {
 	current, err := listInForce(ctx, s, district)
 	if err != nil {
@@ -112,7 +112,7 @@ func bring(ctx context.Context, out io.Writer, s *stores.Store, f file, district
 	if err != nil {
 		return err
 	}
-	v, err := s.BringList(record.WithAuditActor(ctx, atTheMachine()), record.ListVersion{District: current.District, Base: current.Version, Why: lists.Why(why, current.Version),
+	v, err := s.BringList(AsOperator(ctx), record.ListVersion{District: current.District, Base: current.Version, Why: lists.Why(why, current.Version),
 		By: operator(), Published: now, Items: next})
 	if err == nil {
 		fmt.Fprintf(out, "已公布清单 %s 版，共 %d 项\n", v.Version, len(next))
@@ -120,7 +120,7 @@ func bring(ctx context.Context, out io.Writer, s *stores.Store, f file, district
 	return err
 }
 
-// operator is who works on the machine: a command has no account.
+// operatorName names the operating system's user for the audit log: a command has no account in the program.
 func operator() string {
 	if u, err := user.Current(); err == nil {
 		return "命令行（" + u.Username + "）"
@@ -128,7 +128,7 @@ func operator() string {
 	return "命令行"
 }
 
-// listInForce is the list of a district, or one without a version. The only district needs no name.
+// loadListInForce returns a district's current list, or an empty one without a version. district may be "" if there is only one.
 func listInForce(ctx context.Context, s *stores.Store, district string) (record.ListVersion, error) {
 	units, err := s.Units(ctx)
 	if err != nil {
@@ -155,7 +155,7 @@ func listInForce(ctx context.Context, s *stores.Store, district string) (record.
 	return list, err
 }
 
-// use opens the database for one piece of work.
+// withStore opens the database, calls work and closes it.
 func (d *database) use(c *cobra.Command, work func(*stores.Store) error) error {
 	s, err := d.open(c)
 	if err != nil {

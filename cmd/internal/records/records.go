@@ -134,7 +134,7 @@ func (d *database) verifyAll(c *cobra.Command) error {
 	})
 }
 
-// useUnlocked is use with the installation's keys, where they can be found.
+// withUnlockedStore is withStore that also unlocks the store if the installation's keys are available.
 func (d *database) useUnlocked(c *cobra.Command, use func(*stores.Store, config.Config) error) error {
 	cfg, err := d.settings()
 	if err != nil {

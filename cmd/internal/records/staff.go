@@ -23,7 +23,7 @@ import (
 	"gongzhi/store/stores"
 )
 
-// staffCommand brings units, people and posts from one table, as the page 批量导入 does.
+// staffCommand returns the commands that import units, people and posts from one table, as the page 批量导入 does.
 func staffCommand(url string) *cobra.Command {
 	all := &cobra.Command{Use: "staff", Short: "单位、人员和岗位：下载空表、预演、导入"}
 	d, passwords, yes := database{known: url}, "", false
@@ -70,7 +70,7 @@ func staffCommand(url string) *cobra.Command {
 	return all
 }
 
-// rehearse shows what a table would add.
+// previewStaffImport prints and returns what a table would add.
 func rehearse(ctx context.Context, out io.Writer, s *stores.Store, f file) (none record.Staffing, _ error) {
 	now, err := app.CaseTime(ctx, s)
 	if err != nil {
@@ -114,7 +114,7 @@ func rehearse(ctx context.Context, out io.Writer, s *stores.Store, f file) (none
 	return r.Staffing, nil
 }
 
-// hire stores a change. The passwords are on disk first, so that no account has one that nobody knows, and not in the output, which scripts log.
+// saveStaff stores an import. It first writes the initial passwords to the file to, so that none is lost; scripts would log the output.
 func hire(ctx context.Context, s *stores.Store, change record.Staffing, to string) (string, error) {
 	if len(change.Users) == 0 {
 		return "已导入", s.Staff(ctx, change)

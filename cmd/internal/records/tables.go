@@ -17,7 +17,7 @@ type file struct {
 	answers map[string]int // by the number of the question, the number of the choice; both from 1
 }
 
-// read reads a table, and again as long as answers open further questions.
+// readWithAnswers calls once with the answers given so far, and again as long as they raise further questions that f answers.
 func (f file) read(once func(answers map[string]string) ([]table.Question, error)) error {
 	answers := map[string]string{}
 	for {
@@ -64,7 +64,7 @@ func summarise(out io.Writer, s table.Summary) error {
 	return nil
 }
 
-// unanswered prints the questions that are open, with what may be answered, and refuses while there are any.
+// requireAnswers prints the open questions with their choices, and returns an error if there are any.
 func unanswered(out io.Writer, questions []table.Question) error {
 	for i, q := range questions {
 		if q.Answer != "" {
@@ -81,7 +81,7 @@ func unanswered(out io.Writer, questions []table.Question) error {
 	return nil
 }
 
-// readFile reads no more than a table may have, and one byte by which more is noticed.
+// readFile reads at most most+1 bytes of a file, so that the caller can detect one that is too large.
 func readFile(name string, most int64) ([]byte, error) {
 	f, err := os.Open(name)
 	if err != nil {
@@ -91,7 +91,7 @@ func readFile(name string, most int64) ([]byte, error) {
 	return content, errors.Join(err, f.Close())
 }
 
-// writeNew writes a file that is not there yet.
+// writeNew writes a new file, and fails if it exists.
 func writeNew(name string, content []byte, mode os.FileMode) error {
 	f, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
 	if errors.Is(err, os.ErrExist) {

@@ -16,11 +16,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gongzhi/calendar"
 	"gongzhi/verify"
 )
-
-// beijing is the time that people read.
-var beijing = time.FixedZone("CST", 8*60*60)
 
 // voteCommand recounts a vote. It opens no database: the file is all it needs.
 func voteCommand() *cobra.Command {
@@ -59,7 +57,7 @@ func voteCommand() *cobra.Command {
 	return c
 }
 
-// voteNumber is where an export says which vote it is of.
+// voteNumber matches the number of the poll in an export.
 var voteNumber = regexp.MustCompile(`"number":"([^"]+)"`)
 
 func numberOf(start []byte) string {
@@ -69,7 +67,7 @@ func numberOf(start []byte) string {
 	return ""
 }
 
-// keptPoints reads files with checkpoints. Of a folder, which may have those of many votes, it takes the ones of a vote.
+// readCheckpoints reads checkpoint files. From a folder, which may have those of many polls, it takes only those of the poll number.
 func keptPoints(paths []string, number string) ([]string, error) {
 	var kept []string
 	for _, path := range paths {
@@ -141,7 +139,7 @@ func printComparison(out io.Writer, r verify.Comparison, asJSON bool) error {
 			return err
 		}
 	} else {
-		fmt.Fprintf(out, "表决 %s：%s 签到第 %d 条\n", r.Number, r.At.In(beijing).Format(time.DateTime), r.Size)
+		fmt.Fprintf(out, "表决 %s：%s 签到第 %d 条\n", r.Number, r.At.In(calendar.Zone).Format(time.DateTime), r.Size)
 		printChecks(out, r.Checks)
 	}
 	if !r.OK() {
@@ -174,7 +172,7 @@ func receiptCommand() *cobra.Command {
 	return c
 }
 
-// reading opens a file, or standard input for -, and unpacks it if it is gzip, whatever its name.
+// withInput calls use with a file, or with standard input for -. It decompresses gzip, whatever the file's name.
 func reading(c *cobra.Command, name string, use func(io.Reader) error) error {
 	in := c.InOrStdin()
 	if name != "-" {
@@ -277,7 +275,7 @@ func met(t verify.Result) verify.State {
 	return verify.Failed
 }
 
-// testLine says what a test compared: 同意的面积 543,200.00/700,000.00，须 3/4 以上.
+// formatThreshold says what the test of a threshold compared: 同意的面积 543,200.00/700,000.00，须 3/4 以上.
 func testLine(t verify.Result) string {
 	who := map[string]string{"all": "全体", "participants": "参与表决", "yes": "同意"}
 	of, number := "人数", func(n int64) string { return fmt.Sprint(n) }
@@ -295,7 +293,7 @@ func testLine(t verify.Result) string {
 	return fmt.Sprintf("%s%s／%s%s：%s/%s，须%s", who[t.Part], of, who[t.Whole], of, number(t.Left), number(t.Right), ratio)
 }
 
-// weight writes heads and area; who has no area counts by heads alone.
+// formatWeight formats the number of voters and their area, or the number alone if there is no area.
 func weight(w verify.Weight) string {
 	if w.Area == 0 {
 		return fmt.Sprintf("%d", w.Heads)
@@ -317,8 +315,8 @@ func printReceipt(out io.Writer, r verify.Receipt, asJSON bool) error {
 	if r.Listed != "" {
 		fmt.Fprintf(&b, "  在公布的票表里，编号 %s\n", r.Listed)
 	}
-	fmt.Fprintf(&b, "  收到 %s\n", r.At.In(beijing).Format(time.DateTime))
-	fmt.Fprintf(&b, "  检查点签到第 %d 条，%s\n", r.Size, r.Signed.In(beijing).Format(time.DateTime))
+	fmt.Fprintf(&b, "  收到 %s\n", r.At.In(calendar.Zone).Format(time.DateTime))
+	fmt.Fprintf(&b, "  检查点签到第 %d 条，%s\n", r.Size, r.Signed.In(calendar.Zone).Format(time.DateTime))
 	_, err := io.WriteString(out, b.String())
 	return err
 }

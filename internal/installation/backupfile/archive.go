@@ -171,7 +171,7 @@ func pack(file io.Writer, passphrase string, cost int, fill func(*Writer) error)
 	return nil
 }
 
-// measure returns size and hash of what write writes.
+// measure returns the size and the hash of what write writes.
 func measure(write func(io.Writer) error) (Member, error) {
 	sum, size := sha256.New(), counter(0)
 	err := write(io.MultiWriter(sum, &size))
@@ -185,7 +185,6 @@ func (c *counter) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// cancellable stops a long copy when its context ends.
 type cancellable struct {
 	ctx context.Context
 	io.Reader

@@ -15,7 +15,7 @@ import (
 	"google.golang.org/protobuf/types/known/emptypb"
 )
 
-// What Find says of a workflow that could not go on.
+// The errors of Find for a workflow that could not continue after a restore.
 var (
 	ErrNotRunning = errors.New("the workflow is not running")
 	ErrDamaged    = errors.New("the workflow's history cannot be read to its end")
@@ -33,7 +33,7 @@ type run struct {
 	id    []byte
 }
 
-// Startable checks the rows that Temporal's server needs to start. It reports damage to them as a timeout or a panic.
+// Startable checks the rows that Temporal's server needs to start. The server itself reports damage to them as a timeout or a panic.
 func Startable(ctx context.Context, t Tables) error {
 	var broken error
 	err := eachPair(ctx, t, `SELECT 'shards', data FROM shards UNION ALL SELECT 'namespaces', data FROM namespaces
@@ -118,7 +118,7 @@ type history struct {
 	each   func(*historypb.HistoryEvent)
 }
 
-// read goes on in a branch, up to the event before end. Like the server (filterHistoryNodes) it passes over what failed transactions have
+// readBranch reads a branch up to the event before end. Like the server (filterHistoryNodes) it skips what failed transactions have
 // left: a node with an earlier transaction than the last. Transaction ids are stored negated.
 func (h *history) read(ctx context.Context, branchID []byte, end int64) error {
 	tree, err := uuid.ParseBytes(h.tree)
@@ -164,7 +164,7 @@ func (h *history) read(ctx context.Context, branchID []byte, end int64) error {
 	return ErrDamaged
 }
 
-// field returns the first of fields; nil if there is none.
+// field returns the first value of a field of a protobuf message, or nil.
 func field(message []byte, number protowire.Number) []byte {
 	if all := fields(message, number); len(all) > 0 {
 		return all[0]

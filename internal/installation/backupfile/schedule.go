@@ -72,7 +72,7 @@ type dated struct {
 	at   time.Time
 }
 
-// files returns the good or the unchecked backups, oldest first. Those dated after now, by a wrong clock, count for nothing and stay.
+// listBackups returns the good or the unchecked backups, oldest first. It ignores those that a wrong clock has dated after now.
 func (s *Schedule) files(unchecked bool, now time.Time) (all []dated) {
 	entries, _ := os.ReadDir(s.Dir) // Take says what is wrong with the folder
 	for _, e := range entries {

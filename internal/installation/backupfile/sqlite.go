@@ -1,6 +1,7 @@
 package backupfile
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"errors"
@@ -96,11 +97,7 @@ func copyPages(ctx context.Context, conn any, to string) error {
 			err = ctx.Err()
 		}
 	}
-	finishing := b.Finish()
-	if err == nil {
-		err = finishing
-	}
-	return err
+	return cmp.Or(err, b.Finish()) // Finish releases the backup, so it runs after an error too
 }
 
 // Intact runs SQLite's check of every page and index, and returns its first finding as an error.
@@ -116,10 +113,9 @@ type damage string
 
 func (d damage) Error() string { return string(d) }
 
-// IsDamage tells whether an error of Intact is about the file's content, and not about access to it.
+// IsDamage reports whether an error of Intact is about the file's content, and not about access to it.
 func IsDamage(err error) bool {
-	var refused *sqlite.Error
-	if errors.As(err, &refused) {
+	if refused, ok := errors.AsType[*sqlite.Error](err); ok {
 		return refused.Code()&0xff == sqlite3.SQLITE_CORRUPT || refused.Code() == sqlite3.SQLITE_NOTADB
 	}
 	return errors.As(err, new(damage))
@@ -130,7 +126,7 @@ func IntactFile(ctx context.Context, file string) error {
 	return checkFile(file, func(db *sql.DB) error { return Intact(ctx, db) })
 }
 
-// StartableFile is Startable for such a file.
+// StartableFile is Startable for a file that no process is writing to.
 func StartableFile(ctx context.Context, file string) error {
 	return checkFile(file, func(db *sql.DB) error { return Startable(ctx, db) })
 }

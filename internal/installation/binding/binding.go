@@ -20,10 +20,10 @@ import (
 	"gongzhi/store/stores"
 )
 
-// EngineSetting keeps the identity of the engine that runs the database's cases.
+// EngineSetting stores the identity of the engine that runs the database's cases.
 const EngineSetting = "engine.id"
 
-// RecoveringSetting keeps the identity of the engine into which cases were last rebuilt. It is written before they are.
+// RecoveringSetting stores the identity of the engine into which cases were last rebuilt. It is written before the rebuild begins.
 const RecoveringSetting = "engine.recovering"
 
 // MovingEngine is the value of EngineSetting from the copy of a moved folder until its cases are rebuilt.
@@ -32,23 +32,23 @@ const MovingEngine = "单机"
 // ErrWrongEngine is wrapped by the refusal of an engine that is empty or belongs to another database.
 var ErrWrongEngine = errors.New("engine.wrong")
 
-// Relation is what an engine is to a database, judged by their cases.
+// Relation says whether an engine belongs to a database, judged by their cases.
 type Relation int
 
 // The relations.
 const (
-	Unused        Relation = iota // the engine has none, and the database no open one
-	Own                           // they have one in common
-	Empty                         // only the database has some
-	Foreign                       // the engine has some that the database has not filed
-	HalfRecovered                 // recover has begun on it
-	HalfMoved                     // move has
+	Unused        Relation = iota // the engine has no case, and the database no open one
+	Own                           // they have a case in common
+	Empty                         // only the database has cases
+	Foreign                       // the engine has cases that the database has not filed
+	HalfRecovered                 // the command recover has begun on the engine and not finished
+	HalfMoved                     // the command move has not finished
 )
 
 // sampled is how many open cases of each side are looked up on the other.
 const sampled = 20
 
-// Relate judges what an engine is to a database by a sample of their cases.
+// Relate returns the relation of an engine to a database, from a sample of their cases.
 func Relate(ctx context.Context, s *stores.Store, m *engine.Inspector) (Relation, error) {
 	recorded, err := s.LastChanged(ctx, sampled)
 	if err != nil {
@@ -58,7 +58,7 @@ func Relate(ctx context.Context, s *stores.Store, m *engine.Inspector) (Relation
 	if err := m.EachOpen(ctx, func(o record.Opened) { running = append(running, o) }); err != nil {
 		return Unused, err
 	}
-	if len(running) == 0 { // its closed cases tell as well
+	if len(running) == 0 { // closed cases identify it too
 		closed, err := m.BegunSince(ctx, time.Unix(0, 0))
 		if err != nil {
 			return Unused, err
@@ -132,7 +132,7 @@ func Bind(ctx context.Context, cfg config.Config, s *stores.Store, m *engine.Ins
 	return err
 }
 
-// Refusal tells the operator why an engine is refused and what to do. open is the number of open cases.
+// Refusal returns the error that says why an engine is refused and what the operator can do. open is the number of open cases.
 func Refusal(cfg config.Config, r Relation, open int64) error {
 	check, replace, command := "先核对 GONGZHI_TEMPORAL_ADDRESS 和 GONGZHI_TEMPORAL_NAMESPACE。", "换一个空的命名空间", "gongzhi-server recover"
 	if file, folder := strings.CutPrefix(cfg.DatabaseURL, "sqlite:"); folder {
@@ -154,7 +154,7 @@ func Refusal(cfg config.Config, r Relation, open int64) error {
 	return fmt.Errorf("%s（%w）", text, ErrWrongEngine)
 }
 
-// RequireNamespace refuses an engine without the namespace of the cases. Whatever else is wrong with it shows at the next question.
+// RequireNamespace returns an error if the engine lacks the namespace of the cases. It leaves other errors to the next call.
 func RequireNamespace(ctx context.Context, c client.Client, name string) error {
 	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
 	defer cancel()

@@ -21,7 +21,7 @@ import (
 // encoding marks payloads that this program has encrypted.
 const encoding = "binary/gongzhi-aes-gcm"
 
-// Sealer encrypts payloads with AES-256-GCM, so that whoever can read the engine's database cannot read a case.
+// Sealer encrypts payloads with AES-256-GCM, so that access to the engine's database does not reveal a case.
 type Sealer struct {
 	keys map[string]cipher.AEAD // by id, so that a wrong key is told apart from a broken payload
 	ID   string                 // of the one that writes
@@ -36,7 +36,7 @@ func ParseKey(text string) ([]byte, error) {
 	return key, nil
 }
 
-// NewSealer takes keys with commas between them. The first writes, all read.
+// NewSealer returns a Sealer for comma-separated keys. The first key encrypts, and all decrypt.
 func NewSealer(keys string) (*Sealer, error) {
 	s := &Sealer{keys: map[string]cipher.AEAD{}}
 	for _, text := range slices.Backward(strings.Split(keys, ",")) {
@@ -66,9 +66,7 @@ func (s *Sealer) Encode(in []*commonpb.Payload) ([]*commonpb.Payload, error) {
 			return nil, err
 		}
 		nonce := make([]byte, aead.NonceSize())
-		if _, err := rand.Read(nonce); err != nil {
-			return nil, err
-		}
+		_, _ = rand.Read(nonce) // never fails
 		out[i] = &commonpb.Payload{
 			Metadata: map[string][]byte{converter.MetadataEncoding: []byte(encoding), "key": []byte(s.ID)},
 			Data:     aead.Seal(nonce, nonce, plain, []byte(s.ID)),
@@ -81,7 +79,7 @@ func (s *Sealer) Encode(in []*commonpb.Payload) ([]*commonpb.Payload, error) {
 func (s *Sealer) Decode(in []*commonpb.Payload) ([]*commonpb.Payload, error) {
 	out := make([]*commonpb.Payload, len(in))
 	for i, p := range in {
-		if string(p.Metadata[converter.MetadataEncoding]) != encoding {
+		if !IsSealed(p) {
 			out[i] = p
 			continue
 		}
@@ -106,7 +104,7 @@ func (s *Sealer) Decode(in []*commonpb.Payload) ([]*commonpb.Payload, error) {
 	return out, nil
 }
 
-// Converters are what client, worker and replayer must share.
+// Converters returns the data and failure converters that client, worker and replayer must share. With no key they do not encrypt.
 func Converters(key string) (converter.DataConverter, converter.FailureConverter, error) {
 	if key == "" {
 		return stopping{DataConverter: converter.GetDefaultDataConverter()}, temporal.GetDefaultFailureConverter(), nil

@@ -20,8 +20,8 @@ type decodeOnly struct{ *Sealer }
 // Encode implements converter.PayloadCodec.
 func (decodeOnly) Encode(in []*commonpb.Payload) ([]*commonpb.Payload, error) { return in, nil }
 
-// codecHandler opens payloads for Temporal's console and command line. It seals none: whoever reaches it can read a history that he has, and
-// forge nothing. Of web pages only that console may ask.
+// codecHandler decrypts payloads for Temporal's console and command line. It encrypts none, so a client can read a history that it has
+// but cannot forge a payload. The only web origin that it serves is that console.
 func codecHandler(keys, consoleURL string) (http.Handler, error) {
 	s, err := NewSealer(keys)
 	if err != nil {

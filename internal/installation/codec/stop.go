@@ -8,8 +8,8 @@ import (
 	"go.temporal.io/sdk/workflow"
 )
 
-// stopping is a converter for workflow code. What cannot be opened stops the task, which is tried again, until a program with the right
-// key takes it: an error would end the case for good, or refuse what a person has done.
+// panickingConverter panics in workflow code on a payload that it cannot decrypt. That fails the workflow task, which is retried until
+// a program with the right key takes it. An error would end the case for good, or refuse a user's action.
 type stopping struct {
 	converter.DataConverter
 	inWorkflow bool

@@ -11,7 +11,7 @@ import (
 	"gongzhi/internal/notify/channel"
 )
 
-// Senders makes the channels that are set up, and says where webhooks may go.
+// Senders returns the senders of the configured channels, and the hosts that webhooks may reach.
 func (c Config) Senders(log *slog.Logger) (map[notify.Channel]notify.Sender, channel.Allowed, error) {
 	senders := map[notify.Channel]notify.Sender{}
 	var errs []error
@@ -36,8 +36,7 @@ func (c Config) Senders(log *slog.Logger) (map[notify.Channel]notify.Sender, cha
 	if sms != nil {
 		senders[notify.SMS] = sms
 	}
-	errs = append(errs, err)
-	return senders, allowed, errors.Join(errs...)
+	return senders, allowed, errors.Join(append(errs, err)...)
 }
 
 // MailConfig returns the settings of the mail channel.

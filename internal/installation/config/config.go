@@ -53,10 +53,10 @@ type Config struct {
 
 	Backup BackupSettings
 
-	RecordDays  string // GONGZHI_RECORD_DAYS: how long the record of what is done outside of cases is kept
+	RecordDays  string // GONGZHI_RECORD_DAYS: how long the audit log is kept
 	PrivateDays string // GONGZHI_PRIVATE_DAYS: how long the private fields of a form are kept after its case has ended; 0: for ever
 	PhoneDays   string // GONGZHI_PHONE_DAYS: how long the telephones on a roll are kept after its case has ended; 0: as long as the names
-	RollDays    string // GONGZHI_ROLL_DAYS: how long the names on it are; 0: for ever
+	RollDays    string // GONGZHI_ROLL_DAYS: the same for the names on a roll; 0: for ever
 
 	SMTPAddress  string // GONGZHI_SMTP_ADDRESS: host:port; empty: no mail
 	SMTPUser     string // GONGZHI_SMTP_USER
@@ -171,10 +171,7 @@ func Load(getenv func(string) string) (Config, error) {
 	var c Config
 	var errs []error
 	for _, v := range c.variables() {
-		*v.value = v.def
-		if s := getenv(v.name); s != "" {
-			*v.value = s
-		}
+		*v.value = cmp.Or(getenv(v.name), v.def)
 		file := getenv(v.name + "_FILE")
 		if file == "" {
 			continue
@@ -219,30 +216,24 @@ func (c Config) Check(server, worker bool) error {
 	if worker && c.TemporalAddress == "" {
 		errs = append(errs, errors.New("没有设置 GONGZHI_TEMPORAL_ADDRESS"))
 	}
-	if _, err := c.TemporalAccess.Secured(); err != nil {
-		errs = append(errs, err)
-	}
-	errs = append(errs, c.checkWorkplace())
-	if _, err := c.IdentityProvider(); err != nil {
-		errs = append(errs, err)
-	}
+	_, tlsErr := c.TemporalAccess.Secured()
+	_, providerErr := c.IdentityProvider()
+	errs = append(errs, tlsErr, c.checkWorkplace(), providerErr)
 	for _, v := range c.variables() {
 		if slices.Contains([]*string{&c.PlainHTTP, &c.TemporalSearch, &c.WorkerVersions}, v.value) && *v.value != "" && *v.value != "yes" {
 			errs = append(errs, errors.New(v.name+" 只能是 yes"))
 		}
 	}
 	if c.PayloadKey != "" {
-		if _, err := codec.NewSealer(c.PayloadKey); err != nil {
-			errs = append(errs, err)
-		}
+		_, err := codec.NewSealer(c.PayloadKey)
+		errs = append(errs, err)
 	}
 	if c.BallotKey == "" && c.BallotKeyFile == "" {
 		errs = append(errs, errors.New("没有设置 GONGZHI_BALLOT_KEY"))
 	}
 	if c.BallotKey != "" {
-		if _, _, err := keyring.ParseBallotKeys(c.BallotKey); err != nil {
-			errs = append(errs, err)
-		}
+		_, _, err := keyring.ParseBallotKeys(c.BallotKey)
+		errs = append(errs, err)
 	}
 	if _, err := c.Site(); err != nil {
 		errs = append(errs, err)
@@ -253,20 +244,14 @@ func (c Config) Check(server, worker bool) error {
 	if days := c.KeepAudit() / (24 * time.Hour); c.RecordDays != "" && days < leastRecordDays {
 		errs = append(errs, fmt.Errorf("GONGZHI_RECORD_DAYS 是管理记录保存的天数，至少 %d 天（六个月）", leastRecordDays))
 	}
-	if _, err := c.Periods(); err != nil {
-		errs = append(errs, err)
-	}
-	errs = append(errs, c.Backup.check())
-	if _, err := c.consoleBase(); err != nil {
-		errs = append(errs, err)
-	}
-	if _, _, err := c.Senders(nil); err != nil {
-		errs = append(errs, err)
-	}
+	_, periodsErr := c.Periods()
+	_, consoleErr := c.consoleBase()
+	_, _, sendersErr := c.Senders(nil)
+	errs = append(errs, periodsErr, c.Backup.check(), consoleErr, sendersErr)
 	return errors.Join(errs...)
 }
 
-// IdentityProvider is nil where none is set.
+// IdentityProvider returns the OpenID Connect provider, or nil if none is configured.
 func (c Config) IdentityProvider() (*sso.Provider, error) {
 	if c.OIDC.Issuer+c.OIDC.ClientID == "" {
 		return nil, nil
@@ -274,10 +259,10 @@ func (c Config) IdentityProvider() (*sso.Provider, error) {
 	return sso.New(c.OIDC)
 }
 
-// leastRecordDays are six calendar months, whichever they are: 网络安全法 asks for that long.
+// minAuditDays covers any six calendar months, the retention that 网络安全法 requires of logs.
 const leastRecordDays = 184
 
-// KeepAudit is how long the record of deeds is kept; 0 without a setting, or with one that is no number: Check refuses it.
+// KeepAudit returns the retention period of the audit log. It is 0 for a missing setting, and for an invalid one, which Check refuses.
 func (c Config) KeepAudit() time.Duration {
 	days, err := strconv.Atoi(c.RecordDays)
 	if err != nil || days > 36500 {
@@ -298,7 +283,7 @@ func (c Config) CheckpointDirs() []string {
 	return folders
 }
 
-// Periods are how long the people on rolls and the private fields of forms are kept. The least ones are ours: whoever writes 6 for six years loses nothing.
+// Periods returns the retention periods of rolls and private form fields. The minimums are the product's: they catch 6 meant as years.
 func (c Config) Periods() (personal.Periods, error) {
 	var errs []error
 	read := func(name, text string, least int) int {

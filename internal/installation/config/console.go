@@ -5,7 +5,7 @@ import (
 	"net/url"
 )
 
-// consoleBase is where Temporal's own console is; nil: nowhere.
+// consoleBase returns the URL of Temporal's own console, or nil if none is configured.
 func (c Config) consoleBase() (*url.URL, error) {
 	if c.TemporalUIURL == "" {
 		return nil, nil
@@ -17,8 +17,8 @@ func (c Config) consoleBase() (*url.URL, error) {
 	return u, nil
 }
 
-// Console gives the address of a run of a workflow in Temporal's own console, or nil where there is none. Every part of the address
-// is escaped: a name cannot lead anywhere else.
+// Console returns a function that builds the URL of a workflow run in Temporal's own console, or nil without a console. Every part of
+// the URL is escaped, so a name cannot lead anywhere else.
 func (c Config) Console() (func(workflow, run string) string, error) {
 	base, err := c.consoleBase()
 	if base == nil || err != nil {
@@ -29,7 +29,7 @@ func (c Config) Console() (func(workflow, run string) string, error) {
 	}, nil
 }
 
-// segment is a text as one part of a path: «..» would climb out of it.
+// escapeSegment escapes a text as one segment of a path. It replaces "", "." and "..", which would change the path.
 func segment(text string) string {
 	switch text {
 	case ".", "..", "":

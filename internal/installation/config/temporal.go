@@ -17,15 +17,15 @@ import (
 // TemporalAccess holds the credentials for Temporal. Any of its fields turns TLS on.
 type TemporalAccess struct {
 	TLS       string // GONGZHI_TEMPORAL_TLS: "yes"
-	CA        string // GONGZHI_TEMPORAL_CA: PEM; empty: whom the machine trusts
+	CA        string // GONGZHI_TEMPORAL_CA: PEM; empty: the system's root certificates
 	Cert, Key string // GONGZHI_TEMPORAL_CERT, GONGZHI_TEMPORAL_KEY: PEM, our own
 	APIKey    string // GONGZHI_TEMPORAL_API_KEY
 }
 
-// SharedCredential is the access to an engine that presents and trusts one certificate, which pem holds with its private key.
+// SharedCredential returns the access to an engine that presents and trusts one certificate, which pem holds with its private key.
 func SharedCredential(pem string) TemporalAccess { return TemporalAccess{CA: pem, Cert: pem, Key: pem} }
 
-// Secured is nil for a connection without TLS.
+// TLSConfig returns the TLS settings of the connection, or nil if it uses no TLS.
 func (t TemporalAccess) Secured() (*tls.Config, error) {
 	if t == (TemporalAccess{}) {
 		return nil, nil
@@ -75,7 +75,7 @@ func (c Config) Dial(namespace string, log *slog.Logger, instrument func(*client
 	return connected, nil
 }
 
-// quiet drops what the engine's library says below warnings.
+// warningsOnly drops the SDK's log records below warnings.
 type quiet struct{ slog.Handler }
 
 func (q quiet) Enabled(ctx context.Context, l slog.Level) bool {
@@ -85,7 +85,7 @@ func (q quiet) Enabled(ctx context.Context, l slog.Level) bool {
 // SweepsNamespace returns the Temporal namespace of the housekeeping. It is separate because history retention is set per namespace.
 func SweepsNamespace(namespace string) string { return namespace + "-sweeps" }
 
-// WorkerVersion is empty where workers carry none.
+// WorkerVersion returns the build id of this program's workers, or "" if worker versioning is off.
 func (c Config) WorkerVersion() string {
 	if c.WorkerVersions == "" {
 		return ""

@@ -20,12 +20,12 @@ const (
 	FilesFolder = "files"
 )
 
-// IsNoData recognises the folder that a file system has at its root, and unfinished work.
+// IsNoData reports whether an entry of a data folder is lost+found or a scratch folder.
 func IsNoData(d fs.DirEntry) bool {
 	return d.IsDir() && (d.Name() == "lost+found" || strings.HasPrefix(d.Name(), backupfile.ScratchPrefix))
 }
 
-// IsInside tells whether a path is a folder or lies below it, following links as far as the path exists.
+// IsInside reports whether path is folder or lies below it, following links as far as the path exists.
 func IsInside(folder, path string) bool {
 	outer, err := os.Stat(folder)
 	if err != nil {
@@ -42,7 +42,7 @@ func IsInside(folder, path string) bool {
 	return false
 }
 
-// CheckBackupPlace refuses a folder among the attachments: every later backup would contain the earlier ones, and whoever may read
+// CheckBackupPlace refuses a folder among the attachments: every later backup would contain the earlier ones, and any reader of the
 // attachments would get the keys.
 func CheckBackupPlace(blobURL, dir string) error {
 	if u, err := url.Parse(blobURL); err == nil && u.Scheme == "file" && IsInside(u.Path, dir) {

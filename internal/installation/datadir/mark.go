@@ -13,26 +13,26 @@ import (
 	"gongzhi/internal/platform/durable"
 )
 
-// markFile is the file that keeps programs off a data folder whose content is in a cluster.
+// markFile marks a data folder that was moved to a cluster. Programs refuse such a folder.
 const markFile = "moved.json"
 
 // Mark is the content of markFile.
 type Mark struct {
-	Note string    `json:"note"` // for whoever opens the file
+	Note string    `json:"note"` // for an operator who opens the file
 	ID   string    `json:"id"`   // the target has it in the setting move.id
 	To   string    `json:"to"`   // the database, without credentials
 	At   time.Time `json:"at"`
-	AsIs bool      `json:"as_is"` // the folder had faults, which the operator accepted
+	AsIs bool      `json:"as_is"` // the folder failed verification, and the operator accepted that
 	Done bool      `json:"done"`
 }
 
-// WayBack tells how to undo a move. It takes the path of the mark.
+// WayBack is the format of the instructions for undoing a move. Its argument is the path of the mark.
 const WayBack = "要退回单机：先停下集群的全部 server 和 worker，再删除 %s。搬迁以后在集群上办的事不会回来"
 
 // MarkPath returns the path of a folder's mark.
 func MarkPath(dir string) string { return filepath.Join(dir, markFile) }
 
-// ReadMark returns the zero value for a folder that has no mark.
+// ReadMark reads a folder's mark. It returns the zero value for a folder that has none.
 func ReadMark(dir string) (m Mark, _ error) {
 	text, err := os.ReadFile(MarkPath(dir))
 	if errors.Is(err, fs.ErrNotExist) {

@@ -28,8 +28,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Open opens the place of the attachments. In a folder a file is made beside its final name: made in the machine's temporary
-// folder, as happens by default, it could not be renamed into a folder on another mount.
+// Open opens the bucket of the attachments. In a folder, a file is first written beside its final name: from the system's temporary
+// folder, which is the default, it could not be renamed into another mount.
 func Open(ctx context.Context, address string) (*blob.Bucket, error) {
 	u, err := url.Parse(address)
 	if err != nil {
@@ -65,7 +65,7 @@ func needsPathStyle(endpoint string) bool {
 	return err == nil && (net.ParseIP(u.Hostname()) != nil || !strings.Contains(u.Hostname(), "."))
 }
 
-// Try writes, reads and deletes something, so that not the first upload finds out that it cannot be done.
+// Try writes, reads and deletes a small file, to detect a broken store before the first upload does.
 func Try(ctx context.Context, b *blob.Bucket) error {
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 	defer cancel()
@@ -104,7 +104,7 @@ func (b Blobs) Put(ctx context.Context, key string, content []byte, contentType 
 	return durable.SyncName(file.Name())
 }
 
-// Delete implements bidding.Blobs.
+// Delete removes a file. A missing file is not an error.
 func (b Blobs) Delete(ctx context.Context, key string) error {
 	if err := b.Bucket.Delete(ctx, key); gcerrors.Code(err) != gcerrors.NotFound {
 		return err

@@ -16,11 +16,11 @@ import (
 	"gongzhi/store/stores"
 )
 
-// BallotSetting keeps the public half of the votes' secret, by which another secret is noticed: with it every personal code that was
-// handed out would be dead, and no checkpoint would fit the ones before.
+// BallotSetting stores the public key of the ballot key, as its fingerprint. With another ballot key, every voting code that was handed
+// out would be invalid, and no checkpoint would match the earlier ones.
 const BallotSetting = "ballot.key"
 
-// ParseBallotKeys reads keys with commas between them, and gives their public halves too.
+// ParseBallotKeys parses comma-separated keys, and returns them with their public keys.
 func ParseBallotKeys(text string) (keys []seal.Key, publics []string, _ error) {
 	for one := range strings.SplitSeq(text, ",") {
 		key, err := hex.DecodeString(strings.TrimSpace(one))
@@ -36,7 +36,7 @@ func ParseBallotKeys(text string) (keys []seal.Key, publics []string, _ error) {
 	return keys, publics, nil
 }
 
-// ErrOtherBallotKey refuses ballot keys that lack one which has written.
+// ErrOtherBallotKey means that the given ballot keys lack one that has encrypted data.
 var ErrOtherBallotKey = errors.New("表决密钥不是这个数据库用的那一个：名单上的人打不开，已发出的口令会全部失效，检查点也接不上。" +
 	"请从备份恢复原来的密钥（ballot.key 或 GONGZHI_BALLOT_KEY）再启动；更换过的，新的写在前，用过的都写在逗号后面。" +
 	"确实丢了的，见命令 key give-up ballot（ballot.key_wrong）")
@@ -46,8 +46,8 @@ func errNoBallotKey(file string) error {
 		"请从备份恢复这个文件再启动；确实丢了的，见命令 key give-up ballot（ballot.key_missing）", file)
 }
 
-// OpenRing gives the secrets of the installation, from the setting or from its file, which is created once. It asks for every one that
-// a program has started with and that was neither given up nor retired.
+// OpenRing returns the installation's key ring, from the setting or from the key file, which it creates on first use. It requires every
+// key that a program has started with and that was neither given up nor retired, and stores the fingerprint of a new one.
 func OpenRing(ctx context.Context, k Keys, s Settings) (ring seal.Ring, _ error) {
 	keys, publics, err := ReadBallotKeys(k)
 	if err == nil && keys == nil {
@@ -148,7 +148,7 @@ func newBallotKey(ctx context.Context, file string, s Settings) (keys []seal.Key
 	return ParseBallotKeys(text)
 }
 
-// Unlock gives a store the installation's keys, if they are among the given ones. It creates and notes nothing.
+// Unlock passes the installation's keys to a store, if they are among the given ones. It creates no key and stores no fingerprint.
 func Unlock(ctx context.Context, s *stores.Store, k Keys) (unlocked bool, _ error) {
 	keys, publics, err := ReadBallotKeys(k)
 	if err != nil {

@@ -22,7 +22,7 @@ type Keys struct {
 // givenUp begins the fingerprint of a key that the installation has declared lost.
 const givenUp = "given up "
 
-// Prints are the fingerprints of all keys of one kind that have written, oldest first.
+// Prints are the fingerprints of all keys of one kind that have encrypted data, oldest first.
 type Prints []string
 
 // PrintSetting names the setting of the i-th fingerprint, from 0.
@@ -49,12 +49,11 @@ func (k Prints) Required() []string {
 	return slices.DeleteFunc(slices.Clone(k), dispensed)
 }
 
-// dispensed reports whether a kept fingerprint is of a key that was given up or retired.
 func dispensed(kept string) bool {
 	return strings.HasPrefix(kept, givenUp) || strings.HasPrefix(kept, Retired)
 }
 
-// Lacking returns the places of the required fingerprints that are not among given.
+// Lacking returns the indexes of the required fingerprints that are not among given.
 func (k Prints) Lacking(given []string) (at []int) {
 	for i, p := range k {
 		if !dispensed(p) && !slices.Contains(given, p) {
@@ -64,7 +63,7 @@ func (k Prints) Lacking(given []string) (at []int) {
 	return at
 }
 
-// hasAllThatWrote refuses keys among which one is missing that has written, and notes that the first of them does so now.
+// checkAndRegisterKeys returns refusal if prints lack a required key. Otherwise it stores the first of prints and returns all stored ones.
 func hasAllThatWrote(ctx context.Context, setting string, prints []string, s Settings, refusal error) (Prints, error) {
 	for { // again after noting: another program may have been first
 		kept, err := ReadPrints(ctx, s, setting)
@@ -84,8 +83,8 @@ func hasAllThatWrote(ctx context.Context, setting string, prints []string, s Set
 	}
 }
 
-// Check is the check of a start for a command: it writes nothing, and refuses keys that are not the installation's. No command needs the
-// payload key, nor the ballot key of a cluster, so these may be absent; the key file of a data folder may be absent if optional is set.
+// Check returns an error for keys that are not the installation's, and writes nothing. No command needs the payload key, nor the ballot
+// key of a cluster, so these may be absent; the key file of a data folder may be absent if optional is set.
 func Check(ctx context.Context, k Keys, s Settings, optional bool) error {
 	if err := checkOverriddenFile(ctx, k, s); err != nil {
 		return err
@@ -149,8 +148,8 @@ type keyStore interface {
 	WriteAudit(ctx context.Context, e record.AuditEntry) error
 }
 
-// GiveUp lets programs start without those keys of a kind, ballot or payload, that have written and that k lacks. Unless confirmed, it
-// changes nothing and its error says what would be lost.
+// GiveUp lets programs start without the required keys of a kind, ballot or payload, that k lacks. Unless confirmed, it changes nothing
+// and its error says what would be lost.
 func GiveUp(ctx context.Context, k Keys, s keyStore, name string, confirmed bool) (report string, _ error) {
 	kind, err := KindNamed(name)
 	if err != nil {
@@ -198,6 +197,6 @@ type SettingReader interface {
 // Settings is a database that keeps the fingerprints of keys in its settings.
 type Settings interface {
 	SettingReader
-	// KeepSetting keeps a value where there is none yet, and gives the one that is kept.
+	// KeepSetting stores a value unless the setting has one, and returns the stored value.
 	KeepSetting(ctx context.Context, name, value string) (string, error)
 }

@@ -25,8 +25,8 @@ var (
 		"确实丢了的，见命令 key give-up payload（payload.key_wrong）")
 )
 
-// CheckPayloadKey refuses a key that is not the installation's. Where no fingerprint is kept yet, the key has to open what the engine holds
-// of an open case: otherwise a program with a wrong key that starts first would shut out all the others. input gives that, or nil.
+// CheckPayloadKey refuses a key that is not the installation's. If no fingerprint is stored yet, the key must decrypt the payload that
+// input returns from an open case (nil: there is none): otherwise a program that starts first with a wrong key would lock out the others.
 func CheckPayloadKey(ctx context.Context, key string, s Settings, input func(context.Context) (*commonpb.Payload, error)) error {
 	kept, err := ReadPrints(ctx, s, PayloadSetting)
 	if err != nil {
@@ -58,7 +58,7 @@ func PayloadPrints(keys string) (prints []string) {
 	return prints
 }
 
-// CheckOpens tells whether a key can read a payload.
+// CheckDecrypts returns an error if a payload is encrypted and the key cannot decrypt it.
 func CheckOpens(key string, p *commonpb.Payload) error {
 	switch {
 	case !codec.IsSealed(p):
@@ -76,7 +76,7 @@ func CheckOpens(key string, p *commonpb.Payload) error {
 	return nil
 }
 
-// Fingerprint names a key without telling it: it has 256 random bits.
+// Fingerprint returns a hash that identifies a payload key. It does not reveal the key, which has 256 random bits.
 func Fingerprint(key string) string {
 	raw, err := codec.ParseKey(key)
 	if err != nil { // checked with the settings

@@ -25,7 +25,7 @@ import (
 )
 
 // backupCheck checks a backup that was just written or restored. It prints one line for each thing that it has checked or left out, and
-// collects the faults for its verdict.
+// collects the errors for its verdict.
 type backupCheck struct {
 	out     io.Writer
 	cfg     config.Config
@@ -42,7 +42,7 @@ func (c *backupCheck) fault(format string, args ...any) {
 	c.faults = append(c.faults, fmt.Errorf(format, args...))
 }
 
-// verdict returns the faults under a heading, or nil.
+// verdict returns the collected errors under a heading, or nil.
 func (c *backupCheck) verdict(ctx context.Context, heading string) error {
 	switch {
 	case ctx.Err() != nil:
@@ -53,7 +53,7 @@ func (c *backupCheck) verdict(ctx context.Context, heading string) error {
 	return nil
 }
 
-// restored is the verdict on a restored backup. again says how to prepare for another run.
+// restoreVerdict returns the verdict on a restored backup. data names what was restored; again says how to prepare for another run.
 func (c *backupCheck) restored(ctx context.Context, data, again string) error {
 	if len(c.faults) == c.keyFaults {
 		return c.verdict(ctx, "备份没有通过核验，问题只在密钥。"+data+"是完整的，改正密钥以后用 doctor 命令核对，不必重新恢复。要再恢复一次的，"+again)
@@ -61,7 +61,6 @@ func (c *backupCheck) restored(ctx context.Context, data, again string) error {
 	return c.verdict(ctx, "备份没有通过核验，"+data+"不能直接使用。要再恢复一次的，"+again)
 }
 
-// manifest reports what backupfile.Open has compared.
 func (c *backupCheck) manifest(m *backupfile.Manifest) {
 	if m == nil {
 		c.say("清单：没有，这是较早版本的备份；只核对了 zip 自己的校验码")
@@ -103,7 +102,7 @@ func (c *backupCheck) attachments(ctx context.Context, record backupfile.Tables,
 	}
 }
 
-// chains verifies the record of every case and the audit log.
+// checkHashChains verifies the event log of every case and the audit log.
 func (c *backupCheck) chains(ctx context.Context, s *stores.Store) {
 	var details strings.Builder
 	if err := integrity.VerifyAll(ctx, &details, s, ""); err != nil {
@@ -165,7 +164,7 @@ func (c *backupCheck) keysOfFile() []string {
 	return own
 }
 
-// withoutEngine reports what a backup of the record alone needs.
+// reportRecordOnly prints which cases must be rebuilt after restoring a backup without the engine, and for which that may fail.
 func (c *backupCheck) withoutEngine(ctx context.Context, tables backupfile.Tables) {
 	open, err := backupfile.OpenCases(ctx, tables)
 	if err != nil {
@@ -206,7 +205,7 @@ func (c *backupCheck) engine(ctx context.Context, record, tables backupfile.Tabl
 		return
 	}
 	data, _, err := codec.Converters(c.cfg.PayloadKey)
-	if err != nil { // keys reports it
+	if err != nil { // checkKeys reports it
 		data, _, _ = codec.Converters("")
 	}
 	var missing, damaged, behind, locked []string
@@ -265,7 +264,6 @@ func (c *backupCheck) engine(ctx context.Context, record, tables backupfile.Tabl
 	}
 }
 
-// firstOf names up to ten cases.
 func firstOf(numbers []string) string {
 	if len(numbers) > 10 {
 		return strings.Join(numbers[:10], "、") + " 等"
@@ -273,8 +271,7 @@ func firstOf(numbers []string) string {
 	return strings.Join(numbers, "、")
 }
 
-// recordRestore skips in a restored database what may have been given out since the backup, and says so. m is nil for a backup without a
-// manifest.
+// recordRestore makes a restored database skip the numbers that may have been allocated since the backup. m is nil without a manifest.
 func (c *backupCheck) recordRestore(ctx context.Context, s *stores.Store, m *backupfile.Manifest) {
 	var backedUp time.Time
 	if m != nil {

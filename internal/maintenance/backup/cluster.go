@@ -36,7 +36,7 @@ type dumped struct {
 	table                  string // one by which the database is recognised
 }
 
-// databases are in the order of their snapshots: what lists workflows may be ahead of them, never behind.
+// databasesOf returns a cluster's databases in the order of their snapshots: the visibility store may be ahead of the engine, never behind.
 func databasesOf(c config.Config) []dumped {
 	return []dumped{{engineDump, "GONGZHI_TEMPORAL_DATABASE_URL", c.TemporalDatabaseURL, "shards"},
 		{"visibility.dump", "GONGZHI_TEMPORAL_VISIBILITY_URL", c.TemporalVisibilityURL, "executions_visibility"},
@@ -110,7 +110,7 @@ func Cluster(ctx context.Context, out io.Writer, cfg config.Config, to string, r
 	return nil
 }
 
-// keptKeys reads the fingerprints in a manifest as those of a database.
+// manifestPrints implements keyring.SettingReader with the fingerprints in a manifest.
 type keptKeys map[string]string
 
 func (k keptKeys) Setting(_ context.Context, name string) (string, bool, error) {
@@ -118,7 +118,6 @@ func (k keptKeys) Setting(_ context.Context, name string) (string, bool, error) 
 	return value, there, nil
 }
 
-// notWritten explains a backup that has left no file.
 func notWritten(ctx context.Context, err error) error {
 	if ctx.Err() != nil {
 		return errors.New("备份被中断，没有留下文件")
@@ -126,7 +125,7 @@ func notWritten(ctx context.Context, err error) error {
 	return fmt.Errorf("没有备份：%w", err)
 }
 
-// written gives the verdict on a new backup. One that fails the check is complete and stays: it may be the best that can be had.
+// backupVerdict returns the verdict on a new backup. One that fails the check is complete and stays: it may be the best available.
 func (c *backupCheck) written(ctx context.Context, to string, m *backupfile.Manifest) error {
 	if err := c.verdict(ctx, "已写出 "+to+"，但是没有通过核验，不算可用的备份"); err != nil {
 		return err
@@ -142,8 +141,8 @@ func (c *backupCheck) written(ctx context.Context, to string, m *backupfile.Mani
 	return nil
 }
 
-// noteGoodBackup writes the time into the live database and closes it. It does without the store, which refuses the schema of an earlier
-// release.
+// noteGoodBackup writes the time into the live database and closes it; err is the error of opening db. It does not use the store, which
+// refuses the schema of an earlier release.
 func noteGoodBackup(ctx context.Context, out io.Writer, db *sql.DB, err error) {
 	if err == nil {
 		_, err = db.ExecContext(ctx, "INSERT INTO settings (id, value) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET value = excluded.value",

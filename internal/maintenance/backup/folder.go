@@ -28,7 +28,7 @@ import (
 type Folder struct {
 	Dir    string
 	Config config.Config
-	// hasKeys says that Config is that of the running program, so that a missing key is a fault.
+	// HasKeys says that Config is that of the running program, so that a missing key is an error.
 	HasKeys bool
 }
 
@@ -95,7 +95,7 @@ func opensAsSQLite(ctx context.Context, file string) error {
 	return errors.Join(err, db.Close())
 }
 
-// hasRoom refuses copies of files that would fill the disk of the running program.
+// checkFreeSpace returns an error if copies of files in dir would fill the disk of the running program.
 func hasRoom(dir string, files []string) error {
 	need := int64(64 << 20)
 	for _, file := range files {
@@ -248,7 +248,7 @@ func (f Folder) unpack(ctx context.Context, a *backupfile.Archive, exists bool) 
 	return nil
 }
 
-// check begins the check of a copy of the folder in dir.
+// newCheck returns the check of a copy of the folder in dir.
 func (f Folder) check(out io.Writer, dir, rebuild string) *backupCheck {
 	cfg := f.Config
 	cfg.BallotKeyFile = filepath.Join(dir, datadir.KeyFile)
@@ -292,7 +292,7 @@ func (c *backupCheck) withStore(ctx context.Context, address string, verify func
 	if err != nil {
 		return err
 	}
-	unlocked, err := keyring.Unlock(ctx, s, c.cfg.Keys()) // the chains need no key, and keys reports what is wrong with it
+	unlocked, err := keyring.Unlock(ctx, s, c.cfg.Keys()) // the chains need no key, and checkKeys reports a wrong one
 	verify(s)
 	c.keys(ctx, s)
 	c.ballots(ctx, s, unlocked && err == nil && c.keyFaults == 0)

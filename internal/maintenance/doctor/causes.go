@@ -13,10 +13,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// Explain makes a failure of an error, by its type. settings are those that name the thing.
+// Explain turns an error into a failed Finding, by the error's type. settings names the settings that the operator should check.
 func Explain(err error, settings string) Finding {
-	var said *procedure.Error
-	if errors.As(err, &said) {
+	if said, ok := errors.AsType[*procedure.Error](err); ok {
 		return Finding{Level: Failed, Text: said.Message + "（" + said.Code + "）", Advice: settings}
 	}
 	text, advice := "不能使用", ""
@@ -147,7 +146,7 @@ func WritableFolder(dir string, made bool) error {
 	}
 }
 
-// WritableFile asks whether a file can be appended to, or made.
+// WritableFile returns an error unless a file can be appended to, or created.
 func WritableFile(name string) error {
 	f, err := os.OpenFile(name, os.O_WRONLY|os.O_APPEND|syscall.O_NONBLOCK, 0)
 	if errors.Is(err, fs.ErrNotExist) {

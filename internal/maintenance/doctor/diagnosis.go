@@ -90,7 +90,7 @@ func (d Diagnosis) secrets() []string {
 	return append(all, strings.Split(c.BallotKey+","+c.PayloadKey, ",")...)
 }
 
-// named returns the setting behind something of a cluster, which a single machine keeps in its data folder.
+// settingName returns the setting to name in advice: the given one in a cluster, and --data on a single machine.
 func (d Diagnosis) named(setting string) string {
 	if d.Folder != "" {
 		return "--data"
@@ -108,7 +108,7 @@ func (e *examination) ownChecks() []Check {
 		Check{Name: "密钥", Settings: e.named("GONGZHI_DATABASE_URL"), Run: e.keys})
 }
 
-// atAddress is the check of something that a URL names. A URL whose password cannot be told from the rest is not tried: errors would repeat it.
+// newURLCheck returns the check of the service at a URL. It does not try a URL whose password cannot be isolated: errors would print it.
 func atAddress(name, address, setting string, run func(context.Context) Finding) Check {
 	public, _, ok := Address(address)
 	switch {
@@ -117,9 +117,7 @@ func atAddress(name, address, setting string, run func(context.Context) Finding)
 	case address == "":
 		run = func(context.Context) Finding { return Say(Failed, "没有设置 %s", setting) }
 	case !ok:
-		run = func(context.Context) Finding {
-			return malformedAddress(setting)
-		}
+		run = func(context.Context) Finding { return malformedAddress(setting) }
 	}
 	return Check{Name: name, Target: public, Settings: setting, Run: run}
 }
@@ -129,7 +127,7 @@ func malformedAddress(setting string) Finding {
 		Advice: setting + "：开头要有 postgres://、file:// 或 s3://；口令里的 / # ? @ % 要写成 %2F %23 %3F %40 %25"}
 }
 
-// ExplainAddress gives another command the doctor's words for an error of the thing at an address. Nil stays nil.
+// ExplainAddress returns the doctor's explanation of an error of the service at an address, for other commands. It returns nil for nil.
 func ExplainAddress(c config.Config, err error, setting, address string) error {
 	if err == nil {
 		return nil
@@ -155,7 +153,7 @@ func (e *examination) settings(context.Context) Finding {
 	return f
 }
 
-// folder finds the files that a command run as root has left in a data folder, which the service cannot open.
+// checkFolder checks that the data folder is writable, and has no file of another owner, such as a command run as root leaves.
 func (e *examination) folder(context.Context) Finding {
 	entries, err := os.ReadDir(e.Folder)
 	if err == nil {
@@ -179,7 +177,7 @@ func (e *examination) folder(context.Context) Finding {
 	return Say(OK, "可以读写")
 }
 
-// ownerOf is -1 for a file that is gone.
+// ownerOf returns the user id of a file's owner, or -1 if the file cannot be examined.
 func ownerOf(name string) int {
 	var stat syscall.Stat_t
 	if syscall.Stat(name, &stat) != nil {
@@ -194,7 +192,7 @@ func (e *examination) database(ctx context.Context) Finding {
 		return Say(Skipped, "先要有数据目录")
 	}
 	s, err := e.store()
-	if said := (*procedure.Error)(nil); errors.As(err, &said) && said.Code == "schema.older" && e.Folder != "" {
+	if said, ok := errors.AsType[*procedure.Error](err); ok && said.Code == "schema.older" && e.Folder != "" {
 		return Say(Warning, "结构旧于本程序，启动时自动升级。请先备份")
 	}
 	if err != nil {

@@ -31,12 +31,12 @@ type Finding struct {
 	Err    error  // printed without its secrets
 }
 
-// Say makes a finding of a sentence.
+// Findingf returns a Finding with a formatted text.
 func Say(level Level, format string, args ...any) Finding {
 	return Finding{Level: level, Text: fmt.Sprintf(format, args...)}
 }
 
-// Check tries one thing.
+// Check is one item of the doctor's report, with the function that examines it.
 type Check struct {
 	Name     string
 	Target   string // the address, without credentials

@@ -71,7 +71,7 @@ func (e *examination) engineAnswers(ctx context.Context) Finding {
 	return Say(OK, "Temporal %s", version)
 }
 
-// whyNoEngine connects by itself, because gRPC reduces the cause of a failed connection to a string.
+// explainDialError connects to the engine again without gRPC, which reduces the cause of a failed connection to a string.
 func (e *examination) whyNoEngine(ctx context.Context, failed error) Finding {
 	address := strings.TrimPrefix(e.Config.TemporalAddress, "dns:///")
 	secured, err := e.Config.TemporalAccess.Secured()
@@ -130,8 +130,8 @@ func (e *examination) engineRefusal(err error) Finding {
 }
 
 func noNamespace(err error) bool {
-	var said *procedure.Error
-	return errors.As(err, &said) && said.Code == "engine.namespace"
+	said, ok := errors.AsType[*procedure.Error](err)
+	return ok && said.Code == "engine.namespace"
 }
 
 func (e *examination) namespaces(ctx context.Context, c client.Client) Finding {
@@ -184,7 +184,6 @@ func (e *examination) workers(ctx context.Context, c client.Client) Finding {
 	return Say(OK, "%s", text)
 }
 
-// casesOpen says whether the database is known to have a running case.
 func (e *examination) casesOpen(ctx context.Context) bool {
 	s, err := e.store()
 	if err != nil {

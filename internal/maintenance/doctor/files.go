@@ -49,7 +49,6 @@ func (e *examination) dataFiles(ctx context.Context) Finding {
 	return Say(OK, "%s 通过 SQLite 的完整性检查", strings.Join(intact, "、"))
 }
 
-// attachmentSample is how many attachments the doctor looks for.
 const attachmentSample = 20
 
 // lostAttachments looks for a sample of the cases' attachments, from the first to the last. A nil bucket is a folder that does not exist.

@@ -9,7 +9,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// gatewayChecks has a check only if there is a base path, or frames are allowed.
+// gatewayChecks returns the check of the gateway if the site has a base path or allows frames.
 func (e *examination) gatewayChecks() []Check {
 	site, err := e.Config.Site()
 	if err != nil || site.Base == "" && len(site.Frames) == 0 { // an error is reported with the settings

@@ -14,7 +14,7 @@ import (
 	"gongzhi/internal/installation/codec"
 )
 
-// identity makes the check with which a program starts: that the engine is the database's.
+// checkEngineIdentity checks that the engine is the database's, as a program does at its start.
 func (e *examination) identity(ctx context.Context, c client.Client) Finding {
 	s, err := e.store()
 	if err != nil {
@@ -35,7 +35,7 @@ func (e *examination) identity(ctx context.Context, c client.Client) Finding {
 	return Say(OK, "流程引擎和数据库相配。各办件的进度没有核对，那要用 recover --dry-run")
 }
 
-// storedIdentity is that check for a single machine that is not running.
+// checkStoredEngineIdentity is checkEngineIdentity for a single machine that is not running. It reads the engine's file.
 func (e *examination) storedIdentity(ctx context.Context) Finding {
 	s, err := e.store()
 	if err != nil {

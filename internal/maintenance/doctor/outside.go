@@ -24,7 +24,7 @@ import (
 	"gongzhi/store/pooler"
 )
 
-// outsideChecks are those of everything beside database and engine. What is optional and not set has none.
+// outsideChecks returns the checks of the configured services and folders other than the database and the engine.
 func (e *examination) outsideChecks() (checks []Check) {
 	c := e.Config
 	if e.Server {
@@ -150,7 +150,7 @@ func (e *examination) mail(ctx context.Context) Finding {
 		err = m.Send(ctx, []notify.Parcel{{ID: "doctor-" + rand.Text(), Choice: notify.Choice{Address: e.MailTo},
 			Letter: notify.Letter{Subject: "共治：测试邮件", Text: "这是运维人员发的测试邮件。收到了，就说明邮件的设置是对的。"}}})[0]
 	}
-	if failure := (*channel.MailError)(nil); errors.As(err, &failure) {
+	if failure, ok := errors.AsType[*channel.MailError](err); ok {
 		return Finding{Level: Failed, Text: failure.Reason, Advice: failure.Advice, Err: failure.Err}
 	} else if err != nil {
 		return Finding{Level: Failed, Text: "测试邮件没有发出：" + err.Error(),
@@ -219,7 +219,7 @@ func (e *examination) smsProvider(ctx context.Context) Finding {
 	return Say(OK, "对方收下了三条测试短信，每种一条，请在手机上看一看")
 }
 
-// workplaceChecks are the doctor's checks of the app. Wrong settings are reported with the others.
+// workplaceChecks returns the check of the app in 企业微信 or 钉钉. checkSettings reports wrong settings.
 func (e *examination) workplaceChecks() []Check {
 	c := e.Config.Workplace
 	app, err := workplace.New(c, nil, time.Now)
@@ -235,7 +235,7 @@ func (e *examination) workplaceChecks() []Check {
 func (e *examination) workplace(ctx context.Context, app workplace.App) Finding {
 	failed := func(step string, err error) Finding {
 		f := Finding{Level: Failed, Text: step + err.Error()}
-		if failure := (*workplace.Error)(nil); errors.As(err, &failure) {
+		if failure, ok := errors.AsType[*workplace.Error](err); ok {
 			f.Text, f.Advice = step+failure.Reason, strings.TrimSpace(failure.Advice)
 		}
 		return f

@@ -132,8 +132,8 @@ func (r *resultReader) check(ctx context.Context, number string) ([]resultcheck.
 	return found, errors.Join(err, unreadable)
 }
 
-// decidesApplication tells whether a stage can turn down an application that was filed in a post. A refusal need not look like one: in a
-// definition it may end the case as completed.
+// decidesApplication reports whether a stage can reject an application that was filed in a role. A rejection need not look like one: in
+// a definition it may end the case as completed.
 func decidesApplication(p procedure.Procedure, name string, filedAs procedure.Role) bool {
 	stage, known := p.Stage(name)
 	canRefuse := slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return o.Danger || o.Effect == procedure.Stop })
@@ -147,8 +147,7 @@ func (r *resultReader) challenges(ctx context.Context, number string) (all []res
 			continue
 		}
 		registration, err := r.store.Command(ctx, "letter."+l.ID)
-		refusal := procedure.AsError(err)
-		if err != nil && (refusal == nil || refusal.Kind != procedure.NotFound) {
+		if err != nil && !procedure.IsNotFound(err) {
 			return nil, err
 		}
 		all = append(all, resultcheck.Challenge{By: l.Supplier.Name, At: l.At, Case: registration.Case})

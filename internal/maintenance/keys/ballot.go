@@ -55,8 +55,8 @@ func (r *retirement) ballotKeys(ctx context.Context) error {
 	return r.finish(ctx, needs, mark)
 }
 
-// ballotNeeds returns the open cases that go on making secrets from the key under which they were filed. places has the former keys by id.
-// In execution, which can take years, the vote or the tender is over.
+// findBallotNeeds returns the open cases that still derive secrets from the key under which they were filed. places has the indexes of
+// the former keys, by id. A case in execution, which can take years, is left out: its poll or tender is over.
 func (r *retirement) ballotNeeds(ctx context.Context, places map[string]int) (map[int][]keyNeed, error) {
 	why := map[procedure.Kind]string{"": "已经提交，还没有开始办理"}
 	for _, p := range catalog.All() {
@@ -77,7 +77,7 @@ func (r *retirement) ballotNeeds(ctx context.Context, places map[string]int) (ma
 	return needs, err
 }
 
-// renew counts what is under a former key and, unless the run is dry, encrypts it with the current one.
+// reencryptColumns counts the values under a former key and, unless the run is dry, encrypts them with the current one.
 func (r *retirement) renew(ctx context.Context, columns []rolls.Column) error {
 	var due []rolls.Column
 	var titles []string
@@ -125,7 +125,7 @@ func (r *retirement) renew(ctx context.Context, columns []rolls.Column) error {
 	return r.audit(ctx, "重新加密完成", keyring.BallotSetting, record.AuditChange{Name: "合计", After: strconv.Itoa(done) + " 项"})
 }
 
-// rewrite repeats a column until nothing in it is under a former key. A row that a program holds is left for the next pass.
+// reencryptColumn passes over a column until no value is under a former key. A row that a program holds is left for the next pass.
 func (r *retirement) rewrite(ctx context.Context, c rolls.Column, done func(int)) error {
 	const passes = 8
 	for pass := range passes {

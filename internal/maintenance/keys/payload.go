@@ -160,8 +160,8 @@ func (r *retirement) applyOutcomes(needs map[int][]keyNeed, outcomes map[string]
 // inHistory is why a workflow needs a key.
 const inHistory = "引擎里的历史有用它加密的内容"
 
-// payloadNeeds adds the unfinished workflows whose history has a former key. The record's open cases are read whether or not the engine lists
-// them, and one that it lacks keeps every key.
+// addWorkflowNeeds adds the unfinished workflows whose history has a former key. It also reads those in recorded, the database's open
+// cases, whether or not the engine lists them. One that the engine lacks needs every former key.
 func (r *retirement) payloadNeeds(ctx context.Context, h histories, recorded []string, needs map[int][]keyNeed) error {
 	places := map[string]int{}
 	for key := range strings.SplitSeq(r.cfg.PayloadKey, ",") {

@@ -90,7 +90,7 @@ func (r *retirement) choose(ctx context.Context) (err error) {
 
 func (r *retirement) say(format string, args ...any) { fmt.Fprintf(r.out, format+"\n", args...) }
 
-// progress says how far a long step is, every few seconds.
+// printProgress prints how far a long step is, at most every two seconds.
 func (r *retirement) progress(what string, done, all int) {
 	if time.Since(r.told) >= 2*time.Second {
 		r.told = time.Now()
@@ -102,8 +102,8 @@ func (r *retirement) audit(ctx context.Context, what, thing string, changes ...r
 	return r.store.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditOperation, What: what, Thing: thing, Name: r.kind.Title, Changes: changes})
 }
 
-// finish retires the former keys that nothing needs, and names what needs the others. needs and mark go by the place in kept; mark returns
-// what is kept of a retired key.
+// retireUnneeded retires the former keys that nothing needs, and prints what needs the others. needs and mark take an index into r.kept;
+// mark returns the setting's new value for a retired key.
 func (r *retirement) finish(ctx context.Context, needs map[int][]keyNeed, mark func(at int) string) error {
 	left := 0
 	for _, at := range r.former {

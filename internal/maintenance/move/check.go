@@ -24,7 +24,7 @@ import (
 	"gongzhi/store/stores"
 )
 
-// checkSettings refuses what can be judged without a connection.
+// checkSettings validates the settings without connecting to anything.
 func (m *move) checkSettings() error {
 	var errs []error
 	if !strings.HasPrefix(m.cfg.DatabaseURL, "postgres") {
@@ -60,7 +60,7 @@ func (m *move) errKey(cause string) error {
 	return fmt.Errorf("%s。集群必须沿用单机的表决密钥，不能新生成：%s（move.ballot_key）", cause, from)
 }
 
-// checkKeys refuses keys that are not the folder's, and notes the cluster's in s.
+// checkKeys refuses keys that are not the folder's, and stores the fingerprints of the cluster's keys in s.
 func (m *move) checkKeys(ctx context.Context, s *stores.Store) error {
 	kept, err := keyring.ReadPrints(ctx, s, keyring.BallotSetting)
 	if err != nil {
@@ -103,8 +103,8 @@ func (m *move) checkClock(ctx context.Context, s *stores.Store) error {
 
 // checkTarget refuses a database or an engine that is in use.
 func (m *move) checkTarget(ctx context.Context) error {
-	var refusal *procedure.Error
-	if err := store.CheckEmpty(ctx, m.cfg.DatabaseURL); errors.As(err, &refusal) && refusal.Code == store.CodeNotEmpty {
+	err := store.CheckEmpty(ctx, m.cfg.DatabaseURL)
+	if refusal, ok := errors.AsType[*procedure.Error](err); ok && refusal.Code == store.CodeNotEmpty {
 		return fmt.Errorf("%s。搬迁不合并也不覆盖数据：请新建一个空库，搬完以前不要对它启动 server 和 worker（move.not_empty）", refusal.Message)
 	} else if err != nil {
 		return fmt.Errorf("集群的数据库：%w", doctor.ExplainAddress(m.cfg, err, "GONGZHI_DATABASE_URL", m.cfg.DatabaseURL))

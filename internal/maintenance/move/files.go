@@ -21,7 +21,7 @@ import (
 // filesAtOnce bounds the files in memory during a move.
 const filesAtOnce = 4
 
-// isContentKey tells a stored file, which is named by its SHA-256, from temporary files and the attributes of early releases.
+// isContentKey reports whether a name is a SHA-256, as that of a stored file is. Temporary files and early releases' attributes have others.
 func isContentKey(name string) bool {
 	sum, err := hex.DecodeString(name)
 	return err == nil && len(sum) == sha256.Size

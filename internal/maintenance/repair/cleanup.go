@@ -69,7 +69,7 @@ func (c *closing) Enter(row procedure.Registered) {
 	c.add(procedure.RegisterEntered, procedure.SystemEngine, row)
 }
 
-// cleanupOf reads from the record what a case leaves behind.
+// loadCleanup reads from a case's event log what must be undone when it is terminated.
 func cleanupOf(ctx context.Context, s *stores.Store, kase record.Case) (u procedure.Cleanup, err error) {
 	events, err := s.Events(ctx, kase.Number, 0, 0)
 	if err != nil {
@@ -105,6 +105,6 @@ func cleanupOf(ctx context.Context, s *stores.Store, kase record.Case) (u proced
 		}
 		u = flow.CleanupOf(rows, versions)
 	}
-	u.Poll, u.List = true, listed // the record does not tell of a poll; voiding none does nothing
+	u.Poll, u.List = true, listed // the event log does not show whether there is a poll; voiding none does nothing
 	return u, nil
 }

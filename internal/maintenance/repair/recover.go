@@ -85,13 +85,13 @@ type recoveryRun struct {
 	rebuilt  []string
 	outlived int
 	failed   []string // lines
-	unknown  []string // numbers that only the engine has
+	unknown  []string // lines, of the cases that only the engine has
 }
 
 const (
 	// recoverers is how many cases are rebuilt at once. Most of the time goes into waiting for the engine.
 	recoverers = 8
-	// maxListed is up to how many cases each gets a line.
+	// maxListed is the most rebuilt cases that the report lists one by one.
 	maxListed     = 100
 	progressEvery = 2 * time.Second
 )
@@ -123,7 +123,7 @@ func (r *recoveryRun) recoverAll(ctx context.Context) error {
 	return err
 }
 
-// RebuildRequest names whoever runs a command.
+// RebuildRequest returns the request for a rebuild in the name of the context's audit actor.
 func RebuildRequest(ctx context.Context) record.RepairRequest {
 	by, _ := record.AuditActorOf(ctx)
 	return record.RepairRequest{Actor: by.By, Reason: "按记录重建"}
@@ -181,7 +181,7 @@ func (r *recoveryRun) recoverOne(ctx context.Context, b *recovery.Batch, number 
 	case drift == record.InStep || waits:
 		r.inStep++
 	case drift == record.Unrecorded:
-		r.unknown = append(r.unknown, number)
+		r.unknown = append(r.unknown, "  "+number)
 	case drift == record.Outlived:
 		r.outlived++
 	case drift == record.Missing:
@@ -231,9 +231,6 @@ func (r *recoveryRun) report() error {
 		list(r.rebuilt, did+" %d 件：")
 	}
 	list(r.failed, "不能重建 %d 件，记录原样保留：")
-	for i, number := range r.unknown {
-		r.unknown[i] = "  " + number
-	}
 	list(r.unknown, "只在引擎里、记录里没有的 %d 件，没有动；数据库可能比引擎旧。请在运行监控里处置：")
 	if r.outlived > 0 {
 		fmt.Fprintf(r.out, "%d 件已经办结的办件在引擎里还在运行，%s\n", r.outlived, stopped)

@@ -17,7 +17,7 @@ import (
 	"gongzhi/store/stores"
 )
 
-// Repairer sets going again what stands still in the machine.
+// Repairer repairs cases whose workflow is stuck, lost or out of step with the event log.
 type Repairer struct {
 	*engine.Inspector
 	Store    *stores.Store
@@ -57,10 +57,10 @@ func (m Repairer) Reconcile(ctx context.Context, number string, by record.Repair
 	if err != nil || kase.State.Open() {
 		return err
 	}
-	return m.tellParent(ctx, kase, procedure.Outcome{State: kase.State, Result: kase.Result}) // whoever waits for it is told once more
+	return m.tellParent(ctx, kase, procedure.Outcome{State: kase.State, Result: kase.Result}) // the parent may have missed the signal
 }
 
-// explainFailedRebuild adds to a refusal what is left to do.
+// explainFailedRebuild adds advice for the operator to the refusal of a rebuild. It returns other errors unchanged.
 func explainFailedRebuild(err error, drift record.Drift) error {
 	why := procedure.AsError(err)
 	if why == nil {
@@ -73,8 +73,8 @@ func explainFailedRebuild(err error, drift record.Drift) error {
 	return procedure.Errorf(why.Kind, why.Code, "不能按记录重建：%s。办件没有改动。%s", why.Message, advice)
 }
 
-// fileAgain mends a case of which nothing is on record. If its application is still kept, the engine ended it at once: it forgets it, and
-// the application is sent again. Otherwise the record is an older copy, and form and opinions are gone.
+// refile repairs a case that has no events. If its filing is still pending, the engine ended the workflow at once: refile deletes that
+// workflow, so that the filing is resent. Otherwise the database is an older copy, and the form and the opinions are lost.
 func (m Repairer) fileAgain(ctx context.Context, number string) error {
 	waits, err := m.Store.Awaited(ctx, number)
 	if err != nil {
@@ -87,7 +87,8 @@ func (m Repairer) fileAgain(ctx context.Context, number string) error {
 		"记录里没有这件办件，申请和意见都不在了，不能校正。有更新的数据库备份就恢复它；没有的，「放弃并终止」以后请申请人重新发起。")
 }
 
-// MayAbandon refuses a case that is sound, or that Reconcile would mend. One whose workflow has failed may fail again after that.
+// MayAbandon returns an error for a case that is in step, or that Reconcile would repair. A failed workflow may be abandoned, because it
+// could fail again after a rebuild.
 func (m Repairer) MayAbandon(ctx context.Context, number string) error {
 	drift, err := m.Examine(ctx, number)
 	waits, err2 := m.Store.Awaited(ctx, number)
@@ -109,7 +110,7 @@ func (m Repairer) MayAbandon(ctx context.Context, number string) error {
 	return procedure.Errorf(procedure.Conflict, "machine.mendable", "这件办件「校正」就能恢复，不必放弃。确实不办了的，校正以后在办件上终止。")
 }
 
-// Abandon ends a case that its workflow cannot end, in the name of whoever asked.
+// Abandon terminates a case that its workflow cannot end, in the name of the request's actor.
 func (m Repairer) Abandon(ctx context.Context, number string, by record.RepairRequest) error {
 	if err := m.MayAbandon(ctx, number); err != nil {
 		return err
@@ -134,8 +135,8 @@ func (m Repairer) Abandon(ctx context.Context, number string, by record.RepairRe
 	return m.close(ctx, number, by)
 }
 
-// PassOverLost keeps an older copy of the record from giving numbers again that the engine knows. The times of a demo's
-// cases say nothing about the engine's.
+// SkipLostNumbers prevents a restored older database from reusing case numbers that the engine knows. For a demo it reads all of the
+// engine's cases, because case time says nothing about engine time there.
 func (m Repairer) PassOverLost(ctx context.Context, demo bool) error {
 	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
 	defer cancel()
@@ -160,7 +161,7 @@ func (m Repairer) PassOverLost(ctx context.Context, demo bool) error {
 	return err
 }
 
-// close writes the end of a case that its workflow did not write: it is gone, so nobody else gives numbers to events any more.
+// recordTermination appends the last events of a case whose workflow is gone. Nothing else numbers its events any more.
 func (m Repairer) close(ctx context.Context, number string, by record.RepairRequest) error {
 	desk, err := m.Store.CaseDesk(ctx, record.Scope{{Everything: true}}, number)
 	if err != nil {
@@ -198,7 +199,7 @@ func (m Repairer) close(ctx context.Context, number string, by record.RepairRequ
 	return errors.Join(m.tellParent(ctx, desk.Case, o), m.tellChildren(ctx, number, o))
 }
 
-// tellParent tells the case that waits for one which has ended without its workflow, as the workflow would have done.
+// signalParent sends the outcome of a case to its parent, as its workflow would have done.
 func (m Repairer) tellParent(ctx context.Context, c record.Case, o procedure.Outcome) error {
 	if c.Parent == "" {
 		return nil
@@ -206,7 +207,7 @@ func (m Repairer) tellParent(ctx context.Context, c record.Case, o procedure.Out
 	return m.Tell(ctx, []string{c.Parent}, procedure.FamilySignal, procedure.FamilyNews{Case: c.Number, Outcome: o})
 }
 
-// tellChildren ends those that end with it.
+// signalChildren sends the outcome of a case to the children that end with it.
 func (m Repairer) tellChildren(ctx context.Context, number string, o procedure.Outcome) error {
 	ending, err := m.Store.ChildrenEndingWith(ctx, number)
 	if err != nil {

@@ -1,4 +1,4 @@
-// Package panics keeps a fault in background work from ending the process.
+// Package panics keeps a panic in background work from ending the process.
 package panics
 
 import (

@@ -6,7 +6,6 @@ import (
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/binary"
-	"fmt"
 	"hash"
 	"strings"
 
@@ -39,7 +38,7 @@ func (d *Deriver) Derive(purpose string, parts ...string) []byte {
 	return d.mac.Sum(d.text[:0])
 }
 
-// People returns the key under which the people on a scope's rolls are fingerprinted. Each scope has its own, so two cannot be joined.
+// People returns the key under which the people on a scope's rolls are fingerprinted. Each scope has its own, so rolls cannot be joined.
 func (k Key) People(scope string) [32]byte { return [32]byte(k.Deriver().Derive("people", scope)) }
 
 // Signer returns the signer of checkpoints and archives under a name. The installation has one key pair; the name is signed too.
@@ -57,9 +56,6 @@ func (k Key) Signer(origin string) (note.Signer, error) {
 
 // Verifier returns the public key that verifies what Signer signs under a name.
 func (k Key) Verifier(origin string) (string, error) {
-	public, ok := ed25519.NewKeyFromSeed(k.Deriver().Derive("checkpoint key")).Public().(ed25519.PublicKey)
-	if !ok {
-		return "", fmt.Errorf("no ed25519 public key")
-	}
+	public := ed25519.NewKeyFromSeed(k.Deriver().Derive("checkpoint key")).Public().(ed25519.PublicKey)
 	return note.NewEd25519VerifierKey(origin, public)
 }

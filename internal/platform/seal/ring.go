@@ -2,8 +2,7 @@ package seal
 
 import "encoding/hex"
 
-// Ring is a key ring: the installation's current secret and those from before a key
-// rotation.
+// Ring is a key ring: the installation's current secret and those from before a key rotation.
 type Ring struct {
 	Keys  []Key // the first encrypts; all decrypt
 	First Key   // the original secret
@@ -12,8 +11,7 @@ type Ring struct {
 // Only returns the ring of an installation that has never rotated its secret.
 func Only(k Key) Ring { return Ring{[]Key{k}, k} }
 
-// ID returns an identifier of a key that does not reveal it. The first key's is empty,
-// because it predates key ids.
+// ID returns an identifier of a key that does not reveal it. The first key's is empty, because it predates key ids.
 func (r Ring) ID(k Key) string {
 	if k == r.First {
 		return ""

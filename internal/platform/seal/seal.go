@@ -22,7 +22,7 @@ type Key [32]byte
 func (k Key) For(purpose string) Key {
 	derived, err := hkdf.Key(sha256.New, k[:], nil, purpose, len(k))
 	if err != nil {
-		panic(err) // only of a length that is none
+		panic(err) // only an invalid length fails
 	}
 	return Key(derived)
 }
@@ -34,8 +34,7 @@ func (k Key) Digest(text string) []byte {
 	return mac.Sum(nil)
 }
 
-// Lock encrypts and decrypts with AES-256-GCM. Nonces are random, so one key must not encrypt more than a few billion
-// messages.
+// Lock encrypts and decrypts with AES-256-GCM. Nonces are random, so one key must not encrypt more than a few billion messages.
 type Lock struct {
 	aead   cipher.AEAD
 	others []cipher.AEAD // older keys, which only decrypt: see Ring
@@ -45,11 +44,11 @@ type Lock struct {
 func (k Key) Lock() Lock {
 	block, err := aes.NewCipher(k[:])
 	if err != nil {
-		panic(err) // only of a length that is none
+		panic(err) // only an invalid key length fails
 	}
 	aead, err := cipher.NewGCM(block)
 	if err != nil {
-		panic(err) // only of another cipher
+		panic(err) // it cannot fail for AES
 	}
 	return Lock{aead: aead}
 }
@@ -101,8 +100,7 @@ func (l Lock) OpenText(owner, sealed string) (string, bool) {
 	return string(text), ok
 }
 
-// OpenColumn is OpenText with a reusable buffer, for bulk reads. The result aliases buf and is valid until its next
-// use.
+// OpenColumn is OpenText with a reusable buffer, for bulk reads. The result aliases buf and is valid until its next use.
 func (l Lock) OpenColumn(buf *[]byte, owner, sealed string) ([]byte, bool) {
 	body, marked := strings.CutPrefix(sealed, mark)
 	*buf = append(slices.Grow((*buf)[:0], 2*len(body)), body...)

@@ -15,7 +15,7 @@ type logFile struct {
 	open *os.File
 }
 
-// watch names the log and opens it.
+// setName sets the path of the log and opens it.
 func (f *logFile) watch(name string) error {
 	f.mu.Lock()
 	f.name = name
@@ -53,8 +53,8 @@ func (f *logFile) follow() error {
 	return former.Close()
 }
 
-// sync also fails if what has the log's name cannot be opened: a restart would not find the commits. A log that is absent was removed by
-// SQLite, as follow says.
+// sync syncs the open log. It also fails if the file now at that path cannot be opened: a restart would not find the commits. An absent
+// log is no error: SQLite has removed it, see reopenIfReplaced.
 func (f *logFile) sync() error {
 	if err := f.syncHeld(); err != nil {
 		return err

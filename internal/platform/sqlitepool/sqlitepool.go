@@ -60,7 +60,7 @@ func (k connector) Connect(context.Context) (driver.Conn, error) {
 // Close is called by the pool when it closes.
 func (k connector) Close() error { return k.log.file.close() }
 
-// connection is what the driver can do.
+// connection lists the interfaces that the driver's connections implement.
 type connection interface {
 	driver.Conn
 	driver.ConnPrepareContext
@@ -75,7 +75,7 @@ type connection interface {
 type cachingConn struct {
 	connection
 	kept    map[string]*statement
-	unsafe  bool // it was left without syncing
+	unsafe  bool // fsync could not be turned back on
 	log     *Log
 	logOpen bool // the Log has a descriptor of the file that this connection writes
 }
@@ -91,9 +91,6 @@ func (k *cachingConn) ExecContext(ctx context.Context, query string, args []driv
 	return nil, driver.ErrSkip
 }
 
-// Prepare does not cache: database/sql calls PrepareContext.
-func (k *cachingConn) Prepare(query string) (driver.Stmt, error) { return k.connection.Prepare(query) }
-
 func (k *cachingConn) PrepareContext(ctx context.Context, query string) (driver.Stmt, error) {
 	if s := k.kept[query]; s != nil && !s.busy {
 		s.busy = true
@@ -106,11 +103,11 @@ func (k *cachingConn) PrepareContext(ctx context.Context, query string) (driver.
 		return nil, err
 	}
 	ready, ok := inner.(prepared)
-	if !ok || k.kept[query] != nil { // the same statement is being read: this one is for once
+	if !ok || k.kept[query] != nil { // the cached statement is in use, so this one is not cached
 		return inner, nil
 	}
 	if len(k.kept) >= maxCachedStatements {
-		for text, s := range k.kept { // an idle one, whichever
+		for text, s := range k.kept { // evict any idle statement
 			if !s.busy {
 				delete(k.kept, text)
 				if err := s.prepared.Close(); err != nil {

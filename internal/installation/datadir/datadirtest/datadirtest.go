@@ -14,7 +14,7 @@ import (
 	"gongzhi/store/stores"
 )
 
-// Stopped is a data folder with a record and its key.
+// Stopped returns the data folder of a stopped program, with a migrated database and its key.
 func Stopped(t *testing.T) string {
 	t.Helper()
 	dir := t.TempDir()

@@ -31,7 +31,8 @@ func (a *Activities) NumberList(ctx context.Context, r ListRequest) (n ListNumbe
 		return n, err
 	}
 	if owner != r.District { // an attempt before the join may have got a number of the street's list
-		n.District, r.District, r.Key = owner, owner, r.Key+"@"+owner
+		n.District, r.District = owner, owner
+		r.Key += "@" + owner
 	}
 	n.Version, n.Base, err = a.Lists.AllocateListVersion(ctx, r.District, r.Year, r.Key)
 	if err != nil || len(r.Changed) == 0 {

@@ -130,9 +130,10 @@ func tellAll(ctx context.Context, cases openCases, tell teller, signal string, p
 		if err := tell(ctx, numbers, signal, payload); err != nil {
 			return err
 		}
-		if filter.After = page.Next; filter.After == "" {
+		if page.Next == "" {
 			return nil
 		}
+		filter.After = page.Next
 	}
 }
 

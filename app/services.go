@@ -113,7 +113,8 @@ func (a *App) services(cfg config.Config, demo *Demo, eng *engine.Engine, sweeps
 	if c.periods, err = cfg.Periods(); err != nil {
 		return nil, err
 	}
-	c.intakes, c.machine.Recovery = a.kinds.intakes(c.judges), c.recovery(eng)
+	c.intakes = a.kinds.intakes(c.judges)
+	c.machine.Recovery = c.recovery(eng)
 	return c, nil
 }
 

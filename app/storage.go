@@ -49,9 +49,10 @@ func newStorage(ctx context.Context, cfg config.Config, bucket *blob.Bucket, set
 		return s, nil
 	}
 	var err error
-	if s.maxAge, err = cfg.Backup.MaxAge(); err == nil {
-		_, err = settings.KeepSetting(ctx, backup.FirstStartSetting, s.now().Format(time.RFC3339Nano))
+	if s.maxAge, err = cfg.Backup.MaxAge(); err != nil {
+		return s, err
 	}
+	_, err = settings.KeepSetting(ctx, backup.FirstStartSetting, s.now().Format(time.RFC3339Nano))
 	return s, err
 }
 
@@ -72,17 +73,16 @@ func (s *storage) Files(ctx context.Context) (opsapi.FilesFigures, error) {
 		if began.Sub(s.probed) < probeKeeps {
 			return s.probe, nil
 		}
-		var err error
 		if dir := s.filesDir(); dir != "" { // writing would create a folder that has vanished
-			_, err = os.Stat(dir)
+			if _, err := os.Stat(dir); err != nil {
+				return s.probe, err
+			}
 		}
-		if err == nil {
-			err = filestore.Try(context.WithoutCancel(ctx), s.bucket)
+		if err := filestore.Try(context.WithoutCancel(ctx), s.bucket); err != nil {
+			return s.probe, err
 		}
-		if err == nil {
-			s.probed, s.probe = began, opsapi.FilesFigures{TookMS: s.now().Sub(began).Milliseconds()}
-		}
-		return s.probe, err
+		s.probed, s.probe = began, opsapi.FilesFigures{TookMS: s.now().Sub(began).Milliseconds()}
+		return s.probe, nil
 	})
 }
 

@@ -156,10 +156,10 @@ func TakeOver(ctx context.Context, cfg config.Config) error {
 	a := &App{log: slog.Default()}
 	for _, namespace := range []string{cfg.TemporalNamespace, config.SweepsNamespace(cfg.TemporalNamespace)} {
 		c, err := a.dial(cfg, namespace)
-		if err == nil {
-			err = worker.TakeOver(ctx, c, cfg.WorkerVersion())
-		}
 		if err != nil {
+			return errors.Join(err, a.Close())
+		}
+		if err := worker.TakeOver(ctx, c, cfg.WorkerVersion()); err != nil {
 			return errors.Join(err, a.Close())
 		}
 	}

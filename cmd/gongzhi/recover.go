@@ -35,9 +35,10 @@ func recoverCommand() *cobra.Command {
 			return err
 		}
 		cfg, _, err := u.config(ctx, eng, log)
-		if err == nil {
-			err = app.Recover(ctx, cfg, out, o)
+		if err != nil {
+			return errors.Join(err, stop(o.DryRun))
 		}
+		err = app.Recover(ctx, cfg, out, o)
 		return errors.Join(err, stop(o.DryRun))
 	})
 }

@@ -109,7 +109,8 @@ func (p *simulation) answer(ctx workflow.Context, t *task, given map[string][]pr
 			return err
 		}
 	}
-	if t.unused = stage.Optional || s.Unused; t.unused {
+	t.unused = stage.Optional || s.Unused
+	if t.unused {
 		return nil
 	}
 	question := fmt.Sprint(t.Stage, t.Holder, t.Subject, t.Parent)

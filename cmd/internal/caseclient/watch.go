@@ -138,7 +138,8 @@ func (w watcher) followFeed(ctx context.Context, after, cursorFile string) error
 				return err
 			}
 		}
-		if after = page.Next; cursorFile != "" && after != saved {
+		after = page.Next
+		if cursorFile != "" && after != saved {
 			if err := durable.WriteFile(cursorFile, []byte(after+"\n"), 0o666); err != nil { // an empty file would mean "from now on"
 				return fmt.Errorf("位置记不下来：%w", err)
 			}

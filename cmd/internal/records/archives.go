@@ -68,14 +68,13 @@ func openArchive(name, key string) (*archive.Archive, io.Closer, error) {
 	var content io.ReaderAt = file
 	size, err := file.Seek(0, io.SeekEnd)
 	if err != nil { // a pipe
-		var all []byte
-		all, err = io.ReadAll(file)
+		all, err := io.ReadAll(file)
+		if err != nil {
+			return nil, nil, errors.Join(err, file.Close())
+		}
 		content, size = bytes.NewReader(all), int64(len(all))
 	}
-	var a *archive.Archive
-	if err == nil {
-		a, err = archive.Open(content, size, key)
-	}
+	a, err := archive.Open(content, size, key)
 	if err != nil {
 		return nil, nil, errors.Join(err, file.Close())
 	}

@@ -85,10 +85,10 @@ func rehearse(ctx context.Context, out io.Writer, s *stores.Store, f file) (none
 		r, err = staff.Read(f.name, f.content, answers, known)
 		return r.Questions, err
 	})
-	if err == nil {
-		err = summarise(out, r.Summary)
-	}
 	if err != nil {
+		return none, err
+	}
+	if err := summarise(out, r.Summary); err != nil {
 		return none, err
 	}
 	fmt.Fprintf(out, "将增加 %d 个单位、%d 个账号、%d 个岗位；%d 个岗位已经有了\n", len(r.Units), len(r.Users), r.Added, r.Same)

@@ -35,10 +35,10 @@ func Open(ctx context.Context, name, passphrase string) (*Archive, error) {
 		return nil, fmt.Errorf("%s 打不开：%w", name, err)
 	}
 	info, err := f.Stat()
-	var a *Archive
-	if err == nil {
-		a, err = read(ctx, f, info.Size(), passphrase)
+	if err != nil {
+		return nil, errors.Join(fmt.Errorf("%s %w", name, err), f.Close())
 	}
+	a, err := read(ctx, f, info.Size(), passphrase)
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("%s %w", name, err), f.Close())
 	}

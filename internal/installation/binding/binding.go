@@ -2,7 +2,6 @@
 package binding
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -107,8 +106,17 @@ func Check(ctx context.Context, cfg config.Config, s *stores.Store, m *engine.In
 // refuseEngine says why the engine id, which is not the database's, cannot be used.
 func refuseEngine(ctx context.Context, cfg config.Config, s *stores.Store, id string, r Relation) error {
 	kept, _, err := s.Setting(ctx, EngineSetting)
-	recovering, _, err2 := s.Setting(ctx, RecoveringSetting)
-	open, err3 := s.CountOpen(ctx)
+	if err != nil {
+		return err
+	}
+	recovering, _, err := s.Setting(ctx, RecoveringSetting)
+	if err != nil {
+		return err
+	}
+	open, err := s.CountOpen(ctx)
+	if err != nil {
+		return err
+	}
 	switch {
 	case r == Foreign:
 	case kept == MovingEngine:
@@ -116,7 +124,7 @@ func refuseEngine(ctx context.Context, cfg config.Config, s *stores.Store, id st
 	case id == recovering:
 		r = HalfRecovered
 	}
-	return cmp.Or(err, err2, err3, Refusal(cfg, r, open))
+	return Refusal(cfg, r, open)
 }
 
 // Bind is Check for a program that starts. A database that has no engine yet gets this one.

@@ -35,7 +35,8 @@ func (t TemporalAccess) Secured() (*tls.Config, error) {
 	}
 	c := &tls.Config{MinVersion: tls.VersionTLS12}
 	if t.CA != "" {
-		if c.RootCAs = x509.NewCertPool(); !c.RootCAs.AppendCertsFromPEM([]byte(t.CA)) {
+		c.RootCAs = x509.NewCertPool()
+		if !c.RootCAs.AppendCertsFromPEM([]byte(t.CA)) {
 			return nil, errors.New("GONGZHI_TEMPORAL_CA 不是 PEM 格式的证书；文件的路径请写在 GONGZHI_TEMPORAL_CA_FILE")
 		}
 	}

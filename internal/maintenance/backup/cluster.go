@@ -206,10 +206,10 @@ func addBucket(ctx context.Context, w *backupfile.Writer, bucket *blob.Bucket) e
 		if gcerrors.Code(err) == gcerrors.NotFound { // erased meanwhile
 			continue
 		}
-		if err == nil {
-			err = errors.Join(w.Copy(ctx, name, r), r.Close())
-		}
 		if err != nil {
+			return err
+		}
+		if err := errors.Join(w.Copy(ctx, name, r), r.Close()); err != nil {
 			return err
 		}
 	}

@@ -156,10 +156,10 @@ func (e *examination) settings(context.Context) Finding {
 // checkFolder checks that the data folder is writable, and has no file of another owner, such as a command run as root leaves.
 func (e *examination) folder(context.Context) Finding {
 	entries, err := os.ReadDir(e.Folder)
-	if err == nil {
-		err = WritableFolder(e.Folder, false)
-	}
 	if err != nil {
+		return Explain(err, "--data")
+	}
+	if err := WritableFolder(e.Folder, false); err != nil {
 		return Explain(err, "--data")
 	}
 	if err := datadir.CheckNotMoved(e.Folder); err != nil {

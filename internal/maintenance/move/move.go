@@ -251,7 +251,8 @@ func (m *move) read(ctx context.Context, file string) (from source, err error) {
 	for _, key := range changed {
 		m.say("  文件 files/%s 的内容与摘要不符", key)
 	}
-	if from.whole = from.whole && changed == nil; !from.whole && !m.AsIs {
+	from.whole = from.whole && changed == nil
+	if !from.whole && !m.AsIs {
 		return from, errors.New("核验没有通过，问题列在上面。请先从备份补齐；补不了的，加 --as-is 照原样搬，这会写进管理记录（move.damaged）")
 	}
 	return from, nil
@@ -345,11 +346,13 @@ func (m *move) finish(ctx context.Context) (err error) {
 		return errors.New("集群里的数据没有通过核验，问题列在上面")
 	}
 	m.say("在 Temporal 里重建在办的办件")
-	running, err := 0, repair.Recover(ctx, m.cfg, m.Repairer, m.out, repair.RecoverOptions{})
+	var running int
+	err = repair.Recover(ctx, m.cfg, m.Repairer, m.out, repair.RecoverOptions{})
 	if err == nil {
 		running, err = m.checkRunning(ctx, s)
 	}
-	if m.mark.Done = err == nil || errors.Is(err, repair.ErrUnrecovered); m.mark.Done { // another run would rebuild no more
+	m.mark.Done = err == nil || errors.Is(err, repair.ErrUnrecovered) // another run would rebuild no more
+	if m.mark.Done {
 		err = cmp.Or(m.mark.Write(m.Dir), err)
 	}
 	if err != nil {

@@ -120,13 +120,15 @@ func (m Repairer) Abandon(ctx context.Context, number string, by record.RepairRe
 		return err
 	}
 	in, _, err := m.Inside(ctx, number)
-	if err == nil && in.Running() {
-		err = m.Terminate(ctx, in, by)
-	}
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
-	case last.Seq == 0:
+	}
+	if in.Running() {
+		if err := m.Terminate(ctx, in, by); err != nil {
+			return err
+		}
+	}
+	if last.Seq == 0 {
 		return m.Store.PassOver(ctx, number)
 	}
 	if err := m.Store.Refold(ctx, number); err != nil {

@@ -32,7 +32,6 @@ type openCases interface {
 	Cases(ctx context.Context, s record.Scope, f record.CaseFilter) (record.Page[record.Case], error)
 }
 
-// signalFunc sends a signal to the workflows of cases.
 type teller func(ctx context.Context, numbers []string, signal string, payload any) error
 
 // Mapping returns the mapping from engine time to case time that filings carry.

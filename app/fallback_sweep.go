@@ -51,7 +51,6 @@ func newFallbackSweep(
 	return l
 }
 
-// job returns the job that runs the detectors in this server when no worker does.
 func (l *fallbackSweep) job() jobs.Job {
 	w := &watchman{since: time.Now(), limit: othersLook}
 	run := func(ctx context.Context) error { return l.sweepIfNeeded(ctx, w) }
@@ -105,7 +104,6 @@ func (l *fallbackSweep) Sweep(ctx context.Context, id string) error {
 // afterJumpDelay lets the cases record what has become due in a jump of the clock. Until then they would look overdue.
 const afterJumpDelay = 3 * time.Second
 
-// sweepAfterJump runs the detectors shortly after a jump of the clock, unless another jump follows meanwhile.
 func (l *fallbackSweep) sweepAfterJump() {
 	jump := l.jumps.Add(1)
 	l.wait.Go(func() {

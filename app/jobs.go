@@ -11,7 +11,6 @@ import (
 	"gongzhi/internal/telemetry"
 )
 
-// startJobs runs jobs until the program closes.
 func (a *App) startJobs(list ...jobs.Job) {
 	stop := a.jobs.Start(list...)
 	a.onClose("jobs", func(context.Context) error { stop(); return nil })

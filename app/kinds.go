@@ -27,7 +27,6 @@ type kinds struct {
 	store *stores.Reader
 }
 
-// all returns the procedures, those of the catalogue first.
 func (k kinds) all() []procedure.Procedure {
 	if k.store != nil {
 		return k.store.Catalog()
@@ -52,7 +51,6 @@ func (k kinds) find(kind procedure.Kind) procedure.Procedure {
 	return all[i]
 }
 
-// intakes returns the intake of each built-in or added procedure.
 func (k kinds) intakes(r catalog.Reads) map[procedure.Kind]procedure.Intake {
 	judges := catalog.Intakes(r)
 	for _, own := range k.own {

@@ -143,7 +143,6 @@ func Document() ([]byte, error) {
 	return server.Document(c.modules)
 }
 
-// archiveKeys returns the keys that sign the archives of a case.
 func (c *services) archiveKeys(ctx context.Context, number string) (caseapi.ArchiveKeys, error) {
 	return c.store.CaseSecret(ctx, number)
 }

@@ -43,7 +43,6 @@ func (c *services) sendExternal(ctx context.Context, p notify.Parcel) error {
 	return send(ctx, p)
 }
 
-// newNotifying builds the dependencies of the notification routes from the configured channels.
 func notifying(cfg config.Config, s *stores.Store, log *slog.Logger) (notifyapi.Notifying, error) {
 	senders, allowed, err := cfg.Senders(log)
 	n := notifyapi.Notifying{Messages: s, Webhook: allowed.Check}

@@ -19,7 +19,6 @@ type digestDay struct {
 // digestLimit bounds one run of the digests. Its cost follows the number of cases that are due or late.
 const digestLimit = 10 * time.Minute
 
-// queueDigests queues today's digests if they are due.
 func (c *services) queueDigests(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, digestLimit)
 	defer cancel()

@@ -85,7 +85,6 @@ type services struct {
 	modules  []module.Module         // of the core and of the features
 }
 
-// blobStore holds the contents of files.
 type blobStore interface {
 	cases.Blobs
 	Delete(ctx context.Context, key string) error
@@ -153,7 +152,6 @@ func (a *App) forHTTP(ctx context.Context, c *services) error {
 	return err
 }
 
-// newAPIServer builds the server of the assembled modules, with the console.
 func (a *App) api(c *services) (*server.Server, error) {
 	o := server.Options{
 		Modules: c.modules, Access: c.access, Auth: c.auth, Cases: c.cases, Reader: c.reader, News: c.store, Audit: c.store, Idempotency: c.store,

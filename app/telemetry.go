@@ -31,7 +31,6 @@ type instruments struct {
 	traces   trace.TracerProvider
 }
 
-// setUpTelemetry creates the logger, and the metrics and traces that are configured.
 func (a *App) tell(ctx context.Context, cfg config.Config, p Parts) error {
 	if cfg.MetricsListen != "" {
 		a.instruments.measures = telemetry.NewMeasures()

@@ -72,7 +72,6 @@ func (a *App) work(ctx context.Context, built *services, c clients, hands *worke
 	return nil
 }
 
-// workerJobs returns the jobs that run as long as the workers do.
 func (c *services) workerJobs(sweeps client.Client) []jobs.Job {
 	messages := &worker.Prompter{Client: sweeps, Name: workflows.MessagesWorkflow, Former: tellEvery, Rarely: rarely}
 	messages.Due = func(ctx context.Context) (bool, error) {

@@ -18,7 +18,6 @@ type runner interface {
 	Stop()
 }
 
-// jobGroup is a list of jobs as a runner.
 type jobGroup struct {
 	runner *jobs.Runner
 	list   []jobs.Job
@@ -72,7 +71,6 @@ func (c *workers) leave() {
 	c.team = nil
 }
 
-// plant implements faults.Plant.
 type plant struct {
 	*workers
 	cases client.Client

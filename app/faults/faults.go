@@ -23,7 +23,6 @@ const (
 	Workers  = "workers"  // the workers are stopped
 )
 
-// titles name the faults, in the order of the list.
 var titles = []struct{ name, title string }{
 	{Record, "写不进记录"}, {Code, "程序出错"}, {Engine, "在引擎里被结束"}, {Notice, "公示天数不足"}, {Delivery, "短信被拒收"},
 	{Detector, "检测失败"}, {Workers, "办理程序停止"},

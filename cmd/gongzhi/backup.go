@@ -42,7 +42,6 @@ func restoreCommand() *cobra.Command {
 	return c
 }
 
-// backupFolder returns a data folder with the settings of the environment.
 func backupFolder(data string) (backup.Folder, error) {
 	dir, err := filepath.Abs(data)
 	if err != nil {

@@ -15,7 +15,6 @@ import (
 	"gongzhi/internal/maintenance/doctor"
 )
 
-// configureForFolder sets the diagnosis to the configuration that the command up uses for its data folder.
 func onFolder(d *doctor.Diagnosis) error {
 	dir, err := filepath.Abs(d.Folder)
 	if err != nil {

@@ -49,7 +49,6 @@ const deadlockTimeout = 5 * time.Minute
 // maxRunTime bounds a simulation in skipped time.
 const maxRunTime = 100 * 365 * 24 * time.Hour
 
-// simulation is one simulated run of a case.
 type simulation struct {
 	Case
 	request context.Context

@@ -70,7 +70,6 @@ func (p *simulation) reach(ctx workflow.Context, at time.Time) {
 	}
 }
 
-// replaySignal sends the signal that caused a recorded event, if any.
 func (p *simulation) hear(ctx workflow.Context, e procedure.Event) {
 	switch e.Type {
 	case procedure.ChildOpened:

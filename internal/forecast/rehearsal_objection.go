@@ -10,7 +10,6 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// raiseObjection raises one objection to a notice, if the path has one there.
 func (r *rehearsal) object(ctx workflow.Context, n procedure.Posted) {
 	if n.Objections == "" {
 		return
@@ -21,7 +20,6 @@ func (r *rehearsal) object(ctx workflow.Context, n procedure.Posted) {
 	}
 }
 
-// dismissObjections dismisses the open objections, as the user who is about to send answer.
 func (r *rehearsal) reply(ctx workflow.Context, answer procedure.Command) {
 	if len(r.objections) == 0 {
 		return

@@ -65,7 +65,6 @@ func (w *world) ExecuteActivity(ctx workflow.Context, name string, args ...any) 
 	return ready{result, err}
 }
 
-// ready is the result of an activity that took no time.
 type ready struct {
 	result any
 	err    error

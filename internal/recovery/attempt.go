@@ -240,7 +240,6 @@ func (a *attempt) commandOptions() []option {
 	}}
 }
 
-// byLikelihood sorts calls by how well they explain the next event.
 func (a *attempt) byLikelihood(calls []*workflows.Call) []*workflows.Call {
 	scores := make(map[int]int, len(calls))
 	for _, c := range calls {

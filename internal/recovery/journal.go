@@ -56,7 +56,6 @@ func (out *replayed) replayJournal(s *search, inputs []record.RecordedInputs) er
 	return out.encode(script)
 }
 
-// decodeMoves returns the moves of a journal, with their commands.
 func (s *search) decodeMoves(inputs []record.RecordedInputs) ([]workflows.Move, error) {
 	var all []workflows.Move
 	for _, in := range inputs {

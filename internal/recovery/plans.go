@@ -237,7 +237,6 @@ func inOrder(holders, earlier []procedure.Holder) []procedure.Holder {
 	return holders
 }
 
-// turns returns the tasks of a round in turn (依次), which open one after the other.
 func turns(first procedure.Opened, rest []procedure.Event) (tasks []procedure.Opened) {
 	for _, e := range rest {
 		if e.Type != procedure.TaskOpened || e.Command != "" {

@@ -18,7 +18,6 @@ func unrecoverable(format string, args ...any) error {
 	return procedure.Errorf(procedure.Conflict, CodeUnrecoverable, format, args...)
 }
 
-// replayResult is the result of replaying one case.
 type replayed struct {
 	filing      procedure.Filing
 	head        int64
@@ -133,7 +132,6 @@ func (out *replayed) solve(s *search) error {
 	return nil
 }
 
-// noteMismatch records that the workflow does not reproduce an event.
 func (out *replayed) differAt(s *search, e procedure.Event, detail error) {
 	out.why = unrecoverable("按记录重演到第 %d 条（%s，%s）时，现在的程序得不出同样的结果", e.Seq, eventTime(e), e.Type)
 	out.sent = append(out.sent, implied(s.filing, s.events)...)
@@ -174,7 +172,6 @@ func (r *replayer) load(s *search, number string) (err error) {
 	return nil
 }
 
-// readCommands reads the commands that the events name.
 func (s *search) readCommands() (err error) {
 	for _, e := range s.events {
 		if _, known := s.commands[e.Command]; known || e.Command == "" || e.Command == s.filing.Command {

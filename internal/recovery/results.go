@@ -25,7 +25,6 @@ func activityName(c *workflows.Call) string {
 	return strings.TrimSuffix(name[strings.LastIndex(name, ".")+1:], "-fm")
 }
 
-// callOption returns the move in which a call returns at the given time.
 func (a *attempt) callOption(c *workflows.Call, at time.Time) option {
 	return func(key string) (workflows.Move, bool) {
 		m := workflows.Move{At: at, Call: c.ID}

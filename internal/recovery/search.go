@@ -26,7 +26,6 @@ import (
 	"gongzhi/workflows"
 )
 
-// search is the search for the script of one case.
 type search struct {
 	*Service
 	ctx      context.Context
@@ -100,7 +99,6 @@ func (s *search) improve(best *attempt, spent func() bool) *attempt {
 	return found
 }
 
-// runAttempt runs the workflow once with the given picks.
 func (s *search) try(picks map[string]int) *attempt {
 	s.attempts++
 	a := newAttempt(s, picks)

@@ -16,7 +16,6 @@ type Signal struct {
 	At time.Time
 }
 
-// subjectCase returns the number of the case whose news a signal carries.
 func (s Signal) about() string {
 	switch news := s.Payload.(type) {
 	case procedure.FamilyNews:
@@ -33,7 +32,6 @@ func (s Signal) demands() bool {
 	return is && news.Joins == nil && news.Outcome.State == ""
 }
 
-// noteSignals collects the signals that the workflow has begun to send.
 func (a *attempt) noteSignals(b workflows.Blocked) {
 	for _, c := range b.Calls {
 		if c.ID > a.lastCall && c.Activity == nil && a.failure == nil {
@@ -137,7 +135,6 @@ func (a *attempt) signalOptions(now, by time.Time) (due, later []option) {
 	return due, later
 }
 
-// linksLater reports whether the event that links a case to this one is still to come.
 func (a *attempt) linksLater(number string) bool {
 	linked := cached(a.search, "links", func() (map[string]int, error) {
 		at := map[string]int{}

@@ -32,7 +32,6 @@ const (
 	tries = 4
 )
 
-// client calls the API with a token.
 type client struct {
 	base     string // up to and including /api/v1
 	token    string

@@ -20,7 +20,6 @@ import (
 	"gongzhi/internal/record"
 )
 
-// options are the flags that all commands share.
 type options struct {
 	server, tokenFile string
 	allowHTTP, json   bool
@@ -79,7 +78,6 @@ func casePath(typed string) (string, error) {
 	return "/cases/" + url.PathEscape(number), nil
 }
 
-// maxPage is the largest page of a list.
 const maxPage = 200
 
 func listCommand(o *options) *cobra.Command {

@@ -111,7 +111,6 @@ func parseForm(text []byte) (form map[string]json.RawMessage, _ error) {
 	return form, nil
 }
 
-// filing is a case while it is being sent.
 type filing struct {
 	api  *client
 	seed string // of the idempotency keys of its uploads

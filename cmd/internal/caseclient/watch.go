@@ -71,7 +71,6 @@ type watcher struct {
 	every time.Duration
 }
 
-// eventsPage is the largest page of a case's events.
 const eventsPage = 500
 
 // followCase prints the record of a case from its beginning, and returns when the case has ended.

@@ -155,7 +155,6 @@ func listInForce(ctx context.Context, s *stores.Store, district string) (record.
 	return list, err
 }
 
-// withStore opens the database, calls work and closes it.
 func (d *database) use(c *cobra.Command, work func(*stores.Store) error) error {
 	s, err := d.open(c)
 	if err != nil {

@@ -57,7 +57,6 @@ func voteCommand() *cobra.Command {
 	return c
 }
 
-// voteNumber matches the number of the poll in an export.
 var voteNumber = regexp.MustCompile(`"number":"([^"]+)"`)
 
 func numberOf(start []byte) string {
@@ -148,7 +147,6 @@ func printComparison(out io.Writer, r verify.Comparison, asJSON bool) error {
 	return nil
 }
 
-// receiptCommand checks the receipt of one ballot.
 func receiptCommand() *cobra.Command {
 	var key string
 	var asJSON bool

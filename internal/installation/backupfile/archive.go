@@ -171,7 +171,6 @@ func pack(file io.Writer, passphrase string, cost int, fill func(*Writer) error)
 	return nil
 }
 
-// measure returns the size and the hash of what write writes.
 func measure(write func(io.Writer) error) (Member, error) {
 	sum, size := sha256.New(), counter(0)
 	err := write(io.MultiWriter(sum, &size))

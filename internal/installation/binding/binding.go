@@ -44,7 +44,6 @@ const (
 	HalfMoved                     // the command move has not finished
 )
 
-// sampled is how many open cases of each side are looked up on the other.
 const sampled = 20
 
 // Relate returns the relation of an engine to a database, from a sample of their cases.

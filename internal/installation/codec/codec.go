@@ -18,7 +18,6 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// encoding marks payloads that this program has encrypted.
 const encoding = "binary/gongzhi-aes-gcm"
 
 // Sealer encrypts payloads with AES-256-GCM, so that access to the engine's database does not reveal a case.

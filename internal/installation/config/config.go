@@ -75,7 +75,6 @@ type Config struct {
 	BallotKeyFile string
 }
 
-// variable is one setting that may come from the environment.
 type variable struct {
 	name  string
 	value *string

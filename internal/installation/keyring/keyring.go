@@ -19,7 +19,6 @@ type Keys struct {
 	PayloadKey    string
 }
 
-// givenUp begins the fingerprint of a key that the installation has declared lost.
 const givenUp = "given up "
 
 // Prints are the fingerprints of all keys of one kind that have encrypted data, oldest first.
@@ -141,7 +140,6 @@ func KindNamed(name string) (Kind, error) {
 	return Kind{}, errors.New("密钥只有两种：ballot（表决密钥）和 payload（引擎密钥）")
 }
 
-// keyStore keeps fingerprints and the audit log.
 type keyStore interface {
 	Settings
 	SaveSetting(ctx context.Context, name, value string) error

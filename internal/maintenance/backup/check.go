@@ -70,7 +70,6 @@ func (c *backupCheck) manifest(m *backupfile.Manifest) {
 		m.Time.In(calendar.Zone).Format("2006-01-02 15:04:05"), m.Version, m.Schema, m.Counts.Cases, m.Counts.OpenCases, m.Counts.Accounts, len(m.Members))
 }
 
-// counts compares a restored record with the manifest, if there is one.
 func (c *backupCheck) counts(ctx context.Context, record backupfile.Tables, m *backupfile.Manifest) {
 	if m == nil {
 		return
@@ -82,7 +81,6 @@ func (c *backupCheck) counts(ctx context.Context, record backupfile.Tables, m *b
 	}
 }
 
-// attachments looks for the attachments of all cases among the members of a backup.
 func (c *backupCheck) attachments(ctx context.Context, record backupfile.Tables, m *backupfile.Manifest) {
 	var wrong []string
 	all := 0
@@ -102,7 +100,6 @@ func (c *backupCheck) attachments(ctx context.Context, record backupfile.Tables,
 	}
 }
 
-// checkHashChains verifies the event log of every case and the audit log.
 func (c *backupCheck) chains(ctx context.Context, s *stores.Store) {
 	var details strings.Builder
 	if err := integrity.VerifyAll(ctx, &details, s, ""); err != nil {
@@ -128,7 +125,6 @@ func (c *backupCheck) ballots(ctx context.Context, s *stores.Store, unlocked boo
 	}
 }
 
-// keys compares the keys at hand with the fingerprints in the record.
 func (c *backupCheck) keys(ctx context.Context, s keyring.SettingReader) {
 	for _, kind := range keyring.Kinds() {
 		kept, err := keyring.ReadPrints(ctx, s, kind.Setting)

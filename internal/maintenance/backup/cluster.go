@@ -110,7 +110,6 @@ func Cluster(ctx context.Context, out io.Writer, cfg config.Config, to string, r
 	return nil
 }
 
-// manifestPrints implements keyring.SettingReader with the fingerprints in a manifest.
 type keptKeys map[string]string
 
 func (k keptKeys) Setting(_ context.Context, name string) (string, bool, error) {

@@ -248,7 +248,6 @@ func (f Folder) unpack(ctx context.Context, a *backupfile.Archive, exists bool) 
 	return nil
 }
 
-// newCheck returns the check of a copy of the folder in dir.
 func (f Folder) check(out io.Writer, dir, rebuild string) *backupCheck {
 	cfg := f.Config
 	cfg.BallotKeyFile = filepath.Join(dir, datadir.KeyFile)

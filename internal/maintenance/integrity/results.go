@@ -84,7 +84,6 @@ func VerifyResults(ctx context.Context, out io.Writer, s *stores.Store, keys key
 	return errors.Join(failed...)
 }
 
-// resultReader gathers what resultcheck needs of a case.
 type resultReader struct {
 	store      *stores.Store
 	reads      purchasing.Reads

@@ -74,7 +74,6 @@ func (r *retirement) findPayloadNeeds(ctx context.Context, m repair.Repairer, ne
 	return r.payloadNeeds(ctx, engine.NewInspector(sweeps, namespace), nil, needs)
 }
 
-// caseNeeds adds the cases that need a former key.
 func (r *retirement) caseNeeds(ctx context.Context, h histories, needs map[int][]keyNeed) error {
 	var recorded []string
 	err := r.store.EachOpenCase(ctx, func(o record.Opened) { recorded = append(recorded, procedure.WorkflowID(o.Case)) })
@@ -157,7 +156,6 @@ func (r *retirement) applyOutcomes(needs map[int][]keyNeed, outcomes map[string]
 	}
 }
 
-// inHistory is why a workflow needs a key.
 const inHistory = "引擎里的历史有用它加密的内容"
 
 // addWorkflowNeeds adds the unfinished workflows whose history has a former key. It also reads those in recorded, the database's open

@@ -90,7 +90,6 @@ func (r *retirement) choose(ctx context.Context) (err error) {
 
 func (r *retirement) say(format string, args ...any) { fmt.Fprintf(r.out, format+"\n", args...) }
 
-// printProgress prints how far a long step is, at most every two seconds.
 func (r *retirement) progress(what string, done, all int) {
 	if time.Since(r.told) >= 2*time.Second {
 		r.told = time.Now()

@@ -126,7 +126,6 @@ func (m *move) target() string {
 	return u.Host + u.Path
 }
 
-// isCopied reports whether the target has this folder's rows from an earlier run.
 func (m *move) isCopied(ctx context.Context) (bool, error) {
 	if m.mark.ID == "" {
 		return false, nil

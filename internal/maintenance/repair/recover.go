@@ -70,7 +70,6 @@ func (r *recoveryRun) run(ctx context.Context, cfg config.Config) error {
 	return r.report()
 }
 
-// recoveryRun is one run of Recover.
 type recoveryRun struct {
 	RecoverOptions
 	machine Repairer
@@ -196,7 +195,6 @@ func (r *recoveryRun) recoverOne(ctx context.Context, b *recovery.Batch, number 
 	return nil
 }
 
-// bind makes the engine the database's, and writes the audit entry.
 func (r *recoveryRun) bind(ctx context.Context, id string) error {
 	former, _, err := r.machine.Store.Setting(ctx, binding.EngineSetting)
 	if err != nil || former == id && len(r.rebuilt)+r.outlived == 0 {

@@ -60,14 +60,12 @@ func (w *Writer[T]) Do(ctx context.Context, item T) error {
 // Wait blocks until all queued items are written. Call it after the last Do and before closing what Write writes to.
 func (w *Writer[T]) Wait() { w.idle.Wait() }
 
-// run writes batches until the queue is empty.
 func (w *Writer[T]) run() {
 	for batch := w.next(); len(batch) > 0; batch = w.next() {
 		w.settle(batch)
 	}
 }
 
-// next takes the items that share the next transaction.
 func (w *Writer[T]) next() []entry[T] {
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -58,7 +58,6 @@ func (l Loop[T]) Run(ctx context.Context) ([]Outcome, error) {
 	return slices.Concat(outcomes...), err
 }
 
-// groupByDestination splits items by destination, and keeps their order.
 func (l Loop[T]) groupByDestination(items []T) (groups [][]T) {
 	index := map[string]int{}
 	for _, item := range items {

@@ -15,7 +15,6 @@ type logFile struct {
 	open *os.File
 }
 
-// setName sets the path of the log and opens it.
 func (f *logFile) watch(name string) error {
 	f.mu.Lock()
 	f.name = name

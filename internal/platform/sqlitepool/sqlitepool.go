@@ -19,7 +19,6 @@ import (
 // maxCachedStatements bounds the cache of one connection: lists that filter by several values have many forms.
 const maxCachedStatements = 500
 
-// connector opens the connections of an SQLite pool.
 type connector struct {
 	dsn    string
 	driver driver.Driver
@@ -60,7 +59,6 @@ func (k connector) Connect(context.Context) (driver.Conn, error) {
 // Close is called by the pool when it closes.
 func (k connector) Close() error { return k.log.file.close() }
 
-// connection lists the interfaces that the driver's connections implement.
 type connection interface {
 	driver.Conn
 	driver.ConnPrepareContext

@@ -118,9 +118,9 @@ func TestOlderProgramsAreRefused(t *testing.T) {
 	t.Parallel()
 	url := pgtest.Schema(t)
 	storetest.OpenURL(t, url)
-	_, err := db.Open(t.Context(), db.Options{URL: url, Migrations: storetest.Through(t, "0072")})
+	_, err := db.Open(t.Context(), db.Options{URL: url, Migrations: storetest.Through(t, "0076")})
 	storetest.Refused(t, err, db.CodeNewer)
-	served, err := db.Open(t.Context(), db.Options{URL: url, Migrations: storetest.Through(t, "0073"), AllowUnsafe: true})
+	served, err := db.Open(t.Context(), db.Options{URL: url, Migrations: storetest.Through(t, "0077"), AllowUnsafe: true})
 	require.NoError(t, err)
 	require.NoError(t, served.Close())
 }

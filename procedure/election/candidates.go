@@ -12,7 +12,6 @@ import (
 // Nominate is the answer that asks for a further nomination before the stage is answered.
 const Nominate procedure.Answer = "nominate"
 
-// orNominate adds that answer to those of a stage.
 func orNominate(options []procedure.Option, label string) []procedure.Option {
 	return append(options, procedure.Option{Answer: Nominate, Label: label, Said: "先补充提名", Effect: procedure.Stop, Opinion: true,
 		After: "选举委员会登记补充提名，街道审查以后回到本环节"})
@@ -40,7 +39,7 @@ func namesOf(people []Person) string {
 	return strings.Join(names, "、")
 }
 
-// selection checks that a list is a selection from those who were vetted.
+// checkVetted checks that every candidate and every newly withdrawn person has passed the vetting.
 func (k *checker) selection(h *history) {
 	const remedy = "要增加或者更正的，请在「正式候选人」点「补充提名」，由街道审查"
 	for _, p := range k.form.People {
@@ -58,7 +57,7 @@ func (k *checker) selection(h *history) {
 	}
 }
 
-// unchanged refuses a change to what the street has vetted and the count depends on: the office, the sex, a close relative who stands too.
+// checkUnchanged refuses a change to the vetted facts that the count depends on: office, sex and a close relative.
 func (k *checker) unchanged(p, vetted Person, remedy string) {
 	switch relative := k.form.relativeOf(vetted); {
 	case p.Office != vetted.Office:
@@ -80,7 +79,7 @@ func (k *checker) withoutDuty(p Person, remedy string) {
 	}
 }
 
-// renomination checks a further nomination. Before the final list is published, the whole list may change; afterwards people are only added.
+// checkRenomination checks a further nomination. Once the final list is published, people can only be added.
 func (k *checker) renomination(h *history) {
 	if hint := h.mistaken(); hint != "" {
 		k.Warn("election.withdrawn", "people", "%s", hint)
@@ -122,7 +121,7 @@ func (k *checker) renomination(h *history) {
 	}
 }
 
-// enoughCandidates warns of a second ballot that has too few candidates. No law forbids holding it: voters can write a name in.
+// warnOfFewCandidates warns of a second ballot with too few candidates. It is lawful: voters can write a name in.
 func (k *checker) enoughCandidates(h *history) {
 	for _, c := range h.last.next(k.form) {
 		if c.Short() {
@@ -132,7 +131,7 @@ func (k *checker) enoughCandidates(h *history) {
 	}
 }
 
-// voided checks whose election is declared void: somebody who is elected now. Earlier rulings stand.
+// checkBarredWinners checks that each newly barred person is a current winner, and that earlier ones stay on the list.
 func (k *checker) voided(h *history) {
 	elected, found := h.last.elected(), false
 	for _, name := range k.form.Barred {

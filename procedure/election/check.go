@@ -9,8 +9,8 @@ import (
 
 // Codes of findings about a legal limit.
 const (
-	codeLate   = "election.late"   // the day of a step lies beyond it
-	codePassed = "election.passed" // it is over
+	codeLate   = "election.late"   // a step is planned after the limit
+	codePassed = "election.passed" // the limit or the planned day has passed
 )
 
 func (k *planner) warn(code, key, format string, args ...any) {
@@ -25,7 +25,7 @@ func (k *planner) find(level procedure.Weight, code, key, format string, args ..
 	k.findings = append(k.findings, procedure.Finding{Level: level, Code: code, Field: key, Message: fmt.Sprintf(format, args...)})
 }
 
-// said is a day as the plan of today names it: with its year where that is another one.
+// formatDay formats a day, with its year if that is not the current one.
 func (k *planner) said(d calendar.Date) string { return d.Seen(k.draft.Today.Start()) }
 
 // check compares every day with the law, with its neighbours and with today.
@@ -74,7 +74,7 @@ func (k *planner) late(r row, s Step) {
 	}
 }
 
-// remedy says how the day of a running election is moved.
+// moveDayHint returns the advice on how to move the day of a running election, or "" for a draft.
 func (k *planner) remedy() string {
 	if !k.draft.Running {
 		return ""
@@ -100,7 +100,7 @@ func (k *planner) disorder(r row, s Step) {
 	}
 }
 
-// passed is about a step that nobody has taken and whose day is over.
+// reportPassed adds a finding for a step that has not been taken although its day has passed.
 func (k *planner) passed(r row, s Step) {
 	switch {
 	case r.key == Vote:
@@ -114,7 +114,7 @@ func (k *planner) passed(r row, s Step) {
 	}
 }
 
-// earliest gives every step the first day that those before it leave.
+// setEarliestDays sets each step's Earliest from today and from the steps before it.
 func (k *planner) earliest() {
 	for i, r := range k.rows {
 		day := k.steps[i].Day

@@ -21,11 +21,11 @@ type checker struct {
 	sources rules.Sources
 	today   calendar.Date
 	procedure.Findings
-	// nominating tells that the announced window for nominations is still open.
+	// nominating is true while the announced window for nominations is open.
 	nominating bool
 	// vetted are all earlier nominees. One who has left the list may still be named as a relative.
 	vetted []Person
-	// unsettled tells that the list of people depends on votes that are refused: it is not checked.
+	// unsettled is true if the list of people depends on votes that were refused. The list is then not checked.
 	unsettled         bool
 	proposed, derived map[string]any
 }
@@ -51,7 +51,7 @@ func (k *checker) filing() {
 	}
 }
 
-// names checks a list of people by name.
+// checkNames checks that a list has no blank or repeated name, and between least and most names.
 func (k *checker) names(field, what string, list []string, least, most int64) {
 	for i, name := range list {
 		switch {
@@ -100,13 +100,12 @@ func (k *checker) roll() {
 	}
 }
 
-// nomination checks who nominated whom. Too many nominees are no fault: a pre-selection follows.
+// checkNomination checks the nominees of the form. Too many are no error: a pre-selection follows.
 func (k *checker) nomination() {
 	k.nominees(k.form.People)
 	k.faults(anyMore)
 }
 
-// nominees checks how some people of the form were nominated.
 func (k *checker) nominees(people []Person) {
 	for _, p := range people {
 		if p.Sex != female && p.Sex != "male" {
@@ -118,7 +117,7 @@ func (k *checker) nominees(people []Person) {
 		case p.By != ByVoters && p.By != ByParty:
 			k.Block("form.required", "people", "请选择%s由谁提名", p.Name)
 		}
-		if !slices.ContainsFunc(k.form.offices(), func(c rules.Contest) bool { return c.Office == p.Office }) {
+		if !k.form.elects(p.Office) {
 			k.Block("election.office", "people", "%s被提名的职务这次没有名额：请改为要选的职务，或者从名单里删去", p.Name)
 		}
 		k.besideSitting(p)
@@ -152,7 +151,6 @@ const (
 	anyFewer               // a further nomination follows
 )
 
-// distinct refuses two entries for one person.
 func (k *checker) distinct() {
 	for i, p := range k.form.People {
 		at := slices.IndexFunc(k.form.People[:i], func(o Person) bool {
@@ -164,7 +162,7 @@ func (k *checker) distinct() {
 	}
 }
 
-// faults are what the law forbids in the candidates.
+// checkContests reports what the law forbids in the list of candidates, except the numbers that allowed permits.
 func (k *checker) faults(allowed margin) {
 	k.distinct()
 	e, err := k.form.Election(k.figures)
@@ -217,7 +215,7 @@ func (k *checker) place() {
 	}
 }
 
-// proxies holds the limits of voting for others (art. 19).
+// checkProxies checks the limits on proxy voting (art. 19).
 func (k *checker) proxies() {
 	if k.form.Mode == rules.ResidentReps && len(k.form.Proxies) > 0 {
 		k.Block("election.proxy", "proxies", "由居民代表选举的，不能委托投票（%s第十九条）", lawCommittee)

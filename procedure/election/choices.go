@@ -9,7 +9,7 @@ import (
 )
 
 // choices returns the lists that the widget "among" offers in an election or a by-election: vetted (found eligible and not withdrawn),
-// standing (the candidates in force who have no seat yet), elected, and reinstatable (see reinstate and restore).
+// standing (the candidates in force who have no seat yet), elected, and reinstatable (see reinstate and restoreLeavers).
 func (i Shared) choices(ctx context.Context, number string, raw []byte) (map[string][]electing.Choice, error) {
 	f, err := i.parse(raw)
 	if err != nil {
@@ -52,7 +52,7 @@ func (i Shared) choices(ctx context.Context, number string, raw []byte) (map[str
 	return lists, nil
 }
 
-// choice returns the person with the row that the form had.
+// choice returns the person as a Choice, with the person's row of the form as its values.
 func (p Person) choice() (electing.Choice, error) {
 	c := electing.Choice{Name: p.Name}
 	p.Name = p.written()

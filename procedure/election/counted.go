@@ -10,7 +10,7 @@ import (
 // counted is the tally of a ballot. Its methods accept nil, which means that nobody has voted.
 type counted electing.Tally
 
-// elected are those whom this election has given a seat.
+// winners returns the names of the members whom this election has seated.
 func (c *counted) elected() (names []string) {
 	if c == nil {
 		return nil
@@ -23,12 +23,12 @@ func (c *counted) elected() (names []string) {
 	return names
 }
 
-// wholeList reports whether the following ballot has all candidates: it is the first, or too few took part before anybody had a seat.
+// keepsWholeList reports whether the next ballot has all candidates: it is the first, or repeats one with too low a turnout.
 func (c *counted) wholeList() bool {
 	return c == nil || len(c.Result.Seated) == 0 && c.Result.State == rules.ElectionTooFew
 }
 
-// next is what the following ballot asks, with the candidates of a form.
+// nextContests returns the contests of the next ballot, refilled with the candidates of f.
 func (c *counted) next(f Form) []rules.Contest {
 	switch {
 	case c == nil:

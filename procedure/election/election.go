@@ -195,7 +195,7 @@ func Procedure() procedure.Procedure {
 	}
 }
 
-// offices are those of the form, from the highest down, with their seats.
+// offices returns the offices that the form has seats for, from the highest down, without candidates.
 func (f Form) offices() []rules.Contest {
 	var all []rules.Contest
 	for _, c := range []rules.Contest{{Office: rules.Chair, Seats: f.Chairs}, {Office: rules.ViceChair, Seats: f.Vices}, {Office: rules.Member, Seats: f.Members}} {

@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// mention is a place where the form names somebody who can be on the roll.
+// mention is a place where the form names a person who may be on the roll.
 type mention struct {
 	field string
 	row   string // the field of a finding about it
@@ -19,7 +19,7 @@ type mention struct {
 	no    *string
 }
 
-// mentions lists them. The form gets its own copies of the lists, so that numbers can be filled in.
+// mentions returns all mentions. It first clones the form's lists, so that the caller can fill in roll numbers.
 func (f *Form) mentions() (all []mention) {
 	f.People, f.Staff, f.Proxies = slices.Clone(f.People), slices.Clone(f.Staff), slices.Clone(f.Proxies)
 	for i, p := range f.People {
@@ -35,8 +35,8 @@ func (f *Form) mentions() (all []mention) {
 	return slices.DeleteFunc(all, func(m mention) bool { return strings.TrimSpace(m.name) == "" })
 }
 
-// onRoll compares the form with the voters' roll: how many may vote, and which lines its names mean. field is the list
-// of people that the stage enters; empty: it enters none.
+// checkAgainstRoll compares the number of voters and the names in the form with the voters' roll. field is the list of people
+// that the stage enters, or empty.
 func (k *checker) onRoll(ctx context.Context, rolls electing.Electorates, h *history, field string) error {
 	voters, err := rolls.VotersOn(ctx, k.number)
 	if err != nil {
@@ -86,7 +86,7 @@ func (k *checker) onRoll(ctx context.Context, rolls electing.Electorates, h *his
 	return nil
 }
 
-// declared stands for a roll that is kept on paper: the lines whose numbers the form gives.
+// declaredLines returns roll lines for the mentions that have a number. They substitute for a roll that was not imported.
 func declared(mentions []mention) (lines []electing.RollLine) {
 	seen := map[string]bool{}
 	for _, m := range mentions {
@@ -97,8 +97,8 @@ func declared(mentions []mention) (lines []electing.RollLine) {
 	return lines
 }
 
-// identify gives each mention the number of its line. In the list that the stage enters it refuses a wrong number, asks for the number of a
-// namesake, and returns the mentions that are on no line.
+// assignRollNumbers fills in the roll number of each mention. In the list field it refuses a wrong number and asks for the number
+// of a namesake; it returns the mentions of that list that match no line.
 func (k *checker) identify(mentions []mention, roll electing.RollIndex, field string, imported bool) (strangers []mention) {
 	for _, m := range mentions {
 		_, remark := identity.SplitRemark(m.name)
@@ -123,7 +123,7 @@ func (k *checker) identify(mentions []mention, roll electing.RollIndex, field st
 	return strangers
 }
 
-// choices lists the lines of namesakes after a prefix; empty without any.
+// describeLines lists the numbers and homes of namesakes after a prefix. It returns "" if there are none.
 func choices(prefix string, lines []electing.RollLine) string {
 	if len(lines) == 0 {
 		return ""
@@ -138,7 +138,6 @@ func choices(prefix string, lines []electing.RollLine) string {
 	return prefix + strings.Join(said, "、")
 }
 
-// strangers says who is not on the roll.
 func (k *checker) strangers(field string, strangers []mention) {
 	var names []string
 	for _, m := range strangers {

@@ -57,7 +57,7 @@ type Form struct {
 	Supervisors []string `json:"supervisors,omitempty"` // 居务监督委员会
 
 	// Partial marks a by-election (补选), and Sitting are the members who stay. Its own application says so: no form of an election can.
-	// Enrolled tells that the by-election has a voters' roll of its own.
+	// Enrolled is true if the by-election has a voters' roll of its own.
 	Partial  bool     `json:"-"`
 	Enrolled bool     `json:"-"`
 	Sitting  []Member `json:"-"`
@@ -68,7 +68,7 @@ type Form struct {
 // Chooser is who chooses the election committee.
 type Chooser string
 
-// Who may (art. 15). The assembly is called together ten days ahead.
+// The bodies that may choose the election committee (art. 15). The assembly is called together ten days ahead.
 const (
 	Assembly        Chooser = "assembly"
 	Representatives Chooser = "representatives"
@@ -86,12 +86,12 @@ func (c Chooser) Name() string {
 type Person struct {
 	Name string `json:"name"`
 	No   string `json:"no,omitempty"` // on the voters' roll: it tells namesakes apart
-	// Typed is the name in the form, where Name has got the number added: see Form.Drop.
+	// Typed is the name in the form, where Name has got the number added: see Form.Normalize.
 	Typed    string       `json:"-"`
 	Office   rules.Office `json:"office"`
 	Sex      string       `json:"sex"` // female or male
 	By       Nominator    `json:"by"`
-	Signed   int64        `json:"signed,omitempty"`   // voters who nominated him together
+	Signed   int64        `json:"signed,omitempty"`   // how many voters signed the nomination
 	Relative string       `json:"relative,omitempty"` // a close relative who stands too
 	// What is reported of a new committee. Nobody has to say it, and older applications do not.
 	Party string `json:"party,omitempty"` // secretary, member or none
@@ -103,17 +103,17 @@ type Person struct {
 	Nominators []string `json:"nominators,omitempty"`
 }
 
-// Member is somebody who sits on a residents' committee.
+// Member is a member of a residents' committee.
 type Member struct {
 	Name   string       `json:"name"`
 	Office rules.Office `json:"office"`
 	Sex    string       `json:"sex"` // female or male
 }
 
-// Nominator is who nominated somebody (art. 18).
+// Nominator is who made a nomination (art. 18).
 type Nominator string
 
-// Who may.
+// The possible nominators.
 const (
 	ByParty  Nominator = "party"
 	ByVoters Nominator = "voters"
@@ -125,17 +125,17 @@ type Station struct {
 	Place  string `json:"place"`
 	Mobile int64  `json:"mobile,omitempty"` // voters announced for a mobile box; 0: it is none
 	Why    string `json:"why,omitempty"`    // there is a mobile box
-	Added  bool   `json:"-"`                // after the announcement: see Incidents.With
+	Added  bool   `json:"-"`                // after the announcement: see Incidents.AllStations
 }
 
-// Staffer is somebody who works at the election.
+// Staffer is a member of the election's staff.
 type Staffer struct {
 	Name string `json:"name"`
 	No   string `json:"no,omitempty"` // on the voters' roll
 	Duty Duty   `json:"duty"`
 }
 
-// Proxy is a voter who is away, and who votes for him.
+// Proxy pairs an absent voter with the agent who casts that voter's ballot.
 type Proxy struct {
 	Voter string `json:"voter"`
 	Agent string `json:"agent"`
@@ -185,7 +185,7 @@ func (f Form) Election(figures map[string]int64) (rules.Election, error) {
 
 const female = "female"
 
-// contests are the offices with those who stand for them.
+// contests returns the offices with their candidates, in ballot order.
 func (f Form) contests() []rules.Contest {
 	all := f.offices()
 	for i := range all {
@@ -199,10 +199,10 @@ func (f Form) contests() []rules.Contest {
 	return all
 }
 
-// crowded reports whether there are more nominees for an office than may stand: a pre-selection is needed.
+// needsPreselection reports whether an office has more nominees than may stand.
 func (f Form) crowded(figures map[string]int64) bool { return len(f.crowdedContests(figures)) > 0 }
 
-// crowdedContests returns the contests of that pre-selection. Their Seats are how many may stand.
+// preselectionContests returns the offices with too many nominees. Their Seats are how many may stand.
 func (f Form) crowdedContests(figures map[string]int64) (crowded []rules.Contest) {
 	for _, c := range f.contests() {
 		c.Seats += figures[marginFigure(c.Office)]
@@ -273,7 +273,6 @@ type Facts struct {
 	DualVoidsAll     bool `json:"dual_voids_all,omitempty"`
 }
 
-// title is the name of the case.
 func (f Form) title(community string) string {
 	again := ""
 	if f.Repeats != "" {
@@ -285,7 +284,7 @@ func (f Form) title(community string) string {
 	return fmt.Sprintf("%s第 %d 届居民委员会换届选举%s", community, f.Term, again)
 }
 
-// stepping are the members of the election committee who were nominated: they leave it, and the next in order step in (art. 15).
+// nominatedOrganisers returns the members of the election committee who were nominated and so leave it (art. 15).
 func (f Form) stepping() []string {
 	var out []string
 	for _, name := range f.Organisers {
@@ -296,7 +295,7 @@ func (f Form) stepping() []string {
 	return out
 }
 
-// successors are those who step in for them, as far as there are any.
+// organiserSuccessors returns the reserves who replace the nominated organisers, as far as there are any.
 func (f Form) successors() []string {
 	free := slices.DeleteFunc(slices.Clone(f.Reserves), func(name string) bool { return f.stands(name, "") })
 	return free[:min(len(free), len(f.stepping()))]

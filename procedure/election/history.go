@@ -43,7 +43,7 @@ func (f Form) history(ctx context.Context, r Records, number string) (*history, 
 	return h, h.inherit(ctx, r, f)
 }
 
-// newHistory adds to a state the days that its steps have fixed. partial tells that it is a by-election's.
+// newHistory adds to a state the days that its steps have fixed. partial is true if it is a by-election's.
 func newHistory(s State, cal *calendar.Calendar, partial bool) (*history, error) {
 	pack, err := rules.Load(PackID)
 	if err != nil {

@@ -20,7 +20,7 @@ func CheckHours(hours string) (found procedure.Findings) {
 
 func (k *checker) hours() { k.Findings = append(k.Findings, CheckHours(k.form.Hours)...) }
 
-// nextHours checks the hours of another ballot. They are those of the last one until somebody changes them.
+// checkNextHours checks the hours of a further ballot, which default to those of the last one.
 func (k *checker) nextHours() {
 	k.hours()
 	if k.form.Next == k.today {

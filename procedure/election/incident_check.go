@@ -36,7 +36,7 @@ func (f Form) Polling() Polling {
 	return Polling{Incidents: f.Incidents, Mode: f.Mode, Voters: f.Voters, Hours: f.Hours, Stations: f.Stations}
 }
 
-// incident judges one decision against the last ballot.
+// incidentChecker validates one decision about polling stations against the last ballot.
 type incident struct {
 	Polling
 	procedure.Findings
@@ -44,7 +44,7 @@ type incident struct {
 	pack  rules.Pack
 	now   time.Time
 	poll  electing.StationPoll
-	// submitted tells that a count of the ballot has gone to the witness: its figures are known, whatever was set aside since.
+	// submitted is true if a count of the ballot has gone to the witness: its figures are known, whatever was set aside since.
 	submitted bool
 	published bool // its result was announced, and it is being counted again
 
@@ -114,7 +114,6 @@ func (p Polling) judge(ctx context.Context, r Records, who procedure.Filer, now 
 
 func (k *incident) today() calendar.Date { return calendar.DateOf(k.now) }
 
-// named returns the stations of the ballot that are in one of some states.
 func (k *incident) named(states ...electing.BoxState) (names []string) {
 	for _, b := range k.poll.Boxes {
 		if slices.Contains(states, b.State) {
@@ -124,7 +123,7 @@ func (k *incident) named(states ...electing.BoxState) (names []string) {
 	return names
 }
 
-// choose finds the boxes that the form names, among those in a state that allows the measure.
+// selectBoxes finds the boxes that the form names, and reports whether all are in a state that allows the measure.
 func (k *incident) choose() bool {
 	fit, need := k.named(electing.BoxOpen, electing.BoxRepolled, electing.BoxSuspended), "票箱已经作废"
 	switch {
@@ -279,7 +278,7 @@ func (k *incident) void(ctx context.Context, r Records, number string) (err erro
 	return err
 }
 
-// voidVoters is how many have voted in the boxes; 0 if that is not known of one.
+// voidVoters returns how many people voted in the selected boxes, or 0 if that is unknown for one of them.
 func (k *incident) voidVoters() (sum int64) {
 	for _, b := range k.boxes {
 		if b.Issued == 0 {

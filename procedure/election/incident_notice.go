@@ -59,7 +59,6 @@ func (p Polling) Decide(ctx context.Context, r IncidentReads, who procedure.File
 		Notice: procedure.Posted{What: who.Stage, Title: h.Title + "：" + subject, Series: h.Title + "公告", Subject: subject, Signed: signed, Text: text}}, nil
 }
 
-// wording returns the subject and the text of the decision's notice.
 func (k *incident) wording() (subject, text string) {
 	d := k.decision
 	which := fmt.Sprintf("第 %d 次投票中，%s", k.poll.Ballot, strings.Join(d.Stations, "、"))
@@ -94,7 +93,7 @@ func (k *incident) wording() (subject, text string) {
 	return "撤销票箱决定公告", text + "恢复到作出该决定以前的状态。" + k.afterCount()
 }
 
-// afterCount tells the public that the figures were known when the decision was made.
+// countDisclosure returns the sentence that discloses which figures were known at the decision, or "" if none were.
 func (k *incident) afterCount() string {
 	if k.published {
 		return "作出决定时，已经有计票单录入，结果也已经公布过。"

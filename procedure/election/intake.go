@@ -1,6 +1,7 @@
 package election
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -60,8 +61,8 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	return check, err
 }
 
-// has reports whether an election has a step, as far as it is known: only an assembly is called together, only too many nominees are chosen
-// from, and representatives vote themselves.
+// hasStep reports whether the election has a step, as far as the form shows. The meeting notice needs an assembly, a
+// pre-selection needs too many nominees, and representatives cannot vote by proxy.
 func (f Form) has(step string, figures map[string]int64) bool {
 	switch step {
 	case MeetingNotice.Name:
@@ -76,13 +77,13 @@ func (f Form) has(step string, figures map[string]int64) bool {
 	return true
 }
 
-// Meets reports whether an election has the meeting of candidates and residents, by the figures with which it was filed.
+// HasCandidatesMeeting reports whether the figures that an election was filed with require the candidates' meeting.
 func Meets(figures map[string]int64) bool {
 	_, planned := figures[meetingFigure]
 	return planned
 }
 
-// does names who takes a step.
+// stepActor returns the Chinese name of the body that takes a step.
 func does(step string) string {
 	switch step {
 	case "programme", Audit.Name, Vetting.Name:
@@ -96,7 +97,7 @@ func does(step string) string {
 // stepOf is the step of the plan with which a stage ends, where they have different names.
 var stepOf = map[string]string{"": "programme", Nomination.Name: "nomination_to"}
 
-// stageOf is the stage that ends with a step of the plan; empty: nobody finishes it, the day passes.
+// stageOf returns the stage that ends with a step of the plan, or "" if the step is only a day that passes.
 func stageOf(step string) string {
 	switch step {
 	case Vote:
@@ -112,10 +113,7 @@ func stageOf(step string) string {
 
 // Ahead returns the findings of a plan about the steps that remain at a stage.
 func (f Form) Ahead(plan Plan, stage string, figures map[string]int64) []procedure.Finding {
-	step := stepOf[stage]
-	if step == "" {
-		step = stage
-	}
+	step := cmp.Or(stepOf[stage], stage)
 	from := slices.IndexFunc(plan.Steps, func(s Step) bool { return s.Key == step })
 	if from < 0 {
 		return nil
@@ -132,7 +130,7 @@ func (f Form) Ahead(plan Plan, stage string, figures map[string]int64) []procedu
 	return out
 }
 
-// against says why a street cannot open the election of a community.
+// checkCommunity refuses a community that belongs to another street or already has a running election.
 func (i intake) against(ctx context.Context, f Form, who procedure.Filer, today calendar.Date) ([]procedure.Finding, error) {
 	if f.Community == "" {
 		return nil, nil

@@ -14,7 +14,7 @@ import (
 // ShortageFigure says whether people vote on a polling day on which too few candidates were left and others had to be nominated.
 const ShortageFigure = "polling_day_shortage"
 
-// SameDay is its choice for voting that day, if the nomination is over in time.
+// SameDay is the value of ShortageFigure that lets people vote that day, if the nomination ends in time.
 const SameDay int64 = 1
 
 // leaving returns an amendment that records a withdrawal or a death from the polling day on.
@@ -33,21 +33,21 @@ var EarlyLeave = leaving(procedure.Stage{Name: "early_leave", Title: "发票前�
 	Basis:   procedure.DefaultBasis(ShortageFigure, "还没有发票的，更换选票；候选人不够的，递补或者补充提名")},
 	"只在投票日发票以前办理。投票日以前的，请办理待办「候选人退出」；已经发票的，请办理「发票后退出或者去世」", Count.Name)
 
-// LateLeave leaves the ballot as it is: the person's votes are counted, and he takes no seat.
+// LateLeave records a withdrawal or death after ballot papers were issued: the person's votes are counted but win no seat.
 var LateLeave = leaving(procedure.Stage{Name: "late_leave", Title: "发票后退出或者去世", Does: "登记退出或者去世的候选人、当选人",
 	Editing: procedure.Editing{Asks: []string{"reinstated"}},
 	Basis:   procedure.DefaultBasis("retired_votes", "已经发票的，选票不改，得票照记，本人不计入当选")},
 	"从发票到备案以前办理。投票日以前的，请办理待办「候选人退出」；正在补充提名的，候选人在「补充提名」里勾选，当选人等审查以后再登记；备案以后的，请发起「居民委员会成员职务终止」",
 	Count.Name, PollRuling.Name, WaitStationPoll, Witnessing.Name, Arrange.Name, WaitNextBallot, WriteInVetting.Name, Review.Name)
 
-// leave checks the lists of those who have left, and lets the next by votes step in where too few stand.
+// recordLeavers checks and stores who has withdrawn or died, and promotes reserves where too few candidates remain.
 func (k *checker) leave(h *history) {
 	withdrew := except(k.form.Withdrawn, k.form.Died)
 	k.names("deceased", "去世的候选人", k.form.Died, 0, 60)
 	if k.stage != Final.Name { // whose list may have been shortened
 		k.form.Died = union(h.recorded.Died, k.form.Died...)
 	}
-	if h.last != nil || k.stage == LateLeave.Name { // a later ballot takes its candidates from the count, and only these lists keep somebody off it
+	if h.last != nil || k.stage == LateLeave.Name { // a later ballot takes its candidates from the count, and only these lists keep a person off it
 		withdrew = except(union(h.withdrawn, withdrew...), k.form.Died)
 	}
 	if restores(k.stage) { // only reinstated takes these off the lists
@@ -64,7 +64,7 @@ func (k *checker) leave(h *history) {
 	}
 }
 
-// leaveMeanwhile records the candidates who leave while others are being nominated. Those who left before stay on the lists.
+// recordLeaversInRenomination records who leaves during a further nomination. Earlier leavers stay recorded.
 func (k *checker) leaveMeanwhile(h *history) {
 	k.names("withdrawn", "退出或者去世的候选人", k.form.Withdrawn, 0, 60)
 	fresh := except(k.form.Withdrawn, h.withdrawn)
@@ -88,17 +88,13 @@ func (k *checker) leaveMeanwhile(h *history) {
 
 // setLeft stores who has withdrawn and who has died.
 func (k *checker) setLeft(withdrew []string) {
-	for field, names := range map[string][]string{"withdrawn": withdrew, "deceased": k.form.Died} {
-		k.derive(field, nil)
-		if len(names) > 0 {
-			k.derive(field, names)
-		}
-	}
+	deriveList(k, "withdrawn", withdrew)
+	deriveList(k, "deceased", k.form.Died)
 	k.form.Withdrawn, k.form.People = withdrew, slices.Clone(k.form.entered)
 	k.form.Drop()
 }
 
-// reserves are those who were vetted for an office, do not stand and have not left, by their votes in a pre-selection.
+// reserves returns the vetted nominees for an office who neither stand nor have left, by their pre-selection votes.
 func (k *checker) reserves(h *history, o rules.Office) []Person {
 	next := slices.DeleteFunc(slices.Clone(h.vetted), func(p Person) bool {
 		return p.Office != o || indexOf(k.form.People, p) >= 0 || p.among(k.form.Withdrawn) || p.among(h.withdrawn)
@@ -126,7 +122,6 @@ func (k *checker) stepIn(h *history) {
 	}
 }
 
-// unissued refuses to change a ballot that is in use.
 func (k *checker) unissued(ctx context.Context, r Records, h *history) error {
 	poll, err := r.LastPoll(ctx, k.number)
 	closes, timed := electing.ClosingTime(k.form.Hours, poll.Day)
@@ -144,7 +139,7 @@ func (k *checker) unissued(ctx context.Context, r Records, h *history) error {
 	return err
 }
 
-// retirement checks who leaves once ballot papers are out: a candidate, or somebody who is elected or stands in the next ballot.
+// checkLateLeavers checks that each person who leaves after ballot papers were issued is a candidate or a winner.
 func (k *checker) retirement(h *history) {
 	known := h.last.elected()
 	for _, p := range h.standing {
@@ -180,7 +175,7 @@ func (k *checker) retirement(h *history) {
 		written, strings.Join(fresh, "、"), seat, k.sources.Cite("retired_votes"))
 }
 
-// departures is the part of a notice that says who has just withdrawn and who has died.
+// departureRows returns the rows of a notice that name who has just withdrawn, died or been reinstated.
 func (f Form) departures(c candidateChanges) blocks.Body {
 	return blocks.Join(
 		blocks.NamesRow("退出", except(f.Withdrawn, slices.Concat(c.leftBefore, f.Died))),
@@ -189,7 +184,7 @@ func (f Form) departures(c candidateChanges) blocks.Body {
 		blocks.NamesRow("此前登记有误，现予撤销；选票不改，最近一次投票的另选得票照常计入当选", c.reinstatedStruck))
 }
 
-// calledOff is the line of a notice which says that the latest LateLeave has cancelled an announced ballot; empty: it has not.
+// cancellationText returns the sentence that the latest LateLeave has cancelled an announced ballot, or "".
 func (f Form) calledOff(c candidateChanges) string {
 	if c.calledOffOn.IsZero() || !c.calledOffOn.Before(f.Next) {
 		return ""
@@ -197,7 +192,7 @@ func (f Form) calledOff(c candidateChanges) string {
 	return "原定" + f.Next.Long() + "的再次投票取消；还须再次投票的，日期和候选人另行公告。"
 }
 
-// changedBallot is the part of a notice that says who has left, and who stands now.
+// changedBallotBody returns the part of a notice that says who has left and who stands now.
 func (f Form) changedBallot(what string, s State) blocks.Body {
 	contests := f.contests()
 	if !s.last.wholeList() {
@@ -215,7 +210,7 @@ func (f Form) changedBallot(what string, s State) blocks.Body {
 	return blocks.Join(f.departures(s.changes), f.alsoChanged(s.changes), listed(contests), blocks.Text(f.namesakeNote(), next))
 }
 
-// nextBefore returns the contests of the next ballot as they were before the withdrawals that the form brings.
+// contestsBeforeWithdrawals returns the contests of the next ballot without the withdrawals that f adds.
 func (h *history) nextBefore(f Form) []rules.Contest {
 	f.Withdrawn, f.Unfit = h.withdrawn, nil
 	return h.last.next(f)

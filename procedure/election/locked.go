@@ -27,7 +27,7 @@ func (i Shared) listLockedFields(ctx context.Context, number, stage string) (loc
 	return locked, nil
 }
 
-// settlesPeople reports whether votes decide the list of people at a stage, so that an answer need not bring it. They do not where somebody
+// settlesPeople reports whether votes decide the list of people at a stage, so that an answer need not bring it. They do not where a person
 // could step in who was in no pre-selection, or has as many votes as another.
 func (h *history) settlesPeople(stage string) bool {
 	switch {

@@ -12,7 +12,7 @@ import (
 // DeciderFigure is the figure of the rule pack that says who may move the election day.
 const DeciderFigure = "day_decider"
 
-// Its choices.
+// The values of DeciderFigure.
 const (
 	StreetDecides int64 = iota
 	OrganisersDecide
@@ -56,7 +56,7 @@ var MoveNext = procedure.Stage{Name: "move_next", Title: "再次投票改期", S
 // maxSearchDays bounds the search for the first lawful election day. No legal period is as long.
 const maxSearchDays = 90
 
-// anotherDay checks a new election day against what has happened, and says what follows from it.
+// checkMovedDay checks a new election day against the steps already taken, and warns of its consequences.
 func (k *checker) anotherDay(h *history) error {
 	if h.voting && k.stage == MoveDay.Name {
 		k.Block("election.day", "day", "居民已经投票，选举日不能变更：再次投票的日期由选举委员会公布")

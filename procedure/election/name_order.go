@@ -9,7 +9,7 @@ import (
 // ordered returns the candidates for an office in the order of notices and ballots (四川 arts. 21, 22).
 func (f Form) ordered(names []string) []string { return f.byVotes(strokes.Sorted(names)) }
 
-// orderNote says in a notice how the candidates are arranged.
+// orderNote returns the sentence of a notice that says how the candidates are ordered.
 func (f Form) orderNote() string {
 	var byVotes []string
 	for _, c := range f.offices() {

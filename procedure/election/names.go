@@ -12,7 +12,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Duty is what somebody does on the election day.
+// Duty is a staff member's job on the election day.
 type Duty string
 
 // The duties, in the order in which notices name them.
@@ -104,7 +104,7 @@ func (f Form) noticeBody(n procedure.Posted, s State) blocks.Body {
 	return nil
 }
 
-// listed are the people of the ballot, by office.
+// candidateList returns the part of a notice that lists the candidates by office.
 func (f Form) listed() blocks.Body {
 	return blocks.Join(listed(f.contests()), blocks.Text(f.namesakeNote()))
 }
@@ -125,7 +125,7 @@ func (f Form) nextBallot(what string, last *counted) blocks.Body {
 	return listed(last.next(f))
 }
 
-// again is the part of a notice that says what a further ballot is about, and how people vote in it.
+// furtherBallotBody returns the part of a notice that says what a further ballot decides, and how people vote in it.
 func (f Form) again(s State) blocks.Body {
 	var scope, proxies string
 	switch {
@@ -141,7 +141,7 @@ func (f Form) again(s State) blocks.Body {
 	return blocks.Join(s.moveReason(), blocks.Text(scope), f.nextBallot(PaperAgain, s.last), Places(f.Hours, f.Stations), blocks.Text(proxies))
 }
 
-// openSeats says what is voted on, once there has been a ballot.
+// openSeatsBody returns the part of a notice that lists the seats still to be voted on; nil before the first ballot.
 func (f Form) openSeats(last *counted) blocks.Body {
 	if last == nil {
 		return nil
@@ -153,7 +153,7 @@ func (f Form) openSeats(last *counted) blocks.Body {
 	return blocks.Join(blocks.Text(scope), f.nextBallot(PaperNewDay, last))
 }
 
-// newlyBarred are those whose election the latest ruling voids.
+// newlyBarred returns the names of the winners whose election the latest ruling voids.
 func (f Form) newlyBarred(last *counted) blocks.Body {
 	names := slices.DeleteFunc(slices.Clone(f.Barred), func(name string) bool { return !hasName(last.elected(), name) })
 	if len(names) == 0 {
@@ -162,7 +162,7 @@ func (f Form) newlyBarred(last *counted) blocks.Body {
 	return blocks.Names(names)
 }
 
-// moveReason is why the day of a ballot was moved by an amendment; empty: it was set after a vote.
+// moveReason returns the row with the reason for which an amendment moved a ballot's day; nil if none did.
 func (s State) moveReason() blocks.Body {
 	switch s.dayAnswer.Stage {
 	case MoveDay.Name:
@@ -173,7 +173,6 @@ func (s State) moveReason() blocks.Body {
 	return nil
 }
 
-// with are those who have a duty.
 func (f Form) with(d Duty) (names []string) {
 	for _, s := range f.Staff {
 		if s.Duty == d {
@@ -183,7 +182,7 @@ func (f Form) with(d Duty) (names []string) {
 	return names
 }
 
-// serving is who does what on the election day. Those who write for others have a notice of their own.
+// staffRows returns a notice's rows of staff by duty. Those who write for others have a notice of their own.
 func (f Form) serving() (rows blocks.Body) {
 	for _, d := range duties {
 		if d.duty != WriterFor {
@@ -193,7 +192,7 @@ func (f Form) serving() (rows blocks.Body) {
 	return rows
 }
 
-// boxes are the mobile boxes, each with its way and the reason for it, and who goes with them.
+// mobileBoxRows returns a notice's rows for the mobile boxes, each with its route and reason, and for their staff.
 func (f Form) boxes() (rows blocks.Body) {
 	for _, s := range f.Stations {
 		if s.Mobile > 0 {
@@ -213,7 +212,7 @@ func Places(hours string, stations []Station) blocks.Body {
 	return blocks.Table(electing.BlockPolling, rows...)
 }
 
-// replacing says that the last result takes the place of an earlier one of the same ballot; empty: it is the first.
+// replacementNote returns the sentence that the last result replaces an earlier one of the same ballot, or "".
 func replacing(s electing.State) string {
 	last := s.LastCount()
 	first := s.Counts[slices.IndexFunc(s.Counts, func(c electing.Count) bool { return c.Ballot == last.Ballot })]
@@ -263,16 +262,7 @@ func Result(s electing.State) blocks.Body {
 			body = blocks.Join(body, blocks.Pair(o.Office.Label()+"当选所需", fmt.Sprintf("至少 %d 票", o.Need)))
 		}
 	}
-	lines := append(slices.Clone(r.Incidents), replacing(s))
-	if len(r.Void) > 0 {
-		lines = append(lines, strings.Join(r.Void, "、")+"收回的选票多于公布的流动投票人数，没有计入。")
-	}
-	if len(r.Excess) > 0 && r.Result.State != rules.ElectionVoid {
-		lines = append(lines, strings.Join(r.Excess, "、")+"收回的选票多于本站发出的；各站合计没有多于发出的，已经计入。")
-	}
-	for _, q := range r.Doubts {
-		lines = append(lines, q.String())
-	}
+	lines := slices.Concat(r.Incidents, []string{replacing(s)}, electing.Tally(*r).StationRemarks())
 	return blocks.Join(body, blocks.Text(lines...))
 }
 

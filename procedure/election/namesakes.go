@@ -13,7 +13,7 @@ func (k *checker) noteNamesakes(roll electing.RollIndex) {
 	all := k.form.Namesakes
 	for _, p := range k.form.People {
 		if p.No != "" && len(roll.Find(p.written(), "")) > 1 {
-			all = union(all, electing.WithRollNumber(p.written(), p.No))
+			all = union(all, p.numbered())
 		}
 	}
 	for _, s := range k.form.Staff {
@@ -26,8 +26,8 @@ func (k *checker) noteNamesakes(roll electing.RollIndex) {
 	}
 }
 
-// namesakeNote is the line of a notice that says which of the voters of one name stands. It begins with a line break, or is empty.
-// Nominees who share their name with each other have the number in their name already.
+// namesakeNote returns the sentence of a notice that says which of several voters of one name stands, or "". Nominees who share
+// their name with each other have the number in their name already.
 func (f Form) namesakeNote() string {
 	var notes []string
 	for _, p := range f.People {
@@ -49,7 +49,6 @@ func (f Form) staffName(name, no string) string {
 	return name
 }
 
-// nominates reports whether a nominee has the name.
 func (f Form) nominates(name string) bool {
 	return slices.ContainsFunc(f.People, func(p Person) bool { return identity.SameName(p.written(), name) })
 }

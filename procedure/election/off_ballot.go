@@ -5,22 +5,19 @@ import (
 	"strings"
 )
 
-// This file takes back a mistaken withdrawal or death of somebody who is not on the ballot: a reserve or a write-in, a candidate who was
-// struck off before ballot papers were issued, and a candidate of a void election. For those on it, see restore and reinstate.
+// This file takes back a mistaken withdrawal or death of a person who is not on the ballot: a reserve or a write-in, a candidate who was
+// struck off before ballot papers were issued, and a candidate of a void election. For those on it, see restoreLeavers and reinstate.
 
-// unseatable are those whose votes give them no seat.
+// retiredOrDead returns the people whose votes cannot win them a seat.
 func (f Form) unseatable() []string { return union(f.Retired, f.Died...) }
 
-// restoreOffList takes a reserve or a write-in off the lists of those who have left. A reserve replaces whoever has stepped in with fewer
+// restoreOffList takes a reserve or a write-in off the lists of those who have left. A reserve replaces a candidate who has stepped in with fewer
 // votes.
 func (k *checker) restoreOffList(h *history, name string) {
 	names := []string{name}
 	h.offList, h.withdrawn, h.recorded.Died = except(h.offList, names), except(h.withdrawn, names), except(h.recorded.Died, names)
 	k.form.Died, k.form.Retired = except(k.form.Died, names), except(k.form.Retired, names)
-	k.derive("retired", nil)
-	if len(k.form.Retired) > 0 {
-		k.derive("retired", k.form.Retired)
-	}
+	deriveList(k, "retired", k.form.Retired)
 	k.setLeft(except(k.form.Withdrawn, union(k.form.Died, name)))
 	then := "可以按得票成为候选人"
 	if at := slices.IndexFunc(h.vetted, func(p Person) bool { return p.among(names) }); at >= 0 && !h.decided && indexOf(k.form.People, h.vetted[at]) < 0 {

@@ -4,7 +4,7 @@ package election
 // first, has not done so.
 const OrderFigure = "party_first"
 
-// Its choices. A nomination that waits does so until its last day at most: the days of the law go before a custom.
+// The values of OrderFigure. A nomination that waits does so until its last day at most: the days of the law go before a custom.
 const (
 	OrderReminds int64 = iota
 	OrderWaits

@@ -10,7 +10,7 @@ import (
 	"gongzhi/rules"
 )
 
-// record returns what the papers of an election or a by-election state.
+// documentRecord returns the facts that the documents of an election or a by-election state.
 func (i Shared) record(raw []byte, events []procedure.Event) (r electing.Record, err error) {
 	f, err := i.parse(raw)
 	if err != nil {
@@ -51,7 +51,7 @@ func (i Shared) record(raw []byte, events []procedure.Event) (r electing.Record,
 		}
 	}
 	for _, p := range f.Proxies {
-		r.Proxies = append(r.Proxies, electing.Proxy{Voter: p.Voter, Agent: p.Agent, VoterNo: p.VoterNo, AgentNo: p.AgentNo})
+		r.Proxies = append(r.Proxies, electing.Proxy(p))
 	}
 	if r.Coming = f.coming(s, r.Counts); r.Coming.Known() {
 		r.Coming.At = s.LastPassed(listing...)
@@ -90,7 +90,7 @@ func (f Form) coming(s State, counts []electing.Confirmed) electing.Coming {
 	return electing.Coming{Fact: electing.Fact{At: called.At}, Day: f.Day, NewDay: true}
 }
 
-// PlacesOf converts the form's polling stations for the papers.
+// PlacesOf converts the form's polling stations for the documents.
 func PlacesOf(stations []Station) []electing.Place {
 	places := make([]electing.Place, len(stations))
 	for i, s := range Stations(stations) {

@@ -25,14 +25,14 @@ func (f Facts) Paper(what, result string) procedure.Posted {
 	return posted
 }
 
-// issuer is who publishes a notice.
+// issuer returns the name of the body that signs a notice. by is "street", "outgoing" or "committee".
 func (f Facts) issuer(by string) string {
 	return map[string]string{
 		"street": f.Street + "换届选举工作指导小组", "outgoing": f.Name + "居民委员会", "committee": f.Name + "居民选举委员会",
 	}[by]
 }
 
-// objections is the last day on which one may object to a notice; empty: nobody is asked to.
+// objectionDeadline returns the last day for objections to a notice, or "" if it invites none.
 func (f Facts) objections(what string) string {
 	if what == PaperRoll {
 		return f.Days["objection"].String()
@@ -71,7 +71,6 @@ func (f Facts) fill(text, result string) procedure.Posted {
 
 func number(n int64) string { return strconv.FormatInt(n, 10) }
 
-// delegates says how many representatives were chosen, and how many of them are women where it was counted.
 func delegates(n int, women int64) string {
 	if women == 0 {
 		return fmt.Sprintf("%d 人", n)

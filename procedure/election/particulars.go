@@ -2,7 +2,7 @@ package election
 
 import "time"
 
-// particulars checks what a nominee's papers say beside the name.
+// checkParticulars checks a nominee's date of birth and list of nominators.
 func (k *checker) particulars(p Person) {
 	if p.Born != "" {
 		const adult = 18 // art. 16

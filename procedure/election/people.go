@@ -1,6 +1,7 @@
 package election
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strconv"
@@ -34,7 +35,7 @@ func (f Form) Parties() []procedure.Party {
 	return append(parties, procedure.ElectingIn(f.Community)...)
 }
 
-// Drop normalises a decoded form: namesakes get their roll number added to their name, and those who have withdrawn or died are removed.
+// Normalize adds roll numbers to the names of namesakes in a decoded form, and removes the people who withdrew or died.
 func (f *Form) Drop() {
 	typed := slices.Clone(f.People)
 	f.entered, f.Withdrawn = typed, slices.Concat(f.Withdrawn, except(f.Died, f.Withdrawn))
@@ -49,17 +50,12 @@ func (f *Form) Drop() {
 	f.People = slices.DeleteFunc(f.People, func(p Person) bool { return p.among(f.Withdrawn) })
 }
 
-// written is the name as the form has it, without the number that tells namesakes apart.
-func (p Person) written() string {
-	if p.Typed != "" {
-		return p.Typed
-	}
-	return p.Name
-}
+// typedName returns the name as it was entered, without the number that tells namesakes apart.
+func (p Person) written() string { return cmp.Or(p.Typed, p.Name) }
 
 // among reports whether a list of names has the person: by the name on the ballot, or with the number on the roll.
 func (p Person) among(names []string) bool {
-	return hasName(names, p.Name) || hasName(names, electing.WithRollNumber(p.written(), p.No))
+	return hasName(names, p.Name) || hasName(names, p.numbered())
 }
 
 // is reports whether a name, with or without a number on the roll, means the person.
@@ -70,7 +66,6 @@ func (p Person) is(name, no string) bool {
 	return identity.SameName(p.written(), name) || identity.SameName(p.Name, name)
 }
 
-// indexOf finds a person in another list; -1: not there.
 func indexOf(people []Person, p Person) int {
 	return slices.IndexFunc(people, func(o Person) bool { return o.is(p.written(), p.No) })
 }
@@ -80,7 +75,7 @@ func (f Form) stands(name, no string) bool {
 	return slices.ContainsFunc(f.People, func(p Person) bool { return p.is(name, no) })
 }
 
-// relativeOf is the name under which the close relative of a nominee stands or sits; empty: there is none.
+// relativeOf returns the name of a nominee's close relative among the nominees or sitting members, or "".
 func (f Form) relativeOf(p Person) string {
 	for _, o := range f.People {
 		if o.Name != p.Name && o.among([]string{p.Relative}) {
@@ -95,10 +90,10 @@ func (f Form) relativeOf(p Person) string {
 	return ""
 }
 
-// rowOf is the field of a finding about one row of a list. The console shows it at that row.
+// rowField returns the field name for a finding about one row of a list. The console shows the finding at that row.
 func rowOf(list string, i int) string { return list + "." + strconv.Itoa(i) }
 
-// personRow is rowOf for a nominee. Once Drop has removed people, indexes no longer match the form that was sent.
+// personField is rowField for a nominee. Once Normalize has removed people, indexes no longer match the submitted form.
 func (f Form) personRow(i int) string {
 	if len(f.Withdrawn) > 0 {
 		return "people"

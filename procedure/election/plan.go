@@ -19,18 +19,18 @@ type Draft struct {
 	Chosen map[string]calendar.Date `json:"chosen,omitempty"`
 	// RollFor is the election day for which the roll of voters was published, when the election has been postponed since.
 	RollFor calendar.Date `json:"roll_for,omitzero"`
-	// Renewed tells that the roll is published a second time, or has been, whatever the election day is now.
+	// Renewed is true if the roll is published a second time, or has been, whatever the election day is now.
 	Renewed bool `json:"renewed,omitempty"`
 	// Running plans an election that is under way: a window begins no earlier than today, nor than its notice.
 	Running bool `json:"running,omitempty"`
-	// DayOpen tells that the form which is checked still chooses the election day.
+	// DayOpen is true if the form which is checked still chooses the election day.
 	DayOpen bool `json:"-"`
 	// Partial plans a by-election (补选): from the nominations to the second ballot, or from the registration on when it has a roll of its own.
 	Partial  bool `json:"partial,omitempty"`
 	Enrolled bool `json:"enrolled,omitempty"`
 }
 
-// The days of a plan are the same for every procedure that is planned from one day.
+// Step and Plan are shared by all procedures that are planned from one day.
 type (
 	Step = procedure.DayStep
 	Plan = procedure.DayPlan
@@ -75,7 +75,7 @@ func Make(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
 	return Plan{Steps: k.steps, Findings: k.findings, RollHolds: k.rollHolds(), Calendar: cal.Version()}, nil
 }
 
-// rows are the steps of the draft. again adds the second publication of the roll.
+// stepRules returns the rules for the draft's steps. again adds the second publication of the roll.
 func (d Draft) rows(again bool) []row {
 	if d.Partial {
 		return partial(rows(again), d.Enrolled)
@@ -83,5 +83,5 @@ func (d Draft) rows(again bool) []row {
 	return rows(again)
 }
 
-// possible reports whether a plan can have the day: the calendar counts the years around it.
+// isPlannable reports whether a day is valid and within the years that the calendar can count.
 func possible(d calendar.Date) bool { return d.Valid() && d.Year > 1900 && d.Year < 2200 }

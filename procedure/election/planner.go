@@ -1,6 +1,7 @@
 package election
 
 import (
+	"cmp"
 	"fmt"
 
 	"gongzhi/calendar"
@@ -34,21 +35,15 @@ func (k *planner) figure(key string) (int, procedure.Basis) {
 
 func (k *planner) step(key string) *Step { return &k.steps[k.at[key]] }
 
-// rollFor is the election day for which the roll was published, or will be.
-func (k *planner) rollFor() calendar.Date {
-	if k.draft.RollFor.IsZero() {
-		return k.draft.Day
-	}
-	return k.draft.RollFor
-}
+// rollFor returns the election day for which the roll was or will be published.
+func (k *planner) rollFor() calendar.Date { return cmp.Or(k.draft.RollFor, k.draft.Day) }
 
-// rollHolds is the last election day for which that roll holds.
+// rollValidUntil returns the last election day for which the published roll remains valid.
 func (k *planner) rollHolds() calendar.Date {
 	n, _ := k.figure("postponement")
 	return k.rollFor().AddDays(n)
 }
 
-// workday returns the day itself, or the last working day before it.
 func (k *planner) workday(d calendar.Date) calendar.Date {
 	for !k.cal.IsWorkday(d) {
 		d = d.AddDays(-1)
@@ -56,7 +51,7 @@ func (k *planner) workday(d calendar.Date) calendar.Date {
 	return d
 }
 
-// back finds the day of a step up to the election from the steps that follow it.
+// planBackward sets the day of step i, which is not after the election, from the steps that follow it.
 func (k *planner) back(i int) {
 	r, s := k.rows[i], &k.steps[i]
 	counted := k.counted(i)
@@ -77,7 +72,7 @@ func (k *planner) back(i int) {
 	k.settle(i, day)
 }
 
-// counted is the day that the count from the election gives, and the basis of the count.
+// countBack sets and returns the day that counting back from the election gives step i. It also sets the basis.
 func (k *planner) counted(i int) calendar.Date {
 	r, s := k.rows[i], &k.steps[i]
 	s.Basis = procedure.Basis{Text: r.basis, Tag: "T"}
@@ -103,7 +98,7 @@ func (k *planner) counted(i int) calendar.Date {
 	return s.Counted
 }
 
-// origin is the day from which the limit of a step is counted back.
+// limitOrigin returns the day from which a step's legal limit is counted back.
 func (k *planner) origin(r row) calendar.Date {
 	if r.of != "" {
 		return k.step(r.of).Day
@@ -111,7 +106,7 @@ func (k *planner) origin(r row) calendar.Date {
 	return k.draft.Day
 }
 
-// bound is the last day that the next step leaves; zero when there is none.
+// latestBeforeNext returns the last day that keeps a step in order with its next step; zero if it has none.
 func (k *planner) bound(r row) calendar.Date {
 	switch {
 	case r.next == "":
@@ -122,7 +117,7 @@ func (k *planner) bound(r row) calendar.Date {
 	return k.step(r.next).Day.AddDays(-1)
 }
 
-// forward finds the last day of a period that begins with another step.
+// planForward sets step i to the last day of a period that begins with another step.
 func (k *planner) forward(i int) {
 	r, s := k.rows[i], &k.steps[i]
 	n, basis := k.figure(r.within)
@@ -143,7 +138,7 @@ func (k *planner) forward(i int) {
 	k.settle(i, s.Latest)
 }
 
-// settle gives a step its day, unless people have chosen another.
+// assignDay sets the day of step i, unless the draft has chosen another.
 func (k *planner) settle(i int, day calendar.Date) {
 	r, s := k.rows[i], &k.steps[i]
 	s.Key, s.Title, s.Day = r.key, r.title, day
@@ -157,7 +152,7 @@ func (k *planner) settle(i int, day calendar.Date) {
 	}
 }
 
-// earlier returns the earliest of some days, leaving out those that are none.
+// earliestOf returns the earliest of the days that are not zero.
 func earlier(days ...calendar.Date) calendar.Date {
 	first := calendar.Date{}
 	for _, d := range days {

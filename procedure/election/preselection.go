@@ -42,7 +42,7 @@ func (f Form) Preselected(o rules.Office) bool {
 	return slices.ContainsFunc(f.Ranking, func(v PreVotes) bool { return v.Office == o })
 }
 
-// rankOf returns a person's votes in the pre-selection for his office; ok is false for somebody who was not in one.
+// rankOf returns a person's votes in the pre-selection for that person's office. ok is false if the person was in none.
 func (f Form) rankOf(p Person) (v PreVotes, ok bool) {
 	at := slices.IndexFunc(f.Ranking, func(v PreVotes) bool { return v.Office == p.Office && p.among([]string{v.Name}) })
 	if at < 0 {
@@ -70,7 +70,7 @@ func (f Form) byVotes(names []string) []string {
 	return names
 }
 
-// preselect checks the count of a pre-selection and keeps those who go on. A form without votes brings the remaining people itself.
+// applyPreselection checks a pre-selection's count and keeps the nominees who advance. A form may list them without votes.
 func (k *checker) preselect(h *history) {
 	f := k.form
 	f.People, f.Ranking = h.standing, nil
@@ -198,7 +198,7 @@ func (k *checker) preMarks(c rules.Contest, rows []PreVotes) {
 	}
 }
 
-// preTies reports whether the votes tell who has the places. Otherwise it asks for a re-vote among those with equal votes.
+// checkPreTies reports whether the votes decide who gets the places. Otherwise it asks for a re-vote among the tied.
 func (k *checker) preTies(ranked []PreVotes, places int) bool {
 	last, next := ranked[places-1], ranked[places]
 	var tied []string
@@ -264,7 +264,7 @@ func (k *checker) unmarked(ranked []PreVotes) {
 	}
 }
 
-// inVoteOrder refuses a final list that passes over somebody who had more votes in the pre-selection and has not withdrawn.
+// inVoteOrder refuses a final list that passes over a nominee who had more votes in the pre-selection and has not withdrawn.
 func (k *checker) inVoteOrder(h *history) {
 	for _, c := range k.form.offices() {
 		for _, next := range k.reserves(h, c.Office) {
@@ -281,7 +281,7 @@ func (k *checker) inVoteOrder(h *history) {
 	}
 }
 
-// preselectionResult is the part of a notice that says who took part in the pre-selection, and everybody's votes.
+// preselectionResult returns the part of a notice with the pre-selection's turnout and each nominee's votes.
 func (f Form) preselectionResult() blocks.Body {
 	if len(f.PreVotes) == 0 {
 		return nil

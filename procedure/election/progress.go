@@ -18,7 +18,7 @@ type progress struct {
 	cal   *calendar.Calendar
 	pack  rules.Pack
 	draft Draft
-	// shifted tells that the nominations were announced a second time, because the roll was published after their first day.
+	// shifted is true if the nominations were announced a second time, because the roll was published after their first day.
 	shifted bool
 }
 
@@ -26,13 +26,12 @@ func newProgress(cal *calendar.Calendar, pack rules.Pack, partial, enrolled bool
 	return progress{cal: cal, pack: pack, draft: Draft{Running: true, Partial: partial, Enrolled: enrolled, Chosen: map[string]calendar.Date{}}}
 }
 
-// plan is the plan for an election day.
 func (p progress) plan(day, today calendar.Date) (Plan, error) {
 	p.draft.Day, p.draft.Today = day, today
 	return Make(p.cal, p.draft, p.pack)
 }
 
-// after is the progress once a stage is answered today. Only stages from which a period runs change it.
+// afterStage returns the progress after a stage is answered today. Only stages from which a period runs change it.
 func (p progress) after(stage string, today, day calendar.Date) (progress, error) {
 	if !slices.Contains([]string{Method.Name, SchemeStage, Roll.Name, MoveDay.Name, NewDay.Name}, stage) {
 		return p, nil
@@ -42,7 +41,7 @@ func (p progress) after(stage string, today, day calendar.Date) (progress, error
 	return p, err
 }
 
-// take notes that a stage ended on a date, when day was the election day.
+// recordStage records that a stage ended on the date on, when day was the election day.
 func (p *progress) take(stage string, on, day calendar.Date) error {
 	chosen := p.draft.Chosen
 	switch stage {
@@ -138,7 +137,7 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 			return true
 		case s.Key == Meeting.Name && !today.Before(f.Day): // its task has ended with the poll
 			return true
-		case s.Chosen: // nobody changes the day of what is done; an election day that comes too soon after it is said
+		case s.Chosen: // nobody changes the day of what is done; report only an election day that comes too soon after it
 			return found.Level != procedure.Block || found.Code != codeLate || s.Day.After(f.Day)
 		}
 		return at <= last && s.Key != RollAgain || stageOf(s.Key) == "" && s.Day.Before(today)
@@ -153,7 +152,7 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 	return plan, err
 }
 
-// repeated reports whether a step that another election day makes people take again is done; nil for every other step. heard tells that the
+// repeated reports whether a step that another election day makes people take again is done; nil for every other step. heard is true if the
 // objections to the roll that was published last are answered.
 func (p progress) repeated(s Step, heard bool) *bool {
 	_, republished := p.draft.Chosen[RollAgain]

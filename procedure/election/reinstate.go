@@ -9,7 +9,7 @@ import (
 // A withdrawal or a death that LateLeave has recorded by mistake is taken back with the same amendment. That is possible while the
 // person is on the latest ballot: counting it again then gives the true result.
 
-// reinstate takes those whom the form reinstates off the lists of those who have left.
+// reinstate removes the people whom the form reinstates from the lists of the withdrawn, dead and retired.
 func (k *checker) reinstate(h *history) {
 	k.derive("reinstated", nil)
 	back := k.form.Reinstated
@@ -27,10 +27,7 @@ func (k *checker) reinstate(h *history) {
 	k.form.Died = except(k.form.Died, back)
 	k.setLeft(except(k.form.Withdrawn, slices.Concat(onBallot, k.form.Died)))
 	retired := except(union(k.form.Retired, except(k.form.Withdrawn, h.withdrawn)...), back)
-	k.derive("retired", nil)
-	if len(retired) > 0 {
-		k.derive("retired", retired)
-	}
+	deriveList(k, "retired", retired)
 	if len(onBallot) > 0 {
 		k.Warn("election.reinstated", "reinstated", "%s的登记撤销以后，得票照常计入当选；已经公布的结果因此改变的，随即重新公布", strings.Join(onBallot, "、"))
 	}

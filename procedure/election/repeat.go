@@ -34,7 +34,7 @@ type Repeating struct {
 	Void Held
 }
 
-// Repeating finds the ruling that the form names; nil: it has declared no election of the community void.
+// FindRepeatedRuling returns the ruling that the form names, or nil if it has voided no election of the community.
 func (f Form) Repeating(ctx context.Context, r Records) (*Repeating, error) {
 	rulings, err := RulingsIn(ctx, r, f.Community)
 	i := slices.IndexFunc(rulings, func(o electing.Ruling) bool { return o.Case == f.Repeats && o.Scope != "" })
@@ -48,7 +48,7 @@ func (f Form) Repeating(ctx context.Context, r Records) (*Repeating, error) {
 // Partial reports whether a by-election follows the ruling: some members stay.
 func (g Repeating) Partial() bool { return g.Scope != electing.Whole || g.Void.Asked.Partial }
 
-// repeat says which steps of the void election stand for a form.
+// newRepeat returns the steps and days of the void election that remain valid for the form.
 func (g Repeating) repeat(f Form) Repeat {
 	old := g.Void.history.progress.draft
 	r := Repeat{Of: g.Void.Number, From: g.From, Day: f.Day, Taken: map[string]calendar.Date{}}
@@ -68,7 +68,7 @@ func (g Repeating) repeat(f Form) Repeat {
 	return r
 }
 
-// stands reports whether a step of the plan is not taken again.
+// keepsStep reports whether a step of the void election remains valid, and so is not taken again. r may be nil.
 func (r *Repeat) stands(step string) bool {
 	if r == nil {
 		return false
@@ -94,7 +94,7 @@ func (p *progress) resume(r Repeat, on calendar.Date) error {
 	return p.announce(on, r.Day, nominations)
 }
 
-// taken reports whether the void election has taken a step for this one. Objections to a roll that is published again are heard again.
+// isInherited reports whether a step is taken over from the void election. Objections to a republished roll are not.
 func (h *history) taken(step string) bool {
 	return h.repeat.stands(step) && !(h.progress.draft.Renewed && (step == "objection" || step == Objections.Name))
 }
@@ -108,7 +108,7 @@ func (h *history) inherit(ctx context.Context, r Records, f Form) error {
 	if err != nil {
 		return err
 	}
-	// Whoever is nominated here was recorded by mistake: see correctDeaths.
+	// A person who is nominated here was recorded by mistake: see correctDeaths.
 	h.diedBefore = Form{People: slices.Concat(h.recorded.entered, h.standing, h.vetted)}.notStanding(union(void.history.diedBefore, void.Asked.Died...))
 	rulings, err := RulingsOn(ctx, r, h.repeat.Of)
 	for _, ruling := range rulings {
@@ -147,16 +147,14 @@ func (f Form) eligible(void Held, people []Person) []Person {
 	for _, m := range f.Sitting {
 		gone = append(gone, m.Name)
 	}
-	return slices.DeleteFunc(slices.Clone(people), func(p Person) bool {
-		return p.among(gone) || !f.elects(p.Office)
-	})
+	return slices.DeleteFunc(slices.Clone(people), func(p Person) bool { return p.among(gone) || !f.elects(p.Office) })
 }
 
 func (f Form) elects(o rules.Office) bool {
 	return slices.ContainsFunc(f.offices(), func(c rules.Contest) bool { return c.Office == o })
 }
 
-// keepFailures takes over who failed a vetting in the void election, and why: an annulment changes nobody's eligibility.
+// inheritVettingFailures copies who failed a vetting in the void election, and why: an annulment changes no eligibility.
 func (f *Form) keepFailures(void Held) { f.Grounds, f.Unfit = void.Asked.Grounds, void.Asked.Unfit }
 
 // TakeOver fills the form with the roll, the candidates and the polling arrangements of the void election. Its seats must be set.

@@ -19,7 +19,7 @@ func (f Form) begun(g Repeating, cal *calendar.Calendar, pack rules.Pack, today 
 	return h, err
 }
 
-// CheckRepeatFiling is CheckRepeat for whoever files the case: that is the community's street.
+// CheckRepeatFiling is CheckRepeat, but first checks that the filer is the community's street.
 func (f Form) CheckRepeatFiling(ctx context.Context, r interface {
 	Records
 	procedure.Units
@@ -129,7 +129,7 @@ func (k *checker) repeatDay(g Repeating, try func(calendar.Date) (progress, []st
 	return nil
 }
 
-// planRepeat gives the facts of a filing what it takes over, and the days that follow from it.
+// planRepeat adds to the facts of a filing what the repeated election takes over, and the days that follow from it.
 func (f Form) planRepeat(ctx context.Context, r Records, who procedure.Filer, today calendar.Date, facts Facts) (Facts, error) {
 	g, err := f.Repeating(ctx, r)
 	if err != nil || g == nil {

@@ -16,7 +16,7 @@ type Met struct {
 	rules.Meeting
 }
 
-// meeting refuses a stage that depends on a meeting to which too few people came, or which said no. Nobody has to say how it went.
+// checkMeeting refuses a stage whose meeting lacked a quorum or rejected the method. Recording the meeting is optional.
 func (k *checker) meeting(about procedure.Stage) {
 	var last *Met
 	for i, m := range k.form.Meetings {
@@ -39,7 +39,6 @@ func (k *checker) meeting(about procedure.Stage) {
 	}
 }
 
-// listMeetings returns the meetings that the form records.
 func listMeetings(raw []byte) ([]electing.Met, error) {
 	f, err := Parse(raw)
 	all := make([]electing.Met, len(f.Meetings))
@@ -50,7 +49,7 @@ func listMeetings(raw []byte) ([]electing.Met, error) {
 	return all, err
 }
 
-// reportFigures returns the statistics of an election. What has not come yet is left open: it is no zero.
+// reportFigures returns the statistics of an election. A figure whose stage has not ended is empty, not zero.
 func reportFigures(raw []byte, done map[string]calendar.Date, voters int64) ([]electing.Reported, error) {
 	f, err := Parse(raw)
 	if err != nil {

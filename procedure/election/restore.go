@@ -11,7 +11,7 @@ import (
 // A withdrawal or a death that was recorded by mistake before ballot papers were issued is taken back by putting the person on the list
 // of candidates again. For a later one, see reinstate.
 
-// restores reports whether a stage can put a leaver back.
+// canRestoreAt reports whether a stage can put a candidate who has left back on the list.
 func restores(stage string) bool {
 	return stage == StandDown.Name || stage == EarlyLeave.Name || stage == Renomination.Name
 }
@@ -42,10 +42,7 @@ func (k *checker) restore(h *history) {
 		}
 		h.withdrawn, h.recorded.Died, h.standing = others(h.withdrawn), others(h.recorded.Died), append(slices.Clone(h.standing), l.Person)
 		k.form.Died, k.form.Retired = others(k.form.Died), others(k.form.Retired)
-		k.derive("retired", nil)
-		if len(k.form.Retired) > 0 {
-			k.derive("retired", k.form.Retired)
-		}
+		deriveList(k, "retired", k.form.Retired)
 		k.setLeft(except(others(k.form.Withdrawn), k.form.Died))
 		if indexOf(k.form.People, l.Person) < 0 {
 			k.setPeople(append(slices.Clone(k.form.entered), l.Person))
@@ -65,7 +62,7 @@ func (k *checker) restore(h *history) {
 	}
 }
 
-// standIn returns the last of those who have joined the candidates for a leaver's office since he left, if enough stand without him.
+// findReplacement returns the lowest ranked candidate who joined a leaver's office later, if enough remain without that one.
 func (k *checker) standIn(h *history, l leaver) (Person, bool) {
 	standing := slices.DeleteFunc(slices.Clone(h.standing), func(p Person) bool { return p.Office != l.Office || p.among(k.form.Withdrawn) })
 	joined := slices.DeleteFunc(slices.Clone(standing), func(p Person) bool { return indexOf(l.before, p) >= 0 })
@@ -78,7 +75,7 @@ func (k *checker) standIn(h *history, l leaver) (Person, bool) {
 	return Person{}, false
 }
 
-// mistaken tells how a leaver is put back; empty: there is none.
+// restoreHint returns the advice on how to put a leaver back, or "" if there is no leaver.
 func (h *history) mistaken() string {
 	names := slices.DeleteFunc(h.leaverNames(), func(name string) bool { return !hasName(h.withdrawn, name) })
 	if len(names) == 0 {
@@ -87,8 +84,8 @@ func (h *history) mistaken() string {
 	return strings.Join(names, "、") + "已经登记退出或者去世，写在名单里也不算候选人；登记错了的，请在“登记错了，撤销”里选他"
 }
 
-// alsoChanged are the lines of a notice that name those whom the latest change of the candidates has put back, and those who have left
-// during its further nomination.
+// otherChangeRows returns a notice's rows for the people whom the latest change of candidates has put back, and for those who
+// left during its further nomination.
 func (f Form) alsoChanged(c candidateChanges) blocks.Body {
 	withdrew := except(c.leftMeanwhile, f.Died)
 	return blocks.Join(

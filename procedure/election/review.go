@@ -33,7 +33,6 @@ func (k *checker) loadVoters(ctx context.Context, r Records, _ *history) error {
 	return err
 }
 
-// ahead reports the findings on the steps that are still to be taken.
 func (k *checker) ahead(h *history) error {
 	stage := k.stage
 	if k.form.Day.IsZero() || stage == Proxies.Name && len(k.form.Proxies) == 0 { // the period protects a list; without one, the poll can be held
@@ -48,7 +47,7 @@ func (k *checker) ahead(h *history) error {
 	if err != nil {
 		return err
 	}
-	plan.Findings = slices.DeleteFunc(plan.Findings, func(found procedure.Finding) bool { // nothing mends a step that was taken earlier
+	plan.Findings = slices.DeleteFunc(plan.Findings, func(found procedure.Finding) bool { // a step that was already taken cannot be corrected
 		s, _ := plan.Step(found.Field)
 		return s.Chosen && found.Code != codePassed || h.taken(found.Field)
 	})
@@ -59,7 +58,7 @@ func (k *checker) ahead(h *history) error {
 	return nil
 }
 
-// windowOpen says that a list which is submitted early does not end the nominations.
+// warnIfNominationsOpen warns that a list which is submitted early does not end the nominations.
 func (k *checker) windowOpen(h *history) {
 	if last, announced := h.progress.draft.Chosen[nominations.to]; announced && !k.today.After(last) {
 		k.nominating = true

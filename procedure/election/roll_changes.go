@@ -8,10 +8,9 @@ import (
 	"gongzhi/rules"
 )
 
-// resized reports whether a form gives the roll another size than was published.
 func (h *history) resized(f Form) bool { return h.roll.Voters > 0 && f.Voters != h.roll.Voters }
 
-// rollSize checks a change of the number from which the quorum is counted. imported is the size of the imported roll; 0: it is on paper.
+// checkRollSize checks a change of the number of voters, the base of the quorum. imported is 0 if no roll was imported.
 func (k *checker) rollSize(h *history, imported int64) {
 	switch f := k.form; {
 	case !h.resized(f), imported > 0 && f.Voters == imported:
@@ -27,7 +26,7 @@ func (k *checker) rollSize(h *history, imported int64) {
 	}
 }
 
-// resizedWhy is the reason for a correction that comes with the final list; empty: it comes with the answer to the objections.
+// resizeReason returns the reason for a correction that comes with the final list, or "" if it came with the objections.
 func (f Form) resizedWhy(s State) string {
 	if !s.finalAfterObjections {
 		return ""
@@ -35,8 +34,8 @@ func (f Form) resizedWhy(s State) string {
 	return strings.TrimSpace(f.RollNote)
 }
 
-// withoutStruck reports the nominees who were struck off the roll, and returns the other mentions. Where all voters vote, such a person is
-// no voter of the community any more, and no list of candidates is published with him.
+// reportStruckNominees reports the nominees who were struck off the roll, and returns the other mentions. Where all voters vote,
+// such a person is no longer a voter and cannot be on a published list of candidates.
 func (k *checker) withoutStruck(h *history, mentions []mention, roll, struck electing.RollIndex) []mention {
 	return slices.DeleteFunc(mentions, func(m mention) bool {
 		if m.field != "people" || len(roll.Find(m.name, *m.no)) > 0 || len(struck.Find(m.name, *m.no)) == 0 {

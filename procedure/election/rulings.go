@@ -74,7 +74,7 @@ func (i Shared) describeDisputes(ctx context.Context, number, stage, _ string) (
 	return strings.Join(said, "；"), err
 }
 
-// decisiveBoxes has a sentence for each ballot whose void boxes are not harmless by its latest count.
+// describeDecisiveBoxes returns a sentence for each ballot whose void boxes may have changed its latest result.
 func (s State) decisiveBoxes() (said []string) {
 	for i, c := range s.Counts {
 		superseded := i+1 < len(s.Counts) && s.Counts[i+1].Ballot == c.Ballot

@@ -7,7 +7,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Runner is somebody who was not elected, and can stand in the second ballot by his votes.
+// Runner is a person who was not elected, and whose votes qualify for the second ballot.
 type Runner struct {
 	Name     string       `json:"name"`
 	Office   rules.Office `json:"office,omitempty"`
@@ -15,7 +15,7 @@ type Runner struct {
 	Declines bool         `json:"declines,omitempty"`
 }
 
-// runners lists them by office and votes. Somebody who could stand for the women's seat and another one is listed once.
+// listRunners returns the runners-up who are not in left, by office and votes. Each person is listed once.
 func (c *counted) runners(left []string) (all []Runner) {
 	for _, r := range c.Runners {
 		for _, v := range r.Votes {
@@ -78,7 +78,7 @@ func (h *history) shortAfter(f Form) bool {
 	return len(except(f.Withdrawn, h.withdrawn)) > 0 && slices.ContainsFunc(h.last.next(f), rules.Contest.Short)
 }
 
-// selected adds to the facts what an answer has made of the list of people.
+// addSelectionFacts sets the facts that say whether an answer has left too few candidates or voided a winner.
 func (h *history) selected(f Form, stage string, facts Facts) Facts {
 	switch stage {
 	case Vetting.Name, Revetting.Name:

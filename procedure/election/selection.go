@@ -1,8 +1,6 @@
 package election
 
-import (
-	"slices"
-)
+import "slices"
 
 // Selection holds the fields of the form in which nominees are vetted, pre-selected and leave.
 type Selection struct {
@@ -17,7 +15,7 @@ type Selection struct {
 	Died []string `json:"deceased,omitempty"`
 	// Reinstated are those whose withdrawal or death was recorded by mistake. It is not stored: they leave the two lists.
 	Reinstated []string `json:"reinstated,omitempty"`
-	// Runners are those who were not elected, each with the answer whether he stands again. It is not stored: who declines is withdrawn.
+	// Runners are those who were not elected, each with a flag for declining to stand again. It is not stored: decliners are withdrawn.
 	Runners []Runner `json:"runners,omitempty"`
 
 	// The computed fields.
@@ -48,6 +46,14 @@ func (k *checker) derive(field string, value any) {
 	k.derived[field] = value
 }
 
+// deriveList sets a list field of the stored form, or removes the field if the list is empty.
+func deriveList[T any](k *checker, field string, list []T) {
+	k.derive(field, nil)
+	if len(list) > 0 {
+		k.derive(field, list)
+	}
+}
+
 // propose suggests the value of a field that is empty.
 func (k *checker) propose(field string, value any) {
 	if k.proposed == nil {
@@ -67,7 +73,7 @@ func (k *checker) setPeople(people []Person) {
 	k.form.Drop()
 }
 
-// keepPeople removes from the list those of the people for whom keep is false. Those who have left stay, so that a namesake keeps his number.
+// filterPeople removes the people for whom keep is false. Leavers stay, so that their namesakes keep their numbers.
 func (k *checker) keepPeople(keep func(Person) bool) {
 	out := slices.DeleteFunc(slices.Clone(k.form.People), keep)
 	k.setPeople(slices.DeleteFunc(slices.Clone(k.form.entered), func(p Person) bool { return indexOf(out, p) >= 0 }))
@@ -80,7 +86,6 @@ func (k *checker) keepList(h *history) {
 	}
 }
 
-// clearChecks removes the decisions of an earlier vetting.
 func (k *checker) clearChecks(*history) { k.derive("checks", nil) }
 
 // womanStands warns of a list without a woman, unless one sits already (art. 8).

@@ -14,7 +14,7 @@ import (
 )
 
 // The set of notices (公告第1号至第17号): what each is, who issues it, after which answer it is posted and on which day of the plan. Their numbers
-// and texts are data, because places number them differently. What names people is added when a notice is recorded: see Names.
+// and texts are data, because places number them differently. What names people is added when a notice is recorded: see Shared.writeNotice.
 
 //go:embed notices.json
 var notices []byte
@@ -35,14 +35,14 @@ type paper struct {
 	Answer procedure.Answer `json:"answer"`
 	Day    string           `json:"day"` // step of the plan on which it is due; empty: nothing plans it
 	If     string           `json:"if"`  // see conditions; empty: every election has it
-	// Added is true for a notice that the first elections did not have. Whoever adds one sets it: a case that runs on would otherwise
+	// Added is true for a notice that the first elections did not have. Set it on every new notice: a case that runs on would otherwise
 	// count its events differently from its record.
 	Added bool   `json:"added"`
 	Local bool   `json:"local"` // see procedure.Posted
 	Text  string `json:"text"`
 }
 
-// condition is when an election has a notice. Without holds, only the answer that publishes it can tell.
+// condition says when an election has a notice. If holds is nil, only the answer that publishes the notice decides.
 type condition struct {
 	label string
 	holds func(Facts) bool
@@ -72,7 +72,7 @@ var conditions = map[string]condition{
 	"barred":         {label: "有人当选无效时"},
 }
 
-// The codes of its notices (procedure.Posted.What).
+// The codes of an election's notices (procedure.Posted.What).
 const (
 	PaperDay         = "day"
 	PaperAudit       = "audit"
@@ -115,7 +115,7 @@ func read(raw []byte) (list []paper) {
 	return list
 }
 
-// set is the notices that the election can have, in their order.
+// noticeTemplates returns the notices that the election can have, in their order.
 func (f Facts) set() []paper {
 	if f.Partial {
 		return partialOrdered()
@@ -131,7 +131,7 @@ var papers = sync.OnceValue(func() map[string]paper {
 	return all
 })
 
-// number is the number of a notice in this election: the place may have its own.
+// noticeNumber returns the number of a notice in this election. A local numbering overrides the default.
 func (f Facts) number(p paper) string {
 	if own, has := f.Numbers[p.What]; has {
 		return own
@@ -139,7 +139,7 @@ func (f Facts) number(p paper) string {
 	return p.No
 }
 
-// Hung is a notice that an answer publishes.
+// Hung identifies a notice that an answer publishes.
 type Hung struct {
 	What  string
 	Added bool // elections that began before there was this notice have none
@@ -209,8 +209,8 @@ func series(facts []byte) ([]electing.Issue, error) {
 	return all, nil
 }
 
-// ReadNumbers parses the local numbering of notices: result=17,leaders=17-1,void= is a notice 17, a notice 17-1 and one without a number. It refuses
-// an unknown notice.
+// ReadNumbers parses a local numbering of notices, such as "result=17,leaders=17-1,void=", where an empty number means none. It
+// refuses an unknown notice.
 func ReadNumbers(text string) (map[string]string, error) {
 	numbers := map[string]string{}
 	for part := range strings.SplitSeq(text, ",") {

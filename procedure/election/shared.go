@@ -13,7 +13,7 @@ type Shared struct {
 	partial bool // see Form.Partial
 }
 
-// NewPartial returns that part for by-elections, whose application parse decodes.
+// NewPartial returns the Shared of by-elections. parse decodes their application.
 func NewPartial(r electing.Reads, parse func([]byte) (Form, error)) Shared {
 	return Shared{r, parse, true}
 }

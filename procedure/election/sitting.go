@@ -11,10 +11,10 @@ func (f Form) needsWoman() bool {
 	return f.Partial && f.Members > 0 && !slices.ContainsFunc(f.Sitting, func(m Member) bool { return m.Sex == female })
 }
 
-// onlyWomen reports whether the one seat of a by-election is that woman's.
+// isOnlySeatForWoman reports whether a by-election fills a single seat, which must go to a woman.
 func (f Form) onlyWomen() bool { return f.needsWoman() && f.Chairs+f.Vices+f.Members == 1 }
 
-// quota says so in a notice; empty: there is nothing to say.
+// quotaNote returns the sentence of a notice that a by-election must elect a woman, or "".
 func (f Form) quota() string {
 	switch {
 	case f.onlyWomen():
@@ -25,7 +25,7 @@ func (f Form) quota() string {
 	return ""
 }
 
-// besideSitting compares a nominee of a by-election with the members who stay.
+// checkAgainstSitting checks a nominee against the sitting members, the women's quota and the recorded deaths.
 func (k *checker) besideSitting(p Person) {
 	if k.form.onlyWomen() && p.Sex == "male" {
 		k.Block("election.woman", "people", "%s不能被提名：现任成员里没有妇女，这个名额只有妇女能够当选（%s第八条）。请提名妇女", p.Name, lawCommittee)

@@ -12,7 +12,7 @@ type (
 type stageRules struct {
 	// load completes the form from other records.
 	load readingStep
-	// derive compute the fields that follow from the answer. deriveOnly: they check all there is to check.
+	// derive holds the steps that compute fields from the answer. With deriveOnly, nothing is checked after them.
 	derive     []historyStep
 	deriveOnly bool
 	// list is the field with the people that the stage enters. They are compared with the voters' roll.

@@ -21,7 +21,7 @@ var StandDown = procedure.Stage{Name: "stand_down", Title: "候选人退出", Se
 	RecusalRule: candidatesRecuse,
 	Options:     submit("公布候选人变动")}
 
-// standDown checks those who still stand. Whether they are enough depends on who could step in: see withdrawal.
+// checkRemainingCandidates checks those who still stand. checkWithdrawals decides whether they are enough.
 func (k *checker) standDown() {
 	k.names("withdrawn", "退出的候选人", k.form.Withdrawn, 0, 60)
 	if len(k.form.Withdrawn)+len(k.form.Reinstated) == 0 {
@@ -30,8 +30,8 @@ func (k *checker) standDown() {
 	k.faults(anyFewer)
 }
 
-// withdrawal compares the form with the candidates until now: nobody is left out in silence, and whoever steps in was nominated for the
-// office and vetted.
+// checkWithdrawals compares the form with the previous candidates: each missing one must be recorded as withdrawn, and each new
+// one must have been nominated for the office and vetted.
 func (k *checker) withdrawal(h *history) {
 	f, free := k.form, map[rules.Office]int{}
 	for _, p := range h.standing {
@@ -85,7 +85,7 @@ func (k *checker) withdrawal(h *history) {
 	}
 }
 
-// successor checks somebody who steps in.
+// checkSuccessor checks a person who replaces a candidate. free is whether a withdrawal has left a place.
 func (k *checker) successor(h *history, p Person, free bool) {
 	switch at := indexOf(h.vetted, p); {
 	case at < 0 || h.vetted[at].Office != p.Office:
@@ -110,7 +110,7 @@ func (f Form) onNextBallot(last *counted, p Person) bool {
 	return last.wholeList() || slices.ContainsFunc(last.next(f), func(c rules.Contest) bool { return p.among(c.Candidates) })
 }
 
-// shortage has the next by votes step in where too few stand. With nobody left, people are nominated again (四川 art. 23).
+// checkShortage requires a reserve, or else a further nomination, where too few candidates stand (四川 art. 23).
 func (k *checker) shortage(h *history) {
 	limit := ""
 	if choice, set := h.figures[ShortageFigure]; set && choice != SameDay { // elections of earlier releases lack it

@@ -12,7 +12,7 @@ import (
 	"gongzhi/rules"
 )
 
-// State is what the events of an election or a by-election say. Checks, notices and papers read nothing else of its record.
+// State is the state that is folded from the events of an election or a by-election. Checks, notices and documents read only it.
 type State struct {
 	electing.State
 	// recorded is the form as the last answer has left it; zero while it is as it was filed.
@@ -24,7 +24,7 @@ type State struct {
 	roll      Form
 	heard     bool // the objections to that roll are answered
 	corrected bool // and with a correction and its reason
-	// finalAfterObjections tells that the final list was answered later than the objections.
+	// finalAfterObjections is true if the final list was answered later than the objections.
 	finalAfterObjections bool
 
 	// Who is nominated.
@@ -51,7 +51,7 @@ type State struct {
 	voting   bool     // from a count until another election day is set
 	called   bool     // another ballot was announced since the latest one was opened
 	counting bool     // a ballot is open, or open again
-	// decided tells that a ballot was valid: whatever follows is about the seats that it left open. decidedEarlier is the same without the
+	// decided is true if a ballot was valid: whatever follows is about the seats that it left open. decidedEarlier is the same without the
 	// latest ballot, which can be counted again.
 	decided, decidedEarlier bool
 	// dayAnswer is the last answer that has set or moved the day of a ballot.
@@ -134,7 +134,6 @@ func (s *State) applyAnswer(a procedure.TaskAnswer) error {
 	return nil
 }
 
-// applyForm takes over the form that an answer has brought.
 func (s *State) applyForm(a procedure.TaskAnswer, form Form) {
 	s.applyLeavers(a.Stage, form)
 	switch a.Stage {
@@ -186,7 +185,7 @@ func (s *State) applyExit(left procedure.Left, on calendar.Date) {
 	s.steps = append(s.steps, takenStep{left.Stage, on, s.recorded.Day})
 }
 
-// noteNominees replaces the list that the street is about to vet. Whoever was entered before keeps that time.
+// noteNominees replaces the list that the street is about to vet. A nominee who was entered before keeps that time.
 func (s *State) noteNominees(people []Person, at time.Time) {
 	earlier := slices.Concat(s.nominated, s.unreviewed)
 	s.unreviewed = nil

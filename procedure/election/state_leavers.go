@@ -81,7 +81,7 @@ type candidateChanges struct {
 	leftBefore       []string // who had left before it
 	leftWith         []string // who has left according to its form
 	reinstated       []string // whose LateLeave it has taken back
-	reinstatedStruck []string // the same, of people who are not on the ballot
+	reinstatedStruck []string // like reinstated, for people who are not on the ballot
 
 	// Since the last answer that published a list of candidates, that answer included.
 	restored        []string // who stands again
@@ -95,7 +95,7 @@ type candidateChanges struct {
 	calledOffOn     calendar.Date // when the last EarlyLeave or LateLeave came after such an announcement; zero: it did not
 }
 
-// begin starts the changes of an answer.
+// begin resets the changes that a new answer supersedes, and records whether it cancels an announced ballot.
 func (c *candidateChanges) begin(a procedure.TaskAnswer) {
 	c.leftBefore, c.leftWith = union(c.leftBefore, c.leftWith...), nil
 	c.reinstated, c.reinstatedStruck = nil, nil

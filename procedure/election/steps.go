@@ -21,7 +21,7 @@ const meetingFigure = "plan_candidates_meeting"
 // row says how the day of one step is found.
 type row struct {
 	key, title string
-	// act is done by an office: on a day off it moves to the working day before. Others go on through days off.
+	// act marks a step that an office takes: on a day off it moves to the working day before. Other steps ignore days off.
 	act bool
 	// plan is the figure of the days before the election that are proposed. Without it the limit is proposed.
 	plan string
@@ -43,7 +43,7 @@ type row struct {
 	basis string
 }
 
-// free reports whether people choose the day: nobody chooses when a right ends.
+// isChoosable reports whether users may choose the step's day. The vote and the ends of legal periods are computed.
 func (r row) free() bool { return r.key != Vote && r.key != "objection" && r.key != "decision" }
 
 const lawCommittee = "城市居民委员会组织法（2025年修订）"
@@ -97,7 +97,7 @@ func rows(again bool) []row {
 	)
 }
 
-// partial are the steps of a by-election: nobody hands over, and one without a roll of its own begins with the nominations.
+// byElectionSteps returns the steps of a by-election: no handover, and no registration unless it has its own roll.
 func partial(all []row, enrolled bool) []row {
 	first := "nomination_from"
 	if enrolled {

@@ -6,7 +6,7 @@ import (
 	"gongzhi/internal/identity"
 )
 
-// independent refuses the elected and their declared close relatives as members of the supervisory committee (art. 36).
+// checkSupervisorsIndependent refuses winners and their declared close relatives as supervisors (art. 36).
 func (k *checker) independent(h *history) {
 	const remedy = "请另行推选；是另一位同名居民的，请在姓名后面用括号写明名单编号或者住址"
 	elected := h.last.elected()

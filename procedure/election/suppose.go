@@ -7,7 +7,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// suppose returns the results of the stages of an election or a by-election when all goes well: the nominees are entered once.
+// suppose returns the answers that a forecast assumes for an election or a by-election: the nominees are entered once.
 func suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	if s.Stage != Nomination.Name {
 		unknown := []string{SchemeStage, NewDay.Name, Arrange.Name, Renomination.Name, PollRuling.Name}

@@ -11,18 +11,18 @@ import (
 	"gongzhi/rules"
 )
 
-// vetting makes a stage take a decision on each person. An answer without the form finds everybody fit.
+// asVettingStage makes a stage ask for a decision on each person. An answer without the form finds all of them eligible.
 func vetting(s procedure.Stage) procedure.Stage {
 	s.Corrects, s.Anew, s.FormOptional, s.Asks, s.Writes = true, true, true, []string{"checks"}, []string{"checks"}
 	return s
 }
 
-// sendBack returns the nominations to the election committee, for a cause other than a decision on a nominee.
+// sendBackOption returns the option that sends the nominations back to a stage, for a cause other than a nominee's failure.
 func sendBack(stage string) procedure.Option {
 	return procedure.Option{Answer: Replace, Label: "退回选举委员会更换或者更正", Said: "须更换", Effect: procedure.Forward, Opinion: true, Then: []string{stage}}
 }
 
-// WriteInVetting comes before the filing when somebody is elected who was not on the list of candidates (四川 art. 33).
+// WriteInVetting comes before the filing when a person is elected who was not on the list of candidates (四川 art. 33).
 var WriteInVetting = vetting(procedure.Stage{Name: "write_in_vetting", Title: "另选人资格复核", Segment: "交接", Does: "审查不是候选人而当选的人的资格",
 	Undated: "须在备案以前办完", Basis: law(lawCommittee+"第十八条", "T"), Seat: street, RecusalRule: communityRecuses,
 	Editing: procedure.Editing{Irrevocable: true},
@@ -42,7 +42,7 @@ const (
 	unfit = "unfit"
 )
 
-// Ground records why somebody failed a vetting, or passed after an earlier failure.
+// Ground records why a person failed a vetting, or passed after an earlier failure.
 type Ground struct {
 	Decision
 	Source string        `json:"source,omitempty"` // of the ground, as it applied that day
@@ -80,7 +80,7 @@ func (k *checker) grounds() (sources map[string]string, sentence string) {
 	return sources, strings.Join(said, "；")
 }
 
-// failedBefore returns the last failure of somebody who has not passed since. A name without a number may be that of any namesake.
+// failedBefore returns the last failure of a person who has not passed since. A name without a number may be that of any namesake.
 func (f Form) failedBefore(name string) (Ground, bool) {
 	_, remark := identity.SplitRemark(name)
 	for _, g := range slices.Backward(f.Grounds) {
@@ -92,7 +92,7 @@ func (f Form) failedBefore(name string) (Ground, bool) {
 	return Ground{}, false
 }
 
-// numbered is a person's name with the number on the roll, where the form has one.
+// numberedName returns a person's name with the roll number, if the form has one.
 func (p Person) numbered() string { return electing.WithRollNumber(p.written(), p.No) }
 
 // decide checks the decisions on some people, records them, and returns those who fail.
@@ -162,10 +162,7 @@ func (k *checker) decide(h *history, pending []Person) (failed []Person) {
 	if len(rows) > 0 {
 		k.propose("checks", rows)
 	}
-	k.derive("checks", nil)
-	if len(stored) > 0 {
-		k.derive("checks", stored)
-	}
+	deriveList(k, "checks", stored)
 	if len(grounds) > 0 {
 		k.derive("grounds", grounds)
 	}
@@ -231,7 +228,7 @@ func (k *checker) vetWriteIns(h *history) {
 	}
 }
 
-// stillUnfit are those who have failed a vetting and have not passed one since. They stand in no second ballot, whatever their votes.
+// stillUnfit returns the people who failed a vetting and have not passed one since. They cannot stand in a second ballot.
 func (f Form) stillUnfit() (names []string) {
 	for _, name := range f.Unfit {
 		bare, _ := identity.SplitRemark(name)

@@ -8,8 +8,8 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// resolveWriteIns gives one name to each line of the roll, however it is pointed to. A candidate has the name on the ballot; anybody else has
-// the name on the roll, with the number where there are namesakes.
+// resolveWriteIns maps each write-in that identifies one roll line to that person's canonical name: the name on the ballot for a
+// candidate, and otherwise the name on the roll, with the number if there are namesakes.
 func (i Shared) resolveWriteIns(ctx context.Context, number string, raw []byte, names []string) (map[string]string, error) {
 	f, err := i.parse(raw)
 	if err != nil {

@@ -35,7 +35,7 @@ type Deps struct {
 	Logger  *slog.Logger
 }
 
-// New builds the module, and what intakes read of its tables. It calls none of the dependencies.
+// New builds the module and the Reads through which intakes read its tables. It calls none of the dependencies.
 func New(d Deps) (module.Module, Reads) {
 	s := electionstore.New(d.Store.Core, d.Hooks)
 	m := api.New(api.Deps{
@@ -54,7 +54,6 @@ func New(d Deps) (module.Module, Reads) {
 	return m, Reads{s.Reader}
 }
 
-// countActivities returns the activities that open and count ballots.
 func countActivities(d Deps, s *electionstore.Store) *count.Activities {
 	return &count.Activities{
 		Store: s, Filed: d.Filed.Filed, Hooks: d.Hooks, Now: d.Clock.Now,

@@ -9,7 +9,7 @@ import (
 	"gongzhi/internal/record"
 )
 
-// pastActivityResults implements module.Module.PastActivityResults.
+// pastActivityResults implements module.Module.PastActivityResults: it lists what an activity may have returned in the past.
 func pastActivityResults(counts *count.Activities, rolls *electorate.Activities) func(context.Context, record.PastCall) ([]any, error) {
 	return func(ctx context.Context, call record.PastCall) ([]any, error) {
 		switch call.Activity {

@@ -11,7 +11,6 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// postponementActivities returns the activity that moves running elections.
 func postponementActivities(d Deps) *postponement.Activities {
 	return &postponement.Activities{
 		Filed: d.Filed.Filed,

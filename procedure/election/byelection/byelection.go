@@ -20,9 +20,7 @@ var schema []byte
 //go:embed ui.json
 var ui []byte
 
-const (
-	lawCommittee = "城市居民委员会组织法（2025年修订）"
-)
+const lawCommittee = "城市居民委员会组织法（2025年修订）"
 
 var scheme = []string{"mode", "chairs", "vices", "members", "size", "sitting", "voters", "day"}
 
@@ -35,7 +33,7 @@ var Scheme = procedure.Stage{Name: election.SchemeStage, Title: "补选方案", 
 	Within:     &procedure.Span{Figure: "vacancy_scheme", Unit: calendar.Workday}, RemindDays: 2,
 	Options: []procedure.Option{{Answer: procedure.Submit, Label: "公布补选方案", Said: "已公布", Effect: procedure.Forward}}}
 
-// stages are those of an election from the voters' roll on. What the scheme says stays.
+// stages returns Scheme and an election's stages from the roll to the filing. These cannot change the fields of the scheme.
 func stages() []procedure.Stage {
 	all := []procedure.Stage{Scheme}
 	roll := election.Roll

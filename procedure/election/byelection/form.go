@@ -9,13 +9,14 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
-// Form is the application of an election, whose seats are the vacant ones, with those who stay.
+// Form is the application of a by-election: an election's form for the vacant seats, and the sitting members.
 type Form struct {
 	election.Form
-	Since calendar.Date     `json:"since,omitzero"` // the seat is vacant
+	Since calendar.Date     `json:"since,omitzero"` // the day on which the seat became vacant
 	Size  int64             `json:"size,omitempty"` // seats of the whole committee
 	Stay  []election.Member `json:"sitting,omitempty"`
 }
@@ -85,25 +86,24 @@ func (k *checker) scheme() {
 	}
 	left := int64(len(k.Stay))
 	if latest := k.Since.AddMonths(int(k.Figures["vacancy"])); committee.Short(left, k.Figures) && k.Day.After(latest) {
-		message := "居民委员会现有 %d 人，不足 %d 人：应在%s以前补选（%s）"
 		first := "plan_nomination_from"
 		if k.Enrolled {
 			first = "plan_registration_from"
 		}
-		if plan := k.Today.AddDays(int(k.Figures[first])); plan.After(latest) {
-			k.Warn("by_election.late", "day", message, left, k.Figures["committee_least"], latest.Long(), k.Sources.Cite("vacancy"))
-		} else {
-			k.Block("by_election.late", "day", message, left, k.Figures["committee_least"], latest.Long(), k.Sources.Cite("vacancy"))
+		report := k.Block
+		if k.Today.AddDays(int(k.Figures[first])).After(latest) {
+			report = k.Warn
 		}
+		report("by_election.late", "day", "居民委员会现有 %d 人，不足 %d 人：应在%s以前补选（%s）", left, k.Figures["committee_least"], latest.Long(), k.Sources.Cite("vacancy"))
 	}
 }
 
-// members compares those who stay with what is known of the committee.
+// checkSittingMembers compares the form's sitting members with the recorded committee.
 func (k *checker) members() {
 	names := make([]string, len(k.Stay))
 	for i, m := range k.Stay {
 		names[i] = m.Name
-		if strings.TrimSpace(m.Name) == "" || committee.Named(names[:i], m.Name) {
+		if strings.TrimSpace(m.Name) == "" || electing.HasName(names[:i], m.Name) {
 			k.Block("election.name", "sitting", "现任成员第 %d 位没有写姓名，或者写了两次", i+1)
 		}
 		if m.Sex != "female" && m.Sex != "male" || !slices.Contains([]rules.Office{rules.Chair, rules.ViceChair, rules.Member}, m.Office) {
@@ -115,20 +115,20 @@ func (k *checker) members() {
 		case known.Office != m.Office:
 			k.Block("committee.office", "sitting", "%s的职务是%s", m.Name, known.Office.Label())
 		case known.Sex == m.Sex:
-		case committee.Named(k.Committee.Vetted, m.Name):
+		case electing.HasName(k.Committee.Vetted, m.Name):
 			k.Block("committee.sex", "sitting", "%s的性别与资格审查时登记的不同：它决定补选是否留妇女名额（%s第八条），请照当时的登记填写", m.Name, lawCommittee)
 		default:
 			k.Warn("committee.sex", "sitting", "%s的性别与当选时登记的不同，请核对：它决定补选是否留妇女名额（%s第八条）", m.Name, lawCommittee)
 		}
 	}
 	for _, m := range k.Committee.Members {
-		if !committee.Named(names, m.Name) {
+		if !electing.HasName(names, m.Name) {
 			k.Block("by_election.sitting", "sitting", "%s是现任成员，没有写在名单里", m.Name)
 		}
 	}
 }
 
-// seats refuses more than are open: by office where the committee is known, otherwise by what the form says of it.
+// checkSeats refuses more seats than are vacant: by office if the committee is on record, otherwise by the form.
 func (k *checker) seats() {
 	least, most := k.Figures["committee_least"], k.Figures["committee_most"]
 	if k.Size < least || k.Size > most || k.Committee.Known() && k.Size != k.Committee.Size() {

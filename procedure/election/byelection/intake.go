@@ -87,7 +87,7 @@ func (i intake) enrols(ctx context.Context, number string, figures map[string]in
 	return election.Enrols(s.Pinned.Figures), err
 }
 
-// proposed is what is known of the committee, for fields that nobody has filled in.
+// proposeScheme returns values from the recorded committee for the fields of the scheme that are still empty.
 func (f Form) proposed(c committee.Committee, rolls committee.Rolls) map[string]any {
 	all := map[string]any{}
 	if len(f.Stay) == 0 {
@@ -105,7 +105,7 @@ func (f Form) proposed(c committee.Committee, rolls committee.Rolls) map[string]
 	return all
 }
 
-// filing reports the findings on a new one, and who will act.
+// checkFiling adds the findings on a new by-election, and its timetable, to check.
 func (i intake) filing(ctx context.Context, check procedure.Check, f Form, against Context, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	if err := against.Place(ctx, i, &check, f.Community, who); err != nil {
 		return check, err

@@ -29,7 +29,7 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	seats := map[rules.Office]int64{}
 	f.Stay, f.Since = old.Stay, calendar.DateOf(g.At)
 	for _, m := range g.Void.Winners {
-		if committee.Named(g.Unseated, m.Name) {
+		if electing.HasName(g.Unseated, m.Name) {
 			seats[m.Office]++
 		} else {
 			f.Stay = append(slices.DeleteFunc(f.Stay, func(o election.Member) bool { return o.Name == m.Name }), m)
@@ -53,7 +53,7 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	return marshal(f)
 }
 
-// marshal leaves out the fields that only the form of a whole election has.
+// marshalForm encodes a form without the fields that only a whole election has.
 func marshal(f Form) ([]byte, error) {
 	raw, err := json.Marshal(f)
 	var fields map[string]json.RawMessage

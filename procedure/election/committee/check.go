@@ -12,7 +12,7 @@ func CheckStrength(f *procedure.Findings, c Committee, serving int64) {
 	}
 }
 
-// CheckMember refuses somebody who is not on the committee, as far as that is known.
+// CheckMember refuses a person who is not on the committee, as far as that is known.
 func CheckMember(f *procedure.Findings, c Committee, field, name string) {
 	if _, sits := c.Find(name); c.Known() && name != "" && !sits {
 		f.Block("committee.member", field, "%s不是现任居民委员会成员（现任：%s）", name, c.Names())

@@ -28,7 +28,7 @@ const (
 
 // Committee is the current state of a residents' committee.
 type Committee struct {
-	Election string // number of the case in which it was elected; empty: elsewhere, so that nobody here knows who sits
+	Election string // number of the case that elected it; empty if it was elected off the platform, and is unknown
 	Mode     rules.ElectionMode
 	Seats    map[rules.Office]int64
 	Members  []election.Member
@@ -40,7 +40,7 @@ type Committee struct {
 	Elected map[string]calendar.Date
 }
 
-// Known reports whether the committee was elected here.
+// Known reports whether the committee was elected on this platform.
 func (c Committee) Known() bool { return c.Election != "" }
 
 // Size returns the number of seats.
@@ -63,16 +63,11 @@ func (c Committee) Find(name string) (election.Member, bool) {
 // Without returns the number of members other than the named ones.
 func (c Committee) Without(names ...string) (n int64) {
 	for _, m := range c.Members {
-		if !Named(names, m.Name) {
+		if !electing.HasName(names, m.Name) {
 			n++
 		}
 	}
 	return n
-}
-
-// Named reports whether a list has a name, however it is spaced.
-func Named(names []string, name string) bool {
-	return slices.ContainsFunc(names, func(n string) bool { return identity.SameName(n, name) })
 }
 
 // Names returns the members' names: 甲、乙.
@@ -140,7 +135,7 @@ func Of(ctx context.Context, cases procedure.Cases, community string) (Committee
 	return c, nil
 }
 
-// form is what the applications of these procedures say in the same words.
+// form holds the fields that the applications of elections, by-elections, recalls and departures share.
 type form struct {
 	Mode    rules.ElectionMode `json:"mode"`
 	Chairs  int64              `json:"chairs"`
@@ -181,7 +176,6 @@ func changesOf(ctx context.Context, cases procedure.Cases, f procedure.Filed, ru
 	return ruled(f, last, final, rulings), nil
 }
 
-// take changes the committee by the result of a ballot.
 func (c *Committee) take(f procedure.Filed, asked form, b *electing.Tally) {
 	if f.Kind == Recall {
 		for _, o := range b.Result.Offices {
@@ -200,16 +194,16 @@ func (c *Committee) take(f procedure.Filed, asked form, b *electing.Tally) {
 		c.Members = nil
 	}
 	for _, s := range b.Result.Seated {
-		if s.Sitting && c.Known() { // he may have left since the by-election began
+		if s.Sitting && c.Known() { // the member may have left since the by-election began
 			continue
 		}
-		c.leave(s.Name) // his former office
+		c.leave(s.Name) // the winner's former office
 		c.Members = append(c.Members, election.SeatedMember(b, s))
 		if !s.Sitting {
 			c.Elected[s.Name] = asked.Day
 		}
 		if slices.ContainsFunc(asked.People, func(p election.Person) bool {
-			return Named([]string{p.Name, electing.WithRollNumber(p.Name, p.No)}, s.Name)
+			return electing.HasName([]string{p.Name, electing.WithRollNumber(p.Name, p.No)}, s.Name)
 		}) {
 			c.Vetted = append(c.Vetted, s.Name)
 		}
@@ -220,10 +214,10 @@ func (c *Committee) take(f procedure.Filed, asked form, b *electing.Tally) {
 func rank(o rules.Office) int { return slices.Index(rules.CommitteeOffices(), o) }
 
 func (c *Committee) leave(names ...string) {
-	c.Members = slices.DeleteFunc(c.Members, func(m election.Member) bool { return Named(names, m.Name) })
+	c.Members = slices.DeleteFunc(c.Members, func(m election.Member) bool { return electing.HasName(names, m.Name) })
 }
 
-// Death is the cause of a departure after which somebody cannot stand again.
+// Death is the cause of a departure after which a person cannot stand again.
 const Death = "death"
 
 func (c *Committee) depart(asked form) {

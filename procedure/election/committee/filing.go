@@ -21,7 +21,7 @@ type Reads interface {
 	electing.Electorates
 }
 
-// Context is what its form is validated against.
+// Context is what the form of a recall, a departure or a by-election is validated against.
 type Context struct {
 	Today     calendar.Date
 	Figures   map[string]int64
@@ -30,7 +30,7 @@ type Context struct {
 	Rolls     Rolls
 }
 
-// Judge loads the Context for validating a form, as far as its community is chosen.
+// LoadContext returns the Context for a form. Its committee and rolls are empty while no community is chosen.
 func Judge(ctx context.Context, r Reads, community string, who procedure.Filer, now time.Time) (c Context, err error) {
 	pack, err := who.Load(election.PackID)
 	c.Today, c.Figures, c.Sources = calendar.DateOf(now), pack.Values(), pack.Local
@@ -44,7 +44,7 @@ func Judge(ctx context.Context, r Reads, community string, who procedure.Filer, 
 	return c, err
 }
 
-// Place refuses a new case about a community that is neither that of whoever files it nor below his street.
+// Place adds a blocking finding unless the filer's unit is the community or its street.
 func (c Context) Place(ctx context.Context, r Reads, check *procedure.Check, community string, who procedure.Filer) error {
 	found := procedure.Findings(check.Findings)
 	defer func() { check.Findings = found }()

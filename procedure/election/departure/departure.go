@@ -1,4 +1,4 @@
-// Package departure describes 居民委员会成员职务终止: a member resigns and the residents' meeting accepts it, or his office ends by law.
+// Package departure describes 居民委员会成员职务终止: a member resigns and the residents' meeting accepts it, or the office ends by law.
 package departure
 
 import (
@@ -20,9 +20,7 @@ var schema []byte
 //go:embed ui.json
 var ui []byte
 
-const (
-	lawCommittee = "城市居民委员会组织法（2025年修订）"
-)
+const lawCommittee = "城市居民委员会组织法（2025年修订）"
 
 var (
 	street   = procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets}
@@ -32,7 +30,7 @@ var (
 
 var concerned = procedure.RecusalRule{Excludes: []procedure.PartyKind{committee.Concerned}}
 
-// The stages. Somebody who resigns goes through Adopt, and whose office ends by law through Verify.
+// The stages. A resignation goes through Adopt, and an end of office by law through Verify.
 var (
 	Adopt = procedure.Stage{Name: "adopt", Title: "审议辞职", Segment: "审议", Does: "召开居民（代表）会议审议辞职，登记结果", Seat: director, EscalateTo: street,
 		Basis:   procedure.Basis{Text: lawCommittee + "第二十一条：书面提出，经居民会议或者居民代表会议通过；本平台设定：6 个月没有审议的，视为辞职", Tag: "D", Figure: "resignation"},

@@ -13,7 +13,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Form is what is filed when a member goes, and how the meeting went that accepted it.
+// Form is the application of a departure, with the figures of the meeting that considered a resignation.
 type Form struct {
 	Community string        `json:"community"`
 	Name      string        `json:"name"`
@@ -29,7 +29,7 @@ type Form struct {
 // Cause is why an office ends.
 type Cause string
 
-// The causes (arts. 21, 23, 37). Whoever is dead has no capacity either.
+// The causes (arts. 21, 23, 37). Death counts as a loss of capacity.
 const (
 	Resignation Cause = "resignation"
 	Incapacity  Cause = "incapacity"
@@ -64,7 +64,7 @@ func (f Form) Facts(community, street string, figures map[string]int64) Facts {
 	return facts
 }
 
-// Paper returns the notice of the departure. follows says what follows from the vacancy; whom it names is added by Names.
+// Paper returns the notice of the departure. follows is the sentence on the vacancy; WriteNotice adds the name.
 func (f Facts) Paper(follows string) procedure.Posted {
 	return procedure.Posted{What: committee.PaperChange, Title: f.Title + "公告", Signed: f.Street,
 		Text: follows + "下列人员不再担任居民委员会职务（" + causes[f.Cause] + "）："}
@@ -73,7 +73,7 @@ func (f Facts) Paper(follows string) procedure.Posted {
 // Context is what the form of a departure is validated against.
 type Context struct {
 	committee.Context
-	Running map[string]string // the case in which somebody's office is ending already, by his folded name
+	Running map[string]string // numbers of the open departure cases, by the member's folded name
 }
 
 // Examine validates a form at a stage; the empty stage is the filing.
@@ -119,7 +119,7 @@ func (k *checker) filing() {
 	committee.CheckStrength(&k.Findings, k.Committee, k.Serving)
 }
 
-// modes are the rolls on which the members of each body stand.
+// modes maps each kind of meeting to the mode of the roll that lists its members.
 var modes = map[rules.Body]rules.ElectionMode{rules.Residents: rules.AllVoters, rules.Households: rules.HouseholdReps, rules.Representatives: rules.ResidentReps}
 
 func (k *checker) meeting() {
@@ -149,7 +149,7 @@ func (k *checker) meeting() {
 	}
 }
 
-// deemed asks the street to verify a resignation that takes effect without a meeting as soon as it is filed; empty: it does not.
+// deemedDoubt returns what the street must verify if a resignation takes effect at once without a meeting, or "".
 func (k *checker) deemed() string {
 	if day := k.Facts("", "", k.Figures).Deemed; k.Figures["resignation"] == 0 || day.IsZero() || !day.Before(k.Today) {
 		return ""
@@ -157,7 +157,7 @@ func (k *checker) deemed() string {
 	return fmt.Sprintf("书面辞职是%s提出的，登记时已满 %d 个月，不经会议即视为辞职：请街道核实书面辞职和日期", k.Day.Long(), k.Figures["resignation"])
 }
 
-// unconfirmed asks the street to verify the size of a meeting that the community's rolls do not confirm; empty: they do, or there is none.
+// meetingSizeDoubt returns what the street must verify if the community's rolls do not confirm a meeting's size, or "".
 func (k *checker) unconfirmed() string {
 	mode := modes[k.Body]
 	switch roll, widest := k.Rolls.Least(mode), k.Rolls.Least(rules.AllVoters); {
@@ -170,7 +170,7 @@ func (k *checker) unconfirmed() string {
 	return ""
 }
 
-// doubt is what the street must verify before it publishes a resignation, as of the filing or of a meeting; empty: nothing.
+// doubt returns what the street must verify before it publishes a resignation, at the filing or after a meeting, or "".
 func (f Form) doubt(stage string, c Context) string {
 	k := checker{Form: f, Context: c}
 	switch {
@@ -182,7 +182,7 @@ func (f Form) doubt(stage string, c Context) string {
 	return ""
 }
 
-// running are those whose office is ending in other cases.
+// openDepartures maps the folded name of each member with an open departure case, other than self, to the case's number.
 func running(cases []procedure.Filed, self string) (map[string]string, error) {
 	of := map[string]string{}
 	for _, c := range slices.Backward(cases) {

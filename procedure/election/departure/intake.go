@@ -59,7 +59,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	return check, err
 }
 
-// plan is the timetable, if everybody uses their full period.
+// timetable returns the steps of the case with their due days if every stage uses its full period.
 func (i intake) plan(ctx context.Context, f Form, who procedure.Filer, c committee.Context, now time.Time) ([]procedure.PlanStep, error) {
 	if f.Community == "" || causes[f.Cause] == "" {
 		return nil, nil
@@ -110,7 +110,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	return filing, facts.Title, err
 }
 
-// Announce is part of procedure.Intake: that the seat is vacant, and what follows.
+// Announce is part of procedure.Intake. It returns the notice that the seat is vacant.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil || stage != Change.Name || answer != procedure.Publish {
@@ -119,7 +119,7 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on p
 	return []procedure.Posted{f.Paper(committee.Vacancy(f.Serving-1, on.Figures))}, nil
 }
 
-// WriteNotice is part of procedure.Intake: who has left.
+// WriteNotice is part of procedure.Intake. It adds the name of the member who has left.
 func (intake) WriteNotice(n procedure.Posted, raw []byte, _ []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	return procedure.Content{Body: blocks.Text(f.Name)}, err

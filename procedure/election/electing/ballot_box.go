@@ -45,7 +45,7 @@ type BallotBox struct {
 	Latest  string
 	Decided calendar.Date
 
-	Entered bool  // somebody has entered its count sheet
+	Entered bool  // a user has entered its count sheet
 	Issued  int64 // ballot papers, by the agreed sheet or else by the handouts; 0: not on record
 }
 

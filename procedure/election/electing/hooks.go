@@ -30,7 +30,7 @@ type Hooks struct {
 
 	// Series returns the whole set of the case's numbered notices, in the order of posting.
 	Series func(facts []byte) ([]Issue, error)
-	// Record returns what the printed papers state, such as ballots and certificates. It needs all events of the case.
+	// Record returns what the printed documents state, such as ballot papers and certificates. It needs all events of the case.
 	Record func(form []byte, events []procedure.Event) (Record, error)
 	// PartyRecord is Record for the election of a Party organisation.
 	PartyRecord func(form []byte, events []procedure.Event) (PartyRecord, error)

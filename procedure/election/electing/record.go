@@ -8,8 +8,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Fact is something that a paper depends on: the time at which it came on record, or what it still waits for. The zero value means that
-// the case will not have it.
+// Fact is a precondition of a document: the time at which it came on record, or what it still waits for. The zero value means
+// that the case will not have it.
 type Fact struct {
 	At       time.Time
 	WaitsFor string
@@ -26,7 +26,7 @@ func (f Fact) And(other Fact) Fact {
 	return other
 }
 
-// Record is an election, a by-election or a recall, as its papers state it.
+// Record is an election, a by-election or a recall, as its documents state it.
 type Record struct {
 	Community string // unit code
 	Subject   string // follows the community's name in a title: 第 7 届居民委员会换届选举
@@ -65,7 +65,7 @@ type Place struct {
 	Address string
 }
 
-// Person is somebody who was nominated for an office. All texts are in Chinese, and empty if unknown.
+// Person is a person who was nominated for an office. All texts are in Chinese, and empty if unknown.
 type Person struct {
 	Name      string // as on the ballot
 	No        string // on the roll
@@ -99,7 +99,7 @@ type Coming struct {
 	NewDay bool // another election day was set for it
 }
 
-// Confirmed is a result as it was announced. A ballot has several if somebody's election was voided afterwards.
+// Confirmed is a result as it was announced. A ballot has several if a winner's election was voided afterwards.
 type Confirmed struct {
 	procedure.Counted
 	At    time.Time
@@ -108,7 +108,7 @@ type Confirmed struct {
 	Listed time.Time
 }
 
-// PartyRecord is the election of a Party organisation, as its papers state it.
+// PartyRecord is the election of a Party organisation, as its documents state it.
 type PartyRecord struct {
 	Community string // unit code
 	Term      int64

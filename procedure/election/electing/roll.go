@@ -23,7 +23,7 @@ type Franchise struct {
 	Nominees []RollLine
 }
 
-// Proxy is a voter who is away, and who votes for him (委托投票).
+// Proxy pairs an absent voter with the agent who casts that voter's ballot (委托投票).
 type Proxy struct {
 	Voter string
 	Agent string

@@ -30,6 +30,11 @@ func WithRollNumber(name, no string) string {
 	return fmt.Sprintf("%s（%s）", name, RollNumber(no))
 }
 
+// HasName reports whether names contains name, compared by identity.SameName.
+func HasName(names []string, name string) bool {
+	return slices.ContainsFunc(names, func(other string) bool { return identity.SameName(name, other) })
+}
+
 // RollIndex holds lines of a roll by their bare names.
 type RollIndex map[string][]RollLine
 

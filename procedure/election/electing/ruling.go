@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 )
 
@@ -19,7 +18,7 @@ const (
 	Postponement procedure.Kind = "election-postponement" // 换届延期
 )
 
-// RulingKinds returns those procedures.
+// RulingKinds returns the kinds of complaints, annulments and postponements.
 func RulingKinds() []procedure.Kind { return []procedure.Kind{Complaint, Annulment, Postponement} }
 
 // The notices with which a ruling takes effect (procedure.Posted.What).
@@ -110,7 +109,7 @@ func ReadRuling(f procedure.Filed, events []procedure.Event) (Ruling, error) {
 	return r, err
 }
 
-// sentence is empty for a case that has ended without a decision.
+// sentence describes the state of the ruling in Chinese. It returns "" for a case that ended without a decision.
 func (r Ruling) sentence() string {
 	on := calendar.DateOf(r.At).Long()
 	switch {
@@ -146,21 +145,19 @@ func (rs Rulings) About(election string) Rulings {
 	return rs.where(func(r Ruling) bool { return r.Election == election })
 }
 
-// In returns those that concern a community.
+// In returns the rulings that concern a community.
 func (rs Rulings) In(community string) Rulings {
 	return rs.where(func(r Ruling) bool { return slices.Contains(r.Communities, community) })
 }
 
-// Void reports whether one of them has declared the whole election void.
+// Void reports whether one of the rulings has declared the whole election void.
 func (rs Rulings) Void() bool {
 	return slices.ContainsFunc(rs, func(r Ruling) bool { return r.Scope == Whole })
 }
 
-// Unseats reports whether one of them has taken a winner's seat.
+// Unseats reports whether one of the rulings has taken the seat of the named winner.
 func (rs Rulings) Unseats(name string) bool {
-	return rs.Void() || slices.ContainsFunc(rs, func(r Ruling) bool {
-		return slices.ContainsFunc(r.Unseated, func(n string) bool { return identity.SameName(n, name) })
-	})
+	return rs.Void() || slices.ContainsFunc(rs, func(r Ruling) bool { return HasName(r.Unseated, name) })
 }
 
 // Postponed returns the postponement that was approved last, or the zero value.
@@ -179,7 +176,7 @@ type Move struct {
 	Day                 calendar.Date
 }
 
-// ComplaintDecision holds the facts of the notice PaperDecided, which the written answer to the complainant repeats.
+// ComplaintDecision holds the facts of the notice NoticeDecided, which the written answer to the complainant repeats.
 type ComplaintDecision struct {
 	Election string `json:"election"` // its name
 	Decision string `json:"decision"` // with the period for an appeal

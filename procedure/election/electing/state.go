@@ -97,7 +97,7 @@ func (s State) Fact(stage string, answer procedure.Answer, waitsFor string) Fact
 	return Fact{WaitsFor: waitsFor}
 }
 
-// Confirmed returns the counts as the papers state them. listing are the stages that publish a ballot's day or candidates.
+// Confirmed returns the counts as the documents state them. listing are the stages that publish a ballot's day or candidates.
 func (s State) Confirmed(listing ...string) (all []Confirmed) {
 	for _, c := range s.Counts {
 		all = append(all, Confirmed{Counted: c.Counted, At: c.At, Tally: c.Tally, Listed: s.passedBefore(c.Index, listing)})

@@ -1,6 +1,7 @@
 package electing
 
 import (
+	"strings"
 	"time"
 
 	"gongzhi/rules"
@@ -29,4 +30,18 @@ type Tally struct {
 	Voided VoidEffect `json:"voided,omitempty"`
 	Signed []string   `json:"signed"` // who entered the sheets
 	At     time.Time  `json:"at"`
+}
+
+// StationRemarks returns the sentences of a notice or report about over-full boxes and implausible sheets.
+func (t Tally) StationRemarks() (remarks []string) {
+	if len(t.Void) > 0 {
+		remarks = append(remarks, strings.Join(t.Void, "、")+"收回的选票多于公布的流动投票人数，没有计入。")
+	}
+	if len(t.Excess) > 0 && t.Result.State != rules.ElectionVoid {
+		remarks = append(remarks, strings.Join(t.Excess, "、")+"收回的选票多于本站发出的；各站合计没有多于发出的，已经计入。")
+	}
+	for _, doubt := range t.Doubts {
+		remarks = append(remarks, doubt.String())
+	}
+	return remarks
 }

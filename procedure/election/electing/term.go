@@ -10,14 +10,14 @@ import (
 	"gongzhi/rules"
 )
 
-// TermRules say how long a term is, and how long before its end people hear of it.
+// TermRules hold the length of a term, and how long before its end reminders begin.
 type TermRules struct {
 	Years  int
 	Remind int // months: the street is reminded
 	Listed int // months: the community is listed among those that have to elect
 }
 
-// TermRulesOf reads them from a rule pack.
+// TermRulesOf reads the TermRules from a rule pack.
 func TermRulesOf(pack rules.Pack) (r TermRules, err error) {
 	for _, f := range []struct {
 		key, unit string
@@ -51,14 +51,14 @@ type Term struct {
 	Told      calendar.Date // when the street was reminded last; zero: never
 }
 
-// TermEntry is a day that somebody entered. It counts until people vote again.
+// TermEntry is a day that a user entered. It counts until people vote again.
 type TermEntry struct {
 	Ends calendar.Date // zero: nobody has, or it was taken back
 	On   calendar.Date // on which it was entered
 	By   string        // name
 }
 
-// Reckon sets Ends: the day that was approved or entered last since the last election, otherwise the election day plus the length of a term.
+// ComputeEnd sets Ends to the day approved or entered last since the last election, or else to that election plus a term.
 func (t *Term) Reckon(r TermRules) {
 	if t.Elected.After(t.Entry.On) {
 		t.Entry = TermEntry{}
@@ -77,7 +77,7 @@ func (t *Term) Reckon(r TermRules) {
 	}
 }
 
-// within reports whether the term ends in so many months, or has ended, and nobody elects yet.
+// endsWithin reports whether the term ends within the months or has ended, and no election is under way.
 func (t Term) within(months int, today calendar.Date) bool {
 	return t.Case == "" && !t.Ends.IsZero() && !today.Before(t.Ends.AddMonths(-months))
 }

@@ -28,7 +28,7 @@ type Form struct {
 	PartySeats int64         `json:"party_seats,omitempty"`
 }
 
-// Parts is who is renewed.
+// Parts says which bodies a programme renews.
 type Parts string
 
 // Both renews the Party organisation and then the residents' committee. Any other value renews the committee only.
@@ -40,7 +40,7 @@ type Facts struct {
 	Form
 }
 
-// most is how many communities one programme may have, as one application may name.
+// maxCommunities is the most communities of one programme, the same limit as in any application.
 const most = 200
 
 // Of returns the application of one community's election.
@@ -136,7 +136,7 @@ func (i intake) foreign(ctx context.Context, form Form, names []string, who proc
 		Message: which + "不归本街道管或者已经停用，请去掉；其他街道的社区由它所在的街道部署"}}, nil
 }
 
-// judge has the application of one community judged as if it were filed by hand.
+// checkAsFiled validates one community's application as if a user had filed it.
 func judge(ctx context.Context, i procedure.Intake, form any, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	raw, err := json.Marshal(form)
 	if err != nil {
@@ -148,7 +148,7 @@ func judge(ctx context.Context, i procedure.Intake, form any, who procedure.File
 // partyFields are the fields of this form in which those of a Party organisation's are filled in.
 var partyFields = map[string]string{"term": "party_term", "day": "party_day", "seats": "party_seats"}
 
-// named are the findings about one community as this form shows them.
+// mapFindings moves one community's findings to this form's fields, and adds its name to those about the community.
 func named(findings []procedure.Finding, community string, fields map[string]string) []procedure.Finding {
 	out := slices.Clone(findings)
 	for i, f := range out {
@@ -161,7 +161,7 @@ func named(findings []procedure.Finding, community string, fields map[string]str
 	return out
 }
 
-// order warns when the members meet only after the residents' candidates are being nominated.
+// checkPartyFirst warns if the Party members' meeting is not before the first day of the residents' nominations.
 func (f Form) order(r procedure.Rules, plan []procedure.PlanStep) ([]procedure.Finding, error) {
 	pack, err := r.Load(election.PackID)
 	if err != nil || f.Parts != Both || pack.Values()[election.OrderFigure] == election.AnyOrder {

@@ -9,6 +9,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -101,7 +102,7 @@ func (k *checker) unverified() {
 	}
 }
 
-// voters compares the number of those who may vote with the record. Whoever calls the vote cannot overrule the street's figure.
+// voters compares the number of those who may vote with the record. The body that calls the vote cannot overrule the street's figure.
 func (k *checker) voters() {
 	voters, source := k.electorate(k.Mode, k.Rolls)
 	switch {
@@ -143,7 +144,7 @@ func (k *checker) people() {
 	names := k.names()
 	for i, p := range k.People {
 		switch {
-		case strings.TrimSpace(p.Name) == "" || committee.Named(names[:i], p.Name):
+		case strings.TrimSpace(p.Name) == "" || electing.HasName(names[:i], p.Name):
 			k.Block("election.name", "people", "第 %d 位没有写姓名，或者写了两次", i+1)
 			continue
 		case !slices.Contains([]rules.Office{rules.Chair, rules.ViceChair, rules.Member}, p.Office):
@@ -157,10 +158,10 @@ func (k *checker) people() {
 	}
 }
 
-// once keeps the same facts from being voted on again too early.
+// checkEarlierRecalls refuses a member whose recall is under way, or failed recently while the form gives no new facts.
 func (k *checker) once(name string) {
 	for _, e := range k.Earlier {
-		if !committee.Named(e.People, name) {
+		if !electing.HasName(e.People, name) {
 			continue
 		}
 		switch {

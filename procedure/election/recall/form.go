@@ -26,7 +26,7 @@ type Form struct {
 	Fresh     string             `json:"fresh,omitempty"` // what has come to light since a recall that failed
 	Serving   int64              `json:"serving"`         // members of the committee
 
-	Defence  string `json:"defence,omitempty"`  // empty: he has said nothing
+	Defence  string `json:"defence,omitempty"`  // empty: the member made no statement
 	Verified int64  `json:"verified,omitempty"` // who may vote, as the street has established it; 0: as on the last roll
 
 	Mode     rules.ElectionMode `json:"mode,omitempty"`
@@ -70,7 +70,7 @@ func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) 
 	return parties, err
 }
 
-// electorate is how many may vote in a mode, and what says so: the street's own figure goes before the last roll. 0: nothing does.
+// knownVoters returns how many may vote in a mode (0: unknown) and the source. The street's figure overrides the last roll.
 func (f Form) electorate(mode rules.ElectionMode, rolls committee.Rolls) (voters int64, source string) {
 	if f.Verified > 0 {
 		return f.Verified, "街道核定"
@@ -78,7 +78,7 @@ func (f Form) electorate(mode rules.ElectionMode, rolls committee.Rolls) (voters
 	return rolls[mode].Voters, rolls[mode].Case + " 的选民名单上"
 }
 
-// listed are the members with their offices: 委员张三、副主任李四.
+// describePeople lists the members with their offices: 委员张三、副主任李四.
 func (f Form) listed() string {
 	names := make([]string, len(f.People))
 	for i, p := range f.People {
@@ -128,7 +128,7 @@ func (f Form) Facts(community, street string, figures map[string]int64) Facts {
 	return facts
 }
 
-// latest is the last day on which the vote can be held in time. It does not move over days off: people can vote on them.
+// lastVotingDay returns the last lawful day of the vote. It does not move over days off: people can vote on them.
 func (f Form) latest(figures map[string]int64) calendar.Date {
 	if f.Received.IsZero() {
 		return f.Received
@@ -136,8 +136,8 @@ func (f Form) latest(figures map[string]int64) calendar.Date {
 	return f.Received.AddMonths(int(figures["recall_vote"]))
 }
 
-// Blocked returns the clause that says until when a recall that did not pass on a day cannot be asked for again on the same facts; empty: it
-// can.
+// WaitingPeriodClause says until when a recall that failed on a day cannot be requested again on the same facts. It returns "" if
+// there is no such period.
 func Blocked(state rules.ElectionState, on calendar.Date, figures map[string]int64) string {
 	if state == rules.ElectionTooFew && figures["recall_again_few"] == 0 {
 		return ""
@@ -151,8 +151,8 @@ const (
 	PaperAgain = "again"
 )
 
-// Paper returns a notice as it would be published now. result is a ballot's result in numbers, or what follows from a vacancy; street that
-// the street has called the vote. Whom it names is added by Names.
+// Paper returns a notice as it would be published now. result is a ballot's result in numbers, or the sentence on a vacancy.
+// street is true if the street has called the vote. WriteNotice adds the names.
 func (f Facts) Paper(what, result string, street bool) procedure.Posted {
 	p := procedure.Posted{What: what, Signed: f.Name + "居民委员会"}
 	if street {

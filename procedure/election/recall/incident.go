@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure/election/committee"
 )
 
-// incidentStages are those of an election. The members concerned are recused, and a repeated vote has no wait of its own.
+// incidentStages returns an election's incident stages with the members concerned recused, and without WaitNextBallot.
 func incidentStages() []procedure.Stage {
 	stages := election.IncidentStages()
 	for i, s := range stages {

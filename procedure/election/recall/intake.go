@@ -105,7 +105,7 @@ func (i intake) membersLeft(ctx context.Context, raw []byte) (electing.Remaining
 	return electing.Remaining{Known: c.Known(), Members: c.Without()}, err
 }
 
-// earlier are the other recalls of a community that stand against a new one.
+// listEarlierRecalls returns the community's other recalls that can block a new one.
 func (i intake) earlier(ctx context.Context, community, self string, figures map[string]int64) ([]Earlier, error) {
 	cases, err := committee.CasesOf(ctx, i, community, Kind)
 	if err != nil {
@@ -133,7 +133,7 @@ func (i intake) earlier(ctx context.Context, community, self string, figures map
 	return out, nil
 }
 
-// failed are those of a recall that has ended for whom the vote did not pass; nobody when none was held.
+// narrowToFailed keeps in an ended recall only the members who were voted on and not recalled, and sets e.Again.
 func (i intake) failed(ctx context.Context, e Earlier, figures map[string]int64) (Earlier, error) {
 	s, err := procedure.ReadState(ctx, i, e.Number, Fold)
 	people := e.People
@@ -148,7 +148,7 @@ func (i intake) failed(ctx context.Context, e Earlier, figures map[string]int64)
 	return e, err
 }
 
-// plan is the timetable, if everybody uses their full period.
+// timetable returns the steps of the case with their due days if every stage uses its full period.
 func (i intake) plan(ctx context.Context, f Form, who procedure.Filer, c committee.Context, now time.Time) ([]procedure.PlanStep, error) {
 	if f.Community == "" {
 		return nil, nil
@@ -208,8 +208,8 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	return filing, facts.Title, err
 }
 
-// Announce is part of procedure.Intake: that people vote, again where the vote was void, the result, and that a seat is vacant. Who has called the
-// vote signs until then.
+// Announce is part of procedure.Intake. It returns the notice of the vote, of a repeated vote, of the result or of the vacancy.
+// The body that called the vote signs all but the last.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil {
@@ -231,7 +231,7 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on p
 	return nil, nil
 }
 
-// WriteNotice is part of procedure.Intake: who is to be recalled, why, what he says to it, and where people vote.
+// WriteNotice is part of procedure.Intake. It adds the members concerned, the reasons, the defence and the polling places.
 func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	if err != nil {

@@ -7,7 +7,7 @@ import (
 	"gongzhi/rules"
 )
 
-// record returns what the papers of a recall state.
+// documentRecord returns the facts that the documents of a recall state.
 func record(raw []byte, events []procedure.Event) (r electing.Record, err error) {
 	f, err := Parse(raw)
 	if err != nil {

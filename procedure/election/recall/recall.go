@@ -1,4 +1,4 @@
-// Package recall describes 罢免居民委员会成员: residents ask for it together and say why, the member may defend himself, the committee calls a
+// Package recall describes 罢免居民委员会成员: residents ask for it together and say why, the member may give a defence, the committee calls a
 // vote, which is held as the election was, and more than half of those who vote decide.
 package recall
 
@@ -21,9 +21,7 @@ var schema []byte
 //go:embed ui.json
 var ui []byte
 
-const (
-	lawCommittee = "城市居民委员会组织法（2025年修订）"
-)
+const lawCommittee = "城市居民委员会组织法（2025年修订）"
 
 var (
 	street     = procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets}
@@ -65,7 +63,7 @@ var (
 	Change = committee.Change("结果")
 )
 
-// onRecall is a stage of the count as it is at a recall: the same people do the same, by another article.
+// forRecall adapts a counting stage of an election to a recall: it cites art. 20 and recuses the members concerned.
 func onRecall(s procedure.Stage) procedure.Stage {
 	s.Basis = procedure.Basis{Text: lawCommittee + "第二十条", Tag: "T"}
 	return committee.Recused(s)

@@ -93,7 +93,7 @@ func (k *checker) timetable(ctx context.Context) error {
 	return err
 }
 
-// election finds the election that the form names, and proposes the community's latest one with a result. nil: it is refused.
+// findElection loads the election that the form names, or adds a finding and returns nil. It proposes the latest one.
 func (k *checker) election(ctx context.Context) (*election.Held, electing.Rulings, error) {
 	filed, err := committee.CasesOf(ctx, k.reads, k.Community, election.Kind, committee.ByElection)
 	if err != nil {
@@ -235,7 +235,7 @@ func (k *checker) propose(ctx context.Context, seated []election.Member) error {
 		}
 		k.proposed["reason"] = cmp.Or(s.Reason, k.Points)
 	}
-	accused := names(seated, func(m election.Member) bool { return committee.Named(k.Accused, m.Name) })
+	accused := names(seated, func(m election.Member) bool { return electing.HasName(k.Accused, m.Name) })
 	if k.Scope == electing.Winners && len(k.Winners) == 0 && len(accused) > 0 {
 		k.proposed["winners"] = accused
 	}
@@ -252,7 +252,7 @@ func names(members []election.Member, keep func(election.Member) bool) []string 
 	return all
 }
 
-// unseated returns the winners who lose their seats, as the result spells them.
+// resolveUnseated checks the scope and returns the winners who lose their seats, as the result spells them.
 func (k *checker) unseated(seated []election.Member) []string {
 	everybody := names(seated, func(election.Member) bool { return true })
 	switch k.Scope {
@@ -271,10 +271,10 @@ func (k *checker) unseated(seated []election.Member) []string {
 		}
 		return lose
 	case electing.Winners:
-		if len(k.Winners) == 0 || slices.ContainsFunc(k.Winners, func(name string) bool { return !committee.Named(everybody, name) }) {
+		if len(k.Winners) == 0 || slices.ContainsFunc(k.Winners, func(name string) bool { return !electing.HasName(everybody, name) }) {
 			k.Block("ruling.winners", "winners", "请照选举结果写明谁当选无效。当选的是：%s", strings.Join(everybody, "、"))
 		}
-		return names(seated, func(m election.Member) bool { return committee.Named(k.Winners, m.Name) })
+		return names(seated, func(m election.Member) bool { return electing.HasName(k.Winners, m.Name) })
 	}
 	return everybody
 }

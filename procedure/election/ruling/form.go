@@ -1,6 +1,7 @@
 package ruling
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -43,7 +44,7 @@ type Form struct {
 // Appeal is the Round of a request to review the decision on a complaint (复核).
 const Appeal = "appeal"
 
-// Irreversible tells whoever reviews a published annulment what he can do instead of lifting it.
+// Irreversible is the advice to the reviewer of a published annulment, which cannot be lifted.
 const Irreversible = "已经公布的无效认定，本平台不能撤销，也不能恢复原来的当选。复核认为认定不当的，请选“反映的问题属实”，在意见里写明；重新选举照常举行，原当选人可以再参选。" +
 	"上级机关决定恢复原结果的，把决定附在这个办件里，在平台以外公告"
 
@@ -68,15 +69,12 @@ var grounds = map[string]ground{
 	"other":      {"有其他违反选举程序的情形", ""},
 }
 
-// from is where the repeated election begins. Where winners lose their seats, others must be nominated.
+// restartStep returns the step at which the repeated election begins. If winners lose their seats, others are nominated.
 func (f Form) from() electing.Step {
 	if f.Scope == electing.Winners {
 		return electing.FromCandidates
 	}
-	if step := grounds[f.Ground].from; step != "" {
-		return step
-	}
-	return f.From
+	return cmp.Or(grounds[f.Ground].from, f.From)
 }
 
 // Facts holds what the workflow decides on. It names no person.

@@ -54,7 +54,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	return procedure.Check{Findings: k.Findings, Proposed: k.proposed, Derived: k.derived, Plan: k.plan}, err
 }
 
-// Inherit completes a request for review with the accused of the complaint, and with its complainant unless somebody else asks.
+// Inherit completes a request for review with the accused of the complaint, and with its complainant unless another person asks.
 func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	f, err := Parse(raw)
 	if err != nil || f.Round != Appeal {
@@ -125,7 +125,6 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	return filing, facts.Title, err
 }
 
-// government returns the name under which a district signs.
 func government(ctx context.Context, units procedure.Units, district string) (string, error) {
 	names, err := units.UnitNames(ctx, district)
 	if err != nil || strings.HasSuffix(names[0], "街道") { // a street without a district is its own
@@ -134,7 +133,6 @@ func government(ctx context.Context, units procedure.Units, district string) (st
 	return names[0] + "人民政府", nil
 }
 
-// decidedByDistrict reports at which level a case is decided.
 func (i intake) decidedByDistrict(ctx context.Context, number string) (bool, error) {
 	s, err := procedure.ReadState(ctx, i, number, Fold)
 	return s.District, err

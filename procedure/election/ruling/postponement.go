@@ -181,7 +181,7 @@ type runningElection struct {
 	kind    procedure.Kind
 	day     calendar.Date
 	repeats bool // a void election
-	voted   bool // somebody is elected
+	voted   bool // it has a winner
 	// polling: a ballot is open.
 	polling bool
 }

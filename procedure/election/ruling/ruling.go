@@ -28,7 +28,7 @@ var (
 	district = procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict}
 )
 
-// Accused is the party kind of somebody whom a complaint is against.
+// Accused is the party kind of a person whom a complaint is against.
 const Accused procedure.PartyKind = "accused"
 
 var interested = procedure.RecusalRule{Excludes: []procedure.PartyKind{election.Candidate, procedure.Electing, Accused}}

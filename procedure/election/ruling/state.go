@@ -10,7 +10,7 @@ import (
 // State is what the events of a complaint or an annulment say. What it has decided about the election is an electing.Ruling.
 type State struct {
 	procedure.History
-	// District tells that the district decides, not the street. That is settled at the filing.
+	// District is true if the district decides, not the street. That is settled at the filing.
 	District bool
 	// Reason is the opinion with which the deciding authority has reported a recount, or else with which it has decided.
 	Reason string

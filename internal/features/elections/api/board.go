@@ -15,16 +15,16 @@ import (
 	"gongzhi/server/rest"
 )
 
-// plannedElection is an election with its days, and what the law says against them.
+// plannedElection is an election with its schedule and the legal findings on that schedule.
 type plannedElection struct {
 	row       ElectionRow // without its case
 	findings  []procedure.Finding
 	plan      procedure.DayPlan
 	done      map[string]calendar.Date
-	unit      string // whose people vote
+	unit      string // the community that votes
 	profiles  map[string]electing.Profile
 	announced announced
-	left      string // who has left the committee, where that is what the case is about
+	left      string // in a departure case, the name of the member who left
 }
 
 // plannedElections caches computed schedules. An election's schedule stays valid until it has a new event or the day
@@ -41,7 +41,7 @@ type keptElection struct {
 	plannedElection
 }
 
-// maxPlanned bounds what is kept: a city has fewer communities that elect at the same time.
+// maxCachedSchedules bounds the cache. A city has fewer communities that elect at the same time.
 const maxPlanned = 5000
 
 func (k *plannedElections) find(number string, seq int64, today calendar.Date, version string) (plannedElection, bool) {
@@ -60,7 +60,7 @@ func (k *plannedElections) keep(number string, e keptElection) {
 	k.all[number] = e
 }
 
-// electionCases are all elections that the session may see, in pieces of the store's size.
+// listElectionCases returns the visible cases that match f, of all procedures on the elections board.
 func (s *Service) electionCases(ctx context.Context, f record.CaseFilter) ([]record.Case, error) {
 	for _, p := range s.Cases.Catalog() {
 		if p.Board == procedure.Elections {
@@ -70,7 +70,7 @@ func (s *Service) electionCases(ctx context.Context, f record.CaseFilter) ([]rec
 	return s.everyCase(ctx, f)
 }
 
-// everyCase are all cases of some kinds that the session may see.
+// listAllCases reads all pages of the visible cases that match f. It returns none if f names no kind.
 func (s *Service) everyCase(ctx context.Context, f record.CaseFilter) ([]record.Case, error) {
 	f.Limit = 200
 	if len(f.Kinds) == 0 {
@@ -82,7 +82,7 @@ func (s *Service) everyCase(ctx context.Context, f record.CaseFilter) ([]record.
 	})
 }
 
-// listElections is the board of whoever follows many elections. What has failed stands first, then what is late, then what is due first.
+// listElections returns a page of the open elections: failed ones first, then late ones, then by election day.
 func (s *Service) listElections(ctx context.Context, in *electionsInput) (*rest.Reply[record.Page[ElectionRow]], error) {
 	open := true
 	cases, err := s.electionCases(ctx, record.CaseFilter{Open: &open, Unit: in.Unit})
@@ -154,7 +154,6 @@ func numbersOf(cases []record.Case) []string {
 	return numbers
 }
 
-// planned computes the days of an election.
 func (s *Service) planned(ctx context.Context, c record.Case) (plannedElection, error) {
 	all, err := s.plannedAll(ctx, []record.Case{c})
 	if err != nil {
@@ -163,7 +162,6 @@ func (s *Service) planned(ctx context.Context, c record.Case) (plannedElection, 
 	return all[0], nil
 }
 
-// plannedAll computes the days of many elections by one calendar.
 func (s *Service) plannedAll(ctx context.Context, cases []record.Case) ([]plannedElection, error) {
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
@@ -182,7 +180,7 @@ func (s *Service) plannedAll(ctx context.Context, cases []record.Case) ([]planne
 	return all, nil
 }
 
-// plannedBy computes the days of an election, unless nothing has happened since it did. Whoever asks for them has been let see the case.
+// computeSchedule returns an election's schedule, from the cache if possible. The caller has checked access to the case.
 func (s *Service) plannedBy(ctx context.Context, cal *calendar.Calendar, c record.Case) (plannedElection, error) {
 	empty := plannedElection{row: ElectionRow{Line: []cases.DayMark{}, Parts: []ElectionPart{}}}
 	hooks := s.Hooks[c.Kind]
@@ -223,7 +221,7 @@ func (s *Service) plannedBy(ctx context.Context, cal *calendar.Calendar, c recor
 	return p, nil
 }
 
-// parts sum the days up by the parts of the stage bar. A day on which nobody has to do anything belongs to the part of the step after it.
+// summarizeSegments returns the state of each segment of the stage bar. A day without a stage joins the next step's segment.
 func parts(kind procedure.Procedure, line []cases.DayMark) []ElectionPart {
 	all := []ElectionPart{}
 	of := make([]string, len(line))
@@ -284,7 +282,7 @@ type ElectionTrial struct {
 	Findings []procedure.Finding `json:"findings" doc:"what the law says against the days as they would be"`
 }
 
-// tryDay plans an election for another day.
+// previewElectionDay returns the schedule that an election would have with another election day.
 func (s *Service) tryDay(ctx context.Context, in *trialInput) (*rest.Reply[ElectionTrial], error) {
 	if err := calendar.CheckTyped(in.Day); err != nil {
 		return nil, procedure.Invalidf("election.day", "%s。", err)
@@ -315,7 +313,7 @@ func (s *Service) tryDay(ctx context.Context, in *trialInput) (*rest.Reply[Elect
 	return rest.Answer(ElectionTrial{Day: day.String(), Line: then.Line, Moves: now.plan.Moves(then.Plan), Findings: then.Plan.Findings}), nil
 }
 
-// overdue refuses a stage whose last day by law has passed.
+// checkLegalDeadline returns a block reason if the last lawful day of a stage has passed.
 func (s *Service) overdue(ctx context.Context, number, stage string) (procedure.BlockReason, error) {
 	kase, err := s.Reader.Case(ctx, access.Everything, number)
 	if err != nil {

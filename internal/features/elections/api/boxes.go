@@ -18,7 +18,6 @@ type BoxView struct {
 	NoSheet    string `json:"no_sheet,omitempty" doc:"why its count sheet cannot be entered now"`
 }
 
-// addBoxes adds to the sheets of a ballot what has been decided about their stations.
 func addBoxes(v *ElectionBallot, b count.Ballot, now time.Time) {
 	why := func(refusal error) string {
 		h, _ := procedure.Mendable(refusal)

@@ -64,14 +64,14 @@ func (s *Service) listCommittees(ctx context.Context, in *committeesInput) (*res
 	return rest.ReplyOf(s.committees(ctx, cases, in.Unit))
 }
 
-// leaving is somebody who has left the committee of a unit.
+// departure records that a member left the committee of a unit.
 type leaving struct {
 	unit, name string
 	at         time.Time
 }
 
-// committees are those that sit now in a unit and below it: of each community the one that was elected last, without those who have been
-// recalled or have gone since. cases are the elections there.
+// currentCommittees returns the last elected committee of each community in or below a unit, without the members who have since
+// been recalled or have left. cases are the elections there.
 func (s *Service) committees(ctx context.Context, cases []record.Case, unit string) (Committees, error) {
 	all := Committees{Items: []CommitteeView{}}
 	gone, err := s.departures(ctx, unit)
@@ -89,7 +89,7 @@ func (s *Service) committees(ctx context.Context, cases []record.Case, unit stri
 		day      string
 		elected  count.Result
 		profiles map[string]electing.Profile
-		whole    bool // profiles has everybody
+		whole    bool // profiles covers every member
 	}
 	var now []*sitting
 	of := map[string]*sitting{}
@@ -123,7 +123,7 @@ func (s *Service) committees(ctx context.Context, cases []record.Case, unit stri
 			of[p.unit] = &sitting{of: c, day: p.row.Day, elected: *r, profiles: map[string]electing.Profile{}}
 			now = append(now, of[p.unit])
 		}
-		if sits := of[p.unit]; !sits.whole { // who stayed at a by-election is described where he was elected
+		if sits := of[p.unit]; !sits.whole { // a member who stayed at a by-election has a profile in an earlier case
 			for name, profile := range p.profiles {
 				if _, known := sits.profiles[name]; !known {
 					sits.profiles[name] = profile
@@ -148,7 +148,7 @@ func (s *Service) committees(ctx context.Context, cases []record.Case, unit stri
 	return all, nil
 }
 
-// departures are those whose office has ended by resignation or by law.
+// listDepartures returns the members in or below a unit whose office ended by resignation or by law.
 func (s *Service) departures(ctx context.Context, unit string) ([]leaving, error) {
 	f := record.CaseFilter{State: procedure.Completed, Unit: unit}
 	for kind, hooks := range s.Hooks {

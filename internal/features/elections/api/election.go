@@ -262,7 +262,7 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 	return rest.Answer(b), nil
 }
 
-// candidates are those who stand now.
+// loadContests returns the offices with the candidates that the current form names.
 func (s *Service) candidates(ctx context.Context, kase record.Case) ([]ContestView, error) {
 	elect := s.Hooks[kase.Kind].Elect
 	if elect == nil {
@@ -288,14 +288,12 @@ func contestViews(contests []rules.Contest) []ContestView {
 	return views
 }
 
+// newBallotView builds the view of a ballot for the user who. enters is whether that user may enter count sheets.
 func electionBallot(b count.Ballot, a announced, sheets []count.Sheet, who string, enters bool) ElectionBallot {
 	v := ElectionBallot{N: b.N, Title: b.Kind.Title(), Day: b.Day.String(), Voters: b.Election.Voters, Contests: contestViews(b.Contests()), Sheets: []CountSheetView{}}
 	v.Quorum, v.Outcome = quorumView(b, sheets), a.outcome(b)
 	for _, station := range b.Stations {
-		sheet := count.Sheet{Station: station.Name}
-		if i := slices.IndexFunc(sheets, func(s count.Sheet) bool { return s.Station == station.Name }); i >= 0 {
-			sheet = sheets[i]
-		}
+		sheet := count.SheetAt(sheets, station.Name)
 		view := sheetView(sheet, station.Mobile, who, enters)
 		view.LeftOut = b.LeftOut(sheet)
 		v.Sheets = append(v.Sheets, view)
@@ -312,7 +310,7 @@ func electionBallot(b count.Ballot, a announced, sheets []count.Sheet, who strin
 	return v
 }
 
-// markVoided shows that somebody whom a ballot elected has lost the seat to a ruling after a later one. v is nil before the count.
+// markVoided unmarks the winners whose election was declared void in any of the ballots. v is nil before the count.
 func (v *CountedView) markVoided(ballots []count.Ballot) {
 	if v == nil {
 		return

@@ -30,7 +30,7 @@ type TableVoter struct {
 	Again   string              `json:"again,omitempty" doc:"the station whose repeated poll has discarded his ballot paper: only there can he collect another"`
 }
 
-// maxAtTable is how many voters a search at a table lists: whoever sees more types another letter.
+// maxAtTable is the most voters that a search at a polling table returns. The user types more to narrow the list.
 const maxAtTable = 20
 
 type tableVotersInput struct {
@@ -56,7 +56,7 @@ type HandoutInput struct {
 
 var errNotAtTable = procedure.Errorf(procedure.Forbidden, "handout.forbidden", "只有选举委员会、监票人和街道可以登记领票。请交给他们办理。")
 
-// atTable is the ballot at whose tables the session hands out papers, and as whom it does.
+// authorizeHandouts checks that the user may record handouts, and returns the roll, the acting user and the ballot.
 func (s *Service) atTable(ctx context.Context, in BallotPath) (f franchise, by procedure.Actor, b count.Ballot, err error) {
 	if f, err = s.franchise(ctx, in.Number); err != nil {
 		return f, by, b, err
@@ -82,7 +82,7 @@ func (s *Service) atTable(ctx context.Context, in BallotPath) (f franchise, by p
 	return f, by, ballots[i], nil
 }
 
-// tableVoters finds voters at a table. A number comes first: people bring it on their notice.
+// searchTableVoters finds voters at a polling table. A match by roll number comes first: voters bring their number.
 func (s *Service) tableVoters(ctx context.Context, in *tableVotersInput) (*rest.Reply[[]TableVoter], error) {
 	f, _, _, err := s.atTable(ctx, in.BallotPath)
 	if err != nil {
@@ -132,7 +132,7 @@ func (s *Service) tableVoters(ctx context.Context, in *tableVotersInput) (*rest.
 	return rest.Answer(list), nil
 }
 
-// proxiesOf finds a voter in the published list of proxies: who votes for him, and for whom he votes. roll has his namesakes.
+// findProxies returns the agent who votes for v, and the voters for whom v votes. roll holds the namesakes of v.
 func proxiesOf(v electorate.Elector, proxies []electing.Proxy, roll electing.RollIndex) (agent string, principals []string) {
 	means := func(name, no string) bool {
 		return slices.ContainsFunc(roll.Find(name, no), func(l electing.RollLine) bool { return l.No == v.No })
@@ -148,7 +148,7 @@ func proxiesOf(v electorate.Elector, proxies []electing.Proxy, roll electing.Rol
 	return agent, principals
 }
 
-// searched are the texts to look for, the surest first: 12 is number 00012 before it is a part of anything else.
+// searchTexts returns the texts to search for, the most exact first: "12" is tried as roll number 00012 before as a substring.
 func searched(text string) []string {
 	if n, err := strconv.Atoi(text); err == nil && n > 0 {
 		return []string{electorate.No(n), text}
@@ -156,7 +156,6 @@ func searched(text string) []string {
 	return []string{text}
 }
 
-// handOut notes that a voter has collected his ballot paper.
 func (s *Service) handOut(ctx context.Context, in *handoutInput) (*rest.Reply[electorate.Handout], error) {
 	_, by, b, err := s.atTable(ctx, in.BallotPath)
 	if err != nil {
@@ -169,7 +168,6 @@ func (s *Service) handOut(ctx context.Context, in *handoutInput) (*rest.Reply[el
 	return rest.Answer(h), err
 }
 
-// takeBackHandout takes a mistake back.
 func (s *Service) takeBackHandout(ctx context.Context, in *handoutPath) (*rest.Done, error) {
 	_, by, b, err := s.atTable(ctx, in.BallotPath)
 	if err != nil {
@@ -197,8 +195,8 @@ func (s *Service) pollOpen(ctx context.Context, number string, b count.Ballot, s
 	return b.HandsOut(station, sheets)
 }
 
-// addAttendance adds to a ballot who has come, by group, and names every sheet that says another number of papers. Where nobody has noted who
-// came there is nothing to compare.
+// addAttendance adds the handouts by group to a ballot's view, and marks each agreed sheet that reports another number of ballot
+// papers. Nothing is compared if no handout was recorded.
 func (s *Service) addAttendance(ctx context.Context, number string, b *ElectionBallot) error {
 	t, err := s.Electorates.Attendance(ctx, number, b.N)
 	if err != nil || t.Voters == 0 || t.Came == 0 && b.Result != nil {
@@ -215,7 +213,7 @@ func (s *Service) addAttendance(ctx context.Context, number string, b *ElectionB
 	return nil
 }
 
-// mismatch says how the list of those who came differs from the count sheet; empty: it does not.
+// describeMismatch says how the number of handouts differs from the ballot papers on the count sheet, or "" if it does not.
 func mismatch(came, issued int64) string {
 	if came == issued {
 		return ""
@@ -241,8 +239,8 @@ type CommunityAttendance struct {
 	Came   int    `json:"came" doc:"0: nobody has been noted yet"`
 }
 
-// votingNow sums up who has come, for whoever follows many elections on their day.
-func (s *Service) votingNow(ctx context.Context, in *electionsFileInput) (*rest.Reply[VotingNow], error) {
+// votingNow returns the live turnout of the communities whose last ballot has no result yet.
+func (s *Service) votingNow(ctx context.Context, in *committeesInput) (*rest.Reply[VotingNow], error) {
 	open := true
 	cases, err := s.electionCases(ctx, record.CaseFilter{Open: &open, Unit: in.Unit})
 	if err != nil {

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"embed"
 	"net/http"
@@ -31,11 +32,11 @@ var boardTemplate = htmlpage.Screen(boardFile, nil, "noticeboard.html")
 type boardPage struct {
 	Title   string
 	Now     string
-	Voting  *votingDay // nil: nobody votes today, and nobody is called to
+	Voting  *votingDay // nil unless a vote is announced for today or later
 	Notices []boardNotice
 }
 
-// votingDay is what brings a resident here: when and where people vote, as it was published.
+// votingDay is the published day, hours and places of the next vote.
 type votingDay struct {
 	Today bool
 	Day   string
@@ -46,7 +47,7 @@ type boardNotice struct {
 	record.Notice
 	Anchor string // its place on the page
 	Day    string
-	Object string // last day on which one may object; empty: one may not
+	Object string // last day for objections; empty if none are accepted
 	Masked bool   // names are shortened to the surname
 }
 
@@ -99,7 +100,7 @@ func (s *Service) writeBoard(g *gin.Context) error {
 	return nil
 }
 
-// pollingDay is the day on which people vote next; zero where they have voted, or nobody knows the day.
+// nextPollingDay returns the day of the next vote. It is zero if the vote is over or suspended, or has no day yet.
 func (s *Service) pollingDay(ctx context.Context, kase record.Case) (calendar.Date, error) {
 	held, err := s.Counting.LastBallots(ctx, []string{kase.Number})
 	if err != nil || !kase.State.Open() {
@@ -118,7 +119,7 @@ func (s *Service) pollingDay(ctx context.Context, kase record.Case) (calendar.Da
 	return calendar.ParseDate(p.row.Day)
 }
 
-// calls is when and where people vote, by the last notice that says so.
+// findVotingDay returns the hours and places from the latest notice that has them, or nil if day has passed.
 func calls(notices []record.Notice, day, today calendar.Date) *votingDay {
 	if day.Before(today) {
 		return nil
@@ -141,9 +142,7 @@ func boardFor(kase record.Case, notices []record.Notice, day, today calendar.Dat
 	for _, n := range slices.Backward(notices) {
 		n.Body = n.Body.Layout()
 		shown := boardNotice{Notice: n, Anchor: n.ID[strings.LastIndexByte(n.ID, '.')+1:], Day: calendar.DateOf(n.From).Long()}
-		if shown.Subject == "" {
-			shown.Subject = n.Title
-		}
+		shown.Subject = cmp.Or(n.Subject, n.Title)
 		if last, err := calendar.ParseDate(n.Objections); err == nil && n.MayObject(today.String()) {
 			shown.Object = last.Long()
 		}
@@ -155,17 +154,15 @@ func boardFor(kase record.Case, notices []record.Notice, day, today calendar.Dat
 	return page
 }
 
-// mask hides the given names of residents, and tells whether there were any. The first row of a table says what its columns are.
+// maskNames hides residents' given names in place, and reports whether body had any. A table's first row is its header.
 func mask(body blocks.Body) (hid bool) {
 	for _, b := range body {
 		hid = hid || len(b.Names) > 0 || len(b.Rows) > 1
 		for i := range b.Names {
 			b.Names[i] = identity.MaskName(b.Names[i])
 		}
-		for i := range b.Rows {
-			if i > 0 {
-				b.Rows[i] = blocks.Row{Head: identity.MaskName(b.Rows[i].Head), Text: identity.MaskName(b.Rows[i].Text)}
-			}
+		for i := 1; i < len(b.Rows); i++ {
+			b.Rows[i] = blocks.Row{Head: identity.MaskName(b.Rows[i].Head), Text: identity.MaskName(b.Rows[i].Text)}
 		}
 	}
 	return hid

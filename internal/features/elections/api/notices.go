@@ -20,7 +20,7 @@ type SeriesNotice struct {
 	Over   bool   `json:"over,omitempty" doc:"its stage has passed without it"`
 }
 
-// noticeSeries is the whole set: what hangs, and what is still to come on which day.
+// listNoticeSeries returns all notices of an election: the published ones, and the others with their planned days.
 func (s *Service) noticeSeries(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]SeriesNotice], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {
@@ -63,7 +63,7 @@ func (s *Service) noticeSeries(ctx context.Context, in *rest.CasePath) (*rest.Re
 	}
 	for _, issue := range issues {
 		n := SeriesNotice{Issue: issue, Over: left[issue.Stage] || !kase.State.Open()}
-		if kase.State.Open() { // it will be signed with the name of its day
+		if kase.State.Open() { // a future notice is signed with the unit's current name
 			n.By = record.BySuccessor(rename.Replace(n.By), units)
 		}
 		for _, d := range planned.row.Line {

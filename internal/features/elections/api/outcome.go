@@ -38,7 +38,7 @@ func quorumView(b count.Ballot, sheets []count.Sheet) QuorumView {
 	return v
 }
 
-// BallotOutcome is what a ballot, or an election, has come to.
+// BallotOutcome is the outcome of a ballot or of an election.
 type BallotOutcome struct {
 	State string `json:"state" enum:"counting,unconfirmed,failed,open,decided" doc:"open: valid, and another ballot is needed"`
 	Label string `json:"label"`
@@ -59,11 +59,11 @@ const unconfirmedLabel = "待监票人确认"
 type announced struct {
 	// ballots are those whose results the witness has confirmed, in order.
 	ballots []count.Ballot
-	// underWay tells that a further ballot has begun.
+	// underWay is true if a further ballot has begun.
 	underWay bool
 }
 
-// announcedOf reads the confirmed ballots of a case. A result is stored before the witness sees it, and enters the event log afterwards.
+// loadConfirmedResults reads a case's confirmed ballots. A result is stored before, and logged after, the witness confirms it.
 func (s *Service) announcedOf(ctx context.Context, kind procedure.Procedure, number string) (a announced, err error) {
 	events, err := s.Cases.Reader.Events(ctx, number, 0, 0)
 	if err != nil {
@@ -91,7 +91,6 @@ func (a announced) has(b count.Ballot) bool {
 	return b.Result != nil && slices.ContainsFunc(a.ballots, func(o count.Ballot) bool { return o.N == b.N })
 }
 
-// outcome says what a ballot has come to.
 func (a announced) outcome(b count.Ballot) BallotOutcome {
 	switch {
 	case len(b.Suspended()) > 0:
@@ -134,7 +133,7 @@ func (a announced) outcome(b count.Ballot) BallotOutcome {
 	return BallotOutcome{outcomeDecided, elected}
 }
 
-// main returns the last confirmed ballot on the whole list, and those that followed it. ok is false if there is none.
+// mainBallot returns the last confirmed ballot on the whole list, and the ballots after it. ok is false if there is none.
 func (a announced) main() (b count.Ballot, further []count.Ballot, ok bool) {
 	for i, b := range slices.Backward(a.ballots) {
 		if b.Tie == nil && !b.Election.Second {
@@ -144,7 +143,7 @@ func (a announced) main() (b count.Ballot, further []count.Ballot, ok bool) {
 	return b, nil, false
 }
 
-// The states of a planned day that only results give.
+// The states of a planned day that are derived from results.
 const (
 	dayFailed  = "failed"
 	daySkipped = "skipped"
@@ -152,8 +151,8 @@ const (
 	dayHeld    = "held"
 )
 
-// mark sets the states of the vote and of the steps after it from the results. Their dates and stages do not tell: the witness also
-// answers for a ballot that has failed, or that is counted again.
+// markSteps sets the states of the vote and of the later steps from the results. Dates and stages are not enough: the witness
+// also answers for a ballot that has failed, or that is counted again.
 func (a announced) mark(line []cases.DayMark, today calendar.Date) {
 	at := slices.IndexFunc(line, func(m cases.DayMark) bool { return m.Key == electing.VoteStep })
 	if at < 0 {
@@ -191,7 +190,7 @@ func (a announced) mark(line []cases.DayMark, today calendar.Date) {
 	}
 }
 
-// pending is the state of a step that is not done.
+// pendingState returns the state of an unfinished step that is planned for day.
 func pending(day, today calendar.Date) string {
 	switch {
 	case day.Before(today):
@@ -202,7 +201,6 @@ func pending(day, today calendar.Date) string {
 	return "coming"
 }
 
-// describe adds the turnout and the outcome of an election's last ballot to its row.
 func (p plannedElection) describe(row *ElectionRow, h count.Held) {
 	b := h.Ballot
 	row.Turnout = &TurnoutView{Day: b.Day.String(), Voters: b.Election.Voters, Stations: len(b.Stations)}
@@ -222,7 +220,7 @@ func (p plannedElection) describe(row *ElectionRow, h count.Held) {
 	}
 }
 
-// judge adds the votes that each office needs, and whether the result stands.
+// addVerdict adds whether the result is confirmed, and the votes that each office requires.
 func (v *CountedView) judge(b count.Ballot, confirmed bool) {
 	r := b.Result.Result
 	v.Confirmed = confirmed

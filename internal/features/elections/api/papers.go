@@ -9,7 +9,6 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// documents returns the printed papers of elections.
 func (s *Service) documents() []document.Kind {
 	return papers.Kinds(papers.Source{Hooks: s.Hooks, Counts: s.Counting, Rolls: s.Electorates, Readings: s.Readings, MayReadRoll: s.mayReadRoll,
 		Rulings: func(ctx context.Context) (electing.Rulings, error) { return s.Terms.Rulings(ctx) }})

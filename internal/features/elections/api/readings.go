@@ -27,7 +27,7 @@ type CountReading struct {
 	user string
 }
 
-// readings returns every entry of a ballot. Whoever sees the election sees who entered when, and so how often; sheets are the current ones.
+// listCountReadings returns every entry of a ballot's count sheets; sheets are the current ones. All users see who entered when.
 func (s *Service) readings(ctx context.Context, kase record.Case, b count.Ballot, sheets []count.Sheet) ([]CountReading, error) {
 	all, err := s.Counting.CountReadings(ctx, kase.Number, b.N)
 	if err != nil || len(all) == 0 {
@@ -51,7 +51,7 @@ func (s *Service) readings(ctx context.Context, kase record.Case, b count.Ballot
 		attempts[by]++
 		v := CountReading{Station: r.Station, Round: r.Round, Name: r.Name, At: r.At, Attempt: attempts[by], Outcome: outcome(r), user: r.By}
 		// The current sheet decides for earlier rounds too: a recount must not be copied from them.
-		settled := slices.ContainsFunc(sheets, func(s count.Sheet) bool { return s.Station == r.Station && s.Agreed() })
+		settled := count.SheetAt(sheets, r.Station).Agreed()
 		if reviews && (settled || !counts) && b.Closed(s.Clock.Now()) == nil {
 			v.Figures = r.Figures()
 			if len(r.Differs) > 0 {
@@ -72,7 +72,7 @@ func (s *Service) reviewsCount(ctx context.Context, kase record.Case, kind proce
 	return witnesses, err
 }
 
-// holdsAnywhere reports whether a person has one of the roles in any post, own or delegated, whichever the request acts in.
+// holdsAnyRole reports whether a user has one of the roles in any own or delegated post, not only in the active one.
 func holdsAnywhere(who *access.Principal, roles []procedure.Role) bool {
 	posts := slices.Clone(who.Posts)
 	for _, r := range who.Represents {
@@ -95,7 +95,7 @@ func outcome(r count.Reading) string {
 	return text
 }
 
-// repeated says who has entered a sheet more than twice. One correction is usual; more may be attempts to guess the other's figures.
+// warnOfRepeatedEntries names each user who entered a sheet more than twice, which may be guessing the other's figures.
 func repeated(readings []CountReading) (notes []string) {
 	for i, r := range readings {
 		last := !slices.ContainsFunc(readings[i+1:], func(o CountReading) bool { return o.Round == r.Round && o.Station == r.Station && o.user == r.user })

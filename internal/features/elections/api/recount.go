@@ -65,7 +65,7 @@ func (s *Service) chooseRecount(ctx context.Context, in *recountInput) (*rest.Do
 	return &rest.Done{}, s.Counting.ChangeBallot(ctx, in.Number, in.Ballot, func(b *count.Ballot) error { return b.ChooseRecount(choice) })
 }
 
-// awaitsWitness refuses a ballot whose result is not before the witness.
+// checkAwaitsWitness returns an error unless the ballot's result awaits the witness's confirmation.
 func (s *Service) awaitsWitness(ctx context.Context, kind procedure.Procedure, at BallotPath) error {
 	desk, err := s.Reader.CaseDesk(ctx, access.From(ctx).Scope, at.Number)
 	if err != nil {

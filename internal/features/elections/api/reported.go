@@ -8,7 +8,7 @@ import (
 	"gongzhi/internal/record"
 )
 
-// reported has a row for each election of a whole committee: how it was prepared, who could vote, what there was to vote on.
+// buildStatisticsSheet returns a row for each election of a whole committee: its preparation, voters and candidates.
 func (s *Service) reported(ctx context.Context, cases []record.Case, planned []plannedElection) (table.Sheet, error) {
 	all := table.Sheet{Name: "统计", Texts: []float64{36, 16, 12}, Heads: []any{"选举", "编号", "选举日"}}
 	voters, err := s.Electorates.Compositions(ctx, numbersOf(cases))
@@ -43,7 +43,8 @@ func (s *Service) reported(ctx context.Context, cases []record.Case, planned []p
 	return all, nil
 }
 
-// voterCells are what the voters' roll says of its people, with how many it says nothing about. Where it says nothing of anybody, there is no number.
+// voterCells returns two cells for each trait: the voters who have it, and those for whom it is unknown. Both are empty if it is
+// unknown for all.
 func voterCells(c electorate.Composition) (cells []any) {
 	for _, f := range [][2]int{{c.Women, c.SexOpen}, {c.Party, c.PartyOpen}, {c.Minority, c.PeopleOpen}} {
 		if f[1] == c.Voters {
@@ -55,7 +56,7 @@ func voterCells(c electorate.Composition) (cells []any) {
 	return cells
 }
 
-// meetings are those of residents and their representatives on which elections and resignations stand.
+// buildMeetingsSheet lists the meetings of residents or representatives that elections and resignations record.
 func (s *Service) meetings(ctx context.Context, unit string) (table.Sheet, error) {
 	all := table.Sheet{Name: "会议", Texts: []float64{36, 16, 16, 16, 12}, Heads: []any{"办件", "编号", "议题", "会议", "日期", "应到", "到会", "同意"}}
 	f := record.CaseFilter{Unit: unit}

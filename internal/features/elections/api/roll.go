@@ -41,7 +41,7 @@ type ElectorateRights struct {
 	Change bool `json:"change" doc:"bring it, correct it, and note and answer objections"`
 }
 
-// franchise is the roll of an election that the session sees.
+// rollAccess is the roll of an election together with the current user's rights to it.
 type franchise struct {
 	kase record.Case
 	of   electing.Franchise
@@ -50,7 +50,7 @@ type franchise struct {
 	may  ElectorateRights
 }
 
-// enrols is what the voters' roll of a case is judged by; the zero value: it has none.
+// loadFranchise returns the eligibility rules for a case's roll, or the zero value if the case has no roll.
 func (s *Service) enrols(ctx context.Context, kase record.Case) (electing.Franchise, error) {
 	readFranchise := s.Hooks[kase.Kind].Franchise
 	if readFranchise == nil {
@@ -67,7 +67,7 @@ func (s *Service) enrols(ctx context.Context, kase record.Case) (electing.Franch
 
 var errNoElectorate = procedure.Errorf(procedure.NotFound, electorate.CodeNone, "这个办件没有选民名单。")
 
-// franchise reads what a roll is judged by, and what the session may do with it.
+// loadRollAccess returns the rules of a visible case's roll and the user's rights to it.
 func (s *Service) franchise(ctx context.Context, number string) (f franchise, err error) {
 	if f.kase, err = s.Access.VisibleCase(ctx, number); err != nil {
 		return f, err
@@ -90,7 +90,7 @@ func (s *Service) withRights(ctx context.Context, f franchise) (franchise, error
 	}
 	kind, _ := s.Cases.Procedure(f.kase.Kind)
 	seats := access.From(ctx).Seats(f.kase.Kind)
-	if f.by, f.may.Change = access.Acting(seats, append(kind.Organisers[:len(kind.Organisers):len(kind.Organisers)], procedure.StreetOffice), f.of.Community, units); f.may.Change {
+	if f.by, f.may.Change = access.Acting(seats, append(slices.Clip(kind.Organisers), procedure.StreetOffice), f.of.Community, units); f.may.Change {
 		f.may.People = true
 		return f, nil
 	}
@@ -101,7 +101,7 @@ func (s *Service) withRights(ctx context.Context, f franchise) (franchise, error
 
 var errElectorate = procedure.Errorf(procedure.Forbidden, "electorate.forbidden", "只有选举委员会和街道可以更改选民名单。请交给他们办理。")
 
-// changing reads the roll for whoever may change it.
+// authorizeRollChange is loadRollAccess, but returns an error unless the user may change the roll now.
 func (s *Service) changing(ctx context.Context, number string) (franchise, error) {
 	f, err := s.franchise(ctx, number)
 	switch {
@@ -143,7 +143,7 @@ func (s *Service) getElectorate(ctx context.Context, in *rest.CasePath) (*rest.R
 		}
 	}
 	if v.May.People = f.may.People && !v.Anonymous; !v.May.People {
-		return rest.Answer(v), nil // objections and doubles name people
+		return rest.Answer(v), nil // objections and duplicates contain names
 	}
 	if v.Readings, err = s.Readings.Of(ctx, in.Number); err != nil {
 		return nil, err
@@ -159,7 +159,6 @@ func (s *Service) getElectorate(ctx context.Context, in *rest.CasePath) (*rest.R
 	return rest.Answer(v), err
 }
 
-// twice names the communities.
 func (s *Service) twice(ctx context.Context, found []electorate.Twice) ([]TwiceView, error) {
 	units, err := s.Access.Units(ctx)
 	views := make([]TwiceView, len(found))
@@ -203,8 +202,8 @@ func (s *Service) listRollVoters(ctx context.Context, in *rollVotersInput) (*res
 		page.Next = voters[in.Limit-1].No
 	}
 	for i := range page.Items {
-		page.Items[i].Prints = electorate.Prints{} // are for comparing; nobody is to recognise people by them
-		page.Items[i].Traits = electorate.Traits{} // are counted, and nobody's business one by one
+		page.Items[i].Prints = electorate.Prints{} // only for matching; users must not identify people by them
+		page.Items[i].Traits = electorate.Traits{} // only for statistics; never shown per person
 	}
 	return rest.Answer(page), nil
 }
@@ -216,7 +215,7 @@ type CorrectionInput struct {
 	Why    string                 `json:"why" minLength:"1" blank:"no" maxLength:"200"`
 }
 
-// CorrectionView is the version of a roll that a correction has made.
+// CorrectionView is the version of a roll that a correction has created.
 type CorrectionView struct {
 	electorate.Edition
 	Warnings []string `json:"warnings,omitempty" doc:"about nominees who were struck off"`
@@ -255,7 +254,7 @@ func (s *Service) correctElectorate(ctx context.Context, in *rest.CaseBody[Corre
 	return rest.Answer(v), err
 }
 
-// struckNominees warns of the nominees among the lines that are about to be struck off.
+// warnOfStruckNominees returns a warning for each nominee whose roll number is in strike.
 func (s *Service) struckNominees(ctx context.Context, f franchise, strike []string) (warnings []string, err error) {
 	var names []string
 	for _, p := range f.of.Nominees {

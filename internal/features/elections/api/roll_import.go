@@ -70,7 +70,7 @@ type ElectorateReport struct {
 	Fingerprint string                     `json:"fingerprint"`
 }
 
-// occasion is what a roll is judged by. People are found on two rolls only under one key, so it is that of no case.
+// loadOccasion returns the parameters for reading a roll. The key is the district's, so that people match across rolls.
 func (s *Service) occasion(ctx context.Context, f franchise) (electorate.Occasion, error) {
 	key, err := s.PeopleKey(ctx, "elections of "+f.at.District)
 	return electorate.Occasion{Day: f.of.Day, Mode: f.of.Mode, Months: f.of.Months, Residence: f.of.Residence, ResidenceLaw: f.of.ResidenceLaw, Key: key}, err
@@ -78,7 +78,7 @@ func (s *Service) occasion(ctx context.Context, f franchise) (electorate.Occasio
 
 var rollImport = roll.Import{Name: "选民名单", NotAccepted: "electorate.accept", NoReason: "electorate.why", Unanswered: "electorate.questions", BadRows: "electorate.bad_rows"}
 
-// readElectorate reads a file. What the community has answered before about the same headings need not be answered again.
+// readElectorate parses an uploaded roll, reusing the community's earlier answers about the same headings.
 func (s *Service) readElectorate(ctx context.Context, f franchise, file huma.FormFile, answered string, add bool) (electorate.Report, error) {
 	upload, err := rest.TableUpload(file, answered, electorate.MaxBytes)
 	if err != nil {
@@ -132,7 +132,7 @@ func (s *Service) checkElectorate(ctx context.Context, in *electorateCheckInput)
 	return rest.Answer(v), err
 }
 
-// importElectorate stores a roll anew. Nothing is stored unless the person has accepted the report.
+// importElectorate stores an uploaded roll as a new version, provided that the user has accepted its report.
 func (s *Service) importElectorate(ctx context.Context, in *electorateImportInput) (*rest.Reply[electorate.Edition], error) {
 	f, err := s.changing(ctx, in.Number)
 	if err != nil {
@@ -175,7 +175,7 @@ func (s *Service) importElectorate(ctx context.Context, in *electorateImportInpu
 	return rest.Answer(v), err
 }
 
-// formerRoll is the roll that a by-election can take over; nil: there is none. Other people vote by it where the mode is another.
+// findFormerRoll returns the roll that a by-election can take over, or nil. It must have the same election mode.
 func (s *Service) formerRoll(ctx context.Context, f franchise) (*electorate.Former, error) {
 	if !f.of.Partial || f.of.Mode == "" {
 		return nil, nil
@@ -194,7 +194,7 @@ func (s *Service) formerRoll(ctx context.Context, f franchise) (*electorate.Form
 	return &former, nil
 }
 
-// takeOverRoll begins the roll of a by-election with everybody who could vote last time. It is checked and corrected like any other.
+// takeOverRoll copies the community's last roll to a by-election, where it is checked and corrected like any other.
 func (s *Service) takeOverRoll(ctx context.Context, in *rest.CasePath) (*rest.Reply[electorate.Edition], error) {
 	f, err := s.changing(ctx, in.Number)
 	if err != nil {

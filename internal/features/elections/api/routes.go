@@ -7,9 +7,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-var (
-	keepTerms = policy.Policy{Who: policy.InRole, Roles: []procedure.Role{procedure.StreetOffice, procedure.Admin}, Object: policy.Visible}
-)
+var keepTerms = policy.Policy{Who: policy.InRole, Roles: []procedure.Role{procedure.StreetOffice, procedure.Admin}, Object: policy.Visible}
 
 func (s *Service) routes() []rest.Route {
 	return []rest.Route{

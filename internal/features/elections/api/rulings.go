@@ -22,7 +22,7 @@ func rulingsOn(all electing.Rulings, c record.Case, community string) electing.R
 	return shown
 }
 
-// markRuled takes those out of a result who have lost their seats to a ruling. The votes stay.
+// applyRulings removes from the result the winners whom a ruling has unseated. Their votes stay.
 func (b *ElectionBallot) markRuled(rulings electing.Rulings) {
 	v := b.Result
 	if v == nil {
@@ -42,14 +42,12 @@ func (b *ElectionBallot) markRuled(rulings electing.Rulings) {
 	}
 }
 
-// markRuled does the same for the outcome on the board.
 func (r *ElectionRow) markRuled(rulings electing.Rulings) {
 	if r.Outcome != nil {
 		r.Outcome = new(r.Outcome.ruled(rulings))
 	}
 }
 
-// ruled is the outcome of a ballot after the rulings on its election.
 func (o BallotOutcome) ruled(rulings electing.Rulings) BallotOutcome {
 	switch {
 	case rulings.Void():

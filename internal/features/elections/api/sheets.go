@@ -67,13 +67,13 @@ type EnteredBy struct {
 
 func electionLink(number string) string { return "/elections/" + url.PathEscape(number) }
 
-// counter is as whom the session may enter count sheets: in a post that organises or watches the election, at the community or above it.
+// findCountActor reports whether, and as which actor, the user may enter count sheets: as an organiser or a witness.
 func (s *Service) counter(ctx context.Context, kase record.Case) (procedure.Actor, bool, error) {
 	kind, _ := s.Cases.Procedure(kase.Kind)
 	return s.acting(ctx, kase, access.Enterers(kind))
 }
 
-// acting is as whom the session has one of the roles at the community of an election or above it.
+// findActor reports whether, and as which actor, the user has one of the roles at an election's community or above it.
 func (s *Service) acting(ctx context.Context, kase record.Case, roles []procedure.Role) (procedure.Actor, bool, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
@@ -90,8 +90,7 @@ func (s *Service) acting(ctx context.Context, kase record.Case, roles []procedur
 	return by, enters, nil
 }
 
-// recusedOn refuses the session where it must recuse itself from the stage that depends on some work: the count
-// sheets, or the roll.
+// checkRecusal returns an error if the user is recused from the stage that requires work: the count sheets or the roll.
 func (s *Service) recusedOn(ctx context.Context, kase record.Case, work procedure.Precondition) error {
 	kind, _ := s.Cases.Procedure(kase.Kind)
 	for _, stage := range kind.Stages {
@@ -102,7 +101,7 @@ func (s *Service) recusedOn(ctx context.Context, kase record.Case, work procedur
 	return nil
 }
 
-// unrecused reports whether the session may do some work, for the buttons of a page.
+// isFreeOfRecusal reports whether checkRecusal passes. Pages use it to decide which buttons to show.
 func (s *Service) unrecused(ctx context.Context, kase record.Case, work procedure.Precondition) (bool, error) {
 	h, err := procedure.Mendable(s.recusedOn(ctx, kase, work))
 	return h.Why == "", err
@@ -144,7 +143,6 @@ func (s *Service) sheetsReady(ctx context.Context, number string) error {
 
 var errNotCounting = procedure.Errorf(procedure.Forbidden, "count.forbidden", "只有选举委员会、监票人和街道可以录入计票单。请交给他们办理。")
 
-// enterCount takes one person's reading of a count sheet.
 func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[CountSheetView], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {

@@ -40,10 +40,6 @@ type TermView struct {
 	May       bool   `json:"may,omitempty" doc:"the session may enter the day"`
 }
 
-type termsInput struct {
-	Unit string `query:"unit" maxLength:"32" doc:"with everything below it"`
-}
-
 // TermsInput is a request to enter the last days of terms.
 type TermsInput struct {
 	Items []TermInput `json:"items" minItems:"1" maxItems:"2000"`
@@ -55,7 +51,7 @@ type TermInput struct {
 	Ends      string `json:"ends" maxLength:"10" doc:"2027-03-01; empty takes back what was entered"`
 }
 
-// enters are the paths below which the session may enter the ends of terms.
+// editableTermPaths returns the unit paths below which the user may enter the ends of terms.
 func (s *Service) enters(ctx context.Context) ([]string, error) {
 	units, err := s.Access.Units(ctx)
 	var g record.Grant
@@ -67,7 +63,7 @@ func (s *Service) enters(ctx context.Context) ([]string, error) {
 	return g.Paths, err
 }
 
-func (s *Service) listTerms(ctx context.Context, in *termsInput) (*rest.Reply[TermList], error) {
+func (s *Service) listTerms(ctx context.Context, in *committeesInput) (*rest.Reply[TermList], error) {
 	rules, err := s.Terms.TermRules(ctx, access.From(ctx).District)
 	if err != nil {
 		return nil, err
@@ -107,7 +103,7 @@ func (s *Service) listTerms(ctx context.Context, in *termsInput) (*rest.Reply[Te
 	return rest.Answer(list), nil
 }
 
-// enterTerms keeps all days or none.
+// enterTerms stores the entered ends of terms, all or none.
 func (s *Service) enterTerms(ctx context.Context, in *rest.Body[TermsInput]) (*rest.Done, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {

@@ -3,6 +3,7 @@ package api
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"time"
 
@@ -103,9 +104,7 @@ func (s *Service) totals(ctx context.Context, cases []record.Case, planned []pla
 		streets[street] = t
 		all.Total.add(planned[i].announced, rulings.About(cases[i].Number), refilled[community])
 	}
-	for _, t := range streets {
-		all.Streets = append(all.Streets, t)
-	}
+	all.Streets = slices.AppendSeq(all.Streets, maps.Values(streets))
 	slices.SortFunc(all.Streets, func(a, b StreetTotal) int { return cmp.Compare(a.Street, b.Street) })
 	return all, nil
 }

@@ -16,13 +16,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-type electionsFileInput struct {
-	Unit string `query:"unit" maxLength:"32" doc:"with everything below it"`
-}
-
-// electionsXLSX is the board as a workbook: the days of the elections that go on, and every count, also of those that have ended, with what
-// is reported of them.
-func (s *Service) electionsXLSX(ctx context.Context, in *electionsFileInput) (*rest.Stream, error) {
+// electionsXLSX exports the board as a workbook: the schedules of open elections, and the counts and statistics of all.
+func (s *Service) electionsXLSX(ctx context.Context, in *committeesInput) (*rest.Stream, error) {
 	days := table.Sheet{Name: "进度", Texts: []float64{36, 16, 12, 9}, Heads: []any{"选举", "编号", "选举日", "已过期（项）"}}
 	votes := table.Sheet{Name: "计票", Texts: []float64{36, 16, 12, 16}, Heads: []any{"选举", "编号", "投票日", "场次", "发出选票", "收回选票", "职务", "应选", "姓名", "赞成票", "当选", "当选所需票数", "差几票", "本场结果", "说明"}}
 	people := table.Sheet{Name: "构成", Texts: []float64{36, 16, 12}, Heads: []any{"选举", "编号", "选举日", "当选（人）", "妇女", "党员", "政治面貌未登记", "一肩挑", "外地户籍", "户籍未登记"}}
@@ -112,9 +107,7 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsFileInput) (*r
 	if err != nil {
 		return nil, err
 	}
-	for range steps {
-		days.Texts = append(days.Texts, 16)
-	}
+	days.Texts = append(days.Texts, slices.Repeat([]float64{16}, len(steps))...)
 	for i, row := range days.Rows {
 		days.Rows[i] = append(append(row, slices.Repeat([]any{""}, len(days.Heads)-len(row))...), outcomes[i]...)
 	}
@@ -141,7 +134,7 @@ func (r ElectionRow) summary() []any {
 	return []any{label, notes}
 }
 
-// dayCells is one election: each step in its column, which it adds where no election before had it.
+// dayCells returns an election's row with each step in its column. It appends the columns of new steps to steps and heads.
 func dayCells(row ElectionRow, steps *[]string, heads *[]any) []any {
 	named := len(*heads) - len(*steps)
 	cells := []any{row.Case.Title, row.Case.Number, row.Day, row.Late}
@@ -159,13 +152,13 @@ func dayCells(row ElectionRow, steps *[]string, heads *[]any) []any {
 	return cells
 }
 
-// cells are the figures in the order of their headings.
+// cells returns the figures in the order of the sheet's headings.
 func (f CommitteeFigures) cells() []any {
 	return []any{f.People, f.Women, f.Party, f.PartyOpen, f.Both, f.Elsewhere, f.HukouOpen}
 }
 
-// turnoutCells has a row for every polling station whose sheet is agreed on or left out, and one for all of them. Where nobody has noted who collected a
-// ballot paper, that cell is empty.
+// turnoutCells returns a row for each station whose sheet is agreed or left out, and a row of totals. The cell of handouts is
+// empty if none were recorded.
 func turnoutCells(c record.Case, b count.Ballot, outcome BallotOutcome, sheets []count.Sheet, papers electorate.Attendance) [][]any {
 	about := []any{c.Title, c.Number, b.Day.String()}
 	noted := func(came int) any {
@@ -201,7 +194,6 @@ func turnoutCells(c record.Case, b count.Ballot, outcome BallotOutcome, sheets [
 	return append(rows, total)
 }
 
-// positive leaves the cell of a zero empty.
 func positive(n int64) any {
 	if n == 0 {
 		return ""
@@ -209,7 +201,7 @@ func positive(n int64) any {
 	return n
 }
 
-// countCells is a ballot with a row for everybody who was given a vote; one to which too few came has one row.
+// countCells returns a row for each person who received votes in a ballot, or a single row if too few voters took part.
 func countCells(c record.Case, b ElectionBallot, result rules.ElectionResult, rulings electing.Rulings) (rows [][]any) {
 	about := []any{c.Title, c.Number, b.Day, b.Title, b.Result.Issued, b.Result.Returned}
 	for _, o := range b.Result.Offices {
@@ -236,7 +228,7 @@ func countCells(c record.Case, b ElectionBallot, result rules.ElectionResult, ru
 	return rows
 }
 
-// whyNoSeat says why somebody with enough votes for an office is not marked as elected; empty: that is not the case.
+// whyNoSeat returns why a person with enough votes for an office is not marked as elected, or "" if that does not apply.
 func whyNoSeat(result rules.ElectionResult, rulings electing.Rulings, office rules.Office, name string) string {
 	for _, o := range result.Offices {
 		switch {

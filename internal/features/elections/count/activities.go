@@ -34,25 +34,25 @@ type Opening struct {
 	Day     calendar.Date    `json:"day"`
 	Figures map[string]int64 `json:"figures,omitempty"` // of the case, for the first ballot
 	AsOf    procedure.AsOf   `json:"as_of,omitzero"`
-	// Revised marks the count of a ballot whose result is published, after somebody has left or was found unfit.
+	// Revised marks the count of a ballot whose result is published, after a person has left or was found unfit.
 	Revised bool `json:"revised,omitempty"`
 }
 
 // Judged is the result of CountBallot.
 type Judged struct {
 	procedure.Counted
-	Why string `json:"why,omitempty"` // what people have to mend before it can be counted
+	Why string `json:"why,omitempty"` // what users must correct before the ballot can be counted
 	// Excess is how many stations returned more ballots than they issued.
 	Excess int `json:"excess,omitempty"`
 	// Doubtful is how many stations have an implausible sheet.
 	Doubtful int `json:"doubtful,omitempty"`
 	// Unlisted is how many of the elected are not on the voters' roll.
 	Unlisted int `json:"unlisted,omitempty"`
-	// Voided is what the void boxes have done to the result; empty: there are none.
+	// Voided is the effect of the void boxes on the result; empty if there are none.
 	Voided electing.VoidEffect `json:"voided,omitempty"`
 	// Unvetted is how many of the elected are write-ins whom nobody has vetted.
 	Unvetted int `json:"unvetted,omitempty"`
-	// Changed tells that a revised count has another result than the published one.
+	// Changed is true if a revised count differs from the published result.
 	Changed bool `json:"changed,omitempty"`
 }
 
@@ -79,7 +79,7 @@ func (c *Activities) OpenBallot(ctx context.Context, o Opening) error {
 		return err
 	}
 	if len(ballots) >= o.N {
-		return nil // told twice
+		return nil // a repeated call
 	}
 	e, stations, err := c.elect(ctx, o.Number, o.Figures)
 	if err != nil {
@@ -108,7 +108,7 @@ func (c *Activities) loadCase(ctx context.Context, number string) (electing.Hook
 	return c.Hooks[filed.Kind], filed.Form, nil
 }
 
-// unlisted compares those whom a case has elected so far with its voters' roll.
+// findUnlistedWinners returns the winners so far whose eligibility the voters' roll puts in doubt.
 func (c *Activities) unlisted(ctx context.Context, number string, seated []rules.Seated) ([]string, error) {
 	hooks, form, err := c.loadCase(ctx, number)
 	if err != nil || hooks.Unlisted == nil {
@@ -117,6 +117,7 @@ func (c *Activities) unlisted(ctx context.Context, number string, seated []rules
 	return hooks.Unlisted(ctx, number, form, electedOf(seated))
 }
 
+// loadElection returns the election and the stations of a case's form. A settled roll overrides its number of voters.
 func (c *Activities) elect(ctx context.Context, number string, figures map[string]int64) (rules.Election, []electing.Station, error) {
 	hooks, form, err := c.loadCase(ctx, number)
 	if err != nil {
@@ -158,7 +159,7 @@ func Ready(ctx context.Context, r Reader, number string) error {
 	return last.Ready(sheets)
 }
 
-// CountBallot counts the last ballot. It may be called again after somebody's election has become void.
+// CountBallot counts the last ballot. It may be called again after a winner's election has become void.
 func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err error) {
 	ctx = o.AsOf.Context(ctx)
 	ballots, err := c.Store.ElectionBallots(ctx, o.Number)
@@ -173,7 +174,7 @@ func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err 
 	if err != nil {
 		return j, err
 	}
-	now, _, err := c.elect(ctx, o.Number, o.Figures) // who must not sit is said in the application, also later
+	now, _, err := c.elect(ctx, o.Number, o.Figures) // the current form says who is barred or retired
 	if err != nil {
 		return j, err
 	}
@@ -211,7 +212,7 @@ func (c *Activities) RecountBallot(ctx context.Context, number string, n int) er
 // Counted returns the summary of a counted ballot.
 func (b Ballot) Counted() procedure.Counted { return b.Result.summary(b) }
 
-// summary is a result in numbers.
+// summary returns the result of ballot b in numbers, without names.
 func (r Result) summary(b Ballot) procedure.Counted {
 	c := procedure.Counted{Ballot: b.N, State: r.Result.State, Next: r.Result.Next, Voters: b.Election.Voters, Issued: r.Sheet.Issued, Returned: r.Sheet.Returned,
 		Sitting: int64(len(r.Result.Seated)), Short: slices.ContainsFunc(r.Open, rules.Contest.Short)}

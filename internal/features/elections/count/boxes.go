@@ -11,7 +11,7 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// Error codes of stations that a decision concerns.
+// Error codes for stations that are subject to a decision.
 const (
 	CodeSuspended = "count.suspended" // its poll is suspended
 	CodeVoid      = "count.void"      // its box is void
@@ -86,7 +86,6 @@ func SheetAt(sheets []Sheet, station string) Sheet {
 	return Sheet{Station: station}
 }
 
-// inState returns the stations that are in a state.
 func (b Ballot) inState(state electing.BoxState) (names []string) {
 	for _, s := range b.Stations {
 		if b.Box(s.Name).State == state {
@@ -133,7 +132,7 @@ func (b Ballot) BoxNote(station string) string {
 	return ""
 }
 
-// unsealed refuses a station whose poll is suspended or whose box is void.
+// checkBoxUsable returns an error if a station's poll is suspended or its box is void.
 func (b Ballot) unsealed(station string) error {
 	switch b.Box(station).State {
 	case electing.BoxSuspended:
@@ -161,7 +160,7 @@ func (b Ballot) Issues(station string, today calendar.Date) error {
 }
 
 // Admits returns an error unless a voter who holds no ballot paper may collect one at a station. discarded is the station at which a
-// repeated poll has discarded the voter's paper; empty: none has.
+// repeated poll has discarded the voter's ballot paper; empty: none has.
 func (b Ballot) Admits(station, discarded string) error {
 	repoll := b.Latest(station, electing.Repoll)
 	switch {

@@ -7,7 +7,7 @@ import (
 	"gongzhi/rules"
 )
 
-// runners returns those from whom the candidates of the ballot after a counted one are taken.
+// nextRunners returns the runners-up from whom the candidates of the ballot after result r are taken.
 func (b Ballot) runners(r Result) []rules.Runners {
 	b.Result = &r
 	switch {
@@ -19,7 +19,7 @@ func (b Ballot) runners(r Result) []rules.Runners {
 	return nil
 }
 
-// judgeCandidates adds to a count what follows for the candidates. b has the result of an earlier count, if there was one.
+// assessCandidates sets r.Runners, j.Changed, j.Short and j.Unvetted. b.Result is the earlier count, if any.
 func (c *Activities) judgeCandidates(ctx context.Context, o Opening, b Ballot, list rules.Election, r *Result, j *Judged) error {
 	r.Runners = b.runners(*r)
 	if old := b.Result; old != nil && o.Revised {
@@ -38,7 +38,7 @@ func (c *Activities) judgeCandidates(ctx context.Context, o Opening, b Ballot, l
 	return err
 }
 
-// electedOf returns those of a committee whom this case has elected.
+// electedNames returns the names of the seated members whom this case has elected.
 func electedOf(seated []rules.Seated) (names []string) {
 	for _, s := range seated {
 		if !s.Sitting {

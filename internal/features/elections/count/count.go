@@ -18,11 +18,11 @@ import (
 const (
 	CodeBallot  = "count.ballot"  // there is no such ballot, or it is counted
 	CodeStation = "count.station" // no such polling station
-	CodeOthers  = "count.others"  // somebody who is not voted on
+	CodeOthers  = "count.others"  // a name that cannot receive votes
 	CodeSame    = "count.same"    // both sheets would be one person's
 	CodeSettled = "count.settled" // the sheet is agreed on
 	CodeSheets  = "count.sheets"  // a sheet is missing, or two people disagree
-	CodeResult  = "count.result"  // the sheets together are those of no ballot
+	CodeResult  = "count.result"  // the sum of the sheets is impossible
 	CodeClosed  = "count.closed"  // nobody collects a ballot paper any more
 )
 
@@ -49,7 +49,7 @@ type Ballot struct {
 	Kind     Kind               `json:"kind"`
 	Day      calendar.Date      `json:"day"`
 	Election rules.Election     `json:"election"`
-	Tie      *rules.Revote      `json:"tie,omitempty"` // who votes are given to, where they were equal
+	Tie      *rules.Revote      `json:"tie,omitempty"` // the tied candidates, in a tie-break
 	Stations []electing.Station `json:"stations"`
 	Result   *Result            `json:"result,omitempty"`
 	Round    int                `json:"round,omitempty"` // how often its sheets were set aside, to count again
@@ -88,7 +88,7 @@ func (h Held) Turnout() (issued, returned int64, stations int) {
 		return r.Sheet.Issued, r.Sheet.Returned, len(h.Ballot.Stations)
 	}
 	void := h.Ballot.takingPart(false)
-	issued, returned, stations = void.Issued, void.Returned, len(h.Ballot.inState(electing.BoxVoid))
+	issued, returned, stations = void.Issued, void.Returned, len(h.Ballot.Voided())
 	for _, s := range h.Sheets {
 		if !s.Agreed() || h.Ballot.isVoid(s.Station) {
 			continue
@@ -113,7 +113,7 @@ type Entry struct {
 	Third bool `json:"third,omitempty"`
 	// Explanation says why an implausible sheet is right.
 	Explanation string `json:"explanation,omitempty"`
-	// Ask has an implausible sheet without an explanation refused. It is not stored.
+	// Ask makes the store refuse an implausible sheet that has no explanation. It is not stored.
 	Ask bool `json:"-"`
 	// Came is how many voters had been noted as collecting a ballot paper at the station.
 	Came int64 `json:"came,omitempty"`
@@ -198,7 +198,7 @@ func value(list []figure, what string) int64 {
 	return list[i].n
 }
 
-// figures are all numbers of a sheet with what they say.
+// listFigures returns all numbers of an entry, each with its label.
 func figures(e Entry, known spellings) []figure {
 	s := known.sheet(e.Count)
 	all := []figure{{"签到人数", s.SignedIn}, {"发出选票", s.Issued}, {"收回选票", s.Returned}}
@@ -224,7 +224,7 @@ func (b Ballot) HandsOut(station string, sheets []Sheet) error {
 	if err := b.unsealed(station); err != nil {
 		return err
 	}
-	if b.Result != nil || slices.ContainsFunc(sheets, func(s Sheet) bool { return s.Station == station && s.Agreed() }) {
+	if b.Result != nil || SheetAt(sheets, station).Agreed() {
 		return procedure.Errorf(procedure.Conflict, CodeClosed, "%s的投票已经结束，计票单已经核对，领票登记不能再改。", station)
 	}
 	return nil
@@ -261,20 +261,19 @@ func (b Ballot) Check(station string, s rules.CountSheet) error {
 	return nil
 }
 
-// Ready refuses a count for which a sheet is missing, or on which two people disagree.
+// CheckReady returns an error if a station is suspended, its sheet is missing, or its two entries differ.
 func (b Ballot) Ready(sheets []Sheet) error {
 	for _, station := range b.Stations {
-		i := slices.IndexFunc(sheets, func(s Sheet) bool { return s.Station == station.Name })
-		switch {
+		switch sheet := SheetAt(sheets, station.Name); {
 		case b.isVoid(station.Name):
 		case b.unsealed(station.Name) != nil:
 			return b.unsealed(station.Name)
-		case i < 0 || sheets[i].First == nil:
+		case sheet.First == nil:
 			return procedure.Errorf(procedure.Conflict, CodeSheets, "%s还没有录入计票单。", station.Name)
-		case sheets[i].Second == nil:
-			return procedure.Errorf(procedure.Conflict, CodeSheets, "%s的计票单只有%s一人录入，须由另一人再录一次。", station.Name, sheets[i].First.Name)
-		case !sheets[i].Agreed():
-			return procedure.Errorf(procedure.Conflict, CodeSheets, "%s的计票单两人录入不一致：%s。请对照纸质计票单改正。", station.Name, sheets[i].Differences()[0].What)
+		case sheet.Second == nil:
+			return procedure.Errorf(procedure.Conflict, CodeSheets, "%s的计票单只有%s一人录入，须由另一人再录一次。", station.Name, sheet.First.Name)
+		case !sheet.Agreed():
+			return procedure.Errorf(procedure.Conflict, CodeSheets, "%s的计票单两人录入不一致：%s。请对照纸质计票单改正。", station.Name, sheet.Differences()[0].What)
 		}
 	}
 	return nil
@@ -309,13 +308,13 @@ type Store interface {
 	Reader
 	// OpenBallot adds a ballot. It is idempotent.
 	OpenBallot(ctx context.Context, number string, b Ballot) error
-	// CancelBallot deletes a ballot unless a paper was handed out or a sheet entered, and reports whether it is gone. It is idempotent.
+	// CancelBallot deletes a ballot unless a ballot paper was handed out or a sheet entered, and reports whether it is gone. It is idempotent.
 	CancelBallot(ctx context.Context, number string, n int) (bool, error)
 	// EnterCount adds one person's entry to the sheet of a station.
 	EnterCount(ctx context.Context, number string, n int, station string, e Entry) (Sheet, error)
 	// SettleBallot stores the result of a ballot. A nil result sets aside the sheets that the witness has chosen, or all.
 	SettleBallot(ctx context.Context, number string, n int, r *Result) error
-	// AddIncident has a decision about stations take effect. stations are those of the form. It is idempotent.
+	// AddIncident applies a decision about stations. stations are those of the form. It is idempotent.
 	AddIncident(ctx context.Context, number string, n int, i electing.Incident, stations []electing.Station) error
 	// ReopenSheets sets aside the sheets of one round of a ballot that has no result. It is idempotent.
 	ReopenSheets(ctx context.Context, number string, n, round int) error

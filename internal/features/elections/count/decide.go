@@ -17,7 +17,7 @@ type Deciding struct {
 	AsOf     procedure.AsOf    `json:"as_of"` // its command identifies the decision
 }
 
-// DecideStations has a decision about polling stations take effect in a ballot whose result is not announced.
+// DecideStations applies a decision about polling stations to a ballot whose result is not announced.
 func (c *Activities) DecideStations(ctx context.Context, d Deciding) error {
 	ctx = d.AsOf.Context(ctx)
 	_, stations, err := c.elect(ctx, d.Number, d.Figures)

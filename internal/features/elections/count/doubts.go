@@ -10,13 +10,13 @@ import (
 	"gongzhi/rules"
 )
 
-// CodeDoubtful refuses an implausible count sheet that comes without an explanation, if its sender wants to be asked.
+// CodeDoubtful is the error code for an implausible count sheet that has Entry.Ask set and no explanation.
 const CodeDoubtful = "count.doubtful"
 
 // UnreturnedFigure is the share of a station's ballots, in per cent, that may stay out of the box without an explanation.
 const UnreturnedFigure = "sheet_unreturned"
 
-// doubt is something implausible on a sheet. check tells the person who enters it what to look at.
+// doubt is an implausible fact on a sheet. check is what the user who enters the sheet should verify.
 type doubt struct{ fact, check string }
 
 type doubts []doubt
@@ -25,8 +25,8 @@ func (d *doubts) add(check, format string, args ...any) {
 	*d = append(*d, doubt{fmt.Sprintf(format, args...), check})
 }
 
-// Question asks for the explanation of an entry that has passed Check but is implausible, if the entry wants that. It reads nothing of
-// anybody else's entry.
+// Question returns an error if an entry that passed Check is implausible, has Ask set and has no explanation. It does
+// not read any other user's entry.
 func (b Ballot) Question(station string, e Entry) error {
 	found := b.doubts(station, e)
 	if !e.Ask || len(found) == 0 || e.Explanation != "" {
@@ -39,7 +39,7 @@ func (b Ballot) Question(station string, e Entry) error {
 	return procedure.Errorf(procedure.Invalid, CodeDoubtful, "%s的计票单有疑点：%s。请对照纸质计票单核对；确实如此的，在「说明」里写明原因再提交。", station, strings.Join(lines, "；"))
 }
 
-// questioned returns the doubts about an agreed sheet. ok is false if there are none.
+// doubtsOnAgreedSheet returns the doubts and explanations of an agreed sheet. ok is false if there are no doubts.
 func (b Ballot) questioned(s Sheet) (q electing.Questioned, ok bool) {
 	last := s.Second // it was compared with the handouts as they stand
 	if s.First.At.After(last.At) {
@@ -106,7 +106,7 @@ func (b Ballot) doubts(station string, e Entry) (d doubts) {
 	return d
 }
 
-// office finds ballots that the counts of one office leave unexplained, and figures that seem to be in the wrong place.
+// checkOffice adds doubts for ballots that an office's counts leave unexplained, and for figures that seem misplaced.
 func (d *doubts) office(c rules.Contest, o rules.OfficeCount, returned int64) {
 	label, marked := c.Office.Label(), returned-o.Void-o.Blank
 	if o.Void+o.Blank > marked {

@@ -7,8 +7,7 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// CountMembers returns how many members a recall or a departure leaves on its
-// committee.
+// CountMembers returns how many members a recall or a departure leaves on its committee.
 func (c *Activities) CountMembers(ctx context.Context, number string) (electing.Remaining, error) {
 	hooks, form, err := c.loadCase(ctx, number)
 	if err != nil {

@@ -6,13 +6,14 @@ import (
 
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
 // spellings maps folded names to the spelling under which an election counts a person. The first spelling seen is kept.
 type spellings map[string]string
 
-// spellings starts from everybody whom the ballot already knows.
+// knownSpellings returns the spellings of all names that the ballot already has.
 func (b Ballot) spellings() spellings {
 	known := spellings{}
 	for _, c := range slices.Concat(b.Contests(), b.Election.Contests) {
@@ -28,6 +29,7 @@ func (b Ballot) spellings() spellings {
 	return known
 }
 
+// respell returns the known spelling of a name, and records the name if it is new.
 func (known spellings) of(name string) string {
 	key := identity.FoldName(name)
 	if _, seen := known[key]; !seen {
@@ -66,7 +68,7 @@ func (b Ballot) checkWriteIns(s rules.CountSheet) error {
 	}
 	for _, o := range s.Offices {
 		for _, v := range o.Votes {
-			if _, note := identity.SplitRemark(v.Name); note != "" || containsName(candidates, v.Name) {
+			if _, note := identity.SplitRemark(v.Name); note != "" || electing.HasName(candidates, v.Name) {
 				continue
 			}
 			namesakes := slices.DeleteFunc(slices.Clone(candidates), func(c string) bool { return identity.BareName(c) != identity.FoldName(v.Name) })
@@ -106,9 +108,5 @@ func (e Entry) Renamed(names map[string]string) Entry {
 
 // isCandidate reports whether a name is on the ballot paper.
 func (b Ballot) isCandidate(name string) bool {
-	return slices.ContainsFunc(b.Contests(), func(c rules.Contest) bool { return containsName(c.Candidates, name) })
-}
-
-func containsName(names []string, name string) bool {
-	return slices.ContainsFunc(names, func(other string) bool { return identity.SameName(name, other) })
+	return slices.ContainsFunc(b.Contests(), func(c rules.Contest) bool { return electing.HasName(c.Candidates, name) })
 }

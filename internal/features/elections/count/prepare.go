@@ -7,8 +7,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Prepare returns the ballot that follows the former ones, without its day. list holds the candidates in force. The papers that are
-// printed beforehand and the ballot that opens on the day both come from here.
+// Prepare returns the ballot that follows the former ones, without its day. list holds the current candidates. Both the ballot
+// papers that are printed in advance and the ballot that opens on the day come from it.
 func Prepare(former []Ballot, kind Kind, list rules.Election, stations []electing.Station) (Ballot, error) {
 	var last Ballot
 	if len(former) > 0 {

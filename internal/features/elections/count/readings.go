@@ -16,7 +16,7 @@ type Reading struct {
 	Agreed  bool // it settled the sheet
 }
 
-// Readings returns the entries that led through the versions of one sheet, oldest first.
+// Readings derives the individual entries from the successive versions of one sheet, oldest first.
 func Readings(round int, versions []Sheet) (all []Reading) {
 	var before Sheet
 	for _, s := range versions {

@@ -16,7 +16,7 @@ type Recount struct {
 	At       time.Time `json:"at"`
 }
 
-// ChooseRecount adds a choice for the current result. The latest one holds.
+// ChooseRecount records a choice of stations for the current result. The latest choice applies.
 func (b *Ballot) ChooseRecount(r Recount) error {
 	if b.Result == nil {
 		return procedure.Errorf(procedure.Conflict, CodeBallot, "第 %d 次投票还没有计票，不用重新清点。", b.N)

@@ -41,6 +41,7 @@ func (a *Summaries) AnnulledElections(ctx context.Context, numbers []string) (al
 	return all, nil
 }
 
+// wasRepeated reports whether the community has completed a valid election after the void one with that number.
 func (a *Summaries) repeated(ctx context.Context, number, community string, rulings electing.Rulings) (bool, error) {
 	void, err := a.Cases.Filed(ctx, number)
 	if err != nil || void == nil {

@@ -54,7 +54,6 @@ func (b Ballot) Count(former []Ballot, sheets []Sheet, barred []string) (Result,
 	return r, nil
 }
 
-// sum adds up the sheets of the stations that count.
 func (b Ballot) sum(sheets []Sheet, known spellings) Result {
 	r := Result{Women: b.Election.Women}
 	signs := slices.ContainsFunc(sheets, func(s Sheet) bool { return s.First != nil && s.First.Count.SignedIn > 0 })
@@ -120,7 +119,7 @@ func tiedBallot(former []Ballot) (tied Ballot, revotes []Ballot, err error) {
 	return tied, nil, fmt.Errorf("a re-vote follows none of %d ballots", len(former))
 }
 
-// countWithRevotes applies each re-vote that the result asks for. After a ruling has voided somebody's election, one that was held may no
+// countWithRevotes applies each re-vote that the result asks for. After a ruling has voided a winner's election, one that was held may no
 // longer be needed, and another may be due.
 func countWithRevotes(e rules.Election, main rules.CountSheet, held []Ballot) (rules.ElectionResult, error) {
 	var applied []rules.CountSheet
@@ -141,7 +140,7 @@ func countWithRevotes(e rules.Election, main rules.CountSheet, held []Ballot) (r
 	}
 }
 
-// following is what the ballot after a counted one is about; nil: none follows.
+// nextContests returns the contests of the ballot that must follow this counted one, or nil if none does.
 func (b Ballot) following() []rules.Contest {
 	if b.Election.Contests[0].Office == rules.Recalled {
 		return nil

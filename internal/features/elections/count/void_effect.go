@@ -17,7 +17,6 @@ func (b Ballot) IfVoided(former []Ballot, sheets []Sheet, boxes []electing.Ballo
 	return b.with(void).voidEffect(former, sheets, void.Stations)
 }
 
-// with returns a copy of the ballot with one more decision.
 func (b Ballot) with(d electing.Decision) Ballot {
 	b.Incidents = append(slices.Clone(b.Incidents), electing.Incident{Decision: d})
 	return b
@@ -92,7 +91,6 @@ func (b Ballot) marked(ballots int64, office rules.Office, name string) rules.Co
 	return s
 }
 
-// votedFor returns the candidates for an office and those who were written in.
 func votedFor(c rules.Contest, s rules.CountSheet) []string {
 	names := slices.Clone(c.Candidates)
 	for _, o := range s.Offices {
@@ -117,7 +115,7 @@ func outcome(r rules.ElectionResult) string {
 // takingPart returns the ballots of void boxes whose voters count as taking part. They are void for every office.
 func (b Ballot) takingPart(signs bool) rules.CountSheet {
 	var voters int64
-	for _, station := range b.inState(electing.BoxVoid) {
+	for _, station := range b.Voided() {
 		if void := b.Latest(station); void.TakePart {
 			voters += void.Issued[station]
 		}
@@ -140,7 +138,7 @@ func (b Ballot) incidentNotes(former []Ballot, sheets []Sheet) (notes []string, 
 			notes = append(notes, s.Name+note)
 		}
 	}
-	if void := b.inState(electing.BoxVoid); len(void) > 0 {
+	if void := b.Voided(); len(void) > 0 {
 		effect = b.voidEffect(former, sheets, void)
 		notes = append(notes, effect.Text()+"。")
 	}

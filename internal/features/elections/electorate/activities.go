@@ -29,7 +29,7 @@ func (c *Activities) ReopenElectorate(ctx context.Context, number string) error 
 
 // Changes compares a roll with the one that was published.
 type Changes struct {
-	Voters    int64 `json:"voters"` // 0: no roll was brought
+	Voters    int64 `json:"voters"` // 0: no roll was imported
 	Corrected bool  `json:"corrected"`
 }
 

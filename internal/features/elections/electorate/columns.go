@@ -74,7 +74,7 @@ func columns() []table.Column {
 	words := wish.Means
 	wish.Means = func(text string) string {
 		if _, why := (table.Cell{Text: text}).Day(); why == "" {
-			return table.Yes // the day on which somebody came to register
+			return table.Yes // the day on which a person came to register
 		}
 		return words(text)
 	}

@@ -4,6 +4,7 @@ package electorate
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -19,7 +20,7 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// Kind is why somebody may vote in a community (城市居民委员会组织法 art. 16).
+// Kind is why a person may vote in a community (城市居民委员会组织法 art. 16).
 type Kind string
 
 // The kinds.
@@ -52,7 +53,6 @@ type Prints struct {
 	Shown  string `json:"shown,omitempty" hidden:"true"`  // of the name and of what a masked number shows
 }
 
-// printed makes the digests of a person.
 func printed(key identity.Key, name string, n identity.Number) Prints {
 	p := Prints{Shown: key.Digest("shown", identity.FoldName(name), n.Shown())}
 	if n.Complete() && n.Hidden() != "" {
@@ -71,9 +71,9 @@ func (p Prints) Same(o Prints) bool {
 
 // Roll is the state of an election's roll.
 type Roll struct {
-	Version int  `json:"version"` // 0: none was brought
+	Version int  `json:"version"` // 0: none was imported
 	Voters  int  `json:"voters"`
-	Settled bool `json:"settled"` // it counts, and nobody changes it any more
+	Settled bool `json:"settled"` // the roll is final
 	// Anonymous means that the retention period is over and the roll's personal data is erased.
 	Anonymous bool `json:"anonymous,omitempty"`
 }
@@ -147,7 +147,7 @@ type Reader interface {
 	RollVoters(ctx context.Context, number string, f Filter, after string, limit int) ([]Elector, error)
 	// OnRolls finds people on the newest rolls of other communities of the district that elect within a year of the same day.
 	OnRolls(ctx context.Context, number string, p Place, voters []Elector) ([]Twice, error)
-	// Namesakes returns the voters of the newest version who have one of the names, compared with Called, by number.
+	// Namesakes returns the voters of the newest version who have one of the names, compared with NormalizeName, by number.
 	Namesakes(ctx context.Context, number string, names []string) ([]electing.RollLine, error)
 	// RollObjections returns the objections to a roll, oldest first.
 	RollObjections(ctx context.Context, number string) ([]Appeal, error)
@@ -159,7 +159,7 @@ type Reader interface {
 	Handouts(ctx context.Context, number string, ballot int, voters []string) (map[string]Handout, error)
 	// Attendance returns how many have collected a ballot paper, against the roll of that time.
 	Attendance(ctx context.Context, number string, ballot int) (Attendance, error)
-	// Came returns how many papers were collected in each ballot of the cases.
+	// Came returns how many ballot papers were collected in each ballot of the cases.
 	Came(ctx context.Context, numbers []string) (map[string]map[int]int, error)
 }
 
@@ -178,7 +178,7 @@ type Store interface {
 	AddRollObjection(ctx context.Context, number string, o Appeal) (Appeal, error)
 	AnswerRollObjection(ctx context.Context, number string, o Appeal) error
 	// HandOut records that a voter collected a ballot paper. It is idempotent for the same official; anybody else
-	// gets CodeHandout, because no voter gets a second paper.
+	// gets CodeHandout, because no voter gets a second ballot paper.
 	HandOut(ctx context.Context, number string, h Handout) (Handout, error)
 	// TakeBackHandout undoes a handout that was recorded by mistake. By, Name and At identify who undoes it.
 	TakeBackHandout(ctx context.Context, number string, h Handout) error
@@ -187,16 +187,16 @@ type Store interface {
 // Error codes.
 const (
 	CodeNone      = "electorate.none"      // no roll, or no such voter
-	CodeSettled   = "electorate.settled"   // the roll counts already
-	CodeObjection = "electorate.objection" // one has no answer, or has one
-	CodeTwice     = "electorate.twice"     // somebody is on two rolls
+	CodeSettled   = "electorate.settled"   // the roll is already final
+	CodeObjection = "electorate.objection" // an objection is unknown, unanswered or already answered
+	CodeTwice     = "electorate.twice"     // a voter is on two rolls
 	CodeEmpty     = "electorate.empty"     // nobody would be left
-	CodePerson    = "electorate.person"    // somebody who may not be on it
+	CodePerson    = "electorate.person"    // a person who may not be on the roll
 	CodeFormer    = "electorate.former"    // no earlier roll can be taken over
 	CodeHandout   = "electorate.handout"   // a second ballot paper, or one before the roll is settled
 )
 
-// Ready refuses to settle a roll while an objection has no answer, or somebody is on the roll of another community
+// Ready refuses to settle a roll while an objection has no answer, or a voter is on the roll of another community
 // too (art. 16). Both the API and the workflow use it. An election without a roll of its own has nothing to settle.
 func Ready(ctx context.Context, r Reader, number string, p Place) error {
 	roll, err := r.Electorate(ctx, number)
@@ -217,7 +217,7 @@ func Ready(ctx context.Context, r Reader, number string, p Place) error {
 	return procedure.Errorf(procedure.Conflict, CodeTwice, "%s等 %d 人同时在别的社区的选民名单上：一人只能在一个社区登记，请先核对更正。", twice[0].Name, len(twice))
 }
 
-// eachPage is how many voters are held in memory at a time where all are looked through.
+// pageSize is how many voters Pages reads at a time.
 const eachPage = 2000
 
 // Pages iterates over all voters of a roll, in pages.
@@ -233,7 +233,7 @@ func Pages(ctx context.Context, r Reader, number string) iter.Seq2[[]Elector, er
 	}
 }
 
-// OnOthers finds the voters of a stored roll on those of other communities.
+// FindDuplicates returns the voters of a stored roll who are also on the roll of another community.
 func OnOthers(ctx context.Context, r Reader, number string, p Place) ([]Twice, error) {
 	var all []Twice
 	for voters, err := range Pages(ctx, r, number) {
@@ -249,11 +249,10 @@ func OnOthers(ctx context.Context, r Reader, number string, p Place) ([]Twice, e
 	return all, nil
 }
 
-// Called normalizes a name for comparison.
+// NormalizeName returns the form of a name in which rolls compare it.
 func Called(name string) string { return identity.BareName(name) }
 
-// Number assigns numbers to the voters of a new roll, sorted by group and home, which is the order of door-to-door
-// visits.
+// AssignNumbers sorts the voters of a new roll by group and home, the order of door-to-door visits, and numbers them.
 func Number(voters []Elector) {
 	type place struct{ group, home string }
 	order := make(map[string]place, len(voters))
@@ -264,10 +263,7 @@ func Number(voters []Elector) {
 	}
 	slices.SortStableFunc(voters, func(a, b Elector) int {
 		x, y := order[a.Group+"\n"+a.Home], order[b.Group+"\n"+b.Home]
-		if by := strings.Compare(x.group, y.group); by != 0 {
-			return by
-		}
-		return strings.Compare(x.home, y.home)
+		return cmp.Or(strings.Compare(x.group, y.group), strings.Compare(x.home, y.home))
 	})
 	for i := range voters {
 		voters[i].No = No(i + 1)
@@ -286,7 +282,7 @@ func Fingerprint(voters []Elector) string {
 		v.Prints = Prints{}
 		line, err := json.Marshal(v)
 		if err != nil {
-			panic(err) // a Voter has nothing that JSON cannot write
+			panic(err) // an Elector has nothing that JSON cannot write
 		}
 		lines[i] = line
 	}

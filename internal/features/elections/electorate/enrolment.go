@@ -39,18 +39,10 @@ func (e Enrolment) Voter(o Occasion) (Elector, error) {
 	return r.Voters[0], nil
 }
 
-// Represented refuses a second representative of a household, however its door is written. It is for elections in which each household sends one
-// person; strike are those who leave the roll in the same correction.
+// CheckHouseholds returns an error if add gives a household a second representative, however its address is written. It is for
+// elections by household; strike holds the roll numbers that the same correction removes.
 func Represented(ctx context.Context, r Reader, number string, strike []string, add []Elector) error {
-	homes := map[string]string{} // who stands for them
-	take := func(v Elector) error {
-		home := identity.Place{Room: v.Home}.Key()
-		if other, taken := homes[home]; taken {
-			return procedure.Errorf(procedure.Conflict, CodePerson, "%s这一户已由%s代表，每户只有一名代表。", v.Home, other)
-		}
-		homes[home] = v.Name
-		return nil
-	}
+	homes := map[string]string{} // the representative of each household
 	for voters, err := range Pages(ctx, r, number) {
 		if err != nil {
 			return err
@@ -62,9 +54,11 @@ func Represented(ctx context.Context, r Reader, number string, strike []string, 
 		}
 	}
 	for _, v := range add {
-		if err := take(v); err != nil {
-			return err
+		home := identity.Place{Room: v.Home}.Key()
+		if other, taken := homes[home]; taken {
+			return procedure.Errorf(procedure.Conflict, CodePerson, "%s这一户已由%s代表，每户只有一名代表。", v.Home, other)
 		}
+		homes[home] = v.Name
 	}
 	return nil
 }

@@ -7,7 +7,7 @@ import (
 )
 
 // Handout records that a voter collected a ballot paper (领票), in person or by proxy. It never holds what is written
-// on the paper.
+// on the ballot paper.
 type Handout struct {
 	Ballot  int       `json:"ballot"` // which vote of the case, from 1
 	No      string    `json:"no"`     // of the voter on the roll
@@ -22,7 +22,7 @@ type Attendance struct {
 	Voters int               `json:"voters"`
 	Came   int               `json:"came"`
 	Groups []GroupAttendance `json:"groups" doc:"the lowest share first"`
-	// Stations is the number of papers that each polling station issued.
+	// Stations is the number of ballot papers that each polling station issued.
 	Stations map[string]int `json:"-"`
 }
 
@@ -32,14 +32,14 @@ type GroupAttendance struct {
 	Came int `json:"came"`
 }
 
-// HandedOut counts the papers that some group has collected at some station.
+// HandedOut is the number of ballot papers that one group of residents has collected at one station.
 type HandedOut struct {
 	Residents string
 	Station   string
 	Came      int
 }
 
-// NewAttendance combines a roll's groups with the papers issued. Groups with a lower turnout come first.
+// NewAttendance combines a roll's groups with the ballot papers issued. Groups with a lower turnout come first.
 func NewAttendance(groups []ResidentGroup, papers []HandedOut) Attendance {
 	t := Attendance{Groups: make([]GroupAttendance, len(groups)), Stations: map[string]int{}}
 	at := map[string]int{}

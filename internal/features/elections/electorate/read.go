@@ -51,7 +51,7 @@ func Read(name string, content []byte, o Occasion) (Report, error) {
 	return read(t, o), nil
 }
 
-// draft is a row as far as it could be read.
+// draft is a row of the file with the values that could be parsed from it.
 type draft struct {
 	row    *table.Row
 	voter  Elector
@@ -68,6 +68,7 @@ type reader struct {
 	wishes bool              // some row says whether the person has registered
 }
 
+// readTable validates the rows of a table and returns the voters with the report.
 func read(t *table.Table, o Occasion) (report Report) {
 	r := reader{Table: t, Occasion: o, groups: map[string]string{}}
 	if o.Add || t.Corrected {
@@ -96,7 +97,7 @@ func read(t *table.Table, o Occasion) (report Report) {
 	return report
 }
 
-// storedHome is the reverse of identity.Place.String, as far as it can be told.
+// parseStoredHome reverses identity.Place.String as far as that is possible.
 func storedHome(home string) identity.Place {
 	switch parts := strings.SplitN(home, "-", 3); len(parts) {
 	case 2:
@@ -147,7 +148,7 @@ func (r *reader) person(row *table.Row) *draft {
 	return d
 }
 
-// number reads the number of a document, and when the person comes of age.
+// readIDNumber reads a row's identity number, and from it when the person comes of age.
 func (r *reader) number(d *draft) {
 	text := d.row.Require(colID)
 	if text == "" {
@@ -166,7 +167,7 @@ func (r *reader) number(d *draft) {
 	d.adult = roll.ReadAdulthood(d.row, n, colBorn, colAge, r.Day)
 }
 
-// months leaves out somebody who has not worked or lived here for the required months by the election day. A month or a year is enough
+// months leaves out a person who has not worked or lived here for the required months by the election day. A month or a year is enough
 // if all of its days give the same result.
 func (r *reader) months(row *table.Row, column int, months int64, doing, law, missing string) {
 	if row.Text(column) == "" {
@@ -193,8 +194,8 @@ const (
 	answerNo  = "no"
 )
 
-// ages leaves out whoever is not 18 on the election day (民法典第十七条; art. 16). Of people whose day of birth is nowhere, the person who
-// brought the file has to know.
+// checkAges leaves out people who are under 18 on the election day (民法典第十七条; art. 16). It asks the importing user about those
+// whose date of birth is unknown.
 func (r *reader) ages() {
 	var unknown []*draft
 	for _, d := range r.drafts {
@@ -226,7 +227,7 @@ func (r *reader) ages() {
 	}
 }
 
-// compare finds people, and households, that stand in the roll twice.
+// checkDuplicates rejects or leaves out the people and households that are on the roll twice.
 func (r *reader) compare() {
 	own := slices.DeleteFunc(slices.Clone(r.drafts), func(d *draft) bool { return !d.row.Good() })
 	mentions := make([]identity.Mention, len(own))
@@ -268,7 +269,6 @@ func (r *reader) compare() {
 	homes.Compare()
 }
 
-// same asks whether two rows are one person.
 func (r *reader) same(a, b *draft) bool {
 	if b.row.IsStored() {
 		return false

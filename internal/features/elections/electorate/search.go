@@ -9,7 +9,7 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// Pick is a voter as a form needs one. Of the traits it has only the sex, which a nomination must state.
+// Pick is a voter as a form's picker shows one. Of the traits it has only the sex, which a nomination must state.
 type Pick struct {
 	No    string `json:"no"`
 	Name  string `json:"name"`
@@ -17,7 +17,7 @@ type Pick struct {
 	Home  string `json:"home,omitempty"`
 	Sex   string `json:"sex,omitempty" doc:"female or male; empty if the roll does not say"`
 	Kind  Kind   `json:"kind"`
-	// Namesake tells that the name alone does not identify the voter.
+	// Namesake is true if the name alone does not identify the voter.
 	Namesake bool `json:"namesake,omitempty" doc:"another voter has the same name"`
 }
 
@@ -90,7 +90,7 @@ func newSearchTerm(term string) searchTerm {
 	return t
 }
 
-// narrow applies the remark of a term. Namesakes whom it does not describe are only similar.
+// applyRemark moves the exact matches that the term's remark does not describe to the similar ones.
 func (f *Found) narrow() {
 	if _, remark := identity.SplitRemark(f.Term); remark == "" {
 		return

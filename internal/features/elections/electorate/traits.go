@@ -47,7 +47,7 @@ const (
 	minority = "minority"
 )
 
-// traitWords are the words that tables use. A word that is not here says nothing.
+// traitWords maps the words that tables use to the values of each trait. Any other word leaves the trait unknown.
 var traitWords = map[int]map[string][]string{
 	colSex: {female: {"女", "女性"}, "male": {"男", "男性"}},
 	colParty: {
@@ -62,7 +62,7 @@ var traitWords = map[int]map[string][]string{
 const minorities = "蒙古 回 藏 维吾尔 苗 彝 壮 布依 朝鲜 满 侗 瑶 白 土家 哈尼 哈萨克 傣 黎 傈僳 佤 畲 高山 拉祜 水 东乡 纳西 景颇 柯尔克孜 土 达斡尔 仫佬 羌 " +
 	"布朗 撒拉 毛南 仡佬 锡伯 阿昌 普米 塔吉克 怒 乌孜别克 俄罗斯 鄂温克 德昂 保安 裕固 京 塔塔尔 独龙 鄂伦春 赫哲 门巴 珞巴 基诺"
 
-// traits reads them from a row. Nobody is left off a roll because of a word for the statistics.
+// readTraits returns the traits in a row. An unknown word is never an error, because traits are only for statistics.
 func traits(cells []table.Cell) Traits {
 	read := func(col int) string {
 		text := strings.TrimSpace(norm.NFKC.String(cells[col].Text))

@@ -82,9 +82,9 @@ const (
 	keepSecret = "无记名投票，不要写自己的姓名。请用钢笔或者签字笔填写，符号要清楚。"
 )
 
-// order says how the candidates of a contest are arranged. It claims only what holds for the names as they stand.
+// describeOrder returns the caption for the order of a contest's candidates, or "" if their actual order follows no rule.
 func (e election) order(r round, c rules.Contest) string {
-	// Somebody who has left after the ballot papers went out is still on them, and no longer on the list.
+	// A candidate who has left after the ballot papers went out is still on them, and no longer on the list.
 	listed := slices.IndexFunc(e.Election.Contests, func(o rules.Contest) bool {
 		standing := slices.DeleteFunc(slices.Clone(c.Candidates), func(name string) bool { return !slices.Contains(o.Candidates, name) })
 		return o.Office == c.Office && slices.Equal(o.Candidates, standing)
@@ -139,7 +139,7 @@ func (e election) ballotPaper(r round, title string, contests []rules.Contest) B
 	return p
 }
 
-// ballots lists a document for each round, with the sheets that papers returns for it.
+// listBallotPapers returns a List function with a document for each poll. papers returns the sheets of a round.
 func (s Source) ballots(title string, papers func(election, round) []BallotPaper) func(context.Context, document.Case) ([]document.Document[Ballots], error) {
 	return list(s, func(ctx context.Context, e election) (docs []document.Document[Ballots], err error) {
 		rounds, err := s.rounds(ctx, e)
@@ -157,7 +157,7 @@ func (s Source) ballots(title string, papers func(election, round) []BallotPaper
 	})
 }
 
-// ballotFor returns the ballot paper of a poll. Once nobody votes with it any more, it is a specimen.
+// newBallotDocument returns the ballot paper of a poll. After the poll it is marked as a specimen.
 func ballotFor[T any](p poll, paper string, data func() T) document.Document[T] {
 	if p.name != "" {
 		paper += "（" + p.name + "）"
@@ -177,7 +177,7 @@ func (s Source) ballot() document.Kind {
 		})})
 }
 
-// ballotByOffice is for a community that votes on each office separately (四川 art. 27).
+// defineBallotByOffice defines separate ballot papers for each office (四川 art. 27).
 func (s Source) ballotByOffice() document.Kind {
 	const title = "分职务的选票"
 	return document.Define(document.Spec[Ballots]{Key: "election.ballot_by_office", Title: title, Procedures: elects(), Template: template("ballot"), Sample: sampleBallots(),

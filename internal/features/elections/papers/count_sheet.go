@@ -1,6 +1,7 @@
 package papers
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -75,8 +76,5 @@ func (s Source) countSheet() document.Kind {
 
 // dayAt returns the day on which a station votes: a decision may have moved it.
 func (r round) dayAt(station string) time.Time {
-	if day := r.Box(station).Day; !day.IsZero() {
-		return day.Start()
-	}
-	return r.Day.Start()
+	return cmp.Or(r.Box(station).Day, r.Day).Start()
 }

@@ -1,6 +1,7 @@
 package papers
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -14,7 +15,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Elected is somebody whom the case has elected.
+// Elected is a person whom the case has elected.
 type Elected struct {
 	Name      string    `doc:"姓名,required" help:"当选的人"`
 	Office    string    `doc:"职务,required" help:"主任、副主任或者委员"`
@@ -41,7 +42,7 @@ type handoverList struct {
 	Members []Elected `doc:"当选人" help:"从主任到委员"`
 }
 
-// Succession is the outcome without the people.
+// Succession holds the placeholders of an election's outcome other than the elected people.
 type Succession struct {
 	Heading
 	Body    string    `doc:"本届" help:"如：槐荫社区第 7 届居民委员会；补选的不写第几届"`
@@ -57,7 +58,7 @@ type Succession struct {
 	HandoverDays int64 `doc:"移交期限" help:"新一届产生后几日内移交"`
 }
 
-// settled is that the last result leaves nothing to vote on.
+// finalResultFact returns the fact that the last result requires no further ballot.
 func settled(all []announced) electing.Fact {
 	if n := len(all); n > 0 && all[n-1].State == rules.ElectionValid && (all[n-1].Next == rules.NextCompleted || all[n-1].Next == rules.NextMayRest) {
 		return electing.Fact{At: all[n-1].At}
@@ -65,17 +66,14 @@ func settled(all []announced) electing.Fact {
 	return electing.Fact{WaitsFor: "监票人确认最后一次投票的结果以后"}
 }
 
-// committee returns the outcome. all is not empty.
+// newCommittee returns the elected committee as of a time. all must not be empty.
 func (e election) committee(all []announced, rulings electing.Rulings, at time.Time) NewCommittee {
 	c := NewCommittee{Succession: Succession{Heading: e.heading(at), Filed: e.Filed.At, Mode: e.Election.Mode.Label(), HandoverDays: e.Figures["handover"]}}
 	c.Body, c.Term = fmt.Sprintf("%s第 %d 届居民委员会", c.Community, e.Term), "任期"+years(e.Figures["term"])
 	if e.kase.Kind == kindByElection {
 		c.Body, c.Term = c.Community+"居民委员会", "任期至本届居民委员会任期届满为止"
 	}
-	street := e.FiledBy
-	if street == "" {
-		street = e.kase.Units[e.Community].Parent
-	}
+	street := cmp.Or(e.FiledBy, e.kase.Units[e.Community].Parent)
 	if c.Street = e.kase.UnitName(street, at); strings.HasSuffix(c.Street, "街道") {
 		c.Street += "办事处"
 	}
@@ -117,7 +115,7 @@ func (e election) retired(all []announced) []string {
 			passed = slices.Concat(passed, o.Elected, o.Retired)
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(e.Election.Retired), func(name string) bool { return !hasName(passed, name) })
+	return slices.DeleteFunc(slices.Clone(e.Election.Retired), func(name string) bool { return !electing.HasName(passed, name) })
 }
 
 func years(n int64) string {
@@ -132,25 +130,29 @@ func (a announced) summary() string {
 	return fmt.Sprintf("%s%s：有选举权 %d 人，发出选票 %d 张，收回 %d 张，%s。", a.ballot.Day.Long(), a.ballot.Kind.Title(), a.Voters, a.Issued, a.Returned, state)
 }
 
-// member finds the ballot that gave somebody a seat: the last one that has him elected and has his votes on its own sheet.
+// describeWinner returns a winner's details, with the votes from the last ballot that elected the winner and lists them.
 func (e election) member(all []announced, seat rules.Seated) Elected {
 	m := Elected{Name: seat.Name, Office: officeLabel(seat.Office)}
 	if at := slices.IndexFunc(e.People, func(p electing.Person) bool { return identity.SameName(p.Name, seat.Name) }); at >= 0 {
 		p := e.People[at]
 		m.Sex, m.Born, m.Education, m.Party = p.Sex, p.Born, p.Education, p.Party
-	} else if hasName(all[len(all)-1].result.Women, seat.Name) {
+	} else if electing.HasName(all[len(all)-1].result.Women, seat.Name) {
 		m.Sex = "女"
 	}
 	decided := false // by this ballot or by a later vote among equals
 	for _, a := range slices.Backward(all) {
-		decided = decided || slices.ContainsFunc(a.result.Result.Offices, func(o rules.OfficeResult) bool { return o.Office == seat.Office && hasName(o.Elected, seat.Name) })
+		decided = decided || slices.ContainsFunc(a.result.Result.Offices, func(o rules.OfficeResult) bool {
+			return o.Office == seat.Office && electing.HasName(o.Elected, seat.Name)
+		})
 		if !decided || a.State != rules.ElectionValid {
 			continue
 		}
 		for _, o := range a.result.Sheet.Offices {
 			if at := slices.IndexFunc(o.Votes, func(v rules.Votes) bool { return identity.SameName(v.Name, seat.Name) }); o.Office == seat.Office && at >= 0 {
 				m.Day, m.Round, m.Votes = a.ballot.LastDay().Start(), a.ballot.Kind.Title(), o.Votes[at].For
-				m.WriteIn = !slices.ContainsFunc(a.ballot.Election.Contests, func(c rules.Contest) bool { return c.Office == seat.Office && hasName(c.Candidates, seat.Name) })
+				m.WriteIn = !slices.ContainsFunc(a.ballot.Election.Contests, func(c rules.Contest) bool {
+					return c.Office == seat.Office && electing.HasName(c.Candidates, seat.Name)
+				})
 				return m
 			}
 		}
@@ -158,7 +160,7 @@ func (e election) member(all []announced, seat rules.Seated) Elected {
 	return m
 }
 
-// outcome defines a paper that states the outcome. fact says when it exists.
+// defineOutcomeDocument defines a document that states the outcome. fact returns when the document becomes available.
 func outcome[T NewCommittee | handoverList](s Source, key, title string, procedures []procedure.Kind, fact func(election, []announced) electing.Fact) document.Kind {
 	return document.Define(document.Spec[T]{Key: "election." + key, Title: title, Procedures: procedures, Template: template(key), Sample: T(sampleCommittee()),
 		List: list(s, func(ctx context.Context, e election) ([]document.Document[T], error) {
@@ -180,7 +182,7 @@ func outcome[T NewCommittee | handoverList](s Source, key, title string, procedu
 
 func filed(e election, _ []announced) electing.Fact { return e.Filed }
 
-// filing is the form with which the result goes to the street (备案表, 四川 art. 37).
+// defineFiling defines the form with which the result goes to the street (备案表, 四川 art. 37).
 func (s Source) filing() document.Kind {
 	return outcome[NewCommittee](s, "filing", "备案表", elects(), func(e election, all []announced) electing.Fact {
 		if !e.kase.State.Open() && !e.Filed.Known() { // the case was ended before its result counted
@@ -193,12 +195,12 @@ func (s Source) filing() document.Kind {
 	})
 }
 
-// certificates (当选证书) are issued by the street once it has filed the result (四川 art. 37).
+// defineCertificates defines the 当选证书, which the street issues once it has filed the result (四川 art. 37).
 func (s Source) certificates() document.Kind {
 	return outcome[NewCommittee](s, "certificates", "当选证书", elects(), filed)
 }
 
-// handover is the list of what the outgoing committee hands over (移交清单, 四川 art. 38).
+// defineHandover defines the list of what the outgoing committee hands over (移交清单, 四川 art. 38).
 func (s Source) handover() document.Kind {
 	return outcome[handoverList](s, "handover", "移交清单", []procedure.Kind{kindElection}, filed)
 }

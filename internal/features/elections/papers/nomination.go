@@ -70,7 +70,7 @@ func (s Source) blankNomination() document.Kind {
 		})})
 }
 
-// nominations name the voters who signed, so they are guarded like the roll.
+// defineNominations defines the filled nomination forms. They name the signing voters, so they are guarded like the roll.
 func (s Source) nominations() document.Kind {
 	const title = "提名表"
 	return document.Define(document.Spec[Nominations]{Key: "election.nominations", Title: title, Procedures: elects(), Template: template("nomination"), MayRead: s.namesVoters,

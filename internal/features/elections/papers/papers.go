@@ -1,4 +1,4 @@
-// Package papers defines the printed papers of elections, by-elections, recalls and Party elections as kinds of document. Each paper is
+// Package papers defines the printed documents of elections, by-elections, recalls and Party elections. Each document is
 // filled from the record, and exists only once its facts do.
 package papers
 
@@ -21,7 +21,7 @@ import (
 //go:embed templates
 var templates embed.FS
 
-// The procedures that have papers.
+// The procedures that have documents.
 const (
 	kindElection   procedure.Kind = "election"
 	kindByElection procedure.Kind = "by-election"
@@ -29,7 +29,7 @@ const (
 	kindParty      procedure.Kind = "party"
 )
 
-// Source is where the papers read what the case's form and events do not hold. All fields are required.
+// Source supplies the data of documents that the case's form and events do not hold. All fields are required.
 type Source struct {
 	Hooks    map[procedure.Kind]electing.Hooks
 	Counts   count.Reader
@@ -40,7 +40,7 @@ type Source struct {
 	MayReadRoll func(ctx context.Context, kase record.Case, community string) error
 }
 
-// Kinds returns the kinds of paper in the order in which an election needs them. It calls nothing of the source.
+// Kinds returns the kinds of document in the order in which an election needs them. It calls nothing of the source.
 func Kinds(s Source) []document.Kind {
 	return []document.Kind{
 		s.blankNomination(), s.nominations(), s.preselectionBallot(), s.voterCards(), s.proxyForm(), s.proxyCards(),
@@ -60,7 +60,7 @@ func template(name string) string {
 	return string(text)
 }
 
-// Heading holds the placeholders that all papers of a residents' committee have.
+// Heading holds the placeholders that all documents of a residents' committee have.
 type Heading struct {
 	Election  string `doc:"选举名称" help:"如：槐荫社区第 7 届居民委员会换届选举"`
 	Community string `doc:"社区" help:"社区当时的名称"`
@@ -79,7 +79,7 @@ type election struct {
 	kase document.Case
 }
 
-// heading names the community as it was called at a time.
+// heading returns the heading with the name that the community had at a time.
 func (e election) heading(at time.Time) Heading {
 	return heading(e.kase.UnitName(e.Community, at), e.Subject)
 }
@@ -101,7 +101,7 @@ func list[T any](s Source, of func(context.Context, election) ([]document.Docume
 	}
 }
 
-// listUntilUsed is list for a paper that is filled in by hand at a poll. Once the polls are over, the list says that it has been used.
+// listUntilUsed is listFromRecord for a document that is filled in by hand at a poll. After the polls it is listed as used.
 func listUntilUsed[T any](s Source, of func(context.Context, election) ([]document.Document[T], error)) func(context.Context, document.Case) ([]document.Document[T], error) {
 	return list(s, func(ctx context.Context, e election) ([]document.Document[T], error) {
 		docs, err := of(ctx, e)
@@ -112,7 +112,7 @@ func listUntilUsed[T any](s Source, of func(context.Context, election) ([]docume
 	})
 }
 
-// namesVoters guards a paper that names voters. A recall has no roll, so its papers name none.
+// checkVoterAccess guards a document that names voters. A recall has no roll, so its documents name none.
 func (s Source) namesVoters(ctx context.Context, c document.Case) error {
 	if c.Kind == kindRecall {
 		return nil
@@ -124,7 +124,7 @@ func (s Source) namesVoters(ctx context.Context, c document.Case) error {
 	return s.MayReadRoll(ctx, c.Case, form.Community)
 }
 
-// after returns the document that a fact brings about. Until then it returns what the fact waits for, unless the case has ended.
+// listOnceKnown returns d if the fact is on record. Otherwise it returns what the fact waits for, or nil if the case has ended.
 func after[T any](c document.Case, f electing.Fact, d document.Document[T]) []document.Document[T] {
 	switch {
 	case f.Known():

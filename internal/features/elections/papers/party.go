@@ -15,7 +15,7 @@ import (
 	"gongzhi/rules"
 )
 
-// PartyHeading holds the placeholders that all papers of a Party election have.
+// PartyHeading holds the placeholders that all documents of a Party election have.
 type PartyHeading struct {
 	Election     string `doc:"选举名称" help:"如：槐荫社区第 7 届党组织换届选举"`
 	Organisation string `doc:"党组织" help:"如：槐荫社区党组织，用当时的名称"`

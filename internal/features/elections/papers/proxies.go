@@ -45,7 +45,7 @@ type ProxyCard struct {
 	AgentNo string `doc:"受托人编号" help:"选民名单上的编号"`
 }
 
-// numbered returns the proxies with the numbers of the roll, where it has one line for a name.
+// numberProxies returns the proxies with roll numbers added for the names that match exactly one line of the roll.
 func (s Source) numbered(ctx context.Context, e election) ([]electing.Proxy, error) {
 	var names []string
 	for _, p := range e.Proxies {

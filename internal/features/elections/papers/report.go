@@ -12,7 +12,6 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/domain/document"
 	"gongzhi/internal/features/elections/count"
-	"gongzhi/internal/identity"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
@@ -147,7 +146,7 @@ func (s Source) fillReport(ctx context.Context, e election, title string, a anno
 	return r, err
 }
 
-// turnout states the test of the turnout. A vote among equals has none, and its result repeats that of the tied ballot.
+// describeTurnout words the turnout test. It returns "" for a tie-break, whose result repeats the tied ballot's test.
 func (a announced) turnout() string {
 	for _, t := range a.result.Result.Tests {
 		if a.ballot.Tie != nil || !strings.Contains(t.Rule, "turnout") || t.Whole == 0 {
@@ -191,18 +190,18 @@ func (a announced) office(o rules.OfficeCount) ReportOffice {
 			}
 		}
 		tie := a.result.Result.Revote
-		note(!hasName(contest.Candidates, v.Name), "另选他人")
-		note(hasName(decided.Elected, v.Name), wins)
-		note(hasName(decided.GaveWay, v.Name) && !hasName(decided.Retired, v.Name), "不能任职")
-		note(hasName(decided.Retired, v.Name), "已退出或者去世")
-		note(tie != nil && tie.Office == o.Office && hasName(tie.Names, v.Name), "得票相同")
+		note(!electing.HasName(contest.Candidates, v.Name), "另选他人")
+		note(electing.HasName(decided.Elected, v.Name), wins)
+		note(electing.HasName(decided.GaveWay, v.Name) && !electing.HasName(decided.Retired, v.Name), "不能任职")
+		note(electing.HasName(decided.Retired, v.Name), "已退出或者去世")
+		note(tie != nil && tie.Office == o.Office && electing.HasName(tie.Names, v.Name), "得票相同")
 		out.Votes = append(out.Votes, ReportLine{v.Name, v.For, v.Against, v.Abstain, strings.Join(notes, "，")})
 	}
 	slices.SortStableFunc(out.Votes, func(a, b ReportLine) int { return cmp.Compare(b.For, a.For) })
 	return out
 }
 
-// elected returns those whom the case has elected so far.
+// winners returns the members whom the case has elected so far.
 func (a announced) elected() []rules.Seated {
 	return slices.DeleteFunc(slices.Clone(a.result.Result.Seated), func(s rules.Seated) bool { return s.Sitting })
 }
@@ -215,7 +214,7 @@ func (a announced) seated() string {
 	return strings.Join(names, "、")
 }
 
-// open returns the seats that a valid ballot has left open. While a vote among equals is due, they are not known.
+// describeOpenSeats lists the seats that a valid ballot has left open. They are unknown while a tie-break is due.
 func (a announced) open() string {
 	var open []string
 	switch result := a.result.Result; {
@@ -236,23 +235,14 @@ func (a announced) open() string {
 
 func (a announced) remarks(later []announced, retired []string) (remarks []string) {
 	r := a.result
-	remarks = slices.Clone(r.Incidents)
-	if len(r.Void) > 0 {
-		remarks = append(remarks, strings.Join(r.Void, "、")+"收回的选票多于公布的流动投票人数，没有计入。")
-	}
-	if len(r.Excess) > 0 && a.State != rules.ElectionVoid {
-		remarks = append(remarks, strings.Join(r.Excess, "、")+"收回的选票多于本站发出的；各站合计没有多于发出的，已经计入。")
-	}
-	for _, doubt := range r.Doubts {
-		remarks = append(remarks, doubt.String())
-	}
+	remarks = slices.Concat(r.Incidents, electing.Tally(r).StationRemarks())
 	if len(r.Unlisted) > 0 {
 		remarks = append(remarks, strings.Join(r.Unlisted, "、")+"不在选民名单上，由街道在备案时认定有没有被选举权。")
 	}
 	for _, s := range a.elected() {
-		if slices.ContainsFunc(later, func(l announced) bool { return hasName(l.result.Barred, s.Name) }) {
+		if slices.ContainsFunc(later, func(l announced) bool { return electing.HasName(l.result.Barred, s.Name) }) {
 			remarks = append(remarks, s.Name+"的当选后来公告无效。")
-		} else if hasName(retired, s.Name) {
+		} else if electing.HasName(retired, s.Name) {
 			remarks = append(remarks, s.Name+"后来退出或者去世，不计入当选。")
 		}
 	}
@@ -262,13 +252,11 @@ func (a announced) remarks(later []announced, retired []string) (remarks []strin
 	return remarks
 }
 
-// rulings returns the complaints and annulments about an election.
 func (s Source) rulings(ctx context.Context, e election) (electing.Rulings, error) {
 	all, err := s.Rulings(ctx)
 	return all.About(e.kase.Number), err
 }
 
-// annulments returns a sentence for each ruling that has declared something void.
 func annulments(rulings electing.Rulings) (sentences []string) {
 	for _, r := range rulings {
 		if r.Scope != "" {
@@ -278,16 +266,12 @@ func annulments(rulings electing.Rulings) (sentences []string) {
 	return sentences
 }
 
-// officeLabel names an office as its holder has it: the seat for a woman is a member's.
+// officeLabel returns the label of an office. The seat reserved for a woman is labelled as a member's.
 func officeLabel(o rules.Office) string {
 	if o == rules.WomanMember {
 		o = rules.Member
 	}
 	return o.Label()
-}
-
-func hasName(names []string, name string) bool {
-	return slices.ContainsFunc(names, func(other string) bool { return identity.SameName(name, other) })
 }
 
 func sampleReport() Report {

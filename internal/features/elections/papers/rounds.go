@@ -22,7 +22,7 @@ type round struct {
 
 func (r round) id() string { return strconv.Itoa(r.N) }
 
-// name tells the ballots of a case apart. It is empty for the first.
+// name returns the label that distinguishes the ballots of a case. It is empty for the first.
 func (r round) name() string {
 	if r.N <= 1 {
 		return ""
@@ -30,7 +30,7 @@ func (r round) name() string {
 	return fmt.Sprintf("第 %d 次投票：%s", r.N, r.Kind.Title())
 }
 
-// title is the title of one of the round's papers in a list.
+// title returns the title of one of the round's documents in a list.
 func (r round) title(paper string) string {
 	if r.N <= 1 {
 		return paper
@@ -49,7 +49,7 @@ type poll struct {
 	over     bool
 }
 
-// polls returns the round's own poll and its repeated ones. These get papers of their own, so that the discarded ones can be told apart.
+// polls returns the round's own poll and its repeated polls. Each gets its own ballot papers, to tell discarded ones apart.
 func (e election) polls(r round) []poll {
 	all := []poll{{r.Fact, r.id(), r.name(), r.Day, r.over}}
 	for i, station := range r.Stations {
@@ -63,7 +63,7 @@ func (e election) polls(r round) []poll {
 	return all
 }
 
-// rounds returns the ballots of a case in order. The last may be one that is only announced, or that still waits for that.
+// loadRounds returns the ballots of a case in order. The last may be only announced, or await its announcement.
 func (s Source) rounds(ctx context.Context, e election) ([]round, error) {
 	stored, err := s.Counts.ElectionBallots(ctx, e.kase.Number)
 	if err != nil {

@@ -49,7 +49,7 @@ const (
 	mostRepresentatives = 300
 )
 
-// placesOn returns the polling stations as briefly as a card needs. A voter may go to any of them.
+// formatPlaces lists the polling stations briefly enough for a voter card. A voter may go to any of them.
 func placesOn(places []electing.Place) string {
 	var full, names []string
 	for _, p := range places {
@@ -65,7 +65,7 @@ func placesOn(places []electing.Place) string {
 	return "见投票时间和地点公告"
 }
 
-// rollFact is that the roll may be printed. A community that has imported none gets blank forms.
+// requireSettledRoll returns the fact then, unless the imported roll is unsettled or erased. Without a roll, forms are blank.
 func (s Source) rollFact(ctx context.Context, e election, then electing.Fact) (electing.Fact, error) {
 	r, err := s.Rolls.Electorate(ctx, e.kase.Number)
 	switch {
@@ -89,7 +89,7 @@ func (e election) representatives() []Voter {
 	return lines
 }
 
-// voters reads the whole roll for a paper, and puts that on record. Where none was imported, it returns the representatives who vote.
+// loadVoters reads the whole roll for a document and logs the printing. Without a roll it returns the representatives.
 func (s Source) voters(ctx context.Context, e election, paper string) (all []Voter, err error) {
 	for page, err := range electorate.Pages(ctx, s.Rolls, e.kase.Number) {
 		if err != nil {
@@ -105,7 +105,7 @@ func (s Source) voters(ctx context.Context, e election, paper string) (all []Vot
 	return all, s.Readings.Print(ctx, e.kase.Case, paper, "")
 }
 
-// byGroup keeps each group together: voters who were added later have the last numbers of the roll.
+// groupVoters groups voters by residents' group. Roll order does not, because voters who were added later come last.
 func byGroup(voters []Voter) (groups []VoterGroup) {
 	at := map[string]int{}
 	for _, v := range voters {

@@ -16,11 +16,11 @@ type Activities struct {
 	Filed func(ctx context.Context, number string) (*procedure.Filed, error)
 	// Hooks are those of postponements.
 	Hooks electing.Hooks
-	// Amend makes an amendment in somebody's name, and returns why it was refused. It is idempotent by key.
+	// Amend makes an amendment in an actor's name, and returns why it was refused. It is idempotent by key.
 	Amend func(ctx context.Context, key string, by procedure.Actor, m electing.Move) (refused string, err error)
 }
 
-// MoveElections gives each running election its new day, in the name of whoever asked for the postponement. It returns a sentence for
+// MoveElections gives each running election its new day, in the name of the user who asked for the postponement. It returns a sentence for
 // each that could not be moved. It is idempotent.
 func (a *Activities) MoveElections(ctx context.Context, number string, by procedure.Actor) (refused []string, err error) {
 	filed, err := a.Filed(ctx, number)

@@ -165,7 +165,7 @@ func (w *Writer) EnterCount(ctx context.Context, number string, n int, station s
 				return err
 			}
 		}
-		// Also an entry that a third person replaces: a refusal must not tell him which of the two he has matched.
+		// Also an entry that a third person replaces: a refusal must not reveal which of the two was matched.
 		earlier := []*count.Entry{sheet.First, sheet.Second}
 		if sheet, err = sheet.Enter(e); err != nil {
 			return err
@@ -212,7 +212,6 @@ func (w *Writer) ReopenSheets(ctx context.Context, number string, n, round int) 
 	})
 }
 
-// changeBallot runs f while a ballot is locked, and saves what f changed of it.
 func (w *Writer) changeBallot(ctx context.Context, number string, n int, f func(*gorm.DB, *count.Ballot) error) error {
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		row, err := db.One[ballotRow](db.ForUpdate(tx).Where("case_number = ? AND n = ?", number, n), "the ballot", noBallot(number, n))

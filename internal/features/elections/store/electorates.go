@@ -52,11 +52,11 @@ type voterRow struct {
 	Since      int    `gorm:"primaryKey;autoIncrement:false"`
 	Until      int
 	Residents  string
-	Name       string // stands for the name as it is compared
+	Name       string // keyed digest of the normalized name
 	Number     string
 	Shown      string
-	Traits     string // JSON; empty on rolls that were brought before there were any
-	Body       string // sealed; empty: erased
+	Traits     string // JSON; empty on rolls that were imported before traits were stored
+	Body       string // encrypted; empty: erased
 }
 
 func (voterRow) TableName() string { return "electorate_voters" }
@@ -70,7 +70,6 @@ func (r voterRow) voter(people rolls.Roll) (electorate.Elector, error) {
 	return rolls.Open[electorate.Elector](people, r.whose(), r.Body)
 }
 
-// open opens voters of one roll.
 func open(people rolls.Roll, rows []voterRow) ([]electorate.Elector, error) {
 	return db.Convert(rows, func(r voterRow) (electorate.Elector, error) { return r.voter(people) })
 }
@@ -88,12 +87,11 @@ func newVoterRow(people rolls.Roll, number string, since int, v electorate.Elect
 	return row, err
 }
 
-// searched is by what a voter is found.
 func searched(v electorate.Elector) rolls.Text {
 	return rolls.Text{No: v.No, Texts: []string{v.Name, v.Home}}
 }
 
-// readRoll finds the roll of a case; the zero row for none.
+// readRoll returns the roll of a case, or the zero row if it has none.
 func readRoll(tx *gorm.DB, number string) (rollRow, error) {
 	var row rollRow
 	err := tx.Where("case_number = ?", number).Take(&row).Error
@@ -123,7 +121,7 @@ func (r *Reader) ElectorateGroups(ctx context.Context, number string) ([]elector
 	return groups(r.db.Read(ctx).Where("case_number = ? AND until = 0", number))
 }
 
-// groups counts the groups of some voters, in the order in which these stand.
+// countGroups counts the voters that a query selects by group, in roll order.
 func groups(voters *gorm.DB) ([]electorate.ResidentGroup, error) {
 	var all []electorate.ResidentGroup
 	result := voters.Model(&voterRow{}).Select("residents AS name, COUNT(*) AS voters").Group("residents").Order("MIN(no)").Scan(&all)
@@ -199,7 +197,7 @@ func (r *Reader) StruckOff(ctx context.Context, number string, names []string) (
 	return r.linesCalled(ctx, number, names, "until > 0")
 }
 
-// linesCalled finds lines by name among the versions that a condition selects.
+// findLinesByName returns the roll lines with one of the names. versions is an SQL condition on the roll's versions.
 func (r *Reader) linesCalled(ctx context.Context, number string, names []string, versions string) ([]electing.RollLine, error) {
 	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
@@ -228,7 +226,7 @@ func (r *Reader) linesCalled(ctx context.Context, number string, names []string,
 	return lines, nil
 }
 
-// lookedFor is how many people are looked for in one statement.
+// lookupBatch is how many people one statement looks up.
 const lookedFor = 500
 
 // OnRolls implements electorate.Reader.

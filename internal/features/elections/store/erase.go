@@ -9,7 +9,7 @@ import (
 	"gongzhi/store/rolls"
 )
 
-// eraseNames leaves of each voter what is counted: group and traits.
+// eraseNames erases the personal data of a roll and its objections. Each voter's group and traits stay for statistics.
 func (w *Writer) eraseNames(tx *gorm.DB, number string) error {
 	people, err := w.rolls.Roll(tx, number)
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 	"gongzhi/store/rolls"
 )
 
-// sealFormer seals who is on the roll of an election from before there was a key for it.
+// encryptFormerRoll encrypts the voters and objections of a roll that an earlier release stored in plain text.
 func (w *Writer) sealFormer(tx *gorm.DB, number string) error {
 	people, err := w.rolls.Roll(tx, number)
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// handoutRow is a ballot paper that was collected. No row of any table has a voter and a choice.
+// handoutRow records a collected ballot paper. No row of any table links a voter to a choice.
 type handoutRow struct {
 	CaseNumber string `gorm:"primaryKey"`
 	Ballot     int    `gorm:"primaryKey;autoIncrement:false"`
@@ -90,7 +90,7 @@ func (r *Reader) Came(ctx context.Context, numbers []string) (map[string]map[int
 	return all, nil
 }
 
-// HandOut implements electorate.Store. It locks the roll's row, so only one of two stations can hand out a voter's paper.
+// HandOut implements electorate.Store. It locks the roll's row, so only one of two stations can hand out a voter's ballot paper.
 func (w *Writer) HandOut(ctx context.Context, number string, h electorate.Handout) (electorate.Handout, error) {
 	if err := db.CheckText(h.No, h.Station, h.By, h.Name); err != nil {
 		return h, err

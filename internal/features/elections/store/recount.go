@@ -15,7 +15,7 @@ func (w *Writer) ChangeBallot(ctx context.Context, number string, n int, f func(
 	return w.changeBallot(ctx, number, n, func(_ *gorm.DB, b *count.Ballot) error { return f(b) })
 }
 
-// nextRound drops a ballot's result and sets the sheets of some stations aside, or all if none is named. The others are copied to the new round.
+// startNextRound drops a ballot's result and sets aside the sheets of the stations (none: all). It copies the other sheets.
 func nextRound(tx *gorm.DB, number string, b *count.Ballot, stations []string) error {
 	var kept []sheetRow
 	if len(stations) > 0 {

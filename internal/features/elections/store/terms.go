@@ -19,7 +19,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// termRow is what is kept of a term beside the elections. Days are civil days; an empty one is none.
+// termRow holds a term's entered end and last reminder. Its days are civil dates, or empty.
 type termRow struct {
 	Community string `gorm:"primaryKey"`
 	Ends      string
@@ -30,7 +30,6 @@ type termRow struct {
 
 func (termRow) TableName() string { return "terms" }
 
-// civilDay parses a day that may be empty.
 func civilDay(text string) (calendar.Date, error) {
 	if text == "" {
 		return calendar.Date{}, nil
@@ -132,8 +131,8 @@ func (r termRow) into(t *electing.Term) (err error) {
 	return err
 }
 
-// renewals says of each community when its committee was elected last, and which election is under way. An election that was broken off
-// or declared void began no term.
+// readTermElections returns for each community the day of its last election and the election under way. An election that was
+// abandoned or declared void began no term.
 func (r *Reader) renewals(ctx context.Context, rulings electing.Rulings) (map[string]electing.Term, error) {
 	var rows []struct {
 		Number, Form string
@@ -159,7 +158,7 @@ func (r *Reader) renewals(ctx context.Context, rulings electing.Rulings) (map[st
 			if err != nil {
 				return nil, err
 			}
-			// Whoever is elected afterwards for a seat that stayed open joins the term of the others.
+			// A member who is elected afterwards for a seat that stayed open joins the term of the others.
 			if (b.Kind == count.First || b.Kind == count.Again) && b.Day.After(t.Elected) {
 				t.Elected = b.Day
 			}
@@ -197,7 +196,7 @@ func (w *Writer) EnterTerms(ctx context.Context, entries map[string]electing.Ter
 	return nil
 }
 
-// termAudits says what somebody enters, for the record: a line for each street, however many communities it has.
+// termAuditEntries returns the audit entries for changed ends of terms: one per street, covering all its communities.
 func termAudits(tx *gorm.DB, rows []termRow) ([]record.AuditEntry, error) {
 	if _, known := record.AuditActorOf(tx.Statement.Context); !known || len(rows) == 0 {
 		return nil, nil
@@ -249,7 +248,7 @@ func (w *Writer) RemindTerms(ctx context.Context, today calendar.Date, list []no
 	})
 }
 
-// putTerms writes some columns, and leaves the others as they are.
+// putTerms upserts rows, changing only the named columns of existing ones.
 func putTerms(c *db.Script, rows []termRow, columns ...string) error {
 	if len(rows) == 0 {
 		return nil
@@ -258,5 +257,5 @@ func putTerms(c *db.Script, rows []termRow, columns ...string) error {
 		CreateInBatches(rows, 500).Error
 }
 
-// byCommunity is the order in which rows are locked: two that write the same ones do not wait for each other.
+// byCommunity orders rows for locking, so that two transactions that write the same rows do not deadlock.
 func byCommunity(a, b termRow) int { return strings.Compare(a.Community, b.Community) }

@@ -13,7 +13,7 @@ import (
 	"gongzhi/store/rolls"
 )
 
-// batch rows go into one statement: few enough for the parameters that SQLite allows.
+// batchSize is how many rows one statement writes: few enough for SQLite's limit on parameters.
 const batch = 500
 
 func noRoll(number string) error {
@@ -89,7 +89,7 @@ func newest(tx *gorm.DB, row rollRow) (versionRow, error) {
 	return v, db.ErrorOf(result, "read the voters' roll")
 }
 
-// add stores voters who stand on the roll from a version on, and that version.
+// insertVersion stores version v of a roll, and the voters whom that version adds.
 func add(tx *gorm.DB, people rolls.Roll, row *rollRow, voters []electorate.Elector, v electorate.Edition) error {
 	for part := range slices.Chunk(voters, batch) {
 		rows, texts := make([]voterRow, len(part)), make([]rolls.Text, len(part))

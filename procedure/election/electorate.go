@@ -91,7 +91,8 @@ func declared(mentions []mention) (lines []electing.RollLine) {
 	seen := map[string]bool{}
 	for _, m := range mentions {
 		if key := identity.BareName(m.name) + voterKey(m.name, *m.no); *m.no != "" && !seen[key] {
-			seen[key], lines = true, append(lines, electing.RollLine{No: electing.RollNumber(*m.no), Name: m.name})
+			seen[key] = true
+			lines = append(lines, electing.RollLine{No: electing.RollNumber(*m.no), Name: m.name})
 		}
 	}
 	return lines

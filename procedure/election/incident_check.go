@@ -299,7 +299,8 @@ func (k *incident) add(ctx context.Context, r Records, number string) error {
 	if err := json.Unmarshal(filed.Form, &before); err != nil {
 		return fmt.Errorf("the form of %s: %w", number, err)
 	}
-	if k.former = before.Added; slices.Equal(k.Added, k.former) {
+	k.former = before.Added
+	if slices.Equal(k.Added, k.former) {
 		k.Block("amend.unchanged", "added", "请加上要增设的投票站。增设错了的，删去那一行")
 	}
 	voting := k.poll.Ballot > 0 && !k.poll.Counted

@@ -53,7 +53,8 @@ func (i Shared) record(raw []byte, events []procedure.Event) (r electing.Record,
 	for _, p := range f.Proxies {
 		r.Proxies = append(r.Proxies, electing.Proxy(p))
 	}
-	if r.Coming = f.coming(s, r.Counts); r.Coming.Known() {
+	r.Coming = f.coming(s, r.Counts)
+	if r.Coming.Known() {
 		r.Coming.At = s.LastPassed(listing...)
 	}
 	r.People, r.Preselection = s.allNominated(), s.lastPreselection()

@@ -40,7 +40,8 @@ func (k *checker) restore(h *history) {
 		others := func(names []string) []string {
 			return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return l.among([]string{name}) })
 		}
-		h.withdrawn, h.recorded.Died, h.standing = others(h.withdrawn), others(h.recorded.Died), append(slices.Clone(h.standing), l.Person)
+		h.withdrawn, h.recorded.Died = others(h.withdrawn), others(h.recorded.Died)
+		h.standing = append(slices.Clone(h.standing), l.Person)
 		k.form.Died, k.form.Retired = others(k.form.Died), others(k.form.Retired)
 		deriveList(k, "retired", k.form.Retired)
 		k.setLeft(except(others(k.form.Withdrawn), k.form.Died))

@@ -134,7 +134,8 @@ func (k *checker) decide(h *history, pending []Person) (failed []Person) {
 				d = o
 			}
 		}
-		switch d.Reason = strings.TrimSpace(d.Reason); {
+		d.Reason = strings.TrimSpace(d.Reason)
+		switch {
 		case len(checks) == 0 && !again:
 			continue
 		case d.Result != fit && d.Result != unfit:

@@ -56,11 +56,11 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 // marshalForm encodes a form without the fields that only a whole election has.
 func marshal(f Form) ([]byte, error) {
 	raw, err := json.Marshal(f)
-	var fields map[string]json.RawMessage
-	if err == nil {
-		err = json.Unmarshal(raw, &fields)
-	}
 	if err != nil {
+		return nil, err
+	}
+	var fields map[string]json.RawMessage
+	if err := json.Unmarshal(raw, &fields); err != nil {
 		return nil, err
 	}
 	delete(fields, "term")

@@ -63,7 +63,8 @@ func (t *Term) Reckon(r TermRules) {
 	if t.Elected.After(t.Entry.On) {
 		t.Entry = TermEntry{}
 	}
-	if t.Ends = t.Entry.Ends; t.Ends.IsZero() && !t.Elected.IsZero() {
+	t.Ends = t.Entry.Ends
+	if t.Ends.IsZero() && !t.Elected.IsZero() {
 		t.Ends = t.Elected.AddMonths(12 * r.Years)
 	}
 	approved := calendar.DateOf(t.Postponed.At)

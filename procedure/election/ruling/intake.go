@@ -113,12 +113,14 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 		}
 	}
 	hosts, err := committee.HostsOf(ctx, i, f.Community, who, now)
-	facts.Host = hosts.Office
-	if err == nil && facts.District {
-		facts.Host, err = government(ctx, i, who.District)
-	}
 	if err != nil {
 		return procedure.Filing{}, "", err
+	}
+	facts.Host = hosts.Office
+	if facts.District {
+		if facts.Host, err = government(ctx, i, who.District); err != nil {
+			return procedure.Filing{}, "", err
+		}
 	}
 	filing, err := p.File(who, facts)
 	filing.Parent = &procedure.Parent{Case: f.Election}

@@ -123,11 +123,13 @@ func (i postponer) Check(ctx context.Context, raw []byte, who procedure.Filer, n
 		return procedure.Check{Findings: found}, nil
 	}
 	names, err := i.UnitNames(ctx, f.Communities...)
-	for n := 0; err == nil && n < len(names); n++ {
-		err = i.community(ctx, &found, f, f.Communities[n], names[n])
-	}
 	if err != nil {
 		return procedure.Check{}, err
+	}
+	for n, name := range names {
+		if err := i.community(ctx, &found, f, f.Communities[n], name); err != nil {
+			return procedure.Check{}, err
+		}
 	}
 	pack, cal, err := procedure.Law(ctx, i, who, election.PackID)
 	if err != nil {

@@ -213,7 +213,8 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 	if err != nil {
 		return nil, err
 	}
-	if b.ElectionRow, b.Findings = p.row, p.findings; b.Findings == nil {
+	b.ElectionRow, b.Findings = p.row, p.findings
+	if b.Findings == nil {
 		b.Findings = []procedure.Finding{}
 	}
 	rulings, err := s.Terms.Rulings(ctx)
@@ -229,11 +230,13 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 		return nil, err
 	}
 	who, enters, err := s.counter(ctx, kase)
-	if err == nil && enters && len(ballots) > 0 {
-		enters, err = s.unrecused(ctx, kase, electing.OnSheets)
-	}
 	if err != nil {
 		return nil, err
+	}
+	if enters && len(ballots) > 0 {
+		if enters, err = s.unrecused(ctx, kase, electing.OnSheets); err != nil {
+			return nil, err
+		}
 	}
 	for _, ballot := range ballots {
 		sheets, err := s.Counting.CountSheets(ctx, in.Number, ballot.N)
@@ -246,7 +249,8 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 		}
 		view.Repeated = repeated(view.Readings)
 		addBoxes(&view, ballot, s.Clock.Now())
-		view.Closes, view.Polling, view.Recount = ballot.ClosesAt(), ballot.Closed(s.Clock.Now()) != nil, recountView(ballot)
+		view.Closes, view.Polling = ballot.ClosesAt(), ballot.Closed(s.Clock.Now()) != nil
+		view.Recount = recountView(ballot)
 		if b.Roll {
 			if err := s.addAttendance(ctx, in.Number, &view); err != nil {
 				return nil, err

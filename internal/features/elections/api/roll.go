@@ -90,7 +90,8 @@ func (s *Service) withRights(ctx context.Context, f franchise) (franchise, error
 	}
 	kind, _ := s.Cases.Procedure(f.kase.Kind)
 	seats := access.From(ctx).Seats(f.kase.Kind)
-	if f.by, f.may.Change = access.Acting(seats, append(slices.Clip(kind.Organisers), procedure.StreetOffice), f.of.Community, units); f.may.Change {
+	f.by, f.may.Change = access.Acting(seats, append(slices.Clip(kind.Organisers), procedure.StreetOffice), f.of.Community, units)
+	if f.may.Change {
 		f.may.People = true
 		return f, nil
 	}
@@ -142,7 +143,8 @@ func (s *Service) getElectorate(ctx context.Context, in *rest.CasePath) (*rest.R
 			return nil, err
 		}
 	}
-	if v.May.People = f.may.People && !v.Anonymous; !v.May.People {
+	v.May.People = f.may.People && !v.Anonymous
+	if !v.May.People {
 		return rest.Answer(v), nil // objections and duplicates contain names
 	}
 	if v.Readings, err = s.Readings.Of(ctx, in.Number); err != nil {

@@ -119,7 +119,8 @@ func sheetView(s count.Sheet, mobile int64, who string, enters bool) CountSheetV
 		}
 	}
 	if v.Agreed {
-		if v.Issued, v.Returned = s.First.Count.Issued, s.First.Count.Returned; v.Returned > v.Issued {
+		v.Issued, v.Returned = s.First.Count.Issued, s.First.Count.Returned
+		if v.Returned > v.Issued {
 			v.Mismatch = fmt.Sprintf("收回选票比发出的多 %d 张", v.Returned-v.Issued)
 		}
 	}
@@ -132,11 +133,13 @@ func sheetView(s count.Sheet, mobile int64, who string, enters bool) CountSheetV
 // sheetsReady returns a refusal while a count cannot end: the polls are open, or sheets are missing or differ.
 func (s *Service) sheetsReady(ctx context.Context, number string) error {
 	ballots, err := s.Counting.ElectionBallots(ctx, number)
-	if err == nil && len(ballots) > 0 {
-		err = ballots[len(ballots)-1].Closed(s.Clock.Now())
-	}
 	if err != nil {
 		return err
+	}
+	if len(ballots) > 0 {
+		if err := ballots[len(ballots)-1].Closed(s.Clock.Now()); err != nil {
+			return err
+		}
 	}
 	return count.Ready(ctx, s.Counting, number)
 }

@@ -62,7 +62,8 @@ func (s *Service) electionsXLSX(ctx context.Context, in *committeesInput) (*rest
 				p.row.markRuled(rulings.About(c.Number))
 			}
 			p.row.Rulings = rulingsOn(rulings, c, p.unit)
-			days.Rows, outcomes = append(days.Rows, dayCells(p.row, &steps, &days.Heads)), append(outcomes, p.row.summary())
+			days.Rows = append(days.Rows, dayCells(p.row, &steps, &days.Heads))
+			outcomes = append(outcomes, p.row.summary())
 		}
 		for _, b := range ballots {
 			sheets, err := s.Counting.CountSheets(ctx, c.Number, b.N)

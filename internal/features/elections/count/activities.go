@@ -184,7 +184,8 @@ func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err 
 	if h.Code == CodeResult { // agreed sheets are locked, and the witness is not asked without a result
 		err = c.Store.ReopenSheets(ctx, o.Number, o.N, ballots[at].Round)
 	}
-	if j.Why = h.Why; err != nil || j.Why != "" {
+	j.Why = h.Why
+	if err != nil || j.Why != "" {
 		return j, err
 	}
 	r.At = c.Now()

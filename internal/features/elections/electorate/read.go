@@ -256,7 +256,8 @@ func (r *reader) compare() {
 			continue
 		}
 		home := &roll.Home{Place: d.home, Row: d.row, Code: d.voter.Name + "（" + d.voter.Home + "，" + d.voter.ID + "）"}
-		names[d.row], homes.All = d.voter.Name, append(homes.All, home)
+		names[d.row] = d.voter.Name
+		homes.All = append(homes.All, home)
 		if d.row.IsStored() {
 			continue
 		}

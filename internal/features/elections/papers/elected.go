@@ -74,7 +74,8 @@ func (e election) committee(all []announced, rulings electing.Rulings, at time.T
 		c.Body, c.Term = c.Community+"居民委员会", "任期至本届居民委员会任期届满为止"
 	}
 	street := cmp.Or(e.FiledBy, e.kase.Units[e.Community].Parent)
-	if c.Street = e.kase.UnitName(street, at); strings.HasSuffix(c.Street, "街道") {
+	c.Street = e.kase.UnitName(street, at)
+	if strings.HasSuffix(c.Street, "街道") {
 		c.Street += "办事处"
 	}
 	for _, contest := range e.Election.Contests {

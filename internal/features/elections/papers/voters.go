@@ -110,7 +110,8 @@ func byGroup(voters []Voter) (groups []VoterGroup) {
 	at := map[string]int{}
 	for _, v := range voters {
 		if _, seen := at[v.Group]; !seen {
-			at[v.Group], groups = len(groups), append(groups, VoterGroup{Name: v.Group})
+			at[v.Group] = len(groups)
+			groups = append(groups, VoterGroup{Name: v.Group})
 		}
 		groups[at[v.Group]].Voters = append(groups[at[v.Group]].Voters, v)
 	}

@@ -23,7 +23,8 @@ func (w *Writer) CancelBallot(ctx context.Context, number string, n int) (gone b
 		if err := tx.Model(&handoutRow{}).Where("case_number = ? AND ballot = ? AND back_at = 0", number, n).Count(&papers).Error; err != nil {
 			return fmt.Errorf("count the ballot papers that were collected: %w", err)
 		}
-		if gone = sheets+papers == 0; !gone || len(ballots) == 0 {
+		gone = sheets+papers == 0
+		if !gone || len(ballots) == 0 {
 			return nil
 		}
 		return db.ErrorOf(tx.Delete(&ballots[0]), "delete the ballot")

@@ -56,10 +56,12 @@ func (w *Writer) BringElectorate(ctx context.Context, number string, p electorat
 			return settled()
 		}
 		v.Fingerprint, v.Voters = electorate.Fingerprint(voters), len(voters)
-		if newest, err := newest(tx, *row); err != nil || newest.Fingerprint == v.Fingerprint {
-			if err == nil {
-				v, err = newest.version()
-			}
+		latest, err := newest(tx, *row)
+		if err != nil {
+			return err
+		}
+		if latest.Fingerprint == v.Fingerprint {
+			v, err = latest.version()
 			return err
 		}
 		row.District, row.Community, row.Day = p.District, p.Community, p.Day

@@ -148,15 +148,14 @@ func (u *up) config(ctx context.Context, eng *embedded.Server, log *slog.Logger)
 	if err != nil {
 		return config.Config{}, app.Parts{}, err
 	}
-	files := filepath.Join(dir, "files")
-	if err := os.MkdirAll(files, 0o700); err != nil {
+	if err := os.MkdirAll(filepath.Join(dir, datadir.FilesFolder), 0o700); err != nil {
 		return config.Config{}, app.Parts{}, err
 	}
 	cfg, err := config.Load(os.Getenv)
 	if err != nil {
 		return cfg, app.Parts{}, err
 	}
-	cfg.DatabaseURL, cfg.BlobURL = "sqlite:"+filepath.Join(dir, datadir.RecordFile), "file://"+files+"?no_tmp_dir=true"
+	cfg.DatabaseURL, cfg.BlobURL = "sqlite:"+filepath.Join(dir, datadir.RecordFile), datadir.FilesURL(dir)+"?no_tmp_dir=true"
 	cfg.BallotKeyFile = filepath.Join(dir, datadir.KeyFile)
 	cfg.TemporalAddress, cfg.TemporalNamespace, cfg.Listen = eng.HostPort(), eng.Namespace(), u.listen
 	cfg.TemporalAccess, cfg.WorkerVersions = config.SharedCredential(eng.Credential()), ""

@@ -82,7 +82,8 @@ func (d Diagnosis) Run(ctx context.Context, out io.Writer) error {
 
 func (d Diagnosis) secrets() []string {
 	c := d.Config
-	all := []string{c.SMTPPassword, c.OIDC.Secret, c.Workplace.Secret, c.Backup.Passphrase, c.TemporalAccess.APIKey, os.Getenv("AWS_SECRET_ACCESS_KEY"), os.Getenv("AWS_SESSION_TOKEN")}
+	all := []string{c.SMTPPassword, c.OIDC.Secret, c.Workplace.Secret, c.SMS.Secret, c.Backup.Passphrase, c.TemporalAccess.APIKey,
+		os.Getenv("AWS_SECRET_ACCESS_KEY"), os.Getenv("AWS_SESSION_TOKEN")}
 	for _, address := range []string{c.DatabaseURL, c.TemporalDatabaseURL, c.TemporalVisibilityURL, c.BlobURL} {
 		_, secrets, _ := Address(address)
 		all = append(all, secrets...)

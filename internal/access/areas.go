@@ -59,7 +59,7 @@ func (dir *Directory) RequireCityAdmin(ctx context.Context) error {
 // bypasses the cache: another server or a command may have just created the unit.
 func (dir *Directory) GovernedUnit(ctx context.Context, code string) (record.Unit, error) {
 	u, err := dir.Reader.Unit(ctx, code)
-	if refusal := (*procedure.Error)(nil); err != nil && !errors.As(err, &refusal) {
+	if _, refused := errors.AsType[*procedure.Error](err); err != nil && !refused {
 		return u, err
 	}
 	if err != nil || !InArea(u, From(ctx).Area) {

@@ -6,16 +6,16 @@ import (
 	"gongzhi/procedure"
 )
 
-// PreparedFor returns the roles for which an assistant of the same unit prepares filings and answers (代拟). The roles that check the
-// unit's work, or belong to a body of their own, write their own.
+// PreparedFor returns the roles for which an assistant of the same unit drafts filings and answers (代拟). It omits the roles
+// that check the unit's work or belong to a separate body.
 func PreparedFor() []procedure.Role {
 	independent := append(procedure.Separated(), procedure.Supervision, procedure.Witness, procedure.OwnersCommittee, procedure.ElectionCommittee,
 		procedure.StreetCounsel, procedure.PurchaseReview)
 	return slices.DeleteFunc(procedure.Roles(), func(r procedure.Role) bool { return slices.Contains(independent, r) })
 }
 
-// AsSigners returns the principal as it would be in each role for which it may prepare, in each unit where it is an assistant. These
-// principals see no more cases than p. They are for validating what is prepared, and must never send a command.
+// AsSigners returns one principal for each role for which p may draft, in each unit where p is an assistant. These
+// principals see no more cases than p. They only serve to validate drafts, and must never send a command.
 func (p *Principal) AsSigners() []*Principal {
 	var signers []*Principal
 	for _, a := range p.usable {

@@ -34,7 +34,7 @@ func (dir *Directory) AuditActor(address string, who *Principal) record.AuditAct
 	return d
 }
 
-// audited names the principal and its active post in an actor of the audit log.
+// fillAuditActor returns d with the principal's name, active post and area.
 func (p *Principal) audited(d record.AuditActor) record.AuditActor {
 	d.By, d.Post, d.Area = p.Actor(), p.Active.UnitName+"·"+p.Active.Title(), p.Area
 	return d

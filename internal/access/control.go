@@ -1,6 +1,7 @@
 package access
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -9,8 +10,8 @@ import (
 	"gongzhi/internal/record"
 )
 
-// Controllers are the people who could have used an account at some moment, by login. Each comes with the controls through which he
-// could; the holder needs none.
+// Controllers are the people who could have used an account at some moment, by login. Each value is the chain of controls that
+// gave the person access; it is empty for the account's holder.
 type Controllers map[string][]record.Control
 
 // ControllersOf returns the holder of an account and whoever controlled it at the time of an act, directly or through another
@@ -46,7 +47,7 @@ func (dir *Directory) findControllers(controls []record.Control, area string, ac
 	return found
 }
 
-// Trusted reports whether a control does not count in an area, because its account is that of one of the first officers there.
+// IsTrusted reports whether a control is ignored in an area, because its account belongs to one of the area's first officers.
 func Trusted(c record.Control, area string) bool {
 	return c.Anchor != "" && strings.HasPrefix(area, c.Anchor)
 }
@@ -71,15 +72,12 @@ func (a Controllers) Shared(b Controllers) (through []record.Control, one bool) 
 // DistinctControls sorts controls by time and drops repetitions.
 func DistinctControls(controls []record.Control) []record.Control {
 	slices.SortFunc(controls, func(a, b record.Control) int {
-		if order := a.At.Compare(b.At); order != 0 {
-			return order
-		}
-		return strings.Compare(a.User+" "+a.ID, b.User+" "+b.ID)
+		return cmp.Or(a.At.Compare(b.At), strings.Compare(a.User+" "+a.ID, b.User+" "+b.ID))
 	})
 	return slices.CompactFunc(controls, func(a, b record.Control) bool { return a.ID == b.ID })
 }
 
-// DescribeControls says who did what to which account and when, without a full stop.
+// DescribeControls returns Chinese text, without a final full stop, that says who did what to which account and when.
 func DescribeControls(controls []record.Control) string {
 	sentences := make([]string, len(controls))
 	for i, c := range controls {

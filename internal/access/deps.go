@@ -43,9 +43,9 @@ type Reader interface {
 	UserByLogin(ctx context.Context, login string) (user record.User, passwordHash string, err error)
 }
 
-// Controls stores what the checks of two-person steps and of tokens find.
+// Controls stores the results of the checks of two-person steps and of tokens.
 type Controls interface {
-	// AskToVerify tells each officer, once for a source, that a step waits for the accounts of the named people.
+	// AskToVerify notifies each officer, once per source, that a step is blocked until the named people's accounts are verified.
 	AskToVerify(ctx context.Context, officers []record.Post, source, step, names string, at time.Time) error
 	MarkControls(ctx context.Context, number string, marks []record.ControlMark) error
 	NoteTokenUse(ctx context.Context, id, from string, at time.Time) error

@@ -33,7 +33,7 @@ func (dir *Directory) Principal(ctx context.Context, user string, match func(rec
 	return dir.newPrincipal(a, a.Posts[i], units), nil
 }
 
-// PostID matches the post with an ID.
+// PostID returns a predicate that matches the post with the given ID.
 func PostID(id string) func(record.Post) bool { return func(p record.Post) bool { return p.ID == id } }
 
 // AnyPost matches every post, so that Principal takes the first.
@@ -42,7 +42,7 @@ func AnyPost(record.Post) bool { return true }
 // Account is a user with posts and delegations, at most CacheAge old.
 type Account struct {
 	User        record.User
-	Fingerprint string // of the password: a new password ends the other sessions
+	Fingerprint string // of the password hash: a new password ends the other sessions
 	Posts       []record.Post
 	represents  []Delegated
 	readAt      time.Time

@@ -12,7 +12,7 @@ import (
 // A person works in all posts at once, but the right of one post must not apply to what only another post sees. So a request that needs
 // a right first narrows the principal to the usable posts: those with a role of the route's policy, and those that see the case.
 
-// assignment is a post with its place in the tree and what it sees by itself.
+// assignment is a post with its district, its area and the scope that the post alone grants.
 type assignment struct {
 	post           record.Post
 	district, area string
@@ -38,13 +38,13 @@ func (p *Principal) Usable() []record.Post {
 	return posts
 }
 
-// InRole matches the posts that have one of the roles.
+// InRole returns a predicate that matches the posts with one of the roles.
 func InRole(roles ...procedure.Role) func(record.Post) bool {
 	return func(p record.Post) bool { return slices.Contains(roles, p.Role) }
 }
 
-// Has reports whether a usable post has one of the roles. It says nothing about where: before it guards data, the principal must be
-// narrowed by a policy with roles or by Directory.ForCase.
+// Has reports whether a usable post has one of the roles, in any unit. Before it guards data, the principal must be narrowed
+// by a policy with roles or by Directory.ForCase.
 func (p *Principal) Has(roles ...procedure.Role) bool {
 	return slices.ContainsFunc(p.Usable(), InRole(roles...))
 }
@@ -67,7 +67,7 @@ func (p *Principal) InEachPost() []*Principal {
 	return all
 }
 
-// InActivePost returns the principal without the rights and the scope of its other posts. It keeps nil.
+// InActivePost returns the principal without the rights and the scope of its other posts, or nil if p is nil.
 func (p *Principal) InActivePost() *Principal {
 	if p == nil {
 		return nil
@@ -75,7 +75,7 @@ func (p *Principal) InActivePost() *Principal {
 	return p.only(func(a assignment) bool { return a.post.ID == p.Active.ID })
 }
 
-// only narrows the usable posts to those that match, and the scope to what these posts see. It changes nothing if all match, or none.
+// narrowTo limits the usable posts to those that match, and the scope to what these see. It returns p if all or none match.
 func (p *Principal) only(match func(assignment) bool) *Principal {
 	usable := slices.DeleteFunc(slices.Clone(p.usable), func(a assignment) bool { return !match(a) })
 	if len(usable) == 0 || len(usable) == len(p.usable) {
@@ -89,8 +89,8 @@ func (p *Principal) only(match func(assignment) bool) *Principal {
 	return q
 }
 
-// ForCase narrows the usable posts to those that see a case. The scope stays. Where none does, the person sees the case by name or as a
-// deputy, if at all, and keeps the post with the fewest rights.
+// ForCase narrows the usable posts to those that see a case, and leaves the scope unchanged. If no post sees it, the user sees
+// the case by name or as a deputy, if at all, and keeps only the post with the fewest rights.
 func (dir *Directory) ForCase(ctx context.Context, p *Principal, number string) (*Principal, error) {
 	if len(p.usable) < 2 || p.kase.Number == number {
 		return p, nil
@@ -107,7 +107,7 @@ func (dir *Directory) ForCase(ctx context.Context, p *Principal, number string) 
 	return q, nil
 }
 
-// findSeeing returns the posts that see a case, and the case if there are any. It asks the store once for each distinct set of limits.
+// findPostsSeeingCase also returns the case if any post sees it. It queries the store once for each distinct set of limits.
 func (dir *Directory) findSeeing(ctx context.Context, posts []assignment, number string) (seeing []assignment, kase record.Case, err error) {
 	audience, err := dir.Reader.Audience(ctx, []string{number})
 	if err != nil {

@@ -12,21 +12,21 @@ type Principal struct {
 	User        record.User
 	Fingerprint string        // of the password hash: see Fingerprint
 	Posts       []record.Post // in force today
-	Active      record.Post   // in which the request acts: the session's post, unless the request calls for another
+	Active      record.Post   // the post in which the request acts: the session's, unless the route needs another
 	Represents  []Delegated
 	Scope       record.Scope // of all posts and delegations; on a route for some roles, of the posts that have them
 	District    string       // unit code of the district of the active post
 	Area        string       // path of the subtree that an administrator or auditor in the active post covers: see record.AreaOf
-	First       string       // what the person has to do before anything else: FirstPassword, FirstFactor
+	First       string       // the pending setup step: FirstPassword, FirstFactor or empty
 	Disabled    bool         // the unit of the active post is out of use: nothing new is started there
 
 	// TokenHolders are a service account's responsible person and the issuer of its token.
 	TokenHolders []Account
 	Service      *record.ServiceAccount // nil for a person. A service account has an active post, and no Posts
 
-	issuer string       // of a service account's token, unless he is still its responsible person
+	issuer string       // of a service account's token; empty if the issuer is its responsible person
 	usable []assignment // see Usable
-	kase   record.Case  // to which ForCase has narrowed them
+	kase   record.Case  // the case to which ForCase has narrowed the usable posts
 	units  record.Tree
 	today  string
 }
@@ -35,7 +35,7 @@ type Principal struct {
 type Delegated struct {
 	record.Delegation
 	Posts []record.Post
-	ever  []record.Post // with those that have ended
+	ever  []record.Post // the delegator's posts, including those that have ended
 }
 
 // covers reports whether the delegation is for a kind of procedure.
@@ -43,7 +43,6 @@ func (r Delegated) covers(kind procedure.Kind) bool {
 	return len(r.Kinds) == 0 || slices.Contains(r.Kinds, kind)
 }
 
-// holder is the holder that a post stands for.
 func holder(p record.Post) procedure.Holder {
 	return procedure.Holder{Unit: p.Unit, UnitName: p.UnitName, Role: p.Role, RoleName: p.Role.Title()}
 }
@@ -71,7 +70,7 @@ func (p *Principal) actorIn(post record.Post) procedure.Actor {
 	return a
 }
 
-// as is the person in a post of somebody whom the person represents.
+// actorAsDeputy returns the user as an actor in one of the delegator's posts.
 func (p *Principal) as(r Delegated, post record.Post) procedure.Actor {
 	return procedure.Actor{User: p.User.ID, Name: p.User.Title(), Unit: post.Unit, Role: post.Role, For: r.From, ForName: r.Delegator()}
 }
@@ -89,7 +88,7 @@ func (dir *Directory) newPrincipal(a Account, active record.Post, units map[stri
 		p.Scope = addGrants(p.Scope, one.scope...)
 	}
 	for _, r := range a.represents {
-		kept := b.findExclusions(slices.Concat(a.User.Posts, r.ever)) // from either of them
+		kept := b.findExclusions(slices.Concat(a.User.Posts, r.ever)) // what is hidden from the deputy or the delegator
 		p.Scope = addGrants(p.Scope, record.Grant{Kinds: r.Kinds, KeptFrom: kept.outside, Users: []string{r.From}})
 		for _, post := range r.Posts {
 			g := record.Grant{Kinds: r.Kinds, KeptFrom: b.exclusionsOf(post, kept), Holders: b.namedHolders(r.From, post)}
@@ -99,8 +98,8 @@ func (dir *Directory) newPrincipal(a Account, active record.Post, units map[stri
 	return p.using(usable).Prefer(PostID(active.ID))
 }
 
-// assign returns a post with what it sees: its tasks and its subtree. A hotline also sees all cases that residents file in its district,
-// including those settled at lower levels.
+// newAssignment returns a post with its scope: its tasks and its subtree. A hotline also sees all cases that residents file in
+// its district, including those settled at lower levels.
 func (dir *Directory) assign(post record.Post, keptFrom []record.Exclusion, units map[string]record.Unit) assignment {
 	a := assignment{post: post, district: DistrictOf(post.Unit, units), area: record.AreaOf(units[post.Unit]), disabled: units[post.Unit].Disabled,
 		scope: record.Scope{Widen(record.Grant{KeptFrom: keptFrom}, post, units)}}

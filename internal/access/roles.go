@@ -13,13 +13,13 @@ func SeesIndicators(role procedure.Role) bool {
 	}, role)
 }
 
-// Operators are the roles that apply remedies to stuck cases.
+// Operators are the roles that apply repairs to stuck cases.
 var Operators = []procedure.Role{procedure.Operator}
 
 // Watchers are the roles that read the incident list (运行监控). Only Operators act on it.
 var Watchers = []procedure.Role{procedure.Operator, procedure.Admin, procedure.Auditor, procedure.Supervision}
 
-// Confirmers are the roles that may approve an irreversible remedy as the second person. Deciders adds the other
+// Confirmers are the roles that may approve an irreversible repair as the second person. Deciders adds the other
 // separated roles, which may approve a change to one of their posts: see mayConfirm in package opsapi.
 var (
 	Confirmers = []procedure.Role{procedure.Operator, procedure.Supervision}

@@ -25,11 +25,9 @@ func (dir *Directory) ForRoute(ctx context.Context, who *Principal, p policy.Pol
 		if who, err = dir.ForCase(ctx, who, number); err != nil {
 			return nil, err
 		}
-	} else {
+	} else if p.Who == policy.InRole { // such a route works on one area
 		area := who.Area
-		if p.Who == policy.InRole { // such a route works on one area
-			who = who.only(func(a assignment) bool { return strings.HasPrefix(area, a.area) })
-		}
+		who = who.only(func(a assignment) bool { return strings.HasPrefix(area, a.area) })
 	}
 	for _, roles := range dir.rolesFor(p.Object, who.kase.Kind) {
 		if who.Has(roles...) {

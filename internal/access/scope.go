@@ -14,7 +14,7 @@ import (
 // scopeBuilder holds what the scopes of one principal are built from.
 type scopeBuilder struct {
 	units  record.Tree
-	merged map[string][]string // the units that were merged into each
+	merged map[string][]string // by unit code: the units that were merged into it
 	today  string
 }
 
@@ -33,7 +33,7 @@ func (b scopeBuilder) withMerged(unit string) []string {
 	return append([]string{unit}, slices.Sorted(slices.Values(b.merged[unit]))...)
 }
 
-// namedHolders returns a person in each of some posts, as tasks, copies and filings name him.
+// namedHolders returns the holders by which tasks, copies and filings name a user in the given posts.
 func (b scopeBuilder) namedHolders(user string, posts ...record.Post) []procedure.Holder {
 	var holders []procedure.Holder
 	for _, post := range posts {
@@ -44,15 +44,15 @@ func (b scopeBuilder) namedHolders(user string, posts ...record.Post) []procedur
 	return holders
 }
 
-// exclusions are the complaints that are kept from a person: those about a community in which he works, or has worked since they
-// were filed. A change of post or a merge lifts none.
+// exclusions select the complaints that are hidden from a user: those about a community in which the user works, or has worked
+// since they were filed. Neither a change of post nor a merge lifts an exclusion.
 type exclusions struct {
-	communities []string // in which he works today
+	communities []string // in which the user works today
 	// One list for each kind of post: outside communities, in one of several communities, in the only one.
 	outside, amongSeveral, inOnly []record.Exclusion
 }
 
-// findExclusions takes all posts that a person has ever held.
+// findExclusions computes a user's exclusions from all posts that the user has ever held.
 func (b scopeBuilder) findExclusions(posts []record.Post) exclusions {
 	var x exclusions
 	left := map[string]time.Time{}
@@ -84,7 +84,7 @@ func (b scopeBuilder) findExclusions(posts []record.Post) exclusions {
 	return x
 }
 
-// exclusionsOf returns what is kept from one post. A community sees a complaint about itself once it is assigned to it.
+// exclusionsOf returns the exclusions of one post. A community sees a complaint about itself once the complaint is assigned to it.
 func (b scopeBuilder) exclusionsOf(post record.Post, x exclusions) []record.Exclusion {
 	switch {
 	case !slices.Contains(x.communities, b.units.Successor(post.Unit)):

@@ -45,7 +45,7 @@ func Enterers(p procedure.Procedure) []procedure.Role {
 	return slices.Concat(p.Witnesses, p.Organisers)
 }
 
-// Acting returns the actor of the first seat that has one of the roles and serves the unit of a vote. Holding a task
+// FindVoteActor returns the actor of the first seat that has one of the roles and serves the unit of a vote. Holding a task
 // of the case is not enough: a task can be transferred to anybody, access to the roll and the codes cannot.
 func Acting(seats []Seat, roles []procedure.Role, unit string, units map[string]record.Unit) (procedure.Actor, bool) {
 	i := slices.IndexFunc(seats, func(s Seat) bool { return Serves(s.Post, roles, unit, units) })

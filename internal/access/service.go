@@ -15,7 +15,8 @@ func (dir *Directory) ServicePrincipal(ctx context.Context, code string) (*Princ
 	return dir.servicePrincipal(ctx, code, "")
 }
 
-// servicePrincipal is ServicePrincipal for the token of an issuer. What is kept from him or from the responsible person is kept from it.
+// newServicePrincipal returns the principal of a service account that uses a token from issuer. Complaints that are hidden from
+// the issuer or from the responsible person are hidden from the account too.
 func (dir *Directory) servicePrincipal(ctx context.Context, code, issuer string) (*Principal, error) {
 	a, err := dir.Reader.ServiceAccount(ctx, code)
 	if err != nil || a.Disabled {
@@ -53,7 +54,7 @@ func (dir *Directory) servicePrincipal(ctx context.Context, code, issuer string)
 	return p.using([]assignment{{post: post, district: a.District, area: a.Area(), disabled: units[a.Unit].Disabled, scope: scope}}), nil
 }
 
-// admitService is Admit for a service account: a route is closed to it unless its policy names one of its scopes.
+// admitService refuses a service account unless the route's policy names one of its scopes.
 func admitService(p policy.Policy, a record.ServiceAccount) error {
 	if len(p.Scopes) == 0 {
 		return procedure.Errorf(procedure.Forbidden, "service.closed", "这项功能只能由工作人员登录后使用，不对对接系统开放。")

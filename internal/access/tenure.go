@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// A right lasts as long as the post through which it came. That includes what a person has by name: a task, a copy, the case that he
-// filed. His login alone gives him nothing. A post in a merged unit continues in its successor.
+// A right lasts as long as the post through which it came. That includes what names the user: a task, a copy, a case that the user
+// filed. A login alone grants nothing. A post in a merged unit continues in its successor.
 
 // Tenure is the posts that a person holds and has held.
 type Tenure struct {
@@ -58,8 +58,8 @@ func (t Tenure) LostSince(since time.Time) []record.Post {
 	return lost
 }
 
-// KeptAllPostsSince reports whether the person works in a unit, and has lost no post since a moment. What he did then came through a
-// post that he still holds, whichever it was.
+// KeptAllPostsSince reports whether the person works in a unit and has lost no post since a moment. If so, the person still holds
+// the post in which they acted at that moment, whichever it was.
 func (t Tenure) KeptAllPostsSince(unit string, since time.Time) bool {
 	return t.WorksIn(unit) && len(t.LostSince(since)) == 0
 }
@@ -69,8 +69,8 @@ func servesUnit(post record.Post, unit string, units record.Tree) bool {
 	return post.Unit == unit || post.Unit == units.Successor(unit)
 }
 
-// Confers reports whether a post gives the rights of a holder. If the holder names a person, the caller must compare that too. A person
-// who was named without a role acts in any of his posts in the unit, except one that only reads.
+// ConfersRights reports whether a post has the rights of a holder. If the holder names a user, the caller must compare the user too.
+// A user who is named without a role acts in any of their posts in the unit, except a read-only one.
 func Confers(post record.Post, h procedure.Holder, units record.Tree) bool {
 	fits := post.Role == h.Role || h.User != "" && h.Role == "" && !post.Role.ReadOnly()
 	return fits && servesUnit(post, h.Unit, units)
@@ -117,7 +117,7 @@ func (p *Principal) ReaderFor(h procedure.Holder, kind procedure.Kind) (procedur
 	return procedure.Actor{}, false
 }
 
-// actsFor reports whether a user's post lets him act for a holder. A buyer may do itself what it has entrusted to an agent.
+// canActFor reports whether a user may act for a holder in a post. A buyer may itself do what it has entrusted to an agent.
 func (p *Principal) actsFor(h procedure.Holder, user string, post record.Post) bool {
 	if h.User != "" && h.Role == procedure.PurchaseAgent && post.Role == procedure.StreetOffice {
 		return servesUnit(post, h.Unit, p.units)
@@ -125,8 +125,8 @@ func (p *Principal) actsFor(h procedure.Holder, user string, post record.Post) b
 	return (h.User == "" || h.User == user) && Confers(post, h, p.units)
 }
 
-// postsFor yields the usable posts, the active one first. For a holder that names the person it also yields his other posts, which
-// need not see the case by themselves.
+// postsFor yields the usable posts, the active one first. If the holder names the user, it also yields the user's other posts,
+// even those that do not see the case.
 func (p *Principal) postsFor(h procedure.Holder) iter.Seq[record.Post] {
 	return func(yield func(record.Post) bool) {
 		if !yield(p.Active) {

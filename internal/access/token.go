@@ -52,7 +52,7 @@ func wellFormed(text string) bool {
 	return len(text) == body+checksumLength && strings.HasPrefix(text, TokenPrefix) && withChecksum(text[:body]) == text
 }
 
-// usePrecision keeps the last use to one write a minute.
+// usePrecision is the least interval between two writes of a token's time of last use.
 const usePrecision = time.Minute
 
 // ByToken returns the principal of a bearer token, and counts the request against its account's limit. Nothing is cached: a revoked token
@@ -110,7 +110,7 @@ type limits struct {
 	buckets map[string]*rate.Limiter
 }
 
-// take counts a request, or returns how long it must wait.
+// take counts a request and returns 0. Over the limit it counts nothing and returns how long the caller must wait.
 func (l *limits) take(a record.ServiceAccount, now time.Time) time.Duration {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -24,10 +24,10 @@ const (
 	RefuseNever                    // approval of an application
 )
 
-// Step is something that two people must do.
+// Step is an action that needs two different people.
 type Step struct {
 	Title      string
-	Case       string // may be empty
+	Case       string // case number; may be empty
 	Unit       string // where it happens; empty: in the session's area
 	Strictness Strictness
 }
@@ -36,7 +36,7 @@ func (s Step) refuses(shared []record.Control) bool {
 	return s.Strictness == RefuseAlways || s.Strictness == RefuseResets && record.AnyReset(shared)
 }
 
-// RequireTwoPeople refuses the session's user as the second person of a step if somebody controls both his account and that of an
+// RequireTwoPeople refuses the session's user as the second person of a step if somebody controls both that account and that of an
 // earlier act, and asks the officers to verify the accounts. The step passes with a mark if its strictness allows that, or if the three
 // officers have not been appointed, because then nobody could verify. It writes, and must not be called inside a transaction.
 func (dir *Directory) RequireTwoPeople(ctx context.Context, step Step, earlier ...record.Act) error {
@@ -69,7 +69,7 @@ func (dir *Directory) CheckStep(ctx context.Context, step Step, earlier ...recor
 	second := dir.findControllers(controls, area, own)
 	var shared []record.Control
 	for _, act := range earlier {
-		if act.User == own.User { // each step has its own rule and words for one account
+		if act.User == own.User { // the caller checks for the same account, with its own rule and message
 			continue
 		}
 		through, _ := second.Shared(dir.findControllers(controls, area, act))
@@ -113,8 +113,9 @@ func (dir *Directory) MarkStep(ctx context.Context, step Step, shared []record.C
 	return dir.Controls.MarkControls(ctx, step.Case, marks)
 }
 
-// WithTwoPeople runs a write of which only the store knows the first person: see record.CheckSecond. The write is rolled back, the pair is
-// checked, and the write runs again, so that a first entry made at the same moment is checked too. The step is marked only if the write succeeds.
+// WithTwoPeople runs the write of a two-person step whose first person only the store knows: see record.CheckSecond. The write is
+// rolled back, the pair is checked, and the write runs again, so that a concurrent first entry is checked too. The step is marked
+// only if the write succeeds.
 func (dir *Directory) WithTwoPeople(ctx context.Context, step Step, write func(context.Context) error) error {
 	var checked []record.Act
 	var shared []record.Control
@@ -123,8 +124,8 @@ func (dir *Directory) WithTwoPeople(ctx context.Context, step Step, write func(c
 		if err == nil { // also if the client has gone
 			return dir.MarkStep(context.WithoutCancel(ctx), step, DistinctControls(shared))
 		}
-		var unchecked *record.UncheckedError
-		if !errors.As(err, &unchecked) {
+		unchecked, ok := errors.AsType[*record.UncheckedError](err)
+		if !ok {
 			return err
 		}
 		more, err := dir.CheckStep(ctx, step, unchecked.First)
@@ -144,7 +145,7 @@ func (dir *Directory) AreaOfUnit(ctx context.Context, unit string) (string, erro
 	return From(ctx).Area, err
 }
 
-// refuseStep tells the officers who can verify the accounts, once a day for the same accounts, and returns the refusal.
+// refuseStep notifies the officers who can verify the accounts, once a day for the same accounts, and returns the refusal.
 func (dir *Directory) refuseStep(ctx context.Context, step Step, area string, shared []record.Control) error {
 	officers, err := dir.OfficersOf(ctx, area, dir.Clock.Today())
 	if err != nil {

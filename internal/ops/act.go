@@ -2,6 +2,7 @@ package ops
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"gongzhi/calendar"
@@ -17,11 +18,11 @@ const (
 	Acknowledge  = "acknowledged"
 	Assign       = "assigned"
 	Comment      = "comment"
-	ActRemedy    = "remedy"  // what was done about it
-	RemedyResult = "outcome" // what came of it
+	ActRemedy    = "remedy"  // a repair was applied
+	RemedyResult = "outcome" // the outcome of a repair
 )
 
-// Act is a user's action on an incident itself: Acknowledge, Assign, Comment or Ended. Remedies act on its cases.
+// Act is a user's action on an incident itself: Acknowledge, Assign, Comment or Ended. Repairs act on its cases.
 type Act struct {
 	What    string
 	Version int64 // the one the incident was read with
@@ -31,7 +32,7 @@ type Act struct {
 	ToName  string
 	Text    string
 	At      time.Time
-	Cured   bool // of RemedyResult: something was done, whether it helps or not
+	Cured   bool // of RemedyResult: the repair was carried out, whether or not it helped
 }
 
 // Error codes of actions on incidents.
@@ -61,16 +62,14 @@ func (i Incident) Act(a Act, last Entry) (Change, error) {
 		i.State, i.Assignee, i.Named = Assigned, a.To, a.ToName
 		text = "指派给" + a.ToName + "。" + text
 	case Ended:
-		at := a.At
 		i.State = Resolved
-		i.Ended = &at
+		i.Ended = &a.At
 		i.How = "人工关闭"
 		i.Quiet = true
 		text = "人工关闭：" + text
 	case RemedyResult:
 		if a.Cured && i.State != Resolved {
-			at := a.At
-			i.Cured = &at
+			i.Cured = &a.At
 		}
 	case Comment, ActRemedy:
 	default:
@@ -80,12 +79,8 @@ func (i Incident) Act(a Act, last Entry) (Change, error) {
 	return Change{Incident: i, History: []Entry{{At: a.At, By: a.By, ByName: a.ByName, What: a.What, Text: text}}}, nil
 }
 
-// said is a line of the history as it is told to somebody who came second.
+// describeConflict describes the entry to a user whose action conflicts with it.
 func (e Entry) said(now time.Time) string {
-	who := e.ByName
-	if e.By == "" {
-		who = "系统"
-	}
 	what, known := map[string]string{
 		Acknowledge: "登记了知悉", Assign: e.Text, Comment: "写了备注", Ended: "关闭了它", Reopened: "重新打开了它", ActRemedy: "做了处置",
 		RemedyResult: "记下了处置结果",
@@ -93,16 +88,19 @@ func (e Entry) said(now time.Time) string {
 	if !known {
 		what = "更新了它"
 	}
-	what = trimStop(what)
+	return e.formatConflict(trimStop(what), now)
+}
+
+// formatConflict returns the sentence that the entry's author was first to do what.
+func (e Entry) formatConflict(what string, now time.Time) string {
+	who := e.ByName
+	if e.By == "" {
+		who = "系统"
+	}
 	return who + "已先一步在" + clockOf(e.At, now) + what
 }
 
-func trimStop(text string) string {
-	if n := len(text) - len("。"); n >= 0 && text[n:] == "。" {
-		return text[:n]
-	}
-	return text
-}
+func trimStop(text string) string { return strings.TrimSuffix(text, "。") }
 
 func clockOf(t, now time.Time) string {
 	return calendar.DateOf(t).Seen(now) + t.In(calendar.Zone).Format(" 15:04")

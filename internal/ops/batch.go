@@ -2,6 +2,7 @@ package ops
 
 import (
 	"encoding/json"
+	"slices"
 	"time"
 
 	"gongzhi/procedure"
@@ -12,7 +13,7 @@ type BatchState string
 
 // The states of a batch.
 const (
-	BatchDraft   BatchState = "draft" // its cases are chosen, and it is known what would happen to each; nothing has been done
+	BatchDraft   BatchState = "draft" // its cases are chosen and rehearsed; nothing has been done
 	BatchRunning BatchState = "running"
 	BatchStopped BatchState = "stopped"
 	BatchDone    BatchState = "done"
@@ -44,8 +45,8 @@ type BatchItem struct {
 	State  ItemState `json:"state"`
 	Plan   string    `json:"plan"`           // what will happen, or why nothing will, as it was found when the batch was made
 	Text   string    `json:"text,omitempty"` // what happened
-	At     time.Time `json:"at"`             // of the last of these
-	Place  string    `json:"-"`              // the tasks that were open then: a case that has moved on since is left alone
+	At     time.Time `json:"at"`             // when Plan or Text was last set
+	Place  string    `json:"-"`              // the tasks that were open at planning: a case that has moved on is skipped
 }
 
 // BatchCounts counts a batch's items by state.
@@ -75,7 +76,7 @@ func (c *BatchCounts) Add(s ItemState, n int) {
 	}
 }
 
-// Batch is one remedy for many cases (批量处置).
+// Batch is one repair for many cases (批量处置).
 type Batch struct {
 	ID            string          `json:"id"`
 	Remedy        Remedy          `json:"remedy"`
@@ -93,7 +94,7 @@ type Batch struct {
 	ConfirmerName string          `json:"confirmer_name,omitempty"`
 	Runner        string          `json:"runner,omitempty"` // in whose name it is done: whoever started or resumed it last
 	RunnerName    string          `json:"runner_name,omitempty"`
-	Why           string          `json:"why,omitempty"` // it stopped by itself
+	Why           string          `json:"why,omitempty"` // why the program stopped it
 	Counts        BatchCounts     `json:"counts"`
 	History       []Entry         `json:"history"` // oldest first
 	Post          string          `json:"-"`       // of the runner
@@ -115,7 +116,7 @@ const (
 // continue.
 type BatchAct struct {
 	What    string
-	Version int64 // the one the batch was read with; not of the program
+	Version int64 // the version that the user read; ignored if By is empty
 	By      string
 	ByName  string
 	Post    string // in which post, of BatchRun and BatchResume
@@ -161,7 +162,7 @@ func (b Batch) Act(a BatchAct) (Batch, error) {
 		return b, err
 	}
 	b.Version++
-	b.History = append(b.History[:len(b.History):len(b.History)], Entry{At: a.At, By: a.By, ByName: a.ByName, What: a.What, Text: a.Text})
+	b.History = append(slices.Clip(b.History), Entry{At: a.At, By: a.By, ByName: a.ByName, What: a.What, Text: a.Text})
 	return b, nil
 }
 
@@ -211,17 +212,13 @@ func (b *Batch) in(state BatchState) error {
 	return procedure.Errorf(procedure.Conflict, CodeBatchState, "这一批%s，不能这样操作", batchStates[b.State])
 }
 
-// last is the last line of the history as it is told to somebody who came second.
+// describeConflict describes the newest history entry to a user whose action conflicts with it.
 func (b Batch) last(now time.Time) string {
 	if len(b.History) == 0 {
 		return "这一批已有变化"
 	}
 	e := b.History[len(b.History)-1]
-	who := e.ByName
-	if e.By == "" {
-		who = "系统"
-	}
 	what := map[string]string{BatchMade: "建立了这一批", BatchConfirm: "作了复核", BatchRun: "开始执行", BatchStop: "停止了执行",
 		BatchResume: "继续执行", BatchEnd: "记下了执行完毕"}[e.What]
-	return who + "已先一步在" + clockOf(e.At, now) + what
+	return e.formatConflict(what, now)
 }

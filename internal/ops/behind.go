@@ -19,14 +19,15 @@ const (
 	mostCompared  = 1000 // when one differs, and twice an hour
 )
 
-// outOfStep says what the engine shows of a workflow that runs and differs from its record.
+// driftTexts describe how a running workflow differs from its record.
 var outOfStep = map[record.Drift]string{record.Behind: "进度比记录旧", record.Ahead: "进度比记录新", record.Damaged: "它的历史读不出来（已损坏，或者密钥已经放弃）"}
 
 // sampleTime is how long a sweep compares cases while all of them agree. An engine that works off thousands of reminders answers slowly:
 // more comparisons would delay the reminders, and make the detector run out of time.
 const sampleTime = 3 * time.Second
 
-// behind returns the open cases whose running workflows differ from their records. suspected says that one is known to.
+// findDrifted returns the open cases whose running workflows differ from their records. suspected widens the sample, because some
+// case is already known to differ.
 func (d Differing) behind(ctx context.Context, now, lastOK time.Time, suspected bool) (found []record.Opened, err error) {
 	if d.Compare == nil {
 		return nil, nil
@@ -49,8 +50,8 @@ func (d Differing) behind(ctx context.Context, now, lastOK time.Time, suspected 
 	return found, err
 }
 
-// unreadable returns the cases whose workflow task fails because their history cannot be read. The damage may lie anywhere in it, and
-// behind reads only its end.
+// findUnreadable returns the cases whose workflow task fails because their history cannot be read. The damage may be anywhere in
+// the history, and findDrifted reads only its end.
 func (d Differing) unreadable(ctx context.Context, listed []Finding) (numbers []string, _ error) {
 	if d.Examine == nil {
 		return nil, nil
@@ -62,7 +63,7 @@ func (d Differing) unreadable(ctx context.Context, listed []Finding) (numbers []
 	sample, cancel := context.WithTimeout(ctx, sampleTime)
 	defer cancel()
 	for _, p := range problems {
-		if sample.Err() != nil { // a fault of the code may stop thousands
+		if sample.Err() != nil { // a bug may stop thousands
 			break
 		}
 		if slices.ContainsFunc(listed, func(f Finding) bool { return f.Cause == p.Case }) {
@@ -79,7 +80,7 @@ func (d Differing) unreadable(ctx context.Context, listed []Finding) (numbers []
 	return numbers, nil
 }
 
-// lastOK is when this detector last ran to its end; zero: never.
+// loadLastSuccess returns when this detector last completed, or the zero time.
 func (d Differing) lastOK(ctx context.Context) (time.Time, error) {
 	runs, err := d.Record.Runs(ctx)
 	return lastSuccess(runs, Disagree), err
@@ -96,7 +97,7 @@ func lastSuccess(runs []Run, kind Kind) time.Time {
 // causeRest is the cause of the incident that holds the differing cases when there are more than maxDiffering.
 const causeRest = "*"
 
-// rest is the one finding for the cases that get none of their own.
+// newSharedFinding returns the one finding for all differing cases that get none of their own.
 func (d Differing) rest(ctx context.Context, listed int, numbers []string, since time.Time) (Finding, error) {
 	cases, err := affected(ctx, d.Titles, numbers)
 	text := fmt.Sprintf("共有 %d 件办件的记录与引擎不一致", listed+len(cases))
@@ -110,8 +111,8 @@ func (d Differing) rest(ctx context.Context, listed int, numbers []string, since
 // causeEngineOnly is the cause of the incident that counts the cases which only the engine has, when there are more than maxDiffering.
 const causeEngineOnly = "*engine"
 
-// engineOnly takes out of doubts the cases that have no row. An incident can hold only one of them, so they are listed one by one, as far
-// as there is room beside those listed already.
+// findEngineOnly removes from doubts the cases that the store lacks, and returns a finding for each, since an incident can hold
+// only one of them. Beyond maxDiffering findings, including the listed ones, one more finding counts the rest.
 func (d Differing) engineOnly(ctx context.Context, doubts map[string]time.Time, listed int) (found []Finding, err error) {
 	numbers := sorted(doubts)
 	titles, err := d.Titles.CaseTitles(ctx, numbers)

@@ -1,6 +1,7 @@
 package ops
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -48,12 +49,8 @@ func (d CirclingDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, e
 	found := make([]Finding, 0, len(circles))
 	for _, c := range circles {
 		from, to := d.title(c.Kind, c.From), d.title(c.Kind, c.To)
-		court := c.Who
-		if court == "" {
-			court = c.UnitName
-		}
 		found = append(found, Finding{
-			Cause: c.Case + "/" + c.From + "/" + c.To, Since: c.Since, Court: court, Unit: c.Unit,
+			Cause: c.Case + "/" + c.From + "/" + c.To, Since: c.Since, Court: cmp.Or(c.Who, c.UnitName), Unit: c.Unit,
 			Sentence: say(procedure.ToneYellow, "在「"+to+"」与「"+from+"」之间", fmt.Sprintf("退回 %d 次", c.Times), "。"),
 			Facts:    map[string]string{"from": c.From, "to": c.To}, Cases: []Affected{{Number: c.Case, Title: c.Title}},
 		})

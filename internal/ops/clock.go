@@ -104,7 +104,7 @@ func (d ClockDetector) Detect(ctx context.Context, now time.Time) ([]Finding, er
 	return found, nil
 }
 
-// short reports whether a notice is on display for less than it must be. The day on which it was published does not count.
+// checkDisplayPeriod returns a finding and true if a notice is displayed for too few days. The day of publication does not count.
 func (n Shown) short(cal *calendar.Calendar, today calendar.Date) (Finding, bool, error) {
 	until, err := calendar.ParseDate(n.Until)
 	if err != nil {
@@ -128,7 +128,7 @@ func (n Shown) short(cal *calendar.Calendar, today calendar.Date) (Finding, bool
 	}, true, nil
 }
 
-// without says that something has begun before a notice was published.
+// newMissingNoticeFinding returns the finding that b began before the notice d was published.
 func (b Begun) without(d procedure.Display) Finding {
 	return Finding{
 		Cause: b.Case + "/" + d.What, Since: b.Since, Court: b.UnitName, Unit: b.Unit, Basis: d.Basis,

@@ -73,7 +73,7 @@ func (d Failing) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 	return found, nil
 }
 
-// halted says how many cases one cause has stopped.
+// describeHalted returns the phrase that n cases have stopped.
 func halted(n int) string {
 	if n == 1 {
 		return "办件已停住"

@@ -51,7 +51,7 @@ func (Differing) Kind() Kind { return Disagree }
 // maxDiffering bounds how many cases get incidents of their own. More of them share one.
 const maxDiffering = 50
 
-// Detect implements Detector. What the lists show may be a moment old, so each case in doubt is asked about once more.
+// Detect implements Detector. The lists of open cases may be slightly stale, so each case in doubt is checked again by itself.
 func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error) {
 	known, err := d.Record.StandingCauses(ctx, Disagree)
 	if err != nil {
@@ -154,8 +154,8 @@ func (d Differing) oneSided(ctx context.Context, now time.Time, explained int64)
 	})
 }
 
-// follow compares the cases that are on the list. explained is by how many more cases the engine has open than the record, for all that
-// is known.
+// recheckKnown compares again the cases that already have an incident. explained is how much of the engine's surplus of open cases
+// over the store they account for.
 func (d Differing) follow(ctx context.Context, known []string) (found []Finding, explained int64, err error) {
 	known = slices.DeleteFunc(slices.Clone(known), func(cause string) bool { return cause == causeRest || cause == causeEngineOnly })
 	for _, number := range known[:min(len(known), maxDiffering)] {
@@ -168,7 +168,7 @@ func (d Differing) follow(ctx context.Context, known []string) (found []Finding,
 	return found, explained, nil
 }
 
-// fewOpen is how many cases are compared in every sweep. More are compared when thoroughDue says so.
+// fewOpen is the number of open cases up to which every sweep compares them all. Above it, isThoroughDue decides.
 const fewOpen = 2000
 
 // thoroughDue reports whether a sweep is the first since a quarter past or a quarter to the hour. Reminders come on the hour, and the
@@ -178,7 +178,7 @@ func thoroughDue(now, lastOK time.Time) bool {
 	return lastOK.Before(now.Add(-offset).Truncate(every).Add(offset))
 }
 
-// thorough reports whether the cases are compared although nothing says that they differ.
+// shouldCompareAll reports whether all open cases are to be compared although the counts agree.
 func (d Differing) thorough(ctx context.Context, open int64, now time.Time) (bool, error) {
 	if open <= fewOpen {
 		return true, nil
@@ -194,10 +194,10 @@ const FactCase = "case"
 // settling is how old a case must be before engine and record are expected to agree about it.
 const settling = 15 * time.Second
 
-// ended says how a workflow came to its end, in the words of the engine and in ours.
+// endingTexts translate the engine's status of a workflow that has ended.
 var ended = map[string]string{"Completed": "正常", "Failed": "因出错", "Canceled": "被取消而", "Terminated": "被强行", "TimedOut": "因超时"}
 
-// side is who has a case open that the other one has not.
+// side is which of the engine and the store alone has a case open.
 type side int64
 
 const (
@@ -206,13 +206,13 @@ const (
 	onlyEngine side = 1
 )
 
-// compare returns a finding if the two sides differ about a case.
+// compareCase returns a finding if the engine and the store differ about a case, and the side that alone has it open.
 func (d Differing) compare(ctx context.Context, number string, since time.Time) ([]Finding, side, error) {
 	in, known, err := d.Inspector.Inside(ctx, number)
 	if err != nil {
 		return nil, agreed, err
 	}
-	if d.Awaited != nil { // before the record is asked: it may begin in between
+	if d.Awaited != nil { // before reading the store, because the case may start in between
 		if waits, err := d.Awaited(ctx, number); err != nil || waits {
 			return nil, agreed, err
 		}

@@ -10,8 +10,8 @@ import (
 const (
 	AskedWithin = 75 * time.Second // a live worker polls at least once a minute
 	TakenWithin = 20 * time.Second // an older backlog means too few workers, or none
-	LateAfter   = 2 * time.Minute  // what people see is behind: sweeps, commands and messages have their turn every minute
-	LostAfter   = 5 * time.Minute  // and cannot be relied on
+	LateAfter   = 2 * time.Minute  // sweeps, commands and messages, which run every minute, are late after this
+	LostAfter   = 5 * time.Minute  // and are considered to have stopped after this
 	SlowAnswer  = time.Second      // for the cheapest query
 	FullServer  = 90               // percent of the connections that a database server allows
 )

@@ -48,7 +48,7 @@ func (d LostDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, error
 		if v.Hidden || v.Totals.All.Heads == 0 {
 			continue
 		}
-		// Paper may replace a web ballot, so that a ballot is final only where there is none of them.
+		// A paper ballot may replace a web ballot, so ballots are final only if none came from the web.
 		f, err := rules.Predict(v.Rule, v.Totals, !v.Revisable && v.Web == 0)
 		if err != nil {
 			return nil, fmt.Errorf("vote %s: %w", v.Case, err)

@@ -2,10 +2,11 @@ package ops
 
 import (
 	"context"
+	"maps"
 	"slices"
 )
 
-// technicians is in whose court the trouble of machines is.
+// technicians is the Finding.Court of technical failures.
 const technicians = "运维"
 
 // Titles looks up the titles of cases. Cases that are not stored are omitted.
@@ -13,7 +14,7 @@ type Titles interface {
 	CaseTitles(ctx context.Context, numbers []string) (map[string]string, error)
 }
 
-// affected names the cases that one cause holds up, in the order of their numbers.
+// loadAffected returns the given cases with their titles, sorted by number and without duplicates.
 func affected(ctx context.Context, t Titles, numbers []string) ([]Affected, error) {
 	slices.Sort(numbers)
 	numbers = slices.Compact(numbers)
@@ -28,12 +29,4 @@ func affected(ctx context.Context, t Titles, numbers []string) ([]Affected, erro
 	return cases, nil
 }
 
-// sorted are the keys of a map in order.
-func sorted[V any](m map[string]V) []string {
-	keys := make([]string, 0, len(m))
-	for k := range m {
-		keys = append(keys, k)
-	}
-	slices.Sort(keys)
-	return keys
-}
+func sorted[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }

@@ -10,12 +10,12 @@ import (
 type Change struct {
 	Incident Incident
 	New      bool
-	Found    bool // a sweep sees it: its cases are those of the finding
+	Found    bool // the sweep found its cause, so its cases are those of the finding
 	History  []Entry
 }
 
 // Merge reconciles the current findings with the known incidents of one kind (unresolved, quiet, or resolved within
-// flap) and returns the changes. It alone decides when an incident opens and resolves.
+// reopenWindow) and returns the changes. It alone decides when an incident opens and resolves.
 func Merge(kind Kind, known []Incident, found []Finding, now time.Time) []Change {
 	wait := debounces[kind]
 	byCause := map[string]Incident{}
@@ -43,7 +43,7 @@ func Merge(kind Kind, known []Incident, found []Finding, now time.Time) []Change
 		case old && i.State != Resolved:
 			changes = append(changes, meet(i, f, now))
 		case old && i.Quiet && len(f.Cases) <= i.Count:
-			// Somebody has closed it, knowing of it.
+			// A user closed it while the cause persisted, and it has not grown.
 		case now.Sub(f.Since) < wait.before:
 		case old && (i.Quiet || i.Ended != nil && now.Sub(*i.Ended) < flap):
 			changes = append(changes, reopen(i, f, now))
@@ -87,7 +87,7 @@ func reopen(i Incident, f Finding, now time.Time) Change {
 	return Change{Incident: i, Found: true, History: []Entry{{At: now, What: Reopened, Text: f.Sentence.Text}}}
 }
 
-// meet keeps what people did about the incident and shows what is true now. Only another number of cases is worth a line.
+// refreshIncident updates an unresolved incident from its finding. It adds a history entry only if the number of cases changed.
 func meet(i Incident, f Finding, now time.Time) Change {
 	c := Change{Found: true}
 	if len(f.Cases) != i.Count {
@@ -101,6 +101,7 @@ func meet(i Incident, f Finding, now time.Time) Change {
 	return c
 }
 
+// markMissing notes that an incident's cause was not found, and resolves the incident once the cause has been absent for after.
 func miss(i Incident, after time.Duration, now time.Time) Change {
 	if i.Missing == nil {
 		i.Missing = &now
@@ -110,13 +111,12 @@ func miss(i Incident, after time.Duration, now time.Time) Change {
 	}
 	i.Version++
 	i.State, i.Ended, i.How = Resolved, &now, "原因已消除"
-	if i.Cured != nil && !i.Cured.After(*i.Missing) { // it was still seen when something was done about it, and not after that
+	if i.Cured != nil && !i.Cured.After(*i.Missing) { // the cause disappeared after the repair
 		i.How = "处置后已恢复"
 	}
 	return Change{Incident: i, History: []Entry{{At: now, What: Ended, Text: i.How + "。"}}}
 }
 
-// words is a sentence of one phrase.
 func words(text string, tone procedure.Tone) procedure.Sentence {
 	return procedure.Sentence{Text: text, Parts: []procedure.Phrase{{Text: text}}, Tone: tone}
 }

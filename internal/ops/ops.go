@@ -29,7 +29,7 @@ const (
 	Overdue     Kind = "overdue"      // a person is late
 	Silent      Kind = "silent"       // something without a deadline is past its expected day
 	Circling    Kind = "circling"     // returned again and again
-	Undelivered Kind = "undelivered"  // a notice did not reach its person
+	Undelivered Kind = "undelivered"  // a reminder did not reach its recipient
 	Workplace   Kind = "workplace"    // 企业微信 or 钉钉 refuses, or its quota runs out
 	Systems     Kind = "systems"      // a service account has no token or no responsible person, or its events do not arrive
 	Oversized   Kind = "oversized"    // a case is near a limit of the engine
@@ -71,18 +71,18 @@ var debounces = map[Kind]debounce{
 	Undelivered: {after: 30 * time.Second},
 }
 
-// flap is how long after its end an incident is opened again rather than a new one made for the same cause.
+// reopenWindow is how long after an incident's end the same cause reopens it instead of opening a new one.
 const flap = 10 * time.Minute
 
 // Finding is one cause as a detector reports it.
 type Finding struct {
 	Cause    string             `json:"cause"`           // stable as long as the cause is: a task, a fingerprint of an error, a queue
 	Sentence procedure.Sentence `json:"sentence"`        // what is wrong
-	Since    time.Time          `json:"since"`           // zero, of a finding: since it was first seen
+	Since    time.Time          `json:"since"`           // a detector may leave it zero: Merge then uses the first sighting
 	Court    string             `json:"court"`           // who is responsible: 〈单位/岗位〉, 运维
 	Unit     string             `json:"unit,omitempty"`  // code of that unit
 	Basis    procedure.Basis    `json:"basis,omitzero"`  // the article that is breached
-	Facts    map[string]string  `json:"facts,omitempty"` // what remedies need: task, queue, activity, the last error
+	Facts    map[string]string  `json:"facts,omitempty"` // what repairs need: task, queue, activity, the last error
 	Cases    []Affected         `json:"cases,omitempty"`
 }
 
@@ -115,7 +115,7 @@ type Incident struct {
 	ID       string     `json:"id"`
 	Kind     Kind       `json:"kind"`
 	State    State      `json:"state" enum:"open,acknowledged,assigned,resolved"`
-	Version  int64      `json:"version"` // grows with each change but being seen again: two operators cannot overwrite each other
+	Version  int64      `json:"version"` // for optimistic locking; a sweep that only sees the cause again does not raise it
 	Opened   time.Time  `json:"opened"`
 	Seen     time.Time  `json:"seen"`              // by the last sweep that saw it
 	Missing  *time.Time `json:"missing,omitempty"` // since when sweeps do not see it any more
@@ -123,7 +123,7 @@ type Incident struct {
 	How      string     `json:"how,omitempty"`      // how it ended: 原因已消除, 处置后已恢复, 人工关闭
 	Assignee string     `json:"assignee,omitempty"` // user
 	Named    string     `json:"assignee_name,omitempty"`
-	Cured    *time.Time `json:"cured,omitempty"` // when a remedy was last carried out on any of its cases
+	Cured    *time.Time `json:"cured,omitempty"` // when a repair was last carried out on any of its cases
 	Times    int        `json:"times"`           // how often it has been opened
 	Count    int        `json:"count"`           // cases it holds up
 	// Quiet means that a user closed it while its cause persisted. It stays closed until the cause is gone or blocks

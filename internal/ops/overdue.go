@@ -90,7 +90,7 @@ func describeReading(item awaited.Item, now time.Time) string {
 	return "最近一次查看：" + clockOf(*item.ReadAt, now)
 }
 
-// workdays counts the working days since a day, remembering them: many tasks are late since the same day.
+// newWorkdayCounter returns a function that counts the working days since a day. It caches, because many tasks share a day.
 func workdays(cal *calendar.Calendar, now time.Time) func(calendar.Date) int {
 	today, known := calendar.DateOf(now), map[calendar.Date]int{}
 	return func(day calendar.Date) int {
@@ -103,7 +103,7 @@ func workdays(cal *calendar.Calendar, now time.Time) func(calendar.Date) int {
 	}
 }
 
-// courtOf names a post with its unit, or a person.
+// describeHolder returns a holder as Finding.Court shows it: a person, or a unit with its post.
 func courtOf(h procedure.Holder) string {
 	if h.User != "" || h.Role == "" {
 		return h.Title()
@@ -111,7 +111,7 @@ func courtOf(h procedure.Holder) string {
 	return h.UnitName + "（" + cmp.Or(strings.TrimPrefix(h.PostTitle(), h.UnitName), h.PostTitle()) + "）"
 }
 
-// say makes a sentence with one strong phrase between two plain ones.
+// emphasisedSentence returns a sentence with one strong phrase between two plain ones.
 func say(tone procedure.Tone, before, strong, after string) procedure.Sentence {
 	s := procedure.Sentence{Text: before + strong + after, Tone: tone}
 	for _, p := range []procedure.Phrase{{Text: before}, {Text: strong, Strong: true}, {Text: after}} {

@@ -27,7 +27,7 @@ type OversizedDetector struct {
 // Kind implements Detector.
 func (OversizedDetector) Kind() Kind { return Oversized }
 
-// leastEvents is the length of the record from which the engine is asked about a case. An event adds up to a dozen to the history.
+// leastEvents is the number of recorded events from which a case is checked. Each adds up to a dozen events to the engine's history.
 const leastEvents = 300
 
 // Detect implements Detector. It asks the engine about the cases that have changed or are listed, and twice an hour about all.

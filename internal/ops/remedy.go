@@ -8,11 +8,10 @@ import (
 	"gongzhi/procedure"
 )
 
-// Remedy is an operator's action to unblock stuck work (处置).
+// Remedy is a repair: an operator's action to unblock stuck work (处置). It is unrelated to a supplier's 质疑 or 投诉.
 type Remedy string
 
-// The remedies. Those up to Republish are actions on cases, checked and recorded like any other; the rest are
-// technical repairs.
+// The repairs. Those up to Republish are actions on cases, checked and recorded like any other; the rest are technical.
 const (
 	Urge      Remedy = "urge"
 	Reassign  Remedy = "reassign"
@@ -36,17 +35,16 @@ const (
 // Values lists the values of the type, for the API.
 func (Remedy) Values() []Remedy { return Remedies() }
 
-// Remedies lists all remedies.
+// Remedies lists all repairs.
 func Remedies() []Remedy {
 	return []Remedy{Urge, Reassign, Escalate, Extend, SendBack, Resume, Copy, Terminate, Suspend, Continue, Republish, Retry, Hold, Rewind, Reconcile, Abandon, Redeliver}
 }
 
-// remedy is what is known about a remedy beforehand.
 type remedy struct {
 	label, next string
-	action      procedure.Action // of a case; empty: it works on the machine
+	action      procedure.Action // the case action; empty for a technical repair
 	second      bool             // what cannot be undone needs a second person
-	then        string           // what is still to come before the cause can go; empty: it goes at once or not at all
+	then        string           // what must still happen before the cause disappears; empty if nothing
 }
 
 var remedies = map[Remedy]remedy{
@@ -69,7 +67,7 @@ var remedies = map[Remedy]remedy{
 	Redeliver: {"重新发送", "没有送达的通知再发一次；地址或渠道要先更正。", "", false, "重发要过十几秒才有结果，请看下一次检测（每分钟一次）。"},
 }
 
-// remediesByKind lists the remedies of each kind, the first one first.
+// repairsByKind lists the repairs for each kind of incident, the preferred one first.
 var remediesByKind = map[Kind][]Remedy{
 	Overdue:  {Urge, Reassign, Escalate, Extend, SendBack, Continue},
 	Unmanned: {Reassign, Escalate, SendBack},
@@ -86,27 +84,26 @@ var remediesByKind = map[Kind][]Remedy{
 	Oversized:   {Reconcile, Abandon},
 }
 
-// Remedies returns the remedies for a kind of incident. If there are none, only the responsible person can resolve
-// it.
+// Remedies returns the repairs for a kind of incident. If there are none, only the responsible person can resolve it.
 func (k Kind) Remedies() []Remedy { return remediesByKind[k] }
 
-// Label returns the text of the remedy's button.
+// Label returns the text of the repair's button.
 func (c Remedy) Label() string { return remedies[c].label }
 
-// Next describes the remedy's effect.
+// Next describes the repair's effect.
 func (c Remedy) Next() string { return remedies[c].next }
 
-// Action returns the case action that the remedy performs. ok is false for a technical repair.
+// Action returns the case action that the repair performs. ok is false for a technical repair.
 func (c Remedy) Action() (a procedure.Action, ok bool) {
 	return remedies[c].action, remedies[c].action != ""
 }
 
-// OfCase reports whether the remedy acts on the case as a whole, and not on one of its tasks.
+// ActsOnWholeCase reports whether the repair acts on the case, and not on one of its tasks.
 func (c Remedy) OfCase() bool {
 	return slices.Contains([]Remedy{Resume, Copy, Terminate, Suspend, Continue, Republish}, c) || remedies[c].action == ""
 }
 
-// Second reports whether the remedy is irreversible and so needs a second person's approval.
+// NeedsApproval reports whether the repair is irreversible and so needs a second person's approval.
 func (c Remedy) Second() bool { return remedies[c].second }
 
 // ProposalState is the state of a proposal.
@@ -122,8 +119,7 @@ const (
 // Values lists the values of the type, for the API.
 func (ProposalState) Values() []ProposalState { return []ProposalState{Pending, Confirmed, Declined} }
 
-// Proposal is a request that awaits a second person's approval (复核): a remedy, or a change to a separated role
-// (record.Watched).
+// Proposal is a request that awaits a second person's approval (复核): a repair, or a change to a separated role (record.Watched).
 type Proposal struct {
 	ID       string          `json:"id"`
 	Incident string          `json:"incident" doc:"empty: it is about one of the three officers (三员)"`

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -28,13 +29,12 @@ type Repeating struct {
 	Case   func(engine time.Time) time.Time // the case time of a moment of the engine
 }
 
-// enoughAttempts is how often an activity must have failed before it is trouble: a database that restarts costs one or two.
+// minFailedAttempts is how often an activity must have failed to be reported. A restart of the database causes one or two failures.
 const enoughAttempts = 3
 
 // Kind implements Detector.
 func (Repeating) Kind() Kind { return Retrying }
 
-// activities say what an activity does, as the screen names it.
 var activities = map[string]string{
 	"Record": "写入记录", "Plan": "查找办理人和期限", "NumberList": "给清单编号", "FindItems": "查找清单事项", callSystem: "发给外部系统",
 	"PreparePoll": "登记表决", "ReadyPoll": "核对能否办理", "RollHead": "读取清册", "DatePoll": "定下表决时间", "FreezeRoll": "冻结清册", "OpenPoll": "打开表决", "ExtendPoll": "延长表决期", "QuoratePoll": "核对参与比例",
@@ -81,8 +81,8 @@ func (d Repeating) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 	return found, nil
 }
 
-// A note that nobody has renewed for so long, although activities are tried at least once a minute, may be of an activity that ended
-// with its worker: the engine is asked, of a few at a time.
+// Activities are retried at least once a minute, so one whose last recorded failure is older than staleFailureAge may have ended
+// unnoticed when its worker stopped. Each sweep asks the engine about at most maxAsked of them.
 const (
 	unheard  = 3 * time.Minute
 	maxAsked = 20
@@ -91,7 +91,7 @@ const (
 // callSystem is the activity that people can cancel between two attempts, which no worker sees.
 const callSystem = "CallSystem"
 
-// pending returns the faults without those that the engine says have ended. It asks first about those that were renewed longest ago.
+// dropEnded removes the failures whose activities the engine reports as ended. It asks about the stalest ones first.
 func (d Repeating) pending(ctx context.Context, faults []record.Fault) ([]record.Fault, error) {
 	doubtful := slices.DeleteFunc(slices.Clone(faults), func(f record.Fault) bool { return d.Engine().Sub(f.Last) <= unheard && f.Type != callSystem })
 	slices.SortStableFunc(doubtful, func(a, b record.Fault) int { return a.Last.Compare(b.Last) })
@@ -107,7 +107,7 @@ func (d Repeating) pending(ctx context.Context, faults []record.Fault) ([]record
 	return faults, nil
 }
 
-// ended asks the engine whether an activity has come to an end, and forgets it then.
+// clearIfEnded reports whether the engine has ended an activity, and if so deletes its recorded failure.
 func (d Repeating) ended(ctx context.Context, f record.Fault) (bool, error) {
 	in, known, err := d.Inspector.Inside(ctx, f.Case)
 	if err != nil {
@@ -122,23 +122,12 @@ func (d Repeating) ended(ctx context.Context, f record.Fault) (bool, error) {
 // Fingerprint normalizes an error text by removing what identifies a single case or connection, so that errors with
 // one cause group together.
 func Fingerprint(text string) string {
-	var b strings.Builder
-	digits := false
-	for _, r := range brief(text) {
-		if r >= '0' && r <= '9' {
-			if !digits {
-				b.WriteByte('#')
-			}
-			digits = true
-			continue
-		}
-		digits = false
-		b.WriteRune(r)
-	}
-	return b.String()
+	return digitRuns.ReplaceAllString(string([]rune(brief(text))), "#") // the conversion replaces invalid UTF-8
 }
 
-// brief is the first line of an error, in at most 160 characters.
+var digitRuns = regexp.MustCompile(`[0-9]+`)
+
+// shortenError returns the first line of an error text, cut to 160 characters.
 func brief(text string) string {
 	line, _, _ := strings.Cut(text, "\n")
 	runes := []rune(line)

@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// SilentDetector finds what has no deadline and is past its expected day (久无回音): tasks, waits for an outside body, paused clocks,
-// suspended cases, and holders who let round after round end by silence. It must run after the detectors of failures and vacancies.
+// SilentDetector finds items without a deadline that are past their expected day (久无回音): tasks, waits for an outside body, paused
+// clocks, suspended cases, and holders who repeatedly let rounds lapse. It must run after the detectors of failures and vacancies.
 type SilentDetector struct {
 	Items AwaitedItems
 }

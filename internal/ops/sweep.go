@@ -23,7 +23,7 @@ type Sweep struct {
 	Detectors []Detector
 	Store     IncidentStore
 	Now       func(ctx context.Context) (time.Time, error) // case time
-	Watch     func() time.Time                             // what a stopwatch shows
+	Watch     func() time.Time                             // real time, to measure how long a detector takes
 	Logger    *slog.Logger
 }
 
@@ -72,7 +72,7 @@ func (s *Sweep) fold(ctx context.Context, run Run, found []Finding, now time.Tim
 	return nil
 }
 
-// look turns a panic into an error: a detector must not take the others with it.
+// runDetector runs a detector with a timeout. It turns a panic into an error, so that the other detectors still run.
 func (s *Sweep) look(ctx context.Context, d Detector, now time.Time) (found []Finding, err error) {
 	ctx, cancel := context.WithTimeout(ctx, detectorTimeout)
 	defer cancel()

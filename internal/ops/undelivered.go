@@ -18,7 +18,7 @@ type FailedDelivery struct {
 	UnitName string
 	Channel  string // as the screen shows it
 	Why      string
-	Shared   bool // Why is a fault of the channel, the same for all recipients
+	Shared   bool // Why is a failure of the channel, the same for all recipients
 	At       time.Time
 }
 
@@ -30,7 +30,7 @@ type FailedDeliveries interface {
 }
 
 // UndeliveredDetector finds reminders that did not arrive (提醒未送达): one finding for each person and channel, since the wrong
-// address is one cause however many reminders went there, and one for each fault of a whole channel.
+// address is one cause however many reminders went there, and one for each failure of a whole channel.
 type UndeliveredDetector struct {
 	Deliveries FailedDeliveries
 }

@@ -83,7 +83,7 @@ func vacant(cause string, tasks []UnmannedTask) Finding {
 		if !slices.Contains(stages, t.Title) {
 			stages = append(stages, t.Title)
 		}
-		// Of a task that found its post empty it is known since when; of others, since a sweep sees it.
+		// Only a task that is marked unmanned has a known start. For the others Merge uses the first sighting.
 		if since := *cmp.Or(t.VacatedAt, &t.OpenedAt); t.Unmanned && (f.Since.IsZero() || since.Before(f.Since)) {
 			f.Since = since
 		}

@@ -8,24 +8,24 @@ import (
 	"gongzhi/procedure"
 )
 
-// Outcome is the effect of a remedy, as the detectors see it afterwards.
+// Outcome is the effect of a repair, as the detectors see it afterwards.
 type Outcome string
 
 // The outcomes.
 const (
-	Mended  Outcome = "mended"  // the cause was seen before the remedy, and is not seen after it
-	Gone    Outcome = "gone"    // the cause is not there, but that is not the remedy's doing
+	Mended  Outcome = "mended"  // the cause was seen before the repair, and is not seen after it
+	Gone    Outcome = "gone"    // the cause is not there, but that is not the repair's doing
 	Waiting Outcome = "waiting" // the cause is not seen, but not for long enough: it may come back
 	Stands  Outcome = "stands"  // the cause is still seen
 	Closed  Outcome = "closed"  // somebody closed the incident meanwhile: nobody looks for its cause any more
 	Unknown Outcome = "unknown" // the detector has not run
 )
 
-// Look holds the observations after a remedy.
+// Look holds the observations before and after a repair.
 type Look struct {
 	Remedy Remedy
 	Done   int      // cases to which it was done
-	Before Incident // as it was when the remedy was ordered
+	Before Incident // as it was when the repair was ordered
 	After  Incident // as it is now
 	Swept  bool     // the detectors have run since
 	Run    Run      // the last run of the detector of this kind
@@ -38,10 +38,10 @@ type Look struct {
 type Verdict struct {
 	Outcome Outcome
 	Text    string
-	Until   *time.Time // of Waiting: case time at which a cause that is not seen until then is over
+	Until   *time.Time // of Waiting: the case time at which the incident resolves if the cause stays absent
 }
 
-// Judge returns the outcome of a remedy. It claims no more than the observations show.
+// Judge returns the outcome of a repair. It claims no more than the observations show.
 func (l Look) Judge() Verdict {
 	switch {
 	case l.Other != nil && (l.After.State == Resolved || l.After.Missing != nil):
@@ -65,7 +65,6 @@ func (l Look) Judge() Verdict {
 	return Verdict{Outcome: Stands, Text: text}
 }
 
-// over is said of an incident that is resolved.
 func (l Look) over() Verdict {
 	switch {
 	case l.After.Quiet:
@@ -104,5 +103,4 @@ func (l Look) doneClause() string {
 	return fmt.Sprintf("已办 %d 件；", l.Done)
 }
 
-// second is a moment of today, which is what remedies are about.
 func second(t time.Time) string { return t.In(calendar.Zone).Format("15:04:05") }

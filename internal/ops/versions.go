@@ -10,7 +10,7 @@ import (
 	"gongzhi/internal/record"
 )
 
-// Handover names the versions whose workers run and get no work, and the command that gives it to them. It is empty if there are none.
+// DescribeIdleVersions names the versions whose workers run but get no work, and the command that hands it over; "" if none.
 func Handover(v record.Versions, now time.Time) string {
 	var idle []string
 	for version, seen := range v.Idle {

@@ -26,8 +26,8 @@ const (
 	DemoOnly  Object = "demo_only" // exists in a demonstration only, otherwise 404
 
 	Organises    Object = "organises"     // the case is visible, and the post organises its vote: Procedure.Organisers
-	Enters       Object = "enters"        // the same, or a post that witnesses the vote: Procedure.Witnesses
-	PollPeople   Object = "poll_people"   // the case is visible, and the post organises, enters or audits: voters are persons
+	Enters       Object = "enters"        // like Organises, or the post witnesses the vote: Procedure.Witnesses
+	PollPeople   Object = "poll_people"   // the case is visible, and the post organises, enters or audits: voters are personal data
 	Buys         Object = "buys"          // the contract is visible, and the post buys for its unit; a community it serves may say what was done there
 	OpensOffers  Object = "offers"        // the case is visible, and the post opens the offers of its suppliers
 	PersonalCode Object = "personal_code" // the body holds the personal code of a voter, or that of a case which a resident has filed

@@ -52,7 +52,7 @@ func (c copies) Read(number string) ([]string, error) {
 	return notes, nil
 }
 
-// Write implements ballot.Copies. A folder that cannot be written to does not keep the others from it.
+// Write implements ballot.Copies. It writes to all folders, even if one fails.
 func (c copies) Write(number, note string) error {
 	var errs []error
 	for _, folder := range c {
@@ -61,7 +61,7 @@ func (c copies) Write(number, note string) error {
 	return errors.Join(errs...)
 }
 
-// writeWhole writes a file atomically and syncs it.
+// writeFileAtomically writes and syncs a file, unless it has that text already.
 func writeWhole(folder, name, text string) error {
 	path := filepath.Join(folder, name)
 	if old, err := os.ReadFile(path); err == nil && string(old) == text {

@@ -9,10 +9,10 @@ import (
 	"gongzhi/rules"
 )
 
-// reads is what intakes read of polls.
+// intakeReader implements polling.Votes.
 type reads struct{ *pollstore.Reader }
 
-// lookedBack is how many votes of a unit are looked at for one that failed lately.
+// maxSearchedVotes is how many of a unit's latest votes are searched for failed ones.
 const lookedBack = 200
 
 // FailedVotes implements polling.Votes.

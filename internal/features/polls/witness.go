@@ -54,14 +54,14 @@ func ParseWitnesses(setting string, senders map[notify.Channel]notify.Sender, al
 	return list, errors.Join(errs...)
 }
 
-// filing puts every checkpoint into a folder, as a file of its own.
+// newFolderSender returns a function that writes each checkpoint to a file of its own in folder.
 func filing(folder string) func(context.Context, string, ballot.Checkpoint) error {
 	return func(_ context.Context, number string, c ballot.Checkpoint) error {
 		return writeWhole(folder, fmt.Sprintf("%s-%08d%s", strings.TrimSuffix(copyName(number), copyEnds), c.Size, copyEnds), c.Note)
 	}
 }
 
-// posting sends checkpoints over a channel for messages.
+// newChannelSender returns a function that sends a checkpoint as a message whose text starts with before.
 func posting(by notify.Sender, to notify.Choice, before string) func(context.Context, string, ballot.Checkpoint) error {
 	return func(ctx context.Context, number string, c ballot.Checkpoint) error {
 		return by.Send(ctx, []notify.Parcel{{

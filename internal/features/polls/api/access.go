@@ -11,10 +11,10 @@ import (
 	"gongzhi/procedure"
 )
 
-// readers may read who is on a roll and how they voted, without organising: who checks afterwards needs the persons.
+// rollReaderRoles may read who is on a roll and how they voted without organising the vote, because an audit needs that.
 var readers = []procedure.Role{procedure.Auditor}
 
-// loadedPoll is a poll of a case that the session sees.
+// loadedPoll is a poll loaded for one request, with its case and the caller's rights.
 type loadedPoll struct {
 	kase  record.Case
 	of    procedure.Procedure
@@ -25,7 +25,7 @@ type loadedPoll struct {
 	enter bool              // the person may enter what came in on paper or at the door
 }
 
-// load reads the poll of a case within the scope of the session. A poll of a case that is not visible does not exist.
+// loadPoll reads the poll of a case. If the session cannot see the case, the poll is not found.
 func (h *Handlers) load(ctx context.Context, number string) (loadedPoll, error) {
 	kase, err := h.Access.VisibleCase(ctx, number)
 	if err != nil {
@@ -52,7 +52,7 @@ func (h *Handlers) load(ctx context.Context, number string) (loadedPoll, error) 
 	return m, nil
 }
 
-// onlyPosts refuses whoever has none of some posts at the organising unit or its street.
+// refuseWithoutRole returns the error for a user who has none of the roles at the organising unit or its street.
 func onlyPosts(roles []procedure.Role) error {
 	var titles []string
 	for _, r := range roles {
@@ -63,7 +63,7 @@ func onlyPosts(roles []procedure.Role) error {
 	return procedure.Errorf(procedure.Forbidden, "poll.forbidden", "只有组织本次表决的单位或者所在街道的这些岗位可以这样做：%s。请交给他们办理。", strings.Join(titles, "、"))
 }
 
-// organised reads a poll for whoever organises it.
+// loadAsOrganiser loads a poll, and refuses a caller who does not organise it.
 func (h *Handlers) organised(ctx context.Context, number string) (loadedPoll, error) {
 	m, err := h.load(ctx, number)
 	if err == nil && !m.mine {
@@ -72,7 +72,7 @@ func (h *Handlers) organised(ctx context.Context, number string) (loadedPoll, er
 	return m, err
 }
 
-// entering reads a poll for whoever may enter paper.
+// loadForEntry loads a poll, and refuses a caller who may not enter paper ballots.
 func (h *Handlers) entering(ctx context.Context, number string) (loadedPoll, error) {
 	m, err := h.load(ctx, number)
 	if err == nil && !m.enter {
@@ -81,8 +81,8 @@ func (h *Handlers) entering(ctx context.Context, number string) (loadedPoll, err
 	return m, err
 }
 
-// atDoor reads a poll for whoever may take ballots at the door: those who may enter paper, and its canvassers while it takes ballots.
-// A canvasser need not see the case.
+// loadForDoor loads a poll for a caller who may take ballots at the door: one who may enter paper ballots, or a canvasser while
+// the poll is not over. A canvasser need not see the case.
 func (h *Handlers) atDoor(ctx context.Context, number string) (loadedPoll, error) {
 	m, refusal := h.entering(ctx, number)
 	if procedure.AsError(refusal) == nil {
@@ -96,19 +96,17 @@ func (h *Handlers) atDoor(ctx context.Context, number string) (loadedPoll, error
 	if !canvasses(p, who.User.ID) {
 		return m, refusal
 	}
-	kase, err := h.Reader.Case(ctx, everyCase(), number)
+	kase, err := h.Reader.Case(ctx, access.Everything, number)
 	of, _ := h.Cases.Procedure(kase.Kind)
 	return loadedPoll{kase: kase, of: of, poll: p, actor: who.Actor()}, err
 }
-
-func everyCase() record.Scope { return record.Scope{{Everything: true}} }
 
 // canvasses reports whether a user is a canvasser of a poll that is not over.
 func canvasses(p ballot.Poll, user string) bool {
 	return running(p) && slices.ContainsFunc(p.Canvassers, func(c ballot.Canvasser) bool { return c.User == user })
 }
 
-// persons reads a poll for whoever may know who is on its roll.
+// loadForRollAccess loads a poll, and refuses if the caller may not read who is on its roll or that data has been erased.
 func (h *Handlers) persons(ctx context.Context, number string) (loadedPoll, error) {
 	m, err := h.load(ctx, number)
 	switch {
@@ -125,7 +123,6 @@ func (h *Handlers) persons(ctx context.Context, number string) (loadedPoll, erro
 // errErased is the response to a request for the people on a roll whose retention period is over.
 var errErased = procedure.Errorf(procedure.NotFound, "roll.erased", "保存期满，名单上的个人信息已经删除。")
 
-// knows reports whether the person may know who is on the roll.
 func (m loadedPoll) knows() bool { return m.enter || m.who.Has(readers...) }
 
 // MaySeePapers returns an error unless the session may read the files attached to a vote's ballots. A photo of a
@@ -141,16 +138,16 @@ func (h *Handlers) MaySeePapers(ctx context.Context, number string) error {
 // running reports whether the ballots of a poll may still change.
 func running(p ballot.Poll) bool { return p.State == ballot.Preparing || p.TakesSheets() }
 
-// hidden reports whether nobody may learn how anybody voted: until the close, and for ever where a vote ended before it. Otherwise
-// whoever can end a vote could look into it. While paper ballots are entered after the close, that holds in every poll.
+// hidesChoices reports whether all choices are secret now. In a poll with hidden results they are until the close, and for ever if
+// it was voided before; otherwise a user who can end a vote could read them. In every poll they are during entry after the close.
 func hidden(p ballot.Poll) bool {
 	return p.Entering || p.Hidden && (running(p) || p.State == ballot.Void && p.Result == nil)
 }
 
-// printable reports whether letters and ballot sheets have a use: the roll is certain, and the vote is held here and not over.
+// isPrintable reports whether letters and ballot papers may be printed: the roll is frozen, and the vote is held here and not over.
 func printable(p ballot.Poll) bool { return p.Frozen && running(p) && !p.Entering && p.Platform == "" }
 
-// rights is what the session may do to a vote now. The store may still refuse.
+// rights returns what the session may do to the vote now. The store may still refuse.
 func (m loadedPoll) rights() PollRights {
 	p := m.poll
 	open := p.State == ballot.Open

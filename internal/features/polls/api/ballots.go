@@ -12,10 +12,10 @@ import (
 	"gongzhi/server/htmlpage"
 )
 
-// ballotsSuffix is where the list of the ballots of a vote is to be read and printed, below the vote's public page.
+// ballotsSuffix is the path of a vote's list of ballots, below its public page.
 const ballotsSuffix = "/ballots"
 
-// spaced writes the number of a ballot in groups of four, as people read it.
+// formatBallotNumber splits a number into groups of four characters.
 func spaced(number string) string {
 	var groups []string
 	for group := range slices.Chunk([]byte(number), 4) {
@@ -45,7 +45,7 @@ type castBallots struct {
 	Numbers []string
 }
 
-// ballotsPage returns the two lists of a sealed vote, once it is counted. A voter finds no ballot on them but their own.
+// buildBallotsPage returns the two lists of a sealed, counted vote. A voter can recognise only their own ballot on them.
 func (h *Handlers) ballotsPage(ctx context.Context, poll ballot.Poll) (any, error) {
 	if !listed(poll) {
 		return nil, htmlpage.Message{Status: http.StatusNotFound, Title: "票表还没有公布", Text: "计票以后在这里查看。"}
@@ -73,5 +73,4 @@ func (h *Handlers) ballotsPage(ctx context.Context, poll ballot.Poll) (any, erro
 	return page, nil
 }
 
-// listed reports whether there is a list of ballots to read.
 func listed(p ballot.Poll) bool { return p.Sealed && exportable(p) }

@@ -24,7 +24,7 @@ type BarPart struct {
 	Length string `json:"length"`
 }
 
-// fills are colours, and patterns of the page: they tell the parts apart on paper and without colour.
+// fills are the SVG colours and patterns of the parts. The patterns distinguish the parts in a black and white print.
 var fills = map[string]string{
 	"yes": "#12565c", "follows": "url(#follows)", "no": "url(#no)", "abstain": "url(#abstain)", "signed": "url(#signed)", "silent": "#fff",
 	"cast": "#9aa5a8",
@@ -41,7 +41,7 @@ type BarTest struct {
 	At     string `json:"at,omitempty" doc:"empty: nothing would have been enough"`
 }
 
-// publicBars draws a public result. Where areas are withheld, their bar shows only participation.
+// publicBars returns the bars of a public result. If areas are withheld, the area bar shows only participation.
 func publicBars(r ballot.Result) []ResultBar {
 	bars := resultBars(r.Verdict)
 	if !r.AreasWithheld || len(bars) < 2 {
@@ -64,7 +64,7 @@ func publicBars(r ballot.Result) []ResultBar {
 	return []ResultBar{bars[0], area}
 }
 
-// resultBars are the heads, and the area where the rule asks for it.
+// resultBars returns the bar of heads, and that of the area if the rule tests it.
 func resultBars(v rules.Verdict) []ResultBar {
 	bars := []ResultBar{newBar(v, rules.Heads)}
 	for _, t := range v.Tests {
@@ -88,7 +88,7 @@ func newBar(v rules.Verdict, m rules.Measure) ResultBar {
 		drawn += n
 	}
 	add("yes", "同意", m.In(t.Yes))
-	followers := int64(0) // who has not voted, and counts as agreeing
+	followers := int64(0) // non-voters who count as agreeing
 	for _, test := range v.Tests {
 		if test.Measure != m || !test.Decides {
 			continue
@@ -121,7 +121,7 @@ func barTest(test rules.TestResult, t rules.Totals) BarTest {
 	return line
 }
 
-// along is a length on the bar.
+// formatBarShare formats n as a percentage of all, at most 100%.
 func along(n, all int64) string {
 	if all <= 0 {
 		return "0%"

@@ -34,7 +34,7 @@ func (h *Handlers) blockers(ctx context.Context, p procedure.Procedure, t record
 	return blocked, nil
 }
 
-// firstStep is where people bring what is missing; nil where another answer of the same task does.
+// firstStepFor returns the page on which the user can meet a precondition, or nil if another answer of the same task meets it.
 func firstStep(number string, on procedure.Precondition, code string) *cases.FirstStep {
 	board := "/polls/" + url.PathEscape(number)
 	switch code {
@@ -53,7 +53,7 @@ func firstStep(number string, on procedure.Precondition, code string) *cases.Fir
 	return nil
 }
 
-// shownSince is since when the roll is on display.
+// rollDisplayStart returns when the latest display of the roll began, or the zero time.
 func (h *Handlers) shownSince(ctx context.Context, number string) (time.Time, error) {
 	shown, err := h.rollShown(ctx, number)
 	if err != nil || shown == nil {
@@ -62,7 +62,7 @@ func (h *Handlers) shownSince(ctx context.Context, number string) (time.Time, er
 	return shown.Deadline.Anchor, nil
 }
 
-// rollShown is the period in which the roll is or was on display, the last one; nil before.
+// loadRollDisplay returns the deadline of the latest display of the roll, or nil before the first.
 func (h *Handlers) rollShown(ctx context.Context, number string) (*record.Deadline, error) {
 	deadlines, err := h.Reader.CaseDeadlines(ctx, number)
 	i := slices.IndexFunc(deadlines, func(d record.Deadline) bool { return d.Clock == "roll" })

@@ -100,7 +100,7 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 	return rest.Answer(b), nil
 }
 
-// guide adds the way of the vote, what comes next, and the paper that it publishes.
+// addGuidance adds to a board the vote's timeline, the caller's next step and the preview of the next notice.
 func (h *Handlers) guide(ctx context.Context, kind procedure.Kind, b *Board) error {
 	desk, err := h.Cases.Desk(ctx, b.Poll.Number)
 	if err != nil {
@@ -144,8 +144,8 @@ func (h *Handlers) lastCheckpoint(ctx context.Context, number string) (*ballot.C
 	return &list[0], nil
 }
 
-// cells is the turnout by building, without what is hidden and without groups so small that they would tell how a person voted.
-// Choices are only for those who may read each voter's anyway: a building that voted alike reveals all its voters.
+// loadCells returns the turnout by building, without hidden choices and without groups so small that they reveal a vote.
+// Only callers who may read each voter's choice get choices: a building that voted unanimously reveals all its voters.
 func (h *Handlers) cells(ctx context.Context, p ballot.Poll, readsChoices bool) ([]ballot.Cell, error) {
 	cells, err := h.Store.Cells(ctx, p.Number)
 	if err != nil {
@@ -187,25 +187,23 @@ func suppressSmallCells(cells []ballot.Cell) {
 	}
 }
 
-// mergeCells puts the buildings with fewer than SmallCell voters into one cell, which stands last. Should that one still be small,
-// the smallest other building joins it: alone it could be found by subtraction from the totals.
+// mergeCells merges the buildings with fewer than SmallCell voters into one cell, which comes last. If that cell is still small,
+// the smallest other building joins it, because it could otherwise be derived by subtraction from the totals.
 func mergeCells(cells []ballot.Cell) []ballot.Cell {
 	cells = slices.Clone(cells)
 	slices.SortFunc(cells, func(a, b ballot.Cell) int { return natural(a.Building, b.Building) })
 	var large, small []ballot.Cell
+	var voters int64 // of the small cells
 	for _, c := range cells {
 		if c.Voters < ballot.SmallCell {
 			small = append(small, c)
+			voters += c.Voters
 		} else {
 			large = append(large, c)
 		}
 	}
 	if len(small) == 0 {
 		return large
-	}
-	voters := int64(0)
-	for _, c := range small {
-		voters += c.Voters
 	}
 	if voters < ballot.SmallCell && len(large) > 0 {
 		least := 0
@@ -221,7 +219,7 @@ func mergeCells(cells []ballot.Cell) []ballot.Cell {
 	return append(large, joined(small))
 }
 
-// joined is the sum of cells under their common name.
+// sumCells adds up cells and joins their names.
 func joined(cells []ballot.Cell) ballot.Cell {
 	sum := cells[0]
 	names := []string{sum.Building}
@@ -256,13 +254,10 @@ func buildingNames(names []string) string {
 			return strings.Join(names, "、") + more
 		}
 	}
-	if more != "" {
-		return strings.Join(numbers, "、") + " 号楼" + more
-	}
-	return strings.Join(numbers, "、") + " 号楼"
+	return strings.Join(numbers, "、") + " 号楼" + more
 }
 
-// natural orders 2 before 10, and texts without a number by their text.
+// compareBuildings compares names of buildings as numbers if both are (2 before 10), and otherwise as text.
 func natural(a, b string) int {
 	x, errX := strconv.Atoi(strings.TrimSuffix(a, "号楼"))
 	y, errY := strconv.Atoi(strings.TrimSuffix(b, "号楼"))

@@ -30,7 +30,7 @@ type daysInput struct {
 // farthestDay is how many days ahead a vote may end. A notice cannot be taken back, so a mistyped year is refused.
 const farthestDay = 366
 
-// days returns the voting days that the notice would name today, or nil if they can no longer be chosen. p comes from Handlers.dated.
+// previewVotingDays returns the days that the notice would name today, or nil if they are fixed. p comes from withVotingWindow.
 func (h *Handlers) days(ctx context.Context, kind procedure.Kind, p ballot.Poll) (*DaysView, error) {
 	hooks := h.Hooks[kind]
 	if hooks.Schedule == nil || p.State != ballot.Preparing || p.Opens != nil || p.Platform != "" {

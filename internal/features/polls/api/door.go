@@ -15,7 +15,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// DoorView is all that somebody needs to take and witness ballots at the door. It has nothing of the roll.
+// DoorView is what a user needs to take and witness ballots at the door. It contains nothing of the roll.
 type DoorView struct {
 	Number    string             `json:"number"`
 	Title     string             `json:"title"`
@@ -100,7 +100,6 @@ func (h *Handlers) doorWitnesses(ctx context.Context, m loadedPoll) ([]record.Us
 		filters = append(filters, record.UserFilter{ID: c.User, InUse: true})
 	}
 	enters := func(p record.Post) bool { return access.Serves(p, access.Enterers(m.of), m.poll.Unit, units) }
-	anyPost := func(record.Post) bool { return true }
 	var witnesses []record.User
 	for _, f := range filters {
 		users, err := h.Reader.Users(ctx, f)
@@ -109,7 +108,7 @@ func (h *Handlers) doorWitnesses(ctx context.Context, m loadedPoll) ([]record.Us
 		}
 		for _, u := range users {
 			listed := slices.ContainsFunc(witnesses, func(w record.User) bool { return w.ID == u.ID })
-			if !listed && (f.ID != "" && h.holds(u, anyPost) || h.holds(u, enters)) {
+			if !listed && (f.ID != "" && h.holds(u, access.AnyPost) || h.holds(u, enters)) {
 				witnesses = append(witnesses, u)
 			}
 		}
@@ -189,7 +188,7 @@ func (h *Handlers) findWitness(ctx context.Context, m loadedPoll, in DoorInput) 
 
 func isPicture(a record.Attachment) bool { return a.Type == "image/png" || a.Type == "image/jpeg" }
 
-// tellWitness asks a witness to confirm his door ballots, at most once a day. The ballot is stored, so a failure is only logged.
+// notifyWitness asks a witness to confirm door ballots, at most once a day. The ballot is stored, so a failure is only logged.
 func (h *Handlers) tellWitness(ctx context.Context, m loadedPoll, witness procedure.Actor, voter string) {
 	to := procedure.Holder{Unit: m.poll.Unit, User: witness.User, UserName: witness.Name}
 	message := h.news(m.kase, "witness."+witness.User+"."+h.Clock.Today(), to)
@@ -201,7 +200,7 @@ func (h *Handlers) tellWitness(ctx context.Context, m loadedPoll, witness proced
 	}
 }
 
-// NameCanvassers replaces the people who may take ballots at the door, and tells each of them once.
+// NameCanvassers replaces the people who may take ballots at the door, and notifies each of them once.
 func (h *Handlers) NameCanvassers(ctx context.Context, in *canvassersInput) (*rest.Done, error) {
 	m, err := h.organised(ctx, in.Number)
 	if err != nil {

@@ -81,8 +81,7 @@ func (h *Handlers) EnterSheet(ctx context.Context, in *sheetInput) (*rest.Reply[
 	}
 	out := SheetResult{Sheet: blind(sheet, m.actor.User, false)}
 	if receipt != nil {
-		view := h.receiptView(ctx, *receipt)
-		out.Receipt = &view
+		out.Receipt = new(h.receiptView(ctx, *receipt))
 	}
 	return rest.Answer(out), nil
 }
@@ -113,7 +112,7 @@ func (h *Handlers) SetAside(ctx context.Context, in *asideInput) (*rest.Reply[ba
 	return rest.Answer(blind(sheet, m.actor.User, true)), nil
 }
 
-// papers are the files of a ballot with the signed list, if there is one.
+// attachmentIDs returns the files of a ballot and its signed list, if there is one.
 func papers(files []string, signed string) []string {
 	if signed == "" {
 		return files
@@ -159,7 +158,7 @@ func (h *Handlers) SaveCertified(ctx context.Context, in *certifiedInput) (*rest
 	return rest.Answer(*p.Imported), nil
 }
 
-// receiptView adds to a receipt the place where anybody checks it.
+// receiptView adds the link of the public page that verifies the receipt.
 func (h *Handlers) receiptView(ctx context.Context, r ballot.Receipt) ReceiptView {
 	return ReceiptView{Receipt: r, Link: h.publicLink(ctx, r.Number) + "?receipt=" + r.Tracker}
 }

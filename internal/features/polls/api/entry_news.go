@@ -24,7 +24,7 @@ func hasLateEntry(p ballot.Poll) bool {
 	return p.Entering && p.EntryUntil != nil && p.EntryUntil.After(*p.Closes)
 }
 
-// tellLateEntry tells the organiser and the canvassers once until when ballots can be entered after the close.
+// notifyLateEntry notifies the organiser and the canvassers, once, of the last day for entering ballots after the close.
 func (h *Handlers) tellLateEntry(ctx context.Context, kase record.Case, p ballot.Poll) error {
 	if !hasLateEntry(p) || !h.Clock.Now().Before(*p.EntryUntil) {
 		return nil
@@ -45,8 +45,8 @@ func (h *Handlers) tellLateEntry(ctx context.Context, kase record.Case, p ballot
 	return h.Messages.Tell(ctx, messages)
 }
 
-// tellWaitingSheets tells each person who is asked for waiting ballots which these are: once when a ballot has waited overnight, and
-// daily from the last day of voting on.
+// notifyWaitingSheets sends each user the numbers of the ballots that wait for their second entry: once when a ballot has waited
+// overnight, and daily from the last day of voting on.
 func (h *Handlers) tellWaitingSheets(ctx context.Context, kase record.Case, p ballot.Poll) error {
 	if !p.TakesSheets() {
 		return nil

@@ -24,12 +24,12 @@ type TestView struct {
 
 var groupTitles = map[rules.Group]string{rules.Everybody: "全体", rules.Participants: "参与", rules.Agreeing: "同意"}
 
-// measures are the heads, and the area where the rule asks for it.
+// measures evaluates the rule's tests on the ballots so far: those of heads, and those of the area if the rule has any.
 func (v standing) measures() ([]MeasureView, error) {
 	p := v.poll
 	rule := p.Rule
 	if running(p) && rule.Silent == rules.SilentFollows {
-		rule.Silent = rules.SilentAbsent // whom the silent follow is known at the close
+		rule.Silent = rules.SilentAbsent // the majority that non-voters follow is known only at the close
 	}
 	verdict, err := rules.Judge(rule, v.totals)
 	if err != nil {
@@ -68,7 +68,6 @@ func testView(t rules.TestResult, c rules.Counting) TestView {
 	return v
 }
 
-// measureTitle names what is counted.
 func measureTitle(c rules.Counting, m rules.Measure) string {
 	switch {
 	case m == rules.Area:
@@ -81,7 +80,7 @@ func measureTitle(c rules.Counting, m rules.Measure) string {
 	return "居民人数"
 }
 
-// headUnit is what one of them is called.
+// headUnit returns the Chinese measure word for heads: 户 or 人.
 func headUnit(c rules.Counting) string {
 	if c == rules.ByHousehold {
 		return "户"

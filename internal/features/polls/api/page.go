@@ -36,7 +36,7 @@ var (
 
 var errNoPoll = htmlpage.Message{Status: http.StatusNotFound, Title: "没有这个表决", Text: "请核对网址，或向组织单位询问。"}
 
-// noticePage is what the template shows.
+// noticePage is the data of the template of a vote's main public page.
 type noticePage struct {
 	Poll  PublicPoll
 	Self  string
@@ -46,7 +46,7 @@ type noticePage struct {
 	Rows  []countRow
 }
 
-// receiptCheck is the answer to somebody who asks for a receipt.
+// receiptCheck is the result of looking up a receipt: its proof, or in Why the reason that there is none.
 type receiptCheck struct {
 	Proof *ballot.Proof
 	Place int64  // from 1
@@ -86,7 +86,7 @@ func (h *Handlers) Page(g *gin.Context) {
 	}
 }
 
-// sendList responds with a list for the wall. A list reads the whole poll, so it shares the few slots of exports.
+// sendList responds with a printable list. A list reads the whole poll, so it takes one of the few export slots.
 func (h *Handlers) sendList(g *gin.Context, number string, t htmlpage.Template, read func(context.Context, ballot.Poll) (any, error)) error {
 	select {
 	case h.exports <- struct{}{}:
@@ -138,7 +138,7 @@ func (h *Handlers) sendNotice(g *gin.Context, number string) error {
 
 func (h *Handlers) checkReceipt(g *gin.Context, number, asked string) (*receiptCheck, error) {
 	proof, err := h.Checkpointer.Proof(g.Request.Context(), number, tracker(asked))
-	if refusal := (*procedure.Error)(nil); errors.As(err, &refusal) {
+	if refusal, ok := errors.AsType[*procedure.Error](err); ok {
 		return &receiptCheck{Why: refusal.Message}, nil
 	}
 	check := &receiptCheck{Proof: &proof, Place: proof.Index + 1, Listed: ballot.ListedAs(proof.Leaf)}
@@ -148,7 +148,7 @@ func (h *Handlers) checkReceipt(g *gin.Context, number, asked string) (*receiptC
 	return check, err
 }
 
-// shortTime writes a moment in Chinese time, with the year only when it is not this one.
+// formatShortTime formats a time in China Standard Time, and omits the year if it is the current one.
 func (h *Handlers) shortTime(t time.Time) string {
 	t, now := t.In(calendar.Zone), h.Clock.Now().In(calendar.Zone)
 	if t.Year() != now.Year() {
@@ -176,10 +176,10 @@ func formatMoment(t time.Time) string {
 	return calendar.DateOf(t).Long() + t.In(calendar.Zone).Format(" 15:04")
 }
 
-// ByArea reports whether area counts.
+// ByArea reports whether the vote is also counted by floor area.
 func (p noticePage) ByArea() bool { return p.Poll.counting == rules.ByOwner }
 
-// Heads names what is counted by heads.
+// Heads returns the heading of the head count: 人数 or 户数.
 func (p noticePage) Heads() string { return headUnit(p.Poll.counting) + "数" }
 
 // Weight formats a weight.
@@ -200,13 +200,13 @@ func formatThreshold(r rules.Ratio) string {
 	return word + " " + strconv.FormatInt(r.Num, 10) + "/" + strconv.FormatInt(r.Den, 10)
 }
 
-// squareMetres writes an area in 0.01 m²: 5,440.00.
+// formatArea formats an area given in 0.01 m² as square metres: 5,440.00.
 func squareMetres(area int64) string {
 	cents := strconv.FormatInt(100+area%100, 10)
 	return grouped(area/100) + "." + cents[1:]
 }
 
-// grouped writes a count with a comma before every third digit.
+// formatCount formats a number with thousands separators.
 func grouped(n int64) string {
 	digits := strconv.FormatInt(n, 10)
 	var b strings.Builder

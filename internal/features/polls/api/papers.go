@@ -23,8 +23,8 @@ type Paper struct {
 	Day    string           `json:"day" doc:"civil day on which it would be published"`
 }
 
-// paper is what the next answer of an open task publishes; nil where it publishes nothing. Texts and dates come from where the case
-// takes them. versions are those of the roll, the newest first.
+// previewNotice returns the notice that the next answer of an open task would publish, or nil if there is none. It uses the same
+// sources of texts and dates as the case. versions are those of the roll, newest first.
 func (h *Handlers) paper(ctx context.Context, kind procedure.Kind, p ballot.Poll, tasks []cases.OpenTask, versions []ballot.RollVersion) (*Paper, error) {
 	hooks := h.Hooks[kind]
 	if hooks.Paper == nil || len(tasks) == 0 {
@@ -39,8 +39,7 @@ func (h *Handlers) paper(ctx context.Context, kind procedure.Kind, p ballot.Poll
 		return nil, err
 	}
 	if len(versions) > 0 {
-		head := versions[0].Head()
-		on.Roll = &head
+		on.Roll = new(versions[0].Head())
 	}
 	if p.Result != nil {
 		on.Tally = p.PublicResult().Tally().Text
@@ -58,7 +57,8 @@ func (h *Handlers) paper(ctx context.Context, kind procedure.Kind, p ballot.Poll
 	return nil, nil
 }
 
-// dated fills in when a vote will be open whose notice was published before notices named it: the window follows the notice.
+// withVotingWindow fills in Opens and Closes of a poll whose notice was published before notices named the voting days. Such a
+// poll opens when the notice's period ends.
 func (h *Handlers) dated(ctx context.Context, kind procedure.Kind, p ballot.Poll) (ballot.Poll, error) {
 	if p.Opens != nil || !p.Frozen || p.State != ballot.Preparing || p.Platform != "" {
 		return p, nil
@@ -90,7 +90,8 @@ func (h *Handlers) dated(ctx context.Context, kind procedure.Kind, p ballot.Poll
 	return p, nil
 }
 
-// signalRoll tells the case that a new version of its roll has come. Should it not hear, it still refuses to freeze what was not shown.
+// signalRoll signals a new version of the roll to the case. A failure is only logged: the case still refuses to freeze a roll
+// that was not displayed.
 func (h *Handlers) signalRoll(ctx context.Context, number string) {
 	if h.Signal == nil {
 		return

@@ -29,9 +29,9 @@ type NextStep struct {
 	Why   string `json:"why,omitempty" doc:"what it is good for, or what it waits for"`
 }
 
-// pathOf is the way of a vote with its days. letters tells whether letters have been printed.
+// buildTimeline returns the steps of a vote with their dates and states. letters is whether letters have been printed.
 func pathOf(p ballot.Poll, deadlines []record.Deadline, imported *time.Time, letters bool) []PathStep {
-	clock := func(name string) (from, until string, state string) {
+	clock := func(name string) (from, until, state string) {
 		i := slices.IndexFunc(deadlines, func(d record.Deadline) bool { return d.Clock == name })
 		if i < 0 {
 			return "", "", ""
@@ -66,7 +66,7 @@ func pathOf(p ballot.Poll, deadlines []record.Deadline, imported *time.Time, let
 		{display, display.From != "", p.Frozen},
 		{scheme, p.Frozen, notice.From != "" || opened},
 		{notice, notice.From != "", noticed == "stopped" || opened},
-		{PathStep{Key: "letters", Title: "信"}, p.Opens != nil, letters || voted}, // printed while the notice stands
+		{PathStep{Key: "letters", Title: "信"}, p.Opens != nil, letters || voted}, // printed during the notice's period
 		{vote, opened || noticed == "stopped", voted},
 		{result, voted, p.State == ballot.Final},
 	}
@@ -87,7 +87,7 @@ func pathOf(p ballot.Poll, deadlines []record.Deadline, imported *time.Time, let
 	return path
 }
 
-// nextOf is the next step of whoever looks; nil when it is somebody else's turn.
+// findNextStep returns what the caller should do next, or nil if it is another user's turn.
 func nextOf(p ballot.Poll, tasks []cases.OpenTask, may PollRights, letters bool) *NextStep {
 	page := "/polls/" + url.PathEscape(p.Number)
 	for _, t := range tasks {

@@ -51,7 +51,7 @@ type printedVoter struct {
 	Area    string   `doc:"面积" help:"专有部分面积，平方米；不按面积计票的是空的"`
 }
 
-// printout is a paper for many voters, with one T for each voter or building.
+// printout is the data of a document for many voters, with one T for each voter or building.
 type printout[T any] struct {
 	printedPoll
 	ReadBy string `doc:"谁看得到选择,required" help:"表决人在选择以前须知道的话"`
@@ -99,8 +99,8 @@ func (h *Handlers) documents() []document.Kind {
 	}
 }
 
-// definePrintout returns a kind of paper that is made from the roll, with one document for each batch of voters. load refuses a
-// session that may not print it, and returns a conflict while nobody can. fill makes the items of some voters.
+// definePrintout returns a kind of document that is made from the roll, one for each batch of voters. load must refuse a
+// session that may not print it, and return a conflict while it cannot be printed at all. fill builds the items for a batch.
 func definePrintout[T any](h *Handlers, key, title, template string, load func(context.Context, string) (loadedPoll, error),
 	fill func(context.Context, loadedPoll, ballot.VoterFilter, []ballot.Voter) ([]T, error), sample T,
 ) document.Kind {

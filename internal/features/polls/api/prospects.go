@@ -27,13 +27,13 @@ type standing struct {
 	channels map[ballot.Channel]int64
 }
 
-// forecast is whether the vote is decided; nil while nobody may know.
+// forecast predicts whether the vote is already decided. It returns nil while choices are hidden or the roll is not frozen.
 func (v standing) forecast() (*rules.Forecast, error) {
 	p := v.poll
 	if hidden(p) || p.All.Heads == 0 {
 		return nil, nil
 	}
-	// Paper may replace a web ballot, so that a ballot is final only when there is none of them, or after the close.
+	// A paper ballot may replace a web ballot, so ballots are final only if none came from the web, or after the close.
 	final := !running(p) || !p.Revisable && v.channels[ballot.Web] == 0
 	f, err := rules.Predict(p.Rule, v.totals, final)
 	return &f, err
@@ -74,7 +74,6 @@ func (h *Handlers) prospects(ctx context.Context, v standing) (Prospects, error)
 	return o, nil
 }
 
-// resting is the prospects of a vote that takes no ballots.
 func resting(p ballot.Poll) Prospects {
 	o := Prospects{Chance: "over", Certain: true}
 	switch p.State {
@@ -102,7 +101,7 @@ func resting(p ballot.Poll) Prospects {
 	return o
 }
 
-// decided is the prospects of an open vote that is decided, or would be if the ballots stayed as they are.
+// prospectsWhenDecided completes o for an open vote that is decided, or would be if no ballot changed.
 func decided(o Prospects, f rules.Forecast, end string) Prospects {
 	o.Certain = f.Certain
 	switch {
@@ -118,7 +117,7 @@ func decided(o Prospects, f rules.Forecast, end string) Prospects {
 	return o
 }
 
-// windowLeft is what is left of an open vote.
+// windowLeft returns the time until an open vote closes, or nil if it is not open.
 func windowLeft(p ballot.Poll, now time.Time) *procedure.TimeLeft {
 	if p.State != ballot.Open || p.Closes == nil {
 		return nil
@@ -126,7 +125,7 @@ func windowLeft(p ballot.Poll, now time.Time) *procedure.TimeLeft {
 	return procedure.DaysLeft(*p.Closes, now)
 }
 
-// lastDay is the day at whose end a window closes.
+// formatLastDay formats the day at whose end a period closes.
 func lastDay(closes time.Time) string {
 	return calendar.DateOf(procedure.LastMoment(closes)).Long()
 }

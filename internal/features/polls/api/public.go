@@ -26,10 +26,9 @@ func (h *Handlers) Public(ctx context.Context, in *PollPath) (*rest.Reply[Public
 	return rest.ReplyOf(h.publicView(ctx, in.Number))
 }
 
-// publicView is what everybody may know of a vote: its terms, its roll by the fingerprint, its checkpoints, its result.
+// loadPublicView returns the public data of a vote: its terms, its roll's fingerprint, its checkpoints and its result.
 func (h *Handlers) publicView(ctx context.Context, number string) (PublicPoll, error) {
-	polls := h.Store
-	p, err := polls.Poll(ctx, number)
+	p, err := h.Store.Poll(ctx, number)
 	if err != nil {
 		return PublicPoll{}, err
 	}
@@ -38,23 +37,23 @@ func (h *Handlers) publicView(ctx context.Context, number string) (PublicPoll, e
 	if v.PollHead, err = h.pollHead(ctx, p); err != nil {
 		return v, err
 	}
-	versions, err := polls.RollVersions(ctx, number)
+	versions, err := h.Store.RollVersions(ctx, number)
 	if err != nil {
 		return v, err
 	}
 	if len(versions) > 0 {
 		roll := versions[0]
-		roll.By = "" // an official's name is nobody's business here
+		roll.By = "" // the names of officials are not public
 		v.Roll = &roll
 	}
-	if v.Checkpoints, err = polls.LastCheckpoints(ctx, number, shownCheckpoints); err != nil {
+	if v.Checkpoints, err = h.Store.LastCheckpoints(ctx, number, shownCheckpoints); err != nil {
 		return v, err
 	}
 	if v.Gaps, err = h.gaps(ctx, p); err != nil {
 		return v, err
 	}
 	for i := range v.Gaps {
-		v.Gaps[i].By = "" // an official's name is nobody's business here
+		v.Gaps[i].By = ""
 	}
 	if v.Verifier, err = ballot.VerifierOf(ctx, h.Secret, number); err != nil {
 		return v, err
@@ -75,7 +74,7 @@ func (h *Handlers) publicView(ctx context.Context, number string) (PublicPoll, e
 	return v, nil
 }
 
-// exportable reports whether there is anything to count again: the export stands after the count, of ballots that are ours.
+// isExportable reports whether a vote has ballots to export: it is counted, and was not held on an official platform.
 func exportable(p ballot.Poll) bool {
 	return (p.State == ballot.Counted || p.State == ballot.Final) && p.Imported == nil
 }
@@ -88,7 +87,7 @@ func (h *Handlers) Receipt(ctx context.Context, in *receiptPath) (*rest.Reply[ba
 	return rest.ReplyOf(h.Checkpointer.Proof(ctx, in.Number, tracker(in.Tracker)))
 }
 
-// tracker reads what people type of a tracker.
+// normalizeTracker upper-cases a typed tracker, drops dashes and spaces, and reads O as 0 and I or L as 1.
 func tracker(text string) string {
 	text = strings.ToUpper(strings.NewReplacer("-", "", " ", "").Replace(text))
 	return strings.NewReplacer("O", "0", "I", "1", "L", "1").Replace(text)
@@ -103,7 +102,7 @@ func (h *Handlers) Export(ctx context.Context, in *PollPath) (*rest.Stream, erro
 	return h.export(ctx, p, in.Number+".ndjson", ballot.Export)
 }
 
-// export streams what write writes as a file. It reads the whole poll, so at most maxExports run at once.
+// streamExport streams the output of write as a download. It reads the whole poll, so at most maxExports run at once.
 func (h *Handlers) export(ctx context.Context, p ballot.Poll, name string,
 	write func(context.Context, io.Writer, ballot.Reader, ballot.Secret, string) error,
 ) (*rest.Stream, error) {
@@ -133,7 +132,7 @@ func (h *Handlers) export(ctx context.Context, p ballot.Poll, name string,
 	}}, nil
 }
 
-// exportWriter says what an export is when its first line is there: until then it may be refused.
+// exportWriter sends the response headers on the first write, so that an earlier error can still be sent as the response.
 type exportWriter struct {
 	hc    huma.Context
 	name  string

@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"maps"
 	"net/http"
 	"net/netip"
 	"sync"
@@ -24,12 +25,12 @@ const (
 // guesses rate-limits wrong codes by address, within this process.
 type guesses struct {
 	mu sync.Mutex
-	by map[netip.Prefix]time.Time // when the errors of an address are forgotten: each one moves that moment by one step
+	by map[netip.Prefix]time.Time // when an address has its full burst again; each wrong code adds guessEvery
 }
 
 func newGuesses() *guesses { return &guesses{by: map[netip.Prefix]time.Time{}} }
 
-// wrong counts a wrong code. A positive wait means that the address is over its limit for that long.
+// countWrongCode records a wrong code from an address. A positive wait means that the address is over its limit for that long.
 func (g *guesses) wrong(from netip.Prefix, now time.Time) (wait time.Duration) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -47,19 +48,15 @@ func (g *guesses) wrong(from netip.Prefix, now time.Time) (wait time.Duration) {
 	return 0
 }
 
-// sweep forgets the addresses whose errors are over, and all of them when that is not enough.
+// sweep drops the addresses that have their full burst again, and all addresses if the map is still full.
 func (g *guesses) sweep(now time.Time) {
-	for from, forgotten := range g.by {
-		if !forgotten.After(now) {
-			delete(g.by, from)
-		}
-	}
+	maps.DeleteFunc(g.by, func(_ netip.Prefix, forgotten time.Time) bool { return !forgotten.After(now) })
 	if len(g.by) >= guessAddresses {
 		clear(g.by)
 	}
 }
 
-// guesser returns the rate limit's key for a request: an IPv4 address, or the /64 of one IPv6 customer.
+// rateLimitKey returns the client's IPv4 address, or the /64 of one IPv6 customer.
 func (h *Handlers) guesser(r *http.Request) netip.Prefix {
 	a, err := netip.ParseAddr(h.Proxies.Client(r))
 	if err != nil {
@@ -70,17 +67,13 @@ func (h *Handlers) guesser(r *http.Request) netip.Prefix {
 	if a.Is6() {
 		bits = 64
 	}
-	p, err := a.Prefix(bits)
-	if err != nil {
-		return netip.Prefix{}
-	}
-	return p
+	return netip.PrefixFrom(a, bits).Masked()
 }
 
 // errCode is the single response to every invalid code, so that it reveals nothing about valid ones.
 var errCode = rest.NewProblem(http.StatusNotFound, ballot.CodeCode, "没有这个投票口令。请对照信上的 16 位字符核对后再输；字母大小写、空格和横线没有关系。")
 
-// wrongCode counts a wrong code, and says what its sender is told.
+// refuseWrongCode counts a wrong code, and returns errCode or, over the limit, a 429 error.
 func (h *Handlers) wrongCode(ctx context.Context) error {
 	wait := h.guesses.wrong(h.guesser(rest.RequestOf(ctx)), h.Clock.Engine())
 	if wait <= 0 {

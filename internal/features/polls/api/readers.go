@@ -2,11 +2,11 @@ package api
 
 import "gongzhi/internal/features/polls/ballot"
 
-// choiceReaders names everybody for whom loadedPoll.knows is true, as the notice does.
+// choiceReaders names the posts for which loadedPoll.canReadRoll is true, in the words of the notice.
 const choiceReaders = "社区书记和主任、业委会、监票人、街道和审计"
 
-// readBy says who can learn how somebody voted, before the close and after it: on the letter and the ballot sheet,
-// before the choice and on the public page.
+// describeWhoReadsChoices returns the text that informs voters who can read their choice, before and after the close. It is
+// shown on the letter, the ballot paper, the voter's page and the public page.
 func readBy(p ballot.Poll) string {
 	if p.Platform != "" {
 		return p.Disclosure()

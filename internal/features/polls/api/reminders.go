@@ -50,8 +50,8 @@ func (h *Handlers) Remind(ctx context.Context, in *reminderInput) (*rest.Reply[R
 	return rest.Answer(r), err
 }
 
-// tell tells the posts of the unit that organises a vote whom to remind: those who go from door to door there. However often
-// it is asked for, they are told once a day of each building.
+// notifyVisitors sends the number of non-voters to the organising unit's posts that go from door to door, and returns the posts'
+// titles. Each gets at most one message a day for each building.
 func (h *Handlers) tell(ctx context.Context, m loadedPoll, building string, silent int64) ([]string, error) {
 	users, err := h.Reader.Users(ctx, record.UserFilter{Unit: m.poll.Unit, InUse: true})
 	if err != nil {

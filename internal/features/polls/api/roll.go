@@ -38,8 +38,7 @@ func (h *Handlers) RollTemplate(_ context.Context, in *templateInput) (*rest.Str
 	return rest.File("清册模板（"+in.Counting.Label()+"）."+in.Format, kind, content), nil
 }
 
-// readRoll reads the file of a roll, within its bounds. What the unit has answered before about the same headings need not be answered
-// again.
+// readRoll validates and parses an uploaded roll. It reuses the unit's earlier answers to questions about the same headings.
 func (h *Handlers) readRoll(ctx context.Context, file huma.FormFile, answered string, add bool, p ballot.Poll) (ballot.Report, error) {
 	upload, err := rest.TableUpload(file, answered, maxRoll)
 	if err != nil {
@@ -152,7 +151,7 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 	return rest.Answer(v), err
 }
 
-// whyRoll says why there is a new version. A correction says what it corrects: it stands in the history of the roll.
+// checkRollReason returns the reason to store with a new version of the roll. A correction must state one, for the roll's history.
 func (h *Handlers) whyRoll(ctx context.Context, number, why string) (string, error) {
 	why = strings.TrimSpace(why)
 	if err := rest.OneLine("why", why); err != nil {
@@ -198,13 +197,13 @@ func (h *Handlers) RollLines(ctx context.Context, in *rollLinesInput) (*rest.Rep
 	}
 	for _, l := range lines {
 		for i := range l.Owners {
-			l.Owners[i].Person = "" // is for counting; nobody is to recognise people by it
+			l.Owners[i].Person = "" // only for counting; it must not identify anybody to the client
 		}
 	}
 	return rest.Answer(page(lines, in.Limit, func(l ballot.Line) string { return l.Code })), nil
 }
 
-// page cuts a list that was read one longer than asked for, to know whether there is more.
+// cutPage returns the first limit items as a page. Read limit+1 items, so that it can tell whether a next page exists.
 func page[T any](items []T, limit int, key func(T) string) record.Page[T] {
 	if len(items) <= limit {
 		return record.Page[T]{Items: items}
@@ -213,7 +212,7 @@ func page[T any](items []T, limit int, key func(T) string) record.Page[T] {
 	return record.Page[T]{Items: items, Next: key(items[limit-1])}
 }
 
-// objections are shown without the persons who made them to whoever may not know who is on the roll.
+// loadObjections returns a poll's objections. For a caller who may not read the roll it removes who made them.
 func (h *Handlers) objections(ctx context.Context, m loadedPoll, about string) ([]ballot.Objection, error) {
 	list, err := h.Store.Objections(ctx, m.poll.Number, about)
 	if err != nil || m.knows() {
@@ -223,7 +222,7 @@ func (h *Handlers) objections(ctx context.Context, m loadedPoll, about string) (
 	for i := range list {
 		o := &list[i]
 		o.Who = ""
-		if about == "result" { // it and its answer often state a home and its choice
+		if about == "result" { // the text and the answer often name a home and its choice
 			o.Line, o.Text = "", withheldText
 			if o.Answer != "" {
 				o.Answer = withheldText

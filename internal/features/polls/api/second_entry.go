@@ -29,7 +29,7 @@ func (h *Handlers) afterEntry(ctx context.Context, m loadedPoll) {
 	}
 }
 
-// updateSecondEntry opens, moves or closes the task. After an entry, a task that was just opened may not be recorded yet.
+// updateSecondEntry opens, moves or closes the task. With justEntered it allows for an open task that is not recorded yet.
 func (h *Handlers) updateSecondEntry(ctx context.Context, kase record.Case, p ballot.Poll, justEntered bool) error {
 	if h.Signal == nil {
 		return nil
@@ -80,7 +80,7 @@ type enterer struct {
 // entryStaff is everybody who may enter ballots of a poll today.
 type entryStaff struct {
 	people    []enterer
-	roles     []procedure.Role // that enter paper: the witness of the count, the organiser, then the others
+	roles     []procedure.Role // that enter paper ballots, by preference: the witness of the count, the organiser, then the others
 	organiser procedure.Role
 }
 
@@ -109,8 +109,8 @@ func (h *Handlers) entryStaff(ctx context.Context, kase record.Case, p ballot.Po
 	return staff, nil
 }
 
-// asked returns who is asked to enter a waiting sheet. Of those who may, these are the first that exist: the two people of a door
-// ballot or of entries that differ, the witness of the count, the other posts of the unit, the street.
+// chooseEnterers returns the users to ask for the next entry of a sheet. It takes the first group with an eligible user: the two
+// people of differing entries or of a door ballot, the witness of the count, the unit's other posts, the street.
 func (staff entryStaff) asked(s ballot.Sheet) []enterer {
 	preferences := []func(enterer) bool{
 		func(e enterer) bool {
@@ -135,8 +135,8 @@ func (staff entryStaff) asked(s ballot.Sheet) []enterer {
 	return nil
 }
 
-// askedPosts returns the posts of the unit in which somebody is asked for one of the sheets, the preferred one first. If there is
-// none, it returns the organiser's, who can set a ballot aside.
+// chooseRoles returns the unit's roles that are held by a user chosen for one of the sheets, the preferred one first. If there is
+// none, it returns the role of the organiser, who can set a ballot aside.
 func (staff entryStaff) askedPosts(sheets []ballot.WaitingSheet) []procedure.Role {
 	asked := map[procedure.Role]bool{}
 	for _, s := range sheets {
@@ -152,7 +152,7 @@ func (staff entryStaff) askedPosts(sheets []ballot.WaitingSheet) []procedure.Rol
 	return slices.DeleteFunc(slices.Clone(staff.roles), func(role procedure.Role) bool { return !asked[role] })
 }
 
-// passedOn reports whether the task was given to a person or to a post that askedPosts never returns. It then stays there.
+// isTransferred reports whether the task is with a named user or a role that chooseRoles never returns. Such a task is not moved.
 func (staff entryStaff) passedOn(h procedure.Holder) bool {
 	escalated := h.Role == procedure.StreetOffice && h.Role != staff.organiser
 	return h.User != "" || escalated || !slices.Contains(staff.roles, h.Role)

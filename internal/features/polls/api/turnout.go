@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/access"
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
@@ -14,7 +15,7 @@ import (
 	"gongzhi/rules"
 )
 
-// lastMornings is on how many last days of a vote the organiser hears of a short turnout.
+// urgentDays is how many days before a vote opens or closes its reminders become urgent.
 const lastMornings = 3
 
 // sendReminders sends the messages of running votes about letters, turnout and ballots to enter, and updates the tasks of second
@@ -42,7 +43,7 @@ func (h *Handlers) remindOf(ctx context.Context, number string) error {
 	if err != nil || !running(p) {
 		return err
 	}
-	kase, err := h.Reader.Case(ctx, everyCase(), number)
+	kase, err := h.Reader.Case(ctx, access.Everything, number)
 	if err != nil {
 		return err
 	}
@@ -62,7 +63,7 @@ func (h *Handlers) remindOf(ctx context.Context, number string) error {
 	return errors.Join(h.tellLateEntry(ctx, kase, p), h.tellWaitingSheets(ctx, kase, p), h.updateSecondEntry(ctx, kase, p, false))
 }
 
-// tellLetters asks the organiser to print the letters: when the notice is out, shortly before the vote opens, and when it has.
+// remindToPrintLetters reminds the organiser when the notice is published, shortly before the vote opens, and when it has opened.
 func (h *Handlers) tellLetters(ctx context.Context, kase record.Case, p ballot.Poll) error {
 	first := calendar.DateOf(*p.Opens)
 	occasion := "announced"
@@ -79,7 +80,8 @@ func (h *Handlers) tellLetters(ctx context.Context, kase record.Case, p ballot.P
 	return h.Messages.Tell(ctx, []notify.Message{message})
 }
 
-// tellTurnout tells the organiser once that turnout is enough. Until then it says what is missing: at half time and on the last days.
+// notifyTurnout notifies the organiser once that turnout is enough. Until then it reports the shortfall, at half time and on
+// each of the last days.
 func (h *Handlers) tellTurnout(ctx context.Context, kase record.Case, p ballot.Poll, unprinted bool) error {
 	now := h.Clock.Now()
 	if p.State != ballot.Open || !now.Before(*p.Closes) {
@@ -160,7 +162,7 @@ func describeTurnout(p ballot.Poll, totals rules.Totals) (text string, enough bo
 	return strings.Join(parts, "；"), enough, nil
 }
 
-// news begins a message about a vote. Nobody gets two with the same occasion.
+// newMessage returns a message about a vote, without its text. A recipient gets only one message for each occasion.
 func (h *Handlers) news(kase record.Case, occasion string, to procedure.Holder) notify.Message {
 	return notify.Message{
 		Source: "vote." + kase.Number + "." + occasion, Kind: notify.VoteNews, To: to, At: h.Clock.Now(),

@@ -223,7 +223,7 @@ type OpenedPoll struct {
 	Result string           `json:"result,omitempty" doc:"通过 or 未通过, once it is known"`
 }
 
-// OpenedVoter is the voter, masked: whoever holds a code learns no name from it.
+// OpenedVoter is the voter with a masked name, so that a code does not reveal its owner.
 type OpenedVoter struct {
 	Masked string       `json:"masked"`
 	Units  []string     `json:"units"`

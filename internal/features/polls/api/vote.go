@@ -17,7 +17,7 @@ import (
 // log.
 func (h *Handlers) byCode(ctx context.Context, code string) (number, no string, err error) {
 	number, no, err = h.Store.VoterByCode(ctx, ballot.CodeHash(code))
-	if refusal := (*procedure.Error)(nil); errors.As(err, &refusal) {
+	if _, refused := errors.AsType[*procedure.Error](err); refused {
 		err = h.wrongCode(ctx)
 	}
 	return number, no, err
@@ -41,7 +41,7 @@ func (h *Handlers) OpenVote(ctx context.Context, in *rest.Body[CodeInput]) (*res
 	now := h.Clock.Now()
 	if p.State == ballot.Open && !v.Signed && p.Opens != nil && !now.Before(*p.Opens) && p.Closes != nil && now.Before(*p.Closes) {
 		err := h.Store.MarkSigned(ctx, p.Number, v.No, h.Clock.Mapping().Case)
-		if refusal := (*procedure.Error)(nil); err != nil && !errors.As(err, &refusal) { // refused: it has closed just now
+		if _, refused := errors.AsType[*procedure.Error](err); err != nil && !refused { // refused: it has closed just now
 			return nil, err
 		}
 	}
@@ -61,7 +61,7 @@ func (h *Handlers) OpenVote(ctx context.Context, in *rest.Body[CodeInput]) (*res
 	return rest.Answer(o), err
 }
 
-// mayVote reports whether a voter may still vote on the web. A ballot on paper stands; one from the door he may change himself.
+// mayVote reports whether a voter may still vote on the web. In a revisable vote any ballot but a paper ballot can be replaced.
 func mayVote(p ballot.Poll, now time.Time, cast []ReceiptView) bool {
 	if p.State != ballot.Open || p.Closes == nil || !now.Before(*p.Closes) {
 		return false
@@ -69,10 +69,10 @@ func mayVote(p ballot.Poll, now time.Time, cast []ReceiptView) bool {
 	return len(cast) == 0 || p.Revisable && cast[0].Channel != ballot.Paper
 }
 
-// shownBallots is how many versions of a voter's ballot the page shows; each says which one it is, so that nobody is misled.
+// shownBallots is how many versions of a voter's ballot the page shows. Each is numbered, so the cut is visible.
 const shownBallots = 50
 
-// ownBallots are the receipts of a voter, newest first. Every leaf is public; which ones are a voter's, only the code tells.
+// loadReceipts returns a voter's receipts, newest first. Every leaf is public, but only the code links leaves to their voter.
 func (h *Handlers) ownBallots(ctx context.Context, number, voter string) ([]ReceiptView, error) {
 	receipts, err := h.Store.Ballots(ctx, number, voter)
 	if err != nil {
@@ -106,7 +106,7 @@ func (h *Handlers) CastVote(ctx context.Context, in *rest.Body[VoteInput]) (*res
 // requestKey scopes an idempotency key to its owner.
 func requestKey(whose, key string) string { return idempotency.Digest(whose, key) }
 
-// outcome is the result in a word, once it is known.
+// outcomeLabel returns the result in one word, or "" before the count.
 func outcome(p ballot.Poll) string {
 	if p.Result == nil {
 		return ""

@@ -134,8 +134,8 @@ func (h *Handlers) issueLetters(ctx context.Context, m loadedPoll, in LettersInp
 	})
 }
 
-// printing is the vote whose letters or ballot sheets its organiser prints. Either names who votes and until when, so that the roll
-// must be certain and the days fixed.
+// loadForPrinting loads a poll for its organiser to print letters or ballot papers. Both name the voter and the voting days, so
+// it refuses until the roll is frozen and the days are fixed.
 func (h *Handlers) printing(ctx context.Context, number string) (loadedPoll, error) {
 	m, err := h.organised(ctx, number)
 	if err != nil {
@@ -174,7 +174,7 @@ func (h *Handlers) PrintSheets(ctx context.Context, in *printSheetsInput) (*rest
 	return rest.Answer(out), err
 }
 
-// pollHead is the head of what is printed, and of what a voter sees first.
+// buildPollHead returns the header of a poll's printouts and of the voter's page.
 func (h *Handlers) pollHead(ctx context.Context, p ballot.Poll) (PollHead, error) {
 	notice, err := p.Rule.Notice(p.Options.Counting)
 	if err != nil {

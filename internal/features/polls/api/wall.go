@@ -12,10 +12,10 @@ import (
 	"gongzhi/server/htmlpage"
 )
 
-// wallSuffix is where the roll of a vote is to be read and printed, below the vote's public page.
+// wallSuffix is the path of a vote's printable roll, below its public page.
 const wallSuffix = "/roll"
 
-// wallPage is a roll as it hangs on the notice board.
+// wallPage is the data of the roll as printed for the notice board.
 type wallPage struct {
 	Poll      ballot.Poll
 	Roll      ballot.RollVersion
@@ -34,7 +34,6 @@ type building[T any] struct {
 	Lines []T
 }
 
-// rollPage returns the roll to print for the notice board.
 func (h *Handlers) rollPage(ctx context.Context, poll ballot.Poll) (any, error) {
 	if poll.Anonymous {
 		return nil, htmlpage.Message{Status: http.StatusGone, Title: "清册已经删除", Text: "保存期满，清册上的个人信息已经删除。表决结果和回执照常可以核对。"}
@@ -63,7 +62,7 @@ func (h *Handlers) rollPage(ctx context.Context, poll ballot.Poll) (any, error) 
 	return page, nil
 }
 
-// byBuilding puts the lines of each building together, in the order in which people count buildings.
+// groupByBuilding returns the groups in the order of compareBuildings, and adds 号楼 to names that are only a number.
 func byBuilding[T any](lines []T, nameOf func(T) string) []building[T] {
 	at := map[string]int{}
 	var all []building[T]

@@ -28,8 +28,8 @@ type Activities struct {
 	// Checkpoint signs the current state of the ledger.
 	Checkpoint func(ctx context.Context, number string) error
 
-	// freezing: one roll at a time. It is held in memory while its heads are counted, and read by a second connection while its
-	// codes are written by the first.
+	// freezing lets only one roll be frozen at a time: that holds the roll in memory while its heads are counted, and needs two
+	// connections, one to write the codes and one to read the roll.
 	freezing sync.Mutex
 }
 
@@ -49,7 +49,7 @@ type Tally struct {
 	Word   string    `json:"word,omitempty"` // the result in one word: see Outcome
 	Text   string    `json:"text"`
 	Short  string    `json:"short"` // the tests that were not met
-	At     time.Time `json:"at"`    // when it was found
+	At     time.Time `json:"at"`    // of the count
 	// All, Cast and Agreed count the voters on the roll, the ballots, and those in favour.
 	All    int64 `json:"all,omitempty"`
 	Cast   int64 `json:"cast,omitempty"`
@@ -173,7 +173,7 @@ func (c *Activities) freeze(ctx context.Context, p Poll, v RollVersion) error {
 	})
 }
 
-// rollLines reads a version of the roll, a page at a time, each while the one before it is used; version 0 is the newest.
+// iterateRollLines yields the lines of a version of the roll; 0 is the newest. It reads the next page while one is consumed.
 func rollLines(ctx context.Context, r Reader, number string, version int) iter.Seq2[Line, error] {
 	return func(yield func(Line, error) bool) {
 		var reading sync.WaitGroup
@@ -231,7 +231,7 @@ func (c *Activities) DatePoll(ctx context.Context, r Dating) (Dated, error) {
 	return Dated{Dates: d, Disclosure: p.Disclosure()}, err
 }
 
-// OpenPoll opens the window.
+// OpenPoll opens the voting window.
 func (c *Activities) OpenPoll(ctx context.Context, w Window) error {
 	return c.Store.OpenPoll(ctx, w.Number, w.Opens, w.Closes)
 }
@@ -351,7 +351,7 @@ func (c *Activities) count(ctx context.Context, number string) (Tally, error) {
 	return p.PublicResult().Tally(), c.Store.SaveResult(ctx, number, r)
 }
 
-// recount counts the ballots and makes sure that the running sums, which everybody has looked at, say the same.
+// recount counts the ballots, and fails if the result differs from the running totals that users have seen.
 func (c *Activities) recount(ctx context.Context, number string) (rules.Totals, error) {
 	t, err := c.Store.CountBallots(ctx, number)
 	if err != nil {
@@ -379,9 +379,8 @@ func (c *Activities) FinishPoll(ctx context.Context, number string) (f Finished,
 // VoidPoll voids a poll whose case ended early. A final result is kept, even if the project ends early.
 func (c *Activities) VoidPoll(ctx context.Context, number string) error {
 	p, err := c.Store.Poll(ctx, number)
-	var refusal *procedure.Error
-	switch {
-	case errors.As(err, &refusal) && refusal.Kind == procedure.NotFound: // the case ended before its poll was prepared
+	switch refusal, refused := errors.AsType[*procedure.Error](err); {
+	case refused && refusal.Kind == procedure.NotFound: // the case ended before its poll was prepared
 		return nil
 	case err != nil:
 		return err

@@ -28,12 +28,12 @@ type PollState string
 
 // The states of a vote.
 const (
-	Preparing PollState = "preparing" // the roll is made: nobody can vote
+	Preparing PollState = "preparing" // voting has not begun
 	Open      PollState = "open"
 	Closed    PollState = "closed"  // no ballot is received any more; see Poll.Entering
 	Counted   PollState = "counted" // the result is known: 初步统计结果
 	Final     PollState = "final"   // 询异 is over
-	Void      PollState = "void"    // the case ended before
+	Void      PollState = "void"    // the case ended before the result was final
 )
 
 // Values lists the values of the type, for the API.
@@ -47,7 +47,7 @@ type Terms struct {
 	Number    string            `json:"number"`         // of the case; a case has one poll
 	District  string            `json:"district"`       // unit codes
 	Unit      string            `json:"unit"`           // the unit that organises it
-	Host      string            `json:"host,omitempty"` // the organiser as papers are signed
+	Host      string            `json:"host,omitempty"` // the organiser's name as it signs notices and documents
 	LegalKind LegalKind         `json:"animal"`
 	Title     string            `json:"title"`            // 听雨花园外墙与屋面改造
 	Question  string            `json:"question"`         // what is voted on, as on the ballot
@@ -97,7 +97,7 @@ type Poll struct {
 	Result   *Result    `json:"result,omitempty"`
 	Imported *Certified `json:"imported,omitempty"` // the result comes from an official platform
 	// Entering means that the vote has closed but its ledger has not: paper ballots received in time are still being entered, and all
-	// totals and choices are sealed. From EntryUntil on, only those that were begun can be completed.
+	// totals and choices are hidden. From EntryUntil on, only those that were begun can be completed.
 	Entering   bool       `json:"entering,omitempty"`
 	EntryUntil *time.Time `json:"entry_until,omitempty"`
 	// Days are the voting days that the organiser has chosen for the notice; zero: those of the rule pack.
@@ -153,7 +153,7 @@ type Certified struct {
 	Second   string       `json:"second,omitempty"`
 }
 
-// Choice is what a ballot says.
+// Choice is the option marked on a ballot.
 type Choice string
 
 // The choices.
@@ -197,7 +197,7 @@ type Line struct {
 	Area     int64         `json:"area,omitempty"` // 0.01 m²; a household or a resident has none
 	// AreaSource: register 登记簿, survey 实测, contract 合同 (最高法建筑物区分所有权解释 art. 8, in this order).
 	AreaSource string  `json:"area_source,omitempty"`
-	Owners     []Owner `json:"owners"`          // of a household: who stands for it; of a resident: himself
+	Owners     []Owner `json:"owners"`          // for a household, its representative; for a resident, the resident
 	Buyer      string  `json:"buyer,omitempty"` // buyer_key: the same text is the same buyer
 	Developer  bool    `json:"developer,omitempty"`
 	Delivered  bool    `json:"delivered,omitempty"`
@@ -269,7 +269,7 @@ type Cast struct {
 	Voter   string          `json:"voter"`  // its number
 	Choice  Choice          `json:"choice"`
 	Channel Channel         `json:"channel"`
-	Request string          `json:"request"`          // idempotency key: the same again gives the same receipt
+	Request string          `json:"request"`          // idempotency key: a repeated request returns the same receipt
 	By      procedure.Actor `json:"by"`               // who entered it; for the web: procedure.Actor{}
 	Second  procedure.Actor `json:"second"`           // who entered the paper the second time, or the witness at the door
 	Proxy   string          `json:"proxy,omitempty"`  // who votes for the voter: the agent's voter number, or name if not a voter
@@ -278,7 +278,7 @@ type Cast struct {
 	Signed  string          `json:"signed,omitempty"` // the signed list (签字清单) that lets paper replace a web ballot
 	// Received is when a paper ballot was handed in. Zero means now, or the last moment before the close if that has passed.
 	Received time.Time `json:"received,omitzero"`
-	// DoorOnly means that By is a canvasser, who may only enter the door ballots that he has taken or witnessed.
+	// DoorOnly means that By is a canvasser, who may only enter the door ballots that they took or witnessed.
 	DoorOnly bool `json:"door_only,omitempty"`
 }
 
@@ -333,7 +333,7 @@ type Cell struct {
 	Voters   int64        `json:"voters"`
 	Cast     rules.Weight `json:"cast"`
 	Ballots  int64        `json:"ballots"`
-	Quiet    bool         `json:"quiet,omitempty"` // the choices are not told: the ballots are too few, or the caller may not read choices
+	Quiet    bool         `json:"quiet,omitempty"` // choices are omitted: the ballots are too few, or the caller may not read choices
 	Yes      rules.Weight `json:"yes"`             // zero while results are hidden, and where Quiet
 	No       rules.Weight `json:"no"`
 	Abstain  rules.Weight `json:"abstain"`

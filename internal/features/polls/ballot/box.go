@@ -32,7 +32,6 @@ type Box struct {
 	writer groupcommit.Writer[*boxed]
 }
 
-// boxed is a ballot and how it ended.
 type boxed struct {
 	cast Cast
 	end  Accepted
@@ -52,8 +51,8 @@ func (b *Box) Cast(ctx context.Context, c Cast) (Receipt, error) {
 // Wait blocks until all queued ballots are written. Call it after the last Cast and before closing the store.
 func (b *Box) Wait() { b.writer.Wait() }
 
-// write casts ballots. A refusal is no failure: it stands. Ballots that failed may have been stored nevertheless: then the same
-// request gives the receipt.
+// writeBatch casts a batch of ballots. A refusal is the result of its ballot; any other error fails the batch. Ballots of a failed
+// batch may have been stored anyway, and repeating the request then returns the receipt.
 func (b *Box) write(ctx context.Context, in []*boxed) error {
 	casts := make([]Cast, len(in))
 	for i, one := range in {
@@ -64,15 +63,10 @@ func (b *Box) write(ctx context.Context, in []*boxed) error {
 		return fmt.Errorf("cast: %d ends for %d ballots", len(ends), len(casts))
 	}
 	for i, end := range ends {
-		if fault(end.Err) {
+		if _, refused := errors.AsType[*procedure.Error](end.Err); end.Err != nil && !refused {
 			return end.Err
 		}
 		in[i].end = end
 	}
 	return nil
-}
-
-func fault(err error) bool {
-	var refusal *procedure.Error
-	return err != nil && !errors.As(err, &refusal)
 }

@@ -24,14 +24,13 @@ func (p Poll) Certify(c *Certified) error {
 	}
 	c.Platform, c.Totals.All = p.Platform, p.All
 	_, err := rules.Judge(p.Rule, c.Totals)
-	var refusal *rules.Error
-	if errors.As(err, &refusal) {
+	if refusal, ok := errors.AsType[*rules.Error](err); ok {
 		return refuse(procedure.Invalid, refusal.Code, "认证结果与冻结的清册（共 %d 票）不符：%s", p.All.Heads, refusal.Text)
 	}
 	return err
 }
 
-// sameText compares what two people typed: width and spaces make no difference.
+// sameText reports whether two texts are equal, ignoring character width and white space.
 func sameText(a, b string) bool {
 	plain := func(s string) string { return strings.Join(strings.Fields(norm.NFKC.String(s)), "") }
 	return plain(a) == plain(b)

@@ -43,7 +43,7 @@ func signNote(s Secret, number, text string) (string, error) {
 	return string(signed), nil
 }
 
-// hasOtherSigner reports whether a note is well formed and has no signature that names a key. A damaged note has no other signer.
+// hasOtherSigner reports whether a note is well formed but has no signature by the given key. It is false for a damaged note.
 func hasOtherSigner(signed, verifierKey string) bool {
 	verifier, err := note.NewVerifier(verifierKey)
 	if err != nil {
@@ -54,7 +54,7 @@ func hasOtherSigner(signed, verifierKey string) bool {
 	return errors.As(err, &unverified)
 }
 
-// openCheckpoint checks the signature of a checkpoint's note and returns what it says.
+// openCheckpoint verifies the signature of a checkpoint's note and parses it.
 func openCheckpoint(signed, verifierKey string) (origin string, tree tlog.Tree, at time.Time, err error) {
 	verifier, err := note.NewVerifier(verifierKey)
 	if err != nil {
@@ -69,15 +69,10 @@ func openCheckpoint(signed, verifierKey string) (origin string, tree tlog.Tree, 
 		return "", tlog.Tree{}, at, refuse(procedure.Invalid, CodeReceipt, "检查点的格式不正确")
 	}
 	size, err := strconv.ParseInt(lines[1], 10, 64)
-	if err != nil || size < 0 {
-		return "", tlog.Tree{}, at, refuse(procedure.Invalid, CodeReceipt, "检查点的格式不正确")
-	}
-	root, err := tlog.ParseHash(lines[2])
-	if err != nil {
-		return "", tlog.Tree{}, at, refuse(procedure.Invalid, CodeReceipt, "检查点的格式不正确")
-	}
-	if at, err = time.Parse("at "+leafTime, lines[3]); err != nil {
-		return "", tlog.Tree{}, at, refuse(procedure.Invalid, CodeReceipt, "检查点的格式不正确")
+	root, rootErr := tlog.ParseHash(lines[2])
+	at, timeErr := time.Parse("at "+leafTime, lines[3])
+	if err != nil || size < 0 || rootErr != nil || timeErr != nil {
+		return "", tlog.Tree{}, time.Time{}, refuse(procedure.Invalid, CodeReceipt, "检查点的格式不正确")
 	}
 	return lines[0], tlog.Tree{N: size, Hash: root}, at, nil
 }

@@ -15,7 +15,7 @@ import (
 const (
 	// SignEvery is the interval at which SignOpenPolls should run: twice in the 60 s that may lie between checkpoints.
 	SignEvery = 30 * time.Second
-	// settle is how old the last checkpoint must be before a proof may ask for a new one: asking cannot make many.
+	// minCheckpointAge is how old the last checkpoint must be before a proof request signs a new one, which limits their number.
 	settle = 20 * time.Second
 	// kept is how many leaves of all ledgers together stay in memory, 64 bytes each.
 	kept = 4_000_000
@@ -73,7 +73,7 @@ func (k *Checkpointer) Checkpoint(ctx context.Context, number string) (Checkpoin
 	return k.checkpoint(ctx, number, true)
 }
 
-// checkpoint signs when the ledger has grown; an empty ledger only on demand.
+// signAndCopy signs a poll's ledger if it has grown and copies the checkpoint out. It signs an empty ledger only if demanded.
 func (k *Checkpointer) checkpoint(ctx context.Context, number string, demanded bool) (Checkpoint, error) {
 	poll, kept, err := k.whole(ctx, number)
 	if err != nil {
@@ -171,7 +171,7 @@ func (k *Checkpointer) Proof(ctx context.Context, number, tracker string) (Proof
 	return p, nil
 }
 
-// covering returns a checkpoint that covers the leaf.
+// checkpointCovering returns a checkpoint that covers the leaf at index. It refuses if it is too early to sign a new one.
 func (k *Checkpointer) covering(ctx context.Context, poll Poll, index int64) (Checkpoint, error) {
 	if last := k.ledger(poll).lastCheckpoint(); last != nil {
 		if last.Size > index {
@@ -210,7 +210,7 @@ func (k *Checkpointer) ledger(p Poll) *Ledger {
 	return l
 }
 
-// forget keeps the ledgers used last that have no more leaves than limit, and in any case the very last.
+// evictLedgers drops the least recently used ledgers until at most limit leaves are cached. The most recent one always stays.
 func (k *Checkpointer) forget(limit int64) {
 	leaves := int64(0)
 	for i := len(k.recent) - 1; i >= 0; i-- {

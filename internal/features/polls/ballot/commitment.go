@@ -51,20 +51,20 @@ var choicePoints = func() (points [3]*edwards25519.Point) {
 	return points
 }()
 
-// scalar reads a number below the order of the group.
+// decodeScalar decodes a little-endian number below the order of the group, and panics on any other.
 func scalar(canonical []byte) *edwards25519.Scalar {
 	s, err := new(edwards25519.Scalar).SetCanonicalBytes(canonical)
 	if err != nil {
-		panic(err) // it was written by us
+		panic(err) // the callers encode the number themselves
 	}
 	return s
 }
 
-// reduced takes 64 bytes for a number, which is then as good as evenly spread.
+// reduceToScalar reduces 64 random bytes to a scalar with a practically uniform distribution.
 func reduced(wide []byte) *edwards25519.Scalar {
 	s, err := new(edwards25519.Scalar).SetUniformBytes(wide)
 	if err != nil {
-		panic(err) // there are 64
+		panic(err) // the callers pass 64 bytes
 	}
 	return s
 }
@@ -114,7 +114,7 @@ func Commit(number string, c Choice) (salt, sealed string) {
 	return hex.EncodeToString(secret.Bytes()), base64.StdEncoding.EncodeToString(text)
 }
 
-// listNumber is under which number the ballot with that salt stands on the list of ballots: 12 characters that tell nothing else.
+// listNumber derives from a ballot's salt its 12-character number on the list of ballots. The number reveals nothing else.
 func listNumber(salt string) string {
 	sum := sha256.Sum256([]byte("gongzhi list number 1\n" + salt))
 	return crockford.EncodeToString(sum[:10])[:12]

@@ -14,8 +14,8 @@ const maxArea = 1_000_000_000
 // exactDigits is how many digits a spreadsheet's number keeps: of 94.08 some programs store 94.079999999999998.
 const exactDigits = 15
 
-// area reads an area in m² as 0.01 m², exactly, or says why it cannot be one. stored says that the text is a number as a spreadsheet
-// stores it, which may have an exponent and digits beyond those that the spreadsheet keeps.
+// parseArea converts an area in m² to 0.01 m² exactly, or returns why it is invalid. stored means that the text is a spreadsheet's
+// stored number, which may have an exponent and more than exactDigits digits.
 func area(text string, stored bool) (int64, string) {
 	if stored {
 		if plain, ok := storedDecimal(text); ok {
@@ -30,7 +30,7 @@ var (
 	thousands = regexp.MustCompile(`^[0-9]{1,3}(,[0-9]{3})+(\.[0-9]+)?$`)
 )
 
-// plainArea takes off what people write around an area in m²: the unit, and the commas between thousands.
+// stripAreaFormatting removes the unit and the thousands separators from an area.
 func plainArea(text string) string {
 	text = strings.TrimSpace(areaUnit.ReplaceAllString(text, ""))
 	if thousands.MatchString(text) {
@@ -39,7 +39,7 @@ func plainArea(text string) string {
 	return text
 }
 
-// storedDecimal writes a stored number without exponent, rounded to the digits that a spreadsheet keeps. It works on the digits alone.
+// expandStoredNumber rewrites a spreadsheet's stored number without an exponent, rounded to exactDigits. It uses no floats.
 func storedDecimal(text string) (string, bool) {
 	mantissa, power, scientific := strings.Cut(strings.ToUpper(text), "E")
 	exponent := 0
@@ -84,11 +84,4 @@ func storedDecimal(text string) (string, bool) {
 }
 
 // digits reports whether text is one or more ASCII digits.
-func digits(text string) bool {
-	for _, r := range text {
-		if r < '0' || r > '9' {
-			return false
-		}
-	}
-	return text != ""
-}
+func digits(text string) bool { return text != "" && strings.Trim(text, "0123456789") == "" }

@@ -21,7 +21,7 @@ import (
 
 // ExportFormat is the format name in the first line of Export. overruledFormat is the same format for a vote in which
 // a voter used the personal code to replace a ballot collected at the door: a reader of the first format would take
-// that for a fault, so it must reject the file instead. sealedFormat is the format of a sealed vote: two lists, and
+// that for an error, so it must reject the file instead. sealedFormat is the format of a sealed vote: two lists, and
 // only the hashes of the ledger. withheldFormat is that of a sealed vote whose closing leaf has no area of a choice.
 const (
 	ExportFormat    = "gongzhi.vote/1"
@@ -30,8 +30,8 @@ const (
 	withheldFormat  = "gongzhi.vote/4"
 )
 
-// exportHeader is the first line: everything that a recount needs beside the roll and the ledger. The tests of the rule say
-// themselves what is compared with what, so that a reader needs no knowledge of ours.
+// exportHeader is the first line: everything that a recount needs besides the roll and the ledger. The rule's tests state what
+// they compare, so that a verifier needs no knowledge of this program.
 type exportHeader struct {
 	Format    string            `json:"format"`
 	Number    string            `json:"number"`
@@ -74,7 +74,7 @@ type exportRoll struct {
 	All         rules.Weight `json:"all"`
 }
 
-// exportResult is the result without its texts for people: a reader makes its own.
+// exportResult is the result without display texts.
 type exportResult struct {
 	Totals  rules.Totals  `json:"totals"`
 	Tests   []exportTest  `json:"tests"`
@@ -228,7 +228,7 @@ func newHeader(p Poll, checkpoints int, s Secret) (exportHeader, error) {
 	}, nil
 }
 
-// exporter writes lines and remembers the first error, which seal returns.
+// exporter writes lines and remembers the first error, which signAndFlush returns.
 type exporter struct {
 	out *bufio.Writer
 	sum hash.Hash // of everything written
@@ -279,18 +279,18 @@ func (e *exporter) roll(ctx context.Context, r Reader, number string, signed boo
 	return e.err
 }
 
-// lists writes the two lists of a sealed vote, and what opens their sums.
+// writeLists writes the two lists of a sealed vote, and the sums of salts that open their totals.
 func (e *exporter) lists(ctx context.Context, r Reader, number string, signed bool) error {
 	var line struct {
 		Listed ListedVoter `json:"listed"`
 	}
-	l, err := PublishLists(func(after string, limit int) ([]CountedVoter, error) {
+	read := func(after string, limit int) ([]CountedVoter, error) {
 		return r.CountedVoters(ctx, number, after, limit)
-	},
-		signed, func(v ListedVoter) {
-			line.Listed = v
-			e.line(&line)
-		})
+	}
+	l, err := PublishLists(read, signed, func(v ListedVoter) {
+		line.Listed = v
+		e.line(&line)
+	})
 	if err != nil {
 		return fmt.Errorf("lists of %s: %w", number, err)
 	}
@@ -335,7 +335,7 @@ func (e *exporter) ledger(ctx context.Context, r Reader, number string) error {
 	}
 }
 
-// seal signs the digest of all lines, so that whoever changes the file afterwards is found out.
+// signAndFlush appends a signature over the digest of all lines, so that a later change of the file is detected.
 func (e *exporter) seal(s Secret, number string) error {
 	if e.err != nil {
 		return e.err
@@ -351,7 +351,7 @@ func (e *exporter) seal(s Secret, number string) error {
 	return e.out.Flush()
 }
 
-// oneLine keeps the separators of the fingerprint out of a field.
+// replaceControlChars replaces control characters with spaces, so that a field cannot contain the fingerprint's separators.
 func oneLine(s string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsControl(r) {

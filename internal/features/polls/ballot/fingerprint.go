@@ -13,7 +13,7 @@ import (
 // followed by the lines as JSON, one per line, sorted by code. It does not depend on the order of the input, and
 // changes with any field.
 func Fingerprint(lines []Line) string {
-	order := make([]int32, len(lines)) // and not the lines or their texts: a roll may be large
+	order := make([]int32, len(lines)) // sort indexes, because a roll may be large
 	for i := range order {
 		order[i] = int32(i)
 	}
@@ -33,7 +33,7 @@ func Fingerprint(lines []Line) string {
 
 func lineText(l Line) []byte {
 	if l.Owners == nil {
-		l.Owners = []Owner{} // none is none, however it was stored
+		l.Owners = []Owner{} // nil and empty must hash alike
 	}
 	text, err := json.Marshal(l)
 	if err != nil {

@@ -51,8 +51,8 @@ func Held() error {
 	return refuse(procedure.Conflict, CodeHeld, "这次表决的数据是从较早的备份恢复的，工作人员核对以后才能继续收票，请稍后再来")
 }
 
-// Look compares every externally stored checkpoint with the database, to detect a rollback. Call it before the first
-// ballot is accepted. report is called for each poll that differs or cannot be compared.
+// DetectRollbacks compares every externally stored checkpoint with the database. Call it before the first ballot is accepted.
+// report is called for each poll that differs or cannot be compared.
 func (k *Checkpointer) Look(ctx context.Context, report func(number string, err error)) error {
 	if k.Copies == nil {
 		return nil
@@ -63,7 +63,7 @@ func (k *Checkpointer) Look(ctx context.Context, report func(number string, err 
 	}
 	for _, number := range numbers {
 		_, _, err := k.whole(ctx, number)
-		if refusal := (*procedure.Error)(nil); errors.As(err, &refusal) && refusal.Code == CodePoll {
+		if refusal, ok := errors.AsType[*procedure.Error](err); ok && refusal.Code == CodePoll {
 			err = errors.New("was signed, and is not in the database: it is older than the vote")
 		}
 		if err != nil {
@@ -79,7 +79,7 @@ func (k *Checkpointer) whole(ctx context.Context, number string) (Poll, []Checkp
 	var notes []string
 	if k.Copies != nil {
 		var err error
-		if notes, err = k.readCopies(ctx, number); err != nil { // before the poll: what was signed until now must be there
+		if notes, err = k.readCopies(ctx, number); err != nil { // read first: the poll must then have every signed leaf
 			return Poll{}, nil, fmt.Errorf("checkpoint of %s outside of the database: %w", number, err)
 		}
 	}
@@ -132,7 +132,7 @@ func (k *Checkpointer) readCopies(ctx context.Context, number string) ([]string,
 	return slices.DeleteFunc(notes, func(signed string) bool { return hasOtherSigner(signed, key) }), nil
 }
 
-// own reads a checkpoint that this installation has signed.
+// openOwnCheckpoint parses a checkpoint's note, and fails unless it is signed with the poll's key.
 func (k *Checkpointer) own(ctx context.Context, number, signed string) (Checkpoint, error) {
 	key, err := VerifierOf(ctx, k.Secret, number)
 	if err != nil {
@@ -145,7 +145,7 @@ func (k *Checkpointer) own(ctx context.Context, number, signed string) (Checkpoi
 	return Checkpoint{Size: tree.N, Root: hex.EncodeToString(tree.Hash[:]), Note: signed, At: at}, nil
 }
 
-// continues reports whether the ledger begins with what a checkpoint has signed.
+// extendsCheckpoint reports whether the ledger begins with the leaves that a checkpoint covers.
 func (k *Checkpointer) continues(ctx context.Context, p Poll, c Checkpoint) (bool, error) {
 	if c.Size > p.Leaves {
 		return false, nil
@@ -161,7 +161,7 @@ func (k *Checkpointer) continues(ctx context.Context, p Poll, c Checkpoint) (boo
 	return err == nil && hex.EncodeToString(root[:]) == c.Root, err
 }
 
-// copyOut keeps a checkpoint outside, unless another program has kept a later one there.
+// saveCopy stores a checkpoint outside the database, unless another process has stored a later one there.
 func (k *Checkpointer) copyOut(number string, c Checkpoint, kept []Checkpoint) error {
 	if k.Copies == nil || slices.ContainsFunc(kept, func(other Checkpoint) bool { return other.Size > c.Size }) {
 		return nil

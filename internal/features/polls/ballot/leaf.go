@@ -41,7 +41,7 @@ func Salted(text, salt string) string {
 	return leafSalted + strings.TrimPrefix(text, leafBallot) + "salt " + salt + "\n"
 }
 
-// unsalted takes the salt from the text of a ballot. There is none in a vote that is not sealed.
+// splitSalt splits a ballot's leaf into its unsalted text and its salt. The salt is empty if the vote is not sealed.
 func unsalted(text string) (plain, salt string) {
 	body, sealed := strings.CutPrefix(text, leafSalted)
 	if !sealed {
@@ -60,7 +60,6 @@ func ListedAs(text string) string {
 	return listNumber(salt)
 }
 
-// saltOf is the salt in the text of a ballot, as a number.
 func saltOf(text string) (*edwards25519.Scalar, error) {
 	_, salt := unsalted(text)
 	b, err := hex.DecodeString(salt)

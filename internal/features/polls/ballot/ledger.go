@@ -11,7 +11,6 @@ import (
 // page is how many rows are read at a time where a whole poll is read.
 const page = 2000
 
-// leaves reads the ledger of a poll. A Reader is one.
 type leaves interface {
 	Leaves(ctx context.Context, number string, from int64, limit int) ([]LeafRow, error)
 }
@@ -21,7 +20,7 @@ type leaves interface {
 type Ledger struct {
 	number string
 	from   leaves
-	gaps   int // of the poll, when this was begun
+	gaps   int // Poll.Gaps when the ledger was cached
 
 	extending sync.Mutex // one goroutine reads new leaves
 	signing   sync.Mutex // one goroutine signs; guards last
@@ -90,7 +89,6 @@ func (l *Ledger) view() (int64, []tlog.Hash) {
 	return l.size, l.hashes
 }
 
-// stored reads hashes by their numbers.
 func stored(hashes []tlog.Hash) tlog.HashReader {
 	return tlog.HashReaderFunc(func(indexes []int64) ([]tlog.Hash, error) {
 		found := make([]tlog.Hash, len(indexes))

@@ -8,7 +8,7 @@ import (
 )
 
 // Check compares a poll's ledger with its last checkpoint in the database and with those in Copies, and writes nothing. It returns the
-// checkpoint that covers most, and in Chinese what is wrong. A checkpoint whose gap is on record already is no fault.
+// largest checkpoint, or one that the ledger contradicts, and the problems in Chinese. It skips checkpoints whose gap is recorded.
 func (k *Checkpointer) Check(ctx context.Context, p Poll, gaps []Gap) (newest Checkpoint, faults []string, _ error) {
 	size, err := k.ledger(p).Extend(ctx)
 	switch {
@@ -39,7 +39,7 @@ func (k *Checkpointer) Check(ctx context.Context, p Poll, gaps []Gap) (newest Ch
 		}
 		if same, err := k.continues(ctx, p, c); err != nil || !same {
 			faults = append(faults, Gap{Size: c.Size, Leaves: size}.Text())
-			newest = c // it holds the poll wherever it is kept
+			newest = c // a server that finds this checkpoint will hold the poll
 			break
 		}
 		if newest.Note == "" || c.Size > newest.Size {

@@ -3,6 +3,7 @@ package ballot
 import (
 	"cmp"
 	"crypto/sha256"
+	"encoding/binary"
 	"encoding/hex"
 	"fmt"
 	"slices"
@@ -40,7 +41,7 @@ type ListedBallot struct {
 // here.
 type Lists struct {
 	Voters  int64
-	Ballots []ListedBallot // by number, which is by chance
+	Ballots []ListedBallot // sorted by their random numbers
 	// Fingerprint is the hash of both lists. The closing leaf includes it, so everybody is shown the same lists.
 	Fingerprint string
 	// Heads and Area are the sums of all salts, weighted by each voter's heads or area. They open the totals but no
@@ -90,11 +91,9 @@ func PublishLists(read func(after string, limit int) ([]CountedVoter, error), si
 	return l, nil
 }
 
-// whole is a weight, which is never negative, as a number of the group.
+// weightScalar converts a weight, which is never negative, to a scalar.
 func whole(n int64) *edwards25519.Scalar {
 	var text [32]byte
-	for i := range 8 {
-		text[i] = byte(n >> (8 * i))
-	}
+	binary.LittleEndian.PutUint64(text[:], uint64(n))
 	return scalar(text[:])
 }

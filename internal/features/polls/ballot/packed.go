@@ -10,10 +10,10 @@ import (
 // lines is thus decrypted once, not again after its heads are counted.
 type packed struct{ all strings.Builder }
 
-// usualPacked is what a line with one owner and his telephone takes, in bytes.
+// typicalPackedSize is the size in bytes of a packed line with one owner and a telephone number.
 const usualPacked = 64
 
-// homeTexts and ownerTexts are the texts that voter reads.
+// homeTexts and ownerTexts return the text fields that newVoter needs.
 func homeTexts(l *Line) [7]*string {
 	return [...]*string{&l.Code, &l.Building, &l.Stair, &l.Room, &l.Voter, &l.Guardian, &l.Contact}
 }
@@ -46,7 +46,7 @@ func (p *packed) text(s string) {
 	p.all.WriteString(s)
 }
 
-// lines gives them back in their order.
+// lines yields the lines in the order in which they were added.
 func (p *packed) lines() iter.Seq[Line] {
 	return func(yield func(Line) bool) {
 		rest := p.all.String()

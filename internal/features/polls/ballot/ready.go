@@ -59,7 +59,7 @@ func newestRoll(ctx context.Context, r Reader, number string) (RollVersion, erro
 	return versions[0], nil
 }
 
-// certified refuses the result of an official platform that is not there, or that one person alone has entered.
+// checkCertified refuses unless the result of an official platform has been entered and confirmed by a second person.
 func certified(p Poll) error {
 	switch {
 	case p.Imported == nil:
@@ -70,7 +70,7 @@ func certified(p Poll) error {
 	return nil
 }
 
-// answered refuses while somebody's objection has no answer.
+// checkObjectionsAnswered refuses while an objection about the roll or the result is open. to names that subject in Chinese.
 func answered(ctx context.Context, r Reader, number, about, to string) error {
 	objections, err := r.Objections(ctx, number, about)
 	if err != nil {

@@ -43,7 +43,7 @@ func (r Result) Headline() string {
 	return line
 }
 
-// Marks says how many ballots were entered after the close and how many were set aside. It is empty if there are none.
+// Marks describes how many ballots were entered after the close and how many were set aside. It is empty if there are none.
 func (r Result) Marks() string {
 	var marks []string
 	if r.Late > 0 {

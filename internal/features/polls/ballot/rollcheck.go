@@ -17,15 +17,15 @@ type checker struct {
 	*table.Table
 	layout
 	Occasion
-	drafts []*draft       // those that are kept from the current version first
-	codes  map[string]int // how often each code has been given
-	// byFloor: rooms are numbered anew on each floor, so a code that is made of a room must say the floor.
+	drafts []*draft       // the lines of the current version, then the file's
+	codes  map[string]int // how often each code has been assigned
+	// byFloor means that room numbers restart on each floor, so a generated code must include the floor.
 	byFloor bool
-	// handedOver: some row has a day of handover. ticked: the column 已交付 says yes in some rows and no in none.
+	// hasHandoverDates: some row has a date of handover. marksOnlyDelivered: the column 已交付 has yes in some rows, never no.
 	handedOver, ticked bool
 }
 
-// draft is a row as far as it could be read.
+// draft is a row of the file with the line parsed from it, which may be incomplete.
 type draft struct {
 	row     *table.Row
 	line    Line
@@ -33,7 +33,7 @@ type draft struct {
 	adult   []roll.Adulthood  // of the owners
 }
 
-// keepCurrent puts the lines of the current version before those of the file, so that these are compared with them.
+// addCurrentLines adds the lines of the current version as the first drafts, so that the file's rows are compared with them.
 func (k *checker) keepCurrent() {
 	for _, l := range k.Current {
 		l.Owners = slices.Clone(l.Owners)
@@ -116,7 +116,7 @@ func (r rowReader) require(f field) string { return r.draft.row.Require(r.at[f])
 
 func (r rowReader) reject(f field, format string, args ...any) { r.blame(r.draft, f, format, args...) }
 
-// hyphens are the dashes that stand for the hyphen of a code.
+// hyphens replaces the dashes that users type in a code with ASCII hyphens.
 var hyphens = strings.NewReplacer("‐", "-", "‑", "-", "–", "-", "—", "-", "−", "-")
 
 func (r rowReader) read() {
@@ -124,7 +124,7 @@ func (r rowReader) read() {
 	r.readPlace()
 	l.Buyer, l.Contact, l.Guardian = r.get(fieldBuyer), r.get(fieldContact), r.get(fieldGuardian)
 	if l.Voter = r.get(fieldVoter); l.Voter == selfName {
-		l.Voter = "" // of several owners one is still to be chosen
+		l.Voter = "" // joint owners have still to choose their voter
 	}
 	l.Developer = r.get(fieldDeveloper) == table.Yes
 	if r.Counting == rules.ByResident {
@@ -146,7 +146,7 @@ func (r rowReader) read() {
 	r.readHolding()
 }
 
-// readPlace reads which home it is. An address that cannot be read is blamed once, and not for each part that is missing.
+// readPlace reads the home's address, use and code. An unreadable address is reported once, not for each missing part.
 func (r rowReader) readPlace() {
 	l, row := &r.draft.line, r.draft.row
 	p := r.places().Of(row)
@@ -186,7 +186,7 @@ func (k *checker) roomsByFloor() bool {
 		slices.ContainsFunc(k.Rows, func(row *table.Row) bool { return again(k.places().Of(row)) }))
 }
 
-// codeOf makes the code of a home whose roll has no column for it: 1-1-101. People of one home are numbered.
+// generateCode builds a code from the address, for a row without one: 1-1-101. Residents of one home also get a serial number.
 func (k *checker) codeOf(l Line) string {
 	var parts []string
 	room := l.Room
@@ -216,7 +216,7 @@ func (k *checker) codeOf(l Line) string {
 	return home
 }
 
-// delivered reports whether a home was handed over to its buyer. Where nothing in the file speaks of it, it was.
+// readDelivered reports whether a home was handed over to its buyer. It assumes so if the file has no information on it.
 func (r rowReader) delivered() bool {
 	row, column := r.draft.row, r.at[fieldDelivered]
 	word, text := r.get(fieldDelivered), r.get(fieldHandover)

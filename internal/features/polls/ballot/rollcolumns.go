@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// field is what a column of a roll holds.
+// field identifies a column of a roll.
 type field int
 
 // The fields, in the order of the template.
@@ -44,24 +44,24 @@ const (
 	fields // how many there are
 )
 
-// use returns what a word of the column 用途 stands for, empty for another.
+// parseUse converts a word of the column 用途. It returns "" for an unknown word.
 func use(word string) rules.UnitUse {
 	return map[string]rules.UnitUse{"住宅": rules.Residential, "非住宅": rules.NonResidential, "车位": rules.Parking}[word]
 }
 
-// areaSource returns what a word of the column 面积来源 stands for, empty for another.
+// parseAreaSource converts a word of the column 面积来源. It returns "" for an unknown word.
 // The order of trust is the court's: register, survey, contract (最高法建筑物区分所有权解释第八条).
 func areaSource(word string) string {
 	return map[string]string{"登记簿": "register", "实测": "survey", "合同": "contract"}[word]
 }
 
-// layout is the table of one kind of roll.
+// layout describes the columns of one kind of roll.
 type layout struct {
 	spec table.Spec
 	at   [fields]int // the column of each field; -1: this roll has none
 }
 
-// layoutOf returns the table of a roll. Certificates of title are not among its columns: the vote needs only where the area comes from.
+// newLayout returns the columns for a unit of counting. Certificates of title are omitted: only the source of the area is needed.
 func layoutOf(c rules.Counting, limits Limits) (layout, error) {
 	all := commonColumns()
 	code, ids := &all[fieldCode], &all[fieldIDs]
@@ -100,7 +100,7 @@ func layoutOf(c rules.Counting, limits Limits) (layout, error) {
 	return l, nil
 }
 
-// ofHome are the columns that say which home it is and what it counts.
+// homeFields are the columns that identify a home and give its weight.
 var ofHome = []field{fieldCode, fieldBuilding, fieldStair, fieldFloor, fieldRoom, fieldUse, fieldArea, fieldSource, fieldAddress}
 
 func (l layout) places() roll.Places {
@@ -110,7 +110,7 @@ func (l layout) places() roll.Places {
 
 func commonColumns() [fields]table.Column {
 	all := [fields]table.Column{
-		fieldCode: {Head: "编号", Required: true, Max: 40, Instead: []string{roll.Room.Head, roll.Address.Head}, // see codeOf
+		fieldCode: {Head: "编号", Required: true, Max: 40, Instead: []string{roll.Room.Head, roll.Address.Head}, // see generateCode
 			Also: []string{"房屋编号", "房屋编码", "房屋代码", "房产编号", "专有部分编号", "户编号", "居民编号", "人员编号"}},
 		fieldEstate: roll.Estate, fieldBuilding: roll.Building, fieldStair: roll.Stair, fieldFloor: roll.Floor, fieldRoom: roll.Room, fieldAddress: roll.Address,
 		fieldIDs: roll.Document, fieldBorn: roll.Born, fieldAge: roll.Age,
@@ -182,7 +182,6 @@ func addOwnerColumns(all *[fields]table.Column) {
 	all[fieldSpaceArea] = table.Column{Head: "车位面积", Kind: table.Amount, Max: 20, Extra: true, Units: areaUnits, Also: []string{"车位建筑面积", "车库面积"}}
 }
 
-// coOwners returns the headings of columns about further owners.
 func coOwners(endings ...string) (heads []string) {
 	for _, who := range []string{"共有人", "共有权人", "共有产权人", "共同产权人", "其他产权人", "其他共有人"} {
 		for _, ending := range endings {

@@ -9,7 +9,7 @@ import (
 	"gongzhi/rules"
 )
 
-// compare blames the lines that contradict an earlier one. Bad lines take part: what is twice is twice.
+// compareLines rejects the lines that contradict an earlier one. Rejected lines are compared too, so that all duplicates show.
 func (k *checker) compare() {
 	codes := seen{}
 	for i, d := range k.drafts {
@@ -31,7 +31,7 @@ func (k *checker) compare() {
 	}
 }
 
-// codeField returns the field from which a line has its code.
+// codeField returns the field from which a line's code was taken.
 func (k *checker) codeField(d *draft) field {
 	if d.row.IsStored() || k.text(d.row, fieldCode) != "" {
 		return fieldCode
@@ -39,10 +39,10 @@ func (k *checker) codeField(d *draft) field {
 	return fieldRoom
 }
 
-// seen remembers where a text was first.
+// firstSeen maps each text to the index of its first occurrence.
 type seen map[string]int
 
-// add returns the index of the first with the same text, or -1. An empty text is the same as none.
+// add records text at index i, and returns the index of an earlier occurrence or -1. It ignores the empty text.
 func (s seen) add(text string, i int) int {
 	if text == "" {
 		return -1
@@ -54,7 +54,7 @@ func (s seen) add(text string, i int) int {
 	return -1
 }
 
-// place is where a line says that its home is; of a line without a room, its code says it.
+// placeOf returns the address of a line's home. The code stands in for a missing room.
 func place(l Line) identity.Place {
 	if l.Room == "" {
 		return identity.Place{Building: l.Building, Stair: l.Stair, Room: l.Code}
@@ -62,8 +62,8 @@ func place(l Line) identity.Place {
 	return identity.Place{Building: l.Building, Stair: l.Stair, Floor: l.Floor, Room: l.Room}
 }
 
-// compareHomes finds homes that stand in the roll under two codes: their area would count twice, or the household would vote twice. Of
-// residents it only gives each building one name, because turnout is shown by building.
+// compareHomes rejects homes that are listed under two codes: their area would count twice, or the household would vote twice. In
+// a roll of residents it only unifies the spelling of each building, because turnout is shown by building.
 func (k *checker) compareHomes() {
 	homes := roll.Homes{Table: k.Table, Places: k.places(), Twice: func(first *roll.Home) string { return "与" + first.Row.At() + "是同一处" }}
 	placed := slices.DeleteFunc(slices.Clone(k.drafts), func(d *draft) bool { return d.line.Building == "" })
@@ -80,7 +80,7 @@ func (k *checker) compareHomes() {
 	}
 }
 
-// compareResidents finds residents who stand in the roll twice: they would vote twice.
+// compareResidents rejects residents who are listed twice, and so would vote twice.
 func (k *checker) compareResidents() {
 	people := seen{}
 	for i, d := range k.drafts {
@@ -149,7 +149,7 @@ func sameOwners(a, b Line) bool {
 	return ofOwners(a, func(o Owner) string { return identity.FoldName(o.Name) }) == ofOwners(b, func(o Owner) string { return identity.FoldName(o.Name) })
 }
 
-// ownerSet is one text for the owners with their ids, whatever their order.
+// ownerSetKey returns a key that identifies the set of a line's owners, whatever their order.
 func ownerSet(l Line) string { return ofOwners(l, ownerID) }
 
 func ofOwners(l Line, what func(Owner) string) string {
@@ -161,7 +161,7 @@ func ofOwners(l Line, what func(Owner) string) string {
 	return strings.Join(texts, "\n")
 }
 
-// ownerID is what tells an owner from all others: Person, or where there is none the name with the id.
+// ownerID returns the key that identifies an owner: Person, or else the name with the id.
 func ownerID(o Owner) string {
 	if o.Person != "" {
 		return "\t" + o.Person

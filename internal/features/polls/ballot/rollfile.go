@@ -42,7 +42,7 @@ type Report struct {
 type Occasion struct {
 	Counting rules.Counting
 	Answers  map[string]string // to the questions of an earlier reading, by their IDs
-	Key      identity.Key      // under which the people of the roll are remembered: Secret.People
+	Key      identity.Key      // for the digests in Owner.Person: see Secret.People
 	Day      calendar.Date     // of the import, to which ages are computed; zero: nobody's age is looked at
 	Current  []Line            // the newest version of the roll
 	// Add: the file is added to Current and does not replace it. A file of corrections always is.

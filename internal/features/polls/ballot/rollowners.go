@@ -13,10 +13,10 @@ import (
 // maxOwners is how many owners one unit may have.
 const maxOwners = 100
 
-// shareNamed is a share that stands in a name: 张三（50%）.
+// shareInName matches a share written inside a name: 张三（50%）.
 var shareNamed = regexp.MustCompile(`[0-9][%％]`)
 
-// readOwners reads the names with their ids and shares, which stand one to one. An unsold home needs no name: it is the developer's.
+// readOwners reads the names with their ids and shares, one for each name. An unsold home needs no name: it is the developer's.
 func (r rowReader) readOwners() {
 	switch text := r.get(fieldNames); {
 	case r.draft.line.Developer && (text == "" || text == unsoldName):
@@ -93,7 +93,7 @@ func (r rowReader) readAges() {
 	}
 }
 
-// readHolding checks that the owners fit the way they hold the unit, that one can tell who the buyer is, and who votes.
+// checkHolding checks that the owners match the form of ownership, that the voter is an owner, and that the buyer is identifiable.
 func (r rowReader) readHolding() {
 	l := r.draft.line
 	if len(l.Owners) == 0 {
@@ -126,7 +126,6 @@ func (r rowReader) readHolding() {
 // byDeveloper reports whether the developer votes for a unit: it is unsold, or sold and not yet delivered (最高法建筑物区分所有权解释第九条).
 func byDeveloper(l Line) bool { return l.Developer || !l.Delivered }
 
-// identified reports whether every owner has an id.
 func identified(l Line) bool {
 	return !slices.ContainsFunc(l.Owners, func(o Owner) bool { return o.ID == "" })
 }

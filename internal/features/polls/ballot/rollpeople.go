@@ -11,17 +11,17 @@ import (
 	"gongzhi/rules"
 )
 
-// someone is one person of a roll, with what all lines say of him.
+// rollPerson is one person of a roll, merged from all lines that mention the person.
 type someone struct {
 	number string // digest of the complete number, where the roll hides a part of it
-	old    string // the same of a number with 15 places, of which one is computed
+	old    string // digest of a number with 15 places, of which one is computed
 	text   string // the first of the ways in which name and id are written
-	code   string // the first of his lines
-	other  bool   // he is written in several ways
+	code   string // the lowest code of the person's lines
+	other  bool   // name and id are written in several ways
 }
 
-// comparePeople finds out who is who while the numbers are complete. Owner.Person keeps it where name and id, as they are stored, do not
-// say it.
+// identifyPeople decides which owners are the same person, while the identity numbers are still unmasked. It sets Owner.Person
+// where the stored name and masked id would not be enough to tell.
 func (k *checker) comparePeople() {
 	type place struct{ draft, owner int }
 	var mentions []identity.Mention
@@ -104,8 +104,8 @@ func (k *checker) comparePeople() {
 	}
 }
 
-// filledDown finds numbers that so many people have as no district has by chance: a spreadsheet copies a cell down a whole column in one
-// move. Asked about each pair, nobody would come to an end.
+// findFilledDownNumbers returns the indexes of the mentions whose number is shared by implausibly many names, as when a spreadsheet
+// cell was copied down a column. Asking the user about each such pair would never end.
 func filledDown(mentions []identity.Mention) []int {
 	names := map[identity.Number]map[string]bool{}
 	most := func(n identity.Number) int {
@@ -156,7 +156,7 @@ func remember(lines []Line) map[string]string {
 	return before
 }
 
-// mention is what a line says of one of its owners. For the developer's units nobody needs to know who is who, but how he is called.
+// newMention describes owner i of a line for identity.Compare. For a unit that the developer votes for, only the name is used.
 func (k *checker) mention(d *draft, o Owner, i int, before map[string]string) identity.Mention {
 	m := identity.Mention{Name: o.Name, Number: d.numbers[i], Known: o.Person}
 	if n := m.Number; n.Complete() && n.Hidden() != "" {
@@ -181,7 +181,7 @@ const (
 	answerNo  = "no"
 )
 
-// samePerson asks whether owner i of one line is owner j of another.
+// askSamePerson asks the user whether owner i of a is owner j of b. Two stored lines are compared without a question.
 func (k *checker) samePerson(a, b *draft, i, j int, oneNumber bool) bool {
 	x, y := a.line.Owners[i], b.line.Owners[j]
 	if a.row.IsStored() && b.row.IsStored() {
@@ -203,8 +203,8 @@ func (k *checker) samePerson(a, b *draft, i, j int, oneNumber bool) bool {
 	return answer == answerYes
 }
 
-// checkAges points out children as far as their numbers tell. The day of the vote follows from the notices and is not known yet: ages are
-// computed to the day of the import, and who will be 18 within a year is asked about.
+// checkAges rejects minors. The voting days follow from the notices and are not known yet, so ages are computed at the day of the
+// import, and the user is asked about anybody who turns 18 within a year.
 func (k *checker) checkAges() {
 	for _, d := range k.drafts {
 		if age, young := k.young(d, 0, "满，列入清册", "不满，不列入"); young {
@@ -213,7 +213,8 @@ func (k *checker) checkAges() {
 	}
 }
 
-// young reports whether an owner is a child, and how old. yes and no are the answers where he may have come of age when the vote begins.
+// isMinor reports whether an owner is under 18, and the age. If the owner may be 18 when voting begins, it asks the user, with yes
+// and no as the labels of the answers.
 func (k *checker) young(d *draft, owner int, yes, no string) (age int, young bool) {
 	if k.Day.IsZero() || owner >= len(d.adult) || !d.adult[owner].Last.After(k.Day) {
 		return 0, false
@@ -234,9 +235,9 @@ func (k *checker) young(d *draft, owner int, yes, no string) (age int, young boo
 	return age, answer != answerYes
 }
 
-// checkGuardians finds homes for which a child would vote: his guardian does (民法典第二十三条).
+// checkGuardians rejects homes for which only a minor could vote and no guardian is named (民法典第二十三条).
 func (k *checker) checkGuardians() {
-	var spoken map[string]bool // owners of whom another row says who votes
+	var spoken map[string]bool // sets of owners whose guardian another row names
 	for _, d := range k.drafts {
 		l := d.line
 		if byDeveloper(l) || l.Guardian != "" || len(l.Owners) == 0 {

@@ -12,8 +12,8 @@ import (
 
 // An owners' roll has one line for each property. Files may have several rows for one, or two properties in one row.
 
-// joinOwners merges the rows of further owners into the row of their home. Such a row says nothing of the home, or only what merged cells
-// say of both, or all of it again.
+// mergeOwnerRows merges the rows of co-owners into the first row of their home. In such a row the home's columns are empty, are
+// merged cells shared with the row above, or are repeated.
 func (k *checker) joinOwners() {
 	area := k.at[fieldArea]
 	var last, origin *table.Row      // origin has the area that the rows below it may share
@@ -44,7 +44,7 @@ func (k *checker) joinOwners() {
 	k.Compact()
 }
 
-// homeOf is the same text for rows that say the same of one home, however they are written; empty for a row that does not say which.
+// homeKey returns a key that is equal for rows with the same home, area and use, or "" for a row without a code or room.
 func (k *checker) homeOf(row *table.Row) string {
 	p, code := k.places().Of(row), hyphens.Replace(k.text(row, fieldCode))
 	if code == "" && p.Room == "" {
@@ -61,7 +61,7 @@ func (k *checker) homeOf(row *table.Row) string {
 	return strings.Join([]string{code, p.Key(), floor, k.text(row, fieldUse), size, k.text(row, fieldSource)}, "\n")
 }
 
-// again reports whether a row repeats the home of an earlier one for another owner, as registers list them.
+// isCoOwnerRow reports whether a row repeats an earlier row's home for another owner, as land registers do. It asks the user.
 func (k *checker) again(before, row *table.Row) bool {
 	first, next := identity.Parts(k.text(before, fieldNames)), identity.Parts(k.text(row, fieldNames))
 	named := func(n string) bool {
@@ -79,7 +79,8 @@ func (k *checker) again(before, row *table.Row) bool {
 	return answer != answerNo
 }
 
-// splitParking makes a line of its own for a parking space that stands beside its owner's home. One without an area has no title of its own.
+// splitParking moves a parking space that is listed in a home's row to a row of its own. One without an area has no title of its
+// own and is left out.
 func (k *checker) splitParking() {
 	space, size := k.at[fieldSpace], k.at[fieldSpaceArea]
 	if !k.Has[space] && !k.Has[size] {

@@ -21,7 +21,7 @@ var (
 	aroundShare  = strings.NewReplacer("各占", "", "各", "", "占", "", " ", "", "\u2044", "/") // ½ is 1⁄2 once its width is folded
 )
 
-// fraction writes a share as numerator and denominator: 50%, 0.5 and 二分之一 are 1/2.
+// parseShare returns the numerator and denominator of a share: 50%, 0.5 and 二分之一 are 1/2.
 func fraction(share string) (num, den string) {
 	share = aroundShare.Replace(share)
 	if plain, ok := storedDecimal(share); ok && len(share) > exactDigits {
@@ -63,7 +63,7 @@ func (r rowReader) shares() []string {
 	return identity.Parts(text)
 }
 
-// readShares reads the shares, which together are exactly the whole.
+// readShares parses the shares into owners, and rejects them unless they add up to 1.
 func (r rowReader) readShares(owners []Owner, shares []string) {
 	sum, hint := new(big.Rat), ""
 	for i, share := range shares {

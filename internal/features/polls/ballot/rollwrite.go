@@ -23,7 +23,7 @@ func RollFile(lines []Line, c rules.Counting) ([]byte, error) {
 		}
 	}
 	var out bytes.Buffer
-	out.WriteString("\uFEFF") // by it Excel knows UTF-8
+	out.WriteString("\uFEFF") // Excel needs the byte order mark to read UTF-8
 	w := csv.NewWriter(&out)
 	row := make([]string, len(cols))
 	for i, col := range cols {
@@ -44,7 +44,6 @@ func RollFile(lines []Line, c rules.Counting) ([]byte, error) {
 	return out.Bytes(), w.Error()
 }
 
-// cell is what a column of the file says of a line.
 func (l Line) cell(f field) string {
 	switch f {
 	case fieldCode:

@@ -24,10 +24,10 @@ type Secrets interface {
 	OfRoll(ctx context.Context, number, fingerprint string) (Secret, error)
 }
 
-// Of implements Secrets where there is only one.
+// Of implements Secrets: it returns s for every poll.
 func (s Secret) Of(context.Context, string) (Secret, error) { return s, nil }
 
-// OfRoll implements Secrets where there is only one.
+// OfRoll implements Secrets: it returns s for every roll.
 func (s Secret) OfRoll(context.Context, string, string) (Secret, error) { return s, nil }
 
 // FindCodeSecret returns the secret of the personal codes of a poll whose roll is frozen.
@@ -93,7 +93,7 @@ func CodeHash(code string) Digest {
 	return sha256.Sum256(text)
 }
 
-// codeRune returns the character of a code that r stands for, or a negative number for none.
+// normalizeCodeRune returns the canonical form of a character of a code, or -1 for a separator.
 func codeRune(r rune) rune {
 	if r >= '！' && r <= '～' { // full width
 		r -= '！' - '!'

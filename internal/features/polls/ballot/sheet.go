@@ -16,7 +16,7 @@ type Sheet struct {
 	Second  *Entry     `json:"second,omitempty"`
 	State   SheetState `json:"state"`
 	Files   []string   `json:"files,omitempty"`
-	Past    []Entry    `json:"past,omitempty"` // readings that differed and were made anew, oldest first
+	Past    []Entry    `json:"past,omitempty"` // earlier entries that were replaced, oldest first
 	// Witness is the name of the person who must be one of the two at the door. WitnessUser is the account; it is empty where a
 	// request gave only a name that several have, and in sheets of earlier releases.
 	Witness     string    `json:"witness,omitempty"`

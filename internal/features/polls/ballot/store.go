@@ -9,7 +9,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Store persists polls. Refusals are *procedure.Error with the codes below; any other error is a fault. Every write
+// Store persists polls. Refusals are *procedure.Error with the codes below; any other error is internal. Every write
 // is atomic. Times passed in are case time. Whether something falls within the window is decided by the database's
 // clock, which clock converts to case time.
 type Store interface {
@@ -128,7 +128,6 @@ const (
 	CodeHeld      = "poll.held" // signed entries are missing from the ledger
 )
 
-// refuse makes a refusal.
 func refuse(kind procedure.Refusal, code, format string, args ...any) error {
 	return procedure.Errorf(kind, code, format, args...)
 }

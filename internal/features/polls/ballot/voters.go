@@ -20,7 +20,7 @@ const DeveloperName = "建设单位"
 // InOrder returns the indexes of the lines in delivery order for letters: by building, stair, floor and room,
 // comparing numbers numerically. Lines without an address are sorted by code.
 func InOrder(lines []Line) []int32 {
-	order, keys := make([]int32, len(lines)), make([]string, len(lines)) // and not the lines: a roll may be large
+	order, keys := make([]int32, len(lines)), make([]string, len(lines)) // sort indexes: a roll may be large
 	for i, l := range lines {
 		order[i] = int32(i)
 		keys[i] = identity.Place{Building: l.Building, Stair: l.Stair, Floor: l.Floor, Room: l.Room}.Order() + identity.Order(l.Code)
@@ -58,7 +58,8 @@ func BuildVoters(number string, lines []Line, o rules.RollOptions, s Secret) ([]
 	return voters, roll.Total, roll.Excluded, nil
 }
 
-// countLines counts the n lines of a roll, which come in its order, into heads. It gives them again, with what a voter needs of them.
+// countLines groups the n lines of a roll, given in roll order, into heads. It also returns the lines for a second pass, reduced
+// to the fields that newVoter needs.
 func countLines(lines iter.Seq2[Line, error], n int, o rules.RollOptions) (rules.Roll, iter.Seq[Line], error) {
 	units := make([]rules.RollUnit, 0, n)
 	var kept packed
@@ -73,8 +74,7 @@ func countLines(lines iter.Seq2[Line, error], n int, o rules.RollOptions) (rules
 		units = append(units, u)
 	}
 	roll, err := rules.CountRoll(units, o)
-	var refusal *rules.Error
-	if errors.As(err, &refusal) {
+	if refusal, ok := errors.AsType[*rules.Error](err); ok {
 		err = refuse(procedure.Invalid, refusal.Code, "%s", refusal.Text)
 	}
 	for i := range roll.Entries {
@@ -83,7 +83,7 @@ func countLines(lines iter.Seq2[Line, error], n int, o rules.RollOptions) (rules
 	return roll, kept.lines(), err
 }
 
-// buildVoters takes the lines that were counted, in the same order, and makes each head a voter as soon as all lines of it have come.
+// iterateVoters yields a voter for each head as soon as all its lines are read. lines must be in the order that countLines had.
 func buildVoters(number string, lines iter.Seq[Line], roll rules.Roll, s Secret) iter.Seq2[Voter, error] {
 	return func(yield func(Voter, error) bool) {
 		keys := s.deriver()
@@ -132,12 +132,12 @@ func VoterNo(n, all int) string {
 	return strings.Repeat("0", max(4, len(strconv.Itoa(all)))-len(no)) + no
 }
 
-// rollUnit is what the count needs of a line. A buyer key names the buyer; without one the owners do. Of an owner without id nobody can
-// say that he owns another unit too, so his unit stands alone.
+// newRollUnit converts a line for rules.CountRoll. The buyer key identifies the buyer; without one the owners do. An owner without
+// an id cannot be matched with the owners of other units, so that unit is counted alone.
 func rollUnit(l Line, o rules.RollOptions) rules.RollUnit {
 	u := rules.RollUnit{Code: l.Code, Area: l.Area, Use: l.Use}
 	if o.Counting != rules.ByOwner {
-		// What only an owner's unit has stays as it is: CountRoll refuses it.
+		// Fields that only an owners' roll may have are passed on, so that CountRoll refuses them.
 		u.Developer = l.Developer
 		return u
 	}
@@ -160,7 +160,7 @@ func rollUnit(l Line, o rules.RollOptions) rules.RollUnit {
 	return u
 }
 
-// voter is one head without number.
+// newVoter builds the voter of one head from its lines, without a number or pseudonym.
 func voter(e rules.RollEntry, lines []Line) (Voter, error) {
 	v := Voter{Key: e.Key, Units: e.Units, Building: lines[0].Building, Weight: e.Weight, Developer: e.Developer}
 	people := lines
@@ -176,13 +176,8 @@ func voter(e rules.RollEntry, lines []Line) (Voter, error) {
 			}
 			named[o.Person] = true
 		}
-		if v.Contact == "" {
-			v.Contact = l.Contact
-		}
-		speaker := l.Guardian
-		if speaker == "" {
-			speaker = l.Voter
-		}
+		v.Contact = cmp.Or(v.Contact, l.Contact)
+		speaker := cmp.Or(l.Guardian, l.Voter)
 		switch {
 		case speaker == "" || v.Speaker != "" && identity.SameName(speaker, v.Speaker):
 		case v.Speaker != "":
@@ -208,7 +203,7 @@ func voter(e rules.RollEntry, lines []Line) (Voter, error) {
 	return v, nil
 }
 
-// address is how a person finds the first unit: 1号楼1单元101室.
+// formatAddress returns a unit's address, such as 1号楼1单元101室, or its code if it has no room.
 func address(l Line) string {
 	var b strings.Builder
 	for _, part := range []struct{ text, word string }{{l.Building, "号楼"}, {l.Stair, "单元"}, {l.Room, "室"}} {

@@ -1,6 +1,7 @@
 package ballot
 
 import (
+	"cmp"
 	"context"
 	"strings"
 
@@ -24,19 +25,13 @@ func Wall(ctx context.Context, r Reader, number string) (RollVersion, []WallLine
 		return v, nil, err
 	}
 	wall := make([]WallLine, 0, v.Lines)
-	for after := ""; ; {
-		lines, err := r.RollLines(ctx, number, v.Version, after, page)
+	for l, err := range rollLines(ctx, r, number, v.Version) {
 		if err != nil {
 			return v, nil, err
 		}
-		for _, l := range lines {
-			wall = append(wall, l.wall())
-			after = l.Code
-		}
-		if len(lines) < page {
-			return v, wall, nil
-		}
+		wall = append(wall, l.wall())
 	}
+	return v, wall, nil
 }
 
 func (l Line) wall() WallLine {
@@ -49,10 +44,8 @@ func (l Line) wall() WallLine {
 	if l.Developer {
 		w.Names = DeveloperName
 	}
-	for _, speaker := range []string{l.Voter, l.Guardian} {
-		if speaker != "" {
-			w.Speaker = identity.MaskName(speaker)
-		}
+	if speaker := cmp.Or(l.Guardian, l.Voter); speaker != "" {
+		w.Speaker = identity.MaskName(speaker)
 	}
 	return w
 }

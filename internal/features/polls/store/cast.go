@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"gongzhi/internal/features/polls/ballot"
-	"gongzhi/procedure"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"
 )
@@ -17,8 +16,8 @@ import (
 // result has that error.
 func (w *Writer) Cast(ctx context.Context, casts []ballot.Cast, clock func(time.Time) time.Time) []ballot.Accepted {
 	ends := make([]ballot.Accepted, len(casts))
-	// The request of a voter's first ballot is not looked for in the ledger, which takes the longer the less PostgreSQL knows of a young poll.
-	// Should it be another voter's, the ledger's key refuses it, and the second try says so.
+	// The first attempt does not look up the request of a voter's first ballot, which is slow until PostgreSQL has statistics of a
+	// new poll. If another voter used that request, the ledger's unique key fails the attempt, and the second one refuses the ballot.
 	hopeful := true
 	cast := func(script *db.Script) error {
 		b, err := w.lockBallots(script, casts, clock, hopeful)
@@ -48,7 +47,7 @@ func (w *Writer) Cast(ctx context.Context, casts []ballot.Cast, clock func(time.
 	return ends
 }
 
-// ballots are what one transaction works on: the polls it has locked, and what it has read and will write of them.
+// ballotTx is the state of a transaction that casts ballots: the locked polls with their pending changes, and the attachments.
 type ballots struct {
 	script *db.Script
 	order  []string
@@ -56,7 +55,7 @@ type ballots struct {
 	papers papers
 }
 
-// pollBallots is one poll of a transaction.
+// pollBallots is the state of one locked poll in a ballotTx.
 type pollBallots struct {
 	row     pollRow
 	people  rolls.Roll
@@ -66,13 +65,13 @@ type pollBallots struct {
 	before  map[string]int             // n of a voter whose ballot has changed, before this transaction
 	given   map[string]leafRow         // by request
 	agents  map[string]map[string]bool // whom an agent represents, by ballot.AgentKey
-	listed  map[string]bool            // whose ballot from the door stands on a signed list
+	listed  map[string]bool            // voters whose door ballot is backed by a signed list
 	leaves  []leafRow
 	changed []string           // voters, in the order of their first change
 	sums    map[string]*sumRow // by building: what is added
 }
 
-// cast judges one ballot and notes what is to be written.
+// cast validates one ballot and queues its changes for save.
 func (b *ballots) cast(c ballot.Cast) (ballot.Receipt, error) {
 	p, ok := b.polls[c.Number]
 	if !ok {
@@ -95,7 +94,7 @@ func (b *ballots) cast(c ballot.Cast) (ballot.Receipt, error) {
 	return p.accept(v, c)
 }
 
-// again gives the receipt of a request that was accepted before, whenever it comes.
+// replayReceipt returns the receipt for a repeated request, even after the close. It refuses if the ballot differs from the leaf.
 func (r leafRow) again(people rolls.Roll, c ballot.Cast) (ballot.Receipt, error) {
 	agent, err := people.OpenAgent(r.Proxy)
 	if err != nil {
@@ -107,7 +106,7 @@ func (r leafRow) again(people rolls.Roll, c ballot.Cast) (ballot.Receipt, error)
 	return r.receipt()
 }
 
-// admit says whether a ballot may be accepted, and for which voter. untimely is the refusal that the time alone gives, if any.
+// checkBallot returns the ballot's voter, or a refusal. untimely is the result of the caller's check of the voting window.
 func (p *pollBallots) admit(c ballot.Cast, untimely error) (*voterRow, error) {
 	if err := wellFormed(c); err != nil {
 		return nil, err
@@ -125,7 +124,7 @@ func (p *pollBallots) admit(c ballot.Cast, untimely error) (*voterRow, error) {
 	return v, p.mayRepresent(c)
 }
 
-// wellFormed checks what can be judged without the poll.
+// validateCast makes the checks that do not need the poll.
 func wellFormed(c ballot.Cast) error {
 	if err := db.CheckText(append([]string{c.Request, c.Proxy, c.Signed, c.By.Name, c.Second.Name}, c.Files...)...); err != nil {
 		return err
@@ -141,14 +140,15 @@ func wellFormed(c ballot.Cast) error {
 	return nil
 }
 
-// attended: a paper ballot is read by two people, and one at the door has a witness and a photo of the signed sheet. Whoever votes for
-// somebody else has a mandate.
+// checkAttestation requires two people for a paper ballot, a witness and a photo of the signed sheet for a door ballot, and a
+// mandate for either if it is cast by proxy.
 func attended(c ballot.Cast) error {
 	mandate := strings.TrimSpace(c.Proxy) != ""
+	twoPeople := c.By.User != "" && c.Second.User != "" && c.By.User != c.Second.User
 	switch {
-	case c.Channel == ballot.Paper && (c.By.User == "" || c.Second.User == "" || samePerson(c.By, c.Second)):
+	case c.Channel == ballot.Paper && !twoPeople:
 		return db.Invalid(ballot.CodeSheet, "纸质表决票须由两人分别录入")
-	case c.Channel == ballot.Door && (c.By.User == "" || c.Second.User == "" || samePerson(c.By, c.Second) || len(c.Files) == 0):
+	case c.Channel == ballot.Door && (!twoPeople || len(c.Files) == 0):
 		return db.Invalid(ballot.CodeSheet, "入户表决须有另一人见证，并附签名表决票的照片")
 	case mandate && c.Channel == ballot.Paper && len(c.Files) == 0, mandate && c.Channel == ballot.Door && len(c.Files) < 2:
 		return db.Invalid(ballot.CodeProxy, "受托代投须附委托书")
@@ -156,11 +156,9 @@ func attended(c ballot.Cast) error {
 	return nil
 }
 
-func samePerson(a, b procedure.Actor) bool { return a.User == b.User }
-
-// mayReplace: the first ballot always counts. Where the terms allow it, the voter may replace on the web a web ballot, and one that
-// others brought from the door: the voter's own word goes before theirs. A signed paper replaces a web ballot by the signed list
-// (签字清单); what stands on that list, or was handed in on paper, is replaced by nothing.
+// checkReplacement refuses a ballot that may not replace the voter's current one. In a revisable vote a web ballot replaces a web
+// or door ballot, because the voter's own word outranks the collectors'. A paper or door ballot replaces a web ballot only with a
+// signed list (签字清单). Nothing replaces a paper ballot or one that is backed by that list.
 func (p *pollBallots) mayReplace(v *voterRow, c ballot.Cast) error {
 	if v.N == 0 {
 		return nil
@@ -180,7 +178,7 @@ func (p *pollBallots) mayReplace(v *voterRow, c ballot.Cast) error {
 	return db.Conflict(ballot.CodeVoted, "第 %s 号已有%s表决票计入，不能再投", v.No, counts.Label())
 }
 
-// mayRepresent keeps to the number of voters whom one person may represent (domain: 潍坊, an owner three at most).
+// checkProxy validates the proxy, and limits how many voters one person represents (domain: 潍坊, an owner three at most).
 func (p *pollBallots) mayRepresent(c ballot.Cast) error {
 	agent := ballot.AgentKey(c.Proxy)
 	switch {
@@ -202,7 +200,7 @@ func (p *pollBallots) mayRepresent(c ballot.Cast) error {
 
 func numeric(text string) bool { return strings.Trim(text, "0123456789") == "" }
 
-// accept gives the ballot its place in the ledger and makes it the one that counts.
+// accept appends the ballot to the pending leaves, makes it the voter's current one and updates the running sums.
 func (p *pollBallots) accept(v *voterRow, c ballot.Cast) (ballot.Receipt, error) {
 	leaf, err := p.newLeaf(v, c)
 	if err != nil {
@@ -237,15 +235,19 @@ func (p *pollBallots) accept(v *voterRow, c ballot.Cast) (ballot.Receipt, error)
 	p.count(v, v.Choice, 1)
 	*p.row.channel(v.Channel)++
 	if agent := ballot.AgentKey(v.Proxy); agent != "" {
-		if p.agents[agent] == nil {
-			p.agents[agent] = map[string]bool{}
-		}
-		p.agents[agent][v.No] = true
+		p.addRepresented(agent, v.No)
 	}
 	return leaf.receipt()
 }
 
-// channel is the count of the ballots of a channel that count.
+func (p *pollBallots) addRepresented(agent, voter string) {
+	if p.agents[agent] == nil {
+		p.agents[agent] = map[string]bool{}
+	}
+	p.agents[agent][voter] = true
+}
+
+// channelCounter returns the field that counts the current ballots of a channel.
 func (r *pollRow) channel(name string) *int64 {
 	switch ballot.Channel(name) {
 	case ballot.Paper:
@@ -256,7 +258,7 @@ func (r *pollRow) channel(name string) *int64 {
 	return &r.Web
 }
 
-// count adds a voter to a sum, or takes it away.
+// adjustSum adds a voter to the building's sum of a choice (sign 1), or subtracts the voter (sign -1).
 func (p *pollBallots) count(v *voterRow, choice string, sign int64) {
 	row, ok := p.sums[v.Building]
 	if !ok {
@@ -295,7 +297,7 @@ func (p *pollBallots) newLeaf(v *voterRow, c ballot.Cast) (leafRow, error) {
 
 // MarkSigned records that a voter signed for a ballot sheet, or opened the page with the code.
 func (w *Writer) MarkSigned(ctx context.Context, number, voter string, clock func(time.Time) time.Time) error {
-	old, err := takeVoter[voterRow](w.db.Read(ctx).Where("poll = ? AND no = ?", number, voter), noVoter(voter))
+	old, err := takeVoter[voterRow](w.db.Read(ctx), number, voter)
 	if err == nil && old.Signed {
 		return nil // every further look at the page: no lock
 	}
@@ -312,7 +314,7 @@ func (w *Writer) MarkSigned(ctx context.Context, number, voter string, clock fun
 		if err := row.within(row.since(now)); err != nil && row.State != string(ballot.Preparing) && db.Micros(now) >= row.Opens {
 			return err // sheets are handed out, and signed for, before the window too
 		}
-		v, err := takeVoter[voterRow](tx.Where("poll = ? AND no = ?", number, voter), noVoter(voter))
+		v, err := takeVoter[voterRow](tx, number, voter)
 		if err != nil || v.Signed {
 			return err
 		}

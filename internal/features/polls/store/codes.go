@@ -16,7 +16,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// storeCodes writes the digests of personal codes, one for each voter of a version. In their own order they fill one page of the index after the other.
+// storeCodes writes the digest of each voter's personal code. It sorts them first, so that index pages are filled in order.
 func storeCodes(c *db.Script, v pollRollRow, codes iter.Seq2[string, ballot.Digest]) error {
 	type code struct {
 		hash ballot.Digest
@@ -44,8 +44,8 @@ func storeCodes(c *db.Script, v pollRollRow, codes iter.Seq2[string, ballot.Dige
 	return nil
 }
 
-// lookup is the search for one personal code. Those that come while the database is asked share the next question, which costs more than
-// its rows do.
+// codeLookup is the search for one personal code. Lookups that arrive during a query share the next query, because a query costs
+// more than its rows.
 type lookup struct {
 	hash     ballot.Digest
 	poll, no string

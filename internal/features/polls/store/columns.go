@@ -4,7 +4,6 @@ import (
 	"gongzhi/store/rolls"
 )
 
-// sealedColumns declares what is encrypted of a poll.
 func sealedColumns(safe *rolls.Safe) []rolls.Column {
 	const title = "表决的清册、票单和异议"
 	agents := func(table, row string) rolls.Column {

@@ -12,7 +12,6 @@ import (
 	"gongzhi/store/db"
 )
 
-// counted is a voter while ballots are counted.
 type counted struct {
 	heads, area int64
 	n           int64 // of the newest ballot found; 0: none
@@ -29,7 +28,7 @@ func countBallots(tx *gorm.DB, number string, counting rules.Counting) (rules.To
 	}
 	voters := make([]counted, 0, size)
 	place := make(map[string]int32, size) // in voters, by number
-	// Outside of the functions: a row more must not be a variable more.
+	// Declared outside the closures, to avoid an allocation for each row.
 	var no, choice string
 	var n int64
 	var v counted

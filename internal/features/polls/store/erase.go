@@ -9,7 +9,7 @@ import (
 	"gongzhi/store/rolls"
 )
 
-// erasePhones takes the telephones out of every version of a roll.
+// erasePhones removes the telephone numbers from every version of a roll and from its voters.
 func (w *Writer) erasePhones(tx *gorm.DB, number string) error {
 	people, err := w.rolls.Roll(tx, number)
 	if err != nil {
@@ -24,7 +24,7 @@ func (w *Writer) erasePhones(tx *gorm.DB, number string) error {
 	return resealPersons(tx, people, number, func(p Person) Person { p.Contact = ""; return p })
 }
 
-// eraseNames leaves of each voter what was published. Nothing that the ledger proves is touched: exports and receipts verify as before.
+// eraseNames erases all data about a poll's voters that was not published. Exports and receipts verify as before.
 func (w *Writer) eraseNames(tx *gorm.DB, number string) error {
 	people, err := w.rolls.Roll(tx, number)
 	if err != nil {

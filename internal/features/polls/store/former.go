@@ -10,7 +10,7 @@ import (
 	"gongzhi/store/rolls"
 )
 
-// sealFormer seals who is on the roll of a vote from before there was a key for it.
+// encryptLegacyData encrypts the personal data of a poll that was stored before rolls were encrypted.
 func (w *Writer) sealFormer(tx *gorm.DB, number string) error {
 	people, err := w.rolls.Roll(tx, number)
 	if err != nil {
@@ -39,7 +39,7 @@ func (w *Writer) sealFormer(tx *gorm.DB, number string) error {
 	return rewriteObjections(tx, number, func(row objectionRow) (string, error) { return people.SealText(objectionOf(row.ID), row.Body), nil })
 }
 
-// sealAgents seals who has voted for others. The text of a leaf, which the ledger proves, does not say it.
+// encryptAgents encrypts the names of proxies. They are not part of the leaves' texts, so the ledger stays valid.
 func sealAgents(tx *gorm.DB, people rolls.Roll, number string) error {
 	var agents []string
 	if err := tx.Model(&leafRow{}).Where("poll = ? AND proxy <> ''", number).Distinct().Pluck("proxy", &agents).Error; err != nil {

@@ -15,10 +15,10 @@ import (
 	"gongzhi/store/rolls"
 )
 
-// freezing is a roll while it becomes voters, of which only a few are in memory at a time.
+// rollFreezer stores the voters of a roll that is being frozen. It holds two batches in memory: one is filled while one is written.
 type freezing struct {
 	script  *db.Script
-	writing errgroup.Group // what came before these voters, while these are made
+	writing errgroup.Group // writes the codes or the previous batch
 	number  string
 	people  rolls.Roll
 	made    *batch
@@ -28,7 +28,6 @@ type freezing struct {
 	areas   []int64            // of every voter
 }
 
-// batch is voters who are written together.
 type batch struct {
 	voters, persons *db.Bulk
 	texts           []*rolls.Texts
@@ -36,7 +35,6 @@ type batch struct {
 	first, last     string // their numbers
 }
 
-// frozenAtOnce is the size of a batch.
 const frozenAtOnce = 32 * rollBatch
 
 func newFreezing(c *db.Script, people rolls.Roll, version pollRollRow) *freezing {
@@ -50,7 +48,7 @@ func newFreezing(c *db.Script, people rolls.Roll, version pollRollRow) *freezing
 		sums: map[string]*sumRow{}}
 }
 
-// save stores the voters as they come. The database has time for their codes while the first of them is waited for.
+// save stores the codes and the voters. It writes the codes while it waits for the first voter.
 func (f *freezing) save(codes iter.Seq2[string, ballot.Digest], voters iter.Seq2[ballot.Voter, error]) error {
 	defer f.writing.Wait() // nothing outlives the transaction
 	f.writing.Go(func() error { return storeCodes(f.script, f.check.version, codes) })
@@ -110,7 +108,7 @@ func (f *freezing) add(v ballot.Voter) error {
 	return nil
 }
 
-// flush has the batch written as soon as the one before it is.
+// flush waits for the previous write, and then starts to write the current batch in the background.
 func (f *freezing) flush() error {
 	if err := f.writing.Wait(); err != nil {
 		return err

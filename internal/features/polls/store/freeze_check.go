@@ -9,9 +9,9 @@ import (
 	"gongzhi/store/db"
 )
 
-// rollCheck makes sure that voters are those who were counted when their version of the roll came in. Of a text it keeps 64 bits: a million
-// of those are sorted in a fraction of the time that a map of the texts takes. By chance that refuses one roll of a million in some
-// twenty million; the next try has another seed.
+// rollCheck verifies that the voters match the figures stored with their version of the roll. It finds duplicates by sorting 64-bit
+// hashes, which is much faster than a map of the texts. A collision refuses a roll of a million voters about once in twenty million
+// attempts; the next attempt has another seed.
 type rollCheck struct {
 	version           pollRollRow
 	seed              maphash.Seed
@@ -32,7 +32,7 @@ func (c *rollCheck) add(v ballot.Voter) {
 	c.total.Area += v.Weight.Area
 }
 
-// whole refuses voters of whom two would be one in the ledger or share a unit, and voters who do not add up to the version.
+// verify refuses duplicate pseudonyms or units, and voters who do not add up to the version's figures.
 func (c *rollCheck) whole() error {
 	switch v := c.version; {
 	case twice(c.pseudonyms):

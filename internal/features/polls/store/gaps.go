@@ -2,7 +2,6 @@ package store
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"strings"
 	"time"
@@ -15,7 +14,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// gapRow is what a ledger lacks.
+// gapRow stores a ballot.Gap.
 type gapRow struct {
 	Poll    string `gorm:"primaryKey"`
 	N       int    `gorm:"primaryKey;autoIncrement:false"`
@@ -35,8 +34,7 @@ func (gapRow) TableName() string { return "poll_gaps" }
 func (r gapRow) gap() (ballot.Gap, error) {
 	g := ballot.Gap{Size: r.Size, Signed: db.Moment(r.Signed), Leaves: r.Leaves, Note: r.Note, Found: db.Moment(r.Found), By: r.ByName, Reason: r.Reason}
 	if r.Decided != 0 {
-		at := db.Moment(r.Decided)
-		g.Decided = &at
+		g.Decided = new(db.Moment(r.Decided))
 	}
 	return g, nil
 }
@@ -46,14 +44,10 @@ func (r gapRow) gap() (ballot.Gap, error) {
 func (w *Writer) HoldPoll(ctx context.Context, number string, g ballot.Gap) (bool, error) {
 	held := false
 	err := w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
-		var old gapRow
-		err := tx.Where("poll = ? AND note = ?", number, g.Note).Take(&old).Error
-		if err == nil {
-			held = old.Decided == 0
-			return nil
-		}
-		if !errors.Is(err, gorm.ErrRecordNotFound) {
-			return fmt.Errorf("read the gap: %w", err)
+		old, found, err := db.Optional[gapRow](tx.Where("poll = ? AND note = ?", number, g.Note), "the gap")
+		if err != nil || found {
+			held = found && old.Decided == 0
+			return err
 		}
 		p.Held, p.Gaps, held = true, p.Gaps+1, true
 		row := gapRow{Poll: number, N: p.Gaps, Size: g.Size, Signed: db.Micros(g.Signed), Leaves: g.Leaves, Note: g.Note, Found: db.Micros(db.Clean(g.Found))}

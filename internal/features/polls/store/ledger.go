@@ -48,12 +48,8 @@ func (r leafRow) receipt() (ballot.Receipt, error) {
 	}, nil
 }
 
-func (r leafRow) leaf() (ballot.LeafRow, error) {
-	return ballot.LeafRow{Index: r.Idx, Text: r.Text}, nil
-}
-
-// lockBallots locks the polls of the ballots, in the order of their numbers as everybody does, and only then reads the clock: a
-// ballot that waited for the lock until after the close is late.
+// lockBallots locks the polls of the ballots, always in the order of their numbers, and reads what is needed to validate the
+// ballots. It reads the clock after locking, so a ballot that waited for the lock until after the close is late.
 func (w *Writer) lockBallots(script *db.Script, casts []ballot.Cast, clock func(time.Time) time.Time, hopeful bool) (*ballots, error) {
 	tx := script.TX
 	b := &ballots{script: script, polls: map[string]*pollBallots{}}
@@ -100,7 +96,7 @@ func (w *Writer) lockBallots(script *db.Script, casts []ballot.Cast, clock func(
 	return b, nil
 }
 
-// read reads what the ballots are judged by.
+// loadVoters loads the voters and proxies that the ballots name.
 func (p *pollBallots) read(tx *gorm.DB, casts []ballot.Cast) error {
 	var numbers, agents []string
 	for _, c := range casts {
@@ -133,7 +129,7 @@ func (p *pollBallots) read(tx *gorm.DB, casts []ballot.Cast) error {
 	return p.readAgents(tx, agents)
 }
 
-// readGiven finds the requests that were accepted before; if hopeful, only those of voters who have a ballot.
+// loadAcceptedRequests loads the leaves of requests that were accepted before. With hopeful it skips voters without a ballot.
 func (p *pollBallots) readGiven(tx *gorm.DB, casts []ballot.Cast, hopeful bool) error {
 	var requests []string
 	for _, c := range casts {
@@ -155,7 +151,7 @@ func (p *pollBallots) readGiven(tx *gorm.DB, casts []ballot.Cast, hopeful bool) 
 	return nil
 }
 
-// readAgents finds whom some agents represent already. Nobody writes a name the same way twice: all spellings of a poll are compared.
+// loadRepresented loads the voters whom the given proxies already represent. Spellings vary, so it compares all those of the poll.
 func (p *pollBallots) readAgents(tx *gorm.DB, agents []string) error {
 	var spellings []string
 	err := tx.Model(&voterRow{}).Where("poll = ? AND proxy <> ''", p.row.Number).Distinct().Pluck("proxy", &spellings).Error
@@ -181,16 +177,12 @@ func (p *pollBallots) readAgents(tx *gorm.DB, agents []string) error {
 		return fmt.Errorf("read whom the agents represent: %w", err)
 	}
 	for _, v := range represented {
-		agent := asked[v.Proxy]
-		if p.agents[agent] == nil {
-			p.agents[agent] = map[string]bool{}
-		}
-		p.agents[agent][v.No] = true
+		p.addRepresented(asked[v.Proxy], v.No)
 	}
 	return nil
 }
 
-// readListed finds which of some ballots from the door stand on a signed list.
+// loadSignedListVoters notes which of the given door ballots are backed by a signed list.
 func (p *pollBallots) readListed(tx *gorm.DB, leaves []int64) error {
 	if len(leaves) == 0 {
 		return nil
@@ -214,7 +206,7 @@ func (r leafRow) values() []any {
 		r.SecondActor, r.Proxy, r.SignedList, r.Notice, r.Files}
 }
 
-// save writes what was accepted, in a few statements a poll.
+// save writes the accepted ballots, with a few statements for each poll.
 func (b *ballots) save() error {
 	if err := b.papers.save(b.script.TX); err != nil {
 		return err
@@ -242,7 +234,7 @@ func (b *ballots) save() error {
 	return nil
 }
 
-// saveVoters replaces the ballot that counts, of exactly the version that was judged.
+// saveVoters updates each changed voter's current ballot. It fails if the stored version is not the one that was validated.
 func (p *pollBallots) saveVoters(c *db.Script) error {
 	for part := range db.Pieces(p.changed) {
 		var values []any

@@ -2,7 +2,6 @@ package store
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"gorm.io/gorm"
@@ -52,12 +51,11 @@ func (w *Writer) AddLetters(ctx context.Context, number, after string, l ballot.
 		if !p.Frozen || p.State != string(ballot.Preparing) && p.State != string(ballot.Open) {
 			return procedure.Errorf(procedure.Conflict, ballot.CodeRoll, "清册确定以后、表决结束以前才能打印投票口令信")
 		}
-		var last letterRow
-		err := tx.Where("poll = ?", number).Order("n DESC").Take(&last).Error
+		last, found, err := db.Optional[letterRow](tx.Where("poll = ?", number).Order("n DESC"), "the runs of letters")
 		switch {
-		case errors.Is(err, gorm.ErrRecordNotFound):
 		case err != nil:
-			return fmt.Errorf("read the runs of letters: %w", err)
+			return err
+		case !found:
 		case after != "" && last.LastNo == after && last.ByUser == row.ByUser && last.Building == row.Building && last.Silent == row.Silent:
 			row.N, row.FirstNo, row.Letters = last.N, last.FirstNo, last.Letters+row.Letters
 		default:
@@ -72,7 +70,7 @@ func (r *Reader) LetterRuns(ctx context.Context, number string, limit int) ([]ba
 	return db.List(r.db.Read(ctx).Where("poll = ?", number).Order("n DESC").Limit(pageOf(limit)), "the runs of letters", letterRow.run)
 }
 
-// Papers returns the supporting documents of each version of a voter's ballot, by version.
+// Papers returns the attachments and officials of each version of a voter's ballot, by version.
 func (r *Reader) Papers(ctx context.Context, number, voter string) (map[int]ballot.Papers, error) {
 	var rows []leafRow
 	err := r.db.Read(ctx).Where("poll = ? AND voter = ? AND kind = ?", number, voter, leafBallot).Find(&rows).Error
@@ -103,17 +101,9 @@ func (r leafRow) papers(people rolls.Roll) (p ballot.Papers, err error) {
 	if r.SignedList != "" {
 		p.Files = append(p.Files, r.SignedList)
 	}
-	if p.By, err = actorOf(r.ByActor); err != nil {
+	if err := decodeOptional(r.ByActor, &p.By); err != nil {
 		return p, err
 	}
-	p.Second, err = actorOf(r.SecondActor)
+	err = decodeOptional(r.SecondActor, &p.Second)
 	return p, err
-}
-
-// actorOf reads what actorText keeps.
-func actorOf(text string) (procedure.Actor, error) {
-	if text == "" {
-		return procedure.Actor{}, nil
-	}
-	return db.Decode[procedure.Actor](text)
 }

@@ -9,7 +9,6 @@ import (
 	"gongzhi/store/db"
 )
 
-// newest is the order in which votes are listed.
 var newest = db.Descending("polls", "prepared", "number")
 
 // PollPage lists the polls whose cases the scope may see, newest first, with their running totals and their cases.

@@ -33,11 +33,7 @@ const (
 // AddObjection stores an objection: to the roll until it is frozen, or to the provisional result until it is final. One without an id gets the
 // poll's next number.
 func (w *Writer) AddObjection(ctx context.Context, number string, o ballot.Objection) (ballot.Objection, error) {
-	o.At = db.Clean(o.At)
-	o.Answer = ""
-	o.Upheld = false
-	o.Answered = nil
-	o.By = ""
+	o = ballot.Objection{ID: o.ID, About: o.About, Who: o.Who, Line: o.Line, Text: o.Text, At: db.Clean(o.At)} // without an answer
 	if err := db.CheckText(o.ID, o.Who, o.Line, o.Text); err != nil {
 		return o, err
 	}
@@ -77,7 +73,7 @@ func (w *Writer) AddObjection(ctx context.Context, number string, o ballot.Objec
 	return o, err
 }
 
-// sameObjection gives the objection that was kept before under the same id.
+// replayObjection sets o to the objection stored under the same id, or refuses if their contents differ.
 func sameObjection(old ballot.Objection, o *ballot.Objection) error {
 	if old.About != o.About || old.Who != o.Who || old.Line != o.Line || old.Text != o.Text {
 		return db.Conflict(ballot.CodeAgain, "编号为 %.40q 的异议已有不同的内容", o.ID)
@@ -142,7 +138,7 @@ func (w *Writer) AnswerObjection(ctx context.Context, number string, o ballot.Ob
 	})
 }
 
-// Objections lists objections, oldest first; about the roll and the result for the empty about.
+// Objections lists the objections about the roll or the result, oldest first. An empty about selects both.
 func (r *Reader) Objections(ctx context.Context, number, about string) ([]ballot.Objection, error) {
 	q := r.db.Read(ctx).Where("poll = ?", number)
 	if about != "" {

@@ -12,7 +12,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// paperRow is an uploaded file, as far as ballots need to know it. The rest of its row is the business of cases.
+// attachmentRow has the columns of an attachment that ballots need.
 type paperRow struct {
 	ID         string `gorm:"primaryKey"`
 	CaseNumber string
@@ -22,7 +22,7 @@ type paperRow struct {
 
 func (paperRow) TableName() string { return "attachments" }
 
-// papers are the files that ballots bring, held until their transaction ends: nobody else uses one of them meanwhile.
+// lockedAttachments are the attachments of a transaction's ballots, by id. They stay locked until the transaction ends.
 type papers map[string]*paperRow
 
 func lockPapers(tx *gorm.DB, casts []ballot.Cast) (papers, error) {
@@ -44,7 +44,7 @@ func lockPapers(tx *gorm.DB, casts []ballot.Cast) (papers, error) {
 	return p, nil
 }
 
-// filesOf are the files of a ballot, with the signed list if there is one.
+// attachmentIDs returns the files of a ballot and its signed list, if there is one.
 func filesOf(c ballot.Cast) []string {
 	if c.Signed == "" {
 		return c.Files
@@ -52,8 +52,8 @@ func filesOf(c ballot.Cast) []string {
 	return append(slices.Clip(c.Files), c.Signed)
 }
 
-// usable refuses a file that is not there, or that somebody else uploaded, as one answer; and a file of another case: it would open
-// that file to strangers.
+// checkUsable refuses, with the same error, an attachment that does not exist or that another user uploaded. It also refuses one
+// of another case, which this case's readers must not see.
 func (p papers) usable(c ballot.Cast) error {
 	for _, id := range filesOf(c) {
 		row, ok := p[id]
@@ -67,7 +67,7 @@ func (p papers) usable(c ballot.Cast) error {
 	return nil
 }
 
-// use makes the files of a ballot part of its case: whoever may see its ballots may see them.
+// attachToCase assigns a ballot's attachments to its case, so that users who may see its ballots may see them.
 func (p papers) use(c ballot.Cast) {
 	for _, id := range filesOf(c) {
 		p[id].CaseNumber, p[id].Ballot = c.Number, true

@@ -2,6 +2,7 @@ package store
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -13,7 +14,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// pollRow is a vote. Its row is the lock of everything that is written of it.
+// pollRow stores a poll. Every write to the poll's data first locks this row.
 type pollRow struct {
 	Number    string `gorm:"primaryKey"`
 	District  string
@@ -65,30 +66,17 @@ func (r pollRow) poll() (ballot.Poll, error) {
 	if r.EntryUntil != 0 {
 		p.EntryUntil = db.MomentPtr(r.EntryUntil)
 	}
-	if r.Days != "" {
-		if p.Days, err = db.Decode[procedure.VotingDays](r.Days); err != nil {
-			return p, err
-		}
-	}
-	if r.Canvassers != "" {
-		if p.Canvassers, err = db.Decode[[]ballot.Canvasser](r.Canvassers); err != nil {
-			return p, err
-		}
-	}
-	if r.Exposure != "" {
-		if p.Exposure, err = db.Decode[*ballot.Exposure](r.Exposure); err != nil {
-			return p, err
-		}
-	}
-	if r.Result != "" {
-		if p.Result, err = db.Decode[*ballot.Result](r.Result); err != nil {
-			return p, err
-		}
-	}
-	if r.Certified != "" {
-		p.Imported, err = db.Decode[*ballot.Certified](r.Certified)
-	}
+	err = errors.Join(decodeOptional(r.Days, &p.Days), decodeOptional(r.Canvassers, &p.Canvassers),
+		decodeOptional(r.Exposure, &p.Exposure), decodeOptional(r.Result, &p.Result), decodeOptional(r.Certified, &p.Imported))
 	return p, err
+}
+
+// decodeOptional decodes a JSON column into to, unless the column is empty.
+func decodeOptional[T any](text string, to *T) (err error) {
+	if text != "" {
+		*to, err = db.Decode[T](text)
+	}
+	return err
 }
 
 func noPoll(number string) error {
@@ -130,7 +118,7 @@ func (w *Writer) PreparePoll(ctx context.Context, t ballot.Terms) error {
 	})
 }
 
-// lockPoll keeps everybody else who writes of the poll waiting until this transaction ends.
+// lockPoll reads a poll's row and locks it until the transaction ends.
 func lockPoll(tx *gorm.DB, number string) (pollRow, error) {
 	return db.One[pollRow](db.ForUpdate(tx).Where("number = ?", number), "the poll", noPoll(number))
 }
@@ -275,13 +263,12 @@ func (w *Writer) FinishPoll(ctx context.Context, number string) error {
 	})
 }
 
-// pollTime reads the clock of the database and turns it into case time. Ask for it after the poll is locked: time that passed
-// while waiting for the lock counts. It never runs backwards within a ledger, whatever is done to the clock of the machine.
+// pollTime returns the database's time as case time. Call it after locking the poll, so that the wait for the lock counts.
 func (w *Writer) pollTime(tx *gorm.DB, clock func(time.Time) time.Time) (time.Time, error) {
 	return w.db.Clock(tx, clock)
 }
 
-// since is the later one of a moment and the poll's last leaf.
+// notBeforeLastLeaf returns the later of at and the last leaf's time, so that a ledger's times never run backwards.
 func (r pollRow) since(at time.Time) time.Time {
 	if db.Micros(at) < r.LastAt {
 		return db.Moment(r.LastAt)
@@ -289,7 +276,7 @@ func (r pollRow) since(at time.Time) time.Time {
 	return at
 }
 
-// within refuses what does not fall into the window: it is open from opens until just before closes.
+// checkVotingWindow refuses unless the poll is open, is not held, and Opens <= at < Closes.
 func (r pollRow) within(at time.Time) error {
 	switch ballot.PollState(r.State) {
 	case ballot.Preparing:
@@ -308,13 +295,12 @@ func (r pollRow) within(at time.Time) error {
 	return pollOver()
 }
 
-// takesSheets is ballot.Poll.TakesSheets.
 func (r pollRow) takesSheets() bool {
 	return ballot.Poll{State: ballot.PollState(r.State), Entering: r.Entering}.TakesSheets()
 }
 
-// withinEntry refuses the entry of a paper ballot that falls neither into the window nor into the days after it. A ballot that was
-// begun can be completed until the count.
+// checkEntryWindow refuses the entry of a paper ballot outside the voting window and the days for late entry. A ballot that was
+// entered before (begun) can be completed until the count.
 func (r pollRow) withinEntry(at time.Time, begun bool) error {
 	switch {
 	case r.ledgerClosed():
@@ -335,14 +321,14 @@ func pollOver() error {
 	return db.Conflict(ballot.CodeOver, "投票已经截止，这张票不能计入")
 }
 
-// terms are read again for each transaction: they are pinned, but a process may serve many polls.
+// terms decodes the poll's terms. They are not cached, because a process may serve many polls.
 func (r pollRow) terms() (ballot.Terms, error) {
 	t, err := db.Decode[ballot.Terms](r.Terms)
 	t.WithholdAreas = t.WithholdAreas || r.WithholdAreas
 	return t, err
 }
 
-// actorText keeps an actor, empty for nobody.
+// encodeActor returns an actor as JSON, or "" for the zero actor.
 func actorText(a procedure.Actor) (string, error) {
 	if a == (procedure.Actor{}) {
 		return "", nil

@@ -8,7 +8,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// rewriteLines gives every line of every version of a roll another body.
+// rewriteLines replaces the body of every line of every version of a roll.
 func rewriteLines(tx *gorm.DB, number string, body func(pollLineRow) (string, error)) error {
 	for last := (pollLineRow{}); ; {
 		var rows []pollLineRow
@@ -31,7 +31,7 @@ func rewriteLines(tx *gorm.DB, number string, body func(pollLineRow) (string, er
 	}
 }
 
-// rewritePersons stores what a change makes of the persons of a roll, some hundred at a time.
+// rewritePersons passes the persons of a roll to change in batches, and stores the changed rows.
 func rewritePersons(tx *gorm.DB, number string, change func([]personRow) error) error {
 	for after := ""; ; {
 		var rows []personRow
@@ -51,7 +51,7 @@ func rewritePersons(tx *gorm.DB, number string, change func([]personRow) error) 
 	}
 }
 
-// rewriteObjections gives every objection another body.
+// rewriteObjections replaces the body of every objection of a poll.
 func rewriteObjections(tx *gorm.DB, number string, body func(objectionRow) (string, error)) (err error) {
 	var rows []objectionRow
 	if err := tx.Where("poll = ?", number).Find(&rows).Error; err != nil {

@@ -116,7 +116,7 @@ func (w *Writer) AddRoll(ctx context.Context, number string, lines []ballot.Line
 	return v, err
 }
 
-// rollVersion reads a version; the zero row for version 0.
+// loadRollVersion reads a version of the roll. It returns the zero row for version 0.
 func rollVersion(tx *gorm.DB, number string, version int) (pollRollRow, error) {
 	var row pollRollRow
 	if version == 0 {
@@ -167,7 +167,6 @@ func (w *Writer) FreezeRoll(ctx context.Context, number string, of int, codes it
 	})
 }
 
-// allAnswered refuses while an objection to the roll has no answer.
 func allAnswered(tx *gorm.DB, number string) error {
 	var open int64
 	err := tx.Model(&objectionRow{}).Where("poll = ? AND about = ? AND answered = ?", number, aboutRoll, false).Count(&open).Error

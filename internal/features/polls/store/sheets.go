@@ -3,7 +3,6 @@ package store
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -32,12 +31,12 @@ func (sheetRow) TableName() string { return "poll_sheets" }
 
 func (r sheetRow) whose() string { return "sheet " + r.Voter }
 
-// sheetDoc is a sheet with what its page does not show.
+// sheetDoc is the stored form of a sheet. It adds the fields that the API does not return.
 type sheetDoc struct {
 	ballot.Sheet
 	FirstBy  procedure.Actor         `json:"first_by"`
 	Signed   string                  `json:"signed"`   // the signed list
-	Readings map[string]ballot.Entry `json:"readings"` // every one there ever was, by request
+	Readings map[string]ballot.Entry `json:"readings"` // all entries ever made, by request
 }
 
 // EnterSheet stores one person's entry of a signed paper ballot, handed in or collected at the door. When a second person enters the same, the
@@ -78,7 +77,7 @@ func (w *Writer) EnterSheet(
 			return procedure.Errorf(procedure.Forbidden, ballot.CodeSheet, "第 %s 号已有别人经手的票，请交给组织者", c.Voter)
 		}
 		if doc.Waiting() {
-			c.Channel = cmp.Or(doc.Channel, ballot.Paper) // of the sheet that lies there, wherever the second person enters it
+			c.Channel = cmp.Or(doc.Channel, ballot.Paper) // the first entry's channel, whichever page makes the second
 		} else {
 			anew := ballot.Sheet{Voter: c.Voter, Witness: witness.Name, WitnessUser: witness.User, Former: doc.History()}
 			doc = sheetDoc{Sheet: anew, Readings: doc.Readings}
@@ -107,7 +106,7 @@ func (w *Writer) EnterSheet(
 	return doc.Sheet, receipt, nil
 }
 
-// replaceWitness lets whoever first entered a waiting door ballot begin it anew with another witness. The earlier readings are kept.
+// replaceWitness lets the user who first entered a waiting door ballot restart it with another witness. Earlier entries are kept.
 func (doc *sheetDoc) replaceWitness(user string, witness ballot.Canvasser) {
 	same := witness.Name == doc.Witness && witness.User == doc.WitnessUser
 	if doc.Channel != ballot.Door || witness.Name == "" || same || doc.visitor().By != user {
@@ -124,7 +123,6 @@ func (doc *sheetDoc) takenBy(a procedure.Actor) bool {
 	return doc.Channel == ballot.Door && (doc.visitor().By == a.User || doc.IsWitness(a.User, a.Name))
 }
 
-// visitor returns the oldest reading of a sheet.
 func (doc *sheetDoc) visitor() ballot.Entry {
 	if len(doc.Past) > 0 {
 		return doc.Past[0]
@@ -132,7 +130,7 @@ func (doc *sheetDoc) visitor() ballot.Entry {
 	return *doc.First
 }
 
-// readBefore tells whether the request brought its reading before, whenever it comes again.
+// isRepeatedEntry reports whether the request has already made its entry. It refuses a request that was used for another ballot.
 func (p *pollBallots) readBefore(doc sheetDoc, c ballot.Cast) (bool, error) {
 	old, known := doc.Readings[c.Request]
 	_, other := p.given[c.Request]
@@ -142,7 +140,8 @@ func (p *pollBallots) readBefore(doc sheetDoc, c ballot.Cast) (bool, error) {
 	return known, nil
 }
 
-// enter judges a reading: the first of a sheet, or the second.
+// applyEntry validates the first or second entry of a sheet and adds it to doc. If both agree, it accepts the ballot and returns
+// the receipt.
 func (p *pollBallots) enter(doc *sheetDoc, c ballot.Cast) (*ballot.Receipt, error) {
 	if c.By.User == "" {
 		return nil, db.Invalid(ballot.CodeSheet, "缺少录入人")
@@ -216,7 +215,7 @@ func (p *pollBallots) noteReceipt(doc *sheetDoc, stated time.Time) error {
 	return nil
 }
 
-// union adds what is new.
+// union returns a copy of list, followed by the elements of more that it lacks.
 func union(list, more []string) []string {
 	list = slices.Clone(list)
 	for _, name := range more {
@@ -227,15 +226,11 @@ func union(list, more []string) []string {
 	return list
 }
 
-// readSheet reads the sheet of a voter, or begins one.
+// readSheet reads a voter's sheet, or returns an empty one.
 func readSheet(tx *gorm.DB, people rolls.Roll, number, voter string) (sheetDoc, error) {
-	var row sheetRow
-	err := tx.Where("poll = ? AND voter = ?", number, voter).Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return sheetDoc{Sheet: ballot.Sheet{Voter: voter}, Readings: map[string]ballot.Entry{}}, nil
-	}
-	if err != nil {
-		return sheetDoc{}, fmt.Errorf("read the sheet: %w", err)
+	row, found, err := db.Optional[sheetRow](tx.Where("poll = ? AND voter = ?", number, voter), "the sheet")
+	if !found {
+		return sheetDoc{Sheet: ballot.Sheet{Voter: voter}, Readings: map[string]ballot.Entry{}}, err
 	}
 	return rolls.Open[sheetDoc](people, row.whose(), row.Body)
 }
@@ -251,7 +246,7 @@ func saveSheet(tx *gorm.DB, people rolls.Roll, number string, doc sheetDoc) (err
 	return db.ErrorOf(db.Replace(tx, "poll", "voter").Create(&row), "keep the sheet")
 }
 
-// countedSheet is the receipt of the ballot that a sheet became.
+// loadSheetReceipt returns the receipt of the voter's latest paper or door ballot.
 func countedSheet(tx *gorm.DB, c ballot.Cast) (*ballot.Receipt, error) {
 	var leaf leafRow
 	err := tx.Where("poll = ? AND voter = ? AND channel <> ?", c.Number, c.Voter, ballot.Web).Order("n DESC").Take(&leaf).Error

@@ -34,10 +34,10 @@ type sum struct {
 	Area   int64
 }
 
-// sumSigned is the sum of those who signed for a ballot sheet, beside the sums of the choices.
+// sumSigned is the pseudo-choice of voters who signed for a ballot paper and have not voted.
 const sumSigned = "signed"
 
-// of is the sum of a choice, or of those who signed.
+// sumFor returns the sum of a choice or of sumSigned.
 func (r *sumRow) of(choice string) *sum {
 	switch choice {
 	case string(ballot.Yes):
@@ -79,7 +79,7 @@ const (
 	moveSumsEnd = ") v WHERE poll_sums.poll = ? AND poll_sums.building = v.column1"
 )
 
-// moved are the sums in the order of moveSums.
+// deltaValues returns the sums as parameters, in the order of moveSums.
 func (r *sumRow) moved() []any {
 	var values []any
 	for _, s := range []sum{r.Yes, r.No, r.Abstain, r.Signed} {
@@ -88,7 +88,7 @@ func (r *sumRow) moved() []any {
 	return values
 }
 
-// saveSums moves the running sums. Their rows are there since the roll was frozen.
+// saveSums adds the pending changes to the stored running sums, whose rows were created when the roll was frozen.
 func (p *pollBallots) saveSums(c *db.Script) error {
 	for part := range db.Pieces(slices.Sorted(maps.Keys(p.sums))) {
 		var values []any
@@ -133,7 +133,7 @@ func (r *Reader) Totals(ctx context.Context, number string) (rules.Totals, error
 	return sums[number].totals(p.Options.Counting), err
 }
 
-// sumsOf adds up the running sums of several polls.
+// loadSums returns the running sums of each given poll, added up over its buildings.
 func (r *Reader) sumsOf(ctx context.Context, numbers []string) (map[string]sumRow, error) {
 	if len(numbers) == 0 {
 		return nil, nil

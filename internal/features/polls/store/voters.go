@@ -3,7 +3,6 @@ package store
 import (
 	"context"
 	"database/sql"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -16,8 +15,8 @@ import (
 	"gongzhi/store/rolls"
 )
 
-// voterRow is a voter of the frozen roll, with the ballot that counts now. Who that is stands in another row: what casting, counting
-// and the public roll read of a million voters stays small.
+// voterRow is a voter of the frozen roll with the current ballot. The personal data is in personRow, so that casting, counting and
+// the public roll read little, even of a million voters.
 type voterRow struct {
 	Poll      string `gorm:"primaryKey"`
 	No        string `gorm:"primaryKey"`
@@ -36,11 +35,11 @@ type voterRow struct {
 
 func (voterRow) TableName() string { return "poll_voters" }
 
-// personRow is who a voter is.
+// personRow stores a voter's personal data.
 type personRow struct {
 	Poll string `gorm:"primaryKey"`
 	No   string `gorm:"primaryKey"`
-	Body string // a Person, sealed
+	Body string // an encrypted Person
 }
 
 func (personRow) TableName() string { return "poll_persons" }
@@ -56,20 +55,18 @@ type Person struct {
 	Developer bool     `json:"developer,omitempty"`
 }
 
-// knownVoter is a voter with the person.
 type knownVoter struct {
 	Row  voterRow `gorm:"embedded"`
 	Body string
 }
 
-// known chooses voters with their persons.
 func known(q *gorm.DB) *gorm.DB {
 	return q.Table("poll_voters").Select(voterColumns + ", poll_persons.body").Joins("JOIN poll_persons USING (poll, no)")
 }
 
 func personOf(no string) string { return "person " + no }
 
-// searched is by what a voter is found.
+// searchTexts returns the texts by which a search finds a voter.
 func searched(v ballot.Voter) rolls.Text {
 	return rolls.Text{No: v.No, Texts: slices.Concat([]string{v.Address}, v.Names, v.Units)}
 }
@@ -90,10 +87,8 @@ func noVoter(no string) error {
 	return db.NotFound(ballot.CodeVoter, "清册上没有第 %.20s 号", no)
 }
 
-// maxAtOnce is for how many rows of a list there is room from the start.
 const maxAtOnce = 4096
 
-// pageOf is how many rows a list of a poll gives: as asked, or a thousand.
 func pageOf(limit int) int {
 	if limit < 1 {
 		return 1000
@@ -107,7 +102,7 @@ func (r *Reader) Voters(ctx context.Context, number string, f ballot.VoterFilter
 	if err != nil {
 		return nil, err
 	}
-	var building sumRow // of one that the roll lacks, no number lies between the first and the last
+	var building sumRow // stays zero for an unknown building, so that no voter matches
 	if f.Building != "" {
 		if err := r.db.Read(ctx).Where("poll = ? AND building = ?", number, f.Building).Find(&building).Error; err != nil {
 			return nil, fmt.Errorf("read the building: %w", err)
@@ -151,7 +146,7 @@ func (r *Reader) MaskedVoters(ctx context.Context, number, after string, limit i
 
 // Voter finds a voter by number.
 func (r *Reader) Voter(ctx context.Context, number, no string) (ballot.Voter, error) {
-	row, err := takeVoter[knownVoter](known(r.db.Read(ctx)).Where("poll = ? AND no = ?", number, no), noVoter(no))
+	row, err := takeVoter[knownVoter](known(r.db.Read(ctx)), number, no)
 	if err != nil {
 		return ballot.Voter{}, err
 	}
@@ -162,25 +157,13 @@ func (r *Reader) Voter(ctx context.Context, number, no string) (ballot.Voter, er
 	return row.voter(people)
 }
 
-func takeVoter[R voterRow | knownVoter](q *gorm.DB, none error) (R, error) {
-	var row R
-	err := q.Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return row, none
-	}
-	if err != nil {
-		return row, fmt.Errorf("read the voter: %w", err)
-	}
-	return row, nil
+func takeVoter[R voterRow | knownVoter](q *gorm.DB, number, no string) (R, error) {
+	return db.One[R](q.Where("poll = ? AND no = ?", number, no), "the voter", noVoter(no))
 }
 
 // RollVersions lists the versions of a roll, newest first.
 func (r *Reader) RollVersions(ctx context.Context, number string) ([]ballot.RollVersion, error) {
-	var rows []pollRollRow
-	if err := r.db.Read(ctx).Where("poll = ?", number).Order("version DESC").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the versions of the roll: %w", err)
-	}
-	return db.Convert(rows, pollRollRow.version)
+	return db.List(r.db.Read(ctx).Where("poll = ?", number).Order("version DESC"), "the versions of the roll", pollRollRow.version)
 }
 
 // RollLines lists the lines of a version in the order of the roll, after a code; version 0 is the newest.
@@ -213,7 +196,7 @@ func (r *Reader) RollLines(ctx context.Context, number string, version int, afte
 		return nil, fmt.Errorf("read the roll: %w", err)
 	}
 	lines := make([]ballot.Line, len(rows))
-	var opening errgroup.Group // most of the work, so side by side
+	var opening errgroup.Group // decryption is most of the work, so it runs in parallel
 	for first := 0; first < len(rows); first += rollBatch {
 		opening.Go(func() (err error) {
 			var room []byte

@@ -22,7 +22,7 @@ import (
 // overtakenReason is recorded for a sheet that is still overtaken when the ledger closes.
 const overtakenReason = "本人已在网上表决，以网上的为准"
 
-// unfinished selects the sheets that are neither counted nor set aside, of the voters who have a ballot or of those who have none.
+// selectUnfinishedSheets selects the sheets that are neither counted nor set aside, of voters with a ballot (voted) or without one.
 func unfinished(tx *gorm.DB, number string, voted bool) *gorm.DB {
 	return tx.Model(&sheetRow{}).Where("poll = ? AND state <> ? AND NOT aside", number, ballot.SheetCounted).
 		Where("(SELECT n > 0 FROM poll_voters v WHERE v.poll = poll_sheets.poll AND v.no = poll_sheets.voter) = ?", voted)
@@ -105,7 +105,7 @@ func (w *Writer) SetAside(
 		if !p.takesSheets() {
 			return db.Conflict(ballot.CodeOver, "表决还没有开始，或者已经开票，不能再登记")
 		}
-		if _, err := takeVoter[voterRow](tx.Where("poll = ? AND no = ?", number, voter), noVoter(voter)); err != nil {
+		if _, err := takeVoter[voterRow](tx, number, voter); err != nil {
 			return err
 		}
 		people, err := w.rolls.Roll(tx, number)

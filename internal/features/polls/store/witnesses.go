@@ -11,7 +11,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// witnessRow is what a witness has of a vote.
+// witnessRow stores a ballot.Sent.
 type witnessRow struct {
 	Poll     string `gorm:"primaryKey"`
 	Witness  string `gorm:"primaryKey"`
@@ -27,8 +27,7 @@ func (witnessRow) TableName() string { return "poll_witnesses" }
 func (r witnessRow) sent() (ballot.Sent, error) {
 	s := ballot.Sent{Witness: r.Witness, Size: r.Size, Failures: r.Failures, Reason: r.Reason, Next: db.Moment(r.Next)}
 	if r.Sent != 0 {
-		at := db.Moment(r.Sent)
-		s.At = &at
+		s.At = new(db.Moment(r.Sent))
 	}
 	return s, nil
 }
@@ -73,10 +72,7 @@ func (w *Writer) ClaimSending(ctx context.Context, number string, before ballot.
 				Update("next", row.Next)
 		}
 		claimed = result.RowsAffected == 1
-		if result.Error != nil {
-			return fmt.Errorf("claim what is due to a witness: %w", result.Error)
-		}
-		return nil
+		return db.ErrorOf(result, "claim what is due to a witness")
 	})
 	return claimed, err
 }

@@ -36,18 +36,25 @@ func (d Differing) behind(ctx context.Context, now, lastOK time.Time, suspected 
 	defer cancel()
 	thorough := thoroughDue(now, lastOK)
 	recent, err := d.LastChanged(ctx, mostCompared)
-	for i := 0; i < len(recent) && err == nil; i++ {
-		usual := i < usualCompared && !recent[i].Since.Before(lastOK.Add(-time.Minute))
+	if err != nil {
+		return nil, err
+	}
+	for i, opened := range recent {
+		usual := i < usualCompared && !opened.Since.Before(lastOK.Add(-time.Minute))
 		sampled := (usual || thorough) && sample.Err() == nil
 		if !suspected && !sampled && i >= leastCompared {
 			break
 		}
-		var drift record.Drift
-		if drift, err = d.Compare(ctx, recent[i].Case); outOfStep[drift] != "" {
-			found, suspected = append(found, recent[i]), true
+		drift, err := d.Compare(ctx, opened.Case)
+		if err != nil {
+			return nil, err
+		}
+		if outOfStep[drift] != "" {
+			found = append(found, opened)
+			suspected = true
 		}
 	}
-	return found, err
+	return found, nil
 }
 
 // findUnreadable returns the cases whose workflow task fails because their history cannot be read. The damage may be anywhere in

@@ -116,7 +116,8 @@ func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error)
 		case !shared:
 			found = append(found, f...)
 		case len(f) > 0 || len(doubts) > maxDiffering:
-			rest, first = append(rest, number), slices.MinFunc([]time.Time{first, since}, time.Time.Compare)
+			rest = append(rest, number)
+			first = slices.MinFunc([]time.Time{first, since}, time.Time.Compare)
 		}
 	}
 	if len(rest) == 0 {

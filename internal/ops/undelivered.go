@@ -91,7 +91,8 @@ func channelFindings(list []FailedDelivery) []Finding {
 			one.Since = f.At
 		}
 		if !listed[[2]string{cause, f.Case}] {
-			listed[[2]string{cause, f.Case}], one.Cases = true, append(one.Cases, Affected{Number: f.Case, Title: f.Title})
+			listed[[2]string{cause, f.Case}] = true
+			one.Cases = append(one.Cases, Affected{Number: f.Case, Title: f.Title})
 		}
 		one.Sentence = say(procedure.ToneYellow, "", f.Channel+"发不出去", fmt.Sprintf("：%s。%d 条没有送达。", trimStop(f.Why), counts[cause]))
 	}

@@ -67,7 +67,7 @@ func onlyPosts(roles []procedure.Role) error {
 func (h *Handlers) organised(ctx context.Context, number string) (loadedPoll, error) {
 	m, err := h.load(ctx, number)
 	if err == nil && !m.mine {
-		err = onlyPosts(m.of.Organisers)
+		return m, onlyPosts(m.of.Organisers)
 	}
 	return m, err
 }
@@ -76,7 +76,7 @@ func (h *Handlers) organised(ctx context.Context, number string) (loadedPoll, er
 func (h *Handlers) entering(ctx context.Context, number string) (loadedPoll, error) {
 	m, err := h.load(ctx, number)
 	if err == nil && !m.enter {
-		err = onlyPosts(access.Enterers(m.of))
+		return m, onlyPosts(access.Enterers(m.of))
 	}
 	return m, err
 }

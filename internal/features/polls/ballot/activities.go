@@ -221,11 +221,13 @@ func (c *Activities) DatePoll(ctx context.Context, r Dating) (Dated, error) {
 	}
 	r.Schedule.Days = p.Days
 	d, err := r.Schedule.From(cal, r.Published)
-	if err == nil && d.Voting != nil {
-		err = c.Store.AnnouncePoll(ctx, r.Number, d.Notice.Due, d.Voting.Due)
-	}
 	if err != nil {
 		return Dated{}, err
+	}
+	if d.Voting != nil {
+		if err := c.Store.AnnouncePoll(ctx, r.Number, d.Notice.Due, d.Voting.Due); err != nil {
+			return Dated{}, err
+		}
 	}
 	p, err = c.Store.Poll(ctx, r.Number)
 	return Dated{Dates: d, Disclosure: p.Disclosure()}, err
@@ -335,9 +337,11 @@ func (c *Activities) count(ctx context.Context, number string) (Tally, error) {
 		return Tally{}, err
 	}
 	r := Result{Totals: t, Verdict: verdict, Leaves: p.Leaves, At: c.Now(), Late: sheets.Late, SetAside: sheets.SetAside}
-	if versions, err := c.Store.RollVersions(ctx, number); err != nil {
+	versions, err := c.Store.RollVersions(ctx, number)
+	if err != nil {
 		return Tally{}, err
-	} else if len(versions) > 0 {
+	}
+	if len(versions) > 0 {
 		r.Roll, r.Print = versions[0].Version, versions[0].Fingerprint
 	}
 	last, err := c.Store.LastCheckpoints(ctx, number, 1)

@@ -19,11 +19,11 @@ func Ready(ctx context.Context, r Reader, number string, on procedure.Preconditi
 		return err
 	case procedure.OnShownRoll:
 		v, err := newestRoll(ctx, r, number)
-		if err == nil && v.At.After(shown) {
-			err = refuse(procedure.Conflict, CodeShown, "清册第 %d 版是公示开始以后导入的，须重新公示，期满才能冻结", v.Version)
-		}
 		if err != nil {
 			return err
+		}
+		if v.At.After(shown) {
+			return refuse(procedure.Conflict, CodeShown, "清册第 %d 版是公示开始以后导入的，须重新公示，期满才能冻结", v.Version)
 		}
 		return answered(ctx, r, number, "roll", "清册")
 	case procedure.OnResult:
@@ -50,11 +50,11 @@ func Ready(ctx context.Context, r Reader, number string, on procedure.Preconditi
 
 func newestRoll(ctx context.Context, r Reader, number string) (RollVersion, error) {
 	versions, err := r.RollVersions(ctx, number)
-	if err == nil && len(versions) == 0 {
-		err = refuse(procedure.Conflict, CodeRoll, "清册还没有导入")
-	}
 	if err != nil {
 		return RollVersion{}, err
+	}
+	if len(versions) == 0 {
+		return RollVersion{}, refuse(procedure.Conflict, CodeRoll, "清册还没有导入")
 	}
 	return versions[0], nil
 }

@@ -41,7 +41,8 @@ func (k *checker) keepCurrent() {
 		for i, o := range l.Owners {
 			d.numbers[i], _ = identity.ReadNumber(o.ID)
 		}
-		k.drafts, k.codes[l.Code] = append(k.drafts, d), 1
+		k.drafts = append(k.drafts, d)
+		k.codes[l.Code] = 1
 	}
 }
 
@@ -70,10 +71,12 @@ func (k *checker) report() (report Report) {
 		if d.row.IsStored() {
 			report.Kept++
 		} else {
-			report.Rows, read = report.Rows+1, read+d.line.Area
+			report.Rows++
+			read += d.line.Area
 		}
 		if d.row.Good() {
-			report.Lines, report.Area = append(report.Lines, d.line), report.Area+d.line.Area
+			report.Lines = append(report.Lines, d.line)
+			report.Area += d.line.Area
 		}
 	}
 	if k.Counting == rules.ByOwner {

@@ -35,7 +35,8 @@ func (r rowReader) readOwners() {
 	names := []string{r.get(fieldNames)}
 	if r.Counting == rules.ByOwner {
 		var more []string
-		if names, more = identity.ReadNames(names[0], max(len(numbers), len(shares))); more != nil && r.AskSeveral(r.draft.row, r.at[fieldNames], more) {
+		names, more = identity.ReadNames(names[0], max(len(numbers), len(shares)))
+		if more != nil && r.AskSeveral(r.draft.row, r.at[fieldNames], more) {
 			names = more
 		}
 	}

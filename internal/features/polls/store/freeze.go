@@ -1,7 +1,6 @@
 package store
 
 import (
-	"cmp"
 	"fmt"
 	"iter"
 	"maps"
@@ -65,7 +64,13 @@ func (f *freezing) save(codes iter.Seq2[string, ballot.Digest], voters iter.Seq2
 			}
 		}
 	}
-	if err := cmp.Or(f.flush(), f.check.whole(), f.writing.Wait()); err != nil {
+	if err := f.flush(); err != nil {
+		return err
+	}
+	if err := f.check.whole(); err != nil {
+		return err
+	}
+	if err := f.writing.Wait(); err != nil {
 		return err
 	}
 	sums := slices.SortedFunc(maps.Values(f.sums), func(a, b *sumRow) int { return strings.Compare(a.Building, b.Building) })

@@ -49,7 +49,8 @@ func (w *Writer) HoldPoll(ctx context.Context, number string, g ballot.Gap) (boo
 			held = found && old.Decided == 0
 			return err
 		}
-		p.Held, p.Gaps, held = true, p.Gaps+1, true
+		p.Held, held = true, true
+		p.Gaps++
 		row := gapRow{Poll: number, N: p.Gaps, Size: g.Size, Signed: db.Micros(g.Signed), Leaves: g.Leaves, Note: g.Note, Found: db.Micros(db.Clean(g.Found))}
 		return db.ErrorOf(tx.Create(&row), "keep the gap")
 	})

@@ -7,7 +7,6 @@ import (
 	"gongzhi/procedure"
 )
 
-// errSignedOut is the response to a request without a valid session.
 var errSignedOut = procedure.Errorf(procedure.Unauthenticated, "auth.signed_out", "您尚未登录或登录已过期，请重新登录。")
 
 type principalKey struct{}
@@ -34,7 +33,6 @@ func (dir *Directory) AuditActor(address string, who *Principal) record.AuditAct
 	return d
 }
 
-// fillAuditActor returns d with the principal's name, active post and area.
 func (p *Principal) audited(d record.AuditActor) record.AuditActor {
 	d.By, d.Post, d.Area = p.Actor(), p.Active.UnitName+"·"+p.Active.Title(), p.Area
 	return d

@@ -51,7 +51,6 @@ type Account struct {
 // CacheAge is how long accounts and units are cached: disabling an account or ending a post takes effect within it.
 const CacheAge = 2 * time.Second
 
-// cache remembers accounts and units for CacheAge.
 type cache struct {
 	mu       sync.Mutex
 	accounts map[string]Account

@@ -32,7 +32,6 @@ const (
 	FirstFactor   = "factor"
 )
 
-// errSetupFirst is the response to a session with a pending setup step.
 func errSetupFirst(first string) error {
 	if first == FirstFactor {
 		return procedure.Errorf(procedure.Forbidden, "first.factor", "您的岗位必须使用动态口令，请先在「我的账号」设置。")

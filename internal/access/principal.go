@@ -38,7 +38,6 @@ type Delegated struct {
 	ever  []record.Post // the delegator's posts, including those that have ended
 }
 
-// covers reports whether the delegation is for a kind of procedure.
 func (r Delegated) covers(kind procedure.Kind) bool {
 	return len(r.Kinds) == 0 || slices.Contains(r.Kinds, kind)
 }

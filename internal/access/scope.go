@@ -11,7 +11,6 @@ import (
 
 // This file turns posts into a scope. Posts with the same limits share one grant, so the size of a scope is linear in the posts.
 
-// scopeBuilder holds what the scopes of one principal are built from.
 type scopeBuilder struct {
 	units  record.Tree
 	merged map[string][]string // by unit code: the units that were merged into it
@@ -28,7 +27,6 @@ func (dir *Directory) newScopeBuilder(units record.Tree) scopeBuilder {
 	return b
 }
 
-// withMerged returns a unit and those that were merged into it.
 func (b scopeBuilder) withMerged(unit string) []string {
 	return append([]string{unit}, slices.Sorted(slices.Values(b.merged[unit]))...)
 }

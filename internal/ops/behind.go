@@ -19,7 +19,6 @@ const (
 	mostCompared  = 1000 // when one differs, and twice an hour
 )
 
-// driftTexts describe how a running workflow differs from its record.
 var outOfStep = map[record.Drift]string{record.Behind: "进度比记录旧", record.Ahead: "进度比记录新", record.Damaged: "它的历史读不出来（已损坏，或者密钥已经放弃）"}
 
 // sampleTime is how long a sweep compares cases while all of them agree. An engine that works off thousands of reminders answers slowly:
@@ -87,7 +86,6 @@ func (d Differing) unreadable(ctx context.Context, listed []Finding) (numbers []
 	return numbers, nil
 }
 
-// loadLastSuccess returns when this detector last completed, or the zero time.
 func (d Differing) lastOK(ctx context.Context) (time.Time, error) {
 	runs, err := d.Record.Runs(ctx)
 	return lastSuccess(runs, Disagree), err

@@ -65,7 +65,6 @@ func (d LostDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, error
 	return found, nil
 }
 
-// basisOf is the first source of a rule, as a basis.
 func basisOf(sources []rules.Source) procedure.Basis {
 	if len(sources) == 0 {
 		return procedure.Basis{}

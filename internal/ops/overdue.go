@@ -82,7 +82,6 @@ func newFinding(item awaited.Item) Finding {
 	}
 }
 
-// describeReading says whether the holder has opened the task.
 func describeReading(item awaited.Item, now time.Time) string {
 	if item.ReadAt == nil {
 		return "还没有查看过"

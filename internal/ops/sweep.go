@@ -27,7 +27,6 @@ type Sweep struct {
 	Logger    *slog.Logger
 }
 
-// detectorTimeout limits the run of one detector.
 const detectorTimeout = 20 * time.Second
 
 // Run runs every detector once. A failing detector does not stop the others: the failure becomes an incident, and its

@@ -9,7 +9,6 @@ import (
 	"gongzhi/rules"
 )
 
-// intakeReader implements polling.Votes.
 type reads struct{ *pollstore.Reader }
 
 // maxSearchedVotes is how many of a unit's latest votes are searched for failed ones.

@@ -63,7 +63,6 @@ func onlyPosts(roles []procedure.Role) error {
 	return procedure.Errorf(procedure.Forbidden, "poll.forbidden", "只有组织本次表决的单位或者所在街道的这些岗位可以这样做：%s。请交给他们办理。", strings.Join(titles, "、"))
 }
 
-// loadAsOrganiser loads a poll, and refuses a caller who does not organise it.
 func (h *Handlers) organised(ctx context.Context, number string) (loadedPoll, error) {
 	m, err := h.load(ctx, number)
 	if err == nil && !m.mine {
@@ -72,7 +71,6 @@ func (h *Handlers) organised(ctx context.Context, number string) (loadedPoll, er
 	return m, err
 }
 
-// loadForEntry loads a poll, and refuses a caller who may not enter paper ballots.
 func (h *Handlers) entering(ctx context.Context, number string) (loadedPoll, error) {
 	m, err := h.load(ctx, number)
 	if err == nil && !m.enter {
@@ -120,7 +118,6 @@ func (h *Handlers) persons(ctx context.Context, number string) (loadedPoll, erro
 	return m, nil
 }
 
-// errErased is the response to a request for the people on a roll whose retention period is over.
 var errErased = procedure.Errorf(procedure.NotFound, "roll.erased", "保存期满，名单上的个人信息已经删除。")
 
 func (m loadedPoll) knows() bool { return m.enter || m.who.Has(readers...) }

@@ -12,10 +12,8 @@ import (
 	"gongzhi/server/htmlpage"
 )
 
-// ballotsSuffix is the path of a vote's list of ballots, below its public page.
 const ballotsSuffix = "/ballots"
 
-// formatBallotNumber splits a number into groups of four characters.
 func spaced(number string) string {
 	var groups []string
 	for group := range slices.Chunk([]byte(number), 4) {

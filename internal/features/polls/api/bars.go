@@ -2,6 +2,7 @@ package api
 
 import (
 	"fmt"
+	"slices"
 
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/rules"
@@ -67,10 +68,8 @@ func publicBars(r ballot.Result) []ResultBar {
 // resultBars returns the bar of heads, and that of the area if the rule tests it.
 func resultBars(v rules.Verdict) []ResultBar {
 	bars := []ResultBar{newBar(v, rules.Heads)}
-	for _, t := range v.Tests {
-		if t.Measure == rules.Area {
-			return append(bars, newBar(v, rules.Area))
-		}
+	if slices.ContainsFunc(v.Tests, func(t rules.TestResult) bool { return t.Measure == rules.Area }) {
+		return append(bars, newBar(v, rules.Area))
 	}
 	return bars
 }

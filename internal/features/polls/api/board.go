@@ -15,7 +15,6 @@ import (
 	"gongzhi/server/rest"
 )
 
-// shownRuns is how many runs of letters the board shows.
 const shownRuns = 20
 
 // Board returns the organiser's view of a vote. It reads the store's running totals, never ballots, so it is as fast
@@ -219,7 +218,6 @@ func mergeCells(cells []ballot.Cell) []ballot.Cell {
 	return append(large, joined(small))
 }
 
-// sumCells adds up cells and joins their names.
 func joined(cells []ballot.Cell) ballot.Cell {
 	sum := cells[0]
 	names := []string{sum.Building}

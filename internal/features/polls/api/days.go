@@ -32,20 +32,11 @@ const farthestDay = 366
 
 // previewVotingDays returns the days that the notice would name today, or nil if they are fixed. p comes from withVotingWindow.
 func (h *Handlers) days(ctx context.Context, kind procedure.Kind, p ballot.Poll) (*DaysView, error) {
-	hooks := h.Hooks[kind]
-	if hooks.Schedule == nil || p.State != ballot.Preparing || p.Opens != nil || p.Platform != "" {
+	if p.State != ballot.Preparing || p.Opens != nil || p.Platform != "" {
 		return nil, nil
 	}
-	f, err := h.Cases.Filed(ctx, p.Number)
-	if err != nil || len(f.Facts) == 0 {
-		return nil, err
-	}
-	schedule, err := hooks.Schedule(f)
-	if err != nil {
-		return nil, err
-	}
-	cal, err := h.Reader.Calendar(ctx, "")
-	if err != nil {
+	schedule, cal, err := h.loadSchedule(ctx, kind, p.Number)
+	if err != nil || cal == nil {
 		return nil, err
 	}
 	usual, err := schedule.From(cal, h.Clock.Now())
@@ -58,6 +49,23 @@ func (h *Handlers) days(ctx context.Context, kind procedure.Kind, p ballot.Poll)
 		return nil, err
 	}
 	return &DaysView{First: chosen.Notice.Day.AddDays(1), Last: chosen.Voting.Day, Earliest: usual.Notice.Day.AddDays(1)}, nil
+}
+
+// loadSchedule returns the periods of a vote and the current calendar. cal is nil if the case has no schedule.
+func (h *Handlers) loadSchedule(ctx context.Context, kind procedure.Kind, number string) (s procedure.Schedule, cal *calendar.Calendar, _ error) {
+	schedule := h.Hooks[kind].Schedule
+	if schedule == nil {
+		return s, nil, nil
+	}
+	f, err := h.Cases.Filed(ctx, number)
+	if err != nil || len(f.Facts) == 0 {
+		return s, nil, err
+	}
+	if s, err = schedule(f); err != nil {
+		return s, nil, err
+	}
+	cal, err = h.Reader.Calendar(ctx, "")
+	return s, cal, err
 }
 
 // ChooseDays sets the voting days that the notice is going to name.

@@ -38,7 +38,6 @@ type canvassersInput struct {
 	Body CanvassersInput
 }
 
-// doorSheets is how many waiting sheets are searched for those of one person.
 const doorSheets = 2000
 
 func doorPage(number string) string { return "/polls/" + url.PathEscape(number) + "/door" }
@@ -116,7 +115,6 @@ func (h *Handlers) doorWitnesses(ctx context.Context, m loadedPoll) ([]record.Us
 	return witnesses, nil
 }
 
-// holds reports whether a user holds a matching post today.
 func (h *Handlers) holds(u record.User, match func(record.Post) bool) bool {
 	today := h.Clock.Today()
 	return slices.ContainsFunc(u.Posts, func(p record.Post) bool {

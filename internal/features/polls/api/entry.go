@@ -112,7 +112,6 @@ func (h *Handlers) SetAside(ctx context.Context, in *asideInput) (*rest.Reply[ba
 	return rest.Answer(blind(sheet, m.actor.User, true)), nil
 }
 
-// attachmentIDs returns the files of a ballot and its signed list, if there is one.
 func papers(files []string, signed string) []string {
 	if signed == "" {
 		return files

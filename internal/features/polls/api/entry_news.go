@@ -14,7 +14,6 @@ import (
 	"gongzhi/procedure"
 )
 
-// listedSheets is how many ballot numbers a message lists.
 const listedSheets = 10
 
 func entryPage(number string) string { return "/polls/" + number + "?tab=ballots" }

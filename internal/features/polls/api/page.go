@@ -107,7 +107,6 @@ func (h *Handlers) sendList(g *gin.Context, number string, t htmlpage.Template, 
 	return nil
 }
 
-// sendNotice responds with the main page of a vote.
 func (h *Handlers) sendNotice(g *gin.Context, number string) error {
 	poll, err := h.publicView(g.Request.Context(), number)
 	if err != nil {
@@ -171,7 +170,6 @@ func (p noticePage) Window() string {
 	return formatMoment(*p.Poll.Opens) + " 至 " + rest.EndTime(*p.Poll.Closes)
 }
 
-// formatMoment formats a time in China Standard Time.
 func formatMoment(t time.Time) string {
 	return calendar.DateOf(t).Long() + t.In(calendar.Zone).Format(" 15:04")
 }
@@ -206,7 +204,6 @@ func squareMetres(area int64) string {
 	return grouped(area/100) + "." + cents[1:]
 }
 
-// formatCount formats a number with thousands separators.
 func grouped(n int64) string {
 	digits := strconv.FormatInt(n, 10)
 	var b strings.Builder

@@ -68,17 +68,8 @@ func (h *Handlers) dated(ctx context.Context, kind procedure.Kind, p ballot.Poll
 	if err != nil || i < 0 {
 		return p, err
 	}
-	hooks := h.Hooks[kind]
-	f, err := h.Cases.Filed(ctx, p.Number)
-	if err != nil || hooks.Schedule == nil || len(f.Facts) == 0 {
-		return p, err
-	}
-	schedule, err := hooks.Schedule(f)
-	if err != nil {
-		return p, err
-	}
-	cal, err := h.Reader.Calendar(ctx, "")
-	if err != nil {
+	schedule, cal, err := h.loadSchedule(ctx, kind, p.Number)
+	if err != nil || cal == nil {
 		return p, err
 	}
 	opens := deadlines[i].Deadline.Due

@@ -26,7 +26,6 @@ var (
 	visitsTemplate string
 )
 
-// printedPoll holds the placeholders that describe a poll.
 type printedPoll struct {
 	Project   string `doc:"项目" help:"小区和表决的名称"`
 	Question  string `doc:"表决事项" help:"请表决人回答的问题"`
@@ -41,7 +40,6 @@ type printedPoll struct {
 	Link      string `doc:"公示网址" help:"公告和结果的网页"`
 }
 
-// printedVoter holds the placeholders that describe a voter.
 type printedVoter struct {
 	No      string   `doc:"票号,required" help:"如：0001"`
 	Names   []string `doc:"姓名" help:"共有的列出各人"`

@@ -18,7 +18,6 @@ import (
 	"gongzhi/server/rest"
 )
 
-// maxRoll is the size limit of a roll's file.
 const maxRoll = 10 << 20
 
 var rollImport = roll.Import{Name: "清册", NotAccepted: "roll.accept", NoReason: "roll.why", Unanswered: "roll.questions", BadRows: "roll.bad_lines"}

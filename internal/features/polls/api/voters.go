@@ -174,7 +174,6 @@ func (h *Handlers) PrintSheets(ctx context.Context, in *printSheetsInput) (*rest
 	return rest.Answer(out), err
 }
 
-// buildPollHead returns the header of a poll's printouts and of the voter's page.
 func (h *Handlers) pollHead(ctx context.Context, p ballot.Poll) (PollHead, error) {
 	notice, err := p.Rule.Notice(p.Options.Counting)
 	if err != nil {

@@ -12,7 +12,6 @@ import (
 	"gongzhi/server/htmlpage"
 )
 
-// wallSuffix is the path of a vote's printable roll, below its public page.
 const wallSuffix = "/roll"
 
 // wallPage is the data of the roll as printed for the notice board.

@@ -20,7 +20,6 @@ func checkpointText(origin string, size int64, root tlog.Hash, at time.Time) str
 	return fmt.Sprintf("%s\n%d\n%s\nat %s\n", origin, size, root, at.UTC().Format(leafTime))
 }
 
-// signCheckpoint signs the size and root of a poll's ledger.
 func signCheckpoint(s Secret, number string, size int64, root tlog.Hash, at time.Time) (Checkpoint, error) {
 	at = at.Truncate(time.Microsecond)
 	signed, err := signNote(s, number, checkpointText(Origin(number), size, root, at))
@@ -30,7 +29,6 @@ func signCheckpoint(s Secret, number string, size int64, root tlog.Hash, at time
 	return Checkpoint{Size: size, Root: hex.EncodeToString(root[:]), Note: signed, At: at}, nil
 }
 
-// signNote signs a text under the origin of a poll.
 func signNote(s Secret, number, text string) (string, error) {
 	signer, err := s.Signer(Origin(number))
 	if err != nil {

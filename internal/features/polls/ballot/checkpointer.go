@@ -25,7 +25,6 @@ const (
 // Nothing is signed any more.
 var ErrForked = errors.New("the ledger contradicts its last checkpoint")
 
-// checkpointStore is what a Checkpointer needs of a Store.
 type checkpointStore interface {
 	Poll(ctx context.Context, number string) (Poll, error)
 	OpenPolls(ctx context.Context) ([]string, error)

@@ -30,7 +30,6 @@ var (
 	thousands = regexp.MustCompile(`^[0-9]{1,3}(,[0-9]{3})+(\.[0-9]+)?$`)
 )
 
-// stripAreaFormatting removes the unit and the thousands separators from an area.
 func plainArea(text string) string {
 	text = strings.TrimSpace(areaUnit.ReplaceAllString(text, ""))
 	if thousands.MatchString(text) {
@@ -83,5 +82,4 @@ func storedDecimal(text string) (string, bool) {
 	return kept[:point] + "." + kept[point:], true
 }
 
-// digits reports whether text is one or more ASCII digits.
 func digits(text string) bool { return text != "" && strings.Trim(text, "0123456789") == "" }

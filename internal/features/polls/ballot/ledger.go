@@ -8,7 +8,6 @@ import (
 	"golang.org/x/mod/sumdb/tlog"
 )
 
-// page is how many rows are read at a time where a whole poll is read.
 const page = 2000
 
 type leaves interface {

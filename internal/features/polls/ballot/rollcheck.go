@@ -105,7 +105,6 @@ func (k *checker) blame(d *draft, f field, format string, args ...any) {
 
 func (k *checker) head(f field) string { return k.Head(k.at[f]) }
 
-// rowReader reads one row.
 type rowReader struct {
 	*checker
 	draft *draft

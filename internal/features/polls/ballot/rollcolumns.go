@@ -11,7 +11,6 @@ import (
 	"gongzhi/rules"
 )
 
-// field identifies a column of a roll.
 type field int
 
 // The fields, in the order of the template.

@@ -10,7 +10,6 @@ import (
 	"gongzhi/rules"
 )
 
-// maxOwners is how many owners one unit may have.
 const maxOwners = 100
 
 // shareInName matches a share written inside a name: 张三（50%）.

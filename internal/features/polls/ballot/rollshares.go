@@ -10,7 +10,6 @@ import (
 	"gongzhi/internal/identity"
 )
 
-// maxDenominator bounds a share.
 const maxDenominator = 1_000_000
 
 var (

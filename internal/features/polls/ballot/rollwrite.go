@@ -17,18 +17,16 @@ func RollFile(lines []Line, c rules.Counting) ([]byte, error) {
 		return nil, err
 	}
 	var cols []field
+	var row []string
 	for f, at := range l.at {
 		if at >= 0 && !l.spec.Columns[at].Extra {
 			cols = append(cols, field(f))
+			row = append(row, l.spec.Columns[at].Head)
 		}
 	}
 	var out bytes.Buffer
 	out.WriteString("\uFEFF") // Excel needs the byte order mark to read UTF-8
 	w := csv.NewWriter(&out)
-	row := make([]string, len(cols))
-	for i, col := range cols {
-		row[i] = l.spec.Columns[l.at[col]].Head
-	}
 	if err := w.Write(row); err != nil {
 		return nil, fmt.Errorf("ballot: roll: %w", err)
 	}

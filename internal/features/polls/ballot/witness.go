@@ -27,7 +27,6 @@ type Sent struct {
 	Next     time.Time  `json:"-"` // not before
 }
 
-// courierStore is what a Courier needs of a Store.
 type courierStore interface {
 	Poll(ctx context.Context, number string) (Poll, error)
 	// WitnessedPolls returns the votes that have opened and are not final.
@@ -49,7 +48,6 @@ type Courier struct {
 // witnessRetries is the retry policy of checkpoints. Attempts continue until the vote is final.
 var witnessRetries = retry.Policy{Waits: retry.Doubling(time.Minute, time.Hour)}
 
-// sendTimeout bounds one attempt.
 const sendTimeout = 30 * time.Second
 
 // sending is a claimed delivery of a checkpoint, with the state of its witness before the attempt.
@@ -115,7 +113,6 @@ func (c Courier) claim(ctx context.Context, number string, now, until time.Time)
 	return due, nil
 }
 
-// stateAfter returns the state of the witness after an attempt.
 func (s sending) stateAfter(o retry.Outcome) Sent {
 	if o.Err == nil {
 		return Sent{Witness: s.to.Name, Size: s.checkpoint.Size, At: &o.At, Next: o.At.Add(s.to.Every)}

@@ -103,7 +103,6 @@ func (w *Writer) closingTime(tx *gorm.DB, p *pollRow, clock func(time.Time) time
 	return at, nil
 }
 
-// closeLedger appends the closing leaf.
 func (w *Writer) closeLedger(tx *gorm.DB, p *pollRow, at time.Time) error {
 	if err := setAsideOvertaken(tx, w.rolls, p.Number, at); err != nil {
 		return err

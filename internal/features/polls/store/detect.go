@@ -10,7 +10,6 @@ import (
 
 var _ ops.Votes = (*Reader)(nil)
 
-// watchedRow is a vote with the name of the unit that organises it.
 type watchedRow struct {
 	Row      pollRow `gorm:"embedded"`
 	UnitName string

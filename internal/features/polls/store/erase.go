@@ -9,7 +9,6 @@ import (
 	"gongzhi/store/rolls"
 )
 
-// erasePhones removes the telephone numbers from every version of a roll and from its voters.
 func (w *Writer) erasePhones(tx *gorm.DB, number string) error {
 	people, err := w.rolls.Roll(tx, number)
 	if err != nil {

@@ -14,7 +14,6 @@ import (
 	"gongzhi/store/db"
 )
 
-// gapRow stores a ballot.Gap.
 type gapRow struct {
 	Poll    string `gorm:"primaryKey"`
 	N       int    `gorm:"primaryKey;autoIncrement:false"`
@@ -87,7 +86,5 @@ func (r *Reader) Gaps(ctx context.Context, number string) ([]ballot.Gap, error) 
 
 // HeldPolls returns the numbers of the polls that are suspended because of a gap.
 func (r *Reader) HeldPolls(ctx context.Context) ([]string, error) {
-	numbers := []string{}
-	result := r.db.Read(ctx).Model(&pollRow{}).Where("held = ?", true).Order("number").Pluck("number", &numbers)
-	return numbers, db.ErrorOf(result, "read held polls")
+	return r.listNumbers(ctx, "held polls", "held = ?", true)
 }

@@ -12,7 +12,6 @@ import (
 	"gongzhi/store/rolls"
 )
 
-// letterRow is one run of letters with personal codes.
 type letterRow struct {
 	Poll     string `gorm:"primaryKey"`
 	N        int    `gorm:"primaryKey;autoIncrement:false"`

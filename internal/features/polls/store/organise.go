@@ -61,7 +61,6 @@ func canvasserNames(people []ballot.Canvasser) string {
 	return strings.Join(names, "、")
 }
 
-// audit writes a change of the poll to the audit log.
 func (r pollRow) audit(tx *gorm.DB, what string, change record.AuditChange) error {
 	terms, err := r.terms()
 	if err != nil {

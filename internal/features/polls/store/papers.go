@@ -44,7 +44,6 @@ func lockPapers(tx *gorm.DB, casts []ballot.Cast) (papers, error) {
 	return p, nil
 }
 
-// attachmentIDs returns the files of a ballot and its signed list, if there is one.
 func filesOf(c ballot.Cast) []string {
 	if c.Signed == "" {
 		return c.Files

@@ -32,17 +32,19 @@ func (r *Reader) PollsOf(ctx context.Context, unit string, limit int) ([]ballot.
 
 // OpenPolls returns the numbers of the polls that are open, or closed without a result.
 func (r *Reader) OpenPolls(ctx context.Context) ([]string, error) {
+	return r.listNumbers(ctx, "open polls", "state IN ?", []string{string(ballot.Open), string(ballot.Closed)})
+}
+
+// listNumbers returns the sorted numbers of the polls that meet a condition. what names them in an error.
+func (r *Reader) listNumbers(ctx context.Context, what, condition string, args ...any) ([]string, error) {
 	numbers := []string{}
-	result := r.db.Read(ctx).Model(&pollRow{}).Where("state IN ?", []string{string(ballot.Open), string(ballot.Closed)}).
-		Order("number").Pluck("number", &numbers)
-	return numbers, db.ErrorOf(result, "read open polls")
+	result := r.db.Read(ctx).Model(&pollRow{}).Where(condition, args...).Order("number").Pluck("number", &numbers)
+	return numbers, db.ErrorOf(result, "read "+what)
 }
 
 // AnnouncedPolls returns the numbers of the polls whose notice names their days, and which have not opened.
-func (r *Reader) AnnouncedPolls(ctx context.Context) (numbers []string, err error) {
-	result := r.db.Read(ctx).Model(&pollRow{}).Where("state = ? AND opens <> ?", string(ballot.Preparing), db.Never).
-		Order("number").Pluck("number", &numbers)
-	return numbers, db.ErrorOf(result, "read announced polls")
+func (r *Reader) AnnouncedPolls(ctx context.Context) ([]string, error) {
+	return r.listNumbers(ctx, "announced polls", "state = ? AND opens <> ?", string(ballot.Preparing), db.Never)
 }
 
 // CountBallots computes the totals from the ballots, not from the running sums.

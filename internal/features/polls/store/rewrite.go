@@ -8,7 +8,6 @@ import (
 	"gongzhi/store/db"
 )
 
-// rewriteLines replaces the body of every line of every version of a roll.
 func rewriteLines(tx *gorm.DB, number string, body func(pollLineRow) (string, error)) error {
 	for last := (pollLineRow{}); ; {
 		var rows []pollLineRow
@@ -51,7 +50,6 @@ func rewritePersons(tx *gorm.DB, number string, change func([]personRow) error) 
 	}
 }
 
-// rewriteObjections replaces the body of every objection of a poll.
 func rewriteObjections(tx *gorm.DB, number string, body func(objectionRow) (string, error)) (err error) {
 	var rows []objectionRow
 	if err := tx.Where("poll = ?", number).Find(&rows).Error; err != nil {

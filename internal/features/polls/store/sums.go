@@ -27,7 +27,6 @@ type sumRow struct {
 
 func (sumRow) TableName() string { return "poll_sums" }
 
-// sum is a running sum.
 type sum struct {
 	Voters int64
 	Heads  int64

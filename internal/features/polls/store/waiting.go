@@ -28,7 +28,6 @@ func unfinished(tx *gorm.DB, number string, voted bool) *gorm.DB {
 		Where("(SELECT n > 0 FROM poll_voters v WHERE v.poll = poll_sheets.poll AND v.no = poll_sheets.voter) = ?", voted)
 }
 
-// openSheets decrypts the sheets that a query selects.
 func openSheets(tx, query *gorm.DB, safe *rolls.Safe, number string) ([]sheetDoc, error) {
 	var rows []sheetRow
 	if err := query.Order("voter").Find(&rows).Error; err != nil {

@@ -11,7 +11,6 @@ import (
 	"gongzhi/store/db"
 )
 
-// witnessRow stores a ballot.Sent.
 type witnessRow struct {
 	Poll     string `gorm:"primaryKey"`
 	Witness  string `gorm:"primaryKey"`
@@ -34,10 +33,7 @@ func (r witnessRow) sent() (ballot.Sent, error) {
 
 // WitnessedPolls returns the numbers of the polls that have opened and are not final.
 func (r *Reader) WitnessedPolls(ctx context.Context) ([]string, error) {
-	numbers := []string{}
-	result := r.db.Read(ctx).Model(&pollRow{}).Where("state IN ? AND leaves > 0", []string{string(ballot.Open), string(ballot.Closed), string(ballot.Counted)}).
-		Order("number").Pluck("number", &numbers)
-	return numbers, db.ErrorOf(result, "read witnessed polls")
+	return r.listNumbers(ctx, "witnessed polls", "state IN ? AND leaves > 0", []string{string(ballot.Open), string(ballot.Closed), string(ballot.Counted)})
 }
 
 // Sendings returns the delivery state of a poll's checkpoints for each witness.

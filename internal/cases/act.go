@@ -17,21 +17,21 @@ import (
 type input struct {
 	Opinion  string
 	files    []string
-	papers   []procedure.Paper // new in the form
+	papers   []procedure.Paper // attachments that are new in the form's fields
 	persons  []procedure.PersonSeen
-	warnings []procedure.Finding // that the record keeps
+	warnings []procedure.Finding // stored with the command
 	fields   json.RawMessage
-	form     json.RawMessage // as it was typed; only a draft keeps it
+	form     json.RawMessage // as typed; stored only in a draft
 }
 
 // Prepared is a validated action with the command to store for it.
 type Prepared struct {
 	Case    record.Case
-	Task    *record.Task // of an action on a task
+	Task    *record.Task // nil for an action on the case
 	action  Action
 	Command procedure.Command
 	Input   input
-	Place   string // the tasks that are open
+	Place   string // ids of the case's open tasks
 	pairing pairing
 }
 
@@ -42,7 +42,7 @@ func (s *Service) ActOnTask(ctx context.Context, call idempotency.Call, id strin
 	})
 }
 
-// attemptOnTask is one attempt of ActOnTask.
+// attemptOnTask is one attempt of ActOnTask, which repeats it after a concurrent change.
 func (s *Service) attemptOnTask(ctx context.Context, call idempotency.Call, id string, action TaskAction) (*ActionResult, error) {
 	a, err := s.PrepareOnTask(ctx, id, action)
 	var shared []record.Control
@@ -165,7 +165,7 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 	return a, s.validateInput(ctx, a.action, a.Input, t.Case)
 }
 
-// disputing puts on record which fields of the application must be corrected.
+// encodeDisputedFields validates the names of the form fields that must be corrected, and returns them as JSON for the command.
 func disputing(m Loaded, o Action, fields []string) (json.RawMessage, error) {
 	var schema struct {
 		Properties map[string]json.RawMessage `json:"properties"`
@@ -259,7 +259,7 @@ func (s *Service) ReadCopy(ctx context.Context, call idempotency.Call, id string
 	if n < 0 {
 		return nil, procedure.ErrNotFound
 	}
-	// Whoever was sent a copy may see that case, whatever its district.
+	// The recipient of a copy may see that case, whatever its district.
 	kase, err := s.Reader.Case(ctx, access.Everything, id[:i])
 	if err != nil {
 		return nil, err
@@ -282,8 +282,8 @@ func (s *Service) ReadCopy(ctx context.Context, call idempotency.Call, id string
 	return s.submit(ctx, call, kase, nil, c, input{})
 }
 
-// readClosed marks a copy of a closed case as read. No workflow is left to record it, and the record is complete: the mark is
-// kept beside it, so that its last hash, printed and copied by then, stays true.
+// readCopyOfClosedCase marks the copy as read without a workflow. The mark is stored outside the event log, whose last hash may already have
+// been printed or copied and must stay valid.
 func (s *Service) readClosed(ctx context.Context, call idempotency.Call, c procedure.Command) (*ActionResult, error) {
 	c.ID, c.At = call.Key, s.Clock.Now()
 	stored, _, err := s.Commands.ReadCopy(ctx, record.Command{Command: c, Request: call.Digest})
@@ -308,7 +308,6 @@ func Unexpected(o Action, b TaskAction) error {
 	return nil
 }
 
-// republishing returns the notice to display again, and for how many days.
 func (m Loaded) republishing(o Action, id string, days int) (*procedure.Posted, int, error) {
 	if len(o.Needs.Notice) == 0 {
 		if id != "" || days != 0 {
@@ -333,7 +332,7 @@ func (s *Service) Target(ctx context.Context, o Action, t *Target) (*procedure.H
 		return nil, nil
 	}
 	if to := o.Needs.To; to != nil && t != nil && t.Role == "" && t.User == "" {
-		t = &Target{Unit: t.Unit, Role: to.Role} // the answer knows the post
+		t = &Target{Unit: t.Unit, Role: to.Role} // the answer determines the role
 	}
 	if t == nil || (t.Role == "") == (t.User == "") {
 		return nil, procedure.Invalidf("target.choice", "请选择一个岗位，或一位人员。")
@@ -346,7 +345,7 @@ func (s *Service) Target(ctx context.Context, o Action, t *Target) (*procedure.H
 	if !ok {
 		return nil, procedure.Invalidf("target.unit", "没有代码为 %s 的单位。", t.Unit)
 	}
-	if err := access.RequireInUse(unit); err != nil && unit.Code != access.From(ctx).Active.Unit { // colleagues finish what runs
+	if err := access.RequireInUse(unit); err != nil && unit.Code != access.From(ctx).Active.Unit { // a disabled unit finishes its own running cases
 		return nil, err
 	}
 	h := procedure.Holder{Unit: unit.Code, UnitName: unit.Name}
@@ -373,12 +372,11 @@ func (s *Service) Target(ctx context.Context, o Action, t *Target) (*procedure.H
 	}
 	h.User, h.UserName = user.ID, user.TitleInUnit()
 	if to := o.Needs.To; to != nil && slices.ContainsFunc(posts, func(p record.Post) bool { return p.Unit == unit.Code && p.Role == to.Role }) {
-		h.Role = to.Role // he is named for this post
+		h.Role = to.Role // the person is named as a holder of this post
 	}
 	return &h, requireOtherHolder(access.From(ctx), o, h)
 }
 
-// levelOf is the level of a unit.
 func (s *Service) levelOf(ctx context.Context, code string) (procedure.Level, error) {
 	units, err := s.Access.Units(ctx)
 	return units[code].Level, err

@@ -14,10 +14,11 @@ import (
 type Action struct {
 	ActionView
 	refusal *procedure.Error // nil when allowed
-	// says is the default opinion, recorded if the user writes none.
+	// defaultOpinion is recorded if the user writes none.
 	says string
 }
 
+// withRefusal returns the action marked as refused by err. The first refusal wins, and a nil err refuses nothing.
 func (o Action) refuse(err *procedure.Error) Action {
 	if o.refusal == nil && err != nil {
 		o.refusal, o.WhyNot = err, err.Message
@@ -64,7 +65,7 @@ func (m Loaded) allActions() []Action {
 	return append(actions, m.CaseActions()...)
 }
 
-// place returns a key for the case's position: its open tasks.
+// openTasksKey returns the ids of the open tasks as one string, which changes when the case moves on.
 func (m Loaded) place() string {
 	var open []string
 	for _, t := range m.Tasks {
@@ -80,7 +81,7 @@ func (m Loaded) mine(t record.Task) bool {
 	return ok
 }
 
-// as is as whom the person acts on a task: in the holder's post where he can, otherwise in the active one.
+// actorForTask returns the actor as which the user acts on a task: in the holder's post if possible, otherwise in the active one.
 func (m Loaded) as(t record.Task) procedure.Actor {
 	if a, ok := m.who.ActorFor(t.Holder, m.Case.Kind); ok {
 		return a
@@ -88,10 +89,8 @@ func (m Loaded) as(t record.Task) procedure.Actor {
 	return m.who.Actor()
 }
 
-// TaskActions returns the actions on one task, its answers first.
-func (m Loaded) TaskActions(t record.Task) []Action {
-	m = m.withSnapshot()
-	var actions []Action
+// answerActions returns an action for each answer of a task. The first allowed one that moves the case forward is marked Main.
+func (m Loaded) answerActions(t record.Task) (actions []Action) {
 	main := false
 	for _, option := range t.Answers() {
 		o := m.answer(t, option)
@@ -100,13 +99,19 @@ func (m Loaded) TaskActions(t record.Task) []Action {
 		}
 		actions = append(actions, o)
 	}
+	return actions
+}
+
+// TaskActions returns the actions on one task, its answers first.
+func (m Loaded) TaskActions(t record.Task) []Action {
+	m = m.withSnapshot()
 	transferred, shared := m.staysPrivate(t)
-	return append(actions, m.reassign(t, procedure.ActTransfer, transferred), m.reassign(t, procedure.ActDelegate, shared),
+	return append(m.answerActions(t), m.reassign(t, procedure.ActTransfer, transferred), m.reassign(t, procedure.ActDelegate, shared),
 		m.reassign(t, procedure.ActAddBefore, shared), m.reassign(t, procedure.ActAddAfter, shared),
 		m.removeSigner(t), m.takeBack(t), m.urge(t), m.read(t), m.escalate(t), m.extend(t), m.sendBack(t))
 }
 
-// shown removes operator-only actions for other roles.
+// visibleActions removes the operators' actions unless the user is an operator.
 func shown(actions []Action, who *access.Principal) []Action {
 	if who.Has(procedure.Operator) {
 		return actions
@@ -132,7 +137,7 @@ func (m Loaded) answer(t record.Task, option procedure.Option) Action {
 		o.Needs.Opens = option.Opens.Kind
 	}
 	o = m.authorize(o, m.as(t))
-	o.Many = stage.Many && option.Leads() && t.Added == "" && t.Owner == nil
+	o.Many = stage.Many && option.Leads() && holdsStage(t)
 	if lacks, ok := m.blockers[t.ID][option.Answer]; ok && o.refusal == nil {
 		o.First, o.says = lacks.First, lacks.Says
 		if o = o.refuse(lacks.Why); o.says != "" {
@@ -145,12 +150,12 @@ func (m Loaded) answer(t record.Task, option procedure.Option) Action {
 	return o
 }
 
-// next says what follows from an answer: who comes next, and within what time.
+// describeNextStep returns the sentence that says who acts after an answer, and within what period.
 func (m Loaded) next(option procedure.Option, t record.Task) string {
 	switch {
 	case option.Effect == procedure.Back:
 		return "下一步：回到所选环节。「重走」则其后各环节重新办理，「直达」则办完直接回到您这里；其间改了申请表的，中间的环节可能要重新办理。"
-	case t.Added != "" || t.Owner != nil:
+	case !holdsStage(t):
 		return "下一步：交回原办理人决定。"
 	case t.Sign == procedure.ByQuorum:
 		stage, _ := m.proc.Stage(t.Stage)
@@ -196,7 +201,8 @@ func (m Loaded) next(option procedure.Option, t record.Task) string {
 	return "下一步：" + when + strings.Join(who, "、") + within + "。" + again
 }
 
-// post is who sits on a seat of this case. Where several posts may start a procedure, whoever has started it goes on with it.
+// seatRole returns the role that fills a seat in this case. If several roles may start the procedure, the initiator's seat has the role that
+// filed the case.
 func (m Loaded) post(seat procedure.Seat) procedure.Role {
 	if by := m.Case.InitiatorRole; seat.Where == procedure.AtInitiator && seat.Role == m.proc.Initiator && slices.Contains(m.proc.Also, by) {
 		return by
@@ -204,7 +210,7 @@ func (m Loaded) post(seat procedure.Seat) procedure.Role {
 	return seat.Role
 }
 
-// within is a period in words.
+// describePeriod returns the clause «，5 个工作日内», or "" if the period is unknown.
 func (m Loaded) within(span procedure.Span) string {
 	period, known := m.proc.Period(span)
 	if !known {
@@ -213,7 +219,6 @@ func (m Loaded) within(span procedure.Span) string {
 	return "，" + period.String() + "内"
 }
 
-// earlier returns the stages to which the case can be sent back from a task.
 func (m Loaded) earlier(t record.Task) []StageRef {
 	var refs []StageRef
 	i := slices.IndexFunc(m.snapshot.Tasks, func(o procedure.TaskSnapshot) bool { return o.Task == t.ID })

@@ -17,7 +17,6 @@ func (m Loaded) CaseActions() []Action {
 	return slices.Concat(actions, m.amendments(), m.separation())
 }
 
-// caseAction is one action on the case.
 func (m Loaded) caseAction(action procedure.Action, needs Needs, next string) Action {
 	o := Action{ActionView: ActionView{Action: action, Label: action.Title(), Needs: needs, Next: next}}
 	posts := m.proc.Posts(action)
@@ -46,10 +45,10 @@ func (m Loaded) republish() Action {
 	return o
 }
 
-// initiator returns the actor as which the session has the applicant's rights: those of the post that filed the case. Of old cases the
-// post is not known: then it is any that may file one. For anybody else it returns the active post, and false.
+// applicantActor returns the actor as which the user has the applicant's rights, which belong to the post that filed the case. If an old
+// case does not record that post, any post that may file counts. For other users it returns the active post and false.
 func (m Loaded) initiator() (who procedure.Actor, known bool) {
-	if m.who.Active.Role == procedure.Resident { // he has the lookup code
+	if m.who.Active.Role == procedure.Resident { // a resident has presented the tracking code
 		return m.who.Actor(), true
 	}
 	roles := []procedure.Role{m.Case.InitiatorRole}
@@ -57,7 +56,7 @@ func (m Loaded) initiator() (who procedure.Actor, known bool) {
 		roles = append([]procedure.Role{m.proc.Initiator}, m.proc.Also...)
 	}
 	for _, r := range roles {
-		// A complaint is kept from the post in which it was entered, but not from the person who entered it there.
+		// A complaint is hidden from the post in which it was entered, but not from the person who entered it there.
 		for _, user := range []string{"", m.Case.Initiator} {
 			if a, ok := m.who.ActorFor(procedure.Holder{Unit: m.Case.Unit, Role: r, User: user}, m.Case.Kind); ok {
 				return a, true

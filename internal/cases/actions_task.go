@@ -25,7 +25,7 @@ func (m Loaded) escalate(t record.Task) Action {
 	return o
 }
 
-// superiors finds the posts to which an operator could report the open tasks.
+// loadSuperiors returns, by task id, the posts to which open tasks can be escalated. It returns nil unless the user is an operator.
 func (s *Service) superiors(ctx context.Context, m Loaded) (map[string]procedure.Holder, error) {
 	if !m.who.Has(procedure.Operator) {
 		return nil, nil
@@ -87,7 +87,6 @@ func (m Loaded) urge(t record.Task) Action {
 	return m.authorize(o, m.as(t))
 }
 
-// alsoUrged returns the other tasks of a task's stage whose holders are waited for and can be urged now.
 func (m Loaded) alsoUrged(t record.Task) (ids []string) {
 	for _, o := range m.Tasks {
 		if o.ID != t.ID && o.Stage == t.Stage && o.State == record.TaskOpen && m.urge(o).Allowed {

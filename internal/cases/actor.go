@@ -11,7 +11,7 @@ import (
 
 // This file chooses the post in which a person with several posts acts.
 
-// actor returns who performs a command: its own actor, or the person in another usable post if the command is forbidden to that one only.
+// chooseActor returns the command's actor or, if the command is forbidden to that post, the user in another post that may perform it.
 func (m Loaded) actor(c procedure.Command) procedure.Actor {
 	first := c.Actor
 	permitted := func(by procedure.Actor) bool {
@@ -33,13 +33,12 @@ func (m Loaded) actor(c procedure.Command) procedure.Actor {
 	return first
 }
 
-// actingAs returns a context whose principal has the actor's post as the active one.
 func (m Loaded) actingAs(ctx context.Context, by procedure.Actor) context.Context {
 	return access.NewContext(ctx, m.who.Prefer(func(p record.Post) bool { return p.Unit == by.Unit && p.Role == by.Role }))
 }
 
-// Starters returns the principal in each post that may start a procedure, the active post first. If there is none, it returns why.
-// posts reports which roles may.
+// Starters returns the principal in each post that may start a procedure, the active post first, or else the reason why none may. posts
+// reports whether a role may start it.
 func Starters(who *access.Principal, p procedure.Procedure, posts func(procedure.Role) bool) ([]*access.Principal, *procedure.Error) {
 	var starters []*access.Principal
 	why := ErrNoProcedure

@@ -8,8 +8,7 @@ import (
 // MaxExported is how many rows the export of a list may have. A workbook is built in memory.
 const MaxExported = 20_000
 
-// AllPages reads a whole list for an export, and refuses one of more than MaxExported rows. A row that moves to a later page meanwhile is
-// kept once, by its id.
+// ReadAllForExport reads all pages of a list, and refuses more than MaxExported rows. A row that appears on two pages is returned once.
 func AllPages[T any](read func(after string, limit int) (record.Page[T], error), id func(T) string) ([]T, error) {
 	var all []T
 	seen := map[string]bool{}

@@ -19,8 +19,8 @@ type Amendment struct {
 	Reason      string
 }
 
-// Amend opens and answers an amendment in somebody's name, with the same checks as if that person did. It returns the refusal that the
-// person would get; any error is a fault. A refused answer leaves the amendment open for the person to finish.
+// Amend opens and answers an amendment in a user's name, with that user's checks. refused is the refusal that the user would get; err is an
+// internal error. A refused answer leaves the amendment open for the user to finish.
 func (s *Service) Amend(ctx context.Context, a Amendment) (refused string, err error) {
 	return splitRefusal(s.amend(ctx, a))
 }

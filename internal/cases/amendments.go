@@ -10,7 +10,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// withWindows adds what the rules for amendments read beside the tasks: the open waits, the figures of the case and its units.
+// loadAmendmentState adds the open waits, the figures and the units of the case to m, if the case can be amended.
 func (s *Service) withWindows(ctx context.Context, m Loaded) (Loaded, error) {
 	amendments := m.proc.Amendments()
 	if len(amendments) == 0 || !m.Case.State.Open() {
@@ -34,7 +34,7 @@ func (s *Service) withWindows(ctx context.Context, m Loaded) (Loaded, error) {
 	for _, t := range m.Tasks {
 		codes = append(codes, postOf(m.Tasks, t).Unit) // being handed a task makes nobody a decider
 	}
-	m.windows.units = slices.Clone(codes) // before those above them: the case knows a merged unit by its own code, not its successor's
+	m.windows.units = slices.Clone(codes) // before their ancestors: the case knows a merged unit by its own code, not its successor's
 	for _, code := range codes {
 		for above := range strings.SplitSeq(strings.Trim(units[code].Path, "/"), "/") {
 			if !slices.Contains(m.windows.units, above) {
@@ -45,11 +45,11 @@ func (s *Service) withWindows(ctx context.Context, m Loaded) (Loaded, error) {
 	return m, nil
 }
 
-// windows is what decides whether an amendment is possible, and for whom.
+// amendmentState is the data that decides whether an amendment is possible, and who may make it.
 type windows struct {
 	waits   []record.Wait
 	figures map[string]int64
-	units   []string // that have had a part in the case, and those above them
+	units   []string // codes of the units that took part in the case, and of their ancestors
 	// street is the one to which the case's community belongs today; zero if the case is not about one community.
 	street record.Unit
 }
@@ -62,7 +62,6 @@ func (w windows) deciding(seat procedure.Seat) []string {
 	return w.units
 }
 
-// amendments returns the actions that open an amendment.
 func (m Loaded) amendments() (actions []Action) {
 	for _, stage := range m.proc.Amendments() {
 		o := Action{ActionView: ActionView{Action: procedure.ActAmend, Stage: stage.Name, Label: stage.Title,
@@ -79,7 +78,6 @@ func (m Loaded) amendments() (actions []Action) {
 	return actions
 }
 
-// amendment returns the action that a request to amend names.
 func (m Loaded) amendment(stage string) (Action, error) {
 	actions := m.withSnapshot().amendments()
 	i := slices.IndexFunc(actions, func(o Action) bool { return o.Stage == stage })
@@ -89,7 +87,7 @@ func (m Loaded) amendment(stage string) (Action, error) {
 	return actions[i], nil
 }
 
-// decider is as whom the person opens an amendment: in the decider's post where he can, otherwise in the active one.
+// amendmentActor returns the actor as which the user opens an amendment: in the deciding post if possible, otherwise in the active one.
 func (m Loaded) decider(name string) procedure.Actor {
 	stage, _ := m.proc.Stage(name)
 	seat := stage.Decider(m.windows.figures)

@@ -10,10 +10,10 @@ import (
 	"gongzhi/procedure"
 )
 
-// What the routes for a resident applicant need of a case.
+// This file serves the routes of residents who are applicants.
 
 // CorrectAsResident validates a resident's corrected application like that of the task's holder. It returns a command with the form, its
-// facts and its identity numbers; all are empty if nothing has changed. The caller has checked that the task is his to answer.
+// facts and its identity numbers; all are empty if nothing has changed. The caller has checked that the resident may answer the task.
 func (s *Service) CorrectAsResident(ctx context.Context, desk record.Desk, t record.Task, form json.RawMessage) (record.Command, error) {
 	m, err := s.loadFrom(ctx, desk)
 	if err != nil {
@@ -30,7 +30,7 @@ func (s *Service) CorrectAsResident(ctx context.Context, desk record.Desk, t rec
 	return record.Command{Command: procedure.Command{Amended: c.amended}, Fields: c.form, Persons: c.check.Persons}, nil
 }
 
-// SendAsResident is Send, followed by the reseating that a changed form needs.
+// SendAsResident sends a command and, if it changed the form, reassigns the open tasks of the case.
 func (s *Service) SendAsResident(ctx context.Context, c record.Command) error {
 	_, err := s.Send(ctx, c)
 	if err == nil && c.Amended != nil {
@@ -39,9 +39,9 @@ func (s *Service) SendAsResident(ctx context.Context, c record.Command) error {
 	return err
 }
 
-// MayIssueSlip returns why the session may not give the applicant a lookup code, or nil. The code opens the whole application, so only
-// the post that has filed it may; when nobody has that right, a post that handles the case and reads all of it. A resident who has filed
-// it himself has a code that no official can replace.
+// MayIssueSlip returns why the user may not print a tracking code for the applicant, or nil. The code opens the whole application, so only
+// the post that filed the case may; if that post is vacant, a post that handles the case and reads every field may. Officials cannot replace
+// the code of a resident who filed online.
 func (s *Service) MayIssueSlip(ctx context.Context, m Loaded) error {
 	if !m.proc.Public || m.Case.InitiatorRole == procedure.Resident || m.Case.Initiator == "" {
 		return procedure.Conflictf("slip.none", "替居民登记的办件才有查询单。")
@@ -75,7 +75,7 @@ func (s *Service) replacesFiler(ctx context.Context, m Loaded) (bool, error) {
 		return false, err
 	}
 	if level := filer.Role.Level(); filing.KeptFrom != "" && (level == procedure.Community || level == procedure.Street) {
-		filer.User = m.Case.Initiator // a complaint is kept from his colleagues
+		filer.User = m.Case.Initiator // a complaint is hidden from the filer's colleagues
 	}
 	holders, err := s.holdersOn(ctx, filer, s.Clock.Today())
 	return len(holders) == 0 || allDisabled(holders), err

@@ -28,10 +28,10 @@ type ArchiveFile struct {
 	Link string    `json:"link"`
 	File bool      `json:"file" doc:"the link is a download"`
 
-	Content func(context.Context) ([]byte, error) `json:"-"` // of a file or a notice
-	Folder  string                                `json:"-"` // of a text in an export; empty: that of notices
-	By      procedure.Actor                       `json:"-"` // whom What names
-	// Label marks a confidential paper. The index of an export, which a redaction keeps, has it in place of Name and What, and the
+	Content func(context.Context) ([]byte, error) `json:"-"` // reads a file or a notice; nil for a mere link
+	Folder  string                                `json:"-"` // folder of a text in an export; empty means the folder of notices
+	By      procedure.Actor                       `json:"-"` // the actor named in What
+	// Label marks a confidential attachment. The index of an export, which a redaction keeps, has it in place of Name and What, and the
 	// content is stored as an attachment, which a redaction removes.
 	Label string `json:"-"`
 }
@@ -39,7 +39,7 @@ type ArchiveFile struct {
 // Archive groups documents by section title.
 type Archive []ArchivePart
 
-// Add appends a document to a section, and creates the section if needed.
+// Add appends a file to a section, and creates the section if needed.
 func (a *Archive) Add(part string, p ArchiveFile) {
 	i := slices.IndexFunc(*a, func(o ArchivePart) bool { return o.Title == part })
 	if i < 0 {
@@ -67,25 +67,16 @@ func (s *Service) Archive(ctx context.Context, number string) ([]ArchivePart, er
 			return nil, err
 		}
 	}
-	filled := []ArchivePart{}
-	for _, p := range list {
-		if len(p.Papers) > 0 {
-			filled = append(filled, p)
-		}
-	}
-	return filled, nil
+	return slices.DeleteFunc(list, func(p ArchivePart) bool { return len(p.Papers) == 0 }), nil
 }
 
-// ownFiles are the files of the case by the part of the stage bar in which they came, its notices and its application.
 func (s *Service) ownFiles(ctx context.Context, m Loaded, list *Archive) error {
 	first := "申请"
 	if len(m.proc.Segments) > 0 {
 		first = m.proc.Segments[0]
 	}
 	list.Add(first, ArchiveFile{Name: "申请表", What: "全部栏目和每次修改", At: m.Case.StartedAt, Link: CasePage(m.Case.Number, "?tab=materials")})
-	if err := s.filesOf(ctx, m, list, func(stage procedure.Stage) string {
-		return cmp.Or(stage.Segment, first)
-	}); err != nil {
+	if err := s.filesOf(ctx, m, list, func(stage procedure.Stage) string { return cmp.Or(stage.Segment, first) }); err != nil {
 		return err
 	}
 	notices, err := s.markedNotices(ctx, m)
@@ -98,7 +89,8 @@ func (s *Service) ownFiles(ctx context.Context, m Loaded, list *Archive) error {
 	return err
 }
 
-// filesOf adds the files of one case. part names the part for what came in with an answer at a stage; the zero stage is the filing.
+// archiveAttachments adds the readable attachments of one case to the archive. part returns the section for the attachments of a stage; the
+// zero stage stands for the filing.
 func (s *Service) filesOf(ctx context.Context, m Loaded, list *Archive, part func(procedure.Stage) string) error {
 	events, err := s.Reader.Events(ctx, m.Case.Number, 0, 0)
 	if err != nil {
@@ -147,7 +139,6 @@ func (s *Service) filesOf(ctx context.Context, m Loaded, list *Archive, part fun
 	return nil
 }
 
-// moduleFiles are the documents that the procedure's module keeps.
 func (s *Service) moduleFiles(ctx context.Context, m Loaded, list *Archive) error {
 	if add := s.extension(m.proc).Archive; add != nil {
 		return add(ctx, m.Case, list)
@@ -155,7 +146,6 @@ func (s *Service) moduleFiles(ctx context.Context, m Loaded, list *Archive) erro
 	return nil
 }
 
-// linkedFiles are the cases that were filed about this one, with their files.
 func (s *Service) linkedFiles(ctx context.Context, m Loaded, list *Archive) error {
 	family, err := s.Reader.Family(ctx, m.who.Scope, m.Case.Number)
 	if err != nil || family == nil {

@@ -35,7 +35,7 @@ func (s *Service) ProcedureOf(ctx context.Context, kind procedure.Kind, version 
 	return published.Procedure, nil
 }
 
-// ProcedureAt is ProcedureOf for a task in a list. It makes no query, because earlier versions are already in memory.
+// ProcedureOfTask returns the procedure version of a task's case. It makes no query, because earlier versions are already in memory.
 func (s *Service) ProcedureAt(t record.Task) procedure.Procedure {
 	p, _ := s.Procedure(t.Kind)
 	if version := max(t.Version, 1); p.Definition != "" && version < p.Version {
@@ -109,7 +109,7 @@ func (s *Service) CheckFiling(ctx context.Context, kind procedure.Kind, form jso
 	return &c, nil
 }
 
-// IntakeFor returns the intake of a kind of procedure and the session as its filer, in the first post whose role may allows.
+// IntakeFor returns the intake of a procedure, and the user as filer in the first post whose role passes may.
 func (s *Service) IntakeFor(ctx context.Context, kind procedure.Kind, may func(procedure.Procedure, procedure.Role) bool) (procedure.Intake, procedure.Filer, error) {
 	p, ok := s.Procedure(kind)
 	inDistrict := func(in *access.Principal) bool { return p.District == "" || p.District == in.District }
@@ -144,7 +144,6 @@ func (s *Service) Admissible(ctx context.Context, intake procedure.Intake, form 
 	return err
 }
 
-// passedCheck is Admissible, and also returns the check.
 func (s *Service) passedCheck(ctx context.Context, intake procedure.Intake, form []byte, who procedure.Filer) (procedure.Check, error) {
 	check, err := intake.Check(ctx, form, who, s.Clock.Now())
 	if err == nil && slices.ContainsFunc(check.Findings, IsBlocking) {
@@ -153,7 +152,6 @@ func (s *Service) passedCheck(ctx context.Context, intake procedure.Intake, form
 	return check, err
 }
 
-// blockedFiling is the answer to a filing that the check blocks: each finding is an error of its field.
 func blockedFiling(c procedure.Check) error {
 	p := procedure.Invalidf("case.blocked", "申请未通过校核，尚不能提交。请按提示修改。")
 	for _, f := range c.Findings {

@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// alsoChosen resolves the people whom an answer names beside its target. Each must meet what the target must.
+// resolveExtraTargets resolves the people whom an answer names besides its target, and checks each like the target.
 func (s *Service) alsoChosen(ctx context.Context, m Loaded, t record.Task, c procedure.Command, o Action, more []Target) ([]procedure.Holder, error) {
 	if len(more) > 0 && (o.Needs.To == nil || o.Needs.To.People < 2) {
 		return nil, procedure.Invalidf("target.many", "这项操作不能选几位。")
@@ -36,7 +36,7 @@ func (s *Service) alsoChosen(ctx context.Context, m Loaded, t record.Task, c pro
 	return people, nil
 }
 
-// postTitle returns the title of a post that can be given a task in a unit. One of the district's own must be held there.
+// postTitle returns the title of a role in a unit. It refuses an unknown role, and a custom role that nobody holds in the unit.
 func (s *Service) postTitle(ctx context.Context, unit record.Unit, role procedure.Role) (string, error) {
 	if slices.Contains(procedure.Roles(), role) {
 		return role.Title(), nil
@@ -54,7 +54,7 @@ func (s *Service) postTitle(ctx context.Context, unit record.Unit, role procedur
 	return "", procedure.Invalidf("target.role", "%s没有人担任%s，请另选一个单位。", unit.Name, role.Title())
 }
 
-// concerned returns the communities that a case concerns: those that its form names, or else the unit that has filed it.
+// concernedCommunities returns the communities that the case's form names, or else the unit that filed the case.
 func (s *Service) concerned(ctx context.Context, m Loaded) ([]string, error) {
 	intake, err := s.IntakeOf(ctx, m.proc)
 	if err != nil {

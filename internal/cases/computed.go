@@ -18,7 +18,7 @@ func (s *Service) StoreFiling(ctx context.Context, a Application) (*record.Comma
 	})
 }
 
-// computeAndStore stores an application. That of a definition is checked again, which gives it its computed fields.
+// computeAndStore stores an application. For a procedure defined as data it first repeats the check, which yields the computed fields.
 func (s *Service) computeAndStore(ctx context.Context, a Application, check procedure.Check) (*record.Command, error) {
 	if p, _ := s.Procedure(a.Kind); p.Definition == "" {
 		return s.storeFiling(ctx, a, check)

@@ -13,8 +13,8 @@ import (
 var errNoContact = procedure.Invalidf("answer.no_contact",
 	"居民没有留电话，不能替他这样答复。请等他凭查询码自己答复，或者选别的答复、写明核实的情况。")
 
-// withoutContact returns the answers of a task that only report what a resident said, if the form asks for a telephone number and has
-// none. The resident can still give them himself. An answer that needs an opinion states the official's own finding.
+// answersNeedingPhone returns the answers of a task that report what a resident said, if the form has phone fields and all are empty. The
+// resident can still give them online. Answers that need an opinion state the official's own finding, and are not returned.
 func (s *Service) withoutContact(ctx context.Context, p procedure.Procedure, t record.Task) (answers []procedure.Answer, err error) {
 	for _, o := range t.Options {
 		if o.CallsBack() && !o.Opinion {

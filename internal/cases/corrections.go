@@ -41,16 +41,16 @@ func (s *Service) CheckCorrection(ctx context.Context, task string, form json.Ra
 
 var errNoCorrection = procedure.Invalidf("form.unexpected", "只有申请单位在补正时才能更改申请表。")
 
-// corrects reports whether the holder of a task answers it with the application itself.
+// takesForm reports whether the holder of a task answers it by filling in or correcting the case's form.
 func (m Loaded) corrects(t record.Task) bool {
 	stage, _ := m.proc.Stage(t.Stage)
-	return stage.Corrects && t.Added == "" && t.Owner == nil
+	return stage.Corrects && holdsStage(t)
 }
 
-// disputes reports whether an answer sends the application back to somebody else, to be corrected.
+// requestsCorrection reports whether an answer sends the form to another seat for correction.
 func (m Loaded) disputes(t record.Task, o procedure.Option) bool {
 	here, _ := m.proc.Stage(t.Stage)
-	return t.Added == "" && t.Owner == nil && o.Opinion && slices.ContainsFunc(o.Then, func(name string) bool {
+	return holdsStage(t) && o.Opinion && slices.ContainsFunc(o.Then, func(name string) bool {
 		stage, _ := m.proc.Stage(name)
 		return stage.Corrects && !stage.Revises() && !stage.Decides && stage.Seat != here.Seat
 	})
@@ -80,28 +80,31 @@ func (s *Service) filingOf(ctx context.Context, m Loaded) (FilingView, error) {
 	}, err
 }
 
-// fills reports whether the person can answer a task with the form now.
 func (m Loaded) fills(t record.Task) bool { return t.Unfinished() && m.corrects(t) && m.mine(t) }
 
 // correction is the form of a case as an answer would leave it.
 type correction struct {
 	form     json.RawMessage
 	check    procedure.Check
-	warnings []procedure.Finding // to keep: all if the stage writes the whole application, otherwise the doubts
-	amended  *procedure.Amended  // what the case must know of it; nil: nothing was changed, or the check blocks
+	warnings []procedure.Finding // to store: all if the stage writes the whole application, otherwise the doubts
+	amended  *procedure.Amended  // the change for the workflow; nil if nothing changed or the check blocks
 }
 
-// written applies the form of an answer to the one in force.
+// written applies the form of an answer to the stored one. Hidden fields keep their stored values, so the user neither clears them by
+// omitting them, nor learns from a refusal whether a guess was right.
 func (m Loaded) written(t record.Task, stored, sent json.RawMessage) (procedure.Written, error) {
 	current, sent := m.proc.Focus(t.Stage, t.Set, stored, sent)
-	sent, err := m.keepHidden(current, sent)
+	hidden, err := m.hidden()
 	if err != nil {
+		return procedure.Written{}, err
+	}
+	if sent, err = copyFields(current, sent, hidden); err != nil {
 		return procedure.Written{}, err
 	}
 	return m.proc.Write(t.Stage, current, sent)
 }
 
-// corrected judges a corrected application as a new one is judged. The applicant is the unit that filed it, whoever holds the task.
+// checkCorrectedForm applies the form of an answer to the stored form, and validates the result like a new filing.
 func (s *Service) corrected(ctx context.Context, m Loaded, t record.Task, sent json.RawMessage) (correction, error) {
 	intake, err := s.IntakeOf(ctx, m.proc)
 	if err != nil {
@@ -159,7 +162,7 @@ func (s *Service) corrected(ctx context.Context, m Loaded, t record.Task, sent j
 	return c, err
 }
 
-// withDerived sets the fields of a form that its intake has computed. nil removes one.
+// withDerivedFields returns the form with the fields that its intake has computed. A nil value removes its field.
 func withDerived(form json.RawMessage, derived map[string]any) (json.RawMessage, error) {
 	if len(derived) == 0 {
 		return form, nil
@@ -179,7 +182,7 @@ func withDerived(form json.RawMessage, derived map[string]any) (json.RawMessage,
 	return json.Marshal(fields)
 }
 
-// applicant is in whose name an application is corrected: the unit that filed it, whoever holds the task.
+// correctionFiler returns the filer in whose name a form is corrected: the unit that filed the case, even if another holds the task.
 func (m Loaded) applicant(t record.Task) procedure.Filer {
 	stage, _ := m.proc.Stage(t.Stage)
 	by, _ := m.who.ActorFor(t.Holder, m.Case.Kind)
@@ -188,7 +191,7 @@ func (m Loaded) applicant(t record.Task) procedure.Filer {
 		Opened: m.reached(t)}
 }
 
-// reached returns when the case came to a task's stage. A task that comes straight back, as after a mistyped count, keeps that moment.
+// stageReachedAt returns when the case reached a task's stage. Consecutive rounds of the stage, as after a mistyped count, count as one.
 func (m Loaded) reached(t record.Task) time.Time {
 	opened := t.OpenedAt
 	for _, o := range slices.Backward(m.Tasks[:max(slices.IndexFunc(m.Tasks, func(o record.Task) bool { return o.ID == t.ID }), 0)]) {
@@ -203,7 +206,7 @@ func (m Loaded) reached(t record.Task) time.Time {
 	return opened
 }
 
-// amending reads the application that comes with an answer. An answer without one leaves it as it is.
+// checkAnswerForm validates the form that comes with an answer, and returns the resulting correction. Without a form nothing changes.
 func (s *Service) amending(ctx context.Context, m Loaded, t record.Task, o Action, form json.RawMessage) (correction, error) {
 	if len(form) == 0 || bytes.Equal(form, []byte("null")) {
 		if stage, _ := m.proc.Stage(t.Stage); o.Needs.Form && (len(stage.Asks) > 0 && !stage.FormOptional || stage.Amends != nil && len(stage.Writes) > 0) {
@@ -237,8 +240,8 @@ func (m Loaded) unresolvedRefusal(t record.Task, check procedure.Check) error {
 	return nil
 }
 
-// checkUnchanged judges the form in force for an answer that brings none, at a stage that settles some fields: leaving the form out is no
-// way round its check. It returns the doubts about that form.
+// checkStoredForm validates the stored form when an answer brings none at a stage that writes some fields, so that omitting the form does
+// not bypass the check. It returns the doubts about that form.
 func (s *Service) checkUnchanged(ctx context.Context, m Loaded, t record.Task, o Action) ([]procedure.Finding, error) {
 	stage, _ := m.proc.Stage(t.Stage)
 	if !o.Needs.Form || len(stage.Writes) == 0 || slices.Contains(stage.Writes, procedure.Application) || m.proc.Definition != "" {

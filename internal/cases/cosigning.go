@@ -9,7 +9,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Each seat of a 会签 is signed by a different person, so nobody is given a second one: he could not sign it.
+// Each seat of a 会签 is signed by a different person, so no user is given a second seat.
 
 // Cosigned returns the key of the co-signing round (会签) in which a task is a seat, or "" if there is none.
 func Cosigned(t record.Task) string {

@@ -12,7 +12,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// known takes the mark 暂定 off a task whose year has been loaded since: its day has stayed.
+// clearProvisional clears the task's 暂定 mark if the holidays of its deadline's year have been loaded since.
 func known(cal *calendar.Calendar, t record.Task) record.Task {
 	if d, err := calendar.ParseDate(t.Day); err == nil && cal.Loaded(d.Year) {
 		t.Provisional = false
@@ -20,7 +20,7 @@ func known(cal *calendar.Calendar, t record.Task) record.Task {
 	return t
 }
 
-// settled is a running deadline as the calendar in force has it, where its day has stayed: 暂定 no more, with the ledger of today.
+// refreshProvisional recomputes a running 暂定 deadline with the current calendar. It leaves one whose day would move unchanged.
 func settled(cal *calendar.Calendar, d record.Deadline) (record.Deadline, error) {
 	if !d.Deadline.Provisional || d.State != "running" {
 		return d, nil
@@ -46,7 +46,6 @@ func (s *Service) Deadlines(ctx context.Context, number string) ([]record.Deadli
 	return s.updateDeadlines(ctx, number, deadlines)
 }
 
-// taskDeadlines is Deadlines for the clock of one task, which is all that its view and its actions read.
 func (s *Service) taskDeadlines(ctx context.Context, t record.Task) ([]record.Deadline, error) {
 	deadlines, err := s.Reader.ClockDeadlines(ctx, t.Case, t.Clock)
 	if err != nil {
@@ -55,6 +54,7 @@ func (s *Service) taskDeadlines(ctx context.Context, t record.Task) ([]record.De
 	return s.updateDeadlines(ctx, t.Case, deadlines)
 }
 
+// updateDeadlines prepares stored deadlines for display: it names the awaited applicant, and recomputes provisional and paused ones.
 func (s *Service) updateDeadlines(ctx context.Context, number string, deadlines []record.Deadline) (_ []record.Deadline, err error) {
 	for i, d := range deadlines {
 		if d.WaitFor == procedure.Applicant {
@@ -85,7 +85,7 @@ func (s *Service) updateDeadlines(ctx context.Context, number string, deadlines 
 	return deadlines, nil
 }
 
-// applicant is the name of the unit that filed a case which the caller may see.
+// applicantUnitName returns the name of the unit that filed a case. The caller has checked the scope.
 func (s *Service) applicant(ctx context.Context, number string) (string, error) {
 	kase, err := s.Reader.Case(ctx, access.Everything, number)
 	return cmp.Or(kase.UnitName, procedure.Applicant), err
@@ -113,7 +113,7 @@ type WaitView struct {
 	Begins string                  `json:"begins,omitempty" doc:"of a wait for a beginning: the civil day on which it begins"`
 }
 
-// withParty returns a wait as a sentence or a list row names it: by the party that acts meanwhile, if the procedure has one.
+// withAwaitedParty relabels a wait with the party that acts meanwhile and what it does, if the procedure names one.
 func withParty(p procedure.Procedure, w record.Wait) record.Wait {
 	if party, named := p.Awaits[w.What]; named {
 		w.Court = party.Who
@@ -139,7 +139,7 @@ func waitViews(p procedure.Procedure, waits []record.Wait, now time.Time) []Wait
 	return views
 }
 
-// left is what is left of the deadline of an open task: of its day, or of the moment where that is known.
+// timeLeft returns the time remaining until due, or until the end of day if due is nil. It returns nil if neither is set.
 func (s *Service) left(unit calendar.Unit, day string, due *time.Time, provisional bool, cal *calendar.Calendar) *calendar.Left {
 	last, err := calendar.ParseDate(day)
 	switch {
@@ -157,7 +157,7 @@ func (s *Service) left(unit calendar.Unit, day string, due *time.Time, provision
 	return &l
 }
 
-// leftAt counts in calendar days where only days off remain: a deadline on a Sunday is not due on the Friday.
+// timeLeftAt returns the time remaining to a deadline, in calendar days if only days off remain: a Sunday deadline is not due on Friday.
 func leftAt(d calendar.Deadline, cal *calendar.Calendar, now time.Time) calendar.Left {
 	l := d.Left(cal, now)
 	if days := calendar.DateOf(now).DaysUntil(d.Day); l.Unit == calendar.Workday && l.N == 0 && days > 0 {
@@ -181,7 +181,7 @@ func (s *Service) TaskLeft(t record.Task, cal *calendar.Calendar) *calendar.Left
 	return s.left(stage.UnitUntil(t.Due), t.Day, t.Due, known(cal, t).Provisional, cal)
 }
 
-// delay is how late the stage of a task is that reached its holder after the deadline; nil for any other.
+// inheritedDelay returns how late a stage is that was already overdue when its task reached the holder, or nil for other tasks.
 func (s *Service) delay(t record.Task, cal *calendar.Calendar) *procedure.Delay {
 	if t.Overdue == nil {
 		return nil
@@ -253,14 +253,10 @@ func (r *CaseRow) wait(w record.Wait, now time.Time) {
 	}
 }
 
-// deadlineView is a clock with what is left of it while it runs.
 func (s *Service) deadlineView(d record.Deadline, cal *calendar.Calendar) DeadlineView {
 	v := DeadlineView{Deadline: d}
 	if d.State == "running" && !d.Deadline.Open && !d.Deadline.Day.IsZero() {
-		unit := d.Deadline.Rule.Period.Unit
-		if unit == "" {
-			unit = calendar.Workday
-		}
+		unit := cmp.Or(d.Deadline.Rule.Period.Unit, calendar.Workday)
 		v.Left = SayLeft(s.left(unit, d.Deadline.Day.String(), &d.Deadline.Due, d.Deadline.Provisional, cal), "")
 	}
 	return v

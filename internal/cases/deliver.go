@@ -18,11 +18,11 @@ import (
 // retried.
 const SendBudget = 5 * time.Second
 
-// followTimeout is how long the server goes on waiting after that. By then the relay has taken over.
+// backgroundTimeout is how long the server keeps waiting for a command after SendBudget. By then the relay has taken over.
 const followTimeout = time.Minute
 
-// repeated returns the response for an idempotency key that is already stored, whatever the case's state, since the
-// first request has changed it.
+// replayStoredCommand returns the result of the command stored under the call's idempotency key, or nil. It ignores the case's state, which
+// the first request has changed.
 func (s *Service) repeated(ctx context.Context, call idempotency.Call) (*ActionResult, error) {
 	stored, err := s.storedCommand(ctx, call)
 	if stored == nil || err != nil {
@@ -83,7 +83,6 @@ func (s *Service) Store(ctx context.Context, call idempotency.Call, c record.Com
 	return &stored, nil
 }
 
-// submit stores a command, sends it, and answers with the state of the case after it.
 func (s *Service) submit(ctx context.Context, call idempotency.Call, kase record.Case, t *record.Task, c procedure.Command, w input,
 ) (*ActionResult, error) {
 	c.Head = kase.Seq
@@ -100,8 +99,8 @@ func (s *Service) submit(ctx context.Context, call idempotency.Call, kase record
 	return s.deliver(ctx, *stored, t)
 }
 
-// deliver sends a stored command to the engine, unless its end is known, and answers with what has become of it. t is the task
-// it acts on, if that is at hand.
+// deliver sends a stored command to the engine, unless its outcome is known, and returns the outcome with the updated case. t is the
+// command's task, and may be nil.
 func (s *Service) deliver(ctx context.Context, c record.Command, t *record.Task) (*ActionResult, error) {
 	receipt, err := s.sendForUser(ctx, c, t)
 	if errors.Is(err, ErrUnconfirmed) {
@@ -123,7 +122,7 @@ func (s *Service) deliver(ctx context.Context, c record.Command, t *record.Task)
 				return nil, err
 			}
 		}
-	case procedure.IsNotFound(err): // one has handed it on, and no longer sees it
+	case procedure.IsNotFound(err): // the user transferred the task and can no longer see the case
 	default:
 		return nil, err
 	}
@@ -148,8 +147,8 @@ func (s *Service) Send(ctx context.Context, c record.Command) (procedure.Receipt
 	return receipt, err
 }
 
-// follow waits for a command that its request has stopped waiting for. Only a sender records what comes of a command: without one, an
-// answer that is a second late would show a minute later. A refusal is left to the relay.
+// awaitInBackground keeps waiting for a command after its request has timed out. Only a sender records a command's outcome, so otherwise a
+// result that is a second late would show a minute later. A refusal is left to the relay.
 func (s *Service) follow(ctx context.Context, c record.Command) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), followTimeout)
 	go func() {

@@ -49,7 +49,7 @@ type Service struct {
 	pinnedRules pinnedCache
 }
 
-// Reader reads single cases and what they are checked against. Refusals are *procedure.Error; every other error is a fault. Methods that take
+// Reader reads single cases and what they are checked against. Refusals are *procedure.Error; any other error is internal. Methods that take
 // only a number are called after Case or CaseDesk has checked the scope.
 type Reader interface {
 	procedure.ClaimReader
@@ -139,7 +139,7 @@ type Inbox interface {
 	UnreadMessages(ctx context.Context, user string) (int, error)
 }
 
-// Filed is what a case starts with: the command, and what stays in the database.
+// Filed is a filing to store: the start command, and the form, title and attachments that stay in the database.
 type Filed struct {
 	Command record.Command // its Filing has no number yet
 	Form    []byte         // JSON

@@ -120,7 +120,6 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 	return &d, err
 }
 
-// procedureHead is what the page of a case must know of its procedure.
 func (s *Service) procedureHead(ctx context.Context, m Loaded) ProcedureHead {
 	intake := s.Intakes[m.Case.Kind]
 	return ProcedureHead{Kind: m.Case.Kind, Name: m.Case.KindName, Stages: m.proc.Described().Stages, Board: m.proc.Board,
@@ -128,7 +127,6 @@ func (s *Service) procedureHead(ctx context.Context, m Loaded) ProcedureHead {
 		Refuses: m.proc.Refuses, Planned: intake.PlanDays != nil && m.proc.Board == "", Defined: m.proc.Definition != ""}
 }
 
-// head reads the last event of a case.
 func (s *Service) head(ctx context.Context, kase record.Case) (Head, error) {
 	if kase.Seq == 0 {
 		return Head{}, nil
@@ -201,7 +199,7 @@ var aboutTasks = []procedure.EventType{
 	procedure.TaskReopened, procedure.TaskClosed,
 }
 
-// about is whose task an event concerns, where its own words do not say so: 听雨社区「执行进展」.
+// describeEventTask returns the holder and title of the task that an event names only by id (听雨社区「执行进展」), or "".
 func (m Loaded) about(e procedure.Event) string {
 	var p procedure.Tasked
 	if !slices.Contains(aboutTasks, e.Type) || json.Unmarshal(e.Data, &p) != nil {
@@ -235,7 +233,6 @@ func (s *Service) Verify(ctx context.Context, number string) (*Verification, err
 	return &v, nil
 }
 
-// sayCase says where a case stands.
 func (s *Service) sayCase(ctx context.Context, m Loaded, waits []record.Wait) (procedure.Sentence, error) {
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
@@ -289,7 +286,7 @@ func byDue(a, b procedure.Pending) int {
 	return a.Due.Compare(*b.Due)
 }
 
-// pending is an open task as the sentence needs it.
+// pendingTask converts an open task to the input of a status sentence.
 func (s *Service) pending(t record.Task, cal *calendar.Calendar) procedure.Pending {
 	expected, _ := calendar.ParseDate(t.Expected) // zero if it has none
 	return procedure.Pending{
@@ -299,7 +296,7 @@ func (s *Service) pending(t record.Task, cal *calendar.Calendar) procedure.Pendi
 	}
 }
 
-// standing is the pause of the clock a task runs on, or nil.
+// taskPause returns the pause of a task's clock, or nil if the clock is not paused.
 func (s *Service) standing(t record.Task, deadlines []record.Deadline, cal *calendar.Calendar) *procedure.Standing {
 	if !t.Paused {
 		return nil

@@ -35,7 +35,7 @@ func (s *Service) DocumentKind(key string) (document.Kind, error) {
 	return s.DocumentKinds[i], nil
 }
 
-// documentCase returns the record of a case without what the session may not read.
+// loadDocumentCase returns the data from which a case's documents are filled, without what the user may not read.
 func (s *Service) documentCase(ctx context.Context, m Loaded) (c document.Case, err error) {
 	c = document.Case{Case: m.Case, Procedure: m.proc, Tasks: m.Tasks, Units: m.who.Units()}
 	if c.Hidden, err = m.hidden(); err != nil {
@@ -70,7 +70,6 @@ func (s *Service) documentCase(ctx context.Context, m Loaded) (c document.Case, 
 	return c, nil
 }
 
-// readableDocuments calls visit for the documents of every kind that the session may read.
 func (s *Service) readableDocuments(ctx context.Context, m Loaded, visit func(document.Kind, document.Document[any])) error {
 	c, err := s.documentCase(ctx, m)
 	if err != nil {
@@ -130,7 +129,7 @@ type DocumentChoice struct {
 }
 
 // FillDocuments returns the chosen documents in one file. Cases that have none yet are skipped, and so are specimens among
-// papers that are still to be used.
+// documents that are still to be used.
 func (s *Service) FillDocuments(ctx context.Context, key string, choice DocumentChoice) (*document.File, error) {
 	k, err := s.DocumentKind(key)
 	if err != nil {

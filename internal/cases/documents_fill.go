@@ -11,7 +11,7 @@ import (
 	"gongzhi/internal/record"
 )
 
-// context narrows the session to the posts that see the case, which a route that names several cases cannot do.
+// scopedContext returns a context whose principal has only the posts that see the case. Routes that name several cases need it.
 func (m Loaded) context(ctx context.Context) context.Context { return access.NewContext(ctx, m.who) }
 
 // printer fills documents of one kind into a file, and opens each version of a template once.

@@ -17,17 +17,16 @@ type AnswerDoubt struct {
 	Message string `json:"message"`
 }
 
-// doubtsAmong returns the findings that are stored with an answer.
 func doubtsAmong(found []procedure.Finding) []procedure.Finding {
 	return slices.DeleteFunc(slices.Clone(found), func(f procedure.Finding) bool { return !f.Doubt })
 }
 
-// waiveReason lets an answer pass without the reason that a task asks for because of a doubt, and stores that with the answer.
-// The stage itself declares no such reason, so only the console insists on it.
+// waiveReason accepts an answer without the opinion that its task asks for because of a doubt, and adds a doubt that says so. The stage
+// itself requires no opinion, so only the console insists on one.
 func (m Loaded) waiveReason(t record.Task, a *Prepared) {
 	stage, _ := m.proc.Stage(t.Stage)
 	declared, known := stage.Option(a.Command.Answer)
-	waived := known && !declared.Opinion && m.proc.Definition == "" && t.Added == "" && t.Owner == nil
+	waived := known && !declared.Opinion && m.proc.Definition == "" && holdsStage(t)
 	if !waived || !a.action.Needs.Opinion || strings.TrimSpace(a.Input.Opinion) != "" {
 		return
 	}

@@ -10,17 +10,16 @@ import (
 	"gongzhi/procedure"
 )
 
-// KeptAnswer is what the session typed into an answer that was refused.
+// KeptAnswer is the draft saved from the user's refused answer.
 type KeptAnswer struct {
 	Opinion     string              `json:"opinion"`
 	Form        json.RawMessage     `json:"form,omitempty"`
 	Attachments []record.Attachment `json:"attachments"`
 }
 
-// formKept tells a person that a form which was refused is not lost.
 const formKept = "已填内容已保存为草稿，再次打开这件待办时还在。"
 
-// keepDraft stores what a person wrote with an action, in place of what was kept of the same task.
+// saveAnswerDraft stores the user's input as a draft, replacing an earlier draft for the same task.
 func (s *Service) keepDraft(ctx context.Context, number string, t *record.Task, w input) error {
 	written := w.command()
 	written.Case, written.Actor, written.At = number, access.From(ctx).Actor(), s.Clock.Now()
@@ -34,7 +33,7 @@ func (s *Service) keepDraft(ctx context.Context, number string, t *record.Task, 
 	return err
 }
 
-// command is the words as a draft keeps them: with the form as it was typed.
+// draftCommand returns the input as the command that a draft stores, with the form as typed.
 func (w input) command() record.Command {
 	if len(w.form) > 0 {
 		w.fields = w.form
@@ -66,7 +65,6 @@ func (s *Service) saveDraftOnRefusal(ctx context.Context, number string, t *reco
 	return &shown
 }
 
-// keptAnswer is what was kept of the session's answer to a task; nil: nothing.
 func (s *Service) keptAnswer(ctx context.Context, task string) (*KeptAnswer, error) {
 	user := access.From(ctx).User.ID
 	d, err := s.Reader.Draft(ctx, user, record.OpinionDraftID(user, task))
@@ -88,7 +86,7 @@ func (s *Service) keptAnswer(ctx context.Context, task string) (*KeptAnswer, err
 	return &KeptAnswer{Opinion: written.Opinion, Form: written.Fields, Attachments: files}, nil
 }
 
-// withForm adds to the view of a task with which form the session answers it, and what it has typed there before.
+// completeTaskView adds the task's subject and, for its holder, the prepared answer, entered values, form layout and draft.
 func (s *Service) withForm(ctx context.Context, m Loaded, v TaskView) (TaskView, error) {
 	v, err := s.withSubject(ctx, v)
 	if err == nil && v.My && v.Unfinished() {

@@ -22,9 +22,8 @@ type Export struct {
 	hidesSupplier bool
 }
 
-// Exportable returns what the session may export of a case. It must be allowed to read every private field that somebody entered; computed
-// ones that it may not read are left out. Erasure does not lift the refusal: an archive has the hashes, and those of earlier releases can
-// confirm a guess of an erased value.
+// Exportable returns what the user may export of a case. It refuses unless the user may read every private field that was entered;
+// unreadable computed fields are omitted. It also refuses after erasure, because the hashes of earlier releases can confirm a guess.
 func (s *Service) Exportable(ctx context.Context, number string) (Export, error) {
 	m, err := s.loadForReading(ctx, number)
 	if err != nil {
@@ -55,7 +54,7 @@ func (s *Service) Exportable(ctx context.Context, number string) (Export, error)
 	return x, err
 }
 
-// Filing returns the application as the archive has it.
+// Filing returns the application without hidden fields and the hashes that cover them.
 func (x Export) Filing(f record.Filing) (_ record.Filing, err error) {
 	if len(x.hidden) == 0 {
 		return f, nil
@@ -68,7 +67,7 @@ func (x Export) Filing(f record.Filing) (_ record.Filing, err error) {
 	return f, err
 }
 
-// Event returns an event as the archive has it.
+// Event returns an event without hidden fields, hidden suppliers and the hashes that cover them.
 func (x Export) Event(e procedure.Event) (procedure.Event, error) {
 	if x.hidesSupplier {
 		e = eventWithoutSupplier(e)
@@ -76,7 +75,7 @@ func (x Export) Event(e procedure.Event) (procedure.Event, error) {
 	return eventWithout(e, x.hidden)
 }
 
-// exporters names those who read every private field of the case.
+// exporterNames returns the names of the posts that may read every private field of the case.
 func (m Loaded) exporters() (names []string) {
 	if m.Case.Initiator != procedure.ResidentOf("").User {
 		names = append(names, "发起单位")

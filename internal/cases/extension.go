@@ -14,13 +14,13 @@ import (
 type Extension struct {
 	// Serves reports whether the extension applies to a procedure. A procedure has at most one.
 	Serves func(procedure.Procedure) bool
-	// Blockers returns the answers of an open task that wait for something which the module keeps.
+	// Blockers returns the answers of an open task that wait for the module's own data.
 	Blockers func(ctx context.Context, p procedure.Procedure, t record.Task) (map[procedure.Answer]Blocker, error)
-	// Complete writes what the module keeps into the form of an answer, before the intake checks it. Its findings block the answer.
+	// Complete writes the module's own data into the form of an answer, before the intake checks it. Its findings block the answer.
 	Complete func(ctx context.Context, c record.Case, t record.Task, form json.RawMessage) (json.RawMessage, []procedure.Finding, error)
 	// Detail adds the module's fields to the page of a case.
 	Detail func(ctx context.Context, d *CaseDetail) error
-	// Archive adds the documents that the module keeps to the archive of a case.
+	// Archive adds the module's documents to the archive of a case.
 	Archive func(ctx context.Context, c record.Case, a *Archive) error
 	// NoticeText completes the recorded text of a notice for display and print.
 	NoticeText func(text string) string
@@ -47,7 +47,6 @@ type FirstStep struct {
 	Link  string `json:"link" doc:"page of the console"`
 }
 
-// extension returns the extension of a procedure, or the zero value.
 func (s *Service) extension(p procedure.Procedure) Extension {
 	if i := slices.IndexFunc(s.Extensions, func(e Extension) bool { return e.Serves(p) }); i >= 0 {
 		return s.Extensions[i]
@@ -62,7 +61,7 @@ func (s *Service) blockers(ctx context.Context, p procedure.Procedure, tasks []r
 	refusedAnswers := s.Intakes[p.Kind].RefusedAnswers
 	all := map[string]map[procedure.Answer]Blocker{}
 	for _, t := range tasks {
-		if !t.Unfinished() || t.Owner != nil || t.Added != "" { // advice decides nothing
+		if !t.Unfinished() || !holdsStage(t) { // advice decides nothing
 			continue
 		}
 		all[t.ID] = map[procedure.Answer]Blocker{}

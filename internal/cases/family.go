@@ -17,7 +17,7 @@ import (
 )
 
 // OpenCase files and starts a child case. It is idempotent: the key comes from the parent, and no request can use it.
-// A refusal that the user would get is returned in Child.Refused; any error is a fault.
+// A refusal that the user would get is returned in Child.Refused; err is an internal error.
 func (s *Service) OpenCase(ctx context.Context, o procedure.Opening) (procedure.Child, error) {
 	kind, _ := s.Procedure(o.Kind)
 	child := procedure.Child{Key: o.Key, Kind: o.Kind, Name: kind.Name}
@@ -27,20 +27,19 @@ func (s *Service) OpenCase(ctx context.Context, o procedure.Opening) (procedure.
 		return child, err
 	}
 	if _, err = s.Send(ctx, stored); err != nil {
-		return child, fmt.Errorf("start %s: %w", stored.Case, err) // also when it is refused: that is a fault of ours, for the operators
+		return child, fmt.Errorf("start %s: %w", stored.Case, err) // also when it is refused: that is an internal error, for the operators
 	}
 	child.Case = stored.Case
 	return child, nil
 }
 
-// childFiling is the filing of a child: the one that is stored already, or a new one that has been checked.
 func (s *Service) childFiling(ctx context.Context, o procedure.Opening) (record.Command, error) {
 	key := o.Case + "." + o.Key
 	old, err := s.Reader.Command(ctx, key)
 	if procedure.AsError(err) == nil {
 		return old, err
 	}
-	// The parent says what lies above it: its own record may not have begun yet.
+	// o.Kinds lists the ancestors, because the parent may have no recorded events yet.
 	if slices.Contains(o.Kinds, o.Kind) || len(o.Kinds) > flow.MaxNesting {
 		return record.Command{}, procedure.Conflictf("case.nested", "事项不能互相发起，子办件最多 %d 层。请系统管理员修改事项。", flow.MaxNesting)
 	}
@@ -75,8 +74,8 @@ func (s *Service) fileChild(ctx context.Context, call idempotency.Call, o proced
 	return s.file(ctx, a)
 }
 
-// opener is whoever decided to open a case, in the post in which he did, as he is today. Whoever acted for somebody else starts nothing in
-// that person's name. The post of a merged unit has passed to its successor.
+// currentPrincipal returns the principal of an actor's user in the actor's post, and refuses if the user does not hold it today. A deputy is
+// refused too. The post of a merged unit has passed to its successor.
 func (s *Service) opener(ctx context.Context, by procedure.Actor) (*access.Principal, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
@@ -90,7 +89,8 @@ func (s *Service) opener(ctx context.Context, by procedure.Actor) (*access.Princ
 	return who.InActivePost(), err
 }
 
-// childForm is what the parent's procedure knows, with the fields that are taken from the parent's own form as it is in force.
+// buildChildForm returns the form of a child case: the one sent with an answer, or the parent's prefill with fields copied from the parent's
+// current form.
 func (s *Service) childForm(ctx context.Context, o procedure.Opening) (json.RawMessage, error) {
 	if o.Answered != "" {
 		return s.answeredForm(ctx, o.Answered)
@@ -130,7 +130,7 @@ func (s *Service) givenForm(ctx context.Context, parent string, o procedure.Pref
 	return form, nil
 }
 
-// announceEndingChildren tells whoever ends a case early which of its running children end with it.
+// announceEndingChildren adds to the hints of withdraw and terminate which running children would end with the case.
 func (s *Service) announceEndingChildren(actions []ActionView, children []record.Case, events []procedure.Event) {
 	var titles []string
 	sealable := ""
@@ -238,7 +238,6 @@ func splitRefusal(err error) (refused string, fault error) {
 	return cmp.Or(refused, procedure.FullStop(refusal.Message)), nil
 }
 
-// nameStates labels the state of each linked case in the words of its own procedure.
 func (s *Service) nameStates(f *record.Family) {
 	if f == nil {
 		return

@@ -11,8 +11,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// RepeatAnswer gives an answer of a parent in one of its children too, with all the checks that the person would meet there. It is
-// idempotent. A refusal is returned as text; any error is a fault.
+// RepeatAnswer repeats a parent's answer in a child case, with the checks that its author would meet there. It is idempotent. A refusal is
+// returned as text; err is an internal error.
 func (s *Service) RepeatAnswer(ctx context.Context, r procedure.Repetition) (refused string, err error) {
 	return splitRefusal(s.repeatAnswer(ctx, r))
 }

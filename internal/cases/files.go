@@ -59,7 +59,7 @@ func (s *Service) UsableFiles(ctx context.Context, ids []string) ([]record.Attac
 	return files, nil
 }
 
-// SeesFile returns an error unless the session may read an attachment of a case. Its uploader may, until he loses a post.
+// CheckFileAccess returns an error unless the user may read an attachment of a case. The uploader may, until losing a post.
 func (s *Service) SeesFile(ctx context.Context, a record.Attachment) error {
 	m, err := s.loadForReading(ctx, a.Case)
 	if err != nil {
@@ -70,7 +70,7 @@ func (s *Service) SeesFile(ctx context.Context, a record.Attachment) error {
 	}
 	if a.Ballot {
 		if may := s.extension(m.proc).MayReadBallotFiles; may != nil {
-			return may(access.NewContext(ctx, m.who), a.Case)
+			return may(m.context(ctx), a.Case)
 		}
 		return procedure.ErrNotFound
 	}

@@ -25,18 +25,18 @@ func WithCommonRules(intake procedure.Intake, of procedure.Procedure, units map[
 	return intake
 }
 
-// withRefused adds what the rules of all procedures refuse to what an intake has found. An intake that fails on a value out of bounds
-// is no fault: the value is refused.
+// mergeFindings adds the findings of the common rules (refused) to an intake's check. If there are any, they replace the intake's error,
+// which a value out of bounds may have caused.
 func withRefused(check procedure.Check, err error, refused []procedure.Finding) (procedure.Check, error) {
 	refused = dropRepeatedLimits(refused, check.Findings, err)
-	if err != nil || slices.ContainsFunc(check.Findings, func(f procedure.Finding) bool { return f.Level == procedure.Block }) {
+	if err != nil || slices.ContainsFunc(check.Findings, IsBlocking) {
 		// An intake refuses most unknown choices itself, under codes that programs rely on.
 		refused = slices.DeleteFunc(slices.Clone(refused), func(f procedure.Finding) bool { return f.Code == procedure.CodeChoice })
 	}
 	if err != nil && len(refused) > 0 {
 		check, err = procedure.Check{}, nil
 	}
-	check.Findings = slices.DeleteFunc(check.Findings, func(f procedure.Finding) bool { // a field is told one range, not two
+	check.Findings = slices.DeleteFunc(check.Findings, func(f procedure.Finding) bool { // report one range per field
 		return f.Code == "form.range" && slices.ContainsFunc(refused, func(r procedure.Finding) bool { return r.Field == f.Field })
 	})
 	check.Findings = slices.Insert(check.Findings, 0, refused...)
@@ -78,7 +78,7 @@ func (s *Service) fileOnce(ctx context.Context, call idempotency.Call, in CaseIn
 	})
 }
 
-// file checks and stores an application; the store gives it its number.
+// fileApplication validates and stores an application, and retries after a concurrent change. The store assigns the case number.
 func (s *Service) file(ctx context.Context, a Application) (*record.Command, error) {
 	return procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*record.Command, error) {
 		return s.fileDraftOnce(ctx, a)
@@ -104,7 +104,6 @@ func (s *Service) checkAndStore(ctx context.Context, a Application) (*record.Com
 	return s.computeAndStore(ctx, a, check)
 }
 
-// storeFiling stores an application with the warnings and the identity numbers of its check.
 func (s *Service) storeFiling(ctx context.Context, a Application, check procedure.Check) (*record.Command, error) {
 	if inherit := s.Intakes[a.Kind].Inherit; inherit != nil {
 		form, err := inherit(ctx, a.Form)

@@ -39,7 +39,7 @@ func (s *Service) fileDraftOnce(ctx context.Context, a Application) (*record.Com
 	return stored, err
 }
 
-// findClaimant returns the last command that was stored under a claim; nil: there is none, or the engine has refused it.
+// findClaimant returns the last command stored under a claim, or nil if there is none or the engine refused it.
 func (s *Service) findClaimant(ctx context.Context, subject string) (*record.Command, error) {
 	claim, err := s.Reader.Claim(ctx, subject)
 	if err != nil || claim.Command == "" {
@@ -52,7 +52,7 @@ func (s *Service) findClaimant(ctx context.Context, subject string) (*record.Com
 	return &c, nil
 }
 
-// dropDraft removes the draft of a filed application. That it stays is a nuisance, not a failure of the filing.
+// dropDraft deletes one of the user's drafts. A failure is only logged, because the filing or answer has succeeded.
 func (s *Service) dropDraft(ctx context.Context, id string) {
 	if id == "" {
 		return

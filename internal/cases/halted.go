@@ -24,7 +24,7 @@ func (s *Service) sayHalted(ctx context.Context, c record.Case) (procedure.Sente
 	return procedure.Sentence{Text: what + rest, Parts: []procedure.Phrase{{Text: what, Strong: true}, {Text: rest}}, Tone: procedure.ToneRed}, nil
 }
 
-// stuckTitles names why a case is stuck: the causes of its incidents, and what its own row says before a sweep has seen it.
+// stuckTitles returns why a case is stuck: the causes of its incidents, and the vacancy or suspension that no sweep has seen yet.
 func stuckTitles(c record.Case, incidents []record.Focus) (titles []string) {
 	for _, cause := range record.StuckCauses() {
 		own := cause == record.FocusUnmanned && c.Unmanned || cause == record.FocusSuspended && c.Suspended != nil

@@ -16,8 +16,7 @@ type CaseInput struct {
 	Preparation *PreparationRef `json:"preparation,omitempty" doc:"the assistant's filing that this one submits; the record names both"`
 }
 
-// Target is the recipient of an action: a role in a unit, or a person in a
-// unit.
+// Target is the recipient of an action: a role or a person in a unit.
 type Target struct {
 	Unit string         `json:"unit" minLength:"1" maxLength:"32"`
 	Role procedure.Role `json:"role,omitempty" maxLength:"64"`

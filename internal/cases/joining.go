@@ -108,7 +108,6 @@ func (s *Service) classOf(ctx context.Context, k record.Case) (flow.Class, error
 	return d.Classify(form), err
 }
 
-// fitJoin validates the case that an answer names as the lead case.
 func (s *Service) fitJoin(ctx context.Context, m Loaded, o Action, lead string) error {
 	switch {
 	case !o.Needs.Join && lead == "":
@@ -125,7 +124,7 @@ func (s *Service) fitJoin(ctx context.Context, m Loaded, o Action, lead string) 
 	return s.mayJoin(ctx, m, own, lead)
 }
 
-// mayJoin says why a case of a class cannot be joined to another.
+// checkLeadCase returns why m's case, whose class is own, cannot be joined to the case with the given number, or nil.
 func (s *Service) mayJoin(ctx context.Context, m Loaded, own flow.Class, number string) error {
 	desk, err := s.Reader.CaseDesk(ctx, m.who.Scope, number)
 	if err != nil && procedure.AsError(err) == nil {
@@ -165,8 +164,8 @@ func (s *Service) mayJoin(ctx context.Context, m Loaded, own flow.Class, number 
 	return nil
 }
 
-// separation is the action that undoes a joining, while the case is joined. It is for those who have held the case, for the post that
-// may pause its clocks, and for operators.
+// separateActions returns the action that undoes a joining, or nil unless the case is open and joined. Past and present holders of its
+// tasks, the post that may pause its clocks, and operators may use it.
 func (m Loaded) separation() []Action {
 	if m.Case.JoinedTo == "" || !m.Case.State.Open() {
 		return nil

@@ -9,7 +9,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// setValues returns what has been entered for the unit or period of a task, up to its stage; nil: the task is for the whole case.
+// loadSetValues returns the readable values entered so far for a task's unit or period, or nil if the task is for the whole case.
 func (s *Service) setValues(ctx context.Context, m Loaded, t record.Task) (map[string]any, error) {
 	if t.Set == (procedure.Set{}) {
 		return nil, nil
@@ -29,8 +29,8 @@ func (s *Service) setValues(ctx context.Context, m Loaded, t record.Task) (map[s
 	return values, err
 }
 
-// asTyped returns the form of a lane's refused answer as its sender typed it: the server has added what he may not read, and has moved
-// the fields of his set into a row.
+// restoreTypedForm undoes what the server did to the form of a refused answer in a lane: it removes the hidden fields that were added, and
+// copies the fields of the task's set back out of their table row.
 func (m Loaded) asTyped(t record.Task, kept json.RawMessage) (json.RawMessage, error) {
 	var form map[string]json.RawMessage
 	if stage, _ := m.proc.Stage(t.Stage); !stage.Lane.Own && len(m.proc.Tables) == 0 || json.Unmarshal(kept, &form) != nil || form == nil {

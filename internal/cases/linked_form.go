@@ -13,14 +13,14 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// A task at which a post files a child case. Its answer is stored with the child's whole form, and the parent's workflow then files that.
+// This file handles tasks whose holder files a child case. The answer stores the child's whole form, and the parent's workflow files it.
 
-// linkedAnswer is what the record keeps with such an answer.
+// linkedAnswer is the content of Command.Fields for an answer that files a child case.
 type linkedAnswer struct {
 	Linked json.RawMessage `json:"linked"`
 }
 
-// prefillOf returns what a task gives to the child that its holder files; nil: he files none.
+// childPrefill returns the prefill of the child case that a task's holder files, or nil if the task files none.
 func prefillOf(t record.Task) *procedure.Prefill {
 	for _, o := range t.Answers() {
 		if o.Opens != nil {
@@ -30,10 +30,10 @@ func prefillOf(t record.Task) *procedure.Prefill {
 	return nil
 }
 
-// checkLinked completes what was typed of a child's form with what the parent gives, and validates it as a filing by the actor.
+// checkChildForm merges the typed form of a child case with the parent's prefill, and validates it as a filing by the actor.
 func (s *Service) checkLinked(ctx context.Context, t record.Task, by procedure.Actor, typed json.RawMessage) (json.RawMessage, procedure.Check, error) {
 	opens := prefillOf(t)
-	who := access.From(ctx).InActivePost() // may be an assistant in the role of the signer, which opener would refuse
+	who := access.From(ctx).InActivePost() // may be an assistant in the role of the signer, which currentPrincipal would refuse
 	if by.For != "" || who.Disabled || who.Active.Unit != by.Unit || who.Active.Role != by.Role {
 		var err error
 		if who, err = s.opener(ctx, by); err != nil {
@@ -94,7 +94,7 @@ func withGiven(typed json.RawMessage, fromParent map[string]json.RawMessage, giv
 	return raw, changed, err
 }
 
-// linkedFields validates the form with which an answer files a child, and returns it as the record keeps it.
+// encodeChildForm validates the form with which an answer files a child case, and returns it as a linkedAnswer in JSON.
 func (s *Service) linkedFields(ctx context.Context, t record.Task, by procedure.Actor, typed json.RawMessage) (json.RawMessage, error) {
 	form, check, err := s.checkLinked(ctx, t, by, typed)
 	if err != nil {
@@ -106,7 +106,6 @@ func (s *Service) linkedFields(ctx context.Context, t record.Task, by procedure.
 	return json.Marshal(linkedAnswer{form})
 }
 
-// answeredForm returns the child's form that came with a command.
 func (s *Service) answeredForm(ctx context.Context, command string) (json.RawMessage, error) {
 	stored, err := s.Reader.Command(ctx, command)
 	if err != nil {

@@ -19,7 +19,7 @@ func (s *Service) Load(ctx context.Context, number string) (Loaded, error) {
 	if err == nil {
 		m.deadlines, err = s.Deadlines(ctx, number)
 	}
-	if err == nil && m.who.Has(procedure.Operator) { // only an operator displays one again
+	if err == nil && m.who.Has(procedure.Operator) { // only an operator republishes a notice
 		m.Notices, err = s.Reader.CaseNotices(ctx, number)
 	}
 	return m, err
@@ -67,8 +67,8 @@ func (s *Service) loadForActing(ctx context.Context, number string, read deskRea
 type Loaded struct {
 	who        *access.Principal
 	now        time.Time           // case time
-	proc       procedure.Procedure // under the rules of filed
-	filed      procedure.Filing    // its rules only; zero for a procedure that is defined as data
+	proc       procedure.Procedure // with the rules that the case was filed with
+	filed      procedure.Filing    // only the pinned rules; zero for a procedure that is defined as data
 	Case       record.Case
 	Tasks      []record.Task
 	stages     []record.Stage
@@ -76,13 +76,13 @@ type Loaded struct {
 	Notices    []record.Notice
 	blockers   map[string]map[procedure.Answer]Blocker // by task id
 	windows    windows
-	parties    []procedure.Party // whom its form names
+	parties    []procedure.Party // the parties that the form names
 	superseded []int             // see record.Desk
 	// uncomputed are the computed fields that have no value yet.
 	uncomputed []string
 	// superiors are the posts to which open tasks are reported, by task id; zero: there is none. Read for operators only.
 	superiors map[string]procedure.Holder
-	snapshot  *procedure.Snapshot // the same for the rules of who may do what; nil until somebody asks them
+	snapshot  *procedure.Snapshot // input of the permission rules; nil until withSnapshot builds it
 }
 
 // withoutSuperseded returns m with the tasks from which actions are computed.
@@ -113,7 +113,7 @@ func (m Loaded) withSnapshot() Loaded {
 	return m
 }
 
-// loadFrom is a case with its parties, as nobody in particular sees it.
+// loadFrom builds a Loaded from a desk, with its procedure and parties but without a principal.
 func (s *Service) loadFrom(ctx context.Context, desk record.Desk) (m Loaded, err error) {
 	m = Loaded{now: s.Clock.Now(), Case: desk.Case, Tasks: desk.Tasks, stages: desk.Stages, superseded: desk.Superseded}
 	if m.proc, err = s.ProcedureOf(ctx, desk.Case.Kind, desk.Case.Version); err != nil {

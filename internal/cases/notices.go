@@ -84,7 +84,8 @@ func (s *Service) displayedNotice(p procedure.Procedure, n record.Notice) record
 	return n
 }
 
-// recorded returns the opinion that an answer leaves in the event log. A notice states the facts, whatever is added to them.
+// opinionToRecord returns the opinion that an answer leaves in the event log: the default one if the user wrote none, and both for an answer
+// that publishes a notice.
 func (a Action) recorded(opinion string) string {
 	switch {
 	case strings.TrimSpace(opinion) == "":
@@ -96,7 +97,7 @@ func (a Action) recorded(opinion string) string {
 }
 
 // LogPlacement adds to the event log of a running case that one of its notices was placed in an outside medium. The caller has
-// authorised the actor. The log of a closed case is sealed and stays as it is.
+// authorised the actor. The log of a closed case stays as it is.
 func (s *Service) LogPlacement(ctx context.Context, call idempotency.Call, kase record.Case, by procedure.Actor, text string) error {
 	if !kase.State.Open() {
 		return nil

@@ -42,7 +42,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 	}
 	previews := []NoticePreview{}
 	intake := s.Intakes[m.Case.Kind]
-	if intake.Announce == nil || t.Added != "" || t.Owner != nil {
+	if intake.Announce == nil || !holdsStage(t) {
 		return previews, nil
 	}
 	form, err := s.Reader.CaseForm(ctx, m.Case.Number)
@@ -128,8 +128,8 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 	return previews, nil
 }
 
-// wouldBeRecorded is what the record will hold when the notices of an answer are written: the earlier events, this answer with its opinion, and
-// the last count with its names.
+// simulateEvents returns the events that the log would hold when an answer's notices are written: the earlier events, the answer with its
+// opinion, and the last count with its names. It also returns that count.
 func (s *Service) wouldBeRecorded(ctx context.Context, p procedure.Procedure, t record.Task, in PreviewInput) (before []procedure.Event, last *procedure.Counted, err error) {
 	answered := procedure.NewEvent(procedure.TaskAnswered, s.Clock.Now(), procedure.SystemEngine, "", procedure.Answered{Task: t.ID, Stage: t.Stage, Answer: in.Answer})
 	answered.Note = strings.TrimSpace(in.Opinion)

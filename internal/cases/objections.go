@@ -66,17 +66,17 @@ func (s *Service) TakesObjections(k record.Case, n record.Notice) bool {
 	return ObjectionPage(p, n) != "" && k.State.Open() && n.MayObject(s.Clock.Today())
 }
 
-// investigating returns the tasks of the session that investigate objections, finished ones too, unless it is recused from them.
+// investigationTasks returns the user's open and finished tasks that investigate objections, except those from which the user is recused.
 func (m Loaded) investigating() []record.Task {
 	return slices.DeleteFunc(slices.Clone(m.Tasks), func(t record.Task) bool {
 		return !slices.Contains(m.proc.Investigations, t.Stage) || !m.mine(t) || m.recusedFrom(t) != nil
 	})
 }
 
-// holdsStage is false for a helper and an added signer, who only advise.
+// isDecidingTask reports whether a task is held neither by a helper nor by an added signer, who only advise.
 func holdsStage(t record.Task) bool { return t.Added == "" && t.Owner == nil }
 
-// replying returns the task in which the session replies to objections now.
+// replyTask returns the open task in which the user may reply to objections, and whether there is one.
 func (m Loaded) replying() (record.Task, bool) {
 	for _, t := range m.investigating() {
 		if t.Unfinished() && holdsStage(t) {
@@ -86,16 +86,17 @@ func (m Loaded) replying() (record.Task, bool) {
 	return record.Task{}, false
 }
 
-// interested reports whether the case is the session's own matter. Who files a public procedure does so for a resident.
+// hasOwnInterest reports whether the user is a party to the case, filed it, or represents its filer. Filing a public procedure does not
+// count, because that is done for a resident.
 func (m Loaded) interested() bool {
 	_, filed := m.initiator()
 	represents := func(d access.Delegated) bool { return d.From == m.Case.Initiator }
-	filed = filed || m.who.User.ID == m.Case.Initiator || slices.ContainsFunc(m.who.Represents, represents) // in whatever post he is now
+	filed = filed || m.who.User.ID == m.Case.Initiator || slices.ContainsFunc(m.who.Represents, represents) // in any present post
 	return m.party() || filed && !m.proc.Public
 }
 
-// CaseObjections returns the objections of a case. Their texts are for those who investigate, the examiners, and the clerk who entered
-// one. Who objected is kept also from helpers, and from an investigator or examiner whose own matter the case is.
+// CaseObjections returns the objections of a case. Investigators, examiners and the clerk who entered an objection read its text. The
+// objector's identity is also hidden from helpers, and from investigators and examiners with an interest in the case.
 func (s *Service) CaseObjections(ctx context.Context, number string) (CaseObjections, error) {
 	out := CaseObjections{Items: []CaseObjection{}}
 	m, err := s.loadForReading(ctx, number)
@@ -170,7 +171,7 @@ func (s *Service) ReplyTo(ctx context.Context, o Objection) (string, error) {
 	return ObjectionWordsOf(c).Text, err
 }
 
-// ObjectionTaker returns the case of an objection that the session enters at the counter, and as whom it does so.
+// ObjectionTaker returns a case and the actor as which the user enters an objection at the counter. It refuses a read-only post.
 func (s *Service) ObjectionTaker(ctx context.Context, number string) (record.Case, procedure.Actor, error) {
 	m, err := s.loadForReading(ctx, number)
 	if err != nil {

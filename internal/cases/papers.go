@@ -10,11 +10,11 @@ import (
 	"gongzhi/procedure"
 )
 
-// A named paper is an attachment that a field of the form lists. It joins the case with the command that brings the form, and stays with
+// A procedure.Paper is an attachment listed in a field of the form. It joins the case with the command that brings the form, and stays with
 // that field for good, so the field decides who may open it and when it is erased.
 
-// NewPapers returns the papers of a form that the form in force does not have. Each must be usable by the session and unused, or have been
-// in the same field of this case before. number is empty for a filing.
+// NewFormAttachments returns the attachments in a form's fields that the stored form lacks. Each must be usable by the user and unused, or
+// have been in the same field of this case before. number is empty for a filing.
 func (s *Service) NewPapers(ctx context.Context, p procedure.Procedure, number string, form json.RawMessage) ([]procedure.Paper, error) {
 	papers := p.Papers(form)
 	if len(papers) == 0 {
@@ -61,7 +61,7 @@ func fieldTitle(p procedure.Procedure, field string) string {
 	return cmp.Or(titles[field], field)
 }
 
-// CopyPapers gives the form of a new case its own copies of the papers that it has from an earlier one.
+// CopyFormAttachments copies the attachments in a form taken from an earlier case, and returns the form with the ids of the copies.
 func (s *Service) CopyPapers(ctx context.Context, p procedure.Procedure, form json.RawMessage) (json.RawMessage, error) {
 	byField, copies := map[string][]string{}, map[string]any{}
 	for _, paper := range p.Papers(form) {
@@ -77,7 +77,7 @@ func (s *Service) CopyPapers(ctx context.Context, p procedure.Procedure, form js
 	return withDerived(form, copies)
 }
 
-// unreadable reports whether a file is kept from the session: a paper with its field, any other file with the answer that brought it.
+// isAttachmentHidden reports whether an attachment belongs to a hidden field or, if it belongs to none, is among the withheld ids.
 func unreadable(a record.Attachment, withheld, hidden []string) bool {
 	if a.Field != "" {
 		return slices.Contains(hidden, a.Field)
@@ -85,7 +85,7 @@ func unreadable(a record.Attachment, withheld, hidden []string) bool {
 	return slices.Contains(withheld, a.ID)
 }
 
-// withReadableFiles takes the files that the session may not read out of events, and returns the others.
+// filterEventAttachments removes the attachments that the user may not read from events, in place, and returns the readable ones.
 func (s *Service) withReadableFiles(ctx context.Context, m Loaded, events []procedure.Event, hidden []string) ([]record.Attachment, error) {
 	var ids, withheld []string
 	for _, e := range events {
@@ -109,7 +109,7 @@ func filesAmong(files []record.Attachment, ids ...string) (found []record.Attach
 	return found
 }
 
-// filedPapers is NewPapers for a filing.
+// filingAttachments returns the checked attachments in the fields of a new filing. Only procedures defined as data have any.
 func (s *Service) filedPapers(ctx context.Context, f procedure.Filing, form json.RawMessage) ([]procedure.Paper, error) {
 	if f.Definition == "" {
 		return nil, nil

@@ -62,7 +62,7 @@ func signs(who *access.Principal, p record.Preparation) bool {
 	return ok && (p.Task != "" || by.For == "")
 }
 
-// readablePreparations returns the preparations that the session has written in a post that it still holds, and those that wait for it.
+// readablePreparations returns the preparations that the user wrote in a post still held, and those that wait for the user to submit them.
 func (s *Service) readablePreparations(ctx context.Context) ([]record.Preparation, error) {
 	who := access.From(ctx)
 	all, err := s.unitPreparations(ctx)
@@ -88,7 +88,7 @@ func (s *Service) readablePreparation(ctx context.Context, id string) (record.Pr
 	return findPreparation(list, err, id)
 }
 
-// obsolete reports whether the task of a preparation was finished without it, or has gone to somebody else.
+// isObsolete reports whether the task of a preparation was finished without it, or has moved to another holder.
 func (s *Service) obsolete(ctx context.Context, p record.Preparation) (bool, error) {
 	if p.Task == "" || p.State == record.PreparationSubmitted {
 		return false, nil
@@ -139,7 +139,7 @@ func (s *Service) PreparationDesk(ctx context.Context) (*PreparationDesk, error)
 	return &desk, err
 }
 
-// HandedFile reports whether a file belongs to a preparation that waits for the session.
+// IsPreparationFile reports whether a file belongs to a preparation that the user may read.
 func (s *Service) HandedFile(ctx context.Context, id string) (bool, error) {
 	list, err := s.readablePreparations(ctx)
 	return slices.ContainsFunc(list, func(p record.Preparation) bool {
@@ -206,15 +206,14 @@ func (s *Service) handOver(ctx context.Context, p record.Preparation) (*Preparat
 	return s.preparationView(ctx, p)
 }
 
-// credit names the author of a preparation in the actor who submits it.
 func credit(a *procedure.Actor, p record.Preparation) {
 	if p.By != a.User {
 		a.Preparer, a.PreparerName = p.By, p.ByName
 	}
 }
 
-// markSubmitted tells the author that a preparation is submitted, and erases its content, which the case has now. A failure does not
-// undo the submission, and a second one is refused all the same.
+// markSubmitted marks a preparation as submitted and erases its content, which the case has now. A failure is only logged: the submission
+// stands, and a second one is still refused.
 func (s *Service) markSubmitted(ctx context.Context, p record.Preparation, number string) {
 	p.State, p.Case, p.Signer, p.At, p.Content = record.PreparationSubmitted, number, access.From(ctx).User.Title(), s.Clock.Now(), record.PreparedContent{}
 	if _, err := s.Drafts.SavePreparation(context.WithoutCancel(ctx), p); err != nil {

@@ -16,8 +16,8 @@ var errNotAssistant = procedure.Errorf(procedure.Forbidden, "preparation.not_ass
 // preparationID returns the id of a task's preparation. A task has at most one.
 func preparationID(task string) string { return idempotency.SubKey("preparation", task) }
 
-// signerOf returns the session as the holder of a task that it may prepare, or nil. A task that was given to a person by name is that
-// person's alone, and so is one that asks for a private field.
+// signerForTask returns the assistant as the holder of a task that it may prepare, or nil. Tasks assigned to a person by name, and tasks
+// that ask for a private field, cannot be prepared.
 func (m Loaded) signerOf(t record.Task) *access.Principal {
 	if !t.Unfinished() || t.Holder.User != "" || m.mine(t) || m.asksPrivate(t) {
 		return nil
@@ -30,7 +30,6 @@ func (m Loaded) signerOf(t record.Task) *access.Principal {
 	return nil
 }
 
-// asksPrivate reports whether the stage of a task asks for a field that only some posts may read.
 func (m Loaded) asksPrivate(t record.Task) bool {
 	stage, _ := m.proc.Stage(t.Stage)
 	if len(stage.Asks) == 0 {
@@ -111,8 +110,8 @@ func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail
 	return d, nil
 }
 
-// withStoredHidden gives the form of a task the stored values of the fields that the session may not read, and names them. The form of a
-// child case has none of them.
+// withStoredHidden copies the stored values of the fields that the user may not read into a task's form, and returns their names too. It
+// leaves the form of a child case unchanged.
 func (s *Service) withStoredHidden(ctx context.Context, m Loaded, t record.Task, form json.RawMessage) (_ json.RawMessage, hidden []string, err error) {
 	if prefillOf(t) != nil {
 		return form, nil, nil

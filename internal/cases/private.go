@@ -14,19 +14,19 @@ import (
 )
 
 // Some fields of a form are not for everybody who sees the case (procedure.Private). They are taken out of all that leaves the server:
-// the form with its schema and its former wordings, and the events that carry it. With them go the hashes that cover them: who knows
-// everything else could find a telephone number by trying all there are.
+// the form with its schema and its former wordings, and the events that carry it. So are the hashes that cover them: a reader
+// who knows everything else could find a telephone number by brute force.
 
-// examiners read the whole of a case: it is their duty to check how it was handled.
+// examinerRoles may read every field of a case, because it is their duty to check how it was handled.
 var examiners = []procedure.Role{procedure.Auditor, procedure.Supervision}
 
-// Examines reports whether the session reads the private fields of the case that its route names.
+// IsExaminer reports whether the user is an auditor or supervisor, who may read all private fields.
 func Examines(ctx context.Context) bool {
 	return access.From(ctx).Has(examiners...)
 }
 
-// hidden are the fields of the form that the session may not read. The applicant reads what he wrote. A computed field hides nothing
-// until it has a value.
+// hiddenFields returns the form fields that the user may not read. The applicant reads all entered fields. A computed field is hidden only
+// once it has a value.
 func (m Loaded) hidden() ([]string, error) {
 	_, applicant := m.initiator()
 	if applicant = applicant && !m.party(); applicant && len(m.proc.Computed) == 0 || m.who.Has(examiners...) {
@@ -39,7 +39,7 @@ func (m Loaded) hidden() ([]string, error) {
 		case m.recusedFrom(t) != nil:
 		case m.inPostOf(t):
 			stages = append(stages, t.Stage)
-		case t.Unfinished() && m.mine(t) && m.corrects(t): // he was handed a task in which he enters these
+		case t.Unfinished() && m.mine(t) && m.corrects(t): // the user was handed a task that asks for these fields
 			entered = append(entered, stage.Asks...)
 		}
 	}
@@ -52,7 +52,6 @@ func (m Loaded) hidden() ([]string, error) {
 	}), err
 }
 
-// uncomputed returns the computed fields of a case's form that have no value yet.
 func uncomputed(p procedure.Procedure, read func() (json.RawMessage, error)) ([]string, error) {
 	if len(p.Computed) == 0 {
 		return nil, nil
@@ -66,7 +65,7 @@ func uncomputed(p procedure.Procedure, read func() (json.RawMessage, error)) ([]
 	return slices.DeleteFunc(slices.Clone(p.Computed), func(field string) bool { return form[field] != nil }), err
 }
 
-// party reports whether the form names the session's person, or his unit, as a party. Who has filed the case himself is none.
+// isPartyToCase reports whether the form names the user, or a unit of the user, as a party. The user who filed the case is none.
 func (m Loaded) party() bool {
 	if len(m.parties) == 0 || m.who.User.ID == m.Case.Initiator {
 		return false
@@ -81,7 +80,7 @@ func (m Loaded) inPostOf(t record.Task) bool {
 	if post.Missing() {
 		post = t.Holder
 	}
-	if post.User != "" && post.Role != "" && m.mine(t) { // he has it from a person who was asked for his post, and may hold that too
+	if post.User != "" && post.Role != "" && m.mine(t) { // transferred from a named holder of a post that the user may hold too
 		if _, successor := m.who.ActorFor(procedure.Holder{Unit: post.Unit, Role: post.Role}, m.Case.Kind); successor {
 			post.User = ""
 		}
@@ -93,8 +92,8 @@ func (m Loaded) inPostOf(t record.Task) bool {
 	return acts && named && t.Added == "" && by.Role != procedure.Service // a system gets private fields only through a call
 }
 
-// staysPrivate tells whoever transfers a task, and whoever asks for help or a signature, which fields do not go with it; empty: its post
-// reads none that others do not.
+// privateFieldNotes returns the hints that name the private fields which do not go with a task: one for a transfer, one for asking a helper
+// or a signer. They are empty if the task's post reads no private field.
 func (m Loaded) staysPrivate(t record.Task) (transferred, shared string) {
 	all, _ := m.proc.Hidden(nil) // a layout that cannot be read fails the page of the case
 	if all = slices.DeleteFunc(all, func(field string) bool { return slices.Contains(m.uncomputed, field) }); len(all) == 0 {
@@ -118,17 +117,7 @@ func (m Loaded) staysPrivate(t record.Task) (transferred, shared string) {
 	return note(slices.Concat(hidden, stage.Asks)), note(hidden)
 }
 
-// keepHidden gives a form that was sent the stored values of the fields that its sender may not read: he neither clears them by leaving
-// them out, nor learns from a refusal whether a guess was right.
-func (m Loaded) keepHidden(stored, sent json.RawMessage) (json.RawMessage, error) {
-	hidden, err := m.hidden()
-	if err != nil {
-		return sent, err
-	}
-	return copyFields(stored, sent, hidden)
-}
-
-// copyFields gives a form that was sent the stored values of some fields.
+// copyFields returns sent with the stored values of the given fields.
 func copyFields(stored, sent json.RawMessage, fields []string) (json.RawMessage, error) {
 	var was, form map[string]json.RawMessage
 	if len(fields) == 0 || json.Unmarshal(stored, &was) != nil || json.Unmarshal(sent, &form) != nil || form == nil {
@@ -143,7 +132,7 @@ func copyFields(stored, sent json.RawMessage, fields []string) (json.RawMessage,
 	return json.Marshal(form)
 }
 
-// readable is what the session may read of an application and its files.
+// filterFiling removes the hidden fields and the attachments that the user may not read from a filing.
 func (s *Service) readable(ctx context.Context, m Loaded, v FilingView, hidden []string) (FilingView, error) {
 	withheld, err := s.withheldFiles(ctx, m, hidden)
 	if err != nil {
@@ -153,7 +142,6 @@ func (s *Service) readable(ctx context.Context, m Loaded, v FilingView, hidden [
 	return v.without(hidden)
 }
 
-// without takes fields out of an application.
 func (v FilingView) without(fields []string) (FilingView, error) {
 	if len(fields) == 0 {
 		return v, nil
@@ -170,7 +158,6 @@ func (v FilingView) without(fields []string) (FilingView, error) {
 	return v, err
 }
 
-// versionsWithout takes fields and the hash out of each version of a form.
 func versionsWithout(versions []record.FormVersion, fields []string) (_ []record.FormVersion, err error) {
 	versions = slices.Clone(versions)
 	for i := range versions {
@@ -183,7 +170,6 @@ func versionsWithout(versions []record.FormVersion, fields []string) (_ []record
 	return versions, nil
 }
 
-// schemaWithout takes fields out of the schema of a form: whoever fills in the rest is not asked for them.
 func schemaWithout(schema json.RawMessage, fields []string) (json.RawMessage, error) {
 	return edit(schema, func(name string, v json.RawMessage) (json.RawMessage, error) {
 		var required []string
@@ -197,8 +183,7 @@ func schemaWithout(schema json.RawMessage, fields []string) (json.RawMessage, er
 	})
 }
 
-// withheld are the files of an event that the session may not read: those that came in with fields that are hidden from it, as the report of
-// those who judge offers does.
+// withheldEventFiles returns the attachments of an answer whose stage asks for a hidden field, such as the report on the offers.
 func (m Loaded) withheld(e procedure.Event, hidden []string) []string {
 	var p procedure.Answered
 	if len(hidden) == 0 || e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &p) != nil {
@@ -211,7 +196,7 @@ func (m Loaded) withheld(e procedure.Event, hidden []string) []string {
 	return e.Files
 }
 
-// withheldFiles are those of the whole case.
+// withheldFiles returns the ids that withheldEventFiles finds in all events of the case.
 func (s *Service) withheldFiles(ctx context.Context, m Loaded, hidden []string) (ids []string, err error) {
 	if len(hidden) == 0 {
 		return nil, nil
@@ -223,8 +208,8 @@ func (s *Service) withheldFiles(ctx context.Context, m Loaded, hidden []string) 
 	return ids, err
 }
 
-// eventWithout takes fields of the form out of an event: the first holds what the workflow knows of them, an answer the form as corrected
-// or the names of fields that are wrong.
+// eventWithout removes fields from the facts of a start event or from the form of an answer, and clears the hashes of any event. Without
+// fields it changes nothing.
 func eventWithout(e procedure.Event, fields []string) (procedure.Event, error) {
 	if len(fields) == 0 {
 		return e, nil
@@ -233,40 +218,28 @@ func eventWithout(e procedure.Event, fields []string) (procedure.Event, error) {
 	var err error
 	switch e.Type {
 	case procedure.CaseStarted:
-		e.Data, err = edit(e.Data, func(name string, v json.RawMessage) (json.RawMessage, error) {
-			if name == "filing" {
-				return omitWithin(v, "facts", fields)
-			}
-			return v, nil
-		})
+		e.Data, err = omit(e.Data, fields, "filing", "facts")
 	case procedure.TaskAnswered:
 		e.Fields, err = omit(e.Fields, fields)
 	}
 	return e, err
 }
 
-// omit leaves members out of a JSON object.
-func omit(object json.RawMessage, names []string) (json.RawMessage, error) {
+// omit removes members from a JSON object, or from the nested object at path.
+func omit(object json.RawMessage, names []string, path ...string) (json.RawMessage, error) {
 	return edit(object, func(name string, v json.RawMessage) (json.RawMessage, error) {
-		if slices.Contains(names, name) {
+		switch {
+		case len(path) == 0 && slices.Contains(names, name):
 			return nil, nil
+		case len(path) > 0 && name == path[0]:
+			return omit(v, names, path[1:]...)
 		}
 		return v, nil
 	})
 }
 
-// omitWithin leaves members out of an object within another.
-func omitWithin(object json.RawMessage, of string, names []string) (json.RawMessage, error) {
-	return edit(object, func(name string, v json.RawMessage) (json.RawMessage, error) {
-		if name == of {
-			return omit(v, names)
-		}
-		return v, nil
-	})
-}
-
-// edit rewrites the members of a JSON object in their order, on which the page of a form rests; a member that becomes nil is left out.
-// What is no object stays as it is.
+// editMembers rewrites the members of a JSON object and keeps their order, on which the form's layout depends. A member that becomes nil is
+// omitted. A value that is no object is returned unchanged.
 func edit(object json.RawMessage, change func(name string, v json.RawMessage) (json.RawMessage, error)) (json.RawMessage, error) {
 	if !bytes.HasPrefix(bytes.TrimSpace(object), []byte("{")) {
 		return object, nil

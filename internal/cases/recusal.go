@@ -20,13 +20,13 @@ type HandedTask struct {
 	Named   bool   `json:"named,omitempty" doc:"he holds it by name; otherwise it goes with its post"`
 	Pending bool   `json:"pending,omitempty" doc:"it is transferred when the engine answers"`
 	Refused string `json:"refused,omitempty" doc:"why it has stayed with him"`
-	Unit    string `json:"-"` // of its holder, or the successor of that
+	Unit    string `json:"-"` // the holder's unit, or its successor
 }
 
 // This file enforces recusal (回避) on requests: who may not act on a task, and to whom it may not be given.
 // seating.go reassigns the tasks.
 
-// parties are those whom the form of a case names. It reads nothing unless a stage of the procedure excludes somebody.
+// loadParties returns the parties that a case's form names. It reads nothing unless a stage of the procedure excludes parties.
 func (s *Service) parties(ctx context.Context, kind procedure.Procedure, number string, read func() (json.RawMessage, error)) ([]procedure.Party, error) {
 	if !slices.ContainsFunc(kind.Stages, func(s procedure.Stage) bool { return len(s.Excludes) > 0 }) {
 		return nil, nil
@@ -46,7 +46,6 @@ func (s *Service) parties(ctx context.Context, kind procedure.Procedure, number 
 	return s.withFormerStaff(ctx, number, parties)
 }
 
-// recusal is who must stay out of a stage of the case.
 func (m Loaded) recusal(name string) procedure.Recusal {
 	stage, known := m.proc.Stage(name)
 	if !known {
@@ -62,7 +61,7 @@ func (m Loaded) recusal(name string) procedure.Recusal {
 	return r
 }
 
-// communityAuthors are those who have answered a task for a community. They stay recused from judging its election after they have left it.
+// communityAuthors returns the users who answered a task for a community. They stay recused from judging its election after they leave it.
 func (m Loaded) communityAuthors() (parties []procedure.Party) {
 	for _, t := range m.Tasks {
 		if post := t.Post(); t.State == record.TaskDone && t.Added == "" && post.Role.Level() == procedure.Community && t.Holder.Unit == post.Unit {
@@ -72,7 +71,6 @@ func (m Loaded) communityAuthors() (parties []procedure.Party) {
 	return parties
 }
 
-// lastAnswered returns the task of a stage that was answered last, or the zero value.
 func (m Loaded) lastAnswered(stage string) record.Task {
 	var last record.Task
 	for _, t := range m.Tasks {
@@ -83,7 +81,7 @@ func (m Loaded) lastAnswered(stage string) record.Task {
 	return last
 }
 
-// answeredBy returns the person who answered a task, and the one for whom he acted.
+// answerersAsParties returns the user who answered a task, and the user represented by that answer.
 func answeredBy(t record.Task) (parties []procedure.Party) {
 	for _, user := range []string{t.ActorUser, t.ActorFor} {
 		if user != "" {
@@ -93,7 +91,7 @@ func answeredBy(t record.Task) (parties []procedure.Party) {
 	return parties
 }
 
-// postOf is the post whose task it is; that of an added signer belongs to the post that added him.
+// assignedPost returns the post to which a stage gave a task. For an added signer it is the post of the parent task.
 func postOf(tasks []record.Task, t record.Task) procedure.Holder {
 	if t.Parent == "" {
 		return t.Post()
@@ -112,7 +110,8 @@ func personIn(user, name string, posts []record.Post) procedure.Person {
 	return p
 }
 
-// recusedAs refuses the session's person, or the one for whom he acts, where either is excluded. All their posts count, not only the active one.
+// checkStageRecusal returns a refusal if the user, a holder of its token or the represented user is excluded from a stage. All their posts
+// count, not only the active one.
 func (m Loaded) recusedAs(by procedure.Actor, stage, postUnit string) *procedure.Error {
 	r := m.recusal(stage)
 	s, _ := m.proc.Stage(stage)
@@ -135,7 +134,6 @@ func (m Loaded) recusedAs(by procedure.Actor, stage, postUnit string) *procedure
 	return nil
 }
 
-// recusedFrom says why the session may not work on a task; nil: it may.
 func (m Loaded) recusedFrom(t record.Task) *procedure.Error {
 	return m.recusedAs(m.as(t), t.Stage, postOf(m.Tasks, t).Unit)
 }
@@ -144,8 +142,8 @@ func (m Loaded) recusedFrom(t record.Task) *procedure.Error {
 var deciding = []procedure.Action{procedure.ActAnswer, procedure.ActTransfer, procedure.ActDelegate, procedure.ActAddBefore, procedure.ActAddAfter,
 	procedure.ActRemoveSigner, procedure.ActSendBack}
 
-// barred returns why the session may not do something that the snapshot allows. Only the server makes these checks,
-// not the workflow.
+// checkServerRules returns why a command on a task is refused by the checks that only the server makes, not the workflow: recusal, and
+// limits on transfers and added signers.
 func (m Loaded) barred(c procedure.Command) *procedure.Error {
 	i := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.ID == c.Task })
 	if i < 0 || !slices.Contains(deciding, c.Action) {
@@ -182,7 +180,6 @@ func (s *Service) Recused(ctx context.Context, number, stage string) error {
 	return nil
 }
 
-// seating decides who may act on a stage of the case today.
 func (s *Service) seating(m Loaded, name string, staffing procedure.Staffing) procedure.Seating {
 	stage, _ := m.proc.Stage(name)
 	return procedure.Seating{Staffing: staffing, District: m.Case.District, Initiator: m.Case.Unit, Day: s.Clock.Today(), Recusal: m.recusal(name),
@@ -202,8 +199,8 @@ func fitLevel(to *procedure.Addressee, c procedure.Command) error {
 		c.Target.UnitName, c.Level.Title(), to.Role.Title(), want.Title(), c.Level.Title())
 }
 
-// fitTarget refuses to give a task to a party, or to a post that only parties hold. An answer that names somebody gives him the stages
-// that are held by whoever is named.
+// checkTarget refuses to give a task to a party to the case, or to a post that only parties hold. For an answer that names a target, it
+// checks the stages that the target would hold.
 func (s *Service) fitTarget(ctx context.Context, m Loaded, t record.Task, c procedure.Command) error {
 	if c.Target == nil {
 		return nil
@@ -234,7 +231,7 @@ func (s *Service) fitTarget(ctx context.Context, m Loaded, t record.Task, c proc
 	return nil
 }
 
-// FitSuccessor is fitTarget for a task that an administrator hands over (交接). He need not see the case.
+// CheckSuccessor applies checkTarget to a task that an administrator hands over (交接). The administrator need not see the case.
 func (s *Service) FitSuccessor(ctx context.Context, h HandedTask, to procedure.Holder) error {
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, h.Case)
 	if err != nil {

@@ -9,9 +9,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// What the routes for residents need of a case: objections to a notice.
-
-// Objection is one objection to a notice of a case. The commands of its events have the words.
+// Objection is one objection to a notice of a case. Its text and the reply are stored in the commands of its events.
 type Objection struct {
 	procedure.Objected
 	Raised   procedure.Event

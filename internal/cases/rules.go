@@ -22,7 +22,6 @@ func (s *Service) InForce(ctx context.Context, district string, list ...procedur
 	return under, err
 }
 
-// pinned returns m with the rules that its case was filed with.
 func (s *Service) pinned(ctx context.Context, m Loaded) (_ Loaded, err error) {
 	if m.proc.Pack == "" {
 		return m, nil

@@ -10,7 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// stagesDone are the days on which stages ended. The last round says whether a stage is done; see also Procedure.DoneNeedsAnswer.
+// stageEndDays returns the day on which each stage ended, and the day of filing under "". The last round decides whether a stage is done;
+// see also Procedure.DoneNeedsAnswer.
 func stagesDone(kind procedure.Procedure, c record.Case, stages []record.Stage) map[string]calendar.Date {
 	done := map[string]calendar.Date{"": calendar.DateOf(c.StartedAt)}
 	for _, stage := range stages {
@@ -73,8 +74,8 @@ func (s *Service) FiledForm(ctx context.Context, number string) (procedure.Filin
 	return filed, current, err
 }
 
-// marks say of each day of a plan whether it is over. What comes before a stage that is finished was not forgotten, and a day on which
-// nobody has to do anything only passes.
+// markDays returns the steps of a plan by day, each with its state and risk. A step without a stage is done once its day has passed or a
+// later stage has finished.
 func marks(plan procedure.DayPlan, done map[string]calendar.Date, today calendar.Date) []DayMark {
 	steps := plan.Steps
 	last := -1

@@ -47,8 +47,8 @@ func (s Scheduler) Run(ctx context.Context) error {
 	return failed
 }
 
-// runOne handles the latest period of a definition, and no earlier one, so that a long stop brings no flood. A setting keeps the last period
-// that was handled: a unit that is created later, and a definition that is restored later, begin with the next.
+// fileLatestPeriod files the cases of a definition's latest period only, so that a long outage brings no flood. A setting stores the last
+// period that was handled: a unit created later, or a definition restored later, begins with the next one.
 func (s Scheduler) runOne(ctx context.Context, p procedure.Procedure, published *flow.Published) error {
 	cal, err := s.Cases.Reader.Calendar(ctx, "")
 	if err != nil {
@@ -105,7 +105,6 @@ func scheduledUnits(s *flow.Schedule, p procedure.Procedure, units map[string]re
 	return codes
 }
 
-// successor follows the mergers of a unit to their end.
 func successor(units map[string]record.Unit, code string) string {
 	for units[code].MergedInto != "" {
 		code = units[code].MergedInto

@@ -42,7 +42,7 @@ func (s *Service) StaffChanged(ctx context.Context) {
 	}
 }
 
-// formChanged follows an answer that has changed the form of a case, which may name other parties now.
+// reseatAfterFormChange reconciles the open tasks of a case whose form may now name other parties. A failure is only logged.
 func (s *Service) formChanged(ctx context.Context, number string) {
 	if err := s.reseatCase(ctx, number, s.People); err != nil {
 		s.Logger.WarnContext(ctx, "open tasks are not reseated yet", "case", number, "error", err)
@@ -118,8 +118,8 @@ func (s *Service) reseatCase(ctx context.Context, number string, staffing proced
 	return nil
 }
 
-// sendSeats stores and sends a change. Its id follows from what it changes, so that it is carried out once whoever finds it; one that
-// the case refuses is tried again on the next day, or when the case has moved.
+// sendReseat stores and sends a reseat command. Its id is derived from its content, so it runs once even if several processes find it. A
+// refused one is tried again on the next day, or when the case has moved.
 func (s *Service) sendSeats(ctx context.Context, c procedure.Command) error {
 	seats, err := json.Marshal(c.Seats)
 	if err != nil {
@@ -142,7 +142,7 @@ func (s *Service) sendSeats(ctx context.Context, c procedure.Command) error {
 	return s.Commands.SettleCommand(ctx, key, record.CommandEnd{State: record.CommandDone}) // one that only queues a signer has no event
 }
 
-// seatChanges are the commands that bring the tasks of a case in line with the people.
+// seatChanges returns the reseat commands that reconcile a case's tasks with today's posts and parties.
 func (s *Service) seatChanges(ctx context.Context, desk record.Desk, staffing procedure.Staffing) ([]procedure.Command, error) {
 	m, err := s.loadFrom(ctx, desk)
 	if err != nil {
@@ -173,7 +173,7 @@ func (s *Service) seatChanges(ctx context.Context, desk record.Desk, staffing pr
 	return changes, nil
 }
 
-// round gives the posts that have, or had, a task in the round of another, and tells whether the round is still open.
+// postsInRound returns the posts that have or had a task in t's round, and whether the round is still open.
 func (m Loaded) round(t record.Task) (posts []procedure.Holder, open bool) {
 	for _, o := range m.Tasks {
 		if o.Stage != t.Stage || o.Round != t.Round || o.Lane != t.Lane {
@@ -191,7 +191,7 @@ func (m Loaded) round(t record.Task) (posts []procedure.Holder, open bool) {
 	return posts, open
 }
 
-// newPosts are the units or people that have got the post of a stage which opened when none had it, or too few.
+// assignNewHolders returns assignments for the units or people that have gained the post of a stage which opened with too few holders.
 func (s *Service) newPosts(ctx context.Context, m Loaded, seating procedure.Seating, t record.Task) ([]procedure.Assignment, error) {
 	stage, _ := m.proc.Stage(t.Stage)
 	seated, open := m.round(t)
@@ -221,10 +221,10 @@ func (m Loaded) newcomer(ctx context.Context, seating procedure.Seating, t recor
 	return len(people) > 0 && !slices.ContainsFunc(people, func(p procedure.Person) bool { return p.Since <= t.Day }), err
 }
 
-// restored is the recused post whose task a substitute holds, once somebody in that post can act; otherwise nil. A task that the
-// substitute has handed on, or for which he awaits a signer, stays.
+// postToRestore returns the recused post whose task a substitute holds, if a holder of that post can act again; otherwise nil. A task that
+// the substitute has transferred, or that awaits a signer, stays where it is.
 func (m Loaded) restored(ctx context.Context, seating procedure.Seating, t record.Task) (*procedure.Holder, error) {
-	if t.Recused == nil || t.State != record.TaskOpen || t.Added != "" || t.Owner != nil || !t.Holder.Same(t.Post()) {
+	if t.Recused == nil || t.State != record.TaskOpen || !holdsStage(t) || !t.Holder.Same(t.Post()) {
 		return nil, nil
 	}
 	from := t.Recused.From
@@ -238,7 +238,8 @@ func (m Loaded) restored(ctx context.Context, seating procedure.Seating, t recor
 	return &from, nil
 }
 
-// changedHolder says what has changed about the holder of an open task; nothing when its row is right.
+// reassignTask returns the assignment that brings an open task up to date with vacancies and recusals, or nil if nothing changed. taken are
+// the substitutes already chosen for other tasks.
 func (m Loaded) changedHolder(ctx context.Context, seating procedure.Seating, t record.Task, taken []procedure.Holder) ([]procedure.Assignment, error) {
 	switch restored, err := m.restored(ctx, seating, t); {
 	case err != nil:

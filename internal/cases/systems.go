@@ -32,7 +32,6 @@ func FitsSystem(p procedure.Procedure, unit record.Unit) *procedure.Error {
 	return nil
 }
 
-// systemMayStart returns why a service account may not start a procedure, or nil.
 func systemMayStart(a record.ServiceAccount, p procedure.Procedure) *procedure.Error {
 	switch {
 	case !a.Has(record.ScopeStart):
@@ -95,7 +94,6 @@ func (s *Service) startReferenced(ctx context.Context, call idempotency.Call, in
 	return s.Begin(ctx, *stored, "")
 }
 
-// fileContents returns the sorted hashes of the caller's files.
 func (s *Service) fileContents(ctx context.Context, ids []string) (hashes []string, err error) {
 	files, err := s.UsableFiles(ctx, ids)
 	for _, f := range files {

@@ -76,20 +76,17 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 		}
 		if t.Unfinished() {
 			row.Halted = slices.Contains(stuck[t.Case], record.FocusFault)
-			for _, option := range t.Answers() {
-				o := m.answer(t, option)
-				if option.Effect != procedure.Back {
+			for i, o := range m.answerActions(t) {
+				if t.Answers()[i].Effect != procedure.Back {
 					row.Actions = append(row.Actions, o.ActionView)
 				}
 			}
-			markMain(row.Actions, t.Answers())
 		}
 		rows.Items = append(rows.Items, row)
 	}
 	return &rows, nil
 }
 
-// taskView is a task as the session sees it: whether it is one's own, and for whom one would answer.
 func (s *Service) taskView(m Loaded, t record.Task, cal *calendar.Calendar) TaskView {
 	t = known(cal, t)
 	v := TaskView{Task: t}
@@ -106,7 +103,8 @@ func (s *Service) taskView(m Loaded, t record.Task, cal *calendar.Calendar) Task
 	return v
 }
 
-// asked is what the holder of a task must know first: what he was asked, or why the case was sent to him.
+// requestToHolder returns the message that came with a task: the request of the user who passed it on, or the opinion of the answer that
+// sent the case here. It returns nil if there is none.
 func (m Loaded) asked(t record.Task) *Asked {
 	if h := t.Handed; h != nil {
 		return &Asked{By: h.By, How: h.How.Title(), Text: h.Text}
@@ -131,18 +129,6 @@ func (m Loaded) asked(t record.Task) *Asked {
 		return nil
 	}
 	return &Asked{By: last.ActorName, How: last.Label, Text: last.Opinion, Disputed: last.Disputed}
-}
-
-// markMain marks the primary action of a row: the first answer that moves the case forward.
-func markMain(actions []ActionView, options []procedure.Option) {
-	for i := range actions {
-		for _, o := range options {
-			if o.Answer == actions[i].Answer && o.Effect == procedure.Forward && !o.Danger && actions[i].Allowed {
-				actions[i].Main = true
-				return
-			}
-		}
-	}
 }
 
 // Task returns a task with the actions that the session has on it.
@@ -174,7 +160,6 @@ func (s *Service) Task(ctx context.Context, id string) (*TaskDetail, error) {
 	return &TaskDetail{Task: v, Sentence: s.sayTask(t, disabled, m.deadlines, cal), Actions: views(shown(m.TaskActions(t), m.who))}, err
 }
 
-// sayTask says who is responsible for a task, or how it ended.
 func (s *Service) sayTask(t record.Task, disabled bool, deadlines []record.Deadline, cal *calendar.Calendar) procedure.Sentence {
 	if t.Unfinished() {
 		p := s.pending(t, cal)
@@ -192,7 +177,7 @@ func (s *Service) sayTask(t record.Task, disabled bool, deadlines []record.Deadl
 	return procedure.Sentence{Text: text, Parts: []procedure.Phrase{{Text: text}}, Tone: procedure.ToneDone}
 }
 
-// standingOf is a paused clock as the sentence needs it.
+// pauseOf converts a paused deadline to the input of a status sentence.
 func standingOf(d record.Deadline, now time.Time, cal *calendar.Calendar) *procedure.Standing {
 	st := &procedure.Standing{Who: d.WaitFor, For: procedure.GroundTitle(d.Ground), Basis: d.Basis.Text, Left: d.Deadline.Left(cal, now)}
 	if n := len(d.Deadline.Pauses); n > 0 {
@@ -201,7 +186,7 @@ func standingOf(d record.Deadline, now time.Time, cal *calendar.Calendar) *proce
 	return st
 }
 
-// escalatedAt is when the superior was told about a task: the moment is in the record only.
+// escalatedAt returns when a task was last escalated to the superior, or nil. Only the event log has that time.
 func (s *Service) escalatedAt(ctx context.Context, t record.Task) (*time.Time, error) {
 	var last *time.Time
 	const page = 500
@@ -227,7 +212,7 @@ func (s *Service) escalatedAt(ctx context.Context, t record.Task) (*time.Time, e
 	}
 }
 
-// withSubject names, for its holder, whom an open task is about.
+// withSubject appends the name of the person that an open task is about to its subject, if the user holds the task.
 func (s *Service) withSubject(ctx context.Context, v TaskView) (TaskView, error) {
 	nameSubject := s.Intakes[v.Kind].NameSubject
 	if nameSubject == nil || !v.My || !v.Unfinished() || v.Added != "" || v.Owner != nil {

@@ -16,16 +16,16 @@ type AccountNote struct {
 	Warning bool   `json:"warning,omitempty" doc:"one person could have used both accounts, or could now"`
 }
 
-// pairing is the earlier acts that must be other people's than an answer.
+// twoPersonStep is a step that needs two people, with the earlier acts that another person must have done.
 type pairing struct {
 	step    access.Step
 	earlier []record.Act
 }
 
-// pairingOf returns whose work an answer confirms or countersigns, and how strict the step is.
+// twoPersonStepOf returns the acts that an answer confirms or countersigns, and how strictly the step is checked.
 func (m Loaded) pairingOf(t record.Task, c procedure.Command) pairing {
 	p := pairing{step: access.Step{Title: t.Title, Case: t.Case, Unit: m.Case.Unit}}
-	if c.Action != procedure.ActAnswer || c.Answer == procedure.Return || t.Owner != nil || t.Added != "" { // advice decides nothing
+	if c.Action != procedure.ActAnswer || c.Answer == procedure.Return || !holdsStage(t) { // advice decides nothing
 		return p
 	}
 	add := func(o record.Task) {
@@ -52,13 +52,13 @@ func (m Loaded) pairingOf(t record.Task, c procedure.Command) pairing {
 	return p
 }
 
-// strictnessTowardsApplicant says how far the holder of a stage must be another person than the applicant. A witness of a vote must be in
-// full. Elsewhere recusal is a rule against conflicts of interest, and the step is only marked.
+// strictnessTowardsApplicant returns how strictly a stage's holder must be another person than the applicant. It is enforced only for a
+// witness of a vote. Elsewhere recusal guards against conflicts of interest, and the step is only marked.
 func (m Loaded) strictnessTowardsApplicant(t record.Task, stage procedure.Stage) access.Strictness {
 	switch {
 	case stage.Seat.Role != procedure.Witness:
 		return access.RefuseNever
-	case t.Sign.Cosigned(), m.proc.Definition != "" && !stage.Corrects: // he signs, and enters no count
+	case t.Sign.Cosigned(), m.proc.Definition != "" && !stage.Corrects: // the witness signs, and enters no count
 		return access.RefuseResets
 	}
 	return access.RefuseAlways
@@ -97,7 +97,8 @@ func (m Loaded) admitsNewAccounts(title string) bool {
 	})
 }
 
-// warnOfEnterers warns, while a vote or an election runs, that those who will enter its ballots do not count as two people yet.
+// ballotEntryNotes returns a warning, while a poll or an election runs, if the accounts that will enter its ballots do not count as two
+// people yet.
 func (s *Service) warnOfEnterers(ctx context.Context, m Loaded) ([]AccountNote, error) {
 	if len(m.proc.Witnesses) == 0 || !m.Case.State.Open() {
 		return nil, nil

@@ -31,7 +31,6 @@ func allDisabled(users []record.User) bool {
 	return len(users) > 0 && !slices.ContainsFunc(users, func(u record.User) bool { return !u.Disabled })
 }
 
-// disabled reports whether a task is unmanned because the accounts of its holders are disabled.
 func (s *Service) disabled(ctx context.Context, t record.Task) (bool, error) {
 	if !t.Unmanned {
 		return false, nil
@@ -40,9 +39,9 @@ func (s *Service) disabled(ctx context.Context, t record.Task) (bool, error) {
 	return allDisabled(users), err
 }
 
-// withCause rewords the text of an event that found a task unmanned. The workflow records two possible causes, and the posts of that day
-// tell which it was. The text stays if one of that day's holders can act now: he may have been appointed or enabled since.
-// A closed case reads as it was recorded, since merges and appointments go on changing the posts of past days.
+// specifyUnmannedCause rewords the text of a TaskUnmanned event, which records two possible causes, with the one that applied on that day.
+// The text stays if a holder of that day can act now, having perhaps been appointed or enabled since. It also stays in a closed case,
+// because merges and appointments go on changing the posts of past days.
 func (s *Service) withCause(ctx context.Context, m Loaded, e procedure.Event, text string) (string, error) {
 	var p procedure.Tasked
 	if e.Type != procedure.TaskUnmanned || !m.Case.State.Open() || json.Unmarshal(e.Data, &p) != nil {

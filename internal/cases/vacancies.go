@@ -9,7 +9,6 @@ import (
 	"gongzhi/procedure"
 )
 
-// vacancies returns a warning for each vacant post at which a filing would stop.
 func (s *Service) vacancies(ctx context.Context, kind procedure.Kind, who procedure.Filer, form json.RawMessage) (procedure.Findings, error) {
 	units := access.From(ctx).Units()
 	roster, err := vacancy.Load(ctx, s.People, units, who.District, s.Clock.Today())

@@ -121,15 +121,15 @@ type Needs struct {
 	ReturnTo   []StageRef  `json:"return_to,omitempty"`
 	Ground     []Ground    `json:"ground,omitempty"`
 	Removable  []TaskRef   `json:"removable,omitempty"`
-	Days       int         `json:"days,omitempty"`     // of an extension: at most so many
-	Period     string      `json:"period,omitempty"`   // which is the period itself: 5 个工作日
-	Notice     []NoticeRef `json:"notice,omitempty"`   // one of which is displayed again, for at most so many days
+	Days       int         `json:"days,omitempty"`     // the longest extension or display
+	Period     string      `json:"period,omitempty"`   // Days in words: 5 个工作日
+	Notice     []NoticeRef `json:"notice,omitempty"`   // the notices that can be displayed again
 	Form       bool        `json:"form,omitempty"`     // the application itself can be corrected with the answer
 	Disputed   bool        `json:"disputed,omitempty"` // the answer can name fields of the application that are wrong
-	Least      int         `json:"least,omitempty"`    // days of a display: fewer do not mend what it is for
+	Least      int         `json:"least,omitempty"`    // the fewest days of display that repair the defect
 	Told       bool        `json:"told,omitempty"`     // the resident reads the opinion
 	Revises    bool        `json:"revises,omitempty"`  // the answer is there to change the form, and the others of its task leave it alone
-	Join       bool        `json:"join,omitempty"`     // one of the task's duplicates
+	Join       bool        `json:"join,omitempty"`     // the answer must name the case to join
 	// Opens is the procedure of a child case. The answer comes with its form, which /tasks/{id}/check validates.
 	Opens procedure.Kind `json:"opens,omitempty"`
 	// To limits the target of an answer (派单): the post, and the levels of the units that have it.
@@ -203,7 +203,7 @@ func VerificationOf(found record.Verification) Verification {
 	return v
 }
 
-// Broken is one event that does not fit the chain.
+// Broken is an event at which the hash chain is broken.
 type Broken struct {
 	Seq int64  `json:"seq"`
 	Why string `json:"why"`

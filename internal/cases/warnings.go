@@ -31,8 +31,7 @@ func rewritesApplication(stage procedure.Stage) bool {
 	return slices.Contains(stage.Writes, procedure.Application)
 }
 
-// warnings returns what the applicant was warned of in the last version of the application that he wrote, and what has changed
-// outside the case since.
+// loadWarnings returns the warnings of the applicant's last version of the form, and the findings of a recheck of the open tasks.
 func (s *Service) warnings(ctx context.Context, m Loaded, filing record.Filing) ([]procedure.Finding, error) {
 	command, err := s.Reader.Command(ctx, m.lastApplication(filing))
 	if err != nil && procedure.AsError(err) == nil { // a command that is not stored has no warnings
@@ -76,7 +75,6 @@ func (s *Service) recheckApproval(ctx context.Context, t record.Task, c procedur
 	return err
 }
 
-// lastApplication returns the command that filed or last corrected an application.
 func (m Loaded) lastApplication(filing record.Filing) string {
 	for i, v := range slices.Backward(filing.Versions) {
 		stage, _ := m.proc.Stage(v.Stage)

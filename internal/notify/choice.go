@@ -57,7 +57,7 @@ type Choice struct {
 	Digest   bool      `json:"digest"`
 	// Follow adds the channels that the district has set for each kind of message. Preferences of earlier releases lack it.
 	Follow bool `json:"follow,omitempty"`
-	// Workplace is the person's account in the workplace app. It is not his to choose: see With.
+	// Workplace is the person's account in the workplace app. An administrator sets it: see WithContact.
 	Workplace string `json:"-"`
 	// Unknown means that the app has refused the last message to that account.
 	Unknown bool `json:"-"`
@@ -77,7 +77,7 @@ func Unchosen() Choice {
 	return c
 }
 
-// With fills in the addresses of the person's account. Those that he has entered himself come first.
+// WithContact fills in the addresses of the user's account. Addresses that the user entered take precedence.
 func (c Choice) With(contact record.Contact) Choice {
 	c.Address, c.Phone = cmp.Or(c.Address, contact.Mail), cmp.Or(c.Phone, contact.Phone)
 	c.Workplace, c.Unknown = contact.Workplace, contact.Unknown
@@ -105,13 +105,13 @@ func (c Choice) Hold(m Message, ch Channel, now time.Time) time.Time {
 	return end
 }
 
-// wakes reports whether a message ignores quiet hours. One about an emergency does, and one to somebody without an account. So does an
-// urgent kind, except as an SMS that the person has not asked for: most periods end at midnight.
+// ignoresQuietHours is true for a message about an emergency, for one to a person without an account, and for an urgent kind, except as an
+// SMS that the user has not asked for: most periods end at midnight.
 func (c Choice) wakes(m Message, ch Channel) bool {
 	return m.Emergency || m.Kind == ToExternal || m.Kind.Urgent() && (ch != SMS || c.Wants(SMS))
 }
 
-// quiet reports whether it is quiet at a moment, and until when.
+// quietUntil returns the end of the quiet hours that include a moment. Outside them it returns the moment itself and false.
 func (c Choice) quiet(at time.Time) (end time.Time, quiet bool) {
 	if !c.Quiet || c.From == c.To {
 		return at, false
@@ -128,10 +128,10 @@ func (c Choice) quiet(at time.Time) (end time.Time, quiet bool) {
 	return next(at, c.To), true
 }
 
-// next is the first moment from at on at which a clock shows hhmm.
+// nextTimeOfDay returns the first moment, from at on, whose local time is hhmm.
 func next(at time.Time, hhmm string) time.Time {
 	t, err := time.Parse("15:04", hhmm)
-	if err != nil { // a choice is checked before it is kept
+	if err != nil { // a choice is checked before it is stored
 		return at
 	}
 	local := at.In(calendar.Zone)
@@ -150,7 +150,7 @@ var (
 	phonePattern = regexp.MustCompile(`^\+?[0-9]{5,15}$`)
 )
 
-// Check validates the preferences, after With.
+// Check validates the preferences, after WithContact.
 func (c Choice) Check() error {
 	for _, ch := range c.Channels {
 		if !slices.Contains(Outside(), ch) {

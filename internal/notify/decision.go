@@ -22,7 +22,6 @@ func isReview(options []procedure.Option) bool {
 	return slices.ContainsFunc(options, func(o procedure.Option) bool { return o.Effect == procedure.Stop && o.Answer != procedure.Abandon })
 }
 
-// chosenOption returns the option with which a task was answered.
 func chosenOption(t record.Task) procedure.Option {
 	o, _ := procedure.Stage{Options: t.Options}.Option(t.Answer)
 	return o
@@ -45,7 +44,6 @@ func (s CaseState) passes(t record.Task) bool {
 	})
 }
 
-// placeOf returns the index of a stage in its procedure, or -1.
 func (s CaseState) placeOf(stage string) int {
 	return slices.IndexFunc(s.Procedure.Stages, func(other procedure.Stage) bool { return other.Name == stage })
 }
@@ -99,7 +97,7 @@ func (s CaseState) followsAnAnswer(name string) bool {
 	return slices.ContainsFunc(s.Procedure.Stages, func(stage procedure.Stage) bool { return slices.ContainsFunc(stage.Options, leads) })
 }
 
-// reportStage tells of the first and of the last review that a case passes.
+// reportStage returns the messages about the first and the last review that a case passes.
 func (s CaseState) reportStage(e procedure.Event) ([]Message, error) {
 	var p procedure.Left
 	if err := json.Unmarshal(e.Data, &p); err != nil {
@@ -150,7 +148,7 @@ func (s CaseState) toComplainant(m Message, round int) ([]Message, error) {
 	return []Message{m}, nil
 }
 
-// reportExecution tells of a case that goes into execution.
+// reportExecution returns the messages about a case that goes into execution.
 func (s CaseState) reportExecution(e procedure.Event) ([]Message, error) {
 	var p procedure.Phased
 	if err := json.Unmarshal(e.Data, &p); err != nil || p.State != procedure.Executing {
@@ -163,7 +161,7 @@ func (s CaseState) reportExecution(e procedure.Event) ([]Message, error) {
 	return s.toApplicantAndObjectors(m), nil
 }
 
-// reportEnd tells the objectors of a case that closes. The applicant gets the message Closed.
+// reportEnd returns the messages to the objectors of a case that closes. The applicant gets the message Closed.
 func (s CaseState) reportEnd(e procedure.Event) ([]Message, error) {
 	var p procedure.Closed
 	if err := json.Unmarshal(e.Data, &p); err != nil {
@@ -178,12 +176,11 @@ func (s CaseState) reportEnd(e procedure.Event) ([]Message, error) {
 	return s.toObjectors(m), nil
 }
 
-// result words how the case has ended.
 func (s CaseState) result() string {
 	return strings.TrimSuffix(cmp.Or(s.Case.Result, s.Procedure.Ending(s.Case.State)), "。")
 }
 
-// lastActors returns the user whose act has caused an event. For an event of the system, that is who gave the last answer of that day.
+// lastActors returns the user whose action caused an event. For an event of the engine it is the author of that day's last answer.
 func (s CaseState) lastActors(e procedure.Event) []string {
 	if !e.Actor.System() {
 		return []string{e.Actor.User}

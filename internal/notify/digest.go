@@ -39,7 +39,7 @@ func toHolder(i awaited.Item) Message {
 	return Message{To: i.Holder, Case: i.Case, Procedure: i.Kind, Task: i.Task}
 }
 
-// toSuperior names no task: who is recused from it may still hear that it is late.
+// toSuperior addresses an item's superior. It names no task, so that a user who is recused from the task is still notified of the delay.
 func toSuperior(i awaited.Item) Message {
 	return Message{To: i.Superior, Case: i.Case, Procedure: i.Kind}
 }
@@ -223,7 +223,7 @@ func (m DigestInput) superiors(i awaited.Item) []Person {
 	return slices.DeleteFunc(operators, holds)
 }
 
-// waitingApplicants returns the applicant and his deputies, if he waits for a late item of which he has heard before this week.
+// waitingApplicants returns the applicant and the deputies, if the applicant waits for a task that was already late before this week.
 func (m DigestInput) waitingApplicants(i awaited.Item) []Person {
 	c := m.Cases[i.Case]
 	if i.Reason != awaited.Task || isApplicant(i.Holder, c) || m.Calendar.WorkdaysBetween(i.Day, m.Monday().AddDays(-1)) < 1 {

@@ -11,7 +11,6 @@ import (
 	"gongzhi/procedure"
 )
 
-// told are the events that somebody is told of.
 var told = map[procedure.EventType]bool{
 	procedure.TaskOpened: true, procedure.TaskMoved: true, procedure.TaskReopened: true, procedure.TaskReminded: true,
 	procedure.TaskUrged: true, procedure.CaseCopied: true, procedure.CaseClosed: true,
@@ -20,13 +19,11 @@ var told = map[procedure.EventType]bool{
 // Told reports whether an event type causes a message.
 func Told(t procedure.EventType) bool { return told[t] }
 
-// rungs are the kinds of the ladder.
 var rungs = map[procedure.Rung]Kind{
 	procedure.RungEarly: Early, procedure.RungYellow: Yellow, procedure.RungDue: Due, procedure.RungRed: Red, procedure.RungEscalate: Escalated,
 }
 
-// Of returns the message for an event for which Told is true. task looks up a task of the case, in its state after
-// the event.
+// MessageOf returns the message for an event for which CausesMessage is true. task looks up a task of the case as it is after the event.
 func Of(e procedure.Event, c record.Case, task func(id string) (record.Task, error)) (Message, error) {
 	m := newMessage(e, c)
 	from := e.Actor.Title()
@@ -121,7 +118,7 @@ func (m *Message) MarkOptional(stage procedure.Stage) {
 	}
 }
 
-// lastOf is the last day of a task's period, with the time where it ends within the day: a period in hours.
+// formatDeadline returns the last day of a task's period, with the time if the period ends within that day.
 func lastOf(t record.Task) string {
 	if t.Due == nil || t.Due.Equal(calendar.DateOf(*t.Due).Start()) {
 		return t.Day

@@ -32,8 +32,8 @@ func (s CaseState) executionStart() (*time.Time, error) {
 	return nil, nil
 }
 
-// reportEndOfExecution tells whoever had a task in the execution that it has ended. The post that accepted the case also hears
-// the result, with the holders who let a task of the execution lapse. The applicant gets the message Closed.
+// reportEndOfExecution returns the messages that tell the holders of execution tasks that the execution has ended. The post that accepted
+// the case also gets the result, with the holders who let a task lapse. The applicant gets the message Closed.
 func (s CaseState) reportEndOfExecution(e procedure.Event) ([]Message, error) {
 	start, err := s.executionStart()
 	if err != nil || start == nil {

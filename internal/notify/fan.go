@@ -56,8 +56,8 @@ const Standby = "别的渠道没有送到才发"
 // standbyDelay leaves time for some retries, and for 钉钉 to report a message that it has dropped.
 const standbyDelay = 3 * time.Minute
 
-// Fan returns the deliveries of a message to one user: in-app, one for each of his ways, and for a case an SMS on standby.
-// An overtaken reminder has none.
+// FanOut returns the deliveries of a message to one user: in-app, one for each external channel, and for a case an SMS on standby. An
+// outdated reminder has none.
 func Fan(m Message, p Person, c Choice, r Route, l Letter, t Tick) []Delivery {
 	if m.Overtaken(t.Case) {
 		return nil
@@ -89,8 +89,8 @@ func Fan(m Message, p Person, c Choice, r Route, l Letter, t Tick) []Delivery {
 	return list
 }
 
-// Overtaken reports whether a reminder has become untrue before it is told, as after an outage: 即将到期 on the last day, 今天到期 after it,
-// a digest after its day or week.
+// IsOutdated reports whether a reminder has become untrue before it is sent, as after an outage: 即将到期 on the last day, 今天到期 after it, a
+// digest after its day or week.
 func (m Message) Overtaken(now time.Time) bool {
 	switch m.Kind {
 	case Daily:

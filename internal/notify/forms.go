@@ -27,9 +27,8 @@ func (l Letter) PlainText(link string) string {
 	return l.Text + "\n\n" + link + "\n"
 }
 
-// markdownMarks are the characters that mean something to robots: the markdown of 企业微信 and 钉钉, and the tags of 飞书, which call
-// people of the group also in plain text. They do not know backslashes alike, so each is replaced by its full-width form: a name may
-// look a little wider, and never becomes a link or a call.
+// markupEscaper replaces the characters that robots interpret (the Markdown of 企业微信 and 钉钉, and the mention tags of 飞书) by their full-width
+// forms, because the robots treat backslashes differently. A name then never becomes a link or a mention.
 var markdownMarks = strings.NewReplacer(
 	"<", "＜", ">", "＞", "[", "［", "]", "］", "(", "（", ")", "）", "*", "＊", "_", "＿", "`", "｀", "#", "＃", "!", "！", "@", "＠", "~", "～", "|", "｜", "\\", "＼",
 )

@@ -21,8 +21,8 @@ type OpenIncident struct {
 // Officer is an operator or an administrator.
 type Officer struct {
 	Person
-	Unit  string // code of his post's unit, whose routes his messages take
-	Admin bool   // he can appoint people
+	Unit  string // code of the post's unit, whose routes apply
+	Admin bool   // the officer can appoint people
 }
 
 // IncidentSource begins the source of an incident's messages. The incident's id follows.

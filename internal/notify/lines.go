@@ -38,13 +38,13 @@ type Line struct {
 // LineHolder is one of those for whom a line's step waits.
 type LineHolder struct {
 	Name string `json:"name"`
-	Task string `json:"task,omitempty"` // id; empty where he only follows up a wait
+	Task string `json:"task,omitempty"` // id; empty if the holder only follows up a wait
 }
 
 // maxLines is how many lines a message lists. The others are only counted.
 const maxLines = 10
 
-// setLines fills a message with the first of some lines. The holders of the same step share one.
+// setLines stores the first maxLines lines in a message, and counts the others in Rest. Lines about the same step are merged.
 func (m *Message) setLines(all []Line) {
 	type step struct {
 		urgency                                       Urgency
@@ -134,7 +134,6 @@ func (m Message) summary() string {
 	return strings.Join(parts, "，")
 }
 
-// when says a line's day in words.
 func (l Line) when() string {
 	switch l.Urgency {
 	case Overdue:
@@ -160,7 +159,7 @@ func (l Line) holderNames() string {
 	return listNames(names)
 }
 
-// sentence words a line for a kind of message: the daily digest speaks to the holder, the others about him.
+// sentence returns a line as text. The daily digest addresses the holder; other kinds name the holder.
 func (l Line) sentence(k Kind) string {
 	if l.Incident != "" {
 		return strings.TrimSuffix(l.Title, "。") + "。请" + l.Does
@@ -183,7 +182,6 @@ func (l Line) sentence(k Kind) string {
 	return text
 }
 
-// fillLines puts a message's lines into the data of its template.
 func (f *Fields) fillLines(m Message) {
 	for _, l := range m.Lines {
 		f.Items = append(f.Items, Fields{

@@ -76,7 +76,8 @@ func isApplicant(h procedure.Holder, c record.Case) bool {
 	return h.Competent(c.Filer())
 }
 
-// reportLapse tells the holder of a task that has ended without his answer, and the applicant once of all that end at that moment.
+// reportLapse returns a message to the holder of a task that ended unanswered, and one to the applicant about all tasks that lapse at that
+// moment.
 func (s CaseState) reportLapse(e procedure.Event) ([]Message, error) {
 	var p procedure.Dropped
 	if err := json.Unmarshal(e.Data, &p); err != nil || p.Reason() != procedure.DropSilent {
@@ -119,8 +120,8 @@ func (s CaseState) reportLapse(e procedure.Event) ([]Message, error) {
 	return append(toApplicant(m, s.Case), own), nil
 }
 
-// reportClock tells the applicant that a period was extended or paused. He is not told of a pause that waits for himself, of one that a
-// definition makes as part of its order, or of a day that moves because new holidays were loaded.
+// reportClock returns the message to the applicant that a period was extended or paused. There is none for a pause that waits for the
+// applicant, a pause that a definition makes by itself, or a day that moves because new holidays were loaded.
 func (s CaseState) reportClock(e procedure.Event) ([]Message, error) {
 	var p procedure.Clocked
 	if err := json.Unmarshal(e.Data, &p); err != nil {
@@ -168,7 +169,6 @@ func appendOnce(list []string, s string) []string {
 	return append(list, s)
 }
 
-// lastAnswered returns the task that was answered last among those that match.
 func (s CaseState) lastAnswered(match func(record.Task) bool) (last record.Task, found bool) {
 	for _, t := range s.Tasks {
 		if t.State != record.TaskDone || !match(t) {

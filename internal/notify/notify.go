@@ -142,7 +142,7 @@ const (
 
 // Message is one row of the outbox: an event to notify a holder of. It contains no opinions.
 type Message struct {
-	Source    string              `json:"source"` // the event, «XW-ZR-2026-014.7», or what else caused it: nobody is told of it twice
+	Source    string              `json:"source"` // the event, «XW-ZR-2026-014.7», or what else caused it: each recipient is notified of it once
 	To        procedure.Holder    `json:"to"`
 	Kind      Kind                `json:"kind"`
 	At        time.Time           `json:"at"` // case time
@@ -165,7 +165,7 @@ type Message struct {
 	Contract  string              `json:"contract,omitempty"` // id of the contract on services that it is about
 	Page      string              `json:"page,omitempty"`     // path in the console to which it leads instead of the case
 	Except    []string            `json:"except,omitempty"`   // users who are not told, because it reports their own act
-	FiledAs   procedure.Role      `json:"filed_as,omitempty"` // To is the applicant, in this post: once he has left it, its holders are told
+	FiledAs   procedure.Role      `json:"filed_as,omitempty"` // To is the applicant, in this post: if the applicant has left it, its holders are notified
 	Lines     []Line              `json:"lines,omitempty"`
 	External  *External           `json:"external,omitempty"`
 	Rest      map[Urgency]int     `json:"rest,omitempty"` // how many lines are not listed

@@ -60,8 +60,8 @@ func (all Plans) At(path string) Plan {
 	return all[nearest]
 }
 
-// Ways returns the external channels of a message to a person, in the order of Outside. A route adds only channels that are set up and for
-// which the person has an address. The choice must have its addresses filled in: see With.
+// ChannelsFor returns the external channels of a message to a user, in the order of ExternalChannels. A route adds only configured channels
+// for which the user has an address. The choice must have its addresses filled in: see WithContact.
 func (c Choice) Ways(r Route, ready []Channel) []Channel {
 	var ways []Channel
 	for _, ch := range Outside() {
@@ -83,7 +83,7 @@ func (c Choice) UnknownAccount() string {
 	return "企业微信或钉钉里没有账号 " + c.Workplace + "，或者它已停用、不在应用的可见范围"
 }
 
-// Unreached returns in Chinese why a person learns of a new task only in the console, or "" if some channel tells him.
+// UnreachableReason returns in Chinese why a user learns of a new task only in the console, or "" if an external channel works.
 func (c Choice) Unreached(p Plan, ready []Channel) string {
 	route := p.Route(Opened)
 	ways := c.Ways(route, ready)

@@ -29,7 +29,7 @@ func (k Kind) PerDay() int {
 
 const answered = "已有答复"
 
-// ForJoined returns a resident's message for a case that is joined to his, and whether there is one. Only the answer concerns both.
+// ForJoined readdresses a resident's message to the resident of a joined case. It reports true only for an answer, while that case is open.
 func (m Message) ForJoined(c record.Case) (Message, bool) {
 	m.Source, m.Case, m.Seq, m.Title = m.Source+"."+c.Number, c.Number, 0, c.Title
 	m.To.Unit, m.To.UnitName = c.Unit, c.UnitName

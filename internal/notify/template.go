@@ -33,7 +33,7 @@ type Edit struct {
 
 // Fields is the data that a template may use.
 type Fields struct {
-	Name     string // who is told
+	Name     string // the recipient
 	For      string // whose post is looked after (代理), or empty
 	Case     string // number
 	Title    string // of the case
@@ -132,7 +132,7 @@ const (
 	maxSource  = 4000 // characters of a template
 )
 
-// functions are those of text/template that cost nothing. printf could fill the memory.
+// allowedFunctions are the functions of text/template that cost nothing. printf could fill the memory.
 var functions = []string{"and", "or", "not", "eq", "ne", "lt", "le", "gt", "ge", "len"}
 
 // Words is a parsed template.
@@ -209,7 +209,7 @@ func parsed(part, source string) (*template.Template, error) {
 	return t, nil
 }
 
-// reasons are what text/template says of the mistakes that are made, in words for whoever made them.
+// errorTranslations map the common errors of text/template to Chinese.
 var reasons = []struct {
 	english *regexp.Regexp
 	chinese string
@@ -224,7 +224,7 @@ var reasons = []struct {
 	{regexp.MustCompile(`error calling (\w+)`), "「$1」不能用在这里"},
 }
 
-// reason says what is wrong with a template. What text/template says of rarer mistakes names our own code, and is of no use.
+// translateError returns a template error in Chinese. Rare errors get a general text, because their own names our code.
 func reason(err error) string {
 	for _, r := range reasons {
 		if found := r.english.FindStringSubmatchIndex(err.Error()); found != nil {
@@ -250,30 +250,22 @@ func allowed(n parse.Node) error {
 	case *parse.ActionNode:
 		return allowedPipe(n.Pipe)
 	case *parse.IfNode:
-		return allowedBranch(n.Pipe, n.List, n.ElseList)
+		return checkBranch(n.BranchNode)
 	case *parse.WithNode:
-		return allowedBranch(n.Pipe, n.List, n.ElseList)
+		return checkBranch(n.BranchNode)
 	case *parse.RangeNode:
 		if n.Pipe.String() != ".Items" {
 			return fmt.Errorf("range 只能用于 .Items")
 		}
-		return allowedBranch(n.Pipe, n.List, n.ElseList)
+		return checkBranch(n.BranchNode)
 	default:
 		return fmt.Errorf("不能使用 %.40s", n)
 	}
 	return nil
 }
 
-func allowedBranch(p *parse.PipeNode, lists ...*parse.ListNode) error {
-	if err := allowedPipe(p); err != nil {
-		return err
-	}
-	for _, l := range lists {
-		if err := allowed(l); err != nil {
-			return err
-		}
-	}
-	return nil
+func checkBranch(b parse.BranchNode) error {
+	return cmp.Or(allowedPipe(b.Pipe), allowed(b.List), allowed(b.ElseList))
 }
 
 func allowedPipe(p *parse.PipeNode) error {
@@ -316,7 +308,7 @@ func (w Words) Write(f Fields) (Letter, error) {
 	return l, nil
 }
 
-// oneLine keeps line ends and other control characters out of a subject: they would end a header.
+// oneLine replaces line ends and other control characters in a subject by spaces, because they would end a mail header.
 func oneLine(s string) string {
 	return strings.Join(strings.FieldsFunc(s, func(r rune) bool { return unicode.IsControl(r) || r == 0x2028 || r == 0x2029 }), " ")
 }
@@ -370,7 +362,7 @@ func Samples(k Kind) []Fields {
 	return list
 }
 
-// written is a civil day as people write it, with the time where the period ends within it. A message is kept: it has the year.
+// formatDay formats a civil day, with its time if it has one. It includes the year, because messages are read later too.
 func written(day string) string {
 	date, clock, _ := strings.Cut(day, " ")
 	if d, err := calendar.ParseDate(date); err == nil {

@@ -15,7 +15,7 @@ type Attachment struct {
 	Size   int64     `json:"size"`
 	SHA256 string    `json:"sha256"`
 	Case   string    `json:"case,omitempty"`  // set once it is used
-	Field  string    `json:"field,omitempty"` // of the form, if it is a named paper
+	Field  string    `json:"field,omitempty"` // the form field that lists it, if any
 	Ballot bool      `json:"-"`               // of a ballot: it shows how somebody voted
 	By     string    `json:"by"`
 	ByName string    `json:"by_name"`
@@ -23,7 +23,7 @@ type Attachment struct {
 	At     time.Time `json:"at"`
 }
 
-// WithPapers adds the ids of papers to those of other files, each once.
+// AppendAttachmentIDs returns ids with the ids of a form's attachments added, each once.
 func WithPapers(ids []string, papers []procedure.Paper) []string {
 	ids = slices.Clip(ids)
 	for _, p := range papers {

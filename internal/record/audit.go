@@ -64,7 +64,7 @@ type AuditEntry struct {
 	Name    string          `json:"name,omitempty" doc:"of that, as it was called then"`
 	Changes []AuditChange   `json:"changes"`
 	Hash    string          `json:"hash" doc:"it covers this line and all before it"`
-	Area    string          `json:"-"` // path of the unit that it concerns; Everywhere; empty: that of whoever did it
+	Area    string          `json:"-"` // path of the unit that it concerns; Everywhere; empty: the actor's area
 }
 
 // AuditChange is one changed field with its old and new value. It never holds a password or a secret.

@@ -39,7 +39,7 @@ type Command struct {
 	Refusal  procedure.Refusal `json:"refusal,omitempty"`
 	Code     string            `json:"code,omitempty"`
 	Reason   string            `json:"reason,omitempty"`
-	Kept     string            `json:"kept,omitempty"` // what was kept of the person's words
+	Kept     string            `json:"kept,omitempty"` // the sentence that says the user's input was saved as a draft
 	Stored   time.Time         `json:"stored"`         // engine time
 	Attempts int               `json:"attempts"`
 }

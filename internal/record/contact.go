@@ -61,7 +61,7 @@ var (
 	namedAddress = regexp.MustCompile(`^[^<>@]*<([^<>]*)>$`)
 )
 
-// ReadMail returns the mail address that a text is, with its domain in lower case, and whether it is one.
+// ParseMail extracts a mail address from a text, with its domain in lower case, and reports whether the text is one.
 func ReadMail(text string) (string, bool) {
 	text = strings.TrimPrefix(strings.TrimSpace(width.Fold.String(strings.ReplaceAll(text, "。", "."))), "mailto:")
 	m := mailAddress.FindStringSubmatch(namedAddress.ReplaceAllString(text, "$1"))
@@ -74,10 +74,10 @@ func ReadMail(text string) (string, bool) {
 // workplaceAccount matches the user ids of 企业微信 and 钉钉. Both use other marks to separate recipients, and 企业微信 reads @all as everybody.
 var workplaceAccount = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9_@.-]{0,63}$`)
 
-// WorkplaceRule says in Chinese what ReadWorkplace accepts.
+// WorkplaceRule says in Chinese what ParseWorkplace accepts.
 const WorkplaceRule = "应是通讯录里的账号（UserID），不是姓名或者昵称：字母、数字和 _ - @ .，至多 64 个"
 
-// ReadWorkplace returns the workplace account that a text is, and whether it is one.
+// ParseWorkplace normalizes a workplace account, and reports whether it is valid.
 func ReadWorkplace(text string) (string, bool) {
 	text = strings.TrimSpace(width.Fold.String(text))
 	return text, workplaceAccount.MatchString(text)

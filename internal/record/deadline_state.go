@@ -6,8 +6,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// StateName says whether a deadline runs, and else whether it was kept. A period that is waited out, such as a display, is neither kept
-// nor missed; nor is that of a task which was dropped when its case ended. waits and tasks are those of its case.
+// StateName returns in Chinese whether a deadline is running, paused, met or missed. A period that is waited out, such as a display, is
+// neither met nor missed; nor is that of a task dropped when its case ended. waits and tasks are those of its case.
 func (d Deadline) StateName(waits []Wait, tasks []Task) string {
 	switch {
 	case d.State == "paused":

@@ -14,7 +14,7 @@ type ListVersion struct {
 	Base      string               `json:"base,omitempty"`
 	Why       string               `json:"why"`
 	Case      string               `json:"case,omitempty"`
-	By        string               `json:"by,omitempty"` // who brought it; empty for one that a case published
+	By        string               `json:"by,omitempty"` // who imported it; empty for one that a case published
 	Published time.Time            `json:"published"`
 	Items     []procedure.ListItem `json:"items,omitempty"`
 }

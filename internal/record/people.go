@@ -53,7 +53,7 @@ type User struct {
 	Disabled bool   `json:"disabled"`
 	Posts    []Post `json:"posts,omitempty"`
 
-	PasswordSince time.Time `json:"-"` // zero: longer than it is noted
+	PasswordSince time.Time `json:"-"` // when the password was set; zero if unknown
 	PasswordGiven bool      `json:"-"` // somebody else has set the password
 	Qualifier     string    `json:"-"` // the unit, a post or the login, if the district has a namesake; read with a single account only
 	SharesUnit    bool      `json:"-"` // with a namesake
@@ -78,8 +78,8 @@ func (u User) TitleInUnit() string {
 // Factor is a user's TOTP second factor (动态口令). Secrets are in base32.
 type Factor struct {
 	Secret     string    // empty: there is none
-	Prepared   string    // one that counts once a code of it has come
-	Lost       bool      // there is one, and the key of the installation does not open it
+	Prepared   string    // a new secret, which takes effect when the user enters one of its codes
+	Lost       bool      // a secret exists, but the installation's key cannot decrypt it
 	Since      time.Time // of the one in use
 	Recoveries int       // how many recovery codes are left
 }
@@ -94,7 +94,7 @@ type UserFilter struct {
 	Unit  string // with a post there
 	Area  string // the users of the subtree with this path: those with a post there on Day or later, and those without any whose last one was there
 	Day   string // of Area
-	InUse bool   // without accounts that are shut
+	InUse bool   // without disabled accounts
 	After string // the login that the page before ended with
 	Limit int    // 0: all
 }

@@ -23,7 +23,7 @@ type Grant struct {
 	Everything bool             // every case
 	Paths      []string         // unit path prefixes whose cases are visible
 	// Holders see their tasks and copies, and the cases that these belong to. One with a User is that person in that post: it has what was
-	// given to him by name there. With a User alone it has what was given to him in any post, as a service account does.
+	// assigned to that user by name there. With a User alone it has that user's tasks in any post, as a service account does.
 	Holders  []procedure.Holder
 	Users    []string    // whose answers are listed as the reader's own; that shows no case
 	KeptFrom []Exclusion // these cases are left out
@@ -37,7 +37,7 @@ func (g Grant) SameLimits(o Grant) bool {
 // Exclusion covers the complaints about a community: see procedure.Filing.KeptFrom.
 type Exclusion struct {
 	Unit           string
-	FiledBefore    time.Time // when the reader left the community; zero: he is still there
+	FiledBefore    time.Time // when the reader left the community; zero: the reader is still there
 	UnlessAssigned bool      // it ends when the case is assigned to the community
 }
 

@@ -52,7 +52,7 @@ func ErrEngineLost() *procedure.Error {
 	return procedure.Errorf(procedure.Conflict, procedure.CaseOver().Code, engineLost)
 }
 
-// AwaitsRecovery reports whether a refusal is one of these two, which end when the case is rebuilt.
+// AwaitsRecovery reports whether a refusal is ErrEngineBehind or ErrEngineLost, which end when the case is rebuilt.
 func AwaitsRecovery(e *procedure.Error) bool { return e.Message == engineLost }
 
 // Drift is how the workflow of a case differs from its record.
@@ -71,7 +71,7 @@ const (
 	Long       Drift = "long"       // the workflow is in step, and near a limit of the engine
 )
 
-// Text says it in Chinese.
+// Text returns the drift's description in Chinese.
 func (d Drift) Text() string {
 	return map[Drift]string{InStep: "引擎与记录一致", Missing: "引擎里没有", Ended: "引擎里已经结束", Behind: "引擎比记录旧", Ahead: "引擎比记录新",
 		Outlived: "已经办结，引擎里还在运行", Damaged: "引擎里的历史损坏或者解不开", Unrecorded: "记录里没有", Long: "引擎里的历史过长"}[d]
@@ -80,7 +80,7 @@ func (d Drift) Text() string {
 // Running reports whether the workflow is open. One that is paused is.
 func (in Inside) Running() bool { return in.Status == "Running" || in.Status == "Paused" }
 
-// Delivered is the command as its workflow gets it. The store adds the title of a corrected application to the record.
+// ForWorkflow returns the command as it is sent to the workflow, without the corrected title, which the store adds to the record.
 func (c Command) Delivered() procedure.Command {
 	if c.Amended != nil {
 		amended := *c.Amended
@@ -113,7 +113,7 @@ type PastCall struct {
 	Calendars []*calendar.Calendar
 }
 
-// Subject is that of the next task, which is where a workflow puts the reason that an activity gave for failing. It is never empty.
+// Subject returns the subject of the next task, where a workflow puts the reason why an activity failed. It is never empty.
 func (c PastCall) Subject() string {
 	if o := FirstPayload(c.After, procedure.TaskOpened, func(procedure.Opened) bool { return true }); o != nil && o.Subject != "" {
 		return o.Subject

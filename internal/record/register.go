@@ -89,5 +89,5 @@ type RegisterFilter struct {
 	Limit    int
 }
 
-// Typed normalizes a name for comparison in registers. It applies Searched and removes all spaces.
+// NormalizeName normalizes a name for comparison in registers. It applies NormalizeForSearch and removes all spaces.
 func Typed(text string) string { return strings.Join(strings.Fields(Searched(text)), "") }

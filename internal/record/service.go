@@ -90,7 +90,7 @@ const (
 type Subscription struct {
 	ID      string
 	Account string
-	URL     string // empty if the key of the installation does not open it
+	URL     string // empty if the key of the installation cannot decrypt it
 	Types   []procedure.EventType
 	State   SubscriptionState
 

@@ -66,7 +66,6 @@ func (t Task) Paid() bool {
 	return t.State == TaskDone && t.Added == "" && slices.ContainsFunc(t.Options, func(o procedure.Option) bool { return o.Pays && o.Answer == t.Answer })
 }
 
-// taskSnapshots are the tasks of the case as the rules look at them.
 func (d Desk) taskSnapshots(of procedure.Procedure, clockSnapshots []procedure.ClockSnapshot) []procedure.TaskSnapshot {
 	type round struct {
 		stage, lane string
@@ -126,8 +125,7 @@ func (t Task) taskSnapshot(of procedure.Procedure, round int64) procedure.TaskSn
 	return u
 }
 
-// before are the stages that were entered before one, each once, in order. It is what is known of tasks that were opened before their
-// record said where they can be sent back to.
+// stagesBefore returns the stages entered before a stage, each once, in order. They are the return targets of old tasks that record none.
 func (d Desk) before(stage string) []string {
 	var names []string
 	for _, s := range d.Stages {
@@ -141,8 +139,8 @@ func (d Desk) before(stage string) []string {
 	return names
 }
 
-// passed reports whether the case has gone past the step that followed a round: somebody was asked after all of a later round was over.
-// Rounds that run side by side do not pass each other.
+// hasMovedPast reports whether the case is beyond the step after a task's round: a later round has ended, and an open one began after that.
+// Parallel rounds do not count.
 func (d Desk) passed(all []procedure.TaskSnapshot, mine procedure.TaskSnapshot) bool {
 	type span struct {
 		opened, closed time.Time

@@ -71,13 +71,13 @@ type Task struct {
 	Handed      *Handed               `json:"handed,omitempty"`
 	Disputed    []string              `json:"disputed,omitempty"` // fields of the application that the answer wants corrected
 	Returns     []string              `json:"returns,omitzero"`   // stages to which the case can be sent back from here; nil: not known
-	Lane        string                `json:"lane,omitempty"`     // the line of work it belongs to, as an outline: 1, and below it 1.1; empty: not known
+	Lane        string                `json:"lane,omitempty"`     // the workflow branch it belongs to, as an outline: 1, and below it 1.1; empty: not known
 
 	Seat       *procedure.Holder  `json:"seat,omitempty"`        // the post whose task it is, where the holder is another
 	Recused    *procedure.Recused `json:"recused,omitempty"`     // in whose place the holder acts
 	VacatedAt  *time.Time         `json:"vacated_at,omitempty"`  // when it became unmanned, if that was after it opened
 	AllRecused bool               `json:"all_recused,omitempty"` // it is unmanned because parties alone hold its post
-	Overdue    *procedure.Overdue `json:"overdue,omitempty"`     // its stage was late when it came to the holder; Due is his own then
+	Overdue    *procedure.Overdue `json:"overdue,omitempty"`     // its stage was late when it came to the holder; Due is then the holder's own
 
 	// Transferred is when its expected day began anew: at an operator's last 改派, or else at the first 转办.
 	Transferred *time.Time `json:"transferred,omitempty"`
@@ -96,7 +96,7 @@ func (t Task) Post() procedure.Holder { return *cmp.Or(t.Seat, t.Owner, &t.Holde
 // Handed records who passed a task to its holder, how, and with what request.
 type Handed struct {
 	By   string           `json:"by"`
-	How  procedure.Action `json:"how"` // add_before, add_after, transfer, delegate; answer: a helper gives it back with his advice
+	How  procedure.Action `json:"how"` // add_before, add_after, transfer, delegate; answer: a helper gives it back with advice
 	Text string           `json:"text"`
 }
 

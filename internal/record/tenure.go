@@ -10,7 +10,7 @@ import (
 func (p Post) Ended(today string) bool { return p.To != "" && p.To < today }
 
 // HeldUntil returns the moment by which the holder of an ended post had certainly left it. A dismissal takes effect at once by making
-// the day before the last one, so he may have worked on the day after To.
+// the day before the last one, so the holder may have worked on the day after To.
 func (p Post) HeldUntil() time.Time {
 	last, _ := calendar.ParseDate(p.To) // the store has checked it
 	return last.AddDays(2).Start()

@@ -12,7 +12,7 @@ import (
 // Unit is a node of the organisation tree.
 type Unit struct {
 	Code string `json:"code"`
-	// Name is what screens and papers show. The store qualifies it where the district has a namesake: 东关街道新华社区.
+	// Name is what screens and documents show. The store qualifies it where the district has a namesake: 东关街道新华社区.
 	Name     string          `json:"name"`
 	OwnName  string          `json:"-"` // the name as it was entered, if Name is qualified
 	Level    procedure.Level `json:"level"`

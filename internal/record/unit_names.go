@@ -14,8 +14,8 @@ import (
 // office ends the full name of a street. Notices name the street without it.
 const office = "办事处"
 
-// Renamer replaces the names that units have had since a moment by their present ones. It leaves alone what merely contains such a name:
-// the name of another unit, and the typed texts, which may be an address, a supplier or the very question of a vote.
+// Renamer returns a replacer from the names that units have had since a moment to their present names. It leaves alone texts that merely
+// contain such a name: other units' names, and the typed texts, which may be an address, a supplier or a poll's question.
 func Renamer(units []Unit, since time.Time, typed []string) *strings.Replacer {
 	names := map[string]string{}
 	for _, u := range units {

@@ -83,7 +83,6 @@ func (k *checker) text(field, label, text string, limit int, need bool) {
 	}
 }
 
-// term checks that the days of a matter fit each other and its term.
 func (k *checker) term(f Form) {
 	switch {
 	case f.Term != Temporary && f.Term != LongTerm:
@@ -144,12 +143,12 @@ func (k *checker) dates(f Form, c Context) {
 	}
 }
 
-// earliest is the first day on which a matter may begin that is not urgent.
+// earliestStart returns the first day on which work that is not urgent may begin.
 func (c Context) earliest() (day calendar.Date, provisional bool) {
 	return c.Calendar.AddWorkdays(cmp.Or(c.Filed, c.Today), int(c.Figures[FilingLead]))
 }
 
-// offerStart adds the first possible day to whatever is said of the beginning.
+// suggestEarliestStart adds the earliest possible day to every finding about the start date.
 func (k *checker) offerStart(f Form, c Context) {
 	first, _ := c.earliest()
 	if f.Urgent || first.Before(c.Today) {
@@ -290,7 +289,7 @@ func (k *checker) mentioned(f Form, hit rules.Hit) {
 	}
 }
 
-// running warns of the same work under way: communities are not to do it twice.
+// warnOfDuplicates warns of running applications for the same work, so that communities do not do it twice.
 func (k *checker) running(f Form, c Context) {
 	for _, r := range c.Running {
 		if r.Number != f.Renews && r.Number != f.Reapplies && f.Same(r.Form) {

@@ -145,7 +145,7 @@ func (i intake) earlier(ctx context.Context, f Form, who procedure.Filer) (map[s
 	return found, nil
 }
 
-// filedOn is the day on which an application that is being corrected was filed.
+// filedOn returns the day on which an application under correction was filed, or the zero date for a new one.
 func filedOn(who procedure.Filer) calendar.Date {
 	if who.Filed.IsZero() {
 		return calendar.Date{}

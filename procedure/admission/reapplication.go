@@ -26,9 +26,8 @@ const (
 	reasonLength    = 120
 )
 
-// repeats returns the number of the rejected application that a form clearly repeats without naming it; empty: there is none. That takes the same
-// department, the same title, a common community, the same season, and the same content unless the form itself states new facts.
-// Any looser match only brings a warning.
+// findRepeatedRejection returns the number of a rejected application that the form clearly repeats, or "". It must have the same department,
+// title and season, a common community, and the same content unless the form states new facts. A looser match only brings a warning.
 func (f Form) repeats(c Context) string {
 	for _, r := range c.Rejected {
 		o := r.Form

@@ -49,7 +49,7 @@ func Heading(text string) Body { return Body{{Kind: KindHeading, Text: text}} }
 
 var numerals = []string{"一", "二", "三", "四", "五", "六", "七", "八", "九", "十", "十一", "十二"}
 
-// NumberedHeading returns the nth heading of an official paper, from 1 to 12: 三、标题.
+// NumberedHeading returns the nth heading of an official document, from 1 to 12: 三、标题.
 func NumberedHeading(n int, title string) Body { return Heading(numerals[n-1] + "、" + title) }
 
 // Names returns a list of names, or nothing if there are none.
@@ -159,7 +159,7 @@ var (
 	spaceAfterDigit  = regexp.MustCompile(`([0-9]) (\p{Han})`)
 )
 
-// CloseUp removes the spaces between Chinese characters and digits. They help on a screen, but official papers have none.
+// CloseUp removes the spaces between Chinese characters and digits. They help on a screen, but official documents have none.
 func CloseUp(text string) string {
 	return spaceAfterDigit.ReplaceAllString(spaceBeforeDigit.ReplaceAllString(text, "$1$2"), "$1$2")
 }

@@ -1,4 +1,4 @@
-// Package catalog lists every procedure there is. Whoever adds one adds it here and in workflows/catalog.go; a conformance
+// Package catalog lists every procedure there is. A new one is added here and in workflows/catalog.go; a conformance
 // test compares the two.
 package catalog
 
@@ -47,7 +47,6 @@ type entry struct {
 	feature   string // the module that its cases need; empty: none
 }
 
-// entries returns the procedures in the order of the catalogue.
 func entries(r Reads) []entry {
 	return []entry{
 		{admission.Procedure, admission.Intake(r), ""},
@@ -82,7 +81,7 @@ func PollHooks(r Reads) map[procedure.Kind]polling.Hooks {
 // ElectionHooks returns the hooks that the elections feature calls, by kind.
 func ElectionHooks(r Reads) map[procedure.Kind]electing.Hooks {
 	return map[procedure.Kind]electing.Hooks{
-		party.Kind:            party.Hooks(r), // it runs without the feature, which only prints its papers
+		party.Kind:            party.Hooks(r), // it runs without the feature, which only prints its documents
 		election.Kind:         election.Hooks(r),
 		recall.Kind:           recall.Hooks(r),
 		departure.Kind:        departure.Hooks(r),

@@ -42,8 +42,8 @@ var schema []byte
 //go:embed ui.json
 var ui []byte
 
-// organiser is who organises: the owners' committee where it proposed the vote, otherwise the residents' committee. Organised puts
-// the right post in.
+// organiser is who organises: the owners' committee where it proposed the vote, otherwise the residents' committee. Facts.Stage
+// substitutes the right role.
 var (
 	organiser = procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtInitiator}
 	secretary = procedure.Seat{Role: procedure.PartySecretary, Where: procedure.AtInitiator}

@@ -1,7 +1,7 @@
 package consent
 
 import (
-	"fmt"
+	"cmp"
 	"strings"
 	"unicode/utf8"
 
@@ -68,12 +68,8 @@ type Form struct {
 // Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) {
 	f, err := procedure.Decode[Form](raw)
-	if f.BuyerKey == "" {
-		f.BuyerKey = rules.ExactSet
-	}
-	if f.Silent == "" {
-		f.Silent = rules.SilentAbsent
-	}
+	f.BuyerKey = cmp.Or(f.BuyerKey, rules.ExactSet)
+	f.Silent = cmp.Or(f.Silent, rules.SilentAbsent)
 	return f, err
 }
 
@@ -115,63 +111,60 @@ type Context struct {
 
 // Check validates the form of a vote.
 func Check(f Form, c Context) []procedure.Finding {
-	var out []procedure.Finding
-	say := func(level procedure.Weight, code, field, message string) {
-		out = append(out, procedure.Finding{Level: level, Code: code, Field: field, Message: message})
-	}
+	var out procedure.Findings
 	text := func(field, value, name string, most int) {
 		if n := utf8.RuneCountInString(value); strings.TrimSpace(value) == "" || n > most {
-			say(procedure.Block, "form.required", field, fmt.Sprintf("请填写%s，最多 %d 字。", name, most))
+			out.Block("form.required", field, "请填写%s，最多 %d 字。", name, most)
 		}
 	}
 	text("estate", f.Estate, "小区、楼栋或单元", 60)
 	text("title", f.Title, "事项名称", 60)
 	text("question", f.Question, "表决问题", 300)
 	if utf8.RuneCountInString(f.Effect) > MaxEffect {
-		say(procedure.Block, "consent.effect", "effect", fmt.Sprintf("通过后的实施内容最多 %d 字。", MaxEffect))
+		out.Block("consent.effect", "effect", "通过后的实施内容最多 %d 字。", MaxEffect)
 	}
 	if strings.TrimSpace(f.Effect) == "" {
-		say(procedure.Warn, "consent.effect", "effect", "没有填写通过后做什么、多少钱、谁出；公告上只能写「见张贴的方案」。")
+		out.Warn("consent.effect", "effect", "没有填写通过后做什么、多少钱、谁出；公告上只能写「见张贴的方案」。")
 	}
 	if f.Extension < 0 || f.Extension > MaxExtension {
-		say(procedure.Block, "consent.extension", "extension", fmt.Sprintf("延长的天数为 0 至 %d 日。", MaxExtension))
+		out.Block("consent.extension", "extension", "延长的天数为 0 至 %d 日。", MaxExtension)
 	}
 	if f.AffectsAll && f.LegalKind != Resident {
-		say(procedure.Block, "consent.affects_all", "affects_all", "只有居民（户）表决的事项须由居民会议或者居民代表会议决定。")
+		out.Block("consent.affects_all", "affects_all", "只有居民（户）表决的事项须由居民会议或者居民代表会议决定。")
 	}
 	switch {
 	case f.Areas != "" && f.Areas != AreasExact && f.Areas != AreasThresholds:
-		say(procedure.Block, "consent.areas", "areas", "请选择各选项的面积怎样公布。")
+		out.Block("consent.areas", "areas", "请选择各选项的面积怎样公布。")
 	case f.Areas == AreasThresholds && f.Counting == rules.ByOwner && f.Platform != "":
-		say(procedure.Warn, "consent.areas", "areas", "在官方平台表决的，结果照该平台认证的公布，各选项的面积也公布。")
+		out.Warn("consent.areas", "areas", "在官方平台表决的，结果照该平台认证的公布，各选项的面积也公布。")
 	case f.Areas == AreasExact && f.Counting == rules.ByOwner:
-		say(procedure.Warn, "consent.areas", "areas", "各户面积不全相同时，别人可能从面积合计算出谁选了什么；公告和表决票上会写明这一点。")
+		out.Warn("consent.areas", "areas", "各户面积不全相同时，别人可能从面积合计算出谁选了什么；公告和表决票上会写明这一点。")
 	}
 	if f.LateEntry && f.Hidden != nil && !*f.Hidden && f.Platform == "" {
-		say(procedure.Warn, "consent.late_entry", "hidden", "截止前看得到票数的，截止后录入纸质票的人就知道还差几票。建议截止前不公开票数；监票人会看到这一提示。")
+		out.Warn("consent.late_entry", "hidden", "截止前看得到票数的，截止后录入纸质票的人就知道还差几票。建议截止前不公开票数；监票人会看到这一提示。")
 	}
 	out = append(out, f.proposed(c.Either)...)
 	rule, err := f.Judged()
 	switch prefixes := map[string]string{Owners278: "cc278.", Resident: "seed75.", UnitLift: "lift."}; {
 	case prefixes[f.LegalKind] == "":
-		say(procedure.Block, "consent.animal", "animal", "请选择表决的法律性质。")
+		out.Block("consent.animal", "animal", "请选择表决的法律性质。")
 	case err != nil:
-		say(procedure.Block, "consent.rule", "rule", "请选择适用规则和未交表决票的处理方式。")
+		out.Block("consent.rule", "rule", "请选择适用规则和未交表决票的处理方式。")
 	case !strings.HasPrefix(f.Rule, prefixes[f.LegalKind]):
-		say(procedure.Block, "consent.rule", "rule", "所选规则不适用于这种表决：业主共同决定、居民（户）表决、加装电梯的依据各不相同，不能混用。")
+		out.Block("consent.rule", "rule", "所选规则不适用于这种表决：业主共同决定、居民（户）表决、加装电梯的依据各不相同，不能混用。")
 	case !rule.Admits(f.Counting):
-		say(procedure.Block, "consent.counting", "counting", fmt.Sprintf("规则「%s」不能按%s计票。", rule.Title, f.Counting.Label()))
+		out.Block("consent.counting", "counting", "规则「%s」不能按%s计票。", rule.Title, f.Counting.Label())
 	default:
 		if notice, err := rule.Notice(f.Counting); err == nil {
-			say(procedure.Fine, "consent.notice", "rule", "公告将写明："+notice)
+			out.Fine("consent.notice", "rule", "公告将写明：%s", notice)
 		}
 	}
 	if w := f.Silent.Warning(); w != "" {
-		say(procedure.Warn, "consent.silent", "silent", w)
+		out.Warn("consent.silent", "silent", "%s", w)
 	}
 	for _, e := range c.Failed {
 		if f.repeats(e) && c.Today.Before(e.Again) {
-			say(procedure.Block, "consent.cool_off", "title", fmt.Sprintf("同一方案在 %s 中未通过，%s起才可以再次表决；修改方案后请用新的事项名称。", e.Number, e.Again.Long()))
+			out.Block("consent.cool_off", "title", "同一方案在 %s 中未通过，%s起才可以再次表决；修改方案后请用新的事项名称。", e.Number, e.Again.Long())
 		}
 	}
 	return out

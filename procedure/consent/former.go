@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// formerPapers are the notices of the first releases, which did not say what they were: with which words their titles ended.
+// formerNotices identifies the notices of the first releases, which have no code, by the end of their titles.
 var formerPapers = []struct {
 	title string
 	what  string

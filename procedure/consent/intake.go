@@ -39,7 +39,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	return check, err
 }
 
-// plan is the timetable of a vote that is filed now, if everybody uses their full period.
+// planTimetable returns the timetable of a vote filed now, if every stage uses its full period.
 func plan(ctx context.Context, t procedure.Timetable, f Form, now time.Time) ([]procedure.PlanStep, error) {
 	matter := Facts{LegalKind: f.LegalKind, Organiser: t.Who.Actor.Role, Platform: f.Platform}
 	at, err := now, error(nil)
@@ -72,7 +72,7 @@ func plan(ctx context.Context, t procedure.Timetable, f Form, now time.Time) ([]
 	return t.Plan, err
 }
 
-// failed are the unit's votes that did not pass, with the day from which the same scheme may be voted on again.
+// loadFailedVotes returns the unit's failed votes, each with the day from which the same scheme may be voted on again.
 func (i intake) failed(ctx context.Context, unit string, cal *calendar.Calendar, figures map[string]int64) ([]Earlier, error) {
 	votes, err := i.FailedVotes(ctx, unit)
 	if err != nil {

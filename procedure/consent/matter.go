@@ -32,7 +32,7 @@ func (f Facts) Stage(s procedure.Stage) procedure.Stage {
 
 var disclosure = procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十四条：居务公开不少于 15 日", Tag: "T"}
 
-// ofResidents are the legal bases of a vote of residents, where those of owners come from the law of owners.
+// residentBases replace the owners' legal bases in a vote of residents, by stage name.
 var ofResidents = map[string]procedure.Basis{
 	Advice.Name:         {Text: "城市居民委员会组织法（2025年修订）第三十条：重要事项先经社区党组织研究；期限为本平台设定的 5 日", Tag: "D"},
 	Roll.Name:           {Text: "本平台设定：居民（户）清册在表决前核定并公示，比照业主清册", Tag: "D"},

@@ -1,6 +1,7 @@
 package consent
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -25,7 +26,7 @@ const (
 // chapter is a part of a notice under its own heading.
 type chapter struct{ title, text string }
 
-// chapters numbers the parts of a notice as official papers do. Parts without text are left out.
+// chapters numbers the parts of a notice as official documents do. Parts without text are left out.
 func chapters(parts ...chapter) (body blocks.Body) {
 	parts = slices.DeleteFunc(parts, func(p chapter) bool { return p.text == "" })
 	for i, p := range parts {
@@ -59,10 +60,7 @@ func (f Facts) NoticePaper(d procedure.Dates, reveals string) (procedure.Posted,
 	if err != nil {
 		return procedure.Posted{}, err
 	}
-	effect := f.Effect
-	if effect == "" {
-		effect = "做什么、多少钱、谁出，见随本公告张贴的方案、预算和费用分摊。"
-	}
+	effect := cmp.Or(f.Effect, "做什么、多少钱、谁出，见随本公告张贴的方案、预算和费用分摊。")
 	after := f.readBy(reveals) + "先公布初步统计结果，听取意见、答复异议以后，再公布最终结果。"
 	if f.Meeting {
 		after += "事项涉及全体居民，表决通过以后由居民会议或者居民代表会议决定。"
@@ -78,7 +76,6 @@ func (f Facts) NoticePaper(d procedure.Dates, reveals string) (procedure.Posted,
 		chapter{"怎样公布", after})), nil
 }
 
-// when says from when to when people vote.
 func (f Facts) when(d procedure.Dates) string {
 	if d.Voting == nil {
 		return "本公告到" + d.Notice.Day.Long() + "期满，此后在" + f.Platform + "表决，起止时间以该平台公布的为准。"
@@ -90,7 +87,6 @@ func (f Facts) when(d procedure.Dates) string {
 	return text
 }
 
-// how says in which ways people vote.
 func (f Facts) how() string {
 	if f.Platform != "" {
 		return "本次表决在" + f.Platform + "进行，结果以该平台出具的为准。"
@@ -124,7 +120,7 @@ func (f Facts) how() string {
 // ChoiceReaders names, for voters, everybody who can read their choice: the organisers, the witnesses and the auditor.
 const ChoiceReaders = "社区书记和主任、业委会、监票人、街道和审计"
 
-// readBy says who can read how somebody voted.
+// describeChoiceReaders returns the paragraph that says who can read a voter's choice, and when.
 func (f Facts) readBy(reveals string) string {
 	if !f.Sealed || f.Platform != "" {
 		return reveals

@@ -82,7 +82,6 @@ func (intake) Schedule(filed procedure.Filing) (procedure.Schedule, error) {
 	return f.Schedule(filed.Figures)
 }
 
-// pinned is what a vote was filed with.
 func pinned(filed procedure.Filing) (f Facts, err error) {
 	if err := json.Unmarshal(filed.Facts, &f); err != nil {
 		return f, fmt.Errorf("facts of %s: %w", filed.Case, err)

@@ -37,7 +37,7 @@ var mayPropose = map[string][]string{
 // maxPetitionArea is the largest area of all owners together, in 0.01 m²: a hundred of the largest units that a roll takes.
 const maxPetitionArea = 100_000_000_000
 
-// petition reads the numbers of a joint proposal, or says what is missing or wrong.
+// parsePetition returns the numbers of a joint proposal, and a finding for each that is missing or invalid.
 func (f Form) petition() (p rules.Petition, faults []procedure.Finding) {
 	fault := func(field, format string, args ...any) {
 		faults = append(faults, procedure.Finding{Level: procedure.Block, Code: "consent.petition", Field: field, Message: fmt.Sprintf(format, args...)})
@@ -72,7 +72,7 @@ func (f Form) petition() (p rules.Petition, faults []procedure.Finding) {
 	return p, faults
 }
 
-// proposed reports the findings on who proposes. either: of a joint proposal one of the two shares is enough.
+// checkProposer validates the proposer. either means that a joint proposal needs only one of its two shares.
 func (f Form) proposed(either bool) []procedure.Finding {
 	say := func(level procedure.Weight, code, field, message string) []procedure.Finding {
 		return []procedure.Finding{{Level: level, Code: code, Field: field, Message: message}}

@@ -3,7 +3,6 @@ package convention
 import (
 	"fmt"
 	"strings"
-	"unicode/utf8"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -32,7 +31,7 @@ const (
 	Representatives = rules.Representatives
 )
 
-// calls says in the notice who is to come, and how many must.
+// attendanceRules are the notice's sentences on who may attend each body, and on its quorum.
 var calls = map[Body]string{
 	Residents:       "本社区年满 18 周岁的居民都可以参加，过半数到会，会议有效",
 	Households:      "每户派一名代表参加，过半数到会，会议有效",
@@ -58,47 +57,38 @@ func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
 // Check validates a form at a stage; the empty stage is the filing.
 func Check(f Form, stage string, today calendar.Date) []procedure.Finding {
-	var out []procedure.Finding
-	block := func(code, field, format string, args ...any) {
-		out = append(out, procedure.Finding{Level: procedure.Block, Code: code, Field: field, Message: fmt.Sprintf(format, args...)})
-	}
-	for _, t := range []struct {
-		field, name, text string
-		most              int
-	}{{"title", "公约名称", f.Title, 60}, {"why", "为什么修订、改了什么", f.Why, 1000}, {"text", "公约全文", f.Text, 10_000}} {
-		if n := utf8.RuneCountInString(t.text); strings.TrimSpace(t.text) == "" || n > t.most {
-			block("form.required", t.field, "请填写%s，最多 %d 字", t.name, t.most)
-		}
-	}
+	var out procedure.Findings
+	out.RequireText("title", "公约名称", f.Title, 60)
+	out.RequireText("why", "为什么修订、改了什么", f.Why, 1000)
+	out.RequireText("text", "公约全文", f.Text, 10_000)
 	if strings.ContainsAny(f.Title, "\r\n") {
-		block("form.one_line", "title", "公约名称只能写一行")
+		out.Block("form.one_line", "title", "公约名称只能写一行")
 	}
 	if stage != "" && calls[f.Body] == "" {
-		block("convention.body", "body", "请选择由谁表决")
+		out.Block("convention.body", "body", "请选择由谁表决")
 	}
 	if stage != Assembly.Name {
 		return out
 	}
 	switch {
 	case f.Held.IsZero():
-		block("convention.held", "held", "请填写会议日期")
+		out.Block("convention.held", "held", "请填写会议日期")
 	case f.Held.After(today):
-		block("convention.held", "held", "会议日期不能晚于今天")
+		out.Block("convention.held", "held", "会议日期不能晚于今天")
 	}
 	switch {
 	case f.Eligible < 1:
-		block("convention.eligible", "eligible", "请填写应到人数")
+		out.Block("convention.eligible", "eligible", "请填写应到人数")
 	case f.Present < 0 || f.Present > f.Eligible:
-		block("convention.present", "present", "到会人数应在 0 至 %d 之间", f.Eligible)
+		out.Block("convention.present", "present", "到会人数应在 0 至 %d 之间", f.Eligible)
 	case f.Yes < 0 || f.Yes > f.Present:
-		block("convention.yes", "yes", "同意人数应在 0 至 %d 之间", f.Present)
+		out.Block("convention.yes", "yes", "同意人数应在 0 至 %d 之间", f.Present)
 	default:
 		out = append(out, outcome(f.Meeting))
 	}
 	return out
 }
 
-// outcome says what the figures of a meeting mean before they are registered.
 func outcome(m Meeting) procedure.Finding {
 	switch {
 	case !m.Valid():

@@ -49,7 +49,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	return check, err
 }
 
-// plan is the timetable of a revision that is filed now, if everybody uses their full period.
+// planTimetable returns the timetable of a revision filed now, if every stage uses its full period.
 func (i intake) plan(ctx context.Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
 	pack, cal, err := procedure.Law(ctx, i, who, PackID)
 	if err != nil {

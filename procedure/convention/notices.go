@@ -20,7 +20,7 @@ func (f Facts) Paper(what string) (title string, p procedure.Posted) {
 	return title, procedure.Posted{What: what, Title: f.Title + "：" + title, Signed: f.Host, Text: text}
 }
 
-// publishes are the notices that answers publish. A meeting to which too few have come is called together again.
+// noticeForAnswer returns the code of the notice that an answer publishes, or "". A meeting without a quorum is called again.
 func (f Facts) publishes(stage string, answer procedure.Answer) string {
 	switch {
 	case stage == Study.Name && answer == procedure.Agree:

@@ -7,7 +7,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Approving returns the stage Approval and what the street is told there. It is asked for a reason to approve implausible counts.
+// ApprovalStage returns the stage Approval and its task's subject. If the counts are implausible, approving needs a reason.
 func (f Facts) Approving() (stage procedure.Stage, subject string) {
 	stage = Approval
 	if len(f.Doubts) == 0 {

@@ -8,7 +8,7 @@ import (
 	"gongzhi/rules"
 )
 
-// tally is what a meeting has decided, all its votes together.
+// tally is the combined result of all votes of a meeting.
 type tally struct {
 	valid   bool
 	counts  bool     // enough came, and no more ballots were returned than issued
@@ -16,13 +16,13 @@ type tally struct {
 	confirm []string // elected if the street counts a majority of those present
 	tied    []string // with such a majority and equal votes, and more than the seats that are left
 	asks    string   // why the meeting is not over: what it still has to vote on
-	why     string   // in what way it failed
+	why     string   // why the meeting failed
 	fault   *rules.Fault
 	extra   string // the field with a vote that was not due
-	field   string // where what it asks for, or the fault, is filled in
+	field   string // the form field that asks or fault refers to
 }
 
-// members are those who sit on the new committee, by the votes and the street's ruling.
+// electedMembers returns the members of the new committee, by the votes and the street's ruling.
 func (f Form) members(figures map[string]int64, ruling procedure.Answer) []string {
 	t := f.count(figures, f.Due)
 	if ruling == procedure.Agree {
@@ -31,7 +31,7 @@ func (f Form) members(figures map[string]int64, ruling procedure.Answer) []strin
 	return t.elected
 }
 
-// sheet is one vote of the meeting. Names are spelled as they were first written, so that a space makes no second person.
+// countSheet returns the count sheet of one vote. Names are spelled as first written, so that a space makes no second person.
 func (f Form) sheet(votes []Vote) rules.CountSheet {
 	known := slices.Clone(f.People)
 	for _, v := range slices.Concat(f.Votes, f.More) {
@@ -58,13 +58,13 @@ type counter struct {
 	returned int64  // ballots of the last such vote
 }
 
-// count judges the first vote, that for the seats it left open, and the votes among equals that either needs. voters is the most who can have
-// taken part in those: who was present, or at a later meeting everybody.
+// countVotes counts the first vote, the vote for seats left open, and the tie-breaks that either needs. voters is the most who can have
+// voted in a tie-break: those present, or all members at a later meeting.
 func (f Form) count(figures map[string]int64, voters int64) tally {
 	return f.countReturned(figures, voters, voters)
 }
 
-// countReturned is count where it is known how many ballots came back in the last vote among equals.
+// countVotesWithReturned is countVotes with the number of ballots returned in the last tie-break.
 func (f Form) countReturned(figures map[string]int64, voters, returned int64) tally {
 	rule, err := rules.NewPartyRule(figures)
 	if err != nil {
@@ -88,7 +88,7 @@ func (f Form) countReturned(figures map[string]int64, voters, returned int64) ta
 	return c.tally
 }
 
-// open is how many seats nobody has the votes for, by either reading.
+// openSeats returns how many seats are unfilled under both readings of the majority.
 func (c *counter) open() int64 {
 	return max(c.Seats-int64(len(c.elected)+len(c.confirm)+len(c.tied)), 0)
 }
@@ -98,7 +98,7 @@ func (c *counter) refuse(field, text string) bool {
 	return false
 }
 
-// vote counts one vote for the open seats, and tells whether the count can go on.
+// countVote counts one vote for the open seats, and reports whether the count can go on.
 func (c *counter) vote(field string, votes []Vote) bool {
 	e, sheet := c.election, c.sheet(votes)
 	e.Seats = c.open()
@@ -140,7 +140,7 @@ func (c *counter) vote(field string, votes []Vote) bool {
 	return true
 }
 
-// settle counts a sheet with as many votes among equals as it needs and the form has. Each takes a row for everybody who is still tied.
+// countWithTieBreaks counts a sheet with the tie-breaks that it needs and the form has. Each uses one row for each tied candidate.
 func (c *counter) settle(e rules.PartyElection, sheet rules.CountSheet) (rules.PartyResult, bool) {
 	var revotes []rules.CountSheet
 	for {
@@ -171,7 +171,7 @@ func (c *counter) fill() bool {
 	return c.vote("more", c.More)
 }
 
-// finish asks for what is missing when seats are still open: another vote, or the consent of the meeting to leave them so.
+// finish sets the meeting's result. If seats are still open, it asks for another vote, or for consent to leave them open.
 func (c *counter) finish() {
 	fewer := c.Fewer > 0 && rules.FewerSeats(c.Fewer, c.Present).Pass
 	switch open := c.open(); {

@@ -5,7 +5,6 @@ import (
 	"strings"
 )
 
-// doubts returns what is possible but implausible in the counts of a meeting.
 func (m Meeting) doubts() (found []string) {
 	if m.Issued < m.Present {
 		found = append(found, fmt.Sprintf("实到会 %d 人，发出选票只有 %d 张", m.Present, m.Issued))

@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Form is the application. The secretary files term, day and seats, or the street does for him; the rest comes stage by stage.
+// Form is the application. The secretary files term, day and seats, or the street does instead; the rest comes stage by stage.
 type Form struct {
 	Community   string        `json:"community,omitempty"` // empty: that of whoever filed it
 	Term        int64         `json:"term"`                // 第几届
@@ -171,7 +171,6 @@ func (k *checker) rule() rules.PartyRule {
 	return r
 }
 
-// leaders: secretary and deputies are of the new committee.
 func (k *checker) leaders() {
 	if strings.TrimSpace(k.form.Secretary) == "" {
 		k.Block("form.required", "secretary", "请填写书记")
@@ -191,12 +190,12 @@ func (k *checker) leaders() {
 	}
 }
 
-// find is the place of a name in a list, however it is spaced; -1: it is not there.
+// indexOfName returns the index of a name in a list, ignoring spaces, or -1.
 func find(names []string, name string) int {
 	return slices.IndexFunc(names, func(n string) bool { return identity.SameName(n, name) })
 }
 
-// spelled is a name as a list has it, or as it was typed when the list has not.
+// listedSpelling returns a name as the list spells it, or unchanged if it is not in the list.
 func spelled(names []string, name string) string {
 	if i := find(names, name); i >= 0 {
 		return names[i]

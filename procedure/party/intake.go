@@ -73,7 +73,6 @@ func proposeRunoff(f Form, figures map[string]int64) map[string]any {
 	return map[string]any{"again": blankVotes(f.count(figures, f.Due).tied)}
 }
 
-// blankVotes is a sheet with names and no numbers.
 func blankVotes(names []string) (votes []Vote) {
 	for _, name := range names {
 		votes = append(votes, Vote{Name: name})
@@ -97,10 +96,9 @@ func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) 
 	return append(parties, procedure.ElectingIn(f.Community)...), err
 }
 
-// home is the community whose organisation elects.
 func (f Form) home(filer string) string { return cmp.Or(f.Community, filer) }
 
-// against says why an organisation cannot begin: only its own street opens the case for it, and it elects once at a time.
+// checkMayStart returns the findings that block a new election: only a community's own street may open it, and only one runs at a time.
 func (i intake) against(ctx context.Context, f Form, who procedure.Filer, now time.Time) ([]procedure.Finding, error) {
 	home := f.home(who.Actor.Unit)
 	if home != who.Actor.Unit {
@@ -140,7 +138,7 @@ func (i intake) against(ctx context.Context, f Form, who procedure.Filer, now ti
 	return found, nil
 }
 
-// plan is the timetable, if everybody uses their full period.
+// planTimetable returns the timetable of an election filed now, if every stage uses its full period.
 func (i intake) plan(ctx context.Context, pack rules.Pack, who procedure.Filer, home string, now time.Time) ([]procedure.PlanStep, error) {
 	cal, err := i.Calendar(ctx, "")
 	if err != nil {

@@ -7,7 +7,7 @@ import (
 	"gongzhi/rules"
 )
 
-// counted reports whether everybody's votes are filled in.
+// requireAllVotes blocks the first candidate whose votes are missing, and reports whether all are filled in.
 func (k *checker) counted() bool {
 	for _, list := range []struct {
 		field string
@@ -66,7 +66,7 @@ func (k *checker) meeting() {
 	k.questioned()
 }
 
-// held keeps the meeting after the display of the candidates, and after the meeting that it repeats.
+// checkMeetingDate requires the meeting to be after the display of the candidates, and not before the meeting that it repeats.
 func (k *checker) held() {
 	switch held, s := k.form.Held, k.state; {
 	case held.IsZero():

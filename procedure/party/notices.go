@@ -6,7 +6,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Paper returns a notice of the election. Whom it names is added when it is recorded: see WriteNotice.
+// Paper returns a notice of the election, without names, which WriteNotice adds when it is recorded.
 func (f Facts) Paper(what string) procedure.Posted {
 	p := procedure.Posted{What: what, Title: f.Title + "：选举结果", Signed: f.Host, Text: "经党员大会选举、街道党工委批准，新一届党组织已经产生。"}
 	if what == PaperCandidates {

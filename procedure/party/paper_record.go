@@ -13,7 +13,7 @@ import (
 // Hooks returns the hooks of elections of a Party organisation.
 func Hooks(electing.Reads) electing.Hooks { return electing.Hooks{PartyRecord: record} }
 
-// record returns what the papers of the election state.
+// buildRecord returns the data for the election's documents.
 func record(raw []byte, events []procedure.Event) (r electing.PartyRecord, err error) {
 	f, err := Parse(raw)
 	if err != nil {

@@ -14,7 +14,6 @@ import (
 // Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
-// negative is the item of the negative list that the matter is, or nil.
 func negative(items []rules.Item, matter string) *rules.Item {
 	if hits := rules.Of(rules.Match(items, matter), rules.Negative); len(hits) > 0 {
 		return &hits[0].Item
@@ -36,8 +35,8 @@ func Found(items []rules.Item, matter string) Reason {
 	return OffList
 }
 
-// listed is the item that the matter is beyond doubt: it has the very title of one that communities do, or help with. One that only
-// resembles it is judged by a person. Admitted work counts from its first day.
+// findListedItem returns the duty or assistance item with exactly the matter's title, or nil. A merely similar item is left to the user to
+// judge. Admitted work counts from its first day.
 func listed(items []rules.Item, matter string, today calendar.Date) *rules.Item {
 	for _, hit := range rules.Match(items, matter) {
 		if hit.Item.Kind != rules.Negative && startsLater(hit.Item, today) == "" &&
@@ -56,9 +55,8 @@ func startsLater(item rules.Item, today calendar.Date) string {
 	return ""
 }
 
-// Settled returns the form with defaults for what the community left open (the reason that was found, and today), and corrects what the list
-// contradicts: 「属于负面 清单」 is said of nothing else, and 「不在清单」 of nothing that is on it. Where no reason is left, a person must
-// choose another one.
+// Normalized returns the form with a missing reason and date filled in, and with a reason that the list contradicts replaced. The reason is
+// empty if the user must choose another.
 func (f Form) Settled(items []rules.Item, today calendar.Date) Form {
 	found := Found(items, f.Matter)
 	switch {
@@ -75,50 +73,46 @@ func (f Form) Settled(items []rules.Item, today calendar.Date) Form {
 
 // Check validates the form of a refusal. Departments are the unit codes that may be named; items are nil in a district without a list.
 func Check(f Form, today calendar.Date, departments []string, items []rules.Item) []procedure.Finding {
-	var out []procedure.Finding
-	add := func(level procedure.Weight, code, field, message string) {
-		out = append(out, procedure.Finding{Level: level, Code: code, Field: field, Message: message})
-	}
-	block := func(code, field, message string) { add(procedure.Block, code, field, message) }
+	var out procedure.Findings
 	chosen := f.Reason
 	f = f.Settled(items, today)
 	if n := utf8.RuneCountInString(f.Matter); strings.TrimSpace(f.Matter) == "" || strings.ContainsAny(f.Matter, "\r\n") || n > 200 {
-		block("form.required", "matter", "请写明被要求做什么，一行，最多 200 字")
+		out.Block("form.required", "matter", "请写明被要求做什么，一行，最多 200 字")
 	}
 	if !slices.Contains(departments, f.Department) {
-		block("refusal.department", "department", "请选择布置工作的部门")
+		out.Block("refusal.department", "department", "请选择布置工作的部门")
 	}
 	switch {
 	case chosen == OffList && f.Reason == "":
-		block("refusal.listed", "reason", "这件事就在清单上，不能以「不在清单」为由，请另选理由")
+		out.Block("refusal.listed", "reason", "这件事就在清单上，不能以「不在清单」为由，请另选理由")
 	case chosen == Negative && f.Reason == "" && strings.TrimSpace(f.Matter) != "":
-		block("refusal.not_found", "reason", "负面清单中没有这件事，请另选理由")
+		out.Block("refusal.not_found", "reason", "负面清单中没有这件事，请另选理由")
 	case f.Reason.Text() == "" && strings.TrimSpace(f.Matter) != "":
-		block("refusal.reason", "reason", "请选择拒绝理由")
+		out.Block("refusal.reason", "reason", "请选择拒绝理由")
 	case f.Reason == Negative && items == nil:
-		block("refusal.no_list", "reason", "本区还没有清单，不能以「属于负面清单」为由，请另选理由")
+		out.Block("refusal.no_list", "reason", "本区还没有清单，不能以「属于负面清单」为由，请另选理由")
 	case chosen == Negative && f.Reason != Negative:
-		add(procedure.Warn, "refusal.not_found", "reason", "负面清单中没有找到这件事，回执将写「"+f.Reason.Text()+"」")
+		out.Warn("refusal.not_found", "reason", "负面清单中没有找到这件事，回执将写「%s」", f.Reason.Text())
 	}
 	switch day, err := calendar.ParseDate(f.Demanded); {
 	case err != nil:
-		block("form.date", "demanded", "日期不存在或格式不对")
+		out.Block("form.date", "demanded", "日期不存在或格式不对")
 	case day.After(today):
-		block("refusal.future", "demanded", "布置日期不能晚于今天")
+		out.Block("refusal.future", "demanded", "布置日期不能晚于今天")
 	}
 	if utf8.RuneCountInString(f.Remark) > 1000 {
-		block("form.too_long", "remark", "说明最多 1000 字")
+		out.Block("form.too_long", "remark", "说明最多 1000 字")
 	}
 	if items == nil {
-		add(procedure.Warn, "refusal.list", "matter", "本区还没有清单，无法核对；未经准入的工作仍可以拒绝")
+		out.Warn("refusal.list", "matter", "本区还没有清单，无法核对；未经准入的工作仍可以拒绝")
 	}
 	for _, hit := range rules.Match(items, f.Matter) {
 		if hit.Item.Kind == rules.Negative {
-			add(procedure.Fine, "refusal.list", "matter", fmt.Sprintf("属于负面清单第 %s 项「%s」", hit.Item.No, hit.Item.Title))
+			out.Fine("refusal.list", "matter", "属于负面清单第 %s 项「%s」", hit.Item.No, hit.Item.Title)
 		} else if first := startsLater(hit.Item, today); first != "" {
-			add(procedure.Fine, "refusal.not_begun", "matter", fmt.Sprintf("清单第 %s 项「%s」自 %s起才开始，此前可以选「不在清单，也未经准入」拒绝", hit.Item.No, hit.Item.Title, first))
+			out.Fine("refusal.not_begun", "matter", "清单第 %s 项「%s」自 %s起才开始，此前可以选「不在清单，也未经准入」拒绝", hit.Item.No, hit.Item.Title, first)
 		} else {
-			add(procedure.Warn, "refusal.list", "matter", fmt.Sprintf("与清单第 %s 项「%s」相近，该项属于社区应当办理或协助的工作，请核对后再拒绝", hit.Item.No, hit.Item.Title))
+			out.Warn("refusal.list", "matter", "与清单第 %s 项「%s」相近，该项属于社区应当办理或协助的工作，请核对后再拒绝", hit.Item.No, hit.Item.Title)
 		}
 	}
 	return out

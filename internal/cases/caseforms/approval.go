@@ -82,7 +82,6 @@ func Approval(detail func(context.Context, string) (*cases.CaseDetail, error)) d
 	})
 }
 
-// withinOneUnit reports whether every stage of a procedure is the applicant unit's own.
 func withinOneUnit(p procedure.Procedure) bool {
 	return !slices.ContainsFunc(p.Stages, func(s procedure.Stage) bool { return s.Seat.Where != procedure.AtInitiator })
 }
@@ -128,7 +127,7 @@ func approvalOf(d *cases.CaseDetail, of document.Case) (approval, error) {
 	return a, nil
 }
 
-// standing says where a running case is, without the days left, which do not stay true on paper.
+// describeProgress returns a case's state and current stages, without the days left, which would not stay true on a printout.
 func standing(p procedure.Procedure, d *cases.CaseDetail) string {
 	parts := []string{d.Case.StateName}
 	if d.Case.State == procedure.Executing && !p.AtOnce {

@@ -114,7 +114,7 @@ func (f form) lines(raw json.RawMessage) (all []line) {
 	return all
 }
 
-// table gives each row of a table a line, and the totals of its amounts another.
+// formatTable returns a line for each row of a table, and one for the totals of its amounts.
 func (f form) table(s schema, rows []any) (all []line) {
 	totals := map[string]int64{}
 	for i, row := range rows {
@@ -141,7 +141,7 @@ func (f form) table(s schema, rows []any) (all []line) {
 	return all
 }
 
-// corrections lists the values that were replaced. What a stage filled in for the first time is among the lines already.
+// listCorrections returns the values that each version replaced. Values filled in for the first time are left out.
 func (f form) corrections(versions []record.FormVersion) (all []correction) {
 	for i := 1; i < len(versions); i++ {
 		v := versions[i]
@@ -167,7 +167,6 @@ func (f form) corrections(versions []record.FormVersion) (all []correction) {
 	return all
 }
 
-// rowsNotIn returns the rows of one version of a table that another does not have.
 func rowsNotIn(table, other any) []any {
 	rows, _ := table.([]any)
 	others, _ := other.([]any)
@@ -185,7 +184,7 @@ func withDefault(s schema, value any) any {
 	return value
 }
 
-// text writes a value. path is the dotted path by which widgets are named.
+// formatValue returns a value as text. path is the field's dotted path, by which its widget is looked up.
 func (f form) text(s schema, value any, path string) string {
 	widget := f.widgets[path]
 	switch v := value.(type) {
@@ -263,7 +262,8 @@ func (f form) unitName(code string) string {
 	return cmp.Or(f.units[code].Name, code)
 }
 
-// byStreet writes a line for each street. A closed case names every community, because a street's number of them may change later.
+// formatByStreet lists communities with a line for each street. A closed case names every community, because a street's number of them may
+// change later.
 func (f form) byStreet(codes []any) string {
 	lines := []string{fmt.Sprintf("共 %d 个社区", len(codes))}
 	for _, own := range grouped(codes, func(code any) string { return f.units[fmt.Sprint(code)].Parent }) {

@@ -21,7 +21,7 @@ import (
 //go:embed letter.txt
 var letterTemplate string
 
-// LetterText is a document that a definition has issued, in words.
+// LetterText holds the placeholders of a letter that a definition has issued.
 type LetterText struct {
 	Title      string   `doc:"标题,required" help:"文书的标题"`
 	No         string   `doc:"文书编号" help:"办件编号，加上这是它的第几份文书"`
@@ -49,7 +49,7 @@ func Letters(filings Filings) document.Kind {
 	})
 }
 
-// Letter is an issued document with its place in the record.
+// Letter is a letter that a case has issued, with its event, its number and the letters that it replaces or that replace it.
 type Letter struct {
 	procedure.IssuedLetter
 	event                procedure.Event
@@ -79,7 +79,7 @@ func LettersOf(c document.Case) (all []*Letter, _ error) {
 	}), nil
 }
 
-// Document returns the letter as one of its kind. A replaced one is not printed together with others.
+// Document returns the letter as a printable document. A replaced letter is marked as used, and is not printed together with others.
 func (l *Letter) Document(c document.Case, filings Filings) document.Document[LetterText] {
 	d := document.Document[LetterText]{ID: strconv.FormatInt(l.event.Seq, 10), Title: l.Title, At: l.event.At, Used: l.replacedBy != nil,
 		Data: func(ctx context.Context) (LetterText, error) {
@@ -95,7 +95,7 @@ func (l *Letter) Document(c document.Case, filings Filings) document.Document[Le
 	return d
 }
 
-// text fills the letter from the record as it stood when the letter was issued.
+// fill returns the letter's texts, from the case as it stood when the letter was issued.
 func (l *Letter) text(c document.Case, filing record.Filing) (LetterText, error) {
 	filled := l.IssuedLetter
 	filled.Values = maps.Clone(l.Values)
@@ -127,7 +127,8 @@ func (l *Letter) text(c document.Case, filing record.Filing) (LetterText, error)
 	return text, nil
 }
 
-// addFields adds the values that never reach the workflow. A migration cannot remove or retype a field that has one.
+// addFields adds the private fields and tables that the letter quotes, which never reach the workflow. A migration cannot remove or retype a
+// field that has a value.
 func (l *Letter) addFields(values map[string]string, c document.Case, filing record.Filing) error {
 	f, err := newForm(cases.FilingView{Schema: c.Procedure.Schema, UI: c.Procedure.UI}, c.Units, &l.event.At)
 	if err != nil {
@@ -159,6 +160,7 @@ func (l *Letter) addFields(values map[string]string, c document.Case, filing rec
 	return nil
 }
 
+// validityNote returns the note that the letter was replaced, replaces another, or has lost its private fields; usually "".
 func (l *Letter) standing(erased bool) (text string) {
 	named := func(l *Letter) string {
 		return procedure.WithoutWeekdays(calendar.DateOf(l.event.At).Long()) + "出具的 " + l.no + " 号文书"
@@ -175,7 +177,7 @@ func (l *Letter) standing(erased bool) (text string) {
 	return text
 }
 
-// answer is what somebody has said at a stage.
+// answer is an answer at a stage, with the name of the answering unit and its opinion.
 type answer struct {
 	procedure.Answered
 	unit, opinion string

@@ -36,7 +36,7 @@ func opinions(p procedure.Procedure, tasks []cases.TaskView) (all []opinion) {
 	return all
 }
 
-// ending returns the row of the person who has withdrawn or terminated a case, if anybody has.
+// endingRows returns a row for the user who withdrew or terminated the case, or nil if none did.
 func ending(c document.Case) []opinion {
 	for _, e := range c.Events {
 		var closed procedure.Closed
@@ -52,14 +52,13 @@ func ending(c document.Case) []opinion {
 	return nil
 }
 
-// lapsed reports whether a task was closed in time because nothing called for it: a withdrawal when nobody withdrew, or any task of a case that
-// has ended.
+// wasNotNeeded reports whether a task was closed before any reminder card because it had become moot or its case had ended.
 func lapsed(t cases.TaskView) bool {
 	cause := t.ClosedFor()
 	return (cause == procedure.DropMoot || cause == procedure.DropCaseEnded) && t.Card == "" && !t.Late
 }
 
-// said returns how a task ended. A button that tells its user what to write gives way to the words of the record.
+// describeOutcome returns how a task ended. If the answer's button is an instruction to the user, the answer's recorded wording is used.
 func said(p procedure.Procedure, t cases.TaskView) string {
 	stage, _ := p.Stage(t.Stage)
 	if o, _ := stage.Option(t.Answer); o.Instructs && t.Added == "" {

@@ -11,13 +11,13 @@ import (
 	"gongzhi/internal/platform/retry"
 )
 
-// What is wrong with the robot itself: no repetition mends it, its owner has to.
+// Reasons for refusals that no retry helps: the robot's owner must change its settings.
 const (
 	wrongRules   = "关键词、加签或 IP 设置不符"
 	wrongAddress = "地址无效，或机器人已停用、已移出群"
 )
 
-// permanent are the codes of such refusals, from the vendors' own lists. All others, such as «too many messages», pass by themselves.
+// permanentRefusals maps the vendors' codes of such refusals to their reasons. Other codes, such as rate limits, are transient.
 var permanent = map[notify.Form]map[int64]string{
 	notify.DingTalk: {
 		310000: wrongRules,
@@ -31,7 +31,7 @@ var permanent = map[notify.Form]map[int64]string{
 	},
 }
 
-// accepted reads what a robot says in an answer with status 200: it refuses with a code in the body.
+// checkRobotResponse returns the error in the body of a robot's response, or nil. Robots also refuse with status 200.
 func accepted(form notify.Form, text []byte) error {
 	if form == notify.Plain {
 		return nil
@@ -69,10 +69,10 @@ func accepted(form notify.Form, text []byte) error {
 	return errors.New("机器人的回答读不懂")
 }
 
-// maxWords is how much of a vendor's words is kept, in characters.
+// maxVendorText is how many characters of a vendor's error text are stored.
 const maxWords = 120
 
-// quoted are a vendor's words on one line. 企业微信 adds the number of the request and more, which differ from one refusal to the next.
+// cleanVendorText returns a vendor's error text on one short line, without the request id and other varying hints that 企业微信 appends.
 func quoted(words string) string {
 	words, _, _ = strings.Cut(words, ", hint:")
 	words = strings.TrimSpace(strings.Map(func(r rune) rune {

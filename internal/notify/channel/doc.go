@@ -1,3 +1,2 @@
-// Package channel implements the external notification channels: email, webhooks
-// and SMS.
+// Package channel implements the external notification channels: email, webhooks and SMS.
 package channel

@@ -1,13 +1,13 @@
 package channel
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"net"
 	"net/http"
 	"net/netip"
 	"net/url"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -17,8 +17,8 @@ import (
 // address is checked again at connect time, so that no name can lead into the internal network.
 type Allowed struct {
 	hosts    map[string]bool // host, or host:port
-	plain    map[string]bool // of those: over http
-	networks []netip.Prefix  // inner addresses that may be reached none the less
+	plain    map[string]bool // the hosts that may use http
+	networks []netip.Prefix  // internal networks that may be reached
 }
 
 // ParseAllowed parses a list such as "robot.example.cn, http://10.1.2.3:8080, 10.1.2.0/24": hosts (https unless they
@@ -67,21 +67,18 @@ func (a Allowed) check(u *url.URL) error {
 	switch {
 	case !listed:
 		return errors.New("主机不在允许之列")
-	case u.Scheme == "http" && !a.plain[host]:
-		return errors.New("须用 https")
-	case u.Scheme != "http" && u.Scheme != "https":
+	case u.Scheme == "http" && !a.plain[host], u.Scheme != "http" && u.Scheme != "https":
 		return errors.New("须用 https")
 	}
 	return nil
 }
 
-// errInner is the refusal of an address of the inner network.
 var errInner = errors.New("地址属于内部网络，已拒绝")
 
 // IsInner reports whether a request was refused because its host resolves to an address of the inner network.
 func IsInner(err error) bool { return errors.Is(err, errInner) }
 
-// special are networks that no webhook has business with, beside those that netip knows by name.
+// reservedNetworks are the special-purpose networks that webhooks may not reach, besides those that netip recognises.
 var special = func() []netip.Prefix {
 	var list []netip.Prefix
 	for _, s := range []string{
@@ -93,34 +90,19 @@ var special = func() []netip.Prefix {
 	return list
 }()
 
-// metadata is where clouds keep the secrets of a machine. No list opens it.
+// metadataAddresses are the clouds' instance metadata services. The allowlist cannot open them.
 var metadata = []netip.Addr{netip.MustParseAddr("169.254.169.254"), netip.MustParseAddr("100.100.100.200"), netip.MustParseAddr("fd00:ec2::254")}
 
-// reach reports whether an address may be connected to.
 func (a Allowed) reach(ip netip.Addr) bool {
 	ip = ip.Unmap().WithZone("")
-	for _, m := range metadata {
-		if ip == m {
-			return false
-		}
-	}
-	for _, n := range a.networks {
-		if n.Contains(ip) {
-			return true
-		}
-	}
-	if !ip.IsGlobalUnicast() || ip.IsPrivate() {
+	contains := func(n netip.Prefix) bool { return n.Contains(ip) }
+	if slices.Contains(metadata, ip) {
 		return false
 	}
-	for _, n := range special {
-		if n.Contains(ip) {
-			return false
-		}
-	}
-	return true
+	return slices.ContainsFunc(a.networks, contains) || ip.IsGlobalUnicast() && !ip.IsPrivate() && !slices.ContainsFunc(special, contains)
 }
 
-// control looks at the address a connection is about to be made to: after the name was looked up, whatever it said before.
+// checkDialAddress is the dialer's Control function. It checks the resolved address, so a DNS answer cannot bypass the allowlist.
 func (a Allowed) control(_, address string, _ syscall.RawConn) error {
 	to, err := netip.ParseAddrPort(address)
 	if err != nil || !a.reach(to.Addr()) {
@@ -132,17 +114,14 @@ func (a Allowed) control(_, address string, _ syscall.RawConn) error {
 // Client returns an HTTP client for the allowed hosts. Callers check each URL with Check first.
 func (a Allowed) Client() *http.Client { return a.client(nil) }
 
-// client makes connections that reach no inner address, follow no redirect and use no proxy: a proxy would make the connection in
-// our place.
+// newClient returns a client that reaches no internal address, follows no redirect and uses no proxy, which would bypass the address check.
 func (a Allowed) client(resolver *net.Resolver) *http.Client {
 	dialer := &net.Dialer{Timeout: requestTimeout, Control: a.control, Resolver: resolver}
 	return &http.Client{
 		Timeout:       requestTimeout,
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 		Transport: &http.Transport{
-			DialContext: func(ctx context.Context, network, address string) (net.Conn, error) {
-				return dialer.DialContext(ctx, network, address)
-			},
+			DialContext:         dialer.DialContext,
 			TLSHandshakeTimeout: requestTimeout, ResponseHeaderTimeout: requestTimeout, MaxResponseHeaderBytes: 32 << 10,
 			MaxIdleConnsPerHost: 1, IdleConnTimeout: 30 * time.Second, ForceAttemptHTTP2: true,
 		},

@@ -143,7 +143,7 @@ func (m *Mail) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	return errs
 }
 
-// one sends a mail. down means that the server, not the mail, is the trouble.
+// sendOne sends one mail. down reports that the error lies with the server, not with the mail.
 func (m *Mail) one(ctx context.Context, l *session, p notify.Parcel) (err error, down bool) {
 	msg, err := m.message(p)
 	if err != nil {
@@ -169,9 +169,8 @@ func (m *Mail) one(ctx context.Context, l *session, p notify.Parcel) (err error,
 		l.drop()
 		return nil, false
 	}
-	var refused *mail.SendError
 	code := 0
-	if errors.As(err, &refused) {
+	if refused, ok := errors.AsType[*mail.SendError](err); ok {
 		code = refused.ErrorCode()
 	}
 	switch {
@@ -191,23 +190,23 @@ func (m *Mail) one(ctx context.Context, l *session, p notify.Parcel) (err error,
 	return fmt.Errorf("邮件服务器暂不接收（%d）", code), false
 }
 
-// tooFast is what some servers say under a code that would mean never. Those of Tencent answer 550 for a limit of minutes.
+// rateLimitText matches a rate limit that a server reports under a permanent code. Tencent's answer 550 for a limit of minutes.
 var tooFast = regexp.MustCompile(`(?i)(frequency|rate) limit`)
 
-// unavailable is the answer of a server that ends the connection.
+// codeUnavailable is the SMTP reply of a server that closes the connection.
 const unavailable = 421
 
-// endedBefore reports whether the connection was over before the server had heard anything of the mail.
+// wasConnectionClosed reports whether the connection had ended before the server received any part of the mail.
 func endedBefore(err error) bool {
-	var refused *mail.SendError
-	if !errors.As(err, &refused) {
+	refused, ok := errors.AsType[*mail.SendError](err)
+	if !ok {
 		return false
 	}
 	code := refused.ErrorCode()
 	return refused.Reason == mail.ErrConnCheck || refused.Reason == mail.ErrSMTPMailFrom && (code == 0 || code == unavailable)
 }
 
-// message is the mail of a parcel. Its Message-ID is the id of the delivery: a server that gets it twice can tell.
+// buildMessage returns the mail of a parcel. Its Message-ID is the delivery's id, so that a server can detect a duplicate.
 func (m *Mail) message(p notify.Parcel) (*mail.Msg, error) {
 	msg := mail.NewMsg()
 	if err := msg.FromFormat(m.from.Name, m.from.Address); err != nil {

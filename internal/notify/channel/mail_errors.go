@@ -22,20 +22,20 @@ type MailError struct {
 func (e *MailError) Error() string { return e.Reason }
 func (e *MailError) Unwrap() error { return e.Err }
 
-// failed explains an error and logs it.
+// logFailure logs a server or connection error, and returns it as a *MailError.
 func (m *Mail) failed(ctx context.Context, err error) error {
 	e := &MailError{Err: err}
 	e.Reason, e.Advice = mailReason(err)
 	detail := err.Error()
-	if sending := (*mail.SendError)(nil); errors.As(err, &sending) { // its own text names the recipient
+	if sending, ok := errors.AsType[*mail.SendError](err); ok { // its own text names the recipient
 		detail = sending.Reason.String()
 	}
 	m.log.WarnContext(ctx, "the mail server cannot be used", "kind", e.Reason, "remedy", e.Advice, "error", detail)
 	return e
 }
 
-// mailReason goes by the error's type and reply code. The library has no types for a missing extension or a failed login, so these three
-// are told by the fixed beginning that it gives them.
+// mailReason returns the reason and advice for an error, by its type and reply code. The library has no types for a missing extension or a
+// failed login, so those are recognised by the beginning of their text.
 func mailReason(err error) (reason, advice string) {
 	const address, account = "GONGZHI_SMTP_ADDRESS、GONGZHI_SMTP_TLS", "GONGZHI_SMTP_USER、GONGZHI_SMTP_PASSWORD"
 	var reply *textproto.Error

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"os"
+	"slices"
 	"sync"
 	"time"
 
@@ -22,7 +23,6 @@ type FileSMS struct {
 // NewFileSMS makes a channel that appends to a file.
 func NewFileSMS(path string, now func() time.Time) *FileSMS { return &FileSMS{path: path, now: now} }
 
-// line is one text message.
 type line struct {
 	ID    string    `json:"id"`
 	At    time.Time `json:"at"`
@@ -37,17 +37,17 @@ func (*FileSMS) Station(notify.Parcel) string { return "file" }
 func (s *FileSMS) Send(_ context.Context, parcels []notify.Parcel) []error {
 	text, err := lines(parcels, s.now())
 	if err != nil {
-		return all(len(parcels), err)
+		return slices.Repeat([]error{err}, len(parcels))
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	f, err := os.OpenFile(s.path, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o600)
 	if err != nil {
-		return all(len(parcels), errors.New("短信文件打不开"))
+		return slices.Repeat([]error{errors.New("短信文件打不开")}, len(parcels))
 	}
 	_, err = f.Write(text)
 	if err := errors.Join(err, f.Sync(), f.Close()); err != nil {
-		return all(len(parcels), errors.New("短信文件写不进去"))
+		return slices.Repeat([]error{errors.New("短信文件写不进去")}, len(parcels))
 	}
 	return make([]error, len(parcels))
 }
@@ -61,12 +61,4 @@ func lines(parcels []notify.Parcel, now time.Time) (text []byte, _ error) {
 		text = append(append(text, one...), '\n')
 	}
 	return text, nil
-}
-
-func all(n int, err error) []error {
-	errs := make([]error, n)
-	for i := range errs {
-		errs[i] = err
-	}
-	return errs
 }

@@ -39,11 +39,11 @@ const smsTimeout = 15 * time.Second
 // provider is the protocol of one SMS provider.
 type provider interface {
 	request(ctx context.Context, mobile string, p notify.Parcel) (*http.Request, error)
-	// answer returns the code in the body of a response: "" if it has none, and accepted if the message was taken.
+	// parseResponse returns the code in the body of a response: "" if it has none, and accepted if the message was taken.
 	answer(body []byte) (code string, accepted bool)
 }
 
-// reach is what a refusal holds for.
+// refusalScope says which messages a provider's refusal applies to.
 type reach int
 
 const (
@@ -150,7 +150,7 @@ func (s *CloudSMS) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	return errs
 }
 
-// providerCode matches what may be quoted of an answer. Its text is not: 阿里云 repeats the request in it.
+// providerCode matches an error code that is safe to show. The response's text is never shown, because 阿里云 repeats the request in it.
 var providerCode = regexp.MustCompile(`^[A-Za-z0-9_.:-]{1,64}$`)
 
 // send returns the outcome of one message, and that of the rest of the batch if it is not to be tried.
@@ -203,12 +203,12 @@ func (s *CloudSMS) send(ctx context.Context, p notify.Parcel) (own, rest error) 
 	return own, nil
 }
 
-// unknown is the outcome of a request that may have been accepted.
+// unknownOutcome returns the errors of send for a request that may or may not have been accepted.
 func (s *CloudSMS) unknown(what string) (own, rest error) {
 	return &retry.PermanentError{Reason: s.title + what + "，不知道短信发出没有；为免重复，不自动重发", Channel: true}, &retry.Postponed{Reason: s.title + what}
 }
 
-// unreachable says why no connection was made. The error itself has the request's address, with the recipient in it.
+// connectionError returns why no connection was made, without the original error, whose URL contains the recipient.
 func (s *CloudSMS) unreachable(err error) error {
 	if errors.Is(err, errInner) {
 		return &retry.PermanentError{Reason: s.title + "的地址属于内部网络，请把它的网段写进 GONGZHI_WEBHOOK_HOSTS", Channel: true}

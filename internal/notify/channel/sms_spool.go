@@ -5,6 +5,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -31,7 +32,7 @@ func (s *SpoolSMS) Send(_ context.Context, parcels []notify.Parcel) []error {
 	if err == nil {
 		err = s.write(text, now)
 	}
-	return all(len(parcels), err)
+	return slices.Repeat([]error{err}, len(parcels))
 }
 
 func (s *SpoolSMS) write(text []byte, now time.Time) error {

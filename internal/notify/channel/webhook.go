@@ -66,16 +66,15 @@ func (w *Webhook) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	errs := make([]error, len(parcels))
 	var down error
 	for i, p := range parcels {
-		if down == nil {
-			errs[i] = w.post(ctx, p)
-			w.wait(ctx, p.Choice.Form.Pause())
-			var permanent *retry.PermanentError
-			if errs[i] != nil && !errors.As(errs[i], &permanent) {
-				down = errs[i]
-			}
+		if down != nil {
+			errs[i] = &retry.Postponed{Reason: down.Error()}
 			continue
 		}
-		errs[i] = &retry.Postponed{Reason: down.Error()}
+		errs[i] = w.post(ctx, p)
+		w.wait(ctx, p.Choice.Form.Pause())
+		if _, permanent := errors.AsType[*retry.PermanentError](errs[i]); !permanent {
+			down = errs[i]
+		}
 	}
 	return errs
 }
@@ -117,7 +116,6 @@ func (w *Webhook) post(ctx context.Context, p notify.Parcel) error {
 	return accepted(p.Choice.Form, text)
 }
 
-// request is the message in the form that the robot wants, signed as it wants.
 func (w *Webhook) request(ctx context.Context, u *url.URL, p notify.Parcel) (*http.Request, error) {
 	now := w.now()
 	secret := p.Choice.Secret
@@ -175,7 +173,7 @@ func webhookKind(k notify.Kind) notify.Kind {
 	return k
 }
 
-// plainBody is our own form.
+// plainBody is the payload of a webhook in the format notify.Plain.
 type plainBody struct {
 	ID      string      `json:"id"`
 	Kind    notify.Kind `json:"kind"`
@@ -193,21 +191,17 @@ func sum(key, text string) []byte {
 	return h.Sum(nil)
 }
 
-// reasonOf says in words why a request failed. The error itself holds the address, whose query is often a secret.
+// explainRequestError returns why a request failed, without the original error, whose URL often contains a secret.
 func reasonOf(err error) error {
-	var (
-		timeout interface{ Timeout() bool }
-		dns     *net.DNSError
-		cert    *tls.CertificateVerificationError
-	)
+	var timeout interface{ Timeout() bool }
 	switch {
 	case errors.Is(err, errInner):
 		return &retry.PermanentError{Reason: "机器人" + errInner.Error()}
 	case errors.As(err, &timeout) && timeout.Timeout():
 		return errors.New("机器人在 5 秒内没有回答")
-	case errors.As(err, &dns):
+	case errors.As(err, new(*net.DNSError)):
 		return errors.New("机器人的主机名查不到")
-	case errors.As(err, &cert):
+	case errors.As(err, new(*tls.CertificateVerificationError)):
 		return errors.New("机器人的证书无效")
 	}
 	return errors.New("机器人连接不上")

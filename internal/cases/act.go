@@ -45,16 +45,18 @@ func (s *Service) ActOnTask(ctx context.Context, call idempotency.Call, id strin
 // attemptOnTask is one attempt of ActOnTask, which repeats it after a concurrent change.
 func (s *Service) attemptOnTask(ctx context.Context, call idempotency.Call, id string, action TaskAction) (*ActionResult, error) {
 	a, err := s.PrepareOnTask(ctx, id, action)
-	var shared []record.Control
-	if err == nil {
-		shared, err = s.Access.CheckStep(ctx, a.pairing.step, a.pairing.earlier...)
-	}
-	var prepared record.Preparation
-	if err == nil && action.Preparation != nil {
-		prepared, err = s.creditPreparer(ctx, &a.Command, *action.Preparation)
-	}
 	if err != nil {
 		return s.refuseOrReplay(ctx, call, a, err)
+	}
+	shared, err := s.Access.CheckStep(ctx, a.pairing.step, a.pairing.earlier...)
+	if err != nil {
+		return s.refuseOrReplay(ctx, call, a, err)
+	}
+	var prepared record.Preparation
+	if action.Preparation != nil {
+		if prepared, err = s.creditPreparer(ctx, &a.Command, *action.Preparation); err != nil {
+			return s.refuseOrReplay(ctx, call, a, err)
+		}
 	}
 	out, err := s.submit(ctx, call, a.Case, a.Task, a.Command, a.Input)
 	if err != nil {
@@ -98,13 +100,16 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 	if no := cmp.Or(m.closedToSystem(c), m.snapshot.May(c)); no != nil {
 		return a, no
 	}
-	if a.action, err = FindAction(m.TaskActions(t), b.Action, b.Answer); err == nil && a.action.refusal != nil {
-		err = a.action.refusal
-	}
-	if err != nil {
+	if a.action, err = FindAction(m.TaskActions(t), b.Action, b.Answer); err != nil {
 		return a, err
 	}
-	if err := cmp.Or(Unexpected(a.action, b), s.recheckApproval(ctx, t, c)); err != nil {
+	if a.action.refusal != nil {
+		return a, a.action.refusal
+	}
+	if err := Unexpected(a.action, b); err != nil {
+		return a, err
+	}
+	if err := s.recheckApproval(ctx, t, c); err != nil {
 		return a, err
 	}
 	a.Input.Opinion = a.action.recorded(w.Opinion)
@@ -128,7 +133,10 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 	if err := s.fitTarget(ctx, m, t, c); err != nil {
 		return a, err
 	}
-	if err := cmp.Or(s.fitStaffed(ctx, m, a.action, c.Target), s.fitJoin(ctx, m, a.action, b.Join)); err != nil {
+	if err := s.fitStaffed(ctx, m, a.action, c.Target); err != nil {
+		return a, err
+	}
+	if err := s.fitJoin(ctx, m, a.action, b.Join); err != nil {
 		return a, err
 	}
 	if superior := m.superiors[t.ID]; b.Action == procedure.ActEscalate && superior.Unit != "" {
@@ -209,11 +217,11 @@ func (s *Service) PrepareOnCase(ctx context.Context, number string, b CaseAction
 	default:
 		a.action, err = FindAction(m.CaseActions(), b.Action, "")
 	}
-	if err == nil && a.action.refusal != nil {
-		err = a.action.refusal
-	}
 	if err != nil {
 		return a, err
+	}
+	if a.action.refusal != nil {
+		return a, a.action.refusal
 	}
 	m = m.withSnapshot()
 	c := procedure.Command{Case: m.Case.Number, Action: b.Action, Actor: m.who.Actor(), Ground: b.Ground}

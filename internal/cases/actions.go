@@ -140,7 +140,8 @@ func (m Loaded) answer(t record.Task, option procedure.Option) Action {
 	o.Many = stage.Many && option.Leads() && holdsStage(t)
 	if lacks, ok := m.blockers[t.ID][option.Answer]; ok && o.refusal == nil {
 		o.First, o.says = lacks.First, lacks.Says
-		if o = o.refuse(lacks.Why); o.says != "" {
+		o = o.refuse(lacks.Why)
+		if o.says != "" {
 			o.Next, o.Needs.Opinion = o.Next+"记入经过："+o.says, false // the reason is not typed twice
 		}
 	}

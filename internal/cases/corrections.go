@@ -144,7 +144,8 @@ func (s *Service) corrected(ctx context.Context, m Loaded, t record.Task, sent j
 	if !rewritesApplication(stage) {
 		c.warnings = doubtsAmong(c.check.Findings)
 	}
-	if c.check.OK = !slices.ContainsFunc(c.check.Findings, IsBlocking); unchanged || !c.check.OK {
+	c.check.OK = !slices.ContainsFunc(c.check.Findings, IsBlocking)
+	if unchanged || !c.check.OK {
 		return c, nil
 	}
 	if c.form, err = withDerived(c.form, check.Derived); err != nil {

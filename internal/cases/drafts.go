@@ -89,10 +89,13 @@ func (s *Service) keptAnswer(ctx context.Context, task string) (*KeptAnswer, err
 // completeTaskView adds the task's subject and, for its holder, the prepared answer, entered values, form layout and draft.
 func (s *Service) withForm(ctx context.Context, m Loaded, v TaskView) (TaskView, error) {
 	v, err := s.withSubject(ctx, v)
-	if err == nil && v.My && v.Unfinished() {
-		v.Preparation, err = s.preparedAnswer(ctx, m, v.Task)
+	if err != nil {
+		return v, err
 	}
-	if err == nil && v.My && v.Unfinished() {
+	if v.My && v.Unfinished() {
+		if v.Preparation, err = s.preparedAnswer(ctx, m, v.Task); err != nil {
+			return v, err
+		}
 		v.Values, err = s.setValues(ctx, m, v.Task)
 	}
 	if err != nil || !m.fills(v.Task) {

@@ -16,10 +16,13 @@ import (
 // Load reads a case within the session's scope, with the data from which its actions are computed.
 func (s *Service) Load(ctx context.Context, number string) (Loaded, error) {
 	m, err := s.loadWithoutDeadlines(ctx, number)
-	if err == nil {
-		m.deadlines, err = s.Deadlines(ctx, number)
+	if err != nil {
+		return m, err
 	}
-	if err == nil && m.who.Has(procedure.Operator) { // only an operator republishes a notice
+	if m.deadlines, err = s.Deadlines(ctx, number); err != nil {
+		return m, err
+	}
+	if m.who.Has(procedure.Operator) { // only an operator republishes a notice
 		m.Notices, err = s.Reader.CaseNotices(ctx, number)
 	}
 	return m, err

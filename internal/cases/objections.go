@@ -114,7 +114,8 @@ func (s *Service) CaseObjections(ctx context.Context, number string) (CaseObject
 	}
 	_, out.MayReply = m.replying()
 	tasks, examines := m.investigating(), m.who.Has(examiners...) && !m.interested()
-	texts, names := examines || len(tasks) > 0, examines || slices.ContainsFunc(tasks, holdsStage) && !m.interested()
+	texts := examines || len(tasks) > 0
+	names := examines || slices.ContainsFunc(tasks, holdsStage) && !m.interested()
 	all, err := s.Objections(ctx, number)
 	if err != nil {
 		return out, err

@@ -169,7 +169,8 @@ func errSubmitted(p record.Preparation) error {
 func (s *Service) ReturnPreparation(ctx context.Context, id, reason string) error {
 	who := access.From(ctx)
 	p, err := s.readablePreparation(ctx, id)
-	switch reason = strings.TrimSpace(reason); {
+	reason = strings.TrimSpace(reason)
+	switch {
 	case err != nil:
 		return err
 	case !signs(who, p) || p.State != record.PreparationWaiting:
@@ -215,7 +216,8 @@ func credit(a *procedure.Actor, p record.Preparation) {
 // markSubmitted marks a preparation as submitted and erases its content, which the case has now. A failure is only logged: the submission
 // stands, and a second one is still refused.
 func (s *Service) markSubmitted(ctx context.Context, p record.Preparation, number string) {
-	p.State, p.Case, p.Signer, p.At, p.Content = record.PreparationSubmitted, number, access.From(ctx).User.Title(), s.Clock.Now(), record.PreparedContent{}
+	p.State, p.Case, p.Content = record.PreparationSubmitted, number, record.PreparedContent{}
+	p.Signer, p.At = access.From(ctx).User.Title(), s.Clock.Now()
 	if _, err := s.Drafts.SavePreparation(context.WithoutCancel(ctx), p); err != nil {
 		s.Logger.WarnContext(ctx, "preparation could not be marked as submitted", "case", number, "error", err)
 	}

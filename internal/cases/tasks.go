@@ -91,8 +91,9 @@ func (s *Service) taskView(m Loaded, t record.Task, cal *calendar.Calendar) Task
 	t = known(cal, t)
 	v := TaskView{Task: t}
 	v.Does = t.Asks()
-	var by procedure.Actor
-	if by, v.My = m.who.ActorFor(t.Holder, m.Case.Kind); by.For != "" {
+	by, holds := m.who.ActorFor(t.Holder, m.Case.Kind)
+	v.My = holds
+	if by.For != "" {
 		if v.For = by.ForName; !strings.HasSuffix(v.For, "）") { // a namesake is qualified already
 			v.For += "（" + t.Holder.UnitName + "）"
 		}

@@ -73,7 +73,9 @@ func grouped[T any](items []T, key func(T) string) (groups [][]T) {
 	for _, item := range items {
 		i, known := at[key(item)]
 		if !known {
-			i, at[key(item)], groups = len(groups), len(groups), append(groups, nil)
+			i = len(groups)
+			at[key(item)] = i
+			groups = append(groups, nil)
 		}
 		groups[i] = append(groups[i], item)
 	}

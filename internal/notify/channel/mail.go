@@ -104,13 +104,14 @@ func (l *session) open(ctx context.Context) error {
 		return nil
 	}
 	client, err := mail.NewClient(l.mail.host, l.mail.options...)
-	if err == nil {
-		err = client.DialWithContext(ctx)
+	if err != nil {
+		return err
 	}
-	if err == nil {
-		l.client = client
+	if err := client.DialWithContext(ctx); err != nil {
+		return err
 	}
-	return err
+	l.client = client
+	return nil
 }
 
 func (l *session) drop() {

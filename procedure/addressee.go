@@ -13,8 +13,7 @@ type Addressee struct {
 	Least  int     `json:"least,omitempty" doc:"the fewest people who may be chosen"`
 }
 
-// Admits validates the assignee h, whose unit is at level, and returns nil if h is allowed. A named person must come with
-// their post.
+// CheckAssignee returns nil if the case may be assigned to h, whose unit is at level. A named person needs a post.
 func (a Addressee) Admits(h *Holder, level Level) *Error {
 	switch {
 	case h == nil && a.People > 0:
@@ -35,7 +34,7 @@ func (a Addressee) Admits(h *Holder, level Level) *Error {
 	return nil
 }
 
-// admitsMore validates the number of people whom an answer names beside the first.
+// checkFurtherAssignees validates the number of people named beside the first, and that nobody is named twice.
 func (a Addressee) admitsMore(first Holder, more []Holder) *Error {
 	if len(more) >= max(a.People, 1) {
 		return Errorf(Invalid, "target.many", "最多选 %d 位。", max(a.People, 1))

@@ -9,7 +9,7 @@ import (
 	"gongzhi/rules"
 )
 
-// AdmittedFor returns the codes of the communities that the form of an admission names. The item that it puts on the list binds only these.
+// AdmittedCommunities returns the codes of the communities that an admission's form names. Its list item binds only these.
 func AdmittedFor(form []byte) []string {
 	var f struct{ Communities []string }
 	_ = json.Unmarshal(form, &f) // a form of another shape names none
@@ -22,8 +22,9 @@ type Admissions interface {
 	Merges
 }
 
-// Uncovered finds the admitted items that a text matches on a day, and returns by item number those of some communities that the item does
-// not bind. An item that binds them all is absent. The successor of a merged community is bound in its place.
+// UnboundCommunities finds the admitted items that text matches on a day, and returns by item number which of the given
+// communities each item does not bind. An item that binds them all is absent. The successor of a merged community is bound in its
+// place.
 func (l List) Uncovered(ctx context.Context, r Admissions, day calendar.Date, text string, communities []string) (map[string][]string, error) {
 	uncovered := map[string][]string{}
 	for _, hit := range rules.Match(l.On(day), text) {

@@ -11,13 +11,13 @@ type Amendment struct {
 	BeforeExecution []string
 	// Unless names stages and waits of which none may be open.
 	Unless []string
-	// Closed is the refusal at any other time. It names what to do instead.
+	// Closed is the error message at any other time. It names what to do instead.
 	Closed string
 	// Figure names the figure of the rule pack whose value picks the decider among Deciders. Without one, and in a case that was filed
 	// before the pack had it, the stage's Seat decides.
 	Figure   string
 	Deciders map[int64]Seat
-	// ByAgent lets a PurchaseAgent open it too, while he holds a task of one of the stages During.
+	// ByAgent lets a PurchaseAgent open the amendment too, while the agent holds a task of a stage in During.
 	ByAgent bool
 }
 
@@ -66,12 +66,11 @@ func NoAmendment(p Procedure) *Error {
 	return Errorf(Invalid, "amend.unknown", "「%s」没有这项变更。", p.Name)
 }
 
-// NotDecider refuses an amendment to somebody who does not decide on it.
+// NotDecider returns the refusal for an actor who does not decide on the amendment.
 func NotDecider(s Stage, seat Seat) *Error {
 	return Errorf(Forbidden, "amend.not_decider", "「%s」由本办件的%s决定。", s.Title, seat.Role.Title())
 }
 
-// mayAmend says why somebody cannot open an amendment now.
 func (d Snapshot) mayAmend(c Command) *Error {
 	s, _ := d.Of.Stage(c.Stage)
 	if s.Amends == nil {
@@ -100,7 +99,6 @@ func (d Snapshot) seated(by Actor, seat Seat) bool {
 	return d.Units == nil || seat.Where == AtDistrict || slices.Contains(d.Units, by.Unit)
 }
 
-// mandated reports whether an actor may open an amendment as the decider's agent.
 func (d Snapshot) mandated(by Actor, a Amendment) bool {
 	return a.ByAgent && by.Role == PurchaseAgent && slices.ContainsFunc(d.Tasks, func(t TaskSnapshot) bool {
 		return t.Live && t.Added == "" && t.Holder.Competent(by) && slices.Contains(a.During, t.Stage.Name)
@@ -112,7 +110,7 @@ func NoSignerAfter(s Stage) *Error {
 	return Errorf(Conflict, "amend.add_after", "「%s」一经提交即生效，不能后加签。需要他人把关的，请用前加签。", s.Title)
 }
 
-// onAmendment judges what is particular to the task of an amendment.
+// checkAmendmentTask applies the additional rules for a command on the task of an amendment.
 func (d Snapshot) onAmendment(c Command) *Error {
 	t := d.findTask(c.Task)
 	if t == nil || t.Stage.Amends == nil {

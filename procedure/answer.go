@@ -1,5 +1,7 @@
 package procedure
 
+import "cmp"
+
 // Answer is a holder's decision on a task.
 type Answer string
 
@@ -29,7 +31,7 @@ const (
 	Silent       Answer = "silent"       // 逾期未反馈: recorded by the clock, never chosen
 )
 
-// said are the words for the shared answers, as the record sums them up: 「同意 4，附条件同意 1」.
+// answerLabels are the default labels of answers in the event log's summaries: 「同意 4，附条件同意 1」.
 var said = map[Answer]string{
 	Accept: "受理", Agree: "同意", AgreeIf: "附条件同意", Object: "不同意", Supplement: "要求补正", Refuse: "不予受理", Submit: "已提交", Abandon: "放弃",
 	Publish: "已公布", Report: "已报送", Keep: "继续执行", Satisfied: "满意", Fair: "基本满意", Dissatisfied: "不满意",
@@ -37,7 +39,7 @@ var said = map[Answer]string{
 }
 
 // Word returns the answer's short label for summaries in the event log.
-func (o Option) Word() string { return orElse(o.Said, orElse(said[o.Answer], o.Label)) }
+func (o Option) Word() string { return cmp.Or(o.Said, said[o.Answer], o.Label) }
 
 // Effect is what an answer does to the control flow.
 type Effect string

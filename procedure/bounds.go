@@ -16,12 +16,12 @@ import (
 // CodeChoice is the code of a finding about a text that is none of its field's choices.
 const CodeChoice = "form.unknown_choice"
 
-// outOfBounds finds the days, sums of money and choices in one field of a form that lie outside what people may enter. A day is what the
-// schema gives the format date, a sum what the layout gives the widget money. It also applies the limits of a built-in form's schema; the
-// intake of a definition applies its own. What the field held before is not judged again.
+// findOutOfBounds returns the dates, amounts and choices in one field of a form that are outside the allowed values. A date has
+// the schema format "date", and an amount the widget "money". It also applies the limits of a built-in form's schema; the intake
+// of a definition applies its own. Values that the field already held are not checked again.
 func (p Procedure) outOfBounds(schema formSchema, field string, was, sent json.RawMessage) []Finding {
 	var ui struct{ Widgets map[string]string }
-	_ = json.Unmarshal(p.UI, &ui) // one that cannot be read has no widgets
+	_ = json.Unmarshal(p.UI, &ui) // an unreadable layout has no widgets
 	old := bounds(schema.Properties[field], ui.Widgets, field, field, content(was))
 	var found []Finding
 	for _, v := range bounds(schema.Properties[field], ui.Widgets, field, field, content(sent)) {
@@ -38,10 +38,10 @@ type violation struct {
 	value any // a text or a number; nil for a list
 }
 
-// bounds walks a value. path names it in the form (parts.0.day), name in the layout (parts.day).
+// findViolations checks a value recursively. path is its path in the form (parts.0.day), name that in the layout (parts.day).
 func bounds(f formField, widgets map[string]string, path, name string, value any) (found []violation) {
 	refuse := func(code string, why error) {
-		if why == nil || len(found) > 0 { // a value is told one reason
+		if why == nil || len(found) > 0 { // report only the first error of a value
 			return
 		}
 		v := violation{Finding: Finding{Level: Block, Code: code, Field: path, Message: fmt.Sprintf("「%s」：%s。", f.Title, why)}}
@@ -70,7 +70,7 @@ func bounds(f formField, widgets map[string]string, path, name string, value any
 		refuse(CodeLimit, f.checkLength(v))
 	case json.Number:
 		n, err := v.Int64()
-		if err != nil { // what is no integer the intake refuses
+		if err != nil { // the intake refuses non-integers
 			break
 		}
 		money := widgets[name] == "money"
@@ -82,7 +82,6 @@ func bounds(f formField, widgets map[string]string, path, name string, value any
 	return found
 }
 
-// checkChoice refuses a text that the field's oneOf does not list.
 func (f formField) checkChoice(text string) error {
 	var choices []string
 	for _, c := range f.OneOf {

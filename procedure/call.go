@@ -23,7 +23,7 @@ type SystemCall struct {
 	Fields     []Column `json:"fields,omitempty"`
 	// Replies are the stages that the same system answers.
 	Replies []Awaited `json:"replies,omitempty"`
-	// Persistent: it is retried until it arrives. Otherwise the activity reports a failure after a few attempts.
+	// Persistent calls are retried until they arrive. Otherwise the activity reports a failure after a few attempts.
 	Persistent bool `json:"persistent,omitempty"`
 }
 
@@ -48,7 +48,7 @@ func (a Awaited) Accepts(other Awaited) bool {
 	return !slices.ContainsFunc(other.Answers, lacks(a.Answers)) && !slices.ContainsFunc(other.Fields, lacks(a.Fields))
 }
 
-// AwaitedValue is an answer or a field of such a stage.
+// AwaitedValue is an answer or a field of an Awaited stage.
 type AwaitedValue struct {
 	Name  string    `json:"name"`
 	Title string    `json:"title"`

@@ -28,8 +28,8 @@ type Filing struct {
 	// Follows is the earlier case that this one reapplies for (再次申请). At most Most cases may follow one case.
 	Follows string `json:"follows,omitempty"`
 	Most    int64  `json:"most,omitempty"`
-	// KeptFrom is the community that the case complains about. Its staff see the case only once it is assigned to them: not because one of
-	// them entered it, nor as somebody's deputy.
+	// KeptFrom is the community that the case complains about. Its staff see the case only once it is assigned to them, even if one
+	// of them entered it or is a deputy of a user who sees it.
 	KeptFrom string `json:"kept_from,omitempty"`
 	// Urgency is set by a defined procedure. Filings of earlier releases have none.
 	Urgency Urgency `json:"urgency,omitempty"`
@@ -44,7 +44,7 @@ type Filing struct {
 // Interpreter is the workflow type that runs all procedures defined as data.
 const Interpreter Kind = "flow"
 
-// Carrier returns the workflow type that runs the case.
+// WorkflowType returns the type of the workflow that runs the case.
 func (f Filing) Carrier() Kind {
 	if f.Definition != "" {
 		return Interpreter
@@ -72,7 +72,7 @@ type Resume struct {
 // WorkflowID returns the Temporal workflow id of a case.
 func WorkflowID(number string) string { return "case:" + number }
 
-// UnreadCopy is a 抄送 that nobody has read yet.
+// UnreadCopy is a copy for information (抄送) that its recipient has not read yet.
 type UnreadCopy struct {
 	ID string `json:"id"`
 	To Holder `json:"to"`
@@ -119,7 +119,7 @@ type Actor struct {
 	PreparerName string `json:"preparer_name,omitempty"`
 	// Responsible is the login of the person who was responsible for a service account when it acted.
 	Responsible string `json:"responsible,omitempty"`
-	// Issuer is the login of an earlier responsible person, if the token that was used is his.
+	// Issuer is the login of an earlier responsible person, if that person issued the token that was used.
 	Issuer string `json:"issuer,omitempty"`
 }
 
@@ -130,8 +130,8 @@ var (
 	SystemEngine   = Actor{Name: "系统·流程"}
 )
 
-// ResidentOf returns the actor for a resident without an account whose case is filed in a unit: whoever has the case's access code. No
-// login can equal its User.
+// ResidentOf returns the actor for a resident without an account, who has the tracking code of a case filed in unit. No login can
+// equal its User.
 func ResidentOf(unit string) Actor {
 	return Actor{User: "@resident", Name: "居民", Unit: unit, Role: Resident}
 }
@@ -193,10 +193,10 @@ func (h Holder) Told() string {
 	return h.Title()
 }
 
-// Competent reports whether an actor may act for the holder.
+// IsHeldBy reports whether the actor may act for the holder: has its post, or is or represents its named person.
 func (h Holder) Competent(a Actor) bool {
 	if h.User != "" {
-		buyer := h.Role == PurchaseAgent && a.Unit == h.Unit && a.Role == StreetOffice // it may do itself what it has entrusted to an agent
+		buyer := h.Role == PurchaseAgent && a.Unit == h.Unit && a.Role == StreetOffice // the buyer may do its agent's tasks
 		return a.User == h.User || a.For == h.User || buyer
 	}
 	return a.Unit == h.Unit && a.Role == h.Role
@@ -228,9 +228,9 @@ type Outcome struct {
 	Result string    `json:"result"` // one Chinese sentence
 	// Asks is what this case demands of the case it is about, as an answer of that case's procedure: 重新采购; empty: nothing.
 	Asks Answer `json:"asks,omitempty"`
-	// Vote is set where a vote or an election tells the definition that opened it.
+	// Vote is the result of a vote or an election, for the parent case if that is defined as data.
 	Vote *VoteResult `json:"vote,omitempty"`
-	// Brief is Result without its advice to the applicant; empty: it has none.
+	// Brief is Result without its advice to the applicant; empty if Result has no advice.
 	Brief string `json:"brief,omitempty"`
 	// Mandates is set by an election that has formed a committee.
 	Mandates *Mandates `json:"mandates,omitempty"`

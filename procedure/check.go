@@ -56,8 +56,8 @@ func (f *Findings) Warn(code, field, format string, args ...any) {
 	f.Add(Warn, code, field, format, args...)
 }
 
-// Doubt adds a warning about something that may be lawful and cannot be verified here. The record keeps it, unencrypted, so its message
-// must quote no private field. Whoever acts next reads it too.
+// Doubt adds a warning about something that may be lawful and cannot be verified here. The event log stores it unencrypted and
+// shows it to the next holder, so its message must quote no private field.
 func (f *Findings) Doubt(code, field, format string, args ...any) {
 	doubt := Finding{Level: Warn, Doubt: true, Code: code, Field: field, Message: fmt.Sprintf(format, args...)}
 	if !slices.Contains(*f, doubt) {
@@ -65,7 +65,7 @@ func (f *Findings) Doubt(code, field, format string, args ...any) {
 	}
 }
 
-// DescribeDoubts returns the text that follows an entry of the record with doubts; empty without any.
+// DescribeDoubts returns the text that shows an event's doubts in the log; empty if there are none.
 func DescribeDoubts(doubts []Finding) string {
 	if len(doubts) == 0 {
 		return ""

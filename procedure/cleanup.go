@@ -9,9 +9,9 @@ import (
 // Cleanup lists the compensations for a case that ends early. It is data, not workflow code, so that it can also be run for a case
 // whose workflow is gone (校正).
 type Cleanup struct {
-	Poll bool         // its poll is voided, unless the result is final
-	List bool         // the items that it has added leave the district's list
-	Rows []Registered // are written into registers
+	Poll bool         // void the case's poll, unless the result is final
+	List bool         // remove the items that the case added to the district's list
+	Rows []Registered // rows to write into registers
 }
 
 // Cleaner executes the steps of a Cleanup for one case. After an error its methods do nothing; its owner reports the error.

@@ -70,13 +70,13 @@ type Command struct {
 	ReturnTo string     `json:"return_to,omitempty"` // stage name
 	Mode     ReturnMode `json:"mode,omitempty"`
 	Target   *Holder    `json:"target,omitempty"`  // transfer, delegate, add signer, copy, and an answer that names somebody
-	Level    Level      `json:"level,omitempty"`   // of the unit that an answer names
+	Level    Level      `json:"level,omitempty"`   // of the unit that an answer assigns the case to
 	Removed  string     `json:"removed,omitempty"` // task id of the signer to remove
-	Leaver   string     `json:"leaver,omitempty"`  // who has left, and whose task an administrator transfers (交接)
+	Leaver   string     `json:"leaver,omitempty"`  // the departed user whose task an administrator transfers (交接)
 	Days     int        `json:"days,omitempty"`    // of an extension, in the unit of the clock's period
 	Ground   string     `json:"ground,omitempty"`  // short code of the ground of a pause: review, inspection, hearing, mediation
 	Notice   *Posted    `json:"notice,omitempty"`  // to be published again, or objected to; what it says is public
-	Amended  *Amended   `json:"amended,omitempty"` // of an answer that brings the application corrected
+	Amended  *Amended   `json:"amended,omitempty"` // of an answer that corrects the application
 	At       time.Time  `json:"at"`                // case time at which the API accepted it
 	Head     int64      `json:"head,omitempty"`    // last recorded event when the API accepted it: the reply need not repeat it
 
@@ -85,7 +85,7 @@ type Command struct {
 	AlsoTo []Holder     `json:"also_to,omitempty"` // of an answer that names several people: those beside Target
 	Others []string     `json:"others,omitempty"`  // of ActUrge: more tasks whose holders are reminded
 	Join   string       `json:"join,omitempty"`    // of an answer that joins the case to another: its number
-	Seats  []Assignment `json:"seats,omitempty"`   // of ActReseat: the task's holder as he is now, or the units that have got its missing post
+	Seats  []Assignment `json:"seats,omitempty"`   // of ActReseat: the holder's current state, or the units that now have the missing post
 
 	Migrating *Migrating `json:"migrating,omitempty"`
 }
@@ -97,12 +97,12 @@ type Amended struct {
 	Facts json.RawMessage `json:"facts"` // the kind's own, as in Filing
 	// Base is the last event that was on record when the form was read. The case refuses a form that would undo a change made since.
 	Base int64 `json:"base,omitempty"`
-	// Filled: the answer has only filled in what its stage asks for, which is no correction.
+	// Filled is set if the answer only filled in the fields that its stage asks for, which is not a correction.
 	Filled bool `json:"filled,omitempty"`
 	// KeptFrom is that of the revised application: see Filing.KeptFrom.
 	KeptFrom string  `json:"kept_from,omitempty"`
 	Urgency  Urgency `json:"urgency,omitempty"` // of the revised application
-	// Part is what the answer of a lane has changed. The record applies it to the form in force, so it outdates no other answer.
+	// Part is what an answer on a lane has changed. It is merged into the current form, so it outdates no other answer.
 	Part *Part `json:"part,omitempty"`
 }
 
@@ -138,7 +138,7 @@ type CalendarNews struct {
 	Version string `json:"version"` // of the calendar in force
 }
 
-// UnmarshalJSON reads both forms.
+// UnmarshalJSON decodes both the object and the bare year of earlier releases.
 func (n *CalendarNews) UnmarshalJSON(raw []byte) error {
 	var year int
 	if json.Unmarshal(raw, &year) == nil {
@@ -149,8 +149,8 @@ func (n *CalendarNews) UnmarshalJSON(raw []byte) error {
 	return json.Unmarshal(raw, (*plain)(n))
 }
 
-// Announced reports whether the last day of a clock has been announced to the public, so that it cannot be moved: a display (公示), a period for
-// objections, the window of a vote.
+// IsAnnouncedClock reports whether the last day of a clock has been announced to the public and so cannot be moved: a display
+// (公示), a period for objections, the window of a vote.
 func Announced(clock string) bool {
 	return ReservedClock(clock) || clock == "need" || clock == "single" || clock == "list" || clock == "candidates"
 }

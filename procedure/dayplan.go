@@ -13,8 +13,8 @@ type DayPlan struct {
 	Steps []DayStep `json:"steps"`
 	// Findings are what the law forbids (Block) and what is lawful but risky (Warn). Field is the Key of the step.
 	Findings []Finding `json:"findings"`
-	// RollHolds is the last election day for which the published roll of voters holds. Once the election is postponed beyond it, the roll
-	// is verified and published again.
+	// RollHolds is the last election day for which the published roll of voters is valid. If the election is postponed beyond it, the
+	// roll is verified and published again.
 	RollHolds calendar.Date `json:"roll_holds"`
 	Calendar  string        `json:"calendar"` // version
 }
@@ -23,11 +23,11 @@ type DayPlan struct {
 type DayStep struct {
 	Key   string        `json:"key"` // stable
 	Title string        `json:"title"`
-	Stage string        `json:"stage,omitempty"` // of the procedure, which ends with it; empty: it is only a day
+	Stage string        `json:"stage,omitempty"` // the stage that ends with this step; empty: none
 	Day   calendar.Date `json:"day"`
 	// Chosen is true if people chose the day, or the step was taken on it; otherwise it is the proposed one, or the last one of a period.
 	Chosen bool `json:"chosen,omitempty"`
-	// Done says whether the step is taken, where its stage is answered more than once; nil: it is once the stage is finished.
+	// Done says whether the step is complete, if its stage is answered more than once; nil: when the stage is finished.
 	Done *bool `json:"-"`
 	// Earliest and Latest are the first and last day allowed by the law and the other steps as they are now.
 	Earliest calendar.Date `json:"earliest,omitzero"`

@@ -18,8 +18,7 @@ func Decode[T any](raw []byte) (T, error) {
 	d := json.NewDecoder(bytes.NewReader(raw))
 	d.DisallowUnknownFields()
 	if err := d.Decode(&form); err != nil {
-		var date *calendar.Error
-		if errors.As(err, &date) {
+		if _, ok := errors.AsType[*calendar.Error](err); ok {
 			return form, Errorf(Invalid, "form.date", "日期不存在或格式不对，请写成 2026-10-26 的样子")
 		}
 		return form, errMalformed
@@ -36,7 +35,7 @@ func Decode[T any](raw []byte) (T, error) {
 
 var errMalformed = Errorf(Invalid, "form.malformed", "表格格式不对：有不认识的栏目，或内容类型不符")
 
-// exact reports whether every name of a JSON value is written as the type declares it. encoding/json alone takes Title for title.
+// hasExactNames reports whether every key in v has the case that type t declares. encoding/json accepts Title for title.
 func exact(v any, t reflect.Type) bool {
 	for t.Kind() == reflect.Pointer {
 		t = t.Elem()

@@ -20,9 +20,9 @@ type Counted struct {
 	Issued   int64               `json:"issued"`
 	Returned int64               `json:"returned"`
 	Seats    int64               `json:"seats"`
-	Filled   int64               `json:"filled"`  // seats that somebody has for certain
-	Sitting  int64               `json:"sitting"` // on the committee, earlier ballots included
-	// Short: the next ballot has too few candidates for an office.
+	Filled   int64               `json:"filled"`  // seats that are filled for certain
+	Sitting  int64               `json:"sitting"` // members of the committee, including those of earlier ballots
+	// Short is set if the next ballot has too few candidates for an office.
 	Short bool `json:"short,omitempty"`
 	// Recall: the vote was on a recall. Seats counts the members voted on, Filled those recalled.
 	Recall bool `json:"recall,omitempty"`

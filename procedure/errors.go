@@ -62,12 +62,10 @@ var ErrNotFound = Errorf(NotFound, "not_found", "未找到所请求的内容，�
 
 // AsError returns the Error in err's chain, or nil for an internal error. A calendar error becomes an Invalid one.
 func AsError(err error) *Error {
-	var refusal *Error
-	if errors.As(err, &refusal) {
+	if refusal, ok := errors.AsType[*Error](err); ok {
 		return refusal
 	}
-	var date *calendar.Error
-	if errors.As(err, &date) {
+	if date, ok := errors.AsType[*calendar.Error](err); ok {
 		return &Error{Code: date.Code, Message: date.Text, Kind: Invalid}
 	}
 	return nil
@@ -88,8 +86,7 @@ type BlockReason struct {
 
 // Mendable converts a refusal into a BlockReason and returns every other error unchanged.
 func Mendable(err error) (BlockReason, error) {
-	var refusal *Error
-	if errors.As(err, &refusal) {
+	if refusal, ok := errors.AsType[*Error](err); ok {
 		return BlockReason{refusal.Code, refusal.Message}, nil
 	}
 	return BlockReason{}, err

@@ -161,7 +161,7 @@ type Entered struct {
 	Title   string `json:"title"`
 	Segment string `json:"segment"`
 	Round   int    `json:"round"` // 轮次, from 1
-	// Why is the failed count that has led here.
+	// Why describes the failed count, such as a missed quorum, that has led to this stage.
 	Why string `json:"why,omitempty"`
 }
 
@@ -181,8 +181,8 @@ type Clocked struct {
 	Basis    Basis             `json:"basis"`
 	Deadline calendar.Deadline `json:"deadline"` // without its ledger, which the reader computes from the same calendar version
 	Ground   string            `json:"ground,omitempty"`
-	Wait     string            `json:"wait,omitempty"` // for whom, while paused
-	Was      string            `json:"was,omitempty"`  // the day before it was computed anew
+	Wait     string            `json:"wait,omitempty"` // whom the case waits for, while paused
+	Was      string            `json:"was,omitempty"`  // the due day before it was recomputed
 }
 
 // Opened is the payload of TaskOpened.
@@ -203,11 +203,11 @@ type Opened struct {
 	Options     []Option   `json:"options"`
 	Subject     string     `json:"subject,omitempty"` // «2026年10月» for a monthly report
 	Set         Set        `json:"set,omitzero"`      // the unit and period whose fields it reads and fills in
-	Returns     []string   `json:"returns,omitzero"`  // stages to which the matter can be sent back from here; nil: not said
-	Lane        string     `json:"lane,omitempty"`    // its parallel branch, as an outline number: 1, and below it 1.1; empty: not said
-	Seat        *Holder    `json:"seat,omitempty"`    // the post whose task it is, where the holder is another
-	Recused     *Recused   `json:"recused,omitempty"` // in whose place the holder acts
-	Basis       Basis      `json:"basis,omitzero"`    // where a local rule replaces that of the stage
+	Returns     []string   `json:"returns,omitzero"`  // stages to which the case can be returned from here; nil: not recorded
+	Lane        string     `json:"lane,omitempty"`    // its lane, as an outline number: 1, and below it 1.1; empty: not recorded
+	Seat        *Holder    `json:"seat,omitempty"`    // the post that the task belongs to, if it differs from Holder
+	Recused     *Recused   `json:"recused,omitempty"` // the recused post that Holder replaces
+	Basis       Basis      `json:"basis,omitzero"`    // set if a local rule replaces the stage's basis
 	Overdue     *Overdue   `json:"overdue,omitempty"`
 }
 
@@ -242,13 +242,13 @@ type Reminded struct {
 	Task string  `json:"task"`
 	Rung Rung    `json:"rung"`
 	To   *Holder `json:"to,omitempty"`   // the superior, on RungEscalate
-	Late *Holder `json:"late,omitempty"` // who is reported, where it is not the holder
+	Late *Holder `json:"late,omitempty"` // the holder who missed the deadline, if not the current one
 }
 
 // Urged is the payload of TaskUrged.
 type Urged struct {
 	Task string `json:"task"`
-	Nth  int    `json:"nth"` // today
+	Nth  int    `json:"nth"` // how often the task was urged today
 }
 
 // Moved is the payload of TaskMoved.
@@ -256,10 +256,10 @@ type Moved struct {
 	Task     string   `json:"task"`
 	How      Action   `json:"how"` // transfer, or delegate (to the helper), answer (back from the helper), or reseat
 	Holder   Holder   `json:"holder"`
-	Seat     *Holder  `json:"seat,omitempty"`     // the post whose task it is, where the holder is another
-	Recused  *Recused `json:"recused,omitempty"`  // of reseat; nil there: somebody in the post can act now
-	Deadline *Redated `json:"deadline,omitempty"` // of the new holder, when that of the stage has passed
-	Late     bool     `json:"late,omitempty"`     // the former holder was
+	Seat     *Holder  `json:"seat,omitempty"`     // the post that the task belongs to, if it differs from Holder
+	Recused  *Recused `json:"recused,omitempty"`  // of a reseat; nil: the post can act now
+	Deadline *Redated `json:"deadline,omitempty"` // the new holder's own deadline, if the stage's has passed
+	Late     bool     `json:"late,omitempty"`     // the former holder was late
 }
 
 // Redated is the payload of TaskRedated.
@@ -283,8 +283,8 @@ type Answered struct {
 	Mode     ReturnMode `json:"mode,omitempty"`
 	Late     bool       `json:"late,omitempty"`
 	Amends   *Amends    `json:"amends,omitempty"`
-	To       *Holder    `json:"to,omitempty"`      // to whom it gives the matter (派单)
-	AlsoTo   []Holder   `json:"also_to,omitempty"` // where it names several people
+	To       *Holder    `json:"to,omitempty"`      // the assignee that the answer names (派单)
+	AlsoTo   []Holder   `json:"also_to,omitempty"` // further assignees, if it names several people
 }
 
 // Words returns the answer's label with the assignee's name, if any: 受理，派给 槐荫社区.
@@ -299,7 +299,7 @@ func (a Answered) Words() string {
 type Amends struct {
 	Version int    `json:"version"` // from 2: the first is the filing
 	Title   string `json:"title"`
-	Filled  bool   `json:"filled,omitempty"` // the stage has filled in fields of its own: nothing was wrong
+	Filled  bool   `json:"filled,omitempty"` // the stage only filled in its own fields; not a correction
 	// KeptFrom: the case has turned out to be a complaint about this community. See Filing.KeptFrom.
 	KeptFrom string  `json:"kept_from,omitempty"`
 	Urgency  Urgency `json:"urgency,omitempty"` // see Filing.Urgency
@@ -326,7 +326,7 @@ const (
 	// answers remain valid in it.
 	DropTakenBack DropCause = "taken_back"
 	DropSeated    DropCause = "seated"     // it was the task of a missing post, whose new holders get tasks of their own
-	DropMoot      DropCause = "moot"       // what it was there for has not happened, such as a withdrawal
+	DropMoot      DropCause = "moot"       // the task is no longer relevant, as for a withdrawal that never came
 	DropCaseEnded DropCause = "case_ended" // its case has ended
 	DropUnneeded  DropCause = "unneeded"   // any other: the stage goes on or ends without it
 )
@@ -347,13 +347,13 @@ type Waiting struct {
 	Wait    string     `json:"wait"`
 	What    string     `json:"what,omitempty"`    // code of what it is for
 	For     string     `json:"for"`               // 执行期届满
-	Court   string     `json:"court"`             // on whom it waits: Time, or a body
-	Outside bool       `json:"outside,omitempty"` // nobody can speed it up: time itself, or voters who may stay silent. It is no delay
+	Court   string     `json:"court"`             // whom the case waits for: Time, or a body
+	Outside bool       `json:"outside,omitempty"` // no official can shorten it (time, or voters), so it is not a delay
 	Until   *time.Time `json:"until,omitempty"`
 	Basis   Basis      `json:"basis"`
 	Segment string     `json:"segment,omitempty"` // part of the stage bar that it is; empty: that of the last stage
 
-	Begins bool `json:"-"` // for a sentence: see Procedure.Beginnings
+	Begins bool `json:"-"` // pages name the day that begins at Until: see Procedure.Beginnings
 }
 
 // Time is the Waiting.Court of waits that end by themselves.
@@ -376,7 +376,8 @@ type Posted struct {
 	Series  string `json:"series,omitempty"`
 	No      string `json:"no,omitempty"`
 	Subject string `json:"subject,omitempty"`
-	// Local: it names residents who hold no office. The notice board has their names, the page that everybody can open only their surnames.
+	// Local is set if the notice names residents who hold no office. The notice board shows their names, the public page only their
+	// surnames.
 	Local bool `json:"local,omitempty"`
 	// Missing are the variables of its text that had no value: see Fill.
 	Missing []string `json:"missing,omitempty"`

@@ -1,6 +1,7 @@
 package procedure
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"strings"
@@ -18,12 +19,7 @@ var groundTitles = map[string]string{
 }
 
 // GroundTitle returns the Chinese title of a ground for a pause, or the ground itself if it has none.
-func GroundTitle(ground string) string {
-	if t, ok := groundTitles[ground]; ok {
-		return t
-	}
-	return ground
-}
+func GroundTitle(ground string) string { return cmp.Or(groundTitles[ground], ground) }
 
 // PauseGrounds returns the grounds that a person may give, in display order.
 func PauseGrounds() []string { return []string{"review", "inspection", "hearing", "mediation"} }
@@ -42,12 +38,7 @@ var actionTitles = map[Action]string{
 }
 
 // Title returns the action's Chinese label.
-func (a Action) Title() string {
-	if t, ok := actionTitles[a]; ok {
-		return t
-	}
-	return string(a)
-}
+func (a Action) Title() string { return cmp.Or(actionTitles[a], string(a)) }
 
 // Text returns a one-sentence description of the event and the name of its icon. If the payload cannot be decoded it returns the
 // event's type, since an event log must be readable whatever release wrote it.
@@ -63,9 +54,10 @@ func (e Event) Text() (text, icon string) {
 	return text, icon
 }
 
+// describer returns the sentence and the icon of an event.
 type telling func(e Event) (text, icon string, err error)
 
-// told makes a telling out of a function of the payload.
+// newDescriber returns a describer that decodes the event's payload and passes it to say.
 func told[T any](icon string, say func(e Event, p T) string) telling {
 	return func(e Event) (string, string, error) {
 		var p T
@@ -76,7 +68,7 @@ func told[T any](icon string, say func(e Event, p T) string) telling {
 	}
 }
 
-// by is who did it, for the beginning of a sentence. Which part of the system acted is in the event, and means nothing to a reader.
+// actorPrefix returns the event's actor as the beginning of a sentence. All parts of the system are called 系统.
 func by(e Event) string {
 	if automatic(e) {
 		return "系统"
@@ -152,7 +144,7 @@ var tellings = map[EventType]telling{
 		switch {
 		case e.Actor == SystemEngine && p.Deadline.Day.String() < p.Was: // the day from which it is planned has moved
 			text, why = "「"+p.Title+"」提前", basis(p.Basis)
-		case e.Actor == SystemEngine: // the procedure itself knows an extension
+		case e.Actor == SystemEngine: // the procedure itself provides for the extension
 			text, why = "「"+p.Title+"」延长", basis(p.Basis)
 		case e.Actor.Role == Admin:
 			text = by(e) + "按现行工作日历重算「" + p.Title + "」"
@@ -192,10 +184,10 @@ var tellings = map[EventType]telling{
 		}
 		return text + p.Overdue.text() + "。" + remark
 	}),
-	TaskUnmanned: told("alert", func(_ Event, p Tasked) string { return FullStop(orElse(p.Text, "无人可办：岗位空缺")) }),
+	TaskUnmanned: told("alert", func(_ Event, p Tasked) string { return FullStop(cmp.Or(p.Text, "无人可办：岗位空缺")) }),
 	TaskRead:     told("read", func(e Event, _ Tasked) string { return by(e) + "已阅。" }),
 	TaskReminded: told("remind", func(e Event, p Reminded) string {
-		text := orElse(rungTexts[p.Rung], string(p.Rung))
+		text := cmp.Or(rungTexts[p.Rung], string(p.Rung))
 		if p.Rung == RungEscalate {
 			text = by(e) + "上报上级"
 		}
@@ -209,8 +201,8 @@ var tellings = map[EventType]telling{
 	}),
 	TaskUrged:     told("urge", func(e Event, p Urged) string { return fmt.Sprintf("%s催办（今日第 %d 次）。", by(e), p.Nth) }),
 	TaskMoved:     told("move", toldMoved),
-	TaskBlocked:   told("pause", func(_ Event, p Tasked) string { return orElse(p.Text, "等加签或受委派人先办。") }),
-	TaskUnblocked: told("resume", func(_ Event, p Tasked) string { return orElse(p.Text, "可以继续办理。") }),
+	TaskBlocked:   told("pause", func(_ Event, p Tasked) string { return cmp.Or(p.Text, "等加签或受委派人先办。") }),
+	TaskUnblocked: told("resume", func(_ Event, p Tasked) string { return cmp.Or(p.Text, "可以继续办理。") }),
 	TaskRedated: told("clock", func(e Event, p Redated) string {
 		if p.Due == nil {
 			return "办理期限暂停计时。"
@@ -233,7 +225,7 @@ var tellings = map[EventType]telling{
 		}
 		return text + "。"
 	}),
-	TaskReopened: told("undo", func(e Event, p Tasked) string { return orElse(p.Text, by(e)+"撤回了自己的决定。") }),
+	TaskReopened: told("undo", func(e Event, p Tasked) string { return cmp.Or(p.Text, by(e)+"撤回了自己的决定。") }),
 	TaskClosed: told("end", func(e Event, p Dropped) string {
 		if e.Actor.User != "" {
 			return by(e) + strings.TrimSuffix(p.Why, "。") + "，待办关闭。"
@@ -301,17 +293,10 @@ func toldMoved(e Event, p Moved) string {
 	return text + "。"
 }
 
-// basis is the sentence that cites a basis. It is not put in brackets, because citations have their own.
+// citeBasis returns the sentence that cites a legal basis. It has no brackets, because citations have their own.
 func basis(b Basis) string {
 	if b.Text == "" {
 		return ""
 	}
 	return FullStop("依据：" + b.Text)
-}
-
-func orElse(text, other string) string {
-	if text == "" {
-		return other
-	}
-	return text
 }

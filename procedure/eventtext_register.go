@@ -2,7 +2,7 @@ package procedure
 
 import "encoding/json"
 
-// toldRegistered says which row a case has written. Its name is among the fields that the recorder has added.
+// describeRegisterEntry says which register row a case has written. The row's name is in the event's Fields.
 func toldRegistered(e Event, p Registered) string {
 	text := "记入台账「" + p.Register + "」"
 	var values map[string]json.RawMessage

@@ -8,9 +8,9 @@ import "encoding/json"
 type Parent struct {
 	Case string `json:"case"` // its number
 	Key  string `json:"key"`  // what the child is called in the parent's procedure
-	// After is the number of another child of the same parent that goes before this one: it is told how that one has ended.
+	// After is the number of a sibling that precedes this case. This case is notified of that sibling's outcome.
 	After string `json:"after,omitempty"`
-	// Kinds are those of the parent and of the cases above it, the topmost first. Only definitions give them: they alone can form a cycle.
+	// Kinds are the kinds of all ancestors, the topmost first. Only definitions set them, since only they can form a cycle.
 	Kinds []Kind `json:"kinds,omitempty"`
 }
 
@@ -21,7 +21,7 @@ const ChildFailedSuffix = "-child-failed"
 type Opening struct {
 	Parent
 	Kind Kind  `json:"kind"`
-	By   Actor `json:"by"` // in whose name: he must be allowed to start such a case by hand
+	By   Actor `json:"by"` // the applicant, who must be allowed to start such a case by hand
 	// Form holds the ids and figures of the child's form that the parent's workflow knows. Take names the fields that are copied from the
 	// parent's form, so that what people wrote does not pass through Temporal.
 	Form json.RawMessage   `json:"form"`
@@ -37,9 +37,9 @@ type Child struct {
 	Kind    Kind     `json:"kind"`
 	Name    string   `json:"name"`              // of its procedure
 	Case    string   `json:"case,omitempty"`    // its number; empty: it was refused
-	Refused string   `json:"refused,omitempty"` // why
-	Ends    bool     `json:"ends,omitempty"`    // with its parent, when that ends early
-	After   string   `json:"after,omitempty"`   // the key of the child that goes before it
+	Refused string   `json:"refused,omitempty"` // why it could not be opened
+	Ends    bool     `json:"ends,omitempty"`    // it ends with its parent if the parent ends early
+	After   string   `json:"after,omitempty"`   // the key of the sibling that precedes it
 	Segment string   `json:"segment,omitempty"` // of the parent's stage bar, while it waits for this one
 	Outcome *Outcome `json:"outcome,omitempty"` // once it has ended
 	Holds   bool     `json:"holds,omitempty"`   // its parent is on hold until it has ended, or releases the parent
@@ -65,8 +65,8 @@ type FamilyNews struct {
 	Joins   *Joining `json:"joins,omitempty"`
 }
 
-// Joining is a case that was filed about another one (质疑) and not opened by it. It is sent when the case starts, and again when the
-// other need not wait for it any more.
+// Joining links a case that was filed about another one (质疑) to that case. It is sent when the case starts, and again when the
+// other case no longer has to wait for it.
 type Joining struct {
 	Child
 	By Actor `json:"by"`

@@ -7,9 +7,9 @@ import (
 )
 
 var (
-	// variable is a name in the text of a notice: {选举日}.
+	// variablePattern matches a variable in the text of a notice: {选举日}.
 	variable = regexp.MustCompile(`\{([^{}]*)\}`)
-	// clause is a text up to and including the mark that ends a clause.
+	// clausePattern matches a text up to and including the mark that ends a clause.
 	clause = regexp.MustCompile(`[^，；。\n]*(?:[，；。\n]|$)`)
 )
 

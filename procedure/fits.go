@@ -16,7 +16,7 @@ func (d Snapshot) Fits(c Command) *Error {
 		if c.Amended != nil && 0 < c.Amended.Base && c.Amended.Base < d.Amended {
 			return Errorf(Conflict, "form.stale", "表格刚刚由别的环节更改过，请核对后再提交一次。")
 		}
-		if t.Owner == nil && t.Parent == "" { // advice sends the matter nowhere
+		if t.Owner == nil && t.Parent == "" { // the answer of a helper or an added signer has no target
 			return t.fitsAnswer(c)
 		}
 	case ActSendBack:

@@ -54,10 +54,10 @@ type Supposing struct {
 
 // Supposed is the assumed result of a stage. The zero value changes nothing.
 type Supposed struct {
-	Facts   map[string]any // that change, by their names in JSON
-	Text    string         // the same for people: 会议人数够，表决通过
-	Unused  bool           // nobody answers it
-	Unknown bool           // people set a day there on which everything after it depends
+	Facts   map[string]any // the facts that change, by JSON name
+	Text    string         // the assumption in words: 会议人数够，表决通过
+	Unused  bool           // the stage is left unanswered
+	Unknown bool           // users choose a day at this stage, so no later date can be forecast
 }
 
 // Adopting returns the assumption that a meeting has its quorum and agrees: see rules.Meeting.

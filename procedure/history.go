@@ -26,7 +26,7 @@ type History struct {
 	open map[string]bool // by stage
 }
 
-// Moment is an event at its place in the record.
+// Moment is an event with its position in the log and the form at that point.
 type Moment struct {
 	Event
 	// Index is the event's position among the folded events, from 0.
@@ -170,7 +170,7 @@ func (h *History) add(m Moment, payload any) {
 	h.Last = m
 }
 
-// Awaits reports whether a stage is open.
+// IsStageOpen reports whether the case is currently at the stage.
 func (h History) Awaits(stage string) bool { return h.Closing == nil && h.open[stage] }
 
 // HasEntered reports whether the case has ever come to a stage.
@@ -178,7 +178,7 @@ func (h History) HasEntered(stage string) bool {
 	return slices.ContainsFunc(h.Entries, func(e StageEntry) bool { return e.Stage == stage })
 }
 
-// HasPassed reports whether the case has ever left a stage with an answer other than giving it up.
+// HasPassed reports whether the case has ever left a stage with an answer other than Abandon.
 func (h History) HasPassed(stage string) bool {
 	return slices.ContainsFunc(h.Exits, func(e StageExit) bool { return e.Stage == stage && e.Answer != Abandon })
 }

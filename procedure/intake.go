@@ -39,7 +39,7 @@ type Intake struct {
 	// LockedFields returns the fields that a stage may write in general but not in this case. Check must refuse a change of one, and derive
 	// its value when an answer leaves it out.
 	LockedFields func(ctx context.Context, number, stage string) ([]string, error)
-	// NameSubject returns the name of whom an open task is about, since the workflow has no names; empty: its subject says all.
+	// NameSubject returns the name of the person whom an open task is about, since the workflow has no names; empty: none.
 	NameSubject func(ctx context.Context, number, stage, subject string) (string, error)
 
 	// Notices.
@@ -70,7 +70,7 @@ type Intake struct {
 	ChildForm func(ctx context.Context, parent Parent) (json.RawMessage, Rules, error)
 	// RepeatedForm returns the form with which such a child repeats an answer of its parent; nil: the answer does not concern that child.
 	RepeatedForm func(ctx context.Context, r Repetition) (json.RawMessage, error)
-	// Winners tells a parent whom a case has elected, with their offices, as a text.
+	// Winners returns the people whom a case has elected, with their offices, as a text for its parent.
 	Winners func(ctx context.Context, number string) (string, error)
 
 	// Days to come.
@@ -176,7 +176,8 @@ func (p Procedure) File(who Filer, facts any) (Filing, error) {
 		Pack: pack.ID, PackDigest: pack.Digest(), Figures: Figures(pack), Sources: pack.Local, Facts: raw}, nil
 }
 
-// Period returns the length of a span by the rules that Under has applied, or else by the embedded pack. known is false if the rule pack has no such figure, or only the case can tell.
+// Period returns the length of a span by the rules that Under has applied, or else by the embedded pack. known is false if the
+// pack has no such figure, or the length depends on the case.
 func (p Procedure) Period(span Span) (period calendar.Period, known bool) {
 	n, applied := p.Figures[span.Figure]
 	if !applied && p.Pack != "" {

@@ -9,7 +9,7 @@ type Joined struct {
 	Into   string `json:"into,omitempty"`
 	Case   string `json:"case,omitempty"`
 	Undone bool   `json:"undone,omitempty"`
-	Why    string `json:"why,omitempty"` // the system has undone it
+	Why    string `json:"why,omitempty"` // set if the system undid the join
 }
 
 // WaitJoined is the code of a joined case's wait for its lead case.

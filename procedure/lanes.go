@@ -34,7 +34,7 @@ func (s Set) Covers(o Set) bool {
 // Scope names the lists that give a stage one set of fields for each unit, and for each period. The zero value has neither.
 type Scope struct{ Units, Periods string }
 
-// Shared returns what a set of this scope says about the rows of another scope: only the lists around both count.
+// SharedSet returns the part of set that also applies to scope other: the unit and period of the lists that both share.
 func (s Scope) Shared(other Scope, set Set) (shared Set) {
 	if s.Units != "" && s.Units == other.Units {
 		shared.Unit = set.Unit
@@ -85,7 +85,6 @@ func setOf(row members) (s Set) {
 	return s
 }
 
-// selected returns the rows of a table whose set passes a test.
 func selected(table json.RawMessage, keep func(Set) bool) (rows []members) {
 	_ = json.Unmarshal(table, &rows) // only this file writes tables; an absent one has no rows
 	return slices.DeleteFunc(rows, func(row members) bool { return !keep(setOf(row)) })
@@ -103,7 +102,7 @@ func putRows(form members, table string, rows []members) {
 	}
 }
 
-// edited applies a change to the members of a form. What is no JSON object stays as it is, for Write to refuse.
+// editObject applies change to a JSON object. Any other value is returned unchanged, and Write refuses it.
 func edited(raw json.RawMessage, change func(form members)) json.RawMessage {
 	var form members
 	if json.Unmarshal(raw, &form) != nil || form == nil {
@@ -119,7 +118,7 @@ func membersOf(raw json.RawMessage) (form members) {
 	return form
 }
 
-// Apply returns the form in force with this part of the form that an answer brought.
+// Apply returns the current form with the fields and rows of p replaced by those of the submitted form, brought.
 func (p Part) Apply(current, brought json.RawMessage) json.RawMessage {
 	from := membersOf(brought)
 	return edited(current, func(form members) {
@@ -152,7 +151,6 @@ func (r Rows) Cell(form map[string]json.RawMessage, field string, total bool) js
 	return strconv.AppendInt(nil, sum, 10)
 }
 
-// table returns the table of a name, or nil.
 func (p Procedure) table(name string) *Table {
 	if i := slices.IndexFunc(p.Tables, func(t Table) bool { return t.Name == name }); i >= 0 {
 		return &p.Tables[i]
@@ -178,7 +176,7 @@ func (p Procedure) OwnValues(stage string, set Set, stored json.RawMessage) map[
 	return own
 }
 
-// follows reports whether one stage comes after another, and not beside it. The empty stage is the filing.
+// comesAfter reports whether stage comes after other, and not on a parallel lane. The empty stage is the filing.
 func (p Procedure) follows(stage, other string) bool {
 	place := func(name string) int { return slices.IndexFunc(p.Stages, func(s Stage) bool { return s.Name == name }) }
 	at, _ := p.Stage(other)
@@ -252,7 +250,7 @@ func (p Procedure) Unfocus(stage string, set Set, stored, answered json.RawMessa
 	return whole, part
 }
 
-// identical is same, except that a zero differs from an empty field.
+// isIdentical is like isSameValue, but a zero differs from an absent field.
 func (f formField) identical(a, b json.RawMessage) bool {
 	return f.same(a, b) && (a == nil) == (b == nil)
 }
@@ -263,7 +261,7 @@ func (s Set) columns() members {
 	return membersOf(raw)
 }
 
-// Source says where a column of a register finds its value in a table.
+// Source says where in a table of the form a register's column finds its value.
 type Source struct {
 	Field string `json:"field"`
 	Rows

@@ -13,12 +13,13 @@ const Application = "*"
 // fieldAccess says what a stage may do with each field of the form. Each field is in one of the lists.
 type fieldAccess struct {
 	writable []string
-	later    []string // only stages after it ask for them
-	settled  []string
+	later    []string // only later stages ask for these
+	settled  []string // earlier or parallel stages have set these
 }
 
-// access sorts the fields for a stage; the empty stage is the filing. An amendment has no place in the order: what it asks for is later
-// at the filing alone, and no field is later at an amendment.
+// classifyFields sorts the form's fields into writable, later and read-only for a stage; the empty stage is the filing.
+// Amendments are outside the order of stages: their fields count as later only at the filing, and no field is later at an
+// amendment.
 func (p Procedure) access(schema formSchema, stage string) (a fieldAccess) {
 	here := slices.IndexFunc(p.Stages, func(s Stage) bool { return s.Name == stage })
 	var at Stage
@@ -27,7 +28,7 @@ func (p Procedure) access(schema formSchema, stage string) (a fieldAccess) {
 	}
 	for _, field := range slices.Sorted(maps.Keys(schema.Properties)) {
 		first := p.askedAt(field)
-		computed := slices.Contains(p.Computed, field) && p.Definition == "" // those of a definition stand in the form; see ignored
+		computed := slices.Contains(p.Computed, field) && p.Definition == "" // for definitions, see ignoredFields
 		filed := first < 0 && !computed && (here < 0 || slices.Contains(at.Writes, Application) && !slices.Contains(p.Fixed, field))
 		switch {
 		case filed, slices.Contains(at.Asks, field), slices.Contains(at.Writes, field):
@@ -41,7 +42,8 @@ func (p Procedure) access(schema formSchema, stage string) (a fieldAccess) {
 	return a
 }
 
-// askedAt is the index of the first stage that asks for a field, an amendment if no other does; -1 for a field of the filing.
+// firstAskingStage returns the index of the first stage that asks for a field, an amendment only if no other stage does. It
+// returns -1 for a field of the filing.
 func (p Procedure) askedAt(field string) int {
 	if t := p.table(field); t != nil {
 		return slices.IndexFunc(p.Stages, func(s Stage) bool { return s.Name == t.Stage })

@@ -37,6 +37,5 @@ func SayLeft(l calendar.Left, card string) TimeLeft {
 // DaysLeft formats the time until the end of a day in calendar days, as displays and votes are counted.
 func DaysLeft(end, now time.Time) *TimeLeft {
 	d := calendar.Deadline{Day: calendar.DateOf(end.Add(-1)), Due: end, Rule: calendar.Rule{Period: calendar.Period{Unit: calendar.Day}}}
-	said := SayLeft(d.Left(nil, now), "")
-	return &said
+	return new(SayLeft(d.Left(nil, now), ""))
 }

@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// IssuedLetter is the payload of LetterIssued: a document that a definition has issued, such as a 决定书. It has everything but what never
-// reaches the workflow. A reader takes that from the record as it stood at the event.
+// IssuedLetter is the payload of LetterIssued: a letter that a definition has issued, such as a 决定书. It lacks the values that
+// never reach the workflow. A reader takes those from the event log as it stood at the event.
 type IssuedLetter struct {
 	Line    string `json:"line"`
 	Subject string `json:"subject,omitempty"` // the unit and the period; a later letter of the same line and subject replaces this one
@@ -15,7 +15,7 @@ type IssuedLetter struct {
 	To        string `json:"to,omitempty"`
 	Text      string `json:"text"`
 	Signed    string `json:"signed"`
-	Applicant bool   `json:"applicant,omitempty"` // a resident gets it with his lookup code
+	Applicant bool   `json:"applicant,omitempty"` // the resident who filed the case can open it with the tracking code
 	// Values has the words for each variable. For a private field, rows, a part of an answer and LetterFiled, these are its name in brackets.
 	Values  map[string]string `json:"values,omitempty"`
 	Private []string          `json:"private,omitempty"`
@@ -45,7 +45,7 @@ var weekdayOfDate = regexp.MustCompile(`(\d+年\d+月\d+日)（周.）`)
 // WithoutWeekdays writes the dates in a text as official documents do: 2026年9月7日.
 func WithoutWeekdays(text string) string { return weekdayOfDate.ReplaceAllString(text, "$1") }
 
-// Addressed is the line that addresses the letter, or "".
+// Salutation returns the line that addresses the letter, or "".
 func (l IssuedLetter) Addressed() string {
 	to := strings.TrimRight(l.Fill(l.To), "：: ")
 	if to == "" {

@@ -20,7 +20,6 @@ type fieldLimits struct {
 	UniqueItems         bool
 }
 
-// checkLength refuses a text that is too long.
 func (l fieldLimits) checkLength(text string) error {
 	if n := utf8.RuneCountInString(strings.TrimSpace(text)); l.MaxLength > 0 && n > l.MaxLength {
 		return fmt.Errorf("最多 %d 字，现在有 %d 字", l.MaxLength, n)
@@ -28,7 +27,6 @@ func (l fieldLimits) checkLength(text string) error {
 	return nil
 }
 
-// checkItems refuses a list that is too long, or that repeats an item where it must not.
 func (l fieldLimits) checkItems(items []any) error {
 	if l.MaxItems > 0 && len(items) > l.MaxItems {
 		return fmt.Errorf("最多 %d 项，现在有 %d 项", l.MaxItems, len(items))

@@ -12,7 +12,7 @@ type Prefill struct {
 	Take map[string]string `json:"take,omitempty"`
 }
 
-// GivenField is a field of a child's form that whoever files the child cannot fill in.
+// GivenField is a field of a child's form that the parent determines and the applicant cannot change.
 type GivenField struct {
 	Field string          `json:"field"`
 	Title string          `json:"title"`
@@ -20,8 +20,8 @@ type GivenField struct {
 	Text  string          `json:"text,omitempty" doc:"the value as people read it"`
 }
 
-// VoteResult is what a vote or an election tells the definition that opened it. The numbers count voters and ballots, as they were
-// published.
+// VoteResult is the result that a vote or an election passes to the definition that opened it. The numbers count voters and
+// ballots, as they were published.
 type VoteResult struct {
 	// Void: no vote was held, or it was annulled. The case has then decided nothing, whatever its state.
 	Void   bool   `json:"void,omitempty"`

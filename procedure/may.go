@@ -12,7 +12,7 @@ import (
 // may not, unless the workflow tells old histories apart (workflow.GetVersion).
 
 // May returns nil if the actor may perform the command now, and the refusal otherwise. It looks at the action, the task, the answer
-// and the actor; Fits validates the other arguments.
+// and the actor; CheckArguments validates the other arguments.
 func (d Snapshot) May(c Command) *Error {
 	if err := d.awake(c); err != nil {
 		return err
@@ -23,13 +23,12 @@ func (d Snapshot) May(c Command) *Error {
 	return d.onCase(c)
 }
 
-// whileSuspended is what can be done to a suspended case.
 var whileSuspended = []Action{ActContinue, ActTerminate, ActWithdraw, ActCopy, ActRead, ActRepublish, ActRedate, ActPlace, ActObject}
 
-// awake says why nothing can be done to a case, or nothing of the kind.
+// checkCaseActive refuses a command if the case has ended, or is suspended and the action is not allowed then.
 func (d Snapshot) awake(c Command) *Error {
 	if !d.State.Open() {
-		// What came first says more than that the case has ended.
+		// Why the task was closed is more useful to the user than that the case has ended.
 		if t := d.findTask(c.Task); t != nil && !t.Live && c.Action != ActTakeBack {
 			return t.gone(c.Actor)
 		}
@@ -58,7 +57,7 @@ func (p Procedure) Posts(a Action) []Role {
 	return nil
 }
 
-// bears is the post that takes the matter on; none where nobody does.
+// bearerRole returns the role that takes on the work (see Procedure.Bears), or "".
 func (p Procedure) bears() Role {
 	if p.Bears == nil {
 		return ""
@@ -67,7 +66,7 @@ func (p Procedure) bears() Role {
 	return s.Seat.Role
 }
 
-// inPost says why an action is not for the post in which somebody acts.
+// checkPost refuses an action that is reserved for other posts than the actor's.
 func (d Snapshot) inPost(c Command) *Error {
 	posts := d.Of.Posts(c.Action)
 	switch {
@@ -79,7 +78,6 @@ func (d Snapshot) inPost(c Command) *Error {
 	return NotInPost(c.Action, posts[0], c.Actor.Role)
 }
 
-// onCase judges what concerns the case as a whole.
 func (d Snapshot) onCase(c Command) *Error {
 	if err := d.inPost(c); err != nil {
 		return err
@@ -120,9 +118,9 @@ func (d Snapshot) onCase(c Command) *Error {
 	return nil
 }
 
-// mayWithdraw: the person who filed the case, whoever acts for him, and the post in which he did. For a service account, that is any
-// post of its unit that could have filed it. The server decides which residents may, and refuses the person once he has
-// left the post.
+// checkWithdraw allows the user who filed the case, that user's deputy, and the post in which it was filed. For a service
+// account, that is any post of its unit that could have filed it. The server decides which residents may withdraw, and refuses a
+// user who has left the post.
 func (d Snapshot) mayWithdraw(by Actor) *Error {
 	i := d.Initiator
 	if i.System() && i.Name == SystemSchedule.Name {
@@ -138,7 +136,7 @@ func (d Snapshot) mayWithdraw(by Actor) *Error {
 	case !person && !post && by.Role != Resident:
 		return NotInitiator(d.Applicant)
 	case d.Sealed || d.Of.Bound:
-		return Errorf(Conflict, "case.sealed", "%s", orElse(d.Of.SealedWhy, "这件办件已不能撤销，只能由有权的机关终止。"))
+		return Errorf(Conflict, "case.sealed", "%s", cmp.Or(d.Of.SealedWhy, "这件办件已不能撤销，只能由有权的机关终止。"))
 	}
 	return nil
 }
@@ -169,7 +167,7 @@ func (d Snapshot) Idle(c Command) *Error {
 		return Errorf(Conflict, "urge.system", "「%s」是对接系统，收不到催办。请催办跟进这一步的岗位。", t.Holder.UserName)
 	case c.Action == ActUrge && t.Unmanned:
 		return Errorf(Conflict, "urge.unmanned", "岗位空缺，无人可催。请先补岗或改派。")
-	case c.Action == ActRead && !t.Holder.Competent(c.Actor): // he lent it to a helper, who is the one to read it
+	case c.Action == ActRead && !t.Holder.Competent(c.Actor): // the task is delegated, so the helper reads it
 		return NotHolder(t.Holder)
 	case c.Action == ActRead && t.Reader != "":
 		return Errorf(Conflict, "task.read", "%s已阅过。", t.Reader)

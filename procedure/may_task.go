@@ -9,7 +9,6 @@ import (
 
 // What may be done to a task now.
 
-// onTask judges what concerns one task.
 func (d Snapshot) onTask(c Command) *Error {
 	t := d.findTask(c.Task)
 	if t == nil {
@@ -69,8 +68,9 @@ func (d Snapshot) Holds(task string, by Actor) *Error {
 	return d.holds(*t, c)
 }
 
-// holds: the holder acts, or whoever acts for him. An operator gives away what others hold (改派), an administrator what somebody held by
-// name who leaves (交接), who lent a task to a helper still reads it, and a resident says himself what he would be asked.
+// checkActsForHolder allows the task's holder and the holder's deputy. In addition, an operator may transfer any task (改派), an
+// administrator may transfer the tasks of a departed user (交接), the owner of a delegated task may read it, and a resident may
+// give the answers that are open to residents.
 func (d Snapshot) holds(t TaskSnapshot, c Command) *Error {
 	switch {
 	case t.Holder.Competent(c.Actor),
@@ -85,7 +85,7 @@ func (d Snapshot) holds(t TaskSnapshot, c Command) *Error {
 	return NotHolder(t.Holder)
 }
 
-// gone says to somebody why a task wants no answer any more.
+// errClosed returns the refusal that tells listener why the task takes no more answers.
 func (t TaskSnapshot) gone(listener Actor) *Error {
 	if t.Done {
 		return AnsweredBefore(t.User, t.Name, t.Label, listener)
@@ -137,7 +137,7 @@ func (t TaskSnapshot) goesBack() *Error {
 	return nil
 }
 
-// Urging: at least this long between two nudges of one task, and at most so many a day. They are product defaults [D].
+// The minimum time between two urges (催办) of one task, and their maximum number a day. Both are product defaults [D].
 const (
 	urgeInterval = 2 * time.Hour
 	urgeDaily    = 3
@@ -154,8 +154,8 @@ func (t TaskSnapshot) mayUrge(now time.Time) *Error {
 	return nil
 }
 
-// mayMove judges what an operator does to set a task going. None of it leads forward: a step that the law asks for is nobody's to take
-// for somebody else.
+// checkRepair validates an operator's return, escalation or extension of a task. None of them moves the case forward, because an
+// operator may not take a legally required step for its holder.
 func (d Snapshot) mayMove(t TaskSnapshot, c Command) *Error {
 	switch c.Action {
 	case ActSendBack:
@@ -169,8 +169,8 @@ func (d Snapshot) mayMove(t TaskSnapshot, c Command) *Error {
 		}
 		return nil
 	}
-	// An extension: once, and by no more than the period itself. Both are product defaults [D]; whether the law knows an extension is for
-	// the reason to say. A day that the matter itself names, and a paused clock, cannot be moved.
+	// A deadline is extended once, by at most its period. Both are product defaults [D]; the operator's reason must say whether
+	// the law allows it. A fixed day and a paused clock cannot be extended.
 	switch k := t.Clock; {
 	case k == nil || k.Fixed:
 		return Errorf(Conflict, "extend.none", "这件待办没有可以延长的期限。")
@@ -196,8 +196,8 @@ func (d Snapshot) mayRemove(t TaskSnapshot, by Actor) *Error {
 	return nil
 }
 
-// mayTakeBack says why somebody cannot take back the answer to a task (撤回). He can while nobody has acted after it: neighbours of its
-// round, and those who signed before it, and whoever works beside it came not after it.
+// checkTakeBack returns why the actor cannot take back the answer to a task (撤回), or nil. It can be taken back until a later
+// holder has acted. Co-signers of the same round, earlier signers and holders on parallel lanes do not count as later.
 func (d Snapshot) mayTakeBack(t TaskSnapshot, by Actor) *Error {
 	given := by.User != "" && (by.User == t.User || by.User == t.For)
 	switch {

@@ -13,7 +13,7 @@ type Migrating struct {
 	Text       json.RawMessage `json:"text"`
 	Form       json.RawMessage `json:"form"`                // a flow.Refit
 	Base       int64           `json:"base,omitempty"`      // the last event on record when the form was read
-	Confirmed  string          `json:"confirmed,omitempty"` // the second person, by name
+	Confirmed  string          `json:"confirmed,omitempty"` // the name of the second person, who confirmed it
 }
 
 // Migrated is the payload of CaseMigrated.

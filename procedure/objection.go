@@ -46,7 +46,7 @@ type Replied struct {
 
 // Objections is the state of a case's objections in a Snapshot. Only the workflow fills it in.
 type Objections struct {
-	Notice     string    // that takes them now; empty: none
+	Notice     string    // id of the notice that takes objections now; empty: none
 	Until      time.Time // the end of its display
 	Raised     int
 	Unanswered []int
@@ -96,7 +96,7 @@ func repliedText(e Event, p Replied) string {
 	return by(e) + "答复第 " + strings.Join(nos, "、") + " 条异议：" + p.Result() + "。"
 }
 
-// Result is the result in words.
+// Result returns in Chinese whether the objections were upheld.
 func (p Replied) Result() string {
 	if p.Upheld {
 		return "异议成立"

@@ -12,10 +12,10 @@ import (
 type Overdue struct {
 	Due time.Time `json:"due"` // of the stage
 	Day string    `json:"day"`
-	By  *Holder   `json:"by,omitempty"` // who had the matter when it ran out; nil: nobody did
+	By  *Holder   `json:"by,omitempty"` // the holder when the period ran out; nil: there was none
 }
 
-// text is the remark of the record; empty for a task that came in time.
+// remark returns the event log's remark on the earlier delay; empty if o is nil.
 func (o *Overdue) text() string {
 	switch {
 	case o == nil:
@@ -43,7 +43,6 @@ func (d *Delay) say(w words) words {
 	return w.plain("，超期时在 ").strong(d.By.Title()).plain(" 手上")
 }
 
-// unmanned says why nobody can act on a task, and what makes it go on.
 func (p Pending) unmanned(w words) words {
 	w = w.plain(p.Title + "无人可办：")
 	role := "「" + p.Holder.PostTitle() + "」"

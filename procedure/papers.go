@@ -6,13 +6,13 @@ import (
 	"slices"
 )
 
-// Paper is one file in a field of type FieldFile.
+// Paper is an attachment in a field of type FieldFile.
 type Paper struct {
 	Field string `json:"field"`
 	ID    string `json:"id"`
 }
 
-// Papers returns the files that a form names in its fields, ordered by field. What cannot be read has none: the intake refuses it.
+// Papers returns the attachments that a form's fields name, ordered by field. An unreadable form has none.
 func (p Procedure) Papers(form json.RawMessage) (papers []Paper) {
 	var ui struct{ Widgets map[string]string }
 	var fields map[string]json.RawMessage

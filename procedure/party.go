@@ -7,10 +7,10 @@ import (
 	"gongzhi/internal/identity"
 )
 
-// Recusal (回避) is judged on the person who acts, however a task reached him. The server refuses; a workflow never does, so that
+// Recusal (回避) is checked for the acting user, however the task was assigned. The server refuses; a workflow never does, so that
 // recorded histories replay.
 
-// PartyKind says why somebody has a stake in a case: "candidate", "accused".
+// PartyKind says why a person or unit is a party to a case: "candidate", "accused".
 type PartyKind string
 
 // Party is a person, or a whole unit, with a stake in a case.
@@ -26,7 +26,7 @@ type Party struct {
 type Person struct {
 	User, Name string
 	Units      []string
-	Since      string // of an incumbent: the civil day from which he holds the post
+	Since      string // of an incumbent: the civil day on which the post began
 }
 
 func (p Party) includes(who Person) bool {
@@ -38,8 +38,8 @@ func (p Party) includes(who Person) bool {
 
 // ExcludesApplicant reports whether an applicant who filed in the given post is recused from a stage. That holds for every stage except
 // the applicant's own work: a stage held by a post that could have filed the case, at the level where it was filed, unless the stage
-// says Judges or Screens. A director who is also the Party secretary (一肩挑) files as part of his job, so he keeps the secretary's stages
-// that advise, and those that he would keep had he filed as the secretary.
+// says Judges or Screens. A director who is also the Party secretary (一肩挑) files as a duty, and so may still act in the secretary's
+// advisory stages and in those that are open to a secretary who files.
 func (p Procedure) ExcludesApplicant(s Stage, filedAs Role) bool {
 	if filedAs == Resident || slices.Contains(p.ExOfficio, filedAs) {
 		return false
@@ -113,7 +113,7 @@ func TargetRecused(h Holder, why, stage string) *Error {
 // stages that judge the election, as they would be if the community had filed it.
 const Electing PartyKind = "electing"
 
-// ElectingIn returns that party; none if the form names no community, which then is the applicant.
+// ElectingIn returns the party of kind Electing for a community. It returns nil for "": the community is then the applicant.
 func ElectingIn(community string) []Party {
 	if community == "" {
 		return nil

@@ -12,7 +12,7 @@ type Persons interface {
 	CasesOfPerson(ctx context.Context, kind Kind, number string) (cases []PersonCase, seen int64, err error)
 }
 
-// PersonCase is a case that an identity number has led to.
+// PersonCase is a case that was found by an identity number.
 type PersonCase struct {
 	Number string
 	Filed  time.Time

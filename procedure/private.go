@@ -10,7 +10,7 @@ import (
 // Private returns the form's restricted fields, each with the stages whose holders may read it («only» in the form's ui.json). For example, a
 // complainant's contact must not reach the unit complained about.
 func (p Procedure) Private() (map[string][]string, error) {
-	if len(p.UI) == 0 { // it left the catalogue: its cases stay readable
+	if len(p.UI) == 0 { // the procedure has left the catalogue, and its cases stay readable
 		return nil, nil
 	}
 	var ui struct {
@@ -22,7 +22,8 @@ func (p Procedure) Private() (map[string][]string, error) {
 	return ui.Only, nil
 }
 
-// Hidden returns the fields hidden from somebody whose only part in the case is to hold the given stages. A stage may read the fields that it writes.
+// Hidden returns the private fields that a user who only holds the given stages may not read. A stage may read the fields
+// that it writes.
 func (p Procedure) Hidden(stages []string) ([]string, error) {
 	private, err := p.Private()
 	if err != nil || len(private) == 0 {

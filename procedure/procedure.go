@@ -65,20 +65,20 @@ type Procedure struct {
 	Initiator Role `json:"initiator"` // the post that may start it
 	// Also are further posts that may start it: a vote of owners is proposed by their committee or by the community.
 	Also []Role `json:"also,omitempty"`
-	// Within are further posts in whose name another case may open it: a street has the Party organisations of its communities elect.
+	// Within are further posts in whose name a parent case may open it, as a street opens its communities' Party elections.
 	Within []Role `json:"-"`
 	// ExOfficio are the posts that file it as a duty and apply for nothing: a street deploys an election. They recuse themselves from no stage.
 	ExOfficio []Role `json:"-"`
-	// Child: nobody starts it by hand, another case opens it.
+	// Child is set if only another case can open it.
 	Child   bool `json:"child,omitempty"`
 	Retired bool `json:"-"` // it takes no new cases
 
 	// How a case runs.
 
 	Decides []string `json:"decides"` // who will decide, in order, in words
-	// AtOnce: it takes effect when it is filed. Nobody decides; its stages say who has taken note.
+	// AtOnce is set if a case takes effect when it is filed. Its stages only record who has taken note.
 	AtOnce bool `json:"at_once,omitempty"`
-	// Refuses: a community uses it to refuse work that is on no list.
+	// Refuses is set if a community uses it to refuse work that is on no list.
 	Refuses  bool     `json:"refuses,omitempty"`
 	Segments []string `json:"segments"` // the parts of the stage bar, in order
 	Stages   []Stage  `json:"stages"`
@@ -123,17 +123,17 @@ type FieldRules struct {
 
 // Withdrawal says until when the applicant can withdraw a case (撤销). The zero value means until its end.
 type Withdrawal struct {
-	// Sealed names the stage after whose answer, or noted silence, the case can no longer be withdrawn; empty: it can until the end.
+	// Sealed names the stage whose answer, or noted silence, makes the case irrevocable; empty: none.
 	Sealed string `json:"sealed,omitempty"`
 	// SealedToo names a later stage that does the same, for cases that skip Sealed.
 	SealedToo string `json:"-"`
-	// SealedExecuting: a case that is being executed cannot be withdrawn, whichever stages it has passed.
+	// SealedExecuting makes a case irrevocable once it is being executed, whichever stages it has passed.
 	SealedExecuting bool `json:"-"`
-	// Bound: it cannot be withdrawn once filed, because somebody else has asked for it.
+	// Bound makes a case irrevocable from its filing, because a third party has requested it.
 	Bound bool `json:"bound,omitempty"`
-	// SealedWhy is the message for whoever tries to withdraw it then.
+	// SealedWhy is the message for an attempt to withdraw an irrevocable case.
 	SealedWhy string `json:"sealed_why,omitempty"`
-	// AbortHint is shown to whoever is about to withdraw or terminate a case.
+	// AbortHint is shown to a user who is about to withdraw or terminate a case.
 	AbortHint string `json:"-"`
 }
 
@@ -164,7 +164,7 @@ type WaitTexts struct {
 
 // Origin is set for a procedure that a district has defined as data (package flow).
 type Origin struct {
-	District   string `json:"-"` // whose it is
+	District   string `json:"-"` // the district that defined it
 	Definition string `json:"-"` // the digest of its text
 	Public     bool   `json:"-"` // residents file it too
 }

@@ -13,7 +13,7 @@ type Quorum struct {
 	Share *rules.Ratio `json:"share,omitempty" doc:"of all who are asked"`
 }
 
-// Needed returns how many of so many seats must agree. A Count may exceed the seats.
+// Needed returns how many of the seats must agree. A Count may exceed the seats.
 func (q Quorum) Needed(seats int64) int64 {
 	if q.Share != nil {
 		return q.Share.Least(max(seats, 1))
@@ -44,5 +44,5 @@ func ListUnits(codes ...string) UnitList { return UnitList(strings.Join(codes, "
 // Codes returns the codes in their order.
 func (l UnitList) Codes() []string { return strings.Fields(string(l)) }
 
-// Growing reports whether an appointment can add to those who are asked in the seat.
+// CanGrow reports whether a later appointment can add holders to the seat.
 func (s Seat) Growing() bool { return s.Where == AtDistrict || s.Everyone }

@@ -46,7 +46,7 @@ const (
 	petitionEither = "人数或者面积须有一项达到"
 )
 
-// requoter replaces the defaults in a pack's Quotes by the pack's values.
+// newQuoteReplacer returns a replacer that puts the pack's values in the place of the defaults in its Quotes.
 func requoter(pack rules.Pack) (*strings.Replacer, error) {
 	defaults, err := rules.Load(pack.ID)
 	var pairs []string

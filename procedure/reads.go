@@ -55,7 +55,7 @@ type Units interface {
 type Merges interface {
 	// MergedInto returns the codes of the units that a unit has taken over.
 	MergedInto(ctx context.Context, unit string) ([]string, error)
-	// Successors returns the codes with that of its successor in the place of each merged unit, each once.
+	// Successors returns the codes without duplicates, with each merged unit replaced by its successor.
 	Successors(ctx context.Context, codes ...string) ([]string, error)
 }
 

@@ -1,5 +1,7 @@
 package procedure
 
+import "cmp"
+
 // Constructors of the refusals that the permission check returns.
 
 // AnsweredBefore is the refusal for a task that is already answered, possibly by the same user in another window.
@@ -7,7 +9,7 @@ func AnsweredBefore(user, name, label string, listener Actor) *Error {
 	if user != "" && user == listener.User {
 		return Errorf(Conflict, "task.closed", "您已办理这件待办：「%s」。", label)
 	}
-	return Errorf(Conflict, "task.closed", "两位同事同时处理了这件待办，%s已先一步「%s」。", orElse(name, "同事"), label)
+	return Errorf(Conflict, "task.closed", "两位同事同时处理了这件待办，%s已先一步「%s」。", cmp.Or(name, "同事"), label)
 }
 
 // TaskShut is the refusal for a task that was closed without an answer.
@@ -23,7 +25,7 @@ func CaseOver() *Error {
 // CaseStill is the refusal for a suspended case. by names who suspended it; the workflow knows only that it was an
 // operator.
 func CaseStill(by string) *Error {
-	return Errorf(Conflict, "case.suspended", "办件已由%s挂起，解除后才能办理。", orElse(by, Operator.Title()+"人员"))
+	return Errorf(Conflict, "case.suspended", "办件已由%s挂起，解除后才能办理。", cmp.Or(by, Operator.Title()+"人员"))
 }
 
 // NotHolder is the refusal for somebody who does not hold the task. It names the holder.

@@ -13,7 +13,7 @@ type Registered struct {
 	Register string `json:"register"` // its title: 驻区单位
 	// Columns are what is written. The first names the row.
 	Columns []Column `json:"columns"`
-	State   string   `json:"state,omitempty"` // of the row from now on: 结对中; empty: as it was
+	State   string   `json:"state,omitempty"` // the row's new state: 结对中; empty: unchanged
 	// Readers and Key are empty where the definition has chosen none: see WithDefaults.
 	Readers  RegisterReaders `json:"readers,omitempty"`
 	Posts    []Role          `json:"posts,omitempty"` // with ReadersPosts
@@ -59,7 +59,7 @@ const (
 	FieldFile    FieldType = "file"    // a list of attachment ids
 )
 
-// Registers reads what earlier cases have written, so that nobody is asked twice.
+// Registers reads the rows that earlier cases have written, so that forms can be prefilled.
 type Registers interface {
 	// Registered returns the row with a name: that of the filer's unit, or else the newest in its district; nil if there is none. It reads
 	// the entries that are merged by name, and either open to the district or from the filer's own cases.

@@ -11,8 +11,8 @@ type RegisterReaders string
 
 // The readers of an entry.
 const (
-	ReadersCase     RegisterReaders = "case"     // whoever sees the case
-	ReadersPosts    RegisterReaders = "posts"    // these, and the holders of some posts
+	ReadersCase     RegisterReaders = "case"     // the users who see the case
+	ReadersPosts    RegisterReaders = "posts"    // those users, and the holders of some posts
 	ReadersDistrict RegisterReaders = "district" // all officials of the district
 )
 
@@ -21,9 +21,9 @@ type RegisterKey string
 
 // The keys of a row.
 const (
-	KeyCase  RegisterKey = "case"  // every case has its own
-	KeyField RegisterKey = "field" // those with the same identity number or credit code
-	KeyName  RegisterKey = "name"  // those with the same first column: for organisations and things
+	KeyCase  RegisterKey = "case"  // each case has its own row
+	KeyField RegisterKey = "field" // entries with the same identity number or credit code
+	KeyName  RegisterKey = "name"  // entries with the same first column: for organisations and things
 )
 
 // ProjectList is the one register that a template open to residents writes into, with what its notices make public.

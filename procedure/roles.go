@@ -37,7 +37,7 @@ const (
 )
 
 // PurchaseAgent (采购代理) works for an agency that a street has mandated. No stage is assigned to the role: a purchase that names the
-// person gives him some of the buyer's tasks.
+// person assigns them some of the buyer's tasks.
 const PurchaseAgent Role = "purchase.agent"
 
 // Resident is the role of a resident, who holds no post: see ResidentOf.
@@ -70,7 +70,7 @@ func (r Role) Title() string {
 	return string(r)
 }
 
-// Duties lists the roles that an administrator can give: Roles, and those that prepare, read or act for a buyer.
+// GrantableRoles returns the roles that an administrator can grant: Roles, and those that prepare, read or act for a buyer.
 func Duties() []Role { return append(Roles(), Assistant, UnitReader, DistrictReader, PurchaseAgent) }
 
 // ByNameOnly reports whether a role reads only the cases in which the person or the post has a part.

@@ -37,7 +37,7 @@ func (p Procedure) schema() formSchema {
 	defer schemas.Unlock()
 	s, cached := schemas.parsed[string(p.Schema)]
 	if !cached {
-		_ = json.Unmarshal(p.Schema, &s) // one that cannot be read has no fields
+		_ = json.Unmarshal(p.Schema, &s) // an unreadable schema has no fields
 		if schemas.parsed == nil || len(schemas.parsed) >= maxSchemas {
 			schemas.parsed = map[string]formSchema{}
 		}

@@ -22,7 +22,7 @@ type Assignment struct {
 	Restored *Holder  `json:"restored,omitempty"` // the recused post in whose place Holder acts: somebody in it can act again
 }
 
-// Recused says that everybody who could act for a holder must recuse himself, and who acts instead.
+// Recused records that all users who could act for a holder must recuse themselves, and who acts instead.
 type Recused struct {
 	From Holder  `json:"from"`
 	To   *Holder `json:"to,omitempty"` // nil: nobody above can act either
@@ -42,7 +42,7 @@ func NoPost(district string, r Role) Holder {
 // Missing reports whether the holder is the placeholder from NoPost.
 func (h Holder) Missing() bool { return h.UnitName == noPost && h.User == "" }
 
-// Post names a holder with his post: «槐荫社区的社区主任», or the person.
+// Post returns the holder's unit and post, «槐荫社区的社区主任», or the person's name.
 func (h Holder) Post() string {
 	if h.User != "" || h.Role == "" {
 		return h.Title()
@@ -61,7 +61,7 @@ type Seating struct {
 	Above     Seat // the stage's EscalateTo
 }
 
-// Check reports whether anybody can act for a holder of a task whose post lies in a unit. why is set when all who could are recused.
+// Check reports whether a holder is vacant. why is set if all its users are recused. postUnit is the unit of the task's post.
 func (s Seating) Check(ctx context.Context, h Holder, postUnit string) (vacant bool, why string, err error) {
 	if h.User == "" { // the unit itself may be the party, whoever works there
 		if why = s.Recusal.Reason(Person{Units: []string{h.Unit}}, postUnit); why != "" {
@@ -89,7 +89,7 @@ func (s Seating) Assign(ctx context.Context, holders, taken []Holder) ([]Assignm
 		if err != nil {
 			return nil, err
 		}
-		list[i] = (Assignment{Holder: h, Vacant: vacant})
+		list[i] = Assignment{Holder: h, Vacant: vacant}
 		if why == "" {
 			continue
 		}
@@ -97,7 +97,7 @@ func (s Seating) Assign(ctx context.Context, holders, taken []Holder) ([]Assignm
 		if err != nil {
 			return nil, err
 		}
-		list[i].Recused = (&Recused{From: h, To: to, Why: why})
+		list[i].Recused = &Recused{From: h, To: to, Why: why}
 		if to != nil {
 			taken = append(taken, *to)
 		}
@@ -105,8 +105,8 @@ func (s Seating) Assign(ctx context.Context, holders, taken []Holder) ([]Assignm
 	return list, nil
 }
 
-// Substitute finds the nearest post above another in which somebody can act; nil: there is none. It begins with the stage's own superior.
-// Where all must sign, nobody signs twice: posts that are taken are passed over.
+// FindSubstitute returns the nearest higher post in which a user can act, or nil. It begins with the stage's own superior. In a
+// co-signed stage it skips the posts in taken, so that no post signs twice.
 func (s Seating) Substitute(ctx context.Context, post Holder, taken []Holder) (*Holder, error) {
 	above := []Seat{s.Above}
 	switch post.Role.Level() {
@@ -129,7 +129,7 @@ func (s Seating) Substitute(ctx context.Context, post Holder, taken []Holder) (*
 				continue
 			}
 			unit := h.Unit
-			if unit == s.Initiator { // what another body judges does not pass to the applying unit
+			if unit == s.Initiator { // another body's decision must not pass to the applying unit
 				unit = post.Unit
 			}
 			vacant, why, err := s.Check(ctx, h, unit)

@@ -1,6 +1,7 @@
 package procedure
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -50,7 +51,7 @@ type Situation struct {
 	Open   []Pending   // open tasks that the case waits for, the nearest deadline first
 	Waits  []Waiting   // waits that have no task
 	Pause  *Standing   // a paused clock of the case
-	Still  *Suspension // the whole case is suspended
+	Still  *Suspension // set if the whole case is suspended
 	AtOnce bool        // it has taken effect when it was filed: others only take note
 }
 
@@ -80,7 +81,7 @@ type Pending struct {
 	Expected    calendar.Date  // without a period: the day by which it is expected
 	Optional    bool           // its holder may act, and nobody waits for it
 	Card        string
-	Escalated   string     // the superior who was told
+	Escalated   string     // the superior who was notified
 	EscalatedAt *time.Time // nil: not known
 	Unmanned    bool
 	Recused     bool   // it is unmanned because all holders of its post are recused
@@ -96,7 +97,7 @@ const Applicant = "申请单位"
 
 // Standing is a paused clock.
 type Standing struct {
-	Who   string // for whom it waits
+	Who   string // whom the case waits for
 	For   string // 补正材料
 	Since time.Time
 	Basis string
@@ -128,13 +129,13 @@ func (p Pending) Say(now time.Time) Sentence {
 		return words{}.strong(p.Holder.Title()).plain(" 需要时可以办理「" + p.Title + "」，不办不影响办件。").done(ToneNormal)
 	}
 	said := Situation{Now: now, State: Running, Open: []Pending{p}, Pause: p.Pause, Still: p.Still}.Say()
-	if said.Tone == ToneRed && !p.Unmanned && !p.late() { // the case is late, he is not
+	if said.Tone == ToneRed && !p.Unmanned && !p.late() { // the stage is late, but not this holder
 		said.Tone = ToneYellow
 	}
 	return said
 }
 
-// late reports whether the holder is. Who waits for another signer is not, unless he was before.
+// isLate reports whether the holder is late. A blocked task is late only if it already has a red card.
 func (p Pending) late() bool {
 	return p.Card == CardRed || p.Left != nil && p.Left.Late && !p.Blocked
 }
@@ -148,7 +149,7 @@ var endings = map[CaseState]string{
 func (s CaseState) Ending() string { return endings[s] }
 
 // Ending returns the procedure's own label of a final state (准入后撤销), or else the default one.
-func (p Procedure) Ending(s CaseState) string { return orElse(p.Ends[s], endings[s]) }
+func (p Procedure) Ending(s CaseState) string { return cmp.Or(p.Ends[s], endings[s]) }
 
 // StateName returns the Chinese label of a case's state.
 func (p Procedure) StateName(s CaseState) string {
@@ -164,7 +165,7 @@ func (p Procedure) StateName(s CaseState) string {
 }
 
 func (s Situation) ended() Sentence {
-	w := words{}.strong(orElse(s.Ending, endings[s.State]))
+	w := words{}.strong(cmp.Or(s.Ending, endings[s.State]))
 	if s.Closed != nil {
 		w = w.plain("，" + dayOf(*s.Closed, s.Now))
 	}
@@ -203,7 +204,7 @@ func (s Situation) inForce() Sentence {
 
 func (s Situation) open() Sentence {
 	first := s.Open[0]
-	// Whoever waits for a signer or a helper is not the one to wait for.
+	// Prefer a task that is not blocked by a signer or a helper.
 	if i := slices.IndexFunc(s.Open, func(p Pending) bool { return !p.Blocked }); i > 0 {
 		first = s.Open[i]
 	}
@@ -238,7 +239,8 @@ func (s Situation) open() Sentence {
 	return w.plain("。").done(tone)
 }
 
-// besides counts the open tasks that the sentence has not named. Those of one other stage, one to a unit, are named by that stage.
+// describeOtherTasks counts the open tasks that the sentence has not named. If they are one other stage's, one for each unit, it
+// names that stage.
 func besides(first Pending, rest []Pending) string {
 	units := map[string]bool{}
 	for _, p := range rest {
@@ -255,7 +257,6 @@ func besides(first Pending, rest []Pending) string {
 	return fmt.Sprintf("；另有 %d 项待办", len(rest))
 }
 
-// late says who is late, by how much, and who was told.
 func (s Situation) late(first Pending, all []Pending) words {
 	w := words{}.plain("已超期：")
 	if first.Card == CardRed {
@@ -275,7 +276,6 @@ func (s Situation) late(first Pending, all []Pending) words {
 	return w
 }
 
-// due says who must do what until when, and what is left.
 func (s Situation) due(w words, first Pending, all []Pending) words {
 	w = w.holders(all).plain(" " + first.Does)
 	if first.Blocked {
@@ -303,7 +303,6 @@ func (s Situation) due(w words, first Pending, all []Pending) words {
 // namesParty reports whether the wait is for somebody, and not for time alone.
 func (x Waiting) namesParty() bool { return x.Court != "" && x.Court != Time }
 
-// wait adds for whom or what a case waits, and until when.
 func (w words) wait(x Waiting, now time.Time) words {
 	if x.namesParty() {
 		w = w.strong(x.Court).plain(" " + WaitSubject(x.For))
@@ -331,7 +330,7 @@ func WaitSubject(what string) string {
 	return what
 }
 
-// awaited rewords what a wait is for where it was formed from the title of a notice: a period 届满, but a notice does not.
+// waitLabel returns the display text of what a wait is for. It turns a notice's title with 届满 into 「title」期满.
 func awaited(what string) string {
 	what = WaitSubject(what)
 	if title, ends := strings.CutSuffix(what, "届满"); ends && title != "" && !strings.HasSuffix(title, "期") {
@@ -340,13 +339,11 @@ func awaited(what string) string {
 	return what
 }
 
-// words is a sentence in the making.
 type words []Phrase
 
 func (w words) plain(text string) words  { return append(w, Phrase{Text: text}) }
 func (w words) strong(text string) words { return append(w, Phrase{Text: text, Strong: true}) }
 
-// expected adds the day by which a task without a deadline is expected.
 func (w words) expected(day calendar.Date, now time.Time) words {
 	switch {
 	case day.IsZero():
@@ -357,7 +354,7 @@ func (w words) expected(day calendar.Date, now time.Time) words {
 	return w.plain("，预计 ").strong(day.Seen(now)).plain(" 前")
 }
 
-// holders names at most two of those who must act.
+// addHolders names the first two holders, and counts all if there are more.
 func (w words) holders(all []Pending) words {
 	const named = 2
 	for i, p := range all {
@@ -392,5 +389,5 @@ func (w words) done(tone Tone) Sentence {
 
 func amount(n int, u calendar.Unit) string { return calendar.Period{N: n, Unit: u}.String() }
 
-// dayOf names the day of a moment with its weekday, and with its year when that is not the present one.
+// formatDay returns the day of t with its weekday, and with its year if that is not the current one.
 func dayOf(t, now time.Time) string { return calendar.DateOf(t).Seen(now) }

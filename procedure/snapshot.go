@@ -13,18 +13,18 @@ type Snapshot struct {
 	Of        Procedure
 	Now       time.Time // case time
 	State     CaseState
-	Still     *Suspension     // it is suspended by an operator
+	Still     *Suspension     // set while an operator has suspended the case
 	Initiator Actor           // who filed it, in which post. Without a role: any post that may start the procedure
 	Applicant string          // the initiator's unit by name, where it is known
-	Sealed    bool            // nobody withdraws it any more
+	Sealed    bool            // the case is irrevocable
 	Tasks     []TaskSnapshot  // its tasks, in the order they were opened
 	Clocks    []ClockSnapshot // its clocks
 	Bearers   []string        // units that carry the matter out
-	Displayed bool            // a notice was on display, and can be again
+	Displayed bool            // the case has a notice that can be displayed again
 	Amended   int64           // the event that last changed the form
 	// What amendments depend on: the stages and waits that are open, the figures of the case, and the units that have a part in it.
 	Open []string
-	// Joined: it waits for the case that it is joined to (并案).
+	// Joined is set while the case waits for the lead case that it is joined to (并案).
 	Joined  bool
 	Figures map[string]int64
 	Units   []string
@@ -42,28 +42,28 @@ type TaskSnapshot struct {
 	Added   string // before, after
 	Stage   Stage
 	Options []Option // its answers, as they were offered
-	Round   int64    // equal for neighbours, greater for a round that was entered later
+	Round   int64    // equal within a round, greater for a later round
 	Holder  Holder
 	Owner   *Holder        // while a helper has it (委派): to whom it returns
 	Clock   *ClockSnapshot // the clock it runs on, unless that has stopped
 
-	Live    bool   // somebody still has to do something
-	Blocked bool   // but others first: an extra signer
-	Late    bool   // its round wants no answer any more, although the task has not been closed yet
+	Live    bool   // the task is open
+	Blocked bool   // it is open, but waits for another signer
+	Late    bool   // its round takes no more answers, although the task is not closed yet
 	Done    bool   // answered
-	Answer  Answer // what
-	Label   string // the same, as its button says it
+	Answer  Answer // the answer that was given
+	Label   string // the label of that answer's button
 	User    string // who answered
-	For     string // whom he represented
-	Name    string // of who answered
+	For     string // the user whom User represented
+	Name    string // the display name of User
 	Shut    string // why it was closed without an answer, or will be
 
-	Back     []string  // the stages to which the matter can be sent back from here
-	Corrects bool      // the application itself can come corrected with the answer
-	Alone    bool      // nobody stands above its holder to whom it could be reported
-	Told     time.Time // when an operator last reported it
-	Urged    time.Time
-	Nudges   int // when it was urged last, and how often on that day
+	Back     []string  // the stages to which the case can be returned from here
+	Corrects bool      // the answer may correct the application
+	Alone    bool      // the holder has no superior to escalate to
+	Told     time.Time // when an operator last escalated it
+	Urged    time.Time // when it was last urged
+	Nudges   int       // how often it was urged on that day
 
 	Unmanned bool   // nobody is in the post
 	Reader   string // who has read it
@@ -73,11 +73,11 @@ type TaskSnapshot struct {
 type ClockSnapshot struct {
 	Name     string
 	Title    string
-	Most     int  // days of its period
+	Most     int  // the length of its period, which is also the longest extension
 	Stopped  bool // its duty is fulfilled
-	Stands   bool
-	ByHand   bool // paused because an official said so, and for nothing else
-	Fixed    bool // its last day was announced, or is named by the matter: nothing moves it
+	Stands   bool // it is paused
+	ByHand   bool // it is paused only on an official's order
+	Fixed    bool // its last day was announced or is set by the case, and cannot move
 	Extended bool
 }
 
@@ -89,7 +89,7 @@ func (t TaskSnapshot) Answers() []Option {
 	return t.Options
 }
 
-// Beside reports whether t runs in parallel to o: neither on its lane nor below it.
+// IsParallelTo reports whether t runs in parallel to o: neither on o's lane nor on one below it.
 func (t TaskSnapshot) Beside(o TaskSnapshot) bool {
 	return t.Lane != "" && o.Lane != "" && t.Lane != o.Lane && !strings.HasPrefix(t.Lane, o.Lane+".")
 }
@@ -102,7 +102,6 @@ func (d Snapshot) findTask(task string) *TaskSnapshot {
 	return &d.Tasks[i]
 }
 
-// signers are the extra signers of a task who have not acted.
 func (d Snapshot) signers(t TaskSnapshot) []TaskSnapshot {
 	return slices.DeleteFunc(slices.Clone(d.Tasks), func(o TaskSnapshot) bool { return o.Parent != t.Task || !o.Live })
 }

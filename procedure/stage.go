@@ -49,7 +49,7 @@ type Seat struct {
 	Role  Role     `json:"role"`
 	Where Where    `json:"where"`
 	Units UnitList `json:"units,omitempty" doc:"the codes of the named units, separated by spaces"`
-	// User is asked by name while he holds the post in the named unit. Afterwards the post is asked.
+	// User is asked by name while holding the post in the named unit. Afterwards the post is asked.
 	User string `json:"user,omitempty"`
 	// Everyone: each person in the post has a task. Otherwise one of them answers for the unit.
 	Everyone bool `json:"everyone,omitempty"`
@@ -78,7 +78,7 @@ type Stage struct {
 	Title   string `json:"title"`          // 形式审查
 	Segment string `json:"segment"`        // the part of the stage bar it belongs to
 	Does    string `json:"does"`           // 填报意见: completes the sentence «现在等 … »
-	Next    string `json:"next,omitempty"` // the same as a button that leads there: 冻结清册; empty: Does
+	Next    string `json:"next,omitempty"` // the label of a button that leads to the stage: 冻结清册; empty: Does
 	Basis   Basis  `json:"basis"`
 
 	// Who answers, and how.
@@ -141,7 +141,7 @@ type Editing struct {
 	Anew bool `json:"anew,omitempty"`
 	// Writes are the fields beside Asks that an answer may change. Every other field is read-only at this stage. See Application.
 	Writes []string `json:"writes,omitempty"`
-	// Settled are the read-only fields of a stage that Corrects. Procedure.Described computes them.
+	// Settled are the read-only fields of a stage that Corrects. Procedure.WithFieldAccess computes them.
 	Settled []string `json:"settled,omitempty"`
 	// FormOptional: an answer may come without the form although the stage Asks, as clients sent it before the stage had fields.
 	FormOptional bool `json:"-"`
@@ -155,15 +155,15 @@ type Editing struct {
 type RecusalRule struct {
 	// Excludes are the kinds of party, beside the applicant, who must recuse themselves from the stage (回避).
 	Excludes []PartyKind `json:"-"`
-	// Confirms names the stages whose work this one confirms. Whoever answered one of them last recuses himself.
+	// Confirms names the stages whose work this one confirms. The user who last answered one of them is recused.
 	Confirms []string `json:"-"`
 	// Approves: the stage approves what was requested in the stages of Confirms. Like joint signing, it is open to new accounts.
 	Approves bool `json:"-"`
-	// Judges: the applicant recuses himself from the stage although it is held by the post that files the case.
+	// Judges recuses the applicant from the stage although it is held by the post that files the case.
 	Judges bool `json:"-"`
-	// Screens: the stage is a first check by one of the posts that file the case. An applicant who filed it in another post recuses himself.
+	// Screens marks a first check by one of the posts that file the case. An applicant who filed in another post is recused.
 	Screens bool `json:"-"`
-	// Advises: the Party secretary records his organisation's advice on a matter that residents decide.
+	// Advises marks a stage in which the Party secretary records the Party's advice on a matter that residents decide.
 	Advises bool `json:"-"`
 }
 
@@ -177,20 +177,20 @@ type Option struct {
 	Said    string `json:"said,omitempty"` // the answer as the record sums it up: 「已提交」; empty: the common word
 	Effect  Effect `json:"effect"`         // what it does to the control flow
 	Opinion bool   `json:"opinion"`        // an opinion is compulsory
-	// Instructs: the label tells its user what to write, so papers show Word in its place.
+	// Instructs is set if the label tells the user what to write. Documents then show Word in its place.
 	Instructs bool `json:"-"`
 	// Attachment: at least one file is compulsory (拨付凭证).
 	Attachment bool `json:"attachment,omitempty"`
 	Danger     bool `json:"danger,omitempty"`
-	// To: whoever answers names to whom the matter goes (派单). The label leaves the name open: 「受理，派给…」.
+	// To is set if the answer names an assignee (派单). The label leaves the name open: 「受理，派给…」.
 	To *Addressee `json:"to,omitempty"`
 	// Requires is the precondition that must be met before the answer can be given.
 	Requires Precondition `json:"stands,omitempty"`
-	// Then names the stages that follow, so that a person sees who comes next before he answers. The order itself is the workflow's.
+	// Then names the stages that follow, for display before the user answers. The workflow alone defines the order.
 	Then []string `json:"then,omitempty"`
-	// Last: nobody follows, the case is done.
+	// Last is set if the answer completes the case.
 	Last bool `json:"last,omitempty"`
-	// After says what follows where that is no stage: 公示 15 日.
+	// After says what follows, if that is not a stage: 公示 15 日.
 	After string `json:"after,omitempty"`
 	// Told: the opinion is shown to the resident who filed the case.
 	Told bool `json:"told,omitempty"`
@@ -202,11 +202,11 @@ type Option struct {
 	SkipsForm bool `json:"skips_form,omitempty"`
 	// Revises: this answer, and no other of its stage, comes with the form (更正).
 	Revises bool `json:"revises,omitempty"`
-	// Joins: whoever answers names an earlier case about the same thing (并案).
+	// Joins is set if the answer names an earlier case about the same thing (并案).
 	Joins bool `json:"joins,omitempty"`
 	// Pays: money has been paid. The case can no longer be withdrawn, and counts as one of the person's however it ends.
 	Pays bool `json:"pays,omitempty"`
-	// Opens: the answer comes with the form of a child case, which is filed in the name of whoever answers.
+	// Opens is set if the answer comes with the form of a child case, which is filed in the answering user's name.
 	Opens *Prefill `json:"opens,omitempty"`
 }
 
@@ -237,7 +237,7 @@ func (s Stage) Unit() calendar.Unit {
 	return s.Within.Unit
 }
 
-// AsksOpinion is what an extra signer and a helper are asked for, whatever their stage decides.
+// AsksOpinion is the task text of an added signer or a helper, in every stage.
 const AsksOpinion = "提出意见"
 
 // HelperOptions returns the answers of somebody to whom a task was delegated (委派): the helper advises, the owner decides.

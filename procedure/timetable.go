@@ -60,7 +60,7 @@ func (t *Timetable) Stage(ctx context.Context, s Stage, from time.Time) (time.Ti
 	return end, nil
 }
 
-// Period adds a time that simply passes, such as a display, and returns the moment by which it ends.
+// Period adds a period without a task, such as a display, and returns the moment by which it ends.
 func (t *Timetable) Period(title, by string, span Span, basis Basis, from time.Time) (time.Time, error) {
 	period, err := span.Period(t.Figures)
 	if err != nil {

@@ -108,8 +108,8 @@ type NoticeInputs struct {
 	Calendar *calendar.Calendar
 	Roll     *RollHead  // the newest; nil: there is none
 	Days     VotingDays // of a vote; zero: its organiser has chosen none
-	Tally    string     // of a vote that was counted
-	Counted  Counted    // the same, of an election or a recall
+	Tally    string     // the result of a vote that was counted
+	Counted  Counted    // the result of an election or a recall
 	Signed   string     // who has signed the last notice of the case; empty: it has none
 	Figures  map[string]int64
 }

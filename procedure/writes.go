@@ -14,7 +14,7 @@ type Written struct {
 	Form    json.RawMessage
 	Changed bool
 	Filled  bool      // the stage asks for fields, and nothing that the form said before has changed
-	Refused []Finding // values out of bounds, and changes that the stage may not make: these Form does not have
+	Refused []Finding // values out of bounds, and forbidden changes, which Form does not contain
 }
 
 // Write applies the form that comes with an answer to the current form. A field that the stage writes takes the value that was sent,
@@ -95,7 +95,7 @@ func (p Procedure) Screen(filed json.RawMessage) (found []Finding) {
 	return found
 }
 
-// ignored are the fields for which a value that was sent is dropped, not refused: the computed ones of a definition.
+// ignoredFields returns the fields whose submitted values are dropped, not refused: the computed fields of a definition.
 func (p Procedure) ignored() []string {
 	if p.Definition == "" {
 		return nil
@@ -103,7 +103,7 @@ func (p Procedure) ignored() []string {
 	return p.Computed
 }
 
-// readOnly refuses the change of a field, and says where it can be made.
+// readOnlyFinding returns the finding that refuses the change of a field and says where it can be made.
 func (p Procedure) readOnly(schema formSchema, field string, later bool) Finding {
 	title := schema.Properties[field].Title
 	f := Finding{Level: Block, Code: "form.fixed", Field: field}
@@ -124,13 +124,13 @@ func (p Procedure) readOnly(schema formSchema, field string, later bool) Finding
 	return f
 }
 
-// same reports whether a value that was sent says what is in force. For a field without a value its default does too.
+// isSameValue reports whether a submitted value equals the stored one. The default also equals an empty field.
 func (f formField) same(was, sent json.RawMessage) bool {
 	old, value := content(was), content(sent)
 	return reflect.DeepEqual(old, value) || old == nil && reflect.DeepEqual(content(f.Default), value)
 }
 
-// content is what a JSON value says: absent, null, false, zero and empty all say nothing, at any depth.
+// decodeContent decodes a JSON value for comparison. Absent, null, false, zero and empty values become nil, at any depth.
 func content(raw json.RawMessage) any {
 	var v any
 	d := json.NewDecoder(bytes.NewReader(raw))

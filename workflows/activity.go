@@ -28,8 +28,9 @@ func executeLocal(ctx workflow.Context, summary string, activity any, result any
 	return executeRegular(ctx, 30*time.Second, summary, activity, result, args...)
 }
 
-// writeActivity runs an activity with side effects outside the event log (a poll opens). It is a regular one, which operators can see
-// and which retries until the cause is fixed: a local one could run, be lost with its workflow task, and run again at another time.
+// writeActivity runs an activity with side effects outside the event log, such as opening a poll. It is a regular activity, which
+// operators can see and which retries until the cause is fixed. A local one could run, be lost with its workflow task, and run
+// again later.
 func writeActivity(ctx workflow.Context, budget time.Duration, summary string, activity any, result any, args ...any) error {
 	run := func(ctx workflow.Context, result any) error {
 		return executeRegular(ctx, budget, summary, activity, result, args...)

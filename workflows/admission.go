@@ -11,7 +11,7 @@ import (
 	"gongzhi/procedure/admission"
 )
 
-// leaveList takes the matter off the district's list again.
+// removeFromList is the cleanup that removes the admitted work from the district's list.
 var leaveList = procedure.Cleanup{List: true}
 
 // Admission is the workflow of a department's application, from filing until the matter leaves the list.
@@ -30,7 +30,7 @@ func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 		return c.carryOut(filing.Resume.Period)
 	}
 
-	// What the government has declared an emergency enters at once; unless it is regularised in time it lapses.
+	// Work that the government has declared an emergency starts at once, and lapses unless it is approved in time.
 	regularised := func() {}
 	if facts.Urgent {
 		regularised = c.enterAtOnce()
@@ -74,7 +74,7 @@ func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 	}
 	c.startHandovers()
 	c.Phase(procedure.Executing, c.startText())
-	c.Await(procedure.Waiting{What: "start", For: "等待事项开始", Court: procedure.Time, Outside: true, Until: ptr(c.matter.Start.Start()),
+	c.Await(procedure.Waiting{What: "start", For: "等待事项开始", Court: procedure.Time, Outside: true, Until: new(c.matter.Start.Start()),
 		Basis: admission.Handover.Basis}, never)
 	c.tellUnconfirmed()
 	c.Expect(c.term())
@@ -87,15 +87,14 @@ type admissionCase struct {
 	run    *execution
 }
 
-// onLane returns the case as another lane sees it.
+// onLane returns the same admission for use on k's lane.
 func (c admissionCase) onLane(k Case) admissionCase { return admissionCase{k, c.matter, c.run} }
 
-// pastLastDay reports whether the last day of a temporary matter has passed.
 func (c admissionCase) pastLastDay() bool {
 	return !c.matter.End.IsZero() && c.day().After(c.matter.End)
 }
 
-// expired is pastLastDay for a case in which watchLastDay is not in force. Histories from before a change go on regardless.
+// hasExpired is isPastLastDay for a case that watchLastDay does not end. It is false in histories from before change.
 func (c admissionCase) expired(change string) bool { return c.pastLastDay() && c.since(change) }
 
 // hearings returns the step that hears the streets and the communities. It adds the communities to heard.
@@ -111,8 +110,7 @@ func (c admissionCase) hearings(heard *[]string) Step {
 	}}
 }
 
-// accept is the formal review: the office accepts, refuses, or has the application completed while the clock is paused.
-// With the acceptance the 15 working days of the decision begin.
+// runFormalReview has the office accept, refuse or request a correction. Acceptance starts the decision's 15 working days.
 func accept(c Case, again []Option) *round {
 	if len(again) > 0 { // the acceptance was taken back: its period has not begun
 		c.Stop(c.running(admission.DecisionClock))
@@ -130,8 +128,8 @@ func accept(c Case, again []Option) *round {
 	return r
 }
 
-// complete has an application completed while the clock is paused, and reviews it again. The office can take back that it asked
-// for more until the applicant has acted, and he what he has sent until the office has.
+// requestCorrection pauses the clock, has the applicant correct the application, and reviews it again. The office can take back
+// its request until the applicant has acted, and the applicant the correction until the office has.
 func complete(c Case, review *round) *round {
 	for again := []Option(nil); ; {
 		c.Pause(admission.AcceptanceClock, "supplement", procedure.Applicant)
@@ -153,7 +151,7 @@ func complete(c Case, review *round) *round {
 	}
 }
 
-// enterAtOnce opens the urgent path (紧急通道): communities are told at once, and the matter lapses unless it is regularised.
+// startUrgently notifies the communities at once (紧急通道). The case lapses unless the returned function is called in time.
 func (c admissionCase) enterAtOnce() (regularised func()) {
 	for _, unit := range c.matter.Communities {
 		c.CopyTo("紧急事项先行进入，正在补办手续", admission.Target(), unit)
@@ -172,7 +170,7 @@ func (c admissionCase) publish(decision procedure.Answer) {
 	c.PublishList(why+"："+c.matter.Title, []procedure.ListChange{{Op: "add", Item: c.matter.Item(c.filing.Case)}})
 }
 
-// tellLeftOut tells the communities that were heard, and for which the matter is not admitted, that they need not do the work.
+// notifyExcluded notifies the communities that were heard but not admitted that they need not do the work.
 func (c admissionCase) tellLeftOut(heard []string) {
 	for _, unit := range heard {
 		if slices.Contains(c.matter.Communities, unit) || !c.since("left-out communities are told") {
@@ -186,5 +184,3 @@ func (c admissionCase) tellLeftOut(heard []string) {
 		}
 	}
 }
-
-func ptr[T any](v T) *T { return &v }

@@ -25,7 +25,7 @@ func (c admissionCase) period(n int) period {
 	return p
 }
 
-// firstPeriod returns the period with which the reports begin: the one that is running.
+// firstPeriod returns the number of the first period to report on, which is the current one.
 func (c admissionCase) firstPeriod() int {
 	p := c.period(1)
 	for c.run.separateStarts && !p.last && c.day().After(p.end) {
@@ -34,16 +34,15 @@ func (c admissionCase) firstPeriod() int {
 	return p.n
 }
 
-// term is the wait that stands for the execution as a whole.
 func (c admissionCase) term() procedure.Waiting {
 	w := procedure.Waiting{Wait: "execution", What: "execution", For: "执行期届满", Court: procedure.Time, Outside: true, Basis: admission.Execution}
 	if !c.matter.End.IsZero() { // a long-term matter has no last day: it ends when it is revoked
-		w.Until = ptr(c.matter.End.End())
+		w.Until = new(c.matter.End.End())
 	}
 	return w
 }
 
-// carryOut is the execution: period by period the communities report, complaints are examined, until the matter's day has come.
+// execute collects the reports from period n on and examines complaints, until the last day or a revocation.
 func (c admissionCase) carryOut(n int) (procedure.Outcome, error) {
 	run := c.run
 	ended, continues := false, false
@@ -81,7 +80,7 @@ func (c admissionCase) carryOut(n int) (procedure.Outcome, error) {
 func (c admissionCase) carryOutPeriod(p period) {
 	c.run.period = &p
 	c.Each(c.executing, func(k Case, unit string) { c.onLane(k).report(unit, p) })
-	c.park(ptr(p.end.End()), "等待下一期", func() bool { return c.run.revoked })
+	c.park(new(p.end.End()), "等待下一期", func() bool { return c.run.revoked })
 	c.run.period = nil
 	c.park(nil, "等待本期报送", func() bool { return c.run.lateReports == 0 })
 }
@@ -97,14 +96,12 @@ func (c admissionCase) joinPeriod(unit string) {
 	c.run.lateReports--
 }
 
-// report asks one community for its progress in a period.
 func (c admissionCase) report(unit string, p period) {
 	subject := fmt.Sprintf("第 %d 期：%s至%s", p.n, p.first.Long(), p.end.Seen(p.first.Start()))
 	c.Decide(admission.Progress, ForCommunity(unit), DueOn(p.end), About(subject), Until(func() bool { return c.run.revoked }))
 }
 
-// examine looks into every report of a community that more is demanded than was admitted (加码). It reports whether the
-// admission must be revoked.
+// examineComplaints has each complaint of excess demands (加码) examined. It reports whether the admission is revoked.
 func (c admissionCase) examine(ended func() bool) (revoked bool) {
 	for !c.over() && !ended() {
 		c.park(nil, "等待反映", func() bool { return len(c.complaints) > 0 || ended() })

@@ -23,9 +23,9 @@ type execution struct {
 	started        bool  // the execution has begun
 
 	handovers     []*resumableRound
-	handoverLanes int // that have not returned
+	handoverLanes int // how many handover lanes are running
 
-	period      *period // whose reports are open; nil between two
+	period      *period // the period whose reports are open; nil between periods
 	lateReports int     // open reports of communities that have started during the period
 	revoked     bool
 	ended       bool
@@ -55,13 +55,13 @@ func (c admissionCase) watchLastDay() {
 			return
 		}
 		defer c.rest(side.lane)
-		if !side.park(ptr(c.matter.End.End()), "事项到期", func() bool { return c.run.accepted || c.run.started }) {
+		if !side.park(new(c.matter.End.End()), "事项到期", func() bool { return c.run.accepted || c.run.started }) {
 			side.endUnexecuted()
 		}
 	})
 }
 
-// endUnexecuted ends a matter that no community has carried out, and says how far it has come.
+// endUnexecuted ends as lapsed a case that no community has carried out. The result says how far it came.
 func (c admissionCase) endUnexecuted() {
 	result := "到结束日期还没有公布，没有列入清单，没有社区执行"
 	switch {
@@ -92,7 +92,6 @@ func (c admissionCase) startHandovers() {
 	c.run.started = true
 }
 
-// resumeHandovers goes on with the handovers that the previous run has left open.
 func (c admissionCase) resumeHandovers(saved json.RawMessage) {
 	for _, h := range c.restoreRounds(saved) {
 		c.spawnHandover(h)
@@ -134,7 +133,7 @@ func (c admissionCase) spawnHandover(h *resumableRound) {
 	})
 }
 
-// handOver gives the matter to one community, which takes it only when the money has arrived. Until then the applicant pays again.
+// runHandover asks one community to confirm its money. While the money is missing, the applicant is asked to pay again.
 func (c admissionCase) handOver(h *resumableRound) {
 	ended := func() bool { return c.run.ended }
 	confirm := func() *round { return c.ask(admission.Handover, ForCommunity(h.unit), Until(ended), h.track()) }
@@ -166,7 +165,6 @@ func (c admissionCase) handOver(h *resumableRound) {
 	c.joinPeriod(h.unit)
 }
 
-// handoverName returns the name of the community of a handover.
 func handoverName(r *resumableRound) string {
 	if r.round != nil && r.round.stage.Name == admission.Handover.Name {
 		return r.round.tasks[0].seat.UnitName
@@ -180,7 +178,6 @@ func (c admissionCase) endHandovers() {
 	c.awaitLanes(func() bool { return c.run.handoverLanes == 0 })
 }
 
-// unconfirmed returns the names of the communities that have not confirmed their money.
 func (c admissionCase) unconfirmed() (names []string) {
 	for _, h := range c.run.handovers {
 		if !h.done {
@@ -190,7 +187,7 @@ func (c admissionCase) unconfirmed() (names []string) {
 	return names
 }
 
-// startText is what the record says when the execution begins.
+// startText returns the event log's text for the start of the execution.
 func (c admissionCase) startText() string {
 	if len(c.unconfirmed()) > 0 {
 		return "已有社区确认经费到位，进入执行；其余社区确认以后各自开始"
@@ -207,7 +204,7 @@ func (c admissionCase) fundingSubject() string {
 	return fmt.Sprintf("%d 个社区，合计 %s 元", n, c.matter.Total(n))
 }
 
-// tellUnconfirmed tells the applicant and the office which communities the work begins without.
+// notifyOfUnconfirmed notifies the applicant and the office of the communities that have not confirmed when the work begins.
 func (c admissionCase) tellUnconfirmed() {
 	names := c.unconfirmed()
 	if len(names) == 0 || !c.since("unconfirmed communities are reported") {
@@ -218,7 +215,7 @@ func (c admissionCase) tellUnconfirmed() {
 	c.CopyTo(why, admission.Office(), "")
 }
 
-// endText is the result of a matter that was carried out until its last day.
+// endText returns the result of a case that was carried out until its last day.
 func (c admissionCase) endText() string {
 	names := c.unconfirmed()
 	if len(names) == 0 {
@@ -231,7 +228,7 @@ func (c admissionCase) endText() string {
 	return text
 }
 
-// listCommunities joins the first names, and counts all if there are more.
+// listCommunities joins the first ten names, and adds the total if there are more.
 func listCommunities(names []string) string {
 	const named = 10
 	text := strings.Join(names[:min(len(names), named)], "、")

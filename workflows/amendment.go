@@ -9,17 +9,17 @@ import (
 	"gongzhi/procedure"
 )
 
-// amendments is what a case knows of its named amendments. Until one is opened none of this adds a command or an event to the history.
+// amendments is the state of a case's amendments. It adds no command or event to the history until one is opened.
 type amendments struct {
 	consequences map[string]func(Case) // by stage
-	made         map[string]int        // by stage
-	opening      map[string]bool       // stages that were asked for and have not been left
-	following    int                   // amendments whose consequences are running
-	used         bool                  // one was opened
+	made         map[string]int        // how often each was made, by stage
+	opening      map[string]bool       // amendments that are open, by stage
+	following    int                   // how many amendments are running their consequences
+	used         bool                  // an amendment has been opened
 
 	waits   map[string]string     // what the open waits are for, by id
-	segment string                // of the stage bar, where the case is
-	parked  map[*lane]func() bool // what each waiting lane waits for
+	segment string                // the case's current segment of the stage bar
+	parked  map[*lane]func() bool // the wake condition of each waiting lane
 }
 
 func newAmendments() amendments {
@@ -36,7 +36,7 @@ func (c Case) OnAmendment(stage procedure.Stage, follow func(k Case)) {
 // Amendments returns how often an amendment was made. Use it in conditions for Until and Await.
 func (c Case) Amendments(stage procedure.Stage) int { return c.made[stage.Name] }
 
-// observe follows the events that say where the case stands.
+// trackPosition updates the current segment and the open waits from an event.
 func (f *caseState) observe(kind procedure.EventType, payload any) {
 	switch p := payload.(type) {
 	case procedure.Entered:
@@ -53,7 +53,7 @@ func (f *caseState) observe(kind procedure.EventType, payload any) {
 	}
 }
 
-// openNames are the stages and waits that are open.
+// openNames returns the names of the open stages, amendments and waits.
 func (f *caseState) openNames() []string {
 	var names []string
 	for _, t := range f.open() {
@@ -70,7 +70,6 @@ func (f *caseState) openNames() []string {
 	return names
 }
 
-// openAmendment opens the task of an amendment for its decider.
 func (c Case) openAmendment(cmd procedure.Command) error {
 	stage, _ := c.def.Stage(cmd.Stage)
 	stage.Seat = stage.Decider(c.filing.Figures)
@@ -97,7 +96,7 @@ func (c Case) openAmendment(cmd procedure.Command) error {
 	return nil
 }
 
-// runAmendment asks the decider, and has the consequences follow.
+// runAmendment asks the decider, and runs the registered consequences if the amendment is made.
 func (c Case) runAmendment(stage procedure.Stage) {
 	defer c.rest(c.lane)
 	answer := c.Decide(stage, Until(func() bool { return c.othersRest() && !stage.Amends.Possible(c.state, c.openNames()) }))
@@ -115,7 +114,8 @@ func (c Case) runAmendment(stage procedure.Stage) {
 	}
 }
 
-// othersRest reports whether every other lane waits. Between two stages nothing is open, and that closes no amendment.
+// areOtherLanesIdle reports whether every other lane waits. A lane between two stages has nothing open, which must not close an
+// amendment.
 func (c Case) othersRest() bool {
 	own := 0
 	if c.lane.moving {
@@ -124,7 +124,7 @@ func (c Case) othersRest() bool {
 	return c.moving == own && !c.waking(func(l *lane) bool { return !l.amends })
 }
 
-// waking reports whether one of some lanes is about to go on, because what it waits for has come.
+// isAnyLaneWaking reports whether the wake condition of a waiting lane that matches some is true.
 func (f *caseState) waking(some func(*lane) bool) bool {
 	//workflowcheck:ignore the conditions change nothing, so their order does not matter
 	for l, enough := range f.parked {
@@ -135,7 +135,6 @@ func (f *caseState) waking(some func(*lane) bool) bool {
 	return false
 }
 
-// finishAmendments waits for the consequences of amendments that were made.
 func (c Case) finishAmendments() {
 	if c.following > 0 && !c.lane.amends {
 		c.park(nil, "变更", func() bool { return c.following == 0 })

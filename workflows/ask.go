@@ -19,21 +19,21 @@ type Option func(*asking)
 
 type asking struct {
 	target       string             // the unit of a seat at AtTarget
-	ofEach       bool               // each community of the case is the target of such a round
-	person       *procedure.Holder  // the one there who is asked by name
-	names        *procedure.Holder  // takes whom the answer names
-	people       []procedure.Holder // who are asked by name, each with a task
-	by           *procedure.Actor   // takes who gave the answer
+	ofEach       bool               // the stage is asked of each community of the case
+	person       *procedure.Holder  // the person in that unit who is asked by name
+	names        *procedure.Holder  // receives the assignee that the answer names
+	people       []procedure.Holder // people who are asked by name, each with a task
+	by           *procedure.Actor   // receives the actor who answered
 	subject      string             // «2026年10月»
-	failed       string             // the failed count that has led here
+	failed       string             // why the previous count, such as of a quorum, failed
 	set          procedure.Set
-	series       *string       // within which rounds are counted; nil: for each unit
-	on           calendar.Date // a due day fixed by the matter itself
-	kept         []*task       // answers that stand when a step is asked again after 撤回
-	undone       *task         // the answer that was taken back: its giver is asked again
-	moot         func() bool   // the question has lost its object
-	mootWhy      string        // how its tasks say so
-	round        **round       // takes the round when it opens
+	series       *string       // the key under which rounds are numbered; nil: the target unit
+	on           calendar.Date // a fixed due day
+	kept         []*task       // answers that stay valid when a step is asked again after 撤回
+	undone       *task         // the answer that was taken back, whose holder is asked again
+	moot         func() bool   // reports that the round is no longer needed
+	mootWhy      string        // the reason with which its tasks are then closed
+	round        **round       // receives the round when it opens
 	precondition precondition
 }
 
@@ -48,18 +48,17 @@ func For(unit string) Option { return func(a *asking) { a.target = unit } }
 // of the others do not open.
 func ForCommunity(unit string) Option { return func(a *asking) { a.target, a.ofEach = unit, true } }
 
-// To assigns the stage to whom an earlier answer named (派单). who is read when the stage opens.
+// To assigns the stage to the holder that an earlier answer named (派单). who is read when the stage opens.
 func To(who *procedure.Holder) Option {
 	return func(a *asking) {
 		a.target = who.Unit
 		if who.User != "" {
-			person := *who
-			a.person = &person
+			a.person = new(*who)
 		}
 	}
 }
 
-// toEach assigns the stage to people whom an earlier answer chose.
+// toPeople gives each of the people whom an earlier answer chose a task of the stage.
 func toEach(people []procedure.Holder) Option {
 	return func(a *asking) { a.target, a.people = people[0].Unit, people }
 }
@@ -73,10 +72,10 @@ func AnsweredBy(who *procedure.Actor) Option { return func(a *asking) { a.by = w
 // About sets the subject that tells similar tasks apart.
 func About(subject string) Option { return func(a *asking) { a.subject = subject } }
 
-// because says in the record and in the tasks why a stage is asked.
+// withFailedCount shows in the event log and the tasks which failed count has led to the stage.
 func because(why string) Option { return func(a *asking) { a.failed = why } }
 
-// does is what a holder of a round is asked to do.
+// taskText returns what a holder of the round is asked to do.
 func (r *round) does(h procedure.Holder) string {
 	if r.stage.System != "" && h.Role != procedure.Service {
 		return "跟进「" + r.stage.System + "」的答复，对方不答复的代为登记"
@@ -87,7 +86,7 @@ func (r *round) does(h procedure.Holder) string {
 	return r.stage.Does + "（上次" + r.failed + "）"
 }
 
-// counted counts the rounds of a stage within a series, whoever is asked in them.
+// inSeries numbers the rounds of a stage within a series, instead of for each unit.
 func counted(series string) Option { return func(a *asking) { a.series = &series } }
 
 // DueOn fixes the due day.
@@ -106,12 +105,12 @@ func Provided(p precondition) Option { return func(a *asking) { a.precondition =
 type round struct {
 	stage        procedure.Stage
 	n            int
-	step         string // «形式审查#2»: what is recorded in the history is named after it
+	step         string // «形式审查#2»: labels the round's activities and timers in the history
 	tasks        []*task
-	waiting      []assignment // 依次: whose turn has not come
+	waiting      []assignment // 依次: the holders whose turn has not come
 	clock        *clock
 	superior     *procedure.Holder
-	superiors    map[string]procedure.Holder // of communities in several streets
+	superiors    map[string]procedure.Holder // by unit, if the communities are in several streets
 	lane         *lane
 	subject      string
 	failed       string
@@ -123,16 +122,16 @@ type round struct {
 
 	answer procedure.Answer
 	text   string
-	back   *task // the answer that returned the matter, for 退回
-	undone *task // the decision its giver took back, for 撤回
-	off    bool  // an operator has sent back what runs beside it
+	back   *task // the task whose answer returned the case (退回)
+	undone *task // the earlier answer that was taken back (撤回), which ends this round
+	off    bool  // an operator has returned a parallel round, which ends this one
 
 	replaced  bool   // a migration has changed its stage, which is asked again
-	overtaken string // why it has lost its object, where the matter goes on
+	overtaken string // the reason for closing its tasks when moot ends it; empty: the default
 }
 
-// ask opens a stage's tasks, waits for the answers while reminder timers fire, and closes the stage. It returns nil when the case is over,
-// or when nobody is to be asked (ForCommunity).
+// runRound opens a stage's tasks, waits for the answers while reminders fire, and closes the stage. It returns nil if the case is
+// over, or if the community has been merged (ForCommunity).
 func (c Case) ask(stage procedure.Stage, opts ...Option) *round {
 	if c.over() {
 		return nil
@@ -195,7 +194,8 @@ func (c Case) finishRound(r *round, a asking) *round {
 	return r
 }
 
-// honourSendBack makes a return the answer of a round in which an operator gave it on the task of an adviser (前加签). conclude skips advice.
+// applyOperatorReturn makes Return the round's answer if an operator gave it on an added signer's task (前加签), which conclude
+// ignores.
 func (c Case) honourSendBack(r *round) {
 	i := slices.IndexFunc(r.tasks, func(t *task) bool { return t.state == done && t.answer == procedure.Return })
 	if i >= 0 && r.answer != procedure.Return && c.since("sent back from an adviser's task") {
@@ -205,8 +205,8 @@ func (c Case) honourSendBack(r *round) {
 	}
 }
 
-// mark records a step's name in the workflow history. Activities and timers look alike in every step: without the marker, a replay after steps were
-// reordered would silently give one step's plan and answers to another.
+// markStep records a step's name in the workflow history. Activities and timers look alike in every step, so without the marker a
+// replay after steps were reordered would silently give one step's plan and answers to another.
 func (c Case) mark(step string) {
 	if c.player.replays() {
 		return
@@ -219,7 +219,7 @@ func (c Case) mark(step string) {
 	}
 }
 
-// enter resolves who must act and by when, and opens the tasks.
+// openRound resolves the holders and the deadline, and opens the tasks. It reports whether the round has opened.
 func (c Case) enter(r *round, a asking) bool {
 	req := activities.PlanRequest{Seat: r.stage.Seat, Target: a.target, Person: a.person, Chosen: a.people, EscalateTo: r.stage.EscalateTo, RemindDays: r.stage.RemindDays, People: true}
 	reminds := req
@@ -266,7 +266,7 @@ func (c Case) enter(r *round, a asking) bool {
 	return true
 }
 
-// next waits for one thing to happen to a round: an answer, an alarm, a change of its clock.
+// awaitRoundChange opens or unblocks the tasks whose turn has come, and then waits for an answer, an alarm or a clock change.
 func (c Case) next(r *round) {
 	if len(r.waiting) > 0 && !slices.ContainsFunc(r.tasks, (*task).live) {
 		c.seat(r, r.waiting[0], "")
@@ -316,15 +316,15 @@ func (c Case) next(r *round) {
 	}
 }
 
-// dead reports whether the round ends without an answer of its own.
+// isCancelled reports whether the round ends without an answer of its own.
 func (r *round) dead() bool {
 	return r.undone != nil || r.off || r.replaced || r.moot != nil && r.moot()
 }
 
-// ended reports whether answers come too late for a round, although its tasks have not been closed yet.
+// hasEnded reports whether the round takes no more answers, although its tasks may still be open.
 func (r *round) ended() bool { return r.settled() || r.dead() }
 
-// late reports whether a moment lies past the deadline of a round. A paused clock has none.
+// isOverdue reports whether now is past the round's deadline. A paused clock has none.
 func (r *round) late(now time.Time) bool {
 	if r.clock == nil {
 		return false
@@ -333,7 +333,7 @@ func (r *round) late(now time.Time) bool {
 	return due != nil && !now.Before(*due)
 }
 
-// alarm records one reminder or escalation for every task that still needs an answer.
+// fireAlarm records a reminder or escalation for each open task. Where silence is noted, a red card closes the task.
 func (c Case) alarm(r *round, a procedure.Alarm) {
 	if r.stage.NoReminders && c.since("no reminders of an optional stage") {
 		return

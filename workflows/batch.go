@@ -29,7 +29,7 @@ func Batch(ctx workflow.Context, id string) error {
 	again := workflow.GetSignalChannel(ctx, BatchGo)
 	var b *activities.Batches
 	for range maxSlices {
-		for again.ReceiveAsync(nil) { // what is meant is seen by the next slice
+		for again.ReceiveAsync(nil) { // drain: the next slice reads the state from the database
 		}
 		var r activities.BatchRun
 		if err := workflow.ExecuteActivity(ctx, b.RunBatch, id).Get(ctx, &r); err != nil {

@@ -37,7 +37,6 @@ func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 	return c.Close(procedure.Completed, fmt.Sprintf("补选完成：居民委员会现有成员 %d 人，补选的任期到本届届满", members)+follows)
 }
 
-// prepareByElection takes a by-election from its scheme to the list of candidates.
 func (c electionCase) prepareByElection() {
 	c.post(byelection.Scheme.Name, c.Decide(byelection.Scheme))
 	if election.Enrols(c.filing.Figures) && c.since("by-election roll") {
@@ -49,7 +48,7 @@ func (c electionCase) prepareByElection() {
 	}
 }
 
-// members counts the committee by the record. For one that was not elected here, the case's own number stands.
+// countMembers returns the committee's size by the event logs, or own if the committee was not elected in this system.
 func (c Case) members(own int64) int64 {
 	var now electing.Remaining
 	c.writeActivity("核对现任成员", tally.CountMembers, &now, c.filing.Case)
@@ -59,8 +58,8 @@ func (c Case) members(own int64) int64 {
 	return own
 }
 
-// vacate publishes that a seat is vacant, and opens the by-election that must follow when too few members are left. It says what has come of
-// that, for the result of the case.
+// announceVacancy publishes the vacancy, and opens a by-election if too few members are left. It returns the text to append to
+// the case's result.
 func (c Case) vacate(community string, left int64, paper func(follows string) procedure.Posted) string {
 	if c.since("members left by the record") { // others may have left since the case was filed
 		left = c.members(left)
@@ -75,7 +74,7 @@ func (c Case) vacate(community string, left int64, paper func(follows string) pr
 	return c.openByElection(community)
 }
 
-// openByElection says what has come of opening one, for the result of the case.
+// openByElection opens a by-election, and returns the text to append to the case's result.
 func (c Case) openByElection(community string) string {
 	child := c.Launch(Subcase{Key: "by-election", Kind: committee.ByElection, Form: map[string]any{"community": community, "since": c.day()}})
 	switch {

@@ -23,10 +23,10 @@ type Case struct {
 	ctx  workflow.Context
 	lane *lane
 	*caseState
-	aborting bool // what OnAbort asked for still happens although the case is over
+	aborting bool // the cleanup of an early end is running, so verbs work although the case is over
 }
 
-// over reports whether verbs must do nothing any more.
+// isOver reports whether the case has ended or failed, so that verbs must do nothing. It is false during the cleanup.
 func (c Case) over() bool { return !c.aborting && c.caseState.over() }
 
 // openWithFacts decodes the facts of a filing into matter and opens its case. A corrected application replaces matter. describe returns
@@ -87,8 +87,8 @@ func (c Case) acceptCommands(ctx workflow.Context) {
 		workflow.UpdateHandlerOptions{Validator: c.validateUpdate, Description: "操作"}))
 }
 
-// followClock applies clock signals. It does not block in Receive: a jump would be handed to it and be out of sight of the command that
-// comes with it.
+// followClock applies clock signals. It does not block in Receive, which would take a signal away before the command that arrives
+// with it could see it.
 func (f *caseState) followClock(ctx workflow.Context) {
 	for workflow.Await(ctx, func() bool { return f.signals.Len() > 0 }) == nil {
 		f.receiveClock()
@@ -118,8 +118,8 @@ func (c Case) Decide(stage procedure.Stage, opts ...Option) procedure.Answer {
 	return r.answer
 }
 
-// since is the version gate (workflow.GetVersion): it reports whether the case takes the new code path. A case that passed this point on older code
-// keeps the old one. Call it before the first command that differs.
+// usesNewPath is the version gate (workflow.GetVersion): it reports whether the case takes the new code path of a change. A case
+// that passed this point on older code keeps the old path. Call it before the first command that differs.
 func (c Case) since(change string) bool {
 	return !c.over() && c.isNew(c.ctx, change)
 }
@@ -136,7 +136,6 @@ func (c Case) Together(work ...func(Case)) {
 	c.runLanes(lanes, work)
 }
 
-// runLanes runs each function on its lane, and waits for all of them.
 func (c Case) runLanes(lanes []*lane, work []func(Case)) {
 	left := len(work)
 	for i, piece := range work {
@@ -180,7 +179,7 @@ func (c Case) Await(w procedure.Waiting, enough func() bool) {
 	c.finishWait(w, enough)
 }
 
-// finishWait blocks in a wait that is open, and closes it.
+// finishWait blocks until an open wait ends, and records its end.
 func (c Case) finishWait(w procedure.Waiting, enough func() bool) {
 	c.lane.wait = &w
 	c.park(w.Until, w.For, enough)
@@ -270,7 +269,7 @@ func (c Case) Approve() {
 // OnAmend registers the function that applies the facts of a corrected application (补正).
 func (c Case) OnAmend(renew func(json.RawMessage) (Facts, error)) { c.caseState.renew = renew }
 
-// amend applies a corrected application: from here on the case decides by its facts.
+// applyCorrection replaces the case's facts by those of a corrected application, and returns the event's payload for it.
 func (f *caseState) amend(cmd procedure.Command, at procedure.Stage) *procedure.Amends {
 	a := cmd.Amended
 	facts, err := f.renew(a.Facts)
@@ -284,7 +283,7 @@ func (f *caseState) amend(cmd procedure.Command, at procedure.Stage) *procedure.
 	}
 	f.facts, f.filing.Facts = facts, a.Facts
 	f.amends++
-	f.asOf = (procedure.AsOf{Case: f.filing.Case, Command: cmd.ID})
+	f.asOf = procedure.AsOf{Case: f.filing.Case, Command: cmd.ID}
 	if a.Part == nil {
 		f.amended = f.seq + 1
 	}
@@ -299,7 +298,7 @@ func (c Case) Ask(answer procedure.Answer) { c.asks = answer }
 // Expire marks the case as ending because its time is up, so that the schedule is recorded as the actor who closes it.
 func (c Case) Expire() { c.expired = true }
 
-// end makes every verb do nothing from here on.
+// setOutcome ends the case, so that every verb does nothing from here on. The first outcome wins.
 func (f *caseState) end(o procedure.Outcome, by procedure.Actor, command string) {
 	if f.outcome == nil {
 		f.outcome, f.by, f.ending = &o, by, command
@@ -351,7 +350,7 @@ func (c Case) CloseWith(outcome procedure.Outcome) (procedure.Outcome, error) {
 		}
 	}
 	c.emit(ctx, procedure.CaseClosed, c.by, c.ending, procedure.Closed{Outcome: *c.outcome})
-	c.record(ctx) // the last line depends on no sender: nobody speaks to a closed case again
+	c.record(ctx) // no later command could carry the last event
 	c.finished = true
 	c.rest(c.lane)
 	c.index(ctx)
@@ -368,19 +367,19 @@ func (c Case) handlersFinished() bool {
 	return workflow.AllHandlersFinished(c.ctx)
 }
 
-// fail keeps the first error.
+// fail stores the case's first error, which ends the case. It ignores nil.
 func (c Case) fail(err error) {
 	if err != nil && c.err == nil {
 		c.err = err
 	}
 }
 
-// park is the only place where a case waits. It first flushes the pending events. It reports whether the condition became true before the given case
-// time; a jump of the demo's clock resets its timer.
+// waitUntil flushes the pending events and blocks until enough is true, the case is over or the case time until (nil: never) has
+// come. It reports whether enough became true. A jump of the demo's clock resets its timer.
 func (c Case) park(until *time.Time, why string, enough func() bool) bool {
 	for {
 		c.player.step()
-		if c.over() || enough() { // whoever goes on records what happened together with what comes of it
+		if c.over() || enough() { // the caller flushes these events with its next ones
 			return enough()
 		}
 		recorded := c.recorded
@@ -419,7 +418,7 @@ func (c Case) park(until *time.Time, why string, enough func() bool) bool {
 	}
 }
 
-// plan runs the activity that resolves who must act and by when.
+// resolvePlan runs the activity that resolves holders and deadlines. On an error it fails the case and returns false.
 func (c Case) plan(r activities.PlanRequest, summary string) (activities.Plan, bool) {
 	p, err := c.planOn(workflow.WithValue(c.ctx, laneKey{}, c.lane.name), r, summary)
 	c.fail(err)
@@ -432,5 +431,4 @@ func (f *caseState) planOn(ctx workflow.Context, r activities.PlanRequest, summa
 	return p, readActivity(ctx, summary, do.Plan, &p, r)
 }
 
-// day is the civil day of the case's time.
 func (c Case) day() calendar.Date { return calendar.DateOf(c.now(c.ctx)) }

@@ -30,7 +30,7 @@ func Side(stages ...procedure.Stage) Step {
 		if c.over() {
 			return nil
 		}
-		for _, r := range rounds { // a decision taken back, or a return, concerns the whole step
+		for _, r := range rounds { // a take-back or a return applies to the whole step
 			if r.undone != nil || r.answer == procedure.Return {
 				return r
 			}
@@ -39,10 +39,10 @@ func Side(stages ...procedure.Stage) Step {
 	}}
 }
 
-// Chain runs steps one after the other. An answer may return the matter to an earlier step, from which it runs every step again
-// (重走) or comes straight back to the returner (直达); a decision may be taken back while the next body has not acted (撤回).
-// A form that was changed after a return goes through every step, since the answers between were given on another form.
-// Each entry is a new round. It returns the answer that ended it: that of the last step, or the first that stops.
+// Chain runs steps in sequence, each entry as a new round. An answer may return the case to an earlier step, from which it
+// repeats every step (重走) or comes straight back (直达). An answer may be taken back until the next holder acts (撤回). A form that
+// was changed after a return repeats every step, since their answers were given on another form. Chain returns the answer of the
+// last step, or the first answer that stops it.
 func (c Case) Chain(steps ...Step) procedure.Answer {
 	chain, led := c.lane.chain, c.lane.led // of a chain around this one
 	defer func() { c.lane.chain, c.lane.led = chain, led }()
@@ -65,7 +65,7 @@ func (c Case) Chain(steps ...Step) procedure.Answer {
 		if last == nil {
 			return procedure.NoAnswer
 		}
-		if last.undone != nil { // back to whoever took his decision back
+		if last.undone != nil { // repeat the step whose answer was taken back
 			from := came[i]
 			previous[from].undone = last.undone
 			straight = -1
@@ -103,7 +103,7 @@ func (c Case) Chain(steps ...Step) procedure.Answer {
 	return last.answer
 }
 
-// after asks what an answer has led to within one step: whoever gave it can take it back while nobody has acted (撤回).
+// runRoundAfter runs a round during which the answer of the preceding round, led, can be taken back (撤回).
 func (c Case) after(led *round, stage procedure.Stage, opts ...Option) *round {
 	outer := c.lane.led
 	c.lane.led = led
@@ -126,7 +126,7 @@ func stageNames(steps []Step) []string {
 	return names
 }
 
-// keeping asks a step again with every answer standing but the one taken back.
+// withKeptAnswers repeats round r with all its answers but the one that was taken back.
 func keeping(r *round) Option {
 	var kept []*task
 	for _, t := range r.tasks {

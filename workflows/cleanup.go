@@ -12,7 +12,6 @@ func (c Case) OnAbort(u procedure.Cleanup) {
 	}
 }
 
-// cleanUp runs a cleanup with the verbs of the case.
 func (c Case) cleanUp(u procedure.Cleanup, why string) { u.Run(cleaner{c}, why+"："+c.facts.Title) }
 
 // cleaner implements procedure.Cleaner.

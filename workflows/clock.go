@@ -23,21 +23,19 @@ type clock struct {
 	held     bool // paused by the procedure (补正)
 	ordered  bool // paused by an official
 	stopped  bool
-	watched  bool                           // something happens when it runs out
+	watched  bool                           // Watch runs a function when it expires
 	expired  bool                           // it was watched and has run out
 	extended bool                           // an operator has lengthened it
-	fixed    bool                           // its day is named by the matter: no pause moves it
-	reminds  activities.PlanRequest         // whom its alarms concern, for recomputing them
-	missedBy *procedure.Holder              // who had the matter when it ran out
+	fixed    bool                           // its due day is fixed, and no pause moves it
+	reminds  activities.PlanRequest         // the request with which its alarms are recomputed
+	missedBy *procedure.Holder              // the holder when it expired
 	missed   map[procedure.Holder]time.Time // the deadline that each holder of a task has missed
-	missedIn map[string]procedure.Holder    // by user: the holder as whom he passed a late task on
+	missedIn map[string]procedure.Holder    // by user: the holder in whose name the user passed on a late task
 	version  int                            // grows whenever the dates change
 }
 
-// paused reports whether the clock is paused.
 func (k *clock) paused() bool { return k.held || k.ordered }
 
-// pausable reports whether an official may pause the clock.
 func (k *clock) pausable() bool { return !k.paused() && !k.stopped && !k.fixed }
 
 func (k *clock) next() *procedure.Alarm {
@@ -51,7 +49,6 @@ func (k *clock) climb(a *procedure.Alarm) {
 	k.alarms = slices.DeleteFunc(slices.Clone(k.alarms), func(o procedure.Alarm) bool { return o == *a })
 }
 
-// postpone makes all alarms come later.
 func (k *clock) postpone(d time.Duration) {
 	k.alarms = slices.Clone(k.alarms)
 	for i := range k.alarms {
@@ -59,16 +56,14 @@ func (k *clock) postpone(d time.Duration) {
 	}
 }
 
-// due returns the deadline as a task shows it; none while the clock is paused.
+// due returns the deadline's moment, its day and whether it is provisional; zero values while the clock is paused.
 func (k *clock) due() (*time.Time, string, bool) {
 	if k.paused() || k.deadline.Open {
 		return nil, "", false
 	}
-	due := k.deadline.Due
-	return &due, k.deadline.Day.String(), k.deadline.Provisional
+	return new(k.deadline.Due), k.deadline.Day.String(), k.deadline.Provisional
 }
 
-// running finds a named clock of the case that has not stopped.
 func (f *caseState) running(name string) *clock {
 	if name == "" {
 		return nil
@@ -80,7 +75,7 @@ func (f *caseState) running(name string) *clock {
 	return f.clocks[i]
 }
 
-// begin starts a clock whose dates are computed.
+// addClock starts a clock with a deadline that is already computed.
 func (c Case) begin(name, title string, basis procedure.Basis, d calendar.Deadline, alarms []procedure.Alarm) *clock {
 	k := &clock{name: name, title: title, basis: basis, deadline: d, started: d.Anchor, alarms: alarms}
 	c.clocks = append(c.clocks, k)
@@ -93,7 +88,7 @@ func (c Case) Start(name, title string, span procedure.Span, basis procedure.Bas
 	return c.startFrom(c.now(c.ctx), name, title, span, basis, false)
 }
 
-// startFrom starts a clock that counts from an earlier moment. An authority's longest time never moves over days off.
+// startClockFrom starts a clock that counts from anchor. With longest, its end is a legal maximum and stays on a day off.
 func (c Case) startFrom(anchor time.Time, name, title string, span procedure.Span, basis procedure.Basis, longest bool) *clock {
 	if c.over() {
 		return nil
@@ -153,7 +148,7 @@ func (c Case) Extend(name string, by calendar.Period) {
 	}
 }
 
-// lengthen gives a clock the dates that were computed with more time.
+// applyDeadline gives a clock and its tasks the recomputed dates of p, and records the change.
 func (c Case) lengthen(k *clock, p activities.Plan, by procedure.Actor, command string) {
 	was := k.deadline.Day.String()
 	k.deadline, k.alarms = *p.Deadline, p.Alarms
@@ -174,7 +169,7 @@ func (f *caseState) stop(ctx workflow.Context, k *clock) {
 	f.emit(ctx, procedure.ClockStopped, procedure.SystemEngine, "", procedure.Clocked{Clock: k.name, Title: k.title, Basis: k.basis, Deadline: k.deadline})
 }
 
-// pause pauses a clock; the caller notes who asked for it.
+// pauseClock records the pause of a clock. The caller sets held or ordered.
 func (f *caseState) pause(ctx workflow.Context, k *clock, ground, wait string, by procedure.Actor, command string) {
 	if k.paused() {
 		return
@@ -185,8 +180,8 @@ func (f *caseState) pause(ctx workflow.Context, k *clock, ground, wait string, b
 	f.redate(ctx, k, true)
 }
 
-// resume computes the dates and the alarms anew with the pauses taken out. It tells whether the clock runs again because of it:
-// while the dates are computed somebody else may have resumed it, or the case may have ended.
+// resumeClock recomputes a clock's deadline and alarms without its pauses. It reports whether this call resumed the clock: during
+// the computation another command may have resumed it, or the case may have ended.
 func (c Case) resume(ctx workflow.Context, k *clock, by procedure.Actor, command string) (bool, error) {
 	now := c.now(ctx)
 	pauses := slices.Clone(k.pauses)
@@ -204,7 +199,7 @@ func (c Case) resume(ctx workflow.Context, k *clock, by procedure.Actor, command
 	return true, nil
 }
 
-// redate tells every open task that runs on a clock its new date; none while the clock is paused.
+// redateTasks records the new deadline of each open task on a clock; none while the clock is paused.
 func (f *caseState) redate(ctx workflow.Context, k *clock, paused bool) {
 	for _, t := range f.open() {
 		if t.round.clock == k {

@@ -37,7 +37,7 @@ func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 
 	c.settleRoll()
 	c.by(consent.Scheme)
-	c.Forbid() // from the notice on nobody takes the question back
+	c.Forbid() // the case is irrevocable from the notice on
 	dates := c.announce()
 
 	var counted *ballot.Tally
@@ -91,14 +91,13 @@ type consentCase struct {
 	rolls  *int // how many versions of the roll have been imported while the case was listening
 }
 
-// Change ids for since.
+// Change ids for usesNewPath.
 const (
 	rollChecked   = "roll-checked"   // nothing is published or frozen before there is a roll
 	noticeDated   = "notice-dated"   // the notice names the days of the vote
 	resultChecked = "result-checked" // no result is settled over an objection, or on one person's word
 )
 
-// receiveRoll counts the versions of the roll that are imported.
 func (c consentCase) receiveRoll(ctx workflow.Context) {
 	for imported := openInbox(ctx, procedure.RollSignal); ; {
 		imported.Receive(ctx, nil)
@@ -106,7 +105,7 @@ func (c consentCase) receiveRoll(ctx workflow.Context) {
 	}
 }
 
-// needs refuses an answer while its precondition is not met. The API offers answers by the same check. shown is since when the roll is on display.
+// requireReadySince is requirePollReady for cases that take the new path of change, and does nothing for others.
 func (c consentCase) needs(change string, shown *time.Time) Option {
 	if !c.since(change) {
 		return Provided(nil)
@@ -114,7 +113,8 @@ func (c consentCase) needs(change string, shown *time.Time) Option {
 	return whenReady(shown)
 }
 
-// whenReady is needs without its version check.
+// requirePollReady refuses an answer until its precondition is met. The API offers answers by the same check. shown points to the
+// start of the roll's display, or is nil.
 func whenReady(shown *time.Time) Option {
 	return Provided(func(k Case, stage string, a procedure.Answer) error {
 		asked, _ := k.def.Stage(stage)
@@ -123,11 +123,7 @@ func whenReady(shown *time.Time) Option {
 		if shown != nil {
 			r.Shown = *shown
 		}
-		var h procedure.BlockReason
-		if err := readActivity(k.ctx, "核对能否办理", pollActivities.ReadyPoll, &h, r); err != nil || h.Why == "" {
-			return err
-		}
-		return procedure.Errorf(procedure.Conflict, h.Code, "%s", h.Why)
+		return k.checkReady("核对能否办理", pollActivities.ReadyPoll, r)
 	})
 }
 
@@ -140,13 +136,13 @@ func (c consentCase) terms() ballot.Terms {
 		CoolOff: int(c.filing.Figures[consent.CoolOff])}
 }
 
-// by asks the organiser: the owners' committee where it proposed the vote, otherwise the residents' committee.
+// askOrganiser runs a stage with the owners' committee if it proposed the vote, otherwise with the residents' committee.
 func (c consentCase) by(s procedure.Stage, opts ...Option) procedure.Answer {
 	return c.Decide(c.matter.Stage(s), opts...)
 }
 
-// review has the Party organisation decide whether the matter is fit for a vote. Beside it the residents' committee is heard, unless
-// it proposes the matter itself: its silence is noted and holds nothing up, and a refusal needs no opinion any more.
+// askPartyAdvice has the Party decide whether the matter goes to a vote. The residents' committee is heard in parallel unless it
+// is the proposer. Its silence is noted, and a refusal by the Party closes its task.
 func (c consentCase) review() (answer procedure.Answer) {
 	pieces := []func(Case){func(k Case) { answer = consentCase{k, c.matter, c.rolls}.by(consent.Advice) }}
 	if c.matter.Organiser == procedure.OwnersCommittee && !c.matter.OfResidents() {
@@ -157,15 +153,14 @@ func (c consentCase) review() (answer procedure.Answer) {
 	return answer
 }
 
-// unfit ends the case before there is a vote.
 func (c consentCase) unfit(why string) (procedure.Outcome, error) {
 	c.writeActivity("表决作废", pollActivities.VoidPoll, nil, c.filing.Case)
 	c.Report(procedure.VoteResult{Void: true})
 	return c.Close(procedure.Rejected, why)
 }
 
-// settleRoll has the roll made, shows it, has objections answered, and freezes it. Every version that is imported later is shown as
-// long as the first.
+// prepareRoll has the roll compiled, displayed, its objections answered, and freezes it. Each later version gets a full display
+// period.
 func (c consentCase) settleRoll() {
 	checked := c.since(rollChecked)
 	var shown time.Time
@@ -208,7 +203,7 @@ func (c consentCase) showRoll(checked bool, corrected func() bool) {
 	c.awaitDisplay(k, corrected)
 }
 
-// freeze freezes the roll, or says what people have to mend before.
+// freezeRoll freezes the roll and publishes that, or returns what must be corrected first.
 func (c consentCase) freeze() string {
 	var f ballot.Frozen
 	c.writeActivity("冻结清册", pollActivities.FreezeRoll, &f, c.filing.Case)
@@ -219,8 +214,8 @@ func (c consentCase) freeze() string {
 	return ""
 }
 
-// announce publishes what is voted on, from when to when, by which rule and how it is counted, tells those who must be told, and lets
-// the notice stand as long as the law asks. The dates are nil where the notice names none.
+// announceVote publishes the notice of the vote, sends the required copies, and waits for the legal notice period. It returns the
+// voting dates, or nil if the notice names none.
 func (c consentCase) announce() *procedure.Dates {
 	if c.over() {
 		return nil
@@ -254,7 +249,6 @@ func (c consentCase) announce() *procedure.Dates {
 	return dates
 }
 
-// date fixes the days that the notice names.
 func (c consentCase) date() (d ballot.Dated) {
 	schedule, err := c.matter.Schedule(c.filing.Figures)
 	c.fail(err)
@@ -291,7 +285,7 @@ func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally) {
 	return t
 }
 
-// checkCount counts, and has the organiser check the count if there is one.
+// countAndCheck counts the ballots and, if that succeeds, has the organiser check the count.
 func (c consentCase) checkCount(checked bool) ballot.Tally {
 	t := c.count()
 	if t.Why != "" {
@@ -305,14 +299,13 @@ func (c consentCase) checkCount(checked bool) ballot.Tally {
 	return t
 }
 
-// show publishes a decision for as long as the law asks.
 func (c consentCase) show(what, title, text string) {
 	span, basis := c.matter.ResultDisplay()
 	c.Show(procedure.Posted{What: what, Title: c.matter.Title + title, Signed: c.matter.Host, Until: c.lastDay("结果公示", span), Text: text}, span, basis)
 }
 
-// adopted has the meeting of residents decide what concerns all of them, and publishes its decision. It is true where no meeting is
-// needed.
+// holdResidentsMeeting has the residents' meeting decide, publishes its decision, and reports whether it agreed. It returns true
+// if no meeting is needed.
 func (c consentCase) adopted() bool {
 	if !c.matter.Meeting {
 		return true
@@ -326,8 +319,7 @@ func (c consentCase) adopted() bool {
 	return passed
 }
 
-// carryOut is the project: its permit, the works with what is disclosed of them, the accounts, and of a matter of residents their
-// appraisal.
+// runProject runs the permit, the works with their disclosures, the accounts and, for a residents' matter, their appraisal.
 func (c consentCase) carryOut() (procedure.Outcome, error) {
 	if c.by(consent.Permit) == procedure.Abandon {
 		return c.Close(procedure.Withdrawn, "表决通过，但不再实施")
@@ -360,7 +352,7 @@ func (c consentCase) carryOut() (procedure.Outcome, error) {
 	return c.Close(procedure.Completed, result)
 }
 
-// finished has objections answered and ends 询异; false: the ballots are to be looked at again.
+// finalizeResult has objections answered and makes the result final. It returns false if the ballots must be recounted.
 func (c consentCase) finished() bool {
 	for why := ""; c.by(consent.Settle, About(why), c.needs(resultChecked, nil)) == procedure.Submit; {
 		var f ballot.Finished
@@ -372,7 +364,7 @@ func (c consentCase) finished() bool {
 	return false
 }
 
-// notPassed ends the case and says from when on the same scheme may be voted on again.
+// closeAsNotPassed closes the case with the day after which the same scheme may be voted on again.
 func (c consentCase) notPassed(t ballot.Tally) (procedure.Outcome, error) {
 	period, err := procedure.Span{Figure: consent.CoolOff, Unit: calendar.Day}.Period(c.filing.Figures)
 	c.fail(err)

@@ -41,7 +41,7 @@ func (c consentCase) receiveSheets(ctx workflow.Context, s *secondEntry) {
 	}
 }
 
-// askSecondEntry keeps the task with its holder until no ballot waits.
+// askSecondEntry keeps a task open for the current holder until no ballot paper awaits its second entry.
 func (c Case) askSecondEntry(s *secondEntry) {
 	for s.holder != (procedure.Holder{}) && !c.over() {
 		holder := s.holder

@@ -43,7 +43,7 @@ type conventionCase struct {
 	matter *convention.Facts
 }
 
-// assemble calls the residents or their representatives together until enough of them come.
+// holdAssembly convenes the residents or their representatives, repeatedly until they have a quorum.
 func (c conventionCase) assemble() {
 	for again := true; again; again = !c.over() && !c.matter.Valid() {
 		c.post(convention.PaperMeeting, convention.MeetingNotice, convention.Notice)

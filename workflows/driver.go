@@ -31,7 +31,7 @@ type driver struct {
 	*journal
 	root  workflow.Context // is cancelled with the workflow
 	clock procedure.Clock
-	woken bool // something has arrived since the driver last looked
+	woken bool // an input has arrived since the driver last checked
 
 	results   []Move // of calls
 	signals   []Move
@@ -43,9 +43,9 @@ type driver struct {
 
 	writing bool
 	missing bool  // the recorder lacks events that replies have carried
-	failed  error // of the recorder
+	failed  error // the recorder's error
 
-	first      bool    // the run has not started from a script
+	first      bool    // this is the case's first run, not one started from a script
 	progressed bool    // this run has had an input
 	tooLong    bool    // the journal does not fit into a new run
 	nextRun    *newRun // nil until the run is ending
@@ -135,7 +135,7 @@ func (d *driver) advance(ctx workflow.Context) bool {
 	return true
 }
 
-// input applies a move that has just arrived.
+// applyInput stamps a move that has just arrived with the time, and applies it.
 func (d *driver) input(ctx workflow.Context, m Move) {
 	m.At = d.now(ctx)
 	d.senders = len(d.requests)
@@ -148,7 +148,7 @@ func (d *driver) nextMove(ctx workflow.Context) (Move, bool) {
 	for len(d.results) > 0 {
 		m := d.results[0]
 		d.results = d.results[1:]
-		if slices.ContainsFunc(d.blocked.Calls, func(c *Call) bool { return c.ID == m.Call }) { // else its caller was cancelled
+		if slices.ContainsFunc(d.blocked.Calls, func(c *Call) bool { return c.ID == m.Call }) { // otherwise its caller was cancelled
 			return m, true
 		}
 	}
@@ -163,11 +163,9 @@ func (d *driver) nextMove(ctx workflow.Context) (Move, bool) {
 	return Move{}, false
 }
 
-// finished reports whether the case has ended, and has sent its signals and replies.
 func (d *driver) finished() bool {
 	signalling := slices.ContainsFunc(d.blocked.Calls, func(c *Call) bool { return c.Activity == nil })
 	return d.ended && d.checkpoint() == nil && !signalling && len(d.requests) == 0
 }
 
-// now is the time of the case.
 func (d *driver) now(ctx workflow.Context) time.Time { return d.clock.Case(workflow.Now(ctx)) }

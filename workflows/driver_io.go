@@ -16,13 +16,12 @@ var caseSignals = []string{
 	procedure.CalendarSignal, procedure.FamilySignal, procedure.JoinSignal, procedure.RollSignal, procedure.SheetSignal,
 }
 
-// hasSignals reports whether receiveSignals has anything to take.
 func (d *driver) hasSignals(ctx workflow.Context) bool {
 	waiting := func(name string) bool { return workflow.GetSignalChannel(ctx, name).Len() > 0 }
 	return waiting(procedure.ClockSignal) || slices.ContainsFunc(caseSignals, waiting) || d.root.Err() != nil && !d.cancelled
 }
 
-// receiveSignals queues the signals that have arrived, and a cancellation. A change of the demo's clock is no move: each has its time.
+// receiveSignals queues new signals and a cancellation as moves. A clock signal needs no move, since each move carries its time.
 func (d *driver) receiveSignals(ctx workflow.Context) {
 	for workflow.GetSignalChannel(ctx, procedure.ClockSignal).ReceiveAsync(&d.clock) {
 		d.stopTimer()
@@ -42,7 +41,7 @@ func (d *driver) receiveSignals(ctx workflow.Context) {
 	}
 }
 
-// startCalls makes the calls of the case whose events are recorded.
+// startCalls starts the case's pending calls whose preceding events have been recorded.
 func (d *driver) startCalls() {
 	if d.nextRun != nil {
 		return

@@ -25,7 +25,8 @@ func (d *driver) acceptRequests(ctx workflow.Context) error {
 	return workflow.SetUpdateHandlerWithOptions(ctx, procedure.ActUpdate, d.queueRequest, options)
 }
 
-// validateRequest refuses a command without a trace in the history, if it would be next. Any other is checked at its turn.
+// validateRequest validates a command that would be next, so that a refusal leaves no trace in the history. Any other is checked
+// at its turn.
 func (d *driver) validateRequest(cmd procedure.Command) error {
 	if len(d.requests) > 0 || !d.ready() || d.nextRun != nil {
 		return nil
@@ -71,7 +72,8 @@ func (d *driver) takeRequest(ctx workflow.Context) bool {
 	return true
 }
 
-// reply answers the command that was taken, once it has had its effects. Its sender records the events that are left.
+// sendReply answers the current command once it has had its effects, and reports whether it did. The sender records the remaining
+// events.
 func (d *driver) reply() bool {
 	if len(d.requests) == 0 || !d.requests[0].taken || d.acting {
 		return false

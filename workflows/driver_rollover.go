@@ -44,7 +44,7 @@ func (d *driver) prepareNewRun(ctx workflow.Context) bool {
 	return true
 }
 
-// manyLanes is from how many lanes a run may not replay within Temporal's default time for a task. Each move visits every lane.
+// manyLanes is the number of lanes from which a replay may exceed Temporal's default task timeout. Each move visits every lane.
 const manyLanes = 30
 
 // wantsNewRun reports whether Temporal suggests continue-as-new, or the case needs the longer task timeout that later runs have.
@@ -52,7 +52,7 @@ func (d *driver) wantsNewRun(ctx workflow.Context) bool {
 	return workflow.GetInfo(ctx).GetContinueAsNewSuggested() || d.first && len(d.kase.parked) >= manyLanes
 }
 
-// endRun takes no more inputs, and has all events recorded.
+// endRun stops taking inputs, and requires all events to be recorded before the next run starts.
 func (d *driver) endRun(next newRun) {
 	d.nextRun = &next
 	d.barrier = d.kase.seq

@@ -32,7 +32,7 @@ func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 		c.CopyTo("请按选举日做好准备", election.Outgoing, "")
 		c.prepare()
 		c.register()
-		c.Forbid() // from here on nobody takes the election back
+		c.Forbid() // the election is irrevocable from here on
 		c.stand()
 	}
 	elected := c.hold()
@@ -43,7 +43,7 @@ func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	return c.CloseWith(procedure.Outcome{State: procedure.Completed, Result: result, Mandates: mandates})
 }
 
-// hold has people vote, on another day when too few took part or the day was missed.
+// holdElection runs the ballots and returns the last result. It sets a new day if turnout was too low or the day was missed.
 func (c electionCase) hold() (elected procedure.Counted) {
 	for n, first := 1, true; !c.over(); first = false {
 		if c.ready(first) { // on another day the same people stand
@@ -68,7 +68,7 @@ type electionCase struct {
 	poll   *pollState
 }
 
-// rollState is where the voters' roll stands.
+// rollState is the state of the voters' roll.
 type rollState struct {
 	published time.Time
 	madeFor   calendar.Date // the election day at its publication; zero: there is none
@@ -80,9 +80,9 @@ type rollState struct {
 // pollState is how far the poll is prepared.
 type pollState struct {
 	arranged bool // place and proxies are published
-	pending  int  // further nominations, and consequences of a moved day, that the poll waits for
+	pending  int  // how many further nominations and changes of the day the poll waits for
 	lacking  bool // a withdrawal has left too few candidates, and others are being nominated
-	unmet    bool // nobody has recorded the candidates' meeting
+	unmet    bool // the candidates' meeting has not been recorded
 	unlisted int  // how many of the elected are not on the voters' roll
 	ballot   ballotState
 }
@@ -102,13 +102,13 @@ func newElectionCase(k Case, matter *election.Facts) electionCase {
 	return c
 }
 
-// on is the branch's view of the same election.
+// onLane returns the same election for use on k's lane.
 func (c electionCase) on(k Case) electionCase {
 	c.Case = k
 	return c
 }
 
-// post publishes the notices that an answer unlocks (notices.json). Whom they name is added by the recorder.
+// postNotices publishes the notices that follow an answer to a stage (notices.json). The recorder adds the names.
 func (c electionCase) post(stage string, answer procedure.Answer) { c.postResult(stage, answer, "") }
 
 func (c electionCase) postResult(stage string, answer procedure.Answer, result string) {
@@ -119,12 +119,12 @@ func (c electionCase) postResult(stage string, answer procedure.Answer, result s
 	}
 }
 
-// by asks for a stage on its day of the plan.
+// decideByPlan runs a stage that is due on its day of the election plan.
 func (c electionCase) by(s procedure.Stage, how ...Option) procedure.Answer {
 	return c.Decide(s, append(how, DueOn(c.matter.Due(s.Name)))...)
 }
 
-// prepare has the audit of the outgoing chair published, and then the election committee chosen, which settles how the election is held.
+// prepareElection has the outgoing chair's audit published, the election committee chosen, and the method settled.
 func (c electionCase) prepare() {
 	pieces := []func(Case){func(k Case) {
 		c.on(k).post(election.Audit.Name, c.on(k).by(election.Audit))
@@ -139,7 +139,7 @@ func (c electionCase) prepare() {
 	c.post(election.Method.Name, c.by(election.Method))
 }
 
-// stand finds the candidates, while objections to the roll are answered beside it.
+// selectCandidates runs the nominations, in parallel with objections to the roll, and publishes the final list.
 func (c electionCase) stand() {
 	c.post(election.Registered, procedure.NoAnswer)
 	c.Together(func(k Case) { c.on(k).object() }, func(k Case) { c.on(k).nominate() })
@@ -149,7 +149,7 @@ func (c electionCase) stand() {
 	}
 }
 
-// nominate finds those who are fit to stand, and of too many those whom people want.
+// nominate has people nominated and vetted until enough are eligible, and preselects if there are too many.
 func (c electionCase) nominate() {
 	for fit, step := false, election.Nomination.Name; !fit && !c.over(); step = election.Vetting.Name { // a replacement has as long as the vetting
 		about := c.partyFirst()
@@ -169,7 +169,7 @@ func (c electionCase) nominate() {
 	c.preselect()
 }
 
-// aboutNominees tells whoever vets the nominees of those who are not on the roll.
+// aboutNominees returns the task subject that warns the vetting office of nominees who are not on the roll.
 func (c electionCase) aboutNominees() Option {
 	if c.matter.Unlisted == 0 {
 		return About("")
@@ -213,7 +213,6 @@ func (c electionCase) finalList() {
 	c.post(election.Final.Name, procedure.Submit)
 }
 
-// renominate has further people nominated and vetted.
 func (c electionCase) renominate() {
 	for again := true; again; {
 		c.Decide(election.Renomination)
@@ -223,9 +222,8 @@ func (c electionCase) renominate() {
 	c.post(election.Revetting.Name, procedure.Agree)
 }
 
-// partyFirst waits for the Party organisation of the community, which by custom elects first, and says what there is to know about it. The
-// election does not stand still for it: it waits until the last day for nominations at most, and not at all once that election has ended,
-// however it has.
+// awaitPartyElection waits, if the rules say so, for the Party's election, which by custom comes first. The wait ends with that
+// election or on the last day for nominations. It returns a remark for the nomination task if that election is not complete.
 func (c electionCase) partyFirst() string {
 	number, order := c.previous(), c.filing.Figures[election.OrderFigure]
 	if number == "" || order == election.AnyOrder {
@@ -246,8 +244,8 @@ func (c electionCase) partyFirst() string {
 	}
 }
 
-// elect holds ballots until the committee is there, beginning with the n-th of the case, and has the result filed. It ends early when too
-// few took part: then there is another election day, on which the same seats are voted on.
+// runBallots holds ballots from the n-th on until the committee is elected, and has the result filed. It returns early if turnout
+// is too low, for a new election day. It returns the last result and the ballot number to go on with.
 func (c electionCase) elect(n int) (procedure.Counted, int) {
 	day, tied := c.matter.Day, false
 	for kind := count.First; !c.over(); n++ {
@@ -297,7 +295,8 @@ func (c electionCase) elect(n int) (procedure.Counted, int) {
 	return procedure.Counted{}, n
 }
 
-// review asks the street to file the result, and tells it what to look into. Who is not on the roll is certified only with a reason.
+// reviewResult asks the street to file the result, and names the doubts. Certifying a winner who is not on the roll needs a
+// reason.
 func (c electionCase) review() procedure.Answer {
 	stage, doubts := election.Review, []string{}
 	if n := c.poll.unlisted; n > 0 {
@@ -330,7 +329,7 @@ func (c electionCase) arrangeAgain(last calendar.Date, short bool) bool {
 	return true
 }
 
-// handOver ends the old term and begins the new one: within ten days the work, within fifteen the group leaders and supervisors.
+// handOverOffice has the work handed over within ten days, and the group leaders and supervisors chosen within fifteen.
 func (c electionCase) handOver() {
 	if c.over() {
 		return

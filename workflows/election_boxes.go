@@ -11,15 +11,15 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// boxState is what a case knows of the polling stations of the ballot in progress. Until somebody decides about a station, none of this
-// adds a command or an event to the history.
+// boxState is the state of the polling stations in the current ballot. It adds no command or event to the history until there is
+// a decision about a station.
 type boxState struct {
-	decided func() *election.Decided // by the facts in force
+	decided func() *election.Decided // returns the decision in the current facts
 	// ballot is the one in progress, with only its number, its incidents and the stations that they name. Zero: there is none.
 	ballot  count.Ballot
-	ended   count.Ballot // the one before it, whose decisions stand if it is counted again
-	made    int          // decisions in the case
-	pending int          // those that the ballot does not have yet
+	ended   count.Ballot // the previous ballot, whose decisions apply to a recount
+	made    int          // how many decisions the case has had
+	pending int          // how many of them are not yet applied to the ballot
 }
 
 // watchBoxes registers the consequences of the amendments for polling stations.
@@ -33,7 +33,7 @@ func (c Case) watchBoxes(decided func() *election.Decided) *boxState {
 	return boxes
 }
 
-// apply publishes the decision that an answer has brought, and has it take effect in the ballot in progress.
+// applyDecision publishes the latest decision about a station, and applies it to the current ballot.
 func (b *boxState) apply(c Case) {
 	d := b.decided()
 	if d == nil {
@@ -65,7 +65,7 @@ func (b *boxState) begin(n int, day calendar.Date) (end func()) {
 	return func() { b.ballot, b.ended = count.Ballot{}, b.ballot }
 }
 
-// changedSince returns a condition that holds once somebody has decided about a station from now on.
+// watchDecisions returns a condition that becomes true with the next decision about a station.
 func (b *boxState) changedSince() func() bool {
 	before := b.made
 	return func() bool { return b.made != before }
@@ -88,7 +88,7 @@ func (c paperVote) awaitBoxes() calendar.Date {
 	return b.ballot.Day
 }
 
-// ruleOnSuspension reports the suspended stations to whoever decides about boxes.
+// ruleOnSuspension asks the post that decides on ballot boxes to rule on the suspended stations.
 func (c paperVote) ruleOnSuspension() {
 	stage, _ := c.def.Stage(election.PollRuling.Name)
 	stage.Seat = election.VoidBox.Decider(c.filing.Figures)

@@ -11,21 +11,20 @@ import (
 // ballotState is what an election remembers of its ballots, for candidates who leave from the polling day on.
 type ballotState struct {
 	open        int        // the ballot that was opened last
-	cancelled   bool       // it was taken back before anybody used it
+	cancelled   bool       // that ballot was cancelled before a ballot paper was handed out
 	counted     int        // the ballot that was counted last
-	kind        count.Kind // of that one
-	retirements int        // that its result has taken into account
-	unvetted    int        // write-ins whom it elects
+	kind        count.Kind // the kind of the counted ballot
+	retirements int        // how many late withdrawals its result takes into account
+	unvetted    int        // how many write-in winners have not been vetted
 }
 
-// watchCandidates registers what follows when a candidate leaves on a polling day or later. The result is corrected by the main lane: see
-// outdated.
+// watchCandidates registers the consequences of a withdrawal on or after a polling day. The main lane corrects the result.
 func (c electionCase) watchCandidates() {
 	c.OnAmendment(election.LateLeave, func(k Case) { c.on(k).post(election.LateLeave.Name, procedure.Submit) })
 	c.OnAmendment(election.EarlyLeave, func(k Case) {
 		stage, gone := election.EarlyLeave, false
 		k.writeActivity("撤回选票", tally.CancelBallot, &gone, c.filing.Case, c.poll.ballot.open)
-		if !gone { // a paper was handed out just now
+		if !gone { // a ballot paper was handed out just now
 			stage = election.LateLeave
 		}
 		c.on(k).post(stage.Name, procedure.Submit)
@@ -33,13 +32,13 @@ func (c electionCase) watchCandidates() {
 	})
 }
 
-// outdated reports whether somebody has left since the last ballot was opened or counted.
+// isResultOutdated reports whether a candidate has withdrawn since the last ballot was opened or counted.
 func (c electionCase) outdated() bool {
 	return c.Amendments(election.LateLeave) != c.poll.ballot.retirements
 }
 
-// result holds the n-th ballot, unless it has been counted, and returns the latest result with the number and kind of its ballot. That is
-// the ballot before when this one needs another day; a first ballot then ends as if too few had come.
+// holdBallot holds the n-th ballot unless it has been counted, and returns the latest result with its ballot's number and kind.
+// If this ballot needs another day, that is the previous result; a first ballot then ends as if turnout were too low.
 func (c electionCase) result(n int, kind count.Kind, day calendar.Date) (procedure.Counted, int, count.Kind) {
 	b := &c.poll.ballot
 	for n > b.counted && !c.over() {
@@ -68,7 +67,7 @@ func (c electionCase) result(n int, kind count.Kind, day calendar.Date) (procedu
 	return c.rejudge(day), b.counted, b.kind
 }
 
-// rejudge counts the last ballot with the people who are left, and publishes the result if it is another one.
+// reviseResult evaluates the last ballot for the remaining candidates, and publishes the result if it has changed.
 func (c electionCase) rejudge(day calendar.Date) procedure.Counted {
 	if c.over() {
 		return procedure.Counted{}
@@ -106,8 +105,8 @@ func (c electionCase) vetWriteIns() (voided bool) {
 	return voided
 }
 
-// lacking reports whether the answer that was just given has left too few people. An answer without the form brings no facts, so the
-// flag is cleared here.
+// takeLacking reports whether the last answer has left too few candidates. It clears the flag, because an answer without the form
+// does not replace the facts.
 func (c electionCase) lacking() (few bool) {
 	few, c.matter.Lacking = c.matter.Lacking, false
 	return few

@@ -8,7 +8,7 @@ import (
 	"gongzhi/rules"
 )
 
-// dayMoved draws the consequences of the amendment that moves the election day. Windows that were announced keep their days.
+// applyNewDay carries out the amendment that moves the election day. Announced periods keep their days.
 func (c electionCase) dayMoved() {
 	c.poll.pending++
 	defer func() { c.poll.pending-- }()
@@ -39,7 +39,7 @@ func (c electionCase) redatePlanned() {
 	}
 }
 
-// movedSince returns a condition that holds once the day of a ballot has been moved from now on.
+// watchDayMoves returns a condition that becomes true when the day of a ballot is next moved.
 func (c electionCase) movedSince() func() bool {
 	moves := func() int { return c.Amendments(election.MoveDay) + c.Amendments(election.MoveNext) }
 	before := moves()
@@ -79,7 +79,7 @@ func (c electionCase) ready(meet bool) (inTime bool) {
 	return inTime
 }
 
-// arrange publishes where and how people vote, and who votes for whom. Both name the day: they are published again when it moves.
+// publishArrangements publishes the polling places and the proxies. Both name the day, so they are published again if it moves.
 func (c electionCase) arrange() {
 	c.poll.arranged = false
 	for again := true; again && !c.over(); {
@@ -129,8 +129,7 @@ func (c electionCase) awaitNextBallot(tied bool) (inTime bool) {
 	return inTime
 }
 
-// awaitPoll waits for a day of the facts, wherever it is moved, and for what must be done before people vote. It returns false when that
-// took until after the day.
+// awaitPoll waits for *day, which an amendment may move, and for pending preparations. It returns false if those outlast the day.
 func (c electionCase) awaitPoll(what string, day *calendar.Date) (inTime bool) {
 	for again := true; again && !c.over() && !c.outdated(); {
 		dayMoved := c.movedSince()
@@ -153,7 +152,7 @@ func (c electionCase) votesAfterShortage() bool {
 	return !set || choice == election.SameDay || !c.since("a shortage on the polling day")
 }
 
-// withdrawals has every candidate who withdraws replaced, by the next in order or by a further nomination, until it is too late.
+// handleWithdrawals replaces each candidate who withdraws, by the next in order or a further nomination, until late is true.
 func (c electionCase) withdrawals(late func() bool) {
 	for !late() && c.Decide(election.StandDown, Until(late)) == procedure.Submit {
 		c.post(election.StandDown.Name, procedure.Submit)
@@ -167,7 +166,7 @@ func (c electionCase) withdrawals(late func() bool) {
 	}
 }
 
-// earlyWithdrawals is how elections go on that reached this point when withdrawals ended some days before the poll.
+// handleEarlyWithdrawals is the code path of older histories, in which withdrawals ended some days before the poll.
 func (c electionCase) earlyWithdrawals() {
 	last, late := c.matter.Day.AddDays(-int(c.filing.Figures[election.StandDownFigure])), false
 	if c.day().After(last) {

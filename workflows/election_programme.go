@@ -34,7 +34,8 @@ func ElectionProgramme(ctx workflow.Context, filing procedure.Filing) (procedure
 	return c.Close(procedure.Completed, c.summary(matter, opened))
 }
 
-// summary counts the communities that have elected. A void election does not count, and one that was held in its place does.
+// summarizeElections returns the programme's result: how many communities have elected. A void election counts only once it has
+// been repeated.
 func (c Case) summary(matter programme.Facts, opened []*procedure.Child) string {
 	var numbers []string
 	for _, child := range opened {
@@ -67,7 +68,7 @@ func (c Case) summary(matter programme.Facts, opened []*procedure.Child) string 
 	return result
 }
 
-// openElections opens those that are not open yet, and tells how many could not be.
+// openElections opens the elections that are not open yet. It returns all that are open, and how many could not be opened.
 func (c Case) openElections(matter programme.Facts) (opened []*procedure.Child, failed int) {
 	for _, community := range matter.Communities {
 		var first string

@@ -8,7 +8,6 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// endWhenVoid ends the election as soon as a ruling declares all of it void.
 func (c electionCase) endWhenVoid() {
 	c.OnDemand(election.Annul, func(by string) {
 		c.Report(procedure.VoteResult{Void: true})

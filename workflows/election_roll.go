@@ -10,7 +10,6 @@ import (
 // voters names the activities of a voters' roll by method; its value is never used.
 var voters *electorate.Activities
 
-// register waits for the voters to register, and publishes the roll.
 func (c electionCase) register() {
 	wait := procedure.Waiting{What: election.WaitRegistration, For: "选民登记", Court: procedure.Time, Outside: true,
 		Until: new(c.matter.Days["registration_to"].End()), Basis: election.Roll.Basis}
@@ -35,7 +34,7 @@ func (c electionCase) publishRoll() {
 	c.post(election.Roll.Name, answer)
 }
 
-// ageRoll notes that the election has been put off for so long that its roll must be verified again (四川 art. 17).
+// markRollIfOutdated marks the roll for new verification if the election is postponed too long (四川 art. 17).
 func (c electionCase) ageRoll() {
 	if made := c.roll.madeFor; !made.IsZero() && c.matter.Day.After(made.AddDays(int(c.filing.Figures["postponement"]))) {
 		c.roll.outdated = true
@@ -61,7 +60,7 @@ func (c electionCase) rollUp() {
 		c.writeActivity("重新核实选民名单", voters.ReopenElectorate, nil, c.filing.Case)
 	}
 	c.publishRoll()
-	if c.since("objections to a renewed roll") { // whoever is missing now has the same right as the first time
+	if c.since("objections to a renewed roll") { // voters who are missing now may object too
 		c.object()
 		return
 	}
@@ -70,8 +69,8 @@ func (c electionCase) rollUp() {
 	}
 }
 
-// object leaves the voters their days to object to the roll, and has the objections answered. A roll that becomes outdated meanwhile is
-// not settled: its objections are answered with those to the next.
+// hearRollObjections waits out the period for objections to the roll, and has them answered. If the roll becomes outdated
+// meanwhile, they are answered with those to the next roll.
 func (c electionCase) object() {
 	c.roll.hearing = true
 	defer func() { c.roll.hearing = false }()
@@ -105,12 +104,8 @@ func (c electionCase) corrected() bool {
 	return changes.Corrected
 }
 
-// rollReady refuses to settle the roll while an objection has no answer, or somebody is on the roll of another community too.
+// checkRollReady refuses to settle the roll while an objection is unanswered, or a voter is also on another community's roll.
 func (c electionCase) rollReady(k Case, _ string, _ procedure.Answer) error {
-	var h procedure.BlockReason
 	at := electorate.Place{District: c.filing.District, Community: c.matter.Community, Day: c.matter.Day.String()}
-	if err := readActivity(k.ctx, "核对选民名单", voters.ReadyElectorate, &h, c.filing.Case, at); err != nil || h.Why == "" {
-		return err
-	}
-	return procedure.Errorf(procedure.Conflict, h.Code, "%s", h.Why)
+	return k.checkReady("核对选民名单", voters.ReadyElectorate, c.filing.Case, at)
 }

@@ -33,7 +33,6 @@ func openRuling(ctx workflow.Context, def procedure.Procedure, filing procedure.
 	return rulingCase{k, &matter}, nil
 }
 
-// decide runs a stage and publishes the notices of its answer.
 func (c rulingCase) decide(stage procedure.Stage, how ...Option) procedure.Answer {
 	answer := c.Decide(stage, how...)
 	for _, n := range c.matter.Papers(stage.Name, answer, c.filing.Figures) {
@@ -89,7 +88,7 @@ func ElectionAnnulment(ctx workflow.Context, filing procedure.Filing) (procedure
 	return c.Close(procedure.Completed, c.annulled())
 }
 
-// annulled ends an election that is wholly void, and has the void part held again. It returns the result of the case.
+// carryOutAnnulment ends an election that is wholly void, and has the void part repeated. It returns the case's result.
 func (c rulingCase) annulled() string {
 	c.record(c.ctx) // the election and its repetition are checked against the record
 	if c.matter.WhollyVoid() {

@@ -19,14 +19,14 @@ import (
 // familyActivities names the activities by method; its value is never used.
 var familyActivities *activities.Family
 
-// family is what a case knows of those it has opened.
+// family is a case's state of its linked cases.
 type family struct {
 	children []*procedure.Child                   // in the order in which they were opened
-	early    map[string]procedure.Outcome         // of those that ended before their numbers came back
-	before   *procedure.Outcome                   // of the case that goes before this one; without a state when nobody is left to tell
-	demands  map[procedure.Answer]func(by string) // what a case about this one can demand, with the consequence
-	news     *inbox                               // of other cases; nil: none is expected
-	vote     *procedure.VoteResult                // for the definition that has opened this case
+	early    map[string]procedure.Outcome         // outcomes of children that ended before OpenCase returned, by number
+	before   *procedure.Outcome                   // the outcome of the preceding sibling; zero if the parent ended without reporting it
+	demands  map[procedure.Answer]func(by string) // the handlers that OnDemand has registered
+	news     *inbox                               // receives FamilySignal; nil until one is expected
+	vote     *procedure.VoteResult                // the result to pass to a parent that is defined as data
 	filings  map[string]string                    // by task: the command that brought the form of a child
 }
 
@@ -37,11 +37,11 @@ type Subcase struct {
 	// By is the applicant, who must be allowed to start such a case by hand. The default is whoever filed this case.
 	By   procedure.Actor
 	Form any               // the part of its form that this procedure knows: ids and figures
-	Take map[string]string // fields of its form that are taken from the form of this case, by name: theirs from ours
+	Take map[string]string // fields copied from this case's form: the child's field name to this case's
 	Ends bool              // it ends with this case when that ends early; otherwise it goes on by itself
-	// After is the key of another child that goes before this one, which is told how that one has ended. It decides itself what to make of it.
+	// After is the key of a preceding sibling. The child is notified of that sibling's outcome, and decides what to do.
 	After string
-	// Segment of the stage bar in which this case is while it waits for that one.
+	// Segment is this case's segment of the stage bar while it waits for the child.
 	Segment string
 	// Answered is the command with which By has filled in its whole form.
 	Answered string
@@ -76,7 +76,7 @@ func (c Case) Launch(s Subcase) *procedure.Child {
 	if c.filing.Definition != "" {
 		parent.Kinds = append(slices.Clone(cmp.Or(c.filing.Parent, &procedure.Parent{}).Kinds), c.filing.Kind)
 	}
-	// What has been asked for is waited for although the case ends meanwhile: it is a case of its own, and its parent must know it.
+	// Wait for the activity even if this case is cancelled: the child will exist, and its parent must record it.
 	ctx, cancel := workflow.NewDisconnectedContext(c.ctx)
 	defer cancel()
 	child := &procedure.Child{}
@@ -102,7 +102,8 @@ func (c Case) Launch(s Subcase) *procedure.Child {
 	return child
 }
 
-// Repeat gives the last answer that brought a form in a child too, and returns why the child refused it. The zero by is whoever gave it.
+// Repeat gives the last answer that came with a form in a child too, and returns why the child refused it, or "". A zero by means
+// the user who gave that answer.
 func (c Case) Repeat(child *procedure.Child, stage procedure.Stage, by procedure.Actor) (refused string) {
 	if c.over() {
 		return ""
@@ -112,12 +113,11 @@ func (c Case) Repeat(child *procedure.Child, stage procedure.Stage, by procedure
 	return refused
 }
 
-// tell signals a linked case. One that has ended cannot be told, and need not be.
+// notifyLinkedCase signals a linked case. It ignores the error that the case has ended.
 func (c Case) tell(number string, news procedure.FamilyNews) {
 	_ = signal(c.ctx, number, procedure.FamilySignal, news).Get(c.ctx, nil)
 }
 
-// previous is the number of the case that goes before this one, opened by the same parent; empty: there is none.
 func (c Case) previous() string {
 	if c.filing.Parent == nil {
 		return ""
@@ -138,7 +138,7 @@ func (c Case) Result(child *procedure.Child) procedure.Outcome {
 	return *child.Outcome
 }
 
-// ended notes how a child has ended.
+// recordChildOutcome records a child's outcome once, and notifies the siblings that follow it.
 func (f *caseState) ended(ctx workflow.Context, child *procedure.Child, o procedure.Outcome) {
 	if child.Outcome == nil {
 		child.Outcome = &o
@@ -151,7 +151,6 @@ func (f *caseState) ended(ctx workflow.Context, child *procedure.Child, o proced
 	}
 }
 
-// child finds a case that was opened by its key; nil: there is none.
 func (f *caseState) child(key string) *procedure.Child {
 	for _, child := range f.children {
 		if child.Key == key {
@@ -161,12 +160,11 @@ func (f *caseState) child(key string) *procedure.Child {
 	return nil
 }
 
-// tellOf tells a child how the one before it has ended. It is not waited for: whoever has ended meanwhile need not know.
+// notifyNextSibling sends the outcome of before to next. It does not wait, since a case that has ended need not know.
 func tellOf(ctx workflow.Context, before, next *procedure.Child) {
 	signal(ctx, next.Case, procedure.FamilySignal, procedure.FamilyNews{Case: before.Case, Outcome: *before.Outcome})
 }
 
-// receiveFamily starts to receive the signals of a case's parent and children.
 func (c Case) receiveFamily() {
 	if c.news != nil {
 		return
@@ -174,7 +172,7 @@ func (c Case) receiveFamily() {
 	c.news = openInbox(c.ctx, procedure.FamilySignal)
 	workflow.Go(c.ctx, func(ctx workflow.Context) {
 		k := Case{ctx: ctx, lane: &lane{}, caseState: c.caseState}
-		// It does not block in Receive: news would be handed to it and be lost when the case goes on in a new run.
+		// Blocking in Receive would take a signal that is then lost if the case continues as new.
 		for workflow.Await(ctx, k.hasNews) == nil {
 			k.takeNews()
 			k.flush(ctx)
@@ -184,7 +182,7 @@ func (c Case) receiveFamily() {
 
 func (f *caseState) hasNews() bool { return f.news != nil && f.news.Len() > 0 }
 
-// takeNews takes up what other cases have told. A case that is over needs to know nothing any more.
+// applyFamilySignals applies the pending signals of linked cases. A case that is over discards them.
 func (c Case) takeNews() {
 	for c.hasNews() {
 		var n procedure.FamilyNews
@@ -200,7 +198,7 @@ func (c Case) takeNews() {
 			c.before = &n.Outcome
 		case parent == nil || parent.Case != n.Case:
 			c.childEnded(n)
-		case !c.sealed: // what nobody can withdraw any more does not end for another case's sake
+		case !c.sealed: // an irrevocable case does not end with its parent
 			c.end(n.EndsWith(), procedure.SystemEngine, "")
 		case c.before == nil:
 			c.before = &procedure.Outcome{}
@@ -208,7 +206,7 @@ func (c Case) takeNews() {
 	}
 }
 
-// joined takes up a case that somebody has filed about this one.
+// linkFiledCase adds a case that was filed about this one as a child, or updates whether it holds this one.
 func (c Case) joined(j procedure.Joining) {
 	for _, child := range c.children {
 		if child.Case == j.Case {
@@ -221,22 +219,21 @@ func (c Case) joined(j procedure.Joining) {
 	c.emit(c.ctx, procedure.ChildOpened, j.By, "", child)
 }
 
-// Join signals the case that this one is about that it is linked to it, and whether it is on hold. It may be called again. It is ignored if that case
-// has ended.
+// Join links this case to the case that it is about, and says whether that case is on hold. It may be called again. It is ignored
+// if that case has ended.
 func (c Case) Join(holds bool) {
 	if c.over() || c.filing.Parent == nil {
 		return
 	}
 	news := procedure.FamilyNews{Case: c.filing.Case, Joins: &procedure.Joining{By: c.filing.Initiator,
 		Child: procedure.Child{Key: c.filing.Case, Kind: c.def.Kind, Name: c.def.Name, Case: c.filing.Case, Holds: holds}}}
-	_ = signal(c.ctx, c.filing.Parent.Case, procedure.FamilySignal, news).Get(c.ctx, nil)
+	c.tell(c.filing.Parent.Case, news)
 }
 
 // Demand asks the case that this one is about to act now, where Ask waits for the end of this one. It is ignored if that case has ended.
 func (c Case) Demand(answer procedure.Answer) {
 	if !c.over() && c.filing.Parent != nil {
-		news := procedure.FamilyNews{Case: c.filing.Case, Outcome: procedure.Outcome{Asks: answer}}
-		_ = signal(c.ctx, c.filing.Parent.Case, procedure.FamilySignal, news).Get(c.ctx, nil)
+		c.tell(c.filing.Parent.Case, procedure.FamilyNews{Case: c.filing.Case, Outcome: procedure.Outcome{Asks: answer}})
 	}
 }
 
@@ -262,15 +259,14 @@ func (c Case) childEnded(n procedure.FamilyNews) {
 	c.early[n.Case] = n.Outcome
 }
 
-// Report keeps the result of a vote for the definition that has opened the case, if one has.
+// Report stores the result of a vote for the parent case, if that is defined as data.
 func (c Case) Report(r procedure.VoteResult) {
 	if parent := c.filing.Parent; !c.over() && parent != nil && len(parent.Kinds) > 0 {
 		c.vote = &r
 	}
 }
 
-// tellFamily tells the case that waits for this one how it has ended, and its children when they end with it. One that has ended itself
-// cannot be told, and need not be.
+// notifyFamilyOfEnd sends the outcome to the parent and, after an early end, to the children that end with this case.
 func (c Case) tellFamily(ctx workflow.Context, early bool) {
 	var told []workflow.Future
 	outcome := *c.outcome
@@ -288,11 +284,11 @@ func (c Case) tellFamily(ctx workflow.Context, early bool) {
 		}
 	}
 	for _, f := range told {
-		_ = f.Get(ctx, nil) // it has ended
+		_ = f.Get(ctx, nil) // fails only if the recipient has ended
 	}
 }
 
-// decider is who gave the answer of a step; nobody when silence did.
+// decider returns the actor who gave the round's answer; zero if it ended by silence.
 func (r *round) decider() procedure.Actor {
 	for _, t := range r.tasks {
 		if t.state == done && t.answer == r.answer {

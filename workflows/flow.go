@@ -68,18 +68,19 @@ type flowCase struct {
 	text   *json.RawMessage // of the definition
 	matter *flow.Facts
 	sets   *flow.Sets
-	beside *beside // the lanes of which this is one; nil: none
-	period string  // which of a repetition it is about
+	beside *beside // the group of parallel lanes that this lane is in; nil: none
+	period string  // the label of the current period of a repetition
 
-	entered *[]flow.Entry  // what it has written into registers
-	changes map[string]int // how often each change of the interpreter was asked for
+	entered *[]flow.Entry  // the register entries that the case has written
+	changes map[string]int // how often each version gate was passed; -1 once it takes the new path
 
 	main   Case // on the workflow's own coroutine
 	frames *frames
-	at     *frame // the walk that this lane is in
+	at     *frame // this lane's current frame
 }
 
-// fromNow is since for one occasion. A case whose history passed an earlier occasion on older code still takes the change at the next.
+// usesNewPathFromNow is usesNewPath with a new gate for each call, so that a case that passed earlier calls on older code
+// switches at the next.
 func (c flowCase) fromNow(change string) bool {
 	if c.changes[change] < 0 {
 		return !c.over()
@@ -92,18 +93,17 @@ func (c flowCase) fromNow(change string) bool {
 	return true
 }
 
-// form is the form as the order reads it.
 func (c flowCase) form() flow.Values {
 	return c.matter.Values.With(append(c.flow.Unfilled(), flow.Communities(c.matter.Communities))...)
 }
 
-// step is a stage that has been answered, for whoever takes his answer back (撤回).
+// answeredStep is an answered round that can be taken back (撤回), with the walk's position before it.
 type step struct {
 	from  flow.Walk
 	round *round
 }
 
-// walk goes through the lines of a frame until its list ends or is left. A restored frame goes on within its current line.
+// walk runs the lines of a frame until its list ends or is left. A restored frame resumes its current line.
 func (c flowCase) walk(f *frame) flow.Walk {
 	defer c.pop(f)
 	c.at = f
@@ -180,10 +180,9 @@ func (c flowCase) silenceConsents(line flow.Line, values flow.Values) bool {
 	return line.Ask.Lapses(values) && c.flow.SilenceConsents(line.Name, values) != nil && c.fromNow("flow-silence")
 }
 
-// abandon stops the period of a stage that was asked because of an answer which has been taken back.
+// stopLineClock stops the clock of a stage that is cancelled by a take-back or a migration.
 func (c flowCase) abandon(line flow.Line) { c.Stop(c.running(line.Name)) }
 
-// offering returns the stage of a line with the answers that it offers for these values.
 func (c flowCase) offering(line flow.Line, values flow.Values) procedure.Stage {
 	stage, _ := c.def.Stage(line.Name)
 	offered := line.Ask.Offered(values)
@@ -193,7 +192,7 @@ func (c flowCase) offering(line flow.Line, values flow.Values) procedure.Stage {
 	return stage
 }
 
-// stage asks one, as its line and the values of the case make it. led is the answer that can be taken back meanwhile.
+// runStageLine runs a round of a line's stage. led is the round whose answer can be taken back meanwhile.
 func (c flowCase) stage(line flow.Line, values flow.Values, led *round, again []Option) *round {
 	s, stage := line.Ask, c.offering(line, values)
 	unit, subject := values.Get(flow.Unit), c.period
@@ -220,7 +219,7 @@ func (c flowCase) stage(line flow.Line, values flow.Values, led *round, again []
 	case s.On != "": // a correction may have led back here after the clock was stopped
 		c.applyAct(flow.Act{Do: flow.Start, Clock: s.On}, values)
 	case len(s.Within) > 0:
-		stage.Within = ptr(c.span(values.Period(s.Within)))
+		stage.Within = new(c.span(values.Period(s.Within)))
 	case s.Due != "":
 		opts = append(opts, DueOn(c.date(values.Get(s.Due))))
 	}
@@ -228,7 +227,6 @@ func (c flowCase) stage(line flow.Line, values flow.Values, led *round, again []
 	return c.after(led, stage, append(opts, func(a *asking) { a.round = &c.at.round })...)
 }
 
-// resumeStage waits for the answers of a restored round.
 func (c flowCase) resumeStage() *round {
 	r := c.at.round
 	r.moot = c.moot
@@ -238,7 +236,6 @@ func (c flowCase) resumeStage() *round {
 	return r
 }
 
-// result is what the walk reads of a stage that has ended.
 func (r *round) result() flow.Result {
 	result := flow.Result{Answer: r.answer}
 	if named := r.named(); named != nil {

@@ -16,11 +16,11 @@ var callActivities *activities.Calls
 // callTimeout bounds one attempt, with its reads.
 const callTimeout = 30 * time.Second
 
-// sending is the activity of a call. It runs beside its lane, so that the case takes commands and its clocks run meanwhile.
+// systemCall is the state of a running call. Its activity has its own coroutine, so the case keeps taking commands and timers.
 type sending struct {
 	ended   bool
 	failure string
-	round   *round // of the post that is asked meanwhile
+	round   *round // the round in which a post follows up the failure
 	stop    workflow.CancelFunc
 }
 

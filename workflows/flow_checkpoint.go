@@ -37,7 +37,7 @@ type flowCheckpoint struct {
 	Begun  int                `json:"begun"`
 }
 
-// savedFrame is what a walk in progress has beside its track.
+// savedFrame is the state of a frame, apart from its track.
 type savedFrame struct {
 	Lane       string             `json:"lane"`
 	Opened     int                `json:"opened,omitempty"`
@@ -77,7 +77,7 @@ func (c flowCase) checkpointWhenLong(ctx workflow.Context) {
 	}
 }
 
-// searchedWalks is up to how many walks in progress the search for a script can be relied on. It has failed at twenty communities.
+// maxSearchableWalks is the number of parallel walks up to which the search for a script is reliable. It has failed at twenty.
 const searchedWalks = 8
 
 // outgrowsSearch reports whether the case has no journal, and too many lanes to be rebuilt without one.
@@ -118,7 +118,6 @@ func (c flowCase) canSave() bool {
 	return !c.waking(func(*lane) bool { return true })
 }
 
-// save returns the filing from which a new run goes on.
 func (c flowCase) save() (procedure.Filing, error) {
 	s := flowCheckpoint{
 		Resume: c.saveCommon(), State: c.state, Sealed: c.sealed, Approved: c.approved, Amends: c.amends, Amended: c.amended, AsOf: c.asOf,
@@ -169,7 +168,7 @@ func (c flowCase) save() (procedure.Filing, error) {
 	return next, err
 }
 
-// restore takes up a checkpoint without an event, and returns the frame of the whole order.
+// restoreCheckpoint restores the case without emitting an event, and returns the root frame.
 func (c flowCase) restore(s *flowCheckpoint) *frame {
 	c.state = s.State
 	c.sealed = s.Sealed

@@ -119,7 +119,7 @@ func TestFlow_ACorrectionIsJudgedAgain(t *testing.T) {
 			d.Order[1] = flow.Line{Name: "lanes", Side: []flow.Lane{{Do: []flow.Line{d.Order[1]}}}}
 		}, form: yuan(1500), moves: []flowMove{filed, returned, corrected(yuan(90_000)), head, fin}},
 		"an answer for small sums": {change: func(d *flow.Definition) {
-			small := []flow.Test{{Of: "amount", AtLeast: ptr[int64](200_001), Not: true}}
+			small := []flow.Test{{Of: "amount", AtLeast: new(int64(200_001)), Not: true}}
 			d.Line("head").When, d.Stage("fix").Answers = nil, append(d.Stage("fix").Answers, flow.Answer{Answer: "short", Label: "简易", When: small, Then: "fin"})
 		}, form: yuan(1500), moves: []flowMove{{stage: "fix", answer: "short", form: yuan(90_000)}, filed, head, fin}},
 		"another answer after the return": {change: func(d *flow.Definition) {

@@ -10,17 +10,17 @@ import (
 type frame struct {
 	*flow.Track
 	list  []flow.Line
-	form  flow.Values // as the current line found it
+	form  flow.Values // the form's values when the current line began
 	last  step        // the answer that can be taken back
 	lane  *lane
 	round *round // of the current line, while it is open
 
-	learnt     flow.Values // by the lanes of the current line that have ended
-	repetition repetition  // of the current line, if that is one
+	learnt     flow.Values // values set by the current line's lanes that have ended
+	repetition repetition  // the progress of the current line, if it repeats
 	restored   bool        // the current line was under way at a checkpoint, and has not been taken up yet
 }
 
-// takeRestored reports whether the current line is to be continued, not begun.
+// takeRestored reports whether the current line was restored and must be resumed, and clears that flag.
 func (f *frame) takeRestored() bool {
 	restored := f.restored
 	f.restored = false
@@ -47,7 +47,7 @@ type frames struct {
 	begun  int
 }
 
-// push starts a walk within the current line of c.at.
+// pushFrame starts a frame for list within the current line of c.frame.
 func (c flowCase) push(list []flow.Line, known flow.Values) *frame {
 	c.frames.begun++
 	f := &frame{Track: &flow.Track{ID: c.frames.begun, Walk: flow.Walk{Known: known}}, list: list, lane: c.lane}

@@ -5,7 +5,6 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// issue records a document with the values of this moment.
 func (c flowCase) issue(line flow.Line, values flow.Values) {
 	if c.over() {
 		return

@@ -10,7 +10,7 @@ import (
 // forSet says for which unit and period the fields of a round are filled in.
 func forSet(set procedure.Set) Option { return func(a *asking) { a.set = set } }
 
-// filled takes up the form that came with the answer of a round, and returns the values of the lane's own fields.
+// takeFilledFields stores the form that came with a round's answer, and returns the values of the lane's own fields.
 func (c flowCase) filled(r *round) flow.Values {
 	if r.facts == nil {
 		return nil
@@ -21,7 +21,7 @@ func (c flowCase) filled(r *round) flow.Values {
 	return c.flow.Own(r.stage.Name, facts.Values)
 }
 
-// carryOut is do for any line that is no stage. The fields of its lanes begin empty, and afterwards their totals are known.
+// runLineWithTotals wraps runLine: it clears the fields of the line's lanes first, and adds their totals to the result.
 func (c flowCase) carryOut(line flow.Line, values, known flow.Values) flow.Result {
 	reset := c.flow.Reset(line)
 	if reset == nil {

@@ -9,17 +9,17 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// openLinked opens another case, waits for it and tells what was decided. Each attempt is another case. One that could not be filed, or ended
-// without a decision, is put to whoever filed it, who tries again or ends this case.
+// runChildCase opens a child, waits for it and returns its decision. If the child cannot be filed or ends without a decision, its
+// applicant is asked to try again, with a new child, or to end this case.
 func (c flowCase) openLinked(line flow.Line, values flow.Values) flow.Result {
 	name, o := line.Name, line.Open
-	over := flow.Result{Answer: procedure.Answer(procedure.Rejected)} // this case, or this lane
+	over := flow.Result{Answer: procedure.Answer(procedure.Rejected)} // returned when this case or this lane has ended
 	sub := Subcase{Kind: o.Kind, Form: o.Constants(values), Take: o.Take}
 	if o.Who != nil {
 		stage := c.flow.StartStage(name)
 		sub.Segment = stage.Segment
 		if o.Within != nil {
-			stage.Within = ptr(c.span(*o.Within))
+			stage.Within = new(c.span(*o.Within))
 		}
 		if !c.askToFile(stage, &sub, c.period, o.Name()+"没有发起，本件没有结论") {
 			return over
@@ -95,7 +95,7 @@ func (c flowCase) figures(line flow.Line, child *procedure.Child) flow.Values {
 	return line.Figures(*cmp.Or(child.Outcome.Vote, &procedure.VoteResult{}), winners)
 }
 
-// noteFiling keeps the command of an answer that comes with the form of a child.
+// noteFiling stores the command id of an answer that comes with the form of a child.
 func (f *family) noteFiling(t *task, cmd procedure.Command) {
 	if o, _ := t.round.stage.Option(cmd.Answer); o.Opens == nil {
 		return

@@ -52,7 +52,7 @@ func (c flowCase) withRounds(t *flow.Track) *flow.Track {
 	return &out
 }
 
-// mayMigrate checks what can be checked before the case is idle.
+// checkMigrate runs the checks of ActMigrate that do not need an idle case.
 func (c Case) mayMigrate(cmd procedure.Command) error {
 	switch m := cmd.Migrating; {
 	case c.over():
@@ -109,7 +109,7 @@ func (c flowCase) migrateTo(cmd procedure.Command) error {
 	return nil
 }
 
-// adopt gives the walks in progress their tracks through the new version.
+// adoptTrack moves the frames in progress to their tracks in the new version.
 func (c flowCase) adopt(t *flow.Track, list []flow.Line, event *procedure.Migrated) {
 	f := c.frameOf(t)
 	if f == nil {
@@ -132,7 +132,8 @@ func (c flowCase) adopt(t *flow.Track, list []flow.Line, event *procedure.Migrat
 	}
 }
 
-// within returns the step in the new version of its list. Its answer can be taken back only while it still leads straight to the current line.
+// migrate returns the step at its position in the new version of its list. It returns the zero step, which cannot be taken back,
+// unless the step still leads straight to the current line.
 func (s step) within(w flow.Walk, list []flow.Line) step {
 	n := len(w.Path) - 1
 	if s.round == nil || n < 0 || list[w.Path[n].At].Name != s.round.stage.Name {

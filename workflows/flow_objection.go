@@ -10,7 +10,7 @@ import (
 
 // Objections to a notice on display. Only definitions of format 2 take them, so no earlier history meets this code.
 
-// displayForObjections displays a notice, takes objections until its period ends, and reports whether there were any.
+// displayForObjections displays a notice and takes objections until its period ends. It returns Opposed or Unopposed.
 func (c flowCase) displayForObjections(name string, paper procedure.Posted, n flow.Notice) procedure.Answer {
 	span := c.span(*n.For)
 	paper.Until = c.lastDay(paper.Title, span)

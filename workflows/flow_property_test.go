@@ -43,7 +43,7 @@ func (a *author) period() flow.Period {
 func (a *author) when() []flow.Test {
 	switch {
 	case len(a.fields) > 0 && a.rarely(3):
-		return []flow.Test{{Of: oneOf(a, a.fields...).Name, AtLeast: ptr[int64](5), Not: a.rarely(3)}}
+		return []flow.Test{{Of: oneOf(a, a.fields...).Name, AtLeast: new(int64(5)), Not: a.rarely(3)}}
 	case !a.rarely(5):
 		return nil
 	case len(a.stages) > 0 && a.rarely(2):
@@ -60,15 +60,15 @@ func (a *author) when() []flow.Test {
 }
 
 func (a *author) test() flow.Test {
-	test := oneOf(a, flow.Test{Of: "class", Is: []string{"急"}}, flow.Test{Of: "cost", AtLeast: ptr[int64](20_000_000)},
-		flow.Test{Of: "quota", MoreThan: ptr[int64](19_999_999)}, flow.Test{Of: "cost", Share: &flow.Share{Ratio: rules.MoreThanHalf, Of: "quota"}},
+	test := oneOf(a, flow.Test{Of: "class", Is: []string{"急"}}, flow.Test{Of: "cost", AtLeast: new(int64(20_000_000))},
+		flow.Test{Of: "quota", MoreThan: new(int64(19_999_999))}, flow.Test{Of: "cost", Share: &flow.Share{Ratio: rules.MoreThanHalf, Of: "quota"}},
 		flow.Test{Of: "born", Before: &flow.Gap{N: 80, Unit: calendar.Year}})
 	test.Not = a.rarely(3)
 	return test
 }
 
 func (a *author) act() flow.Act {
-	return flow.Act{Do: oneOf(a, flow.Start, flow.Stop, flow.Extend, flow.Pause, flow.Resume), Clock: "total", By: ptr(a.period()), Why: "试办"}
+	return flow.Act{Do: oneOf(a, flow.Start, flow.Stop, flow.Extend, flow.Pause, flow.Resume), Clock: "total", By: new(a.period()), Why: "试办"}
 }
 
 // list may lead to its own lines and to those around it. each: it is done for every unit; nested: within another.
@@ -93,11 +93,11 @@ func (a *author) list(around []string, depth int, each bool) []flow.Line {
 		case verb == 6 && depth == 0:
 			l.Every = &flow.Every{Period: flow.Period{N: 2, Unit: calendar.Day}, Times: 2, Basis: ownBasis, Separate: !a.rarely(3), Do: a.list(around, depth+1, each)}
 		case verb == 7:
-			l.Show = &flow.Notice{Title: "公示", Text: "<{" + oneOf(a, append([]string{"class"}, a.stages...)...) + "}>", For: ptr(a.period()), Basis: ownBasis}
+			l.Show = &flow.Notice{Title: "公示", Text: "<{" + oneOf(a, append([]string{"class"}, a.stages...)...) + "}>", For: new(a.period()), Basis: ownBasis}
 		case verb == 8:
-			l.Wait = &flow.Wait{Title: "等", For: ptr(a.period()), Basis: ownBasis}
+			l.Wait = &flow.Wait{Title: "等", For: new(a.period()), Basis: ownBasis}
 		case verb == 9 && depth == 0:
-			l.Clock = ptr(a.act())
+			l.Clock = new(a.act())
 		case verb == 10 && len(l.When) > 0:
 			l.Go = oneOf(a, around...)
 		case verb == 11 && len(l.When) > 0:
@@ -130,7 +130,7 @@ func (a *author) stage(list []flow.Line, i int, around []string, depth int, each
 		s.Answers[0].Names = &flow.Naming{As: "handler", Role: procedure.Supervision}
 	case a.rarely(4) && i > 0 && list[i-1].Ask != nil: // the stage before may ask this one meanwhile
 		list[i-1].Ask.Answers = append(list[i-1].Ask.Answers, flow.Answer{Answer: "aside", Label: "先问", Aside: true, Then: list[i].Name})
-		other.Then, other.Clocks = flow.Back, []flow.Act{{Do: flow.Extend, Clock: flow.OwnClock, By: ptr(a.period())}}
+		other.Then, other.Clocks = flow.Back, []flow.Act{{Do: flow.Extend, Clock: flow.OwnClock, By: new(a.period())}}
 	}
 	if depth == 0 && a.rarely(8) {
 		other.Clocks = append(other.Clocks, a.act())

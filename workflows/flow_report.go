@@ -13,15 +13,15 @@ import (
 
 // Revised and joined cases. Only definitions of format 2 have such answers, so no earlier history meets this code.
 
-// joining is a case's part in joined cases (并案).
+// joinState is a case's state as a joined case or a lead case (并案).
 type joining struct {
 	lead      string // the case that this one is joined to
-	leadLane  *lane  // that waits for it
+	leadLane  *lane  // the lane that waits for the lead case
 	followers []string
 	joinNews  *inbox
 }
 
-// followUp carries out what an answer does beside leading on. before is the form as its stage saw it.
+// applyAnswerEffects applies an answer that pays, revises the form or joins a case. before is the form as its stage saw it.
 func (c flowCase) followUp(a *flow.Answer, r *round, before flow.Values) {
 	if a != nil && a.Pays {
 		c.Forbid()
@@ -30,7 +30,7 @@ func (c flowCase) followUp(a *flow.Answer, r *round, before flow.Values) {
 	case a == nil || c.over():
 	case len(a.Revises) > 0:
 		c.reckonAgain(before)
-		c.tellFollowers(procedure.JoinReleased) // they may be about another thing now, and must not read of a complaint
+		c.tellFollowers(procedure.JoinReleased) // their subject may differ now, and a complaint must stay hidden from them
 	case a.Joins:
 		if i := slices.IndexFunc(r.tasks, func(t *task) bool { return t.state == done && t.joins != "" }); i >= 0 {
 			c.awaitLead(r.tasks[i].joins)
@@ -78,7 +78,7 @@ func (c flowCase) awaitLead(lead string) {
 	}
 }
 
-// separate makes a joined case go on by itself.
+// undoJoin records that the case is no longer joined to its lead case, and wakes its lane.
 func (c Case) separate(by procedure.Actor, command, why string) {
 	c.emit(c.ctx, procedure.CaseJoined, by, command, procedure.Joined{Into: c.lead, Undone: true, Why: why})
 	c.lead = ""
@@ -92,7 +92,6 @@ func (c Case) signalJoin(number string, change procedure.JoinChange) error {
 	return signal(ctx, number, procedure.JoinSignal, news).Get(ctx, nil)
 }
 
-// receiveJoins starts to receive the signals of joined cases and of the lead case.
 func (c Case) receiveJoins() {
 	c.joinNews = openInbox(c.ctx, procedure.JoinSignal)
 	workflow.Go(c.ctx, func(ctx workflow.Context) {
@@ -125,14 +124,13 @@ func (c Case) takeJoinNews() {
 	}
 }
 
-// tellFollowers signals all joined cases. One that has ended need not know.
 func (c Case) tellFollowers(change procedure.JoinChange) {
 	for _, number := range slices.Clone(c.followers) {
 		_ = c.signalJoin(number, change)
 	}
 }
 
-// closeJoins tells the joined cases how this one has ended. One that joined too late to be recorded goes on by itself.
+// closeJoins notifies the joined cases of this case's end. A case that joined too late to be recorded is released.
 func (c Case) closeJoins(state procedure.CaseState) {
 	if c.joinNews == nil {
 		return

@@ -6,14 +6,14 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// beside are lanes that run side by side. When one of them leaves for a line outside, the others end.
+// laneGroup is a group of parallel lanes. When one of them jumps to a line outside the group, the others end.
 type beside struct {
 	outer *beside
-	lanes []*lane // that have not ended, with those within them
-	left  *flow.Walk
+	lanes []*lane    // the running lanes, including nested ones
+	left  *flow.Walk // the walk that has jumped out; nil: none
 }
 
-// moot reports whether the lane has lost its object.
+// isLaneCancelled reports whether a lane of an enclosing group has jumped out, which ends this lane.
 func (c flowCase) moot() bool {
 	for b := c.beside; b != nil; b = b.outer {
 		if b.left != nil {
@@ -27,11 +27,12 @@ func (c flowCase) moot() bool {
 type branch struct {
 	list     []flow.Line
 	began    flow.Values
-	ofUnit   bool   // what it learns stays with it
+	ofUnit   bool   // it runs for one unit, and its values are not passed on
 	restored *frame // nil: it has not begun
 }
 
-// side walks lists side by side, each with some values of its own. It tells what they have learnt, or where one of them has left for.
+// runInParallel walks lists in parallel, each with its own values. It returns the values that they set, or the line that one
+// jumped to.
 func (c flowCase) side(lists [][]flow.Line, own []flow.Values, known flow.Values) flow.Result {
 	f := c.at
 	var branches []branch
@@ -74,7 +75,7 @@ func (c flowCase) walkBranches(branches []branch, lanes []*lane) flow.Result {
 			case w.Out != "":
 				b.left = &w
 				f.learnt = w.Known.Since(branch.began)
-				for _, l := range b.lanes { // whoever has answered waits until they have ended too
+				for _, l := range b.lanes { // the command's reply waits until they have ended too
 					c.move(l)
 				}
 			case !branch.ofUnit:

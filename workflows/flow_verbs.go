@@ -12,7 +12,7 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// do carries out a line that is no stage.
+// runLine runs a line that is not a stage.
 func (c flowCase) do(line flow.Line, values, known flow.Values) flow.Result {
 	switch {
 	case len(line.Side) > 0:
@@ -54,7 +54,7 @@ func (c flowCase) do(line flow.Line, values, known flow.Values) flow.Result {
 	return flow.Result{Go: line.Go}
 }
 
-// enter writes a row, and keeps what becomes of it if this is the last that the case says of it.
+// enterRow writes a register row, and updates the cleanup that finalises the row when the case ends.
 func (c flowCase) enter(e flow.Entry, row procedure.Registered) {
 	c.Enter(row)
 	others := slices.DeleteFunc(*c.entered, func(earlier flow.Entry) bool { return reflect.DeepEqual(earlier, e) })
@@ -62,7 +62,7 @@ func (c flowCase) enter(e flow.Entry, row procedure.Registered) {
 	c.OnAbort(c.flow.Cleanup(*c.entered)) // a line that ends the case comes before Close too
 }
 
-// span makes a period one of the figures of the case, where the verbs look for it.
+// registerSpan adds a period to the case's figures, where the verbs look it up, and returns its Span.
 func (c flowCase) span(p flow.Period) procedure.Span {
 	figure := strconv.Itoa(p.N)
 	c.filing.Figures[figure] = int64(p.N)
@@ -75,7 +75,6 @@ func (c flowCase) date(v flow.Value) calendar.Date {
 	return day
 }
 
-// applyAct applies an operation to a clock.
 func (c flowCase) applyAct(a flow.Act, values flow.Values) {
 	switch a.Do {
 	case flow.Start:
@@ -99,7 +98,7 @@ func (c flowCase) start(k flow.Clock, values flow.Values) {
 	c.watch(c.Start(k.Name, k.Title, c.span(values.Period(k.Within)), k.Basis), k)
 }
 
-// watch carries out the consequences of a clock when it runs out, as the case's version has them by then.
+// watchClock applies a clock's consequences when it expires, as the case's version of the definition has them then.
 func (c flowCase) watch(clock *clock, k flow.Clock) {
 	if k.Late == nil && k.Lapses == "" {
 		return
@@ -114,7 +113,7 @@ func (c flowCase) watch(clock *clock, k flow.Clock) {
 	})
 }
 
-// notice publishes one. Only a display that takes objections has a result.
+// publishNotice publishes a notice and waits for its display period, if any. Only one that takes objections has an answer.
 func (c flowCase) notice(name string, n flow.Notice, values flow.Values) procedure.Answer {
 	paper := procedure.Posted{What: name, Title: n.Title, Text: n.Text, Signed: cmp.Or(n.Signed, c.matter.Host)}.
 		Fill(func(name string) string { return values.Fill("{" + name + "}") })
@@ -156,14 +155,13 @@ func (c flowCase) wait(name string, w flow.Wait, values flow.Values) {
 	}
 	waiting := procedure.Waiting{What: name, For: w.Title, Court: procedure.Time, Outside: true, Basis: w.Basis}
 	if w.For != nil {
-		waiting.Until = ptr(c.daysFrom(c.now(c.ctx), w.Title, w.For.Length()).Due)
+		waiting.Until = new(c.daysFrom(c.now(c.ctx), w.Title, w.For.Length()).Due)
 	} else {
-		waiting.Until = ptr(c.date(values.Get(w.Until)).Start())
+		waiting.Until = new(c.date(values.Get(w.Until)).Start())
 	}
 	c.until(waiting)
 }
 
-// until waits for a moment, unless that has passed.
 func (c flowCase) until(w procedure.Waiting) {
 	if w.Until.After(c.now(c.ctx)) {
 		c.Await(w, c.moot)
@@ -177,7 +175,7 @@ type repetition struct {
 	Known flow.Values   `json:"known,omitempty"`
 }
 
-// every counts its periods from the day on which it begins: whoever is late with one does not move the next.
+// runRepetition runs a line `every`. All periods count from its first day, so a late period does not move the next.
 func (c flowCase) every(line flow.Line, known flow.Values) flow.Result {
 	f := c.at
 	if !f.restored {
@@ -216,7 +214,7 @@ func (c flowCase) beginPeriod(line flow.Line, known flow.Values) *frame {
 	}
 	if !c.resumeWait() {
 		c.until(procedure.Waiting{What: line.Name, For: known.Get(flow.Unit).Text + c.period + "届满", Court: procedure.Time, Outside: true,
-			Until: ptr(last.End()), Basis: e.Basis})
+			Until: new(last.End()), Basis: e.Basis})
 	}
 	round := flow.Value{Name: flow.Round, Is: strconv.Itoa(r.N)}
 	return c.push(f.line().Every.Do, r.Known.With(c.flow.Reset(f.line())...).With(round))

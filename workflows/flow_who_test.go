@@ -54,7 +54,7 @@ func TestFlow_AQuorumEndsWhenItIsCertain(t *testing.T) {
 	no := func(i int) scene { return votesAs(member(bureaus[i]), bureaus[i], procedure.Object) }
 	refused := func(s scene) scene { s.refused = "answer.same_person"; return s }
 	adds := func(i int, how procedure.Action) scene {
-		return onTaskOf(bureaus[i], procedure.Command{Action: how, Actor: member(bureaus[i]), Target: ptr(holder(procedure.DepartmentClerk, clerk.Unit))})
+		return onTaskOf(bureaus[i], procedure.Command{Action: how, Actor: member(bureaus[i]), Target: new(holder(procedure.DepartmentClerk, clerk.Unit))})
 	}
 	again, deputy := member(bureaus[0]), member(bureaus[1])
 	again.Unit, deputy.For = bureaus[1], again.User

@@ -49,28 +49,27 @@ type grantCase struct {
 	*purse
 }
 
-// purse is where the money of a call is.
+// grantFunds tracks the budget and the projects of a call.
 type purse struct {
-	clerk  procedure.Actor // who has published the list: projects begin in his name
-	left   int64           // fen that nobody has
-	taken  map[int]bool    // places that have had their turn
+	clerk  procedure.Actor // the user who published the list, in whose name projects are opened
+	left   int64           // in fen
+	taken  map[int]bool    // places of the ranking that have been offered money
 	funded int             // projects that got money
-	good   int             // of them, accepted
+	good   int             // funded projects that passed acceptance
 }
 
-// take gives money to a place of the ranking.
 func (p *purse) take(place int, fen int64) {
 	p.taken[place] = true
 	p.left -= fen
 }
 
-// on is the branch's view of the same call.
+// onLane returns the same call for use on k's lane.
 func (c grantCase) on(k Case) grantCase {
 	c.Case = k
 	return c
 }
 
-// post publishes a notice. From the call to its result an early end of the case is announced.
+// postNotice publishes a notice. Between the call and its result, it also sets the notice for an early end.
 func (c grantCase) post(what string) {
 	if c.over() {
 		return
@@ -78,14 +77,13 @@ func (c grantCase) post(what string) {
 	c.Post(c.matter.Paper(what))
 	switch what {
 	case grant.PaperCall:
-		void := c.matter.Paper(grant.PaperVoid)
-		c.abortNotice = &void
+		c.abortNotice = new(c.matter.Paper(grant.PaperVoid))
 	case grant.PaperResult, grant.PaperNobody:
 		c.abortNotice = nil
 	}
 }
 
-// approve has the scheme decided on, and mended as long as the head asks for it.
+// approveScheme has the scheme decided, and revised as often as the head asks. It reports whether it was approved.
 func (c grantCase) approve() bool {
 	answer := c.Decide(grant.Approval)
 	for answer == procedure.Supplement && c.Decide(grant.Revision) == procedure.Submit {
@@ -94,7 +92,7 @@ func (c grantCase) approve() bool {
 	return answer == procedure.Agree
 }
 
-// gather calls for proposals until there are enough, or the head is content with those that came. It tells whether there is something to judge.
+// collectProposals repeats the call until there are enough proposals or the head accepts fewer. It reports whether to go on.
 func (c grantCase) gather() bool {
 	for {
 		if c.Decide(grant.Notice) == procedure.Publish {
@@ -120,8 +118,8 @@ func (c grantCase) gather() bool {
 	}
 }
 
-// choose has the proposals judged and a list of them decided, which is put on display. An objection that is upheld has it made anew. It tells whether
-// somebody gets money.
+// selectProjects has the proposals reviewed and the list decided and displayed, again after an upheld objection. It reports
+// whether any project is funded.
 func (c grantCase) choose() bool {
 	for held := true; held; {
 		if c.judge() != procedure.Agree {
@@ -161,7 +159,6 @@ func (c grantCase) judge() procedure.Answer {
 	return c.Chain(step(grant.Review, true), step(grant.Selection, false), decision)
 }
 
-// carryOut has every project of the list carried out, side by side.
 func (c grantCase) carryOut() {
 	c.Phase(procedure.Executing, "名单已公布，逐个项目签订协议")
 	c.left = c.matter.Budget
@@ -176,14 +173,13 @@ func (c grantCase) carryOut() {
 	c.Together(lanes...)
 }
 
-// launch makes a case of the project at a place of the ranking.
 func (c grantCase) launch(place int, fen int64, by procedure.Actor) *procedure.Child {
 	return c.Launch(Subcase{Key: strconv.Itoa(place), Kind: grant.Project, By: by, Segment: grant.Succession.Segment,
 		Form: map[string]any{"call": c.filing.Case, "place": place, "fen": fen}})
 }
 
-// fund waits for what a project comes to. When its organisation declines, the next in rank follows, if the budget has the money. A project that
-// could not be opened is tried again when somebody has removed the cause.
+// followProject waits for a project's outcome. If its organisation declines, the next in rank follows if the budget allows. A
+// project that could not be opened is retried once a user has removed the cause.
 func (c grantCase) fund(place int, fen int64, child *procedure.Child) {
 	for {
 		by, which := c.clerk, About(fmt.Sprintf(grant.PlaceSubject, place))
@@ -205,7 +201,7 @@ func (c grantCase) fund(place int, fen int64, child *procedure.Child) {
 			return
 		}
 		fen = c.matter.Ranking[place-1].Asked
-		c.take(place, fen) // also while it is decided: nobody else follows in his place
+		c.take(place, fen) // reserve it during the decision, so that no other lane takes it
 		if c.Decide(grant.Succession, About(fmt.Sprintf(grant.PlaceSubject, place))) != procedure.Agree {
 			c.left += fen
 			return

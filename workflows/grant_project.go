@@ -55,10 +55,8 @@ type projectCase struct {
 	paid   *int64 // fen so far
 }
 
-// terminated reports whether the project was ended early.
 func (c projectCase) terminated() bool { return c.Amendments(project.Termination) > 0 }
 
-// perform asks for a step of the running project: a termination ends the asking.
 func (c projectCase) perform(s procedure.Stage, opts ...Option) procedure.Answer {
 	if c.terminated() {
 		return procedure.NoAnswer
@@ -66,19 +64,18 @@ func (c projectCase) perform(s procedure.Stage, opts ...Option) procedure.Answer
 	return c.Decide(s, append(opts, Until(c.terminated))...)
 }
 
-// pay has an instalment paid. One of nothing needs nobody.
+// payInstalment has an instalment paid. It opens no task unless the amount is positive.
 func (c projectCase) pay(s procedure.Stage, fen int64, ask func(procedure.Stage, ...Option) procedure.Answer) {
 	if fen > 0 && ask(s) == procedure.Paid {
 		*c.paid += fen
 	}
 }
 
-// wait lets the project run until a moment.
 func (c projectCase) wait(what, title string, until time.Time, s procedure.Stage) {
 	c.Await(procedure.Waiting{What: what, For: title, Court: procedure.Time, Outside: true, Until: &until, Basis: s.Basis, Segment: s.Segment}, c.terminated)
 }
 
-// halfway checks the project at half time, and again when it was mended. It tells whether it goes on.
+// runMidtermReview checks the project at half time, and again after each correction. It reports whether it passed.
 func (c projectCase) halfway() bool {
 	c.wait(project.Midterm.Name, "到中期评估的日期", c.matter.Mid.Start(), project.Midterm)
 	answer := c.perform(project.Midterm)
@@ -88,7 +85,7 @@ func (c projectCase) halfway() bool {
 	return answer == procedure.Agree
 }
 
-// accept has the project accepted once its time is over. What the communities say comes first; what is refused is mended, or taken off.
+// runAcceptance waits for the project's end, hears the communities, and has it accepted. Refused items are reworked or deducted.
 func (c projectCase) accept() {
 	c.wait(project.WaitEnd, "项目期满", c.matter.Until.End(), project.Midterm)
 	c.perform(project.Opinion)
@@ -99,7 +96,7 @@ func (c projectCase) accept() {
 	}
 }
 
-// settle compares what was spent with what was paid: the rest is paid, or comes back.
+// settleAccounts has the balance of spent and paid money paid or refunded. It returns the refund in fen.
 func (c projectCase) settle() (back int64) {
 	c.Decide(project.Settlement)
 	if c.matter.Paid != nil { // an instalment may have been reduced

@@ -14,8 +14,7 @@ import (
 
 // refuse converts a refusal into a Temporal application error: its type is the stable code, its detail the kind.
 func refuse(err error) error {
-	var e *procedure.Error
-	if errors.As(err, &e) {
+	if e, ok := errors.AsType[*procedure.Error](err); ok {
 		return temporal.NewNonRetryableApplicationError(e.Message, e.Code, nil, string(e.Kind))
 	}
 	return err
@@ -32,7 +31,8 @@ func (c Case) validateUpdate(cmd procedure.Command) error {
 	return refuse(c.check(cmd))
 }
 
-// handle is the update handler of a case without a journal. It applies a command and replies, with the resulting events, once the case is idle again. It is idempotent.
+// handleUpdate is the update handler of a case without a journal. It applies a command and replies with the resulting events once
+// the case is idle again. It is idempotent.
 func (c Case) handle(ctx workflow.Context, cmd procedure.Command) (procedure.Reply, error) {
 	c.receiveClock()
 	c.known(cmd.Head)
@@ -47,7 +47,7 @@ func (c Case) handle(ctx workflow.Context, cmd procedure.Command) (procedure.Rep
 	h := c.asHandler(ctx)
 	r, err := h.carryOut(cmd)
 	if err != nil {
-		h.flush(ctx) // others may have left theirs to this reply
+		h.flush(ctx) // other lanes may have left their events for this reply to carry
 		return procedure.Reply{}, refuse(err)
 	}
 	if len(c.pending) > batchSize {
@@ -96,7 +96,7 @@ func (c Case) awaitTurn() {
 	}
 }
 
-// complete remembers the receipt of a command that was carried out.
+// storeReceipt completes and stores the receipt of an applied command, for deduplication.
 func (f *caseState) complete(r procedure.Receipt) procedure.Receipt {
 	r.Seq = f.seq
 	f.seen[r.Command] = r
@@ -104,13 +104,13 @@ func (f *caseState) complete(r procedure.Receipt) procedure.Receipt {
 	return r
 }
 
-// reply hands what is not known to be on record to the sender of a command.
+// buildReply returns the reply to a command, with the events that its sender must record.
 func (f *caseState) reply(r procedure.Receipt) procedure.Reply {
 	f.safe = f.seq
 	return procedure.Reply{Receipt: r, Events: slices.Clone(f.pending)}
 }
 
-// idle reports whether the case has finished reacting.
+// isIdle reports whether the case has finished reacting to its inputs.
 func (f *caseState) idle() bool {
 	if f.outcome != nil || f.err != nil {
 		return f.finished || f.err != nil
@@ -118,7 +118,7 @@ func (f *caseState) idle() bool {
 	return f.moving == 0 && !(f.used && f.waking(func(*lane) bool { return true })) // an amendment wakes other lanes, and they close it
 }
 
-// check says why a command is not possible now; nil when it is. The rules are those of the buttons: procedure.Snapshot.
+// checkCommand returns why a command is not allowed now, or nil. The console's buttons use the same rules: procedure.Snapshot.
 func (c Case) check(cmd procedure.Command) error {
 	if cmd.Action == procedure.ActStart {
 		if cmd.ID != c.filing.Command {
@@ -207,7 +207,6 @@ func (c Case) act(cmd procedure.Command) error {
 	return nil
 }
 
-// resumeOrdered starts every clock that an official has paused.
 func (c Case) resumeOrdered(cmd procedure.Command) error {
 	resumed := false
 	for _, k := range c.clocks {
@@ -220,13 +219,13 @@ func (c Case) resumeOrdered(cmd procedure.Command) error {
 		}
 		resumed = resumed || ok
 	}
-	if !resumed { // somebody was quicker
+	if !resumed { // another command has resumed them
 		return c.check(cmd)
 	}
 	return nil
 }
 
-// awaken marks a task's round as busy before the handler checks whether the case is idle.
+// wakeRound marks the round's lane as busy if the round can go on, so that the command's reply waits for it.
 func (c Case) awaken(r *round) {
 	if r.ended() || slices.ContainsFunc(r.tasks, func(t *task) bool { return t.state == blocked && !t.mustWait(r) }) || len(r.waiting) > 0 {
 		c.move(r.lane)

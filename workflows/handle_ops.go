@@ -11,7 +11,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// operate carries out what an operator does to set a task going.
+// applyRepair applies an operator's escalation, extension or return of a task.
 func (c Case) operate(t *task, cmd procedure.Command) error {
 	switch cmd.Action {
 	case procedure.ActEscalate:
@@ -26,15 +26,15 @@ func (c Case) operate(t *task, cmd procedure.Command) error {
 		return c.extend(t, cmd)
 	case procedure.ActSendBack:
 		cmd.Answer = procedure.Return
-		t.owner = nil // this is no helper's advice
+		t.owner = nil // so that it does not count as a helper's advice
 		c.answer(t, cmd)
 		c.callOff(t.round)
 	}
 	return nil
 }
 
-// suspend suspends a case or lifts the suspension. Deadlines do not move, since no law moves them for this. But nobody could act meanwhile, so
-// reminders and the moment from which silence counts are postponed by as long as the case was suspended while their clock ran.
+// applySuspension suspends a case or lifts the suspension. No law moves deadlines for this, so they stay. But no user could act
+// meanwhile, so reminders and the moment from which silence counts are postponed by the time that their clock was suspended.
 func (c Case) suspend(cmd procedure.Command) {
 	now := c.now(c.ctx)
 	kind, since := procedure.CaseSuspended, now
@@ -67,8 +67,8 @@ func (c Case) republish(cmd procedure.Command) {
 		Basis: cmd.Notice.Basis, From: now, Until: calendar.DateOf(now).AddDays(cmd.Days).String()})
 }
 
-// callOff ends what runs beside a round that an operator has sent back: the step as a whole is asked again, and must not wait for
-// those who may be what it stands still for.
+// cancelParallelRounds ends the rounds parallel to one that an operator has returned. The whole step is repeated, and must not
+// wait for holders who may have caused the delay.
 func (c Case) callOff(back *round) {
 	for _, o := range c.on(back.lane.line()) {
 		if o.round != back {
@@ -78,7 +78,7 @@ func (c Case) callOff(back *round) {
 	}
 }
 
-// extend computes a clock anew with more days. While the dates are computed the task may have been answered.
+// extendTask recomputes a task's clock with more days. It checks the command again, since the task may be answered meanwhile.
 func (c Case) extend(t *task, cmd procedure.Command) error {
 	k := t.round.clock
 	rule := k.deadline.Rule

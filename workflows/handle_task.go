@@ -7,17 +7,15 @@ import (
 	"gongzhi/procedure"
 )
 
-// asking reports whether a round still waits for answers.
 func (c Case) asking(r *round) bool {
 	return slices.ContainsFunc(r.tasks, (*task).live) && !r.ended()
 }
 
-// follows reports whether one task came after another because the holders act in turn (依次).
+// comesAfter reports whether task o comes after t in a stage whose holders act in turn (依次).
 func (r *round) follows(o, t *task) bool {
 	return r.stage.Sign == procedure.InTurn && o.parent != t && slices.Index(r.tasks, o) > slices.Index(r.tasks, t)
 }
 
-// urgedOn counts the nudges of one day.
 func (t *task) urgedOn(day calendar.Date) int {
 	n := 0
 	for _, at := range t.urges {
@@ -28,7 +26,6 @@ func (t *task) urgedOn(day calendar.Date) int {
 	return n
 }
 
-// actOnTask applies a validated command to a task.
 func (c Case) actOnTask(cmd procedure.Command) error {
 	if p := c.copies[cmd.Task]; p != nil {
 		if !p.read {
@@ -44,7 +41,7 @@ func (c Case) actOnTask(cmd procedure.Command) error {
 			t.read[cmd.Actor.User] = true
 			c.emit(c.ctx, procedure.TaskRead, cmd.Actor, cmd.ID, procedure.Tasked{Task: t.id})
 		}
-		if t.unmanned { // he is in the post before the case was told
+		if t.unmanned { // the post was filled before the case was notified
 			c.resumeTask(t)
 		}
 	case procedure.ActEscalate, procedure.ActExtend, procedure.ActSendBack:
@@ -75,7 +72,7 @@ func (c Case) actOnTask(cmd procedure.Command) error {
 	return nil
 }
 
-// urge reminds the holders of a command's tasks. It skips those of the others that cannot be urged any more.
+// urge reminds the holders of a command's tasks. It skips the tasks in cmd.Others that can no longer be urged.
 func (c Case) urge(cmd procedure.Command) {
 	for i, id := range append([]string{cmd.Task}, cmd.Others...) {
 		cmd.Task = id
@@ -88,7 +85,7 @@ func (c Case) urge(cmd procedure.Command) {
 	}
 }
 
-// provided refuses an answer whose precondition is not met. While its activities run, somebody else may have answered.
+// checkPrecondition refuses an answer whose precondition is not met, or whose task was answered while that check ran.
 func (c Case) provided(t *task, cmd procedure.Command) error {
 	if t.round.precondition == nil || t.owner != nil || t.parent != nil { // advice decides nothing
 		return nil
@@ -99,10 +96,10 @@ func (c Case) provided(t *task, cmd procedure.Command) error {
 	return c.check(cmd)
 }
 
-// handOver gives a task to another holder, or to the same post with somebody new in it.
+// moveTask gives a task to another holder, or to a new user in the same post.
 func (c Case) handOver(t *task, to procedure.Holder, cmd procedure.Command, recused *procedure.Recused) {
 	late := c.release(c.ctx, t)
-	if k := t.round.clock; k != nil && cmd.Action == procedure.ActReseat && cmd.Seats[0].Newcomer { // what his predecessor has missed is not his
+	if k := t.round.clock; k != nil && cmd.Action == procedure.ActReseat && cmd.Seats[0].Newcomer { // a newcomer does not inherit the delay
 		_, late = k.missed[to]
 		delete(k.missed, to)
 	}
@@ -116,7 +113,7 @@ func (c Case) handOver(t *task, to procedure.Holder, cmd procedure.Command, recu
 	c.emit(c.ctx, procedure.TaskMoved, cmd.Actor, cmd.ID, p)
 }
 
-// addSigner opens a task for an extra person: before me, my own waits for it; after me, it waits for mine.
+// addSigner opens a task for an added signer. With ActAddBefore t waits for the signer; with ActAddAfter the signer waits for t.
 func (c Case) addSigner(t *task, cmd procedure.Command) {
 	kind := before
 	if cmd.Action == procedure.ActAddAfter {
@@ -146,7 +143,7 @@ func (c Case) block(t *task) {
 
 var blockedText = map[string]string{before: "等加签人先办理", after: "等主办人先办理"}
 
-// takeBack undoes a decision: within its own round the task opens again; after it the whole step is asked again.
+// takeBack undoes an answer. If its round is still open the task reopens; otherwise the whole step is repeated.
 func (c Case) takeBack(t *task, cmd procedure.Command) {
 	own := c.asking(t.round)
 	c.reopen(t, "撤回决定", cmd.Actor, cmd.ID)
@@ -163,7 +160,7 @@ func (c Case) takeBack(t *task, cmd procedure.Command) {
 	}
 }
 
-// reopen asks the holder of a decided task again; a signer after him waits again.
+// reopenTask clears a task's answer and opens it again. A signer added after it is blocked again.
 func (c Case) reopen(t *task, why string, by procedure.Actor, command string) {
 	t.state, t.answer, t.returnTo, t.mode, t.to, t.also = opened, procedure.NoAnswer, "", "", nil, nil
 	c.emit(c.ctx, procedure.TaskReopened, by, command, procedure.Tasked{Task: t.id, Text: why})
@@ -174,7 +171,7 @@ func (c Case) reopen(t *task, why string, by procedure.Actor, command string) {
 	}
 }
 
-// unturn takes a task away from those whose turn had come because of a decision that was taken back (依次).
+// revokeLaterTurns closes the tasks that followed an answer that was taken back (依次), and queues their holders again.
 func (c Case) unturn(t *task) {
 	r := t.round
 	var again []assignment
@@ -190,7 +187,7 @@ func (c Case) unturn(t *task) {
 	r.waiting = append(again, r.waiting...)
 }
 
-// answer records a decision, or a helper's advice, which goes back to the owner.
+// applyAnswer records the answer to a task. A helper's answer returns the task to its owner.
 func (c Case) answer(t *task, cmd procedure.Command) {
 	if t.owner != nil {
 		owner := *t.owner
@@ -198,7 +195,7 @@ func (c Case) answer(t *task, cmd procedure.Command) {
 		c.handOver(t, owner, cmd, nil)
 		return
 	}
-	if t.unmanned && cmd.Action == procedure.ActAnswer { // he is in the post before the case was told
+	if t.unmanned && cmd.Action == procedure.ActAnswer { // the post was filled before the case was notified
 		c.resumeTask(t)
 	}
 	c.release(c.ctx, t)
@@ -225,7 +222,7 @@ func (c Case) answer(t *task, cmd procedure.Command) {
 	c.awaken(t.round)
 }
 
-// addressed is whom an answer names as a task is given to him: a post, or a person whatever his post.
+// asAssignee returns the holder that an answer names. For a named person it drops the role, so that any post will do.
 func addressed(h procedure.Holder) *procedure.Holder {
 	if h.User != "" {
 		h.Role, h.RoleName = "", ""

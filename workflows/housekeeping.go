@@ -23,8 +23,7 @@ func Housekeeping(ctx workflow.Context) (activities.Swept, error) {
 	})
 	var chores *activities.Housekeeping
 	var s activities.Swept
-	err := workflow.ExecuteActivity(ctx, chores.RelayCommands).Get(ctx, &s)
-	if err != nil {
+	if err := workflow.ExecuteActivity(ctx, chores.RelayCommands).Get(ctx, &s); err != nil {
 		return s, err
 	}
 	var batches *activities.Batches

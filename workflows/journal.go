@@ -13,26 +13,26 @@ import (
 	"gongzhi/procedure"
 )
 
-// journal gives a case its inputs one at a time, and keeps them. After each input the case runs until all its coroutines are blocked.
-// The case has no other contact with Temporal, so the same inputs always lead to the same state.
+// journal feeds a case its inputs one at a time, and stores them. After each input the case runs until all its coroutines are
+// blocked. The case has no other contact with Temporal, so the same inputs always lead to the same state.
 type journal struct {
 	*player
-	carry  Func
+	carry  Func             // the procedure's workflow
 	filing procedure.Filing // with which the case, or its last checkpoint, began
 	ctx    workflow.Context // of the case
 	cancel workflow.CancelFunc
 
 	moves    []Move
-	attached int             // how many moves have gone with an event
+	attached int             // how many moves have been attached to events
 	changes  map[string]bool // whether the case takes the new code path, by change
 
 	replaying bool // the moves were first applied in an earlier run
 	applying  bool // the case is running on a move
-	decisions int  // how many the case has made in this move
+	decisions int  // how often computeOnce was called in this move
 	long      bool // the case was asked for a checkpoint
 
 	barrier int64 // events up to this one are recorded before a later call is made
-	senders int   // commands that wait for a reply, which can carry events
+	senders int   // how many commands await a reply, which can carry events
 
 	acting  bool // a command has not had all its effects yet
 	receipt procedure.Receipt
@@ -46,7 +46,7 @@ func newJournal(ctx workflow.Context, carry Func, filing procedure.Filing) *jour
 	return j
 }
 
-// journal returns that of a case. It is nil in a run that an earlier release began, and in a forecast.
+// journal returns the case's journal. It is nil in a run that an earlier release began, and in a forecast.
 func (f *caseState) journal() *journal {
 	if f.player == nil {
 		return nil
@@ -91,7 +91,6 @@ func (j *journal) apply(ctx workflow.Context, m Move) {
 	}
 }
 
-// seq is the number of the last event.
 func (j *journal) seq() int64 {
 	switch {
 	case j.kase.caseState != nil:
@@ -102,7 +101,7 @@ func (j *journal) seq() int64 {
 	return 0
 }
 
-// startCase gives the case a copy of its filing: it changes the maps in it, and a replay needs them as they were.
+// startCase starts the workflow on a deep copy of the filing, since the case changes its maps and a replay needs the originals.
 func (j *journal) startCase() {
 	var own procedure.Filing
 	encoded, err := json.Marshal(j.filing)
@@ -127,7 +126,7 @@ func (j *journal) startCommand(cmd procedure.Command) {
 	})
 }
 
-// takeInputs returns the moves that have not gone with an event. The store has the commands and the definition already.
+// takeInputs returns the moves not yet attached to an event, without commands and definition, which the store already has.
 func (j *journal) takeInputs() *procedure.Inputs {
 	moves := slices.Clone(j.moves[j.attached:])
 	for i, m := range moves {
@@ -188,7 +187,7 @@ func (c Case) decide(compute func() any, into any) error {
 	return json.Unmarshal(current.Decided[j.decisions-1], into)
 }
 
-// checkpoint is the filing with which the case has asked to go on, or nil.
+// checkpoint returns the filing with which the case has asked to continue as new, or nil.
 func (j *journal) checkpoint() *procedure.Filing {
 	if j.kase.caseState == nil {
 		return nil
@@ -196,7 +195,7 @@ func (j *journal) checkpoint() *procedure.Filing {
 	return j.kase.continued
 }
 
-// fault is why the case cannot go on: a move did not fit, or the workflow has failed.
+// fatalError returns why the case cannot go on: a move could not be applied, or the workflow has failed.
 func (j *journal) fault() error {
 	switch {
 	case j.err != nil:
@@ -262,7 +261,6 @@ func Replay(ctx workflow.Context, carry Func, filing procedure.Filing, moves []M
 	return out, nil
 }
 
-// emitted returns the events of a case that nobody records.
 func (j *journal) emitted() []procedure.Event {
 	if j.kase.caseState == nil {
 		return nil
@@ -270,7 +268,8 @@ func (j *journal) emitted() []procedure.Event {
 	return slices.Clone(j.kase.pending)
 }
 
-// silentMove returns a move that may have followed the last event: events are recorded, a signal is sent, or a watched period runs out.
+// nextEventlessMove returns a move that may have followed the last event without emitting one: recording ends, a signal is sent,
+// or a watched period expires.
 func (j *journal) silentMove(now time.Time) (Move, bool) {
 	for _, c := range j.blocked.Calls {
 		if c.Activity == nil {

@@ -241,7 +241,7 @@ func TestDemoClock_AJumpOverSeveralAlarmsRingsThemInOrder(t *testing.T) {
 
 	c.trialOf(demo(1), func(k Case) (procedure.Outcome, error) {
 		k.Together(func(k Case) { k.Decide(stageA) }, func(k Case) {
-			k.Await(procedure.Waiting{For: "等一个日子", Court: procedure.Time, Until: ptr(at("2026-11-01 00:00"))}, never)
+			k.Await(procedure.Waiting{For: "等一个日子", Court: procedure.Time, Until: new(at("2026-11-01 00:00"))}, never)
 		})
 		return k.Close(procedure.Completed, "办成")
 	})

@@ -69,7 +69,7 @@ var hotline, gridWorker = person("叶运", "XW-CY", procedure.Hotline), person("
 
 func flowScripts() []script {
 	assigns := func(moment, stage string, a procedure.Answer, role procedure.Role, unit string) scene {
-		return does(moment, stage, procedure.Command{Action: procedure.ActAnswer, Actor: hotline, Answer: a, Target: ptr(holder(role, unit)), Level: role.Level()})
+		return does(moment, stage, procedure.Command{Action: procedure.ActAnswer, Actor: hotline, Answer: a, Target: new(holder(role, unit)), Level: role.Level()})
 	}
 	himself := func(moment string, a procedure.Answer) scene {
 		return does(moment, "callback", procedure.Command{Action: procedure.ActAnswer, Actor: procedure.ResidentOf("0101"), Answer: a})

@@ -8,34 +8,33 @@ import (
 	"gongzhi/procedure"
 )
 
-// lane is one concurrent branch of a case; Together and Each open more of them. What a chain has passed, and what can be taken back,
-// belongs to its lane: chains side by side know nothing of each other.
+// lane is one parallel branch of a case; Together and Each open more. Each lane has its own chain and its own answer that can be
+// taken back, so parallel chains are independent.
 type lane struct {
 	name   string // numbered as an outline: 1, and below it 1.1 and 1.2
-	above  *lane  // that opened it
-	opened int    // how many it has opened
+	above  *lane  // the lane that opened it
+	opened int    // how many lanes it has opened
 	moving bool   // it has work to do before it waits again
-	amends bool   // it is that of an amendment
+	amends bool   // it runs an amendment
 
 	chain []string // stages of its chain so far, for 退回
-	led   *round   // the settled step that led to the running one, for 撤回
+	led   *round   // the round that led to the current one, for 撤回
 
-	wait *procedure.Waiting // in which it is blocked; nil: none
+	wait *procedure.Waiting // the wait in which it is blocked; nil: none
 }
 
-// branch opens a lane below another.
 func (l *lane) branch() *lane {
 	l.opened++
 	return &lane{name: fmt.Sprintf("%s.%d", l.name, l.opened), above: l}
 }
 
-// apart opens a lane that belongs to none of the others.
 func (f *caseState) apart() *lane {
 	f.aside++
 	return &lane{name: strconv.Itoa(1 + f.aside)}
 }
 
-// line is the lane with the chain to which the work on a lane belongs: what runs side by side in one step is part of that step.
+// chainOwner returns the nearest lane, from l upwards, that runs a chain, or else l. Parallel work in a step belongs to that
+// step.
 func (l *lane) line() *lane {
 	for o := l; o != nil; o = o.above {
 		if len(o.chain) > 0 {
@@ -45,13 +44,12 @@ func (l *lane) line() *lane {
 	return l
 }
 
-// returns lists the stages to which the matter can be sent back from one: those before it in the chain that is running.
+// returnTargets returns the stages before stage in the running chain, to which the case can be returned.
 func (l *lane) returns(stage string) []string {
 	chain := l.line().chain
 	return append([]string{}, chain[:max(0, slices.Index(chain, stage))]...)
 }
 
-// under reports whether a lane is another, or lies below it.
 func (l *lane) under(top *lane) bool {
 	for ; l != nil; l = l.above {
 		if l == top {
@@ -61,12 +59,12 @@ func (l *lane) under(top *lane) bool {
 	return false
 }
 
-// on lists the open tasks of a lane and of those below it.
+// openTasksOn returns the open tasks of a lane and its descendants.
 func (f *caseState) on(l *lane) []*task {
 	return slices.DeleteFunc(f.open(), func(t *task) bool { return !t.round.lane.under(l) })
 }
 
-// move marks a lane as busy, so that whoever caused that can wait until the case is idle again.
+// markBusy marks a lane as having work to do. A command's reply waits until no lane is busy.
 func (f *caseState) move(l *lane) {
 	if !l.moving {
 		l.moving = true

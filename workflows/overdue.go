@@ -12,7 +12,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// A person is late only from the moment a task became his. One that reaches him after its stage's deadline gets a deadline of its own
+// A holder is not late before receiving a task. A task that arrives after its stage's deadline gets a deadline of its own
 // (procedure.Overdue); the clock of the stage is not touched.
 
 // ownDeadline is the deadline of a task that reached its holder late.
@@ -21,18 +21,17 @@ type ownDeadline struct {
 	alarm *procedure.Alarm // the next one: 红牌, then 上报上级
 }
 
-// countsOwn reports whether deadlines of tasks are counted at this point of a history. Earlier programs counted none.
+// usesOwnDeadlines is the version gate for tasks' own deadlines, which earlier releases did not have.
 func (f *caseState) countsOwn(ctx workflow.Context) bool {
 	return f.isNew(ctx, fmt.Sprintf("own-deadline#%d", f.seq))
 }
 
-// late reports whether the holder of a task is late at a moment.
 func (t *task) late(now time.Time) bool {
 	return t.round.late(now) && (t.own == nil || !now.Before(t.own.due))
 }
 
-// answeredLate reports whether an answer was late when the API accepted it. The time that it then waited, while the engine was down or
-// the case had failed, is not its sender's.
+// isAnswerLate reports whether an answer was late when the API accepted it. Time that it then waited, while the engine was down
+// or the case had failed, does not count.
 func (c Case) answeredLate(t *task, cmd procedure.Command) bool {
 	if !t.late(c.now(c.ctx)) {
 		return false
@@ -49,7 +48,8 @@ func (r *round) silencePostponed(now time.Time) bool {
 	return r.stage.Silence != procedure.Duty && slices.ContainsFunc(r.clock.alarms, ahead)
 }
 
-// release notes that a holder stops working on a task, and tells whether he was late. If it comes back to him he still is.
+// releaseHolder records a missed deadline when the holder stops working on a task, and reports whether the holder was late. The
+// holder stays late if the task comes back.
 func (f *caseState) release(ctx workflow.Context, t *task) bool {
 	if t.state != opened || t.unmanned || !t.late(f.now(ctx)) {
 		return false
@@ -67,7 +67,7 @@ func (f *caseState) release(ctx workflow.Context, t *task) bool {
 	return true
 }
 
-// passedOn notes who has passed on a task that was late in his post.
+// notePassedOn records that user passed on a late task that belonged to the holder as.
 func (k *clock) passedOn(user string, as procedure.Holder) {
 	if k.missedIn == nil {
 		k.missedIn = map[string]procedure.Holder{}
@@ -75,7 +75,7 @@ func (k *clock) passedOn(user string, as procedure.Holder) {
 	k.missedIn[user] = as
 }
 
-// handedTo keeps a person late who gets back by name what was late in his post.
+// inheritDelay keeps a user late who gets back by name a task that was late in the user's post.
 func (k *clock) handedTo(to procedure.Holder) {
 	if k == nil {
 		return
@@ -87,7 +87,8 @@ func (k *clock) handedTo(to procedure.Holder) {
 	}
 }
 
-// takeOver notes that a holder can act on a task from now on. It returns the task's new deadline; nil: it has not changed.
+// startHolderDeadline marks a task as manned, and gives it its own deadline if the stage's has passed. It returns that deadline,
+// or nil if nothing changed.
 func (f *caseState) takeOver(ctx workflow.Context, t *task) *procedure.Redated {
 	now := f.now(ctx)
 	t.unmanned = false
@@ -98,7 +99,7 @@ func (f *caseState) takeOver(ctx workflow.Context, t *task) *procedure.Redated {
 	if t.own == nil && (wasLate && due.Equal(t.round.clock.deadline.Due) || !f.countsOwn(ctx)) {
 		return nil
 	}
-	t.own = (&ownDeadline{due: due})
+	t.own = &ownDeadline{due: due}
 	if !wasLate {
 		t.own.due = calendar.DateOf(now).End()
 		t.own.alarm = &procedure.Alarm{At: t.own.due, Rung: procedure.RungRed}
@@ -106,28 +107,28 @@ func (f *caseState) takeOver(ctx workflow.Context, t *task) *procedure.Redated {
 	return t.deadline()
 }
 
-// resumeTask is takeOver for a holder who had the task before, and could not act on it.
+// resumeTask calls startHolderDeadline for a holder who could not act on the task until now, and records a new deadline.
 func (c Case) resumeTask(t *task) {
 	if p := c.takeOver(c.ctx, t); p != nil {
 		c.emit(c.ctx, procedure.TaskRedated, procedure.SystemEngine, "", p)
 	}
 }
 
-// deadline is the own deadline of a task, beside that of its stage.
+// ownDeadlinePayload returns the task's own deadline, with that of its stage, as an event's payload.
 func (t *task) deadline() *procedure.Redated {
 	k := t.round.clock
 	return &procedure.Redated{Task: t.id, Due: new(t.own.due), Day: calendar.DateOf(t.own.due.Add(-time.Nanosecond)).String(),
 		Overdue: &procedure.Overdue{Due: k.deadline.Due, Day: k.deadline.Day.String(), By: k.missedBy}}
 }
 
-// redated is the deadline of a task whose clock runs with new dates.
+// refreshTaskDeadline updates and returns a task's deadline after the dates of its clock have changed.
 func (f *caseState) redated(ctx workflow.Context, t *task) procedure.Redated {
 	p := procedure.Redated{Task: t.id}
 	p.Due, p.Day, _ = t.round.clock.due()
 	switch {
 	case !t.round.late(f.now(ctx)):
 		t.own, t.round.clock.missed, t.round.clock.missedBy = nil, nil, nil
-	case t.own != nil && t.own.alarm != nil && t.own.alarm.Rung == procedure.RungRed && !t.unmanned: // the pause took none of his time
+	case t.own != nil && t.own.alarm != nil && t.own.alarm.Rung == procedure.RungRed && !t.unmanned: // the pause does not use up the holder's time
 		return *f.takeOver(ctx, t)
 	case t.own != nil:
 		return *t.deadline()
@@ -135,7 +136,6 @@ func (f *caseState) redated(ctx workflow.Context, t *task) procedure.Redated {
 	return p
 }
 
-// nextOwn is the task of a round whose own alarm comes first; nil: none has one.
 func (r *round) nextOwn() *task {
 	var first *task
 	for _, t := range r.tasks {
@@ -146,7 +146,7 @@ func (r *round) nextOwn() *task {
 	return first
 }
 
-// superior returns who is told that a task is late: for a community's task its own street, whoever has it now.
+// superior returns the holder to whom a late task is escalated. For a community's task that is its street, even after a transfer.
 func (t *task) superior() *procedure.Holder {
 	if t.parent != nil {
 		return t.parent.superior()
@@ -158,7 +158,7 @@ func (t *task) superior() *procedure.Holder {
 	return t.round.superior
 }
 
-// superiorOf is task.superior for an event. Earlier programs reported all tasks of a round to one superior.
+// superiorOf is task.superior behind a version gate. Earlier releases escalated all tasks of a round to one superior.
 func (c Case) superiorOf(t *task) *procedure.Holder {
 	if t.superior() != t.round.superior && c.since("superior of each community") {
 		return t.superior()
@@ -186,8 +186,8 @@ func (c Case) ownAlarm(t *task) {
 	}
 }
 
-// reminder is what an alarm of a stage's clock means for one task; ok is false when it does not concern the task. Who waits for another
-// signer, or got the task after the deadline, gets no red card. The superior is told who had it then.
+// reminderFor returns the payload of a stage's alarm for one task, and whether the alarm concerns it. A task that is blocked or
+// arrived after the deadline gets no red card. The escalation names the holder who missed the deadline.
 func (c Case) reminder(t *task, rung procedure.Rung) (p procedure.Reminded, ok bool) {
 	p = procedure.Reminded{Task: t.id, Rung: rung}
 	if t.holder.Role == procedure.Service { // the post that follows it up is reminded and reported; the red card marks its own delay

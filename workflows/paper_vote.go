@@ -16,29 +16,26 @@ var tally *count.Activities
 type paperVote struct {
 	Case
 	counting, witnesses procedure.Stage
-	tell                func(count.Judged) // publishes what a ballot came to. Whom the notice names is added by the recorder
+	tell                func(count.Judged) // publishes a ballot's result; the recorder adds the names
 	boxes               *boxState
 	// cancelled reports whether the open ballot was taken back; nil: it never is.
 	cancelled func() bool
 }
 
-// until waits for the end of a day of the plan, or for its beginning.
 func (c paperVote) until(what, title string, moment time.Time, basis procedure.Basis) {
 	c.untilOr(what, title, moment, basis, never)
 }
 
-// untilOr is until for a wait that can lose its object.
 func (c paperVote) untilOr(what, title string, moment time.Time, basis procedure.Basis, moot func() bool) {
 	c.Await(procedure.Waiting{What: what, For: title, Court: procedure.Time, Outside: true, Until: &moment, Basis: basis}, moot)
 }
 
-// vote waits for the day, has the ballots cast then, and tells the result.
 func (c paperVote) vote(n int, kind count.Kind, day calendar.Date) procedure.Counted {
 	c.until("polling", "投票日", day.Start(), c.counting.Basis)
 	return c.cast(n, kind, day)
 }
 
-// cast opens a ballot whose day has come, and tells the result.
+// openAndCountBallot opens the n-th ballot, has it counted and announced, and returns the result.
 func (c paperVote) cast(n int, kind count.Kind, day calendar.Date) procedure.Counted {
 	c.writeActivity("准备计票单", tally.OpenBallot, nil, c.ballot(n, kind, day))
 	return c.count(n, kind, day)
@@ -62,7 +59,7 @@ func (c paperVote) count(n int, kind count.Kind, day calendar.Date) procedure.Co
 		if changed() {
 			continue
 		}
-		c.Forbid() // people have voted: nobody takes it back
+		c.Forbid() // people have voted, so the case is irrevocable
 		j := c.judge(n, kind, day)
 		if why = j.Why; why != "" {
 			continue
@@ -82,7 +79,6 @@ func (c paperVote) count(n int, kind count.Kind, day calendar.Date) procedure.Co
 	return procedure.Counted{}
 }
 
-// announce records a result and publishes it.
 func (c paperVote) announce(j count.Judged) procedure.Counted {
 	if !c.over() {
 		c.emit(c.ctx, procedure.BallotCounted, procedure.SystemEngine, "", j.Counted)
@@ -91,17 +87,13 @@ func (c paperVote) announce(j count.Judged) procedure.Counted {
 	return j.Counted
 }
 
-// judge counts a ballot.
+// computeResult runs the activity that evaluates a ballot's count sheets.
 func (c paperVote) judge(n int, kind count.Kind, day calendar.Date) (j count.Judged) {
 	c.writeActivity("计票", tally.CountBallot, &j, c.ballot(n, kind, day))
 	return j
 }
 
-// sheetsAgree refuses the end of a count while the sheet of a station is missing, or two people have read it differently.
+// checkSheetsAgree refuses to end a count while a station's sheet is missing, or its two entries differ.
 func (c paperVote) sheetsAgree(k Case, _ string, _ procedure.Answer) error {
-	var h procedure.BlockReason
-	if err := readActivity(k.ctx, "核对计票单", tally.ReadyBallot, &h, c.filing.Case); err != nil || h.Why == "" {
-		return err
-	}
-	return procedure.Errorf(procedure.Conflict, h.Code, "%s", h.Why)
+	return k.checkReady("核对计票单", tally.ReadyBallot, c.filing.Case)
 }

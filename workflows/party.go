@@ -45,7 +45,7 @@ func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 	return c.CloseWith(procedure.Outcome{State: procedure.Completed, Result: result, Mandates: &procedure.Mandates{Seats: matter.Seats, Filled: elected}})
 }
 
-// electPartyCommittee has the members meet until they have elected a committee, and tells how many sit on it.
+// electPartyCommittee has the members meet until they have elected a committee, and returns its size.
 func (c Case) electPartyCommittee(matter *party.Facts) int64 {
 	for !c.over() {
 		c.Decide(party.Assembly)

@@ -35,16 +35,15 @@ type Call struct {
 	ID       int // from 1, in the order of starting
 	Activity any // the method; nil for the others
 	Args     []any
-	Lane     string // of a Plan
+	Lane     string // the calling lane, for the activity Plan
 
-	run     func(ctx workflow.Context, result any) error // makes it in Temporal
+	run     func(ctx workflow.Context, result any) error // performs the call in Temporal
 	ctx     workflow.Context                             // of its caller
 	barrier int64                                        // the last event that is recorded before it is made
 	started bool
 	result  *Move
 }
 
-// signal returns what a call sends, if it is a signal.
 func (c *Call) signal() (Outgoing, bool) {
 	if c.Activity != nil || len(c.Args) == 0 {
 		return Outgoing{}, false
@@ -62,7 +61,7 @@ type Outgoing struct {
 type Timer struct {
 	Lane  string
 	Until time.Time
-	// Watches: the lane is beside the case's own, as that of Watch is. It may go on without an event.
+	// Watches is set on a detached lane, such as that of Watch, which may go on without emitting an event.
 	Watches bool
 
 	why   string
@@ -76,8 +75,8 @@ func Play(ctx workflow.Context, carry Func, filing procedure.Filing, start time.
 	return errors.Join(p.err, p.failure)
 }
 
-// player stands between a workflow and Temporal: always in a journalled case, and in any other while a script is played. Its methods that
-// a case calls accept a nil receiver, which is what every other workflow has.
+// player mediates between a workflow and Temporal: always in a journalled case, and otherwise while a script is played. Other
+// workflows have a nil player, which the methods that a case calls accept.
 type player struct {
 	source  Source   // nil in a journalled case
 	journal *journal // nil in any other
@@ -105,12 +104,12 @@ func playerOf(ctx workflow.Context) *player {
 	return p
 }
 
+// isPlaying reports whether the case gets its inputs as moves, not directly from Temporal.
 func (p *player) playing() bool { return p != nil && !p.live }
 
-// replays reports whether the case repeats what has happened in an earlier run.
 func (p *player) replays() bool { return p.playing() && (p.journal == nil || p.journal.replaying) }
 
-// moving reports whether the case runs on a move, whose time is then that of the case.
+// isApplyingMove reports whether the case is running on a move, whose time is then the case's time.
 func (p *player) moving() bool { return p.playing() && (p.journal == nil || p.journal.applying) }
 
 func (p *player) step() {
@@ -123,7 +122,6 @@ func newPlayer() *player {
 	return &player{inboxes: map[string][]json.RawMessage{}, old: map[string]bool{}}
 }
 
-// begin starts the workflow of the case.
 func (p *player) begin(ctx workflow.Context, carry Func, filing procedure.Filing) {
 	workflow.Go(ctx, func(ctx workflow.Context) {
 		p.outcome, p.failure = carry(ctx, filing)
@@ -212,7 +210,7 @@ func (p *player) goLive(ctx workflow.Context) {
 	p.kase.acceptCommands(ctx)
 }
 
-// call makes a call. A played workflow gets its result as a move.
+// makeCall runs c in Temporal or, in a played workflow, waits for the move with its result.
 func (p *player) call(ctx workflow.Context, c *Call, result any) error {
 	if !p.playing() {
 		return c.run(ctx, result)
@@ -244,7 +242,7 @@ func (p *player) call(ctx workflow.Context, c *Call, result any) error {
 	return json.Unmarshal(c.result.Value, result)
 }
 
-// sleep blocks until wake holds, the script ends, or it fires the lane's timer, which it reports.
+// sleep blocks until wake is true, the script ends or a move fires the lane's timer. It reports whether the timer fired.
 func (p *player) sleep(ctx workflow.Context, l *lane, until time.Time, why string, wake func() bool) (fired bool, err error) {
 	t := &Timer{Lane: l.name, Until: until, Watches: !l.under(p.kase.lane), why: why}
 	p.blocked.Timers = append(p.blocked.Timers, t)

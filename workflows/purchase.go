@@ -60,26 +60,25 @@ type purchaseCase struct {
 	*progress
 }
 
-// progress is how far a purchase has come, as remedies see it.
+// purchaseProgress is how far a purchase has come, which decides what a remedy (质疑, 投诉) can change.
 type progress struct {
-	public  calendar.Date   // on which the intention was published
+	public  calendar.Date   // the day on which the intention was published
 	signing bool            // the result is known: a 质疑 can hold it from here on
-	serving bool            // the service has begun: whoever was wronged is paid, and nothing is undone
-	heard   map[string]bool // remedies whose result has been followed
+	serving bool            // the service has begun: a remedy leads to compensation, and nothing is undone
+	heard   map[string]bool // by case number
 	// depositHeld: the supplier of a cancelled contract still has its deposit to get back.
 	depositHeld bool
 	// depositsDue: deposits of this round are held, and no task has been opened for their return.
 	depositsDue bool
-	publisher   procedure.Actor // of the notice of this round
+	publisher   procedure.Actor // who published the notice of this round
 }
 
-// on is the branch's view of the same purchase.
+// onLane returns the same purchase for use on k's lane.
 func (c purchaseCase) on(k Case) purchaseCase {
 	c.Case = k
 	return c
 }
 
-// hear puts the need on display, and asks the communities that will be served.
 func (c purchaseCase) hear() {
 	const title = "需求征求意见"
 	span := procedure.Span{Figure: "opinions", Unit: calendar.Day}
@@ -91,7 +90,7 @@ func (c purchaseCase) hear() {
 		func(k Case) { k.Decide(purchase.Voices) })
 }
 
-// review settles the need, its money and its contract, and publishes the intention. Whoever finds a fault sends it back.
+// reviewPurchase has the need, the funding and the contract reviewed, and the intention published. A reviewer can return it.
 func (c purchaseCase) review() procedure.Answer {
 	steps := []Step{One(purchase.Need), One(purchase.Funding), One(purchase.Counsel)}
 	if purchase.Lawful(c.matter.Channel) && !c.matter.Urgent {
@@ -107,13 +106,14 @@ func (c purchaseCase) review() procedure.Answer {
 	return c.Chain(append(steps, One(purchase.General), One(purchase.Focused))...)
 }
 
-// buy goes from the notice to the end of the service. When it comes to nothing people decide how to go on. With lots it ends at the notice.
+// runTender runs one round from the notice to the end of the service, and reports whether it succeeded. A purchase with lots
+// returns after the notice.
 func (c purchaseCase) buy() bool {
 	c.signing = false
 	if c.asked() != nil && c.since("a ruling between rounds") { // it was about the round that has ended
 		c.follow()
 	}
-	defer c.follow() // what a remedy has asked for has happened
+	defer c.follow() // the end of this round satisfies any pending ruling
 	c.publisher = procedure.Actor{}
 	c.invite()
 	if c.matter.Lots > 0 {
@@ -150,7 +150,6 @@ func (c purchaseCase) restart() (answer procedure.Answer) {
 
 const depositsOfEveryRound = "deposits are returned in every round"
 
-// latest is a day of the plan, or today when that has passed.
 func (c purchaseCase) latest(d calendar.Date) calendar.Date {
 	if today := c.day(); d.Before(today) {
 		return today
@@ -182,8 +181,8 @@ func (c purchaseCase) invite() {
 	}
 }
 
-// offers lets the time for offers pass. A change of the documents may postpone its end; a 单一来源 has objections instead, and one that is
-// upheld ends it.
+// awaitOffers waits until offers close, which a change of the documents may postpone. A 单一来源 first has a period for objections;
+// it returns false if one is upheld.
 func (c purchaseCase) offers() bool {
 	single := c.matter.Channel == rules.SoleSource
 	if single {
@@ -205,8 +204,8 @@ func (c purchaseCase) offers() bool {
 	return true
 }
 
-// receive lets the time for offers pass. closing returns its last day and its end, and wait waits for that end, or until it has moved: a change
-// of the documents may postpone it. Without a stage for changes there are none.
+// awaitClosing waits for the end of a submission period while the stage change, unless it is zero, can postpone it. closing
+// returns the last day and the end, wait blocks until the end or a move, and changed runs after each published change.
 func (c Case) receive(change procedure.Stage, closing func() (calendar.Date, time.Time), wait func(k Case, end time.Time, moved func() bool), changed func(k Case)) {
 	day := func() calendar.Date { d, _ := closing(); return d }
 	end := func() time.Time { _, t := closing(); return t }
@@ -225,13 +224,14 @@ func (c Case) receive(change procedure.Stage, closing func() (calendar.Date, tim
 	})
 }
 
-// award decides for one of the ranked suppliers, and signs with him. The head's silence lets the order of the evaluation stand.
+// awardAndSign awards the contract to the supplier at a place of the ranking, and reports whether the contract stands. If the
+// head does not answer, the order of the evaluation applies.
 func (c purchaseCase) award(place int) (signed bool) {
 	if c.take(purchase.Award, About(fmt.Sprintf(purchase.CandidateSubject, place))) == purchase.Next || c.take(purchase.Notice) != procedure.Publish {
 		return false
 	}
 	c.post(fmt.Sprintf("%s-%d", purchase.PaperResult, place))
-	c.Forbid() // the supplier has been told: from here on the street is bound
+	c.Forbid() // the supplier has been notified, which binds the street
 	c.signing = true
 	if c.matter.Lot > 0 {
 		c.Demand(purchase.Awarded)

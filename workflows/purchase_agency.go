@@ -5,7 +5,7 @@ import (
 	"gongzhi/procedure/purchase"
 )
 
-// agent returns the agency's person if a stage that opens now is entrusted to him, and nil otherwise.
+// agentFor returns the agency's person if a stage that opens now is entrusted to the agency, or nil.
 func (c purchaseCase) agent(s procedure.Stage) *procedure.Holder {
 	m := c.matter.Mandate
 	if m == nil || !purchase.Entrusted(s.Name) || m.Until.Before(c.day()) {

@@ -16,7 +16,7 @@ func (c purchaseCase) publishCorrections() {
 	})
 }
 
-// rectify has refused items mended. A correction that leaves none ends the asking.
+// rectify has the refused items reworked. It ends early on a termination, or a correction that leaves none refused.
 func (c purchaseCase) rectify(part Option) {
 	moot := func() bool { return c.terminated() || c.matter.Refused == 0 }
 	for !moot() && c.released() {

@@ -19,12 +19,12 @@ func (c purchaseCase) beginAsLot() {
 	}
 }
 
-// repeats reports whether the last answer with a form was a repeated one of the parent.
+// isRepeatingParent reports whether this lot's last answer with a form was repeated from its parent.
 func (c purchaseCase) repeats() bool {
 	return c.matter.Lot > 0 && purchase.IsRepeated(c.asOf.Command, c.filing.Parent)
 }
 
-// divide opens the lots of a purchase whose notice is out, takes corrections until offers close, and ends when the lots have.
+// runLots opens the lots of a published purchase, takes corrections until offers close, and ends when all lots have.
 func (c purchaseCase) divide() (procedure.Outcome, error) {
 	var opened, closed, awarded bool
 	c.OnDemand(purchase.Awarded, func(string) { awarded = true })
@@ -63,14 +63,14 @@ func (c purchaseCase) lotsOutcome() (procedure.CaseState, string) {
 	return purchase.LotsOutcome(outcomes)
 }
 
-// lot is the case of lot n, from 1; nil: it has none.
+// findLot returns the case of lot n, from 1, or nil.
 func (c purchaseCase) lot(n int) *procedure.Child { return c.child(fmt.Sprintf(purchase.LotKey, n)) }
 
 func isRunningLot(child *procedure.Child) bool {
 	return child.Kind == purchase.Kind && child.Outcome == nil
 }
 
-// passToLots has every lot repeat the last answer. The buyer is told of those that do not, and tries again or leaves them.
+// passToLots has every lot repeat the last answer. If some refuse, the buyer is asked to retry or to skip them.
 func (c purchaseCase) passToLots(stage procedure.Stage, by procedure.Actor) {
 	var left []int
 	for n := 1; n <= c.matter.Lots; n++ {
@@ -106,7 +106,7 @@ func (c purchaseCase) passToLot(n int, stage procedure.Stage, by procedure.Actor
 	return c.Repeat(lot, stage, by)
 }
 
-// applicant is in whose name a child is filed: the clerk who has just answered, or else the one who filed this case.
+// childApplicant returns in whose name a child is filed: the clerk who has just answered, or else this case's applicant.
 func (c purchaseCase) applicant(answerer procedure.Actor) procedure.Actor {
 	if answerer.Role == c.filing.Initiator.Role && answerer.For == "" {
 		return answerer
@@ -114,7 +114,7 @@ func (c purchaseCase) applicant(answerer procedure.Actor) procedure.Actor {
 	return c.filing.Initiator
 }
 
-// forwardRemedies passes on to every lot what the remedies about the whole project tell this case: that they hold it, and how they end.
+// forwardRemedies signals to every running lot the holds and outcomes of remedies against the whole purchase.
 func (c purchaseCase) forwardRemedies(ended func() bool) {
 	type state struct{ holds, ended bool }
 	told := map[[2]string]state{}

@@ -8,7 +8,7 @@ import (
 	"gongzhi/rules"
 )
 
-// post publishes a notice. While suppliers have an invitation or an award, an early end of the case is announced to them.
+// postNotice publishes a notice. While an invitation or an award stands, it also sets the notice for an early end.
 func (c purchaseCase) post(what string) {
 	if c.over() {
 		return
@@ -20,14 +20,13 @@ func (c purchaseCase) post(what string) {
 	c.Post(paper)
 	switch kind, _, _ := strings.Cut(what, "-"); kind {
 	case purchase.PaperStart, purchase.PaperResult:
-		void := c.matter.Paper(purchase.PaperVoid)
-		c.abortNotice = &void
+		c.abortNotice = new(c.matter.Paper(purchase.PaperVoid))
 	case purchase.PaperVoid:
 		c.abortNotice = nil
 	}
 }
 
-// remindOfDeposits tells the buyer and the head by when the deposits of a purchase that ends early are to be returned. A closed case has no
+// remindOfDeposits notifies the buyer and the head by when the deposits must be returned after an early end. A closed case has no
 // tasks, so they get a copy, which stays unread until they open it.
 func (c purchaseCase) remindOfDeposits() {
 	held := c.abortNotice != nil && c.matter.Deposit && c.matter.Channel != rules.SoleSource && c.matter.Lots == 0

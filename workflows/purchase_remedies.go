@@ -9,7 +9,7 @@ import (
 	"gongzhi/procedure/purchase/remedy"
 )
 
-// remedyCase is a letter of a supplier about a purchase.
+// remedyCase is a supplier's inquiry, challenge or complaint about a purchase.
 type remedyCase struct {
 	Case
 	matter remedy.Facts
@@ -21,7 +21,7 @@ func openRemedy(ctx workflow.Context, def procedure.Procedure, filing procedure.
 	return remedyCase{k, matter}, err
 }
 
-// counted is the last day of a stage that counts from the day on which the letter came.
+// dueFromReceipt counts a stage's period from the day on which the supplier's letter was received.
 func (c remedyCase) counted(s procedure.Stage) Option {
 	if c.over() {
 		return DueOn(calendar.Date{})
@@ -62,7 +62,7 @@ func PurchaseChallenge(ctx workflow.Context, filing procedure.Filing) (procedure
 	return c.rule("质疑", c.Decide(remedy.Answer, c.counted(remedy.Answer)))
 }
 
-// rule closes the case with what was decided, and with what that means for the purchase.
+// closeWithRuling closes the case with the decision, and sets what it demands of the purchase.
 func (c remedyCase) rule(what string, a procedure.Answer) (procedure.Outcome, error) {
 	switch a {
 	case procedure.Abandon:
@@ -117,7 +117,7 @@ func PurchaseComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 	return c.rule("投诉", decision)
 }
 
-// refuse has the supplier told in writing that his 投诉 is not taken up.
+// closeAsRefused has the supplier notified in writing that the 投诉 is not accepted, and closes the case.
 func (c remedyCase) refuse(result string) (procedure.Outcome, error) {
 	if c.since("told of a refusal") {
 		c.Decide(remedy.Refusal)

@@ -7,7 +7,7 @@ import (
 	"gongzhi/procedure/purchase"
 )
 
-// carryOutAndRenew is carryOut with the question of a renewal (续签) beside it, where the notice has announced one.
+// serveAndOfferRenewal runs acceptAndPayParts, in parallel with offerRenewal if the notice announced a renewal (续签).
 func (c purchaseCase) carryOutAndRenew() {
 	if c.matter.RenewsAfter.IsZero() {
 		c.carryOut()
@@ -52,7 +52,6 @@ func (c purchaseCase) offerRenewal(served func() bool) {
 	}
 }
 
-// renew takes a later year of a service from its budget to the archive.
 func (c purchaseCase) renew() (procedure.Outcome, error) {
 	c.OnDemand(purchase.Declined, func(previous string) {
 		if !c.sealed {

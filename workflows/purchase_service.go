@@ -2,6 +2,7 @@ package workflows
 
 import (
 	"fmt"
+	"slices"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
@@ -43,7 +44,6 @@ func (c purchaseCase) performContract() bool {
 	return stands()
 }
 
-// terminated reports whether the contract was ended early.
 func (c purchaseCase) terminated() bool { return c.Amendments(purchase.Termination) > 0 }
 
 // runService takes a purchase from the first day of service to the evaluation of its performance.
@@ -65,7 +65,7 @@ func (c purchaseCase) finish() (procedure.Outcome, error) {
 	return c.Close(procedure.Completed, fmt.Sprintf("服务已完成，分 %d 期验收并支付，档案已归档", len(c.matter.Parts)))
 }
 
-// carryOut accepts and pays the service part by part, until the contract is terminated. What those who are served say comes first.
+// acceptAndPayParts has each part of the service appraised by its users, accepted and paid, unless the contract is terminated.
 func (c purchaseCase) carryOut() {
 	c.serving = true
 	if c.terminated() {
@@ -90,18 +90,17 @@ func (c purchaseCase) carryOut() {
 	}
 }
 
-// perform is take for a step of the service: a termination ends the asking.
+// decideUnlessTerminated is decideUnlessOverruled, and also returns NoAnswer if the contract is terminated.
 func (c purchaseCase) perform(s procedure.Stage, opts ...Option) procedure.Answer {
 	for !c.terminated() && c.released() {
-		if a := c.Decide(s, append(opts[:len(opts):len(opts)], Until(func() bool { return c.troubled() || c.terminated() }))...); a != procedure.NoAnswer {
+		if a := c.Decide(s, append(slices.Clip(opts), Until(func() bool { return c.troubled() || c.terminated() }))...); a != procedure.NoAnswer {
 			return a
 		}
 	}
 	return procedure.NoAnswer
 }
 
-// windUp has a termination published and reported, and its money settled, within periods that count from its day. It does nothing
-// if there is none.
+// settleTermination has a termination, if any, published, reported and its money settled, in periods that count from its day.
 func (c purchaseCase) windUp() {
 	if !c.terminated() {
 		return

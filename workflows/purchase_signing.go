@@ -1,6 +1,7 @@
 package workflows
 
 import (
+	"slices"
 	"time"
 
 	"gongzhi/calendar"
@@ -8,8 +9,8 @@ import (
 	"gongzhi/procedure/purchase"
 )
 
-// sign waits until nobody can challenge the result any more, and has the contract signed, published and filed. The purchase is made when the
-// service begins: until then an upheld remedy cancels the contract.
+// signContract waits out the period for challenges, has the contract signed and performs it. It returns false if it is not
+// signed, or an upheld remedy cancels it before the service begins.
 func (c purchaseCase) sign(period *clock) bool {
 	if purchase.Lawful(c.matter.Channel) {
 		c.pass("challenge", "质疑期届满", c.challengeEnds(), purchase.Protests, nil)
@@ -27,7 +28,7 @@ func (c purchaseCase) sign(period *clock) bool {
 	return c.performContract()
 }
 
-// afterSigning makes a duty that follows the signing due by the day on the paper.
+// dueFromSigning counts the period of a duty from the date written on the contract.
 func (c purchaseCase) afterSigning(s procedure.Stage) []Option {
 	signed := c.matter.SignedOn
 	if signed.IsZero() || !signed.Before(c.day()) || !c.since("duties count from the day on the paper") {
@@ -46,7 +47,7 @@ func (c purchaseCase) countedFrom(day calendar.Date, s procedure.Stage) []Option
 	return []Option{DueOn(c.latest(c.daysFrom(day.Start(), s.Title, period).Day))}
 }
 
-// challengeEnds is the end of the last day on which a supplier can challenge the result: it is counted from the end of the notice.
+// challengeDeadline returns the end of the period for challenging the result, which counts from the end of the notice.
 func (c purchaseCase) challengeEnds() time.Time {
 	if c.over() {
 		return time.Time{}
@@ -59,17 +60,18 @@ func (c purchaseCase) challengeEnds() time.Time {
 	return c.daysFrom(notice.Day.Start(), "对采购结果的质疑", days("challenge")).Due
 }
 
-// take asks for a step. While a remedy holds the purchase nobody takes it, and one that asks for something else ends the asking.
+// decideUnlessOverruled runs a stage and returns its answer. It waits while a remedy holds the purchase, and returns NoAnswer if
+// a ruling sends the purchase back.
 func (c purchaseCase) take(s procedure.Stage, opts ...Option) procedure.Answer {
 	for c.released() {
-		if a := c.Decide(s, append(opts[:len(opts):len(opts)], Until(c.troubled))...); a != procedure.NoAnswer {
+		if a := c.Decide(s, append(slices.Clip(opts), Until(c.troubled))...); a != procedure.NoAnswer {
 			return a
 		}
 	}
 	return procedure.NoAnswer
 }
 
-// pass waits for a moment, unless a remedy asks for something else before, or there is another one.
+// awaitUnlessOverruled waits until moment. It returns early if a ruling sends the purchase back, or moved (optional) is true.
 func (c purchaseCase) pass(what, title string, moment time.Time, basis procedure.Basis, moved func() bool) {
 	other := func() bool { return moved != nil && moved() }
 	for c.released() && !other() && moment.After(c.now(c.ctx)) {
@@ -78,7 +80,6 @@ func (c purchaseCase) pass(what, title string, moment time.Time, basis procedure
 	}
 }
 
-// segment of the stage bar in which the purchase waits.
 func (c purchaseCase) segment() string {
 	switch {
 	case c.serving:
@@ -89,9 +90,10 @@ func (c purchaseCase) segment() string {
 	return purchase.Opening.Segment
 }
 
+// isInterrupted reports whether a remedy holds the purchase or a ruling is pending.
 func (c purchaseCase) troubled() bool { return c.held() != nil || c.asked() != nil }
 
-// held is the remedy for which the purchase is on hold. A 质疑 holds the signing and what follows, a 投诉 everything.
+// holdingRemedy returns the remedy that holds the purchase, or nil. A 质疑 holds the signing and later steps, a 投诉 all.
 func (c purchaseCase) held() *procedure.Child {
 	for _, child := range c.children {
 		if child.Holds && child.Outcome == nil && (c.signing || child.Kind == purchase.Complaint) {
@@ -101,7 +103,8 @@ func (c purchaseCase) held() *procedure.Child {
 	return nil
 }
 
-// released waits until no remedy holds the purchase, and tells whether it goes on as it was. The days that are left for signing stay left.
+// awaitRemedies waits, with the signing clock paused, until no remedy holds the purchase. It reports whether the purchase goes on
+// unchanged.
 func (c purchaseCase) released() bool {
 	held := c.held()
 	if held == nil || c.over() {
@@ -118,8 +121,8 @@ func (c purchaseCase) released() bool {
 	return !c.over() && c.asked() == nil
 }
 
-// asked is a remedy whose result asks for something that has not happened yet. Once the service has begun nothing is undone: whoever was
-// wronged is paid.
+// pendingRuling returns a remedy whose ruling has not been applied yet, or nil. Once the service has begun there is none: the
+// injured supplier is compensated instead.
 func (c purchaseCase) asked() *procedure.Child {
 	for _, child := range c.children {
 		if !c.serving && child.Outcome != nil && child.Outcome.Asks != procedure.NoAnswer && !c.heard[child.Case] {
@@ -129,7 +132,7 @@ func (c purchaseCase) asked() *procedure.Child {
 	return nil
 }
 
-// follow tells what the remedies have asked for, and takes it for done: that all starts anew outweighs that the next supplier follows.
+// takeRulings marks the pending rulings as applied and returns what they demand. Anew takes precedence over Next.
 func (c purchaseCase) follow() (asks procedure.Answer) {
 	for child := c.asked(); child != nil; child = c.asked() {
 		c.heard[child.Case] = true

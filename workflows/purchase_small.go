@@ -71,8 +71,7 @@ func (c smallCase) approve(stages []procedure.Stage, display bool, paper string)
 	}
 	c.Approve()
 	if display && !c.over() {
-		void := c.matter.Termination()
-		c.abortNotice = &void
+		c.abortNotice = new(c.matter.Termination())
 		c.Show(c.matter.Paper(paper, c.lastDay(small.DisplayTitle, small.DisplayPeriod)), small.DisplayPeriod, small.DisplayBasis)
 		c.AwaitDisplay(paper, small.DisplayTitle, small.DisplayPeriod, small.DisplayBasis)
 	}
@@ -117,7 +116,7 @@ func (c smallCase) acceptAndPay() procedure.Answer {
 	}
 }
 
-// countedFrom makes a stage's period run from a day. One that is over by now ends today.
+// dueCountedFrom counts a stage's period from a day. A period that has already passed ends today.
 func (c smallCase) countedFrom(day calendar.Date, s procedure.Stage) []Option {
 	if c.over() {
 		return nil

@@ -7,7 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// votes are the count of a round that passes by a quorum. Each seat has one vote, whoever holds its task by now. Added signers have none.
+// voteCount is the count of a round that passes by a quorum. Each seat has one vote, even after a transfer. Added signers have
+// none.
 type votes struct {
 	seats, needed, yes, no int64
 }
@@ -34,23 +35,21 @@ func (r *round) votes() votes {
 	return v
 }
 
-// short reports whether too few are asked for the quorum to be reached.
 func (v votes) short() bool { return v.seats < v.needed }
 
 func (v votes) passed() bool { return v.yes >= v.needed }
 
 func (v votes) failed() bool { return !v.short() && v.seats-v.no < v.needed }
 
-// counted reports whether the answers of the round are counted against a quorum.
 func (r *round) counted() bool { return r.stage.Sign == procedure.ByQuorum }
 
-// certain reports whether no further answer can change the result of a counted round.
+// isResultCertain reports whether no further answer can change the result of a round with a quorum.
 func (r *round) certain() bool {
 	v := r.votes()
 	return v.passed() || v.failed()
 }
 
-// concludeCount sets the answer of a counted round. Silence is neither consent nor refusal.
+// concludeCount sets the answer of a round with a quorum. Silence is neither consent nor refusal.
 func (r *round) concludeCount() {
 	v := r.votes()
 	switch {
@@ -68,7 +67,7 @@ func (r *round) concludeCount() {
 	r.text = fmt.Sprintf("共 %d 票，须 %d 票同意：同意 %d，不同意 %d", v.seats, v.needed, v.yes, v.no)
 }
 
-// awaitVoters opens a task for the missing post while a counted round has too few seats. It is an incident until more are appointed.
+// openMissingSeat opens a vacant task while a round has too few seats for its quorum. It is an incident until more are appointed.
 func (c Case) awaitVoters(r *round, command string) {
 	if r.counted() && r.votes().short() && !slices.ContainsFunc(r.tasks, func(t *task) bool { return t.live() && t.holder.Missing() }) {
 		c.seat(r, assignment{Holder: procedure.NoPost(c.filing.District, r.stage.Seat.Role), Vacant: true}, command)

@@ -34,7 +34,7 @@ func (c Case) receiveCalendar(ctx workflow.Context) {
 	}
 }
 
-// confirm is what the signal of 2805cae asked for, and what histories with one replay: it records also a day that stays.
+// recomputeLegacyClock handles a calendar signal without a version, as commit 2805cae sent it. It records even an unchanged day.
 func (c Case) confirm(k *clock) {
 	r := k.reminds
 	r.Reckon = &activities.DeadlineInput{Anchor: k.deadline.Anchor, Rule: k.deadline.Rule, Pauses: k.pauses}
@@ -42,19 +42,12 @@ func (c Case) confirm(k *clock) {
 		r.Reckon = &activities.DeadlineInput{Anchor: k.deadline.Anchor, On: k.deadline.Day}
 	}
 	p, ok := c.plan(r, k.title+"：按新的放假安排重算")
-	if !ok || k.stopped || k.paused() || c.over() {
-		return
+	if ok && !k.stopped && !k.paused() && !c.over() {
+		c.lengthen(k, p, procedure.SystemSchedule, "")
 	}
-	was := k.deadline.Day.String()
-	k.deadline, k.alarms = *p.Deadline, p.Alarms
-	k.version++
-	c.emit(c.ctx, procedure.ClockRedated, procedure.SystemSchedule, "", procedure.Clocked{
-		Clock: k.name, Title: k.title, Basis: k.basis, Deadline: k.deadline, Was: was})
-	c.redate(c.ctx, k, false)
 }
 
-// recalendar computes a running deadline by the calendar in force, and tells whether its day has moved. Only then it is recorded. A day
-// that was announced, or that the matter itself names, stays.
+// recomputeClock recomputes a deadline by the current calendar, and records and reports whether its day moved. A fixed day stays.
 func (c Case) recalendar(k *clock, by procedure.Actor, command string) (moved bool, err error) {
 	if k.fixed {
 		return false, nil
@@ -86,7 +79,7 @@ func (c Case) recalendar(k *clock, by procedure.Actor, command string) (moved bo
 	return true, nil
 }
 
-// redateAll computes every running deadline of the case by the calendar in force: an administrator has decided it.
+// redateAll applies ActRedate: it recomputes every running deadline of the case by the current calendar.
 func (c Case) redateAll(cmd procedure.Command) error {
 	moved := false
 	for _, k := range slices.Clone(c.clocks) {

@@ -48,7 +48,7 @@ type recallCase struct {
 	matter *recall.Facts
 }
 
-// check has the street verify the petition. A base that no roll confirms is accepted only with a reason.
+// verifyPetition has the street verify the petition. A number of voters that no roll confirms is accepted only with a reason.
 func (c recallCase) check() procedure.Answer {
 	if c.matter.Unconfirmed == 0 {
 		return c.Decide(recall.Check)
@@ -57,7 +57,8 @@ func (c recallCase) check() procedure.Answer {
 		About(fmt.Sprintf("联名的全体人数 %d 人没有选民名单可以印证，请核实", c.matter.Unconfirmed)))
 }
 
-// call has the vote called by the committee, or by the street when the committee lets the time pass or its own chair is concerned.
+// callVote has the committee call the vote, or the street if the committee is late or its chair is concerned. It reports whether
+// the street did.
 func (c recallCase) call() (street bool) {
 	if !c.matter.Chief && c.Decide(recall.Call, DueOn(c.matter.CallBy)) == procedure.Submit {
 		return false
@@ -70,7 +71,7 @@ func (c recallCase) call() (street bool) {
 	return true
 }
 
-// hold has people vote, and vote again while more ballots come back than were given out: again publishes the day.
+// holdVote holds the vote, and repeats it while more ballot papers come back than were issued. again publishes the new day.
 func (c recallCase) hold(again func()) procedure.Counted {
 	t := c.vote(1, count.Recall, c.matter.Day)
 	for n := 2; t.Next == rules.NextAnew; n++ {

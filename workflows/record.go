@@ -63,8 +63,8 @@ func (f *caseState) record(ctx workflow.Context) {
 	}
 }
 
-// nextBatch returns the events to write next. It leaves out those that replies have carried, and reports so, unless the recorder has missed
-// them.
+// nextBatch returns the events to write next. Unless missing is set, it skips those that replies have carried, and reserve
+// reports that.
 func (f *caseState) nextBatch(missing bool) (batch []procedure.Event, reserve bool) {
 	batch = f.pending[:min(len(f.pending), batchSize)]
 	carried := f.safe - f.recorded
@@ -87,10 +87,9 @@ func (f *caseState) writeBatch(ctx workflow.Context, batch []procedure.Event, re
 	return missing, err
 }
 
-// runNothing stands for a call that has nothing to do in Temporal.
 func runNothing(workflow.Context, any) error { return nil }
 
-// known forgets the events up to a sequence number that is on record.
+// markRecorded drops the pending events up to seq, which are known to be recorded.
 func (f *caseState) known(seq int64) {
 	if seq <= f.recorded || seq > f.seq {
 		return

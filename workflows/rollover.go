@@ -90,7 +90,6 @@ func (f *caseState) saveCommon() procedure.Resume {
 	return r
 }
 
-// latest picks the commands that may still be repeated.
 func (f *caseState) latest() map[string]procedure.Receipt {
 	out := map[string]procedure.Receipt{}
 	for _, id := range f.sent[max(0, len(f.sent)-remembered):] {
@@ -99,7 +98,6 @@ func (f *caseState) latest() map[string]procedure.Receipt {
 	return out
 }
 
-// restore restores the state that the previous run passed on.
 func (f *caseState) restore(r procedure.Resume) {
 	f.seq, f.recorded, f.safe, f.executing, f.complaints = r.Seq, r.Seq, r.Seq, r.Executing, r.Complaints
 	f.state, f.approved, f.published = procedure.Executing, true, r.Published

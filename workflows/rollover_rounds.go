@@ -24,7 +24,7 @@ type resumableRound struct {
 	done     bool   // the lane waits for no further round
 }
 
-// track is the option that keeps round up to date.
+// track returns the option that stores each new round in r.
 func (r *resumableRound) track() Option { return func(a *asking) { a.round = &r.round } }
 
 // betweenRounds reports whether the lane has yet to act on an answer, or to open its next round. It cannot be saved until it has.

@@ -16,10 +16,10 @@ type searchAttributes struct {
 	due             string
 }
 
-// maxListed bytes keep a list below the engine's 2 KiB for a search attribute, with its quotes and commas.
+// maxListed is the size limit of a list in bytes, with quotes and commas. Temporal allows 2 KiB for a search attribute.
 const maxListed = 1500
 
-// index is upsertIndex for a case that is not played.
+// updateSearchIndex calls upsertIndex unless the case is played, in which case its driver does.
 func (f *caseState) index(ctx workflow.Context) {
 	if !f.player.playing() {
 		f.upsertIndex(ctx)
@@ -54,6 +54,7 @@ func (f *caseState) upsertIndex(ctx workflow.Context) {
 		temporal.NewSearchAttributeKeyKeywordList(procedure.SearchStages).ValueSet(now.stages))
 }
 
+// limitKeywords sorts and deduplicates a list, and cuts it to maxListed bytes.
 func keywords(all []string) []string {
 	slices.Sort(all)
 	all, size := slices.Compact(all), 0

@@ -11,7 +11,6 @@ import (
 // assignment is a place in a stage: who holds it, and what prevents them from acting.
 type assignment = procedure.Assignment
 
-// assignments returns the places that a plan gives out.
 func assignments(p activities.Plan) []assignment {
 	list := make([]assignment, len(p.Holders))
 	for i, h := range p.Holders {
@@ -23,7 +22,8 @@ func assignments(p activities.Plan) []assignment {
 	return list
 }
 
-// excludesApplicant goes by the stage as the procedure declares it, as the server does: a case may ask it of another post.
+// excludesApplicant reports whether the applicant is recused from a stage. Like the server, it uses the stage as declared,
+// although a case may assign it to another post.
 func (c Case) excludesApplicant(asked procedure.Stage) bool {
 	if declared, known := c.def.Stage(asked.Name); known {
 		asked = declared
@@ -41,7 +41,7 @@ func (c Case) seats(r *round, p activities.Plan, a asking) {
 			r.tasks = append(r.tasks, kept)
 		case r.stage.Sign == procedure.InTurn && len(r.tasks) > 0:
 			r.waiting = append(r.waiting, s)
-		case a.undone != nil && a.undone.seat == s.Holder: // he may have got the task from somebody else
+		case a.undone != nil && a.undone.seat == s.Holder: // the task may have been transferred, so reuse its holder
 			c.issue(c.ctx, &task{round: r, seat: s.Holder, post: a.undone.post, holder: a.undone.holder}, procedure.SystemEngine, "")
 		default:
 			c.seat(r, s, "")
@@ -66,7 +66,6 @@ func (c Case) seat(r *round, s assignment, command string) {
 	}
 }
 
-// unman records that nobody can act on a task.
 func (c Case) unman(t *task, recused *procedure.Recused, command string) {
 	p := procedure.Tasked{Task: t.id, Recused: recused != nil}
 	switch h := t.holder; {
@@ -90,7 +89,7 @@ func (t *task) awaitsPosts() bool {
 	return t.holder.Missing() && (t.live() || t.cause == procedure.DropSeated)
 }
 
-// unseated are those of some places that a round does not have yet.
+// newAssignments returns those of places that the round has neither a task nor a queued turn for.
 func (r *round) unseated(places []assignment) []assignment {
 	return slices.DeleteFunc(slices.Clone(places), func(s assignment) bool {
 		return slices.ContainsFunc(r.waiting, func(o assignment) bool { return o.Holder.Same(s.Holder) }) ||
@@ -98,7 +97,7 @@ func (r *round) unseated(places []assignment) []assignment {
 	})
 }
 
-// mayReseat refuses a change of seats that the case has overtaken. The server decides such changes from the rows, which may lag.
+// checkReseat refuses an ActReseat that is out of date. The server derives these commands from projections, which may lag.
 func (c Case) mayReseat(cmd procedure.Command) error {
 	switch t := c.tasks[cmd.Task]; {
 	case c.over():
@@ -112,7 +111,7 @@ func (c Case) mayReseat(cmd procedure.Command) error {
 	return procedure.Errorf(procedure.Conflict, "seat.stale", "这件待办已经有了变化，不必调整办理人。")
 }
 
-// reseat takes up a change among the people: a post was filled or left, or its holders became parties.
+// reseat applies a change of staff to a task: its post was filled or vacated, or its holders became parties to the case.
 func (c Case) reseat(cmd procedure.Command) {
 	t := c.tasks[cmd.Task]
 	if t.awaitsPosts() {

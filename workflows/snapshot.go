@@ -28,7 +28,7 @@ func (c Case) snapshot(cmd procedure.Command) procedure.Snapshot {
 		d.Still = &procedure.Suspension{Since: *c.suspended}
 	}
 	switch t := c.tasks[cmd.Task]; {
-	case cmd.Action == procedure.ActAmend: // an agent's right follows from the task that he holds
+	case cmd.Action == procedure.ActAmend: // an agent's right depends on the agent's open tasks
 		for _, open := range c.open() {
 			d.Tasks = append(d.Tasks, open.snapshot(c.caseState))
 		}
@@ -74,8 +74,7 @@ func (t *task) snapshot(f *caseState) procedure.TaskSnapshot {
 		u.Shut = cmp.Or(t.shut, why)
 	}
 	if r.clock != nil && !r.clock.stopped {
-		snapshot := r.clock.snapshot()
-		u.Clock = &snapshot
+		u.Clock = new(r.clock.snapshot())
 	}
 	u.Alone = r.superior == nil
 	if n := len(t.told); n > 0 {

@@ -19,8 +19,8 @@ type caseState struct {
 	def    procedure.Procedure
 	filing procedure.Filing
 	facts  Facts
-	renew  func(json.RawMessage) (Facts, error) // takes up the facts of a corrected application
-	amends int                                  // how often it was corrected
+	renew  func(json.RawMessage) (Facts, error) // applies the facts of a corrected application
+	amends int                                  // how often the application was corrected
 	// entrusted returns the person who does a stage for its post, or nil. It is nil where a procedure has no agents.
 	entrusted func(procedure.Stage) *procedure.Holder
 	// migrate carries out ActMigrate. It is nil where a procedure is not defined as data.
@@ -34,36 +34,36 @@ type caseState struct {
 
 	clock   procedure.Clock         // the demo's time mapping; the identity in production
 	jumps   int                     // how often the mapping changed: waits compare it
-	signals workflow.ReceiveChannel // of the clock
+	signals workflow.ReceiveChannel // receives ClockSignal
 
-	seq      int64             // last sequence number given out
-	recorded int64             // last one known to be on record
-	safe     int64             // last one that is on record or in a reply, whose sender records it
-	pending  []procedure.Event // those after recorded, in order
-	carriers int               // commands whose reply will carry what is pending
+	seq      int64             // the sequence number of the last event
+	recorded int64             // the last event known to be recorded
+	safe     int64             // the last event that is recorded or in a reply, whose sender records it
+	pending  []procedure.Event // the events after recorded, in order
+	carriers int               // how many commands will carry the pending events in their replies
 	writing  bool
 	overlaps int  // commands that came while the case was busy, without a journal
-	serial   bool // such commands wait
+	serial   bool // such commands wait for their turn
 
 	state       procedure.CaseState
 	outcome     *procedure.Outcome // set once by whatever ends the case early
-	by          procedure.Actor    // who ended it
-	ending      string             // the command that ended it
-	sealed      bool               // no withdrawal from here on
+	by          procedure.Actor    // the actor who ended the case
+	ending      string             // the id of the command that ended it
+	sealed      bool               // the case can no longer be withdrawn
 	approved    bool               // a withdrawal from here on undoes what was approved
 	abortNotice *procedure.Posted  // is published if the case ends early
 	onEarlyEnd  func(Case)         // runs before that
 	cleanup     procedure.Cleanup  // what is still to do when the case ends early
-	expired     bool               // its time has come
+	expired     bool               // it ends because its time is up
 	asks        procedure.Answer   // what its result asks of the case that it is about
 	suspended   *time.Time         // since when it is suspended by an operator; nil: it is not
 	published   int                // list versions so far: the key of the next number
 	finished    bool
 	err         error
 
-	moving   int  // lanes that have work to do before they wait again
-	aside    int  // lanes beside the case's own: of clocks that are watched
-	alarmed  int  // of these, how many are at work because their clock has run out
+	moving   int  // how many lanes have work to do before they wait again
+	aside    int  // how many detached lanes have been opened
+	alarmed  int  // how many functions of Watch are running
 	redating bool // deadlines are being computed by a new calendar
 	rounds   map[string]int
 	tasks    map[string]*task
@@ -94,7 +94,6 @@ type Facts struct {
 	Urgent      bool     // the superior of a late task is told at once
 }
 
-// now is the time of the case.
 func (f *caseState) now(ctx workflow.Context) time.Time {
 	if f.player.moving() {
 		return f.player.blocked.Now
@@ -102,7 +101,7 @@ func (f *caseState) now(ctx workflow.Context) time.Time {
 	return f.clock.Case(workflow.Now(ctx))
 }
 
-// over reports whether verbs must do nothing any more.
+// isOver reports whether the case has an outcome or an error.
 func (f *caseState) over() bool { return f.err != nil || f.outcome != nil }
 
 // emit appends an event to the pending ones and gives it its sequence number. It is durable only after flush.
@@ -122,20 +121,19 @@ func (f *caseState) emit(ctx workflow.Context, kind procedure.EventType, by proc
 	return f.seq
 }
 
-// copied is one 抄送 of the case.
+// sentCopy is a copy of the case that was sent for information (抄送).
 type copied struct {
 	to   procedure.Holder
 	read bool
 }
 
-// copyTo sends the case to somebody for information and remembers it, so that he can be seen to have read it (已阅).
+// sendCopyTo sends the case to a holder for information, and stores the copy so that it can be marked as read (已阅).
 func (f *caseState) copyTo(ctx workflow.Context, h procedure.Holder, why string, by procedure.Actor, command string) {
 	id := fmt.Sprintf("%s.c%d", f.filing.Case, f.seq+1)
 	f.remember(id, h)
 	f.emit(ctx, procedure.CaseCopied, by, command, procedure.Copied{Copy: id, To: h, Why: why})
 }
 
-// taskID is the id of the task that the next event opens.
 func (f *caseState) taskID() string { return fmt.Sprintf("%s.%d", f.filing.Case, f.seq+1) }
 
 func (f *caseState) add(t *task) {
@@ -143,7 +141,7 @@ func (f *caseState) add(t *task) {
 	f.order = append(f.order, t.id)
 }
 
-// open lists the tasks that still need an answer, in opening order.
+// liveTasks returns the tasks that still need an answer, in opening order.
 func (f *caseState) open() []*task {
 	var out []*task
 	for _, id := range f.order {

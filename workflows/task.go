@@ -16,9 +16,9 @@ type taskState int
 
 const (
 	opened  taskState = iota
-	blocked           // waits for an extra signer before, or is one after
+	blocked           // waits for a signer added before it, or for its parent
 	done
-	silent // the time is up and the stage lets silence be noted
+	silent // the deadline passed in a stage where silence is noted
 	closed
 )
 
@@ -32,20 +32,20 @@ const (
 type task struct {
 	id      string
 	round   *round
-	seat    procedure.Holder // to whom the stage gave it, before any 转办
-	post    procedure.Holder // whose task it is: the seat, or the post above it where that is recused
+	seat    procedure.Holder // the holder to which the stage assigned it, before any 转办
+	post    procedure.Holder // the post that it belongs to: the seat, or its substitute after a recusal
 	recused *procedure.Recused
 	holder  procedure.Holder
-	owner   *procedure.Holder // while a helper has it (委派)
+	owner   *procedure.Holder // the delegating holder, while a helper has it (委派)
 	added   string
 	parent  *task
 	state   taskState
 	read    map[string]bool
 	urges   []time.Time
-	told    []time.Time // when an operator had the superior told
+	told    []time.Time // when an operator escalated it
 
 	unmanned bool         // nobody can act on it
-	own      *ownDeadline // nil: that of its round holds
+	own      *ownDeadline // nil: the round's deadline applies
 
 	answer   procedure.Answer
 	actor    procedure.Actor
@@ -58,7 +58,7 @@ type task struct {
 	joins    string              // the case that the answer joins this one to
 }
 
-// label is what was answered, as its button says it.
+// label returns the button label of the task's answer.
 func (t *task) label() string {
 	if o, ok := t.round.stage.Option(t.answer); ok && t.parent == nil {
 		return o.Label
@@ -66,7 +66,7 @@ func (t *task) label() string {
 	return procedure.Option{Answer: t.answer}.Word()
 }
 
-// live reports whether somebody still has to do something.
+// isLive reports whether the task is open or blocked.
 func (t *task) live() bool { return t.state == opened || t.state == blocked }
 
 // mustWait reports whether a blocked task still waits: for an extra signer before it, or, if it was added after, for its parent.
@@ -77,7 +77,7 @@ func (t *task) mustWait(r *round) bool {
 	return slices.ContainsFunc(r.tasks, func(o *task) bool { return o.parent == t && o.added == before && o.live() })
 }
 
-// issue opens a task of which the round and the people are given.
+// openTask gives an id to a task whose round and holders are set, and records its opening.
 func (f *caseState) issue(ctx workflow.Context, t *task, by procedure.Actor, command string) {
 	r := t.round
 	t.id, t.read = f.taskID(), map[string]bool{}
@@ -102,7 +102,6 @@ func (f *caseState) issue(ctx workflow.Context, t *task, by procedure.Actor, com
 	r.tasks = append(r.tasks, t)
 }
 
-// otherPost is the post whose task it is; nil while that holds it.
 func (t *task) otherPost() *procedure.Holder {
 	if t.post == t.holder {
 		return nil
@@ -110,7 +109,6 @@ func (t *task) otherPost() *procedure.Holder {
 	return new(t.post)
 }
 
-// drop closes a task that nobody needs to answer any more.
 func (c Case) drop(ctx workflow.Context, t *task, cause procedure.DropCause, why string) {
 	c.emit(ctx, procedure.TaskClosed, procedure.SystemEngine, "", t.close(cause, why))
 }
@@ -121,7 +119,6 @@ func (t *task) close(cause procedure.DropCause, why string) procedure.Dropped {
 	return procedure.Dropped{Task: t.id, Cause: cause, Why: why}
 }
 
-// standing finds the answer given in a seat before a step was asked again.
 func standing(kept []*task, seat procedure.Holder) *task {
 	i := slices.IndexFunc(kept, func(t *task) bool { return t.added == "" && t.seat == seat })
 	if i < 0 {
@@ -130,7 +127,7 @@ func standing(kept []*task, seat procedure.Holder) *task {
 	return kept[i]
 }
 
-// progress changes whenever an answer, an extra signer or a removal may let the round go on.
+// stateFingerprint returns a number that changes when a task is added or changes its state.
 func (r *round) progress() int {
 	n := 0
 	for _, t := range r.tasks {
@@ -139,7 +136,7 @@ func (r *round) progress() int {
 	return n
 }
 
-// settled reports whether the step needs no further answers.
+// isSettled reports whether the round needs no further answers.
 func (r *round) settled() bool {
 	if len(r.waiting) == 0 && !slices.ContainsFunc(r.tasks, (*task).live) {
 		return true
@@ -164,8 +161,8 @@ func (r *round) settled() bool {
 	return false
 }
 
-// vetoes reports whether an answer ends its step. A signer added after a decision can refuse only where the stage knows a
-// refusal; elsewhere his objection brings the decision back to the one who made it.
+// vetoes reports whether the task's answer is an objection that ends its round. A signer added afterwards can veto only if the
+// stage offers Object; otherwise the objection reopens the original task.
 func (t *task) vetoes() bool {
 	if t.answer != procedure.Object || t.added == before || t.round.stage.Sign == procedure.Collect || t.round.counted() {
 		return false
@@ -174,12 +171,11 @@ func (t *task) vetoes() bool {
 	return known
 }
 
-// pendingAfter reports whether a signer added after a decided task has still to sign.
 func (r *round) pendingAfter(t *task) bool {
 	return slices.ContainsFunc(r.tasks, func(o *task) bool { return o.parent == t && o.added == after && o.live() })
 }
 
-// conclude reads the answer of the step from the answers of its tasks.
+// conclude sets the round's answer and summary from the answers of its tasks.
 func (r *round) conclude() {
 	count := map[procedure.Answer]int{}
 	for _, t := range r.tasks {
@@ -207,7 +203,6 @@ func (r *round) conclude() {
 	}
 }
 
-// named is to whom the answer of the step gives the matter.
 func (r *round) named() []procedure.Holder {
 	for _, t := range r.tasks {
 		if t.state == done && t.answer == r.answer && t.to != nil {
@@ -240,10 +235,9 @@ func (r *round) summary(count map[procedure.Answer]int) string {
 	return strings.Join(parts, "，")
 }
 
-// besides are the answers that no stage has to offer.
+// implicitOptions are the answers that can occur although a stage does not offer them.
 var besides = []procedure.Option{{Answer: procedure.Known}, {Answer: procedure.Return}, {Answer: procedure.Silent}}
 
-// why says why a task of a settled step needs no answer.
 func (r *round) why() (procedure.DropCause, string) {
 	if r.undone != nil {
 		return procedure.DropUnneeded, "前一环节已撤回"

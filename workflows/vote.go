@@ -33,7 +33,7 @@ func (c Case) awaitDisplay(k *clock, changed func() bool) {
 
 func never() bool { return false }
 
-// lastDay is the last day of a span from today, as a notice states it.
+// lastDay returns the last day of a span that begins today, as a notice states it.
 func (c Case) lastDay(title string, span procedure.Span) string {
 	if c.over() {
 		return ""
@@ -54,7 +54,6 @@ func (c Case) daysFrom(anchor time.Time, title string, period calendar.Period) c
 	return *p.Deadline
 }
 
-// voting is what a vote needs to know.
 type voting struct {
 	span      procedure.Span // of the window, where no notice has fixed its dates
 	basis     procedure.Basis
@@ -93,8 +92,8 @@ func (c Case) Vote(v voting) (entering bool) {
 	return entering
 }
 
-// window starts the clock of a vote and tells when it opens. The dates of the notice hold, unless they had passed before anything
-// could be opened: then the window is computed from now, and announced.
+// startVotingClock starts the clock of a vote, and returns it with the opening time. It uses the notice's dates unless they have
+// passed; then the window counts from now, and is announced.
 func (c Case) window(v voting) (*clock, time.Time) {
 	if c.over() {
 		return nil, time.Time{}
@@ -111,8 +110,7 @@ func (c Case) window(v voting) (*clock, time.Time) {
 	return k, c.now(c.ctx)
 }
 
-// extendVote moves the end of a vote by the days that its notice names. They are counted from its last day, which ended when this
-// one began.
+// extendVote extends a vote by the days that its notice names, counted from its last day, and returns the new end.
 func (c Case) extendVote(k *clock, closes time.Time, v voting) time.Time {
 	redated := c.since("extension-on-its-clock")
 	d := c.daysFrom(procedure.LastMoment(closes), "延长表决期", calendar.Period{N: v.extension, Unit: calendar.Day})
@@ -136,15 +134,23 @@ func (c Case) quorate() (enough bool) {
 	return enough
 }
 
-// count has the ballots counted and judged.
 func (c Case) count() (t ballot.Tally) {
 	c.writeActivity("计票", pollActivities.CountPoll, &t, c.filing.Case)
 	return t
 }
 
-// writeActivity is the package's writeActivity for use in a verb.
+// writeActivity runs an activity with side effects unless the case is over. An error fails the case.
 func (c Case) writeActivity(summary string, activity, result any, args ...any) {
 	if !c.over() {
 		c.fail(writeActivity(c.ctx, voteBudget, summary, activity, result, args...))
 	}
+}
+
+// checkReady runs an activity that returns a procedure.BlockReason, and converts a reason into a refusal.
+func (c Case) checkReady(summary string, activity any, args ...any) error {
+	var reason procedure.BlockReason
+	if err := readActivity(c.ctx, summary, activity, &reason, args...); err != nil || reason.Why == "" {
+		return err
+	}
+	return procedure.Conflictf(reason.Code, "%s", reason.Why)
 }

@@ -30,7 +30,8 @@ func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 	members, follows := c.hold().Sitting, ""
 	if c.since("vacancies after a by-election") { // a member may have won a higher office, or left meanwhile
 		c.record(c.ctx)
-		if members = c.members(members); committee.Short(members, filing.Figures) {
+		members = c.members(members)
+		if committee.Short(members, filing.Figures) {
 			follows = c.openByElection(matter.Community)
 		}
 	}

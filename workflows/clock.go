@@ -192,7 +192,8 @@ func (c Case) resume(ctx workflow.Context, k *clock, by procedure.Actor, command
 	if err != nil || !k.paused() || k.stopped || c.over() {
 		return false, err
 	}
-	k.held, k.ordered, k.pauses, k.deadline, k.alarms = false, false, pauses, *p.Deadline, p.Alarms
+	k.held, k.ordered = false, false
+	k.pauses, k.deadline, k.alarms = pauses, *p.Deadline, p.Alarms
 	k.version++
 	c.emit(ctx, procedure.ClockResumed, by, command, procedure.Clocked{Clock: k.name, Title: k.title, Basis: k.basis, Deadline: k.deadline})
 	c.redate(ctx, k, false)

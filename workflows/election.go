@@ -47,7 +47,8 @@ func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 func (c electionCase) hold() (elected procedure.Counted) {
 	for n, first := 1, true; !c.over(); first = false {
 		if c.ready(first) { // on another day the same people stand
-			if elected, n = c.elect(n); elected.State != rules.ElectionTooFew {
+			elected, n = c.elect(n)
+			if elected.State != rules.ElectionTooFew {
 				break
 			}
 		}

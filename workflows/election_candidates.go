@@ -101,7 +101,8 @@ func (c electionCase) vetWriteIns() (voided bool) {
 		return false
 	}
 	c.post(election.WriteInVetting.Name, procedure.Agree)
-	voided, c.matter.Voided, c.poll.ballot.unvetted = c.matter.Voided, false, 0
+	voided, c.matter.Voided = c.matter.Voided, false
+	c.poll.ballot.unvetted = 0
 	return voided
 }
 

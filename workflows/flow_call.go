@@ -41,7 +41,8 @@ func (c flowCase) call(line flow.Line) {
 		if first.delivered() || c.over() || c.moot() {
 			return
 		}
-		request.Persistent, c.lane.chain = true, []string{stage.Name}
+		request.Persistent = true
+		c.lane.chain = []string{stage.Name}
 		later := c.send(request)
 		r := c.ask(stage, About(first.failure), Until(func() bool { return later.ended || c.moot() }), func(a *asking) { a.round = &later.round })
 		later.stop()

@@ -56,7 +56,8 @@ func (c flowCase) push(list []flow.Line, known flow.Values) *frame {
 		if outer.line().Every != nil {
 			done.Inner = nil
 		}
-		f.Own, done.Inner = known.Since(outer.Walk.Known), append(done.Inner, f.Track)
+		f.Own = known.Since(outer.Walk.Known)
+		done.Inner = append(done.Inner, f.Track)
 	}
 	c.frames.active = append(c.frames.active, f)
 	return f

@@ -20,7 +20,8 @@ func (c flowCase) position() (flow.Position, error) {
 	}
 	for _, k := range c.clocks {
 		if !k.stopped {
-			p.Clocks, p.Paused = append(p.Clocks, flow.RunningClock{Name: k.name, Deadline: k.deadline, Held: k.held}), p.Paused || k.ordered
+			p.Clocks = append(p.Clocks, flow.RunningClock{Name: k.name, Deadline: k.deadline, Held: k.held})
+			p.Paused = p.Paused || k.ordered
 		}
 	}
 	return p, nil
@@ -147,7 +148,8 @@ func (c flowCase) renewRound(f *frame, event *procedure.Migrated) {
 	r, line := f.round, f.line()
 	stage := c.offering(line, f.values())
 	stage.Seat, stage.Silence, stage.Within = r.stage.Seat, r.stage.Silence, r.stage.Within
-	r.stage, f.lane.led, f.lane.chain = stage, f.last.round, append(slices.Clone(line.Ask.Back), line.Name)
+	r.stage = stage
+	f.lane.led, f.lane.chain = f.last.round, append(slices.Clone(line.Ask.Back), line.Name)
 	for _, t := range r.tasks {
 		renewed := procedure.RenewedTask{Task: t.id, Title: stage.Title, Does: stage.Does, Segment: stage.Segment, Returns: f.lane.returns(stage.Name)}
 		if stage.System != "" {

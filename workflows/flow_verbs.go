@@ -104,7 +104,8 @@ func (c flowCase) watch(clock *clock, k flow.Clock) {
 		return
 	}
 	c.Watch(clock, func(late Case) {
-		if k = *cmp.Or(c.flow.Clock(k.Name), &flow.Clock{}); k.Late != nil {
+		k = *cmp.Or(c.flow.Clock(k.Name), &flow.Clock{})
+		if k.Late != nil {
 			late.CopyTo(k.Late.Why, c.flow.Seat(k.Late.Who), "")
 		}
 		if k.Lapses != "" {

@@ -39,7 +39,8 @@ func (c Case) suspend(cmd procedure.Command) {
 	now := c.now(c.ctx)
 	kind, since := procedure.CaseSuspended, now
 	if cmd.Action == procedure.ActContinue {
-		kind, since, c.suspended = procedure.CaseContinued, *c.suspended, nil
+		kind, since = procedure.CaseContinued, *c.suspended
+		c.suspended = nil
 		for _, k := range c.clocks {
 			k.postpone(now.Sub(later(since, k.deadline.Anchor)))
 		}

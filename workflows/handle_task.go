@@ -210,7 +210,8 @@ func (c Case) answer(t *task, cmd procedure.Command) {
 	t.joins = cmd.Join
 	var amends *procedure.Amends
 	if cmd.Amended != nil {
-		amends, t.round.facts = c.amend(cmd, t.round.stage), cmd.Amended.Facts
+		amends = c.amend(cmd, t.round.stage)
+		t.round.facts = cmd.Amended.Facts
 	}
 	c.emit(c.ctx, procedure.TaskAnswered, cmd.Actor, cmd.ID, procedure.Answered{Amends: amends, To: t.to, AlsoTo: t.also,
 		Task: t.id, Stage: t.round.stage.Name, Title: t.round.stage.Title, Round: t.round.n, Holder: t.holder,

@@ -49,5 +49,6 @@ func Housekeeping(ctx workflow.Context) (activities.Swept, error) {
 	if workflow.GetVersion(ctx, "polls", workflow.DefaultVersion, 1) == workflow.DefaultVersion {
 		return s, filed
 	}
-	return s, cmp.Or(filed, workflow.ExecuteActivity(ctx, chores.RemindPolls).Get(ctx, nil))
+	reminded := workflow.ExecuteActivity(ctx, chores.RemindPolls).Get(ctx, nil) // also if filing has failed
+	return s, cmp.Or(filed, reminded)
 }

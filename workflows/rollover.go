@@ -99,7 +99,8 @@ func (f *caseState) latest() map[string]procedure.Receipt {
 }
 
 func (f *caseState) restore(r procedure.Resume) {
-	f.seq, f.recorded, f.safe, f.executing, f.complaints = r.Seq, r.Seq, r.Seq, r.Executing, r.Complaints
+	f.seq, f.recorded, f.safe = r.Seq, r.Seq, r.Seq
+	f.executing, f.complaints = r.Executing, r.Complaints
 	f.state, f.approved, f.published = procedure.Executing, true, r.Published
 	f.rounds, f.seen, f.suspended = r.Rounds, r.Seen, r.Suspended
 	f.sent = workflow.DeterministicKeys(r.Seen)

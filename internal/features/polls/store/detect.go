@@ -36,7 +36,7 @@ func (r *Reader) OpenVotes(ctx context.Context) ([]ops.Vote, error) {
 		p, err := row.poll()
 		v := ops.Vote{
 			Case: row.Number, Title: p.Title, Unit: row.Unit, UnitName: watched.UnitName,
-			Hidden: p.Hidden, Revisable: p.Revisable, Web: row.Web, Rule: p.Rule,
+			Hidden: p.Hidden || p.WithholdAreas, Revisable: p.Revisable, Web: row.Web, Rule: p.Rule,
 			Totals: sums[row.Number].totals(p.Options.Counting),
 		}
 		return v, err
@@ -46,4 +46,4 @@ func (r *Reader) OpenVotes(ctx context.Context) ([]ops.Vote, error) {
 const pollColumns = `polls.number, polls.district, polls.unit, polls.terms, polls.prepared, polls.state, polls.roll, polls.frozen,
 	polls.opens, polls.closes, polls.extended, polls.heads, polls.area, polls.voters, polls.leaves, polls.ballots,
 	polls.web, polls.paper, polls.door, polls.last_at, polls.result, polls.certified, polls.held, polls.gaps,
-	polls.anonymous`
+	polls.anonymous, polls.withhold_areas`

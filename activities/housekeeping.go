@@ -40,8 +40,8 @@ func (r *Housekeeping) ClearLeftovers(ctx context.Context) error {
 
 // Commands younger than relayGrace are left to the request that stored them. One call resends at most relayBatch commands.
 const (
-	grace = 5 * time.Second
-	batch = 500
+	relayGrace = 5 * time.Second
+	relayBatch = 500
 )
 
 // Swept counts the outcomes of one RelayCommands call.
@@ -54,7 +54,7 @@ type Swept struct {
 // RelayCommands resends stored commands whose outcome is unknown, with the same ids, until their cases accept or refuse them.
 func (r *Housekeeping) RelayCommands(ctx context.Context) (Swept, error) {
 	var s Swept
-	pending, err := r.Commands.PendingCommands(ctx, r.Now().Add(-grace), batch)
+	pending, err := r.Commands.PendingCommands(ctx, r.Now().Add(-relayGrace), relayBatch)
 	if err != nil {
 		return s, err
 	}
@@ -62,14 +62,14 @@ func (r *Housekeeping) RelayCommands(ctx context.Context) (Swept, error) {
 		if err := ctx.Err(); err != nil {
 			return s, err
 		}
-		if err := r.repeat(ctx, c, &s); err != nil {
+		if err := r.resendCommand(ctx, c, &s); err != nil {
 			return s, err
 		}
 	}
 	return s, nil
 }
 
-func (r *Housekeeping) repeat(ctx context.Context, c record.Command, s *Swept) error {
+func (r *Housekeeping) resendCommand(ctx context.Context, c record.Command, s *Swept) error {
 	if err := r.Commands.TouchCommand(ctx, c.ID); err != nil {
 		return err
 	}
@@ -83,7 +83,7 @@ func (r *Housekeeping) repeat(ctx context.Context, c record.Command, s *Swept) e
 		return r.Commands.SettleCommand(ctx, c.ID, record.CommandEnd{State: record.CommandDone})
 	case errors.As(err, &refusal) && !record.AwaitsRecovery(refusal):
 		s.Refused++
-		end, err := r.refused(ctx, c, refusal)
+		end, err := r.saveDraftOnRefusal(ctx, c, refusal)
 		if err != nil {
 			return err
 		}
@@ -95,9 +95,9 @@ func (r *Housekeeping) repeat(ctx context.Context, c record.Command, s *Swept) e
 
 // saveDraftOnRefusal returns the end of a command that was refused when it was resent. No request waits for the answer any more, so
 // after a conflict the user's opinion is saved as a draft here, as the request would have done.
-func (r *Housekeeping) refused(ctx context.Context, c record.Command, refusal *procedure.Error) (record.CommandEnd, error) {
+func (r *Housekeeping) saveDraftOnRefusal(ctx context.Context, c record.Command, refusal *procedure.Error) (record.CommandEnd, error) {
 	end := record.Refused(refusal)
-	if refusal.Kind != procedure.Conflict || c.Action == procedure.ActStart || !c.HasWords() {
+	if refusal.Kind != procedure.Conflict || c.Action == procedure.ActStart || !c.HasUserInput() {
 		return end, nil
 	}
 	var unkept *procedure.Error

@@ -43,10 +43,10 @@ const (
 	destinationLimit = 2 * time.Minute
 )
 
-func (p *Notifier) tick() notify.Tick {
+func (p *Notifier) newTick() notify.Tick {
 	now := p.Now()
 	t := notify.Tick{Engine: now, Case: p.Clock().Case(now)}
-	for _, c := range notify.Outside() {
+	for _, c := range notify.ExternalChannels() {
 		if p.Senders[c] != nil {
 			t.Channels = append(t.Channels, c)
 		}
@@ -56,7 +56,7 @@ func (p *Notifier) tick() notify.Tick {
 
 // FanOutMessages creates the deliveries of at most 500 messages.
 func (p *Notifier) FanOutMessages(ctx context.Context) (notify.Fanned, error) {
-	return p.Outbox.FanOut(ctx, p.tick())
+	return p.Outbox.FanOut(ctx, p.newTick())
 }
 
 // Posted counts the outcomes of one batch of deliveries.
@@ -74,9 +74,9 @@ func (p *Notifier) SendDeliveries(ctx context.Context) (Posted, error) {
 	outcomes, err := retry.Loop[notify.Delivery]{
 		Policy: notify.Retries, Now: p.Now, Timeout: destinationLimit, History: notify.Delivery.History,
 		Claim: func(ctx context.Context, _, until time.Time) ([]notify.Delivery, error) {
-			return p.Outbox.ClaimDeliveries(ctx, p.tick(), until, deliveryBatch)
+			return p.Outbox.ClaimDeliveries(ctx, p.newTick(), until, deliveryBatch)
 		},
-		Destination: p.destination, Send: p.send, Settle: p.settle,
+		Destination: p.destination, Send: p.send, Settle: p.saveOutcomes,
 	}.Run(ctx)
 	total := Posted{More: len(outcomes) == deliveryBatch}
 	for _, o := range outcomes {
@@ -88,7 +88,7 @@ func (p *Notifier) SendDeliveries(ctx context.Context) (Posted, error) {
 		default:
 			total.Again++
 			// After a failure the rest waits for the next run: it may be for the same destination.
-			total.More = total.More && full(o.Err)
+			total.More = total.More && isRateLimited(o.Err)
 		}
 	}
 	return total, err
@@ -117,7 +117,7 @@ func (p *Notifier) whyUnsendable(d notify.Delivery) string {
 	switch {
 	case p.senderOf(d) == nil:
 		return notify.Unconfigured(d.Channel)
-	case d.Kind != notify.ToExternal && d.Channel != notify.Webhook && !d.Choice.Addressed(d.Channel):
+	case d.Kind != notify.ToExternal && d.Channel != notify.Webhook && !d.Choice.HasAddress(d.Channel):
 		return "没有" + d.Channel.AddressTitle()
 	}
 	return ""
@@ -128,7 +128,7 @@ func (p *Notifier) destination(d notify.Delivery) string {
 	if why := p.whyUnsendable(d); why != "" {
 		return why
 	}
-	return fmt.Sprint(d.Channel, d.Kind == notify.ToExternal, p.senderOf(d).Station(p.parcel(d)))
+	return fmt.Sprint(d.Channel, d.Kind == notify.ToExternal, p.senderOf(d).Station(p.newParcel(d)))
 }
 
 func (p *Notifier) senderOf(d notify.Delivery) notify.Sender {
@@ -138,7 +138,7 @@ func (p *Notifier) senderOf(d notify.Delivery) notify.Sender {
 	return p.Senders[d.Channel]
 }
 
-func (p *Notifier) parcel(d notify.Delivery) notify.Parcel {
+func (p *Notifier) newParcel(d notify.Delivery) notify.Parcel {
 	parcel := notify.Parcel{ID: d.ID, Letter: d.Letter, Person: d.Person, Kind: d.Kind, Case: d.Case, Task: d.Task, At: d.At,
 		Link: p.linkOf(d), Choice: d.Choice, External: d.Message.External}
 	if d.Kind.ForResident() {
@@ -185,7 +185,7 @@ func (p *Notifier) send(ctx context.Context, list []notify.Delivery) []error {
 	}
 	parcels := make([]notify.Parcel, len(list))
 	for i, d := range list {
-		parcels[i] = p.parcel(d)
+		parcels[i] = p.newParcel(d)
 	}
 	sender := p.senderOf(list[0])
 	switch channel {
@@ -197,7 +197,7 @@ func (p *Notifier) send(ctx context.Context, list []notify.Delivery) []error {
 	return sender.Send(ctx, parcels)
 }
 
-func (p *Notifier) settle(ctx context.Context, list []notify.Delivery, outcomes []retry.Outcome) error {
+func (p *Notifier) saveOutcomes(ctx context.Context, list []notify.Delivery, outcomes []retry.Outcome) error {
 	results := make([]notify.Result, len(list))
 	for i, o := range outcomes {
 		results[i] = notify.Settle(list[i], o, p.Clock().Case(o.At))

@@ -81,12 +81,12 @@ func (a *Activities) Plan(ctx context.Context, r PlanRequest) (Plan, error) {
 	ctx = r.AsOf.Context(ctx)
 	var p Plan
 	if r.People {
-		if err := a.people(ctx, r, &p); err != nil {
+		if err := a.planPeople(ctx, r, &p); err != nil {
 			return Plan{}, err
 		}
 	}
 	if r.People && r.System != "" {
-		if err := a.askSystem(ctx, r, &p); err != nil {
+		if err := a.addServiceAccount(ctx, r, &p); err != nil {
 			return Plan{}, err
 		}
 	}
@@ -114,7 +114,7 @@ func (a *Activities) Plan(ctx context.Context, r PlanRequest) (Plan, error) {
 	return p, nil
 }
 
-func (a *Activities) people(ctx context.Context, r PlanRequest, p *Plan) error {
+func (a *Activities) planPeople(ctx context.Context, r PlanRequest, p *Plan) error {
 	day := calendar.DateOf(r.Now).String()
 	query := record.HolderQuery{District: r.District, InitiatorUnit: r.Initiator, Communities: r.Communities, Seat: r.Seat, Target: r.Target, Day: day}
 	holders, err := a.Directory.Holders(ctx, query)
@@ -146,7 +146,7 @@ func (a *Activities) people(ctx context.Context, r PlanRequest, p *Plan) error {
 			p.Unmanned = append(p.Unmanned, i)
 		}
 	}
-	if p.Recused, err = a.recused(ctx, r, holders); err != nil {
+	if p.Recused, err = a.findRecused(ctx, r, holders); err != nil {
 		return err
 	}
 	if r.EscalateTo.Role == "" {
@@ -161,13 +161,13 @@ func (a *Activities) people(ctx context.Context, r PlanRequest, p *Plan) error {
 		p.Superior = &above[0]
 	}
 	if len(above) > 1 && r.EscalateTo.Where == procedure.AtStreets {
-		p.Superiors, err = a.streetsAbove(ctx, query, holders)
+		p.Superiors, err = a.findStreetSuperiors(ctx, query, holders)
 	}
 	return err
 }
 
 // findStreetSuperiors returns the superior in the street of each community that has a holder, by the community's code.
-func (a *Activities) streetsAbove(ctx context.Context, query record.HolderQuery, holders []procedure.Holder) (map[string]procedure.Holder, error) {
+func (a *Activities) findStreetSuperiors(ctx context.Context, query record.HolderQuery, holders []procedure.Holder) (map[string]procedure.Holder, error) {
 	streets := map[string]procedure.Holder{}
 	for _, h := range holders {
 		if !slices.Contains(query.Communities, h.Unit) {
@@ -197,7 +197,7 @@ func Ladder(cal *calendar.Calendar, d calendar.Deadline, remindDays int, superio
 	if d.Open {
 		return nil
 	}
-	all := append(warnings(cal, d, remindDays), procedure.Alarm{At: d.Due, Rung: procedure.RungRed})
+	all := append(alarmsBeforeDue(cal, d, remindDays), procedure.Alarm{At: d.Due, Rung: procedure.RungRed})
 	if superior {
 		if next, _ := cal.AddWorkdays(d.Day, 1); next.Year <= 9999 { // a later moment cannot be encoded
 			all = append(all, procedure.Alarm{At: next.Start().Add(morning), Rung: procedure.RungEscalate})
@@ -226,7 +226,7 @@ func Ladder(cal *calendar.Calendar, d calendar.Deadline, remindDays int, superio
 
 // alarmsBeforeDue returns the reminders before a deadline passes: 提前提醒, 黄牌, 到期. It leaves out those that are not after the start
 // of the period. A short period has its reminders within itself.
-func warnings(cal *calendar.Calendar, d calendar.Deadline, remindDays int) []procedure.Alarm {
+func alarmsBeforeDue(cal *calendar.Calendar, d calendar.Deadline, remindDays int) []procedure.Alarm {
 	before := func(n int) time.Time { return workdayBefore(cal, d.Day, n).Start().Add(morning) }
 	early, yellow, due := before(remindDays), before(1), d.Day.Start().Add(morning)
 	switch {
@@ -236,7 +236,7 @@ func warnings(cal *calendar.Calendar, d calendar.Deadline, remindDays int) []pro
 		if today := calendar.DateOf(d.Due.Add(-time.Nanosecond)).Start(); due.Before(today) { // the text of the due reminder says "today"
 			due = today
 		}
-	case short(cal, d):
+	case isShortPeriod(cal, d):
 		yellow, due = due, d.Day.Start().Add(afternoon)
 	}
 	all := []procedure.Alarm{{At: yellow, Rung: procedure.RungYellow}, {At: due, Rung: procedure.RungDue}}
@@ -248,7 +248,7 @@ func warnings(cal *calendar.Calendar, d calendar.Deadline, remindDays int) []pro
 
 // isShortPeriod reports whether a period has no working day between its first day and its last, and so no earlier day for a reminder.
 // Pauses are ignored.
-func short(cal *calendar.Calendar, d calendar.Deadline) bool {
+func isShortPeriod(cal *calendar.Calendar, d calendar.Deadline) bool {
 	last := d.Day
 	if len(d.Pauses) > 0 {
 		if whole, err := cal.Deadline(d.Anchor, d.Rule, nil); err == nil {
@@ -269,9 +269,9 @@ func workdayBefore(cal *calendar.Calendar, d calendar.Date, n int) calendar.Date
 	return d
 }
 
-const spread = time.Minute
+const maxJitter = time.Minute
 
-func atHour(t time.Time) bool {
+func isReminderHour(t time.Time) bool {
 	since := t.Sub(calendar.DateOf(t).Start())
 	return since == morning || since == afternoon
 }
@@ -281,11 +281,11 @@ func atHour(t time.Time) bool {
 func Spread(ladder []procedure.Alarm, number string) []procedure.Alarm {
 	h := fnv.New32a()
 	_, _ = h.Write([]byte(number)) // it cannot fail
-	late := time.Duration(h.Sum32()%uint32(spread/time.Second)) * time.Second
+	late := time.Duration(h.Sum32()%uint32(maxJitter/time.Second)) * time.Second
 	for i := range ladder {
 		a := &ladder[i]
 		at := a.At.Add(late)
-		if a.Rung == procedure.RungRed || !atHour(a.At) || i+1 < len(ladder) && at.After(ladder[i+1].At) {
+		if a.Rung == procedure.RungRed || !isReminderHour(a.At) || i+1 < len(ladder) && at.After(ladder[i+1].At) {
 			continue
 		}
 		a.At = at

@@ -16,7 +16,7 @@ type Connections interface {
 }
 
 // addServiceAccount puts the service account of a stage's connection before the other holders, if that account exists and is enabled.
-func (a *Activities) askSystem(ctx context.Context, r PlanRequest, p *Plan) error {
+func (a *Activities) addServiceAccount(ctx context.Context, r PlanRequest, p *Plan) error {
 	all, err := a.Connections.Connections(ctx, r.District)
 	if err != nil {
 		return err

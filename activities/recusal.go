@@ -20,7 +20,7 @@ type staffing struct {
 }
 
 // findRecused returns the holders of an opening stage for which only parties to the case could act, each with its substitute.
-func (a *Activities) recused(ctx context.Context, r PlanRequest, holders []procedure.Holder) (list []procedure.Recused, err error) {
+func (a *Activities) findRecused(ctx context.Context, r PlanRequest, holders []procedure.Holder) (list []procedure.Recused, err error) {
 	o := r.Opening
 	if o == nil || a.Parties == nil {
 		return nil, nil
@@ -32,7 +32,7 @@ func (a *Activities) recused(ctx context.Context, r PlanRequest, holders []proce
 		}
 	}
 	recusal := procedure.NewRecusal(o.Filer, o.Judges, o.Excludes, parties)
-	if recusal.Empty() {
+	if recusal.IsEmpty() {
 		return nil, nil
 	}
 	assigned, err := procedure.Seating{Staffing: staffing{a.Directory, a.Parties}, District: r.District, Initiator: r.Initiator,

@@ -30,15 +30,15 @@ func SendToRobot(ctx context.Context, robots Robots, sender notify.Sender, parce
 // rateLimit is a destination's rate limit per minute, shared by all processes; 0: unlimited.
 type rateLimit struct {
 	title, address string
-	most           int
+	perMinute      int
 }
 
 // send sends what the limit allows and postpones the rest to the minutes in which there is capacity.
 func (p rateLimit) send(ctx context.Context, robots Robots, sender notify.Sender, parcels []notify.Parcel, now time.Time) []error {
-	if p.most == 0 || p.address == "" {
+	if p.perMinute == 0 || p.address == "" {
 		return sender.Send(ctx, parcels)
 	}
-	granted, free, err := robots.ReserveRobot(ctx, p.address, len(parcels), p.most, now)
+	granted, free, err := robots.ReserveRobot(ctx, p.address, len(parcels), p.perMinute, now)
 	if err != nil {
 		return slices.Repeat([]error{errors.New("数据库没有回答，没有发出")}, len(parcels))
 	}
@@ -48,7 +48,7 @@ func (p rateLimit) send(ctx context.Context, robots Robots, sender notify.Sender
 	}
 	for i := range parcels[granted:] {
 		errs = append(errs, &retry.Postponed{
-			Reason: fmt.Sprintf("%s每分钟至多收 %d 条，按次序发出", p.title, p.most), Until: free.Add(time.Duration(i/p.most) * time.Minute),
+			Reason: fmt.Sprintf("%s每分钟至多收 %d 条，按次序发出", p.title, p.perMinute), Until: free.Add(time.Duration(i/p.perMinute) * time.Minute),
 		})
 	}
 	return errs
@@ -66,7 +66,7 @@ func lastAnswer(errs []error) (refusal string, known bool) {
 	return refusal, known
 }
 
-func full(err error) bool {
+func isRateLimited(err error) bool {
 	postponed, ok := errors.AsType[*retry.Postponed](err)
 	return ok && !postponed.Until.IsZero()
 }

@@ -11,25 +11,25 @@ import (
 )
 
 // storeReader is the read-only part of the store, with queries that depend on the time bound to case time.
-type reads struct {
+type storeReader struct {
 	*stores.Reader
 	clock *clock
 }
 
 // NextDue implements server.Reader.
-func (r reads) NextDue(ctx context.Context) (time.Time, bool, error) {
+func (r storeReader) NextDue(ctx context.Context) (time.Time, bool, error) {
 	return r.Reader.NextDue(ctx, r.clock.Now())
 }
 
 // storeWriter adapts the store to the interfaces through which the server writes.
-type people struct {
+type storeWriter struct {
 	*stores.Store
 	clock *clock
-	kinds kinds
+	kinds procedureSet
 }
 
 // StartCase implements cases.Commands. It adds the prefix of the case number from the catalogue.
-func (p people) StartCase(ctx context.Context, f cases.Filed) (record.Command, bool, error) {
+func (p storeWriter) StartCase(ctx context.Context, f cases.Filed) (record.Command, bool, error) {
 	c := p.kinds.find(f.Command.Filing.Kind)
 	return p.Store.StartCase(ctx, record.StartCase{
 		Command: f.Command, Prefix: c.Prefix, Form: f.Form, Title: f.Title, Files: f.Files,
@@ -37,9 +37,9 @@ func (p people) StartCase(ctx context.Context, f cases.Filed) (record.Command, b
 }
 
 // SaveCalendarYear implements admin.People. Open cases then recompute their provisional deadlines.
-func (p people) SaveCalendarYear(ctx context.Context, table calendar.YearTable) error {
+func (p storeWriter) SaveCalendarYear(ctx context.Context, table calendar.YearTable) error {
 	if _, err := p.Store.SaveCalendarYear(ctx, table); err != nil {
 		return err
 	}
-	return tellCalendar(ctx, p.Store, p.clock.tell)
+	return signalCalendarChange(ctx, p.Store, p.clock.signal)
 }

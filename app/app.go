@@ -59,11 +59,11 @@ type App struct {
 	Metrics string // the address of the metrics listener, or ""
 	Store   *stores.Store
 
-	kinds       kinds
+	kinds       procedureSet
 	instruments instruments
 	log         *slog.Logger
 	jobs        jobs.Runner
-	ending      []resource
+	resources   []resource
 	failed      chan error
 	faults      *faults.Faults // only of a demonstration
 }
@@ -74,7 +74,7 @@ type resource struct {
 }
 
 func (a *App) onClose(name string, f func(context.Context) error) {
-	a.ending = append(a.ending, resource{name, f})
+	a.resources = append(a.resources, resource{name, f})
 }
 
 // New builds and starts a program. When it fails, nothing is left running.
@@ -85,7 +85,7 @@ func New(ctx context.Context, cfg config.Config, p Parts) (*App, error) {
 	if p.Logger == nil {
 		p.Logger = slog.Default()
 	}
-	a := &App{kinds: kinds{own: p.Procedures}, failed: make(chan error, 1)}
+	a := &App{kinds: procedureSet{own: p.Procedures}, failed: make(chan error, 1)}
 	if err := a.start(ctx, cfg, p); err != nil {
 		return nil, errors.Join(err, a.Close())
 	}
@@ -93,7 +93,7 @@ func New(ctx context.Context, cfg config.Config, p Parts) (*App, error) {
 }
 
 func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
-	if err := a.tell(ctx, cfg, p); err != nil {
+	if err := a.setUpTelemetry(ctx, cfg, p); err != nil {
 		return err
 	}
 	a.jobs = jobs.Runner{Log: a.log, Now: time.Now}
@@ -105,7 +105,7 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 	if err := keyring.Check(ctx, cfg.Keys(), s, false); err != nil { // before the fingerprint of either key is stored
 		return err
 	}
-	a.startJobs(jobs.Job{Name: "definitions", Title: "读取新发布的事项", Every: publishedEvery, Run: s.ReadPublished})
+	a.startJobs(jobs.Job{Name: "definitions", Title: "读取新发布的事项", Every: reloadDefinitionsEvery, Run: s.ReloadPublished})
 
 	cases, machine, err := a.connect(ctx, cfg)
 	if err != nil {
@@ -120,7 +120,7 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 	if err != nil {
 		return err
 	}
-	k := &clock{mapping: procedure.RealClock(), store: s, tell: eng.Tell}
+	k := &clock{mapping: procedure.RealClock(), store: s, signal: eng.Tell}
 	if p.Demo != nil {
 		if p.Demo.Seed != nil {
 			if err := p.Demo.Seed(ctx, s); err != nil {
@@ -134,7 +134,7 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 		return errors.Join(err, errors.New("这个数据库属于演示（虚拟时间），正式环境拒绝使用。要接着演示或者培训，请用 gongzhi up --demo"))
 	}
 	if p.Server {
-		if err := tellCalendar(ctx, s, k.tell); err != nil { // retried at the next start, or when a year is loaded
+		if err := signalCalendarChange(ctx, s, k.signal); err != nil { // retried at the next start, or when a year is loaded
 			a.log.WarnContext(ctx, "cases do not know the calendar yet", "error", err)
 		}
 	}
@@ -143,10 +143,10 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 		return err
 	}
 	m := repair.Repairer{Inspector: machine, Store: s, Tell: eng.Tell}
-	if err := m.PassOverLost(ctx, p.Demo != nil); err != nil {
+	if err := m.SkipLostNumbers(ctx, p.Demo != nil); err != nil {
 		a.log.WarnContext(ctx, "the engine's numbers were not compared with the record's", "error", err)
 	}
-	c, err := a.services(cfg, p.Demo, eng, sweeps, k, m)
+	c, err := a.newServices(cfg, p.Demo, eng, sweeps, k, m)
 	if err != nil {
 		return err
 	}
@@ -156,33 +156,33 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 	}
 	var fallback *fallbackSweep
 	if p.Server {
-		if err := a.forHTTP(ctx, c); err != nil {
+		if err := a.addServerDeps(ctx, c); err != nil {
 			return err
 		}
 		c.vitals = vitals{s, k, m.Inspector, engine.NewInspector(sweeps, config.SweepsNamespace(cfg.TemporalNamespace))}
-		fallback = a.fallbackSweep(c, sweeps)
+		fallback = a.setUpFallbackSweep(c, sweeps)
 		c.sweeper = fallback
 	}
 	if err := a.startModules(ctx, c, features); err != nil {
 		return err
 	}
 	if p.Worker {
-		if err := a.work(ctx, c, clients{cases, sweeps}, hands, eng); err != nil {
+		if err := a.startWorkers(ctx, c, clients{cases, sweeps}, hands, eng); err != nil {
 			return err
 		}
 	}
-	if err := a.watched(cfg, p, s, clients{cases, sweeps}, k); err != nil || !p.Server {
+	if err := a.serveMetrics(cfg, p, s, clients{cases, sweeps}, k); err != nil || !p.Server {
 		return err
 	}
-	a.startJobs(fallback.job(), jobs.Job{Name: "retention", Title: "删除到期的个人信息", Every: clearEvery, AtStart: true, Run: c.eraseExpired})
+	a.startJobs(fallback.job(), jobs.Job{Name: "retention", Title: "删除到期的个人信息", Every: eraseExpiredEvery, AtStart: true, Run: c.eraseExpired})
 	for _, m := range c.modules {
 		a.startJobs(m.Jobs...)
 	}
-	api, err := a.api(c)
+	api, err := a.newAPIServer(c)
 	if err != nil {
 		return err
 	}
-	return a.serve(cfg, api)
+	return a.serveAPI(cfg, api)
 }
 
 // openStore opens the database, and loads the released calendars and the definitions that districts have published.
@@ -198,10 +198,10 @@ func (a *App) openStore(ctx context.Context, cfg config.Config) (*stores.Store, 
 	}
 	a.Store, a.kinds.store = s, s.Reader()
 	a.onClose("database", func(context.Context) error { return s.Close() })
-	return s, errors.Join(s.AddReleasedYears(ctx), s.ReadPublished(ctx), s.IndexForms(ctx), s.UpgradeRegisters(ctx))
+	return s, errors.Join(s.AddReleasedYears(ctx), s.ReloadPublished(ctx), s.IndexForms(ctx), s.UpgradeRegisters(ctx))
 }
 
-func (a *App) serve(cfg config.Config, api *server.Server) error {
+func (a *App) serveAPI(cfg config.Config, api *server.Server) error {
 	listener, err := listen(cfg.Listen)
 	if err != nil {
 		return err
@@ -252,14 +252,14 @@ func (a *App) Run(ctx context.Context) error {
 // Close releases all resources, the newest first, each within a time limit.
 func (a *App) Close() error {
 	var errs []error
-	for _, r := range slices.Backward(a.ending) {
+	for _, r := range slices.Backward(a.resources) {
 		ctx, cancel := context.WithTimeout(context.Background(), stopLimit)
 		if err := r.close(ctx); err != nil {
 			errs = append(errs, fmt.Errorf("close %s: %w", r.name, err))
 		}
 		cancel()
 	}
-	a.ending = nil
+	a.resources = nil
 	return errors.Join(errs...)
 }
 

@@ -9,11 +9,11 @@ import (
 	"gongzhi/workflows"
 )
 
-func starter(sweeps client.Client) *engine.Batches {
+func newBatchStarter(sweeps client.Client) *engine.Batches {
 	return engine.NewBatches(sweeps, worker.Sweeps, workflows.BatchWorkflow, workflows.BatchGo)
 }
 
 // batchActivities returns the activities that run batches. They apply the server's checks, in the name of the user who runs the batch.
-func (c *services) batches() *activities.Batches {
+func (c *services) batchActivities() *activities.Batches {
 	return &activities.Batches{Runner: c.ops, Running: c.store, Starter: c.starter}
 }

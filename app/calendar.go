@@ -12,7 +12,7 @@ import (
 
 // signalCalendarChange makes cases recompute their provisional deadlines whose years have been loaded since. A signalled case has no
 // such deadline left, so the call may be repeated: after a year was loaded, and at each start, because a release may bring one.
-func tellCalendar(ctx context.Context, s *stores.Store, tell teller) error {
+func signalCalendarChange(ctx context.Context, s *stores.Store, tell signalFunc) error {
 	cal, err := s.Calendar(ctx, "")
 	if err != nil {
 		return err
@@ -26,7 +26,7 @@ func tellCalendar(ctx context.Context, s *stores.Store, tell teller) error {
 		if !d.Deadline.Deadline.Provisional || slices.Contains(numbers[max(0, len(numbers)-1):], d.Case) { // they come case by case
 			continue
 		}
-		if _, moves, err := d.By(cal); err != nil {
+		if _, moves, err := d.Recompute(cal); err != nil {
 			return fmt.Errorf("%s %s: %w", d.Case, d.Clock, err)
 		} else if moves {
 			numbers = append(numbers, d.Case)

@@ -18,7 +18,7 @@ type clock struct {
 	mu      sync.Mutex
 	mapping procedure.Clock
 	store   clockStore
-	tell    teller
+	signal  signalFunc
 	skipped SkippedTime // nil: real time passes
 }
 
@@ -32,7 +32,7 @@ type openCases interface {
 	Cases(ctx context.Context, s record.Scope, f record.CaseFilter) (record.Page[record.Case], error)
 }
 
-type teller func(ctx context.Context, numbers []string, signal string, payload any) error
+type signalFunc func(ctx context.Context, numbers []string, signal string, payload any) error
 
 // Mapping returns the mapping from engine time to case time that filings carry.
 func (k *clock) Mapping() procedure.Clock {
@@ -57,12 +57,12 @@ func (k *clock) engineNow() time.Time {
 
 // restore loads a demo's stored clock, or starts one at the given moment. If the speed has changed, open cases are signalled.
 func (k *clock) restore(ctx context.Context, start time.Time, speed int64) error {
-	old, known, err := storedClock(ctx, k.store)
+	old, known, err := loadClock(ctx, k.store)
 	if err != nil {
 		return err
 	}
 	if !known {
-		return k.set(ctx, procedure.Clock{Since: time.Now(), At: start, Speed: speed})
+		return k.saveAndSignal(ctx, procedure.Clock{Since: time.Now(), At: start, Speed: speed})
 	}
 	if old.Speed == speed {
 		k.mu.Lock()
@@ -71,11 +71,11 @@ func (k *clock) restore(ctx context.Context, start time.Time, speed int64) error
 		return nil
 	}
 	now := time.Now()
-	return k.set(ctx, procedure.Clock{Since: now, At: old.Case(now), Speed: speed})
+	return k.saveAndSignal(ctx, procedure.Clock{Since: now, At: old.Case(now), Speed: speed})
 }
 
 // loadClock reads the clock of a demo. For a production database, which has none, it returns the real clock.
-func storedClock(ctx context.Context, s clockStore) (k procedure.Clock, known bool, err error) {
+func loadClock(ctx context.Context, s clockStore) (k procedure.Clock, known bool, err error) {
 	text, known, err := s.Setting(ctx, config.DemoClockSetting)
 	if err != nil || !known {
 		return procedure.RealClock(), false, err
@@ -88,7 +88,7 @@ func storedClock(ctx context.Context, s clockStore) (k procedure.Clock, known bo
 
 // CaseTime returns the present time of a database's cases, which is virtual in a demo. Commands date what they store by it.
 func CaseTime(ctx context.Context, s *stores.Store) (time.Time, error) {
-	k, _, err := storedClock(ctx, s)
+	k, _, err := loadClock(ctx, s)
 	return k.Case(time.Now()), err
 }
 
@@ -97,10 +97,10 @@ func (k *clock) Jump(ctx context.Context, to time.Time) (procedure.Clock, error)
 	k.mu.Lock()
 	next := procedure.Clock{Since: time.Now(), At: to, Speed: k.mapping.Speed}
 	k.mu.Unlock()
-	return next, k.set(ctx, next)
+	return next, k.saveAndSignal(ctx, next)
 }
 
-func (k *clock) set(ctx context.Context, next procedure.Clock) error {
+func (k *clock) saveAndSignal(ctx context.Context, next procedure.Clock) error {
 	text, err := json.Marshal(next)
 	if err != nil {
 		return err
@@ -111,10 +111,10 @@ func (k *clock) set(ctx context.Context, next procedure.Clock) error {
 	k.mu.Lock()
 	k.mapping = next
 	k.mu.Unlock()
-	return tellAll(ctx, k.store, k.tell, procedure.ClockSignal, next)
+	return signalOpenCases(ctx, k.store, k.signal, procedure.ClockSignal, next)
 }
 
-func tellAll(ctx context.Context, cases openCases, tell teller, signal string, payload any) error {
+func signalOpenCases(ctx context.Context, cases openCases, tell signalFunc, signal string, payload any) error {
 	open := true
 	filter := record.CaseFilter{Open: &open, Sort: "started", Limit: 200}
 	for {
@@ -164,7 +164,7 @@ func (c demoClock) Jump(ctx context.Context, to time.Time) (procedure.Clock, err
 }
 
 // fromEngine converts engine time to case time.
-func (k *clock) sinceEngine(t time.Time) time.Time { return k.Mapping().Case(t) }
+func (k *clock) fromEngine(t time.Time) time.Time { return k.Mapping().Case(t) }
 
 // runSkippedJob runs a job's work for a jump. A failure does not fail the jump: the job's next run retries it.
 func (c demoClock) runSkippedJob(ctx context.Context, run func(context.Context) error) {

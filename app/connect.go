@@ -23,7 +23,7 @@ func newEngine(ctx context.Context, cfg config.Config, cases client.Client, s *s
 	if cfg.TemporalSearch != "yes" {
 		return eng, nil
 	}
-	return eng, eng.Search(ctx, cfg.TemporalNamespace)
+	return eng, eng.EnableSearch(ctx, cfg.TemporalNamespace)
 }
 
 // connect dials the engine of the cases, and refuses a payload key that cannot read them.
@@ -39,7 +39,7 @@ func (a *App) connect(ctx context.Context, cfg config.Config) (client.Client, *e
 	if err != nil {
 		return nil, nil, err
 	}
-	machine := engine.NewInspector(cases, cfg.TemporalNamespace).Decoding(data)
+	machine := engine.NewInspector(cases, cfg.TemporalNamespace).WithConverter(data)
 	sample := machine.AnyInput
 	_, bound, err := a.Store.Setting(ctx, binding.EngineSetting)
 	if err != nil {
@@ -53,7 +53,7 @@ func (a *App) connect(ctx context.Context, cfg config.Config) (client.Client, *e
 
 // dial connects to a namespace of Temporal. The connection is closed with the program.
 func (a *App) dial(cfg config.Config, namespace string) (client.Client, error) {
-	c, err := cfg.Dial(namespace, a.log, a.instruments.join)
+	c, err := cfg.Dial(namespace, a.log, a.instruments.addToTemporalClient)
 	if err != nil {
 		return nil, err
 	}

@@ -37,10 +37,10 @@ type fallbackSweep struct {
 // the schedule's interval plus the longest sweep, so that a healthy system is left to its workers, and is less than the 90 seconds
 // within which an incident must be listed.
 const (
-	othersLook  = 75 * time.Second
-	aloneEvery  = time.Minute
-	watchEvery  = 5 * time.Second
-	workerLooks = 5 * time.Second // for a sweep on demand; then the server sweeps itself
+	fallbackAfter      = 75 * time.Second
+	fallbackEvery      = time.Minute
+	watchEvery         = 5 * time.Second
+	workerSweepTimeout = 5 * time.Second // for a sweep on demand; then the server sweeps itself
 )
 
 func newFallbackSweep(
@@ -52,26 +52,26 @@ func newFallbackSweep(
 }
 
 func (l *fallbackSweep) job() jobs.Job {
-	w := &watchman{since: time.Now(), limit: othersLook}
+	w := &sweepTimer{since: time.Now(), limit: fallbackAfter}
 	run := func(ctx context.Context) error { return l.sweepIfNeeded(ctx, w) }
 	return jobs.Job{Name: "fallback-sweep", Title: "备用检测", Every: watchEvery, Run: run}
 }
 
 // sweepIfNeeded runs the detectors if nobody has run them for too long, and when the engine goes down or comes back.
-func (l *fallbackSweep) sweepIfNeeded(ctx context.Context, w *watchman) error {
-	at, err := l.lastLook(ctx)
-	if err != nil || !l.engineChanged(ctx) && !w.due(at, time.Now()) {
+func (l *fallbackSweep) sweepIfNeeded(ctx context.Context, w *sweepTimer) error {
+	at, err := l.loadLastSweepTime(ctx)
+	if err != nil || !l.hasEngineStatusChanged(ctx) && !w.isDue(at, time.Now()) {
 		return err
 	}
 	l.log.WarnContext(ctx, "no worker has looked for what stands still: this server does")
-	failure := l.look(ctx)
-	if at, err = l.lastLook(ctx); err == nil {
-		w.looked(at, time.Now())
+	failure := l.sweepLocally(ctx)
+	if at, err = l.loadLastSweepTime(ctx); err == nil {
+		w.noteOwnSweep(at, time.Now())
 	}
 	return errors.Join(failure, err)
 }
 
-func (l *fallbackSweep) engineChanged(running context.Context) bool {
+func (l *fallbackSweep) hasEngineStatusChanged(running context.Context) bool {
 	ctx, cancel := context.WithTimeout(running, watchEvery/2)
 	defer cancel()
 	was := l.down
@@ -80,7 +80,7 @@ func (l *fallbackSweep) engineChanged(running context.Context) bool {
 }
 
 // loadLastSweepTime returns when any process last ran a detector, in case time.
-func (l *fallbackSweep) lastLook(ctx context.Context) (last time.Time, err error) {
+func (l *fallbackSweep) loadLastSweepTime(ctx context.Context) (last time.Time, err error) {
 	runs, err := l.runs(ctx)
 	for _, r := range runs {
 		if r.At.After(last) {
@@ -92,13 +92,13 @@ func (l *fallbackSweep) lastLook(ctx context.Context) (last time.Time, err error
 
 // Sweep implements opsapi.Sweeper. It asks a worker to sweep, and sweeps in this server if none does in time.
 func (l *fallbackSweep) Sweep(ctx context.Context, id string) error {
-	waiting, cancel := context.WithTimeout(ctx, workerLooks)
+	waiting, cancel := context.WithTimeout(ctx, workerSweepTimeout)
 	defer cancel()
 	err := l.engine.Sweep(waiting, id)
 	if err == nil || ctx.Err() != nil {
 		return err
 	}
-	return l.look(ctx)
+	return l.sweepLocally(ctx)
 }
 
 // afterJumpDelay lets the cases record what has become due in a jump of the clock. Until then they would look overdue.
@@ -115,14 +115,14 @@ func (l *fallbackSweep) sweepAfterJump() {
 		if l.jumps.Load() != jump {
 			return
 		}
-		if err := l.look(l.ctx); err != nil && l.ctx.Err() == nil {
+		if err := l.sweepLocally(l.ctx); err != nil && l.ctx.Err() == nil {
 			l.log.Warn("no sweep after a jump of the clock", "error", err)
 		}
 	})
 }
 
 // sweepLocally runs the detectors in this process. If ctx ends, it returns and the sweep goes on.
-func (l *fallbackSweep) look(ctx context.Context) error {
+func (l *fallbackSweep) sweepLocally(ctx context.Context) error {
 	done := make(chan error, 1)
 	l.wait.Go(func() {
 		l.mu.Lock()
@@ -144,19 +144,21 @@ func (l *fallbackSweep) close() {
 
 // sweepTimer remembers the last recorded sweep and since when it has been the last, by this machine's clock: case time may jump,
 // and the clocks of machines differ.
-type watchman struct {
+type sweepTimer struct {
 	last  time.Time
 	since time.Time
 	limit time.Duration
 }
 
 // isDue reports whether no process has swept for too long, given the last recorded sweep. A new sweep restarts the timer.
-func (w *watchman) due(last, now time.Time) bool {
+func (w *sweepTimer) isDue(last, now time.Time) bool {
 	if !last.Equal(w.last) {
-		w.last, w.since, w.limit = last, now, othersLook
+		w.last, w.since, w.limit = last, now, fallbackAfter
 		return false
 	}
 	return now.Sub(w.since) >= w.limit
 }
 
-func (w *watchman) looked(last, now time.Time) { w.last, w.since, w.limit = last, now, aloneEvery }
+func (w *sweepTimer) noteOwnSweep(last, now time.Time) {
+	w.last, w.since, w.limit = last, now, fallbackEvery
+}

@@ -81,12 +81,12 @@ func TestLookout(t *testing.T) {
 func TestLookout_OtherClocks(t *testing.T) {
 	t.Parallel()
 	began := time.Date(2026, 9, 7, 9, 0, 0, 0, time.UTC)
-	w := watchman{since: began, limit: othersLook}
+	w := sweepTimer{since: began, limit: fallbackAfter}
 	for i, last := range []time.Time{began.AddDate(0, 0, 40), began.AddDate(-1, 0, 0), began} {
-		require.False(t, w.due(last, began.Add(time.Duration(i)*time.Hour)))
+		require.False(t, w.isDue(last, began.Add(time.Duration(i)*time.Hour)))
 	}
-	require.False(t, w.due(began, began.Add(2*time.Hour+othersLook-time.Second)))
-	require.True(t, w.due(began, began.Add(2*time.Hour+othersLook)))
+	require.False(t, w.isDue(began, began.Add(2*time.Hour+fallbackAfter-time.Second)))
+	require.True(t, w.isDue(began, began.Add(2*time.Hour+fallbackAfter)))
 }
 
 // On demand a worker looks; the server does where none takes it, or where the engine does not answer.

@@ -19,7 +19,7 @@ import (
 
 // addFeatures builds the modules of the listed features, and connects them to the case service and the intakes.
 func (c *services) addFeatures(list []feature) error {
-	c.judges.Votes, c.judges.Electorates, c.judges.Books, c.judges.Offers = absent{}, absent{}, absent{}, absent{}
+	c.intakeReads.Votes, c.intakeReads.Electorates, c.intakeReads.Books, c.intakeReads.Offers = missingFeature{}, missingFeature{}, missingFeature{}, missingFeature{}
 	for _, f := range list {
 		m, err := f.build(c)
 		if err != nil {
@@ -35,9 +35,9 @@ func (c *services) addFeatures(list []feature) error {
 		}
 	}
 	// Open cases of a missing feature wait for its return: without its checks, an answer could be unlawful.
-	waiting := cases.Extension{Serves: func(p procedure.Procedure) bool { return c.missing[p.Kind] }, Blockers: blockAll}
+	waiting := cases.Extension{Serves: func(p procedure.Procedure) bool { return c.missing[p.Kind] }, Blockers: blockAllAnswers}
 	c.cases.Extensions = append(module.Extensions(c.features), waiting)
-	c.machine.Features = c.features
+	c.repairer.Features = c.features
 	return nil
 }
 
@@ -74,10 +74,10 @@ func (a *App) startModules(ctx context.Context, c *services, list []feature) err
 	if err != nil {
 		return err
 	}
-	if err := c.store.SealWithRing(ctx, ring); err != nil {
+	if err := c.store.EncryptWithRing(ctx, ring); err != nil {
 		return err
 	}
-	if err := c.store.WipeFormer(ctx); err != nil { // the disk may be full: the next start tries again
+	if err := c.store.WipePlainText(ctx); err != nil { // the disk may be full: the next start tries again
 		a.log.WarnContext(ctx, "people on former rolls can still be read in the files of the database", "error", err)
 	}
 	for _, m := range c.modules {
@@ -97,7 +97,7 @@ func errMissingFeature() *procedure.Error {
 	return procedure.Errorf(procedure.Conflict, "feature.missing", "本系统没有安装办理这类事项所需的功能，请联系系统管理员")
 }
 
-func blockAll(_ context.Context, _ procedure.Procedure, t record.Task) (map[procedure.Answer]cases.Blocker, error) {
+func blockAllAnswers(_ context.Context, _ procedure.Procedure, t record.Task) (map[procedure.Answer]cases.Blocker, error) {
 	all := map[procedure.Answer]cases.Blocker{}
 	for _, o := range t.Options {
 		all[o.Answer] = cases.Blocker{Why: errMissingFeature()}
@@ -106,56 +106,56 @@ func blockAll(_ context.Context, _ procedure.Procedure, t record.Task) (map[proc
 }
 
 // missingFeature returns an error for every read of a feature that the program lacks. An empty result would be taken for a fact.
-type absent struct{}
+type missingFeature struct{}
 
-func (absent) FailedVotes(context.Context, string) ([]polling.FailedVote, error) {
+func (missingFeature) FailedVotes(context.Context, string) ([]polling.FailedVote, error) {
 	return nil, errMissingFeature()
 }
 
-func (absent) TermEnds(context.Context, string) (calendar.Date, error) {
+func (missingFeature) TermEnds(context.Context, string) (calendar.Date, error) {
 	return calendar.Date{}, errMissingFeature()
 }
 
-func (absent) VotersOn(context.Context, string) (int64, error) {
+func (missingFeature) VotersOn(context.Context, string) (int64, error) {
 	return 0, errMissingFeature()
 }
 
-func (absent) LastPoll(context.Context, string) (electing.StationPoll, error) {
+func (missingFeature) LastPoll(context.Context, string) (electing.StationPoll, error) {
 	return electing.StationPoll{}, errMissingFeature()
 }
 
-func (absent) IfVoided(context.Context, string, []electing.BallotBox, bool) (electing.VoidEffect, error) {
+func (missingFeature) IfVoided(context.Context, string, []electing.BallotBox, bool) (electing.VoidEffect, error) {
 	return "", errMissingFeature()
 }
 
-func (absent) Namesakes(context.Context, string, []string) ([]electing.RollLine, error) {
+func (missingFeature) Namesakes(context.Context, string, []string) ([]electing.RollLine, error) {
 	return nil, errMissingFeature()
 }
 
-func (absent) StruckOff(context.Context, string, []string) ([]electing.RollLine, error) {
+func (missingFeature) StruckOff(context.Context, string, []string) ([]electing.RollLine, error) {
 	return nil, errMissingFeature()
 }
 
-func (absent) ContractBook(context.Context, string) (*purchasing.ContractBook, error) {
+func (missingFeature) ContractBook(context.Context, string) (*purchasing.ContractBook, error) {
 	return nil, errMissingFeature()
 }
 
-func (absent) WithContracts(context.Context, string, []rules.Bought) ([]rules.Bought, error) {
+func (missingFeature) WithContracts(context.Context, string, []rules.Bought) ([]rules.Bought, error) {
 	return nil, errMissingFeature()
 }
 
-func (absent) ContractWithVoucher(context.Context, string, string, int) (string, error) {
+func (missingFeature) ContractWithVoucher(context.Context, string, string, int) (string, error) {
 	return "", errMissingFeature()
 }
 
-func (absent) OpenedOffers(context.Context, string, purchasing.Tender) ([]purchasing.OpenedOffer, error) {
+func (missingFeature) OpenedOffers(context.Context, string, purchasing.Tender) ([]purchasing.OpenedOffer, error) {
 	return nil, errMissingFeature()
 }
 
-func (absent) FinalPrices(context.Context, string, purchasing.Tender) ([]purchasing.FinalPrice, bool, error) {
+func (missingFeature) FinalPrices(context.Context, string, purchasing.Tender) ([]purchasing.FinalPrice, bool, error) {
 	return nil, false, errMissingFeature()
 }
 
-func (absent) UnregisteredLetters(context.Context, string) ([]purchasing.Letter, error) {
+func (missingFeature) UnregisteredLetters(context.Context, string) ([]purchasing.Letter, error) {
 	return nil, errMissingFeature()
 }

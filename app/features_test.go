@@ -18,14 +18,14 @@ import (
 func TestCasesOfAMissingFeatureWait(t *testing.T) {
 	t.Parallel()
 	serving := func(list []feature) (*services, []cases.Extension) {
-		c := &services{store: storetest.Open(t), judges: &applying{}}
+		c := &services{store: storetest.Open(t), intakeReads: &intakeReader{}}
 		require.NoError(t, c.assemble(list))
 		return c, slices.DeleteFunc(c.cases.Extensions, func(e cases.Extension) bool { return !e.Serves(consent.Procedure()) })
 	}
 	c, extensions := serving(features)
 	require.Empty(t, c.missing)
 	require.Len(t, extensions, 1)
-	_, err := c.judges.FailedVotes(t.Context(), "0101")
+	_, err := c.intakeReads.FailedVotes(t.Context(), "0101")
 	require.NoError(t, err)
 
 	c, extensions = serving(slices.DeleteFunc(slices.Clone(features), func(f feature) bool { return f.name == catalog.Polls }))
@@ -33,6 +33,6 @@ func TestCasesOfAMissingFeatureWait(t *testing.T) {
 	blocked, err := extensions[0].Blockers(t.Context(), consent.Procedure(), record.Task{Options: []procedure.Option{{Answer: "agree"}}})
 	require.NoError(t, err)
 	storetest.Refused(t, blocked["agree"].Why, "feature.missing")
-	_, err = c.judges.FailedVotes(t.Context(), "0101")
+	_, err = c.intakeReads.FailedVotes(t.Context(), "0101")
 	storetest.Refused(t, err, "feature.missing")
 }

@@ -20,17 +20,17 @@ import (
 type forecaster struct {
 	store *stores.Reader
 	clock *clock
-	kinds kinds
+	kinds procedureSet
 	turn  chan struct{} // one at a time: a simulation keeps a processor busy
 }
 
-func (a *App) forecaster(s *stores.Store, k *clock) forecaster {
+func (a *App) newForecaster(s *stores.Store, k *clock) forecaster {
 	return forecaster{s.Reader(), k, a.kinds, make(chan struct{}, 1)}
 }
 
 // Forecast implements caseapi.Forecaster.
 func (f forecaster) Forecast(ctx context.Context, filing procedure.Filing, form json.RawMessage, assumed []procedure.Assumption) (out procedure.Forecast, err error) {
-	if err := f.wait(ctx); err != nil {
+	if err := f.waitForTurn(ctx); err != nil {
 		return out, err
 	}
 	defer func() { <-f.turn }()
@@ -74,7 +74,7 @@ func (f forecaster) Forecast(ctx context.Context, filing procedure.Filing, form 
 
 // Rehearse implements definitions.Rehearser.
 func (f forecaster) Rehearse(ctx context.Context, district string, d *flow.Definition, way flow.Way, from time.Time) (_ []procedure.DiaryLine, err error) {
-	if err := f.wait(ctx); err != nil {
+	if err := f.waitForTurn(ctx); err != nil {
 		return nil, err
 	}
 	defer func() { <-f.turn }()
@@ -87,7 +87,7 @@ func (f forecaster) Rehearse(ctx context.Context, district string, d *flow.Defin
 	return forecast.Diary(events), err
 }
 
-func (f forecaster) wait(ctx context.Context) error {
+func (f forecaster) waitForTurn(ctx context.Context) error {
 	select {
 	case f.turn <- struct{}{}:
 		return nil

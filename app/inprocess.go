@@ -55,13 +55,13 @@ func NewInProcess(ctx context.Context, cfg config.Config, c client.Client, t Ski
 		return nil, err
 	}
 	eng := engine.New(c, s)
-	k := &clock{store: s, tell: eng.Tell, skipped: t}
+	k := &clock{store: s, signal: eng.Tell, skipped: t}
 	m := repair.Repairer{Inspector: engine.NewInspector(c, cfg.TemporalNamespace), Store: s, Tell: eng.Tell}
-	built, err := a.services(cfg, nil, eng, c, k, m)
+	built, err := a.newServices(cfg, nil, eng, c, k, m)
 	if err != nil {
 		return nil, err
 	}
-	if err := a.forHTTP(ctx, built); err != nil {
+	if err := a.addServerDeps(ctx, built); err != nil {
 		return nil, err
 	}
 	built.sweeper, built.vitals = engine.NewSweeper(c, "", ""), vitals{s, k, m.Inspector, m.Inspector}
@@ -70,12 +70,12 @@ func NewInProcess(ctx context.Context, cfg config.Config, c client.Client, t Ski
 	if err := a.startModules(ctx, built, list); err != nil {
 		return nil, err
 	}
-	api, err := a.api(built)
+	api, err := a.newAPIServer(built)
 	if err != nil {
 		return nil, err
 	}
 	a.onClose("live streams", func(context.Context) error { api.Close(); return nil })
-	acts := append(a.caseActivities(built), built.housekeeping(eng), built.batches())
-	return &InProcess{App: a, Handler: api.Handler(), Reseat: built.cases.Reseat, Activities: acts, Detectors: a.sweep(built).Detectors,
-		Remind: built.remindInApp, Recovery: built.machine.Recovery}, nil
+	acts := append(a.caseActivities(built), built.housekeepingActivities(eng), built.batchActivities())
+	return &InProcess{App: a, Handler: api.Handler(), Reseat: built.cases.Reseat, Activities: acts, Detectors: a.newSweep(built).Detectors,
+		Remind: built.remindInApp, Recovery: built.repairer.Recovery}, nil
 }

@@ -15,7 +15,7 @@ import (
 )
 
 // intakeReader implements catalog.Reads, the read access of intakes.
-type applying struct {
+type intakeReader struct {
 	*stores.Reader
 	numbers map[string]string // of notices
 
@@ -26,16 +26,16 @@ type applying struct {
 	purchasing.Offers
 }
 
-func judging(cfg config.Config, r *stores.Reader) *applying {
+func newIntakeReader(cfg config.Config, r *stores.Reader) *intakeReader {
 	numbers, _ := catalog.NoticeNumbers(cfg.NoticeNumbers) // the setting was checked when the program started
-	return &applying{Reader: r, numbers: numbers}
+	return &intakeReader{Reader: r, numbers: numbers}
 }
 
 // NoticeNumbers implements electing.Numbers.
-func (r *applying) NoticeNumbers() map[string]string { return r.numbers }
+func (r *intakeReader) NoticeNumbers() map[string]string { return r.numbers }
 
 // UnitsAt implements procedure.Units.
-func (r *applying) UnitsAt(ctx context.Context, district string, level procedure.Level) ([]string, error) {
+func (r *intakeReader) UnitsAt(ctx context.Context, district string, level procedure.Level) ([]string, error) {
 	all, err := r.Units(ctx)
 	return unitsAt(all, district, level), err
 }
@@ -55,7 +55,7 @@ func unitsAt(all []record.Unit, district string, level procedure.Level) []string
 }
 
 // CommunitiesOf implements procedure.Units.
-func (r applying) CommunitiesOf(ctx context.Context, street string) ([]string, error) {
+func (r intakeReader) CommunitiesOf(ctx context.Context, street string) ([]string, error) {
 	all, err := r.Units(ctx)
 	return communitiesOf(all, street), err
 }
@@ -71,7 +71,7 @@ func communitiesOf(all []record.Unit, street string) (codes []string) {
 }
 
 // MergedInto implements procedure.Merges.
-func (r *applying) MergedInto(ctx context.Context, unit string) (codes []string, err error) {
+func (r *intakeReader) MergedInto(ctx context.Context, unit string) (codes []string, err error) {
 	all, err := r.Units(ctx)
 	for _, u := range all {
 		if unit != "" && u.MergedInto == unit {
@@ -82,13 +82,13 @@ func (r *applying) MergedInto(ctx context.Context, unit string) (codes []string,
 }
 
 // Successors implements procedure.Merges.
-func (r *applying) Successors(ctx context.Context, codes ...string) ([]string, error) {
+func (r *intakeReader) Successors(ctx context.Context, codes ...string) ([]string, error) {
 	all, err := r.Units(ctx)
 	return record.TreeOf(all).Successors(codes), err
 }
 
 // UnitNames implements procedure.Units.
-func (r *applying) UnitNames(ctx context.Context, codes ...string) ([]string, error) {
+func (r *intakeReader) UnitNames(ctx context.Context, codes ...string) ([]string, error) {
 	all, err := r.Units(ctx)
 	names := slices.Clone(codes)
 	for i, code := range codes {
@@ -100,7 +100,7 @@ func (r *applying) UnitNames(ctx context.Context, codes ...string) ([]string, er
 }
 
 // CurrentList implements procedure.Lists.
-func (r *applying) CurrentList(ctx context.Context, district string) (procedure.List, error) {
+func (r *intakeReader) CurrentList(ctx context.Context, district string) (procedure.List, error) {
 	owner, err := r.ListOwner(ctx, district)
 	if err != nil {
 		return procedure.List{}, err
@@ -109,11 +109,11 @@ func (r *applying) CurrentList(ctx context.Context, district string) (procedure.
 	if procedure.IsNotFound(err) {
 		err = nil
 	}
-	return procedure.List{Brought: v.Brought(), Items: v.Items}, err
+	return procedure.List{Brought: v.HasImportedItems(), Items: v.Items}, err
 }
 
 // Filed implements procedure.Cases.
-func (r *applying) Filed(ctx context.Context, number string) (*procedure.Filed, error) {
+func (r *intakeReader) Filed(ctx context.Context, number string) (*procedure.Filed, error) {
 	c, err := r.Case(ctx, record.Scope{{Everything: true}}, number)
 	if procedure.IsNotFound(err) {
 		return nil, nil
@@ -126,7 +126,7 @@ func (r *applying) Filed(ctx context.Context, number string) (*procedure.Filed, 
 		return nil, err
 	}
 	f := &procedure.Filed{Number: c.Number, Kind: c.Kind, District: unit.District, Unit: c.Unit, UnitName: c.UnitName, State: c.State}
-	if f.Followers, err = r.Followers(ctx, number); err != nil {
+	if f.Followers, err = r.CountReapplications(ctx, number); err != nil {
 		return nil, err
 	}
 	f.Form, err = r.CaseForm(ctx, number)

@@ -33,7 +33,7 @@ func (c *services) checkJobs(context.Context) (all []module.Condition, _ error) 
 	return all, nil
 }
 
-func jobsSource(r *jobs.Runner) telemetry.Source {
+func jobMetrics(r *jobs.Runner) telemetry.Source {
 	return telemetry.Source{Name: "jobs", Gauges: []telemetry.Gauge{
 		{Name: "gongzhi_job_failures", Help: "How many of the latest runs of a background job have failed in a row.", Label: "name"},
 		{Name: "gongzhi_job_unhealthy", Help: "1 if a background job keeps failing, or a run does not end.", Label: "name"},
@@ -46,7 +46,7 @@ func jobsSource(r *jobs.Runner) telemetry.Source {
 	}}
 }
 
-const clearEvery = 10 * time.Minute
+const eraseExpiredEvery = 10 * time.Minute
 
 // eraseExpired erases the personal data whose retention period is over. It runs in a server, which has the files.
 func (c *services) eraseExpired(ctx context.Context) error {

@@ -33,7 +33,7 @@ func TestHealthAndMetricsShowTroubledJobs(t *testing.T) {
 			{Level: module.LevelDegraded, Text: "后台任务「丙」很久没有做完，不再运行，请运维人员重启程序"},
 		}, conditions)
 		gauges := map[string][]float64{}
-		require.NoError(t, jobsSource(&a.jobs).Read(t.Context(), func(name, _ string, v float64) { gauges[name] = append(gauges[name], v) }))
+		require.NoError(t, jobMetrics(&a.jobs).Read(t.Context(), func(name, _ string, v float64) { gauges[name] = append(gauges[name], v) }))
 		require.Equal(t, map[string][]float64{"gongzhi_job_failures": {1, 3, 0}, "gongzhi_job_unhealthy": {0, 1, 1}}, gauges)
 	})
 }

@@ -22,12 +22,12 @@ type Procedure struct {
 }
 
 // procedureSet holds a program's procedures: the catalogue, Parts.Procedures, and once the store is open, published definitions.
-type kinds struct {
+type procedureSet struct {
 	own   []Procedure
 	store *stores.Reader
 }
 
-func (k kinds) all() []procedure.Procedure {
+func (k procedureSet) all() []procedure.Procedure {
 	if k.store != nil {
 		return k.store.Catalog()
 	}
@@ -38,11 +38,11 @@ func (k kinds) all() []procedure.Procedure {
 	return list
 }
 
-func (k kinds) stage(kind procedure.Kind, name string) (procedure.Stage, bool) {
+func (k procedureSet) findStage(kind procedure.Kind, name string) (procedure.Stage, bool) {
 	return k.find(kind).Stage(name)
 }
 
-func (k kinds) find(kind procedure.Kind) procedure.Procedure {
+func (k procedureSet) find(kind procedure.Kind) procedure.Procedure {
 	all := k.all()
 	i := slices.IndexFunc(all, func(p procedure.Procedure) bool { return p.Kind == kind })
 	if i < 0 {
@@ -51,7 +51,7 @@ func (k kinds) find(kind procedure.Kind) procedure.Procedure {
 	return all[i]
 }
 
-func (k kinds) intakes(r catalog.Reads) map[procedure.Kind]procedure.Intake {
+func (k procedureSet) intakes(r catalog.Reads) map[procedure.Kind]procedure.Intake {
 	judges := catalog.Intakes(r)
 	for _, own := range k.own {
 		judges[own.Kind] = own.Intake
@@ -60,8 +60,8 @@ func (k kinds) intakes(r catalog.Reads) map[procedure.Kind]procedure.Intake {
 }
 
 // workflow returns the workflow that runs a filing, or nil.
-func (k kinds) workflow(f procedure.Filing) workflows.Func {
-	if f.Carrier() == procedure.Interpreter {
+func (k procedureSet) workflow(f procedure.Filing) workflows.Func {
+	if f.WorkflowType() == procedure.Interpreter {
 		return workflows.Flow
 	}
 	for _, own := range k.own {
@@ -73,11 +73,11 @@ func (k kinds) workflow(f procedure.Filing) workflows.Func {
 }
 
 // registerWorkflows registers the workflows of the added procedures, and the workflow that continues a recovered case.
-func (k kinds) carry(w sdkworker.Worker) {
+func (k procedureSet) registerWorkflows(w sdkworker.Worker) {
 	w.RegisterWorkflowWithOptions(workflows.Recovered(k.workflow), workflow.RegisterOptions{Name: record.RecoveredWorkflow})
 	for _, own := range k.own {
 		w.RegisterWorkflowWithOptions(workflows.Journalled(own.Carry), workflow.RegisterOptions{Name: string(own.Kind)})
 	}
 }
 
-const publishedEvery = 2 * time.Second
+const reloadDefinitionsEvery = 2 * time.Second

@@ -44,12 +44,12 @@ func RetireKeys(ctx context.Context, out io.Writer, cfg config.Config, s *stores
 
 // VerifyResults is integrity.VerifyResults with what the intakes of purchases read.
 func VerifyResults(ctx context.Context, out io.Writer, s *stores.Store, cfg config.Config) error {
-	return integrity.VerifyResults(ctx, out, s, cfg.Keys(), &applying{Reader: s.Reader(), Books: purchases.Books(s.Reader())})
+	return integrity.VerifyResults(ctx, out, s, cfg.Keys(), &intakeReader{Reader: s.Reader(), Books: purchases.Books(s.Reader())})
 }
 
 // registerFeatures builds the modules on a store, so that the features' stores declare what they encrypt.
 func registerFeatures(s *stores.Store) error {
-	return (&services{store: s, judges: &applying{}}).assemble(features)
+	return (&services{store: s, intakeReads: &intakeReader{}}).assemble(features)
 }
 
 // openWithFeatures opens a database as a start would, and registers the features. The caller closes it.
@@ -84,18 +84,18 @@ func withRepairer(ctx context.Context, cfg config.Config, use func(repair.Repair
 	if err != nil {
 		return err
 	}
-	k := &clock{mapping: procedure.RealClock(), store: s, tell: eng.Tell}
+	k := &clock{mapping: procedure.RealClock(), store: s, signal: eng.Tell}
 	if text, demo, err := s.Setting(ctx, config.DemoClockSetting); err != nil || demo && json.Unmarshal([]byte(text), &k.mapping) != nil {
 		return errors.Join(err, fmt.Errorf("setting %s cannot be read", config.DemoClockSetting))
 	}
-	c, err := a.services(cfg, nil, eng, cases, k, repair.Repairer{Inspector: machine, Store: s, Tell: eng.Tell})
+	c, err := a.newServices(cfg, nil, eng, cases, k, repair.Repairer{Inspector: machine, Store: s, Tell: eng.Tell})
 	if err != nil {
 		return err
 	}
 	if err := a.startModules(ctx, c, features); err != nil {
 		return err
 	}
-	return use(c.machine)
+	return use(c.repairer)
 }
 
 const restoreCheckEvery = 10 * time.Second

@@ -26,29 +26,29 @@ const MaxCachedCases = 10_000
 // cachedCaseSize is the heap and the stacks of a cached case. Cached cases take at most a third of the memory limit.
 const cachedCaseSize = 96 << 10
 
-// KeepMemory sets the process's soft memory limit and the number of cached cases. It raises the limit while garbage collection would
+// LimitMemory sets the process's soft memory limit and the number of cached cases. It raises the limit while garbage collection would
 // dominate, unless GOMEMLIMIT set it. Until ctx ends, an idle program returns free memory to the system. It must be called before any
 // worker is made, those of the embedded engine too: the first fixes the size of the cache.
-func KeepMemory(ctx context.Context, cachedCases int) {
-	l := limit{least: SoftMemory, most: MaxMemory}
+func LimitMemory(ctx context.Context, cachedCases int) {
+	l := memoryLimit{least: SoftMemory, most: MaxMemory}
 	if os.Getenv("GOMEMLIMIT") != "" {
 		l.least = debug.SetMemoryLimit(-1) // only asks
 		l.most = l.least
 	}
 	debug.SetMemoryLimit(l.least)
 	sdkworker.SetStickyWorkflowCacheSize(min(int(l.most/3/cachedCaseSize), cachedCases))
-	go l.watch(ctx)
+	go l.adjustPeriodically(ctx)
 }
 
 // memoryLimit is the range of the soft memory limit, in bytes.
-type limit struct{ least, most int64 }
+type memoryLimit struct{ least, most int64 }
 
 const (
-	memoryEvery = 2 * time.Second
-	restTicks   = 4        // a program is idle if for so long
-	restAllocs  = 24 << 20 // it has allocated less than this
-	restWorth   = 8 << 20  // free memory that is worth a collection
-	minHeadroom = 64 << 20 // garbage between two collections
+	memoryEvery   = 2 * time.Second
+	idleTicks     = 4        // a program is idle if for so long
+	idleAllocs    = 24 << 20 // it has allocated less than this
+	minReleasable = 8 << 20  // free memory that is worth a collection
+	minHeadroom   = 64 << 20 // garbage between two collections
 )
 
 // paceGC lets a small heap grow by minHeadroom between collections: collecting whenever it has doubled was a fifth of all work. Much more
@@ -66,24 +66,24 @@ func gcPercent(live uint64) int { return int(min(max(100*minHeadroom/max(live, 1
 
 // adjustPeriodically raises the limit while garbage collection dominates, and lowers it and releases memory when the program is idle.
 // The runtime would collect only after two idle minutes, and release memory piece by piece.
-func (l limit) watch(ctx context.Context) {
-	last := heapNow()
+func (l memoryLimit) adjustPeriodically(ctx context.Context) {
+	last := readHeapStats()
 	before := last
 	ticks := 0
 	jobs.Repeat(ctx, memoryEvery, func() {
 		ticks++
 		paceGC() // not during the start: what it leaves in use stays for good, and should lie close together
-		now := heapNow()
-		if now.short(last) {
-			debug.SetMemoryLimit(l.looser(debug.SetMemoryLimit(-1)))
+		now := readHeapStats()
+		if now.isGCHeavy(last) {
+			debug.SetMemoryLimit(l.raise(debug.SetMemoryLimit(-1)))
 		}
 		last = now
-		if ticks%restTicks != 0 {
+		if ticks%idleTicks != 0 {
 			return
 		}
-		if now.rests(before) {
-			debug.SetMemoryLimit(l.resting(now.live))
-			if now.spare > restWorth {
+		if now.isIdleSince(before) {
+			debug.SetMemoryLimit(l.idleLimit(now.live))
+			if now.spare > minReleasable {
 				debug.FreeOSMemory()
 			}
 		}
@@ -92,22 +92,22 @@ func (l limit) watch(ctx context.Context) {
 }
 
 // raise returns the current limit plus a half, up to the maximum.
-func (l limit) looser(is int64) int64 { return max(is, min(is+is/2, l.most)) }
+func (l memoryLimit) raise(is int64) int64 { return max(is, min(is+is/2, l.most)) }
 
-// resting is the limit of an idle program. It leaves room for as much garbage as there is live data: a worker with thousands of cached
+// idleLimit is the limit of an idle program. It leaves room for as much garbage as there is live data: a worker with thousands of cached
 // cases would otherwise begin the morning's reminders by collecting all the time.
-func (l limit) resting(live uint64) int64 { return min(max(l.least, 2*int64(live)), l.most) }
+func (l memoryLimit) idleLimit(live uint64) int64 { return min(max(l.least, 2*int64(live)), l.most) }
 
 // heapStats holds the runtime's memory figures in bytes, and its CPU times in seconds.
-type heap struct {
-	allocs uint64 // allocated since the start
-	live   uint64 // heap and stacks in use after the last collection
-	spare  uint64 // garbage since the last collection, and free memory that has not been released
-	swept  float64
-	worked float64 // without garbage collection
+type heapStats struct {
+	allocs   uint64 // allocated since the start
+	live     uint64 // heap and stacks in use after the last collection
+	spare    uint64 // garbage since the last collection, and free memory that has not been released
+	gcTime   float64
+	userTime float64 // without garbage collection
 }
 
-func heapNow() heap {
+func readHeapStats() heapStats {
 	s := []metrics.Sample{
 		{Name: "/gc/heap/allocs:bytes"}, {Name: "/gc/heap/live:bytes"},
 		{Name: "/memory/classes/heap/objects:bytes"}, {Name: "/memory/classes/heap/free:bytes"},
@@ -116,16 +116,18 @@ func heapNow() heap {
 	}
 	metrics.Read(s)
 	held := s[2].Value.Uint64() + s[3].Value.Uint64()
-	return heap{
-		allocs: s[0].Value.Uint64(),
-		live:   s[1].Value.Uint64() + s[7].Value.Uint64(),
-		spare:  held - min(held, s[1].Value.Uint64()),
-		swept:  s[4].Value.Float64() - s[5].Value.Float64(),
-		worked: s[6].Value.Float64(),
+	return heapStats{
+		allocs:   s[0].Value.Uint64(),
+		live:     s[1].Value.Uint64() + s[7].Value.Uint64(),
+		spare:    held - min(held, s[1].Value.Uint64()),
+		gcTime:   s[4].Value.Float64() - s[5].Value.Float64(),
+		userTime: s[6].Value.Float64(),
 	}
 }
 
 // isGCHeavy reports whether garbage collection has taken more than a quarter of the CPU time since an earlier reading.
-func (h heap) short(since heap) bool { return 3*(h.swept-since.swept) > h.worked-since.worked }
+func (h heapStats) isGCHeavy(since heapStats) bool {
+	return 3*(h.gcTime-since.gcTime) > h.userTime-since.userTime
+}
 
-func (h heap) rests(since heap) bool { return h.allocs-since.allocs < restAllocs }
+func (h heapStats) isIdleSince(since heapStats) bool { return h.allocs-since.allocs < idleAllocs }

@@ -11,24 +11,24 @@ import (
 
 func TestHeap(t *testing.T) {
 	t.Parallel()
-	before := heap{allocs: 1 << 30, swept: 10, worked: 40}
-	require.True(t, heap{allocs: 1<<30 + 1<<20}.rests(before))
-	require.False(t, heap{allocs: 1<<30 + 100<<20}.rests(before), "it works")
+	before := heapStats{allocs: 1 << 30, gcTime: 10, userTime: 40}
+	require.True(t, heapStats{allocs: 1<<30 + 1<<20}.isIdleSince(before))
+	require.False(t, heapStats{allocs: 1<<30 + 100<<20}.isIdleSince(before), "it works")
 
-	require.True(t, heap{swept: 12, worked: 45}.short(before), "two of seven seconds")
-	require.False(t, heap{swept: 11, worked: 45}.short(before), "it sweeps little")
-	require.False(t, before.short(before), "nothing was done")
+	require.True(t, heapStats{gcTime: 12, userTime: 45}.isGCHeavy(before), "two of seven seconds")
+	require.False(t, heapStats{gcTime: 11, userTime: 45}.isGCHeavy(before), "it sweeps little")
+	require.False(t, before.isGCHeavy(before), "nothing was done")
 
-	l := limit{least: SoftMemory, most: MaxMemory}
-	require.Equal(t, int64(1152<<20), l.looser(SoftMemory))
-	require.Equal(t, int64(MaxMemory), l.looser(MaxMemory-1))
-	require.Equal(t, int64(4<<30), l.looser(4<<30), "never tighter than it is")
-	require.Equal(t, int64(SoftMemory), l.resting(100<<20))
-	require.Equal(t, int64(2<<30), l.resting(1<<30), "many cached cases")
-	require.Equal(t, int64(MaxMemory), l.resting(2<<30))
-	fixed := limit{least: SoftMemory, most: SoftMemory}
-	require.Equal(t, int64(SoftMemory), fixed.looser(SoftMemory), "whoever sets one has it")
-	require.Equal(t, int64(SoftMemory), fixed.resting(1<<30))
+	l := memoryLimit{least: SoftMemory, most: MaxMemory}
+	require.Equal(t, int64(1152<<20), l.raise(SoftMemory))
+	require.Equal(t, int64(MaxMemory), l.raise(MaxMemory-1))
+	require.Equal(t, int64(4<<30), l.raise(4<<30), "never tighter than it is")
+	require.Equal(t, int64(SoftMemory), l.idleLimit(100<<20))
+	require.Equal(t, int64(2<<30), l.idleLimit(1<<30), "many cached cases")
+	require.Equal(t, int64(MaxMemory), l.idleLimit(2<<30))
+	fixed := memoryLimit{least: SoftMemory, most: SoftMemory}
+	require.Equal(t, int64(SoftMemory), fixed.raise(SoftMemory), "whoever sets one has it")
+	require.Equal(t, int64(SoftMemory), fixed.idleLimit(1<<30))
 }
 
 func TestGCPercent(t *testing.T) {
@@ -49,28 +49,28 @@ func TestShort(t *testing.T) { // alone: it takes the limit away from other test
 		}
 	}
 	defer debug.SetMemoryLimit(debug.SetMemoryLimit(96 << 20))
-	before := heapNow()
+	before := readHeapStats()
 	require.Eventually(t, func() bool {
 		for i := range 1 << 15 {
 			kept[i] = &node{next: kept[i].next}
 		}
-		return heapNow().short(before)
+		return readHeapStats().isGCHeavy(before)
 	}, time.Minute, time.Millisecond)
 }
 
 // TestHeapNow: what work leaves behind is seen, and can be given back.
 func TestHeapNow(t *testing.T) { // alone: other tests work meanwhile
 	debug.FreeOSMemory()
-	before := heapNow()
+	before := readHeapStats()
 	left := make([]byte, 64<<20)
 	for i := 0; i < len(left); i += 4096 {
 		left[i] = 1
 	}
-	require.GreaterOrEqual(t, heapNow().allocs-before.allocs, uint64(64<<20))
+	require.GreaterOrEqual(t, readHeapStats().allocs-before.allocs, uint64(64<<20))
 	runtime.KeepAlive(left)
 	left = nil
 	runtime.GC()
-	held := heapNow().spare
+	held := readHeapStats().spare
 	debug.FreeOSMemory()
-	require.Less(t, heapNow().spare+32<<20, held)
+	require.Less(t, readHeapStats().spare+32<<20, held)
 }

@@ -32,9 +32,9 @@ import (
 // features is the one list of the program's features. Server and worker both build it, so that a worker judges a request exactly as the
 // server does. Without an entry, the feature's procedures are not offered and all others keep working.
 var features = []feature{
-	{catalog.Polls, (*services).polls},
-	{catalog.Elections, (*services).elections},
-	{catalog.Purchases, (*services).purchases},
+	{catalog.Polls, (*services).buildPolls},
+	{catalog.Elections, (*services).buildElections},
+	{catalog.Purchases, (*services).buildPurchases},
 }
 
 // feature builds a module from the services of the core.
@@ -43,31 +43,31 @@ type feature struct {
 	build func(*services) (module.Module, error)
 }
 
-func (c *services) polls() (module.Module, error) {
+func (c *services) buildPolls() (module.Module, error) {
 	d := polls.Deps{Store: c.store, Access: c.access, Cases: c.cases, Proxies: c.proxies, Clock: c.clock, CaseTime: c.caseClock.fromDatabase, Logger: c.log,
-		Periods: c.periods, PublicURL: c.cfg.PublicURL, Signal: c.tell, CheckpointDirs: c.cfg.CheckpointDirs(),
-		Hooks: catalog.PollHooks(c.judges)}
+		Periods: c.periods, PublicURL: c.cfg.PublicURL, Signal: c.signal, CheckpointDirs: c.cfg.CheckpointDirs(),
+		Hooks: catalog.PollHooks(c.intakeReads)}
 	senders, allowed, err := c.cfg.Senders(c.log)
 	if err == nil && c.blobs != nil { // only a server sends checkpoints
 		d.Witnesses, err = polls.ParseWitnesses(c.cfg.Witnesses, senders, allowed.Check)
 	}
 	m, reads := polls.New(d)
-	c.judges.Votes = reads
+	c.intakeReads.Votes = reads
 	return m, err
 }
 
-func (c *services) elections() (module.Module, error) {
-	m, reads := elections.New(elections.Deps{Store: c.store, Access: c.access, Cases: c.cases, Filed: c.judges, Proxies: c.proxies,
-		Clock: c.clock, Logger: c.log, Hooks: catalog.ElectionHooks(c.judges)})
-	c.judges.Electorates = reads
+func (c *services) buildElections() (module.Module, error) {
+	m, reads := elections.New(elections.Deps{Store: c.store, Access: c.access, Cases: c.cases, Filed: c.intakeReads, Proxies: c.proxies,
+		Clock: c.clock, Logger: c.log, Hooks: catalog.ElectionHooks(c.intakeReads)})
+	c.intakeReads.Electorates = reads
 	return m, nil
 }
 
-func (c *services) purchases() (module.Module, error) {
+func (c *services) buildPurchases() (module.Module, error) {
 	m, reads := purchases.New(purchases.Deps{Store: c.store, PublicURL: c.cfg.PublicURL, Access: c.access, Cases: c.cases, Auth: c.auth, Blobs: c.blobs,
 		Channels: c.notifying.PostChannels, Post: c.notifying.Post, Clock: c.clock, CaseTime: c.caseClock.fromDatabase, Logger: c.log,
-		Hooks: catalog.PurchaseHooks(c.judges)})
-	c.judges.Books, c.judges.Offers = reads, reads
+		Hooks: catalog.PurchaseHooks(c.intakeReads)})
+	c.intakeReads.Books, c.intakeReads.Offers = reads, reads
 	return m, nil
 }
 
@@ -78,7 +78,7 @@ func (c *services) assemble(list []feature) error {
 	c.cases = &cases.Service{
 		Access: c.access, Reader: c.reader, People: c.reader, Lists: c.reader, Templates: c.reader,
 		Commands: c.writer, Drafts: s, Files: s, Blobs: c.blobs, Inbox: s, Engine: c.engine,
-		Catalog: c.catalog, Intakes: c.intakes, Definitions: s, FormReads: c.judges, Clock: c.clock, Logger: c.log,
+		Catalog: c.catalog, Intakes: c.intakes, Definitions: s, FormReads: c.intakeReads, Clock: c.clock, Logger: c.log,
 	}
 	signIn := auth.Deps{
 		Access: c.access, Cases: c.cases, Reader: c.reader, People: s, Logins: s, Sessions: c.sessions, Audit: s, SSO: c.sso,
@@ -105,7 +105,7 @@ func (c *services) assemble(list []feature) error {
 	checks = append(checks, module.Check{What: "后台任务的情况", Run: c.checkJobs})
 	c.ops = opsapi.New(opsapi.Deps{
 		Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, Incidents: s, Views: s, Proposals: s, Batches: s, Deliveries: s,
-		Sweeper: c.sweeper, Inspector: c.machine, Starter: c.starter, Vitals: c.vitals, Storage: c.storage, Console: c.temporalConsole, Version: config.Version(),
+		Sweeper: c.sweeper, Inspector: c.repairer, Starter: c.starter, Vitals: c.vitals, Storage: c.storage, Console: c.temporalConsole, Version: config.Version(),
 		Checks: checks, UnnamedProxy: &c.unnamedProxy, Clock: c.clock, Logger: c.log,
 	})
 	c.modules = append([]module.Module{
@@ -136,7 +136,7 @@ func (c *services) assemble(list []feature) error {
 
 // Document returns the OpenAPI document of the API. It needs neither a database nor an engine.
 func Document() ([]byte, error) {
-	c := &services{store: stores.Unopened(), judges: &applying{}}
+	c := &services{store: stores.Unopened(), intakeReads: &intakeReader{}}
 	if err := c.assemble(features); err != nil {
 		return nil, err
 	}

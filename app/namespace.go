@@ -18,8 +18,8 @@ const (
 	// sweepsRetention is how long a finished sweep stays readable: the shortest time that Temporal allows for every kind of namespace.
 	sweepsRetention = 24 * time.Hour
 	// namespaceLimit bounds the wait for a new namespace. Temporal's servers read their list of namespaces every few seconds.
-	namespaceLimit = 30 * time.Second
-	namespaceAgain = 200 * time.Millisecond
+	namespaceLimit     = 30 * time.Second
+	namespacePollEvery = 200 * time.Millisecond
 )
 
 // ensureNamespace makes the namespace of the housekeeping where it is missing, and waits until the engine serves it. The namespace
@@ -40,7 +40,7 @@ func ensureNamespace(ctx context.Context, c client.Client, name string) error {
 	if err != nil && !errors.As(err, &exists) {
 		return fmt.Errorf("make namespace %s: %w", name, err)
 	}
-	jobs.Poll(ctx, namespaceAgain, func() bool {
+	jobs.Poll(ctx, namespacePollEvery, func() bool {
 		// Any call that goes through the list of namespaces shows whether it is in there.
 		_, err = service.ListSchedules(ctx, &workflowservice.ListSchedulesRequest{Namespace: name, MaximumPageSize: 1})
 		return !errors.As(err, &missing)

@@ -19,9 +19,9 @@ import (
 	"gongzhi/store/stores"
 )
 
-const tellEvery = 10 * time.Second
+const notifyEvery = 10 * time.Second
 
-func (a *App) notifier(cfg config.Config, s *stores.Store, k *clock) (*activities.Notifier, error) {
+func (a *App) newNotifier(cfg config.Config, s *stores.Store, k *clock) (*activities.Notifier, error) {
 	senders, _, err := cfg.Senders(a.log)
 	if err != nil {
 		return nil, err
@@ -43,10 +43,10 @@ func (c *services) sendExternal(ctx context.Context, p notify.Parcel) error {
 	return send(ctx, p)
 }
 
-func notifying(cfg config.Config, s *stores.Store, log *slog.Logger) (notifyapi.Notifying, error) {
+func newNotifying(cfg config.Config, s *stores.Store, log *slog.Logger) (notifyapi.Notifying, error) {
 	senders, allowed, err := cfg.Senders(log)
 	n := notifyapi.Notifying{Messages: s, Webhook: allowed.Check}
-	for _, c := range notify.Outside() {
+	for _, c := range notify.ExternalChannels() {
 		if senders[c] != nil {
 			n.Channels = append(n.Channels, c)
 		}
@@ -61,7 +61,7 @@ func notifying(cfg config.Config, s *stores.Store, log *slog.Logger) (notifyapi.
 		}
 	}
 	free := map[notify.Channel]notify.Sender{notify.Mail: senders[notify.Mail], notify.SMS: cfg.FileSMS()}
-	n.PostChannels = slices.DeleteFunc(notify.Outside(), func(c notify.Channel) bool { return free[c] == nil })
+	n.PostChannels = slices.DeleteFunc(notify.ExternalChannels(), func(c notify.Channel) bool { return free[c] == nil })
 	if len(n.PostChannels) > 0 {
 		n.Post = func(ctx context.Context, way notify.Channel, p notify.Parcel) error {
 			return free[way].Send(ctx, []notify.Parcel{p})[0]
@@ -71,13 +71,13 @@ func notifying(cfg config.Config, s *stores.Store, log *slog.Logger) (notifyapi.
 }
 
 // failedDeliveries reads the deliveries that were given up, for the detector of undelivered messages.
-type failures struct{ *stores.Reader }
+type failedDeliveries struct{ *stores.Reader }
 
 // maxFailures bounds one sweep; the causes are few: an address, a server.
 const maxFailures = 5000
 
 // FailedDeliveries implements ops.FailedDeliveries.
-func (f failures) FailedDeliveries(ctx context.Context) ([]ops.FailedDelivery, error) {
+func (f failedDeliveries) FailedDeliveries(ctx context.Context) ([]ops.FailedDelivery, error) {
 	lost, err := f.Undelivered(ctx, maxFailures)
 	list := make([]ops.FailedDelivery, 0, len(lost))
 	for _, d := range lost {
@@ -98,7 +98,7 @@ func (c *services) linkWorkplace() (err error) {
 	if !c.cfg.Workplace.On() {
 		return nil
 	}
-	c.notifying.Channels = slices.DeleteFunc(notify.Outside(), func(ch notify.Channel) bool {
+	c.notifying.Channels = slices.DeleteFunc(notify.ExternalChannels(), func(ch notify.Channel) bool {
 		return ch != notify.Workplace && !slices.Contains(c.notifying.Channels, ch)
 	})
 	c.workplace, err = workplace.Open(c.cfg.Workplace, c.store, strings.TrimSuffix(c.cfg.PublicURL, "/"), time.Now, c.log)

@@ -13,7 +13,7 @@ import (
 
 func TestSenders(t *testing.T) {
 	t.Parallel()
-	none, err := notifying(config.Config{}, nil, nil)
+	none, err := newNotifying(config.Config{}, nil, nil)
 	require.NoError(t, err)
 	require.Empty(t, none.Channels, "what is not set up is not offered")
 	require.Error(t, none.Webhook("https://robot.example/"))
@@ -21,7 +21,7 @@ func TestSenders(t *testing.T) {
 	all := config.Config{
 		SMTPAddress: "mail.example.cn:587", SMTPFrom: "共治 <gongzhi@example.cn>", SMTPTLS: "starttls", WebhookHosts: "robot.example", SMSFile: "/tmp/sms",
 	}
-	n, err := notifying(all, nil, nil)
+	n, err := newNotifying(all, nil, nil)
 	require.NoError(t, err)
 	require.Equal(t, []notify.Channel{notify.Mail, notify.Webhook, notify.SMS}, n.Channels)
 	require.NoError(t, n.Webhook("https://robot.example/"))
@@ -46,13 +46,13 @@ func TestAProviderTakesNoFreeText(t *testing.T) {
 	t.Parallel()
 	c := config.Config{WebhookHosts: "127.0.0.0/8",
 		SMS: channel.CloudSMSConfig{Provider: "mas", URL: "http://127.0.0.1/sms/submit", Account: "a", Secret: "the-secret", Sign: "s", Company: "c"}}
-	n, err := notifying(c, nil, nil)
+	n, err := newNotifying(c, nil, nil)
 	require.NoError(t, err)
 	require.Contains(t, n.Channels, notify.SMS)
 	require.Empty(t, n.PostChannels)
 
 	c.SMSDir = t.TempDir()
-	n, err = notifying(c, nil, nil)
+	n, err = newNotifying(c, nil, nil)
 	require.NoError(t, err)
 	require.Equal(t, []notify.Channel{notify.SMS}, n.PostChannels)
 

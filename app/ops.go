@@ -15,14 +15,14 @@ import (
 	"gongzhi/worker"
 )
 
-func (a *App) sweep(c *services) *ops.Sweep {
+func (a *App) newSweep(c *services) *ops.Sweep {
 	s, k := c.store, c.caseClock
 	r := s.Reader()
 	var shown ops.Displays = r
 	if a.faults != nil {
 		shown = a.faults.Displays(r)
 	}
-	all := detectors(s, k, c.machine, shown, a.kinds)
+	all := coreDetectors(s, k, c.repairer, shown, a.kinds)
 	for _, m := range c.modules {
 		all = append(all, m.Detectors...)
 	}
@@ -35,16 +35,16 @@ func (a *App) sweep(c *services) *ops.Sweep {
 }
 
 // setUpFallbackSweep builds the server's fallbackSweep, which is closed with the program. The caller starts its job.
-func (a *App) fallbackSweep(c *services, sweeps client.Client) *fallbackSweep {
-	sweep := sync.OnceValue(func() *ops.Sweep { return a.sweep(c) }) // the modules, which add detectors, are built later
+func (a *App) setUpFallbackSweep(c *services, sweeps client.Client) *fallbackSweep {
+	sweep := sync.OnceValue(func() *ops.Sweep { return a.newSweep(c) }) // the modules, which add detectors, are built later
 	run := func(ctx context.Context) error { return sweep().Run(ctx) }
 	l := newFallbackSweep(engine.NewSweeper(sweeps, worker.Sweeps, worker.Sweep), run, c.store.Runs, a.log)
-	l.ping = c.machine.Ping
+	l.ping = c.repairer.Ping
 	a.onClose("fallbackSweep", func(context.Context) error { l.close(); return nil })
 	return l
 }
 
-func detectors(s *stores.Store, k *clock, m repair.Repairer, shown ops.Displays, own kinds) []ops.Detector {
+func coreDetectors(s *stores.Store, k *clock, m repair.Repairer, shown ops.Displays, own procedureSet) []ops.Detector {
 	r := s.Reader()
 	queues := func(ctx context.Context) ([]record.Queue, error) {
 		q, err := m.Queue(ctx, engine.TaskQueue, "办件")
@@ -54,22 +54,22 @@ func detectors(s *stores.Store, k *clock, m repair.Repairer, shown ops.Displays,
 		ops.Unreachable{Ping: m.Ping},
 		ops.Failing{Inspector: m, Titles: r},
 		ops.Deserted{Queues: queues, Engine: time.Now},
-		ops.Differing{Inspector: m, Record: r, Titles: r, Case: k.sinceEngine, Unconfirmed: unconfirmed(r), Awaited: r.Awaited,
+		ops.Differing{Inspector: m, Record: r, Titles: r, Case: k.fromEngine, Unconfirmed: unconfirmedFilings(r), Awaited: r.IsFilingPending,
 			Compare: m.Recovery.Compare, Examine: m.Recovery.Examine, LastChanged: r.LastChanged},
-		ops.Repeating{Faults: s, Inspector: m, Titles: r, Engine: time.Now, Case: k.sinceEngine},
+		ops.Repeating{Faults: s, Inspector: m, Titles: r, Engine: time.Now, Case: k.fromEngine},
 		ops.OversizedDetector{Inspector: m, Record: r, Titles: r},
 		ops.UnmannedDetector{Tasks: r},
 		ops.ChildDetector{Tasks: r},
 		ops.ClockDetector{Displays: shown, Procedures: own.all},
-		ops.OverdueDetector{Items: r, Stages: own.stage},
+		ops.OverdueDetector{Items: r, Stages: own.findStage},
 		ops.SilentDetector{Items: r},
-		ops.CirclingDetector{Cases: r, Stages: own.stage},
-		ops.UndeliveredDetector{Deliveries: failures{r}},
+		ops.CirclingDetector{Cases: r, Stages: own.findStage},
+		ops.UndeliveredDetector{Deliveries: failedDeliveries{r}},
 	}
 }
 
 // unconfirmedFilings returns a query for the cases whose filing the engine has not confirmed within a sweep's interval.
-func unconfirmed(r *stores.Reader) func(context.Context) ([]record.Opened, error) {
+func unconfirmedFilings(r *stores.Reader) func(context.Context) ([]record.Opened, error) {
 	return func(ctx context.Context) ([]record.Opened, error) {
 		pending, err := r.PendingCommands(ctx, time.Now().Add(-sweepEvery), maxUnconfirmed)
 		var list []record.Opened

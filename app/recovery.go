@@ -10,10 +10,10 @@ import (
 	"gongzhi/procedure"
 )
 
-// recovery returns the service that rebuilds cases from their records. It may be used once the modules are built.
-func (c *services) recovery(eng *engine.Engine) *recovery.Service {
+// newRecovery returns the service that rebuilds cases from their records. It may be used once the modules are built.
+func (c *services) newRecovery(eng *engine.Engine) *recovery.Service {
 	return &recovery.Service{
-		Store: c.store, Engine: eng, Inspector: c.machine.Inspector, Workflow: c.kinds.workflow,
+		Store: c.store, Engine: eng, Inspector: c.repairer.Inspector, Workflow: c.kinds.workflow,
 		PastActivityResults: c.pastActivityResults, Clock: c.caseClock.Mapping, Now: c.caseClock.Now, Logger: c.log,
 		Plan: func(ctx context.Context, r activities.PlanRequest) (activities.Plan, error) {
 			return (&activities.Activities{Directory: c.store, Calendars: c.store, Parties: c.cases, Connections: c.store}).Plan(ctx, r)

@@ -22,17 +22,17 @@ const digestLimit = 10 * time.Minute
 func (c *services) queueDigests(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, digestLimit)
 	defer cancel()
-	c.digested.Lock()
-	defer c.digested.Unlock()
+	c.lastDigest.Lock()
+	defer c.lastDigest.Unlock()
 	now := c.caseClock.Now()
 	today := calendar.DateOf(now)
-	if c.digested.day == today || now.Before(notify.DigestTime(today)) {
+	if c.lastDigest.day == today || now.Before(notify.DigestTime(today)) {
 		return nil
 	}
 	if err := c.store.QueueDigests(ctx, now, c.cases.RecusedUsers); err != nil {
 		return err
 	}
-	c.digested.day = today
+	c.lastDigest.day = today
 	return nil
 }
 

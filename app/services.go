@@ -36,35 +36,35 @@ import (
 
 // services holds the dependencies of the modules and, once assemble has run, the modules.
 type services struct {
-	notifier *activities.Notifier // nil in a program without a worker
-	digested digestDay
-	cfg      config.Config
-	demo     *Demo
-	log      *slog.Logger
-	jobs     *jobs.Runner
-	clock    platformclock.Clock
-	proxies  rest.Proxies
-	site     rest.Site
+	notifier   *activities.Notifier // nil in a program without a worker
+	lastDigest digestDay
+	cfg        config.Config
+	demo       *Demo
+	log        *slog.Logger
+	jobs       *jobs.Runner
+	clock      platformclock.Clock
+	proxies    rest.Proxies
+	site       rest.Site
 
 	store     *stores.Store
-	reader    reads
-	writer    people
+	reader    storeReader
+	writer    storeWriter
 	sessions  auth.Sessions
 	caseClock *clock
 	periods   personal.Periods
 	engine    cases.Engine
-	tell      teller
+	signal    signalFunc
 
-	kinds      kinds
-	intakes    map[procedure.Kind]procedure.Intake
-	judges     *applying
-	forecaster forecaster
-	notifying  notifyapi.Notifying
-	workplace  *workplace.Link // nil without an app
-	allowed    channel.Allowed // the hosts of outgoing requests
-	caller     *calls.Caller
-	machine    repair.Repairer
-	starter    *engine.Batches
+	kinds       procedureSet
+	intakes     map[procedure.Kind]procedure.Intake
+	intakeReads *intakeReader
+	forecaster  forecaster
+	notifying   notifyapi.Notifying
+	workplace   *workplace.Link // nil without an app
+	allowed     channel.Allowed // the hosts of outgoing requests
+	caller      *calls.Caller
+	repairer    repair.Repairer
+	starter     *engine.Batches
 
 	// Only a program that serves HTTP has these.
 	blobs           blobStore
@@ -91,15 +91,15 @@ type blobStore interface {
 }
 
 // newServices builds what both server and worker need. sweeps is the client of the housekeeping's namespace.
-func (a *App) services(cfg config.Config, demo *Demo, eng *engine.Engine, sweeps client.Client, k *clock, m repair.Repairer) (_ *services, err error) {
+func (a *App) newServices(cfg config.Config, demo *Demo, eng *engine.Engine, sweeps client.Client, k *clock, m repair.Repairer) (_ *services, err error) {
 	s := a.Store
 	c := &services{
 		cfg: cfg, demo: demo, log: telemetry.RequestLogger(a.log), jobs: &a.jobs,
 		clock: platformclock.Clock{Engine: k.engineNow, Mapping: k.Mapping, Wall: time.Now},
-		store: s, reader: reads{s.Reader(), k}, writer: people{s, k, a.kinds}, sessions: s.Sessions(), caseClock: k, engine: eng, tell: eng.Tell,
-		kinds: a.kinds, judges: judging(cfg, s.Reader()), forecaster: a.forecaster(s, k), machine: m, starter: starter(sweeps),
+		store: s, reader: storeReader{s.Reader(), k}, writer: storeWriter{s, k, a.kinds}, sessions: s.Sessions(), caseClock: k, engine: eng, signal: eng.Tell,
+		kinds: a.kinds, intakeReads: newIntakeReader(cfg, s.Reader()), forecaster: a.newForecaster(s, k), repairer: m, starter: newBatchStarter(sweeps),
 	}
-	if c.notifying, err = notifying(cfg, s, a.log); err != nil {
+	if c.notifying, err = newNotifying(cfg, s, a.log); err != nil {
 		return nil, err
 	}
 	if c.allowed, err = channel.ParseAllowed(cfg.WebhookHosts); err != nil {
@@ -112,13 +112,13 @@ func (a *App) services(cfg config.Config, demo *Demo, eng *engine.Engine, sweeps
 	if c.periods, err = cfg.Periods(); err != nil {
 		return nil, err
 	}
-	c.intakes = a.kinds.intakes(c.judges)
-	c.machine.Recovery = c.recovery(eng)
+	c.intakes = a.kinds.intakes(c.intakeReads)
+	c.repairer.Recovery = c.newRecovery(eng)
 	return c, nil
 }
 
-// forHTTP adds what only a server needs: the file store, the proxies, the identity provider and the address of Temporal's console.
-func (a *App) forHTTP(ctx context.Context, c *services) error {
+// addServerDeps adds what only a server needs: the file store, the proxies, the identity provider and the address of Temporal's console.
+func (a *App) addServerDeps(ctx context.Context, c *services) error {
 	bucket, err := filestore.Open(ctx, c.cfg.BlobURL)
 	if err != nil {
 		return fmt.Errorf("files at %s: %w", c.cfg.BlobURL, err)
@@ -152,11 +152,11 @@ func (a *App) forHTTP(ctx context.Context, c *services) error {
 	return err
 }
 
-func (a *App) api(c *services) (*server.Server, error) {
+func (a *App) newAPIServer(c *services) (*server.Server, error) {
 	o := server.Options{
 		Modules: c.modules, Access: c.access, Auth: c.auth, Cases: c.cases, Reader: c.reader, News: c.store, Audit: c.store, Idempotency: c.store,
 		Clock: c.clock, Proxies: c.proxies, UnnamedProxy: &c.unnamedProxy, Site: c.site, Console: web.Handler(c.site.Rebase), Logger: c.log,
-		Traces: a.instruments.traces, Measure: a.instruments.measure(),
+		Traces: a.instruments.traces, Measure: a.instruments.requestObserver(),
 	}
 	if c.demo != nil {
 		o.DemoClock, o.DemoFaults = demoClock{c}, a.faults

@@ -27,7 +27,7 @@ import (
 )
 
 // probeValidFor is how long a successful probe of the file store is reused. A bucket with versioning stores every probe for good.
-const probeKeeps = 30 * time.Second
+const probeValidFor = 30 * time.Second
 
 // storage implements opsapi.Storage, and gives the same figures as metrics.
 type storage struct {
@@ -52,12 +52,12 @@ func newStorage(ctx context.Context, cfg config.Config, bucket *blob.Bucket, set
 	if s.maxAge, err = cfg.Backup.MaxAge(); err != nil {
 		return s, err
 	}
-	_, err = settings.KeepSetting(ctx, backup.FirstStartSetting, s.now().Format(time.RFC3339Nano))
+	_, err = settings.InitSetting(ctx, backup.FirstStartSetting, s.now().Format(time.RFC3339Nano))
 	return s, err
 }
 
-// abandonable runs one call of ask at a time and waits for it until the context ends: a call to a network folder that hangs ignores contexts.
-func abandonable[T any](ctx context.Context, calls *singleflight.Group, name string, ask func() (T, error)) (none T, _ error) {
+// callUntilDone runs one call of ask at a time and waits for it until the context ends: a call to a network folder that hangs ignores contexts.
+func callUntilDone[T any](ctx context.Context, calls *singleflight.Group, name string, ask func() (T, error)) (none T, _ error) {
 	select {
 	case r := <-calls.DoChan(name, func() (any, error) { return ask() }):
 		return r.Val.(T), r.Err
@@ -68,9 +68,9 @@ func abandonable[T any](ctx context.Context, calls *singleflight.Group, name str
 
 // Files implements opsapi.Storage.
 func (s *storage) Files(ctx context.Context) (opsapi.FilesFigures, error) {
-	return abandonable(ctx, &s.calls, "files", func() (opsapi.FilesFigures, error) {
+	return callUntilDone(ctx, &s.calls, "files", func() (opsapi.FilesFigures, error) {
 		began := s.now()
-		if began.Sub(s.probed) < probeKeeps {
+		if began.Sub(s.probed) < probeValidFor {
 			return s.probe, nil
 		}
 		if dir := s.filesDir(); dir != "" { // writing would create a folder that has vanished
@@ -96,7 +96,7 @@ func (s *storage) filesDir() string {
 
 // Disks implements opsapi.Storage. A missing folder is reported by the probe or the backup that needs it.
 func (s *storage) Disks(ctx context.Context) ([]opsapi.Disk, error) {
-	return abandonable(ctx, &s.calls, "disks", func() (all []opsapi.Disk, failed error) {
+	return callUntilDone(ctx, &s.calls, "disks", func() (all []opsapi.Disk, failed error) {
 		add := func(place, title, dir string) {
 			if free, size, err := backupfile.Space(dir); err == nil {
 				all = append(all, opsapi.Disk{Place: place, Title: title, Free: free, Size: size})
@@ -126,7 +126,7 @@ func (s *storage) Backup(ctx context.Context) (f opsapi.BackupFigures, failure e
 	if good.IsZero() {
 		from = read(backup.FirstStartSetting)
 	} else {
-		f.Age = new(int64(since(now, good)))
+		f.Age = new(int64(secondsSince(now, good)))
 	}
 	f.Overdue = s.maxAge > 0 && now.Sub(from) > s.maxAge
 	f.Failed = s.cfg.Backup.Dir != "" && read(backup.FailedSetting).After(good)
@@ -134,7 +134,7 @@ func (s *storage) Backup(ctx context.Context) (f opsapi.BackupFigures, failure e
 }
 
 // metricSources returns the metrics of the storage. The health of the file store is the gongzhi_source_up of its source.
-func (s *storage) sources() []telemetry.Source {
+func (s *storage) metricSources() []telemetry.Source {
 	return []telemetry.Source{
 		{Name: "files", Gauges: []telemetry.Gauge{
 			{Name: "gongzhi_files_probe_seconds", Help: "Time to write, read and delete a small file in the file store."},
@@ -181,7 +181,7 @@ func (a *App) watchStorage(ctx context.Context, c *services, bucket *blob.Bucket
 		a.log.WarnContext(ctx, "only gongzhi up takes a daily backup into GONGZHI_BACKUP_DIR; for a cluster, schedule gongzhi-server backup")
 	}
 	if m := a.instruments.measures; m != nil {
-		for _, source := range s.sources() {
+		for _, source := range s.metricSources() {
 			err = errors.Join(err, m.Watch(source, time.Now))
 		}
 	}
@@ -192,11 +192,11 @@ func (a *App) watchStorage(ctx context.Context, c *services, bucket *blob.Bucket
 type servedBlobs struct{ filestore.Blobs }
 
 func (b servedBlobs) Put(ctx context.Context, key string, content []byte, contentType string) error {
-	return ofFileStore(b.Blobs.Put(ctx, key, content, contentType))
+	return wrapFileStoreError(b.Blobs.Put(ctx, key, content, contentType))
 }
 
 func (b servedBlobs) Delete(ctx context.Context, key string) error {
-	return ofFileStore(b.Blobs.Delete(ctx, key))
+	return wrapFileStoreError(b.Blobs.Delete(ctx, key))
 }
 
 func (b servedBlobs) Open(ctx context.Context, key string) (io.ReadCloser, error) {
@@ -204,10 +204,10 @@ func (b servedBlobs) Open(ctx context.Context, key string) (io.ReadCloser, error
 	if gcerrors.Code(err) == gcerrors.NotFound { // the store works, and trying again does not help
 		return nil, err
 	}
-	return content, ofFileStore(err)
+	return content, wrapFileStoreError(err)
 }
 
-func ofFileStore(err error) error {
+func wrapFileStoreError(err error) error {
 	if err == nil || procedure.AsError(err) != nil || errors.Is(err, context.Canceled) {
 		return err
 	}

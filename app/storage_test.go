@@ -56,7 +56,7 @@ func TestProbeFindsAVanishedFolder(t *testing.T) {
 	require.Len(t, disks, 1)
 	require.Positive(t, disks[0].Free)
 	require.NoError(t, os.Remove(dir), "the probe has left nothing")
-	now = now.Add(probeKeeps)
+	now = now.Add(probeValidFor)
 	_, err = s.Files(t.Context())
 	require.ErrorIs(t, err, os.ErrNotExist)
 }
@@ -79,7 +79,7 @@ func TestAFailingStoreIsNotTakenForTheDatabase(t *testing.T) {
 	_, err = served.Open(t.Context(), "a")
 	require.Equal(t, "files.unavailable", explain(err))
 	stopped := &net.OpError{Op: "dial", Err: syscall.ECONNREFUSED} // a stopped store, which its library would try for seconds
-	require.Equal(t, "files.unavailable", explain(ofFileStore(stopped)))
+	require.Equal(t, "files.unavailable", explain(wrapFileStoreError(stopped)))
 	require.NotContains(t, log.String(), "database")
 	require.Equal(t, "server.unavailable", explain(stopped), "the control")
 }

@@ -31,7 +31,7 @@ type instruments struct {
 	traces   trace.TracerProvider
 }
 
-func (a *App) tell(ctx context.Context, cfg config.Config, p Parts) error {
+func (a *App) setUpTelemetry(ctx context.Context, cfg config.Config, p Parts) error {
 	if cfg.MetricsListen != "" {
 		a.instruments.measures = telemetry.NewMeasures()
 	}
@@ -40,7 +40,7 @@ func (a *App) tell(ctx context.Context, cfg config.Config, p Parts) error {
 	if p.Traces != nil {
 		return nil
 	}
-	traces, err := telemetry.Tracing(ctx, os.Getenv, p.service())
+	traces, err := telemetry.Tracing(ctx, os.Getenv, p.serviceName())
 	if err != nil || traces == nil {
 		return err
 	}
@@ -49,7 +49,7 @@ func (a *App) tell(ctx context.Context, cfg config.Config, p Parts) error {
 	return nil
 }
 
-func (p Parts) service() string {
+func (p Parts) serviceName() string {
 	switch {
 	case p.Server && p.Worker:
 		return "gongzhi"
@@ -59,7 +59,7 @@ func (p Parts) service() string {
 	return "gongzhi-worker"
 }
 
-func (t instruments) join(o *client.Options) {
+func (t instruments) addToTemporalClient(o *client.Options) {
 	if t.measures != nil {
 		o.MetricsHandler = temporal.Measures(t.measures.Registry())
 	}
@@ -69,7 +69,7 @@ func (t instruments) join(o *client.Options) {
 }
 
 // requestObserver returns the function that records the metrics of an answered request, or nil without metrics.
-func (t instruments) measure() func(server.Answered) {
+func (t instruments) requestObserver() func(server.Answered) {
 	if t.measures == nil {
 		return nil
 	}
@@ -77,7 +77,7 @@ func (t instruments) measure() func(server.Answered) {
 }
 
 // serveMetrics serves the metrics and the readiness probe, if configured. They have their own listener, because neither is public.
-func (a *App) watched(cfg config.Config, p Parts, s *stores.Store, c clients, k *clock) error {
+func (a *App) serveMetrics(cfg config.Config, p Parts, s *stores.Store, c clients, k *clock) error {
 	m := a.instruments.measures
 	if m == nil {
 		return nil
@@ -87,11 +87,11 @@ func (a *App) watched(cfg config.Config, p Parts, s *stores.Store, c clients, k 
 		return err
 	}
 	for name, pool := range pools {
-		if err := m.Pool(name, pool); err != nil {
+		if err := m.ExportPool(name, pool); err != nil {
 			return err
 		}
 	}
-	err = errors.Join(m.Watch(databaseSource(s, k), time.Now), m.Watch(engineSource(cfg, c), time.Now), m.Watch(jobsSource(&a.jobs), time.Now))
+	err = errors.Join(m.Watch(databaseMetrics(s, k), time.Now), m.Watch(queueMetrics(cfg, c), time.Now), m.Watch(jobMetrics(&a.jobs), time.Now))
 	if err != nil {
 		return err
 	}
@@ -125,7 +125,7 @@ type setGauge = func(name, label string, value float64)
 
 func boolGauge(on bool) float64 { return map[bool]float64{true: 1}[on] }
 
-func databaseSource(s *stores.Store, k *clock) telemetry.Source {
+func databaseMetrics(s *stores.Store, k *clock) telemetry.Source {
 	return telemetry.Source{Name: "database", Gauges: []telemetry.Gauge{
 		{Name: "gongzhi_commands_pending", Help: "Commands stored and not confirmed yet."},
 		{Name: "gongzhi_commands_oldest_seconds", Help: "Age of the oldest command that is not confirmed; 0 without one."},
@@ -143,7 +143,7 @@ func databaseSource(s *stores.Store, k *clock) telemetry.Source {
 			return err
 		}
 		say("gongzhi_commands_pending", "", float64(pending))
-		say("gongzhi_commands_oldest_seconds", "", since(now, oldest))
+		say("gongzhi_commands_oldest_seconds", "", secondsSince(now, oldest))
 		live, err := s.LiveIncidents(ctx)
 		if err != nil {
 			return err
@@ -151,11 +151,11 @@ func databaseSource(s *stores.Store, k *clock) telemetry.Source {
 		for _, kind := range ops.Kinds() { // all of them: what is not there is 0
 			say("gongzhi_incidents", string(kind), float64(live[kind]))
 		}
-		return errors.Join(sayRuns(ctx, s, k, say), sayMail(ctx, s, k, now, say))
+		return errors.Join(reportDetectorRuns(ctx, s, k, say), reportDeliveries(ctx, s, k, now, say))
 	}}
 }
 
-func sayRuns(ctx context.Context, s *stores.Store, k *clock, say setGauge) error {
+func reportDetectorRuns(ctx context.Context, s *stores.Store, k *clock, say setGauge) error {
 	runs, err := s.Runs(ctx)
 	for _, r := range runs {
 		say("gongzhi_detector_failed", string(r.Kind), boolGauge(r.Error != ""))
@@ -167,14 +167,14 @@ func sayRuns(ctx context.Context, s *stores.Store, k *clock, say setGauge) error
 	return err
 }
 
-func sayMail(ctx context.Context, s *stores.Store, k *clock, now time.Time, say setGauge) error {
+func reportDeliveries(ctx context.Context, s *stores.Store, k *clock, now time.Time, say setGauge) error {
 	b, err := s.NotifyBacklog(ctx, notify.Tick{Engine: now, Case: k.Now()})
 	if err != nil {
 		return err
 	}
 	say("gongzhi_outbox_waiting", "", float64(b.Outbox))
 	if b.Ran != nil {
-		say("gongzhi_outbox_age_seconds", "", since(now, *b.Ran))
+		say("gongzhi_outbox_age_seconds", "", secondsSince(now, *b.Ran))
 	}
 	for state, n := range map[string]int{"queued": b.Queued, "held": b.Held, "retrying": b.Retrying, "failed": b.Failed, "nobody": b.Nobody} {
 		say("gongzhi_deliveries", state, float64(n))
@@ -183,7 +183,7 @@ func sayMail(ctx context.Context, s *stores.Store, k *clock, now time.Time, say 
 }
 
 // secondsSince returns the seconds from at to now, or 0 if at is zero or later.
-func since(now, at time.Time) float64 {
+func secondsSince(now, at time.Time) float64 {
 	if at.IsZero() {
 		return 0
 	}
@@ -191,7 +191,7 @@ func since(now, at time.Time) float64 {
 }
 
 // queueMetrics returns the metrics of the engine's task queues. It never queries single cases.
-func engineSource(cfg config.Config, c clients) telemetry.Source {
+func queueMetrics(cfg config.Config, c clients) telemetry.Source {
 	queues := map[string]func(context.Context) (record.Queue, error){
 		engine.TaskQueue: func(ctx context.Context) (record.Queue, error) {
 			return engine.NewInspector(c.cases, cfg.TemporalNamespace).Queue(ctx, engine.TaskQueue, "")
@@ -215,7 +215,7 @@ func engineSource(cfg config.Config, c clients) telemetry.Source {
 			say("gongzhi_queue_backlog", name, float64(q.Backlog))
 			say("gongzhi_queue_oldest_seconds", name, q.Oldest.Seconds())
 			if q.Seen != nil {
-				say("gongzhi_queue_polled_age_seconds", name, since(time.Now(), *q.Seen))
+				say("gongzhi_queue_polled_age_seconds", name, secondsSince(time.Now(), *q.Seen))
 			}
 		}
 		return nil

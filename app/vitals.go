@@ -70,17 +70,17 @@ func (v vitals) Database(ctx context.Context) (opsapi.DatabaseFigures, error) {
 		return f, err
 	}
 	now := time.Now()
-	f.Lag = int64(since(now, stored))
+	f.Lag = int64(secondsSince(now, stored))
 	var oldest *time.Time
 	if f.Outbox, oldest, err = v.store.OutboxBacklog(ctx); err == nil && oldest != nil {
-		f.OutboxLag = int64(waited(v.clock.Mapping(), now, *oldest).Seconds())
+		f.OutboxLag = int64(engineTimeSince(v.clock.Mapping(), now, *oldest).Seconds())
 	}
 	return f, err
 }
 
 // engineTimeSince returns the engine time that has passed since at, a moment of case time. In a demonstration it is at most the time
 // since the last jump, because what fell due in the skipped days is dated on those days.
-func waited(k procedure.Clock, now, at time.Time) time.Duration {
+func engineTimeSince(k procedure.Clock, now, at time.Time) time.Duration {
 	span := k.Sleep(max(0, k.Case(now).Sub(at)))
 	if k.Since.IsZero() {
 		return span

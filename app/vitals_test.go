@@ -85,9 +85,9 @@ func TestVitals_Lag(t *testing.T) {
 func TestWaited(t *testing.T) {
 	t.Parallel()
 	now := time.Date(2026, 9, 1, 9, 0, 0, 0, time.UTC)
-	require.Equal(t, 3*time.Hour, waited(procedure.RealClock(), now, now.Add(-3*time.Hour)))
-	require.Zero(t, waited(procedure.RealClock(), now, now.Add(time.Second)), "clocks of machines differ")
+	require.Equal(t, 3*time.Hour, engineTimeSince(procedure.RealClock(), now, now.Add(-3*time.Hour)))
+	require.Zero(t, engineTimeSince(procedure.RealClock(), now, now.Add(time.Second)), "clocks of machines differ")
 	fast := procedure.Clock{Since: now.Add(-time.Hour), At: now.AddDate(0, 1, 0), Speed: 60}
-	require.Equal(t, 5*time.Minute, waited(fast, now, fast.Case(now).Add(-5*time.Hour)))
-	require.Equal(t, time.Hour, waited(fast, now, fast.At.AddDate(0, 0, -9)), "due before the jump, recorded after it")
+	require.Equal(t, 5*time.Minute, engineTimeSince(fast, now, fast.Case(now).Add(-5*time.Hour)))
+	require.Equal(t, time.Hour, engineTimeSince(fast, now, fast.At.AddDate(0, 0, -9)), "due before the jump, recorded after it")
 }

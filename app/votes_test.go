@@ -34,7 +34,7 @@ import (
 const votesCase = "XW-BJ-2026-001"
 
 // oneCase stands for the case of the vote: its workflow is not needed here.
-type oneCase struct{ reads }
+type oneCase struct{ storeReader }
 
 func (oneCase) Case(context.Context, record.Scope, string) (record.Case, error) {
 	return record.Case{Number: votesCase, Kind: "consent", Unit: "0101"}, nil
@@ -72,10 +72,10 @@ func startVotes(t *testing.T, s *stores.Store, cfg config.Config) (*App, *servic
 	a := &App{Store: s, log: slog.New(slog.DiscardHandler)}
 	t.Cleanup(func() { require.NoError(t, a.Close()) })
 	cfg.BlobURL = "file://" + t.TempDir()
-	c, err := a.services(cfg, nil, nil, nil, &clock{mapping: procedure.RealClock(), store: s}, repair.Repairer{})
+	c, err := a.newServices(cfg, nil, nil, nil, &clock{mapping: procedure.RealClock(), store: s}, repair.Repairer{})
 	require.NoError(t, err)
-	require.NoError(t, a.forHTTP(t.Context(), c))
-	c.engine, c.tell = noEngine{}, nil
+	require.NoError(t, a.addServerDeps(t.Context(), c))
+	c.engine, c.signal = noEngine{}, nil
 	require.NoError(t, a.startModules(t.Context(), c, features))
 	return a, c, &votes{s, pollstore.New(s.Core), c.feature(catalog.Polls).Activities[0].(*ballot.Activities)}
 }
@@ -92,7 +92,7 @@ func newVoting(t *testing.T) (http.Handler, *votes, string) {
 	require.NoError(t, demo.Seed(ctx, s, auth.HashPublished))
 	a, c, v := startVotes(t, s, config.Config{BallotKey: strings.Repeat("0d", 32), PublicURL: "https://vote.example"})
 	c.access.Reader, c.cases.Reader = oneCase{c.reader}, oneCase{c.reader}
-	api, err := a.api(c)
+	api, err := a.newAPIServer(c)
 	require.NoError(t, err)
 	t.Cleanup(api.Close)
 	return api.Handler(), v, database

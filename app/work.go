@@ -27,19 +27,19 @@ import (
 // clients are the connections to the two namespaces.
 type clients struct{ cases, sweeps client.Client }
 
-func (a *App) work(ctx context.Context, built *services, c clients, hands *workers, eng *engine.Engine) error {
+func (a *App) startWorkers(ctx context.Context, built *services, c clients, hands *workers, eng *engine.Engine) error {
 	cfg, s, k := built.cfg, built.store, built.caseClock
 	if err := ensureNamespace(ctx, c.cases, config.SweepsNamespace(cfg.TemporalNamespace)); err != nil {
 		return err
 	}
-	chores := built.housekeeping(eng)
-	watch := &activities.Watch{Sweeper: a.sweep(built), Seater: built.cases}
-	batches, acts := built.batches(), a.caseActivities(built)
-	around := []interceptor.WorkerInterceptor{worker.Noting(s, time.Now, a.log)}
+	chores := built.housekeepingActivities(eng)
+	watch := &activities.Watch{Sweeper: a.newSweep(built), Seater: built.cases}
+	batches, acts := built.batchActivities(), a.caseActivities(built)
+	around := []interceptor.WorkerInterceptor{worker.NewFaultRecorder(s, time.Now, a.log)}
 	if a.faults != nil {
 		around = append(around, a.faults.Interceptor())
 	}
-	notifier, err := a.notifier(cfg, s, k)
+	notifier, err := a.newNotifier(cfg, s, k)
 	if err != nil {
 		return err
 	}
@@ -49,22 +49,22 @@ func (a *App) work(ctx context.Context, built *services, c clients, hands *worke
 	notifier.External = notify.SenderFunc(built.sendExternal)
 	built.notifier = notifier
 	sdkworker.SetBinaryChecksum(config.Version()) // histories name the release; the SDK would read the whole program for a digest at each start
-	hands.make = func() []runner {
+	hands.create = func() []runner {
 		o := sdkworker.Options{WorkerStopTimeout: stopLimit / 2, OnFatalError: a.fail, DeploymentOptions: worker.Versioned(cfg.WorkerVersion())}
 		h := worker.Housekeeping(c.sweeps, o, chores, watch, batches, notifier)
 		o.Interceptors, o.MaxConcurrentWorkflowTaskPollers = around, Pollers
 		w := worker.Cases(c.cases, engine.TaskQueue, o, acts...)
-		a.kinds.carry(w)
+		a.kinds.registerWorkflows(w)
 		return []runner{w, h, &jobGroup{runner: &a.jobs, list: built.workerJobs(c.sweeps)}}
 	}
 	if err := hands.Start(); err != nil {
 		return fmt.Errorf("workers: %w", err)
 	}
 	a.onClose("workers", func(context.Context) error { hands.Stop(); return nil })
-	if err := a.arrive(ctx, cfg, c); err != nil {
+	if err := a.activateWorkerVersion(ctx, cfg, c); err != nil {
 		return err
 	}
-	for name, every := range map[string]time.Duration{workflows.MessagesWorkflow: rarely, worker.Chores: rarely, worker.Sweep: sweepEvery} {
+	for name, every := range map[string]time.Duration{workflows.MessagesWorkflow: promptedScheduleEvery, worker.Chores: promptedScheduleEvery, worker.Sweep: sweepEvery} {
 		if err := worker.Schedule(ctx, c.sweeps, name, every, time.Now()); err != nil {
 			return err
 		}
@@ -73,7 +73,7 @@ func (a *App) work(ctx context.Context, built *services, c clients, hands *worke
 }
 
 func (c *services) workerJobs(sweeps client.Client) []jobs.Job {
-	messages := &worker.Prompter{Client: sweeps, Name: workflows.MessagesWorkflow, Former: tellEvery, Rarely: rarely}
+	messages := &worker.Prompter{Client: sweeps, Name: workflows.MessagesWorkflow, Former: notifyEvery, Rarely: promptedScheduleEvery}
 	messages.Due = func(ctx context.Context) (bool, error) {
 		f, err := c.fanOut(ctx)
 		return f.More || f.Due, err
@@ -82,11 +82,11 @@ func (c *services) workerJobs(sweeps client.Client) []jobs.Job {
 		_, err := c.notifier.SendDeliveries(ctx)
 		return err
 	}
-	chores := &worker.Prompter{Client: sweeps, Name: worker.Chores, Former: sweepEvery, Rarely: rarely, Due: choresDue(c.store, c.caseClock)}
+	chores := &worker.Prompter{Client: sweeps, Name: worker.Chores, Former: sweepEvery, Rarely: promptedScheduleEvery, Due: newHousekeepingCheck(c.store, c.caseClock)}
 	return []jobs.Job{
-		{Name: "messages", Title: "发送提醒", Every: tellEvery, Run: messages.Prompt},
-		{Name: "digests", Title: "每日、每周汇总", Every: tellEvery, Run: c.queueDigests}, // apart, so that a long run delays no other message
-		{Name: "housekeeping", Title: "例行事务", Every: tellEvery, Run: chores.Prompt},
+		{Name: "messages", Title: "发送提醒", Every: notifyEvery, Run: messages.Prompt},
+		{Name: "digests", Title: "每日、每周汇总", Every: notifyEvery, Run: c.queueDigests}, // apart, so that a long run delays no other message
+		{Name: "housekeeping", Title: "例行事务", Every: notifyEvery, Run: chores.Prompt},
 	}
 }
 
@@ -101,7 +101,7 @@ func (a *App) caseActivities(c *services) []any {
 	return all
 }
 
-func (c *services) housekeeping(eng *engine.Engine) *activities.Housekeeping {
+func (c *services) housekeepingActivities(eng *engine.Engine) *activities.Housekeeping {
 	s, k := c.store, c.caseClock
 	return &activities.Housekeeping{Commands: s, Engine: eng, Leftovers: s, Opinions: s, Now: k.engineNow, Clock: k.Mapping,
 		Scheduled:     cases.Scheduler{Cases: c.cases, Store: s}.Run,
@@ -114,16 +114,16 @@ func (c *services) housekeeping(eng *engine.Engine) *activities.Housekeeping {
 const Pollers = 32
 
 // promptedScheduleEvery is the interval of the schedules that a worker.Prompter triggers when they have work.
-const rarely = 10 * time.Minute
+const promptedScheduleEvery = 10 * time.Minute
 
 // newHousekeepingCheck returns a function that reports whether housekeeping is due: for an unconfirmed command, a batch or a new day.
-func choresDue(s *stores.Store, k *clock) func(context.Context) (bool, error) {
+func newHousekeepingCheck(s *stores.Store, k *clock) func(context.Context) (bool, error) {
 	day := calendar.DateOf(k.Now())
 	return func(ctx context.Context) (bool, error) {
 		before := day
 		day = calendar.DateOf(k.Now())
 		n, oldest, err := s.CommandBacklog(ctx)
-		if err != nil || day != before || n > 0 && time.Since(oldest) > tellEvery {
+		if err != nil || day != before || n > 0 && time.Since(oldest) > notifyEvery {
 			return true, err
 		}
 		batches, err := s.RunningBatches(ctx)
@@ -132,14 +132,14 @@ func choresDue(s *stores.Store, k *clock) func(context.Context) (bool, error) {
 }
 
 // activateWorkerVersion routes the work of both namespaces to this version if it is new. It does nothing without worker versioning.
-func (a *App) arrive(ctx context.Context, cfg config.Config, c clients) error {
+func (a *App) activateWorkerVersion(ctx context.Context, cfg config.Config, c clients) error {
 	if cfg.WorkerVersion() == "" {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, 2*namespaceLimit)
 	defer cancel()
 	for namespace, c := range map[string]client.Client{cfg.TemporalNamespace: c.cases, config.SweepsNamespace(cfg.TemporalNamespace): c.sweeps} {
-		current, err := worker.Arrive(ctx, c, namespace, config.Version())
+		current, err := worker.ActivateIfNew(ctx, c, namespace, config.Version())
 		if err != nil {
 			return fmt.Errorf("GONGZHI_WORKER_VERSIONS：%w", err)
 		}

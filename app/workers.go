@@ -34,25 +34,25 @@ func (g *jobGroup) Stop() { g.stop() }
 // workers starts and stops the workers of a program. A stopped worker cannot be restarted, so each start creates new ones. Only a
 // demonstration stops them before the program ends.
 type workers struct {
-	make func() []runner // the last one is stopped first
+	create func() []runner // the last one is stopped first
 
-	mu   sync.Mutex
-	team []runner
+	mu      sync.Mutex
+	running []runner
 }
 
 // Start implements faults.Plant.
 func (c *workers) Start() error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.team != nil || c.make == nil { // they work already, or this program has none
+	if c.running != nil || c.create == nil { // they work already, or this program has none
 		return nil
 	}
-	for _, w := range c.make() {
+	for _, w := range c.create() {
 		if err := w.Start(); err != nil {
-			c.leave()
+			c.stopLocked()
 			return err
 		}
-		c.team = append(c.team, w)
+		c.running = append(c.running, w)
 	}
 	return nil
 }
@@ -61,14 +61,14 @@ func (c *workers) Start() error {
 func (c *workers) Stop() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.leave()
+	c.stopLocked()
 }
 
-func (c *workers) leave() {
-	for _, w := range slices.Backward(c.team) {
+func (c *workers) stopLocked() {
+	for _, w := range slices.Backward(c.running) {
 		w.Stop()
 	}
-	c.team = nil
+	c.running = nil
 }
 
 type plant struct {

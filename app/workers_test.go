@@ -23,7 +23,7 @@ func TestCrew(t *testing.T) {
 	var said []string
 	hired := 0
 	var fails error
-	c := &workers{make: func() []runner {
+	c := &workers{create: func() []runner {
 		hired++
 		return []runner{hand{name: "cases", said: &said}, hand{name: "sweeps", said: &said, fails: fails}}
 	}}

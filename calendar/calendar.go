@@ -23,9 +23,9 @@ type Calendar struct {
 	version string
 }
 
-// statutory lists the statutory days (法定休假日) whose date is the same each year
+// fixedStatutoryDays lists the statutory days (法定休假日) whose date is the same each year
 // (全国年节及纪念日放假办法, revision of 2024).
-var statutory = [...]struct {
+var fixedStatutoryDays = [...]struct {
 	month time.Month
 	day   int
 	name  string
@@ -43,15 +43,15 @@ var statutory = [...]struct {
 func New(tables ...YearTable) (*Calendar, error) {
 	c := &Calendar{tables: map[int]YearTable{}, off: map[Date]string{}, work: map[Date]bool{}}
 	for _, t := range tables {
-		if err := t.check(t.checkFixed); err != nil {
+		if err := t.validateWith(t.checkFixedDays); err != nil {
 			return nil, err
 		}
 		if c.Loaded(t.Year) {
-			return nil, refuse(CodeTableTwice, "%d 年的节假日数据给出了两次", t.Year)
+			return nil, newError(CodeTableTwice, "%d 年的节假日数据给出了两次", t.Year)
 		}
-		c.add(t.clone())
+		c.addTable(t.clone())
 	}
-	version, err := c.digest()
+	version, err := c.computeVersion()
 	if err != nil {
 		return nil, err
 	}
@@ -59,7 +59,7 @@ func New(tables ...YearTable) (*Calendar, error) {
 	return c, nil
 }
 
-func (c *Calendar) add(t YearTable) {
+func (c *Calendar) addTable(t YearTable) {
 	c.tables[t.Year] = t
 	for _, d := range t.Off {
 		c.off[d] = "放假"
@@ -106,7 +106,7 @@ func (c *Calendar) Loaded(year int) bool {
 // every machine.
 func (c *Calendar) Version() string { return c.version }
 
-func (c *Calendar) digest() (string, error) {
+func (c *Calendar) computeVersion() (string, error) {
 	years := c.Years()
 	raw, err := json.Marshal(years)
 	if err != nil {
@@ -128,7 +128,7 @@ func (c *Calendar) IsWorkday(d Date) bool {
 	if c.work[d] {
 		return true
 	}
-	return !weekend(d) && (c.Loaded(d.Year) || statutoryName(d) == "")
+	return !isWeekend(d) && (c.Loaded(d.Year) || statutoryName(d) == "")
 }
 
 // DayOff returns, in Chinese, why d is a day off (休息日): 周末, 国庆节放假（调休）. It is empty for a working day.
@@ -136,18 +136,18 @@ func (c *Calendar) DayOff(d Date) string {
 	if c.IsWorkday(d) {
 		return ""
 	}
-	return c.note(d)
+	return c.describeDay(d)
 }
 
 // describeDay says in Chinese why d is a working day or a day off; it is empty for an ordinary weekday.
-func (c *Calendar) note(d Date) string {
+func (c *Calendar) describeDay(d Date) string {
 	if label, off := c.off[d]; off {
 		return label
 	}
 	why, forecast := "", ""
 	if c.work[d] {
 		why = "补班计入"
-	} else if weekend(d) {
+	} else if isWeekend(d) {
 		why = "周末"
 	}
 	if !c.Loaded(d.Year) {
@@ -156,11 +156,11 @@ func (c *Calendar) note(d Date) string {
 			why = name + "放假"
 		}
 	}
-	return join(why, forecast)
+	return joinNotes(why, forecast)
 }
 
 func statutoryName(d Date) string {
-	for _, s := range statutory {
+	for _, s := range fixedStatutoryDays {
 		if d.Month == s.month && d.Day == s.day {
 			return s.name
 		}
@@ -168,7 +168,7 @@ func statutoryName(d Date) string {
 	return ""
 }
 
-func join(a, b string) string {
+func joinNotes(a, b string) string {
 	switch {
 	case a == "":
 		return b
@@ -178,13 +178,13 @@ func join(a, b string) string {
 	return a + "；" + b
 }
 
-func weekend(d Date) bool {
+func isWeekend(d Date) bool {
 	w := d.Weekday()
 	return w == time.Saturday || w == time.Sunday
 }
 
 // maxWorkdayCount bounds the loop of AddWorkdays.
-const longestCount = 36_500
+const maxWorkdayCount = 36_500
 
 // AddWorkdays returns the n-th working day after d, or before d when n is negative. d itself is not counted; for n = 0
 // the result is d. provisional is true when the result depends on a year whose table is not loaded. n is limited to
@@ -197,7 +197,7 @@ func (c *Calendar) AddWorkdays(d Date, n int) (day Date, provisional bool) {
 	if n < 0 {
 		step = -1
 	}
-	for left := min(max(n, -longestCount), longestCount); left != 0; {
+	for left := min(max(n, -maxWorkdayCount), maxWorkdayCount); left != 0; {
 		d = d.AddDays(step)
 		provisional = provisional || !c.Loaded(d.Year)
 		if c.IsWorkday(d) {

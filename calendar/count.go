@@ -8,10 +8,10 @@ import (
 )
 
 const (
-	firstAnchor = 1900
-	lastAnchor  = 2200
-	// farthestPause is how many years a pause may lie from the anchor.
-	farthestPause = 100
+	minAnchorYear = 1900
+	maxAnchorYear = 2200
+	// maxPauseYears is how many years a pause may lie from the anchor.
+	maxPauseYears = 100
 )
 
 // Deadline computes the deadline that rule r sets from anchor, leaving out the pauses. They may overlap and come in any
@@ -23,8 +23,8 @@ const (
 // that ends before it begins or lies more than 100 years from the anchor (CodePause).
 func (c *Calendar) Deadline(anchor time.Time, r Rule, pauses []Pause) (Deadline, error) {
 	anchor = anchor.In(Zone)
-	if y := anchor.Year(); y < firstAnchor || y > lastAnchor {
-		return Deadline{}, refuse(CodeAnchor, "起算时间的年份 %d 无效：应在 %d 至 %d 之间", y, firstAnchor, lastAnchor)
+	if y := anchor.Year(); y < minAnchorYear || y > maxAnchorYear {
+		return Deadline{}, newError(CodeAnchor, "起算时间的年份 %d 无效：应在 %d 至 %d 之间", y, minAnchorYear, maxAnchorYear)
 	}
 	if err := r.Validate(); err != nil {
 		return Deadline{}, err
@@ -32,18 +32,18 @@ func (c *Calendar) Deadline(anchor time.Time, r Rule, pauses []Pause) (Deadline,
 	if err := checkPauses(anchor.Year(), pauses); err != nil {
 		return Deadline{}, err
 	}
-	d := Deadline{Anchor: anchor, Rule: r.normal(), CalendarVersion: c.version}
+	d := Deadline{Anchor: anchor, Rule: r.withDefaults(), CalendarVersion: c.version}
 	switch {
 	case d.Rule.Direction == Before && r.Period.Unit == Hour:
-		c.hoursBefore(&d)
+		c.countHoursBackward(&d)
 	case d.Rule.Direction == Before:
-		c.daysBefore(&d)
+		c.countDaysBackward(&d)
 	case r.Period.Unit == Hour:
 		d.Pauses = clonePauses(pauses)
-		c.hoursAfter(&d)
+		c.countHoursForward(&d)
 	default:
 		d.Pauses = clonePauses(pauses)
-		c.daysAfter(&d)
+		c.countDaysForward(&d)
 	}
 	return d, nil
 }
@@ -56,12 +56,12 @@ func checkPauses(year int, pauses []Pause) error {
 			if t == nil {
 				continue
 			}
-			if y := t.In(Zone).Year(); y < year-farthestPause || y > year+farthestPause {
-				return refuse(CodePause, "暂停时间的年份 %d 无效：与起算年份 %d 相差不得超过 %d 年", y, year, farthestPause)
+			if y := t.In(Zone).Year(); y < year-maxPauseYears || y > year+maxPauseYears {
+				return newError(CodePause, "暂停时间的年份 %d 无效：与起算年份 %d 相差不得超过 %d 年", y, year, maxPauseYears)
 			}
 		}
 		if p.To != nil && p.To.Before(p.From) {
-			return refuse(CodePause, "暂停的恢复时间 %s 早于开始时间 %s", clock(*p.To), clock(p.From))
+			return newError(CodePause, "暂停的恢复时间 %s 早于开始时间 %s", formatMinute(*p.To), formatMinute(p.From))
 		}
 	}
 	return nil
@@ -81,7 +81,7 @@ func clonePauses(pauses []Pause) []Pause {
 
 // findPause returns the pause that takes the day out of the count. A pause covers the days after the stop, up to and including
 // the day of the restart. A pause without an end is preferred.
-func pausedOn(d Date, pauses []Pause) (p Pause, ok bool) {
+func findPause(d Date, pauses []Pause) (p Pause, ok bool) {
 	for _, q := range pauses {
 		if !d.After(DateOf(q.From)) || (q.To != nil && d.After(DateOf(*q.To))) {
 			continue
@@ -95,23 +95,23 @@ func pausedOn(d Date, pauses []Pause) (p Pause, ok bool) {
 }
 
 // pauseStartNote returns the ledger's note for a day on which a pause begins, or "". That day itself still counts.
-func stoppedOn(d Date, pauses []Pause) string {
+func pauseStartNote(d Date, pauses []Pause) string {
 	for _, p := range pauses {
 		if DateOf(p.From) == d && (p.To == nil || DateOf(*p.To) != d) {
-			return "本日计入，次日起暂停：" + ground(p)
+			return "本日计入，次日起暂停：" + pauseReason(p)
 		}
 	}
 	return ""
 }
 
-func ground(p Pause) string {
+func pauseReason(p Pause) string {
 	return cmp.Or(p.Ground, "未注明事由")
 }
 
-// length returns the number of days or working days that the period takes from
+// dayCount returns the number of days or working days that the period takes from
 // start. Months and years become the calendar days up to the matching day, so that
 // a pause moves their end by the days paused (Civil Code, 民法典, art. 202).
-func (p Period) length(start Date, sign int) int {
+func (p Period) dayCount(start Date, sign int) int {
 	switch p.Unit {
 	case Month:
 		return sign * start.DaysUntil(start.AddMonths(sign*p.N))
@@ -123,31 +123,31 @@ func (p Period) length(start Date, sign int) int {
 }
 
 // countDaysForward completes a forward deadline in days or working days.
-func (c *Calendar) daysAfter(d *Deadline) {
+func (c *Calendar) countDaysForward(d *Deadline) {
 	start := DateOf(d.Anchor)
 	working := d.Rule.Period.Unit == Workday
-	need := d.Rule.Period.length(start, 1)
-	d.add(start, StatusStart, 0, "起算日不计入")
+	need := d.Rule.Period.dayCount(start, 1)
+	d.addLedgerDay(start, StatusStart, 0, "起算日不计入")
 
 	day, count := start, 0
 	for count < need {
 		day = day.AddDays(1)
-		if d.paused(day, need, count) {
+		if d.recordIfPaused(day, need, count) {
 			if d.Open {
 				return
 			}
 			continue
 		}
-		note := c.note(day)
+		note := c.describeDay(day)
 		if working {
 			d.Provisional = d.Provisional || !c.Loaded(day.Year)
 			if !c.IsWorkday(day) {
-				d.add(day, StatusOff, count, note)
+				d.addLedgerDay(day, StatusOff, count, note)
 				continue
 			}
 		}
 		count++
-		d.add(day, StatusCounted, count, join(note, stoppedOn(day, d.Pauses)))
+		d.addLedgerDay(day, StatusCounted, count, joinNotes(note, pauseStartNote(day, d.Pauses)))
 	}
 	if d.Rule.Roll == NextWorkday {
 		day = c.rollForward(d, day, need)
@@ -155,26 +155,26 @@ func (c *Calendar) daysAfter(d *Deadline) {
 			return
 		}
 	}
-	d.finish(day, "届满日")
+	d.markLastDay(day, "届满日")
 	d.Due = day.End()
 }
 
 // recordIfPaused adds the day to the ledger and returns true if a pause covers it. If the pause has no end, the deadline becomes
 // Open with the remaining days.
-func (d *Deadline) paused(day Date, need, count int) bool {
-	p, ok := pausedOn(day, d.Pauses)
+func (d *Deadline) recordIfPaused(day Date, need, count int) bool {
+	p, ok := findPause(day, d.Pauses)
 	if !ok {
 		return false
 	}
-	note := "暂停：" + ground(p)
+	note := "暂停：" + pauseReason(p)
 	if p.To != nil && DateOf(*p.To) == day {
-		note = "恢复当日不计入：" + ground(p)
+		note = "恢复当日不计入：" + pauseReason(p)
 	}
 	if p.To == nil {
 		d.Open, d.Remaining = true, need-count
 		note += "（尚未恢复）"
 	}
-	d.add(day, StatusPaused, count, note)
+	d.addLedgerDay(day, StatusPaused, count, note)
 	return true
 }
 
@@ -186,90 +186,90 @@ func (c *Calendar) rollForward(d *Deadline, day Date, count int) Date {
 		return day
 	}
 	last := &d.Ledger[len(d.Ledger)-1]
-	last.Status, last.Note = StatusRolled, join(last.Note, "末日逢休息日，顺延")
+	last.Status, last.Note = StatusRolled, joinNotes(last.Note, "末日逢休息日，顺延")
 	for {
 		day = day.AddDays(1)
 		d.Provisional = d.Provisional || !c.Loaded(day.Year)
 		switch {
-		case d.paused(day, count, count):
+		case d.recordIfPaused(day, count, count):
 			if d.Open {
 				return day
 			}
 		case c.IsWorkday(day):
-			d.add(day, StatusCounted, count, join(c.note(day), "顺延至本日"))
+			d.addLedgerDay(day, StatusCounted, count, joinNotes(c.describeDay(day), "顺延至本日"))
 			return day
 		default:
-			d.add(day, StatusOff, count, c.note(day))
+			d.addLedgerDay(day, StatusOff, count, c.describeDay(day))
 		}
 	}
 }
 
 // countDaysBackward completes a backward deadline in days or working days. Its ledger runs backward too.
-func (c *Calendar) daysBefore(d *Deadline) {
+func (c *Calendar) countDaysBackward(d *Deadline) {
 	start := DateOf(d.Anchor)
 	working := d.Rule.Period.Unit == Workday
-	need := d.Rule.Period.length(start, -1)
+	need := d.Rule.Period.dayCount(start, -1)
 	if d.Rule.ClearDays {
 		need++
 	}
-	d.add(start, StatusStart, 0, "倒推起点，不计入")
+	d.addLedgerDay(start, StatusStart, 0, "倒推起点，不计入")
 
 	day, count := start, 0
 	for count < need {
 		day = day.AddDays(-1)
-		note := c.note(day)
+		note := c.describeDay(day)
 		if working {
 			d.Provisional = d.Provisional || !c.Loaded(day.Year)
 			if !c.IsWorkday(day) {
-				d.add(day, StatusOff, count, note)
+				d.addLedgerDay(day, StatusOff, count, note)
 				continue
 			}
 		}
 		count++
-		d.add(day, StatusCounted, count, note)
+		d.addLedgerDay(day, StatusCounted, count, note)
 	}
 	if d.Rule.Roll == PreviousWorkday {
-		day = c.rollBack(d, day, count)
+		day = c.rollBackward(d, day, count)
 	}
 	if d.Rule.Kind == NotBefore {
-		d.finish(day, "最早可办日")
+		d.markLastDay(day, "最早可办日")
 		d.Due = day.Start()
 		return
 	}
-	d.finish(day, "最迟日")
+	d.markLastDay(day, "最迟日")
 	d.Due = day.End()
 }
 
 // rollBackward moves a last day that is a day off to the previous working day.
-func (c *Calendar) rollBack(d *Deadline, day Date, count int) Date {
+func (c *Calendar) rollBackward(d *Deadline, day Date, count int) Date {
 	d.Provisional = d.Provisional || !c.Loaded(day.Year)
 	if c.IsWorkday(day) {
 		return day
 	}
 	last := &d.Ledger[len(d.Ledger)-1]
-	last.Status, last.Note = StatusRolled, join(last.Note, "逢休息日，提前")
+	last.Status, last.Note = StatusRolled, joinNotes(last.Note, "逢休息日，提前")
 	for {
 		day = day.AddDays(-1)
 		d.Provisional = d.Provisional || !c.Loaded(day.Year)
 		if c.IsWorkday(day) {
-			d.add(day, StatusCounted, count, join(c.note(day), "提前至本日"))
+			d.addLedgerDay(day, StatusCounted, count, joinNotes(c.describeDay(day), "提前至本日"))
 			return day
 		}
-		d.add(day, StatusOff, count, c.note(day))
+		d.addLedgerDay(day, StatusOff, count, c.describeDay(day))
 	}
 }
 
-func (d *Deadline) add(day Date, s Status, count int, note string) {
+func (d *Deadline) addLedgerDay(day Date, s Status, count int, note string) {
 	d.Ledger = append(d.Ledger, LedgerDay{Date: day, Status: s, Count: count, Note: note})
 }
 
-func (d *Deadline) finish(day Date, note string) {
+func (d *Deadline) markLastDay(day Date, note string) {
 	last := &d.Ledger[len(d.Ledger)-1]
-	last.Status, last.Note = StatusDue, join(last.Note, note)
+	last.Status, last.Note = StatusDue, joinNotes(last.Note, note)
 	d.Day = day
 }
 
-func clock(t time.Time) string {
+func formatMinute(t time.Time) string {
 	t = t.In(Zone)
 	return fmt.Sprintf("%s %s", DateOf(t), t.Format("15:04"))
 }

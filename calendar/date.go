@@ -24,15 +24,15 @@ type Date struct {
 func ParseDate(s string) (Date, error) {
 	t, err := time.Parse(layout, s)
 	if err != nil || t.Year() < 1 {
-		return Date{}, refuse(CodeDate, "日期 %.40q 无效：应为真实存在的日期，写作 2026-01-31", s)
+		return Date{}, newError(CodeDate, "日期 %.40q 无效：应为真实存在的日期，写作 2026-01-31", s)
 	}
-	return civil(t), nil
+	return dateInOwnZone(t), nil
 }
 
 // DateOf returns the civil day of the instant t in Zone.
-func DateOf(t time.Time) Date { return civil(t.In(Zone)) }
+func DateOf(t time.Time) Date { return dateInOwnZone(t.In(Zone)) }
 
-func civil(t time.Time) Date {
+func dateInOwnZone(t time.Time) Date {
 	y, m, d := t.Date()
 	return Date{Year: y, Month: m, Day: d}
 }
@@ -44,7 +44,7 @@ func (d Date) utc() time.Time { return time.Date(d.Year, d.Month, d.Day, 0, 0, 0
 func (d Date) IsZero() bool { return d == Date{} }
 
 // Valid reports whether d is a day that exists.
-func (d Date) Valid() bool { return d.Year >= 1 && d.Year <= 9999 && civil(d.utc()) == d }
+func (d Date) Valid() bool { return d.Year >= 1 && d.Year <= 9999 && dateInOwnZone(d.utc()) == d }
 
 // String returns the day as 2006-01-02, or an empty string for the zero Date.
 func (d Date) String() string {
@@ -58,7 +58,7 @@ func (d Date) String() string {
 // It fails with CodeDate on a day that does not exist.
 func (d Date) MarshalText() ([]byte, error) {
 	if !d.IsZero() && !d.Valid() {
-		return nil, refuse(CodeDate, "日期 %s 不存在", d)
+		return nil, newError(CodeDate, "日期 %s 不存在", d)
 	}
 	return []byte(d.String()), nil
 }
@@ -81,14 +81,14 @@ func (d *Date) UnmarshalText(text []byte) error {
 func (d Date) Weekday() time.Weekday { return d.utc().Weekday() }
 
 // AddDays returns the day n calendar days later, or earlier when n is negative.
-func (d Date) AddDays(n int) Date { return civil(d.utc().AddDate(0, 0, n)) }
+func (d Date) AddDays(n int) Date { return dateInOwnZone(d.utc().AddDate(0, 0, n)) }
 
 // AddMonths returns the matching day n months later (earlier when n is negative),
 // or the last day of that month when there is no matching day (Civil Code, 民法典,
 // art. 202).
 func (d Date) AddMonths(n int) Date {
 	first := time.Date(d.Year, d.Month+time.Month(n), 1, 0, 0, 0, 0, time.UTC)
-	last := civil(first.AddDate(0, 1, -1))
+	last := dateInOwnZone(first.AddDate(0, 1, -1))
 	last.Day = min(last.Day, d.Day)
 	return last
 }

@@ -44,8 +44,8 @@ type statutoryDay struct {
 	name string
 }
 
-// statutoryOf lists the statutory days of a year by the measure in force then (全国年节及纪念日放假办法, revisions of 2007, 2013 and 2024).
-func statutoryOf(year int) []statutoryDay {
+// statutoryDaysOf lists the statutory days of a year by the measure in force then (全国年节及纪念日放假办法, revisions of 2007, 2013 and 2024).
+func statutoryDaysOf(year int) []statutoryDay {
 	var days []statutoryDay
 	add := func(name string, first Date, n int) {
 		for i := range n {
@@ -77,12 +77,12 @@ func (t YearTable) checkFestivals(off, work map[Date]bool) error {
 		return nil
 	}
 	if t.Year > lastFestivals {
-		return refuse(CodeTableYear, "%d 年的春节、清明节、端午节和中秋节无法核对：程序里的节日表到 %d 年为止，请先升级程序", t.Year, lastFestivals)
+		return newError(CodeTableYear, "%d 年的春节、清明节、端午节和中秋节无法核对：程序里的节日表到 %d 年为止，请先升级程序", t.Year, lastFestivals)
 	}
 	var names []string
 	missing := map[string][]string{}
-	for _, d := range statutoryOf(t.Year) {
-		if !work[d.Date] && (off[d.Date] || weekend(d.Date)) {
+	for _, d := range statutoryDaysOf(t.Year) {
+		if !work[d.Date] && (off[d.Date] || isWeekend(d.Date)) {
 			continue
 		}
 		if !slices.Contains(names, d.name) {
@@ -96,5 +96,5 @@ func (t YearTable) checkFestivals(off, work map[Date]bool) error {
 	for i, name := range names {
 		names[i] = name + " " + strings.Join(missing[name], "、")
 	}
-	return refuse(CodeTableStatutory, "%d 年的数据里，这些法定休假日没有放假：%s", t.Year, strings.Join(names, "；"))
+	return newError(CodeTableStatutory, "%d 年的数据里，这些法定休假日没有放假：%s", t.Year, strings.Join(names, "；"))
 }

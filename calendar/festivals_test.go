@@ -38,7 +38,7 @@ func TestFestivals_AreAskedFor(t *testing.T) {
 	whole := func(year int) YearTable {
 		table := YearTable{Year: year, Source: "测试", Version: "1"}
 		seen := map[Date]bool{}
-		for _, d := range statutoryOf(year) {
+		for _, d := range statutoryDaysOf(year) {
 			if !seen[d.Date] {
 				table.Off = append(table.Off, d.Date)
 			}
@@ -52,7 +52,7 @@ func TestFestivals_AreAskedFor(t *testing.T) {
 		for i, d := range table.Off {
 			less := whole(year)
 			less.Off = append(less.Off[:i:i], less.Off[i+1:]...)
-			if weekend(d) {
+			if isWeekend(d) {
 				require.NoError(t, less.Validate())
 				continue
 			}

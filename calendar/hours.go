@@ -8,16 +8,16 @@ import (
 )
 
 // pauseSpan is a stretch of time that does not count; an open one has no end.
-type span struct {
+type pauseSpan struct {
 	from, to time.Time
 	open     bool
 }
 
 // mergePauses returns the parts of the pauses after the anchor, sorted and merged so that an overlap counts once.
-func spans(anchor time.Time, pauses []Pause) []span {
-	var all []span
+func mergePauses(anchor time.Time, pauses []Pause) []pauseSpan {
+	var all []pauseSpan
 	for _, p := range pauses {
-		s := span{from: p.From, open: p.To == nil}
+		s := pauseSpan{from: p.From, open: p.To == nil}
 		if p.To != nil {
 			s.to = *p.To
 		}
@@ -28,8 +28,8 @@ func spans(anchor time.Time, pauses []Pause) []span {
 			all = append(all, s)
 		}
 	}
-	slices.SortFunc(all, func(a, b span) int { return a.from.Compare(b.from) })
-	var merged []span
+	slices.SortFunc(all, func(a, b pauseSpan) int { return a.from.Compare(b.from) })
+	var merged []pauseSpan
 	for _, s := range all {
 		if n := len(merged); n > 0 && (merged[n-1].open || !s.from.After(merged[n-1].to)) {
 			last := &merged[n-1]
@@ -44,11 +44,11 @@ func spans(anchor time.Time, pauses []Pause) []span {
 	return merged
 }
 
-// hoursAfter counts hours from the stated moment, through days off (Civil Code,
+// countHoursForward counts hours from the stated moment, through days off (Civil Code,
 // 民法典, art. 201), leaving out the exact spans of the pauses.
-func (c *Calendar) hoursAfter(d *Deadline) {
+func (c *Calendar) countHoursForward(d *Deadline) {
 	need := time.Duration(d.Rule.Period.N) * time.Hour
-	out := spans(d.Anchor, d.Pauses)
+	out := mergePauses(d.Anchor, d.Pauses)
 	end, left := d.Anchor, need
 	for _, s := range out {
 		run := s.from.Sub(end)
@@ -58,76 +58,76 @@ func (c *Calendar) hoursAfter(d *Deadline) {
 		left -= run
 		if s.open {
 			d.Open, d.Remaining = true, ceilHours(left)
-			d.hourLedger(s.from, need, out)
+			d.writeHourLedger(s.from, need, out)
 			return
 		}
 		end = s.to
 	}
 	d.Due = end.Add(left)
 	d.Day = DateOf(d.Due)
-	d.hourLedger(d.Due, need, out)
+	d.writeHourLedger(d.Due, need, out)
 }
 
-func (c *Calendar) hoursBefore(d *Deadline) {
+func (c *Calendar) countHoursBackward(d *Deadline) {
 	d.Due = d.Anchor.Add(-time.Duration(d.Rule.Period.N) * time.Hour)
 	d.Day = DateOf(d.Due)
-	d.add(DateOf(d.Anchor), StatusStart, 0, "自 "+clock(d.Anchor)+" 倒推")
+	d.addLedgerDay(DateOf(d.Anchor), StatusStart, 0, "自 "+formatMinute(d.Anchor)+" 倒推")
 	for day := DateOf(d.Anchor).AddDays(-1); !day.Before(d.Day); day = day.AddDays(-1) {
-		d.add(day, StatusCounted, floorHours(d.Anchor.Sub(later(day.Start(), d.Due))), "")
+		d.addLedgerDay(day, StatusCounted, floorHours(d.Anchor.Sub(maxTime(day.Start(), d.Due))), "")
 	}
 	last := &d.Ledger[len(d.Ledger)-1]
 	last.Status, last.Count = StatusDue, d.Rule.Period.N
-	last.Note = join(last.Note, "至 "+clock(d.Due))
+	last.Note = joinNotes(last.Note, "至 "+formatMinute(d.Due))
 }
 
-func (d *Deadline) hourLedger(end time.Time, need time.Duration, out []span) {
-	d.add(DateOf(d.Anchor), StatusStart, 0, "自 "+clock(d.Anchor)+" 起算")
+func (d *Deadline) writeHourLedger(end time.Time, need time.Duration, out []pauseSpan) {
+	d.addLedgerDay(DateOf(d.Anchor), StatusStart, 0, "自 "+formatMinute(d.Anchor)+" 起算")
 	for day := DateOf(d.Anchor); !day.After(DateOf(end)); day = day.AddDays(1) {
-		until := earlier(day.End(), end)
-		begin := later(day.Start(), d.Anchor)
-		counted := min(elapsed(d.Anchor, until, out), need)
+		until := minTime(day.End(), end)
+		begin := maxTime(day.Start(), d.Anchor)
+		counted := min(countedTime(d.Anchor, until, out), need)
 		status, note := StatusCounted, ""
-		if paused := until.Sub(begin) - elapsed(begin, until, out); paused > 0 {
-			note = "含暂停：" + d.groundsOn(begin, until)
+		if paused := until.Sub(begin) - countedTime(begin, until, out); paused > 0 {
+			note = "含暂停：" + d.pauseReasonsBetween(begin, until)
 			if paused == until.Sub(begin) {
-				status, note = StatusPaused, "暂停："+d.groundsOn(begin, until)
+				status, note = StatusPaused, "暂停："+d.pauseReasonsBetween(begin, until)
 			}
 		}
 		if day == DateOf(d.Anchor) {
 			first := &d.Ledger[0]
-			first.Count, first.Note = floorHours(counted), join(first.Note, note)
+			first.Count, first.Note = floorHours(counted), joinNotes(first.Note, note)
 			continue
 		}
-		d.add(day, status, floorHours(counted), note)
+		d.addLedgerDay(day, status, floorHours(counted), note)
 	}
 	last := &d.Ledger[len(d.Ledger)-1]
 	if d.Open {
-		last.Note = join(last.Note, fmt.Sprintf("自 %s 暂停，尚未恢复", clock(end)))
+		last.Note = joinNotes(last.Note, fmt.Sprintf("自 %s 暂停，尚未恢复", formatMinute(end)))
 		if last.Status != StatusStart {
 			last.Status = StatusPaused
 		}
 		return
 	}
-	last.Status, last.Note = StatusDue, join(last.Note, "至 "+clock(end)+" 届满")
+	last.Status, last.Note = StatusDue, joinNotes(last.Note, "至 "+formatMinute(end)+" 届满")
 }
 
-func (d *Deadline) groundsOn(from, to time.Time) string {
+func (d *Deadline) pauseReasonsBetween(from, to time.Time) string {
 	var reasons []string
 	for _, p := range d.Pauses {
 		if p.From.Before(to) && (p.To == nil || p.To.After(from)) {
-			reasons = append(reasons, ground(p))
+			reasons = append(reasons, pauseReason(p))
 		}
 	}
 	return strings.Join(reasons, "、")
 }
 
 // countedTime returns the time between from and to, less the spans.
-func elapsed(from, to time.Time, out []span) time.Duration {
+func countedTime(from, to time.Time, out []pauseSpan) time.Duration {
 	run := to.Sub(from)
 	for _, s := range out {
-		begin, end := later(s.from, from), to
+		begin, end := maxTime(s.from, from), to
 		if !s.open {
-			end = earlier(s.to, to)
+			end = minTime(s.to, to)
 		}
 		if end.After(begin) {
 			run -= end.Sub(begin)
@@ -139,14 +139,14 @@ func elapsed(from, to time.Time, out []span) time.Duration {
 func ceilHours(d time.Duration) int  { return int((d + time.Hour - 1) / time.Hour) }
 func floorHours(d time.Duration) int { return int(d / time.Hour) }
 
-func later(a, b time.Time) time.Time {
+func maxTime(a, b time.Time) time.Time {
 	if a.After(b) {
 		return a
 	}
 	return b
 }
 
-func earlier(a, b time.Time) time.Time {
+func minTime(a, b time.Time) time.Time {
 	if a.Before(b) {
 		return a
 	}

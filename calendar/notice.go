@@ -27,9 +27,9 @@ func transcribeNotice(text string) (Transcript, error) {
 	text = joinLines(text)
 	year := noticeYear.FindStringSubmatch(text)
 	if year == nil {
-		return Transcript{}, refuse(CodeNotice, "没有读出是哪一年：请连同标题「国务院办公厅关于……年部分节假日安排的通知」一起粘贴")
+		return Transcript{}, newError(CodeNotice, "没有读出是哪一年：请连同标题「国务院办公厅关于……年部分节假日安排的通知」一起粘贴")
 	}
-	a := notice{}
+	a := noticeParser{}
 	a.year, _ = strconv.Atoi(year[1]) // four digits
 	source := fmt.Sprintf("国务院办公厅关于%d年部分节假日安排的通知", a.year)
 	if number := noticeNumber.FindString(text); number != "" {
@@ -37,88 +37,88 @@ func transcribeNotice(text string) (Transcript, error) {
 	} else {
 		a.notes = append(a.notes, "没有读出文号，请在来源里补上。")
 	}
-	for _, p := range passagesOf(text) {
-		if err := a.read(p); err != nil {
+	for _, p := range splitPassages(text) {
+		if err := a.readPassage(p); err != nil {
 			return Transcript{}, err
 		}
 	}
 	if len(a.sections) == 0 {
-		return Transcript{}, refuse(CodeNotice, "没有读出放假安排：请粘贴通知全文，包括「一、元旦：」到「国庆节：」各条")
+		return Transcript{}, newError(CodeNotice, "没有读出放假安排：请粘贴通知全文，包括「一、元旦：」到「国庆节：」各条")
 	}
 	for _, s := range a.sections {
 		if s.regional { // days that it shares with a national holiday belong to that one
 			s.off = slices.Compact(slices.SortedFunc(slices.Values(s.off), Date.Compare))
 			for _, other := range a.sections {
 				if !other.regional {
-					s.off, s.work = without(s.off, other.off), without(s.work, other.work)
+					s.off, s.work = withoutDays(s.off, other.off), withoutDays(s.work, other.work)
 				}
 			}
 		}
-		a.add(s.name, s.off, s.work)
+		a.addHoliday(s.name, s.off, s.work)
 	}
-	a.notes = briefNotes(a.notes)
-	return a.transcript(source)
+	a.notes = limitNotes(a.notes)
+	return a.toTranscript(source)
 }
 
-func without(days, others []Date) []Date {
+func withoutDays(days, others []Date) []Date {
 	return slices.DeleteFunc(slices.Clone(days), func(d Date) bool { return slices.Contains(others, d) })
 }
 
 // noticeParser collects the holidays of a notice, passage by passage.
-type notice struct {
+type noticeParser struct {
 	arrangement
 	sections []*section
 }
 
 // Limits far above any real notice.
 const (
-	mostHolidays = 50
-	mostDays     = 366 // of one holiday
+	maxHolidays    = 50
+	maxHolidayDays = 366 // of one holiday
 )
 
 // readPassage adds the holiday of a passage, and a note for every date in the passage that it does not use.
-func (a *notice) read(p passage) error {
-	if p.name == "" || p.year != "" && p.year != strconv.Itoa(a.year) || p.tentative && a.named(p.name) != nil {
-		a.readPast(p.sentences)
+func (a *noticeParser) readPassage(p passage) error {
+	if p.name == "" || p.year != "" && p.year != strconv.Itoa(a.year) || p.tentative && a.findHoliday(p.name) != nil {
+		a.readOtherSentences(p.sentences)
 		return nil
 	}
-	s := &section{name: p.name, year: a.year, regional: p.regional()}
+	s := &section{name: p.name, year: a.year, regional: p.isRegional()}
 	var asides arrangement
 	rest, err := s.readSentences(p.sentences, &asides)
 	switch {
-	case err != nil && (p.tentative || s.regional && !saysOff(s.text)):
-		a.readPast(p.sentences)
+	case err != nil && (p.tentative || s.regional && !grantsDayOff(s.text)):
+		a.readOtherSentences(p.sentences)
 		return nil
 	case err != nil:
 		return err
-	case len(a.sections) == mostHolidays:
-		return refuse(CodeNotice, "节日超过 %d 个：请只粘贴一年的通知", mostHolidays)
+	case len(a.sections) == maxHolidays:
+		return newError(CodeNotice, "节日超过 %d 个：请只粘贴一年的通知", maxHolidays)
 	}
 	a.sections = append(a.sections, s)
 	if s.regional {
 		a.notes = append(a.notes, fmt.Sprintf("「%s」含有全国统一节日以外的假期，已记为放假：请核对本地是否适用，并在来源里补上本地的通知。", s.name))
 	}
 	a.notes = append(a.notes, asides.notes...)
-	a.readPast(rest)
+	a.readOtherSentences(rest)
 	return nil
 }
 
 // readOtherSentences handles sentences that belong to no holiday: it applies extensions and notes all other dates.
-func (a *notice) readPast(sentences []string) {
+func (a *noticeParser) readOtherSentences(sentences []string) {
 	for _, sentence := range sentences {
-		if a.extend(sentence) {
+		if a.applyExtension(sentence) {
 			continue
 		}
 		order, advised := cutAdvice(sentence)
-		a.leaveOut(noteUnread, order)
+		a.noteUnreadText(noteUnread, order)
 		for _, text := range advised {
-			a.leaveOut(noteAdvice, text)
+			a.noteUnreadText(noteAdvice, text)
 		}
 	}
 }
 
-// named returns the holiday of that name, alone or joined with another; nil if there is none.
-func (a *notice) named(name string) *section {
+// findHoliday returns the holiday of that name, alone or joined with another; nil if there is none.
+func (a *noticeParser) findHoliday(name string) *section {
 	for _, s := range a.sections {
 		if s.name == name || slices.Contains(strings.Split(s.name, "、"), name) {
 			return s
@@ -129,17 +129,17 @@ func (a *notice) named(name string) *section {
 
 // applyExtension applies a sentence that moves the last day of a holiday already read. It returns false and changes nothing
 // unless the sentence is unambiguously such an extension.
-func (a *notice) extend(sentence string) bool {
+func (a *noticeParser) applyExtension(sentence string) bool {
 	m := noticeExtension.FindStringSubmatch(sentence)
 	if m == nil {
 		return false
 	}
-	s, days := a.named(m[2]+m[4]), section{year: a.year}
-	if year := m[1] + m[3]; s == nil || year != "" && year != strconv.Itoa(a.year) || days.read(m[5]+"、"+m[6]) != nil {
+	s, days := a.findHoliday(m[2]+m[4]), section{year: a.year}
+	if year := m[1] + m[3]; s == nil || year != "" && year != strconv.Itoa(a.year) || days.readDays(m[5]+"、"+m[6]) != nil {
 		return false
 	}
-	last, end := slices.MaxFunc(s.off, Date.Compare), days.said[0]
-	if n := last.DaysUntil(end); n < 1 || n > longestBreak || end.Year != a.year || len(days.said) > 1 && days.said[1] != end.AddDays(1) {
+	last, end := slices.MaxFunc(s.off, Date.Compare), days.pendingDays[0]
+	if n := last.DaysUntil(end); n < 1 || n > maxBreakDays || end.Year != a.year || len(days.pendingDays) > 1 && days.pendingDays[1] != end.AddDays(1) {
 		return false
 	}
 	var added []Date
@@ -147,7 +147,7 @@ func (a *notice) extend(sentence string) bool {
 		added = append(added, d)
 	}
 	for _, other := range a.sections {
-		if len(without(added, other.off)) < len(added) {
+		if len(withoutDays(added, other.off)) < len(added) {
 			return false
 		}
 	}
@@ -159,10 +159,10 @@ func (a *notice) extend(sentence string) bool {
 				note += "，" + d.Short() + "不再上班"
 			}
 		}
-		other.work = without(other.work, added)
+		other.work = withoutDays(other.work, added)
 	}
-	if len(days.said) > 1 && weekend(days.said[1]) && !slices.Contains(s.work, days.said[1]) {
-		s.work = append(s.work, days.said[1])
+	if len(days.pendingDays) > 1 && isWeekend(days.pendingDays[1]) && !slices.Contains(s.work, days.pendingDays[1]) {
+		s.work = append(s.work, days.pendingDays[1])
 	}
 	a.notes = append(a.notes, note+"。请在来源里补上这份通知。")
 	return true
@@ -170,40 +170,40 @@ func (a *notice) extend(sentence string) bool {
 
 // section is what the notice says of one holiday.
 type section struct {
-	name      string
-	year      int
-	regional  bool
-	joined    bool   // 连休: the stated number of days may include a weekend
-	text      string // the sentences that order something
-	mentions  []mention
-	off, work []Date
-	said      []Date // days not yet declared off or worked
-	open      bool   // the next date ends a range
-	resting   int    // how many pending days are followed by a word that may mean a day off
-	group     int    // how many days the last words were about
+	name          string
+	year          int
+	regional      bool
+	joined        bool   // 连休: the stated number of days may include a weekend
+	text          string // the sentences that order something
+	mentions      []mention
+	off, work     []Date
+	pendingDays   []Date // days not yet declared off or worked
+	inRange       bool   // the next date ends a range
+	maybeOff      int    // how many pending days are followed by a word that may mean a day off
+	lastGroupSize int    // how many days the last words were about
 }
 
-func (s *section) refuse(format string, args ...any) error {
-	return refuse(CodeNotice, "「%s」一条看不懂：%s。请核对通知原文，或在年历上直接点选", s.name, fmt.Sprintf(format, args...))
+func (s *section) errorf(format string, args ...any) error {
+	return newError(CodeNotice, "「%s」一条看不懂：%s。请核对通知原文，或在年历上直接点选", s.name, fmt.Sprintf(format, args...))
 }
 
-// nearby is how many days a further day off may lie from the holiday's others.
-const nearby = 7
+// maxHolidayGap is how many days a further day off may lie from the holiday's others.
+const maxHolidayGap = 7
 
 // readSentences reads the sentences of a passage that are about this holiday, and returns the remaining ones.
 func (s *section) readSentences(sentences []string, asides *arrangement) (rest []string, err error) {
 	s.joined = strings.Contains(strings.Join(sentences, ""), "连休")
 	for i, sentence := range sentences {
 		order, advised := cutAdvice(sentence)
-		if len(s.off) > 0 && len(s.said) == 0 && s.endsAt(order) {
+		if len(s.off) > 0 && len(s.pendingDays) == 0 && s.endsAt(order) {
 			rest = sentences[i:]
 			break
 		}
 		for _, text := range advised {
-			asides.leaveOut(noteAdvice, text)
+			asides.noteUnreadText(noteAdvice, text)
 		}
 		if notForAll.MatchString(order) && (s.regional || len(s.off) > 0) || s.regional && notForAll.MatchString(s.name) {
-			asides.leaveOut(noteUnread, order)
+			asides.noteUnreadText(noteUnread, order)
 			continue
 		}
 		s.text += order
@@ -211,26 +211,26 @@ func (s *section) readSentences(sentences []string, asides *arrangement) (rest [
 			return nil, err
 		}
 		if hasUnreadDate(order) {
-			asides.leaveOut(notePartly, order)
+			asides.noteUnreadText(notePartly, order)
 		}
-		if err := s.read(order); err != nil {
+		if err := s.readDays(order); err != nil {
 			return nil, err
 		}
 	}
 	switch {
-	case len(s.said) > 0:
-		return nil, s.refuse("没有说%s放假还是上班", s.said[0].Short())
+	case len(s.pendingDays) > 0:
+		return nil, s.errorf("没有说%s放假还是上班", s.pendingDays[0].Short())
 	case len(s.off) == 0:
-		return nil, s.refuse("没有放假的日子")
+		return nil, s.errorf("没有放假的日子")
 	}
 	for i, d := range s.off {
-		if i > 0 && s.distant(d, s.off[:i]) {
-			return nil, s.refuse("%s与其他放假日相隔很远，没有写明是哪个节日", d.Short())
+		if i > 0 && s.isDistant(d, s.off[:i]) {
+			return nil, s.errorf("%s与其他放假日相隔很远，没有写明是哪个节日", d.Short())
 		}
 	}
 	for _, m := range s.mentions {
-		if len(without(m.days, s.off)) > 0 {
-			asides.leaveOut(noteUnread, m.text)
+		if len(withoutDays(m.days, s.off)) > 0 {
+			asides.noteUnreadText(noteUnread, m.text)
 		}
 	}
 	return rest, nil
@@ -242,75 +242,75 @@ func (s *section) endsAt(sentence string) bool {
 		return true
 	}
 	next := section{year: s.year}
-	if next.read(sentence) != nil || len(next.off) == 0 {
+	if next.readDays(sentence) != nil || len(next.off) == 0 {
 		return false
 	}
-	name := national.ReplaceAllString(noticeDay.ReplaceAllString(sentence, ""), "")
-	return otherFestival.MatchString(strings.ReplaceAll(name, s.name, "")) || s.distant(next.off[0], s.off)
+	name := nationalHoliday.ReplaceAllString(noticeDay.ReplaceAllString(sentence, ""), "")
+	return otherFestival.MatchString(strings.ReplaceAll(name, s.name, "")) || s.isDistant(next.off[0], s.off)
 }
 
-// distant reports whether a day is too far from the others to be of the same holiday. Two holidays under one heading may lie apart.
-func (s *section) distant(day Date, others []Date) bool {
+// isDistant reports whether a day is too far from the others to be of the same holiday. Two holidays under one heading may lie apart.
+func (s *section) isDistant(day Date, others []Date) bool {
 	return !strings.ContainsAny(s.name, "、和及与") &&
-		!slices.ContainsFunc(others, func(d Date) bool { return max(d.DaysUntil(day), day.DaysUntil(d)) <= nearby })
+		!slices.ContainsFunc(others, func(d Date) bool { return max(d.DaysUntil(day), day.DaysUntil(d)) <= maxHolidayGap })
 }
 
 var otherFestival = regexp.MustCompile(`\p{Han}` + festivalEnd + `(?:$|[^假日])`)
 
 // readDays parses the dates in a sentence and records whether they are off or worked.
-func (s *section) read(body string) error {
+func (s *section) readDays(body string) error {
 	body = offFirst.ReplaceAllString(body, "${1}放假$2")
 	for _, m := range noticeWord.FindAllStringSubmatch(body, -1) {
 		var err error
 		switch word := m[0]; {
 		case m[3] != "":
-			err = s.day(m)
+			err = s.addDay(m)
 		case m[5] != "":
-			if n, _ := strconv.Atoi(m[5]); len(s.said) == 0 && n != s.group && !s.joined {
-				err = s.refuse("写的是共 %s 天，数出来是 %d 天", m[5], s.group)
+			if n, _ := strconv.Atoi(m[5]); len(s.pendingDays) == 0 && n != s.lastGroupSize && !s.joined {
+				err = s.errorf("写的是共 %s 天，数出来是 %d 天", m[5], s.lastGroupSize)
 			}
 		case word == "放假" || word == "补休":
-			s.off = s.settle(s.off)
+			s.off = s.takePendingDays(s.off)
 		case strings.HasSuffix(word, ","): // 「4月16日调休，4月18日上班」 is not about two worked days
-			s.resting = len(s.said)
+			s.maybeOff = len(s.pendingDays)
 		case word == "上班" || word == "补班":
-			if s.resting > 0 && len(s.said) > s.resting {
-				return s.refuse("没有说%s放假还是上班", s.said[0].Short())
+			if s.maybeOff > 0 && len(s.pendingDays) > s.maybeOff {
+				return s.errorf("没有说%s放假还是上班", s.pendingDays[0].Short())
 			}
-			s.work = s.settle(s.work)
+			s.work = s.takePendingDays(s.work)
 		case word == "不放假" || word == "不上班":
-			err = s.refuse("有「%s」的字样", word)
+			err = s.errorf("有「%s」的字样", word)
 		default:
-			s.open = len(s.said) > 0
+			s.inRange = len(s.pendingDays) > 0
 		}
 		if err != nil {
 			return err
 		}
-		if len(s.said)+len(s.off)+len(s.work) > mostDays {
-			return s.refuse("日子超过 %d 天", mostDays)
+		if len(s.pendingDays)+len(s.off)+len(s.work) > maxHolidayDays {
+			return s.errorf("日子超过 %d 天", maxHolidayDays)
 		}
 	}
 	return nil
 }
 
 // takePendingDays appends the pending days to days and clears them. There may be none: «放假» recurs in «放假调休».
-func (s *section) settle(days []Date) []Date {
-	if len(s.said) > 0 {
-		s.group = len(s.said)
+func (s *section) takePendingDays(days []Date) []Date {
+	if len(s.pendingDays) > 0 {
+		s.lastGroupSize = len(s.pendingDays)
 	}
-	days = append(days, s.said...)
-	s.said, s.open, s.resting = nil, false, 0
+	days = append(days, s.pendingDays...)
+	s.pendingDays, s.inRange, s.maybeOff = nil, false, 0
 	return days
 }
 
-// longestBreak is more days than a holiday ever had: a longer span is a mistake.
-const longestBreak = 31
+// maxBreakDays is more days than a holiday ever had: a longer span is a mistake.
+const maxBreakDays = 31
 
 // addDay adds a matched date, or the range that it ends, to the pending days. A missing month is that of the previous date.
-func (s *section) day(m []string) error {
+func (s *section) addDay(m []string) error {
 	d := Date{Year: s.year}
-	if n := len(s.said); n > 0 {
-		d = s.said[n-1]
+	if n := len(s.pendingDays); n > 0 {
+		d = s.pendingDays[n-1]
 	}
 	if m[1] != "" {
 		d.Year, _ = strconv.Atoi(m[1])
@@ -321,22 +321,22 @@ func (s *section) day(m []string) error {
 	}
 	d.Day, _ = strconv.Atoi(m[3])
 	if !d.Valid() {
-		return s.refuse("没有「%s」这一天", m[0])
+		return s.errorf("没有「%s」这一天", m[0])
 	}
 	if w := noticeWeekday.FindStringSubmatch(m[4]); w != nil && !strings.HasSuffix(weekdays[d.Weekday()], strings.Replace(w[1], "天", "日", 1)) {
-		return s.refuse("%s写成了%s", d.Short(), w[0])
+		return s.errorf("%s写成了%s", d.Short(), w[0])
 	}
-	if !s.open {
-		s.said = append(s.said, d)
+	if !s.inRange {
+		s.pendingDays = append(s.pendingDays, d)
 		return nil
 	}
-	s.open = false
-	first := s.said[len(s.said)-1]
-	if n := first.DaysUntil(d); n < 1 || n > longestBreak {
-		return s.refuse("%s至%s", first.Short(), d.Short())
+	s.inRange = false
+	first := s.pendingDays[len(s.pendingDays)-1]
+	if n := first.DaysUntil(d); n < 1 || n > maxBreakDays {
+		return s.errorf("%s至%s", first.Short(), d.Short())
 	}
 	for next := first.AddDays(1); !next.After(d); next = next.AddDays(1) {
-		s.said = append(s.said, next)
+		s.pendingDays = append(s.pendingDays, next)
 	}
 	return nil
 }

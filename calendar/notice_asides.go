@@ -17,29 +17,29 @@ const (
 )
 
 var (
-	noticeDay    = regexp.MustCompile(dayPattern)
-	unreadable   = regexp.MustCompile(otherDate)
-	anyDate      = regexp.MustCompile(otherDate + `|\d日|除夕|[正腊]月|月初[一二三四五六七八九十]|农历.{1,2}月`)
-	advice       = regexp.MustCompile(adviceWords)
-	adviceInside = regexp.MustCompile(`\((?:[^()]|\([^()]*\))*(?:` + adviceWords + `)(?:[^()]|\([^()]*\))+\)`)
-	settled      = regexp.MustCompile(`^.*(?:放假|[调补连]休|[上补]班|\d天)[,并]`)
-	workAtEnd    = regexp.MustCompile(`(?:,` + daysPattern + `[上补]班|,共\d+天)+$`)
-	notForAll    = regexp.MustCompile(`半天|[上下]午|妇女|青年|儿童|军人|学生|师生|学校|院校|小学|幼儿园|其他群众|族(?:干部|职工|群众|公民)`)
-	otherMatter  = regexp.MustCompile(`作息|起[实执施]行|延长`)
-	festivalDay  = regexp.MustCompile(`^(?:其中)?(` + daysPattern + `)(?:过节|[是为系].*(?:` + festivalEnd + `|假日|除夕).*)$`)
-	backAtWork   = regexp.MustCompile(`^[自从]?(` + dayPattern + `)(?:起|起?(?:正常|照常|恢复|开始))上班$`)
-	offFirst     = regexp.MustCompile(`放假(?:(?:时间|日期)[为是]?:?|:)(` + daysPattern + `)(,共|$)`)
+	noticeDay      = regexp.MustCompile(dayPattern)
+	unreadableDate = regexp.MustCompile(otherDate)
+	anyDate        = regexp.MustCompile(otherDate + `|\d日|除夕|[正腊]月|月初[一二三四五六七八九十]|农历.{1,2}月`)
+	advicePattern  = regexp.MustCompile(adviceWords)
+	adviceInside   = regexp.MustCompile(`\((?:[^()]|\([^()]*\))*(?:` + adviceWords + `)(?:[^()]|\([^()]*\))+\)`)
+	orderPrefix    = regexp.MustCompile(`^.*(?:放假|[调补连]休|[上补]班|\d天)[,并]`)
+	workAtEnd      = regexp.MustCompile(`(?:,` + daysPattern + `[上补]班|,共\d+天)+$`)
+	notForAll      = regexp.MustCompile(`半天|[上下]午|妇女|青年|儿童|军人|学生|师生|学校|院校|小学|幼儿园|其他群众|族(?:干部|职工|群众|公民)`)
+	otherMatter    = regexp.MustCompile(`作息|起[实执施]行|延长`)
+	festivalDay    = regexp.MustCompile(`^(?:其中)?(` + daysPattern + `)(?:过节|[是为系].*(?:` + festivalEnd + `|假日|除夕).*)$`)
+	backAtWork     = regexp.MustCompile(`^[自从]?(` + dayPattern + `)(?:起|起?(?:正常|照常|恢复|开始))上班$`)
+	offFirst       = regexp.MustCompile(`放假(?:(?:时间|日期)[为是]?:?|:)(` + daysPattern + `)(,共|$)`)
 )
 
 // cutAdvice separates what a sentence orders from what it only recommends.
 func cutAdvice(sentence string) (order string, advised []string) {
 	advised = adviceInside.FindAllString(sentence, -1)
 	sentence = adviceInside.ReplaceAllString(sentence, "")
-	at := advice.FindStringIndex(sentence)
+	at := advicePattern.FindStringIndex(sentence)
 	if at == nil {
 		return sentence, advised
 	}
-	order = settled.FindString(sentence[:at[0]])
+	order = orderPrefix.FindString(sentence[:at[0]])
 	rest := sentence[len(order):]
 	if work := workAtEnd.FindString(rest); !anyDate.MatchString(strings.TrimSuffix(rest, work)) {
 		order, rest = order+work, strings.TrimSuffix(rest, work)
@@ -57,19 +57,19 @@ func (s *section) cutMentions(sentence string) (string, error) {
 			m, resumes = backAtWork.FindStringSubmatch(clause), true
 		}
 		// In 「3月20日是肉孜节，放假1天」 the next clause is about the same day.
-		if m == nil || !resumes && (saysOff(clause) || i+1 < len(clauses) && !noticeDay.MatchString(clauses[i+1]) && strings.Contains(clauses[i+1], "放假")) {
+		if m == nil || !resumes && (grantsDayOff(clause) || i+1 < len(clauses) && !noticeDay.MatchString(clauses[i+1]) && strings.Contains(clauses[i+1], "放假")) {
 			kept = append(kept, clause)
 			continue
 		}
 		named := section{name: s.name, year: s.year}
-		if err := named.read(m[1]); err != nil {
+		if err := named.readDays(m[1]); err != nil {
 			return "", err
 		}
-		if resumes && weekend(named.said[0]) {
+		if resumes && isWeekend(named.pendingDays[0]) {
 			kept = append(kept, clause)
 			continue
 		}
-		s.mentions = append(s.mentions, mention{clause, named.said})
+		s.mentions = append(s.mentions, mention{clause, named.pendingDays})
 	}
 	return strings.Join(kept, ","), nil
 }
@@ -106,7 +106,7 @@ func hasUnreadDate(sentence string) bool {
 		_, remark, _ := strings.Cut(day, "(")
 		return " " + remark
 	})
-	return unreadable.MatchString(rest) || slices.ContainsFunc(splitClauses(sentence), func(clause string) bool {
+	return unreadableDate.MatchString(rest) || slices.ContainsFunc(splitClauses(sentence), func(clause string) bool {
 		return !noticeDay.MatchString(clause) && anyDate.MatchString(clause)
 	})
 }
@@ -119,7 +119,7 @@ const (
 )
 
 // noteUnreadText adds a note that quotes a text which was not used, if the text contains a date.
-func (a *arrangement) leaveOut(note, text string) {
+func (a *arrangement) noteUnreadText(note, text string) {
 	at := anyDate.FindStringIndex(text)
 	if at == nil {
 		return
@@ -137,19 +137,19 @@ func (a *arrangement) leaveOut(note, text string) {
 
 var fullWidth = strings.NewReplacer(",", "，", ":", "：", "(", "（", ")", "）")
 
-// mostNotes is how many notes a notice gets; the rest are counted.
-const mostNotes = 30
+// maxNotes is how many notes a notice gets; the rest are counted.
+const maxNotes = 30
 
 // limitNotes drops repeated notes and replaces those beyond maxNotes by their number.
-func briefNotes(notes []string) []string {
+func limitNotes(notes []string) []string {
 	seen := map[string]bool{}
 	notes = slices.DeleteFunc(notes, func(n string) bool {
 		again := seen[n]
 		seen[n] = true
 		return again
 	})
-	if more := len(notes) - mostNotes; more > 0 {
-		return append(notes[:mostNotes], fmt.Sprintf("另有 %d 条提示没有列出：请只粘贴通知正文，再读取一次。", more))
+	if more := len(notes) - maxNotes; more > 0 {
+		return append(notes[:maxNotes], fmt.Sprintf("另有 %d 条提示没有列出：请只粘贴通知正文，再读取一次。", more))
 	}
 	return notes
 }

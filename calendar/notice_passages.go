@@ -16,17 +16,17 @@ const (
 )
 
 var (
-	national      = regexp.MustCompile(nationalName)
-	nationalTail  = regexp.MustCompile(nationalName + `(?:[、和]` + nationalName + `)*$`)
-	festival      = regexp.MustCompile(festivalEnd + `(?:$|[、和及与暨])`)
-	numbered      = regexp.MustCompile(`^` + numbering)
-	lineHeading   = regexp.MustCompile(`^(?:[一二三四五六七八九十]+、|[\p{Han}、()` + quotes + `]{2,30}:)`)
-	sentenceEnd   = regexp.MustCompile(`[。;!?]`)
-	signature     = regexp.MustCompile(`(办公厅|办公室|政府|国务院|委员会)\d{4}年\d{1,2}月\d{1,2}日($|[^(至到放补上起是为休调不全、,:~—–-])`)
-	afterName     = regexp.MustCompile(`(?:\([^()]*\))?(?:期间|假期)?的?(?:放假)?(?:调休)?(?:时间|日期)?(?:安排)?(?:如下|为)?$`)
-	beforeName    = regexp.MustCompile(`^.*(?:上班|补班|放假|[调补连]休|通知|安排|如下|\d[天日号年]|(?:^|[^月])[一二三四五六七八九十]、|\d、|[^\p{Han}、·` + quotes + `])`)
-	connective    = regexp.MustCompile(`^(?:即|其中|另外?|此外|具体|备?注|附|共计?|全体.*)$|说明|提[醒示]|注意|补充`)
-	inlineHeading = regexp.MustCompile(`^(.*如下:)?(?:` + numbering + `|另外?,|此外,)?(?:(\d{4})年)?([\p{Han}、` + quotes + `]{0,16}?` + festivalEnd + `[` + quotes +
+	nationalHoliday = regexp.MustCompile(nationalName)
+	nationalTail    = regexp.MustCompile(nationalName + `(?:[、和]` + nationalName + `)*$`)
+	festival        = regexp.MustCompile(festivalEnd + `(?:$|[、和及与暨])`)
+	numberedItem    = regexp.MustCompile(`^` + numbering)
+	lineHeading     = regexp.MustCompile(`^(?:[一二三四五六七八九十]+、|[\p{Han}、()` + quotes + `]{2,30}:)`)
+	sentenceEnd     = regexp.MustCompile(`[。;!?]`)
+	signature       = regexp.MustCompile(`(办公厅|办公室|政府|国务院|委员会)\d{4}年\d{1,2}月\d{1,2}日($|[^(至到放补上起是为休调不全、,:~—–-])`)
+	afterName       = regexp.MustCompile(`(?:\([^()]*\))?(?:期间|假期)?的?(?:放假)?(?:调休)?(?:时间|日期)?(?:安排)?(?:如下|为)?$`)
+	beforeName      = regexp.MustCompile(`^.*(?:上班|补班|放假|[调补连]休|通知|安排|如下|\d[天日号年]|(?:^|[^月])[一二三四五六七八九十]、|\d、|[^\p{Han}、·` + quotes + `])`)
+	connective      = regexp.MustCompile(`^(?:即|其中|另外?|此外|具体|备?注|附|共计?|全体.*)$|说明|提[醒示]|注意|补充`)
+	inlineHeading   = regexp.MustCompile(`^(.*如下:)?(?:` + numbering + `|另外?,|此外,)?(?:(\d{4})年)?([\p{Han}、` + quotes + `]{0,16}?` + festivalEnd + `[` + quotes +
 		`]?)(?:期间|假期)?,?((?:放假(?:时间|日期)?)?(?:\d+天,即?)?[为是于从自]?\d+[年月].*|放假\d+天$)`)
 	yearBeforeName = regexp.MustCompile(`(\d{4})年$`)
 	nextInSentence = regexp.MustCompile(`(放假|[调补连]休|[上补]班|\d天),?([\p{Han}` + quotes + `]{1,8}?` + festivalEnd + `[` + quotes + `]?\d+[年月])`)
@@ -44,12 +44,12 @@ type passage struct {
 	sentences []string
 }
 
-func (p passage) regional() bool {
-	return strings.Trim(national.ReplaceAllString(p.name, ""), "、和及与暨") != ""
+func (p passage) isRegional() bool {
+	return strings.Trim(nationalHoliday.ReplaceAllString(p.name, ""), "、和及与暨") != ""
 }
 
 // normalizeText removes white space and converts full-width ASCII characters to half-width.
-func plain(text string) string {
+func normalizeText(text string) string {
 	return strings.Map(func(r rune) rune {
 		switch {
 		case unicode.IsSpace(r) || unicode.Is(unicode.Cf, r):
@@ -66,10 +66,10 @@ func joinLines(text string) string {
 	var b strings.Builder
 	last := ""
 	for line := range strings.Lines(text) {
-		if line = plain(line); line == "" {
+		if line = normalizeText(line); line == "" {
 			continue
 		}
-		if lineHeading.MatchString(line) && !wrapped(last, line) {
+		if lineHeading.MatchString(line) && !continuesLine(last, line) {
 			b.WriteString("。")
 		}
 		b.WriteString(line)
@@ -79,19 +79,19 @@ func joinLines(text string) string {
 }
 
 // continuesLine reports whether line continues a name, or the words about a day, that the previous line began.
-func wrapped(last, line string) bool {
+func continuesLine(last, line string) bool {
 	label, _, _ := strings.Cut(line, ":")
 	return strings.HasSuffix(last, "、") || len(nationalTail.FindString(last+label)) > len(label) ||
-		!numbered.MatchString(line) && (strings.HasSuffix(last, "日") || strings.HasSuffix(last, ")"))
+		!numberedItem.MatchString(line) && (strings.HasSuffix(last, "日") || strings.HasSuffix(last, ")"))
 }
 
 // splitPassages divides a normalized text into passages. The closing paragraph and a signature end the list of holidays; the
 // signature's date is dropped.
-func passagesOf(text string) []passage {
+func splitPassages(text string) []passage {
 	text = signature.ReplaceAllString(text, "$1\n$2")
 	text = strings.ReplaceAll(text, afterHolidays, "\n"+afterHolidays)
 	text = nextInSentence.ReplaceAllStringFunc(text, func(found string) string {
-		if advice.MatchString(found) || strings.Contains(found, "与") {
+		if advicePattern.MatchString(found) || strings.Contains(found, "与") {
 			return found
 		}
 		return nextInSentence.ReplaceAllString(found, "$1。$2")
@@ -113,7 +113,7 @@ func passagesOf(text string) []passage {
 				p.sentences = append(p.sentences, strings.Join(parts, ":"))
 			}
 			for i := range len(parts) - 1 {
-				before, p := heading(parts[i], parts[i+1], closed)
+				before, p := parseHeading(parts[i], parts[i+1], closed)
 				if p.name == "" {
 					continue
 				}
@@ -130,7 +130,7 @@ func passagesOf(text string) []passage {
 // headingInSentence returns the passage that a sentence such as 「肉孜节3月20日放假」 begins, with the text before and after the name.
 func headingInSentence(sentence string) (before string, p passage, body string) {
 	m := inlineHeading.FindStringSubmatch(sentence)
-	if m == nil || !strings.Contains(m[4], "放假") || advice.MatchString(m[1]+m[3]) {
+	if m == nil || !strings.Contains(m[4], "放假") || advicePattern.MatchString(m[1]+m[3]) {
 		return "", passage{}, ""
 	}
 	return m[1], passage{name: withoutQuotes.Replace(m[3]), year: m[2], tentative: true}, m[4]
@@ -138,7 +138,7 @@ func headingInSentence(sentence string) (before string, p passage, body string) 
 
 // parseHeading returns the passage that the label before a colon begins, and the text before the holiday's name. The passage has
 // no name if the label is not a heading.
-func heading(label, body string, closed bool) (before string, p passage) {
+func parseHeading(label, body string, closed bool) (before string, p passage) {
 	label = label[:afterName.FindStringIndex(label)[0]]
 	before = beforeName.FindString(label)
 	p.name = withoutQuotes.Replace(label[len(before):])
@@ -146,12 +146,12 @@ func heading(label, body string, closed bool) (before string, p passage) {
 		p.name = tail
 	}
 	switch {
-	case p.name == "" || advice.MatchString(label) || connective.MatchString(p.name):
+	case p.name == "" || advicePattern.MatchString(label) || connective.MatchString(p.name):
 		return "", passage{}
-	case !p.regional():
+	case !p.isRegional():
 		// A title such as 「调整劳动节放假安排如下：」 below the list names a national holiday again.
-		p.tentative = closed && !numbered.MatchString(before) && label != p.name
-	case festival.MatchString(p.name) || numbered.MatchString(before) || saysOff(body) && !closed:
+		p.tentative = closed && !numberedItem.MatchString(before) && label != p.name
+	case festival.MatchString(p.name) || numberedItem.MatchString(before) || grantsDayOff(body) && !closed:
 		p.tentative = closed
 	default:
 		return "", passage{}
@@ -162,6 +162,6 @@ func heading(label, body string, closed bool) (before string, p passage) {
 	return before, p
 }
 
-func saysOff(text string) bool {
+func grantsDayOff(text string) bool {
 	return noticeDay.MatchString(text) && (strings.Contains(text, "放假") || strings.Contains(text, "补休"))
 }

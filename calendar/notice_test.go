@@ -126,11 +126,11 @@ func TestTranscribe_LinesMayBreakAnywhere(t *testing.T) {
 func TestTranscribe_CountsNotesBeyondTheLimit(t *testing.T) {
 	t.Parallel()
 	text := notice2027
-	for i := range mostNotes + 5 {
+	for i := range maxNotes + 5 {
 		text += fmt.Sprintf("\n第%d组2月6日值班。", i)
 	}
 	got, err := Transcribe([]byte(text))
 	require.NoError(t, err)
-	require.Len(t, got.Notes, mostNotes+1)
-	require.Contains(t, got.Notes[mostNotes], "另有 5 条")
+	require.Len(t, got.Notes, maxNotes+1)
+	require.Contains(t, got.Notes[maxNotes], "另有 5 条")
 }

@@ -14,7 +14,7 @@ import (
 //go:embed data/*.json data/former/*.json
 var data embed.FS
 
-func embedded(pattern string) ([]YearTable, error) {
+func loadEmbeddedTables(pattern string) ([]YearTable, error) {
 	names, err := fs.Glob(data, pattern)
 	if err != nil {
 		return nil, err
@@ -36,7 +36,7 @@ func embedded(pattern string) ([]YearTable, error) {
 
 // official is the embedded calendar, parsed once. It can be shared because a Calendar is immutable.
 var official = sync.OnceValues(func() (*Calendar, error) {
-	tables, err := embedded("data/*.json")
+	tables, err := loadEmbeddedTables("data/*.json")
 	if err != nil {
 		return nil, err
 	}
@@ -61,7 +61,7 @@ func Released(version string) (c *Calendar, ok bool) {
 	if !ok {
 		return nil, false
 	}
-	former, err := embedded("data/former/*.json")
+	former, err := loadEmbeddedTables("data/former/*.json")
 	if err != nil {
 		return nil, false
 	}

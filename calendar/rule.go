@@ -40,9 +40,9 @@ func Months(n int) Period { return Period{N: n, Unit: Month} }
 func Years(n int) Period { return Period{N: n, Unit: Year} }
 
 // String returns the period in Chinese, such as 15 个工作日.
-func (p Period) String() string { return amount(p.N, p.Unit) }
+func (p Period) String() string { return formatAmount(p.N, p.Unit) }
 
-func amount(n int, u Unit) string {
+func formatAmount(n int, u Unit) string {
 	word := map[Unit]string{Hour: "小时", Day: "日", Workday: "个工作日", Month: "个月", Year: "年"}[u]
 	if word == "" {
 		return fmt.Sprintf("%d（单位未知）", n)
@@ -50,21 +50,21 @@ func amount(n int, u Unit) string {
 	return fmt.Sprintf("%d %s", n, word)
 }
 
-// longest is the largest number of each unit that a period may have: a hundred
+// maxPeriodLength is the largest number of each unit that a period may have: a hundred
 // years, or 36,500 of the smaller units. Anything longer is a typing error.
-var longest = map[Unit]int{Hour: 36_500, Day: 36_500, Workday: 36_500, Month: 1_200, Year: 100}
+var maxPeriodLength = map[Unit]int{Hour: 36_500, Day: 36_500, Workday: 36_500, Month: 1_200, Year: 100}
 
 // Validate refuses an unknown unit, a negative number and an absurd length with
 // CodePeriod.
 func (p Period) Validate() error {
-	limit, known := longest[p.Unit]
+	limit, known := maxPeriodLength[p.Unit]
 	switch {
 	case !known:
-		return refuse(CodePeriod, "期限单位 %.40q 无效：应为 hour、day、workday、month 或 year", string(p.Unit))
+		return newError(CodePeriod, "期限单位 %.40q 无效：应为 hour、day、workday、month 或 year", string(p.Unit))
 	case p.N < 0:
-		return refuse(CodePeriod, "期限不得为负数：%d", p.N)
+		return newError(CodePeriod, "期限不得为负数：%d", p.N)
 	case p.N > limit:
-		return refuse(CodePeriod, "期限过长：%s，至多 %s", p, amount(limit, p.Unit))
+		return newError(CodePeriod, "期限过长：%s，至多 %s", p, formatAmount(limit, p.Unit))
 	}
 	return nil
 }
@@ -149,7 +149,7 @@ func (r Rule) OnWorkday() Rule {
 	return r
 }
 
-func (r Rule) normal() Rule {
+func (r Rule) withDefaults() Rule {
 	r.Direction = cmp.Or(r.Direction, After)
 	r.Kind = cmp.Or(r.Kind, Due)
 	r.Roll = cmp.Or(r.Roll, None)
@@ -163,31 +163,31 @@ func (r Rule) Validate() error {
 	if err := r.Period.Validate(); err != nil {
 		return err
 	}
-	r = r.normal()
+	r = r.withDefaults()
 	switch {
 	case r.Direction != After && r.Direction != Before:
-		return refuse(CodeRule, "期限方向 %.40q 无效：应为 after 或 before", string(r.Direction))
+		return newError(CodeRule, "期限方向 %.40q 无效：应为 after 或 before", string(r.Direction))
 	case r.Kind != Due && r.Kind != NotBefore && r.Kind != MinPublicity:
-		return refuse(CodeRule, "期限种类 %.40q 无效：应为 due、not_before 或 min_publicity", string(r.Kind))
+		return newError(CodeRule, "期限种类 %.40q 无效：应为 due、not_before 或 min_publicity", string(r.Kind))
 	case r.Roll != None && r.Roll != NextWorkday && r.Roll != PreviousWorkday:
-		return refuse(CodeRule, "顺延方式 %.40q 无效：应为 none、next_workday 或 previous_workday", string(r.Roll))
+		return newError(CodeRule, "顺延方式 %.40q 无效：应为 none、next_workday 或 previous_workday", string(r.Roll))
 	case r.Direction == Before && r.Roll == NextWorkday:
-		return refuse(CodeRule, "倒推的期限不得顺延，只能提前")
+		return newError(CodeRule, "倒推的期限不得顺延，只能提前")
 	case r.Direction == After && r.Roll == PreviousWorkday:
-		return refuse(CodeRule, "顺推的期限不得提前届满")
+		return newError(CodeRule, "顺推的期限不得提前届满")
 	case r.Period.Unit == Hour && r.Roll != None:
-		return refuse(CodeRule, "以小时计的期限不因休息日顺延")
+		return newError(CodeRule, "以小时计的期限不因休息日顺延")
 	case r.ClearDays && (r.Direction == After || r.Period.Unit == Hour):
-		return refuse(CodeRule, "净日数只适用于以日计的倒推期限")
+		return newError(CodeRule, "净日数只适用于以日计的倒推期限")
 	case r.Kind == MinPublicity && r.Direction == Before:
-		return refuse(CodeRule, "公示期只能自张贴之日起顺推")
+		return newError(CodeRule, "公示期只能自张贴之日起顺推")
 	}
 	return nil
 }
 
 // String returns the rule in Chinese, such as 15 个工作日内.
 func (r Rule) String() string {
-	r = r.normal()
+	r = r.withDefaults()
 	switch {
 	case r.Kind == MinPublicity:
 		return "公示不少于 " + r.Period.String()

@@ -45,15 +45,15 @@ const (
 	maxTableBytes = 64 << 10
 	firstYear     = 1900
 	lastYear      = 2300
-	// leastWorkdays refuses a table that can only be a mistake: real years have
+	// minWorkdays refuses a table that can only be a mistake: real years have
 	// about 248 working days.
-	leastWorkdays = 200
+	minWorkdays = 200
 )
 
 // ParseYear reads a YearTable from strict JSON and checks it with Validate.
 // It refuses unknown, repeated and differently written fields and trailing text.
 func ParseYear(data []byte) (YearTable, error) {
-	t, err := readTable(data)
+	t, err := decodeTable(data)
 	if err != nil {
 		return YearTable{}, err
 	}
@@ -61,9 +61,9 @@ func ParseYear(data []byte) (YearTable, error) {
 }
 
 // decodeTable decodes strict JSON without validating the table.
-func readTable(data []byte) (YearTable, error) {
+func decodeTable(data []byte) (YearTable, error) {
 	if len(data) > maxTableBytes {
-		return YearTable{}, refuse(CodeTableSyntax, "节假日数据过大：%d 字节，至多 %d 字节", len(data), maxTableBytes)
+		return YearTable{}, newError(CodeTableSyntax, "节假日数据过大：%d 字节，至多 %d 字节", len(data), maxTableBytes)
 	}
 	if err := checkFields(data); err != nil {
 		return YearTable{}, err
@@ -77,12 +77,12 @@ func readTable(data []byte) (YearTable, error) {
 		case errors.As(err, &own):
 			return YearTable{}, own
 		case strings.HasPrefix(err.Error(), "json: unknown field"):
-			return YearTable{}, refuse(CodeTableUnknown, "节假日数据含有位置不对的字段：%s", strings.TrimPrefix(err.Error(), "json: unknown field "))
+			return YearTable{}, newError(CodeTableUnknown, "节假日数据含有位置不对的字段：%s", strings.TrimPrefix(err.Error(), "json: unknown field "))
 		}
-		return YearTable{}, refuse(CodeTableSyntax, "节假日数据不是有效的 JSON:%v", err)
+		return YearTable{}, newError(CodeTableSyntax, "节假日数据不是有效的 JSON:%v", err)
 	}
 	if _, err := dec.Token(); err != io.EOF {
-		return YearTable{}, refuse(CodeTableSyntax, "节假日数据之后还有多余内容")
+		return YearTable{}, newError(CodeTableSyntax, "节假日数据之后还有多余内容")
 	}
 	return t, nil
 }
@@ -110,7 +110,7 @@ func checkFields(data []byte) error {
 			return nil
 		}
 		if err != nil {
-			return refuse(CodeTableSyntax, "节假日数据不是有效的 JSON:%v", err)
+			return newError(CodeTableSyntax, "节假日数据不是有效的 JSON:%v", err)
 		}
 		switch v := token.(type) {
 		case json.Delim:
@@ -128,10 +128,10 @@ func checkFields(data []byte) error {
 				continue
 			}
 			if !slices.Contains(tableFields, v) {
-				return refuse(CodeTableUnknown, "节假日数据含有未知字段 %.40q", v)
+				return newError(CodeTableUnknown, "节假日数据含有未知字段 %.40q", v)
 			}
 			if stack[top].seen[v] {
-				return refuse(CodeTableDuplicate, "节假日数据的字段 %q 重复", v)
+				return newError(CodeTableDuplicate, "节假日数据的字段 %q 重复", v)
 			}
 			stack[top].seen[v], stack[top].key = true, false
 		default:
@@ -143,54 +143,54 @@ func checkFields(data []byte) error {
 // Validate refuses a table without source or version, a day given twice, a day of another year, a day both off and worked, a worked
 // day (补班) that is an ordinary weekday, a statutory day that is missing (春节 and the other lunar and solar festivals included, for
 // the years 2008 to 2060), a year after those, and a year with too few working days.
-func (t YearTable) Validate() error { return t.check(t.checkFestivals) }
+func (t YearTable) Validate() error { return t.validateWith(t.checkFestivals) }
 
 // validateWith is Validate with the given check of the statutory days.
-func (t YearTable) check(statutory func(off, work map[Date]bool) error) error {
+func (t YearTable) validateWith(statutory func(off, work map[Date]bool) error) error {
 	switch {
 	case t.Year < firstYear || t.Year > lastYear:
-		return refuse(CodeTableYear, "年份 %d 无效：应在 %d 至 %d 之间", t.Year, firstYear, lastYear)
+		return newError(CodeTableYear, "年份 %d 无效：应在 %d 至 %d 之间", t.Year, firstYear, lastYear)
 	case strings.TrimSpace(t.Source) == "":
-		return refuse(CodeTableSource, "%d 年节假日数据缺少来源（source）", t.Year)
+		return newError(CodeTableSource, "%d 年节假日数据缺少来源（source）", t.Year)
 	case strings.TrimSpace(t.Version) == "":
-		return refuse(CodeTableVersion, "%d 年节假日数据缺少版本（version）", t.Year)
+		return newError(CodeTableVersion, "%d 年节假日数据缺少版本（version）", t.Year)
 	}
-	off, err := t.set("off", t.Off)
+	off, err := t.daySet("off", t.Off)
 	if err != nil {
 		return err
 	}
-	work, err := t.set("work", t.Work)
+	work, err := t.daySet("work", t.Work)
 	if err != nil {
 		return err
 	}
 	for _, d := range t.Work {
 		if off[d] {
-			return refuse(CodeTableBoth, "%s 既列为放假又列为上班", d)
+			return newError(CodeTableBoth, "%s 既列为放假又列为上班", d)
 		}
-		if !weekend(d) {
-			return refuse(CodeTableWork, "%s 是%s，本来就上班，不能列为补班", d, weekdays[d.Weekday()])
+		if !isWeekend(d) {
+			return newError(CodeTableWork, "%s 是%s，本来就上班，不能列为补班", d, weekdays[d.Weekday()])
 		}
 	}
 	if err := statutory(off, work); err != nil {
 		return err
 	}
-	if n := t.workdays(off, work); n < leastWorkdays {
-		return refuse(CodeTableTooFew, "%d 年只剩 %d 个工作日，少于 %d 个，数据有误", t.Year, n, leastWorkdays)
+	if n := t.countWorkdays(off, work); n < minWorkdays {
+		return newError(CodeTableTooFew, "%d 年只剩 %d 个工作日，少于 %d 个，数据有误", t.Year, n, minWorkdays)
 	}
 	return t.checkHolidays(off)
 }
 
 // daySet returns the days as a set. It refuses a day that is invalid, of another year or repeated.
-func (t YearTable) set(field string, days []Date) (map[Date]bool, error) {
+func (t YearTable) daySet(field string, days []Date) (map[Date]bool, error) {
 	set := make(map[Date]bool, len(days))
 	for _, d := range days {
 		switch {
 		case !d.Valid():
-			return nil, refuse(CodeDate, "%s 中有空白或不存在的日期", field)
+			return nil, newError(CodeDate, "%s 中有空白或不存在的日期", field)
 		case d.Year != t.Year:
-			return nil, refuse(CodeTableForeign, "%s 不是 %d 年的日期", d, t.Year)
+			return nil, newError(CodeTableForeign, "%s 不是 %d 年的日期", d, t.Year)
 		case set[d]:
-			return nil, refuse(CodeTableDuplicate, "%s 在 %s 中重复", d, field)
+			return nil, newError(CodeTableDuplicate, "%s 在 %s 中重复", d, field)
 		}
 		set[d] = true
 	}
@@ -199,23 +199,23 @@ func (t YearTable) set(field string, days []Date) (map[Date]bool, error) {
 
 // checkFixedDays refuses a table in which a statutory day of fixed date is a working day; New requires no more. It checks 2025
 // and later only: 2 May is a statutory day since the revision of 2024.
-func (t YearTable) checkFixed(off, work map[Date]bool) error {
+func (t YearTable) checkFixedDays(off, work map[Date]bool) error {
 	if t.Year < 2025 {
 		return nil
 	}
-	for _, s := range statutory {
+	for _, s := range fixedStatutoryDays {
 		d := Date{t.Year, s.month, s.day}
-		if work[d] || (!off[d] && !weekend(d)) {
-			return refuse(CodeTableStatutory, "%s（%s）是法定休假日，数据中没有放假。", d, s.name)
+		if work[d] || (!off[d] && !isWeekend(d)) {
+			return newError(CodeTableStatutory, "%s（%s）是法定休假日，数据中没有放假。", d, s.name)
 		}
 	}
 	return nil
 }
 
-func (t YearTable) workdays(off, work map[Date]bool) int {
+func (t YearTable) countWorkdays(off, work map[Date]bool) int {
 	n := 0
 	for d := (Date{t.Year, time.January, 1}); d.Year == t.Year; d = d.AddDays(1) {
-		if work[d] || (!off[d] && !weekend(d)) {
+		if work[d] || (!off[d] && !isWeekend(d)) {
 			n++
 		}
 	}
@@ -227,14 +227,14 @@ func (t YearTable) checkHolidays(off map[Date]bool) error {
 	for _, h := range t.Holidays {
 		if strings.TrimSpace(h.Name) == "" || !h.From.Valid() || !h.Through.Valid() ||
 			h.From.Year != t.Year || h.Through.Year != t.Year || h.Through.Before(h.From) {
-			return refuse(CodeTableHoliday, "假期 %.40q 的名称或起止日期无效", h.Name)
+			return newError(CodeTableHoliday, "假期 %.40q 的名称或起止日期无效", h.Name)
 		}
 		for d := h.From; !d.After(h.Through); d = d.AddDays(1) {
 			if !off[d] {
-				return refuse(CodeTableHoliday, "%s 属于假期“%.40s”，但没有列为放假", d, h.Name)
+				return newError(CodeTableHoliday, "%s 属于假期“%.40s”，但没有列为放假", d, h.Name)
 			}
 			if named[d] {
-				return refuse(CodeTableHoliday, "%s 属于两个假期", d)
+				return newError(CodeTableHoliday, "%s 属于两个假期", d)
 			}
 			named[d] = true
 		}

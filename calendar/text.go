@@ -31,7 +31,7 @@ func (d Deadline) Left(c *Calendar, now time.Time) Left {
 // String returns what is left in Chinese: 还剩 3 个工作日, 今日届满, 已超期 2 日.
 func (l Left) String() string {
 	if l.Open {
-		return "暂停计时，恢复后还剩 " + amount(l.N, l.Unit)
+		return "暂停计时，恢复后还剩 " + formatAmount(l.N, l.Unit)
 	}
 	text := ""
 	switch waits := l.Kind == NotBefore || l.Kind == MinPublicity; {
@@ -40,15 +40,15 @@ func (l Left) String() string {
 	case waits && l.N == 0:
 		text = "今日期满"
 	case waits:
-		text = "还须 " + amount(l.N, l.Unit)
+		text = "还须 " + formatAmount(l.N, l.Unit)
 	case l.Late && l.Overdue == 0:
 		text = "已超期"
 	case l.Late:
-		text = "已超期 " + amount(l.Overdue, l.Unit)
+		text = "已超期 " + formatAmount(l.Overdue, l.Unit)
 	case l.N == 0:
 		text = "今日届满"
 	default:
-		text = "还剩 " + amount(l.N, l.Unit)
+		text = "还剩 " + formatAmount(l.N, l.Unit)
 	}
 	if l.Provisional {
 		text += "（暂定）"
@@ -60,7 +60,7 @@ func (l Left) String() string {
 // of now, the time for periods in hours, 暂定 when the deadline is provisional. An open deadline has no day to name.
 func (d Deadline) Text(now time.Time) string {
 	if d.Open {
-		return "暂停计时，恢复后还剩 " + amount(d.Remaining, d.leftUnit())
+		return "暂停计时，恢复后还剩 " + formatAmount(d.Remaining, d.leftUnit())
 	}
 	text := d.Day.Seen(now)
 	if d.Rule.Period.Unit == Hour {

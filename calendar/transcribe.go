@@ -24,23 +24,23 @@ func Transcribe(text []byte) (Transcript, error) {
 	text = bytes.TrimSpace(bytes.TrimPrefix(bytes.TrimSpace(text), []byte("\ufeff")))
 	switch {
 	case len(text) == 0:
-		return Transcript{}, refuse(CodeNotice, "没有内容：请粘贴通知全文")
+		return Transcript{}, newError(CodeNotice, "没有内容：请粘贴通知全文")
 	case len(text) > maxTableBytes:
-		return Transcript{}, refuse(CodeNotice, "内容过长：%d 字节，至多 %d 字节，请只粘贴通知正文", len(text), maxTableBytes)
+		return Transcript{}, newError(CodeNotice, "内容过长：%d 字节，至多 %d 字节，请只粘贴通知正文", len(text), maxTableBytes)
 	case !utf8.Valid(text):
-		return Transcript{}, refuse(CodeNotice, "文件不是 UTF-8 编码的文字：请打开文件，复制内容，粘贴进来")
+		return Transcript{}, newError(CodeNotice, "文件不是 UTF-8 编码的文字：请打开文件，复制内容，粘贴进来")
 	case text[0] != '{':
 		return transcribeNotice(string(text))
 	}
 	var public struct {
-		Year   int       `json:"year"`
-		Papers []string  `json:"papers"`
-		Days   []listing `json:"days"`
+		Year   int         `json:"year"`
+		Papers []string    `json:"papers"`
+		Days   []listedDay `json:"days"`
 	}
 	if json.Unmarshal(text, &public) == nil && public.Days != nil {
 		return transcribeList(public.Year, public.Papers, public.Days)
 	}
-	t, err := readTable(text)
+	t, err := decodeTable(text)
 	if err != nil {
 		return Transcript{Notes: []string{}}, err
 	}
@@ -50,29 +50,29 @@ func Transcribe(text []byte) (Transcript, error) {
 // checkDays refuses days that do not exist, belong to another year or come twice.
 func (t YearTable) checkDays() error {
 	if t.Year < firstYear || t.Year > lastYear {
-		return refuse(CodeTableYear, "年份 %d 无效：应在 %d 至 %d 之间", t.Year, firstYear, lastYear)
+		return newError(CodeTableYear, "年份 %d 无效：应在 %d 至 %d 之间", t.Year, firstYear, lastYear)
 	}
-	if _, err := t.set("放假日", t.Off); err != nil {
+	if _, err := t.daySet("放假日", t.Off); err != nil {
 		return err
 	}
-	_, err := t.set("补班日", t.Work)
+	_, err := t.daySet("补班日", t.Work)
 	return err
 }
 
 // listedDay is one day in the common open-data format.
-type listing struct {
+type listedDay struct {
 	Name string `json:"name"`
 	Date Date   `json:"date"`
 	Off  *bool  `json:"isOffDay"`
 }
 
-func transcribeList(year int, papers []string, days []listing) (Transcript, error) {
+func transcribeList(year int, papers []string, days []listedDay) (Transcript, error) {
 	a := arrangement{year: year}
 	var names []string
 	off, work := map[string][]Date{}, map[string][]Date{}
 	for _, d := range days {
 		if d.Off == nil || !d.Date.Valid() {
-			return Transcript{}, refuse(CodeNotice, "days 里每一天都须有日期（date）和是否放假（isOffDay）")
+			return Transcript{}, newError(CodeNotice, "days 里每一天都须有日期（date）和是否放假（isOffDay）")
 		}
 		if !slices.Contains(names, d.Name) {
 			names = append(names, d.Name)
@@ -84,7 +84,7 @@ func transcribeList(year int, papers []string, days []listing) (Transcript, erro
 		}
 	}
 	for _, name := range names {
-		a.add(name, off[name], work[name])
+		a.addHoliday(name, off[name], work[name])
 	}
 	source := ""
 	if len(papers) > 0 {
@@ -92,7 +92,7 @@ func transcribeList(year int, papers []string, days []listing) (Transcript, erro
 	} else {
 		a.notes = append(a.notes, "这份数据没有写明出自哪份通知，可能只是预测：请对照国务院办公厅的通知核对每一天，再填写来源。")
 	}
-	return a.transcript(source)
+	return a.toTranscript(source)
 }
 
 // arrangement gathers the days of a year, holiday by holiday.
@@ -103,7 +103,7 @@ type arrangement struct {
 	notes     []string
 }
 
-func (a *arrangement) add(name string, off, work []Date) {
+func (a *arrangement) addHoliday(name string, off, work []Date) {
 	own := func(days []Date, what string) []Date {
 		days = slices.SortedFunc(slices.Values(days), Date.Compare)
 		return slices.DeleteFunc(days, func(d Date) bool {
@@ -123,7 +123,7 @@ func (a *arrangement) add(name string, off, work []Date) {
 	}
 }
 
-func (a *arrangement) transcript(source string) (Transcript, error) {
+func (a *arrangement) toTranscript(source string) (Transcript, error) {
 	t := YearTable{Year: a.year, Source: source, Off: a.off, Work: a.work, Holidays: a.holidays}
 	if err := t.checkDays(); err != nil {
 		return Transcript{}, err

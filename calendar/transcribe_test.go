@@ -139,7 +139,7 @@ func FuzzTranscribe(f *testing.F) {
 			require.True(t, utf8.ValidString(note))
 		}
 		if !bytes.Contains(raw, []byte("{")) {
-			require.LessOrEqual(t, len(got.Notes), mostNotes+1)
+			require.LessOrEqual(t, len(got.Notes), maxNotes+1)
 			// Another date below the closing paragraph is reported and changes nothing.
 			more, err := Transcribe([]byte(string(raw) + "。\n节假日期间。12月30日值班"))
 			if len(raw) < maxTableBytes/2 {

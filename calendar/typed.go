@@ -14,7 +14,7 @@ const CodeRange = "calendar.date_out_of_range"
 // ParseDate checks whether it is a day at all.
 func CheckTyped(s string) error {
 	if d, err := ParseDate(s); err == nil && (d.Year < MinTypedYear || d.Year > MaxTypedYear) {
-		return refuse(CodeRange, "日期须在 %d 年至 %d 年之间，请核对年份", MinTypedYear, MaxTypedYear)
+		return newError(CodeRange, "日期须在 %d 年至 %d 年之间，请核对年份", MinTypedYear, MaxTypedYear)
 	}
 	return nil
 }

@@ -14,7 +14,7 @@ type Addressee struct {
 }
 
 // CheckAssignee returns nil if the case may be assigned to h, whose unit is at level. A named person needs a post.
-func (a Addressee) Admits(h *Holder, level Level) *Error {
+func (a Addressee) CheckAssignee(h *Holder, level Level) *Error {
 	switch {
 	case h == nil && a.People > 0:
 		return Errorf(Invalid, "target.choice", "请选择人员。")
@@ -35,7 +35,7 @@ func (a Addressee) Admits(h *Holder, level Level) *Error {
 }
 
 // checkFurtherAssignees validates the number of people named beside the first, and that nobody is named twice.
-func (a Addressee) admitsMore(first Holder, more []Holder) *Error {
+func (a Addressee) checkFurtherAssignees(first Holder, more []Holder) *Error {
 	if len(more) >= max(a.People, 1) {
 		return Errorf(Invalid, "target.many", "最多选 %d 位。", max(a.People, 1))
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 // AdmittedCommunities returns the codes of the communities that an admission's form names. Its list item binds only these.
-func AdmittedFor(form []byte) []string {
+func AdmittedCommunities(form []byte) []string {
 	var f struct{ Communities []string }
 	_ = json.Unmarshal(form, &f) // a form of another shape names none
 	return f.Communities
@@ -25,9 +25,9 @@ type Admissions interface {
 // UnboundCommunities finds the admitted items that text matches on a day, and returns by item number which of the given
 // communities each item does not bind. An item that binds them all is absent. The successor of a merged community is bound in its
 // place.
-func (l List) Uncovered(ctx context.Context, r Admissions, day calendar.Date, text string, communities []string) (map[string][]string, error) {
+func (l List) UnboundCommunities(ctx context.Context, r Admissions, day calendar.Date, text string, communities []string) (map[string][]string, error) {
 	uncovered := map[string][]string{}
-	for _, hit := range rules.Match(l.On(day), text) {
+	for _, hit := range rules.Match(l.ItemsOn(day), text) {
 		item := l.Items[slices.IndexFunc(l.Items, func(it ListItem) bool { return it.No == hit.Item.No })]
 		if item.Case == "" {
 			continue
@@ -39,7 +39,7 @@ func (l List) Uncovered(ctx context.Context, r Admissions, day calendar.Date, te
 		if filed == nil {
 			continue
 		}
-		bound, err := r.Successors(ctx, AdmittedFor(filed.Form)...)
+		bound, err := r.Successors(ctx, AdmittedCommunities(filed.Form)...)
 		if err != nil {
 			return nil, err
 		}

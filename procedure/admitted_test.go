@@ -55,8 +55,8 @@ func TestAnAdmittedItemBindsItsOwnCommunitiesOnly(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, !bound, strings.Contains(string(filing.Facts), "对本社区未经准入"), community)
 
-		c.Items = list.On(c.Today)
-		c.Uncovered, err = list.Uncovered(t.Context(), admitted{}, c.Today, sample().Text(), []string{community})
+		c.Items = list.ItemsOn(c.Today)
+		c.Uncovered, err = list.UnboundCommunities(t.Context(), admitted{}, c.Today, sample().Text(), []string{community})
 		require.NoError(t, err)
 		found := admission.Check(sample(), c)
 		require.Equal(t, []bool{bound, !bound}, []bool{has(found, "admission.on_list"), has(found, "admission.other_communities")}, community)
@@ -67,7 +67,7 @@ func TestAnAdmittedItemBindsOnItsOwnDaysOnly(t *testing.T) {
 	t.Parallel()
 	c, f := context(), sample()
 	with := func(start, end string) []rules.Item {
-		return procedure.List{Items: []procedure.ListItem{{No: "2026.2-1", Title: f.Title, Kind: "assist", Start: start, ValidUntil: end}}}.On(c.Today)
+		return procedure.List{Items: []procedure.ListItem{{No: "2026.2-1", Title: f.Title, Kind: "assist", Start: start, ValidUntil: end}}}.ItemsOn(c.Today)
 	}
 	for days, want := range map[[2]string]string{{"2026-10-26", "2026-12-20"}: "无须申请准入", {"2026-10-26", "2026-12-19"}: "此后的工作须申请准入",
 		{"2026-10-27", ""}: "此前的工作须申请准入"} {
@@ -81,5 +81,5 @@ func TestAnAdmittedItemBindsOnItsOwnDaysOnly(t *testing.T) {
 	found := refusal.Check(form, c.Today, []string{"XW-TJJ"}, later)
 	require.Len(t, found, 1)
 	require.Equal(t, "refusal.not_begun", found[0].Code)
-	require.Contains(t, refusal.Receipt(form.Settled(later, c.Today), later, "槐荫社区", "区统计局", c.Today), c.Today.AddDays(1).Long()+"起才开始")
+	require.Contains(t, refusal.Receipt(form.Normalized(later, c.Today), later, "槐荫社区", "区统计局", c.Today), c.Today.AddDays(1).Long()+"起才开始")
 }

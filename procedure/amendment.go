@@ -50,14 +50,14 @@ func (s Stage) Decider(figures map[string]int64) Seat {
 	return s.Seat
 }
 
-// Possible reports whether the amendment can be made in a state while these stages and waits are open.
-func (a Amendment) Possible(state CaseState, open []string) bool {
+// IsPossible reports whether the amendment can be made in a state while these stages and waits are open.
+func (a Amendment) IsPossible(state CaseState, open []string) bool {
 	isOpen := func(name string) bool { return slices.Contains(open, name) }
 	during := slices.ContainsFunc(a.During, isOpen) || state != Executing && slices.ContainsFunc(a.BeforeExecution, isOpen)
 	return during && !slices.ContainsFunc(a.Unless, isOpen)
 }
 
-func (a Amendment) closed() *Error {
+func (a Amendment) errClosed() *Error {
 	return Errorf(Conflict, "amend.closed", "%s", FullStop(a.Closed))
 }
 
@@ -71,25 +71,25 @@ func NotDecider(s Stage, seat Seat) *Error {
 	return Errorf(Forbidden, "amend.not_decider", "「%s」由本办件的%s决定。", s.Title, seat.Role.Title())
 }
 
-func (d Snapshot) mayAmend(c Command) *Error {
+func (d Snapshot) checkAmend(c Command) *Error {
 	s, _ := d.Of.Stage(c.Stage)
 	if s.Amends == nil {
 		return NoAmendment(d.Of)
 	}
 	seat := s.Decider(d.Figures)
 	switch {
-	case !d.seated(c.Actor, seat) && !d.mandated(c.Actor, *s.Amends):
+	case !d.holdsSeat(c.Actor, seat) && !d.isDecidersAgent(c.Actor, *s.Amends):
 		return NotDecider(s, seat)
 	case slices.Contains(d.Open, s.Name):
 		return Errorf(Conflict, "amend.open", "「%s」已经提出，请在它的待办里办理。", s.Title)
-	case !s.Amends.Possible(d.State, d.Open):
-		return s.Amends.closed()
+	case !s.Amends.IsPossible(d.State, d.Open):
+		return s.Amends.errClosed()
 	}
 	return nil
 }
 
-// seated reports whether an actor holds a seat, as far as the snapshot knows the units of the case.
-func (d Snapshot) seated(by Actor, seat Seat) bool {
+// holdsSeat reports whether an actor holds a seat, as far as the snapshot knows the units of the case.
+func (d Snapshot) holdsSeat(by Actor, seat Seat) bool {
 	switch {
 	case by.Role != seat.Role:
 		return false
@@ -99,9 +99,9 @@ func (d Snapshot) seated(by Actor, seat Seat) bool {
 	return d.Units == nil || seat.Where == AtDistrict || slices.Contains(d.Units, by.Unit)
 }
 
-func (d Snapshot) mandated(by Actor, a Amendment) bool {
+func (d Snapshot) isDecidersAgent(by Actor, a Amendment) bool {
 	return a.ByAgent && by.Role == PurchaseAgent && slices.ContainsFunc(d.Tasks, func(t TaskSnapshot) bool {
-		return t.Live && t.Added == "" && t.Holder.Competent(by) && slices.Contains(a.During, t.Stage.Name)
+		return t.Live && t.Added == "" && t.Holder.IsHeldBy(by) && slices.Contains(a.During, t.Stage.Name)
 	})
 }
 
@@ -111,7 +111,7 @@ func NoSignerAfter(s Stage) *Error {
 }
 
 // checkAmendmentTask applies the additional rules for a command on the task of an amendment.
-func (d Snapshot) onAmendment(c Command) *Error {
+func (d Snapshot) checkAmendmentTask(c Command) *Error {
 	t := d.findTask(c.Task)
 	if t == nil || t.Stage.Amends == nil {
 		return nil
@@ -119,8 +119,8 @@ func (d Snapshot) onAmendment(c Command) *Error {
 	if c.Action == ActAddAfter {
 		return NoSignerAfter(t.Stage)
 	}
-	if o, _ := t.Stage.Option(c.Answer); c.Action == ActAnswer && o.Effect == Forward && !t.Stage.Amends.Possible(d.State, d.Open) {
-		return t.Stage.Amends.closed()
+	if o, _ := t.Stage.Option(c.Answer); c.Action == ActAnswer && o.Effect == Forward && !t.Stage.Amends.IsPossible(d.State, d.Open) {
+		return t.Stage.Amends.errClosed()
 	}
 	return nil
 }

@@ -19,12 +19,12 @@ const CodeChoice = "form.unknown_choice"
 // findOutOfBounds returns the dates, amounts and choices in one field of a form that are outside the allowed values. A date has
 // the schema format "date", and an amount the widget "money". It also applies the limits of a built-in form's schema; the intake
 // of a definition applies its own. Values that the field already held are not checked again.
-func (p Procedure) outOfBounds(schema formSchema, field string, was, sent json.RawMessage) []Finding {
+func (p Procedure) findOutOfBounds(schema formSchema, field string, was, sent json.RawMessage) []Finding {
 	var ui struct{ Widgets map[string]string }
 	_ = json.Unmarshal(p.UI, &ui) // an unreadable layout has no widgets
-	old := bounds(schema.Properties[field], ui.Widgets, field, field, content(was))
+	old := findViolations(schema.Properties[field], ui.Widgets, field, field, decodeContent(was))
 	var found []Finding
-	for _, v := range bounds(schema.Properties[field], ui.Widgets, field, field, content(sent)) {
+	for _, v := range findViolations(schema.Properties[field], ui.Widgets, field, field, decodeContent(sent)) {
 		if !slices.Contains(old, v) && (v.Code != CodeLimit || p.Definition == "") {
 			found = append(found, v.Finding)
 		}
@@ -39,7 +39,7 @@ type violation struct {
 }
 
 // findViolations checks a value recursively. path is its path in the form (parts.0.day), name that in the layout (parts.day).
-func bounds(f formField, widgets map[string]string, path, name string, value any) (found []violation) {
+func findViolations(f formField, widgets map[string]string, path, name string, value any) (found []violation) {
 	refuse := func(code string, why error) {
 		if why == nil || len(found) > 0 { // report only the first error of a value
 			return
@@ -53,14 +53,14 @@ func bounds(f formField, widgets map[string]string, path, name string, value any
 	switch v := value.(type) {
 	case map[string]any:
 		for _, inner := range slices.Sorted(maps.Keys(v)) {
-			found = append(found, bounds(f.Properties[inner], widgets, path+"."+inner, name+"."+inner, v[inner])...)
+			found = append(found, findViolations(f.Properties[inner], widgets, path+"."+inner, name+"."+inner, v[inner])...)
 		}
 	case []any:
 		refuse(CodeLimit, f.checkItems(v))
 		for i := 0; i < len(v) && f.Items != nil; i++ {
 			item := *f.Items
 			item.Title = cmp.Or(item.Title, f.Title)
-			found = append(found, bounds(item, widgets, path+"."+strconv.Itoa(i), name, v[i])...)
+			found = append(found, findViolations(item, widgets, path+"."+strconv.Itoa(i), name, v[i])...)
 		}
 	case string:
 		if f.Format == "date" {

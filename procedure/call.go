@@ -65,7 +65,7 @@ type Called struct {
 	Failure    string   `json:"failure,omitempty"`
 }
 
-func toldCalled(_ Event, p Called) string {
+func describeCall(_ Event, p Called) string {
 	if p.Failure != "" {
 		return fmt.Sprintf("%s：没有送到「%s」，%s。系统会继续重发。", p.Title, p.Connection, p.Failure)
 	}

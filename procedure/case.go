@@ -45,7 +45,7 @@ type Filing struct {
 const Interpreter Kind = "flow"
 
 // WorkflowType returns the type of the workflow that runs the case.
-func (f Filing) Carrier() Kind {
+func (f Filing) WorkflowType() Kind {
 	if f.Definition != "" {
 		return Interpreter
 	}
@@ -136,8 +136,8 @@ func ResidentOf(unit string) Actor {
 	return Actor{User: "@resident", Name: "居民", Unit: unit, Role: Resident}
 }
 
-// System reports whether the actor is the system rather than a person.
-func (a Actor) System() bool { return a.User == "" }
+// IsSystem reports whether the actor is the system rather than a person.
+func (a Actor) IsSystem() bool { return a.User == "" }
 
 // Title returns the actor's display name: «李某 代 王某», «李某（副主任，赵某 代拟）».
 func (a Actor) Title() string {
@@ -184,9 +184,9 @@ func (h Holder) Title() string {
 	return h.UnitName
 }
 
-// Told returns the display name of the holder as the target of an escalation. It names a department's head as such, because
+// EscalationTitle returns the display name of the holder as the target of an escalation. It names a department's head as such, because
 // 「已上报区统计局」 says nothing about a task of 区统计局.
-func (h Holder) Told() string {
+func (h Holder) EscalationTitle() string {
 	if h.User == "" && h.Role == DepartmentHead {
 		return h.UnitName + "负责人"
 	}
@@ -194,7 +194,7 @@ func (h Holder) Told() string {
 }
 
 // IsHeldBy reports whether the actor may act for the holder: has its post, or is or represents its named person.
-func (h Holder) Competent(a Actor) bool {
+func (h Holder) IsHeldBy(a Actor) bool {
 	if h.User != "" {
 		buyer := h.Role == PurchaseAgent && a.Unit == h.Unit && a.Role == StreetOffice // the buyer may do its agent's tasks
 		return a.User == h.User || a.For == h.User || buyer

@@ -151,13 +151,13 @@ func (n *CalendarNews) UnmarshalJSON(raw []byte) error {
 
 // IsAnnouncedClock reports whether the last day of a clock has been announced to the public and so cannot be moved: a display
 // (公示), a period for objections, the window of a vote.
-func Announced(clock string) bool {
-	return ReservedClock(clock) || clock == "need" || clock == "single" || clock == "list" || clock == "candidates"
+func IsAnnouncedClock(clock string) bool {
+	return IsReservedClock(clock) || clock == "need" || clock == "single" || clock == "list" || clock == "candidates"
 }
 
-// ReservedClock reports whether the name of an announced clock may not be used by definitions. The set never grows: stored definitions must stay
+// IsReservedClock reports whether the name of an announced clock may not be used by definitions. The set never grows: stored definitions must stay
 // valid.
-func ReservedClock(clock string) bool {
+func IsReservedClock(clock string) bool {
 	switch clock {
 	case "display", "roll", "notice", "opinions", "voting":
 		return true

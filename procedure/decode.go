@@ -27,7 +27,7 @@ func Decode[T any](raw []byte) (T, error) {
 		return form, Errorf(Invalid, "form.malformed", "表格格式不对：结尾有多余内容")
 	}
 	var tree any
-	if err := json.Unmarshal(raw, &tree); err != nil || !exact(tree, reflect.TypeFor[T]()) {
+	if err := json.Unmarshal(raw, &tree); err != nil || !hasExactNames(tree, reflect.TypeFor[T]()) {
 		return form, errMalformed
 	}
 	return form, nil
@@ -36,7 +36,7 @@ func Decode[T any](raw []byte) (T, error) {
 var errMalformed = Errorf(Invalid, "form.malformed", "表格格式不对：有不认识的栏目，或内容类型不符")
 
 // hasExactNames reports whether every key in v has the case that type t declares. encoding/json accepts Title for title.
-func exact(v any, t reflect.Type) bool {
+func hasExactNames(v any, t reflect.Type) bool {
 	for t.Kind() == reflect.Pointer {
 		t = t.Elem()
 	}
@@ -52,7 +52,7 @@ func exact(v any, t reflect.Type) bool {
 		}
 		for name, inner := range v {
 			field, ok := known[name]
-			if !ok || !exact(inner, field) {
+			if !ok || !hasExactNames(inner, field) {
 				return false
 			}
 		}
@@ -61,7 +61,7 @@ func exact(v any, t reflect.Type) bool {
 			return true
 		}
 		for _, inner := range v {
-			if !exact(inner, t.Elem()) {
+			if !hasExactNames(inner, t.Elem()) {
 				return false
 			}
 		}

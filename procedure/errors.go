@@ -84,8 +84,8 @@ type BlockReason struct {
 	Why  string `json:"why,omitempty"`
 }
 
-// Mendable converts a refusal into a BlockReason and returns every other error unchanged.
-func Mendable(err error) (BlockReason, error) {
+// AsBlockReason converts a refusal into a BlockReason and returns every other error unchanged.
+func AsBlockReason(err error) (BlockReason, error) {
 	if refusal, ok := errors.AsType[*Error](err); ok {
 		return BlockReason{refusal.Code, refusal.Message}, nil
 	}

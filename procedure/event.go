@@ -96,7 +96,7 @@ func (e Event) Sum() string {
 	e.Hash = ""
 	e.Inputs = nil
 	e.At = e.At.UTC().Truncate(time.Microsecond)
-	e.Data, e.Fields = canonical(e.Data), canonical(e.Fields)
+	e.Data, e.Fields = canonicalJSON(e.Data), canonicalJSON(e.Fields)
 	b, err := json.Marshal(e)
 	if err != nil {
 		panic("event cannot be encoded: " + err.Error()) // only by a programming error: Data is valid JSON
@@ -105,8 +105,8 @@ func (e Event) Sum() string {
 	return hex.EncodeToString(s[:])
 }
 
-// canonical sorts keys and drops white space, so that a database may reformat JSON without breaking the chain.
-func canonical(raw json.RawMessage) json.RawMessage {
+// canonicalJSON sorts keys and drops white space, so that a database may reformat JSON without breaking the chain.
+func canonicalJSON(raw json.RawMessage) json.RawMessage {
 	if len(raw) == 0 {
 		return nil
 	}

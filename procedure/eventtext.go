@@ -43,7 +43,7 @@ func (a Action) Title() string { return cmp.Or(actionTitles[a], string(a)) }
 // Text returns a one-sentence description of the event and the name of its icon. If the payload cannot be decoded it returns the
 // event's type, since an event log must be readable whatever release wrote it.
 func (e Event) Text() (text, icon string) {
-	tell, known := tellings[e.Type]
+	tell, known := describers[e.Type]
 	if !known {
 		return string(e.Type), "record"
 	}
@@ -55,10 +55,10 @@ func (e Event) Text() (text, icon string) {
 }
 
 // describer returns the sentence and the icon of an event.
-type telling func(e Event) (text, icon string, err error)
+type describer func(e Event) (text, icon string, err error)
 
 // newDescriber returns a describer that decodes the event's payload and passes it to say.
-func told[T any](icon string, say func(e Event, p T) string) telling {
+func newDescriber[T any](icon string, say func(e Event, p T) string) describer {
 	return func(e Event) (string, string, error) {
 		var p T
 		if err := json.Unmarshal(e.Data, &p); err != nil {
@@ -69,45 +69,45 @@ func told[T any](icon string, say func(e Event, p T) string) telling {
 }
 
 // actorPrefix returns the event's actor as the beginning of a sentence. All parts of the system are called 系统.
-func by(e Event) string {
-	if automatic(e) {
+func actorPrefix(e Event) string {
+	if isAutomatic(e) {
 		return "系统"
 	}
 	return e.Actor.Title() + " "
 }
 
-func automatic(e Event) bool {
+func isAutomatic(e Event) bool {
 	return e.Actor == SystemClock || e.Actor == SystemSchedule || e.Actor == SystemEngine
 }
 
-var tellings = map[EventType]telling{
-	ObjectionRaised:   told("complain", objectedText),
-	ObjectionAnswered: told("notice", repliedText),
+var describers = map[EventType]describer{
+	ObjectionRaised:   newDescriber("complain", describeObjection),
+	ObjectionAnswered: newDescriber("notice", describeReply),
 
-	CaseStarted: told("start", func(e Event, p Started) string { return by(e) + "发起「" + p.Title + "」。" }),
-	CasePhased:  told("phase", func(_ Event, p Phased) string { return FullStop(p.Text) }),
-	CaseClosed: told("end", func(e Event, p Closed) string {
-		if automatic(e) {
+	CaseStarted: newDescriber("start", func(e Event, p Started) string { return actorPrefix(e) + "发起「" + p.Title + "」。" }),
+	CasePhased:  newDescriber("phase", func(_ Event, p Phased) string { return FullStop(p.Text) }),
+	CaseClosed: newDescriber("end", func(e Event, p Closed) string {
+		if isAutomatic(e) {
 			return FullStop("办件结束：" + p.Outcome.Result)
 		}
-		return FullStop(by(e) + "结束办件：" + p.Outcome.Result)
+		return FullStop(actorPrefix(e) + "结束办件：" + p.Outcome.Result)
 	}),
-	CaseCopied: told("copy", func(e Event, p Copied) string {
-		text := by(e) + "抄送 " + p.To.Title()
+	CaseCopied: newDescriber("copy", func(e Event, p Copied) string {
+		text := actorPrefix(e) + "抄送 " + p.To.Title()
 		if p.Why != "" && p.Why != "抄送" {
 			text += "：" + p.Why
 		}
 		return FullStop(text)
 	}),
-	CaseMigrated:   told("phase", migratedText),
-	CaseJoined:     told("phase", joinedText),
-	CaseComplained: told("complain", func(e Event, _ Complained) string { return by(e) + "反映这项工作被加码。" }),
-	NoticePlaced:   told("notice", func(e Event, _ struct{}) string { return by(e) + "登记公告的发布情况。" }),
-	CaseSuspended:  told("pause", func(e Event, _ Suspended) string { return by(e) + "挂起办件，解除前不能办理。" }),
-	CaseContinued: told("resume", func(e Event, p Suspended) string {
-		return by(e) + "解除挂起，恢复办理。办件自" + dayOf(p.Since, e.At) + "起挂起。"
+	CaseMigrated:   newDescriber("phase", describeMigration),
+	CaseJoined:     newDescriber("phase", describeJoin),
+	CaseComplained: newDescriber("complain", func(e Event, _ Complained) string { return actorPrefix(e) + "反映这项工作被加码。" }),
+	NoticePlaced:   newDescriber("notice", func(e Event, _ struct{}) string { return actorPrefix(e) + "登记公告的发布情况。" }),
+	CaseSuspended:  newDescriber("pause", func(e Event, _ Suspended) string { return actorPrefix(e) + "挂起办件，解除前不能办理。" }),
+	CaseContinued: newDescriber("resume", func(e Event, p Suspended) string {
+		return actorPrefix(e) + "解除挂起，恢复办理。办件自" + formatDay(p.Since, e.At) + "起挂起。"
 	}),
-	StageEntered: told("stage", func(_ Event, p Entered) string {
+	StageEntered: newDescriber("stage", func(_ Event, p Entered) string {
 		text := "进入「" + p.Title + "」"
 		if p.Round > 1 {
 			text += fmt.Sprintf("（第 %d 轮）", p.Round)
@@ -117,57 +117,57 @@ var tellings = map[EventType]telling{
 		}
 		return text + "。"
 	}),
-	StageLeft: told("stage", func(_ Event, p Left) string {
+	StageLeft: newDescriber("stage", func(_ Event, p Left) string {
 		if p.Text == "" {
 			return "「" + p.Title + "」结束。"
 		}
 		return FullStop("「" + p.Title + "」结束：" + p.Text)
 	}),
-	ClockStarted: told("clock", func(e Event, p Clocked) string {
-		return "「" + p.Title + "」开始计时：" + p.Deadline.Sentence(e.At) + "。" + basis(p.Basis)
+	ClockStarted: newDescriber("clock", func(e Event, p Clocked) string {
+		return "「" + p.Title + "」开始计时：" + p.Deadline.Sentence(e.At) + "。" + citeBasis(p.Basis)
 	}),
-	ClockPaused: told("pause", func(e Event, p Clocked) string {
+	ClockPaused: newDescriber("pause", func(e Event, p Clocked) string {
 		text := "「" + p.Title + "」暂停计时"
-		if !automatic(e) {
-			text = by(e) + "暂停「" + p.Title + "」的计时"
+		if !isAutomatic(e) {
+			text = actorPrefix(e) + "暂停「" + p.Title + "」的计时"
 		}
 		if p.Wait == Applicant {
-			return text + "，等" + Applicant + GroundTitle(p.Ground) + "。" + basis(p.Basis)
+			return text + "，等" + Applicant + GroundTitle(p.Ground) + "。" + citeBasis(p.Basis)
 		}
-		return text + "，事由：" + GroundTitle(p.Ground) + "。" + basis(p.Basis)
+		return text + "，事由：" + GroundTitle(p.Ground) + "。" + citeBasis(p.Basis)
 	}),
-	ClockResumed: told("resume", func(e Event, p Clocked) string {
+	ClockResumed: newDescriber("resume", func(e Event, p Clocked) string {
 		return "「" + p.Title + "」恢复计时，" + p.Deadline.Text(e.At) + "到期。"
 	}),
-	ClockRedated: told("clock", func(e Event, p Clocked) string {
+	ClockRedated: newDescriber("clock", func(e Event, p Clocked) string {
 		text, why := "「"+p.Title+"」按新公布的放假安排重算", ""
 		switch {
 		case e.Actor == SystemEngine && p.Deadline.Day.String() < p.Was: // the day from which it is planned has moved
-			text, why = "「"+p.Title+"」提前", basis(p.Basis)
+			text, why = "「"+p.Title+"」提前", citeBasis(p.Basis)
 		case e.Actor == SystemEngine: // the procedure itself provides for the extension
-			text, why = "「"+p.Title+"」延长", basis(p.Basis)
+			text, why = "「"+p.Title+"」延长", citeBasis(p.Basis)
 		case e.Actor.Role == Admin:
-			text = by(e) + "按现行工作日历重算「" + p.Title + "」"
-		case !e.Actor.System():
-			text = by(e) + "延长「" + p.Title + "」"
+			text = actorPrefix(e) + "按现行工作日历重算「" + p.Title + "」"
+		case !e.Actor.IsSystem():
+			text = actorPrefix(e) + "延长「" + p.Title + "」"
 		}
 		was := p.Was
 		if d, err := calendar.ParseDate(was); err == nil {
-			was = dayOf(d.Start(), e.At)
+			was = formatDay(d.Start(), e.At)
 		}
 		return text + "：由" + was + "改为" + p.Deadline.Text(e.At) + "。" + why
 	}),
-	ClockStopped: told("clock", func(_ Event, p Clocked) string { return "「" + p.Title + "」停止计时。" }),
-	TaskOpened: told("task", func(e Event, p Opened) string {
+	ClockStopped: newDescriber("clock", func(_ Event, p Clocked) string { return "「" + p.Title + "」停止计时。" }),
+	TaskOpened: newDescriber("task", func(e Event, p Opened) string {
 		text := "交 " + p.Holder.Title() + " "
 		if p.Recused != nil {
 			text = p.Recused.Text() + "，改" + text
 		}
 		switch p.Added {
 		case "before":
-			text = by(e) + "前加签：" + text + AsksOpinion
+			text = actorPrefix(e) + "前加签：" + text + AsksOpinion
 		case "after":
-			text = by(e) + "后加签：" + text + AsksOpinion
+			text = actorPrefix(e) + "后加签：" + text + AsksOpinion
 		default:
 			text += p.Does
 		}
@@ -178,39 +178,41 @@ var tellings = map[EventType]telling{
 			text += "（" + p.Subject + "）"
 		}
 		if (Stage{}).UnitUntil(p.Due) == calendar.Hour {
-			text += "，" + dayOf(*p.Due, e.At) + p.Due.In(calendar.Zone).Format(" 15:04") + " 前"
+			text += "，" + formatDay(*p.Due, e.At) + p.Due.In(calendar.Zone).Format(" 15:04") + " 前"
 		} else if p.Due != nil {
-			text += "，" + dayOf(p.Due.Add(-time.Nanosecond), e.At) + " 前"
+			text += "，" + formatDay(p.Due.Add(-time.Nanosecond), e.At) + " 前"
 		}
-		return text + p.Overdue.text() + "。" + remark
+		return text + p.Overdue.remark() + "。" + remark
 	}),
-	TaskUnmanned: told("alert", func(_ Event, p Tasked) string { return FullStop(cmp.Or(p.Text, "无人可办：岗位空缺")) }),
-	TaskRead:     told("read", func(e Event, _ Tasked) string { return by(e) + "已阅。" }),
-	TaskReminded: told("remind", func(e Event, p Reminded) string {
+	TaskUnmanned: newDescriber("alert", func(_ Event, p Tasked) string { return FullStop(cmp.Or(p.Text, "无人可办：岗位空缺")) }),
+	TaskRead:     newDescriber("read", func(e Event, _ Tasked) string { return actorPrefix(e) + "已阅。" }),
+	TaskReminded: newDescriber("remind", func(e Event, p Reminded) string {
 		text := cmp.Or(rungTexts[p.Rung], string(p.Rung))
 		if p.Rung == RungEscalate {
-			text = by(e) + "上报上级"
+			text = actorPrefix(e) + "上报上级"
 		}
 		if p.To != nil {
-			text += "：" + p.To.Renamed(e).Told()
+			text += "：" + p.To.Renamed(e).EscalationTitle()
 		}
 		if p.Late != nil {
 			text += "。超期时在 " + p.Late.Title() + " 手上"
 		}
 		return text + "。"
 	}),
-	TaskUrged:     told("urge", func(e Event, p Urged) string { return fmt.Sprintf("%s催办（今日第 %d 次）。", by(e), p.Nth) }),
-	TaskMoved:     told("move", toldMoved),
-	TaskBlocked:   told("pause", func(_ Event, p Tasked) string { return cmp.Or(p.Text, "等加签或受委派人先办。") }),
-	TaskUnblocked: told("resume", func(_ Event, p Tasked) string { return cmp.Or(p.Text, "可以继续办理。") }),
-	TaskRedated: told("clock", func(e Event, p Redated) string {
+	TaskUrged: newDescriber("urge", func(e Event, p Urged) string {
+		return fmt.Sprintf("%s催办（今日第 %d 次）。", actorPrefix(e), p.Nth)
+	}),
+	TaskMoved:     newDescriber("move", describeMove),
+	TaskBlocked:   newDescriber("pause", func(_ Event, p Tasked) string { return cmp.Or(p.Text, "等加签或受委派人先办。") }),
+	TaskUnblocked: newDescriber("resume", func(_ Event, p Tasked) string { return cmp.Or(p.Text, "可以继续办理。") }),
+	TaskRedated: newDescriber("clock", func(e Event, p Redated) string {
 		if p.Due == nil {
 			return "办理期限暂停计时。"
 		}
-		return "办理期限改为 " + dayOf(p.Due.Add(-time.Nanosecond), e.At) + p.Overdue.text() + "。"
+		return "办理期限改为 " + formatDay(p.Due.Add(-time.Nanosecond), e.At) + p.Overdue.remark() + "。"
 	}),
-	TaskAnswered: told("answer", func(e Event, p Answered) string {
-		text := withRemark(strings.TrimSpace(by(e)), p.Holder.UnitName) + "办理「" + p.Title + "」：" + p.Words()
+	TaskAnswered: newDescriber("answer", func(e Event, p Answered) string {
+		text := withRemark(strings.TrimSpace(actorPrefix(e)), p.Holder.UnitName) + "办理「" + p.Title + "」：" + p.Words()
 		switch p.Mode {
 		case Rerun:
 			text += "（重走）"
@@ -225,48 +227,48 @@ var tellings = map[EventType]telling{
 		}
 		return text + "。"
 	}),
-	TaskReopened: told("undo", func(e Event, p Tasked) string { return cmp.Or(p.Text, by(e)+"撤回了自己的决定。") }),
-	TaskClosed: told("end", func(e Event, p Dropped) string {
+	TaskReopened: newDescriber("undo", func(e Event, p Tasked) string { return cmp.Or(p.Text, actorPrefix(e)+"撤回了自己的决定。") }),
+	TaskClosed: newDescriber("end", func(e Event, p Dropped) string {
 		if e.Actor.User != "" {
-			return by(e) + strings.TrimSuffix(p.Why, "。") + "，待办关闭。"
+			return actorPrefix(e) + strings.TrimSuffix(p.Why, "。") + "，待办关闭。"
 		}
 		return FullStop("待办关闭，" + p.Why)
 	}),
-	WaitOpened: told("wait", func(e Event, p Waiting) string {
-		text := "等待" + awaited(p.For)
+	WaitOpened: newDescriber("wait", func(e Event, p Waiting) string {
+		text := "等待" + waitLabel(p.For)
 		if p.Until != nil {
-			text += "，至 " + dayOf(p.Until.Add(-time.Nanosecond), e.At)
+			text += "，至 " + formatDay(p.Until.Add(-time.Nanosecond), e.At)
 		}
-		return text + "。" + basis(p.Basis)
+		return text + "。" + citeBasis(p.Basis)
 	}),
-	WaitClosed: told("wait", func(_ Event, p Waiting) string { return "等待结束：" + awaited(p.For) + "。" }),
-	NoticePosted: told("notice", func(e Event, p Posted) string {
+	WaitClosed: newDescriber("wait", func(_ Event, p Waiting) string { return "等待结束：" + waitLabel(p.For) + "。" }),
+	NoticePosted: newDescriber("notice", func(e Event, p Posted) string {
 		text := "发布公告《" + p.Recorded(e).Title + "》"
-		if !e.Actor.System() {
-			text = by(e) + "补公示《" + p.Title + "》"
+		if !e.Actor.IsSystem() {
+			text = actorPrefix(e) + "补公示《" + p.Title + "》"
 		}
 		if last, err := calendar.ParseDate(p.Until); err == nil { // without a last day it stays
-			text += "，公示至 " + dayOf(last.Start(), e.At)
+			text += "，公示至 " + formatDay(last.Start(), e.At)
 		}
 		if len(p.Missing) > 0 {
 			text += "。公告不完整：没有「" + strings.Join(p.Missing, "」「") + "」，有关语句没有刊出，请核实后另行公告"
 		}
 		return text + "。"
 	}),
-	ListPublished: told("list", func(_ Event, p Published) string { return FullStop("公布清单 " + p.Version + " 版：" + p.Why) }),
-	BallotCounted: told("ballot", func(_ Event, p Counted) string { return p.Text() + "。" }),
-	ReceiptIssued: told("receipt", func(_ Event, p Issued) string {
+	ListPublished: newDescriber("list", func(_ Event, p Published) string { return FullStop("公布清单 " + p.Version + " 版：" + p.Why) }),
+	BallotCounted: newDescriber("ballot", func(_ Event, p Counted) string { return p.Text() + "。" }),
+	ReceiptIssued: newDescriber("receipt", func(_ Event, p Issued) string {
 		return "出具回执 " + p.Receipt + "：" + strings.TrimSuffix(p.Text, "。") + "。"
 	}),
-	AmendmentOpened: told("task", func(e Event, p Amending) string { return by(e) + "提出「" + p.Title + "」。" }),
-	LetterIssued:    told("receipt", toldLetter),
-	CallEnded:       told("notice", toldCalled),
-	RegisterEntered: told("list", toldRegistered),
-	ChildOpened:     told("link", func(e Event, p Child) string { return by(e) + "发起子办件：" + p.Title() + "。" }),
-	ChildRefused: told("alert", func(e Event, p Child) string {
-		return FullStop(by(e) + "未能发起子办件「" + p.Name + "」：" + p.Refused)
+	AmendmentOpened: newDescriber("task", func(e Event, p Amending) string { return actorPrefix(e) + "提出「" + p.Title + "」。" }),
+	LetterIssued:    newDescriber("receipt", describeLetter),
+	CallEnded:       newDescriber("notice", describeCall),
+	RegisterEntered: newDescriber("list", describeRegisterEntry),
+	ChildOpened:     newDescriber("link", func(e Event, p Child) string { return actorPrefix(e) + "发起子办件：" + p.Title() + "。" }),
+	ChildRefused: newDescriber("alert", func(e Event, p Child) string {
+		return FullStop(actorPrefix(e) + "未能发起子办件「" + p.Name + "」：" + p.Refused)
 	}),
-	ChildEnded: told("link", func(_ Event, p Child) string {
+	ChildEnded: newDescriber("link", func(_ Event, p Child) string {
 		text := "子办件 " + p.Title() + "已结束"
 		if p.Outcome != nil && p.Outcome.Result != "" {
 			text += "：" + p.Outcome.Result
@@ -275,26 +277,26 @@ var tellings = map[EventType]telling{
 	}),
 }
 
-func toldMoved(e Event, p Moved) string {
-	text := by(e) + p.How.Title() + "给 " + p.Holder.Title()
+func describeMove(e Event, p Moved) string {
+	text := actorPrefix(e) + p.How.Title() + "给 " + p.Holder.Title()
 	switch {
 	case p.Recused != nil:
 		text = p.Recused.Text() + "，改交 " + p.Holder.Title()
 	case p.How == ActReseat:
 		text = p.Holder.Post() + "有人到岗，待办送达"
 	case p.How == ActAnswer:
-		text = by(e) + "已协办，交回 " + p.Holder.Title()
+		text = actorPrefix(e) + "已协办，交回 " + p.Holder.Title()
 	case p.How == ActTransfer && e.Actor.Role == Operator:
-		text = by(e) + Reassign + "给 " + p.Holder.Title()
+		text = actorPrefix(e) + Reassign + "给 " + p.Holder.Title()
 	}
 	if p.Deadline != nil && p.Deadline.Due.After(e.At) {
-		text += p.Deadline.Overdue.text()
+		text += p.Deadline.Overdue.remark()
 	}
 	return text + "。"
 }
 
 // citeBasis returns the sentence that cites a legal basis. It has no brackets, because citations have their own.
-func basis(b Basis) string {
+func citeBasis(b Basis) string {
 	if b.Text == "" {
 		return ""
 	}

@@ -3,7 +3,7 @@ package procedure
 import "encoding/json"
 
 // describeRegisterEntry says which register row a case has written. The row's name is in the event's Fields.
-func toldRegistered(e Event, p Registered) string {
+func describeRegisterEntry(e Event, p Registered) string {
 	text := "记入台账「" + p.Register + "」"
 	var values map[string]json.RawMessage
 	if len(p.Columns) > 0 && json.Unmarshal(e.Fields, &values) == nil {

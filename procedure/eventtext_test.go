@@ -26,8 +26,8 @@ func TestEveryEventHasWords(t *testing.T) {
 			t.Errorf("%s: %q has words of the program", kind, text)
 		}
 	}
-	if len(tellings) != len(allTypes()) {
-		t.Errorf("%d tellings for %d types", len(tellings), len(allTypes()))
+	if len(describers) != len(allTypes()) {
+		t.Errorf("%d tellings for %d types", len(describers), len(allTypes()))
 	}
 }
 

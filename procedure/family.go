@@ -72,8 +72,8 @@ type Joining struct {
 	By Actor `json:"by"`
 }
 
-// EndsWith returns the outcome of a case whose parent has ended early.
-func (n FamilyNews) EndsWith() Outcome {
+// TerminationOutcome returns the outcome of a case whose parent has ended early.
+func (n FamilyNews) TerminationOutcome() Outcome {
 	return Outcome{State: Terminated, Result: "主办件 " + n.Case + " 提前结束（" + n.Outcome.State.Ending() + "），本件随之终止"}
 }
 

@@ -8,9 +8,9 @@ import (
 
 var (
 	// variablePattern matches a variable in the text of a notice: {选举日}.
-	variable = regexp.MustCompile(`\{([^{}]*)\}`)
+	variablePattern = regexp.MustCompile(`\{([^{}]*)\}`)
 	// clausePattern matches a text up to and including the mark that ends a clause.
-	clause = regexp.MustCompile(`[^，；。\n]*(?:[，；。\n]|$)`)
+	clausePattern = regexp.MustCompile(`[^，；。\n]*(?:[，；。\n]|$)`)
 )
 
 // Fill substitutes the variables in the title and the text of a notice. Values are not scanned for further variables.
@@ -20,7 +20,7 @@ var (
 func (n Posted) Fill(value func(name string) string) Posted {
 	fill := func(text string) (filled string, whole bool) {
 		whole = true
-		filled = variable.ReplaceAllStringFunc(text, func(match string) string {
+		filled = variablePattern.ReplaceAllStringFunc(text, func(match string) string {
 			name := match[1 : len(match)-1]
 			v := value(name)
 			whole = whole && v != ""
@@ -33,7 +33,7 @@ func (n Posted) Fill(value func(name string) string) Posted {
 	}
 	n.Title, _ = fill(n.Title)
 	text := ""
-	for _, part := range clause.FindAllString(n.Text, -1) {
+	for _, part := range clausePattern.FindAllString(n.Text, -1) {
 		filled, whole := fill(part)
 		open := strings.TrimRight(text, "，；")
 		switch {

@@ -2,8 +2,8 @@ package procedure
 
 import "slices"
 
-// Fits validates the arguments of a command that May has allowed: the target stage, the assignee, the duration.
-func (d Snapshot) Fits(c Command) *Error {
+// CheckArguments validates the arguments of a command that May has allowed: the target stage, the assignee, the duration.
+func (d Snapshot) CheckArguments(c Command) *Error {
 	t := d.findTask(c.Task)
 	if t == nil {
 		t = &TaskSnapshot{}
@@ -17,18 +17,18 @@ func (d Snapshot) Fits(c Command) *Error {
 			return Errorf(Conflict, "form.stale", "表格刚刚由别的环节更改过，请核对后再提交一次。")
 		}
 		if t.Owner == nil && t.Parent == "" { // the answer of a helper or an added signer has no target
-			return t.fitsAnswer(c)
+			return t.checkAnswerArguments(c)
 		}
 	case ActSendBack:
-		return t.fitsReturn(c)
+		return t.checkReturnArguments(c)
 	case ActTransfer, ActDelegate, ActAddBefore, ActAddAfter:
-		return t.fitsTarget(c)
+		return t.checkTarget(c)
 	case ActCopy:
 		if c.Target == nil {
-			return noTarget()
+			return errNoTarget()
 		}
 	case ActRemoveSigner:
-		if !slices.ContainsFunc(d.signers(*t), func(o TaskSnapshot) bool { return o.Task == c.Removed }) {
+		if !slices.ContainsFunc(d.pendingSigners(*t), func(o TaskSnapshot) bool { return o.Task == c.Removed }) {
 			return Errorf(Invalid, "signer.choice", "请选择一位尚未签署的加签人。")
 		}
 	case ActExtend:
@@ -50,24 +50,24 @@ func (d Snapshot) Fits(c Command) *Error {
 	return nil
 }
 
-func noTarget() *Error {
+func errNoTarget() *Error {
 	return Errorf(Invalid, "target.choice", "请选择一个岗位，或一位人员。")
 }
 
-func (t TaskSnapshot) fitsAnswer(c Command) *Error {
+func (t TaskSnapshot) checkAnswerArguments(c Command) *Error {
 	if c.Answer == Return {
-		return t.fitsReturn(c)
+		return t.checkReturnArguments(c)
 	}
 	if i := slices.IndexFunc(t.Options, func(o Option) bool { return o.Answer == c.Answer }); i >= 0 && t.Options[i].To != nil {
-		if no := t.Options[i].To.Admits(c.Target, c.Level); no != nil {
+		if no := t.Options[i].To.CheckAssignee(c.Target, c.Level); no != nil {
 			return no
 		}
-		return t.Options[i].To.admitsMore(*c.Target, c.AlsoTo)
+		return t.Options[i].To.checkFurtherAssignees(*c.Target, c.AlsoTo)
 	}
 	return nil
 }
 
-func (t TaskSnapshot) fitsReturn(c Command) *Error {
+func (t TaskSnapshot) checkReturnArguments(c Command) *Error {
 	switch {
 	case !slices.Contains(t.Back, c.ReturnTo):
 		return Errorf(Invalid, "return.stage", "请选择要退回的环节。")
@@ -77,11 +77,11 @@ func (t TaskSnapshot) fitsReturn(c Command) *Error {
 	return nil
 }
 
-func (t TaskSnapshot) fitsTarget(c Command) *Error {
+func (t TaskSnapshot) checkTarget(c Command) *Error {
 	h := c.Target
 	switch {
 	case h == nil || h.Unit == "" || h.User == "" && h.Role == "":
-		return noTarget()
+		return errNoTarget()
 	case *h == t.Holder || h.User != "" && h.User == c.Actor.User:
 		return Errorf(Invalid, "target.self", "不能交给自己。")
 	}

@@ -60,8 +60,8 @@ type Supposed struct {
 	Unknown bool           // users choose a day at this stage, so no later date can be forecast
 }
 
-// Adopting returns the assumption that a meeting has its quorum and agrees: see rules.Meeting.
-func Adopting() Supposed {
+// SupposeAdopted returns the assumption that a meeting has its quorum and agrees: see rules.Meeting.
+func SupposeAdopted() Supposed {
 	return Supposed{Facts: map[string]any{"eligible": 1, "present": 1, "yes": 1}, Text: "会议人数够，表决通过"}
 }
 

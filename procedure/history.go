@@ -171,7 +171,7 @@ func (h *History) add(m Moment, payload any) {
 }
 
 // IsStageOpen reports whether the case is currently at the stage.
-func (h History) Awaits(stage string) bool { return h.Closing == nil && h.open[stage] }
+func (h History) IsStageOpen(stage string) bool { return h.Closing == nil && h.open[stage] }
 
 // HasEntered reports whether the case has ever come to a stage.
 func (h History) HasEntered(stage string) bool {

@@ -31,13 +31,13 @@ func TestHistoryFold(t *testing.T) {
 	require.Nil(t, h.Notices[0].Form)
 	require.Equal(t, amended.Fields, h.Notices[1].Form)
 	require.Equal(t, []bool{true, false, false}, []bool{h.HasPassed("a"), h.HasPassed("b"), h.HasPassed("c")})
-	require.Equal(t, []bool{false, true}, []bool{h.Awaits("a"), h.Awaits("d")})
+	require.Equal(t, []bool{false, true}, []bool{h.IsStageOpen("a"), h.IsStageOpen("d")})
 	require.Equal(t, "X-2", h.Children[0].Case)
 	require.Empty(t, h.Outcomes)
 
 	var closed History
 	require.NoError(t, closed.Fold(append(events, event(CaseClosed, Closed{})), nil))
-	require.False(t, closed.Awaits("d"))
+	require.False(t, closed.IsStageOpen("d"))
 
 	damaged := Event{Case: "X-1", Seq: 7, Type: StageLeft, Data: json.RawMessage(`{"stage":1}`)}
 	require.ErrorContains(t, new(History).Fold([]Event{damaged}, nil), "event 7 of X-1")

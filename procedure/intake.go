@@ -152,8 +152,8 @@ type AlikeCase struct {
 	Visible  bool      `json:"visible" doc:"the caller may open it"`
 }
 
-// Law returns what every application is validated against: the rule pack of its procedure and the current working calendar.
-func Law(ctx context.Context, c Calendars, r Rules, pack string) (rules.Pack, *calendar.Calendar, error) {
+// LoadLaw returns what every application is validated against: the rule pack of its procedure and the current working calendar.
+func LoadLaw(ctx context.Context, c Calendars, r Rules, pack string) (rules.Pack, *calendar.Calendar, error) {
 	figures, err := r.Load(pack)
 	if err != nil {
 		return figures, nil, err

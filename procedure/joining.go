@@ -35,7 +35,7 @@ const (
 	JoinReleased  JoinChange = "released" // it was revised, or has ended without being completed
 )
 
-func joinedText(e Event, p Joined) string {
+func describeJoin(e Event, p Joined) string {
 	switch {
 	case p.Case != "" && p.Undone:
 		return p.Case + " 不再与本件一并办理。"
@@ -44,7 +44,7 @@ func joinedText(e Event, p Joined) string {
 	case p.Why != "":
 		return p.Why + "，本件恢复单独办理。"
 	case p.Undone:
-		return by(e) + "撤销并案，本件恢复单独办理。"
+		return actorPrefix(e) + "撤销并案，本件恢复单独办理。"
 	}
 	return "本件并入 " + p.Into + "，一并办理。"
 }

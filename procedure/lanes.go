@@ -35,7 +35,7 @@ func (s Set) Covers(o Set) bool {
 type Scope struct{ Units, Periods string }
 
 // SharedSet returns the part of set that also applies to scope other: the unit and period of the lists that both share.
-func (s Scope) Shared(other Scope, set Set) (shared Set) {
+func (s Scope) SharedSet(other Scope, set Set) (shared Set) {
 	if s.Units != "" && s.Units == other.Units {
 		shared.Unit = set.Unit
 	}
@@ -45,8 +45,8 @@ func (s Scope) Shared(other Scope, set Set) (shared Set) {
 	return shared
 }
 
-// Within reports whether all lists of another scope are lists of this one, so that a set of this scope selects one row of the other.
-func (s Scope) Within(other Scope) bool {
+// IsWithin reports whether all lists of another scope are lists of this one, so that a set of this scope selects one row of the other.
+func (s Scope) IsWithin(other Scope) bool {
 	return cmp.Or(other.Units, s.Units) == s.Units && cmp.Or(other.Periods, s.Periods) == s.Periods
 }
 
@@ -77,22 +77,22 @@ type Part struct {
 	Rows   []Rows   `json:"rows,omitempty"`
 }
 
-type members = map[string]json.RawMessage
+type jsonObject = map[string]json.RawMessage
 
-func setOf(row members) (s Set) {
+func setOf(row jsonObject) (s Set) {
 	_ = json.Unmarshal(row[UnitColumn], &s.Unit) // a table may lack either
 	_ = json.Unmarshal(row[PeriodColumn], &s.Period)
 	return s
 }
 
-func selected(table json.RawMessage, keep func(Set) bool) (rows []members) {
+func selectRows(table json.RawMessage, keep func(Set) bool) (rows []jsonObject) {
 	_ = json.Unmarshal(table, &rows) // only this file writes tables; an absent one has no rows
-	return slices.DeleteFunc(rows, func(row members) bool { return !keep(setOf(row)) })
+	return slices.DeleteFunc(rows, func(row jsonObject) bool { return !keep(setOf(row)) })
 }
 
 // putRows stores a table, sorted by unit and period, so that the order of the answers does not show.
-func putRows(form members, table string, rows []members) {
-	slices.SortFunc(rows, func(a, b members) int {
+func putRows(form jsonObject, table string, rows []jsonObject) {
+	slices.SortFunc(rows, func(a, b jsonObject) int {
 		x, y := setOf(a), setOf(b)
 		return cmp.Or(cmp.Compare(x.Unit, y.Unit), len(x.Period)-len(y.Period), cmp.Compare(x.Period, y.Period))
 	})
@@ -103,8 +103,8 @@ func putRows(form members, table string, rows []members) {
 }
 
 // editObject applies change to a JSON object. Any other value is returned unchanged, and Write refuses it.
-func edited(raw json.RawMessage, change func(form members)) json.RawMessage {
-	var form members
+func editObject(raw json.RawMessage, change func(form jsonObject)) json.RawMessage {
+	var form jsonObject
 	if json.Unmarshal(raw, &form) != nil || form == nil {
 		return raw
 	}
@@ -113,15 +113,15 @@ func edited(raw json.RawMessage, change func(form members)) json.RawMessage {
 	return out
 }
 
-func membersOf(raw json.RawMessage) (form members) {
+func decodeObject(raw json.RawMessage) (form jsonObject) {
 	_ = json.Unmarshal(raw, &form) // a stored form is an object
 	return form
 }
 
 // Apply returns the current form with the fields and rows of p replaced by those of the submitted form, brought.
 func (p Part) Apply(current, brought json.RawMessage) json.RawMessage {
-	from := membersOf(brought)
-	return edited(current, func(form members) {
+	from := decodeObject(brought)
+	return editObject(current, func(form jsonObject) {
 		for _, field := range p.Fields {
 			delete(form, field)
 			if from[field] != nil {
@@ -129,8 +129,8 @@ func (p Part) Apply(current, brought json.RawMessage) json.RawMessage {
 			}
 		}
 		for _, r := range p.Rows {
-			others := selected(form[r.Table], func(s Set) bool { return !r.Covers(s) })
-			putRows(form, r.Table, append(others, selected(from[r.Table], r.Covers)...))
+			others := selectRows(form[r.Table], func(s Set) bool { return !r.Covers(s) })
+			putRows(form, r.Table, append(others, selectRows(from[r.Table], r.Covers)...))
 		}
 	})
 }
@@ -138,7 +138,7 @@ func (p Part) Apply(current, brought json.RawMessage) json.RawMessage {
 // Cell returns a field's value in these rows of a form: that of the one row, or with total the sum of all.
 func (r Rows) Cell(form map[string]json.RawMessage, field string, total bool) json.RawMessage {
 	var sum int64
-	for _, row := range selected(form[r.Table], r.Covers) {
+	for _, row := range selectRows(form[r.Table], r.Covers) {
 		if !total {
 			return row[field]
 		}
@@ -151,7 +151,7 @@ func (r Rows) Cell(form map[string]json.RawMessage, field string, total bool) js
 	return strconv.AppendInt(nil, sum, 10)
 }
 
-func (p Procedure) table(name string) *Table {
+func (p Procedure) findTable(name string) *Table {
 	if i := slices.IndexFunc(p.Tables, func(t Table) bool { return t.Name == name }); i >= 0 {
 		return &p.Tables[i]
 	}
@@ -161,13 +161,13 @@ func (p Procedure) table(name string) *Table {
 // OwnValues returns the values of a set as a stage reads them: those of its own fields, and of earlier stages in the same lists.
 func (p Procedure) OwnValues(stage string, set Set, stored json.RawMessage) map[string]json.RawMessage {
 	at, _ := p.Stage(stage)
-	form, own := membersOf(stored), members{}
+	form, own := decodeObject(stored), jsonObject{}
 	for _, t := range p.Tables {
 		of, _ := p.Stage(t.Stage)
-		if !at.Lane.Within(of.Lane.Scope) || p.follows(t.Stage, stage) {
+		if !at.Lane.IsWithin(of.Lane.Scope) || p.comesAfter(t.Stage, stage) {
 			continue
 		}
-		for _, row := range selected(form[t.Name], at.Lane.Shared(of.Lane.Scope, set).Covers) {
+		for _, row := range selectRows(form[t.Name], at.Lane.SharedSet(of.Lane.Scope, set).Covers) {
 			maps.Copy(own, row)
 		}
 	}
@@ -177,7 +177,7 @@ func (p Procedure) OwnValues(stage string, set Set, stored json.RawMessage) map[
 }
 
 // comesAfter reports whether stage comes after other, and not on a parallel lane. The empty stage is the filing.
-func (p Procedure) follows(stage, other string) bool {
+func (p Procedure) comesAfter(stage, other string) bool {
 	place := func(name string) int { return slices.IndexFunc(p.Stages, func(s Stage) bool { return s.Name == name }) }
 	at, _ := p.Stage(other)
 	return place(stage) > place(other) && !slices.Contains(at.Lane.Beside, stage)
@@ -190,14 +190,14 @@ func (p Procedure) Focus(stage string, set Set, stored, sent json.RawMessage) (c
 	if len(p.Tables)+len(at.Lane.Beside) == 0 {
 		return stored, sent
 	}
-	current = edited(stored, func(form members) {
-		maps.DeleteFunc(form, func(name string, _ json.RawMessage) bool { return p.table(name) != nil })
+	current = editObject(stored, func(form jsonObject) {
+		maps.DeleteFunc(form, func(name string, _ json.RawMessage) bool { return p.findTable(name) != nil })
 		maps.Copy(form, p.OwnValues(stage, set, stored))
 	})
-	return current, edited(sent, func(form members) {
+	return current, editObject(sent, func(form jsonObject) {
 		maps.DeleteFunc(form, func(name string, _ json.RawMessage) bool {
-			i := p.askedAt(name)
-			if i < 0 || p.table(name) != nil {
+			i := p.firstAskingStage(name)
+			if i < 0 || p.findTable(name) != nil {
 				return i >= 0
 			}
 			of := p.Stages[i]
@@ -213,14 +213,14 @@ func (p Procedure) Unfocus(stage string, set Set, stored, answered json.RawMessa
 	if len(p.Tables) == 0 && !at.Lane.Own {
 		return answered, nil
 	}
-	was, part := membersOf(stored), &Part{}
-	whole := edited(answered, func(form members) {
+	was, part := decodeObject(stored), &Part{}
+	whole := editObject(answered, func(form jsonObject) {
 		for _, t := range p.Tables {
 			of, _ := p.Stage(t.Stage)
-			mine, renewed := at.Lane.Shared(of.Lane.Scope, set), t.Stage == stage || p.follows(t.Stage, stage)
+			mine, renewed := at.Lane.SharedSet(of.Lane.Scope, set), t.Stage == stage || p.comesAfter(t.Stage, stage)
 			var units []string
 			_ = json.Unmarshal(form[t.Of], &units) // it may be empty
-			rows := selected(was[t.Name], func(s Set) bool {
+			rows := selectRows(was[t.Name], func(s Set) bool {
 				return !(renewed && mine.Covers(s)) && (t.Of == "" || slices.Contains(units, s.Unit))
 			})
 			row := mine.columns()
@@ -239,7 +239,7 @@ func (p Procedure) Unfocus(stage string, set Set, stored, answered json.RawMessa
 			}
 		}
 		for _, name := range slices.Sorted(maps.Keys(p.schema().Properties)) {
-			if p.table(name) == nil && !(formField{}).identical(was[name], form[name]) {
+			if p.findTable(name) == nil && !(formField{}).isIdentical(was[name], form[name]) {
 				part.Fields = append(part.Fields, name)
 			}
 		}
@@ -251,14 +251,14 @@ func (p Procedure) Unfocus(stage string, set Set, stored, answered json.RawMessa
 }
 
 // isIdentical is like isSameValue, but a zero differs from an absent field.
-func (f formField) identical(a, b json.RawMessage) bool {
-	return f.same(a, b) && (a == nil) == (b == nil)
+func (f formField) isIdentical(a, b json.RawMessage) bool {
+	return f.isSameValue(a, b) && (a == nil) == (b == nil)
 }
 
 // columns returns the cells that name a set in its row.
-func (s Set) columns() members {
+func (s Set) columns() jsonObject {
 	raw, _ := json.Marshal(s) // two strings
-	return membersOf(raw)
+	return decodeObject(raw)
 }
 
 // Source says where in a table of the form a register's column finds its value.

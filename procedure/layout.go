@@ -14,20 +14,20 @@ const Application = "*"
 type fieldAccess struct {
 	writable []string
 	later    []string // only later stages ask for these
-	settled  []string // earlier or parallel stages have set these
+	readOnly []string // earlier or parallel stages have set these
 }
 
 // classifyFields sorts the form's fields into writable, later and read-only for a stage; the empty stage is the filing.
 // Amendments are outside the order of stages: their fields count as later only at the filing, and no field is later at an
 // amendment.
-func (p Procedure) access(schema formSchema, stage string) (a fieldAccess) {
+func (p Procedure) classifyFields(schema formSchema, stage string) (a fieldAccess) {
 	here := slices.IndexFunc(p.Stages, func(s Stage) bool { return s.Name == stage })
 	var at Stage
 	if here >= 0 {
 		at = p.Stages[here]
 	}
 	for _, field := range slices.Sorted(maps.Keys(schema.Properties)) {
-		first := p.askedAt(field)
+		first := p.firstAskingStage(field)
 		computed := slices.Contains(p.Computed, field) && p.Definition == "" // for definitions, see ignoredFields
 		filed := first < 0 && !computed && (here < 0 || slices.Contains(at.Writes, Application) && !slices.Contains(p.Fixed, field))
 		switch {
@@ -36,7 +36,7 @@ func (p Procedure) access(schema formSchema, stage string) (a fieldAccess) {
 		case here < 0, first > here && !slices.Contains(at.Lane.Beside, p.Stages[first].Name) && at.Amends == nil && p.Stages[first].Amends == nil:
 			a.later = append(a.later, field)
 		default:
-			a.settled = append(a.settled, field)
+			a.readOnly = append(a.readOnly, field)
 		}
 	}
 	return a
@@ -44,8 +44,8 @@ func (p Procedure) access(schema formSchema, stage string) (a fieldAccess) {
 
 // firstAskingStage returns the index of the first stage that asks for a field, an amendment only if no other stage does. It
 // returns -1 for a field of the filing.
-func (p Procedure) askedAt(field string) int {
-	if t := p.table(field); t != nil {
+func (p Procedure) firstAskingStage(field string) int {
+	if t := p.findTable(field); t != nil {
 		return slices.IndexFunc(p.Stages, func(s Stage) bool { return s.Name == t.Stage })
 	}
 	if i := slices.IndexFunc(p.Stages, func(s Stage) bool { return s.Amends == nil && slices.Contains(s.Asks, field) }); i >= 0 {
@@ -55,15 +55,17 @@ func (p Procedure) askedAt(field string) int {
 }
 
 // Writable returns the fields that an answer to a stage may change; the empty stage is the filing.
-func (p Procedure) Writable(stage string) []string { return p.access(p.schema(), stage).writable }
+func (p Procedure) Writable(stage string) []string {
+	return p.classifyFields(p.schema(), stage).writable
+}
 
-// Described returns the procedure as the API shows it: each stage that takes the form lists its writable and its read-only fields.
-func (p Procedure) Described() Procedure {
+// WithFieldAccess returns the procedure as the API shows it: each stage that takes the form lists its writable and its read-only fields.
+func (p Procedure) WithFieldAccess() Procedure {
 	schema, stages := p.schema(), slices.Clone(p.Stages)
 	for i, s := range stages {
 		if s.Corrects {
-			a := p.access(schema, s.Name)
-			stages[i].Writes, stages[i].Settled = a.writable, a.settled
+			a := p.classifyFields(schema, s.Name)
+			stages[i].Writes, stages[i].Settled = a.writable, a.readOnly
 		}
 	}
 	p.Stages = stages
@@ -73,9 +75,9 @@ func (p Procedure) Described() Procedure {
 // Layout returns the form's UI hints at a stage; the empty stage is the filing. To the procedure's hints it adds which fields only later
 // stages ask for, and which are read-only here: in every case, and in this one (alsoSettled).
 func (p Procedure) Layout(stage string, alsoSettled ...string) (json.RawMessage, error) {
-	a := p.access(p.schema(), stage)
-	a.settled = append(a.settled, alsoSettled...)
-	if len(a.later)+len(a.settled) == 0 {
+	a := p.classifyFields(p.schema(), stage)
+	a.readOnly = append(a.readOnly, alsoSettled...)
+	if len(a.later)+len(a.readOnly) == 0 {
 		return p.UI, nil
 	}
 	hints := map[string]any{}
@@ -84,7 +86,7 @@ func (p Procedure) Layout(stage string, alsoSettled ...string) (json.RawMessage,
 			return nil, fmt.Errorf("the layout of %s: %w", p.Kind, err)
 		}
 	}
-	hints["later"], hints["settled"] = a.later, a.settled
+	hints["later"], hints["settled"] = a.later, a.readOnly
 	return json.Marshal(hints)
 }
 
@@ -95,5 +97,5 @@ func (p Procedure) Fields() (titles map[string]string, required []string) {
 	for name, field := range schema.Properties {
 		titles[name] = field.Title
 	}
-	return titles, slices.DeleteFunc(slices.Clone(schema.Required), func(field string) bool { return p.askedAt(field) >= 0 })
+	return titles, slices.DeleteFunc(slices.Clone(schema.Required), func(field string) bool { return p.firstAskingStage(field) >= 0 })
 }

@@ -12,14 +12,14 @@ type TimeLeft struct {
 	Tone Tone   `json:"tone"`
 }
 
-// SayLeft formats the remaining time in the deadline's unit: 还剩 3 个工作日（暂定）. card is the task's current card.
-func SayLeft(l calendar.Left, card string) TimeLeft {
-	said := TimeLeft{Text: "还剩 " + amount(l.N, l.Unit), Tone: ToneNormal}
+// FormatTimeLeft formats the remaining time in the deadline's unit: 还剩 3 个工作日（暂定）. card is the task's current card.
+func FormatTimeLeft(l calendar.Left, card string) TimeLeft {
+	said := TimeLeft{Text: "还剩 " + formatPeriod(l.N, l.Unit), Tone: ToneNormal}
 	switch {
 	case l.Late && l.Overdue == 0:
 		said = TimeLeft{Text: "已超期", Tone: ToneRed}
 	case l.Late:
-		said = TimeLeft{Text: "超期 " + amount(l.Overdue, l.Unit), Tone: ToneRed}
+		said = TimeLeft{Text: "超期 " + formatPeriod(l.Overdue, l.Unit), Tone: ToneRed}
 	case l.N == 0:
 		said = TimeLeft{Text: "今天到期", Tone: ToneYellow}
 	case l.N == 1 && l.Unit != calendar.Hour || card == CardYellow:
@@ -37,5 +37,5 @@ func SayLeft(l calendar.Left, card string) TimeLeft {
 // DaysLeft formats the time until the end of a day in calendar days, as displays and votes are counted.
 func DaysLeft(end, now time.Time) *TimeLeft {
 	d := calendar.Deadline{Day: calendar.DateOf(end.Add(-1)), Due: end, Rule: calendar.Rule{Period: calendar.Period{Unit: calendar.Day}}}
-	return new(SayLeft(d.Left(nil, now), ""))
+	return new(FormatTimeLeft(d.Left(nil, now), ""))
 }

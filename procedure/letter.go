@@ -46,7 +46,7 @@ var weekdayOfDate = regexp.MustCompile(`(\d+年\d+月\d+日)（周.）`)
 func WithoutWeekdays(text string) string { return weekdayOfDate.ReplaceAllString(text, "$1") }
 
 // Salutation returns the line that addresses the letter, or "".
-func (l IssuedLetter) Addressed() string {
+func (l IssuedLetter) Salutation() string {
 	to := strings.TrimRight(l.Fill(l.To), "：: ")
 	if to == "" {
 		return ""
@@ -54,7 +54,7 @@ func (l IssuedLetter) Addressed() string {
 	return to + "："
 }
 
-func toldLetter(_ Event, p IssuedLetter) string {
+func describeLetter(_ Event, p IssuedLetter) string {
 	text := "出具《" + p.Title + "》"
 	if len(p.Private) > 0 {
 		text += "，其中有保密栏目，能看这些栏目的人才能打开"

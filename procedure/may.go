@@ -14,28 +14,28 @@ import (
 // May returns nil if the actor may perform the command now, and the refusal otherwise. It looks at the action, the task, the answer
 // and the actor; CheckArguments validates the other arguments.
 func (d Snapshot) May(c Command) *Error {
-	if err := d.awake(c); err != nil {
+	if err := d.checkCaseActive(c); err != nil {
 		return err
 	}
 	if c.Task != "" {
-		return cmp.Or(d.onTask(c), d.onAmendment(c))
+		return cmp.Or(d.checkTaskAction(c), d.checkAmendmentTask(c))
 	}
-	return d.onCase(c)
+	return d.checkCaseAction(c)
 }
 
-var whileSuspended = []Action{ActContinue, ActTerminate, ActWithdraw, ActCopy, ActRead, ActRepublish, ActRedate, ActPlace, ActObject}
+var allowedWhileSuspended = []Action{ActContinue, ActTerminate, ActWithdraw, ActCopy, ActRead, ActRepublish, ActRedate, ActPlace, ActObject}
 
 // checkCaseActive refuses a command if the case has ended, or is suspended and the action is not allowed then.
-func (d Snapshot) awake(c Command) *Error {
+func (d Snapshot) checkCaseActive(c Command) *Error {
 	if !d.State.Open() {
 		// Why the task was closed is more useful to the user than that the case has ended.
 		if t := d.findTask(c.Task); t != nil && !t.Live && c.Action != ActTakeBack {
-			return t.gone(c.Actor)
+			return t.errClosed(c.Actor)
 		}
 		return CaseOver()
 	}
-	if d.Still != nil && !slices.Contains(whileSuspended, c.Action) {
-		return CaseStill(d.Still.By)
+	if d.Still != nil && !slices.Contains(allowedWhileSuspended, c.Action) {
+		return CaseIsSuspended(d.Still.By)
 	}
 	return nil
 }
@@ -50,7 +50,7 @@ func (p Procedure) Posts(a Action) []Role {
 	case ActResume:
 		return []Role{p.Pauses, Operator} // an outside body has answered
 	case ActComplain:
-		return []Role{p.bears()}
+		return []Role{p.bearerRole()}
 	case ActRedate:
 		return []Role{Admin}
 	}
@@ -58,7 +58,7 @@ func (p Procedure) Posts(a Action) []Role {
 }
 
 // bearerRole returns the role that takes on the work (see Procedure.Bears), or "".
-func (p Procedure) bears() Role {
+func (p Procedure) bearerRole() Role {
 	if p.Bears == nil {
 		return ""
 	}
@@ -67,7 +67,7 @@ func (p Procedure) bears() Role {
 }
 
 // checkPost refuses an action that is reserved for other posts than the actor's.
-func (d Snapshot) inPost(c Command) *Error {
+func (d Snapshot) checkPost(c Command) *Error {
 	posts := d.Of.Posts(c.Action)
 	switch {
 	case len(posts) == 0 || slices.Contains(posts, c.Actor.Role) && c.Actor.Role != "":
@@ -78,24 +78,24 @@ func (d Snapshot) inPost(c Command) *Error {
 	return NotInPost(c.Action, posts[0], c.Actor.Role)
 }
 
-func (d Snapshot) onCase(c Command) *Error {
-	if err := d.inPost(c); err != nil {
+func (d Snapshot) checkCaseAction(c Command) *Error {
+	if err := d.checkPost(c); err != nil {
 		return err
 	}
 	switch c.Action {
 	case ActTerminate, ActCopy, ActSuspend, ActRepublish, ActRedate, ActPlace:
 	case ActWithdraw:
-		return d.mayWithdraw(c.Actor)
+		return d.checkWithdraw(c.Actor)
 	case ActAmend:
-		return d.mayAmend(c)
+		return d.checkAmend(c)
 	case ActPause:
-		return d.mayPause()
+		return d.checkPause()
 	case ActResume:
 		if !slices.ContainsFunc(d.Clocks, func(k ClockSnapshot) bool { return k.ByHand && !k.Stopped }) {
 			return Errorf(Conflict, "clock.running", "没有需要恢复的计时。因补正而暂停的，补正以后自动恢复。")
 		}
 	case ActObject:
-		return d.Objections.mayRaise(c)
+		return d.Objections.checkRaise(c)
 	case ActSeparate:
 		if !d.Joined {
 			return Errorf(Conflict, "join.none", "本件没有并入别的办件。")
@@ -113,7 +113,7 @@ func (d Snapshot) onCase(c Command) *Error {
 			return Errorf(Forbidden, "complain.not_concerned", "您的社区没有接收这件事项，不能反映加码；没有接收的工作可以拒绝。")
 		}
 	default:
-		return noAction(c.Action)
+		return errUnknownAction(c.Action)
 	}
 	return nil
 }
@@ -121,13 +121,13 @@ func (d Snapshot) onCase(c Command) *Error {
 // checkWithdraw allows the user who filed the case, that user's deputy, and the post in which it was filed. For a service
 // account, that is any post of its unit that could have filed it. The server decides which residents may withdraw, and refuses a
 // user who has left the post.
-func (d Snapshot) mayWithdraw(by Actor) *Error {
+func (d Snapshot) checkWithdraw(by Actor) *Error {
 	i := d.Initiator
-	if i.System() && i.Name == SystemSchedule.Name {
+	if i.IsSystem() && i.Name == SystemSchedule.Name {
 		return Errorf(Forbidden, "case.not_initiator", "按期自动发起的办件不能撤销；确实不用办的，请运行监控终止。")
 	}
 	person := i.User != "" && (by.User == i.User || by.For == i.User)
-	post := by.Unit == i.Unit && by.Role != Service && (by.Role == i.Role || (i.Role == "" || i.Role == Service) && d.Of.Starts(by.Role))
+	post := by.Unit == i.Unit && by.Role != Service && (by.Role == i.Role || (i.Role == "" || i.Role == Service) && d.Of.CanBeStartedBy(by.Role))
 	switch {
 	case by.Role == Resident && d.State != Running:
 		return Errorf(Conflict, "case.sealed", "申请已经批准，不能在这里撤回，请联系办理单位。")
@@ -141,7 +141,7 @@ func (d Snapshot) mayWithdraw(by Actor) *Error {
 	return nil
 }
 
-func (d Snapshot) mayPause() *Error {
+func (d Snapshot) checkPause() *Error {
 	running := func(k ClockSnapshot) bool { return !k.Stands && !k.Stopped && !k.Fixed }
 	paused := func(k ClockSnapshot) bool { return k.Stands && !k.Stopped }
 	switch {
@@ -153,21 +153,21 @@ func (d Snapshot) mayPause() *Error {
 	return Errorf(Conflict, "clock.none", "没有正在计算的期限。")
 }
 
-// Idle returns why an allowed action would be pointless. The workflow would accept it; its button shows the reason beforehand.
-func (d Snapshot) Idle(c Command) *Error {
+// CheckUseful returns why an allowed action would be pointless. The workflow would accept it; its button shows the reason beforehand.
+func (d Snapshot) CheckUseful(c Command) *Error {
 	if c.Action == ActRepublish && !d.Displayed {
 		return Errorf(Conflict, "notice.none", "这件办件没有公示过的公告，不能补公示。")
 	}
 	t := d.findTask(c.Task)
 	switch {
 	case t == nil:
-	case c.Action == ActUrge && t.Holder.Competent(c.Actor):
+	case c.Action == ActUrge && t.Holder.IsHeldBy(c.Actor):
 		return Errorf(Conflict, "urge.self", "这件待办就在您手上，不必催办。")
 	case c.Action == ActUrge && t.Holder.Role == Service:
 		return Errorf(Conflict, "urge.system", "「%s」是对接系统，收不到催办。请催办跟进这一步的岗位。", t.Holder.UserName)
 	case c.Action == ActUrge && t.Unmanned:
 		return Errorf(Conflict, "urge.unmanned", "岗位空缺，无人可催。请先补岗或改派。")
-	case c.Action == ActRead && !t.Holder.Competent(c.Actor): // the task is delegated, so the helper reads it
+	case c.Action == ActRead && !t.Holder.IsHeldBy(c.Actor): // the task is delegated, so the helper reads it
 		return NotHolder(t.Holder)
 	case c.Action == ActRead && t.Reader != "":
 		return Errorf(Conflict, "task.read", "%s已阅过。", t.Reader)

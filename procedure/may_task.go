@@ -9,40 +9,40 @@ import (
 
 // What may be done to a task now.
 
-func (d Snapshot) onTask(c Command) *Error {
+func (d Snapshot) checkTaskAction(c Command) *Error {
 	t := d.findTask(c.Task)
 	if t == nil {
 		return NoTask()
 	}
 	switch c.Action {
 	case ActTakeBack:
-		return d.mayTakeBack(*t, c.Actor)
+		return d.checkTakeBack(*t, c.Actor)
 	case ActRemoveSigner: // also after one's own decision, while the signer after it has not acted
-		return d.mayRemove(*t, c.Actor)
+		return d.checkRemoveSigner(*t, c.Actor)
 	case ActAnswer, ActTransfer, ActDelegate, ActAddBefore, ActAddAfter, ActUrge, ActRead, ActEscalate, ActExtend, ActSendBack, ActReply:
 	default:
-		return noAction(c.Action)
+		return errUnknownAction(c.Action)
 	}
 	if !t.Live || t.Late {
-		return t.gone(c.Actor)
+		return t.errClosed(c.Actor)
 	}
 	switch c.Action {
 	case ActUrge:
-		return t.mayUrge(d.Now)
+		return t.checkUrge(d.Now)
 	case ActEscalate, ActExtend, ActSendBack:
-		if err := d.inPost(c); err != nil {
+		if err := d.checkPost(c); err != nil {
 			return err
 		}
-		return d.mayMove(*t, c)
+		return d.checkRepair(*t, c)
 	}
-	if err := d.holds(*t, c); err != nil {
+	if err := d.checkActsForHolder(*t, c); err != nil {
 		return err
 	}
 	switch c.Action {
 	case ActAnswer:
-		return d.mayAnswer(*t, c)
+		return d.checkAnswer(*t, c)
 	case ActReply:
-		return d.Objections.mayReply(c)
+		return d.Objections.checkReply(c)
 	case ActTransfer, ActDelegate, ActAddBefore, ActAddAfter:
 		if t.Owner != nil && c.Actor.Role != Operator || t.Parent != "" && c.Action != ActTransfer {
 			return Errorf(Conflict, "task.added", "加签或协办的待办不能再%s。", c.Action.Title())
@@ -51,11 +51,11 @@ func (d Snapshot) onTask(c Command) *Error {
 	return nil
 }
 
-// Holds returns nil if the actor may work on a task, and the refusal otherwise. It ignores whether the case is suspended.
-func (d Snapshot) Holds(task string, by Actor) *Error {
+// CheckHolder returns nil if the actor may work on a task, and the refusal otherwise. It ignores whether the case is suspended.
+func (d Snapshot) CheckHolder(task string, by Actor) *Error {
 	c := Command{Action: ActAnswer, Task: task, Actor: by}
 	d.Still = nil
-	if err := d.awake(c); err != nil {
+	if err := d.checkCaseActive(c); err != nil {
 		return err
 	}
 	t := d.findTask(task)
@@ -63,22 +63,22 @@ func (d Snapshot) Holds(task string, by Actor) *Error {
 	case t == nil:
 		return NoTask()
 	case !t.Live || t.Late:
-		return t.gone(by)
+		return t.errClosed(by)
 	}
-	return d.holds(*t, c)
+	return d.checkActsForHolder(*t, c)
 }
 
 // checkActsForHolder allows the task's holder and the holder's deputy. In addition, an operator may transfer any task (改派), an
 // administrator may transfer the tasks of a departed user (交接), the owner of a delegated task may read it, and a resident may
 // give the answers that are open to residents.
-func (d Snapshot) holds(t TaskSnapshot, c Command) *Error {
+func (d Snapshot) checkActsForHolder(t TaskSnapshot, c Command) *Error {
 	switch {
-	case t.Holder.Competent(c.Actor),
+	case t.Holder.IsHeldBy(c.Actor),
 		c.Action == ActTransfer && slices.Contains(d.Of.Posts(ActTransfer), c.Actor.Role),
 		c.Action == ActTransfer && c.Actor.Role == Admin && c.Leaver != "" && c.Leaver == t.Holder.User,
-		c.Action == ActRead && t.Owner != nil && t.Owner.Competent(c.Actor),
+		c.Action == ActRead && t.Owner != nil && t.Owner.IsHeldBy(c.Actor),
 		c.Action == ActAnswer && c.Actor.Role == Resident && slices.ContainsFunc(t.Answers(), func(o Option) bool {
-			return o.Answer == c.Answer && (o.Applicant || o.CallsBack() && d.Initiator.Role == Resident)
+			return o.Answer == c.Answer && (o.Applicant || o.IsCallBack() && d.Initiator.Role == Resident)
 		}):
 		return nil
 	}
@@ -86,14 +86,14 @@ func (d Snapshot) holds(t TaskSnapshot, c Command) *Error {
 }
 
 // errClosed returns the refusal that tells listener why the task takes no more answers.
-func (t TaskSnapshot) gone(listener Actor) *Error {
+func (t TaskSnapshot) errClosed(listener Actor) *Error {
 	if t.Done {
 		return AnsweredBefore(t.User, t.Name, t.Label, listener)
 	}
-	return TaskShut(t.Shut)
+	return TaskClosedUnanswered(t.Shut)
 }
 
-func (d Snapshot) mayAnswer(t TaskSnapshot, c Command) *Error {
+func (d Snapshot) checkAnswer(t TaskSnapshot, c Command) *Error {
 	if t.Blocked {
 		return TaskWaits()
 	}
@@ -106,23 +106,23 @@ func (d Snapshot) mayAnswer(t TaskSnapshot, c Command) *Error {
 	if n := len(d.Objections.Unanswered); n > 0 {
 		return ObjectionsUnanswered(n)
 	}
-	if t.Stage.Sign.Cosigned() {
+	if t.Stage.Sign.IsCosigned() {
 		same := func(o TaskSnapshot) bool {
-			return o.Task != t.Task && o.Round == t.Round && o.Done && o.signedBy(c.Actor)
+			return o.Task != t.Task && o.Round == t.Round && o.Done && o.isSignedBy(c.Actor)
 		}
 		if i := slices.IndexFunc(d.Tasks, same); i >= 0 {
 			return Errorf(Forbidden, "answer.same_person", "会签须由不同的人办理，您已代表%s签过。请由这个岗位的其他人办理，或者转办给还没有签过的人。", d.Tasks[i].Holder.UnitName)
 		}
 	}
 	if c.Answer == Return {
-		return t.goesBack()
+		return t.checkReturnPossible()
 	}
 	return nil
 }
 
-// signedBy reports whether an answered task uses up the actor's signature. Where votes are counted, an added signer's advice is no vote, and
+// isSignedBy reports whether an answered task uses up the actor's signature. Where votes are counted, an added signer's advice is no vote, and
 // a deputy's vote is also that of the person represented.
-func (t TaskSnapshot) signedBy(a Actor) bool {
+func (t TaskSnapshot) isSignedBy(a Actor) bool {
 	if t.Stage.Sign != ByQuorum {
 		return t.User == a.User
 	}
@@ -130,7 +130,7 @@ func (t TaskSnapshot) signedBy(a Actor) bool {
 	return t.Parent == "" && (voted(a.User) || voted(a.For))
 }
 
-func (t TaskSnapshot) goesBack() *Error {
+func (t TaskSnapshot) checkReturnPossible() *Error {
 	if len(t.Back) == 0 {
 		return Errorf(Conflict, "return.nowhere", "此前没有可以退回的环节。")
 	}
@@ -143,7 +143,7 @@ const (
 	urgeDaily    = 3
 )
 
-func (t TaskSnapshot) mayUrge(now time.Time) *Error {
+func (t TaskSnapshot) checkUrge(now time.Time) *Error {
 	switch {
 	case t.Urged.IsZero():
 	case now.Sub(t.Urged) < urgeInterval:
@@ -156,10 +156,10 @@ func (t TaskSnapshot) mayUrge(now time.Time) *Error {
 
 // checkRepair validates an operator's return, escalation or extension of a task. None of them moves the case forward, because an
 // operator may not take a legally required step for its holder.
-func (d Snapshot) mayMove(t TaskSnapshot, c Command) *Error {
+func (d Snapshot) checkRepair(t TaskSnapshot, c Command) *Error {
 	switch c.Action {
 	case ActSendBack:
-		return t.goesBack()
+		return t.checkReturnPossible()
 	case ActEscalate:
 		switch {
 		case t.Alone && c.Target == nil: // the server names one in every command that it sends
@@ -182,26 +182,26 @@ func (d Snapshot) mayMove(t TaskSnapshot, c Command) *Error {
 	return nil
 }
 
-func (d Snapshot) mayRemove(t TaskSnapshot, by Actor) *Error {
+func (d Snapshot) checkRemoveSigner(t TaskSnapshot, by Actor) *Error {
 	switch {
 	case !t.Live && !t.Done:
-		return t.gone(by)
-	case !t.Holder.Competent(by):
+		return t.errClosed(by)
+	case !t.Holder.IsHeldBy(by):
 		return NotHolder(t.Holder)
-	case len(d.signers(t)) == 0:
+	case len(d.pendingSigners(t)) == 0:
 		return NoSigner()
 	case t.Late:
-		return t.gone(by)
+		return t.errClosed(by)
 	}
 	return nil
 }
 
 // checkTakeBack returns why the actor cannot take back the answer to a task (撤回), or nil. It can be taken back until a later
 // holder has acted. Co-signers of the same round, earlier signers and holders on parallel lanes do not count as later.
-func (d Snapshot) mayTakeBack(t TaskSnapshot, by Actor) *Error {
+func (d Snapshot) checkTakeBack(t TaskSnapshot, by Actor) *Error {
 	given := by.User != "" && (by.User == t.User || by.User == t.For)
 	switch {
-	case !given && !t.Holder.Competent(by):
+	case !given && !t.Holder.IsHeldBy(by):
 		return NotHolder(t.Holder)
 	case !t.Done:
 		return Errorf(Conflict, "task.not_answered", "尚未作出决定，无须撤回。")
@@ -216,15 +216,15 @@ func (d Snapshot) mayTakeBack(t TaskSnapshot, by Actor) *Error {
 	for i, o := range d.Tasks {
 		follows := t.Stage.Sign == InTurn && i > mine && o.Parent != t.Task || o.Parent == t.Task && o.Added == "after"
 		if o.Round == t.Round && o.Done && follows {
-			return lateAfter(o)
+			return errLaterHolderActed(o)
 		}
 		running = running || o.Round == t.Round && o.Live
 	}
 	if running {
 		return nil
 	}
-	if i := slices.IndexFunc(d.Tasks, func(o TaskSnapshot) bool { return o.Round > t.Round && o.Done && !o.Beside(t) }); i >= 0 {
-		return lateAfter(d.Tasks[i])
+	if i := slices.IndexFunc(d.Tasks, func(o TaskSnapshot) bool { return o.Round > t.Round && o.Done && !o.IsParallelTo(t) }); i >= 0 {
+		return errLaterHolderActed(d.Tasks[i])
 	}
 	switch {
 	case !t.Stage.CanTakeBack:
@@ -235,7 +235,7 @@ func (d Snapshot) mayTakeBack(t TaskSnapshot, by Actor) *Error {
 	return nil
 }
 
-func lateAfter(o TaskSnapshot) *Error {
+func errLaterHolderActed(o TaskSnapshot) *Error {
 	return Errorf(Conflict, "take_back.late", "后面的%s已经办理，不能撤回。", o.Name)
 }
 
@@ -246,7 +246,7 @@ func (d Snapshot) MayRead(to Holder, c Command) *Error {
 		return CaseOver()
 	case c.Action != ActRead:
 		return Errorf(Invalid, "action.unknown", "抄送件只能已阅。")
-	case !to.Competent(c.Actor):
+	case !to.IsHeldBy(c.Actor):
 		return Errorf(Forbidden, "copy.holder", "这份抄送给%s。", to.Title())
 	}
 	return nil

@@ -79,7 +79,7 @@ func TestHandover(t *testing.T) {
 		"anything but giving it": {Admin, ActRead, "gu", "gu", false},
 	} {
 		task := TaskSnapshot{Holder: Holder{Unit: "XW-CZ", Role: AdmissionMember, User: c.holder}}
-		refusal := Snapshot{}.holds(task, Command{Action: c.action, Actor: Actor{User: "shui", Role: c.by}, Leaver: c.leaver})
+		refusal := Snapshot{}.checkActsForHolder(task, Command{Action: c.action, Actor: Actor{User: "shui", Role: c.by}, Leaver: c.leaver})
 		require.Equal(t, c.may, refusal == nil, name)
 	}
 }

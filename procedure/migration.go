@@ -36,8 +36,8 @@ type RenewedTask struct {
 	Returns []string `json:"returns"`
 }
 
-func migratedText(e Event, p Migrated) string {
-	text := fmt.Sprintf("%s将本件由第 %d 版改按第 %d 版办理", by(e), p.From, p.To)
+func describeMigration(e Event, p Migrated) string {
+	text := fmt.Sprintf("%s将本件由第 %d 版改按第 %d 版办理", actorPrefix(e), p.From, p.To)
 	if p.Confirmed != "" {
 		text += "，" + p.Confirmed + " 复核"
 	}

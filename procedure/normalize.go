@@ -25,7 +25,7 @@ func (p Procedure) Normalized(form json.RawMessage) json.RawMessage {
 		_ = d.Decode(&value) // it is valid
 		return value
 	}
-	value := normalized(decode(), "", ui.Widgets)
+	value := normalizeValue(decode(), "", ui.Widgets)
 	if reflect.DeepEqual(value, decode()) {
 		return form
 	}
@@ -33,19 +33,19 @@ func (p Procedure) Normalized(form json.RawMessage) json.RawMessage {
 	return out
 }
 
-// normalized changes a value in place. path is its name in the layout: members.card.
-func normalized(value any, path string, widgets map[string]string) any {
+// normalizeValue changes a value in place. path is its name in the layout: members.card.
+func normalizeValue(value any, path string, widgets map[string]string) any {
 	switch v := value.(type) {
 	case map[string]any:
 		for name, inner := range v {
-			v[name] = normalized(inner, strings.TrimPrefix(path+"."+name, "."), widgets)
+			v[name] = normalizeValue(inner, strings.TrimPrefix(path+"."+name, "."), widgets)
 		}
 	case []any:
-		for widgets[path] == WidgetTable && len(v) > 0 && emptyRow(v[len(v)-1]) {
+		for widgets[path] == WidgetTable && len(v) > 0 && isEmptyRow(v[len(v)-1]) {
 			v = v[:len(v)-1]
 		}
 		for i, inner := range v {
-			v[i] = normalized(inner, path, widgets)
+			v[i] = normalizeValue(inner, path, widgets)
 		}
 		return v
 	case string:
@@ -59,8 +59,8 @@ func normalized(value any, path string, widgets map[string]string) any {
 	return value
 }
 
-// emptyRow reports whether nothing was entered in a row. Zero is an entry.
-func emptyRow(row any) bool {
+// isEmptyRow reports whether nothing was entered in a row. Zero is an entry.
+func isEmptyRow(row any) bool {
 	cells, is := row.(map[string]any)
 	for _, cell := range cells {
 		if text, isText := cell.(string); cell != nil && cell != false && (!isText || strings.TrimSpace(text) != "") {

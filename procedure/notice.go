@@ -56,7 +56,7 @@ func (p Posted) Blocks() blocks.Body { return p.Body.Or(p.Text) }
 // Its Text remains the workflow's part, and the event's Note is the plain text of the rest.
 func (p Posted) Recorded(e Event) Posted {
 	var r NoticeRecord
-	if !e.Actor.System() || json.Unmarshal(e.Fields, &r) != nil {
+	if !e.Actor.IsSystem() || json.Unmarshal(e.Fields, &r) != nil {
 		return p
 	}
 	p = p.Renamed(r.Renaming)
@@ -77,7 +77,7 @@ func (p Posted) Renamed(r Renaming) Posted {
 // NoticeFacts returns the facts that were recorded with the notice of event e. It returns nil if there are none: the notice states no
 // facts, an operator has only displayed it again, or an earlier release recorded it.
 func NoticeFacts[F any](e Event) (*F, error) {
-	if !e.Actor.System() || len(e.Fields) == 0 {
+	if !e.Actor.IsSystem() || len(e.Fields) == 0 {
 		return nil, nil
 	}
 	var r struct{ Facts *F }
@@ -96,7 +96,7 @@ type UnitNames struct {
 // Renamed returns a holder of the escalation e with the name that its unit had then.
 func (h Holder) Renamed(e Event) Holder {
 	var names UnitNames
-	if e.Actor.System() && json.Unmarshal(e.Fields, &names) == nil && names.Units[h.Unit] != "" && !h.Missing() {
+	if e.Actor.IsSystem() && json.Unmarshal(e.Fields, &names) == nil && names.Units[h.Unit] != "" && !h.IsMissing() {
 		h.UnitName = names.Units[h.Unit]
 	}
 	return h

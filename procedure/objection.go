@@ -62,7 +62,7 @@ func ObjectionsUnanswered(n int) *Error {
 	return Errorf(Conflict, "objection.unanswered", "还有 %d 条异议没有答复。请先在办件的「异议」里逐条答复。", n)
 }
 
-func (o Objections) mayRaise(c Command) *Error {
+func (o Objections) checkRaise(c Command) *Error {
 	switch {
 	case o.Notice == "" || c.Notice == nil || c.Notice.Notice != o.Notice || !c.At.Before(o.Until):
 		return ObjectionsClosed()
@@ -74,26 +74,26 @@ func (o Objections) mayRaise(c Command) *Error {
 	return nil
 }
 
-func (o Objections) mayReply(c Command) *Error {
+func (o Objections) checkReply(c Command) *Error {
 	if len(c.Objections) == 0 || slices.ContainsFunc(c.Objections, func(no int) bool { return !slices.Contains(o.Unanswered, no) }) {
 		return Errorf(Conflict, "objection.answered", "所选的异议已经答复过，或者不存在。请刷新再看。")
 	}
 	return nil
 }
 
-func objectedText(e Event, p Objected) string {
+func describeObjection(e Event, p Objected) string {
 	if e.Actor.Role == Resident {
 		return fmt.Sprintf("有人在网上对公示提出异议（第 %d 条）。", p.No)
 	}
-	return fmt.Sprintf("%s登记了对公示的异议（第 %d 条）。", by(e), p.No)
+	return fmt.Sprintf("%s登记了对公示的异议（第 %d 条）。", actorPrefix(e), p.No)
 }
 
-func repliedText(e Event, p Replied) string {
+func describeReply(e Event, p Replied) string {
 	var nos []string
 	for _, no := range p.Nos {
 		nos = append(nos, strconv.Itoa(no))
 	}
-	return by(e) + "答复第 " + strings.Join(nos, "、") + " 条异议：" + p.Result() + "。"
+	return actorPrefix(e) + "答复第 " + strings.Join(nos, "、") + " 条异议：" + p.Result() + "。"
 }
 
 // Result returns in Chinese whether the objections were upheld.

@@ -16,7 +16,7 @@ type Overdue struct {
 }
 
 // remark returns the event log's remark on the earlier delay; empty if o is nil.
-func (o *Overdue) text() string {
+func (o *Overdue) remark() string {
 	switch {
 	case o == nil:
 		return ""
@@ -32,10 +32,10 @@ type Delay struct {
 	Left *calendar.Left // of the stage
 }
 
-func (d *Delay) say(w words) words {
+func (d *Delay) describe(w sentenceBuilder) sentenceBuilder {
 	w = w.plain("；本环节已超期")
 	if d.Left != nil && d.Left.Overdue > 0 {
-		w = w.plain(" " + amount(d.Left.Overdue, d.Left.Unit))
+		w = w.plain(" " + formatPeriod(d.Left.Overdue, d.Left.Unit))
 	}
 	if d.By == nil {
 		return w.plain("，超期发生在接手以前")
@@ -43,13 +43,13 @@ func (d *Delay) say(w words) words {
 	return w.plain("，超期时在 ").strong(d.By.Title()).plain(" 手上")
 }
 
-func (p Pending) unmanned(w words) words {
+func (p Pending) describeUnmanned(w sentenceBuilder) sentenceBuilder {
 	w = w.plain(p.Title + "无人可办：")
 	role := "「" + p.Holder.PostTitle() + "」"
 	switch {
 	case p.Recused:
 		return w.strong(p.Holder.Post()).plain(" 应当回避，上级也没有人能接办，请系统管理员为这个岗位另任一人，或由运行监控改派")
-	case p.Holder.Missing():
+	case p.Holder.IsMissing():
 		return w.plain("还没有任何单位设有").strong(role).plain("岗位，请系统管理员任命，任命后待办自动送达每个任职的单位")
 	case p.Holder.Role == Service:
 		return w.strong(p.Holder.Title()).plain(" 已停用或者没有答复的权限，请跟进的岗位代为登记")

@@ -26,11 +26,11 @@ func OwnRole(level Level, title string, taken []Role) Role {
 
 // Own reports whether the role is that of a post which a district has defined.
 func (r Role) Own() bool {
-	_, _, own := r.parseOwn()
+	_, _, own := r.parseCustom()
 	return own
 }
 
-func (r Role) parseOwn() (level Level, title string, own bool) {
+func (r Role) parseCustom() (level Level, title string, own bool) {
 	rest, own := strings.CutPrefix(string(r), string(AnyOwnRole))
 	if !own {
 		return "", "", false

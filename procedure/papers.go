@@ -20,7 +20,7 @@ func (p Procedure) Papers(form json.RawMessage) (papers []Paper) {
 		return nil
 	}
 	for _, field := range slices.Sorted(maps.Keys(fields)) {
-		if p.table(field) != nil {
+		if p.findTable(field) != nil {
 			var rows []json.RawMessage
 			_ = json.Unmarshal(fields[field], &rows) // only the server writes a table
 			for _, row := range rows {

@@ -45,10 +45,10 @@ func (p Procedure) ExcludesApplicant(s Stage, filedAs Role) bool {
 		return false
 	}
 	director := filedAs == CommunityDirector || filedAs == ""
-	if director && s.Seat.Role == PartySecretary && (s.Advises || p.Opens(PartySecretary)) {
+	if director && s.Seat.Role == PartySecretary && (s.Advises || p.CanBeOpenedFor(PartySecretary)) {
 		return s.Judges
 	}
-	own := p.Opens(s.Seat.Role) && (filedAs == "" || filedAs == Service || s.Seat.Role.Level() == filedAs.Level()) // the oldest rows do not name the post
+	own := p.CanBeOpenedFor(s.Seat.Role) && (filedAs == "" || filedAs == Service || s.Seat.Role.Level() == filedAs.Level()) // the oldest rows do not name the post
 	return s.Judges || !own || s.Screens && filedAs != "" && filedAs != s.Seat.Role
 }
 
@@ -73,8 +73,8 @@ func NewRecusal(filer Actor, judges bool, kinds []PartyKind, parties []Party) Re
 	return r
 }
 
-// Empty reports whether nobody is excluded.
-func (r Recusal) Empty() bool { return r.Applicant == nil && len(r.Parties) == 0 }
+// IsEmpty reports whether nobody is excluded.
+func (r Recusal) IsEmpty() bool { return r.Applicant == nil && len(r.Parties) == 0 }
 
 // Reason returns why a person may not act on a task whose post is in postUnit, or "" if they may. The applicant's colleagues may act
 // where the post is in their own unit, as when a head approves what a clerk has filed.

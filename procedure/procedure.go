@@ -169,8 +169,8 @@ type Origin struct {
 	Public     bool   `json:"-"` // residents file it too
 }
 
-// Offered reports whether a district can file the procedure.
-func (p Procedure) Offered(district string) bool {
+// IsOfferedIn reports whether a district can file the procedure.
+func (p Procedure) IsOfferedIn(district string) bool {
 	return !p.Retired && (p.District == "" || p.District == district)
 }
 
@@ -186,13 +186,13 @@ type Bears struct {
 	Answer Answer `json:"answer"`
 }
 
-// Starts reports whether a post of the role may start the procedure.
-func (p Procedure) Starts(r Role) bool {
+// CanBeStartedBy reports whether a post of the role may start the procedure.
+func (p Procedure) CanBeStartedBy(r Role) bool {
 	return !p.Child && (r == p.Initiator || slices.Contains(p.Also, r))
 }
 
-// Opens reports whether another case may open the procedure in the name of a post.
-func (p Procedure) Opens(r Role) bool {
+// CanBeOpenedFor reports whether another case may open the procedure in the name of a post.
+func (p Procedure) CanBeOpenedFor(r Role) bool {
 	return r == p.Initiator || slices.Contains(p.Also, r) || slices.Contains(p.Within, r)
 }
 

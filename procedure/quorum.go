@@ -45,4 +45,4 @@ func ListUnits(codes ...string) UnitList { return UnitList(strings.Join(codes, "
 func (l UnitList) Codes() []string { return strings.Fields(string(l)) }
 
 // CanGrow reports whether a later appointment can add holders to the seat.
-func (s Seat) Growing() bool { return s.Where == AtDistrict || s.Everyone }
+func (s Seat) CanGrow() bool { return s.Where == AtDistrict || s.Everyone }

@@ -24,7 +24,7 @@ func TestOwnRole(t *testing.T) {
 	second := OwnRole(Street, "出纳-1.组", []Role{first})
 	require.NotEqual(t, first, second)
 	for _, r := range []Role{first, second} {
-		require.Equal(t, []any{"出纳-1.组", Street, true}, []any{r.Title(), r.Level(), r.ByNameOnly()})
+		require.Equal(t, []any{"出纳-1.组", Street, true}, []any{r.Title(), r.Level(), r.ReadsOwnCasesOnly()})
 	}
 	for _, r := range []Role{OwnersCommittee, AnyOwnRole, "own.city.出纳", "own.street."} {
 		require.False(t, r.Own(), r)

@@ -47,7 +47,7 @@ const (
 )
 
 // newQuoteReplacer returns a replacer that puts the pack's values in the place of the defaults in its Quotes.
-func requoter(pack rules.Pack) (*strings.Replacer, error) {
+func newQuoteReplacer(pack rules.Pack) (*strings.Replacer, error) {
 	defaults, err := rules.Load(pack.ID)
 	var pairs []string
 	for _, q := range Quotes(pack.ID) {

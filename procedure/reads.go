@@ -70,8 +70,8 @@ type List struct {
 	Items   []ListItem
 }
 
-// On returns the items valid on a day, in the form that rules.Match takes.
-func (l List) On(day calendar.Date) []rules.Item {
+// ItemsOn returns the items valid on a day, in the form that rules.Match takes.
+func (l List) ItemsOn(day calendar.Date) []rules.Item {
 	items := make([]rules.Item, 0, len(l.Items))
 	for _, item := range l.Items {
 		if item.ValidUntil != "" && item.ValidUntil < day.String() {

@@ -38,12 +38,12 @@ func TestAReceiptSaysWhatIsSo(t *testing.T) {
 				t.Errorf("%s: blocked by %s", c.matter, finding.Message)
 			}
 		}
-		text := refusal.Receipt(f.Settled(c.items, today), c.items, "槐荫社区", "区商务局", today)
+		text := refusal.Receipt(f.Normalized(c.items, today), c.items, "槐荫社区", "区商务局", today)
 		if !strings.Contains(text, c.says) || strings.Contains(text, "可以申请社区工作准入") != c.admits || !strings.Contains(text, "2026年9月7日") {
 			t.Errorf("%s (%s): %s", c.matter, c.reason, text)
 		}
 	}
-	if found := refusal.Found(list, "疫苗接种通知"); found != "" {
+	if found := refusal.SuggestReason(list, "疫苗接种通知"); found != "" {
 		t.Errorf("work that communities do is refused for %q without a person's word", found)
 	}
 	unlisted := refusal.Check(refusal.Form{Matter: "x", Department: "XW-SWJ", Reason: refusal.Negative}, today, []string{"XW-SWJ"}, nil)
@@ -98,7 +98,7 @@ func TestChangesGetTheirKeywords(t *testing.T) {
 		{Op: "add", Item: procedure.ListItem{Title: "下载率指标", Kind: "negative"}},
 		{Op: "change", Item: procedure.ListItem{No: "20", Title: "重复报表", Kind: "negative", Part: "拒绝"}},
 		{Op: "add", Item: procedure.ListItem{Title: "拆违", Kind: "negative", Keywords: []string{"强拆"}}},
-	}}.Worded(list)
+	}}.WithKeywords(list)
 	for i, want := range []string{"下载率", "填报系统", "强拆"} {
 		if got := strings.Join(f.Changes[i].Item.Keywords, "、"); got != want {
 			t.Errorf("change %d: %s, want %s", i, got, want)

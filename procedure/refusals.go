@@ -12,8 +12,8 @@ func AnsweredBefore(user, name, label string, listener Actor) *Error {
 	return Errorf(Conflict, "task.closed", "两位同事同时处理了这件待办，%s已先一步「%s」。", cmp.Or(name, "同事"), label)
 }
 
-// TaskShut is the refusal for a task that was closed without an answer.
-func TaskShut(why string) *Error {
+// TaskClosedUnanswered is the refusal for a task that was closed without an answer.
+func TaskClosedUnanswered(why string) *Error {
 	return Errorf(Conflict, "task.closed", "这件待办已关闭：%s。", why)
 }
 
@@ -22,9 +22,9 @@ func CaseOver() *Error {
 	return Errorf(Conflict, "case.closed", "办件已结束，不能再操作。")
 }
 
-// CaseStill is the refusal for a suspended case. by names who suspended it; the workflow knows only that it was an
+// CaseIsSuspended is the refusal for a suspended case. by names who suspended it; the workflow knows only that it was an
 // operator.
-func CaseStill(by string) *Error {
+func CaseIsSuspended(by string) *Error {
 	return Errorf(Conflict, "case.suspended", "办件已由%s挂起，解除后才能办理。", cmp.Or(by, Operator.Title()+"人员"))
 }
 
@@ -60,6 +60,6 @@ func NoTask() *Error {
 	return Errorf(NotFound, "task.not_found", "没有这项待办，或您无权查看。")
 }
 
-func noAction(a Action) *Error {
+func errUnknownAction(a Action) *Error {
 	return Errorf(Invalid, "action.unknown", "没有这个操作：%s。", a)
 }

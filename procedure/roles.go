@@ -55,29 +55,31 @@ var roleTitles = map[Role]string{
 	Assistant: "代拟", UnitReader: "本单位查阅", DistrictReader: "全区查阅", Member: "工作人员", PurchaseAgent: "采购代理",
 }
 
-// Separated returns the posts of which nobody may hold two (三员分立): system administrator, security officer and auditor. 运行监控 is the security
+// SeparatedRoles returns the posts of which nobody may hold two (三员分立): system administrator, security officer and auditor. 运行监控 is the security
 // officer: it monitors everything and must approve before somebody gets one of these posts, but grants none itself.
-func Separated() []Role { return []Role{Admin, Operator, Auditor} }
+func SeparatedRoles() []Role { return []Role{Admin, Operator, Auditor} }
 
 // Title returns the role's Chinese name.
 func (r Role) Title() string {
 	if t, ok := roleTitles[r]; ok {
 		return t
 	}
-	if _, title, own := r.parseOwn(); own {
+	if _, title, own := r.parseCustom(); own {
 		return title
 	}
 	return string(r)
 }
 
 // GrantableRoles returns the roles that an administrator can grant: Roles, and those that prepare, read or act for a buyer.
-func Duties() []Role { return append(Roles(), Assistant, UnitReader, DistrictReader, PurchaseAgent) }
+func GrantableRoles() []Role {
+	return append(Roles(), Assistant, UnitReader, DistrictReader, PurchaseAgent)
+}
 
-// ByNameOnly reports whether a role reads only the cases in which the person or the post has a part.
-func (r Role) ByNameOnly() bool { return r == Member || r == PurchaseAgent || r.Own() }
+// ReadsOwnCasesOnly reports whether a role reads only the cases in which the person or the post has a part.
+func (r Role) ReadsOwnCasesOnly() bool { return r == Member || r == PurchaseAgent || r.Own() }
 
-// ReadOnly reports whether a role reads cases and never acts on them.
-func (r Role) ReadOnly() bool { return r == UnitReader || r == DistrictReader }
+// IsReadOnly reports whether a role reads cases and never acts on them.
+func (r Role) IsReadOnly() bool { return r == UnitReader || r == DistrictReader }
 
 // Roles lists the roles to which a stage, a task or a policy can be assigned.
 func Roles() []Role {
@@ -94,14 +96,14 @@ func (r Role) Level() Level {
 	case StreetOffice, StreetHead, StreetCounsel, PurchaseReview, StreetParty, PurchaseAgent:
 		return Street
 	}
-	if level, _, own := r.parseOwn(); own {
+	if level, _, own := r.parseCustom(); own {
 		return level
 	}
 	return Department
 }
 
-// OfDistrict reports whether a role belongs to a district's departments, not to a street, a community or any unit.
-func (r Role) OfDistrict() bool {
+// IsDistrictRole reports whether a role belongs to a district's departments, not to a street, a community or any unit.
+func (r Role) IsDistrictRole() bool {
 	return r.Level() == Department && r != Assistant && r != UnitReader && r != Member && !r.Own()
 }
 

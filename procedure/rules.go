@@ -33,16 +33,16 @@ func (f Filing) Load(id string) (rules.Pack, error) {
 	return pack.WithValues(f.Figures).WithSources(f.Sources), nil
 }
 
-// Over returns the rules that take the case's own pack from the filing, and every other pack from others.
-func (f Filing) Over(others Rules) Rules { return pinnedOver{f, others} }
+// WithFallback returns the rules that take the case's own pack from the filing, and every other pack from others.
+func (f Filing) WithFallback(others Rules) Rules { return fallbackRules{f, others} }
 
-type pinnedOver struct {
+type fallbackRules struct {
 	filing Filing
 	others Rules
 }
 
 // Load implements Rules.
-func (p pinnedOver) Load(id string) (rules.Pack, error) {
+func (p fallbackRules) Load(id string) (rules.Pack, error) {
 	if p.filing.Pack == id {
 		return p.filing.Load(id)
 	}
@@ -67,8 +67,8 @@ func DefaultBasis(key, text string) Basis {
 	return Basis{Text: rules.PlatformDefault + "：" + text, Tag: string(rules.Default), Figure: key}
 }
 
-// Of returns b as the basis of a figure.
-func (b Basis) Of(figure string) Basis {
+// WithFigure returns b as the basis of a figure.
+func (b Basis) WithFigure(figure string) Basis {
 	b.Figure = figure
 	return b
 }
@@ -110,7 +110,7 @@ func (p Procedure) Under(r Rules) (Procedure, error) {
 	if len(pack.Local) == 0 {
 		return p, nil
 	}
-	requote, err := requoter(pack)
+	requote, err := newQuoteReplacer(pack)
 	if err != nil {
 		return p, err
 	}

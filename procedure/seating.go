@@ -39,8 +39,8 @@ func NoPost(district string, r Role) Holder {
 	return Holder{Unit: district, UnitName: noPost, Role: r, RoleName: r.Title()}
 }
 
-// Missing reports whether the holder is the placeholder from NoPost.
-func (h Holder) Missing() bool { return h.UnitName == noPost && h.User == "" }
+// IsMissing reports whether the holder is the placeholder from NoPost.
+func (h Holder) IsMissing() bool { return h.UnitName == noPost && h.User == "" }
 
 // Post returns the holder's unit and post, «槐荫社区的社区主任», or the person's name.
 func (h Holder) Post() string {
@@ -93,7 +93,7 @@ func (s Seating) Assign(ctx context.Context, holders, taken []Holder) ([]Assignm
 		if why == "" {
 			continue
 		}
-		to, err := s.Substitute(ctx, h, taken)
+		to, err := s.FindSubstitute(ctx, h, taken)
 		if err != nil {
 			return nil, err
 		}
@@ -107,7 +107,7 @@ func (s Seating) Assign(ctx context.Context, holders, taken []Holder) ([]Assignm
 
 // FindSubstitute returns the nearest higher post in which a user can act, or nil. It begins with the stage's own superior. In a
 // co-signed stage it skips the posts in taken, so that no post signs twice.
-func (s Seating) Substitute(ctx context.Context, post Holder, taken []Holder) (*Holder, error) {
+func (s Seating) FindSubstitute(ctx context.Context, post Holder, taken []Holder) (*Holder, error) {
 	above := []Seat{s.Above}
 	switch post.Role.Level() {
 	case Community:
@@ -125,7 +125,7 @@ func (s Seating) Substitute(ctx context.Context, post Holder, taken []Holder) (*
 			return nil, fmt.Errorf("holders of %s: %w", seat.Role, err)
 		}
 		for _, h := range holders {
-			if s.Sign.Cosigned() && slices.ContainsFunc(taken, h.Same) {
+			if s.Sign.IsCosigned() && slices.ContainsFunc(taken, h.IsSame) {
 				continue
 			}
 			unit := h.Unit
@@ -141,8 +141,10 @@ func (s Seating) Substitute(ctx context.Context, post Holder, taken []Holder) (*
 	return nil, nil
 }
 
-// Same reports whether two holders are the same post or person, whatever they are called.
-func (h Holder) Same(o Holder) bool { return h.Unit == o.Unit && h.Role == o.Role && h.User == o.User }
+// IsSame reports whether two holders are the same post or person, whatever they are called.
+func (h Holder) IsSame(o Holder) bool {
+	return h.Unit == o.Unit && h.Role == o.Role && h.User == o.User
+}
 
-// Cosigned reports whether each seat is signed by a different person.
-func (s Sign) Cosigned() bool { return s == All || s == InTurn || s == ByQuorum }
+// IsCosigned reports whether each seat is signed by a different person.
+func (s Sign) IsCosigned() bool { return s == All || s == InTurn || s == ByQuorum }

@@ -62,12 +62,12 @@ type Suspension struct {
 	Why   string    `json:"why"`
 }
 
-func (s *Suspension) say(now time.Time) Sentence {
-	w := words{}.plain("已挂起：").strong(s.By).plain(" 自" + dayOf(s.Since, now) + "起暂停办理，解除以后才能办理")
+func (s *Suspension) describe(now time.Time) Sentence {
+	w := sentenceBuilder{}.plain("已挂起：").strong(s.By).plain(" 自" + formatDay(s.Since, now) + "起暂停办理，解除以后才能办理")
 	if s.Why != "" {
 		w = w.plain("。理由：" + strings.TrimSuffix(s.Why, "。"))
 	}
-	return w.plain("。").done(TonePaused)
+	return w.plain("。").build(TonePaused)
 }
 
 // Pending is one open task.
@@ -108,35 +108,35 @@ type Standing struct {
 func (s Situation) Say() Sentence {
 	switch {
 	case !s.State.Open():
-		return s.ended()
+		return s.describeEnded()
 	case s.Still != nil:
-		return s.Still.say(s.Now)
+		return s.Still.describe(s.Now)
 	case s.AtOnce:
-		return s.inForce()
+		return s.describeInForce()
 	case s.Pause != nil:
-		return s.Pause.say(s.Now)
+		return s.Pause.describe(s.Now)
 	case len(s.Open) > 0:
-		return s.open()
+		return s.describeOpenTasks()
 	case len(s.Waits) > 0:
-		return words{}.plain("现在等 ").wait(s.Waits[0], s.Now).plain("。").done(ToneNormal)
+		return sentenceBuilder{}.plain("现在等 ").addWait(s.Waits[0], s.Now).plain("。").build(ToneNormal)
 	}
-	return words{}.plain("正在流转，暂无待办。").done(ToneNormal)
+	return sentenceBuilder{}.plain("正在流转，暂无待办。").build(ToneNormal)
 }
 
 // Say describes who must act on one task, and by when.
 func (p Pending) Say(now time.Time) Sentence {
 	if p.Optional && p.Still == nil {
-		return words{}.strong(p.Holder.Title()).plain(" 需要时可以办理「" + p.Title + "」，不办不影响办件。").done(ToneNormal)
+		return sentenceBuilder{}.strong(p.Holder.Title()).plain(" 需要时可以办理「" + p.Title + "」，不办不影响办件。").build(ToneNormal)
 	}
 	said := Situation{Now: now, State: Running, Open: []Pending{p}, Pause: p.Pause, Still: p.Still}.Say()
-	if said.Tone == ToneRed && !p.Unmanned && !p.late() { // the stage is late, but not this holder
+	if said.Tone == ToneRed && !p.Unmanned && !p.isLate() { // the stage is late, but not this holder
 		said.Tone = ToneYellow
 	}
 	return said
 }
 
 // isLate reports whether the holder is late. A blocked task is late only if it already has a red card.
-func (p Pending) late() bool {
+func (p Pending) isLate() bool {
 	return p.Card == CardRed || p.Left != nil && p.Left.Late && !p.Blocked
 }
 
@@ -164,19 +164,19 @@ func (p Procedure) StateName(s CaseState) string {
 	return p.Ending(s)
 }
 
-func (s Situation) ended() Sentence {
-	w := words{}.strong(cmp.Or(s.Ending, endings[s.State]))
+func (s Situation) describeEnded() Sentence {
+	w := sentenceBuilder{}.strong(cmp.Or(s.Ending, endings[s.State]))
 	if s.Closed != nil {
-		w = w.plain("，" + dayOf(*s.Closed, s.Now))
+		w = w.plain("，" + formatDay(*s.Closed, s.Now))
 	}
 	if result := strings.TrimSuffix(s.Result, "。"); result != "" && result != w[0].Text {
 		w = w.plain("：" + result)
 	}
-	return w.plain("。").done(ToneDone)
+	return w.plain("。").build(ToneDone)
 }
 
-func (p *Standing) say(now time.Time) Sentence {
-	w := words{}.plain("已暂停计时：")
+func (p *Standing) describe(now time.Time) Sentence {
+	w := sentenceBuilder{}.plain("已暂停计时：")
 	switch {
 	case p.Who != "" && slices.ContainsFunc(PauseGrounds(), func(g string) bool { return GroundTitle(g) == p.For }): // Who paused it
 		w = w.plain("等" + p.For + "的结果，由 ").strong(p.Who).plain(" 登记")
@@ -187,22 +187,22 @@ func (p *Standing) say(now time.Time) Sentence {
 	default:
 		w = w.plain(p.For)
 	}
-	w = w.plain("，自" + dayOf(p.Since, now) + "起不计入期限")
+	w = w.plain("，自" + formatDay(p.Since, now) + "起不计入期限")
 	if p.Left.N > 0 {
-		w = w.plain("，恢复后还剩 " + amount(p.Left.N, p.Left.Unit))
+		w = w.plain("，恢复后还剩 " + formatPeriod(p.Left.N, p.Left.Unit))
 	}
-	return w.plain("。" + basis(Basis{Text: p.Basis})).done(TonePaused)
+	return w.plain("。" + citeBasis(Basis{Text: p.Basis})).build(TonePaused)
 }
 
-func (s Situation) inForce() Sentence {
-	w := words{}.strong("已生效")
+func (s Situation) describeInForce() Sentence {
+	w := sentenceBuilder{}.strong("已生效")
 	if len(s.Open) > 0 {
-		w = w.plain("；尚未确认收到回执：").holders(s.Open)
+		w = w.plain("；尚未确认收到回执：").addHolders(s.Open)
 	}
-	return w.plain("。").done(ToneDone)
+	return w.plain("。").build(ToneDone)
 }
 
-func (s Situation) open() Sentence {
+func (s Situation) describeOpenTasks() Sentence {
 	first := s.Open[0]
 	// Prefer a task that is not blocked by a signer or a helper.
 	if i := slices.IndexFunc(s.Open, func(p Pending) bool { return !p.Blocked }); i > 0 {
@@ -216,32 +216,32 @@ func (s Situation) open() Sentence {
 			rest = append(rest, p)
 		}
 	}
-	var w words
+	var w sentenceBuilder
 	tone := ToneNormal
 	switch {
 	case first.Unmanned:
-		w, tone = first.unmanned(w), ToneRed
-	case first.late():
-		w, tone = s.late(first, same), ToneRed
+		w, tone = first.describeUnmanned(w), ToneRed
+	case first.isLate():
+		w, tone = s.describeLate(first, same), ToneRed
 	default:
 		if first.Card == CardYellow {
 			w, tone = w.plain("已黄牌："), ToneYellow
 		}
-		w = s.due(w.plain("现在等 "), first, same)
+		w = s.describeDue(w.plain("现在等 "), first, same)
 	}
-	if d := first.Delay; d != nil && !(first.late() && d.By != nil && *d.By == first.Holder) {
-		w, tone = d.say(w), ToneRed
+	if d := first.Delay; d != nil && !(first.isLate() && d.By != nil && *d.By == first.Holder) {
+		w, tone = d.describe(w), ToneRed
 	}
-	w = w.plain(besides(first, rest))
+	w = w.plain(describeOtherTasks(first, rest))
 	if i := slices.IndexFunc(s.Waits, Waiting.namesParty); i >= 0 {
-		w = w.plain("；同时等 ").wait(s.Waits[i], s.Now)
+		w = w.plain("；同时等 ").addWait(s.Waits[i], s.Now)
 	}
-	return w.plain("。").done(tone)
+	return w.plain("。").build(tone)
 }
 
 // describeOtherTasks counts the open tasks that the sentence has not named. If they are one other stage's, one for each unit, it
 // names that stage.
-func besides(first Pending, rest []Pending) string {
+func describeOtherTasks(first Pending, rest []Pending) string {
 	units := map[string]bool{}
 	for _, p := range rest {
 		if p.Stage == rest[0].Stage && p.Stage != first.Stage {
@@ -257,38 +257,38 @@ func besides(first Pending, rest []Pending) string {
 	return fmt.Sprintf("；另有 %d 项待办", len(rest))
 }
 
-func (s Situation) late(first Pending, all []Pending) words {
-	w := words{}.plain("已超期：")
+func (s Situation) describeLate(first Pending, all []Pending) sentenceBuilder {
+	w := sentenceBuilder{}.plain("已超期：")
 	if first.Card == CardRed {
-		w = words{}.plain("已红牌：")
+		w = sentenceBuilder{}.plain("已红牌：")
 	}
-	w = w.holders(all).plain(" 还没有办理「" + first.Title + "」")
+	w = w.addHolders(all).plain(" 还没有办理「" + first.Title + "」")
 	if l := first.Left; l != nil && l.Overdue > 0 {
-		w = w.plain("，超期 " + amount(l.Overdue, l.Unit))
+		w = w.plain("，超期 " + formatPeriod(l.Overdue, l.Unit))
 	}
 	if first.Escalated == "" {
 		return w
 	}
 	w = w.plain("，已上报 ").strong(first.Escalated)
 	if first.EscalatedAt != nil {
-		w = w.plain("，上报时间 " + dayOf(*first.EscalatedAt, s.Now) + first.EscalatedAt.In(calendar.Zone).Format("15:04"))
+		w = w.plain("，上报时间 " + formatDay(*first.EscalatedAt, s.Now) + first.EscalatedAt.In(calendar.Zone).Format("15:04"))
 	}
 	return w
 }
 
-func (s Situation) due(w words, first Pending, all []Pending) words {
-	w = w.holders(all).plain(" " + first.Does)
+func (s Situation) describeDue(w sentenceBuilder, first Pending, all []Pending) sentenceBuilder {
+	w = w.addHolders(all).plain(" " + first.Does)
 	if first.Blocked {
 		return w.plain("，须等加签或者受委派的人先办")
 	}
 	if first.Due == nil || first.Left == nil {
-		return w.expected(first.Expected, s.Now)
+		return w.addExpectedDay(first.Expected, s.Now)
 	}
 	// The due moment is the end of a day: 24:00 is 00:00 of the next.
 	last := first.Due.Add(-time.Nanosecond)
-	day := dayOf(last, s.Now)
+	day := formatDay(last, s.Now)
 	if first.Left.Unit == calendar.Hour {
-		day = dayOf(*first.Due, s.Now) + first.Due.In(calendar.Zone).Format(" 15:04")
+		day = formatDay(*first.Due, s.Now) + first.Due.In(calendar.Zone).Format(" 15:04")
 	}
 	if first.Left.N == 0 {
 		return w.plain("，").strong("今天").plain(" 到期")
@@ -297,24 +297,24 @@ func (s Situation) due(w words, first Pending, all []Pending) words {
 	if first.Left.Provisional {
 		w = w.plain("暂定 ")
 	}
-	return w.strong(day).plain(" 前，还剩 ").strong(amount(first.Left.N, first.Left.Unit))
+	return w.strong(day).plain(" 前，还剩 ").strong(formatPeriod(first.Left.N, first.Left.Unit))
 }
 
 // namesParty reports whether the wait is for somebody, and not for time alone.
 func (x Waiting) namesParty() bool { return x.Court != "" && x.Court != Time }
 
-func (w words) wait(x Waiting, now time.Time) words {
+func (w sentenceBuilder) addWait(x Waiting, now time.Time) sentenceBuilder {
 	if x.namesParty() {
 		w = w.strong(x.Court).plain(" " + WaitSubject(x.For))
 	} else {
-		w = w.strong(awaited(x.For))
+		w = w.strong(waitLabel(x.For))
 	}
 	switch {
 	case x.Until == nil:
 	case x.Begins:
-		w = w.plain("，").strong(dayOf(*x.Until, now)).plain(" 起")
+		w = w.plain("，").strong(formatDay(*x.Until, now)).plain(" 起")
 	default:
-		w = w.plain("，至 ").strong(dayOf(x.Until.Add(-time.Nanosecond), now))
+		w = w.plain("，至 ").strong(formatDay(x.Until.Add(-time.Nanosecond), now))
 	}
 	return w
 }
@@ -331,7 +331,7 @@ func WaitSubject(what string) string {
 }
 
 // waitLabel returns the display text of what a wait is for. It turns a notice's title with 届满 into 「title」期满.
-func awaited(what string) string {
+func waitLabel(what string) string {
 	what = WaitSubject(what)
 	if title, ends := strings.CutSuffix(what, "届满"); ends && title != "" && !strings.HasSuffix(title, "期") {
 		return "「" + title + "」期满"
@@ -339,12 +339,14 @@ func awaited(what string) string {
 	return what
 }
 
-type words []Phrase
+type sentenceBuilder []Phrase
 
-func (w words) plain(text string) words  { return append(w, Phrase{Text: text}) }
-func (w words) strong(text string) words { return append(w, Phrase{Text: text, Strong: true}) }
+func (w sentenceBuilder) plain(text string) sentenceBuilder { return append(w, Phrase{Text: text}) }
+func (w sentenceBuilder) strong(text string) sentenceBuilder {
+	return append(w, Phrase{Text: text, Strong: true})
+}
 
-func (w words) expected(day calendar.Date, now time.Time) words {
+func (w sentenceBuilder) addExpectedDay(day calendar.Date, now time.Time) sentenceBuilder {
 	switch {
 	case day.IsZero():
 		return w.plain("（未设期限）")
@@ -355,7 +357,7 @@ func (w words) expected(day calendar.Date, now time.Time) words {
 }
 
 // addHolders names the first two holders, and counts all if there are more.
-func (w words) holders(all []Pending) words {
+func (w sentenceBuilder) addHolders(all []Pending) sentenceBuilder {
 	const named = 2
 	for i, p := range all {
 		switch {
@@ -373,7 +375,7 @@ func (w words) holders(all []Pending) words {
 	return w
 }
 
-func (w words) done(tone Tone) Sentence {
+func (w sentenceBuilder) build(tone Tone) Sentence {
 	var text strings.Builder
 	var parts []Phrase
 	for _, p := range w {
@@ -387,7 +389,7 @@ func (w words) done(tone Tone) Sentence {
 	return Sentence{Text: text.String(), Parts: parts, Tone: tone}
 }
 
-func amount(n int, u calendar.Unit) string { return calendar.Period{N: n, Unit: u}.String() }
+func formatPeriod(n int, u calendar.Unit) string { return calendar.Period{N: n, Unit: u}.String() }
 
 // formatDay returns the day of t with its weekday, and with its year if that is not the current one.
-func dayOf(t, now time.Time) string { return calendar.DateOf(t).Seen(now) }
+func formatDay(t, now time.Time) string { return calendar.DateOf(t).Seen(now) }

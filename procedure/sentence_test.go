@@ -103,9 +103,9 @@ func TestSituationSay(t *testing.T) {
 			Waits: []Waiting{{For: "服务开始", Court: "时间"}, {For: "提交最后报价", Court: "供应商"}}},
 			"现在等 **梧桐里街道办事处** 填报意见，**今天** 到期；同时等 **供应商** 提交最后报价。", ToneNormal},
 		{"no deadline", Situation{State: Running, Open: []Pending{{Holder: street, Does: "确认", Expected: calendar.DateOf(now)}}},
-			"现在等 **" + street.Title() + "** 确认，预计 **" + dayOf(now, now) + "** 前。", ToneNormal},
+			"现在等 **" + street.Title() + "** 确认，预计 **" + formatDay(now, now) + "** 前。", ToneNormal},
 		{"past the expected day", Situation{State: Running, Open: []Pending{{Holder: street, Does: "确认", Expected: calendar.DateOf(now).AddDays(-1)}}},
-			"现在等 **" + street.Title() + "** 确认，原预计 **" + dayOf(now.AddDate(0, 0, -1), now) + "** 前，至今未办。", ToneNormal},
+			"现在等 **" + street.Title() + "** 确认，原预计 **" + formatDay(now.AddDate(0, 0, -1), now) + "** 前，至今未办。", ToneNormal},
 		{"done", Situation{State: Completed, Closed: &closed, Result: "到期退出。"},
 			"**已办结**，12月21日（周一）：到期退出。", ToneDone},
 	} {
@@ -138,7 +138,7 @@ func TestTheOtherTasksOfOneStageAreNamedByIt(t *testing.T) {
 		return Pending{Stage: stage, Title: stage, Holder: Holder{Unit: unit}}
 	}
 	first := at("听取街道意见", "01")
-	require.Equal(t, "；「听取社区意见」还在等 2 家", besides(first, []Pending{at("听取社区意见", "0101"), at("听取社区意见", "0102")}))
-	require.Equal(t, "；另有 2 项待办", besides(first, []Pending{at("听取社区意见", "0101"), at("会审", "CZ")}))
-	require.Equal(t, "；另有 2 项待办", besides(first, []Pending{at("听取街道意见", "02"), at("听取街道意见", "03")}))
+	require.Equal(t, "；「听取社区意见」还在等 2 家", describeOtherTasks(first, []Pending{at("听取社区意见", "0101"), at("听取社区意见", "0102")}))
+	require.Equal(t, "；另有 2 项待办", describeOtherTasks(first, []Pending{at("听取社区意见", "0101"), at("会审", "CZ")}))
+	require.Equal(t, "；另有 2 项待办", describeOtherTasks(first, []Pending{at("听取街道意见", "02"), at("听取街道意见", "03")}))
 }

@@ -28,8 +28,8 @@ func ServiceSeat(code string) Seat {
 	return Seat{Role: Service, Where: AtDistrict, User: ServiceUser(code)}
 }
 
-// TakesSystems reports whether a service account can be allowed to start the procedure: a definition, or an application of a department's
+// AllowsServiceAccounts reports whether a service account can be allowed to start the procedure: a definition, or an application of a department's
 // clerk. To start an election, a vote or a purchase is a decision of people.
-func (p Procedure) TakesSystems() bool {
+func (p Procedure) AllowsServiceAccounts() bool {
 	return !p.Child && (p.Definition != "" || p.Initiator == DepartmentClerk)
 }

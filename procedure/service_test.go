@@ -16,6 +16,6 @@ func TestTheUnitOfASystemWithdrawsItsCase(t *testing.T) {
 		{User: "other", Unit: "XW-CZ", Role: DepartmentClerk}:     false,
 		{User: ServiceUser("city"), Unit: "XW-TJ", Role: Service}: false,
 	} {
-		require.Equal(t, may, d.mayWithdraw(by) == nil, by.User)
+		require.Equal(t, may, d.checkWithdraw(by) == nil, by.User)
 	}
 }

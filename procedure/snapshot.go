@@ -90,7 +90,7 @@ func (t TaskSnapshot) Answers() []Option {
 }
 
 // IsParallelTo reports whether t runs in parallel to o: neither on o's lane nor on one below it.
-func (t TaskSnapshot) Beside(o TaskSnapshot) bool {
+func (t TaskSnapshot) IsParallelTo(o TaskSnapshot) bool {
 	return t.Lane != "" && o.Lane != "" && t.Lane != o.Lane && !strings.HasPrefix(t.Lane, o.Lane+".")
 }
 
@@ -102,6 +102,6 @@ func (d Snapshot) findTask(task string) *TaskSnapshot {
 	return &d.Tasks[i]
 }
 
-func (d Snapshot) signers(t TaskSnapshot) []TaskSnapshot {
+func (d Snapshot) pendingSigners(t TaskSnapshot) []TaskSnapshot {
 	return slices.DeleteFunc(slices.Clone(d.Tasks), func(o TaskSnapshot) bool { return o.Parent != t.Task || !o.Live })
 }

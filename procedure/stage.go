@@ -210,14 +210,14 @@ type Option struct {
 	Opens *Prefill `json:"opens,omitempty"`
 }
 
-// CallsBack reports whether the answer says what the resident thinks of the result (回访).
-func (o Option) CallsBack() bool { return o.Resident != "" && !o.Applicant }
+// IsCallBack reports whether the answer says what the resident thinks of the result (回访).
+func (o Option) IsCallBack() bool { return o.Resident != "" && !o.Applicant }
 
 // TakesForm reports whether the answer comes with the form, at a stage that writes it.
 func (o Option) TakesForm() bool { return o.Effect == Forward && !o.SkipsForm }
 
-// Leads reports whether the answer moves the case forward and needs no further input.
-func (o Option) Leads() bool {
+// IsPlainForward reports whether the answer moves the case forward and needs no further input.
+func (o Option) IsPlainForward() bool {
 	return o.Effect == Forward && !o.Danger && !o.Opinion && !o.Attachment && o.To == nil && o.Requires == "" && o.Opens == nil
 }
 

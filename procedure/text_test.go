@@ -41,6 +41,6 @@ func FuzzNormalizeText(f *testing.F) {
 
 func TestAStoredTextIsUnchangedWithoutItsMarks(t *testing.T) {
 	t.Parallel()
-	require.True(t, formField{}.same([]byte(`["1\u200b2"]`), []byte(`["12"]`)))
-	require.False(t, formField{}.same([]byte(`["1 2"]`), []byte(`["12"]`)))
+	require.True(t, formField{}.isSameValue([]byte(`["1\u200b2"]`), []byte(`["12"]`)))
+	require.False(t, formField{}.isSameValue([]byte(`["1 2"]`), []byte(`["12"]`)))
 }

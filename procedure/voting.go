@@ -70,7 +70,7 @@ func (s Schedule) From(cal *calendar.Calendar, published time.Time) (Dates, erro
 		return d, nil
 	}
 	if s.Days != (VotingDays{}) {
-		return s.Days.after(notice), nil
+		return s.Days.datesAfter(notice), nil
 	}
 	voting, err := cal.Deadline(notice.Due, calendar.Within(s.Voting), nil)
 	if err != nil {
@@ -81,9 +81,9 @@ func (s Schedule) From(cal *calendar.Calendar, published time.Time) (Dates, erro
 	return d, nil
 }
 
-// after returns the dates of a vote on the chosen days. The notice stays up until voting begins. If the days begin within the notice's
+// datesAfter returns the dates of a vote on the chosen days. The notice stays up until voting begins. If the days begin within the notice's
 // minimum period, because it is published later than planned, both move by the same number of days.
-func (v VotingDays) after(notice calendar.Deadline) Dates {
+func (v VotingDays) datesAfter(notice calendar.Deadline) Dates {
 	endOf := func(anchor time.Time, day calendar.Date) calendar.Deadline {
 		return calendar.Deadline{Anchor: anchor, Day: day, Due: day.End(), CalendarVersion: notice.CalendarVersion}
 	}
@@ -94,8 +94,8 @@ func (v VotingDays) after(notice calendar.Deadline) Dates {
 	return Dates{Notice: notice, Voting: new(endOf(notice.Due, v.Last.AddDays(max(delay, 0))))}
 }
 
-// Extended returns the deadline of a vote extended by some days, counted from its last day as its notice says.
-func Extended(cal *calendar.Calendar, closes time.Time, days int) (calendar.Deadline, error) {
+// ExtendedDeadline returns the deadline of a vote extended by some days, counted from its last day as its notice says.
+func ExtendedDeadline(cal *calendar.Calendar, closes time.Time, days int) (calendar.Deadline, error) {
 	return cal.Deadline(LastMoment(closes), calendar.Within(calendar.Period{N: days, Unit: calendar.Day}), nil)
 }
 

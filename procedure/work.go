@@ -13,8 +13,8 @@ type Work struct {
 	Until       string   `json:"until,omitempty"` // civil day; none for what goes on
 }
 
-// On returns item with the work's content, first day, conditions and communities filled in.
-func (w Work) On(item ListItem) ListItem {
+// ApplyTo returns item with the work's content, first day, conditions and communities filled in.
+func (w Work) ApplyTo(item ListItem) ListItem {
 	item.Part, item.Start, item.Conditions, item.Communities = w.Content, w.From, w.Conditions, w.Communities
 	item.Department = cmp.Or(w.Department, item.Department)
 	return item

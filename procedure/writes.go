@@ -29,23 +29,23 @@ func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, erro
 		return Written{}, Errorf(Invalid, "form.malformed", "申请表格式不对。")
 	}
 	schema := p.schema()
-	a := p.access(schema, stage)
+	a := p.classifyFields(schema, stage)
 	var w Written
-	for _, field := range p.ignored() {
+	for _, field := range p.ignoredFields() {
 		delete(form, field)
 		if was[field] != nil && !slices.Contains(a.later, field) {
 			form[field] = was[field]
 		}
 	}
-	for _, field := range slices.Concat(a.settled, a.later) {
+	for _, field := range slices.Concat(a.readOnly, a.later) {
 		value, given := form[field]
 		later := slices.Contains(a.later, field)
-		if later && content(value) == nil && (p.Definition != "" || p.Stages[p.askedAt(field)].Anew) {
+		if later && decodeContent(value) == nil && (p.Definition != "" || p.Stages[p.firstAskingStage(field)].Anew) {
 			delete(form, field)
 			continue
 		}
-		if given && !schema.Properties[field].same(was[field], value) && !(later && content(value) == nil) {
-			w.Refused = append(w.Refused, p.readOnly(schema, field, later))
+		if given && !schema.Properties[field].isSameValue(was[field], value) && !(later && decodeContent(value) == nil) {
+			w.Refused = append(w.Refused, p.readOnlyFinding(schema, field, later))
 		}
 		delete(form, field)
 		if was[field] != nil {
@@ -53,22 +53,22 @@ func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, erro
 		}
 	}
 	for field, value := range form { // several procedures may share one type of form, each with a part of its fields
-		if _, known := schema.Properties[field]; !known && content(value) != nil && !(formField{}).same(was[field], value) {
+		if _, known := schema.Properties[field]; !known && decodeContent(value) != nil && !(formField{}).isSameValue(was[field], value) {
 			return Written{}, errMalformed
 		} else if !known && p.Definition != "" && was[field] != nil { // an empty field of the version before a migration
 			delete(form, field)
 		}
 	}
 	for _, field := range a.writable {
-		w.Refused = append(w.Refused, p.outOfBounds(schema, field, was[field], form[field])...)
+		w.Refused = append(w.Refused, p.findOutOfBounds(schema, field, was[field], form[field])...)
 	}
 	at, _ := p.Stage(stage)
 	w.Filled = len(at.Asks) > 0 && at.Amends == nil
 	for _, field := range slices.Concat(slices.Collect(maps.Keys(was)), slices.Collect(maps.Keys(form))) {
-		if reflect.DeepEqual(content(was[field]), content(form[field])) {
+		if reflect.DeepEqual(decodeContent(was[field]), decodeContent(form[field])) {
 			continue
 		}
-		fresh := content(was[field]) == nil || at.Anew && slices.Contains(at.Asks, field)
+		fresh := decodeContent(was[field]) == nil || at.Anew && slices.Contains(at.Asks, field)
 		w.Changed, w.Filled = true, w.Filled && fresh
 	}
 	var err error
@@ -76,27 +76,27 @@ func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, erro
 	return w, err
 }
 
-// Screen returns the findings that block any filing: a field that only a later stage fills in, and a value out of bounds.
-func (p Procedure) Screen(filed json.RawMessage) (found []Finding) {
+// CheckFiledForm returns the findings that block any filing: a field that only a later stage fills in, and a value out of bounds.
+func (p Procedure) CheckFiledForm(filed json.RawMessage) (found []Finding) {
 	var form map[string]json.RawMessage
 	_ = json.Unmarshal(filed, &form) // the intake refuses one that cannot be read
 	schema := p.schema()
-	later := p.access(schema, "").later
-	for _, field := range p.ignored() {
+	later := p.classifyFields(schema, "").later
+	for _, field := range p.ignoredFields() {
 		delete(form, field)
 	}
 	for _, field := range slices.Sorted(maps.Keys(form)) {
-		if slices.Contains(later, field) && !slices.Contains(p.Early, field) && !schema.Properties[field].same(nil, form[field]) {
-			found = append(found, p.readOnly(schema, field, true))
+		if slices.Contains(later, field) && !slices.Contains(p.Early, field) && !schema.Properties[field].isSameValue(nil, form[field]) {
+			found = append(found, p.readOnlyFinding(schema, field, true))
 		} else {
-			found = append(found, p.outOfBounds(schema, field, nil, form[field])...)
+			found = append(found, p.findOutOfBounds(schema, field, nil, form[field])...)
 		}
 	}
 	return found
 }
 
 // ignoredFields returns the fields whose submitted values are dropped, not refused: the computed fields of a definition.
-func (p Procedure) ignored() []string {
+func (p Procedure) ignoredFields() []string {
 	if p.Definition == "" {
 		return nil
 	}
@@ -104,16 +104,16 @@ func (p Procedure) ignored() []string {
 }
 
 // readOnlyFinding returns the finding that refuses the change of a field and says where it can be made.
-func (p Procedure) readOnly(schema formSchema, field string, later bool) Finding {
+func (p Procedure) readOnlyFinding(schema formSchema, field string, later bool) Finding {
 	title := schema.Properties[field].Title
 	f := Finding{Level: Block, Code: "form.fixed", Field: field}
 	amendments := p.Amendments()
-	i := slices.IndexFunc(amendments, func(s Stage) bool { return slices.Contains(p.access(schema, s.Name).writable, field) })
+	i := slices.IndexFunc(amendments, func(s Stage) bool { return slices.Contains(p.classifyFields(schema, s.Name).writable, field) })
 	switch {
 	case slices.Contains(p.Computed, field):
 		f.Message = fmt.Sprintf("「%s」由系统记录，不能填写或者更改。", title)
 	case later:
-		f.Code, f.Message = "form.later", fmt.Sprintf("「%s」到「%s」环节才填写，这里请留空。", title, p.Stages[p.askedAt(field)].Title)
+		f.Code, f.Message = "form.later", fmt.Sprintf("「%s」到「%s」环节才填写，这里请留空。", title, p.Stages[p.firstAskingStage(field)].Title)
 	case i >= 0:
 		f.Message = fmt.Sprintf("「%s」已经确定，这里不能更改。需要更改的，请办理「%s」。", title, amendments[i].Title)
 	case slices.Contains(p.Fixed, field):
@@ -125,26 +125,26 @@ func (p Procedure) readOnly(schema formSchema, field string, later bool) Finding
 }
 
 // isSameValue reports whether a submitted value equals the stored one. The default also equals an empty field.
-func (f formField) same(was, sent json.RawMessage) bool {
-	old, value := content(was), content(sent)
-	return reflect.DeepEqual(old, value) || old == nil && reflect.DeepEqual(content(f.Default), value)
+func (f formField) isSameValue(was, sent json.RawMessage) bool {
+	old, value := decodeContent(was), decodeContent(sent)
+	return reflect.DeepEqual(old, value) || old == nil && reflect.DeepEqual(decodeContent(f.Default), value)
 }
 
 // decodeContent decodes a JSON value for comparison. Absent, null, false, zero and empty values become nil, at any depth.
-func content(raw json.RawMessage) any {
+func decodeContent(raw json.RawMessage) any {
 	var v any
 	d := json.NewDecoder(bytes.NewReader(raw))
 	d.UseNumber()
 	_ = d.Decode(&v) // it is part of a form that was read, or absent
-	return pruned(v)
+	return pruneEmpty(v)
 }
 
-func pruned(v any) any {
+func pruneEmpty(v any) any {
 	switch v := v.(type) {
 	case map[string]any:
 		kept := map[string]any{}
 		for name, inner := range v {
-			if inner = pruned(inner); inner != nil {
+			if inner = pruneEmpty(inner); inner != nil {
 				kept[name] = inner
 			}
 		}
@@ -158,7 +158,7 @@ func pruned(v any) any {
 		}
 		items := make([]any, len(v))
 		for i, inner := range v {
-			items[i] = pruned(inner)
+			items[i] = pruneEmpty(inner)
 		}
 		return items
 	case string:

@@ -66,9 +66,9 @@ func TestWrite_AFirstFillingIsNoCorrection(t *testing.T) {
 func TestScreen(t *testing.T) {
 	t.Parallel()
 	p, form := meetingProcedure(), []byte(`{"text":"甲","who":["乙"],"held":""}`)
-	require.Equal(t, []Finding{{Level: Block, Code: "form.later", Field: "who", Message: "「名单」到「提名」环节才填写，这里请留空。"}}, p.Screen(form))
+	require.Equal(t, []Finding{{Level: Block, Code: "form.later", Field: "who", Message: "「名单」到「提名」环节才填写，这里请留空。"}}, p.CheckFiledForm(form))
 	p.Early = []string{"who"}
-	require.Empty(t, p.Screen(form))
+	require.Empty(t, p.CheckFiledForm(form))
 }
 
 func TestBounds(t *testing.T) {
@@ -87,7 +87,7 @@ func TestBounds(t *testing.T) {
 	} {
 		answered, err := p.Write("correction", []byte(`{}`), []byte(form))
 		require.NoError(t, err)
-		for _, found := range [][]Finding{p.Screen([]byte(form)), answered.Refused} {
+		for _, found := range [][]Finding{p.CheckFiledForm([]byte(form)), answered.Refused} {
 			got := ""
 			for _, f := range found {
 				got += f.Field

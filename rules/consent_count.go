@@ -103,12 +103,12 @@ type Roll struct {
 // household or resident every line is one head without area. The order of the units makes no difference.
 func CountRoll(units []RollUnit, o RollOptions) (Roll, error) {
 	if o.Counting.Label() == "" {
-		return Roll{}, refuse(CodeRollOptions, "计票单位 %.60q 无效", o.Counting)
+		return Roll{}, newError(CodeRollOptions, "计票单位 %.60q 无效", o.Counting)
 	}
 	if o.Counting == ByOwner && o.BuyerKey != ExactSet && o.BuyerKey != AnySharedOwner {
-		return Roll{}, refuse(CodeRollOptions, "同一买受人的认定方式 %.60q 无效", o.BuyerKey)
+		return Roll{}, newError(CodeRollOptions, "同一买受人的认定方式 %.60q 无效", o.BuyerKey)
 	}
-	sorted, err := checkedUnits(units, o.Counting)
+	sorted, err := normalizeUnits(units, o.Counting)
 	if err != nil {
 		return Roll{}, err
 	}
@@ -122,25 +122,25 @@ func CountRoll(units []RollUnit, o RollOptions) (Roll, error) {
 		}
 	}
 	if len(counted) == 0 {
-		return Roll{}, refuse(CodeRollEmpty, "清册中没有可以计票的单元")
+		return Roll{}, newError(CodeRollEmpty, "清册中没有可以计票的单元")
 	}
-	if err := roll.add(counted, o); err != nil {
+	if err := roll.addEntries(counted, o); err != nil {
 		return Roll{}, err
 	}
 	return roll, nil
 }
 
 // normalizeUnits returns the units sorted by place and code, with their owners as sorted sets, or the first validation error.
-func checkedUnits(units []RollUnit, c Counting) ([]RollUnit, error) {
+func normalizeUnits(units []RollUnit, c Counting) ([]RollUnit, error) {
 	sorted := slices.Clone(units)
 	slices.SortFunc(sorted, func(a, b RollUnit) int { return strings.Compare(a.Code, b.Code) })
 	for i := range sorted {
 		u := &sorted[i]
 		if u.Code == "" || u.Code != strings.TrimSpace(u.Code) {
-			return nil, refuse(CodeUnitCode, "编号 %.60q 为空或首尾有空格", u.Code)
+			return nil, newError(CodeUnitCode, "编号 %.60q 为空或首尾有空格", u.Code)
 		}
 		if i > 0 && sorted[i-1].Code == u.Code {
-			return nil, refuse(CodeUnitTwice, "编号 %.60q 在清册中重复", u.Code)
+			return nil, newError(CodeUnitTwice, "编号 %.60q 在清册中重复", u.Code)
 		}
 		if c == ByOwner && len(u.Owners) > 1 {
 			u.Owners = slices.Compact(slices.Sorted(slices.Values(u.Owners)))
@@ -160,32 +160,32 @@ func checkedUnits(units []RollUnit, c Counting) ([]RollUnit, error) {
 func (u RollUnit) check(c Counting) error {
 	if c != ByOwner {
 		if u.Area < 0 {
-			return refuse(CodeUnitArea, "%.60q 的面积不得为负数", u.Code)
+			return newError(CodeUnitArea, "%.60q 的面积不得为负数", u.Code)
 		}
 		if u.Developer || u.Use == Parking {
-			return refuse(CodeUnitUse, "%.60q 是车位或建设单位的单元，不能列入按%s计票的清册", u.Code, c.Label())
+			return newError(CodeUnitUse, "%.60q 是车位或建设单位的单元，不能列入按%s计票的清册", u.Code, c.Label())
 		}
 		return nil
 	}
 	if u.Area <= 0 {
-		return refuse(CodeUnitArea, "单元 %.60q 的面积须大于零", u.Code)
+		return newError(CodeUnitArea, "单元 %.60q 的面积须大于零", u.Code)
 	}
 	if !slices.Contains([]UnitUse{Residential, NonResidential, Parking}, u.Use) {
-		return refuse(CodeUnitUse, "单元 %.60q 的用途 %.60q 无效", u.Code, u.Use)
+		return newError(CodeUnitUse, "单元 %.60q 的用途 %.60q 无效", u.Code, u.Use)
 	}
 	if len(u.Owners) == 0 {
-		return refuse(CodeUnitOwner, "单元 %.60q 没有业主", u.Code)
+		return newError(CodeUnitOwner, "单元 %.60q 没有业主", u.Code)
 	}
 	for _, id := range u.Owners {
 		if id == "" || id != strings.TrimSpace(id) {
-			return refuse(CodeUnitOwner, "单元 %.60q 的业主编号 %.60q 为空或首尾有空格", u.Code, id)
+			return newError(CodeUnitOwner, "单元 %.60q 的业主编号 %.60q 为空或首尾有空格", u.Code, id)
 		}
 	}
 	return nil
 }
 
 // addEntries groups the sorted units into entries and adds up the roll's total.
-func (r *Roll) add(units []RollUnit, o RollOptions) error {
+func (r *Roll) addEntries(units []RollUnit, o RollOptions) error {
 	first := firstOfBuyer(units, o)
 	at := make([]int, len(units)) // by the index of an entry's first unit: the index of the entry
 	for i := range units {
@@ -206,7 +206,7 @@ func (r *Roll) add(units []RollUnit, o RollOptions) error {
 			continue
 		}
 		if r.Total.Area > math.MaxInt64-u.Area {
-			return refuse(CodeAreaOverflow, "清册的面积合计超出可以计算的范围")
+			return newError(CodeAreaOverflow, "清册的面积合计超出可以计算的范围")
 		}
 		r.Total.Area += u.Area
 		e.Weight.Area += u.Area
@@ -233,7 +233,7 @@ func firstOfBuyer(units []RollUnit, o RollOptions) []int {
 	holder := make(map[string]int, len(units))
 	for i, u := range units {
 		first[i] = i
-		for _, h := range u.handles(o) {
+		for _, h := range u.buyerKeys(o) {
 			j, ok := holder[h]
 			if !ok {
 				holder[h] = i
@@ -251,7 +251,7 @@ func firstOfBuyer(units []RollUnit, o RollOptions) []int {
 
 // buyerKeys returns the keys by which a unit is grouped with others. The developer's key is empty, and that of joint owners
 // begins with a space, as no owner's id can.
-func (u RollUnit) handles(o RollOptions) []string {
+func (u RollUnit) buyerKeys(o RollOptions) []string {
 	switch {
 	case o.Counting != ByOwner:
 		return nil

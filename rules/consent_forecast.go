@@ -62,22 +62,22 @@ type Need struct {
 //
 // For a rule that is not named it is sound, and where the silent follow the majority it may leave open what is decided.
 func Predict(r ConsentRule, t Totals, final bool) (Forecast, error) {
-	if err := r.admit(t); err != nil {
+	if err := r.checkTotals(t); err != nil {
 		return Forecast{}, err
 	}
 	prospect := r.prospect(t)
-	f := Forecast{Rule: r.ID, Prospect: prospect, Certain: final && prospect != Open, Needs: r.needs(t)}
-	f.Text = f.sentence(final)
+	f := Forecast{Rule: r.ID, Prospect: prospect, Certain: final && prospect != Open, Needs: r.computeNeeds(t)}
+	f.Text = f.describe(final)
 	return f, nil
 }
 
 func (r ConsentRule) prospect(t Totals) Prospect {
 	best := t
-	best.Yes, best.Signed = t.Yes.plus(t.open()), Weight{}
-	if _, outcome := r.weigh(best); outcome != Passed {
+	best.Yes, best.Signed = t.Yes.plus(t.uncastWeight()), Weight{}
+	if _, outcome := r.evaluateTests(best); outcome != Passed {
 		return WillFail
 	}
-	least := r.leastParticipants(t)
+	least := r.minParticipants(t)
 	for _, test := range r.Tests {
 		part := t.Yes
 		if test.Quorum() {
@@ -92,24 +92,24 @@ func (r ConsentRule) prospect(t Totals) Prospect {
 
 // minParticipants returns the lowest participation with which the vote can end. Where silent votes follow the majority, that is
 // everybody once yes holds more than half of the roll.
-func (r ConsentRule) leastParticipants(t Totals) Weight {
+func (r ConsentRule) minParticipants(t Totals) Weight {
 	if r.Silent == SilentFollows {
 		if t.leads(t.Yes, t.All.minus(t.Yes)) {
 			return t.All
 		}
-		return t.cast()
+		return t.castWeight()
 	}
 	return t.groups(r.Silent)[Participants]
 }
 
-func (r ConsentRule) needs(t Totals) []Need {
-	takesPart := t.cast()
+func (r ConsentRule) computeNeeds(t Totals) []Need {
+	takesPart := t.castWeight()
 	if r.Silent == SilentAbstains {
 		takesPart = takesPart.plus(t.Signed)
 	}
 	var needs []Need
 	for _, m := range []Measure{Heads, Area} {
-		n, counted := Need{Measure: m, Left: m.In(t.open())}, false
+		n, counted := Need{Measure: m, Left: m.In(t.uncastWeight())}, false
 		all, participants, yes := m.In(t.All), m.In(takesPart), m.In(t.Yes)
 		for _, test := range r.Tests {
 			if test.Measure != m {
@@ -118,15 +118,15 @@ func (r ConsentRule) needs(t Totals) []Need {
 			counted = true
 			switch {
 			case test.Quorum():
-				missing := short(test.Ratio.Least(all), participants)
+				missing := shortfall(test.Ratio.Least(all), participants)
 				n.Participants = max(n.Participants, missing)
 				n.Yes, n.YesForCertainty = max(n.Yes, missing), max(n.YesForCertainty, missing)
 			case test.Whole == Everybody:
-				missing := short(test.Ratio.Least(all), yes)
+				missing := shortfall(test.Ratio.Least(all), yes)
 				n.Yes, n.YesForCertainty = max(n.Yes, missing), max(n.YesForCertainty, missing)
 			default:
 				n.Yes = max(n.Yes, test.Ratio.leastAdded(yes, participants))
-				n.YesForCertainty = max(n.YesForCertainty, short(test.Ratio.Least(all), yes))
+				n.YesForCertainty = max(n.YesForCertainty, shortfall(test.Ratio.Least(all), yes))
 			}
 		}
 		if counted {
@@ -136,7 +136,7 @@ func (r ConsentRule) needs(t Totals) []Need {
 	return needs
 }
 
-func short(least, have int64) int64 {
+func shortfall(least, have int64) int64 {
 	if least == Unreachable {
 		return Unreachable
 	}
@@ -169,7 +169,7 @@ func (r Ratio) leastAdded(part, whole int64) int64 {
 
 func product(a, b int64) *big.Int { return new(big.Int).Mul(big.NewInt(a), big.NewInt(b)) }
 
-func (f Forecast) sentence(final bool) string {
+func (f Forecast) describe(final bool) string {
 	text := map[Prospect]string{
 		WillPass: "按已投的票，无论其余如何表决，票数都将达到规定比例。",
 		WillFail: "按已投的票，即使其余全部同意，票数也达不到规定比例。",

@@ -192,7 +192,7 @@ func addYes(status []int, areas []int64, choice int) (voted []int, added Weight,
 }
 
 func outcomeOf(r ConsentRule, t Totals) Outcome {
-	_, outcome := r.weigh(t)
+	_, outcome := r.evaluateTests(t)
 	return outcome
 }
 
@@ -200,7 +200,7 @@ func outcomeOf(r ConsentRule, t Totals) Outcome {
 // votes no, which are the two worst endings.
 func certain(r ConsentRule, t Totals) bool {
 	against := t
-	against.No, against.Signed = t.No.plus(t.open()), Weight{}
+	against.No, against.Signed = t.No.plus(t.uncastWeight()), Weight{}
 	if r.Silent == SilentFollows {
 		r.Silent = SilentAbsent // at worst the silent follow nobody
 	}

@@ -62,14 +62,14 @@ func (v Verdict) Headline() string {
 
 // Fraction formats what t compared, without the percentage: 同意 45/59 人.
 func (t TestResult) Fraction(c Counting) string {
-	who, part := "同意", grouped(t.Left)
+	who, part := "同意", formatThousands(t.Left)
 	if t.Quorum() {
 		who = "参与"
 	}
 	if t.Measure == Area {
-		part = squareMetres(t.Left)
+		part = formatArea(t.Left)
 	}
-	return who + " " + part + "/" + t.Measure.amount(t.Right, c)
+	return who + " " + part + "/" + t.Measure.formatAmount(t.Right, c)
 }
 
 // Needed formats the minimum that t required: 45 人. It is empty when no number would have been enough.
@@ -78,7 +78,7 @@ func (t TestResult) Needed(c Counting) string {
 	if least == Unreachable {
 		return ""
 	}
-	return t.Measure.amount(least, c)
+	return t.Measure.formatAmount(least, c)
 }
 
 // Art278 says whether the same ballots also satisfy art. 278 of the Civil Code, for the
@@ -91,32 +91,32 @@ type Art278 struct {
 
 // Judge applies rule r to the totals of a closed vote and returns the verdict.
 func Judge(r ConsentRule, t Totals) (Verdict, error) {
-	if err := r.admit(t); err != nil {
+	if err := r.checkTotals(t); err != nil {
 		return Verdict{}, err
 	}
-	results, outcome := r.weigh(t)
+	results, outcome := r.evaluateTests(t)
 	for i := range results {
 		results[i].Title = results[i].ConsentTest.Title(t.Counting)
-		results[i].Shown = share(results[i].Measure, results[i].Left, results[i].Right)
+		results[i].Shown = formatShare(results[i].Measure, results[i].Left, results[i].Right)
 	}
 	return Verdict{
 		Rule: r.ID, Silent: r.Silent, Totals: t, Tests: results, Outcome: outcome,
-		Conditions: r.Conditions, Warning: r.Silent.Warning(), Art278: r.beside278(t),
+		Conditions: r.Conditions, Warning: r.Silent.Warning(), Art278: r.compareWithArt278(t),
 	}, nil
 }
 
-// admit refuses totals that r cannot judge.
-func (r ConsentRule) admit(t Totals) error {
+// checkTotals refuses totals that r cannot judge.
+func (r ConsentRule) checkTotals(t Totals) error {
 	if !r.Admits(t.Counting) {
-		return refuse(CodeConsentCounting, "规则“%s”不能按“%.60s”计票", r.Title, t.Counting)
+		return newError(CodeConsentCounting, "规则“%s”不能按“%.60s”计票", r.Title, t.Counting)
 	}
 	if r.Silent.Label() == "" {
-		return refuse(CodeConsentSilent, "未表决票的计算方式 %.60q 无效", r.Silent)
+		return newError(CodeConsentSilent, "未表决票的计算方式 %.60q 无效", r.Silent)
 	}
 	return t.check()
 }
 
-func (r ConsentRule) weigh(t Totals) ([]TestResult, Outcome) {
+func (r ConsentRule) evaluateTests(t Totals) ([]TestResult, Outcome) {
 	groups := t.groups(r.Silent)
 	results := make([]TestResult, len(r.Tests))
 	valid, agreed := true, true
@@ -145,35 +145,37 @@ func (r ConsentRule) weigh(t Totals) ([]TestResult, Outcome) {
 // compareWithArt278 says whether the totals also satisfy art. 278, because a poll that passes by its own rule can still fall
 // short of the law. It returns nil if r is that article. The clause that adds silent owners to the majority is ignored: its
 // validity for art. 278 is doubtful.
-func (r ConsentRule) beside278(t Totals) *Art278 {
+func (r ConsentRule) compareWithArt278(t Totals) *Art278 {
 	if r.Art278 {
 		return nil
 	}
 	if t.Counting != ByOwner {
 		return &Art278{Text: fmt.Sprintf("本次按%s计票，没有专有部分面积，无法判断是否满足《民法典》第二百七十八条：该条须按业主人数和专有部分面积分别计算。", t.Counting.Label())}
 	}
-	law := ConsentRule{Tests: art278(AtLeast3of4), Silent: r.Silent}
+	law := ConsentRule{Tests: art278Tests(AtLeast3of4), Silent: r.Silent}
 	if law.Silent == SilentFollows {
 		law.Silent = SilentAbsent
 	}
-	if _, outcome := law.weigh(t); outcome == Passed {
+	if _, outcome := law.evaluateTests(t); outcome == Passed {
 		return &Art278{Known: true, Satisfied: true, Text: "本次表决的人数和面积同时满足《民法典》第二百七十八条对第六项至第八项事项的要求。"}
 	}
 	return &Art278{Known: true, Text: "本次表决的人数和面积不满足《民法典》第二百七十八条对第六项至第八项事项的要求。"}
 }
 
 // formatShare formats part of whole: 74.99%（5,249,999/7,000,000）.
-func share(m Measure, part, whole int64) string {
+func formatShare(m Measure, part, whole int64) string {
 	if m == Area {
-		return fmt.Sprintf("%s（%s/%s 平方米）", PercentFloor(part, whole), squareMetres(part), squareMetres(whole))
+		return fmt.Sprintf("%s（%s/%s 平方米）", PercentFloor(part, whole), formatArea(part), formatArea(whole))
 	}
-	return fmt.Sprintf("%s（%s/%s）", PercentFloor(part, whole), grouped(part), grouped(whole))
+	return fmt.Sprintf("%s（%s/%s）", PercentFloor(part, whole), formatThousands(part), formatThousands(whole))
 }
 
 // formatArea formats an area given in 0.01 m² as m²: 5,440.00.
-func squareMetres(area int64) string { return fmt.Sprintf("%s.%02d", grouped(area/100), area%100) }
+func formatArea(area int64) string {
+	return fmt.Sprintf("%s.%02d", formatThousands(area/100), area%100)
+}
 
-func grouped(n int64) string {
+func formatThousands(n int64) string {
 	digits := strconv.FormatInt(n, 10)
 	var b strings.Builder
 	for i, d := range digits {

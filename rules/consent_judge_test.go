@@ -201,9 +201,9 @@ func TestJudgeShowsIntegers(t *testing.T) {
 	require.Equal(t, "68.00%（5,440.00/8,000.00 平方米）", v.Tests[1].Shown)
 	require.Equal(t, "66.17%（3,600.00/5,440.00 平方米）", v.Tests[3].Shown)
 	for n, want := range map[int64]string{0: "0", 999: "999", 1000: "1,000", 1_000_000: "1,000,000", math.MaxInt64: "9,223,372,036,854,775,807"} {
-		require.Equal(t, want, grouped(n))
+		require.Equal(t, want, formatThousands(n))
 	}
-	require.Equal(t, "0.05", squareMetres(5))
+	require.Equal(t, "0.05", formatArea(5))
 }
 
 // TestSilentVotes: 12 owners, 6 agree, 1 is against, 2 signed and are silent, 3 did nothing.
@@ -241,7 +241,7 @@ func TestSilentVotes(t *testing.T) {
 	require.Equal(t, int64(2), v.Tests[0].Left, "the silent follow a majority that is against")
 	totals.Yes, totals.No = Weight{2, 50_000}, Weight{4, 40_000}
 	groups := totals.groups(SilentFollows)
-	require.Equal(t, totals.cast(), groups[Participants], "heads and area disagree: the silent follow nobody")
+	require.Equal(t, totals.castWeight(), groups[Participants], "heads and area disagree: the silent follow nobody")
 }
 
 func TestJudgeRefuses(t *testing.T) {
@@ -297,7 +297,7 @@ func TestYesNeverHurts(t *testing.T) {
 		}
 		one := group("one", 1)
 		totals := Totals{Counting: counting, Yes: group("yes", 60), No: group("no", 15), Abstain: group("abstain", 10), Signed: group("signed", 10)}
-		totals.All = totals.cast().plus(totals.Signed).plus(group("rest", 15)).plus(one)
+		totals.All = totals.castWeight().plus(totals.Signed).plus(group("rest", 15)).plus(one)
 		with := totals
 		with.Yes = totals.Yes.plus(one)
 		switch rapid.SampledFrom([]string{"no", "abstain", "signed", "nothing"}).Draw(t, "instead of") {

@@ -156,7 +156,7 @@ func (x trial) run(areas []int64) report {
 		if open < 0 {
 			passes := x.referee(closeVote(status, areas, x.rule.Silent, x.counting))
 			canPass[state], canFail[state] = passes, !passes
-			if _, outcome := x.rule.weigh(totalsOf(status, areas, x.counting)); passes != (outcome == Passed) {
+			if _, outcome := x.rule.evaluateTests(totalsOf(status, areas, x.counting)); passes != (outcome == Passed) {
 				out.misjudged++
 			}
 		} else {
@@ -282,7 +282,7 @@ func TestOracleCatchesWrongFormulas(t *testing.T) {
 		"as it is": {"cc278.special", func(*trial) {}, false, false, false},
 		"certain to pass on those who voted": {"cc278.special", func(x *trial) {
 			x.predict = func(r ConsentRule, t Totals) Prospect {
-				if _, outcome := r.weigh(t); outcome == Passed {
+				if _, outcome := r.evaluateTests(t); outcome == Passed {
 					return WillPass
 				}
 				return prospectOf(r, t)
@@ -290,7 +290,7 @@ func TestOracleCatchesWrongFormulas(t *testing.T) {
 		}, true, false, false},
 		"certain to fail when the majority of now is lost": {"cc278.special", func(x *trial) {
 			x.predict = func(r ConsentRule, t Totals) Prospect {
-				if t.cast().Heads > 0 && !AtLeast3of4.OK(t.Yes.Heads, t.cast().Heads) {
+				if t.castWeight().Heads > 0 && !AtLeast3of4.OK(t.Yes.Heads, t.castWeight().Heads) {
 					return WillFail
 				}
 				return prospectOf(r, t)
@@ -307,14 +307,14 @@ func TestOracleCatchesWrongFormulas(t *testing.T) {
 		}, false, true, false},
 		"certain only when all have voted": {"cc278.ordinary", func(x *trial) {
 			x.predict = func(r ConsentRule, t Totals) Prospect {
-				if p := prospectOf(r, t); p != WillPass || t.cast() == t.All {
+				if p := prospectOf(r, t); p != WillPass || t.castWeight() == t.All {
 					return p
 				}
 				return Open
 			}
 		}, false, true, false},
 		"at least instead of more than half": {"cc278.ordinary", func(x *trial) {
-			x.rule.Tests = art278(Ratio{Num: 1, Den: 2})
+			x.rule.Tests = art278Tests(Ratio{Num: 1, Den: 2})
 		}, true, true, true},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -337,14 +337,14 @@ func TestPredictIsSoundForOtherRules(t *testing.T) {
 		tests   []ConsentTest
 		referee func(tally) bool
 	}{
-		"a third of participants": {art278(AtLeast1of3), func(c tally) bool {
+		"a third of participants": {art278Tests(AtLeast1of3), func(c tally) bool {
 			return 3*c.np >= 2*c.n && 3*c.ap >= 2*c.a && 3*c.ny >= c.np && 3*c.ay >= c.ap
 		}},
 		"a third of all, with a quorum": {
-			[]ConsentTest{quorum(Heads, MoreThanHalf), consent(Heads, Everybody, AtLeast1of3)},
+			[]ConsentTest{quorumTest(Heads, MoreThanHalf), consentTest(Heads, Everybody, AtLeast1of3)},
 			func(c tally) bool { return 2*c.np > c.n && 3*c.ny >= c.n }},
 		"nobody against": {
-			[]ConsentTest{quorum(Area, AtLeast1of3), consent(Heads, Participants, Ratio{Num: 1, Den: 1})},
+			[]ConsentTest{quorumTest(Area, AtLeast1of3), consentTest(Heads, Participants, Ratio{Num: 1, Den: 1})},
 			func(c tally) bool { return 3*c.ap >= c.a && c.np > 0 && c.ny == c.np }},
 	} {
 		for _, mode := range []Silent{SilentAbsent, SilentAbstains, SilentFollows} {

@@ -8,13 +8,13 @@ func (r ConsentRule) Plain(c Counting, all Weight) []string {
 	}
 	lines := make([]string, 0, len(r.Tests))
 	for _, t := range r.Tests {
-		lines = append(lines, r.plain(t, c, all))
+		lines = append(lines, r.describeInNumbers(t, c, all))
 	}
 	return lines
 }
 
-func (r ConsentRule) plain(t ConsentTest, c Counting, all Weight) string {
-	amount := func(n int64) string { return t.Measure.amount(n, c) }
+func (r ConsentRule) describeInNumbers(t ConsentTest, c Counting, all Weight) string {
+	amount := func(n int64) string { return t.Measure.formatAmount(n, c) }
 	whole := t.Measure.In(all)
 	word := "同意至少 "
 	if t.Quorum() {
@@ -36,21 +36,21 @@ func (r ConsentRule) plain(t ConsentTest, c Counting, all Weight) string {
 }
 
 // formatAmount formats a count of m with its unit: 1,230 户, 4,320.00 平方米.
-func (m Measure) amount(n int64, c Counting) string {
+func (m Measure) formatAmount(n int64, c Counting) string {
 	if m == Area {
-		return squareMetres(n) + " 平方米"
+		return formatArea(n) + " 平方米"
 	}
 	if c == ByHousehold {
-		return grouped(n) + " 户"
+		return formatThousands(n) + " 户"
 	}
-	return grouped(n) + " 人"
+	return formatThousands(n) + " 人"
 }
 
 // Text formats the weight in Chinese: 87 人、专有部分面积 8,000.00 平方米; 1,640 户.
 func (w Weight) Text(c Counting) string {
-	text := Heads.amount(w.Heads, c)
+	text := Heads.formatAmount(w.Heads, c)
 	if c == ByOwner {
-		text += "、专有部分面积 " + Area.amount(w.Area, c)
+		text += "、专有部分面积 " + Area.formatAmount(w.Area, c)
 	}
 	return text
 }

@@ -48,17 +48,19 @@ type ConsentTest struct {
 func (t ConsentTest) Quorum() bool { return t.Part == Participants }
 
 // Title names the two numbers of t in Chinese: 同意的业主人数／参与表决的业主人数.
-func (t ConsentTest) Title(c Counting) string { return t.name(t.Part, c) + "／" + t.name(t.Whole, c) }
+func (t ConsentTest) Title(c Counting) string {
+	return t.groupName(t.Part, c) + "／" + t.groupName(t.Whole, c)
+}
 
-func (t ConsentTest) sentence(c Counting) string {
+func (t ConsentTest) describe(c Counting) string {
 	ratio := "不少于"
 	if t.Ratio.Strict {
 		ratio = "超过"
 	}
-	return fmt.Sprintf("%s须%s%s的%d/%d。", t.name(t.Part, c), ratio, t.name(t.Whole, c), t.Ratio.Num, t.Ratio.Den)
+	return fmt.Sprintf("%s须%s%s的%d/%d。", t.groupName(t.Part, c), ratio, t.groupName(t.Whole, c), t.Ratio.Num, t.Ratio.Den)
 }
 
-func (t ConsentTest) name(g Group, c Counting) string {
+func (t ConsentTest) groupName(g Group, c Counting) string {
 	who := map[Group]string{Everybody: "全体", Participants: "参与表决的", Agreeing: "同意的"}[g]
 	if t.Measure == Area {
 		return who + "专有部分面积"
@@ -121,7 +123,7 @@ func (r ConsentRule) Admits(c Counting) bool { return slices.Contains(r.Counting
 // WithSilent returns r with that mode of silent votes.
 func (r ConsentRule) WithSilent(s Silent) (ConsentRule, error) {
 	if s.Label() == "" {
-		return r, refuse(CodeConsentSilent, "未表决票的计算方式 %.60q 无效", s)
+		return r, newError(CodeConsentSilent, "未表决票的计算方式 %.60q 无效", s)
 	}
 	r.Silent = s
 	return r, nil
@@ -132,7 +134,7 @@ func (r ConsentRule) WithSilent(s Silent) (ConsentRule, error) {
 func (r ConsentRule) WithoutQuorum() (ConsentRule, error) {
 	required := slices.DeleteFunc(slices.Clone(r.Tests), func(t ConsentTest) bool { return t.Optional })
 	if len(required) == len(r.Tests) {
-		return r, refuse(CodeConsentQuorum, "规则“%s”没有可以不设的参与比例", r.Title)
+		return r, newError(CodeConsentQuorum, "规则“%s”没有可以不设的参与比例", r.Title)
 	}
 	r.Tests = required
 	return r, nil
@@ -142,12 +144,12 @@ func (r ConsentRule) WithoutQuorum() (ConsentRule, error) {
 // counting, every test, and how silence counts.
 func (r ConsentRule) Notice(c Counting) (string, error) {
 	if !r.Admits(c) {
-		return "", refuse(CodeConsentCounting, "规则“%s”不能按“%.60s”计票", r.Title, c)
+		return "", newError(CodeConsentCounting, "规则“%s”不能按“%.60s”计票", r.Title, c)
 	}
 	var b strings.Builder
 	b.WriteString(r.Text + "计票单位：" + c.Label() + "。")
 	for _, t := range r.Tests {
-		b.WriteString(t.sentence(c))
+		b.WriteString(t.describe(c))
 	}
 	for _, condition := range r.Conditions {
 		b.WriteString("另须：" + condition + "。")

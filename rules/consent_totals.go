@@ -12,28 +12,28 @@ type Totals struct {
 	Signed Weight `json:"signed"`
 }
 
-func (t Totals) cast() Weight { return t.Yes.plus(t.No).plus(t.Abstain) }
+func (t Totals) castWeight() Weight { return t.Yes.plus(t.No).plus(t.Abstain) }
 
-func (t Totals) open() Weight { return t.All.minus(t.cast()) }
+func (t Totals) uncastWeight() Weight { return t.All.minus(t.castWeight()) }
 
 // check refuses totals that no roll can have.
 func (t Totals) check() error {
 	rest := t.All
 	for _, part := range []Weight{t.Yes, t.No, t.Abstain, t.Signed} {
-		if part.Heads > rest.Heads || part.Area > rest.Area || !part.possible(t.Counting) {
-			return refuse(CodeConsentImpossible, "票数或面积不可能：各项不得为负数，合计不得超过清册的总数")
+		if part.Heads > rest.Heads || part.Area > rest.Area || !part.isPossible(t.Counting) {
+			return newError(CodeConsentImpossible, "票数或面积不可能：各项不得为负数，合计不得超过清册的总数")
 		}
 		rest = rest.minus(part)
 	}
-	if !rest.possible(t.Counting) {
-		return refuse(CodeConsentImpossible, "票数与面积不相符：每个业主都有面积，其他计票单位没有面积")
+	if !rest.isPossible(t.Counting) {
+		return newError(CodeConsentImpossible, "票数与面积不相符：每个业主都有面积，其他计票单位没有面积")
 	}
 	return nil
 }
 
-// possible reports whether w can be a group of entries: by owner every head has at least
+// isPossible reports whether w can be a group of entries: by owner every head has at least
 // 0.01 m², otherwise nobody has any.
-func (w Weight) possible(c Counting) bool {
+func (w Weight) isPossible(c Counting) bool {
 	if w.Heads < 0 || w.Area < 0 {
 		return false
 	}
@@ -45,12 +45,12 @@ func (w Weight) possible(c Counting) bool {
 
 // groups returns the groups that the tests compare, with the silent votes of mode s.
 func (t Totals) groups(s Silent) map[Group]Weight {
-	yes, participants := t.Yes, t.cast()
+	yes, participants := t.Yes, t.castWeight()
 	switch {
 	case s == SilentAbstains:
 		participants = participants.plus(t.Signed)
 	case s == SilentFollows && t.leads(t.Yes, t.No, t.Abstain):
-		yes, participants = yes.plus(t.open()), t.All
+		yes, participants = yes.plus(t.uncastWeight()), t.All
 	case s == SilentFollows && (t.leads(t.No, t.Yes, t.Abstain) || t.leads(t.Abstain, t.Yes, t.No)):
 		participants = t.All
 	}

@@ -92,7 +92,7 @@ type Election struct {
 	Second bool `json:"second,omitempty"`
 }
 
-func (e Election) contest(o Office) (Contest, bool) {
+func (e Election) findContest(o Office) (Contest, bool) {
 	i := slices.IndexFunc(e.Contests, func(c Contest) bool { return c.Office == o })
 	if i < 0 {
 		return Contest{}, false
@@ -100,30 +100,30 @@ func (e Election) contest(o Office) (Contest, bool) {
 	return e.Contests[i], true
 }
 
-func (e Election) related(a, b string) bool {
+func (e Election) areRelatives(a, b string) bool {
 	return slices.ContainsFunc(e.Relatives, func(p [2]string) bool { return p == [2]string{a, b} || p == [2]string{b, a} })
 }
 
-func (e Election) isWoman(v Votes) bool { return slices.Contains(e.Women, v.Name) }
-func (e Election) woman(s Seated) bool  { return slices.Contains(e.Women, s.Name) }
+func (e Election) isWoman(v Votes) bool        { return slices.Contains(e.Women, v.Name) }
+func (e Election) isSeatedWoman(s Seated) bool { return slices.Contains(e.Women, s.Name) }
 
 // validate refuses a malformed election. Faults reports the violations of the law in a well-formed one.
 func (e Election) validate() error {
 	if e.Mode.Label() == "" {
-		return refuse(CodeElection, "选举方式 %.60q 无效", e.Mode)
+		return newError(CodeElection, "选举方式 %.60q 无效", e.Mode)
 	}
-	if e.Voters < 0 || e.Voters > largestCount {
-		return refuse(CodeElection, "有选举权的人数 %d 无效", e.Voters)
+	if e.Voters < 0 || e.Voters > maxCount {
+		return newError(CodeElection, "有选举权的人数 %d 无效", e.Voters)
 	}
 	if len(e.Contests) == 0 {
-		return refuse(CodeElection, "没有要选举的职务")
+		return newError(CodeElection, "没有要选举的职务")
 	}
 	for i, c := range e.Contests {
-		if !slices.Contains(CommitteeOffices(), c.Office) || c.Seats < 1 || c.Seats > largestCount {
-			return refuse(CodeElection, "职务“%.60s”的应选名额 %d 无效", c.Office, c.Seats)
+		if !slices.Contains(CommitteeOffices(), c.Office) || c.Seats < 1 || c.Seats > maxCount {
+			return newError(CodeElection, "职务“%.60s”的应选名额 %d 无效", c.Office, c.Seats)
 		}
 		if slices.ContainsFunc(e.Contests[:i], func(d Contest) bool { return d.Office == c.Office }) {
-			return refuse(CodeElection, "职务“%s”给出了两次", c.Office.Label())
+			return newError(CodeElection, "职务“%s”给出了两次", c.Office.Label())
 		}
 	}
 	return nil
@@ -132,14 +132,14 @@ func (e Election) validate() error {
 // Faults returns the violations of the law in an election's offices and candidates. Call it before the ballots are printed.
 func (e Election) Faults() []Fault {
 	if err := e.validate(); err != nil {
-		return []Fault{faultOf(err)}
+		return []Fault{toFault(err)}
 	}
 	var f faults
 	total, standing := int64(len(e.Seated)), map[string]Office{}
 	for _, c := range e.Contests {
 		total += c.Seats
 		more, label := int64(len(c.Candidates))-c.Seats, c.Office.Label()
-		most := e.Rule.margin(c.Office)
+		most := e.Rule.maxExtraCandidates(c.Office)
 		if more < 1 {
 			f.add(CodeElection, c.Office, "", "%s应选 %d 人，候选人只有 %d 人：候选人须多于应选名额（%s第十八条）", label, c.Seats, len(c.Candidates), lawCommittee)
 		} else if more > most && !e.Second {

@@ -17,14 +17,14 @@ func (e Election) Tally(ballots []Ballot) CountSheet {
 	for _, b := range ballots {
 		all := e.voidsAll(b)
 		for i, c := range e.Contests {
-			s.Offices[i].read(distinct(b[c.Office]), c.Seats, all)
+			s.Offices[i].addMarks(uniqueNames(b[c.Office]), c.Seats, all)
 		}
 	}
 	return s
 }
 
 // addMarks counts the names that one ballot paper marks for the office.
-func (o *OfficeCount) read(names []string, seats int64, void bool) {
+func (o *OfficeCount) addMarks(names []string, seats int64, void bool) {
 	switch {
 	case void || int64(len(names)) > seats:
 		o.Void++
@@ -46,7 +46,7 @@ func (o *OfficeCount) read(names []string, seats int64, void bool) {
 // voidsAll reports whether a mistake in one part voids the whole ballot.
 func (e Election) voidsAll(b Ballot) bool {
 	for i, c := range e.Contests {
-		if e.Rule.OvermarkVoidsAll && int64(len(distinct(b[c.Office]))) > c.Seats {
+		if e.Rule.OvermarkVoidsAll && int64(len(uniqueNames(b[c.Office]))) > c.Seats {
 			return true
 		}
 		if !e.Rule.DualVoidsAll {
@@ -62,10 +62,10 @@ func (e Election) voidsAll(b Ballot) bool {
 }
 
 // uniqueNames removes repeated names: a name written twice is one vote.
-func distinct(names []string) []string {
+func uniqueNames(names []string) []string {
 	for i, name := range names {
 		if slices.Contains(names[:i], name) {
-			return distinct(slices.Delete(slices.Clone(names), i, i+1))
+			return uniqueNames(slices.Delete(slices.Clone(names), i, i+1))
 		}
 	}
 	return names

@@ -84,63 +84,63 @@ type OfficeResult struct {
 //   - Of close relatives one can sit: who has the higher office, then who has more votes (art. 8, 四川 art. 33). The seat of the other goes
 //     to the second ballot and not to the next in order.
 func (e Election) Count(s CountSheet, revotes ...CountSheet) (ElectionResult, error) {
-	if r, ok := e.recall(); ok {
-		return r.result(s)
+	if r, ok := e.asRecall(); ok {
+		return r.countAsElection(s)
 	}
-	elects := normElected
+	elects := thresholdElected
 	if e.Second {
-		elects = normSecond
+		elects = thresholdSecond
 	}
-	return e.count(elects, s, revotes)
+	return e.countByThreshold(elects, s, revotes)
 }
 
-func (e Election) count(elects norm, s CountSheet, revotes []CountSheet) (ElectionResult, error) {
+func (e Election) countByThreshold(elects threshold, s CountSheet, revotes []CountSheet) (ElectionResult, error) {
 	if err := e.validate(); err != nil {
 		return ElectionResult{}, err
 	}
-	if err := e.sheetCheck().run(s).refusal(); err != nil {
+	if err := e.sheetCheck().findFaults(s).firstError(); err != nil {
 		return ElectionResult{}, err
 	}
 	r := ElectionResult{Next: NextAnew}
-	if r.State, r.Tests = e.turnout(s); r.State != ElectionValid {
+	if r.State, r.Tests = e.checkTurnout(s); r.State != ElectionValid {
 		if len(revotes) > 0 {
-			return ElectionResult{}, refuse(CodeRevote, "投票没有成立，不能重新投票")
+			return ElectionResult{}, newError(CodeRevote, "投票没有成立，不能重新投票")
 		}
 		return r, nil
 	}
-	c := seating{e: e, check: e.sheetCheck(), elects: elects, cast: e.Rule.Basis.of(s), revotes: revotes}
+	c := seating{e: e, check: e.sheetCheck(), elects: elects, cast: e.Rule.Basis.turnoutOf(s), revotes: revotes}
 	if e.Second {
 		c.cast = s.Returned // the law says 已投选票: those of this ballot
 	}
 	for _, office := range CommitteeOffices() {
-		c.earlier(office)
-		if contest, ok := e.contest(office); ok {
+		c.seatIncumbents(office)
+		if contest, ok := e.findContest(office); ok {
 			i := slices.IndexFunc(s.Offices, func(o OfficeCount) bool { return o.Office == office })
-			r.Offices = append(r.Offices, c.fill(contest, s.Offices[i].Votes))
+			r.Offices = append(r.Offices, c.decideContest(contest, s.Offices[i].Votes))
 		}
 	}
-	if err := c.finish(); err != nil {
+	if err := c.revoteError(); err != nil {
 		return ElectionResult{}, err
 	}
 	if r.Revote = c.revote; r.Revote == nil {
 		r.Seated, r.Left = c.seated, c.left
 	}
-	r.Next = e.next(r)
+	r.Next = e.nextStep(r)
 	return r, nil
 }
 
 // Quorate reports whether enough people took part in a first ballot or a pre-selection (预选) that returned so many ballots, and the least
 // number that is enough.
 func (e Election) Quorate(returned int64) (enough bool, least int64) {
-	ratio := e.Mode.turnout().ratio
+	ratio := e.Mode.quorum().ratio
 	return ratio.OK(returned, e.Voters), ratio.Least(e.Voters)
 }
 
 // checkTurnout returns whether the ballot is valid, void or short of its quorum, with the comparisons made.
-func (e Election) turnout(s CountSheet) (ElectionState, []ElectionTest) {
+func (e Election) checkTurnout(s CountSheet) (ElectionState, []ElectionTest) {
 	var tests []ElectionTest
 	if s.Returned > 0 { // a ratio of zero ballots would fail
-		tests = append(tests, normReturned.test("", s.Issued, s.Returned))
+		tests = append(tests, thresholdReturned.evaluate("", s.Issued, s.Returned))
 		if !tests[0].Pass {
 			return ElectionVoid, tests
 		}
@@ -148,7 +148,7 @@ func (e Election) turnout(s CountSheet) (ElectionState, []ElectionTest) {
 	if e.Second && !e.Rule.SecondQuorum {
 		return ElectionValid, tests
 	}
-	t := e.Mode.turnout().test("", e.Rule.Basis.of(s), e.Voters)
+	t := e.Mode.quorum().evaluate("", e.Rule.Basis.turnoutOf(s), e.Voters)
 	tests = append(tests, t)
 	if !t.Pass {
 		return ElectionTooFew, tests
@@ -156,7 +156,7 @@ func (e Election) turnout(s CountSheet) (ElectionState, []ElectionTest) {
 	return ElectionValid, tests
 }
 
-func (e Election) next(r ElectionResult) ElectionNext {
+func (e Election) nextStep(r ElectionResult) ElectionNext {
 	open := int64(0)
 	for _, o := range r.Offices {
 		open += o.Open
@@ -171,7 +171,7 @@ func (e Election) next(r ElectionResult) ElectionNext {
 		return NextRevote
 	case open == 0:
 		return NextCompleted
-	case e.Second && int64(len(r.Seated)) >= e.Rule.Least && slices.ContainsFunc(r.Seated, e.woman):
+	case e.Second && int64(len(r.Seated)) >= e.Rule.Least && slices.ContainsFunc(r.Seated, e.isSeatedWoman):
 		return NextMayRest // 四川 art. 36
 	}
 	return NextSecond

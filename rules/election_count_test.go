@@ -31,7 +31,7 @@ func votes(pairs ...any) []Votes {
 func ballot(t testing.TB, mode ElectionMode, voters int64, seats map[Office]int64, s CountSheet) Election {
 	e := Election{Mode: mode, Voters: voters, Rule: electionRule(t)}
 	for _, o := range s.Offices {
-		e.Contests = append(e.Contests, Contest{Office: o.Office, Seats: seats[o.Office], Candidates: names(o.Votes)})
+		e.Contests = append(e.Contests, Contest{Office: o.Office, Seats: seats[o.Office], Candidates: namesOf(o.Votes)})
 	}
 	return e
 }

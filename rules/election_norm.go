@@ -20,36 +20,36 @@ func (t ElectionTest) String() string {
 	if t.Pass {
 		verdict = "达到"
 	}
-	return fmt.Sprintf("%s/%s，须%s，%s", grouped(t.Part), grouped(t.Whole), t.Ratio, verdict)
+	return fmt.Sprintf("%s/%s，须%s，%s", formatThousands(t.Part), formatThousands(t.Whole), t.Ratio, verdict)
 }
 
 // threshold is a ratio that a law requires, with its rule id and article.
-type norm struct {
+type threshold struct {
 	rule, article string
 	ratio         Ratio
 }
 
-func (n norm) test(about string, part, whole int64) ElectionTest {
+func (n threshold) evaluate(about string, part, whole int64) ElectionTest {
 	return ElectionTest{Rule: n.rule, Article: n.article, About: about, Part: part, Whole: whole, Ratio: n.ratio, Pass: n.ratio.OK(part, whole)}
 }
 
 // The comparisons of the election of a residents' committee. For its representatives the law says 超过三分之二 here and 三分之二以上 of
 // their ordinary meetings: exactly two thirds are not enough for an election.
 var (
-	normReturned  = norm{"sc2025.returned", countingRules, Ratio{Num: 1, Den: 1}} // as many issued as returned, or more
-	normVoters    = norm{"rcl2025.turnout", lawCommittee + "第十九条", MoreThanHalf}
-	normReps      = norm{"rcl2025.turnout_reps", lawCommittee + "第十九条", MoreThan2of3}
-	normElected   = norm{"rcl2025.elected", lawCommittee + "第十九条", MoreThanHalf}
-	normSecond    = norm{"rcl2025.second_ballot", lawCommittee + "第十九条", AtLeast1of3}
-	normRecalled  = norm{"rcl2025.recalled", lawCommittee + "第二十条", MoreThanHalf}
-	normAsked     = norm{"rcl2025.recall_petition", lawCommittee + "第二十条", AtLeast1of10}
-	normAskedReps = norm{"rcl2025.recall_petition_reps", lawCommittee + "第二十条", AtLeast1of3}
+	thresholdReturned     = threshold{"sc2025.returned", countingRules, Ratio{Num: 1, Den: 1}} // as many issued as returned, or more
+	thresholdVoters       = threshold{"rcl2025.turnout", lawCommittee + "第十九条", MoreThanHalf}
+	thresholdReps         = threshold{"rcl2025.turnout_reps", lawCommittee + "第十九条", MoreThan2of3}
+	thresholdElected      = threshold{"rcl2025.elected", lawCommittee + "第十九条", MoreThanHalf}
+	thresholdSecond       = threshold{"rcl2025.second_ballot", lawCommittee + "第十九条", AtLeast1of3}
+	thresholdRecalled     = threshold{"rcl2025.recalled", lawCommittee + "第二十条", MoreThanHalf}
+	thresholdPetition     = threshold{"rcl2025.recall_petition", lawCommittee + "第二十条", AtLeast1of10}
+	thresholdPetitionReps = threshold{"rcl2025.recall_petition_reps", lawCommittee + "第二十条", AtLeast1of3}
 )
 
 // quorum returns the share that must take part in an election or a recall held in mode m.
-func (m ElectionMode) turnout() norm {
+func (m ElectionMode) quorum() threshold {
 	if m == ResidentReps {
-		return normReps
+		return thresholdReps
 	}
-	return normVoters
+	return thresholdVoters
 }

@@ -281,7 +281,7 @@ func (p poll) revote(r Revote, fine bool) CountSheet {
 type seen struct{ valid, revotes, relatives, women, second, wrong, early int }
 
 // mistake changes how the package counts, to show that the referee notices.
-type mistake func(e *Election, s *CountSheet, elects *norm)
+type mistake func(e *Election, s *CountSheet, elects *threshold)
 
 // judge counts one random election, with its second ballot, by the package and by the referee.
 func judge(seed uint64, wrong mistake, n *seen) {
@@ -289,16 +289,16 @@ func judge(seed uint64, wrong mistake, n *seen) {
 	for p := drawPoll(r); ; {
 		want := p.referee()
 		e, s := p.election()
-		elects := normElected
+		elects := thresholdElected
 		if p.second {
-			elects = normSecond
+			elects = thresholdSecond
 		}
 		if wrong != nil {
 			wrong(&e, &s, &elects)
 		}
 		var revotes []CountSheet
-		got, err := e.count(elects, s, nil)
-		for ; err == nil && got.Revote != nil; got, err = e.count(elects, s, revotes) {
+		got, err := e.countByThreshold(elects, s, nil)
+		for ; err == nil && got.Revote != nil; got, err = e.countByThreshold(elects, s, revotes) {
 			n.revotes++
 			for i, o := range got.Offices { // who is named before a re-vote must be elected after it
 				if setOf(o.Elected)&^want.seated[slices.Index(CommitteeOffices(), got.Offices[i].Office)] != 0 {
@@ -353,14 +353,14 @@ func TestCountAgainstTheReferee(t *testing.T) {
 func TestTheRefereeNotices(t *testing.T) {
 	t.Parallel()
 	for name, wrong := range map[string]mistake{
-		"half is enough":                       func(_ *Election, _ *CountSheet, elects *norm) { elects.ratio.Strict = false },
-		"void ballots are left out":            func(_ *Election, s *CountSheet, _ *norm) { s.Returned -= s.Offices[0].Void },
-		"representatives by half":              func(e *Election, _ *CountSheet, _ *norm) { e.Mode = AllVoters },
-		"relatives sit together":               func(e *Election, _ *CountSheet, _ *norm) { e.Relatives = nil },
-		"nobody looks for a woman":             func(e *Election, _ *CountSheet, _ *norm) { e.Women = someNames[:] },
-		"a second ballot asks for a majority":  func(_ *Election, _ *CountSheet, elects *norm) { *elects = normElected },
-		"the first ballot is forgotten":        func(e *Election, _ *CountSheet, _ *norm) { e.Seated = nil },
-		"more ballots than issued are counted": func(_ *Election, s *CountSheet, _ *norm) { s.Issued = max(s.Issued, s.Returned) },
+		"half is enough":                       func(_ *Election, _ *CountSheet, elects *threshold) { elects.ratio.Strict = false },
+		"void ballots are left out":            func(_ *Election, s *CountSheet, _ *threshold) { s.Returned -= s.Offices[0].Void },
+		"representatives by half":              func(e *Election, _ *CountSheet, _ *threshold) { e.Mode = AllVoters },
+		"relatives sit together":               func(e *Election, _ *CountSheet, _ *threshold) { e.Relatives = nil },
+		"nobody looks for a woman":             func(e *Election, _ *CountSheet, _ *threshold) { e.Women = someNames[:] },
+		"a second ballot asks for a majority":  func(_ *Election, _ *CountSheet, elects *threshold) { *elects = thresholdElected },
+		"the first ballot is forgotten":        func(e *Election, _ *CountSheet, _ *threshold) { e.Seated = nil },
+		"more ballots than issued are counted": func(_ *Election, s *CountSheet, _ *threshold) { s.Issued = max(s.Issued, s.Returned) },
 	} {
 		var n seen
 		for seed := uint64(0); seed < 5000 && n.wrong == 0; seed++ {

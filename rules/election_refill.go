@@ -13,16 +13,16 @@ func (c Contest) Short() bool { return int64(len(c.Candidates)) <= c.Seats }
 // votes take their places. A contest that still has too few candidates gets everybody on the list who stands for its office and can still be elected.
 func (e Election) Refill(list Election) Election {
 	e.Women = slices.Concat(e.Women, slices.DeleteFunc(slices.Clone(list.Women), func(name string) bool { return slices.Contains(e.Women, name) }))
-	e.Relatives = slices.Concat(e.Relatives, slices.DeleteFunc(slices.Clone(list.Relatives), func(p [2]string) bool { return e.related(p[0], p[1]) }))
+	e.Relatives = slices.Concat(e.Relatives, slices.DeleteFunc(slices.Clone(list.Relatives), func(p [2]string) bool { return e.areRelatives(p[0], p[1]) }))
 	e.Contests = slices.Clone(e.Contests)
 	for i, c := range e.Contests {
 		e.Contests[i].Candidates = slices.DeleteFunc(slices.Clone(c.Candidates), func(name string) bool { return hasName(list.Withdrawn, name) })
 	}
 	for _, r := range e.Runners {
 		at := slices.IndexFunc(e.Contests, func(c Contest) bool { return c.Office == r.Office })
-		willing := only(r.Votes, func(v Votes) bool { return !hasName(list.Withdrawn, v.Name) })
-		for _, name := range most(willing, r.Wanted) {
-			if at >= 0 && !e.stands(name) {
+		willing := filterVotes(r.Votes, func(v Votes) bool { return !hasName(list.Withdrawn, v.Name) })
+		for _, name := range topNames(willing, r.Wanted) {
+			if at >= 0 && !e.isCandidate(name) {
 				e.Contests[at].Candidates = append(e.Contests[at].Candidates, name)
 			}
 		}
@@ -35,9 +35,9 @@ func (e Election) Refill(list Election) Election {
 		if office == WomanMember {
 			office = Member
 		}
-		listed, _ := list.contest(office)
+		listed, _ := list.findContest(office)
 		for _, name := range listed.Candidates {
-			if !e.stands(name) && e.eligible(name, c.Office) {
+			if !e.isCandidate(name) && e.isEligible(name, c.Office) {
 				e.Contests[i].Candidates = append(e.Contests[i].Candidates, name)
 			}
 		}
@@ -45,15 +45,15 @@ func (e Election) Refill(list Election) Election {
 	return e
 }
 
-func (e Election) stands(name string) bool {
+func (e Election) isCandidate(name string) bool {
 	return slices.ContainsFunc(e.Contests, func(c Contest) bool { return hasName(c.Candidates, name) })
 }
 
 // isEligible reports whether a person can still be elected to an office on a second ballot.
-func (e Election) eligible(name string, o Office) bool {
+func (e Election) isEligible(name string, o Office) bool {
 	seated := slices.ContainsFunc(e.Seated, func(s Seated) bool {
 		// Of two relatives the one in the higher office stays, so a candidate for a lower office cannot win.
-		return identity.SameName(s.Name, name) || e.related(s.Name, name) && (s.Sitting || rank(s.Office) <= rank(o))
+		return identity.SameName(s.Name, name) || e.areRelatives(s.Name, name) && (s.Sitting || officeRank(s.Office) <= officeRank(o))
 	})
 	return !seated && !hasName(e.Barred, name) && (o != WomanMember || slices.Contains(e.Women, name))
 }

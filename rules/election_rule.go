@@ -11,7 +11,7 @@ const (
 	BySignedIn TurnoutBasis = "signed_in"
 )
 
-func (b TurnoutBasis) of(s CountSheet) int64 {
+func (b TurnoutBasis) turnoutOf(s CountSheet) int64 {
 	switch b {
 	case ByIssued:
 		return s.Issued
@@ -40,8 +40,8 @@ type ElectionRule struct {
 	Most  int64 `json:"most"`
 }
 
-// margin returns how many more candidates than seats an office may have.
-func (r ElectionRule) margin(o Office) int64 {
+// maxExtraCandidates returns how many more candidates than seats an office may have.
+func (r ElectionRule) maxExtraCandidates(o Office) int64 {
 	if o == Chair || o == ViceChair {
 		return r.MarginHead
 	}
@@ -53,10 +53,10 @@ func (r ElectionRule) margin(o Office) int64 {
 func NewElectionRule(figures map[string]int64) (ElectionRule, error) {
 	f := figureReader{figures: figures}
 	r := ElectionRule{
-		Basis:            choose(&f, "turnout_basis", ByReturned, ByIssued, BySignedIn),
-		OvermarkVoidsAll: choose(&f, "overmark_scope", false, true),
-		DualVoidsAll:     choose(&f, "dual_office", false, true),
-		SecondQuorum:     choose(&f, "second_quorum", false, true),
+		Basis:            readOption(&f, "turnout_basis", ByReturned, ByIssued, BySignedIn),
+		OvermarkVoidsAll: readOption(&f, "overmark_scope", false, true),
+		DualVoidsAll:     readOption(&f, "dual_office", false, true),
+		SecondQuorum:     readOption(&f, "second_quorum", false, true),
 		MarginHead:       f.value("margin_head"), MarginMembers: f.value("margin_members"),
 		Least: f.value("committee_least"), Most: f.value("committee_most"),
 	}
@@ -73,17 +73,17 @@ type figureReader struct {
 func (f *figureReader) value(key string) int64 {
 	n, ok := f.figures[key]
 	if !ok && f.err == nil {
-		f.err = refuse(CodeFigureUnknown, "规则包没有数值 %.60q", key)
+		f.err = newError(CodeFigureUnknown, "规则包没有数值 %.60q", key)
 	}
 	return n
 }
 
 // readOption returns the option whose index is the value of a figure.
-func choose[T any](f *figureReader, key string, options ...T) T {
+func readOption[T any](f *figureReader, key string, options ...T) T {
 	n := f.value(key)
 	if n < 0 || n >= int64(len(options)) {
 		if f.err == nil {
-			f.err = refuse(CodeFigureValue, "数值 %q 没有第 %d 个选项", key, n)
+			f.err = newError(CodeFigureValue, "数值 %q 没有第 %d 个选项", key, n)
 		}
 		n = 0
 	}

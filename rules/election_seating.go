@@ -6,7 +6,7 @@ import "slices"
 type seating struct {
 	e       Election
 	check   sheetCheck // for the sheets of re-votes
-	elects  norm
+	elects  threshold
 	cast    int64        // the number of ballots to which elects applies
 	revotes []CountSheet // held and not yet used
 	revote  *Revote      // due and not yet held
@@ -16,11 +16,11 @@ type seating struct {
 }
 
 // seatIncumbents seats the earlier holders of an office, unless this ballot has elected them or a relative to a higher one.
-func (c *seating) earlier(o Office) {
+func (c *seating) seatIncumbents(o Office) {
 	for _, s := range c.e.Seated {
 		switch {
 		case s.Office != o:
-		case c.sits(s.Name) || !s.Sitting && c.barred(s.Name):
+		case c.isSeated(s.Name) || !s.Sitting && c.isBarred(s.Name):
 			c.left = append(c.left, s)
 		default:
 			c.seated = append(c.seated, s)
@@ -28,65 +28,65 @@ func (c *seating) earlier(o Office) {
 	}
 }
 
-func (c *seating) sits(name string) bool {
+func (c *seating) isSeated(name string) bool {
 	return slices.ContainsFunc(c.seated, func(s Seated) bool { return s.Name == name })
 }
 
 // isBarred reports whether a person cannot take a seat: their election is void, they have retired, or a close relative is seated.
 // A member from before a by-election keeps the seat, whatever office a relative would be elected to.
-func (c *seating) barred(name string) bool {
-	related := func(s Seated) bool { return c.e.related(name, s.Name) }
+func (c *seating) isBarred(name string) bool {
+	related := func(s Seated) bool { return c.e.areRelatives(name, s.Name) }
 	return slices.Contains(c.e.Barred, name) || hasName(c.e.Retired, name) || slices.ContainsFunc(c.seated, related) ||
 		slices.ContainsFunc(c.e.Seated, func(s Seated) bool { return s.Sitting && related(s) })
 }
 
 // wasIneligible reports whether a person was known before this ballot to be unable to sit, and so is not ranked.
-func (c *seating) ineligible(name string) bool {
+func (c *seating) wasIneligible(name string) bool {
 	return slices.Contains(c.e.BarredBefore, name) || c.e.Second && slices.ContainsFunc(c.e.Seated, func(s Seated) bool {
-		return c.e.related(name, s.Name) && (s.Sitting || slices.Contains(c.seated, s))
+		return c.e.areRelatives(name, s.Name) && (s.Sitting || slices.Contains(c.seated, s))
 	})
 }
 
 // isPassedOver reports whether a person has withdrawn or died and is not ranked. Such a person is never part of a re-vote,
 // whatever the local rule.
-func (c *seating) passedOver(v Votes, passed []Votes, seats int64) bool {
+func (c *seating) isPassedOver(v Votes, passed []Votes, seats int64) bool {
 	if !hasName(c.e.Retired, v.Name) {
 		return false
 	}
 	ranked := slices.Clone(passed)
-	byVotes(ranked)
-	_, tied := cut(ranked, seats)
+	sortByVotes(ranked)
+	_, tied := splitAtSeats(ranked, seats)
 	return !c.e.Rule.RetiredKeepPlace || slices.Contains(tied, v)
 }
 
 func (c *seating) hasWoman() bool {
-	return slices.ContainsFunc(c.seated, c.e.woman) || slices.ContainsFunc(c.e.Seated, func(s Seated) bool { return s.Sitting && c.e.woman(s) })
+	return slices.ContainsFunc(c.seated, c.e.isSeatedWoman) || slices.ContainsFunc(c.e.Seated, func(s Seated) bool { return s.Sitting && c.e.isSeatedWoman(s) })
 }
 
-func (c *seating) fill(contest Contest, votes []Votes) OfficeResult {
+func (c *seating) decideContest(contest Contest, votes []Votes) OfficeResult {
 	o := contest.Office
 	r := OfficeResult{Office: o, Seats: contest.Seats, Need: c.elects.ratio.Least(c.cast), Tests: make([]ElectionTest, len(votes)), Elected: []string{}}
 	var passed []Votes
 	for i, v := range votes {
-		r.Tests[i] = c.elects.test(v.Name, v.For, c.cast)
-		if r.Tests[i].Pass && !c.sits(v.Name) && (o != WomanMember || c.e.isWoman(v)) {
+		r.Tests[i] = c.elects.evaluate(v.Name, v.For, c.cast)
+		if r.Tests[i].Pass && !c.isSeated(v.Name) && (o != WomanMember || c.e.isWoman(v)) {
 			passed = append(passed, v)
 		}
 	}
-	unranked := only(passed, func(v Votes) bool { return c.ineligible(v.Name) || c.passedOver(v, passed, contest.Seats) })
-	passed = only(passed, func(v Votes) bool { return !slices.Contains(unranked, v) })
-	_, apart := c.e.contest(WomanMember)
+	unranked := filterVotes(passed, func(v Votes) bool { return c.wasIneligible(v.Name) || c.isPassedOver(v, passed, contest.Seats) })
+	passed = filterVotes(passed, func(v Votes) bool { return !slices.Contains(unranked, v) })
+	_, apart := c.e.findContest(WomanMember)
 	if c.revote == nil && c.err == nil {
-		byVotes(passed)
-		in, ok := c.choose(o, passed, contest.Seats, o == Member && !apart && !c.hasWoman())
+		sortByVotes(passed)
+		in, ok := c.pickWinners(o, passed, contest.Seats, o == Member && !apart && !c.hasWoman())
 		if ok {
-			r.Settled = c.seat(o, in)
+			r.Settled = c.seatWinners(o, in)
 		} else {
 			c.seatCertain(o, in, passed)
 		}
-		r.Elected = append(r.Elected, names(only(in, func(v Votes) bool { return c.sits(v.Name) }))...)
+		r.Elected = append(r.Elected, namesOf(filterVotes(in, func(v Votes) bool { return c.isSeated(v.Name) }))...)
 		if r.Settled {
-			r.GaveWay = names(only(slices.Concat(in, unranked), func(v Votes) bool { return !c.sits(v.Name) }))
+			r.GaveWay = namesOf(filterVotes(slices.Concat(in, unranked), func(v Votes) bool { return !c.isSeated(v.Name) }))
 			for _, name := range r.GaveWay {
 				switch {
 				case slices.Contains(c.e.Barred, name):
@@ -115,59 +115,59 @@ func (c *seating) fill(contest Contest, votes []Votes) OfficeResult {
 
 // pickWinners returns those with the most votes for the seats; needsWoman requires a woman among them. If a re-vote is due, ok is
 // false and in holds only those who do not depend on it.
-func (c *seating) choose(o Office, passed []Votes, seats int64, needsWoman bool) (in []Votes, ok bool) {
-	sure, tied := cut(passed, seats)
-	women := only(passed, c.e.isWoman)
-	men := int64(len(tied) - len(only(tied, c.e.isWoman)))
+func (c *seating) pickWinners(o Office, passed []Votes, seats int64, needsWoman bool) (in []Votes, ok bool) {
+	sure, tied := splitAtSeats(passed, seats)
+	women := filterVotes(passed, c.e.isWoman)
+	men := int64(len(tied) - len(filterVotes(tied, c.e.isWoman)))
 	switch {
-	case !needsWoman, len(only(sure, c.e.isWoman)) > 0, len(tied) > 0 && men < seats-int64(len(sure)):
-		return c.revoted(o, sure, tied, seats) // whoever wins a re-vote, a woman is among them
+	case !needsWoman, len(filterVotes(sure, c.e.isWoman)) > 0, len(tied) > 0 && men < seats-int64(len(sure)):
+		return c.breakTies(o, sure, tied, seats) // whoever wins a re-vote, a woman is among them
 	case len(women) == 0:
-		sure, tied = cut(passed, seats-1)
-		return c.revoted(o, sure, tied, seats-1)
+		sure, tied = splitAtSeats(passed, seats-1)
+		return c.breakTies(o, sure, tied, seats-1)
 	}
-	first, equal := cut(women, 1)
-	if first, ok = c.revoted(o, first, equal, 1); !ok {
-		more := only(passed, func(v Votes) bool { return v.For > equal[0].For })
-		sure, _ = cut(more, seats-1)
+	first, equal := splitAtSeats(women, 1)
+	if first, ok = c.breakTies(o, first, equal, 1); !ok {
+		more := filterVotes(passed, func(v Votes) bool { return v.For > equal[0].For })
+		sure, _ = splitAtSeats(more, seats-1)
 		return sure, false
 	}
-	sure, tied = cut(only(passed, func(v Votes) bool { return v.Name != first[0].Name }), seats-1)
-	return c.revoted(o, slices.Concat(first, sure), tied, seats)
+	sure, tied = splitAtSeats(filterVotes(passed, func(v Votes) bool { return v.Name != first[0].Name }), seats-1)
+	return c.breakTies(o, slices.Concat(first, sure), tied, seats)
 }
 
 // breakTies returns sure plus those of tied whom re-votes choose for the remaining seats. ok is false if a re-vote is due.
-func (c *seating) revoted(o Office, sure, tied []Votes, seats int64) (in []Votes, ok bool) {
+func (c *seating) breakTies(o Office, sure, tied []Votes, seats int64) (in []Votes, ok bool) {
 	in = slices.Clone(sure)
 	for len(tied) > 0 {
 		free := seats - int64(len(in))
-		votes, held := c.again(o, tied, free)
+		votes, held := c.takeRevote(o, tied, free)
 		if !held {
 			return in, false
 		}
-		first, equal := cut(votes, free)
-		in = append(in, sameNames(tied, first)...)
-		tied = sameNames(tied, equal)
+		first, equal := splitAtSeats(votes, free)
+		in = append(in, selectByName(tied, first)...)
+		tied = selectByName(tied, equal)
 	}
 	return in, true
 }
 
 // seatWinners seats the winners in order of votes, skipping close relatives of those seated. Relatives with equal votes need a
 // re-vote; it returns false while one is due.
-func (c *seating) seat(o Office, in []Votes) bool {
+func (c *seating) seatWinners(o Office, in []Votes) bool {
 	in = slices.Clone(in)
-	byVotes(in)
+	sortByVotes(in)
 	for len(in) > 0 {
-		equal := only(in, func(v Votes) bool { return v.For == in[0].For && !c.barred(v.Name) })
-		in = only(in, func(v Votes) bool { return v.For < in[0].For })
+		equal := filterVotes(in, func(v Votes) bool { return v.For == in[0].For && !c.isBarred(v.Name) })
+		in = filterVotes(in, func(v Votes) bool { return v.For < in[0].For })
 		for len(equal) > 0 {
-			family := c.family(equal)
-			equal = only(equal, func(v Votes) bool { return len(sameNames(family, []Votes{v})) == 0 })
+			family := c.familyOfFirst(equal)
+			equal = filterVotes(equal, func(v Votes) bool { return len(selectByName(family, []Votes{v})) == 0 })
 			if len(family) == 1 {
 				c.seated = append(c.seated, Seated{Name: family[0].Name, Office: o})
 				continue
 			}
-			if votes, held := c.again(o, family, 1); !held || !c.seat(o, votes) {
+			if votes, held := c.takeRevote(o, family, 1); !held || !c.seatWinners(o, votes) {
 				return false
 			}
 		}
@@ -176,11 +176,11 @@ func (c *seating) seat(o Office, in []Votes) bool {
 }
 
 // familyOfFirst returns the first of people and all among them who are linked to that person by close relationships.
-func (c *seating) family(people []Votes) []Votes {
+func (c *seating) familyOfFirst(people []Votes) []Votes {
 	family := []Votes{people[0]}
 	for i := 0; i < len(family); i++ {
-		family = append(family, only(people, func(v Votes) bool {
-			return c.e.related(family[i].Name, v.Name) && len(sameNames(family, []Votes{v})) == 0
+		family = append(family, filterVotes(people, func(v Votes) bool {
+			return c.e.areRelatives(family[i].Name, v.Name) && len(selectByName(family, []Votes{v})) == 0
 		})...)
 	}
 	return family
@@ -189,8 +189,8 @@ func (c *seating) family(people []Votes) []Votes {
 // seatCertain seats the winners whom no re-vote can affect: those without a relative among the people with enough votes.
 func (c *seating) seatCertain(o Office, in, passed []Votes) {
 	for _, v := range in {
-		related := func(w Votes) bool { return c.e.related(v.Name, w.Name) }
-		if !c.barred(v.Name) && !slices.ContainsFunc(passed, related) {
+		related := func(w Votes) bool { return c.e.areRelatives(v.Name, w.Name) }
+		if !c.isBarred(v.Name) && !slices.ContainsFunc(passed, related) {
 			c.seated = append(c.seated, Seated{Name: v.Name, Office: o})
 		}
 	}
@@ -198,8 +198,8 @@ func (c *seating) seatCertain(o Office, in, passed []Votes) {
 
 // takeRevote consumes the next re-vote, which must be among these people, and returns its sorted votes. If there is none, it
 // records the re-vote as due and returns false.
-func (c *seating) again(o Office, people []Votes, seats int64) (votes []Votes, held bool) {
-	due := Revote{Office: o, Seats: seats, Names: names(people)}
+func (c *seating) takeRevote(o Office, people []Votes, seats int64) (votes []Votes, held bool) {
+	due := Revote{Office: o, Seats: seats, Names: namesOf(people)}
 	if c.revote != nil || c.err != nil {
 		return nil, false
 	}
@@ -207,30 +207,30 @@ func (c *seating) again(o Office, people []Votes, seats int64) (votes []Votes, h
 		c.revote = &due
 		return nil, false
 	}
-	votes, c.err = due.votes(c.check, c.revotes[0])
+	votes, c.err = due.readSheet(c.check, c.revotes[0])
 	c.revotes = c.revotes[1:]
 	return votes, c.err == nil
 }
 
 // revoteError returns the first error in the re-votes, or an error if one of them was not needed.
-func (c *seating) finish() error {
+func (c *seating) revoteError() error {
 	if c.err == nil && len(c.revotes) > 0 {
-		return refuse(CodeRevote, "多了一次重新投票：没有得票相同而须重新投票的人")
+		return newError(CodeRevote, "多了一次重新投票：没有得票相同而须重新投票的人")
 	}
 	return c.err
 }
 
 // readSheet validates the count sheet of the re-vote and returns its sorted votes.
-func (r Revote) votes(k sheetCheck, s CountSheet) ([]Votes, error) {
+func (r Revote) readSheet(k sheetCheck, s CountSheet) ([]Votes, error) {
 	k.contests = []Contest{{Office: r.Office, Seats: r.Seats, Candidates: r.Names}}
-	for _, f := range k.run(s) { // excess ballots void a re-vote too: it is repeated, not counted
+	for _, f := range k.findFaults(s) { // excess ballots void a re-vote too: it is repeated, not counted
 		return nil, &Error{Code: f.Code, Text: "重新投票：" + f.Text}
 	}
 	votes := slices.Clone(s.Offices[0].Votes)
 	named := func(v Votes) bool { return slices.Contains(r.Names, v.Name) }
-	if len(votes) != len(r.Names) || !all(votes, named) {
-		return nil, refuse(CodeRevote, "%s得票相同的是%s，重新投票只在他们当中进行", r.Office.Label(), list(r.Names))
+	if len(votes) != len(r.Names) || !allVotes(votes, named) {
+		return nil, newError(CodeRevote, "%s得票相同的是%s，重新投票只在他们当中进行", r.Office.Label(), joinNames(r.Names))
 	}
-	byVotes(votes)
+	sortByVotes(votes)
 	return votes, nil
 }

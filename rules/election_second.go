@@ -32,19 +32,19 @@ func (e Election) SecondBallot(r ElectionResult) (second Election, ok bool) {
 		if i := slices.IndexFunc(r.Offices, func(f OfficeResult) bool { return f.Office == o }); i >= 0 {
 			open += r.Offices[i].Open
 			women = r.Offices[i].ForWomen
-			stand = second.stand(r.Offices[i])
+			stand = second.runnersUp(r.Offices[i])
 		}
-		before, _ := e.contest(o)
+		before, _ := e.findContest(o)
 		margin := max(int64(len(before.Candidates))-before.Seats, 1)
 		if o == Member && women > 0 {
-			first := most(only(stand, second.isWoman), women+margin)
+			first := topNames(filterVotes(stand, second.isWoman), women+margin)
 			second.Contests = append(second.Contests, Contest{Office: WomanMember, Seats: women, Candidates: first})
-			second.Runners = append(second.Runners, Runners{Office: WomanMember, Wanted: women + margin, Votes: only(stand, second.isWoman)})
-			stand = only(stand, func(v Votes) bool { return !slices.Contains(first, v.Name) })
+			second.Runners = append(second.Runners, Runners{Office: WomanMember, Wanted: women + margin, Votes: filterVotes(stand, second.isWoman)})
+			stand = filterVotes(stand, func(v Votes) bool { return !slices.Contains(first, v.Name) })
 			open -= women
 		}
 		if open > 0 {
-			second.Contests = append(second.Contests, Contest{Office: o, Seats: open, Candidates: most(stand, open+margin)})
+			second.Contests = append(second.Contests, Contest{Office: o, Seats: open, Candidates: topNames(stand, open+margin)})
 			second.Runners = append(second.Runners, Runners{Office: o, Wanted: open + margin, Votes: stand})
 		}
 	}
@@ -52,21 +52,21 @@ func (e Election) SecondBallot(r ElectionResult) (second Election, ok bool) {
 }
 
 // runnersUp returns those who got votes for an office and can still be elected to it, in order of votes.
-func (e Election) stand(r OfficeResult) []Votes {
+func (e Election) runnersUp(r OfficeResult) []Votes {
 	var stand []Votes
 	for _, t := range r.Tests {
-		if e.eligible(t.About, r.Office) {
+		if e.isEligible(t.About, r.Office) {
 			stand = append(stand, Votes{Name: t.About, For: t.Part})
 		}
 	}
-	byVotes(stand)
+	sortByVotes(stand)
 	return stand
 }
 
-func rank(o Office) int { return slices.Index(CommitteeOffices(), o) }
+func officeRank(o Office) int { return slices.Index(CommitteeOffices(), o) }
 
 // topNames returns the names of the first n of ranked, and of all who are tied with the last of them.
-func most(ranked []Votes, n int64) []string {
+func topNames(ranked []Votes, n int64) []string {
 	var names []string
 	for i, v := range ranked {
 		if int64(i) >= n && v.For < ranked[n-1].For {

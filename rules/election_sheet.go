@@ -49,7 +49,7 @@ func (f *faults) add(code string, o Office, name, format string, args ...any) {
 	*f = append(*f, Fault{Code: code, Office: o, Name: name, Text: fmt.Sprintf(format, args...)})
 }
 
-func faultOf(err error) Fault {
+func toFault(err error) Fault {
 	if own, ok := errors.AsType[*Error](err); ok {
 		return Fault{Code: own.Code, Text: own.Text}
 	}
@@ -57,7 +57,7 @@ func faultOf(err error) Fault {
 }
 
 // firstError returns the first recording error. Faults that only void the vote are not errors.
-func (f faults) refusal() error {
+func (f faults) firstError() error {
 	for _, fault := range f {
 		if !fault.Voids {
 			return &Error{Code: fault.Code, Text: fault.Text}
@@ -66,18 +66,18 @@ func (f faults) refusal() error {
 	return nil
 }
 
-// largestCount is more than any community has voters. Below it no sum or product of counts overflows.
-const largestCount = 1_000_000_000
+// maxCount is more than any community has voters. Below it no sum or product of counts overflows.
+const maxCount = 1_000_000_000
 
 // Check validates a count sheet against this ballot. It returns impossible numbers and those that void the vote.
 func (e Election) Check(s CountSheet) []Fault {
-	if r, ok := e.recall(); ok {
-		return r.check(s)
+	if r, ok := e.asRecall(); ok {
+		return r.checkSheet(s)
 	}
 	if err := e.validate(); err != nil {
-		return []Fault{faultOf(err)}
+		return []Fault{toFault(err)}
 	}
-	return e.sheetCheck().run(s)
+	return e.sheetCheck().findFaults(s)
 }
 
 func (e Election) sheetCheck() sheetCheck {
@@ -96,23 +96,23 @@ type sheetCheck struct {
 	roll, turnout, marks string
 }
 
-func (k sheetCheck) run(s CountSheet) faults {
+func (k sheetCheck) findFaults(s CountSheet) faults {
 	var f faults
-	if !s.plausible() {
+	if !s.isPlausible() {
 		f.add(CodeSheetNumber, "", "", "计票单上有负数，或者大得不可能的数")
 		return f // nothing can be compared with such numbers
 	}
 	if s.Issued > k.voters {
-		f.add(CodeSheetIssued, "", "", "发出选票 %s 张，%s只有 %s 人：每人一张（%s）", grouped(s.Issued), k.who, grouped(k.voters), k.roll)
+		f.add(CodeSheetIssued, "", "", "发出选票 %s 张，%s只有 %s 人：每人一张（%s）", formatThousands(s.Issued), k.who, formatThousands(k.voters), k.roll)
 	}
 	if s.SignedIn > k.voters {
-		f.add(CodeSheetIssued, "", "", "签到 %s 人，%s只有 %s 人（%s）", grouped(s.SignedIn), k.who, grouped(k.voters), k.roll)
+		f.add(CodeSheetIssued, "", "", "签到 %s 人，%s只有 %s 人（%s）", formatThousands(s.SignedIn), k.who, formatThousands(k.voters), k.roll)
 	}
 	if s.SignedIn > 0 && s.Issued > s.SignedIn {
-		f.add(CodeSheetIssued, "", "", "发出选票 %s 张，签到只有 %s 人：签到后领票，每人一张（%s）", grouped(s.Issued), grouped(s.SignedIn), k.turnout)
+		f.add(CodeSheetIssued, "", "", "发出选票 %s 张，签到只有 %s 人：签到后领票，每人一张（%s）", formatThousands(s.Issued), formatThousands(s.SignedIn), k.turnout)
 	}
 	if s.Returned > s.Issued {
-		f.add(CodeSheetReturned, "", "", "收回选票 %s 张，多于发出的 %s 张：数字无误的，投票无效，须重新投票（%s）", grouped(s.Returned), grouped(s.Issued), k.marks)
+		f.add(CodeSheetReturned, "", "", "收回选票 %s 张，多于发出的 %s 张：数字无误的，投票无效，须重新投票（%s）", formatThousands(s.Returned), formatThousands(s.Issued), k.marks)
 		f[len(f)-1].Voids = true
 	}
 	for _, c := range k.contests {
@@ -121,7 +121,7 @@ func (k sheetCheck) run(s CountSheet) faults {
 			f.add(CodeSheetOffices, c.Office, "", "计票单缺少%s的票数（%s）", c.Office.Label(), k.turnout)
 			continue
 		}
-		k.office(&f, c, s.Offices[i], s.Returned)
+		k.checkOffice(&f, c, s.Offices[i], s.Returned)
 	}
 	if len(s.Offices) > len(k.contests) {
 		f.add(CodeSheetOffices, "", "", "计票单上有本次不选举的职务，或者一个职务写了两次（%s）", k.turnout)
@@ -129,13 +129,13 @@ func (k sheetCheck) run(s CountSheet) faults {
 	return f
 }
 
-// office compares the counts of one office with the ballots that were returned.
-func (k sheetCheck) office(f *faults, c Contest, o OfficeCount, returned int64) {
+// checkOffice compares the counts of one office with the ballots that were returned.
+func (k sheetCheck) checkOffice(f *faults, c Contest, o OfficeCount, returned int64) {
 	label := c.Office.Label()
 	valid := returned - o.Void // blank ones included
 	named := valid - o.Blank
 	if named < 0 {
-		f.add(CodeSheetParts, c.Office, "", "%s：无效票 %s 张、弃权票 %s 张，合计多于收回的 %s 张（%s）", label, grouped(o.Void), grouped(o.Blank), grouped(returned), k.marks)
+		f.add(CodeSheetParts, c.Office, "", "%s：无效票 %s 张、弃权票 %s 张，合计多于收回的 %s 张（%s）", label, formatThousands(o.Void), formatThousands(o.Blank), formatThousands(returned), k.marks)
 		return
 	}
 	marks := int64(0)
@@ -146,20 +146,20 @@ func (k sheetCheck) office(f *faults, c Contest, o OfficeCount, returned int64) 
 		}
 		if v.For > named {
 			f.add(CodeSheetVotes, c.Office, v.Name, "%s：%s得 %s 票，选了人的有效票只有 %s 张，一张只能给一人计一票（%s）",
-				label, v.Name, grouped(v.For), grouped(named), k.turnout)
+				label, v.Name, formatThousands(v.For), formatThousands(named), k.turnout)
 		} else if all := v.For + v.Against + v.Abstain; all > valid {
 			f.add(CodeSheetVotes, c.Office, v.Name, "%s：%s的赞成、反对、弃权共 %s 票，有效票只有 %s 张，一张只能计一次（%s）",
-				label, v.Name, grouped(all), grouped(valid), k.turnout)
+				label, v.Name, formatThousands(all), formatThousands(valid), k.turnout)
 		}
 	}
 	if marks > c.Seats*named {
 		f.add(CodeSheetMarks, c.Office, "", "%s：共选了 %s 人次，有效票 %s 张、每张至多选 %d 人，只能有 %s 人次（%s）",
-			label, grouped(marks), grouped(named), c.Seats, grouped(c.Seats*named), k.marks)
+			label, formatThousands(marks), formatThousands(named), c.Seats, formatThousands(c.Seats*named), k.marks)
 	}
 }
 
-func (s CountSheet) plausible() bool {
-	ok := func(n ...int64) bool { return slices.Min(n) >= 0 && slices.Max(n) <= largestCount }
+func (s CountSheet) isPlausible() bool {
+	ok := func(n ...int64) bool { return slices.Min(n) >= 0 && slices.Max(n) <= maxCount }
 	if !ok(s.SignedIn, s.Issued, s.Returned) {
 		return false
 	}
@@ -182,7 +182,7 @@ func CheckMobileBox(s CountSheet, voters int64) []Fault {
 	var f faults
 	if s.Returned > voters {
 		f.add(CodeSheetReturned, "", "", "流动票箱收回选票 %s 张，公布的流动投票人只有 %s 人：这个票箱的选票无效（海南的村民委员会选举规则第二十九条）",
-			grouped(s.Returned), grouped(voters))
+			formatThousands(s.Returned), formatThousands(voters))
 		f[0].Voids = true
 	}
 	return f
@@ -197,12 +197,12 @@ func (s CountSheet) Plus(other CountSheet) CountSheet {
 			i = len(sum.Offices)
 			sum.Offices = append(sum.Offices, OfficeCount{Office: o.Office})
 		}
-		sum.Offices[i].plus(o)
+		sum.Offices[i].add(o)
 	}
 	return sum
 }
 
-func (o *OfficeCount) plus(other OfficeCount) {
+func (o *OfficeCount) add(other OfficeCount) {
 	o.Void += other.Void
 	o.Blank += other.Blank
 	for _, v := range other.Votes {

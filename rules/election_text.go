@@ -6,11 +6,11 @@ import (
 	"strings"
 )
 
-func list(names []string) string { return strings.Join(names, "、") }
+func joinNames(names []string) string { return strings.Join(names, "、") }
 
 // String describes the re-vote in Chinese.
 func (r Revote) String() string {
-	return fmt.Sprintf("%s：%s得票相同，须重新投票，得票多的当选。", r.Office.Label(), list(r.Names))
+	return fmt.Sprintf("%s：%s得票相同，须重新投票，得票多的当选。", r.Office.Label(), joinNames(r.Names))
 }
 
 // String describes the office's result in Chinese: 委员应选 3 人：甲、乙当选，缺 1 人。
@@ -19,7 +19,7 @@ func (r OfficeResult) String() string {
 	if len(r.Elected) == 0 {
 		text += "没有人当选"
 	} else {
-		text += list(r.Elected) + "当选"
+		text += joinNames(r.Elected) + "当选"
 	}
 	switch {
 	case !r.Settled:
@@ -31,19 +31,19 @@ func (r OfficeResult) String() string {
 	}
 	text += "。"
 	if len(r.Voided) > 0 {
-		text += list(r.Voided) + "得票过线，因当选无效，不能任职。"
+		text += joinNames(r.Voided) + "得票过线，因当选无效，不能任职。"
 	}
 	if len(r.Related) > 0 {
-		text += list(r.Related) + "得票过线，因近亲属回避，不能任职。"
+		text += joinNames(r.Related) + "得票过线，因近亲属回避，不能任职。"
 	}
 	if len(r.Retired) > 0 {
-		text += list(r.Retired) + "得票过线，已经不是候选人，不计入当选。"
+		text += joinNames(r.Retired) + "得票过线，已经不是候选人，不计入当选。"
 	}
 	if len(r.GaveWay) > len(r.Voided)+len(r.Related)+len(r.Retired) {
-		text += list(r.GaveWay) + "得票过线，因近亲属回避或者当选无效，不能任职。"
+		text += joinNames(r.GaveWay) + "得票过线，因近亲属回避或者当选无效，不能任职。"
 	}
 	if len(r.WriteIns) > 0 {
-		text += list(r.WriteIns) + "不是候选人，经资格复核后确认。"
+		text += joinNames(r.WriteIns) + "不是候选人，经资格复核后确认。"
 	}
 	return text
 }
@@ -54,13 +54,13 @@ const voidText = "收回的选票多于发出的选票，投票无效，须重�
 // String describes the result in Chinese, for the minutes and the notice.
 func (r ElectionResult) String() string {
 	if len(r.Offices) == 1 && r.Offices[0].Office == Recalled {
-		return r.recalled()
+		return r.describeRecall()
 	}
 	switch r.State {
 	case ElectionVoid:
-		return voidText + r.stays()
+		return voidText + r.describeEarlierWinners()
 	case ElectionTooFew:
-		if stays := r.stays(); stays != "" {
+		if stays := r.describeEarlierWinners(); stays != "" {
 			return "参加投票的人数没有达到规定，这次另行选举不成立，缺额须再次投票（" + lawCommittee + "第十九条）。" + stays
 		}
 		return "参加投票的人数没有达到规定，选举不成立，须另定选举日（" + lawCommittee + "第十九条）。"
@@ -75,13 +75,13 @@ func (r ElectionResult) String() string {
 	case NextSecond:
 		b.WriteString("缺额另行选举。")
 	case NextMayRest:
-		b.WriteString("当选人数已够组成居民委员会，缺额可以暂缺。" + r.presides())
+		b.WriteString("当选人数已够组成居民委员会，缺额可以暂缺。" + r.describeActingChair())
 	}
 	return b.String()
 }
 
 // describeEarlierWinners says that those elected before a failed second ballot stay elected; "" if there are none.
-func (r ElectionResult) stays() string {
+func (r ElectionResult) describeEarlierWinners() string {
 	var elected []string
 	for _, s := range r.Seated {
 		if !s.Sitting {
@@ -91,11 +91,11 @@ func (r ElectionResult) stays() string {
 	if len(elected) == 0 {
 		return ""
 	}
-	return "已经当选的" + list(elected) + "不受影响。"
+	return "已经当选的" + joinNames(elected) + "不受影响。"
 }
 
-// presides says who leads a committee without a chair (四川 art. 36).
-func (r ElectionResult) presides() string {
+// describeActingChair says who leads a committee without a chair (四川 art. 36).
+func (r ElectionResult) describeActingChair() string {
 	has := func(o Office) bool {
 		return slices.ContainsFunc(r.Seated, func(s Seated) bool { return s.Office == o })
 	}

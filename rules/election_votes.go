@@ -6,7 +6,7 @@ import (
 )
 
 // splitAtSeats splits people sorted by votes into those sure of a seat and those tied for the last seats.
-func cut(ranked []Votes, seats int64) (sure, tied []Votes) {
+func splitAtSeats(ranked []Votes, seats int64) (sure, tied []Votes) {
 	if int64(len(ranked)) <= seats {
 		return ranked, nil
 	}
@@ -17,15 +17,15 @@ func cut(ranked []Votes, seats int64) (sure, tied []Votes) {
 	if ranked[seats].For < last {
 		return ranked[:seats], nil
 	}
-	return only(ranked, func(v Votes) bool { return v.For > last }), only(ranked, func(v Votes) bool { return v.For == last })
+	return filterVotes(ranked, func(v Votes) bool { return v.For > last }), filterVotes(ranked, func(v Votes) bool { return v.For == last })
 }
 
 // sortByVotes sorts by descending votes; ties keep their order on the ballot paper.
-func byVotes(votes []Votes) {
+func sortByVotes(votes []Votes) {
 	slices.SortStableFunc(votes, func(a, b Votes) int { return cmp.Compare(b.For, a.For) })
 }
 
-func only(votes []Votes, keep func(Votes) bool) []Votes {
+func filterVotes(votes []Votes, keep func(Votes) bool) []Votes {
 	var kept []Votes
 	for _, v := range votes {
 		if keep(v) {
@@ -35,7 +35,7 @@ func only(votes []Votes, keep func(Votes) bool) []Votes {
 	return kept
 }
 
-func names(votes []Votes) []string {
+func namesOf(votes []Votes) []string {
 	var names []string
 	for _, v := range votes {
 		names = append(names, v.Name)
@@ -43,10 +43,12 @@ func names(votes []Votes) []string {
 	return names
 }
 
-func all(votes []Votes, is func(Votes) bool) bool { return len(only(votes, is)) == len(votes) }
+func allVotes(votes []Votes, is func(Votes) bool) bool {
+	return len(filterVotes(votes, is)) == len(votes)
+}
 
 // selectByName returns those of people whose names are in others, in the order of others.
-func sameNames(people, others []Votes) []Votes {
+func selectByName(people, others []Votes) []Votes {
 	var same []Votes
 	for _, o := range others {
 		if i := slices.IndexFunc(people, func(v Votes) bool { return v.Name == o.Name }); i >= 0 {

@@ -9,16 +9,16 @@ import (
 
 // leading and trailing are the words around what an item of a list is about: 协助…工作, 不得要求社区参与…, …指标.
 var (
-	leading = []string{
+	leadingWords = []string{
 		"不得", "禁止", "严禁", "不再", "要求", "安排", "布置", "下达", "组织", "参与", "参加", "承担", "配合", "协助", "协同", "从事", "开展", "进行",
 		"负责", "做好", "完成", "代替", "代为", "代办", "对", "向", "将", "让", "由", "各类", "各种", "有关", "相关",
 	}
-	whom     = []string{"社区", "居委会", "居民委员会", "居民", "辖区"} // removed only before 3 characters: 居民协商 stays whole
-	trailing = []string{"工作", "任务", "指标", "事项", "要求", "情况", "活动", "协助", "之类", "等", "类", "的"}
+	addresseeWords = []string{"社区", "居委会", "居民委员会", "居民", "辖区"} // removed only before 3 characters: 居民协商 stays whole
+	trailingWords  = []string{"工作", "任务", "指标", "事项", "要求", "情况", "活动", "协助", "之类", "等", "类", "的"}
 )
 
 // commonWords occur in most descriptions of work. None of them alone identifies a matter.
-var common = []string{
+var commonWords = []string{
 	"宣传", "登记", "走访", "统计", "报表", "报送", "上报", "填报", "检查", "巡查", "排查", "调查", "服务", "会议", "管理", "信息", "台账", "材料", "资料",
 	"通知", "商户", "企业", "群众", "人员", "入户", "考核", "评比", "评估", "监督", "下载", "关注", "注册", "安装", "使用", "证明", "盖章", "培训", "陪同",
 	"整治", "治理", "执行", "建设", "活动", "任务", "指标", "工作", "事项", "数据", "平台", "系统", "公众号", "小程序", "其他", "收集", "清理", "劝导",
@@ -29,9 +29,9 @@ var common = []string{
 // 「不得要求社区参与城管执法」. It returns none for a title made only of common words.
 func Keywords(title string) []string {
 	var out []string
-	for _, piece := range pieces(title) {
-		word := core(piece)
-		if utf8.RuneCountInString(word) < 2 || slices.Contains(common, word) || slices.Contains(general, word) || !hasHan(word) ||
+	for _, piece := range splitTitle(title) {
+		word := trimFillerWords(piece)
+		if utf8.RuneCountInString(word) < 2 || slices.Contains(commonWords, word) || slices.Contains(generalWords, word) || !hasHan(word) ||
 			slices.Contains(out, word) {
 			continue
 		}
@@ -41,7 +41,7 @@ func Keywords(title string) []string {
 }
 
 // splitTitle splits a title into the things that it names, and drops explanations in brackets.
-func pieces(title string) []string {
+func splitTitle(title string) []string {
 	var b strings.Builder
 	depth := 0
 	for _, r := range title {
@@ -59,23 +59,23 @@ func pieces(title string) []string {
 	for _, and := range []string{"以及", "或者"} {
 		text = strings.ReplaceAll(text, and, " ")
 	}
-	return normalise(text)
+	return splitIntoRuns(text)
 }
 
-func core(word string) string {
+func trimFillerWords(word string) string {
 	for {
 		short := word
-		for _, w := range leading {
+		for _, w := range leadingWords {
 			if rest, ok := strings.CutPrefix(short, w); ok && utf8.RuneCountInString(rest) >= 2 {
 				short = rest
 			}
 		}
-		for _, w := range whom {
+		for _, w := range addresseeWords {
 			if rest, ok := strings.CutPrefix(short, w); ok && utf8.RuneCountInString(rest) >= 3 {
 				short = rest
 			}
 		}
-		for _, w := range trailing {
+		for _, w := range trailingWords {
 			if rest, ok := strings.CutSuffix(short, w); ok && utf8.RuneCountInString(rest) >= 2 {
 				short = rest
 			}
@@ -96,21 +96,21 @@ func hasHan(word string) bool {
 const measureEnds = "率量数"
 
 // nonMeasureFollowers are the characters after which a measure's ending begins another word: 关注数据安全, 登记率先完成.
-var otherWords = map[rune]string{'数': "据字码学", '率': "先领", '量': "化刑"}
+var nonMeasureFollowers = map[rune]string{'数': "据字码学", '率': "先领", '量': "化刑"}
 
 // targetVerbs introduce a number that is demanded.
-var targets = []string{"达到", "达", "须达", "应达", "不低于", "不少于", "不得低于", "不得少于", "超过", "完成"}
+var targetVerbs = []string{"达到", "达", "须达", "应达", "不低于", "不少于", "不得低于", "不得少于", "超过", "完成"}
 
 // targetMarkers are the words after a count that make it a target.
-var marks = append([]string{"指标", "目标", "排名", "通报", "考核", "纳入", "任务"}, targets...)
+var targetMarkers = append([]string{"指标", "目标", "排名", "通报", "考核", "纳入", "任务"}, targetVerbs...)
 
-// measures returns the measures in a word: 扫码率 in 商户扫码率.
-func measures(word string) []string {
+// findMeasures returns the measures in a word: 扫码率 in 商户扫码率.
+func findMeasures(word string) []string {
 	var out []string
 	runes := []rune(word)
 	for i, r := range runes {
 		if i >= 2 && strings.ContainsRune(measureEnds, r) && unicode.Is(unicode.Han, runes[i-1]) && unicode.Is(unicode.Han, runes[i-2]) &&
-			(i+1 == len(runes) || !strings.ContainsRune(otherWords[r], runes[i+1])) {
+			(i+1 == len(runes) || !strings.ContainsRune(nonMeasureFollowers[r], runes[i+1])) {
 			out = append(out, string(runes[i-2:i+1]))
 		}
 	}
@@ -123,18 +123,18 @@ func isMeasure(word string) bool {
 	return utf8.RuneCountInString(word) >= 3 && strings.ContainsRune(measureEnds, last)
 }
 
-// asked reports whether a text sets a target for a measure under another name: 下载量不低于 500, or 下载 APP 达到 80%, for 下载率.
-func asked(parts []string, measure string) bool {
+// setsTarget reports whether a text sets a target for a measure under another name: 下载量不低于 500, or 下载 APP 达到 80%, for 下载率.
+func setsTarget(parts []string, measure string) bool {
 	_, size := utf8.DecodeLastRuneInString(measure)
-	return found(parts, measure[:len(measure)-size], func(rest string) bool {
+	return containsFollowedBy(parts, measure[:len(measure)-size], func(rest string) bool {
 		rest = strings.TrimLeftFunc(rest, func(r rune) bool { return r < utf8.RuneSelf && unicode.IsLetter(r) }) // 下载 APP 达到
 		for _, end := range []string{"人数", "数量", "率", "量", "数"} {
 			if of, ok := strings.CutPrefix(rest, end); ok {
-				_, ok = cutAny(of, marks)
+				_, ok = cutAny(of, targetMarkers)
 				return ok || startsWithNumber(of)
 			}
 		}
-		number, ok := cutAny(rest, targets)
+		number, ok := cutAny(rest, targetVerbs)
 		return ok && startsWithNumber(number)
 	})
 }
@@ -157,7 +157,7 @@ func startsWithNumber(text string) bool {
 // Likeness returns the similarity of two titles from 0 to 100: the Dice coefficient of their character bigrams. Common bigrams and
 // numbers such as a year are ignored.
 func Likeness(a, b string) int {
-	own, other := telling(a), telling(b)
+	own, other := distinctiveBigrams(a), distinctiveBigrams(b)
 	if len(own)+len(other) == 0 {
 		return 0
 	}
@@ -170,8 +170,8 @@ func Likeness(a, b string) int {
 	return 200 * shared / (len(own) + len(other))
 }
 
-func telling(title string) []string {
-	return slices.DeleteFunc(groupsOf(normalise(title)), func(g string) bool {
-		return slices.Contains(general, g) || strings.TrimFunc(g, unicode.IsDigit) == ""
+func distinctiveBigrams(title string) []string {
+	return slices.DeleteFunc(bigramsOf(splitIntoRuns(title)), func(g string) bool {
+		return slices.Contains(generalWords, g) || strings.TrimFunc(g, unicode.IsDigit) == ""
 	})
 }

@@ -60,29 +60,29 @@ func LoadList(id string) (List, error) {
 			return List{}, fmt.Errorf("rules: list %s: %w", id, err)
 		}
 		var l List
-		if err := decode(raw, &l); err != nil {
-			return List{}, refuse(CodeListInvalid, "清单不是有效的 JSON:%v", err)
+		if err := decodeStrict(raw, &l); err != nil {
+			return List{}, newError(CodeListInvalid, "清单不是有效的 JSON:%v", err)
 		}
 		return l, l.Validate()
 	}
-	return List{}, refuse(CodeListUnknown, "没有清单 %.60q", id)
+	return List{}, newError(CodeListUnknown, "没有清单 %.60q", id)
 }
 
 // Validate refuses a list without id or version, and items without number, title,
 // known kind or with a number given twice.
 func (l List) Validate() error {
 	if l.ID == "" || l.Version == "" {
-		return refuse(CodeListInvalid, "清单缺少编号或版本")
+		return newError(CodeListInvalid, "清单缺少编号或版本")
 	}
 	seen := map[string]bool{}
 	for _, i := range l.Items {
 		switch {
 		case i.No == "" || i.Title == "":
-			return refuse(CodeListInvalid, "清单第 %q 项缺少序号或名称", i.No)
+			return newError(CodeListInvalid, "清单第 %q 项缺少序号或名称", i.No)
 		case i.Kind.Label() == "":
-			return refuse(CodeListInvalid, "清单第 %s 项的种类 %q 无效", i.No, string(i.Kind))
+			return newError(CodeListInvalid, "清单第 %s 项的种类 %q 无效", i.No, string(i.Kind))
 		case seen[i.No]:
-			return refuse(CodeListInvalid, "清单序号 %s 重复", i.No)
+			return newError(CodeListInvalid, "清单序号 %s 重复", i.No)
 		}
 		seen[i.No] = true
 	}

@@ -26,13 +26,13 @@ type Hit struct {
 const (
 	keywordScore = 100
 	// minOverlap is, with minSharedBigrams, the threshold that keeps a chance likeness from being a hit.
-	leastOverlap = 60
-	leastGroups  = 2
+	minOverlap       = 60
+	minSharedBigrams = 2
 )
 
-// general holds two-character groups that nearly every matter contains; they say
+// generalWords holds two-character groups that nearly every matter contains; they say
 // nothing about what it is.
-var general = []string{"协助", "社区", "居民", "工作", "开展", "进行"}
+var generalWords = []string{"协助", "社区", "居民", "工作", "开展", "进行"}
 
 // negations directly before a keyword take its meaning away: 不含执法检查. Words that
 // forbid a shortfall (不得, 不低于) are left out on purpose: they are how a target is
@@ -50,17 +50,17 @@ var negations = []string{"不含", "不包含", "不包括", "不涉及", "不�
 // matter; a hit on another item says that it may already be on the list, and a
 // person decides.
 func Match(items []Item, text string) []Hit {
-	parts := normalise(text)
-	groups := groupSet(parts)
+	parts := splitIntoRuns(text)
+	groups := bigramSet(parts)
 	negated := slices.ContainsFunc(negations, func(n string) bool { return strings.Contains(strings.Join(parts, " "), n) })
 	var hits []Hit
 	for _, item := range items {
 		parts, groups := parts, groups
 		if negated {
-			parts = withoutDenied(parts, item)
-			groups = groupSet(parts)
+			parts = removeNegatedWords(parts, item)
+			groups = bigramSet(parts)
 		}
-		if h, ok := match(item, parts, groups); ok {
+		if h, ok := matchItem(item, parts, groups); ok {
 			hits = append(hits, h)
 		}
 	}
@@ -68,22 +68,22 @@ func Match(items []Item, text string) []Hit {
 	return hits
 }
 
-func groupSet(parts []string) map[string]bool {
+func bigramSet(parts []string) map[string]bool {
 	groups := map[string]bool{}
-	for _, g := range groupsOf(parts) {
+	for _, g := range bigramsOf(parts) {
 		groups[g] = true
 	}
 	return groups
 }
 
-// withoutDenied removes an item's title and keywords where a negation stands directly before them. Otherwise 不涉及招商引资 would still
+// removeNegatedWords removes an item's title and keywords where a negation stands directly before them. Otherwise 不涉及招商引资 would still
 // resemble the title 招商引资, and contain the shorter keyword 引资.
-func withoutDenied(parts []string, item Item) []string {
-	words := append([]string{item.Title}, forbidden(item)...)
+func removeNegatedWords(parts []string, item Item) []string {
+	words := append([]string{item.Title}, decisiveWords(item)...)
 	slices.SortStableFunc(words, func(a, b string) int { return len(b) - len(a) })
 	text := strings.Join(parts, " ")
 	for _, word := range words {
-		key := strings.Join(normalise(word), "")
+		key := strings.Join(splitIntoRuns(word), "")
 		if key == "" {
 			continue
 		}
@@ -99,19 +99,19 @@ func Of(hits []Hit, kind ItemKind) []Hit {
 	return slices.DeleteFunc(slices.Clone(hits), func(h Hit) bool { return h.Item.Kind != kind })
 }
 
-func match(item Item, parts []string, groups map[string]bool) (Hit, bool) {
+func matchItem(item Item, parts []string, groups map[string]bool) (Hit, bool) {
 	h := Hit{Item: item}
-	for _, word := range forbidden(item) {
-		if key := strings.Join(normalise(word), ""); !slices.Contains(h.Words, word) &&
-			(affirmed(parts, key) || item.Kind == Negative && isMeasure(key) && asked(parts, key)) {
+	for _, word := range decisiveWords(item) {
+		if key := strings.Join(splitIntoRuns(word), ""); !slices.Contains(h.Words, word) &&
+			(containsAffirmed(parts, key) || item.Kind == Negative && isMeasure(key) && setsTarget(parts, key)) {
 			h.Words = append(h.Words, word)
 		}
 	}
 	keywords := len(h.Words)
 
 	var own, shared []string
-	for _, g := range groupsOf(normalise(item.Title)) {
-		if slices.Contains(general, g) {
+	for _, g := range bigramsOf(splitIntoRuns(item.Title)) {
+		if slices.Contains(generalWords, g) {
 			continue
 		}
 		own = append(own, g)
@@ -122,15 +122,15 @@ func match(item Item, parts []string, groups map[string]bool) (Hit, bool) {
 	if len(own) > 0 {
 		h.Overlap = 100 * len(shared) / len(own)
 	}
-	similar := len(shared) >= leastGroups && h.Overlap >= leastOverlap
+	similar := len(shared) >= minSharedBigrams && h.Overlap >= minOverlap
 	switch {
 	case keywords > 0:
-		h.Why = "涉及这一项所列的" + quoted(h.Words)
+		h.Why = "涉及这一项所列的" + quoteWords(h.Words)
 	case similar:
-		if h.Words = sharedPhrases(tokenize(normalise(item.Title)), tokenize(parts)); len(h.Words) == 0 {
+		if h.Words = sharedPhrases(tokenize(splitIntoRuns(item.Title)), tokenize(parts)); len(h.Words) == 0 {
 			h.Words = []string{item.Title}
 		}
-		h.Why = "与这一项的名称大体相同，都提到" + quoted(h.Words)
+		h.Why = "与这一项的名称大体相同，都提到" + quoteWords(h.Words)
 	}
 	h.Score = keywordScore*keywords + h.Overlap
 	return h, keywords > 0 || similar
@@ -138,13 +138,13 @@ func match(item Item, parts []string, groups map[string]bool) (Hit, bool) {
 
 // decisiveWords returns the words that alone make a hit: the item's keywords or, for a Negative item without any, those derived
 // from its title.
-func forbidden(item Item) []string {
+func decisiveWords(item Item) []string {
 	if item.Kind != Negative || len(item.Keywords) > 0 {
 		return item.Keywords
 	}
 	words := Keywords(item.Title)
 	for _, w := range slices.Clone(words) {
-		for _, m := range measures(w) {
+		for _, m := range findMeasures(w) {
 			if !slices.Contains(words, m) {
 				words = append(words, m)
 			}
@@ -153,19 +153,19 @@ func forbidden(item Item) []string {
 	return words
 }
 
-// affirmed reports whether the runs, joined, contain key at least once without a
+// containsAffirmed reports whether the runs, joined, contain key at least once without a
 // negation directly before it.
-func affirmed(parts []string, key string) bool {
+func containsAffirmed(parts []string, key string) bool {
 	last, _ := utf8.DecodeLastRuneInString(key)
-	return found(parts, key, func(after string) bool {
+	return containsFollowedBy(parts, key, func(after string) bool {
 		next, _ := utf8.DecodeRuneInString(after)
-		return !isMeasure(key) || !strings.ContainsRune(otherWords[last], next)
+		return !isMeasure(key) || !strings.ContainsRune(nonMeasureFollowers[last], next)
 	})
 }
 
 // containsFollowedBy reports whether the joined runs contain key without a negation directly before it, followed by text that
 // wanted accepts. A negation at the end of another run does not count: otherwise "费用不含。" would hide the next sentence.
-func found(parts []string, key string, wanted func(after string) bool) bool {
+func containsFollowedBy(parts []string, key string, wanted func(after string) bool) bool {
 	if key == "" {
 		return false
 	}
@@ -191,7 +191,7 @@ func found(parts []string, key string, wanted func(after string) bool) bool {
 
 // splitIntoRuns splits a text into runs of letters and digits, half-width and in lower case. Separators are dropped, so that a
 // word broken up by spaces or punctuation is found when the runs are joined.
-func normalise(text string) []string {
+func splitIntoRuns(text string) []string {
 	return strings.FieldsFunc(strings.Map(func(r rune) rune {
 		if r >= 0xFF01 && r <= 0xFF5E { // full-width ASCII
 			r -= 0xFEE0
@@ -206,9 +206,9 @@ func normalise(text string) []string {
 	}, text), func(r rune) bool { return r == ' ' })
 }
 
-// groupsOf returns the distinct groups of two neighbouring Chinese characters, and
+// bigramsOf returns the distinct groups of two neighbouring Chinese characters, and
 // every run of other letters and digits as one group, in order of appearance.
-func groupsOf(parts []string) []string {
+func bigramsOf(parts []string) []string {
 	var out []string
 	seen := map[string]bool{"": true}
 	add := func(g string) {

@@ -19,7 +19,7 @@ func Lookup(items []Item, text string) []Hit {
 	for _, h := range hits {
 		matched[h.Item.No] = true
 	}
-	terms := normalise(text)
+	terms := splitIntoRuns(text)
 	given := tokenize(withoutNegated(terms))
 	terms = slices.DeleteFunc(terms, func(t string) bool { return vocabulary[t] }) // stop words are in nearly every item
 	var found, near []Hit
@@ -27,9 +27,9 @@ func Lookup(items []Item, text string) []Hit {
 		if matched[item.No] {
 			continue
 		}
-		if contains(item, terms) {
+		if containsAllTerms(item, terms) {
 			words := strings.Fields(text)
-			found = append(found, Hit{Item: item, Near: true, Words: words, Why: "这一项里写有" + quoted(words)})
+			found = append(found, Hit{Item: item, Near: true, Words: words, Why: "这一项里写有" + quoteWords(words)})
 		} else if h, ok := nearHit(item, given); ok {
 			near = append(near, h)
 		}
@@ -46,15 +46,15 @@ func Lookup(items []Item, text string) []Hit {
 	return slices.Concat(hits, found, near)
 }
 
-// contains reports whether every term occurs in one of the item's fields.
-func contains(item Item, terms []string) bool {
+// containsAllTerms reports whether every term occurs in one of the item's fields.
+func containsAllTerms(item Item, terms []string) bool {
 	fields := append([]string{item.No, item.Title, item.Department, item.Part, item.Basis}, item.Keywords...)
-	text := strings.Join(normalise(strings.Join(fields, " ")), " ")
+	text := strings.Join(splitIntoRuns(strings.Join(fields, " ")), " ")
 	return len(terms) > 0 && !slices.ContainsFunc(terms, func(t string) bool { return !strings.Contains(text, t) })
 }
 
 func nearHit(item Item, given []string) (Hit, bool) {
-	own := tokenize(normalise(item.Title + " " + strings.Join(item.Keywords, " ")))
+	own := tokenize(splitIntoRuns(item.Title + " " + strings.Join(item.Keywords, " ")))
 	h := Hit{Item: item, Near: true}
 	var reasons []string
 	shared := sharedPhrases(own, given)
@@ -68,22 +68,22 @@ func nearHit(item Item, given []string) (Hit, bool) {
 		h.Words = append(h.Words, word)
 		reasons = append(reasons, "「"+strings.ToUpper(given[theirs])+"」与「"+word+"」意思相近")
 	}
-	if len(reasons) == 0 && !slices.ContainsFunc(shared, distinctive) {
+	if len(reasons) == 0 && !slices.ContainsFunc(shared, isDistinctive) {
 		return Hit{}, false
 	}
 	if len(shared) > 0 {
 		h.Words = append(shared, h.Words...)
-		reasons = slices.Insert(reasons, 0, "都提到"+quoted(shared))
+		reasons = slices.Insert(reasons, 0, "都提到"+quoteWords(shared))
 	}
 	h.Score = min(utf8.RuneCountInString(strings.Join(h.Words, "")), keywordScore-1)
 	h.Why = strings.Join(reasons, "；")
 	return h, true
 }
 
-// distinctive reports whether a shared phrase alone makes two texts near.
-func distinctive(phrase string) bool {
+// isDistinctive reports whether a shared phrase alone makes two texts near.
+func isDistinctive(phrase string) bool {
 	phrase = strings.ToLower(phrase)
-	return !slices.Contains(common, phrase) && !slices.Contains(vague, phrase) ||
+	return !slices.Contains(commonWords, phrase) && !slices.Contains(vagueWords, phrase) ||
 		slices.ContainsFunc(synonyms, func(group []string) bool { return slices.Contains(group, phrase) })
 }
 
@@ -164,4 +164,4 @@ func withPhrase(list []string, phrase string) []string {
 	return append(slices.DeleteFunc(list, func(p string) bool { return strings.Contains(phrase, p) }), phrase)
 }
 
-func quoted(words []string) string { return "「" + strings.Join(words, "」「") + "」" }
+func quoteWords(words []string) string { return "「" + strings.Join(words, "」「") + "」" }

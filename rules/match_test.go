@@ -120,7 +120,7 @@ func oracle(item Item, text string) bool {
 				out[string(runes[i:i+2])] = true
 			}
 		}
-		for _, g := range general {
+		for _, g := range generalWords {
 			delete(out, g)
 		}
 		return out

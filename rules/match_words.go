@@ -41,24 +41,24 @@ var synonyms = wordGroups(
 )
 
 // vagueWords occur in many unrelated items, as commonWords do. They explain a likeness but do not establish one.
-var vague = strings.Fields("出具 开具 推广 办理 申领 申请 帮助 指导 处理 应对 维护 支持 反映 通报 提供 公共 事务 事业 关系 社会 生活 保障 经济 人口 家庭 " +
+var vagueWords = strings.Fields("出具 开具 推广 办理 申领 申请 帮助 指导 处理 应对 维护 支持 反映 通报 提供 公共 事务 事业 关系 社会 生活 保障 经济 人口 家庭 " +
 	"行政 政府 部门 街道 单位 代表 安全 政策 意见 要求 情况 问题 年度 临时 居住 重复 项目 文明 核对 说明 联系 场地")
 
 // stopWords say nothing about a matter, like generalWords, addresseeWords and leadingWords.
-var stops = strings.Fields("本社区 和 及 与 或 的 等 以及 或者")
+var stopWords = strings.Fields("本社区 和 及 与 或 的 等 以及 或者")
 
 // vocabulary holds the words that tokenize keeps whole; the value is true for a stop word. longestWord is in characters.
 var vocabulary, longestWord = func() (map[string]bool, int) {
 	words, longest := map[string]bool{}, 0
-	for _, w := range slices.Concat(common, vague, slices.Concat(synonyms...)) {
+	for _, w := range slices.Concat(commonWords, vagueWords, slices.Concat(synonyms...)) {
 		words[w] = false
 	}
-	for _, w := range slices.Concat(general, whom, leading) {
+	for _, w := range slices.Concat(generalWords, addresseeWords, leadingWords) {
 		if utf8.RuneCountInString(w) > 1 { // 对 and 由 are also parts of words
 			words[w] = true
 		}
 	}
-	for _, w := range stops {
+	for _, w := range stopWords {
 		words[w] = true
 	}
 	for w := range words {

@@ -25,13 +25,13 @@ var fenPlaces = map[string]int{"": 2, "万": 6, "亿": 10}
 //
 // The console has the same parser; both are tested with testdata/money.json.
 func ReadYuan(typed string) (fen int64, err error) {
-	text := normalYuan(typed)
+	text := normalizeYuan(typed)
 	if m := typedYuan.FindStringSubmatch(text); m != nil {
 		if n := plainNumber.FindStringSubmatch(m[1]); n != nil && len(n[2]) <= fenPlaces[m[2]] {
 			if fen, ok := toFen(n[1], n[2], m[2]); ok {
 				return fen, nil
 			}
-			return 0, refuse(CodeMoney, "金额过大，最多 10 亿元")
+			return 0, newError(CodeMoney, "金额过大，最多 10 亿元")
 		}
 	}
 	var asked []string
@@ -40,11 +40,11 @@ func ReadYuan(typed string) (fen int64, err error) {
 	}
 	switch len(asked) {
 	case 0:
-		return 0, refuse(CodeMoney, "金额请用数字填写，单位是元，最多两位小数，如 9600.50 或 12万")
+		return 0, newError(CodeMoney, "金额请用数字填写，单位是元，最多两位小数，如 9600.50 或 12万")
 	case 1:
 		asked[0] += "吗"
 	}
-	return 0, refuse(CodeMoney, "“%.40s”是 %s？请重新填写，小数点用“.”，最多两位小数", text, strings.Join(asked, "，还是 "))
+	return 0, newError(CodeMoney, "“%.40s”是 %s？请重新填写，小数点用“.”，最多两位小数", text, strings.Join(asked, "，还是 "))
 }
 
 // YuanReadings returns, in ascending order, the amounts in fen that a text refused by ReadYuan may mean: 1200,50 is 1,200.50 or 120,050.00.
@@ -54,7 +54,7 @@ func YuanReadings(typed string) (all []int64) {
 			all = append(all, fen)
 		}
 	}
-	text := normalYuan(typed)
+	text := normalizeYuan(typed)
 	if m := spokenWan.FindStringSubmatch(text); m != nil {
 		add(m[1], m[2], "万")
 		add(m[1], strings.Repeat("0", 4-len(m[2]))+m[2], "万")
@@ -80,15 +80,15 @@ func toFen(whole, decimals, unit string) (fen int64, ok bool) {
 		return 0, false
 	}
 	fen, err := strconv.ParseInt(separators.Replace(whole)+decimals+strings.Repeat("0", missing), 10, 64)
-	return fen, err == nil && fen <= largestFen
+	return fen, err == nil && fen <= maxFen
 }
 
-func normalYuan(typed string) string {
-	return strings.Join(strings.Fields(strings.Map(halfWidth, typed)), " ")
+func normalizeYuan(typed string) string {
+	return strings.Join(strings.Fields(strings.Map(toHalfWidth, typed)), " ")
 }
 
 // toHalfWidth converts the digits and signs that a Chinese input method produces to their usual forms.
-func halfWidth(r rune) rune {
+func toHalfWidth(r rune) rune {
 	switch {
 	case r >= '！' && r <= '～':
 		return r - '！' + '!'

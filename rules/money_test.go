@@ -63,7 +63,7 @@ func FuzzReadYuan(f *testing.F) {
 			require.ErrorIs(t, err, &Error{Code: CodeMoney})
 			return
 		}
-		text := strings.Map(halfWidth, typed)
+		text := strings.Map(toHalfWidth, typed)
 		for _, group := range strings.Split(text, ",")[1:] {
 			require.Regexp(t, `^\d{3}(\D|$)`, group, "a comma only separates thousands")
 		}

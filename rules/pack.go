@@ -99,33 +99,33 @@ var data embed.FS
 
 // Load returns the embedded pack of that id, with the figures of its base.
 func Load(id string) (Pack, error) {
-	if p, ok := parsed.Load(id); ok {
+	if p, ok := packCache.Load(id); ok {
 		return p.(Pack).clone(), nil
 	}
 	p, err := parseEmbedded(id)
 	if err != nil {
 		return p, err
 	}
-	parsed.Store(id, p.clone())
+	packCache.Store(id, p.clone())
 	return p, nil
 }
 
 // packCache holds the embedded packs already parsed, by id: validating a form loads its pack several times.
-var parsed sync.Map
+var packCache sync.Map
 
 // clone returns a deep copy of p's figures and overrides.
 func (p Pack) clone() Pack {
 	p.Figures, p.Overrides = maps.Clone(p.Figures), slices.Clone(p.Overrides)
 	for key, f := range p.Figures {
 		if f.Choices != nil || f.Least != nil || f.Most != nil {
-			f.Choices, f.Least, f.Most = slices.Clone(f.Choices), cloned(f.Least), cloned(f.Most)
+			f.Choices, f.Least, f.Most = slices.Clone(f.Choices), cloneInt(f.Least), cloneInt(f.Most)
 			p.Figures[key] = f
 		}
 	}
 	return p
 }
 
-func cloned(n *int64) *int64 {
+func cloneInt(n *int64) *int64 {
 	if n == nil {
 		return nil
 	}
@@ -134,7 +134,7 @@ func cloned(n *int64) *int64 {
 
 func parseEmbedded(id string) (Pack, error) {
 	if !slices.Contains(IDs(), id) {
-		return Pack{}, refuse(CodePackUnknown, "没有规则包 %.60q", id)
+		return Pack{}, newError(CodePackUnknown, "没有规则包 %.60q", id)
 	}
 	raw, err := data.ReadFile("data/" + id + ".json")
 	if err != nil {
@@ -153,7 +153,7 @@ func Parse(raw []byte) (Pack, error) {
 	if err != nil {
 		return Pack{}, err
 	}
-	return p.over(base)
+	return p.mergeOnto(base)
 }
 
 // IDs returns the ids of the embedded packs in order.
@@ -173,11 +173,11 @@ func IDs() []string {
 
 func parsePack(raw []byte) (Pack, error) {
 	var p Pack
-	if err := decode(raw, &p); err != nil {
-		return Pack{}, refuse(CodePackInvalid, "规则包不是有效的 JSON:%v", err)
+	if err := decodeStrict(raw, &p); err != nil {
+		return Pack{}, newError(CodePackInvalid, "规则包不是有效的 JSON:%v", err)
 	}
 	if p.ID == "" || p.Version == "" || p.Name == "" || len(p.Figures) == 0 {
-		return Pack{}, refuse(CodePackInvalid, "规则包 %q 缺少编号、版本、名称或数值", p.ID)
+		return Pack{}, newError(CodePackInvalid, "规则包 %q 缺少编号、版本、名称或数值", p.ID)
 	}
 	for key, f := range p.Figures {
 		f.Key = key
@@ -189,7 +189,7 @@ func parsePack(raw []byte) (Pack, error) {
 	return p, nil
 }
 
-func decode(raw []byte, into any) error {
+func decodeStrict(raw []byte, into any) error {
 	dec := json.NewDecoder(bytes.NewReader(raw))
 	dec.DisallowUnknownFields()
 	if err := dec.Decode(into); err != nil {
@@ -201,24 +201,24 @@ func decode(raw []byte, into any) error {
 	return nil
 }
 
-const largestValue = 36_500
+const maxFigureValue = 36_500
 
 func (f Figure) validate() error {
 	if f.Title == "" || f.Source.Article == "" || f.Source.Text == "" {
-		return refuse(CodePackInvalid, "数值 %q 缺少名称或来源", f.Key)
+		return newError(CodePackInvalid, "数值 %q 缺少名称或来源", f.Key)
 	}
 	if !slices.Contains([]Confidence{TextRead, ExcerptRead, FromMemory, Practice, Default}, f.Source.Tag) {
-		return refuse(CodePackInvalid, "数值 %q 的可信度 %q 无效", f.Key, f.Source.Tag)
+		return newError(CodePackInvalid, "数值 %q 的可信度 %q 无效", f.Key, f.Source.Tag)
 	}
 	if (f.Unit == UnitChoice) != (len(f.Choices) > 1) {
-		return refuse(CodePackInvalid, "数值 %q 的选项无效：供选择的数值至少有两个选项，其他数值没有选项", f.Key)
+		return newError(CodePackInvalid, "数值 %q 的选项无效：供选择的数值至少有两个选项，其他数值没有选项", f.Key)
 	}
-	return f.check(f.Value)
+	return f.checkValue(f.Value)
 }
 
 // unitRange returns the values that the figure's unit can have. A period can be 0, which means none, only where Least says so.
 func (f Figure) unitRange() (low, high int64, known bool) {
-	high = largestValue
+	high = maxFigureValue
 	switch f.Unit {
 	case UnitHour, UnitDay, UnitWorkday, UnitMonth, UnitYear:
 		if f.Least == nil || *f.Least != 0 {
@@ -228,7 +228,7 @@ func (f Figure) unitRange() (low, high int64, known bool) {
 	case UnitPercent:
 		high = 100
 	case UnitYuan:
-		high = largestFen / 100
+		high = maxFen / 100
 	case UnitFlag:
 		high = 1
 	case UnitStated:
@@ -241,24 +241,24 @@ func (f Figure) unitRange() (low, high int64, known bool) {
 	return low, high, true
 }
 
-// check refuses a value that the unit cannot have.
-func (f Figure) check(value int64) error {
+// checkValue refuses a value that the unit cannot have.
+func (f Figure) checkValue(value int64) error {
 	low, high, known := f.unitRange()
 	if !known {
-		return refuse(CodePackInvalid, "数值 %q 的单位 %q 无效", f.Key, f.Unit)
+		return newError(CodePackInvalid, "数值 %q 的单位 %q 无效", f.Key, f.Unit)
 	}
 	if value < low || value > high {
-		return refuse(CodeFigureValue, "“%s”的数值 %d 无效:应在 %d 至 %d 之间", f.Title, value, low, high)
+		return newError(CodeFigureValue, "“%s”的数值 %d 无效:应在 %d 至 %d 之间", f.Title, value, low, high)
 	}
 	return nil
 }
 
 // mergeOnto returns p with the figures of its base added. It refuses to redefine a figure that the law fixes.
-func (p Pack) over(base Pack) (Pack, error) {
+func (p Pack) mergeOnto(base Pack) (Pack, error) {
 	figures := maps.Clone(base.Figures)
 	for key, f := range p.Figures {
 		if old, ok := figures[key]; ok && old.Fixed {
-			return Pack{}, refuse(CodeFigureFixed, "“%s”由法律规定(%s),地方不得改变", old.Title, old.Source.Article)
+			return Pack{}, newError(CodeFigureFixed, "“%s”由法律规定(%s),地方不得改变", old.Title, old.Source.Article)
 		}
 		figures[key] = f
 	}
@@ -270,7 +270,7 @@ func (p Pack) over(base Pack) (Pack, error) {
 func (p Pack) Figure(key string) (Figure, error) {
 	f, ok := p.Figures[key]
 	if !ok {
-		return Figure{}, refuse(CodeFigureUnknown, "规则包 %s 没有数值 %.60q", p.ID, key)
+		return Figure{}, newError(CodeFigureUnknown, "规则包 %s 没有数值 %.60q", p.ID, key)
 	}
 	return f, nil
 }
@@ -314,12 +314,12 @@ func (p Pack) Override(c Change) (Pack, error) {
 		return p, err
 	}
 	if f.Fixed {
-		return p, refuse(CodeFigureFixed, "“%s”由法律规定(%s),不得改变", f.Title, f.Source.Article)
+		return p, newError(CodeFigureFixed, "“%s”由法律规定(%s),不得改变", f.Title, f.Source.Article)
 	}
 	if strings.TrimSpace(c.By) == "" || strings.TrimSpace(c.Reason) == "" {
-		return p, refuse(CodeOverrideReason, "修改“%s”须写明修改人和理由", f.Title)
+		return p, newError(CodeOverrideReason, "修改“%s”须写明修改人和理由", f.Title)
 	}
-	if err := f.check(c.Value); err != nil {
+	if err := f.checkValue(c.Value); err != nil {
 		return p, err
 	}
 	record := Override{Pack: p.ID, Key: c.Key, From: f.Value, To: c.Value, By: c.By, Reason: c.Reason, At: c.At}

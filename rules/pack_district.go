@@ -37,7 +37,7 @@ func (d District) Inherited(id string) (Pack, error) {
 	if err != nil {
 		return p, err
 	}
-	return p.inProvince(d.Province, cmp.Or(d.Level, CountyLevel))
+	return p.applyProvince(d.Province, cmp.Or(d.Level, CountyLevel))
 }
 
 // Load returns a pack as it applies in the district. A setting that the law no longer allows, because a later release has fixed or bounded
@@ -48,7 +48,7 @@ func (d District) Load(id string) (Pack, error) {
 		return p, err
 	}
 	for _, s := range d.Settings {
-		if f, known := p.Figures[s.Key]; s.Pack == id && known && d.allows(f, s) == nil {
+		if f, known := p.Figures[s.Key]; s.Pack == id && known && d.checkSetting(f, s) == nil {
 			f.Value = s.Value
 			f.Source = Source{Article: s.Document + "（" + s.Number + "）", Text: f.Title + "：" + f.Text(), Tag: TextRead}
 			p.Figures[s.Key], p.Local[s.Key] = f, f.Source
@@ -73,13 +73,13 @@ func (d District) Normalized() District {
 // Editable reports whether a district may set the figure.
 func (f Figure) Editable() bool { return !f.Fixed && !f.Informative && f.Unit != UnitStated }
 
-// longest is the largest value of each unit that a district may set. Deadlines beyond it cannot be planned.
-var longest = map[string]int64{UnitHour: 720, UnitDay: 1825, UnitWorkday: 500, UnitMonth: 60, UnitYear: 5, UnitCount: 1000}
+// maxSettingByUnit is the largest value of each unit that a district may set. Deadlines beyond it cannot be planned.
+var maxSettingByUnit = map[string]int64{UnitHour: 720, UnitDay: 1825, UnitWorkday: 500, UnitMonth: 60, UnitYear: 5, UnitCount: 1000}
 
 // Range returns the smallest and the largest value that a district may set.
 func (f Figure) Range() (least, most int64) {
 	least, most, _ = f.unitRange()
-	most = cmp.Or(longest[f.Unit], most)
+	most = cmp.Or(maxSettingByUnit[f.Unit], most)
 	if f.Least != nil {
 		least = *f.Least
 	}
@@ -90,21 +90,21 @@ func (f Figure) Range() (least, most int64) {
 }
 
 // checkSetting returns an error if the district may not apply s to the inherited figure f.
-func (d District) allows(f Figure, s Setting) error {
+func (d District) checkSetting(f Figure, s Setting) error {
 	least, most := f.Range()
 	switch {
 	case f.Fixed && f.Value == 0 && len(f.Choices) == 0:
-		return refuse(CodeFigureFixed, "%s规定：%s。本区不能另加“%s”：请取消这一项设定", f.Source.Article, f.Source.Text, f.Title)
+		return newError(CodeFigureFixed, "%s规定：%s。本区不能另加“%s”：请取消这一项设定", f.Source.Article, f.Source.Text, f.Title)
 	case f.Fixed:
-		return refuse(CodeFigureFixed, "“%s”由%s规定为%s，本区不得另定：请取消这一项设定", f.Title, f.Source.Article, spaced(f.Text()))
+		return newError(CodeFigureFixed, "“%s”由%s规定为%s，本区不得另定：请取消这一项设定", f.Title, f.Source.Article, spaceBeforeDigit(f.Text()))
 	case !f.Editable():
-		return refuse(CodeFigureFixed, "“%s”仅供查阅，办件不按它计算，不能设定", f.Title)
+		return newError(CodeFigureFixed, "“%s”仅供查阅，办件不按它计算，不能设定", f.Title)
 	case len(f.Choices) > 0 || f.Unit == UnitFlag:
-		return f.check(s.Value)
+		return f.checkValue(s.Value)
 	case s.Value < least:
-		return refuse(CodeFigureValue, "“%s”不得少于%s%s，现在填的是 %d", f.Title, f.boundText(least), d.boundSource(f, s, true), s.Value)
+		return newError(CodeFigureValue, "“%s”不得少于%s%s，现在填的是 %d", f.Title, f.boundText(least), d.boundSource(f, s, true), s.Value)
 	case s.Value > most:
-		return refuse(CodeFigureValue, "“%s”不得超过%s%s，现在填的是 %d", f.Title, f.boundText(most), d.boundSource(f, s, false), s.Value)
+		return newError(CodeFigureValue, "“%s”不得超过%s%s，现在填的是 %d", f.Title, f.boundText(most), d.boundSource(f, s, false), s.Value)
 	}
 	return nil
 }
@@ -113,10 +113,10 @@ func (f Figure) boundText(bound int64) string {
 	if bound == 0 {
 		return " 0"
 	}
-	return spaced(f.textOf(bound))
+	return spaceBeforeDigit(f.formatValue(bound))
 }
 
-func spaced(text string) string {
+func spaceBeforeDigit(text string) string {
 	if text != "" && text[0] >= '0' && text[0] <= '9' {
 		return " " + text
 	}
@@ -157,10 +157,10 @@ func (d District) Check() ([]Objection, error) {
 		return nil, err
 	}
 	if d.Province != "" && !slices.ContainsFunc(provinces, func(p Province) bool { return p.Name == d.Province }) {
-		return []Objection{objection("", "", refuse(CodePackUnknown, "没有收录“%.20s”的规定：请不选省份，把本省的数值作为本区设定填写", d.Province))}, nil
+		return []Objection{newObjection("", "", newError(CodePackUnknown, "没有收录“%.20s”的规定：请不选省份，把本省的数值作为本区设定填写", d.Province))}, nil
 	}
 	if !slices.Contains([]Level{"", CountyLevel, CityLevel, ProvinceLevel}, d.Level) {
-		return []Objection{objection("", "", refuse(CodePackInvalid, "预算级次 %.20q 无效：只能是区县级、市级或者省级", d.Level))}, nil
+		return []Objection{newObjection("", "", newError(CodePackInvalid, "预算级次 %.20q 无效：只能是区县级、市级或者省级", d.Level))}, nil
 	}
 	inherited := map[string]Pack{}
 	for _, id := range DistrictPacks() {
@@ -175,16 +175,16 @@ func (d District) Check() ([]Objection, error) {
 		var refusal error
 		switch {
 		case !known:
-			refusal = refuse(CodeFigureUnknown, "规则包 %.60q 没有数值 %.60q", s.Pack, s.Key)
+			refusal = newError(CodeFigureUnknown, "规则包 %.60q 没有数值 %.60q", s.Pack, s.Key)
 		case seen[[2]string{s.Pack, s.Key}]:
-			refusal = refuse(CodePackInvalid, "“%s”设定了两次", f.Title)
+			refusal = newError(CodePackInvalid, "“%s”设定了两次", f.Title)
 		default:
-			refusal = d.allows(f, s)
+			refusal = d.checkSetting(f, s)
 		}
 		seen[[2]string{s.Pack, s.Key}] = true
 		faulty[s.Pack] = faulty[s.Pack] || refusal != nil
 		if refusal = cmp.Or(refusal, s.checkDocument(f.Title)); refusal != nil {
-			found = append(found, objection(s.Pack, s.Key, refusal))
+			found = append(found, newObjection(s.Pack, s.Key, refusal))
 		}
 	}
 	for _, id := range DistrictPacks() {
@@ -199,22 +199,22 @@ func (d District) Check() ([]Objection, error) {
 	return found, nil
 }
 
-func objection(pack, key string, err error) Objection {
-	f := faultOf(err)
+func newObjection(pack, key string, err error) Objection {
+	f := toFault(err)
 	return Objection{Pack: pack, Key: key, Code: f.Code, Text: f.Text}
 }
 
-const longestDocument, longestNumber = 100, 40 // characters
+const maxDocumentLength, maxNumberLength = 100, 40 // characters
 
 func (s Setting) checkDocument(title string) error {
 	document, number := strings.TrimSpace(s.Document), strings.TrimSpace(s.Number)
 	switch {
 	case document == "" || number == "":
-		return refuse(CodeOverrideReason, "请写明“%s”依据的本地文件和文号", title)
-	case len([]rune(document)) > longestDocument || len([]rune(number)) > longestNumber || strings.ContainsFunc(document+number, invisible):
-		return refuse(CodeOverrideReason, "“%s”的文件名称至多 %d 个字，文号至多 %d 个字，各写成一行", title, longestDocument, longestNumber)
+		return newError(CodeOverrideReason, "请写明“%s”依据的本地文件和文号", title)
+	case len([]rune(document)) > maxDocumentLength || len([]rune(number)) > maxNumberLength || strings.ContainsFunc(document+number, isInvisible):
+		return newError(CodeOverrideReason, "“%s”的文件名称至多 %d 个字，文号至多 %d 个字，各写成一行", title, maxDocumentLength, maxNumberLength)
 	case !strings.ContainsAny(number, "0123456789０１２３４５６７８９一二三四五六七八九十"):
-		return refuse(CodeOverrideReason, "“%s”的文号“%s”里没有编号：请照文件填写，如“某政办〔2026〕3号”", title, number)
+		return newError(CodeOverrideReason, "“%s”的文号“%s”里没有编号：请照文件填写，如“某政办〔2026〕3号”", title, number)
 	}
 	return nil
 }

@@ -89,7 +89,7 @@ func TestEveryProvinceIsConsistent(t *testing.T) {
 		for key, f := range p.Figures {
 			require.NotRegexp(t, places, f.Source.Article+f.Source.Text, key)
 		}
-		for _, o := range orders[id] {
+		for _, o := range figureOrders[id] {
 			require.Contains(t, p.Figures, o.small)
 			require.Contains(t, p.Figures, o.large)
 		}

@@ -34,7 +34,7 @@ var provinceLayers = sync.OnceValues(func() (all []provinceLayer, err error) {
 	if err != nil {
 		return nil, fmt.Errorf("rules: provinces: %w", err)
 	}
-	if err := decode(raw, &all); err != nil {
+	if err := decodeStrict(raw, &all); err != nil {
 		return nil, fmt.Errorf("rules: provinces: %w", err)
 	}
 	return all, nil
@@ -65,7 +65,7 @@ func (p Pack) Limits() Limits {
 }
 
 // applyProvince applies a province's rules, and its newest purchase limits for a budget level, to p. It modifies p's figures.
-func (p Pack) inProvince(name string, level Level) (Pack, error) {
+func (p Pack) applyProvince(name string, level Level) (Pack, error) {
 	layers, err := provinceLayers()
 	if err != nil {
 		return p, err

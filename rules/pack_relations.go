@@ -7,15 +7,15 @@ import (
 	"unicode"
 )
 
-// order requires that one figure is smaller than another, or at most equal to it.
-type order struct {
+// figureOrder requires that one figure is smaller than another, or at most equal to it.
+type figureOrder struct {
 	small, large string
 	equal        bool
 }
 
-// orders are the relations between the figures of a pack without which its procedure cannot run. The planned days of an election count
+// figureOrders are the relations between the figures of a pack without which its procedure cannot run. The planned days of an election count
 // back from the election day, so an earlier step has the larger figure.
-var orders = map[string][]order{
+var figureOrders = map[string][]figureOrder{
 	"local.xw.admission": {{"hearing", "decision", false}},
 	"local.xw.election": {
 		{"organisers_least", "organisers_most", true}, {"term_reminder", "term_listed", true},
@@ -39,20 +39,20 @@ var orders = map[string][]order{
 	"grant": {{"change", "window", false}},
 }
 
-// total requires that some figures add up to at most 100, or to exactly 100.
-type total struct {
+// figureTotal requires that some figures add up to at most 100, or to exactly 100.
+type figureTotal struct {
 	keys  []string
 	exact bool
 }
 
-var totals = map[string][]total{
+var figureTotals = map[string][]figureTotal{
 	"grant": {{[]string{"first_share", "second_share"}, false}, {[]string{"score_need", "score_plan", "score_team", "score_budget", "score_lasting"}, true}},
 }
 
 // Range returns the range of a figure, narrowed by its relations to the figures that the law fixes.
 func (p Pack) Range(key string) (least, most int64) {
 	least, most = p.Figures[key].Range()
-	for _, o := range orders[p.ID] {
+	for _, o := range figureOrders[p.ID] {
 		gap := int64(1)
 		if o.equal {
 			gap = 0
@@ -72,7 +72,7 @@ func (p Pack) contradictions() (found []Objection) {
 	add := func(key, format string, args ...any) {
 		found = append(found, Objection{Pack: p.ID, Key: key, Code: CodeFigureConflict, Text: fmt.Sprintf(format, args...)})
 	}
-	for _, o := range orders[p.ID] {
+	for _, o := range figureOrders[p.ID] {
 		small, large := p.Figures[o.small], p.Figures[o.large]
 		if small.Value < large.Value || o.equal && small.Value == large.Value {
 			continue
@@ -93,12 +93,12 @@ func (p Pack) contradictions() (found []Objection) {
 			add(key, "“%s”（%s）%s“%s”（%s）：请调整其中一项", small.Title, small.Text(), below, large.Title, large.Text())
 		case slices.ContainsFunc(found, func(earlier Objection) bool { return earlier.Key == key }):
 		case small.Fixed:
-			add(key, againstLaw, large.Title, above, spaced(small.Text()), small.Source.Article, small.Title, large.Value)
+			add(key, againstLaw, large.Title, above, spaceBeforeDigit(small.Text()), small.Source.Article, small.Title, large.Value)
 		default:
-			add(key, againstLaw, small.Title, below, spaced(large.Text()), large.Source.Article, large.Title, small.Value)
+			add(key, againstLaw, small.Title, below, spaceBeforeDigit(large.Text()), large.Source.Article, large.Title, small.Value)
 		}
 	}
-	for _, t := range totals[p.ID] {
+	for _, t := range figureTotals[p.ID] {
 		sum, titles := int64(0), make([]string, len(t.keys))
 		for i, key := range t.keys {
 			sum, titles[i] = sum+p.Figures[key].Value, "“"+p.Figures[key].Title+"”"
@@ -112,4 +112,4 @@ func (p Pack) contradictions() (found []Objection) {
 	return found
 }
 
-func invisible(r rune) bool { return unicode.In(r, unicode.Cc, unicode.Cf, unicode.Zl, unicode.Zp) }
+func isInvisible(r rune) bool { return unicode.In(r, unicode.Cc, unicode.Cf, unicode.Zl, unicode.Zp) }

@@ -65,9 +65,9 @@ func (p Pack) WithSources(local Sources) Pack {
 }
 
 // Text returns the value with its unit, in Chinese: 15 个工作日.
-func (f Figure) Text() string { return f.textOf(f.Value) }
+func (f Figure) Text() string { return f.formatValue(f.Value) }
 
-func (f Figure) textOf(value int64) string {
+func (f Figure) formatValue(value int64) string {
 	switch f.Unit {
 	case UnitHour, UnitDay, UnitWorkday, UnitMonth, UnitYear:
 		if value == 0 {
@@ -75,9 +75,9 @@ func (f Figure) textOf(value int64) string {
 		}
 		return calendar.Period{N: int(value), Unit: calendar.Unit(f.Unit)}.String()
 	case UnitPercent:
-		return grouped(value) + "%"
+		return formatThousands(value) + "%"
 	case UnitYuan:
-		return grouped(value) + " 元"
+		return formatThousands(value) + " 元"
 	case UnitStated:
 		return "以载明的为准"
 	case UnitFlag:
@@ -86,5 +86,5 @@ func (f Figure) textOf(value int64) string {
 	if value >= 0 && value < int64(len(f.Choices)) {
 		return f.Choices[value]
 	}
-	return grouped(value)
+	return formatThousands(value)
 }

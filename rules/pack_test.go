@@ -151,12 +151,12 @@ func TestPlaceMayNotRedefineTheLaw(t *testing.T) {
 	t.Parallel()
 	base, local := load(t, "cn.rcl2025.admission"), load(t, "local.xw.admission")
 	own := Pack{ID: "local.x", Figures: map[string]Figure{"decision": local.Figures["decision"]}}
-	merged, err := own.over(base)
+	merged, err := own.mergeOnto(base)
 	require.NoError(t, err)
 	require.Len(t, merged.Figures, len(base.Figures)+1)
 
 	own.Figures["cost_borne_by_department"] = Figure{Key: "cost_borne_by_department", Unit: UnitFlag}
-	_, err = own.over(base)
+	_, err = own.mergeOnto(base)
 	requireCode(t, err, CodeFigureFixed)
 }
 

@@ -35,8 +35,8 @@ type PartyRule struct {
 func NewPartyRule(figures map[string]int64) (PartyRule, error) {
 	f := figureReader{figures: figures}
 	r := PartyRule{
-		Base:          choose(&f, "majority_base", MajorityBoth, MajorityDue, MajorityPresent),
-		QuorumExceeds: choose(&f, "quorum_exceeds", false, true),
+		Base:          readOption(&f, "majority_base", MajorityBoth, MajorityDue, MajorityPresent),
+		QuorumExceeds: readOption(&f, "quorum_exceeds", false, true),
 	}
 	return r, f.err
 }
@@ -69,22 +69,22 @@ type PartyResult struct {
 }
 
 var (
-	normPartyQuorum   = norm{"party2020.quorum", lawParty, AtLeast4of5}
-	normPartyReturned = norm{"party2020.returned", lawParty, Ratio{Num: 1, Den: 1}}
-	normPartyMargin   = norm{"party2020.margin", lawParty, AtLeast1of5}
-	normPartyDue      = norm{"party2020.elected_due", lawParty, MoreThanHalf}
-	normPartyPresent  = norm{"party2020.elected_present", lawParty, MoreThanHalf}
-	normPartyFewer    = norm{"party2020.fewer_seats", lawParty, AtLeastHalf}
-	normBranchAttend  = norm{"branch2018.attendance", lawBranch, AtLeastHalf}
-	normBranchAgree   = norm{"branch2018.decision", lawBranch, MoreThanHalf}
+	partyQuorum            = threshold{"party2020.quorum", lawParty, AtLeast4of5}
+	partyReturned          = threshold{"party2020.returned", lawParty, Ratio{Num: 1, Den: 1}}
+	partyMargin            = threshold{"party2020.margin", lawParty, AtLeast1of5}
+	partyMajorityOfDue     = threshold{"party2020.elected_due", lawParty, MoreThanHalf}
+	partyMajorityOfPresent = threshold{"party2020.elected_present", lawParty, MoreThanHalf}
+	partyFewerSeats        = threshold{"party2020.fewer_seats", lawParty, AtLeastHalf}
+	branchAttendance       = threshold{"branch2018.attendance", lawBranch, AtLeastHalf}
+	branchMajority         = threshold{"branch2018.decision", lawBranch, MoreThanHalf}
 )
 
 func (e PartyElection) validate() error {
-	if e.Due < 0 || e.Due > largestCount || e.Seats < 1 || e.Seats > largestCount {
-		return refuse(CodeElection, "应到会 %d 人、应选 %d 人无效", e.Due, e.Seats)
+	if e.Due < 0 || e.Due > maxCount || e.Seats < 1 || e.Seats > maxCount {
+		return newError(CodeElection, "应到会 %d 人、应选 %d 人无效", e.Due, e.Seats)
 	}
 	if !slices.Contains([]MajorityBase{MajorityBoth, MajorityDue, MajorityPresent}, e.Rule.Base) {
-		return refuse(CodeElection, "过半数的计算基数 %.60q 无效", e.Rule.Base)
+		return newError(CodeElection, "过半数的计算基数 %.60q 无效", e.Rule.Base)
 	}
 	return nil
 }
@@ -101,14 +101,14 @@ func PartyCandidates(seats int64) int64 {
 // Faults returns the violations of the regulation in the number of candidates. Call it before the ballots are printed.
 func (e PartyElection) Faults() []Fault {
 	if err := e.validate(); err != nil {
-		return []Fault{faultOf(err)}
+		return []Fault{toFault(err)}
 	}
 	var f faults
 	n := int64(len(e.Candidates))
 	switch {
 	case e.Leaders && n != e.Seats:
 		f.add(CodeElection, PartyMember, "", "书记、副书记等额选举：应选 %d 人，候选人 %d 人（%s）", e.Seats, n, lawParty)
-	case !e.Leaders && !normPartyMargin.ratio.OK(n-e.Seats, e.Seats):
+	case !e.Leaders && !partyMargin.ratio.OK(n-e.Seats, e.Seats):
 		f.add(CodeElection, PartyMember, "", "应选 %d 人，候选人 %d 人：差额不少于应选人数的 20%%，至少 %d 人（%s）", e.Seats, n, PartyCandidates(e.Seats), lawParty)
 	}
 	return f
@@ -123,9 +123,9 @@ func (e PartyElection) sheetCheck() sheetCheck {
 // Check validates a count sheet against this election. It returns impossible numbers and those that void the vote.
 func (e PartyElection) Check(s CountSheet) []Fault {
 	if err := e.validate(); err != nil {
-		return []Fault{faultOf(err)}
+		return []Fault{toFault(err)}
 	}
-	return e.sheetCheck().run(s)
+	return e.sheetCheck().findFaults(s)
 }
 
 // Count counts the votes. Results of re-votes are given as to Election.Count.
@@ -133,28 +133,28 @@ func (e PartyElection) Count(s CountSheet, revotes ...CountSheet) (PartyResult, 
 	if err := e.validate(); err != nil {
 		return PartyResult{}, err
 	}
-	if err := e.sheetCheck().run(s).refusal(); err != nil {
+	if err := e.sheetCheck().findFaults(s).firstError(); err != nil {
 		return PartyResult{}, err
 	}
 	r := PartyResult{Elected: []string{}, Open: e.Seats, Next: NextAnew}
-	if r.State = e.opened(s, &r); r.State != ElectionValid {
+	if r.State = e.checkTurnout(s, &r); r.State != ElectionValid {
 		if len(revotes) > 0 {
-			return PartyResult{}, refuse(CodeRevote, "投票没有成立，不能重新投票")
+			return PartyResult{}, newError(CodeRevote, "投票没有成立，不能重新投票")
 		}
 		return r, nil
 	}
-	elected, confirm := e.passed(s, &r)
+	elected, confirm := e.findMajorities(s, &r)
 	c := seating{check: e.sheetCheck(), revotes: revotes}
-	sure, tied := cut(elected, e.Seats)
-	in, ok := c.revoted(PartyMember, sure, tied, e.Seats)
-	if err := c.finish(); err != nil {
+	sure, tied := splitAtSeats(elected, e.Seats)
+	in, ok := c.breakTies(PartyMember, sure, tied, e.Seats)
+	if err := c.revoteError(); err != nil {
 		return PartyResult{}, err
 	}
 	r.Revote, r.Open = c.revote, e.Seats-int64(len(in))
-	r.Elected = append(r.Elected, names(in)...)
+	r.Elected = append(r.Elected, namesOf(in)...)
 	if ok && r.Open > 0 {
-		sure, tied = cut(confirm, r.Open)
-		r.Confirm = names(slices.Concat(sure, tied))
+		sure, tied = splitAtSeats(confirm, r.Open)
+		r.Confirm = namesOf(slices.Concat(sure, tied))
 	}
 	switch {
 	case !ok:
@@ -170,17 +170,17 @@ func (e PartyElection) Count(s CountSheet, revotes ...CountSheet) (PartyResult, 
 }
 
 // checkTurnout returns whether the ballot is valid, void or short of its quorum, and adds the comparisons to r.
-func (e PartyElection) opened(s CountSheet, r *PartyResult) ElectionState {
-	quorum := normPartyQuorum
+func (e PartyElection) checkTurnout(s CountSheet, r *PartyResult) ElectionState {
+	quorum := partyQuorum
 	quorum.ratio.Strict = e.Rule.QuorumExceeds
-	t := quorum.test("", s.SignedIn, e.Due)
+	t := quorum.evaluate("", s.SignedIn, e.Due)
 	r.Tests = append(r.Tests, t)
 	r.Exact = e.Due > 0 && AtLeast4of5.OK(s.SignedIn, e.Due) && !Ratio{Num: 4, Den: 5, Strict: true}.OK(s.SignedIn, e.Due)
 	if !t.Pass {
 		return ElectionTooFew
 	}
 	if s.Returned > 0 { // a ratio of zero ballots would fail
-		t = normPartyReturned.test("", s.Issued, s.Returned)
+		t = partyReturned.evaluate("", s.Issued, s.Returned)
 		r.Tests = append(r.Tests, t)
 		if !t.Pass {
 			return ElectionVoid
@@ -191,9 +191,9 @@ func (e PartyElection) opened(s CountSheet, r *PartyResult) ElectionState {
 
 // findMajorities returns, in order of votes, those with more than half of the base and, under MajorityBoth, those with more than
 // half of those present only. It adds the comparisons to r.
-func (e PartyElection) passed(s CountSheet, r *PartyResult) (elected, confirm []Votes) {
+func (e PartyElection) findMajorities(s CountSheet, r *PartyResult) (elected, confirm []Votes) {
 	for _, v := range s.Offices[0].Votes {
-		due, present := normPartyDue.test(v.Name, v.For, e.Due), normPartyPresent.test(v.Name, v.For, s.SignedIn)
+		due, present := partyMajorityOfDue.evaluate(v.Name, v.For, e.Due), partyMajorityOfPresent.evaluate(v.Name, v.For, s.SignedIn)
 		passes := due.Pass
 		if e.Rule.Base != MajorityPresent {
 			r.Tests = append(r.Tests, due)
@@ -211,16 +211,18 @@ func (e PartyElection) passed(s CountSheet, r *PartyResult) (elected, confirm []
 			confirm = append(confirm, v)
 		}
 	}
-	byVotes(elected)
-	byVotes(confirm)
+	sortByVotes(elected)
+	sortByVotes(confirm)
 	return elected, confirm
 }
 
 // FewerSeats tests whether those who vote agree to elect fewer people than planned when too few have passed: half of them are enough (半数以上).
-func FewerSeats(agree, electors int64) ElectionTest { return normPartyFewer.test("", agree, electors) }
+func FewerSeats(agree, electors int64) ElectionTest {
+	return partyFewerSeats.evaluate("", agree, electors)
+}
 
 // BranchDecision judges an ordinary decision of a Party branch, which is no election: half of the members come, and more than half of all
 // members agree, whoever has come.
 func BranchDecision(due, present, agree int64) (attendance, decision ElectionTest) {
-	return normBranchAttend.test("", present, due), normBranchAgree.test("", agree, due)
+	return branchAttendance.evaluate("", present, due), branchMajority.evaluate("", agree, due)
 }

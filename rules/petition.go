@@ -25,11 +25,11 @@ func (p Petition) Judge(either bool) (PetitionVerdict, error) {
 	}{{"人数", p.Signed.Heads, p.All.Heads}, {"面积", p.Signed.Area, p.All.Area}} {
 		switch {
 		case m.whole <= 0:
-			return PetitionVerdict{}, refuse(CodePetition, "全体业主的%s须大于零", m.name)
+			return PetitionVerdict{}, newError(CodePetition, "全体业主的%s须大于零", m.name)
 		case m.part < 0:
-			return PetitionVerdict{}, refuse(CodePetition, "联名业主的%s不能小于零", m.name)
+			return PetitionVerdict{}, newError(CodePetition, "联名业主的%s不能小于零", m.name)
 		case m.part > m.whole:
-			return PetitionVerdict{}, refuse(CodePetition, "联名业主的%s多于全体业主", m.name)
+			return PetitionVerdict{}, newError(CodePetition, "联名业主的%s多于全体业主", m.name)
 		}
 	}
 	v := PetitionVerdict{Heads: AtLeast1of5.OK(p.Signed.Heads, p.All.Heads), Area: AtLeast1of5.OK(p.Signed.Area, p.All.Area)}
@@ -39,12 +39,12 @@ func (p Petition) Judge(either bool) (PetitionVerdict, error) {
 		want = "人数或者面积有一项达到 20% 即可"
 	}
 	v.Text = fmt.Sprintf("联名 %s 人，占 %s 人的 %s，%s；联名面积 %s 平方米，占 %s 平方米的 %s，%s。%s。",
-		grouped(p.Signed.Heads), grouped(p.All.Heads), share(Heads, p.Signed.Heads, p.All.Heads), reached(v.Heads),
-		squareMetres(p.Signed.Area), squareMetres(p.All.Area), share(Area, p.Signed.Area, p.All.Area), reached(v.Area), want)
+		formatThousands(p.Signed.Heads), formatThousands(p.All.Heads), formatShare(Heads, p.Signed.Heads, p.All.Heads), describeFifth(v.Heads),
+		formatArea(p.Signed.Area), formatArea(p.All.Area), formatShare(Area, p.Signed.Area, p.All.Area), describeFifth(v.Area), want)
 	return v, nil
 }
 
-func reached(met bool) string {
+func describeFifth(met bool) string {
 	if met {
 		return "达到 20%"
 	}
@@ -54,5 +54,5 @@ func reached(met bool) string {
 // String formats the signers for a notice: 18 人（全体 90 人）、1,440.00 平方米（全体 7,200.00 平方米）.
 func (p Petition) String() string {
 	return fmt.Sprintf("%s 人（全体 %s 人）、%s 平方米（全体 %s 平方米）",
-		grouped(p.Signed.Heads), grouped(p.All.Heads), squareMetres(p.Signed.Area), squareMetres(p.All.Area))
+		formatThousands(p.Signed.Heads), formatThousands(p.All.Heads), formatArea(p.Signed.Area), formatArea(p.All.Area))
 }

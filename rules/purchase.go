@@ -48,13 +48,13 @@ const (
 	lawLow         = "关于推动解决政府采购异常低价问题的通知（财库〔2026〕2号）"
 )
 
-// largestFen is 1 billion yuan, more than any community service costs. Below it no sum or product of amounts overflows.
-const largestFen = 1_000_000_000_00
+// maxFen is 1 billion yuan, more than any community service costs. Below it no sum or product of amounts overflows.
+const maxFen = 1_000_000_000_00
 
 // CheckMoney refuses an amount in fen that is zero, negative or above 1 billion yuan. what is its Chinese name in the message.
 func CheckMoney(what string, fen int64) error {
-	if fen <= 0 || fen > largestFen {
-		return refuse(CodeMoney, "%s须大于 0，且不超过 %s 元", what, Yuan(largestFen))
+	if fen <= 0 || fen > maxFen {
+		return newError(CodeMoney, "%s须大于 0，且不超过 %s 元", what, Yuan(maxFen))
 	}
 	return nil
 }
@@ -62,15 +62,15 @@ func CheckMoney(what string, fen int64) error {
 // Yuan formats fen as yuan without any rounding: 960000 → 9,600.00.
 func Yuan(fen int64) string {
 	if fen < 0 { // negate the parts: math.MinInt64 itself cannot be negated
-		return fmt.Sprintf("-%s.%02d", grouped(-(fen / 100)), -(fen % 100))
+		return fmt.Sprintf("-%s.%02d", formatThousands(-(fen / 100)), -(fen % 100))
 	}
-	return fmt.Sprintf("%s.%02d", grouped(fen/100), fen%100)
+	return fmt.Sprintf("%s.%02d", formatThousands(fen/100), fen%100)
 }
 
-func percent(p int64) Ratio { return Ratio{Num: p, Den: 100} }
+func atLeastPercent(p int64) Ratio { return Ratio{Num: p, Den: 100} }
 
-// over reports whether part is more than p percent of whole.
-func over(p, part, whole int64) bool {
+// exceedsPercent reports whether part is more than p percent of whole.
+func exceedsPercent(p, part, whole int64) bool {
 	return Ratio{Num: p, Den: 100, Strict: true}.OK(part, whole)
 }
 
@@ -103,7 +103,7 @@ func NewPurchaseRule(figures map[string]int64) (PurchaseRule, error) {
 	f := figureReader{figures: figures}
 	r := PurchaseRule{
 		TenderWeight: f.value("tender_price_weight"), TalksWeight: f.value("talks_price_weight"), TalksWeightMost: f.value("talks_price_weight_most"),
-		SmallLeast: f.value("small_deduction"), SmallMost: f.value("small_deduction_most"), Rounded: choose(&f, "score_rounding", false, true),
+		SmallLeast: f.value("small_deduction"), SmallMost: f.value("small_deduction_most"), Rounded: readOption(&f, "score_rounding", false, true),
 		ConsortiumShare: figures["consortium_share"], ConsortiumLeast: figures["consortium_deduction"], ConsortiumMost: figures["consortium_deduction_most"],
 		LowAverage: f.value("low_average"), LowNext: f.value("low_next"), LowCeiling: f.value("low_ceiling"), LowRaisedMost: f.value("low_raised_most"),
 		Committee: f.value("committee"), CommitteeLarge: f.value("committee_large"), CommitteeLargeFrom: 100 * f.value("committee_large_from"),

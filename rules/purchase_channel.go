@@ -54,23 +54,23 @@ func ChooseChannel(p Purchase, earlier []Bought, l Limits) (ChannelChoice, error
 	if err := p.check(); err != nil {
 		return ChannelChoice{}, err
 	}
-	if l.Kind != p.Kind || l.Limit <= 0 || l.Tender < l.Limit || l.Tender > largestFen/100 {
-		return ChannelChoice{}, refuse(CodePurchaseLimits, "采购限额标准无效")
+	if l.Kind != p.Kind || l.Limit <= 0 || l.Tender < l.Limit || l.Tender > maxFen/100 {
+		return ChannelChoice{}, newError(CodePurchaseLimits, "采购限额标准无效")
 	}
 	c := ChannelChoice{Limits: l, Total: p.Budget, Agency: p.InCatalogue}
 	for _, b := range earlier {
-		if !b.splits(p) {
+		if !b.countsWith(p) {
 			continue
 		}
 		if err := CheckMoney("采购 "+b.Number+" 的预算", b.Budget); err != nil {
 			return ChannelChoice{}, err
 		}
-		c.Total = min(c.Total+b.Budget, largestFen+p.Budget) // more changes nothing
+		c.Total = min(c.Total+b.Budget, maxFen+p.Budget) // more changes nothing
 		c.With = append(c.With, b.Number)
 	}
 	sum := "预算 " + Yuan(p.Budget) + " 元"
 	if len(c.With) > 0 {
-		sum += fmt.Sprintf("，与本年度同一品目的采购 %s 合计 %s 元", list(c.With), Yuan(c.Total))
+		sum += fmt.Sprintf("，与本年度同一品目的采购 %s 合计 %s 元", joinNames(c.With), Yuan(c.Total))
 	}
 	tender, limit := Yuan(l.Tender*100), Yuan(l.Limit*100)
 	switch {
@@ -106,13 +106,13 @@ func ChooseChannel(p Purchase, earlier []Bought, l Limits) (ChannelChoice, error
 func (c ChannelChoice) Check(wanted Channel) error {
 	switch {
 	case wanted.Label() == "":
-		return refuse(CodePurchaseChannel, "采购方式 %.40q 无效", wanted)
+		return newError(CodePurchaseChannel, "采购方式 %.40q 无效", wanted)
 	case slices.Contains(c.Open, wanted):
 		return nil
 	case len(c.With) > 0:
-		return refuse(CodePurchaseSplit, "不能采用%s，不得化整为零：%s", wanted.Label(), c.Text)
+		return newError(CodePurchaseSplit, "不能采用%s，不得化整为零：%s", wanted.Label(), c.Text)
 	}
-	return refuse(CodePurchaseChannel, "不能采用%s：%s", wanted.Label(), c.Text)
+	return newError(CodePurchaseChannel, "不能采用%s：%s", wanted.Label(), c.Text)
 }
 
 // NamesApproval reports whether a text can be the number of finance's approval. An empty one, or a word such as 无, claims none.
@@ -121,19 +121,19 @@ func NamesApproval(number string) bool { return strings.ContainsFunc(number, uni
 // CheckApproval refuses a text that cannot be the number of finance's approval, such as 无. An empty one claims no approval.
 func CheckApproval(number string) error {
 	if strings.TrimSpace(number) != "" && !NamesApproval(number) {
-		return refuse(CodePurchaseChannel, "“%.40s”不是批准文号：请照财政部门的批准文件填写，如“财采〔2026〕3号”；没有批准的请留空（%s第二十七条）", number, lawProcurement)
+		return newError(CodePurchaseChannel, "“%.40s”不是批准文号：请照财政部门的批准文件填写，如“财采〔2026〕3号”；没有批准的请留空（%s第二十七条）", number, lawProcurement)
 	}
 	return nil
 }
 
 func (p Purchase) check() error {
 	if p.Kind != Services {
-		return refuse(CodePurchaseKind, "政府购买服务只能购买服务，不能购买货物、工程，也不能把工程和服务打包（%s第十条）", lawServices)
+		return newError(CodePurchaseKind, "政府购买服务只能购买服务，不能购买货物、工程，也不能把工程和服务打包（%s第十条）", lawServices)
 	}
 	if strings.TrimSpace(p.Item) == "" {
-		return refuse(CodePurchaseItem, "请写明采购品目：同一品目在一个财政年度内合并计算（%s第二十八条）", lawProcureRule)
+		return newError(CodePurchaseItem, "请写明采购品目：同一品目在一个财政年度内合并计算（%s第二十八条）", lawProcureRule)
 	}
-	if _, err := yearOf(p.Day); err != nil {
+	if _, err := fiscalYear(p.Day); err != nil {
 		return err
 	}
 	return CheckMoney("采购预算", p.Budget)
@@ -141,9 +141,9 @@ func (p Purchase) check() error {
 
 // countsWith reports whether b and p count as one purchase. One that was tendered, or approved by the finance department, does
 // not.
-func (b Bought) splits(p Purchase) bool {
-	year, err := yearOf(b.Day)
-	now, _ := yearOf(p.Day)
+func (b Bought) countsWith(p Purchase) bool {
+	year, err := fiscalYear(b.Day)
+	now, _ := fiscalYear(p.Day)
 	return err == nil && max(year, b.BudgetYear) == max(now, p.BudgetYear) && identity.SameItem(b.Item, p.Item) && b.Channel != Tender && !b.Approved
 }
 
@@ -162,8 +162,8 @@ func (r PurchaseRule) Reserve(budget int64, l Limits) Reserve {
 	case budget <= r.ReserveAllTo:
 		return Reserve{All: true, Least: budget}
 	}
-	least := percent(r.ReserveShare).Least(budget)
-	return Reserve{Least: least, Small: percent(r.ReserveSmall).Least(least)}
+	least := atLeastPercent(r.ReserveShare).Least(budget)
+	return Reserve{Least: least, Small: atLeastPercent(r.ReserveSmall).Least(least)}
 }
 
 // CheckReserve refuses a purchase that sets aside too little for small and medium firms. why names the reason for which one stays open to all, such
@@ -171,21 +171,21 @@ func (r PurchaseRule) Reserve(budget int64, l Limits) Reserve {
 func (r PurchaseRule) CheckReserve(budget, kept, small int64, why string, l Limits) error {
 	want := r.Reserve(budget, l)
 	if kept < 0 || small < 0 || small > kept || kept > budget {
-		return refuse(CodeReserve, "预留金额无效：小微企业的份额在中小企业的份额之内，两者都不超过预算")
+		return newError(CodeReserve, "预留金额无效：小微企业的份额在中小企业的份额之内，两者都不超过预算")
 	}
 	if strings.TrimSpace(why) != "" || kept >= want.Least && small >= want.Small {
 		return nil
 	}
 	if want.All {
-		return refuse(CodeReserve, "预算 %s 元的服务适宜由中小企业提供的，须全部预留；不预留的，请写明理由（%s第六条、第七条）", Yuan(budget), lawSmall)
+		return newError(CodeReserve, "预算 %s 元的服务适宜由中小企业提供的，须全部预留；不预留的，请写明理由（%s第六条、第七条）", Yuan(budget), lawSmall)
 	}
-	return refuse(CodeReserve, "至少预留 %s 元给中小企业，其中 %s 元给小微企业；不预留的，请写明理由（%s第六条、第八条）", Yuan(want.Least), Yuan(want.Small), lawSmall)
+	return newError(CodeReserve, "至少预留 %s 元给中小企业，其中 %s 元给小微企业；不预留的，请写明理由（%s第六条、第八条）", Yuan(want.Least), Yuan(want.Small), lawSmall)
 }
 
 // CheckReserved refuses to go on with a purchase for small and medium firms alone (专门面向中小企业) when fewer than three of them qualify.
 func (r PurchaseRule) CheckReserved(n int64) error {
 	if n < r.Suppliers {
-		return refuse(CodeSuppliers, "专门面向中小企业的采购，符合要求的只有 %d 家，不足 %d 家：终止采购，不再预留，重新开始（%s第十条）", n, r.Suppliers, lawSmall)
+		return newError(CodeSuppliers, "专门面向中小企业的采购，符合要求的只有 %d 家，不足 %d 家：终止采购，不再预留，重新开始（%s第十条）", n, r.Suppliers, lawSmall)
 	}
 	return nil
 }
@@ -206,7 +206,7 @@ func (r PurchaseRule) CheckSuppliers(c Channel, n int64, leftOver bool) error {
 		}
 	}
 	if n < least {
-		return refuse(CodeSuppliers, "%s至少要有 %d 家符合要求的供应商，现在只有 %d 家：终止采购，重新开始（%s）", c.Label(), least, n, article)
+		return newError(CodeSuppliers, "%s至少要有 %d 家符合要求的供应商，现在只有 %d 家：终止采购，重新开始（%s）", c.Label(), least, n, article)
 	}
 	return nil
 }

@@ -16,8 +16,8 @@ func checkBond(most, bond, whole int64, name, of, article string) error {
 	if err := CheckMoney(of, whole); err != nil {
 		return err
 	}
-	if bond < 0 || over(most, bond, whole) {
-		return refuse(CodeBond, "%s %s 元无效：不得超过%s %s 元的 %d%%（%s）", name, Yuan(bond), of, Yuan(whole), most, article)
+	if bond < 0 || exceedsPercent(most, bond, whole) {
+		return newError(CodeBond, "%s %s 元无效：不得超过%s %s 元的 %d%%（%s）", name, Yuan(bond), of, Yuan(whole), most, article)
 	}
 	return nil
 }
@@ -30,11 +30,11 @@ func (r PurchaseRule) CheckSupplement(price, earlier, more int64) error {
 	if err := CheckMoney("补充合同金额", more); err != nil {
 		return err
 	}
-	if earlier < 0 || earlier > largestFen {
-		return refuse(CodeMoney, "已有补充合同的金额无效")
+	if earlier < 0 || earlier > maxFen {
+		return newError(CodeMoney, "已有补充合同的金额无效")
 	}
-	if over(r.Supplement, earlier+more, price) {
-		return refuse(CodeSupplement, "补充合同合计 %s 元，超过原合同 %s 元的 %d%%（%s第四十九条）", Yuan(earlier+more), Yuan(price), r.Supplement, lawProcurement)
+	if exceedsPercent(r.Supplement, earlier+more, price) {
+		return newError(CodeSupplement, "补充合同合计 %s 元，超过原合同 %s 元的 %d%%（%s第四十九条）", Yuan(earlier+more), Yuan(price), r.Supplement, lawProcurement)
 	}
 	return nil
 }
@@ -55,7 +55,7 @@ func (r PurchaseRule) CheckTerm(t Term) error {
 	from, err := time.Parse(time.DateOnly, t.From)
 	until, err2 := time.Parse(time.DateOnly, t.Until)
 	if err != nil || err2 != nil || until.Before(from) {
-		return refuse(CodePurchaseDay, "合同期限须写明起止日期，止日不早于起日")
+		return newError(CodePurchaseDay, "合同期限须写明起止日期，止日不早于起日")
 	}
 	within := func(months int64) bool { return until.Before(from.AddDate(0, int(months), 0)) }
 	cite := func(months, national int64) string { // a shorter term is the district's, and the caller cites its document
@@ -68,9 +68,9 @@ func (r PurchaseRule) CheckTerm(t Term) error {
 	case within(r.Term):
 		return nil
 	case !within(r.TermLong):
-		return refuse(CodeTerm, "合同期限 %s 至 %s 超过 %d 个月%s", t.From, t.Until, r.TermLong, cite(r.TermLong, 36))
+		return newError(CodeTerm, "合同期限 %s 至 %s 超过 %d 个月%s", t.From, t.Until, r.TermLong, cite(r.TermLong, 36))
 	case t.Fixed && t.Continuous && t.Funded && t.Stable:
 		return nil
 	}
-	return refuse(CodeTerm, "合同期限超过 %d 个月的，须内容相对固定、连续性强、经费来源稳定、价格变化幅度小%s", r.Term, cite(r.Term, 12))
+	return newError(CodeTerm, "合同期限超过 %d 个月的，须内容相对固定、连续性强、经费来源稳定、价格变化幅度小%s", r.Term, cite(r.Term, 12))
 }

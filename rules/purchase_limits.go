@@ -33,7 +33,7 @@ func PurchaseLimits() ([]Limits, error) {
 		return nil, fmt.Errorf("rules: purchase limits: %w", err)
 	}
 	var all []Limits
-	if err := decode(raw, &all); err != nil {
+	if err := decodeStrict(raw, &all); err != nil {
 		return nil, fmt.Errorf("rules: purchase limits: %w", err)
 	}
 	return all, nil
@@ -42,7 +42,7 @@ func PurchaseLimits() ([]Limits, error) {
 // FindLimits returns the limits of a province, a level and a kind that are in force on a day (2006-01-02): the province's own, else the
 // national guide. It refuses when there are none.
 func FindLimits(all []Limits, province string, level Level, kind PurchaseKind, day string) (Limits, error) {
-	if _, err := yearOf(day); err != nil {
+	if _, err := fiscalYear(day); err != nil {
 		return Limits{}, err
 	}
 	var found Limits
@@ -56,16 +56,16 @@ func FindLimits(all []Limits, province string, level Level, kind PurchaseKind, d
 		}
 	}
 	if found.Tender == 0 {
-		return Limits{}, refuse(CodePurchaseLimits, "没有%s%s在 %s 适用的采购限额标准，请先录入本省公布的数额（%s第七条、第八条）", province, kind.Label(), day, lawProcurement)
+		return Limits{}, newError(CodePurchaseLimits, "没有%s%s在 %s 适用的采购限额标准，请先录入本省公布的数额（%s第七条、第八条）", province, kind.Label(), day, lawProcurement)
 	}
 	return found, nil
 }
 
 // fiscalYear returns the fiscal year of a day, which is its calendar year.
-func yearOf(day string) (int, error) {
+func fiscalYear(day string) (int, error) {
 	at, err := time.Parse(time.DateOnly, day)
 	if err != nil {
-		return 0, refuse(CodePurchaseDay, "日期 %.20q 无效", day)
+		return 0, newError(CodePurchaseDay, "日期 %.20q 无效", day)
 	}
 	return at.Year(), nil
 }

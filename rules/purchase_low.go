@@ -22,7 +22,7 @@ func (r PurchaseRule) LowRates() LowRates {
 func (r PurchaseRule) CheckLowRates(l LowRates) error {
 	for _, rate := range []struct{ is, least int64 }{{l.Average, r.LowAverage}, {l.Next, r.LowNext}, {l.Ceiling, r.LowCeiling}} {
 		if rate.is < rate.least || rate.is > r.LowRaisedMost {
-			return refuse(CodeScoring, "异常低价审查的比例须在 %d%% 至 %d%% 之间（%s）", rate.least, r.LowRaisedMost, lawLow)
+			return newError(CodeScoring, "异常低价审查的比例须在 %d%% 至 %d%% 之间（%s）", rate.least, r.LowRaisedMost, lawLow)
 		}
 	}
 	return nil
@@ -50,17 +50,17 @@ func (l LowRates) Review(offers []Offer, ceiling int64, doubts map[string]string
 	}
 	for bidder := range doubts {
 		if !slices.ContainsFunc(offers, func(o Offer) bool { return o.Bidder == bidder }) {
-			return nil, refuse(CodeLowReview, "%.60s没有通过符合性审查的报价", bidder)
+			return nil, newError(CodeLowReview, "%.60s没有通过符合性审查的报价", bidder)
 		}
 	}
 	sum := int64(0)
 	for _, o := range offers {
 		if o.Fen > ceiling {
-			return nil, refuse(CodeOffer, "%s的报价 %s 元高于最高限价 %s 元，不能通过符合性审查", o.Bidder, Yuan(o.Fen), Yuan(ceiling))
+			return nil, newError(CodeOffer, "%s的报价 %s 元高于最高限价 %s 元，不能通过符合性审查", o.Bidder, Yuan(o.Fen), Yuan(ceiling))
 		}
 		sum += o.Fen
 	}
-	below := func(rate, part, whole int64) bool { return whole > 0 && !percent(rate).OK(part, whole) }
+	below := func(rate, part, whole int64) bool { return whole > 0 && !atLeastPercent(rate).OK(part, whole) }
 	var found []LowOffer
 	for i, o := range offers {
 		next := int64(0) // none
@@ -107,16 +107,16 @@ func CloseReview(offers []Offer, found []LowOffer, answers []LowAnswer) ([]Offer
 	for i, a := range answers {
 		if !slices.ContainsFunc(found, func(f LowOffer) bool { return f.Bidder == a.Bidder }) ||
 			slices.ContainsFunc(answers[:i], func(b LowAnswer) bool { return b.Bidder == a.Bidder }) {
-			return nil, refuse(CodeLowReview, "%.60s不在审查之列，或者审查了两次（%s）", a.Bidder, lawLow)
+			return nil, newError(CodeLowReview, "%.60s不在审查之列，或者审查了两次（%s）", a.Bidder, lawLow)
 		}
 		if strings.TrimSpace(a.Reason) == "" {
-			return nil, refuse(CodeLowReview, "请写明对%s的审查意见和理由（%s）", a.Bidder, lawLow)
+			return nil, newError(CodeLowReview, "请写明对%s的审查意见和理由（%s）", a.Bidder, lawLow)
 		}
 		invalid[a.Bidder] = !a.Proven
 	}
 	for _, f := range found {
 		if _, heard := invalid[f.Bidder]; !heard {
-			return nil, refuse(CodeLowReview, "%s的报价过低，须先听取说明再评分（%s）", f.Bidder, lawLow)
+			return nil, newError(CodeLowReview, "%s的报价过低，须先听取说明再评分（%s）", f.Bidder, lawLow)
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(offers), func(o Offer) bool { return invalid[o.Bidder] }), nil

@@ -110,7 +110,7 @@ func TestRankRefuses(t *testing.T) {
 		"twice":                  {[]Offer{{Bidder: "甲", Fen: 1}, {Bidder: "甲", Fen: 2}}, CodeOffer},
 		"free of charge":         {[]Offer{{Bidder: "甲"}}, CodeMoney},
 		"negative":               {[]Offer{{Bidder: "甲", Fen: -1}}, CodeMoney},
-		"beyond any service":     {[]Offer{{Bidder: "甲", Fen: largestFen + 1}}, CodeMoney},
+		"beyond any service":     {[]Offer{{Bidder: "甲", Fen: maxFen + 1}}, CodeMoney},
 		"more points than exist": {[]Offer{{Bidder: "乙", Fen: 1}}, CodeScoreSheet},
 		"not scored":             {[]Offer{{Bidder: "丙", Fen: 1}}, CodeScoreSheet},
 	} {

@@ -33,7 +33,7 @@ type Scoring struct {
 
 // CheckScoring refuses a document whose weights do not add up to 100 points, or that the law does not allow.
 func (r PurchaseRule) CheckScoring(s Scoring) error {
-	sum, err := s.sum("（" + lawTenders + "第五十五条）")
+	sum, err := s.sumWeights("（" + lawTenders + "第五十五条）")
 	if err != nil {
 		return err
 	}
@@ -43,13 +43,13 @@ func (r PurchaseRule) CheckScoring(s Scoring) error {
 	case Talks:
 		least, most, article = r.TalksWeight, r.TalksWeightMost, lawTalks+"第二十四条"
 	default:
-		return refuse(CodeScoring, "%s不打分：公开招标和竞争性磋商才有综合评分", s.Channel.Label())
+		return newError(CodeScoring, "%s不打分：公开招标和竞争性磋商才有综合评分", s.Channel.Label())
 	}
 	switch {
 	case s.Price < least*100 || s.Price > most*100:
-		return refuse(CodeScoring, "%s服务项目的价格分须在 %d 至 %d 分之间（%s）", s.Channel.Label(), least, most, article)
+		return newError(CodeScoring, "%s服务项目的价格分须在 %d 至 %d 分之间（%s）", s.Channel.Label(), least, most, article)
 	case sum != fullMarks:
-		return refuse(CodeScoring, "价格分和各项分值合计 %s 分，须为 100 分（%s）", points(sum), article)
+		return newError(CodeScoring, "价格分和各项分值合计 %s 分，须为 100 分（%s）", formatPoints(sum), article)
 	}
 	return r.CheckDeduction(s)
 }
@@ -58,33 +58,33 @@ func (r PurchaseRule) CheckScoring(s Scoring) error {
 func (r PurchaseRule) CheckDeduction(s Scoring) error {
 	switch {
 	case s.Reserved && (s.Deduction != 0 || s.ConsortiumDeduction != 0):
-		return refuse(CodeScoring, "已经给中小企业预留份额的采购，不再给小微企业价格扣除（%s第九条）", lawSmall)
+		return newError(CodeScoring, "已经给中小企业预留份额的采购，不再给小微企业价格扣除（%s第九条）", lawSmall)
 	case !s.Reserved && (s.Deduction < r.SmallLeast || s.Deduction > r.SmallMost):
-		return refuse(CodeScoring, "没有预留份额的，小微企业的价格扣除须在 %d%% 至 %d%% 之间（%s第九条）", r.SmallLeast, r.SmallMost, lawSmall)
+		return newError(CodeScoring, "没有预留份额的，小微企业的价格扣除须在 %d%% 至 %d%% 之间（%s第九条）", r.SmallLeast, r.SmallMost, lawSmall)
 	case s.ConsortiumDeduction != 0 && (s.ConsortiumDeduction < r.ConsortiumLeast || s.ConsortiumDeduction > r.ConsortiumMost):
-		return refuse(CodeScoring, "联合体的价格扣除须在 %d%% 至 %d%% 之间（%s第九条）", r.ConsortiumLeast, r.ConsortiumMost, lawSmall)
+		return newError(CodeScoring, "联合体的价格扣除须在 %d%% 至 %d%% 之间（%s第九条）", r.ConsortiumLeast, r.ConsortiumMost, lawSmall)
 	}
 	return nil
 }
 
 // CheckTable validates a grant's score table, which no law governs: its lines must add up to 100 points.
 func (s Scoring) CheckTable() error {
-	sum, err := s.sum("")
+	sum, err := s.sumWeights("")
 	if err == nil && sum != fullMarks {
-		err = refuse(CodeScoring, "各项分值合计 %s 分，须为 100 分", points(sum))
+		err = newError(CodeScoring, "各项分值合计 %s 分，须为 100 分", formatPoints(sum))
 	}
 	return err
 }
 
 // sumWeights adds up the weights. It refuses a criterion that is unnamed or repeated, or not above 0 and at most 100 points.
-func (s Scoring) sum(article string) (int64, error) {
+func (s Scoring) sumWeights(article string) (int64, error) {
 	sum := s.Price
 	for i, c := range s.Criteria {
 		if strings.TrimSpace(c.Name) == "" || slices.ContainsFunc(s.Criteria[:i], func(d Criterion) bool { return d.Name == c.Name }) {
-			return 0, refuse(CodeScoring, "评审因素“%.60s”没有名称或者写了两次%s", c.Name, article)
+			return 0, newError(CodeScoring, "评审因素“%.60s”没有名称或者写了两次%s", c.Name, article)
 		}
 		if c.Most <= 0 || c.Most > fullMarks {
-			return 0, refuse(CodeScoring, "“%s”的分值须大于 0，不超过 100 分", c.Name)
+			return 0, newError(CodeScoring, "“%s”的分值须大于 0，不超过 100 分", c.Name)
 		}
 		sum += c.Most
 	}
@@ -145,13 +145,13 @@ func (s Scoring) checkMarks(f *faults, sheet ScoreSheet, again string) {
 	for i, mark := range sheet.Marks {
 		c := s.Criteria[i]
 		if mark < 0 || mark > c.Most {
-			f.add(CodeScoreSheet, "", sheet.Bidder, "%s给%s的“%s”打了 %s 分，须在 0 至 %s 分之间%s", sheet.Expert, sheet.Bidder, c.Name, points(mark), points(c.Most), again)
+			f.add(CodeScoreSheet, "", sheet.Bidder, "%s给%s的“%s”打了 %s 分，须在 0 至 %s 分之间%s", sheet.Expert, sheet.Bidder, c.Name, formatPoints(mark), formatPoints(c.Most), again)
 			return
 		}
 		sum += mark
 	}
 	if sum != sheet.Total {
-		f.add(CodeScoreSheet, "", sheet.Bidder, "%s给%s的各项相加是 %s 分，合计写的是 %s 分%s", sheet.Expert, sheet.Bidder, points(sum), points(sheet.Total), again)
+		f.add(CodeScoreSheet, "", sheet.Bidder, "%s给%s的各项相加是 %s 分，合计写的是 %s 分%s", sheet.Expert, sheet.Bidder, formatPoints(sum), formatPoints(sheet.Total), again)
 	}
 }
 
@@ -161,7 +161,7 @@ func (s Scoring) checkObjective(f *faults, sheets []ScoreSheet, again string) {
 		for _, sheet := range sheets {
 			mark, ok := given[sheet.Bidder]
 			if c.Objective && ok && mark != sheet.Marks[i] {
-				f.add(CodeScoreSheet, "", sheet.Bidder, "“%s”是客观评审因素，评委给%s的分须一致：有 %s 分，也有 %s 分%s", c.Name, sheet.Bidder, points(mark), points(sheet.Marks[i]), again)
+				f.add(CodeScoreSheet, "", sheet.Bidder, "“%s”是客观评审因素，评委给%s的分须一致：有 %s 分，也有 %s 分%s", c.Name, sheet.Bidder, formatPoints(mark), formatPoints(sheet.Marks[i]), again)
 			}
 			given[sheet.Bidder] = sheet.Marks[i]
 		}
@@ -171,9 +171,9 @@ func (s Scoring) checkObjective(f *faults, sheets []ScoreSheet, again string) {
 // Average returns each bidder's non-price score: the mean of the experts' totals, as an exact fraction of points. It refuses sheets with a fault.
 func (s Scoring) Average(experts, bidders []string, sheets []ScoreSheet) (map[string]*big.Rat, error) {
 	if len(experts) == 0 || len(bidders) == 0 {
-		return nil, refuse(CodeScoreSheet, "没有评委或者没有供应商，不能评分")
+		return nil, newError(CodeScoreSheet, "没有评委或者没有供应商，不能评分")
 	}
-	if err := faults(s.CheckSheets(experts, bidders, sheets)).refusal(); err != nil {
+	if err := faults(s.CheckSheets(experts, bidders, sheets)).firstError(); err != nil {
 		return nil, err
 	}
 	sums := map[string]int64{}
@@ -188,4 +188,4 @@ func (s Scoring) Average(experts, bidders []string, sheets []ScoreSheet) (map[st
 }
 
 // formatPoints formats hundredths of a point: 92.50.
-func points(hundredths int64) string { return Yuan(hundredths) }
+func formatPoints(hundredths int64) string { return Yuan(hundredths) }

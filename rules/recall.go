@@ -28,7 +28,7 @@ func (r Recall) Ballot() Election {
 }
 
 // asRecall returns the recall that the ballot represents; ok is false for an ordinary election.
-func (e Election) recall() (r Recall, ok bool) {
+func (e Election) asRecall() (r Recall, ok bool) {
 	if len(e.Contests) != 1 || e.Contests[0].Office != Recalled {
 		return Recall{}, false
 	}
@@ -36,34 +36,34 @@ func (e Election) recall() (r Recall, ok bool) {
 }
 
 // checkSheet returns the impossible numbers on a count sheet, and those that void the vote.
-func (r Recall) check(s CountSheet) faults {
+func (r Recall) checkSheet(s CountSheet) faults {
 	if r.Mode.Label() == "" || len(r.Members) == 0 {
 		return faults{{Code: CodeElection, Text: "罢免须写明投票方式和被罢免的人"}}
 	}
 	check := r.Ballot().sheetCheck()
 	check.turnout = lawCommittee + "第二十条"
-	f := check.run(s)
+	f := check.findFaults(s)
 	if len(f) > 0 {
 		return f
 	}
 	votes := s.Offices[0].Votes
-	if len(votes) != len(r.Members) || !all(votes, func(v Votes) bool { return slices.Contains(r.Members, v.Name) }) {
-		f.add(CodeSheetNames, Recalled, "", "计票单上的人与被罢免的人不一致：%s", list(r.Members))
+	if len(votes) != len(r.Members) || !allVotes(votes, func(v Votes) bool { return slices.Contains(r.Members, v.Name) }) {
+		f.add(CodeSheetNames, Recalled, "", "计票单上的人与被罢免的人不一致：%s", joinNames(r.Members))
 	}
 	return f
 }
 
 // Count computes the result of the vote. It refuses an impossible sheet.
 func (r Recall) Count(s CountSheet) (RecallResult, error) {
-	if err := r.check(s).refusal(); err != nil {
+	if err := r.checkSheet(s).firstError(); err != nil {
 		return RecallResult{}, err
 	}
 	result := RecallResult{Recalled: []string{}}
-	if result.State, result.Tests = r.Ballot().turnout(s); result.State != ElectionValid {
+	if result.State, result.Tests = r.Ballot().checkTurnout(s); result.State != ElectionValid {
 		return result, nil
 	}
 	for _, v := range s.Offices[0].Votes {
-		t := normRecalled.test(v.Name, v.For, r.Rule.Basis.of(s))
+		t := thresholdRecalled.evaluate(v.Name, v.For, r.Rule.Basis.turnoutOf(s))
 		result.Tests = append(result.Tests, t)
 		if t.Pass {
 			result.Recalled = append(result.Recalled, v.Name)
@@ -74,7 +74,7 @@ func (r Recall) Count(s CountSheet) (RecallResult, error) {
 
 // countAsElection returns the recall's result as an ElectionResult whose Elected are those recalled. If too few took part, nobody
 // is recalled and no further vote follows.
-func (r Recall) result(s CountSheet) (ElectionResult, error) {
+func (r Recall) countAsElection(s CountSheet) (ElectionResult, error) {
 	got, err := r.Count(s)
 	if err != nil {
 		return ElectionResult{}, err
@@ -83,7 +83,7 @@ func (r Recall) result(s CountSheet) (ElectionResult, error) {
 	if got.State == ElectionVoid {
 		all.Next = NextAnew
 	}
-	members := OfficeResult{Office: Recalled, Seats: int64(len(r.Members)), Need: normRecalled.ratio.Least(r.Rule.Basis.of(s)), Elected: got.Recalled, Settled: true}
+	members := OfficeResult{Office: Recalled, Seats: int64(len(r.Members)), Need: thresholdRecalled.ratio.Least(r.Rule.Basis.turnoutOf(s)), Elected: got.Recalled, Settled: true}
 	for _, t := range got.Tests {
 		if t.About == "" {
 			all.Tests = append(all.Tests, t)
@@ -95,7 +95,7 @@ func (r Recall) result(s CountSheet) (ElectionResult, error) {
 	return all, nil
 }
 
-func (r ElectionResult) recalled() string {
+func (r ElectionResult) describeRecall() string {
 	switch r.State {
 	case ElectionVoid:
 		return voidText
@@ -117,10 +117,10 @@ func (r ElectionResult) recalled() string {
 // residents' representatives (art. 20). It refuses impossible numbers with CodePetition.
 func RecallPetition(by ElectionMode, signed, all int64) (ElectionTest, error) {
 	if by.Label() == "" || all < 1 || signed < 0 || signed > all {
-		return ElectionTest{}, refuse(CodePetition, "联名人数 %d 或者全体人数 %d 无效", signed, all)
+		return ElectionTest{}, newError(CodePetition, "联名人数 %d 或者全体人数 %d 无效", signed, all)
 	}
 	if by == ResidentReps {
-		return normAskedReps.test("", signed, all), nil
+		return thresholdPetitionReps.evaluate("", signed, all), nil
 	}
-	return normAsked.test("", signed, all), nil
+	return thresholdPetition.evaluate("", signed, all), nil
 }

@@ -11,7 +11,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-func (s *Server) clock(ctx context.Context, _ *rest.None) (*rest.Reply[ClockView], error) {
+func (s *Server) getClock(ctx context.Context, _ *rest.None) (*rest.Reply[ClockView], error) {
 	return s.clockView(ctx, s.Clock.Mapping())
 }
 
@@ -41,7 +41,7 @@ func (s *Server) clockView(ctx context.Context, k procedure.Clock) (*rest.Reply[
 // end.
 const longestJump = 400 * 24 * time.Hour
 
-func (s *Server) jump(ctx context.Context, in *rest.Body[JumpInput]) (*rest.Reply[ClockView], error) {
+func (s *Server) jumpClock(ctx context.Context, in *rest.Body[JumpInput]) (*rest.Reply[ClockView], error) {
 	if s.DemoClock == nil {
 		return nil, procedure.ErrNotFound
 	}
@@ -68,7 +68,7 @@ func (s *Server) jump(ctx context.Context, in *rest.Body[JumpInput]) (*rest.Repl
 	if err != nil {
 		return nil, err
 	}
-	s.hub.send(news{clock: &StreamClock{Now: k.Case(s.Clock.Engine()), Speed: max(k.Speed, 1)}})
+	s.hub.broadcast(update{clock: &StreamClock{Now: k.Case(s.Clock.Engine()), Speed: max(k.Speed, 1)}})
 	return s.clockView(ctx, k)
 }
 

@@ -122,7 +122,7 @@ func Document(modules []module.Module) ([]byte, error) { return documentAt(rest.
 
 // documentAt returns the OpenAPI document for a site, which may have a base path.
 func documentAt(site rest.Site, modules []module.Module) ([]byte, error) {
-	s, err := build(Options{Modules: modules}, newRegistry(modules))
+	s, err := newWithRoutes(Options{Modules: modules}, newRegistry(modules))
 	if err != nil {
 		return nil, err
 	}

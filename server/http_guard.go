@@ -25,7 +25,7 @@ import (
 func (s *Server) guard(r rest.Route) func(huma.Context, func(huma.Context)) {
 	return func(hc huma.Context, next func(huma.Context)) {
 		g := humagin.Unwrap(hc)
-		routed(g, r)
+		noteRoute(g, r)
 		who, c, err := s.admit(g, hc.Operation(), r)
 		ctx := record.WithAuditActor(access.NewContext(hc.Context(), who), s.Access.AuditActor(s.Proxies.Client(g.Request), who))
 		if err != nil {
@@ -51,9 +51,9 @@ func (s *Server) auditRefusal(ctx context.Context, r rest.Route, status int) {
 	}
 }
 
-// caller returns the principal of a request's token or session, or nil. A gateway may add a bearer token of its own to the requests of
+// authenticate returns the principal of a request's token or session, or nil. A gateway may add a bearer token of its own to the requests of
 // a browser, so one without our prefix counts only where there is no session. Public routes ignore tokens.
-func (s *Server) caller(r *http.Request, p policy.Policy) (*access.Principal, error) {
+func (s *Server) authenticate(r *http.Request, p policy.Policy) (*access.Principal, error) {
 	token, sent := bearerToken(r)
 	sent = sent && p.Who != policy.Public
 	if !sent || !strings.HasPrefix(token, access.TokenPrefix) {
@@ -64,7 +64,7 @@ func (s *Server) caller(r *http.Request, p policy.Policy) (*access.Principal, er
 	if s.Auth.MayHaveSession(r) != nil {
 		return nil, rest.NewProblem(http.StatusForbidden, "auth.insecure", "当前连接未加密，不能使用令牌。请改用 https:// 开头的地址，并更换这个令牌。")
 	}
-	who, err := s.Access.ByToken(r.Context(), token, s.Proxies.Client(r))
+	who, err := s.Access.PrincipalByToken(r.Context(), token, s.Proxies.Client(r))
 	if limited, ok := errors.AsType[access.RateLimitError](err); ok {
 		return nil, rest.NewProblem(http.StatusTooManyRequests, "service.rate_limited", limited.Error()).RetryIn(limited.Seconds)
 	}
@@ -76,7 +76,7 @@ func (s *Server) caller(r *http.Request, p policy.Policy) (*access.Principal, er
 
 // admit runs the guard's checks. It returns the caller in the post for this route, and the request's idempotency key and digest.
 func (s *Server) admit(g *gin.Context, op *huma.Operation, r rest.Route) (who *access.Principal, c idempotency.Call, err error) {
-	if who, err = s.caller(g.Request, r.Policy); err != nil {
+	if who, err = s.authenticate(g.Request, r.Policy); err != nil {
 		return who, c, err
 	}
 	if err = access.Admit(r.Policy, who); err != nil {

@@ -20,8 +20,8 @@ import (
 
 const pingTimeout = 2 * time.Second
 
-// chain builds the middleware chain, outermost first.
-func (s *Server) chain() http.Handler {
+// buildHandler builds the middleware chain, outermost first.
+func (s *Server) buildHandler() http.Handler {
 	s.gin.NoRoute(s.noRoute)
 	s.gin.NoMethod(func(g *gin.Context) {
 		rest.NewProblem(http.StatusMethodNotAllowed, "route.method", "此地址不支持这种操作。").Write(g.Writer)
@@ -33,13 +33,13 @@ func (s *Server) chain() http.Handler {
 	if s.Site.Base != "" { // a gateway may replace Host, with which Origin is compared where the browser sends no Sec-Fetch-Site
 		_ = csrf.AddTrustedOrigin(s.Site.Origin) // it is parsed already
 	}
-	api := rest.NoStore(s.Auth.WithSession(auth.SecureCookie, auth.PlainCookie, withLimit(s.gin)))
+	api := rest.NoStore(s.Auth.WithSession(auth.SecureCookie, auth.PlainCookie, withTimeout(s.gin)))
 	smaller := rest.Compressed(api)
 	mux := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		isAPI := strings.HasPrefix(r.URL.Path, "/api/")
-		switch page := s.page(r); {
+		switch page := s.findPageHandler(r); {
 		case r.URL.Path == "/healthz":
-			health(w, http.StatusOK, "ok")
+			writeHealth(w, http.StatusOK, "ok")
 		case r.URL.Path == "/readyz":
 			s.readyz(w, r)
 		case page != nil:
@@ -52,10 +52,10 @@ func (s *Server) chain() http.Handler {
 			s.gin.ServeHTTP(w, r)
 		}
 	})
-	return s.Site.Mount(s.outer(csrf.Handler(mux)))
+	return s.Site.Mount(s.withObservation(csrf.Handler(mux)))
 }
 
-func (s *Server) page(r *http.Request) (handler http.Handler) {
+func (s *Server) findPageHandler(r *http.Request) (handler http.Handler) {
 	for _, p := range s.pages {
 		switch {
 		case !p.Covers(r.URL.Path):
@@ -68,9 +68,9 @@ func (s *Server) page(r *http.Request) (handler http.Handler) {
 	return handler
 }
 
-// withLimit applies a timeout to every request except the live stream, which also does not count as session
+// withTimeout applies a timeout to every request except the live stream, which also does not count as session
 // activity. Exports and uploads get a longer one, because they last as long as the client's connection needs.
-func withLimit(next http.Handler) http.Handler {
+func withTimeout(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == urlpath.API+streamRoute {
 			next.ServeHTTP(w, r.WithContext(auth.WithoutActivity(r.Context())))
@@ -94,27 +94,27 @@ func withLimit(next http.Handler) http.Handler {
 }
 
 // withObservation is middleware that sets the response headers, recovers from panics and logs the request.
-func (s *Server) outer(next http.Handler) http.Handler {
+func (s *Server) withObservation(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		start := s.Clock.Engine()
-		secure(w.Header(), s.Site, s.Proxies.OverTLS(r))
+		setSecurityHeaders(w.Header(), s.Site, s.Proxies.OverTLS(r))
 		if from, is := s.Proxies.Unnamed(r); is && s.UnnamedProxy.Note(from.String()) {
 			s.Logger.Warn("a proxy is not in GONGZHI_TRUSTED_PROXIES: everybody counts as coming from its address", "proxy", from)
 		}
-		ctx, known, span := s.observe(r)
+		ctx, known, span := s.startObservation(r)
 		w.Header().Set("X-Request-Id", telemetry.ObservationOf(ctx).Reference)
-		c := &counting{ResponseWriter: w}
-		defer func() { s.observed(ctx, c, r, known, span, s.Clock.Engine().Sub(start)) }()
+		c := &recordingWriter{ResponseWriter: w}
+		defer func() { s.finishObservation(ctx, c, r, known, span, s.Clock.Engine().Sub(start)) }()
 		defer func() {
 			if v := recover(); v != nil {
-				s.panicked(ctx, c, v)
+				s.handlePanic(ctx, c, v)
 			}
 		}()
 		next.ServeHTTP(c, r.WithContext(ctx))
 	})
 }
 
-func (s *Server) panicked(ctx context.Context, c *counting, v any) {
+func (s *Server) handlePanic(ctx context.Context, c *recordingWriter, v any) {
 	if v == http.ErrAbortHandler {
 		panic(v)
 	}
@@ -124,7 +124,7 @@ func (s *Server) panicked(ctx context.Context, c *counting, v any) {
 	}
 }
 
-func secure(h http.Header, site rest.Site, tls bool) {
+func setSecurityHeaders(h http.Header, site rest.Site, tls bool) {
 	ancestors := strings.Join(site.Frames, " ")
 	if ancestors == "" {
 		ancestors = "'none'"
@@ -142,19 +142,19 @@ func secure(h http.Header, site rest.Site, tls bool) {
 	}
 }
 
-// counting is a ResponseWriter that records the status and length of the response.
-type counting struct {
+// recordingWriter is a ResponseWriter that records the status and length of the response.
+type recordingWriter struct {
 	http.ResponseWriter
 	status int
 	bytes  int64
 }
 
-func (c *counting) WriteHeader(status int) {
+func (c *recordingWriter) WriteHeader(status int) {
 	c.status = cmp.Or(c.status, status)
 	c.ResponseWriter.WriteHeader(status)
 }
 
-func (c *counting) Write(b []byte) (int, error) {
+func (c *recordingWriter) Write(b []byte) (int, error) {
 	c.status = cmp.Or(c.status, http.StatusOK)
 	n, err := c.ResponseWriter.Write(b)
 	c.bytes += int64(n)
@@ -162,10 +162,10 @@ func (c *counting) Write(b []byte) (int, error) {
 }
 
 // Unwrap lets http.ResponseController reach the connection.
-func (c *counting) Unwrap() http.ResponseWriter { return c.ResponseWriter }
+func (c *recordingWriter) Unwrap() http.ResponseWriter { return c.ResponseWriter }
 
 // Flush serves callers that know only http.Flusher.
-func (c *counting) Flush() {
+func (c *recordingWriter) Flush() {
 	_ = http.NewResponseController(c.ResponseWriter).Flush() // nothing to do when it cannot
 }
 
@@ -184,13 +184,13 @@ func (s *Server) readyz(w http.ResponseWriter, r *http.Request) {
 	defer cancel()
 	if err := s.Reader.Ping(ctx); err != nil {
 		s.Logger.WarnContext(ctx, "not ready", "error", err)
-		health(w, http.StatusServiceUnavailable, "database")
+		writeHealth(w, http.StatusServiceUnavailable, "database")
 		return
 	}
-	health(w, http.StatusOK, "ok")
+	writeHealth(w, http.StatusOK, "ok")
 }
 
-func health(w http.ResponseWriter, status int, text string) {
+func writeHealth(w http.ResponseWriter, status int, text string) {
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Cache-Control", "no-store")
 	w.WriteHeader(status)

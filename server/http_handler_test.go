@@ -33,7 +33,7 @@ func TestTheTimeOfAnUploadIsNotThatOfTheWork(t *testing.T) {
 		r := httptest.NewRequest(http.MethodPost, "/api/v1/public/cases", nil)
 		r.Header.Set("Content-Type", kind)
 		var end time.Time
-		withLimit(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { end, _ = r.Context().Deadline() })).ServeHTTP(httptest.NewRecorder(), r)
+		withTimeout(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { end, _ = r.Context().Deadline() })).ServeHTTP(httptest.NewRecorder(), r)
 		require.Equal(t, longer, time.Until(end) > rest.RequestTimeout, kind)
 	}
 }

@@ -28,8 +28,8 @@ type Answered struct {
 
 const streamRoute = "/stream"
 
-// broad returns the coarse route label of a request that has not been routed yet.
-func (s *Server) broad(path string) string {
+// coarseRoute returns the coarse route label of a request that has not been routed yet.
+func (s *Server) coarseRoute(path string) string {
 	switch page := slices.IndexFunc(s.pages, func(p rest.Page) bool { return p.Covers(path) }); {
 	case path == "/healthz" || path == "/readyz":
 		return path
@@ -41,10 +41,10 @@ func (s *Server) broad(path string) string {
 	return "console"
 }
 
-// observe starts the request's observation and, if tracing is on, its span. An incoming trace context is not trusted:
+// startObservation starts the request's observation and, if tracing is on, its span. An incoming trace context is not trusted:
 // anybody may call.
-func (s *Server) observe(r *http.Request) (context.Context, *telemetry.Observation, trace.Span) {
-	ctx, k := telemetry.Observe(r.Context(), s.broad(r.URL.Path))
+func (s *Server) startObservation(r *http.Request) (context.Context, *telemetry.Observation, trace.Span) {
+	ctx, k := telemetry.Observe(r.Context(), s.coarseRoute(r.URL.Path))
 	if s.tracer == nil || r.URL.Path == urlpath.API+streamRoute { // a stream would be a trace of hours
 		return ctx, k, trace.SpanFromContext(context.Background())
 	}
@@ -55,8 +55,8 @@ func (s *Server) observe(r *http.Request) (context.Context, *telemetry.Observati
 	return ctx, k, span
 }
 
-// observed writes the access log line, records the metrics and ends the span.
-func (s *Server) observed(ctx context.Context, c *counting, r *http.Request, k *telemetry.Observation, span trace.Span, took time.Duration) {
+// finishObservation writes the access log line, records the metrics and ends the span.
+func (s *Server) finishObservation(ctx context.Context, c *recordingWriter, r *http.Request, k *telemetry.Observation, span trace.Span, took time.Duration) {
 	log := s.Logger
 	if k.Case != "" {
 		log = log.With("case", k.Case)
@@ -77,9 +77,9 @@ func (s *Server) observed(ctx context.Context, c *counting, r *http.Request, k *
 // caseNumber matches the case number at the start of the id of a task, a copy or a notice.
 var caseNumber = regexp.MustCompile(`^([A-Z0-9]{1,12}-[A-Z0-9]{1,12}-[0-9]{4}-[0-9]{3,9})(?:\.|$)`)
 
-// routed records a request's route and the case in its path. A value that does not look like a case number is
+// noteRoute records a request's route and the case in its path. A value that does not look like a case number is
 // arbitrary user input, and is not logged.
-func routed(g *gin.Context, r rest.Route) {
+func noteRoute(g *gin.Context, r rest.Route) {
 	k := telemetry.ObservationOf(g.Request.Context())
 	k.Route = r.Path
 	for _, name := range []string{"number", "id"} {

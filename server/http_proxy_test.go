@@ -12,6 +12,6 @@ import (
 func TestHTTPSBindsOnlyOurName(t *testing.T) {
 	t.Parallel()
 	h := http.Header{}
-	secure(h, rest.Site{}, true)
+	setSecurityHeaders(h, rest.Site{}, true)
 	require.Equal(t, "max-age=31536000", h.Get("Strict-Transport-Security"))
 }

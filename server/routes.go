@@ -14,8 +14,8 @@ func (s *Server) routes() []rest.Route {
 		rest.Put("/demo/faults/{fault}", "setDemoFault", demoOperate, "制造或排除演示故障", rest.Once(s.setFault)).
 			Described("各种故障见 docs/handbook/demo.md。重新启动后都没有了。"),
 
-		rest.Get("/clock", "clock", access.SignedIn, "平台时间", rest.Bind(s.clock)),
-		rest.Post("/clock/jump", "jump", policy.Policy{Who: policy.SignedIn, Object: policy.DemoOnly}, "快进（演示）", rest.Once(s.jump)),
+		rest.Get("/clock", "clock", access.SignedIn, "平台时间", rest.Bind(s.getClock)),
+		rest.Post("/clock/jump", "jump", policy.Policy{Who: policy.SignedIn, Object: policy.DemoOnly}, "快进（演示）", rest.Once(s.jumpClock)),
 		rest.Get("/stream", "stream", access.Sees, "实时更新", rest.Bind(s.stream)).
 			Described("见 docs/api.md。"),
 		rest.Get("/openapi.json", "openapi", access.Public, "接口文档", rest.Bind(s.openapi)),

@@ -86,8 +86,8 @@ type AuditLog interface {
 	WriteAudit(ctx context.Context, d record.AuditEntry) error
 }
 
-// missing returns an error that names the required options that are not set.
-func (o Options) missing() error {
+// validate returns an error that names the required options that are not set.
+func (o Options) validate() error {
 	var errs []error
 	for name, absent := range map[string]bool{
 		"Access": o.Access == nil, "Auth": o.Auth == nil, "Cases": o.Cases == nil, "Reader": o.Reader == nil, "News": o.News == nil,
@@ -105,22 +105,22 @@ func (o Options) missing() error {
 type Server struct {
 	Options
 
-	gin      *gin.Engine
-	api      *rest.API
-	table    []rest.Route
-	pages    []rest.Page
-	handler  http.Handler
-	tracer   trace.Tracer // nil without traces
-	hub      *hub
-	document func() ([]byte, error) // the OpenAPI document, built on first use
+	gin       *gin.Engine
+	api       *rest.API
+	allRoutes []rest.Route
+	pages     []rest.Page
+	handler   http.Handler
+	tracer    trace.Tracer // nil without traces
+	hub       *hub
+	document  func() ([]byte, error) // the OpenAPI document, built on first use
 }
 
 // New checks the options, registers every route and returns a Server that is ready to serve.
 func New(o Options) (*Server, error) {
-	if err := o.missing(); err != nil {
+	if err := o.validate(); err != nil {
 		return nil, err
 	}
-	s, err := build(o, rest.RequestsOnly{Registry: newRegistry(o.Modules)})
+	s, err := newWithRoutes(o, rest.RequestsOnly{Registry: newRegistry(o.Modules)})
 	if err != nil {
 		return nil, err
 	}
@@ -129,25 +129,25 @@ func New(o Options) (*Server, error) {
 	}
 	s.document = sync.OnceValues(func() ([]byte, error) { return documentAt(o.Site, o.Modules) })
 	s.hub = newHub(o.Reader, o.News, cmp.Or(o.PollEvery, pollEvery), o.Logger)
-	s.handler = s.chain()
+	s.handler = s.buildHandler()
 	return s, nil
 }
 
 // newWithRoutes returns a Server with its routes and pages registered. It calls none of the dependencies.
-func build(o Options, schemas huma.Registry) (*Server, error) {
+func newWithRoutes(o Options, schemas huma.Registry) (*Server, error) {
 	s := &Server{Options: o, gin: rest.NewGin(o.Proxies)}
 	s.api = &rest.API{API: humagin.New(s.gin, apiConfig(schemas)), Idempotency: o.Idempotency, Log: o.Logger}
 	for _, m := range o.Modules {
-		s.table, s.pages = append(s.table, m.Routes...), append(s.pages, m.Pages...)
+		s.allRoutes, s.pages = append(s.allRoutes, m.Routes...), append(s.pages, m.Pages...)
 	}
-	s.table = append(s.table, s.routes()...)
-	for _, r := range s.table {
-		if !r.Policy.Declared() {
+	s.allRoutes = append(s.allRoutes, s.routes()...)
+	for _, r := range s.allRoutes {
+		if !r.Policy.IsValid() {
 			return nil, fmt.Errorf("server: route %s %s has no policy", r.Method, r.Path)
 		}
 		r.Bind(s.api, s.operation(r))
 	}
-	finishDocument(s.api.OpenAPI(), s.table)
+	finishDocument(s.api.OpenAPI(), s.allRoutes)
 	return s, nil
 }
 
@@ -158,7 +158,7 @@ func (s *Server) Close() { s.hub.close() }
 func (s *Server) Handler() http.Handler { return s.handler }
 
 // Routes returns every route of the API.
-func (s *Server) Routes() []rest.Route { return s.table }
+func (s *Server) Routes() []rest.Route { return s.allRoutes }
 
 // OpenAPI returns the operations as they are registered, without the schemas of replies. Document has those too.
 func (s *Server) OpenAPI() *huma.OpenAPI { return s.api.OpenAPI() }

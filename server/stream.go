@@ -53,8 +53,8 @@ type StreamIncidents struct {
 	ID int64 `json:"id"`
 }
 
-// byCase groups a batch of changes by case, ordered by each case's last id.
-func byCase(changes []record.Change) []StreamChange {
+// groupByCase groups a batch of changes by case, ordered by each case's last id.
+func groupByCase(changes []record.Change) []StreamChange {
 	var out []StreamChange
 	for _, c := range changes {
 		i := slices.IndexFunc(out, func(s StreamChange) bool { return s.Case == c.Case })
@@ -71,7 +71,7 @@ func byCase(changes []record.Change) []StreamChange {
 	return out
 }
 
-func casesOf(changes []StreamChange) []string {
+func caseNumbers(changes []StreamChange) []string {
 	numbers := make([]string, len(changes))
 	for i, c := range changes {
 		numbers[i] = c.Case
@@ -88,18 +88,18 @@ func (s *Server) stream(ctx context.Context, in *streamInput) (*rest.Stream, err
 		}
 		from = n
 	}
-	sub, err := s.hub.join(ctx, access.From(ctx).User.ID)
+	sub, err := s.hub.subscribe(ctx, access.From(ctx).User.ID)
 	if err != nil {
 		return nil, err
 	}
 	return &rest.Stream{Body: func(hc huma.Context) {
-		defer s.hub.leave(sub)
+		defer s.hub.unsubscribe(sub)
 		conn := http.NewResponseController(humagin.Unwrap(hc).Writer)
 		defer func() { _ = conn.SetWriteDeadline(time.Time{}) }() // the connection may serve other requests
 		hc.SetHeader("Content-Type", "text/event-stream")
 		hc.SetHeader("X-Accel-Buffering", "no") // nginx would hold events back
 		hc.SetStatus(http.StatusOK)
-		l := &live{s: s, who: access.From(ctx), out: sink{w: hc.BodyWriter(), c: conn, now: s.Clock.Wall}}
+		l := &liveStream{s: s, who: access.From(ctx), out: eventWriter{w: hc.BodyWriter(), c: conn, now: s.Clock.Wall}}
 		if err := l.run(ctx, sub, from); err != nil && !errors.Is(err, context.Canceled) {
 			s.Logger.InfoContext(ctx, "stream ended", "error", err)
 		}
@@ -107,16 +107,16 @@ func (s *Server) stream(ctx context.Context, in *streamInput) (*rest.Stream, err
 }
 
 // liveStream is the state of one client's stream.
-type live struct {
+type liveStream struct {
 	s    *Server
 	who  *access.Principal
-	out  sink
+	out  eventWriter
 	last int64
 	// countsStale says that the counters may have changed since they were last sent.
 	countsStale bool
 }
 
-func (l *live) run(ctx context.Context, sub *subscription, from int64) error {
+func (l *liveStream) run(ctx context.Context, sub *subscription, from int64) error {
 	if err := l.out.comment("ok"); err != nil {
 		return err
 	}
@@ -131,7 +131,7 @@ func (l *live) run(ctx context.Context, sub *subscription, from int64) error {
 				return err
 			}
 		}
-		if err := l.pass(ctx, missed, nil); err != nil {
+		if err := l.sendChanges(ctx, missed, nil); err != nil {
 			return err
 		}
 	}
@@ -139,7 +139,7 @@ func (l *live) run(ctx context.Context, sub *subscription, from int64) error {
 	defer beat.Stop()
 	for {
 		if l.countsStale && len(sub.ch) == 0 { // a stream that is behind counts once, when it has caught up
-			if err := l.counts(ctx); err != nil {
+			if err := l.sendCounts(ctx); err != nil {
 				return err
 			}
 		}
@@ -154,8 +154,8 @@ func (l *live) run(ctx context.Context, sub *subscription, from int64) error {
 				}
 				continue
 			}
-			l.countsStale = l.countsStale || n.told[l.who.User.ID]
-			if err := l.pass(ctx, n.changes, n.audience); err != nil {
+			l.countsStale = l.countsStale || n.notified[l.who.User.ID]
+			if err := l.sendChanges(ctx, n.changes, n.audience); err != nil {
 				return err
 			}
 		case <-beat.C:
@@ -173,8 +173,8 @@ func (l *live) run(ctx context.Context, sub *subscription, from int64) error {
 	}
 }
 
-// pass sends the changes that the session may see.
-func (l *live) pass(ctx context.Context, changes []record.Change, audience *record.Audience) error {
+// sendChanges sends the changes that the session may see.
+func (l *liveStream) sendChanges(ctx context.Context, changes []record.Change, audience *record.Audience) error {
 	changes, incidents := splitIncidents(changes)
 	if incidents > 0 && l.who.Has(access.Watchers...) {
 		l.last = max(l.last, incidents)
@@ -185,8 +185,8 @@ func (l *live) pass(ctx context.Context, changes []record.Change, audience *reco
 	if !audience.MayInclude(l.who.Scope) {
 		return nil
 	}
-	joined := byCase(changes)
-	visible, err := l.s.Reader.Visible(ctx, l.who.Scope, casesOf(joined))
+	joined := groupByCase(changes)
+	visible, err := l.s.Reader.Visible(ctx, l.who.Scope, caseNumbers(joined))
 	if err != nil {
 		return err
 	}
@@ -203,8 +203,8 @@ func (l *live) pass(ctx context.Context, changes []record.Change, audience *reco
 	return nil
 }
 
-// counts sends the workbench's counters, including unread messages.
-func (l *live) counts(ctx context.Context) error {
+// sendCounts sends the workbench's counters, including unread messages.
+func (l *liveStream) sendCounts(ctx context.Context) error {
 	counts, err := l.s.Cases.Counts(ctx, l.who)
 	if err != nil {
 		return err
@@ -227,16 +227,16 @@ func splitIncidents(changes []record.Change) (rest []record.Change, incidents in
 	return slices.DeleteFunc(slices.Clone(changes), func(c record.Change) bool { return c.Type == ops.ChangeType }), incidents
 }
 
-// sink writes server-sent events, each within a time limit.
-type sink struct {
+// eventWriter writes server-sent events, each within a time limit.
+type eventWriter struct {
 	w   io.Writer
 	c   *http.ResponseController
 	now func() time.Time
 }
 
-func (k sink) comment(text string) error { return k.flush(fmt.Appendf(nil, ": %s\n\n", text)) }
+func (k eventWriter) comment(text string) error { return k.flush(fmt.Appendf(nil, ": %s\n\n", text)) }
 
-func (k sink) event(id int64, name string, data any) error {
+func (k eventWriter) event(id int64, name string, data any) error {
 	raw, err := json.Marshal(data)
 	if err != nil {
 		return err
@@ -248,7 +248,7 @@ func (k sink) event(id int64, name string, data any) error {
 	return k.flush(fmt.Appendf(b, "event: %s\ndata: %s\n\n", name, raw))
 }
 
-func (k sink) flush(b []byte) error {
+func (k eventWriter) flush(b []byte) error {
 	// A writer that cannot set a deadline, as in a test, is not slow either.
 	if err := k.c.SetWriteDeadline(k.now().Add(writeTimeout)); err != nil && !errors.Is(err, http.ErrNotSupported) {
 		return err

@@ -29,7 +29,7 @@ func newFeed(ctx context.Context, news News) (*feed, error) {
 	return &feed{news: news, lastChange: lastChange, lastMessage: lastMessage}, nil
 }
 
-func (f *feed) told(ctx context.Context) (map[string]bool, error) {
+func (f *feed) nextNotifiedUsers(ctx context.Context) (map[string]bool, error) {
 	users, last, err := f.news.MessagesAfter(ctx, f.lastMessage)
 	if err != nil {
 		return nil, err
@@ -38,8 +38,8 @@ func (f *feed) told(ctx context.Context) (map[string]bool, error) {
 	return users, nil
 }
 
-// next returns the changes since the last call. After an error it returns those that it has read.
-func (f *feed) next(ctx context.Context) ([]record.Change, error) {
+// nextChanges returns the changes since the last call. After an error it returns those that it has read.
+func (f *feed) nextChanges(ctx context.Context) ([]record.Change, error) {
 	var changes []record.Change
 	for {
 		page, err := f.news.Changes(ctx, f.lastChange, maxPolled)

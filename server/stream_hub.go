@@ -13,52 +13,52 @@ import (
 )
 
 const (
-	pollEvery     = 500 * time.Millisecond
-	maxWaiting    = 64 // updates that a slow client may lag behind before it must reconnect
-	maxStreams    = 2000
-	streamsPerson = 10
+	pollEvery         = 500 * time.Millisecond
+	maxWaiting        = 64 // updates that a slow client may lag behind before it must reconnect
+	maxStreams        = 2000
+	maxStreamsPerUser = 10
 )
 
 // update is what the hub sends to streams: recorded changes and new messages, or a jump of the clock.
-type news struct {
+type update struct {
 	changes  []record.Change
 	audience *record.Audience // of the changes; nil: unknown
 	clock    *StreamClock
-	told     map[string]bool // users who got messages
+	notified map[string]bool // users who got messages
 }
 
 // hub polls the feed of changes once for the whole process and passes it on to every stream.
 type hub struct {
-	reader Reader
-	news   News
-	failed func(error)
-	every  time.Duration
+	reader   Reader
+	news     News
+	logError func(error)
+	interval time.Duration
 
-	mu      sync.Mutex
-	streams map[*subscription]struct{}
-	people  map[string]int
-	cancel  context.CancelFunc // of the poller, nil while it does not run
-	done    chan struct{}
-	closed  bool
+	mu            sync.Mutex
+	streams       map[*subscription]struct{}
+	streamsByUser map[string]int
+	cancel        context.CancelFunc // of the poller, nil while it does not run
+	done          chan struct{}
+	closed        bool
 }
 
 // subscription is one stream. Its channel is closed when the stream is too slow or the server stops.
 type subscription struct {
 	user string
-	ch   chan news
+	ch   chan update
 }
 
 var errTooManyStreams = rest.NewProblem(http.StatusTooManyRequests, "stream.too_many", "打开的页面过多，实时更新已停止。请关闭一些页面。")
 
 // subscribe adds a stream for a user, and starts the poller if it is the first. The stream receives everything recorded after subscribe
 // returns.
-func (h *hub) join(ctx context.Context, user string) (*subscription, error) {
+func (h *hub) subscribe(ctx context.Context, user string) (*subscription, error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.closed {
 		return nil, rest.NewProblem(http.StatusServiceUnavailable, "server.stopping", "系统正在重启，请稍候。")
 	}
-	if len(h.streams) >= maxStreams || h.people[user] >= streamsPerson {
+	if len(h.streams) >= maxStreams || h.streamsByUser[user] >= maxStreamsPerUser {
 		return nil, errTooManyStreams
 	}
 	if h.cancel == nil {
@@ -70,13 +70,13 @@ func (h *hub) join(ctx context.Context, user string) (*subscription, error) {
 		h.cancel, h.done = cancel, make(chan struct{})
 		go h.poll(polling, f, h.done)
 	}
-	sub := &subscription{user: user, ch: make(chan news, maxWaiting)}
+	sub := &subscription{user: user, ch: make(chan update, maxWaiting)}
 	h.streams[sub] = struct{}{}
-	h.people[user]++
+	h.streamsByUser[user]++
 	return sub, nil
 }
 
-func (h *hub) leave(sub *subscription) {
+func (h *hub) unsubscribe(sub *subscription) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.drop(sub)
@@ -89,9 +89,9 @@ func (h *hub) drop(sub *subscription) {
 	}
 	delete(h.streams, sub)
 	close(sub.ch)
-	h.people[sub.user]--
-	if h.people[sub.user] <= 0 {
-		delete(h.people, sub.user)
+	h.streamsByUser[sub.user]--
+	if h.streamsByUser[sub.user] <= 0 {
+		delete(h.streamsByUser, sub.user)
 	}
 }
 
@@ -113,23 +113,23 @@ func (h *hub) close() {
 // poll reads new changes until its context ends.
 func (h *hub) poll(ctx context.Context, f *feed, done chan struct{}) {
 	defer close(done)
-	tick := time.NewTicker(h.every)
+	tick := time.NewTicker(h.interval)
 	defer tick.Stop()
 	for {
-		var n news
+		var n update
 		var changesErr, audienceErr, toldErr error
-		if n.changes, changesErr = f.next(ctx); len(n.changes) > 0 {
-			n.audience, audienceErr = h.reader.Audience(ctx, casesOf(byCase(n.changes))) // without it each stream asks for itself
+		if n.changes, changesErr = f.nextChanges(ctx); len(n.changes) > 0 {
+			n.audience, audienceErr = h.reader.Audience(ctx, caseNumbers(groupByCase(n.changes))) // without it each stream asks for itself
 		}
-		n.told, toldErr = f.told(ctx)
+		n.notified, toldErr = f.nextNotifiedUsers(ctx)
 		if ctx.Err() != nil {
 			return
 		}
 		if err := errors.Join(changesErr, audienceErr, toldErr); err != nil {
-			h.failed(err)
+			h.logError(err)
 		}
-		if len(n.changes)+len(n.told) > 0 {
-			h.send(n)
+		if len(n.changes)+len(n.notified) > 0 {
+			h.broadcast(n)
 		}
 		select {
 		case <-tick.C:
@@ -139,7 +139,7 @@ func (h *hub) poll(ctx context.Context, f *feed, done chan struct{}) {
 	}
 }
 
-func (h *hub) send(n news) {
+func (h *hub) broadcast(n update) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for sub := range h.streams {
@@ -153,7 +153,7 @@ func (h *hub) send(n news) {
 
 func newHub(r Reader, news News, every time.Duration, log *slog.Logger) *hub {
 	return &hub{
-		reader: r, news: news, every: every, streams: map[*subscription]struct{}{}, people: map[string]int{},
-		failed: func(err error) { log.Warn("changes cannot be read", "error", err) },
+		reader: r, news: news, interval: every, streams: map[*subscription]struct{}{}, streamsByUser: map[string]int{},
+		logError: func(err error) { log.Warn("changes cannot be read", "error", err) },
 	}
 }

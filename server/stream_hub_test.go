@@ -26,12 +26,12 @@ func TestSlowStream(t *testing.T) {
 	t.Parallel()
 	h := newHub(silent{}, silent{}, time.Hour, slog.New(slog.DiscardHandler))
 	t.Cleanup(h.close)
-	slow, err := h.join(t.Context(), "a")
+	slow, err := h.subscribe(t.Context(), "a")
 	require.NoError(t, err)
-	fast, err := h.join(t.Context(), "b")
+	fast, err := h.subscribe(t.Context(), "b")
 	require.NoError(t, err)
 	for i := range maxWaiting + 1 {
-		h.send(news{changes: []record.Change{{ID: int64(i)}}})
+		h.broadcast(update{changes: []record.Change{{ID: int64(i)}}})
 		<-fast.ch
 	}
 	got := 0
@@ -40,10 +40,10 @@ func TestSlowStream(t *testing.T) {
 	}
 	require.Equal(t, maxWaiting, got)
 	require.Len(t, h.streams, 1)
-	for range streamsPerson {
-		_, err = h.join(t.Context(), "c")
+	for range maxStreamsPerUser {
+		_, err = h.subscribe(t.Context(), "c")
 		require.NoError(t, err)
 	}
-	_, err = h.join(t.Context(), "c")
+	_, err = h.subscribe(t.Context(), "c")
 	require.ErrorIs(t, err, errTooManyStreams)
 }

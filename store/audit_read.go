@@ -72,7 +72,7 @@ func (r *Reader) VerifyAuditLog(ctx context.Context) (record.Verification, error
 		if err := tx.Take(&chain).Error; err != nil {
 			return fmt.Errorf("read where the record of deeds ends: %w", err)
 		}
-		w := walk{last: chainRow{Head: chain.Gone, Hash: chain.Anchor}}
+		w := chainVerifier{last: chainRow{Head: chain.Gone, Hash: chain.Anchor}}
 		const most = 2000
 		for after := int64(-1); ; {
 			var rows []auditRow
@@ -84,7 +84,7 @@ func (r *Reader) VerifyAuditLog(ctx context.Context) (record.Verification, error
 				if err != nil {
 					return err
 				}
-				w.on(e)
+				w.checkNext(e)
 				after = row.Seq
 			}
 			v.Events += int64(len(rows))
@@ -93,7 +93,7 @@ func (r *Reader) VerifyAuditLog(ctx context.Context) (record.Verification, error
 			}
 		}
 		v.Head = w.last.Hash
-		v.Broken = append(v.Broken, w.end(chainRow{Head: chain.Head, Hash: chain.Hash})...)
+		v.Broken = append(v.Broken, w.finish(chainRow{Head: chain.Head, Hash: chain.Hash})...)
 		return nil
 	}, moment...)
 	return v, err

@@ -79,17 +79,17 @@ func scanFiledTask(rows *sql.Rows) (t filedTask, err error) {
 		return t, err
 	}
 	t.Task, err = db.Decode[record.Task](body)
-	t.Holder = renamed(t.Holder, name)
+	t.Holder = withUnitName(t.Holder, name)
 	return t, err
 }
 
-// ofCase is a wait or a clock with its case.
-type ofCase[V any] struct {
+// withCase is a wait or a clock with its case.
+type withCase[V any] struct {
 	value V
 	kase  record.Case
 }
 
-func scanOfCase[V any](rows *sql.Rows) (v ofCase[V], err error) {
+func scanWithCase[V any](rows *sql.Rows) (v withCase[V], err error) {
 	var body, kase string
 	if err := rows.Scan(&body, &kase); err != nil {
 		return v, err
@@ -110,7 +110,7 @@ type itemList struct {
 }
 
 func (r *Reader) newItemList(ctx context.Context, by time.Time) (*itemList, error) {
-	posts, err := r.heldPosts(ctx, calendar.DateOf(by.Add(-time.Nanosecond)).String())
+	posts, err := r.readHeldPosts(ctx, calendar.DateOf(by.Add(-time.Nanosecond)).String())
 	return &itemList{expectations: r.newExpectations(), by: by, posts: posts}, err
 }
 
@@ -123,7 +123,7 @@ func (l *itemList) add(item awaited.Item, post procedure.Holder, escalateTo proc
 }
 
 // addWithFollower adds an item that has no task. Its holder is the post that follows the case up.
-func (l *itemList) addFollowed(item awaited.Item, c record.Case, duty procedure.Role) {
+func (l *itemList) addWithFollower(item awaited.Item, c record.Case, duty procedure.Role) {
 	item.Holder = l.posts.Follower(c, duty)
 	l.add(item, item.Holder, procedure.Seat{}, c.Unit)
 }
@@ -194,27 +194,27 @@ func (l *itemList) addExpectedTasks(ctx context.Context, filed []filedTask) erro
 
 func (l *itemList) addWaits(ctx context.Context) error {
 	// Most waits are for time itself: those that say so are left out before they are decoded.
-	waits, err := db.Gather(l.reader.db.Read(ctx), "waits", scanOfCase[record.Wait], `SELECT waits.body, cases.body FROM waits
+	waits, err := db.Gather(l.reader.db.Read(ctx), "waits", scanWithCase[record.Wait], `SELECT waits.body, cases.body FROM waits
 		JOIN cases ON cases.number = waits.case_number
 		WHERE waits.open = TRUE AND cases.open = TRUE AND waits.body NOT LIKE '%"outside":true%'`)
 	if err != nil {
 		return err
 	}
 	for _, w := range waits {
-		if codedWait(w.value).Outside {
+		if completeLegacyWait(w.value).Outside {
 			continue
 		}
 		planner, err := l.plannerOf(ctx, w.kase.Unit)
 		if err != nil {
 			return err
 		}
-		l.addFollowed(planner.WaitItem(w.kase, w.value), w.kase, "")
+		l.addWithFollower(planner.WaitItem(w.kase, w.value), w.kase, "")
 	}
 	return nil
 }
 
 func (l *itemList) addPauses(ctx context.Context) error {
-	clocks, err := db.Gather(l.reader.db.Read(ctx), "paused clocks", scanOfCase[record.Deadline], `SELECT deadlines.body, cases.body FROM deadlines
+	clocks, err := db.Gather(l.reader.db.Read(ctx), "paused clocks", scanWithCase[record.Deadline], `SELECT deadlines.body, cases.body FROM deadlines
 		JOIN cases ON cases.number = deadlines.case_number WHERE deadlines.paused AND cases.open = TRUE`)
 	if err != nil {
 		return err
@@ -242,7 +242,7 @@ func (l *itemList) addPauses(ctx context.Context) error {
 		if awaited.PausedByHand(k.value) {
 			duty = p.Pauses
 		}
-		l.addFollowed(planner.PauseItem(k.kase, k.value), k.kase, duty)
+		l.addWithFollower(planner.PauseItem(k.kase, k.value), k.kase, duty)
 	}
 	return nil
 }
@@ -258,7 +258,7 @@ func (l *itemList) addSuspensions(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		l.addFollowed(planner.SuspensionItem(c), c, procedure.Operator)
+		l.addWithFollower(planner.SuspensionItem(c), c, procedure.Operator)
 	}
 	return nil
 }
@@ -311,8 +311,8 @@ func sortItems(items []awaited.Item) []awaited.Item {
 	return items
 }
 
-// heldPosts reads the units, and the posts that an enabled account holds on a civil day.
-func (r *Reader) heldPosts(ctx context.Context, day string) (awaited.Posts, error) {
+// readHeldPosts reads the units, and the posts that an enabled account holds on a civil day.
+func (r *Reader) readHeldPosts(ctx context.Context, day string) (awaited.Posts, error) {
 	units, err := r.Units(ctx)
 	if err != nil {
 		return awaited.Posts{}, err
@@ -329,7 +329,7 @@ func (r *Reader) heldPosts(ctx context.Context, day string) (awaited.Posts, erro
 
 // Superiors returns, by task id, the post to which each open task of a case can be reported on a civil day. See awaited.Posts.Superior.
 func (r *Reader) Superiors(ctx context.Context, p procedure.Procedure, desk record.Desk, day string) (map[string]procedure.Holder, error) {
-	posts, err := r.heldPosts(ctx, day)
+	posts, err := r.readHeldPosts(ctx, day)
 	if err != nil {
 		return nil, err
 	}

@@ -41,7 +41,7 @@ func (r *Reader) FillExpected(ctx context.Context, tasks []record.Task) error {
 
 // excludeOptionalTasks recomputes the task summary of listed cases without their optional tasks. The projection counts those, because
 // events do not say which tasks are optional.
-func (r *Reader) skipOptional(ctx context.Context, cases []record.Case) error {
+func (r *Reader) excludeOptionalTasks(ctx context.Context, cases []record.Case) error {
 	e := r.newExpectations()
 	procedures := map[string]procedure.Procedure{}
 	var numbers []string
@@ -164,7 +164,7 @@ const casesPerQuery = 500
 func (e *expectations) readCases(ctx context.Context, numbers, stages []string) error {
 	wanted := where(stillOpen)
 	if len(stages) > 0 {
-		wanted = either([]condition{wanted, where("? IN ?", e.reader.member("stage"), stages)})
+		wanted = either([]condition{wanted, where("? IN ?", e.reader.bodyMember("stage"), stages)})
 	}
 	numbers = slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(numbers))), func(number string) bool {
 		_, read := e.open[number]

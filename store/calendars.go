@@ -64,7 +64,7 @@ func (s *Store) AddReleasedYears(ctx context.Context) error {
 func (s *Store) saveCalendar(ctx context.Context, what string, change func(*calendar.Calendar) (*calendar.Calendar, error)) (*calendar.Calendar, error) {
 	var saved *calendar.Calendar
 	err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		current, n, err := newestCalendar(tx)
+		current, n, err := readNewestCalendar(tx)
 		if err != nil {
 			return err
 		}
@@ -89,7 +89,7 @@ func (s *Store) saveCalendar(ctx context.Context, what string, change func(*cale
 }
 
 // readNewestCalendar returns the last saved calendar and its serial number, or the built-in one and 0.
-func newestCalendar(tx *gorm.DB) (*calendar.Calendar, int64, error) {
+func readNewestCalendar(tx *gorm.DB) (*calendar.Calendar, int64, error) {
 	var row calendarRow
 	// Nearly every request runs this query. With LIMIT as a parameter, PostgreSQL would plan it again each time.
 	if err := tx.Where("n = (SELECT MAX(n) FROM calendars)").Find(&row).Error; err != nil {
@@ -105,7 +105,7 @@ func newestCalendar(tx *gorm.DB) (*calendar.Calendar, int64, error) {
 // Calendar returns the calendar of a version, the current one for the empty version; CodeCalendar when there is none.
 func (r *Reader) Calendar(ctx context.Context, version string) (*calendar.Calendar, error) {
 	if version == "" {
-		c, _, err := newestCalendar(r.db.Read(ctx))
+		c, _, err := readNewestCalendar(r.db.Read(ctx))
 		return c, err
 	}
 	row, found, err := db.Optional[calendarRow](r.db.Read(ctx).Where("version = ?", version).Order("n DESC"), "the calendar")
@@ -124,7 +124,7 @@ func (r *Reader) Calendar(ctx context.Context, version string) (*calendar.Calend
 // RunningDeadlines lists the running deadlines of the open cases of a scope, by case. Paused clocks are left out: they are recomputed when
 // they resume.
 func (r *Reader) RunningDeadlines(ctx context.Context, s record.Scope) ([]record.RunningDeadline, error) {
-	c := seen(s, casesTable, "number")
+	c := visibleTo(s, casesTable, "number")
 	var list []record.RunningDeadline
 	err := db.Each(r.db.Read(ctx), func(rows *sql.Rows) error {
 		var clock, kase string

@@ -18,23 +18,23 @@ import (
 func (r *Reader) Case(ctx context.Context, s record.Scope, number string) (record.Case, error) {
 	var body string
 	var unit UnitRow
-	c := seen(s, casesTable, "number")
+	c := visibleTo(s, casesTable, "number")
 	err := r.db.Read(ctx).Raw("SELECT body, "+filingUnit+" FROM cases WHERE number = ? AND "+c.sql,
 		append([]any{number}, c.args...)...).Row().Scan(&body, &unit.Name, &unit.Former)
 	if errors.Is(err, sql.ErrNoRows) {
-		return record.Case{}, noCase(number)
+		return record.Case{}, errNoCase(number)
 	}
 	if err != nil {
 		return record.Case{}, fmt.Errorf("read the case: %w", err)
 	}
-	return r.named(body, unit)
+	return r.decodeCase(body, unit)
 }
 
 // filingUnit selects the name and the former names of the unit that filed a case.
 const filingUnit = `coalesce((SELECT name FROM units WHERE code = cases.unit), '') AS unit_name,
 	coalesce((SELECT former FROM units WHERE code = cases.unit), '') AS unit_former`
 
-func noCase(number string) error {
+func errNoCase(number string) error {
 	return db.NotFound(CodeCase, "没有编号为 %.40s 的办件，或您无权查看", number)
 }
 
@@ -51,7 +51,7 @@ func (r *Reader) CurrentDesk(ctx context.Context, s record.Scope, number string)
 
 func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks string) (record.Desk, error) {
 	desk := record.Desk{Tasks: []record.Task{}, Stages: []record.Stage{}}
-	c := seen(s, casesTable, "number")
+	c := visibleTo(s, casesTable, "number")
 	found := false
 	scan := func(rows *sql.Rows) error {
 		var what, id, body string
@@ -63,20 +63,20 @@ func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks s
 			return err
 		case what == "case":
 			found = true
-			desk.Case, err = r.named(body, unit)
+			desk.Case, err = r.decodeCase(body, unit)
 		case !found: // the case comes first, if the scope sees it
-			return noCase(number)
+			return errNoCase(number)
 		case what == "task" || what == "superseded":
 			if what == "superseded" {
 				desk.Superseded = append(desk.Superseded, len(desk.Tasks))
 			}
 			var t record.Task
-			t, err = r.task(body)
+			t, err = r.decodeTask(body)
 			if t.Unfinished() { // its unit may have been renamed since it was opened
-				renameNext(&desk.Case, t.Holder, unit.Name)
-				t.Holder = renamed(t.Holder, unit.Name)
+				renameNextHolder(&desk.Case, t.Holder, unit.Name)
+				t.Holder = withUnitName(t.Holder, unit.Name)
 			} else if err == nil {
-				err = nameAtClosing(&t, unit)
+				err = setNameAtClosing(&t, unit)
 			}
 			desk.Tasks = append(desk.Tasks, t)
 		default:
@@ -93,7 +93,7 @@ func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks s
 		UNION ALL SELECT 'stage', seq, id, body, '', '' FROM stages WHERE case_number = ?
 		ORDER BY seq, id`, append(append([]any{number}, c.args...), number, number))
 	if err == nil && !found {
-		err = noCase(number)
+		err = errNoCase(number)
 	}
 	if err != nil {
 		return record.Desk{}, fmt.Errorf("read the case with its tasks: %w", err)
@@ -102,7 +102,7 @@ func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks s
 }
 
 // decodeCases decodes rows for display: with the names of procedures and units, and without optional tasks.
-func (r *Reader) caseList(ctx context.Context, rows []caseRow) ([]record.Case, error) {
+func (r *Reader) decodeCases(ctx context.Context, rows []caseRow) ([]record.Case, error) {
 	units := make([]string, 0, len(rows))
 	for _, row := range rows {
 		units = append(units, row.Unit)
@@ -111,42 +111,42 @@ func (r *Reader) caseList(ctx context.Context, rows []caseRow) ([]record.Case, e
 	if err != nil {
 		return nil, err
 	}
-	list, err := db.Convert(rows, func(row caseRow) (record.Case, error) { return r.named(row.Body, names[row.Unit]) })
+	list, err := db.Convert(rows, func(row caseRow) (record.Case, error) { return r.decodeCase(row.Body, names[row.Unit]) })
 	if err != nil {
 		return nil, err
 	}
-	if err := r.skipOptional(ctx, list); err != nil {
+	if err := r.excludeOptionalTasks(ctx, list); err != nil {
 		return nil, err
 	}
-	return list, r.renameAwaited(ctx, list)
+	return list, r.renameNextHolders(ctx, list)
 }
 
 // decodeCase decodes a case and fills in the names of its procedure and unit.
-func (r *Reader) named(body string, unit UnitRow) (record.Case, error) {
+func (r *Reader) decodeCase(body string, unit UnitRow) (record.Case, error) {
 	c, err := db.Decode[record.Case](body)
 	if err != nil {
 		return c, err
 	}
 	c.KindName = r.kindName(c.Kind)
-	c.UnitName, err = unit.nameIn(c.ClosedAt)
+	c.UnitName, err = unit.nameInCase(c.ClosedAt)
 	return c, err
 }
 
 // CaseDeadlines returns the clocks of a case, without the day-by-day ledger.
 func (r *Reader) CaseDeadlines(ctx context.Context, number string) ([]record.Deadline, error) {
-	return bodies[record.Deadline](r.db.Read(ctx), deadlinesTable, number)
+	return readCaseBodies[record.Deadline](r.db.Read(ctx), deadlinesTable, number)
 }
 
 // ClockDeadlines is CaseDeadlines for the one clock of a name. It returns none if the case has no such clock.
 func (r *Reader) ClockDeadlines(ctx context.Context, number, clock string) ([]record.Deadline, error) {
-	return bodies[record.Deadline](r.db.Read(ctx).Where("id = ?", clock), deadlinesTable, number)
+	return readCaseBodies[record.Deadline](r.db.Read(ctx).Where("id = ?", clock), deadlinesTable, number)
 }
 
 // CaseWaits returns the waits of a case, closed ones too.
 func (r *Reader) CaseWaits(ctx context.Context, number string) ([]record.Wait, error) {
-	list, err := bodies[record.Wait](r.db.Read(ctx), waitsTable, number)
+	list, err := readCaseBodies[record.Wait](r.db.Read(ctx), waitsTable, number)
 	for i, w := range list {
-		list[i] = codedWait(w)
+		list[i] = completeLegacyWait(w)
 	}
 	return list, err
 }
@@ -159,34 +159,34 @@ func (r *Reader) OpenWaits(ctx context.Context, numbers []string) ([]record.Wait
 	q := r.db.Read(ctx).Where("case_number IN ? AND "+stillOpen, numbers).Order("case_number, seq, id")
 	return db.List(q, "what cases wait for", func(row waitRow) (record.Wait, error) {
 		w, err := db.Decode[record.Wait](row.Body)
-		return codedWait(w), err
+		return completeLegacyWait(w), err
 	})
 }
 
 // CaseCopies returns the copies (抄送) of a case.
 func (r *Reader) CaseCopies(ctx context.Context, number string) ([]record.Copy, error) {
-	list, err := bodies[record.Copy](r.db.Read(ctx), copiesTable, number)
+	list, err := readCaseBodies[record.Copy](r.db.Read(ctx), copiesTable, number)
 	if err != nil || len(list) == 0 {
 		return list, err
 	}
-	kind, err := r.kindOf(ctx, number)
+	kind, err := r.readKindName(ctx, number)
 	if err != nil {
 		return nil, err
 	}
 	for i := range list {
 		list[i].KindName = kind
 	}
-	return list, r.readLater(ctx, list)
+	return list, r.fillLaterReads(ctx, list)
 }
 
-func (r *Reader) kindOf(ctx context.Context, number string) (string, error) {
+func (r *Reader) readKindName(ctx context.Context, number string) (string, error) {
 	var kind procedure.Kind
 	err := r.db.Read(ctx).Table(casesTable).Select("kind").Where("number = ?", number).Scan(&kind).Error
 	return r.kindName(kind), err
 }
 
 // readCaseBodies decodes a case's rows in a projection table, in the order of the events that created them.
-func bodies[V any](tx *gorm.DB, table, number string) ([]V, error) {
+func readCaseBodies[V any](tx *gorm.DB, table, number string) ([]V, error) {
 	q := tx.Table(table).Select("case_number, id, seq, body").Where("case_number = ?", number).Order("seq, id")
 	return db.List(q, table, func(row bodyRow) (V, error) { return db.Decode[V](row.Body) })
 }
@@ -207,9 +207,9 @@ func (r *Reader) Events(ctx context.Context, number string, afterSeq int64, limi
 	if err != nil {
 		return nil, fmt.Errorf("read the record: %w", err)
 	}
-	list, err := events(rows)
+	list, err := decodeEvents(rows)
 	if err != nil {
 		return nil, err
 	}
-	return list, r.openEvents(r.db.Read(ctx), list)
+	return list, r.decryptEvents(r.db.Read(ctx), list)
 }

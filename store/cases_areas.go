@@ -23,7 +23,7 @@ type areaRow struct {
 func (areaRow) TableName() string { return areasTable }
 
 // pathPrefixes returns a path and those above it: «/T/», «/T/XW/», «/T/XW/XW-01/».
-func above(path string) []string {
+func pathPrefixes(path string) []string {
 	var paths []string
 	for i, r := range path {
 		if r == '/' && i > 0 {
@@ -49,7 +49,7 @@ func saveAreas(tx *gorm.DB, holders []holderRow) error {
 	known := map[areaRow]bool{}
 	var rows []areaRow
 	for _, h := range holders {
-		for _, path := range above(units[h.Unit].Path) {
+		for _, path := range pathPrefixes(units[h.Unit].Path) {
 			if row := (areaRow{Path: path, CaseNumber: h.CaseNumber}); !known[row] {
 				known[row] = true
 				rows = append(rows, row)
@@ -63,7 +63,7 @@ func saveAreas(tx *gorm.DB, holders []holderRow) error {
 }
 
 // recomputeAreas rewrites the areaRows of all cases that some new or moved units have ever held.
-func moveAreas(tx *gorm.DB, units ...string) error {
+func recomputeAreas(tx *gorm.DB, units ...string) error {
 	if len(units) == 0 {
 		return nil
 	}
@@ -88,7 +88,7 @@ func moveAreas(tx *gorm.DB, units ...string) error {
 }
 
 // isValidPath reports whether a path has the form «/T/XW/»: unit codes between single slashes.
-func validPath(path string) bool {
+func isValidPath(path string) bool {
 	return len(path) > 2 && strings.HasPrefix(path, "/") && strings.HasSuffix(path, "/") && !strings.Contains(path, "//")
 }
 

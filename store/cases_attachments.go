@@ -65,22 +65,22 @@ func Attach(tx *gorm.DB, number string, ids []string) error {
 			return fmt.Errorf("attach: %w", err)
 		}
 		if n == 0 {
-			return record.NoFile(id)
+			return record.ErrNoFile(id)
 		}
-		return record.UsedFile(id)
+		return record.ErrUsedFile(id)
 	}
 	return nil
 }
 
 // attachWithFields attaches a command's files to its case, and links each upload of a form to its field. It refuses an attachment of
 // another field, which would otherwise get different readers.
-func attachAll(tx *gorm.DB, number string, ids []string, papers []procedure.Paper) error {
+func attachWithFields(tx *gorm.DB, number string, ids []string, papers []procedure.Paper) error {
 	if err := Attach(tx, number, ids); err != nil {
 		return err
 	}
 	for _, p := range papers {
 		result := tx.Model(&attachmentRow{}).Where("id = ? AND case_number = ? AND field IN ?", p.ID, number, []string{"", p.Field}).Update("field", p.Field)
-		if err := db.RequireChange(result, "name a paper", record.UsedFile(p.ID)); err != nil {
+		if err := db.RequireChange(result, "name a paper", record.ErrUsedFile(p.ID)); err != nil {
 			return err
 		}
 	}
@@ -88,7 +88,7 @@ func attachAll(tx *gorm.DB, number string, ids []string, papers []procedure.Pape
 }
 
 // eraseFieldAttachments deletes the attachments of some fields of a case. RemoveErasedFiles deletes their contents.
-func erasePapers(tx *gorm.DB, number string, fields []string) error {
+func eraseFieldAttachments(tx *gorm.DB, number string, fields []string) error {
 	return errors.Join(
 		tx.Exec("INSERT INTO erased_files (sha256) SELECT DISTINCT sha256 FROM attachments WHERE case_number = ? AND field IN ? ON CONFLICT DO NOTHING",
 			number, fields).Error,

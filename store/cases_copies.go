@@ -27,13 +27,13 @@ func (copyReadRow) TableName() string { return copyReadsTable }
 // MarkCopyRead stores the command that marks a copy of a closed case as read (已阅), together with its effect. The same id with
 // the same request returns what is stored and fresh=false. It returns CodeCaseOpen for an open case, whose workflow records
 // the reading, and CodeCopyRead if the copy was read before.
-func (s *Store) ReadCopy(ctx context.Context, c record.Command) (stored record.Command, fresh bool, err error) {
+func (s *Store) MarkCopyRead(ctx context.Context, c record.Command) (stored record.Command, fresh bool, err error) {
 	if err := checkCommand(c); err != nil {
 		return record.Command{}, false, err
 	}
 	err = s.db.Script(ctx, func(out *db.Script) error {
 		tx := out.TX
-		if stored, fresh, err = s.store(tx, c); err != nil || !fresh {
+		if stored, fresh, err = s.insertOrLoadCommand(tx, c); err != nil || !fresh {
 			return err
 		}
 		if err := markRead(out, stored); err != nil {
@@ -50,7 +50,7 @@ func (s *Store) ReadCopy(ctx context.Context, c record.Command) (stored record.C
 			return fmt.Errorf("settle the command: %w", err)
 		}
 		// This is no event of the log, but the pages that show the copy must refresh.
-		return Announce(out, []procedure.Event{{Case: c.Case, Seq: chain.Head, Type: procedure.TaskRead, At: stored.At}})
+		return AppendToFeed(out, []procedure.Event{{Case: c.Case, Seq: chain.Head, Type: procedure.TaskRead, At: stored.At}})
 	})
 	return stored, fresh, err
 }
@@ -90,7 +90,7 @@ func applyLaterReads(tx *gorm.DB, of condition) error {
 }
 
 // fillLaterReads sets ReadAt and ReadBy on the copies that were read after their case had closed.
-func (r *Reader) readLater(ctx context.Context, copies []record.Copy) error {
+func (r *Reader) fillLaterReads(ctx context.Context, copies []record.Copy) error {
 	if len(copies) == 0 {
 		return nil
 	}

@@ -66,7 +66,7 @@ func (d countDeltas) write(c *db.Script) error {
 	return db.Wrap(err, "update the desk's counts")
 }
 
-func recount(tx *gorm.DB) error {
+func recomputeDeskCounts(tx *gorm.DB) error {
 	result := tx.Exec(`INSERT INTO desk_counts
 		SELECT '', '', '', actor_user, actor_for, kind, count(*) FROM tasks JOIN cases ON number = case_number
 			WHERE tasks.state = 'done' AND (actor_user <> '' OR actor_for <> '') GROUP BY actor_user, actor_for, kind
@@ -79,11 +79,11 @@ func recount(tx *gorm.DB) error {
 func (r *Reader) Counts(ctx context.Context, s record.Scope, today string) (record.Counts, error) {
 	var c record.Counts
 	count := func(rows condition) condition { return condition{"(SELECT count(*) FROM " + rows.sql + ")", rows.args} }
-	todo := rowsOfEach("id, day, card", tasksTable, toDo(s))
-	columns := joined(", ", []condition{
+	todo := unionOfRows("id, day, card", tasksTable, todoConditions(s))
+	columns := joinSQL(", ", []condition{
 		where("count(*), count(CASE WHEN day = ? THEN 1 END), count(CASE WHEN card = 'yellow' THEN 1 END), count(CASE WHEN card = 'red' THEN 1 END)", today),
-		count(rowsOfEach("id", tasksTable, []condition{overdue(s)})),
-		count(rowsOfEach("number", casesTable, eachOf(filersOf(s), casesTable, where("open = TRUE"), seen(s, casesTable, "number")))),
+		count(unionOfRows("id", tasksTable, []condition{overdueCondition(s)})),
+		count(unionOfRows("number", casesTable, ownerConditions(filersOf(s), casesTable, where("open = TRUE"), visibleTo(s, casesTable, "number")))),
 		storedCount(actorsOf(s), tasksTable, where("state = 'done'")),
 		storedCount(holdersOf(s, anyRole), copiesTable, where("unread = TRUE")),
 	})
@@ -101,15 +101,15 @@ func storedCount(owners []owner, table string, counted condition) condition {
 		for _, x := range o.grant.KeptFrom {
 			kept = append(kept, KeptFromRole(x.Unit))
 		}
-		all = append(all, owner{o.is, record.Grant{Kinds: o.grant.Kinds}})
+		all = append(all, owner{o.match, record.Grant{Kinds: o.grant.Kinds}})
 	}
-	c := anyOf(all, countsTable, where("n <> 0"))
+	c := anyOwner(all, countsTable, where("n <> 0"))
 	sum := condition{"(SELECT CAST(coalesce(sum(n), 0) AS BIGINT) FROM desk_counts WHERE " + c.sql + ")", c.args}
 	if len(kept) == 0 {
 		return sum
 	}
-	with, without := anyOf(all, table, counted), anyOf(owners, table, counted)
-	return joined(" - ", []condition{sum, {
+	with, without := anyOwner(all, table, counted), anyOwner(owners, table, counted)
+	return joinSQL(" - ", []condition{sum, {
 		"(SELECT count(CASE WHEN " + with.sql + " AND NOT " + without.sql + " THEN 1 END) FROM " + table +
 			" WHERE case_number IN (SELECT case_number FROM case_holders WHERE unit = '' AND role IN ?))",
 		slices.Concat(with.args, without.args, []any{slices.Compact(slices.Sorted(slices.Values(kept)))}),

@@ -51,7 +51,7 @@ func (s *Store) SaveDraft(ctx context.Context, d record.Draft) (record.Draft, er
 		UserID: d.User, ID: d.ID, Unit: d.Unit, Kind: string(d.Kind), Title: d.Title, Form: string(d.Form), Files: files,
 		Saved: db.Micros(d.Saved), Version: d.Version,
 	}
-	if row, err = s.vault.sealDraft(row); err != nil {
+	if row, err = s.vault.encryptDraft(row); err != nil {
 		return record.Draft{}, err
 	}
 	var result *gorm.DB
@@ -83,7 +83,7 @@ func (r draftRow) draft() (record.Draft, error) {
 
 // Drafts lists a user's drafts, last saved first.
 func (r *Reader) Drafts(ctx context.Context, user string) ([]record.Draft, error) {
-	return db.List(r.db.Read(ctx).Where("user_id = ?", user).Order("saved DESC, id"), "drafts", r.vault.openDraft)
+	return db.List(r.db.Read(ctx).Where("user_id = ?", user).Order("saved DESC, id"), "drafts", r.vault.decryptDraft)
 }
 
 // Draft finds a user's draft; CodeDraft when there is none.
@@ -92,7 +92,7 @@ func (r *Reader) Draft(ctx context.Context, user, id string) (record.Draft, erro
 	if err != nil {
 		return record.Draft{}, err
 	}
-	return r.vault.openDraft(row)
+	return r.vault.decryptDraft(row)
 }
 
 // KeepOpinion saves the text of a refused action as a draft, replacing the task's earlier one.
@@ -104,7 +104,7 @@ func (s *Store) KeepOpinion(ctx context.Context, c record.Command) error {
 	}
 	var task record.Task
 	if c.Task != "" {
-		if task, err = s.Task(ctx, all, c.Task); err != nil && !absent(err) {
+		if task, err = s.Task(ctx, all, c.Task); err != nil && !isNotFound(err) {
 			return err
 		}
 	}
@@ -113,7 +113,7 @@ func (s *Store) KeepOpinion(ctx context.Context, c record.Command) error {
 		return err
 	}
 	old, err := s.Draft(ctx, d.User, d.ID)
-	if err != nil && !absent(err) {
+	if err != nil && !isNotFound(err) {
 		return err
 	}
 	d.Version = old.Version
@@ -121,7 +121,7 @@ func (s *Store) KeepOpinion(ctx context.Context, c record.Command) error {
 	return err
 }
 
-func absent(err error) bool {
+func isNotFound(err error) bool {
 	refusal, ok := errors.AsType[*procedure.Error](err)
 	return ok && refusal.Kind == procedure.NotFound
 }

@@ -16,7 +16,7 @@ import (
 
 // Running returns a district's open cases of a kind, including those that its units filed before they joined it.
 func (r *Reader) Running(ctx context.Context, district string, kind procedure.Kind) ([]procedure.Filed, error) {
-	return r.listFiled(ctx, []procedure.Kind{kind}, running(district, kind), func(f procedure.Filed) bool { return f.District == district })
+	return r.listFiled(ctx, []procedure.Kind{kind}, runningInDistrict(district, kind), func(f procedure.Filed) bool { return f.District == district })
 }
 
 // Concerning returns the cases of some kinds that a unit has filed or held a task or a copy in, ended ones too, oldest first.
@@ -89,7 +89,7 @@ func (r *Reader) pendingCommandsOfKinds(ctx context.Context, kinds []procedure.K
 
 func (r *Reader) readPendingFiling(ctx context.Context, c record.Command) (procedure.Filed, error) {
 	unit, err := r.Unit(ctx, c.Filing.Initiator.Unit)
-	if err != nil && !absent(err) {
+	if err != nil && !isNotFound(err) {
 		return procedure.Filed{}, err
 	}
 	form, err := r.CaseForm(ctx, c.Case)
@@ -116,7 +116,7 @@ func (r *Reader) listProjected(ctx context.Context, which condition) ([]procedur
 		if err != nil {
 			return nil, err
 		}
-		if len(c.Amended) > 0 || isSealed(list[i].Form) { // corrected since (补正), or with private fields
+		if len(c.Amended) > 0 || hasEncryptedFields(list[i].Form) { // corrected since (补正), or with private fields
 			if list[i].Form, err = r.CaseForm(ctx, row.Number); err != nil {
 				return nil, err
 			}

@@ -20,8 +20,8 @@ var stuckKinds = map[record.Focus][]ops.Kind{
 	record.FocusClock: {ops.Clock}, record.FocusLost: {ops.Lost}, record.FocusSilent: {ops.Silent}, record.FocusCircling: {ops.Circling},
 }
 
-// inFocus returns the condition of a focus; ok is false for an unknown one. The empty focus selects all cases.
-func inFocus(f record.Focus, now time.Time) (c condition, ok bool) {
+// focusCondition returns the condition of a focus; ok is false for an unknown one. The empty focus selects all cases.
+func focusCondition(f record.Focus, now time.Time) (c condition, ok bool) {
 	open := where("cases.open = TRUE")
 	switch f {
 	case "":
@@ -31,38 +31,38 @@ func inFocus(f record.Focus, now time.Time) (c condition, ok bool) {
 	case record.FocusLate: // by the date too: a case whose workflow is stuck gets no card
 		return open.and(where("(cases.next_due <= ? OR cases.card = 'red')", db.Micros(now))), true
 	case record.FocusSoon:
-		from, to := soon(now)
+		from, to := soonBounds(now)
 		return open.and(where(`cases.number IN (SELECT case_number FROM tasks WHERE tasks.open AND due > ? AND due <= ?
 			UNION ALL SELECT case_number FROM waits WHERE waits.open = TRUE AND until > ? AND until <= ?)`, from, to, from, to)), true
 	case record.FocusSuspended:
-		return open.and(suspended()), true
+		return open.and(isSuspended()), true
 	case record.FocusStuck:
 		var kinds []ops.Kind
 		for _, cause := range record.StuckCauses() {
 			kinds = append(kinds, stuckKinds[cause]...)
 		}
-		return open.and(either([]condition{inIncident(kinds), suspended()})), true
+		return open.and(either([]condition{inIncident(kinds), isSuspended()})), true
 	}
 	kinds, ok := stuckKinds[f]
 	return open.and(inIncident(kinds)), ok
 }
 
-// soon returns the bounds of FocusSoon; the first is exclusive.
-func soon(now time.Time) (from, to int64) {
+// soonBounds returns the bounds of FocusSoon; the first is exclusive.
+func soonBounds(now time.Time) (from, to int64) {
 	return db.Micros(now), db.Micros(calendar.DateOf(now).AddDays(record.SoonDays).End())
 }
 
 const suspendedCase = `cases.body LIKE '%"suspended":{%'`
 
-func suspended() condition { return where(suspendedCase) }
+func isSuspended() condition { return where(suspendedCase) }
 
 func inIncident(kinds []ops.Kind) condition {
 	return where(`cases.number IN (SELECT held.case_number FROM incidents JOIN incident_cases AS held ON held.incident = incidents.id
 		WHERE incidents.live AND incidents.kind IN ?)`, kinds)
 }
 
-// concerning selects the cases that a unit, or one below it, has filed or ever held. The empty unit selects all.
-func concerning(unit string) condition {
+// concerningUnit selects the cases that a unit, or one below it, has filed or ever held. The empty unit selects all.
+func concerningUnit(unit string) condition {
 	if unit == "" {
 		return where("1 = 1")
 	}

@@ -32,8 +32,8 @@ func gramLength(first rune) int {
 	return 2
 }
 
-// term encodes some characters in three letters or digits each, which no tokenizer or query syntax interprets.
-func term(gram []rune) string {
+// encodeTerm encodes some characters in three letters or digits each, which no tokenizer or query syntax interprets.
+func encodeTerm(gram []rune) string {
 	const base = 36 * 36 * 36
 	var text []byte
 	for _, r := range gram {
@@ -45,9 +45,9 @@ func term(gram []rune) string {
 // indexTerms returns the terms of a text: one for each position, shorter at the end of a word.
 func indexTerms(text string) []string {
 	terms := map[string]bool{}
-	for word := range strings.FieldsSeq(record.Searched(text)) {
+	for word := range strings.FieldsSeq(record.NormalizeForSearch(text)) {
 		for letters := []rune(word); len(letters) > 0; letters = letters[1:] {
-			terms[term(letters[:min(len(letters), gramLength(letters[0]))])] = true
+			terms[encodeTerm(letters[:min(len(letters), gramLength(letters[0]))])] = true
 		}
 	}
 	if len(terms) > maxTerms {
@@ -58,14 +58,14 @@ func indexTerms(text string) []string {
 
 // queryTerms returns the terms that a text has if it contains all of some words. A short word is a prefix, marked with a suffix.
 func queryTerms(words []string, prefixMark string) (terms []string) {
-	for word := range strings.FieldsSeq(record.Searched(strings.Join(words, " "))) {
+	for word := range strings.FieldsSeq(record.NormalizeForSearch(strings.Join(words, " "))) {
 		letters := []rune(word)
 		if len(letters) < gramLength(letters[0]) {
-			terms = append(terms, term(letters)+prefixMark)
+			terms = append(terms, encodeTerm(letters)+prefixMark)
 		}
 		for ; len(letters) > 0; letters = letters[1:] {
 			if n := gramLength(letters[0]); n <= len(letters) {
-				terms = append(terms, term(letters[:n]))
+				terms = append(terms, encodeTerm(letters[:n]))
 			}
 		}
 	}
@@ -74,7 +74,7 @@ func queryTerms(words []string, prefixMark string) (terms []string) {
 }
 
 // fullTextCandidates selects the cases whose text, form or tasks may contain all of some words. At least one word must not be blank.
-func (r *Reader) mayContain(words ...string) condition {
+func (r *Reader) fullTextCandidates(words ...string) condition {
 	closed := where("SELECT case_number FROM fts_terms CROSS JOIN fts_cases ON id = fts_terms.rowid WHERE fts_terms MATCH ?",
 		strings.Join(queryTerms(words, "*"), " AND ")+" OR "+anyText)
 	if r.db.Postgres() {
@@ -96,11 +96,11 @@ func (r *Reader) searchCandidates(tx *gorm.DB, words []string) (sets []condition
 			plain = append(plain, word)
 			continue
 		}
-		sets = append(sets, unionAll(r.mayContain(word), casesWhere(where("unit IN (?)", unitsNamed(tx, word))),
+		sets = append(sets, unionAll(r.fullTextCandidates(word), casesWhere(where("unit IN (?)", unitsNamed(tx, word))),
 			where("SELECT case_number FROM case_form_units WHERE unit IN (?)", unitsNamed(tx, word))))
 	}
 	if len(plain) > 0 {
-		sets = slices.Insert(sets, 0, r.mayContain(plain...))
+		sets = slices.Insert(sets, 0, r.fullTextCandidates(plain...))
 	}
 	return sets, nil
 }

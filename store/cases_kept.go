@@ -12,14 +12,14 @@ import (
 // makes the case visible to nobody.
 func KeptFromRole(unit string) string { return "kept_from:" + unit }
 
-// assignedToKept holds if the community of the row «kept», or its successor, has held the case.
-const assignedToKept = `EXISTS (SELECT 1 FROM units AS about
+// assignedToExcludedUnit holds if the community of the row «kept», or its successor, has held the case.
+const assignedToExcludedUnit = `EXISTS (SELECT 1 FROM units AS about
 	JOIN units AS successor ON successor.code = coalesce(nullif(about.merged_into, ''), about.code)
 	JOIN case_areas AS assigned ON assigned.path = successor.path
 	WHERE about.code = substr(kept.role, length('kept_from:') + 1) AND assigned.case_number = kept.case_number)`
 
-// notKept is the condition that no exclusion covers the case whose number is in a column.
-func notKept(exclusions []record.Exclusion, column string) condition {
+// notExcluded is the condition that no exclusion covers the case whose number is in a column.
+func notExcluded(exclusions []record.Exclusion, column string) condition {
 	var terms []record.Exclusion // without units
 	var roles [][]string
 	for _, x := range exclusions {
@@ -36,7 +36,7 @@ func notKept(exclusions []record.Exclusion, column string) condition {
 	for i, x := range terms {
 		list[i] = where("kept.role IN ?", roles[i])
 		if x.UnlessAssigned {
-			list[i] = list[i].and(where("NOT " + assignedToKept))
+			list[i] = list[i].and(where("NOT " + assignedToExcludedUnit))
 		}
 		if !x.FiledBefore.IsZero() {
 			list[i] = list[i].and(filedBefore(x.FiledBefore))

@@ -20,9 +20,9 @@ import (
 // caseOrder is a way of sorting cases.
 type caseOrder struct {
 	db.Order[int64]
-	column string
-	key    func(caseRow) int64
-	keys   db.Order[int64] // the same order of the columns sort_key and candidate
+	column   string
+	key      func(caseRow) int64
+	keyOrder db.Order[int64] // the same order of the columns sort_key and candidate
 }
 
 var caseOrders = map[string]caseOrder{
@@ -38,7 +38,7 @@ func (r *Reader) Cases(ctx context.Context, s record.Scope, f record.CaseFilter)
 	if !ok {
 		return page, db.Invalid(CodeFilter, "排序方式 %.40q 无效：应为 due、started 或 changed", f.Sort)
 	}
-	focus, ok := inFocus(f.Focus, f.Now)
+	focus, ok := focusCondition(f.Focus, f.Now)
 	if !ok {
 		return page, db.Invalid(CodeFilter, "筛选条件 %.40q 无效", f.Focus)
 	}
@@ -46,33 +46,33 @@ func (r *Reader) Cases(ctx context.Context, s record.Scope, f record.CaseFilter)
 	if err != nil {
 		return page, err
 	}
-	c := seen(s, casesTable, "number").and(concerning(f.Area)).and(focus)
+	c := visibleTo(s, casesTable, "number").and(concerningUnit(f.Area)).and(focus)
 	var rows []caseRow
-	err = r.db.Planned(ctx, func(tx *gorm.DB) error {
+	err = r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
 		keys, err := o.After(db.Fresh(tx).Table(casesTable).Select("number AS candidate, ? AS sort_key", clause.Column{Name: o.column}), f.After)
 		if err != nil {
 			return err
 		}
-		matching := o.keys.Sorted(r.filterCases(db.Fresh(tx).Where(c.sql, c.args...), s, f))
-		rows, err = r.firstCases(matching, keys, limit+1, func() ([]condition, error) { return r.candidates(tx, s, f) })
+		matching := o.keyOrder.Sorted(r.filterCases(db.Fresh(tx).Where(c.sql, c.args...), s, f))
+		rows, err = r.findFirstCases(matching, keys, limit+1, func() ([]condition, error) { return r.candidateSets(tx, s, f) })
 		return err
 	})
 	if err != nil {
 		return page, err
 	}
 	rows, page.Next = db.Cut(o.Order, rows, limit, func(c caseRow) (int64, string) { return o.key(c), c.Number })
-	page.Items, err = r.caseList(ctx, rows)
+	page.Items, err = r.decodeCases(ctx, rows)
 	return page, err
 }
 
-// firstCases returns the first n matching cases in the order of their keys. Walking all cases in order is fast if many of them match, and
+// findFirstCases returns the first n matching cases in the order of their keys. Walking all cases in order is fast if many of them match, and
 // sorting the cases that one condition selects is fast if these are few. The databases cannot tell which holds for a scope, a text or
 // several filters together. So this walks growing windows of the cases, until the page is full or some sets of candidates are smaller
 // than the next window. Each set has all matching cases in its column case_number.
-func (r *Reader) firstCases(matching, keys *gorm.DB, n int, candidates func() ([]condition, error)) ([]caseRow, error) {
+func (r *Reader) findFirstCases(matching, keys *gorm.DB, n int, candidates func() ([]condition, error)) ([]caseRow, error) {
 	matching, keys = matching.Limit(n).Session(&gorm.Session{}), keys.Session(&gorm.Session{})
 	walk := func(keys *gorm.DB, window int) (rows []caseRow, err error) {
-		result := r.lookUp(matching, where("?", keys.Limit(window)), "candidate", casesTable, "number").Find(&rows)
+		result := r.joinByLookup(matching, where("?", keys.Limit(window)), "candidate", casesTable, "number").Find(&rows)
 		return rows, db.ErrorOf(result, "read cases")
 	}
 	var sets []condition
@@ -92,7 +92,7 @@ func (r *Reader) firstCases(matching, keys *gorm.DB, n int, candidates func() ([
 			return nil, err
 		}
 		if found {
-			return walk(r.lookUp(keys, set, "case_number", casesTable, "number"), math.MaxInt32)
+			return walk(r.joinByLookup(keys, set, "case_number", casesTable, "number"), math.MaxInt32)
 		}
 		if _, found, err = intersectSmall(matching, []condition{where("?", keys)}, window); err != nil {
 			return nil, err
@@ -117,11 +117,11 @@ func intersectSmall(tx *gorm.DB, sets []condition, most int) (_ condition, found
 			small = append(small, condition{"SELECT DISTINCT case_number FROM (" + set.sql + ") AS candidates", set.args})
 		}
 	}
-	return joined(" INTERSECT ", small), len(small) > 0, nil
+	return joinSQL(" INTERSECT ", small), len(small) > 0, nil
 }
 
-// lookUp makes a query of a table start from the rows of a subquery, in their order, and find its own rows by an indexed column.
-func (r *Reader) lookUp(q *gorm.DB, from condition, key, table, column string) *gorm.DB {
+// joinByLookup makes a query of a table start from the rows of a subquery, in their order, and find its own rows by an indexed column.
+func (r *Reader) joinByLookup(q *gorm.DB, from condition, key, table, column string) *gorm.DB {
 	if r.db.Postgres() { // OFFSET keeps it from joining in another way
 		return q.Table("("+from.sql+") sought CROSS JOIN LATERAL (SELECT * FROM "+table+" WHERE "+column+" = sought."+key+" OFFSET 0) "+table, from.args...)
 	}
@@ -129,8 +129,8 @@ func (r *Reader) lookUp(q *gorm.DB, from condition, key, table, column string) *
 	return q.Table("("+from.sql+") sought CROSS JOIN "+table+" ON "+table+"."+column+" = sought."+key, from.args...)
 }
 
-// candidates returns, for the scope and for each filter that an index serves, a set of cases that contains all that match.
-func (r *Reader) candidates(tx *gorm.DB, s record.Scope, f record.CaseFilter) ([]condition, error) {
+// candidateSets returns, for the scope and for each filter that an index serves, a set of cases that contains all that match.
+func (r *Reader) candidateSets(tx *gorm.DB, s record.Scope, f record.CaseFilter) ([]condition, error) {
 	var sets []condition
 	add := func(c condition) { sets = append(sets, casesWhere(c)) }
 	if f.Open != nil && *f.Open || f.Focus != "" && f.Focus != record.FocusEnded {
@@ -139,7 +139,7 @@ func (r *Reader) candidates(tx *gorm.DB, s record.Scope, f record.CaseFilter) ([
 	if f.Card != "" {
 		add(where("card = ? AND card <> ''", f.Card))
 	}
-	if set, limited := seenCases(s); limited {
+	if set, limited := visibleCaseSet(s); limited {
 		sets = append(sets, set)
 	}
 	if f.Area != "" {
@@ -151,7 +151,7 @@ func (r *Reader) candidates(tx *gorm.DB, s record.Scope, f record.CaseFilter) ([
 		}
 		closed := where("open = FALSE")
 		if f.Focus == record.FocusEnded {
-			closed, _ = inFocus(f.Focus, f.Now)
+			closed, _ = focusCondition(f.Focus, f.Now)
 		}
 		sets = append(sets, r.casesOfKinds(kinds, closed))
 	}
@@ -159,7 +159,7 @@ func (r *Reader) candidates(tx *gorm.DB, s record.Scope, f record.CaseFilter) ([
 		add(where("state = ?", string(f.State)))
 	}
 	if f.Mine {
-		add(anyOf(filersOf(s), casesTable))
+		add(anyOwner(filersOf(s), casesTable))
 	}
 	if f.Unit != "" {
 		add(where("unit IN (?)", UnitsBelow(tx, f.Unit)))
@@ -180,19 +180,19 @@ func casesWhere(c condition) condition {
 func (r *Reader) casesOfKinds(kinds []procedure.Kind, closed condition) condition {
 	of := where("kind IN ?", kinds)
 	closed = of.and(closed)
-	return unionAll(casesWhere(of.and(where("open = TRUE"))), condition{"SELECT number AS case_number FROM " + r.closedByKind() + " WHERE " + closed.sql, closed.args})
+	return unionAll(casesWhere(of.and(where("open = TRUE"))), condition{"SELECT number AS case_number FROM " + r.closedCasesTable() + " WHERE " + closed.sql, closed.args})
 }
 
 // closedCasesTable returns the table expression for a query of the closed cases of some procedures. It names the index for SQLite,
 // which would otherwise read all closed cases when given eight or more procedures.
-func (r *Reader) closedByKind() string {
+func (r *Reader) closedCasesTable() string {
 	if r.db.Postgres() {
 		return casesTable
 	}
 	return casesTable + " INDEXED BY cases_closed_kind"
 }
 
-func unionAll(sets ...condition) condition { return joined(" UNION ALL ", sets) }
+func unionAll(sets ...condition) condition { return joinSQL(" UNION ALL ", sets) }
 
 func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *gorm.DB {
 	if f.Kind != "" {
@@ -202,7 +202,7 @@ func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *g
 		q = q.Where("kind IN ?", f.Kinds)
 	}
 	if f.Segment != "" {
-		q = q.Where("? = ?", r.segment(), f.Segment)
+		q = q.Where("? = ?", r.segmentExpr(), f.Segment)
 	}
 	if f.State != "" {
 		q = q.Where("state = ?", string(f.State))
@@ -214,7 +214,7 @@ func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *g
 		q = q.Where("card = ?", f.Card)
 	}
 	if f.Mine {
-		mine := anyOf(filersOf(s), casesTable)
+		mine := anyOwner(filersOf(s), casesTable)
 		q = q.Where(mine.sql, mine.args...)
 	}
 	if f.Unit != "" {

@@ -62,8 +62,8 @@ func (r *Reader) CaseSizes(ctx context.Context, leastEvents int64) ([]record.Cas
 		WHERE open = ? AND (SELECT head FROM chains WHERE case_number = number) >= ? ORDER BY number`, true, leastEvents)
 }
 
-// Standing returns the recorded state of a case, or "".
-func (r *Reader) Standing(ctx context.Context, number string) (procedure.CaseState, error) {
+// CaseState returns the recorded state of a case, or "".
+func (r *Reader) CaseState(ctx context.Context, number string) (procedure.CaseState, error) {
 	states, err := db.Column[string](r.db.Read(ctx).Model(&caseRow{}).Where("number = ?", number), "state", "the state of "+number)
 	if err != nil || len(states) == 0 {
 		return "", err

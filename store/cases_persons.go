@@ -36,8 +36,8 @@ func (r *Reader) personDigest(tx *gorm.DB, kind procedure.Kind, number string) (
 	return hex.EncodeToString(secret.For("gongzhi case person 1").Digest(string(kind) + "\x00" + number)), nil
 }
 
-// notePersons indexes the identity numbers of a command's form. Of two forms that were checked against the same rows, the second is refused.
-func (s *Store) notePersons(tx *gorm.DB, c record.Command) error {
+// indexPersons indexes the identity numbers of a command's form. Of two forms that were checked against the same rows, the second is refused.
+func (s *Store) indexPersons(tx *gorm.DB, c record.Command) error {
 	for _, p := range c.Persons {
 		person, err := s.personDigest(tx, p.Kind, p.Number)
 		if err != nil {
@@ -91,7 +91,7 @@ func (r *Reader) CasesOfPerson(ctx context.Context, kind procedure.Kind, number 
 			cases = append(cases, procedure.PersonCase{Number: row.CaseNumber, Filed: db.Moment(row.At), State: state, Forms: []json.RawMessage{form}})
 		}
 		if row.Outcome == string(record.CommandPending) {
-			form, err := r.commandForm(r.db.Read(ctx), row.Command)
+			form, err := r.readCommandForm(r.db.Read(ctx), row.Command)
 			if err != nil {
 				return nil, 0, err
 			}
@@ -110,11 +110,11 @@ func (r *Reader) hasPaid(ctx context.Context, number string) (bool, error) {
 }
 
 // readCommandForm returns the form that came with an answer. The command of a filing has none.
-func (r *Reader) commandForm(tx *gorm.DB, id string) (json.RawMessage, error) {
+func (r *Reader) readCommandForm(tx *gorm.DB, id string) (json.RawMessage, error) {
 	row, err := findCommand(tx, id)
 	if err != nil {
 		return nil, fmt.Errorf("read the command: %w", err)
 	}
-	c, err := r.openCommand(tx, row)
+	c, err := r.decryptCommand(tx, row)
 	return c.Fields, err
 }

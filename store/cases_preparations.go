@@ -49,7 +49,7 @@ func (s *Store) SavePreparation(ctx context.Context, p record.Preparation) (reco
 		if err := db.RequireChange(result, "save the preparation", db.Conflict(CodePreparationStale, "这份代拟稿刚被别人处理过，请刷新页面")); err != nil {
 			return err
 		}
-		return tellOfPreparation(tx, p)
+		return notifyOfPreparation(tx, p)
 	})
 }
 
@@ -62,12 +62,12 @@ func (s *Store) DeletePreparation(ctx context.Context, id string) error {
 func (r *Reader) Preparations(ctx context.Context, units []string, since time.Time) ([]record.Preparation, error) {
 	q := r.db.Read(ctx).Where("unit IN ? AND (state <> ? OR at >= ?)", units, string(record.PreparationSubmitted), db.Micros(since)).
 		Order("at DESC, id")
-	return db.List(q, "preparations", r.vault.openPreparation)
+	return db.List(q, "preparations", r.vault.decryptPreparation)
 }
 
 // notifyOfPreparation notifies the signer of a waiting preparation, or the author of a returned one. The message has no title: the title
 // of a filing belongs to no case yet, and could not be erased with one.
-func tellOfPreparation(tx *gorm.DB, p record.Preparation) error {
+func notifyOfPreparation(tx *gorm.DB, p record.Preparation) error {
 	m := notify.Message{Source: fmt.Sprintf("preparation.%s.%d", p.ID, p.Version), At: p.At, Case: p.Case, Procedure: p.Kind}
 	switch p.State {
 	case record.PreparationWaiting:
@@ -77,5 +77,5 @@ func tellOfPreparation(tx *gorm.DB, p record.Preparation) error {
 	default:
 		return nil
 	}
-	return EnqueueOne(tx, m)
+	return EnqueueInTx(tx, m)
 }

@@ -23,28 +23,28 @@ const holderNames = `CASE WHEN tasks.open THEN ` + holderName + ` ELSE coalesce(
 	coalesce((SELECT former FROM units WHERE code = tasks.holder_unit), '')`
 
 // setNameAtClosing sets the unit name of a closed task's holder to the name that the unit had when the task closed.
-func nameAtClosing(t *record.Task, unit UnitRow) error {
+func setNameAtClosing(t *record.Task, unit UnitRow) error {
 	if t.ClosedAt == nil || unit.Former == "" {
 		return nil
 	}
 	former, err := db.Decode[[]record.FormerUnit](unit.Former)
-	t.Holder.UnitName = record.Unit{Name: unit.Name, Former: former}.Updated(t.Holder.UnitName, *t.ClosedAt)
+	t.Holder.UnitName = record.Unit{Name: unit.Name, Former: former}.UpdateName(t.Holder.UnitName, *t.ClosedAt)
 	return err
 }
 
 // withUnitName returns a holder with the given unit name, unless that is empty. The holder of a post that no unit has is recognised by
 // its name, and keeps it.
-func renamed(h procedure.Holder, name string) procedure.Holder {
-	if name != "" && !h.Missing() {
+func withUnitName(h procedure.Holder, name string) procedure.Holder {
+	if name != "" && !h.IsMissing() {
 		h.UnitName = name
 	}
 	return h
 }
 
 // renameNextHolder puts a unit's present name into Case.NextWho, if that names the holder h.
-func renameNext(c *record.Case, h procedure.Holder, name string) {
+func renameNextHolder(c *record.Case, h procedure.Holder, name string) {
 	if rest, is := strings.CutPrefix(c.NextWho, h.Title()); is && (rest == "" || rest == lateOnArrival) {
-		c.NextWho = renamed(h, name).Title() + rest
+		c.NextWho = withUnitName(h, name).Title() + rest
 	}
 }
 
@@ -65,13 +65,13 @@ func (r *Reader) renameHolders(ctx context.Context, tasks []record.Task) error {
 		return fmt.Errorf("read the names of the holders: %w", err)
 	}
 	for _, row := range rows {
-		open[row.ID].Holder = renamed(open[row.ID].Holder, row.Name)
+		open[row.ID].Holder = withUnitName(open[row.ID].Holder, row.Name)
 	}
 	return nil
 }
 
 // renameNextHolders puts the present names of units into Case.NextWho of some cases.
-func (r *Reader) renameAwaited(ctx context.Context, cases []record.Case) error {
+func (r *Reader) renameNextHolders(ctx context.Context, cases []record.Case) error {
 	var numbers []string
 	waiting := map[string]*record.Case{}
 	for i, c := range cases {
@@ -88,7 +88,7 @@ func (r *Reader) renameAwaited(ctx context.Context, cases []record.Case) error {
 		return err
 	}
 	var rows []struct{ CaseNumber, Holder, Name string }
-	err := r.db.Read(ctx).Table(tasksTable).Select("case_number, ? AS holder, "+holderName+" AS name", r.member("holder")).
+	err := r.db.Read(ctx).Table(tasksTable).Select("case_number, ? AS holder, "+holderName+" AS name", r.bodyMember("holder")).
 		Where("case_number IN ? AND "+stillOpen+" AND "+holderName+" <> ''", numbers).Scan(&rows).Error
 	if err != nil {
 		return fmt.Errorf("read the renamed holders: %w", err)
@@ -98,7 +98,7 @@ func (r *Reader) renameAwaited(ctx context.Context, cases []record.Case) error {
 		if err != nil {
 			return err
 		}
-		renameNext(waiting[row.CaseNumber], h, row.Name)
+		renameNextHolder(waiting[row.CaseNumber], h, row.Name)
 	}
 	return nil
 }

@@ -31,7 +31,7 @@ func (c condition) and(d condition) condition {
 	return condition{c.sql + " AND " + d.sql, append(slices.Clip(c.args), d.args...)}
 }
 
-func joined(separator string, list []condition) (all condition) {
+func joinSQL(separator string, list []condition) (all condition) {
 	for i, c := range list {
 		if i > 0 {
 			all.sql += separator
@@ -47,7 +47,7 @@ func either(list []condition) condition {
 	if len(list) == 0 {
 		return where("1 = 0")
 	}
-	all := joined(" OR ", list)
+	all := joinSQL(" OR ", list)
 	return condition{"(" + all.sql + ")", all.args}
 }
 
@@ -60,24 +60,24 @@ func exists(c condition) condition {
 // stillOpen is «open = TRUE» in a form that no index serves. Given a list of keys and that comparison, SQLite reads all open rows.
 const stillOpen = "open <> FALSE"
 
-// within limits a query to the cases a scope sees. The column of the table holds the case number.
-func within(q *gorm.DB, s record.Scope, table, column string) *gorm.DB {
-	c := seen(s, table, column)
+// limitToScope limits a query to the cases a scope sees. The column of the table holds the case number.
+func limitToScope(q *gorm.DB, s record.Scope, table, column string) *gorm.DB {
+	c := visibleTo(s, table, column)
 	return q.Where(c.sql, c.args...)
 }
 
 // visibleTo is the condition that a scope sees the case of a row. It is checked row by row, so another condition must limit the rows.
-func seen(s record.Scope, table, column string) condition {
+func visibleTo(s record.Scope, table, column string) condition {
 	var list []condition
 	for _, g := range s {
-		list = append(list, ofKinds(sees(g, table, column), g, table, column))
+		list = append(list, withGrantLimits(visibleToGrant(g, table, column), g, table, column))
 	}
 	return either(list)
 }
 
 // visibleToGrant is the condition that a grant sees a case, whatever its procedure: a unit of its subtrees, one of its posts or one of
 // its users filed the case, or ever held a task or a copy.
-func sees(g record.Grant, table, column string) condition {
+func visibleToGrant(g record.Grant, table, column string) condition {
 	if g.Everything {
 		return where("1 = 1")
 	}
@@ -85,7 +85,7 @@ func sees(g record.Grant, table, column string) condition {
 	if len(g.Paths) > 0 {
 		list = append(list, exists(where(areasTable+" WHERE path IN ? AND case_number = "+table+"."+column, g.Paths)))
 	}
-	if held := holdersIn(g); len(held) > 0 {
+	if held := holderConditions(g); len(held) > 0 {
 		list = append(list, exists(where(holdersTable+" WHERE case_number = "+table+"."+column).and(either(held))))
 	}
 	return either(list)
@@ -125,7 +125,7 @@ func groupHolders(holders []procedure.Holder, withoutRole func(procedure.Role) b
 
 func anyRole(procedure.Role) bool { return true }
 
-func actingRole(r procedure.Role) bool { return !r.ReadOnly() }
+func isActingRole(r procedure.Role) bool { return !r.IsReadOnly() }
 
 // enteredIn holds for the holder row of the user who entered a complaint in one of some units. That row names the district, so that the
 // user's own unit does not see the case.
@@ -133,7 +133,7 @@ const enteredIn = `EXISTS (SELECT 1 FROM cases AS filed
 	WHERE filed.number = case_holders.case_number AND filed.district = case_holders.unit AND filed.unit IN ?)`
 
 // holderConditions selects a grant's rows in case_holders, without the holders in units whose subtrees the grant sees anyway.
-func holdersIn(g record.Grant) (held []condition) {
+func holderConditions(g record.Grant) (held []condition) {
 	covered := map[string]bool{}
 	for _, prefix := range g.Paths {
 		covered[path.Base(prefix)] = true
@@ -153,14 +153,14 @@ func holdersIn(g record.Grant) (held []condition) {
 }
 
 // visibleCaseSet selects a superset of the cases that a scope sees, with duplicates. limited is false if the scope sees everything.
-func seenCases(s record.Scope) (set condition, limited bool) {
+func visibleCaseSet(s record.Scope) (set condition, limited bool) {
 	var paths []string
 	var held []condition
 	for _, g := range s {
 		if g.Everything {
 			return set, false
 		}
-		paths, held = append(paths, g.Paths...), append(held, holdersIn(g)...)
+		paths, held = append(paths, g.Paths...), append(held, holderConditions(g)...)
 	}
 	c := either(held)
 	return unionAll(where("SELECT case_number FROM "+areasTable+" WHERE path IN ?", paths),
@@ -168,9 +168,9 @@ func seenCases(s record.Scope) (set condition, limited bool) {
 }
 
 // withGrantLimits adds the limits of a grant to a condition: its procedures, and the complaints that are hidden from it.
-func ofKinds(c condition, g record.Grant, table, column string) condition {
+func withGrantLimits(c condition, g record.Grant, table, column string) condition {
 	if len(g.KeptFrom) > 0 {
-		c = c.and(notKept(g.KeptFrom, table+"."+column))
+		c = c.and(notExcluded(g.KeptFrom, table+"."+column))
 	}
 	switch {
 	case len(g.Kinds) == 0:
@@ -183,20 +183,20 @@ func ofKinds(c condition, g record.Grant, table, column string) condition {
 }
 
 // grantUsers returns the users of a grant: the signed-in user, or those whom that user represents.
-func people(g record.Grant) []string {
+func grantUsers(g record.Grant) []string {
 	return slices.DeleteFunc(slices.Clone(g.Users), func(user string) bool { return user == "" })
 }
 
 // owner is one post or person of a grant, as a condition on the columns that name it. An index finds its rows in the order of a list.
 type owner struct {
-	is    condition
+	match condition
 	grant record.Grant
 }
 
 // usersInColumn returns an owner for each user of a scope, which matches the rows that have the user in a column.
-func peopleIn(s record.Scope, column string) (owners []owner) {
+func usersInColumn(s record.Scope, column string) (owners []owner) {
 	for _, g := range s {
-		for _, user := range people(g) {
+		for _, user := range grantUsers(g) {
 			owners = append(owners, owner{where(column+" = ?", user), g})
 		}
 	}
@@ -205,7 +205,7 @@ func peopleIn(s record.Scope, column string) (owners []owner) {
 
 // actorsOf returns owners that match the tasks answered by, or on behalf of, the users of a scope.
 func actorsOf(s record.Scope) []owner {
-	return append(peopleIn(s, "actor_user"), peopleIn(s, "actor_for")...)
+	return append(usersInColumn(s, "actor_user"), usersInColumn(s, "actor_for")...)
 }
 
 // filersOf returns owners that match the cases filed in the posts of a scope's users. A case without a recorded post belongs to its
@@ -241,39 +241,39 @@ func holdersOf(s record.Scope, withoutRole func(procedure.Role) bool) (owners []
 
 // ownerConditions returns for each owner the condition for its rows of a table. The conditions in also are repeated for each owner, so
 // that one index serves both.
-func eachOf(owners []owner, table string, also ...condition) (list []condition) {
+func ownerConditions(owners []owner, table string, also ...condition) (list []condition) {
 	column := "case_number"
 	if table == casesTable {
 		column = "number"
 	}
 	for _, o := range owners {
-		list = append(list, ofKinds(joined(" AND ", append([]condition{o.is}, also...)), o.grant, table, column))
+		list = append(list, withGrantLimits(joinSQL(" AND ", append([]condition{o.match}, also...)), o.grant, table, column))
 	}
 	return list
 }
 
-// anyOf is the condition for the rows of all owners.
-func anyOf(owners []owner, table string, also ...condition) condition {
-	return either(eachOf(owners, table, also...))
+// anyOwner is the condition for the rows of all owners.
+func anyOwner(owners []owner, table string, also ...condition) condition {
+	return either(ownerConditions(owners, table, also...))
 }
 
-// maxParts limits the subqueries of rowsOfEach and firstOfEach. SQLite takes 500.
+// maxParts limits the subqueries of unionOfRows and unionOfPages. SQLite takes 500.
 const maxParts = 64
 
 // unionOfRows is a subquery for some columns, which must include a key, of the rows that meet any of some conditions. A covering index
 // serves each condition; joined by OR, they would make SQLite read every row from the table.
-func rowsOfEach(columns, table string, list []condition) condition {
+func unionOfRows(columns, table string, list []condition) condition {
 	if len(list) == 0 || len(list) > maxParts {
 		list = []condition{either(list)}
 	}
 	from := "SELECT " + columns + " FROM " + table + " WHERE "
-	all := joined(" UNION "+from, list)
+	all := joinSQL(" UNION "+from, list)
 	return condition{"(" + from + all.sql + ") AS parts", all.args}
 }
 
 // unionOfPages runs a sorted and limited query once for each condition, and unites the results. An index returns the rows of each
 // condition in order; joined by OR, all their rows would be read and sorted.
-func firstOfEach(page *gorm.DB, list []condition) *gorm.DB {
+func unionOfPages(page *gorm.DB, list []condition) *gorm.DB {
 	if len(list) == 0 || len(list) > maxParts {
 		c := either(list)
 		return db.Fresh(page).Table("(?) AS parts", page.Where(c.sql, c.args...))
@@ -283,7 +283,7 @@ func firstOfEach(page *gorm.DB, list []condition) *gorm.DB {
 	for i, c := range list {
 		parts[i] = where("SELECT * FROM (?) AS part", page.Where(c.sql, c.args...))
 	}
-	all := joined(" UNION ", parts)
+	all := joinSQL(" UNION ", parts)
 	return db.Fresh(page).Table("("+all.sql+") AS parts", all.args...)
 }
 
@@ -298,7 +298,7 @@ func Containing(q *gorm.DB, column, text string) *gorm.DB {
 // ContainingPhrase limits a query to rows whose search column contains a text, normalised or as typed: names, and rows of earlier
 // releases, are stored in the character width in which they were written.
 func ContainingPhrase(q *gorm.DB, column, text string) *gorm.DB {
-	return db.Containing(q, column, record.Searched(text), text)
+	return db.Containing(q, column, record.NormalizeForSearch(text), text)
 }
 
 // Visible returns which of the cases a scope may see, for the change feed.
@@ -307,7 +307,7 @@ func (r *Reader) Visible(ctx context.Context, s record.Scope, numbers []string) 
 		return nil, nil
 	}
 	var found []string
-	c := seen(s, casesTable, "number")
+	c := visibleTo(s, casesTable, "number")
 	if err := r.db.Read(ctx).Table(casesTable).Where("number IN ?", numbers).Where(c.sql, c.args...).Pluck("number", &found).Error; err != nil {
 		return nil, fmt.Errorf("read visible cases: %w", err)
 	}

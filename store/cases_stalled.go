@@ -44,8 +44,8 @@ func (r *Reader) Circles(ctx context.Context, least int) ([]ops.Circle, error) {
 		}
 		return list, nil
 	}
-	if least < returnsIndexed { // the query would miss cases
-		return nil, fmt.Errorf("circles are indexed from %d on, not from %d", returnsIndexed, least)
+	if least < minIndexedReturns { // the query would miss cases
+		return nil, fmt.Errorf("circles are indexed from %d on, not from %d", minIndexedReturns, least)
 	}
 	lists, err := db.Gather(r.db.Read(ctx), "cases that go in circles", scan, `SELECT cases.body, cases.unit, coalesce(units.name, cases.unit)
 		FROM cases LEFT JOIN units ON units.code = cases.unit WHERE cases.open AND cases.returned >= 3 AND cases.returned >= ?
@@ -54,7 +54,7 @@ func (r *Reader) Circles(ctx context.Context, least int) ([]ops.Circle, error) {
 }
 
 // minIndexedReturns is the number of returns from which a case is in the index that Circles uses.
-const returnsIndexed = 3
+const minIndexedReturns = 3
 
 // OpenDisplays implements ops.Displays.
 func (r *Reader) OpenDisplays(ctx context.Context) ([]ops.Shown, error) {
@@ -81,7 +81,7 @@ func (r *Reader) OpenDisplays(ctx context.Context) ([]ops.Shown, error) {
 	for i := range list {
 		notices[i] = &list[i].Notice
 	}
-	return list, r.code(ctx, notices)
+	return list, r.completeLegacyNotices(ctx, notices)
 }
 
 // Begun implements ops.Displays.

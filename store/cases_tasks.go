@@ -15,16 +15,16 @@ import (
 
 // Task returns a task of a case that the scope sees. It returns CodeTask both for an invisible and for an unknown one.
 func (r *Reader) Task(ctx context.Context, s record.Scope, id string) (record.Task, error) {
-	c := seen(s, tasksTable, "case_number")
+	c := visibleTo(s, tasksTable, "case_number")
 	row, err := db.One[taskRow](r.db.Read(ctx).Where("id = ?", id).Where(c.sql, c.args...), "the task", db.NotFound(CodeTask, "没有这项待办，或您无权查看"))
 	if err != nil {
 		return record.Task{}, err
 	}
-	return r.task(row.Body)
+	return r.decodeTask(row.Body)
 }
 
 // decodeTask decodes a task and fills in the present name of its procedure.
-func (r *Reader) task(body string) (record.Task, error) {
+func (r *Reader) decodeTask(body string) (record.Task, error) {
 	t, err := db.Decode[record.Task](body)
 	t.KindName = r.kindName(t.Kind)
 	return t, err
@@ -33,7 +33,7 @@ func (r *Reader) task(body string) (record.Task, error) {
 // CaseTasks returns all tasks of a case, in the order they were opened.
 func (r *Reader) CaseTasks(ctx context.Context, number string) ([]record.Task, error) {
 	q := r.db.Read(ctx).Where("case_number = ?", number).Order("opened_seq")
-	return db.List(q, "the tasks of the case", func(row taskRow) (record.Task, error) { return r.task(row.Body) })
+	return db.List(q, "the tasks of the case", func(row taskRow) (record.Task, error) { return r.decodeTask(row.Body) })
 }
 
 // taskOrders are the orders of the boxes; the empty box holds every task that the scope sees.
@@ -82,14 +82,14 @@ func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter)
 	}
 	switch f.Box {
 	case record.BoxTodo:
-		q = o.Sorted(firstOfEach(q, toDo(s))).Limit(limit + 1)
+		q = o.Sorted(unionOfPages(q, todoConditions(s))).Limit(limit + 1)
 	case record.BoxDone:
-		q, err = r.answered(q, s, f, o, limit)
+		q, err = r.limitToAnswered(q, s, f, o, limit)
 	case record.BoxOverdue:
-		c := overdue(s)
+		c := overdueCondition(s)
 		q = q.Where(c.sql, c.args...)
 	default:
-		q = within(q, s, tasksTable, "case_number")
+		q = limitToScope(q, s, tasksTable, "case_number")
 	}
 	if err != nil {
 		return page, err
@@ -99,14 +99,14 @@ func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter)
 		return page, fmt.Errorf("read tasks: %w", err)
 	}
 	rows, page.Next = db.Cut(o.Order, rows, limit, func(t taskRow) (int64, string) { return o.key(t), t.ID })
-	if page.Items, err = db.Convert(rows, func(row taskRow) (record.Task, error) { return r.task(row.Body) }); err != nil {
+	if page.Items, err = db.Convert(rows, func(row taskRow) (record.Task, error) { return r.decodeTask(row.Body) }); err != nil {
 		return page, err
 	}
-	return page, errors.Join(r.nameApplicants(ctx, page.Items), r.renameHolders(ctx, page.Items))
+	return page, errors.Join(r.fillApplicants(ctx, page.Items), r.renameHolders(ctx, page.Items))
 }
 
 // fillApplicants sets Task.Applicant to the name of the unit that filed each task's case.
-func (r *Reader) nameApplicants(ctx context.Context, tasks []record.Task) error {
+func (r *Reader) fillApplicants(ctx context.Context, tasks []record.Task) error {
 	numbers := make([]string, len(tasks))
 	for i, t := range tasks {
 		numbers[i] = t.Case
@@ -127,7 +127,7 @@ func (r *Reader) nameApplicants(ctx context.Context, tasks []record.Task) error 
 		if !row.Open {
 			closed = new(db.Moment(row.ChangedAt))
 		}
-		if units[row.Number], err = (UnitRow{Name: row.Name, Former: row.Former}).nameIn(closed); err != nil {
+		if units[row.Number], err = (UnitRow{Name: row.Name, Former: row.Former}).nameInCase(closed); err != nil {
 			return err
 		}
 	}
@@ -137,26 +137,26 @@ func (r *Reader) nameApplicants(ctx context.Context, tasks []record.Task) error 
 	return nil
 }
 
-// toDo returns the condition for the open tasks of each holder of a scope.
-func toDo(s record.Scope) []condition {
-	return eachOf(holdersOf(s, actingRole), tasksTable, where("open = TRUE"))
+// todoConditions returns the condition for the open tasks of each holder of a scope.
+func todoConditions(s record.Scope) []condition {
+	return ownerConditions(holdersOf(s, isActingRole), tasksTable, where("open = TRUE"))
 }
 
-func overdue(s record.Scope) condition {
-	return where("open = TRUE AND card = 'red'").and(seen(s, tasksTable, "case_number"))
+func overdueCondition(s record.Scope) condition {
+	return where("open = TRUE AND card = 'red'").and(visibleTo(s, tasksTable, "case_number"))
 }
 
 // maxTaskCases is the number of cases up to which a filter of 已办 reads the tasks of these cases, rather than those of the scope's people.
 const maxTaskCases = 2500
 
-// answered limits a page of tasks to those that the people of a scope have answered.
-func (r *Reader) answered(page *gorm.DB, s record.Scope, f record.TaskFilter, o taskOrder, limit int) (*gorm.DB, error) {
+// limitToAnswered limits a page of tasks to those that the people of a scope have answered.
+func (r *Reader) limitToAnswered(page *gorm.DB, s record.Scope, f record.TaskFilter, o taskOrder, limit int) (*gorm.DB, error) {
 	var sets []condition
 	if f.Case != "" {
 		sets = append(sets, casesWhere(where("number = ?", f.Case)))
 	}
 	if words := searchWords(f.Text); len(words) > 0 {
-		sets = append(sets, r.mayContain(words...))
+		sets = append(sets, r.fullTextCandidates(words...))
 	}
 	if f.Kind != "" {
 		sets = append(sets, r.casesOfKinds([]procedure.Kind{f.Kind}, where("open = FALSE")))
@@ -165,13 +165,13 @@ func (r *Reader) answered(page *gorm.DB, s record.Scope, f record.TaskFilter, o 
 	if err != nil {
 		return nil, err
 	}
-	mine := eachOf(actorsOf(s), tasksTable, where("state = 'done'"))
+	mine := ownerConditions(actorsOf(s), tasksTable, where("state = 'done'"))
 	if few { // CASE keeps the indexes of actors out of the plan
 		c := either(mine)
 		candidates := condition{"SELECT case_number AS candidate FROM (" + set.sql + ") AS candidates", set.args}
-		return r.lookUp(page, candidates, "candidate", tasksTable, "case_number").Where("CASE WHEN "+c.sql+" THEN TRUE END", c.args...), nil
+		return r.joinByLookup(page, candidates, "candidate", tasksTable, "case_number").Where("CASE WHEN "+c.sql+" THEN TRUE END", c.args...), nil
 	}
-	return o.Sorted(firstOfEach(page, mine)).Limit(limit + 1), nil
+	return o.Sorted(unionOfPages(page, mine)).Limit(limit + 1), nil
 }
 
 func filterTasks(q *gorm.DB, f record.TaskFilter) (*gorm.DB, error) {
@@ -205,16 +205,16 @@ func (r *Reader) Copies(
 ) (record.Page[record.Copy], error) {
 	var page record.Page[record.Copy]
 	o := db.Descending("copies", "at", "id")
-	mine := eachOf(holdersOf(s, anyRole), copiesTable, where("unread = TRUE"))
+	mine := ownerConditions(holdersOf(s, anyRole), copiesTable, where("unread = TRUE"))
 	if !unreadOnly {
-		mine = append(mine, eachOf(holdersOf(s, anyRole), copiesTable, where("unread = FALSE"))...)
+		mine = append(mine, ownerConditions(holdersOf(s, anyRole), copiesTable, where("unread = FALSE"))...)
 	}
 	q, limit, err := o.Page(r.db.Read(ctx).Model(&copyRow{}), after, limit)
 	if err != nil {
 		return page, err
 	}
 	var rows []copyRow
-	if err := o.Sorted(firstOfEach(q, mine)).Limit(limit + 1).Find(&rows).Error; err != nil {
+	if err := o.Sorted(unionOfPages(q, mine)).Limit(limit + 1).Find(&rows).Error; err != nil {
 		return page, fmt.Errorf("read copies: %w", err)
 	}
 	rows, page.Next = db.Cut(o, rows, limit, func(c copyRow) (int64, string) { return c.At, c.ID })
@@ -222,7 +222,7 @@ func (r *Reader) Copies(
 	for i, c := range rows {
 		numbers[i] = c.CaseNumber
 	}
-	kinds, err := r.kindsOf(ctx, numbers)
+	kinds, err := r.readKinds(ctx, numbers)
 	if err != nil {
 		return page, err
 	}
@@ -234,11 +234,11 @@ func (r *Reader) Copies(
 	if err != nil {
 		return page, err
 	}
-	return page, r.readLater(ctx, page.Items)
+	return page, r.fillLaterReads(ctx, page.Items)
 }
 
-// kindsOf finds the procedures of cases by their numbers.
-func (r *Reader) kindsOf(ctx context.Context, numbers []string) (map[string]procedure.Kind, error) {
+// readKinds finds the procedures of cases by their numbers.
+func (r *Reader) readKinds(ctx context.Context, numbers []string) (map[string]procedure.Kind, error) {
 	if len(numbers) == 0 {
 		return nil, nil
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 // runningInDistrict selects a district's open cases of a kind. The query must join the units that filed them.
-func running(district string, kind procedure.Kind) condition {
+func runningInDistrict(district string, kind procedure.Kind) condition {
 	return where("cases.open = TRUE AND cases.kind = ?", string(kind)).and(filedIn(district))
 }
 
@@ -29,7 +29,7 @@ type titleRow struct{ Number, Title string }
 func (r *Reader) RunningTitled(ctx context.Context, district string, kind procedure.Kind, match func(string) bool) iter.Seq2[procedure.Filed, error] {
 	return func(yield func(procedure.Filed, error) bool) {
 		for after := ""; ; {
-			rows, err := r.titles(ctx, running(district, kind).and(where("cases.number > ?", after)), "cases.number", titleBatch)
+			rows, err := r.readTitles(ctx, runningInDistrict(district, kind).and(where("cases.number > ?", after)), "cases.number", titleBatch)
 			if err != nil {
 				yield(procedure.Filed{}, err)
 				return
@@ -46,7 +46,7 @@ func (r *Reader) RunningTitled(ctx context.Context, district string, kind proced
 func (r *Reader) RejectedTitled(ctx context.Context, district string, kind procedure.Kind, match func(string) bool) iter.Seq2[procedure.Filed, error] {
 	return func(yield func(procedure.Filed, error) bool) {
 		rejected := where("cases.open = FALSE AND cases.kind = ? AND cases.state = ?", string(kind), string(procedure.Rejected))
-		rows, err := r.titles(ctx, rejected.and(filedIn(district)), "cases.changed_at DESC, cases.number DESC", rejectedTitles)
+		rows, err := r.readTitles(ctx, rejected.and(filedIn(district)), "cases.changed_at DESC, cases.number DESC", rejectedTitles)
 		if err != nil {
 			yield(procedure.Filed{}, err)
 			return
@@ -55,8 +55,8 @@ func (r *Reader) RejectedTitled(ctx context.Context, district string, kind proce
 	}
 }
 
-func (r *Reader) titles(ctx context.Context, which condition, order string, limit int) (rows []titleRow, err error) {
-	result := r.db.Read(ctx).Table(casesTable).Select("cases.number, ? AS title", r.member("title")).Joins("JOIN units ON units.code = cases.unit").
+func (r *Reader) readTitles(ctx context.Context, which condition, order string, limit int) (rows []titleRow, err error) {
+	result := r.db.Read(ctx).Table(casesTable).Select("cases.number, ? AS title", r.bodyMember("title")).Joins("JOIN units ON units.code = cases.unit").
 		Where(which.sql, which.args...).Order(order).Limit(limit).Scan(&rows)
 	return rows, db.ErrorOf(result, "read the titles of cases")
 }

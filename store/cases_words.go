@@ -55,16 +55,16 @@ func searchCases(q *gorm.DB, text string) *gorm.DB {
 
 // searchForm is a case whose form is to be indexed.
 type searchForm struct {
-	of        caseDoc
+	kase      caseDoc
 	corrected json.RawMessage // nil: the form as filed
 }
 
 // formToIndex returns the form that new events bring to a case, by filing or correction, if any. They are already folded into c.
-func newForm(c caseDoc, list []procedure.Event) (searchForm, bool) {
+func formToIndex(c caseDoc, list []procedure.Event) (searchForm, bool) {
 	if n := len(c.Amended); n > 0 && c.Amended[n-1] >= list[0].Seq {
 		return searchForm{c, list[c.Amended[n-1]-list[0].Seq].Fields}, true
 	}
-	return searchForm{of: c}, list[0].Seq == 1
+	return searchForm{kase: c}, list[0].Seq == 1
 }
 
 // IndexForms makes the cases searchable that an earlier release recorded, or that were moved from another database. It is safe to
@@ -113,32 +113,32 @@ func (r *Reader) indexStored(tx *gorm.DB, numbers []string) error {
 	forms, err := db.Convert(rows, func(row caseRow) (searchForm, error) {
 		c, err := db.Decode[caseDoc](row.Body)
 		if err != nil || len(c.Amended) == 0 {
-			return searchForm{of: c}, err
+			return searchForm{kase: c}, err
 		}
 		q := tx.Where("case_number = ? AND seq = ?", c.Number, c.Amended[len(c.Amended)-1])
 		list, err := db.List(q, "the correction", eventRow.event)
 		if err != nil || len(list) == 0 {
-			return searchForm{of: c}, err
+			return searchForm{kase: c}, err
 		}
 		return searchForm{c, list[0].Fields}, nil
 	})
 	if err != nil {
 		return err
 	}
-	if err := r.index(tx, forms); err != nil {
+	if err := r.saveFormWords(tx, forms); err != nil {
 		return err
 	}
 	return r.indexClosed(tx, numbers)
 }
 
-// index writes the rows of case_words and case_form_units. A case of an unknown procedure gets none, because its private fields are unknown too.
-func (r *Reader) index(tx *gorm.DB, forms []searchForm) error {
+// saveFormWords writes the rows of case_words and case_form_units. A case of an unknown procedure gets none, because its private fields are unknown too.
+func (r *Reader) saveFormWords(tx *gorm.DB, forms []searchForm) error {
 	if len(forms) == 0 {
 		return nil
 	}
 	numbers := make([]string, len(forms))
 	for i, f := range forms {
-		numbers[i] = f.of.Number
+		numbers[i] = f.kase.Number
 	}
 	var filings []filingRow
 	if err := tx.Select("case_number", "form").Where("case_number IN ?", numbers).Find(&filings).Error; err != nil {
@@ -147,7 +147,7 @@ func (r *Reader) index(tx *gorm.DB, forms []searchForm) error {
 	var rows []wordsRow
 	var named []formUnitRow
 	for _, f := range forms {
-		p, err := r.procedureOf(tx, f.of)
+		p, err := r.procedureOf(tx, f.kase)
 		if err != nil {
 			return err
 		}
@@ -155,15 +155,15 @@ func (r *Reader) index(tx *gorm.DB, forms []searchForm) error {
 			continue
 		}
 		form := f.corrected
-		if i := slices.IndexFunc(filings, func(row filingRow) bool { return row.CaseNumber == f.of.Number }); i >= 0 && len(form) == 0 {
+		if i := slices.IndexFunc(filings, func(row filingRow) bool { return row.CaseNumber == f.kase.Number }); i >= 0 && len(form) == 0 {
 			form = json.RawMessage(filings[i].Form)
 		}
 		found := searchTerms(*p, form)
 		for _, code := range found.units {
-			named = append(named, formUnitRow{f.of.Number, strings.ReplaceAll(code, "\x00", "")})
+			named = append(named, formUnitRow{f.kase.Number, strings.ReplaceAll(code, "\x00", "")})
 		}
 		// PostgreSQL refuses NUL in a text, which JSON can carry.
-		rows = append(rows, wordsRow{f.of.Number, strings.ReplaceAll(SearchText(append(found.texts, p.Name)...), "\x00", "")})
+		rows = append(rows, wordsRow{f.kase.Number, strings.ReplaceAll(SearchText(append(found.texts, p.Name)...), "\x00", "")})
 	}
 	if err := db.Upsert(tx, rows, "case_number"); err != nil {
 		return fmt.Errorf("index the forms: %w", err)

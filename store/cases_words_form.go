@@ -57,7 +57,7 @@ func (t *formTerms) add(f searchField, path string, value any) {
 		if strings.HasPrefix(t.widgets[path], "unit") {
 			t.units = append(t.units, v)
 		} else {
-			t.texts = append(t.texts, f.shown(v))
+			t.texts = append(t.texts, f.displayText(v))
 		}
 	case json.Number:
 		if fen, err := v.Int64(); err == nil && t.widgets[path] == "money" {
@@ -78,8 +78,8 @@ func (t *formTerms) add(f searchField, path string, value any) {
 	}
 }
 
-// shown returns a choice as its title, and a date in both notations.
-func (f searchField) shown(value string) string {
+// displayText returns a choice as its title, and a date in both notations.
+func (f searchField) displayText(value string) string {
 	for _, choice := range f.OneOf {
 		if choice.Const == any(value) {
 			return choice.Title

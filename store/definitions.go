@@ -107,5 +107,5 @@ func (s *Store) SaveDefinition(ctx context.Context, d record.Definition, v *reco
 	if err != nil {
 		return err
 	}
-	return s.ReadPublished(ctx)
+	return s.ReloadPublished(ctx)
 }

@@ -59,8 +59,8 @@ func (s *Store) SaveMigration(ctx context.Context, m record.Migration, entry rec
 	})
 }
 
-// CoverPrivateFields makes a case's key encrypt the private fields of another version too. It is idempotent.
-func (s *Store) CoverPrivateFields(ctx context.Context, c record.Case, version int) error {
+// ExtendPrivateFields makes a case's key encrypt the private fields of another version too. It is idempotent.
+func (s *Store) ExtendPrivateFields(ctx context.Context, c record.Case, version int) error {
 	filing := procedure.Filing{Kind: c.Kind, Version: version, District: c.District}
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		fields, _, err := s.privateFields(tx, filing)

@@ -12,7 +12,7 @@ import (
 )
 
 // publishedCache holds every version of every definition: each request needs the catalogue, and a version never changes.
-type published struct {
+type publishedCache struct {
 	compiled []procedure.Procedure // those that are written in Go
 	reading  sync.Mutex
 	last     atomic.Pointer[edition]
@@ -24,8 +24,8 @@ type edition struct {
 	catalogue []procedure.Procedure
 }
 
-func newPublished(compiled []procedure.Procedure) *published {
-	p := &published{compiled: compiled}
+func newPublished(compiled []procedure.Procedure) *publishedCache {
+	p := &publishedCache{compiled: compiled}
 	p.last.Store(&edition{catalogue: compiled})
 	return p
 }
@@ -33,8 +33,8 @@ func newPublished(compiled []procedure.Procedure) *published {
 // Catalog returns the built-in procedures, followed by the newest version of each definition that a district has published.
 func (r *Reader) Catalog() []procedure.Procedure { return r.published.last.Load().catalogue }
 
-// ReadPublished reloads the definitions that any process has published or retired since the last call.
-func (r *Reader) ReadPublished(ctx context.Context) error {
+// ReloadPublished reloads the definitions that any process has published or retired since the last call.
+func (r *Reader) ReloadPublished(ctx context.Context) error {
 	r.published.reading.Lock()
 	defer r.published.reading.Unlock()
 	var heads []definitionRow
@@ -81,12 +81,12 @@ func (r *Reader) Published(ctx context.Context, kind procedure.Kind, version int
 	if p := known(); p != nil {
 		return p, nil
 	}
-	err := r.ReadPublished(ctx)
+	err := r.ReloadPublished(ctx)
 	return known(), err
 }
 
-// Pinned returns the filing with the text of its definition, as its workflow needs it. Filings of Go procedures are unchanged.
-func (r *Reader) Pinned(ctx context.Context, f procedure.Filing) (procedure.Filing, error) {
+// WithDefinitionText returns the filing with the text of its definition, as its workflow needs it. Filings of Go procedures are unchanged.
+func (r *Reader) WithDefinitionText(ctx context.Context, f procedure.Filing) (procedure.Filing, error) {
 	if f.Definition == "" {
 		return f, nil
 	}

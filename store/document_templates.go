@@ -62,7 +62,7 @@ func JoinDocumentTemplates(o *Reorganiser) error {
 	var own int64
 	err := o.TX.Model(&documentTemplateRow{}).Where("district = ?", o.Unit).Count(&own).Error
 	if own > 0 {
-		o.Say("以后发起的办件用区里的文书模板，已有的办件不变。街道的模板要全区沿用的，请先下载，划转以后再上传。")
+		o.AddEffect("以后发起的办件用区里的文书模板，已有的办件不变。街道的模板要全区沿用的，请先下载，划转以后再上传。")
 	}
 	return err
 }

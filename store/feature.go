@@ -35,7 +35,7 @@ func (s *Store) EngineTime() time.Time { return s.now() }
 // FilterCases limits a query to the rows whose cases a scope may see. The table has the case number in "number" and the unit in "unit".
 // A unit, if given, selects that unit and those below it; a text is searched in the case and in the unit's name.
 func FilterCases(q *gorm.DB, s record.Scope, table, unit, text string) *gorm.DB {
-	q = within(q, s, table, "number")
+	q = limitToScope(q, s, table, "number")
 	if unit != "" {
 		q = q.Where("unit IN (?)", UnitsBelow(q, unit))
 	}
@@ -54,7 +54,7 @@ func (r *Reader) CasesByNumber(ctx context.Context, numbers []string) (map[strin
 	if err := r.db.Read(ctx).Where("number IN ?", numbers).Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read cases by number: %w", err)
 	}
-	list, err := r.caseList(ctx, rows)
+	list, err := r.decodeCases(ctx, rows)
 	cases := make(map[string]record.Case, len(list))
 	for _, c := range list {
 		cases[c.Number] = c
@@ -67,7 +67,7 @@ func (r *Reader) Vault() *Vault { return r.vault }
 
 // VisibleCases returns the SQL condition that a scope sees the case whose number is in a column of a table.
 func VisibleCases(s record.Scope, table, column string) clause.Expr {
-	c := seen(s, table, column)
+	c := visibleTo(s, table, column)
 	return gorm.Expr(c.sql, c.args...)
 }
 

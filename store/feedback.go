@@ -40,7 +40,7 @@ func (feedbackRow) TableName() string { return "feedback" }
 func feedbackOwner(id string) string       { return "feedback " + id }
 func feedbackAnswerOwner(id string) string { return "feedback answer " + id }
 
-func (r *Reader) feedbackOf(row feedbackRow) (record.Feedback, error) {
+func (r *Reader) decryptFeedback(row feedbackRow) (record.Feedback, error) {
 	f := record.Feedback{ID: row.ID, Kind: row.Kind, Desk: row.Desk, State: row.State, Unit: row.Unit, User: row.UserID, UserName: row.UserName,
 		About: row.About, AboutName: row.AboutName, AnsweredBy: row.AnsweredBy, At: db.Moment(row.At)}
 	if row.State != record.FeedbackWaiting {
@@ -110,7 +110,7 @@ func (r *Reader) Feedback(ctx context.Context, f record.FeedbackFilter) (page re
 		rows = rows[:f.Limit]
 		page.Next = fmt.Sprintf("%d.%s", rows[f.Limit-1].At, rows[f.Limit-1].ID)
 	}
-	page.Items, err = db.Convert(rows, r.feedbackOf)
+	page.Items, err = db.Convert(rows, r.decryptFeedback)
 	return page, err
 }
 
@@ -146,14 +146,14 @@ func (s *Store) AddFeedback(ctx context.Context, f record.Feedback, limits recor
 		if err := tx.Create(&row).Error; err != nil {
 			return fmt.Errorf("store feedback: %w", err)
 		}
-		return finishFeedback(tx, "提交投诉建议", f.ID, tell)
+		return notifyAndAuditFeedback(tx, "提交投诉建议", f.ID, tell)
 	})
 }
 
 // notifyAndAuditFeedback queues the messages and writes the audit entry. The entry has neither the text, the desk nor the person
 // complained about, who may be an auditor.
-func finishFeedback(tx *gorm.DB, what, id string, tell []notify.Message) error {
-	if err := EnqueueOne(tx, tell...); err != nil {
+func notifyAndAuditFeedback(tx *gorm.DB, what, id string, tell []notify.Message) error {
+	if err := EnqueueInTx(tx, tell...); err != nil {
 		return err
 	}
 	return Audit(tx, record.AuditEntry{Kind: record.AuditFeedback, What: what, Thing: id})
@@ -181,14 +181,14 @@ func (s *Store) closeFeedback(ctx context.Context, id, what string, tell []notif
 		if err := db.RequireChange(closed, "close feedback", db.Conflict("feedback.closed", "这一条已经答复或者撤回了，请刷新页面。")); err != nil {
 			return err
 		}
-		return finishFeedback(tx, what, id, tell)
+		return notifyAndAuditFeedback(tx, what, id, tell)
 	})
 }
 
-// FeedbackToldBefore returns the waiting feedback whose desk was last notified before a time.
-func (r *Reader) FeedbackToldBefore(ctx context.Context, before time.Time) ([]record.Feedback, error) {
+// FeedbackNotifiedBefore returns the waiting feedback whose desk was last notified before a time.
+func (r *Reader) FeedbackNotifiedBefore(ctx context.Context, before time.Time) ([]record.Feedback, error) {
 	q := r.db.Read(ctx).Omit("body").Where("closed_at = 0 AND told_at <= ?", db.Micros(before)).Order("at, id")
-	return db.List(q, "waiting feedback", r.feedbackOf)
+	return db.List(q, "waiting feedback", r.decryptFeedback)
 }
 
 // RemindOfFeedback queues reminders, unless the feedback has been closed meanwhile.
@@ -198,7 +198,7 @@ func (s *Store) RemindOfFeedback(ctx context.Context, id string, at time.Time, t
 		if told.Error != nil || told.RowsAffected == 0 {
 			return told.Error
 		}
-		return EnqueueOne(tx, tell...)
+		return EnqueueInTx(tx, tell...)
 	})
 }
 
@@ -216,7 +216,7 @@ func (s *Store) EraseFeedback(ctx context.Context, before, now time.Time) error 
 		if gone.Error != nil || gone.RowsAffected == 0 {
 			return gone.Error
 		}
-		return chainAudit(tx, record.AuditEntry{Kind: record.AuditRetention, What: fmt.Sprintf("删除期满的投诉建议 %d 条", gone.RowsAffected),
+		return appendAuditEntry(tx, record.AuditEntry{Kind: record.AuditRetention, What: fmt.Sprintf("删除期满的投诉建议 %d 条", gone.RowsAffected),
 			At: now, By: procedure.SystemSchedule, Area: record.Everywhere})
 	})
 }

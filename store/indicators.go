@@ -19,7 +19,7 @@ import (
 // 指标: each source is one query, of which a tally is the count and a listing the rows. So the two cannot differ.
 
 // indicatorRow is a row of an indicator's query: a case, a task or a row of a register.
-type lookedAt struct {
+type indicatorRow struct {
 	ID     string
 	Number string // of the case; empty for a row of a register
 	Unit   string
@@ -29,25 +29,25 @@ type lookedAt struct {
 }
 
 // indicatorQuery returns the query for the indicatorRows of a source, in the units that the scope oversees.
-func (r *Reader) source(s record.Scope, src indicators.Source, q indicators.Question) (condition, error) {
+func (r *Reader) indicatorQuery(s record.Scope, src indicators.Source, q indicators.Question) (condition, error) {
 	first, last := q.Period.First, q.Period.Last()
 	from, until := db.Micros(first.Start()), db.Micros(last.End())
 	kind := string(src.Kind)
 	switch src.Way {
 	case indicators.Cases: // the last change of a closed case is its end
-		c := where("kind = ? AND NOT open AND changed_at >= ? AND changed_at < ?", kind, from, until).and(r.workedOn(s, q.Unit))
+		c := where("kind = ? AND NOT open AND changed_at >= ? AND changed_at < ?", kind, from, until).and(r.workedOnBy(s, q.Unit))
 		return condition{`SELECT number AS id, number, unit, changed_at AS at, CASE WHEN state = 'completed' THEN 1 ELSE 0 END AS counts,
 			'' AS note FROM cases WHERE ` + c.sql, c.args}, nil
 	case indicators.Timely: // unanswered tasks count too, or a unit that answers nothing would look punctual
 		ended := where("p.what = 'task' AND p.dated AND p.kind = ? AND p.closed >= ? AND p.closed <= ?", kind, dayNumber(first), dayNumber(last)).
-			and(overseen(s, "p.unit", q.Unit))
+			and(inOverseenSubtree(s, "p.unit", q.Unit))
 		return unionAll(condition{`SELECT t.id, t.case_number AS number, p.unit, t.closed_at AS at, CASE WHEN p.late THEN 0 ELSE 1 END AS counts, '' AS note
-			FROM spells p JOIN tasks t ON t.id = p.id WHERE ` + ended.sql, ended.args}, unfinishedLate(s, src.Kind, q)), nil
+			FROM spells p JOIN tasks t ON t.id = p.id WHERE ` + ended.sql, ended.args}, unansweredLateTasks(s, src.Kind, q)), nil
 	case indicators.Answers:
 		// A matter that is done again is judged by its last round. Extra signers advise, and do not decide.
-		body := r.jsonOf("t.body")
+		body := r.asJSON("t.body")
 		c := where("p.what = 'task' AND NOT p.silent AND p.kind = ? AND p.stage = ? AND p.closed >= ? AND p.closed <= ?",
-			kind, src.Stage, dayNumber(first), dayNumber(last)).and(r.workedOn(s, q.Unit))
+			kind, src.Stage, dayNumber(first), dayNumber(last)).and(r.workedOnBy(s, q.Unit))
 		except := where("1 = 1")
 		if len(src.Except) > 0 {
 			except = where("(note <> '' OR answer NOT IN ?)", src.Except)
@@ -57,17 +57,17 @@ func (r *Reader) source(s record.Scope, src indicators.Source, q indicators.Ques
 				rank() OVER (PARTITION BY cases.number ORDER BY CAST(` + body + ` ->> 'round' AS BIGINT) DESC) AS back
 			FROM spells p JOIN tasks t ON t.id = p.id JOIN cases ON cases.number = p.case_number
 			WHERE ` + body + ` ->> 'added' IS NULL AND ` + c.sql + `) answered WHERE back = 1`, append([]any{src.Answers}, c.args...)}.and(except)
-		return unionAll(answered, r.overdueBefore(s, src, q)), nil
+		return unionAll(answered, r.overdueWithoutAnswer(s, src, q)), nil
 	case indicators.Rows, indicators.States:
-		rows := rowsBefore(record.AllEntries, q.District, src.Register, until, overseen(s, "unit", q.Unit))
+		rows := registerRowsBefore(record.AllEntries, q.District, src.Register, until, inOverseenSubtree(s, "unit", q.Unit))
 		return condition{`SELECT row_id AS id, '' AS number, unit, at, CASE WHEN ? IN ('', state) THEN 1 ELSE 0 END AS counts, state AS note
 			FROM (` + rows.sql + `) stood`, append([]any{src.State}, rows.args...)}, nil
 	}
 	return condition{}, db.Invalid(CodeFilter, "指标的来源无效")
 }
 
-// jsonOf is the SQL that reads a text column as JSON.
-func (r *Reader) jsonOf(column string) string {
+// asJSON is the SQL that reads a text column as JSON.
+func (r *Reader) asJSON(column string) string {
 	if r.db.Postgres() {
 		return "CAST(" + column + " AS json)"
 	}
@@ -76,12 +76,12 @@ func (r *Reader) jsonOf(column string) string {
 
 // workedOnBy selects the cases that a unit has filed, or in which it has held a task to its end: a case that a street accepts and a
 // community settles is the work of both. Copies and misrouted tasks do not count.
-func (r *Reader) workedOn(s record.Scope, unit string) condition {
-	worked := overseen(s, "w.unit", unit)
+func (r *Reader) workedOnBy(s record.Scope, unit string) condition {
+	worked := inOverseenSubtree(s, "w.unit", unit)
 	return either([]condition{
-		overseen(s, "cases.unit", unit),
+		inOverseenSubtree(s, "cases.unit", unit),
 		{"EXISTS (SELECT 1 FROM spells w WHERE w.case_number = cases.number AND w.what = 'task' AND w.closed <> ? AND " + worked.sql +
-			" AND NOT EXISTS (SELECT 1 FROM tasks m WHERE m.id = w.id AND " + r.jsonOf("m.body") + " ->> 'misrouted' IS NOT NULL))",
+			" AND NOT EXISTS (SELECT 1 FROM tasks m WHERE m.id = w.id AND " + r.asJSON("m.body") + " ->> 'misrouted' IS NOT NULL))",
 			append([]any{db.Never}, worked.args...)},
 	})
 }
@@ -89,12 +89,12 @@ func (r *Reader) workedOn(s record.Scope, unit string) condition {
 // IndicatorTally counts a source for a unit and those below it, as far as the scope oversees them.
 func (r *Reader) IndicatorTally(ctx context.Context, s record.Scope, src indicators.Source, q indicators.Question) (indicators.Tally, error) {
 	var t indicators.Tally
-	c, err := r.source(s, src, q)
+	c, err := r.indicatorQuery(s, src, q)
 	if err != nil {
 		return t, err
 	}
-	err = r.db.Planned(ctx, func(tx *gorm.DB) error {
-		return among(tx, c).Select("count(*) AS whole, count(CASE WHEN counts = 1 THEN 1 END) AS part").Scan(&t).Error
+	err = r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
+		return fromSubquery(tx, c).Select("count(*) AS whole, count(CASE WHEN counts = 1 THEN 1 END) AS part").Scan(&t).Error
 	})
 	return t, db.Wrap(err, "count an indicator")
 }
@@ -105,13 +105,13 @@ func (r *Reader) IndicatorItems(
 	ctx context.Context, s record.Scope, src indicators.Source, q indicators.Question, l indicators.Listing,
 ) (record.Page[indicators.Item], error) {
 	var page record.Page[indicators.Item]
-	c, err := r.source(s, src, q)
+	c, err := r.indicatorQuery(s, src, q)
 	if err != nil {
 		return page, err
 	}
 	order := db.Descending("indicator", "at", "id")
-	err = r.db.Planned(ctx, func(tx *gorm.DB) error {
-		chosen := among(tx, c)
+	err = r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
+		chosen := fromSubquery(tx, c)
 		if l.Counts != nil {
 			chosen = chosen.Where("(counts = 1) = ?", *l.Counts)
 		}
@@ -119,19 +119,19 @@ func (r *Reader) IndicatorItems(
 		if err != nil {
 			return err
 		}
-		var found []lookedAt
+		var found []indicatorRow
 		if err := chosen.Scan(&found).Error; err != nil {
 			return fmt.Errorf("list what an indicator counts: %w", err)
 		}
-		found, page.Next = db.Cut(order, found, limit, func(one lookedAt) (int64, string) { return one.At, one.ID })
-		page.Items, err = itemsOf(tx, s, src.Way, found)
+		found, page.Next = db.Cut(order, found, limit, func(one indicatorRow) (int64, string) { return one.At, one.ID })
+		page.Items, err = describeIndicatorRows(tx, s, src.Way, found)
 		return err
 	})
 	return page, err
 }
 
 // describeIndicatorRows returns an item for each row, with its title and a note on why it counts or does not.
-func itemsOf(tx *gorm.DB, s record.Scope, way indicators.Way, found []lookedAt) ([]indicators.Item, error) {
+func describeIndicatorRows(tx *gorm.DB, s record.Scope, way indicators.Way, found []indicatorRow) ([]indicators.Item, error) {
 	if len(found) == 0 {
 		return nil, nil
 	}
@@ -147,7 +147,7 @@ func itemsOf(tx *gorm.DB, s record.Scope, way indicators.Way, found []lookedAt) 
 	}
 	switch {
 	case way.OfRegister():
-		rows, err := registerRows(entriesFor(tx, record.RegisterReader{Scope: s}), ids)
+		rows, err := assembleRegisterRows(queryReadableEntries(tx, record.RegisterReader{Scope: s}), ids)
 		for i, row := range rows {
 			if row.ID == "" {
 				items[i].Title = "（不在您的查看范围内）"
@@ -157,7 +157,7 @@ func itemsOf(tx *gorm.DB, s record.Scope, way indicators.Way, found []lookedAt) 
 		}
 		return items, err
 	case way == indicators.Cases:
-		cases, err := casesByNumber(db.Fresh(tx).Table(casesTable).Where("number IN ?", db.Padded(ids)))
+		cases, err := readCaseMap(db.Fresh(tx).Table(casesTable).Where("number IN ?", db.Padded(ids)))
 		for i, id := range ids {
 			items[i].Title, items[i].Note = cases[id].Title, cases[id].State.Ending()
 		}
@@ -172,14 +172,14 @@ func itemsOf(tx *gorm.DB, s record.Scope, way indicators.Way, found []lookedAt) 
 		t := tasks[id]
 		note := cmp.Or(items[i].Note, t.Label)
 		if way == indicators.Timely || t.Unfinished() {
-			note = cmp.Or(items[i].Note, punctuality(t))
+			note = cmp.Or(items[i].Note, describePunctuality(t))
 		}
 		items[i].Title, items[i].Note = t.CaseTitle, t.Title+"："+note
 	}
 	return items, err
 }
 
-func punctuality(t record.Task) string {
+func describePunctuality(t record.Task) string {
 	switch {
 	case t.Unfinished():
 		return "超期未办"

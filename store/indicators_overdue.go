@@ -21,15 +21,15 @@ func stillOverdue(kind procedure.Kind, q indicators.Question) condition {
 
 // unansweredLateTasks is the query for overdue tasks that their holders never answered: open ones, those closed after their deadline,
 // and those transferred after it, whose spell has the id «task/unit».
-func unfinishedLate(s record.Scope, kind procedure.Kind, q indicators.Question) condition {
+func unansweredLateTasks(s record.Scope, kind procedure.Kind, q indicators.Question) condition {
 	first, last := q.Period.First, q.Period.Last()
 	from, until := db.Micros(first.Start()), db.Micros(last.End())
-	open := stillOverdue(kind, q).and(overseen(s, "t.holder_unit", q.Unit))
+	open := stillOverdue(kind, q).and(inOverseenSubtree(s, "t.holder_unit", q.Unit))
 	dropped := where(`cases.kind = ? AND cases.changed_at >= ? AND t.state = ? AND t.due > 0 AND t.due <= t.closed_at AND t.closed_at >= ? AND t.closed_at < ?
 		AND NOT EXISTS (SELECT 1 FROM spells p WHERE p.case_number = t.case_number AND p.id = t.id AND p.closed <> ?)`,
-		string(kind), from, string(record.TaskClosed), from, until, db.Never).and(overseen(s, "t.holder_unit", q.Unit))
+		string(kind), from, string(record.TaskClosed), from, until, db.Never).and(inOverseenSubtree(s, "t.holder_unit", q.Unit))
 	handed := where("p.what = 'task' AND p.late AND p.kind = ? AND p.closed >= ? AND p.closed <= ?", string(kind), dayNumber(first), dayNumber(last)).
-		and(overseen(s, "p.unit", q.Unit))
+		and(inOverseenSubtree(s, "p.unit", q.Unit))
 	return unionAll(
 		condition{"SELECT t.id, t.case_number, t.holder_unit, t.due - 1, 0, ''" + tasksOfCases + open.sql, open.args},
 		condition{"SELECT t.id, t.case_number, t.holder_unit, t.closed_at, 0, ''" + tasksOfCases + dropped.sql, dropped.args},
@@ -52,12 +52,12 @@ func reopenedNote(task string) string {
 		THEN '办结后居民要求重办' ELSE '' END`
 }
 
-// overdueBefore is the query for the overdue cases that still owe the answer of a stage, each by one of its open tasks. A late task counts
+// overdueWithoutAnswer is the query for the overdue cases that still owe the answer of a stage, each by one of its open tasks. A late task counts
 // against its own unit, and a late case against all that have worked on it. A case that was answered in the period is judged by that
 // answer, and one that was settled earlier owes none.
-func (r *Reader) overdueBefore(s record.Scope, src indicators.Source, q indicators.Question) condition {
-	holds := overseen(s, "t.holder_unit", q.Unit)
-	task, late := stillOverdue(src.Kind, q).and(holds), r.overdueCase(src.Kind, q).and(either([]condition{holds, r.workedOn(s, q.Unit)}))
+func (r *Reader) overdueWithoutAnswer(s record.Scope, src indicators.Source, q indicators.Question) condition {
+	holds := inOverseenSubtree(s, "t.holder_unit", q.Unit)
+	task, late := stillOverdue(src.Kind, q).and(holds), r.overdueCase(src.Kind, q).and(either([]condition{holds, r.workedOnBy(s, q.Unit)}))
 	all := unionAll(
 		condition{"SELECT t.id, t.case_number, t.due, '' AS note" + tasksOfCases + task.sql, task.args},
 		condition{"SELECT t.id, t.case_number, " + r.clockDue() + ", '" + caseOverdue + "' FROM deadlines d JOIN tasks t ON t.case_number = d.case_number" +
@@ -65,7 +65,7 @@ func (r *Reader) overdueBefore(s record.Scope, src indicators.Source, q indicato
 	return condition{`SELECT min(o.id), cases.number, cases.unit, min(o.due) - 1, 0, max(o.note)
 		FROM (` + all.sql + `) o JOIN cases ON cases.number = o.case_number
 		WHERE NOT EXISTS (SELECT 1 FROM spells p JOIN tasks a ON a.id = p.id
-			WHERE p.case_number = cases.number AND p.stage = ? AND NOT p.silent AND p.closed <= ? AND (p.closed >= ? OR ` + r.jsonOf("a.body") + ` ->> 'answer' IN ?))
+			WHERE p.case_number = cases.number AND p.stage = ? AND NOT p.silent AND p.closed <= ? AND (p.closed >= ? OR ` + r.asJSON("a.body") + ` ->> 'answer' IN ?))
 		GROUP BY cases.number, cases.unit`,
 		append(all.args, src.Stage, dayNumber(q.Period.Last()), dayNumber(q.Period.First), slices.Concat(src.Answers, src.Except))}
 }
@@ -77,12 +77,12 @@ func (r *Reader) overdueCase(kind procedure.Kind, q indicators.Question) conditi
 		return where("1 = 0")
 	}
 	return where("cases.open AND cases.kind = ? AND t.open AND NOT t.paused AND d.id NOT LIKE '%#%' AND d.id NOT LIKE '%:%' AND "+
-		r.jsonOf("d.body")+" ->> 'state' = 'running' AND "+r.clockDue()+" <= ?", string(kind), min(db.Micros(q.Period.Last().End()), db.Micros(q.Now)))
+		r.asJSON("d.body")+" ->> 'state' = 'running' AND "+r.clockDue()+" <= ?", string(kind), min(db.Micros(q.Period.Last().End()), db.Micros(q.Now)))
 }
 
 // clockDue is the SQL for the end of the clock d, in microseconds.
 func (r *Reader) clockDue() string {
-	due := r.jsonOf("d.body") + " -> 'deadline' ->> 'due'"
+	due := r.asJSON("d.body") + " -> 'deadline' ->> 'due'"
 	if r.db.Postgres() {
 		return "CAST(extract(epoch FROM CAST(" + due + " AS timestamptz)) AS BIGINT) * 1000000"
 	}

@@ -88,7 +88,7 @@ func (r listRow) version() (record.ListVersion, error) {
 
 // numberAddedItems returns the changes with numbers for the added items: 2026.3-1 is the first that version 2026.3 added. A number
 // depends on the event alone, not on other publications, and is never used twice.
-func numbered(version string, changes []procedure.ListChange) []procedure.ListChange {
+func numberAddedItems(version string, changes []procedure.ListChange) []procedure.ListChange {
 	changes = slices.Clone(changes)
 	n := 0
 	for i := range changes {
@@ -112,7 +112,7 @@ func (s *Store) AllocateListVersion(
 ) (version, base string, err error) {
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		// The counter's row is the lock; it also numbers versions that are allocated and not published yet.
-		n, err := next(tx, district, listCounter, year)
+		n, err := nextCounterValue(tx, district, listCounter, year)
 		if err != nil {
 			return err
 		}
@@ -122,7 +122,7 @@ func (s *Store) AllocateListVersion(
 		}
 		if found {
 			version, base = old.Version, old.Base
-			return errGiven
+			return errAlreadyAllocated
 		}
 		if base, err = newestVersion(tx, district, year, int(n)); err != nil {
 			return err
@@ -131,14 +131,14 @@ func (s *Store) AllocateListVersion(
 		row := allocationRow{ID: key, District: district, Year: year, N: int(n), Version: version, Base: base}
 		return db.ErrorOf(tx.Create(&row), "give the list version")
 	})
-	if errors.Is(err, errGiven) {
+	if errors.Is(err, errAlreadyAllocated) {
 		err = nil
 	}
 	return version, base, err
 }
 
-// errGiven rolls the counter back when the key had its version already.
-var errGiven = errors.New("list version was given before")
+// errAlreadyAllocated rolls the counter back when the key had its version already.
+var errAlreadyAllocated = errors.New("list version was given before")
 
 // newestVersion returns the newest allocated or published version before (year, n), or "".
 func newestVersion(tx *gorm.DB, district string, year, n int) (string, error) {
@@ -195,13 +195,13 @@ func (r *Reader) List(ctx context.Context, district, version string) (record.Lis
 	if err != nil {
 		return v, err
 	}
-	v.Items, err = listItems(r.db.Read(ctx), rows)
+	v.Items, err = computeListItems(r.db.Read(ctx), rows)
 	return v, err
 }
 
 // computeListItems returns the items of the last of some versions: those of the last import, with the changes published after it. It also
 // applies the changes published between the import's base and the import, which the importing user had not seen.
-func listItems(tx *gorm.DB, rows []listRow) ([]procedure.ListItem, error) {
+func computeListItems(tx *gorm.DB, rows []listRow) ([]procedure.ListItem, error) {
 	from := len(rows) - 1
 	for from > 0 && rows[from].CaseNumber != "" {
 		from--
@@ -214,7 +214,7 @@ func listItems(tx *gorm.DB, rows []listRow) ([]procedure.ListItem, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, row := range append(unseen(rows[:from], first.Base), rows[from:]...) {
+	for _, row := range append(versionsAfter(rows[:from], first.Base), rows[from:]...) {
 		changes, err := db.Decode[[]procedure.ListChange](row.Changes)
 		if err != nil {
 			return nil, err
@@ -241,7 +241,7 @@ func applyChange(items []procedure.ListItem, c procedure.ListChange) []procedure
 	return append(items, c.Item)
 }
 
-func unseen(rows []listRow, base string) []listRow {
+func versionsAfter(rows []listRow, base string) []listRow {
 	i := slices.IndexFunc(rows, func(row listRow) bool { return row.Version == base })
 	if i < 0 {
 		return nil

@@ -16,11 +16,11 @@ func (s *Store) ImportList(ctx context.Context, v record.ListVersion) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return importList(tx, v) })
 }
 
-// BringList stores an imported list as the next version. It returns CodeListMoved if the list in force is no longer v.Base (empty for none).
-func (s *Store) BringList(ctx context.Context, v record.ListVersion) (record.ListVersion, error) {
+// ImportNextList stores an imported list as the next version. It returns CodeListMoved if the list in force is no longer v.Base (empty for none).
+func (s *Store) ImportNextList(ctx context.Context, v record.ListVersion) (record.ListVersion, error) {
 	err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		year := calendar.DateOf(v.Published).Year
-		n, err := next(tx, v.District, listCounter, year) // the counter's row is the lock
+		n, err := nextCounterValue(tx, v.District, listCounter, year) // the counter's row is the lock
 		if err != nil {
 			return err
 		}
@@ -51,7 +51,7 @@ func importList(tx *gorm.DB, v record.ListVersion) error {
 	if err != nil {
 		return err
 	}
-	notice, err := importNotice(v)
+	notice, err := newImportNoticeRow(v)
 	if err != nil {
 		return err
 	}

@@ -35,7 +35,7 @@ func newNoticeRow(number, id string, seq int64, n record.Notice) (noticeRow, err
 	}, err
 }
 
-func importNotice(v record.ListVersion) (noticeRow, error) {
+func newImportNoticeRow(v record.ListVersion) (noticeRow, error) {
 	n := record.Notice{
 		ID: v.District + "." + v.Version, District: v.District, Title: "社区工作清单（" + v.Version + "）", Text: v.Why, Body: blocks.Text(v.Why),
 		From: db.Clean(v.Published), Version: v.Version,
@@ -56,7 +56,7 @@ func readableNotices(s record.Scope, today string) condition {
 		where(`NOT EXISTS (SELECT 1 FROM cases WHERE cases.number = notices.case_number AND cases.kind IN (SELECT kind FROM definitions)
 			AND (objections_day <> '' OR EXISTS (SELECT 1 FROM private_keys WHERE private_keys.case_number = cases.number))
 			AND (until_day < ? AND objections_day < ? OR objections_day <> '' AND NOT cases.open))`, today, today),
-		seen(s, noticesTable, "case_number"),
+		visibleTo(s, noticesTable, "case_number"),
 	})
 }
 
@@ -102,7 +102,7 @@ func (r *Reader) Notices(ctx context.Context, f record.NoticeFilter) (record.Pag
 		return page, err
 	}
 	page.Next = next
-	page.Items, err = r.shown(ctx, rows)
+	page.Items, err = r.decodeNotices(ctx, rows)
 	return page, err
 }
 
@@ -112,7 +112,7 @@ func (r *Reader) Notice(ctx context.Context, id string) (record.Notice, error) {
 	if err != nil {
 		return record.Notice{}, err
 	}
-	list, err := r.shown(ctx, []noticeRow{row})
+	list, err := r.decodeNotices(ctx, []noticeRow{row})
 	if err != nil {
 		return record.Notice{}, err
 	}
@@ -125,11 +125,11 @@ func (r *Reader) CaseNotices(ctx context.Context, number string) ([]record.Notic
 	if err := r.db.Read(ctx).Where("case_number = ?", number).Order("seq").Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the notices of the case: %w", err)
 	}
-	return r.shown(ctx, rows)
+	return r.decodeNotices(ctx, rows)
 }
 
 // decodeNotices decodes rows, and fills in each notice's procedure and the version that has replaced its list.
-func (r *Reader) shown(ctx context.Context, rows []noticeRow) ([]record.Notice, error) {
+func (r *Reader) decodeNotices(ctx context.Context, rows []noticeRow) ([]record.Notice, error) {
 	var districts, numbers []string
 	for _, row := range rows {
 		if row.Version != "" && !slices.Contains(districts, row.District) {
@@ -153,7 +153,7 @@ func (r *Reader) shown(ctx context.Context, rows []noticeRow) ([]record.Notice, 
 			after[[2]string{own.District, own.Version}] = next.Version
 		}
 	}
-	kinds, err := r.kindsOf(ctx, numbers)
+	kinds, err := r.readKinds(ctx, numbers)
 	if err != nil {
 		return nil, err
 	}
@@ -173,5 +173,5 @@ func (r *Reader) shown(ctx context.Context, rows []noticeRow) ([]record.Notice, 
 	for i := range list {
 		coded[i] = &list[i]
 	}
-	return list, r.code(ctx, coded)
+	return list, r.completeLegacyNotices(ctx, coded)
 }

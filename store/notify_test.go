@@ -25,7 +25,7 @@ func TestTenThousandReminders(t *testing.T) {
 			t.Parallel()
 			s := storetest.OpenURL(t, url(t))
 			ctx := t.Context()
-			mailing := notify.Usual()
+			mailing := notify.DefaultQuietHours()
 			mailing.Channels, mailing.Address = []notify.Channel{notify.Mail}, "li@example.cn"
 			for i := range offices {
 				unit, user := fmt.Sprintf("U%02d", i), fmt.Sprintf("u%02d", i)
@@ -41,9 +41,9 @@ func TestTenThousandReminders(t *testing.T) {
 					TaskTitle: "会审", Day: "2026-09-01", To: procedure.Holder{Unit: fmt.Sprintf("U%02d", i%offices), Role: "office"},
 				}
 			}
-			require.NoError(t, s.Tell(ctx, list))
+			require.NoError(t, s.QueueMessages(ctx, list))
 
-			tick := notify.Tick{Engine: storetest.Now, Case: storetest.Now, Channels: notify.Outside()}
+			tick := notify.Tick{Engine: storetest.Now, Case: storetest.Now, Channels: notify.ExternalChannels()}
 			statements := store.CountStatements(ctx, s.Core)
 			began := time.Now()
 			runs, deliveries := 0, 0

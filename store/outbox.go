@@ -67,7 +67,7 @@ func (r *Reader) newOutbox(tx *gorm.DB) outbox {
 	}}
 }
 
-func (o *outbox) public(c caseDoc) (bool, error) {
+func (o *outbox) isFiledByResidents(c caseDoc) (bool, error) {
 	p, err := o.procedure(c)
 	return p != nil && p.Public, err
 }
@@ -98,9 +98,9 @@ func (r *Reader) caseState(tx *gorm.DB, f *fold, e procedure.Event) (notify.Case
 	if p != nil {
 		state.Procedure = *p
 	}
-	read := f.tasks.loaded
+	read := f.tasks.loadedItems
 	if e.Type == procedure.CasePhased || e.Type == procedure.CaseClosed { // their news sum up the whole case
-		read = f.tasks.all
+		read = f.tasks.allItems
 	}
 	tasks, err := read()
 	if err != nil {
@@ -149,12 +149,12 @@ func (o *outbox) add(f *fold, e procedure.Event) error {
 			return record.Task{}, err
 		}
 		if it == nil {
-			return record.Task{}, unknown(e, "待办", id)
+			return record.Task{}, errUnknownReference(e, "待办", id)
 		}
 		return it.value.Task, nil
 	}
-	if notify.Told(e.Type) {
-		m, err := notify.Of(e, f.c.Case, task)
+	if notify.CausesMessage(e.Type) {
+		m, err := notify.MessageOf(e, f.c.Case, task)
 		if err != nil {
 			return fmt.Errorf("message of event %d: %w", e.Seq, err)
 		}
@@ -164,7 +164,7 @@ func (o *outbox) add(f *fold, e procedure.Event) error {
 			}
 		}
 		if m.Task != "" && f.c.IsEmergency() {
-			if m.Emergency, err = o.public(f.c); err != nil {
+			if m.Emergency, err = o.isFiledByResidents(f.c); err != nil {
 				return err
 			}
 		}
@@ -177,7 +177,7 @@ func (o *outbox) add(f *fold, e procedure.Event) error {
 	}
 	m, told, err := notify.ResidentMessage(e, f.c.Case, task)
 	if told {
-		told, err = o.public(f.c)
+		told, err = o.isFiledByResidents(f.c)
 	}
 	if err != nil || !told {
 		return err
@@ -220,8 +220,8 @@ func (o *outbox) write(c *db.Script) error {
 	return db.Wrap(db.Insert(c, insertOutbox, o.rows, outboxRow.values), "write the outbox")
 }
 
-// Tell queues messages that no event causes. It skips those whose source and holder are there already.
-func (s *Store) Tell(ctx context.Context, list []notify.Message) error {
+// QueueMessages queues messages that no event causes. It skips those whose source and holder are there already.
+func (s *Store) QueueMessages(ctx context.Context, list []notify.Message) error {
 	if len(list) == 0 {
 		return nil
 	}
@@ -238,7 +238,7 @@ func Enqueue(c *db.Script, list []notify.Message) error {
 }
 
 // EnqueueInTx is Enqueue for a transaction that is not a script.
-func EnqueueOne(tx *gorm.DB, list ...notify.Message) error {
+func EnqueueInTx(tx *gorm.DB, list ...notify.Message) error {
 	for _, m := range list {
 		row, err := newOutboxRow(m)
 		if err != nil {

@@ -16,7 +16,7 @@ func TestTrustInFirstOfficersFollowsTheirArea(t *testing.T) {
 	s, ctx := storetest.Open(t), t.Context()
 	for _, u := range []record.Unit{{Code: "C", Level: procedure.City}, {Code: "D", Level: procedure.District}, {Code: "S", Level: procedure.Street}} {
 		u.Name = u.Code
-		require.NoError(t, s.AddUnit(ctx, u.Below(record.Unit{})))
+		require.NoError(t, s.AddUnit(ctx, u.PlacedUnder(record.Unit{})))
 	}
 	require.NoError(t, s.CreateUser(ctx, record.User{ID: "admin", Name: "admin"}, "hash"))
 	admin := record.WithAuditActor(ctx, record.AuditActor{By: procedure.Actor{User: "admin"}, At: storetest.Now})

@@ -29,13 +29,13 @@ type Personal struct {
 	Erase map[personal.Part]func(tx *gorm.DB, number string) error
 }
 
-// registry holds the Personal of each feature, by its name.
-type registry struct {
+// personalRegistry holds the Personal of each feature, by its name.
+type personalRegistry struct {
 	mu  sync.Mutex
 	all map[string]Personal
 }
 
-// RegisterPersonal sets a feature's hooks. Call it before SealWith.
+// RegisterPersonal sets a feature's hooks. Call it before EncryptWith.
 func (s *Store) RegisterPersonal(feature string, p Personal) {
 	s.personal.mu.Lock()
 	defer s.personal.mu.Unlock()
@@ -46,7 +46,7 @@ func (s *Store) RegisterPersonal(feature string, p Personal) {
 }
 
 // hooks returns the hooks of all features, sorted by feature.
-func (r *registry) hooks() (list []Personal) {
+func (r *personalRegistry) hooks() (list []Personal) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, name := range slices.Sorted(maps.Keys(r.all)) {
@@ -56,12 +56,12 @@ func (r *registry) hooks() (list []Personal) {
 }
 
 // withRolls returns the hooks of the features that have rolls.
-func (r *registry) withRolls() []Personal {
+func (r *personalRegistry) withRolls() []Personal {
 	return slices.DeleteFunc(r.hooks(), func(p Personal) bool { return p.SealFormer == nil })
 }
 
 // withPart returns the hooks of the features whose rolls have a part.
-func (r *registry) withPart(part personal.Part) []Personal {
+func (r *personalRegistry) withPart(part personal.Part) []Personal {
 	return slices.DeleteFunc(r.hooks(), func(p Personal) bool { return p.Erase[part] == nil })
 }
 
@@ -74,14 +74,14 @@ func rollsOf(hooks []Personal) clause.Expr {
 	return all
 }
 
-func (r *registry) sealFormer(tx *gorm.DB, roll string) (err error) {
+func (r *personalRegistry) encryptLegacyRoll(tx *gorm.DB, roll string) (err error) {
 	for _, p := range r.withRolls() {
 		err = errors.Join(err, p.SealFormer(tx, roll))
 	}
 	return err
 }
 
-func (r *registry) erase(tx *gorm.DB, number string, part personal.Part) (err error) {
+func (r *personalRegistry) erase(tx *gorm.DB, number string, part personal.Part) (err error) {
 	for _, p := range r.withPart(part) {
 		err = errors.Join(err, p.Erase[part](tx, number))
 	}

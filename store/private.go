@@ -22,8 +22,8 @@ import (
 // a random key, which the installation's key ring encrypts. Hashes cover the ciphertext: they verify without any key, and cannot be used
 // to test a guess. Erasure deletes the key and changes no other row of the record.
 
-// sealedMember is the member of a stored form that holds its private fields, encrypted.
-const sealedMember = "$private"
+// encryptedMember is the member of a stored form that holds its private fields, encrypted.
+const encryptedMember = "$private"
 
 type privateKeyRow struct {
 	CaseNumber string `gorm:"primaryKey"`
@@ -37,7 +37,7 @@ type privateKeyRow struct {
 
 func (privateKeyRow) TableName() string { return "private_keys" }
 
-// privateKey encrypts and decrypts the private fields of one case. A nil key is that of a case without any: it changes nothing.
+// loadPrivateKey encrypts and decrypts the private fields of one case. A nil key is that of a case without any: it changes nothing.
 type privateKey struct {
 	row    privateKeyRow
 	fields []string
@@ -102,7 +102,7 @@ func findPrivateKey(tx *gorm.DB, number string) (*privateKeyRow, error) {
 }
 
 // loadPrivateKey returns the decrypted key of a case, or nil if the case has no private fields.
-func (r *Reader) privateKey(tx *gorm.DB, number string) (*privateKey, error) {
+func (r *Reader) loadPrivateKey(tx *gorm.DB, number string) (*privateKey, error) {
 	row, err := findPrivateKey(tx, number)
 	if err != nil || row == nil {
 		return nil, err
@@ -123,15 +123,15 @@ func (r *Reader) privateKey(tx *gorm.DB, number string) (*privateKey, error) {
 // ErrPrivateLocked says that the store has not been given the key that decrypts a case's private fields.
 var ErrPrivateLocked = errors.New("保密栏目打不开：没有这个数据库的密钥（ballot.key 或 GONGZHI_BALLOT_KEY）")
 
-// seal moves the private fields of a form into encryptedMember. After erasure it drops them.
-func (k *privateKey) seal(tx *gorm.DB, form []byte) ([]byte, error) {
+// encryptForm moves the private fields of a form into encryptedMember. After erasure it drops them.
+func (k *privateKey) encryptForm(tx *gorm.DB, form []byte) ([]byte, error) {
 	var members map[string]json.RawMessage
 	if k == nil || json.Unmarshal(form, &members) != nil {
 		return form, nil
 	}
 	private := map[string]json.RawMessage{}
 	for name, value := range members {
-		if name == sealedMember || name == procedure.ObjectionField || slices.Contains(k.fields, name) {
+		if name == encryptedMember || name == procedure.ObjectionField || slices.Contains(k.fields, name) {
 			private[name] = value
 			delete(members, name)
 		}
@@ -146,7 +146,7 @@ func (k *privateKey) seal(tx *gorm.DB, form []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	if members[sealedMember], err = json.Marshal(k.lock.SealColumn(sealedMember, text)); err != nil {
+	if members[encryptedMember], err = json.Marshal(k.lock.SealColumn(encryptedMember, text)); err != nil {
 		return nil, err
 	}
 	if !k.row.Filled {
@@ -158,15 +158,15 @@ func (k *privateKey) seal(tx *gorm.DB, form []byte) ([]byte, error) {
 }
 
 // decryptForm reverses encryptForm. After erasure the form has no private fields.
-func (k *privateKey) open(form []byte) ([]byte, error) {
+func (k *privateKey) decryptForm(form []byte) ([]byte, error) {
 	var members map[string]json.RawMessage
 	var sealed string
-	if k == nil || !isSealed(form) || json.Unmarshal(form, &members) != nil || json.Unmarshal(members[sealedMember], &sealed) != nil {
+	if k == nil || !hasEncryptedFields(form) || json.Unmarshal(form, &members) != nil || json.Unmarshal(members[encryptedMember], &sealed) != nil {
 		return form, nil
 	}
-	delete(members, sealedMember)
+	delete(members, encryptedMember)
 	if k.lock != nil {
-		text, ok := k.lock.OpenText(sealedMember, sealed)
+		text, ok := k.lock.OpenText(encryptedMember, sealed)
 		if !ok || json.Unmarshal([]byte(text), &members) != nil {
 			return nil, fmt.Errorf("the private fields of %s were altered", k.row.CaseNumber)
 		}
@@ -175,61 +175,63 @@ func (k *privateKey) open(form []byte) ([]byte, error) {
 }
 
 // hasEncryptedFields is a cheap test that saves the query for a key when a form has no private fields.
-func isSealed(form []byte) bool { return bytes.Contains(form, []byte(`"`+sealedMember+`":`)) }
+func hasEncryptedFields(form []byte) bool {
+	return bytes.Contains(form, []byte(`"`+encryptedMember+`":`))
+}
 
 // decryptCaseForm decrypts a stored form with the key of its case.
-func (r *Reader) openForm(tx *gorm.DB, number string, form []byte) ([]byte, error) {
-	if !isSealed(form) {
+func (r *Reader) decryptCaseForm(tx *gorm.DB, number string, form []byte) ([]byte, error) {
+	if !hasEncryptedFields(form) {
 		return form, nil
 	}
-	k, err := r.privateKey(tx, number)
+	k, err := r.loadPrivateKey(tx, number)
 	if err != nil {
 		return nil, err
 	}
-	return k.open(form)
+	return k.decryptForm(form)
 }
 
-// openEvents decrypts the fields of one case's events in place.
-func (r *Reader) openEvents(tx *gorm.DB, list []procedure.Event) error {
-	if !slices.ContainsFunc(list, func(e procedure.Event) bool { return isSealed(e.Fields) }) {
+// decryptEvents decrypts the fields of one case's events in place.
+func (r *Reader) decryptEvents(tx *gorm.DB, list []procedure.Event) error {
+	if !slices.ContainsFunc(list, func(e procedure.Event) bool { return hasEncryptedFields(e.Fields) }) {
 		return nil
 	}
-	k, err := r.privateKey(tx, list[0].Case)
+	k, err := r.loadPrivateKey(tx, list[0].Case)
 	for i := 0; err == nil && i < len(list); i++ {
-		list[i].Fields, err = k.open(list[i].Fields)
+		list[i].Fields, err = k.decryptForm(list[i].Fields)
 	}
 	return err
 }
 
-// sealedRequest is the prefix of an encrypted request digest. The digest covers the form, so a guess could be tested against it.
-const sealedRequest = "private:"
+// encryptedRequestPrefix is the prefix of an encrypted request digest. The digest covers the form, so a guess could be tested against it.
+const encryptedRequestPrefix = "private:"
 
-// commandRow returns the row of a command, with its private fields and its digest encrypted.
-func (k *privateKey) commandRow(tx *gorm.DB, c record.Command) (_ commandRow, err error) {
+// encryptCommand returns the row of a command, with its private fields and its digest encrypted.
+func (k *privateKey) encryptCommand(tx *gorm.DB, c record.Command) (_ commandRow, err error) {
 	if k != nil && k.lock != nil && (c.Filing != nil || len(c.Fields) > 0) {
-		c.Request = sealedRequest + k.lock.SealText(c.ID, c.Request)
+		c.Request = encryptedRequestPrefix + k.lock.SealText(c.ID, c.Request)
 	}
-	if c.Fields, err = k.seal(tx, c.Fields); err != nil {
+	if c.Fields, err = k.encryptForm(tx, c.Fields); err != nil {
 		return commandRow{}, err
 	}
 	return newCommandRow(c)
 }
 
 // decryptCommand reverses encryptCommand. After erasure the digest matches no request.
-func (r *Reader) openCommand(tx *gorm.DB, row commandRow) (record.Command, error) {
+func (r *Reader) decryptCommand(tx *gorm.DB, row commandRow) (record.Command, error) {
 	c, err := row.command()
-	sealed, is := strings.CutPrefix(c.Request, sealedRequest)
+	sealed, is := strings.CutPrefix(c.Request, encryptedRequestPrefix)
 	if err != nil || !is {
 		return c, err
 	}
-	k, err := r.privateKey(tx, row.CaseNumber)
+	k, err := r.loadPrivateKey(tx, row.CaseNumber)
 	if err != nil || k == nil {
 		return c, err
 	}
 	if k.lock != nil {
 		c.Request, _ = k.lock.OpenText(c.ID, sealed)
 	}
-	c.Fields, err = k.open(c.Fields)
+	c.Fields, err = k.decryptForm(c.Fields)
 	return c, err
 }
 
@@ -239,12 +241,12 @@ func draftOwner(user, id string) string { return "draft " + user + " " + id }
 
 func preparationOwner(id string) string { return "preparation " + id }
 
-// sealedPrefix begins every text that the vault has encrypted, and no JSON.
-const sealedPrefix = "v1."
+// encryptedPrefix begins every text that the vault has encrypted, and no JSON.
+const encryptedPrefix = "v1."
 
 // decryptOrPlain decrypts a column, or returns it unchanged if an earlier release wrote it in plain text.
-func (v *Vault) openText(stored, owner string) (string, error) {
-	if !strings.HasPrefix(stored, sealedPrefix) {
+func (v *Vault) decryptOrPlain(stored, owner string) (string, error) {
+	if !strings.HasPrefix(stored, encryptedPrefix) {
 		return stored, nil
 	}
 	text, ok := v.Open(stored, owner)
@@ -254,7 +256,7 @@ func (v *Vault) openText(stored, owner string) (string, error) {
 	return text, nil
 }
 
-func (v *Vault) sealDraft(row draftRow) (_ draftRow, err error) {
+func (v *Vault) encryptDraft(row draftRow) (_ draftRow, err error) {
 	if row.Title, err = v.Seal(row.Title, draftOwner(row.UserID, row.ID)); err != nil {
 		return row, err
 	}
@@ -262,11 +264,11 @@ func (v *Vault) sealDraft(row draftRow) (_ draftRow, err error) {
 	return row, err
 }
 
-func (v *Vault) openDraft(row draftRow) (_ record.Draft, err error) {
-	if strings.HasPrefix(row.Form, sealedPrefix) {
+func (v *Vault) decryptDraft(row draftRow) (_ record.Draft, err error) {
+	if strings.HasPrefix(row.Form, encryptedPrefix) {
 		var title error
-		row.Title, title = v.openText(row.Title, draftOwner(row.UserID, row.ID))
-		row.Form, err = v.openText(row.Form, draftOwner(row.UserID, row.ID))
+		row.Title, title = v.decryptOrPlain(row.Title, draftOwner(row.UserID, row.ID))
+		row.Form, err = v.decryptOrPlain(row.Form, draftOwner(row.UserID, row.ID))
 		if err = errors.Join(title, err); err != nil {
 			return record.Draft{}, err
 		}
@@ -274,8 +276,8 @@ func (v *Vault) openDraft(row draftRow) (_ record.Draft, err error) {
 	return row.draft()
 }
 
-func (v *Vault) openPreparation(row preparationRow) (record.Preparation, error) {
-	body, err := v.openText(row.Body, preparationOwner(row.ID))
+func (v *Vault) decryptPreparation(row preparationRow) (record.Preparation, error) {
+	body, err := v.decryptOrPlain(row.Body, preparationOwner(row.ID))
 	if err != nil {
 		return record.Preparation{}, err
 	}

@@ -24,7 +24,7 @@ func (s *Store) erasePrivate(tx *gorm.DB, number string) error {
 	if err := tx.Model(&privateKeyRow{CaseNumber: number}).Update("secret", "").Error; err != nil {
 		return fmt.Errorf("delete the key of the private fields: %w", err)
 	}
-	if err := erasePrivatePapers(tx, number); err != nil {
+	if err := erasePrivateAttachments(tx, number); err != nil {
 		return fmt.Errorf("delete the private papers: %w", err)
 	}
 	if err := tx.Where("case_number = ?", number).Delete(&casePersonRow{}).Error; err != nil {
@@ -35,7 +35,7 @@ func (s *Store) erasePrivate(tx *gorm.DB, number string) error {
 		return fmt.Errorf("read the kept answers: %w", err)
 	}
 	for _, row := range drafts {
-		d, err := s.vault.openDraft(row)
+		d, err := s.vault.decryptDraft(row)
 		var about struct{ Case string }
 		if err == nil && json.Unmarshal(d.Form, &about) == nil && about.Case == number {
 			err = tx.Delete(&row).Error
@@ -49,7 +49,7 @@ func (s *Store) erasePrivate(tx *gorm.DB, number string) error {
 		return fmt.Errorf("read the preparations: %w", err)
 	}
 	for _, row := range preparations {
-		p, err := s.vault.openPreparation(row)
+		p, err := s.vault.decryptPreparation(row)
 		if err == nil && p.Case == number {
 			err = tx.Delete(&row).Error
 		}
@@ -60,7 +60,7 @@ func (s *Store) erasePrivate(tx *gorm.DB, number string) error {
 	return nil
 }
 
-func erasePrivatePapers(tx *gorm.DB, number string) error {
+func erasePrivateAttachments(tx *gorm.DB, number string) error {
 	key, err := findPrivateKey(tx, number)
 	if err != nil || key == nil {
 		return err
@@ -69,5 +69,5 @@ func erasePrivatePapers(tx *gorm.DB, number string) error {
 	if err != nil {
 		return err
 	}
-	return erasePapers(tx, number, fields)
+	return eraseFieldAttachments(tx, number, fields)
 }

@@ -17,13 +17,13 @@ import (
 // Earlier releases stored private fields in plain text, and their hashes cover the plain text. Those hashes stay. A row is checked against
 // its hash when it is encrypted, and the hash of the encrypted row is kept with the case's key, for when the row cannot be decrypted.
 
-// formerHashes are the hashes of encrypted rows by sequence number; 0 is the filing's form.
-type formerHashes map[int64]string
+// legacyHashes are the hashes of encrypted rows by sequence number; 0 is the filing's form.
+type legacyHashes map[int64]string
 
-// sealFormerPrivate encrypts what an earlier release stored. Each case has its own transaction, so an interrupted run continues at the next
+// encryptLegacyPrivateFields encrypts what an earlier release stored. Each case has its own transaction, so an interrupted run continues at the next
 // start. Several programs may run it at once.
-func (s *Store) sealFormerPrivate(ctx context.Context) error {
-	if err := s.ReadPublished(ctx); err != nil {
+func (s *Store) encryptLegacyPrivateFields(ctx context.Context) error {
+	if err := s.ReloadPublished(ctx); err != nil {
 		return err
 	}
 	all := slices.Clone(s.published.compiled)
@@ -46,14 +46,14 @@ func (s *Store) sealFormerPrivate(ctx context.Context) error {
 		return fmt.Errorf("look for private fields that are not encrypted: %w", err)
 	}
 	for _, number := range numbers {
-		if err := s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.sealFormerCase(tx, number) }); err != nil {
+		if err := s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.encryptLegacyCase(tx, number) }); err != nil {
 			return fmt.Errorf("encrypt the private fields of %s: %w", number, err)
 		}
 	}
-	return db.Wrap(s.db.Transaction(ctx, s.sealFormerDrafts), "encrypt drafts and preparations")
+	return db.Wrap(s.db.Transaction(ctx, s.encryptLegacyDrafts), "encrypt drafts and preparations")
 }
 
-func (s *Store) sealFormerCase(tx *gorm.DB, number string) error {
+func (s *Store) encryptLegacyCase(tx *gorm.DB, number string) error {
 	var filing filingRow
 	if err := tx.Where("case_number = ?", number).Take(&filing).Error; err != nil {
 		return err
@@ -70,8 +70,8 @@ func (s *Store) sealFormerCase(tx *gorm.DB, number string) error {
 	if err != nil || k == nil {
 		return err
 	}
-	former := formerHashes{}
-	form, err := k.seal(tx, []byte(filing.Form))
+	former := legacyHashes{}
+	form, err := k.encryptForm(tx, []byte(filing.Form))
 	if err != nil {
 		return err
 	}
@@ -81,16 +81,16 @@ func (s *Store) sealFormerCase(tx *gorm.DB, number string) error {
 	if err := tx.Model(&filing).Update("form", string(form)).Error; err != nil {
 		return err
 	}
-	if err := k.sealFormerEvents(tx, former); err != nil {
+	if err := k.encryptLegacyEvents(tx, former); err != nil {
 		return err
 	}
-	if err := k.sealFormerCommands(tx, first); err != nil {
+	if err := k.encryptLegacyCommands(tx, first); err != nil {
 		return err
 	}
 	if k.row.Former, err = db.Encode(former); err != nil {
 		return err
 	}
-	if k.row.FormerSeal, err = s.vault.Seal(k.row.Former, formerOwner(number)); err != nil {
+	if k.row.FormerSeal, err = s.vault.Seal(k.row.Former, legacyHashesOwner(number)); err != nil {
 		return err
 	}
 	if err := tx.Model(&k.row).Select("former", "former_seal").Updates(k.row).Error; err != nil {
@@ -99,10 +99,10 @@ func (s *Store) sealFormerCase(tx *gorm.DB, number string) error {
 	return rolls.WipeLater(tx)
 }
 
-func formerOwner(number string) string { return "former hashes " + number }
+func legacyHashesOwner(number string) string { return "former hashes " + number }
 
-// sealFormerEvents encrypts the fields of a case's events. An event that does not match its hash gets no entry in former: it stays broken.
-func (k *privateKey) sealFormerEvents(tx *gorm.DB, former formerHashes) error {
+// encryptLegacyEvents encrypts the fields of a case's events. An event that does not match its hash gets no entry in former: it stays broken.
+func (k *privateKey) encryptLegacyEvents(tx *gorm.DB, former legacyHashes) error {
 	var rows []eventRow
 	if err := tx.Where("case_number = ? AND type = ? AND fields <> ''", k.row.CaseNumber, procedure.TaskAnswered).Find(&rows).Error; err != nil {
 		return err
@@ -113,7 +113,7 @@ func (k *privateKey) sealFormerEvents(tx *gorm.DB, former formerHashes) error {
 			return err
 		}
 		whole := e.Sum() == e.Hash
-		if e.Fields, err = k.seal(tx, e.Fields); err != nil {
+		if e.Fields, err = k.encryptForm(tx, e.Fields); err != nil {
 			return err
 		}
 		if bytes.Equal(e.Fields, []byte(row.Fields)) {
@@ -129,7 +129,7 @@ func (k *privateKey) sealFormerEvents(tx *gorm.DB, former formerHashes) error {
 	return nil
 }
 
-func (k *privateKey) sealFormerCommands(tx *gorm.DB, start commandRow) error {
+func (k *privateKey) encryptLegacyCommands(tx *gorm.DB, start commandRow) error {
 	var rows []commandRow
 	if err := tx.Where("case_number = ? AND id <> ?", k.row.CaseNumber, start.ID).Find(&rows).Error; err != nil {
 		return err
@@ -139,7 +139,7 @@ func (k *privateKey) sealFormerCommands(tx *gorm.DB, start commandRow) error {
 		if err != nil {
 			return err
 		}
-		sealed, err := k.commandRow(tx, c)
+		sealed, err := k.encryptCommand(tx, c)
 		if err == nil && sealed.Request != row.Request {
 			err = tx.Model(&sealed).Select("request", "body").Updates(sealed).Error
 		}
@@ -151,15 +151,15 @@ func (k *privateKey) sealFormerCommands(tx *gorm.DB, start commandRow) error {
 }
 
 // encryptLegacyDrafts encrypts plain-text drafts and preparations, except those that another program has saved in the meantime.
-func (s *Store) sealFormerDrafts(tx *gorm.DB) error {
+func (s *Store) encryptLegacyDrafts(tx *gorm.DB) error {
 	var drafts []draftRow
 	var preparations []preparationRow
-	err := errors.Join(tx.Where("form NOT LIKE ?", sealedPrefix+"%").Find(&drafts).Error, tx.Where("body NOT LIKE ?", sealedPrefix+"%").Find(&preparations).Error)
+	err := errors.Join(tx.Where("form NOT LIKE ?", encryptedPrefix+"%").Find(&drafts).Error, tx.Where("body NOT LIKE ?", encryptedPrefix+"%").Find(&preparations).Error)
 	if err != nil || len(drafts)+len(preparations) == 0 {
 		return err
 	}
 	for _, row := range drafts {
-		if row, err = s.vault.sealDraft(row); err != nil {
+		if row, err = s.vault.encryptDraft(row); err != nil {
 			return err
 		}
 		if err := tx.Model(&row).Where("version = ?", row.Version).Select("title", "form").Updates(row).Error; err != nil {
@@ -178,45 +178,45 @@ func (s *Store) sealFormerDrafts(tx *gorm.DB) error {
 	return rolls.WipeLater(tx)
 }
 
-// formerCheck verifies the rows of a case that were encrypted after they had been hashed. The zero value accepts none.
-type formerCheck struct {
-	hashes formerHashes
+// legacyVerifier verifies the rows of a case that were encrypted after they had been hashed. The zero value accepts none.
+type legacyVerifier struct {
+	hashes legacyHashes
 	key    *privateKey // nil: erased, or the store has no key ring
 }
 
 // loadLegacyVerifier returns the verifier of a case. Only with the key ring can it check that the list of hashes is authentic.
-func (r *Reader) formerCheck(tx *gorm.DB, number string) (c formerCheck, _ error) {
+func (r *Reader) loadLegacyVerifier(tx *gorm.DB, number string) (c legacyVerifier, _ error) {
 	row, err := findPrivateKey(tx, number)
 	if err != nil || row == nil || row.Former == "" {
 		return c, err
 	}
 	if r.vault != nil {
-		if text, _ := r.vault.Open(row.FormerSeal, formerOwner(number)); text != row.Former {
+		if text, _ := r.vault.Open(row.FormerSeal, legacyHashesOwner(number)); text != row.Former {
 			return c, nil
 		}
 		if row.Secret != "" {
-			if c.key, err = r.privateKey(tx, number); err != nil {
+			if c.key, err = r.loadPrivateKey(tx, number); err != nil {
 				return c, err
 			}
 		}
 	}
-	c.hashes, err = db.Decode[formerHashes](row.Former)
+	c.hashes, err = db.Decode[legacyHashes](row.Former)
 	return c, err
 }
 
-func (c formerCheck) event(e procedure.Event) bool {
-	if !isSealed(e.Fields) || c.hashes[e.Seq] != e.Sum() {
+func (c legacyVerifier) isEventIntact(e procedure.Event) bool {
+	if !hasEncryptedFields(e.Fields) || c.hashes[e.Seq] != e.Sum() {
 		return false
 	}
 	var err error
-	e.Fields, err = c.key.open(e.Fields)
+	e.Fields, err = c.key.decryptForm(e.Fields)
 	return c.key == nil || err == nil && e.Sum() == e.Hash
 }
 
-func (c formerCheck) form(f filingRow) bool {
+func (c legacyVerifier) isFormIntact(f filingRow) bool {
 	if c.hashes[0] != db.Hash([]byte(f.Form)) {
 		return false
 	}
-	form, err := c.key.open([]byte(f.Form))
+	form, err := c.key.decryptForm([]byte(f.Form))
 	return c.key == nil || err == nil && db.Hash(form) == f.FormHash
 }

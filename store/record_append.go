@@ -22,12 +22,12 @@ import (
 
 // How many appends share a transaction, and how long it may take.
 const (
-	maxAdditions   = 64
-	additionBudget = 30 * time.Second
+	maxAppendsPerTx = 64
+	appendTxTimeout = 30 * time.Second
 )
 
 // pendingAppend is a call of Append that waits for its transaction.
-type addition struct {
+type pendingAppend struct {
 	number string
 	list   []procedure.Event
 	head   int64 // the number of the last event, once written
@@ -36,9 +36,9 @@ type addition struct {
 
 // newAppendWriter returns a writer that groups the appends that arrive during a transaction into the next one, which saves statements
 // and commits. A group never has a case twice.
-func newAppends(write func(ctx context.Context, list []*addition) error) *groupcommit.Writer[*addition] {
-	return &groupcommit.Writer[*addition]{
-		Write: write, Key: func(a *addition) string { return a.number }, Most: maxAdditions, Budget: additionBudget,
+func newAppendWriter(write func(ctx context.Context, list []*pendingAppend) error) *groupcommit.Writer[*pendingAppend] {
+	return &groupcommit.Writer[*pendingAppend]{
+		Write: write, Key: func(a *pendingAppend) string { return a.number }, Most: maxAppendsPerTx, Budget: appendTxTimeout,
 	}
 }
 
@@ -47,14 +47,14 @@ func newAppends(write func(ctx context.Context, list []*addition) error) *groupc
 // differs, CodeGap if a number is missing. What a person wrote is copied from the stored command to the first event that the person caused. If
 // ctx ends first, the events may still be stored.
 func (s *Store) Append(ctx context.Context, number string, list []procedure.Event) (int64, error) {
-	list, err := prepare(number, list)
+	list, err := prepareEvents(number, list)
 	if err != nil {
 		return 0, err
 	}
-	ctx, span := s.db.Follow(ctx, "append", trace.WithAttributes(telemetry.Case.String(number)))
-	a := &addition{number: number, list: list, cause: span.SpanContext()}
+	ctx, span := s.db.StartSpan(ctx, "append", trace.WithAttributes(telemetry.Case.String(number)))
+	a := &pendingAppend{number: number, list: list, cause: span.SpanContext()}
 	err = s.appends.Do(ctx, a)
-	db.Finish(span, err)
+	db.EndSpan(span, err)
 	if err != nil {
 		return 0, err
 	}
@@ -62,15 +62,15 @@ func (s *Store) Append(ctx context.Context, number string, list []procedure.Even
 }
 
 // appendTracedBatch is appendBatch within a span.
-func (s *Store) additions(ctx context.Context, batch []*addition) error {
-	ctx, span := s.db.Follow(ctx, "transaction", shared(batch)...)
-	err := s.together(ctx, batch)
-	db.Finish(span, err)
+func (s *Store) appendTracedBatch(ctx context.Context, batch []*pendingAppend) error {
+	ctx, span := s.db.StartSpan(ctx, "transaction", batchSpanOptions(batch)...)
+	err := s.appendBatch(ctx, batch)
+	db.EndSpan(span, err)
 	return err
 }
 
 // batchSpanOptions links the span of a shared transaction to the spans of all its appends, and names their cases.
-func shared(batch []*addition) []trace.SpanStartOption {
+func batchSpanOptions(batch []*pendingAppend) []trace.SpanStartOption {
 	var links []trace.Link
 	var numbers []string
 	for _, a := range batch {
@@ -87,8 +87,8 @@ func shared(batch []*addition) []trace.SpanStartOption {
 }
 
 // appendBatch appends events to the logs of several cases, each at most once, in one transaction.
-func (s *Store) together(ctx context.Context, batch []*addition) error {
-	slices.SortFunc(batch, func(a, b *addition) int { return strings.Compare(a.number, b.number) })
+func (s *Store) appendBatch(ctx context.Context, batch []*pendingAppend) error {
+	slices.SortFunc(batch, func(a, b *pendingAppend) int { return strings.Compare(a.number, b.number) })
 	numbers := make([]string, len(batch))
 	for i, a := range batch {
 		numbers[i] = a.number
@@ -99,31 +99,31 @@ func (s *Store) together(ctx context.Context, batch []*addition) error {
 		if err != nil {
 			return err
 		}
-		var parts []part
+		var parts []newEvents
 		for _, a := range batch {
 			chain := chains[a.number]
 			list, err := withTitle(tx, slices.Clone(a.list))
 			if err != nil {
 				return err
 			}
-			if list, err = beyond(tx, chain, list); err != nil {
+			if list, err = skipStoredEvents(tx, chain, list); err != nil {
 				return err
 			}
 			a.head = chain.Head
 			if len(list) > 0 {
 				a.head = list[len(list)-1].Seq
-				parts = append(parts, part{chain, list})
+				parts = append(parts, newEvents{chain, list})
 			}
 		}
 		if len(parts) == 0 {
 			return nil
 		}
-		return s.extend(c, parts)
+		return s.writeEvents(c, parts)
 	})
 }
 
 // prepareEvents validates events as far as it can without the database, and returns copies without the fields that the store sets.
-func prepare(number string, list []procedure.Event) ([]procedure.Event, error) {
+func prepareEvents(number string, list []procedure.Event) ([]procedure.Event, error) {
 	if number == "" {
 		return nil, db.Invalid(CodeEvent, "缺少办件编号")
 	}
@@ -186,7 +186,7 @@ func (s *Store) lockChains(tx *gorm.DB, numbers []string) (map[string]chainRow, 
 }
 
 // skipStoredEvents returns the events that are not stored yet. It refuses a gap, and an event that differs from the stored one.
-func beyond(tx *gorm.DB, chain chainRow, list []procedure.Event) ([]procedure.Event, error) {
+func skipStoredEvents(tx *gorm.DB, chain chainRow, list []procedure.Event) ([]procedure.Event, error) {
 	if len(list) == 0 {
 		return nil, nil
 	}
@@ -202,7 +202,7 @@ func beyond(tx *gorm.DB, chain chainRow, list []procedure.Event) ([]procedure.Ev
 		return nil, err
 	}
 	for i, e := range old {
-		if !same(e, list[i]) {
+		if !isSameEvent(e, list[i]) {
 			return nil, db.Conflict(CodeConflict, "第 %d 项已有不同的记录，记录不可更改", e.Seq)
 		}
 	}
@@ -210,17 +210,17 @@ func beyond(tx *gorm.DB, chain chainRow, list []procedure.Event) ([]procedure.Ev
 }
 
 // newEvents is the present head of one case's log and the events to append to it.
-type part struct {
+type newEvents struct {
 	chain chainRow
 	list  []procedure.Event
 }
 
-// extend writes new events, the projections, the commands that caused them and the feed.
-func (s *Store) extend(c *db.Script, parts []part) error {
-	if err := join(c.TX, parts); err != nil {
+// writeEvents writes new events, the projections, the commands that caused them and the feed.
+func (s *Store) writeEvents(c *db.Script, parts []newEvents) error {
+	if err := settleAndCopyCommands(c.TX, parts); err != nil {
 		return err
 	}
-	if err := s.detail(c.TX, parts); err != nil {
+	if err := s.completeEvents(c.TX, parts); err != nil {
 		return err
 	}
 	if err := storeInputs(c, parts); err != nil {
@@ -259,28 +259,28 @@ func (s *Store) extend(c *db.Script, parts []part) error {
 		if err != nil {
 			return err
 		}
-		f.told = &told
+		f.outbox = &told
 		if err := f.apply(p.list); err != nil {
 			return err
 		}
-		if form, changed := newForm(f.c, p.list); changed {
+		if form, changed := formToIndex(f.c, p.list); changed {
 			forms = append(forms, form)
 		}
 		if !f.c.State.Open() {
 			closed = append(closed, f.number)
 		}
 		counts.addFold(f)
-		if err := f.rows(&w); err != nil {
+		if err := f.collectRows(&w); err != nil {
 			return err
 		}
 	}
 	if err := w.write(c); err != nil {
 		return err
 	}
-	if err := s.index(c.TX, forms); err != nil {
+	if err := s.saveFormWords(c.TX, forms); err != nil {
 		return err
 	}
-	if err := s.afterClosing(c, closed); err != nil {
+	if err := s.finishClosedCases(c, closed); err != nil {
 		return err
 	}
 	if err := counts.write(c); err != nil {
@@ -292,11 +292,11 @@ func (s *Store) extend(c *db.Script, parts []part) error {
 	if err := db.Insert(c, upsertChains, chains, chainRow.values); err != nil {
 		return fmt.Errorf("advance the records: %w", err)
 	}
-	return Announce(c, all)
+	return AppendToFeed(c, all)
 }
 
-// afterClosing indexes cases that have closed, and marks the messages about their tasks as obsolete.
-func (s *Store) afterClosing(c *db.Script, numbers []string) error {
+// finishClosedCases indexes cases that have closed, and marks the messages about their tasks as obsolete.
+func (s *Store) finishClosedCases(c *db.Script, numbers []string) error {
 	if len(numbers) == 0 {
 		return nil
 	}
@@ -310,7 +310,7 @@ func (s *Store) afterClosing(c *db.Script, numbers []string) error {
 }
 
 // commandEffect is the events that one command caused.
-type cause struct {
+type commandEffect struct {
 	last  int64            // its last event
 	first *procedure.Event // its first event that a person caused, if there is one
 	kase  string
@@ -318,8 +318,8 @@ type cause struct {
 
 // settleAndCopyCommands marks the commands that caused events as done. It copies each command's opinion, fields and files into the
 // first of its events whose actor is a person.
-func join(tx *gorm.DB, parts []part) error {
-	causes := map[string]*cause{}
+func settleAndCopyCommands(tx *gorm.DB, parts []newEvents) error {
+	causes := map[string]*commandEffect{}
 	for _, p := range parts {
 		for i := range p.list {
 			e := &p.list[i]
@@ -328,11 +328,11 @@ func join(tx *gorm.DB, parts []part) error {
 			}
 			c := causes[e.Command]
 			if c == nil {
-				c = &cause{kase: e.Case}
+				c = &commandEffect{kase: e.Case}
 				causes[e.Command] = c
 			}
 			c.last = e.Seq
-			if c.first == nil && !e.Actor.System() {
+			if c.first == nil && !e.Actor.IsSystem() {
 				c.first = e
 			}
 		}
@@ -368,7 +368,7 @@ func join(tx *gorm.DB, parts []part) error {
 			return nil
 		}
 		c.first.Note, c.first.Fields, c.first.Files = sent.Opinion, sent.Fields, sent.Files
-		return withAmendedTitle(c.first, sent.Amended)
+		return setAmendedTitle(c.first, sent.Amended)
 	}
 	return db.Wrap(db.Each(tx, said, settleCommands, []any{db.Padded(settled)}), "settle the commands")
 }

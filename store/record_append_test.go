@@ -17,7 +17,7 @@ type written struct {
 	hold    chan struct{} // the first transaction waits for it
 }
 
-func (w *written) write(_ context.Context, batch []*addition) error {
+func (w *written) write(_ context.Context, batch []*pendingAppend) error {
 	w.mu.Lock()
 	first := len(w.batches) == 0
 	var numbers []string
@@ -41,11 +41,11 @@ func together(t *testing.T, w *written, numbers ...string) []error {
 	ends := make([]error, len(numbers))
 	synctest.Test(t, func(t *testing.T) {
 		w.hold = make(chan struct{})
-		g := newAppends(w.write)
+		g := newAppendWriter(w.write)
 		var wait sync.WaitGroup
 		for i, number := range numbers {
 			wait.Go(func() {
-				a := &addition{number: number}
+				a := &pendingAppend{number: number}
 				err := g.Do(t.Context(), a)
 				ends[i] = err
 				if err == nil && a.head != 7 {

@@ -50,19 +50,19 @@ func (s *Store) SubmitCommand(ctx context.Context, c record.Command) (stored rec
 	}
 	claims := procedure.TakeClaims(ctx)
 	if len(c.Files)+len(c.Persons)+len(claims) == 0 { // a single statement needs no transaction
-		return s.store(s.db.Write(ctx), c)
+		return s.insertOrLoadCommand(s.db.Write(ctx), c)
 	}
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		if stored, fresh, err = s.store(tx, c); err != nil || !fresh {
+		if stored, fresh, err = s.insertOrLoadCommand(tx, c); err != nil || !fresh {
 			return err
 		}
 		if err := LockClaims(tx, claims, c.ID); err != nil {
 			return err
 		}
-		if err := s.notePersons(tx, stored); err != nil {
+		if err := s.indexPersons(tx, stored); err != nil {
 			return err
 		}
-		return attachAll(tx, c.Case, c.Files, c.Papers)
+		return attachWithFields(tx, c.Case, c.Files, c.Papers)
 	})
 	return stored, fresh, err
 }
@@ -78,7 +78,7 @@ func checkCommand(c record.Command) error {
 }
 
 // insertOrLoadCommand inserts a pending command and returns true, or returns the stored one with that id. CodeIdempotent if they differ.
-func (s *Store) store(tx *gorm.DB, c record.Command) (record.Command, bool, error) {
+func (s *Store) insertOrLoadCommand(tx *gorm.DB, c record.Command) (record.Command, bool, error) {
 	c.State = record.CommandPending
 	c.Stored = db.Clean(s.now())
 	c.Seq = 0
@@ -88,7 +88,7 @@ func (s *Store) store(tx *gorm.DB, c record.Command) (record.Command, bool, erro
 	c.Reason = ""
 	c.Kept = ""
 	c.At = db.Clean(c.At)
-	row, err := s.sealedCommandRow(tx, c)
+	row, err := s.newEncryptedCommandRow(tx, c)
 	if err != nil {
 		return c, false, err
 	}
@@ -103,7 +103,7 @@ func (s *Store) store(tx *gorm.DB, c record.Command) (record.Command, bool, erro
 	if err != nil {
 		return c, false, fmt.Errorf("read the command: %w", err)
 	}
-	stored, err := s.openCommand(tx, old)
+	stored, err := s.decryptCommand(tx, old)
 	if err != nil {
 		return c, false, err
 	}
@@ -114,18 +114,18 @@ func (s *Store) store(tx *gorm.DB, c record.Command) (record.Command, bool, erro
 }
 
 // newEncryptedCommandRow returns the row of a new command. A filing has no case and no key yet, so StartCase writes its digest later.
-func (s *Store) sealedCommandRow(tx *gorm.DB, c record.Command) (commandRow, error) {
+func (s *Store) newEncryptedCommandRow(tx *gorm.DB, c record.Command) (commandRow, error) {
 	if c.Case == "" && c.Filing != nil {
 		c.Request = ""
 	}
 	if len(c.Fields) == 0 {
 		return newCommandRow(c)
 	}
-	key, err := s.privateKey(tx, c.Case)
+	key, err := s.loadPrivateKey(tx, c.Case)
 	if err != nil {
 		return commandRow{}, err
 	}
-	return key.commandRow(tx, c)
+	return key.encryptCommand(tx, c)
 }
 
 func newCommandRow(c record.Command) (commandRow, error) {
@@ -170,7 +170,7 @@ func (s *Store) TouchCommand(ctx context.Context, id string) error {
 func (r *Reader) PendingCommands(ctx context.Context, olderThan time.Time, limit int) ([]record.Command, error) {
 	q := r.db.Read(ctx).Where("state = ? AND stored < ?", record.CommandPending, db.Micros(olderThan)).
 		Order("stored, id").Limit(limit)
-	return db.List(q, "pending commands", func(row commandRow) (record.Command, error) { return r.openCommand(r.db.Read(ctx), row) })
+	return db.List(q, "pending commands", func(row commandRow) (record.Command, error) { return r.decryptCommand(r.db.Read(ctx), row) })
 }
 
 // Command finds a command by its id; CodeCommand when there is none.
@@ -182,7 +182,7 @@ func (r *Reader) Command(ctx context.Context, id string) (record.Command, error)
 	if err != nil {
 		return record.Command{}, fmt.Errorf("read the command: %w", err)
 	}
-	return r.openCommand(r.db.Read(ctx), row)
+	return r.decryptCommand(r.db.Read(ctx), row)
 }
 
 func findCommand(tx *gorm.DB, id string) (commandRow, error) {

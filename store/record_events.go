@@ -88,4 +88,6 @@ func (r eventRow) event() (procedure.Event, error) {
 	return e, nil
 }
 
-func events(rows []eventRow) ([]procedure.Event, error) { return db.Convert(rows, eventRow.event) }
+func decodeEvents(rows []eventRow) ([]procedure.Event, error) {
+	return db.Convert(rows, eventRow.event)
+}

@@ -12,25 +12,25 @@ import (
 
 // Linked cases (关联办件): a case keeps the numbers of those it has opened, and each of them that of its parent.
 
-type offspring struct {
+type childCase struct {
 	Number string `json:"number"`
 	Ends   bool   `json:"ends,omitempty"` // the child ends if its parent ends early
 }
 
-func childOpened(f *fold, _ procedure.Event, p procedure.Child) error {
-	f.c.Children = append(f.c.Children, offspring{Number: p.Case, Ends: p.Ends})
+func foldChildOpened(f *fold, _ procedure.Event, p procedure.Child) error {
+	f.c.Children = append(f.c.Children, childCase{Number: p.Case, Ends: p.Ends})
 	return nil
 }
 
 // Family returns the parent, children and siblings of a case that the scope sees, or nil.
 func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*record.Family, error) {
-	of, err := r.kin(ctx, number)
+	of, err := r.readCaseDoc(ctx, number)
 	if err != nil {
 		return nil, err
 	}
-	var later []offspring
+	var later []childCase
 	if !of.State.Open() {
-		if later, err = r.later(ctx, number); err != nil {
+		if later, err = r.readReapplications(ctx, number); err != nil {
 			return nil, err
 		}
 	}
@@ -39,7 +39,7 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 	}
 	var above caseDoc
 	if of.Parent != "" {
-		if above, err = r.kin(ctx, of.Parent); err != nil {
+		if above, err = r.readCaseDoc(ctx, of.Parent); err != nil {
 			return nil, err
 		}
 	}
@@ -48,15 +48,15 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 		numbers = append(numbers, o.Number)
 	}
 	var rows []caseRow
-	mine := seen(s, casesTable, "number")
+	mine := visibleTo(s, casesTable, "number")
 	if err := r.db.Read(ctx).Where(mine.sql, mine.args...).Where("number IN ?", numbers).Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the linked cases: %w", err)
 	}
-	cases, err := r.caseList(ctx, rows)
+	cases, err := r.decodeCases(ctx, rows)
 	if err != nil {
 		return nil, err
 	}
-	seen := func(list []offspring) []record.Case { // in the order in which they were opened
+	seen := func(list []childCase) []record.Case { // in the order in which they were opened
 		found := []record.Case{}
 		for _, o := range list {
 			if i := slices.IndexFunc(cases, func(c record.Case) bool { return c.Number == o.Number && o.Number != number }); i >= 0 {
@@ -66,19 +66,19 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 		return found
 	}
 	f := &record.Family{Children: seen(of.Children), Siblings: seen(above.Children), Later: seen(later)}
-	if parent := seen([]offspring{{Number: of.Parent}}); len(parent) > 0 {
+	if parent := seen([]childCase{{Number: of.Parent}}); len(parent) > 0 {
 		f.Parent = &parent[0]
 	}
 	return f, nil
 }
 
-// later returns the cases that follow a closed one (再次申请, 重办).
-func (r *Reader) later(ctx context.Context, number string) ([]offspring, error) {
+// readReapplications returns the cases that follow a closed one (再次申请, 重办).
+func (r *Reader) readReapplications(ctx context.Context, number string) ([]childCase, error) {
 	var numbers []string
 	if err := r.db.Read(ctx).Model(&filingRow{}).Where("reapplies = ?", number).Order("case_number").Pluck("case_number", &numbers).Error; err != nil {
 		return nil, fmt.Errorf("read the later cases: %w", err)
 	}
-	list := make([]offspring, len(numbers))
+	list := make([]childCase, len(numbers))
 	for i, n := range numbers {
 		list[i].Number = n
 	}
@@ -87,7 +87,7 @@ func (r *Reader) later(ctx context.Context, number string) ([]offspring, error) 
 
 // ChildrenEndingWith lists the cases that end with a case when it ends early.
 func (r *Reader) ChildrenEndingWith(ctx context.Context, number string) ([]string, error) {
-	of, err := r.kin(ctx, number)
+	of, err := r.readCaseDoc(ctx, number)
 	var numbers []string
 	for _, o := range of.Children {
 		if o.Ends {
@@ -98,7 +98,7 @@ func (r *Reader) ChildrenEndingWith(ctx context.Context, number string) ([]strin
 }
 
 // readCaseDoc returns the projection of a case, or the zero value if it has none.
-func (r *Reader) kin(ctx context.Context, number string) (caseDoc, error) {
+func (r *Reader) readCaseDoc(ctx context.Context, number string) (caseDoc, error) {
 	docs, err := db.Bodies[caseDoc](r.db.Read(ctx).Table(casesTable).Where("number = ?", number), "the case")
 	if err != nil || len(docs) == 0 {
 		return caseDoc{}, err

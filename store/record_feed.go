@@ -31,9 +31,9 @@ func (r changeRow) change() (record.Change, error) {
 // with the same case number and sequence number.
 const tagLength = 10
 
-// Announce stores a change for each event. On PostgreSQL the changes wait in new_changes until the feed is read, so that commits of
+// AppendToFeed stores a change for each event. On PostgreSQL the changes wait in new_changes until the feed is read, so that commits of
 // different cases share no lock. SQLite has one writer anyway: numbering them at once spares its readers a commit.
-func Announce(c *db.Script, list []procedure.Event) error {
+func AppendToFeed(c *db.Script, list []procedure.Event) error {
 	tag := rand.Text()[:tagLength]
 	values := func(e procedure.Event) []any { return []any{e.Case, e.Seq, string(e.Type), db.Micros(e.At), tag} }
 	if err := db.Insert(c, "INSERT INTO new_changes (case_number, seq, type, at, tag) VALUES ?", list, values); err != nil {
@@ -97,7 +97,7 @@ func (s *Store) LastChange(ctx context.Context) (int64, error) {
 // VisibleChanges returns, oldest first, the changes of some types that a scope sees, with ids in (after, upTo]. number may name one case.
 func (r *Reader) VisibleChanges(ctx context.Context, scope record.Scope, types []procedure.EventType, number string, after, upTo int64, limit int,
 ) ([]record.Change, error) {
-	visible := seen(scope, "changes", "case_number")
+	visible := visibleTo(scope, "changes", "case_number")
 	q := r.db.Read(ctx).Where("id > ? AND id <= ? AND type IN ?", after, upTo, types).Where(visible.sql, visible.args...)
 	if number != "" {
 		q = q.Where("case_number = ?", number)

@@ -54,7 +54,7 @@ func ReadCaseUIDs(tx *gorm.DB, numbers []string) (map[string]string, error) {
 // CaseFiling returns the current form of a case, with all its versions if it was corrected (补正). The first version is stored as it was
 // filed, and each correction in the fields of its event: the hashes of the log cover both.
 func (r *Reader) CaseFiling(ctx context.Context, number string) (record.Filing, error) {
-	filing, err := r.filing(ctx, number, true)
+	filing, err := r.readFiling(ctx, number, true)
 	if err != nil {
 		return filing, err
 	}
@@ -65,11 +65,11 @@ func (r *Reader) CaseFiling(ctx context.Context, number string) (record.Filing, 
 
 // CaseForm returns the form in force. Unlike CaseFiling it reads no earlier version, of which a long case has dozens.
 func (r *Reader) CaseForm(ctx context.Context, number string) (json.RawMessage, error) {
-	filing, err := r.filing(ctx, number, false)
+	filing, err := r.readFiling(ctx, number, false)
 	return filing.Form, err
 }
 
-func (r *Reader) filing(ctx context.Context, number string, allVersions bool) (record.Filing, error) {
+func (r *Reader) readFiling(ctx context.Context, number string, allVersions bool) (record.Filing, error) {
 	row, err := db.One[filingRow](r.db.Read(ctx).Where("case_number = ?", number), "the filing", db.NotFound(CodeCase, "没有编号为 %s 的办件", number))
 	if err != nil {
 		return record.Filing{}, err
@@ -78,28 +78,28 @@ func (r *Reader) filing(ctx context.Context, number string, allVersions bool) (r
 	if err != nil {
 		return record.Filing{}, err
 	}
-	form, err := r.openForm(r.db.Read(ctx), number, []byte(row.Form))
+	form, err := r.decryptCaseForm(r.db.Read(ctx), number, []byte(row.Form))
 	if err != nil {
 		return record.Filing{}, err
 	}
 	filing := record.Filing{
 		Case: row.CaseNumber, Form: form, FormHash: row.FormHash, Attachments: files, At: db.Moment(row.At), Command: row.Command,
 	}
-	if err := r.corrections(ctx, &filing, allVersions); err != nil {
+	if err := r.applyCorrections(ctx, &filing, allVersions); err != nil {
 		return filing, err
 	}
-	return filing, r.asOf(ctx, &filing)
+	return filing, r.applyCommandForm(ctx, &filing)
 }
 
 // applyCommandForm replaces the form by that of the command which the context names (procedure.AsOf), even if it has no event yet. The
 // commands of a forecast are not stored, and leave the form unchanged.
-func (r *Reader) asOf(ctx context.Context, f *record.Filing) error {
+func (r *Reader) applyCommandForm(ctx context.Context, f *record.Filing) error {
 	id := procedure.FormCommand(ctx, f.Case)
 	if id == "" {
 		return nil
 	}
 	c, err := r.Command(ctx, id)
-	if absent(err) || err == nil && (c.Case != f.Case || len(c.Fields) == 0) {
+	if isNotFound(err) || err == nil && (c.Case != f.Case || len(c.Fields) == 0) {
 		return nil
 	}
 	if err != nil {
@@ -108,7 +108,7 @@ func (r *Reader) asOf(ctx context.Context, f *record.Filing) error {
 	if c.Amended != nil && c.Amended.Part != nil {
 		c.Fields = c.Amended.Part.Apply(f.Form, c.Fields)
 	}
-	if f.Form, err = compact(c.Fields); err != nil {
+	if f.Form, err = canonicalForm(c.Fields); err != nil {
 		return err
 	}
 	f.FormHash = db.Hash(f.Form)
@@ -116,8 +116,8 @@ func (r *Reader) asOf(ctx context.Context, f *record.Filing) error {
 }
 
 // applyCorrections applies the corrections of a case to its filing and lists them in Versions: all in order, or only the last.
-func (r *Reader) corrections(ctx context.Context, f *record.Filing, all bool) error {
-	c, err := r.kin(ctx, f.Case)
+func (r *Reader) applyCorrections(ctx context.Context, f *record.Filing, all bool) error {
+	c, err := r.readCaseDoc(ctx, f.Case)
 	if err != nil || len(c.Amended) == 0 {
 		return err
 	}
@@ -129,12 +129,12 @@ func (r *Reader) corrections(ctx context.Context, f *record.Filing, all bool) er
 	if err != nil {
 		return err
 	}
-	if err := r.openEvents(r.db.Read(ctx), list); err != nil {
+	if err := r.decryptEvents(r.db.Read(ctx), list); err != nil {
 		return err
 	}
 	f.Versions = []record.FormVersion{{Version: 1, Form: f.Form, FormHash: f.FormHash, At: f.At}}
 	for i, e := range list {
-		form, err := compact(e.Fields)
+		form, err := canonicalForm(e.Fields)
 		if err != nil {
 			return err
 		}
@@ -151,8 +151,8 @@ func (r *Reader) corrections(ctx context.Context, f *record.Filing, all bool) er
 	return nil
 }
 
-// Awaited reports whether a case was filed and has neither started nor been refused.
-func (r *Reader) Awaited(ctx context.Context, number string) (waits bool, err error) {
+// IsFilingPending reports whether a case was filed and has neither started nor been refused.
+func (r *Reader) IsFilingPending(ctx context.Context, number string) (waits bool, err error) {
 	err = r.db.Read(ctx).Raw(`SELECT EXISTS (SELECT 1 FROM filings f JOIN commands c ON c.id = f.command
 		WHERE f.case_number = ? AND c.state = 'pending')`, number).Row().Scan(&waits)
 	return waits, err

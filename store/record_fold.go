@@ -27,7 +27,7 @@ type fold struct {
 	lists     []listRow
 	entries   []registerEntryRow
 	spells    map[string]durationRow
-	told      *outbox // nil in a rebuild, which sends no messages
+	outbox    *outbox // nil in a rebuild, which sends no messages
 
 	holdersReset bool // holders replace those that are stored
 }
@@ -56,7 +56,7 @@ func newFold(from projections, number string) (*fold, error) {
 type handler func(f *fold, e procedure.Event) error
 
 // withPayload returns a handler that decodes the event's payload and passes it to do.
-func on[P any](do func(f *fold, e procedure.Event, p P) error) handler {
+func withPayload[P any](do func(f *fold, e procedure.Event, p P) error) handler {
 	return func(f *fold, e procedure.Event) error {
 		var p P
 		if err := json.Unmarshal(e.Data, &p); err != nil {
@@ -71,49 +71,49 @@ func checkOnly[P any](*fold, procedure.Event, P) error { return nil }
 
 // handlers has one function per kind of event. It is never changed.
 var handlers = map[procedure.EventType]handler{
-	procedure.CaseStarted:    on(caseStarted),
-	procedure.CasePhased:     on(casePhased),
-	procedure.CaseClosed:     on(caseClosed),
-	procedure.CaseCopied:     on(caseCopied),
-	procedure.CaseComplained: on(checkOnly[procedure.Complained]),
-	procedure.CaseMigrated:   on(caseMigrated),
-	procedure.CaseJoined:     on(caseJoined),
-	procedure.CaseSuspended:  on(caseSuspended),
-	procedure.CaseContinued:  on(caseContinued),
-	procedure.StageEntered:   on(stageEntered),
-	procedure.StageLeft:      on(stageLeft),
-	procedure.ClockStarted:   on(clockStarted),
-	procedure.ClockPaused:    on(clockChanged("paused")),
-	procedure.ClockResumed:   on(clockChanged("running")),
-	procedure.ClockRedated:   on(clockRedated),
-	procedure.ClockStopped:   on(clockChanged("stopped")),
-	procedure.TaskOpened:     on(taskOpened),
-	procedure.TaskUnmanned:   on(taskUnmanned),
-	procedure.TaskRead:       on(taskRead),
-	procedure.TaskReminded:   on(taskReminded),
-	procedure.TaskUrged:      on(taskUrged),
-	procedure.TaskMoved:      on(taskMoved),
-	procedure.TaskBlocked:    on(taskBlocked),
-	procedure.TaskUnblocked:  on(taskUnblocked),
-	procedure.TaskRedated:    on(taskRedated),
-	procedure.TaskAnswered:   on(taskAnswered),
-	procedure.TaskReopened:   on(taskReopened),
-	procedure.TaskClosed:     on(taskClosed),
-	procedure.WaitOpened:     on(waitOpened),
-	procedure.WaitClosed:     on(waitClosed),
-	procedure.NoticePosted:   on(noticePosted),
-	procedure.ListPublished:  on(listPublished),
-	procedure.ReceiptIssued:  on(checkOnly[procedure.Issued]),
-	procedure.ChildOpened:    on(childOpened),
-	procedure.ChildRefused:   on(checkOnly[procedure.Child]),
-	procedure.ChildEnded:     on(checkOnly[procedure.Child]),
-	procedure.BallotCounted:  on(checkOnly[procedure.Counted]),
+	procedure.CaseStarted:    withPayload(foldCaseStarted),
+	procedure.CasePhased:     withPayload(foldCasePhased),
+	procedure.CaseClosed:     withPayload(foldCaseClosed),
+	procedure.CaseCopied:     withPayload(foldCaseCopied),
+	procedure.CaseComplained: withPayload(checkOnly[procedure.Complained]),
+	procedure.CaseMigrated:   withPayload(foldCaseMigrated),
+	procedure.CaseJoined:     withPayload(foldCaseJoined),
+	procedure.CaseSuspended:  withPayload(foldCaseSuspended),
+	procedure.CaseContinued:  withPayload(foldCaseContinued),
+	procedure.StageEntered:   withPayload(foldStageEntered),
+	procedure.StageLeft:      withPayload(foldStageLeft),
+	procedure.ClockStarted:   withPayload(foldClockStarted),
+	procedure.ClockPaused:    withPayload(foldClockState("paused")),
+	procedure.ClockResumed:   withPayload(foldClockState("running")),
+	procedure.ClockRedated:   withPayload(foldClockRedated),
+	procedure.ClockStopped:   withPayload(foldClockState("stopped")),
+	procedure.TaskOpened:     withPayload(foldTaskOpened),
+	procedure.TaskUnmanned:   withPayload(foldTaskUnmanned),
+	procedure.TaskRead:       withPayload(foldTaskRead),
+	procedure.TaskReminded:   withPayload(foldTaskReminded),
+	procedure.TaskUrged:      withPayload(foldTaskUrged),
+	procedure.TaskMoved:      withPayload(foldTaskMoved),
+	procedure.TaskBlocked:    withPayload(foldTaskBlocked),
+	procedure.TaskUnblocked:  withPayload(foldTaskUnblocked),
+	procedure.TaskRedated:    withPayload(foldTaskRedated),
+	procedure.TaskAnswered:   withPayload(foldTaskAnswered),
+	procedure.TaskReopened:   withPayload(foldTaskReopened),
+	procedure.TaskClosed:     withPayload(foldTaskClosed),
+	procedure.WaitOpened:     withPayload(foldWaitOpened),
+	procedure.WaitClosed:     withPayload(foldWaitClosed),
+	procedure.NoticePosted:   withPayload(foldNoticePosted),
+	procedure.ListPublished:  withPayload(foldListPublished),
+	procedure.ReceiptIssued:  withPayload(checkOnly[procedure.Issued]),
+	procedure.ChildOpened:    withPayload(foldChildOpened),
+	procedure.ChildRefused:   withPayload(checkOnly[procedure.Child]),
+	procedure.ChildEnded:     withPayload(checkOnly[procedure.Child]),
+	procedure.BallotCounted:  withPayload(checkOnly[procedure.Counted]),
 
-	procedure.RegisterEntered: on(registerEntered),
+	procedure.RegisterEntered: withPayload(foldRegisterEntered),
 	procedure.NoticePlaced:    func(*fold, procedure.Event) error { return nil },
-	procedure.LetterIssued:    on(checkOnly[procedure.IssuedLetter]),
-	procedure.AmendmentOpened: on(checkOnly[procedure.Amending]),
-	procedure.CallEnded:       on(checkOnly[procedure.Called]),
+	procedure.LetterIssued:    withPayload(checkOnly[procedure.IssuedLetter]),
+	procedure.AmendmentOpened: withPayload(checkOnly[procedure.Amending]),
+	procedure.CallEnded:       withPayload(checkOnly[procedure.Called]),
 
 	// Objections are read from the record itself.
 	procedure.ObjectionRaised:   func(*fold, procedure.Event) error { return nil },
@@ -133,12 +133,12 @@ func (f *fold) apply(events []procedure.Event) error {
 		if err := h(f, e); err != nil {
 			return err
 		}
-		if err := f.told.add(f, e); err != nil {
+		if err := f.outbox.add(f, e); err != nil {
 			return err
 		}
 		f.c.Seq, f.c.ChangedAt = e.Seq, db.Clean(e.At)
 	}
-	if f.tasks.dirty() || f.deadlines.dirty() {
+	if f.tasks.isDirty() || f.deadlines.isDirty() {
 		return f.summarize()
 	}
 	return nil
@@ -148,7 +148,7 @@ func (f *fold) apply(events []procedure.Event) error {
 // clock of the case is paused (补正).
 func (f *fold) summarize() error {
 	c := &f.c
-	tasks, err := f.tasks.current()
+	tasks, err := f.tasks.currentItems()
 	if err != nil {
 		return err
 	}
@@ -167,7 +167,7 @@ func (f *fold) summarize() error {
 	if len(open) == 0 || c.Paused || c.NextDue != nil {
 		return nil
 	}
-	paused, err := f.deadlines.current()
+	paused, err := f.deadlines.currentItems()
 	c.Paused = len(paused) > 0
 	return err
 }
@@ -186,7 +186,7 @@ func summarizeTasks(c *record.Case, open []record.Task) {
 		return
 	}
 	for _, t := range open {
-		c.Card = worse(c.Card, t.Card)
+		c.Card = worseCard(c.Card, t.Card)
 		if t.Overdue != nil {
 			c.Card = red
 		}
@@ -215,14 +215,14 @@ const (
 	red    = "red"    // 红牌
 )
 
-func worse(a, b string) string {
+func worseCard(a, b string) string {
 	if a == red || b == red {
 		return red
 	}
 	return cmp.Or(a, b)
 }
 
-func (f *fold) hold(h procedure.Holder) {
+func (f *fold) addHolder(h procedure.Holder) {
 	row := newHolderRow(f.number, h)
 	if !slices.Contains(f.holders, row) {
 		f.holders = append(f.holders, row)
@@ -230,7 +230,7 @@ func (f *fold) hold(h procedure.Holder) {
 }
 
 // collectRows adds the rows that the fold has changed to w.
-func (f *fold) rows(w *rowset) error {
+func (f *fold) collectRows(w *rowset) error {
 	c, err := newCaseRow(f.c)
 	if err != nil {
 		return err
@@ -247,17 +247,17 @@ func (f *fold) rows(w *rowset) error {
 		w.spells = append(w.spells, f.spells[id])
 	}
 	return errors.Join(
-		gather(&w.tasks, f.tasks, f.number, newTaskRow),
-		gather(&w.copies, f.copies, f.number, newCopyRow),
-		gather(&w.waits, f.waits, f.number, newWaitRow),
-		gather(&w.stages, f.stages, f.number, newBodyRow[record.Stage]),
-		gather(&w.deadlines, f.deadlines, f.number, newDeadlineRow),
-		gather(&w.notices, f.notices, f.number, newNoticeRow),
+		appendDirtyRows(&w.tasks, f.tasks, f.number, newTaskRow),
+		appendDirtyRows(&w.copies, f.copies, f.number, newCopyRow),
+		appendDirtyRows(&w.waits, f.waits, f.number, newWaitRow),
+		appendDirtyRows(&w.stages, f.stages, f.number, newBodyRow[record.Stage]),
+		appendDirtyRows(&w.deadlines, f.deadlines, f.number, newDeadlineRow),
+		appendDirtyRows(&w.notices, f.notices, f.number, newNoticeRow),
 	)
 }
 
 // appendDirtyRows converts the changed items of a shelf to rows, in the order of their keys, and appends them.
-func gather[V, R any](to *[]R, s *shelf[V], number string, newRow func(number, key string, seq int64, v V) (R, error)) error {
+func appendDirtyRows[V, R any](to *[]R, s *shelf[V], number string, newRow func(number, key string, seq int64, v V) (R, error)) error {
 	for _, key := range slices.Sorted(maps.Keys(s.items)) {
 		if it := s.items[key]; it.dirty {
 			row, err := newRow(number, key, it.seq, it.value)

@@ -11,7 +11,7 @@ import (
 
 // returnTarget returns the stage to which an answer sends the case back, or "". That is the chosen stage (退回), or a following stage
 // that the case first entered before it first entered the answering one (补正、费未到、重新计票).
-func (f *fold) backTo(t *taskDoc, p procedure.Answered) (string, error) {
+func (f *fold) returnTarget(t *taskDoc, p procedure.Answered) (string, error) {
 	if p.Answer == procedure.Return {
 		return p.ReturnTo, nil
 	}
@@ -35,20 +35,20 @@ func (f *fold) backTo(t *taskDoc, p procedure.Answered) (string, error) {
 	return "", nil
 }
 
-func (c *caseDoc) pair(from, to string) *returned {
-	i := slices.IndexFunc(c.Returns, func(r returned) bool { return r.From == from && r.To == to })
+func (c *caseDoc) findReturns(from, to string) *returnCount {
+	i := slices.IndexFunc(c.Returns, func(r returnCount) bool { return r.From == from && r.To == to })
 	if i < 0 {
 		return nil
 	}
 	return &c.Returns[i]
 }
 
-// sentBack counts a return, once for each round.
-func (c *caseDoc) sentBack(from, to string, round int, at time.Time) {
-	r := c.pair(from, to)
+// countReturn counts a return, once for each round.
+func (c *caseDoc) countReturn(from, to string, round int, at time.Time) {
+	r := c.findReturns(from, to)
 	switch {
 	case r == nil:
-		c.Returns = append(c.Returns, returned{From: from, To: to, N: 1, Round: round, Since: at})
+		c.Returns = append(c.Returns, returnCount{From: from, To: to, N: 1, Round: round, Since: at})
 	case round > r.Round:
 		r.N++
 		r.Round = round
@@ -56,14 +56,14 @@ func (c *caseDoc) sentBack(from, to string, round int, at time.Time) {
 }
 
 // uncountReturn undoes countReturn for an answer that was taken back (撤回).
-func (c *caseDoc) tookBack(from, to string, round int) {
-	if r := c.pair(from, to); r != nil && r.Round == round && r.N > 0 {
+func (c *caseDoc) uncountReturn(from, to string, round int) {
+	if r := c.findReturns(from, to); r != nil && r.Round == round && r.N > 0 {
 		r.N--
 		r.Round--
 	}
 }
 
-func (c caseDoc) maxReturned() int {
+func (c caseDoc) maxReturns() int {
 	most := 0
 	for _, r := range c.Returns {
 		most = max(most, r.N)

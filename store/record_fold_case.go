@@ -15,7 +15,7 @@ import (
 
 // How the events of a case, its stages, clocks, waits and publications change what people see.
 
-func caseStarted(f *fold, e procedure.Event, p procedure.Started) error {
+func foldCaseStarted(f *fold, e procedure.Event, p procedure.Started) error {
 	if f.c.Number != "" {
 		return db.Invalid(CodeEvent, "办件 %s 已经开始，不能再次开始", f.number)
 	}
@@ -29,26 +29,26 @@ func caseStarted(f *fold, e procedure.Event, p procedure.Started) error {
 		f.c.Parent = p.Filing.Parent.Case
 	}
 	if unit := p.Filing.KeptFrom; unit != "" {
-		f.hold(procedure.Holder{Role: procedure.Role(KeptFromRole(unit))})
+		f.addHolder(procedure.Holder{Role: procedure.Role(KeptFromRole(unit))})
 		if level := by.Role.Level(); level == procedure.Community || level == procedure.Street || by.Role == procedure.Service {
 			by.Unit = p.Filing.District // the user who entered the complaint sees it, but not that user's unit
 		}
 	}
-	f.hold(procedure.Holder{Unit: by.Unit, Role: by.Role})
+	f.addHolder(procedure.Holder{Unit: by.Unit, Role: by.Role})
 	for _, user := range []string{by.User, by.For} {
 		if user != "" {
-			f.hold(procedure.Holder{Unit: by.Unit, Role: by.Role, User: user})
+			f.addHolder(procedure.Holder{Unit: by.Unit, Role: by.Role, User: user})
 		}
 	}
 	return nil
 }
 
-func casePhased(f *fold, _ procedure.Event, p procedure.Phased) error {
+func foldCasePhased(f *fold, _ procedure.Event, p procedure.Phased) error {
 	f.c.State = p.State
 	return nil
 }
 
-func caseClosed(f *fold, e procedure.Event, p procedure.Closed) error {
+func foldCaseClosed(f *fold, e procedure.Event, p procedure.Closed) error {
 	f.c.State = p.Outcome.State
 	f.c.Result = p.Outcome.Result
 	f.c.ClosedAt = new(db.Clean(e.At))
@@ -56,23 +56,25 @@ func caseClosed(f *fold, e procedure.Event, p procedure.Closed) error {
 	return nil
 }
 
-func caseCopied(f *fold, e procedure.Event, p procedure.Copied) error {
-	f.hold(p.To)
+func foldCaseCopied(f *fold, e procedure.Event, p procedure.Copied) error {
+	f.addHolder(p.To)
 	return f.copies.put(p.Copy, e.Seq, record.Copy{
 		ID: p.Copy, Case: f.number, CaseTitle: f.c.Title, To: p.To, Why: p.Why, From: e.Actor.Title(), At: db.Clean(e.At),
 	})
 }
 
-func caseSuspended(f *fold, e procedure.Event, p procedure.Suspended) error {
-	return f.suspend(&procedure.Suspension{By: e.Actor.Title(), Since: db.Clean(p.Since), Why: e.Note})
+func foldCaseSuspended(f *fold, e procedure.Event, p procedure.Suspended) error {
+	return f.setSuspension(&procedure.Suspension{By: e.Actor.Title(), Since: db.Clean(p.Since), Why: e.Note})
 }
 
-func caseContinued(f *fold, _ procedure.Event, _ procedure.Suspended) error { return f.suspend(nil) }
+func foldCaseContinued(f *fold, _ procedure.Event, _ procedure.Suspended) error {
+	return f.setSuspension(nil)
+}
 
 // setSuspension marks a case and its open tasks as suspended, or with nil as continued.
-func (f *fold) suspend(s *procedure.Suspension) error {
+func (f *fold) setSuspension(s *procedure.Suspension) error {
 	f.c.Suspended = s
-	tasks, err := f.tasks.current()
+	tasks, err := f.tasks.currentItems()
 	for _, it := range tasks {
 		if it.value.Unfinished() {
 			it.value.Suspended, it.dirty = s, true
@@ -83,50 +85,50 @@ func (f *fold) suspend(s *procedure.Suspension) error {
 
 func stageKey(stage string, round int) string { return fmt.Sprintf("%s/%d", stage, round) }
 
-func stageEntered(f *fold, e procedure.Event, p procedure.Entered) error {
+func foldStageEntered(f *fold, e procedure.Event, p procedure.Entered) error {
 	f.c.Segment = p.Segment
 	return f.stages.put(stageKey(p.Stage, p.Round), e.Seq, record.Stage{
 		Stage: p.Stage, Title: p.Title, Segment: p.Segment, Round: p.Round, Entered: db.Clean(e.At),
 	})
 }
 
-func stageLeft(f *fold, e procedure.Event, p procedure.Left) error {
-	s, err := f.stages.change(stageKey(p.Stage, p.Round))
+func foldStageLeft(f *fold, e procedure.Event, p procedure.Left) error {
+	s, err := f.stages.edit(stageKey(p.Stage, p.Round))
 	if err != nil {
 		return err
 	}
 	if s == nil {
-		return unknown(e, "环节", p.Stage)
+		return errUnknownReference(e, "环节", p.Stage)
 	}
 	s.Left, s.Text = new(db.Clean(e.At)), p.Text
 	return nil
 }
 
-func clockStarted(f *fold, e procedure.Event, p procedure.Clocked) error {
+func foldClockStarted(f *fold, e procedure.Event, p procedure.Clocked) error {
 	return f.deadlines.put(p.Clock, e.Seq, record.Deadline{
 		Case: f.number, Clock: p.Clock, Title: p.Title, Basis: p.Basis, State: "running", Deadline: p.Deadline,
 	})
 }
 
 // foldClockState returns the handler that sets a clock to a state: paused (with its ground), running or stopped.
-func clockChanged(state string) func(f *fold, e procedure.Event, p procedure.Clocked) error {
+func foldClockState(state string) func(f *fold, e procedure.Event, p procedure.Clocked) error {
 	return func(f *fold, e procedure.Event, p procedure.Clocked) error {
-		d, err := f.deadlines.change(p.Clock)
+		d, err := f.deadlines.edit(p.Clock)
 		if err != nil {
 			return err
 		}
 		if d == nil {
-			return unknown(e, "期限", p.Clock)
+			return errUnknownReference(e, "期限", p.Clock)
 		}
 		if state != "paused" {
-			f.stoodStill(e, *d)
+			f.putPauseSpell(e, *d)
 		}
 		d.State, d.Ground, d.WaitFor = state, p.Ground, p.Wait
 		if !p.Deadline.Anchor.IsZero() {
 			d.Deadline = p.Deadline
 		}
 		if state == "paused" {
-			stand(&d.Deadline, db.Clean(e.At), procedure.GroundTitle(p.Ground))
+			openPause(&d.Deadline, db.Clean(e.At), procedure.GroundTitle(p.Ground))
 		}
 		if state == "stopped" {
 			d.Stopped = new(db.Clean(e.At))
@@ -136,7 +138,7 @@ func clockChanged(state string) func(f *fold, e procedure.Event, p procedure.Clo
 }
 
 // openPause adds an open pause to a deadline that has none: the event that pauses a clock carries the deadline from before the pause.
-func stand(d *calendar.Deadline, from time.Time, ground string) {
+func openPause(d *calendar.Deadline, from time.Time, ground string) {
 	if n := len(d.Pauses); n > 0 && d.Pauses[n-1].To == nil {
 		return
 	}
@@ -144,20 +146,20 @@ func stand(d *calendar.Deadline, from time.Time, ground string) {
 }
 
 // foldClockRedated stores a recomputed deadline. The clock stays running or paused.
-func clockRedated(f *fold, e procedure.Event, p procedure.Clocked) error {
-	d, err := f.deadlines.change(p.Clock)
+func foldClockRedated(f *fold, e procedure.Event, p procedure.Clocked) error {
+	d, err := f.deadlines.edit(p.Clock)
 	if err != nil {
 		return err
 	}
 	if d == nil {
-		return unknown(e, "期限", p.Clock)
+		return errUnknownReference(e, "期限", p.Clock)
 	}
 	d.Deadline, d.Basis = p.Deadline, p.Basis // an extension has its own legal basis
 	d.Extended = d.Extended || e.Actor.Role == procedure.Operator
 	return nil
 }
 
-func waitOpened(f *fold, e procedure.Event, p procedure.Waiting) error {
+func foldWaitOpened(f *fold, e procedure.Event, p procedure.Waiting) error {
 	if p.Segment != "" {
 		f.c.Segment = p.Segment
 	}
@@ -167,8 +169,8 @@ func waitOpened(f *fold, e procedure.Event, p procedure.Waiting) error {
 	})
 }
 
-func waitClosed(f *fold, e procedure.Event, p procedure.Waiting) error {
-	items, err := f.waits.current()
+func foldWaitClosed(f *fold, e procedure.Event, p procedure.Waiting) error {
+	items, err := f.waits.currentItems()
 	if err != nil {
 		return err
 	}
@@ -179,20 +181,20 @@ func waitClosed(f *fold, e procedure.Event, p procedure.Waiting) error {
 		}
 	}
 	if last == nil {
-		return unknown(e, "等待事项", p.Wait)
+		return errUnknownReference(e, "等待事项", p.Wait)
 	}
 	at := db.Clean(e.At)
 	last.value.Closed, last.dirty = &at, true
-	if w := codedWait(last.value); !w.Outside {
-		f.waited(fmt.Sprintf("wait/%s/%d", p.Wait, last.seq), w.Court, w.Since, at)
+	if w := completeLegacyWait(last.value); !w.Outside {
+		f.putWaitSpell(fmt.Sprintf("wait/%s/%d", p.Wait, last.seq), w.Court, w.Since, at)
 	}
 	return nil
 }
 
-func noticePosted(f *fold, e procedure.Event, p procedure.Posted) error {
+func foldNoticePosted(f *fold, e procedure.Event, p procedure.Posted) error {
 	p = p.Recorded(e)
 	text := p.Text
-	if e.Actor.System() && e.Note != "" { // added by completeNotice
+	if e.Actor.IsSystem() && e.Note != "" { // added by completeNotice
 		text = strings.TrimPrefix(text+"\n"+e.Note, "\n")
 	}
 	return f.notices.put(p.Notice, e.Seq, record.Notice{
@@ -202,16 +204,16 @@ func noticePosted(f *fold, e procedure.Event, p procedure.Posted) error {
 	})
 }
 
-func listPublished(f *fold, e procedure.Event, p procedure.Published) error {
-	changes := numbered(p.Version, p.Changes)
-	if e.Actor.System() && len(e.Fields) > 0 { // added by completeListEntry
+func foldListPublished(f *fold, e procedure.Event, p procedure.Published) error {
+	changes := numberAddedItems(p.Version, p.Changes)
+	if e.Actor.IsSystem() && len(e.Fields) > 0 { // added by completeListEntry
 		w, err := db.Decode[procedure.Work](string(e.Fields))
 		if err != nil {
 			return err
 		}
 		for i, c := range changes {
 			if c.Op == "add" && c.Item.Case == f.number {
-				changes[i].Item = w.On(c.Item)
+				changes[i].Item = w.ApplyTo(c.Item)
 			}
 		}
 	}
@@ -226,6 +228,6 @@ func listPublished(f *fold, e procedure.Event, p procedure.Published) error {
 }
 
 // errUnknownReference refuses an event that names something that its case does not have. Only a bug in a workflow causes that.
-func unknown(e procedure.Event, what, name string) error {
+func errUnknownReference(e procedure.Event, what, name string) error {
 	return db.Invalid(CodeReference, "记录第 %d 项（%s）所指的%s %.80q 不存在", e.Seq, e.Type, what, name)
 }

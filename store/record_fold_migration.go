@@ -2,11 +2,11 @@ package store
 
 import "gongzhi/procedure"
 
-// caseMigrated gives a case and its open tasks another version of their definition. Tasks that have ended keep theirs.
-func caseMigrated(f *fold, e procedure.Event, p procedure.Migrated) error {
+// foldCaseMigrated gives a case and its open tasks another version of their definition. Tasks that have ended keep theirs.
+func foldCaseMigrated(f *fold, e procedure.Event, p procedure.Migrated) error {
 	f.c.Version = p.To
 	for _, renewed := range p.Tasks {
-		t, err := f.task(e, renewed.Task)
+		t, err := f.editTask(e, renewed.Task)
 		if err != nil {
 			return err
 		}
@@ -14,7 +14,7 @@ func caseMigrated(f *fold, e procedure.Event, p procedure.Migrated) error {
 		if len(renewed.Options) > 0 {
 			t.Options = renewed.Options
 		}
-		s, err := f.stages.change(stageKey(t.Stage, t.Round))
+		s, err := f.stages.edit(stageKey(t.Stage, t.Round))
 		if err != nil {
 			return err
 		}

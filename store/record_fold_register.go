@@ -47,7 +47,7 @@ func (registerEntryRow) TableName() string { return entriesTable }
 
 // completeRegisterEntry copies the values of a register's columns from the current form into the event, by field. Private values are
 // left out, and the key is only a digest.
-func (s *Store) detailRow(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
+func (s *Store) completeRegisterEntry(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
 	var p procedure.Registered
 	if json.Unmarshal(e.Data, &p) != nil { // the fold refuses it
 		return nil
@@ -63,7 +63,7 @@ func (s *Store) detailRow(tx *gorm.DB, e *procedure.Event, before []procedure.Ev
 	p.Resolve(form)
 	values := map[string]json.RawMessage{}
 	for _, c := range p.Columns {
-		if v := form[c.Field]; !c.Private && typedValue(v) != "" {
+		if v := form[c.Field]; !c.Private && normalValue(v) != "" {
 			values[c.Field] = v
 		}
 	}
@@ -79,12 +79,12 @@ func (s *Store) detailRow(tx *gorm.DB, e *procedure.Event, before []procedure.Ev
 }
 
 // normalValue returns a form value as the text that is compared and searched. It is empty for a field that was not filled in.
-func typedValue(value json.RawMessage) string {
+func normalValue(value json.RawMessage) string {
 	var text string
 	if json.Unmarshal(value, &text) != nil {
 		text = string(value)
 	}
-	text = record.Typed(strings.ReplaceAll(text, "\x00", "")) // PostgreSQL would refuse it, and the record of the case with it
+	text = record.NormalizeName(strings.ReplaceAll(text, "\x00", "")) // PostgreSQL would refuse it, and the record of the case with it
 	if text == "[]" {
 		return ""
 	}
@@ -92,15 +92,15 @@ func typedValue(value json.RawMessage) string {
 }
 
 // foldRegisterEntered adds an entry to a register. An entry without a name makes no row, which the event's sentence says.
-func registerEntered(f *fold, e procedure.Event, p procedure.Registered) error {
-	if len(e.Fields) == 0 || len(p.Columns) == 0 || !e.Actor.System() {
+func foldRegisterEntered(f *fold, e procedure.Event, p procedure.Registered) error {
+	if len(e.Fields) == 0 || len(p.Columns) == 0 || !e.Actor.IsSystem() {
 		return nil
 	}
 	values, err := db.Decode[map[string]json.RawMessage](string(e.Fields))
 	if err != nil {
 		return err
 	}
-	if typedValue(values[p.Columns[0].Field]) == "" {
+	if normalValue(values[p.Columns[0].Field]) == "" {
 		return nil
 	}
 	// Events of earlier releases do not say which columns a resident has filled in.
@@ -137,14 +137,14 @@ func (e *registerEntryRow) fill(p procedure.Registered, values map[string]json.R
 		}
 		cells = append(cells, storedCell{RegisterCell: record.RegisterCell{RegisterColumn: head, Value: value}})
 		if c.Places > 0 || c.Type == procedure.FieldChoices || c.Type == procedure.FieldRows {
-			words = append(words, record.Typed(strings.ReplaceAll(c.Text(value), "\x00", "")))
-		} else if !slices.Contains(coded, c.Type) {
-			words = append(words, typedValue(value))
+			words = append(words, record.NormalizeName(strings.ReplaceAll(c.Text(value), "\x00", "")))
+		} else if !slices.Contains(unsearchableTypes, c.Type) {
+			words = append(words, normalValue(value))
 		}
 	}
-	e.Register, e.State, e.Name = p.Register, p.State, typedValue(values[p.Columns[0].Field])
+	e.Register, e.State, e.Name = p.Register, p.State, normalValue(values[p.Columns[0].Field])
 	e.RowKey, e.Readers, e.NameID = rowKey(p, source, values), readersColumn(p), db.KeyOf(p.Register, e.Name)
-	e.RowID, e.Search = e.rowID(), strings.Join(append(words, record.Typed(label)), "\n")
+	e.RowID, e.Search = e.rowID(), strings.Join(append(words, record.NormalizeName(label)), "\n")
 	if e.Heads, err = db.Encode(heads); err != nil {
 		return err
 	}
@@ -176,4 +176,4 @@ func saveEntries(tx *gorm.DB, entries []registerEntryRow) error {
 }
 
 // unsearchableTypes are stored in another form than they are shown, so a search would find what is not on the screen.
-var coded = []procedure.FieldType{procedure.FieldMoney, procedure.FieldYes, procedure.FieldUnit, procedure.FieldUnits}
+var unsearchableTypes = []procedure.FieldType{procedure.FieldMoney, procedure.FieldYes, procedure.FieldUnit, procedure.FieldUnits}

@@ -12,7 +12,7 @@ import (
 
 // How joining (并案) and revisions change what people see.
 
-func caseJoined(f *fold, e procedure.Event, p procedure.Joined) error {
+func foldCaseJoined(f *fold, e procedure.Event, p procedure.Joined) error {
 	switch {
 	case p.Case != "" && p.Undone:
 		f.c.Joined = slices.DeleteFunc(slices.Clone(f.c.Joined), func(number string) bool { return number == p.Case })
@@ -33,34 +33,34 @@ func (f *fold) reroute(a procedure.Amends) error {
 	switch {
 	case a.KeptFrom != "":
 		unit = f.c.District
-		f.keepFrom(a.KeptFrom)
+		f.hideFromUnit(a.KeptFrom)
 	case unit != "":
-		f.hold(procedure.Holder{Unit: unit, Role: procedure.Resident})
+		f.addHolder(procedure.Holder{Unit: unit, Role: procedure.Resident})
 	default:
 		return nil
 	}
 	if f.c.InitiatorRole == procedure.Resident {
 		f.c.Unit = unit
 	}
-	tasks, err := f.tasks.all()
+	tasks, err := f.tasks.allItems()
 	for _, it := range tasks {
 		it.value.Misrouted, it.dirty = true, true
 	}
 	return err
 }
 
-// keepFrom hides a case that has turned out to be a complaint from all who have held it, as if it had been filed as one.
-func (f *fold) keepFrom(unit string) {
+// hideFromUnit hides a case that has turned out to be a complaint from all who have held it, as if it had been filed as one.
+func (f *fold) hideFromUnit(unit string) {
 	f.holders, f.holdersReset = nil, true
-	f.hold(procedure.Holder{Role: procedure.Role(KeptFromRole(unit))})
+	f.addHolder(procedure.Holder{Role: procedure.Role(KeptFromRole(unit))})
 	filer := procedure.Holder{Unit: f.c.Unit, Role: f.c.InitiatorRole}
 	if level := filer.Role.Level(); level == procedure.Community || level == procedure.Street || filer.Role == procedure.Resident ||
 		filer.Role == procedure.Service {
 		filer.Unit = f.c.District
 	}
-	f.hold(filer)
+	f.addHolder(filer)
 	filer.User = f.c.Initiator
-	f.hold(filer)
+	f.addHolder(filer)
 }
 
 // clearHolders deletes the holder and area rows of some cases.

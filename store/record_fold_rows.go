@@ -34,7 +34,7 @@ func (w *rowset) write(c *db.Script) error {
 		func() error { return db.Insert(c, upsertStages, w.stages, bodyRow.values) },
 		func() error { return db.Insert(c, upsertDeadlines, w.deadlines, deadlineRow.values) },
 		func() error { return db.Insert(c, upsertSpells, w.spells, durationRow.values) },
-		func() error { return w.before(c) },
+		func() error { return w.flushBeforeDirectWrites(c) },
 		func() error { return saveAreas(c.TX, w.holders) },
 		func() error { return db.Upsert(c.TX, w.copies, "case_number", "id") },
 		func() error { return db.Upsert(c.TX, w.waits, "case_number", "id") },
@@ -50,7 +50,7 @@ func (w *rowset) write(c *db.Script) error {
 	return nil
 }
 
-func (w *rowset) before(c *db.Script) error {
+func (w *rowset) flushBeforeDirectWrites(c *db.Script) error {
 	if len(w.holders)+len(w.copies)+len(w.waits)+len(w.notices)+len(w.lists)+len(w.entries) == 0 {
 		return nil
 	}

@@ -45,7 +45,7 @@ const (
 )
 
 // readProjections reads the rows of the cases of some chains, as these stand before the new events.
-func readProjections(tx *gorm.DB, parts []part) (projections, error) {
+func readProjections(tx *gorm.DB, parts []newEvents) (projections, error) {
 	from := projections{rows: map[[2]string][]storedRow{}, tx: tx}
 	var short []string
 	for _, p := range parts {
@@ -122,8 +122,8 @@ func newShelf[V any](from projections, table, number string, isCurrent func(V) b
 	return s
 }
 
-// loaded returns the items that have been read or put so far. The current ones are among them.
-func (s *shelf[V]) loaded() (map[string]*item[V], error) {
+// loadedItems returns the items that have been read or put so far. The current ones are among them.
+func (s *shelf[V]) loadedItems() (map[string]*item[V], error) {
 	for _, row := range s.undecoded {
 		if s.items[row.key] != nil {
 			continue
@@ -140,17 +140,17 @@ func (s *shelf[V]) loaded() (map[string]*item[V], error) {
 	return s.items, nil
 }
 
-// current returns the items for which isCurrent holds.
-func (s *shelf[V]) current() (map[string]*item[V], error) {
-	if _, err := s.loaded(); err != nil {
+// currentItems returns the items for which isCurrent holds.
+func (s *shelf[V]) currentItems() (map[string]*item[V], error) {
+	if _, err := s.loadedItems(); err != nil {
 		return nil, err
 	}
 	maps.DeleteFunc(s.candidates, func(_ string, it *item[V]) bool { return !s.isCurrent(it.value) })
 	return s.candidates, nil
 }
 
-// all returns every item. For a long case that is slow.
-func (s *shelf[V]) all() (map[string]*item[V], error) {
+// allItems returns every item. For a long case that is slow.
+func (s *shelf[V]) allItems() (map[string]*item[V], error) {
 	if s.readMore != nil {
 		rows, err := s.readMore("")
 		if err != nil {
@@ -159,24 +159,24 @@ func (s *shelf[V]) all() (map[string]*item[V], error) {
 		s.undecoded = rows
 		s.readMore = nil
 	}
-	return s.loaded()
+	return s.loadedItems()
 }
 
 // get returns the item of a key, or nil.
 func (s *shelf[V]) get(key string) (*item[V], error) {
-	items, err := s.loaded()
+	items, err := s.loadedItems()
 	if err != nil || items[key] != nil || s.readMore == nil || key == "" {
 		return items[key], err
 	}
 	if s.undecoded, err = s.readMore(key); err != nil {
 		return nil, err
 	}
-	items, err = s.loaded()
+	items, err = s.loadedItems()
 	return items[key], err
 }
 
 func (s *shelf[V]) put(key string, seq int64, value V) error {
-	items, err := s.loaded()
+	items, err := s.loadedItems()
 	if err != nil {
 		return err
 	}
@@ -184,23 +184,23 @@ func (s *shelf[V]) put(key string, seq int64, value V) error {
 		items[key] = &item[V]{}
 	}
 	it := items[key]
-	*it.touch() = value
+	*it.markDirty() = value
 	it.seq = seq
 	s.candidates[key] = it
 	return nil
 }
 
 // edit marks the value of a key as changed and returns it, or nil if there is none.
-func (s *shelf[V]) change(key string) (*V, error) {
+func (s *shelf[V]) edit(key string) (*V, error) {
 	it, err := s.get(key)
 	if err != nil || it == nil {
 		return nil, err
 	}
 	s.candidates[key] = it
-	return it.touch(), nil
+	return it.markDirty(), nil
 }
 
-func (it *item[V]) touch() *V {
+func (it *item[V]) markDirty() *V {
 	it.dirty = true
 	if it.stored == nil {
 		it.stored = new(it.value)
@@ -217,7 +217,7 @@ func (s *shelf[V]) changes(yield func(before, after V) bool) {
 	}
 }
 
-func (s *shelf[V]) dirty() bool {
+func (s *shelf[V]) isDirty() bool {
 	for _, it := range s.items {
 		if it.dirty {
 			return true

@@ -55,25 +55,25 @@ func dayNumber(d calendar.Date) int64 { return int64(epoch.DaysUntil(d)) }
 func dayOf(t time.Time) int64 { return dayNumber(calendar.DateOf(t)) }
 
 // pauseSpan is a period in which the clock of a task was paused.
-type span struct {
+type pauseSpan struct {
 	From time.Time  `json:"from"`
 	To   *time.Time `json:"to,omitempty"`
 }
 
 // trackPause opens or closes the task's last pauseSpan.
-func (t *taskDoc) stand(stands bool, at time.Time) {
+func (t *taskDoc) trackPause(stands bool, at time.Time) {
 	n := len(t.Stood)
 	open := n > 0 && t.Stood[n-1].To == nil
 	switch {
 	case stands && !open:
-		t.Stood = append(t.Stood, span{From: at})
+		t.Stood = append(t.Stood, pauseSpan{From: at})
 	case !stands && open:
 		t.Stood[n-1].To = &at
 	}
 }
 
 // formatPauses returns pauses as ranges of day numbers, «20700-20703 20710-20711». One that is still open ends at end.
-func stood(list []span, end time.Time) string {
+func formatPauses(list []pauseSpan, end time.Time) string {
 	var days []string
 	for _, s := range list {
 		to := end
@@ -86,7 +86,7 @@ func stood(list []span, end time.Time) string {
 }
 
 // putSpell replaces an earlier spell with the same id, because PostgreSQL can write a row only once in a statement.
-func (f *fold) spell(row durationRow) {
+func (f *fold) putSpell(row durationRow) {
 	if f.spells == nil {
 		f.spells = map[string]durationRow{}
 	}
@@ -95,7 +95,7 @@ func (f *fold) spell(row durationRow) {
 }
 
 // putTaskSpell stores the spell of a task that has ended or was reopened.
-func (f *fold) spellOf(t *taskDoc) {
+func (f *fold) putTaskSpell(t *taskDoc) {
 	row := durationRow{
 		ID: t.ID, What: record.SpellTask, Stage: t.Stage, Unit: t.Holder.Unit, Opened: dayOf(*cmp.Or(t.Since, &t.OpenedAt)), Closed: db.Never,
 		Dated: t.Clock != "" || t.Due != nil, Card: t.Worst,
@@ -103,25 +103,25 @@ func (f *fold) spellOf(t *taskDoc) {
 	if t.ClosedAt != nil {
 		row.Closed, row.Silent = dayOf(*t.ClosedAt), t.State == record.TaskClosed
 		row.Late, row.Returned = t.Late || row.Silent, t.Back != ""
-		row.Stood = stood(t.Stood, *t.ClosedAt)
+		row.Stood = formatPauses(t.Stood, *t.ClosedAt)
 	}
-	f.spell(row)
+	f.putSpell(row)
 }
 
 // putLateHolderSpell stores a spell for a holder who was late when a task moved on, so that the delay stays with that holder's unit.
-func (f *fold) spellLeft(t *taskDoc, e procedure.Event) {
+func (f *fold) putLateHolderSpell(t *taskDoc, e procedure.Event) {
 	left := *t
 	left.ID, left.State, left.ClosedAt, left.Late = t.ID+"/"+t.Holder.Unit, record.TaskDone, new(db.Clean(e.At)), true
-	f.spellOf(&left)
+	f.putTaskSpell(&left)
 }
 
 // putWaitSpell stores the spell of a wait that has ended. court names the party that was waited for.
-func (f *fold) waited(id, court string, from, to time.Time) {
-	f.spell(durationRow{ID: id, What: record.SpellWait, Unit: f.c.Unit, Court: cmp.Or(court, "外部单位"), Opened: dayOf(from), Closed: dayOf(to)})
+func (f *fold) putWaitSpell(id, court string, from, to time.Time) {
+	f.putSpell(durationRow{ID: id, What: record.SpellWait, Unit: f.c.Unit, Court: cmp.Or(court, "外部单位"), Opened: dayOf(from), Closed: dayOf(to)})
 }
 
 // putPauseSpell stores the open pause of a clock that resumes or stops as a wait spell.
-func (f *fold) stoodStill(e procedure.Event, d record.Deadline) {
+func (f *fold) putPauseSpell(e procedure.Event, d record.Deadline) {
 	for _, p := range d.Deadline.Pauses {
 		if p.To != nil {
 			continue
@@ -130,6 +130,6 @@ func (f *fold) stoodStill(e procedure.Event, d record.Deadline) {
 		if d.WaitFor == procedure.Applicant {
 			court = procedure.Applicant + "（" + court + "）"
 		}
-		f.waited("clock/"+d.Clock+"/"+strconv.FormatInt(e.Seq, 10), court, p.From, e.At)
+		f.putWaitSpell("clock/"+d.Clock+"/"+strconv.FormatInt(e.Seq, 10), court, p.From, e.At)
 	}
 }

@@ -11,8 +11,8 @@ import (
 
 // How the events of a task (待办) change what people see.
 
-func taskOpened(f *fold, e procedure.Event, p procedure.Opened) error {
-	f.hold(p.Holder)
+func foldTaskOpened(f *fold, e procedure.Event, p procedure.Opened) error {
+	f.addHolder(p.Holder)
 	version := f.c.Version
 	if version == 1 { // omitted, as in the tasks that were stored before definitions had versions
 		version = 0
@@ -26,7 +26,7 @@ func taskOpened(f *fold, e procedure.Event, p procedure.Opened) error {
 		Round: p.Round, Subject: p.Subject, Set: p.Set, State: record.TaskOpen, Holder: p.Holder, Sign: p.Sign, Added: p.Added,
 		Parent: p.Parent, Options: p.Options, Clock: p.Clock, Due: db.CleanPtr(p.Due), Day: p.Day,
 		Provisional: p.Provisional, Lane: p.Lane, Returns: p.Returns, Suspended: f.c.Suspended, OpenedAt: db.Clean(e.At), Seq: e.Seq,
-		Handed: handed(e, procedure.Action("add_"+p.Added)), Seat: p.Seat, Recused: p.Recused, Overdue: p.Overdue, Basis: p.Basis,
+		Handed: handoverNote(e, procedure.Action("add_"+p.Added)), Seat: p.Seat, Recused: p.Recused, Overdue: p.Overdue, Basis: p.Basis,
 		Lapsed: lapsed,
 	}})
 }
@@ -36,12 +36,12 @@ func (f *fold) countLapses(p procedure.Opened) (int, error) {
 	if p.Round < 2 || p.Added != "" {
 		return 0, nil
 	}
-	tasks, err := f.tasks.current()
+	tasks, err := f.tasks.currentItems()
 	post := *cmp.Or(p.Seat, &p.Holder)
 	lapsed := 0
 	for _, it := range tasks {
 		t := &it.value
-		if t.ClosedFor() == procedure.DropSilent && t.Stage == p.Stage && t.Round == p.Round-1 && t.Post().Same(post) {
+		if t.ClosedFor() == procedure.DropSilent && t.Stage == p.Stage && t.Round == p.Round-1 && t.Post().IsSame(post) {
 			lapsed = max(lapsed, t.Lapsed+1)
 		}
 	}
@@ -49,28 +49,28 @@ func (f *fold) countLapses(p procedure.Opened) (int, error) {
 }
 
 // handoverNote returns what a user wrote when passing a task to another, or nil.
-func handed(e procedure.Event, how procedure.Action) *record.Handed {
-	if e.Note == "" || e.Actor.System() {
+func handoverNote(e procedure.Event, how procedure.Action) *record.Handed {
+	if e.Note == "" || e.Actor.IsSystem() {
 		return nil
 	}
 	return &record.Handed{By: e.Actor.Title(), How: how, Text: e.Note}
 }
 
 // editTask returns a task for an event to change, or an error if the case has no such task.
-func (f *fold) task(e procedure.Event, id string) (*taskDoc, error) {
-	t, err := f.tasks.change(id)
+func (f *fold) editTask(e procedure.Event, id string) (*taskDoc, error) {
+	t, err := f.tasks.edit(id)
 	if err != nil {
 		return nil, err
 	}
 	if t == nil {
-		return nil, unknown(e, "待办", id)
+		return nil, errUnknownReference(e, "待办", id)
 	}
 	t.Seq = e.Seq
 	return t, nil
 }
 
-func taskUnmanned(f *fold, e procedure.Event, p procedure.Tasked) error {
-	t, err := f.task(e, p.Task)
+func foldTaskUnmanned(f *fold, e procedure.Event, p procedure.Tasked) error {
+	t, err := f.editTask(e, p.Task)
 	if err != nil {
 		return err
 	}
@@ -83,8 +83,8 @@ func taskUnmanned(f *fold, e procedure.Event, p procedure.Tasked) error {
 
 // foldTaskRead records when and by whom a task or a copy was first opened (已阅). A user who opens a task can act on it, so its post is
 // no longer vacant.
-func taskRead(f *fold, e procedure.Event, p procedure.Tasked) error {
-	c, err := f.copies.change(p.Task)
+func foldTaskRead(f *fold, e procedure.Event, p procedure.Tasked) error {
+	c, err := f.copies.edit(p.Task)
 	if err != nil {
 		return err
 	}
@@ -94,7 +94,7 @@ func taskRead(f *fold, e procedure.Event, p procedure.Tasked) error {
 		}
 		return nil
 	}
-	t, err := f.task(e, p.Task)
+	t, err := f.editTask(e, p.Task)
 	if err != nil {
 		return err
 	}
@@ -105,33 +105,33 @@ func taskRead(f *fold, e procedure.Event, p procedure.Tasked) error {
 	return nil
 }
 
-func taskReminded(f *fold, e procedure.Event, p procedure.Reminded) error {
-	t, err := f.task(e, p.Task)
+func foldTaskReminded(f *fold, e procedure.Event, p procedure.Reminded) error {
+	t, err := f.editTask(e, p.Task)
 	if err != nil {
 		return err
 	}
 	t.Reminded++
 	switch p.Rung {
 	case procedure.RungYellow, procedure.RungDue:
-		t.Card = worse(t.Card, yellow)
+		t.Card = worseCard(t.Card, yellow)
 	case procedure.RungRed, procedure.RungEscalate:
 		if p.Late == nil {
 			t.Card = red
 		}
 	}
-	t.Worst = worse(t.Worst, t.Card)
+	t.Worst = worseCard(t.Worst, t.Card)
 	if p.To != nil { // the superior must be able to see what was reported
-		t.Escalated = p.To.Renamed(e).Told()
-		if !e.Actor.System() {
+		t.Escalated = p.To.Renamed(e).EscalationTitle()
+		if !e.Actor.IsSystem() {
 			t.ToldAt = new(db.Clean(e.At))
 		}
-		f.hold(*p.To)
+		f.addHolder(*p.To)
 	}
 	return nil
 }
 
-func taskUrged(f *fold, e procedure.Event, p procedure.Urged) error {
-	t, err := f.task(e, p.Task)
+func foldTaskUrged(f *fold, e procedure.Event, p procedure.Urged) error {
+	t, err := f.editTask(e, p.Task)
 	if err != nil {
 		return err
 	}
@@ -141,20 +141,20 @@ func taskUrged(f *fold, e procedure.Event, p procedure.Urged) error {
 }
 
 // foldTaskMoved changes a task's holder. 转办 passes the responsibility on; 委派 lends the task and remembers the owner.
-func taskMoved(f *fold, e procedure.Event, p procedure.Moved) error {
-	t, err := f.task(e, p.Task)
+func foldTaskMoved(f *fold, e procedure.Event, p procedure.Moved) error {
+	t, err := f.editTask(e, p.Task)
 	if err != nil {
 		return err
 	}
 	if p.Late && p.How != procedure.ActDelegate { // a delegating holder gets the task back, and is counted then
-		f.spellLeft(t, e)
+		f.putLateHolderSpell(t, e)
 	}
 	if p.Deadline != nil {
 		t.redate(e, *p.Deadline)
 	}
 	t.Unmanned, t.AllRecused = false, false
 	if p.How == procedure.ActReseat && p.Recused == nil {
-		if p.Holder.Same(t.Holder) { // the same post, with somebody in it
+		if p.Holder.IsSame(t.Holder) { // the same post, with somebody in it
 			return nil
 		}
 		t.Recused = nil // back from the substitute
@@ -171,13 +171,13 @@ func taskMoved(f *fold, e procedure.Event, p procedure.Moved) error {
 	t.Holder, t.Seat, t.Recused = p.Holder, p.Seat, cmp.Or(t.Recused, p.Recused)
 	t.ReadAt = nil
 	t.ReadBy = ""
-	t.Handed = handed(e, p.How)
-	f.hold(p.Holder)
+	t.Handed = handoverNote(e, p.How)
+	f.addHolder(p.Holder)
 	return nil
 }
 
-func taskBlocked(f *fold, e procedure.Event, p procedure.Tasked) error {
-	t, err := f.task(e, p.Task)
+func foldTaskBlocked(f *fold, e procedure.Event, p procedure.Tasked) error {
+	t, err := f.editTask(e, p.Task)
 	if err != nil {
 		return err
 	}
@@ -185,8 +185,8 @@ func taskBlocked(f *fold, e procedure.Event, p procedure.Tasked) error {
 	return nil
 }
 
-func taskUnblocked(f *fold, e procedure.Event, p procedure.Tasked) error {
-	t, err := f.task(e, p.Task)
+func foldTaskUnblocked(f *fold, e procedure.Event, p procedure.Tasked) error {
+	t, err := f.editTask(e, p.Task)
 	if err != nil {
 		return err
 	}
@@ -194,8 +194,8 @@ func taskUnblocked(f *fold, e procedure.Event, p procedure.Tasked) error {
 	return nil
 }
 
-func taskRedated(f *fold, e procedure.Event, p procedure.Redated) error {
-	t, err := f.task(e, p.Task)
+func foldTaskRedated(f *fold, e procedure.Event, p procedure.Redated) error {
+	t, err := f.editTask(e, p.Task)
 	if err != nil {
 		return err
 	}
@@ -206,7 +206,7 @@ func taskRedated(f *fold, e procedure.Event, p procedure.Redated) error {
 // redate sets a task's deadline; without one the task is paused. Its card is cleared unless the new deadline has passed.
 func (t *taskDoc) redate(e procedure.Event, p procedure.Redated) {
 	t.Due, t.Day, t.Paused, t.Overdue = db.CleanPtr(p.Due), p.Day, p.Due == nil, p.Overdue
-	t.stand(t.Paused, db.Clean(e.At))
+	t.trackPause(t.Paused, db.Clean(e.At))
 	ahead := p.Due == nil || p.Due.After(e.At)
 	if ahead {
 		t.Card, t.Escalated = "", ""
@@ -220,8 +220,8 @@ func (t *taskDoc) redate(e procedure.Event, p procedure.Redated) {
 	}
 }
 
-func taskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
-	t, err := f.task(e, p.Task)
+func foldTaskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
+	t, err := f.editTask(e, p.Task)
 	if err != nil {
 		return err
 	}
@@ -238,14 +238,14 @@ func taskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
 	t.Opinion = e.Note
 	t.Late = p.Late
 	t.ActorName, t.ActorUser, t.ActorFor = e.Actor.Title(), e.Actor.User, e.Actor.For
-	if t.Back, err = f.backTo(t, p); err != nil {
+	if t.Back, err = f.returnTarget(t, p); err != nil {
 		return err
 	}
 	if t.Back != "" {
-		f.c.sentBack(p.Stage, t.Back, p.Round, db.Clean(e.At))
+		f.c.countReturn(p.Stage, t.Back, p.Round, db.Clean(e.At))
 	}
-	t.Disputed = disputed(e.Fields)
-	f.spellOf(t)
+	t.Disputed = disputedFields(e.Fields)
+	f.putTaskSpell(t)
 	if p.Amends != nil {
 		f.c.Urgency = p.Amends.Urgency
 		if err := f.amend(e.Seq, p.Amends.Title); err != nil {
@@ -264,7 +264,7 @@ func (f *fold) supersede(e procedure.Event, latest *taskDoc) error {
 	if e.Seq <= longRecord {
 		return nil
 	}
-	tasks, err := f.tasks.current()
+	tasks, err := f.tasks.currentItems()
 	busy := map[string]bool{} // lanes
 	for _, it := range tasks {
 		if it.value.Unfinished() {
@@ -276,7 +276,7 @@ func (f *fold) supersede(e procedure.Event, latest *taskDoc) error {
 		// Some procedures open new lanes in each period. A lane that is only slow has an open task, and its answers may still be taken back.
 		laneEnded := t.Round+1 < latest.Round && !busy[t.Lane]
 		if (t.Lane == latest.Lane || laneEnded) && repeats(&latest.Task, t) {
-			it.touch().Superseded = true
+			it.markDirty().Superseded = true
 		}
 	}
 	return err
@@ -287,13 +287,13 @@ func repeats(later, earlier *record.Task) bool {
 	if later.Stage != earlier.Stage || later.Added != earlier.Added || later.Round <= earlier.Round {
 		return false
 	}
-	samePeople := later.Holder.Same(earlier.Holder) && later.Post().Same(earlier.Post()) &&
+	samePeople := later.Holder.IsSame(earlier.Holder) && later.Post().IsSame(earlier.Post()) &&
 		later.ActorUser == earlier.ActorUser && later.ActorFor == earlier.ActorFor
 	return samePeople && later.State == earlier.State && later.Answer == earlier.Answer && later.WhyClosed == earlier.WhyClosed
 }
 
 // disputedFields returns the fields of the form that an answer names as wrong.
-func disputed(fields json.RawMessage) []string {
+func disputedFields(fields json.RawMessage) []string {
 	var said struct {
 		Disputed []string `json:"disputed"`
 	}
@@ -310,14 +310,14 @@ func (f *fold) amend(seq int64, title string) error {
 		return nil
 	}
 	f.c.Title = title
-	tasks, err := f.tasks.all()
+	tasks, err := f.tasks.allItems()
 	if err != nil {
 		return err
 	}
 	for _, it := range tasks {
 		it.value.CaseTitle, it.dirty = title, true
 	}
-	copies, err := f.copies.all()
+	copies, err := f.copies.allItems()
 	for _, it := range copies {
 		it.value.CaseTitle, it.dirty = title, true
 	}
@@ -325,8 +325,8 @@ func (f *fold) amend(seq int64, title string) error {
 }
 
 // foldTaskReopened clears an answer that was taken back (撤回) before the next person acted.
-func taskReopened(f *fold, e procedure.Event, p procedure.Tasked) error {
-	t, err := f.task(e, p.Task)
+func foldTaskReopened(f *fold, e procedure.Event, p procedure.Tasked) error {
+	t, err := f.editTask(e, p.Task)
 	if err != nil {
 		return err
 	}
@@ -342,15 +342,15 @@ func taskReopened(f *fold, e procedure.Event, p procedure.Tasked) error {
 	t.ActorFor = ""
 	t.Disputed = nil
 	if t.Back != "" {
-		f.c.tookBack(t.Stage, t.Back, t.Round)
+		f.c.uncountReturn(t.Stage, t.Back, t.Round)
 		t.Back = ""
 	}
-	f.spellOf(t)
+	f.putTaskSpell(t)
 	return nil
 }
 
-func taskClosed(f *fold, e procedure.Event, p procedure.Dropped) error {
-	t, err := f.task(e, p.Task)
+func foldTaskClosed(f *fold, e procedure.Event, p procedure.Dropped) error {
+	t, err := f.editTask(e, p.Task)
 	if err != nil {
 		return err
 	}
@@ -360,7 +360,7 @@ func taskClosed(f *fold, e procedure.Event, p procedure.Dropped) error {
 	t.Card = ""
 	t.Paused, t.Unmanned, t.AllRecused, t.Suspended = false, false, false, nil
 	if p.Reason() == procedure.DropSilent {
-		f.spellOf(t)
+		f.putTaskSpell(t)
 	}
 	return f.supersede(e, t)
 }

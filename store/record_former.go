@@ -13,7 +13,7 @@ import (
 // The first releases recorded notices and waits without a type. Only this file infers one from a title or a party, for those events.
 
 // completeLegacyNotices fills in the type, minimum display period and legal basis of notices that were recorded without them.
-func (r *Reader) code(ctx context.Context, notices []*record.Notice) error {
+func (r *Reader) completeLegacyNotices(ctx context.Context, notices []*record.Notice) error {
 	former := func(n *record.Notice) bool { return n.What == "" && n.Until != "" && n.Case != "" }
 	var numbers []string
 	for _, n := range notices {
@@ -52,10 +52,10 @@ func (r *Reader) code(ctx context.Context, notices []*record.Notice) error {
 }
 
 // legacyOutsideCourts are the parties that early releases named in waits that are nobody's delay.
-var formerCourts = []string{procedure.Time, "业主、居民"}
+var legacyOutsideCourts = []string{procedure.Time, "业主、居民"}
 
 // completeLegacyWait sets Outside on a wait that was recorded without it, from the party that is waited for.
-func codedWait(w record.Wait) record.Wait {
-	w.Outside = w.Outside || w.What == "" && slices.Contains(formerCourts, w.Court)
+func completeLegacyWait(w record.Wait) record.Wait {
+	w.Outside = w.Outside || w.What == "" && slices.Contains(legacyOutsideCourts, w.Court)
 	return w
 }

@@ -21,7 +21,7 @@ func (inputsRow) TableName() string { return "case_inputs" }
 func (r inputsRow) values() []any { return []any{r.CaseNumber, r.Seq, r.Body} }
 
 // storeInputs moves the inputs of new events into their table, and deletes those that a checkpoint replaces.
-func storeInputs(c *db.Script, parts []part) error {
+func storeInputs(c *db.Script, parts []newEvents) error {
 	var rows, checkpoints []inputsRow
 	for _, p := range parts {
 		for i := range p.list {

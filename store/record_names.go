@@ -24,9 +24,9 @@ func (s *Store) completeNotice(tx *gorm.DB, e *procedure.Event, before, after []
 	var added procedure.Content
 	switch {
 	case n.Version != "":
-		added.Body, err = s.listedWork(tx, e.Case, n.Version, before)
+		added.Body, err = s.describeListedWork(tx, e.Case, n.Version, before)
 	case n.What != "":
-		added, err = s.writeNotice(tx, e.Case, n.Renamed(r.Renaming), before, after)
+		added, err = s.composeNoticePart(tx, e.Case, n.Renamed(r.Renaming), before, after)
 	}
 	if err != nil {
 		return err
@@ -42,9 +42,9 @@ func (s *Store) completeNotice(tx *gorm.DB, e *procedure.Event, before, after []
 	return err
 }
 
-// writeNotice returns what the case's intake adds to a notice. A notice that is directly followed by the end of its case reads
+// composeNoticePart returns what the case's intake adds to a notice. A notice that is directly followed by the end of its case reads
 // that event too, which has the reason.
-func (s *Store) writeNotice(tx *gorm.DB, number string, n procedure.Posted, before, after []procedure.Event) (procedure.Content, error) {
+func (s *Store) composeNoticePart(tx *gorm.DB, number string, n procedure.Posted, before, after []procedure.Event) (procedure.Content, error) {
 	var none procedure.Content
 	intake, err := s.intakeOf(tx, number, before)
 	if intake.WriteNotice == nil || err != nil {
@@ -54,7 +54,7 @@ func (s *Store) writeNotice(tx *gorm.DB, number string, n procedure.Posted, befo
 	if !found {
 		return none, err
 	}
-	past, err := earlierOf(tx, number, before, procedure.CaseStarted, procedure.TaskAnswered, procedure.StageLeft,
+	past, err := readEarlierEvents(tx, number, before, procedure.CaseStarted, procedure.TaskAnswered, procedure.StageLeft,
 		procedure.BallotCounted, procedure.NoticePosted, procedure.ChildEnded)
 	if err != nil {
 		return none, err
@@ -62,18 +62,18 @@ func (s *Store) writeNotice(tx *gorm.DB, number string, n procedure.Posted, befo
 	if len(after) > 0 && after[0].Type == procedure.CaseClosed {
 		past = append(past, after[0])
 	}
-	form, err := s.openForm(tx, number, corrected(filing.Form, past))
+	form, err := s.decryptCaseForm(tx, number, latestForm(filing.Form, past))
 	if err != nil {
 		return none, err
 	}
-	if err := s.openEvents(tx, past); err != nil {
+	if err := s.decryptEvents(tx, past); err != nil {
 		return none, err
 	}
 	return intake.WriteNotice(n, form, past)
 }
 
 // completeBallotCount adds the stored result of a ballot, which has names, to its event. The workflow reports only numbers.
-func detailCount(tx *gorm.DB, e *procedure.Event) error {
+func completeBallotCount(tx *gorm.DB, e *procedure.Event) error {
 	var p procedure.Counted
 	if json.Unmarshal(e.Data, &p) != nil {
 		return nil

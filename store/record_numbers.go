@@ -20,7 +20,7 @@ func caseNumber(district, prefix string, year int, n int64) string {
 
 // nextCounterValue increments a counter without gaps: its row stays locked until the transaction ends, and is rolled back with it. A new
 // counter begins after the numbers that restores have skipped, because the lost data may have used them.
-func next(tx *gorm.DB, district, prefix string, year int) (int64, error) {
+func nextCounterValue(tx *gorm.DB, district, prefix string, year int) (int64, error) {
 	var n int64
 	result := tx.Raw(`INSERT INTO counters (district, prefix, year, n)
 		VALUES (?, ?, ?, 1 + (SELECT COALESCE(sum(skipped), 0) FROM restores WHERE last_year >= ?))
@@ -41,8 +41,8 @@ func (s *Store) SetCounter(ctx context.Context, district, prefix string, year in
 
 var numberParts = regexp.MustCompile(`^(.+)-([^-]+)-(\d{4})-(\d{3,18})$`)
 
-// PassOver advances the counter beyond a case number, which a restored database may not know.
-func (s *Store) PassOver(ctx context.Context, number string) error {
+// SkipCaseNumber advances the counter beyond a case number, which a restored database may not know.
+func (s *Store) SkipCaseNumber(ctx context.Context, number string) error {
 	part := numberParts.FindStringSubmatch(number)
 	if part == nil {
 		return nil // not a number that the store allocates

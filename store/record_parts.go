@@ -25,7 +25,7 @@ func (s *Store) formBefore(tx *gorm.DB, number string, before []procedure.Event)
 			answers = append(answers, e)
 		}
 	}
-	return s.openForm(tx, number, corrected(filing.Form, answers))
+	return s.decryptCaseForm(tx, number, latestForm(filing.Form, answers))
 }
 
 // lastAmendment returns the last recorded answer that has changed the form of a case, if there is one.
@@ -39,7 +39,7 @@ func lastAmendment(tx *gorm.DB, number string) ([]procedure.Event, error) {
 
 // completeLaneAnswer replaces the fields of a lane's answer by the whole current form with the answer's part applied. The command was
 // built on a form that other lanes may have changed since.
-func (s *Store) detailPart(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
+func (s *Store) completeLaneAnswer(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
 	var a procedure.Answered
 	if len(e.Fields) == 0 || json.Unmarshal(e.Data, &a) != nil || a.Amends == nil || a.Amends.Part == nil {
 		return nil
@@ -48,14 +48,14 @@ func (s *Store) detailPart(tx *gorm.DB, e *procedure.Event, before []procedure.E
 	if current == nil || err != nil {
 		return err
 	}
-	key, err := s.privateKey(tx, e.Case)
+	key, err := s.loadPrivateKey(tx, e.Case)
 	if err != nil {
 		return err
 	}
-	brought, err := key.open(e.Fields)
+	brought, err := key.decryptForm(e.Fields)
 	if err != nil {
 		return err
 	}
-	e.Fields, err = key.seal(tx, a.Amends.Part.Apply(current, brought))
+	e.Fields, err = key.encryptForm(tx, a.Amends.Part.Apply(current, brought))
 	return err
 }

@@ -167,19 +167,19 @@ const (
 )
 
 // SearchText joins texts for a search column, normalised in letter case and character width.
-func SearchText(parts ...string) string { return record.Searched(strings.Join(parts, "\n")) }
+func SearchText(parts ...string) string { return record.NormalizeForSearch(strings.Join(parts, "\n")) }
 
 // caseDoc is the stored JSON of a case: record.Case and the fields that only the store uses.
 type caseDoc struct {
 	record.Case
-	Returns  []returned  `json:"returns,omitempty"`
-	Amended  []int64     `json:"amended,omitempty"`  // the events that carry the application as corrected
-	Children []offspring `json:"children,omitempty"` // cases that it has opened, in order
+	Returns  []returnCount `json:"returns,omitempty"`
+	Amended  []int64       `json:"amended,omitempty"`  // the events that carry the application as corrected
+	Children []childCase   `json:"children,omitempty"` // cases that it has opened, in order
 }
 
-// returned is how often a case was sent back from one stage to another, by rounds of the stage that sent it back: communities that are
+// returnCount is how often a case was sent back from one stage to another, by rounds of the stage that sent it back: communities that are
 // asked side by side in one round count once.
-type returned struct {
+type returnCount struct {
 	From  string    `json:"from"`
 	To    string    `json:"to"`
 	N     int       `json:"n"`
@@ -197,17 +197,17 @@ func newCaseRow(c caseDoc) (caseRow, error) {
 		Number: c.Number, Kind: string(c.Kind), State: string(c.State), Open: c.State.Open(),
 		District: c.District, Unit: c.Unit, Initiator: c.Initiator, InitiatorRole: string(c.InitiatorRole), Card: c.Card,
 		StartedAt: db.Micros(c.StartedAt), ChangedAt: db.Micros(c.ChangedAt), NextDue: db.MicrosOr(c.NextDue, db.Never),
-		Returned: c.maxReturned(), Search: SearchText(words...), Body: body,
+		Returned: c.maxReturns(), Search: SearchText(words...), Body: body,
 	}, err
 }
 
 // taskDoc is the stored JSON of a task: record.Task and the fields that only the store uses.
 type taskDoc struct {
 	record.Task
-	Back  string     `json:"back,omitempty"`  // the stage to which its answer sent the case back
-	Worst string     `json:"worst,omitempty"` // the worst card that it ever had
-	Stood []span     `json:"stood,omitempty"` // the pauses of its clock
-	Since *time.Time `json:"since,omitempty"` // when it came to a holder with a new deadline; nil: when it was opened
+	Back  string      `json:"back,omitempty"`  // the stage to which its answer sent the case back
+	Worst string      `json:"worst,omitempty"` // the worst card that it ever had
+	Stood []pauseSpan `json:"stood,omitempty"` // the pauses of its clock
+	Since *time.Time  `json:"since,omitempty"` // when it came to a holder with a new deadline; nil: when it was opened
 	// Misrouted: a later revision has shown that the case belongs elsewhere. The task does not make the case the work of its unit.
 	Misrouted bool `json:"misrouted,omitempty"`
 	// Superseded: a later task repeats it. See fold.supersede.

@@ -47,7 +47,7 @@ func (s *Store) Rebuild(ctx context.Context) (record.Rebuilt, error) {
 		if err := applyLaterReads(tx, where("TRUE")); err != nil {
 			return err
 		}
-		if err := recount(tx); err != nil {
+		if err := recomputeDeskCounts(tx); err != nil {
 			return err
 		}
 		return s.indexMissing(tx, func(numbers []string, index func(*gorm.DB, []string) error) error { return index(tx, numbers) })
@@ -65,7 +65,7 @@ func (s *Store) Refold(ctx context.Context, number string) error {
 			return fmt.Errorf("read the record: %w", err)
 		}
 		if len(known) == 0 {
-			return noCase(number)
+			return errNoCase(number)
 		}
 		if _, err := s.lockChains(c.TX, []string{number}); err != nil {
 			return err
@@ -143,5 +143,5 @@ func refold(tx *gorm.DB, number string, w *rowset) (int64, error) {
 	if err := f.apply(list); err != nil {
 		return 0, err
 	}
-	return int64(len(list)), f.rows(w)
+	return int64(len(list)), f.collectRows(w)
 }

@@ -20,7 +20,7 @@ func (s *Store) renameUnits(tx *gorm.DB, number string, n procedure.Posted, befo
 	if err != nil || !slices.ContainsFunc(units, func(u record.Unit) bool { return len(u.Former) > 0 }) {
 		return r, err
 	}
-	past, err := earlierOf(tx, number, before, procedure.CaseStarted, procedure.TaskAnswered)
+	past, err := readEarlierEvents(tx, number, before, procedure.CaseStarted, procedure.TaskAnswered)
 	if err != nil || len(past) == 0 {
 		return r, err
 	}
@@ -28,13 +28,13 @@ func (s *Store) renameUnits(tx *gorm.DB, number string, n procedure.Posted, befo
 	if err != nil {
 		return r, err
 	}
-	typed, err := s.openForm(tx, number, corrected(filing.Form, past))
+	typed, err := s.decryptCaseForm(tx, number, latestForm(filing.Form, past))
 	if err != nil {
 		return r, err
 	}
 	var form any
 	_ = json.Unmarshal(typed, &form) // a case without a form has no typed texts
-	rename := record.Renamer(units, past[0].At, textsOf(form))
+	rename := record.Renamer(units, past[0].At, collectStrings(form))
 	changed := func(old, now string) string {
 		if old == now {
 			return ""
@@ -43,7 +43,7 @@ func (s *Store) renameUnits(tx *gorm.DB, number string, n procedure.Posted, befo
 	}
 	anew := func(text string) string { return changed(text, rename.Replace(text)) }
 	r.Renaming = procedure.Renaming{Title: anew(n.Title), Text: anew(n.Text), Series: anew(n.Series), Subject: anew(n.Subject),
-		Signed: changed(n.Signed, record.BySuccessor(rename.Replace(n.Signed), units))}
+		Signed: changed(n.Signed, record.SignedBySuccessor(rename.Replace(n.Signed), units))}
 	r.Body = r.Body.Map(rename.Replace)
 	return r, nil
 }
@@ -69,16 +69,16 @@ func renameEscalation(tx *gorm.DB, e *procedure.Event) error {
 	return nil
 }
 
-// textsOf returns the strings of a decoded JSON value, without surrounding space and a final full stop, which notices may drop.
-func textsOf(v any) (texts []string) {
+// collectStrings returns the strings of a decoded JSON value, without surrounding space and a final full stop, which notices may drop.
+func collectStrings(v any) (texts []string) {
 	switch v := v.(type) {
 	case string:
 		return []string{strings.TrimSuffix(strings.TrimSpace(v), "。")}
 	case map[string]any:
-		return textsOf(slices.Collect(maps.Values(v)))
+		return collectStrings(slices.Collect(maps.Values(v)))
 	case []any:
 		for _, member := range v {
-			texts = append(texts, textsOf(member)...)
+			texts = append(texts, collectStrings(member)...)
 		}
 	}
 	return texts

@@ -11,49 +11,49 @@ import (
 //
 // After an upgrade, a workflow may send stored events again in the wording of the new release. So wording is ignored, and the log keeps
 // the original.
-func same(a, b procedure.Event) bool {
+func isSameEvent(a, b procedure.Event) bool {
 	bare := func(e procedure.Event, data json.RawMessage) string {
 		return procedure.Event{
 			Case: e.Case, Seq: e.Seq, Type: e.Type, At: e.At, Actor: e.Actor, Command: e.Command, Data: data,
 		}.Sum()
 	}
-	return bare(a, a.Data) == bare(b, b.Data) || bare(a, unworded(a.Data)) == bare(b, unworded(b.Data))
+	return bare(a, a.Data) == bare(b, b.Data) || bare(a, withoutWording(a.Data)) == bare(b, withoutWording(b.Data))
 }
 
-// wording are the parts of a payload that hold the program's own words.
-var wording = []string{
+// wordingKeys are the parts of a payload that hold the program's own words.
+var wordingKeys = []string{
 	"basis", "title", "segment", "does", "options", "label", "subject", "text", "why", "for", "court", "result", "part", "body",
 	"stated", "brief",
 }
 
-// later are the parts of a payload that the first releases did not write. They follow from what those wrote, or from the case alone.
-var later = []string{"lane", "returns", "what", "least", "outside", "seat", "cause", "mandates"}
+// laterKeys are the parts of a payload that the first releases did not write. They follow from what those wrote, or from the case alone.
+var laterKeys = []string{"lane", "returns", "what", "least", "outside", "seat", "cause", "mandates"}
 
 // withoutWording returns a payload without wordingKeys and laterKeys, at any depth.
-func unworded(data json.RawMessage) json.RawMessage {
+func withoutWording(data json.RawMessage) json.RawMessage {
 	var v any
 	if json.Unmarshal(data, &v) != nil {
 		return data
 	}
-	b, err := json.Marshal(silent(v))
+	b, err := json.Marshal(deleteWordingKeys(v))
 	if err != nil {
 		return data
 	}
 	return b
 }
 
-func silent(v any) any {
+func deleteWordingKeys(v any) any {
 	switch v := v.(type) {
 	case map[string]any:
-		for _, key := range slices.Concat(wording, later) {
+		for _, key := range slices.Concat(wordingKeys, laterKeys) {
 			delete(v, key)
 		}
 		for key := range v {
-			v[key] = silent(v[key])
+			v[key] = deleteWordingKeys(v[key])
 		}
 	case []any:
 		for i := range v {
-			v[i] = silent(v[i])
+			v[i] = deleteWordingKeys(v[i])
 		}
 	}
 	return v

@@ -22,14 +22,14 @@ func (s *Store) StartCase(ctx context.Context, in record.StartCase) (stored reco
 	if err := checkStart(in); err != nil {
 		return record.Command{}, false, err
 	}
-	form, err := compact(in.Form)
+	form, err := canonicalForm(in.Form)
 	if err != nil {
 		return record.Command{}, false, err
 	}
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		c := in.Command
 		c.Files = in.Files
-		if stored, fresh, err = s.store(tx, c); err != nil || !fresh {
+		if stored, fresh, err = s.insertOrLoadCommand(tx, c); err != nil || !fresh {
 			return err
 		}
 		if err := LockClaims(tx, procedure.TakeClaims(ctx), c.ID); err != nil {
@@ -38,7 +38,7 @@ func (s *Store) StartCase(ctx context.Context, in record.StartCase) (stored reco
 		if err := numberCase(tx, &stored, in.Prefix); err != nil {
 			return err
 		}
-		sealed, err := s.sealFiling(tx, stored, form)
+		sealed, err := s.encryptFiling(tx, stored, form)
 		if err != nil {
 			return err
 		}
@@ -47,16 +47,16 @@ func (s *Store) StartCase(ctx context.Context, in record.StartCase) (stored reco
 			return err
 		}
 		filing.KeyID = s.safe.KeyID()
-		if err := mayFollow(tx, *stored.Filing); err != nil {
+		if err := checkReapplicationLimit(tx, *stored.Filing); err != nil {
 			return err
 		}
 		if err := tx.Create(&filing).Error; err != nil {
 			return fmt.Errorf("store the filing: %w", err)
 		}
-		if err := s.notePersons(tx, stored); err != nil {
+		if err := s.indexPersons(tx, stored); err != nil {
 			return err
 		}
-		return attachAll(tx, stored.Case, in.Files, c.Papers)
+		return attachWithFields(tx, stored.Case, in.Files, c.Papers)
 	})
 	return stored, fresh, err
 }
@@ -78,7 +78,7 @@ func checkStart(in record.StartCase) error {
 // numberCase allocates the number and writes it into the command and its filing.
 func numberCase(tx *gorm.DB, c *record.Command, prefix string) error {
 	year := calendar.DateOf(c.At).Year
-	n, err := next(tx, c.Filing.District, prefix, year)
+	n, err := nextCounterValue(tx, c.Filing.District, prefix, year)
 	if err != nil {
 		return err
 	}
@@ -88,20 +88,20 @@ func numberCase(tx *gorm.DB, c *record.Command, prefix string) error {
 	return nil
 }
 
-// sealFiling gives a numbered case the key of its private fields, completes the row of its command, and returns the form to store.
-func (s *Store) sealFiling(tx *gorm.DB, c record.Command, form []byte) ([]byte, error) {
+// encryptFiling gives a numbered case the key of its private fields, completes the row of its command, and returns the form to store.
+func (s *Store) encryptFiling(tx *gorm.DB, c record.Command, form []byte) ([]byte, error) {
 	key, err := s.newPrivateKey(tx, c.Case, *c.Filing)
 	if err != nil {
 		return nil, err
 	}
-	row, err := key.commandRow(tx, c)
+	row, err := key.encryptCommand(tx, c)
 	if err != nil {
 		return nil, err
 	}
 	if err := tx.Model(&row).Select("case_number", "request", "body").Updates(row).Error; err != nil {
 		return nil, fmt.Errorf("number the command: %w", err)
 	}
-	return key.seal(tx, form)
+	return key.encryptForm(tx, form)
 }
 
 func newFilingRow(c record.Command, title string, form []byte) (filingRow, error) {
@@ -112,8 +112,8 @@ func newFilingRow(c record.Command, title string, form []byte) (filingRow, error
 	}, err
 }
 
-// compact sorts keys and drops white space, so that the hash of a form does not depend on how it was typed.
-func compact(form json.RawMessage) ([]byte, error) {
+// canonicalForm sorts keys and drops white space, so that the hash of a form does not depend on how it was typed.
+func canonicalForm(form json.RawMessage) ([]byte, error) {
 	if len(form) == 0 {
 		return []byte("{}"), nil
 	}
@@ -124,13 +124,13 @@ func compact(form json.RawMessage) ([]byte, error) {
 	return json.Marshal(v)
 }
 
-// Followers counts the cases that follow one (再次申请). One that was withdrawn, or that the engine has refused, does not count.
-func (r *Reader) Followers(ctx context.Context, number string) (int, error) {
-	n, err := followers(r.db.Read(ctx), number)
+// CountReapplications counts the cases that follow one (再次申请). One that was withdrawn, or that the engine has refused, does not count.
+func (r *Reader) CountReapplications(ctx context.Context, number string) (int, error) {
+	n, err := countReapplications(r.db.Read(ctx), number)
 	return int(n), err
 }
 
-func followers(tx *gorm.DB, number string) (n int64, err error) {
+func countReapplications(tx *gorm.DB, number string) (n int64, err error) {
 	if number == "" {
 		return 0, nil
 	}
@@ -143,7 +143,7 @@ func followers(tx *gorm.DB, number string) (n int64, err error) {
 
 // checkReapplicationLimit refuses one reapplication too many for a case. That case's filing stays locked until the transaction ends, so
 // that the second of two concurrent filings counts the first.
-func mayFollow(tx *gorm.DB, f procedure.Filing) error {
+func checkReapplicationLimit(tx *gorm.DB, f procedure.Filing) error {
 	if f.Follows == "" {
 		return nil
 	}
@@ -154,7 +154,7 @@ func mayFollow(tx *gorm.DB, f procedure.Filing) error {
 	if err != nil {
 		return fmt.Errorf("lock the filing: %w", err)
 	}
-	n, err := followers(tx, f.Follows)
+	n, err := countReapplications(tx, f.Follows)
 	if err != nil {
 		return err
 	}

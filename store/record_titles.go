@@ -32,7 +32,7 @@ func withTitle(tx *gorm.DB, list []procedure.Event) ([]procedure.Event, error) {
 }
 
 // setAmendedTitle copies the new title from the command into an answer that corrects the form.
-func withAmendedTitle(e *procedure.Event, amended *procedure.Amended) (err error) {
+func setAmendedTitle(e *procedure.Event, amended *procedure.Amended) (err error) {
 	var p procedure.Answered
 	if amended == nil || e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &p) != nil || p.Amends == nil || p.Amends.Title != "" {
 		return nil

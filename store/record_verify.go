@@ -22,66 +22,66 @@ func (r *Reader) VerifyCase(ctx context.Context, number string) (record.Verifica
 		if err != nil {
 			return err
 		}
-		former, err := r.formerCheck(tx, number)
+		former, err := r.loadLegacyVerifier(tx, number)
 		if err != nil {
 			return err
 		}
-		w := walk{former: former}
+		w := chainVerifier{former: former}
 		for _, e := range list {
-			w.on(e)
+			w.checkNext(e)
 		}
 		v.Events, v.Head = int64(len(list)), w.last.Hash
-		v.Broken = append(v.Broken, w.end(chain)...)
+		v.Broken = append(v.Broken, w.finish(chain)...)
 		return verifyForm(tx, &v, former)
 	})
 	return v, err
 }
 
 // chainVerifier checks the events of a hash chain in order, and collects the breaks.
-type walk struct {
+type chainVerifier struct {
 	last   chainRow
 	found  []record.Break
-	former formerCheck
+	former legacyVerifier
 }
 
-func (w *walk) add(seq int64, why string) {
+func (w *chainVerifier) addBreak(seq int64, why string) {
 	w.found = append(w.found, record.Break{Seq: seq, Why: why})
 }
 
-func (w *walk) on(e procedure.Event) {
+func (w *chainVerifier) checkNext(e procedure.Event) {
 	if e.Seq != w.last.Head+1 {
-		w.add(e.Seq, "序号不连续，中间有记录缺失")
+		w.addBreak(e.Seq, "序号不连续，中间有记录缺失")
 	}
 	if e.Prev != w.last.Hash {
-		w.add(e.Seq, "与上一项记录的摘要不符")
+		w.addBreak(e.Seq, "与上一项记录的摘要不符")
 	}
-	if e.Sum() != e.Hash && !w.former.event(e) {
-		w.add(e.Seq, "内容与摘要不符，记录被改动过")
+	if e.Sum() != e.Hash && !w.former.isEventIntact(e) {
+		w.addBreak(e.Seq, "内容与摘要不符，记录被改动过")
 	}
 	w.last.Head, w.last.Hash = e.Seq, e.Hash
 }
 
 // finish compares the last event with the stored head, and returns all breaks.
-func (w *walk) end(chain chainRow) []record.Break {
+func (w *chainVerifier) finish(chain chainRow) []record.Break {
 	if w.last.Head != chain.Head || w.last.Hash != chain.Hash {
-		w.add(0, "末项与登记的链头不符，记录被截去、增补或替换")
+		w.addBreak(0, "末项与登记的链头不符，记录被截去、增补或替换")
 	}
 	return w.found
 }
 
-func verifyForm(tx *gorm.DB, v *record.Verification, former formerCheck) error {
+func verifyForm(tx *gorm.DB, v *record.Verification, former legacyVerifier) error {
 	filing, found, err := findFiling(tx, v.Case)
 	if !found {
 		return err
 	}
-	if db.Hash([]byte(filing.Form)) != filing.FormHash && !former.form(filing) {
+	if db.Hash([]byte(filing.Form)) != filing.FormHash && !former.isFormIntact(filing) {
 		v.Broken = append(v.Broken, record.Break{Why: "申报表与其摘要不符，申报内容被改动过"})
 	}
 	return nil
 }
 
-// Recorded returns the numbers of all cases that have events or a projection.
-func (r *Reader) Recorded(ctx context.Context) (numbers []string, err error) {
+// RecordedCases returns the numbers of all cases that have events or a projection.
+func (r *Reader) RecordedCases(ctx context.Context) (numbers []string, err error) {
 	err = r.db.Read(ctx).Raw("SELECT case_number FROM events UNION SELECT number FROM cases ORDER BY 1").Scan(&numbers).Error
 	return numbers, err
 }

@@ -14,25 +14,25 @@ import (
 
 // completeEvents adds to new events, before they are hashed, the data that does not pass through the workflow: merged forms, list entries,
 // names in notices and escalations, results of ballots and values for registers.
-func (s *Store) detail(tx *gorm.DB, parts []part) error {
+func (s *Store) completeEvents(tx *gorm.DB, parts []newEvents) error {
 	for _, p := range parts {
 		for i := range p.list {
 			e := &p.list[i]
 			var err error
 			switch {
 			case e.Type == procedure.TaskAnswered:
-				err = s.detailPart(tx, e, p.list[:i])
-			case !e.Actor.System():
+				err = s.completeLaneAnswer(tx, e, p.list[:i])
+			case !e.Actor.IsSystem():
 			case e.Type == procedure.ListPublished:
-				err = s.detailList(tx, e, p.list[:i])
+				err = s.completeListEntry(tx, e, p.list[:i])
 			case e.Type == procedure.NoticePosted:
 				err = s.completeNotice(tx, e, p.list[:i], p.list[i+1:])
 			case e.Type == procedure.TaskReminded:
 				err = renameEscalation(tx, e)
 			case e.Type == procedure.BallotCounted:
-				err = detailCount(tx, e)
+				err = completeBallotCount(tx, e)
 			case e.Type == procedure.RegisterEntered:
-				err = s.detailRow(tx, e, p.list[:i])
+				err = s.completeRegisterEntry(tx, e, p.list[:i])
 			}
 			if err != nil {
 				return err
@@ -43,13 +43,13 @@ func (s *Store) detail(tx *gorm.DB, parts []part) error {
 }
 
 // addsOwnItem reports whether a published list adds the work that the case itself has applied for.
-func admits(p procedure.Published, number string) bool {
+func addsOwnItem(p procedure.Published, number string) bool {
 	return slices.ContainsFunc(p.Changes, func(c procedure.ListChange) bool { return c.Op == "add" && c.Item.Case == number })
 }
 
 // intakeOf returns the intake of a case's procedure, or the zero value.
 func (s *Store) intakeOf(tx *gorm.DB, number string, before []procedure.Event) (procedure.Intake, error) {
-	begun, err := earlierOf(tx, number, before, procedure.CaseStarted)
+	begun, err := readEarlierEvents(tx, number, before, procedure.CaseStarted)
 	if err != nil || len(begun) == 0 {
 		return procedure.Intake{}, err
 	}
@@ -61,9 +61,9 @@ func (s *Store) intakeOf(tx *gorm.DB, number string, before []procedure.Event) (
 }
 
 // completeListEntry adds to a list on which a case puts its own work what the communities are to do, and on what terms (Intake.ListEntry).
-func (s *Store) detailList(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
+func (s *Store) completeListEntry(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
 	var p procedure.Published
-	if json.Unmarshal(e.Data, &p) != nil || !admits(p, e.Case) {
+	if json.Unmarshal(e.Data, &p) != nil || !addsOwnItem(p, e.Case) {
 		return nil
 	}
 	intake, err := s.intakeOf(tx, e.Case, before)
@@ -74,12 +74,12 @@ func (s *Store) detailList(tx *gorm.DB, e *procedure.Event, before []procedure.E
 	if !found {
 		return err
 	}
-	answers, err := earlierOf(tx, e.Case, before, procedure.TaskAnswered)
+	answers, err := readEarlierEvents(tx, e.Case, before, procedure.TaskAnswered)
 	if err != nil {
 		return err
 	}
 	names := func(codes []string) ([]string, error) { return unitNames(tx, codes) }
-	work, err := intake.ListEntry(corrected(filing.Form, answers), answers, names)
+	work, err := intake.ListEntry(latestForm(filing.Form, answers), answers, names)
 	if work == nil || err != nil {
 		return err
 	}
@@ -94,7 +94,7 @@ func (s *Store) detailList(tx *gorm.DB, e *procedure.Event, before []procedure.E
 }
 
 // latestForm returns the form of the last answer that corrects it (补正), or else the filed one.
-func corrected(filed string, answers []procedure.Event) []byte {
+func latestForm(filed string, answers []procedure.Event) []byte {
 	form := []byte(filed)
 	for _, e := range answers {
 		var a procedure.Answered
@@ -105,13 +105,13 @@ func corrected(filed string, answers []procedure.Event) []byte {
 	return form
 }
 
-// listedWork returns what the notice of a list's version says about the matter that the case has put on that list.
-func (s *Store) listedWork(tx *gorm.DB, number, version string, before []procedure.Event) (blocks.Body, error) {
+// describeListedWork returns what the notice of a list's version says about the matter that the case has put on that list.
+func (s *Store) describeListedWork(tx *gorm.DB, number, version string, before []procedure.Event) (blocks.Body, error) {
 	intake, err := s.intakeOf(tx, number, before)
 	if intake.ListEntry == nil || err != nil {
 		return nil, err
 	}
-	lists, err := earlierOf(tx, number, before, procedure.ListPublished)
+	lists, err := readEarlierEvents(tx, number, before, procedure.ListPublished)
 	if err != nil {
 		return nil, err
 	}
@@ -126,7 +126,7 @@ func (s *Store) listedWork(tx *gorm.DB, number, version string, before []procedu
 }
 
 // readEarlierEvents returns a case's events of some types in order: the stored ones, and then those in about, which are being appended.
-func earlierOf(tx *gorm.DB, number string, about []procedure.Event, kinds ...procedure.EventType) ([]procedure.Event, error) {
+func readEarlierEvents(tx *gorm.DB, number string, about []procedure.Event, kinds ...procedure.EventType) ([]procedure.Event, error) {
 	list, err := db.List(tx.Where("case_number = ? AND type IN ?", number, kinds).Order("seq"), "the record", eventRow.event)
 	for _, e := range about {
 		if slices.Contains(kinds, e.Type) {

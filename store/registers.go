@@ -18,11 +18,11 @@ import (
 var _ procedure.Registers = (*Reader)(nil)
 
 // entryOrder is the order in which entries take effect. It is total, so that a rebuild does not change it.
-const inOrder = "at, case_number, seq"
+const entryOrder = "at, case_number, seq"
 
 // registerRowsBefore is the query for a register's rows as of a moment: row_id, unit, at (of the last entry) and state. units is a
 // condition on «unit». Only the entries that the reader may read count.
-func rowsBefore(reader record.RegisterReader, district, register string, moment int64, units condition) condition {
+func registerRowsBefore(reader record.RegisterReader, district, register string, moment int64, units condition) condition {
 	stated, chosen := readableEntries(reader, "s"), units.and(readableEntries(reader, "e"))
 	return condition{`SELECT row_id, unit, max(at) AS at, COALESCE((SELECT s.state FROM register_entries s
 			WHERE s.row_id = e.row_id AND s.at < ? AND s.state <> '' AND ` + stated.sql + `
@@ -32,7 +32,7 @@ func rowsBefore(reader record.RegisterReader, district, register string, moment 
 }
 
 // fromSubquery starts a query on the result of c, to be filtered and paged.
-func among(tx *gorm.DB, c condition) *gorm.DB {
+func fromSubquery(tx *gorm.DB, c condition) *gorm.DB {
 	return tx.Table("(?) AS found", gorm.Expr(c.sql, c.args...))
 }
 
@@ -43,7 +43,7 @@ func (r *Reader) Registers(ctx context.Context, reader record.RegisterReader, di
 		Register string
 		N        int
 	}
-	entries := func() *gorm.DB { return entriesFor(r.db.Read(ctx), reader).Where("district = ?", district) }
+	entries := func() *gorm.DB { return queryReadableEntries(r.db.Read(ctx), reader).Where("district = ?", district) }
 	err := entries().Select("register, heads, state").Group("register, heads, state").Order("min(at), register, heads, state").Scan(&shapes).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the registers: %w", err)
@@ -80,17 +80,17 @@ func (r *Reader) Registers(ctx context.Context, reader record.RegisterReader, di
 }
 
 // filterRegisterRows returns the query for the rows that match a filter, with the columns of registerRowsBefore.
-func chosenRows(tx *gorm.DB, f record.RegisterFilter) (*gorm.DB, error) {
-	chosen := belowUnit("unit", f.Unit)
+func filterRegisterRows(tx *gorm.DB, f record.RegisterFilter) (*gorm.DB, error) {
+	chosen := inSubtree("unit", f.Unit)
 	if f.ID != "" {
 		chosen = chosen.and(where("row_id = ?", f.ID))
 	}
-	q := among(tx, rowsBefore(f.Reader, f.District, f.Register, db.Never, chosen))
+	q := fromSubquery(tx, registerRowsBefore(f.Reader, f.District, f.Register, db.Never, chosen))
 	if f.State != "" {
 		q = q.Where("state = ?", f.State)
 	}
-	if text := record.Typed(f.Text); text != "" {
-		having := entriesFor(tx, f.Reader).Select("row_id").Where("district = ? AND register = ?", f.District, f.Register)
+	if text := record.NormalizeName(f.Text); text != "" {
+		having := queryReadableEntries(tx, f.Reader).Select("row_id").Where("district = ? AND register = ?", f.District, f.Register)
 		q = q.Where("row_id IN (?)", db.Containing(having, "search", text))
 	}
 	return q, db.CheckText(f.Register, f.Unit, f.State, f.Text, f.ID)
@@ -100,7 +100,7 @@ func chosenRows(tx *gorm.DB, f record.RegisterFilter) (*gorm.DB, error) {
 // would miss rows written meanwhile.
 func (r *Reader) WholeRegister(ctx context.Context, f record.RegisterFilter) ([]record.RegisterRow, error) {
 	tx := r.db.Read(ctx)
-	q, err := chosenRows(tx, f)
+	q, err := filterRegisterRows(tx, f)
 	if err != nil {
 		return nil, err
 	}
@@ -110,7 +110,7 @@ func (r *Reader) WholeRegister(ctx context.Context, f record.RegisterFilter) ([]
 	}
 	var all []record.RegisterRow
 	for piece := range db.Pieces(ids) {
-		rows, err := registerRows(entriesFor(tx, f.Reader), piece)
+		rows, err := assembleRegisterRows(queryReadableEntries(tx, f.Reader), piece)
 		if err != nil {
 			return nil, err
 		}
@@ -124,7 +124,7 @@ func (r *Reader) WholeRegister(ctx context.Context, f record.RegisterFilter) ([]
 func (r *Reader) RegisterRows(ctx context.Context, s record.Scope, f record.RegisterFilter) (record.Page[record.RegisterRow], error) {
 	var page record.Page[record.RegisterRow]
 	tx := r.db.Read(ctx)
-	q, err := chosenRows(tx, f)
+	q, err := filterRegisterRows(tx, f)
 	if err != nil {
 		return page, err
 	}
@@ -142,24 +142,24 @@ func (r *Reader) RegisterRows(ctx context.Context, s record.Scope, f record.Regi
 	for i, e := range found {
 		ids[i] = e.RowID
 	}
-	if page.Items, err = registerRows(entriesFor(tx, f.Reader), ids); err != nil {
+	if page.Items, err = assembleRegisterRows(queryReadableEntries(tx, f.Reader), ids); err != nil {
 		return page, err
 	}
-	return page, nameCases(tx, s, ids, page.Items)
+	return page, fillCaseTitles(tx, s, ids, page.Items)
 }
 
 // assembleRegisterRows builds the rows with some ids, in that order, from the entries of a query. A row without entries is zero.
-func registerRows(q *gorm.DB, ids []string) ([]record.RegisterRow, error) {
+func assembleRegisterRows(q *gorm.DB, ids []string) ([]record.RegisterRow, error) {
 	if len(ids) == 0 {
 		return nil, nil
 	}
 	var entries []registerEntryRow
-	if err := q.Where("row_id IN ?", db.Padded(ids)).Order(inOrder).Find(&entries).Error; err != nil {
+	if err := q.Where("row_id IN ?", db.Padded(ids)).Order(entryOrder).Find(&entries).Error; err != nil {
 		return nil, fmt.Errorf("read the entries of a register: %w", err)
 	}
 	rows := make([]record.RegisterRow, len(ids))
 	for _, e := range entries {
-		if err := e.into(&rows[slices.Index(ids, e.RowID)]); err != nil {
+		if err := e.applyTo(&rows[slices.Index(ids, e.RowID)]); err != nil {
 			return nil, err
 		}
 	}
@@ -175,7 +175,7 @@ func (e registerEntryRow) source() string {
 }
 
 // applyTo merges the entry into a row. Cells that the entry lacks stay as they were: not every procedure asks for every column.
-func (e registerEntryRow) into(row *record.RegisterRow) error {
+func (e registerEntryRow) applyTo(row *record.RegisterRow) error {
 	cells, err := db.Decode[[]storedCell](e.Body)
 	if err != nil {
 		return err
@@ -194,7 +194,7 @@ func (e registerEntryRow) into(row *record.RegisterRow) error {
 			row.Cells = append(row.Cells, cell)
 			continue
 		}
-		if typedValue(row.Cells[i].Value) != typedValue(cell.Value) {
+		if normalValue(row.Cells[i].Value) != normalValue(cell.Value) {
 			entry.Replaced = append(entry.Replaced, [2]record.RegisterCell{row.Cells[i], cell})
 		}
 		row.Cells[i] = cell
@@ -207,12 +207,12 @@ func (e registerEntryRow) into(row *record.RegisterRow) error {
 }
 
 // fillCaseTitles sets the case's title on those entries of some rows whose case the scope sees.
-func nameCases(tx *gorm.DB, s record.Scope, ids []string, rows []record.RegisterRow) error {
+func fillCaseTitles(tx *gorm.DB, s record.Scope, ids []string, rows []record.RegisterRow) error {
 	if len(ids) == 0 {
 		return nil
 	}
 	q := db.Fresh(tx).Table(casesTable).Where("number IN (SELECT case_number FROM register_entries WHERE row_id IN ?)", db.Padded(ids))
-	cases, err := casesByNumber(within(q, s, casesTable, "number"))
+	cases, err := readCaseMap(limitToScope(q, s, casesTable, "number"))
 	if err != nil {
 		return err
 	}
@@ -227,7 +227,7 @@ func nameCases(tx *gorm.DB, s record.Scope, ids []string, rows []record.Register
 }
 
 // readCaseMap returns the cases of a query on their table, by number.
-func casesByNumber(q *gorm.DB) (map[string]record.Case, error) {
+func readCaseMap(q *gorm.DB) (map[string]record.Case, error) {
 	list, err := db.Bodies[record.Case](q, "the cases")
 	cases := make(map[string]record.Case, len(list))
 	for _, c := range list {
@@ -236,7 +236,7 @@ func casesByNumber(q *gorm.DB) (map[string]record.Case, error) {
 	return cases, err
 }
 
-const maxNames = 10
+const maxSuggestedNames = 10
 
 // RegisterNames suggests the names of rows that contain a text: each once, those of the unit first, then the one written last.
 func (r *Reader) RegisterNames(ctx context.Context, reader record.RegisterReader, district, unit, register, text string) ([]string, error) {
@@ -247,7 +247,7 @@ func (r *Reader) RegisterNames(ctx context.Context, reader record.RegisterReader
 	var found []registerEntryRow
 	q := namedEntries(tx, reader).Select("name_id, max(CASE WHEN unit = ? THEN 1 ELSE 0 END) AS own", unit).
 		Where("district = ? AND register = ?", district, register)
-	err := db.Containing(q, "name", record.Typed(text)).Group("name_id").Order("own DESC, max(at) DESC, name_id").Limit(maxNames).Scan(&found).Error
+	err := db.Containing(q, "name", record.NormalizeName(text)).Group("name_id").Order("own DESC, max(at) DESC, name_id").Limit(maxSuggestedNames).Scan(&found).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the names of a register: %w", err)
 	}
@@ -259,7 +259,7 @@ func (r *Reader) RegisterNames(ctx context.Context, reader record.RegisterReader
 		}
 		var row record.RegisterRow
 		var name string
-		if e.RowID != "" && e.into(&row) == nil && json.Unmarshal(row.Name.Value, &name) == nil { // numeric names are not suggested
+		if e.RowID != "" && e.applyTo(&row) == nil && json.Unmarshal(row.Name.Value, &name) == nil { // numeric names are not suggested
 			names = append(names, name)
 		}
 	}
@@ -268,7 +268,7 @@ func (r *Reader) RegisterNames(ctx context.Context, reader record.RegisterReader
 
 // namedEntries starts a query of the readable entries whose row is found by its name.
 func namedEntries(tx *gorm.DB, reader record.RegisterReader) *gorm.DB {
-	return entriesFor(tx, reader).Where("row_key = ''")
+	return queryReadableEntries(tx, reader).Where("row_key = ''")
 }
 
 // newestEntry is the last entry under a name: of the unit if it has one, or else of its district. Zero: there is none.
@@ -283,11 +283,11 @@ func newestEntry(tx *gorm.DB, reader record.RegisterReader, district, unit, name
 func (r *Reader) Registered(ctx context.Context, district string, by procedure.Actor, register, name string) (*procedure.KnownRow, error) {
 	reader := record.RegisterReader{Scope: record.Scope{{Holders: []procedure.Holder{{Unit: by.Unit, Role: by.Role, User: by.User}}}}}
 	tx := r.db.Read(ctx)
-	e, err := newestEntry(tx, reader, district, by.Unit, db.KeyOf(register, record.Typed(name)))
+	e, err := newestEntry(tx, reader, district, by.Unit, db.KeyOf(register, record.NormalizeName(name)))
 	if err != nil || e.RowID == "" {
 		return nil, err
 	}
-	rows, err := registerRows(entriesFor(tx, reader), []string{e.RowID})
+	rows, err := assembleRegisterRows(queryReadableEntries(tx, reader), []string{e.RowID})
 	if err != nil {
 		return nil, err
 	}

@@ -67,7 +67,7 @@ func readableImports(s record.Scope, table string) condition {
 }
 
 // newKeyAdder returns a function that returns an imported row's values with the digest of its key, like completeRegisterEntry.
-func (s *Store) keyedValues(tx *gorm.DB, p procedure.Registered) (func(record.ImportedRow) map[string]json.RawMessage, error) {
+func (s *Store) newKeyAdder(tx *gorm.DB, p procedure.Registered) (func(record.ImportedRow) map[string]json.RawMessage, error) {
 	digest, err := s.keyDigester(tx, p.Register)
 	return func(row record.ImportedRow) map[string]json.RawMessage {
 		values := maps.Clone(row.Values)
@@ -81,14 +81,14 @@ func (s *Store) keyedValues(tx *gorm.DB, p procedure.Registered) (func(record.Im
 // RowIdentifier returns the function that tells into which row of a register an imported one is merged.
 func (s *Store) RowIdentifier(ctx context.Context, district string, p procedure.Registered) (identify record.RowIdentifier, err error) {
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		keyed, err := s.keyedValues(tx, p)
+		keyed, err := s.newKeyAdder(tx, p)
 		identify = func(row record.ImportedRow) string {
 			values := keyed(row)
 			if p.Key != procedure.KeyName && values[keyMember] == nil {
 				return ""
 			}
 			return registerEntryRow{
-				District: district, Register: p.Register, Unit: row.Unit, RowKey: rowKey(p, "", values), Name: typedValue(values[p.Columns[0].Field]),
+				District: district, Register: p.Register, Unit: row.Unit, RowKey: rowKey(p, "", values), Name: normalValue(values[p.Columns[0].Field]),
 			}.rowID()
 		}
 		return err
@@ -118,7 +118,7 @@ func (s *Store) ImportRegister(ctx context.Context, district string, p procedure
 		if err := db.RequireChange(written, "save the import", db.Conflict("register.moved", "本单位刚刚向这本台账导入过，这一次没有导入。请重新核对文件。")); err != nil {
 			return err
 		}
-		keyed, err := s.keyedValues(tx, p)
+		keyed, err := s.newKeyAdder(tx, p)
 		if err != nil {
 			return err
 		}

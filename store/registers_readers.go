@@ -23,7 +23,7 @@ import (
 func readableEntries(r record.RegisterReader, table string) condition {
 	list := []condition{where(table+".readers = ?", string(procedure.ReadersDistrict))}
 	if len(r.Scope) > 0 {
-		c := seen(r.Scope, casesTable, "number")
+		c := visibleTo(r.Scope, casesTable, "number")
 		list = append(list, condition{"EXISTS (SELECT 1 FROM cases WHERE cases.number = " + table + ".case_number AND " + c.sql + ")", c.args})
 		list = append(list, readableImports(r.Scope, table))
 	}
@@ -34,7 +34,7 @@ func readableEntries(r record.RegisterReader, table string) condition {
 	return either(list)
 }
 
-func entriesFor(tx *gorm.DB, r record.RegisterReader) *gorm.DB {
+func queryReadableEntries(tx *gorm.DB, r record.RegisterReader) *gorm.DB {
 	c := readableEntries(r, entriesTable)
 	return db.Fresh(tx).Table(entriesTable).Where(c.sql, c.args...)
 }
@@ -94,7 +94,7 @@ func rowKey(p procedure.Registered, number string, values map[string]json.RawMes
 	case p.Key == procedure.KeyName:
 		return ""
 	case p.Key == procedure.KeyField && values[keyMember] != nil:
-		return "field " + typedValue(values[keyMember])
+		return "field " + normalValue(values[keyMember])
 	}
 	return strings.TrimSpace(strings.Join([]string{"case", number, p.Columns[0].Field, p.Set.Unit, p.Set.Period}, " "))
 }

@@ -20,31 +20,31 @@ import (
 
 // numberedDaysBack is how many days before a period the working days are numbered for the database. Older spells are rare, and are
 // counted one by one in Go.
-const yearBack = 400
+const numberedDaysBack = 400
 
-const longestPeriod = 366
+const maxReportDays = 366
 
 // SpellSums totals the durations of what ended in a period at the units that the scope oversees, in no order. It counts working days, without
 // the first day and the days on which the clock was paused.
 func (r *Reader) SpellSums(
 	ctx context.Context, s record.Scope, cal *calendar.Calendar, f record.SpellFilter,
 ) ([]record.SpellSum, error) {
-	if f.To.Before(f.From) || f.From.DaysUntil(f.To) >= longestPeriod {
-		return nil, db.Invalid(CodeFilter, "期间无效：应为 1 至 %d 天", longestPeriod)
+	if f.To.Before(f.From) || f.From.DaysUntil(f.To) >= maxReportDays {
+		return nil, db.Invalid(CodeFilter, "期间无效：应为 1 至 %d 天", maxReportDays)
 	}
-	c := overseen(s, "unit", f.Unit)
+	c := inOverseenSubtree(s, "unit", f.Unit)
 	if f.Kind != "" {
 		c = c.and(where("kind = ?", string(f.Kind)))
 	}
-	w := newWorkdays(cal, f.From.AddDays(-yearBack), f.To)
+	w := newWorkdays(cal, f.From.AddDays(-numberedDaysBack), f.To)
 	first := dayNumber(w.first)
-	text, args := spellsSQLite, []any{first, w.packed(), first, w.packed(), first}
+	text, args := spellsSQLite, []any{first, w.fixedWidthText(), first, w.fixedWidthText(), first}
 	if r.db.Postgres() {
-		text, args = spellsPostgres, []any{w.array(), first - 1, first - 1} // arrays begin with 1
+		text, args = spellsPostgres, []any{w.postgresArray(), first - 1, first - 1} // arrays begin with 1
 	}
 	args = append(append(args, dayNumber(f.From), dayNumber(f.To)), c.args...)
 	var sums []record.SpellSum
-	err := r.db.Planned(ctx, func(tx *gorm.DB) error {
+	err := r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
 		return db.Each(tx, func(rows *sql.Rows) error {
 			sum, err := w.scan(rows)
 			sums = append(sums, sum)
@@ -59,12 +59,12 @@ func (r *Reader) SpellSums(
 
 // SpellCases counts the cases in which SpellSums found an answered task, by procedure.
 func (r *Reader) SpellCases(ctx context.Context, s record.Scope, f record.SpellFilter) (map[procedure.Kind]int, error) {
-	c := overseen(s, "unit", f.Unit)
+	c := inOverseenSubtree(s, "unit", f.Unit)
 	if f.Kind != "" {
 		c = c.and(where("kind = ?", string(f.Kind)))
 	}
 	counts := map[procedure.Kind]int{}
-	err := r.db.Planned(ctx, func(tx *gorm.DB) error {
+	err := r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
 		return db.Each(tx, func(rows *sql.Rows) error {
 			var kind string
 			var n int
@@ -121,7 +121,7 @@ func newWorkdays(cal *calendar.Calendar, first, last calendar.Date) workdays {
 	return w
 }
 
-func (w workdays) array() string {
+func (w workdays) postgresArray() string {
 	texts := make([]string, len(w.n))
 	for i, n := range w.n {
 		texts[i] = strconv.FormatInt(n, 10)
@@ -130,7 +130,7 @@ func (w workdays) array() string {
 }
 
 // fixedWidthText returns the numbers for SQLite, four bytes each.
-func (w workdays) packed() string {
+func (w workdays) fixedWidthText() string {
 	var b strings.Builder
 	for _, n := range w.n {
 		fmt.Fprintf(&b, "%4d", n)
@@ -154,13 +154,13 @@ func (w workdays) scan(rows *sql.Rows) (record.SpellSum, error) {
 		s.Days = *days
 		return s, nil
 	}
-	s.Days, err = w.without(odd)
+	s.Days, err = w.countUnpausedDays(odd)
 	return s, err
 }
 
 // countUnpausedDays counts the working days of the first range in a text, «20700-20730», less those of the pauses that follow it. The day
 // on which a clock is paused still counts, and the day on which it resumes does not (see calendar.Pause).
-func (w workdays) without(odd string) (int, error) {
+func (w workdays) countUnpausedDays(odd string) (int, error) {
 	n := 0
 	for i, part := range strings.Fields(odd) {
 		from, to, _ := strings.Cut(part, "-")
@@ -173,14 +173,14 @@ func (w workdays) without(odd string) (int, error) {
 			return 0, fmt.Errorf("read %q: %w", odd, err)
 		}
 		if i == 0 {
-			n = w.between(a, b)
+			n = w.countBetween(a, b)
 		} else {
-			n -= w.between(a, b)
+			n -= w.countBetween(a, b)
 		}
 	}
 	return max(n, 0), nil
 }
 
-func (w workdays) between(after, through int64) int {
+func (w workdays) countBetween(after, through int64) int {
 	return w.cal.WorkdaysBetween(epoch.AddDays(int(after)), epoch.AddDays(int(through)))
 }

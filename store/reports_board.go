@@ -15,7 +15,7 @@ import (
 // counted, so what is closed costs nothing.
 
 // inOverseenUnits is the condition that a column names a unit in the subtrees of a scope. A grant for some procedures only has none.
-func courts(s record.Scope, column string) condition {
+func inOverseenUnits(s record.Scope, column string) condition {
 	var list []condition
 	for _, g := range s {
 		switch {
@@ -32,7 +32,7 @@ func courts(s record.Scope, column string) condition {
 }
 
 // inSubtree is the condition that a column names a unit or one below it. The empty unit selects all.
-func belowUnit(column, unit string) condition {
+func inSubtree(column, unit string) condition {
 	if unit == "" {
 		return where("1 = 1")
 	}
@@ -41,16 +41,16 @@ func belowUnit(column, unit string) condition {
 		unit, string(db.MaxRune))
 }
 
-func overseen(s record.Scope, column, unit string) condition {
-	return courts(s, column).and(belowUnit(column, unit))
+func inOverseenSubtree(s record.Scope, column, unit string) condition {
+	return inOverseenUnits(s, column).and(inSubtree(column, unit))
 }
 
 // DueBoard counts the open tasks of every unit that the scope oversees, by column.
 func (r *Reader) DueBoard(ctx context.Context, s record.Scope, f record.DueFilter) ([]record.DueCell, error) {
-	c := overseen(s, "holder_unit", f.Unit)
+	c := inOverseenSubtree(s, "holder_unit", f.Unit)
 	var cells []record.DueCell
 	args := append([]any{db.Never, db.Micros(f.Now), f.Last}, c.args...)
-	err := r.db.Planned(ctx, func(tx *gorm.DB) error {
+	err := r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
 		return tx.Raw(`SELECT holder_unit AS unit,
 				CASE WHEN paused THEN 'paused' WHEN due = ? THEN 'undated' WHEN due <= ? THEN 'overdue'
 					WHEN day > ? THEN 'later' ELSE day END AS "column",
@@ -66,18 +66,18 @@ func (r *Reader) DueBoard(ctx context.Context, s record.Scope, f record.DueFilte
 // DueTasks lists the open tasks of a column, nearest deadline first, a page at a time.
 func (r *Reader) DueTasks(ctx context.Context, s record.Scope, f record.DueFilter) (record.Page[record.Task], error) {
 	var page record.Page[record.Task]
-	within, err := inColumn(f)
+	within, err := inBoardColumn(f)
 	if err != nil {
 		return page, err
 	}
-	c := overseen(s, "holder_unit", f.Unit).and(within)
+	c := inOverseenSubtree(s, "holder_unit", f.Unit).and(within)
 	if f.Holder != "" {
 		c = c.and(where("holder_unit = ?", f.Holder))
 	}
 	o := db.Ascending("board."+f.Column, "due", "id")
 	var rows []taskRow
 	var limit int
-	err = r.db.Planned(ctx, func(tx *gorm.DB) error {
+	err = r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
 		var q *gorm.DB
 		if q, limit, err = o.Page(tx.Where("open").Where(c.sql, c.args...), f.After, f.Limit); err != nil {
 			return err
@@ -88,14 +88,14 @@ func (r *Reader) DueTasks(ctx context.Context, s record.Scope, f record.DueFilte
 		return page, fmt.Errorf("read what falls due: %w", err)
 	}
 	rows, page.Next = db.Cut(o, rows, limit, func(t taskRow) (int64, string) { return t.Due, t.ID })
-	if page.Items, err = db.Convert(rows, func(row taskRow) (record.Task, error) { return r.task(row.Body) }); err != nil {
+	if page.Items, err = db.Convert(rows, func(row taskRow) (record.Task, error) { return r.decodeTask(row.Body) }); err != nil {
 		return page, err
 	}
 	return page, r.renameHolders(ctx, page.Items)
 }
 
 // inBoardColumn selects the tasks that DueBoard counts in a column.
-func inColumn(f record.DueFilter) (condition, error) {
+func inBoardColumn(f record.DueFilter) (condition, error) {
 	now := db.Micros(f.Now)
 	switch f.Column {
 	case record.DueAll:

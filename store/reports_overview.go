@@ -17,10 +17,10 @@ import (
 // Overview counts the cases that a scope sees, with the conditions by which Cases lists them.
 func (r *Reader) Overview(ctx context.Context, s record.Scope, f record.OverviewFilter) (record.Overview, error) {
 	o := record.Overview{Parts: map[string]record.CaseCount{}, Ended: map[procedure.Kind]int{}}
-	visible := seen(s, casesTable, "number")
-	chosen := visible.and(concerning(f.Area))
-	err := r.db.Planned(ctx, func(tx *gorm.DB) error {
-		return errors.Join(r.countSegments(tx, chosen, f, &o), countParts(tx, visible, f, &o), r.countEnded(tx, chosen, f, &o), r.agenda(tx, chosen, f, &o))
+	visible := visibleTo(s, casesTable, "number")
+	chosen := visible.and(concerningUnit(f.Area))
+	err := r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
+		return errors.Join(r.countSegments(tx, chosen, f, &o), countParts(tx, visible, f, &o), r.countEnded(tx, chosen, f, &o), r.readAgenda(tx, chosen, f, &o))
 	})
 	return o, db.Wrap(err, "read the overview")
 }
@@ -29,7 +29,7 @@ func (r *Reader) Overview(ctx context.Context, s record.Scope, f record.Overview
 func countOpen(q *gorm.DB, groups condition, focuses []record.Focus, now time.Time, add func(a, b string, n record.CaseCount)) error {
 	columns := condition{groups.sql + ", count(*)", groups.args}
 	for _, focus := range focuses {
-		c, _ := inFocus(focus, now)
+		c, _ := focusCondition(focus, now)
 		columns = condition{columns.sql + ", count(CASE WHEN " + c.sql + " THEN 1 END)", append(columns.args, c.args...)}
 	}
 	rows, err := q.Where("cases.open = TRUE").Select("?", gorm.Expr(columns.sql, columns.args...)).Group("1, 2").Rows()
@@ -54,7 +54,7 @@ func countOpen(q *gorm.DB, groups condition, focuses []record.Focus, now time.Ti
 
 func (r *Reader) countSegments(tx *gorm.DB, c condition, f record.OverviewFilter, o *record.Overview) error {
 	focuses := append(record.StuckCauses(), record.FocusLate, record.FocusStuck, record.FocusSoon)
-	return countOpen(db.Fresh(tx).Table(casesTable).Where(c.sql, c.args...), where("cases.kind, ?", r.segment()), focuses, f.Now,
+	return countOpen(db.Fresh(tx).Table(casesTable).Where(c.sql, c.args...), where("cases.kind, ?", r.segmentExpr()), focuses, f.Now,
 		func(kind, segment string, n record.CaseCount) {
 			o.Segments = append(o.Segments, record.SegmentCount{Kind: procedure.Kind(kind), Segment: segment, CaseCount: n})
 		})
@@ -74,23 +74,23 @@ func (r *Reader) countEnded(tx *gorm.DB, c condition, f record.OverviewFilter, o
 	if len(f.Ended) == 0 {
 		return nil
 	}
-	ended, _ := inFocus(record.FocusEnded, f.Now)
+	ended, _ := focusCondition(record.FocusEnded, f.Now)
 	c = where("kind IN ?", f.Ended).and(ended).and(c)
 	var rows []struct {
 		Kind procedure.Kind
 		N    int
 	}
-	err := db.Fresh(tx).Table(r.closedByKind()).Select("kind, count(*) AS n").Where(c.sql, c.args...).Group("kind").Scan(&rows).Error
+	err := db.Fresh(tx).Table(r.closedCasesTable()).Select("kind, count(*) AS n").Where(c.sql, c.args...).Group("kind").Scan(&rows).Error
 	for _, row := range rows {
 		o.Ended[row.Kind] = row.N
 	}
 	return err
 }
 
-// agenda reads the nearest deadlines and ends of waits. Tasks of one stage that fall due together are one line.
-func (r *Reader) agenda(tx *gorm.DB, c condition, f record.OverviewFilter, o *record.Overview) error {
-	from, to := soon(f.Now)
-	visible := db.Fresh(tx).Table(casesTable).Select("?", r.member("title")).Where("cases.number = coming.case_number AND cases.open = TRUE").Where(c.sql, c.args...)
+// readAgenda reads the nearest deadlines and ends of waits. Tasks of one stage that fall due together are one line.
+func (r *Reader) readAgenda(tx *gorm.DB, c condition, f record.OverviewFilter, o *record.Overview) error {
+	from, to := soonBounds(f.Now)
+	visible := db.Fresh(tx).Table(casesTable).Select("?", r.bodyMember("title")).Where("cases.number = coming.case_number AND cases.open = TRUE").Where(c.sql, c.args...)
 	var rows []struct {
 		CaseNumber, What, Title string
 		At                      int64
@@ -99,7 +99,7 @@ func (r *Reader) agenda(tx *gorm.DB, c condition, f record.OverviewFilter, o *re
 			SELECT case_number, due AS at, ? AS what FROM tasks WHERE open AND due > ? AND due <= ?
 			UNION SELECT case_number, until, ? FROM waits WHERE open = TRUE AND until > ? AND until <= ?) AS coming) AS titled
 		WHERE title IS NOT NULL ORDER BY at, case_number, what LIMIT ?`,
-		visible, r.member("title"), from, to, r.member("for"), from, to, f.Lines).Scan(&rows).Error
+		visible, r.bodyMember("title"), from, to, r.bodyMember("for"), from, to, f.Lines).Scan(&rows).Error
 	for _, row := range rows {
 		day := calendar.DateOf(db.Moment(row.At - 1)) // 24:00 is stored as 00:00 of the next day
 		o.Agenda = append(o.Agenda, record.AgendaLine{Case: row.CaseNumber, Title: row.Title, Day: day.String(), What: row.What})

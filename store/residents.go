@@ -18,8 +18,8 @@ type residentCodeRow struct {
 
 func (residentCodeRow) TableName() string { return "resident_codes" }
 
-// KeepResidentCode links a resident's lookup code (查询码) to the command that filed the case. It is idempotent.
-func (s *Store) KeepResidentCode(ctx context.Context, digest, command string, notice int) error {
+// SaveResidentCode links a resident's lookup code (查询码) to the command that filed the case. It is idempotent.
+func (s *Store) SaveResidentCode(ctx context.Context, digest, command string, notice int) error {
 	result := s.db.Write(ctx).Clauses(clause.OnConflict{DoNothing: true}).Create(&residentCodeRow{digest, command, notice})
 	return db.ErrorOf(result, "keep the code of a resident")
 }

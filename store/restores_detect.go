@@ -31,7 +31,7 @@ func (s *Store) DetectRestore(ctx context.Context, now time.Time) (restore *reco
 	}
 	kept, known, err := s.Setting(ctx, instanceSetting)
 	if err == nil && !known {
-		kept, err = s.KeepSetting(ctx, instanceSetting, instance)
+		kept, err = s.InitSetting(ctx, instanceSetting, instance)
 	}
 	if err != nil || kept == instance {
 		return nil, err

@@ -40,7 +40,7 @@ type rollPart struct {
 }
 
 // queryRollParts starts a query for the rollPart of each case whose roll has a part.
-func (r *Reader) withPart(tx *gorm.DB, part personal.Part) *gorm.DB {
+func (r *Reader) queryRollParts(tx *gorm.DB, part personal.Part) *gorm.DB {
 	return tx.Table("cases").Select("number, open, changed_at, COALESCE(announced, 0) AS announced, COALESCE(erased, 0) AS erased").
 		Joins("LEFT JOIN roll_erasures ON roll = number AND part = ?", part).
 		Where("number IN (?)", rollsOf(r.personal.withPart(part)))
@@ -51,7 +51,7 @@ func (r *Reader) Erasures(ctx context.Context, number string) ([]personal.Erasur
 	var all []personal.Erasure
 	for _, part := range rollParts {
 		var rows []rollPart
-		if err := r.withPart(r.db.Read(ctx), part).Where("number = ?", number).Scan(&rows).Error; err != nil {
+		if err := r.queryRollParts(r.db.Read(ctx), part).Where("number = ?", number).Scan(&rows).Error; err != nil {
 			return nil, nil, fmt.Errorf("read the periods of a roll: %w", err)
 		}
 		for _, row := range rows {
@@ -94,7 +94,7 @@ func (s *Store) HoldRoll(ctx context.Context, number string, held bool, h person
 			name string
 		}{{personal.Private, personal.Private.Title()}, {personal.Names, "名单"}} {
 			var n int64
-			if err := s.withPart(tx, p.part).Where("number = ? AND COALESCE(erased, 0) = 0", number).Count(&n).Error; err != nil {
+			if err := s.queryRollParts(tx, p.part).Where("number = ? AND COALESCE(erased, 0) = 0", number).Count(&n).Error; err != nil {
 				return fmt.Errorf("look for the roll: %w", err)
 			}
 			if n > 0 {

@@ -18,7 +18,7 @@ import (
 
 // eraseOldDrafts deletes the drafts and preparations that were not saved within the retention period of private fields, their unattached
 // files, and the claims of drafts that were filed as long ago. Those about a case are erased with its private fields, and share its hold.
-func (s *Store) eraseUnsent(ctx context.Context, periods personal.Periods, now time.Time) error {
+func (s *Store) eraseOldDrafts(ctx context.Context, periods personal.Periods, now time.Time) error {
 	if periods.Private == 0 {
 		return nil
 	}
@@ -45,7 +45,7 @@ func (s *Store) eraseUnsent(ctx context.Context, periods personal.Periods, now t
 
 // eraseDraft deletes a draft and its files, unless it has been saved again.
 func (s *Store) eraseDraft(tx *gorm.DB, row draftRow) error {
-	d, err := s.vault.openDraft(row)
+	d, err := s.vault.decryptDraft(row)
 	if err != nil {
 		return fmt.Errorf("open an old draft: %w", err)
 	}
@@ -58,7 +58,7 @@ func (s *Store) eraseDraft(tx *gorm.DB, row draftRow) error {
 
 // erasePreparation deletes a preparation and its files, unless it has been saved again.
 func (s *Store) erasePreparation(tx *gorm.DB, row preparationRow) error {
-	p, err := s.vault.openPreparation(row)
+	p, err := s.vault.decryptPreparation(row)
 	if err != nil {
 		return fmt.Errorf("open an old preparation: %w", err)
 	}

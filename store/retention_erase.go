@@ -18,7 +18,7 @@ import (
 // one transaction with its audit entry. It also erases old drafts. now is case time. Several processes may run it at once.
 func (s *Store) EraseExpired(ctx context.Context, periods personal.Periods, now time.Time) error {
 	today := calendar.DateOf(now)
-	errs := []error{s.eraseUnsent(ctx, periods, now), s.eraseInputs(ctx, now)}
+	errs := []error{s.eraseOldDrafts(ctx, periods, now), s.eraseInputs(ctx, now)}
 	for _, part := range rollParts {
 		var ended int64 // the retention period is over for cases that ended before this
 		if days := periods.Days(part); days > 0 {
@@ -31,7 +31,7 @@ func (s *Store) EraseExpired(ctx context.Context, periods personal.Periods, now 
 			return fmt.Errorf("take announcements back: %w", err)
 		}
 		due := func(tx *gorm.DB) *gorm.DB {
-			return s.withPart(tx, part).Where("NOT open AND changed_at < ? AND number NOT IN (SELECT roll FROM roll_holds)", ended).
+			return s.queryRollParts(tx, part).Where("NOT open AND changed_at < ? AND number NOT IN (SELECT roll FROM roll_holds)", ended).
 				Where("COALESCE(erased, 0) = 0 AND COALESCE(announced, 0) < ?", db.Micros(today.AddDays(-personal.Grace).Start()))
 		}
 		var rolls []rollPart
@@ -39,7 +39,7 @@ func (s *Store) EraseExpired(ctx context.Context, periods personal.Periods, now 
 			return fmt.Errorf("look for rolls whose period is over: %w", err)
 		}
 		for _, roll := range rolls {
-			err := s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.expire(tx, due, roll.Number, part, now) })
+			err := s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.announceOrErase(tx, due, roll.Number, part, now) })
 			if err != nil { // a roll that cannot be decrypted must not block the others
 				errs = append(errs, fmt.Errorf("%s of %s: %w", part, roll.Number, err))
 			}
@@ -49,7 +49,7 @@ func (s *Store) EraseExpired(ctx context.Context, periods personal.Periods, now 
 }
 
 // announceOrErase announces the erasure of a roll's part, or erases it if that was announced. It checks under the lock that it is still due.
-func (s *Store) expire(tx *gorm.DB, due func(*gorm.DB) *gorm.DB, number string, part personal.Part, now time.Time) error {
+func (s *Store) announceOrErase(tx *gorm.DB, due func(*gorm.DB) *gorm.DB, number string, part personal.Part, now time.Time) error {
 	entry, err := lockRoll(tx, number)
 	if err != nil {
 		return err
@@ -63,7 +63,7 @@ func (s *Store) expire(tx *gorm.DB, due func(*gorm.DB) *gorm.DB, number string, 
 		row.Announced, entry.What = db.Micros(now), fmt.Sprintf("%s保存期满，%d 天以后删除", part.Title(), personal.Grace)
 	} else {
 		row.Erased, entry.What = db.Micros(now), "删除期满的"+part.Title()
-		if err := s.erase(tx, number, part); err != nil {
+		if err := s.eraseRollPart(tx, number, part); err != nil {
 			return err
 		}
 	}
@@ -71,10 +71,10 @@ func (s *Store) expire(tx *gorm.DB, due func(*gorm.DB) *gorm.DB, number string, 
 		return err
 	}
 	entry.At, entry.By = now, procedure.SystemSchedule
-	return chainAudit(tx, entry)
+	return appendAuditEntry(tx, entry)
 }
 
-func (s *Store) erase(tx *gorm.DB, number string, part personal.Part) error {
+func (s *Store) eraseRollPart(tx *gorm.DB, number string, part personal.Part) error {
 	if err := s.personal.erase(tx, number, part); err != nil || part != personal.Names {
 		return err
 	}

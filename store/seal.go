@@ -50,10 +50,10 @@ func (v *Vault) Digests(text string) (all [][]byte) {
 	return all
 }
 
-// SealWith sets the installation's secret, from which the keys for personal data are derived, and encrypts rows that are still in plain text.
+// EncryptWith sets the installation's secret, from which the keys for personal data are derived, and encrypts rows that are still in plain text.
 // Call it before any other use, and after the stores of the features are built.
-func (s *Store) SealWith(ctx context.Context, secret [32]byte) error {
-	return s.SealWithRing(ctx, seal.Only(secret))
+func (s *Store) EncryptWith(ctx context.Context, secret [32]byte) error {
+	return s.EncryptWithRing(ctx, seal.Only(secret))
 }
 
 // CaseSecret returns the secret under which a case was filed; without a case, the installation's first.
@@ -73,13 +73,13 @@ func (s *Store) Unlock(ring seal.Ring) {
 }
 
 // EncryptWithRing is EncryptWith for an installation that may have rotated its secret.
-func (s *Store) SealWithRing(ctx context.Context, ring seal.Ring) error {
+func (s *Store) EncryptWithRing(ctx context.Context, ring seal.Ring) error {
 	s.Unlock(ring)
-	err := rolls.SealFormer(ctx, s.db, rollsOf(s.personal.withRolls()), s.personal.sealFormer)
+	err := rolls.EncryptLegacy(ctx, s.db, rollsOf(s.personal.withRolls()), s.personal.encryptLegacyRoll)
 	if err != nil {
 		return err
 	}
-	if err := s.sealFormerPrivate(ctx); err != nil {
+	if err := s.encryptLegacyPrivateFields(ctx); err != nil {
 		return err
 	}
 	for _, p := range s.personal.hooks() {
@@ -94,4 +94,4 @@ func (s *Store) SealWithRing(ctx context.Context, ring seal.Ring) error {
 }
 
 // WipePlainText removes from the database's files the plain text that EncryptWith has replaced. If it fails, the next start tries again.
-func (s *Store) WipeFormer(ctx context.Context) error { return rolls.Wipe(ctx, s.db) }
+func (s *Store) WipePlainText(ctx context.Context) error { return rolls.Wipe(ctx, s.db) }

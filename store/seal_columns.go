@@ -10,19 +10,19 @@ import (
 	"gongzhi/store/rolls"
 )
 
-// SealedColumns returns the columns that can be encrypted again with another key: those of the core and of the registered features. Use
+// EncryptedColumns returns the columns that can be encrypted again with another key: those of the core and of the registered features. Use
 // them after Unlock.
-func (s *Store) SealedColumns() []rolls.Column {
+func (s *Store) EncryptedColumns() []rolls.Column {
 	all := []rolls.Column{
-		s.SealedColumn("保密栏目的密钥", "private_keys", "secret", ByKey(privateOwner), "case_number"),
-		s.SealedColumn("保密栏目的密钥", "private_keys", "former_seal", ByKey(formerOwner), "case_number"),
-		s.SealedColumn("草稿和代拟稿", "drafts", "title", ByTwoKeys(draftOwner), "user_id", "id"),
-		s.SealedColumn("草稿和代拟稿", "drafts", "form", ByTwoKeys(draftOwner), "user_id", "id"),
-		s.SealedColumn("草稿和代拟稿", "preparations", "body", ByKey(preparationOwner), "id"),
-		s.SealedColumn("投诉建议", "feedback", "body", ByKey(feedbackOwner), "id"),
-		s.SealedColumn("投诉建议", "feedback", "answer", ByKey(feedbackAnswerOwner), "id"),
-		s.SealedColumn("外部系统的地址和密钥", "connections", "endpoint", ByKey(connectionOwner), "id"),
-		s.safe.Texts(),
+		s.EncryptedColumn("保密栏目的密钥", "private_keys", "secret", ByKey(privateOwner), "case_number"),
+		s.EncryptedColumn("保密栏目的密钥", "private_keys", "former_seal", ByKey(legacyHashesOwner), "case_number"),
+		s.EncryptedColumn("草稿和代拟稿", "drafts", "title", ByTwoKeys(draftOwner), "user_id", "id"),
+		s.EncryptedColumn("草稿和代拟稿", "drafts", "form", ByTwoKeys(draftOwner), "user_id", "id"),
+		s.EncryptedColumn("草稿和代拟稿", "preparations", "body", ByKey(preparationOwner), "id"),
+		s.EncryptedColumn("投诉建议", "feedback", "body", ByKey(feedbackOwner), "id"),
+		s.EncryptedColumn("投诉建议", "feedback", "answer", ByKey(feedbackAnswerOwner), "id"),
+		s.EncryptedColumn("外部系统的地址和密钥", "connections", "endpoint", ByKey(connectionOwner), "id"),
+		s.safe.TextsColumn(),
 	}
 	for _, p := range s.personal.hooks() {
 		all = append(all, p.Sealed...)
@@ -30,8 +30,8 @@ func (s *Store) SealedColumns() []rolls.Column {
 	return all
 }
 
-// SealedColumn describes a column that the vault encrypts. owner names the owner of a row by the values of its key columns.
-func (s *Store) SealedColumn(title, table, name string, owner func(key []string) string, key ...string) rolls.Column {
+// EncryptedColumn describes a column that the vault encrypts. owner names the owner of a row by the values of its key columns.
+func (s *Store) EncryptedColumn(title, table, name string, owner func(key []string) string, key ...string) rolls.Column {
 	return rolls.Column{Title: title, Table: table, Name: name, Key: key, Renew: func(row []string, value string) (string, seal.Age) {
 		return s.vault.Renew(owner(row), value)
 	}}

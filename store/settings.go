@@ -19,8 +19,8 @@ func (s *Store) SaveSetting(ctx context.Context, name, value string) error {
 	return db.ErrorOf(db.Replace(s.db.Write(ctx), "id").Create(&settingRow{ID: name, Value: value}), "save the setting")
 }
 
-// KeepSetting stores a value unless there is one, and returns the stored value: of several processes that start together, the first wins.
-func (s *Store) KeepSetting(ctx context.Context, name, value string) (string, error) {
+// InitSetting stores a value unless there is one, and returns the stored value: of several processes that start together, the first wins.
+func (s *Store) InitSetting(ctx context.Context, name, value string) (string, error) {
 	if err := db.Once(s.db.Write(ctx), "id").Create(&settingRow{ID: name, Value: value}).Error; err != nil {
 		return "", fmt.Errorf("keep the setting: %w", err)
 	}

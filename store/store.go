@@ -44,19 +44,19 @@ type Store struct {
 	db        *db.DB
 	now       func() time.Time
 	keepAudit time.Duration
-	appends   *groupcommit.Writer[*addition]
+	appends   *groupcommit.Writer[*pendingAppend]
 }
 
 // Reader has the methods that only read. On SQLite its connections cannot write.
 type Reader struct {
 	db       *db.Reader
 	safe     *rolls.Safe
-	personal registry
+	personal personalRegistry
 	kinds    map[procedure.Kind]string
 	vault    *Vault // see EncryptWith
 
 	intakes   map[procedure.Kind]procedure.Intake
-	published *published
+	published *publishedCache
 }
 
 // reads names the embedded Reader, because Store has a method called Reader.
@@ -104,7 +104,7 @@ func newStore(d *db.DB, o Options) *Store {
 		reads: &Reader{db: d.Reader, safe: &rolls.Safe{}, kinds: o.Kinds, intakes: o.Intakes, published: newPublished(o.Catalog)},
 		db:    d, now: o.Now, keepAudit: o.KeepAudit,
 	}
-	s.appends = newAppends(s.additions)
+	s.appends = newAppendWriter(s.appendTracedBatch)
 	s.RegisterPersonal("private fields", s.privateRetention())
 	return s
 }

@@ -222,13 +222,13 @@ func testTampering(t *testing.T, b storetest.Bundle) {
 			s.Events[i].Seq = int64(i + 1)
 		}
 		storetest.AppendAll(t, b, s)
-		require.True(t, verifyCase(t, b, s.Number).Whole(), "an untouched record is whole")
+		require.True(t, verifyCase(t, b, s.Number).IsIntact(), "an untouched record is whole")
 		result, err := raw.ExecContext(t.Context(), replaceN(how, s.Number))
 		require.NoError(t, err)
 		n, err := result.RowsAffected()
 		require.NoError(t, err)
 		require.NotZero(t, n, how)
-		require.False(t, verifyCase(t, b, s.Number).Whole(), how)
+		require.False(t, verifyCase(t, b, s.Number).IsIntact(), how)
 	}
 	c, _, err := b.StartCase(t.Context(), storetest.Filing("cmd-1"))
 	require.NoError(t, err)

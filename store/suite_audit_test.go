@@ -128,11 +128,11 @@ func testOldAuditEntries(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, time.June, page.Items[7].At.Month())
 	v, err := s.VerifyAuditLog(t.Context())
 	require.NoError(t, err)
-	require.True(t, v.Whole(), "%v", v.Broken)
+	require.True(t, v.IsIntact(), "%v", v.Broken)
 	storetest.Exec(t, b, "DELETE FROM deeds WHERE seq = 6")
 	v, err = s.VerifyAuditLog(t.Context())
 	require.NoError(t, err)
-	require.False(t, v.Whole(), "one more is missing than was removed")
+	require.False(t, v.IsIntact(), "one more is missing than was removed")
 }
 
 // testWatched: what an administrator asks for about an officer is done when another person confirms it, and in that moment only. Nothing of a

@@ -76,7 +76,7 @@ func testRunningDeadlines(t *testing.T, b storetest.Bundle) {
 	require.Len(t, got, 1)
 	require.Equal(t, []string{open.Number, "running"}, []string{got[0].Case, got[0].Clock})
 	require.NotEmpty(t, got[0].CaseTitle)
-	next, moves, err := got[0].By(calendar.Official())
+	next, moves, err := got[0].Recompute(calendar.Official())
 	require.NoError(t, err)
 	require.True(t, moves)
 	require.Equal(t, calendar.Official().Version(), next.CalendarVersion)

@@ -259,13 +259,13 @@ func testStartReapply(t *testing.T, b storetest.Bundle) {
 			storetest.Refused(t, err, store.CodeCommand)
 		}
 		require.Equal(t, most, taken, number)
-		n, err := b.Followers(ctx, number)
+		n, err := b.CountReapplications(ctx, number)
 		require.NoError(t, err)
 		require.EqualValues(t, most, n)
 	}
 	_, _, err := b.StartCase(ctx, again("c9", "XW-ZR-2026-999", 1))
 	storetest.Refused(t, err, store.CodeCase)
-	n, err := b.Followers(ctx, "")
+	n, err := b.CountReapplications(ctx, "")
 	require.NoError(t, err)
 	require.Zero(t, n)
 }

@@ -29,7 +29,7 @@ func testReadAfterTheEnd(t *testing.T, b storetest.Bundle) {
 		c.At = storetest.Now.Add(24 * time.Hour).UTC()
 		return c
 	}
-	_, _, err := b.ReadCopy(ctx, read("early"))
+	_, _, err := b.MarkCopyRead(ctx, read("early"))
 	storetest.Refused(t, err, store.CodeCaseOpen)
 	s.Add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Completed, Result: "办结"}})
 	storetest.AppendAll(t, b, s)
@@ -50,13 +50,13 @@ func testReadAfterTheEnd(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 
 	errs := storetest.Race(10, func(i int) error {
-		_, _, err := b.ReadCopy(ctx, read("c"+string(rune('0'+i))))
+		_, _, err := b.MarkCopyRead(ctx, read("c"+string(rune('0'+i))))
 		return err
 	})
 	winners := storetest.Winners(t, errs, store.CodeCopyRead)
 	require.Len(t, winners, 1, "one of them is the first")
 	first := "c" + string(rune('0'+winners[0]))
-	stored, fresh, err := b.ReadCopy(ctx, read(first))
+	stored, fresh, err := b.MarkCopyRead(ctx, read(first))
 	require.NoError(t, err)
 	require.False(t, fresh)
 	require.Equal(t, record.CommandDone, stored.State)
@@ -76,7 +76,7 @@ func testReadAfterTheEnd(t *testing.T, b storetest.Bundle) {
 	}
 	look()
 	storetest.SameDump(t, record0, storetest.Dump(t, b, "chains", "events"))
-	require.True(t, verifyCase(t, b, number).Whole())
+	require.True(t, verifyCase(t, b, number).IsIntact())
 	news, err := b.Changes(ctx, before, 10)
 	require.NoError(t, err)
 	require.Len(t, news, 1, "pages that show the copy hear of it")
@@ -89,11 +89,11 @@ func testReadAfterTheEnd(t *testing.T, b storetest.Bundle) {
 
 	wrong := read("d1")
 	wrong.Task = number + "/none"
-	_, _, err = b.ReadCopy(ctx, wrong)
+	_, _, err = b.MarkCopyRead(ctx, wrong)
 	storetest.Refused(t, err, store.CodeCopy)
 	wrong = read("d2")
 	wrong.Case = "XW-ZR-2026-999"
-	_, _, err = b.ReadCopy(ctx, wrong)
+	_, _, err = b.MarkCopyRead(ctx, wrong)
 	storetest.Refused(t, err, store.CodeCase)
 	_, err = b.Command(ctx, "d2")
 	storetest.Refused(t, err, store.CodeCommand)

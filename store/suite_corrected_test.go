@@ -68,7 +68,7 @@ func testFoldCorrected(t *testing.T, b storetest.Bundle) {
 		require.NoError(t, err)
 		require.Equal(t, desk.Case.Title, copies[0].CaseTitle)
 		found := verifyCase(t, b, filed.Case)
-		require.True(t, found.Whole(), found.Broken)
+		require.True(t, found.IsIntact(), found.Broken)
 	}
 	look()
 	rebuild(t, b)

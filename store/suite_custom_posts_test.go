@@ -17,7 +17,7 @@ func testCustomPosts(t *testing.T, b storetest.Bundle) {
 	ctx, today := storetest.Administers(t, storetest.Now), "2026-09-21"
 	c := record.CustomPost{ID: "c1", Owner: "XW", Title: "副主任", Duties: []procedure.Role{procedure.GridWorker, procedure.Hotline}, Version: 1}
 	term := record.Post{User: "lin", Unit: "NEW", From: "2026-09-01"}
-	require.NoError(t, b.Staff(ctx, record.Staffing{
+	require.NoError(t, b.ApplyStaffing(ctx, record.Staffing{
 		Units: []record.Unit{
 			{Code: "XW", Name: "星梧区", Level: procedure.District, Path: "/T/XW/"},
 			{Code: "NEW", Name: "银杏社区", Level: procedure.Community, Path: "/T/XW/NEW/"},
@@ -38,14 +38,14 @@ func testCustomPosts(t *testing.T, b storetest.Bundle) {
 		return holders
 	}
 	require.Equal(t, []procedure.Holder{{Unit: "NEW", UnitName: "银杏社区", Role: procedure.Hotline, RoleName: "区城运中心"}}, asked())
-	require.ErrorContains(t, b.Staff(ctx, record.Staffing{Custom: []record.CustomPost{{Owner: "XW", Title: "副主任"}}}), "已经有")
+	require.ErrorContains(t, b.ApplyStaffing(ctx, record.Staffing{Custom: []record.CustomPost{{Owner: "XW", Title: "副主任"}}}), "已经有")
 
 	old := c
 	c.Title, c.Duties = "社区副主任", []procedure.Role{procedure.GridWorker}
 	require.NoError(t, b.ChangeCustomPost(ctx, c, today))
 	require.Empty(t, asked(), "a duty that was removed leaves no vacancy behind")
 	require.ErrorContains(t, b.ChangeCustomPost(ctx, c, today), "刚被修改过")
-	require.ErrorContains(t, b.Staff(ctx, record.Staffing{Posts: old.Appoint(term)}), "刚被修改过")
+	require.ErrorContains(t, b.ApplyStaffing(ctx, record.Staffing{Posts: old.Appoint(term)}), "刚被修改过")
 	c.Version, c.Duties = 2, append(c.Duties, procedure.Assistant)
 	require.NoError(t, b.ChangeCustomPost(ctx, c, today))
 	posts, said := held()
@@ -55,7 +55,7 @@ func testCustomPosts(t *testing.T, b storetest.Bundle) {
 	posts, _ = held()
 	require.Empty(t, posts)
 
-	require.NoError(t, b.Staff(ctx, record.Staffing{Posts: c.Appoint(term)}))
+	require.NoError(t, b.ApplyStaffing(ctx, record.Staffing{Posts: c.Appoint(term)}))
 	posts, _ = held()
 	require.Len(t, posts, 2)
 	day, err := calendar.ParseDate(today)

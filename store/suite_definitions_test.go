@@ -36,11 +36,11 @@ func testDefinitions(t *testing.T, b storetest.Bundle) {
 
 	// Another program finds the version of a case that it has not heard of yet.
 	require.Empty(t, other.Catalog())
-	pinned, err := other.Pinned(ctx, first)
+	pinned, err := other.WithDefinitionText(ctx, first)
 	require.NoError(t, err)
 	require.Equal(t, first.Definition, flow.Digest(pinned.Text))
 	first.Version = 2
-	_, err = other.Pinned(ctx, first)
+	_, err = other.WithDefinitionText(ctx, first)
 	require.ErrorContains(t, err, "not the one")
 
 	versions, err := b.DefinitionVersions(ctx, d.Kind)
@@ -60,8 +60,8 @@ func testDefinitions(t *testing.T, b storetest.Bundle) {
 }
 
 func testResidentCodes(t *testing.T, b storetest.Bundle) {
-	require.NoError(t, b.KeepResidentCode(t.Context(), "digest", "first", 1))
-	require.NoError(t, b.KeepResidentCode(t.Context(), "digest", "second", 1))
+	require.NoError(t, b.SaveResidentCode(t.Context(), "digest", "first", 1))
+	require.NoError(t, b.SaveResidentCode(t.Context(), "digest", "second", 1))
 	for _, slip := range []string{"lost", "new", "lost"} {
 		require.NoError(t, b.ReplaceResidentCode(t.Context(), slip, "counter", 1, record.AuditEntry{Kind: record.AuditExport, What: "打印居民查询单"}))
 	}

@@ -140,10 +140,10 @@ func testSessions(t *testing.T, b storetest.Bundle) {
 func testOwnSessions(t *testing.T, b storetest.Bundle) {
 	ctx, x := t.Context(), b.Sessions()
 	for token, user := range map[string]string{"token-1": "li", "token-2": "li", "token-3": "sun", "token-4": ""} {
-		require.NoError(t, x.Keep(ctx, user, token, []byte(token), storetest.Now.Add(time.Hour)))
+		require.NoError(t, x.Save(ctx, user, token, []byte(token), storetest.Now.Add(time.Hour)))
 	}
-	require.NoError(t, x.Keep(ctx, "li", "token-5", []byte("old"), storetest.Now))
-	own, err := x.Of(ctx, "li")
+	require.NoError(t, x.Save(ctx, "li", "token-5", []byte("old"), storetest.Now))
+	own, err := x.OfUser(ctx, "li")
 	require.NoError(t, err)
 	require.ElementsMatch(t, [][]byte{[]byte("token-1"), []byte("token-2")}, slices.Collect(maps.Values(own)))
 	for name, data := range own {
@@ -152,10 +152,10 @@ func testOwnSessions(t *testing.T, b storetest.Bundle) {
 			require.NoError(t, x.End(ctx, name))
 		}
 	}
-	require.NoError(t, x.Keep(ctx, "li", "token-1", []byte("late"), storetest.Now.Add(time.Hour)))
+	require.NoError(t, x.Save(ctx, "li", "token-1", []byte("late"), storetest.Now.Add(time.Hour)))
 	_, err = x.Sweep(ctx)
 	require.NoError(t, err)
-	require.NoError(t, x.Keep(ctx, "li", "token-1", []byte("late"), storetest.Now.Add(time.Hour)))
+	require.NoError(t, x.Save(ctx, "li", "token-1", []byte("late"), storetest.Now.Add(time.Hour)))
 	for token, open := range map[string]bool{"token-1": false, "token-2": true, "token-3": true, "token-4": true} {
 		_, found, err := x.FindCtx(ctx, token)
 		require.NoError(t, err)
@@ -173,7 +173,7 @@ func testLockout(t *testing.T, b storetest.Bundle) {
 	numbers := make([]int, 50)
 	storetest.RunConcurrently(t, len(numbers), func(i int) (err error) {
 		process := []*stores.Store{b.Store, other}[i%2]
-		numbers[i], _, err = process.LoginAttempt(ctx, "key", storetest.Now, within, limit)
+		numbers[i], _, err = process.CountLoginAttempt(ctx, "key", storetest.Now, within, limit)
 		return err
 	})
 	slices.Sort(numbers)
@@ -181,7 +181,7 @@ func testLockout(t *testing.T, b storetest.Bundle) {
 
 	attempt := func(key string, after time.Duration, want int) {
 		t.Helper()
-		n, last, err := b.LoginAttempt(ctx, key, storetest.Now.Add(after), within, limit)
+		n, last, err := b.CountLoginAttempt(ctx, key, storetest.Now.Add(after), within, limit)
 		require.NoError(t, err)
 		require.Equal(t, want, n)
 		if want == 0 {
@@ -202,7 +202,7 @@ func testLockout(t *testing.T, b storetest.Bundle) {
 
 	require.NoError(t, b.ClearLeftovers(ctx))
 	require.Len(t, storetest.Dump(t, b, "login_attempts"), 2)
-	_, _, err = b.LoginAttempt(ctx, "old", storetest.Now.Add(-25*time.Hour), within, limit)
+	_, _, err = b.CountLoginAttempt(ctx, "old", storetest.Now.Add(-25*time.Hour), within, limit)
 	require.NoError(t, err)
 	require.NoError(t, b.ClearLeftovers(ctx))
 	require.Len(t, storetest.Dump(t, b, "login_attempts"), 2, "days later they are forgotten")
@@ -240,7 +240,7 @@ func testOnces(t *testing.T, b storetest.Bundle) {
 	later := func(d time.Duration) *stores.Store {
 		s, err := stores.Open(ctx, store.Options{URL: b.URL, Now: func() time.Time { return storetest.Now.Add(d) }})
 		require.NoError(t, err)
-		require.NoError(t, s.SealWith(ctx, storetest.SealKey))
+		require.NoError(t, s.EncryptWith(ctx, storetest.SealKey))
 		t.Cleanup(func() { require.NoError(t, s.Close()) })
 		return s
 	}
@@ -274,7 +274,7 @@ func testSettings(t *testing.T, b storetest.Bundle) {
 		require.Equal(t, value, got)
 	}
 	for _, value := range []string{"first", "second"} {
-		got, err := b.KeepSetting(ctx, "key", value)
+		got, err := b.InitSetting(ctx, "key", value)
 		require.NoError(t, err)
 		require.Equal(t, "first", got, "the first decides")
 	}

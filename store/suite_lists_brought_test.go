@@ -18,7 +18,7 @@ func testListsBrought(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
 	item := func(no string) procedure.ListItem { return procedure.ListItem{No: no, Title: "第" + no, Kind: "duty"} }
 	bring := func(base string, items ...procedure.ListItem) (record.ListVersion, error) {
-		return b.BringList(ctx, record.ListVersion{District: "XW", Base: base, Why: "更新", By: "示例-李四", Published: storetest.Now.UTC(), Items: items})
+		return b.ImportNextList(ctx, record.ListVersion{District: "XW", Base: base, Why: "更新", By: "示例-李四", Published: storetest.Now.UTC(), Items: items})
 	}
 	first, err := bring("", item("1"), item("2"))
 	require.NoError(t, err)

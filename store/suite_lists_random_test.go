@@ -97,9 +97,9 @@ func testRandomLists(t *testing.T, b storetest.Bundle) {
 			f.Phrase = part(r, oneOf(r, c.Title, c.Title, c.Number[6:]))
 		}
 		want := slices.DeleteFunc(slices.Clone(all), func(c record.Case) bool {
-			text := record.Searched(strings.Join([]string{c.Number, c.Title, c.Initiator, c.InitiatorName}, "\n"))
+			text := record.NormalizeForSearch(strings.Join([]string{c.Number, c.Title, c.Initiator, c.InitiatorName}, "\n"))
 			if f.Kind != "" && c.Kind != f.Kind || f.State != "" && c.State != f.State || f.Unit != "" && c.Unit != "0101" ||
-				f.Open != nil && c.State.Open() != *f.Open || strings.TrimSpace(f.Phrase) != "" && !strings.Contains(text, record.Searched(f.Phrase)) {
+				f.Open != nil && c.State.Open() != *f.Open || strings.TrimSpace(f.Phrase) != "" && !strings.Contains(text, record.NormalizeForSearch(f.Phrase)) {
 				return true
 			}
 			_, hidden := b.Case(ctx, scope, c.Number)

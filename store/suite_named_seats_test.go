@@ -23,7 +23,7 @@ func testNamedSeats(t *testing.T, b storetest.Bundle) {
 	for _, p := range [][2]string{{"an", "LH-A"}, {"an", "LH-B"}, {"bo", "LH-B"}} {
 		staffing.Posts = append(staffing.Posts, c.Appoint(record.Post{ID: p[0] + p[1], User: p[0], Unit: p[1], From: "2026-01-01"})...)
 	}
-	require.NoError(t, b.Staff(ctx, staffing))
+	require.NoError(t, b.ApplyStaffing(ctx, staffing))
 	asked := func(user string, everyone bool, units ...string) (names []string) {
 		holders, err := b.Holders(ctx, record.HolderQuery{District: "LH", Day: today.String(),
 			Seat: procedure.Seat{Role: c.Role, Where: procedure.AtNamed, Units: procedure.ListUnits(units...), User: user, Everyone: everyone}})

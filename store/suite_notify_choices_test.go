@@ -49,7 +49,7 @@ func testTemplates(t *testing.T, b storetest.Bundle) {
 func testChoices(t *testing.T, b storetest.Bundle) {
 	storetest.SaveUsers(t, b, "li")
 	ctx := t.Context()
-	require.Equal(t, notify.Unchosen(), choiceOf(t, b, "li"))
+	require.Equal(t, notify.DefaultChoice(), choiceOf(t, b, "li"))
 	mine := mailing()
 	mine.Digest, mine.Quiet, mine.Secret = true, false, "密"
 	require.NoError(t, b.SaveNotifyChoice(ctx, "li", mine))

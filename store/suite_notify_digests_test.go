@@ -46,7 +46,7 @@ func (m *mornings) appoint(user string, h procedure.Holder) {
 
 func septemberTick(day, hour int) notify.Tick {
 	at := time.Date(2026, 9, day, hour, 5, 0, 0, calendar.Zone)
-	return notify.Tick{Engine: at, Case: at, Channels: notify.Outside()}
+	return notify.Tick{Engine: at, Case: at, Channels: notify.ExternalChannels()}
 }
 
 // run does the work of one moment in two processes at once.

@@ -29,7 +29,7 @@ func testLapsedTask(t *testing.T, b storetest.Bundle) {
 func testOwnAct(t *testing.T, b storetest.Bundle) {
 	staff(t, b)
 	m := notify.Message{Source: "1", Kind: notify.Decided, At: storetest.Now, To: storetest.Office, Except: []string{"li"}}
-	require.NoError(t, b.Tell(t.Context(), []notify.Message{m}))
+	require.NoError(t, b.QueueMessages(t.Context(), []notify.Message{m}))
 	fanOut(t, b, tick())
 	require.Empty(t, messagesOf(t, b, "li"))
 	require.Equal(t, []string{"decided"}, messagesOf(t, b, "wang"))

@@ -34,25 +34,25 @@ func testDistrictChannels(t *testing.T, b storetest.Bundle) {
 	ctx, sent := t.Context(), 0
 	urge := func(ready ...notify.Channel) (to []string) {
 		sent++
-		require.NoError(t, b.Tell(ctx, []notify.Message{{Source: fmt.Sprint(sent), Kind: notify.Urged, At: storetest.Now, To: storetest.Office}}))
+		require.NoError(t, b.QueueMessages(ctx, []notify.Message{{Source: fmt.Sprint(sent), Kind: notify.Urged, At: storetest.Now, To: storetest.Office}}))
 		for _, d := range claimedAt(t, b, storetest.Now, ready...) {
 			to = append(to, map[notify.Channel]string{notify.Workplace: d.Choice.Workplace, notify.Mail: d.Choice.Address, notify.SMS: d.Choice.Phone}[d.Channel])
 		}
 		return to
 	}
-	require.Empty(t, urge(notify.Outside()...))
-	require.NoError(t, b.Staff(ctx, record.Staffing{Contacts: map[string]record.Contact{
+	require.Empty(t, urge(notify.ExternalChannels()...))
+	require.NoError(t, b.ApplyStaffing(ctx, record.Staffing{Contacts: map[string]record.Contact{
 		"li": {Phone: "13800000001", Mail: "li@example.cn", Workplace: "LiSi"}, "wang": {Phone: "13800000002"},
 	}}))
 	require.NotContains(t, fmt.Sprint(storetest.Dump(t, b, "contacts")), "1380000000")
 	storetest.Refused(t, b.ChangeContact(ctx, "wang", record.ContactChange{Workplace: new("lisi")}), peoplestore.CodeWorkplaceTaken)
-	require.Equal(t, []string{"LiSi", "li@example.cn", "13800000002"}, urge(notify.Outside()...))
+	require.Equal(t, []string{"LiSi", "li@example.cn", "13800000002"}, urge(notify.ExternalChannels()...))
 	require.Equal(t, []string{"li@example.cn"}, urge(notify.Mail))
 	require.NoError(t, b.NoteWorkplaceMember(ctx, "li", false))
 	require.Equal(t, []string{"LiSi", "13800000001", "13800000002"}, urge(notify.Workplace, notify.SMS), "SMS stands in for a refused account")
 	choices, err := b.Recipients(ctx, []string{"li"})
 	require.NoError(t, err)
-	require.Contains(t, choices["li"].Unreached(nil, []notify.Channel{notify.Workplace}), "没有账号 LiSi")
+	require.Contains(t, choices["li"].UnreachableReason(nil, []notify.Channel{notify.Workplace}), "没有账号 LiSi")
 	require.NoError(t, b.ChangeContact(ctx, "li", record.ContactChange{Workplace: new("LiSi4")}))
 	require.Equal(t, []string{"LiSi4", "13800000002"}, urge(notify.Workplace, notify.SMS))
 
@@ -60,11 +60,11 @@ func testDistrictChannels(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.NoError(t, b.SaveNotifyPlan(ctx, "/elsewhere/", notify.Plan{notify.Urged: {SMS: notify.SMSNever}}))
 	require.NoError(t, b.SaveNotifyPlan(ctx, record.AreaOf(unit), notify.Plan{notify.Urged: {SMS: notify.SMSAlways}}))
-	require.Equal(t, []string{"13800000001", "13800000002"}, urge(notify.Outside()...))
-	own := notify.Usual()
+	require.Equal(t, []string{"13800000001", "13800000002"}, urge(notify.ExternalChannels()...))
+	own := notify.DefaultQuietHours()
 	own.Channels = []notify.Channel{notify.Mail}
 	require.NoError(t, b.SaveNotifyChoice(ctx, "li", own))
-	require.Equal(t, []string{"li@example.cn", "13800000002"}, urge(notify.Outside()...))
+	require.Equal(t, []string{"li@example.cn", "13800000002"}, urge(notify.ExternalChannels()...))
 
 	backlog, err := b.NotifyBacklog(ctx, tick())
 	require.NoError(t, err)
@@ -75,10 +75,10 @@ func testDistrictChannels(t *testing.T, b storetest.Bundle) {
 func testStandby(t *testing.T, b storetest.Bundle) {
 	staff(t, b)
 	ctx := t.Context()
-	require.NoError(t, b.Staff(ctx, record.Staffing{Contacts: map[string]record.Contact{
+	require.NoError(t, b.ApplyStaffing(ctx, record.Staffing{Contacts: map[string]record.Contact{
 		"li": {Phone: "13800000001", Workplace: "Li"}, "wang": {Phone: "13800000002", Workplace: "Wang"},
 	}}))
-	require.NoError(t, b.Tell(ctx, []notify.Message{{Source: "1", Kind: notify.Urged, At: storetest.Now, To: storetest.Office, Case: "XW-ZR-2026-001"}}))
+	require.NoError(t, b.QueueMessages(ctx, []notify.Message{{Source: "1", Kind: notify.Urged, At: storetest.Now, To: storetest.Office, Case: "XW-ZR-2026-001"}}))
 	cards := claimedAt(t, b, storetest.Now, notify.Workplace, notify.SMS)
 	require.Len(t, cards, 2)
 	require.NoError(t, b.SettleDeliveries(ctx, cards[0].Claim, []notify.Result{notify.Settle(cards[0], notify.Retries.Judge(cards[0].History(), nil, storetest.Now), storetest.Now),
@@ -93,7 +93,7 @@ func testStandby(t *testing.T, b storetest.Bundle) {
 func testDeparted(t *testing.T, b storetest.Bundle) {
 	staff(t, b)
 	ctx, night := t.Context(), calendar.DateOf(storetest.Now).Start().Add(23*time.Hour)
-	require.NoError(t, b.Staff(ctx, record.Staffing{Contacts: map[string]record.Contact{"li": {Workplace: "Li"}, "wang": {Workplace: "Wang"}}}))
+	require.NoError(t, b.ApplyStaffing(ctx, record.Staffing{Contacts: map[string]record.Contact{"li": {Workplace: "Li"}, "wang": {Workplace: "Wang"}}}))
 	appendOpenCase(t, b, "XW-ZR-2026-001")
 	require.Empty(t, claimedAt(t, b, night, notify.Workplace))
 	posts, err := b.PostsOf(ctx, "li", calendar.DateOf(storetest.Now).String())
@@ -102,7 +102,7 @@ func testDeparted(t *testing.T, b storetest.Bundle) {
 	for _, p := range posts {
 		ends[p.ID] = calendar.DateOf(storetest.Now).String()
 	}
-	require.NoError(t, b.Staff(ctx, record.Staffing{Ends: ends}))
+	require.NoError(t, b.ApplyStaffing(ctx, record.Staffing{Ends: ends}))
 	sent := claimedAt(t, b, night.Add(9*time.Hour), notify.Workplace)
 	require.Len(t, sent, 1)
 	require.Equal(t, "wang", sent[0].Person.User)

@@ -12,7 +12,7 @@ import (
 
 // robot is a choice whose address and secret open a robot to whoever has them.
 func robot() notify.Choice {
-	c := notify.Usual()
+	c := notify.DefaultQuietHours()
 	c.Channels, c.Form, c.Quiet = []notify.Channel{notify.Webhook}, notify.DingTalk, false
 	c.URL, c.Secret = "https://robot.example/send?key=ROBOTKEY", "SIGNINGKEY"
 	return c
@@ -54,7 +54,7 @@ func testSealed(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, robot(), claimed[0].Choice)
 
 	// With another key it is lost, and is said to be; the rest of the choice stands, and a new one can be made.
-	require.NoError(t, b.SealWith(ctx, [32]byte{9}))
+	require.NoError(t, b.EncryptWith(ctx, [32]byte{9}))
 	kept := choiceOf(t, b, "li")
 	require.True(t, kept.Lost)
 	require.Empty(t, kept.URL+kept.Secret)
@@ -77,7 +77,7 @@ func testSealedLater(t *testing.T, b storetest.Bundle) {
 	require.Contains(t, choiceColumn(t, b, "li"), "SIGNINGKEY", "the control: the column is what is looked at")
 	require.Equal(t, robot(), choiceOf(t, b, "li"), "a row in plain text is read")
 	for range 2 {
-		require.NoError(t, b.SealWith(ctx, storetest.SealKey))
+		require.NoError(t, b.EncryptWith(ctx, storetest.SealKey))
 		require.NotContains(t, choiceColumn(t, b, "li"), "SIGNINGKEY")
 		require.NotContains(t, choiceColumn(t, b, "li"), "ROBOTKEY")
 		require.Equal(t, robot(), choiceOf(t, b, "li"))

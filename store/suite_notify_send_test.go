@@ -205,7 +205,7 @@ func testUndelivered(t *testing.T, b storetest.Bundle) {
 		return numbers
 	}
 	require.Equal(t, []string{"XW-ZR-2026-001", "XW-ZR-2026-002", "XW-ZR-2026-003"}, cases())
-	require.NoError(t, b.ReadMessage(ctx, "li", notify.ID("XW-ZR-2026-001.2", "li", notify.InApp), storetest.Now))
+	require.NoError(t, b.MarkMessageRead(ctx, "li", notify.ID("XW-ZR-2026-001.2", "li", notify.InApp), storetest.Now))
 	require.Equal(t, []string{"XW-ZR-2026-002", "XW-ZR-2026-003"}, cases(), "who has read it in the platform knows")
 	s := storetest.NewScript("XW-ZR-2026-002")
 	s.Add(procedure.TaskAnswered, storetest.Officer, "", storetest.Answered(s.Task(storetest.Office, 3)))

@@ -17,7 +17,7 @@ import (
 
 // tick is the moment of a fan-out, by day, with every channel set up.
 func tick() notify.Tick {
-	return notify.Tick{Engine: storetest.Now, Case: storetest.Now, Channels: notify.Outside()}
+	return notify.Tick{Engine: storetest.Now, Case: storetest.Now, Channels: notify.ExternalChannels()}
 }
 
 func fanOut(t *testing.T, b storetest.Bundle, at notify.Tick) notify.Fanned {
@@ -218,7 +218,7 @@ func testFanOutDeputies(t *testing.T, b storetest.Bundle) {
 }
 
 func mailing() notify.Choice {
-	c := notify.Usual()
+	c := notify.DefaultQuietHours()
 	c.Channels, c.Address = []notify.Channel{notify.Mail}, "li@example.cn"
 	return c
 }
@@ -226,7 +226,7 @@ func mailing() notify.Choice {
 func testFanOutChannels(t *testing.T, b storetest.Bundle) {
 	staff(t, b)
 	require.NoError(t, b.SaveNotifyChoice(t.Context(), "li", mailing()))
-	sms := notify.Usual()
+	sms := notify.DefaultQuietHours()
 	sms.Channels, sms.Phone = []notify.Channel{notify.SMS}, "13800000000"
 	require.NoError(t, b.SaveNotifyChoice(t.Context(), "wang", sms))
 	s := storetest.NewScript("XW-ZR-2026-001")
@@ -281,17 +281,17 @@ func testReadMessages(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.Equal(t, "XW-ZR-2026-003", second.Items[0].Case)
 	at := storetest.Now.Add(time.Minute)
-	require.NoError(t, b.ReadMessage(ctx, "li", first.Items[0].ID, at))
-	require.NoError(t, b.ReadMessage(ctx, "li", first.Items[0].ID, at.Add(time.Hour)), "again")
-	storetest.Refused(t, b.ReadMessage(ctx, "wang", first.Items[1].ID, at), notifystore.CodeMessage)
-	storetest.Refused(t, b.ReadMessage(ctx, "li", notify.ID("XW-ZR-2026-001.2", "li", notify.Mail), at), notifystore.CodeMessage)
+	require.NoError(t, b.MarkMessageRead(ctx, "li", first.Items[0].ID, at))
+	require.NoError(t, b.MarkMessageRead(ctx, "li", first.Items[0].ID, at.Add(time.Hour)), "again")
+	storetest.Refused(t, b.MarkMessageRead(ctx, "wang", first.Items[1].ID, at), notifystore.CodeMessage)
+	storetest.Refused(t, b.MarkMessageRead(ctx, "li", notify.ID("XW-ZR-2026-001.2", "li", notify.Mail), at), notifystore.CodeMessage)
 	all, err := b.Messages(ctx, "li", false, "", 0)
 	require.NoError(t, err)
 	require.Equal(t, notify.Read, all.Items[0].State)
 	require.Equal(t, at.UTC(), *all.Items[0].ReadAt, "when it was first read")
 	require.Equal(t, 4, countUnread(t, b, "li"))
-	storetest.Refused(t, b.ReadMessages(ctx, "wang", second.Items[0].ID, at), notifystore.CodeMessage)
-	require.NoError(t, b.ReadMessages(ctx, "li", second.Items[0].ID, at))
+	storetest.Refused(t, b.MarkMessagesRead(ctx, "wang", second.Items[0].ID, at), notifystore.CodeMessage)
+	require.NoError(t, b.MarkMessagesRead(ctx, "li", second.Items[0].ID, at))
 	require.Equal(t, 1, countUnread(t, b, "li"), "what came in after the one that was seen stays unread")
 	require.Equal(t, 5, countUnread(t, b, "wang"), "another's stay as they are")
 }

@@ -132,10 +132,10 @@ func testOpsConcurrent(t *testing.T, b storetest.Bundle) {
 	live, err := b.LiveIncidents(t.Context())
 	require.NoError(t, err)
 	require.Equal(t, map[ops.Kind]int64{ops.Unmanned: 150}, live)
-	causes, err := b.StandingCauses(t.Context(), ops.Unmanned)
+	causes, err := b.PersistingCauses(t.Context(), ops.Unmanned)
 	require.NoError(t, err)
 	require.Len(t, causes, 150)
-	causes, err = b.StandingCauses(t.Context(), ops.Code)
+	causes, err = b.PersistingCauses(t.Context(), ops.Code)
 	require.NoError(t, err)
 	require.Empty(t, causes)
 	var rows int
@@ -152,7 +152,7 @@ func testOpsStanding(t *testing.T, b storetest.Bundle) {
 	storetest.SaveCases(t, b)
 	ctx := t.Context()
 	standing := func() []string {
-		causes, err := b.StandingCauses(ctx, ops.Disagree)
+		causes, err := b.PersistingCauses(ctx, ops.Disagree)
 		require.NoError(t, err)
 		return causes
 	}

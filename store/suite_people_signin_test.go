@@ -40,7 +40,7 @@ func testFactors(t *testing.T, b storetest.Bundle) {
 		step int64
 		ok   bool
 	}{{100, false}, {101, true}, {101, false}, {100, false}, {103, true}, {102, false}} {
-		ok, err := b.TakeStep(ctx, "li", k.step)
+		ok, err := b.UseTOTPStep(ctx, "li", k.step)
 		require.NoError(t, err)
 		require.Equal(t, k.ok, ok, k.step)
 	}
@@ -48,11 +48,11 @@ func testFactors(t *testing.T, b storetest.Bundle) {
 		user, code string
 		ok         bool
 	}{{"sun", "ONE", false}, {"li", "one", false}, {"li", "ONE", true}, {"li", "ONE", false}, {"li", "TWO", true}} {
-		ok, err := b.TakeRecovery(ctx, k.user, k.code)
+		ok, err := b.UseRecoveryCode(ctx, k.user, k.code)
 		require.NoError(t, err)
 		require.Equal(t, k.ok, ok, k)
 	}
-	require.NoError(t, b.SetRecoveries(ctx, "li", []string{"THREE"}))
+	require.NoError(t, b.SetRecoveryCodes(ctx, "li", []string{"THREE"}))
 
 	// Whoever reads the database learns nothing, nor does a secret open in another's row.
 	rows := strings.Join(append(storetest.Dump(t, b, "factors"), storetest.Dump(t, b, "factor_recoveries")...), " ")

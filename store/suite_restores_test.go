@@ -78,7 +78,7 @@ func TestMessageIDsAreNotRepeatedAfterARestore(t *testing.T) {
 		prepare(b)
 		storetest.SaveUsers(t, b, "li")
 		message := notify.Message{Source: "XW-ZR-2026-001.2", Case: "XW-ZR-2026-001", Kind: notify.Incident, At: storetest.Now, To: procedure.Holder{User: "li"}}
-		require.NoError(t, b.Tell(t.Context(), []notify.Message{message}))
+		require.NoError(t, b.QueueMessages(t.Context(), []notify.Message{message}))
 		_, err := b.FanOut(t.Context(), notify.Tick{Case: storetest.Now, Engine: storetest.Now})
 		require.NoError(t, err)
 		ids := storetest.QueryRows(t, b.Raw(t), "SELECT id FROM deliveries")

@@ -20,11 +20,11 @@ func testStaffing(t *testing.T, b storetest.Bundle) {
 		Ends:  map[string]string{"none": "2026-09-01"},
 	}
 	before := storetest.Dump(t, b, tables...)
-	require.Error(t, b.Staff(ctx, c))
+	require.Error(t, b.ApplyStaffing(ctx, c))
 	require.Equal(t, before, storetest.Dump(t, b, tables...))
 	c.Ends = nil
-	require.NoError(t, b.Staff(ctx, c))
-	require.NoError(t, b.Staff(ctx, record.Staffing{Posts: c.Posts}))
+	require.NoError(t, b.ApplyStaffing(ctx, c))
+	require.NoError(t, b.ApplyStaffing(ctx, record.Staffing{Posts: c.Posts}))
 	u, hash, err := b.UserByLogin(ctx, "lin")
 	require.NoError(t, err)
 	require.Equal(t, "hash", hash)

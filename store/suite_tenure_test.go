@@ -63,7 +63,7 @@ func seesCase(t *testing.T, b storetest.Bundle, user string) bool {
 func usersTold(t *testing.T, b storetest.Bundle, m notify.Message) (users []string) {
 	t.Helper()
 	m.Case, m.At = storetest.CaseOwn, storetest.Now
-	require.NoError(t, b.Tell(t.Context(), []notify.Message{m}))
+	require.NoError(t, b.QueueMessages(t.Context(), []notify.Message{m}))
 	_, err := b.FanOut(t.Context(), notify.Tick{Engine: storetest.Now, Case: storetest.Now})
 	require.NoError(t, err)
 	page, err := b.CaseDeliveries(t.Context(), m.Case, "", 200)

@@ -85,7 +85,7 @@ func testRenameInNotices(t *testing.T, b storetest.Bundle) {
 		[]string{n[1].Title, n[1].Series, n[1].Subject, n[1].Text})
 	desk, err := b.CaseDesk(t.Context(), record.Scope{{Everything: true}}, kase.Number)
 	require.NoError(t, err)
-	require.True(t, desk.Tasks[0].Holder.Missing())
+	require.True(t, desk.Tasks[0].Holder.IsMissing())
 }
 
 // testMergedAskedOnce: of the units that a case names and that have become one, one is asked.

@@ -32,7 +32,7 @@ func addBelow(t *testing.T, b storetest.Bundle, parent, code, name string, level
 	if parent != "" {
 		above = unitOf(t, b, parent)
 	}
-	require.NoError(t, b.AddUnit(adminOn(t, 0), record.Unit{Code: code, Name: name, Level: level}.Below(above)))
+	require.NoError(t, b.AddUnit(adminOn(t, 0), record.Unit{Code: code, Name: name, Level: level}.PlacedUnder(above)))
 }
 
 // hire creates an account with a post whose id is the login.
@@ -265,7 +265,7 @@ func testUnitJoin(t *testing.T, b storetest.Bundle) {
 			&record.DefinitionVersion{At: storetest.Now, Text: flow.Template(d[2]).Text()}, record.AuditEntry{}))
 	}
 	require.NoError(t, b.ImportList(t.Context(), record.ListVersion{District: "DG", Version: "2026.1", Published: storetest.Now, Items: []procedure.ListItem{{No: "1", Title: "人民调解"}}}))
-	require.NoError(t, b.Staff(t.Context(), record.Staffing{Custom: []record.CustomPost{{Owner: "DG", Title: "出纳"}, {Owner: "XW", Title: "出纳"}}}))
+	require.NoError(t, b.ApplyStaffing(t.Context(), record.Staffing{Custom: []record.CustomPost{{Owner: "DG", Title: "出纳"}, {Owner: "XW", Title: "出纳"}}}))
 	kase := enter(t, b, "DG", "DG01", 1, "结对中", `{"name":"区医院"}`)
 
 	_, err := b.Reorganise(t.Context(), record.Reorganisation{Unit: "DG", To: "XW", Area: "/DG/"})
@@ -285,7 +285,7 @@ func testUnitJoin(t *testing.T, b storetest.Bundle) {
 	require.True(t, seenFrom(t, b, "XW", kase.Number))
 	offered := map[procedure.Kind]bool{}
 	for _, p := range b.Catalog() {
-		offered[p.Kind] = p.Offered("XW")
+		offered[p.Kind] = p.IsOfferedIn("XW")
 	}
 	require.Equal(t, map[procedure.Kind]bool{"dg-simple": false, "dg-report": true, "xw-simple": true}, offered)
 	list, err := b.List(t.Context(), "XW", "")

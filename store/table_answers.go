@@ -25,8 +25,8 @@ func (tableAnswerRow) TableName() string { return "table_answers" }
 // maxAnswers is how many of a unit's newest answers are read: a few for each kind of file.
 const maxAnswers = 1000
 
-// KeepTableAnswers remembers a unit's answers to questions about the column headings of an imported table, by question id.
-func (s *Store) KeepTableAnswers(ctx context.Context, unit string, answers map[string]string, by string, at time.Time) error {
+// SaveTableAnswers remembers a unit's answers to questions about the column headings of an imported table, by question id.
+func (s *Store) SaveTableAnswers(ctx context.Context, unit string, answers map[string]string, by string, at time.Time) error {
 	if len(answers) == 0 {
 		return nil
 	}

@@ -53,8 +53,8 @@ func (r UnitRow) unit() (u record.Unit, err error) {
 
 func (r UnitRow) plainName() string { return cmp.Or(r.OwnName, r.Name) }
 
-// nameIn returns the unit's name in a case: its present name, or the one that it had when the case was closed.
-func (r UnitRow) nameIn(closed *time.Time) (string, error) {
+// nameInCase returns the unit's name in a case: its present name, or the one that it had when the case was closed.
+func (r UnitRow) nameInCase(closed *time.Time) (string, error) {
 	if closed == nil || r.Former == "" {
 		return r.Name, nil
 	}
@@ -74,7 +74,7 @@ func (s *Store) AddUnit(ctx context.Context, u record.Unit) error {
 
 // PutUnit is SaveUnit, or with once AddUnit, in the caller's transaction.
 func (s *Store) PutUnit(tx *gorm.DB, u record.Unit, once bool) error {
-	if u.Code == "" || !validPath(u.Path) {
+	if u.Code == "" || !isValidPath(u.Path) {
 		return db.Invalid(CodeUnit, "单位 %.40q 的编码或路径无效：路径形如 /市/区/单位/", u.Code)
 	}
 	row, err := newUnitRow(u.Plain())
@@ -103,7 +103,7 @@ func (s *Store) PutUnit(tx *gorm.DB, u record.Unit, once bool) error {
 		return err
 	}
 	if old.Path != u.Path {
-		if err := moveAreas(tx, u.Code); err != nil {
+		if err := recomputeAreas(tx, u.Code); err != nil {
 			return err
 		}
 	}
@@ -196,7 +196,7 @@ func (s *Store) editTree(tx *gorm.DB, edit func(record.Tree) error) (before, aft
 			return nil, nil, fmt.Errorf("save the unit: %w", err)
 		}
 	}
-	return before, after, moveAreas(tx, moved...)
+	return before, after, recomputeAreas(tx, moved...)
 }
 
 // CaseTime returns the case time of the request that a transaction serves.

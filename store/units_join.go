@@ -12,7 +12,7 @@ import (
 // A street that was its own district joins a real one. What the district has applies; what it lacks is taken over from the street.
 
 // DescribeDepartments lists for the user the departments that the street had created. Only a person can match them with the district's.
-func NameDepartments(o *Reorganiser) error {
+func DescribeDepartments(o *Reorganiser) error {
 	var names []string
 	for _, code := range o.Moved {
 		if u := o.After[code]; u.Level == procedure.Department && !u.Disabled {
@@ -20,7 +20,7 @@ func NameDepartments(o *Reorganiser) error {
 		}
 	}
 	if len(names) > 0 {
-		o.Say("街道下面的部门仍在街道下面：%s。区里也有的，请随后合并；没有的，请划转到区。", strings.Join(names, "、"))
+		o.AddEffect("街道下面的部门仍在街道下面：%s。区里也有的，请随后合并；没有的，请划转到区。", strings.Join(names, "、"))
 	}
 	return nil
 }
@@ -51,18 +51,18 @@ func JoinDefinitions(o *Reorganiser) error {
 		switch {
 		case row.District == o.To:
 		case taken[names[i]]:
-			o.Say("区里已有事项「%s」，以后用区里的；街道的停用，在办的照常办完。", names[i])
+			o.AddEffect("区里已有事项「%s」，以后用区里的；街道的停用，在办的照常办完。", names[i])
 			if err := o.TX.Model(&definitionRow{}).Where("kind = ?", row.Kind).Update("retired", true).Error; err != nil {
 				return fmt.Errorf("retire the definition: %w", err)
 			}
 		default:
-			o.Say("事项「%s」成为全区的事项，各个版本都保留。", names[i])
+			o.AddEffect("事项「%s」成为全区的事项，各个版本都保留。", names[i])
 		}
 	}
 	if err := o.TX.Exec("UPDATE definitions SET district = ?, revision = revision + 1 WHERE district = ?", o.To, o.Unit).Error; err != nil {
 		return fmt.Errorf("move the definitions: %w", err)
 	}
-	o.Say("已有的编号不变，以后发起的办件以 %s 开头。", o.To)
+	o.AddEffect("已有的编号不变，以后发起的办件以 %s 开头。", o.To)
 	return nil
 }
 
@@ -75,9 +75,9 @@ func JoinIndicators(o *Reorganiser) error {
 	rows[0].District = o.To
 	result := db.Once(o.TX, "district").Create(&rows[0])
 	if result.RowsAffected > 0 {
-		o.Say("区里还没有设定指标，沿用街道的。")
+		o.AddEffect("区里还没有设定指标，沿用街道的。")
 	} else {
-		o.Say("以后用区里的指标。")
+		o.AddEffect("以后用区里的指标。")
 	}
 	return result.Error
 }
@@ -98,11 +98,11 @@ func JoinRules(o *Reorganiser) error {
 	}
 	switch {
 	case len(own) == 0:
-		o.Say("以后发起的办件用区里的规则包，在办的不变。")
+		o.AddEffect("以后发起的办件用区里的规则包，在办的不变。")
 	case inUse:
-		o.Say("以后发起的办件用区里的规则包，在办的不变。街道改过的规则不带过去，以后仍可在「规则包」里导出；要全区沿用的，再导入并复核。")
+		o.AddEffect("以后发起的办件用区里的规则包，在办的不变。街道改过的规则不带过去，以后仍可在「规则包」里导出；要全区沿用的，再导入并复核。")
 	default:
-		o.Say("区里还没有自己的规则，也没有别的街道：街道的现行规则成为区里的第 1 版。")
+		o.AddEffect("区里还没有自己的规则，也没有别的街道：街道的现行规则成为区里的第 1 版。")
 		first := own[0]
 		first.District, first.Version = o.To, 1
 		first.Reason = "沿用" + o.Before[o.Unit].Name + "的规则"

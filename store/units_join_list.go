@@ -29,16 +29,16 @@ func JoinList(o *Reorganiser) error {
 	if len(own) == 0 {
 		return nil
 	}
-	items, err := listItems(o.TX, own)
+	items, err := computeListItems(o.TX, own)
 	if err != nil {
 		return err
 	}
 	if len(theirs) == 0 {
 		err = o.adoptList(own[len(own)-1], items)
 	} else {
-		err = o.addAdmitted(theirs, items)
+		err = o.addAdmittedWork(theirs, items)
 	}
-	o.Say("街道在办的准入以后记入区里的清单；街道的各版清单仍可查阅。")
+	o.AddEffect("街道在办的准入以后记入区里的清单；街道的各版清单仍可查阅。")
 	return err
 }
 
@@ -64,13 +64,13 @@ func (o *Reorganiser) adoptList(newest listRow, items []procedure.ListItem) erro
 		return err
 	}
 	v.Items = items
-	o.Say("区里还没有清单，街道的现行清单（%d 项）成为区里的第一版。", len(items))
+	o.AddEffect("区里还没有清单，街道的现行清单（%d 项）成为区里的第一版。", len(items))
 	return importList(o.TX, v)
 }
 
-// addAdmitted publishes a version of the district's list that has the street's admitted work too, under new numbers.
-func (o *Reorganiser) addAdmitted(theirs []listRow, items []procedure.ListItem) error {
-	o.Say("以后用区里的清单。")
+// addAdmittedWork publishes a version of the district's list that has the street's admitted work too, under new numbers.
+func (o *Reorganiser) addAdmittedWork(theirs []listRow, items []procedure.ListItem) error {
+	o.AddEffect("以后用区里的清单。")
 	items = slices.DeleteFunc(items, func(it procedure.ListItem) bool {
 		return it.Case == "" || it.ValidUntil != "" && it.ValidUntil < o.Day.String()
 	})
@@ -82,7 +82,7 @@ func (o *Reorganiser) addAdmitted(theirs []listRow, items []procedure.ListItem) 
 	if err != nil {
 		return err
 	}
-	if v.Items, err = listItems(o.TX, theirs); err != nil {
+	if v.Items, err = computeListItems(o.TX, theirs); err != nil {
 		return err
 	}
 	var titles []string
@@ -91,7 +91,7 @@ func (o *Reorganiser) addAdmitted(theirs []listRow, items []procedure.ListItem) 
 		v.Items, titles = append(v.Items, it), append(titles, it.Title)
 	}
 	v.Base = newest.Version
-	o.Say("街道已经准入的事项列入区里的清单（%s 版），到期照常退出：%s。", v.Version, strings.Join(titles, "、"))
+	o.AddEffect("街道已经准入的事项列入区里的清单（%s 版），到期照常退出：%s。", v.Version, strings.Join(titles, "、"))
 	return importList(o.TX, v)
 }
 
@@ -99,7 +99,7 @@ func (o *Reorganiser) addAdmitted(theirs []listRow, items []procedure.ListItem) 
 func (o *Reorganiser) nextList(after listRow, why string) (record.ListVersion, error) {
 	now := o.store.CaseTime(o.TX)
 	year := max(calendar.DateOf(now).Year, after.Year)
-	n, err := next(o.TX, o.To, listCounter, year)
+	n, err := nextCounterValue(o.TX, o.To, listCounter, year)
 	if year == after.Year {
 		n = max(n, int64(after.N)+1) // importList advances the counter
 	}

@@ -25,8 +25,8 @@ type Reorganiser struct {
 	Out           record.Reorganised
 }
 
-// Say adds a sentence to the effects that the user is shown.
-func (o *Reorganiser) Say(format string, args ...any) {
+// AddEffect adds a sentence to the effects that the user is shown.
+func (o *Reorganiser) AddEffect(format string, args ...any) {
 	o.Out.Changes = append(o.Out.Changes, fmt.Sprintf(format, args...))
 }
 
@@ -34,7 +34,7 @@ func (o *Reorganiser) Say(format string, args ...any) {
 func (s *Store) BeginReorganisation(tx *gorm.DB, r record.Reorganisation) (_ *Reorganiser, err error) {
 	o := &Reorganiser{Reorganisation: r, store: s, TX: tx, Day: calendar.DateOf(s.CaseTime(tx))}
 	o.Before, o.After, err = s.editTree(tx, func(t record.Tree) error {
-		if err := o.requireGoverned(t); err != nil {
+		if err := o.requireOwnArea(t); err != nil {
 			return err
 		}
 		return t.Reorganise(r)
@@ -50,9 +50,9 @@ func (s *Store) BeginReorganisation(tx *gorm.DB, r record.Reorganisation) (_ *Re
 	return o, nil
 }
 
-// requireGoverned refuses units outside the caller's area. The administrator of a street that is alone may also move it into a
+// requireOwnArea refuses units outside the caller's area. The administrator of a street that is alone may also move it into a
 // district in which nobody has ever held a post: there is nobody else to do it.
-func (o *Reorganiser) requireGoverned(t record.Tree) error {
+func (o *Reorganiser) requireOwnArea(t record.Tree) error {
 	u, to := t[o.Unit], t[o.To]
 	switch {
 	case u.Code == "" || !strings.HasPrefix(u.Path, o.Area):
@@ -66,7 +66,7 @@ func (o *Reorganiser) requireGoverned(t record.Tree) error {
 	if err := o.TX.Table("posts").Where("unit IN (?)", UnitsUnderPath(o.TX, to.Path)).Count(&posts).Error; err != nil {
 		return fmt.Errorf("count the posts of the district: %w", err)
 	}
-	if u.Alone() && to.Level == procedure.District && posts == 0 {
+	if u.IsStandaloneStreet() && to.Level == procedure.District && posts == 0 {
 		return nil
 	}
 	return procedure.Errorf(procedure.Forbidden, "unit.outside",
@@ -79,7 +79,7 @@ func DescribeUnits(o *Reorganiser) error {
 	switch {
 	case o.Merge:
 		o.Out.Summary = fmt.Sprintf("「%s」并入「%s」", u.Name, to.Name)
-		o.Say("「%s」停用，不能恢复。它的办件、合同、表决和选举的名单都保留，「%s」和它的上级看得到。", u.Name, to.Name)
+		o.AddEffect("「%s」停用，不能恢复。它的办件、合同、表决和选举的名单都保留，「%s」和它的上级看得到。", u.Name, to.Name)
 	case u.Parent == "":
 		o.Out.Summary = fmt.Sprintf("「%s」划到「%s」", u.Name, to.Name)
 	default:
@@ -87,14 +87,14 @@ func DescribeUnits(o *Reorganiser) error {
 	}
 	below := slices.DeleteFunc(slices.Clone(o.Moved), func(code string) bool { return code == o.Unit || o.After[code].MergedInto != "" })
 	if len(below) > 0 {
-		o.Say("%d 个下级单位一并划到「%s」。", len(below), to.Name)
+		o.AddEffect("%d 个下级单位一并划到「%s」。", len(below), to.Name)
 	}
 	if !o.Merge {
-		o.Say("人员、岗位、届满日期、合同和名单不变。")
+		o.AddEffect("人员、岗位、届满日期、合同和名单不变。")
 	}
 	for _, code := range slices.Sorted(maps.Keys(o.After)) {
 		if was, is := o.Before[code].Name, o.After[code].Name; was != is {
-			o.Say("「%s」以后写作「%s」：本区有同名单位的加上级的名称，上级也相同的加编码。可以随后改名。", was, is)
+			o.AddEffect("「%s」以后写作「%s」：本区有同名单位的加上级的名称，上级也相同的加编码。可以随后改名。", was, is)
 		}
 	}
 	return nil
@@ -102,7 +102,7 @@ func DescribeUnits(o *Reorganiser) error {
 
 // DescribeNewDistrict says which district's rules apply to the cases of a unit that changes its district.
 func DescribeNewDistrict(o *Reorganiser) error {
-	o.Say("以后发起的办件用「%s」的编号、清单、规则包和事项；在办的仍按原来的规则办完，区里的环节仍由「%s」办理。",
+	o.AddEffect("以后发起的办件用「%s」的编号、清单、规则包和事项；在办的仍按原来的规则办完，区里的环节仍由「%s」办理。",
 		o.After[o.After[o.Unit].District].Name, o.Before[o.Before[o.Unit].District].Name)
 	return nil
 }
@@ -120,19 +120,19 @@ func DescribeCases(o *Reorganiser) error {
 	to := o.After[o.To].Name
 	switch {
 	case running == 0:
-		o.Say("没有在办的办件。")
+		o.AddEffect("没有在办的办件。")
 	case o.Merge && tasks == 0:
-		o.Say("%d 件在办的办件照常办理。以后的环节由「%s」同一岗位的人接着办。", running, to)
+		o.AddEffect("%d 件在办的办件照常办理。以后的环节由「%s」同一岗位的人接着办。", running, to)
 	case o.Merge:
-		o.Say("%d 件在办的办件照常办理。它手上的 %d 件待办和以后的环节，由「%s」同一岗位的人接着办。", running, tasks, to)
+		o.AddEffect("%d 件在办的办件照常办理。它手上的 %d 件待办和以后的环节，由「%s」同一岗位的人接着办。", running, tasks, to)
 	default:
-		o.Say("%d 件在办的办件照常办理，编号不变，「%s」看得到。已经发出的待办不换人。", running, to)
+		o.AddEffect("%d 件在办的办件照常办理，编号不变，「%s」看得到。已经发出的待办不换人。", running, to)
 	}
 	if u := o.Before[o.Unit]; running > 0 && u.Level == procedure.Community && u.Parent != o.After[o.Unit].Parent {
-		o.Say("以后要所在街道办的环节交给「%s」，在办的选举也由它接着办，包括变更选举日。「%s」发起的办件仍只有它能撤销，它的采购仍由它办完。",
+		o.AddEffect("以后要所在街道办的环节交给「%s」，在办的选举也由它接着办，包括变更选举日。「%s」发起的办件仍只有它能撤销，它的采购仍由它办完。",
 			o.After[o.After[o.Unit].Parent].Name, o.Before[u.Parent].Name)
 	}
-	o.Say("已办结的办件、公告和档案保留当时的名称。")
+	o.AddEffect("已办结的办件、公告和档案保留当时的名称。")
 	return nil
 }
 
@@ -147,7 +147,7 @@ func MoveRegisters(o *Reorganiser) error {
 		rows[e.RowID] = true
 	}
 	if len(rows) > 0 {
-		o.Say("台账里的 %d 条记录一并转到「%s」。", len(rows), o.After[o.To].Name)
+		o.AddEffect("台账里的 %d 条记录一并转到「%s」。", len(rows), o.After[o.To].Name)
 	}
 	return saveEntries(o.TX, entries)
 }
@@ -160,7 +160,7 @@ func AuditReorganisation(o *Reorganiser) error {
 	if o.Merge {
 		d.What, d.Changes = "合并单位", AppendChange(nil, "并入", "", o.After[o.To].Name)
 	}
-	if err := Audit(o.TX, d); err != nil || old.District == now.District || old.Alone() {
+	if err := Audit(o.TX, d); err != nil || old.District == now.District || old.IsStandaloneStreet() {
 		return err
 	}
 	d.Area = o.Before[old.Parent].Path
@@ -168,7 +168,7 @@ func AuditReorganisation(o *Reorganiser) error {
 }
 
 // DescribeOwnCases lists for the user the merged unit's running elections and votes, which go on though its committee is gone.
-func NameOwnCases(o *Reorganiser) error {
+func DescribeOwnCases(o *Reorganiser) error {
 	var kinds []procedure.Kind
 	for _, p := range o.store.Reader().Catalog() {
 		if p.Voters != "" {
@@ -183,7 +183,7 @@ func NameOwnCases(o *Reorganiser) error {
 		return fmt.Errorf("read the elections and votes of the unit: %w", err)
 	}
 	if len(numbers) > 0 && o.Before[o.Unit].Level == procedure.Community {
-		o.Say("「%s」的选举、表决和公约还有在办的：%s。它们不会自动结束，不该再办的请终止；它的换届结束以前，「%s」不能部署换届。",
+		o.AddEffect("「%s」的选举、表决和公约还有在办的：%s。它们不会自动结束，不该再办的请终止；它的换届结束以前，「%s」不能部署换届。",
 			o.Before[o.Unit].Name, strings.Join(numbers, "、"), o.After[o.To].Name)
 	}
 	return nil

@@ -9,7 +9,7 @@ import (
 )
 
 // addLeaf checks one line of the ledger and adds it to the recount.
-func (v *recount) readLeaf(l leafLine) {
+func (v *recount) addLeaf(l leafLine) {
 	index := int64(len(v.leaves))
 	if l.Index != index {
 		v.fail(ledgerIndex, "应为第 %d 号，文件写 %d", index, l.Index)
@@ -30,8 +30,8 @@ func (v *recount) readLeaf(l leafLine) {
 		v.ballots++
 		return
 	}
-	b, c := readLeaf(l.Text)
-	if f := v.head.Format; b != nil && (isSealed(f) || b.salt != "") || c != nil && (isSealed(f) != (c.lists != "") || c.noAreas != (f == withheld)) {
+	b, c := parseLeaf(l.Text)
+	if f := v.head.Format; b != nil && (isSealed(f) || b.salt != "") || c != nil && (isSealed(f) != (c.lists != "") || c.noAreas != (f == formatWithheld)) {
 		b, c = nil, nil // of another format
 	}
 	at, poll := v.latest, v.head.Number
@@ -39,10 +39,10 @@ func (v *recount) readLeaf(l leafLine) {
 	case b != nil:
 		at, poll = b.at, b.poll
 		v.ballots++
-		v.readBallot(index, *b)
+		v.addBallot(index, *b)
 	case c != nil:
 		at, poll = c.at, c.poll
-		v.readClose(index, *c)
+		v.addClosingLeaf(index, *c)
 	default:
 		v.fail(ledgerSyntax, "第 %d 号：%q", index, l.Text)
 	}
@@ -50,7 +50,7 @@ func (v *recount) readLeaf(l leafLine) {
 		v.fail(ledgerPoll, "第 %d 号属于 %q", index, poll)
 	}
 	if at.Before(v.latest) {
-		v.fail(ledgerOrder, "第 %d 号的时间 %s 早于前一条", index, show(at))
+		v.fail(ledgerOrder, "第 %d 号的时间 %s 早于前一条", index, formatTime(at))
 	} else {
 		v.latest = at
 	}
@@ -58,12 +58,12 @@ func (v *recount) readLeaf(l leafLine) {
 }
 
 // addBallot checks one ballot and makes it replace the voter's earlier one.
-func (v *recount) readBallot(index int64, b ballotLeaf) {
+func (v *recount) addBallot(index int64, b ballotLeaf) {
 	if b.rule != v.head.Rule.ID {
 		v.fail(ballotRule, "第 %d 号按规则 %q", index, b.rule)
 	}
 	if !v.head.inWindow(index, b.at, b.channel) {
-		v.fail(ballotWindow, "第 %d 号的时间是 %s", index, show(b.at))
+		v.fail(ballotWindow, "第 %d 号的时间是 %s", index, formatTime(b.at))
 	}
 	choice := map[string]byte{"yes": 'y', "no": 'n', "abstain": 'a'}[b.choice]
 	if choice == 0 {
@@ -72,7 +72,7 @@ func (v *recount) readBallot(index int64, b ballotLeaf) {
 	if b.channel != "web" && b.channel != "paper" && b.channel != "door" {
 		v.fail(ballotChannel, "第 %d 号：%q", index, b.channel)
 	}
-	id, ok := pseudonym(b.voter)
+	id, ok := parsePseudonym(b.voter)
 	place, known := v.voters[id]
 	if !ok || !known {
 		v.fail(ballotVoter, "第 %d 号的表决人 %s 不在清册中", index, b.voter)
@@ -86,9 +86,9 @@ func (v *recount) readBallot(index int64, b ballotLeaf) {
 		v.fail(ballotRevision, "第 %d 号是 %s 的第 %d 版", index, b.voter, b.n)
 	}
 	if (Weight{b.heads, b.area}) != who.Weight {
-		v.fail(ballotWeight, "第 %d 号：%d 人、%s 平方米；清册：%d 人、%s 平方米", index, b.heads, metres(b.area), who.Heads, metres(who.Area))
+		v.fail(ballotWeight, "第 %d 号：%d 人、%s 平方米；清册：%d 人、%s 平方米", index, b.heads, formatArea(b.area), who.Heads, formatArea(who.Area))
 	}
-	if who.paper || who.door && !(b.channel == "web" && v.head.Format == overruled) {
+	if who.paper || who.door && !(b.channel == "web" && v.head.Format == formatOverruled) {
 		v.fail(ballotPaper, "第 %d 号替换了 %s 的纸质或入户票", index, b.voter)
 	}
 	who.n = b.n
@@ -97,7 +97,7 @@ func (v *recount) readBallot(index int64, b ballotLeaf) {
 	who.door = b.channel == "door"
 }
 
-func (v *recount) readClose(index int64, c closeLeaf) {
+func (v *recount) addClosingLeaf(index int64, c closeLeaf) {
 	if v.closing != nil {
 		v.fail(closeOnce, "第 %d 号又是截止记录", index)
 		return
@@ -110,7 +110,7 @@ func (v *recount) readClose(index int64, c closeLeaf) {
 }
 
 // sumBallots adds up each voter's last ballot, with the weights of the roll.
-func (v *recount) count() {
+func (v *recount) sumBallots() {
 	for _, who := range v.roll {
 		switch {
 		case who.choice == 'y':
@@ -126,7 +126,7 @@ func (v *recount) count() {
 }
 
 // checkRoll compares the roll with its published fingerprint and totals.
-func (v *recount) finishRoll() {
+func (v *recount) checkRoll() {
 	v.begin(rollMasked, rollTotal)
 	print := hex.EncodeToString(v.mask.Sum(nil))
 	if v.masked == nil {
@@ -139,7 +139,7 @@ func (v *recount) finishRoll() {
 	}
 }
 
-func (v *recount) finishClose() {
+func (v *recount) checkClosingLeaf() {
 	v.begin(closeOnce, ledgerSize)
 	if size := int64(len(v.leaves)); size != v.head.Leaves {
 		v.fail(ledgerSize, "文件头写 %d 条，实有 %d 条", v.head.Leaves, size)
@@ -154,7 +154,7 @@ func (v *recount) finishClose() {
 		counted.Yes.Area, counted.No.Area, counted.Abstain.Area = 0, 0, 0
 	}
 	if c.at.Before(v.head.Closes) {
-		v.fail(closeTime, "截止记录的时间 %s 早于截止时间 %s", show(c.at), show(v.head.Closes))
+		v.fail(closeTime, "截止记录的时间 %s 早于截止时间 %s", formatTime(c.at), formatTime(v.head.Closes))
 	}
 	for _, part := range []struct {
 		name        string
@@ -174,14 +174,14 @@ func (v *recount) finishClose() {
 		}
 		return
 	}
-	if !c.totals.Signed.within(v.totals.All.minus(v.totals.cast())) {
+	if !c.totals.Signed.isAtMost(v.totals.All.minus(v.totals.castWeight())) {
 		v.fail(closeSigned, "截止记录 %s，多于没有表决的人", c.totals.Signed)
 	}
 	v.totals.Signed = c.totals.Signed
 }
 
 // checkResult applies the rule to the recounted totals and compares the outcome with the published result.
-func (v *recount) finishResult() {
+func (v *recount) checkResult() {
 	v.begin(resultTotals, resultTests, resultOutcome, resultArticle278)
 	h := v.head
 	if told := h.Result.Totals.Totals; told != v.totals {
@@ -199,7 +199,7 @@ func (v *recount) finishResult() {
 		v.tests, v.outcome = v.judgeWithheld()
 		defer v.skipWithheld()
 	} else {
-		v.tests, v.outcome = judge(h.Rule.Tests, v.totals.groups(h.Rule.Silent, counting == "owner"))
+		v.tests, v.outcome = applyRule(h.Rule.Tests, v.totals.groups(h.Rule.Silent, counting == "owner"))
 	}
 	if len(h.Result.Tests) != len(v.tests) {
 		v.fail(resultTests, "公布 %d 项，规则有 %d 项", len(h.Result.Tests), len(v.tests))
@@ -213,7 +213,7 @@ func (v *recount) finishResult() {
 	if h.Result.Outcome != v.outcome {
 		v.fail(resultOutcome, "公布“%s”，重新判定“%s”", OutcomeName(h.Result.Outcome), OutcomeName(v.outcome))
 	}
-	told, found := h.Result.Law278, article278(v.totals, h.Rule.Silent, counting)
+	told, found := h.Result.Law278, checkArticle278(v.totals, h.Rule.Silent, counting)
 	switch {
 	case (told == nil) != h.Rule.Art278:
 		v.fail(resultArticle278, "规则与对照不相配")
@@ -227,7 +227,7 @@ func OutcomeName(o string) string {
 	return cmp.Or(map[string]string{"passed": "通过", "rejected": "未通过", "invalid": "参与未达规定比例，表决不成立"}[o], o)
 }
 
-func (o outcome) String() string { return fmt.Sprintf("%d/%d%s", o.Left, o.Right, metName(o.Met)) }
+func (o testResult) String() string { return fmt.Sprintf("%d/%d%s", o.Left, o.Right, metName(o.Met)) }
 
 func metName(met bool) string {
 	if met {
@@ -236,10 +236,12 @@ func metName(met bool) string {
 	return "（未达到）"
 }
 
-func (w Weight) String() string { return fmt.Sprintf("%d 人 %s 平方米", w.Heads, metres(w.Area)) }
+func (w Weight) String() string {
+	return fmt.Sprintf("%d 人 %s 平方米", w.Heads, formatArea(w.Area))
+}
 
 // formatArea formats an area given in 0.01 m² as m².
-func metres(area int64) string {
+func formatArea(area int64) string {
 	if area < 0 {
 		return fmt.Sprintf("%d/100", area)
 	}

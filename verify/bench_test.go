@@ -70,13 +70,13 @@ func writeLarge(b *testing.B, path string, n int) {
 
 	w.head["leaves"], w.head["verifier"], w.head["checkpoints"] = n+1, w.key, len(points)
 	w.head["roll"] = map[string]any{"version": 1, "fingerprint": "ab12", "voters": n, "all": all}
-	var tests []outcome
+	var tests []testResult
 	for _, key := range []string{"quorum.heads", "quorum.area", "consent.heads", "consent.area"} {
 		whole := all.Heads
 		if key[len(key)-4:] == "area" {
 			whole = all.Area
 		}
-		tests = append(tests, outcome{Key: key, Left: whole, Right: whole, Met: true, Decides: true})
+		tests = append(tests, testResult{Key: key, Left: whole, Right: whole, Met: true, Decides: true})
 	}
 	w.head["result"] = map[string]any{"tests": tests, "outcome": "passed", "leaves": n + 1, "root": hex.EncodeToString(root[:]),
 		"totals": map[string]any{"counting": "owner", "all": all, "yes": all}}

@@ -15,11 +15,11 @@ import (
 	"golang.org/x/mod/sumdb/tlog"
 )
 
-// pace is the longest allowed interval between checkpoints while ballots come in.
-const pace = 60 * time.Second
+// maxCheckpointDelay is the longest allowed interval between checkpoints while ballots come in.
+const maxCheckpointDelay = 60 * time.Second
 
 // checkpoint is the content of a signed checkpoint.
-type point struct {
+type checkpoint struct {
 	origin string
 	size   int64
 	root   tlog.Hash
@@ -27,20 +27,20 @@ type point struct {
 }
 
 // parseCheckpoint parses the signed text of a checkpoint: origin, size, root, time.
-func readPoint(text string) (point, bool) {
+func parseCheckpoint(text string) (checkpoint, bool) {
 	lines := strings.Split(text, "\n")
 	if len(lines) != 5 || lines[4] != "" {
-		return point{}, false
+		return checkpoint{}, false
 	}
-	f := fields{rest: lines[3] + "\n"}
-	p := point{origin: lines[0], at: f.moment("at"), size: f.parse(lines[1])}
+	f := fieldReader{rest: lines[3] + "\n"}
+	p := checkpoint{origin: lines[0], at: f.timestamp("at"), size: f.parseNumber(lines[1])}
 	root, err := tlog.ParseHash(lines[2])
 	p.root = root
-	return p, f.whole() && err == nil
+	return p, f.isComplete() && err == nil
 }
 
 // openNote returns the text of a signed note, and whether its signature is valid for the key.
-func (v *recount) open(signed string) (string, bool) {
+func (v *recount) openNote(signed string) (string, bool) {
 	if v.verifier != nil {
 		if n, err := note.Open([]byte(signed), note.VerifierList(v.verifier)); err == nil {
 			return n.Text, true
@@ -50,82 +50,82 @@ func (v *recount) open(signed string) (string, bool) {
 	return signed[:end+1], false
 }
 
-// stated is a checkpoint whose root is to be compared with the ledger's.
-type stated struct {
-	point
+// namedCheckpoint is a checkpoint whose root is to be compared with the ledger's.
+type namedCheckpoint struct {
+	checkpoint
 	code, name string
 }
 
-// finishCheckpoints checks every checkpoint, and that each, including those published elsewhere, is a prefix of this ledger.
-func (v *recount) finishCheckpoints() {
+// checkCheckpoints checks every checkpoint, and that each, including those published elsewhere, is a prefix of this ledger.
+func (v *recount) checkCheckpoints() {
 	v.begin(pointCount, pointForm, pointSignature, pointGrowth, pointRoot, pointFinal, pointPace)
-	var all []stated
+	var all []namedCheckpoint
 	if count := int64(len(v.points)); count != v.head.Checkpoints {
 		v.fail(pointCount, "文件头写 %d 个，实有 %d 个", v.head.Checkpoints, count)
 	}
-	last := point{size: -1}
+	last := checkpoint{size: -1}
 	for i, c := range v.points {
 		name := fmt.Sprintf("第 %d 个检查点", i+1)
-		text, valid := v.open(c.Note)
+		text, valid := v.openNote(c.Note)
 		if !valid {
 			v.fail(pointSignature, "%s的签名无效", name)
 		}
-		p, ok := readPoint(text)
+		p, ok := parseCheckpoint(text)
 		if !ok || p.origin != "gongzhi/"+v.head.Number || p.size != c.Size || hex.EncodeToString(p.root[:]) != c.Root {
 			v.fail(pointForm, "%s的格式不对，或者与所签的内容不符", name)
 			continue
 		}
 		if p.size <= last.size || p.at.Before(last.at) {
-			v.fail(pointGrowth, "%s签到第 %d 条（%s），前一个签到第 %d 条", name, p.size, show(p.at), last.size)
+			v.fail(pointGrowth, "%s签到第 %d 条（%s），前一个签到第 %d 条", name, p.size, formatTime(p.at), last.size)
 		} else {
 			v.checkPace(max(last.size, 0), p, name)
 		}
-		all, last = append(all, stated{p, pointRoot, name}), p
+		all, last = append(all, namedCheckpoint{p, pointRoot, name}), p
 	}
 	if size := int64(len(v.leaves)); last.size != size {
 		v.fail(pointFinal, "最后一个检查点签到第 %d 条，账本有 %d 条", max(last.size, 0), size)
 	}
-	all = append(all, v.published()...)
+	all = append(all, v.readKnownCheckpoints()...)
 	for _, p := range all {
-		v.checkLatePoint(p.point, p.name)
+		v.checkLateAgainstCheckpoint(p.checkpoint, p.name)
 	}
 	v.checkRoots(all)
 }
 
 // readKnownCheckpoints parses the checkpoints that the user obtained elsewhere, and reports invalid ones.
-func (v *recount) published() []stated {
+func (v *recount) readKnownCheckpoints() []namedCheckpoint {
 	if len(v.known.Checkpoints) == 0 {
 		v.skip(pointPublished, "没有给出公示过的检查点：签发者若重做全部账本，只有对照公示过的检查点才能发现")
 		return nil
 	}
 	v.begin(pointPublished)
-	var all []stated
+	var all []namedCheckpoint
 	for i, signed := range v.known.Checkpoints {
 		name := fmt.Sprintf("您的第 %d 个检查点", i+1)
-		text, valid := v.open(savedNote(signed))
-		p, ok := readPoint(text)
+		text, valid := v.openNote(extractNote(signed))
+		p, ok := parseCheckpoint(text)
 		if !ok || !valid || p.origin != "gongzhi/"+v.head.Number {
 			v.fail(pointPublished, "%s读不懂、签名无效，或者不是本次表决的", name)
 			continue
 		}
-		all = append(all, stated{p, pointPublished, name})
+		all = append(all, namedCheckpoint{p, pointPublished, name})
 	}
 	return all
 }
 
 // checkPace warns if the oldest ballot that a checkpoint newly covers waited too long for it. from is that ballot's index.
-func (v *recount) checkPace(from int64, p point, name string) {
+func (v *recount) checkPace(from int64, p checkpoint, name string) {
 	if from >= int64(len(v.times)) || from >= p.size {
 		return
 	}
-	if waited := p.at.Sub(time.UnixMicro(v.times[from])); waited > pace {
+	if waited := p.at.Sub(time.UnixMicro(v.times[from])); waited > maxCheckpointDelay {
 		v.warn(pointPace, "%s签名时，第 %d 号已经等了 %s", name, from, waited.Round(time.Second))
 	}
 }
 
 // checkRoots computes the root at every stated size in one pass over the ledger.
-func (v *recount) checkRoots(all []stated) {
-	slices.SortStableFunc(all, func(a, b stated) int { return cmp.Compare(a.size, b.size) })
+func (v *recount) checkRoots(all []namedCheckpoint) {
+	slices.SortStableFunc(all, func(a, b namedCheckpoint) int { return cmp.Compare(a.size, b.size) })
 	var tree frontier
 	for _, s := range all {
 		if s.size > int64(len(v.leaves)) {
@@ -180,7 +180,7 @@ func (f *frontier) root() tlog.Hash {
 
 // checkSeal checks that the file is unchanged since its export. No digest covers the seal's own line, so that line must be in its
 // canonical form.
-func (v *recount) finishSeal() {
+func (v *recount) checkSeal() {
 	v.begin(formatSeal)
 	if v.seal == nil {
 		v.fail(formatSeal, "文件没有封签，可能不完整")
@@ -191,21 +191,21 @@ func (v *recount) finishSeal() {
 		v.fail(formatSeal, "封签读不懂")
 		return
 	}
-	text, valid := v.open(*l.Seal)
+	text, valid := v.openNote(*l.Seal)
 	switch {
 	case !valid:
 		v.fail(formatSeal, "封签的签名无效")
 	case text != fmt.Sprintf("gongzhi/%s\nexport 1\nsha256 %x\n", v.head.Number, v.sum.Sum(nil)):
 		v.fail(formatSeal, "封签与文件内容不符")
-	case !exactSeal(v.seal, *l.Seal):
+	case !isCanonicalSeal(v.seal, *l.Seal):
 		v.fail(formatSeal, "封签的写法有改动")
-	case v.file.reformed():
+	case v.file.wasReformatted():
 		v.warn(formatSeal, "内容没有改动，换行或编码被编辑器改过")
 	}
 }
 
 // isCanonicalSeal reports whether line is the canonical encoding of a seal with one signature.
-func exactSeal(line []byte, signed string) bool {
+func isCanonicalSeal(line []byte, signed string) bool {
 	end := strings.LastIndex(signed, " ")
 	signature, err := base64.StdEncoding.Strict().DecodeString(strings.TrimSuffix(signed[end+1:], "\n"))
 	if err != nil || strings.Count(signed, "\n") != 5 || signed[end+1:] != base64.StdEncoding.EncodeToString(signature)+"\n" {
@@ -217,26 +217,26 @@ func exactSeal(line []byte, signed string) bool {
 	return enc.Encode(map[string]string{"seal": signed}) == nil && bytes.Equal(exact.Bytes(), line)
 }
 
-func (v *recount) finish() {
+func (v *recount) runFinalChecks() {
 	if isSealed(v.head.Format) {
-		v.countSealed()
-		v.finishLists()
-		v.finishOwn()
+		v.checkSealedSums()
+		v.checkLists()
+		v.checkReceipts()
 	} else {
-		v.count()
-		v.finishRoll()
+		v.sumBallots()
+		v.checkRoll()
 	}
-	v.finishClose()
-	v.finishLate()
-	v.finishResult()
-	v.finishCheckpoints()
-	v.finishSeal()
+	v.checkClosingLeaf()
+	v.checkLateMarks()
+	v.checkResult()
+	v.checkCheckpoints()
+	v.checkSeal()
 }
 
 func (v *recount) report() Report {
 	h := v.head
 	r := Report{Number: h.Number, Title: h.Title, Question: h.Question, Rule: h.Rule.Title, Counting: countingName(h.Options.Counting), Key: v.key,
-		Checks: v.made(h), Voters: int64(len(v.roll)), Ballots: v.ballots, Totals: v.totals, Outcome: v.outcome, Print: h.Roll.Fingerprint, Tests: []Result{},
+		Checks: v.applicableTo(h), Voters: int64(len(v.roll)), Ballots: v.ballots, Totals: v.totals, Outcome: v.outcome, Print: h.Roll.Fingerprint, Tests: []Result{},
 		AreasWithheld: h.AreasWithheld, SetAside: h.SetAside}
 	if h.Late != nil {
 		r.Late = h.Late.Ballots
@@ -244,7 +244,7 @@ func (v *recount) report() Report {
 	for i, o := range v.tests {
 		t := h.Rule.Tests[i]
 		r.Tests = append(r.Tests, Result{Key: o.Key, Measure: t.Measure, Part: t.Part, Whole: t.Whole, Num: t.Ratio.Num, Den: t.Ratio.Den,
-			Strict: t.Ratio.Strict, Left: o.Left, Right: o.Right, Met: o.Met, Decides: o.Decides, Withheld: h.withheld(t)})
+			Strict: t.Ratio.Strict, Left: o.Left, Right: o.Right, Met: o.Met, Decides: o.Decides, Withheld: h.isWithheld(t)})
 	}
 	return r
 }

@@ -154,7 +154,7 @@ var (
 )
 
 // applicableTo returns the checks that apply to the export with this header.
-func (c *checks) made(h header) []Check {
+func (c *checks) applicableTo(h header) []Check {
 	others := onlySealed
 	if isSealed(h.Format) {
 		others = onlyOpen
@@ -188,10 +188,10 @@ func (c *checks) begin(codes ...string) {
 // skip records why a check is not run.
 func (c *checks) skip(code, why string) { c.at[code].Detail = why }
 
-func (c *checks) fail(code, format string, args ...any) { c.found(code, Failed, format, args) }
-func (c *checks) warn(code, format string, args ...any) { c.found(code, Warned, format, args) }
+func (c *checks) fail(code, format string, args ...any) { c.addFinding(code, Failed, format, args) }
+func (c *checks) warn(code, format string, args ...any) { c.addFinding(code, Warned, format, args) }
 
-func (c *checks) found(code string, s State, format string, args []any) {
+func (c *checks) addFinding(code string, s State, format string, args []any) {
 	check := c.at[code]
 	if check.Found == 0 {
 		check.State, check.Detail = s, fmt.Sprintf(format, args...)

@@ -41,14 +41,14 @@ func CompareCheckpoints(later string, kept []string, key string) (Comparison, er
 	if err != nil {
 		return Comparison{}, fmt.Errorf("%w：公钥格式不正确", ErrCheckpoint)
 	}
-	read := func(text string) (point, error) {
-		opened, err := note.Open([]byte(savedNote(text)), note.VerifierList(verifier))
+	read := func(text string) (checkpoint, error) {
+		opened, err := note.Open([]byte(extractNote(text)), note.VerifierList(verifier))
 		if err != nil {
-			return point{}, fmt.Errorf("%w：不是这把公钥签的，或者不完整", ErrCheckpoint)
+			return checkpoint{}, fmt.Errorf("%w：不是这把公钥签的，或者不完整", ErrCheckpoint)
 		}
-		p, ok := readPoint(opened.Text)
+		p, ok := parseCheckpoint(opened.Text)
 		if !ok || p.origin != verifier.Name() {
-			return point{}, fmt.Errorf("%w：读不懂，或者是别的表决的", ErrCheckpoint)
+			return checkpoint{}, fmt.Errorf("%w：读不懂，或者是别的表决的", ErrCheckpoint)
 		}
 		return p, nil
 	}
@@ -80,7 +80,7 @@ func CompareCheckpoints(later string, kept []string, key string) (Comparison, er
 		case first.size == second.size && first.root != second.root:
 			c.fail(pointFork, "%s也签到第 %d 条，内容却不同", name, first.size)
 		case second.size < first.size:
-			c.fail(pointBack, "%s 已经签到第 %d 条，%s 却只有 %d 条", show(first.at), first.size, show(second.at), second.size)
+			c.fail(pointBack, "%s 已经签到第 %d 条，%s 却只有 %d 条", formatTime(first.at), first.size, formatTime(second.at), second.size)
 		case second.size > first.size:
 			c.skip(pointLonger, "只凭检查点看不出来：计票以后用 verify vote 核对导出的文件，--checkpoint 给出留存的检查点")
 		}

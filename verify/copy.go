@@ -16,24 +16,24 @@ import (
 // check: seal, signatures and digests are verified on the restored text, and only the exported text satisfies them.
 
 // sniffBytes is how much of a file is read to detect its encoding: an export has Chinese text early in its first line.
-const sniffed = 4 << 10
+const sniffBytes = 4 << 10
 
 // toUTF8 returns a reader of the file in UTF-8 without a byte order mark, and reports whether that needed a conversion.
-func decoded(r io.Reader) (io.Reader, bool) {
+func toUTF8(r io.Reader) (io.Reader, bool) {
 	in := bufio.NewReader(r)
-	start, _ := in.Peek(sniffed) // a read error recurs when the file is read
+	start, _ := in.Peek(sniffBytes) // a read error recurs when the file is read
 	if mark := []byte("\uFEFF"); bytes.HasPrefix(start, mark) {
 		_, _ = in.Discard(len(mark)) // it has just been seen
 		return in, true
 	}
-	if e := encodingOf(start); e != nil {
+	if e := detectEncoding(start); e != nil {
 		return e.NewDecoder().Reader(in), true
 	}
 	return in, false
 }
 
 // detectEncoding returns the encoding of a text that is not UTF-8, or nil.
-func encodingOf(start []byte) encoding.Encoding {
+func detectEncoding(start []byte) encoding.Encoding {
 	if bytes.HasPrefix(start, []byte{0xFF, 0xFE}) || bytes.HasPrefix(start, []byte{0xFE, 0xFF}) {
 		return unicode.UTF16(unicode.LittleEndian, unicode.ExpectBOM) // the mark says which end comes first
 	}
@@ -56,13 +56,13 @@ func encodingOf(start []byte) encoding.Encoding {
 }
 
 // newlineReader converts every line end to "\n". An export has no "\r" of its own: JSON escapes it.
-type lineEnds struct {
+type newlineReader struct {
 	r       io.Reader
 	after   bool // the last byte was "\r"
 	changed bool
 }
 
-func (e *lineEnds) Read(p []byte) (int, error) {
+func (e *newlineReader) Read(p []byte) (int, error) {
 	for {
 		n, err := e.r.Read(p)
 		if !e.after && bytes.IndexByte(p[:n], '\r') < 0 {
@@ -88,9 +88,9 @@ func (e *lineEnds) Read(p []byte) (int, error) {
 }
 
 // extractNote restores a signed note from a copy that has another encoding, other line ends or surrounding text.
-func savedNote(signed string) string {
-	text, _ := decoded(strings.NewReader(signed))
-	b, err := io.ReadAll(&lineEnds{r: text})
+func extractNote(signed string) string {
+	text, _ := toUTF8(strings.NewReader(signed))
+	b, err := io.ReadAll(&newlineReader{r: text})
 	if err != nil {
 		return signed // which then has no valid signature
 	}

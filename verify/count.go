@@ -8,25 +8,27 @@ import (
 )
 
 // plus returns the sum, saturating instead of overflowing: no published total can be that large.
-func (w Weight) plus(o Weight) Weight { return Weight{add(w.Heads, o.Heads), add(w.Area, o.Area)} }
+func (w Weight) plus(o Weight) Weight {
+	return Weight{saturatingAdd(w.Heads, o.Heads), saturatingAdd(w.Area, o.Area)}
+}
 
 func (w Weight) minus(o Weight) Weight { return Weight{w.Heads - o.Heads, w.Area - o.Area} }
 
-func (w Weight) within(o Weight) bool { return w.Heads <= o.Heads && w.Area <= o.Area }
+func (w Weight) isAtMost(o Weight) bool { return w.Heads <= o.Heads && w.Area <= o.Area }
 
-func add(a, b int64) int64 {
+func saturatingAdd(a, b int64) int64 {
 	if b > math.MaxInt64-a {
 		return math.MaxInt64
 	}
 	return a + b
 }
 
-func (t Totals) cast() Weight { return t.Yes.plus(t.No).plus(t.Abstain) }
+func (t Totals) castWeight() Weight { return t.Yes.plus(t.No).plus(t.Abstain) }
 
 // groups returns the weights that tests compare. Silent voters count as the rule says: not at all (none); as participants if they
 // signed (abstainIfSigned); or for the option that leads every other in heads and, where area counts, in area (followMajority).
 func (t Totals) groups(silent string, area bool) map[string]Weight {
-	agree, part := t.Yes, t.cast()
+	agree, part := t.Yes, t.castWeight()
 	switch silent {
 	case "abstainIfSigned":
 		part = part.plus(t.Signed)
@@ -45,7 +47,7 @@ func (t Totals) groups(silent string, area bool) map[string]Weight {
 }
 
 // reachesRatio reports whether part/whole reaches num/den, in exact arithmetic. It is false for an empty whole.
-func reached(part, whole, num, den int64, strict bool) bool {
+func reachesRatio(part, whole, num, den int64, strict bool) bool {
 	if whole <= 0 {
 		return false
 	}
@@ -58,26 +60,26 @@ func reached(part, whole, num, den int64, strict bool) bool {
 }
 
 // applyRule evaluates every test, and returns the results and the outcome of the vote.
-func judge(tests []test, groups map[string]Weight) ([]outcome, string) {
-	results := measure(tests, groups)
-	return results, decide(tests, results)
+func applyRule(tests []test, groups map[string]Weight) ([]testResult, string) {
+	results := evaluateTests(tests, groups)
+	return results, decideOutcome(tests, results)
 }
 
-func measure(tests []test, groups map[string]Weight) []outcome {
-	results := make([]outcome, len(tests))
+func evaluateTests(tests []test, groups map[string]Weight) []testResult {
+	results := make([]testResult, len(tests))
 	for i, t := range tests {
 		part, whole := groups[t.Part].Heads, groups[t.Whole].Heads
 		if t.Measure == "area" {
 			part, whole = groups[t.Part].Area, groups[t.Whole].Area
 		}
-		met := reached(part, whole, t.Ratio.Num, t.Ratio.Den, t.Ratio.Strict)
-		results[i] = outcome{Key: t.Key, Left: part, Right: whole, Met: met, Decides: whole > 0}
+		met := reachesRatio(part, whole, t.Ratio.Num, t.Ratio.Den, t.Ratio.Strict)
+		results[i] = testResult{Key: t.Key, Left: part, Right: whole, Met: met, Decides: whole > 0}
 	}
 	return results
 }
 
 // decideOutcome returns the outcome of the vote. If a quorum test fails, it marks the other results as deciding nothing.
-func decide(tests []test, results []outcome) string {
+func decideOutcome(tests []test, results []testResult) string {
 	valid, agreed := true, true
 	for i, t := range tests {
 		if t.Part == "participants" {
@@ -101,7 +103,7 @@ func decide(tests []test, results []outcome) string {
 // checkArticle278 reports whether the vote also satisfies art. 278 of the Civil Code for matters that need three quarters: two
 // thirds take part, and three quarters of those agree, in heads and in area. Only a count by owners has area. The clause that
 // adds silent votes to the majority is ignored.
-func article278(t Totals, silent, counting string) law278 {
+func checkArticle278(t Totals, silent, counting string) law278 {
 	if counting != "owner" {
 		return law278{}
 	}
@@ -110,12 +112,12 @@ func article278(t Totals, silent, counting string) law278 {
 	}
 	g := t.groups(silent, true)
 	all, part, yes := g["all"], g["participants"], g["yes"]
-	return law278{Known: true, Satisfied: reached(part.Heads, all.Heads, 2, 3, false) && reached(part.Area, all.Area, 2, 3, false) &&
-		reached(yes.Heads, part.Heads, 3, 4, false) && reached(yes.Area, part.Area, 3, 4, false)}
+	return law278{Known: true, Satisfied: reachesRatio(part.Heads, all.Heads, 2, 3, false) && reachesRatio(part.Area, all.Area, 2, 3, false) &&
+		reachesRatio(yes.Heads, part.Heads, 3, 4, false) && reachesRatio(yes.Area, part.Area, 3, 4, false)}
 }
 
 // problem returns what is wrong with a test of the rule, or "".
-func (t test) sane() string {
+func (t test) problem() string {
 	switch {
 	case t.Key == "":
 		return "没有名称"

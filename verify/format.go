@@ -13,15 +13,15 @@ import (
 // ballots may be changed. In formatSealed no ballot is readable: see sealed.go. formatWithheld is sealed too, and may lack the area
 // of each choice: see withheld.go.
 const (
-	format    = "gongzhi.vote/1"
-	overruled = "gongzhi.vote/2"
-	sealed    = "gongzhi.vote/3"
-	withheld  = "gongzhi.vote/4"
+	formatPlain     = "gongzhi.vote/1"
+	formatOverruled = "gongzhi.vote/2"
+	formatSealed    = "gongzhi.vote/3"
+	formatWithheld  = "gongzhi.vote/4"
 )
 
-func isSealed(format string) bool { return format == sealed || format == withheld }
+func isSealed(format string) bool { return format == formatSealed || format == formatWithheld }
 
-const longest = 1 << 20
+const maxLineBytes = 1 << 20
 
 // Weight is voting weight: heads, and area in 0.01 m².
 type Weight struct {
@@ -73,11 +73,11 @@ type header struct {
 			Counting string `json:"counting"`
 			Totals
 		} `json:"totals"`
-		Tests   []outcome `json:"tests"`
-		Outcome string    `json:"outcome"`
-		Law278  *law278   `json:"law278"`
-		Leaves  int64     `json:"leaves"`
-		Root    string    `json:"root"`
+		Tests   []testResult `json:"tests"`
+		Outcome string       `json:"outcome"`
+		Law278  *law278      `json:"law278"`
+		Leaves  int64        `json:"leaves"`
+		Root    string       `json:"root"`
 	} `json:"result"`
 	AreasWithheld bool `json:"areas_withheld"`
 	// Late marks the ballots that were entered after the close: see late.go.
@@ -101,7 +101,7 @@ type test struct {
 	} `json:"ratio"`
 }
 
-type outcome struct {
+type testResult struct {
 	Key     string `json:"key"`
 	Left    int64  `json:"left"`
 	Right   int64  `json:"right"`
@@ -206,28 +206,28 @@ const (
 var errTooLong = errors.New("line too long")
 
 // lineReader reads an export line by line, restoring its original encoding and line ends.
-type lines struct {
-	in    *bufio.Reader
-	ends  *lineEnds
-	saved bool // the encoding, empty lines or the last newline differ from the export
-	no    int64
+type lineReader struct {
+	in      *bufio.Reader
+	ends    *newlineReader
+	altered bool // the encoding, empty lines or the last newline differ from the export
+	no      int64
 }
 
-func newLines(r io.Reader) *lines {
-	text, saved := decoded(r)
-	ends := &lineEnds{r: text}
-	return &lines{in: bufio.NewReaderSize(ends, longest), ends: ends, saved: saved}
+func newLines(r io.Reader) *lineReader {
+	text, saved := toUTF8(r)
+	ends := &newlineReader{r: text}
+	return &lineReader{in: bufio.NewReaderSize(ends, maxLineBytes), ends: ends, altered: saved}
 }
 
 // next returns the next non-empty line with its newline, or io.EOF. The bytes are valid until the next call.
-func (l *lines) next() ([]byte, error) {
+func (l *lineReader) next() ([]byte, error) {
 	for {
 		text, err := l.in.ReadSlice('\n')
 		switch {
 		case errors.Is(err, bufio.ErrBufferFull):
 			return nil, errTooLong
 		case errors.Is(err, io.EOF) && len(text) > 0: // the last line has lost its end
-			text, l.saved = append(bytes.Clone(text), '\n'), true
+			text, l.altered = append(bytes.Clone(text), '\n'), true
 		case err != nil:
 			return nil, err
 		}
@@ -235,12 +235,12 @@ func (l *lines) next() ([]byte, error) {
 		if len(bytes.TrimSpace(text)) > 0 {
 			return text, nil
 		}
-		l.saved = true
+		l.altered = true
 	}
 }
 
 // wasReformatted reports whether the lines read so far had to be restored to their exported form.
-func (l *lines) reformed() bool { return l.saved || l.ends.changed }
+func (l *lineReader) wasReformatted() bool { return l.altered || l.ends.changed }
 
 // decodeLine decodes a line. It refuses unknown fields and trailing data, which no check would cover.
 func decodeLine(text []byte, l *line) error {

@@ -6,18 +6,18 @@ import "time"
 // last ballots; the header gives the index of the first and their number. No file can prove when a ballot paper came in: the marks tell the
 // reader how many ballots rest on the word of those who entered and witnessed them.
 
-func (h header) markedLate(index int64) bool { return h.Late != nil && index >= h.Late.From }
+func (h header) isMarkedLate(index int64) bool { return h.Late != nil && index >= h.Late.From }
 
 // inWindow reports whether a ballot's time and channel agree with the window and with its mark.
 func (h header) inWindow(index int64, at time.Time, channel string) bool {
-	if h.markedLate(index) {
+	if h.isMarkedLate(index) {
 		return channel != "web" && !at.Before(h.Closes)
 	}
 	return !at.Before(h.Opens) && at.Before(h.Closes)
 }
 
 // checkLateMarks checks that the ballots marked as late are exactly the last ones of the ledger.
-func (v *recount) finishLate() {
+func (v *recount) checkLateMarks() {
 	late := v.head.Late
 	if late == nil {
 		return
@@ -28,9 +28,9 @@ func (v *recount) finishLate() {
 	}
 }
 
-// checkLatePoint checks that no marked ballot was in the ledger before the close.
-func (v *recount) checkLatePoint(p point, name string) {
-	if v.head.markedLate(p.size-1) && p.at.Before(v.head.Closes) {
+// checkLateAgainstCheckpoint checks that no marked ballot was in the ledger before the close.
+func (v *recount) checkLateAgainstCheckpoint(p checkpoint, name string) {
+	if v.head.isMarkedLate(p.size-1) && p.at.Before(v.head.Closes) {
 		v.fail(ballotLate, "%s在截止以前已经签到第 %d 条", name, p.size)
 	}
 }

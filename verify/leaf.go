@@ -7,7 +7,7 @@ import (
 )
 
 // timeLayout is the format of times in leaves and checkpoints: UTC with microseconds.
-const moment = "2006-01-02T15:04:05.000000Z"
+const timeLayout = "2006-01-02T15:04:05.000000Z"
 
 // ballotLeaf is an accepted ballot.
 type ballotLeaf struct {
@@ -28,12 +28,12 @@ type closeLeaf struct {
 }
 
 // fieldReader reads "name value" lines in a fixed order. It accepts only the canonical text of each value.
-type fields struct {
+type fieldReader struct {
 	rest string
 	bad  bool
 }
 
-func (f *fields) text(name string) string {
+func (f *fieldReader) text(name string) string {
 	current, rest, found := strings.Cut(f.rest, "\n")
 	value, named := strings.CutPrefix(current, name+" ")
 	if !found || !named || value == "" {
@@ -44,10 +44,10 @@ func (f *fields) text(name string) string {
 	return value
 }
 
-func (f *fields) number(name string) int64 { return f.parse(f.text(name)) }
+func (f *fieldReader) number(name string) int64 { return f.parseNumber(f.text(name)) }
 
-// parse reads a number that is not negative, without sign or leading zeros.
-func (f *fields) parse(text string) int64 {
+// parseNumber reads a number that is not negative, without sign or leading zeros.
+func (f *fieldReader) parseNumber(text string) int64 {
 	n, err := strconv.ParseInt(text, 10, 64)
 	if err != nil || n < 0 || strconv.FormatInt(n, 10) != text {
 		f.bad = true
@@ -55,52 +55,52 @@ func (f *fields) parse(text string) int64 {
 	return n
 }
 
-func (f *fields) moment(name string) time.Time {
+func (f *fieldReader) timestamp(name string) time.Time {
 	text := f.text(name)
-	at, err := time.Parse(moment, text)
-	if err != nil || at.Format(moment) != text {
+	at, err := time.Parse(timeLayout, text)
+	if err != nil || at.Format(timeLayout) != text {
 		f.bad = true
 	}
 	return at
 }
 
-func (f *fields) weight(name string) Weight {
+func (f *fieldReader) weight(name string) Weight {
 	heads, area, _ := strings.Cut(f.text(name), " ")
-	return Weight{f.parse(heads), f.parse(area)}
+	return Weight{f.parseNumber(heads), f.parseNumber(area)}
 }
 
-func (f *fields) whole() bool { return !f.bad && f.rest == "" }
+func (f *fieldReader) isComplete() bool { return !f.bad && f.rest == "" }
 
 // parseLeaf parses a leaf as a ballot or a closing leaf; both results are nil if it is neither. The leaves of a sealed vote have
 // one more line.
-func readLeaf(text string) (*ballotLeaf, *closeLeaf) {
+func parseLeaf(text string) (*ballotLeaf, *closeLeaf) {
 	kind, rest, _ := strings.Cut(text, "\n")
-	f := fields{rest: rest}
+	f := fieldReader{rest: rest}
 	switch kind {
 	case "gongzhi ballot 1", "gongzhi ballot 2":
 		b := ballotLeaf{poll: f.text("poll"), voter: f.text("voter"), n: f.number("n"), choice: f.text("choice"),
-			heads: f.number("heads"), area: f.number("area"), channel: f.text("channel"), at: f.moment("at"), rule: f.text("rule")}
+			heads: f.number("heads"), area: f.number("area"), channel: f.text("channel"), at: f.timestamp("at"), rule: f.text("rule")}
 		if kind == "gongzhi ballot 2" {
 			b.salt = f.text("salt")
 		}
-		if f.whole() {
+		if f.isComplete() {
 			return &b, nil
 		}
 	case "gongzhi close 1", "gongzhi close 2":
-		c := closeLeaf{poll: f.text("poll"), at: f.moment("at"), ballots: f.number("ballots"), totals: Totals{
+		c := closeLeaf{poll: f.text("poll"), at: f.timestamp("at"), ballots: f.number("ballots"), totals: Totals{
 			All: f.weight("all"), Yes: f.weight("yes"), No: f.weight("no"), Abstain: f.weight("abstain"), Signed: f.weight("signed")}}
 		if kind == "gongzhi close 2" {
 			c.lists = f.text("lists")
 		}
-		if f.whole() {
+		if f.isComplete() {
 			return nil, &c
 		}
 	case "gongzhi close 3":
 		heads := func(name string) Weight { return Weight{Heads: f.number(name)} }
-		c := closeLeaf{poll: f.text("poll"), at: f.moment("at"), ballots: f.number("ballots"), totals: Totals{
+		c := closeLeaf{poll: f.text("poll"), at: f.timestamp("at"), ballots: f.number("ballots"), totals: Totals{
 			All: f.weight("all"), Yes: heads("yes"), No: heads("no"), Abstain: heads("abstain"), Signed: f.weight("signed")},
 			lists: f.text("lists"), noAreas: true}
-		if f.whole() {
+		if f.isComplete() {
 			return nil, &c
 		}
 	}

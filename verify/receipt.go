@@ -54,10 +54,10 @@ type proof struct {
 // VerifyReceipt checks a receipt with the public key alone. It proves that the ballot was in the ledger when the checkpoint was signed.
 // Whether and how it was counted is shown by the recount of the export.
 func VerifyReceipt(r io.Reader, key string) (Receipt, error) {
-	text, _ := decoded(io.LimitReader(r, longest))
+	text, _ := toUTF8(io.LimitReader(r, maxLineBytes))
 	var file receiptFile
 	if err := json.NewDecoder(text).Decode(&file); err != nil {
-		return Receipt{}, bad("文件不是回执：%v", err)
+		return Receipt{}, invalidReceipt("文件不是回执：%v", err)
 	}
 	p := file.proof
 	if file.Saved != nil {
@@ -65,55 +65,55 @@ func VerifyReceipt(r io.Reader, key string) (Receipt, error) {
 	}
 	verifier, err := note.NewVerifier(key)
 	if err != nil {
-		return Receipt{}, bad("公钥格式不正确")
+		return Receipt{}, invalidReceipt("公钥格式不正确")
 	}
 	opened, err := note.Open([]byte(p.Checkpoint), note.VerifierList(verifier))
 	if err != nil {
-		return Receipt{}, bad("检查点不是这把公钥签的")
+		return Receipt{}, invalidReceipt("检查点不是这把公钥签的")
 	}
-	point, ok := readPoint(opened.Text)
+	point, ok := parseCheckpoint(opened.Text)
 	if !ok {
-		return Receipt{}, bad("检查点读不懂")
+		return Receipt{}, invalidReceipt("检查点读不懂")
 	}
-	ballot, _ := readLeaf(p.Leaf)
+	ballot, _ := parseLeaf(p.Leaf)
 	if ballot == nil {
-		return Receipt{}, bad("票的内容读不懂")
+		return Receipt{}, invalidReceipt("票的内容读不懂")
 	}
 	if point.origin != "gongzhi/"+ballot.poll || verifier.Name() != point.origin {
-		return Receipt{}, bad("检查点属于 %q，票属于 %q", point.origin, ballot.poll)
+		return Receipt{}, invalidReceipt("检查点属于 %q，票属于 %q", point.origin, ballot.poll)
 	}
 	if p.Index < 0 || p.Index >= point.size {
-		return Receipt{}, bad("检查点签到第 %d 条，票在第 %d 条", point.size, p.Index+1)
+		return Receipt{}, invalidReceipt("检查点签到第 %d 条，票在第 %d 条", point.size, p.Index+1)
 	}
 	path := make(tlog.RecordProof, len(p.Hashes))
 	for i, text := range p.Hashes {
 		b, err := hex.DecodeString(text)
 		if err != nil || len(b) != tlog.HashSize {
-			return Receipt{}, bad("第 %d 个摘要读不懂", i+1)
+			return Receipt{}, invalidReceipt("第 %d 个摘要读不懂", i+1)
 		}
 		path[i] = tlog.Hash(b)
 	}
 	leaf := tlog.RecordHash([]byte(p.Leaf))
 	if tlog.CheckRecord(path, point.size, point.root, p.Index, leaf) != nil {
-		return Receipt{}, bad("这张票不在检查点所签的账本里")
+		return Receipt{}, invalidReceipt("这张票不在检查点所签的账本里")
 	}
-	receipt := Receipt{Number: ballot.poll, Tracker: short(leaf), Index: p.Index, Voter: ballot.voter, N: ballot.n, Choice: ballot.choice,
+	receipt := Receipt{Number: ballot.poll, Tracker: shortCode(leaf), Index: p.Index, Voter: ballot.voter, N: ballot.n, Choice: ballot.choice,
 		Weight: Weight{ballot.heads, ballot.area}, Channel: ballot.channel, At: ballot.at, Size: point.size, Signed: point.at,
 		leaf: leaf, salt: ballot.salt}
 	if ballot.salt != "" { // its hash is public, and must not lead to the receipt
-		receipt.Tracker = short(sha256.Sum256([]byte("gongzhi tracker 2\n" + p.Leaf)))
-		receipt.Listed = short(sha256.Sum256([]byte("gongzhi list number 1\n" + ballot.salt)))[:12]
+		receipt.Tracker = shortCode(sha256.Sum256([]byte("gongzhi tracker 2\n" + p.Leaf)))
+		receipt.Listed = shortCode(sha256.Sum256([]byte("gongzhi list number 1\n" + ballot.salt)))[:12]
 	}
 	return receipt, nil
 }
 
 // shortCode encodes the first 80 bits of a digest in Crockford's base 32.
-func short(digest [32]byte) string {
+func shortCode(digest [32]byte) string {
 	return base32.NewEncoding("0123456789ABCDEFGHJKMNPQRSTVWXYZ").EncodeToString(digest[:10])
 }
 
 // checkReceipts looks up the ballots of the given receipts. Only a receipt shows that a sealed choice is the voter's.
-func (v *recount) finishOwn() {
+func (v *recount) checkReceipts() {
 	if len(v.known.Receipts) == 0 {
 		v.skip(ownBallot, "没有给出回执：封票里装的是不是本人的选择，只有本人能用回执核对")
 		return
@@ -128,18 +128,18 @@ func (v *recount) finishOwn() {
 			v.fail(ownBallot, "%s：%v", name, err)
 			continue
 		}
-		place, listed := v.sealed.places[string(curve.seal(r.Choice, r.salt))]
+		place, listed := v.sealed.places[string(curve.commit(r.Choice, r.salt))]
 		switch {
 		case r.Number != v.head.Number:
 			v.fail(ownBallot, "%s是表决 %s 的", name, r.Number)
 		case r.Index >= int64(len(v.leaves)) || v.leaves[r.Index] != r.leaf:
 			v.fail(ownBallot, "%s：账本第 %d 条不是这张票", name, r.Index+1)
 		case !v.head.inWindow(r.Index, r.At, r.Channel):
-			v.fail(ownBallot, "%s：录入的时间 %s 与表决时段、截止后录入的标记不符", name, show(r.At))
+			v.fail(ownBallot, "%s：录入的时间 %s 与表决时段、截止后录入的标记不符", name, formatTime(r.At))
 		case !listed:
 			v.fail(ownBallot, "%s：名单上没有这张票。后来改过票的，请用最后一张回执", name)
 		case v.sealed.areas[place] != r.Weight.Area:
-			v.fail(ownBallot, "%s：名单上是 %s 平方米，回执是 %s 平方米", name, metres(v.sealed.areas[place]), metres(r.Weight.Area))
+			v.fail(ownBallot, "%s：名单上是 %s 平方米，回执是 %s 平方米", name, formatArea(v.sealed.areas[place]), formatArea(r.Weight.Area))
 		case v.sealed.ballots[r.Listed] != r.Choice:
 			v.fail(ownBallot, "%s：票表里编号 %s 不是您的选择", name, r.Listed)
 		default:
@@ -151,6 +151,6 @@ func (v *recount) finishOwn() {
 	}
 }
 
-func bad(format string, args ...any) error {
+func invalidReceipt(format string, args ...any) error {
 	return fmt.Errorf("%w："+format, append([]any{ErrReceipt}, args...)...)
 }

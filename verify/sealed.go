@@ -51,7 +51,7 @@ func newCurve() curve {
 }
 
 // parseCommitment decodes C. It returns nil unless the encoding is canonical.
-func sealedPoint(text []byte) *edwards25519.Point {
+func parseCommitment(text []byte) *edwards25519.Point {
 	p, err := edwards25519.NewIdentityPoint().SetBytes(text)
 	if err != nil || !bytes.Equal(p.Bytes(), text) {
 		return nil
@@ -59,10 +59,10 @@ func sealedPoint(text []byte) *edwards25519.Point {
 	return p
 }
 
-// proven verifies the proof that a sealed choice has one of the three values. The prover can choose two of the three
+// verifyProof verifies the proof that a sealed choice has one of the three values. The prover can choose two of the three
 // challenges; their sum must be the digest, which the prover cannot choose.
-func (c curve) proven(number string, sealed []byte) bool {
-	point := sealedPoint(sealed[:32])
+func (c curve) verifyProof(number string, sealed []byte) bool {
+	point := parseCommitment(sealed[:32])
 	if point == nil {
 		return false
 	}
@@ -89,7 +89,7 @@ func (c curve) proven(number string, sealed []byte) bool {
 }
 
 // commit recomputes C from a receipt's choice and salt; it returns nil if they are invalid.
-func (c curve) seal(choice, salt string) []byte {
+func (c curve) commit(choice, salt string) []byte {
 	value := map[string]*edwards25519.Point{"yes": c.yes, "no": c.no, "abstain": c.abstain}[choice]
 	text, err := hex.DecodeString(salt)
 	if err != nil || value == nil {
@@ -104,7 +104,7 @@ func (c curve) seal(choice, salt string) []byte {
 }
 
 // opensTo reports whether a sum of commitments opens to the three totals with the given sum of salts.
-func (c curve) opened(sum *edwards25519.Point, salts string, yes, no, abstain int64) bool {
+func (c curve) opensTo(sum *edwards25519.Point, salts string, yes, no, abstain int64) bool {
 	text, err := hex.DecodeString(salts)
 	if err != nil {
 		return false
@@ -114,13 +114,13 @@ func (c curve) opened(sum *edwards25519.Point, salts string, yes, no, abstain in
 		return false
 	}
 	told := edwards25519.NewIdentityPoint().VarTimeMultiScalarMult(
-		[]*edwards25519.Scalar{times(yes), times(no), times(abstain), salt},
+		[]*edwards25519.Scalar{toScalar(yes), toScalar(no), toScalar(abstain), salt},
 		[]*edwards25519.Point{c.yes, c.no, c.abstain, edwards25519.NewGeneratorPoint()})
 	return told.Equal(sum) == 1
 }
 
 // toScalar converts a non-negative number to a scalar.
-func times(n int64) *edwards25519.Scalar {
+func toScalar(n int64) *edwards25519.Scalar {
 	var little [32]byte
 	for i := 0; n > 0; i, n = i+1, n>>8 {
 		little[i] = byte(n)
@@ -143,10 +143,10 @@ type sealedVote struct {
 	lists   *listsLine
 }
 
-func (v *recount) readListed(l listedLine) {
+func (v *recount) addListedVoter(l listedLine) {
 	s := &v.sealed
 	fmt.Fprintf(v.mask, "voter\t%s\t%s\t%d\t%d\t%t\t%s\n", l.Masked, l.Building, l.Heads, l.Area, l.Signed, l.Sealed)
-	v.weigh(l.Masked, Weight{l.Heads, l.Area})
+	v.addVoterWeight(l.Masked, Weight{l.Heads, l.Area})
 	v.roll = append(v.roll, voter{Weight: Weight{l.Heads, l.Area}, signed: l.Signed})
 	if l.Sealed == "" {
 		if l.Signed {
@@ -169,7 +169,7 @@ func (v *recount) readListed(l listedLine) {
 	s.choices, s.areas = append(s.choices, sealed), append(s.areas, l.Area)
 }
 
-func (v *recount) readListedBallot(l listedBallot) {
+func (v *recount) addListedBallot(l listedBallot) {
 	s := &v.sealed
 	fmt.Fprintf(v.mask, "ballot\t%s\t%s\n", l.Number, l.Choice)
 	if l.Number <= s.last {
@@ -193,11 +193,11 @@ func (v *recount) readListedBallot(l listedBallot) {
 }
 
 // commitmentBatch is how many commitments are multiplied and added at a time, which is faster than one by one.
-const together = 256
+const commitmentBatch = 256
 
 // checkSealedSums checks the proofs of a sealed vote, and that its commitments add up to the heads on the list of ballots and to
 // the areas in the closing leaf (or in the header, if the leaf has none).
-func (v *recount) countSealed() {
+func (v *recount) checkSealedSums() {
 	v.begin(sealedProof, sealedHeads, listCount)
 	if v.head.AreasWithheld {
 		v.skip(sealedArea, notPublic)
@@ -211,7 +211,7 @@ func (v *recount) countSealed() {
 	v.totals.Yes, v.totals.No, v.totals.Abstain = s.counted.Yes, s.counted.No, s.counted.Abstain
 	var told Totals
 	switch {
-	case v.head.Format == withheld && !v.head.AreasWithheld:
+	case v.head.Format == formatWithheld && !v.head.AreasWithheld:
 		told = v.head.Result.Totals.Totals
 	case v.closing != nil:
 		told = v.closing.totals
@@ -226,7 +226,7 @@ func (v *recount) countSealed() {
 		return
 	}
 	curve := newCurve()
-	if at := curve.firstUnproven(v.head.Number, s.choices); at >= 0 {
+	if at := curve.findInvalidProof(v.head.Number, s.choices); at >= 0 {
 		v.fail(sealedProof, "名单上第 %d 张封票的证明不成立", at+1)
 		return
 	}
@@ -234,25 +234,25 @@ func (v *recount) countSealed() {
 	var factors []*edwards25519.Scalar
 	var points []*edwards25519.Point
 	for i, sealed := range s.choices {
-		point := sealedPoint(sealed[:32])
+		point := parseCommitment(sealed[:32])
 		heads.Add(heads, point)
-		factors, points = append(factors, times(s.areas[i])), append(points, point)
-		if len(points) == together || i == len(s.choices)-1 {
+		factors, points = append(factors, toScalar(s.areas[i])), append(points, point)
+		if len(points) == commitmentBatch || i == len(s.choices)-1 {
 			area.Add(area, edwards25519.NewIdentityPoint().VarTimeMultiScalarMult(factors, points))
 			factors, points = factors[:0], points[:0]
 		}
 	}
 	t := v.totals
-	if !curve.opened(heads, s.lists.Heads, t.Yes.Heads, t.No.Heads, t.Abstain.Heads) {
+	if !curve.opensTo(heads, s.lists.Heads, t.Yes.Heads, t.No.Heads, t.Abstain.Heads) {
 		v.fail(sealedHeads, "封票加起来不是同意 %d、不同意 %d、弃权 %d", t.Yes.Heads, t.No.Heads, t.Abstain.Heads)
 	}
-	if !v.head.AreasWithheld && !curve.opened(area, s.lists.Area, t.Yes.Area, t.No.Area, t.Abstain.Area) {
-		v.fail(sealedArea, "封票加起来不是同意 %s、不同意 %s、弃权 %s 平方米", metres(t.Yes.Area), metres(t.No.Area), metres(t.Abstain.Area))
+	if !v.head.AreasWithheld && !curve.opensTo(area, s.lists.Area, t.Yes.Area, t.No.Area, t.Abstain.Area) {
+		v.fail(sealedArea, "封票加起来不是同意 %s、不同意 %s、弃权 %s 平方米", formatArea(t.Yes.Area), formatArea(t.No.Area), formatArea(t.Abstain.Area))
 	}
 }
 
 // findInvalidProof verifies all proofs in parallel and returns the index of the first invalid one, or -1.
-func (c curve) firstUnproven(number string, choices [][]byte) int {
+func (c curve) findInvalidProof(number string, choices [][]byte) int {
 	var wait sync.WaitGroup
 	workers := runtime.GOMAXPROCS(0)
 	found := make([]int, workers)
@@ -260,7 +260,7 @@ func (c curve) firstUnproven(number string, choices [][]byte) int {
 		wait.Go(func() {
 			found[w] = -1
 			for i := w; i < len(choices) && found[w] < 0; i += workers {
-				if !c.proven(number, choices[i]) {
+				if !c.verifyProof(number, choices[i]) {
 					found[w] = i
 				}
 			}
@@ -276,8 +276,8 @@ func (c curve) firstUnproven(number string, choices [][]byte) int {
 	return first
 }
 
-// finishLists compares the two lists with what was signed at the close.
-func (v *recount) finishLists() {
+// checkLists compares the two lists with what was signed at the close.
+func (v *recount) checkLists() {
 	v.begin(rollTotal, listClosed, listOrder)
 	if published := v.head.Roll; published.All != v.totals.All || published.Voters != int64(len(v.roll)) {
 		v.fail(rollTotal, "公布 %d 人、%s；相加 %d 人、%s", published.Voters, published.All, len(v.roll), v.totals.All)

@@ -80,11 +80,11 @@ func Verify(r io.Reader) (Report, error) { return Known{}.Verify(r) }
 // Verify recounts an export and compares it with k.
 func (k Known) Verify(r io.Reader) (Report, error) {
 	v := recount{checks: newChecks(), known: k, voters: map[[10]byte]int32{}, sum: sha256.New(), mask: sha256.New()}
-	if err := v.read(r); err != nil {
+	if err := v.readExport(r); err != nil {
 		return Report{}, err
 	}
-	if v.headed {
-		v.finish()
+	if v.hasHeader {
+		v.runFinalChecks()
 	}
 	return v.report(), nil
 }
@@ -92,15 +92,15 @@ func (k Known) Verify(r io.Reader) (Report, error) {
 // recount is the state of one recount. For a million voters and ballots it holds some 150 MB: the voters, the leaf hashes and times.
 type recount struct {
 	*checks
-	known    Known
-	head     header
-	headed   bool
-	verifier note.Verifier // nil: the key could not be read
-	key      string
+	known     Known
+	head      header
+	hasHeader bool
+	verifier  note.Verifier // nil: the key could not be read
+	key       string
 
-	sum  hash.Hash // of all lines before the seal
-	seal []byte    // the seal's line
-	file *lines    // knows whether an editor changed the encoding or line ends
+	sum  hash.Hash   // of all lines before the seal
+	seal []byte      // the seal's line
+	file *lineReader // knows whether an editor changed the encoding or line ends
 
 	voters map[[10]byte]int32 // pseudonym: place in roll
 	roll   []voter
@@ -117,7 +117,7 @@ type recount struct {
 	points []checkpointLine
 
 	totals  Totals
-	tests   []outcome
+	tests   []testResult
 	outcome string
 }
 
@@ -131,7 +131,7 @@ type voter struct {
 	signed bool
 }
 
-func (v *recount) read(r io.Reader) error {
+func (v *recount) readExport(r io.Reader) error {
 	in := newLines(r)
 	v.file = in
 	v.begin(formatHeader, formatLines)
@@ -140,7 +140,7 @@ func (v *recount) read(r io.Reader) error {
 		return fmt.Errorf("read: %w", err)
 	}
 	if err != nil || !v.readHeader(text) {
-		v.fail(formatHeader, "第一行不是 %s 格式的文件头", format)
+		v.fail(formatHeader, "第一行不是 %s 格式的文件头", formatPlain)
 		return nil
 	}
 	v.sum.Write(text)
@@ -176,24 +176,24 @@ func (v *recount) read(r io.Reader) error {
 			continue
 		}
 		v.sum.Write(text)
-		v.take(l)
+		v.addLine(l)
 	}
 }
 
-func (v *recount) take(l line) {
+func (v *recount) addLine(l line) {
 	switch {
 	case l.Voter != nil:
-		v.readVoter(*l.Voter)
+		v.addVoter(*l.Voter)
 	case l.Masked != nil:
 		v.masked = l.Masked
 	case l.Listed != nil:
-		v.readListed(*l.Listed)
+		v.addListedVoter(*l.Listed)
 	case l.Ballot != nil:
-		v.readListedBallot(*l.Ballot)
+		v.addListedBallot(*l.Ballot)
 	case l.Lists != nil:
 		v.sealed.lists = l.Lists
 	case l.Leaf != nil:
-		v.readLeaf(*l.Leaf)
+		v.addLeaf(*l.Leaf)
 	case l.Checkpoint != nil:
 		v.points = append(v.points, *l.Checkpoint)
 	}
@@ -202,11 +202,11 @@ func (v *recount) take(l line) {
 // readHeader parses the first line and runs the checks that need only the header. It returns false if the line is no header.
 func (v *recount) readHeader(text []byte) bool {
 	h := &v.head
-	if json.Unmarshal(text, h) != nil || h.Format != format && h.Format != overruled && !isSealed(h.Format) ||
-		h.AreasWithheld && h.Format != withheld {
+	if json.Unmarshal(text, h) != nil || h.Format != formatPlain && h.Format != formatOverruled && !isSealed(h.Format) ||
+		h.AreasWithheld && h.Format != formatWithheld {
 		return false
 	}
-	v.headed = true
+	v.hasHeader = true
 	for _, part := range []struct {
 		name    string
 		missing bool
@@ -219,20 +219,20 @@ func (v *recount) readHeader(text []byte) bool {
 			v.fail(formatHeader, "文件头缺少%s", part.name)
 		}
 	}
-	v.readKey()
-	v.readRule()
+	v.chooseKey()
+	v.checkRule()
 	v.begin(windowSane, rollWeight, ledgerIndex, ledgerSyntax, ledgerPoll, ballotChoice, closeLast)
 	if !isSealed(h.Format) {
 		v.begin(rollUnique, ledgerOrder, ballotRule, ballotVoter, ballotVersion, ballotRevision, ballotPaper, ballotWeight, ballotChannel, ballotWindow)
 	}
 	if h.Opens.IsZero() || !h.Opens.Before(h.Closes) {
-		v.fail(windowSane, "开始 %s，截止 %s", show(h.Opens), show(h.Closes))
+		v.fail(windowSane, "开始 %s，截止 %s", formatTime(h.Opens), formatTime(h.Closes))
 	}
 	return true
 }
 
 // chooseKey selects the key that verifies signatures: the one that the user gave, or else the export's own.
-func (v *recount) readKey() {
+func (v *recount) chooseKey() {
 	v.begin(keyOrigin)
 	h := v.head
 	if h.Origin != "gongzhi/"+h.Number {
@@ -259,7 +259,7 @@ func (v *recount) readKey() {
 	v.verifier = verifier
 }
 
-func (v *recount) readRule() {
+func (v *recount) checkRule() {
 	v.begin(ruleTests, ruleCounting)
 	rule := v.head.Rule
 	if len(rule.Tests) == 0 {
@@ -267,7 +267,7 @@ func (v *recount) readRule() {
 	}
 	keys := map[string]bool{}
 	for _, t := range rule.Tests {
-		if why := t.sane(); why != "" {
+		if why := t.problem(); why != "" {
 			v.fail(ruleTests, "检验 %q：%s", t.Key, why)
 		} else if keys[t.Key] {
 			v.fail(ruleTests, "检验 %q 重复", t.Key)
@@ -291,30 +291,30 @@ func countingName(counting string) string {
 }
 
 // addVoter checks one line of the masked roll and adds it.
-func (v *recount) readVoter(l voterLine) {
+func (v *recount) addVoter(l voterLine) {
 	fmt.Fprintf(v.mask, "%s\t%s\t%s\t%d\t%d\n", l.Pseudonym, l.Masked, l.Building, l.Heads, l.Area)
-	id, ok := pseudonym(l.Pseudonym)
+	id, ok := parsePseudonym(l.Pseudonym)
 	if !ok {
 		v.fail(formatLines, "清册第 %d 人的代号 %q 无效", len(v.roll)+1, l.Pseudonym)
 	}
 	if _, twice := v.voters[id]; twice {
 		v.fail(rollUnique, "%s（%s）出现两次", l.Masked, l.Pseudonym)
 	}
-	v.weigh(l.Masked, Weight{l.Heads, l.Area})
+	v.addVoterWeight(l.Masked, Weight{l.Heads, l.Area})
 	v.voters[id] = int32(len(v.roll))
 	v.roll = append(v.roll, voter{Weight: Weight{l.Heads, l.Area}, signed: l.Signed})
 }
 
 // addVoterWeight adds a voter's weight to the roll's total. It must be one head, with an area only in a count by owners.
-func (v *recount) weigh(masked string, w Weight) {
+func (v *recount) addVoterWeight(masked string, w Weight) {
 	if w.Heads != 1 || w.Area < 0 || (w.Area > 0) != (v.head.Options.Counting == "owner") {
-		v.fail(rollWeight, "%s：%d 人，%s 平方米", masked, w.Heads, metres(w.Area))
+		v.fail(rollWeight, "%s：%d 人，%s 平方米", masked, w.Heads, formatArea(w.Area))
 	}
 	v.totals.All = v.totals.All.plus(w)
 }
 
 // parsePseudonym decodes 20 lower-case hexadecimal digits.
-func pseudonym(text string) (id [10]byte, ok bool) {
+func parsePseudonym(text string) (id [10]byte, ok bool) {
 	if len(text) != 20 || strings.Trim(text, "0123456789abcdef") != "" {
 		return id, false
 	}
@@ -322,6 +322,6 @@ func pseudonym(text string) (id [10]byte, ok bool) {
 	return id, err == nil
 }
 
-func show(t time.Time) string {
+func formatTime(t time.Time) string {
 	return t.In(time.FixedZone("CST", 8*60*60)).Format("2006-01-02 15:04:05.000000")
 }

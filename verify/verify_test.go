@@ -75,10 +75,10 @@ func TestOwnWordGoesBeforeTheDoor(t *testing.T) {
 			header: func(w *world) { w.head["format"], w.head["revisable"] = format, revisable },
 		}
 	}
-	require.Empty(t, ended(check(t, newWorld(t, tampered(overruled, "door", true)), Known{}), Failed))
-	require.Equal(t, []string{ballotPaper}, ended(check(t, newWorld(t, tampered(format, "door", true)), Known{}), Failed))
-	require.Equal(t, []string{ballotPaper}, ended(check(t, newWorld(t, tampered(overruled, "paper", true)), Known{}), Failed))
-	require.Equal(t, []string{ballotRevision}, ended(check(t, newWorld(t, tampered(overruled, "door", false)), Known{}), Failed))
+	require.Empty(t, ended(check(t, newWorld(t, tampered(formatOverruled, "door", true)), Known{}), Failed))
+	require.Equal(t, []string{ballotPaper}, ended(check(t, newWorld(t, tampered(formatPlain, "door", true)), Known{}), Failed))
+	require.Equal(t, []string{ballotPaper}, ended(check(t, newWorld(t, tampered(formatOverruled, "paper", true)), Known{}), Failed))
+	require.Equal(t, []string{ballotRevision}, ended(check(t, newWorld(t, tampered(formatOverruled, "door", false)), Known{}), Failed))
 }
 
 // of one voter without a ballot.
@@ -227,9 +227,9 @@ func TestEveryCheckFails(t *testing.T) {
 		{"one vote more in the result", []string{resultTotals}, header(func(w *world) {
 			w.result()["totals"].(map[string]any)["yes"] = w.totals().Yes.plus(Weight{1, 0})
 		}), nil},
-		{"another numerator", []string{resultTests}, header(func(w *world) { w.result()["tests"].([]outcome)[2].Left++ }), nil},
-		{"a test said to be met", []string{resultTests}, header(func(w *world) { w.result()["tests"].([]outcome)[2].Met = false }), nil},
-		{"a test is missing", []string{resultTests}, header(func(w *world) { w.result()["tests"] = w.result()["tests"].([]outcome)[:3] }), nil},
+		{"another numerator", []string{resultTests}, header(func(w *world) { w.result()["tests"].([]testResult)[2].Left++ }), nil},
+		{"a test said to be met", []string{resultTests}, header(func(w *world) { w.result()["tests"].([]testResult)[2].Met = false }), nil},
+		{"a test is missing", []string{resultTests}, header(func(w *world) { w.result()["tests"] = w.result()["tests"].([]testResult)[:3] }), nil},
 		{"another verdict", []string{resultOutcome}, header(func(w *world) { w.result()["outcome"] = "rejected" }), nil},
 		{"art. 278 said to be missed", []string{resultArticle278}, tamper{
 			start:  func(w *world) { w.rule()["art278"] = false },

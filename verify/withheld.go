@@ -8,22 +8,22 @@ import "slices"
 
 const notPublic = "各选项的面积不公开，这一项只有凭完整的表决数据才能核验（组织单位、街道、监票人和审计可以下载）"
 
-// withheld reports whether the export lacks the figure of a test.
-func (h header) withheld(t test) bool {
+// isWithheld reports whether the export lacks the figure of a test.
+func (h header) isWithheld(t test) bool {
 	return h.AreasWithheld && t.Measure == "area" && t.Part == "yes"
 }
 
 // judgeWithheld recomputes every test but those of the agreeing area, for which it takes the stated outcome unless no set of as many voters
 // could give it.
-func (v *recount) judgeWithheld() ([]outcome, string) {
+func (v *recount) judgeWithheld() ([]testResult, string) {
 	h := v.head
 	areas := slices.Sorted(slices.Values(v.sealed.areas))
 	yes := min(int(v.totals.Yes.Heads), len(areas))
 	// with returns the groups if the agreeing voters have these areas. Only the sum of the two other choices matters.
 	with := func(agreeing []int64, silent string) map[string]Weight {
 		t := v.totals
-		t.Yes.Area = sum(agreeing)
-		t.No.Area = sum(areas) - t.Yes.Area
+		t.Yes.Area = sumAreas(agreeing)
+		t.No.Area = sumAreas(areas) - t.Yes.Area
 		return t.groups(silent, false)
 	}
 	// Silent votes follow a choice only if it also leads in area, which is not public: both cases are possible.
@@ -31,13 +31,13 @@ func (v *recount) judgeWithheld() ([]outcome, string) {
 	if h.Rule.Silent == "followMajority" {
 		modes = append(modes, "none")
 	}
-	var tests []outcome
+	var tests []testResult
 	var verdict string
 	for _, silent := range modes {
-		tests = measure(h.Rule.Tests, with(areas[:yes], silent))
-		most := measure(h.Rule.Tests, with(areas[len(areas)-yes:], silent))
+		tests = evaluateTests(h.Rule.Tests, with(areas[:yes], silent))
+		most := evaluateTests(h.Rule.Tests, with(areas[len(areas)-yes:], silent))
 		for i, t := range h.Rule.Tests {
-			if !h.withheld(t) {
+			if !h.isWithheld(t) {
 				continue
 			}
 			tests[i].Left = 0
@@ -45,7 +45,7 @@ func (v *recount) judgeWithheld() ([]outcome, string) {
 				tests[i].Met = h.Result.Tests[i].Met
 			}
 		}
-		verdict = decide(h.Rule.Tests, tests)
+		verdict = decideOutcome(h.Rule.Tests, tests)
 		if slices.Equal(tests, h.Result.Tests) {
 			break
 		}
@@ -57,7 +57,7 @@ func (v *recount) judgeWithheld() ([]outcome, string) {
 func (v *recount) skipWithheld() {
 	h := v.head
 	unchecked := map[string]string{}
-	if slices.ContainsFunc(h.Rule.Tests, h.withheld) {
+	if slices.ContainsFunc(h.Rule.Tests, h.isWithheld) {
 		unchecked[resultTests] = "人数和参与的面积相符；同意的面积是否达到比例，照录公布的说法，没有核验"
 		unchecked[resultOutcome] = "结论与公布的各项检验一致，但其中同意的面积没有核验"
 	}
@@ -71,9 +71,9 @@ func (v *recount) skipWithheld() {
 	}
 }
 
-func sum(areas []int64) (total int64) {
+func sumAreas(areas []int64) (total int64) {
 	for _, a := range areas {
-		total = add(total, a)
+		total = saturatingAdd(total, a)
 	}
 	return total
 }

@@ -106,12 +106,12 @@ func header278() map[string]any {
 		return map[string]any{"key": key, "measure": measure, "part": part, "whole": whole, "ratio": map[string]any{"num": num, "den": den, "strict": false}}
 	}
 	return map[string]any{
-		"format": format, "number": number, "animal": "OWNER_278", "title": "听雨花园外墙改造", "question": "是否同意改造", "estate": "听雨花园",
+		"format": formatPlain, "number": number, "animal": "OWNER_278", "title": "听雨花园外墙改造", "question": "是否同意改造", "estate": "听雨花园",
 		"rule": map[string]any{"id": "cc278.special", "title": "业主共同决定（特别事项）", "counting": []string{"owner"}, "silent": "none", "art278": true,
 			"tests": []any{rule("quorum.heads", "heads", "participants", "all", 2, 3), rule("quorum.area", "area", "participants", "all", 2, 3),
 				rule("consent.heads", "heads", "yes", "participants", 3, 4), rule("consent.area", "area", "yes", "participants", 3, 4)}},
 		"options": map[string]any{"counting": "owner"}, "revisable": true, "origin": "gongzhi/" + number,
-		"opens": opens.Format(moment), "closes": closes.Format(moment),
+		"opens": opens.Format(timeLayout), "closes": closes.Format(timeLayout),
 	}
 }
 
@@ -149,11 +149,11 @@ func (w *world) deriveClosing() {
 
 func (b ballotLeaf) String() string {
 	return fmt.Sprintf("gongzhi ballot 1\npoll %s\nvoter %s\nn %d\nchoice %s\nheads %d\narea %d\nchannel %s\nat %s\nrule %s\n",
-		b.poll, b.voter, b.n, b.choice, b.heads, b.area, b.channel, b.at.Format(moment), b.rule)
+		b.poll, b.voter, b.n, b.choice, b.heads, b.area, b.channel, b.at.Format(timeLayout), b.rule)
 }
 
 func (c closeLeaf) String() string {
-	text := fmt.Sprintf("gongzhi close 1\npoll %s\nat %s\nballots %d\n", c.poll, c.at.Format(moment), c.ballots)
+	text := fmt.Sprintf("gongzhi close 1\npoll %s\nat %s\nballots %d\n", c.poll, c.at.Format(timeLayout), c.ballots)
 	for i, t := range []Weight{c.totals.All, c.totals.Yes, c.totals.No, c.totals.Abstain, c.totals.Signed} {
 		text += fmt.Sprintf("%s %d %d\n", []string{"all", "yes", "no", "abstain", "signed"}[i], t.Heads, t.Area)
 	}
@@ -201,7 +201,7 @@ func (w *world) sign(tb testing.TB, secret, text string) string {
 }
 
 func (w *world) point(tb testing.TB, size int64, root tlog.Hash, at time.Time) checkpointLine {
-	text := fmt.Sprintf("gongzhi/%s\n%d\n%s\nat %s\n", number, size, root, at.Format(moment))
+	text := fmt.Sprintf("gongzhi/%s\n%d\n%s\nat %s\n", number, size, root, at.Format(timeLayout))
 	return checkpointLine{Size: size, Root: hex.EncodeToString(root[:]), Note: w.sign(tb, w.secret, text)}
 }
 
@@ -223,14 +223,14 @@ func (w *world) deriveHeader(tb testing.TB) {
 	require.NoError(tb, err)
 	require.NoError(tb, json.Unmarshal(b, &tests))
 	silent := w.rule()["silent"].(string)
-	results, verdict := judge(tests, totals.groups(silent, true))
+	results, verdict := applyRule(tests, totals.groups(silent, true))
 	root := w.root(tb, int64(len(w.leaves)))
 	w.head["leaves"], w.head["verifier"], w.head["checkpoints"] = len(w.leaves), w.key, len(w.points)
 	w.head["roll"] = map[string]any{"version": 2, "fingerprint": "ab12", "voters": len(w.voters), "all": totals.All}
 	result := map[string]any{"tests": results, "outcome": verdict, "leaves": len(w.leaves), "root": hex.EncodeToString(root[:]),
 		"totals": map[string]any{"counting": "owner", "all": totals.All, "yes": totals.Yes, "no": totals.No, "abstain": totals.Abstain, "signed": totals.Signed}}
 	if w.rule()["art278"] != true {
-		result["law278"] = article278(totals, silent, "owner")
+		result["law278"] = checkArticle278(totals, silent, "owner")
 	}
 	w.head["result"] = result
 	sum := sha256.New()

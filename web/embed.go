@@ -28,7 +28,7 @@ const (
 	index       = "index.html"
 	taskPage    = "task.html"
 	placeholder = "placeholder.html"
-	hashed      = "assets/" // Vite puts a content hash into the name of every file in this folder
+	hashedDir   = "assets/" // Vite puts a content hash into the name of every file in this folder
 )
 
 // Handler serves the built console: files as they are, the entry page for every address that looks like a page of the
@@ -50,7 +50,7 @@ func handler(files fs.FS, rebase func([]byte) []byte) http.Handler {
 		}
 		serve := func(name string) bool { return serveFile(w, r, files, name, rebase) }
 		name := strings.TrimPrefix(path.Clean("/"+r.URL.Path), "/")
-		if name != "" && name != placeholder && !isTwin(name) && serve(name) {
+		if name != "" && name != placeholder && !isCompressedCopy(name) && serve(name) {
 			return
 		}
 		// The residents' pages (居民表决, 我要报事) are programs of their own, so that a phone does not load the console.
@@ -118,7 +118,7 @@ func serveFile(w http.ResponseWriter, r *http.Request, files fs.FS, name string,
 			continue
 		}
 		h.Set("Vary", "Accept-Encoding")
-		if takes(r, c.name) {
+		if acceptsEncoding(r, c.name) {
 			content = twin
 			h.Set("Content-Encoding", c.name)
 			h.Set("Content-Length", strconv.Itoa(len(content))) // ServeContent leaves it out of what is encoded
@@ -127,7 +127,7 @@ func serveFile(w http.ResponseWriter, r *http.Request, files fs.FS, name string,
 	}
 	h.Set("Content-Type", contentType(name))
 	h.Set("X-Content-Type-Options", "nosniff")
-	if strings.HasPrefix(name, hashed) {
+	if strings.HasPrefix(name, hashedDir) {
 		h.Set("Cache-Control", "public, max-age=31536000, immutable")
 	} else {
 		// The entry page names the hashed files, so it must be revalidated after every upgrade. The ETag makes that cheap.
@@ -143,11 +143,11 @@ type coding struct{ name, suffix string }
 
 var codings = []coding{{"br", ".br"}, {"gzip", ".gz"}} // the smaller first
 
-func isTwin(name string) bool {
+func isCompressedCopy(name string) bool {
 	return slices.ContainsFunc(codings, func(c coding) bool { return path.Ext(name) == c.suffix })
 }
 
-func takes(r *http.Request, wanted string) bool {
+func acceptsEncoding(r *http.Request, wanted string) bool {
 	for coding := range strings.SplitSeq(strings.Join(r.Header.Values("Accept-Encoding"), ","), ",") {
 		name, weight, _ := strings.Cut(coding, ";")
 		if strings.EqualFold(strings.TrimSpace(name), wanted) {
@@ -158,12 +158,12 @@ func takes(r *http.Request, wanted string) bool {
 }
 
 // mediaTypes maps extensions to media types, so that these do not depend on the machine's own table.
-var types = map[string]string{
+var mediaTypes = map[string]string{
 	".html": "text/html; charset=utf-8", ".js": "text/javascript; charset=utf-8", ".css": "text/css; charset=utf-8",
 	".json": "application/json", ".svg": "image/svg+xml", ".png": "image/png", ".ico": "image/x-icon",
 	".woff2": "font/woff2", ".map": "application/json", ".txt": "text/plain; charset=utf-8",
 }
 
 func contentType(name string) string {
-	return cmp.Or(types[path.Ext(name)], mime.TypeByExtension(path.Ext(name)), "application/octet-stream")
+	return cmp.Or(mediaTypes[path.Ext(name)], mime.TypeByExtension(path.Ext(name)), "application/octet-stream")
 }

@@ -20,9 +20,9 @@ type Faults interface {
 	ClearFault(ctx context.Context, number, run, activity string) error
 }
 
-// Noting returns an interceptor that records a fault when a case's activity fails on its second or a later attempt, and clears it when the
+// NewFaultRecorder returns an interceptor that records a fault when a case's activity fails on its second or a later attempt, and clears it when the
 // activity succeeds. If the fault cannot be stored, that is only logged: the activity must not fail because of it.
-func Noting(f Faults, now func() time.Time, log *slog.Logger) interceptor.WorkerInterceptor {
+func NewFaultRecorder(f Faults, now func() time.Time, log *slog.Logger) interceptor.WorkerInterceptor {
 	return &faultRecorder{faults: f, now: now, log: log}
 }
 
@@ -53,7 +53,7 @@ func (a *faultInbound) ExecuteActivity(ctx context.Context, in *interceptor.Exec
 		return result, err
 	}
 	if err == nil {
-		err = encodable(result)
+		err = checkEncodable(result)
 	}
 	bounded, cancel := context.WithTimeout(context.WithoutCancel(ctx), faultTimeout)
 	defer cancel()
@@ -72,8 +72,8 @@ func (a *faultInbound) ExecuteActivity(ctx context.Context, in *interceptor.Exec
 	return result, err
 }
 
-// encodable fails for a result that the SDK cannot encode. The SDK finds that out only after all interceptors, and fails the attempt then.
-func encodable(result any) error {
+// checkEncodable fails for a result that the SDK cannot encode. The SDK finds that out only after all interceptors, and fails the attempt then.
+func checkEncodable(result any) error {
 	if _, err := converter.GetDefaultDataConverter().ToPayload(result); err != nil {
 		return fmt.Errorf("encode the result: %w", err)
 	}

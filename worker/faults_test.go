@@ -36,7 +36,7 @@ func TestAResultThatCannotBeEncodedIsAFault(t *testing.T) {
 	env := new(testsuite.WorkflowTestSuite).NewTestWorkflowEnvironment()
 	env.SetStartWorkflowOptions(client.StartWorkflowOptions{ID: "case:XW-1"})
 	env.SetWorkerOptions(sdkworker.Options{DeadlockDetectionTimeout: time.Minute,
-		Interceptors: []interceptor.WorkerInterceptor{Noting(&log, time.Now, slog.New(slog.DiscardHandler))}})
+		Interceptors: []interceptor.WorkerInterceptor{NewFaultRecorder(&log, time.Now, slog.New(slog.DiscardHandler))}})
 	years := []int{10000, 10000, 9999}
 	due := func(context.Context) (time.Time, error) {
 		year := years[0]

@@ -9,9 +9,9 @@ import (
 	"gongzhi/internal/jobs"
 )
 
-// Beating returns an interceptor that sends heartbeats while an activity with a heartbeat timeout runs. Progress is in the database, so
+// NewHeartbeatSender returns an interceptor that sends heartbeats while an activity with a heartbeat timeout runs. Progress is in the database, so
 // the heartbeats carry no details. They let Temporal detect a killed process before the activity's full timeout.
-func Beating() interceptor.WorkerInterceptor { return &heartbeats{} }
+func NewHeartbeatSender() interceptor.WorkerInterceptor { return &heartbeats{} }
 
 type heartbeats struct {
 	interceptor.WorkerInterceptorBase

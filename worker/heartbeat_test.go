@@ -51,7 +51,7 @@ func TestBeating(t *testing.T) {
 		require.NoError(t, err)
 		return r.Get(t.Context(), nil)
 	}
-	require.NoError(t, outcome("beats", Beating()))
+	require.NoError(t, outcome("beats", NewHeartbeatSender()))
 	var timeout *temporal.TimeoutError
 	require.ErrorAs(t, outcome("silent"), &timeout)
 }

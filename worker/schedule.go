@@ -58,7 +58,7 @@ func trigger(ctx context.Context, c client.Client, name string) error {
 }
 
 // UpdateDefaultInterval sets a schedule's interval to every if it still is former, an earlier release's default. An operator's is kept.
-func Retime(ctx context.Context, c client.Client, name string, former, every time.Duration) error {
+func UpdateDefaultInterval(ctx context.Context, c client.Client, name string, former, every time.Duration) error {
 	return c.ScheduleClient().GetHandle(ctx, name).Update(ctx, client.ScheduleUpdateOptions{
 		DoUpdate: func(in client.ScheduleUpdateInput) (*client.ScheduleUpdate, error) {
 			s := &in.Description.Schedule
@@ -92,7 +92,7 @@ func (p *Prompter) Prompt(running context.Context) error {
 		return err
 	}
 	if !due { // not at the start, which would wait for the engine's scheduler
-		err = Retime(ctx, p.Client, p.Name, p.Former, p.Rarely)
+		err = UpdateDefaultInterval(ctx, p.Client, p.Name, p.Former, p.Rarely)
 		p.retimed = err == nil
 		return err
 	}

@@ -79,7 +79,7 @@ func TestSchedule(t *testing.T) {
 	require.True(t, renewed.Info.CreatedAt.After(d.Info.CreatedAt), "it does not catch up on a month")
 	require.Equal(t, time.Second, renewed.Schedule.Spec.Intervals[0].Every, "an operator's interval stays")
 
-	require.NoError(t, Retime(t.Context(), c, Sweep, time.Minute, 2*time.Hour), "an operator's choice")
+	require.NoError(t, UpdateDefaultInterval(t.Context(), c, Sweep, time.Minute, 2*time.Hour), "an operator's choice")
 	var due atomic.Bool
 	p := &Prompter{Client: c, Name: Sweep, Former: time.Second, Rarely: 1000 * time.Hour,
 		Due: func(context.Context) (bool, error) { return due.Load(), nil }}

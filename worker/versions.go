@@ -32,17 +32,17 @@ func TakeOver(ctx context.Context, c client.Client, version string) error {
 	return err
 }
 
-// Arrive makes a version current unless it has been active before, so that a restarted older worker takes no work back. It waits until Temporal has
+// ActivateIfNew makes a version current unless it has been active before, so that a restarted older worker takes no work back. It waits until Temporal has
 // seen the version poll, and reports whether the version is current.
-func Arrive(ctx context.Context, c client.Client, namespace, version string) (current bool, err error) {
+func ActivateIfNew(ctx context.Context, c client.Client, namespace, version string) (current bool, err error) {
 	jobs.Poll(ctx, time.Second, func() bool {
-		current, err = arrive(ctx, c, namespace, version)
+		current, err = tryActivateIfNew(ctx, c, namespace, version)
 		return err == nil
 	})
 	return current, err
 }
 
-func arrive(ctx context.Context, c client.Client, namespace, version string) (bool, error) {
+func tryActivateIfNew(ctx context.Context, c client.Client, namespace, version string) (bool, error) {
 	d, err := c.WorkflowService().DescribeWorkerDeployment(ctx, &workflowservice.DescribeWorkerDeploymentRequest{Namespace: namespace, DeploymentName: deployment})
 	if err != nil {
 		return false, err

@@ -37,7 +37,7 @@ func Cases(c client.Client, queue string, options worker.Options, acts ...any) w
 // Housekeeping returns the worker of the scheduled workflows. They run in their own namespace with a retention of one day: a run
 // every minute would otherwise fill Temporal's database. The methods of acts are registered as activities.
 func Housekeeping(c client.Client, options worker.Options, acts ...any) worker.Worker {
-	options.Interceptors = append(slices.Clone(options.Interceptors), Beating())
+	options.Interceptors = append(slices.Clone(options.Interceptors), NewHeartbeatSender())
 	w := worker.New(c, Sweeps, options)
 	w.RegisterWorkflowWithOptions(workflows.Housekeeping, workflow.RegisterOptions{Name: Chores})
 	w.RegisterWorkflowWithOptions(workflows.Sweep, workflow.RegisterOptions{Name: Sweep})

@@ -13,7 +13,7 @@ func readActivity(ctx workflow.Context, summary string, activity any, result any
 	run := func(ctx workflow.Context, result any) error {
 		return executeLocal(ctx, summary, activity, result, args...)
 	}
-	return playerOf(ctx).call(ctx, &Call{Activity: activity, Args: args, run: run}, result)
+	return playerOf(ctx).makeCall(ctx, &Call{Activity: activity, Args: args, run: run}, result)
 }
 
 func executeLocal(ctx workflow.Context, summary string, activity any, result any, args ...any) error {
@@ -35,7 +35,7 @@ func writeActivity(ctx workflow.Context, budget time.Duration, summary string, a
 	run := func(ctx workflow.Context, result any) error {
 		return executeRegular(ctx, budget, summary, activity, result, args...)
 	}
-	return playerOf(ctx).call(ctx, &Call{Activity: activity, Args: args, run: run}, result)
+	return playerOf(ctx).makeCall(ctx, &Call{Activity: activity, Args: args, run: run}, result)
 }
 
 func executeRegular(ctx workflow.Context, budget time.Duration, summary string, activity any, result any, args ...any) error {

@@ -12,7 +12,7 @@ import (
 )
 
 // removeFromList is the cleanup that removes the admitted work from the district's list.
-var leaveList = procedure.Cleanup{List: true}
+var removeFromList = procedure.Cleanup{List: true}
 
 // Admission is the workflow of a department's application, from filing until the matter leaves the list.
 func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
@@ -25,25 +25,25 @@ func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 	c := admissionCase{k, &facts, &execution{}}
 
 	if filing.Resume != nil { // the execution goes on in a new run
-		c.OnAbort(leaveList)
+		c.OnAbort(removeFromList)
 		c.resumeHandovers(filing.Resume.Open)
-		return c.carryOut(filing.Resume.Period)
+		return c.execute(filing.Resume.Period)
 	}
 
 	// Work that the government has declared an emergency starts at once, and lapses unless it is approved in time.
 	regularised := func() {}
 	if facts.Urgent {
-		regularised = c.enterAtOnce()
+		regularised = c.startUrgently()
 	}
 
 	var heard []string
 	decision := c.Chain(
-		Step{[]procedure.Stage{admission.FormalReview}, accept},
-		c.hearings(&heard),
+		Step{[]procedure.Stage{admission.FormalReview}, runFormalReview},
+		c.hearingsStep(&heard),
 		One(admission.JointReview),
 		One(admission.Decision),
 	)
-	c.Stop(c.running(admission.DecisionClock))
+	c.Stop(c.runningClock(admission.DecisionClock))
 	switch decision {
 	case procedure.Refuse:
 		return c.Close(procedure.Refused, "不予受理")
@@ -56,29 +56,29 @@ func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 	c.Approve()
 	c.watchLastDay()
 	c.Decide(admission.Publication)
-	if c.expired("expired-unpublished") {
+	if c.hasExpired("expired-unpublished") {
 		return c.Close(procedure.Lapsed, "公布时已经过了事项的结束日期，没有列入清单；仍要开展的，请重新申请")
 	}
-	c.publish(decision)
-	c.tellLeftOut(heard)
-	if c.since("admitted communities are told") {
+	c.addToList(decision)
+	c.notifyExcluded(heard)
+	if c.usesNewPath("admitted communities are told") {
 		c.CopyTo("这项工作已经准入；经费拨付以后请确认，经费到位以前不用开始", admission.CommunityHearing.Seat, "")
 	}
 	regularised()
 
 	// The money comes first: no community takes the matter on before it has arrived.
 	c.Decide(admission.Funding, DueOn(c.matter.Start), About(c.fundingSubject()))
-	if c.expired("expired-unfunded") {
-		c.cleanUp(leaveList, "到期自动退出")
+	if c.hasExpired("expired-unfunded") {
+		c.cleanUp(removeFromList, "到期自动退出")
 		return c.Close(procedure.Lapsed, "拨付经费时已经过了事项的结束日期，没有交给社区执行")
 	}
 	c.startHandovers()
 	c.Phase(procedure.Executing, c.startText())
 	c.Await(procedure.Waiting{What: "start", For: "等待事项开始", Court: procedure.Time, Outside: true, Until: new(c.matter.Start.Start()),
 		Basis: admission.Handover.Basis}, never)
-	c.tellUnconfirmed()
-	c.Expect(c.term())
-	return c.carryOut(c.firstPeriod())
+	c.notifyOfUnconfirmed()
+	c.Expect(c.executionWait())
+	return c.execute(c.firstPeriod())
 }
 
 type admissionCase struct {
@@ -90,15 +90,17 @@ type admissionCase struct {
 // onLane returns the same admission for use on k's lane.
 func (c admissionCase) onLane(k Case) admissionCase { return admissionCase{k, c.matter, c.run} }
 
-func (c admissionCase) pastLastDay() bool {
-	return !c.matter.End.IsZero() && c.day().After(c.matter.End)
+func (c admissionCase) isPastLastDay() bool {
+	return !c.matter.End.IsZero() && c.today().After(c.matter.End)
 }
 
 // hasExpired is isPastLastDay for a case that watchLastDay does not end. It is false in histories from before change.
-func (c admissionCase) expired(change string) bool { return c.pastLastDay() && c.since(change) }
+func (c admissionCase) hasExpired(change string) bool {
+	return c.isPastLastDay() && c.usesNewPath(change)
+}
 
-// hearings returns the step that hears the streets and the communities. It adds the communities to heard.
-func (c admissionCase) hearings(heard *[]string) Step {
+// hearingsStep returns the step that hears the streets and the communities. It adds the communities to heard.
+func (c admissionCase) hearingsStep(heard *[]string) Step {
 	both := Side(admission.StreetHearing, admission.CommunityHearing)
 	return Step{both.stages, func(k Case, again []Option) *round {
 		for _, unit := range c.matter.Communities {
@@ -111,17 +113,17 @@ func (c admissionCase) hearings(heard *[]string) Step {
 }
 
 // runFormalReview has the office accept, refuse or request a correction. Acceptance starts the decision's 15 working days.
-func accept(c Case, again []Option) *round {
+func runFormalReview(c Case, again []Option) *round {
 	if len(again) > 0 { // the acceptance was taken back: its period has not begun
-		c.Stop(c.running(admission.DecisionClock))
+		c.Stop(c.runningClock(admission.DecisionClock))
 	}
-	r := c.ask(admission.FormalReview, again...)
+	r := c.runRound(admission.FormalReview, again...)
 	for r != nil && r.answer == procedure.Supplement {
-		r = complete(c, r)
+		r = requestCorrection(c, r)
 	}
 	if r != nil && r.answer == procedure.Accept {
-		c.Stop(c.running(admission.AcceptanceClock))
-		if c.running(admission.DecisionClock) == nil {
+		c.Stop(c.runningClock(admission.AcceptanceClock))
+		if c.runningClock(admission.DecisionClock) == nil {
 			c.Start(admission.DecisionClock, "审批时限", procedure.Span{Figure: admission.DecisionPeriod, Unit: calendar.Workday}, admission.Decision.Basis)
 		}
 	}
@@ -130,29 +132,29 @@ func accept(c Case, again []Option) *round {
 
 // requestCorrection pauses the clock, has the applicant correct the application, and reviews it again. The office can take back
 // its request until the applicant has acted, and the applicant the correction until the office has.
-func complete(c Case, review *round) *round {
+func requestCorrection(c Case, review *round) *round {
 	for again := []Option(nil); ; {
 		c.Pause(admission.AcceptanceClock, "supplement", procedure.Applicant)
-		completed := c.after(review, admission.Correction, again...)
+		completed := c.runRoundAfter(review, admission.Correction, again...)
 		if completed == nil || completed.answer == procedure.Abandon {
 			return completed
 		}
 		c.Resume(admission.AcceptanceClock)
 		if completed.undone != nil {
 			review.undone = completed.undone
-			return c.ask(admission.FormalReview, keeping(review))
+			return c.runRound(admission.FormalReview, withKeptAnswers(review))
 		}
-		next := c.after(completed, admission.FormalReview)
+		next := c.runRoundAfter(completed, admission.FormalReview)
 		if next == nil || next.undone == nil {
 			return next
 		}
 		completed.undone = next.undone
-		again = []Option{keeping(completed)}
+		again = []Option{withKeptAnswers(completed)}
 	}
 }
 
 // startUrgently notifies the communities at once (紧急通道). The case lapses unless the returned function is called in time.
-func (c admissionCase) enterAtOnce() (regularised func()) {
+func (c admissionCase) startUrgently() (regularised func()) {
 	for _, unit := range c.matter.Communities {
 		c.CopyTo("紧急事项先行进入，正在补办手续", admission.Target(), unit)
 	}
@@ -160,9 +162,9 @@ func (c admissionCase) enterAtOnce() (regularised func()) {
 		procedure.Basis{Text: "本平台设定：紧急先行的，10 个工作日内补办，逾期失效", Tag: "D"}, "紧急事项逾期未补办手续，已失效")
 }
 
-// publish puts the admitted matter on the district's list as a new version, with a notice. The recorder adds the work and its conditions.
-func (c admissionCase) publish(decision procedure.Answer) {
-	c.OnAbort(leaveList)
+// addToList puts the admitted matter on the district's list as a new version, with a notice. The recorder adds the work and its conditions.
+func (c admissionCase) addToList(decision procedure.Answer) {
+	c.OnAbort(removeFromList)
 	why := "准入"
 	if decision == procedure.AgreeIf {
 		why = "附条件准入"
@@ -171,15 +173,15 @@ func (c admissionCase) publish(decision procedure.Answer) {
 }
 
 // notifyExcluded notifies the communities that were heard but not admitted that they need not do the work.
-func (c admissionCase) tellLeftOut(heard []string) {
+func (c admissionCase) notifyExcluded(heard []string) {
 	for _, unit := range heard {
-		if slices.Contains(c.matter.Communities, unit) || !c.since("left-out communities are told") {
+		if slices.Contains(c.matter.Communities, unit) || !c.usesNewPath("left-out communities are told") {
 			continue
 		}
-		p, _ := c.plan(activities.PlanRequest{Seat: admission.Target(), Target: unit, People: true}, "抄送")
+		p, _ := c.resolvePlan(activities.PlanRequest{Seat: admission.Target(), Target: unit, People: true}, "抄送")
 		for _, h := range p.Holders {
-			if !c.over() && !slices.Contains(c.matter.Communities, h.Unit) { // it may have been merged into an admitted one
-				c.copyTo(c.ctx, h, "准入的范围不含"+h.UnitName+"，不用承担这项工作", procedure.SystemEngine, "")
+			if !c.isOver() && !slices.Contains(c.matter.Communities, h.Unit) { // it may have been merged into an admitted one
+				c.sendCopyTo(c.ctx, h, "准入的范围不含"+h.UnitName+"，不用承担这项工作", procedure.SystemEngine, "")
 			}
 		}
 	}

@@ -15,8 +15,8 @@ type period struct {
 	last       bool // it ends with the matter
 }
 
-// period returns the nth reporting period. All communities share it, whenever they have started.
-func (c admissionCase) period(n int) period {
+// reportingPeriod returns the nth reporting period. All communities share it, whenever they have started.
+func (c admissionCase) reportingPeriod(n int) period {
 	months := max(int(c.filing.Figures[admission.ProgressInterval]), 1)
 	p := period{n: n, first: c.matter.Start.AddMonths((n - 1) * months), end: c.matter.Start.AddMonths(n * months).AddDays(-1)}
 	if !c.matter.End.IsZero() && !p.end.Before(c.matter.End) {
@@ -27,14 +27,14 @@ func (c admissionCase) period(n int) period {
 
 // firstPeriod returns the number of the first period to report on, which is the current one.
 func (c admissionCase) firstPeriod() int {
-	p := c.period(1)
-	for c.run.separateStarts && !p.last && c.day().After(p.end) {
-		p = c.period(p.n + 1)
+	p := c.reportingPeriod(1)
+	for c.run.separateStarts && !p.last && c.today().After(p.end) {
+		p = c.reportingPeriod(p.n + 1)
 	}
 	return p.n
 }
 
-func (c admissionCase) term() procedure.Waiting {
+func (c admissionCase) executionWait() procedure.Waiting {
 	w := procedure.Waiting{Wait: "execution", What: "execution", For: "执行期届满", Court: procedure.Time, Outside: true, Basis: admission.Execution}
 	if !c.matter.End.IsZero() { // a long-term matter has no last day: it ends when it is revoked
 		w.Until = new(c.matter.End.End())
@@ -43,19 +43,19 @@ func (c admissionCase) term() procedure.Waiting {
 }
 
 // execute collects the reports from period n on and examines complaints, until the last day or a revocation.
-func (c admissionCase) carryOut(n int) (procedure.Outcome, error) {
+func (c admissionCase) execute(n int) (procedure.Outcome, error) {
 	run := c.run
 	ended, continues := false, false
 	c.Together(func(k Case) {
-		run.revoked = c.onLane(k).examine(func() bool { return ended || continues })
+		run.revoked = c.onLane(k).examineComplaints(func() bool { return ended || continues })
 	}, func(k Case) {
-		for ; !k.over() && !run.revoked; n++ {
+		for ; !k.isOver() && !run.revoked; n++ {
 			continues = k.shouldContinueAsNew(run.handovers...)
 			if continues {
 				return
 			}
-			p := c.period(n)
-			c.onLane(k).carryOutPeriod(p)
+			p := c.reportingPeriod(n)
+			c.onLane(k).runPeriod(p)
 			if p.last {
 				break
 			}
@@ -66,46 +66,46 @@ func (c admissionCase) carryOut(n int) (procedure.Outcome, error) {
 		return c.ContinueAsNew(n, run.handovers...)
 	}
 	c.endHandovers()
-	c.Settle(c.term())
+	c.Settle(c.executionWait())
 	if run.revoked {
-		c.cleanUp(leaveList, "撤销准入")
+		c.cleanUp(removeFromList, "撤销准入")
 		return c.Close(procedure.Revoked, "查实加码，撤销准入")
 	}
-	c.cleanUp(leaveList, "到期自动退出")
+	c.cleanUp(removeFromList, "到期自动退出")
 	c.Expire()
 	return c.Close(procedure.Completed, c.endText())
 }
 
-// carryOutPeriod has the communities that have started report the progress of one period, and waits for the period's end.
-func (c admissionCase) carryOutPeriod(p period) {
+// runPeriod has the communities that have started report the progress of one period, and waits for the period's end.
+func (c admissionCase) runPeriod(p period) {
 	c.run.period = &p
-	c.Each(c.executing, func(k Case, unit string) { c.onLane(k).report(unit, p) })
-	c.park(new(p.end.End()), "等待下一期", func() bool { return c.run.revoked })
+	c.Each(c.executing, func(k Case, unit string) { c.onLane(k).askForProgress(unit, p) })
+	c.waitUntil(new(p.end.End()), "等待下一期", func() bool { return c.run.revoked })
 	c.run.period = nil
-	c.park(nil, "等待本期报送", func() bool { return c.run.lateReports == 0 })
+	c.waitUntil(nil, "等待本期报送", func() bool { return c.run.lateReports == 0 })
 }
 
 // joinPeriod has a community that starts during a period report for it.
 func (c admissionCase) joinPeriod(unit string) {
 	p := c.run.period
-	if p == nil || c.day().After(p.end) {
+	if p == nil || c.today().After(p.end) {
 		return
 	}
 	c.run.lateReports++
-	c.report(unit, *p)
+	c.askForProgress(unit, *p)
 	c.run.lateReports--
 }
 
-func (c admissionCase) report(unit string, p period) {
+func (c admissionCase) askForProgress(unit string, p period) {
 	subject := fmt.Sprintf("第 %d 期：%s至%s", p.n, p.first.Long(), p.end.Seen(p.first.Start()))
 	c.Decide(admission.Progress, ForCommunity(unit), DueOn(p.end), About(subject), Until(func() bool { return c.run.revoked }))
 }
 
 // examineComplaints has each complaint of excess demands (加码) examined. It reports whether the admission is revoked.
-func (c admissionCase) examine(ended func() bool) (revoked bool) {
-	for !c.over() && !ended() {
-		c.park(nil, "等待反映", func() bool { return len(c.complaints) > 0 || ended() })
-		if c.over() || len(c.complaints) == 0 {
+func (c admissionCase) examineComplaints(ended func() bool) (revoked bool) {
+	for !c.isOver() && !ended() {
+		c.waitUntil(nil, "等待反映", func() bool { return len(c.complaints) > 0 || ended() })
+		if c.isOver() || len(c.complaints) == 0 {
 			continue
 		}
 		c.caseState.complaints = c.complaints[1:]

@@ -37,16 +37,16 @@ type execution struct {
 // already waits under the earlier code changes over with its next event, such as a confirmation or a nudge.
 func (c admissionCase) watchLastDay() {
 	workflow.Go(c.ctx, func(ctx workflow.Context) {
-		side := c.onLane(Case{ctx: ctx, lane: c.apart(), caseState: c.caseState})
-		finished := func() bool { return c.run.started || side.over() }
-		for !side.since("separate-starts@" + side.day().String()) {
+		side := c.onLane(Case{ctx: ctx, lane: c.newDetachedLane(), caseState: c.caseState})
+		finished := func() bool { return c.run.started || side.isOver() }
+		for !side.usesNewPath("separate-starts@" + side.today().String()) {
 			seq := c.seq
 			if workflow.Await(ctx, func() bool { return c.seq != seq || finished() }) != nil || finished() {
 				return
 			}
 		}
 		c.run.separateStarts = true
-		if side.pastLastDay() {
+		if side.isPastLastDay() {
 			side.endUnexecuted()
 			return
 		}
@@ -54,8 +54,8 @@ func (c admissionCase) watchLastDay() {
 		if c.matter.End.IsZero() {
 			return
 		}
-		defer c.rest(side.lane)
-		if !side.park(new(c.matter.End.End()), "事项到期", func() bool { return c.run.accepted || c.run.started }) {
+		defer c.markIdle(side.lane)
+		if !side.waitUntil(new(c.matter.End.End()), "事项到期", func() bool { return c.run.accepted || c.run.started }) {
 			side.endUnexecuted()
 		}
 	})
@@ -72,14 +72,14 @@ func (c admissionCase) endUnexecuted() {
 	case c.published > 0:
 		result = "到结束日期还没有拨付经费，没有交给社区执行"
 	}
-	if !c.over() {
-		c.end(procedure.Outcome{State: procedure.Lapsed, Result: result}, procedure.SystemSchedule, "")
+	if !c.isOver() {
+		c.setOutcome(procedure.Outcome{State: procedure.Lapsed, Result: result}, procedure.SystemSchedule, "")
 	}
 }
 
 // startHandovers asks each community to confirm its money, and returns when the execution can begin.
 func (c admissionCase) startHandovers() {
-	if c.over() || len(c.matter.Communities) == 0 {
+	if c.isOver() || len(c.matter.Communities) == 0 {
 		return
 	}
 	c.run.funded = true
@@ -87,7 +87,7 @@ func (c admissionCase) startHandovers() {
 		c.spawnHandover(&resumableRound{unit: unit})
 	}
 	c.run.waitingLane = c.lane
-	c.rest(c.lane)
+	c.markIdle(c.lane)
 	c.awaitLanes(func() bool { return c.run.waitingLane == nil })
 	c.run.started = true
 }
@@ -108,15 +108,15 @@ func (c admissionCase) awaitLanes(done func() bool) {
 // beginIfReady wakes the case's own lane when the execution can begin, or no handover is left.
 func (c admissionCase) beginIfReady() {
 	if run := c.run; run.waitingLane != nil && (run.handoverLanes == 0 || run.separateStarts && run.accepted) {
-		c.move(run.waitingLane)
+		c.markBusy(run.waitingLane)
 		run.waitingLane = nil
 	}
 }
 
 // spawnHandover runs a handover on a lane of its own. Unlike Each, it does not wait for the lane.
 func (c admissionCase) spawnHandover(h *resumableRound) {
-	side := c.lane.branch()
-	c.move(side)
+	side := c.lane.newChild()
+	c.markBusy(side)
 	c.run.handoverLanes++
 	c.run.handovers = append(c.run.handovers, h)
 	if h.round != nil {
@@ -124,35 +124,35 @@ func (c admissionCase) spawnHandover(h *resumableRound) {
 	}
 	workflow.Go(c.ctx, func(ctx workflow.Context) {
 		k := c.onLane(Case{ctx: ctx, lane: side, caseState: c.caseState})
-		k.handOver(h)
+		k.runHandover(h)
 		k.flush(ctx)
 		c.run.handoverLanes--
 		c.beginIfReady()
-		c.rest(side)
-		c.index(ctx)
+		c.markIdle(side)
+		c.updateSearchIndex(ctx)
 	})
 }
 
 // runHandover asks one community to confirm its money. While the money is missing, the applicant is asked to pay again.
-func (c admissionCase) handOver(h *resumableRound) {
+func (c admissionCase) runHandover(h *resumableRound) {
 	ended := func() bool { return c.run.ended }
-	confirm := func() *round { return c.ask(admission.Handover, ForCommunity(h.unit), Until(ended), h.track()) }
+	confirm := func() *round { return c.runRound(admission.Handover, ForCommunity(h.unit), Until(ended), h.track()) }
 	r := h.round
 	if r == nil {
 		r = confirm()
 	} else {
 		r.moot = ended
-		r = c.finishRound(r, asking{})
+		r = c.finishRound(r, askOptions{})
 	}
 	for r != nil && !ended() && (r.answer == procedure.Missing || r.answer == procedure.Paid) {
 		if r.answer == procedure.Paid {
 			r = confirm()
 			continue
 		}
-		h.unitName = handoverName(h)
-		r = c.ask(admission.Funding, DueOn(c.matter.Start), About("补拨："+h.unitName), Until(ended), h.track())
+		h.unitName = handoverCommunityName(h)
+		r = c.runRound(admission.Funding, DueOn(c.matter.Start), About("补拨："+h.unitName), Until(ended), h.track())
 	}
-	if c.over() || ended() {
+	if c.isOver() || ended() {
 		return
 	}
 	h.done = true
@@ -165,7 +165,7 @@ func (c admissionCase) handOver(h *resumableRound) {
 	c.joinPeriod(h.unit)
 }
 
-func handoverName(r *resumableRound) string {
+func handoverCommunityName(r *resumableRound) string {
 	if r.round != nil && r.round.stage.Name == admission.Handover.Name {
 		return r.round.tasks[0].seat.UnitName
 	}
@@ -178,10 +178,10 @@ func (c admissionCase) endHandovers() {
 	c.awaitLanes(func() bool { return c.run.handoverLanes == 0 })
 }
 
-func (c admissionCase) unconfirmed() (names []string) {
+func (c admissionCase) unconfirmedCommunities() (names []string) {
 	for _, h := range c.run.handovers {
 		if !h.done {
-			names = append(names, handoverName(h))
+			names = append(names, handoverCommunityName(h))
 		}
 	}
 	return names
@@ -189,7 +189,7 @@ func (c admissionCase) unconfirmed() (names []string) {
 
 // startText returns the event log's text for the start of the execution.
 func (c admissionCase) startText() string {
-	if len(c.unconfirmed()) > 0 {
+	if len(c.unconfirmedCommunities()) > 0 {
 		return "已有社区确认经费到位，进入执行；其余社区确认以后各自开始"
 	}
 	return "经费到位，社区已接收，进入执行"
@@ -205,9 +205,9 @@ func (c admissionCase) fundingSubject() string {
 }
 
 // notifyOfUnconfirmed notifies the applicant and the office of the communities that have not confirmed when the work begins.
-func (c admissionCase) tellUnconfirmed() {
-	names := c.unconfirmed()
-	if len(names) == 0 || !c.since("unconfirmed communities are reported") {
+func (c admissionCase) notifyOfUnconfirmed() {
+	names := c.unconfirmedCommunities()
+	if len(names) == 0 || !c.usesNewPath("unconfirmed communities are reported") {
 		return
 	}
 	why := "事项已经开始；" + listCommunities(names) + "还没有确认经费到位，没有开始执行"
@@ -217,7 +217,7 @@ func (c admissionCase) tellUnconfirmed() {
 
 // endText returns the result of a case that was carried out until its last day.
 func (c admissionCase) endText() string {
-	names := c.unconfirmed()
+	names := c.unconfirmedCommunities()
 	if len(names) == 0 {
 		return "到期自动退出"
 	}

@@ -11,11 +11,11 @@ import (
 
 // amendments is the state of a case's amendments. It adds no command or event to the history until one is opened.
 type amendments struct {
-	consequences map[string]func(Case) // by stage
-	made         map[string]int        // how often each was made, by stage
-	opening      map[string]bool       // amendments that are open, by stage
-	following    int                   // how many amendments are running their consequences
-	used         bool                  // an amendment has been opened
+	consequences        map[string]func(Case) // by stage
+	made                map[string]int        // how often each was made, by stage
+	opening             map[string]bool       // amendments that are open, by stage
+	runningConsequences int                   // how many amendments are running their consequences
+	everOpened          bool                  // an amendment has been opened
 
 	waits   map[string]string     // what the open waits are for, by id
 	segment string                // the case's current segment of the stage bar
@@ -37,7 +37,7 @@ func (c Case) OnAmendment(stage procedure.Stage, follow func(k Case)) {
 func (c Case) Amendments(stage procedure.Stage) int { return c.made[stage.Name] }
 
 // trackPosition updates the current segment and the open waits from an event.
-func (f *caseState) observe(kind procedure.EventType, payload any) {
+func (f *caseState) trackPosition(kind procedure.EventType, payload any) {
 	switch p := payload.(type) {
 	case procedure.Entered:
 		f.segment = p.Segment
@@ -56,7 +56,7 @@ func (f *caseState) observe(kind procedure.EventType, payload any) {
 // openNames returns the names of the open stages, amendments and waits.
 func (f *caseState) openNames() []string {
 	var names []string
-	for _, t := range f.open() {
+	for _, t := range f.liveTasks() {
 		names = append(names, t.round.stage.Name)
 	}
 	for _, s := range f.def.Amendments() {
@@ -73,24 +73,24 @@ func (f *caseState) openNames() []string {
 func (c Case) openAmendment(cmd procedure.Command) error {
 	stage, _ := c.def.Stage(cmd.Stage)
 	stage.Seat = stage.Decider(c.filing.Figures)
-	p, err := c.planOn(c.ctx, activities.PlanRequest{Seat: stage.Seat, People: true}, stage.Title+"：核对决定人")
+	p, err := c.runPlanActivity(c.ctx, activities.PlanRequest{Seat: stage.Seat, People: true}, stage.Title+"：核对决定人")
 	if err != nil {
 		return err
 	}
 	if !slices.ContainsFunc(p.Holders, func(h procedure.Holder) bool { return h.Unit == cmd.Actor.Unit }) {
 		return procedure.NotDecider(stage, stage.Seat)
 	}
-	if err := c.check(cmd); err != nil { // somebody else may have acted meanwhile
+	if err := c.checkCommand(cmd); err != nil { // somebody else may have acted meanwhile
 		return err
 	}
 	if c.segment != "" { // the case stays where it is on the stage bar
 		stage.Segment = c.segment
 	}
-	c.used, c.opening[stage.Name] = true, true
+	c.everOpened, c.opening[stage.Name] = true, true
 	c.emit(c.ctx, procedure.AmendmentOpened, cmd.Actor, cmd.ID, procedure.Amending{Stage: stage.Name, Title: stage.Title})
-	side := c.apart()
-	side.amends = true
-	c.move(side)
+	side := c.newDetachedLane()
+	side.isAmendment = true
+	c.markBusy(side)
 	ctx, _ := workflow.NewDisconnectedContext(c.ctx) // it outlives the command, and ends with the case
 	workflow.Go(ctx, func(ctx workflow.Context) { Case{ctx: ctx, lane: side, caseState: c.caseState}.runAmendment(stage) })
 	return nil
@@ -98,34 +98,34 @@ func (c Case) openAmendment(cmd procedure.Command) error {
 
 // runAmendment asks the decider, and runs the registered consequences if the amendment is made.
 func (c Case) runAmendment(stage procedure.Stage) {
-	defer c.rest(c.lane)
-	answer := c.Decide(stage, Until(func() bool { return c.othersRest() && !stage.Amends.Possible(c.state, c.openNames()) }))
+	defer c.markIdle(c.lane)
+	answer := c.Decide(stage, Until(func() bool { return c.areOtherLanesIdle() && !stage.Amends.IsPossible(c.state, c.openNames()) }))
 	c.opening[stage.Name] = false
 	if o, _ := stage.Option(answer); o.Effect == procedure.Forward {
 		c.made[stage.Name]++
-		c.following++
+		c.runningConsequences++
 		if follow := c.consequences[stage.Name]; follow != nil {
 			follow(c)
 		}
-		c.following--
+		c.runningConsequences--
 	}
-	if !c.over() { // a case that has ended records what is left itself
+	if !c.isOver() { // a case that has ended records what is left itself
 		c.flush(c.ctx)
 	}
 }
 
 // areOtherLanesIdle reports whether every other lane waits. A lane between two stages has nothing open, which must not close an
 // amendment.
-func (c Case) othersRest() bool {
+func (c Case) areOtherLanesIdle() bool {
 	own := 0
-	if c.lane.moving {
+	if c.lane.busy {
 		own = 1
 	}
-	return c.moving == own && !c.waking(func(l *lane) bool { return !l.amends })
+	return c.busyLanes == own && !c.isAnyLaneWaking(func(l *lane) bool { return !l.isAmendment })
 }
 
 // isAnyLaneWaking reports whether the wake condition of a waiting lane that matches some is true.
-func (f *caseState) waking(some func(*lane) bool) bool {
+func (f *caseState) isAnyLaneWaking(some func(*lane) bool) bool {
 	//workflowcheck:ignore the conditions change nothing, so their order does not matter
 	for l, enough := range f.parked {
 		if some(l) && enough() {
@@ -135,8 +135,8 @@ func (f *caseState) waking(some func(*lane) bool) bool {
 	return false
 }
 
-func (c Case) finishAmendments() {
-	if c.following > 0 && !c.lane.amends {
-		c.park(nil, "变更", func() bool { return c.following == 0 })
+func (c Case) awaitAmendmentConsequences() {
+	if c.runningConsequences > 0 && !c.lane.isAmendment {
+		c.waitUntil(nil, "变更", func() bool { return c.runningConsequences == 0 })
 	}
 }

@@ -15,22 +15,22 @@ import (
 )
 
 // Option configures one round of a stage.
-type Option func(*asking)
+type Option func(*askOptions)
 
-type asking struct {
+type askOptions struct {
 	target       string             // the unit of a seat at AtTarget
 	ofEach       bool               // the stage is asked of each community of the case
 	person       *procedure.Holder  // the person in that unit who is asked by name
-	names        *procedure.Holder  // receives the assignee that the answer names
+	assignee     *procedure.Holder  // receives the assignee that the answer names
 	people       []procedure.Holder // people who are asked by name, each with a task
-	by           *procedure.Actor   // receives the actor who answered
+	answerer     *procedure.Actor   // receives the actor who answered
 	subject      string             // «2026年10月»
-	failed       string             // why the previous count, such as of a quorum, failed
+	failedCount  string             // why the previous count, such as of a quorum, failed
 	set          procedure.Set
 	series       *string       // the key under which rounds are numbered; nil: the target unit
-	on           calendar.Date // a fixed due day
-	kept         []*task       // answers that stay valid when a step is asked again after 撤回
-	undone       *task         // the answer that was taken back, whose holder is asked again
+	dueDay       calendar.Date // a fixed due day
+	keptAnswers  []*task       // answers that stay valid when a step is asked again after 撤回
+	takenBack    *task         // the answer that was taken back, whose holder is asked again
 	moot         func() bool   // reports that the round is no longer needed
 	mootWhy      string        // the reason with which its tasks are then closed
 	round        **round       // receives the round when it opens
@@ -42,15 +42,15 @@ type asking struct {
 type precondition func(k Case, stage string, a procedure.Answer) error
 
 // For assigns the stage to one unit.
-func For(unit string) Option { return func(a *asking) { a.target = unit } }
+func For(unit string) Option { return func(a *askOptions) { a.target = unit } }
 
 // ForCommunity is For where each community of the case is asked. Of communities that have merged since the filing, one is asked; the rounds
 // of the others do not open.
-func ForCommunity(unit string) Option { return func(a *asking) { a.target, a.ofEach = unit, true } }
+func ForCommunity(unit string) Option { return func(a *askOptions) { a.target, a.ofEach = unit, true } }
 
 // To assigns the stage to the holder that an earlier answer named (派单). who is read when the stage opens.
 func To(who *procedure.Holder) Option {
-	return func(a *asking) {
+	return func(a *askOptions) {
 		a.target = who.Unit
 		if who.User != "" {
 			a.person = new(*who)
@@ -59,24 +59,24 @@ func To(who *procedure.Holder) Option {
 }
 
 // toPeople gives each of the people whom an earlier answer chose a task of the stage.
-func toEach(people []procedure.Holder) Option {
-	return func(a *asking) { a.target, a.people = people[0].Unit, people }
+func toPeople(people []procedure.Holder) Option {
+	return func(a *askOptions) { a.target, a.people = people[0].Unit, people }
 }
 
 // Naming stores in who the assignee that the answer names.
-func Naming(who *procedure.Holder) Option { return func(a *asking) { a.names = who } }
+func Naming(who *procedure.Holder) Option { return func(a *askOptions) { a.assignee = who } }
 
 // AnsweredBy stores in who the actor who answered, so that later steps can act in their name.
-func AnsweredBy(who *procedure.Actor) Option { return func(a *asking) { a.by = who } }
+func AnsweredBy(who *procedure.Actor) Option { return func(a *askOptions) { a.answerer = who } }
 
 // About sets the subject that tells similar tasks apart.
-func About(subject string) Option { return func(a *asking) { a.subject = subject } }
+func About(subject string) Option { return func(a *askOptions) { a.subject = subject } }
 
 // withFailedCount shows in the event log and the tasks which failed count has led to the stage.
-func because(why string) Option { return func(a *asking) { a.failed = why } }
+func withFailedCount(why string) Option { return func(a *askOptions) { a.failedCount = why } }
 
 // taskText returns what a holder of the round is asked to do.
-func (r *round) does(h procedure.Holder) string {
+func (r *round) taskText(h procedure.Holder) string {
 	if r.stage.System != "" && h.Role != procedure.Service {
 		return "跟进「" + r.stage.System + "」的答复，对方不答复的代为登记"
 	}
@@ -87,19 +87,19 @@ func (r *round) does(h procedure.Holder) string {
 }
 
 // inSeries numbers the rounds of a stage within a series, instead of for each unit.
-func counted(series string) Option { return func(a *asking) { a.series = &series } }
+func inSeries(series string) Option { return func(a *askOptions) { a.series = &series } }
 
 // DueOn fixes the due day.
-func DueOn(d calendar.Date) Option { return func(a *asking) { a.on = d } }
+func DueOn(d calendar.Date) Option { return func(a *askOptions) { a.dueDay = d } }
 
 // Until ends the round without an answer once moot returns true.
-func Until(moot func() bool) Option { return func(a *asking) { a.moot = moot } }
+func Until(moot func() bool) Option { return func(a *askOptions) { a.moot = moot } }
 
-// closedAs sets the reason with which the tasks are closed when Until ends the round.
-func closedAs(why string) Option { return func(a *asking) { a.mootWhy = why } }
+// withCloseReason sets the reason with which the tasks are closed when Until ends the round.
+func withCloseReason(why string) Option { return func(a *askOptions) { a.mootWhy = why } }
 
 // Provided refuses answers while their precondition is not met.
-func Provided(p precondition) Option { return func(a *asking) { a.precondition = p } }
+func Provided(p precondition) Option { return func(a *askOptions) { a.precondition = p } }
 
 // round is one entry into a stage, with fresh tasks and clocks.
 type round struct {
@@ -132,11 +132,11 @@ type round struct {
 
 // runRound opens a stage's tasks, waits for the answers while reminders fire, and closes the stage. It returns nil if the case is
 // over, or if the community has been merged (ForCommunity).
-func (c Case) ask(stage procedure.Stage, opts ...Option) *round {
-	if c.over() {
+func (c Case) runRound(stage procedure.Stage, opts ...Option) *round {
+	if c.isOver() {
 		return nil
 	}
-	var a asking
+	var a askOptions
 	for _, o := range opts {
 		o(&a)
 	}
@@ -145,11 +145,11 @@ func (c Case) ask(stage procedure.Stage, opts ...Option) *round {
 	}
 	key := stage.Name + *cmp.Or(a.series, &a.target)
 	c.rounds[key]++
-	r := &round{stage: stage, n: c.rounds[key], lane: c.lane, subject: a.subject, failed: a.failed, set: a.set, moot: a.moot, precondition: a.precondition}
+	r := &round{stage: stage, n: c.rounds[key], lane: c.lane, subject: a.subject, failed: a.failedCount, set: a.set, moot: a.moot, precondition: a.precondition}
 	r.overtaken = a.mootWhy
 	r.step = fmt.Sprintf("%s#%d", stage.Title, r.n)
-	c.mark(fmt.Sprintf("%s#%d", key, r.n))
-	if !c.enter(r, a) {
+	c.markStep(fmt.Sprintf("%s#%d", key, r.n))
+	if !c.openRound(r, a) {
 		return nil
 	}
 	if a.round != nil {
@@ -159,32 +159,32 @@ func (c Case) ask(stage procedure.Stage, opts ...Option) *round {
 }
 
 // finishRound waits for the answers of an open round and closes its stage. It returns nil when the case is over.
-func (c Case) finishRound(r *round, a asking) *round {
+func (c Case) finishRound(r *round, a askOptions) *round {
 	stage := r.stage
-	for !r.settled() && !c.over() && !r.dead() {
-		c.next(r)
+	for !r.isSettled() && !c.isOver() && !r.isCancelled() {
+		c.awaitRoundChange(r)
 	}
-	if c.over() {
+	if c.isOver() {
 		return nil
 	}
 	if !r.replaced {
 		r.conclude()
-		c.honourSendBack(r)
+		c.applyOperatorReturn(r)
 	}
-	if to := r.named(); to != nil && a.names != nil {
-		*a.names = to[0]
+	if to := r.namedAssignees(); to != nil && a.assignee != nil {
+		*a.assignee = to[0]
 	}
-	if a.by != nil {
-		*a.by = r.decider()
+	if a.answerer != nil {
+		*a.answerer = r.decider()
 	}
 	left := procedure.Left{Stage: stage.Name, Title: stage.Title, Round: r.n, Answer: r.answer, Text: r.text}
-	if stage.Sign.Cosigned() && !r.settled() && r.answer != procedure.NoAnswer && c.since("cosigning-cut-short") {
+	if stage.Sign.IsCosigned() && !r.isSettled() && r.answer != procedure.NoAnswer && c.usesNewPath("cosigning-cut-short") {
 		left.Answer, left.Text = procedure.NoAnswer, "会签没有完成，不形成结论（已有的答复："+r.text+"）"
 	}
 	for _, t := range r.tasks {
-		if t.live() {
-			cause, why := r.why()
-			c.drop(c.ctx, t, cause, why)
+		if t.isLive() {
+			cause, why := r.dropReason()
+			c.dropTask(c.ctx, t, cause, why)
 		}
 	}
 	if r.clock != nil && stage.Clock == "" {
@@ -196,9 +196,9 @@ func (c Case) finishRound(r *round, a asking) *round {
 
 // applyOperatorReturn makes Return the round's answer if an operator gave it on an added signer's task (前加签), which conclude
 // ignores.
-func (c Case) honourSendBack(r *round) {
-	i := slices.IndexFunc(r.tasks, func(t *task) bool { return t.state == done && t.answer == procedure.Return })
-	if i >= 0 && r.answer != procedure.Return && c.since("sent back from an adviser's task") {
+func (c Case) applyOperatorReturn(r *round) {
+	i := slices.IndexFunc(r.tasks, func(t *task) bool { return t.state == taskDone && t.answer == procedure.Return })
+	if i >= 0 && r.answer != procedure.Return && c.usesNewPath("sent back from an adviser's task") {
 		r.answer = procedure.Return
 		r.back = r.tasks[i]
 		r.text = procedure.Option{Answer: procedure.Return}.Word()
@@ -207,8 +207,8 @@ func (c Case) honourSendBack(r *round) {
 
 // markStep records a step's name in the workflow history. Activities and timers look alike in every step, so without the marker a
 // replay after steps were reordered would silently give one step's plan and answers to another.
-func (c Case) mark(step string) {
-	if c.player.replays() {
+func (c Case) markStep(step string) {
+	if c.player.isReplaying() {
 		return
 	}
 	var recorded string
@@ -220,18 +220,18 @@ func (c Case) mark(step string) {
 }
 
 // openRound resolves the holders and the deadline, and opens the tasks. It reports whether the round has opened.
-func (c Case) enter(r *round, a asking) bool {
+func (c Case) openRound(r *round, a askOptions) bool {
 	req := activities.PlanRequest{Seat: r.stage.Seat, Target: a.target, Person: a.person, Chosen: a.people, EscalateTo: r.stage.EscalateTo, RemindDays: r.stage.RemindDays, People: true}
 	reminds := req
 	req.Stage, req.Round, req.OfEach, req.System = r.stage.Name, r.n, a.ofEach, r.stage.System
 	req.Opening = &activities.Opening{Kind: c.filing.Kind, Version: c.filing.Version, Filer: c.filing.Initiator, Excludes: r.stage.Excludes, Sign: r.stage.Sign,
 		Judges: c.excludesApplicant(r.stage)}
-	running := c.running(r.stage.Clock)
+	running := c.runningClock(r.stage.Clock)
 	switch {
 	case running != nil:
 		req.Running = &running.deadline
-	case !a.on.IsZero():
-		req.Reckon = &activities.DeadlineInput{Anchor: c.now(c.ctx), On: a.on}
+	case !a.dueDay.IsZero():
+		req.Reckon = &activities.DeadlineInput{Anchor: c.now(c.ctx), On: a.dueDay}
 	case r.stage.Within != nil:
 		period, err := r.stage.Within.Period(c.filing.Figures)
 		if err != nil {
@@ -240,8 +240,8 @@ func (c Case) enter(r *round, a asking) bool {
 		}
 		req.Reckon = &activities.DeadlineInput{Anchor: c.now(c.ctx), Rule: calendar.Within(period)}
 	}
-	p, ok := c.plan(req, r.step+"：开启")
-	if !ok || c.over() || p.Merged {
+	p, ok := c.resolvePlan(req, r.step+"：开启")
+	if !ok || c.isOver() || p.Merged {
 		return false
 	}
 	r.opened = c.emit(c.ctx, procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{
@@ -255,26 +255,26 @@ func (c Case) enter(r *round, a asking) bool {
 		name := r.stage.Clock
 		if name == "" {
 			name = fmt.Sprintf("%s#%d%s", r.stage.Name, r.n, a.target)
-			if a.series != nil && c.running(name) != nil && c.since("clock-of-series") { // one post is asked about each of several units
+			if a.series != nil && c.runningClock(name) != nil && c.usesNewPath("clock-of-series") { // one post is asked about each of several units
 				name += "/" + *a.series
 			}
 		}
-		r.clock = c.begin(name, r.stage.Title, r.stage.Under(c.filing.Sources).Basis, *p.Deadline, p.Alarms)
-		r.clock.reminds, r.clock.fixed = reminds, !a.on.IsZero()
+		r.clock = c.addClock(name, r.stage.Title, r.stage.Under(c.filing.Sources).Basis, *p.Deadline, p.Alarms)
+		r.clock.reminds, r.clock.fixed = reminds, !a.dueDay.IsZero()
 	}
-	c.seats(r, p, a)
+	c.openTasks(r, p, a)
 	return true
 }
 
 // awaitRoundChange opens or unblocks the tasks whose turn has come, and then waits for an answer, an alarm or a clock change.
-func (c Case) next(r *round) {
-	if len(r.waiting) > 0 && !slices.ContainsFunc(r.tasks, (*task).live) {
-		c.seat(r, r.waiting[0], "")
+func (c Case) awaitRoundChange(r *round) {
+	if len(r.waiting) > 0 && !slices.ContainsFunc(r.tasks, (*task).isLive) {
+		c.openSeatTask(r, r.waiting[0], "")
 		r.waiting = r.waiting[1:]
 	}
 	for _, t := range r.tasks { // an extra signer before or after has answered, or has been removed
-		if t.state == blocked && !t.mustWait(r) {
-			t.state = opened
+		if t.state == taskBlocked && !t.mustWait(r) {
+			t.state = taskOpen
 			c.emit(c.ctx, procedure.TaskUnblocked, procedure.SystemEngine, "", procedure.Tasked{Task: t.id})
 			if !t.unmanned {
 				c.resumeTask(t)
@@ -287,11 +287,11 @@ func (c Case) next(r *round) {
 	still := c.suspended
 	if r.clock != nil {
 		version = r.clock.version
-		if alarm = r.clock.next(); alarm != nil && still == nil {
+		if alarm = r.clock.nextAlarm(); alarm != nil && still == nil {
 			until = &alarm.At
 		}
 	}
-	own := r.nextOwn()
+	own := r.taskWithNextOwnAlarm()
 	var due *ownDeadline
 	if own != nil {
 		due = own.own
@@ -301,31 +301,31 @@ func (c Case) next(r *round) {
 		until = &due.alarm.At
 	}
 	changed := func() bool {
-		return c.suspended != still || r.clock != nil && r.clock.version != version || r.nextOwn() != own || own != nil && own.own != due
+		return c.suspended != still || r.clock != nil && r.clock.version != version || r.taskWithNextOwnAlarm() != own || own != nil && own.own != due
 	}
-	progress := r.progress()
-	if c.park(until, r.step, func() bool { return r.settled() || r.dead() || changed() || r.progress() != progress }) || c.over() {
+	progress := r.stateFingerprint()
+	if c.waitUntil(until, r.step, func() bool { return r.isSettled() || r.isCancelled() || changed() || r.stateFingerprint() != progress }) || c.isOver() {
 		return
 	}
 	switch {
 	case ownFirst:
-		c.ownAlarm(own)
+		c.fireOwnAlarm(own)
 	case alarm != nil:
-		r.clock.climb(alarm)
-		c.alarm(r, *alarm)
+		r.clock.removeAlarm(alarm)
+		c.fireAlarm(r, *alarm)
 	}
 }
 
 // isCancelled reports whether the round ends without an answer of its own.
-func (r *round) dead() bool {
+func (r *round) isCancelled() bool {
 	return r.undone != nil || r.off || r.replaced || r.moot != nil && r.moot()
 }
 
 // hasEnded reports whether the round takes no more answers, although its tasks may still be open.
-func (r *round) ended() bool { return r.settled() || r.dead() }
+func (r *round) hasEnded() bool { return r.isSettled() || r.isCancelled() }
 
 // isOverdue reports whether now is past the round's deadline. A paused clock has none.
-func (r *round) late(now time.Time) bool {
+func (r *round) isOverdue(now time.Time) bool {
 	if r.clock == nil {
 		return false
 	}
@@ -334,15 +334,15 @@ func (r *round) late(now time.Time) bool {
 }
 
 // fireAlarm records a reminder or escalation for each open task. Where silence is noted, a red card closes the task.
-func (c Case) alarm(r *round, a procedure.Alarm) {
-	if r.stage.NoReminders && c.since("no reminders of an optional stage") {
+func (c Case) fireAlarm(r *round, a procedure.Alarm) {
+	if r.stage.NoReminders && c.usesNewPath("no reminders of an optional stage") {
 		return
 	}
 	for _, t := range r.tasks {
-		if !t.live() {
+		if !t.isLive() {
 			continue
 		}
-		p, concerned := c.reminder(t, a.Rung)
+		p, concerned := c.reminderFor(t, a.Rung)
 		if !concerned {
 			continue
 		}
@@ -352,7 +352,7 @@ func (c Case) alarm(r *round, a procedure.Alarm) {
 		}
 		if a.Rung == procedure.RungRed && r.stage.Silence != procedure.Duty {
 			dropped := t.close(procedure.DropSilent, procedure.WhySilent)
-			t.state, t.answer = silent, procedure.Silent
+			t.state, t.answer = taskSilent, procedure.Silent
 			c.emit(c.ctx, procedure.TaskClosed, procedure.SystemClock, "", dropped)
 		}
 	}

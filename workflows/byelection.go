@@ -23,15 +23,15 @@ func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 	c := newElectionCase(k, &matter)
 
 	if matter.Repeat != nil {
-		c.resume()
+		c.prepareRepeat()
 	} else {
 		c.prepareByElection()
 	}
-	members, follows := c.hold().Sitting, ""
-	if c.since("vacancies after a by-election") { // a member may have won a higher office, or left meanwhile
-		c.record(c.ctx)
-		members = c.members(members)
-		if committee.Short(members, filing.Figures) {
+	members, follows := c.holdElection().Sitting, ""
+	if c.usesNewPath("vacancies after a by-election") { // a member may have won a higher office, or left meanwhile
+		c.recordEvents(c.ctx)
+		members = c.countMembers(members)
+		if committee.IsTooSmall(members, filing.Figures) {
 			follows = c.openByElection(matter.Community)
 		}
 	}
@@ -39,20 +39,20 @@ func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 }
 
 func (c electionCase) prepareByElection() {
-	c.post(byelection.Scheme.Name, c.Decide(byelection.Scheme))
-	if election.Enrols(c.filing.Figures) && c.since("by-election roll") {
-		c.register()
-		c.stand()
+	c.postNotices(byelection.Scheme.Name, c.Decide(byelection.Scheme))
+	if election.HasOwnRoll(c.filing.Figures) && c.usesNewPath("by-election roll") {
+		c.registerVoters()
+		c.selectCandidates()
 	} else {
 		c.nominate()
-		c.finalList()
+		c.publishFinalList()
 	}
 }
 
 // countMembers returns the committee's size by the event logs, or own if the committee was not elected in this system.
-func (c Case) members(own int64) int64 {
+func (c Case) countMembers(own int64) int64 {
 	var now electing.Remaining
-	c.writeActivity("核对现任成员", tally.CountMembers, &now, c.filing.Case)
+	c.writeActivity("核对现任成员", countActivities.CountMembers, &now, c.filing.Case)
 	if now.Known {
 		return now.Members
 	}
@@ -61,23 +61,23 @@ func (c Case) members(own int64) int64 {
 
 // announceVacancy publishes the vacancy, and opens a by-election if too few members are left. It returns the text to append to
 // the case's result.
-func (c Case) vacate(community string, left int64, paper func(follows string) procedure.Posted) string {
-	if c.since("members left by the record") { // others may have left since the case was filed
-		left = c.members(left)
+func (c Case) announceVacancy(community string, left int64, paper func(follows string) procedure.Posted) string {
+	if c.usesNewPath("members left by the record") { // others may have left since the case was filed
+		left = c.countMembers(left)
 	}
-	c.Post(paper(committee.Vacancy(left, c.filing.Figures)))
-	if !committee.Short(left, c.filing.Figures) {
+	c.Post(paper(committee.VacancyNote(left, c.filing.Figures)))
+	if !committee.IsTooSmall(left, c.filing.Figures) {
 		return ""
 	}
-	if c.since("vacancy on record") { // the by-election is checked against the record, which would get the notice only with the reply
-		c.record(c.ctx)
+	if c.usesNewPath("vacancy on record") { // the by-election is checked against the record, which would get the notice only with the reply
+		c.recordEvents(c.ctx)
 	}
 	return c.openByElection(community)
 }
 
 // openByElection opens a by-election, and returns the text to append to the case's result.
 func (c Case) openByElection(community string) string {
-	child := c.Launch(Subcase{Key: "by-election", Kind: committee.ByElection, Form: map[string]any{"community": community, "since": c.day()}})
+	child := c.Launch(Subcase{Key: "by-election", Kind: committee.ByElection, Form: map[string]any{"community": community, "since": c.today()}})
 	switch {
 	case child == nil: // the case is over
 		return ""

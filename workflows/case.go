@@ -27,7 +27,7 @@ type Case struct {
 }
 
 // isOver reports whether the case has ended or failed, so that verbs must do nothing. It is false during the cleanup.
-func (c Case) over() bool { return !c.aborting && c.caseState.over() }
+func (c Case) isOver() bool { return !c.aborting && c.caseState.isOver() }
 
 // openWithFacts decodes the facts of a filing into matter and opens its case. A corrected application replaces matter. describe returns
 // what the case itself needs of matter.
@@ -50,14 +50,14 @@ func openWithFacts[F any](ctx workflow.Context, def procedure.Procedure, filing 
 // openCase registers the case's update and signal handlers and emits its first event.
 func openCase(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing, facts Facts) Case {
 	f := &caseState{def: def, filing: filing, facts: facts, clock: filing.Clock, state: procedure.Running, amendments: newAmendments(),
-		rounds: map[string]int{}, tasks: map[string]*task{}, copies: map[string]*copied{}, seen: map[string]procedure.Receipt{}}
+		rounds: map[string]int{}, tasks: map[string]*task{}, copies: map[string]*sentCopy{}, seen: map[string]procedure.Receipt{}}
 	if f.clock.Speed == 0 {
 		f.clock = procedure.RealClock()
 	}
 	f.searched = workflow.GetTypedSearchAttributes(ctx).ContainsKey(temporal.NewSearchAttributeKeyKeyword(procedure.SearchUnit))
 	c := Case{ctx: ctx, lane: &lane{name: "1"}, caseState: f}
-	f.move(c.lane)
-	f.signals = workflow.GetSignalChannel(ctx, procedure.ClockSignal) // before the handler: a waiting command comes at once
+	f.markBusy(c.lane)
+	f.clockSignals = workflow.GetSignalChannel(ctx, procedure.ClockSignal) // before the handler: a waiting command comes at once
 	if f.player = playerOf(ctx); f.player == nil {
 		c.acceptCommands(ctx)
 	} else {
@@ -71,7 +71,7 @@ func openCase(ctx workflow.Context, def procedure.Procedure, filing procedure.Fi
 		c.receiveFamily()
 	}
 	if filing.Resume != nil {
-		f.restore(*filing.Resume)
+		f.restoreCommon(*filing.Resume)
 		if len(f.children) > 0 {
 			c.receiveFamily()
 		}
@@ -83,14 +83,14 @@ func openCase(ctx workflow.Context, def procedure.Procedure, filing procedure.Fi
 
 // acceptCommands registers the update handler.
 func (c Case) acceptCommands(ctx workflow.Context) {
-	c.fail(workflow.SetUpdateHandlerWithOptions(ctx, procedure.ActUpdate, c.handle,
+	c.fail(workflow.SetUpdateHandlerWithOptions(ctx, procedure.ActUpdate, c.handleUpdate,
 		workflow.UpdateHandlerOptions{Validator: c.validateUpdate, Description: "操作"}))
 }
 
 // followClock applies clock signals. It does not block in Receive, which would take a signal away before the command that arrives
 // with it could see it.
 func (f *caseState) followClock(ctx workflow.Context) {
-	for workflow.Await(ctx, func() bool { return f.signals.Len() > 0 }) == nil {
+	for workflow.Await(ctx, func() bool { return f.clockSignals.Len() > 0 }) == nil {
 		f.receiveClock()
 	}
 }
@@ -101,7 +101,7 @@ func (f *caseState) setClock(k procedure.Clock) { f.clock, f.jumps = k, f.jumps+
 func (f *caseState) receiveClock() {
 	for {
 		var k procedure.Clock
-		if !f.signals.ReceiveAsync(&k) {
+		if !f.clockSignals.ReceiveAsync(&k) {
 			return
 		}
 		f.setClock(k)
@@ -111,7 +111,7 @@ func (f *caseState) receiveClock() {
 // Decide runs a stage and returns its answer. It opens tasks for one holder, or for several according to Stage.Sign, and sends reminders and
 // escalations while it waits.
 func (c Case) Decide(stage procedure.Stage, opts ...Option) procedure.Answer {
-	r := c.ask(stage, opts...)
+	r := c.runRound(stage, opts...)
 	if r == nil {
 		return procedure.NoAnswer
 	}
@@ -120,18 +120,18 @@ func (c Case) Decide(stage procedure.Stage, opts ...Option) procedure.Answer {
 
 // usesNewPath is the version gate (workflow.GetVersion): it reports whether the case takes the new code path of a change. A case
 // that passed this point on older code keeps the old path. Call it before the first command that differs.
-func (c Case) since(change string) bool {
-	return !c.over() && c.isNew(c.ctx, change)
+func (c Case) usesNewPath(change string) bool {
+	return !c.isOver() && c.isNew(c.ctx, change)
 }
 
 // Together runs functions concurrently, each on its own lane, and waits for all of them.
 func (c Case) Together(work ...func(Case)) {
-	if c.over() {
+	if c.isOver() {
 		return
 	}
 	lanes := make([]*lane, len(work))
 	for i := range lanes {
-		lanes[i] = c.lane.branch()
+		lanes[i] = c.lane.newChild()
 	}
 	c.runLanes(lanes, work)
 }
@@ -140,20 +140,20 @@ func (c Case) runLanes(lanes []*lane, work []func(Case)) {
 	left := len(work)
 	for i, piece := range work {
 		side := lanes[i]
-		c.move(side)
+		c.markBusy(side)
 		workflow.Go(c.ctx, func(ctx workflow.Context) {
 			k := Case{ctx: ctx, lane: side, caseState: c.caseState}
 			piece(k)
 			k.flush(ctx) // what the piece did last is durable before the case becomes idle
 			left--
 			if left == 0 {
-				c.move(c.lane)
+				c.markBusy(c.lane)
 			}
-			c.rest(side)
-			c.index(ctx)
+			c.markIdle(side)
+			c.updateSearchIndex(ctx)
 		})
 	}
-	c.rest(c.lane)
+	c.markIdle(c.lane)
 	// Also a cancelled case waits here: every piece ends by itself, and nothing is recorded after the case has been closed.
 	ctx, cancel := workflow.NewDisconnectedContext(c.ctx)
 	defer cancel()
@@ -171,7 +171,7 @@ func (c Case) Each(units []string, work func(c Case, unit string)) {
 
 // Await waits for a condition or until w.Until (nil: no date). It always records what the case waits for, on whom, and until when.
 func (c Case) Await(w procedure.Waiting, enough func() bool) {
-	if c.over() || enough() {
+	if c.isOver() || enough() {
 		return
 	}
 	w.Wait = fmt.Sprintf("wait#%d", c.seq+1)
@@ -182,9 +182,9 @@ func (c Case) Await(w procedure.Waiting, enough func() bool) {
 // finishWait blocks until an open wait ends, and records its end.
 func (c Case) finishWait(w procedure.Waiting, enough func() bool) {
 	c.lane.wait = &w
-	c.park(w.Until, w.For, enough)
+	c.waitUntil(w.Until, w.For, enough)
 	c.lane.wait = nil
-	if c.over() && w.What == procedure.WaitChild && !enough() {
+	if c.isOver() && w.What == procedure.WaitChild && !enough() {
 		w.For = "不再等待" + w.For
 	}
 	w.Basis = w.Basis.Under(c.filing.Sources, nil)
@@ -193,7 +193,7 @@ func (c Case) finishWait(w procedure.Waiting, enough func() bool) {
 
 // Expect records that the case waits for something, without blocking. Settle records that it has happened.
 func (c Case) Expect(w procedure.Waiting) {
-	if !c.over() {
+	if !c.isOver() {
 		w.Basis = w.Basis.Under(c.filing.Sources, nil)
 		c.emit(c.ctx, procedure.WaitOpened, procedure.SystemEngine, "", w)
 	}
@@ -201,14 +201,14 @@ func (c Case) Expect(w procedure.Waiting) {
 
 // Settle closes the wait that Expect opened.
 func (c Case) Settle(w procedure.Waiting) {
-	if !c.over() {
+	if !c.isOver() {
 		c.emit(c.ctx, procedure.WaitClosed, procedure.SystemEngine, "", w)
 	}
 }
 
 // Phase records that the case entered another phase: from approval to execution.
 func (c Case) Phase(state procedure.CaseState, text string) {
-	if c.over() {
+	if c.isOver() {
 		return
 	}
 	c.caseState.state = state
@@ -217,7 +217,7 @@ func (c Case) Phase(state procedure.CaseState, text string) {
 
 // Post publishes a notice, and sets its id and publication time.
 func (c Case) Post(n procedure.Posted) {
-	if c.over() {
+	if c.isOver() {
 		return
 	}
 	n.Notice, n.From = fmt.Sprintf("%s.n%d", c.filing.Case, c.seq+1), c.now(c.ctx)
@@ -226,7 +226,7 @@ func (c Case) Post(n procedure.Posted) {
 
 // Show publishes a notice with a minimum display period (公示), which is recorded with it.
 func (c Case) Show(n procedure.Posted, span procedure.Span, basis procedure.Basis) {
-	if c.over() {
+	if c.isOver() {
 		return
 	}
 	least, err := span.Period(c.filing.Figures)
@@ -237,42 +237,42 @@ func (c Case) Show(n procedure.Posted, span procedure.Span, basis procedure.Basi
 
 // CopyTo sends the case to a body for information (抄送).
 func (c Case) CopyTo(why string, seat procedure.Seat, target string) {
-	if c.over() {
+	if c.isOver() {
 		return
 	}
-	p, ok := c.plan(activities.PlanRequest{Seat: seat, Target: target, People: true}, "抄送")
+	p, ok := c.resolvePlan(activities.PlanRequest{Seat: seat, Target: target, People: true}, "抄送")
 	if !ok {
 		return
 	}
 	for _, h := range p.Holders {
-		c.copyTo(c.ctx, h, why, procedure.SystemEngine, "")
+		c.sendCopyTo(c.ctx, h, why, procedure.SystemEngine, "")
 	}
 }
 
 // Enter writes a row into a register (台账). The recorder adds the values.
 func (c Case) Enter(row procedure.Registered) {
-	if !c.over() {
+	if !c.isOver() {
 		c.emit(c.ctx, procedure.RegisterEntered, procedure.SystemEngine, "", row)
 	}
 }
 
 // Forbid ends the initiator's right to withdraw.
-func (c Case) Forbid() { c.sealed = true }
+func (c Case) Forbid() { c.irrevocable = true }
 
 // Approve marks the application as approved: a later withdrawal ends the case in another state (准入后撤销).
 func (c Case) Approve() {
-	if !c.over() {
+	if !c.isOver() {
 		c.approved = true
 	}
 }
 
 // OnAmend registers the function that applies the facts of a corrected application (补正).
-func (c Case) OnAmend(renew func(json.RawMessage) (Facts, error)) { c.caseState.renew = renew }
+func (c Case) OnAmend(renew func(json.RawMessage) (Facts, error)) { c.caseState.applyFacts = renew }
 
 // applyCorrection replaces the case's facts by those of a corrected application, and returns the event's payload for it.
-func (f *caseState) amend(cmd procedure.Command, at procedure.Stage) *procedure.Amends {
+func (f *caseState) applyCorrection(cmd procedure.Command, at procedure.Stage) *procedure.Amends {
 	a := cmd.Amended
-	facts, err := f.renew(a.Facts)
+	facts, err := f.applyFacts(a.Facts)
 	if err != nil {
 		f.err = fmt.Errorf("facts of the corrected %s: %w", f.filing.Case, err)
 		return nil
@@ -282,13 +282,13 @@ func (f *caseState) amend(cmd procedure.Command, at procedure.Stage) *procedure.
 		community = facts.Communities[0]
 	}
 	f.facts, f.filing.Facts = facts, a.Facts
-	f.amends++
+	f.corrections++
 	f.asOf = procedure.AsOf{Case: f.filing.Case, Command: cmd.ID}
 	if a.Part == nil {
 		f.amended = f.seq + 1
 	}
 	filled := a.Filled || at.Anew && f.filing.Definition != "" // a stage of a definition writes no other fields
-	return &procedure.Amends{Version: f.amends + 1, Title: a.Title, Filled: filled, KeptFrom: a.KeptFrom, Urgency: a.Urgency,
+	return &procedure.Amends{Version: f.corrections + 1, Title: a.Title, Filled: filled, KeptFrom: a.KeptFrom, Urgency: a.Urgency,
 		Community: community, Part: a.Part}
 }
 
@@ -299,9 +299,9 @@ func (c Case) Ask(answer procedure.Answer) { c.asks = answer }
 func (c Case) Expire() { c.expired = true }
 
 // setOutcome ends the case, so that every verb does nothing from here on. The first outcome wins.
-func (f *caseState) end(o procedure.Outcome, by procedure.Actor, command string) {
+func (f *caseState) setOutcome(o procedure.Outcome, by procedure.Actor, command string) {
 	if f.outcome == nil {
-		f.outcome, f.by, f.ending = &o, by, command
+		f.outcome, f.endedBy, f.endCommand = &o, by, command
 	}
 }
 
@@ -312,12 +312,12 @@ func (c Case) Close(state procedure.CaseState, result string) (procedure.Outcome
 
 // CloseWith is Close for an outcome that has more than a state and a sentence.
 func (c Case) CloseWith(outcome procedure.Outcome) (procedure.Outcome, error) {
-	c.finishAmendments()
+	c.awaitAmendmentConsequences()
 	ctx, cancel := workflow.NewDisconnectedContext(c.ctx)
 	defer cancel()
 	if temporal.IsCanceledError(c.err) { // cancelled in the engine, not by an official
 		c.err = nil
-		c.end(procedure.Outcome{State: procedure.Terminated, Result: "办件在流程引擎中被取消"}, procedure.SystemEngine, "")
+		c.setOutcome(procedure.Outcome{State: procedure.Terminated, Result: "办件在流程引擎中被取消"}, procedure.SystemEngine, "")
 	}
 	if c.err != nil {
 		return procedure.Outcome{}, c.err
@@ -328,15 +328,15 @@ func (c Case) CloseWith(outcome procedure.Outcome) (procedure.Outcome, error) {
 		by = procedure.SystemSchedule
 	}
 	outcome.Asks = c.asks
-	c.end(outcome, by, "")
-	if c.alarmed > 0 { // nothing is recorded after the case has been closed
-		c.fail(workflow.Await(ctx, func() bool { return c.alarmed == 0 }))
+	c.setOutcome(outcome, by, "")
+	if c.runningWatches > 0 { // nothing is recorded after the case has been closed
+		c.fail(workflow.Await(ctx, func() bool { return c.runningWatches == 0 }))
 	}
-	for _, t := range c.open() {
-		c.drop(ctx, t, procedure.DropCaseEnded, "办件已结束："+c.outcome.Result)
+	for _, t := range c.liveTasks() {
+		c.dropTask(ctx, t, procedure.DropCaseEnded, "办件已结束："+c.outcome.Result)
 	}
 	for _, k := range c.clocks {
-		c.stop(ctx, k)
+		c.stopClock(ctx, k)
 	}
 	if early {
 		c.flush(ctx)
@@ -345,16 +345,16 @@ func (c Case) CloseWith(outcome procedure.Outcome) (procedure.Outcome, error) {
 		if c.onEarlyEnd != nil {
 			c.onEarlyEnd(k)
 		}
-		if c.abortNotice != nil && k.since("an early end is announced") {
+		if c.abortNotice != nil && k.usesNewPath("an early end is announced") {
 			k.Post(*c.abortNotice) // directly before the closing event, from which the recorder takes the reason
 		}
 	}
-	c.emit(ctx, procedure.CaseClosed, c.by, c.ending, procedure.Closed{Outcome: *c.outcome})
-	c.record(ctx) // no later command could carry the last event
+	c.emit(ctx, procedure.CaseClosed, c.endedBy, c.endCommand, procedure.Closed{Outcome: *c.outcome})
+	c.recordEvents(ctx) // no later command could carry the last event
 	c.finished = true
-	c.rest(c.lane)
-	c.index(ctx)
-	c.tellFamily(ctx, early)
+	c.markIdle(c.lane)
+	c.updateSearchIndex(ctx)
+	c.notifyFamilyOfEnd(ctx, early)
 	err := workflow.Await(ctx, c.handlersFinished)
 	return *c.outcome, err
 }
@@ -376,32 +376,32 @@ func (c Case) fail(err error) {
 
 // waitUntil flushes the pending events and blocks until enough is true, the case is over or the case time until (nil: never) has
 // come. It reports whether enough became true. A jump of the demo's clock resets its timer.
-func (c Case) park(until *time.Time, why string, enough func() bool) bool {
+func (c Case) waitUntil(until *time.Time, why string, enough func() bool) bool {
 	for {
-		c.player.step()
-		if c.over() || enough() { // the caller flushes these events with its next ones
+		c.player.noteProgress()
+		if c.isOver() || enough() { // the caller flushes these events with its next ones
 			return enough()
 		}
 		recorded := c.recorded
 		c.flush(c.ctx)
-		if c.over() || enough() {
+		if c.isOver() || enough() {
 			return enough()
 		}
 		// Lanes that have waited for the recorder go on in no fixed order, so a script names it.
-		if until != nil && !until.After(c.now(c.ctx)) && (!c.player.playing() || c.recorded == recorded) {
+		if until != nil && !until.After(c.now(c.ctx)) && (!c.player.isPlaying() || c.recorded == recorded) {
 			return false
 		}
 		jumps := c.jumps
-		wake := func() bool { return enough() || c.over() || c.jumps != jumps }
+		wake := func() bool { return enough() || c.isOver() || c.jumps != jumps }
 		c.parked[c.lane] = wake
-		c.rest(c.lane)
-		c.index(c.ctx)
+		c.markIdle(c.lane)
+		c.updateSearchIndex(c.ctx)
 		var fired bool
 		var err error
 		switch {
 		case until == nil:
 			err = workflow.Await(c.ctx, wake)
-		case c.player.playing():
+		case c.player.isPlaying():
 			fired, err = c.player.sleep(c.ctx, c.lane, *until, why, wake)
 		default:
 			_, err = workflow.AwaitWithOptions(c.ctx, workflow.AwaitOptions{
@@ -411,7 +411,7 @@ func (c Case) park(until *time.Time, why string, enough func() bool) bool {
 		}
 		c.fail(err)
 		delete(c.parked, c.lane)
-		c.move(c.lane)
+		c.markBusy(c.lane)
 		if fired {
 			return false
 		}
@@ -419,16 +419,16 @@ func (c Case) park(until *time.Time, why string, enough func() bool) bool {
 }
 
 // resolvePlan runs the activity that resolves holders and deadlines. On an error it fails the case and returns false.
-func (c Case) plan(r activities.PlanRequest, summary string) (activities.Plan, bool) {
-	p, err := c.planOn(workflow.WithValue(c.ctx, laneKey{}, c.lane.name), r, summary)
+func (c Case) resolvePlan(r activities.PlanRequest, summary string) (activities.Plan, bool) {
+	p, err := c.runPlanActivity(workflow.WithValue(c.ctx, laneKey{}, c.lane.name), r, summary)
 	c.fail(err)
 	return p, err == nil
 }
 
-func (f *caseState) planOn(ctx workflow.Context, r activities.PlanRequest, summary string) (p activities.Plan, err error) {
+func (f *caseState) runPlanActivity(ctx workflow.Context, r activities.PlanRequest, summary string) (p activities.Plan, err error) {
 	r.Case, r.District, r.Initiator, r.Communities, r.Now = f.filing.Case, f.filing.District, f.filing.Initiator.Unit, f.facts.Communities, f.now(ctx)
 	r.AsOf = f.asOf
-	return p, readActivity(ctx, summary, do.Plan, &p, r)
+	return p, readActivity(ctx, summary, coreActivities.Plan, &p, r)
 }
 
-func (c Case) day() calendar.Date { return calendar.DateOf(c.now(c.ctx)) }
+func (c Case) today() calendar.Date { return calendar.DateOf(c.now(c.ctx)) }

@@ -15,7 +15,7 @@ type Step struct {
 
 // One returns a step of a single stage.
 func One(stage procedure.Stage, opts ...Option) Step {
-	return Step{[]procedure.Stage{stage}, func(c Case, again []Option) *round { return c.ask(stage, slices.Concat(opts, again)...) }}
+	return Step{[]procedure.Stage{stage}, func(c Case, again []Option) *round { return c.runRound(stage, slices.Concat(opts, again)...) }}
 }
 
 // Side returns a step that runs stages in parallel and ends when all have ended.
@@ -24,10 +24,10 @@ func Side(stages ...procedure.Stage) Step {
 		rounds := make([]*round, len(stages))
 		work := make([]func(Case), len(stages))
 		for i, stage := range stages {
-			work[i] = func(c Case) { rounds[i] = c.ask(stage) }
+			work[i] = func(c Case) { rounds[i] = c.runRound(stage) }
 		}
 		c.Together(work...)
-		if c.over() {
+		if c.isOver() {
 			return nil
 		}
 		for _, r := range rounds { // a take-back or a return applies to the whole step
@@ -44,22 +44,22 @@ func Side(stages ...procedure.Stage) Step {
 // was changed after a return repeats every step, since their answers were given on another form. Chain returns the answer of the
 // last step, or the first answer that stops it.
 func (c Case) Chain(steps ...Step) procedure.Answer {
-	chain, led := c.lane.chain, c.lane.led // of a chain around this one
-	defer func() { c.lane.chain, c.lane.led = chain, led }()
+	chain, led := c.lane.chain, c.lane.previous // of a chain around this one
+	defer func() { c.lane.chain, c.lane.previous = chain, led }()
 	var last *round
 	previous := make([]*round, len(steps)) // the latest round of each step
 	came := make([]int, len(steps))        // the step that led to each; -1 for the beginning
 	came[0] = -1
-	returned := c.amends // the version of the form at the last return
-	for i, straight := 0, -1; i < len(steps) && !c.over(); {
+	returned := c.corrections // the version of the form at the last return
+	for i, straight := 0, -1; i < len(steps) && !c.isOver(); {
 		c.lane.chain = stageNames(steps[:i+1])
 		var again []Option
 		if previous[i] != nil && previous[i].undone != nil {
-			again = append(again, keeping(previous[i]))
+			again = append(again, withKeptAnswers(previous[i]))
 		}
-		c.lane.led = nil
+		c.lane.previous = nil
 		if from := came[i]; from >= 0 && len(steps[from].stages) == 1 {
-			c.lane.led = previous[from]
+			c.lane.previous = previous[from]
 		}
 		last = steps[i].run(c, again)
 		if last == nil {
@@ -82,12 +82,12 @@ func (c Case) Chain(steps ...Step) procedure.Answer {
 		}
 		switch {
 		case last.answer == procedure.Return:
-			next = slices.IndexFunc(steps, func(s Step) bool { return s.has(last.back.returnTo) })
-			straight, returned = -1, c.amends
+			next = slices.IndexFunc(steps, func(s Step) bool { return s.hasStage(last.back.returnTo) })
+			straight, returned = -1, c.corrections
 			if last.back.mode == procedure.Straight {
 				straight = i
 			}
-		case straight > next && c.amends != returned && c.since(fmt.Sprint("rerun-corrected-", c.amends)):
+		case straight > next && c.corrections != returned && c.usesNewPath(fmt.Sprint("rerun-corrected-", c.corrections)):
 			straight = -1
 		case straight > i:
 			next, straight = straight, -1
@@ -104,15 +104,15 @@ func (c Case) Chain(steps ...Step) procedure.Answer {
 }
 
 // runRoundAfter runs a round during which the answer of the preceding round, led, can be taken back (撤回).
-func (c Case) after(led *round, stage procedure.Stage, opts ...Option) *round {
-	outer := c.lane.led
-	c.lane.led = led
-	r := c.ask(stage, opts...)
-	c.lane.led = outer
+func (c Case) runRoundAfter(led *round, stage procedure.Stage, opts ...Option) *round {
+	outer := c.lane.previous
+	c.lane.previous = led
+	r := c.runRound(stage, opts...)
+	c.lane.previous = outer
 	return r
 }
 
-func (s Step) has(stage string) bool {
+func (s Step) hasStage(stage string) bool {
 	return slices.ContainsFunc(s.stages, func(o procedure.Stage) bool { return o.Name == stage })
 }
 
@@ -127,12 +127,12 @@ func stageNames(steps []Step) []string {
 }
 
 // withKeptAnswers repeats round r with all its answers but the one that was taken back.
-func keeping(r *round) Option {
+func withKeptAnswers(r *round) Option {
 	var kept []*task
 	for _, t := range r.tasks {
-		if t.state == done && t != r.undone {
+		if t.state == taskDone && t != r.undone {
 			kept = append(kept, t)
 		}
 	}
-	return func(a *asking) { a.kept, a.undone = kept, r.undone }
+	return func(a *askOptions) { a.keptAnswers, a.takenBack = kept, r.undone }
 }

@@ -7,7 +7,7 @@ import (
 
 // OnAbort sets the compensations that run from here on if the case ends early: 撤销, 终止, 失效, or a cancellation in Temporal.
 func (c Case) OnAbort(u procedure.Cleanup) {
-	if !c.over() {
+	if !c.isOver() {
 		c.cleanup = u
 	}
 }
@@ -22,10 +22,10 @@ func (c cleaner) VoidPoll() {
 }
 
 func (c cleaner) ListedItems() (items []procedure.ListItem) {
-	if c.over() {
+	if c.isOver() {
 		return nil
 	}
-	c.record(c.ctx) // the list is read back from the record
-	c.fail(readActivity(c.ctx, "清单退出", do.FindItems, &items, activities.ItemRequest{District: c.filing.District, Case: c.filing.Case}))
+	c.recordEvents(c.ctx) // the list is read back from the record
+	c.fail(readActivity(c.ctx, "清单退出", coreActivities.FindItems, &items, activities.ItemRequest{District: c.filing.District, Case: c.filing.Case}))
 	return items
 }

@@ -34,22 +34,22 @@ type clock struct {
 	version  int                            // grows whenever the dates change
 }
 
-func (k *clock) paused() bool { return k.held || k.ordered }
+func (k *clock) isPaused() bool { return k.held || k.ordered }
 
-func (k *clock) pausable() bool { return !k.paused() && !k.stopped && !k.fixed }
+func (k *clock) isPausable() bool { return !k.isPaused() && !k.stopped && !k.fixed }
 
-func (k *clock) next() *procedure.Alarm {
-	if k.paused() || len(k.alarms) == 0 {
+func (k *clock) nextAlarm() *procedure.Alarm {
+	if k.isPaused() || len(k.alarms) == 0 {
 		return nil
 	}
 	return &k.alarms[0]
 }
 
-func (k *clock) climb(a *procedure.Alarm) {
+func (k *clock) removeAlarm(a *procedure.Alarm) {
 	k.alarms = slices.DeleteFunc(slices.Clone(k.alarms), func(o procedure.Alarm) bool { return o == *a })
 }
 
-func (k *clock) postpone(d time.Duration) {
+func (k *clock) postponeAlarms(d time.Duration) {
 	k.alarms = slices.Clone(k.alarms)
 	for i := range k.alarms {
 		k.alarms[i].At = k.alarms[i].At.Add(d)
@@ -58,13 +58,13 @@ func (k *clock) postpone(d time.Duration) {
 
 // due returns the deadline's moment, its day and whether it is provisional; zero values while the clock is paused.
 func (k *clock) due() (*time.Time, string, bool) {
-	if k.paused() || k.deadline.Open {
+	if k.isPaused() || k.deadline.Open {
 		return nil, "", false
 	}
 	return new(k.deadline.Due), k.deadline.Day.String(), k.deadline.Provisional
 }
 
-func (f *caseState) running(name string) *clock {
+func (f *caseState) runningClock(name string) *clock {
 	if name == "" {
 		return nil
 	}
@@ -76,7 +76,7 @@ func (f *caseState) running(name string) *clock {
 }
 
 // addClock starts a clock with a deadline that is already computed.
-func (c Case) begin(name, title string, basis procedure.Basis, d calendar.Deadline, alarms []procedure.Alarm) *clock {
+func (c Case) addClock(name, title string, basis procedure.Basis, d calendar.Deadline, alarms []procedure.Alarm) *clock {
 	k := &clock{name: name, title: title, basis: basis, deadline: d, started: d.Anchor, alarms: alarms}
 	c.clocks = append(c.clocks, k)
 	c.emit(c.ctx, procedure.ClockStarted, procedure.SystemEngine, "", procedure.Clocked{Clock: name, Title: title, Basis: basis, Deadline: d})
@@ -85,12 +85,12 @@ func (c Case) begin(name, title string, basis procedure.Basis, d calendar.Deadli
 
 // Start starts a clock of the case that stages run on (审批时限).
 func (c Case) Start(name, title string, span procedure.Span, basis procedure.Basis) *clock {
-	return c.startFrom(c.now(c.ctx), name, title, span, basis, false)
+	return c.startClockFrom(c.now(c.ctx), name, title, span, basis, false)
 }
 
 // startClockFrom starts a clock that counts from anchor. With longest, its end is a legal maximum and stays on a day off.
-func (c Case) startFrom(anchor time.Time, name, title string, span procedure.Span, basis procedure.Basis, longest bool) *clock {
-	if c.over() {
+func (c Case) startClockFrom(anchor time.Time, name, title string, span procedure.Span, basis procedure.Basis, longest bool) *clock {
+	if c.isOver() {
 		return nil
 	}
 	period, err := span.Period(c.filing.Figures)
@@ -102,39 +102,39 @@ func (c Case) startFrom(anchor time.Time, name, title string, span procedure.Spa
 	if longest {
 		rule.Roll = calendar.None
 	}
-	p, ok := c.plan(activities.PlanRequest{Reckon: &activities.DeadlineInput{Anchor: anchor, Rule: rule}}, title)
+	p, ok := c.resolvePlan(activities.PlanRequest{Reckon: &activities.DeadlineInput{Anchor: anchor, Rule: rule}}, title)
 	if !ok {
 		return nil
 	}
-	return c.begin(name, title, basis.Under(c.filing.Sources, &span), *p.Deadline, p.Alarms)
+	return c.addClock(name, title, basis.Under(c.filing.Sources, &span), *p.Deadline, p.Alarms)
 }
 
 // Pause pauses a named clock for a ground; wait says on whom the case waits.
 func (c Case) Pause(name, ground, wait string) {
-	if k := c.running(name); k != nil && !c.over() {
-		c.pause(c.ctx, k, ground, wait, procedure.SystemEngine, "")
+	if k := c.runningClock(name); k != nil && !c.isOver() {
+		c.pauseClock(c.ctx, k, ground, wait, procedure.SystemEngine, "")
 		k.held = true
 	}
 }
 
 // Resume restarts a named clock with exactly the days that remained. A pause ordered by an official must be lifted by an official.
 func (c Case) Resume(name string) {
-	k := c.running(name)
-	if k == nil || !k.held || c.over() {
+	k := c.runningClock(name)
+	if k == nil || !k.held || c.isOver() {
 		return
 	}
 	if k.ordered {
 		k.held = false
 		return
 	}
-	_, err := c.resume(c.ctx, k, procedure.SystemEngine, "")
+	_, err := c.resumeClock(c.ctx, k, procedure.SystemEngine, "")
 	c.fail(err)
 }
 
 // Extend gives a named clock more time (延期). A period of another unit is counted from its end.
 func (c Case) Extend(name string, by calendar.Period) {
-	k := c.running(name)
-	if k == nil || c.over() {
+	k := c.runningClock(name)
+	if k == nil || c.isOver() {
 		return
 	}
 	r := k.reminds
@@ -143,24 +143,24 @@ func (c Case) Extend(name string, by calendar.Period) {
 	if by.Unit != k.deadline.Rule.Period.Unit {
 		r.Reckon.Anchor, r.Reckon.Rule = k.deadline.Due.Add(-time.Second), calendar.Within(by)
 	}
-	if p, ok := c.plan(r, k.title+"：延期"); ok && !k.stopped && !c.over() {
-		c.lengthen(k, p, procedure.SystemEngine, "")
+	if p, ok := c.resolvePlan(r, k.title+"：延期"); ok && !k.stopped && !c.isOver() {
+		c.applyDeadline(k, p, procedure.SystemEngine, "")
 	}
 }
 
 // applyDeadline gives a clock and its tasks the recomputed dates of p, and records the change.
-func (c Case) lengthen(k *clock, p activities.Plan, by procedure.Actor, command string) {
+func (c Case) applyDeadline(k *clock, p activities.Plan, by procedure.Actor, command string) {
 	was := k.deadline.Day.String()
 	k.deadline, k.alarms = *p.Deadline, p.Alarms
 	k.version++
 	c.emit(c.ctx, procedure.ClockRedated, by, command, procedure.Clocked{Clock: k.name, Title: k.title, Basis: k.basis, Deadline: k.deadline, Was: was})
-	c.redate(c.ctx, k, k.paused())
+	c.redateTasks(c.ctx, k, k.isPaused())
 }
 
 // Stop ends a clock: its duty is fulfilled.
-func (c Case) Stop(k *clock) { c.stop(c.ctx, k) }
+func (c Case) Stop(k *clock) { c.stopClock(c.ctx, k) }
 
-func (f *caseState) stop(ctx workflow.Context, k *clock) {
+func (f *caseState) stopClock(ctx workflow.Context, k *clock) {
 	if k == nil || k.stopped {
 		return
 	}
@@ -170,43 +170,43 @@ func (f *caseState) stop(ctx workflow.Context, k *clock) {
 }
 
 // pauseClock records the pause of a clock. The caller sets held or ordered.
-func (f *caseState) pause(ctx workflow.Context, k *clock, ground, wait string, by procedure.Actor, command string) {
-	if k.paused() {
+func (f *caseState) pauseClock(ctx workflow.Context, k *clock, ground, wait string, by procedure.Actor, command string) {
+	if k.isPaused() {
 		return
 	}
 	k.version++
 	k.pauses = append(k.pauses, calendar.Pause{From: f.now(ctx), Ground: procedure.GroundTitle(ground)})
 	f.emit(ctx, procedure.ClockPaused, by, command, procedure.Clocked{Clock: k.name, Title: k.title, Basis: k.basis, Deadline: k.deadline, Ground: ground, Wait: wait})
-	f.redate(ctx, k, true)
+	f.redateTasks(ctx, k, true)
 }
 
 // resumeClock recomputes a clock's deadline and alarms without its pauses. It reports whether this call resumed the clock: during
 // the computation another command may have resumed it, or the case may have ended.
-func (c Case) resume(ctx workflow.Context, k *clock, by procedure.Actor, command string) (bool, error) {
+func (c Case) resumeClock(ctx workflow.Context, k *clock, by procedure.Actor, command string) (bool, error) {
 	now := c.now(ctx)
 	pauses := slices.Clone(k.pauses)
 	pauses[len(pauses)-1].To = &now
 	r := k.reminds
 	r.Reckon = &activities.DeadlineInput{Anchor: k.deadline.Anchor, Rule: k.deadline.Rule, Pauses: pauses}
-	p, err := c.planOn(ctx, r, k.title+"：恢复计时")
-	if err != nil || !k.paused() || k.stopped || c.over() {
+	p, err := c.runPlanActivity(ctx, r, k.title+"：恢复计时")
+	if err != nil || !k.isPaused() || k.stopped || c.isOver() {
 		return false, err
 	}
 	k.held, k.ordered = false, false
 	k.pauses, k.deadline, k.alarms = pauses, *p.Deadline, p.Alarms
 	k.version++
 	c.emit(ctx, procedure.ClockResumed, by, command, procedure.Clocked{Clock: k.name, Title: k.title, Basis: k.basis, Deadline: k.deadline})
-	c.redate(ctx, k, false)
+	c.redateTasks(ctx, k, false)
 	return true, nil
 }
 
 // redateTasks records the new deadline of each open task on a clock; none while the clock is paused.
-func (f *caseState) redate(ctx workflow.Context, k *clock, paused bool) {
-	for _, t := range f.open() {
+func (f *caseState) redateTasks(ctx workflow.Context, k *clock, paused bool) {
+	for _, t := range f.liveTasks() {
 		if t.round.clock == k {
 			p := procedure.Redated{Task: t.id}
 			if !paused {
-				p = f.redated(ctx, t)
+				p = f.refreshTaskDeadline(ctx, t)
 			}
 			f.emit(ctx, procedure.TaskRedated, procedure.SystemEngine, "", p)
 		}

@@ -35,7 +35,7 @@ func TestConformance_ApplicantRecusal(t *testing.T) {
 					require.False(t, excluded, "%s: %s filed as %s", name, s.Name, filer)
 				case s.Advises && filer == procedure.CommunityDirector:
 					require.False(t, excluded, "%s: %s is taken from a secretary who is also the director", name, s.Name)
-				case !p.Opens(s.Seat.Role):
+				case !p.CanBeOpenedFor(s.Seat.Role):
 					require.True(t, excluded, "%s: %s is another post's and does not exclude the applicant", name, s.Name)
 				case s.Judges:
 					require.True(t, excluded, "%s: %s lets the applicant approve himself", name, s.Name)
@@ -46,7 +46,7 @@ func TestConformance_ApplicantRecusal(t *testing.T) {
 			}
 		}
 		for _, r := range p.ExOfficio {
-			require.True(t, p.Opens(r), "%s: %s cannot file it", name, r)
+			require.True(t, p.CanBeOpenedFor(r), "%s: %s cannot file it", name, r)
 		}
 	}
 }

@@ -22,44 +22,44 @@ func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 		return procedure.Outcome{}, err
 	}
 	c := consentCase{k, facts, new(int)}
-	workflow.Go(ctx, c.receiveRoll)
+	workflow.Go(ctx, c.countRollImports)
 	second := new(secondEntry)
 	workflow.Go(ctx, func(ctx workflow.Context) { c.receiveSheets(ctx, second) })
 	c.OnAbort(procedure.Cleanup{Poll: true})
-	c.writeActivity("登记表决", pollActivities.PreparePoll, nil, c.terms())
+	c.writeActivity("登记表决", pollActivities.PreparePoll, nil, c.pollTerms())
 
-	if c.review() == procedure.Object {
-		return c.unfit("社区党组织认为不宜提交表决")
+	if c.askPartyAdvice() == procedure.Object {
+		return c.rejectBeforeVote("社区党组织认为不宜提交表决")
 	}
-	if facts.OfResidents() && c.by(consent.Deliberation) == procedure.Object {
-		return c.unfit("协商不成，不提交表决")
+	if facts.IsResidentsVote() && c.askOrganiser(consent.Deliberation) == procedure.Object {
+		return c.rejectBeforeVote("协商不成，不提交表决")
 	}
 
-	c.settleRoll()
-	c.by(consent.Scheme)
+	c.prepareRoll()
+	c.askOrganiser(consent.Scheme)
 	c.Forbid() // the case is irrevocable from the notice on
-	dates := c.announce()
+	dates := c.announceVote()
 
 	var counted *ballot.Tally
 	if c.matter.Platform != "" {
-		c.by(consent.Certify, c.needs(resultChecked, nil))
-	} else if entering := c.Vote(c.voting(dates)); entering {
-		counted = c.countEntered()
+		c.askOrganiser(consent.Certify, c.requireReadySince(resultChecked, nil))
+	} else if entering := c.Vote(c.voteSettings(dates)); entering {
+		counted = c.countAfterEntry()
 	}
 	second.end()
 	result := c.settleResult(counted)
 	c.Report(procedure.VoteResult{All: result.All, Cast: result.Cast, Agreed: result.Agreed, Text: result.Text})
 	if !result.Passed {
-		return c.notPassed(result)
+		return c.closeAsNotPassed(result)
 	}
 
 	if len(c.matter.Rule.Conditions) > 0 && c.Decide(consent.Conditions) == procedure.Object {
 		return c.Close(procedure.Rejected, "表决通过，但规则要求的其他条件不具备")
 	}
-	if !c.adopted() {
+	if !c.holdResidentsMeeting() {
 		return c.Close(procedure.Rejected, "居民表决通过，但居民会议（居民代表会议）未通过")
 	}
-	if facts.OfResidents() {
+	if facts.IsResidentsVote() {
 		span, basis := facts.ResultDisplay()
 		c.AwaitDisplay("display", "居务公开", span, basis)
 	}
@@ -69,16 +69,16 @@ func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 	// The gate: nothing of the project may begin before this line.
 	c.Approve()
 	c.Phase(procedure.Executing, "表决通过，项目可以启动")
-	return c.carryOut()
+	return c.runProject()
 }
 
-// voting returns the settings of the vote. dates are those of its notice.
-func (c consentCase) voting(dates *procedure.Dates) voting {
+// voteSettings returns the settings of the vote. dates are those of its notice.
+func (c consentCase) voteSettings(dates *procedure.Dates) voteOptions {
 	basis := procedure.Basis{Text: "本平台设定：表决期 30 日，本地另有规定的从其规定", Tag: "D", Figure: consent.VotingPeriod}
 	if dates != nil && dates.Voting.Rule.Period.N == 0 {
 		basis = procedure.Basis{Text: "表决公告载明的起止日期，由组织者选定", Tag: "D"}
 	}
-	return voting{
+	return voteOptions{
 		span: procedure.Span{Figure: consent.VotingPeriod, Unit: calendar.Day}, basis: basis, segment: consent.Count.Segment,
 		extension: c.matter.Extension, dates: dates, signed: c.matter.Host,
 		entryDays: int(c.filing.Figures[consent.CountingPeriod]), lateEntry: c.matter.EntryDays > 0,
@@ -98,7 +98,7 @@ const (
 	resultChecked = "result-checked" // no result is settled over an objection, or on one person's word
 )
 
-func (c consentCase) receiveRoll(ctx workflow.Context) {
+func (c consentCase) countRollImports(ctx workflow.Context) {
 	for imported := openInbox(ctx, procedure.RollSignal); ; {
 		imported.Receive(ctx, nil)
 		*c.rolls++
@@ -106,16 +106,16 @@ func (c consentCase) receiveRoll(ctx workflow.Context) {
 }
 
 // requireReadySince is requirePollReady for cases that take the new path of change, and does nothing for others.
-func (c consentCase) needs(change string, shown *time.Time) Option {
-	if !c.since(change) {
+func (c consentCase) requireReadySince(change string, shown *time.Time) Option {
+	if !c.usesNewPath(change) {
 		return Provided(nil)
 	}
-	return whenReady(shown)
+	return requirePollReady(shown)
 }
 
 // requirePollReady refuses an answer until its precondition is met. The API offers answers by the same check. shown points to the
 // start of the roll's display, or is nil.
-func whenReady(shown *time.Time) Option {
+func requirePollReady(shown *time.Time) Option {
 	return Provided(func(k Case, stage string, a procedure.Answer) error {
 		asked, _ := k.def.Stage(stage)
 		option, _ := asked.Option(a)
@@ -127,7 +127,7 @@ func whenReady(shown *time.Time) Option {
 	})
 }
 
-func (c consentCase) terms() ballot.Terms {
+func (c consentCase) pollTerms() ballot.Terms {
 	m := c.matter
 	return ballot.Terms{Number: c.filing.Case, District: c.filing.District, Unit: m.Community, Host: m.Host, LegalKind: ballot.LegalKind(m.LegalKind),
 		Title: m.Title, Question: m.Question, Effect: m.Effect, Estate: m.Estate, Rule: m.Rule, Options: m.Options,
@@ -137,15 +137,15 @@ func (c consentCase) terms() ballot.Terms {
 }
 
 // askOrganiser runs a stage with the owners' committee if it proposed the vote, otherwise with the residents' committee.
-func (c consentCase) by(s procedure.Stage, opts ...Option) procedure.Answer {
+func (c consentCase) askOrganiser(s procedure.Stage, opts ...Option) procedure.Answer {
 	return c.Decide(c.matter.Stage(s), opts...)
 }
 
 // askPartyAdvice has the Party decide whether the matter goes to a vote. The residents' committee is heard in parallel unless it
 // is the proposer. Its silence is noted, and a refusal by the Party closes its task.
-func (c consentCase) review() (answer procedure.Answer) {
-	pieces := []func(Case){func(k Case) { answer = consentCase{k, c.matter, c.rolls}.by(consent.Advice) }}
-	if c.matter.Organiser == procedure.OwnersCommittee && !c.matter.OfResidents() {
+func (c consentCase) askPartyAdvice() (answer procedure.Answer) {
+	pieces := []func(Case){func(k Case) { answer = consentCase{k, c.matter, c.rolls}.askOrganiser(consent.Advice) }}
+	if c.matter.Organiser == procedure.OwnersCommittee && !c.matter.IsResidentsVote() {
 		refused := func() bool { return answer == procedure.Object }
 		pieces = append(pieces, func(k Case) { k.Decide(consent.CommitteeAdvice, Until(refused)) })
 	}
@@ -153,7 +153,7 @@ func (c consentCase) review() (answer procedure.Answer) {
 	return answer
 }
 
-func (c consentCase) unfit(why string) (procedure.Outcome, error) {
+func (c consentCase) rejectBeforeVote(why string) (procedure.Outcome, error) {
 	c.writeActivity("表决作废", pollActivities.VoidPoll, nil, c.filing.Case)
 	c.Report(procedure.VoteResult{Void: true})
 	return c.Close(procedure.Rejected, why)
@@ -161,11 +161,11 @@ func (c consentCase) unfit(why string) (procedure.Outcome, error) {
 
 // prepareRoll has the roll compiled, displayed, its objections answered, and freezes it. Each later version gets a full display
 // period.
-func (c consentCase) settleRoll() {
-	checked := c.since(rollChecked)
+func (c consentCase) prepareRoll() {
+	checked := c.usesNewPath(rollChecked)
 	var shown time.Time
-	c.by(consent.Roll, c.needs(rollChecked, &shown))
-	for again := true; again && !c.over(); {
+	c.askOrganiser(consent.Roll, c.requireReadySince(rollChecked, &shown))
+	for again := true; again && !c.isOver(); {
 		version := *c.rolls
 		corrected := func() bool { return *c.rolls != version }
 		shown = c.now(c.ctx)
@@ -174,12 +174,12 @@ func (c consentCase) settleRoll() {
 			continue
 		}
 		for why := ""; ; {
-			answer := c.by(consent.RollObjections, About(why), c.needs(rollChecked, &shown))
+			answer := c.askOrganiser(consent.RollObjections, About(why), c.requireReadySince(rollChecked, &shown))
 			again = answer == consent.Renew
 			if answer != procedure.Submit {
 				break
 			}
-			if why = c.freeze(); why == "" {
+			if why = c.freezeRoll(); why == "" {
 				break
 			}
 		}
@@ -190,24 +190,24 @@ func (c consentCase) settleRoll() {
 func (c consentCase) showRoll(checked bool, corrected func() bool) {
 	span, basis := c.matter.RollDisplay()
 	if !checked {
-		c.Show(c.matter.BareRollPaper(c.lastDay("清册公示", span), c.lastDay("清册异议", span)), span, basis)
+		c.Show(c.matter.BareRollNotice(c.lastDay("清册公示", span), c.lastDay("清册异议", span)), span, basis)
 		c.awaitDisplay(c.Start("roll", "清册公示", span, basis), corrected)
 		return
 	}
 	k := c.Start("roll", "清册公示", span, basis)
 	var head procedure.RollHead
 	c.writeActivity("读取清册", pollActivities.RollHead, &head, c.filing.Case)
-	if !c.over() {
-		c.Show(c.matter.RollPaper(head, k.deadline.Day), span, basis)
+	if !c.isOver() {
+		c.Show(c.matter.RollNotice(head, k.deadline.Day), span, basis)
 	}
 	c.awaitDisplay(k, corrected)
 }
 
 // freezeRoll freezes the roll and publishes that, or returns what must be corrected first.
-func (c consentCase) freeze() string {
+func (c consentCase) freezeRoll() string {
 	var f ballot.Frozen
 	c.writeActivity("冻结清册", pollActivities.FreezeRoll, &f, c.filing.Case)
-	if c.over() || f.Why != "" {
+	if c.isOver() || f.Why != "" {
 		return f.Why
 	}
 	c.Post(procedure.Posted{What: "frozen", Title: c.matter.Title + "：清册已冻结", Signed: c.matter.Host, Text: fmt.Sprintf("清册第 %d 版已冻结，共 %d 张表决票。清册核对码：%s。", f.Version, f.Voters, f.Fingerprint)})
@@ -216,30 +216,30 @@ func (c consentCase) freeze() string {
 
 // announceVote publishes the notice of the vote, sends the required copies, and waits for the legal notice period. It returns the
 // voting dates, or nil if the notice names none.
-func (c consentCase) announce() *procedure.Dates {
-	if c.over() {
+func (c consentCase) announceVote() *procedure.Dates {
+	if c.isOver() {
 		return nil
 	}
 	span, basis := c.matter.Display()
 	var dates *procedure.Dates
 	var k *clock
-	if c.since(noticeDated) {
-		d := c.date()
-		paper, err := c.matter.NoticePaper(d.Dates, d.Disclosure)
+	if c.usesNewPath(noticeDated) {
+		d := c.fixVoteDates()
+		paper, err := c.matter.VoteNotice(d.Dates, d.Disclosure)
 		c.fail(err)
 		c.Show(paper, span, basis)
 		if d.Voting != nil {
 			dates = &d.Dates
 		}
-		if !c.over() {
-			k = c.begin("notice", "表决公告", basis, d.Notice, nil)
+		if !c.isOver() {
+			k = c.addClock("notice", "表决公告", basis, d.Notice, nil)
 		}
 	} else {
-		paper, err := c.matter.UndatedPaper(c.lastDay("表决公告", span))
+		paper, err := c.matter.UndatedVoteNotice(c.lastDay("表决公告", span))
 		c.fail(err)
 		c.Show(paper, span, basis)
 	}
-	for _, seat := range c.matter.Informed() {
+	for _, seat := range c.matter.SeatsToInform() {
 		c.CopyTo("会议通知和议题已公示，依照物业管理条例第十四条告知", seat, "")
 	}
 	if k == nil {
@@ -249,7 +249,7 @@ func (c consentCase) announce() *procedure.Dates {
 	return dates
 }
 
-func (c consentCase) date() (d ballot.Dated) {
+func (c consentCase) fixVoteDates() (d ballot.Dated) {
 	schedule, err := c.matter.Schedule(c.filing.Figures)
 	c.fail(err)
 	c.writeActivity("定下表决时间", pollActivities.DatePoll, &d, ballot.Dating{Number: c.filing.Case, Published: c.now(c.ctx), Schedule: schedule})
@@ -259,35 +259,35 @@ func (c consentCase) date() (d ballot.Dated) {
 // settleResult counts, has the count witnessed, shows it as 初步统计结果, has objections answered, and publishes the final result.
 // counted is the first count, if the organiser has already sent it to the witness.
 func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally) {
-	checked := c.since(resultChecked)
-	for ; !c.over(); counted = nil {
+	checked := c.usesNewPath(resultChecked)
+	for ; !c.isOver(); counted = nil {
 		if counted != nil {
 			t = *counted
 		} else {
-			t = c.checkCount(checked)
+			t = c.countAndCheck(checked)
 		}
 		if t.Why != "" { // the certified result is not complete
-			c.by(consent.Certify, About(t.Why), c.needs(resultChecked, nil))
+			c.askOrganiser(consent.Certify, About(t.Why), c.requireReadySince(resultChecked, nil))
 			continue
 		}
 		if c.Decide(consent.Witnessing, About(t.Marks)) != procedure.Agree {
 			continue
 		}
 		span, basis := c.matter.Opinions()
-		c.Show(c.matter.ProvisionalPaper(t.Text, c.lastDay("询异", span)), span, basis)
+		c.Show(c.matter.ProvisionalResultNotice(t.Text, c.lastDay("询异", span)), span, basis)
 		c.AwaitDisplay("opinions", "询异", span, basis)
-		if c.finished() {
+		if c.finalizeResult() {
 			break
 		}
 	}
 	span, basis := c.matter.ResultDisplay()
-	c.Show(c.matter.ResultPaper(t.Text, c.lastDay("结果公示", span)), span, basis)
+	c.Show(c.matter.ResultNotice(t.Text, c.lastDay("结果公示", span)), span, basis)
 	return t
 }
 
 // countAndCheck counts the ballots and, if that succeeds, has the organiser check the count.
-func (c consentCase) checkCount(checked bool) ballot.Tally {
-	t := c.count()
+func (c consentCase) countAndCheck(checked bool) ballot.Tally {
+	t := c.countPoll()
 	if t.Why != "" {
 		return t
 	}
@@ -295,18 +295,18 @@ func (c consentCase) checkCount(checked bool) ballot.Tally {
 	if checked { // the figures stand above the answers
 		subject = t.Outcome()
 	}
-	c.by(consent.Count, About(subject))
+	c.askOrganiser(consent.Count, About(subject))
 	return t
 }
 
-func (c consentCase) show(what, title, text string) {
+func (c consentCase) showDecision(what, title, text string) {
 	span, basis := c.matter.ResultDisplay()
 	c.Show(procedure.Posted{What: what, Title: c.matter.Title + title, Signed: c.matter.Host, Until: c.lastDay("结果公示", span), Text: text}, span, basis)
 }
 
 // holdResidentsMeeting has the residents' meeting decide, publishes its decision, and reports whether it agreed. It returns true
 // if no meeting is needed.
-func (c consentCase) adopted() bool {
+func (c consentCase) holdResidentsMeeting() bool {
 	if !c.matter.Meeting {
 		return true
 	}
@@ -315,46 +315,46 @@ func (c consentCase) adopted() bool {
 	if !passed {
 		word = "未通过"
 	}
-	c.show(consent.PaperMeeting, "：居民会议决定公告", "居民会议（居民代表会议）的决定："+word+"。")
+	c.showDecision(consent.PaperMeeting, "：居民会议决定公告", "居民会议（居民代表会议）的决定："+word+"。")
 	return passed
 }
 
 // runProject runs the permit, the works with their disclosures, the accounts and, for a residents' matter, their appraisal.
-func (c consentCase) carryOut() (procedure.Outcome, error) {
-	if c.by(consent.Permit) == procedure.Abandon {
+func (c consentCase) runProject() (procedure.Outcome, error) {
+	if c.askOrganiser(consent.Permit) == procedure.Abandon {
 		return c.Close(procedure.Withdrawn, "表决通过，但不再实施")
 	}
-	works := c.by(consent.Works)
+	works := c.askOrganiser(consent.Works)
 	for n := 1; works == consent.Disclose; n++ {
 		c.Post(procedure.Posted{What: "progress", Title: c.matter.Title + "：施工进展公开", Signed: c.matter.Host,
 			Text: fmt.Sprintf("第 %d 次公开施工进展和资金使用情况，内容由组织者在公示栏张贴，并记入办件 %s。", n, c.filing.Case)})
-		works = c.by(consent.Works)
+		works = c.askOrganiser(consent.Works)
 	}
 	if works == procedure.Abandon {
 		c.Post(procedure.Posted{What: "progress", Title: c.matter.Title + "：工程中止公告", Signed: c.matter.Host,
 			Text: "工程已中止，不再实施。原因和已用资金由组织者在公示栏张贴。"})
 		return c.Close(procedure.Withdrawn, "表决通过，开工后中止")
 	}
-	c.by(consent.Accounts)
+	c.askOrganiser(consent.Accounts)
 	const account = "工程已验收，决算由组织者在公示栏张贴，并附于办件。"
-	if !c.matter.OfResidents() {
+	if !c.matter.IsResidentsVote() {
 		c.Post(procedure.Posted{What: consent.PaperAccounts, Title: c.matter.Title + "：决算公告", Signed: c.matter.Host, Text: account})
 		return c.Close(procedure.Completed, "表决通过，已实施并公示决算")
 	}
-	c.show(consent.PaperAccounts, "：决算公告", account)
-	opinion := c.by(consent.Appraisal)
+	c.showDecision(consent.PaperAccounts, "：决算公告", account)
+	opinion := c.askOrganiser(consent.Appraisal)
 	said, _ := consent.Appraisal.Option(opinion)
 	result := "表决通过，已实施并公示决算，居民评议：" + said.Word()
 	if opinion == procedure.Dissatisfied {
-		c.by(consent.Rectify)
+		c.askOrganiser(consent.Rectify)
 		result += "，已整改"
 	}
 	return c.Close(procedure.Completed, result)
 }
 
 // finalizeResult has objections answered and makes the result final. It returns false if the ballots must be recounted.
-func (c consentCase) finished() bool {
-	for why := ""; c.by(consent.Settle, About(why), c.needs(resultChecked, nil)) == procedure.Submit; {
+func (c consentCase) finalizeResult() bool {
+	for why := ""; c.askOrganiser(consent.Settle, About(why), c.requireReadySince(resultChecked, nil)) == procedure.Submit; {
 		var f ballot.Finished
 		c.writeActivity("确认结果", pollActivities.FinishPoll, &f, c.filing.Case)
 		if why = f.Why; why == "" {
@@ -365,15 +365,15 @@ func (c consentCase) finished() bool {
 }
 
 // closeAsNotPassed closes the case with the day after which the same scheme may be voted on again.
-func (c consentCase) notPassed(t ballot.Tally) (procedure.Outcome, error) {
+func (c consentCase) closeAsNotPassed(t ballot.Tally) (procedure.Outcome, error) {
 	period, err := procedure.Span{Figure: consent.CoolOff, Unit: calendar.Day}.Period(c.filing.Figures)
 	c.fail(err)
 	last := ""
-	if !c.over() {
-		last = c.daysFrom(t.At, "再次表决的间隔", period).Day.Long()
+	if !c.isOver() {
+		last = c.deadlineFrom(t.At, "再次表决的间隔", period).Day.Long()
 	}
 	back := ""
-	if c.matter.OfResidents() {
+	if c.matter.IsResidentsVote() {
 		back = "退回协商；"
 	}
 	return c.Close(procedure.Rejected, fmt.Sprintf("%s。%s同一方案在%s之后才可以再次表决", t.Short, back, last))

@@ -27,7 +27,7 @@ func (c consentCase) receiveSheets(ctx workflow.Context, s *secondEntry) {
 	for signals := openInbox(ctx, procedure.SheetSignal); ; {
 		var holder procedure.Holder
 		signals.Receive(ctx, &holder)
-		if s.ended || c.over() {
+		if s.ended || c.isOver() {
 			continue
 		}
 		s.holder = holder
@@ -35,40 +35,40 @@ func (c consentCase) receiveSheets(ctx workflow.Context, s *secondEntry) {
 			continue
 		}
 		s.asking = true
-		side := c.apart()
-		c.move(side)
+		side := c.newDetachedLane()
+		c.markBusy(side)
 		workflow.Go(ctx, func(ctx workflow.Context) { Case{ctx: ctx, lane: side, caseState: c.caseState}.askSecondEntry(s) })
 	}
 }
 
 // askSecondEntry keeps a task open for the current holder until no ballot paper awaits its second entry.
 func (c Case) askSecondEntry(s *secondEntry) {
-	for s.holder != (procedure.Holder{}) && !c.over() {
+	for s.holder != (procedure.Holder{}) && !c.isOver() {
 		holder := s.holder
 		stage := consent.SecondEntry
 		stage.Seat.Role = holder.Role
 		changed := func() bool { return s.holder.Role != holder.Role }
 		s.tasks++
-		first := counted(strconv.Itoa(s.tasks)) // each task is a first round: the vote is not held again
-		c.Decide(stage, first, Until(changed), closedAs("这个岗位没有要录第二遍的票了"), whenReady(nil))
+		first := inSeries(strconv.Itoa(s.tasks)) // each task is a first round: the vote is not held again
+		c.Decide(stage, first, Until(changed), withCloseReason("这个岗位没有要录第二遍的票了"), requirePollReady(nil))
 		if !changed() {
 			s.holder = procedure.Holder{}
 		}
-		if !c.over() { // a case that has ended records what is left itself
+		if !c.isOver() { // a case that has ended records what is left itself
 			c.flush(c.ctx)
 		}
 	}
 	s.asking = false
-	c.rest(c.lane)
-	c.index(c.ctx)
+	c.markIdle(c.lane)
+	c.updateSearchIndex(c.ctx)
 }
 
-// countEntered has the organiser confirm that every paper ballot is entered, and then counts. It asks again if one was begun between
+// countAfterEntry has the organiser confirm that every paper ballot is entered, and then counts. It asks again if one was begun between
 // the answer and the count.
-func (c consentCase) countEntered() *ballot.Tally {
+func (c consentCase) countAfterEntry() *ballot.Tally {
 	for why := ""; ; {
-		c.by(consent.SealedCount(), About(why), whenReady(nil))
-		t := c.count()
+		c.askOrganiser(consent.SealedCount(), About(why), requirePollReady(nil))
+		t := c.countPoll()
 		if t.Why == "" {
 			return &t
 		}

@@ -41,9 +41,9 @@ type driver struct {
 	timer *engineTimer
 	due   time.Time // of the last timer that Temporal has fired
 
-	writing bool
-	missing bool  // the recorder lacks events that replies have carried
-	failed  error // the recorder's error
+	writing   bool
+	missing   bool  // the recorder lacks events that replies have carried
+	recordErr error // the recorder's error
 
 	first      bool    // this is the case's first run, not one started from a script
 	progressed bool    // this run has had an input
@@ -65,16 +65,16 @@ func drive(root workflow.Context, carry Func, filing procedure.Filing, head int6
 	if len(script.Moves) == 0 {
 		d.apply(ctx, Move{At: d.now(ctx), Begin: true})
 	}
-	if script.Exact && (d.seq() != head || d.fault() != nil) { // an error would end the case; a worker with the right code can go on
-		panic(fmt.Sprintf("the journal of %s leads to event %d, not %d: %v", filing.Case, d.seq(), head, d.fault()))
+	if script.Exact && (d.lastSeq() != head || d.fatalError() != nil) { // an error would end the case; a worker with the right code can go on
+		panic(fmt.Sprintf("the journal of %s leads to event %d, not %d: %v", filing.Case, d.lastSeq(), head, d.fatalError()))
 	}
-	if err := d.fault(); err != nil {
+	if err := d.fatalError(); err != nil {
 		return procedure.Outcome{}, err
 	}
-	if d.seq() < head {
+	if d.lastSeq() < head {
 		return procedure.Outcome{}, fmt.Errorf("the script of %s does not lead to event %d", filing.Case, head)
 	}
-	d.kase.known(head)
+	d.kase.markRecorded(head)
 	if err := d.acceptRequests(ctx); err != nil {
 		return procedure.Outcome{}, err
 	}
@@ -91,11 +91,11 @@ func (d *driver) run(ctx workflow.Context) error {
 	for {
 		d.woken = false
 		d.receiveSignals(ctx)
-		if err := d.fault(); err != nil { // the events of a move that fails are not recorded, so a rebuilt case tries it again
+		if err := d.fatalError(); err != nil { // the events of a move that fails are not recorded, so a rebuilt case tries it again
 			return err
 		}
-		if d.failed != nil {
-			return d.failed
+		if d.recordErr != nil {
+			return d.recordErr
 		}
 		d.startCalls()
 		if d.advance(ctx) {
@@ -106,7 +106,7 @@ func (d *driver) run(ctx workflow.Context) error {
 		switch {
 		case d.nextRun != nil && recorded:
 			return d.continueAsNew(ctx)
-		case d.finished() && recorded:
+		case d.isFinished() && recorded:
 			return nil
 		case d.nextRun == nil:
 			d.kase.upsertIndex(ctx)
@@ -121,7 +121,7 @@ func (d *driver) advance(ctx workflow.Context) bool {
 	if d.nextRun != nil {
 		return false
 	}
-	if d.reply() || d.prepareNewRun(ctx) {
+	if d.sendReply() || d.prepareNewRun(ctx) {
 		return true
 	}
 	if d.checkpoint() != nil {
@@ -131,12 +131,12 @@ func (d *driver) advance(ctx workflow.Context) bool {
 	if !ok {
 		return d.takeRequest(ctx)
 	}
-	d.input(ctx, m)
+	d.applyInput(ctx, m)
 	return true
 }
 
 // applyInput stamps a move that has just arrived with the time, and applies it.
-func (d *driver) input(ctx workflow.Context, m Move) {
+func (d *driver) applyInput(ctx workflow.Context, m Move) {
 	m.At = d.now(ctx)
 	d.senders = len(d.requests)
 	d.progressed = true
@@ -163,7 +163,7 @@ func (d *driver) nextMove(ctx workflow.Context) (Move, bool) {
 	return Move{}, false
 }
 
-func (d *driver) finished() bool {
+func (d *driver) isFinished() bool {
 	signalling := slices.ContainsFunc(d.blocked.Calls, func(c *Call) bool { return c.Activity == nil })
 	return d.ended && d.checkpoint() == nil && !signalling && len(d.requests) == 0
 }

@@ -66,7 +66,7 @@ func (d *driver) startCalls() {
 // startRecording starts to write the next batch of events, if the case waits for that or no reply will carry them.
 func (d *driver) startRecording(ctx workflow.Context) {
 	d.senders = len(d.requests)
-	if d.kase.idle() {
+	if d.kase.isIdle() {
 		d.kase.flush(ctx)
 	}
 	if d.writing || d.kase.recorded >= d.barrier {
@@ -75,7 +75,7 @@ func (d *driver) startRecording(ctx workflow.Context) {
 	d.writing = true
 	batch, reserve := d.kase.nextBatch(d.missing)
 	workflow.Go(ctx, func(ctx workflow.Context) {
-		d.missing, d.failed = d.kase.writeBatch(ctx, batch, reserve)
+		d.missing, d.recordErr = d.kase.writeBatch(ctx, batch, reserve)
 		d.writing = false
 		d.woken = true
 	})
@@ -100,7 +100,7 @@ func (d *driver) firstTimer() *Timer {
 // dueTimer returns the timer to fire now, or nil. A command that the API accepted before that moment goes first.
 func (d *driver) dueTimer(ctx workflow.Context) *Timer {
 	t := d.firstTimer()
-	if t == nil || t.Until.After(later(d.now(ctx), d.due)) {
+	if t == nil || t.Until.After(laterOf(d.now(ctx), d.due)) {
 		return nil
 	}
 	if slices.ContainsFunc(d.requests, func(r *request) bool { return !r.taken && r.command.At.Before(t.Until) }) {
@@ -114,12 +114,12 @@ func (d *driver) setTimer(ctx workflow.Context) {
 	first := d.firstTimer()
 	if d.timer != nil {
 		early := first == nil || d.timer.until.Before(first.Until)
-		if early && !d.kase.idle() || !early && d.timer.until.Equal(first.Until) {
+		if early && !d.kase.isIdle() || !early && d.timer.until.Equal(first.Until) {
 			return
 		}
 	}
 	d.stopTimer()
-	if first == nil || !first.Until.After(later(d.now(ctx), d.due)) { // one that is due waits for a command
+	if first == nil || !first.Until.After(laterOf(d.now(ctx), d.due)) { // one that is due waits for a command
 		return
 	}
 	options := workflow.AwaitOptions{

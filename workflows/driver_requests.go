@@ -28,7 +28,7 @@ func (d *driver) acceptRequests(ctx workflow.Context) error {
 // validateRequest validates a command that would be next, so that a refusal leaves no trace in the history. Any other is checked
 // at its turn.
 func (d *driver) validateRequest(cmd procedure.Command) error {
-	if len(d.requests) > 0 || !d.ready() || d.nextRun != nil {
+	if len(d.requests) > 0 || !d.isReady() || d.nextRun != nil {
 		return nil
 	}
 	return d.kase.validateUpdate(cmd)
@@ -48,12 +48,12 @@ func (d *driver) queueRequest(ctx workflow.Context, cmd procedure.Command) (proc
 	return r.reply, r.err
 }
 
-// ready reports whether every earlier input has had its effects.
-func (d *driver) ready() bool { return !d.acting && d.kase.idle() }
+// isReady reports whether every earlier input has had its effects.
+func (d *driver) isReady() bool { return !d.acting && d.kase.isIdle() }
 
 // takeRequest gives the case the next command, if it is ready for one.
 func (d *driver) takeRequest(ctx workflow.Context) bool {
-	if len(d.requests) == 0 || d.requests[0].taken || !d.ready() {
+	if len(d.requests) == 0 || d.requests[0].taken || !d.isReady() {
 		return false
 	}
 	r := d.requests[0]
@@ -62,24 +62,24 @@ func (d *driver) takeRequest(ctx workflow.Context) bool {
 		return true
 	}
 	r.taken = true
-	d.kase.known(r.command.Head)
+	d.kase.markRecorded(r.command.Head)
 	if receipt, repeated := d.kase.seen[r.command.ID]; repeated {
 		d.receipt = receipt
 		d.refusal = nil
 		return true
 	}
-	d.input(ctx, Move{Command: &r.command})
+	d.applyInput(ctx, Move{Command: &r.command})
 	return true
 }
 
 // sendReply answers the current command once it has had its effects, and reports whether it did. The sender records the remaining
 // events.
-func (d *driver) reply() bool {
+func (d *driver) sendReply() bool {
 	if len(d.requests) == 0 || !d.requests[0].taken || d.acting {
 		return false
 	}
 	if d.refusal != nil {
-		d.finishRequest(procedure.Reply{}, refuse(d.refusal))
+		d.finishRequest(procedure.Reply{}, toApplicationError(d.refusal))
 		return true
 	}
 	if len(d.kase.pending) > batchSize {
@@ -88,7 +88,7 @@ func (d *driver) reply() bool {
 	if d.kase.recorded < d.barrier {
 		return false
 	}
-	d.finishRequest(d.kase.reply(d.receipt), nil)
+	d.finishRequest(d.kase.buildReply(d.receipt), nil)
 	return true
 }
 

@@ -25,11 +25,11 @@ func (d *driver) prepareNewRun(ctx workflow.Context) bool {
 		d.endRun(newRun{filing: *next})
 		return true
 	}
-	if !d.wantsNewRun(ctx) || !d.progressed || d.tooLong || d.ended || d.kase.over() || !d.ready() {
+	if !d.wantsNewRun(ctx) || !d.progressed || d.tooLong || d.ended || d.kase.isOver() || !d.isReady() {
 		return false
 	}
 	if !d.long {
-		d.input(ctx, Move{Long: true})
+		d.applyInput(ctx, Move{Long: true})
 		return true
 	}
 	// The size is recorded, because it depends on the compressor.

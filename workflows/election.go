@@ -26,17 +26,17 @@ func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	c := newElectionCase(k, &matter)
 
 	if matter.Repeat != nil {
-		c.resume()
+		c.prepareRepeat()
 	} else {
-		c.post("", procedure.NoAnswer)
+		c.postNotices("", procedure.NoAnswer)
 		c.CopyTo("请按选举日做好准备", election.Outgoing, "")
-		c.prepare()
-		c.register()
+		c.prepareElection()
+		c.registerVoters()
 		c.Forbid() // the election is irrevocable from here on
-		c.stand()
+		c.selectCandidates()
 	}
-	elected := c.hold()
-	c.handOver()
+	elected := c.holdElection()
+	c.handOverOffice()
 	mandates := &procedure.Mandates{Seats: matter.Chairs + matter.Vices + matter.Members, Filled: elected.Sitting}
 	result := fmt.Sprintf("新一届居民委员会已产生：应选 %d 人，当选 %d 人", mandates.Seats, mandates.Filled)
 	c.Report(procedure.VoteResult{All: elected.Voters, Cast: elected.Returned, Seated: elected.Sitting, Text: result})
@@ -44,17 +44,17 @@ func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 }
 
 // holdElection runs the ballots and returns the last result. It sets a new day if turnout was too low or the day was missed.
-func (c electionCase) hold() (elected procedure.Counted) {
-	for n, first := 1, true; !c.over(); first = false {
-		if c.ready(first) { // on another day the same people stand
-			elected, n = c.elect(n)
+func (c electionCase) holdElection() (elected procedure.Counted) {
+	for n, first := 1, true; !c.isOver(); first = false {
+		if c.preparePoll(first) { // on another day the same people stand
+			elected, n = c.runBallots(n)
 			if elected.State != rules.ElectionTooFew {
 				break
 			}
 		}
 		c.poll.arranged = false
-		c.post(election.NewDay.Name, c.Decide(election.NewDay))
-		c.ageRoll()
+		c.postNotices(election.NewDay.Name, c.Decide(election.NewDay))
+		c.markRollIfOutdated()
 		c.renewRoll()
 		c.replaceRetired()
 	}
@@ -91,60 +91,62 @@ type pollState struct {
 func newElectionCase(k Case, matter *election.Facts) electionCase {
 	c := electionCase{paperVote{Case: k, counting: election.Count, witnesses: election.Witnessing}, matter, &rollState{}, &pollState{}}
 	c.boxes = k.watchBoxes(func() *election.Decided { return matter.Decided })
-	c.tell = func(j count.Judged) {
+	c.postResult = func(j count.Judged) {
 		c.poll.unlisted, c.poll.ballot.unvetted = j.Unlisted, j.Unvetted
-		c.postResult(election.Witnessing.Name, procedure.Agree, j.Text()+"。")
+		c.postNoticesWithResult(election.Witnessing.Name, procedure.Agree, j.Text()+"。")
 	}
 	c.endWhenVoid()
 	c.cancelled = func() bool { return c.poll.ballot.cancelled }
 	c.watchCandidates()
-	c.OnAmendment(election.MoveDay, func(k Case) { c.on(k).dayMoved() })
-	c.OnAmendment(election.MoveNext, func(k Case) { c.on(k).post(election.MoveNext.Name, procedure.Submit) })
+	c.OnAmendment(election.MoveDay, func(k Case) { c.onLane(k).applyNewDay() })
+	c.OnAmendment(election.MoveNext, func(k Case) { c.onLane(k).postNotices(election.MoveNext.Name, procedure.Submit) })
 	return c
 }
 
 // onLane returns the same election for use on k's lane.
-func (c electionCase) on(k Case) electionCase {
+func (c electionCase) onLane(k Case) electionCase {
 	c.Case = k
 	return c
 }
 
 // postNotices publishes the notices that follow an answer to a stage (notices.json). The recorder adds the names.
-func (c electionCase) post(stage string, answer procedure.Answer) { c.postResult(stage, answer, "") }
+func (c electionCase) postNotices(stage string, answer procedure.Answer) {
+	c.postNoticesWithResult(stage, answer, "")
+}
 
-func (c electionCase) postResult(stage string, answer procedure.Answer, result string) {
-	for _, n := range c.matter.Unlocked(stage, answer) {
-		if !n.Added || c.since("notice-"+n.What) {
+func (c electionCase) postNoticesWithResult(stage string, answer procedure.Answer, result string) {
+	for _, n := range c.matter.NoticesAfter(stage, answer) {
+		if !n.Added || c.usesNewPath("notice-"+n.What) {
 			c.Post(c.matter.Paper(n.What, result))
 		}
 	}
 }
 
 // decideByPlan runs a stage that is due on its day of the election plan.
-func (c electionCase) by(s procedure.Stage, how ...Option) procedure.Answer {
+func (c electionCase) decideByPlan(s procedure.Stage, how ...Option) procedure.Answer {
 	return c.Decide(s, append(how, DueOn(c.matter.Due(s.Name)))...)
 }
 
 // prepareElection has the outgoing chair's audit published, the election committee chosen, and the method settled.
-func (c electionCase) prepare() {
+func (c electionCase) prepareElection() {
 	pieces := []func(Case){func(k Case) {
-		c.on(k).post(election.Audit.Name, c.on(k).by(election.Audit))
+		c.onLane(k).postNotices(election.Audit.Name, c.onLane(k).decideByPlan(election.Audit))
 	}}
 	if c.matter.Chooser == election.Assembly {
 		pieces = append(pieces, func(k Case) {
-			c.on(k).post(election.MeetingNotice.Name, c.on(k).by(election.MeetingNotice))
+			c.onLane(k).postNotices(election.MeetingNotice.Name, c.onLane(k).decideByPlan(election.MeetingNotice))
 		})
 	}
 	c.Together(pieces...)
-	c.post(election.Committee.Name, c.by(election.Committee))
-	c.post(election.Method.Name, c.by(election.Method))
+	c.postNotices(election.Committee.Name, c.decideByPlan(election.Committee))
+	c.postNotices(election.Method.Name, c.decideByPlan(election.Method))
 }
 
 // selectCandidates runs the nominations, in parallel with objections to the roll, and publishes the final list.
-func (c electionCase) stand() {
-	c.post(election.Registered, procedure.NoAnswer)
-	c.Together(func(k Case) { c.on(k).object() }, func(k Case) { c.on(k).nominate() })
-	c.finalList()
+func (c electionCase) selectCandidates() {
+	c.postNotices(election.Registered, procedure.NoAnswer)
+	c.Together(func(k Case) { c.onLane(k).hearRollObjections() }, func(k Case) { c.onLane(k).nominate() })
+	c.publishFinalList()
 	if c.Amendments(election.MoveDay) == 0 { // in histories from before the amendment, any form may have moved the day until here
 		c.roll.madeFor = c.matter.Day
 	}
@@ -152,21 +154,21 @@ func (c electionCase) stand() {
 
 // nominate has people nominated and vetted until enough are eligible, and preselects if there are too many.
 func (c electionCase) nominate() {
-	for fit, step := false, election.Nomination.Name; !fit && !c.over(); step = election.Vetting.Name { // a replacement has as long as the vetting
-		about := c.partyFirst()
+	for fit, step := false, election.Nomination.Name; !fit && !c.isOver(); step = election.Vetting.Name { // a replacement has as long as the vetting
+		about := c.awaitPartyElection()
 		if step == election.Vetting.Name {
 			about = "街道审查以后，须更换或者补足被提名人"
 		}
 		c.Decide(election.Nomination, DueOn(c.matter.Due(step)), About(about))
 		c.awaitNominations()
-		for c.matter.Incomplete && !c.over() {
+		for c.matter.Incomplete && !c.isOver() {
 			c.Decide(election.Nomination, DueOn(c.matter.Due(election.Vetting.Name)), About("被提名人还不够，补足以后才交街道审查"))
 		}
-		answer := c.by(election.Vetting, c.aboutNominees())
-		fit = !c.lacking() && answer == procedure.Agree
+		answer := c.decideByPlan(election.Vetting, c.aboutNominees())
+		fit = !c.takeLacking() && answer == procedure.Agree
 	}
-	c.post(election.Vetting.Name, procedure.Agree)
-	c.post(election.Nominees.Name, c.by(election.Nominees))
+	c.postNotices(election.Vetting.Name, procedure.Agree)
+	c.postNotices(election.Nominees.Name, c.decideByPlan(election.Nominees))
 	c.preselect()
 }
 
@@ -181,12 +183,12 @@ func (c electionCase) aboutNominees() Option {
 // awaitNominations keeps the nominations open until the last day that their notice has announced.
 func (c electionCase) awaitNominations() {
 	last, closed := c.matter.Due(election.Nomination.Name), false
-	if !c.matter.Timed || c.day().After(last) || !c.since("nomination window") {
+	if !c.matter.Timed || c.today().After(last) || !c.usesNewPath("nomination window") {
 		return
 	}
 	c.Together(
 		func(k Case) {
-			c.on(k).until(election.WaitNominations, "提名截止", last.End(), election.Nomination.Basis)
+			c.onLane(k).awaitMoment(election.WaitNominations, "提名截止", last.End(), election.Nomination.Basis)
 			closed = true
 		},
 		func(k Case) {
@@ -201,41 +203,41 @@ func (c electionCase) awaitNominations() {
 
 func (c electionCase) preselect() {
 	if c.matter.Crowded {
-		c.post(election.Preselection.Name, c.by(election.Preselection))
+		c.postNotices(election.Preselection.Name, c.decideByPlan(election.Preselection))
 	}
 }
 
-// finalList publishes the candidates, after a further nomination where too few are left.
-func (c electionCase) finalList() {
-	for c.by(election.Final) == election.Nominate {
+// publishFinalList publishes the candidates, after a further nomination where too few are left.
+func (c electionCase) publishFinalList() {
+	for c.decideByPlan(election.Final) == election.Nominate {
 		c.renominate()
 		c.preselect()
 	}
-	c.post(election.Final.Name, procedure.Submit)
+	c.postNotices(election.Final.Name, procedure.Submit)
 }
 
 func (c electionCase) renominate() {
 	for again := true; again; {
 		c.Decide(election.Renomination)
 		answer := c.Decide(election.Revetting, c.aboutNominees())
-		again = c.lacking() || answer == election.Replace
+		again = c.takeLacking() || answer == election.Replace
 	}
-	c.post(election.Revetting.Name, procedure.Agree)
+	c.postNotices(election.Revetting.Name, procedure.Agree)
 }
 
 // awaitPartyElection waits, if the rules say so, for the Party's election, which by custom comes first. The wait ends with that
 // election or on the last day for nominations. It returns a remark for the nomination task if that election is not complete.
-func (c electionCase) partyFirst() string {
-	number, order := c.previous(), c.filing.Figures[election.OrderFigure]
+func (c electionCase) awaitPartyElection() string {
+	number, order := c.precedingSibling(), c.filing.Figures[election.OrderFigure]
 	if number == "" || order == election.AnyOrder {
 		return ""
 	}
 	last := c.matter.Days["nomination_to"].Start()
 	if order == election.OrderWaits {
 		c.Await(procedure.Waiting{What: procedure.WaitChild, For: "社区党组织换届（" + number + "）办结", Court: procedure.Time, Outside: true, Until: &last,
-			Basis: procedure.Basis{Text: "各地普遍做法：先换党组织，再换居民委员会", Tag: "M", Figure: election.OrderFigure}}, func() bool { return c.before != nil })
+			Basis: procedure.Basis{Text: "各地普遍做法：先换党组织，再换居民委员会", Tag: "M", Figure: election.OrderFigure}}, func() bool { return c.predecessor != nil })
 	}
-	switch o := c.before; {
+	switch o := c.predecessor; {
 	case o == nil:
 		return "社区党组织换届 " + number + " 还没有办结"
 	case o.State == procedure.Completed || o.State == "":
@@ -247,18 +249,18 @@ func (c electionCase) partyFirst() string {
 
 // runBallots holds ballots from the n-th on until the committee is elected, and has the result filed. It returns early if turnout
 // is too low, for a new election day. It returns the last result and the ballot number to go on with.
-func (c electionCase) elect(n int) (procedure.Counted, int) {
+func (c electionCase) runBallots(n int) (procedure.Counted, int) {
 	day, tied := c.matter.Day, false
-	for kind := count.First; !c.over(); n++ {
+	for kind := count.First; !c.isOver(); n++ {
 		var t procedure.Counted
-		t, n, kind = c.result(n, kind, day)
-		for !c.over() && (t.Next == rules.NextCompleted || t.Next == rules.NextMayRest) {
-			if c.vetWriteIns() || c.outdated() {
-				t = c.rejudge(day)
+		t, n, kind = c.holdBallot(n, kind, day)
+		for !c.isOver() && (t.Next == rules.NextCompleted || t.Next == rules.NextMayRest) {
+			if c.vetWriteIns() || c.isResultOutdated() {
+				t = c.reviseResult(day)
 				continue
 			}
-			answer := c.review()
-			if c.outdated() {
+			answer := c.reviewResult()
+			if c.isResultOutdated() {
 				continue
 			}
 			if answer == election.Recount {
@@ -269,8 +271,8 @@ func (c electionCase) elect(n int) (procedure.Counted, int) {
 				return t, n
 			}
 			if c.Decide(election.Bar) == procedure.Submit {
-				c.post(election.Bar.Name, procedure.Submit)
-				t = c.announce(c.judge(n, kind, day))
+				c.postNotices(election.Bar.Name, procedure.Submit)
+				t = c.announceResult(c.computeResult(n, kind, day))
 			}
 		}
 		switch {
@@ -284,10 +286,10 @@ func (c electionCase) elect(n int) (procedure.Counted, int) {
 		default:
 			kind, tied = count.Second, false
 		}
-		for inTime := false; !inTime && !c.over() && !c.outdated(); {
-			inTime = c.arrangeAgain(day, t.Short) && c.awaitNextBallot(tied)
+		for inTime := false; !inTime && !c.isOver() && !c.isResultOutdated(); {
+			inTime = c.arrangeNextBallot(day, t.Short) && c.awaitNextBallot(tied)
 		}
-		if c.outdated() { // the same ballot is counted again
+		if c.isResultOutdated() { // the same ballot is counted again
 			n--
 			continue
 		}
@@ -298,7 +300,7 @@ func (c electionCase) elect(n int) (procedure.Counted, int) {
 
 // reviewResult asks the street to file the result, and names the doubts. Certifying a winner who is not on the roll needs a
 // reason.
-func (c electionCase) review() procedure.Answer {
+func (c electionCase) reviewResult() procedure.Answer {
 	stage, doubts := election.Review, []string{}
 	if n := c.poll.unlisted; n > 0 {
 		stage = election.WithReason(stage, procedure.Agree, "经核实有被选举权，写明理由，予以备案")
@@ -307,42 +309,42 @@ func (c electionCase) review() procedure.Answer {
 	if c.poll.unmet {
 		doubts = append(doubts, "候选人见面会没有登记，请核实是否召开")
 	}
-	return c.Decide(stage, About(strings.Join(doubts, "；")), Until(c.outdated))
+	return c.Decide(stage, About(strings.Join(doubts, "；")), Until(c.isResultOutdated))
 }
 
-// arrangeAgain publishes the day of another ballot. Where it has too few candidates, people can be nominated first. It returns false
+// arrangeNextBallot publishes the day of another ballot. Where it has too few candidates, people can be nominated first. It returns false
 // when the last result is outdated before that.
-func (c electionCase) arrangeAgain(last calendar.Date, short bool) bool {
-	if last != c.matter.Day && c.since("another ballot is due from the election day") {
+func (c electionCase) arrangeNextBallot(last calendar.Date, short bool) bool {
+	if last != c.matter.Day && c.usesNewPath("another ballot is due from the election day") {
 		last = c.matter.Day
 	}
 	stage := election.Arrange
 	if !short {
 		stage.Options = slices.DeleteFunc(slices.Clone(stage.Options), func(o procedure.Option) bool { return o.Answer == election.Nominate })
 	}
-	for c.Decide(stage, DueOn(last.AddDays(int(c.filing.Figures["second_ballot"]))), Until(c.outdated)) == election.Nominate || c.lacking() {
+	for c.Decide(stage, DueOn(last.AddDays(int(c.filing.Figures["second_ballot"]))), Until(c.isResultOutdated)) == election.Nominate || c.takeLacking() {
 		c.renominate()
 	}
-	if c.outdated() {
+	if c.isResultOutdated() {
 		return false
 	}
-	c.post(stage.Name, procedure.Submit)
+	c.postNotices(stage.Name, procedure.Submit)
 	return true
 }
 
 // handOverOffice has the work handed over within ten days, and the group leaders and supervisors chosen within fifteen.
-func (c electionCase) handOver() {
-	if c.over() {
+func (c electionCase) handOverOffice() {
+	if c.isOver() {
 		return
 	}
 	created := c.now(c.ctx)
 	within := func(figure string) calendar.Date {
-		return c.daysFrom(created, figure, calendar.Period{N: int(c.filing.Figures[figure]), Unit: calendar.Day}).Day
+		return c.deadlineFrom(created, figure, calendar.Period{N: int(c.filing.Figures[figure]), Unit: calendar.Day}).Day
 	}
 	handover, leaders := within("handover"), within("leaders")
 	c.Together(
 		func(k Case) { k.Decide(election.Handover, DueOn(handover)) },
 		func(k Case) {
-			c.on(k).post(election.Leaders.Name, k.Decide(election.Leaders, DueOn(leaders)))
+			c.onLane(k).postNotices(election.Leaders.Name, k.Decide(election.Leaders, DueOn(leaders)))
 		})
 }

@@ -27,14 +27,14 @@ func (c Case) watchBoxes(decided func() *election.Decided) *boxState {
 	boxes := &boxState{decided: decided}
 	for _, stage := range election.IncidentStages() {
 		if stage.Amends != nil {
-			c.OnAmendment(stage, boxes.apply)
+			c.OnAmendment(stage, boxes.applyDecision)
 		}
 	}
 	return boxes
 }
 
 // applyDecision publishes the latest decision about a station, and applies it to the current ballot.
-func (b *boxState) apply(c Case) {
+func (b *boxState) applyDecision(c Case) {
 	d := b.decided()
 	if d == nil {
 		return
@@ -52,12 +52,12 @@ func (b *boxState) apply(c Case) {
 			b.ballot.Stations = append(b.ballot.Stations, station)
 		}
 	}
-	c.writeActivity("执行对投票站的决定", tally.DecideStations, nil,
+	c.writeActivity("执行对投票站的决定", countActivities.DecideStations, nil,
 		count.Deciding{Number: c.filing.Case, N: b.ballot.N, Decision: d.Decision, Figures: c.filing.Figures, AsOf: c.asOf})
 }
 
-// begin notes that a ballot is in progress, and returns the function that ends it.
-func (b *boxState) begin(n int, day calendar.Date) (end func()) {
+// beginBallot notes that a ballot is in progress, and returns the function that ends it.
+func (b *boxState) beginBallot(n int, day calendar.Date) (end func()) {
 	b.ballot = count.Ballot{N: n, Day: day}
 	if b.ended.N == n {
 		b.ballot.Incidents, b.ballot.Stations = b.ended.Incidents, b.ended.Stations
@@ -66,7 +66,7 @@ func (b *boxState) begin(n int, day calendar.Date) (end func()) {
 }
 
 // watchDecisions returns a condition that becomes true with the next decision about a station.
-func (b *boxState) changedSince() func() bool {
+func (b *boxState) watchDecisions() func() bool {
 	before := b.made
 	return func() bool { return b.made != before }
 }
@@ -74,13 +74,13 @@ func (b *boxState) changedSince() func() bool {
 // awaitBoxes waits until no station is suspended and the last day of voting has come. It returns that day.
 func (c paperVote) awaitBoxes() calendar.Date {
 	b := c.boxes
-	for !c.over() {
-		c.park(nil, "投票站的决定", func() bool { return b.pending == 0 })
+	for !c.isOver() {
+		c.waitUntil(nil, "投票站的决定", func() bool { return b.pending == 0 })
 		switch last := b.ballot.LastDay(); {
-		case len(b.ballot.Suspended()) > 0:
+		case len(b.ballot.SuspendedStations()) > 0:
 			c.ruleOnSuspension()
-		case last.After(b.ballot.Day) && c.day().Before(last):
-			c.untilOr(election.WaitStationPoll, "投票站重新投票或者继续投票的日期", last.Start(), election.Repoll.Basis, b.changedSince())
+		case last.After(b.ballot.Day) && c.today().Before(last):
+			c.awaitMomentOr(election.WaitStationPoll, "投票站重新投票或者继续投票的日期", last.Start(), election.Repoll.Basis, b.watchDecisions())
 		default:
 			return last
 		}
@@ -92,8 +92,8 @@ func (c paperVote) awaitBoxes() calendar.Date {
 func (c paperVote) ruleOnSuspension() {
 	stage, _ := c.def.Stage(election.PollRuling.Name)
 	stage.Seat = election.VoidBox.Decider(c.filing.Figures)
-	about := strings.Join(c.boxes.ballot.Suspended(), "、") + "已经中止投票，原因和封存情况见公告"
-	if c.Decide(stage, About(about), Until(c.boxes.changedSince())) == procedure.Submit {
-		c.boxes.apply(c.Case)
+	about := strings.Join(c.boxes.ballot.SuspendedStations(), "、") + "已经中止投票，原因和封存情况见公告"
+	if c.Decide(stage, About(about), Until(c.boxes.watchDecisions())) == procedure.Submit {
+		c.boxes.applyDecision(c.Case)
 	}
 }

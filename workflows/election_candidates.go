@@ -20,33 +20,33 @@ type ballotState struct {
 
 // watchCandidates registers the consequences of a withdrawal on or after a polling day. The main lane corrects the result.
 func (c electionCase) watchCandidates() {
-	c.OnAmendment(election.LateLeave, func(k Case) { c.on(k).post(election.LateLeave.Name, procedure.Submit) })
+	c.OnAmendment(election.LateLeave, func(k Case) { c.onLane(k).postNotices(election.LateLeave.Name, procedure.Submit) })
 	c.OnAmendment(election.EarlyLeave, func(k Case) {
 		stage, gone := election.EarlyLeave, false
-		k.writeActivity("撤回选票", tally.CancelBallot, &gone, c.filing.Case, c.poll.ballot.open)
+		k.writeActivity("撤回选票", countActivities.CancelBallot, &gone, c.filing.Case, c.poll.ballot.open)
 		if !gone { // a ballot paper was handed out just now
 			stage = election.LateLeave
 		}
-		c.on(k).post(stage.Name, procedure.Submit)
+		c.onLane(k).postNotices(stage.Name, procedure.Submit)
 		c.poll.ballot.cancelled = gone
 	})
 }
 
 // isResultOutdated reports whether a candidate has withdrawn since the last ballot was opened or counted.
-func (c electionCase) outdated() bool {
+func (c electionCase) isResultOutdated() bool {
 	return c.Amendments(election.LateLeave) != c.poll.ballot.retirements
 }
 
 // holdBallot holds the n-th ballot unless it has been counted, and returns the latest result with its ballot's number and kind.
 // If this ballot needs another day, that is the previous result; a first ballot then ends as if turnout were too low.
-func (c electionCase) result(n int, kind count.Kind, day calendar.Date) (procedure.Counted, int, count.Kind) {
+func (c electionCase) holdBallot(n int, kind count.Kind, day calendar.Date) (procedure.Counted, int, count.Kind) {
 	b := &c.poll.ballot
-	for n > b.counted && !c.over() {
+	for n > b.counted && !c.isOver() {
 		b.open, b.retirements = n, c.Amendments(election.LateLeave)
-		t := c.cast(n, kind, day)
+		t := c.openAndCountBallot(n, kind, day)
 		if !b.cancelled {
 			b.counted, b.kind = n, kind
-			if !c.outdated() {
+			if !c.isResultOutdated() {
 				return t, n, kind
 			}
 			break
@@ -57,50 +57,50 @@ func (c electionCase) result(n int, kind count.Kind, day calendar.Date) (procedu
 		}
 		c.renominate()
 		switch {
-		case c.filing.Figures[election.ShortageFigure] == election.SameDay && !c.day().After(day):
+		case c.filing.Figures[election.ShortageFigure] == election.SameDay && !c.today().After(day):
 		case kind == count.First:
 			return procedure.Counted{State: rules.ElectionTooFew}, n - 1, kind
 		default:
 			n--
 		}
 	}
-	return c.rejudge(day), b.counted, b.kind
+	return c.reviseResult(day), b.counted, b.kind
 }
 
 // reviseResult evaluates the last ballot for the remaining candidates, and publishes the result if it has changed.
-func (c electionCase) rejudge(day calendar.Date) procedure.Counted {
-	if c.over() {
+func (c electionCase) reviseResult(day calendar.Date) procedure.Counted {
+	if c.isOver() {
 		return procedure.Counted{}
 	}
 	b := &c.poll.ballot
 	b.retirements = c.Amendments(election.LateLeave)
-	c.record(c.ctx) // the recorder reads a result's names from the ballot, which is about to change
+	c.recordEvents(c.ctx) // the recorder reads a result's names from the ballot, which is about to change
 	var j count.Judged
-	o := c.ballot(b.counted, b.kind, day)
+	o := c.ballotOpening(b.counted, b.kind, day)
 	o.Revised = true
-	c.writeActivity("计票", tally.CountBallot, &j, o)
+	c.writeActivity("计票", countActivities.CountBallot, &j, o)
 	if j.Changed {
-		c.announce(j)
+		c.announceResult(j)
 	}
 	return j.Counted
 }
 
 // replaceRetired has further people nominated before a failed ballot is repeated, if those who left during it leave too few (art. 18).
 func (c electionCase) replaceRetired() {
-	if c.Amendments(election.LateLeave) > 0 && c.matter.Short && !c.over() {
+	if c.Amendments(election.LateLeave) > 0 && c.matter.Short && !c.isOver() {
 		c.renominate()
 	}
 }
 
 // vetWriteIns has the street vet write-ins who are elected, and reports whether it has voided the election of one.
 func (c electionCase) vetWriteIns() (voided bool) {
-	if c.poll.ballot.unvetted == 0 || c.outdated() || !c.since("write-in vetting") {
+	if c.poll.ballot.unvetted == 0 || c.isResultOutdated() || !c.usesNewPath("write-in vetting") {
 		return false
 	}
-	if c.Decide(election.WriteInVetting, Until(c.outdated)) != procedure.Agree {
+	if c.Decide(election.WriteInVetting, Until(c.isResultOutdated)) != procedure.Agree {
 		return false
 	}
-	c.post(election.WriteInVetting.Name, procedure.Agree)
+	c.postNotices(election.WriteInVetting.Name, procedure.Agree)
 	voided, c.matter.Voided = c.matter.Voided, false
 	c.poll.ballot.unvetted = 0
 	return voided
@@ -108,7 +108,7 @@ func (c electionCase) vetWriteIns() (voided bool) {
 
 // takeLacking reports whether the last answer has left too few candidates. It clears the flag, because an answer without the form
 // does not replace the facts.
-func (c electionCase) lacking() (few bool) {
+func (c electionCase) takeLacking() (few bool) {
 	few, c.matter.Lacking = c.matter.Lacking, false
 	return few
 }

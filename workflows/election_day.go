@@ -9,64 +9,64 @@ import (
 )
 
 // applyNewDay carries out the amendment that moves the election day. Announced periods keep their days.
-func (c electionCase) dayMoved() {
+func (c electionCase) applyNewDay() {
 	c.poll.pending++
 	defer func() { c.poll.pending-- }()
-	c.post(election.MoveDay.Name, procedure.Submit)
-	c.ageRoll()
+	c.postNotices(election.MoveDay.Name, procedure.Submit)
+	c.markRollIfOutdated()
 	c.redatePlanned()
 	c.Together(
-		func(k Case) { c.on(k).renewRoll() },
+		func(k Case) { c.onLane(k).renewRoll() },
 		func(k Case) {
 			if c.poll.arranged {
-				c.on(k).arrange()
+				c.onLane(k).publishArrangements()
 			}
 		})
 }
 
 // redatePlanned gives every open task that is due on a day of the plan its new day.
 func (c electionCase) redatePlanned() {
-	for _, t := range c.open() {
+	for _, t := range c.liveTasks() {
 		k, day := t.round.clock, c.matter.Due(t.round.stage.Name)
-		if k == nil || !k.fixed || day.Before(c.day()) || day == k.deadline.Day {
+		if k == nil || !k.fixed || day.Before(c.today()) || day == k.deadline.Day {
 			continue
 		}
 		r := k.reminds
 		r.Reckon = &activities.DeadlineInput{Anchor: c.now(c.ctx), On: day}
-		if p, ok := c.plan(r, k.title+"：按新的选举日重排"); ok && !k.stopped && !c.over() {
-			c.lengthen(k, p, procedure.SystemEngine, "")
+		if p, ok := c.resolvePlan(r, k.title+"：按新的选举日重排"); ok && !k.stopped && !c.isOver() {
+			c.applyDeadline(k, p, procedure.SystemEngine, "")
 		}
 	}
 }
 
 // watchDayMoves returns a condition that becomes true when the day of a ballot is next moved.
-func (c electionCase) movedSince() func() bool {
+func (c electionCase) watchDayMoves() func() bool {
 	moves := func() int { return c.Amendments(election.MoveDay) + c.Amendments(election.MoveNext) }
 	before := moves()
 	return func() bool { return moves() != before }
 }
 
-// ready prepares the vote and waits for its day. Meanwhile residents meet the candidates, and candidates may still withdraw; neither
+// preparePoll prepares the vote and waits for its day. Meanwhile residents meet the candidates, and candidates may still withdraw; neither
 // holds up the poll. It returns false when the day has passed before the preparations ended.
-func (c electionCase) ready(meet bool) (inTime bool) {
-	open, polling := c.matter.Timed && c.since("open until the poll"), false
+func (c electionCase) preparePoll(meet bool) (inTime bool) {
+	open, polling := c.matter.Timed && c.usesNewPath("open until the poll"), false
 	polls := func() bool { return polling }
 	work := []func(Case){func(k Case) {
-		c.on(k).arrange()
+		c.onLane(k).publishArrangements()
 		if open {
-			inTime = c.on(k).awaitPoll(election.WaitPolling, &c.matter.Day)
+			inTime = c.onLane(k).awaitPoll(election.WaitPolling, &c.matter.Day)
 			polling = true
 		}
 	}}
-	if meet && election.Meets(c.filing.Figures) && c.since("candidates' meeting") {
+	if meet && election.HasCandidatesMeeting(c.filing.Figures) && c.usesNewPath("candidates' meeting") {
 		work = append([]func(Case){func(k Case) {
-			c.poll.unmet = c.on(k).by(election.Meeting, Until(polls)) == procedure.NoAnswer
+			c.poll.unmet = c.onLane(k).decideByPlan(election.Meeting, Until(polls)) == procedure.NoAnswer
 		}}, work...)
 	}
 	if _, may := c.filing.Figures[election.StandDownFigure]; may && open {
-		work = append(work, func(k Case) { c.on(k).withdrawals(polls) })
+		work = append(work, func(k Case) { c.onLane(k).handleWithdrawals(polls) })
 	} else if may {
-		work = append(work, func(k Case) { c.on(k).earlyWithdrawals() })
+		work = append(work, func(k Case) { c.onLane(k).handleEarlyWithdrawals() })
 	}
 	if len(work) == 1 {
 		work[0](c.Case)
@@ -80,13 +80,13 @@ func (c electionCase) ready(meet bool) (inTime bool) {
 }
 
 // publishArrangements publishes the polling places and the proxies. Both name the day, so they are published again if it moves.
-func (c electionCase) arrange() {
+func (c electionCase) publishArrangements() {
 	c.poll.arranged = false
-	for again := true; again && !c.over(); {
-		c.post(election.Place.Name, c.by(election.Place))
-		moved := c.movedSince()
+	for again := true; again && !c.isOver(); {
+		c.postNotices(election.Place.Name, c.decideByPlan(election.Place))
+		moved := c.watchDayMoves()
 		if c.matter.Mode != rules.ResidentReps && c.listProxies(moved) == procedure.Submit { // representatives vote themselves (art. 19)
-			c.post(election.Proxies.Name, procedure.Submit)
+			c.postNotices(election.Proxies.Name, procedure.Submit)
 		}
 		again = moved()
 	}
@@ -95,16 +95,16 @@ func (c electionCase) arrange() {
 
 // listProxies asks for the list of proxies. Where nobody has one, the task ends unanswered when the election day begins.
 func (c electionCase) listProxies(moved func() bool) (answer procedure.Answer) {
-	if !c.since("proxies end at the poll") {
-		return c.by(election.Proxies, Until(moved))
+	if !c.usesNewPath("proxies end at the poll") {
+		return c.decideByPlan(election.Proxies, Until(moved))
 	}
 	poll, begun, ended := c.matter.Day.Start(), false, false
 	c.Together(
 		func(k Case) {
-			answer = c.on(k).by(election.Proxies, Until(func() bool { return moved() || begun && c.matter.Proxies == 0 }))
+			answer = c.onLane(k).decideByPlan(election.Proxies, Until(func() bool { return moved() || begun && c.matter.Proxies == 0 }))
 			ended = true
 		},
-		func(k Case) { begun = !k.park(&poll, "投票日", func() bool { return ended }) })
+		func(k Case) { begun = !k.waitUntil(&poll, "投票日", func() bool { return ended }) })
 	return answer
 }
 
@@ -112,33 +112,33 @@ func (c electionCase) listProxies(moved func() bool) (answer procedure.Answer) {
 // It returns false when the further nomination after a withdrawal took until after the day.
 func (c electionCase) awaitNextBallot(tied bool) (inTime bool) {
 	what := election.WaitPolling
-	if c.since("wait for another ballot") {
+	if c.usesNewPath("wait for another ballot") {
 		what = election.WaitNextBallot
 	}
 	_, may := c.filing.Figures[election.StandDownFigure]
-	if !may || tied || !c.day().Before(c.matter.Next) || !c.since("withdrawals before another ballot") {
+	if !may || tied || !c.today().Before(c.matter.Next) || !c.usesNewPath("withdrawals before another ballot") {
 		return c.awaitPoll(what, &c.matter.Next)
 	}
 	polling := false
 	c.Together(
 		func(k Case) {
-			inTime = c.on(k).awaitPoll(what, &c.matter.Next)
+			inTime = c.onLane(k).awaitPoll(what, &c.matter.Next)
 			polling = true
 		},
-		func(k Case) { c.on(k).withdrawals(func() bool { return polling }) })
+		func(k Case) { c.onLane(k).handleWithdrawals(func() bool { return polling }) })
 	return inTime
 }
 
 // awaitPoll waits for *day, which an amendment may move, and for pending preparations. It returns false if those outlast the day.
 func (c electionCase) awaitPoll(what string, day *calendar.Date) (inTime bool) {
-	for again := true; again && !c.over() && !c.outdated(); {
-		dayMoved := c.movedSince()
-		moved := func() bool { return dayMoved() || c.outdated() }
-		c.untilOr(what, "投票日", day.Start(), c.counting.Basis, moved)
+	for again := true; again && !c.isOver() && !c.isResultOutdated(); {
+		dayMoved := c.watchDayMoves()
+		moved := func() bool { return dayMoved() || c.isResultOutdated() }
+		c.awaitMomentOr(what, "投票日", day.Start(), c.counting.Basis, moved)
 		if inTime = c.poll.pending == 0; !inTime {
 			lacking := c.poll.lacking
-			c.park(nil, "投票前的准备", func() bool { return moved() || c.poll.pending == 0 })
-			inTime = !c.day().After(*day) && (!lacking || c.votesAfterShortage())
+			c.waitUntil(nil, "投票前的准备", func() bool { return moved() || c.poll.pending == 0 })
+			inTime = !c.today().After(*day) && (!lacking || c.votesAfterShortage())
 		}
 		again = moved()
 	}
@@ -149,13 +149,13 @@ func (c electionCase) awaitPoll(what string, day *calendar.Date) (inTime bool) {
 // the figure, and do.
 func (c electionCase) votesAfterShortage() bool {
 	choice, set := c.filing.Figures[election.ShortageFigure]
-	return !set || choice == election.SameDay || !c.since("a shortage on the polling day")
+	return !set || choice == election.SameDay || !c.usesNewPath("a shortage on the polling day")
 }
 
 // handleWithdrawals replaces each candidate who withdraws, by the next in order or a further nomination, until late is true.
-func (c electionCase) withdrawals(late func() bool) {
+func (c electionCase) handleWithdrawals(late func() bool) {
 	for !late() && c.Decide(election.StandDown, Until(late)) == procedure.Submit {
-		c.post(election.StandDown.Name, procedure.Submit)
+		c.postNotices(election.StandDown.Name, procedure.Submit)
 		if c.matter.Short {
 			c.poll.pending++
 			c.poll.lacking = true
@@ -167,15 +167,15 @@ func (c electionCase) withdrawals(late func() bool) {
 }
 
 // handleEarlyWithdrawals is the code path of older histories, in which withdrawals ended some days before the poll.
-func (c electionCase) earlyWithdrawals() {
+func (c electionCase) handleEarlyWithdrawals() {
 	last, late := c.matter.Day.AddDays(-int(c.filing.Figures[election.StandDownFigure])), false
-	if c.day().After(last) {
+	if c.today().After(last) {
 		return
 	}
 	c.Together(
 		func(k Case) {
-			c.on(k).until(election.StandDown.Name, "候选人书面退出的最后一天", last.End(), election.StandDown.Basis)
+			c.onLane(k).awaitMoment(election.StandDown.Name, "候选人书面退出的最后一天", last.End(), election.StandDown.Basis)
 			late = true
 		},
-		func(k Case) { c.on(k).withdrawals(func() bool { return late }) })
+		func(k Case) { c.onLane(k).handleWithdrawals(func() bool { return late }) })
 }

@@ -11,8 +11,8 @@ import (
 	"gongzhi/procedure/election/programme"
 )
 
-// summaries names the activity of a programme by method; its value is never used.
-var summaries *count.Summaries
+// summaryActivities names the activity of a programme by method; its value is never used.
+var summaryActivities *count.Summaries
 
 // ElectionProgramme is the workflow that opens the elections of each community of a street, that of the Party organisation first, and waits until
 // all have ended.
@@ -31,19 +31,19 @@ func ElectionProgramme(ctx workflow.Context, filing procedure.Filing) (procedure
 		c.Result(child)
 	}
 	c.Decide(programme.Conclude)
-	return c.Close(procedure.Completed, c.summary(matter, opened))
+	return c.Close(procedure.Completed, c.summarizeElections(matter, opened))
 }
 
 // summarizeElections returns the programme's result: how many communities have elected. A void election counts only once it has
 // been repeated.
-func (c Case) summary(matter programme.Facts, opened []*procedure.Child) string {
+func (c Case) summarizeElections(matter programme.Facts, opened []*procedure.Child) string {
 	var numbers []string
 	for _, child := range opened {
 		numbers = append(numbers, child.Case)
 	}
 	var annulled []count.Annulled
-	if c.since("the summary applies annulments") {
-		c.writeActivity("核对选举无效的认定", summaries.AnnulledElections, &annulled, numbers)
+	if c.usesNewPath("the summary applies annulments") {
+		c.writeActivity("核对选举无效的认定", summaryActivities.AnnulledElections, &annulled, numbers)
 	}
 	held, repeated := map[procedure.Kind]int{}, 0
 	for _, child := range opened {
@@ -73,11 +73,11 @@ func (c Case) openElections(matter programme.Facts) (opened []*procedure.Child, 
 	for _, community := range matter.Communities {
 		var first string
 		var elections []Subcase
-		if form := matter.PartyOf(community); form != nil {
+		if form := matter.PartyForm(community); form != nil {
 			first = "party-" + community
 			elections = append(elections, Subcase{Key: first, Kind: programme.Party, Form: form})
 		}
-		for _, s := range append(elections, Subcase{Key: community, Kind: programme.Committee, Form: matter.Of(community), After: first}) {
+		for _, s := range append(elections, Subcase{Key: community, Kind: programme.Committee, Form: matter.ElectionForm(community), After: first}) {
 			s.Ends, s.Segment = true, programme.Elections
 			child := c.Launch(s)
 			if child == nil {

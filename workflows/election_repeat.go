@@ -11,55 +11,55 @@ import (
 func (c electionCase) endWhenVoid() {
 	c.OnDemand(election.Annul, func(by string) {
 		c.Report(procedure.VoteResult{Void: true})
-		c.end(procedure.Outcome{State: election.VoidState, Result: "选举经认定无效（" + by + "），须重新选举"}, procedure.SystemEngine, "")
+		c.setOutcome(procedure.Outcome{State: election.VoidState, Result: "选举经认定无效（" + by + "），须重新选举"}, procedure.SystemEngine, "")
 	})
 }
 
 // recount counts the last ballot again, after its result was announced.
 func (c electionCase) recount(n int, kind count.Kind) procedure.Counted {
-	c.writeActivity("重新清点", tally.RecountBallot, nil, c.filing.Case, n)
-	return c.count(n, kind, c.day())
+	c.writeActivity("重新清点", countActivities.RecountBallot, nil, c.filing.Case, n)
+	return c.countBallot(n, kind, c.today())
 }
 
-// resume takes a repeated election from the step that its ruling names to the list of candidates.
-func (c electionCase) resume() {
+// prepareRepeat takes a repeated election from the step that its ruling names to the list of candidates.
+func (c electionCase) prepareRepeat() {
 	r := *c.matter.Repeat
 	if r.From == electing.FromCommittee {
-		c.restart()
+		c.repeatFromCommittee()
 		return
 	}
-	c.Post(c.matter.RepeatPaper())
+	c.Post(c.matter.RepeatNotice())
 	c.CopyTo("请按重新选举的日期做好准备", election.Outgoing, "")
 	c.roll.madeFor = r.RollFor
 	if !r.RollFor.IsZero() {
 		at := electorate.Place{District: c.filing.District, Community: c.matter.Community, Day: c.matter.Day.String()}
-		c.writeActivity("沿用选民名单", voters.CopyElectorate, nil, r.Of, c.filing.Case, at, c.filing.Initiator.Title(), c.now(c.ctx))
-		c.ageRoll()
+		c.writeActivity("沿用选民名单", electorateActivities.CopyElectorate, nil, r.Of, c.filing.Case, at, c.filing.Initiator.Title(), c.now(c.ctx))
+		c.markRollIfOutdated()
 	}
 	if r.From == electing.FromCandidates && !c.matter.Partial {
-		c.post(election.Registered, procedure.NoAnswer)
+		c.postNotices(election.Registered, procedure.NoAnswer)
 	}
-	c.Together(func(k Case) { c.on(k).renewRoll() }, func(k Case) {
+	c.Together(func(k Case) { c.onLane(k).renewRoll() }, func(k Case) {
 		if r.From == electing.FromCandidates {
-			c.on(k).nominate()
+			c.onLane(k).nominate()
 		}
 	})
-	c.finalList()
+	c.publishFinalList()
 }
 
-// restart repeats every step but the audit of the outgoing chair.
-func (c electionCase) restart() {
+// repeatFromCommittee repeats every step but the audit of the outgoing chair.
+func (c electionCase) repeatFromCommittee() {
 	if c.matter.Partial {
 		c.prepareByElection()
 		return
 	}
-	c.Post(c.matter.RepeatPaper())
+	c.Post(c.matter.RepeatNotice())
 	if c.matter.Chooser == election.Assembly {
-		c.post(election.MeetingNotice.Name, c.by(election.MeetingNotice))
+		c.postNotices(election.MeetingNotice.Name, c.decideByPlan(election.MeetingNotice))
 	}
-	c.post(election.Committee.Name, c.by(election.Committee))
-	c.post(election.Method.Name, c.by(election.Method))
-	c.register()
+	c.postNotices(election.Committee.Name, c.decideByPlan(election.Committee))
+	c.postNotices(election.Method.Name, c.decideByPlan(election.Method))
+	c.registerVoters()
 	c.Forbid()
-	c.stand()
+	c.selectCandidates()
 }

@@ -7,13 +7,13 @@ import (
 	"gongzhi/procedure/election"
 )
 
-// voters names the activities of a voters' roll by method; its value is never used.
-var voters *electorate.Activities
+// electorateActivities names the activities of a voters' roll by method; its value is never used.
+var electorateActivities *electorate.Activities
 
-func (c electionCase) register() {
+func (c electionCase) registerVoters() {
 	wait := procedure.Waiting{What: election.WaitRegistration, For: "选民登记", Court: procedure.Time, Outside: true,
 		Until: new(c.matter.Days["registration_to"].End()), Basis: election.Roll.Basis}
-	if c.since("segment of the registration") {
+	if c.usesNewPath("segment of the registration") {
 		wait.Segment = election.Roll.Segment
 	}
 	c.Await(wait, never)
@@ -21,21 +21,21 @@ func (c electionCase) register() {
 }
 
 func (c electionCase) publishRoll() {
-	answer := c.by(election.Roll)
+	answer := c.decideByPlan(election.Roll)
 	c.roll.published, c.roll.madeFor, c.roll.outdated = c.now(c.ctx), c.matter.Day, false
 	// The days were counted when the form was sent. A signer after it makes the publication later.
-	if c.matter.Timed && c.day().After(c.matter.Due(election.Roll.Name)) && c.since("objections from publication") {
-		from := c.day()
+	if c.matter.Timed && c.today().After(c.matter.Due(election.Roll.Name)) && c.usesNewPath("objections from publication") {
+		from := c.today()
 		for _, p := range [][2]string{{"objection", "roll_objection"}, {"decision", "objection_decision"}} {
-			from = c.daysFrom(from.Start(), p[1], calendar.Days(int(c.filing.Figures[p[1]]))).Day
+			from = c.deadlineFrom(from.Start(), p[1], calendar.Days(int(c.filing.Figures[p[1]]))).Day
 			c.matter.Days[p[0]] = from
 		}
 	}
-	c.post(election.Roll.Name, answer)
+	c.postNotices(election.Roll.Name, answer)
 }
 
 // markRollIfOutdated marks the roll for new verification if the election is postponed too long (四川 art. 17).
-func (c electionCase) ageRoll() {
+func (c electionCase) markRollIfOutdated() {
 	if made := c.roll.madeFor; !made.IsZero() && c.matter.Day.After(made.AddDays(int(c.filing.Figures["postponement"]))) {
 		c.roll.outdated = true
 	}
@@ -47,65 +47,65 @@ func (c electionCase) renewRoll() {
 		return
 	}
 	c.roll.renewing = true
-	c.park(nil, "选民名单", func() bool { return !c.roll.hearing })
-	for c.roll.outdated && !c.over() {
-		c.rollUp()
+	c.waitUntil(nil, "选民名单", func() bool { return !c.roll.hearing })
+	for c.roll.outdated && !c.isOver() {
+		c.republishRoll()
 	}
 	c.roll.renewing = false
 }
 
-func (c electionCase) rollUp() {
-	kept := c.since("voters' roll")
+func (c electionCase) republishRoll() {
+	kept := c.usesNewPath("voters' roll")
 	if kept {
-		c.writeActivity("重新核实选民名单", voters.ReopenElectorate, nil, c.filing.Case)
+		c.writeActivity("重新核实选民名单", electorateActivities.ReopenElectorate, nil, c.filing.Case)
 	}
 	c.publishRoll()
-	if c.since("objections to a renewed roll") { // voters who are missing now may object too
-		c.object()
+	if c.usesNewPath("objections to a renewed roll") { // voters who are missing now may object too
+		c.hearRollObjections()
 		return
 	}
 	if kept {
-		c.writeActivity("确定选民名单", voters.SettleElectorate, nil, c.filing.Case)
+		c.writeActivity("确定选民名单", electorateActivities.SettleElectorate, nil, c.filing.Case)
 	}
 }
 
 // hearRollObjections waits out the period for objections to the roll, and has them answered. If the roll becomes outdated
 // meanwhile, they are answered with those to the next roll.
-func (c electionCase) object() {
+func (c electionCase) hearRollObjections() {
 	c.roll.hearing = true
 	defer func() { c.roll.hearing = false }()
 	outdated := func() bool { return c.roll.outdated }
-	c.untilOr(election.WaitObjections, "对选民名单提出申诉", c.matter.Days["objection"].End(), election.Objections.Basis, outdated)
+	c.awaitMomentOr(election.WaitObjections, "对选民名单提出申诉", c.matter.Days["objection"].End(), election.Objections.Basis, outdated)
 	if outdated() {
 		return
 	}
-	kept, how := c.since("voters' roll"), []Option{Until(outdated)}
+	kept, how := c.usesNewPath("voters' roll"), []Option{Until(outdated)}
 	if kept {
-		how = append(how, Provided(c.rollReady))
+		how = append(how, Provided(c.checkRollReady))
 	}
-	answer := c.by(election.Objections, how...)
+	answer := c.decideByPlan(election.Objections, how...)
 	if answer == procedure.NoAnswer {
 		return
 	}
-	if kept && c.since("corrections of the roll") && c.corrected() {
+	if kept && c.usesNewPath("corrections of the roll") && c.isRollCorrected() {
 		answer = procedure.Publish
 	}
-	c.post(election.Objections.Name, answer)
+	c.postNotices(election.Objections.Name, answer)
 	if kept {
-		c.writeActivity("确定选民名单", voters.SettleElectorate, nil, c.filing.Case)
+		c.writeActivity("确定选民名单", electorateActivities.SettleElectorate, nil, c.filing.Case)
 	}
 }
 
-// corrected reports whether the roll differs from the one that was published. Then a notice says so, whatever the answer (art. 17).
-func (c electionCase) corrected() bool {
+// isRollCorrected reports whether the roll differs from the one that was published. Then a notice says so, whatever the answer (art. 17).
+func (c electionCase) isRollCorrected() bool {
 	var changes electorate.Changes
-	c.fail(readActivity(c.ctx, "核对名单的更正", voters.ElectorateChanges, &changes, c.filing.Case, c.roll.published, c.matter.Voters))
+	c.fail(readActivity(c.ctx, "核对名单的更正", electorateActivities.ElectorateChanges, &changes, c.filing.Case, c.roll.published, c.matter.Voters))
 	c.matter.OnRoll = changes.Voters
 	return changes.Corrected
 }
 
 // checkRollReady refuses to settle the roll while an objection is unanswered, or a voter is also on another community's roll.
-func (c electionCase) rollReady(k Case, _ string, _ procedure.Answer) error {
+func (c electionCase) checkRollReady(k Case, _ string, _ procedure.Answer) error {
 	at := electorate.Place{District: c.filing.District, Community: c.matter.Community, Day: c.matter.Day.String()}
-	return k.checkReady("核对选民名单", voters.ReadyElectorate, c.filing.Case, at)
+	return k.checkReady("核对选民名单", electorateActivities.ReadyElectorate, c.filing.Case, at)
 }

@@ -13,8 +13,8 @@ import (
 	"gongzhi/procedure/election/ruling"
 )
 
-// postponing names the activity of a postponement by method; its value is never used.
-var postponing *postponement.Activities
+// postponementActivities names the activity of a postponement by method; its value is never used.
+var postponementActivities *postponement.Activities
 
 // rulingCase is a complaint against an election, or its annulment.
 type rulingCase struct {
@@ -33,7 +33,7 @@ func openRuling(ctx workflow.Context, def procedure.Procedure, filing procedure.
 	return rulingCase{k, &matter}, nil
 }
 
-func (c rulingCase) decide(stage procedure.Stage, how ...Option) procedure.Answer {
+func (c rulingCase) decideAndPost(stage procedure.Stage, how ...Option) procedure.Answer {
 	answer := c.Decide(stage, how...)
 	for _, n := range c.matter.Papers(stage.Name, answer, c.filing.Figures) {
 		c.Post(n)
@@ -55,11 +55,11 @@ func ElectionComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 		notes = append(notes, ruling.Irreversible)
 	}
 	level, subject := c.matter.Level(), strings.Join(notes, "。")
-	due := DueOn(c.daysFrom(c.matter.Received.Start(), level.Decide.Title, calendar.Days(int(filing.Figures[ruling.DecisionFigure]))).Day)
-	for !c.over() {
-		stage, answer := level.Decide, c.decide(level.Decide, due, About(subject))
+	due := DueOn(c.deadlineFrom(c.matter.Received.Start(), level.Decide.Title, calendar.Days(int(filing.Figures[ruling.DecisionFigure]))).Day)
+	for !c.isOver() {
+		stage, answer := level.Decide, c.decideAndPost(level.Decide, due, About(subject))
 		if answer == election.Recount {
-			stage, answer = level.Recount, c.decide(level.Recount, due, About("选举还没有备案的，由街道在它的备案待办里点重新清点；已经备案的，当众清点，把记录附在这里"))
+			stage, answer = level.Recount, c.decideAndPost(level.Recount, due, About("选举还没有备案的，由街道在它的备案待办里点重新清点；已经备案的，当众清点，把记录附在这里"))
 		}
 		switch answer {
 		case procedure.Abandon:
@@ -69,8 +69,8 @@ func ElectionComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 		case procedure.Keep:
 			return c.Close(procedure.Completed, c.matter.Outcome(stage.Name, answer))
 		}
-		if c.decide(level.Annul, due) == procedure.Submit {
-			return c.Close(procedure.Completed, "申诉成立，"+c.annulled())
+		if c.decideAndPost(level.Annul, due) == procedure.Submit {
+			return c.Close(procedure.Completed, "申诉成立，"+c.carryOutAnnulment())
 		}
 	}
 	return c.Close(procedure.Terminated, "")
@@ -82,15 +82,15 @@ func ElectionAnnulment(ctx workflow.Context, filing procedure.Filing) (procedure
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	if c.decide(c.matter.Level().Annul) != procedure.Submit {
+	if c.decideAndPost(c.matter.Level().Annul) != procedure.Submit {
 		return c.Close(procedure.Rejected, "不认定无效，选举结果不变")
 	}
-	return c.Close(procedure.Completed, c.annulled())
+	return c.Close(procedure.Completed, c.carryOutAnnulment())
 }
 
 // carryOutAnnulment ends an election that is wholly void, and has the void part repeated. It returns the case's result.
-func (c rulingCase) annulled() string {
-	c.record(c.ctx) // the election and its repetition are checked against the record
+func (c rulingCase) carryOutAnnulment() string {
+	c.recordEvents(c.ctx) // the election and its repetition are checked against the record
 	if c.matter.WhollyVoid() {
 		c.Demand(election.Annul)
 	}
@@ -101,7 +101,7 @@ func (c rulingCase) annulled() string {
 		}
 		kind, form := election.Kind, map[string]any{"community": c.matter.Community, "day": c.matter.Day, "repeats": c.filing.Case}
 		if c.matter.Partial {
-			kind, form["since"] = committee.ByElection, c.day()
+			kind, form["since"] = committee.ByElection, c.today()
 		} else {
 			form["term"], form["chooser"] = c.matter.Term, c.matter.Chooser
 		}
@@ -130,10 +130,10 @@ func ElectionPostponement(ctx workflow.Context, filing procedure.Filing) (proced
 	c.Forbid()
 	c.Post(matter.Paper())
 	c.CopyTo("换届已经批准延期", election.Outgoing, "")
-	c.record(c.ctx) // the new days are checked against the new end of the term
+	c.recordEvents(c.ctx) // the new days are checked against the new end of the term
 	var refused []string
-	if !c.over() {
-		c.fail(writeActivity(c.ctx, moveBudget, "变更各社区的选举日", postponing.MoveElections, &refused, filing.Case, filing.Initiator))
+	if !c.isOver() {
+		c.fail(writeActivity(c.ctx, moveTimeout, "变更各社区的选举日", postponementActivities.MoveElections, &refused, filing.Case, filing.Initiator))
 	}
 	if len(refused) > 0 {
 		c.Decide(ruling.Follow, About(strings.Join(refused, "；")))
@@ -141,5 +141,5 @@ func ElectionPostponement(ctx workflow.Context, filing procedure.Filing) (proced
 	return c.Close(procedure.Completed, "批准延期到"+matter.Until.Long())
 }
 
-// moveBudget is the timeout of one attempt to move the elections of a street. A retry goes on with those that are left.
-const moveBudget = 4 * openBudget
+// moveTimeout is the timeout of one attempt to move the elections of a street. A retry goes on with those that are left.
+const moveTimeout = 4 * openTimeout

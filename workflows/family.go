@@ -21,13 +21,13 @@ var familyActivities *activities.Family
 
 // family is a case's state of its linked cases.
 type family struct {
-	children []*procedure.Child                   // in the order in which they were opened
-	early    map[string]procedure.Outcome         // outcomes of children that ended before OpenCase returned, by number
-	before   *procedure.Outcome                   // the outcome of the preceding sibling; zero if the parent ended without reporting it
-	demands  map[procedure.Answer]func(by string) // the handlers that OnDemand has registered
-	news     *inbox                               // receives FamilySignal; nil until one is expected
-	vote     *procedure.VoteResult                // the result to pass to a parent that is defined as data
-	filings  map[string]string                    // by task: the command that brought the form of a child
+	children    []*procedure.Child                   // in the order in which they were opened
+	early       map[string]procedure.Outcome         // outcomes of children that ended before OpenCase returned, by number
+	predecessor *procedure.Outcome                   // the outcome of the preceding sibling; zero if the parent ended without reporting it
+	demands     map[procedure.Answer]func(by string) // the handlers that OnDemand has registered
+	news        *inbox                               // receives FamilySignal; nil until one is expected
+	vote        *procedure.VoteResult                // the result to pass to a parent that is defined as data
+	filings     map[string]string                    // by task: the command that brought the form of a child
 }
 
 // Subcase describes a child case to open (子办件).
@@ -47,20 +47,20 @@ type Subcase struct {
 	Answered string
 }
 
-// openBudget is the timeout of one attempt to open a child. It is retried until the child exists or is refused.
-const openBudget = 30 * time.Second
+// openTimeout is the timeout of one attempt to open a child. It is retried until the child exists or is refused.
+const openTimeout = 30 * time.Second
 
 // Launch opens a child case, or returns the one already opened under the same key. A child that could not be opened has the reason in Refused and may
 // be launched again. The result is nil when the case is over.
 func (c Case) Launch(s Subcase) *procedure.Child {
-	if c.over() {
+	if c.isOver() {
 		return nil
 	}
-	if child := c.child(s.Key); child != nil {
+	if child := c.findChild(s.Key); child != nil {
 		return child
 	}
 	c.receiveFamily()
-	c.mark("child " + s.Key)
+	c.markStep("child " + s.Key)
 	if s.By.User == "" {
 		s.By = c.filing.Initiator
 	}
@@ -69,7 +69,7 @@ func (c Case) Launch(s Subcase) *procedure.Child {
 	if err != nil {
 		return nil
 	}
-	parent, before := procedure.Parent{Case: c.filing.Case, Key: s.Key}, c.child(s.After)
+	parent, before := procedure.Parent{Case: c.filing.Case, Key: s.Key}, c.findChild(s.After)
 	if before != nil {
 		parent.After = before.Case
 	}
@@ -80,7 +80,7 @@ func (c Case) Launch(s Subcase) *procedure.Child {
 	ctx, cancel := workflow.NewDisconnectedContext(c.ctx)
 	defer cancel()
 	child := &procedure.Child{}
-	err = writeActivity(ctx, openBudget, "发起子办件", familyActivities.OpenCase, child, procedure.Opening{
+	err = writeActivity(ctx, openTimeout, "发起子办件", familyActivities.OpenCase, child, procedure.Opening{
 		Parent: parent, Kind: s.Kind, By: s.By, Form: form, Take: s.Take, AsOf: c.asOf, Answered: s.Answered})
 	c.fail(err)
 	if err != nil {
@@ -94,10 +94,10 @@ func (c Case) Launch(s Subcase) *procedure.Child {
 	c.children = append(c.children, child)
 	c.emit(ctx, procedure.ChildOpened, s.By, "", child)
 	if before != nil && before.Outcome != nil {
-		tellOf(ctx, before, child)
+		notifyNextSibling(ctx, before, child)
 	}
 	if o, ended := c.early[child.Case]; ended {
-		c.ended(ctx, child, o)
+		c.recordChildOutcome(ctx, child, o)
 	}
 	return child
 }
@@ -105,20 +105,20 @@ func (c Case) Launch(s Subcase) *procedure.Child {
 // Repeat gives the last answer that came with a form in a child too, and returns why the child refused it, or "". A zero by means
 // the user who gave that answer.
 func (c Case) Repeat(child *procedure.Child, stage procedure.Stage, by procedure.Actor) (refused string) {
-	if c.over() {
+	if c.isOver() {
 		return ""
 	}
-	c.fail(writeActivity(c.ctx, openBudget, "同步到子办件", familyActivities.RepeatAnswer, &refused, procedure.Repetition{
+	c.fail(writeActivity(c.ctx, openTimeout, "同步到子办件", familyActivities.RepeatAnswer, &refused, procedure.Repetition{
 		ID: fmt.Sprintf("%s.%s.%d", c.filing.Case, child.Key, c.seq), Child: child.Case, Stage: stage.Name, By: by, AsOf: c.asOf}))
 	return refused
 }
 
 // notifyLinkedCase signals a linked case. It ignores the error that the case has ended.
-func (c Case) tell(number string, news procedure.FamilyNews) {
-	_ = signal(c.ctx, number, procedure.FamilySignal, news).Get(c.ctx, nil)
+func (c Case) notifyLinkedCase(number string, news procedure.FamilyNews) {
+	_ = sendSignal(c.ctx, number, procedure.FamilySignal, news).Get(c.ctx, nil)
 }
 
-func (c Case) previous() string {
+func (c Case) precedingSibling() string {
 	if c.filing.Parent == nil {
 		return ""
 	}
@@ -132,26 +132,26 @@ func (c Case) Result(child *procedure.Child) procedure.Outcome {
 	}
 	c.Await(procedure.Waiting{What: procedure.WaitChild, For: child.Title() + "办结", Court: procedure.Time, Outside: true, Segment: child.Segment},
 		func() bool { return child.Outcome != nil })
-	if c.over() {
+	if c.isOver() {
 		return procedure.Outcome{}
 	}
 	return *child.Outcome
 }
 
 // recordChildOutcome records a child's outcome once, and notifies the siblings that follow it.
-func (f *caseState) ended(ctx workflow.Context, child *procedure.Child, o procedure.Outcome) {
+func (f *caseState) recordChildOutcome(ctx workflow.Context, child *procedure.Child, o procedure.Outcome) {
 	if child.Outcome == nil {
 		child.Outcome = &o
 		f.emit(ctx, procedure.ChildEnded, procedure.SystemEngine, "", child)
 		for _, next := range f.children {
 			if next.After == child.Key && next.Outcome == nil {
-				tellOf(ctx, child, next)
+				notifyNextSibling(ctx, child, next)
 			}
 		}
 	}
 }
 
-func (f *caseState) child(key string) *procedure.Child {
+func (f *caseState) findChild(key string) *procedure.Child {
 	for _, child := range f.children {
 		if child.Key == key {
 			return child
@@ -161,8 +161,8 @@ func (f *caseState) child(key string) *procedure.Child {
 }
 
 // notifyNextSibling sends the outcome of before to next. It does not wait, since a case that has ended need not know.
-func tellOf(ctx workflow.Context, before, next *procedure.Child) {
-	signal(ctx, next.Case, procedure.FamilySignal, procedure.FamilyNews{Case: before.Case, Outcome: *before.Outcome})
+func notifyNextSibling(ctx workflow.Context, before, next *procedure.Child) {
+	sendSignal(ctx, next.Case, procedure.FamilySignal, procedure.FamilyNews{Case: before.Case, Outcome: *before.Outcome})
 }
 
 func (c Case) receiveFamily() {
@@ -174,7 +174,7 @@ func (c Case) receiveFamily() {
 		k := Case{ctx: ctx, lane: &lane{}, caseState: c.caseState}
 		// Blocking in Receive would take a signal that is then lost if the case continues as new.
 		for workflow.Await(ctx, k.hasNews) == nil {
-			k.takeNews()
+			k.applyFamilySignals()
 			k.flush(ctx)
 		}
 	})
@@ -183,31 +183,31 @@ func (c Case) receiveFamily() {
 func (f *caseState) hasNews() bool { return f.news != nil && f.news.Len() > 0 }
 
 // applyFamilySignals applies the pending signals of linked cases. A case that is over discards them.
-func (c Case) takeNews() {
+func (c Case) applyFamilySignals() {
 	for c.hasNews() {
 		var n procedure.FamilyNews
 		c.news.ReceiveAsync(&n)
 		parent := c.filing.Parent
 		switch {
-		case c.over():
+		case c.isOver():
 		case n.Joins != nil:
-			c.joined(*n.Joins)
+			c.linkFiledCase(*n.Joins)
 		case c.demands[n.Outcome.Asks] != nil:
 			c.demands[n.Outcome.Asks](n.Case)
 		case parent != nil && parent.After == n.Case:
-			c.before = &n.Outcome
+			c.predecessor = &n.Outcome
 		case parent == nil || parent.Case != n.Case:
-			c.childEnded(n)
-		case !c.sealed: // an irrevocable case does not end with its parent
-			c.end(n.EndsWith(), procedure.SystemEngine, "")
-		case c.before == nil:
-			c.before = &procedure.Outcome{}
+			c.handleChildEnd(n)
+		case !c.irrevocable: // an irrevocable case does not end with its parent
+			c.setOutcome(n.TerminationOutcome(), procedure.SystemEngine, "")
+		case c.predecessor == nil:
+			c.predecessor = &procedure.Outcome{}
 		}
 	}
 }
 
 // linkFiledCase adds a case that was filed about this one as a child, or updates whether it holds this one.
-func (c Case) joined(j procedure.Joining) {
+func (c Case) linkFiledCase(j procedure.Joining) {
 	for _, child := range c.children {
 		if child.Case == j.Case {
 			child.Holds = j.Holds
@@ -222,18 +222,18 @@ func (c Case) joined(j procedure.Joining) {
 // Join links this case to the case that it is about, and says whether that case is on hold. It may be called again. It is ignored
 // if that case has ended.
 func (c Case) Join(holds bool) {
-	if c.over() || c.filing.Parent == nil {
+	if c.isOver() || c.filing.Parent == nil {
 		return
 	}
 	news := procedure.FamilyNews{Case: c.filing.Case, Joins: &procedure.Joining{By: c.filing.Initiator,
 		Child: procedure.Child{Key: c.filing.Case, Kind: c.def.Kind, Name: c.def.Name, Case: c.filing.Case, Holds: holds}}}
-	c.tell(c.filing.Parent.Case, news)
+	c.notifyLinkedCase(c.filing.Parent.Case, news)
 }
 
 // Demand asks the case that this one is about to act now, where Ask waits for the end of this one. It is ignored if that case has ended.
 func (c Case) Demand(answer procedure.Answer) {
-	if !c.over() && c.filing.Parent != nil {
-		c.tell(c.filing.Parent.Case, procedure.FamilyNews{Case: c.filing.Case, Outcome: procedure.Outcome{Asks: answer}})
+	if !c.isOver() && c.filing.Parent != nil {
+		c.notifyLinkedCase(c.filing.Parent.Case, procedure.FamilyNews{Case: c.filing.Case, Outcome: procedure.Outcome{Asks: answer}})
 	}
 }
 
@@ -246,10 +246,10 @@ func (c Case) OnDemand(answer procedure.Answer, follow func(by string)) {
 	c.receiveFamily()
 }
 
-func (c Case) childEnded(n procedure.FamilyNews) {
+func (c Case) handleChildEnd(n procedure.FamilyNews) {
 	for _, child := range c.children {
 		if child.Case == n.Case {
-			c.ended(c.ctx, child, n.Outcome)
+			c.recordChildOutcome(c.ctx, child, n.Outcome)
 			return
 		}
 	}
@@ -261,18 +261,18 @@ func (c Case) childEnded(n procedure.FamilyNews) {
 
 // Report stores the result of a vote for the parent case, if that is defined as data.
 func (c Case) Report(r procedure.VoteResult) {
-	if parent := c.filing.Parent; !c.over() && parent != nil && len(parent.Kinds) > 0 {
+	if parent := c.filing.Parent; !c.isOver() && parent != nil && len(parent.Kinds) > 0 {
 		c.vote = &r
 	}
 }
 
 // notifyFamilyOfEnd sends the outcome to the parent and, after an early end, to the children that end with this case.
-func (c Case) tellFamily(ctx workflow.Context, early bool) {
+func (c Case) notifyFamilyOfEnd(ctx workflow.Context, early bool) {
 	var told []workflow.Future
 	outcome := *c.outcome
 	outcome.Vote = c.vote
 	tell := func(number string) {
-		told = append(told, signal(ctx, number, procedure.FamilySignal,
+		told = append(told, sendSignal(ctx, number, procedure.FamilySignal,
 			procedure.FamilyNews{Case: c.filing.Case, Outcome: outcome}))
 	}
 	if c.filing.Parent != nil {
@@ -291,7 +291,7 @@ func (c Case) tellFamily(ctx workflow.Context, early bool) {
 // decider returns the actor who gave the round's answer; zero if it ended by silence.
 func (r *round) decider() procedure.Actor {
 	for _, t := range r.tasks {
-		if t.state == done && t.answer == r.answer {
+		if t.state == taskDone && t.answer == r.answer {
 			return t.actor
 		}
 	}

@@ -16,7 +16,7 @@ import (
 // other procedures. A change here affects the running cases of every office: what a line records must not change without workflow.GetVersion.
 func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var def flow.Definition
-	if err := json.Unmarshal(filing.Text, &def); err != nil || !flow.Readable(def.Format) {
+	if err := json.Unmarshal(filing.Text, &def); err != nil || !flow.IsReadableFormat(def.Format) {
 		panic(fmt.Sprintf("the definition of %s is for a later program: %v", filing.Case, err)) // an error would end the case for good
 	}
 	kind := def.Procedure()
@@ -50,9 +50,9 @@ func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, err
 	}
 	workflow.Go(ctx, c.checkpointWhenLong)
 	if saved == nil {
-		c.walk(c.push(def.Order, nil))
+		c.walk(c.pushFrame(def.Order, nil))
 	} else {
-		c.walk(c.restore(saved))
+		c.walk(c.restoreCheckpoint(saved))
 	}
 	if c.continued != nil {
 		return procedure.Outcome{}, c.err
@@ -68,124 +68,124 @@ type flowCase struct {
 	text   *json.RawMessage // of the definition
 	matter *flow.Facts
 	sets   *flow.Sets
-	beside *beside // the group of parallel lanes that this lane is in; nil: none
-	period string  // the label of the current period of a repetition
+	group  *laneGroup // the group of parallel lanes that this lane is in; nil: none
+	period string     // the label of the current period of a repetition
 
 	entered *[]flow.Entry  // the register entries that the case has written
 	changes map[string]int // how often each version gate was passed; -1 once it takes the new path
 
 	main   Case // on the workflow's own coroutine
 	frames *frames
-	at     *frame // this lane's current frame
+	frame  *frame // this lane's current frame
 }
 
 // usesNewPathFromNow is usesNewPath with a new gate for each call, so that a case that passed earlier calls on older code
 // switches at the next.
-func (c flowCase) fromNow(change string) bool {
+func (c flowCase) usesNewPathFromNow(change string) bool {
 	if c.changes[change] < 0 {
-		return !c.over()
+		return !c.isOver()
 	}
 	c.changes[change]++
-	if !c.since(fmt.Sprint(change, "-", c.changes[change])) {
+	if !c.usesNewPath(fmt.Sprint(change, "-", c.changes[change])) {
 		return false
 	}
 	c.changes[change] = -1 // the rest of the history is of this code
 	return true
 }
 
-func (c flowCase) form() flow.Values {
-	return c.matter.Values.With(append(c.flow.Unfilled(), flow.Communities(c.matter.Communities))...)
+func (c flowCase) formValues() flow.Values {
+	return c.matter.Values.With(append(c.flow.EmptyLaneValues(), flow.Communities(c.matter.Communities))...)
 }
 
 // answeredStep is an answered round that can be taken back (撤回), with the walk's position before it.
-type step struct {
+type answeredStep struct {
 	from  flow.Walk
 	round *round
 }
 
 // walk runs the lines of a frame until its list ends or is left. A restored frame resumes its current line.
 func (c flowCase) walk(f *frame) flow.Walk {
-	defer c.pop(f)
-	c.at = f
+	defer c.popFrame(f)
+	c.frame = f
 	var again []Option
-	for f.restored || !f.Walk.Over(f.list) && !c.over() && !c.moot() {
-		carried := f.restored || c.reach(f)
+	for f.restored || !f.Walk.IsOver(f.list) && !c.isOver() && !c.isLaneCancelled() {
+		carried := f.restored || c.beginLine(f)
 		line, values := f.line(), f.values()
 		var result flow.Result
 		var asked *round
 		switch {
 		case !carried:
 		case line.Ask == nil:
-			if why := c.flow.FailedCount(line, values); why != "" && c.fromNow("flow-failed-count") {
-				again = append(again, because(why))
+			if why := c.flow.ExplainFailedCount(line, values); why != "" && c.usesNewPathFromNow("flow-failed-count") {
+				again = append(again, withFailedCount(why))
 			}
-			result = c.carryOut(line, values, f.Walk.Known)
+			result = c.runLineWithTotals(line, values, f.Walk.Known)
 		default:
 			if f.takeRestored() {
 				asked = c.resumeStage()
 			} else {
-				asked = c.stage(line, values, f.last.round, again)
+				asked = c.runStageLine(line, values, f.last.round, again)
 			}
 			f.round = nil
 			again = nil
-			if asked == nil || c.moot() {
+			if asked == nil || c.isLaneCancelled() {
 				return f.Walk
 			}
-			result = asked.result()
-			result.Learnt = c.filled(asked)
+			result = asked.flowResult()
+			result.Learnt = c.takeFilledFields(asked)
 		}
 		line, values = f.line(), f.values() // the case may have been migrated meanwhile
-		var answered step
+		var answered answeredStep
 		switch r := asked; {
 		case r == nil:
 		case r.undone != nil:
 			f.last.round.undone = r.undone
-			c.abandon(line)
-			f.Walk, again, f.last = f.last.from, []Option{keeping(f.last.round)}, step{}
+			c.stopLineClock(line)
+			f.Walk, again, f.last = f.last.from, []Option{withKeptAnswers(f.last.round)}, answeredStep{}
 			continue
 		case r.replaced:
-			c.abandon(line)
-			again = []Option{keeping(r)}
+			c.stopLineClock(line)
+			again = []Option{withKeptAnswers(r)}
 			continue
-		case r.answer == procedure.Silent && c.silenceConsents(line, values): // it was asked by older code
-			f.last = step{}
+		case r.answer == procedure.Silent && c.wouldSilenceConsent(line, values): // it was asked by older code
+			f.last = answeredStep{}
 			continue
 		case r.stage.CanTakeBack && r.answer != procedure.Silent:
-			answered = step{f.Walk, r}
+			answered = answeredStep{f.Walk, r}
 		}
-		next, acts := c.flow.Advance(f.Walk, f.list, result, f.form, flow.Change{Form: c.form(), Filled: asked != nil && asked.facts != nil,
-			Allowed: func() bool { return c.fromNow("flow-reevaluate") }})
+		next, acts := c.flow.Advance(f.Walk, f.list, result, f.form, flow.Change{Form: c.formValues(), Filled: asked != nil && asked.facts != nil,
+			Allowed: func() bool { return c.usesNewPathFromNow("flow-reevaluate") }})
 		for _, a := range acts {
-			c.applyAct(a, c.form().With(next.Known...))
+			c.applyClockAct(a, c.formValues().With(next.Known...))
 		}
 		if asked != nil {
-			c.followUp(line.Ask.Answer(asked.answer), asked, values)
+			c.applyAnswerEffects(line.Ask.Answer(asked.answer), asked, values)
 		}
 		f.Walk, f.last = next, answered
 	}
 	return f.Walk
 }
 
-// reach begins the current line of a frame, and reports whether its condition holds.
-func (c flowCase) reach(f *frame) bool {
-	f.form = c.form()
+// beginLine begins the current line of a frame, and reports whether its condition holds.
+func (c flowCase) beginLine(f *frame) bool {
+	f.form = c.formValues()
 	carried := f.values().Hold(f.line().When)
 	f.Reach(f.line().Name, carried)
 	return carried
 }
 
-// silenceConsents reports whether a stage must wait for its answer although its line says to go on. The checker refuses such a line, but
+// wouldSilenceConsent reports whether a stage must wait for its answer although its line says to go on. The checker refuses such a line, but
 // versions that were published under an earlier checker stay in force.
-func (c flowCase) silenceConsents(line flow.Line, values flow.Values) bool {
-	return line.Ask.Lapses(values) && c.flow.SilenceConsents(line.Name, values) != nil && c.fromNow("flow-silence")
+func (c flowCase) wouldSilenceConsent(line flow.Line, values flow.Values) bool {
+	return line.Ask.Lapses(values) && c.flow.SilenceConsents(line.Name, values) != nil && c.usesNewPathFromNow("flow-silence")
 }
 
 // stopLineClock stops the clock of a stage that is cancelled by a take-back or a migration.
-func (c flowCase) abandon(line flow.Line) { c.Stop(c.running(line.Name)) }
+func (c flowCase) stopLineClock(line flow.Line) { c.Stop(c.runningClock(line.Name)) }
 
-func (c flowCase) offering(line flow.Line, values flow.Values) procedure.Stage {
+func (c flowCase) stageWithOfferedAnswers(line flow.Line, values flow.Values) procedure.Stage {
 	stage, _ := c.def.Stage(line.Name)
-	offered := line.Ask.Offered(values)
+	offered := line.Ask.OfferedAnswers(values)
 	stage.Options = slices.DeleteFunc(slices.Clone(stage.Options), func(o procedure.Option) bool {
 		return o.Effect != procedure.Back && !slices.ContainsFunc(offered, func(a flow.Answer) bool { return a.Answer == o.Answer })
 	})
@@ -193,16 +193,16 @@ func (c flowCase) offering(line flow.Line, values flow.Values) procedure.Stage {
 }
 
 // runStageLine runs a round of a line's stage. led is the round whose answer can be taken back meanwhile.
-func (c flowCase) stage(line flow.Line, values flow.Values, led *round, again []Option) *round {
-	s, stage := line.Ask, c.offering(line, values)
+func (c flowCase) runStageLine(line flow.Line, values flow.Values, led *round, again []Option) *round {
+	s, stage := line.Ask, c.stageWithOfferedAnswers(line, values)
 	unit, subject := values.Get(flow.Unit), c.period
 	if s.Who.At != flow.Unit {
 		subject = unit.Text + subject
 	}
-	opts := append([]Option{Until(c.moot), About(subject), counted(unit.Is), forSet(c.flow.SetAt(line.Name, values))}, again...)
+	opts := append([]Option{Until(c.isLaneCancelled), About(subject), inSeries(unit.Is), forSet(c.flow.SetAt(line.Name, values))}, again...)
 	named := values.Get(s.Who.At).Holders
 	if c.flow.ChoosesPeople(s.Who) {
-		opts = append(opts, toEach(named))
+		opts = append(opts, toPeople(named))
 	} else if stage.Seat.Where == procedure.AtTarget {
 		opts = append(opts, To(&named[0]))
 		if named[0].Role != "" {
@@ -212,33 +212,33 @@ func (c flowCase) stage(line flow.Line, values flow.Values, led *round, again []
 	if s.Lapses(values) {
 		stage.Silence = procedure.Noted
 	}
-	if c.silenceConsents(line, values) {
+	if c.wouldSilenceConsent(line, values) {
 		stage.Silence = procedure.Duty
 	}
 	switch {
 	case s.On != "": // a correction may have led back here after the clock was stopped
-		c.applyAct(flow.Act{Do: flow.Start, Clock: s.On}, values)
+		c.applyClockAct(flow.Act{Do: flow.Start, Clock: s.On}, values)
 	case len(s.Within) > 0:
-		stage.Within = new(c.span(values.Period(s.Within)))
+		stage.Within = new(c.registerSpan(values.Period(s.Within)))
 	case s.Due != "":
-		opts = append(opts, DueOn(c.date(values.Get(s.Due))))
+		opts = append(opts, DueOn(c.parseDate(values.Get(s.Due))))
 	}
 	c.lane.chain = append(slices.Clone(s.Back), line.Name)
-	return c.after(led, stage, append(opts, func(a *asking) { a.round = &c.at.round })...)
+	return c.runRoundAfter(led, stage, append(opts, func(a *askOptions) { a.round = &c.frame.round })...)
 }
 
 func (c flowCase) resumeStage() *round {
-	r := c.at.round
-	r.moot = c.moot
-	c.lane.led = c.at.last.round
-	r = c.finishRound(r, asking{})
-	c.lane.led = nil
+	r := c.frame.round
+	r.moot = c.isLaneCancelled
+	c.lane.previous = c.frame.last.round
+	r = c.finishRound(r, askOptions{})
+	c.lane.previous = nil
 	return r
 }
 
-func (r *round) result() flow.Result {
+func (r *round) flowResult() flow.Result {
 	result := flow.Result{Answer: r.answer}
-	if named := r.named(); named != nil {
+	if named := r.namedAssignees(); named != nil {
 		result.Named = named[0]
 		result.Also = named[1:]
 	}

@@ -17,53 +17,53 @@ var callActivities *activities.Calls
 const callTimeout = 30 * time.Second
 
 // systemCall is the state of a running call. Its activity has its own coroutine, so the case keeps taking commands and timers.
-type sending struct {
+type systemCall struct {
 	ended   bool
 	failure string
 	round   *round // the round in which a post follows up the failure
 	stop    workflow.CancelFunc
 }
 
-func (s *sending) delivered() bool { return s.ended && s.failure == "" }
+func (s *systemCall) isDelivered() bool { return s.ended && s.failure == "" }
 
-// call sends the fields of a line to another system. If the first attempts fail, a post gets a task while the attempts go on. The line
+// callSystem sends the fields of a line to another system. If the first attempts fail, a post gets a task while the attempts go on. The line
 // ends when the call arrives, or the post says that it is not needed any more.
-func (c flowCase) call(line flow.Line) {
+func (c flowCase) callSystem(line flow.Line) {
 	c.rounds[line.Name]++
 	request, stage := c.flow.Request(line), c.flow.CallFailedStage(line.Name)
 	request.Case, request.Kind, request.District, request.Round = c.filing.Case, c.filing.Kind, c.filing.District, c.rounds[line.Name]
-	for !c.over() && !c.moot() {
+	for !c.isOver() && !c.isLaneCancelled() {
 		request.Persistent = false
-		first := c.send(request)
+		first := c.startSystemCall(request)
 		c.Await(procedure.Waiting{What: procedure.WaitCall, For: "发给「" + request.Connection + "」的结果", Court: procedure.Time, Outside: true},
-			func() bool { return first.ended || c.moot() })
+			func() bool { return first.ended || c.isLaneCancelled() })
 		first.stop()
-		if first.delivered() || c.over() || c.moot() {
+		if first.isDelivered() || c.isOver() || c.isLaneCancelled() {
 			return
 		}
 		request.Persistent = true
 		c.lane.chain = []string{stage.Name}
-		later := c.send(request)
-		r := c.ask(stage, About(first.failure), Until(func() bool { return later.ended || c.moot() }), func(a *asking) { a.round = &later.round })
+		later := c.startSystemCall(request)
+		r := c.runRound(stage, About(first.failure), Until(func() bool { return later.ended || c.isLaneCancelled() }), func(a *askOptions) { a.round = &later.round })
 		later.stop()
-		if later.delivered() || r == nil || r.answer == flow.SkipCall {
+		if later.isDelivered() || r == nil || r.answer == flow.SkipCall {
 			return
 		}
 	}
 }
 
-// send starts the activity of a call, and records its result unless it was stopped. A persistent call starts when its task is open.
-func (c flowCase) send(request procedure.SystemCall) *sending {
+// startSystemCall starts the activity of a call, and records its result unless it was stopped. A persistent call starts when its task is open.
+func (c flowCase) startSystemCall(request procedure.SystemCall) *systemCall {
 	ctx, stop := workflow.WithCancel(c.ctx)
-	s := &sending{stop: stop}
+	s := &systemCall{stop: stop}
 	workflow.Go(ctx, func(ctx workflow.Context) {
 		var err error
 		for suspended := true; suspended; {
 			if workflow.Await(ctx, func() bool { return c.suspended == nil && (!request.Persistent || s.round != nil) }) != nil {
 				return
 			}
-			suspended, err = c.attempt(ctx, request, &s.failure)
-			if ctx.Err() != nil || c.over() {
+			suspended, err = c.attemptSystemCall(ctx, request, &s.failure)
+			if ctx.Err() != nil || c.isOver() {
 				return
 			}
 		}
@@ -80,15 +80,15 @@ func (c flowCase) send(request procedure.SystemCall) *sending {
 		if s.round != nil {
 			s.round.overtaken = "已经送到"
 		}
-		c.move(c.lane)
+		c.markBusy(c.lane)
 	})
 	return s
 }
 
-// attempt runs the activity of a call. A suspension of the case cancels it.
-func (c flowCase) attempt(ctx workflow.Context, request procedure.SystemCall, failure *string) (suspended bool, err error) {
-	c.record(ctx) // the activity reads the form from the record, and the receiver may read the case
-	if ctx.Err() != nil || c.over() || c.suspended != nil {
+// attemptSystemCall runs the activity of a call. A suspension of the case cancels it.
+func (c flowCase) attemptSystemCall(ctx workflow.Context, request procedure.SystemCall, failure *string) (suspended bool, err error) {
+	c.recordEvents(ctx) // the activity reads the form from the record, and the receiver may read the case
+	if ctx.Err() != nil || c.isOver() || c.suspended != nil {
 		return true, nil
 	}
 	ctx, cancel := workflow.WithCancel(ctx)

@@ -64,11 +64,11 @@ type savedFlowRound struct {
 // checkpointWhenLong continues the case in a new run at the first moment at which it should, and its state can be saved.
 func (c flowCase) checkpointWhenLong(ctx workflow.Context) {
 	c.Case = Case{ctx: ctx, lane: &lane{}, caseState: c.caseState}
-	for workflow.Await(ctx, func() bool { return (c.long() || c.outgrowsSearch()) && c.canSave() }) == nil {
-		if c.journal() == nil && !c.readyWithoutJournal() {
+	for workflow.Await(ctx, func() bool { return (c.isHistoryLong() || c.outgrowsSearch()) && c.canSave() }) == nil {
+		if c.journal() == nil && !c.prepareUnjournalledEnd() {
 			continue
 		}
-		next, err := c.save()
+		next, err := c.saveCheckpoint()
 		if err == nil {
 			err = c.continueWith(next)
 		}
@@ -78,22 +78,22 @@ func (c flowCase) checkpointWhenLong(ctx workflow.Context) {
 }
 
 // maxSearchableWalks is the number of parallel walks up to which the search for a script is reliable. It has failed at twenty.
-const searchedWalks = 8
+const maxSearchableWalks = 8
 
 // outgrowsSearch reports whether the case has no journal, and too many lanes to be rebuilt without one.
 func (c flowCase) outgrowsSearch() bool {
-	return len(c.frames.active) > searchedWalks && !c.player.playing() && c.ctx.Value(earlierRunKey{}) != nil
+	return len(c.frames.active) > maxSearchableWalks && !c.player.isPlaying() && c.ctx.Value(earlierRunKey{}) != nil
 }
 
-// readyWithoutJournal records the events of a run that an earlier release began, and reports whether the run can end now.
-func (c flowCase) readyWithoutJournal() bool {
+// prepareUnjournalledEnd records the events of a run that an earlier release began, and reports whether the run can end now.
+func (c flowCase) prepareUnjournalledEnd() bool {
 	info := workflow.GetInfo(c.ctx)
 	length := info.GetCurrentHistoryLength()
-	if !c.since(fmt.Sprint("checkpoint@", length)) {
+	if !c.usesNewPath(fmt.Sprint("checkpoint@", length)) {
 		_ = workflow.Await(c.ctx, func() bool { return info.GetCurrentHistoryLength() != length })
 		return false
 	}
-	c.record(c.ctx)
+	c.recordEvents(c.ctx)
 	_ = workflow.Await(c.ctx, func() bool { return workflow.AllHandlersFinished(c.ctx) })
 	yield(c.ctx) // signals of this task are read first
 	return c.recorded == c.seq && c.canSave()
@@ -102,7 +102,7 @@ func (c flowCase) readyWithoutJournal() bool {
 // canSave reports whether every lane waits for a stage or a date. A display, a linked or joined case and a call to another system cannot be
 // saved.
 func (c flowCase) canSave() bool {
-	if c.over() || c.moving > 0 || c.carriers > 0 || c.alarmed > 0 || c.redating || len(c.frames.active) == 0 {
+	if c.isOver() || c.busyLanes > 0 || c.carriers > 0 || c.runningWatches > 0 || c.redating || len(c.frames.active) == 0 {
 		return false
 	}
 	if j := c.journal(); j != nil && (j.acting || len(j.blocked.Calls) > 0) {
@@ -115,12 +115,12 @@ func (c flowCase) canSave() bool {
 			return false
 		}
 	}
-	return !c.waking(func(*lane) bool { return true })
+	return !c.isAnyLaneWaking(func(*lane) bool { return true })
 }
 
-func (c flowCase) save() (procedure.Filing, error) {
+func (c flowCase) saveCheckpoint() (procedure.Filing, error) {
 	s := flowCheckpoint{
-		Resume: c.saveCommon(), State: c.state, Sealed: c.sealed, Approved: c.approved, Amends: c.amends, Amended: c.amended, AsOf: c.asOf,
+		Resume: c.saveCommon(), State: c.state, Sealed: c.irrevocable, Approved: c.approved, Amends: c.corrections, Amended: c.amended, AsOf: c.asOf,
 		Early: c.early, Followers: c.followers, Objections: c.objections, Entered: *c.entered, Sets: *c.sets,
 		Track: c.frames.active[0].Track, Frames: map[int]savedFrame{}, Begun: c.frames.begun,
 	}
@@ -141,10 +141,10 @@ func (c flowCase) save() (procedure.Filing, error) {
 		saved.ClockNo = slices.Index(clocks, r.clock) + 1
 		return saved
 	}
-	form := c.form()
+	form := c.formValues()
 	for _, f := range c.frames.active {
 		saved := savedFrame{
-			Lane: f.lane.name, Opened: f.lane.opened, Chain: f.lane.chain, Wait: f.lane.wait, Learnt: f.learnt, Repetition: f.repetition,
+			Lane: f.lane.name, Opened: f.lane.children, Chain: f.lane.chain, Wait: f.lane.wait, Learnt: f.learnt, Repetition: f.repetition,
 			Round: saveRound(f.round), Last: saveRound(f.last.round), LastFrom: f.last.from,
 		}
 		if !reflect.DeepEqual(f.form, form) {
@@ -169,11 +169,11 @@ func (c flowCase) save() (procedure.Filing, error) {
 }
 
 // restoreCheckpoint restores the case without emitting an event, and returns the root frame.
-func (c flowCase) restore(s *flowCheckpoint) *frame {
+func (c flowCase) restoreCheckpoint(s *flowCheckpoint) *frame {
 	c.state = s.State
-	c.sealed = s.Sealed
+	c.irrevocable = s.Sealed
 	c.approved = s.Approved
-	c.amends = s.Amends
+	c.corrections = s.Amends
 	c.amended = s.Amended
 	c.asOf = s.AsOf
 	c.early = s.Early
@@ -193,7 +193,7 @@ func (c flowCase) restore(s *flowCheckpoint) *frame {
 	c.order = s.Order
 	for _, k := range c.clocks {
 		if def := c.flow.Clock(k.name); def != nil && k.watched && !k.expired && !k.stopped {
-			c.watch(k, *def)
+			c.watchClock(k, *def)
 		}
 	}
 	return root
@@ -204,16 +204,16 @@ func (c flowCase) restoreFrame(s *flowCheckpoint, t *flow.Track, list []flow.Lin
 	saved := s.Frames[t.ID]
 	l := outer
 	if saved.Lane != outer.name {
-		l = &lane{name: saved.Lane, above: outer}
+		l = &lane{name: saved.Lane, parent: outer}
 	}
-	l.opened = saved.Opened
+	l.children = saved.Opened
 	l.chain = saved.Chain
 	l.wait = saved.Wait
-	f := &frame{Track: t, list: list, form: c.form(), lane: l, learnt: saved.Learnt, repetition: saved.Repetition, restored: true}
+	f := &frame{Track: t, list: list, form: c.formValues(), lane: l, learnt: saved.Learnt, repetition: saved.Repetition, restored: true}
 	if saved.Form != nil {
 		f.form = *saved.Form
 	}
-	f.last = step{from: saved.LastFrom, round: c.restoreFlowRound(saved.Last, l)}
+	f.last = answeredStep{from: saved.LastFrom, round: c.restoreFlowRound(saved.Last, l)}
 	f.round = c.restoreFlowRound(saved.Round, l)
 	c.frames.active = append(c.frames.active, f)
 	lists := f.line().Lists()

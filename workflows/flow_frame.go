@@ -10,8 +10,8 @@ import (
 type frame struct {
 	*flow.Track
 	list  []flow.Line
-	form  flow.Values // the form's values when the current line began
-	last  step        // the answer that can be taken back
+	form  flow.Values  // the form's values when the current line began
+	last  answeredStep // the answer that can be taken back
 	lane  *lane
 	round *round // of the current line, while it is open
 
@@ -48,10 +48,10 @@ type frames struct {
 }
 
 // pushFrame starts a frame for list within the current line of c.frame.
-func (c flowCase) push(list []flow.Line, known flow.Values) *frame {
+func (c flowCase) pushFrame(list []flow.Line, known flow.Values) *frame {
 	c.frames.begun++
 	f := &frame{Track: &flow.Track{ID: c.frames.begun, Walk: flow.Walk{Known: known}}, list: list, lane: c.lane}
-	if outer := c.at; outer != nil {
+	if outer := c.frame; outer != nil {
 		done := &outer.Done[len(outer.Done)-1]
 		if outer.line().Every != nil {
 			done.Inner = nil
@@ -63,7 +63,7 @@ func (c flowCase) push(list []flow.Line, known flow.Values) *frame {
 	return f
 }
 
-func (c flowCase) pop(f *frame) {
+func (c flowCase) popFrame(f *frame) {
 	f.ID = 0
 	c.frames.active = slices.DeleteFunc(c.frames.active, func(o *frame) bool { return o == f })
 }

@@ -5,13 +5,13 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-func (c flowCase) issue(line flow.Line, values flow.Values) {
-	if c.over() {
+func (c flowCase) issueLetter(line flow.Line, values flow.Values) {
+	if c.isOver() {
 		return
 	}
 	values = values.With(
 		flow.Value{Name: flow.CaseNumber, Is: c.filing.Case},
-		flow.Value{Name: flow.CaseToday, Is: c.day().Long()},
+		flow.Value{Name: flow.CaseToday, Is: c.today().Long()},
 		flow.Value{Name: flow.CaseHost, Is: c.matter.Host},
 	)
 	c.emit(c.ctx, procedure.LetterIssued, procedure.SystemEngine, "", c.flow.Letter(line, values))

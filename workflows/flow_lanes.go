@@ -8,10 +8,10 @@ import (
 )
 
 // forSet says for which unit and period the fields of a round are filled in.
-func forSet(set procedure.Set) Option { return func(a *asking) { a.set = set } }
+func forSet(set procedure.Set) Option { return func(a *askOptions) { a.set = set } }
 
 // takeFilledFields stores the form that came with a round's answer, and returns the values of the lane's own fields.
-func (c flowCase) filled(r *round) flow.Values {
+func (c flowCase) takeFilledFields(r *round) flow.Values {
 	if r.facts == nil {
 		return nil
 	}
@@ -22,13 +22,13 @@ func (c flowCase) filled(r *round) flow.Values {
 }
 
 // runLineWithTotals wraps runLine: it clears the fields of the line's lanes first, and adds their totals to the result.
-func (c flowCase) carryOut(line flow.Line, values, known flow.Values) flow.Result {
-	reset := c.flow.Reset(line)
+func (c flowCase) runLineWithTotals(line flow.Line, values, known flow.Values) flow.Result {
+	reset := c.flow.InitialLaneValues(line)
 	if reset == nil {
-		return c.do(line, values, known)
+		return c.runLine(line, values, known)
 	}
-	result := c.do(line, values, known.With(reset...))
-	line = c.at.line() // the case may have been migrated meanwhile
+	result := c.runLine(line, values, known.With(reset...))
+	line = c.frame.line() // the case may have been migrated meanwhile
 	result.Learnt = reset.With(result.Learnt...).With(c.sets.Totals(c.flow, line, c.flow.SetAt(line.Name, values))...)
 	return result
 }

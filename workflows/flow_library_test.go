@@ -79,16 +79,16 @@ func TestLibrary(t *testing.T) {
 			require.NoError(t, err)
 			for i, way := range proof.Ways {
 				events := rehearse(t, d, way)
-				require.Empty(t, awaitedFaults(published.Procedure, events), d.Told(way))
+				require.Empty(t, awaitedFaults(published.Procedure, events), d.Summarize(way))
 				last := events[len(events)-1]
 				if way.Overdue == "" {
-					require.Equal(t, procedure.CaseClosed, last.Type, "%s\n%v", d.Told(way), forecast.Diary(events))
-					require.Equal(t, d.Line(way.End).End.State, payload[procedure.Closed](last).Outcome.State, d.Told(way))
+					require.Equal(t, procedure.CaseClosed, last.Type, "%s\n%v", d.Summarize(way), forecast.Diary(events))
+					require.Equal(t, d.Line(way.End).End.State, payload[procedure.Closed](last).Outcome.State, d.Summarize(way))
 				}
 				if !way.Raced {
-					require.Equal(t, planned(d, way), said(events), d.Told(way))
+					require.Equal(t, planned(d, way), said(events), d.Summarize(way))
 				}
-				fmt.Fprintf(&text, "\n== %s\n", d.Told(way))
+				fmt.Fprintf(&text, "\n== %s\n", d.Summarize(way))
 				if i > 0 && way.Overdue == "" { // the usual way is written out, and what happens when time runs out
 					continue
 				}

@@ -11,7 +11,7 @@ import (
 
 // runChildCase opens a child, waits for it and returns its decision. If the child cannot be filed or ends without a decision, its
 // applicant is asked to try again, with a new child, or to end this case.
-func (c flowCase) openLinked(line flow.Line, values flow.Values) flow.Result {
+func (c flowCase) runChildCase(line flow.Line, values flow.Values) flow.Result {
 	name, o := line.Name, line.Open
 	over := flow.Result{Answer: procedure.Answer(procedure.Rejected)} // returned when this case or this lane has ended
 	sub := Subcase{Kind: o.Kind, Form: o.Constants(values), Take: o.Take}
@@ -19,7 +19,7 @@ func (c flowCase) openLinked(line flow.Line, values flow.Values) flow.Result {
 		stage := c.flow.StartStage(name)
 		sub.Segment = stage.Segment
 		if o.Within != nil {
-			stage.Within = new(c.span(*o.Within))
+			stage.Within = new(c.registerSpan(*o.Within))
 		}
 		if !c.askToFile(stage, &sub, c.period, o.Name()+"没有发起，本件没有结论") {
 			return over
@@ -27,7 +27,7 @@ func (c flowCase) openLinked(line flow.Line, values flow.Values) flow.Result {
 	}
 	for {
 		c.rounds[name]++
-		sub.Key, sub.Ends = flow.ChildKey(name, c.rounds[name]), c.fromNow("flow-child-ends")
+		sub.Key, sub.Ends = flow.ChildKey(name, c.rounds[name]), c.usesNewPathFromNow("flow-child-ends")
 		child := c.Launch(sub)
 		if child == nil {
 			return over
@@ -35,19 +35,19 @@ func (c flowCase) openLinked(line flow.Line, values flow.Values) flow.Result {
 		failure := "「" + cmp.Or(child.Name, string(o.Kind)) + "」未能发起：" + child.Refused
 		if child.Case != "" {
 			c.Await(procedure.Waiting{What: procedure.WaitChild, For: child.Title() + "办结", Court: procedure.Time, Outside: true, Segment: sub.Segment},
-				func() bool { return child.Outcome != nil || c.moot() })
+				func() bool { return child.Outcome != nil || c.isLaneCancelled() })
 			if child.Outcome == nil {
 				return over
 			}
 			if answer, decided := flow.Decision(*child.Outcome); decided {
-				return flow.Result{Answer: procedure.Answer(answer), Learnt: c.figures(line, child)}
+				return flow.Result{Answer: procedure.Answer(answer), Learnt: c.voteFigures(line, child)}
 			}
 			failure = child.Title() + "没有结论就结束了：" + child.Outcome.State.Ending()
 			if v := child.Outcome.Vote; v != nil && v.Void {
 				failure = child.Title() + "没有结论就结束了：" + child.Outcome.Result
 			}
 		}
-		if c.moot() || !c.fromNow("flow-child-failure") {
+		if c.isLaneCancelled() || !c.usesNewPathFromNow("flow-child-failure") {
 			return over
 		}
 		stage, givesUp := c.flow.FailureStage(name), "不再发起，本件没有结论"
@@ -73,21 +73,21 @@ func (c flowCase) askToFile(stage procedure.Stage, sub *Subcase, subject, givenU
 		stage.Options[0].Opens = &procedure.Prefill{Kind: sub.Kind, Form: form, Take: sub.Take}
 	}
 	c.lane.chain = []string{stage.Name}
-	r := c.ask(stage, About(subject), Until(c.moot), AnsweredBy(&sub.By))
+	r := c.runRound(stage, About(subject), Until(c.isLaneCancelled), AnsweredBy(&sub.By))
 	if r != nil && r.answer == flow.GiveUp {
-		c.end(procedure.Outcome{State: procedure.Terminated, Result: givenUp}, sub.By, "")
+		c.setOutcome(procedure.Outcome{State: procedure.Terminated, Result: givenUp}, sub.By, "")
 	}
-	if r == nil || c.over() || c.moot() {
+	if r == nil || c.isOver() || c.isLaneCancelled() {
 		return false
 	}
-	if i := slices.IndexFunc(r.tasks, func(t *task) bool { return t.state == done && t.answer == r.answer }); typed && i >= 0 {
+	if i := slices.IndexFunc(r.tasks, func(t *task) bool { return t.state == taskDone && t.answer == r.answer }); typed && i >= 0 {
 		sub.Answered = c.filings[r.tasks[i].id]
 	}
 	return true
 }
 
-// figures returns what later lines read of a vote or an election that has been decided.
-func (c flowCase) figures(line flow.Line, child *procedure.Child) flow.Values {
+// voteFigures returns what later lines read of a vote or an election that has been decided.
+func (c flowCase) voteFigures(line flow.Line, child *procedure.Child) flow.Values {
 	var winners string
 	if c.flow.ReadsWinners(line.Name) {
 		c.writeActivity("读取当选人", familyActivities.ChildWinners, &winners, *child)

@@ -44,19 +44,19 @@ func (c flowCase) withRounds(t *flow.Track) *flow.Track {
 			out.Asking.Clock = k.name
 		}
 		for _, o := range f.round.tasks {
-			if o.state == done && o.added == "" {
+			if o.state == taskDone && o.added == "" {
 				out.Asking.Given = append(out.Asking.Given, o.answer)
 			}
-			out.Asking.Signers = out.Asking.Signers || o.live() && (o.added != "" || o.owner != nil)
+			out.Asking.Signers = out.Asking.Signers || o.isLive() && (o.added != "" || o.owner != nil)
 		}
 	}
 	return &out
 }
 
 // checkMigrate runs the checks of ActMigrate that do not need an idle case.
-func (c Case) mayMigrate(cmd procedure.Command) error {
+func (c Case) checkMigrate(cmd procedure.Command) error {
 	switch m := cmd.Migrating; {
-	case c.over():
+	case c.isOver():
 		return procedure.CaseOver()
 	case cmd.Actor.Role != procedure.Admin:
 		return procedure.NotInPost(cmd.Action, procedure.Admin, cmd.Actor.Role)
@@ -72,16 +72,16 @@ func (c Case) mayMigrate(cmd procedure.Command) error {
 
 // migrateTo moves the case to another version, or refuses and changes nothing.
 func (c flowCase) migrateTo(cmd procedure.Command) error {
-	if err := workflow.Await(c.ctx, c.idle); err != nil {
+	if err := workflow.Await(c.ctx, c.isIdle); err != nil {
 		return err
 	}
-	if err := c.mayMigrate(cmd); err != nil {
+	if err := c.checkMigrate(cmd); err != nil {
 		return err
 	}
 	var next flow.Definition
 	var form flow.Refit
 	to := cmd.Migrating
-	if json.Unmarshal(to.Text, &next) != nil || !flow.Readable(next.Format) || json.Unmarshal(to.Form, &form) != nil {
+	if json.Unmarshal(to.Text, &next) != nil || !flow.IsReadableFormat(next.Format) || json.Unmarshal(to.Form, &form) != nil {
 		return procedure.Errorf(procedure.Conflict, "migrate.format", "流程引擎还读不了第 %d 版，请升级完成以后再试。", to.To)
 	}
 	var m flow.Migration
@@ -89,7 +89,7 @@ func (c flowCase) migrateTo(cmd procedure.Command) error {
 		at, _ := c.position()
 		return flow.Migrate(c.flow, &next, at, form)
 	}
-	if err := c.decide(plan, &m); err != nil {
+	if err := c.computeOnce(plan, &m); err != nil {
 		return err
 	}
 	if m.Refusal != "" {
@@ -101,7 +101,7 @@ func (c flowCase) migrateTo(cmd procedure.Command) error {
 	c.def.Kind, c.filing.Version, c.filing.Definition = c.filing.Kind, to.To, to.Definition
 	c.amended = c.seq + 1 // a form that was checked under the old version is refused
 	event := procedure.Migrated{From: to.From, To: to.To, Definition: to.Definition, Confirmed: to.Confirmed, Notes: m.Notes}
-	c.adopt(m.Track, next.Order, &event)
+	c.adoptTrack(m.Track, next.Order, &event)
 	c.emit(c.ctx, procedure.CaseMigrated, cmd.Actor, cmd.ID, event)
 	if next.Joins() && c.joinNews == nil {
 		c.main.receiveJoins()
@@ -111,54 +111,54 @@ func (c flowCase) migrateTo(cmd procedure.Command) error {
 }
 
 // adoptTrack moves the frames in progress to their tracks in the new version.
-func (c flowCase) adopt(t *flow.Track, list []flow.Line, event *procedure.Migrated) {
+func (c flowCase) adoptTrack(t *flow.Track, list []flow.Line, event *procedure.Migrated) {
 	f := c.frameOf(t)
 	if f == nil {
 		return
 	}
-	f.Track, f.list, f.form = t, list, c.form()
-	f.last = f.last.within(t.Walk, list)
+	f.Track, f.list, f.form = t, list, c.formValues()
+	f.last = f.last.migrate(t.Walk, list)
 	switch r := f.round; {
 	case r == nil:
 	case t.Again:
 		r.replaced = true
-		c.move(r.lane)
+		c.markBusy(r.lane)
 	default:
 		c.renewRound(f, event)
 	}
 	t.Again = false
 	lists := f.line().Lists()
 	for i, inner := range t.Done[len(t.Done)-1].Inner {
-		c.adopt(inner, lists[min(i, len(lists)-1)], event)
+		c.adoptTrack(inner, lists[min(i, len(lists)-1)], event)
 	}
 }
 
 // migrate returns the step at its position in the new version of its list. It returns the zero step, which cannot be taken back,
 // unless the step still leads straight to the current line.
-func (s step) within(w flow.Walk, list []flow.Line) step {
+func (s answeredStep) migrate(w flow.Walk, list []flow.Line) answeredStep {
 	n := len(w.Path) - 1
 	if s.round == nil || n < 0 || list[w.Path[n].At].Name != s.round.stage.Name {
-		return step{}
+		return answeredStep{}
 	}
-	return step{flow.Walk{At: w.Path[n].At, Path: w.Path[:n:n], Known: s.from.Known, Aside: s.from.Aside}, s.round}
+	return answeredStep{flow.Walk{At: w.Path[n].At, Path: w.Path[:n:n], Known: s.from.Known, Aside: s.from.Aside}, s.round}
 }
 
 // renewRound gives an open round the texts and answers of the new version.
 func (c flowCase) renewRound(f *frame, event *procedure.Migrated) {
 	r, line := f.round, f.line()
-	stage := c.offering(line, f.values())
+	stage := c.stageWithOfferedAnswers(line, f.values())
 	stage.Seat, stage.Silence, stage.Within = r.stage.Seat, r.stage.Silence, r.stage.Within
 	r.stage = stage
-	f.lane.led, f.lane.chain = f.last.round, append(slices.Clone(line.Ask.Back), line.Name)
+	f.lane.previous, f.lane.chain = f.last.round, append(slices.Clone(line.Ask.Back), line.Name)
 	for _, t := range r.tasks {
-		renewed := procedure.RenewedTask{Task: t.id, Title: stage.Title, Does: stage.Does, Segment: stage.Segment, Returns: f.lane.returns(stage.Name)}
+		renewed := procedure.RenewedTask{Task: t.id, Title: stage.Title, Does: stage.Does, Segment: stage.Segment, Returns: f.lane.returnTargets(stage.Name)}
 		if stage.System != "" {
-			renewed.Does = r.does(t.holder)
+			renewed.Does = r.taskText(t.holder)
 		}
 		if t.parent == nil {
 			renewed.Options = stage.Options
 		}
-		if t.state != closed {
+		if t.state != taskClosed {
 			event.Tasks = append(event.Tasks, renewed)
 		}
 	}
@@ -167,22 +167,22 @@ func (c flowCase) renewRound(f *frame, event *procedure.Migrated) {
 // migrateClocks applies a migration's operations to the running clocks, and watches those for which the new version has consequences.
 func (c flowCase) migrateClocks(acts []flow.Act) {
 	for _, def := range c.flow.Clocks {
-		if k := c.running(def.Name); k != nil && !k.watched && (k.paused() || c.now(c.ctx).Before(k.deadline.Due)) {
+		if k := c.runningClock(def.Name); k != nil && !k.watched && (k.isPaused() || c.now(c.ctx).Before(k.deadline.Due)) {
 			watcher := c
 			watcher.Case = c.main
-			watcher.watch(k, def)
+			watcher.watchClock(k, def)
 		}
 	}
 	for _, a := range acts {
-		k := c.running(a.Clock)
+		k := c.runningClock(a.Clock)
 		if k == nil {
 			continue
 		}
 		version := k.version
-		c.applyAct(a, nil)
-		for _, t := range c.open() {
+		c.applyClockAct(a, nil)
+		for _, t := range c.liveTasks() {
 			if t.round.clock == k && k.version != version {
-				c.move(t.round.lane) // the round waits for other alarms now
+				c.markBusy(t.round.lane) // the round waits for other alarms now
 			}
 		}
 	}

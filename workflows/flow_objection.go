@@ -12,14 +12,14 @@ import (
 
 // displayForObjections displays a notice and takes objections until its period ends. It returns Opposed or Unopposed.
 func (c flowCase) displayForObjections(name string, paper procedure.Posted, n flow.Notice) procedure.Answer {
-	span := c.span(*n.For)
+	span := c.registerSpan(*n.For)
 	paper.Until = c.lastDay(paper.Title, span)
 	paper.Objections = paper.Until
-	if c.over() {
+	if c.isOver() {
 		return flow.Unopposed
 	}
 	c.objections.Notice = fmt.Sprintf("%s.n%d", c.filing.Case, c.seq+1) // the id that Post gives it
-	c.objections.Until = c.date(flow.Value{Is: paper.Until}).End()
+	c.objections.Until = c.parseDate(flow.Value{Is: paper.Until}).End()
 	c.Show(paper, span, n.Basis)
 	c.awaitDisplay(c.Start("display:"+name, paper.Title, span, n.Basis), never)
 	c.objections.Notice = ""

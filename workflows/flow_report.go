@@ -14,7 +14,7 @@ import (
 // Revised and joined cases. Only definitions of format 2 have such answers, so no earlier history meets this code.
 
 // joinState is a case's state as a joined case or a lead case (并案).
-type joining struct {
+type joinState struct {
 	lead      string // the case that this one is joined to
 	leadLane  *lane  // the lane that waits for the lead case
 	followers []string
@@ -22,34 +22,34 @@ type joining struct {
 }
 
 // applyAnswerEffects applies an answer that pays, revises the form or joins a case. before is the form as its stage saw it.
-func (c flowCase) followUp(a *flow.Answer, r *round, before flow.Values) {
+func (c flowCase) applyAnswerEffects(a *flow.Answer, r *round, before flow.Values) {
 	if a != nil && a.Pays {
 		c.Forbid()
 	}
 	switch {
-	case a == nil || c.over():
+	case a == nil || c.isOver():
 	case len(a.Revises) > 0:
-		c.reckonAgain(before)
-		c.tellFollowers(procedure.JoinReleased) // their subject may differ now, and a complaint must stay hidden from them
+		c.recomputeClocks(before)
+		c.notifyFollowers(procedure.JoinReleased) // their subject may differ now, and a complaint must stay hidden from them
 	case a.Joins:
-		if i := slices.IndexFunc(r.tasks, func(t *task) bool { return t.state == done && t.joins != "" }); i >= 0 {
+		if i := slices.IndexFunc(r.tasks, func(t *task) bool { return t.state == taskDone && t.joins != "" }); i >= 0 {
 			c.awaitLead(r.tasks[i].joins)
 		}
 	}
 }
 
-// reckonAgain gives each running clock the period of the revised form, counted from its original start.
-func (c flowCase) reckonAgain(before flow.Values) {
+// recomputeClocks gives each running clock the period of the revised form, counted from its original start.
+func (c flowCase) recomputeClocks(before flow.Values) {
 	after := before.With(c.matter.Values...)
 	for _, def := range c.flow.Clocks {
-		k, period := c.running(def.Name), after.Period(def.Within).Length()
+		k, period := c.runningClock(def.Name), after.Period(def.Within).Length()
 		if k == nil || period == before.Period(def.Within).Length() {
 			continue
 		}
 		r := k.reminds
 		r.Reckon = &activities.DeadlineInput{Anchor: k.started, Rule: calendar.Within(period), Pauses: slices.Clone(k.pauses)}
-		if p, ok := c.plan(r, k.title+"：更正"); ok && !k.stopped && !c.over() {
-			c.lengthen(k, p, procedure.SystemEngine, "")
+		if p, ok := c.resolvePlan(r, k.title+"：更正"); ok && !k.stopped && !c.isOver() {
+			c.applyDeadline(k, p, procedure.SystemEngine, "")
 		}
 	}
 }
@@ -60,13 +60,13 @@ func (c flowCase) awaitLead(lead string) {
 	c.emit(c.ctx, procedure.CaseJoined, procedure.SystemEngine, "", procedure.Joined{Into: lead})
 	var paused []string
 	for _, def := range c.flow.Clocks {
-		if k := c.running(def.Name); k != nil && !k.held {
+		if k := c.runningClock(def.Name); k != nil && !k.held {
 			c.Pause(def.Name, "并案办理", "")
 			paused = append(paused, def.Name)
 		}
 	}
-	if c.signalJoin(lead, procedure.JoinAdded) != nil && c.lead != "" && !c.over() {
-		c.separate(procedure.SystemEngine, "", lead+" 已经结束")
+	if c.signalJoin(lead, procedure.JoinAdded) != nil && c.lead != "" && !c.isOver() {
+		c.undoJoin(procedure.SystemEngine, "", lead+" 已经结束")
 	}
 	c.Await(procedure.Waiting{What: procedure.WaitJoined, For: "一并办理的 " + lead + " 办结", Court: procedure.Time, Outside: true},
 		func() bool { return c.lead == "" })
@@ -79,34 +79,34 @@ func (c flowCase) awaitLead(lead string) {
 }
 
 // undoJoin records that the case is no longer joined to its lead case, and wakes its lane.
-func (c Case) separate(by procedure.Actor, command, why string) {
+func (c Case) undoJoin(by procedure.Actor, command, why string) {
 	c.emit(c.ctx, procedure.CaseJoined, by, command, procedure.Joined{Into: c.lead, Undone: true, Why: why})
 	c.lead = ""
-	c.move(c.leadLane)
+	c.markBusy(c.leadLane)
 }
 
 func (c Case) signalJoin(number string, change procedure.JoinChange) error {
 	ctx, cancel := workflow.NewDisconnectedContext(c.ctx)
 	defer cancel()
 	news := procedure.JoinNews{Case: c.filing.Case, Event: change}
-	return signal(ctx, number, procedure.JoinSignal, news).Get(ctx, nil)
+	return sendSignal(ctx, number, procedure.JoinSignal, news).Get(ctx, nil)
 }
 
 func (c Case) receiveJoins() {
 	c.joinNews = openInbox(c.ctx, procedure.JoinSignal)
 	workflow.Go(c.ctx, func(ctx workflow.Context) {
 		k := Case{ctx: ctx, lane: &lane{}, caseState: c.caseState}
-		for workflow.Await(ctx, func() bool { return c.joinNews.Len() > 0 && !c.over() }) == nil {
-			k.takeJoinNews()
-			if !k.over() {
+		for workflow.Await(ctx, func() bool { return c.joinNews.Len() > 0 && !c.isOver() }) == nil {
+			k.applyJoinSignals()
+			if !k.isOver() {
 				k.flush(ctx)
 			}
 		}
 	})
 }
 
-func (c Case) takeJoinNews() {
-	for n := (procedure.JoinNews{}); !c.over() && c.joinNews.ReceiveAsync(&n); {
+func (c Case) applyJoinSignals() {
+	for n := (procedure.JoinNews{}); !c.isOver() && c.joinNews.ReceiveAsync(&n); {
 		follows := slices.Contains(c.followers, n.Case)
 		switch {
 		case n.Event == procedure.JoinAdded && !follows:
@@ -117,14 +117,14 @@ func (c Case) takeJoinNews() {
 			c.emit(c.ctx, procedure.CaseJoined, procedure.SystemEngine, "", procedure.Joined{Case: n.Case, Undone: true})
 		case n.Case != c.lead:
 		case n.Event == procedure.JoinCompleted:
-			c.end(procedure.Outcome{State: procedure.Completed, Result: "已与同一件事一并答复、办结"}, procedure.SystemEngine, "")
+			c.setOutcome(procedure.Outcome{State: procedure.Completed, Result: "已与同一件事一并答复、办结"}, procedure.SystemEngine, "")
 		case n.Event == procedure.JoinReleased:
-			c.separate(procedure.SystemEngine, "", n.Case+" 作了更正，或者没有办成就结束了")
+			c.undoJoin(procedure.SystemEngine, "", n.Case+" 作了更正，或者没有办成就结束了")
 		}
 	}
 }
 
-func (c Case) tellFollowers(change procedure.JoinChange) {
+func (c Case) notifyFollowers(change procedure.JoinChange) {
 	for _, number := range slices.Clone(c.followers) {
 		_ = c.signalJoin(number, change)
 	}
@@ -139,7 +139,7 @@ func (c Case) closeJoins(state procedure.CaseState) {
 	if state == procedure.Completed {
 		change = procedure.JoinCompleted
 	}
-	c.tellFollowers(change)
+	c.notifyFollowers(change)
 	for n := (procedure.JoinNews{}); c.joinNews.ReceiveAsync(&n); {
 		if n.Event == procedure.JoinAdded {
 			_ = c.signalJoin(n.Case, procedure.JoinReleased)
@@ -149,7 +149,7 @@ func (c Case) closeJoins(state procedure.CaseState) {
 
 // escalateAtOnce reports an emergency to the superior when its period runs out, not on the next working day.
 func (c Case) escalateAtOnce(t *task) {
-	if p, concerned := c.reminder(t, procedure.RungEscalate); concerned && p.To != nil {
+	if p, concerned := c.reminderFor(t, procedure.RungEscalate); concerned && p.To != nil {
 		c.emit(c.ctx, procedure.TaskReminded, procedure.SystemClock, "", p)
 	}
 }

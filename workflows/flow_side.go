@@ -7,15 +7,15 @@ import (
 )
 
 // laneGroup is a group of parallel lanes. When one of them jumps to a line outside the group, the others end.
-type beside struct {
-	outer *beside
+type laneGroup struct {
+	outer *laneGroup
 	lanes []*lane    // the running lanes, including nested ones
 	left  *flow.Walk // the walk that has jumped out; nil: none
 }
 
 // isLaneCancelled reports whether a lane of an enclosing group has jumped out, which ends this lane.
-func (c flowCase) moot() bool {
-	for b := c.beside; b != nil; b = b.outer {
+func (c flowCase) isLaneCancelled() bool {
+	for b := c.group; b != nil; b = b.outer {
 		if b.left != nil {
 			return true
 		}
@@ -33,8 +33,8 @@ type branch struct {
 
 // runInParallel walks lists in parallel, each with its own values. It returns the values that they set, or the line that one
 // jumped to.
-func (c flowCase) side(lists [][]flow.Line, own []flow.Values, known flow.Values) flow.Result {
-	f := c.at
+func (c flowCase) runInParallel(lists [][]flow.Line, own []flow.Values, known flow.Values) flow.Result {
+	f := c.frame
 	var branches []branch
 	var lanes []*lane
 	if f.takeRestored() {
@@ -44,39 +44,39 @@ func (c flowCase) side(lists [][]flow.Line, own []flow.Values, known flow.Values
 		}
 		return c.walkBranches(branches, lanes)
 	}
-	if c.over() {
+	if c.isOver() {
 		return flow.Result{}
 	}
 	for i, list := range lists {
 		branches = append(branches, branch{list: list, began: known.With(own[i]...), ofUnit: len(own[i]) > 0})
-		lanes = append(lanes, c.lane.branch())
+		lanes = append(lanes, c.lane.newChild())
 	}
 	return c.walkBranches(branches, lanes)
 }
 
 func (c flowCase) walkBranches(branches []branch, lanes []*lane) flow.Result {
-	f := c.at
-	b := &beside{outer: c.beside}
+	f := c.frame
+	b := &laneGroup{outer: c.group}
 	work := make([]func(Case), len(branches))
 	for i, branch := range branches {
 		work[i] = func(k Case) {
 			one := c
 			one.Case = k
-			one.beside = b
-			b.join(k.lane)
+			one.group = b
+			b.addLane(k.lane)
 			inner := branch.restored
 			if inner == nil {
-				inner = one.push(branch.list, branch.began)
+				inner = one.pushFrame(branch.list, branch.began)
 			}
 			w := one.walk(inner)
-			b.part(k.lane)
+			b.removeLane(k.lane)
 			switch {
 			case b.left != nil:
 			case w.Out != "":
 				b.left = &w
 				f.learnt = w.Known.Since(branch.began)
 				for _, l := range b.lanes { // the command's reply waits until they have ended too
-					c.move(l)
+					c.markBusy(l)
 				}
 			case !branch.ofUnit:
 				f.learnt = f.learnt.With(w.Known.Since(branch.began)...)
@@ -92,13 +92,13 @@ func (c flowCase) walkBranches(branches []branch, lanes []*lane) flow.Result {
 	return result
 }
 
-func (b *beside) join(l *lane) {
+func (b *laneGroup) addLane(l *lane) {
 	for ; b != nil; b = b.outer {
 		b.lanes = append(b.lanes, l)
 	}
 }
 
-func (b *beside) part(l *lane) {
+func (b *laneGroup) removeLane(l *lane) {
 	for ; b != nil; b = b.outer {
 		b.lanes = slices.DeleteFunc(b.lanes, func(o *lane) bool { return o == l })
 	}

@@ -13,49 +13,49 @@ import (
 )
 
 // runLine runs a line that is not a stage.
-func (c flowCase) do(line flow.Line, values, known flow.Values) flow.Result {
+func (c flowCase) runLine(line flow.Line, values, known flow.Values) flow.Result {
 	switch {
 	case len(line.Side) > 0:
 		var lists [][]flow.Line
 		for _, lane := range line.Side {
 			lists = append(lists, lane.Do)
 		}
-		return c.side(lists, make([]flow.Values, len(lists)), known)
+		return c.runInParallel(lists, make([]flow.Values, len(lists)), known)
 	case line.Each != nil:
 		var own []flow.Values
 		for _, h := range values.Get(line.Each.Of).Holders {
 			own = append(own, flow.Values{{Name: flow.Unit, Is: h.Unit, Text: h.UnitName, Holders: []procedure.Holder{h}}})
 		}
-		return c.side(slices.Repeat([][]flow.Line{line.Each.Do}, len(own)), own, known)
+		return c.runInParallel(slices.Repeat([][]flow.Line{line.Each.Do}, len(own)), own, known)
 	case line.Every != nil:
-		return c.every(line, known)
+		return c.runRepetition(line, known)
 	case line.Open != nil:
-		return c.openLinked(line, values)
+		return c.runChildCase(line, values)
 	case line.Call != nil:
-		c.call(line)
+		c.callSystem(line)
 	case line.Show != nil:
-		return flow.Result{Answer: c.notice(line.Name, *line.Show, values)}
+		return flow.Result{Answer: c.publishNotice(line.Name, *line.Show, values)}
 	case line.Copy != nil:
-		c.copy(*line.Copy, values)
+		c.sendCopy(*line.Copy, values)
 	case line.Wait != nil:
-		c.wait(line.Name, *line.Wait, values)
+		c.runWaitLine(line.Name, *line.Wait, values)
 	case line.Clock != nil:
-		c.applyAct(*line.Clock, values)
+		c.applyClockAct(*line.Clock, values)
 	case line.Issue != nil:
-		c.issue(line, values)
+		c.issueLetter(line, values)
 	case line.Enter != nil:
-		c.enter(*line.Enter, c.flow.RowAt(line, values))
+		c.enterRow(*line.Enter, c.flow.RowAt(line, values))
 	case line.Phase != "":
 		c.Approve()
 		c.Phase(procedure.Executing, values.Fill(line.Phase))
 	case line.End != nil:
-		c.end(procedure.Outcome{State: line.End.State, Result: values.Fill(line.End.Text)}, procedure.SystemEngine, "")
+		c.setOutcome(procedure.Outcome{State: line.End.State, Result: values.Fill(line.End.Text)}, procedure.SystemEngine, "")
 	}
 	return flow.Result{Go: line.Go}
 }
 
 // enterRow writes a register row, and updates the cleanup that finalises the row when the case ends.
-func (c flowCase) enter(e flow.Entry, row procedure.Registered) {
+func (c flowCase) enterRow(e flow.Entry, row procedure.Registered) {
 	c.Enter(row)
 	others := slices.DeleteFunc(*c.entered, func(earlier flow.Entry) bool { return reflect.DeepEqual(earlier, e) })
 	*c.entered = append(others, e)
@@ -63,27 +63,27 @@ func (c flowCase) enter(e flow.Entry, row procedure.Registered) {
 }
 
 // registerSpan adds a period to the case's figures, where the verbs look it up, and returns its Span.
-func (c flowCase) span(p flow.Period) procedure.Span {
+func (c flowCase) registerSpan(p flow.Period) procedure.Span {
 	figure := strconv.Itoa(p.N)
 	c.filing.Figures[figure] = int64(p.N)
 	return procedure.Span{Figure: figure, Unit: p.Unit}
 }
 
-func (c flowCase) date(v flow.Value) calendar.Date {
+func (c flowCase) parseDate(v flow.Value) calendar.Date {
 	day, err := calendar.ParseDate(v.Is)
 	c.fail(err)
 	return day
 }
 
-func (c flowCase) applyAct(a flow.Act, values flow.Values) {
+func (c flowCase) applyClockAct(a flow.Act, values flow.Values) {
 	switch a.Do {
 	case flow.Start:
-		if c.running(a.Clock) == nil {
-			c.start(*c.flow.Clock(a.Clock), values)
+		if c.runningClock(a.Clock) == nil {
+			c.startClock(*c.flow.Clock(a.Clock), values)
 		}
 	case flow.Stop:
-		if !c.over() {
-			c.Stop(c.running(a.Clock))
+		if !c.isOver() {
+			c.Stop(c.runningClock(a.Clock))
 		}
 	case flow.Pause:
 		c.Pause(a.Clock, a.Why, "")
@@ -94,12 +94,12 @@ func (c flowCase) applyAct(a flow.Act, values flow.Values) {
 	}
 }
 
-func (c flowCase) start(k flow.Clock, values flow.Values) {
-	c.watch(c.Start(k.Name, k.Title, c.span(values.Period(k.Within)), k.Basis), k)
+func (c flowCase) startClock(k flow.Clock, values flow.Values) {
+	c.watchClock(c.Start(k.Name, k.Title, c.registerSpan(values.Period(k.Within)), k.Basis), k)
 }
 
 // watchClock applies a clock's consequences when it expires, as the case's version of the definition has them then.
-func (c flowCase) watch(clock *clock, k flow.Clock) {
+func (c flowCase) watchClock(clock *clock, k flow.Clock) {
 	if k.Late == nil && k.Lapses == "" {
 		return
 	}
@@ -109,13 +109,13 @@ func (c flowCase) watch(clock *clock, k flow.Clock) {
 			late.CopyTo(k.Late.Why, c.flow.Seat(k.Late.Who), "")
 		}
 		if k.Lapses != "" {
-			c.end(procedure.Outcome{State: procedure.Lapsed, Result: k.Lapses}, procedure.SystemClock, "")
+			c.setOutcome(procedure.Outcome{State: procedure.Lapsed, Result: k.Lapses}, procedure.SystemClock, "")
 		}
 	})
 }
 
 // publishNotice publishes a notice and waits for its display period, if any. Only one that takes objections has an answer.
-func (c flowCase) notice(name string, n flow.Notice, values flow.Values) procedure.Answer {
+func (c flowCase) publishNotice(name string, n flow.Notice, values flow.Values) procedure.Answer {
 	paper := procedure.Posted{What: name, Title: n.Title, Text: n.Text, Signed: cmp.Or(n.Signed, c.matter.Host)}.
 		Fill(func(name string) string { return values.Fill("{" + name + "}") })
 	if n.For == nil {
@@ -125,17 +125,17 @@ func (c flowCase) notice(name string, n flow.Notice, values flow.Values) procedu
 	if n.Objections != "" {
 		return c.displayForObjections(name, paper, n)
 	}
-	span := c.span(*n.For)
+	span := c.registerSpan(*n.For)
 	paper.Until = c.lastDay(paper.Title, span)
 	c.Show(paper, span, n.Basis)
-	c.awaitDisplay(c.Start("display:"+name+values.Get(flow.Unit).Is, paper.Title, span, n.Basis), c.moot)
+	c.awaitDisplay(c.Start("display:"+name+values.Get(flow.Unit).Is, paper.Title, span, n.Basis), c.isLaneCancelled)
 	return procedure.NoAnswer
 }
 
-func (c flowCase) copy(to flow.Copy, values flow.Values) {
+func (c flowCase) sendCopy(to flow.Copy, values flow.Values) {
 	if c.flow.ChoosesPeople(to.Who) {
 		for _, person := range values.Get(to.Who.At).Holders {
-			c.copyTo(c.ctx, person, values.Fill(to.Why), procedure.SystemEngine, "")
+			c.sendCopyTo(c.ctx, person, values.Fill(to.Why), procedure.SystemEngine, "")
 		}
 		return
 	}
@@ -150,22 +150,22 @@ func (c flowCase) copy(to flow.Copy, values flow.Values) {
 	c.CopyTo(values.Fill(to.Why), seat, target)
 }
 
-func (c flowCase) wait(name string, w flow.Wait, values flow.Values) {
+func (c flowCase) runWaitLine(name string, w flow.Wait, values flow.Values) {
 	if c.resumeWait() {
 		return
 	}
 	waiting := procedure.Waiting{What: name, For: w.Title, Court: procedure.Time, Outside: true, Basis: w.Basis}
 	if w.For != nil {
-		waiting.Until = new(c.daysFrom(c.now(c.ctx), w.Title, w.For.Length()).Due)
+		waiting.Until = new(c.deadlineFrom(c.now(c.ctx), w.Title, w.For.Length()).Due)
 	} else {
-		waiting.Until = new(c.date(values.Get(w.Until)).Start())
+		waiting.Until = new(c.parseDate(values.Get(w.Until)).Start())
 	}
-	c.until(waiting)
+	c.awaitUnlessPast(waiting)
 }
 
-func (c flowCase) until(w procedure.Waiting) {
+func (c flowCase) awaitUnlessPast(w procedure.Waiting) {
 	if w.Until.After(c.now(c.ctx)) {
-		c.Await(w, c.moot)
+		c.Await(w, c.isLaneCancelled)
 	}
 }
 
@@ -177,14 +177,14 @@ type repetition struct {
 }
 
 // runRepetition runs a line `every`. All periods count from its first day, so a late period does not move the next.
-func (c flowCase) every(line flow.Line, known flow.Values) flow.Result {
-	f := c.at
+func (c flowCase) runRepetition(line flow.Line, known flow.Values) flow.Result {
+	f := c.frame
 	if !f.restored {
-		f.repetition = repetition{First: c.day(), N: 1, Known: known}
+		f.repetition = repetition{First: c.today(), N: 1, Known: known}
 	}
 	r := &f.repetition
 	out := ""
-	for ; f.restored || r.N <= line.Every.Times && out == "" && !c.over() && !c.moot(); r.N++ {
+	for ; f.restored || r.N <= line.Every.Times && out == "" && !c.isOver() && !c.isLaneCancelled(); r.N++ {
 		c.period = fmt.Sprintf("第 %d 期", r.N)
 		w := c.walk(c.beginPeriod(line, known))
 		r.Known = w.Known
@@ -197,7 +197,7 @@ func (c flowCase) every(line flow.Line, known flow.Values) flow.Result {
 
 // beginPeriod waits for the end of the current period, and returns the frame of its lines.
 func (c flowCase) beginPeriod(line flow.Line, known flow.Values) *frame {
-	f := c.at
+	f := c.frame
 	if f.restored {
 		if within := c.framesWithin(f); len(within) > 0 {
 			f.restored = false
@@ -214,18 +214,18 @@ func (c flowCase) beginPeriod(line flow.Line, known flow.Values) *frame {
 		last = r.First.AddMonths(12 * r.N * e.Period.N)
 	}
 	if !c.resumeWait() {
-		c.until(procedure.Waiting{What: line.Name, For: known.Get(flow.Unit).Text + c.period + "届满", Court: procedure.Time, Outside: true,
+		c.awaitUnlessPast(procedure.Waiting{What: line.Name, For: known.Get(flow.Unit).Text + c.period + "届满", Court: procedure.Time, Outside: true,
 			Until: new(last.End()), Basis: e.Basis})
 	}
 	round := flow.Value{Name: flow.Round, Is: strconv.Itoa(r.N)}
-	return c.push(f.line().Every.Do, r.Known.With(c.flow.Reset(f.line())...).With(round))
+	return c.pushFrame(f.line().Every.Do, r.Known.With(c.flow.InitialLaneValues(f.line())...).With(round))
 }
 
 // resumeWait finishes the wait in which a restored line was, and reports whether the line was restored.
 func (c flowCase) resumeWait() bool {
-	if !c.at.takeRestored() {
+	if !c.frame.takeRestored() {
 		return false
 	}
-	c.finishWait(*c.lane.wait, c.moot)
+	c.finishWait(*c.lane.wait, c.isLaneCancelled)
 	return true
 }

@@ -27,20 +27,20 @@ func GrantProject(ctx workflow.Context, filing procedure.Filing) (procedure.Outc
 		return c.Close(procedure.Rejected, "社会组织放弃资助")
 	}
 	c.Phase(procedure.Executing, "协议已签订，项目开始")
-	c.pay(project.First, matter.First, c.perform)
-	passed := c.halfway()
+	c.payInstalment(project.First, matter.First, c.decideUnlessTerminated)
+	passed := c.runMidtermReview()
 	if passed {
-		c.pay(project.Second, matter.Second, c.perform)
-		c.accept()
+		c.payInstalment(project.Second, matter.Second, c.decideUnlessTerminated)
+		c.runAcceptance()
 	}
-	back := c.settle()
+	back := c.settleAccounts()
 	c.Decide(project.Closing)
 	c.Post(matter.Paper())
 	result := fmt.Sprintf("支出 %s 元", rules.Yuan(matter.Spent))
 	if back > 0 {
 		result += "，退回结余 " + rules.Yuan(back) + " 元"
 	}
-	if c.terminated() {
+	if c.isTerminated() {
 		return c.Close(procedure.Revoked, "项目提前终止，"+result)
 	}
 	if !passed {
@@ -55,54 +55,54 @@ type projectCase struct {
 	paid   *int64 // fen so far
 }
 
-func (c projectCase) terminated() bool { return c.Amendments(project.Termination) > 0 }
+func (c projectCase) isTerminated() bool { return c.Amendments(project.Termination) > 0 }
 
-func (c projectCase) perform(s procedure.Stage, opts ...Option) procedure.Answer {
-	if c.terminated() {
+func (c projectCase) decideUnlessTerminated(s procedure.Stage, opts ...Option) procedure.Answer {
+	if c.isTerminated() {
 		return procedure.NoAnswer
 	}
-	return c.Decide(s, append(opts, Until(c.terminated))...)
+	return c.Decide(s, append(opts, Until(c.isTerminated))...)
 }
 
 // payInstalment has an instalment paid. It opens no task unless the amount is positive.
-func (c projectCase) pay(s procedure.Stage, fen int64, ask func(procedure.Stage, ...Option) procedure.Answer) {
+func (c projectCase) payInstalment(s procedure.Stage, fen int64, ask func(procedure.Stage, ...Option) procedure.Answer) {
 	if fen > 0 && ask(s) == procedure.Paid {
 		*c.paid += fen
 	}
 }
 
-func (c projectCase) wait(what, title string, until time.Time, s procedure.Stage) {
-	c.Await(procedure.Waiting{What: what, For: title, Court: procedure.Time, Outside: true, Until: &until, Basis: s.Basis, Segment: s.Segment}, c.terminated)
+func (c projectCase) awaitUnlessTerminated(what, title string, until time.Time, s procedure.Stage) {
+	c.Await(procedure.Waiting{What: what, For: title, Court: procedure.Time, Outside: true, Until: &until, Basis: s.Basis, Segment: s.Segment}, c.isTerminated)
 }
 
 // runMidtermReview checks the project at half time, and again after each correction. It reports whether it passed.
-func (c projectCase) halfway() bool {
-	c.wait(project.Midterm.Name, "到中期评估的日期", c.matter.Mid.Start(), project.Midterm)
-	answer := c.perform(project.Midterm)
-	for answer == procedure.Supplement && c.perform(project.Mending) == procedure.Submit {
-		answer = c.perform(project.Midterm)
+func (c projectCase) runMidtermReview() bool {
+	c.awaitUnlessTerminated(project.Midterm.Name, "到中期评估的日期", c.matter.Mid.Start(), project.Midterm)
+	answer := c.decideUnlessTerminated(project.Midterm)
+	for answer == procedure.Supplement && c.decideUnlessTerminated(project.Mending) == procedure.Submit {
+		answer = c.decideUnlessTerminated(project.Midterm)
 	}
 	return answer == procedure.Agree
 }
 
 // runAcceptance waits for the project's end, hears the communities, and has it accepted. Refused items are reworked or deducted.
-func (c projectCase) accept() {
-	c.wait(project.WaitEnd, "项目期满", c.matter.Until.End(), project.Midterm)
-	c.perform(project.Opinion)
-	c.perform(project.Acceptance)
-	moot := func() bool { return c.terminated() || c.matter.Refused == 0 } // a correction may leave nothing to mend
+func (c projectCase) runAcceptance() {
+	c.awaitUnlessTerminated(project.WaitEnd, "项目期满", c.matter.Until.End(), project.Midterm)
+	c.decideUnlessTerminated(project.Opinion)
+	c.decideUnlessTerminated(project.Acceptance)
+	moot := func() bool { return c.isTerminated() || c.matter.Refused == 0 } // a correction may leave nothing to mend
 	for !moot() && c.Decide(project.Rework, Until(moot)) == procedure.Submit {
-		c.perform(project.Acceptance)
+		c.decideUnlessTerminated(project.Acceptance)
 	}
 }
 
 // settleAccounts has the balance of spent and paid money paid or refunded. It returns the refund in fen.
-func (c projectCase) settle() (back int64) {
+func (c projectCase) settleAccounts() (back int64) {
 	c.Decide(project.Settlement)
 	if c.matter.Paid != nil { // an instalment may have been reduced
 		*c.paid = *c.matter.Paid
 	}
-	c.pay(project.Rest, c.matter.Spent-*c.paid, c.Decide)
+	c.payInstalment(project.Rest, c.matter.Spent-*c.paid, c.Decide)
 	if back = *c.paid - c.matter.Spent; back > 0 {
 		c.Decide(project.Refund)
 	}

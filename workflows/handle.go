@@ -12,8 +12,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// refuse converts a refusal into a Temporal application error: its type is the stable code, its detail the kind.
-func refuse(err error) error {
+// toApplicationError converts a refusal into a Temporal application error: its type is the stable code, its detail the kind.
+func toApplicationError(err error) error {
 	if e, ok := errors.AsType[*procedure.Error](err); ok {
 		return temporal.NewNonRetryableApplicationError(e.Message, e.Code, nil, string(e.Kind))
 	}
@@ -26,35 +26,35 @@ func (c Case) validateUpdate(cmd procedure.Command) error {
 		return nil
 	}
 	if cmd.Head > c.seq {
-		return refuse(record.ErrEngineBehind())
+		return toApplicationError(record.ErrEngineBehind())
 	}
-	return refuse(c.check(cmd))
+	return toApplicationError(c.checkCommand(cmd))
 }
 
 // handleUpdate is the update handler of a case without a journal. It applies a command and replies with the resulting events once
 // the case is idle again. It is idempotent.
-func (c Case) handle(ctx workflow.Context, cmd procedure.Command) (procedure.Reply, error) {
+func (c Case) handleUpdate(ctx workflow.Context, cmd procedure.Command) (procedure.Reply, error) {
 	c.receiveClock()
-	c.known(cmd.Head)
+	c.markRecorded(cmd.Head)
 	ctx, cancel := workflow.NewDisconnectedContext(ctx) // what has been done is reported although the case is being cancelled
 	defer cancel()
 	if _, known := c.seen[cmd.ID]; known { // the first delivery may still be under way: handlers run in no fixed order
 		err := workflow.Await(ctx, func() bool { r, known := c.seen[cmd.ID]; return !known || r.Seq > 0 || c.err != nil })
 		if r, known := c.seen[cmd.ID]; known {
-			return c.reply(r), err
+			return c.buildReply(r), err
 		}
 	}
 	h := c.asHandler(ctx)
-	r, err := h.carryOut(cmd)
+	r, err := h.runCommand(cmd)
 	if err != nil {
 		h.flush(ctx) // other lanes may have left their events for this reply to carry
-		return procedure.Reply{}, refuse(err)
+		return procedure.Reply{}, toApplicationError(err)
 	}
 	if len(c.pending) > batchSize {
-		h.record(ctx)
+		h.recordEvents(ctx)
 	}
-	c.index(ctx)
-	return c.reply(c.complete(r)), nil
+	c.updateSearchIndex(ctx)
+	return c.buildReply(c.storeReceipt(r)), nil
 }
 
 // asHandler returns the case for the coroutine of a command.
@@ -62,17 +62,17 @@ func (c Case) asHandler(ctx workflow.Context) Case {
 	return Case{ctx: ctx, lane: &lane{}, caseState: c.caseState}
 }
 
-// carryOut applies a command at its turn, and waits until it has had its effects.
-func (c Case) carryOut(cmd procedure.Command) (procedure.Receipt, error) {
+// runCommand applies a command at its turn, and waits until it has had its effects.
+func (c Case) runCommand(cmd procedure.Command) (procedure.Receipt, error) {
 	r := procedure.Receipt{Command: cmd.ID, Case: c.filing.Case, At: c.now(c.ctx)}
 	c.seen[cmd.ID] = r
 	if cmd.Action != procedure.ActStart {
 		c.awaitTurn()
 	}
 	c.carriers++
-	err := c.act(cmd)
+	err := c.applyCommand(cmd)
 	if err == nil {
-		err = workflow.Await(c.ctx, c.idle)
+		err = workflow.Await(c.ctx, c.isIdle)
 	}
 	c.carriers--
 	if err != nil {
@@ -83,13 +83,13 @@ func (c Case) carryOut(cmd procedure.Command) (procedure.Receipt, error) {
 
 // awaitTurn waits until earlier commands and timers have had their effects. The driver of a journalled case has done that already.
 func (c Case) awaitTurn() {
-	free := func() bool { return c.carriers == 0 && c.idle() }
+	free := func() bool { return c.carriers == 0 && c.isIdle() }
 	if free() {
 		return
 	}
 	if !c.serial { // a history may have earlier overlaps, which were not kept apart
 		c.overlaps++
-		c.serial = c.since(fmt.Sprint("one command at a time@", c.overlaps))
+		c.serial = c.usesNewPath(fmt.Sprint("one command at a time@", c.overlaps))
 	}
 	if c.serial {
 		_ = workflow.Await(c.ctx, free) // nobody cancels a command
@@ -97,7 +97,7 @@ func (c Case) awaitTurn() {
 }
 
 // storeReceipt completes and stores the receipt of an applied command, for deduplication.
-func (f *caseState) complete(r procedure.Receipt) procedure.Receipt {
+func (f *caseState) storeReceipt(r procedure.Receipt) procedure.Receipt {
 	r.Seq = f.seq
 	f.seen[r.Command] = r
 	f.sent = append(f.sent, r.Command)
@@ -105,21 +105,21 @@ func (f *caseState) complete(r procedure.Receipt) procedure.Receipt {
 }
 
 // buildReply returns the reply to a command, with the events that its sender must record.
-func (f *caseState) reply(r procedure.Receipt) procedure.Reply {
+func (f *caseState) buildReply(r procedure.Receipt) procedure.Reply {
 	f.safe = f.seq
 	return procedure.Reply{Receipt: r, Events: slices.Clone(f.pending)}
 }
 
 // isIdle reports whether the case has finished reacting to its inputs.
-func (f *caseState) idle() bool {
+func (f *caseState) isIdle() bool {
 	if f.outcome != nil || f.err != nil {
 		return f.finished || f.err != nil
 	}
-	return f.moving == 0 && !(f.used && f.waking(func(*lane) bool { return true })) // an amendment wakes other lanes, and they close it
+	return f.busyLanes == 0 && !(f.everOpened && f.isAnyLaneWaking(func(*lane) bool { return true })) // an amendment wakes other lanes, and they close it
 }
 
 // checkCommand returns why a command is not allowed now, or nil. The console's buttons use the same rules: procedure.Snapshot.
-func (c Case) check(cmd procedure.Command) error {
+func (c Case) checkCommand(cmd procedure.Command) error {
 	if cmd.Action == procedure.ActStart {
 		if cmd.ID != c.filing.Command {
 			return procedure.Errorf(procedure.Conflict, "case.started", "该办件已经发起。")
@@ -127,10 +127,10 @@ func (c Case) check(cmd procedure.Command) error {
 		return nil
 	}
 	if cmd.Action == procedure.ActReseat {
-		return c.mayReseat(cmd)
+		return c.checkReseat(cmd)
 	}
 	if cmd.Action == procedure.ActMigrate {
-		return c.mayMigrate(cmd)
+		return c.checkMigrate(cmd)
 	}
 	d := c.snapshot(cmd)
 	no := d.May
@@ -140,15 +140,15 @@ func (c Case) check(cmd procedure.Command) error {
 	if err := no(cmd); err != nil {
 		return err
 	}
-	if err := d.Fits(cmd); err != nil {
+	if err := d.CheckArguments(cmd); err != nil {
 		return err
 	}
 	return nil
 }
 
-// act applies a validated command. It checks again, because another command may have come first.
-func (c Case) act(cmd procedure.Command) error {
-	if err := c.check(cmd); err != nil {
+// applyCommand applies a validated command. It checks again, because another command may have come first.
+func (c Case) applyCommand(cmd procedure.Command) error {
+	if err := c.checkCommand(cmd); err != nil {
 		return err
 	}
 	switch cmd.Action {
@@ -164,25 +164,25 @@ func (c Case) act(cmd procedure.Command) error {
 		if c.approved {
 			o = procedure.Outcome{State: procedure.Cancelled, Result: "申请单位在批准后撤销事项"}
 		}
-		c.end(o, cmd.Actor, cmd.ID)
+		c.setOutcome(o, cmd.Actor, cmd.ID)
 	case procedure.ActTerminate:
-		c.end(procedure.Outcome{State: procedure.Terminated, Result: "由运行监控人员终止"}, cmd.Actor, cmd.ID)
+		c.setOutcome(procedure.Outcome{State: procedure.Terminated, Result: "由运行监控人员终止"}, cmd.Actor, cmd.ID)
 	case procedure.ActCopy:
-		c.copyTo(c.ctx, *cmd.Target, "抄送", cmd.Actor, cmd.ID)
+		c.sendCopyTo(c.ctx, *cmd.Target, "抄送", cmd.Actor, cmd.ID)
 	case procedure.ActPause:
 		for _, k := range c.clocks {
-			if k.pausable() {
-				c.pause(c.ctx, k, cmd.Ground, cmd.Actor.Title(), cmd.Actor, cmd.ID)
+			if k.isPausable() {
+				c.pauseClock(c.ctx, k, cmd.Ground, cmd.Actor.Title(), cmd.Actor, cmd.ID)
 				k.ordered = true
 			}
 		}
 	case procedure.ActResume:
-		return c.resumeOrdered(cmd)
+		return c.resumeOrderedPauses(cmd)
 	case procedure.ActComplain:
 		c.complaints = append(c.complaints, cmd.ID)
 		c.emit(c.ctx, procedure.CaseComplained, cmd.Actor, cmd.ID, procedure.Complained{Unit: cmd.Actor.Unit})
 	case procedure.ActSuspend, procedure.ActContinue:
-		c.suspend(cmd)
+		c.applySuspension(cmd)
 	case procedure.ActRepublish:
 		c.republish(cmd)
 	case procedure.ActPlace:
@@ -194,7 +194,7 @@ func (c Case) act(cmd procedure.Command) error {
 	case procedure.ActReply:
 		c.replyToObjections(cmd)
 	case procedure.ActSeparate:
-		c.separate(cmd.Actor, cmd.ID, "")
+		c.undoJoin(cmd.Actor, cmd.ID, "")
 	case procedure.ActRedate:
 		return c.redateAll(cmd)
 	case procedure.ActMigrate:
@@ -207,27 +207,27 @@ func (c Case) act(cmd procedure.Command) error {
 	return nil
 }
 
-func (c Case) resumeOrdered(cmd procedure.Command) error {
+func (c Case) resumeOrderedPauses(cmd procedure.Command) error {
 	resumed := false
 	for _, k := range c.clocks {
 		if !k.ordered || k.held || k.stopped {
 			continue
 		}
-		ok, err := c.resume(c.ctx, k, cmd.Actor, cmd.ID)
+		ok, err := c.resumeClock(c.ctx, k, cmd.Actor, cmd.ID)
 		if err != nil {
 			return err
 		}
 		resumed = resumed || ok
 	}
 	if !resumed { // another command has resumed them
-		return c.check(cmd)
+		return c.checkCommand(cmd)
 	}
 	return nil
 }
 
 // wakeRound marks the round's lane as busy if the round can go on, so that the command's reply waits for it.
-func (c Case) awaken(r *round) {
-	if r.ended() || slices.ContainsFunc(r.tasks, func(t *task) bool { return t.state == blocked && !t.mustWait(r) }) || len(r.waiting) > 0 {
-		c.move(r.lane)
+func (c Case) wakeRound(r *round) {
+	if r.hasEnded() || slices.ContainsFunc(r.tasks, func(t *task) bool { return t.state == taskBlocked && !t.mustWait(r) }) || len(r.waiting) > 0 {
+		c.markBusy(r.lane)
 	}
 }

@@ -7,16 +7,16 @@ import (
 	"gongzhi/procedure"
 )
 
-func (c Case) asking(r *round) bool {
-	return slices.ContainsFunc(r.tasks, (*task).live) && !r.ended()
+func (c Case) isAwaitingAnswers(r *round) bool {
+	return slices.ContainsFunc(r.tasks, (*task).isLive) && !r.hasEnded()
 }
 
 // comesAfter reports whether task o comes after t in a stage whose holders act in turn (依次).
-func (r *round) follows(o, t *task) bool {
+func (r *round) comesAfter(o, t *task) bool {
 	return r.stage.Sign == procedure.InTurn && o.parent != t && slices.Index(r.tasks, o) > slices.Index(r.tasks, t)
 }
 
-func (t *task) urgedOn(day calendar.Date) int {
+func (t *task) countUrges(day calendar.Date) int {
 	n := 0
 	for _, at := range t.urges {
 		if calendar.DateOf(at) == day {
@@ -45,29 +45,29 @@ func (c Case) actOnTask(cmd procedure.Command) error {
 			c.resumeTask(t)
 		}
 	case procedure.ActEscalate, procedure.ActExtend, procedure.ActSendBack:
-		return c.operate(t, cmd)
+		return c.applyRepair(t, cmd)
 	case procedure.ActUrge:
 		c.urge(cmd)
 	case procedure.ActTransfer:
 		t.owner = nil
-		c.handOver(t, *cmd.Target, cmd, nil)
+		c.moveTask(t, *cmd.Target, cmd, nil)
 	case procedure.ActDelegate:
 		t.owner = new(t.holder)
-		c.handOver(t, *cmd.Target, cmd, nil)
+		c.moveTask(t, *cmd.Target, cmd, nil)
 	case procedure.ActAddBefore, procedure.ActAddAfter:
 		c.addSigner(t, cmd)
 	case procedure.ActRemoveSigner:
 		o := c.tasks[cmd.Removed]
-		c.release(c.ctx, o)
+		c.releaseHolder(c.ctx, o)
 		c.emit(c.ctx, procedure.TaskClosed, cmd.Actor, cmd.ID, o.close(procedure.DropUnneeded, "减签"))
-		c.awaken(t.round)
+		c.wakeRound(t.round)
 	case procedure.ActTakeBack:
 		c.takeBack(t, cmd)
 	case procedure.ActAnswer:
-		if err := c.provided(t, cmd); err != nil {
+		if err := c.checkPrecondition(t, cmd); err != nil {
 			return err
 		}
-		c.answer(t, cmd)
+		c.applyAnswer(t, cmd)
 	}
 	return nil
 }
@@ -76,110 +76,110 @@ func (c Case) actOnTask(cmd procedure.Command) error {
 func (c Case) urge(cmd procedure.Command) {
 	for i, id := range append([]string{cmd.Task}, cmd.Others...) {
 		cmd.Task = id
-		if i > 0 && c.check(cmd) != nil {
+		if i > 0 && c.checkCommand(cmd) != nil {
 			continue
 		}
 		t := c.tasks[id]
 		t.urges = append(t.urges, c.now(c.ctx))
-		c.emit(c.ctx, procedure.TaskUrged, cmd.Actor, cmd.ID, procedure.Urged{Task: t.id, Nth: t.urgedOn(calendar.DateOf(c.now(c.ctx)))})
+		c.emit(c.ctx, procedure.TaskUrged, cmd.Actor, cmd.ID, procedure.Urged{Task: t.id, Nth: t.countUrges(calendar.DateOf(c.now(c.ctx)))})
 	}
 }
 
 // checkPrecondition refuses an answer whose precondition is not met, or whose task was answered while that check ran.
-func (c Case) provided(t *task, cmd procedure.Command) error {
+func (c Case) checkPrecondition(t *task, cmd procedure.Command) error {
 	if t.round.precondition == nil || t.owner != nil || t.parent != nil { // advice decides nothing
 		return nil
 	}
 	if err := t.round.precondition(c, t.round.stage.Name, cmd.Answer); err != nil {
 		return err
 	}
-	return c.check(cmd)
+	return c.checkCommand(cmd)
 }
 
 // moveTask gives a task to another holder, or to a new user in the same post.
-func (c Case) handOver(t *task, to procedure.Holder, cmd procedure.Command, recused *procedure.Recused) {
-	late := c.release(c.ctx, t)
+func (c Case) moveTask(t *task, to procedure.Holder, cmd procedure.Command, recused *procedure.Recused) {
+	late := c.releaseHolder(c.ctx, t)
 	if k := t.round.clock; k != nil && cmd.Action == procedure.ActReseat && cmd.Seats[0].Newcomer { // a newcomer does not inherit the delay
 		_, late = k.missed[to]
 		delete(k.missed, to)
 	}
-	if late && cmd.Actor.User != "" && t.holder.Competent(cmd.Actor) {
-		t.round.clock.passedOn(cmd.Actor.User, t.holder)
+	if late && cmd.Actor.User != "" && t.holder.IsHeldBy(cmd.Actor) {
+		t.round.clock.notePassedOn(cmd.Actor.User, t.holder)
 	}
-	t.round.clock.handedTo(to)
+	t.round.clock.inheritDelay(to)
 	t.holder = to
-	p := procedure.Moved{Task: t.id, How: cmd.Action, Holder: to, Seat: t.otherPost(), Recused: recused, Deadline: c.takeOver(c.ctx, t)}
+	p := procedure.Moved{Task: t.id, How: cmd.Action, Holder: to, Seat: t.postIfNotHolder(), Recused: recused, Deadline: c.startHolderDeadline(c.ctx, t)}
 	p.Late = late && p.Deadline != nil
 	c.emit(c.ctx, procedure.TaskMoved, cmd.Actor, cmd.ID, p)
 }
 
 // addSigner opens a task for an added signer. With ActAddBefore t waits for the signer; with ActAddAfter the signer waits for t.
 func (c Case) addSigner(t *task, cmd procedure.Command) {
-	kind := before
+	kind := addedBefore
 	if cmd.Action == procedure.ActAddAfter {
-		kind = after
+		kind = addedAfter
 	}
-	c.release(c.ctx, t)
+	c.releaseHolder(c.ctx, t)
 	o := &task{round: t.round, seat: *cmd.Target, post: *cmd.Target, holder: *cmd.Target, added: kind, parent: t}
-	c.issue(c.ctx, o, cmd.Actor, cmd.ID)
+	c.openTask(c.ctx, o, cmd.Actor, cmd.ID)
 	waits := t
-	if kind == after {
+	if kind == addedAfter {
 		waits = o
 	}
-	if waits.state != blocked {
-		c.block(waits)
+	if waits.state != taskBlocked {
+		c.blockTask(waits)
 	}
 }
 
-// block makes a task wait for an extra signer before it, or for its parent.
-func (c Case) block(t *task) {
-	t.state = blocked
-	kind := before
-	if t.added == after {
-		kind = after
+// blockTask makes a task wait for an extra signer before it, or for its parent.
+func (c Case) blockTask(t *task) {
+	t.state = taskBlocked
+	kind := addedBefore
+	if t.added == addedAfter {
+		kind = addedAfter
 	}
 	c.emit(c.ctx, procedure.TaskBlocked, procedure.SystemEngine, "", procedure.Tasked{Task: t.id, Text: blockedText[kind]})
 }
 
-var blockedText = map[string]string{before: "等加签人先办理", after: "等主办人先办理"}
+var blockedText = map[string]string{addedBefore: "等加签人先办理", addedAfter: "等主办人先办理"}
 
 // takeBack undoes an answer. If its round is still open the task reopens; otherwise the whole step is repeated.
 func (c Case) takeBack(t *task, cmd procedure.Command) {
-	own := c.asking(t.round)
-	c.reopen(t, "撤回决定", cmd.Actor, cmd.ID)
+	own := c.isAwaitingAnswers(t.round)
+	c.reopenTask(t, "撤回决定", cmd.Actor, cmd.ID)
 	if own {
-		c.unturn(t)
+		c.revokeLaterTurns(t)
 		return
 	}
-	c.drop(c.ctx, t, procedure.DropTakenBack, "决定已撤回，本环节重新办理")
-	for _, o := range c.on(t.round.lane) { // the next step ends without an answer
+	c.dropTask(c.ctx, t, procedure.DropTakenBack, "决定已撤回，本环节重新办理")
+	for _, o := range c.openTasksOn(t.round.lane) { // the next step ends without an answer
 		if o.round.opened > t.round.opened {
 			o.round.undone = t
-			c.move(o.round.lane)
+			c.markBusy(o.round.lane)
 		}
 	}
 }
 
 // reopenTask clears a task's answer and opens it again. A signer added after it is blocked again.
-func (c Case) reopen(t *task, why string, by procedure.Actor, command string) {
-	t.state, t.answer, t.returnTo, t.mode, t.to, t.also = opened, procedure.NoAnswer, "", "", nil, nil
+func (c Case) reopenTask(t *task, why string, by procedure.Actor, command string) {
+	t.state, t.answer, t.returnTo, t.mode, t.to, t.also = taskOpen, procedure.NoAnswer, "", "", nil, nil
 	c.emit(c.ctx, procedure.TaskReopened, by, command, procedure.Tasked{Task: t.id, Text: why})
 	for _, o := range t.round.tasks {
-		if o.parent == t && o.added == after && o.state == opened {
-			c.block(o)
+		if o.parent == t && o.added == addedAfter && o.state == taskOpen {
+			c.blockTask(o)
 		}
 	}
 }
 
 // revokeLaterTurns closes the tasks that followed an answer that was taken back (依次), and queues their holders again.
-func (c Case) unturn(t *task) {
+func (c Case) revokeLaterTurns(t *task) {
 	r := t.round
 	var again []assignment
 	for _, o := range r.tasks {
-		if !r.follows(o, t) || !o.live() {
+		if !r.comesAfter(o, t) || !o.isLive() {
 			continue
 		}
-		c.drop(c.ctx, o, procedure.DropUnneeded, "前一位已撤回决定")
+		c.dropTask(c.ctx, o, procedure.DropUnneeded, "前一位已撤回决定")
 		if o.added == "" {
 			again = append(again, assignment{Holder: o.holder})
 		}
@@ -188,43 +188,43 @@ func (c Case) unturn(t *task) {
 }
 
 // applyAnswer records the answer to a task. A helper's answer returns the task to its owner.
-func (c Case) answer(t *task, cmd procedure.Command) {
+func (c Case) applyAnswer(t *task, cmd procedure.Command) {
 	if t.owner != nil {
 		owner := *t.owner
 		t.owner = nil
-		c.handOver(t, owner, cmd, nil)
+		c.moveTask(t, owner, cmd, nil)
 		return
 	}
 	if t.unmanned && cmd.Action == procedure.ActAnswer { // the post was filled before the case was notified
 		c.resumeTask(t)
 	}
-	c.release(c.ctx, t)
-	t.state, t.answer, t.actor, t.returnTo, t.mode = done, cmd.Answer, cmd.Actor, cmd.ReturnTo, cmd.Mode
+	c.releaseHolder(c.ctx, t)
+	t.state, t.answer, t.actor, t.returnTo, t.mode = taskDone, cmd.Answer, cmd.Actor, cmd.ReturnTo, cmd.Mode
 	c.noteFiling(t, cmd)
 	if o, _ := t.round.stage.Option(cmd.Answer); o.To != nil && t.parent == nil {
-		t.to = addressed(*cmd.Target)
+		t.to = asAssignee(*cmd.Target)
 		for _, h := range cmd.AlsoTo {
-			t.also = append(t.also, *addressed(h))
+			t.also = append(t.also, *asAssignee(h))
 		}
 	}
 	t.joins = cmd.Join
 	var amends *procedure.Amends
 	if cmd.Amended != nil {
-		amends = c.amend(cmd, t.round.stage)
+		amends = c.applyCorrection(cmd, t.round.stage)
 		t.round.facts = cmd.Amended.Facts
 	}
 	c.emit(c.ctx, procedure.TaskAnswered, cmd.Actor, cmd.ID, procedure.Answered{Amends: amends, To: t.to, AlsoTo: t.also,
 		Task: t.id, Stage: t.round.stage.Name, Title: t.round.stage.Title, Round: t.round.n, Holder: t.holder,
-		Answer: cmd.Answer, Label: t.label(), ReturnTo: cmd.ReturnTo, Mode: cmd.Mode, Late: c.answeredLate(t, cmd)})
-	if t.added == after && t.answer == procedure.Object && !t.vetoes() && t.round.stage.Sign != procedure.Collect {
-		c.reopen(t.parent, "后加签人不同意，请再作决定", procedure.SystemEngine, "")
+		Answer: cmd.Answer, Label: t.label(), ReturnTo: cmd.ReturnTo, Mode: cmd.Mode, Late: c.isAnswerLate(t, cmd)})
+	if t.added == addedAfter && t.answer == procedure.Object && !t.vetoes() && t.round.stage.Sign != procedure.Collect {
+		c.reopenTask(t.parent, "后加签人不同意，请再作决定", procedure.SystemEngine, "")
 		c.resumeTask(t.parent)
 	}
-	c.awaken(t.round)
+	c.wakeRound(t.round)
 }
 
 // asAssignee returns the holder that an answer names. For a named person it drops the role, so that any post will do.
-func addressed(h procedure.Holder) *procedure.Holder {
+func asAssignee(h procedure.Holder) *procedure.Holder {
 	if h.User != "" {
 		h.Role, h.RoleName = "", ""
 	}

@@ -17,10 +17,10 @@ import (
 // blocked. The case has no other contact with Temporal, so the same inputs always lead to the same state.
 type journal struct {
 	*player
-	carry  Func             // the procedure's workflow
-	filing procedure.Filing // with which the case, or its last checkpoint, began
-	ctx    workflow.Context // of the case
-	cancel workflow.CancelFunc
+	caseWorkflow Func             // the procedure's workflow
+	filing       procedure.Filing // with which the case, or its last checkpoint, began
+	ctx          workflow.Context // of the case
+	cancel       workflow.CancelFunc
 
 	moves    []Move
 	attached int             // how many moves have been attached to events
@@ -40,7 +40,7 @@ type journal struct {
 }
 
 func newJournal(ctx workflow.Context, carry Func, filing procedure.Filing) *journal {
-	j := &journal{player: newPlayer(), carry: carry, filing: filing, changes: map[string]bool{}}
+	j := &journal{player: newPlayer(), caseWorkflow: carry, filing: filing, changes: map[string]bool{}}
 	j.player.journal = j
 	j.ctx, j.cancel = workflow.NewDisconnectedContext(workflow.WithValue(ctx, playerKey{}, j.player))
 	return j
@@ -66,7 +66,7 @@ func (j *journal) replay(ctx workflow.Context, m Move) {
 
 // apply runs the case on one move, and attaches the moves so far to the first event that comes of it.
 func (j *journal) apply(ctx workflow.Context, m Move) {
-	before := j.seq()
+	before := j.lastSeq()
 	j.moves = append(j.moves, m)
 	j.blocked.Now = m.At
 	j.applying = true
@@ -83,15 +83,15 @@ func (j *journal) apply(ctx workflow.Context, m Move) {
 	default:
 		j.deliver(ctx, m)
 	}
-	j.settle(ctx)
+	j.awaitAllBlocked(ctx)
 	j.applying = false
-	if emitted := int(j.seq() - before); emitted > 0 {
+	if emitted := int(j.lastSeq() - before); emitted > 0 {
 		pending := j.kase.pending
 		pending[len(pending)-emitted].Inputs = j.takeInputs()
 	}
 }
 
-func (j *journal) seq() int64 {
+func (j *journal) lastSeq() int64 {
 	switch {
 	case j.kase.caseState != nil:
 		return j.kase.seq
@@ -107,7 +107,7 @@ func (j *journal) startCase() {
 	encoded, err := json.Marshal(j.filing)
 	j.err = errors.Join(err, json.Unmarshal(encoded, &own))
 	if j.err == nil {
-		j.begin(j.ctx, j.carry, own)
+		j.startWorkflow(j.ctx, j.caseWorkflow, own)
 	}
 }
 
@@ -117,12 +117,12 @@ func (j *journal) startCommand(cmd procedure.Command) {
 		ctx, cancel := workflow.NewDisconnectedContext(ctx) // what has been done is reported although the case is being cancelled
 		defer cancel()
 		handler := j.kase.asHandler(ctx)
-		j.receipt, j.refusal = handler.carryOut(cmd)
+		j.receipt, j.refusal = handler.runCommand(cmd)
 		if j.refusal == nil {
-			j.receipt = handler.complete(j.receipt)
+			j.receipt = handler.storeReceipt(j.receipt)
 		}
 		j.acting = false
-		j.step()
+		j.noteProgress()
 	})
 }
 
@@ -163,8 +163,8 @@ func (j *journal) isNew(ctx workflow.Context, change string) bool {
 	return isNew
 }
 
-// decide computes a value once and records it, so that the computation can change without breaking a replay.
-func (c Case) decide(compute func() any, into any) error {
+// computeOnce computes a value once and records it, so that the computation can change without breaking a replay.
+func (c Case) computeOnce(compute func() any, into any) error {
 	record := func(into any) error {
 		return workflow.SideEffect(c.ctx, func(workflow.Context) any { return compute() }).Get(into)
 	}
@@ -196,7 +196,7 @@ func (j *journal) checkpoint() *procedure.Filing {
 }
 
 // fatalError returns why the case cannot go on: a move could not be applied, or the workflow has failed.
-func (j *journal) fault() error {
+func (j *journal) fatalError() error {
 	switch {
 	case j.err != nil:
 		return j.err
@@ -232,7 +232,7 @@ func Replay(ctx workflow.Context, carry Func, filing procedure.Filing, moves []M
 	noted := 0
 	noteSignals := func() {
 		for _, c := range j.blocked.Calls {
-			if signal, is := c.signal(); is && c.ID > noted {
+			if signal, is := c.asSignal(); is && c.ID > noted {
 				out.Signals = append(out.Signals, SentSignal{Outgoing: signal, At: j.blocked.Now})
 			}
 		}
@@ -240,20 +240,20 @@ func Replay(ctx workflow.Context, carry Func, filing procedure.Filing, moves []M
 	}
 	for i, m := range moves {
 		j.replay(ctx, m)
-		if err := j.fault(); err != nil {
-			out.Events = j.emitted()
+		if err := j.fatalError(); err != nil {
+			out.Events = j.emittedEvents()
 			return out, fmt.Errorf("move %d: %w", i+1, err)
 		}
 		noteSignals()
 	}
-	out.Events = j.emitted()
-	for head := j.seq(); j.fault() == nil; {
-		m, ok := j.silentMove(now)
+	out.Events = j.emittedEvents()
+	for head := j.lastSeq(); j.fatalError() == nil; {
+		m, ok := j.nextEventlessMove(now)
 		if !ok {
 			break
 		}
 		j.replay(ctx, m)
-		if j.seq() > head { // it is not on record, so it has not happened yet
+		if j.lastSeq() > head { // it is not on record, so it has not happened yet
 			break
 		}
 		noteSignals()
@@ -261,7 +261,7 @@ func Replay(ctx workflow.Context, carry Func, filing procedure.Filing, moves []M
 	return out, nil
 }
 
-func (j *journal) emitted() []procedure.Event {
+func (j *journal) emittedEvents() []procedure.Event {
 	if j.kase.caseState == nil {
 		return nil
 	}
@@ -270,7 +270,7 @@ func (j *journal) emitted() []procedure.Event {
 
 // nextEventlessMove returns a move that may have followed the last event without emitting one: recording ends, a signal is sent,
 // or a watched period expires.
-func (j *journal) silentMove(now time.Time) (Move, bool) {
+func (j *journal) nextEventlessMove(now time.Time) (Move, bool) {
 	for _, c := range j.blocked.Calls {
 		if c.Activity == nil {
 			return Move{At: j.blocked.Now, Call: c.ID}, true
@@ -278,7 +278,7 @@ func (j *journal) silentMove(now time.Time) (Move, bool) {
 	}
 	for _, t := range j.blocked.Timers {
 		if t.Watches && !t.Until.After(now) {
-			return Move{At: later(j.blocked.Now, t.Until), Timer: t.Lane}, true
+			return Move{At: laterOf(j.blocked.Now, t.Until), Timer: t.Lane}, true
 		}
 	}
 	return Move{}, false

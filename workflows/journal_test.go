@@ -198,7 +198,7 @@ func TestJournal_KeepsTheCodePathsThatItTook(t *testing.T) {
 	release := func(changes ...string) Func {
 		return func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
 			c := openCase(ctx, procedure.Procedure{Kind: "trial"}, f, Facts{Title: "试办"})
-			taken := slices.DeleteFunc(slices.Clone(changes), func(change string) bool { return !c.since(change) })
+			taken := slices.DeleteFunc(slices.Clone(changes), func(change string) bool { return !c.usesNewPath(change) })
 			return c.Close(procedure.Completed, strings.Join(taken, " "))
 		}
 	}
@@ -218,7 +218,7 @@ func TestJournal_KeepsADecision(t *testing.T) {
 		return func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
 			c := openCase(ctx, procedure.Procedure{Kind: "trial"}, f, Facts{Title: "试办"})
 			var result string
-			c.fail(c.decide(func() any { return rule }, &result))
+			c.fail(c.computeOnce(func() any { return rule }, &result))
 			return c.Close(procedure.Completed, result)
 		}
 	}

@@ -211,7 +211,7 @@ func TestButtonsAndCasesAgree(t *testing.T) {
 				page.Figures = s.filing.Figures
 				for i, cmd := range then.questions {
 					want := then.answers[i]
-					got := cmp.Or(code(page.May(cmd)), code(page.Fits(cmd)))
+					got := cmp.Or(code(page.May(cmd)), code(page.CheckArguments(cmd)))
 					if code(page.May(cmd)) == "" && want == "" {
 						admitted++
 					}

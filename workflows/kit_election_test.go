@@ -156,7 +156,7 @@ func programmeScripts() []script {
 	}
 }
 
-// partyFirst is an election that a programme has opened together with that of the Party organisation.
+// awaitPartyElection is an election that a programme has opened together with that of the Party organisation.
 func partyFirst(order int64) procedure.Filing {
 	f := electionFiling(func(*election.Form) {})
 	f.Parent = &procedure.Parent{Case: "XW-HJ-2026-001", Key: "0201", After: "XW-DZ-2026-003"}

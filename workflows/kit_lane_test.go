@@ -121,7 +121,7 @@ func TestSideBySide_AChainWithinAStep(t *testing.T) {
 			if k.rounds["c"] == 0 {
 				k.Chain(One(rightFirst), One(rightLast))
 			}
-			return k.ask(stageC, again...)
+			return k.runRound(stageC, again...)
 		}}
 		return k.Close(procedure.Completed, string(k.Chain(One(stageA), within)))
 	})

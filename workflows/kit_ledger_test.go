@@ -91,7 +91,7 @@ func (l *ledger) read(e procedure.Event) {
 		l.turn(e, payload[procedure.Tasked](e).Task, "answered", "open")
 	case procedure.TaskMoved:
 		p := payload[procedure.Moved](e)
-		if t := l.tasks[p.Task]; t == nil || !t.live() || !t.holder.Competent(e.Actor) {
+		if t := l.tasks[p.Task]; t == nil || !t.live() || !t.holder.IsHeldBy(e.Actor) {
 			l.fault(e, "moved by somebody incompetent, or when it was over")
 		} else {
 			t.holder, t.lent = p.Holder, p.How == procedure.ActDelegate
@@ -109,7 +109,7 @@ func (l *ledger) read(e procedure.Event) {
 		p := payload[procedure.Reminded](e)
 		if t := l.tasks[p.Task]; t == nil || !t.live() {
 			l.fault(e, "reminded of what is over")
-		} else if !e.Actor.System() && (e.Actor.Role != procedure.Operator || p.Rung != procedure.RungEscalate || p.To == nil) {
+		} else if !e.Actor.IsSystem() && (e.Actor.Role != procedure.Operator || p.Rung != procedure.RungEscalate || p.To == nil) {
 			l.fault(e, "a person reminded of something but an operator who reports it")
 		}
 	case procedure.ClockStarted:
@@ -148,9 +148,9 @@ func (l *ledger) answered(e procedure.Event, p procedure.Answered) {
 		return
 	case sentBack:
 	case e.Actor.Role == procedure.Resident && slices.ContainsFunc(t.options, func(o procedure.Option) bool { return o.Answer == p.Answer && o.Resident != "" }):
-	case e.Actor.System():
+	case e.Actor.IsSystem():
 		l.fault(e, "a machine decided")
-	case !t.holder.Competent(e.Actor):
+	case !t.holder.IsHeldBy(e.Actor):
 		l.fault(e, "not competent for %s", t.holder.Title())
 	}
 	if t.sign == procedure.All && t.parent == "" {

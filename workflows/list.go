@@ -13,18 +13,18 @@ import (
 // PublishList publishes a new version of the district's list, with a notice. An item that has left the list since its change was
 // proposed stays off it, and the notice says so.
 func (c Case) PublishList(why string, changes []procedure.ListChange) {
-	if c.over() || len(changes) == 0 {
+	if c.isOver() || len(changes) == 0 {
 		return
 	}
 	c.published++
 	var n activities.ListNumber
-	req := activities.ListRequest{District: c.filing.District, Year: c.day().Year, Key: fmt.Sprintf("%s#%d", c.filing.Case, c.published)}
+	req := activities.ListRequest{District: c.filing.District, Year: c.today().Year, Key: fmt.Sprintf("%s#%d", c.filing.Case, c.published)}
 	for _, change := range changes {
 		if change.Op == "change" {
 			req.Changed = append(req.Changed, change.Item.No)
 		}
 	}
-	if err := readActivity(c.ctx, "清单编号", do.NumberList, &n, req); err != nil {
+	if err := readActivity(c.ctx, "清单编号", coreActivities.NumberList, &n, req); err != nil {
 		c.fail(err)
 		return
 	}
@@ -34,7 +34,7 @@ func (c Case) PublishList(why string, changes []procedure.ListChange) {
 	}
 	p := procedure.Published{District: cmp.Or(n.District, c.filing.District), Version: n.Version, Base: n.Base, Why: why, Changes: changes}
 	c.emit(c.ctx, procedure.ListPublished, procedure.SystemEngine, "", p)
-	notice := p.Notice(c.day())
+	notice := p.Notice(c.today())
 	notice.District = n.District
 	c.Post(notice)
 }

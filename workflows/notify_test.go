@@ -67,7 +67,7 @@ func newTown(t *testing.T, down time.Duration) *town {
 	require.NoError(t, s.SaveUnit(ctx, record.Unit{Code: "XW-BG", Name: "准入办", Level: procedure.Department, Path: "/XW/XW-BG/"}))
 	require.NoError(t, s.CreateUser(ctx, record.User{ID: "li", Name: "示例-李四"}, "x"))
 	require.NoError(t, s.SavePost(ctx, record.Post{ID: "p", User: "li", Unit: "XW-BG", Role: storetest.Office.Role, RoleName: "准入办", From: "2026-01-01"}))
-	c := notify.Usual()
+	c := notify.DefaultQuietHours()
 	c.Channels, c.URL, c.Form, c.Secret, c.Quiet = []notify.Channel{notify.Webhook}, w.robot.server.URL+"/", notify.Plain, "s", false
 	require.NoError(t, s.SaveNotifyChoice(ctx, "li", c))
 	k := storetest.NewScript("XW-ZR-2026-001")

@@ -22,36 +22,36 @@ type ownDeadline struct {
 }
 
 // usesOwnDeadlines is the version gate for tasks' own deadlines, which earlier releases did not have.
-func (f *caseState) countsOwn(ctx workflow.Context) bool {
+func (f *caseState) usesOwnDeadlines(ctx workflow.Context) bool {
 	return f.isNew(ctx, fmt.Sprintf("own-deadline#%d", f.seq))
 }
 
-func (t *task) late(now time.Time) bool {
-	return t.round.late(now) && (t.own == nil || !now.Before(t.own.due))
+func (t *task) isLate(now time.Time) bool {
+	return t.round.isOverdue(now) && (t.own == nil || !now.Before(t.own.due))
 }
 
 // isAnswerLate reports whether an answer was late when the API accepted it. Time that it then waited, while the engine was down
 // or the case had failed, does not count.
-func (c Case) answeredLate(t *task, cmd procedure.Command) bool {
-	if !t.late(c.now(c.ctx)) {
+func (c Case) isAnswerLate(t *task, cmd procedure.Command) bool {
+	if !t.isLate(c.now(c.ctx)) {
 		return false
 	}
-	if t.round.silencePostponed(c.now(c.ctx)) && c.since("in time until silence counts") {
+	if t.round.isSilencePostponed(c.now(c.ctx)) && c.usesNewPath("in time until silence counts") {
 		return false
 	}
-	return cmd.At.IsZero() || t.late(cmd.At) || !c.since("late by acceptance")
+	return cmd.At.IsZero() || t.isLate(cmd.At) || !c.usesNewPath("late by acceptance")
 }
 
-// silencePostponed reports whether a round that ends by silence is still open past its deadline, because the case was suspended.
-func (r *round) silencePostponed(now time.Time) bool {
+// isSilencePostponed reports whether a round that ends by silence is still open past its deadline, because the case was suspended.
+func (r *round) isSilencePostponed(now time.Time) bool {
 	ahead := func(a procedure.Alarm) bool { return a.Rung == procedure.RungRed && a.At.After(now) }
 	return r.stage.Silence != procedure.Duty && slices.ContainsFunc(r.clock.alarms, ahead)
 }
 
 // releaseHolder records a missed deadline when the holder stops working on a task, and reports whether the holder was late. The
 // holder stays late if the task comes back.
-func (f *caseState) release(ctx workflow.Context, t *task) bool {
-	if t.state != opened || t.unmanned || !t.late(f.now(ctx)) {
+func (f *caseState) releaseHolder(ctx workflow.Context, t *task) bool {
+	if t.state != taskOpen || t.unmanned || !t.isLate(f.now(ctx)) {
 		return false
 	}
 	k := t.round.clock
@@ -68,7 +68,7 @@ func (f *caseState) release(ctx workflow.Context, t *task) bool {
 }
 
 // notePassedOn records that user passed on a late task that belonged to the holder as.
-func (k *clock) passedOn(user string, as procedure.Holder) {
+func (k *clock) notePassedOn(user string, as procedure.Holder) {
 	if k.missedIn == nil {
 		k.missedIn = map[string]procedure.Holder{}
 	}
@@ -76,7 +76,7 @@ func (k *clock) passedOn(user string, as procedure.Holder) {
 }
 
 // inheritDelay keeps a user late who gets back by name a task that was late in the user's post.
-func (k *clock) handedTo(to procedure.Holder) {
+func (k *clock) inheritDelay(to procedure.Holder) {
 	if k == nil {
 		return
 	}
@@ -89,14 +89,14 @@ func (k *clock) handedTo(to procedure.Holder) {
 
 // startHolderDeadline marks a task as manned, and gives it its own deadline if the stage's has passed. It returns that deadline,
 // or nil if nothing changed.
-func (f *caseState) takeOver(ctx workflow.Context, t *task) *procedure.Redated {
+func (f *caseState) startHolderDeadline(ctx workflow.Context, t *task) *procedure.Redated {
 	now := f.now(ctx)
 	t.unmanned = false
-	if !t.round.late(now) || t.round.stage.Silence != procedure.Duty {
+	if !t.round.isOverdue(now) || t.round.stage.Silence != procedure.Duty {
 		return nil
 	}
 	due, wasLate := t.round.clock.missed[t.holder]
-	if t.own == nil && (wasLate && due.Equal(t.round.clock.deadline.Due) || !f.countsOwn(ctx)) {
+	if t.own == nil && (wasLate && due.Equal(t.round.clock.deadline.Due) || !f.usesOwnDeadlines(ctx)) {
 		return nil
 	}
 	t.own = &ownDeadline{due: due}
@@ -104,42 +104,42 @@ func (f *caseState) takeOver(ctx workflow.Context, t *task) *procedure.Redated {
 		t.own.due = calendar.DateOf(now).End()
 		t.own.alarm = &procedure.Alarm{At: t.own.due, Rung: procedure.RungRed}
 	}
-	return t.deadline()
+	return t.ownDeadlinePayload()
 }
 
 // resumeTask calls startHolderDeadline for a holder who could not act on the task until now, and records a new deadline.
 func (c Case) resumeTask(t *task) {
-	if p := c.takeOver(c.ctx, t); p != nil {
+	if p := c.startHolderDeadline(c.ctx, t); p != nil {
 		c.emit(c.ctx, procedure.TaskRedated, procedure.SystemEngine, "", p)
 	}
 }
 
 // ownDeadlinePayload returns the task's own deadline, with that of its stage, as an event's payload.
-func (t *task) deadline() *procedure.Redated {
+func (t *task) ownDeadlinePayload() *procedure.Redated {
 	k := t.round.clock
 	return &procedure.Redated{Task: t.id, Due: new(t.own.due), Day: calendar.DateOf(t.own.due.Add(-time.Nanosecond)).String(),
 		Overdue: &procedure.Overdue{Due: k.deadline.Due, Day: k.deadline.Day.String(), By: k.missedBy}}
 }
 
 // refreshTaskDeadline updates and returns a task's deadline after the dates of its clock have changed.
-func (f *caseState) redated(ctx workflow.Context, t *task) procedure.Redated {
+func (f *caseState) refreshTaskDeadline(ctx workflow.Context, t *task) procedure.Redated {
 	p := procedure.Redated{Task: t.id}
 	p.Due, p.Day, _ = t.round.clock.due()
 	switch {
-	case !t.round.late(f.now(ctx)):
+	case !t.round.isOverdue(f.now(ctx)):
 		t.own, t.round.clock.missed, t.round.clock.missedBy = nil, nil, nil
 	case t.own != nil && t.own.alarm != nil && t.own.alarm.Rung == procedure.RungRed && !t.unmanned: // the pause does not use up the holder's time
-		return *f.takeOver(ctx, t)
+		return *f.startHolderDeadline(ctx, t)
 	case t.own != nil:
-		return *t.deadline()
+		return *t.ownDeadlinePayload()
 	}
 	return p
 }
 
-func (r *round) nextOwn() *task {
+func (r *round) taskWithNextOwnAlarm() *task {
 	var first *task
 	for _, t := range r.tasks {
-		if t.state == opened && t.own != nil && t.own.alarm != nil && !r.clock.paused() && (first == nil || t.own.alarm.At.Before(first.own.alarm.At)) {
+		if t.state == taskOpen && t.own != nil && t.own.alarm != nil && !r.clock.isPaused() && (first == nil || t.own.alarm.At.Before(first.own.alarm.At)) {
 			first = t
 		}
 	}
@@ -160,14 +160,14 @@ func (t *task) superior() *procedure.Holder {
 
 // superiorOf is task.superior behind a version gate. Earlier releases escalated all tasks of a round to one superior.
 func (c Case) superiorOf(t *task) *procedure.Holder {
-	if t.superior() != t.round.superior && c.since("superior of each community") {
+	if t.superior() != t.round.superior && c.usesNewPath("superior of each community") {
 		return t.superior()
 	}
 	return t.round.superior
 }
 
-// ownAlarm records the red card of a task that has missed its own deadline, and later the report to the superior.
-func (c Case) ownAlarm(t *task) {
+// fireOwnAlarm records the red card of a task that has missed its own deadline, and later the report to the superior.
+func (c Case) fireOwnAlarm(t *task) {
 	r, own := t.round, t.own
 	p := procedure.Reminded{Task: t.id, Rung: own.alarm.Rung}
 	own.alarm = nil
@@ -180,7 +180,7 @@ func (c Case) ownAlarm(t *task) {
 	}
 	req := r.clock.reminds
 	req.Reckon = &activities.DeadlineInput{Anchor: r.clock.deadline.Anchor, On: calendar.DateOf(own.due.Add(-time.Nanosecond))}
-	plan, _ := c.plan(req, r.step+"：上报")
+	plan, _ := c.resolvePlan(req, r.step+"：上报")
 	if i := slices.IndexFunc(plan.Alarms, func(a procedure.Alarm) bool { return a.Rung == procedure.RungEscalate }); i >= 0 {
 		own.alarm = &plan.Alarms[i]
 	}
@@ -188,7 +188,7 @@ func (c Case) ownAlarm(t *task) {
 
 // reminderFor returns the payload of a stage's alarm for one task, and whether the alarm concerns it. A task that is blocked or
 // arrived after the deadline gets no red card. The escalation names the holder who missed the deadline.
-func (c Case) reminder(t *task, rung procedure.Rung) (p procedure.Reminded, ok bool) {
+func (c Case) reminderFor(t *task, rung procedure.Rung) (p procedure.Reminded, ok bool) {
 	p = procedure.Reminded{Task: t.id, Rung: rung}
 	if t.holder.Role == procedure.Service { // the post that follows it up is reminded and reported; the red card marks its own delay
 		return p, rung == procedure.RungRed
@@ -202,8 +202,8 @@ func (c Case) reminder(t *task, rung procedure.Rung) (p procedure.Reminded, ok b
 	case t.own != nil:
 		p.Late = t.round.clock.missedBy
 		return p, rung == procedure.RungEscalate && p.Late != nil && t.parent == nil
-	case t.state == blocked && (rung == procedure.RungRed || rung == procedure.RungEscalate):
-		return p, !c.countsOwn(c.ctx)
+	case t.state == taskBlocked && (rung == procedure.RungRed || rung == procedure.RungEscalate):
+		return p, !c.usesOwnDeadlines(c.ctx)
 	}
 	return p, true
 }

@@ -34,9 +34,9 @@ func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 	c.Show(candidates, span, party.Display)
 	c.AwaitDisplay(party.PaperCandidates, "人选公示", span, party.Display)
 	elected := c.electPartyCommittee(&matter)
-	for approved := false; !approved && !c.over(); {
+	for approved := false; !approved && !c.isOver(); {
 		c.Decide(party.Session)
-		stage, subject := matter.Approving()
+		stage, subject := matter.ApprovalStage()
 		approved = c.Decide(stage, About(subject)) == procedure.Agree
 	}
 	c.Post(matter.Paper(party.PaperResult))
@@ -47,7 +47,7 @@ func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 
 // electPartyCommittee has the members meet until they have elected a committee, and returns its size.
 func (c Case) electPartyCommittee(matter *party.Facts) int64 {
-	for !c.over() {
+	for !c.isOver() {
 		c.Decide(party.Assembly)
 		if !matter.Valid { // one to which too few have come is held again
 			continue
@@ -56,14 +56,14 @@ func (c Case) electPartyCommittee(matter *party.Facts) int64 {
 		if matter.Confirm == 0 && !matter.Tied {
 			break
 		}
-		if stage, subject := matter.Ruling(); c.Decide(stage, About(subject)) == procedure.Agree {
+		if stage, subject := matter.RulingStage(); c.Decide(stage, About(subject)) == procedure.Agree {
 			// The facts of a case of an earlier release count the tied among Confirm.
-			if (matter.Tied || matter.Elected+matter.Confirm > matter.Seats) && c.since("party runoff") {
+			if (matter.Tied || matter.Elected+matter.Confirm > matter.Seats) && c.usesNewPath("party runoff") {
 				c.Decide(party.Runoff)
 			}
 			return min(matter.Elected+matter.Confirm, matter.Seats)
 		}
-		if matter.Elected > 0 || !c.since("party meeting after a ruling that elects nobody") {
+		if matter.Elected > 0 || !c.usesNewPath("party meeting after a ruling that elects nobody") {
 			break
 		}
 	}
@@ -73,32 +73,32 @@ func (c Case) electPartyCommittee(matter *party.Facts) int64 {
 // findPartyCandidates has lists recommended until the departments and the street approve one.
 func (c Case) findPartyCandidates(matter *party.Facts) {
 	var fit, replaced bool
-	for !fit && !c.over() {
+	for !fit && !c.isOver() {
 		if !replaced {
 			c.Decide(party.Recommend)
 		}
-		fit, replaced = c.vet(matter.Departments)
+		fit, replaced = c.vetPartyCandidates(matter.Departments)
 		fit = fit && c.Decide(party.Approve) == procedure.Agree
 	}
 }
 
-// vet asks all departments at the same time. The first objection asks for a new list at once; the other departments can answer until
+// vetPartyCandidates asks all departments at the same time. The first objection asks for a new list at once; the other departments can answer until
 // that has been submitted. It reports whether all have agreed, and whether the list has been replaced.
-func (c Case) vet(departments []string) (fit, replaced bool) {
+func (c Case) vetPartyCandidates(departments []string) (fit, replaced bool) {
 	fit = true
 	c.Each(departments, func(k Case, unit string) {
-		answer := k.Decide(party.Vetting, For(unit), Until(func() bool { return replaced }), closedAs("人选已经更换，按新名单重新联审"))
+		answer := k.Decide(party.Vetting, For(unit), Until(func() bool { return replaced }), withCloseReason("人选已经更换，按新名单重新联审"))
 		if answer == procedure.Agree || !fit {
 			return
 		}
 		fit = false
-		if !k.since("an objection asks for a new list at once") {
+		if !k.usesNewPath("an objection asks for a new list at once") {
 			return
 		}
 		k.Decide(party.Recommend)
 		replaced = true
-		for _, t := range c.on(c.lane) {
-			c.move(t.round.lane) // the secretary's answer returns when these tasks are closed
+		for _, t := range c.openTasksOn(c.lane) {
+			c.markBusy(t.round.lane) // the secretary's answer returns when these tasks are closed
 		}
 	})
 	return fit, replaced

@@ -44,7 +44,7 @@ type Call struct {
 	result  *Move
 }
 
-func (c *Call) signal() (Outgoing, bool) {
+func (c *Call) asSignal() (Outgoing, bool) {
 	if c.Activity != nil || len(c.Args) == 0 {
 		return Outgoing{}, false
 	}
@@ -105,14 +105,18 @@ func playerOf(ctx workflow.Context) *player {
 }
 
 // isPlaying reports whether the case gets its inputs as moves, not directly from Temporal.
-func (p *player) playing() bool { return p != nil && !p.live }
+func (p *player) isPlaying() bool { return p != nil && !p.live }
 
-func (p *player) replays() bool { return p.playing() && (p.journal == nil || p.journal.replaying) }
+func (p *player) isReplaying() bool {
+	return p.isPlaying() && (p.journal == nil || p.journal.replaying)
+}
 
 // isApplyingMove reports whether the case is running on a move, whose time is then the case's time.
-func (p *player) moving() bool { return p.playing() && (p.journal == nil || p.journal.applying) }
+func (p *player) isApplyingMove() bool {
+	return p.isPlaying() && (p.journal == nil || p.journal.applying)
+}
 
-func (p *player) step() {
+func (p *player) noteProgress() {
 	if p != nil {
 		p.steps++
 	}
@@ -122,7 +126,7 @@ func newPlayer() *player {
 	return &player{inboxes: map[string][]json.RawMessage{}, old: map[string]bool{}}
 }
 
-func (p *player) begin(ctx workflow.Context, carry Func, filing procedure.Filing) {
+func (p *player) startWorkflow(ctx workflow.Context, carry Func, filing procedure.Filing) {
 	workflow.Go(ctx, func(ctx workflow.Context) {
 		p.outcome, p.failure = carry(ctx, filing)
 		p.ended = true
@@ -134,11 +138,11 @@ func play(ctx workflow.Context, carry Func, filing procedure.Filing, start time.
 	p.source = source
 	p.blocked.Now = start
 	ctx = workflow.WithValue(ctx, playerKey{}, p)
-	p.begin(ctx, carry, filing)
+	p.startWorkflow(ctx, carry, filing)
 	ctx, _ = workflow.NewDisconnectedContext(ctx) // a cancellation takes effect after the script
 	for last := (Move{}); ; {
 		if !last.More {
-			p.settle(ctx)
+			p.awaitAllBlocked(ctx)
 		}
 		if p.err != nil {
 			return p
@@ -164,8 +168,8 @@ func yield(ctx workflow.Context) {
 // quietRounds is how often all coroutines get their turn without a step before they count as blocked.
 const quietRounds = 3
 
-// settle yields until all other coroutines are blocked. The SDK has no call for that within a workflow task.
-func (p *player) settle(ctx workflow.Context) {
+// awaitAllBlocked yields until all other coroutines are blocked. The SDK has no call for that within a workflow task.
+func (p *player) awaitAllBlocked(ctx workflow.Context) {
 	for quiet := 0; quiet < quietRounds; quiet++ {
 		steps := p.steps
 		yield(ctx)
@@ -190,11 +194,11 @@ func (p *player) deliver(ctx workflow.Context, m Move) {
 		p.inboxes[m.Signal] = append(p.inboxes[m.Signal], m.Value)
 	case m.Command != nil && p.kase.caseState != nil:
 		workflow.Go(ctx, func(ctx workflow.Context) {
-			if _, err := p.kase.handle(ctx, *m.Command); err != nil {
+			if _, err := p.kase.handleUpdate(ctx, *m.Command); err != nil {
 				p.err = err
 			}
 			if p.live { // nobody receives the reply
-				p.kase.record(ctx)
+				p.kase.recordEvents(ctx)
 			}
 		})
 	default:
@@ -205,17 +209,17 @@ func (p *player) deliver(ctx workflow.Context, m Move) {
 // goLive hands the workflow over to Temporal. Calls that have not returned are made now, and timers are set.
 func (p *player) goLive(ctx workflow.Context) {
 	p.live = true
-	p.kase.known(p.kase.seq)
-	p.kase.index(ctx)
+	p.kase.markRecorded(p.kase.seq)
+	p.kase.updateSearchIndex(ctx)
 	p.kase.acceptCommands(ctx)
 }
 
 // makeCall runs c in Temporal or, in a played workflow, waits for the move with its result.
-func (p *player) call(ctx workflow.Context, c *Call, result any) error {
-	if !p.playing() {
+func (p *player) makeCall(ctx workflow.Context, c *Call, result any) error {
+	if !p.isPlaying() {
 		return c.run(ctx, result)
 	}
-	p.step()
+	p.noteProgress()
 	p.calls++
 	c.ID = p.calls
 	c.Lane, _ = ctx.Value(laneKey{}).(string)
@@ -225,7 +229,7 @@ func (p *player) call(ctx workflow.Context, c *Call, result any) error {
 	}
 	p.blocked.Calls = append(p.blocked.Calls, c)
 	err := workflow.Await(ctx, func() bool { return c.result != nil || p.live })
-	p.step()
+	p.noteProgress()
 	switch {
 	case c.result == nil && err == nil: // the script has ended
 		return c.run(ctx, result)
@@ -244,7 +248,7 @@ func (p *player) call(ctx workflow.Context, c *Call, result any) error {
 
 // sleep blocks until wake is true, the script ends or a move fires the lane's timer. It reports whether the timer fired.
 func (p *player) sleep(ctx workflow.Context, l *lane, until time.Time, why string, wake func() bool) (fired bool, err error) {
-	t := &Timer{Lane: l.name, Until: until, Watches: !l.under(p.kase.lane), why: why}
+	t := &Timer{Lane: l.name, Until: until, Watches: !l.isWithin(p.kase.lane), why: why}
 	p.blocked.Timers = append(p.blocked.Timers, t)
 	err = workflow.Await(ctx, func() bool { return t.fired || p.live || wake() })
 	p.blocked.Timers = slices.DeleteFunc(p.blocked.Timers, func(o *Timer) bool { return o == t })

@@ -20,52 +20,52 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := purchaseCase{k, &matter, &progress{heard: map[string]bool{}}}
-	c.entrusted = c.agent
-	c.onEarlyEnd = func(k Case) { c.on(k).remindOfDeposits() }
-	c.OnAmendment(purchase.FinalCall, func(k Case) { c.on(k).awaitFinalPrices() })
-	c.OnAmendment(purchase.ContractChange, func(k Case) { c.on(k).post(purchase.PaperContractChange) })
+	c := purchaseCase{k, &matter, &purchaseProgress{appliedRemedies: map[string]bool{}}}
+	c.entrusted = c.agentFor
+	c.onEarlyEnd = func(k Case) { c.onLane(k).remindOfDeposits() }
+	c.OnAmendment(purchase.FinalCall, func(k Case) { c.onLane(k).awaitFinalPrices() })
+	c.OnAmendment(purchase.ContractChange, func(k Case) { c.onLane(k).postNotice(purchase.PaperContractChange) })
 	c.publishCorrections()
 	c.receiveFamily() // 质疑 and 投诉 are cases of their own
 
 	switch {
 	case matter.Renewal:
-		return c.renew()
+		return c.runRenewal()
 	case matter.Lot > 0:
 		c.beginAsLot()
 	default:
-		c.hear()
-		switch c.review() {
+		c.consultOnNeed()
+		switch c.reviewPurchase() {
 		case procedure.Refuse:
 			return c.Close(procedure.Rejected, "没有列入预算，不得采购")
 		case procedure.Abandon:
 			return c.Close(procedure.Withdrawn, "街道不再采购")
 		}
 	}
-	for !c.over() && !c.buy() {
-		c.post(purchase.PaperVoid)
-		if c.restart() == procedure.Abandon {
+	for !c.isOver() && !c.runTender() {
+		c.postNotice(purchase.PaperVoid)
+		if c.askAfterFailedRound() == procedure.Abandon {
 			return c.Close(procedure.Rejected, "采购没有成交，街道不再采购")
 		}
 	}
 	if matter.Lots > 0 {
-		return c.divide()
+		return c.runLots()
 	}
-	return c.finish()
+	return c.archiveAndClose()
 }
 
 type purchaseCase struct {
 	Case
 	matter *purchase.Facts
-	*progress
+	*purchaseProgress
 }
 
 // purchaseProgress is how far a purchase has come, which decides what a remedy (质疑, 投诉) can change.
-type progress struct {
-	public  calendar.Date   // the day on which the intention was published
-	signing bool            // the result is known: a 质疑 can hold it from here on
-	serving bool            // the service has begun: a remedy leads to compensation, and nothing is undone
-	heard   map[string]bool // by case number
+type purchaseProgress struct {
+	intentDay       calendar.Date   // the day on which the intention was published
+	signing         bool            // the result is known: a 质疑 can hold it from here on
+	serving         bool            // the service has begun: a remedy leads to compensation, and nothing is undone
+	appliedRemedies map[string]bool // by case number
 	// depositHeld: the supplier of a cancelled contract still has its deposit to get back.
 	depositHeld bool
 	// depositsDue: deposits of this round are held, and no task has been opened for their return.
@@ -74,12 +74,12 @@ type progress struct {
 }
 
 // onLane returns the same purchase for use on k's lane.
-func (c purchaseCase) on(k Case) purchaseCase {
+func (c purchaseCase) onLane(k Case) purchaseCase {
 	c.Case = k
 	return c
 }
 
-func (c purchaseCase) hear() {
+func (c purchaseCase) consultOnNeed() {
 	const title = "需求征求意见"
 	span := procedure.Span{Figure: "opinions", Unit: calendar.Day}
 	paper := c.matter.Paper(purchase.PaperNeed)
@@ -91,13 +91,13 @@ func (c purchaseCase) hear() {
 }
 
 // reviewPurchase has the need, the funding and the contract reviewed, and the intention published. A reviewer can return it.
-func (c purchaseCase) review() procedure.Answer {
+func (c purchaseCase) reviewPurchase() procedure.Answer {
 	steps := []Step{One(purchase.Need), One(purchase.Funding), One(purchase.Counsel)}
-	if purchase.Lawful(c.matter.Channel) && !c.matter.Urgent {
+	if purchase.UnderProcurementLaw(c.matter.Channel) && !c.matter.Urgent {
 		steps = append(steps, Step{[]procedure.Stage{purchase.Publicity}, func(k Case, again []Option) *round {
-			r := k.ask(purchase.Publicity, again...)
+			r := k.runRound(purchase.Publicity, again...)
 			if r != nil && r.answer == procedure.Publish {
-				c.public = k.day()
+				c.intentDay = k.today()
 				k.Post(c.matter.Paper(purchase.PaperIntent))
 			}
 			return r
@@ -108,39 +108,39 @@ func (c purchaseCase) review() procedure.Answer {
 
 // runTender runs one round from the notice to the end of the service, and reports whether it succeeded. A purchase with lots
 // returns after the notice.
-func (c purchaseCase) buy() bool {
+func (c purchaseCase) runTender() bool {
 	c.signing = false
-	if c.asked() != nil && c.since("a ruling between rounds") { // it was about the round that has ended
-		c.follow()
+	if c.pendingRuling() != nil && c.usesNewPath("a ruling between rounds") { // it was about the round that has ended
+		c.takeRulings()
 	}
-	defer c.follow() // the end of this round satisfies any pending ruling
+	defer c.takeRulings() // the end of this round satisfies any pending ruling
 	c.publisher = procedure.Actor{}
-	c.invite()
+	c.publishInvitation()
 	if c.matter.Lots > 0 {
 		return c.publisher.User != ""
 	}
-	if !c.offers() || c.take(purchase.Opening, DueOn(c.latest(c.matter.Open))) == procedure.NoAnswer {
+	if !c.awaitOffers() || c.decideUnlessOverruled(purchase.Opening, DueOn(c.notBeforeToday(c.matter.Open))) == procedure.NoAnswer {
 		return false
 	}
-	if !c.matter.Enough || c.take(purchase.Evaluation) == procedure.NoAnswer {
+	if !c.matter.Enough || c.decideUnlessOverruled(purchase.Evaluation) == procedure.NoAnswer {
 		return false
 	}
-	for place := 1; place <= c.matter.Ranked && !c.over(); place++ {
-		if c.award(place) {
+	for place := 1; place <= c.matter.Ranked && !c.isOver(); place++ {
+		if c.awardAndSign(place) {
 			return true
 		}
-		if c.follow() == purchase.Anew {
+		if c.takeRulings() == purchase.Anew {
 			return false
 		}
 	}
 	return false
 }
 
-// restart asks how to go on after a failed round. The deposits of that round are returned meanwhile.
-func (c purchaseCase) restart() (answer procedure.Answer) {
+// askAfterFailedRound asks how to go on after a failed round. The deposits of that round are returned meanwhile.
+func (c purchaseCase) askAfterFailedRound() (answer procedure.Answer) {
 	due := c.depositsDue || c.depositHeld
 	c.depositsDue = false
-	if !due || !c.since(depositsOfEveryRound) {
+	if !due || !c.usesNewPath(depositsOfEveryRound) {
 		return c.Decide(purchase.Again)
 	}
 	c.depositHeld = false
@@ -150,44 +150,44 @@ func (c purchaseCase) restart() (answer procedure.Answer) {
 
 const depositsOfEveryRound = "deposits are returned in every round"
 
-func (c purchaseCase) latest(d calendar.Date) calendar.Date {
-	if today := c.day(); d.Before(today) {
+func (c purchaseCase) notBeforeToday(d calendar.Date) calendar.Date {
+	if today := c.today(); d.Before(today) {
 		return today
 	}
 	return d
 }
 
-// invite waits until the purchase may begin, and publishes it.
-func (c purchaseCase) invite() {
-	if c.over() {
+// publishInvitation waits until the purchase may begin, and publishes it.
+func (c purchaseCase) publishInvitation() {
+	if c.isOver() {
 		return
 	}
-	if purchase.Lawful(c.matter.Channel) && !c.matter.Urgent && c.public.IsZero() && c.since("intent after a change of channel") {
-		if c.take(purchase.Publicity) == procedure.Publish {
-			c.public = c.day()
-			c.post(purchase.PaperIntent)
+	if purchase.UnderProcurementLaw(c.matter.Channel) && !c.matter.Urgent && c.intentDay.IsZero() && c.usesNewPath("intent after a change of channel") {
+		if c.decideUnlessOverruled(purchase.Publicity) == procedure.Publish {
+			c.intentDay = c.today()
+			c.postNotice(purchase.PaperIntent)
 		}
 	}
 	first, basis := c.matter.Start, purchase.ChosenStart
-	if !c.public.IsZero() {
-		if open := c.public.AddDays(int(c.filing.Figures["intent"])); first.Before(open) {
+	if !c.intentDay.IsZero() {
+		if open := c.intentDay.AddDays(int(c.filing.Figures["intent"])); first.Before(open) {
 			first, basis = open, purchase.Publicity.Basis
 		}
 	}
-	c.pass("start", fmt.Sprintf("采购公告的等待期（%d月%d日起可以发布）", first.Month, first.Day), first.Start(), basis, nil)
-	if c.take(purchase.Invitation, DueOn(c.latest(first)), AnsweredBy(&c.publisher)) == procedure.Publish {
-		c.post(purchase.PaperStart)
+	c.awaitUnlessOverruled("start", fmt.Sprintf("采购公告的等待期（%d月%d日起可以发布）", first.Month, first.Day), first.Start(), basis, nil)
+	if c.decideUnlessOverruled(purchase.Invitation, DueOn(c.notBeforeToday(first)), AnsweredBy(&c.publisher)) == procedure.Publish {
+		c.postNotice(purchase.PaperStart)
 		c.depositsDue = c.matter.Deposit && c.matter.Channel != rules.SoleSource
 	}
 }
 
 // awaitOffers waits until offers close, which a change of the documents may postpone. A 单一来源 first has a period for objections;
 // it returns false if one is upheld.
-func (c purchaseCase) offers() bool {
+func (c purchaseCase) awaitOffers() bool {
 	single := c.matter.Channel == rules.SoleSource
 	if single {
 		c.AwaitDisplay("single", "单一来源公示", procedure.Span{Figure: "single_notice", Unit: calendar.Workday}, purchase.Objections.Basis)
-		if c.take(purchase.Objections) != procedure.Agree {
+		if c.decideUnlessOverruled(purchase.Objections) != procedure.Agree {
 			return false
 		}
 	}
@@ -195,23 +195,23 @@ func (c purchaseCase) offers() bool {
 	if single {
 		change = procedure.Stage{}
 	}
-	c.receive(change, func() (calendar.Date, time.Time) { return c.matter.Open, c.matter.Closes() }, func(k Case, end time.Time, moved func() bool) {
-		c.on(k).pass("offers", "响应截止", end, purchase.Opening.Basis, moved)
+	c.awaitClosing(change, func() (calendar.Date, time.Time) { return c.matter.Open, c.matter.Closes() }, func(k Case, end time.Time, moved func() bool) {
+		c.onLane(k).awaitUnlessOverruled("offers", "响应截止", end, purchase.Opening.Basis, moved)
 	}, func(k Case) {
-		c.on(k).post(purchase.PaperChange)
-		c.on(k).passToLots(purchase.Change, procedure.Actor{})
+		c.onLane(k).postNotice(purchase.PaperChange)
+		c.onLane(k).passToLots(purchase.Change, procedure.Actor{})
 	})
 	return true
 }
 
 // awaitClosing waits for the end of a submission period while the stage change, unless it is zero, can postpone it. closing
 // returns the last day and the end, wait blocks until the end or a move, and changed runs after each published change.
-func (c Case) receive(change procedure.Stage, closing func() (calendar.Date, time.Time), wait func(k Case, end time.Time, moved func() bool), changed func(k Case)) {
+func (c Case) awaitClosing(change procedure.Stage, closing func() (calendar.Date, time.Time), wait func(k Case, end time.Time, moved func() bool), changed func(k Case)) {
 	day := func() calendar.Date { d, _ := closing(); return d }
 	end := func() time.Time { _, t := closing(); return t }
 	shut := false
 	c.Together(func(k Case) {
-		for !shut && !c.over() {
+		for !shut && !c.isOver() {
 			was := end()
 			moved := func() bool { return !end().Equal(was) }
 			wait(k, was, moved)
@@ -226,19 +226,19 @@ func (c Case) receive(change procedure.Stage, closing func() (calendar.Date, tim
 
 // awardAndSign awards the contract to the supplier at a place of the ranking, and reports whether the contract stands. If the
 // head does not answer, the order of the evaluation applies.
-func (c purchaseCase) award(place int) (signed bool) {
-	if c.take(purchase.Award, About(fmt.Sprintf(purchase.CandidateSubject, place))) == purchase.Next || c.take(purchase.Notice) != procedure.Publish {
+func (c purchaseCase) awardAndSign(place int) (signed bool) {
+	if c.decideUnlessOverruled(purchase.Award, About(fmt.Sprintf(purchase.CandidateSubject, place))) == purchase.Next || c.decideUnlessOverruled(purchase.Notice) != procedure.Publish {
 		return false
 	}
-	c.post(fmt.Sprintf("%s-%d", purchase.PaperResult, place))
+	c.postNotice(fmt.Sprintf("%s-%d", purchase.PaperResult, place))
 	c.Forbid() // the supplier has been notified, which binds the street
 	c.signing = true
 	if c.matter.Lot > 0 {
 		c.Demand(purchase.Awarded)
 	}
 	period := c.Start(purchase.SigningClock, purchase.Signature.Title, *purchase.Signature.Within, purchase.Signature.Basis)
-	lanes := []func(Case){func(k Case) { signed = c.on(k).sign(period) }}
-	if c.matter.Deposit && place == 1 || c.depositHeld || c.depositsDue && c.since(depositsOfEveryRound) {
+	lanes := []func(Case){func(k Case) { signed = c.onLane(k).signContract(period) }}
+	if c.matter.Deposit && place == 1 || c.depositHeld || c.depositsDue && c.usesNewPath(depositsOfEveryRound) {
 		c.depositHeld, c.depositsDue = false, false
 		lanes = append(lanes, func(k Case) { k.Decide(purchase.Losers) })
 	}

@@ -6,9 +6,9 @@ import (
 )
 
 // agentFor returns the agency's person if a stage that opens now is entrusted to the agency, or nil.
-func (c purchaseCase) agent(s procedure.Stage) *procedure.Holder {
+func (c purchaseCase) agentFor(s procedure.Stage) *procedure.Holder {
 	m := c.matter.Mandate
-	if m == nil || !purchase.Entrusted(s.Name) || m.Until.Before(c.day()) {
+	if m == nil || !purchase.IsEntrusted(s.Name) || m.Until.Before(c.today()) {
 		return nil
 	}
 	return &m.Agent

@@ -11,16 +11,16 @@ func (c purchaseCase) publishCorrections() {
 	c.OnAmendment(purchase.Correction, func(k Case) {
 		if c.matter.Corrected > published {
 			published = c.matter.Corrected
-			c.on(k).post(purchase.PaperCorrected)
+			c.onLane(k).postNotice(purchase.PaperCorrected)
 		}
 	})
 }
 
 // rectify has the refused items reworked. It ends early on a termination, or a correction that leaves none refused.
 func (c purchaseCase) rectify(part Option) {
-	moot := func() bool { return c.terminated() || c.matter.Refused == 0 }
-	for !moot() && c.released() {
-		if c.Decide(purchase.Rectify, part, Until(func() bool { return c.troubled() || moot() })) != procedure.NoAnswer {
+	moot := func() bool { return c.isTerminated() || c.matter.Refused == 0 }
+	for !moot() && c.awaitRemedies() {
+		if c.Decide(purchase.Rectify, part, Until(func() bool { return c.isInterrupted() || moot() })) != procedure.NoAnswer {
 			return
 		}
 	}
@@ -31,5 +31,5 @@ func (c purchaseCase) dueByContract() []Option {
 	if c.matter.PayBy.IsZero() {
 		return nil
 	}
-	return []Option{DueOn(c.latest(c.matter.PayBy))}
+	return []Option{DueOn(c.notBeforeToday(c.matter.PayBy))}
 }

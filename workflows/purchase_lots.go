@@ -14,40 +14,40 @@ import (
 
 // beginAsLot skips what the parent has done before the notice.
 func (c purchaseCase) beginAsLot() {
-	if purchase.Lawful(c.matter.Channel) {
-		c.public = c.day().AddDays(-int(c.filing.Figures["intent"]))
+	if purchase.UnderProcurementLaw(c.matter.Channel) {
+		c.intentDay = c.today().AddDays(-int(c.filing.Figures["intent"]))
 	}
 }
 
 // isRepeatingParent reports whether this lot's last answer with a form was repeated from its parent.
-func (c purchaseCase) repeats() bool {
+func (c purchaseCase) isRepeatingParent() bool {
 	return c.matter.Lot > 0 && purchase.IsRepeated(c.asOf.Command, c.filing.Parent)
 }
 
 // runLots opens the lots of a published purchase, takes corrections until offers close, and ends when all lots have.
-func (c purchaseCase) divide() (procedure.Outcome, error) {
+func (c purchaseCase) runLots() (procedure.Outcome, error) {
 	var opened, closed, awarded bool
 	c.OnDemand(purchase.Awarded, func(string) { awarded = true })
 	ended := func() bool { return opened && !slices.ContainsFunc(c.children, isRunningLot) }
 	c.Together(func(k Case) {
-		c.on(k).passToLots(purchase.Invitation, c.publisher)
+		c.onLane(k).passToLots(purchase.Invitation, c.publisher)
 		opened = true
 		if !ended() {
-			c.on(k).offers()
+			c.onLane(k).awaitOffers()
 		}
 		closed = true
 		k.Await(procedure.Waiting{What: procedure.WaitChild, For: "各采购包办结", Court: procedure.Time, Outside: true, Segment: purchase.Opening.Segment}, ended)
 	}, func(k Case) {
-		c.on(k).forwardRemedies(ended)
+		c.onLane(k).forwardRemedies(ended)
 	}, func(k Case) {
-		k.park(nil, "采购包成交", func() bool { return awarded || ended() })
+		k.waitUntil(nil, "采购包成交", func() bool { return awarded || ended() })
 		if awarded {
 			c.abortNotice = nil // that lot goes on, whatever becomes of this case
 			k.Forbid()
 			k.Phase(procedure.Executing, "已有采购包成交，各包分别签订合同和履约")
 		} else if ended() && !closed { // every lot was withdrawn while offers could still come
 			state, result := c.lotsOutcome()
-			c.end(procedure.Outcome{State: state, Result: result}, procedure.SystemEngine, "")
+			c.setOutcome(procedure.Outcome{State: state, Result: result}, procedure.SystemEngine, "")
 		}
 	})
 	return c.Close(c.lotsOutcome())
@@ -56,7 +56,7 @@ func (c purchaseCase) divide() (procedure.Outcome, error) {
 func (c purchaseCase) lotsOutcome() (procedure.CaseState, string) {
 	outcomes := make([]*procedure.Outcome, c.matter.Lots)
 	for i := range outcomes {
-		if lot := c.lot(i + 1); lot != nil {
+		if lot := c.findLot(i + 1); lot != nil {
 			outcomes[i] = lot.Outcome
 		}
 	}
@@ -64,7 +64,9 @@ func (c purchaseCase) lotsOutcome() (procedure.CaseState, string) {
 }
 
 // findLot returns the case of lot n, from 1, or nil.
-func (c purchaseCase) lot(n int) *procedure.Child { return c.child(fmt.Sprintf(purchase.LotKey, n)) }
+func (c purchaseCase) findLot(n int) *procedure.Child {
+	return c.findChild(fmt.Sprintf(purchase.LotKey, n))
+}
 
 func isRunningLot(child *procedure.Child) bool {
 	return child.Kind == purchase.Kind && child.Outcome == nil
@@ -93,9 +95,9 @@ func (c purchaseCase) passToLots(stage procedure.Stage, by procedure.Actor) {
 
 // passToLot has one lot repeat the last answer, and returns why it did not. The notice opens the lot first.
 func (c purchaseCase) passToLot(n int, stage procedure.Stage, by procedure.Actor) (refused string) {
-	lot := c.lot(n)
+	lot := c.findLot(n)
 	if stage.Name == purchase.Invitation.Name {
-		lot = c.Launch(Subcase{Key: fmt.Sprintf(purchase.LotKey, n), Kind: purchase.Kind, By: c.applicant(by), Ends: true})
+		lot = c.Launch(Subcase{Key: fmt.Sprintf(purchase.LotKey, n), Kind: purchase.Kind, By: c.childApplicant(by), Ends: true})
 	}
 	switch {
 	case lot == nil || lot.Outcome != nil:
@@ -107,7 +109,7 @@ func (c purchaseCase) passToLot(n int, stage procedure.Stage, by procedure.Actor
 }
 
 // childApplicant returns in whose name a child is filed: the clerk who has just answered, or else this case's applicant.
-func (c purchaseCase) applicant(answerer procedure.Actor) procedure.Actor {
+func (c purchaseCase) childApplicant(answerer procedure.Actor) procedure.Actor {
 	if answerer.Role == c.filing.Initiator.Role && answerer.For == "" {
 		return answerer
 	}
@@ -130,10 +132,10 @@ func (c purchaseCase) forwardRemedies(ended func() bool) {
 		}
 		return nil, nil
 	}
-	for !c.over() && !ended() {
+	for !c.isOver() && !ended() {
 		lot, remedy := next()
 		if lot == nil {
-			c.park(nil, "质疑、投诉", func() bool { lot, _ := next(); return lot != nil || ended() })
+			c.waitUntil(nil, "质疑、投诉", func() bool { lot, _ := next(); return lot != nil || ended() })
 			continue
 		}
 		told[[2]string{lot.Case, remedy.Case}] = state{remedy.Holds, remedy.Outcome != nil}
@@ -141,6 +143,6 @@ func (c purchaseCase) forwardRemedies(ended func() bool) {
 		if remedy.Outcome != nil {
 			news = procedure.FamilyNews{Case: remedy.Case, Outcome: *remedy.Outcome}
 		}
-		c.tell(lot.Case, news)
+		c.notifyLinkedCase(lot.Case, news)
 	}
 }

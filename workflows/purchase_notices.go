@@ -9,12 +9,12 @@ import (
 )
 
 // postNotice publishes a notice. While an invitation or an award stands, it also sets the notice for an early end.
-func (c purchaseCase) post(what string) {
-	if c.over() {
+func (c purchaseCase) postNotice(what string) {
+	if c.isOver() {
 		return
 	}
 	paper := c.matter.Paper(what)
-	if c.repeats() && (what == purchase.PaperStart || what == purchase.PaperChange) {
+	if c.isRepeatingParent() && (what == purchase.PaperStart || what == purchase.PaperChange) {
 		paper = purchase.AsExcerpt(paper, c.filing.Parent.Case)
 	}
 	c.Post(paper)
@@ -30,12 +30,12 @@ func (c purchaseCase) post(what string) {
 // tasks, so they get a copy, which stays unread until they open it.
 func (c purchaseCase) remindOfDeposits() {
 	held := c.abortNotice != nil && c.matter.Deposit && c.matter.Channel != rules.SoleSource && c.matter.Lots == 0
-	if !held || !c.since("deposits are recalled at an early end") {
+	if !held || !c.usesNewPath("deposits are recalled at an early end") {
 		return
 	}
 	period, err := purchase.Losers.Within.Period(c.filing.Figures)
 	c.fail(err)
-	due := c.daysFrom(c.now(c.ctx), purchase.Losers.Title, period).Day
+	due := c.deadlineFrom(c.now(c.ctx), purchase.Losers.Title, period).Day
 	for _, seat := range []procedure.Seat{purchase.Losers.Seat, purchase.Losers.EscalateTo} {
 		c.CopyTo("采购已经终止，收到的保证金请在"+due.Long()+"以前全部退还", seat, "")
 	}

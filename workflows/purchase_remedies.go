@@ -22,13 +22,13 @@ func openRemedy(ctx workflow.Context, def procedure.Procedure, filing procedure.
 }
 
 // dueFromReceipt counts a stage's period from the day on which the supplier's letter was received.
-func (c remedyCase) counted(s procedure.Stage) Option {
-	if c.over() {
+func (c remedyCase) dueFromReceipt(s procedure.Stage) Option {
+	if c.isOver() {
 		return DueOn(calendar.Date{})
 	}
 	period, err := s.Within.Period(c.filing.Figures)
 	c.fail(err)
-	return DueOn(c.daysFrom(c.matter.Received.Start(), s.Title, period).Day)
+	return DueOn(c.deadlineFrom(c.matter.Received.Start(), s.Title, period).Day)
 }
 
 // PurchaseInquiry is the workflow that answers a supplier's question (询问) about a purchase.
@@ -38,7 +38,7 @@ func PurchaseInquiry(ctx workflow.Context, filing procedure.Filing) (procedure.O
 		return procedure.Outcome{}, err
 	}
 	c.Join(false)
-	c.Decide(remedy.Reply, c.counted(remedy.Reply))
+	c.Decide(remedy.Reply, c.dueFromReceipt(remedy.Reply))
 	return c.Close(procedure.Completed, "已答复询问")
 }
 
@@ -49,7 +49,7 @@ func PurchaseChallenge(ctx workflow.Context, filing procedure.Filing) (procedure
 		return procedure.Outcome{}, err
 	}
 	if c.matter.Untimely {
-		c.Decide(remedy.Dismissal, c.counted(remedy.Dismissal))
+		c.Decide(remedy.Dismissal, c.dueFromReceipt(remedy.Dismissal))
 		if c.matter.Early {
 			return c.Close(procedure.Refused, "质疑的环节还没有结束，不予受理；它结束或者结果公告以后，可以在法定期限内再提出")
 		}
@@ -59,11 +59,11 @@ func PurchaseChallenge(ctx workflow.Context, filing procedure.Filing) (procedure
 	if c.matter.Online {
 		c.Decide(remedy.Receipt)
 	}
-	return c.rule("质疑", c.Decide(remedy.Answer, c.counted(remedy.Answer)))
+	return c.closeWithRuling("质疑", c.Decide(remedy.Answer, c.dueFromReceipt(remedy.Answer)))
 }
 
 // closeWithRuling closes the case with the decision, and sets what it demands of the purchase.
-func (c remedyCase) rule(what string, a procedure.Answer) (procedure.Outcome, error) {
+func (c remedyCase) closeWithRuling(what string, a procedure.Answer) (procedure.Outcome, error) {
 	switch a {
 	case procedure.Abandon:
 		return c.Close(procedure.Withdrawn, "供应商撤回"+what)
@@ -88,38 +88,38 @@ func PurchaseComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 		return procedure.Outcome{}, err
 	}
 	c.Join(false)
-	period := c.startFrom(c.matter.Received.Start(), remedy.DecisionClock, "投诉处理时限", *remedy.Decision.Within, remedy.Decision.Basis, false)
-	answer := c.Decide(remedy.Admission, c.counted(remedy.Admission))
+	period := c.startClockFrom(c.matter.Received.Start(), remedy.DecisionClock, "投诉处理时限", *remedy.Decision.Within, remedy.Decision.Basis, false)
+	answer := c.Decide(remedy.Admission, c.dueFromReceipt(remedy.Admission))
 	for answer == procedure.Supplement {
 		c.Pause(remedy.DecisionClock, "supplement", "投诉人")
 		if c.Decide(remedy.Correction) == procedure.Abandon {
-			return c.refuse("投诉人逾期没有补正")
+			return c.closeAsRefused("投诉人逾期没有补正")
 		}
 		c.Resume(remedy.DecisionClock)
 		answer = c.Decide(remedy.Admission)
 	}
 	switch answer {
 	case procedure.Refuse:
-		return c.refuse("投诉不予受理")
+		return c.closeAsRefused("投诉不予受理")
 	case remedy.Elsewhere:
-		return c.refuse("投诉不属于本机关管辖")
+		return c.closeAsRefused("投诉不属于本机关管辖")
 	}
 	if answer == remedy.Suspend {
 		c.suspendPurchase()
 	}
-	c.Decide(remedy.Copies, c.counted(remedy.Copies))
+	c.Decide(remedy.Copies, c.dueFromReceipt(remedy.Copies))
 	c.Decide(remedy.Defence, For(c.matter.Buyer))
 	decision := c.Decide(remedy.Decision)
 	c.Stop(period)
 	if decision != procedure.Abandon {
 		c.Post(c.matter.Paper(decision))
 	}
-	return c.rule("投诉", decision)
+	return c.closeWithRuling("投诉", decision)
 }
 
 // closeAsRefused has the supplier notified in writing that the 投诉 is not accepted, and closes the case.
-func (c remedyCase) refuse(result string) (procedure.Outcome, error) {
-	if c.since("told of a refusal") {
+func (c remedyCase) closeAsRefused(result string) (procedure.Outcome, error) {
+	if c.usesNewPath("told of a refusal") {
 		c.Decide(remedy.Refusal)
 	}
 	return c.Close(procedure.Refused, result)
@@ -129,5 +129,5 @@ func (c remedyCase) refuse(result string) (procedure.Outcome, error) {
 func (c remedyCase) suspendPurchase() {
 	c.Join(true)
 	span := procedure.Span{Figure: "suspension", Unit: calendar.Day}
-	c.Watch(c.startFrom(c.now(c.ctx), remedy.SuspensionClock, "暂停采购活动", span, remedy.Suspension, true), func(k Case) { k.Join(false) })
+	c.Watch(c.startClockFrom(c.now(c.ctx), remedy.SuspensionClock, "暂停采购活动", span, remedy.Suspension, true), func(k Case) { k.Join(false) })
 }

@@ -8,16 +8,16 @@ import (
 )
 
 // serveAndOfferRenewal runs acceptAndPayParts, in parallel with offerRenewal if the notice announced a renewal (续签).
-func (c purchaseCase) carryOutAndRenew() {
+func (c purchaseCase) serveAndOfferRenewal() {
 	if c.matter.RenewsAfter.IsZero() {
-		c.carryOut()
+		c.acceptAndPayParts()
 		return
 	}
 	served := false
 	c.Together(func(k Case) {
-		c.on(k).carryOut()
+		c.onLane(k).acceptAndPayParts()
 		served = true
-	}, func(k Case) { c.on(k).offerRenewal(func() bool { return served }) })
+	}, func(k Case) { c.onLane(k).offerRenewal(func() bool { return served }) })
 }
 
 // offerRenewal asks before the year ends whether another follows, and opens its case. It asks again if that case cannot be opened, or is
@@ -25,15 +25,15 @@ func (c purchaseCase) carryOutAndRenew() {
 func (c purchaseCase) offerRenewal(served func() bool) {
 	if from := c.matter.RenewsAfter.AddDays(-int(c.filing.Figures["renewal_lead"])).Start(); from.After(c.now(c.ctx)) {
 		c.Await(procedure.Waiting{What: purchase.WaitRenewal, For: "续签考核开始", Court: procedure.Time, Outside: true, Until: &from,
-			Basis: purchase.Appraisal.Basis, Segment: purchase.Appraisal.Segment}, c.terminated)
+			Basis: purchase.Appraisal.Basis, Segment: purchase.Appraisal.Segment}, c.isTerminated)
 	}
 	subject := ""
-	for attempt := 1; !c.terminated(); attempt++ {
+	for attempt := 1; !c.isTerminated(); attempt++ {
 		var by procedure.Actor
-		if c.Decide(purchase.Appraisal, About(subject), Until(c.terminated), AnsweredBy(&by)) != procedure.Agree {
+		if c.Decide(purchase.Appraisal, About(subject), Until(c.isTerminated), AnsweredBy(&by)) != procedure.Agree {
 			return
 		}
-		next := c.Launch(Subcase{Key: fmt.Sprintf(purchase.RenewalKey, attempt), Kind: purchase.Kind, By: c.applicant(by), Ends: true})
+		next := c.Launch(Subcase{Key: fmt.Sprintf(purchase.RenewalKey, attempt), Kind: purchase.Kind, By: c.childApplicant(by), Ends: true})
 		if next == nil {
 			return
 		}
@@ -41,9 +41,9 @@ func (c purchaseCase) offerRenewal(served func() bool) {
 			subject = "续签的办件没有发起：" + next.Refused
 			continue
 		}
-		c.park(nil, "续签", func() bool { return next.Outcome != nil || served() || c.terminated() })
-		if next.Outcome == nil && c.terminated() {
-			c.tell(next.Case, procedure.FamilyNews{Case: c.filing.Case, Outcome: procedure.Outcome{State: procedure.Revoked, Asks: purchase.Declined}})
+		c.waitUntil(nil, "续签", func() bool { return next.Outcome != nil || served() || c.isTerminated() })
+		if next.Outcome == nil && c.isTerminated() {
+			c.notifyLinkedCase(next.Case, procedure.FamilyNews{Case: c.filing.Case, Outcome: procedure.Outcome{State: procedure.Revoked, Asks: purchase.Declined}})
 		}
 		if next.Outcome == nil || next.Outcome.State != procedure.Withdrawn {
 			return
@@ -52,10 +52,10 @@ func (c purchaseCase) offerRenewal(served func() bool) {
 	}
 }
 
-func (c purchaseCase) renew() (procedure.Outcome, error) {
+func (c purchaseCase) runRenewal() (procedure.Outcome, error) {
 	c.OnDemand(purchase.Declined, func(previous string) {
-		if !c.sealed {
-			c.end(procedure.Outcome{State: procedure.Terminated, Result: "上一年度的合同（" + previous + "）已经提前解除，不再续签"}, procedure.SystemEngine, "")
+		if !c.irrevocable {
+			c.setOutcome(procedure.Outcome{State: procedure.Terminated, Result: "上一年度的合同（" + previous + "）已经提前解除，不再续签"}, procedure.SystemEngine, "")
 		}
 	})
 	switch c.Chain(One(purchase.RenewalTerms), One(purchase.RenewalFunding)) {
@@ -64,11 +64,11 @@ func (c purchaseCase) renew() (procedure.Outcome, error) {
 	case procedure.Abandon:
 		return c.Close(procedure.Rejected, "街道不再续签")
 	}
-	if c.Decide(purchase.RenewalSignature(), DueOn(c.latest(c.matter.From.AddDays(-1)))) != procedure.Submit {
+	if c.Decide(purchase.RenewalSignature(), DueOn(c.notBeforeToday(c.matter.From.AddDays(-1)))) != procedure.Submit {
 		return c.Close(procedure.Rejected, "续签的合同没有签成")
 	}
 	c.Forbid()
 	c.signing = true
 	c.performContract() // no remedy cancels a renewal
-	return c.finish()
+	return c.archiveAndClose()
 }

@@ -13,28 +13,28 @@ import (
 // waits for them.
 func (c purchaseCase) performContract() bool {
 	duties := []procedure.Stage{purchase.Contract}
-	if purchase.Lawful(c.matter.Channel) {
+	if purchase.UnderProcurementLaw(c.matter.Channel) {
 		duties = append(duties, purchase.Copy)
 	}
 	if c.matter.Deposit {
 		duties = append(duties, purchase.Winner)
 	}
-	stands := func() bool { return !c.over() && (c.terminated() || c.asked() == nil) }
+	stands := func() bool { return !c.isOver() && (c.isTerminated() || c.pendingRuling() == nil) }
 	lanes := []func(Case){func(k Case) {
-		c.on(k).pass(purchase.WaitBegin, "服务开始", c.matter.From.Start(), purchase.Signature.Basis, c.terminated)
-		if stands() && k.since("the service begins beside the duties of the signing") {
-			c.on(k).runService()
+		c.onLane(k).awaitUnlessOverruled(purchase.WaitBegin, "服务开始", c.matter.From.Start(), purchase.Signature.Basis, c.isTerminated)
+		if stands() && k.usesNewPath("the service begins beside the duties of the signing") {
+			c.onLane(k).runService()
 		}
 	}}
 	var until []Option
-	if c.since("a ruling ends the duties of the signing") {
-		until = append(until, Until(func() bool { return c.asked() != nil }))
+	if c.usesNewPath("a ruling ends the duties of the signing") {
+		until = append(until, Until(func() bool { return c.pendingRuling() != nil }))
 	}
 	for _, s := range duties {
 		lanes = append(lanes, func(k Case) {
-			switch answer := k.Decide(s, append(c.on(k).afterSigning(s), until...)...); {
+			switch answer := k.Decide(s, append(c.onLane(k).dueFromSigning(s), until...)...); {
 			case answer == procedure.Publish:
-				c.on(k).post(purchase.PaperContract)
+				c.onLane(k).postNotice(purchase.PaperContract)
 			case answer == procedure.NoAnswer && s.Name == purchase.Winner.Name && until != nil:
 				c.depositHeld = true
 			}
@@ -44,56 +44,56 @@ func (c purchaseCase) performContract() bool {
 	return stands()
 }
 
-func (c purchaseCase) terminated() bool { return c.Amendments(purchase.Termination) > 0 }
+func (c purchaseCase) isTerminated() bool { return c.Amendments(purchase.Termination) > 0 }
 
 // runService takes a purchase from the first day of service to the evaluation of its performance.
 func (c purchaseCase) runService() {
-	c.carryOutAndRenew()
-	c.windUp()
+	c.serveAndOfferRenewal()
+	c.settleTermination()
 	c.Decide(purchase.Performance)
 }
 
-// finish runs the service if that has not begun, has the purchase archived, and closes its case.
-func (c purchaseCase) finish() (procedure.Outcome, error) {
+// archiveAndClose runs the service if that has not begun, has the purchase archived, and closes its case.
+func (c purchaseCase) archiveAndClose() (procedure.Outcome, error) {
 	if !c.serving { // in histories whose service waited for the duties of the signing
 		c.runService()
 	}
 	c.Decide(purchase.Archive)
-	if c.terminated() {
+	if c.isTerminated() {
 		return c.Close(procedure.Revoked, "合同提前解除，没有履行的部分不再履行，款项已结清，档案已归档")
 	}
 	return c.Close(procedure.Completed, fmt.Sprintf("服务已完成，分 %d 期验收并支付，档案已归档", len(c.matter.Parts)))
 }
 
 // acceptAndPayParts has each part of the service appraised by its users, accepted and paid, unless the contract is terminated.
-func (c purchaseCase) carryOut() {
+func (c purchaseCase) acceptAndPayParts() {
 	c.serving = true
-	if c.terminated() {
+	if c.isTerminated() {
 		return
 	}
 	c.Phase(procedure.Executing, "合同已签订，开始服务")
 	for i, day := range c.matter.Parts {
 		part := About(fmt.Sprintf("第 %d 期", i+1))
-		if c.terminated() {
+		if c.isTerminated() {
 			return
 		}
-		c.pass(purchase.WaitService, fmt.Sprintf("第 %d 期服务期满", i+1), day.End(), purchase.Acceptance.Basis, c.terminated)
-		c.perform(purchase.Opinion, part)
-		for c.perform(purchase.Acceptance, part) != procedure.NoAnswer {
-			c.post(purchase.PaperAccepted)
+		c.awaitUnlessOverruled(purchase.WaitService, fmt.Sprintf("第 %d 期服务期满", i+1), day.End(), purchase.Acceptance.Basis, c.isTerminated)
+		c.decideUnlessTerminated(purchase.Opinion, part)
+		for c.decideUnlessTerminated(purchase.Acceptance, part) != procedure.NoAnswer {
+			c.postNotice(purchase.PaperAccepted)
 			if c.matter.Refused == 0 {
 				break
 			}
 			c.rectify(part)
 		}
-		c.perform(purchase.Payment, append(c.dueByContract(), part)...)
+		c.decideUnlessTerminated(purchase.Payment, append(c.dueByContract(), part)...)
 	}
 }
 
 // decideUnlessTerminated is decideUnlessOverruled, and also returns NoAnswer if the contract is terminated.
-func (c purchaseCase) perform(s procedure.Stage, opts ...Option) procedure.Answer {
-	for !c.terminated() && c.released() {
-		if a := c.Decide(s, append(slices.Clip(opts), Until(func() bool { return c.troubled() || c.terminated() }))...); a != procedure.NoAnswer {
+func (c purchaseCase) decideUnlessTerminated(s procedure.Stage, opts ...Option) procedure.Answer {
+	for !c.isTerminated() && c.awaitRemedies() {
+		if a := c.Decide(s, append(slices.Clip(opts), Until(func() bool { return c.isInterrupted() || c.isTerminated() }))...); a != procedure.NoAnswer {
 			return a
 		}
 	}
@@ -101,23 +101,23 @@ func (c purchaseCase) perform(s procedure.Stage, opts ...Option) procedure.Answe
 }
 
 // settleTermination has a termination, if any, published, reported and its money settled, in periods that count from its day.
-func (c purchaseCase) windUp() {
-	if !c.terminated() {
+func (c purchaseCase) settleTermination() {
+	if !c.isTerminated() {
 		return
 	}
 	c.Phase(procedure.Executing, "合同已解除，办理公告和结算")
 	decide := func(k Case, s procedure.Stage) procedure.Answer {
-		return k.Decide(s, c.on(k).countedFrom(c.matter.TerminatedOn, s)...)
+		return k.Decide(s, c.onLane(k).dueCountedFrom(c.matter.TerminatedOn, s)...)
 	}
 	lanes := []func(Case){
 		func(k Case) {
 			if decide(k, purchase.TerminationNotice) == procedure.Publish {
-				c.on(k).post(purchase.PaperTerminated)
+				c.onLane(k).postNotice(purchase.PaperTerminated)
 			}
 		},
 		func(k Case) { decide(k, purchase.FinalAccount) },
 	}
-	if purchase.Lawful(c.matter.Channel) {
+	if purchase.UnderProcurementLaw(c.matter.Channel) {
 		lanes = append(lanes, func(k Case) { decide(k, purchase.TerminationFiling) })
 	}
 	c.Together(lanes...)

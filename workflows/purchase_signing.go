@@ -11,13 +11,13 @@ import (
 
 // signContract waits out the period for challenges, has the contract signed and performs it. It returns false if it is not
 // signed, or an upheld remedy cancels it before the service begins.
-func (c purchaseCase) sign(period *clock) bool {
-	if purchase.Lawful(c.matter.Channel) {
-		c.pass("challenge", "质疑期届满", c.challengeEnds(), purchase.Protests, nil)
+func (c purchaseCase) signContract(period *clock) bool {
+	if purchase.UnderProcurementLaw(c.matter.Channel) {
+		c.awaitUnlessOverruled("challenge", "质疑期届满", c.challengeDeadline(), purchase.Protests, nil)
 	} else {
 		c.AwaitDisplay("display", "拟定供应商公示", procedure.Span{Figure: "display", Unit: calendar.Workday}, purchase.Shown)
 	}
-	answer := c.take(purchase.Signature)
+	answer := c.decideUnlessOverruled(purchase.Signature)
 	c.Stop(period)
 	if answer != procedure.Submit {
 		// A winner whom a remedy has set aside gets the deposit back; one who refuses to sign does not.
@@ -29,42 +29,42 @@ func (c purchaseCase) sign(period *clock) bool {
 }
 
 // dueFromSigning counts the period of a duty from the date written on the contract.
-func (c purchaseCase) afterSigning(s procedure.Stage) []Option {
+func (c purchaseCase) dueFromSigning(s procedure.Stage) []Option {
 	signed := c.matter.SignedOn
-	if signed.IsZero() || !signed.Before(c.day()) || !c.since("duties count from the day on the paper") {
+	if signed.IsZero() || !signed.Before(c.today()) || !c.usesNewPath("duties count from the day on the paper") {
 		return nil
 	}
-	return c.countedFrom(signed, s)
+	return c.dueCountedFrom(signed, s)
 }
 
-// countedFrom counts the period of a stage from an earlier day. It never ends before today.
-func (c purchaseCase) countedFrom(day calendar.Date, s procedure.Stage) []Option {
-	if day.IsZero() || !day.Before(c.day()) {
+// dueCountedFrom counts the period of a stage from an earlier day. It never ends before today.
+func (c purchaseCase) dueCountedFrom(day calendar.Date, s procedure.Stage) []Option {
+	if day.IsZero() || !day.Before(c.today()) {
 		return nil
 	}
 	period, err := s.Within.Period(c.filing.Figures)
 	c.fail(err)
-	return []Option{DueOn(c.latest(c.daysFrom(day.Start(), s.Title, period).Day))}
+	return []Option{DueOn(c.notBeforeToday(c.deadlineFrom(day.Start(), s.Title, period).Day))}
 }
 
 // challengeDeadline returns the end of the period for challenging the result, which counts from the end of the notice.
-func (c purchaseCase) challengeEnds() time.Time {
-	if c.over() {
+func (c purchaseCase) challengeDeadline() time.Time {
+	if c.isOver() {
 		return time.Time{}
 	}
 	days := func(figure string) calendar.Period { return calendar.Workdays(int(c.filing.Figures[figure])) }
-	notice := c.daysFrom(c.now(c.ctx), "结果公告", days("result_notice"))
-	if c.over() {
+	notice := c.deadlineFrom(c.now(c.ctx), "结果公告", days("result_notice"))
+	if c.isOver() {
 		return time.Time{}
 	}
-	return c.daysFrom(notice.Day.Start(), "对采购结果的质疑", days("challenge")).Due
+	return c.deadlineFrom(notice.Day.Start(), "对采购结果的质疑", days("challenge")).Due
 }
 
 // decideUnlessOverruled runs a stage and returns its answer. It waits while a remedy holds the purchase, and returns NoAnswer if
 // a ruling sends the purchase back.
-func (c purchaseCase) take(s procedure.Stage, opts ...Option) procedure.Answer {
-	for c.released() {
-		if a := c.Decide(s, append(slices.Clip(opts), Until(c.troubled))...); a != procedure.NoAnswer {
+func (c purchaseCase) decideUnlessOverruled(s procedure.Stage, opts ...Option) procedure.Answer {
+	for c.awaitRemedies() {
+		if a := c.Decide(s, append(slices.Clip(opts), Until(c.isInterrupted))...); a != procedure.NoAnswer {
 			return a
 		}
 	}
@@ -72,15 +72,15 @@ func (c purchaseCase) take(s procedure.Stage, opts ...Option) procedure.Answer {
 }
 
 // awaitUnlessOverruled waits until moment. It returns early if a ruling sends the purchase back, or moved (optional) is true.
-func (c purchaseCase) pass(what, title string, moment time.Time, basis procedure.Basis, moved func() bool) {
+func (c purchaseCase) awaitUnlessOverruled(what, title string, moment time.Time, basis procedure.Basis, moved func() bool) {
 	other := func() bool { return moved != nil && moved() }
-	for c.released() && !other() && moment.After(c.now(c.ctx)) {
-		c.Await(procedure.Waiting{What: what, For: title, Court: procedure.Time, Outside: true, Until: &moment, Basis: basis, Segment: c.segment()},
-			func() bool { return c.troubled() || other() })
+	for c.awaitRemedies() && !other() && moment.After(c.now(c.ctx)) {
+		c.Await(procedure.Waiting{What: what, For: title, Court: procedure.Time, Outside: true, Until: &moment, Basis: basis, Segment: c.currentSegment()},
+			func() bool { return c.isInterrupted() || other() })
 	}
 }
 
-func (c purchaseCase) segment() string {
+func (c purchaseCase) currentSegment() string {
 	switch {
 	case c.serving:
 		return purchase.Payment.Segment
@@ -91,10 +91,12 @@ func (c purchaseCase) segment() string {
 }
 
 // isInterrupted reports whether a remedy holds the purchase or a ruling is pending.
-func (c purchaseCase) troubled() bool { return c.held() != nil || c.asked() != nil }
+func (c purchaseCase) isInterrupted() bool {
+	return c.holdingRemedy() != nil || c.pendingRuling() != nil
+}
 
 // holdingRemedy returns the remedy that holds the purchase, or nil. A 质疑 holds the signing and later steps, a 投诉 all.
-func (c purchaseCase) held() *procedure.Child {
+func (c purchaseCase) holdingRemedy() *procedure.Child {
 	for _, child := range c.children {
 		if child.Holds && child.Outcome == nil && (c.signing || child.Kind == purchase.Complaint) {
 			return child
@@ -105,27 +107,27 @@ func (c purchaseCase) held() *procedure.Child {
 
 // awaitRemedies waits, with the signing clock paused, until no remedy holds the purchase. It reports whether the purchase goes on
 // unchanged.
-func (c purchaseCase) released() bool {
-	held := c.held()
-	if held == nil || c.over() {
-		return !c.over() && c.asked() == nil
+func (c purchaseCase) awaitRemedies() bool {
+	held := c.holdingRemedy()
+	if held == nil || c.isOver() {
+		return !c.isOver() && c.pendingRuling() == nil
 	}
 	who := c.matter.Host
 	if held.Kind == purchase.Complaint {
 		who = "财政部门"
 	}
 	c.Pause(purchase.SigningClock, procedure.WaitRemedy, who)
-	c.Await(procedure.Waiting{What: procedure.WaitRemedy, For: held.Title() + "处理完毕", Court: procedure.Time, Outside: true, Basis: purchase.Held, Segment: c.segment()},
-		func() bool { return c.held() == nil })
+	c.Await(procedure.Waiting{What: procedure.WaitRemedy, For: held.Title() + "处理完毕", Court: procedure.Time, Outside: true, Basis: purchase.Held, Segment: c.currentSegment()},
+		func() bool { return c.holdingRemedy() == nil })
 	c.Resume(purchase.SigningClock)
-	return !c.over() && c.asked() == nil
+	return !c.isOver() && c.pendingRuling() == nil
 }
 
 // pendingRuling returns a remedy whose ruling has not been applied yet, or nil. Once the service has begun there is none: the
 // injured supplier is compensated instead.
-func (c purchaseCase) asked() *procedure.Child {
+func (c purchaseCase) pendingRuling() *procedure.Child {
 	for _, child := range c.children {
-		if !c.serving && child.Outcome != nil && child.Outcome.Asks != procedure.NoAnswer && !c.heard[child.Case] {
+		if !c.serving && child.Outcome != nil && child.Outcome.Asks != procedure.NoAnswer && !c.appliedRemedies[child.Case] {
 			return child
 		}
 	}
@@ -133,9 +135,9 @@ func (c purchaseCase) asked() *procedure.Child {
 }
 
 // takeRulings marks the pending rulings as applied and returns what they demand. Anew takes precedence over Next.
-func (c purchaseCase) follow() (asks procedure.Answer) {
-	for child := c.asked(); child != nil; child = c.asked() {
-		c.heard[child.Case] = true
+func (c purchaseCase) takeRulings() (asks procedure.Answer) {
+	for child := c.pendingRuling(); child != nil; child = c.pendingRuling() {
+		c.appliedRemedies[child.Case] = true
 		if asks != purchase.Anew {
 			asks = child.Outcome.Asks
 		}

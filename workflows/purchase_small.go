@@ -29,7 +29,7 @@ func SmallPurchase(ctx workflow.Context, filing procedure.Filing) (procedure.Out
 			answer = c.approveAndBuy(matter.Tier)
 		}
 	}
-	if (answer == procedure.Object || answer == procedure.Abandon) && c.abortNotice != nil && c.since("a displayed small purchase ends with a notice") {
+	if (answer == procedure.Object || answer == procedure.Abandon) && c.abortNotice != nil && c.usesNewPath("a displayed small purchase ends with a notice") {
 		c.Post(*c.abortNotice)
 	}
 	switch answer {
@@ -53,33 +53,33 @@ type smallCase struct {
 
 // approveAndBuy takes one version of the application as far as it gets, and returns the answer that ends it.
 func (c smallCase) approveAndBuy(tier small.Tier) procedure.Answer {
-	if answer := c.approve(tier.Approvals(), tier.Display, small.PaperChoice); answer != procedure.Agree {
+	if answer := c.collectApprovals(tier.Approvals(), tier.Display, small.PaperChoice); answer != procedure.Agree {
 		return answer
 	}
 	if tier.Contract {
-		return c.underContract()
+		return c.runContract()
 	}
 	return c.acceptAndPay()
 }
 
-// approve asks the approvers in turn, and has what they all agree to displayed if the tier requires it. It returns the last answer.
-func (c smallCase) approve(stages []procedure.Stage, display bool, paper string) procedure.Answer {
+// collectApprovals asks the approvers in turn, and has what they all agree to displayed if the tier requires it. It returns the last answer.
+func (c smallCase) collectApprovals(stages []procedure.Stage, display bool, paper string) procedure.Answer {
 	for _, s := range stages {
 		if answer := c.Decide(s); answer != procedure.Agree {
 			return answer
 		}
 	}
 	c.Approve()
-	if display && !c.over() {
-		c.abortNotice = new(c.matter.Termination())
+	if display && !c.isOver() {
+		c.abortNotice = new(c.matter.TerminationNotice())
 		c.Show(c.matter.Paper(paper, c.lastDay(small.DisplayTitle, small.DisplayPeriod)), small.DisplayPeriod, small.DisplayBasis)
 		c.AwaitDisplay(paper, small.DisplayTitle, small.DisplayPeriod, small.DisplayBasis)
 	}
 	return procedure.Agree
 }
 
-// underContract has the contract signed, and waits until its book in the ledger is settled.
-func (c smallCase) underContract() procedure.Answer {
+// runContract has the contract signed, and waits until its book in the ledger is settled.
+func (c smallCase) runContract() procedure.Answer {
 	for {
 		answer := c.Decide(small.Signing)
 		c.Forbid()
@@ -94,38 +94,38 @@ func (c smallCase) underContract() procedure.Answer {
 
 // acceptAndPay repeats the acceptance until the delivery is good and its sum approved, and has it paid.
 func (c smallCase) acceptAndPay() procedure.Answer {
-	due := c.countedFrom(c.matter.LastDay, small.Acceptance)
+	due := c.dueCountedFrom(c.matter.LastDay, small.Acceptance)
 	for {
 		answer := c.Decide(small.Acceptance, due...)
 		c.Forbid()
 		due = nil // a repeated acceptance has the full period, unless the delivery is still to come
-		if c.matter.LastDay.After(c.day()) {
-			due = c.countedFrom(c.matter.LastDay, small.Acceptance)
+		if c.matter.LastDay.After(c.today()) {
+			due = c.dueCountedFrom(c.matter.LastDay, small.Acceptance)
 		}
 		switch tier := c.matter.Tier; {
 		case answer == small.Rework:
 			continue
 		case answer != procedure.Submit:
 			return answer
-		case c.matter.Overrun && c.approve(tier.OverrunApprovals(), tier.Display, small.PaperOverrun) == procedure.Object:
+		case c.matter.Overrun && c.collectApprovals(tier.OverrunApprovals(), tier.Display, small.PaperOverrun) == procedure.Object:
 			continue
 		}
-		if answer = c.Decide(small.Payment, c.countedFrom(c.matter.AcceptedOn, small.Payment)...); answer != small.Redo {
+		if answer = c.Decide(small.Payment, c.dueCountedFrom(c.matter.AcceptedOn, small.Payment)...); answer != small.Redo {
 			return answer
 		}
 	}
 }
 
 // dueCountedFrom counts a stage's period from a day. A period that has already passed ends today.
-func (c smallCase) countedFrom(day calendar.Date, s procedure.Stage) []Option {
-	if c.over() {
+func (c smallCase) dueCountedFrom(day calendar.Date, s procedure.Stage) []Option {
+	if c.isOver() {
 		return nil
 	}
 	period, err := s.Within.Period(c.filing.Figures)
 	c.fail(err)
-	due := c.daysFrom(day.Start(), s.Title, period).Day
-	if due.Before(c.day()) {
-		due = c.day()
+	due := c.deadlineFrom(day.Start(), s.Title, period).Day
+	if due.Before(c.today()) {
+		due = c.today()
 	}
 	return []Option{DueOn(due)}
 }

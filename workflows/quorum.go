@@ -9,19 +9,19 @@ import (
 
 // voteCount is the count of a round that passes by a quorum. Each seat has one vote, even after a transfer. Added signers have
 // none.
-type votes struct {
+type voteCount struct {
 	seats, needed, yes, no int64
 }
 
-func (r *round) votes() votes {
-	var v votes
+func (r *round) countVotes() voteCount {
+	var v voteCount
 	for _, t := range r.tasks {
-		if t.added != "" || t.seat.Missing() {
+		if t.added != "" || t.seat.IsMissing() {
 			continue
 		}
 		v.seats++
 		switch {
-		case t.state != done || t.answer == procedure.Return || r.pendingAfter(t): // a signer after it may still have it decided again
+		case t.state != taskDone || t.answer == procedure.Return || r.hasPendingSignerAfter(t): // a signer after it may still have it decided again
 		case t.answer == procedure.Object:
 			v.no++
 		default:
@@ -29,37 +29,37 @@ func (r *round) votes() votes {
 		}
 	}
 	v.needed = r.stage.Quorum.Needed(v.seats)
-	if !r.stage.Seat.Growing() { // units have merged, or fewer were chosen: all of them must agree
+	if !r.stage.Seat.CanGrow() { // units have merged, or fewer were chosen: all of them must agree
 		v.needed = min(v.needed, max(v.seats, 1))
 	}
 	return v
 }
 
-func (v votes) short() bool { return v.seats < v.needed }
+func (v voteCount) hasTooFewSeats() bool { return v.seats < v.needed }
 
-func (v votes) passed() bool { return v.yes >= v.needed }
+func (v voteCount) hasPassed() bool { return v.yes >= v.needed }
 
-func (v votes) failed() bool { return !v.short() && v.seats-v.no < v.needed }
+func (v voteCount) hasFailed() bool { return !v.hasTooFewSeats() && v.seats-v.no < v.needed }
 
-func (r *round) counted() bool { return r.stage.Sign == procedure.ByQuorum }
+func (r *round) hasQuorumRule() bool { return r.stage.Sign == procedure.ByQuorum }
 
 // isResultCertain reports whether no further answer can change the result of a round with a quorum.
-func (r *round) certain() bool {
-	v := r.votes()
-	return v.passed() || v.failed()
+func (r *round) isResultCertain() bool {
+	v := r.countVotes()
+	return v.hasPassed() || v.hasFailed()
 }
 
 // concludeCount sets the answer of a round with a quorum. Silence is neither consent nor refusal.
 func (r *round) concludeCount() {
-	v := r.votes()
+	v := r.countVotes()
 	switch {
-	case r.answer == procedure.Return || r.dead() && !r.certain():
+	case r.answer == procedure.Return || r.isCancelled() && !r.isResultCertain():
 		return
-	case v.passed():
+	case v.hasPassed():
 		r.answer = r.tasks[slices.IndexFunc(r.tasks, func(t *task) bool {
-			return t.added == "" && t.state == done && t.answer != procedure.Object
+			return t.added == "" && t.state == taskDone && t.answer != procedure.Object
 		})].answer
-	case !v.failed() && slices.ContainsFunc(r.tasks, func(t *task) bool { return t.state == silent }):
+	case !v.hasFailed() && slices.ContainsFunc(r.tasks, func(t *task) bool { return t.state == taskSilent }):
 		r.answer = procedure.Silent
 	default:
 		r.answer = procedure.Object
@@ -68,8 +68,8 @@ func (r *round) concludeCount() {
 }
 
 // openMissingSeat opens a vacant task while a round has too few seats for its quorum. It is an incident until more are appointed.
-func (c Case) awaitVoters(r *round, command string) {
-	if r.counted() && r.votes().short() && !slices.ContainsFunc(r.tasks, func(t *task) bool { return t.live() && t.holder.Missing() }) {
-		c.seat(r, assignment{Holder: procedure.NoPost(c.filing.District, r.stage.Seat.Role), Vacant: true}, command)
+func (c Case) openMissingSeat(r *round, command string) {
+	if r.hasQuorumRule() && r.countVotes().hasTooFewSeats() && !slices.ContainsFunc(r.tasks, func(t *task) bool { return t.isLive() && t.holder.IsMissing() }) {
+		c.openSeatTask(r, assignment{Holder: procedure.NoPost(c.filing.District, r.stage.Seat.Role), Vacant: true}, command)
 	}
 }

@@ -21,11 +21,11 @@ func (c Case) receiveCalendar(ctx workflow.Context) {
 		c.redating = true
 		for _, clock := range slices.Clone(c.clocks) {
 			switch {
-			case !clock.deadline.Provisional || clock.stopped || clock.paused() || c.over():
+			case !clock.deadline.Provisional || clock.stopped || clock.isPaused() || c.isOver():
 			case news.Version == "":
-				k.confirm(clock)
+				k.recomputeLegacyClock(clock)
 			default:
-				_, err := k.recalendar(clock, procedure.SystemSchedule, "")
+				_, err := k.recomputeClock(clock, procedure.SystemSchedule, "")
 				c.fail(err)
 			}
 		}
@@ -35,20 +35,20 @@ func (c Case) receiveCalendar(ctx workflow.Context) {
 }
 
 // recomputeLegacyClock handles a calendar signal without a version, as commit 2805cae sent it. It records even an unchanged day.
-func (c Case) confirm(k *clock) {
+func (c Case) recomputeLegacyClock(k *clock) {
 	r := k.reminds
 	r.Reckon = &activities.DeadlineInput{Anchor: k.deadline.Anchor, Rule: k.deadline.Rule, Pauses: k.pauses}
 	if k.fixed {
 		r.Reckon = &activities.DeadlineInput{Anchor: k.deadline.Anchor, On: k.deadline.Day}
 	}
-	p, ok := c.plan(r, k.title+"：按新的放假安排重算")
-	if ok && !k.stopped && !k.paused() && !c.over() {
-		c.lengthen(k, p, procedure.SystemSchedule, "")
+	p, ok := c.resolvePlan(r, k.title+"：按新的放假安排重算")
+	if ok && !k.stopped && !k.isPaused() && !c.isOver() {
+		c.applyDeadline(k, p, procedure.SystemSchedule, "")
 	}
 }
 
 // recomputeClock recomputes a deadline by the current calendar, and records and reports whether its day moved. A fixed day stays.
-func (c Case) recalendar(k *clock, by procedure.Actor, command string) (moved bool, err error) {
+func (c Case) recomputeClock(k *clock, by procedure.Actor, command string) (moved bool, err error) {
 	if k.fixed {
 		return false, nil
 	}
@@ -59,8 +59,8 @@ func (c Case) recalendar(k *clock, by procedure.Actor, command string) (moved bo
 		version = k.version
 		r := k.reminds
 		r.Reckon = &activities.DeadlineInput{Anchor: k.deadline.Anchor, Rule: k.deadline.Rule, Pauses: slices.Clone(k.pauses)}
-		p, err := c.planOn(c.ctx, r, k.title+"：按现行日历重算")
-		if err != nil || k.stopped || k.paused() || c.over() {
+		p, err := c.runPlanActivity(c.ctx, r, k.title+"：按现行日历重算")
+		if err != nil || k.stopped || k.isPaused() || c.isOver() {
 			return false, err
 		}
 		next, alarms = *p.Deadline, p.Alarms
@@ -75,7 +75,7 @@ func (c Case) recalendar(k *clock, by procedure.Actor, command string) (moved bo
 	k.alarms = alarms
 	c.emit(c.ctx, procedure.ClockRedated, by, command, procedure.Clocked{
 		Clock: k.name, Title: k.title, Basis: k.basis, Deadline: next, Was: was.String()})
-	c.redate(c.ctx, k, false)
+	c.redateTasks(c.ctx, k, false)
 	return true, nil
 }
 
@@ -83,17 +83,17 @@ func (c Case) recalendar(k *clock, by procedure.Actor, command string) (moved bo
 func (c Case) redateAll(cmd procedure.Command) error {
 	moved := false
 	for _, k := range slices.Clone(c.clocks) {
-		if k.stopped || k.paused() || c.over() {
+		if k.stopped || k.isPaused() || c.isOver() {
 			continue
 		}
-		ok, err := c.recalendar(k, cmd.Actor, cmd.ID)
+		ok, err := c.recomputeClock(k, cmd.Actor, cmd.ID)
 		if err != nil {
 			return err
 		}
 		moved = moved || ok
-		for _, t := range c.open() {
+		for _, t := range c.liveTasks() {
 			if ok && t.round.clock == k {
-				c.move(t.round.lane) // the round waits for other alarms now
+				c.markBusy(t.round.lane) // the round waits for other alarms now
 			}
 		}
 	}

@@ -137,7 +137,7 @@ func TestAnnounced_NamesEveryDisplay(t *testing.T) {
 		for _, e := range c.of(procedure.ClockStarted) {
 			p := payload[procedure.Clocked](e)
 			shown := slices.Contains([]string{"居务公开", "清册公示", "表决公告", "表决期", "询异"}, p.Title)
-			require.Equal(t, shown, procedure.Announced(p.Clock), "%s %s", p.Clock, p.Title)
+			require.Equal(t, shown, procedure.IsAnnouncedClock(p.Clock), "%s %s", p.Clock, p.Title)
 			if shown {
 				seen++
 			}

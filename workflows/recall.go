@@ -24,22 +24,22 @@ func Recall(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, e
 	}
 	street := false // it called the vote
 	paper := func(what, result string) procedure.Posted { return matter.Paper(what, result, street) }
-	result := func(j count.Judged) { k.Post(paper(electing.PaperResult, j.Text()+"。")) }
+	result := func(j count.Judged) { k.Post(paper(electing.NoticeResult, j.Text()+"。")) }
 	boxes := k.watchBoxes(func() *election.Decided { return matter.Decided })
-	c := recallCase{paperVote{Case: k, counting: recall.Count, witnesses: recall.Witnesses, tell: result, boxes: boxes}, &matter}
+	c := recallCase{paperVote{Case: k, counting: recall.Count, witnesses: recall.Witnesses, postResult: result, boxes: boxes}, &matter}
 
-	if c.check() == procedure.Refuse {
+	if c.verifyPetition() == procedure.Refuse {
 		return c.Close(procedure.Refused, "罢免要求不符合法定条件")
 	}
 	c.Decide(recall.Defence)
-	street = c.call()
-	c.Post(paper(recall.PaperVote, ""))
-	t := c.hold(func() { c.Post(paper(recall.PaperAgain, "")) })
+	street = c.callVote()
+	c.Post(paper(recall.NoticeVote, ""))
+	t := c.holdVote(func() { c.Post(paper(recall.NoticeAgain, "")) })
 	if t.Filled == 0 {
-		return c.Close(procedure.Rejected, "罢免没有通过"+recall.Blocked(t.State, c.day(), filing.Figures))
+		return c.Close(procedure.Rejected, "罢免没有通过"+recall.WaitingPeriodClause(t.State, c.today(), filing.Figures))
 	}
 	c.Decide(recall.Change)
-	follows := c.vacate(matter.Community, matter.Serving-t.Filled, func(follows string) procedure.Posted { return paper(committee.PaperChange, follows) })
+	follows := c.announceVacancy(matter.Community, matter.Serving-t.Filled, func(follows string) procedure.Posted { return paper(committee.NoticeChange, follows) })
 	return c.Close(procedure.Completed, fmt.Sprintf("罢免通过：%d 人不再担任居民委员会职务", t.Filled)+follows)
 }
 
@@ -49,7 +49,7 @@ type recallCase struct {
 }
 
 // verifyPetition has the street verify the petition. A number of voters that no roll confirms is accepted only with a reason.
-func (c recallCase) check() procedure.Answer {
+func (c recallCase) verifyPetition() procedure.Answer {
 	if c.matter.Unconfirmed == 0 {
 		return c.Decide(recall.Check)
 	}
@@ -59,11 +59,11 @@ func (c recallCase) check() procedure.Answer {
 
 // callVote has the committee call the vote, or the street if the committee is late or its chair is concerned. It reports whether
 // the street did.
-func (c recallCase) call() (street bool) {
+func (c recallCase) callVote() (street bool) {
 	if !c.matter.Chief && c.Decide(recall.Call, DueOn(c.matter.CallBy)) == procedure.Submit {
 		return false
 	}
-	if c.day().After(c.matter.CallBy) {
+	if c.today().After(c.matter.CallBy) {
 		c.Decide(recall.ByStreet())
 	} else {
 		c.Decide(recall.ByStreet(), DueOn(c.matter.CallBy))
@@ -72,12 +72,12 @@ func (c recallCase) call() (street bool) {
 }
 
 // holdVote holds the vote, and repeats it while more ballot papers come back than were issued. again publishes the new day.
-func (c recallCase) hold(again func()) procedure.Counted {
-	t := c.vote(1, count.Recall, c.matter.Day)
+func (c recallCase) holdVote(again func()) procedure.Counted {
+	t := c.awaitAndHoldBallot(1, count.Recall, c.matter.Day)
 	for n := 2; t.Next == rules.NextAnew; n++ {
 		c.Decide(recall.Again)
 		again()
-		t = c.vote(n, count.Again, c.matter.Next)
+		t = c.awaitAndHoldBallot(n, count.Again, c.matter.Next)
 	}
 	return t
 }

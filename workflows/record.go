@@ -13,7 +13,7 @@ import (
 // back in the update's reply, Temporal stores them with the update, and the sender records them before it responds. Events caused by
 // timers have no sender, so the workflow records them itself. A journalled case does not wait for that: only its later calls do.
 func (f *caseState) flush(ctx workflow.Context) {
-	f.player.step()
+	f.player.noteProgress()
 	j := f.journal()
 	carried := f.carriers > 0 || j != nil && j.senders > 0
 	switch {
@@ -21,23 +21,23 @@ func (f *caseState) flush(ctx workflow.Context) {
 	case j != nil:
 		j.barrier = f.seq
 	default:
-		f.record(ctx)
+		f.recordEvents(ctx)
 	}
 }
 
-// record writes all events not known to be recorded, in order: one writer at a time, while the others wait for their events. Events sent
+// recordEvents writes all events not known to be recorded, in order: one writer at a time, while the others wait for their events. Events sent
 // in a reply are nearly always recorded already, and are resent only if they are missing. It uses a disconnected context, so that events
 // are recorded even while the case is being cancelled.
 //
 // Recording is a regular activity, so Temporal has the events before the database does. A local activity would write them before the
 // workflow task that produced them is committed. After a crash that task would run again at another time, perhaps without the update
 // that caused it, and the event log would be ahead of the workflow for ever.
-func (f *caseState) record(ctx workflow.Context) {
+func (f *caseState) recordEvents(ctx workflow.Context) {
 	ctx, cancel := workflow.NewDisconnectedContext(ctx)
 	defer cancel()
 	if j := f.journal(); j != nil { // the driver writes them, before it makes this call
 		j.barrier = f.seq
-		_ = j.call(ctx, &Call{run: runNothing}, nil)
+		_ = j.makeCall(ctx, &Call{run: runNothing}, nil)
 		return
 	}
 	for want, missing := f.seq, false; f.recorded < want; {
@@ -48,10 +48,10 @@ func (f *caseState) record(ctx workflow.Context) {
 		f.writing = true
 		batch, reserve := f.nextBatch(missing)
 		var err error
-		if f.player.playing() { // all that a script leads to is on record
-			err = f.player.call(ctx, &Call{Activity: do.Record, run: runNothing}, nil)
+		if f.player.isPlaying() { // all that a script leads to is on record
+			err = f.player.makeCall(ctx, &Call{Activity: coreActivities.Record, run: runNothing}, nil)
 			missing = false
-			f.known(batch[len(batch)-1].Seq)
+			f.markRecorded(batch[len(batch)-1].Seq)
 		} else {
 			missing, err = f.writeBatch(ctx, batch, reserve)
 		}
@@ -80,9 +80,9 @@ func (f *caseState) writeBatch(ctx workflow.Context, batch []procedure.Event, re
 		StartToCloseTimeout: 5 * time.Second, Summary: "记录", // a worker that dies while it records delays the case by this
 		RetryPolicy: &temporal.RetryPolicy{InitialInterval: 200 * time.Millisecond, BackoffCoefficient: 2, MaximumInterval: time.Minute},
 	})
-	err = workflow.ExecuteActivity(ctx, do.Record, f.filing.Case, batch, reserve).Get(ctx, &missing) // older histories have no result
+	err = workflow.ExecuteActivity(ctx, coreActivities.Record, f.filing.Case, batch, reserve).Get(ctx, &missing) // older histories have no result
 	if err == nil && !missing {
-		f.known(batch[len(batch)-1].Seq)
+		f.markRecorded(batch[len(batch)-1].Seq)
 	}
 	return missing, err
 }
@@ -90,7 +90,7 @@ func (f *caseState) writeBatch(ctx workflow.Context, batch []procedure.Event, re
 func runNothing(workflow.Context, any) error { return nil }
 
 // markRecorded drops the pending events up to seq, which are known to be recorded.
-func (f *caseState) known(seq int64) {
+func (f *caseState) markRecorded(seq int64) {
 	if seq <= f.recorded || seq > f.seq {
 		return
 	}

@@ -27,7 +27,7 @@ func replay(file string, catalog map[procedure.Kind]Func) error {
 	for kind, carry := range catalog {
 		r.RegisterWorkflowWithOptions((func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(Journalled(carry)), workflow.RegisterOptions{Name: string(kind)})
 	}
-	find := func(f procedure.Filing) Func { return catalog[f.Carrier()] }
+	find := func(f procedure.Filing) Func { return catalog[f.WorkflowType()] }
 	r.RegisterWorkflowWithOptions(Recovered(find), workflow.RegisterOptions{Name: record.RecoveredWorkflow})
 	return r.ReplayWorkflowHistoryFromJSONFile(log.NewStructuredLogger(slog.New(slog.DiscardHandler)), file)
 }
@@ -122,7 +122,7 @@ func TestReplay_NoticesLikeStepsInAnotherOrder(t *testing.T) {
 	t.Parallel()
 	changed := func(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 		c := openCase(ctx, admission.Procedure(), filing, Facts{Title: "换序", Communities: []string{"0101", "0102"}})
-		c.Chain(Step{[]procedure.Stage{admission.FormalReview}, accept}, Side(admission.StreetHearing, admission.CommunityHearing),
+		c.Chain(Step{[]procedure.Stage{admission.FormalReview}, runFormalReview}, Side(admission.StreetHearing, admission.CommunityHearing),
 			One(admission.Decision), One(admission.JointReview))
 		return c.Close(procedure.Completed, "办成")
 	}

@@ -13,46 +13,46 @@ import (
 // journal also continues as new when it has applied this many commands.
 const manyCommands = 1200
 
-// remembered is how many command ids a new run keeps for deduplication: enough for every retry that can be under way.
-const remembered = 300
+// maxRememberedCommands is how many command ids a new run keeps for deduplication: enough for every retry that can be under way.
+const maxRememberedCommands = 300
 
-// long reports whether the case should continue as new as soon as it can save its state.
-func (c Case) long() bool {
+// isHistoryLong reports whether the case should continue as new as soon as it can save its state.
+func (c Case) isHistoryLong() bool {
 	if j := c.journal(); j != nil {
 		return j.long
 	}
-	return !c.player.playing() && workflow.GetInfo(c.ctx).GetContinueAsNewSuggested()
+	return !c.player.isPlaying() && workflow.GetInfo(c.ctx).GetContinueAsNewSuggested()
 }
 
 // shouldContinueAsNew reports whether the history has grown long and nothing is open but rounds that the next run resumes. It is checked
 // only between two periods of execution: during approval the case's position is its call stack, which a new run cannot restore.
 func (c Case) shouldContinueAsNew(resumable ...*resumableRound) bool {
-	long := c.long() || !c.player.playing() && len(c.seen) > manyCommands
+	long := c.isHistoryLong() || !c.player.isPlaying() && len(c.seen) > manyCommands
 	watched := slices.ContainsFunc(c.clocks, func(k *clock) bool { return k.watched && !k.stopped })
-	busy := slices.ContainsFunc(c.open(), func(t *task) bool {
+	busy := slices.ContainsFunc(c.liveTasks(), func(t *task) bool {
 		return !slices.ContainsFunc(resumable, func(r *resumableRound) bool { return r.round == t.round })
 	})
-	return long && !busy && len(c.complaints) == 0 && c.suspended == nil && !watched && c.following == 0
+	return long && !busy && len(c.complaints) == 0 && c.suspended == nil && !watched && c.runningConsequences == 0
 }
 
 // ContinueAsNew continues the case in a new run of the same workflow; its number, event log and commands are unaffected. Commands
 // may arrive while it records: their events are recorded too, since the new run numbers on from there.
 func (c Case) ContinueAsNew(period int, resumable ...*resumableRound) (procedure.Outcome, error) {
 	idle := func() bool {
-		return c.handlersFinished() && (c.over() || !slices.ContainsFunc(resumable, (*resumableRound).betweenRounds))
+		return c.handlersFinished() && (c.isOver() || !slices.ContainsFunc(resumable, (*resumableRound).isBetweenRounds))
 	}
-	for !c.over() {
-		c.move(c.lane)
-		c.takeNews()
-		c.record(c.ctx)
-		c.rest(c.lane)
+	for !c.isOver() {
+		c.markBusy(c.lane)
+		c.applyFamilySignals()
+		c.recordEvents(c.ctx)
+		c.markIdle(c.lane)
 		c.fail(workflow.Await(c.ctx, idle))
 		unrecorded := c.journal() == nil && c.recorded < c.seq // a driver records them itself
 		if !unrecorded && !c.hasNews() {
 			break
 		}
 	}
-	if c.over() { // somebody ended the case meanwhile
+	if c.isOver() { // somebody ended the case meanwhile
 		return c.Close(procedure.Terminated, "")
 	}
 	open, err := saveRounds(resumable)
@@ -70,13 +70,13 @@ func (c Case) ContinueAsNew(period int, resumable ...*resumableRound) (procedure
 func (c Case) continueWith(next procedure.Filing) error {
 	next.Clock = c.clock
 	c.continued = &next
-	return workflow.NewContinueAsNewError(c.ctx, string(next.Carrier()), next)
+	return workflow.NewContinueAsNewError(c.ctx, string(next.WorkflowType()), next)
 }
 
 // saveCommon returns the state that every procedure passes on.
 func (f *caseState) saveCommon() procedure.Resume {
 	r := procedure.Resume{
-		Seq: f.seq, Rounds: f.rounds, Seen: f.latest(), Executing: f.executing, Complaints: f.complaints, Suspended: f.suspended,
+		Seq: f.seq, Rounds: f.rounds, Seen: f.recentReceipts(), Executing: f.executing, Complaints: f.complaints, Suspended: f.suspended,
 		Published: f.published,
 	}
 	for _, child := range f.children {
@@ -90,15 +90,15 @@ func (f *caseState) saveCommon() procedure.Resume {
 	return r
 }
 
-func (f *caseState) latest() map[string]procedure.Receipt {
+func (f *caseState) recentReceipts() map[string]procedure.Receipt {
 	out := map[string]procedure.Receipt{}
-	for _, id := range f.sent[max(0, len(f.sent)-remembered):] {
+	for _, id := range f.sent[max(0, len(f.sent)-maxRememberedCommands):] {
 		out[id] = f.seen[id]
 	}
 	return out
 }
 
-func (f *caseState) restore(r procedure.Resume) {
+func (f *caseState) restoreCommon(r procedure.Resume) {
 	f.seq, f.recorded, f.safe = r.Seq, r.Seq, r.Seq
 	f.executing, f.complaints = r.Executing, r.Complaints
 	f.state, f.approved, f.published = procedure.Executing, true, r.Published
@@ -106,7 +106,7 @@ func (f *caseState) restore(r procedure.Resume) {
 	f.sent = workflow.DeterministicKeys(r.Seen)
 	slices.SortStableFunc(f.sent, func(a, b string) int { return cmp.Compare(r.Seen[a].Seq, r.Seen[b].Seq) })
 	for _, unread := range r.Copies {
-		f.remember(unread.ID, unread.To)
+		f.addCopy(unread.ID, unread.To)
 	}
 	for _, child := range r.Children {
 		f.children = append(f.children, &child)

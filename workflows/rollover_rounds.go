@@ -25,11 +25,11 @@ type resumableRound struct {
 }
 
 // track returns the option that stores each new round in r.
-func (r *resumableRound) track() Option { return func(a *asking) { a.round = &r.round } }
+func (r *resumableRound) track() Option { return func(a *askOptions) { a.round = &r.round } }
 
-// betweenRounds reports whether the lane has yet to act on an answer, or to open its next round. It cannot be saved until it has.
-func (r *resumableRound) betweenRounds() bool {
-	return !r.done && (r.round == nil || r.round.settled())
+// isBetweenRounds reports whether the lane has yet to act on an answer, or to open its next round. It cannot be saved until it has.
+func (r *resumableRound) isBetweenRounds() bool {
+	return !r.done && (r.round == nil || r.round.isSettled())
 }
 
 // savedRound is a round in procedure.Resume. It must have no precondition. The format is part of histories and of the store.
@@ -188,7 +188,7 @@ func (c Case) restoreRound(s savedRound) *round {
 		t := saved.restore()
 		t.round, t.parent = r, c.tasks[saved.Parent]
 		r.tasks = append(r.tasks, t)
-		c.add(t)
+		c.addTask(t)
 	}
 	return r
 }

@@ -20,26 +20,26 @@ type searchAttributes struct {
 const maxListed = 1500
 
 // updateSearchIndex calls upsertIndex unless the case is played, in which case its driver does.
-func (f *caseState) index(ctx workflow.Context) {
-	if !f.player.playing() {
+func (f *caseState) updateSearchIndex(ctx workflow.Context) {
+	if !f.player.isPlaying() {
 		f.upsertIndex(ctx)
 	}
 }
 
 // upsertIndex upserts the search attributes of an idle case if they have changed.
 func (f *caseState) upsertIndex(ctx workflow.Context) {
-	if f.moving > 0 || !f.searched {
+	if f.busyLanes > 0 || !f.searched {
 		return
 	}
 	var now searchAttributes
-	for _, t := range f.open() {
+	for _, t := range f.liveTasks() {
 		now.holders, now.stages = append(now.holders, t.holder.Unit), append(now.stages, t.round.stage.Title)
-		if k := t.round.clock; k != nil && !k.paused() {
+		if k := t.round.clock; k != nil && !k.isPaused() {
 			day := k.deadline.Day.String()
 			now.due = min(day, cmp.Or(now.due, day))
 		}
 	}
-	now.holders, now.stages = keywords(now.holders), keywords(now.stages)
+	now.holders, now.stages = limitKeywords(now.holders), limitKeywords(now.stages)
 	if slices.Equal(now.holders, f.indexed.holders) && slices.Equal(now.stages, f.indexed.stages) && now.due == f.indexed.due {
 		return
 	}
@@ -55,7 +55,7 @@ func (f *caseState) upsertIndex(ctx workflow.Context) {
 }
 
 // limitKeywords sorts and deduplicates a list, and cuts it to maxListed bytes.
-func keywords(all []string) []string {
+func limitKeywords(all []string) []string {
 	slices.Sort(all)
 	all, size := slices.Compact(all), 0
 	for i, word := range all {

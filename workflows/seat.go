@@ -11,7 +11,7 @@ import (
 // assignment is a place in a stage: who holds it, and what prevents them from acting.
 type assignment = procedure.Assignment
 
-func assignments(p activities.Plan) []assignment {
+func assignmentsOf(p activities.Plan) []assignment {
 	list := make([]assignment, len(p.Holders))
 	for i, h := range p.Holders {
 		list[i] = assignment{Holder: h, Vacant: slices.Contains(p.Unmanned, i)}
@@ -31,49 +31,49 @@ func (c Case) excludesApplicant(asked procedure.Stage) bool {
 	return c.def.ExcludesApplicant(asked, c.filing.Initiator.Role)
 }
 
-// seats opens a task for each holder, or for the first only where they act in turn.
-func (c Case) seats(r *round, p activities.Plan, a asking) {
-	for _, s := range assignments(p) {
-		kept := standing(a.kept, s.Holder)
+// openTasks opens a task for each holder, or for the first only where they act in turn.
+func (c Case) openTasks(r *round, p activities.Plan, a askOptions) {
+	for _, s := range assignmentsOf(p) {
+		kept := findKeptAnswer(a.keptAnswers, s.Holder)
 		switch {
 		case kept != nil:
 			kept.round = r
 			r.tasks = append(r.tasks, kept)
 		case r.stage.Sign == procedure.InTurn && len(r.tasks) > 0:
 			r.waiting = append(r.waiting, s)
-		case a.undone != nil && a.undone.seat == s.Holder: // the task may have been transferred, so reuse its holder
-			c.issue(c.ctx, &task{round: r, seat: s.Holder, post: a.undone.post, holder: a.undone.holder}, procedure.SystemEngine, "")
+		case a.takenBack != nil && a.takenBack.seat == s.Holder: // the task may have been transferred, so reuse its holder
+			c.openTask(c.ctx, &task{round: r, seat: s.Holder, post: a.takenBack.post, holder: a.takenBack.holder}, procedure.SystemEngine, "")
 		default:
-			c.seat(r, s, "")
+			c.openSeatTask(r, s, "")
 		}
 	}
 	if len(p.Holders) == 0 { // no such post anywhere: somebody must be found, the case must not pass in silence
-		c.seat(r, assignment{Holder: procedure.NoPost(c.filing.District, r.stage.Seat.Role), Vacant: true}, "")
+		c.openSeatTask(r, assignment{Holder: procedure.NoPost(c.filing.District, r.stage.Seat.Role), Vacant: true}, "")
 	}
-	c.awaitVoters(r, "")
+	c.openMissingSeat(r, "")
 }
 
-// seat opens the task of a post, or of the post above it where its holders are recused. A task that nobody can act on is an incident at
+// openSeatTask opens the task of a post, or of the post above it where its holders are recused. A task that nobody can act on is an incident at
 // once, never a silent pass.
-func (c Case) seat(r *round, s assignment, command string) {
+func (c Case) openSeatTask(r *round, s assignment, command string) {
 	t := &task{round: r, seat: s.Holder, post: s.Holder, holder: s.Holder}
 	if s.Recused != nil && s.Recused.To != nil {
 		t.post, t.holder, t.recused = *s.Recused.To, *s.Recused.To, s.Recused
 	}
-	c.issue(c.ctx, t, procedure.SystemEngine, command)
+	c.openTask(c.ctx, t, procedure.SystemEngine, command)
 	if s.Vacant || s.Recused != nil && s.Recused.To == nil {
-		c.unman(t, s.Recused, "")
+		c.markUnmanned(t, s.Recused, "")
 	}
 }
 
-func (c Case) unman(t *task, recused *procedure.Recused, command string) {
+func (c Case) markUnmanned(t *task, recused *procedure.Recused, command string) {
 	p := procedure.Tasked{Task: t.id, Recused: recused != nil}
 	switch h := t.holder; {
 	case recused != nil:
 		p.Text = recused.Text() + "，上级也没有人能接办"
-	case h.Missing() && (t.round.counted() || t.round.stage.Seat.Everyone):
+	case h.IsMissing() && (t.round.hasQuorumRule() || t.round.stage.Seat.Everyone):
 		p.Text = fmt.Sprintf("担任%s的人不够，任命以后待办自动送达", h.Role.Title())
-	case h.Missing():
+	case h.IsMissing():
 		p.Text = fmt.Sprintf("没有任何单位设有%s岗位", h.Role.Title())
 	case h.User != "":
 		p.Text = h.Title() + "的账号已停用或已没有岗位"
@@ -84,28 +84,28 @@ func (c Case) unman(t *task, recused *procedure.Recused, command string) {
 	c.emit(c.ctx, procedure.TaskUnmanned, procedure.SystemEngine, command, p)
 }
 
-// awaitsPosts reports whether a task stands, or stood, for a post that no unit had when its stage opened.
-func (t *task) awaitsPosts() bool {
-	return t.holder.Missing() && (t.live() || t.cause == procedure.DropSeated)
+// isForMissingPost reports whether a task stands, or stood, for a post that no unit had when its stage opened.
+func (t *task) isForMissingPost() bool {
+	return t.holder.IsMissing() && (t.isLive() || t.cause == procedure.DropSeated)
 }
 
 // newAssignments returns those of places that the round has neither a task nor a queued turn for.
-func (r *round) unseated(places []assignment) []assignment {
+func (r *round) newAssignments(places []assignment) []assignment {
 	return slices.DeleteFunc(slices.Clone(places), func(s assignment) bool {
-		return slices.ContainsFunc(r.waiting, func(o assignment) bool { return o.Holder.Same(s.Holder) }) ||
-			slices.ContainsFunc(r.tasks, func(o *task) bool { return o.added == "" && !o.seat.Missing() && o.seat.Same(s.Holder) })
+		return slices.ContainsFunc(r.waiting, func(o assignment) bool { return o.Holder.IsSame(s.Holder) }) ||
+			slices.ContainsFunc(r.tasks, func(o *task) bool { return o.added == "" && !o.seat.IsMissing() && o.seat.IsSame(s.Holder) })
 	})
 }
 
 // checkReseat refuses an ActReseat that is out of date. The server derives these commands from projections, which may lag.
-func (c Case) mayReseat(cmd procedure.Command) error {
+func (c Case) checkReseat(cmd procedure.Command) error {
 	switch t := c.tasks[cmd.Task]; {
-	case c.over():
+	case c.isOver():
 		return procedure.CaseOver()
-	case t == nil || !c.asking(t.round):
-	case t.awaitsPosts() && len(t.round.unseated(cmd.Seats)) > 0:
+	case t == nil || !c.isAwaitingAnswers(t.round):
+	case t.isForMissingPost() && len(t.round.newAssignments(cmd.Seats)) > 0:
 		return nil
-	case t.live() && !t.holder.Missing() && len(cmd.Seats) == 1 && cmd.Seats[0].Holder.Same(t.holder): // its unit may have been renamed
+	case t.isLive() && !t.holder.IsMissing() && len(cmd.Seats) == 1 && cmd.Seats[0].Holder.IsSame(t.holder): // its unit may have been renamed
 		return nil
 	}
 	return procedure.Errorf(procedure.Conflict, "seat.stale", "这件待办已经有了变化，不必调整办理人。")
@@ -114,7 +114,7 @@ func (c Case) mayReseat(cmd procedure.Command) error {
 // reseat applies a change of staff to a task: its post was filled or vacated, or its holders became parties to the case.
 func (c Case) reseat(cmd procedure.Command) {
 	t := c.tasks[cmd.Task]
-	if t.awaitsPosts() {
+	if t.isForMissingPost() {
 		c.fillPosts(t, cmd)
 		return
 	}
@@ -125,32 +125,32 @@ func (c Case) reseat(cmd procedure.Command) {
 			t.post = to
 		}
 		t.owner, t.recused = nil, s.Recused
-		c.handOver(t, to, cmd, s.Recused)
+		c.moveTask(t, to, cmd, s.Recused)
 	case s.Restored != nil:
 		t.post, t.recused = *s.Restored, nil
-		c.handOver(t, t.post, cmd, nil)
+		c.moveTask(t, t.post, cmd, nil)
 	case s.Vacant || s.Recused != nil:
-		c.release(c.ctx, t)
-		c.unman(t, s.Recused, cmd.ID)
+		c.releaseHolder(c.ctx, t)
+		c.markUnmanned(t, s.Recused, cmd.ID)
 	default:
-		c.handOver(t, t.holder, cmd, nil)
+		c.moveTask(t, t.holder, cmd, nil)
 	}
 }
 
 // fillPosts gives every unit that has the post now a task of its own, also one that is appointed after the first.
 func (c Case) fillPosts(missing *task, cmd procedure.Command) {
 	r := missing.round
-	places := r.unseated(cmd.Seats)
-	if missing.live() {
+	places := r.newAssignments(cmd.Seats)
+	if missing.isLive() {
 		dropped := missing.close(procedure.DropSeated, "岗位已经任命，改交任职的单位办理")
 		c.emit(c.ctx, procedure.TaskClosed, procedure.SystemEngine, cmd.ID, dropped)
 	}
 	for _, s := range places {
-		if r.stage.Sign == procedure.InTurn && slices.ContainsFunc(r.tasks, (*task).live) {
+		if r.stage.Sign == procedure.InTurn && slices.ContainsFunc(r.tasks, (*task).isLive) {
 			r.waiting = append(r.waiting, s)
 			continue
 		}
-		c.seat(r, s, cmd.ID)
+		c.openSeatTask(r, s, cmd.ID)
 	}
-	c.awaitVoters(r, cmd.ID)
+	c.openMissingSeat(r, cmd.ID)
 }

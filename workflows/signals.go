@@ -21,7 +21,7 @@ func openInbox(ctx workflow.Context, name string) *inbox {
 
 // Len is the number of signals that can be received.
 func (i *inbox) Len() int {
-	if i.player.playing() {
+	if i.player.isPlaying() {
 		return len(i.player.inboxes[i.name])
 	}
 	return i.channel.Len()
@@ -29,24 +29,24 @@ func (i *inbox) Len() int {
 
 // ReceiveAsync takes the next signal if there is one.
 func (i *inbox) ReceiveAsync(into any) bool {
-	if !i.player.playing() {
+	if !i.player.isPlaying() {
 		return i.channel.ReceiveAsync(into)
 	}
 	queue := i.player.inboxes[i.name]
 	if len(queue) == 0 {
 		return false
 	}
-	i.player.step()
+	i.player.noteProgress()
 	i.player.inboxes[i.name] = queue[1:]
 	return into == nil || len(queue[0]) == 0 || json.Unmarshal(queue[0], into) == nil
 }
 
 // Receive waits for the next signal.
 func (i *inbox) Receive(ctx workflow.Context, into any) {
-	if i.player.playing() {
+	if i.player.isPlaying() {
 		waiting, cancel := workflow.NewDisconnectedContext(ctx) // a channel ignores a cancellation too
 		defer cancel()
-		_ = workflow.Await(waiting, func() bool { return i.Len() > 0 || !i.player.playing() })
+		_ = workflow.Await(waiting, func() bool { return i.Len() > 0 || !i.player.isPlaying() })
 		if i.ReceiveAsync(into) {
 			return
 		}
@@ -54,13 +54,13 @@ func (i *inbox) Receive(ctx workflow.Context, into any) {
 	i.channel.Receive(ctx, into)
 }
 
-// signal sends a signal to another case. The future fails if that case has ended.
-func signal(ctx workflow.Context, number, name string, payload any) workflow.Future {
+// sendSignal sends a signal to another case. The future fails if that case has ended.
+func sendSignal(ctx workflow.Context, number, name string, payload any) workflow.Future {
 	send := func(ctx workflow.Context) workflow.Future {
 		return workflow.SignalExternalWorkflow(ctx, procedure.WorkflowID(number), "", name, payload)
 	}
 	p := playerOf(ctx)
-	if !p.playing() {
+	if !p.isPlaying() {
 		return send(ctx)
 	}
 	future, sent := workflow.NewFuture(ctx)
@@ -68,6 +68,6 @@ func signal(ctx workflow.Context, number, name string, payload any) workflow.Fut
 		Args: []any{Outgoing{number, name, payload}},
 		run:  func(ctx workflow.Context, _ any) error { return send(ctx).Get(ctx, nil) },
 	}
-	workflow.Go(ctx, func(ctx workflow.Context) { sent.Set(nil, p.call(ctx, call, nil)) })
+	workflow.Go(ctx, func(ctx workflow.Context) { sent.Set(nil, p.makeCall(ctx, call, nil)) })
 	return future
 }

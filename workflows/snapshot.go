@@ -11,17 +11,17 @@ import (
 // long-running case has thousands.
 func (c Case) snapshot(cmd procedure.Command) procedure.Snapshot {
 	d := procedure.Snapshot{
-		Of: c.def, Now: c.now(c.ctx), State: c.state, Initiator: c.filing.Initiator, Sealed: c.sealed, Bearers: c.executing,
+		Of: c.def, Now: c.now(c.ctx), State: c.state, Initiator: c.filing.Initiator, Sealed: c.irrevocable, Bearers: c.executing,
 		Amended: c.amended, Figures: c.filing.Figures, Joined: c.lead != "", Objections: c.objections,
 		Passed: func(t procedure.TaskSnapshot) bool {
 			r := c.tasks[t.Task].round
-			return !c.asking(r) && r.lane.led != r
+			return !c.isAwaitingAnswers(r) && r.lane.previous != r
 		},
 	}
-	if cmd.Action == procedure.ActAmend || c.used {
+	if cmd.Action == procedure.ActAmend || c.everOpened {
 		d.Open = c.openNames()
 	}
-	if c.over() {
+	if c.isOver() {
 		d.State = procedure.Terminated
 	}
 	if c.suspended != nil {
@@ -29,7 +29,7 @@ func (c Case) snapshot(cmd procedure.Command) procedure.Snapshot {
 	}
 	switch t := c.tasks[cmd.Task]; {
 	case cmd.Action == procedure.ActAmend: // an agent's right depends on the agent's open tasks
-		for _, open := range c.open() {
+		for _, open := range c.liveTasks() {
 			d.Tasks = append(d.Tasks, open.snapshot(c.caseState))
 		}
 	case t == nil:
@@ -52,7 +52,7 @@ func (c Case) snapshot(cmd procedure.Command) procedure.Snapshot {
 }
 
 func (k *clock) snapshot() procedure.ClockSnapshot {
-	return procedure.ClockSnapshot{Name: k.name, Title: k.title, Most: k.deadline.Rule.Period.N, Stopped: k.stopped, Stands: k.paused(),
+	return procedure.ClockSnapshot{Name: k.name, Title: k.title, Most: k.deadline.Rule.Period.N, Stopped: k.stopped, Stands: k.isPaused(),
 		ByHand: k.ordered && !k.held, Fixed: k.fixed, Extended: k.extended}
 }
 
@@ -60,17 +60,17 @@ func (t *task) snapshot(f *caseState) procedure.TaskSnapshot {
 	r := t.round
 	u := procedure.TaskSnapshot{
 		Task: t.id, Lane: r.lane.name, Added: t.added, Stage: r.stage, Options: r.stage.Options, Round: r.opened, Holder: t.holder, Owner: t.owner,
-		Live: t.live(), Blocked: t.state == blocked, Late: r.ended(), Done: t.state == done, Answer: t.answer,
+		Live: t.isLive(), Blocked: t.state == taskBlocked, Late: r.hasEnded(), Done: t.state == taskDone, Answer: t.answer,
 		User: t.actor.User, For: t.actor.For, Name: t.actor.Title(),
-		Corrects: r.stage.Corrects && t.owner == nil && t.parent == nil && f.renew != nil, Back: r.lane.returns(r.stage.Name),
+		Corrects: r.stage.Corrects && t.owner == nil && t.parent == nil && f.applyFacts != nil, Back: r.lane.returnTargets(r.stage.Name),
 	}
 	if t.parent != nil {
 		u.Parent, u.Options = t.parent.id, procedure.SignerOptions()
 	}
-	if t.state == done {
+	if t.state == taskDone {
 		u.Label = t.label()
 	} else if !u.Live || u.Late {
-		_, why := r.why()
+		_, why := r.dropReason()
 		u.Shut = cmp.Or(t.shut, why)
 	}
 	if r.clock != nil && !r.clock.stopped {
@@ -82,7 +82,7 @@ func (t *task) snapshot(f *caseState) procedure.TaskSnapshot {
 	}
 	if n := len(t.urges); n > 0 {
 		u.Urged = t.urges[n-1]
-		u.Nudges = t.urgedOn(calendar.DateOf(u.Urged))
+		u.Nudges = t.countUrges(calendar.DateOf(u.Urged))
 	}
 	return u
 }

@@ -11,16 +11,16 @@ import (
 	"gongzhi/procedure"
 )
 
-// do names the activities by method; its value is never used.
-var do *activities.Activities
+// coreActivities names the activities by method; its value is never used.
+var coreActivities *activities.Activities
 
 // caseState is the state of one running case. Replay rebuilds all of it; nothing in it is read from outside.
 type caseState struct {
-	def    procedure.Procedure
-	filing procedure.Filing
-	facts  Facts
-	renew  func(json.RawMessage) (Facts, error) // applies the facts of a corrected application
-	amends int                                  // how often the application was corrected
+	def         procedure.Procedure
+	filing      procedure.Filing
+	facts       Facts
+	applyFacts  func(json.RawMessage) (Facts, error) // applies the facts of a corrected application
+	corrections int                                  // how often the application was corrected
 	// entrusted returns the person who does a stage for its post, or nil. It is nil where a procedure has no agents.
 	entrusted func(procedure.Stage) *procedure.Holder
 	// migrate carries out ActMigrate. It is nil where a procedure is not defined as data.
@@ -32,9 +32,9 @@ type caseState struct {
 	player    *player           // nil in a run that an earlier release began, unless it was rebuilt, and in a forecast
 	continued *procedure.Filing // with which the case goes on in a new run; nil until then
 
-	clock   procedure.Clock         // the demo's time mapping; the identity in production
-	jumps   int                     // how often the mapping changed: waits compare it
-	signals workflow.ReceiveChannel // receives ClockSignal
+	clock        procedure.Clock         // the demo's time mapping; the identity in production
+	jumps        int                     // how often the mapping changed: waits compare it
+	clockSignals workflow.ReceiveChannel // receives ClockSignal
 
 	seq      int64             // the sequence number of the last event
 	recorded int64             // the last event known to be recorded
@@ -47,9 +47,9 @@ type caseState struct {
 
 	state       procedure.CaseState
 	outcome     *procedure.Outcome // set once by whatever ends the case early
-	by          procedure.Actor    // the actor who ended the case
-	ending      string             // the id of the command that ended it
-	sealed      bool               // the case can no longer be withdrawn
+	endedBy     procedure.Actor    // the actor who ended the case
+	endCommand  string             // the id of the command that ended it
+	irrevocable bool               // the case can no longer be withdrawn
 	approved    bool               // a withdrawal from here on undoes what was approved
 	abortNotice *procedure.Posted  // is published if the case ends early
 	onEarlyEnd  func(Case)         // runs before that
@@ -61,18 +61,18 @@ type caseState struct {
 	finished    bool
 	err         error
 
-	moving   int  // how many lanes have work to do before they wait again
-	aside    int  // how many detached lanes have been opened
-	alarmed  int  // how many functions of Watch are running
-	redating bool // deadlines are being computed by a new calendar
-	rounds   map[string]int
-	tasks    map[string]*task
-	copies   map[string]*copied // 抄送 by id
-	copyIDs  []string           // in the order of sending
-	order    []string           // task ids in opening order: map iteration is not deterministic
-	clocks   []*clock
-	seen     map[string]procedure.Receipt
-	sent     []string // ids of the commands carried out, in order
+	busyLanes      int  // how many lanes have work to do before they wait again
+	detachedLanes  int  // how many detached lanes have been opened
+	runningWatches int  // how many functions of Watch are running
+	redating       bool // deadlines are being computed by a new calendar
+	rounds         map[string]int
+	tasks          map[string]*task
+	copies         map[string]*sentCopy // 抄送 by id
+	copyIDs        []string             // in the order of sending
+	order          []string             // task ids in opening order: map iteration is not deterministic
+	clocks         []*clock
+	seen           map[string]procedure.Receipt
+	sent           []string // ids of the commands carried out, in order
 
 	searched bool // it was started with search attributes
 	indexed  searchAttributes
@@ -83,7 +83,7 @@ type caseState struct {
 	complaints []string // commands by which a community reported 加码, not yet examined
 	executing  []string // units that carry the matter out: they may complain
 
-	joining
+	joinState
 	objections procedure.Objections
 }
 
@@ -95,14 +95,14 @@ type Facts struct {
 }
 
 func (f *caseState) now(ctx workflow.Context) time.Time {
-	if f.player.moving() {
+	if f.player.isApplyingMove() {
 		return f.player.blocked.Now
 	}
 	return f.clock.Case(workflow.Now(ctx))
 }
 
 // isOver reports whether the case has an outcome or an error.
-func (f *caseState) over() bool { return f.err != nil || f.outcome != nil }
+func (f *caseState) isOver() bool { return f.err != nil || f.outcome != nil }
 
 // emit appends an event to the pending ones and gives it its sequence number. It is durable only after flush.
 func (f *caseState) emit(ctx workflow.Context, kind procedure.EventType, by procedure.Actor, command string, payload any) int64 {
@@ -110,49 +110,49 @@ func (f *caseState) emit(ctx workflow.Context, kind procedure.EventType, by proc
 		return f.seq
 	}
 	e := procedure.NewEvent(kind, f.now(ctx), by, command, payload)
-	f.observe(kind, payload)
+	f.trackPosition(kind, payload)
 	f.seq++
 	e.Case, e.Seq = f.filing.Case, f.seq
 	f.pending = append(f.pending, e)
-	f.player.step()
-	if f.player.playing() && f.player.source != nil {
+	f.player.noteProgress()
+	if f.player.isPlaying() && f.player.source != nil {
 		f.player.source.Emitted(e)
 	}
 	return f.seq
 }
 
 // sentCopy is a copy of the case that was sent for information (抄送).
-type copied struct {
+type sentCopy struct {
 	to   procedure.Holder
 	read bool
 }
 
 // sendCopyTo sends the case to a holder for information, and stores the copy so that it can be marked as read (已阅).
-func (f *caseState) copyTo(ctx workflow.Context, h procedure.Holder, why string, by procedure.Actor, command string) {
+func (f *caseState) sendCopyTo(ctx workflow.Context, h procedure.Holder, why string, by procedure.Actor, command string) {
 	id := fmt.Sprintf("%s.c%d", f.filing.Case, f.seq+1)
-	f.remember(id, h)
+	f.addCopy(id, h)
 	f.emit(ctx, procedure.CaseCopied, by, command, procedure.Copied{Copy: id, To: h, Why: why})
 }
 
-func (f *caseState) taskID() string { return fmt.Sprintf("%s.%d", f.filing.Case, f.seq+1) }
+func (f *caseState) nextTaskID() string { return fmt.Sprintf("%s.%d", f.filing.Case, f.seq+1) }
 
-func (f *caseState) add(t *task) {
+func (f *caseState) addTask(t *task) {
 	f.tasks[t.id] = t
 	f.order = append(f.order, t.id)
 }
 
 // liveTasks returns the tasks that still need an answer, in opening order.
-func (f *caseState) open() []*task {
+func (f *caseState) liveTasks() []*task {
 	var out []*task
 	for _, id := range f.order {
-		if t := f.tasks[id]; t.live() {
+		if t := f.tasks[id]; t.isLive() {
 			out = append(out, t)
 		}
 	}
 	return out
 }
 
-func (f *caseState) remember(id string, to procedure.Holder) {
-	f.copies[id] = &copied{to: to}
+func (f *caseState) addCopy(id string, to procedure.Holder) {
+	f.copies[id] = &sentCopy{to: to}
 	f.copyIDs = append(f.copyIDs, id)
 }

@@ -15,17 +15,17 @@ import (
 type taskState int
 
 const (
-	opened  taskState = iota
-	blocked           // waits for a signer added before it, or for its parent
-	done
-	silent // the deadline passed in a stage where silence is noted
-	closed
+	taskOpen    taskState = iota
+	taskBlocked           // waits for a signer added before it, or for its parent
+	taskDone
+	taskSilent // the deadline passed in a stage where silence is noted
+	taskClosed
 )
 
 // Why an extra task exists.
 const (
-	before = "before" // 前加签
-	after  = "after"  // 后加签
+	addedBefore = "before" // 前加签
+	addedAfter  = "after"  // 后加签
 )
 
 // task is a task of one holder.
@@ -67,22 +67,22 @@ func (t *task) label() string {
 }
 
 // isLive reports whether the task is open or blocked.
-func (t *task) live() bool { return t.state == opened || t.state == blocked }
+func (t *task) isLive() bool { return t.state == taskOpen || t.state == taskBlocked }
 
 // mustWait reports whether a blocked task still waits: for an extra signer before it, or, if it was added after, for its parent.
 func (t *task) mustWait(r *round) bool {
-	if t.added == after && t.parent.state != done {
+	if t.added == addedAfter && t.parent.state != taskDone {
 		return true
 	}
-	return slices.ContainsFunc(r.tasks, func(o *task) bool { return o.parent == t && o.added == before && o.live() })
+	return slices.ContainsFunc(r.tasks, func(o *task) bool { return o.parent == t && o.added == addedBefore && o.isLive() })
 }
 
 // openTask gives an id to a task whose round and holders are set, and records its opening.
-func (f *caseState) issue(ctx workflow.Context, t *task, by procedure.Actor, command string) {
+func (f *caseState) openTask(ctx workflow.Context, t *task, by procedure.Actor, command string) {
 	r := t.round
-	t.id, t.read = f.taskID(), map[string]bool{}
-	e := procedure.Opened{Task: t.id, Stage: r.stage.Name, Title: r.stage.Title, Does: r.does(t.holder), Round: r.n, Holder: t.holder, Seat: t.otherPost(), Recused: t.recused,
-		Sign: r.stage.Sign, Added: t.added, Options: r.stage.Options, Subject: r.subject, Set: r.set, Lane: r.lane.name, Returns: r.lane.returns(r.stage.Name)}
+	t.id, t.read = f.nextTaskID(), map[string]bool{}
+	e := procedure.Opened{Task: t.id, Stage: r.stage.Name, Title: r.stage.Title, Does: r.taskText(t.holder), Round: r.n, Holder: t.holder, Seat: t.postIfNotHolder(), Recused: t.recused,
+		Sign: r.stage.Sign, Added: t.added, Options: r.stage.Options, Subject: r.subject, Set: r.set, Lane: r.lane.name, Returns: r.lane.returnTargets(r.stage.Name)}
 	if local := r.stage.Under(f.filing.Sources).Basis; local != r.stage.Basis {
 		e.Basis = local
 	}
@@ -94,32 +94,32 @@ func (f *caseState) issue(ctx workflow.Context, t *task, by procedure.Actor, com
 		e.Clock = r.clock.name
 		e.Due, e.Day, e.Provisional = r.clock.due()
 	}
-	if own := f.takeOver(ctx, t); own != nil {
+	if own := f.startHolderDeadline(ctx, t); own != nil {
 		e.Due, e.Day, e.Provisional, e.Overdue = own.Due, own.Day, false, own.Overdue
 	}
 	f.emit(ctx, procedure.TaskOpened, by, command, e)
-	f.add(t)
+	f.addTask(t)
 	r.tasks = append(r.tasks, t)
 }
 
-func (t *task) otherPost() *procedure.Holder {
+func (t *task) postIfNotHolder() *procedure.Holder {
 	if t.post == t.holder {
 		return nil
 	}
 	return new(t.post)
 }
 
-func (c Case) drop(ctx workflow.Context, t *task, cause procedure.DropCause, why string) {
+func (c Case) dropTask(ctx workflow.Context, t *task, cause procedure.DropCause, why string) {
 	c.emit(ctx, procedure.TaskClosed, procedure.SystemEngine, "", t.close(cause, why))
 }
 
 // close marks a task as closed without an answer, and returns the payload of that event.
 func (t *task) close(cause procedure.DropCause, why string) procedure.Dropped {
-	t.state, t.cause, t.shut = closed, cause, why
+	t.state, t.cause, t.shut = taskClosed, cause, why
 	return procedure.Dropped{Task: t.id, Cause: cause, Why: why}
 }
 
-func standing(kept []*task, seat procedure.Holder) *task {
+func findKeptAnswer(kept []*task, seat procedure.Holder) *task {
 	i := slices.IndexFunc(kept, func(t *task) bool { return t.added == "" && t.seat == seat })
 	if i < 0 {
 		return nil
@@ -128,7 +128,7 @@ func standing(kept []*task, seat procedure.Holder) *task {
 }
 
 // stateFingerprint returns a number that changes when a task is added or changes its state.
-func (r *round) progress() int {
+func (r *round) stateFingerprint() int {
 	n := 0
 	for _, t := range r.tasks {
 		n += 1 + int(t.state)*100
@@ -137,24 +137,24 @@ func (r *round) progress() int {
 }
 
 // isSettled reports whether the round needs no further answers.
-func (r *round) settled() bool {
-	if len(r.waiting) == 0 && !slices.ContainsFunc(r.tasks, (*task).live) {
+func (r *round) isSettled() bool {
+	if len(r.waiting) == 0 && !slices.ContainsFunc(r.tasks, (*task).isLive) {
 		return true
 	}
-	if r.counted() && r.certain() {
+	if r.hasQuorumRule() && r.isResultCertain() {
 		return true
 	}
 	for _, t := range r.tasks {
-		if t.state != done {
+		if t.state != taskDone {
 			continue
 		}
 		switch {
 		case t.answer == procedure.Return:
 			return true
-		case t.added == before: // advice to the holder, who still decides
+		case t.added == addedBefore: // advice to the holder, who still decides
 		case t.vetoes():
 			return true // one refusal ends the step
-		case t.added == "" && r.stage.Sign == procedure.Any && !r.pendingAfter(t):
+		case t.added == "" && r.stage.Sign == procedure.Any && !r.hasPendingSignerAfter(t):
 			return true
 		}
 	}
@@ -164,25 +164,25 @@ func (r *round) settled() bool {
 // vetoes reports whether the task's answer is an objection that ends its round. A signer added afterwards can veto only if the
 // stage offers Object; otherwise the objection reopens the original task.
 func (t *task) vetoes() bool {
-	if t.answer != procedure.Object || t.added == before || t.round.stage.Sign == procedure.Collect || t.round.counted() {
+	if t.answer != procedure.Object || t.added == addedBefore || t.round.stage.Sign == procedure.Collect || t.round.hasQuorumRule() {
 		return false
 	}
 	_, known := t.round.stage.Option(procedure.Object)
 	return known
 }
 
-func (r *round) pendingAfter(t *task) bool {
-	return slices.ContainsFunc(r.tasks, func(o *task) bool { return o.parent == t && o.added == after && o.live() })
+func (r *round) hasPendingSignerAfter(t *task) bool {
+	return slices.ContainsFunc(r.tasks, func(o *task) bool { return o.parent == t && o.added == addedAfter && o.isLive() })
 }
 
 // conclude sets the round's answer and summary from the answers of its tasks.
 func (r *round) conclude() {
 	count := map[procedure.Answer]int{}
 	for _, t := range r.tasks {
-		if t.state != done && t.state != silent {
+		if t.state != taskDone && t.state != taskSilent {
 			continue
 		}
-		if t.added == before || t.added != "" && t.answer == procedure.Object && !t.vetoes() && r.stage.Sign != procedure.Collect {
+		if t.added == addedBefore || t.added != "" && t.answer == procedure.Object && !t.vetoes() && r.stage.Sign != procedure.Collect {
 			continue // advice
 		}
 		count[t.answer]++
@@ -198,14 +198,14 @@ func (r *round) conclude() {
 		}
 	}
 	r.text = r.summary(count)
-	if r.counted() {
+	if r.hasQuorumRule() {
 		r.concludeCount()
 	}
 }
 
-func (r *round) named() []procedure.Holder {
+func (r *round) namedAssignees() []procedure.Holder {
 	for _, t := range r.tasks {
-		if t.state == done && t.answer == r.answer && t.to != nil {
+		if t.state == taskDone && t.answer == r.answer && t.to != nil {
 			return append([]procedure.Holder{*t.to}, t.also...)
 		}
 	}
@@ -221,7 +221,7 @@ func (r *round) summary(count map[procedure.Answer]int) string {
 		}
 	}
 	var parts []string
-	for _, o := range slices.Concat(r.stage.Options, procedure.SignerOptions(), besides) {
+	for _, o := range slices.Concat(r.stage.Options, procedure.SignerOptions(), implicitOptions) {
 		n := count[o.Answer]
 		delete(count, o.Answer)
 		switch {
@@ -236,9 +236,9 @@ func (r *round) summary(count map[procedure.Answer]int) string {
 }
 
 // implicitOptions are the answers that can occur although a stage does not offer them.
-var besides = []procedure.Option{{Answer: procedure.Known}, {Answer: procedure.Return}, {Answer: procedure.Silent}}
+var implicitOptions = []procedure.Option{{Answer: procedure.Known}, {Answer: procedure.Return}, {Answer: procedure.Silent}}
 
-func (r *round) why() (procedure.DropCause, string) {
+func (r *round) dropReason() (procedure.DropCause, string) {
 	if r.undone != nil {
 		return procedure.DropUnneeded, "前一环节已撤回"
 	}
@@ -254,11 +254,11 @@ func (r *round) why() (procedure.DropCause, string) {
 		}
 		return procedure.DropUnneeded, r.overtaken
 	}
-	if r.counted() && r.certain() {
+	if r.hasQuorumRule() && r.isResultCertain() {
 		return procedure.DropUnneeded, r.stage.Title + "的结果已经确定"
 	}
 	for _, t := range r.tasks {
-		if t.state == done && t.added == "" {
+		if t.state == taskDone && t.added == "" {
 			return procedure.DropUnneeded, fmt.Sprintf("%s已由%s办理", r.stage.Title, t.actor.Title())
 		}
 	}

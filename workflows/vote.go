@@ -13,8 +13,8 @@ import (
 // pollActivities names the activities of a vote by method; its value is never used.
 var pollActivities *ballot.Activities
 
-// voteBudget is how long closing and counting may take: a million ballots are counted one by one.
-const voteBudget = 5 * time.Minute
+// voteTimeout is how long closing and counting may take: a million ballots are counted one by one.
+const voteTimeout = 5 * time.Minute
 
 // AwaitDisplay waits for a display period (公示). It ends with the last day, whatever people do.
 func (c Case) AwaitDisplay(clock, title string, span procedure.Span, basis procedure.Basis) {
@@ -35,7 +35,7 @@ func never() bool { return false }
 
 // lastDay returns the last day of a span that begins today, as a notice states it.
 func (c Case) lastDay(title string, span procedure.Span) string {
-	if c.over() {
+	if c.isOver() {
 		return ""
 	}
 	period, err := span.Period(c.filing.Figures)
@@ -43,18 +43,18 @@ func (c Case) lastDay(title string, span procedure.Span) string {
 		c.fail(err)
 		return ""
 	}
-	return c.daysFrom(c.now(c.ctx), title, period).Day.String()
+	return c.deadlineFrom(c.now(c.ctx), title, period).Day.String()
 }
 
-func (c Case) daysFrom(anchor time.Time, title string, period calendar.Period) calendar.Deadline {
-	p, ok := c.plan(activities.PlanRequest{Reckon: &activities.DeadlineInput{Anchor: anchor, Rule: calendar.Within(period)}}, title)
+func (c Case) deadlineFrom(anchor time.Time, title string, period calendar.Period) calendar.Deadline {
+	p, ok := c.resolvePlan(activities.PlanRequest{Reckon: &activities.DeadlineInput{Anchor: anchor, Rule: calendar.Within(period)}}, title)
 	if !ok {
 		return calendar.Deadline{}
 	}
 	return *p.Deadline
 }
 
-type voting struct {
+type voteOptions struct {
 	span      procedure.Span // of the window, where no notice has fixed its dates
 	basis     procedure.Basis
 	segment   string           // of the stage bar, while people vote
@@ -67,8 +67,8 @@ type voting struct {
 
 // Vote opens the voting window, waits for its end, extends it once where the notice says so, and closes it. Ballots never pass through the workflow:
 // the history of a vote is as long for ten ballots as for a million. It reports whether paper ballots can still be entered.
-func (c Case) Vote(v voting) (entering bool) {
-	k, opens := c.window(v)
+func (c Case) Vote(v voteOptions) (entering bool) {
+	k, opens := c.startVotingClock(v)
 	if k == nil {
 		return false
 	}
@@ -78,13 +78,13 @@ func (c Case) Vote(v voting) (entering bool) {
 	closes := k.deadline.Due
 	wait := procedure.Waiting{What: k.name, For: "投票", Court: "业主、居民", Outside: true, Until: &closes, Basis: v.basis, Segment: v.segment}
 	c.Await(wait, never)
-	if v.extension > 0 && !c.quorate() {
+	if v.extension > 0 && !c.hasTurnoutQuorum() {
 		closes = c.extendVote(k, closes, v)
 		wait.For = "在延长的表决期内投票"
 		c.Await(wait, never)
 	}
 	c.Stop(k)
-	if !c.since("entry-after-close") {
+	if !c.usesNewPath("entry-after-close") {
 		c.writeActivity("截止表决", pollActivities.ClosePoll, nil, number)
 		return false
 	}
@@ -94,13 +94,13 @@ func (c Case) Vote(v voting) (entering bool) {
 
 // startVotingClock starts the clock of a vote, and returns it with the opening time. It uses the notice's dates unless they have
 // passed; then the window counts from now, and is announced.
-func (c Case) window(v voting) (*clock, time.Time) {
-	if c.over() {
+func (c Case) startVotingClock(v voteOptions) (*clock, time.Time) {
+	if c.isOver() {
 		return nil, time.Time{}
 	}
 	now := c.now(c.ctx)
 	if v.dates != nil && v.dates.Voting.Due.After(now) {
-		return c.begin(procedure.VotingClock, "表决期", v.basis.Under(c.filing.Sources, nil), *v.dates.Voting, nil), v.dates.Notice.Due
+		return c.addClock(procedure.VotingClock, "表决期", v.basis.Under(c.filing.Sources, nil), *v.dates.Voting, nil), v.dates.Notice.Due
 	}
 	k := c.Start(procedure.VotingClock, "表决期", v.span, v.basis)
 	if k != nil && v.dates != nil {
@@ -111,12 +111,12 @@ func (c Case) window(v voting) (*clock, time.Time) {
 }
 
 // extendVote extends a vote by the days that its notice names, counted from its last day, and returns the new end.
-func (c Case) extendVote(k *clock, closes time.Time, v voting) time.Time {
-	redated := c.since("extension-on-its-clock")
-	d := c.daysFrom(procedure.LastMoment(closes), "延长表决期", calendar.Period{N: v.extension, Unit: calendar.Day})
+func (c Case) extendVote(k *clock, closes time.Time, v voteOptions) time.Time {
+	redated := c.usesNewPath("extension-on-its-clock")
+	d := c.deadlineFrom(procedure.LastMoment(closes), "延长表决期", calendar.Period{N: v.extension, Unit: calendar.Day})
 	c.writeActivity("延长表决期", pollActivities.ExtendPoll, nil, ballot.Window{Number: c.filing.Case, N: 1, Closes: d.Due})
 	last := calendar.DateOf(procedure.LastMoment(d.Due))
-	if redated && !c.over() {
+	if redated && !c.isOver() {
 		was := k.deadline.Day.String()
 		k.deadline = d
 		k.version++
@@ -129,20 +129,20 @@ func (c Case) extendVote(k *clock, closes time.Time, v voting) time.Time {
 	return d.Due
 }
 
-func (c Case) quorate() (enough bool) {
+func (c Case) hasTurnoutQuorum() (enough bool) {
 	c.writeActivity("核对参与比例", pollActivities.QuoratePoll, &enough, c.filing.Case)
 	return enough
 }
 
-func (c Case) count() (t ballot.Tally) {
+func (c Case) countPoll() (t ballot.Tally) {
 	c.writeActivity("计票", pollActivities.CountPoll, &t, c.filing.Case)
 	return t
 }
 
 // writeActivity runs an activity with side effects unless the case is over. An error fails the case.
 func (c Case) writeActivity(summary string, activity, result any, args ...any) {
-	if !c.over() {
-		c.fail(writeActivity(c.ctx, voteBudget, summary, activity, result, args...))
+	if !c.isOver() {
+		c.fail(writeActivity(c.ctx, voteTimeout, summary, activity, result, args...))
 	}
 }
 

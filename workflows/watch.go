@@ -14,25 +14,25 @@ func (c Case) Watch(k *clock, late func(Case)) {
 	}
 	k.watched = true
 	workflow.Go(c.ctx, func(ctx workflow.Context) {
-		side := Case{ctx: ctx, lane: c.apart(), caseState: c.caseState}
-		defer c.rest(side.lane)
+		side := Case{ctx: ctx, lane: c.newDetachedLane(), caseState: c.caseState}
+		defer c.markIdle(side.lane)
 		for expired := false; !expired; {
 			version, due := k.version, &k.deadline.Due
-			if k.paused() {
+			if k.isPaused() {
 				due = nil
 			}
-			expired = !side.park(due, k.title, func() bool { return k.stopped || k.version != version })
-			if k.stopped || side.over() {
+			expired = !side.waitUntil(due, k.title, func() bool { return k.stopped || k.version != version })
+			if k.stopped || side.isOver() {
 				return
 			}
 		}
 		k.expired = true
-		c.alarmed++
+		c.runningWatches++
 		late(side)
-		if !side.over() { // a case that has ended records what is left itself
+		if !side.isOver() { // a case that has ended records what is left itself
 			side.flush(ctx)
 		}
-		c.alarmed--
+		c.runningWatches--
 	})
 }
 
@@ -40,7 +40,7 @@ func (c Case) Watch(k *clock, late func(Case)) {
 func (c Case) Lapse(title string, span procedure.Span, basis procedure.Basis, result string) (lift func()) {
 	k := c.Start(title, title, span, basis)
 	c.Watch(k, func(Case) {
-		c.end(procedure.Outcome{State: procedure.Lapsed, Result: result}, procedure.SystemClock, "")
+		c.setOutcome(procedure.Outcome{State: procedure.Lapsed, Result: result}, procedure.SystemClock, "")
 	})
 	return func() { c.Stop(k) }
 }

@@ -28,7 +28,7 @@ var titles = []struct{ name, title string }{
 	{Detector, "检测失败"}, {Workers, "办理程序停止"},
 }
 
-func ofCase(name string) bool { return name != Detector && name != Workers }
+func appliesToOneCase(name string) bool { return name != Detector && name != Workers }
 
 // Plant controls the engine and the workers of a demonstration.
 type Plant interface {
@@ -69,9 +69,9 @@ func (f *Faults) SetFault(ctx context.Context, x server.Fault, on bool) error {
 	}
 	x.Title = titles[i].title
 	switch {
-	case ofCase(x.Fault) && x.Case == "":
+	case appliesToOneCase(x.Fault) && x.Case == "":
 		return procedure.Errorf(procedure.Invalid, "fault.case", "「%s」须写明是哪一件办件", x.Title)
-	case !ofCase(x.Fault) && x.Case != "":
+	case !appliesToOneCase(x.Fault) && x.Case != "":
 		return procedure.Errorf(procedure.Invalid, "fault.case", "「%s」不属于哪一件办件", x.Title)
 	case x.Fault == Engine && !on:
 		return procedure.Errorf(procedure.Conflict, "fault.final", "在引擎里被结束的办件，请在运行监控里校正")
@@ -100,7 +100,7 @@ func (f *Faults) set(x server.Fault, on bool) {
 	}
 }
 
-func (f *Faults) has(fault, number string) bool {
+func (f *Faults) isInjected(fault, number string) bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return slices.ContainsFunc(f.on, func(o server.Fault) bool { return o.Fault == fault && o.Case == number })

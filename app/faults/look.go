@@ -17,20 +17,20 @@ func (f *Faults) Detectors(list []ops.Detector) []ops.Detector {
 	for i, d := range list {
 		out[i] = d
 		if d.Kind() == ops.Circling {
-			out[i] = blind{d, f}
+			out[i] = failingDetector{d, f}
 		}
 	}
 	return out
 }
 
-type blind struct {
+type failingDetector struct {
 	ops.Detector
 	faults *Faults
 }
 
 // Detect implements ops.Detector.
-func (b blind) Detect(ctx context.Context, now time.Time) ([]ops.Finding, error) {
-	if b.faults.has(Detector, "") {
+func (b failingDetector) Detect(ctx context.Context, now time.Time) ([]ops.Finding, error) {
+	if b.faults.isInjected(Detector, "") {
 		return nil, errors.New("演示故障：检测失败")
 	}
 	return b.Detector.Detect(ctx, now)
@@ -49,26 +49,26 @@ type displays struct {
 func (d displays) OpenDisplays(ctx context.Context) ([]ops.Shown, error) {
 	list, err := d.Displays.OpenDisplays(ctx)
 	for i := range list {
-		if d.faults.looksShort(list, list[i]) {
-			list[i].Until = shorter(list[i].Until)
+		if d.faults.shouldLookShort(list, list[i]) {
+			list[i].Until = shortenDisplay(list[i].Until)
 		}
 	}
 	return list, err
 }
 
-const lost = 3
+const missingNoticeDays = 3
 
-func shorter(until string) string {
+func shortenDisplay(until string) string {
 	day, err := calendar.ParseDate(until)
 	if err != nil {
 		return until // it stays, or the detector says what is wrong
 	}
-	return day.AddDays(-lost).String()
+	return day.AddDays(-missingNoticeDays).String()
 }
 
 // shouldLookShort reports whether a notice is to be shortened. The first call for a case selects the notices that it has at that time.
-func (f *Faults) looksShort(all []ops.Shown, n ops.Shown) bool {
-	if !f.has(Notice, n.Case) {
+func (f *Faults) shouldLookShort(all []ops.Shown, n ops.Shown) bool {
+	if !f.isInjected(Notice, n.Case) {
 		return false
 	}
 	f.mu.Lock()
@@ -87,22 +87,22 @@ func (f *Faults) looksShort(all []ops.Shown, n ops.Shown) bool {
 // Senders wraps the SMS sender in all, so that messages about a case fail permanently, like those to a number that does not exist.
 func (f *Faults) Senders(all map[notify.Channel]notify.Sender) {
 	if s := all[notify.SMS]; s != nil {
-		all[notify.SMS] = refusing{s, f}
+		all[notify.SMS] = refusingSender{s, f}
 	}
 }
 
-type refusing struct {
+type refusingSender struct {
 	notify.Sender
 	faults *Faults
 }
 
 // Send implements notify.Sender.
-func (r refusing) Send(ctx context.Context, parcels []notify.Parcel) []error {
+func (r refusingSender) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	errs := make([]error, len(parcels))
 	var rest []notify.Parcel
 	var at []int
 	for i, p := range parcels {
-		if r.faults.has(Delivery, p.Case) {
+		if r.faults.isInjected(Delivery, p.Case) {
 			errs[i] = &retry.PermanentError{Reason: "演示故障：号码是空号"}
 			continue
 		}

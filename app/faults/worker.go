@@ -12,21 +12,21 @@ import (
 )
 
 // Interceptor returns the interceptor that injects the faults Record and Code. It must come after the one that records failures.
-func (f *Faults) Interceptor() interceptor.WorkerInterceptor { return &breaking{faults: f} }
+func (f *Faults) Interceptor() interceptor.WorkerInterceptor { return &faultInterceptor{faults: f} }
 
-type breaking struct {
+type faultInterceptor struct {
 	interceptor.WorkerInterceptorBase
 	faults *Faults
 }
 
 // InterceptActivity implements interceptor.WorkerInterceptor.
-func (b *breaking) InterceptActivity(
+func (b *faultInterceptor) InterceptActivity(
 	_ context.Context, next interceptor.ActivityInboundInterceptor,
 ) interceptor.ActivityInboundInterceptor {
-	return &failing{ActivityInboundInterceptorBase: interceptor.ActivityInboundInterceptorBase{Next: next}, faults: b.faults}
+	return &failingActivity{ActivityInboundInterceptorBase: interceptor.ActivityInboundInterceptorBase{Next: next}, faults: b.faults}
 }
 
-type failing struct {
+type failingActivity struct {
 	interceptor.ActivityInboundInterceptorBase
 	faults *Faults
 }
@@ -34,29 +34,29 @@ type failing struct {
 var errDisk = errors.New("演示故障：记录写不进去")
 
 // ExecuteActivity fails the activities of a case with the fault Record. Local activities only read, and their failure would not be seen.
-func (a *failing) ExecuteActivity(ctx context.Context, in *interceptor.ExecuteActivityInput) (any, error) {
+func (a *failingActivity) ExecuteActivity(ctx context.Context, in *interceptor.ExecuteActivityInput) (any, error) {
 	info := activity.GetInfo(ctx)
-	if !info.IsLocalActivity && a.faults.has(Record, caseOf(info.WorkflowExecution.ID)) {
+	if !info.IsLocalActivity && a.faults.isInjected(Record, caseOf(info.WorkflowExecution.ID)) {
 		return nil, errDisk
 	}
 	return a.Next.ExecuteActivity(ctx, in)
 }
 
 // InterceptWorkflow implements interceptor.WorkerInterceptor.
-func (b *breaking) InterceptWorkflow(
+func (b *faultInterceptor) InterceptWorkflow(
 	_ workflow.Context, next interceptor.WorkflowInboundInterceptor,
 ) interceptor.WorkflowInboundInterceptor {
-	return &panicking{WorkflowInboundInterceptorBase: interceptor.WorkflowInboundInterceptorBase{Next: next}, faults: b.faults}
+	return &panickingWorkflow{WorkflowInboundInterceptorBase: interceptor.WorkflowInboundInterceptorBase{Next: next}, faults: b.faults}
 }
 
-type panicking struct {
+type panickingWorkflow struct {
 	interceptor.WorkflowInboundInterceptorBase
 	faults *Faults
 }
 
 // HandleSignal panics on a jump of the clock while the case has the fault Code. The history gets only the signal and the failed task.
-func (w *panicking) HandleSignal(ctx workflow.Context, in *interceptor.HandleSignalInput) error {
-	if in.SignalName == procedure.ClockSignal && w.faults.has(Code, caseOf(workflow.GetInfo(ctx).WorkflowExecution.ID)) {
+func (w *panickingWorkflow) HandleSignal(ctx workflow.Context, in *interceptor.HandleSignalInput) error {
+	if in.SignalName == procedure.ClockSignal && w.faults.isInjected(Code, caseOf(workflow.GetInfo(ctx).WorkflowExecution.ID)) {
 		panic("演示故障：程序在这一步出错")
 	}
 	return w.Next.HandleSignal(ctx, in)

@@ -24,9 +24,9 @@ func main() {
 	cfg, err := config.Load(os.Getenv)
 	root := &cobra.Command{
 		Use: "gongzhi-server", Short: "共治：接口和页面",
-		Long: "没有子命令时启动接口和页面。" + program.Settings(),
+		Long: "没有子命令时启动接口和页面。" + program.SettingsHelp(),
 		RunE: func(c *cobra.Command, _ []string) error {
-			app.KeepMemory(c.Context(), app.MaxCachedCases)
+			app.LimitMemory(c.Context(), app.MaxCachedCases)
 			a, err := app.New(c.Context(), cfg, app.Parts{Server: true, Logger: slog.New(slog.NewJSONHandler(os.Stderr, nil))})
 			if err != nil {
 				return err

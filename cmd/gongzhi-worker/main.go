@@ -15,7 +15,7 @@ import (
 )
 
 func main() {
-	root := &cobra.Command{Use: "gongzhi-worker", Short: "共治：办理程序", Long: "没有子命令时启动办理程序。" + program.Settings(),
+	root := &cobra.Command{Use: "gongzhi-worker", Short: "共治：办理程序", Long: "没有子命令时启动办理程序。" + program.SettingsHelp(),
 		RunE: func(c *cobra.Command, _ []string) error { return run(c.Context()) }}
 	root.AddCommand(&cobra.Command{Use: "take-over", Short: "把工作交回给本版本的办理程序；退回旧版本时用", Args: cobra.NoArgs, RunE: takeOver})
 	root.AddCommand(program.Doctor(false, nil))
@@ -40,7 +40,7 @@ func run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	app.KeepMemory(ctx, app.MaxCachedCases)
+	app.LimitMemory(ctx, app.MaxCachedCases)
 	a, err := app.New(ctx, cfg, app.Parts{Worker: true, Logger: slog.New(slog.NewJSONHandler(os.Stderr, nil))})
 	if err != nil {
 		return err

@@ -15,7 +15,7 @@ import (
 	"gongzhi/internal/maintenance/doctor"
 )
 
-func onFolder(d *doctor.Diagnosis) error {
+func configureForFolder(d *doctor.Diagnosis) error {
 	dir, err := filepath.Abs(d.Folder)
 	if err != nil {
 		return err

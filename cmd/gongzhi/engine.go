@@ -22,7 +22,7 @@ func startEngine(ctx context.Context, dir string, log *slog.Logger) (eng *embedd
 	_, err = os.Stat(file)
 	made := errors.Is(err, fs.ErrNotExist)
 	if err := backupfile.StartableFile(ctx, file); backupfile.IsDamage(err) {
-		return nil, nil, damagedEngine(dir, err)
+		return nil, nil, errDamagedEngine(dir, err)
 	}
 	eng, err = embedded.Start(ctx, embedded.Options{Dir: dir, Logger: log, CachedWorkflows: 2 * cachedCases, Beside: map[string]time.Duration{
 		config.SweepsNamespace(embedded.DefaultNamespace): 24 * time.Hour}})
@@ -46,10 +46,10 @@ func checkEngineFile(ctx context.Context, dir string) error {
 	} else if !backupfile.IsDamage(err) { // opening it will say what else is wrong
 		return nil
 	}
-	return damagedEngine(dir, err)
+	return errDamagedEngine(dir, err)
 }
 
-func damagedEngine(dir string, cause error) error {
+func errDamagedEngine(dir string, cause error) error {
 	return fmt.Errorf("流程引擎的文件 %s 损坏了（%.200v）。办件的记录不在里面：把它连同 temporal.db-wal、temporal.db-shm 移到别处，"+
 		"再执行 gongzhi recover --data %s，在办的办件就按记录重建（engine.damaged）", filepath.Join(dir, "temporal.db"), cause, dir)
 }

@@ -14,7 +14,7 @@ import (
 func main() {
 	root := &cobra.Command{Use: "gongzhi", Short: "共治：社区治理事项的流程平台"}
 	root.AddCommand(append(records.Commands(""), upCommand(), demoCommand(), backupCommand(), restoreCommand(), moveCommand(), recoverCommand())...)
-	root.AddCommand(program.Doctor(true, onFolder), caseclient.Command(os.Getenv))
+	root.AddCommand(program.Doctor(true, configureForFolder), caseclient.Command(os.Getenv))
 	program.Before(root, func(c *cobra.Command) error {
 		if demo, _ := c.Flags().GetBool("demo"); demo { // a demonstration must not use the installation's keys, mail server and witnesses
 			return program.ReadNamedSettings()

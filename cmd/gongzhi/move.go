@@ -29,7 +29,7 @@ func moveCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return embedded.Stopped(o.Dir, func() error { return app.Move(records.AsOperator(c.Context()), cfg, c.OutOrStdout(), o) })
+			return embedded.WhileStopped(o.Dir, func() error { return app.Move(records.AsOperator(c.Context()), cfg, c.OutOrStdout(), o) })
 		}}
 	f := c.Flags()
 	f.StringVar(&o.Dir, "data", "./data", "数据目录")

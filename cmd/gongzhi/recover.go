@@ -34,7 +34,7 @@ func recoverCommand() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		cfg, _, err := u.config(ctx, eng, log)
+		cfg, _, err := u.prepareConfig(ctx, eng, log)
 		if err != nil {
 			return errors.Join(err, stop(o.DryRun))
 		}

@@ -60,7 +60,7 @@ func upCommand() *cobra.Command {
 func (u *up) run(c *cobra.Command) error {
 	ctx, out := c.Context(), c.OutOrStdout()
 	started := time.Now()
-	if err := u.check(c); err != nil {
+	if err := u.validateFlags(c); err != nil {
 		return err
 	}
 	if err := datadir.CheckNotMoved(u.data); err != nil {
@@ -82,12 +82,12 @@ func (u *up) run(c *cobra.Command) error {
 		logTo = file
 	}
 	log := slog.New(slog.NewTextHandler(logTo, &slog.HandlerOptions{Level: slog.LevelInfo}))
-	app.KeepMemory(ctx, cachedCases)
+	app.LimitMemory(ctx, cachedCases)
 	eng, stopEngine, err := startEngine(ctx, u.data, log)
 	if err != nil {
 		return cmp.Or(checkEngineFile(ctx, u.data), err)
 	}
-	cfg, parts, err := u.config(ctx, eng, log)
+	cfg, parts, err := u.prepareConfig(ctx, eng, log)
 	if err != nil {
 		return errors.Join(err, stopEngine(true))
 	}
@@ -113,7 +113,7 @@ func openLog(name string) (*os.File, error) {
 	return os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
 }
 
-func (u *up) check(c *cobra.Command) error {
+func (u *up) validateFlags(c *cobra.Command) error {
 	var errs []error
 	if !u.demo && (c.Flags().Changed("now") || c.Flags().Changed("speed")) {
 		errs = append(errs, errors.New("--now 和 --speed 是虚拟时间，只能与 --demo 一起使用"))
@@ -143,7 +143,7 @@ func (u *up) check(c *cobra.Command) error {
 }
 
 // prepareConfig creates the attachments' folder, migrates the database, and returns the settings and parts for app.New.
-func (u *up) config(ctx context.Context, eng *embedded.Server, log *slog.Logger) (config.Config, app.Parts, error) {
+func (u *up) prepareConfig(ctx context.Context, eng *embedded.Server, log *slog.Logger) (config.Config, app.Parts, error) {
 	dir, err := filepath.Abs(u.data)
 	if err != nil {
 		return config.Config{}, app.Parts{}, err
@@ -184,7 +184,7 @@ func (u *up) announce(ctx context.Context, to io.Writer, a *app.App, took time.D
 	}
 	switch u.use {
 	case demo.Fictional:
-		u.announceAccounts(out)
+		u.printDemoAccounts(out)
 	case demo.Training:
 		u.announceTraining(ctx, out, a.Store)
 	}

@@ -50,7 +50,7 @@ func (u *up) prepareDemo(ctx context.Context, databaseURL string) (_ *app.Demo, 
 	}
 	u.playing.Store(u.past)
 	seed := func(ctx context.Context, s *stores.Store) error { return demo.Seed(ctx, s, auth.HashPublished) }
-	return &app.Demo{Now: at, Speed: u.speed, Password: demo.Password, Tries: demo.Tries(), Busy: u.playing.Load, Seed: seed}, nil
+	return &app.Demo{Now: at, Speed: u.speed, Password: demo.Password, Tries: demo.SuggestedAccounts(), Busy: u.playing.Load, Seed: seed}, nil
 }
 
 // playPast creates the demonstration's past cases through the running API, and then calls announce, so that the address is printed last.
@@ -72,13 +72,13 @@ func (u *up) playPast(ctx context.Context, out io.Writer, addr, base string, ann
 	announce()
 }
 
-func (u *up) announceAccounts(out io.Writer) {
+func (u *up) printDemoAccounts(out io.Writer) {
 	if u.empty {
 		fmt.Fprintln(out, "这个目录里已经是演示的星梧区，--empty 不起作用；培训请换一个目录。")
 	}
 	fmt.Fprintf(out, "演示：虚构的星梧区，所有账号的密码都是 %s\n", demo.Password)
 	for _, p := range demo.People() {
-		if try := demo.Tries()[p.Login]; try != "" || u.accounts {
+		if try := demo.SuggestedAccounts()[p.Login]; try != "" || u.accounts {
 			fmt.Fprintln(out, strings.TrimRight(fmt.Sprintf("  %-14s %s %s  %s", p.Login, p.Name, p.Posts[0].Role.Title(), try), " "))
 		}
 	}

@@ -13,7 +13,7 @@ import (
 // OfficersOf returns the posts of the three separated roles (administrator, operator, auditor) that cover an area on
 // a day. With an empty day it returns all that ever did.
 func (dir *Directory) OfficersOf(ctx context.Context, area, day string) ([]record.Post, error) {
-	posts, err := dir.Reader.Officers(ctx, day, procedure.Separated()...)
+	posts, err := dir.Reader.Officers(ctx, day, procedure.SeparatedRoles()...)
 	if err != nil {
 		return nil, err
 	}
@@ -25,7 +25,7 @@ func (dir *Directory) OfficersOf(ctx context.Context, area, day string) ([]recor
 // count, so that an administrator cannot decide alone again by ending the others' posts.
 func (dir *Directory) DutiesSeparated(ctx context.Context, area string) (bool, error) {
 	ever, err := dir.OfficersOf(ctx, area, "")
-	for _, role := range procedure.Separated() {
+	for _, role := range procedure.SeparatedRoles() {
 		if !slices.ContainsFunc(ever, func(p record.Post) bool { return p.Role == role }) {
 			return false, err
 		}
@@ -76,8 +76,8 @@ func RequireInUse(u record.Unit) error {
 	return nil
 }
 
-// BelowAny reports whether a unit path is at or under any of the given paths.
-func BelowAny(path string, of []string) bool {
+// IsBelowAny reports whether a unit path is at or under any of the given paths.
+func IsBelowAny(path string, of []string) bool {
 	return slices.ContainsFunc(of, func(p string) bool { return p != "" && strings.HasPrefix(path, p) })
 }
 

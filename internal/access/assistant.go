@@ -9,7 +9,7 @@ import (
 // PreparedFor returns the roles for which an assistant of the same unit drafts filings and answers (代拟). It omits the roles
 // that check the unit's work or belong to a separate body.
 func PreparedFor() []procedure.Role {
-	independent := append(procedure.Separated(), procedure.Supervision, procedure.Witness, procedure.OwnersCommittee, procedure.ElectionCommittee,
+	independent := append(procedure.SeparatedRoles(), procedure.Supervision, procedure.Witness, procedure.OwnersCommittee, procedure.ElectionCommittee,
 		procedure.StreetCounsel, procedure.PurchaseReview)
 	return slices.DeleteFunc(procedure.Roles(), func(r procedure.Role) bool { return slices.Contains(independent, r) })
 }
@@ -24,7 +24,7 @@ func (p *Principal) AsSigners() []*Principal {
 		}
 		for _, role := range PreparedFor() {
 			a.post.Role, a.post.RoleName, a.post.Custom = role, role.Title(), ""
-			signer := p.using([]assignment{a})
+			signer := p.withPosts([]assignment{a})
 			signer.Represents = nil
 			signers = append(signers, signer)
 		}
@@ -35,7 +35,7 @@ func (p *Principal) AsSigners() []*Principal {
 // ReadsOnly reports whether all usable posts are reading posts, and the principal represents nobody.
 func (p *Principal) ReadsOnly() bool {
 	for _, post := range p.Usable() {
-		if !post.Role.ReadOnly() {
+		if !post.Role.IsReadOnly() {
 			return false
 		}
 	}

@@ -28,12 +28,12 @@ func From(ctx context.Context) *Principal {
 func (dir *Directory) AuditActor(address string, who *Principal) record.AuditActor {
 	d := record.AuditActor{Address: address, At: dir.Clock.Now()}
 	if who != nil {
-		return who.audited(d)
+		return who.fillAuditActor(d)
 	}
 	return d
 }
 
-func (p *Principal) audited(d record.AuditActor) record.AuditActor {
+func (p *Principal) fillAuditActor(d record.AuditActor) record.AuditActor {
 	d.By, d.Post, d.Area = p.Actor(), p.Active.UnitName+"·"+p.Active.Title(), p.Area
 	return d
 }
@@ -42,5 +42,5 @@ func (p *Principal) audited(d record.AuditActor) record.AuditActor {
 func Prefer(ctx context.Context, match func(record.Post) bool) context.Context {
 	who := From(ctx).Prefer(match)
 	caller, _ := record.AuditActorOf(ctx)
-	return record.WithAuditActor(NewContext(ctx, who), who.audited(caller))
+	return record.WithAuditActor(NewContext(ctx, who), who.fillAuditActor(caller))
 }

@@ -31,7 +31,7 @@ func (dir *Directory) findControllers(controls []record.Control, area string, ac
 	var follow func(user string, at time.Time, through []record.Control)
 	follow = func(user string, at time.Time, through []record.Control) {
 		for _, c := range slices.Backward(controls) {
-			if c.User != user || seen[c.ID] || !c.Holds(at) || Trusted(c, area) {
+			if c.User != user || seen[c.ID] || !c.Holds(at) || IsTrusted(c, area) {
 				continue
 			}
 			seen[c.ID] = true
@@ -43,24 +43,24 @@ func (dir *Directory) findControllers(controls []record.Control, area string, ac
 			follow(c.By, c.At, chain)
 		}
 	}
-	follow(act.User, dir.timeOf(act), nil)
+	follow(act.User, dir.actTime(act), nil)
 	return found
 }
 
 // IsTrusted reports whether a control is ignored in an area, because its account belongs to one of the area's first officers.
-func Trusted(c record.Control, area string) bool {
+func IsTrusted(c record.Control, area string) bool {
 	return c.Anchor != "" && strings.HasPrefix(area, c.Anchor)
 }
 
-func (dir *Directory) timeOf(act record.Act) time.Time {
+func (dir *Directory) actTime(act record.Act) time.Time {
 	if act.At.IsZero() {
 		return dir.Clock.Now()
 	}
 	return act.At
 }
 
-// Shared reports whether one person could have used both accounts, and through which controls.
-func (a Controllers) Shared(b Controllers) (through []record.Control, one bool) {
+// SharedWith reports whether one person could have used both accounts, and through which controls.
+func (a Controllers) SharedWith(b Controllers) (through []record.Control, one bool) {
 	for person, chain := range a {
 		if other, both := b[person]; both {
 			through, one = slices.Concat(through, chain, other), true

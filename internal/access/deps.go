@@ -19,7 +19,7 @@ type Directory struct {
 	Clock    clock.Clock
 
 	cache  cache
-	limits limits
+	limits rateLimits
 }
 
 // Reader is the part of the store that this package reads.

@@ -44,7 +44,7 @@ type Account struct {
 	User        record.User
 	Fingerprint string // of the password hash: a new password ends the other sessions
 	Posts       []record.Post
-	represents  []Delegated
+	delegations []Delegated
 	readAt      time.Time
 }
 
@@ -115,7 +115,7 @@ func (dir *Directory) readAccount(ctx context.Context, login string) (Account, e
 		if err != nil {
 			return Account{}, err
 		}
-		a.represents = append(a.represents, Delegated{Delegation: d, Posts: posts, ever: delegator.Posts})
+		a.delegations = append(a.delegations, Delegated{Delegation: d, Posts: posts, allPosts: delegator.Posts})
 	}
 	return a, nil
 }

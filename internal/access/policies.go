@@ -54,6 +54,6 @@ var (
 	Enters          = policy.Policy{Who: policy.SignedIn, Object: policy.Enters}
 	SeesVoters      = policy.Policy{Who: policy.SignedIn, Object: policy.PollPeople}
 	HasCode         = policy.Policy{Who: policy.Public, Object: policy.PersonalCode}
-	Designs         = policy.Policy{Who: policy.InRole, Roles: procedure.Separated(), Object: policy.Visible}
+	Designs         = policy.Policy{Who: policy.InRole, Roles: procedure.SeparatedRoles(), Object: policy.Visible}
 	KeepsLists      = policy.Policy{Who: policy.InRole, Roles: []procedure.Role{procedure.AdmissionOffice}}
 )

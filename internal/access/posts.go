@@ -20,8 +20,8 @@ type assignment struct {
 	scope          record.Scope
 }
 
-// using returns a copy of the principal with the given usable posts. The first becomes the active one.
-func (p *Principal) using(usable []assignment) *Principal {
+// withPosts returns a copy of the principal with the given usable posts. The first becomes the active one.
+func (p *Principal) withPosts(usable []assignment) *Principal {
 	q, first := *p, usable[0]
 	q.usable, q.Active, q.District, q.Area, q.Disabled = usable, first.post, first.district, first.area, first.disabled
 	return &q
@@ -55,7 +55,7 @@ func (p *Principal) Prefer(match func(record.Post) bool) *Principal {
 	if i <= 0 {
 		return p
 	}
-	return p.using(slices.Concat(p.usable[i:i+1], p.usable[:i], p.usable[i+1:]))
+	return p.withPosts(slices.Concat(p.usable[i:i+1], p.usable[:i], p.usable[i+1:]))
 }
 
 // InEachPost returns the principal once for each usable post, with that post as the active one.
@@ -72,16 +72,16 @@ func (p *Principal) InActivePost() *Principal {
 	if p == nil {
 		return nil
 	}
-	return p.only(func(a assignment) bool { return a.post.ID == p.Active.ID })
+	return p.narrowTo(func(a assignment) bool { return a.post.ID == p.Active.ID })
 }
 
 // narrowTo limits the usable posts to those that match, and the scope to what these see. It returns p if all or none match.
-func (p *Principal) only(match func(assignment) bool) *Principal {
+func (p *Principal) narrowTo(match func(assignment) bool) *Principal {
 	usable := slices.DeleteFunc(slices.Clone(p.usable), func(a assignment) bool { return !match(a) })
 	if len(usable) == 0 || len(usable) == len(p.usable) {
 		return p
 	}
-	q := p.using(usable)
+	q := p.withPosts(usable)
 	q.Scope = nil
 	for _, a := range usable {
 		q.Scope = addGrants(q.Scope, a.scope...)
@@ -95,20 +95,20 @@ func (dir *Directory) ForCase(ctx context.Context, p *Principal, number string) 
 	if len(p.usable) < 2 || p.kase.Number == number {
 		return p, nil
 	}
-	usable, kase, err := dir.findSeeing(ctx, p.usable, number)
+	usable, kase, err := dir.findPostsSeeingCase(ctx, p.usable, number)
 	if err != nil {
 		return nil, err
 	}
 	if len(usable) == 0 {
-		usable = append(usable, slices.MinFunc(p.usable, func(a, b assignment) int { return rank(a.post.Role) - rank(b.post.Role) }))
+		usable = append(usable, slices.MinFunc(p.usable, func(a, b assignment) int { return privilegeRank(a.post.Role) - privilegeRank(b.post.Role) }))
 	}
-	q := p.using(usable)
+	q := p.withPosts(usable)
 	q.kase = kase
 	return q, nil
 }
 
 // findPostsSeeingCase also returns the case if any post sees it. It queries the store once for each distinct set of limits.
-func (dir *Directory) findSeeing(ctx context.Context, posts []assignment, number string) (seeing []assignment, kase record.Case, err error) {
+func (dir *Directory) findPostsSeeingCase(ctx context.Context, posts []assignment, number string) (seeing []assignment, kase record.Case, err error) {
 	audience, err := dir.Reader.Audience(ctx, []string{number})
 	if err != nil {
 		return nil, kase, err
@@ -137,8 +137,8 @@ func (dir *Directory) findSeeing(ctx context.Context, posts []assignment, number
 	return seeing, kase, nil
 }
 
-// rank orders roles by how much they may do in other people's cases.
-func rank(r procedure.Role) int {
+// privilegeRank orders roles by how much they may do in other people's cases.
+func privilegeRank(r procedure.Role) int {
 	switch {
 	case slices.Contains(DistrictRoles, r):
 		return 2

@@ -34,15 +34,15 @@ type Principal struct {
 // Delegated is a delegation in force, with the delegator's posts.
 type Delegated struct {
 	record.Delegation
-	Posts []record.Post
-	ever  []record.Post // the delegator's posts, including those that have ended
+	Posts    []record.Post
+	allPosts []record.Post // the delegator's posts, including those that have ended
 }
 
 func (r Delegated) covers(kind procedure.Kind) bool {
 	return len(r.Kinds) == 0 || slices.Contains(r.Kinds, kind)
 }
 
-func holder(p record.Post) procedure.Holder {
+func holderOfPost(p record.Post) procedure.Holder {
 	return procedure.Holder{Unit: p.Unit, UnitName: p.UnitName, Role: p.Role, RoleName: p.Role.Title()}
 }
 
@@ -70,38 +70,38 @@ func (p *Principal) actorIn(post record.Post) procedure.Actor {
 }
 
 // actorAsDeputy returns the user as an actor in one of the delegator's posts.
-func (p *Principal) as(r Delegated, post record.Post) procedure.Actor {
+func (p *Principal) actorAsDeputy(r Delegated, post record.Post) procedure.Actor {
 	return procedure.Actor{User: p.User.ID, Name: p.User.Title(), Unit: post.Unit, Role: post.Role, For: r.From, ForName: r.Delegator()}
 }
 
 // newPrincipal returns the principal of an account with one of its posts as the active one.
 func (dir *Directory) newPrincipal(a Account, active record.Post, units map[string]record.Unit) *Principal {
 	b := dir.newScopeBuilder(units)
-	p := &Principal{User: a.User, Fingerprint: a.Fingerprint, Posts: a.Posts, Represents: a.represents, units: units, today: b.today}
+	p := &Principal{User: a.User, Fingerprint: a.Fingerprint, Posts: a.Posts, Represents: a.delegations, units: units, today: b.today}
 	p.Scope = record.Scope{{Users: []string{a.User.ID}, Holders: b.namedHolders(a.User.ID, a.Posts...)}}
 	kept := b.findExclusions(a.User.Posts)
 	var usable []assignment
 	for _, post := range a.Posts {
-		one := dir.assign(post, b.exclusionsOf(post, kept), units)
+		one := dir.newAssignment(post, b.exclusionsOf(post, kept), units)
 		usable = append(usable, one)
 		p.Scope = addGrants(p.Scope, one.scope...)
 	}
-	for _, r := range a.represents {
-		kept := b.findExclusions(slices.Concat(a.User.Posts, r.ever)) // what is hidden from the deputy or the delegator
+	for _, r := range a.delegations {
+		kept := b.findExclusions(slices.Concat(a.User.Posts, r.allPosts)) // what is hidden from the deputy or the delegator
 		p.Scope = addGrants(p.Scope, record.Grant{Kinds: r.Kinds, KeptFrom: kept.outside, Users: []string{r.From}})
 		for _, post := range r.Posts {
 			g := record.Grant{Kinds: r.Kinds, KeptFrom: b.exclusionsOf(post, kept), Holders: b.namedHolders(r.From, post)}
-			p.Scope = addGrants(p.Scope, Widen(g, post, units))
+			p.Scope = addGrants(p.Scope, WidenGrant(g, post, units))
 		}
 	}
-	return p.using(usable).Prefer(PostID(active.ID))
+	return p.withPosts(usable).Prefer(PostID(active.ID))
 }
 
 // newAssignment returns a post with its scope: its tasks and its subtree. A hotline also sees all cases that residents file in
 // its district, including those settled at lower levels.
-func (dir *Directory) assign(post record.Post, keptFrom []record.Exclusion, units map[string]record.Unit) assignment {
+func (dir *Directory) newAssignment(post record.Post, keptFrom []record.Exclusion, units map[string]record.Unit) assignment {
 	a := assignment{post: post, district: DistrictOf(post.Unit, units), area: record.AreaOf(units[post.Unit]), disabled: units[post.Unit].Disabled,
-		scope: record.Scope{Widen(record.Grant{KeptFrom: keptFrom}, post, units)}}
+		scope: record.Scope{WidenGrant(record.Grant{KeptFrom: keptFrom}, post, units)}}
 	if post.Role != procedure.Hotline {
 		return a
 	}

@@ -15,7 +15,7 @@ func (dir *Directory) ForRoute(ctx context.Context, who *Principal, p policy.Pol
 		return who, nil
 	}
 	if p.Who == policy.InRole {
-		who = who.only(func(a assignment) bool { return slices.Contains(p.Roles, a.post.Role) })
+		who = who.narrowTo(func(a assignment) bool { return slices.Contains(p.Roles, a.post.Role) })
 	}
 	if i := slices.IndexFunc(who.usable, func(a assignment) bool { return district != "" && a.district == district }); i >= 0 {
 		who = who.Prefer(PostID(who.usable[i].post.ID))
@@ -27,7 +27,7 @@ func (dir *Directory) ForRoute(ctx context.Context, who *Principal, p policy.Pol
 		}
 	} else if p.Who == policy.InRole { // such a route works on one area
 		area := who.Area
-		who = who.only(func(a assignment) bool { return strings.HasPrefix(area, a.area) })
+		who = who.narrowTo(func(a assignment) bool { return strings.HasPrefix(area, a.area) })
 	}
 	for _, roles := range dir.rolesFor(p.Object, who.kase.Kind) {
 		if who.Has(roles...) {

@@ -112,10 +112,10 @@ func addGrants(s record.Scope, grants ...record.Grant) record.Scope {
 	return s
 }
 
-// Widen returns g extended by what a post may read: its tasks and the cases of its subtree.
-func Widen(g record.Grant, post record.Post, units map[string]record.Unit) record.Grant {
-	g.Holders = append(g.Holders, holder(post))
-	if post.Role.ByNameOnly() {
+// WidenGrant returns g extended by what a post may read: its tasks and the cases of its subtree.
+func WidenGrant(g record.Grant, post record.Post, units map[string]record.Unit) record.Grant {
+	g.Holders = append(g.Holders, holderOfPost(post))
+	if post.Role.ReadsOwnCasesOnly() {
 		return g
 	}
 	code := post.Unit

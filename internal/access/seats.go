@@ -34,7 +34,7 @@ func (who *Principal) Seats(kind procedure.Kind) []Seat {
 			continue
 		}
 		for _, post := range r.Posts {
-			seats = append(seats, Seat{Post: post, Actor: who.as(r, post)})
+			seats = append(seats, Seat{Post: post, Actor: who.actorAsDeputy(r, post)})
 		}
 	}
 	return seats
@@ -47,7 +47,7 @@ func Enterers(p procedure.Procedure) []procedure.Role {
 
 // FindVoteActor returns the actor of the first seat that has one of the roles and serves the unit of a vote. Holding a task
 // of the case is not enough: a task can be transferred to anybody, access to the roll and the codes cannot.
-func Acting(seats []Seat, roles []procedure.Role, unit string, units map[string]record.Unit) (procedure.Actor, bool) {
+func FindVoteActor(seats []Seat, roles []procedure.Role, unit string, units map[string]record.Unit) (procedure.Actor, bool) {
 	i := slices.IndexFunc(seats, func(s Seat) bool { return Serves(s.Post, roles, unit, units) })
 	if i < 0 {
 		return procedure.Actor{}, false
@@ -71,11 +71,11 @@ type Seat struct {
 	Actor procedure.Actor
 }
 
-// Follows reports whether a role takes part in the votes or elections of a board: it starts them, enters ballots, leads
+// FollowsBoard reports whether a role takes part in the votes or elections of a board: it starts them, enters ballots, leads
 // a street, or reads a unit or the whole district.
-func (dir *Directory) Follows(role procedure.Role, board string) bool {
+func (dir *Directory) FollowsBoard(role procedure.Role, board string) bool {
 	reads := slices.Contains(DistrictRoles, role) || role == procedure.StreetHead || role == procedure.UnitReader
 	return reads || slices.ContainsFunc(dir.Catalog(), func(p procedure.Procedure) bool {
-		return p.Board == board && (p.Starts(role) || slices.Contains(Enterers(p), role))
+		return p.Board == board && (p.CanBeStartedBy(role) || slices.Contains(Enterers(p), role))
 	})
 }

@@ -12,12 +12,12 @@ import (
 // ServicePrincipal returns the principal of a service account, or nil if it is disabled. It sees the cases that name it, and with
 // record.ScopeRead those of its subtree, except complaints about its own unit. It sees nothing through its role, which other systems share.
 func (dir *Directory) ServicePrincipal(ctx context.Context, code string) (*Principal, error) {
-	return dir.servicePrincipal(ctx, code, "")
+	return dir.newServicePrincipal(ctx, code, "")
 }
 
 // newServicePrincipal returns the principal of a service account that uses a token from issuer. Complaints that are hidden from
 // the issuer or from the responsible person are hidden from the account too.
-func (dir *Directory) servicePrincipal(ctx context.Context, code, issuer string) (*Principal, error) {
+func (dir *Directory) newServicePrincipal(ctx context.Context, code, issuer string) (*Principal, error) {
 	a, err := dir.Reader.ServiceAccount(ctx, code)
 	if err != nil || a.Disabled {
 		return nil, err
@@ -51,7 +51,7 @@ func (dir *Directory) servicePrincipal(ctx context.Context, code, issuer string)
 	}
 	post := record.Post{ID: a.User(), User: a.User(), Unit: a.Unit, UnitName: a.UnitName, Role: procedure.Service, RoleName: procedure.Service.Title()}
 	p := &Principal{User: record.User{ID: a.User(), Name: a.Name}, Scope: scope, Service: &a, TokenHolders: holders, issuer: issuer, units: units}
-	return p.using([]assignment{{post: post, district: a.District, area: a.Area(), disabled: units[a.Unit].Disabled, scope: scope}}), nil
+	return p.withPosts([]assignment{{post: post, district: a.District, area: a.Area(), disabled: units[a.Unit].Disabled, scope: scope}}), nil
 }
 
 // admitService refuses a service account unless the route's policy names one of its scopes.

@@ -15,23 +15,23 @@ import (
 
 // Tenure is the posts that a person holds and has held.
 type Tenure struct {
-	held  []record.Post // today
-	ever  []record.Post
-	units record.Tree
-	today string
+	current  []record.Post // today
+	allPosts []record.Post
+	units    record.Tree
+	today    string
 }
 
 // TenureOf returns the tenure of an account.
 func (dir *Directory) TenureOf(ctx context.Context, a Account) (Tenure, error) {
 	units, err := dir.Units(ctx)
-	return Tenure{held: a.Posts, ever: a.User.Posts, units: units, today: dir.Clock.Today()}, err
+	return Tenure{current: a.Posts, allPosts: a.User.Posts, units: units, today: dir.Clock.Today()}, err
 }
 
 // Tenure returns the tenure of the principal. A service account and a resident hold their active post only.
 func (p *Principal) Tenure() Tenure {
-	t := Tenure{held: p.Posts, ever: p.User.Posts, units: p.units, today: p.today}
-	if len(t.held) == 0 {
-		t.held = []record.Post{p.Active}
+	t := Tenure{current: p.Posts, allPosts: p.User.Posts, units: p.units, today: p.today}
+	if len(t.current) == 0 {
+		t.current = []record.Post{p.Active}
 	}
 	return t
 }
@@ -43,13 +43,13 @@ func (t Tenure) WorksIn(unit string) bool {
 
 // Holds reports whether the person holds a post with a matching role in a unit.
 func (t Tenure) Holds(unit string, match func(procedure.Role) bool) bool {
-	return slices.ContainsFunc(t.held, func(p record.Post) bool { return servesUnit(p, unit, t.units) && match(p.Role) })
+	return slices.ContainsFunc(t.current, func(p record.Post) bool { return servesUnit(p, unit, t.units) && match(p.Role) })
 }
 
 // LostSince returns the posts that the person has lost since a moment, and has not got again.
 func (t Tenure) LostSince(since time.Time) []record.Post {
 	var lost []record.Post
-	for _, p := range t.ever {
+	for _, p := range t.allPosts {
 		sameRole := func(r procedure.Role) bool { return r == p.Role }
 		if p.Ended(t.today) && p.HeldSince(since, t.today) && !t.Holds(p.Unit, sameRole) {
 			lost = append(lost, p)
@@ -71,8 +71,8 @@ func servesUnit(post record.Post, unit string, units record.Tree) bool {
 
 // ConfersRights reports whether a post has the rights of a holder. If the holder names a user, the caller must compare the user too.
 // A user who is named without a role acts in any of their posts in the unit, except a read-only one.
-func Confers(post record.Post, h procedure.Holder, units record.Tree) bool {
-	fits := post.Role == h.Role || h.User != "" && h.Role == "" && !post.Role.ReadOnly()
+func ConfersRights(post record.Post, h procedure.Holder, units record.Tree) bool {
+	fits := post.Role == h.Role || h.User != "" && h.Role == "" && !post.Role.IsReadOnly()
 	return fits && servesUnit(post, h.Unit, units)
 }
 
@@ -86,16 +86,16 @@ func (p *Principal) ActorFor(h procedure.Holder, kind procedure.Kind) (procedure
 		return p.Actor(), true
 	}
 	for post := range p.postsFor(h) {
-		if p.actsFor(h, p.User.ID, post) {
+		if p.canActFor(h, p.User.ID, post) {
 			post.Unit = h.Unit // the case knows a merged unit by its own code
 			return p.actorIn(post), true
 		}
 	}
 	for _, r := range p.Represents {
 		for _, post := range r.Posts {
-			if r.covers(kind) && p.actsFor(h, r.From, post) {
+			if r.covers(kind) && p.canActFor(h, r.From, post) {
 				post.Unit = h.Unit
-				return p.as(r, post), true
+				return p.actorAsDeputy(r, post), true
 			}
 		}
 	}
@@ -118,11 +118,11 @@ func (p *Principal) ReaderFor(h procedure.Holder, kind procedure.Kind) (procedur
 }
 
 // canActFor reports whether a user may act for a holder in a post. A buyer may itself do what it has entrusted to an agent.
-func (p *Principal) actsFor(h procedure.Holder, user string, post record.Post) bool {
+func (p *Principal) canActFor(h procedure.Holder, user string, post record.Post) bool {
 	if h.User != "" && h.Role == procedure.PurchaseAgent && post.Role == procedure.StreetOffice {
 		return servesUnit(post, h.Unit, p.units)
 	}
-	return (h.User == "" || h.User == user) && Confers(post, h, p.units)
+	return (h.User == "" || h.User == user) && ConfersRights(post, h, p.units)
 }
 
 // postsFor yields the usable posts, the active one first. If the holder names the user, it also yields the user's other posts,

@@ -47,7 +47,7 @@ func tokenDigest(text string) string {
 	return hex.EncodeToString(sum[:])
 }
 
-func wellFormed(text string) bool {
+func isWellFormedToken(text string) bool {
 	const body = len(TokenPrefix) + 2*tokenBytes
 	return len(text) == body+checksumLength && strings.HasPrefix(text, TokenPrefix) && withChecksum(text[:body]) == text
 }
@@ -55,13 +55,13 @@ func wellFormed(text string) bool {
 // usePrecision is the least interval between two writes of a token's time of last use.
 const usePrecision = time.Minute
 
-// ByToken returns the principal of a bearer token, and counts the request against its account's limit. Nothing is cached: a revoked token
+// PrincipalByToken returns the principal of a bearer token, and counts the request against its account's limit. Nothing is cached: a revoked token
 // fails at once on every server.
-func (dir *Directory) ByToken(ctx context.Context, text, from string) (*Principal, error) {
+func (dir *Directory) PrincipalByToken(ctx context.Context, text, from string) (*Principal, error) {
 	refuse := func(code, detail string) (*Principal, error) {
 		return nil, procedure.Errorf(procedure.Unauthenticated, code, "%s", detail)
 	}
-	if !wellFormed(text) {
+	if !isWellFormedToken(text) {
 		return refuse("token.malformed", "令牌的格式不对，可能没有复制完整。令牌以 gzs_ 开头，共 76 个字符。")
 	}
 	now := dir.Clock.Engine()
@@ -76,7 +76,7 @@ func (dir *Directory) ByToken(ctx context.Context, text, from string) (*Principa
 	case !t.ValidAt(now):
 		return refuse("token.expired", "令牌已于 "+calendar.DateOf(t.Expires).Long()+"到期。请这个对接系统的负责人签发新的令牌。")
 	}
-	who, err := dir.servicePrincipal(ctx, t.Account, t.Issuer)
+	who, err := dir.newServicePrincipal(ctx, t.Account, t.Issuer)
 	if err != nil {
 		return nil, err
 	}
@@ -104,14 +104,14 @@ func (e RateLimitError) Error() string {
 	return fmt.Sprintf("请求过于频繁：每分钟至多 %d 次。请过 %d 秒再试。", e.PerMinute, e.Seconds)
 }
 
-// limits has a token bucket for each service account, which holds a minute's requests.
-type limits struct {
+// rateLimits has a token bucket for each service account, which holds a minute's requests.
+type rateLimits struct {
 	mu      sync.Mutex
 	buckets map[string]*rate.Limiter
 }
 
 // take counts a request and returns 0. Over the limit it counts nothing and returns how long the caller must wait.
-func (l *limits) take(a record.ServiceAccount, now time.Time) time.Duration {
+func (l *rateLimits) take(a record.ServiceAccount, now time.Time) time.Duration {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	bucket := l.buckets[a.Code]

@@ -72,7 +72,7 @@ func (dir *Directory) CheckStep(ctx context.Context, step Step, earlier ...recor
 		if act.User == own.User { // the caller checks for the same account, with its own rule and message
 			continue
 		}
-		through, _ := second.Shared(dir.findControllers(controls, area, act))
+		through, _ := second.SharedWith(dir.findControllers(controls, area, act))
 		shared = append(shared, through...)
 	}
 	shared = DistinctControls(shared)

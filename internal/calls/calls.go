@@ -74,7 +74,7 @@ func (c *Caller) Call(ctx context.Context, call procedure.SystemCall) error {
 	case to.Disabled:
 		return &record.CallFailure{Reason: "系统管理员已停用这个外部系统"}
 	}
-	fields, err := c.fields(ctx, call)
+	fields, err := c.loadFields(ctx, call)
 	if err != nil {
 		return err
 	}
@@ -101,8 +101,8 @@ func (c *Caller) Try(ctx context.Context, k record.Connection, id string) error 
 	return c.post(ctx, k, "test_"+id, "connection.test", Data{Connection: k.Name})
 }
 
-// fields reads the fields that a call lists, and no others.
-func (c *Caller) fields(ctx context.Context, call procedure.SystemCall) ([]Field, error) {
+// loadFields reads the fields that a call lists, and no others.
+func (c *Caller) loadFields(ctx context.Context, call procedure.SystemCall) ([]Field, error) {
 	raw, err := c.reader.CaseForm(ctx, call.Case)
 	if err != nil {
 		return nil, err

@@ -52,19 +52,19 @@ func (p poster) post(ctx context.Context, k record.Connection, id, kind string, 
 	if err := p.Check(k.URL); err != nil {
 		return &record.CallFailure{Reason: "接收地址不能使用（" + err.Error() + "）"}
 	}
-	r, err := p.request(ctx, k.Endpoint, id, Message{Type: kind, Timestamp: p.now().UTC().Truncate(time.Second), Data: data})
+	r, err := p.newRequest(ctx, k.Endpoint, id, Message{Type: kind, Timestamp: p.now().UTC().Truncate(time.Second), Data: data})
 	if err != nil {
 		return err
 	}
 	response, err := p.client.Do(r)
 	if err != nil {
-		return unreached(err)
+		return explainRequestError(err)
 	}
 	defer func() { _ = response.Body.Close() }()
-	return p.accepted(response)
+	return p.checkResponse(response)
 }
 
-func (p poster) request(ctx context.Context, to record.Endpoint, id string, m Message) (*http.Request, error) {
+func (p poster) newRequest(ctx context.Context, to record.Endpoint, id string, m Message) (*http.Request, error) {
 	body, err := json.Marshal(m)
 	if err != nil {
 		return nil, fmt.Errorf("encode %s: %w", id, err)
@@ -79,8 +79,8 @@ func (p poster) request(ctx context.Context, to record.Endpoint, id string, m Me
 	return r, nil
 }
 
-func unreached(err error) error {
-	if channel.IsInner(err) {
+func explainRequestError(err error) error {
+	if channel.IsInternalAddress(err) {
 		return &record.CallFailure{Reason: "接收地址属于内部网络，它的网段没有列入 GONGZHI_WEBHOOK_HOSTS"}
 	}
 	if cause := netfault.Of(err); cause != "" {
@@ -90,7 +90,7 @@ func unreached(err error) error {
 }
 
 // checkResponse returns nil for a 2xx status, unless the body is a web page: gateways respond so with their sign-in page.
-func (p poster) accepted(r *http.Response) error {
+func (p poster) checkResponse(r *http.Response) error {
 	f := &record.CallFailure{Reason: fmt.Sprintf("对方回答 %d", r.StatusCode)}
 	switch code := r.StatusCode; {
 	case code >= 200 && code < 300:

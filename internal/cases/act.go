@@ -15,24 +15,24 @@ import (
 
 // input is what a user entered with an action. It stays in the database and never passes through the engine.
 type input struct {
-	Opinion  string
-	files    []string
-	papers   []procedure.Paper // attachments that are new in the form's fields
-	persons  []procedure.PersonSeen
-	warnings []procedure.Finding // stored with the command
-	fields   json.RawMessage
-	form     json.RawMessage // as typed; stored only in a draft
+	Opinion         string
+	files           []string
+	formAttachments []procedure.Paper // attachments that are new in the form's fields
+	persons         []procedure.PersonSeen
+	warnings        []procedure.Finding // stored with the command
+	fields          json.RawMessage
+	form            json.RawMessage // as typed; stored only in a draft
 }
 
 // Prepared is a validated action with the command to store for it.
 type Prepared struct {
-	Case    record.Case
-	Task    *record.Task // nil for an action on the case
-	action  Action
-	Command procedure.Command
-	Input   input
-	Place   string // ids of the case's open tasks
-	pairing pairing
+	Case      record.Case
+	Task      *record.Task // nil for an action on the case
+	action    Action
+	Command   procedure.Command
+	Input     input
+	Place     string // ids of the case's open tasks
+	twoPerson twoPersonStep
 }
 
 // ActOnTask checks an action on a task, stores it and sends it to the workflow.
@@ -48,7 +48,7 @@ func (s *Service) attemptOnTask(ctx context.Context, call idempotency.Call, id s
 	if err != nil {
 		return s.refuseOrReplay(ctx, call, a, err)
 	}
-	shared, err := s.Access.CheckStep(ctx, a.pairing.step, a.pairing.earlier...)
+	shared, err := s.Access.CheckStep(ctx, a.twoPerson.step, a.twoPerson.earlier...)
 	if err != nil {
 		return s.refuseOrReplay(ctx, call, a, err)
 	}
@@ -58,7 +58,7 @@ func (s *Service) attemptOnTask(ctx context.Context, call idempotency.Call, id s
 			return s.refuseOrReplay(ctx, call, a, err)
 		}
 	}
-	out, err := s.submit(ctx, call, a.Case, a.Task, a.Command, a.Input)
+	out, err := s.storeAndDeliver(ctx, call, a.Case, a.Task, a.Command, a.Input)
 	if err != nil {
 		return nil, err
 	}
@@ -68,7 +68,7 @@ func (s *Service) attemptOnTask(ctx context.Context, call idempotency.Call, id s
 	if out.State == record.CommandDone && a.Command.Action == procedure.ActAnswer && len(a.Input.form) > 0 {
 		s.dropDraft(ctx, record.OpinionDraftID(access.From(ctx).User.ID, a.Task.ID))
 	}
-	return out, s.Access.MarkStep(context.WithoutCancel(ctx), a.pairing.step, shared) // also if the client has gone
+	return out, s.Access.MarkStep(context.WithoutCancel(ctx), a.twoPerson.step, shared) // also if the client has gone
 }
 
 // PrepareOnTask validates an action on a task and returns its command. Nothing is stored.
@@ -78,26 +78,26 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 	if err != nil {
 		return Prepared{}, err
 	}
-	if m.corrects(t) && m.mine(t) && b.Action == procedure.ActAnswer {
+	if m.takesForm(t) && m.holdsTask(t) && b.Action == procedure.ActAnswer {
 		w.form = b.Form
 	}
-	a := Prepared{Case: m.Case, Task: &t, Input: w, Place: m.place()}
+	a := Prepared{Case: m.Case, Task: &t, Input: w, Place: m.openTasksKey()}
 	if b.Action == procedure.ActExtend { // only this depends on the clocks
-		if m.deadlines, err = s.taskDeadlines(ctx, t); err != nil {
+		if m.deadlines, err = s.loadTaskDeadlines(ctx, t); err != nil {
 			return a, err
 		}
 	}
 	if b.Action == procedure.ActEscalate {
-		if m.superiors, err = s.superiors(ctx, m); err != nil {
+		if m.superiors, err = s.loadSuperiors(ctx, m); err != nil {
 			return a, err
 		}
 	}
 	m = m.withSnapshot()
-	c := procedure.Command{Case: t.Case, Action: b.Action, Task: t.ID, Actor: m.as(t), Answer: b.Answer,
+	c := procedure.Command{Case: t.Case, Action: b.Action, Task: t.ID, Actor: m.actorForTask(t), Answer: b.Answer,
 		ReturnTo: b.ReturnTo, Mode: b.Mode, Removed: b.Removed, Days: b.Days, Join: b.Join}
-	c.Actor = m.actor(c)
-	ctx = m.actingAs(ctx, c.Actor)
-	if no := cmp.Or(m.closedToSystem(c), m.snapshot.May(c)); no != nil {
+	c.Actor = m.chooseActor(c)
+	ctx = m.contextWithActor(ctx, c.Actor)
+	if no := cmp.Or(m.checkSystemAction(c), m.snapshot.May(c)); no != nil {
 		return a, no
 	}
 	if a.action, err = FindAction(m.TaskActions(t), b.Action, b.Answer); err != nil {
@@ -106,75 +106,75 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 	if a.action.refusal != nil {
 		return a, a.action.refusal
 	}
-	if err := Unexpected(a.action, b); err != nil {
+	if err := CheckUnusedParameters(a.action, b); err != nil {
 		return a, err
 	}
 	if err := s.recheckApproval(ctx, t, c); err != nil {
 		return a, err
 	}
-	a.Input.Opinion = a.action.recorded(w.Opinion)
+	a.Input.Opinion = a.action.opinionToRecord(w.Opinion)
 	if c.Target, err = s.Target(ctx, a.action, b.Target); err != nil {
 		return a, err
 	}
 	if a.action.Needs.To != nil {
-		if c.Level, err = s.levelOf(ctx, c.Target.Unit); err != nil {
+		if c.Level, err = s.unitLevel(ctx, c.Target.Unit); err != nil {
 			return a, err
 		}
 	}
-	if c.AlsoTo, err = s.alsoChosen(ctx, m, t, c, a.action, b.AlsoTo); err != nil {
+	if c.AlsoTo, err = s.resolveExtraTargets(ctx, m, t, c, a.action, b.AlsoTo); err != nil {
 		return a, err
 	}
-	if no := m.snapshot.Fits(c); no != nil {
+	if no := m.snapshot.CheckArguments(c); no != nil {
 		return a, no
 	}
-	if err := fitLevel(a.action.Needs.To, c); err != nil {
+	if err := checkTargetLevel(a.action.Needs.To, c); err != nil {
 		return a, err
 	}
-	if err := s.fitTarget(ctx, m, t, c); err != nil {
+	if err := s.checkTarget(ctx, m, t, c); err != nil {
 		return a, err
 	}
-	if err := s.fitStaffed(ctx, m, a.action, c.Target); err != nil {
+	if err := s.checkStaffed(ctx, m, a.action, c.Target); err != nil {
 		return a, err
 	}
-	if err := s.fitJoin(ctx, m, a.action, b.Join); err != nil {
+	if err := s.checkJoin(ctx, m, a.action, b.Join); err != nil {
 		return a, err
 	}
 	if superior := m.superiors[t.ID]; b.Action == procedure.ActEscalate && superior.Unit != "" {
 		c.Target = &superior
 	}
 	if b.All {
-		c.Others = m.alsoUrged(t)
+		c.Others = m.otherTasksToUrge(t)
 	}
 	if a.action.Needs.Opens != "" {
-		if a.Input.fields, err = s.linkedFields(ctx, t, c.Actor, b.Form); err != nil {
+		if a.Input.fields, err = s.encodeChildForm(ctx, t, c.Actor, b.Form); err != nil {
 			return a, err
 		}
 		b.Form = nil
 	}
-	corrected, err := s.amending(ctx, m, t, a.action, b.Form)
-	if err = cmp.Or(err, fitRevision(a.action, corrected)); err != nil {
+	corrected, err := s.checkAnswerForm(ctx, m, t, a.action, b.Form)
+	if err = cmp.Or(err, checkRevised(a.action, corrected)); err != nil {
 		return a, err
 	}
 	a.Input.warnings = corrected.warnings
 	if c.Amended = corrected.amended; c.Amended != nil {
 		a.Input.persons = corrected.check.Persons
 		a.Input.fields = corrected.form // the record carries the application as it is from now on
-		if a.Input.papers, err = s.NewPapers(ctx, m.proc, t.Case, corrected.form); err != nil {
+		if a.Input.formAttachments, err = s.NewFormAttachments(ctx, m.proc, t.Case, corrected.form); err != nil {
 			return a, err
 		}
 	}
 	if len(b.Disputed) > 0 {
-		if a.Input.fields, err = disputing(m, a.action, b.Disputed); err != nil {
+		if a.Input.fields, err = encodeDisputedFields(m, a.action, b.Disputed); err != nil {
 			return a, err
 		}
 	}
-	a.Command, a.pairing = c, m.pairingOf(t, c)
+	a.Command, a.twoPerson = c, m.twoPersonStepOf(t, c)
 	m.waiveReason(t, &a)
 	return a, s.validateInput(ctx, a.action, a.Input, t.Case)
 }
 
 // encodeDisputedFields validates the names of the form fields that must be corrected, and returns them as JSON for the command.
-func disputing(m Loaded, o Action, fields []string) (json.RawMessage, error) {
+func encodeDisputedFields(m Loaded, o Action, fields []string) (json.RawMessage, error) {
 	var schema struct {
 		Properties map[string]json.RawMessage `json:"properties"`
 	}
@@ -198,7 +198,7 @@ func (s *Service) ActOnCase(ctx context.Context, call idempotency.Call, number s
 	if err != nil {
 		return s.refuseOrReplay(ctx, call, a, err)
 	}
-	return s.submit(ctx, call, a.Case, nil, a.Command, a.Input)
+	return s.storeAndDeliver(ctx, call, a.Case, nil, a.Command, a.Input)
 }
 
 // PrepareOnCase validates an action on a case and returns its command. Nothing is stored.
@@ -208,10 +208,10 @@ func (s *Service) PrepareOnCase(ctx context.Context, number string, b CaseAction
 	if err != nil {
 		return Prepared{}, err
 	}
-	a := Prepared{Case: m.Case, Input: w, Place: m.place()}
+	a := Prepared{Case: m.Case, Input: w, Place: m.openTasksKey()}
 	switch {
 	case b.Action == procedure.ActAmend:
-		a.action, err = m.amendment(b.Stage)
+		a.action, err = m.findAmendmentAction(b.Stage)
 	case b.Stage != "":
 		err = procedure.Invalidf("stage.unexpected", "只有提出变更才需要选择变更事项。")
 	default:
@@ -227,23 +227,23 @@ func (s *Service) PrepareOnCase(ctx context.Context, number string, b CaseAction
 	c := procedure.Command{Case: m.Case.Number, Action: b.Action, Actor: m.who.Actor(), Ground: b.Ground}
 	switch b.Action {
 	case procedure.ActWithdraw:
-		c.Actor, _ = m.initiator()
+		c.Actor, _ = m.applicantActor()
 	case procedure.ActAmend:
-		c.Actor, c.Stage = m.decider(b.Stage), b.Stage
+		c.Actor, c.Stage = m.amendmentActor(b.Stage), b.Stage
 	default:
-		c.Actor = m.actor(c)
+		c.Actor = m.chooseActor(c)
 	}
-	ctx = m.actingAs(ctx, c.Actor)
+	ctx = m.contextWithActor(ctx, c.Actor)
 	if b.Ground != "" && len(a.action.Needs.Ground) == 0 {
 		return a, procedure.Invalidf("ground.unexpected", "只有暂停计时才需要选择事由。")
 	}
-	if c.Notice, c.Days, err = m.republishing(a.action, b.Notice, b.Days); err != nil {
+	if c.Notice, c.Days, err = m.noticeToRepublish(a.action, b.Notice, b.Days); err != nil {
 		return a, err
 	}
 	if c.Target, err = s.Target(ctx, a.action, b.Target); err != nil {
 		return a, err
 	}
-	if no := m.snapshot.Fits(c); no != nil {
+	if no := m.snapshot.CheckArguments(c); no != nil {
 		return a, no
 	}
 	a.Command = c
@@ -252,7 +252,7 @@ func (s *Service) PrepareOnCase(ctx context.Context, number string, b CaseAction
 
 // ReadCopy marks a copy as read (已阅). The id of a copy has the form number.seq, like that of a task.
 func (s *Service) ReadCopy(ctx context.Context, call idempotency.Call, id string) (*ActionResult, error) {
-	if out, err := s.repeated(ctx, call); out != nil || err != nil {
+	if out, err := s.replayStoredCommand(ctx, call); out != nil || err != nil {
 		return out, err
 	}
 	i := strings.LastIndexByte(id, '.')
@@ -285,24 +285,24 @@ func (s *Service) ReadCopy(ctx context.Context, call idempotency.Call, id string
 	}
 	c := procedure.Command{Case: kase.Number, Action: procedure.ActRead, Task: id, Actor: actor}
 	if !kase.State.Open() {
-		return s.readClosed(ctx, call, c)
+		return s.readCopyOfClosedCase(ctx, call, c)
 	}
-	return s.submit(ctx, call, kase, nil, c, input{})
+	return s.storeAndDeliver(ctx, call, kase, nil, c, input{})
 }
 
 // readCopyOfClosedCase marks the copy as read without a workflow. The mark is stored outside the event log, whose last hash may already have
 // been printed or copied and must stay valid.
-func (s *Service) readClosed(ctx context.Context, call idempotency.Call, c procedure.Command) (*ActionResult, error) {
+func (s *Service) readCopyOfClosedCase(ctx context.Context, call idempotency.Call, c procedure.Command) (*ActionResult, error) {
 	c.ID, c.At = call.Key, s.Clock.Now()
-	stored, _, err := s.Commands.ReadCopy(ctx, record.Command{Command: c, Request: call.Digest})
+	stored, _, err := s.Commands.MarkCopyRead(ctx, record.Command{Command: c, Request: call.Digest})
 	if err != nil {
 		return nil, err
 	}
 	return s.deliver(ctx, stored, nil)
 }
 
-// Unexpected returns an error if the request has parameters that the action does not take.
-func Unexpected(o Action, b TaskAction) error {
+// CheckUnusedParameters returns an error if the request has parameters that the action does not take.
+func CheckUnusedParameters(o Action, b TaskAction) error {
 	switch {
 	case len(o.Needs.ReturnTo) == 0 && (b.ReturnTo != "" || b.Mode != ""):
 		return procedure.Invalidf("return.unexpected", "只有退回才需要选择环节和方式。")
@@ -316,7 +316,7 @@ func Unexpected(o Action, b TaskAction) error {
 	return nil
 }
 
-func (m Loaded) republishing(o Action, id string, days int) (*procedure.Posted, int, error) {
+func (m Loaded) noticeToRepublish(o Action, id string, days int) (*procedure.Posted, int, error) {
 	if len(o.Needs.Notice) == 0 {
 		if id != "" || days != 0 {
 			return nil, 0, procedure.Invalidf("notice.unexpected", "只有补公示才需要选择公告和天数。")
@@ -375,7 +375,7 @@ func (s *Service) Target(ctx context.Context, o Action, t *Target) (*procedure.H
 	if user.Disabled || !slices.ContainsFunc(posts, func(p record.Post) bool { return p.Unit == unit.Code }) {
 		return nil, procedure.Invalidf("target.absent", "%s目前不在%s任职，不能办理。", user.Name, unit.Name)
 	}
-	if o.Action != procedure.ActCopy && !slices.ContainsFunc(posts, func(p record.Post) bool { return p.Unit == unit.Code && !p.Role.ReadOnly() }) {
+	if o.Action != procedure.ActCopy && !slices.ContainsFunc(posts, func(p record.Post) bool { return p.Unit == unit.Code && !p.Role.IsReadOnly() }) {
 		return nil, procedure.Invalidf("target.read_only", "%s的岗位只查阅，不办理。请另选一位；要让他知道的，可以抄送。", user.Name)
 	}
 	h.User, h.UserName = user.ID, user.TitleInUnit()
@@ -385,7 +385,7 @@ func (s *Service) Target(ctx context.Context, o Action, t *Target) (*procedure.H
 	return &h, requireOtherHolder(access.From(ctx), o, h)
 }
 
-func (s *Service) levelOf(ctx context.Context, code string) (procedure.Level, error) {
+func (s *Service) unitLevel(ctx context.Context, code string) (procedure.Level, error) {
 	units, err := s.Access.Units(ctx)
 	return units[code].Level, err
 }
@@ -393,7 +393,7 @@ func (s *Service) levelOf(ctx context.Context, code string) (procedure.Level, er
 // requireOtherHolder refuses an operator's reassignment (改派) of others' work to the operator's own post.
 func requireOtherHolder(who *access.Principal, o Action, h procedure.Holder) error {
 	mine := func(p record.Post) bool {
-		return h.Competent(procedure.Actor{User: who.User.ID, Unit: p.Unit, Role: p.Role})
+		return h.IsHeldBy(procedure.Actor{User: who.User.ID, Unit: p.Unit, Role: p.Role})
 	}
 	if o.Action == procedure.ActTransfer && slices.Contains(access.Operators, who.Active.Role) && slices.ContainsFunc(who.Posts, mine) {
 		return procedure.Invalidf("target.self", "改派须交给别人，不能交给自己任职的岗位。")
@@ -407,7 +407,7 @@ func (s *Service) validateInput(ctx context.Context, o Action, w input, number s
 	if o.Needs.Opinion && strings.TrimSpace(w.Opinion) == "" {
 		missing = append(missing, procedure.FieldError{Path: "opinion", Code: "opinion.required", Message: "「" + o.Label + "」必须填写意见。"})
 	}
-	if o.Needs.Attachment && len(w.files)+len(w.papers) == 0 {
+	if o.Needs.Attachment && len(w.files)+len(w.formAttachments) == 0 {
 		missing = append(missing, procedure.FieldError{Path: "files", Code: "attachment.required", Message: "「" + o.Label + "」必须附上至少一个文件。"})
 	}
 	if len(missing) > 0 {

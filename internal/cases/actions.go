@@ -15,11 +15,11 @@ type Action struct {
 	ActionView
 	refusal *procedure.Error // nil when allowed
 	// defaultOpinion is recorded if the user writes none.
-	says string
+	defaultOpinion string
 }
 
 // withRefusal returns the action marked as refused by err. The first refusal wins, and a nil err refuses nothing.
-func (o Action) refuse(err *procedure.Error) Action {
+func (o Action) withRefusal(err *procedure.Error) Action {
 	if o.refusal == nil && err != nil {
 		o.refusal, o.WhyNot = err, err.Message
 	}
@@ -31,14 +31,14 @@ func (o Action) refuse(err *procedure.Error) Action {
 // would have no effect.
 func (m Loaded) authorize(o Action, by procedure.Actor) Action {
 	c := procedure.Command{Action: o.Action, Task: o.Task, Answer: o.Answer, Actor: by}
-	c.Actor = m.actor(c)
+	c.Actor = m.chooseActor(c)
 	if (o.Action == procedure.ActUrge || o.Action == procedure.ActCopy) && m.who.ReadsOnly() { // all other actions need a task or a role
-		o = o.refuse(procedure.Errorf(procedure.Forbidden, "post.read_only", "您的岗位只查阅，不办理。"))
+		o = o.withRefusal(procedure.Errorf(procedure.Forbidden, "post.read_only", "您的岗位只查阅，不办理。"))
 	}
-	return o.refuse(m.closedToSystem(c)).refuse(m.snapshot.May(c)).refuse(m.requirePost(c)).refuse(m.barred(c)).refuse(m.snapshot.Idle(c))
+	return o.withRefusal(m.checkSystemAction(c)).withRefusal(m.snapshot.May(c)).withRefusal(m.requirePost(c)).withRefusal(m.checkServerRules(c)).withRefusal(m.snapshot.CheckUseful(c))
 }
 
-func views(actions []Action) []ActionView {
+func actionViews(actions []Action) []ActionView {
 	out := make([]ActionView, 0, len(actions))
 	for _, o := range actions {
 		out = append(out, o.ActionView)
@@ -56,7 +56,7 @@ func (m Loaded) allActions() []Action {
 			actions = append(actions, m.TaskActions(t)...)
 			continue
 		}
-		for _, o := range []Action{m.takeBack(t), m.removeSigner(t)} { // what can still be done about an answer
+		for _, o := range []Action{m.takeBackAction(t), m.removeSignerAction(t)} { // what can still be done about an answer
 			if t.State == record.TaskDone && o.Allowed {
 				actions = append(actions, o)
 			}
@@ -66,7 +66,7 @@ func (m Loaded) allActions() []Action {
 }
 
 // openTasksKey returns the ids of the open tasks as one string, which changes when the case moves on.
-func (m Loaded) place() string {
+func (m Loaded) openTasksKey() string {
 	var open []string
 	for _, t := range m.Tasks {
 		if t.Unfinished() {
@@ -76,13 +76,13 @@ func (m Loaded) place() string {
 	return strings.Join(open, " ")
 }
 
-func (m Loaded) mine(t record.Task) bool {
+func (m Loaded) holdsTask(t record.Task) bool {
 	_, ok := m.who.ActorFor(t.Holder, m.Case.Kind)
 	return ok
 }
 
 // actorForTask returns the actor as which the user acts on a task: in the holder's post if possible, otherwise in the active one.
-func (m Loaded) as(t record.Task) procedure.Actor {
+func (m Loaded) actorForTask(t record.Task) procedure.Actor {
 	if a, ok := m.who.ActorFor(t.Holder, m.Case.Kind); ok {
 		return a
 	}
@@ -93,7 +93,7 @@ func (m Loaded) as(t record.Task) procedure.Actor {
 func (m Loaded) answerActions(t record.Task) (actions []Action) {
 	main := false
 	for _, option := range t.Answers() {
-		o := m.answer(t, option)
+		o := m.answerAction(t, option)
 		if o.Allowed && !main && option.Effect == procedure.Forward && !option.Danger {
 			o.Main, main = true, true
 		}
@@ -105,14 +105,14 @@ func (m Loaded) answerActions(t record.Task) (actions []Action) {
 // TaskActions returns the actions on one task, its answers first.
 func (m Loaded) TaskActions(t record.Task) []Action {
 	m = m.withSnapshot()
-	transferred, shared := m.staysPrivate(t)
-	return append(m.answerActions(t), m.reassign(t, procedure.ActTransfer, transferred), m.reassign(t, procedure.ActDelegate, shared),
-		m.reassign(t, procedure.ActAddBefore, shared), m.reassign(t, procedure.ActAddAfter, shared),
-		m.removeSigner(t), m.takeBack(t), m.urge(t), m.read(t), m.escalate(t), m.extend(t), m.sendBack(t))
+	transferred, shared := m.privateFieldNotes(t)
+	return append(m.answerActions(t), m.reassignAction(t, procedure.ActTransfer, transferred), m.reassignAction(t, procedure.ActDelegate, shared),
+		m.reassignAction(t, procedure.ActAddBefore, shared), m.reassignAction(t, procedure.ActAddAfter, shared),
+		m.removeSignerAction(t), m.takeBackAction(t), m.urgeAction(t), m.readAction(t), m.escalateAction(t), m.extendAction(t), m.sendBackAction(t))
 }
 
 // visibleActions removes the operators' actions unless the user is an operator.
-func shown(actions []Action, who *access.Principal) []Action {
+func visibleActions(actions []Action, who *access.Principal) []Action {
 	if who.Has(procedure.Operator) {
 		return actions
 	}
@@ -122,7 +122,7 @@ func shown(actions []Action, who *access.Principal) []Action {
 	})
 }
 
-func (m Loaded) answer(t record.Task, option procedure.Option) Action {
+func (m Loaded) answerAction(t record.Task, option procedure.Option) Action {
 	m = m.withSnapshot()
 	stage, _ := m.proc.Stage(t.Stage)
 	if declared, _ := stage.Option(option.Answer); declared.SkipsForm { // the task may have opened before its stage had fields
@@ -130,33 +130,33 @@ func (m Loaded) answer(t record.Task, option procedure.Option) Action {
 	}
 	o := Action{ActionView: ActionView{
 		Action: procedure.ActAnswer, Task: t.ID, Answer: option.Answer, Label: option.Label, Danger: option.Danger,
-		Needs: Needs{Opinion: option.Opinion, Told: option.Told, Attachment: option.Attachment, Target: option.To != nil, To: option.To, Disputed: m.disputes(t, option),
-			Form: m.corrects(t) && option.TakesForm(), Revises: option.Revises, Join: option.Joins}, Next: m.next(option, t),
+		Needs: Needs{Opinion: option.Opinion, Told: option.Told, Attachment: option.Attachment, Target: option.To != nil, To: option.To, Disputed: m.requestsCorrection(t, option),
+			Form: m.takesForm(t) && option.TakesForm(), Revises: option.Revises, Join: option.Joins}, Next: m.describeNextStep(option, t),
 	}}
 	if option.Opens != nil {
 		o.Needs.Opens = option.Opens.Kind
 	}
-	o = m.authorize(o, m.as(t))
-	o.Many = stage.Many && option.Leads() && holdsStage(t)
+	o = m.authorize(o, m.actorForTask(t))
+	o.Many = stage.Many && option.IsPlainForward() && isDecidingTask(t)
 	if lacks, ok := m.blockers[t.ID][option.Answer]; ok && o.refusal == nil {
-		o.First, o.says = lacks.First, lacks.Says
-		o = o.refuse(lacks.Why)
-		if o.says != "" {
-			o.Next, o.Needs.Opinion = o.Next+"记入经过："+o.says, false // the reason is not typed twice
+		o.First, o.defaultOpinion = lacks.First, lacks.Says
+		o = o.withRefusal(lacks.Why)
+		if o.defaultOpinion != "" {
+			o.Next, o.Needs.Opinion = o.Next+"记入经过："+o.defaultOpinion, false // the reason is not typed twice
 		}
 	}
 	if option.Effect == procedure.Back {
-		o.Needs.ReturnTo = m.earlier(t)
+		o.Needs.ReturnTo = m.returnTargets(t)
 	}
 	return o
 }
 
 // describeNextStep returns the sentence that says who acts after an answer, and within what period.
-func (m Loaded) next(option procedure.Option, t record.Task) string {
+func (m Loaded) describeNextStep(option procedure.Option, t record.Task) string {
 	switch {
 	case option.Effect == procedure.Back:
 		return "下一步：回到所选环节。「重走」则其后各环节重新办理，「直达」则办完直接回到您这里；其间改了申请表的，中间的环节可能要重新办理。"
-	case !holdsStage(t):
+	case !isDecidingTask(t):
 		return "下一步：交回原办理人决定。"
 	case t.Sign == procedure.ByQuorum:
 		stage, _ := m.proc.Stage(t.Stage)
@@ -183,10 +183,10 @@ func (m Loaded) next(option procedure.Option, t record.Task) string {
 		if stage.Seat.Where == procedure.AtTarget && m.proc.Definition != "" { // its post may be one that an answer names
 			who = append(who, stage.Title)
 		} else {
-			who = append(who, stage.Title+"（"+m.post(stage.Seat).Title()+"）")
+			who = append(who, stage.Title+"（"+m.seatRole(stage.Seat).Title()+"）")
 		}
 		if within == "" && stage.Within != nil {
-			within = m.within(*stage.Within)
+			within = m.describePeriod(*stage.Within)
 		}
 	}
 	again := ""
@@ -204,7 +204,7 @@ func (m Loaded) next(option procedure.Option, t record.Task) string {
 
 // seatRole returns the role that fills a seat in this case. If several roles may start the procedure, the initiator's seat has the role that
 // filed the case.
-func (m Loaded) post(seat procedure.Seat) procedure.Role {
+func (m Loaded) seatRole(seat procedure.Seat) procedure.Role {
 	if by := m.Case.InitiatorRole; seat.Where == procedure.AtInitiator && seat.Role == m.proc.Initiator && slices.Contains(m.proc.Also, by) {
 		return by
 	}
@@ -212,7 +212,7 @@ func (m Loaded) post(seat procedure.Seat) procedure.Role {
 }
 
 // describePeriod returns the clause «，5 个工作日内», or "" if the period is unknown.
-func (m Loaded) within(span procedure.Span) string {
+func (m Loaded) describePeriod(span procedure.Span) string {
 	period, known := m.proc.Period(span)
 	if !known {
 		return ""
@@ -220,7 +220,7 @@ func (m Loaded) within(span procedure.Span) string {
 	return "，" + period.String() + "内"
 }
 
-func (m Loaded) earlier(t record.Task) []StageRef {
+func (m Loaded) returnTargets(t record.Task) []StageRef {
 	var refs []StageRef
 	i := slices.IndexFunc(m.snapshot.Tasks, func(o procedure.TaskSnapshot) bool { return o.Task == t.ID })
 	for _, name := range m.snapshot.Tasks[i].Back {

@@ -8,13 +8,13 @@ import (
 	"gongzhi/procedure"
 )
 
-func displayed(n record.Notice) bool { return n.Until != "" }
+func hasDisplayPeriod(n record.Notice) bool { return n.Until != "" }
 
 // CaseActions returns the actions on the case itself.
 func (m Loaded) CaseActions() []Action {
 	m = m.withSnapshot()
-	actions := []Action{m.withdraw(), m.terminate(), m.copy(), m.pause(), m.resume(), m.complain(), m.suspend(), m.proceed(), m.republish()}
-	return slices.Concat(actions, m.amendments(), m.separation())
+	actions := []Action{m.withdrawAction(), m.terminateAction(), m.copyAction(), m.pauseAction(), m.resumeAction(), m.complainAction(), m.suspendAction(), m.continueAction(), m.republishAction()}
+	return slices.Concat(actions, m.amendmentActions(), m.separateActions())
 }
 
 func (m Loaded) caseAction(action procedure.Action, needs Needs, next string) Action {
@@ -24,20 +24,20 @@ func (m Loaded) caseAction(action procedure.Action, needs Needs, next string) Ac
 	return m.authorize(o, m.who.Actor())
 }
 
-func (m Loaded) suspend() Action {
+func (m Loaded) suspendAction() Action {
 	o := m.caseAction(procedure.ActSuspend, Needs{Opinion: true}, "下一步：解除前谁也不能办理，也不再提醒；法定期限照常计算。")
 	o.Danger = true
 	return o
 }
 
-func (m Loaded) proceed() Action {
+func (m Loaded) continueAction() Action {
 	return m.caseAction(procedure.ActContinue, Needs{Opinion: true}, "下一步：可以继续办理；提醒和征求意见的截止按挂起的时长顺延。")
 }
 
-func (m Loaded) republish() Action {
+func (m Loaded) republishAction() Action {
 	o := m.caseAction(procedure.ActRepublish, Needs{Opinion: true}, "下一步：公告从今天起重新公示，公示当日不计。")
 	for _, n := range m.Notices {
-		if displayed(n) {
+		if hasDisplayPeriod(n) {
 			o.Needs.Notice = append(o.Needs.Notice, NoticeRef{Notice: n.ID, Title: n.Title, Until: n.Until})
 		}
 	}
@@ -47,7 +47,7 @@ func (m Loaded) republish() Action {
 
 // applicantActor returns the actor as which the user has the applicant's rights, which belong to the post that filed the case. If an old
 // case does not record that post, any post that may file counts. For other users it returns the active post and false.
-func (m Loaded) initiator() (who procedure.Actor, known bool) {
+func (m Loaded) applicantActor() (who procedure.Actor, known bool) {
 	if m.who.Active.Role == procedure.Resident { // a resident has presented the tracking code
 		return m.who.Actor(), true
 	}
@@ -66,28 +66,28 @@ func (m Loaded) initiator() (who procedure.Actor, known bool) {
 	return m.who.Actor(), false
 }
 
-func (m Loaded) withdraw() Action {
+func (m Loaded) withdrawAction() Action {
 	o := Action{ActionView: ActionView{Action: procedure.ActWithdraw, Label: "撤销申请", Danger: true, Needs: Needs{Opinion: true}, Next: "下一步：办件结束，各方收到通知。" + m.proc.AbortHint}}
 	if m.Case.State == procedure.Executing {
 		o.Label = m.proc.Ending(procedure.Cancelled)
 	}
-	by, applicant := m.initiator()
+	by, applicant := m.applicantActor()
 	o = m.authorize(o, by)
 	o.Irrelevant = !applicant && !o.Allowed
 	return o
 }
 
-func (m Loaded) terminate() Action {
+func (m Loaded) terminateAction() Action {
 	o := m.caseAction(procedure.ActTerminate, Needs{Opinion: true}, "下一步：办件立即结束，理由记入经过。"+m.proc.AbortHint)
 	o.Label, o.Danger = "终止办件", true
 	return o
 }
 
-func (m Loaded) copy() Action {
+func (m Loaded) copyAction() Action {
 	return m.caseAction(procedure.ActCopy, Needs{Target: true}, "下一步：对方收到抄送，打开时间记入经过。")
 }
 
-func (m Loaded) pause() Action {
+func (m Loaded) pauseAction() Action {
 	o := m.caseAction(procedure.ActPause, Needs{Opinion: true}, "下一步：期限停止计算，直到恢复。")
 	for _, g := range procedure.PauseGrounds() {
 		o.Needs.Ground = append(o.Needs.Ground, Ground{Ground: g, Title: procedure.GroundTitle(g)})
@@ -95,11 +95,11 @@ func (m Loaded) pause() Action {
 	return o
 }
 
-func (m Loaded) resume() Action {
+func (m Loaded) resumeAction() Action {
 	return m.caseAction(procedure.ActResume, Needs{}, "下一步：期限从今天起接着计算。")
 }
 
-func (m Loaded) complain() Action {
+func (m Loaded) complainAction() Action {
 	o := m.caseAction(procedure.ActComplain, Needs{Opinion: true}, "下一步：交准入办核查，抄送督查。")
 	o.Danger = true
 	return o

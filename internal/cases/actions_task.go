@@ -9,32 +9,32 @@ import (
 	"gongzhi/procedure"
 )
 
-// operate returns an operator's action on a task. Each needs a reason.
-func (m Loaded) operate(t record.Task, action procedure.Action, next string) Action {
+// operatorAction returns an operator's action on a task. Each needs a reason.
+func (m Loaded) operatorAction(t record.Task, action procedure.Action, next string) Action {
 	o := Action{ActionView: ActionView{Action: action, Task: t.ID, Label: action.Title(), Needs: Needs{Opinion: true}, Next: next}}
-	return m.authorize(o, m.as(t))
+	return m.authorize(o, m.actorForTask(t))
 }
 
-func (m Loaded) escalate(t record.Task) Action {
-	o := m.operate(t, procedure.ActEscalate, "下一步：上级收到报告，能看到这件办件。")
+func (m Loaded) escalateAction(t record.Task) Action {
+	o := m.operatorAction(t, procedure.ActEscalate, "下一步：上级收到报告，能看到这件办件。")
 	if h, read := m.superiors[t.ID]; read && h.Unit == "" {
 		stage, _ := m.proc.Stage(t.Stage)
 		role := cmp.Or(stage.EscalateTo.Role, procedure.GovernmentOffice)
-		return o.refuse(procedure.Conflictf("escalate.none", "本区「%s」岗位没有人，无处上报。请管理员任职以后再上报。", role.Title()))
+		return o.withRefusal(procedure.Conflictf("escalate.none", "本区「%s」岗位没有人，无处上报。请管理员任职以后再上报。", role.Title()))
 	}
 	return o
 }
 
 // loadSuperiors returns, by task id, the posts to which open tasks can be escalated. It returns nil unless the user is an operator.
-func (s *Service) superiors(ctx context.Context, m Loaded) (map[string]procedure.Holder, error) {
+func (s *Service) loadSuperiors(ctx context.Context, m Loaded) (map[string]procedure.Holder, error) {
 	if !m.who.Has(procedure.Operator) {
 		return nil, nil
 	}
 	return s.Reader.Superiors(ctx, m.proc, record.Desk{Case: m.Case, Tasks: m.Tasks}, s.Clock.Today())
 }
 
-func (m Loaded) extend(t record.Task) Action {
-	o := m.operate(t, procedure.ActExtend, "下一步：按延长后的期限重新提醒，只能延长一次。")
+func (m Loaded) extendAction(t record.Task) Action {
+	o := m.operatorAction(t, procedure.ActExtend, "下一步：按延长后的期限重新提醒，只能延长一次。")
 	i := slices.IndexFunc(m.deadlines, func(d record.Deadline) bool { return d.Clock == t.Clock && d.State == "running" })
 	if i >= 0 {
 		period := m.deadlines[i].Deadline.Rule.Period
@@ -43,32 +43,32 @@ func (m Loaded) extend(t record.Task) Action {
 	return o
 }
 
-func (m Loaded) sendBack(t record.Task) Action {
-	o := m.operate(t, procedure.ActSendBack, "下一步：从选定的环节重新办理，已有的意见保留在经过里。")
-	o.Danger, o.Needs.ReturnTo = true, m.earlier(t)
+func (m Loaded) sendBackAction(t record.Task) Action {
+	o := m.operatorAction(t, procedure.ActSendBack, "下一步：从选定的环节重新办理，已有的意见保留在经过里。")
+	o.Danger, o.Needs.ReturnTo = true, m.returnTargets(t)
 	return o
 }
 
-var afterHanding = map[procedure.Action]string{
+var reassignHints = map[procedure.Action]string{
 	procedure.ActTransfer:  "下一步：责任转给对方，您不再办理。",
 	procedure.ActDelegate:  "下一步：对方协办后交回，仍由您决定。",
 	procedure.ActAddBefore: "下一步：对方先签，签完再由您决定。",
 	procedure.ActAddAfter:  "下一步：您决定后，再由对方签。",
 }
 
-// reassign returns an action that passes a task to another holder: 转办, 委派, 前加签, 后加签.
-func (m Loaded) reassign(t record.Task, action procedure.Action, note string) Action {
+// reassignAction returns an action that passes a task to another holder: 转办, 委派, 前加签, 后加签.
+func (m Loaded) reassignAction(t record.Task, action procedure.Action, note string) Action {
 	o := Action{ActionView: ActionView{Action: action, Task: t.ID, Label: action.Title(), Needs: Needs{Target: true}}}
-	o.Next = afterHanding[action]
-	if action == procedure.ActTransfer && m.who.Has(procedure.Operator) && !m.mine(t) {
+	o.Next = reassignHints[action]
+	if action == procedure.ActTransfer && m.who.Has(procedure.Operator) && !m.holdsTask(t) {
 		o.Label, o.Next = procedure.Reassign, "下一步：责任转给对方，原办理人不再办理。"
 	}
 	o.Next += note
-	return m.authorize(o, m.as(t))
+	return m.authorize(o, m.actorForTask(t))
 }
 
-func (m Loaded) removeSigner(t record.Task) Action {
-	o := m.authorize(Action{ActionView: ActionView{Action: procedure.ActRemoveSigner, Task: t.ID, Label: procedure.ActRemoveSigner.Title()}}, m.as(t))
+func (m Loaded) removeSignerAction(t record.Task) Action {
+	o := m.authorize(Action{ActionView: ActionView{Action: procedure.ActRemoveSigner, Task: t.ID, Label: procedure.ActRemoveSigner.Title()}}, m.actorForTask(t))
 	for _, other := range m.Tasks {
 		if o.Allowed && other.Parent == t.ID && other.Unfinished() {
 			o.Needs.Removable = append(o.Needs.Removable, TaskRef{Task: other.ID, Title: other.Holder.Title() + " " + other.Title})
@@ -77,25 +77,25 @@ func (m Loaded) removeSigner(t record.Task) Action {
 	return o
 }
 
-func (m Loaded) takeBack(t record.Task) Action {
+func (m Loaded) takeBackAction(t record.Task) Action {
 	o := Action{ActionView: ActionView{Action: procedure.ActTakeBack, Task: t.ID, Label: procedure.ActTakeBack.Title(), Next: "下一步：待办回到您这里，重新决定。"}}
-	return m.authorize(o, m.as(t))
+	return m.authorize(o, m.actorForTask(t))
 }
 
-func (m Loaded) urge(t record.Task) Action {
+func (m Loaded) urgeAction(t record.Task) Action {
 	o := Action{ActionView: ActionView{Action: procedure.ActUrge, Task: t.ID, Label: procedure.ActUrge.Title(), Next: "下一步：提醒" + t.Holder.Title() + "，并记录送达。"}}
-	return m.authorize(o, m.as(t))
+	return m.authorize(o, m.actorForTask(t))
 }
 
-func (m Loaded) alsoUrged(t record.Task) (ids []string) {
+func (m Loaded) otherTasksToUrge(t record.Task) (ids []string) {
 	for _, o := range m.Tasks {
-		if o.ID != t.ID && o.Stage == t.Stage && o.State == record.TaskOpen && m.urge(o).Allowed {
+		if o.ID != t.ID && o.Stage == t.Stage && o.State == record.TaskOpen && m.urgeAction(o).Allowed {
 			ids = append(ids, o.ID)
 		}
 	}
 	return ids
 }
 
-func (m Loaded) read(t record.Task) Action {
-	return m.authorize(Action{ActionView: ActionView{Action: procedure.ActRead, Task: t.ID, Label: procedure.ActRead.Title()}}, m.as(t))
+func (m Loaded) readAction(t record.Task) Action {
+	return m.authorize(Action{ActionView: ActionView{Action: procedure.ActRead, Task: t.ID, Label: procedure.ActRead.Title()}}, m.actorForTask(t))
 }

@@ -173,10 +173,10 @@ func TestNextIsWhoeverStarted(t *testing.T) {
 	t.Parallel()
 	for by, title := range map[procedure.Role]string{procedure.OwnersCommittee: "业委会主任", procedure.CommunityDirector: "社区主任", "": "社区主任"} {
 		m := Loaded{proc: consent.Procedure(), Case: record.Case{InitiatorRole: by}}
-		require.Equal(t, "下一步：核定清册（"+title+"）。", m.next(consent.Advice.Options[0], record.Task{}))
-		require.Contains(t, m.next(consent.Advice.Options[1], record.Task{}), "到此为止")
-		require.Contains(t, m.next(procedure.Option{Effect: procedure.Stop, Then: []string{"roll"}}, record.Task{}), "下一步：核定清册")
-		require.Contains(t, m.next(consent.Count.Options[0], record.Task{}), "居务监督委员会主任")
+		require.Equal(t, "下一步：核定清册（"+title+"）。", m.describeNextStep(consent.Advice.Options[0], record.Task{}))
+		require.Contains(t, m.describeNextStep(consent.Advice.Options[1], record.Task{}), "到此为止")
+		require.Contains(t, m.describeNextStep(procedure.Option{Effect: procedure.Stop, Then: []string{"roll"}}, record.Task{}), "下一步：核定清册")
+		require.Contains(t, m.describeNextStep(consent.Count.Options[0], record.Task{}), "居务监督委员会主任")
 	}
-	require.Equal(t, "下一步：办件办结。", Loaded{}.next(procedure.Option{Effect: procedure.Forward, Last: true}, record.Task{}))
+	require.Equal(t, "下一步：办件办结。", Loaded{}.describeNextStep(procedure.Option{Effect: procedure.Forward, Last: true}, record.Task{}))
 }

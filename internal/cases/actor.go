@@ -12,7 +12,7 @@ import (
 // This file chooses the post in which a person with several posts acts.
 
 // chooseActor returns the command's actor or, if the command is forbidden to that post, the user in another post that may perform it.
-func (m Loaded) actor(c procedure.Command) procedure.Actor {
+func (m Loaded) chooseActor(c procedure.Command) procedure.Actor {
 	first := c.Actor
 	permitted := func(by procedure.Actor) bool {
 		c.Actor = by
@@ -33,7 +33,7 @@ func (m Loaded) actor(c procedure.Command) procedure.Actor {
 	return first
 }
 
-func (m Loaded) actingAs(ctx context.Context, by procedure.Actor) context.Context {
+func (m Loaded) contextWithActor(ctx context.Context, by procedure.Actor) context.Context {
 	return access.NewContext(ctx, m.who.Prefer(func(p record.Post) bool { return p.Unit == by.Unit && p.Role == by.Role }))
 }
 

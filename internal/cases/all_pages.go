@@ -9,7 +9,7 @@ import (
 const MaxExported = 20_000
 
 // ReadAllForExport reads all pages of a list, and refuses more than MaxExported rows. A row that appears on two pages is returned once.
-func AllPages[T any](read func(after string, limit int) (record.Page[T], error), id func(T) string) ([]T, error) {
+func ReadAllForExport[T any](read func(after string, limit int) (record.Page[T], error), id func(T) string) ([]T, error) {
 	var all []T
 	seen := map[string]bool{}
 	for after := ""; ; {

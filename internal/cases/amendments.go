@@ -11,13 +11,13 @@ import (
 )
 
 // loadAmendmentState adds the open waits, the figures and the units of the case to m, if the case can be amended.
-func (s *Service) withWindows(ctx context.Context, m Loaded) (Loaded, error) {
+func (s *Service) loadAmendmentState(ctx context.Context, m Loaded) (Loaded, error) {
 	amendments := m.proc.Amendments()
 	if len(amendments) == 0 || !m.Case.State.Open() {
 		return m, nil
 	}
 	var err error
-	if m.windows.waits, err = s.Reader.CaseWaits(ctx, m.Case.Number); err != nil {
+	if m.amendState.waits, err = s.Reader.CaseWaits(ctx, m.Case.Number); err != nil {
 		return m, err
 	}
 	units := m.who.Units()
@@ -28,17 +28,17 @@ func (s *Service) withWindows(ctx context.Context, m Loaded) (Loaded, error) {
 		}
 		var facts struct{ Community string }
 		_ = json.Unmarshal(filing.Facts, &facts) // other cases are not about one community
-		m.windows.figures, m.windows.street = filing.Figures, units[units[facts.Community].Parent]
+		m.amendState.figures, m.amendState.street = filing.Figures, units[units[facts.Community].Parent]
 	}
 	codes := []string{m.Case.Unit}
 	for _, t := range m.Tasks {
-		codes = append(codes, postOf(m.Tasks, t).Unit) // being handed a task makes nobody a decider
+		codes = append(codes, assignedPost(m.Tasks, t).Unit) // being handed a task makes nobody a decider
 	}
-	m.windows.units = slices.Clone(codes) // before their ancestors: the case knows a merged unit by its own code, not its successor's
+	m.amendState.units = slices.Clone(codes) // before their ancestors: the case knows a merged unit by its own code, not its successor's
 	for _, code := range codes {
 		for above := range strings.SplitSeq(strings.Trim(units[code].Path, "/"), "/") {
-			if !slices.Contains(m.windows.units, above) {
-				m.windows.units = append(m.windows.units, above)
+			if !slices.Contains(m.amendState.units, above) {
+				m.amendState.units = append(m.amendState.units, above)
 			}
 		}
 	}
@@ -46,7 +46,7 @@ func (s *Service) withWindows(ctx context.Context, m Loaded) (Loaded, error) {
 }
 
 // amendmentState is the data that decides whether an amendment is possible, and who may make it.
-type windows struct {
+type amendmentState struct {
 	waits   []record.Wait
 	figures map[string]int64
 	units   []string // codes of the units that took part in the case, and of their ancestors
@@ -54,32 +54,32 @@ type windows struct {
 	street record.Unit
 }
 
-// deciding returns the units whose post may decide an amendment. A community that was moved takes its case to its new street.
-func (w windows) deciding(seat procedure.Seat) []string {
+// decidingUnits returns the units whose post may decide an amendment. A community that was moved takes its case to its new street.
+func (w amendmentState) decidingUnits(seat procedure.Seat) []string {
 	if seat.Where == procedure.AtStreets && w.street.Code != "" {
 		return []string{w.street.Code}
 	}
 	return w.units
 }
 
-func (m Loaded) amendments() (actions []Action) {
+func (m Loaded) amendmentActions() (actions []Action) {
 	for _, stage := range m.proc.Amendments() {
 		o := Action{ActionView: ActionView{Action: procedure.ActAmend, Stage: stage.Name, Label: stage.Title,
 			Next: "下一步：填写变更的内容和理由，提交后生效。"}}
-		seat, snapshot := stage.Decider(m.windows.figures), *m.snapshot
-		snapshot.Units = m.windows.deciding(seat)
-		c := procedure.Command{Action: o.Action, Stage: o.Stage, Actor: m.decider(stage.Name)}
+		seat, snapshot := stage.Decider(m.amendState.figures), *m.snapshot
+		snapshot.Units = m.amendState.decidingUnits(seat)
+		c := procedure.Command{Action: o.Action, Stage: o.Stage, Actor: m.amendmentActor(stage.Name)}
 		no := snapshot.May(c)
-		if street := m.windows.street.Name; no != nil && no.Code == procedure.NotDecider(stage, seat).Code && seat.Where == procedure.AtStreets && street != "" {
+		if street := m.amendState.street.Name; no != nil && no.Code == procedure.NotDecider(stage, seat).Code && seat.Where == procedure.AtStreets && street != "" {
 			no = procedure.Errorf(no.Kind, no.Code, "「%s」由社区现在所在的%s决定，请找它的%s。", stage.Title, street, seat.Role.Title())
 		}
-		actions = append(actions, o.refuse(no).refuse(m.requirePost(c)))
+		actions = append(actions, o.withRefusal(no).withRefusal(m.requirePost(c)))
 	}
 	return actions
 }
 
-func (m Loaded) amendment(stage string) (Action, error) {
-	actions := m.withSnapshot().amendments()
+func (m Loaded) findAmendmentAction(stage string) (Action, error) {
+	actions := m.withSnapshot().amendmentActions()
 	i := slices.IndexFunc(actions, func(o Action) bool { return o.Stage == stage })
 	if i < 0 {
 		return Action{}, procedure.NoAmendment(m.proc)
@@ -88,10 +88,10 @@ func (m Loaded) amendment(stage string) (Action, error) {
 }
 
 // amendmentActor returns the actor as which the user opens an amendment: in the deciding post if possible, otherwise in the active one.
-func (m Loaded) decider(name string) procedure.Actor {
+func (m Loaded) amendmentActor(name string) procedure.Actor {
 	stage, _ := m.proc.Stage(name)
-	seat := stage.Decider(m.windows.figures)
-	for _, unit := range m.windows.deciding(seat) {
+	seat := stage.Decider(m.amendState.figures)
+	for _, unit := range m.amendState.decidingUnits(seat) {
 		if a, ok := m.who.ActorFor(procedure.Holder{Unit: unit, Role: seat.Role}, m.Case.Kind); ok {
 			return a
 		}

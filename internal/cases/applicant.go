@@ -20,9 +20,9 @@ func (s *Service) CorrectAsResident(ctx context.Context, desk record.Desk, t rec
 		return record.Command{}, err
 	}
 	m.who = access.From(ctx)
-	c, err := s.corrected(ctx, m, t, form)
+	c, err := s.checkCorrectedForm(ctx, m, t, form)
 	if err == nil && !c.check.OK {
-		err = blockedFiling(c.check)
+		err = blockedFilingError(c.check)
 	}
 	if err != nil || c.amended == nil {
 		return record.Command{}, err
@@ -34,7 +34,7 @@ func (s *Service) CorrectAsResident(ctx context.Context, desk record.Desk, t rec
 func (s *Service) SendAsResident(ctx context.Context, c record.Command) error {
 	_, err := s.Send(ctx, c)
 	if err == nil && c.Amended != nil {
-		s.formChanged(ctx, c.Case)
+		s.reseatAfterFormChange(ctx, c.Case)
 	}
 	return err
 }
@@ -46,27 +46,27 @@ func (s *Service) MayIssueSlip(ctx context.Context, m Loaded) error {
 	if !m.proc.Public || m.Case.InitiatorRole == procedure.Resident || m.Case.Initiator == "" {
 		return procedure.Conflictf("slip.none", "替居民登记的办件才有查询单。")
 	}
-	_, may := m.initiator()
+	_, may := m.applicantActor()
 	if !may {
 		var err error
-		if may, err = s.replacesFiler(ctx, m); err != nil {
+		if may, err = s.canStandInForFiler(ctx, m); err != nil {
 			return err
 		}
 	}
-	if !may || m.party() {
+	if !may || m.isPartyToCase() {
 		return procedure.Errorf(procedure.Forbidden, "slip.not_filer", "查询单由登记这件事的岗位打印；那里已经没有人能打印的，由看得到全部栏目的办理岗位打印。")
 	}
 	return nil
 }
 
-// replacesFiler reports whether the session handles a case and reads its whole form, while nobody has the filer's rights.
-func (s *Service) replacesFiler(ctx context.Context, m Loaded) (bool, error) {
+// canStandInForFiler reports whether the session handles a case and reads its whole form, while nobody has the filer's rights.
+func (s *Service) canStandInForFiler(ctx context.Context, m Loaded) (bool, error) {
 	filer := procedure.Holder{Unit: m.Case.Unit, Role: m.Case.InitiatorRole}
-	handles := slices.ContainsFunc(m.Tasks, func(t record.Task) bool { return m.inPostOf(t) && m.recusedFrom(t) == nil })
+	handles := slices.ContainsFunc(m.Tasks, func(t record.Task) bool { return m.holdsAssignedPost(t) && m.checkTaskRecusal(t) == nil })
 	if !handles || filer.Role == "" || filer.Role == procedure.Service { // several posts have the rights of these
 		return false, nil
 	}
-	hidden, err := m.hidden()
+	hidden, err := m.hiddenFields()
 	if err != nil || len(hidden) > 0 {
 		return false, err
 	}

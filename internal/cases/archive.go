@@ -62,7 +62,7 @@ func (s *Service) Archive(ctx context.Context, number string) ([]ArchivePart, er
 	for _, segment := range m.proc.Segments { // in the order of the procedure, whatever comes in first
 		list = append(list, ArchivePart{Title: segment})
 	}
-	for _, part := range []func(context.Context, Loaded, *Archive) error{s.ownFiles, s.documentFiles, s.moduleFiles, s.linkedFiles} {
+	for _, part := range []func(context.Context, Loaded, *Archive) error{s.archiveCase, s.archiveDocuments, s.archiveModuleFiles, s.archiveChildCases} {
 		if err := part(ctx, m, &list); err != nil {
 			return nil, err
 		}
@@ -70,16 +70,16 @@ func (s *Service) Archive(ctx context.Context, number string) ([]ArchivePart, er
 	return slices.DeleteFunc(list, func(p ArchivePart) bool { return len(p.Papers) == 0 }), nil
 }
 
-func (s *Service) ownFiles(ctx context.Context, m Loaded, list *Archive) error {
+func (s *Service) archiveCase(ctx context.Context, m Loaded, list *Archive) error {
 	first := "申请"
 	if len(m.proc.Segments) > 0 {
 		first = m.proc.Segments[0]
 	}
 	list.Add(first, ArchiveFile{Name: "申请表", What: "全部栏目和每次修改", At: m.Case.StartedAt, Link: CasePage(m.Case.Number, "?tab=materials")})
-	if err := s.filesOf(ctx, m, list, func(stage procedure.Stage) string { return cmp.Or(stage.Segment, first) }); err != nil {
+	if err := s.archiveAttachments(ctx, m, list, func(stage procedure.Stage) string { return cmp.Or(stage.Segment, first) }); err != nil {
 		return err
 	}
-	notices, err := s.markedNotices(ctx, m)
+	notices, err := s.loadMarkedNotices(ctx, m)
 	for _, n := range notices {
 		list.Add("公告", ArchiveFile{Name: n.Title, What: cmp.Or(n.Signed, "本区") + "公布", At: n.From, Link: "/notices/" + url.PathEscape(n.ID),
 			Content: func(context.Context) ([]byte, error) {
@@ -91,17 +91,17 @@ func (s *Service) ownFiles(ctx context.Context, m Loaded, list *Archive) error {
 
 // archiveAttachments adds the readable attachments of one case to the archive. part returns the section for the attachments of a stage; the
 // zero stage stands for the filing.
-func (s *Service) filesOf(ctx context.Context, m Loaded, list *Archive, part func(procedure.Stage) string) error {
+func (s *Service) archiveAttachments(ctx context.Context, m Loaded, list *Archive, part func(procedure.Stage) string) error {
 	events, err := s.Reader.Events(ctx, m.Case.Number, 0, 0)
 	if err != nil {
 		return err
 	}
-	hidden, err := m.hidden()
+	hidden, err := m.hiddenFields()
 	if err != nil {
 		return err
 	}
 	units := m.who.Units()
-	files, err := s.withReadableFiles(ctx, m, events, hidden)
+	files, err := s.filterEventAttachments(ctx, m, events, hidden)
 	if err != nil {
 		return err
 	}
@@ -117,7 +117,7 @@ func (s *Service) filesOf(ctx context.Context, m Loaded, list *Archive, part fun
 		}
 		stage, _ := m.proc.Stage(p.Stage)
 		text, _ := units.Sentence(e)
-		for _, f := range filesAmong(files, e.Files...) {
+		for _, f := range pickAttachments(files, e.Files...) {
 			what, label := text, ""
 			if f.Field != "" { // the name of its file may be that of a person
 				label = fieldTitle(m.proc, f.Field)
@@ -139,14 +139,14 @@ func (s *Service) filesOf(ctx context.Context, m Loaded, list *Archive, part fun
 	return nil
 }
 
-func (s *Service) moduleFiles(ctx context.Context, m Loaded, list *Archive) error {
+func (s *Service) archiveModuleFiles(ctx context.Context, m Loaded, list *Archive) error {
 	if add := s.extension(m.proc).Archive; add != nil {
 		return add(ctx, m.Case, list)
 	}
 	return nil
 }
 
-func (s *Service) linkedFiles(ctx context.Context, m Loaded, list *Archive) error {
+func (s *Service) archiveChildCases(ctx context.Context, m Loaded, list *Archive) error {
 	family, err := s.Reader.Family(ctx, m.who.Scope, m.Case.Number)
 	if err != nil || family == nil {
 		return err
@@ -158,7 +158,7 @@ func (s *Service) linkedFiles(ctx context.Context, m Loaded, list *Archive) erro
 		if err != nil {
 			return err
 		}
-		if err := s.filesOf(ctx, of, list, func(procedure.Stage) string { return title }); err != nil {
+		if err := s.archiveAttachments(ctx, of, list, func(procedure.Stage) string { return title }); err != nil {
 			return err
 		}
 	}

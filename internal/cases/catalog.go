@@ -36,7 +36,7 @@ func (s *Service) ProcedureOf(ctx context.Context, kind procedure.Kind, version 
 }
 
 // ProcedureOfTask returns the procedure version of a task's case. It makes no query, because earlier versions are already in memory.
-func (s *Service) ProcedureAt(t record.Task) procedure.Procedure {
+func (s *Service) ProcedureOfTask(t record.Task) procedure.Procedure {
 	p, _ := s.Procedure(t.Kind)
 	if version := max(t.Version, 1); p.Definition != "" && version < p.Version {
 		p, _ = s.ProcedureOf(context.Background(), t.Kind, version)
@@ -64,7 +64,7 @@ func ErrRetired(p procedure.Procedure) *procedure.Error {
 // MayStartKind returns why a principal may not start a procedure in its active post, or nil. posts reports which roles may.
 func MayStartKind(who *access.Principal, p procedure.Procedure, posts func(procedure.Role) bool) *procedure.Error {
 	if who.Service != nil {
-		if no := systemMayStart(*who.Service, p); no != nil {
+		if no := checkSystemStart(*who.Service, p); no != nil {
 			return no
 		}
 		posts = func(procedure.Role) bool { return true }
@@ -97,7 +97,7 @@ func (s *Service) CheckFiling(ctx context.Context, kind procedure.Kind, form jso
 	if err != nil {
 		return nil, err
 	}
-	vacant, err := s.vacancies(ctx, kind, who, form)
+	vacant, err := s.vacancyWarnings(ctx, kind, who, form)
 	if err != nil {
 		return nil, err
 	}
@@ -127,7 +127,7 @@ func (s *Service) IntakeFor(ctx context.Context, kind procedure.Kind, may func(p
 	units := access.From(ctx).Units()
 	who := starters[0]
 	if who.Service != nil { // the definition may have changed since the account was allowed to start it
-		if no := FitsSystem(p, units[who.Active.Unit]); no != nil {
+		if no := CheckSystemUnit(p, units[who.Active.Unit]); no != nil {
 			return procedure.Intake{}, procedure.Filer{}, no
 		}
 	}
@@ -138,21 +138,21 @@ func (s *Service) IntakeFor(ctx context.Context, kind procedure.Kind, may func(p
 // IsBlocking reports whether a finding prevents filing.
 func IsBlocking(f procedure.Finding) bool { return f.Level == procedure.Block }
 
-// Admissible repeats the validation that the form showed, and returns an error for any blocking finding.
-func (s *Service) Admissible(ctx context.Context, intake procedure.Intake, form []byte, who procedure.Filer) error {
-	_, err := s.passedCheck(ctx, intake, form, who)
+// ValidateFiling repeats the validation that the form showed, and returns an error for any blocking finding.
+func (s *Service) ValidateFiling(ctx context.Context, intake procedure.Intake, form []byte, who procedure.Filer) error {
+	_, err := s.runBlockingCheck(ctx, intake, form, who)
 	return err
 }
 
-func (s *Service) passedCheck(ctx context.Context, intake procedure.Intake, form []byte, who procedure.Filer) (procedure.Check, error) {
+func (s *Service) runBlockingCheck(ctx context.Context, intake procedure.Intake, form []byte, who procedure.Filer) (procedure.Check, error) {
 	check, err := intake.Check(ctx, form, who, s.Clock.Now())
 	if err == nil && slices.ContainsFunc(check.Findings, IsBlocking) {
-		err = blockedFiling(check)
+		err = blockedFilingError(check)
 	}
 	return check, err
 }
 
-func blockedFiling(c procedure.Check) error {
+func blockedFilingError(c procedure.Check) error {
 	p := procedure.Invalidf("case.blocked", "申请未通过校核，尚不能提交。请按提示修改。")
 	for _, f := range c.Findings {
 		if !IsBlocking(f) {

@@ -9,7 +9,7 @@ import (
 )
 
 // resolveExtraTargets resolves the people whom an answer names besides its target, and checks each like the target.
-func (s *Service) alsoChosen(ctx context.Context, m Loaded, t record.Task, c procedure.Command, o Action, more []Target) ([]procedure.Holder, error) {
+func (s *Service) resolveExtraTargets(ctx context.Context, m Loaded, t record.Task, c procedure.Command, o Action, more []Target) ([]procedure.Holder, error) {
 	if len(more) > 0 && (o.Needs.To == nil || o.Needs.To.People < 2) {
 		return nil, procedure.Invalidf("target.many", "这项操作不能选几位。")
 	}
@@ -22,13 +22,13 @@ func (s *Service) alsoChosen(ctx context.Context, m Loaded, t record.Task, c pro
 		if c.Target, err = s.Target(ctx, o, &target); err != nil {
 			return nil, err
 		}
-		if c.Level, err = s.levelOf(ctx, c.Target.Unit); err != nil {
+		if c.Level, err = s.unitLevel(ctx, c.Target.Unit); err != nil {
 			return nil, err
 		}
-		if no := o.Needs.To.Admits(c.Target, c.Level); no != nil {
+		if no := o.Needs.To.CheckAssignee(c.Target, c.Level); no != nil {
 			return nil, no
 		}
-		if err := s.fitTarget(ctx, m, t, c); err != nil {
+		if err := s.checkTarget(ctx, m, t, c); err != nil {
 			return nil, err
 		}
 		people = append(people, *c.Target)
@@ -55,7 +55,7 @@ func (s *Service) postTitle(ctx context.Context, unit record.Unit, role procedur
 }
 
 // concernedCommunities returns the communities that the case's form names, or else the unit that filed the case.
-func (s *Service) concerned(ctx context.Context, m Loaded) ([]string, error) {
+func (s *Service) concernedCommunities(ctx context.Context, m Loaded) ([]string, error) {
 	intake, err := s.IntakeOf(ctx, m.proc)
 	if err != nil {
 		return nil, err

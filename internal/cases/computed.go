@@ -28,9 +28,9 @@ func (s *Service) computeAndStore(ctx context.Context, a Application, check proc
 		return nil, err
 	}
 	if len(check.Derived) > 0 && slices.ContainsFunc(check.Findings, IsBlocking) {
-		return nil, blockedFiling(check)
+		return nil, blockedFilingError(check)
 	}
-	if a.Form, err = withDerived(a.Form, check.Derived); err != nil {
+	if a.Form, err = withDerivedFields(a.Form, check.Derived); err != nil {
 		return nil, err
 	}
 	return s.storeFiling(ctx, a, check)

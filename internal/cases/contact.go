@@ -15,9 +15,9 @@ var errNoContact = procedure.Invalidf("answer.no_contact",
 
 // answersNeedingPhone returns the answers of a task that report what a resident said, if the form has phone fields and all are empty. The
 // resident can still give them online. Answers that need an opinion state the official's own finding, and are not returned.
-func (s *Service) withoutContact(ctx context.Context, p procedure.Procedure, t record.Task) (answers []procedure.Answer, err error) {
+func (s *Service) answersNeedingPhone(ctx context.Context, p procedure.Procedure, t record.Task) (answers []procedure.Answer, err error) {
 	for _, o := range t.Options {
-		if o.CallsBack() && !o.Opinion {
+		if o.IsCallBack() && !o.Opinion {
 			answers = append(answers, o.Answer)
 		}
 	}

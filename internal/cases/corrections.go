@@ -19,7 +19,7 @@ func (s *Service) CheckCorrection(ctx context.Context, task string, form json.Ra
 	if err != nil {
 		return nil, err
 	}
-	if signer := m.signerOf(t); signer != nil {
+	if signer := m.signerForTask(t); signer != nil {
 		if form, _, err = s.withStoredHidden(ctx, m, t, form); err != nil {
 			return nil, err
 		}
@@ -28,59 +28,61 @@ func (s *Service) CheckCorrection(ctx context.Context, task string, form json.Ra
 	if no := m.requireHolder(t); no != nil {
 		return nil, no
 	}
-	if prefillOf(t) != nil {
-		_, check, err := s.checkLinked(access.NewContext(ctx, m.who), t, m.as(t), form)
+	if childPrefill(t) != nil {
+		_, check, err := s.checkChildForm(access.NewContext(ctx, m.who), t, m.actorForTask(t), form)
 		return &check, err
 	}
-	if !m.corrects(t) {
+	if !m.takesForm(t) {
 		return nil, errNoCorrection
 	}
-	c, err := s.corrected(ctx, m, t, form)
+	c, err := s.checkCorrectedForm(ctx, m, t, form)
 	return &c.check, err
 }
 
 var errNoCorrection = procedure.Invalidf("form.unexpected", "只有申请单位在补正时才能更改申请表。")
 
 // takesForm reports whether the holder of a task answers it by filling in or correcting the case's form.
-func (m Loaded) corrects(t record.Task) bool {
+func (m Loaded) takesForm(t record.Task) bool {
 	stage, _ := m.proc.Stage(t.Stage)
-	return stage.Corrects && holdsStage(t)
+	return stage.Corrects && isDecidingTask(t)
 }
 
 // requestsCorrection reports whether an answer sends the form to another seat for correction.
-func (m Loaded) disputes(t record.Task, o procedure.Option) bool {
+func (m Loaded) requestsCorrection(t record.Task, o procedure.Option) bool {
 	here, _ := m.proc.Stage(t.Stage)
-	return holdsStage(t) && o.Opinion && slices.ContainsFunc(o.Then, func(name string) bool {
+	return isDecidingTask(t) && o.Opinion && slices.ContainsFunc(o.Then, func(name string) bool {
 		stage, _ := m.proc.Stage(name)
 		return stage.Corrects && !stage.Revises() && !stage.Decides && stage.Seat != here.Seat
 	})
 }
 
-func (s *Service) filingOf(ctx context.Context, m Loaded) (FilingView, error) {
+func (s *Service) loadFilingView(ctx context.Context, m Loaded) (FilingView, error) {
 	filing, err := s.Reader.CaseFiling(ctx, m.Case.Number)
 	if err != nil {
 		return FilingView{}, err
 	}
 	stage := ""
-	if i := slices.IndexFunc(m.Tasks, m.fills); i >= 0 {
+	if i := slices.IndexFunc(m.Tasks, m.canFillForm); i >= 0 {
 		stage = m.Tasks[i].Stage
 	}
 	layout, err := m.proc.Layout(stage)
 	if err != nil {
 		return FilingView{}, err
 	}
-	warnings, err := s.warnings(ctx, m, filing)
+	warnings, err := s.loadWarnings(ctx, m, filing)
 	if err != nil {
 		return FilingView{}, err
 	}
-	attached, err := s.attachments(ctx, filing.Attachments)
+	attached, err := s.loadAttachments(ctx, filing.Attachments)
 	return FilingView{
 		Form: filing.Form, Schema: m.proc.Schema, UI: layout, FormHash: filing.FormHash, Attachments: attached, Versions: filing.Versions,
 		Warnings: warnings,
 	}, err
 }
 
-func (m Loaded) fills(t record.Task) bool { return t.Unfinished() && m.corrects(t) && m.mine(t) }
+func (m Loaded) canFillForm(t record.Task) bool {
+	return t.Unfinished() && m.takesForm(t) && m.holdsTask(t)
+}
 
 // correction is the form of a case as an answer would leave it.
 type correction struct {
@@ -90,11 +92,11 @@ type correction struct {
 	amended  *procedure.Amended  // the change for the workflow; nil if nothing changed or the check blocks
 }
 
-// written applies the form of an answer to the stored one. Hidden fields keep their stored values, so the user neither clears them by
+// applyAnswerForm applies the form of an answer to the stored one. Hidden fields keep their stored values, so the user neither clears them by
 // omitting them, nor learns from a refusal whether a guess was right.
-func (m Loaded) written(t record.Task, stored, sent json.RawMessage) (procedure.Written, error) {
+func (m Loaded) applyAnswerForm(t record.Task, stored, sent json.RawMessage) (procedure.Written, error) {
 	current, sent := m.proc.Focus(t.Stage, t.Set, stored, sent)
-	hidden, err := m.hidden()
+	hidden, err := m.hiddenFields()
 	if err != nil {
 		return procedure.Written{}, err
 	}
@@ -105,7 +107,7 @@ func (m Loaded) written(t record.Task, stored, sent json.RawMessage) (procedure.
 }
 
 // checkCorrectedForm applies the form of an answer to the stored form, and validates the result like a new filing.
-func (s *Service) corrected(ctx context.Context, m Loaded, t record.Task, sent json.RawMessage) (correction, error) {
+func (s *Service) checkCorrectedForm(ctx context.Context, m Loaded, t record.Task, sent json.RawMessage) (correction, error) {
 	intake, err := s.IntakeOf(ctx, m.proc)
 	if err != nil {
 		return correction{}, err
@@ -114,7 +116,7 @@ func (s *Service) corrected(ctx context.Context, m Loaded, t record.Task, sent j
 	if err != nil {
 		return correction{}, err
 	}
-	w, err := m.written(t, stored, sent)
+	w, err := m.applyAnswerForm(t, stored, sent)
 	if err != nil {
 		return correction{}, err
 	}
@@ -129,10 +131,10 @@ func (s *Service) corrected(ctx context.Context, m Loaded, t record.Task, sent j
 		}
 		w.Refused = append(w.Refused, found...)
 	}
-	c, who := correction{form: w.Form}, m.applicant(t)
+	c, who := correction{form: w.Form}, m.correctionFiler(t)
 	check, err := intake.Check(ctx, c.form, who, s.Clock.Now())
 	check.Findings = withUnitFindings(check.Findings, c.form, who.Actor, units, false)
-	if c.check, err = withRefused(check, err, w.Refused); err != nil {
+	if c.check, err = mergeFindings(check, err, w.Refused); err != nil {
 		return correction{}, err
 	}
 	stage, _ := m.proc.Stage(t.Stage)
@@ -142,17 +144,17 @@ func (s *Service) corrected(ctx context.Context, m Loaded, t record.Task, sent j
 			Message: "还没有更改任何内容。不需要变更的，请选择不再变更。"})
 	}
 	if !rewritesApplication(stage) {
-		c.warnings = doubtsAmong(c.check.Findings)
+		c.warnings = filterDoubts(c.check.Findings)
 	}
 	c.check.OK = !slices.ContainsFunc(c.check.Findings, IsBlocking)
 	if unchanged || !c.check.OK {
 		return c, nil
 	}
-	if c.form, err = withDerived(c.form, check.Derived); err != nil {
+	if c.form, err = withDerivedFields(c.form, check.Derived); err != nil {
 		return correction{}, err
 	}
 	if rewritesApplication(stage) {
-		c.warnings = keptWarnings(m.proc, c.check.Findings)
+		c.warnings = warningsToStore(m.proc, c.check.Findings)
 	}
 	renewed, title, err := intake.File(ctx, c.form, who, s.Clock.Now())
 	c.amended = &procedure.Amended{Title: title, Urgency: renewed.Urgency, Facts: renewed.Facts, Base: m.Case.Seq, Filled: w.Filled}
@@ -164,7 +166,7 @@ func (s *Service) corrected(ctx context.Context, m Loaded, t record.Task, sent j
 }
 
 // withDerivedFields returns the form with the fields that its intake has computed. A nil value removes its field.
-func withDerived(form json.RawMessage, derived map[string]any) (json.RawMessage, error) {
+func withDerivedFields(form json.RawMessage, derived map[string]any) (json.RawMessage, error) {
 	if len(derived) == 0 {
 		return form, nil
 	}
@@ -184,16 +186,16 @@ func withDerived(form json.RawMessage, derived map[string]any) (json.RawMessage,
 }
 
 // correctionFiler returns the filer in whose name a form is corrected: the unit that filed the case, even if another holds the task.
-func (m Loaded) applicant(t record.Task) procedure.Filer {
+func (m Loaded) correctionFiler(t record.Task) procedure.Filer {
 	stage, _ := m.proc.Stage(t.Stage)
 	by, _ := m.who.ActorFor(t.Holder, m.Case.Kind)
 	by.Unit, by.Role = m.Case.Unit, stage.Seat.Role
 	return procedure.Filer{Actor: by, District: m.Case.District, Rules: m.filed, Case: m.Case.Number, Filed: m.Case.StartedAt, Stage: t.Stage,
-		Opened: m.reached(t)}
+		Opened: m.stageReachedAt(t)}
 }
 
 // stageReachedAt returns when the case reached a task's stage. Consecutive rounds of the stage, as after a mistyped count, count as one.
-func (m Loaded) reached(t record.Task) time.Time {
+func (m Loaded) stageReachedAt(t record.Task) time.Time {
 	opened := t.OpenedAt
 	for _, o := range slices.Backward(m.Tasks[:max(slices.IndexFunc(m.Tasks, func(o record.Task) bool { return o.ID == t.ID }), 0)]) {
 		if o.Lane != t.Lane {
@@ -208,20 +210,20 @@ func (m Loaded) reached(t record.Task) time.Time {
 }
 
 // checkAnswerForm validates the form that comes with an answer, and returns the resulting correction. Without a form nothing changes.
-func (s *Service) amending(ctx context.Context, m Loaded, t record.Task, o Action, form json.RawMessage) (correction, error) {
+func (s *Service) checkAnswerForm(ctx context.Context, m Loaded, t record.Task, o Action, form json.RawMessage) (correction, error) {
 	if len(form) == 0 || bytes.Equal(form, []byte("null")) {
 		if stage, _ := m.proc.Stage(t.Stage); o.Needs.Form && (len(stage.Asks) > 0 && !stage.FormOptional || stage.Amends != nil && len(stage.Writes) > 0) {
 			return correction{}, procedure.Invalidf("form.required", "「%s」须先填写表格。", o.Label)
 		}
-		doubts, err := s.checkUnchanged(ctx, m, t, o)
+		doubts, err := s.checkStoredForm(ctx, m, t, o)
 		return correction{warnings: doubts}, err
 	}
 	if !o.Needs.Form {
 		return correction{}, errNoCorrection
 	}
-	c, err := s.corrected(ctx, m, t, form)
+	c, err := s.checkCorrectedForm(ctx, m, t, form)
 	if err == nil && !c.check.OK {
-		err = cmp.Or(m.unresolvedRefusal(t, c.check), blockedFiling(c.check))
+		err = cmp.Or(m.unresolvedRefusal(t, c.check), blockedFilingError(c.check))
 	}
 	return c, err
 }
@@ -243,7 +245,7 @@ func (m Loaded) unresolvedRefusal(t record.Task, check procedure.Check) error {
 
 // checkStoredForm validates the stored form when an answer brings none at a stage that writes some fields, so that omitting the form does
 // not bypass the check. It returns the doubts about that form.
-func (s *Service) checkUnchanged(ctx context.Context, m Loaded, t record.Task, o Action) ([]procedure.Finding, error) {
+func (s *Service) checkStoredForm(ctx context.Context, m Loaded, t record.Task, o Action) ([]procedure.Finding, error) {
 	stage, _ := m.proc.Stage(t.Stage)
 	if !o.Needs.Form || len(stage.Writes) == 0 || slices.Contains(stage.Writes, procedure.Application) || m.proc.Definition != "" {
 		return nil, nil
@@ -252,12 +254,12 @@ func (s *Service) checkUnchanged(ctx context.Context, m Loaded, t record.Task, o
 	if err != nil {
 		return nil, err
 	}
-	c, err := s.corrected(ctx, m, t, current)
+	c, err := s.checkCorrectedForm(ctx, m, t, current)
 	if err != nil || c.check.OK {
 		return c.warnings, err
 	}
 	if stage.Decides { // it accepts the application as it was filed
 		return nil, m.unresolvedRefusal(t, c.check)
 	}
-	return nil, blockedFiling(c.check)
+	return nil, blockedFilingError(c.check)
 }

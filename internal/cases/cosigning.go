@@ -11,30 +11,30 @@ import (
 
 // Each seat of a 会签 is signed by a different person, so no user is given a second seat.
 
-// Cosigned returns the key of the co-signing round (会签) in which a task is a seat, or "" if there is none.
-func Cosigned(t record.Task) string {
-	if !t.Sign.Cosigned() || t.Parent != "" {
+// CosigningRound returns the key of the co-signing round (会签) in which a task is a seat, or "" if there is none.
+func CosigningRound(t record.Task) string {
+	if !t.Sign.IsCosigned() || t.Parent != "" {
 		return ""
 	}
 	return fmt.Sprint(t.Case, "/", t.Stage, "/", t.Round)
 }
 
-// SecondSeat returns the error for giving a holder a second seat in one 会签.
-func SecondSeat(to procedure.Holder, stage string) *procedure.Error {
+// ErrSecondSeat returns the error for giving a holder a second seat in one 会签.
+func ErrSecondSeat(to procedure.Holder, stage string) *procedure.Error {
 	return procedure.Invalidf("target.cosigner",
 		"「%s」须由不同的人分别签署，%s已经有其中一份，不能再接一份。请另选一位；岗位空缺的，请系统管理员任命。", stage, to.Post())
 }
 
-// fitCosigner refuses to transfer a seat to the holder of another, or to a post whose people have all signed or are needed for another.
-func (s *Service) fitCosigner(ctx context.Context, m Loaded, t record.Task, to procedure.Holder) error {
-	round := Cosigned(t)
+// checkCosigner refuses to transfer a seat to the holder of another, or to a post whose people have all signed or are needed for another.
+func (s *Service) checkCosigner(ctx context.Context, m Loaded, t record.Task, to procedure.Holder) error {
+	round := CosigningRound(t)
 	if round == "" {
 		return nil
 	}
 	var taken []string
 	for _, o := range m.Tasks {
 		switch {
-		case o.ID == t.ID || Cosigned(o) != round:
+		case o.ID == t.ID || CosigningRound(o) != round:
 		case o.State == record.TaskDone:
 			taken = append(taken, o.ActorUser)
 		case o.Unfinished():
@@ -46,8 +46,8 @@ func (s *Service) fitCosigner(ctx context.Context, m Loaded, t record.Task, to p
 			switch {
 			case err != nil:
 				return err
-			case signer.Same(to):
-				return SecondSeat(to, t.Title)
+			case signer.IsSame(to):
+				return ErrSecondSeat(to, t.Title)
 			case len(people) == 1:
 				taken = append(taken, people[0].User)
 			}
@@ -55,7 +55,7 @@ func (s *Service) fitCosigner(ctx context.Context, m Loaded, t record.Task, to p
 	}
 	people, err := s.People.Incumbents(ctx, to, s.Clock.Today())
 	if len(people) > 0 && !slices.ContainsFunc(people, func(p procedure.Person) bool { return !slices.Contains(taken, p.User) }) {
-		return SecondSeat(to, t.Title)
+		return ErrSecondSeat(to, t.Title)
 	}
 	return err
 }

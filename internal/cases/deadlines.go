@@ -13,7 +13,7 @@ import (
 )
 
 // clearProvisional clears the task's 暂定 mark if the holidays of its deadline's year have been loaded since.
-func known(cal *calendar.Calendar, t record.Task) record.Task {
+func clearProvisional(cal *calendar.Calendar, t record.Task) record.Task {
 	if d, err := calendar.ParseDate(t.Day); err == nil && cal.Loaded(d.Year) {
 		t.Provisional = false
 	}
@@ -21,11 +21,11 @@ func known(cal *calendar.Calendar, t record.Task) record.Task {
 }
 
 // refreshProvisional recomputes a running 暂定 deadline with the current calendar. It leaves one whose day would move unchanged.
-func settled(cal *calendar.Calendar, d record.Deadline) (record.Deadline, error) {
+func refreshProvisional(cal *calendar.Calendar, d record.Deadline) (record.Deadline, error) {
 	if !d.Deadline.Provisional || d.State != "running" {
 		return d, nil
 	}
-	if procedure.Announced(d.Clock) || d.Deadline.Rule.Period.N == 0 {
+	if procedure.IsAnnouncedClock(d.Clock) || d.Deadline.Rule.Period.N == 0 {
 		d.Deadline.Provisional = !cal.Loaded(d.Deadline.Day.Year)
 		return d, nil
 	}
@@ -46,7 +46,7 @@ func (s *Service) Deadlines(ctx context.Context, number string) ([]record.Deadli
 	return s.updateDeadlines(ctx, number, deadlines)
 }
 
-func (s *Service) taskDeadlines(ctx context.Context, t record.Task) ([]record.Deadline, error) {
+func (s *Service) loadTaskDeadlines(ctx context.Context, t record.Task) ([]record.Deadline, error) {
 	deadlines, err := s.Reader.ClockDeadlines(ctx, t.Case, t.Clock)
 	if err != nil {
 		return nil, err
@@ -58,7 +58,7 @@ func (s *Service) taskDeadlines(ctx context.Context, t record.Task) ([]record.De
 func (s *Service) updateDeadlines(ctx context.Context, number string, deadlines []record.Deadline) (_ []record.Deadline, err error) {
 	for i, d := range deadlines {
 		if d.WaitFor == procedure.Applicant {
-			if deadlines[i].WaitFor, err = s.applicant(ctx, number); err != nil {
+			if deadlines[i].WaitFor, err = s.applicantUnitName(ctx, number); err != nil {
 				return nil, err
 			}
 		}
@@ -67,7 +67,7 @@ func (s *Service) updateDeadlines(ctx context.Context, number string, deadlines 
 			if err != nil {
 				return nil, err
 			}
-			if deadlines[i], err = settled(cal, deadlines[i]); err != nil {
+			if deadlines[i], err = refreshProvisional(cal, deadlines[i]); err != nil {
 				return nil, err
 			}
 		}
@@ -86,7 +86,7 @@ func (s *Service) updateDeadlines(ctx context.Context, number string, deadlines 
 }
 
 // applicantUnitName returns the name of the unit that filed a case. The caller has checked the scope.
-func (s *Service) applicant(ctx context.Context, number string) (string, error) {
+func (s *Service) applicantUnitName(ctx context.Context, number string) (string, error) {
 	kase, err := s.Reader.Case(ctx, access.Everything, number)
 	return cmp.Or(kase.UnitName, procedure.Applicant), err
 }
@@ -114,7 +114,7 @@ type WaitView struct {
 }
 
 // withAwaitedParty relabels a wait with the party that acts meanwhile and what it does, if the procedure names one.
-func withParty(p procedure.Procedure, w record.Wait) record.Wait {
+func withAwaitedParty(p procedure.Procedure, w record.Wait) record.Wait {
 	if party, named := p.Awaits[w.What]; named {
 		w.Court = party.Who
 		w.For = party.Does
@@ -140,7 +140,7 @@ func waitViews(p procedure.Procedure, waits []record.Wait, now time.Time) []Wait
 }
 
 // timeLeft returns the time remaining until due, or until the end of day if due is nil. It returns nil if neither is set.
-func (s *Service) left(unit calendar.Unit, day string, due *time.Time, provisional bool, cal *calendar.Calendar) *calendar.Left {
+func (s *Service) timeLeft(unit calendar.Unit, day string, due *time.Time, provisional bool, cal *calendar.Calendar) *calendar.Left {
 	last, err := calendar.ParseDate(day)
 	switch {
 	case err != nil && due == nil:
@@ -153,12 +153,12 @@ func (s *Service) left(unit calendar.Unit, day string, due *time.Time, provision
 	}
 	d := calendar.Deadline{Day: last, Due: *due, Provisional: provisional || unit == calendar.Workday && !cal.Loaded(last.Year),
 		Rule: calendar.Rule{Period: calendar.Period{Unit: unit}}}
-	l := leftAt(d, cal, s.Clock.Now())
+	l := timeLeftAt(d, cal, s.Clock.Now())
 	return &l
 }
 
 // timeLeftAt returns the time remaining to a deadline, in calendar days if only days off remain: a Sunday deadline is not due on Friday.
-func leftAt(d calendar.Deadline, cal *calendar.Calendar, now time.Time) calendar.Left {
+func timeLeftAt(d calendar.Deadline, cal *calendar.Calendar, now time.Time) calendar.Left {
 	l := d.Left(cal, now)
 	if days := calendar.DateOf(now).DaysUntil(d.Day); l.Unit == calendar.Workday && l.N == 0 && days > 0 {
 		l.Unit, l.N = calendar.Day, days
@@ -166,23 +166,23 @@ func leftAt(d calendar.Deadline, cal *calendar.Calendar, now time.Time) calendar
 	return l
 }
 
-// SayLeft formats a remaining time for display. It returns nil for nil.
-func SayLeft(l *calendar.Left, card string) *procedure.TimeLeft {
+// FormatTimeLeft formats a remaining time for display. It returns nil for nil.
+func FormatTimeLeft(l *calendar.Left, card string) *procedure.TimeLeft {
 	if l == nil {
 		return nil
 	}
-	said := procedure.SayLeft(*l, card)
+	said := procedure.FormatTimeLeft(*l, card)
 	return &said
 }
 
 // TaskLeft returns the time remaining to a task's deadline.
 func (s *Service) TaskLeft(t record.Task, cal *calendar.Calendar) *calendar.Left {
-	stage, _ := s.ProcedureAt(t).Stage(t.Stage)
-	return s.left(stage.UnitUntil(t.Due), t.Day, t.Due, known(cal, t).Provisional, cal)
+	stage, _ := s.ProcedureOfTask(t).Stage(t.Stage)
+	return s.timeLeft(stage.UnitUntil(t.Due), t.Day, t.Due, clearProvisional(cal, t).Provisional, cal)
 }
 
 // inheritedDelay returns how late a stage is that was already overdue when its task reached the holder, or nil for other tasks.
-func (s *Service) delay(t record.Task, cal *calendar.Calendar) *procedure.Delay {
+func (s *Service) inheritedDelay(t record.Task, cal *calendar.Calendar) *procedure.Delay {
 	if t.Overdue == nil {
 		return nil
 	}
@@ -199,7 +199,7 @@ func (s *Service) CaseLeft(c record.Case, cal *calendar.Calendar) *procedure.Tim
 			stage = kind.Stages[i]
 		}
 	}
-	return SayLeft(s.left(stage.UnitUntil(c.NextDue), c.NextDay, c.NextDue, false, cal), c.Card)
+	return FormatTimeLeft(s.timeLeft(stage.UnitUntil(c.NextDue), c.NextDay, c.NextDue, false, cal), c.Card)
 }
 
 // Rows returns cases as list rows. For a case without open tasks, the row names the period or the outside party that
@@ -235,7 +235,7 @@ func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, err
 		c.StateName = kind.StateName(c.State)
 		row := CaseRow{Case: c, Left: s.CaseLeft(c, cal)}
 		if i := slices.IndexFunc(waits, func(w record.Wait) bool { return w.Case == c.Number }); i >= 0 {
-			row.wait(withParty(kind, waits[i]), s.Clock.Now())
+			row.showWait(withAwaitedParty(kind, waits[i]), s.Clock.Now())
 		}
 		row.Stuck = stuckTitles(c, stuck[c.Number])
 		rows = append(rows, row)
@@ -243,7 +243,7 @@ func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, err
 	return rows, nil
 }
 
-func (r *CaseRow) wait(w record.Wait, now time.Time) {
+func (r *CaseRow) showWait(w record.Wait, now time.Time) {
 	r.NextTitle, r.NextWho = w.For, w.Court
 	if w.Court == procedure.Time {
 		r.NextWho = w.For
@@ -257,7 +257,7 @@ func (s *Service) deadlineView(d record.Deadline, cal *calendar.Calendar) Deadli
 	v := DeadlineView{Deadline: d}
 	if d.State == "running" && !d.Deadline.Open && !d.Deadline.Day.IsZero() {
 		unit := cmp.Or(d.Deadline.Rule.Period.Unit, calendar.Workday)
-		v.Left = SayLeft(s.left(unit, d.Deadline.Day.String(), &d.Deadline.Due, d.Deadline.Provisional, cal), "")
+		v.Left = FormatTimeLeft(s.timeLeft(unit, d.Deadline.Day.String(), &d.Deadline.Due, d.Deadline.Provisional, cal), "")
 	}
 	return v
 }

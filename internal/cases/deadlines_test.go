@@ -28,8 +28,8 @@ func TestADeadlineOnADayOffIsDueOnThatDay(t *testing.T) {
 	sunday := calendar.Date{Year: 2026, Month: 11, Day: 1}
 	d := calendar.Deadline{Day: sunday, Due: sunday.End(), Rule: calendar.Rule{Period: calendar.Period{Unit: calendar.Workday}}}
 	for before, want := range []string{"今天到期", "还剩 1 日", "还剩 2 日", "还剩 1 个工作日"} {
-		left := leftAt(d, calendar.Official(), sunday.AddDays(-before).Start().Add(time.Hour))
-		require.Equal(t, want, procedure.SayLeft(left, "").Text)
+		left := timeLeftAt(d, calendar.Official(), sunday.AddDays(-before).Start().Add(time.Hour))
+		require.Equal(t, want, procedure.FormatTimeLeft(left, "").Text)
 	}
 }
 

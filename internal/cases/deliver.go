@@ -19,11 +19,11 @@ import (
 const SendBudget = 5 * time.Second
 
 // backgroundTimeout is how long the server keeps waiting for a command after SendBudget. By then the relay has taken over.
-const followTimeout = time.Minute
+const backgroundTimeout = time.Minute
 
 // replayStoredCommand returns the result of the command stored under the call's idempotency key, or nil. It ignores the case's state, which
 // the first request has changed.
-func (s *Service) repeated(ctx context.Context, call idempotency.Call) (*ActionResult, error) {
+func (s *Service) replayStoredCommand(ctx context.Context, call idempotency.Call) (*ActionResult, error) {
 	stored, err := s.storedCommand(ctx, call)
 	if stored == nil || err != nil {
 		return nil, err
@@ -34,7 +34,7 @@ func (s *Service) repeated(ctx context.Context, call idempotency.Call) (*ActionR
 // refuseOrReplay refuses an action that is not possible now, unless that is because the same request already did it,
 // even a moment ago. A possible action needs no lookup of its key: storing it finds the duplicate.
 func (s *Service) refuseOrReplay(ctx context.Context, call idempotency.Call, a Prepared, why error) (*ActionResult, error) {
-	if out, err := s.repeated(ctx, call); out != nil || err != nil {
+	if out, err := s.replayStoredCommand(ctx, call); out != nil || err != nil {
 		return out, err
 	}
 	return nil, s.saveDraftOnRefusal(ctx, a.Case.Number, a.Task, a.Input, why)
@@ -83,11 +83,11 @@ func (s *Service) Store(ctx context.Context, call idempotency.Call, c record.Com
 	return &stored, nil
 }
 
-func (s *Service) submit(ctx context.Context, call idempotency.Call, kase record.Case, t *record.Task, c procedure.Command, w input,
+func (s *Service) storeAndDeliver(ctx context.Context, call idempotency.Call, kase record.Case, t *record.Task, c procedure.Command, w input,
 ) (*ActionResult, error) {
 	c.Head = kase.Seq
 	stored, err := s.Store(ctx, call, record.Command{
-		Command: c, Opinion: strings.TrimSpace(w.Opinion), Fields: w.fields, Files: record.WithPapers(w.files, w.papers), Papers: w.papers,
+		Command: c, Opinion: strings.TrimSpace(w.Opinion), Fields: w.fields, Files: record.AppendAttachmentIDs(w.files, w.formAttachments), Papers: w.formAttachments,
 		Persons: w.persons, Warnings: w.warnings,
 	})
 	if procedure.IsConcurrent(err) { // the request is checked again
@@ -110,7 +110,7 @@ func (s *Service) deliver(ctx context.Context, c record.Command, t *record.Task)
 		return nil, err
 	}
 	if c.Amended != nil {
-		s.formChanged(ctx, c.Case)
+		s.reseatAfterFormChange(ctx, c.Case)
 	}
 	kase, err := s.Access.VisibleCase(ctx, c.Case)
 	out := ActionResult{Command: c.ID, State: record.CommandDone, Seq: receipt.Seq}
@@ -142,15 +142,15 @@ func (s *Service) Send(ctx context.Context, c record.Command) (procedure.Receipt
 	defer cancel()
 	receipt, err := s.Engine.Send(budget, c)
 	if err != nil && budget.Err() != nil {
-		s.follow(ctx, c)
+		s.awaitInBackground(ctx, c)
 	}
 	return receipt, err
 }
 
 // awaitInBackground keeps waiting for a command after its request has timed out. Only a sender records a command's outcome, so otherwise a
 // result that is a second late would show a minute later. A refusal is left to the relay.
-func (s *Service) follow(ctx context.Context, c record.Command) {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), followTimeout)
+func (s *Service) awaitInBackground(ctx context.Context, c record.Command) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), backgroundTimeout)
 	go func() {
 		defer cancel()
 		_, _ = s.Engine.Send(ctx, c) // whatever fails, the command stays pending

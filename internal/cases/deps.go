@@ -155,9 +155,9 @@ type Commands interface {
 	// StartCase also allocates the number of the case and stores the form. It is idempotent in the same way. It refuses with
 	// case.reapplied when the case that the form names has been applied for again already.
 	StartCase(ctx context.Context, f Filed) (stored record.Command, fresh bool, err error)
-	// ReadCopy stores the command that marks a copy of a closed case as read, together with its effect. It is idempotent in the
+	// MarkCopyRead stores the command that marks a copy of a closed case as read, together with its effect. It is idempotent in the
 	// same way.
-	ReadCopy(ctx context.Context, c record.Command) (stored record.Command, fresh bool, err error)
+	MarkCopyRead(ctx context.Context, c record.Command) (stored record.Command, fresh bool, err error)
 	// SettleCommand records the outcome of a pending command. The first outcome wins.
 	SettleCommand(ctx context.Context, id string, end record.CommandEnd) error
 }

@@ -27,12 +27,12 @@ func (s *Service) Desk(ctx context.Context, number string) (Desk, error) {
 			continue
 		}
 		stage, _ := m.proc.Stage(t.Stage)
-		open := OpenTask{Task: t, Next: stage.Next, Mine: m.mine(t)}
+		open := OpenTask{Task: t, Next: stage.Next, Mine: m.holdsTask(t)}
 		for _, option := range t.Answers() {
 			if !open.Mine {
 				break
 			}
-			if o := m.answer(t, option); o.refusal != nil {
+			if o := m.answerAction(t, option); o.refusal != nil {
 				open.Refused = append(open.Refused, Blocker{Why: o.refusal, First: o.First})
 			}
 		}

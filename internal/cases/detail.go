@@ -22,7 +22,7 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 	if err != nil {
 		return nil, err
 	}
-	if m.superiors, err = s.superiors(ctx, m); err != nil {
+	if m.superiors, err = s.loadSuperiors(ctx, m); err != nil {
 		return nil, err
 	}
 	if err := s.Lists.FillExpected(ctx, m.Tasks); err != nil {
@@ -32,14 +32,14 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 	current := m.withoutSuperseded()
 	d := CaseDetail{
 		Case: m.Case, Procedure: s.procedureHead(ctx, m),
-		Stages: m.stages, Actions: views(shown(current.allActions(), m.who)), Tasks: []TaskView{}, ReadsOnly: m.who.ReadsOnly(),
+		Stages: m.stages, Actions: actionViews(visibleActions(current.allActions(), m.who)), Tasks: []TaskView{}, ReadsOnly: m.who.ReadsOnly(),
 	}
-	if d.Replies, err = s.replies(ctx, m); err != nil {
+	if d.Replies, err = s.loadReplies(ctx, m); err != nil {
 		return nil, err
 	}
-	alsoFor := m.alsoFor()
+	alsoFor := m.otherUnitsByTask()
 	for _, t := range m.Tasks {
-		v, err := s.withForm(ctx, current, s.taskView(current, t, cal))
+		v, err := s.completeTaskView(ctx, current, s.taskView(current, t, cal))
 		if err != nil {
 			return nil, err
 		}
@@ -63,34 +63,34 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 	if d.Copies, err = s.Reader.CaseCopies(ctx, number); err != nil {
 		return nil, err
 	}
-	notices, err := s.markedNotices(ctx, m)
+	notices, err := s.loadMarkedNotices(ctx, m)
 	if err != nil {
 		return nil, err
 	}
 	if d.Notices, err = s.NoticeViews(ctx, notices); err != nil {
 		return nil, err
 	}
-	if d.Filing, err = s.filingOf(ctx, m); err != nil {
+	if d.Filing, err = s.loadFilingView(ctx, m); err != nil {
 		return nil, err
 	}
-	if d.Sentence, err = s.sayHalted(ctx, m.Case); err != nil {
+	if d.Sentence, err = s.describeHalt(ctx, m.Case); err != nil {
 		return nil, err
 	}
 	if d.Halted = d.Sentence.Text != ""; !d.Halted {
-		if d.Sentence, err = s.sayCase(ctx, m, waits); err != nil {
+		if d.Sentence, err = s.describeCase(ctx, m, waits); err != nil {
 			return nil, err
 		}
 	}
 	if d.AccountNotes, err = s.accountNotes(ctx, m); err != nil {
 		return nil, err
 	}
-	if d.Head, err = s.head(ctx, m.Case); err != nil {
+	if d.Head, err = s.loadHead(ctx, m.Case); err != nil {
 		return nil, err
 	}
 	if d.Family, err = s.Reader.Family(ctx, m.who.Scope, number); err != nil {
 		return nil, err
 	}
-	s.nameStates(d.Family)
+	s.setStateNames(d.Family)
 	if d.Family != nil && m.Case.State.Open() && slices.ContainsFunc(d.Family.Children, func(c record.Case) bool { return c.State.Open() }) {
 		events, err := s.Reader.Events(ctx, number, 0, 0)
 		if err != nil {
@@ -103,31 +103,31 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 			return nil, err
 		}
 	}
-	hidden, err := m.hidden()
+	hidden, err := m.hiddenFields()
 	if err != nil {
 		return nil, err
 	}
 	if len(hidden) > 0 {
 		d.Head.Hash = ""
 	}
-	if d.Warnings, err = s.standingDoubts(ctx, m, hidden); err != nil {
+	if d.Warnings, err = s.currentDoubts(ctx, m, hidden); err != nil {
 		return nil, err
 	}
-	if slices.ContainsFunc(m.Tasks, m.mine) {
+	if slices.ContainsFunc(m.Tasks, m.holdsTask) {
 		hidden = m.proc.Unshared(hidden, d.Filing.Form)
 	}
-	d.Filing, err = s.readable(ctx, m, d.Filing, hidden)
+	d.Filing, err = s.filterFiling(ctx, m, d.Filing, hidden)
 	return &d, err
 }
 
 func (s *Service) procedureHead(ctx context.Context, m Loaded) ProcedureHead {
 	intake := s.Intakes[m.Case.Kind]
-	return ProcedureHead{Kind: m.Case.Kind, Name: m.Case.KindName, Stages: m.proc.Described().Stages, Board: m.proc.Board,
+	return ProcedureHead{Kind: m.Case.Kind, Name: m.Case.KindName, Stages: m.proc.WithFieldAccess().Stages, Board: m.proc.Board,
 		Lists: intake.Publishes != nil, Compares: intake.Alike != nil || countsCases(m.proc), Slip: s.MayIssueSlip(ctx, m) == nil,
 		Refuses: m.proc.Refuses, Planned: intake.PlanDays != nil && m.proc.Board == "", Defined: m.proc.Definition != ""}
 }
 
-func (s *Service) head(ctx context.Context, kase record.Case) (Head, error) {
+func (s *Service) loadHead(ctx context.Context, kase record.Case) (Head, error) {
 	if kase.Seq == 0 {
 		return Head{}, nil
 	}
@@ -148,11 +148,11 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 	if err != nil {
 		return nil, err
 	}
-	hidden, err := m.hidden()
+	hidden, err := m.hiddenFields()
 	if err != nil {
 		return nil, err
 	}
-	files, err := s.withReadableFiles(ctx, m, events, hidden)
+	files, err := s.filterEventAttachments(ctx, m, events, hidden)
 	if err != nil {
 		return nil, err
 	}
@@ -165,7 +165,7 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 	if err != nil {
 		return nil, err
 	}
-	lines, alsoFor := []EventView{}, m.alsoFor()
+	lines, alsoFor := []EventView{}, m.otherUnitsByTask()
 	hidesSupplier := slices.ContainsFunc(events, m.hidesSupplier)
 	for _, e := range events {
 		if hidesSupplier {
@@ -176,33 +176,33 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 		}
 		line := EventView{Event: e}
 		line.Text, line.Icon = units.Sentence(e)
-		if line.Text, err = s.withCause(ctx, m, e, line.Text); err != nil {
+		if line.Text, err = s.specifyUnmannedCause(ctx, m, e, line.Text); err != nil {
 			return nil, err
 		}
 		if others := alsoFor[answeredTask(e)]; len(others) > 0 {
 			line.Text += "同一人还代表" + strings.Join(others, "、") + "办理。"
 		}
 		line.Text += procedure.DescribeDoubts(doubts[answeredTask(e)])
-		line.About = cmp.Or(m.about(e), children[childOf(e)])
+		line.About = cmp.Or(m.describeEventTask(e), children[childNumber(e)])
 		if e.Actor.User != "" && e.Actor.Role != "" {
 			line.Post = cmp.Or(e.Actor.Post, e.Actor.Role.Title())
 		}
-		line.Attachments = filesAmong(files, e.Files...)
+		line.Attachments = pickAttachments(files, e.Files...)
 		lines = append(lines, line)
 	}
 	return lines, nil
 }
 
-// aboutTasks are the events that name a task by its id alone.
-var aboutTasks = []procedure.EventType{
+// taskEventTypes are the events that name a task by its id alone.
+var taskEventTypes = []procedure.EventType{
 	procedure.TaskReminded, procedure.TaskUrged, procedure.TaskRead, procedure.TaskBlocked, procedure.TaskUnblocked, procedure.TaskRedated,
 	procedure.TaskReopened, procedure.TaskClosed,
 }
 
 // describeEventTask returns the holder and title of the task that an event names only by id (听雨社区「执行进展」), or "".
-func (m Loaded) about(e procedure.Event) string {
+func (m Loaded) describeEventTask(e procedure.Event) string {
 	var p procedure.Tasked
-	if !slices.Contains(aboutTasks, e.Type) || json.Unmarshal(e.Data, &p) != nil {
+	if !slices.Contains(taskEventTypes, e.Type) || json.Unmarshal(e.Data, &p) != nil {
 		return ""
 	}
 	i := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.ID == p.Task })
@@ -218,7 +218,7 @@ func (s *Service) Verify(ctx context.Context, number string) (*Verification, err
 	if err != nil {
 		return nil, err
 	}
-	hidden, err := m.hidden()
+	hidden, err := m.hiddenFields()
 	if err != nil {
 		return nil, err
 	}
@@ -233,7 +233,7 @@ func (s *Service) Verify(ctx context.Context, number string) (*Verification, err
 	return &v, nil
 }
 
-func (s *Service) sayCase(ctx context.Context, m Loaded, waits []record.Wait) (procedure.Sentence, error) {
+func (s *Service) describeCase(ctx context.Context, m Loaded, waits []record.Wait) (procedure.Sentence, error) {
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
 		return procedure.Sentence{}, err
@@ -245,9 +245,9 @@ func (s *Service) sayCase(ctx context.Context, m Loaded, waits []record.Wait) (p
 		if !t.Unfinished() || t.Optional {
 			continue
 		}
-		p := s.pending(t, cal)
-		p.Pause = s.standing(t, m.deadlines, cal)
-		if p.Disabled, err = s.disabled(ctx, t); err != nil {
+		p := s.pendingTask(t, cal)
+		p.Pause = s.taskPause(t, m.deadlines, cal)
+		if p.Disabled, err = s.hasOnlyDisabledHolders(ctx, t); err != nil {
 			return procedure.Sentence{}, err
 		}
 		if t.Escalated != "" {
@@ -257,16 +257,16 @@ func (s *Service) sayCase(ctx context.Context, m Loaded, waits []record.Wait) (p
 		}
 		sit.Open = append(sit.Open, p)
 	}
-	slices.SortStableFunc(sit.Open, byDue)
+	slices.SortStableFunc(sit.Open, compareByDue)
 	if i := slices.IndexFunc(m.deadlines, func(d record.Deadline) bool { return d.State == "paused" }); i >= 0 {
-		sit.Pause = standingOf(m.deadlines[i], now, cal)
+		sit.Pause = pauseOf(m.deadlines[i], now, cal)
 		if sit.Pause.Who == "" && len(sit.Open) > 0 {
 			sit.Pause.Who = sit.Open[0].Holder.Title()
 		}
 	}
 	for _, w := range waits {
 		if w.Closed == nil {
-			w = withParty(m.proc, w)
+			w = withAwaitedParty(m.proc, w)
 			sit.Waits = append(sit.Waits, procedure.Waiting{Wait: w.Wait, For: w.For, Court: w.Court, Until: w.Until, Basis: w.Basis,
 				Begins: slices.Contains(m.proc.Beginnings, w.What)})
 		}
@@ -274,7 +274,7 @@ func (s *Service) sayCase(ctx context.Context, m Loaded, waits []record.Wait) (p
 	return sit.Say(), nil
 }
 
-func byDue(a, b procedure.Pending) int {
+func compareByDue(a, b procedure.Pending) int {
 	switch {
 	case a.Due == nil && b.Due == nil:
 		return b.Expected.DaysUntil(a.Expected)
@@ -287,17 +287,17 @@ func byDue(a, b procedure.Pending) int {
 }
 
 // pendingTask converts an open task to the input of a status sentence.
-func (s *Service) pending(t record.Task, cal *calendar.Calendar) procedure.Pending {
+func (s *Service) pendingTask(t record.Task, cal *calendar.Calendar) procedure.Pending {
 	expected, _ := calendar.ParseDate(t.Expected) // zero if it has none
 	return procedure.Pending{
 		Holder: t.Holder, Stage: t.Stage, Title: t.Title, Does: t.Asks(), Due: t.Due, Card: t.Card, Escalated: t.Escalated,
 		Unmanned: t.Unmanned, Blocked: t.State == record.TaskBlocked, Still: t.Suspended, Left: s.TaskLeft(t, cal),
-		Recused: t.AllRecused, Delay: s.delay(t, cal), Expected: expected, Optional: t.Optional,
+		Recused: t.AllRecused, Delay: s.inheritedDelay(t, cal), Expected: expected, Optional: t.Optional,
 	}
 }
 
 // taskPause returns the pause of a task's clock, or nil if the clock is not paused.
-func (s *Service) standing(t record.Task, deadlines []record.Deadline, cal *calendar.Calendar) *procedure.Standing {
+func (s *Service) taskPause(t record.Task, deadlines []record.Deadline, cal *calendar.Calendar) *procedure.Standing {
 	if !t.Paused {
 		return nil
 	}
@@ -305,5 +305,5 @@ func (s *Service) standing(t record.Task, deadlines []record.Deadline, cal *cale
 	if i < 0 {
 		return nil
 	}
-	return standingOf(deadlines[i], s.Clock.Now(), cal)
+	return pauseOf(deadlines[i], s.Clock.Now(), cal)
 }

@@ -36,23 +36,23 @@ func (s *Service) DocumentKind(key string) (document.Kind, error) {
 }
 
 // loadDocumentCase returns the data from which a case's documents are filled, without what the user may not read.
-func (s *Service) documentCase(ctx context.Context, m Loaded) (c document.Case, err error) {
+func (s *Service) loadDocumentCase(ctx context.Context, m Loaded) (c document.Case, err error) {
 	c = document.Case{Case: m.Case, Procedure: m.proc, Tasks: m.Tasks, Units: m.who.Units()}
-	if c.Hidden, err = m.hidden(); err != nil {
+	if c.Hidden, err = m.hiddenFields(); err != nil {
 		return c, err
 	}
 	current, err := s.Reader.CaseForm(ctx, c.Number)
 	if err != nil {
 		return c, err
 	}
-	if c.Form, err = omit(current, c.Hidden); err != nil {
+	if c.Form, err = omitMembers(current, c.Hidden); err != nil {
 		return c, err
 	}
 	events, err := s.Reader.Events(ctx, c.Number, 0, 0)
 	if err != nil {
 		return c, err
 	}
-	if _, err := s.withReadableFiles(ctx, m, events, c.Hidden); err != nil {
+	if _, err := s.filterEventAttachments(ctx, m, events, c.Hidden); err != nil {
 		return c, err
 	}
 	for _, e := range events {
@@ -61,7 +61,7 @@ func (s *Service) documentCase(ctx context.Context, m Loaded) (c document.Case, 
 		}
 		c.Events = append(c.Events, e)
 	}
-	if c.Notices, err = s.markedNotices(ctx, m); err != nil {
+	if c.Notices, err = s.loadMarkedNotices(ctx, m); err != nil {
 		return c, err
 	}
 	for i, n := range c.Notices {
@@ -70,12 +70,12 @@ func (s *Service) documentCase(ctx context.Context, m Loaded) (c document.Case, 
 	return c, nil
 }
 
-func (s *Service) readableDocuments(ctx context.Context, m Loaded, visit func(document.Kind, document.Document[any])) error {
-	c, err := s.documentCase(ctx, m)
+func (s *Service) visitReadableDocuments(ctx context.Context, m Loaded, visit func(document.Kind, document.Document[any])) error {
+	c, err := s.loadDocumentCase(ctx, m)
 	if err != nil {
 		return err
 	}
-	ctx = m.context(ctx)
+	ctx = m.scopedContext(ctx)
 	for _, k := range s.DocumentKinds {
 		if !k.Serves(c.Kind) {
 			continue
@@ -107,7 +107,7 @@ func (s *Service) Documents(ctx context.Context, number string) ([]DocumentView,
 		return nil, err
 	}
 	views := []DocumentView{}
-	err = s.readableDocuments(ctx, m, func(k document.Kind, d document.Document[any]) {
+	err = s.visitReadableDocuments(ctx, m, func(k document.Kind, d document.Document[any]) {
 		v := DocumentView{Case: number, UnitName: m.Case.UnitName, Kind: k.Key, KindTitle: k.Title, ID: d.ID, Title: d.Title, WaitsFor: d.WaitsFor, Used: d.Used}
 		if d.Exists() {
 			v.At, v.WaitsFor, v.NewerTemplate = d.At, "", templates.ChangedSince(k.Key, d.At)
@@ -146,7 +146,7 @@ func (s *Service) FillDocuments(ctx context.Context, key string, choice Document
 		if err != nil {
 			return nil, err
 		}
-		found, err := s.documentsOf(ctx, m, k, choice.Filter)
+		found, err := s.listDocuments(ctx, m, k, choice.Filter)
 		if err != nil {
 			return nil, err
 		}
@@ -168,9 +168,9 @@ func (s *Service) FillDocuments(ctx context.Context, key string, choice Document
 	if len(choice.IDs) == 0 && slices.ContainsFunc(all, func(d chosen) bool { return !d.Used }) {
 		all = slices.DeleteFunc(all, func(d chosen) bool { return d.Used })
 	}
-	p := s.printer(k, choice.Current)
+	p := s.newPrinter(k, choice.Current)
 	for _, d := range all {
-		if err := p.addDocument(d.m.context(ctx), d.m.Case, d.Document); err != nil {
+		if err := p.addDocument(d.m.scopedContext(ctx), d.m.Case, d.Document); err != nil {
 			return nil, err
 		}
 	}
@@ -181,24 +181,24 @@ func (s *Service) FillDocuments(ctx context.Context, key string, choice Document
 	return &p.File, nil
 }
 
-func (s *Service) documentsOf(ctx context.Context, m Loaded, k document.Kind, filter map[string]string) ([]document.Document[any], error) {
+func (s *Service) listDocuments(ctx context.Context, m Loaded, k document.Kind, filter map[string]string) ([]document.Document[any], error) {
 	if !k.Serves(m.Case.Kind) {
 		return nil, nil
 	}
-	c, err := s.documentCase(ctx, m)
+	c, err := s.loadDocumentCase(ctx, m)
 	if err == nil {
-		err = k.Allows(m.context(ctx), c)
+		err = k.Allows(m.scopedContext(ctx), c)
 	}
 	if err != nil {
 		return nil, err
 	}
 	c.Filter = filter
-	return k.List(m.context(ctx), c)
+	return k.List(m.scopedContext(ctx), c)
 }
 
-// documentFiles adds the documents to the archive. They are Word files, which a redacted export leaves out like attachments.
-func (s *Service) documentFiles(ctx context.Context, m Loaded, list *Archive) error {
-	return s.readableDocuments(ctx, m, func(k document.Kind, d document.Document[any]) {
+// archiveDocuments adds the documents to the archive. They are Word files, which a redacted export leaves out like attachments.
+func (s *Service) archiveDocuments(ctx context.Context, m Loaded, list *Archive) error {
+	return s.visitReadableDocuments(ctx, m, func(k document.Kind, d document.Document[any]) {
 		if k.NoArchive || !d.Exists() {
 			return
 		}
@@ -209,8 +209,8 @@ func (s *Service) documentFiles(ctx context.Context, m Loaded, list *Archive) er
 		list.Add("文书", ArchiveFile{Name: d.Title + ".docx", What: "按记录生成", At: d.At, File: true,
 			Link: urlpath.API + "/documents/" + k.Key + "/docx?" + query.Encode(),
 			Content: func(ctx context.Context) ([]byte, error) {
-				p := s.printer(k, false)
-				if err := p.addDocument(m.context(ctx), m.Case, d); err != nil {
+				p := s.newPrinter(k, false)
+				if err := p.addDocument(m.scopedContext(ctx), m.Case, d); err != nil {
 					return nil, err
 				}
 				return p.Word(), nil

@@ -12,7 +12,9 @@ import (
 )
 
 // scopedContext returns a context whose principal has only the posts that see the case. Routes that name several cases need it.
-func (m Loaded) context(ctx context.Context) context.Context { return access.NewContext(ctx, m.who) }
+func (m Loaded) scopedContext(ctx context.Context) context.Context {
+	return access.NewContext(ctx, m.who)
+}
 
 // printer fills documents of one kind into a file, and opens each version of a template once.
 type printer struct {
@@ -23,7 +25,7 @@ type printer struct {
 	opened    map[document.TemplateVersion]*document.Template
 }
 
-func (s *Service) printer(k document.Kind, current bool) *printer {
+func (s *Service) newPrinter(k document.Kind, current bool) *printer {
 	return &printer{templates: s.Templates, kind: k, current: current, opened: map[document.TemplateVersion]*document.Template{}}
 }
 
@@ -68,14 +70,14 @@ func (s *Service) FillNotice(ctx context.Context, n record.Notice, link string) 
 	if err != nil {
 		return nil, err
 	}
-	p := s.printer(noticedoc.Kind(nil), false)
+	p := s.newPrinter(noticedoc.Kind(nil), false)
 	p.Title = n.Title
 	return &p.File, p.add(ctx, n.District, document.Head{Number: n.Case, Day: n.From}, sheet)
 }
 
 // FillIssued returns a document that a module hands to somebody outside the console. The module has decided who may read it.
 func (s *Service) FillIssued(ctx context.Context, k document.Kind, c record.Case, d document.Document[any]) (*document.File, error) {
-	p := s.printer(k, false)
+	p := s.newPrinter(k, false)
 	p.Title = c.Number + " " + d.Title
 	return &p.File, p.addDocument(ctx, c, d)
 }

@@ -17,7 +17,7 @@ type AnswerDoubt struct {
 	Message string `json:"message"`
 }
 
-func doubtsAmong(found []procedure.Finding) []procedure.Finding {
+func filterDoubts(found []procedure.Finding) []procedure.Finding {
 	return slices.DeleteFunc(slices.Clone(found), func(f procedure.Finding) bool { return !f.Doubt })
 }
 
@@ -26,7 +26,7 @@ func doubtsAmong(found []procedure.Finding) []procedure.Finding {
 func (m Loaded) waiveReason(t record.Task, a *Prepared) {
 	stage, _ := m.proc.Stage(t.Stage)
 	declared, known := stage.Option(a.Command.Answer)
-	waived := known && !declared.Opinion && m.proc.Definition == "" && holdsStage(t)
+	waived := known && !declared.Opinion && m.proc.Definition == "" && isDecidingTask(t)
 	if !waived || !a.action.Needs.Opinion || strings.TrimSpace(a.Input.Opinion) != "" {
 		return
 	}
@@ -55,8 +55,8 @@ func (s *Service) doubtsByTask(ctx context.Context, m Loaded, hidden []string) (
 	return doubts, nil
 }
 
-// standingDoubts returns the doubts about the last answer of each stage. Those about a replaced answer stay in the case's events.
-func (s *Service) standingDoubts(ctx context.Context, m Loaded, hidden []string) ([]AnswerDoubt, error) {
+// currentDoubts returns the doubts about the last answer of each stage. Those about a replaced answer stay in the case's events.
+func (s *Service) currentDoubts(ctx context.Context, m Loaded, hidden []string) ([]AnswerDoubt, error) {
 	doubts, err := s.doubtsByTask(ctx, m, hidden)
 	if err != nil {
 		return nil, err

@@ -17,11 +17,11 @@ type KeptAnswer struct {
 	Attachments []record.Attachment `json:"attachments"`
 }
 
-const formKept = "已填内容已保存为草稿，再次打开这件待办时还在。"
+const formSavedMessage = "已填内容已保存为草稿，再次打开这件待办时还在。"
 
 // saveAnswerDraft stores the user's input as a draft, replacing an earlier draft for the same task.
-func (s *Service) keepDraft(ctx context.Context, number string, t *record.Task, w input) error {
-	written := w.command()
+func (s *Service) saveAnswerDraft(ctx context.Context, number string, t *record.Task, w input) error {
+	written := w.draftCommand()
 	written.Case, written.Actor, written.At = number, access.From(ctx).Actor(), s.Clock.Now()
 	if t != nil {
 		written.Task = t.ID
@@ -34,7 +34,7 @@ func (s *Service) keepDraft(ctx context.Context, number string, t *record.Task, 
 }
 
 // draftCommand returns the input as the command that a draft stores, with the form as typed.
-func (w input) command() record.Command {
+func (w input) draftCommand() record.Command {
 	if len(w.form) > 0 {
 		w.fields = w.form
 	}
@@ -51,12 +51,12 @@ func (s *Service) saveDraftOnRefusal(ctx context.Context, number string, t *reco
 	shown := *refusal
 	switch {
 	case refusal.Kind == procedure.Invalid && len(w.form) > 0:
-		if s.keepDraft(ctx, number, t, w) == nil {
-			shown.Kept = formKept
+		if s.saveAnswerDraft(ctx, number, t, w) == nil {
+			shown.Kept = formSavedMessage
 		}
-	case refusal.Kind != procedure.Conflict, refusal.Code == ErrKeyReused.Code, !w.command().HasWords(), access.From(ctx).Service != nil:
+	case refusal.Kind != procedure.Conflict, refusal.Code == ErrKeyReused.Code, !w.draftCommand().HasUserInput(), access.From(ctx).Service != nil:
 		return err
-	case s.keepDraft(ctx, number, t, w) != nil:
+	case s.saveAnswerDraft(ctx, number, t, w) != nil:
 		shown.Message = procedure.FullStop(refusal.Message) + "您填写的意见未能保存，请先自行复制。"
 	default:
 		shown.Kept = record.OpinionKept
@@ -65,7 +65,7 @@ func (s *Service) saveDraftOnRefusal(ctx context.Context, number string, t *reco
 	return &shown
 }
 
-func (s *Service) keptAnswer(ctx context.Context, task string) (*KeptAnswer, error) {
+func (s *Service) loadAnswerDraft(ctx context.Context, task string) (*KeptAnswer, error) {
 	user := access.From(ctx).User.ID
 	d, err := s.Reader.Draft(ctx, user, record.OpinionDraftID(user, task))
 	if procedure.IsNotFound(err) {
@@ -87,18 +87,18 @@ func (s *Service) keptAnswer(ctx context.Context, task string) (*KeptAnswer, err
 }
 
 // completeTaskView adds the task's subject and, for its holder, the prepared answer, entered values, form layout and draft.
-func (s *Service) withForm(ctx context.Context, m Loaded, v TaskView) (TaskView, error) {
+func (s *Service) completeTaskView(ctx context.Context, m Loaded, v TaskView) (TaskView, error) {
 	v, err := s.withSubject(ctx, v)
 	if err != nil {
 		return v, err
 	}
 	if v.My && v.Unfinished() {
-		if v.Preparation, err = s.preparedAnswer(ctx, m, v.Task); err != nil {
+		if v.Preparation, err = s.loadPreparedAnswer(ctx, m, v.Task); err != nil {
 			return v, err
 		}
-		v.Values, err = s.setValues(ctx, m, v.Task)
+		v.Values, err = s.loadSetValues(ctx, m, v.Task)
 	}
-	if err != nil || !m.fills(v.Task) {
+	if err != nil || !m.canFillForm(v.Task) {
 		return v, err
 	}
 	var locked []string
@@ -110,8 +110,8 @@ func (s *Service) withForm(ctx context.Context, m Loaded, v TaskView) (TaskView,
 	if v.UI, err = m.proc.Layout(v.Stage, locked...); err != nil {
 		return v, err
 	}
-	if v.Kept, err = s.keptAnswer(ctx, v.ID); v.Kept != nil {
-		v.Kept.Form, err = m.asTyped(v.Task, v.Kept.Form)
+	if v.Kept, err = s.loadAnswerDraft(ctx, v.ID); v.Kept != nil {
+		v.Kept.Form, err = m.restoreTypedForm(v.Task, v.Kept.Form)
 	}
 	return v, err
 }

@@ -30,14 +30,14 @@ func (s *Service) Exportable(ctx context.Context, number string) (Export, error)
 		return Export{}, err
 	}
 	x := Export{Case: m.Case}
-	if x.hidden, err = m.hidden(); err != nil {
+	if x.hidden, err = m.hiddenFields(); err != nil {
 		return Export{}, err
 	}
 	titles, _ := m.proc.Fields()
 	for _, field := range x.hidden {
 		if !slices.Contains(m.proc.Computed, field) {
 			return Export{}, procedure.Errorf(procedure.Forbidden, "archive.hidden",
-				"这件办件有您的岗位不能看的保密栏目，即使已经到期删除，您也不能导出。档案请%s导出。", strings.Join(m.exporters(), "、"))
+				"这件办件有您的岗位不能看的保密栏目，即使已经到期删除，您也不能导出。档案请%s导出。", strings.Join(m.exporterNames(), "、"))
 		}
 		x.Omitted = append(x.Omitted, cmp.Or(titles[field], field))
 	}
@@ -59,7 +59,7 @@ func (x Export) Filing(f record.Filing) (_ record.Filing, err error) {
 	if len(x.hidden) == 0 {
 		return f, nil
 	}
-	if f.Form, err = omit(f.Form, x.hidden); err != nil {
+	if f.Form, err = omitMembers(f.Form, x.hidden); err != nil {
 		return f, err
 	}
 	f.FormHash = ""
@@ -76,7 +76,7 @@ func (x Export) Event(e procedure.Event) (procedure.Event, error) {
 }
 
 // exporterNames returns the names of the posts that may read every private field of the case.
-func (m Loaded) exporters() (names []string) {
+func (m Loaded) exporterNames() (names []string) {
 	if m.Case.Initiator != procedure.ResidentOf("").User {
 		names = append(names, "发起单位")
 	}

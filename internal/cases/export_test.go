@@ -9,7 +9,7 @@ import (
 // What the external tests of this package need of its internals.
 
 const (
-	FormKept = formKept
+	FormKept = formSavedMessage
 )
 
 var (
@@ -20,7 +20,9 @@ func (m Loaded) May(a procedure.Action, task string) *procedure.Error {
 	return m.withSnapshot().snapshot.May(procedure.Command{Action: a, Task: task, Actor: m.who.Actor()})
 }
 
-func (m Loaded) AllActions() []Action                             { return m.allActions() }
-func (s *Service) FormChanged(ctx context.Context, number string) { s.formChanged(ctx, number) }
+func (m Loaded) AllActions() []Action { return m.allActions() }
+func (s *Service) FormChanged(ctx context.Context, number string) {
+	s.reseatAfterFormChange(ctx, number)
+}
 
 func (o Action) Refusal() *procedure.Error { return o.refusal }

@@ -54,18 +54,18 @@ func (s *Service) extension(p procedure.Procedure) Extension {
 	return Extension{}
 }
 
-// blockers returns the blocked answers of open tasks, by task id: those of the procedure's extension, and those that its
+// loadBlockers returns the blocked answers of open tasks, by task id: those of the procedure's extension, and those that its
 // Intake.RefusedAnswers refuses. Buttons and actions both read the result.
-func (s *Service) blockers(ctx context.Context, p procedure.Procedure, tasks []record.Task) (map[string]map[procedure.Answer]Blocker, error) {
+func (s *Service) loadBlockers(ctx context.Context, p procedure.Procedure, tasks []record.Task) (map[string]map[procedure.Answer]Blocker, error) {
 	ofModule := s.extension(p).Blockers
 	refusedAnswers := s.Intakes[p.Kind].RefusedAnswers
 	all := map[string]map[procedure.Answer]Blocker{}
 	for _, t := range tasks {
-		if !t.Unfinished() || !holdsStage(t) { // advice decides nothing
+		if !t.Unfinished() || !isDecidingTask(t) { // advice decides nothing
 			continue
 		}
 		all[t.ID] = map[procedure.Answer]Blocker{}
-		unheard, err := s.withoutContact(ctx, p, t)
+		unheard, err := s.answersNeedingPhone(ctx, p, t)
 		if err != nil {
 			return nil, err
 		}

@@ -21,7 +21,7 @@ import (
 func (s *Service) OpenCase(ctx context.Context, o procedure.Opening) (procedure.Child, error) {
 	kind, _ := s.Procedure(o.Kind)
 	child := procedure.Child{Key: o.Key, Kind: o.Kind, Name: kind.Name}
-	stored, err := s.childFiling(ctx, o)
+	stored, err := s.findOrFileChild(ctx, o)
 	if err != nil {
 		child.Refused, err = splitRefusal(err)
 		return child, err
@@ -33,7 +33,7 @@ func (s *Service) OpenCase(ctx context.Context, o procedure.Opening) (procedure.
 	return child, nil
 }
 
-func (s *Service) childFiling(ctx context.Context, o procedure.Opening) (record.Command, error) {
+func (s *Service) findOrFileChild(ctx context.Context, o procedure.Opening) (record.Command, error) {
 	key := o.Case + "." + o.Key
 	old, err := s.Reader.Command(ctx, key)
 	if procedure.AsError(err) == nil {
@@ -43,7 +43,7 @@ func (s *Service) childFiling(ctx context.Context, o procedure.Opening) (record.
 	if slices.Contains(o.Kinds, o.Kind) || len(o.Kinds) > flow.MaxNesting {
 		return record.Command{}, procedure.Conflictf("case.nested", "事项不能互相发起，子办件最多 %d 层。请系统管理员修改事项。", flow.MaxNesting)
 	}
-	who, err := s.opener(ctx, o.By)
+	who, err := s.currentPrincipal(ctx, o.By)
 	if err != nil {
 		return record.Command{}, err
 	}
@@ -56,7 +56,7 @@ func (s *Service) childFiling(ctx context.Context, o procedure.Opening) (record.
 
 // fileChild stores the filing of a child in the session's name. One that continues its parent is not checked again.
 func (s *Service) fileChild(ctx context.Context, call idempotency.Call, o procedure.Opening) (*record.Command, error) {
-	intake, who, err := s.IntakeFor(ctx, o.Kind, procedure.Procedure.Opens)
+	intake, who, err := s.IntakeFor(ctx, o.Kind, procedure.Procedure.CanBeOpenedFor)
 	if err != nil {
 		return nil, err
 	}
@@ -68,15 +68,15 @@ func (s *Service) fileChild(ctx context.Context, call idempotency.Call, o proced
 		}
 		return s.StoreFiling(ctx, a)
 	}
-	if a.Form, err = s.childForm(ctx, o); err != nil {
+	if a.Form, err = s.buildChildForm(ctx, o); err != nil {
 		return nil, err
 	}
-	return s.file(ctx, a)
+	return s.fileApplication(ctx, a)
 }
 
 // currentPrincipal returns the principal of an actor's user in the actor's post, and refuses if the user does not hold it today. A deputy is
 // refused too. The post of a merged unit has passed to its successor.
-func (s *Service) opener(ctx context.Context, by procedure.Actor) (*access.Principal, error) {
+func (s *Service) currentPrincipal(ctx context.Context, by procedure.Actor) (*access.Principal, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return nil, err
@@ -91,22 +91,22 @@ func (s *Service) opener(ctx context.Context, by procedure.Actor) (*access.Princ
 
 // buildChildForm returns the form of a child case: the one sent with an answer, or the parent's prefill with fields copied from the parent's
 // current form.
-func (s *Service) childForm(ctx context.Context, o procedure.Opening) (json.RawMessage, error) {
+func (s *Service) buildChildForm(ctx context.Context, o procedure.Opening) (json.RawMessage, error) {
 	if o.Answered != "" {
-		return s.answeredForm(ctx, o.Answered)
+		return s.loadChildForm(ctx, o.Answered)
 	}
 	if len(o.Take) == 0 && len(o.Kinds) == 0 {
 		return o.Form, nil
 	}
-	form, err := s.givenForm(ctx, o.Case, procedure.Prefill{Kind: o.Kind, Form: o.Form, Take: o.Take})
+	form, err := s.prefilledFields(ctx, o.Case, procedure.Prefill{Kind: o.Kind, Form: o.Form, Take: o.Take})
 	if err != nil {
 		return nil, err
 	}
 	return json.Marshal(form)
 }
 
-// givenForm returns the fields that a parent gives to a child, with choices as their codes.
-func (s *Service) givenForm(ctx context.Context, parent string, o procedure.Prefill) (map[string]json.RawMessage, error) {
+// prefilledFields returns the fields that a parent gives to a child, with choices as their codes.
+func (s *Service) prefilledFields(ctx context.Context, parent string, o procedure.Prefill) (map[string]json.RawMessage, error) {
 	current, err := s.Reader.CaseForm(ctx, parent)
 	if err != nil {
 		return nil, err
@@ -125,7 +125,7 @@ func (s *Service) givenForm(ctx context.Context, parent string, o procedure.Pref
 	}
 	child, _ := s.Procedure(o.Kind)
 	for field, content := range form {
-		form[field] = flow.Coded(child, field, content)
+		form[field] = flow.ToChildValue(child, field, content)
 	}
 	return form, nil
 }
@@ -167,15 +167,15 @@ func (s *Service) countChildren(ctx context.Context, waits []record.Wait) error 
 		if family == nil {
 			continue
 		}
-		if text := childCounts(family.Children); text != "" {
+		if text := describeChildCounts(family.Children); text != "" {
 			waits[i].For = text
 		}
 	}
 	return nil
 }
 
-// childCounts says how many children are still running and how many of them need attention. It is empty unless several are running.
-func childCounts(children []record.Case) string {
+// describeChildCounts says how many children are still running and how many of them need attention. It is empty unless several are running.
+func describeChildCounts(children []record.Case) string {
 	var running, unmanned, late int
 	for _, c := range children {
 		if !c.State.Open() {
@@ -203,7 +203,7 @@ func childCounts(children []record.Case) string {
 
 // childTitles returns the titles of the children that the reader sees, by number. It reads nothing unless an event concerns a child.
 func (s *Service) childTitles(ctx context.Context, m Loaded, events []procedure.Event) (map[string]string, error) {
-	if !slices.ContainsFunc(events, func(e procedure.Event) bool { return childOf(e) != "" }) {
+	if !slices.ContainsFunc(events, func(e procedure.Event) bool { return childNumber(e) != "" }) {
 		return nil, nil
 	}
 	family, err := s.Reader.Family(ctx, m.who.Scope, m.Case.Number)
@@ -217,8 +217,8 @@ func (s *Service) childTitles(ctx context.Context, m Loaded, events []procedure.
 	return titles, err
 }
 
-// childOf returns the number of the child that an event opens or ends; empty for other events.
-func childOf(e procedure.Event) string {
+// childNumber returns the number of the child that an event opens or ends; empty for other events.
+func childNumber(e procedure.Event) string {
 	var child procedure.Child
 	if e.Type != procedure.ChildOpened && e.Type != procedure.ChildEnded || json.Unmarshal(e.Data, &child) != nil {
 		return ""
@@ -238,7 +238,7 @@ func splitRefusal(err error) (refused string, fault error) {
 	return cmp.Or(refused, procedure.FullStop(refusal.Message)), nil
 }
 
-func (s *Service) nameStates(f *record.Family) {
+func (s *Service) setStateNames(f *record.Family) {
 	if f == nil {
 		return
 	}

@@ -41,7 +41,7 @@ func (s *Service) repeatAnswer(ctx context.Context, r procedure.Repetition) erro
 	if err != nil {
 		return err
 	}
-	who, err := s.opener(ctx, cmp.Or(r.By, answer.Actor))
+	who, err := s.currentPrincipal(ctx, cmp.Or(r.By, answer.Actor))
 	if err != nil {
 		return err
 	}
@@ -53,7 +53,7 @@ func (s *Service) repeatAnswer(ctx context.Context, r procedure.Repetition) erro
 	if task == "" {
 		return procedure.Conflictf("case.repeat", "%s 现在不在这个环节。", r.Child)
 	}
-	files, err := s.copyFiles(ctx, answer.Files)
+	files, err := s.copyAttachments(ctx, answer.Files)
 	if err != nil {
 		return err
 	}
@@ -61,9 +61,9 @@ func (s *Service) repeatAnswer(ctx context.Context, r procedure.Repetition) erro
 	return requireDone(s.ActOnTask(ctx, idempotency.ForKey(r.ID), task, action))
 }
 
-// copyFiles returns new attachments of the session's user with the same contents: an attachment belongs to one case.
-func (s *Service) copyFiles(ctx context.Context, ids []string) (copies []string, err error) {
-	files, err := s.attachments(ctx, ids)
+// copyAttachments returns new attachments of the session's user with the same contents: an attachment belongs to one case.
+func (s *Service) copyAttachments(ctx context.Context, ids []string) (copies []string, err error) {
+	files, err := s.loadAttachments(ctx, ids)
 	if err != nil {
 		return nil, err
 	}

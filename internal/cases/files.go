@@ -13,15 +13,15 @@ import (
 	"gongzhi/procedure"
 )
 
-func (s *Service) attachments(ctx context.Context, ids []string) ([]record.Attachment, error) {
+func (s *Service) loadAttachments(ctx context.Context, ids []string) ([]record.Attachment, error) {
 	if len(ids) == 0 {
 		return []record.Attachment{}, nil
 	}
 	return s.Reader.Attachments(ctx, ids)
 }
 
-// KeepFile stores an attachment uploaded by the session's user.
-func (s *Service) KeepFile(ctx context.Context, name, kind string, content []byte) (record.Attachment, error) {
+// SaveUpload stores an attachment uploaded by the session's user.
+func (s *Service) SaveUpload(ctx context.Context, name, kind string, content []byte) (record.Attachment, error) {
 	sum := sha256.Sum256(content)
 	who := access.From(ctx)
 	a := record.Attachment{
@@ -50,7 +50,7 @@ func (s *Service) UsableFiles(ctx context.Context, ids []string) ([]record.Attac
 		if slices.ContainsFunc(files, func(a record.Attachment) bool { return a.ID == id && a.By == who.User.ID }) {
 			continue
 		}
-		if handed, err := s.HandedFile(ctx, id); err != nil {
+		if handed, err := s.IsPreparationFile(ctx, id); err != nil {
 			return nil, err
 		} else if !handed {
 			return nil, unknown
@@ -60,7 +60,7 @@ func (s *Service) UsableFiles(ctx context.Context, ids []string) ([]record.Attac
 }
 
 // CheckFileAccess returns an error unless the user may read an attachment of a case. The uploader may, until losing a post.
-func (s *Service) SeesFile(ctx context.Context, a record.Attachment) error {
+func (s *Service) CheckFileAccess(ctx context.Context, a record.Attachment) error {
 	m, err := s.loadForReading(ctx, a.Case)
 	if err != nil {
 		return err
@@ -70,16 +70,16 @@ func (s *Service) SeesFile(ctx context.Context, a record.Attachment) error {
 	}
 	if a.Ballot {
 		if may := s.extension(m.proc).MayReadBallotFiles; may != nil {
-			return may(m.context(ctx), a.Case)
+			return may(m.scopedContext(ctx), a.Case)
 		}
 		return procedure.ErrNotFound
 	}
-	hidden, err := m.hidden()
+	hidden, err := m.hiddenFields()
 	if err != nil {
 		return err
 	}
 	withheld, err := s.withheldFiles(ctx, m, hidden)
-	if unreadable(a, withheld, hidden) {
+	if isAttachmentHidden(a, withheld, hidden) {
 		return procedure.ErrNotFound
 	}
 	return err

@@ -20,14 +20,14 @@ func WithCommonRules(intake procedure.Intake, of procedure.Procedure, units map[
 	intake.Check = func(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 		check, err := own(ctx, form, who, now)
 		check.Findings = withUnitFindings(check.Findings, form, who.Actor, units, true)
-		return withRefused(check, err, of.Screen(form))
+		return mergeFindings(check, err, of.CheckFiledForm(form))
 	}
 	return intake
 }
 
 // mergeFindings adds the findings of the common rules (refused) to an intake's check. If there are any, they replace the intake's error,
 // which a value out of bounds may have caused.
-func withRefused(check procedure.Check, err error, refused []procedure.Finding) (procedure.Check, error) {
+func mergeFindings(check procedure.Check, err error, refused []procedure.Finding) (procedure.Check, error) {
 	refused = dropRepeatedLimits(refused, check.Findings, err)
 	if err != nil || slices.ContainsFunc(check.Findings, IsBlocking) {
 		// An intake refuses most unknown choices itself, under codes that programs rely on.
@@ -64,22 +64,22 @@ func (s *Service) Start(ctx context.Context, call idempotency.Call, in CaseInput
 	if err != nil {
 		return nil, err
 	}
-	return s.Begin(ctx, *stored, in.Draft)
+	return s.StartStored(ctx, *stored, in.Draft)
 }
 
 // fileOnce files the session's application, unless the call has stored it already.
 func (s *Service) fileOnce(ctx context.Context, call idempotency.Call, in CaseInput) (*record.Command, error) {
 	return s.StoredOnce(ctx, call, func() (*record.Command, error) {
-		intake, who, err := s.IntakeFor(ctx, in.Kind, procedure.Procedure.Starts)
+		intake, who, err := s.IntakeFor(ctx, in.Kind, procedure.Procedure.CanBeStartedBy)
 		if err != nil {
 			return nil, err
 		}
-		return s.file(ctx, Application{CaseInput: in, Call: call, Intake: intake, Filer: who})
+		return s.fileApplication(ctx, Application{CaseInput: in, Call: call, Intake: intake, Filer: who})
 	})
 }
 
 // fileApplication validates and stores an application, and retries after a concurrent change. The store assigns the case number.
-func (s *Service) file(ctx context.Context, a Application) (*record.Command, error) {
+func (s *Service) fileApplication(ctx context.Context, a Application) (*record.Command, error) {
 	return procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*record.Command, error) {
 		return s.fileDraftOnce(ctx, a)
 	})
@@ -90,7 +90,7 @@ func (s *Service) checkAndStore(ctx context.Context, a Application) (*record.Com
 	if _, err := s.UsableFiles(ctx, a.Files); err != nil {
 		return nil, err
 	}
-	check, err := s.passedCheck(ctx, a.Intake, a.Form, a.Filer)
+	check, err := s.runBlockingCheck(ctx, a.Intake, a.Form, a.Filer)
 	if err != nil {
 		return nil, err
 	}
@@ -98,7 +98,7 @@ func (s *Service) checkAndStore(ctx context.Context, a Application) (*record.Com
 	// A filing is stored as it was typed. Only the fields that no later answer can write are added.
 	added := slices.Concat(p.Computed, p.Fixed)
 	maps.DeleteFunc(check.Derived, func(field string, value any) bool { return value == nil || !slices.Contains(added, field) })
-	if a.Form, err = withDerived(a.Form, check.Derived); err != nil {
+	if a.Form, err = withDerivedFields(a.Form, check.Derived); err != nil {
 		return nil, err
 	}
 	return s.computeAndStore(ctx, a, check)
@@ -126,15 +126,15 @@ func (s *Service) storeFiling(ctx context.Context, a Application, check procedur
 	if a.Parent != nil { // otherwise the application may name the case that it is about
 		filing.Parent = a.Parent
 	}
-	papers, err := s.filedPapers(ctx, filing, a.Form)
+	papers, err := s.filingAttachments(ctx, filing, a.Form)
 	if err != nil {
 		return nil, err
 	}
-	a.Files = record.WithPapers(a.Files, papers)
+	a.Files = record.AppendAttachmentIDs(a.Files, papers)
 	stored, _, err := s.Commands.StartCase(ctx, Filed{
 		Command: record.Command{
 			Command: procedure.Command{ID: a.Call.Key, Action: procedure.ActStart, Actor: a.Filer.Actor, At: now},
-			Filing:  &filing, Files: a.Files, Papers: papers, Persons: check.Persons, Warnings: keptWarnings(kind, check.Findings),
+			Filing:  &filing, Files: a.Files, Papers: papers, Persons: check.Persons, Warnings: warningsToStore(kind, check.Findings),
 			Request: a.Call.Digest, State: record.CommandPending, Stored: s.Clock.Engine(),
 		},
 		Form: a.Form, Title: title, Files: a.Files,
@@ -145,8 +145,8 @@ func (s *Service) storeFiling(ctx context.Context, a Application, check procedur
 	return &stored, nil
 }
 
-// Begin starts the case of a stored filing.
-func (s *Service) Begin(ctx context.Context, c record.Command, draft string) (*FilingResult, error) {
+// StartStored starts the case of a stored filing.
+func (s *Service) StartStored(ctx context.Context, c record.Command, draft string) (*FilingResult, error) {
 	if c.Filing == nil {
 		return nil, ErrKeyReused
 	}

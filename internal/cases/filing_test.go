@@ -12,7 +12,7 @@ import (
 func TestAFieldIsToldOneRange(t *testing.T) {
 	t.Parallel()
 	shared, other := procedure.Finding{Code: "form.money_range", Field: "sum"}, procedure.Finding{Code: "form.range", Field: "people"}
-	check, err := withRefused(procedure.Check{Findings: []procedure.Finding{{Code: "form.range", Field: "sum"}, other}}, nil, []procedure.Finding{shared})
+	check, err := mergeFindings(procedure.Check{Findings: []procedure.Finding{{Code: "form.range", Field: "sum"}, other}}, nil, []procedure.Finding{shared})
 	require.NoError(t, err)
 	require.Equal(t, []procedure.Finding{shared, other}, check.Findings)
 }
@@ -46,10 +46,10 @@ func TestAnIntakeKeepsItsCodeForAnUnknownChoice(t *testing.T) {
 	t.Parallel()
 	shared := []procedure.Finding{{Level: procedure.Block, Code: procedure.CodeChoice, Field: "mode"}}
 	own := []procedure.Finding{{Level: procedure.Block, Code: "form.required", Field: "mode"}}
-	check, err := withRefused(procedure.Check{Findings: own}, nil, shared)
+	check, err := mergeFindings(procedure.Check{Findings: own}, nil, shared)
 	require.NoError(t, err)
 	require.Equal(t, own, check.Findings)
-	check, err = withRefused(procedure.Check{}, nil, shared)
+	check, err = mergeFindings(procedure.Check{}, nil, shared)
 	require.NoError(t, err)
 	require.Equal(t, shared, check.Findings)
 }
@@ -59,12 +59,12 @@ func TestALimitOfTheSchemaIsToldUnlessTheIntakeRefusesTheField(t *testing.T) {
 	limit := procedure.Finding{Level: procedure.Block, Code: procedure.CodeLimit, Field: "lots.0.title"}
 	for field, want := range map[string]int{"lots": 1, "title": 2} {
 		own := procedure.Finding{Level: procedure.Block, Code: "form.required", Field: field}
-		check, err := withRefused(procedure.Check{Findings: []procedure.Finding{own}}, nil, []procedure.Finding{limit})
+		check, err := mergeFindings(procedure.Check{Findings: []procedure.Finding{own}}, nil, []procedure.Finding{limit})
 		require.NoError(t, err)
 		require.Len(t, check.Findings, want)
 		require.Contains(t, check.Findings, own)
 	}
 	malformed := procedure.Invalidf("form.malformed", "表格格式不对")
-	_, err := withRefused(procedure.Check{}, malformed, []procedure.Finding{limit})
+	_, err := mergeFindings(procedure.Check{}, malformed, []procedure.Finding{limit})
 	require.Equal(t, malformed, err)
 }

@@ -9,9 +9,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// sayHalted returns the banner of an open case that a technical failure has stopped, or the zero value. It replaces the usual one, which
+// describeHalt returns the banner of an open case that a technical failure has stopped, or the zero value. It replaces the usual one, which
 // would name the holders of the open tasks as the cause.
-func (s *Service) sayHalted(ctx context.Context, c record.Case) (procedure.Sentence, error) {
+func (s *Service) describeHalt(ctx context.Context, c record.Case) (procedure.Sentence, error) {
 	if !c.State.Open() {
 		return procedure.Sentence{}, nil
 	}

@@ -23,17 +23,17 @@ type DuplicateCase struct {
 
 // Product defaults [D]: how many cases are offered, and from which similarity of the titles, in percent, one is pointed out.
 const (
-	maxDuplicates = 20
-	likelyFrom    = 50
+	maxDuplicates       = 20
+	minLikelySimilarity = 50
 )
 
 // Duplicates lists the cases to which the holder of a task can join its case, the most similar first.
 func (s *Service) Duplicates(ctx context.Context, task string) ([]DuplicateCase, error) {
 	m, t, err := s.loadTask(ctx, task)
-	if err != nil || !t.Unfinished() || !m.mine(t) || !slices.ContainsFunc(t.Answers(), func(o procedure.Option) bool { return o.Joins }) {
+	if err != nil || !t.Unfinished() || !m.holdsTask(t) || !slices.ContainsFunc(t.Answers(), func(o procedure.Option) bool { return o.Joins }) {
 		return nil, err
 	}
-	own, err := s.classOf(ctx, m.Case)
+	own, err := s.classifyCase(ctx, m.Case)
 	if err != nil {
 		return nil, err
 	}
@@ -49,15 +49,15 @@ func (s *Service) Duplicates(ctx context.Context, task string) ([]DuplicateCase,
 	for _, k := range open {
 		scores[k.Number] = similarity(m.Case.Title, k.Title)
 	}
-	open = slices.DeleteFunc(open, func(k record.Case) bool { return k.JoinedTo != "" || !filedBefore(k, m.Case) })
+	open = slices.DeleteFunc(open, func(k record.Case) bool { return k.JoinedTo != "" || !isFiledBefore(k, m.Case) })
 	slices.SortFunc(open, func(a, b record.Case) int {
 		return cmp.Or(scores[b.Number]-scores[a.Number], a.StartedAt.Compare(b.StartedAt), strings.Compare(a.Number, b.Number))
 	})
 	var found []DuplicateCase
 	for _, k := range open {
-		switch err := s.mayJoin(ctx, m, own, k.Number); {
+		switch err := s.checkLeadCase(ctx, m, own, k.Number); {
 		case err == nil:
-			found = append(found, DuplicateCase{k.Number, k.Title, k.StartedAt, len(k.Joined), scores[k.Number] >= likelyFrom})
+			found = append(found, DuplicateCase{k.Number, k.Title, k.StartedAt, len(k.Joined), scores[k.Number] >= minLikelySimilarity})
 		case procedure.AsError(err) == nil:
 			return nil, err
 		}
@@ -86,12 +86,12 @@ func similarity(a, b string) int {
 	return 200 * shared / max(1, len(ours)+len(theirs))
 }
 
-// filedBefore is a strict order of cases. A case joins only an earlier one, so no two can wait for each other.
-func filedBefore(a, b record.Case) bool {
+// isFiledBefore is a strict order of cases. A case joins only an earlier one, so no two can wait for each other.
+func isFiledBefore(a, b record.Case) bool {
 	return cmp.Or(a.StartedAt.Compare(b.StartedAt), strings.Compare(a.Number, b.Number)) < 0
 }
 
-func (s *Service) definitionOf(ctx context.Context, k record.Case) (*flow.Definition, error) {
+func (s *Service) loadDefinition(ctx context.Context, k record.Case) (*flow.Definition, error) {
 	published, err := s.Definitions.Published(ctx, k.Kind, k.Version)
 	if published == nil {
 		return nil, cmp.Or[error](err, ErrNoProcedure)
@@ -99,8 +99,8 @@ func (s *Service) definitionOf(ctx context.Context, k record.Case) (*flow.Defini
 	return published.Definition, nil
 }
 
-func (s *Service) classOf(ctx context.Context, k record.Case) (flow.Class, error) {
-	d, err := s.definitionOf(ctx, k)
+func (s *Service) classifyCase(ctx context.Context, k record.Case) (flow.Class, error) {
+	d, err := s.loadDefinition(ctx, k)
 	if err != nil {
 		return flow.Class{}, err
 	}
@@ -108,7 +108,7 @@ func (s *Service) classOf(ctx context.Context, k record.Case) (flow.Class, error
 	return d.Classify(form), err
 }
 
-func (s *Service) fitJoin(ctx context.Context, m Loaded, o Action, lead string) error {
+func (s *Service) checkJoin(ctx context.Context, m Loaded, o Action, lead string) error {
 	switch {
 	case !o.Needs.Join && lead == "":
 		return nil
@@ -117,38 +117,38 @@ func (s *Service) fitJoin(ctx context.Context, m Loaded, o Action, lead string) 
 	case lead == "":
 		return procedure.Invalidf("join.choice", "请选择并入哪一件。")
 	}
-	own, err := s.classOf(ctx, m.Case)
+	own, err := s.classifyCase(ctx, m.Case)
 	if err != nil {
 		return err
 	}
-	return s.mayJoin(ctx, m, own, lead)
+	return s.checkLeadCase(ctx, m, own, lead)
 }
 
 // checkLeadCase returns why m's case, whose class is own, cannot be joined to the case with the given number, or nil.
-func (s *Service) mayJoin(ctx context.Context, m Loaded, own flow.Class, number string) error {
+func (s *Service) checkLeadCase(ctx context.Context, m Loaded, own flow.Class, number string) error {
 	desk, err := s.Reader.CaseDesk(ctx, m.who.Scope, number)
 	if err != nil && procedure.AsError(err) == nil {
 		return err
 	}
 	lead := desk.Case
 	asksResident := func(t record.Task) bool {
-		return t.Unfinished() && slices.ContainsFunc(t.Options, procedure.Option.CallsBack)
+		return t.Unfinished() && slices.ContainsFunc(t.Options, procedure.Option.IsCallBack)
 	}
 	switch {
 	case err != nil || lead.Kind != m.Case.Kind:
 		return procedure.Invalidf("join.choice", "您看得到的「%s」里没有这一件，请重新选择。", m.proc.Name)
-	case !filedBefore(lead, m.Case):
+	case !isFiledBefore(lead, m.Case):
 		return procedure.Invalidf("join.later", "只能并入先登记的那一件。请打开后登记的那一件，把它并入本件。")
 	case !lead.State.Open() || slices.ContainsFunc(desk.Tasks, asksResident):
 		return procedure.Conflictf("join.answered", "%s 已经答复居民或者已经结束，本件请单独办理。", number)
 	case lead.JoinedTo != "":
 		return procedure.Conflictf("join.joined", "%s 已经并入 %s，请改选那一件。", number, lead.JoinedTo)
 	}
-	d, err := s.definitionOf(ctx, lead)
+	d, err := s.loadDefinition(ctx, lead)
 	if err != nil {
 		return err
 	}
-	theirs, err := s.classOf(ctx, lead)
+	theirs, err := s.classifyCase(ctx, lead)
 	switch {
 	case err != nil:
 		return err
@@ -166,13 +166,13 @@ func (s *Service) mayJoin(ctx context.Context, m Loaded, own flow.Class, number 
 
 // separateActions returns the action that undoes a joining, or nil unless the case is open and joined. Past and present holders of its
 // tasks, the post that may pause its clocks, and operators may use it.
-func (m Loaded) separation() []Action {
+func (m Loaded) separateActions() []Action {
 	if m.Case.JoinedTo == "" || !m.Case.State.Open() {
 		return nil
 	}
 	o := m.caseAction(procedure.ActSeparate, Needs{Opinion: true}, "下一步：本件回到并案以前的环节，单独办理。")
-	if !slices.ContainsFunc(m.Tasks, m.mine) && !m.who.Has(procedure.Operator, cmp.Or(m.proc.Pauses, procedure.Operator)) {
-		o = o.refuse(procedure.Errorf(procedure.Forbidden, "join.not_handler", "办理过本件的岗位和%s才能撤销并案。", cmp.Or(m.proc.Pauses, procedure.Operator).Title()))
+	if !slices.ContainsFunc(m.Tasks, m.holdsTask) && !m.who.Has(procedure.Operator, cmp.Or(m.proc.Pauses, procedure.Operator)) {
+		o = o.withRefusal(procedure.Errorf(procedure.Forbidden, "join.not_handler", "办理过本件的岗位和%s才能撤销并案。", cmp.Or(m.proc.Pauses, procedure.Operator).Title()))
 	}
 	return []Action{o}
 }

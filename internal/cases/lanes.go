@@ -10,7 +10,7 @@ import (
 )
 
 // loadSetValues returns the readable values entered so far for a task's unit or period, or nil if the task is for the whole case.
-func (s *Service) setValues(ctx context.Context, m Loaded, t record.Task) (map[string]any, error) {
+func (s *Service) loadSetValues(ctx context.Context, m Loaded, t record.Task) (map[string]any, error) {
 	if t.Set == (procedure.Set{}) {
 		return nil, nil
 	}
@@ -22,7 +22,7 @@ func (s *Service) setValues(ctx context.Context, m Loaded, t record.Task) (map[s
 	for field, value := range m.proc.OwnValues(t.Stage, t.Set, stored) {
 		values[field] = value
 	}
-	hidden, err := m.hidden()
+	hidden, err := m.hiddenFields()
 	for _, field := range hidden {
 		delete(values, field)
 	}
@@ -31,13 +31,13 @@ func (s *Service) setValues(ctx context.Context, m Loaded, t record.Task) (map[s
 
 // restoreTypedForm undoes what the server did to the form of a refused answer in a lane: it removes the hidden fields that were added, and
 // copies the fields of the task's set back out of their table row.
-func (m Loaded) asTyped(t record.Task, kept json.RawMessage) (json.RawMessage, error) {
+func (m Loaded) restoreTypedForm(t record.Task, kept json.RawMessage) (json.RawMessage, error) {
 	var form map[string]json.RawMessage
 	if stage, _ := m.proc.Stage(t.Stage); !stage.Lane.Own && len(m.proc.Tables) == 0 || json.Unmarshal(kept, &form) != nil || form == nil {
 		return kept, nil
 	}
 	maps.Copy(form, m.proc.OwnValues(t.Stage, t.Set, kept))
-	hidden, err := m.hidden()
+	hidden, err := m.hiddenFields()
 	if err != nil {
 		return nil, err
 	}

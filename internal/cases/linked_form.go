@@ -21,7 +21,7 @@ type linkedAnswer struct {
 }
 
 // childPrefill returns the prefill of the child case that a task's holder files, or nil if the task files none.
-func prefillOf(t record.Task) *procedure.Prefill {
+func childPrefill(t record.Task) *procedure.Prefill {
 	for _, o := range t.Answers() {
 		if o.Opens != nil {
 			return o.Opens
@@ -31,27 +31,27 @@ func prefillOf(t record.Task) *procedure.Prefill {
 }
 
 // checkChildForm merges the typed form of a child case with the parent's prefill, and validates it as a filing by the actor.
-func (s *Service) checkLinked(ctx context.Context, t record.Task, by procedure.Actor, typed json.RawMessage) (json.RawMessage, procedure.Check, error) {
-	opens := prefillOf(t)
+func (s *Service) checkChildForm(ctx context.Context, t record.Task, by procedure.Actor, typed json.RawMessage) (json.RawMessage, procedure.Check, error) {
+	opens := childPrefill(t)
 	who := access.From(ctx).InActivePost() // may be an assistant in the role of the signer, which currentPrincipal would refuse
 	if by.For != "" || who.Disabled || who.Active.Unit != by.Unit || who.Active.Role != by.Role {
 		var err error
-		if who, err = s.opener(ctx, by); err != nil {
+		if who, err = s.currentPrincipal(ctx, by); err != nil {
 			return nil, procedure.Check{}, err
 		}
 	}
-	intake, filer, err := s.IntakeFor(access.NewContext(ctx, who), opens.Kind, procedure.Procedure.Opens)
+	intake, filer, err := s.IntakeFor(access.NewContext(ctx, who), opens.Kind, procedure.Procedure.CanBeOpenedFor)
 	if err != nil {
 		return nil, procedure.Check{}, err
 	}
-	fromParent, err := s.givenForm(ctx, t.Case, *opens)
+	fromParent, err := s.prefilledFields(ctx, t.Case, *opens)
 	if err != nil {
 		return nil, procedure.Check{}, err
 	}
 	units := access.From(ctx).Units()
 	child, _ := s.Procedure(opens.Kind)
-	given := flow.Given(child, fromParent, func(code string) string { return units[code].Name })
-	form, changed, err := withGiven(typed, fromParent, given)
+	given := flow.GivenFields(child, fromParent, func(code string) string { return units[code].Name })
+	form, changed, err := mergeGivenFields(typed, fromParent, given)
 	if err != nil {
 		return nil, procedure.Check{}, err
 	}
@@ -70,8 +70,8 @@ func (s *Service) checkLinked(ctx context.Context, t record.Task, by procedure.A
 	return form, check, err
 }
 
-// withGiven puts the given fields into a typed form. It returns a finding for each that was typed differently.
-func withGiven(typed json.RawMessage, fromParent map[string]json.RawMessage, given []procedure.GivenField) (json.RawMessage, procedure.Findings, error) {
+// mergeGivenFields puts the given fields into a typed form. It returns a finding for each that was typed differently.
+func mergeGivenFields(typed json.RawMessage, fromParent map[string]json.RawMessage, given []procedure.GivenField) (json.RawMessage, procedure.Findings, error) {
 	var own map[string]json.RawMessage
 	if len(typed) > 0 && json.Unmarshal(typed, &own) != nil {
 		return nil, nil, procedure.Invalidf("form.malformed", "表格格式不对。")
@@ -95,18 +95,18 @@ func withGiven(typed json.RawMessage, fromParent map[string]json.RawMessage, giv
 }
 
 // encodeChildForm validates the form with which an answer files a child case, and returns it as a linkedAnswer in JSON.
-func (s *Service) linkedFields(ctx context.Context, t record.Task, by procedure.Actor, typed json.RawMessage) (json.RawMessage, error) {
-	form, check, err := s.checkLinked(ctx, t, by, typed)
+func (s *Service) encodeChildForm(ctx context.Context, t record.Task, by procedure.Actor, typed json.RawMessage) (json.RawMessage, error) {
+	form, check, err := s.checkChildForm(ctx, t, by, typed)
 	if err != nil {
 		return nil, err
 	}
 	if !check.OK {
-		return nil, blockedFiling(check)
+		return nil, blockedFilingError(check)
 	}
 	return json.Marshal(linkedAnswer{form})
 }
 
-func (s *Service) answeredForm(ctx context.Context, command string) (json.RawMessage, error) {
+func (s *Service) loadChildForm(ctx context.Context, command string) (json.RawMessage, error) {
 	stored, err := s.Reader.Command(ctx, command)
 	if err != nil {
 		return nil, err

@@ -59,10 +59,10 @@ func (s *Service) loadForActing(ctx context.Context, number string, read deskRea
 	if err != nil {
 		return m, err
 	}
-	if m, err = s.withWindows(ctx, m); err != nil {
+	if m, err = s.loadAmendmentState(ctx, m); err != nil {
 		return m, err
 	}
-	m.blockers, err = s.blockers(ctx, m.proc, m.Tasks)
+	m.blockers, err = s.loadBlockers(ctx, m.proc, m.Tasks)
 	return m, err
 }
 
@@ -78,7 +78,7 @@ type Loaded struct {
 	deadlines  []record.Deadline
 	Notices    []record.Notice
 	blockers   map[string]map[procedure.Answer]Blocker // by task id
-	windows    windows
+	amendState amendmentState
 	parties    []procedure.Party // the parties that the form names
 	superseded []int             // see record.Desk
 	// uncomputed are the computed fields that have no value yet.
@@ -108,9 +108,9 @@ func (m Loaded) withoutSuperseded() Loaded {
 // withSnapshot returns m with its snapshot built, so that all actions of a page share one.
 func (m Loaded) withSnapshot() Loaded {
 	if m.snapshot == nil {
-		d := record.Desk{Case: m.Case, Tasks: m.Tasks, Stages: m.stages, Waits: m.windows.waits}.Snapshot(m.proc, m.deadlines, m.now)
-		d.Figures, d.Units = m.windows.figures, m.windows.units
-		d.Displayed = slices.ContainsFunc(m.Notices, displayed)
+		d := record.Desk{Case: m.Case, Tasks: m.Tasks, Stages: m.stages, Waits: m.amendState.waits}.Snapshot(m.proc, m.deadlines, m.now)
+		d.Figures, d.Units = m.amendState.figures, m.amendState.units
+		d.Displayed = slices.ContainsFunc(m.Notices, hasDisplayPeriod)
 		m.snapshot = &d
 	}
 	return m
@@ -122,14 +122,14 @@ func (s *Service) loadFrom(ctx context.Context, desk record.Desk) (m Loaded, err
 	if m.proc, err = s.ProcedureOf(ctx, desk.Case.Kind, desk.Case.Version); err != nil {
 		return m, err
 	}
-	if m, err = s.pinned(ctx, m); err != nil {
+	if m, err = s.applyPinnedRules(ctx, m); err != nil {
 		return m, err
 	}
 	form := s.lazyForm(ctx, desk.Case.Number)
-	if m.uncomputed, err = uncomputed(m.proc, form); err != nil {
+	if m.uncomputed, err = uncomputedFields(m.proc, form); err != nil {
 		return m, err
 	}
-	m.parties, err = s.parties(ctx, m.proc, desk.Case.Number, form)
+	m.parties, err = s.loadParties(ctx, m.proc, desk.Case.Number, form)
 	return m, err
 }
 
@@ -138,9 +138,9 @@ func (s *Service) lazyForm(ctx context.Context, number string) func() (json.RawM
 	return sync.OnceValues(func() (json.RawMessage, error) { return s.Reader.CaseForm(ctx, number) })
 }
 
-// taskOnly returns a Loaded built from one task alone. Its case counts as open while the task is.
-func (s *Service) taskOnly(who *access.Principal, t record.Task) Loaded {
-	kind := s.ProcedureAt(t)
+// loadedFromTask returns a Loaded built from one task alone. Its case counts as open while the task is.
+func (s *Service) loadedFromTask(who *access.Principal, t record.Task) Loaded {
+	kind := s.ProcedureOfTask(t)
 	return Loaded{who: who, now: s.Clock.Now(), proc: kind, Case: record.Case{Number: t.Case, Kind: t.Kind, State: procedure.Running}, Tasks: []record.Task{t}}
 }
 

@@ -43,15 +43,15 @@ func (s *Service) NoticeViews(ctx context.Context, notices []record.Notice) ([]N
 			v.PublicPage = urlpath.PublicPage(n.Case)
 		}
 		if v.MayObject {
-			v.ObjectLeft = SayLeft(s.left(calendar.Day, n.Objections, nil, false, cal), "")
+			v.ObjectLeft = FormatTimeLeft(s.timeLeft(calendar.Day, n.Objections, nil, false, cal), "")
 		}
 		views = append(views, v)
 	}
 	return views, nil
 }
 
-// markedNotices returns the notices of a case, with a mark on those that no longer stand.
-func (s *Service) markedNotices(ctx context.Context, m Loaded) ([]record.Notice, error) {
+// loadMarkedNotices returns the notices of a case, with a mark on those that no longer stand.
+func (s *Service) loadMarkedNotices(ctx context.Context, m Loaded) ([]record.Notice, error) {
 	notices, err := s.Reader.CaseNotices(ctx, m.Case.Number)
 	if mark := s.extension(m.proc).MarkNotices; err == nil && mark != nil && len(notices) > 0 {
 		err = mark(ctx, m.Case, notices)
@@ -86,12 +86,12 @@ func (s *Service) displayedNotice(p procedure.Procedure, n record.Notice) record
 
 // opinionToRecord returns the opinion that an answer leaves in the event log: the default one if the user wrote none, and both for an answer
 // that publishes a notice.
-func (a Action) recorded(opinion string) string {
+func (a Action) opinionToRecord(opinion string) string {
 	switch {
 	case strings.TrimSpace(opinion) == "":
-		return a.says
-	case a.says != "" && a.Answer == procedure.Publish:
-		return a.says + "\n" + opinion
+		return a.defaultOpinion
+	case a.defaultOpinion != "" && a.Answer == procedure.Publish:
+		return a.defaultOpinion + "\n" + opinion
 	}
 	return opinion
 }
@@ -102,7 +102,7 @@ func (s *Service) LogPlacement(ctx context.Context, call idempotency.Call, kase 
 	if !kase.State.Open() {
 		return nil
 	}
-	_, err := s.submit(ctx, call, kase, nil, procedure.Command{Case: kase.Number, Action: procedure.ActPlace, Actor: by}, input{Opinion: text})
+	_, err := s.storeAndDeliver(ctx, call, kase, nil, procedure.Command{Case: kase.Number, Action: procedure.ActPlace, Actor: by}, input{Opinion: text})
 	if refusal := procedure.AsError(err); refusal != nil && refusal.Code == procedure.CaseOver().Code { // it has ended meanwhile
 		return nil
 	}

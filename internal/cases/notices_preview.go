@@ -42,33 +42,33 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 	}
 	previews := []NoticePreview{}
 	intake := s.Intakes[m.Case.Kind]
-	if intake.Announce == nil || !holdsStage(t) {
+	if intake.Announce == nil || !isDecidingTask(t) {
 		return previews, nil
 	}
 	form, err := s.Reader.CaseForm(ctx, m.Case.Number)
 	if err != nil {
 		return nil, err
 	}
-	if sent := in.Form; len(sent) > 0 && string(sent) != "null" && m.corrects(t) {
+	if sent := in.Form; len(sent) > 0 && string(sent) != "null" && m.takesForm(t) {
 		written, err := m.proc.Write(t.Stage, form, sent)
 		if err != nil || len(written.Refused) > 0 { // the check says where
 			return previews, err
 		}
 		form = written.Form
 		if len(m.proc.Computed) > 0 {
-			corrected, err := s.corrected(ctx, m, t, sent)
+			corrected, err := s.checkCorrectedForm(ctx, m, t, sent)
 			if err != nil {
 				return nil, err
 			}
 			form = corrected.form
 			if !corrected.check.OK { // an unfinished form lacks what the intake fills in
-				if form, err = withDerived(form, corrected.check.Derived); err != nil {
+				if form, err = withDerivedFields(form, corrected.check.Derived); err != nil {
 					return nil, err
 				}
 			}
 		}
 	}
-	filed, _, err := intake.File(ctx, form, m.applicant(t), s.Clock.Now())
+	filed, _, err := intake.File(ctx, form, m.correctionFiler(t), s.Clock.Now())
 	if procedure.AsError(err) != nil { // it is not filled in far enough: the check says where
 		return previews, nil
 	}
@@ -80,9 +80,9 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 		return nil, err
 	}
 	if a, err := FindAction(m.withSnapshot().TaskActions(t), procedure.ActAnswer, in.Answer); err == nil {
-		in.Opinion = a.recorded(in.Opinion)
+		in.Opinion = a.opinionToRecord(in.Opinion)
 	}
-	before, counted, err := s.wouldBeRecorded(ctx, m.proc, t, in)
+	before, counted, err := s.simulateEvents(ctx, m.proc, t, in)
 	if err != nil {
 		return nil, err
 	}
@@ -130,7 +130,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 
 // simulateEvents returns the events that the log would hold when an answer's notices are written: the earlier events, the answer with its
 // opinion, and the last count with its names. It also returns that count.
-func (s *Service) wouldBeRecorded(ctx context.Context, p procedure.Procedure, t record.Task, in PreviewInput) (before []procedure.Event, last *procedure.Counted, err error) {
+func (s *Service) simulateEvents(ctx context.Context, p procedure.Procedure, t record.Task, in PreviewInput) (before []procedure.Event, last *procedure.Counted, err error) {
 	answered := procedure.NewEvent(procedure.TaskAnswered, s.Clock.Now(), procedure.SystemEngine, "", procedure.Answered{Task: t.ID, Stage: t.Stage, Answer: in.Answer})
 	answered.Note = strings.TrimSpace(in.Opinion)
 	if before, err = s.Reader.Events(ctx, t.Case, 0, 0); err != nil {

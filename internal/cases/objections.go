@@ -67,19 +67,19 @@ func (s *Service) TakesObjections(k record.Case, n record.Notice) bool {
 }
 
 // investigationTasks returns the user's open and finished tasks that investigate objections, except those from which the user is recused.
-func (m Loaded) investigating() []record.Task {
+func (m Loaded) investigationTasks() []record.Task {
 	return slices.DeleteFunc(slices.Clone(m.Tasks), func(t record.Task) bool {
-		return !slices.Contains(m.proc.Investigations, t.Stage) || !m.mine(t) || m.recusedFrom(t) != nil
+		return !slices.Contains(m.proc.Investigations, t.Stage) || !m.holdsTask(t) || m.checkTaskRecusal(t) != nil
 	})
 }
 
 // isDecidingTask reports whether a task is held neither by a helper nor by an added signer, who only advise.
-func holdsStage(t record.Task) bool { return t.Added == "" && t.Owner == nil }
+func isDecidingTask(t record.Task) bool { return t.Added == "" && t.Owner == nil }
 
 // replyTask returns the open task in which the user may reply to objections, and whether there is one.
-func (m Loaded) replying() (record.Task, bool) {
-	for _, t := range m.investigating() {
-		if t.Unfinished() && holdsStage(t) {
+func (m Loaded) replyTask() (record.Task, bool) {
+	for _, t := range m.investigationTasks() {
+		if t.Unfinished() && isDecidingTask(t) {
 			return t, true
 		}
 	}
@@ -88,11 +88,11 @@ func (m Loaded) replying() (record.Task, bool) {
 
 // hasOwnInterest reports whether the user is a party to the case, filed it, or represents its filer. Filing a public procedure does not
 // count, because that is done for a resident.
-func (m Loaded) interested() bool {
-	_, filed := m.initiator()
+func (m Loaded) hasOwnInterest() bool {
+	_, filed := m.applicantActor()
 	represents := func(d access.Delegated) bool { return d.From == m.Case.Initiator }
 	filed = filed || m.who.User.ID == m.Case.Initiator || slices.ContainsFunc(m.who.Represents, represents) // in any present post
-	return m.party() || filed && !m.proc.Public
+	return m.isPartyToCase() || filed && !m.proc.Public
 }
 
 // CaseObjections returns the objections of a case. Investigators, examiners and the clerk who entered an objection read its text. The
@@ -112,10 +112,10 @@ func (s *Service) CaseObjections(ctx context.Context, number string) (CaseObject
 			out.Notice = n.ID
 		}
 	}
-	_, out.MayReply = m.replying()
-	tasks, examines := m.investigating(), m.who.Has(examiners...) && !m.interested()
+	_, out.MayReply = m.replyTask()
+	tasks, examines := m.investigationTasks(), m.who.Has(examinerRoles...) && !m.hasOwnInterest()
 	texts := examines || len(tasks) > 0
-	names := examines || slices.ContainsFunc(tasks, holdsStage) && !m.interested()
+	names := examines || slices.ContainsFunc(tasks, isDecidingTask) && !m.hasOwnInterest()
 	all, err := s.Objections(ctx, number)
 	if err != nil {
 		return out, err
@@ -159,12 +159,12 @@ func (s *Service) objectionView(ctx context.Context, o Objection, texts, names b
 	default:
 		v.Withheld = "提出的人保密。"
 	}
-	v.Answer, err = s.ReplyTo(ctx, o)
+	v.Answer, err = s.LoadReplyText(ctx, o)
 	return v, err
 }
 
-// ReplyTo returns the text of the reply to an objection, or "" if it has none.
-func (s *Service) ReplyTo(ctx context.Context, o Objection) (string, error) {
+// LoadReplyText returns the text of the reply to an objection, or "" if it has none.
+func (s *Service) LoadReplyText(ctx context.Context, o Objection) (string, error) {
 	if o.Answered == nil {
 		return "", nil
 	}
@@ -191,14 +191,14 @@ func (s *Service) ReplyToObjections(ctx context.Context, call idempotency.Call, 
 		if err != nil {
 			return nil, err
 		}
-		t, holds := m.replying()
+		t, holds := m.replyTask()
 		switch {
 		case !holds:
 			return nil, procedure.Errorf(procedure.Forbidden, "objection.not_investigator", "异议要等公示期满，由正在办理核查的人答复。")
 		case strings.TrimSpace(text) == "":
 			return nil, procedure.Invalidf("objection.text", "请写明核查的情况和结论。")
 		}
-		c := procedure.Command{Case: number, Action: procedure.ActReply, Task: t.ID, Actor: m.as(t), Answer: procedure.ObjectionDismissed,
+		c := procedure.Command{Case: number, Action: procedure.ActReply, Task: t.ID, Actor: m.actorForTask(t), Answer: procedure.ObjectionDismissed,
 			Objections: slices.Compact(slices.Sorted(slices.Values(nos)))}
 		if upheld {
 			c.Answer = procedure.ObjectionUpheld

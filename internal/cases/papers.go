@@ -15,12 +15,12 @@ import (
 
 // NewFormAttachments returns the attachments in a form's fields that the stored form lacks. Each must be usable by the user and unused, or
 // have been in the same field of this case before. number is empty for a filing.
-func (s *Service) NewPapers(ctx context.Context, p procedure.Procedure, number string, form json.RawMessage) ([]procedure.Paper, error) {
+func (s *Service) NewFormAttachments(ctx context.Context, p procedure.Procedure, number string, form json.RawMessage) ([]procedure.Paper, error) {
 	papers := p.Papers(form)
 	if len(papers) == 0 {
 		return nil, nil
 	}
-	ids := record.WithPapers(nil, papers)
+	ids := record.AppendAttachmentIDs(nil, papers)
 	if len(ids) < len(papers) {
 		return nil, procedure.Invalidf("paper.twice", "同一个文件出现了两次。两份材料用同一个文件的，请分别上传。")
 	}
@@ -32,7 +32,7 @@ func (s *Service) NewPapers(ctx context.Context, p procedure.Procedure, number s
 		old := p.Papers(current)
 		papers = slices.DeleteFunc(papers, func(paper procedure.Paper) bool { return slices.Contains(old, paper) })
 	}
-	files, err := s.attachments(ctx, ids)
+	files, err := s.loadAttachments(ctx, ids)
 	if err != nil {
 		return nil, err
 	}
@@ -62,23 +62,23 @@ func fieldTitle(p procedure.Procedure, field string) string {
 }
 
 // CopyFormAttachments copies the attachments in a form taken from an earlier case, and returns the form with the ids of the copies.
-func (s *Service) CopyPapers(ctx context.Context, p procedure.Procedure, form json.RawMessage) (json.RawMessage, error) {
+func (s *Service) CopyFormAttachments(ctx context.Context, p procedure.Procedure, form json.RawMessage) (json.RawMessage, error) {
 	byField, copies := map[string][]string{}, map[string]any{}
 	for _, paper := range p.Papers(form) {
 		byField[paper.Field] = append(byField[paper.Field], paper.ID)
 	}
 	for field, ids := range byField {
-		copied, err := s.copyFiles(ctx, ids)
+		copied, err := s.copyAttachments(ctx, ids)
 		if err != nil {
 			return nil, err
 		}
 		copies[field] = copied
 	}
-	return withDerived(form, copies)
+	return withDerivedFields(form, copies)
 }
 
 // isAttachmentHidden reports whether an attachment belongs to a hidden field or, if it belongs to none, is among the withheld ids.
-func unreadable(a record.Attachment, withheld, hidden []string) bool {
+func isAttachmentHidden(a record.Attachment, withheld, hidden []string) bool {
 	if a.Field != "" {
 		return slices.Contains(hidden, a.Field)
 	}
@@ -86,21 +86,21 @@ func unreadable(a record.Attachment, withheld, hidden []string) bool {
 }
 
 // filterEventAttachments removes the attachments that the user may not read from events, in place, and returns the readable ones.
-func (s *Service) withReadableFiles(ctx context.Context, m Loaded, events []procedure.Event, hidden []string) ([]record.Attachment, error) {
+func (s *Service) filterEventAttachments(ctx context.Context, m Loaded, events []procedure.Event, hidden []string) ([]record.Attachment, error) {
 	var ids, withheld []string
 	for _, e := range events {
-		ids, withheld = append(ids, e.Files...), append(withheld, m.withheld(e, hidden)...)
+		ids, withheld = append(ids, e.Files...), append(withheld, m.withheldEventFiles(e, hidden)...)
 	}
-	files, err := s.attachments(ctx, ids)
-	files = slices.DeleteFunc(files, func(a record.Attachment) bool { return unreadable(a, withheld, hidden) })
+	files, err := s.loadAttachments(ctx, ids)
+	files = slices.DeleteFunc(files, func(a record.Attachment) bool { return isAttachmentHidden(a, withheld, hidden) })
 	for i := 0; len(hidden) > 0 && i < len(events); i++ { // for a reader of everything, an event stays as it was hashed
-		events[i].Files = slices.DeleteFunc(slices.Clone(events[i].Files), func(id string) bool { return len(filesAmong(files, id)) == 0 })
+		events[i].Files = slices.DeleteFunc(slices.Clone(events[i].Files), func(id string) bool { return len(pickAttachments(files, id)) == 0 })
 	}
 	return files, err
 }
 
-// filesAmong selects attachments in the order of their ids.
-func filesAmong(files []record.Attachment, ids ...string) (found []record.Attachment) {
+// pickAttachments selects attachments in the order of their ids.
+func pickAttachments(files []record.Attachment, ids ...string) (found []record.Attachment) {
 	for _, id := range ids {
 		if i := slices.IndexFunc(files, func(a record.Attachment) bool { return a.ID == id }); i >= 0 {
 			found = append(found, files[i])
@@ -110,7 +110,7 @@ func filesAmong(files []record.Attachment, ids ...string) (found []record.Attach
 }
 
 // filingAttachments returns the checked attachments in the fields of a new filing. Only procedures defined as data have any.
-func (s *Service) filedPapers(ctx context.Context, f procedure.Filing, form json.RawMessage) ([]procedure.Paper, error) {
+func (s *Service) filingAttachments(ctx context.Context, f procedure.Filing, form json.RawMessage) ([]procedure.Paper, error) {
 	if f.Definition == "" {
 		return nil, nil
 	}
@@ -118,5 +118,5 @@ func (s *Service) filedPapers(ctx context.Context, f procedure.Filing, form json
 	if err != nil {
 		return nil, err
 	}
-	return s.NewPapers(ctx, version.Procedure, "", form)
+	return s.NewFormAttachments(ctx, version.Procedure, "", form)
 }

@@ -14,8 +14,8 @@ import (
 // An assistant (代拟) writes a filing or an answer for a post of the same unit, the signer. The preparation waits outside the case. The
 // signer reads it, may change it, and submits it through the ordinary route; the actor of that command names both.
 
-// submittedShown is how long an assistant's list shows a preparation after it was submitted.
-const submittedShown = 7 * 24 * time.Hour
+// submittedRetention is how long an assistant's list shows a preparation after it was submitted.
+const submittedRetention = 7 * 24 * time.Hour
 
 // PreparationRef names the version of a preparation that the caller has read.
 type PreparationRef struct {
@@ -53,11 +53,11 @@ func (s *Service) unitPreparations(ctx context.Context) ([]record.Preparation, e
 	for _, p := range posts {
 		units = append(units, p.Unit)
 	}
-	return s.Reader.Preparations(ctx, units, s.Clock.Now().Add(-submittedShown))
+	return s.Reader.Preparations(ctx, units, s.Clock.Now().Add(-submittedRetention))
 }
 
-// signs reports whether a principal can submit a preparation. A deputy can submit an answer, but files no case.
-func signs(who *access.Principal, p record.Preparation) bool {
+// canSubmitPreparation reports whether a principal can submit a preparation. A deputy can submit an answer, but files no case.
+func canSubmitPreparation(who *access.Principal, p record.Preparation) bool {
 	by, ok := who.ActorFor(procedure.Holder{Unit: p.Unit, Role: p.Role}, p.Kind)
 	return ok && (p.Task != "" || by.For == "")
 }
@@ -68,7 +68,7 @@ func (s *Service) readablePreparations(ctx context.Context) ([]record.Preparatio
 	all, err := s.unitPreparations(ctx)
 	return slices.DeleteFunc(all, func(p record.Preparation) bool {
 		author := p.By == who.User.ID && who.Tenure().Holds(p.Unit, func(r procedure.Role) bool { return r == procedure.Assistant || r == p.Role })
-		return !author && (p.State != record.PreparationWaiting || !signs(who, p))
+		return !author && (p.State != record.PreparationWaiting || !canSubmitPreparation(who, p))
 	}), err
 }
 
@@ -89,7 +89,7 @@ func (s *Service) readablePreparation(ctx context.Context, id string) (record.Pr
 }
 
 // isObsolete reports whether the task of a preparation was finished without it, or has moved to another holder.
-func (s *Service) obsolete(ctx context.Context, p record.Preparation) (bool, error) {
+func (s *Service) isObsolete(ctx context.Context, p record.Preparation) (bool, error) {
 	if p.Task == "" || p.State == record.PreparationSubmitted {
 		return false, nil
 	}
@@ -97,12 +97,12 @@ func (s *Service) obsolete(ctx context.Context, p record.Preparation) (bool, err
 	if procedure.AsError(err) != nil {
 		return true, nil
 	}
-	return !t.Unfinished() || !t.Holder.Same(procedure.Holder{Unit: p.Unit, Role: p.Role}), err
+	return !t.Unfinished() || !t.Holder.IsSame(procedure.Holder{Unit: p.Unit, Role: p.Role}), err
 }
 
 func (s *Service) preparationView(ctx context.Context, p record.Preparation) (*PreparationView, error) {
 	kind, _ := s.Procedure(p.Kind)
-	files, err := s.attachments(ctx, p.Content.Files)
+	files, err := s.loadAttachments(ctx, p.Content.Files)
 	return &PreparationView{Preparation: p, KindName: kind.Name, RoleName: p.Role.Title(), Own: p.By == access.From(ctx).User.ID, Attachments: files}, err
 }
 
@@ -123,7 +123,7 @@ func (s *Service) PreparationDesk(ctx context.Context) (*PreparationDesk, error)
 	}
 	var desk PreparationDesk
 	for _, p := range list {
-		if gone, err := s.obsolete(ctx, p); err != nil {
+		if gone, err := s.isObsolete(ctx, p); err != nil {
 			return nil, err
 		} else if gone {
 			continue
@@ -140,7 +140,7 @@ func (s *Service) PreparationDesk(ctx context.Context) (*PreparationDesk, error)
 }
 
 // IsPreparationFile reports whether a file belongs to a preparation that the user may read.
-func (s *Service) HandedFile(ctx context.Context, id string) (bool, error) {
+func (s *Service) IsPreparationFile(ctx context.Context, id string) (bool, error) {
 	list, err := s.readablePreparations(ctx)
 	return slices.ContainsFunc(list, func(p record.Preparation) bool {
 		return slices.Contains(p.Content.Files, id) || slices.Contains(p.Content.Papers, id)
@@ -173,7 +173,7 @@ func (s *Service) ReturnPreparation(ctx context.Context, id, reason string) erro
 	switch {
 	case err != nil:
 		return err
-	case !signs(who, p) || p.State != record.PreparationWaiting:
+	case !canSubmitPreparation(who, p) || p.State != record.PreparationWaiting:
 		return procedure.Errorf(procedure.Forbidden, "preparation.not_signer", "只有等着签发它的%s能退回。", p.Role.Title())
 	case reason == "":
 		return procedure.Invalidf("opinion.required", "请写明要改什么。")
@@ -183,15 +183,15 @@ func (s *Service) ReturnPreparation(ctx context.Context, id, reason string) erro
 	return err
 }
 
-// handOver stores a preparation as waiting for its signer. It also deletes those of the session's units whose tasks are gone, so that
+// submitToSigner stores a preparation as waiting for its signer. It also deletes those of the session's units whose tasks are gone, so that
 // their texts are not kept.
-func (s *Service) handOver(ctx context.Context, p record.Preparation) (*PreparationView, error) {
+func (s *Service) submitToSigner(ctx context.Context, p record.Preparation) (*PreparationView, error) {
 	all, err := s.unitPreparations(ctx)
 	if err != nil {
 		return nil, err
 	}
 	for _, old := range all {
-		gone, err := s.obsolete(ctx, old)
+		gone, err := s.isObsolete(ctx, old)
 		if gone && err == nil && old.ID != p.ID {
 			err = s.Drafts.DeletePreparation(ctx, old.ID)
 		}
@@ -207,7 +207,7 @@ func (s *Service) handOver(ctx context.Context, p record.Preparation) (*Preparat
 	return s.preparationView(ctx, p)
 }
 
-func credit(a *procedure.Actor, p record.Preparation) {
+func setPreparer(a *procedure.Actor, p record.Preparation) {
 	if p.By != a.User {
 		a.Preparer, a.PreparerName = p.By, p.ByName
 	}

@@ -18,19 +18,19 @@ func preparationID(task string) string { return idempotency.SubKey("preparation"
 
 // signerForTask returns the assistant as the holder of a task that it may prepare, or nil. Tasks assigned to a person by name, and tasks
 // that ask for a private field, cannot be prepared.
-func (m Loaded) signerOf(t record.Task) *access.Principal {
-	if !t.Unfinished() || t.Holder.User != "" || m.mine(t) || m.asksPrivate(t) {
+func (m Loaded) signerForTask(t record.Task) *access.Principal {
+	if !t.Unfinished() || t.Holder.User != "" || m.holdsTask(t) || m.asksPrivateField(t) {
 		return nil
 	}
 	for _, signer := range m.who.AsSigners() {
-		if t.Holder.Competent(signer.Actor()) {
+		if t.Holder.IsHeldBy(signer.Actor()) {
 			return signer
 		}
 	}
 	return nil
 }
 
-func (m Loaded) asksPrivate(t record.Task) bool {
+func (m Loaded) asksPrivateField(t record.Task) bool {
 	stage, _ := m.proc.Stage(t.Stage)
 	if len(stage.Asks) == 0 {
 		return false
@@ -63,7 +63,7 @@ func (s *Service) preparableTasks(ctx context.Context) ([]record.Task, error) {
 	}
 	prepared, err := s.unitPreparations(ctx)
 	return slices.DeleteFunc(page.Items, func(t record.Task) bool {
-		return !visible[t.Case] || s.taskOnly(who, t).signerOf(t) == nil || slices.ContainsFunc(prepared, func(p record.Preparation) bool {
+		return !visible[t.Case] || s.loadedFromTask(who, t).signerForTask(t) == nil || slices.ContainsFunc(prepared, func(p record.Preparation) bool {
 			return p.Task == t.ID && (p.State == record.PreparationWaiting || p.State == record.PreparationReturned && p.By == who.User.ID)
 		})
 	}), err
@@ -76,7 +76,7 @@ func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail
 	if err != nil {
 		return nil, err
 	}
-	signer := m.signerOf(t)
+	signer := m.signerForTask(t)
 	if signer == nil {
 		return nil, errNotAssistant
 	}
@@ -84,18 +84,18 @@ func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail
 	if err != nil {
 		return nil, err
 	}
-	values, err := s.setValues(ctx, m, t)
+	values, err := s.loadSetValues(ctx, m, t)
 	if err != nil {
 		return nil, err
 	}
 	if m, _, err = s.loadTask(access.NewContext(ctx, signer), task); err != nil {
 		return nil, err
 	}
-	d.Actions = views(slices.DeleteFunc(m.TaskActions(t), func(a Action) bool { return a.Action != procedure.ActAnswer }))
+	d.Actions = actionViews(slices.DeleteFunc(m.TaskActions(t), func(a Action) bool { return a.Action != procedure.ActAnswer }))
 	v := &d.Tasks[slices.IndexFunc(d.Tasks, func(o TaskView) bool { return o.ID == task })] // tasks are never removed
 	v.Values = values
-	if m.fills(t) {
-		filled, err := s.withForm(ctx, m, *v)
+	if m.canFillForm(t) {
+		filled, err := s.completeTaskView(ctx, m, *v)
 		if err != nil {
 			return nil, err
 		}
@@ -113,10 +113,10 @@ func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail
 // withStoredHidden copies the stored values of the fields that the user may not read into a task's form, and returns their names too. It
 // leaves the form of a child case unchanged.
 func (s *Service) withStoredHidden(ctx context.Context, m Loaded, t record.Task, form json.RawMessage) (_ json.RawMessage, hidden []string, err error) {
-	if prefillOf(t) != nil {
+	if childPrefill(t) != nil {
 		return form, nil, nil
 	}
-	if hidden, err = m.hidden(); err != nil || len(form) == 0 {
+	if hidden, err = m.hiddenFields(); err != nil || len(form) == 0 {
 		return form, hidden, err
 	}
 	current, err := s.Reader.CaseForm(ctx, m.Case.Number)
@@ -132,7 +132,7 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 	if err != nil {
 		return nil, err
 	}
-	signer := m.signerOf(t)
+	signer := m.signerForTask(t)
 	switch {
 	case signer == nil:
 		return nil, errNotAssistant
@@ -146,7 +146,7 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 	if b.Form, p.Content.Hidden, err = s.withStoredHidden(ctx, m, t, sent); err != nil {
 		return nil, err
 	}
-	if p.Content.Form, err = omit(sent, p.Content.Hidden); err != nil {
+	if p.Content.Form, err = omitMembers(sent, p.Content.Hidden); err != nil {
 		return nil, err
 	}
 	checked, err := s.PrepareOnTask(access.NewContext(ctx, signer), task, b)
@@ -154,7 +154,7 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 		return nil, err
 	}
 	p.Content.Target, p.Content.AlsoTo = checked.Command.Target, checked.Command.AlsoTo
-	p.Content.Papers = record.WithPapers(nil, checked.Input.papers)
+	p.Content.Papers = record.AppendAttachmentIDs(nil, checked.Input.formAttachments)
 	all, err := s.Reader.Preparations(ctx, []string{p.Unit}, t.OpenedAt)
 	if err != nil {
 		return nil, err
@@ -165,12 +165,12 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 		}
 		p.Version = all[i].Version
 	}
-	return s.handOver(ctx, p)
+	return s.submitToSigner(ctx, p)
 }
 
-// preparedAnswer returns the preparation that waits for the session's answer to a task, or nil. Its form gets back the fields that its
+// loadPreparedAnswer returns the preparation that waits for the session's answer to a task, or nil. Its form gets back the fields that its
 // author could not read and the session can.
-func (s *Service) preparedAnswer(ctx context.Context, m Loaded, t record.Task) (*PreparationView, error) {
+func (s *Service) loadPreparedAnswer(ctx context.Context, m Loaded, t record.Task) (*PreparationView, error) {
 	p, err := s.readablePreparation(ctx, preparationID(t.ID))
 	if procedure.AsError(err) != nil || err == nil && (p.State != record.PreparationWaiting || t.Holder.User != "") {
 		return nil, nil
@@ -183,7 +183,7 @@ func (s *Service) preparedAnswer(ctx context.Context, m Loaded, t record.Task) (
 		if err != nil {
 			return nil, err
 		}
-		hidden, err := m.hidden()
+		hidden, err := m.hiddenFields()
 		if err != nil {
 			return nil, err
 		}
@@ -206,6 +206,6 @@ func (s *Service) creditPreparer(ctx context.Context, c *procedure.Command, ref 
 	case p.Version != ref.Version:
 		return p, errPreparationChanged
 	}
-	credit(&c.Actor, p)
+	setPreparer(&c.Actor, p)
 	return p, nil
 }

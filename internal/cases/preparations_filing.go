@@ -37,7 +37,7 @@ func (s *Service) Signers(ctx context.Context) ([]*access.Principal, error) {
 // StartingSigners returns the signers that may start a procedure, one for each unit. The procedure's main initiator is preferred.
 func StartingSigners(signers []*access.Principal, p procedure.Procedure) (starting []*access.Principal) {
 	for _, in := range signers {
-		if _, no := Starters(in, p, p.Starts); no != nil {
+		if _, no := Starters(in, p, p.CanBeStartedBy); no != nil {
 			continue
 		}
 		switch i := slices.IndexFunc(starting, func(o *access.Principal) bool { return o.Active.Unit == in.Active.Unit }); {
@@ -52,7 +52,7 @@ func StartingSigners(signers []*access.Principal, p procedure.Procedure) (starti
 
 // IntakeForCheck is IntakeFor for requests that file nothing. An assistant is checked as the post for which the filing is prepared.
 func (s *Service) IntakeForCheck(ctx context.Context, kind procedure.Kind) (procedure.Intake, procedure.Filer, error) {
-	intake, who, err := s.IntakeFor(ctx, kind, procedure.Procedure.Starts)
+	intake, who, err := s.IntakeFor(ctx, kind, procedure.Procedure.CanBeStartedBy)
 	if procedure.AsError(err) == nil || len(access.From(ctx).AsSigners()) == 0 {
 		return intake, who, err
 	}
@@ -73,7 +73,7 @@ func (s *Service) signerIntake(ctx context.Context, kind procedure.Kind) (proced
 		return procedure.Intake{}, procedure.Filer{}, procedure.Errorf(procedure.Forbidden, "preparation.no_signer",
 			"不能代拟「%s」：您的岗位要有「代拟」的职责，本单位还要有能发起它的%s。请联系系统管理员。", p.Name, p.Initiator.Title())
 	}
-	return s.IntakeFor(access.NewContext(ctx, signers[0]), kind, procedure.Procedure.Starts)
+	return s.IntakeFor(access.NewContext(ctx, signers[0]), kind, procedure.Procedure.CanBeStartedBy)
 }
 
 // PrepareFiling validates a filing as if its signer filed it, and hands it over.
@@ -98,19 +98,19 @@ func (s *Service) PrepareFiling(ctx context.Context, in PreparedFiling) (*Prepar
 	if _, err := s.UsableFiles(ctx, in.Files); err != nil {
 		return nil, err
 	}
-	if err := s.Admissible(ctx, intake, in.Form, who); err != nil {
+	if err := s.ValidateFiling(ctx, intake, in.Form, who); err != nil {
 		return nil, err
 	}
 	filing, title, err := intake.File(ctx, in.Form, who, s.Clock.Now())
 	if err != nil {
 		return nil, err
 	}
-	papers, err := s.filedPapers(ctx, filing, in.Form)
+	papers, err := s.filingAttachments(ctx, filing, in.Form)
 	if err != nil {
 		return nil, err
 	}
-	p.Title, p.Content.Papers = title, record.WithPapers(nil, papers)
-	v, err := s.handOver(ctx, p)
+	p.Title, p.Content.Papers = title, record.AppendAttachmentIDs(nil, papers)
+	v, err := s.submitToSigner(ctx, p)
 	if err == nil {
 		s.dropDraft(ctx, in.Draft)
 	}
@@ -124,7 +124,7 @@ func (s *Service) startPrepared(ctx context.Context, call idempotency.Call, in C
 	switch {
 	case err != nil:
 		return nil, err
-	case !signs(access.From(ctx), p) || p.Task != "" || p.Kind != in.Kind || p.State == record.PreparationReturned:
+	case !canSubmitPreparation(access.From(ctx), p) || p.Task != "" || p.Kind != in.Kind || p.State == record.PreparationReturned:
 		return nil, errNoPreparation
 	case p.State == record.PreparationWaiting && p.Version != in.Preparation.Version:
 		return nil, errPreparationChanged
@@ -132,12 +132,12 @@ func (s *Service) startPrepared(ctx context.Context, call idempotency.Call, in C
 	call.Key = "preparation." + p.ID
 	ctx = access.Prefer(ctx, func(post record.Post) bool { return post.Unit == p.Unit && post.Role == p.Role })
 	stored, err := s.StoredOnce(ctx, call, func() (*record.Command, error) {
-		intake, who, err := s.IntakeFor(ctx, in.Kind, procedure.Procedure.Starts)
+		intake, who, err := s.IntakeFor(ctx, in.Kind, procedure.Procedure.CanBeStartedBy)
 		if err != nil {
 			return nil, err
 		}
-		credit(&who.Actor, p)
-		return s.file(ctx, Application{CaseInput: in, Call: call, Intake: intake, Filer: who})
+		setPreparer(&who.Actor, p)
+		return s.fileApplication(ctx, Application{CaseInput: in, Call: call, Intake: intake, Filer: who})
 	})
 	if errors.Is(err, ErrKeyReused) && p.State == record.PreparationSubmitted {
 		err = errSubmitted(p)
@@ -145,7 +145,7 @@ func (s *Service) startPrepared(ctx context.Context, call idempotency.Call, in C
 	if err != nil {
 		return nil, err
 	}
-	out, err := s.Begin(ctx, *stored, in.Draft)
+	out, err := s.StartStored(ctx, *stored, in.Draft)
 	if err == nil && p.State == record.PreparationWaiting {
 		s.markSubmitted(ctx, p, out.Number)
 	}

@@ -18,28 +18,28 @@ import (
 // who knows everything else could find a telephone number by brute force.
 
 // examinerRoles may read every field of a case, because it is their duty to check how it was handled.
-var examiners = []procedure.Role{procedure.Auditor, procedure.Supervision}
+var examinerRoles = []procedure.Role{procedure.Auditor, procedure.Supervision}
 
 // IsExaminer reports whether the user is an auditor or supervisor, who may read all private fields.
-func Examines(ctx context.Context) bool {
-	return access.From(ctx).Has(examiners...)
+func IsExaminer(ctx context.Context) bool {
+	return access.From(ctx).Has(examinerRoles...)
 }
 
 // hiddenFields returns the form fields that the user may not read. The applicant reads all entered fields. A computed field is hidden only
 // once it has a value.
-func (m Loaded) hidden() ([]string, error) {
-	_, applicant := m.initiator()
-	if applicant = applicant && !m.party(); applicant && len(m.proc.Computed) == 0 || m.who.Has(examiners...) {
+func (m Loaded) hiddenFields() ([]string, error) {
+	_, applicant := m.applicantActor()
+	if applicant = applicant && !m.isPartyToCase(); applicant && len(m.proc.Computed) == 0 || m.who.Has(examinerRoles...) {
 		return nil, nil
 	}
 	var stages, entered []string
 	for _, t := range m.Tasks {
 		stage, _ := m.proc.Stage(t.Stage)
 		switch {
-		case m.recusedFrom(t) != nil:
-		case m.inPostOf(t):
+		case m.checkTaskRecusal(t) != nil:
+		case m.holdsAssignedPost(t):
 			stages = append(stages, t.Stage)
-		case t.Unfinished() && m.mine(t) && m.corrects(t): // the user was handed a task that asks for these fields
+		case t.Unfinished() && m.holdsTask(t) && m.takesForm(t): // the user was handed a task that asks for these fields
 			entered = append(entered, stage.Asks...)
 		}
 	}
@@ -52,7 +52,7 @@ func (m Loaded) hidden() ([]string, error) {
 	}), err
 }
 
-func uncomputed(p procedure.Procedure, read func() (json.RawMessage, error)) ([]string, error) {
+func uncomputedFields(p procedure.Procedure, read func() (json.RawMessage, error)) ([]string, error) {
 	if len(p.Computed) == 0 {
 		return nil, nil
 	}
@@ -66,35 +66,35 @@ func uncomputed(p procedure.Procedure, read func() (json.RawMessage, error)) ([]
 }
 
 // isPartyToCase reports whether the form names the user, or a unit of the user, as a party. The user who filed the case is none.
-func (m Loaded) party() bool {
+func (m Loaded) isPartyToCase() bool {
 	if len(m.parties) == 0 || m.who.User.ID == m.Case.Initiator {
 		return false
 	}
-	return procedure.Recusal{Parties: m.parties}.Reason(personIn(m.who.User.ID, m.who.User.Name, m.who.Posts), "") != ""
+	return procedure.Recusal{Parties: m.parties}.Reason(newPerson(m.who.User.ID, m.who.User.Name, m.who.Posts), "") != ""
 }
 
-// inPostOf reports whether the session acts for the post to which a stage gave a task. Being handed the task, or asked to sign it, is not enough.
-func (m Loaded) inPostOf(t record.Task) bool {
+// holdsAssignedPost reports whether the session acts for the post to which a stage gave a task. Being handed the task, or asked to sign it, is not enough.
+func (m Loaded) holdsAssignedPost(t record.Task) bool {
 	stage, known := m.proc.Stage(t.Stage)
 	post := t.Post()
-	if post.Missing() {
+	if post.IsMissing() {
 		post = t.Holder
 	}
-	if post.User != "" && post.Role != "" && m.mine(t) { // transferred from a named holder of a post that the user may hold too
+	if post.User != "" && post.Role != "" && m.holdsTask(t) { // transferred from a named holder of a post that the user may hold too
 		if _, successor := m.who.ActorFor(procedure.Holder{Unit: post.Unit, Role: post.Role}, m.Case.Kind); successor {
 			post.User = ""
 		}
 	}
 	by, acts := m.who.ActorFor(post, m.Case.Kind)
 	// Rows of earlier releases do not say from whom a task was handed on: the kind of post has to tell.
-	named := !known || by.Role == m.post(stage.Seat) || t.Recused != nil || stage.Amends != nil || stage.Seat.Where == procedure.AtTarget ||
+	named := !known || by.Role == m.seatRole(stage.Seat) || t.Recused != nil || stage.Amends != nil || stage.Seat.Where == procedure.AtTarget ||
 		post.Role == procedure.PurchaseAgent || stage.Seat.Everyone || stage.Seat.User != ""
 	return acts && named && t.Added == "" && by.Role != procedure.Service // a system gets private fields only through a call
 }
 
 // privateFieldNotes returns the hints that name the private fields which do not go with a task: one for a transfer, one for asking a helper
 // or a signer. They are empty if the task's post reads no private field.
-func (m Loaded) staysPrivate(t record.Task) (transferred, shared string) {
+func (m Loaded) privateFieldNotes(t record.Task) (transferred, shared string) {
 	all, _ := m.proc.Hidden(nil) // a layout that cannot be read fails the page of the case
 	if all = slices.DeleteFunc(all, func(field string) bool { return slices.Contains(m.uncomputed, field) }); len(all) == 0 {
 		return "", ""
@@ -133,21 +133,21 @@ func copyFields(stored, sent json.RawMessage, fields []string) (json.RawMessage,
 }
 
 // filterFiling removes the hidden fields and the attachments that the user may not read from a filing.
-func (s *Service) readable(ctx context.Context, m Loaded, v FilingView, hidden []string) (FilingView, error) {
+func (s *Service) filterFiling(ctx context.Context, m Loaded, v FilingView, hidden []string) (FilingView, error) {
 	withheld, err := s.withheldFiles(ctx, m, hidden)
 	if err != nil {
 		return v, err
 	}
-	v.Attachments = slices.DeleteFunc(slices.Clone(v.Attachments), func(a record.Attachment) bool { return unreadable(a, withheld, hidden) })
-	return v.without(hidden)
+	v.Attachments = slices.DeleteFunc(slices.Clone(v.Attachments), func(a record.Attachment) bool { return isAttachmentHidden(a, withheld, hidden) })
+	return v.withoutFields(hidden)
 }
 
-func (v FilingView) without(fields []string) (FilingView, error) {
+func (v FilingView) withoutFields(fields []string) (FilingView, error) {
 	if len(fields) == 0 {
 		return v, nil
 	}
 	var err error
-	if v.Form, err = omit(v.Form, fields); err != nil {
+	if v.Form, err = omitMembers(v.Form, fields); err != nil {
 		return v, err
 	}
 	if v.Schema, err = schemaWithout(v.Schema, fields); err != nil {
@@ -163,7 +163,7 @@ func versionsWithout(versions []record.FormVersion, fields []string) (_ []record
 	for i := range versions {
 		old := &versions[i]
 		old.FormHash = ""
-		if old.Form, err = omit(old.Form, fields); err != nil {
+		if old.Form, err = omitMembers(old.Form, fields); err != nil {
 			return nil, err
 		}
 	}
@@ -171,11 +171,11 @@ func versionsWithout(versions []record.FormVersion, fields []string) (_ []record
 }
 
 func schemaWithout(schema json.RawMessage, fields []string) (json.RawMessage, error) {
-	return edit(schema, func(name string, v json.RawMessage) (json.RawMessage, error) {
+	return editMembers(schema, func(name string, v json.RawMessage) (json.RawMessage, error) {
 		var required []string
 		switch {
 		case name == "properties":
-			return omit(v, fields)
+			return omitMembers(v, fields)
 		case name == "required" && json.Unmarshal(v, &required) == nil:
 			return json.Marshal(slices.DeleteFunc(required, func(field string) bool { return slices.Contains(fields, field) }))
 		}
@@ -184,7 +184,7 @@ func schemaWithout(schema json.RawMessage, fields []string) (json.RawMessage, er
 }
 
 // withheldEventFiles returns the attachments of an answer whose stage asks for a hidden field, such as the report on the offers.
-func (m Loaded) withheld(e procedure.Event, hidden []string) []string {
+func (m Loaded) withheldEventFiles(e procedure.Event, hidden []string) []string {
 	var p procedure.Answered
 	if len(hidden) == 0 || e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &p) != nil {
 		return nil
@@ -203,7 +203,7 @@ func (s *Service) withheldFiles(ctx context.Context, m Loaded, hidden []string) 
 	}
 	events, err := s.Reader.Events(ctx, m.Case.Number, 0, 0)
 	for _, e := range events {
-		ids = append(ids, m.withheld(e, hidden)...)
+		ids = append(ids, m.withheldEventFiles(e, hidden)...)
 	}
 	return ids, err
 }
@@ -218,21 +218,21 @@ func eventWithout(e procedure.Event, fields []string) (procedure.Event, error) {
 	var err error
 	switch e.Type {
 	case procedure.CaseStarted:
-		e.Data, err = omit(e.Data, fields, "filing", "facts")
+		e.Data, err = omitMembers(e.Data, fields, "filing", "facts")
 	case procedure.TaskAnswered:
-		e.Fields, err = omit(e.Fields, fields)
+		e.Fields, err = omitMembers(e.Fields, fields)
 	}
 	return e, err
 }
 
-// omit removes members from a JSON object, or from the nested object at path.
-func omit(object json.RawMessage, names []string, path ...string) (json.RawMessage, error) {
-	return edit(object, func(name string, v json.RawMessage) (json.RawMessage, error) {
+// omitMembers removes members from a JSON object, or from the nested object at path.
+func omitMembers(object json.RawMessage, names []string, path ...string) (json.RawMessage, error) {
+	return editMembers(object, func(name string, v json.RawMessage) (json.RawMessage, error) {
 		switch {
 		case len(path) == 0 && slices.Contains(names, name):
 			return nil, nil
 		case len(path) > 0 && name == path[0]:
-			return omit(v, names, path[1:]...)
+			return omitMembers(v, names, path[1:]...)
 		}
 		return v, nil
 	})
@@ -240,7 +240,7 @@ func omit(object json.RawMessage, names []string, path ...string) (json.RawMessa
 
 // editMembers rewrites the members of a JSON object and keeps their order, on which the form's layout depends. A member that becomes nil is
 // omitted. A value that is no object is returned unchanged.
-func edit(object json.RawMessage, change func(name string, v json.RawMessage) (json.RawMessage, error)) (json.RawMessage, error) {
+func editMembers(object json.RawMessage, change func(name string, v json.RawMessage) (json.RawMessage, error)) (json.RawMessage, error) {
 	if !bytes.HasPrefix(bytes.TrimSpace(object), []byte("{")) {
 		return object, nil
 	}
@@ -282,6 +282,6 @@ func (s *Service) HiddenFields(ctx context.Context, number string) (record.Case,
 	if err != nil {
 		return record.Case{}, nil, err
 	}
-	hidden, err := m.hidden()
+	hidden, err := m.hiddenFields()
 	return m.Case, hidden, err
 }

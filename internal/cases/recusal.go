@@ -27,7 +27,7 @@ type HandedTask struct {
 // seating.go reassigns the tasks.
 
 // loadParties returns the parties that a case's form names. It reads nothing unless a stage of the procedure excludes parties.
-func (s *Service) parties(ctx context.Context, kind procedure.Procedure, number string, read func() (json.RawMessage, error)) ([]procedure.Party, error) {
+func (s *Service) loadParties(ctx context.Context, kind procedure.Procedure, number string, read func() (json.RawMessage, error)) ([]procedure.Party, error) {
 	if !slices.ContainsFunc(kind.Stages, func(s procedure.Stage) bool { return len(s.Excludes) > 0 }) {
 		return nil, nil
 	}
@@ -46,14 +46,14 @@ func (s *Service) parties(ctx context.Context, kind procedure.Procedure, number 
 	return s.withFormerStaff(ctx, number, parties)
 }
 
-func (m Loaded) recusal(name string) procedure.Recusal {
+func (m Loaded) stageRecusal(name string) procedure.Recusal {
 	stage, known := m.proc.Stage(name)
 	if !known {
 		return procedure.Recusal{}
 	}
 	r := procedure.NewRecusal(m.Case.Filer(), m.proc.ExcludesApplicant(stage, m.Case.InitiatorRole), stage.Excludes, m.parties)
 	for _, confirmed := range stage.Confirms {
-		r.Parties = append(r.Parties, answeredBy(m.lastAnswered(confirmed))...)
+		r.Parties = append(r.Parties, answerersAsParties(m.lastAnswered(confirmed))...)
 	}
 	if slices.Contains(stage.Excludes, procedure.Electing) {
 		r.Parties = append(r.Parties, m.communityAuthors()...)
@@ -65,7 +65,7 @@ func (m Loaded) recusal(name string) procedure.Recusal {
 func (m Loaded) communityAuthors() (parties []procedure.Party) {
 	for _, t := range m.Tasks {
 		if post := t.Post(); t.State == record.TaskDone && t.Added == "" && post.Role.Level() == procedure.Community && t.Holder.Unit == post.Unit {
-			parties = append(parties, answeredBy(t)...)
+			parties = append(parties, answerersAsParties(t)...)
 		}
 	}
 	return parties
@@ -82,7 +82,7 @@ func (m Loaded) lastAnswered(stage string) record.Task {
 }
 
 // answerersAsParties returns the user who answered a task, and the user represented by that answer.
-func answeredBy(t record.Task) (parties []procedure.Party) {
+func answerersAsParties(t record.Task) (parties []procedure.Party) {
 	for _, user := range []string{t.ActorUser, t.ActorFor} {
 		if user != "" {
 			parties = append(parties, procedure.Party{User: user, Why: "办理了「" + t.Title + "」"})
@@ -92,7 +92,7 @@ func answeredBy(t record.Task) (parties []procedure.Party) {
 }
 
 // assignedPost returns the post to which a stage gave a task. For an added signer it is the post of the parent task.
-func postOf(tasks []record.Task, t record.Task) procedure.Holder {
+func assignedPost(tasks []record.Task, t record.Task) procedure.Holder {
 	if t.Parent == "" {
 		return t.Post()
 	}
@@ -102,7 +102,7 @@ func postOf(tasks []record.Task, t record.Task) procedure.Holder {
 	return t.Post()
 }
 
-func personIn(user, name string, posts []record.Post) procedure.Person {
+func newPerson(user, name string, posts []record.Post) procedure.Person {
 	p := procedure.Person{User: user, Name: name}
 	for _, post := range posts {
 		p.Units = append(p.Units, post.Unit)
@@ -112,45 +112,45 @@ func personIn(user, name string, posts []record.Post) procedure.Person {
 
 // checkStageRecusal returns a refusal if the user, a holder of its token or the represented user is excluded from a stage. All their posts
 // count, not only the active one.
-func (m Loaded) recusedAs(by procedure.Actor, stage, postUnit string) *procedure.Error {
-	r := m.recusal(stage)
+func (m Loaded) checkStageRecusal(by procedure.Actor, stage, postUnit string) *procedure.Error {
+	r := m.stageRecusal(stage)
 	s, _ := m.proc.Stage(stage)
-	if why := r.Reason(personIn(m.who.User.ID, m.who.User.Name, m.who.Posts), postUnit); why != "" {
+	if why := r.Reason(newPerson(m.who.User.ID, m.who.User.Name, m.who.Posts), postUnit); why != "" {
 		return procedure.MustRecuse("您", why, s.Title)
 	}
 	if m.who.Service != nil && r.Applicant != nil { // a system may answer in a case that it or its unit has filed
 		r.Applicant = &procedure.Actor{User: r.Applicant.User, For: r.Applicant.For}
 	}
 	for _, h := range m.who.TokenHolders {
-		if why := r.Reason(personIn(h.User.ID, h.User.Name, h.Posts), postUnit); why != "" {
+		if why := r.Reason(newPerson(h.User.ID, h.User.Name, h.Posts), postUnit); why != "" {
 			return procedure.MustRecuse("掌握这个令牌的人", why, s.Title)
 		}
 	}
 	for _, d := range m.who.Represents {
-		if why := r.Reason(personIn(d.From, d.FromName, d.Posts), postUnit); d.From == by.For && why != "" {
+		if why := r.Reason(newPerson(d.From, d.FromName, d.Posts), postUnit); d.From == by.For && why != "" {
 			return procedure.MustRecuse("您代理的"+d.Delegator(), why, s.Title)
 		}
 	}
 	return nil
 }
 
-func (m Loaded) recusedFrom(t record.Task) *procedure.Error {
-	return m.recusedAs(m.as(t), t.Stage, postOf(m.Tasks, t).Unit)
+func (m Loaded) checkTaskRecusal(t record.Task) *procedure.Error {
+	return m.checkStageRecusal(m.actorForTask(t), t.Stage, assignedPost(m.Tasks, t).Unit)
 }
 
-// deciding are the actions on a task that decide it, or choose who does.
-var deciding = []procedure.Action{procedure.ActAnswer, procedure.ActTransfer, procedure.ActDelegate, procedure.ActAddBefore, procedure.ActAddAfter,
+// decidingActions are the actions on a task that decide it, or choose who does.
+var decidingActions = []procedure.Action{procedure.ActAnswer, procedure.ActTransfer, procedure.ActDelegate, procedure.ActAddBefore, procedure.ActAddAfter,
 	procedure.ActRemoveSigner, procedure.ActSendBack}
 
 // checkServerRules returns why a command on a task is refused by the checks that only the server makes, not the workflow: recusal, and
 // limits on transfers and added signers.
-func (m Loaded) barred(c procedure.Command) *procedure.Error {
+func (m Loaded) checkServerRules(c procedure.Command) *procedure.Error {
 	i := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.ID == c.Task })
-	if i < 0 || !slices.Contains(deciding, c.Action) {
+	if i < 0 || !slices.Contains(decidingActions, c.Action) {
 		return nil
 	}
 	t := m.Tasks[i]
-	if c.Action == procedure.ActTransfer && t.Holder.Missing() && t.Sign != procedure.Single && t.Sign != procedure.Any {
+	if c.Action == procedure.ActTransfer && t.Holder.IsMissing() && t.Sign != procedure.Single && t.Sign != procedure.Any {
 		return procedure.Conflictf("transfer.cosigned", "「%s」须由每个设有「%s」岗位的单位分别办理，不能改派给一家。请系统管理员任命，任命后待办自动送达每个任职的单位。",
 			t.Title, t.Holder.Role.Title())
 	}
@@ -158,12 +158,12 @@ func (m Loaded) barred(c procedure.Command) *procedure.Error {
 	if stage, _ := m.proc.Stage(t.Stage); c.Action == procedure.ActAddAfter && (stage.Irrevocable || stage.Optional && stage.Corrects) {
 		return procedure.NoSignerAfter(stage)
 	}
-	return m.recusedFrom(t)
+	return m.checkTaskRecusal(t)
 }
 
-// Recused returns an error if the session must recuse itself from a stage of a case that it sees. It is for routes
+// CheckRecusal returns an error if the session must recuse itself from a stage of a case that it sees. It is for routes
 // that do a stage's work outside its task, such as entering count sheets and issuing ballot papers.
-func (s *Service) Recused(ctx context.Context, number, stage string) error {
+func (s *Service) CheckRecusal(ctx context.Context, number, stage string) error {
 	m, err := s.loadWithoutDeadlines(ctx, number)
 	if err != nil {
 		return err
@@ -171,23 +171,23 @@ func (s *Service) Recused(ctx context.Context, number, stage string) error {
 	postUnit := m.who.Active.Unit
 	for _, t := range m.Tasks {
 		if t.Stage == stage {
-			postUnit = postOf(m.Tasks, t).Unit
+			postUnit = assignedPost(m.Tasks, t).Unit
 		}
 	}
-	if no := m.recusedAs(m.who.Actor(), stage, postUnit); no != nil {
+	if no := m.checkStageRecusal(m.who.Actor(), stage, postUnit); no != nil {
 		return no
 	}
 	return nil
 }
 
-func (s *Service) seating(m Loaded, name string, staffing procedure.Staffing) procedure.Seating {
+func (s *Service) newSeating(m Loaded, name string, staffing procedure.Staffing) procedure.Seating {
 	stage, _ := m.proc.Stage(name)
-	return procedure.Seating{Staffing: staffing, District: m.Case.District, Initiator: m.Case.Unit, Day: s.Clock.Today(), Recusal: m.recusal(name),
+	return procedure.Seating{Staffing: staffing, District: m.Case.District, Initiator: m.Case.Unit, Day: s.Clock.Today(), Recusal: m.stageRecusal(name),
 		Sign: stage.Sign, Above: stage.EscalateTo}
 }
 
-// fitLevel refuses to give a task to a post in a kind of unit that has no such post, where the answer itself names no levels.
-func fitLevel(to *procedure.Addressee, c procedure.Command) error {
+// checkTargetLevel refuses to give a task to a post in a kind of unit that has no such post, where the answer itself names no levels.
+func checkTargetLevel(to *procedure.Addressee, c procedure.Command) error {
 	if to == nil || len(to.Levels) > 0 || c.Target.User != "" { // a person who is named holds the post
 		return nil
 	}
@@ -201,18 +201,18 @@ func fitLevel(to *procedure.Addressee, c procedure.Command) error {
 
 // checkTarget refuses to give a task to a party to the case, or to a post that only parties hold. For an answer that names a target, it
 // checks the stages that the target would hold.
-func (s *Service) fitTarget(ctx context.Context, m Loaded, t record.Task, c procedure.Command) error {
+func (s *Service) checkTarget(ctx context.Context, m Loaded, t record.Task, c procedure.Command) error {
 	if c.Target == nil {
 		return nil
 	}
 	if c.Action == procedure.ActTransfer {
-		if err := s.fitCosigner(ctx, m, t, *c.Target); err != nil {
+		if err := s.checkCosigner(ctx, m, t, *c.Target); err != nil {
 			return err
 		}
 	}
 	option, _ := procedure.Stage{Options: t.Options}.Option(c.Answer)
 	for _, stage := range m.proc.Stages {
-		gets, postUnit := stage.Name == t.Stage, postOf(m.Tasks, t).Unit
+		gets, postUnit := stage.Name == t.Stage, assignedPost(m.Tasks, t).Unit
 		if c.Action == procedure.ActAnswer {
 			named := option.To != nil && stage.Seat.Role == option.To.Role || slices.Contains(option.Then, stage.Name)
 			gets, postUnit = named && stage.Seat.Where == procedure.AtTarget, c.Target.Unit
@@ -220,7 +220,7 @@ func (s *Service) fitTarget(ctx context.Context, m Loaded, t record.Task, c proc
 		if !gets {
 			continue
 		}
-		_, why, err := s.seating(m, stage.Name, s.People).Check(ctx, *c.Target, postUnit)
+		_, why, err := s.newSeating(m, stage.Name, s.People).Check(ctx, *c.Target, postUnit)
 		if err != nil {
 			return err
 		}
@@ -232,7 +232,7 @@ func (s *Service) fitTarget(ctx context.Context, m Loaded, t record.Task, c proc
 }
 
 // CheckSuccessor applies checkTarget to a task that an administrator hands over (交接). The administrator need not see the case.
-func (s *Service) FitSuccessor(ctx context.Context, h HandedTask, to procedure.Holder) error {
+func (s *Service) CheckSuccessor(ctx context.Context, h HandedTask, to procedure.Holder) error {
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, h.Case)
 	if err != nil {
 		return err
@@ -242,5 +242,5 @@ func (s *Service) FitSuccessor(ctx context.Context, h HandedTask, to procedure.H
 	if err != nil || i < 0 {
 		return err
 	}
-	return s.fitTarget(ctx, m, m.Tasks[i], procedure.Command{Action: procedure.ActTransfer, Target: &to})
+	return s.checkTarget(ctx, m, m.Tasks[i], procedure.Command{Action: procedure.ActTransfer, Target: &to})
 }

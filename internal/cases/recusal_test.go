@@ -12,7 +12,7 @@ import (
 	"gongzhi/server/servertest"
 )
 
-// withParty is a world in which a party is accused, and every stage excludes those who are.
+// withAwaitedParty is a world in which a party is accused, and every stage excludes those who are.
 func withParty(t *testing.T, party procedure.Party, change ...func(*servertest.Config)) *servertest.World {
 	party.Kind, party.Why = "accused", "是被投诉人"
 	accusing := servertest.Intake()

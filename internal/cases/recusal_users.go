@@ -24,8 +24,8 @@ func (s *Service) RecusedUsers(ctx context.Context, numbers []string) (map[strin
 			continue
 		}
 		for _, t := range m.Tasks {
-			recusal := m.recusal(t.Stage)
-			if !t.Unfinished() || recusal.Empty() {
+			recusal := m.stageRecusal(t.Stage)
+			if !t.Unfinished() || recusal.IsEmpty() {
 				continue
 			}
 			people, err := staffing.Incumbents(ctx, t.Holder, s.Clock.Today())
@@ -33,7 +33,7 @@ func (s *Service) RecusedUsers(ctx context.Context, numbers []string) (map[strin
 				return nil, err
 			}
 			for _, p := range append(slices.Clip(people), procedure.Person{User: m.Case.Initiator}) {
-				if recusal.Reason(p, postOf(m.Tasks, t).Unit) != "" {
+				if recusal.Reason(p, assignedPost(m.Tasks, t).Unit) != "" {
 					recused[t.ID] = append(recused[t.ID], p.User)
 				}
 			}

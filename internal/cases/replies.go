@@ -39,8 +39,8 @@ type Reply struct {
 	Text  string    `json:"text"`
 }
 
-// replies returns the answers that the resident reads, also those given in the lead cases, oldest first.
-func (s *Service) replies(ctx context.Context, m Loaded) (all []Reply, err error) {
+// loadReplies returns the answers that the resident reads, also those given in the lead cases, oldest first.
+func (s *Service) loadReplies(ctx context.Context, m Loaded) (all []Reply, err error) {
 	leads, err := s.Leads(ctx, m.Case)
 	tasks := slices.Clip(m.Tasks)
 	for _, lead := range leads {

@@ -9,14 +9,14 @@ import (
 )
 
 // checkRevised refuses an answer whose purpose is to revise the form, if the form is unchanged.
-func fitRevision(o Action, c correction) error {
+func checkRevised(o Action, c correction) error {
 	if o.Needs.Revises && c.amended == nil {
 		return procedure.Invalidf("form.unchanged", "还没有更改任何内容。请先改正选错的栏目；不需要更正的，请选别的答复。")
 	}
 	return nil
 }
 
-func (s *Service) fitStaffed(ctx context.Context, m Loaded, o Action, to *procedure.Holder) error {
+func (s *Service) checkStaffed(ctx context.Context, m Loaded, o Action, to *procedure.Holder) error {
 	if o.Needs.To == nil || m.proc.Definition == "" || to == nil || to.User != "" {
 		return nil
 	}

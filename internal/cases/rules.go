@@ -12,8 +12,8 @@ func (s *Service) FilerIn(ctx context.Context, district string, by procedure.Act
 	return procedure.Filer{Actor: by, District: district, Rules: own}, err
 }
 
-// InForce returns a procedure with the periods and legal bases that a new case in the district gets.
-func (s *Service) InForce(ctx context.Context, district string, list ...procedure.Procedure) ([]procedure.Procedure, error) {
+// WithDistrictRules returns a procedure with the periods and legal bases that a new case in the district gets.
+func (s *Service) WithDistrictRules(ctx context.Context, district string, list ...procedure.Procedure) ([]procedure.Procedure, error) {
 	own, err := s.Reader.DistrictRules(ctx, district)
 	under := make([]procedure.Procedure, len(list))
 	for i := 0; i < len(list) && err == nil; i++ {
@@ -22,7 +22,7 @@ func (s *Service) InForce(ctx context.Context, district string, list ...procedur
 	return under, err
 }
 
-func (s *Service) pinned(ctx context.Context, m Loaded) (_ Loaded, err error) {
+func (s *Service) applyPinnedRules(ctx context.Context, m Loaded) (_ Loaded, err error) {
 	if m.proc.Pack == "" {
 		return m, nil
 	}

@@ -12,7 +12,7 @@ import (
 
 // stageEndDays returns the day on which each stage ended, and the day of filing under "". The last round decides whether a stage is done;
 // see also Procedure.DoneNeedsAnswer.
-func stagesDone(kind procedure.Procedure, c record.Case, stages []record.Stage) map[string]calendar.Date {
+func stageEndDays(kind procedure.Procedure, c record.Case, stages []record.Stage) map[string]calendar.Date {
 	done := map[string]calendar.Date{"": calendar.DateOf(c.StartedAt)}
 	for _, stage := range stages {
 		switch {
@@ -52,7 +52,7 @@ func (s *Service) Schedule(ctx context.Context, cal *calendar.Calendar, c record
 		return out, err
 	}
 	kind, _ := s.Procedure(c.Kind)
-	out.Done = stagesDone(kind, c, out.Desk.Stages)
+	out.Done = stageEndDays(kind, c, out.Desk.Stages)
 	events, err := s.Reader.Events(ctx, c.Number, 0, 0)
 	if err != nil {
 		return out, err
@@ -60,7 +60,7 @@ func (s *Service) Schedule(ctx context.Context, cal *calendar.Calendar, c record
 	today := calendar.DateOf(s.Clock.Now())
 	out.Plan, err = s.Intakes[c.Kind].PlanDays(procedure.Planning{Calendar: cal, Filed: out.Filed, Form: out.Form, Events: events,
 		Done: out.Done, Other: other, Today: today})
-	out.Line = marks(out.Plan, out.Done, today)
+	out.Line = markDays(out.Plan, out.Done, today)
 	return out, err
 }
 
@@ -76,7 +76,7 @@ func (s *Service) FiledForm(ctx context.Context, number string) (procedure.Filin
 
 // markDays returns the steps of a plan by day, each with its state and risk. A step without a stage is done once its day has passed or a
 // later stage has finished.
-func marks(plan procedure.DayPlan, done map[string]calendar.Date, today calendar.Date) []DayMark {
+func markDays(plan procedure.DayPlan, done map[string]calendar.Date, today calendar.Date) []DayMark {
 	steps := plan.Steps
 	last := -1
 	for i, s := range steps {

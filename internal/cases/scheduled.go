@@ -38,7 +38,7 @@ func (s Scheduler) Run(ctx context.Context) error {
 		}
 		published, err := s.Cases.Definitions.Published(ctx, p.Kind, p.Version)
 		if published != nil && published.Definition.Schedule != nil {
-			err = s.runOne(ctx, p, published)
+			err = s.fileLatestPeriod(ctx, p, published)
 		}
 		if err != nil {
 			failed = errors.Join(failed, fmt.Errorf("schedule of %s: %w", p.Kind, err))
@@ -49,7 +49,7 @@ func (s Scheduler) Run(ctx context.Context) error {
 
 // fileLatestPeriod files the cases of a definition's latest period only, so that a long outage brings no flood. A setting stores the last
 // period that was handled: a unit created later, or a definition restored later, begins with the next one.
-func (s Scheduler) runOne(ctx context.Context, p procedure.Procedure, published *flow.Published) error {
+func (s Scheduler) fileLatestPeriod(ctx context.Context, p procedure.Procedure, published *flow.Published) error {
 	cal, err := s.Cases.Reader.Calendar(ctx, "")
 	if err != nil {
 		return err
@@ -70,7 +70,7 @@ func (s Scheduler) runOne(ctx context.Context, p procedure.Procedure, published 
 			return err
 		}
 		for _, unit := range scheduledUnits(schedule, p, units) {
-			err = errors.Join(err, s.file(ctx, published, due, unit, name+"."+due.First.String()+"."+unit))
+			err = errors.Join(err, s.fileForUnit(ctx, published, due, unit, name+"."+due.First.String()+"."+unit))
 		}
 		if err != nil {
 			return err
@@ -96,7 +96,7 @@ func (s Scheduler) scheduledSince(ctx context.Context, kind procedure.Kind, ever
 // incident of the case.
 func scheduledUnits(s *flow.Schedule, p procedure.Procedure, units map[string]record.Unit) (codes []string) {
 	for code, u := range units {
-		named := slices.ContainsFunc(s.Units, func(n flow.NamedUnit) bool { return successor(units, n.Code) == code })
+		named := slices.ContainsFunc(s.Units, func(n flow.NamedUnit) bool { return finalSuccessor(units, n.Code) == code })
 		if u.District == p.District && u.Level == p.Initiator.Level() && !u.Disabled && u.MergedInto == "" && (named || len(s.Units) == 0) {
 			codes = append(codes, code)
 		}
@@ -105,15 +105,15 @@ func scheduledUnits(s *flow.Schedule, p procedure.Procedure, units map[string]re
 	return codes
 }
 
-func successor(units map[string]record.Unit, code string) string {
+func finalSuccessor(units map[string]record.Unit, code string) string {
 	for units[code].MergedInto != "" {
 		code = units[code].MergedInto
 	}
 	return code
 }
 
-// file stores and starts the case of one unit, unless that has been done.
-func (s Scheduler) file(ctx context.Context, published *flow.Published, due flow.Occurrence, unit, key string) error {
+// fileForUnit stores and starts the case of one unit, unless that has been done.
+func (s Scheduler) fileForUnit(ctx context.Context, published *flow.Published, due flow.Occurrence, unit, key string) error {
 	p, by := published.Procedure, procedure.SystemSchedule
 	by.Unit, by.Role = unit, p.Initiator
 	_, err := s.Cases.Reader.Command(ctx, key)
@@ -128,7 +128,7 @@ func (s Scheduler) file(ctx context.Context, published *flow.Published, due flow
 	if err != nil {
 		return err
 	}
-	stored, err := s.Cases.file(ctx, Application{
+	stored, err := s.Cases.fileApplication(ctx, Application{
 		CaseInput: CaseInput{Kind: p.Kind, Form: form}, Call: idempotency.ForKey(key), Intake: published.Intake(s.Cases.FormReads), Filer: who,
 	})
 	if err == nil {

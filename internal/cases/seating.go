@@ -28,7 +28,7 @@ func (s *Service) Parties(ctx context.Context, kind procedure.Kind, version int,
 	if err != nil {
 		return nil, err
 	}
-	return s.parties(ctx, p, number, s.lazyForm(ctx, number))
+	return s.loadParties(ctx, p, number, s.lazyForm(ctx, number))
 }
 
 // StaffChanged invalidates the account cache and reconciles open tasks. Call it after every request that changes
@@ -43,7 +43,7 @@ func (s *Service) StaffChanged(ctx context.Context) {
 }
 
 // reseatAfterFormChange reconciles the open tasks of a case whose form may now name other parties. A failure is only logged.
-func (s *Service) formChanged(ctx context.Context, number string) {
+func (s *Service) reseatAfterFormChange(ctx context.Context, number string) {
 	if err := s.reseatCase(ctx, number, s.People); err != nil {
 		s.Logger.WarnContext(ctx, "open tasks are not reseated yet", "case", number, "error", err)
 	}
@@ -62,7 +62,7 @@ func (s *Service) Reseat(ctx context.Context) error {
 	var faults []error
 	for _, desk := range desks {
 		changes, err := s.seatChanges(ctx, desk, staffing)
-		if len(changes) > 0 || s.confirming(desk) { // the tasks that have been answered matter too
+		if len(changes) > 0 || s.hasConfirmingTask(desk) { // the tasks that have been answered matter too
 			err = s.reseatCase(ctx, desk.Case.Number, staffing)
 		}
 		if err != nil {
@@ -75,10 +75,10 @@ func (s *Service) Reseat(ctx context.Context) error {
 	return errors.Join(append(faults, ctx.Err())...)
 }
 
-// confirming reports whether an open task confirms or judges the work of other stages, and so depends on who answered that.
-func (s *Service) confirming(desk record.Desk) bool {
+// hasConfirmingTask reports whether an open task confirms or judges the work of other stages, and so depends on who answered that.
+func (s *Service) hasConfirmingTask(desk record.Desk) bool {
 	return slices.ContainsFunc(desk.Tasks, func(t record.Task) bool {
-		stage, _ := s.ProcedureAt(t).Stage(t.Stage)
+		stage, _ := s.ProcedureOfTask(t).Stage(t.Stage)
 		return (len(stage.Confirms) > 0 || slices.Contains(stage.Excludes, procedure.Electing)) && t.Unfinished()
 	})
 }
@@ -111,7 +111,7 @@ func (s *Service) reseatCase(ctx context.Context, number string, staffing proced
 		return err
 	}
 	for _, c := range changes {
-		if err := s.sendSeats(ctx, c); err != nil {
+		if err := s.sendReseat(ctx, c); err != nil {
 			return err
 		}
 	}
@@ -120,7 +120,7 @@ func (s *Service) reseatCase(ctx context.Context, number string, staffing proced
 
 // sendReseat stores and sends a reseat command. Its id is derived from its content, so it runs once even if several processes find it. A
 // refused one is tried again on the next day, or when the case has moved.
-func (s *Service) sendSeats(ctx context.Context, c procedure.Command) error {
+func (s *Service) sendReseat(ctx context.Context, c procedure.Command) error {
 	seats, err := json.Marshal(c.Seats)
 	if err != nil {
 		return err
@@ -152,12 +152,12 @@ func (s *Service) seatChanges(ctx context.Context, desk record.Desk, staffing pr
 	var substitutes []procedure.Holder
 	for _, t := range m.Tasks {
 		var seats []procedure.Assignment
-		seating := s.seating(m, t.Stage, staffing)
+		seating := s.newSeating(m, t.Stage, staffing)
 		switch {
-		case t.Holder.Missing() && (t.Unfinished() || t.ClosedFor() == procedure.DropSeated):
-			seats, err = s.newPosts(ctx, m, seating, t)
+		case t.Holder.IsMissing() && (t.Unfinished() || t.ClosedFor() == procedure.DropSeated):
+			seats, err = s.assignNewHolders(ctx, m, seating, t)
 		case t.Unfinished():
-			seats, err = m.changedHolder(ctx, seating, t, substitutes)
+			seats, err = m.reassignTask(ctx, seating, t, substitutes)
 		}
 		if err != nil {
 			return nil, err
@@ -174,13 +174,13 @@ func (s *Service) seatChanges(ctx context.Context, desk record.Desk, staffing pr
 }
 
 // postsInRound returns the posts that have or had a task in t's round, and whether the round is still open.
-func (m Loaded) round(t record.Task) (posts []procedure.Holder, open bool) {
+func (m Loaded) postsInRound(t record.Task) (posts []procedure.Holder, open bool) {
 	for _, o := range m.Tasks {
 		if o.Stage != t.Stage || o.Round != t.Round || o.Lane != t.Lane {
 			continue
 		}
 		open = open || o.Unfinished()
-		if o.Added != "" || o.Holder.Missing() {
+		if o.Added != "" || o.Holder.IsMissing() {
 			continue
 		}
 		posts = append(posts, o.Post())
@@ -192,16 +192,16 @@ func (m Loaded) round(t record.Task) (posts []procedure.Holder, open bool) {
 }
 
 // assignNewHolders returns assignments for the units or people that have gained the post of a stage which opened with too few holders.
-func (s *Service) newPosts(ctx context.Context, m Loaded, seating procedure.Seating, t record.Task) ([]procedure.Assignment, error) {
+func (s *Service) assignNewHolders(ctx context.Context, m Loaded, seating procedure.Seating, t record.Task) ([]procedure.Assignment, error) {
 	stage, _ := m.proc.Stage(t.Stage)
-	seated, open := m.round(t)
-	if !open || !stage.Seat.Growing() {
+	seated, open := m.postsInRound(t)
+	if !open || !stage.Seat.CanGrow() {
 		return nil, nil
 	}
 	query := procedure.HolderQuery{District: seating.District, InitiatorUnit: m.Case.Unit, Seat: stage.Seat, Day: seating.Day}
 	var err error
 	if stage.Seat.Everyone {
-		if query.Communities, err = s.concerned(ctx, m); err != nil {
+		if query.Communities, err = s.concernedCommunities(ctx, m); err != nil {
 			return nil, err
 		}
 	}
@@ -209,11 +209,11 @@ func (s *Service) newPosts(ctx context.Context, m Loaded, seating procedure.Seat
 	if err != nil {
 		return nil, err
 	}
-	return seating.Assign(ctx, slices.DeleteFunc(holders, func(h procedure.Holder) bool { return slices.ContainsFunc(seated, h.Same) }), seated)
+	return seating.Assign(ctx, slices.DeleteFunc(holders, func(h procedure.Holder) bool { return slices.ContainsFunc(seated, h.IsSame) }), seated)
 }
 
-// newcomer reports whether everybody in the post of an overdue task was appointed after its last day.
-func (m Loaded) newcomer(ctx context.Context, seating procedure.Seating, t record.Task) (bool, error) {
+// hasOnlyNewHolders reports whether everybody in the post of an overdue task was appointed after its last day.
+func (m Loaded) hasOnlyNewHolders(ctx context.Context, seating procedure.Seating, t record.Task) (bool, error) {
 	if stage, _ := m.proc.Stage(t.Stage); t.Day == "" || t.Day >= seating.Day || stage.Silence != procedure.Duty {
 		return false, nil
 	}
@@ -223,8 +223,8 @@ func (m Loaded) newcomer(ctx context.Context, seating procedure.Seating, t recor
 
 // postToRestore returns the recused post whose task a substitute holds, if a holder of that post can act again; otherwise nil. A task that
 // the substitute has transferred, or that awaits a signer, stays where it is.
-func (m Loaded) restored(ctx context.Context, seating procedure.Seating, t record.Task) (*procedure.Holder, error) {
-	if t.Recused == nil || t.State != record.TaskOpen || !holdsStage(t) || !t.Holder.Same(t.Post()) {
+func (m Loaded) postToRestore(ctx context.Context, seating procedure.Seating, t record.Task) (*procedure.Holder, error) {
+	if t.Recused == nil || t.State != record.TaskOpen || !isDecidingTask(t) || !t.Holder.IsSame(t.Post()) {
 		return nil, nil
 	}
 	from := t.Recused.From
@@ -240,20 +240,20 @@ func (m Loaded) restored(ctx context.Context, seating procedure.Seating, t recor
 
 // reassignTask returns the assignment that brings an open task up to date with vacancies and recusals, or nil if nothing changed. taken are
 // the substitutes already chosen for other tasks.
-func (m Loaded) changedHolder(ctx context.Context, seating procedure.Seating, t record.Task, taken []procedure.Holder) ([]procedure.Assignment, error) {
-	switch restored, err := m.restored(ctx, seating, t); {
+func (m Loaded) reassignTask(ctx context.Context, seating procedure.Seating, t record.Task, taken []procedure.Holder) ([]procedure.Assignment, error) {
+	switch restored, err := m.postToRestore(ctx, seating, t); {
 	case err != nil:
 		return nil, err
 	case restored != nil:
 		return []procedure.Assignment{{Holder: t.Holder, Restored: restored}}, nil
 	}
-	post := postOf(m.Tasks, t)
+	post := assignedPost(m.Tasks, t)
 	vacant, why, err := seating.Check(ctx, t.Holder, post.Unit)
 	if err != nil {
 		return nil, err
 	}
 	if why == "" {
-		newcomer, err := m.newcomer(ctx, seating, t)
+		newcomer, err := m.hasOnlyNewHolders(ctx, seating, t)
 		if err != nil || vacant == t.Unmanned && !t.AllRecused && !newcomer {
 			return nil, err
 		}
@@ -273,12 +273,12 @@ func (m Loaded) changedHolder(ctx context.Context, seating procedure.Seating, t 
 		}
 	}
 	if recused.To == nil {
-		seated, _ := m.round(t)
+		seated, _ := m.postsInRound(t)
 		stage, _ := m.proc.Stage(t.Stage)
 		if post.Role == "" { // a person whom an answer has named
 			post.Role = stage.Seat.Role
 		}
-		if recused.To, err = seating.Substitute(ctx, post, append(seated, taken...)); err != nil {
+		if recused.To, err = seating.FindSubstitute(ctx, post, append(seated, taken...)); err != nil {
 			return nil, err
 		}
 	}

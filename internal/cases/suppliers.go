@@ -6,7 +6,7 @@ import "gongzhi/procedure"
 
 // hidesSupplier reports whether an event of the case names a supplier whom the session may not know.
 func (m Loaded) hidesSupplier(e procedure.Event) bool {
-	return openedBySupplier(e) && !m.who.Has(examiners...) && !m.who.Tenure().WorksIn(m.Case.Unit)
+	return openedBySupplier(e) && !m.who.Has(examinerRoles...) && !m.who.Tenure().WorksIn(m.Case.Unit)
 }
 
 func openedBySupplier(e procedure.Event) bool {

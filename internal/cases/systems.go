@@ -14,9 +14,9 @@ import (
 
 // What service accounts may do with cases. Only the server makes these checks.
 
-// FitsSystem returns why a service account in a unit cannot be allowed to start a procedure, or nil. Stages at the applying unit need its
+// CheckSystemUnit returns why a service account in a unit cannot be allowed to start a procedure, or nil. Stages at the applying unit need its
 // posts, so the unit must be of a level at which people start the procedure.
-func FitsSystem(p procedure.Procedure, unit record.Unit) *procedure.Error {
+func CheckSystemUnit(p procedure.Procedure, unit record.Unit) *procedure.Error {
 	level := unit.Level
 	if level != procedure.Community && level != procedure.Street {
 		level = procedure.Department
@@ -24,7 +24,7 @@ func FitsSystem(p procedure.Procedure, unit record.Unit) *procedure.Error {
 	staffed := slices.ContainsFunc(append([]procedure.Role{p.Initiator}, p.Also...), func(r procedure.Role) bool { return r.Level() == level })
 	atInitiator := slices.ContainsFunc(p.Stages, func(s procedure.Stage) bool { return s.Seat.Where == procedure.AtInitiator })
 	switch {
-	case !p.TakesSystems():
+	case !p.AllowsServiceAccounts():
 		return procedure.Errorf(procedure.Forbidden, "service.kind", "「%s」只能由工作人员发起。", p.Name)
 	case atInitiator && (!staffed || unit.Level == procedure.District), !staffed && !p.Public:
 		return procedure.Errorf(procedure.Forbidden, "service.kind", "「%s」由%s发起，设在%s的对接系统不能发起。", p.Name, p.Initiator.Title(), unit.Name)
@@ -32,18 +32,18 @@ func FitsSystem(p procedure.Procedure, unit record.Unit) *procedure.Error {
 	return nil
 }
 
-func systemMayStart(a record.ServiceAccount, p procedure.Procedure) *procedure.Error {
+func checkSystemStart(a record.ServiceAccount, p procedure.Procedure) *procedure.Error {
 	switch {
 	case !a.Has(record.ScopeStart):
 		return access.MissingScope(a, record.ScopeStart)
-	case !p.TakesSystems() || !slices.Contains(a.Kinds, p.Kind):
+	case !p.AllowsServiceAccounts() || !slices.Contains(a.Kinds, p.Kind):
 		return procedure.Errorf(procedure.Forbidden, "service.kind", "「%s」不能发起「%s」。确有需要的，请联系系统管理员。", a.Name, p.Name)
 	}
 	return nil
 }
 
-// closedToSystem refuses a service account every action but answering its own tasks and withdrawing its own cases.
-func (m Loaded) closedToSystem(c procedure.Command) *procedure.Error {
+// checkSystemAction refuses a service account every action but answering its own tasks and withdrawing its own cases.
+func (m Loaded) checkSystemAction(c procedure.Command) *procedure.Error {
 	a := m.who.Service
 	if a == nil {
 		return nil
@@ -69,7 +69,7 @@ func (s *Service) startReferenced(ctx context.Context, call idempotency.Call, in
 	}
 	call.Key = "s-" + idempotency.Digest("reference", call.User, in.Reference)[:40]
 	// A sender that starts over uploads its files again, and they get other ids.
-	contents, err := s.fileContents(ctx, in.Files)
+	contents, err := s.fileHashes(ctx, in.Files)
 	if err != nil {
 		return nil, err
 	}
@@ -91,10 +91,10 @@ func (s *Service) startReferenced(ctx context.Context, call idempotency.Call, in
 	if err != nil {
 		return nil, err
 	}
-	return s.Begin(ctx, *stored, "")
+	return s.StartStored(ctx, *stored, "")
 }
 
-func (s *Service) fileContents(ctx context.Context, ids []string) (hashes []string, err error) {
+func (s *Service) fileHashes(ctx context.Context, ids []string) (hashes []string, err error) {
 	files, err := s.UsableFiles(ctx, ids)
 	for _, f := range files {
 		hashes = append(hashes, f.SHA256)

@@ -46,31 +46,31 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 	for _, t := range page.Items {
 		var clocks []record.Deadline
 		if t.Paused {
-			if clocks, err = s.taskDeadlines(ctx, t); err != nil {
+			if clocks, err = s.loadTaskDeadlines(ctx, t); err != nil {
 				return nil, err
 			}
 		}
 		// A row has the answers only. The other actions need the whole case and are on its page.
-		m := s.taskOnly(who, t)
+		m := s.loadedFromTask(who, t)
 		by := filers[t.Case]
-		if t.Unfinished() && m.mine(t) {
+		if t.Unfinished() && m.holdsTask(t) {
 			m.Case.Initiator, m.Case.Unit, m.Case.InitiatorRole = by.User, by.Unit, by.Role
 			m.Case.Responsible, m.Case.Issuer = by.Responsible, by.Issuer
-			if m, err = s.pinned(ctx, m); err != nil {
+			if m, err = s.applyPinnedRules(ctx, m); err != nil {
 				return nil, err
 			}
-			if m.parties, err = s.parties(ctx, m.proc, t.Case, s.lazyForm(ctx, t.Case)); err != nil {
+			if m.parties, err = s.loadParties(ctx, m.proc, t.Case, s.lazyForm(ctx, t.Case)); err != nil {
 				return nil, err
 			}
-			if m.blockers, err = s.blockers(ctx, m.proc, m.Tasks); err != nil {
+			if m.blockers, err = s.loadBlockers(ctx, m.proc, m.Tasks); err != nil {
 				return nil, err
 			}
 		}
-		disabled, err := s.disabled(ctx, t)
+		disabled, err := s.hasOnlyDisabledHolders(ctx, t)
 		if err != nil {
 			return nil, err
 		}
-		row := TaskRow{Sentence: s.sayTask(t, disabled, clocks, cal)}
+		row := TaskRow{Sentence: s.describeTask(t, disabled, clocks, cal)}
 		if row.Task, err = s.withSubject(ctx, s.taskView(m, t, cal)); err != nil {
 			return nil, err
 		}
@@ -88,7 +88,7 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 }
 
 func (s *Service) taskView(m Loaded, t record.Task, cal *calendar.Calendar) TaskView {
-	t = known(cal, t)
+	t = clearProvisional(cal, t)
 	v := TaskView{Task: t}
 	v.Does = t.Asks()
 	by, holds := m.who.ActorFor(t.Holder, m.Case.Kind)
@@ -99,14 +99,14 @@ func (s *Service) taskView(m Loaded, t record.Task, cal *calendar.Calendar) Task
 		}
 	}
 	if t.Unfinished() {
-		v.Left, v.Asked = SayLeft(s.TaskLeft(t, cal), t.Card), m.asked(t)
+		v.Left, v.Asked = FormatTimeLeft(s.TaskLeft(t, cal), t.Card), m.requestToHolder(t)
 	}
 	return v
 }
 
 // requestToHolder returns the message that came with a task: the request of the user who passed it on, or the opinion of the answer that
 // sent the case here. It returns nil if there is none.
-func (m Loaded) asked(t record.Task) *Asked {
+func (m Loaded) requestToHolder(t record.Task) *Asked {
 	if h := t.Handed; h != nil {
 		return &Asked{By: h.By, How: h.How.Title(), Text: h.Text}
 	}
@@ -138,14 +138,14 @@ func (s *Service) Task(ctx context.Context, id string) (*TaskDetail, error) {
 	if err != nil {
 		return nil, err
 	}
-	if m.deadlines, err = s.taskDeadlines(ctx, t); err != nil {
+	if m.deadlines, err = s.loadTaskDeadlines(ctx, t); err != nil {
 		return nil, err
 	}
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
 		return nil, err
 	}
-	if m.superiors, err = s.superiors(ctx, m); err != nil {
+	if m.superiors, err = s.loadSuperiors(ctx, m); err != nil {
 		return nil, err
 	}
 	one := []record.Task{t}
@@ -153,18 +153,18 @@ func (s *Service) Task(ctx context.Context, id string) (*TaskDetail, error) {
 		return nil, err
 	}
 	t = one[0]
-	v, err := s.withForm(ctx, m, s.taskView(m, t, cal))
+	v, err := s.completeTaskView(ctx, m, s.taskView(m, t, cal))
 	if err != nil {
 		return nil, err
 	}
-	disabled, err := s.disabled(ctx, t)
-	return &TaskDetail{Task: v, Sentence: s.sayTask(t, disabled, m.deadlines, cal), Actions: views(shown(m.TaskActions(t), m.who))}, err
+	disabled, err := s.hasOnlyDisabledHolders(ctx, t)
+	return &TaskDetail{Task: v, Sentence: s.describeTask(t, disabled, m.deadlines, cal), Actions: actionViews(visibleActions(m.TaskActions(t), m.who))}, err
 }
 
-func (s *Service) sayTask(t record.Task, disabled bool, deadlines []record.Deadline, cal *calendar.Calendar) procedure.Sentence {
+func (s *Service) describeTask(t record.Task, disabled bool, deadlines []record.Deadline, cal *calendar.Calendar) procedure.Sentence {
 	if t.Unfinished() {
-		p := s.pending(t, cal)
-		p.Pause, p.Disabled = s.standing(t, deadlines, cal), disabled
+		p := s.pendingTask(t, cal)
+		p.Pause, p.Disabled = s.taskPause(t, deadlines, cal), disabled
 		return p.Say(s.Clock.Now())
 	}
 	text := t.WhyClosed
@@ -179,7 +179,7 @@ func (s *Service) sayTask(t record.Task, disabled bool, deadlines []record.Deadl
 }
 
 // pauseOf converts a paused deadline to the input of a status sentence.
-func standingOf(d record.Deadline, now time.Time, cal *calendar.Calendar) *procedure.Standing {
+func pauseOf(d record.Deadline, now time.Time, cal *calendar.Calendar) *procedure.Standing {
 	st := &procedure.Standing{Who: d.WaitFor, For: procedure.GroundTitle(d.Ground), Basis: d.Basis.Text, Left: d.Deadline.Left(cal, now)}
 	if n := len(d.Deadline.Pauses); n > 0 {
 		st.Since = d.Deadline.Pauses[n-1].From

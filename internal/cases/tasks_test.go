@@ -29,6 +29,6 @@ func TestAsked_TheOpinionThatSentAStageBack(t *testing.T) {
 		m := Loaded{proc: procedure.Procedure{Origin: procedure.Origin{Definition: "text"}}}
 		m.Tasks = []record.Task{{Stage: "respond", State: record.TaskDone, ClosedAt: &at, Sign: c.sign, Answer: "change", Opinion: "更换孙三",
 			Options: []procedure.Option{{Answer: "change", Effect: procedure.Forward, Opinion: true, Then: c.then}}}}
-		require.Equal(t, c.shown, m.asked(record.Task{Stage: "draft", Round: c.round, OpenedAt: at}) != nil, name)
+		require.Equal(t, c.shown, m.requestToHolder(record.Task{Stage: "draft", Round: c.round, OpenedAt: at}) != nil, name)
 	}
 }

@@ -20,13 +20,13 @@ var holderActions = []procedure.Action{procedure.ActAnswer, procedure.ActReply, 
 // requirePost refuses a command whose actor no longer holds the post of the filer, of the agent or of the task's holder.
 func (m Loaded) requirePost(c procedure.Command) *procedure.Error {
 	if c.Action == procedure.ActWithdraw {
-		if _, filer := m.initiator(); !filer {
+		if _, filer := m.applicantActor(); !filer {
 			return procedure.NotInitiator(m.Case.UnitName)
 		}
 		return nil
 	}
 	if c.Action == procedure.ActAmend && c.Actor.Role == procedure.PurchaseAgent {
-		if !slices.ContainsFunc(m.Tasks, func(t record.Task) bool { return t.Unfinished() && m.mine(t) }) {
+		if !slices.ContainsFunc(m.Tasks, func(t record.Task) bool { return t.Unfinished() && m.holdsTask(t) }) {
 			return procedure.Errorf(procedure.Forbidden, "amend.not_decider", "您已不在%s的原岗位，不能再代理这件采购。", m.Case.UnitName)
 		}
 		return nil
@@ -36,7 +36,7 @@ func (m Loaded) requirePost(c procedure.Command) *procedure.Error {
 		return nil
 	}
 	t := m.Tasks[i]
-	if m.mine(t) || c.Action == procedure.ActTransfer && c.Actor.Role == procedure.Operator {
+	if m.holdsTask(t) || c.Action == procedure.ActTransfer && c.Actor.Role == procedure.Operator {
 		return nil
 	}
 	if c.Action == procedure.ActRead && t.Owner != nil {
@@ -51,8 +51,8 @@ func (m Loaded) requirePost(c procedure.Command) *procedure.Error {
 
 // requireHolder returns why the session may not work on a task, or nil.
 func (m Loaded) requireHolder(t record.Task) *procedure.Error {
-	by := m.as(t)
-	if no := m.withSnapshot().snapshot.Holds(t.ID, by); no != nil {
+	by := m.actorForTask(t)
+	if no := m.withSnapshot().snapshot.CheckHolder(t.ID, by); no != nil {
 		return no
 	}
 	return m.requirePost(procedure.Command{Action: procedure.ActAnswer, Task: t.ID, Actor: by})
@@ -87,7 +87,7 @@ func (s *Service) withFormerStaff(ctx context.Context, number string, parties []
 // one in the same unit that does more than read.
 func MayReadUpload(who *access.Principal, a record.Attachment) bool {
 	tenure := who.Tenure()
-	acts := func(r procedure.Role) bool { return !r.ReadOnly() }
+	acts := func(r procedure.Role) bool { return !r.IsReadOnly() }
 	return a.By == who.User.ID && (tenure.KeptAllPostsSince(a.Unit, a.At) || tenure.Holds(a.Unit, acts))
 }
 
@@ -101,11 +101,11 @@ func (s *Service) MayReadDraft(ctx context.Context, d record.Draft) (bool, error
 	task, answer := d.AnsweredTask()
 	if !answer {
 		p, _ := s.Procedure(d.Kind)
-		return tenure.Holds(d.Unit, func(r procedure.Role) bool { return p.Starts(r) || r == procedure.Assistant }), nil
+		return tenure.Holds(d.Unit, func(r procedure.Role) bool { return p.CanBeStartedBy(r) || r == procedure.Assistant }), nil
 	}
 	m, t, err := s.loadTask(ctx, task)
 	if procedure.AsError(err) != nil {
 		return false, nil
 	}
-	return err == nil && m.mine(t), err
+	return err == nil && m.holdsTask(t), err
 }

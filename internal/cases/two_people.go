@@ -17,15 +17,15 @@ type AccountNote struct {
 }
 
 // twoPersonStep is a step that needs two people, with the earlier acts that another person must have done.
-type pairing struct {
+type twoPersonStep struct {
 	step    access.Step
 	earlier []record.Act
 }
 
 // twoPersonStepOf returns the acts that an answer confirms or countersigns, and how strictly the step is checked.
-func (m Loaded) pairingOf(t record.Task, c procedure.Command) pairing {
-	p := pairing{step: access.Step{Title: t.Title, Case: t.Case, Unit: m.Case.Unit}}
-	if c.Action != procedure.ActAnswer || c.Answer == procedure.Return || !holdsStage(t) { // advice decides nothing
+func (m Loaded) twoPersonStepOf(t record.Task, c procedure.Command) twoPersonStep {
+	p := twoPersonStep{step: access.Step{Title: t.Title, Case: t.Case, Unit: m.Case.Unit}}
+	if c.Action != procedure.ActAnswer || c.Answer == procedure.Return || !isDecidingTask(t) { // advice decides nothing
 		return p
 	}
 	add := func(o record.Task) {
@@ -41,11 +41,11 @@ func (m Loaded) pairingOf(t record.Task, c procedure.Command) pairing {
 		p.step.Strictness = access.RefuseResets
 	}
 	for _, o := range m.Tasks {
-		if t.Sign.Cosigned() && o.Stage == t.Stage && o.Round == t.Round && o.State == record.TaskDone && o.Added == "" {
+		if t.Sign.IsCosigned() && o.Stage == t.Stage && o.Round == t.Round && o.State == record.TaskDone && o.Added == "" {
 			add(o)
 		}
 	}
-	if applicant := m.recusal(t.Stage).Applicant; applicant != nil && applicant.User != "" && len(p.earlier) == 0 {
+	if applicant := m.stageRecusal(t.Stage).Applicant; applicant != nil && applicant.User != "" && len(p.earlier) == 0 {
 		p.earlier = []record.Act{{User: applicant.User, At: m.Case.StartedAt}}
 		p.step.Strictness = m.strictnessTowardsApplicant(t, stage)
 	}
@@ -58,7 +58,7 @@ func (m Loaded) strictnessTowardsApplicant(t record.Task, stage procedure.Stage)
 	switch {
 	case stage.Seat.Role != procedure.Witness:
 		return access.RefuseNever
-	case t.Sign.Cosigned(), m.proc.Definition != "" && !stage.Corrects: // the witness signs, and enters no count
+	case t.Sign.IsCosigned(), m.proc.Definition != "" && !stage.Corrects: // the witness signs, and enters no count
 		return access.RefuseResets
 	}
 	return access.RefuseAlways
@@ -67,7 +67,7 @@ func (m Loaded) strictnessTowardsApplicant(t record.Task, stage procedure.Stage)
 // accountNotes returns the warning about ballots still to be entered, and one about steps that passed with accounts which nobody
 // has verified since.
 func (s *Service) accountNotes(ctx context.Context, m Loaded) ([]AccountNote, error) {
-	notes, err := s.warnOfEnterers(ctx, m)
+	notes, err := s.ballotEntryNotes(ctx, m)
 	if err != nil {
 		return nil, err
 	}
@@ -93,13 +93,13 @@ func (s *Service) accountNotes(ctx context.Context, m Loaded) ([]AccountNote, er
 // accounts for those, which are not shown.
 func (m Loaded) admitsNewAccounts(title string) bool {
 	return slices.ContainsFunc(m.Tasks, func(t record.Task) bool {
-		return t.Title == title && m.pairingOf(t, procedure.Command{Action: procedure.ActAnswer}).step.Strictness != access.RefuseAlways
+		return t.Title == title && m.twoPersonStepOf(t, procedure.Command{Action: procedure.ActAnswer}).step.Strictness != access.RefuseAlways
 	})
 }
 
 // ballotEntryNotes returns a warning, while a poll or an election runs, if the accounts that will enter its ballots do not count as two
 // people yet.
-func (s *Service) warnOfEnterers(ctx context.Context, m Loaded) ([]AccountNote, error) {
+func (s *Service) ballotEntryNotes(ctx context.Context, m Loaded) ([]AccountNote, error) {
 	if len(m.proc.Witnesses) == 0 || !m.Case.State.Open() {
 		return nil, nil
 	}
@@ -132,7 +132,7 @@ func (s *Service) warnOfEnterers(ctx context.Context, m Loaded) ([]AccountNote, 
 				return nil, err
 			}
 			for _, other := range people {
-				through, _ := controllers.Shared(other)
+				through, _ := controllers.SharedWith(other)
 				shared = append(shared, through...)
 			}
 			people[u.ID] = controllers

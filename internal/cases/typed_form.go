@@ -31,13 +31,13 @@ func (s *Service) TypedForm(ctx context.Context, number, stage string, typed jso
 	if no := m.requireHolder(t); no != nil {
 		return TypedForm{}, no
 	}
-	if !m.corrects(t) {
+	if !m.takesForm(t) {
 		return TypedForm{}, errNoCorrection
 	}
 	stored, err := s.Reader.CaseForm(ctx, number)
 	if err != nil {
 		return TypedForm{}, err
 	}
-	w, err := m.written(t, stored, typed)
-	return TypedForm{Task: t, Form: w.Form, By: m.as(t)}, err
+	w, err := m.applyAnswerForm(t, stored, typed)
+	return TypedForm{Task: t, Form: w.Form, By: m.actorForTask(t)}, err
 }

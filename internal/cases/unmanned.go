@@ -22,7 +22,7 @@ func (s *Service) holdersOn(ctx context.Context, h procedure.Holder, day string)
 	if err != nil {
 		return nil, err
 	}
-	holds := func(p record.Post) bool { return access.Confers(p, h, units) && p.From <= day && !p.Ended(day) }
+	holds := func(p record.Post) bool { return access.ConfersRights(p, h, units) && p.From <= day && !p.Ended(day) }
 	users, err := s.People.Users(ctx, filter)
 	return slices.DeleteFunc(users, func(u record.User) bool { return !slices.ContainsFunc(u.Posts, holds) }), err
 }
@@ -31,7 +31,7 @@ func allDisabled(users []record.User) bool {
 	return len(users) > 0 && !slices.ContainsFunc(users, func(u record.User) bool { return !u.Disabled })
 }
 
-func (s *Service) disabled(ctx context.Context, t record.Task) (bool, error) {
+func (s *Service) hasOnlyDisabledHolders(ctx context.Context, t record.Task) (bool, error) {
 	if !t.Unmanned {
 		return false, nil
 	}
@@ -42,7 +42,7 @@ func (s *Service) disabled(ctx context.Context, t record.Task) (bool, error) {
 // specifyUnmannedCause rewords the text of a TaskUnmanned event, which records two possible causes, with the one that applied on that day.
 // The text stays if a holder of that day can act now, having perhaps been appointed or enabled since. It also stays in a closed case,
 // because merges and appointments go on changing the posts of past days.
-func (s *Service) withCause(ctx context.Context, m Loaded, e procedure.Event, text string) (string, error) {
+func (s *Service) specifyUnmannedCause(ctx context.Context, m Loaded, e procedure.Event, text string) (string, error) {
 	var p procedure.Tasked
 	if e.Type != procedure.TaskUnmanned || !m.Case.State.Open() || json.Unmarshal(e.Data, &p) != nil {
 		return text, nil

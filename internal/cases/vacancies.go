@@ -9,12 +9,12 @@ import (
 	"gongzhi/procedure"
 )
 
-func (s *Service) vacancies(ctx context.Context, kind procedure.Kind, who procedure.Filer, form json.RawMessage) (procedure.Findings, error) {
+func (s *Service) vacancyWarnings(ctx context.Context, kind procedure.Kind, who procedure.Filer, form json.RawMessage) (procedure.Findings, error) {
 	units := access.From(ctx).Units()
 	roster, err := vacancy.Load(ctx, s.People, units, who.District, s.Clock.Today())
 	if err != nil {
 		return nil, err
 	}
 	p, _ := s.Procedure(kind)
-	return roster.Filing(p, s.Catalog(), who.Actor.Unit, form), nil
+	return roster.FilingWarnings(p, s.Catalog(), who.Actor.Unit, form), nil
 }

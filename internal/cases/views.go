@@ -196,7 +196,7 @@ type Verification struct {
 
 // VerificationOf converts the store's result to the API's.
 func VerificationOf(found record.Verification) Verification {
-	v := Verification{OK: found.Whole(), Events: found.Events, Head: found.Head, Broken: []Broken{}}
+	v := Verification{OK: found.IsIntact(), Events: found.Events, Head: found.Head, Broken: []Broken{}}
 	for _, b := range found.Broken {
 		v.Broken = append(v.Broken, Broken{Seq: b.Seq, Why: b.Why})
 	}

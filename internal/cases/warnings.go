@@ -9,9 +9,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// keptWarnings returns the warnings of a check that are stored for the reviewers; never nil. They are stored unencrypted and shown to all who
+// warningsToStore returns the warnings of a check that are stored for the reviewers; never nil. They are stored unencrypted and shown to all who
 // see the case, so those that may speak of a private field are left out. The warnings of a definition may quote any field.
-func keptWarnings(p procedure.Procedure, found []procedure.Finding) []procedure.Finding {
+func warningsToStore(p procedure.Procedure, found []procedure.Finding) []procedure.Finding {
 	kept := []procedure.Finding{}
 	private, err := p.Private()
 	if err != nil || len(private) > 0 && p.Definition != "" {
@@ -32,8 +32,8 @@ func rewritesApplication(stage procedure.Stage) bool {
 }
 
 // loadWarnings returns the warnings of the applicant's last version of the form, and the findings of a recheck of the open tasks.
-func (s *Service) warnings(ctx context.Context, m Loaded, filing record.Filing) ([]procedure.Finding, error) {
-	command, err := s.Reader.Command(ctx, m.lastApplication(filing))
+func (s *Service) loadWarnings(ctx context.Context, m Loaded, filing record.Filing) ([]procedure.Finding, error) {
+	command, err := s.Reader.Command(ctx, m.lastApplicationCommand(filing))
 	if err != nil && procedure.AsError(err) == nil { // a command that is not stored has no warnings
 		return nil, err
 	}
@@ -75,7 +75,7 @@ func (s *Service) recheckApproval(ctx context.Context, t record.Task, c procedur
 	return err
 }
 
-func (m Loaded) lastApplication(filing record.Filing) string {
+func (m Loaded) lastApplicationCommand(filing record.Filing) string {
 	for i, v := range slices.Backward(filing.Versions) {
 		stage, _ := m.proc.Stage(v.Stage)
 		if i > 0 && rewritesApplication(stage) {

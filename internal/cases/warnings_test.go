@@ -16,7 +16,7 @@ func TestKeptWarnings(t *testing.T) {
 	found.Warn("general", "", "请核对")
 	found.Fine("fine", "title", "没有找到")
 	codes := func(p procedure.Procedure) (kept []string) {
-		for _, f := range keptWarnings(p, found) {
+		for _, f := range warningsToStore(p, found) {
 			kept = append(kept, f.Code)
 		}
 		return kept
@@ -25,5 +25,5 @@ func TestKeptWarnings(t *testing.T) {
 	require.Equal(t, []string{"public", "private", "general"}, codes(procedure.Procedure{}))
 	require.Equal(t, []string{"public"}, codes(procedure.Procedure{UI: private}))
 	require.Empty(t, codes(procedure.Procedure{UI: private, Origin: procedure.Origin{Definition: "digest"}}))
-	require.NotNil(t, keptWarnings(procedure.Procedure{}, nil), "no warning is not the same as none kept")
+	require.NotNil(t, warningsToStore(procedure.Procedure{}, nil), "no warning is not the same as none kept")
 }

@@ -17,12 +17,12 @@ import (
 
 // player plays a story through the API as the real users would, and prints a transcript.
 type player struct {
-	ctx     context.Context
-	base    string
-	out     io.Writer
-	clients map[string]*apiclient.Client
-	number  string
-	wrong   []error
+	ctx        context.Context
+	base       string
+	out        io.Writer
+	clients    map[string]*apiclient.Client
+	number     string
+	mismatches []error
 	// meanwhile plays the other stories' steps before the clock advances to a moment; nil if there are none.
 	meanwhile func(to time.Time) error
 }
@@ -31,8 +31,8 @@ type player struct {
 // every date or state that is not what the law and the calendar say.
 func Admission(ctx context.Context, base string, out io.Writer) error {
 	p := newPlayer(ctx, base, out)
-	err := inTurn(p.refused, p.filed, p.heard, p.decided, p.published, p.handedOver, p.carriedOut)
-	return errors.Join(append(p.wrong, err)...)
+	err := runSteps(p.fileCounterExample, p.fileAdmission, p.playHearings, p.playDecision, p.publishAdmission, p.playHandover, p.playUntilExpiry)
+	return errors.Join(append(p.mismatches, err)...)
 }
 
 func newPlayer(ctx context.Context, base string, out io.Writer) *player {
@@ -40,7 +40,7 @@ func newPlayer(ctx context.Context, base string, out io.Writer) *player {
 }
 
 // advanceTo moves the demo's clock forward to a moment (2006-01-02 15:04). It fails if the clock is already on a later day.
-func (p *player) at(moment string) error {
+func (p *player) advanceTo(moment string) error {
 	to, err := time.ParseInLocation("2006-01-02 15:04", moment, calendar.Zone)
 	if err != nil {
 		return err
@@ -55,7 +55,7 @@ func (p *player) at(moment string) error {
 		return err
 	}
 	if !now.After(to) {
-		return p.jump(to)
+		return p.setClock(to)
 	}
 	if calendar.DateOf(now) == calendar.DateOf(to) { // later on the same day: every date still holds
 		return nil
@@ -63,7 +63,7 @@ func (p *player) at(moment string) error {
 	return fmt.Errorf("演示时间已是 %s，早于它的 %s 演不了：请换一个新的数据目录", now.Format("2006-01-02 15:04"), moment)
 }
 
-func (p *player) jump(to time.Time) error {
+func (p *player) setClock(to time.Time) error {
 	return p.post("ops.bai", "/clock/jump", map[string]any{"to": to.In(calendar.Zone).Format(time.RFC3339)}, nil)
 }
 
@@ -81,7 +81,7 @@ func (p *player) now() (time.Time, error) {
 	return clock.Now.In(calendar.Zone), nil
 }
 
-func (p *player) note(format string, args ...any) {
+func (p *player) logf(format string, args ...any) {
 	if p.out == io.Discard {
 		return
 	}
@@ -98,11 +98,11 @@ func (p *player) expect(what string, got, want any) {
 		return
 	}
 	fmt.Fprintf(p.out, "                  ✗ %s：%v，应为 %v\n", what, got, want)
-	p.wrong = append(p.wrong, fmt.Errorf("%s是 %v，应为 %v", what, got, want))
+	p.mismatches = append(p.mismatches, fmt.Errorf("%s是 %v，应为 %v", what, got, want))
 }
 
-func (p *player) look() (apiclient.CaseDetail, error) {
-	c, err := p.as("ops.bai")
+func (p *player) getCase() (apiclient.CaseDetail, error) {
+	c, err := p.clientFor("ops.bai")
 	if err != nil {
 		return apiclient.CaseDetail{}, err
 	}
@@ -112,7 +112,7 @@ func (p *player) look() (apiclient.CaseDetail, error) {
 // waitForEnd waits until the case has ended. what names that in the error of a timeout.
 func (p *player) waitForEnd(what string) (d apiclient.CaseDetail, err error) {
 	err = apiclient.WaitUntil(p.ctx, what, func() (bool, error) {
-		d, err = p.look()
+		d, err = p.getCase()
 		return !d.Case.State.Open(), err
 	})
 	return d, err
@@ -128,7 +128,7 @@ func (p *player) expectResult(what, want string) error {
 }
 
 // waitForTask waits until a stage has an open task for a user's first post.
-func (p *player) task(login, stage string) (task record.Task, err error) {
+func (p *player) waitForTask(login, stage string) (task record.Task, err error) {
 	var seat Seat
 	for _, person := range People() {
 		if person.Login == login {
@@ -136,7 +136,7 @@ func (p *player) task(login, stage string) (task record.Task, err error) {
 		}
 	}
 	err = apiclient.WaitUntil(p.ctx, stage+"的待办", func() (bool, error) {
-		d, err := p.look()
+		d, err := p.getCase()
 		var open bool
 		task, open = d.OpenTask(stage, seat.Unit, seat.Role)
 		return open, err
@@ -145,7 +145,7 @@ func (p *player) task(login, stage string) (task record.Task, err error) {
 }
 
 func (p *player) answer(login, stage string, answer procedure.Answer, opinion string) error {
-	return p.do(login, stage, answer, map[string]any{"opinion": opinion})
+	return p.answerWithBody(login, stage, answer, map[string]any{"opinion": opinion})
 }
 
 func (p *player) answerAll(stage string, answer procedure.Answer, opinion string, logins ...string) error {
@@ -167,16 +167,16 @@ func (p *player) answerWithFile(login, stage string, answer procedure.Answer, na
 	if form != nil {
 		body["form"] = form
 	}
-	return p.do(login, stage, answer, body)
+	return p.answerWithBody(login, stage, answer, body)
 }
 
 // answerWithBody waits for a user's task at a stage, and answers it with the other fields in body.
-func (p *player) do(login, stage string, answer procedure.Answer, body map[string]any) error {
-	c, err := p.as(login)
+func (p *player) answerWithBody(login, stage string, answer procedure.Answer, body map[string]any) error {
+	c, err := p.clientFor(login)
 	if err != nil {
 		return err
 	}
-	task, err := p.task(login, stage)
+	task, err := p.waitForTask(login, stage)
 	if err != nil {
 		return err
 	}
@@ -190,12 +190,12 @@ func (p *player) do(login, stage string, answer procedure.Answer, body map[strin
 			label = o.Label
 		}
 	}
-	p.note("%s（%s）%s：%s", task.Holder.UnitName, c.Name, task.Title, label)
+	p.logf("%s（%s）%s：%s", task.Holder.UnitName, c.Name, task.Title, label)
 	return nil
 }
 
-func (p *player) due(stage string) (string, error) {
-	d, err := p.look()
+func (p *player) dueDay(stage string) (string, error) {
+	d, err := p.getCase()
 	if err != nil {
 		return "", err
 	}

@@ -13,17 +13,17 @@ import (
 )
 
 // castBallots casts the story's ballots: some on paper, one at the door, and the others online with their voting codes.
-func (v *vote) cast() error {
-	if err := v.open(); err != nil {
+func (v *vote) castBallots() error {
+	if err := v.waitUntilOpen(); err != nil {
 		return err
 	}
-	letters, err := v.letters()
+	letters, err := v.listLetters()
 	if err != nil {
 		return err
 	}
 	choices := v.choices(letters)
 	resident := apiclient.New(v.base)
-	paper, receipts := v.paper, 0
+	paper, receipts := v.paperBallots, 0
 	var last ballot.Receipt
 	for _, l := range letters {
 		choice, votes := choices[l.No]
@@ -31,10 +31,10 @@ func (v *vote) cast() error {
 		case !votes:
 		case paper > 1:
 			paper--
-			err = v.onPaper(l, choice)
+			err = v.castOnPaper(l, choice)
 		case paper == 1:
 			paper--
-			err = v.atDoor(l, choice)
+			err = v.castAtDoor(l, choice)
 		default:
 			receipts++
 			err = resident.Post(v.ctx, "/vote/cast", map[string]any{"code": l.Code, "choice": choice}, &last)
@@ -43,11 +43,11 @@ func (v *vote) cast() error {
 			return fmt.Errorf("表决票 %s：%w", l.No, err)
 		}
 	}
-	v.note("%d 人表决，其中网上 %d 人", len(choices), receipts)
+	v.logf("%d 人表决，其中网上 %d 人", len(choices), receipts)
 	return v.checkReceipt(resident, last)
 }
 
-func (v *vote) open() error {
+func (v *vote) waitUntilOpen() error {
 	return apiclient.WaitUntil(v.ctx, "表决开始", func() (bool, error) {
 		var b struct{ Poll ballot.Poll }
 		err := v.get(v.organiser, "/polls/"+v.number, &b)
@@ -55,7 +55,7 @@ func (v *vote) open() error {
 	})
 }
 
-func (v *vote) letters() (all []letter, err error) {
+func (v *vote) listLetters() (all []letter, err error) {
 	for after := ""; ; {
 		var page struct {
 			Items []letter
@@ -72,7 +72,7 @@ func (v *vote) letters() (all []letter, err error) {
 }
 
 // castOnPaper has two users enter the same ballot paper.
-func (v *vote) onPaper(l letter, choice ballot.Choice) error {
+func (v *vote) castOnPaper(l letter, choice ballot.Choice) error {
 	for _, login := range []string{v.organiser, v.witness} {
 		if err := v.post(login, "/polls/"+v.number+"/sheets", map[string]any{"voter": l.No, "choice": choice}, nil); err != nil {
 			return err
@@ -82,8 +82,8 @@ func (v *vote) onPaper(l letter, choice ballot.Choice) error {
 }
 
 // castAtDoor has the organiser enter a ballot with its photo, and the witness confirm it.
-func (v *vote) atDoor(l letter, choice ballot.Choice) error {
-	c, err := v.as(v.organiser)
+func (v *vote) castAtDoor(l letter, choice ballot.Choice) error {
+	c, err := v.clientFor(v.organiser)
 	if err != nil {
 		return err
 	}
@@ -95,7 +95,7 @@ func (v *vote) atDoor(l letter, choice ballot.Choice) error {
 	if err != nil {
 		return err
 	}
-	witness, err := v.as(v.witness)
+	witness, err := v.clientFor(v.witness)
 	if err != nil {
 		return err
 	}

@@ -13,12 +13,12 @@ import (
 // SignIn opens a session at a running demo.
 func SignIn(ctx context.Context, base, login, password string) (*apiclient.Client, error) {
 	c := apiclient.New(base)
-	c.HTTP.Jar = wholeHost{c.HTTP.Jar}
+	c.HTTP.Jar = hostWideJar{c.HTTP.Jar}
 	return c, c.SignIn(ctx, login, password)
 }
 
-// as returns the client of an account, which signs in on first use.
-func (p *player) as(login string) (*apiclient.Client, error) {
+// clientFor returns the client of an account, which signs in on first use.
+func (p *player) clientFor(login string) (*apiclient.Client, error) {
 	if c := p.clients[login]; c != nil {
 		return c, nil
 	}
@@ -32,7 +32,7 @@ func (p *player) as(login string) (*apiclient.Client, error) {
 
 // send sends a request as an account, and decodes the response; into may be nil.
 func (p *player) send(login, method, path string, body, into any) error {
-	c, err := p.as(login)
+	c, err := p.clientFor(login)
 	if err != nil {
 		return err
 	}
@@ -48,7 +48,7 @@ func (p *player) post(login, path string, body, into any) error {
 }
 
 func (p *player) attach(login, name string) (string, error) {
-	c, err := p.as(login)
+	c, err := p.clientFor(login)
 	if err != nil {
 		return "", err
 	}
@@ -60,10 +60,10 @@ func (p *player) attach(login, name string) (string, error) {
 }
 
 // hostWideJar stores cookies for the whole host, so that a server with a base path can be addressed without it.
-type wholeHost struct{ http.CookieJar }
+type hostWideJar struct{ http.CookieJar }
 
 // SetCookies implements http.CookieJar.
-func (j wholeHost) SetCookies(u *url.URL, cookies []*http.Cookie) {
+func (j hostWideJar) SetCookies(u *url.URL, cookies []*http.Cookie) {
 	for _, c := range cookies {
 		c.Path = "/"
 	}

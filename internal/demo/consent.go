@@ -21,18 +21,18 @@ import (
 // vote is a poll that the demo plays.
 type vote struct {
 	*player
-	number    string
-	name      string
-	organiser string // logins
-	committee string // of the residents' committee, which is heard where it does not propose
-	secretary string
-	witness   string
-	form      consent.Form
-	roll      []ballot.Line
-	choices   func(all []letter) map[string]ballot.Choice // by number of the ballot
-	paper     int                                         // how many are cast offline, the last one at the door
-	outcome   rules.Outcome
-	why       string // the fraction that decides
+	number       string
+	name         string
+	organiser    string // logins
+	committee    string // of the residents' committee, which is heard where it does not propose
+	secretary    string
+	witness      string
+	form         consent.Form
+	roll         []ballot.Line
+	choices      func(all []letter) map[string]ballot.Choice // by number of the ballot
+	paperBallots int                                         // how many are cast offline, the last one at the door
+	outcome      rules.Outcome
+	why          string // the fraction that decides
 }
 
 // letter is what a voter gets by post.
@@ -47,49 +47,49 @@ type letter struct {
 // (1,230 of 1,640 households) and continues to the residents' appraisal. It returns an error for every unexpected result.
 func Consent(ctx context.Context, base string, out io.Writer) error {
 	p := newPlayer(ctx, base, out)
-	votes := stories(p)
-	for _, act := range []func(*vote) error{(*vote).propose, (*vote).showRoll} {
-		if err := each(votes, act); err != nil {
-			return errors.Join(append(p.wrong, err)...)
+	votes := sampleVotes(p)
+	for _, act := range []func(*vote) error{(*vote).propose, (*vote).publishRoll} {
+		if err := forEachVote(votes, act); err != nil {
+			return errors.Join(append(p.mismatches, err)...)
 		}
 	}
 	for _, act := range []struct {
 		clock string
 		then  func(*vote) error
-	}{{"roll", (*vote).announce}, {"notice", (*vote).cast}, {"voting", (*vote).count}, {"opinions", (*vote).settle}} {
-		err := each(votes, func(v *vote) error {
-			if err := v.pass(act.clock); err != nil {
+	}{{"roll", (*vote).announce}, {"notice", (*vote).castBallots}, {"voting", (*vote).count}, {"opinions", (*vote).settleAndVerify}} {
+		err := forEachVote(votes, func(v *vote) error {
+			if err := v.passDeadline(act.clock); err != nil {
 				return err
 			}
 			return act.then(v)
 		})
 		if err != nil {
-			return errors.Join(append(p.wrong, err)...)
+			return errors.Join(append(p.mismatches, err)...)
 		}
 	}
 	err := votes[len(votes)-1].carryOut()
-	return errors.Join(append(p.wrong, err)...)
+	return errors.Join(append(p.mismatches, err)...)
 }
 
 // OpenVote plays the poll of households until voting opens, and returns its number and all voting codes. Its running result is
 // visible.
 func OpenVote(ctx context.Context, base string, out io.Writer) (number string, codes []string, err error) {
 	p := newPlayer(ctx, base, out)
-	votes := stories(p)
+	votes := sampleVotes(p)
 	v := votes[len(votes)-1]
 	v.form.Hidden = new(false)
-	err = inTurn(v.propose, v.showRoll, func() error { return v.pass("roll") }, v.announce, func() error { return v.pass("notice") }, v.open)
+	err = runSteps(v.propose, v.publishRoll, func() error { return v.passDeadline("roll") }, v.announce, func() error { return v.passDeadline("notice") }, v.waitUntilOpen)
 	if err != nil {
 		return v.number, nil, fmt.Errorf("%s：%w", v.name, err)
 	}
-	letters, err := v.letters()
+	letters, err := v.listLetters()
 	for _, l := range letters {
 		codes = append(codes, l.Code)
 	}
 	return v.number, codes, err
 }
 
-func each(votes []*vote, act func(*vote) error) error {
+func forEachVote(votes []*vote, act func(*vote) error) error {
 	for _, v := range votes {
 		if err := act(v); err != nil {
 			return fmt.Errorf("%s：%w", v.name, err)
@@ -98,7 +98,7 @@ func each(votes []*vote, act func(*vote) error) error {
 	return nil
 }
 
-func stories(p *player) []*vote {
+func sampleVotes(p *player) []*vote {
 	facade := sampleform.OwnersVote("外墙与屋面改造", "更换外墙保温和屋面防水，工期 120 日；预算 60 万元，从住宅专项维修资金列支。")
 	facade.LateEntry = true // as the console files a vote
 	garage := sampleform.OwnersVote("地下车库照明改造", "更换车库照明为感应灯，工期 20 日；预算 8 万元，从住宅专项维修资金列支。")
@@ -112,9 +112,9 @@ func stories(p *player) []*vote {
 	lights.AffectsAll = true
 	return []*vote{
 		{player: p, name: "听雨花园·外墙与屋面", organiser: "ywh0103.wan", committee: "sq0103.qi", secretary: "sq0103.fu", witness: "sq0103.mei", form: facade,
-			roll: TingyuRoll(), choices: fiftyNine(44), paper: 4, outcome: rules.Passed, why: "（45/59）"},
+			roll: TingyuRoll(), choices: chooseFor59Voters(44), paperBallots: 4, outcome: rules.Passed, why: "（45/59）"},
 		{player: p, name: "听雨花园·车库照明", organiser: "ywh0103.wan", committee: "sq0103.qi", secretary: "sq0103.fu", witness: "sq0103.mei", form: garage,
-			roll: TingyuRoll(), choices: fiftyNine(43), outcome: rules.Rejected, why: "（44/59）"},
+			roll: TingyuRoll(), choices: chooseFor59Voters(43), outcome: rules.Rejected, why: "（44/59）"},
 		{player: p, name: "槐荫社区·楼道照明", organiser: "sq0101.tao", secretary: "sq0101.jing", witness: "sq0101.zhong", form: lights,
 			roll: HuaiyinHouseholds(), choices: func(all []letter) map[string]ballot.Choice {
 				out := map[string]ballot.Choice{}
@@ -127,7 +127,7 @@ func stories(p *player) []*vote {
 }
 
 // chooseFor59Voters has the developer and 58 owners of one home vote; the developer and the first yes owners agree.
-func fiftyNine(yes int) func([]letter) map[string]ballot.Choice {
+func chooseFor59Voters(yes int) func([]letter) map[string]ballot.Choice {
 	return func(all []letter) map[string]ballot.Choice {
 		out := map[string]ballot.Choice{}
 		single := 0
@@ -153,14 +153,14 @@ func (v *vote) answer(login, stage string, a procedure.Answer, opinion string) e
 }
 
 func (v *vote) propose() error {
-	c, err := v.as(v.organiser)
+	c, err := v.clientFor(v.organiser)
 	if err != nil {
 		return err
 	}
 	if v.number, err = c.File(v.ctx, consent.Kind, v.form); err != nil {
 		return err
 	}
-	v.note("%s 发起表决「%s」，编号 %s", c.Name, v.form.Title, v.number)
+	v.logf("%s 发起表决「%s」，编号 %s", c.Name, v.form.Title, v.number)
 	if v.committee != "" {
 		if err := v.answer(v.committee, "committee-advice", procedure.Agree, ""); err != nil {
 			return err
@@ -172,16 +172,16 @@ func (v *vote) propose() error {
 	if v.form.LegalKind != consent.Resident {
 		return nil
 	}
-	return v.with(v.organiser, "deliberation", procedure.Submit, "", "协商记录.pdf")
+	return v.answerAndAttach(v.organiser, "deliberation", procedure.Submit, "", "协商记录.pdf")
 }
 
-func (v *vote) with(login, stage string, a procedure.Answer, opinion, file string) error {
+func (v *vote) answerAndAttach(login, stage string, a procedure.Answer, opinion, file string) error {
 	v.player.number = v.number
 	return v.answerWithFile(login, stage, a, file, opinion, nil)
 }
 
-func (v *vote) showRoll() error {
-	c, err := v.as(v.organiser)
+func (v *vote) publishRoll() error {
+	c, err := v.clientFor(v.organiser)
 	if err != nil {
 		return err
 	}
@@ -193,7 +193,7 @@ func (v *vote) showRoll() error {
 	if err := c.Upload(v.ctx, "/polls/"+v.number+"/roll", "清册.csv", file, map[string]string{"accept": "true", "why": "首次导入"}, &roll); err != nil {
 		return fmt.Errorf("导入清册：%w", err)
 	}
-	v.note("导入清册：%d 行，%d 张表决票，核对码 %s…", roll.Lines, roll.Voters, roll.Fingerprint[:16])
+	v.logf("导入清册：%d 行，%d 张表决票，核对码 %s…", roll.Lines, roll.Voters, roll.Fingerprint[:16])
 	return v.answer(v.organiser, "roll", procedure.Publish, "")
 }
 
@@ -201,15 +201,15 @@ func (v *vote) announce() error {
 	if err := v.answer(v.organiser, "roll-objections", procedure.Submit, ""); err != nil {
 		return err
 	}
-	return v.with(v.organiser, "scheme", procedure.Submit, "", "改造方案.pdf")
+	return v.answerAndAttach(v.organiser, "scheme", procedure.Submit, "", "改造方案.pdf")
 }
 
 // passDeadline advances the demo past the deadline of one of the case's clocks, and waits until that clock has stopped.
-func (v *vote) pass(clock string) error {
+func (v *vote) passDeadline(clock string) error {
 	v.player.number = v.number
 	var due time.Time
 	err := apiclient.WaitUntil(v.ctx, "期限 "+clock, func() (bool, error) {
-		d, err := v.look()
+		d, err := v.getCase()
 		for _, k := range d.Deadlines {
 			if k.Clock == clock {
 				due = k.Deadline.Due
@@ -220,11 +220,11 @@ func (v *vote) pass(clock string) error {
 	if err != nil {
 		return err
 	}
-	if err := v.after(due.Add(time.Minute)); err != nil {
+	if err := v.advanceIfBefore(due.Add(time.Minute)); err != nil {
 		return err
 	}
 	return apiclient.WaitUntil(v.ctx, clock+"届满", func() (bool, error) {
-		d, err := v.look()
+		d, err := v.getCase()
 		for _, k := range d.Deadlines {
 			if k.Clock == clock && k.State == "stopped" {
 				return true, err
@@ -234,12 +234,12 @@ func (v *vote) pass(clock string) error {
 	})
 }
 
-func (v *vote) after(to time.Time) error {
+func (v *vote) advanceIfBefore(to time.Time) error {
 	now, err := v.now()
 	if err != nil || now.After(to) {
 		return err
 	}
-	return v.jump(to)
+	return v.setClock(to)
 }
 
 func (v *vote) count() error {
@@ -250,7 +250,7 @@ func (v *vote) count() error {
 }
 
 // settleAndVerify ends the poll, prints and checks its verdict, and recounts it from the public export.
-func (v *vote) settle() error {
+func (v *vote) settleAndVerify() error {
 	if err := v.answer(v.organiser, "settle", procedure.Submit, ""); err != nil {
 		return err
 	}
@@ -262,7 +262,7 @@ func (v *vote) settle() error {
 		return errors.New("没有结果")
 	}
 	verdict := b.Poll.Result.Verdict
-	v.note("%s：%s", v.name, verdict.Outcome.Label())
+	v.logf("%s：%s", v.name, verdict.Outcome.Label())
 	decided := false
 	for _, t := range verdict.Tests {
 		mark := "✗"
@@ -277,7 +277,7 @@ func (v *vote) settle() error {
 	if err := v.recount(verdict); err != nil {
 		return err
 	}
-	return v.gate()
+	return v.expectStateAfterVote()
 }
 
 // recount verifies the public export with the independent program.
@@ -299,7 +299,7 @@ func (v *vote) recount(verdict rules.Verdict) error {
 	return nil
 }
 
-func (v *vote) gate() error {
+func (v *vote) expectStateAfterVote() error {
 	v.player.number = v.number
 	want := procedure.Executing
 	switch {
@@ -308,14 +308,14 @@ func (v *vote) gate() error {
 	case v.form.AffectsAll:
 		want = procedure.Running // the meeting of residents and 居务公开 come before
 	}
-	return v.reaches(want)
+	return v.waitForState(want)
 }
 
-func (v *vote) reaches(want procedure.CaseState) error {
+func (v *vote) waitForState(want procedure.CaseState) error {
 	var d apiclient.CaseDetail
 	err := apiclient.WaitUntil(v.ctx, "办件的去向", func() (bool, error) {
 		var err error
-		d, err = v.look()
+		d, err = v.getCase()
 		return d.Case.State == want, err
 	})
 	if err != nil {

@@ -34,7 +34,7 @@ type editor struct {
 const designer = "admin.shui"
 
 // requestStep returns a step that sends a request about the definition, and stores the returned definition in e.open.
-func (e *editor) asks(login, method, path string, body map[string]any) func() error {
+func (e *editor) requestStep(login, method, path string, body map[string]any) func() error {
 	return func() error {
 		if e.open.Kind == "" {
 			return e.send(login, method, "/definitions", body, &e.open)
@@ -50,37 +50,37 @@ func (e *editor) asks(login, method, path string, body map[string]any) func() er
 }
 
 // editStep returns a step that changes and saves the draft, and stores the result of its check in e.proof.
-func (e *editor) edits(what string, change func(d *flow.Definition)) func() error {
+func (e *editor) editStep(what string, change func(d *flow.Definition)) func() error {
 	return func() error {
 		change(&e.open.Definition)
-		e.note("系统管理员%s", what)
-		if err := e.asks(designer, http.MethodPut, "", map[string]any{"definition": e.open.Definition})(); err != nil {
+		e.logf("系统管理员%s", what)
+		if err := e.requestStep(designer, http.MethodPut, "", map[string]any{"definition": e.open.Definition})(); err != nil {
 			return err
 		}
 		return e.post(designer, "/definitions/"+string(e.open.Kind)+"/proof", map[string]any{"definition": e.open.Definition}, &e.proof)
 	}
 }
 
-func (e *editor) publishes() error {
-	err := inTurn(e.asks(designer, http.MethodPost, "/versions", map[string]any{}), e.asks("ops.bai", http.MethodPost, "/review", map[string]any{"agree": true}))
-	e.note("运行监控复核以后，「%s」第 %d 版发布", e.open.Definition.Name, e.open.Version)
+func (e *editor) publish() error {
+	err := runSteps(e.requestStep(designer, http.MethodPost, "/versions", map[string]any{}), e.requestStep("ops.bai", http.MethodPost, "/review", map[string]any{"agree": true}))
+	e.logf("运行监控复核以后，「%s」第 %d 版发布", e.open.Definition.Name, e.open.Version)
 	return err
 }
 
 // playOwnProcedure designs 活动场地借用 from the simplest template, fixes a flaw, and shows that a case keeps its version.
-func (p *player) ownProcedure() error {
+func (p *player) playOwnProcedure() error {
 	e := &editor{player: p}
-	return inTurn(
-		func() error { return p.at("2026-11-24 09:00") },
-		e.asks(designer, http.MethodPost, "", map[string]any{"template": "simple"}),
-		e.edits("把「一般申请」改成「活动场地借用」，加上街道负责人审批和公示", lendRoom),
+	return runSteps(
+		func() error { return p.advanceTo("2026-11-24 09:00") },
+		e.requestStep(designer, http.MethodPost, "", map[string]any{"template": "simple"}),
+		e.editStep("把「一般申请」改成「活动场地借用」，加上街道负责人审批和公示", makeRoomLoan),
 		func() error {
 			p.expect("检查发现的问题", fmt.Sprint(e.proof.Flaws), "[{order.unreachable 「负责人审批」：没有哪条路会走到这一步 approval  }]")
-			refused := e.asks(designer, http.MethodPost, "/versions", map[string]any{})()
+			refused := e.requestStep(designer, http.MethodPost, "/versions", map[string]any{})()
 			p.expect("有问题的不能发布", refused != nil && strings.Contains(refused.Error(), "definition.flawed"), true)
 			return nil
 		},
-		e.edits("让「同意」转到下一步", func(d *flow.Definition) { d.Order[0].Ask.Answers[0].Then = "" }),
+		e.editStep("让「同意」转到下一步", func(d *flow.Definition) { d.Order[0].Ask.Answers[0].Then = "" }),
 		func() error {
 			p.expect("剩下的问题", len(e.proof.Flaws), 0)
 			for _, line := range e.proof.Diary {
@@ -88,29 +88,29 @@ func (p *player) ownProcedure() error {
 			}
 			return nil
 		},
-		e.publishes,
+		e.publish,
 		func() error {
-			return p.files("sq0101.tao", e.open.Kind, map[string]any{"matter": "借街道礼堂办冬至联欢", "reason": "社区活动室坐不下。", "day": "2026-12-21"})()
+			return p.fileStep("sq0101.tao", e.open.Kind, map[string]any{"matter": "借街道礼堂办冬至联欢", "reason": "社区活动室坐不下。", "day": "2026-12-21"})()
 		},
-		p.stageEnds("review", "街道审核的期限（5 个工作日）", "2026-12-01"),
-		e.edits("把负责人审批从 3 个工作日改成 1 个", func(d *flow.Definition) { d.Stage("approval").Within[0].N = 1 }),
-		e.publishes,
+		p.expectDueDayStep("review", "街道审核的期限（5 个工作日）", "2026-12-01"),
+		e.editStep("把负责人审批从 3 个工作日改成 1 个", func(d *flow.Definition) { d.Stage("approval").Within[0].N = 1 }),
+		e.publish,
 		func() error {
 			p.expect("第 2 版改了几处", len(e.open.Versions[0].Changes), 1)
 			p.expect("仍按第 1 版办理的件数", e.open.Versions[1].Running, 1)
-			return p.at("2026-11-25 10:00")
+			return p.advanceTo("2026-11-25 10:00")
 		},
-		p.says("review", procedure.Agree, "", "jd01.jin"),
-		p.stageEnds("approval", "负责人审批的期限（仍是 3 个工作日）", "2026-11-30"),
-		p.says("approval", procedure.Agree, "", "jd01.shao"),
-		p.clockEnds("display:hanging", "公示的最后一天（5 日）", "2026-11-30"),
-		func() error { return p.at("2026-12-01 00:01") },
+		p.answerStep("review", procedure.Agree, "", "jd01.jin"),
+		p.expectDueDayStep("approval", "负责人审批的期限（仍是 3 个工作日）", "2026-11-30"),
+		p.answerStep("approval", procedure.Agree, "", "jd01.shao"),
+		p.expectClockEndStep("display:hanging", "公示的最后一天（5 日）", "2026-11-30"),
+		func() error { return p.advanceTo("2026-12-01 00:01") },
 		func() error { return p.expectResult("结果", "街道已同意") },
-		p.verified)
+		p.verifyEventLog)
 }
 
 // makeRoomLoan turns the template into 活动场地借用, with a deliberate flaw: the first answer skips the new approval stage.
-func lendRoom(d *flow.Definition) {
+func makeRoomLoan(d *flow.Definition) {
 	own := procedure.Basis{Text: "本区设定", Tag: "D"}
 	d.Name, d.Prefix, d.Summary = "活动场地借用", "CD", "社区借用街道的场地，审批以后公示。"
 	d.Form = append(d.Form, flow.Field{Name: "day", Title: "哪天用", Type: procedure.FieldDate, Ahead: &flow.Period{N: 10, Unit: calendar.Workday}})

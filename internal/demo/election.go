@@ -20,7 +20,7 @@ import (
 )
 
 // communityElection is a residents' committee election that the demo plays.
-type race struct {
+type communityElection struct {
 	*player
 	name, street, chair, organiser, witness string // of the community; logins
 	secretary, party                        string // of the Party organisation: a login, and its own election
@@ -28,10 +28,10 @@ type race struct {
 	mode                                    rules.ElectionMode
 	voters                                  int64
 	sheet                                   rules.CountSheet
-	members                                 int64             // seats, beside a chair and a deputy
-	ballot                                  int               // the one that is held
-	guest                                   string            // community to which one of the voters' roll belongs
-	settle                                  func(*race) error // what the first ballot leads to
+	members                                 int64                          // seats, beside a chair and a deputy
+	ballot                                  int                            // the one that is held
+	guest                                   string                         // community to which one of the voters' roll belongs
+	afterFirstBallot                        func(*communityElection) error // what the first ballot leads to
 }
 
 // Election plays a Party organisation's election, and then three residents' committee elections side by side. In 潮声 all voters
@@ -40,61 +40,61 @@ type race struct {
 // result.
 func Election(ctx context.Context, base string, out io.Writer) error {
 	all := newPlayer(ctx, base, out)
-	if err := all.party(); err != nil {
-		return errors.Join(append(all.wrong, fmt.Errorf("槐荫社区党组织换届：%w", err))...)
+	if err := all.playPartyElection(); err != nil {
+		return errors.Join(append(all.mismatches, fmt.Errorf("槐荫社区党组织换届：%w", err))...)
 	}
-	races := elections(all)
-	if err := all.at("2026-09-23 09:00"); err != nil {
+	races := sampleElections(all)
+	if err := all.advanceTo("2026-09-23 09:00"); err != nil {
 		return err
 	}
-	if err := deploy(all, races); err != nil {
+	if err := fileProgrammes(all, races); err != nil {
 		return err
 	}
-	err := play(all, races, []act{
-		{"2026-09-23 10:00", (*race).open}, {"2026-10-13 10:00", (*race).organise}, {"2026-10-28 10:00", (*race).register},
-		{"2026-10-30 10:00", (*race).nominate}, {"2026-11-02 10:00", (*race).vet},
-		{"2026-11-03 09:00", (*race).settleRoll}, {"2026-11-03 10:00", (*race).hear}, {"2026-11-16 10:00", (*race).arrange},
-		{"2026-11-20 20:00", (*race).meet}, {"2026-11-22 20:00", (*race).count}, {"2026-11-24 10:00", func(r *race) error { return r.settle(r) }},
+	err := playElections(all, races, []timedStep{
+		{"2026-09-23 10:00", (*communityElection).startElection}, {"2026-10-13 10:00", (*communityElection).organise}, {"2026-10-28 10:00", (*communityElection).registerVoters},
+		{"2026-10-30 10:00", (*communityElection).nominate}, {"2026-11-02 10:00", (*communityElection).vetNominees},
+		{"2026-11-03 09:00", (*communityElection).correctRoll}, {"2026-11-03 10:00", (*communityElection).closeRollObjections}, {"2026-11-16 10:00", (*communityElection).arrangeBallot},
+		{"2026-11-20 20:00", (*communityElection).holdCandidatesMeeting}, {"2026-11-22 20:00", (*communityElection).countBallot}, {"2026-11-24 10:00", func(r *communityElection) error { return r.afterFirstBallot(r) }},
 	})
 	if err != nil {
-		return errors.Join(append(all.wrong, err)...)
+		return errors.Join(append(all.mismatches, err)...)
 	}
-	err = play(all, races[:1], []act{{"2026-11-29 20:00", (*race).count}, {"2026-11-30 10:00", (*race).certify}})
+	err = playElections(all, races[:1], []timedStep{{"2026-11-29 20:00", (*communityElection).countBallot}, {"2026-11-30 10:00", (*communityElection).certify}})
 	if err != nil {
-		return errors.Join(append(all.wrong, err)...)
+		return errors.Join(append(all.mismatches, err)...)
 	}
-	err = play(all, races[2:], []act{{"2026-11-30 10:00", (*race).place}, {"2026-12-06 20:00", (*race).count}, {"2026-12-08 10:00", (*race).certify}})
-	return errors.Join(append(all.wrong, err)...)
+	err = playElections(all, races[2:], []timedStep{{"2026-11-30 10:00", (*communityElection).arrangeStations}, {"2026-12-06 20:00", (*communityElection).countBallot}, {"2026-12-08 10:00", (*communityElection).certify}})
+	return errors.Join(append(all.mismatches, err)...)
 }
 
 // timedStep is a step that every election takes at a moment.
-type act struct {
+type timedStep struct {
 	moment string
-	then   func(*race) error
+	then   func(*communityElection) error
 }
 
-func play(all *player, races []*race, acts []act) error {
+func playElections(all *player, races []*communityElection, acts []timedStep) error {
 	for _, act := range acts {
-		if err := all.at(act.moment); err != nil {
+		if err := all.advanceTo(act.moment); err != nil {
 			return fmt.Errorf("%s：%w", races[0].name, err)
 		}
 		for _, r := range races {
 			if err := act.then(r); err != nil {
 				return fmt.Errorf("%s：%w", r.name, err)
 			}
-			all.wrong = append(all.wrong, r.wrong...)
-			r.wrong = nil
+			all.mismatches = append(all.mismatches, r.mismatches...)
+			r.mismatches = nil
 		}
 	}
 	return nil
 }
 
-func elections(p *player) []*race {
+func sampleElections(p *player) []*communityElection {
 	day := calendar.Date{Year: 2026, Month: 11, Day: 22} // a Sunday
 	secretaries := map[string]string{"0102": "sq0102.duan", "0201": "sq0201.pei", "0202": "sq0202.yin"}
-	of := func(community, name, street, chair, organiser, witness string) *race {
+	of := func(community, name, street, chair, organiser, witness string) *communityElection {
 		own := *p
-		return &race{player: &own, ballot: 1, members: 3, settle: (*race).certify, name: name, street: street, chair: chair, organiser: organiser, witness: witness,
+		return &communityElection{player: &own, ballot: 1, members: 3, afterFirstBallot: (*communityElection).certify, name: name, street: street, chair: chair, organiser: organiser, witness: witness,
 			secretary: secretaries[community], form: election.Form{Community: community, Term: 7, Day: day, Chooser: election.Representatives}}
 	}
 	candidates := map[rules.Office][]string{
@@ -109,7 +109,7 @@ func elections(p *player) []*race {
 		return c
 	}
 	tide := of("0201", "潮声社区", "jd02.wei", "sq0201.xie", "sq0201.chi", "sq0201.luo")
-	tide.mode, tide.voters, tide.members, tide.settle = rules.AllVoters, 2400, 4, (*race).again
+	tide.mode, tide.voters, tide.members, tide.afterFirstBallot = rules.AllVoters, 2400, 4, (*communityElection).arrangeSecondBallot
 	tide.sheet = rules.CountSheet{Issued: 1510, Returned: 1500, Offices: []rules.OfficeCount{
 		votes(rules.Chair, 1000, 450), votes(rules.ViceChair, 900, 500), votes(rules.Member, 1100, 900, 751, 750, 600)}}
 	lane := of("0102", "石榴巷社区", "jd01.jin", "sq0102.jiang", "sq0102.liu", "sq0102.lu")
@@ -117,14 +117,14 @@ func elections(p *player) []*race {
 	lane.sheet = rules.CountSheet{Issued: 700, Returned: 641, Offices: []rules.OfficeCount{
 		votes(rules.Chair, 400, 200), votes(rules.ViceChair, 350, 250), votes(rules.Member, 500, 450, 321, 320)}}
 	light := of("0202", "灯塔社区", "jd02.wei", "sq0202.zou", "sq0202.deng", "sq0202.ding")
-	light.mode, light.voters, light.settle = rules.ResidentReps, 60, (*race).postpone
+	light.mode, light.voters, light.afterFirstBallot = rules.ResidentReps, 60, (*communityElection).postpone
 	light.sheet = rules.CountSheet{Issued: 40, Returned: 40, Offices: []rules.OfficeCount{
 		votes(rules.Chair, 28, 10), votes(rules.ViceChair, 25, 12), votes(rules.Member, 35, 30, 25, 20)}}
-	return []*race{tide, lane, light}
+	return []*communityElection{tide, lane, light}
 }
 
-func (r *race) fill(login, stage string) error {
-	return r.do(login, stage, procedure.Submit, map[string]any{"form": r.form})
+func (r *communityElection) submitForm(login, stage string) error {
+	return r.answerWithBody(login, stage, procedure.Submit, map[string]any{"form": r.form})
 }
 
 // electionBoard is what the story reads of the page of an election.
@@ -136,19 +136,19 @@ type electionBoard struct {
 	}
 }
 
-func (r *race) board() (b electionBoard, err error) {
+func (r *communityElection) getBoard() (b electionBoard, err error) {
 	err = r.get(r.organiser, "/elections/"+r.number, &b)
 	return b, err
 }
 
 // fileProgrammes has each street file the programme that opens its communities' elections, and waits for their case numbers.
-func deploy(p *player, races []*race) error {
-	of := map[string][]*race{}
+func fileProgrammes(p *player, races []*communityElection) error {
+	of := map[string][]*communityElection{}
 	for _, r := range races {
 		of[r.street] = append(of[r.street], r)
 	}
 	for _, street := range slices.Sorted(maps.Keys(of)) {
-		c, err := p.as(street)
+		c, err := p.clientFor(street)
 		if err != nil {
 			return err
 		}
@@ -162,7 +162,7 @@ func deploy(p *player, races []*race) error {
 		if err != nil {
 			return err
 		}
-		p.note("%s部署 %d 个社区换届，编号 %s", c.Name, len(form.Communities), number)
+		p.logf("%s部署 %d 个社区换届，编号 %s", c.Name, len(form.Communities), number)
 		err = apiclient.WaitUntil(p.ctx, "各社区的办件", func() (bool, error) {
 			var d struct {
 				Family struct{ Children []record.Case } `json:"family"`
@@ -179,7 +179,7 @@ func deploy(p *player, races []*race) error {
 					}
 				}
 			}
-			return !slices.ContainsFunc(of[street], func(r *race) bool { return r.number == "" || r.party == "" }), err
+			return !slices.ContainsFunc(of[street], func(r *communityElection) bool { return r.number == "" || r.party == "" }), err
 		})
 		if err != nil {
 			return err
@@ -188,9 +188,9 @@ func deploy(p *player, races []*race) error {
 	return nil
 }
 
-func (r *race) open() error {
-	r.note("%s：选举日定在 %s，编号 %s", r.name, r.form.Day, r.number)
-	b, err := r.board()
+func (r *communityElection) startElection() error {
+	r.logf("%s：选举日定在 %s，编号 %s", r.name, r.form.Day, r.number)
+	b, err := r.getBoard()
 	if err != nil {
 		return err
 	}
@@ -199,7 +199,7 @@ func (r *race) open() error {
 			r.expect("选民名单由选举日倒排", d.Day, "2026-10-28")
 		}
 	}
-	if err := r.request(); err != nil {
+	if err := r.declinePartyElection(); err != nil {
 		return err
 	}
 	return r.answer(r.street, election.Audit.Name, procedure.Publish, "审计没有发现问题。")
@@ -207,46 +207,46 @@ func (r *race) open() error {
 
 // declinePartyElection has the secretary request the Party organisation's election and the street decline it, so that the
 // residents' committee is elected without it.
-func (r *race) request() error {
+func (r *communityElection) declinePartyElection() error {
 	own := *r.player
 	own.number = r.party
 	form := party.Form{Community: r.form.Community, Term: 5, Day: r.form.Day.AddDays(-30), Seats: 5}
-	if err := own.do(r.secretary, party.Request.Name, procedure.Submit, map[string]any{"form": form}); err != nil {
+	if err := own.answerWithBody(r.secretary, party.Request.Name, procedure.Submit, map[string]any{"form": form}); err != nil {
 		return err
 	}
 	return own.answer(r.street, party.Reply.Name, procedure.Object, "党组织去年已经换届。")
 }
 
 // organise chooses the organisers, shows that fewer than five seats are refused, and adopts the election method.
-func (r *race) organise() error {
+func (r *communityElection) organise() error {
 	if err := r.chooseOrganisers(); err != nil {
 		return err
 	}
 	r.form.Mode, r.form.Chairs, r.form.Members = r.mode, 1, 3
-	err := r.fill(r.organiser, election.Method.Name)
+	err := r.submitForm(r.organiser, election.Method.Name)
 	r.expect("只设 4 个名额：被拦下", apiclient.IsRefusal(err, "election.seats"), true)
 	return r.adoptMethod()
 }
 
-func (r *race) chooseOrganisers() error {
+func (r *communityElection) chooseOrganisers() error {
 	r.form.Organisers = []string{"示例-池选", "示例-苗一", "示例-苗二", "示例-苗三", "示例-苗四"}
-	return r.fill(r.chair, election.Committee.Name)
+	return r.submitForm(r.chair, election.Committee.Name)
 }
 
-func (r *race) adoptMethod() error {
+func (r *communityElection) adoptMethod() error {
 	r.form.Mode, r.form.Chairs, r.form.Vices, r.form.Members = r.mode, 1, 1, r.members
-	return r.fill(r.organiser, election.Method.Name)
+	return r.submitForm(r.organiser, election.Method.Name)
 }
 
-func (r *race) register() error {
-	if err := r.enrol(); err != nil {
+func (r *communityElection) registerVoters() error {
+	if err := r.uploadRoll(); err != nil {
 		return err
 	}
 	r.form.Voters = r.voters
-	return r.fill(r.organiser, election.Roll.Name)
+	return r.submitForm(r.organiser, election.Roll.Name)
 }
 
-func (r *race) nominate() error {
+func (r *communityElection) nominate() error {
 	for _, o := range r.sheet.Offices {
 		for i, v := range o.Votes {
 			p := election.Person{Name: v.Name, Office: o.Office, Sex: "male", By: election.ByParty}
@@ -256,45 +256,45 @@ func (r *race) nominate() error {
 			r.form.People = append(r.form.People, p)
 		}
 	}
-	return r.fill(r.organiser, election.Nomination.Name)
+	return r.submitForm(r.organiser, election.Nomination.Name)
 }
 
-func (r *race) vet() error {
+func (r *communityElection) vetNominees() error {
 	if err := r.answer(r.street, election.Vetting.Name, procedure.Agree, ""); err != nil {
 		return err
 	}
 	return r.answer(r.organiser, election.Nominees.Name, procedure.Publish, "")
 }
 
-func (r *race) hear() error {
+func (r *communityElection) closeRollObjections() error {
 	return r.answer(r.organiser, election.Objections.Name, procedure.Submit, "")
 }
 
-func (r *race) arrange() error {
-	if err := r.fill(r.organiser, election.Final.Name); err != nil {
+func (r *communityElection) arrangeBallot() error {
+	if err := r.submitForm(r.organiser, election.Final.Name); err != nil {
 		return err
 	}
-	return r.place()
+	return r.arrangeStations()
 }
 
-func (r *race) place() error {
+func (r *communityElection) arrangeStations() error {
 	r.form.Hours, r.form.Stations = "8:00 至 18:00", []election.Station{{Name: "第一投票站", Place: r.name + "党群服务中心"}}
 	r.form.Staff = []election.Staffer{{Name: "示例-骆监", Duty: election.Scrutineer}, {Name: "示例-岑监", Duty: election.Scrutineer},
 		{Name: "示例-苗二", Duty: election.Issuer}, {Name: "示例-苗三", Duty: election.Counter}, {Name: "示例-田写", Duty: election.WriterFor}}
-	if err := r.fill(r.organiser, election.Place.Name); err != nil || r.mode == rules.ResidentReps {
+	if err := r.submitForm(r.organiser, election.Place.Name); err != nil || r.mode == rules.ResidentReps {
 		return err
 	}
-	return r.fill(r.organiser, election.Proxies.Name)
+	return r.submitForm(r.organiser, election.Proxies.Name)
 }
 
-func (r *race) meet() error {
+func (r *communityElection) holdCandidatesMeeting() error {
 	return r.answer(r.organiser, election.Meeting.Name, procedure.Submit, "11月20日晚 7 时在社区党群服务中心召开，居民提问 6 个，候选人都已回答。")
 }
 
 // countBallot has two users enter the count sheet separately. The first enters a wrong number, and then corrects it.
-func (r *race) count() error {
+func (r *communityElection) countBallot() error {
 	err := apiclient.WaitUntil(r.ctx, "计票单", func() (bool, error) {
-		b, err := r.board()
+		b, err := r.getBoard()
 		return len(b.Ballots) == r.ballot, err
 	})
 	if err != nil {
@@ -313,7 +313,7 @@ func (r *race) count() error {
 		sheet rules.CountSheet
 		wrong int
 	}{{r.organiser, misread, 0}, {r.witness, r.sheet, 1}, {r.organiser, r.sheet, 0}} {
-		c, err := r.as(e.login)
+		c, err := r.clientFor(e.login)
 		if err != nil {
 			return err
 		}
@@ -333,18 +333,18 @@ func (r *race) count() error {
 	if err := r.answer(r.witness, election.Witnessing.Name, procedure.Agree, ""); err != nil {
 		return err
 	}
-	b, err := r.board()
+	b, err := r.getBoard()
 	if err != nil {
 		return err
 	}
-	r.note("%s：%s", r.name, b.Ballots[r.ballot-1].Result.Text)
+	r.logf("%s：%s", r.name, b.Ballots[r.ballot-1].Result.Text)
 	return nil
 }
 
 // arrangeSecondBallot sets up a second ballot between the two unelected candidates with the most votes.
-func (r *race) again() error {
+func (r *communityElection) arrangeSecondBallot() error {
 	r.form.Next = r.form.Day.AddDays(7)
-	if err := r.fill(r.organiser, election.Arrange.Name); err != nil {
+	if err := r.submitForm(r.organiser, election.Arrange.Name); err != nil {
 		return err
 	}
 	r.ballot++
@@ -354,9 +354,9 @@ func (r *race) again() error {
 }
 
 // postpone has the street fix another election day: exactly two thirds are not more than two thirds.
-func (r *race) postpone() error {
+func (r *communityElection) postpone() error {
 	r.form.Day = r.form.Day.AddDays(14)
-	if err := r.fill(r.street, election.NewDay.Name); err != nil {
+	if err := r.submitForm(r.street, election.NewDay.Name); err != nil {
 		return err
 	}
 	r.ballot++
@@ -365,7 +365,7 @@ func (r *race) postpone() error {
 }
 
 // certify files the result and hands over to the new committee.
-func (r *race) certify() error {
+func (r *communityElection) certify() error {
 	if err := r.answer(r.street, election.Review.Name, procedure.Agree, ""); err != nil {
 		return err
 	}
@@ -373,7 +373,7 @@ func (r *race) certify() error {
 		return err
 	}
 	r.form.Supervisors = []string{"示例-尤监", "示例-许监", "示例-何监"}
-	if err := r.fill(r.chair, election.Leaders.Name); err != nil {
+	if err := r.submitForm(r.chair, election.Leaders.Name); err != nil {
 		return err
 	}
 	return r.expectResult(r.name, fmt.Sprintf("新一届居民委员会已产生：应选 %d 人，当选 %[1]d 人", 2+r.members))

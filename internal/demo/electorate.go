@@ -20,7 +20,7 @@ func PersonNumber(born string, n int) string {
 }
 
 // inventResident returns the name and identity number of a community's n-th invented resident.
-func somebody(community string, n int) (name, number string) {
+func inventResident(community string, n int) (name, number string) {
 	const surnames, first, second = "陈林周吴郑王冯褚卫蒋沈韩杨朱秦尤许何吕施", "安平原桦兰宁成亮和文", "明芳强丽军敏伟静磊燕"
 	pick := func(of string, i int) string { r := []rune(of); return string(r[i%len(r)]) }
 	name = "示例-" + pick(surnames, n) + pick(first, n/20) + pick(second, n/200)
@@ -28,7 +28,7 @@ func somebody(community string, n int) (name, number string) {
 }
 
 // rollFile returns a roll as CSV, with one person a day too young. If guest is set, one voter is from that community.
-func (r *race) roll(guest string) ([]byte, error) {
+func (r *communityElection) rollFile(guest string) ([]byte, error) {
 	var out bytes.Buffer
 	rows := [][]string{{"姓名", "身份证号", "居民小组", "楼栋", "单元", "房号", "类别", "是否登记"},
 		{"示例-吴小满", PersonNumber("20081123", 1), "1组", "1", "1", "101", "本地户籍", "是"}}
@@ -37,7 +37,7 @@ func (r *race) roll(guest string) ([]byte, error) {
 		if n == 0 && guest != "" {
 			of = guest
 		}
-		name, number := somebody(of, n)
+		name, number := inventResident(of, n)
 		rows = append(rows, []string{name, number, fmt.Sprintf("%d组", 1+n/60), fmt.Sprint(1 + n/60), fmt.Sprint(1 + n/30%2), fmt.Sprint(101 + n%30/5*100 + n%5), "本地户籍", "是"})
 	}
 	if err := csv.NewWriter(&out).WriteAll(rows); err != nil {
@@ -47,15 +47,15 @@ func (r *race) roll(guest string) ([]byte, error) {
 }
 
 // uploadRoll uploads the voters' roll, and checks which entries the server omits or flags.
-func (r *race) enrol() error {
-	c, err := r.as(r.organiser)
+func (r *communityElection) uploadRoll() error {
+	c, err := r.clientFor(r.organiser)
 	if err != nil {
 		return err
 	}
 	if r.form.Community == "0202" {
 		r.guest = "0201" // whose people elect on the same day
 	}
-	file, err := r.roll(r.guest)
+	file, err := r.rollFile(r.guest)
 	if err != nil {
 		return err
 	}
@@ -75,14 +75,14 @@ func (r *race) enrol() error {
 }
 
 // correctRoll shows that a voter on two communities' rolls blocks the roll, and replaces that voter.
-func (r *race) settleRoll() error {
+func (r *communityElection) correctRoll() error {
 	if r.guest == "" {
 		return nil
 	}
 	refused := r.answer(r.organiser, election.Objections.Name, procedure.Submit, "")
 	r.expect("有人在两个社区的名单上：名单不能确定", refused != nil, true)
-	name, number := somebody(r.form.Community, int(r.voters)+1)
-	correction := map[string]any{"strike": []string{electorate.No(1)}, "why": "在潮声社区登记，本社区除名，补登一人",
+	name, number := inventResident(r.form.Community, int(r.voters)+1)
+	correction := map[string]any{"strike": []string{electorate.FormatNumber(1)}, "why": "在潮声社区登记，本社区除名，补登一人",
 		"add": []electorate.Enrolment{{Name: name, ID: number, Group: "1组", Kind: electorate.Local}}}
 	var v electorate.Edition
 	err := r.post(r.organiser, "/elections/"+r.number+"/roll/corrections", correction, &v)

@@ -49,34 +49,34 @@ func samples() []sample {
 func Library(ctx context.Context, base string, out io.Writer) error {
 	p := newPlayer(ctx, base, out)
 	for _, s := range samples() {
-		w := p.walking(s)
+		w := p.newWalk(s)
 		fmt.Fprintf(out, "\n%s\n", w.def.Name)
-		if err := inTurn(w.file, w.toTheEnd, p.verified); err != nil {
-			return errors.Join(append(p.wrong, fmt.Errorf("%s：%w", w.def.Name, err))...)
+		if err := runSteps(w.file, w.playToEnd, p.verifyEventLog); err != nil {
+			return errors.Join(append(p.mismatches, fmt.Errorf("%s：%w", w.def.Name, err))...)
 		}
 	}
-	return errors.Join(p.wrong...)
+	return errors.Join(p.mismatches...)
 }
 
 // walk plays a sample along the first path that flow.Check finds.
 type walk struct {
 	*player
 	sample
-	community string // that its form names
-	def       *flow.Definition
-	way       flow.Way
-	filed     calendar.Date
-	form      map[string]any
-	said      map[string]flow.Step // all holders in one round give the same answer
+	community    string // that its form names
+	def          *flow.Definition
+	way          flow.Way
+	filed        calendar.Date
+	form         map[string]any
+	stepsByRound map[string]flow.Step // all holders in one round give the same answer
 }
 
-func (p *player) walking(s sample) *walk {
+func (p *player) newWalk(s sample) *walk {
 	def := flow.Template(s.template)
-	return &walk{player: p, sample: s, community: "0101", def: def, way: flow.Check(def).Ways[0], form: map[string]any{}, said: map[string]flow.Step{}}
+	return &walk{player: p, sample: s, community: "0101", def: def, way: flow.Check(def).Ways[0], form: map[string]any{}, stepsByRound: map[string]flow.Step{}}
 }
 
 // fillForm sets w.form to the values that the path needs at a stage.
-func (w *walk) fill(values flow.Values, stage, login string) error {
+func (w *walk) fillForm(values flow.Values, stage, login string) error {
 	now, err := w.now()
 	form := map[string]any{}
 	for _, v := range values {
@@ -136,40 +136,40 @@ func (w *walk) file() error {
 		return err
 	}
 	w.filed = calendar.DateOf(now)
-	w.way = w.def.Dated(w.way, w.filed)
-	if err := w.fill(w.way.Form, "", w.by); err != nil {
+	w.way = w.def.ShiftToToday(w.way, w.filed)
+	if err := w.fillForm(w.way.Form, "", w.by); err != nil {
 		return err
 	}
-	return w.files(w.by, kindOf(w.template), w.form)()
+	return w.fileStep(w.by, kindOf(w.template), w.form)()
 }
 
 // answerNext answers the first open task on the path, and reports whether there was one.
-func (w *walk) next(d apiclient.CaseDetail) (bool, error) {
+func (w *walk) answerNext(d apiclient.CaseDetail) (bool, error) {
 	for _, t := range d.Tasks {
 		round := fmt.Sprint(t.Stage, "#", t.Round)
 		i := slices.IndexFunc(w.way.Steps, func(s flow.Step) bool { return s.Line == t.Stage })
-		if _, known := w.said[round]; !known && i >= 0 {
-			w.said[round] = w.way.Steps[i]
+		if _, known := w.stepsByRound[round]; !known && i >= 0 {
+			w.stepsByRound[round] = w.way.Steps[i]
 			w.way.Steps = slices.Delete(w.way.Steps, i, i+1)
 		}
 		if o := t.Options; len(o) > 0 && o[0].Answer == flow.FileChild {
-			w.said[round] = flow.Step{Result: flow.Result{Answer: flow.FileChild}}
+			w.stepsByRound[round] = flow.Step{Result: flow.Result{Answer: flow.FileChild}}
 		}
-		if step, known := w.said[round]; known && t.State == record.TaskOpen && step.Answer != procedure.Silent {
-			return true, w.say(t, step)
+		if step, known := w.stepsByRound[round]; known && t.State == record.TaskOpen && step.Answer != procedure.Silent {
+			return true, w.answerTask(t, step)
 		}
 	}
 	return false, nil
 }
 
-func (w *walk) say(t record.Task, step flow.Step) error {
+func (w *walk) answerTask(t record.Task, step flow.Step) error {
 	people := People()
 	holding := func(is func(Seat) bool) Person {
 		return people[slices.IndexFunc(people, func(p Person) bool { return is(p.Posts[0]) })]
 	}
 	login, body := holding(func(s Seat) bool { return s == Seat{t.Holder.Unit, t.Holder.Role} }).Login, map[string]any{}
 	if step.Answer == flow.FileChild { // the template supplies all that the child requires
-		return w.do(login, t.Stage, step.Answer, body)
+		return w.answerWithBody(login, t.Stage, step.Answer, body)
 	}
 	a := w.def.Stage(t.Stage).Answer(step.Answer)
 	if a.Opinion {
@@ -179,7 +179,7 @@ func (w *walk) say(t record.Task, step flow.Step) error {
 		body["target"] = map[string]any{"unit": holding(func(s Seat) bool { return s.Role == a.Names.Role }).Posts[0].Unit, "role": a.Names.Role}
 	}
 	if step.Form != nil {
-		if err := w.fill(step.Form, t.Stage, login); err != nil {
+		if err := w.fillForm(step.Form, t.Stage, login); err != nil {
 			return err
 		}
 		body["form"] = w.form
@@ -191,35 +191,35 @@ func (w *walk) say(t record.Task, step flow.Step) error {
 			return err
 		}
 	}
-	return w.do(login, t.Stage, step.Answer, body)
+	return w.answerWithBody(login, t.Stage, step.Answer, body)
 }
 
 func (w *walk) attachTitled(login, title string) (string, error) {
 	return w.attach(login, strings.ReplaceAll(title, "/", "／")+".pdf")
 }
 
-func (w *walk) goesOn() error {
-	d, err := w.look()
+func (w *walk) answerOne() error {
+	d, err := w.getCase()
 	if err != nil {
 		return err
 	}
-	_, err = w.next(d)
+	_, err = w.answerNext(d)
 	return err
 }
 
 // playToEnd answers tasks and skips waits until the case ends or waits for a child case.
-func (w *walk) toTheEnd() error {
+func (w *walk) playToEnd() error {
 	for {
-		d, err := w.look()
+		d, err := w.getCase()
 		if err != nil {
 			return err
 		}
 		if !d.Case.State.Open() {
-			w.note("%s", d.Sentence.Text)
+			w.logf("%s", d.Sentence.Text)
 			w.expect("结束状态", d.Case.State, procedure.Completed)
 			return nil
 		}
-		answered, err := w.next(d)
+		answered, err := w.answerNext(d)
 		if err != nil {
 			return err
 		}
@@ -227,17 +227,17 @@ func (w *walk) toTheEnd() error {
 			continue
 		}
 		if slices.ContainsFunc(d.Waits, func(wait record.Wait) bool { return wait.Closed == nil && wait.What == procedure.WaitChild }) {
-			w.note("%s", d.Sentence.Text) // votes and elections have stories of their own
+			w.logf("%s", d.Sentence.Text) // votes and elections have stories of their own
 			return nil
 		}
-		if err := w.waits(d); err != nil {
+		if err := w.skipWait(d); err != nil {
 			return err
 		}
 	}
 }
 
 // skipWait advances the clock past the case's earliest wait, and waits for the case's next event.
-func (w *walk) waits(d apiclient.CaseDetail) error {
+func (w *walk) skipWait(d apiclient.CaseDetail) error {
 	now, err := w.now()
 	if err != nil {
 		return err
@@ -246,30 +246,30 @@ func (w *walk) waits(d apiclient.CaseDetail) error {
 	if len(open) > 0 {
 		first := slices.MinFunc(open, func(a, b record.Wait) int { return a.Until.Compare(*b.Until) })
 		if first.Until.After(now) {
-			w.note("等%s", first.For)
-			if err := w.jump(first.Until.Add(9 * time.Hour)); err != nil {
+			w.logf("等%s", first.For)
+			if err := w.setClock(first.Until.Add(9 * time.Hour)); err != nil {
 				return err
 			}
 		}
 	}
 	return apiclient.WaitUntil(w.ctx, "下一步", func() (bool, error) {
-		later, err := w.look()
+		later, err := w.getCase()
 		return later.Case.Seq > d.Case.Seq, err
 	})
 }
 
-func (w *walk) advance() error {
+func (w *walk) answerAllToday() error {
 	now, err := w.now()
 	if err != nil {
 		return err
 	}
 	return apiclient.WaitUntil(w.ctx, "今天的待办", func() (bool, error) {
 		for {
-			d, err := w.look()
+			d, err := w.getCase()
 			if err != nil {
 				return false, err
 			}
-			if answered, err := w.next(d); err != nil || !answered {
+			if answered, err := w.answerNext(d); err != nil || !answered {
 				over := func(wait record.Wait) bool { return wait.Closed == nil && wait.Until != nil && !wait.Until.After(now) }
 				return !slices.ContainsFunc(d.Waits, over), err // the case has yet to notice that a wait is over
 			}
@@ -279,41 +279,41 @@ func (w *walk) advance() error {
 
 // planTemplateCases plans a case of every template, and three reports. Those that registers and indicators count begin early
 // enough to get that far; the others take a step or two.
-func (a *agenda) library() {
+func (a *agenda) planTemplateCases() {
 	weeks := map[string][]int{
 		"deliberation": {11, 14, 17, 20}, "appraisal": {16, 19, 20}, "major": {19}, "pairing": {20}, "conference": {16, 19}, "survey": {16, 19, 20},
 	}
 	for i, s := range samples() {
-		w := a.story().walking(s)
+		w := a.newStory().newWalk(s)
 		active, early := weeks[s.template]
 		if !early {
-			a.in(lastWeek, w.file)
+			a.planInWeek(lastWeek, w.file)
 			if i%2 == 1 || s.template == "fund" || s.template == "transfer" {
-				a.in(lastWeek, w.goesOn)
+				a.planInWeek(lastWeek, w.answerOne)
 			}
 			continue
 		}
-		a.in(active[0], w.file)
+		a.planInWeek(active[0], w.file)
 		for _, n := range active {
-			a.in(n, w.advance)
+			a.planInWeek(n, w.answerAllToday)
 		}
 	}
-	matched := a.story().walking(sample{"matching", "sq0101.tao", map[string]string{"matter": "暑期课业辅导", "needs": "双职工的孩子白天没有人照看。",
+	matched := a.newStory().newWalk(sample{"matching", "sq0101.tao", map[string]string{"matter": "暑期课业辅导", "needs": "双职工的孩子白天没有人照看。",
 		"provider": "示例师范学院", "offers": "每周三个下午，四名学生。", "scheme": "在活动室开辅导班。", "funding": "不需要", "owner": "居委会文教委员"}})
-	a.in(19, matched.file, matched.advance)
+	a.planInWeek(19, matched.file, matched.answerAllToday)
 	for i, r := range []struct{ topic, what, place string }{
 		{"垃圾、卫生", "装修垃圾堆了一个星期。", "5 号楼北侧"},
 		{"道路、绿化、设施损坏", "人行道的砖翘起来了，已经绊倒过人。", "小区南门外"},
 		{"停车、占道", "消防通道上天天停着车。", "2 号楼和 3 号楼之间"},
 	} {
-		p := a.story()
-		a.in(lastWeek-2+min(2*i, 2), p.reports(map[string]any{"topic": r.topic, "what": r.what, "community": "0101", "place": r.place, "phone": "13800000000"}, new(apiclient.ReportReceipt)),
-			p.says("grid", "up", "网格上处理不了。", "wg0101.gu"))
+		p := a.newStory()
+		a.planInWeek(lastWeek-2+min(2*i, 2), p.reportStep(map[string]any{"topic": r.topic, "what": r.what, "community": "0101", "place": r.place, "phone": "13800000000"}, new(apiclient.ReportReceipt)),
+			p.answerStep("grid", "up", "网格上处理不了。", "wg0101.gu"))
 		switch i {
 		case 0:
-			a.in(lastWeek-2, p.says("local", "solved", "已经运走。", "sq0101.tao"), p.says("callback", "satisfied", "上门回访，居民满意。", "cy.ye"))
+			a.planInWeek(lastWeek-2, p.answerStep("local", "solved", "已经运走。", "sq0101.tao"), p.answerStep("callback", "satisfied", "上门回访，居民满意。", "cy.ye"))
 		case 1:
-			a.in(lastWeek, p.says("local", "up", "人行道归市政管。", "sq0101.tao"))
+			a.planInWeek(lastWeek, p.answerStep("local", "up", "人行道归市政管。", "sq0101.tao"))
 		}
 	}
 }

@@ -40,7 +40,7 @@ func seedOwnPosts(ctx context.Context, s Seeder) (map[procedure.Role]string, err
 		}
 		ids[role] = "post-of-" + p.Login
 		post := record.CustomPost{ID: ids[role], Owner: District, Title: role.Title(), Level: role.Level(), Role: role}
-		if err := s.Staff(ctx, record.Staffing{Custom: []record.CustomPost{post}}); err != nil && !exists(err) {
+		if err := s.ApplyStaffing(ctx, record.Staffing{Custom: []record.CustomPost{post}}); err != nil && !isConflict(err) {
 			return nil, err
 		}
 	}

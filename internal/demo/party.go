@@ -8,13 +8,13 @@ import (
 
 // playPartyElection plays the election of 槐荫社区's Party organisation. 37 of 46 members attend, just the quorum. 24 votes
 // elect, 23 only if a majority of those present suffices (the street decides), and 18 do not.
-func (p *player) party() error {
+func (p *player) playPartyElection() error {
 	const secretary, office = "sq0101.jing", "jd01.jin"
 	departments := map[string]string{"XW-ZZB": "zzb.he", "XW-JW": "jw.cao"}
-	if err := p.at("2026-09-07 09:30"); err != nil {
+	if err := p.advanceTo("2026-09-07 09:30"); err != nil {
 		return err
 	}
-	c, err := p.as(secretary)
+	c, err := p.clientFor(secretary)
 	if err != nil {
 		return err
 	}
@@ -22,9 +22,9 @@ func (p *player) party() error {
 	if p.number, err = c.File(p.ctx, party.Kind, form); err != nil {
 		return err
 	}
-	p.note("槐荫社区党组织（%s）请示换届，编号 %s", c.Name, p.number)
+	p.logf("槐荫社区党组织（%s）请示换届，编号 %s", c.Name, p.number)
 	fill := func(login, stage string, answer procedure.Answer) error {
-		return p.do(login, stage, answer, map[string]any{"form": form})
+		return p.answerWithBody(login, stage, answer, map[string]any{"form": form})
 	}
 
 	form.Departments = []string{"XW-ZZB", "XW-JW"}
@@ -44,7 +44,7 @@ func (p *player) party() error {
 		return err
 	}
 
-	if err := p.at("2026-09-16 10:00"); err != nil { // the names have hung for 5 working days
+	if err := p.advanceTo("2026-09-16 10:00"); err != nil { // the names have hung for 5 working days
 		return err
 	}
 	form.Meeting = party.Meeting{Held: form.Day, Due: 46, Present: 37, Issued: 37, Returned: 37}

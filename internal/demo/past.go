@@ -21,7 +21,7 @@ const (
 const lastWeek = 20
 
 // week returns the Wednesday of week n of the past. Stories act on that day only: every jump of the clock wakes every open case.
-func week(n int) calendar.Date { return civil("2026-04-15").AddDays(7 * n) }
+func week(n int) calendar.Date { return mustParseDate("2026-04-15").AddDays(7 * n) }
 
 // agenda holds the remaining steps of the stories that make up the demo's past.
 type agenda struct {
@@ -49,43 +49,43 @@ func Past(ctx context.Context, base string, progress io.Writer) error {
 	} else {
 		err = errors.New("上次没有补完就停下了")
 	}
-	if err := errors.Join(err, a.at("2026-09-07 09:00")); err != nil {
+	if err := errors.Join(err, a.advanceTo("2026-09-07 09:00")); err != nil {
 		return err
 	}
 	return a.post("ops.bai", "/incidents/sweep", nil, nil)
 }
 
 func (a *agenda) play() error {
-	a.admissions()
-	a.refusals()
-	a.votes()
-	a.midterm()
-	a.others()
-	a.disputed()
-	a.grants()
-	a.smallPurchases()
-	a.library()
-	a.contract()
-	a.newCommunity()
-	a.secondPost()
+	a.planAdmissions()
+	a.planRefusals()
+	a.planVotes()
+	a.planDepartureAndRecall()
+	a.planOtherCases()
+	a.planDisputedPurchase()
+	a.planGrants()
+	a.planSmallPurchases()
+	a.planTemplateCases()
+	a.planContract()
+	a.planNewCommunity()
+	a.planSecondPost()
 	slices.SortStableFunc(a.entries, func(x, y entry) int { return x.day.Compare(y.day) })
-	b := homeCare(a.story()) // it has its own days
-	b.meanwhile = a.until
-	if err := inTurn(func() error { return b.at("2026-08-03 09:10") }, b.filed, b.reviewed); err != nil {
+	b := newHomeCareBuyer(a.newStory()) // it has its own days
+	b.meanwhile = a.runUntil
+	if err := runSteps(func() error { return b.advanceTo("2026-08-03 09:10") }, b.filePurchase, b.playReviews); err != nil {
 		return err
 	}
-	return errors.Join(append(b.wrong, a.until(week(lastWeek+1).Start()))...)
+	return errors.Join(append(b.mismatches, a.runUntil(week(lastWeek+1).Start()))...)
 }
 
 // runUntil runs the entries planned for the days before a moment.
-func (a *agenda) until(to time.Time) error {
+func (a *agenda) runUntil(to time.Time) error {
 	for ; len(a.entries) > 0 && a.entries[0].day.End().Before(to); a.entries = a.entries[1:] {
 		e := a.entries[0]
 		if e.day.Month != a.month {
 			a.month = e.day.Month
 			fmt.Fprintf(a.progress, "正在准备演示：%d 月的办件…\n", a.month)
 		}
-		if err := inTurn(func() error { return a.at(e.day.String() + " 10:00") }, e.do); err != nil {
+		if err := runSteps(func() error { return a.advanceTo(e.day.String() + " 10:00") }, e.do); err != nil {
 			return fmt.Errorf("%s：%w", e.day, err)
 		}
 	}
@@ -93,15 +93,15 @@ func (a *agenda) until(to time.Time) error {
 }
 
 // planInWeek schedules steps for week n. Steps after lastWeek are dropped, and left to the visitor.
-func (a *agenda) in(n int, acts ...func() error) {
+func (a *agenda) planInWeek(n int, acts ...func() error) {
 	if n <= lastWeek {
-		a.entries = append(a.entries, entry{week(n), func() error { return inTurn(acts...) }})
+		a.entries = append(a.entries, entry{week(n), func() error { return runSteps(acts...) }})
 	}
 }
 
-func (a *agenda) story() *player { return new(*a.player) }
+func (a *agenda) newStory() *player { return new(*a.player) }
 
-func inTurn(acts ...func() error) error {
+func runSteps(acts ...func() error) error {
 	for _, act := range acts {
 		if err := act(); err != nil {
 			return err

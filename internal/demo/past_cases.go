@@ -22,9 +22,9 @@ import (
 )
 
 // fileStep returns a step that files a case and makes it the player's current one.
-func (p *player) files(login string, kind procedure.Kind, form any) func() error {
+func (p *player) fileStep(login string, kind procedure.Kind, form any) func() error {
 	return func() error {
-		c, err := p.as(login)
+		c, err := p.clientFor(login)
 		if err == nil {
 			p.number, err = c.File(p.ctx, kind, form)
 		}
@@ -36,12 +36,12 @@ func (p *player) files(login string, kind procedure.Kind, form any) func() error
 }
 
 // sendStep returns a step that sends a request and discards the response.
-func (p *player) requests(login, method, path string, body map[string]any) func() error {
+func (p *player) sendStep(login, method, path string, body map[string]any) func() error {
 	return func() error { return p.send(login, method, path, body, nil) }
 }
 
 // answerStep returns a step that calls answerAll, and adds the case's number to its error.
-func (p *player) says(stage string, answer procedure.Answer, opinion string, logins ...string) func() error {
+func (p *player) answerStep(stage string, answer procedure.Answer, opinion string, logins ...string) func() error {
 	return func() error {
 		if err := p.answerAll(stage, answer, opinion, logins...); err != nil {
 			return fmt.Errorf("%s：%w", p.number, err)
@@ -51,7 +51,7 @@ func (p *player) says(stage string, answer procedure.Answer, opinion string, log
 }
 
 // awaitChildStep returns a step that waits until a case of a kind exists, so that the clock does not advance first.
-func (p *player) opens(kind procedure.Kind) func() error {
+func (p *player) awaitChildStep(kind procedure.Kind) func() error {
 	return func() error {
 		return apiclient.WaitUntil(p.ctx, "子办件", func() (bool, error) {
 			var opened struct{ Items []struct{} }
@@ -85,7 +85,7 @@ type application struct {
 	fate        fate
 }
 
-func (a *agenda) admissions() {
+func (a *agenda) planAdmissions() {
 	const statistics, trade, health = "tjj.sun", "swj.zhou", "wjj.wu"
 	for _, m := range []application{
 		{0, statistics, "劳动力抽样调查入户引导", "为调查员带路，向住户说明来意", 2, smooth},
@@ -106,87 +106,87 @@ func (a *agenda) admissions() {
 		{20, trade, "社区菜场价格牌更换", "联系菜场管理方", 1, orphaned},
 		{20, statistics, "个体经营户名录复核", "辨认名录上找不到的门面", 4, unread},
 	} {
-		a.admit(m)
+		a.planAdmission(m)
 	}
 }
 
 // planAdmission plans an application week by week, until its fate or the present stops it.
-func (a *agenda) admit(m application) {
-	p, f, n := a.story(), sampleform.Admission(), m.week
+func (a *agenda) planAdmission(m application) {
+	p, f, n := a.newStory(), sampleform.Admission(), m.week
 	f.Title, f.Content, f.Need, f.Exit = m.title, m.work, "社区熟悉情况，居民信得过", "到期自动退出"
 	f.Legal, f.Training, f.Impact = "本年度工作计划（文号示例）", "提供一页操作说明", "居民自愿参加"
 	f.Start, f.End, f.Communities = week(n+8), week(n+10), f.Communities[:m.communities]
 	f.Contact = People()[slices.IndexFunc(People(), func(p Person) bool { return p.Login == m.by })].Name
 	asked, streets := directors[:m.communities], []string{"jd01.jin", "jd02.wei"}[:1+m.communities/4]
-	a.in(n, p.files(m.by, admission.Kind, f))
+	a.planInWeek(n, p.fileStep(m.by, admission.Kind, f))
 	switch m.fate {
 	case unread:
 		return
 	case orphaned:
-		a.in(n, p.orphan)
+		a.planInWeek(n, p.transferToLeaver)
 		return
 	case turnedDown:
-		a.in(n, p.says("formal-review", procedure.Refuse, "这是部门自己的职责，不应交给社区。", "office.qian"))
+		a.planInWeek(n, p.answerStep("formal-review", procedure.Refuse, "这是部门自己的职责，不应交给社区。", "office.qian"))
 		return
 	case returned, completed:
-		a.in(n, p.says("formal-review", procedure.Supplement, "请写明依据文件的文号。", "office.qian"))
+		a.planInWeek(n, p.answerStep("formal-review", procedure.Supplement, "请写明依据文件的文号。", "office.qian"))
 		n++
 		f.Legal = "本年度工作计划（示例〔2026〕12 号）"
-		a.in(n, func() error {
-			return p.do(m.by, admission.Correction.Name, procedure.Submit, map[string]any{"form": f, "opinion": "已补上文号。"})
+		a.planInWeek(n, func() error {
+			return p.answerWithBody(m.by, admission.Correction.Name, procedure.Submit, map[string]any{"form": f, "opinion": "已补上文号。"})
 		})
 	case slow:
 		n++
 	}
-	a.in(n, p.says("formal-review", procedure.Accept, "材料齐全，予以受理。", "office.qian"))
-	last := p.says("community-hearing", procedure.AgreeIf, "经费先到位，不占周末。", asked[len(asked)-1])
+	a.planInWeek(n, p.answerStep("formal-review", procedure.Accept, "材料齐全，予以受理。", "office.qian"))
+	last := p.answerStep("community-hearing", procedure.AgreeIf, "经费先到位，不占周末。", asked[len(asked)-1])
 	if m.fate == opposed {
-		last = p.says("community-hearing", procedure.Object, "这个月只有三个人在岗，接不下来。", asked[len(asked)-1])
+		last = p.answerStep("community-hearing", procedure.Object, "这个月只有三个人在岗，接不下来。", asked[len(asked)-1])
 	}
-	a.in(n, last)
-	a.in(n+1, p.says("street-hearing", procedure.Agree, "", streets...), p.says("community-hearing", procedure.Agree, "", asked[:len(asked)-1]...),
-		p.says("joint-review", procedure.Agree, "", "zzb.he", "sgb.lv"))
-	a.in(n+2, p.says("joint-review", procedure.Agree, "", "mzj.shi", "sfj.kong", "jw.cao"))
+	a.planInWeek(n, last)
+	a.planInWeek(n+1, p.answerStep("street-hearing", procedure.Agree, "", streets...), p.answerStep("community-hearing", procedure.Agree, "", asked[:len(asked)-1]...),
+		p.answerStep("joint-review", procedure.Agree, "", "zzb.he", "sgb.lv"))
+	a.planInWeek(n+2, p.answerStep("joint-review", procedure.Agree, "", "mzj.shi", "sfj.kong", "jw.cao"))
 	if m.fate == forgotten {
 		return
 	}
-	a.in(n+2, p.says("joint-review", procedure.Agree, "经费已列入部门预算。", "czj.zhang"))
+	a.planInWeek(n+2, p.answerStep("joint-review", procedure.Agree, "经费已列入部门预算。", "czj.zhang"))
 	if m.fate == opposed {
-		a.in(n+3, p.says("decision", procedure.Object, "社区负担过重，请部门自行安排。", "lxh.zhao"))
+		a.planInWeek(n+3, p.answerStep("decision", procedure.Object, "社区负担过重，请部门自行安排。", "lxh.zhao"))
 		return
 	}
-	a.in(n+3, p.says("decision", procedure.Agree, "", "lxh.zhao"), p.says("publication", procedure.Publish, "", "office.qian"))
-	a.in(n+4, p.hands(m.by, "funding", procedure.Paid, nil), p.says("handover", procedure.Received, "", asked...))
-	a.in(m.week+9, p.says("progress", procedure.Report, "已经做完，没有加码。", asked...))
+	a.planInWeek(n+3, p.answerStep("decision", procedure.Agree, "", "lxh.zhao"), p.answerStep("publication", procedure.Publish, "", "office.qian"))
+	a.planInWeek(n+4, p.attachStep(m.by, "funding", procedure.Paid, nil), p.answerStep("handover", procedure.Received, "", asked...))
+	a.planInWeek(m.week+9, p.answerStep("progress", procedure.Report, "已经做完，没有加码。", asked...))
 }
 
 // transferToLeaver transfers the formal review to a new colleague, and disables that account without a handover.
-func (p *player) orphan() error {
+func (p *player) transferToLeaver() error {
 	const login = "office.gu"
-	task, err := p.task("office.qian", "formal-review")
+	task, err := p.waitForTask("office.qian", "formal-review")
 	if err != nil {
 		return err
 	}
-	return inTurn(
-		p.requests("admin.shui", http.MethodPost, "/users", map[string]any{"id": login, "name": "示例-顾远", "password": Password}),
-		p.requests("admin.shui", http.MethodPost, "/posts", map[string]any{"user": login, "unit": "XW-SGB", "role": procedure.AdmissionOffice, "from": week(0)}),
-		p.requests("office.qian", http.MethodPost, "/tasks/"+task.ID+"/actions",
+	return runSteps(
+		p.sendStep("admin.shui", http.MethodPost, "/users", map[string]any{"id": login, "name": "示例-顾远", "password": Password}),
+		p.sendStep("admin.shui", http.MethodPost, "/posts", map[string]any{"user": login, "unit": "XW-SGB", "role": procedure.AdmissionOffice, "from": week(0)}),
+		p.sendStep("office.qian", http.MethodPost, "/tasks/"+task.ID+"/actions",
 			map[string]any{"action": procedure.ActTransfer, "opinion": "请顾远办理。", "target": map[string]string{"unit": "XW-SGB", "user": login}}),
-		p.requests("admin.shui", http.MethodPut, "/users/"+login, map[string]any{"disabled": true}),
+		p.sendStep("admin.shui", http.MethodPut, "/users/"+login, map[string]any{"disabled": true}),
 	)
 }
 
-func (a *agenda) refusals() {
+func (a *agenda) planRefusals() {
 	for i, matter := range []string{"每周上报商户扫码率", "派人到会场凑人数", "替部门值夜班"} {
-		p, n := a.story(), 6+7*i
+		p, n := a.newStory(), 6+7*i
 		form := refusal.Form{Matter: matter, Department: "XW-SWJ", Demanded: week(n).AddDays(-1).String()}
-		a.in(n, p.files(directors[i%len(directors)], refusal.Kind, form), p.says(refusal.OfficeKnows.Name, procedure.Known, "", "office.qian"))
-		a.in(n+1, p.says(refusal.SupervisionKnows.Name, procedure.Known, "", "dc.hua"), p.says(refusal.DepartmentKnows.Name, procedure.Known, "", "swj.zhou"))
+		a.planInWeek(n, p.fileStep(directors[i%len(directors)], refusal.Kind, form), p.answerStep(refusal.OfficeKnows.Name, procedure.Known, "", "office.qian"))
+		a.planInWeek(n+1, p.answerStep(refusal.SupervisionKnows.Name, procedure.Known, "", "dc.hua"), p.answerStep(refusal.DepartmentKnows.Name, procedure.Known, "", "swj.zhou"))
 	}
 }
 
 // planVotes plans three polls: one that has passed, one that is open, and one whose roll is on display.
-func (a *agenda) votes() {
+func (a *agenda) planVotes() {
 	for _, m := range []struct {
 		week          int
 		title, effect string
@@ -194,46 +194,46 @@ func (a *agenda) votes() {
 		{0, "雨污分流管网改造", "开挖主干道更换管网，工期 90 日；预算 45 万元，从住宅专项维修资金列支。"},
 		{14, "电动自行车充电棚", "在北门空地建 60 个充电位，工期 30 日；预算 12 万元，从公共收益列支。"},
 	} {
-		v := stories(a.story())[0]
+		v := sampleVotes(a.newStory())[0]
 		v.form = sampleform.OwnersVote(m.title, m.effect)
 		all := v.choices
 		if m.week > 0 {
 			v.choices = func(letters []letter) map[string]ballot.Choice { return all(letters[:len(letters)/2]) }
 		}
-		a.in(m.week, v.propose, v.showRoll)
-		a.in(m.week+3, v.announce)
-		a.in(m.week+6, v.cast)
-		a.in(m.week+11, v.count)
-		a.in(m.week+13, v.settle)
+		a.planInWeek(m.week, v.propose, v.publishRoll)
+		a.planInWeek(m.week+3, v.announce)
+		a.planInWeek(m.week+6, v.castBallots)
+		a.planInWeek(m.week+11, v.count)
+		a.planInWeek(m.week+13, v.settleAndVerify)
 	}
-	v := stories(a.story())[2] // of 槐荫社区's households
+	v := sampleVotes(a.newStory())[2] // of 槐荫社区's households
 	v.form.Title, v.form.Question, v.form.Effect = "单元门禁更新", "是否同意更新单元门禁？", "更换各单元的门禁，工期 15 日；预算 6 万元，由区财政补助，居民不出钱。"
-	a.in(19, v.propose, v.showRoll)
+	a.planInWeek(19, v.propose, v.publishRoll)
 }
 
 // planDepartureAndRecall plans a member's death, which opens a by-election, and a request to recall another member.
-func (a *agenda) midterm() {
-	gone := a.story()
-	a.in(19, gone.files("jd01.jin", departure.Kind, departure.Form{Community: "0101", Name: "示例-海平", Cause: departure.Death,
+func (a *agenda) planDepartureAndRecall() {
+	gone := a.newStory()
+	a.planInWeek(19, gone.fileStep("jd01.jin", departure.Kind, departure.Form{Community: "0101", Name: "示例-海平", Cause: departure.Death,
 		Day: week(18), Proof: "死亡证明（示例）", Serving: 5}),
-		gone.says(departure.Verify.Name, procedure.Agree, "", "jd01.jin"), gone.says("change", procedure.Publish, "", "jd01.jin"), a.opens(byelection.Kind))
-	a.in(20, a.story().files("jd01.jin", recall.Kind, recall.Form{Community: "0101", Received: week(20), By: rules.AllVoters, Signed: 260, All: 2400,
+		gone.answerStep(departure.Verify.Name, procedure.Agree, "", "jd01.jin"), gone.answerStep("change", procedure.Publish, "", "jd01.jin"), a.awaitChildStep(byelection.Kind))
+	a.planInWeek(20, a.newStory().fileStep("jd01.jin", recall.Kind, recall.Form{Community: "0101", Received: week(20), By: rules.AllVoters, Signed: 260, All: 2400,
 		People: []recall.Person{{Name: "示例-江岸", Office: rules.Member}}, Reasons: "分管的账目一年没有公开。", Serving: 4}))
 }
 
-func (a *agenda) others() {
+func (a *agenda) planOtherCases() {
 	for i, n := range []int{16, 20} {
-		p := a.story()
-		a.in(n, p.files(directors[i], convention.Kind, convention.Form{Title: []string{"槐荫", "石榴巷"}[i] + "社区居民公约", Why: "补上养犬和充电的约定。",
+		p := a.newStory()
+		a.planInWeek(n, p.fileStep(directors[i], convention.Kind, convention.Form{Title: []string{"槐荫", "石榴巷"}[i] + "社区居民公约", Why: "补上养犬和充电的约定。",
 			Text: "一、遛狗牵绳，随手清理。\n二、电动自行车不进楼道。\n三、晚十点以后不装修。", Meeting: convention.Meeting{Body: rules.Representatives}}))
-		a.in(n+1, p.says(convention.Study.Name, procedure.Agree, "", "sq0101.jing"))
+		a.planInWeek(n+1, p.answerStep(convention.Study.Name, procedure.Agree, "", "sq0101.jing"))
 	}
 
-	p := a.story()
-	a.in(20, p.files("office.xu", revision.Kind, sampleform.Revision()), p.says(revision.Hearing.Name, procedure.Agree, "", "jd02.wei"))
+	p := a.newStory()
+	a.planInWeek(20, p.fileStep("office.xu", revision.Kind, sampleform.Revision()), p.answerStep(revision.Hearing.Name, procedure.Agree, "", "jd02.wei"))
 
-	r := &race{player: a.story(), name: "听雨社区", street: "jd01.jin", chair: "sq0103.qi", organiser: "sq0103.cheng", mode: rules.HouseholdReps, members: 3,
-		form: election.Form{Community: "0103", Term: 7, Day: civil("2026-10-25"), Chooser: election.Representatives}}
-	a.in(19, func() error { return deploy(r.player, []*race{r}) })
-	a.in(20, r.says(election.Audit.Name, procedure.Publish, "审计没有发现问题。", r.street), r.chooseOrganisers, r.adoptMethod)
+	r := &communityElection{player: a.newStory(), name: "听雨社区", street: "jd01.jin", chair: "sq0103.qi", organiser: "sq0103.cheng", mode: rules.HouseholdReps, members: 3,
+		form: election.Form{Community: "0103", Term: 7, Day: mustParseDate("2026-10-25"), Chooser: election.Representatives}}
+	a.planInWeek(19, func() error { return fileProgrammes(r.player, []*communityElection{r}) })
+	a.planInWeek(20, r.answerStep(election.Audit.Name, procedure.Publish, "审计没有发现问题。", r.street), r.chooseOrganisers, r.adoptMethod)
 }

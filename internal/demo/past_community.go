@@ -9,31 +9,31 @@ import (
 )
 
 // planSecondPost gives a suggested account a second post: the director of 槐荫社区 is also a grid worker.
-func (a *agenda) secondPost() {
-	a.in(lastWeek, a.requests("admin.shui", http.MethodPost, "/posts",
+func (a *agenda) planSecondPost() {
+	a.planInWeek(lastWeek, a.sendStep("admin.shui", http.MethodPost, "/posts",
 		map[string]any{"user": "sq0101.tao", "unit": "0101", "role": procedure.GridWorker, "from": week(lastWeek)}))
 }
 
 // planNewCommunity adds what a real district has: a community and its head with the same names as in another street. The head
 // holds two posts (一肩挑) and has a task in each; the other posts are vacant.
-func (a *agenda) newCommunity() {
+func (a *agenda) planNewCommunity() {
 	const code, head = "0203", "sq0203.tao"
 	admin := func(path string, body map[string]any) func() error {
-		return a.requests("admin.shui", http.MethodPost, path, body)
+		return a.sendStep("admin.shui", http.MethodPost, path, body)
 	}
-	a.in(lastWeek,
+	a.planInWeek(lastWeek,
 		admin("/units", map[string]any{"code": code, "name": "槐荫社区", "level": procedure.Community, "parent": "XW-02"}),
 		admin("/users", map[string]any{"id": head, "name": "示例-陶槐", "password": Password}),
 		admin("/posts", map[string]any{"user": head, "unit": code, "role": procedure.CommunityDirector, "from": week(lastWeek)}),
 		admin("/posts", map[string]any{"user": head, "unit": code, "role": procedure.PartySecretary, "from": week(lastWeek)}))
 
-	p, f := a.story(), sampleform.Admission()
+	p, f := a.newStory(), sampleform.Admission()
 	f.Title, f.Content, f.Need = "健康步道标识选点", "陪同踏勘，提出可以立标识的位置", "社区熟悉居民散步的路线"
 	f.Legal, f.Training, f.Impact, f.Exit, f.Contact = "本年度工作计划（文号示例）", "提供一页操作说明", "不入户", "到期自动退出", "示例-吴卫"
 	f.Start, f.End, f.Communities = week(lastWeek+8), week(lastWeek+10), []string{"0101", code}
-	a.in(lastWeek, p.files("wjj.wu", admission.Kind, f), p.says("formal-review", procedure.Accept, "材料齐全，予以受理。", "office.qian"))
+	a.planInWeek(lastWeek, p.fileStep("wjj.wu", admission.Kind, f), p.answerStep("formal-review", procedure.Accept, "材料齐全，予以受理。", "office.qian"))
 
-	w := a.story().walking(sample{"appraisal", "jd02.zhu", map[string]string{"year": "2026 年上半年", "topics": "新社区的组织建设。", "place": "9 点，街道会议室"}})
+	w := a.newStory().newWalk(sample{"appraisal", "jd02.zhu", map[string]string{"year": "2026 年上半年", "topics": "新社区的组织建设。", "place": "9 点，街道会议室"}})
 	w.community = code
-	a.in(lastWeek, w.file)
+	a.planInWeek(lastWeek, w.file)
 }

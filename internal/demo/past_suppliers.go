@@ -16,7 +16,7 @@ var (
 	otherProvider = contracts.Provider{Name: "示例-暖阳服务", Code: "91510100MA0000021N"}
 )
 
-func (p *player) registers(who contracts.Provider) func() error {
+func (p *player) registerSupplierStep(who contracts.Provider) func() error {
 	return func() error {
 		return p.supplierPost(apiclient.New(p.base), "/register", url.Values{
 			"code": {who.Code}, "name": {who.Name}, "contact": {who.Name + "联系人"}, "phone": {"13900" + who.Code[11:17]}, "password": {Password}, "again": {Password},
@@ -25,7 +25,7 @@ func (p *player) registers(who contracts.Provider) func() error {
 }
 
 // inquiryStep returns a step in which a supplier asks about the player's purchase, which puts it on the buyer's list.
-func (p *player) inquires(who contracts.Provider, question string) func() error {
+func (p *player) inquiryStep(who contracts.Provider, question string) func() error {
 	return func() error {
 		c := apiclient.New(p.base)
 		if err := p.supplierPost(c, "/login", url.Values{"code": {who.Code}, "password": {Password}}); err != nil {

@@ -23,19 +23,19 @@ type buyer struct {
 	form   purchase.Form
 	letter string // number of the 质疑
 
-	contract booked
+	contract contractPage
 }
 
 // PurchaseFrom is when the demonstration must begin: the intention is public thirty days before the purchase.
 const PurchaseFrom = "2026-08-03T09:00:00+08:00"
 
 const (
-	buying     = "jd01.jin"
-	deciding   = "jd01.shao"
-	regulating = "czj.bei"
+	buyerLogin   = "jd01.jin"
+	headLogin    = "jd01.shao"
+	financeLogin = "czj.bei"
 )
 
-func civil(s string) calendar.Date {
+func mustParseDate(s string) calendar.Date {
 	d, err := calendar.ParseDate(s)
 	if err != nil {
 		panic(err) // a constant of this file
@@ -47,33 +47,33 @@ func civil(s string) calendar.Date {
 // an item of the first acceptance is refused, and a 投诉 comes a day too late. It returns an error for every date that is not as the law has it.
 func Purchase(ctx context.Context, base string, out io.Writer) error {
 	p := newPlayer(ctx, base, out)
-	b := homeCare(p)
-	if err := p.at("2026-08-03 09:10"); err != nil {
+	b := newHomeCareBuyer(p)
+	if err := p.advanceTo("2026-08-03 09:10"); err != nil {
 		return fmt.Errorf("采购意向要提前 30 日公开，演示须从 8 月开始：gongzhi up --demo --now %s：%w", PurchaseFrom, err)
 	}
-	err := inTurn(b.overlong, b.filed, b.reviewed, b.offered, b.awarded, b.challenged, b.signed, b.registered, b.served, b.archived)
-	return errors.Join(append(p.wrong, err)...)
+	err := runSteps(b.fileOverlongService, b.filePurchase, b.playReviews, b.inviteAndOpenOffers, b.evaluateAndAward, b.playChallenge, b.signContract, b.registerContract, b.playService, b.evaluateAndArchive)
+	return errors.Join(append(p.mismatches, err)...)
 }
 
-func homeCare(p *player) *buyer {
-	f := sampleform.Purchase(civil("2026-08-03"), "0101", "0102", "0103")
+func newHomeCareBuyer(p *player) *buyer {
+	f := sampleform.Purchase(mustParseDate("2026-08-03"), "0101", "0102", "0103")
 	f.Title, f.Item, f.Deposit = "三个社区居家养老服务", "居家养老服务", 10_000_00
-	f.Start, f.From, f.Until = civil("2026-09-24"), civil("2026-12-01"), civil("2027-11-30")
+	f.Start, f.From, f.Until = mustParseDate("2026-09-24"), mustParseDate("2026-12-01"), mustParseDate("2027-11-30")
 	return &buyer{player: p, form: f}
 }
 
 // answerWithForm answers the street's task with the current form and an attachment.
-func (b *buyer) fill(stage string, answer procedure.Answer) error {
-	return b.answerWithFile(buying, stage, answer, "附件.pdf", "", b.form)
+func (b *buyer) answerWithForm(stage string, answer procedure.Answer) error {
+	return b.answerWithFile(buyerLogin, stage, answer, "附件.pdf", "", b.form)
 }
 
-func (b *buyer) signs(login, stage string, answer procedure.Answer, opinion string) error {
+func (b *buyer) answerAndAttach(login, stage string, answer procedure.Answer, opinion string) error {
 	return b.answerWithFile(login, stage, answer, "附件.pdf", opinion, nil)
 }
 
-func (b *buyer) days() (map[string]procedure.DayStep, error) {
+func (b *buyer) getSchedule() (map[string]procedure.DayStep, error) {
 	var plan struct{ Line []procedure.DayStep }
-	err := b.get(buying, "/cases/"+b.number+"/days", &plan)
+	err := b.get(buyerLogin, "/cases/"+b.number+"/days", &plan)
 	all := map[string]procedure.DayStep{}
 	for _, s := range plan.Line {
 		all[s.Key] = s
@@ -82,24 +82,24 @@ func (b *buyer) days() (map[string]procedure.DayStep, error) {
 }
 
 // advanceToDueDay checks that a stage's task is due on day, and advances the clock to it.
-func (b *buyer) on(stage, day string) error {
-	got, err := b.due(stage)
+func (b *buyer) advanceToDueDay(stage, day string) error {
+	got, err := b.dueDay(stage)
 	if err != nil {
 		return err
 	}
 	s, _ := purchase.Procedure().Stage(stage)
 	b.expect(s.Title+"的最后一天", got, day)
-	return b.at(day + " 10:00")
+	return b.advanceTo(day + " 10:00")
 }
 
 // fileOverlongService checks that a service of 37 months is refused.
-func (b *buyer) overlong() error {
-	c, err := b.as(buying)
+func (b *buyer) fileOverlongService() error {
+	c, err := b.clientFor(buyerLogin)
 	if err != nil {
 		return err
 	}
 	long := b.form
-	long.Steady, long.Until = true, civil("2029-12-31")
+	long.Steady, long.Until = true, mustParseDate("2029-12-31")
 	_, err = c.File(b.ctx, purchase.Kind, long)
 	var problem *apiclient.Problem
 	if !errors.As(err, &problem) {
@@ -109,8 +109,8 @@ func (b *buyer) overlong() error {
 	return nil
 }
 
-func (b *buyer) filed() error {
-	c, err := b.as(buying)
+func (b *buyer) filePurchase() error {
+	c, err := b.clientFor(buyerLogin)
 	if err != nil {
 		return err
 	}
@@ -118,55 +118,55 @@ func (b *buyer) filed() error {
 	if err != nil {
 		return err
 	}
-	b.note("梧桐里街道（%s）购买「%s」，编号 %s", c.Name, b.form.Title, b.number)
+	b.logf("梧桐里街道（%s）购买「%s」，编号 %s", c.Name, b.form.Title, b.number)
 	return nil
 }
 
 // playReviews plays the stages from the communities' opinions to the last review.
-func (b *buyer) reviewed() error {
+func (b *buyer) playReviews() error {
 	if err := b.answerAll(purchase.Voices.Name, procedure.Agree, "", directors[:len(b.form.Communities)]...); err != nil {
 		return err
 	}
-	if err := b.at("2026-08-11 10:00"); err != nil {
+	if err := b.advanceTo("2026-08-11 10:00"); err != nil {
 		return err
 	}
-	b.form.Survey, b.form.Asked, b.form.Heard = civil("2026-08-10"), []string{"示例-安康养老", "示例-暖阳服务", "示例-邻里家政"}, "居民希望增加助浴，已采纳。"
-	if err := b.fill(purchase.Need.Name, procedure.Submit); err != nil {
+	b.form.Survey, b.form.Asked, b.form.Heard = mustParseDate("2026-08-10"), []string{"示例-安康养老", "示例-暖阳服务", "示例-邻里家政"}, "居民希望增加助浴，已采纳。"
+	if err := b.answerWithForm(purchase.Need.Name, procedure.Submit); err != nil {
 		return err
 	}
-	if err := b.answer(regulating, purchase.Funding.Name, procedure.Accept, ""); err != nil {
+	if err := b.answer(financeLogin, purchase.Funding.Name, procedure.Accept, ""); err != nil {
 		return err
 	}
-	if err := b.signs("jd01.rong", purchase.Counsel.Name, procedure.Agree, ""); err != nil {
+	if err := b.answerAndAttach("jd01.rong", purchase.Counsel.Name, procedure.Agree, ""); err != nil {
 		return err
 	}
-	plan, err := b.days()
+	plan, err := b.getSchedule()
 	if err != nil {
 		return err
 	}
 	b.expect("采购意向最迟公开", plan[purchase.Intent].Latest.String(), "2026-08-25")
-	if err := b.at("2026-08-25 10:00"); err != nil {
+	if err := b.advanceTo("2026-08-25 10:00"); err != nil {
 		return err
 	}
-	if err := b.answer(buying, purchase.Publicity.Name, procedure.Publish, ""); err != nil {
+	if err := b.answer(buyerLogin, purchase.Publicity.Name, procedure.Publish, ""); err != nil {
 		return err
 	}
 	if err := b.answer("jd01.ren", purchase.General.Name, procedure.Agree, ""); err != nil {
 		return err
 	}
-	return b.signs("jd01.ren", purchase.Focused.Name, procedure.Agree, "")
+	return b.answerAndAttach("jd01.ren", purchase.Focused.Name, procedure.Agree, "")
 }
 
 // inviteAndOpenOffers publishes the notice before the National Day break, and opens the offers after it.
-func (b *buyer) offered() error {
-	if err := b.at("2026-09-24 09:00"); err != nil {
+func (b *buyer) inviteAndOpenOffers() error {
+	if err := b.advanceTo("2026-09-24 09:00"); err != nil {
 		return err
 	}
-	b.form.Open, b.form.Weight, b.form.Deduction = civil("2026-10-12"), 20, 10
-	if err := b.fill(purchase.Invitation.Name, procedure.Publish); err != nil {
+	b.form.Open, b.form.Weight, b.form.Deduction = mustParseDate("2026-10-12"), 20, 10
+	if err := b.answerWithForm(purchase.Invitation.Name, procedure.Publish); err != nil {
 		return err
 	}
-	plan, err := b.days()
+	plan, err := b.getSchedule()
 	if err != nil {
 		return err
 	}
@@ -174,40 +174,40 @@ func (b *buyer) offered() error {
 	b.expect("计入当天的算法", plan[purchase.Documents].Earliest.String(), "2026-10-08")
 	b.expect("最早开启响应文件", plan[purchase.Open].Earliest.String(), "2026-10-08")
 	b.expect("更正而不推迟的最后一天", plan["clarify"].Day.String(), "2026-09-30")
-	if err := b.at("2026-10-12 10:00"); err != nil {
+	if err := b.advanceTo("2026-10-12 10:00"); err != nil {
 		return err
 	}
 	for _, name := range b.form.Asked {
 		b.form.Bidders = append(b.form.Bidders, purchase.Bidder{Name: name, Passed: true})
 	}
-	return b.fill(purchase.Opening.Name, procedure.Submit)
+	return b.answerWithForm(purchase.Opening.Name, procedure.Submit)
 }
 
 // evaluateAndAward submits the report, the decision and the result notice, each on its last day.
-func (b *buyer) awarded() error {
-	if err := b.on(purchase.Reported, "2026-10-14"); err != nil {
+func (b *buyer) evaluateAndAward() error {
+	if err := b.advanceToDueDay(purchase.Reported, "2026-10-14"); err != nil {
 		return err
 	}
 	b.form.Judges = []rules.Assessor{{Name: "示例-岑评", Expert: true}, {Name: "示例-卞评", Expert: true}, {Name: "示例-邵街"}}
 	b.form.Offers = []purchase.Offer{{Name: b.form.Asked[0], Price: 900_000_00, Points: "228.6"},
 		{Name: b.form.Asked[1], Code: otherProvider.Code, Price: 864_000_00, Small: true, Points: "220.5", Declared: "从业人员 86 人，小型企业"},
 		{Name: b.form.Asked[2], Code: "91510100MA0000032T", Price: 912_000_00, Small: true, Points: "223.8", Declared: "从业人员 9 人，微型企业"}}
-	if err := b.fill(purchase.Evaluation.Name, procedure.Submit); err != nil {
+	if err := b.answerWithForm(purchase.Evaluation.Name, procedure.Submit); err != nil {
 		return err
 	}
-	if err := b.on(purchase.Decided, "2026-10-21"); err != nil {
+	if err := b.advanceToDueDay(purchase.Decided, "2026-10-21"); err != nil {
 		return err
 	}
-	if err := b.answer(deciding, purchase.Award.Name, procedure.Agree, ""); err != nil {
+	if err := b.answer(headLogin, purchase.Award.Name, procedure.Agree, ""); err != nil {
 		return err
 	}
-	if err := b.on(purchase.Result, "2026-10-23"); err != nil {
+	if err := b.advanceToDueDay(purchase.Result, "2026-10-23"); err != nil {
 		return err
 	}
-	if err := b.answer(buying, purchase.Notice.Name, procedure.Publish, ""); err != nil {
+	if err := b.answer(buyerLogin, purchase.Notice.Name, procedure.Publish, ""); err != nil {
 		return err
 	}
-	plan, err := b.days()
+	plan, err := b.getSchedule()
 	if err != nil {
 		return err
 	}
@@ -215,82 +215,82 @@ func (b *buyer) awarded() error {
 		b.expect(plan[key].Title, plan[key].Day.String(), day)
 	}
 	b.expect("没有质疑时签约的最后一天", plan[purchase.Signed].Latest.String(), "2026-11-23")
-	if err := b.on(purchase.Losers.Name, "2026-10-30"); err != nil {
+	if err := b.advanceToDueDay(purchase.Losers.Name, "2026-10-30"); err != nil {
 		return err
 	}
-	return b.answer(buying, purchase.Losers.Name, procedure.Submit, "")
+	return b.answer(buyerLogin, purchase.Losers.Name, procedure.Submit, "")
 }
 
 // playChallenge files and rejects a 质疑, and checks that the signing waits for the answer.
-func (b *buyer) challenged() error {
-	if err := b.at("2026-11-02 10:00"); err != nil {
+func (b *buyer) playChallenge() error {
+	if err := b.advanceTo("2026-11-02 10:00"); err != nil {
 		return err
 	}
-	c, err := b.as(buying)
+	c, err := b.clientFor(buyerLogin)
 	if err != nil {
 		return err
 	}
-	letter := remedy.Form{Purchase: b.number, By: b.form.Asked[1], Received: civil("2026-11-02"), About: purchasing.AboutOutcome, Points: "评分有误，请求复核。", Holds: true}
+	letter := remedy.Form{Purchase: b.number, By: b.form.Asked[1], Received: mustParseDate("2026-11-02"), About: purchasing.AboutOutcome, Points: "评分有误，请求复核。", Holds: true}
 	own := *b.player
 	if own.number, err = c.File(b.ctx, purchase.Challenge, letter); err != nil {
 		return err
 	}
 	b.letter = own.number
-	b.note("收到%s的质疑，编号 %s", letter.By, own.number)
-	if err := b.at("2026-11-05 09:00"); err != nil {
+	b.logf("收到%s的质疑，编号 %s", letter.By, own.number)
+	if err := b.advanceTo("2026-11-05 09:00"); err != nil {
 		return err
 	}
-	d, err := b.look()
+	d, err := b.getCase()
 	if err != nil {
 		return err
 	}
-	b.note("%s", d.Sentence.Text)
-	_, err = b.due(purchase.Signed)
+	b.logf("%s", d.Sentence.Text)
+	_, err = b.dueDay(purchase.Signed)
 	b.expect("质疑答复以前不能签订合同", err != nil, true)
-	day, err := own.due(remedy.Answer.Name)
+	day, err := own.dueDay(remedy.Answer.Name)
 	if err != nil {
 		return err
 	}
 	b.expect("答复质疑的最后一天", day, "2026-11-11")
-	if err := b.at("2026-11-11 10:00"); err != nil {
+	if err := b.advanceTo("2026-11-11 10:00"); err != nil {
 		return err
 	}
-	return (&buyer{player: &own}).signs(deciding, remedy.Answer.Name, procedure.Object, "经复核，评分无误。")
+	return (&buyer{player: &own}).answerAndAttach(headLogin, remedy.Answer.Name, procedure.Object, "经复核，评分无误。")
 }
 
 // signContract signs the contract, performs the duties that follow, and files a late 投诉.
-func (b *buyer) signed() error {
-	if err := b.at("2026-11-20 10:00"); err != nil {
+func (b *buyer) signContract() error {
+	if err := b.advanceTo("2026-11-20 10:00"); err != nil {
 		return err
 	}
-	b.form.SignedOn = civil("2026-11-20")
-	b.form.Parts = []purchase.Part{{Day: civil("2027-05-31"), Price: 456_000_00}, {Day: civil("2027-11-30"), Price: 456_000_00}}
-	if err := b.fill(purchase.Signature.Name, procedure.Submit); err != nil {
+	b.form.SignedOn = mustParseDate("2026-11-20")
+	b.form.Parts = []purchase.Part{{Day: mustParseDate("2027-05-31"), Price: 456_000_00}, {Day: mustParseDate("2027-11-30"), Price: 456_000_00}}
+	if err := b.answerWithForm(purchase.Signature.Name, procedure.Submit); err != nil {
 		return err
 	}
 	for _, duty := range []struct {
 		stage, day string
 		answer     procedure.Answer
 	}{{purchase.Contract.Name, "2026-11-24", procedure.Publish}, {purchase.Winner.Name, "2026-11-27", procedure.Submit}, {purchase.Copy.Name, "2026-12-01", procedure.Submit}} {
-		if err := b.on(duty.stage, duty.day); err != nil {
+		if err := b.advanceToDueDay(duty.stage, duty.day); err != nil {
 			return err
 		}
-		if err := b.answer(buying, duty.stage, duty.answer, ""); err != nil {
+		if err := b.answer(buyerLogin, duty.stage, duty.answer, ""); err != nil {
 			return err
 		}
 	}
-	return b.late()
+	return b.fileLateComplaint()
 }
 
-func (b *buyer) late() error {
-	if err := b.at("2026-12-03 10:00"); err != nil {
+func (b *buyer) fileLateComplaint() error {
+	if err := b.advanceTo("2026-12-03 10:00"); err != nil {
 		return err
 	}
-	c, err := b.as(regulating)
+	c, err := b.clientFor(financeLogin)
 	if err != nil {
 		return err
 	}
-	letter := remedy.Form{Purchase: b.number, Challenge: b.letter, By: b.form.Asked[1], Received: civil("2026-12-03"), Points: "不服质疑答复。"}
+	letter := remedy.Form{Purchase: b.number, Challenge: b.letter, By: b.form.Asked[1], Received: mustParseDate("2026-12-03"), Points: "不服质疑答复。"}
 	_, err = c.File(b.ctx, purchase.Complaint, letter)
 	var problem *apiclient.Problem
 	if !errors.As(err, &problem) {
@@ -300,7 +300,7 @@ func (b *buyer) late() error {
 	for _, e := range problem.Errors {
 		says += e.Message
 	}
-	b.note("12 月 3 日收到的投诉：%s", says)
+	b.logf("12 月 3 日收到的投诉：%s", says)
 	b.expect("投诉的最后一天是 12 月 2 日", strings.Contains(says, "12月2日"), true)
 	return nil
 }

@@ -12,18 +12,18 @@ import (
 	"gongzhi/rules"
 )
 
-type booked struct {
+type contractPage struct {
 	ID       string
 	Stages   []contracts.Stage
 	Accounts []struct{ Fen int64 }
 	Finished bool
 }
 
-var parts = []contracts.Item{{Name: "送餐", Standard: "每周五次", Fen: 256_000_00}, {Name: "助浴", Standard: "每人每月一次", Fen: 120_000_00}, {Name: "回访", Standard: "每周一次", Fen: 80_000_00}}
+var milestoneItems = []contracts.Item{{Name: "送餐", Standard: "每周五次", Fen: 256_000_00}, {Name: "助浴", Standard: "每人每月一次", Fen: 120_000_00}, {Name: "回访", Standard: "每周一次", Fen: 80_000_00}}
 
 // registerContract adds the number, the funds and the items to the prefilled contract, and registers it.
-func (b *buyer) registered() error {
-	c, err := b.as(buying)
+func (b *buyer) registerContract() error {
+	c, err := b.clientFor(buyerLogin)
 	if err != nil {
 		return err
 	}
@@ -42,18 +42,18 @@ func (b *buyer) registered() error {
 	terms.Number, terms.PayWithin = "WTL-2026-08", 30
 	terms.Funds = []contracts.Fund{{Year: 2027, Fen: terms.Price, Basis: "星梧区 2027 年部门预算"}}
 	for i := range terms.Milestones {
-		terms.Milestones[i].Items = parts
+		terms.Milestones[i].Items = milestoneItems
 	}
 	if err := c.Post(b.ctx, "/contracts", terms, &b.contract); err != nil {
 		return fmt.Errorf("登记合同：%w", err)
 	}
-	b.note("梧桐里街道（%s）登记合同 %s，分 %d 期", c.Name, terms.Number, len(terms.Milestones))
+	b.logf("梧桐里街道（%s）登记合同 %s，分 %d 期", c.Name, terms.Number, len(terms.Milestones))
 	return nil
 }
 
-func (b *buyer) writes(login, part string, entry any) error {
+func (b *buyer) addLedgerEntry(login, part string, entry any) error {
 	body := map[string]any{part: entry}
-	var now booked // fields that the response omits must not keep their old values
+	var now contractPage // fields that the response omits must not keep their old values
 	if err := b.post(login, "/contracts/"+b.contract.ID+"/entries", body, &now); err != nil {
 		return err
 	}
@@ -61,10 +61,10 @@ func (b *buyer) writes(login, part string, entry any) error {
 	return nil
 }
 
-func (b *buyer) noted(part int, day calendar.Date) error {
+func (b *buyer) recordWork(part int, day calendar.Date) error {
 	for i, login := range directors[:len(b.form.Communities)] {
 		w := contracts.Work{Milestone: part, Community: b.form.Communities[i], Day: day, People: 60, Text: "送餐、助浴和回访，按月汇总"}
-		if err := b.writes(login, "work", w); err != nil {
+		if err := b.addLedgerEntry(login, "work", w); err != nil {
 			return fmt.Errorf("服务记录：%w", err)
 		}
 	}
@@ -72,7 +72,7 @@ func (b *buyer) noted(part int, day calendar.Date) error {
 }
 
 // acceptPart records a part's acceptance in the contract ledger and then in the case. bad names an item that fails, if any.
-func (b *buyer) inspected(part int, day calendar.Date, bad string) error {
+func (b *buyer) acceptPart(part int, day calendar.Date, bad string) error {
 	a := contracts.Acceptance{Milestone: part, Day: day, Asked: 40, Satisfied: 38, Opinion: "送餐准时，助浴预约不便",
 		Group: []string{"示例-金经办", "示例-陶主任"}}
 	for i, item := range b.contract.Stages[part-1].Items {
@@ -84,37 +84,37 @@ func (b *buyer) inspected(part int, day calendar.Date, bad string) error {
 			a.Items = append(a.Items, contracts.Judged{Item: i + 1, Verdict: contracts.Passed})
 		}
 	}
-	if err := b.writes(buying, "acceptance", a); err != nil {
+	if err := b.addLedgerEntry(buyerLogin, "acceptance", a); err != nil {
 		return fmt.Errorf("第 %d 期验收：%w", part, err)
 	}
 	b.form.Checked = nil // the case takes the verdicts over
 	for _, item := range b.contract.Stages[part-1].Items {
 		b.form.Checked = append(b.form.Checked, purchase.Checked{Item: item.Name, Passed: item.Verdict == contracts.Passed, Note: item.Why})
 	}
-	return b.fill(purchase.Acceptance.Name, procedure.Submit)
+	return b.answerWithForm(purchase.Acceptance.Name, procedure.Submit)
 }
 
 // payPart pays the accepted amount of a part, after checking that one fen more is refused.
-func (b *buyer) paid(part int, day calendar.Date, last string) error {
+func (b *buyer) payPart(part int, day calendar.Date, last string) error {
 	s := b.contract.Stages[part-1]
 	b.expect(fmt.Sprintf("合同台账：第 %d 期付款的最后一天", part), s.PayBy.String(), last)
 	p := contracts.Payment{Milestone: part, Fen: s.Accepted + 1, Day: day, Voucher: fmt.Sprintf("WTL-%d", part)}
 	var problem *apiclient.Problem
-	err := b.writes(buying, "payment", p)
+	err := b.addLedgerEntry(buyerLogin, "payment", p)
 	if !errors.As(err, &problem) {
 		return fmt.Errorf("多付一分钱没有被拦下：%w", err)
 	}
 	b.expect("多付一分钱，被拦下", problem.Code, contracts.CodeAbove)
 	p.Fen = s.Accepted
-	if err := b.writes(buying, "payment", p); err != nil {
+	if err := b.addLedgerEntry(buyerLogin, "payment", p); err != nil {
 		return fmt.Errorf("第 %d 期支付：%w", part, err)
 	}
-	b.note("第 %d 期支付 %s 元", part, rules.Yuan(p.Fen))
+	b.logf("第 %d 期支付 %s 元", part, rules.Yuan(p.Fen))
 	return nil
 }
 
 // expectSettled checks that the contract is finished and that its accounts sum to zero.
-func (b *buyer) settled() {
+func (b *buyer) expectSettled() {
 	sum := int64(0)
 	for _, a := range b.contract.Accounts {
 		sum += a.Fen

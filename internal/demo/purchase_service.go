@@ -6,60 +6,60 @@ import (
 )
 
 // playService accepts and pays both parts. In the first, an item fails and is rectified before the payment.
-func (b *buyer) served() error {
+func (b *buyer) playService() error {
 	for i, part := range []struct {
 		accept, pay string // the last day for the payment
 		bad         bool
 	}{{"2027-06-02 10:00", "2027-07-02", true}, {"2027-12-02 10:00", "2028-01-03", false}} {
-		if err := b.at(part.accept); err != nil {
+		if err := b.advanceTo(part.accept); err != nil {
 			return err
 		}
 		if err := b.answerAll(purchase.Opinion.Name, procedure.Satisfied, "", directors[:len(b.form.Communities)]...); err != nil {
 			return err
 		}
-		today, bad := civil(part.accept[:len("2006-01-02")]), ""
+		today, bad := mustParseDate(part.accept[:len("2006-01-02")]), ""
 		if part.bad {
 			bad = "助浴"
 		}
-		if err := b.noted(i+1, today); err != nil {
+		if err := b.recordWork(i+1, today); err != nil {
 			return err
 		}
-		if err := b.inspected(i+1, today, bad); err != nil {
+		if err := b.acceptPart(i+1, today, bad); err != nil {
 			return err
 		}
 		if part.bad {
-			if err := b.answer(buying, purchase.Rectify.Name, procedure.Submit, "补足 12 次助浴。"); err != nil {
+			if err := b.answer(buyerLogin, purchase.Rectify.Name, procedure.Submit, "补足 12 次助浴。"); err != nil {
 				return err
 			}
-			if err := b.inspected(i+1, today, ""); err != nil {
+			if err := b.acceptPart(i+1, today, ""); err != nil {
 				return err
 			}
 		}
-		day, err := b.due(purchase.Payment.Name)
+		day, err := b.dueDay(purchase.Payment.Name)
 		if err != nil {
 			return err
 		}
 		b.expect("支付的最后一天", day, part.pay)
-		if err := b.paid(i+1, today, part.pay); err != nil {
+		if err := b.payPart(i+1, today, part.pay); err != nil {
 			return err
 		}
-		if err := b.signs(buying, purchase.Payment.Name, procedure.Paid, ""); err != nil {
+		if err := b.answerAndAttach(buyerLogin, purchase.Payment.Name, procedure.Paid, ""); err != nil {
 			return err
 		}
 	}
-	b.settled()
+	b.expectSettled()
 	return nil
 }
 
-func (b *buyer) archived() error {
-	if err := b.answer(buying, purchase.Performance.Name, procedure.Submit, "服务 312 位老人，满意率 96%。"); err != nil {
+func (b *buyer) evaluateAndArchive() error {
+	if err := b.answer(buyerLogin, purchase.Performance.Name, procedure.Submit, "服务 312 位老人，满意率 96%。"); err != nil {
 		return err
 	}
-	if err := b.answer(buying, purchase.Archive.Name, procedure.Submit, ""); err != nil {
+	if err := b.answer(buyerLogin, purchase.Archive.Name, procedure.Submit, ""); err != nil {
 		return err
 	}
 	if err := b.expectResult("结果", "服务已完成，分 2 期验收并支付，档案已归档"); err != nil {
 		return err
 	}
-	return b.verified()
+	return b.verifyEventLog()
 }

@@ -18,8 +18,8 @@ import (
 // an error for every date that differs from the district's matrix and the calendar.
 func Report(ctx context.Context, base string, out io.Writer) error {
 	p := newPlayer(ctx, base, out)
-	err := inTurn(p.lampIsOut, p.ownProcedure)
-	return errors.Join(append(p.wrong, err)...)
+	err := runSteps(p.playBrokenLampReport, p.playOwnProcedure)
+	return errors.Join(append(p.mismatches, err)...)
 }
 
 // nightPicture returns a JPEG of a dark street with one lit lamp.
@@ -36,7 +36,7 @@ func nightPicture() []byte {
 }
 
 // reportStep returns a step in which a resident files a report. It stores the receipt in kept.
-func (p *player) reports(form map[string]any, kept *apiclient.ReportReceipt, pictures ...[]byte) func() error {
+func (p *player) reportStep(form map[string]any, kept *apiclient.ReportReceipt, pictures ...[]byte) func() error {
 	return func() (err error) {
 		*kept, err = apiclient.New(p.base).FileReport(p.ctx, kindOf("report"), form, pictures...)
 		p.number = kept.Number
@@ -45,13 +45,13 @@ func (p *player) reports(form map[string]any, kept *apiclient.ReportReceipt, pic
 }
 
 // playBrokenLampReport plays the worked example: 路灯不亮 on a Friday evening.
-func (p *player) lampIsOut() error {
+func (p *player) playBrokenLampReport() error {
 	const phone = "13900000731"
 	var r apiclient.ReportReceipt
 	resident := apiclient.New(p.base)
 	reads := func(login string, wanted bool) func() error {
 		return func() error {
-			c, err := p.as(login)
+			c, err := p.clientFor(login)
 			if err != nil {
 				return err
 			}
@@ -60,13 +60,13 @@ func (p *player) lampIsOut() error {
 			return err
 		}
 	}
-	return inTurn(
-		func() error { return p.at("2026-11-20 19:40") },
-		p.reports(map[string]any{"topic": "路灯、楼道灯不亮", "what": "楼前的路灯两个晚上没有亮了。", "community": "0101", "place": "3-1 楼前", "phone": phone},
+	return runSteps(
+		func() error { return p.advanceTo("2026-11-20 19:40") },
+		p.reportStep(map[string]any{"topic": "路灯、楼道灯不亮", "what": "楼前的路灯两个晚上没有亮了。", "community": "0101", "place": "3-1 楼前", "phone": phone},
 			&r, nightPicture()),
 		func() error {
-			p.note("居民用手机报事「路灯不亮」，带一张照片：编号 %s，查询码 %s", r.Number, r.Code)
-			t, err := p.task("wg0101.gu", "grid")
+			p.logf("居民用手机报事「路灯不亮」，带一张照片：编号 %s，查询码 %s", r.Number, r.Code)
+			t, err := p.waitForTask("wg0101.gu", "grid")
 			if err != nil {
 				return err
 			}
@@ -74,48 +74,48 @@ func (p *player) lampIsOut() error {
 			p.expect("到哪一天", t.Day, "2026-11-21")
 			return nil
 		},
-		p.clockEnds("total", "全程时限（5 个工作日）", "2026-11-27"),
+		p.expectClockEndStep("total", "全程时限（5 个工作日）", "2026-11-27"),
 		reads("wg0101.gu", false),
-		func() error { return p.at("2026-11-21 09:30") },
-		p.says("grid", "up", "线路坏了，要请电工。", "wg0101.gu"),
-		p.stageEnds("local", "社区的期限（2 个工作日）", "2026-11-24"),
-		p.clockEnds("total", "上报以后的全程时限", "2026-11-27"),
+		func() error { return p.advanceTo("2026-11-21 09:30") },
+		p.answerStep("grid", "up", "线路坏了，要请电工。", "wg0101.gu"),
+		p.expectDueDayStep("local", "社区的期限（2 个工作日）", "2026-11-24"),
+		p.expectClockEndStep("total", "上报以后的全程时限", "2026-11-27"),
 		reads("sq0101.tao", false),
-		func() error { return p.at("2026-11-23 15:00") },
-		p.says("local", "solved", "已换好线路，今晚起照常亮灯。", "sq0101.tao"),
-		p.stageEnds("callback", "回访的期限（3 日）", "2026-11-26"),
+		func() error { return p.advanceTo("2026-11-23 15:00") },
+		p.answerStep("local", "solved", "已换好线路，今晚起照常亮灯。", "sq0101.tao"),
+		p.expectDueDayStep("callback", "回访的期限（3 日）", "2026-11-26"),
 		reads("cy.ye", true),
-		func() error { return p.at("2026-11-23 19:00") },
+		func() error { return p.advanceTo("2026-11-23 19:00") },
 		func() error {
 			f, err := resident.FollowReport(p.ctx, r.Code)
 			if err != nil || len(f.Asks) == 0 {
 				return fmt.Errorf("居民没有被问到是否满意：%w", err)
 			}
-			p.note("居民凭查询码看到：%s", f.Sentence)
+			p.logf("居民凭查询码看到：%s", f.Sentence)
 			p.expect("给居民的答复", f.Steps[len(f.Steps)-1].Note, "已换好线路，今晚起照常亮灯。")
 			p.expect("居民看得到上报的理由", strings.Contains(fmt.Sprint(f), "电工"), false)
 			ask := f.Asks[0]
 			f, err = resident.AnswerReport(p.ctx, r.Code, ask.Task, ask.Answer)
-			p.note("居民答复回访：%s", ask.Label)
+			p.logf("居民答复回访：%s", ask.Label)
 			p.expect("结果", f.Sentence, "已答复居民，回访：满意。")
 			return err
 		},
-		p.verified)
+		p.verifyEventLog)
 }
 
 // expectDueDayStep returns a step that checks the due day of a stage's task.
-func (p *player) stageEnds(stage, what, day string) func() error {
+func (p *player) expectDueDayStep(stage, what, day string) func() error {
 	return func() error {
-		got, err := p.due(stage)
+		got, err := p.dueDay(stage)
 		p.expect(what, got, day)
 		return err
 	}
 }
 
 // expectClockEndStep returns a step that checks the last day of one of the case's clocks.
-func (p *player) clockEnds(clock, what, day string) func() error {
+func (p *player) expectClockEndStep(clock, what, day string) func() error {
 	return func() error {
-		d, err := p.look()
+		d, err := p.getCase()
 		got := ""
 		for _, k := range d.Deadlines {
 			if k.Clock == clock {

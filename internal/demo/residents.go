@@ -12,40 +12,48 @@ import (
 
 // carryOut continues a passed residents' poll through the residents' meeting, 居务公开 and the works to the appraisal.
 func (v *vote) carryOut() error {
-	return inTurn(
-		func() error { return v.evening(11) }, // the meeting is called ten days before (居委会组织法第二十六条)
-		func() error { return v.with(v.organiser, "meeting", procedure.Agree, "", "会议记录.pdf") },
-		v.shown,
-		func() error { return v.pass("display") },
-		func() error { return v.reaches(procedure.Executing) },
-		func() error { return v.with(v.organiser, "permit", procedure.Submit, "", "施工许可.pdf") },
-		func() error { return v.evening(20) },
+	return runSteps(
+		func() error { return v.advanceToEvening(11) }, // the meeting is called ten days before (居委会组织法第二十六条)
+		func() error {
+			return v.answerAndAttach(v.organiser, "meeting", procedure.Agree, "", "会议记录.pdf")
+		},
+		v.expectDisplayPeriod,
+		func() error { return v.passDeadline("display") },
+		func() error { return v.waitForState(procedure.Executing) },
+		func() error {
+			return v.answerAndAttach(v.organiser, "permit", procedure.Submit, "", "施工许可.pdf")
+		},
+		func() error { return v.advanceToEvening(20) },
 		func() error {
 			return v.answer(v.organiser, "works", consent.Disclose, "已更换 20 栋，支出 12 万元。")
 		},
-		func() error { return v.evening(10) },
+		func() error { return v.advanceToEvening(10) },
 		func() error { return v.answer(v.organiser, "works", procedure.Submit, "") },
-		func() error { return v.with(v.organiser, "accounts", procedure.Submit, "", "验收单和决算.pdf") },
-		func() error { return v.evening(7) },
-		func() error { return v.with(v.witness, "appraisal", procedure.Satisfied, "", "评议表.pdf") },
-		func() error { return v.reaches(procedure.Completed) },
+		func() error {
+			return v.answerAndAttach(v.organiser, "accounts", procedure.Submit, "", "验收单和决算.pdf")
+		},
+		func() error { return v.advanceToEvening(7) },
+		func() error {
+			return v.answerAndAttach(v.witness, "appraisal", procedure.Satisfied, "", "评议表.pdf")
+		},
+		func() error { return v.waitForState(procedure.Completed) },
 	)
 }
 
-// evening moves the demo's time to the evening so many days from now.
-func (v *vote) evening(days int) error {
+// advanceToEvening moves the demo's time to the evening so many days from now.
+func (v *vote) advanceToEvening(days int) error {
 	now, err := v.now()
 	if err != nil {
 		return err
 	}
-	return v.after(calendar.DateOf(now).AddDays(days).Start().Add(19 * time.Hour))
+	return v.advanceIfBefore(calendar.DateOf(now).AddDays(days).Start().Add(19 * time.Hour))
 }
 
 // expectDisplayPeriod checks that 居务公开 lasts the legal 15 days, not counting the first.
-func (v *vote) shown() error {
+func (v *vote) expectDisplayPeriod() error {
 	v.player.number = v.number
 	return apiclient.WaitUntil(v.ctx, "居务公开", func() (bool, error) {
-		d, err := v.look()
+		d, err := v.getCase()
 		for _, k := range d.Deadlines {
 			if k.Clock == "display" {
 				day := k.Deadline.Day

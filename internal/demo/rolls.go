@@ -24,7 +24,7 @@ func TingyuRoll() []ballot.Line {
 	}
 	var lines []ballot.Line
 	next, people := 0, map[string]int{}
-	for i, home := range homes(4, 2, 6, 2)[:91] {
+	for i, home := range generateHomes(4, 2, 6, 2)[:91] {
 		key := special[home.Code]
 		for key == "" || (special[home.Code] == "" && taken[key]) {
 			next++
@@ -34,21 +34,21 @@ func TingyuRoll() []ballot.Line {
 			people[key] = i
 		}
 		home.Buyer = key
-		home.Owners = []ballot.Owner{owner(people[key])}
+		home.Owners = []ballot.Owner{inventOwner(people[key])}
 		home.Contact = telephone(people[key])
 		home.Delivered = home.Code != "4-2-101"
 		switch home.Code {
 		case "1-1-102": // spouses, who chose one of them
-			home.Owners = []ballot.Owner{owner(people[key]), owner(200)}
+			home.Owners = []ballot.Owner{inventOwner(people[key]), inventOwner(200)}
 			home.Owners[0].Num, home.Owners[0].Den = 1, 2
 			home.Owners[1].Num, home.Owners[1].Den = 1, 2
 			home.Voter = home.Owners[1].Name
 		case "3-1-302": // a minor
-			home.Guardian = owner(201).Name
+			home.Guardian = inventOwner(201).Name
 		}
 		lines = append(lines, home)
 	}
-	for _, home := range homes(1, 1, 5, 2)[:9] {
+	for _, home := range generateHomes(1, 1, 5, 2)[:9] {
 		home.Code, home.Building = "5"+home.Code[1:], "5"
 		home.Owners = []ballot.Owner{{Name: "示例-听雨置业公司", ID: "91990101MA0000000X"}}
 		home.Buyer, home.Developer, home.Contact = "DEV", true, telephone(202)
@@ -63,23 +63,23 @@ func TingyuRoll() []ballot.Line {
 // HuaiyinHouseholds is the roll of the 1,640 households of 槐荫社区. Its last two buildings are so small that their turnout is shown
 // only together.
 func HuaiyinHouseholds() []ballot.Line {
-	lines := homes(40, 2, 5, 4)
+	lines := generateHomes(40, 2, 5, 4)
 	for i, n := range []int{24, 9, 7} {
-		for _, home := range homes(1, 1, 6, 4)[:n] {
+		for _, home := range generateHomes(1, 1, 6, 4)[:n] {
 			home.Building = strconv.Itoa(41 + i)
 			home.Code = home.Building + home.Code[1:]
 			lines = append(lines, home)
 		}
 	}
 	for i := range lines {
-		lines[i].Owners = []ballot.Owner{owner(i)}
+		lines[i].Owners = []ballot.Owner{inventOwner(i)}
 		lines[i].Contact = telephone(i)
 	}
 	return lines
 }
 
 // generateHomes returns the units of buildings 1, 2 … with the given stairs, floors and rooms per floor, in order.
-func homes(buildings, stairs, floors, rooms int) []ballot.Line {
+func generateHomes(buildings, stairs, floors, rooms int) []ballot.Line {
 	var lines []ballot.Line
 	for b := 1; b <= buildings; b++ {
 		for s := 1; s <= stairs; s++ {
@@ -100,7 +100,7 @@ func homes(buildings, stairs, floors, rooms int) []ballot.Line {
 // surnames are the first of 百家姓.
 var surnames = []rune("赵钱孙李周吴郑王冯陈褚卫蒋沈韩杨朱秦尤许何吕施张孔曹严华金魏陶姜戚谢邹喻柏水窦章云苏潘葛奚范彭郎鲁韦昌马苗凤花方俞任袁柳")
 
-func owner(i int) ballot.Owner {
+func inventOwner(i int) ballot.Owner {
 	return ballot.Owner{
 		Name: fmt.Sprintf("示例-%c%s", surnames[i%len(surnames)], numeral(i/len(surnames)+1)),
 		ID:   fmt.Sprintf("990101********%04d", i+1),

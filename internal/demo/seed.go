@@ -28,7 +28,7 @@ type Seeder interface {
 	SaveUnit(ctx context.Context, u record.Unit) error
 	CreateUser(ctx context.Context, u record.User, passwordHash string) error
 	SavePost(ctx context.Context, p record.Post) error
-	Staff(ctx context.Context, c record.Staffing) error
+	ApplyStaffing(ctx context.Context, c record.Staffing) error
 	ImportList(ctx context.Context, v record.ListVersion) error
 	SetCounter(ctx context.Context, district, prefix string, year int, n int64) error
 	SaveDefinition(ctx context.Context, d record.Definition, published *record.DefinitionVersion, entry record.AuditEntry) error
@@ -37,7 +37,7 @@ type Seeder interface {
 }
 
 // seededSetting is set once the district is complete, so that an interrupted seeding is repeated.
-const seeded = "demo.seeded"
+const seededSetting = "demo.seeded"
 
 var units = []record.Unit{
 	{Code: "YT", Name: "云汀市", Level: procedure.City},
@@ -75,7 +75,7 @@ type Person struct {
 }
 
 // SuggestedAccounts returns the logins with which a visitor begins, and what to try as each.
-func Tries() map[string]string {
+func SuggestedAccounts() map[string]string {
 	return map[string]string{
 		"tjj.sun":     "请社区协助一件工作：发起准入申请",
 		"jd01.jin":    "带社区换届，为社区购买服务",
@@ -158,7 +158,7 @@ func People() []Person {
 // Seed fills an empty database with the district. It does nothing when the district is complete, and finishes what an earlier
 // seeding left undone. It leaves the database of a training district alone.
 func Seed(ctx context.Context, s Seeder, hash func(password string) (string, error)) error {
-	if _, done, err := s.Setting(ctx, seeded); err != nil || done {
+	if _, done, err := s.Setting(ctx, seededSetting); err != nil || done {
 		return err
 	}
 	if use, err := Claim(ctx, s, Fictional); err != nil || use != Fictional {
@@ -185,7 +185,7 @@ func Seed(ctx context.Context, s Seeder, hash func(password string) (string, err
 	}
 	for _, p := range People() {
 		err := s.CreateUser(ctx, record.User{ID: p.Login, Name: p.Name}, sum)
-		if err != nil && !exists(err) {
+		if err != nil && !isConflict(err) {
 			return err
 		}
 		for i, seat := range p.Posts {
@@ -203,10 +203,10 @@ func Seed(ctx context.Context, s Seeder, hash func(password string) (string, err
 	if err := s.SetCounter(ctx, District, "ZR", 2026, 13); err != nil {
 		return err
 	}
-	return s.SaveSetting(ctx, seeded, "1")
+	return s.SaveSetting(ctx, seededSetting, "1")
 }
 
-func exists(err error) bool {
+func isConflict(err error) bool {
 	var refusal *procedure.Error
 	return errors.As(err, &refusal) && refusal.Kind == procedure.Conflict
 }
@@ -219,8 +219,8 @@ func seedLibrary(ctx context.Context, s Seeder) error {
 			continue
 		}
 		err := s.SaveDefinition(ctx, record.Definition{Kind: kindOf(name), District: District, Version: 1},
-			&record.DefinitionVersion{By: "示例-水管", Confirmed: "示例-白运", At: day(2026, time.January, 8), Text: flow.Template(name).Text()}, record.AuditEntry{})
-		if err != nil && !exists(err) {
+			&record.DefinitionVersion{By: "示例-水管", Confirmed: "示例-白运", At: morningOf(2026, time.January, 8), Text: flow.Template(name).Text()}, record.AuditEntry{})
+		if err != nil && !isConflict(err) {
 			return err
 		}
 	}
@@ -248,11 +248,11 @@ func seedLists(ctx context.Context, s Seeder) error {
 		}
 	}
 	versions := []record.ListVersion{
-		{District: District, Version: "2026.1", Why: "2026 年版清单", Published: day(2026, time.January, 8), Items: first},
-		{District: District, Version: "2026.2", Base: "2026.1", Why: "疫苗接种通知：社区只通知，不登记", Published: day(2026, time.March, 16), Items: items},
+		{District: District, Version: "2026.1", Why: "2026 年版清单", Published: morningOf(2026, time.January, 8), Items: first},
+		{District: District, Version: "2026.2", Base: "2026.1", Why: "疫苗接种通知：社区只通知，不登记", Published: morningOf(2026, time.March, 16), Items: items},
 	}
 	for _, v := range versions {
-		if err := s.ImportList(ctx, v); err != nil && !exists(err) {
+		if err := s.ImportList(ctx, v); err != nil && !isConflict(err) {
 			return err
 		}
 	}
@@ -262,4 +262,6 @@ func seedLists(ctx context.Context, s Seeder) error {
 // zone is where the story plays.
 var zone = calendar.Zone
 
-func day(y int, m time.Month, d int) time.Time { return time.Date(y, m, d, 9, 0, 0, 0, calendar.Zone) }
+func morningOf(y int, m time.Month, d int) time.Time {
+	return time.Date(y, m, d, 9, 0, 0, 0, calendar.Zone)
+}

@@ -15,11 +15,11 @@ import (
 
 var directors = []string{"sq0101.tao", "sq0102.jiang", "sq0103.qi", "sq0201.xie", "sq0202.zou"}
 
-func (p *player) refused() error {
-	if err := p.at("2026-09-07 09:05"); err != nil {
+func (p *player) fileCounterExample() error {
+	if err := p.advanceTo("2026-09-07 09:05"); err != nil {
 		return err
 	}
-	c, err := p.as("swj.zhou")
+	c, err := p.clientFor("swj.zhou")
 	if err != nil {
 		return err
 	}
@@ -28,7 +28,7 @@ func (p *player) refused() error {
 	if !errors.As(err, &problem) {
 		return fmt.Errorf("负面清单没有拦住「商户扫码率 95%%」：%w", err)
 	}
-	p.note("区商务局（%s）申请「商户扫码率 95%%」：被拦下", c.Name)
+	p.logf("区商务局（%s）申请「商户扫码率 95%%」：被拦下", c.Name)
 	p.expect("负面清单拦截", problem.HasCode("admission.negative_list"), true)
 	for _, e := range problem.Errors {
 		if e.Code == "admission.negative_list" {
@@ -39,16 +39,16 @@ func (p *player) refused() error {
 	return nil
 }
 
-func (p *player) filed() error {
-	c, err := p.as("tjj.sun")
+func (p *player) fileAdmission() error {
+	c, err := p.clientFor("tjj.sun")
 	if err != nil {
 		return err
 	}
 	if p.number, err = c.File(p.ctx, admission.Kind, sampleform.Admission()); err != nil {
 		return fmt.Errorf("申请：%w", err)
 	}
-	p.note("区统计局（%s）申请「%s」，编号 %s", c.Name, sampleform.Admission().Title, p.number)
-	day, err := p.due("formal-review")
+	p.logf("区统计局（%s）申请「%s」，编号 %s", c.Name, sampleform.Admission().Title, p.number)
+	day, err := p.dueDay("formal-review")
 	if err != nil {
 		return err
 	}
@@ -56,8 +56,8 @@ func (p *player) filed() error {
 	return p.answer("office.qian", "formal-review", procedure.Accept, "")
 }
 
-func (p *player) heard() error {
-	d, err := p.look()
+func (p *player) playHearings() error {
+	d, err := p.getCase()
 	if err != nil {
 		return err
 	}
@@ -66,13 +66,13 @@ func (p *player) heard() error {
 			p.expect("审批时限（自受理起 15 个工作日）", k.Deadline.Day.String(), "2026-09-28")
 		}
 	}
-	if err := p.at("2026-09-08 10:00"); err != nil {
+	if err := p.advanceTo("2026-09-08 10:00"); err != nil {
 		return err
 	}
 	if err := p.answerAll("street-hearing", procedure.Agree, "", "jd01.jin", "jd02.wei"); err != nil {
 		return err
 	}
-	if err := p.at("2026-09-10 10:00"); err != nil {
+	if err := p.advanceTo("2026-09-10 10:00"); err != nil {
 		return err
 	}
 	for i, login := range directors {
@@ -87,52 +87,52 @@ func (p *player) heard() error {
 	return nil
 }
 
-func (p *player) decided() error {
-	if err := p.at("2026-09-18 10:00"); err != nil {
+func (p *player) playDecision() error {
+	if err := p.advanceTo("2026-09-18 10:00"); err != nil {
 		return err
 	}
 	if err := p.answerAll("joint-review", procedure.Agree, "", "zzb.he", "sgb.lv", "mzj.shi", "czj.zhang", "sfj.kong", "jw.cao"); err != nil {
 		return err
 	}
-	if err := p.at("2026-09-28 15:00"); err != nil {
+	if err := p.advanceTo("2026-09-28 15:00"); err != nil {
 		return err
 	}
 	if err := p.answer("lxh.zhao", "decision", procedure.AgreeIf, "经费先到位，再下达"); err != nil {
 		return err
 	}
-	day, err := p.due("publication")
+	day, err := p.dueDay("publication")
 	p.expect("公布期限", day, "2026-10-10")
 	return err
 }
 
-func (p *player) published() error {
-	if err := p.at("2026-10-08 09:30"); err != nil {
+func (p *player) publishAdmission() error {
+	if err := p.advanceTo("2026-10-08 09:30"); err != nil {
 		return err
 	}
-	before, err := p.list()
+	before, err := p.getCurrentList()
 	if err != nil {
 		return err
 	}
 	if err := p.answer("office.qian", "publication", procedure.Publish, ""); err != nil {
 		return err
 	}
-	v, err := p.list()
+	v, err := p.getCurrentList()
 	if err != nil {
 		return err
 	}
-	p.expect("清单版本", v.Version, following(before))
+	p.expect("清单版本", v.Version, nextListVersion(before))
 	p.expect("公布日期", v.Published.Format("2006-01-02"), "2026-10-08")
 	p.expect("清单项数", len(v.Items), len(before.Items)+1)
 	return nil
 }
 
 // nextListVersion returns the list version after v, which is of 2026. Other cases may have changed the list before.
-func following(v record.ListVersion) string {
+func nextListVersion(v record.ListVersion) string {
 	n, _ := strconv.Atoi(strings.TrimPrefix(v.Version, "2026.")) // another year: the comparison fails
 	return fmt.Sprint("2026.", n+1)
 }
 
-func (p *player) list() (record.ListVersion, error) {
+func (p *player) getCurrentList() (record.ListVersion, error) {
 	var v record.ListVersion
 	err := p.get("office.qian", "/lists/"+District+"/versions/current", &v)
 	v.Published = v.Published.In(zone)
@@ -140,8 +140,8 @@ func (p *player) list() (record.ListVersion, error) {
 }
 
 // playHandover plays the funding and the handover; one community refuses until its money has arrived.
-func (p *player) handedOver() error {
-	if err := p.at("2026-10-12 10:00"); err != nil {
+func (p *player) playHandover() error {
+	if err := p.advanceTo("2026-10-12 10:00"); err != nil {
 		return err
 	}
 	pay := func() error {
@@ -150,13 +150,13 @@ func (p *player) handedOver() error {
 	if err := pay(); err != nil {
 		return err
 	}
-	if err := p.at("2026-10-13 10:00"); err != nil {
+	if err := p.advanceTo("2026-10-13 10:00"); err != nil {
 		return err
 	}
 	if err := p.answer("sq0202.zou", "handover", procedure.Missing, ""); err != nil {
 		return err
 	}
-	d, err := p.look()
+	d, err := p.getCase()
 	if err != nil {
 		return err
 	}
@@ -164,7 +164,7 @@ func (p *player) handedOver() error {
 	if err := p.answerAll("handover", procedure.Received, "", directors[:4]...); err != nil {
 		return err
 	}
-	if err := p.at("2026-10-14 10:00"); err != nil {
+	if err := p.advanceTo("2026-10-14 10:00"); err != nil {
 		return err
 	}
 	if err := pay(); err != nil {
@@ -173,7 +173,7 @@ func (p *player) handedOver() error {
 	if err := p.answer("sq0202.zou", "handover", procedure.Received, ""); err != nil {
 		return err
 	}
-	d, err = p.look()
+	d, err = p.getCase()
 	if err != nil {
 		return err
 	}
@@ -181,42 +181,42 @@ func (p *player) handedOver() error {
 	return nil
 }
 
-func (p *player) carriedOut() error {
+func (p *player) playUntilExpiry() error {
 	for _, month := range []string{"2026-11-20 10:00", "2026-12-18 10:00"} {
-		if err := p.at(month); err != nil {
+		if err := p.advanceTo(month); err != nil {
 			return err
 		}
 		if err := p.answerAll("progress", procedure.Report, "本期 6 人·天，支出正常，无加码", directors...); err != nil {
 			return err
 		}
 	}
-	before, err := p.list()
+	before, err := p.getCurrentList()
 	if err != nil {
 		return err
 	}
-	if err := p.at("2026-12-21 00:01"); err != nil {
+	if err := p.advanceTo("2026-12-21 00:01"); err != nil {
 		return err
 	}
 	d, err := p.waitForEnd("到期退出")
 	if err != nil {
 		return err
 	}
-	p.note("%s", d.Sentence.Text)
+	p.logf("%s", d.Sentence.Text)
 	p.expect("结束状态", d.Case.State, procedure.Completed)
 	p.expect("结果", d.Case.Result, "到期自动退出")
 	if d.Case.ClosedAt != nil {
 		p.expect("退出时间", d.Case.ClosedAt.In(zone).Format("2006-01-02"), "2026-12-21")
 	}
-	v, err := p.list()
+	v, err := p.getCurrentList()
 	if err != nil {
 		return err
 	}
-	p.expect("退出后的清单版本", v.Version, following(before))
+	p.expect("退出后的清单版本", v.Version, nextListVersion(before))
 	p.expect("退出后的清单项数", len(v.Items), len(before.Items)-1)
-	return p.verified()
+	return p.verifyEventLog()
 }
 
-func (p *player) verified() error {
+func (p *player) verifyEventLog() error {
 	var v struct {
 		OK     bool  `json:"ok"`
 		Events int64 `json:"events"`

@@ -15,41 +15,41 @@ import (
 )
 
 // incidentStory plays an operator's morning: it causes each kind of incident, finds it, repairs it and sees it resolved.
-type stuck struct {
+type incidentStory struct {
 	*player
-	tag      string // distinguishes this run's cases from earlier ones
-	troubles []*trouble
-	left     []left // the cases that are still open after all repairs
-	before   *choice
+	tag           string // distinguishes this run's cases from earlier ones
+	incidents     []*stagedIncident
+	toWithdraw    []openCase // the cases that are still open after all repairs
+	savedSettings *notifySettings
 }
 
 // openCase is a case that its applicant withdraws at the end.
-type left struct{ login, number string }
+type openCase struct{ login, number string }
 
 // Stuck causes one incident of each kind on a running demo, prints the list, repairs each through the API and shows that none
 // remains. It returns an error for every kind that is not detected or not repaired.
 func Stuck(ctx context.Context, base string, out io.Writer) (err error) {
-	s := &stuck{player: newPlayer(ctx, base, out)}
+	s := &incidentStory{player: newPlayer(ctx, base, out)}
 	now, err := s.now()
 	if err != nil {
 		return err
 	}
 	s.tag = now.Format("0102-150405")
-	defer func() { err = errors.Join(append(s.wrong, err, s.sound())...) }()
-	return inTurn(s.makeSlow, s.makeLate, s.makeRest, s.breakProgram, s.mendAll, s.empty, s.whole, s.tidy)
+	defer func() { err = errors.Join(append(s.mismatches, err, s.removeFaults())...) }()
+	return runSteps(s.makeSlowIncidents, s.makeOverdueTask, s.makeImmediateIncidents, s.breakProgram, s.repairAll, s.expectNoneListed, s.verifyEventLogs, s.withdrawOpenCases)
 }
 
-func (s *stuck) pass(d time.Duration) error {
+func (s *incidentStory) advanceBy(d time.Duration) error {
 	now, err := s.now()
 	if err != nil {
 		return err
 	}
-	return s.jump(now.Add(d))
+	return s.setClock(now.Add(d))
 }
 
-// apply files an application of 区统计局 that asks one community.
-func (s *stuck) apply(what, community string) (string, error) {
-	c, err := s.as("tjj.sun")
+// fileApplication files an application of 区统计局 that asks one community.
+func (s *incidentStory) fileApplication(what, community string) (string, error) {
+	c, err := s.clientFor("tjj.sun")
 	if err != nil {
 		return "", err
 	}
@@ -63,23 +63,23 @@ func (s *stuck) apply(what, community string) (string, error) {
 		return "", fmt.Errorf("%s：%w", what, err)
 	}
 	s.number = number
-	s.left = append(s.left, left{"tjj.sun", number})
+	s.toWithdraw = append(s.toWithdraw, openCase{"tjj.sun", number})
 	return number, nil
 }
 
-// poll proposes a vote of eight households, up to the display of its roll.
-func (s *stuck) poll(what string) (*vote, error) {
+// proposePoll proposes a vote of eight households, up to the display of its roll.
+func (s *incidentStory) proposePoll(what string) (*vote, error) {
 	v := &vote{player: s.player, name: what, organiser: "sq0101.tao", secretary: "sq0101.jing", witness: "sq0101.zhong",
 		roll: HuaiyinHouseholds()[:8], form: sampleform.HouseholdsVote("卡点演示 "+s.tag+"："+what, "逐层更换楼道灯，由区财政补助。")}
 	v.form.Hidden = new(false) // only where running results are open does the list say that a vote can no longer pass
 	if err := v.propose(); err != nil {
 		return nil, err
 	}
-	return v, v.showRoll()
+	return v, v.publishRoll()
 }
 
-func (s *stuck) onCase(login, number string, action map[string]any) error {
-	c, err := s.as(login)
+func (s *incidentStory) actOnCase(login, number string, action map[string]any) error {
+	c, err := s.clientFor(login)
 	if err != nil {
 		return err
 	}
@@ -90,7 +90,7 @@ func (s *stuck) onCase(login, number string, action map[string]any) error {
 }
 
 // setFault switches an injected demo fault on or off, for one case or, without a number, for the program.
-func (s *stuck) fault(name, number string, on bool) error {
+func (s *incidentStory) setFault(name, number string, on bool) error {
 	body := map[string]any{"on": on}
 	if number != "" {
 		body["case"] = number
@@ -101,12 +101,12 @@ func (s *stuck) fault(name, number string, on bool) error {
 	return nil
 }
 
-func (s *stuck) account(login string, enabled bool) error {
+func (s *incidentStory) setAccountEnabled(login string, enabled bool) error {
 	return s.send("admin.shui", http.MethodPut, "/users/"+login, map[string]any{"disabled": !enabled}, nil)
 }
 
 // isActivityFailing reports whether an activity of a case fails repeatedly. It waits briefly for one to begin.
-func (s *stuck) failing(number string) (failing bool, err error) {
+func (s *incidentStory) isActivityFailing(number string) (failing bool, err error) {
 	tries := 0
 	err = apiclient.WaitUntil(s.ctx, number+" 的重试", func() (bool, error) {
 		var in struct{ Pending []struct{ Attempt int32 } }

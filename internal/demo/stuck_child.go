@@ -12,7 +12,7 @@ import (
 )
 
 // makeChildFailed publishes a procedure that opens a vote, and files it with a title that is too long for a vote.
-func (s *stuck) makeChildFailed() error {
+func (s *incidentStory) makeChildFailed() error {
 	const applicant = "sq0101.tao"
 	e := &editor{player: s.player}
 	opensVote := func(d *flow.Definition) {
@@ -21,18 +21,18 @@ func (s *stuck) makeChildFailed() error {
 			Set: map[string]any{"animal": consent.Resident, "estate": "槐荫社区", "question": "是否同意更新楼道照明？", "rule": "seed75.of_all",
 				"counting": rules.ByHousehold, "proposer": consent.ByResidents}}})
 	}
-	err := inTurn(e.asks(designer, http.MethodPost, "", map[string]any{"template": "simple"}), e.edits("做一个会发起表决的事项", opensVote), e.publishes,
+	err := runSteps(e.requestStep(designer, http.MethodPost, "", map[string]any{"template": "simple"}), e.editStep("做一个会发起表决的事项", opensVote), e.publish,
 		func() error {
-			return s.files(applicant, e.open.Kind, map[string]any{"matter": "卡点演示 " + s.tag + "：" + strings.Repeat("名称太长", 12), "reason": "演示"})()
+			return s.fileStep(applicant, e.open.Kind, map[string]any{"matter": "卡点演示 " + s.tag + "：" + strings.Repeat("名称太长", 12), "reason": "演示"})()
 		},
-		e.asks(designer, http.MethodPut, "/retirement", map[string]any{"retired": true}))
+		e.requestStep(designer, http.MethodPut, "/retirement", map[string]any{"retired": true}))
 	if err != nil {
 		return err
 	}
 	number := s.number
-	s.note("%s 的表决发起不了：名称超过了表决的上限", number)
-	s.add("child_failed", number, func(t *trouble) error {
-		if err := s.remedy(t, map[string]any{"remedy": "urge", "reason": "请改短名称后重新申请"}); err != nil {
+	s.logf("%s 的表决发起不了：名称超过了表决的上限", number)
+	s.addIncident("child_failed", number, func(t *stagedIncident) error {
+		if err := s.applyRepair(t, map[string]any{"remedy": "urge", "reason": "请改短名称后重新申请"}); err != nil {
 			return err
 		}
 		s.number = number

@@ -11,10 +11,10 @@ import (
 )
 
 // stagedIncident is an incident that the story has caused, with the function that repairs it.
-type trouble struct {
+type stagedIncident struct {
 	kind   string
 	number string // of the case; empty: of the program
-	mend   func(*trouble) error
+	repair func(*stagedIncident) error
 
 	incident
 }
@@ -33,15 +33,15 @@ type incident struct {
 	Facts     map[string]string     `json:"facts"`
 }
 
-func (s *stuck) add(kind, number string, mend func(*trouble) error) {
-	s.troubles = append(s.troubles, &trouble{kind: kind, number: number, mend: mend})
+func (s *incidentStory) addIncident(kind, number string, mend func(*stagedIncident) error) {
+	s.incidents = append(s.incidents, &stagedIncident{kind: kind, number: number, repair: mend})
 }
 
-func (s *stuck) sweep() error {
+func (s *incidentStory) sweep() error {
 	return s.post("ops.bai", "/incidents/sweep", map[string]any{}, nil)
 }
 
-func (s *stuck) listed(query url.Values) ([]incident, error) {
+func (s *incidentStory) listIncidents(query url.Values) ([]incident, error) {
 	query.Set("limit", "200")
 	var page struct{ Items []incident }
 	err := s.get("ops.bai", "/incidents?"+query.Encode(), &page)
@@ -49,12 +49,12 @@ func (s *stuck) listed(query url.Values) ([]incident, error) {
 }
 
 // findIncident reports whether t is on the incident list, and copies its row into t.
-func (s *stuck) find(t *trouble) (bool, error) {
+func (s *incidentStory) findIncident(t *stagedIncident) (bool, error) {
 	q := url.Values{"kind": {t.kind}}
 	if t.number != "" {
 		q.Set("case", t.number)
 	}
-	list, err := s.listed(q)
+	list, err := s.listIncidents(q)
 	if err != nil || len(list) == 0 {
 		return false, err
 	}
@@ -62,12 +62,12 @@ func (s *stuck) find(t *trouble) (bool, error) {
 	return true, nil
 }
 
-func (s *stuck) found() error {
-	s.note("检测，直到 %d 件都在清单上（反复重试要满 20 秒才算）", len(s.troubles))
-	return s.patiently(90*time.Second, func() (string, error) {
+func (s *incidentStory) waitUntilAllDetected() error {
+	s.logf("检测，直到 %d 件都在清单上（反复重试要满 20 秒才算）", len(s.incidents))
+	return s.sweepUntil(90*time.Second, func() (string, error) {
 		var missing []string
-		for _, t := range s.troubles {
-			found, err := s.find(t)
+		for _, t := range s.incidents {
+			found, err := s.findIncident(t)
 			if err != nil {
 				return "", err
 			}
@@ -80,7 +80,7 @@ func (s *stuck) found() error {
 }
 
 // sweepUntil sweeps every second until missing returns an empty text. After limit it returns that text as an error.
-func (s *stuck) patiently(limit time.Duration, missing func() (string, error)) error {
+func (s *incidentStory) sweepUntil(limit time.Duration, missing func() (string, error)) error {
 	ctx, cancel := context.WithTimeout(s.ctx, limit)
 	defer cancel()
 	tick := time.NewTicker(time.Second)
@@ -101,14 +101,14 @@ func (s *stuck) patiently(limit time.Duration, missing func() (string, error)) e
 	}
 }
 
-func (s *stuck) show() {
-	for i, t := range s.troubles {
+func (s *incidentStory) printIncidents() {
+	for i, t := range s.incidents {
 		fmt.Fprintf(s.out, "  %2d. 【%s】%s\n      自 %s%s\n", i+1, t.KindTitle, t.Sentence.Text,
 			t.Since.In(calendar.Zone).Format("2006-01-02 15:04"), map[bool]string{true: "", false: "，办件 " + t.number}[t.number == ""])
 	}
 }
 
-func (s *stuck) refresh(t *trouble) error {
+func (s *incidentStory) refresh(t *stagedIncident) error {
 	var page struct{ Incident incident }
 	err := s.get("ops.bai", "/incidents/"+t.ID, &page)
 	t.incident = page.Incident

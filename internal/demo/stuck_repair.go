@@ -15,25 +15,25 @@ import (
 )
 
 // repairAll repairs the incidents in reverse order, so the program's come first, and waits until all are resolved.
-func (s *stuck) mendAll() error {
-	s.note("三、处置：")
-	for _, t := range slices.Backward(s.troubles) {
-		s.note("【%s】%s", t.KindTitle, t.number)
-		if err := t.mend(t); err != nil {
+func (s *incidentStory) repairAll() error {
+	s.logf("三、处置：")
+	for _, t := range slices.Backward(s.incidents) {
+		s.logf("【%s】%s", t.KindTitle, t.number)
+		if err := t.repair(t); err != nil {
 			return fmt.Errorf("处置【%s】%s：%w", t.KindTitle, t.number, err)
 		}
 		if t.kind == "no_worker" {
-			if err := s.working(); err != nil {
+			if err := s.waitForWorkers(); err != nil {
 				return err
 			}
 		}
 	}
-	s.note("机器的原因要安静半分钟到一分钟才算消除：演示时间走两分钟")
+	s.logf("机器的原因要安静半分钟到一分钟才算消除：演示时间走两分钟")
 	waited := false
-	return s.patiently(90*time.Second, func() (string, error) {
+	return s.sweepUntil(90*time.Second, func() (string, error) {
 		var left []string
 		quiet := true
-		for _, t := range s.troubles {
+		for _, t := range s.incidents {
 			if err := s.refresh(t); err != nil {
 				return "", err
 			}
@@ -44,28 +44,28 @@ func (s *stuck) mendAll() error {
 			quiet = quiet && t.Missing != nil
 		}
 		// That a message is not known to have failed is not enough: it has to have left.
-		if sent, err := s.sent(); err != nil || !sent {
+		if sent, err := s.isSMSSent(); err != nil || !sent {
 			return "短信还没有发出", err
 		}
 		if len(left) > 0 && quiet && !waited {
 			waited = true
-			return strings.Join(left, "；"), s.pass(2 * time.Minute)
+			return strings.Join(left, "；"), s.advanceBy(2 * time.Minute)
 		}
 		return strings.Join(left, "；"), nil
 	})
 }
 
-func (s *stuck) sent() (bool, error) {
-	t := s.troubles[slices.IndexFunc(s.troubles, func(t *trouble) bool { return t.kind == "undelivered" })]
+func (s *incidentStory) isSMSSent() (bool, error) {
+	t := s.incidents[slices.IndexFunc(s.incidents, func(t *stagedIncident) bool { return t.kind == "undelivered" })]
 	type delivery struct{ Channel, State string }
 	var page struct{ Items []delivery }
 	err := s.get("ops.bai", "/cases/"+t.number+"/deliveries?limit=200", &page)
 	return slices.Contains(page.Items, delivery{"sms", "sent"}), err
 }
 
-func (s *stuck) working() error {
-	t := s.troubles[slices.IndexFunc(s.troubles, func(t *trouble) bool { return t.kind == "no_worker" })]
-	return s.patiently(60*time.Second, func() (string, error) {
+func (s *incidentStory) waitForWorkers() error {
+	t := s.incidents[slices.IndexFunc(s.incidents, func(t *stagedIncident) bool { return t.kind == "no_worker" })]
+	return s.sweepUntil(60*time.Second, func() (string, error) {
 		err := s.refresh(t)
 		if t.State == "resolved" || t.Missing != nil {
 			return "", err
@@ -75,8 +75,8 @@ func (s *stuck) working() error {
 }
 
 // applyRepair applies an operator's repair to the case of an incident. 督查 confirms an irreversible one.
-func (s *stuck) remedy(t *trouble, order map[string]any) error {
-	c, err := s.as("ops.bai")
+func (s *incidentStory) applyRepair(t *stagedIncident, order map[string]any) error {
+	c, err := s.clientFor("ops.bai")
 	if err != nil {
 		return err
 	}
@@ -102,7 +102,7 @@ func (s *stuck) remedy(t *trouble, order map[string]any) error {
 		}
 	}
 	if r.Pending != "" {
-		second, err := s.as("dc.hua")
+		second, err := s.clientFor("dc.hua")
 		if err != nil {
 			return err
 		}
@@ -124,8 +124,8 @@ func (s *stuck) remedy(t *trouble, order map[string]any) error {
 
 // retryFailingStep applies a repair that repeats a failing step whose fault has been removed. The engine also retries by itself
 // and may be first: a refusal is then accepted, provided that nothing of the case is failing.
-func (s *stuck) repair(t *trouble, order map[string]any) error {
-	refusal := s.remedy(t, order)
+func (s *incidentStory) retryFailingStep(t *stagedIncident, order map[string]any) error {
+	refusal := s.applyRepair(t, order)
 	var problem *apiclient.Problem
 	if !errors.As(refusal, &problem) || problem.Status != http.StatusConflict {
 		return refusal
@@ -141,25 +141,25 @@ func (s *stuck) repair(t *trouble, order map[string]any) error {
 	if in.Attempt > 0 || slices.ContainsFunc(in.Pending, func(a step) bool { return a.Attempt > 1 }) {
 		return refusal
 	}
-	s.note("%s 在处置以前已经由引擎重试成功", t.number)
+	s.logf("%s 在处置以前已经由引擎重试成功", t.number)
 	return nil
 }
 
-func (s *stuck) empty() error {
-	for _, t := range s.troubles {
+func (s *incidentStory) expectNoneListed() error {
+	for _, t := range s.incidents {
 		fmt.Fprintf(s.out, "  【%s】%s\n", t.KindTitle, t.How)
 	}
-	all, err := s.listed(url.Values{})
+	all, err := s.listIncidents(url.Values{})
 	if err != nil {
 		return err
 	}
 	mine := 0
-	for _, t := range s.troubles {
+	for _, t := range s.incidents {
 		q := url.Values{"kind": {t.kind}}
 		if t.number != "" {
 			q = url.Values{"case": {t.number}}
 		}
-		list, err := s.listed(q)
+		list, err := s.listIncidents(q)
 		if err != nil {
 			return err
 		}
@@ -171,7 +171,7 @@ func (s *stuck) empty() error {
 		}
 		mine += len(list)
 	}
-	s.note("四、清单上还有的：")
+	s.logf("四、清单上还有的：")
 	s.expect("这次制造的", mine, 0)
 	fmt.Fprintf(s.out, "                    与这次无关的 %d 件\n", len(all)-mine)
 	for _, i := range all[:min(len(all), 10)] {
@@ -180,9 +180,9 @@ func (s *stuck) empty() error {
 	return nil
 }
 
-func (s *stuck) whole() error {
+func (s *incidentStory) verifyEventLogs() error {
 	broken, whole := 0, 0
-	for _, t := range s.troubles {
+	for _, t := range s.incidents {
 		if t.number == "" {
 			continue
 		}
@@ -200,32 +200,32 @@ func (s *stuck) whole() error {
 }
 
 // withdrawOpenCases withdraws the story's remaining cases, so that they do not become overdue.
-func (s *stuck) tidy() error {
-	for _, l := range s.left {
-		if err := s.onCase(l.login, l.number, map[string]any{"action": procedure.ActWithdraw, "opinion": "演示完毕"}); err != nil {
+func (s *incidentStory) withdrawOpenCases() error {
+	for _, l := range s.toWithdraw {
+		if err := s.actOnCase(l.login, l.number, map[string]any{"action": procedure.ActWithdraw, "opinion": "演示完毕"}); err != nil {
 			return err
 		}
 	}
-	s.note("演示用的 %d 件办件已撤回", len(s.left))
+	s.logf("演示用的 %d 件办件已撤回", len(s.toWithdraw))
 	return nil
 }
 
 // removeFaults switches off all faults and restores the changed accounts, even if the context is cancelled.
-func (s *stuck) sound() error {
+func (s *incidentStory) removeFaults() error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(s.ctx), 30*time.Second)
 	defer cancel()
 	s.ctx = ctx
-	c, err := s.as("ops.bai")
+	c, err := s.clientFor("ops.bai")
 	if err != nil {
 		return err
 	}
 	var on []struct{ Fault, Case string }
-	errs := []error{c.Get(ctx, "/demo/faults", &on), s.account(gone, true)}
+	errs := []error{c.Get(ctx, "/demo/faults", &on), s.setAccountEnabled(disabledLogin, true)}
 	for _, f := range on {
-		errs = append(errs, s.fault(f.Fault, f.Case, false))
+		errs = append(errs, s.setFault(f.Fault, f.Case, false))
 	}
-	if s.before != nil {
-		errs = append(errs, s.send("wjj.wu", http.MethodPut, "/me/notify", s.before, nil))
+	if s.savedSettings != nil {
+		errs = append(errs, s.send("wjj.wu", http.MethodPut, "/me/notify", s.savedSettings, nil))
 	}
 	return errors.Join(errs...)
 }

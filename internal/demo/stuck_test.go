@@ -14,7 +14,7 @@ import (
 )
 
 // listing is a program whose list never changes.
-func listing(t *testing.T, items string) *stuck {
+func listing(t *testing.T, items string) *incidentStory {
 	t.Helper()
 	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch {
@@ -29,31 +29,31 @@ func listing(t *testing.T, items string) *stuck {
 	t.Cleanup(s.Close)
 	who := apiclient.New(s.URL)
 	clients := map[string]*apiclient.Client{"ops.bai": who, "audit.dou": who}
-	return &stuck{player: &player{ctx: t.Context(), base: s.URL, out: io.Discard, clients: clients}}
+	return &incidentStory{player: &player{ctx: t.Context(), base: s.URL, out: io.Discard, clients: clients}}
 }
 
 // What is not found, is still there, or left a record that is not whole, is an error.
 func TestStuckNoticesWhatIsMissing(t *testing.T) {
 	t.Parallel()
 	nothing := listing(t, "")
-	nothing.add("overdue", "1", nil)
-	found, err := nothing.find(nothing.troubles[0])
+	nothing.addIncident("overdue", "1", nil)
+	found, err := nothing.findIncident(nothing.incidents[0])
 	require.NoError(t, err)
 	require.False(t, found)
-	err = nothing.patiently(time.Millisecond, func() (string, error) { return "overdue 1", nil })
+	err = nothing.sweepUntil(time.Millisecond, func() (string, error) { return "overdue 1", nil })
 	require.ErrorContains(t, err, "overdue 1")
-	require.NoError(t, nothing.empty())
-	require.Empty(t, nothing.wrong)
-	require.NoError(t, nothing.whole())
-	require.Len(t, nothing.wrong, 1)
+	require.NoError(t, nothing.expectNoneListed())
+	require.Empty(t, nothing.mismatches)
+	require.NoError(t, nothing.verifyEventLogs())
+	require.Len(t, nothing.mismatches, 1)
 
 	one := listing(t, `{"id":"i","kind_title":"超期未办","sentence":{"text":"还没有办"}}`)
-	one.add("overdue", "1", nil)
-	found, err = one.find(one.troubles[0])
+	one.addIncident("overdue", "1", nil)
+	found, err = one.findIncident(one.incidents[0])
 	require.NoError(t, err)
 	require.True(t, found)
-	require.NoError(t, one.empty())
-	require.Len(t, one.wrong, 1)
+	require.NoError(t, one.expectNoneListed())
+	require.Len(t, one.mismatches, 1)
 }
 
 // The engine may repeat a failing step before the remedy arrives. A refused remedy is accepted only if nothing is failing any more.
@@ -78,8 +78,8 @@ func TestStuckAcceptsThatTheEngineWasFirst(t *testing.T) {
 			_, _ = io.WriteString(w, body)
 		}))
 		t.Cleanup(server.Close)
-		s := &stuck{player: &player{ctx: t.Context(), out: io.Discard, clients: map[string]*apiclient.Client{"ops.bai": apiclient.New(server.URL)}}}
-		err := s.repair(&trouble{number: "1"}, map[string]any{"remedy": "rewind"})
+		s := &incidentStory{player: &player{ctx: t.Context(), out: io.Discard, clients: map[string]*apiclient.Client{"ops.bai": apiclient.New(server.URL)}}}
+		err := s.retryFailingStep(&stagedIncident{number: "1"}, map[string]any{"remedy": "rewind"})
 		require.Equal(t, c.accepted, err == nil, "%+v: %v", c, err)
 	}
 }

@@ -96,14 +96,14 @@ func (s *Server) writeCredential() error {
 		err = errors.Join(err, f.Close())
 	}
 	if err != nil {
-		return fail(CodeStorage, err, "无法写入 %s", CredentialFile)
+		return newError(CodeStorage, err, "无法写入 %s", CredentialFile)
 	}
 	return nil
 }
 
 func (s *Server) removeCredential() error {
 	if err := os.Remove(filepath.Join(s.data.dir, CredentialFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return fail(CodeStorage, err, "无法删除 %s", CredentialFile)
+		return newError(CodeStorage, err, "无法删除 %s", CredentialFile)
 	}
 	return nil
 }

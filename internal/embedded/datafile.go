@@ -43,13 +43,13 @@ type build struct {
 	version    string   // of the engine, as in "1.32.1"
 }
 
-func thisBuild() (build, error) {
+func currentBuild() (build, error) {
 	sum := sha256.New()
 	b := build{version: headers.ServerVersion}
 	for _, name := range schemaFiles {
 		text, err := fs.ReadFile(schema.Assets(), name)
 		if err != nil {
-			return build{}, fail(CodeStorage, err, "程序中缺少引擎数据库结构 %s", name)
+			return build{}, newError(CodeStorage, err, "程序中缺少引擎数据库结构 %s", name)
 		}
 		_, _ = sum.Write(text) // a hash never fails
 		b.statements = append(b.statements, string(text))
@@ -65,8 +65,8 @@ type dataFile struct {
 	logger *slog.Logger
 }
 
-func (d dataFile) path() string  { return filepath.Join(d.dir, dataName) }
-func (d dataFile) fresh() string { return filepath.Join(d.dir, freshName) }
+func (d dataFile) path() string      { return filepath.Join(d.dir, dataName) }
+func (d dataFile) freshPath() string { return filepath.Join(d.dir, freshName) }
 
 // prepare leaves a data file with this build's schema in the folder: it makes one, or migrates the one that is there,
 // or finds that nothing needs doing. Whenever it is interrupted, the folder holds either the old file or the new one,
@@ -80,7 +80,7 @@ func (d dataFile) prepare(ctx context.Context) error {
 		return d.create(ctx)
 	}
 	if err != nil {
-		return fail(CodeStorage, err, "无法读取引擎数据文件 %s", d.path())
+		return newError(CodeStorage, err, "无法读取引擎数据文件 %s", d.path())
 	}
 	have, err := d.readStamp(ctx)
 	if err != nil {
@@ -93,7 +93,7 @@ func (d dataFile) prepare(ctx context.Context) error {
 	case have.hash == d.build.hash:
 		return d.writeVersion(ctx)
 	case newer:
-		return fail(CodeNewer, nil, "数据文件 %s 由更新的引擎 %s 写入，本程序的引擎为 %s，请使用新版程序",
+		return newError(CodeNewer, nil, "数据文件 %s 由更新的引擎 %s 写入，本程序的引擎为 %s，请使用新版程序",
 			d.path(), have.version, d.build.version)
 	}
 	return d.migrate(ctx, have)
@@ -101,14 +101,14 @@ func (d dataFile) prepare(ctx context.Context) error {
 
 // removeLeftovers removes what an interrupted create or migrate left behind.
 func (d dataFile) removeLeftovers() error {
-	names := []string{d.fresh(), d.fresh() + "-journal", d.fresh() + "-wal", d.fresh() + "-shm"}
+	names := []string{d.freshPath(), d.freshPath() + "-journal", d.freshPath() + "-wal", d.freshPath() + "-shm"}
 	copies, err := filepath.Glob(filepath.Join(globQuote(d.dir), dataName+".*"+copySuffix))
 	if err != nil {
-		return fail(CodeStorage, err, "无法读取数据目录 %s", d.dir)
+		return newError(CodeStorage, err, "无法读取数据目录 %s", d.dir)
 	}
 	for _, name := range append(names, copies...) {
 		if err := os.Remove(name); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return fail(CodeStorage, err, "无法清理未完成的文件 %s", name)
+			return newError(CodeStorage, err, "无法清理未完成的文件 %s", name)
 		}
 	}
 	return nil
@@ -118,16 +118,16 @@ func (d dataFile) removeLeftovers() error {
 func (d dataFile) create(ctx context.Context) error {
 	// The log of a data file that has vanished may hold the last changes, and would be replayed onto a new file.
 	if info, err := os.Stat(d.path() + "-wal"); err == nil && info.Size() > 0 {
-		return fail(CodeForeign, nil, "数据目录 %s 中只有引擎日志而没有数据文件，请恢复 %s 或移走该日志", d.dir, dataName)
+		return newError(CodeForeign, nil, "数据目录 %s 中只有引擎日志而没有数据文件，请恢复 %s 或移走该日志", d.dir, dataName)
 	}
 	if err := d.dropLog(); err != nil {
-		return fail(CodeStorage, err, "无法清理数据目录 %s", d.dir)
+		return newError(CodeStorage, err, "无法清理数据目录 %s", d.dir)
 	}
 	if err := d.buildFresh(ctx, nil); err != nil {
-		return fail(CodeStorage, err, "无法在数据目录 %s 中建立引擎数据文件", d.dir)
+		return newError(CodeStorage, err, "无法在数据目录 %s 中建立引擎数据文件", d.dir)
 	}
 	if err := d.publishFresh(); err != nil {
-		return fail(CodeStorage, err, "无法在数据目录 %s 中建立引擎数据文件", d.dir)
+		return newError(CodeStorage, err, "无法在数据目录 %s 中建立引擎数据文件", d.dir)
 	}
 	return nil
 }
@@ -136,14 +136,14 @@ func (d dataFile) create(ctx context.Context) error {
 // it has no journal and no fsync, because a partial file is discarded.
 func (d dataFile) buildFresh(ctx context.Context, fill func(*sql.Conn) error) (err error) {
 	// SQLite would make a file that others can read, and its logs take over the rights of the file.
-	file, err := os.OpenFile(d.fresh(), os.O_CREATE|os.O_EXCL|os.O_RDWR, 0o600)
+	file, err := os.OpenFile(d.freshPath(), os.O_CREATE|os.O_EXCL|os.O_RDWR, 0o600)
 	if err != nil {
 		return err
 	}
 	if err := file.Close(); err != nil {
 		return err
 	}
-	db, err := openSQLite(d.fresh(), "mode=rw", "journal_mode=off", "synchronous=off")
+	db, err := openSQLite(d.freshPath(), "mode=rw", "journal_mode=off", "synchronous=off")
 	if err != nil {
 		return err
 	}
@@ -174,10 +174,10 @@ func (d dataFile) buildFresh(ctx context.Context, fill func(*sql.Conn) error) (e
 
 // publishFresh fsyncs the temporary file and atomically renames it to the data file.
 func (d dataFile) publishFresh() error {
-	if err := syncPath(d.fresh()); err != nil {
+	if err := syncPath(d.freshPath()); err != nil {
 		return err
 	}
-	if err := os.Rename(d.fresh(), d.path()); err != nil {
+	if err := os.Rename(d.freshPath(), d.path()); err != nil {
 		return err
 	}
 	return syncPath(d.dir)
@@ -188,24 +188,24 @@ type stamp struct{ hash, version string }
 func (d dataFile) readStamp(ctx context.Context) (s stamp, err error) {
 	db, err := openSQLite(d.path(), "mode=rw")
 	if err != nil {
-		return stamp{}, fail(CodeStorage, err, "无法打开引擎数据文件 %s", d.path())
+		return stamp{}, newError(CodeStorage, err, "无法打开引擎数据文件 %s", d.path())
 	}
 	defer func() {
 		if closing := db.Close(); err == nil && closing != nil {
-			err = fail(CodeStorage, closing, "无法关闭引擎数据文件 %s", d.path())
+			err = newError(CodeStorage, closing, "无法关闭引擎数据文件 %s", d.path())
 		}
 	}()
 	var tables int
 	const has = "SELECT count(*) FROM sqlite_master WHERE type = 'table' AND name = 'gongzhi_stamp'"
 	if err := db.QueryRowContext(ctx, has).Scan(&tables); err != nil {
-		return stamp{}, fail(CodeStorage, err, "无法读取引擎数据文件 %s", d.path())
+		return stamp{}, newError(CodeStorage, err, "无法读取引擎数据文件 %s", d.path())
 	}
 	if tables == 0 {
-		return stamp{}, fail(CodeForeign, nil, "文件 %s 不是本系统建立的引擎数据文件，请把它移走。这个目录里已经有办件的，再执行 gongzhi recover 按记录重建", d.path())
+		return stamp{}, newError(CodeForeign, nil, "文件 %s 不是本系统建立的引擎数据文件，请把它移走。这个目录里已经有办件的，再执行 gongzhi recover 按记录重建", d.path())
 	}
 	const read = "SELECT schema_hash, server_version FROM gongzhi_stamp WHERE id = 1"
 	if err := db.QueryRowContext(ctx, read).Scan(&s.hash, &s.version); err != nil {
-		return stamp{}, fail(CodeStorage, err, "无法读取引擎数据文件 %s 的版本", d.path())
+		return stamp{}, newError(CodeStorage, err, "无法读取引擎数据文件 %s 的版本", d.path())
 	}
 	return s, nil
 }
@@ -217,14 +217,14 @@ func (d dataFile) writeVersion(ctx context.Context) error {
 		err = errors.Join(err, db.Close())
 	}
 	if err != nil {
-		return fail(CodeStorage, err, "无法更新引擎数据文件 %s 的版本", d.path())
+		return newError(CodeStorage, err, "无法更新引擎数据文件 %s 的版本", d.path())
 	}
 	return nil
 }
 
-// settle writes the log back into the data file after the engine has stopped, so that the one file can be copied.
+// checkpoint writes the log back into the data file after the engine has stopped, so that the one file can be copied.
 // Nothing is lost if it cannot: SQLite does the same at the next opening.
-func (d dataFile) settle(ctx context.Context) error {
+func (d dataFile) checkpoint(ctx context.Context) error {
 	db, err := openSQLite(d.path(), "mode=rw")
 	if err != nil {
 		return err

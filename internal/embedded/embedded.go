@@ -85,14 +85,14 @@ func Start(ctx context.Context, o Options) (*Server, error) { return start(ctx, 
 
 // start is Start with the source of ports, which a test replaces.
 func start(ctx context.Context, o Options, pick func(n, first int) ([]int, error)) (*Server, error) {
-	o, port, err := o.complete()
+	o, port, err := o.withDefaults()
 	if err != nil {
 		return nil, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, startLimit)
 	defer cancel()
 	if err := os.MkdirAll(o.Dir, 0o700); err != nil {
-		return nil, fail(CodeStorage, err, "无法建立数据目录 %s", o.Dir)
+		return nil, newError(CodeStorage, err, "无法建立数据目录 %s", o.Dir)
 	}
 	lock, err := lockFolder(o.Dir)
 	if err != nil {
@@ -102,13 +102,13 @@ func start(ctx context.Context, o Options, pick func(n, first int) ([]int, error
 }
 
 // withDefaults validates the options, and returns them with the defaults filled in, and the frontend's port.
-func (o Options) complete() (Options, int, error) {
+func (o Options) withDefaults() (Options, int, error) {
 	if o.Dir == "" {
-		return o, 0, fail(CodeOptions, nil, "未指定数据目录")
+		return o, 0, newError(CodeOptions, nil, "未指定数据目录")
 	}
 	dir, err := filepath.Abs(o.Dir)
 	if err != nil {
-		return o, 0, fail(CodeOptions, err, "数据目录 %s 无效", o.Dir)
+		return o, 0, newError(CodeOptions, err, "数据目录 %s 无效", o.Dir)
 	}
 	o.Dir = dir
 	o.Namespace = cmp.Or(o.Namespace, DefaultNamespace)
@@ -116,19 +116,19 @@ func (o Options) complete() (Options, int, error) {
 	o.HostPort = cmp.Or(o.HostPort, net.JoinHostPort(loopback, "0"))
 	o.Logger = cmp.Or(o.Logger, slog.Default())
 	if o.Retention < time.Hour {
-		return o, 0, fail(CodeOptions, nil, "引擎记录保留期 %s 过短，至少一小时", o.Retention)
+		return o, 0, newError(CodeOptions, nil, "引擎记录保留期 %s 过短，至少一小时", o.Retention)
 	}
 	host, text, err := net.SplitHostPort(o.HostPort)
 	if err != nil || host != loopback {
-		return o, 0, fail(CodeOptions, err, "引擎地址 %s 无效，只能使用 %s", o.HostPort, loopback)
+		return o, 0, newError(CodeOptions, err, "引擎地址 %s 无效，只能使用 %s", o.HostPort, loopback)
 	}
 	port, err := strconv.ParseUint(text, 10, 16)
 	if err != nil {
-		return o, 0, fail(CodeOptions, err, "引擎端口 %s 无效", text)
+		return o, 0, newError(CodeOptions, err, "引擎端口 %s 无效", text)
 	}
 	if o.Credential == "" {
 		if o.Credential, err = NewCredential(); err != nil {
-			return o, 0, fail(CodeStart, err, "无法生成引擎的凭据")
+			return o, 0, newError(CodeStart, err, "无法生成引擎的凭据")
 		}
 	}
 	return o, int(port), nil
@@ -145,7 +145,7 @@ func (o Options) namespaces() map[string]time.Duration {
 // the engine is left running.
 func startLocked(ctx context.Context, o Options, port int, lock *folderLock, pick func(n, first int) ([]int, error)) (*Server, error) {
 	release := func(err error) error { return errors.Join(err, lock.release()) }
-	b, err := thisBuild()
+	b, err := currentBuild()
 	if err != nil {
 		return nil, release(err)
 	}
@@ -155,7 +155,7 @@ func startLocked(ctx context.Context, o Options, port int, lock *folderLock, pic
 	}
 	secured, err := newMutualTLS(o.Credential)
 	if err != nil {
-		return nil, release(fail(CodeOptions, err, "引擎的凭据无效"))
+		return nil, release(newError(CodeOptions, err, "引擎的凭据无效"))
 	}
 	s := &Server{dynamic: o.dynamicValues(),
 		tls:       secured,
@@ -193,7 +193,7 @@ func startLocked(ctx context.Context, o Options, port int, lock *folderLock, pic
 				o.Logger.WarnContext(ctx, "中断的引擎启动未能完全撤销", "error", err)
 			}
 		}()
-		return nil, fail(CodeNotReady, context.Cause(ctx), "引擎未能在限定时间内启动")
+		return nil, newError(CodeNotReady, context.Cause(ctx), "引擎未能在限定时间内启动")
 	}
 	if err != nil {
 		return nil, errors.Join(err, s.stop())
@@ -213,7 +213,7 @@ func (s *Server) launch(port int, pick func(n, first int) ([]int, error)) error 
 	for try := 1; ; try++ {
 		ports, err := pick(len(temporal.DefaultServices), port)
 		if err != nil {
-			return fail(CodePort, err, "端口 %d 无法使用", port)
+			return newError(CodePort, err, "端口 %d 无法使用", port)
 		}
 		engine, err := buildEngine(s.store, s.dynamic, ports, s.tls, s.logger)
 		if err == nil {
@@ -222,14 +222,14 @@ func (s *Server) launch(port int, pick func(n, first int) ([]int, error)) error 
 			break
 		}
 		if !errors.Is(err, syscall.EADDRINUSE) {
-			return fail(CodeStart, err, "引擎启动失败")
+			return newError(CodeStart, err, "引擎启动失败")
 		}
 		if try == portTries {
-			return fail(CodePort, err, "连续 %d 次未能取得空闲端口", portTries)
+			return newError(CodePort, err, "连续 %d 次未能取得空闲端口", portTries)
 		}
 	}
 	if err := s.engine.Start(); err != nil {
-		return fail(CodeStart, err, "引擎启动失败")
+		return newError(CodeStart, err, "引擎启动失败")
 	}
 	return nil
 }
@@ -254,12 +254,12 @@ func (s *Server) shutdown() error {
 	go func() { done <- s.engine.Stop() }()
 	select {
 	case err := <-done:
-		if err = errors.Join(err, s.removeCredential(), s.data.settle(context.Background())); err != nil {
-			err = fail(CodeStop, err, "引擎停止时出错")
+		if err = errors.Join(err, s.removeCredential(), s.data.checkpoint(context.Background())); err != nil {
+			err = newError(CodeStop, err, "引擎停止时出错")
 		}
 		return errors.Join(err, s.lock.release())
 	case <-time.After(s.limit):
 		// The engine may still write: unlocking the folder now would let a second one in.
-		return fail(CodeStopLate, nil, "引擎未能在 %s 内停止，数据目录在进程结束前保持锁定", s.limit)
+		return newError(CodeStopLate, nil, "引擎未能在 %s 内停止，数据目录在进程结束前保持锁定", s.limit)
 	}
 }

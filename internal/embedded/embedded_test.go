@@ -173,11 +173,11 @@ func TestOptions(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			_, _, err := o.complete()
+			_, _, err := o.withDefaults()
 			requireCode(t, err, CodeOptions)
 		})
 	}
-	o, port, err := Options{Dir: "x", HostPort: "127.0.0.1:7233"}.complete()
+	o, port, err := Options{Dir: "x", HostPort: "127.0.0.1:7233"}.withDefaults()
 	require.NoError(t, err)
 	require.Equal(t, 7233, port)
 	require.True(t, filepath.IsAbs(o.Dir), "a later change of the working directory does not matter")

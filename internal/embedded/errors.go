@@ -36,6 +36,6 @@ func (e *Error) Error() string {
 // Unwrap returns the cause, so that errors.Is and errors.As see it.
 func (e *Error) Unwrap() error { return e.Cause }
 
-func fail(code string, cause error, format string, args ...any) *Error {
+func newError(code string, cause error, format string, args ...any) *Error {
 	return &Error{Code: code, Message: fmt.Sprintf(format, args...), Cause: cause}
 }

@@ -20,7 +20,7 @@ type folderLock struct{ descriptor int }
 func lockFolder(dir string) (*folderLock, error) {
 	descriptor, err := syscall.Open(filepath.Join(dir, lockName), syscall.O_CREAT|syscall.O_RDWR|syscall.O_CLOEXEC, 0o600)
 	if err != nil {
-		return nil, fail(CodeStorage, err, "无法在数据目录 %s 中建立锁文件", dir)
+		return nil, newError(CodeStorage, err, "无法在数据目录 %s 中建立锁文件", dir)
 	}
 	for {
 		err = syscall.Flock(descriptor, syscall.LOCK_EX|syscall.LOCK_NB)
@@ -33,17 +33,17 @@ func lockFolder(dir string) (*folderLock, error) {
 	}
 	_ = syscall.Close(descriptor) // never held, so nothing can be lost
 	if errors.Is(err, syscall.EWOULDBLOCK) {
-		return nil, fail(CodeLocked, nil, "数据目录 %s 正被另一个进程使用，请先停止那个进程，或另选数据目录", dir)
+		return nil, newError(CodeLocked, nil, "数据目录 %s 正被另一个进程使用，请先停止那个进程，或另选数据目录", dir)
 	}
-	return nil, fail(CodeStorage, err, "无法锁定数据目录 %s", dir)
+	return nil, newError(CodeStorage, err, "无法锁定数据目录 %s", dir)
 }
 
 // release unlocks the folder. Closing the descriptor drops the lock.
 func (l *folderLock) release() error { return syscall.Close(l.descriptor) }
 
-// Stopped calls do while holding a folder's lock, so that no engine runs or can start there. It fails with CodeLocked
+// WhileStopped calls do while holding a folder's lock, so that no engine runs or can start there. It fails with CodeLocked
 // if one is running.
-func Stopped(dir string, do func() error) error {
+func WhileStopped(dir string, do func() error) error {
 	lock, err := lockFolder(dir)
 	if err != nil {
 		return err

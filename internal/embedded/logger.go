@@ -64,18 +64,18 @@ func (l engineLogger) Info(string, ...tag.Tag) {}
 // Warn writes the line unless the engine is stopping.
 func (l engineLogger) Warn(message string, tags ...tag.Tag) {
 	if !strings.HasPrefix(message, noHTTPPortWarning) {
-		l.write(slog.LevelWarn, message, tags)
+		l.writeUnlessStopping(slog.LevelWarn, message, tags)
 	}
 }
 
 // Error writes the line unless the engine is stopping.
 func (l engineLogger) Error(message string, tags ...tag.Tag) {
-	l.write(slog.LevelError, message, tags)
+	l.writeUnlessStopping(slog.LevelError, message, tags)
 }
 
 // DPanic only logs: it marks what should panic in development builds of the engine.
 func (l engineLogger) DPanic(message string, tags ...tag.Tag) {
-	l.write(slog.LevelError, message, tags)
+	l.writeUnlessStopping(slog.LevelError, message, tags)
 }
 
 // Panic logs and panics, as its interface demands.
@@ -94,7 +94,7 @@ func (l engineLogger) Fatal(message string, tags ...tag.Tag) {
 	panic(failure)
 }
 
-func (l engineLogger) write(level slog.Level, message string, tags []tag.Tag) {
+func (l engineLogger) writeUnlessStopping(level slog.Level, message string, tags []tag.Tag) {
 	if !l.stopping.Load() {
 		l.emit(level, message, tags)
 	}

@@ -20,26 +20,26 @@ const copySuffix = ".copying" // ends the name of a backup that is still being w
 // into it; a crash after the rename leaves the new one. There is no moment without a data file.
 func (d dataFile) migrate(ctx context.Context, have stamp) error {
 	d.logger.WarnContext(ctx, "引擎数据文件需要升级", "file", d.path(), "from", have.version, "to", d.build.version)
-	for _, step := range d.migration(ctx, have) {
+	for _, step := range d.migrationSteps(ctx, have) {
 		var lost lostData
 		if err := step(); errors.As(err, &lost) {
-			return fail(CodeMigration, os.Remove(d.fresh()), "引擎数据文件 %s 不能升级：新版引擎没有 %s，而其中有数据。原文件未改动，请继续使用原来的程序，并把这段话告诉开发者",
+			return newError(CodeMigration, os.Remove(d.freshPath()), "引擎数据文件 %s 不能升级：新版引擎没有 %s，而其中有数据。原文件未改动，请继续使用原来的程序，并把这段话告诉开发者",
 				d.path(), strings.Join(lost, "、"))
 		} else if err != nil {
-			return fail(CodeMigration, err, "引擎数据文件 %s 升级失败，原文件未改动", d.path())
+			return newError(CodeMigration, err, "引擎数据文件 %s 升级失败，原文件未改动", d.path())
 		}
 	}
 	return nil
 }
 
-// migration lists the steps of migrate. Between any two of them the process may die.
-func (d dataFile) migration(ctx context.Context, have stamp) []func() error {
+// migrationSteps lists the steps of migrate. Between any two of them the process may die.
+func (d dataFile) migrationSteps(ctx context.Context, have stamp) []func() error {
 	return []func() error{
 		func() error {
 			return d.buildFresh(ctx, func(conn *sql.Conn) error { return d.copyOld(ctx, conn) })
 		},
 		d.dropLog,
-		func() error { return d.keepOld(have.hash) },
+		func() error { return d.backUpOld(have.hash) },
 		d.publishFresh,
 	}
 }
@@ -60,7 +60,7 @@ func (d dataFile) copyOld(ctx context.Context, conn *sql.Conn) error {
 	if busy != 0 {
 		return errors.New("checkpoint: the file is in use")
 	}
-	tables, err := texts(ctx, conn, `SELECT n.name FROM pragma_table_list AS n
+	tables, err := queryStrings(ctx, conn, `SELECT n.name FROM pragma_table_list AS n
 		JOIN pragma_table_list AS o ON o.schema = 'old' AND o.name = n.name AND o.type = 'table'
 		WHERE n.schema = 'main' AND n.type = 'table' AND n.name NOT LIKE 'sqlite\_%' ESCAPE '\' AND n.name <> 'gongzhi_stamp'
 		ORDER BY n.name`) // virtual tables and their shadows have other types; the triggers fill them
@@ -78,7 +78,7 @@ func (d dataFile) copyOld(ctx context.Context, conn *sql.Conn) error {
 	if _, err := conn.ExecContext(ctx, "COMMIT"); err != nil {
 		return err
 	}
-	check, err := texts(ctx, conn, "PRAGMA main.quick_check")
+	check, err := queryStrings(ctx, conn, "PRAGMA main.quick_check")
 	if err != nil || len(check) != 1 || check[0] != "ok" {
 		return fmt.Errorf("check of the new file: %s: %w", strings.Join(check, "; "), errors.Join(err, errBroken))
 	}
@@ -90,13 +90,13 @@ var errBroken = errors.New("the copy is not sound")
 
 // copyTable copies the columns both tables have. Generated columns are computed anew.
 func copyTable(ctx context.Context, conn *sql.Conn, table string) error {
-	columns, err := texts(ctx, conn, `SELECT n.name FROM pragma_table_xinfo(?1, 'main') AS n
+	columns, err := queryStrings(ctx, conn, `SELECT n.name FROM pragma_table_xinfo(?1, 'main') AS n
 		JOIN pragma_table_xinfo(?1, 'old') AS o ON o.name = n.name AND o.hidden = 0
 		WHERE n.hidden = 0 ORDER BY n.cid`, table)
 	if err != nil {
 		return err
 	}
-	rows, err := count(ctx, conn, "old", table)
+	rows, err := countRows(ctx, conn, "old", table)
 	if err != nil || rows == 0 {
 		return err // nothing to copy; rows the schema itself inserts stay
 	}
@@ -104,9 +104,9 @@ func copyTable(ctx context.Context, conn *sql.Conn, table string) error {
 		return errors.New("no common column")
 	}
 	for i, column := range columns {
-		columns[i] = identifier(column)
+		columns[i] = quoteIdentifier(column)
 	}
-	list, name := strings.Join(columns, ", "), identifier(table)
+	list, name := strings.Join(columns, ", "), quoteIdentifier(table)
 	for _, statement := range []string{
 		fmt.Sprintf("DELETE FROM main.%s", name), // rows the schema itself inserts: the old file has its own
 		fmt.Sprintf("INSERT INTO main.%s (%s) SELECT %s FROM old.%s", name, list, list, name),
@@ -115,7 +115,7 @@ func copyTable(ctx context.Context, conn *sql.Conn, table string) error {
 			return err
 		}
 	}
-	copied, err := count(ctx, conn, "main", table)
+	copied, err := countRows(ctx, conn, "main", table)
 	if err != nil {
 		return err
 	}
@@ -141,9 +141,9 @@ func (d dataFile) dropLog() error {
 	return syncPath(d.dir)
 }
 
-// keepOld gives the old file a second name, or copies it where the file system has no hard links. An earlier backup
+// backUpOld gives the old file a second name, or copies it where the file system has no hard links. An earlier backup
 // of the same schema is never overwritten.
-func (d dataFile) keepOld(hash string) error {
+func (d dataFile) backUpOld(hash string) error {
 	for n := 1; ; n++ {
 		name := fmt.Sprintf("%s.%s.bak", d.path(), hash)
 		if n > 1 {
@@ -193,7 +193,7 @@ func copyFile(from, to string) (err error) {
 	return os.Rename(temporary, to)
 }
 
-func texts(ctx context.Context, conn *sql.Conn, query string, args ...any) (list []string, err error) {
+func queryStrings(ctx context.Context, conn *sql.Conn, query string, args ...any) (list []string, err error) {
 	rows, err := conn.QueryContext(ctx, query, args...)
 	if err != nil {
 		return nil, err
@@ -209,10 +209,10 @@ func texts(ctx context.Context, conn *sql.Conn, query string, args ...any) (list
 	return list, rows.Err()
 }
 
-func count(ctx context.Context, conn *sql.Conn, database, table string) (n int64, err error) {
-	query := fmt.Sprintf("SELECT count(*) FROM %s.%s", database, identifier(table))
+func countRows(ctx context.Context, conn *sql.Conn, database, table string) (n int64, err error) {
+	query := fmt.Sprintf("SELECT count(*) FROM %s.%s", database, quoteIdentifier(table))
 	err = conn.QueryRowContext(ctx, query).Scan(&n)
 	return n, err
 }
 
-func identifier(name string) string { return `"` + strings.ReplaceAll(name, `"`, `""`) + `"` }
+func quoteIdentifier(name string) string { return `"` + strings.ReplaceAll(name, `"`, `""`) + `"` }

@@ -15,14 +15,14 @@ func (l lostData) Error() string { return "the new schema lacks " + strings.Join
 // requireNoLoss returns lostData if copying would leave behind a row, or a value other than NULL. The engine may have renamed what seems
 // dropped. Virtual tables and generated columns are computed anew. It only reads.
 func requireNoLoss(ctx context.Context, conn *sql.Conn) error {
-	tables, err := texts(ctx, conn, `SELECT name FROM pragma_table_list
+	tables, err := queryStrings(ctx, conn, `SELECT name FROM pragma_table_list
 		WHERE schema = 'old' AND type = 'table' AND name NOT LIKE 'sqlite\_%' ESCAPE '\' ORDER BY name`)
 	if err != nil {
 		return fmt.Errorf("list the old tables: %w", err)
 	}
 	var lost lostData
 	for _, table := range tables {
-		names, err := lostOf(ctx, conn, table)
+		names, err := findLostData(ctx, conn, table)
 		if err != nil {
 			return fmt.Errorf("table %s: %w", table, err)
 		}
@@ -35,13 +35,13 @@ func requireNoLoss(ctx context.Context, conn *sql.Conn) error {
 }
 
 // findLostData names an old table, or those of its columns, that have data and are absent from the new schema.
-func lostOf(ctx context.Context, conn *sql.Conn, table string) (lost []string, _ error) {
+func findLostData(ctx context.Context, conn *sql.Conn, table string) (lost []string, _ error) {
 	note := func(name, condition string) error {
-		found, err := texts(ctx, conn, fmt.Sprintf("SELECT ? FROM old.%s WHERE %s LIMIT 1", identifier(table), condition), name)
+		found, err := queryStrings(ctx, conn, fmt.Sprintf("SELECT ? FROM old.%s WHERE %s LIMIT 1", quoteIdentifier(table), condition), name)
 		lost = append(lost, found...)
 		return err
 	}
-	kept, err := texts(ctx, conn, "SELECT name FROM pragma_table_list WHERE schema = 'main' AND type = 'table' AND name = ?", table)
+	kept, err := queryStrings(ctx, conn, "SELECT name FROM pragma_table_list WHERE schema = 'main' AND type = 'table' AND name = ?", table)
 	if err != nil {
 		return nil, err
 	}
@@ -49,13 +49,13 @@ func lostOf(ctx context.Context, conn *sql.Conn, table string) (lost []string, _
 		err = note("表 "+table, "TRUE")
 		return lost, err
 	}
-	dropped, err := texts(ctx, conn, `SELECT name FROM pragma_table_xinfo(?1, 'old') WHERE hidden = 0
+	dropped, err := queryStrings(ctx, conn, `SELECT name FROM pragma_table_xinfo(?1, 'old') WHERE hidden = 0
 		AND name NOT IN (SELECT name FROM pragma_table_xinfo(?1, 'main') WHERE hidden = 0) ORDER BY cid`, table)
 	if err != nil {
 		return nil, err
 	}
 	for _, column := range dropped {
-		if err := note("列 "+table+"."+column, identifier(column)+" IS NOT NULL"); err != nil {
+		if err := note("列 "+table+"."+column, quoteIdentifier(column)+" IS NOT NULL"); err != nil {
 			return nil, err
 		}
 	}

@@ -91,19 +91,19 @@ func requireMigrated(t *testing.T, d dataFile) {
 	require.Equal(t, "w1", query(t, d.path(), `SELECT workflow_id FROM executions_visibility WHERE rowid IN (
 		SELECT rowid FROM executions_visibility_fts_keyword_list
 		WHERE executions_visibility_fts_keyword_list MATCH 'KeywordList01:"乙"')`), "the search index")
-	require.NoFileExists(t, d.fresh())
+	require.NoFileExists(t, d.freshPath())
 }
 
 func TestMigrationSurvivesACrashBetweenAnyTwoSteps(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
-	steps := len(newDataFile(t, t.TempDir()).migration(ctx, stamp{}))
+	steps := len(newDataFile(t, t.TempDir()).migrationSteps(ctx, stamp{}))
 	for done := 0; done <= steps; done++ {
 		t.Run(fmt.Sprintf("after step %d", done), func(t *testing.T) {
 			t.Parallel()
 			d := newDataFile(t, t.TempDir())
 			oldFile(t, d)
-			for _, step := range d.migration(ctx, stamp{hash: oldHash})[:done] {
+			for _, step := range d.migrationSteps(ctx, stamp{hash: oldHash})[:done] {
 				require.NoError(t, step())
 			}
 			// Here the process dies; the next one finds what is there.

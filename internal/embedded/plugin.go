@@ -45,7 +45,7 @@ func (plugin) CreateDB(
 	if err != nil {
 		return nil, err
 	}
-	wal, err := keepStatements(db, cfg)
+	wal, err := installCachingPool(db, cfg)
 	if err != nil {
 		return nil, errors.Join(err, db.Close())
 	}
@@ -89,7 +89,7 @@ const dueTimers = `SELECT visibility_timestamp, task_id, data, data_encoding FRO
 
 // RangeSelectFromTimerTasks reads timers in the order in which they run out.
 func (d *timerDB) RangeSelectFromTimerTasks(ctx context.Context, f sqlplugin.TimerTasksRangeFilter) (_ []sqlplugin.TimerTasksRow, err error) {
-	from, to := moment(f.InclusiveMinVisibilityTimestamp), moment(f.ExclusiveMaxVisibilityTimestamp)
+	from, to := toStoredTime(f.InclusiveMinVisibilityTimestamp), toStoredTime(f.ExclusiveMaxVisibilityTimestamp)
 	rows, err := d.timers.QueryContext(ctx, dueTimers, f.ShardID, from, to, from, f.InclusiveMinTaskID, f.PageSize)
 	if err != nil {
 		return nil, err
@@ -102,7 +102,7 @@ func (d *timerDB) RangeSelectFromTimerTasks(ctx context.Context, f sqlplugin.Tim
 			return nil, err
 		}
 		r.VisibilityTimestamp = r.VisibilityTimestamp.UTC()
-		if r.VisibilityTimestamp.Equal(earliest) {
+		if r.VisibilityTimestamp.Equal(storedZeroTime) {
 			r.VisibilityTimestamp = time.Time{}
 		}
 		out = append(out, r)
@@ -113,12 +113,12 @@ func (d *timerDB) RangeSelectFromTimerTasks(ctx context.Context, f sqlplugin.Tim
 // Close closes the timers' connection and the engine's database.
 func (d *timerDB) Close() error { return errors.Join(d.timers.Close(), d.engineDB.Close()) }
 
-var earliest = time.Date(1000, 1, 1, 0, 0, 0, 0, time.UTC) // how the engine stores the zero time
+var storedZeroTime = time.Date(1000, 1, 1, 0, 0, 0, 0, time.UTC) // how the engine stores the zero time
 
 // toStoredTime converts a time to the form in which the engine stores it.
-func moment(t time.Time) time.Time {
+func toStoredTime(t time.Time) time.Time {
 	if t.IsZero() {
-		return earliest
+		return storedZeroTime
 	}
 	return t.UTC().Truncate(time.Microsecond)
 }

@@ -28,7 +28,7 @@ func makeNamespace(store *config.SQL, name string, retention time.Duration) erro
 		err = sqliteschema.CreateNamespaces(store, namespace)
 	}
 	if err != nil {
-		return fail(CodeStorage, err, "无法建立命名空间 %s", name)
+		return newError(CodeStorage, err, "无法建立命名空间 %s", name)
 	}
 	return nil
 }
@@ -42,15 +42,15 @@ func (s *Server) waitUntilServing(ctx context.Context, namespaces map[string]tim
 			MinConnectTimeout: time.Second,
 		}))
 	if err != nil {
-		return fail(CodeNotReady, err, "无法连接引擎")
+		return newError(CodeNotReady, err, "无法连接引擎")
 	}
 	defer func() { err = errors.Join(err, conn.Close()) }()
 	if err := watchHealth(ctx, conn); err != nil {
-		return fail(CodeNotReady, err, "引擎未能在限定时间内就绪")
+		return newError(CodeNotReady, err, "引擎未能在限定时间内就绪")
 	}
 	for name, retention := range namespaces {
-		if err := keepFor(ctx, conn, name, retention); err != nil {
-			return fail(CodeNotReady, err, "无法读取或设置命名空间 %s", name)
+		if err := setRetention(ctx, conn, name, retention); err != nil {
+			return newError(CodeNotReady, err, "无法读取或设置命名空间 %s", name)
 		}
 	}
 	return nil
@@ -76,7 +76,7 @@ func watchHealth(ctx context.Context, conn *grpc.ClientConn) error {
 	}
 }
 
-func keepFor(ctx context.Context, conn *grpc.ClientConn, name string, retention time.Duration) error {
+func setRetention(ctx context.Context, conn *grpc.ClientConn, name string, retention time.Duration) error {
 	frontend := workflowservice.NewWorkflowServiceClient(conn)
 	have, err := frontend.DescribeNamespace(ctx, &workflowservice.DescribeNamespaceRequest{Namespace: name})
 	if err != nil {

@@ -17,20 +17,20 @@ import (
 
 // All of the engine's work passes through one connection, so any time saved there raises its throughput.
 
-// exchanging guards the pool that all parts of an engine share.
-var exchanging sync.Mutex
+// poolMu guards the pool that all parts of an engine share.
+var poolMu sync.Mutex
 
 // installCachingPool replaces the plugin's pool, before its first query, with one that caches compiled statements. The plugin has
 // no setting for its driver, so its field is found by reflection; the tests fail if a new engine version moves it.
-func keepStatements(db sqlplugin.DB, cfg *config.SQL) (*sqlitepool.Log, error) {
+func installCachingPool(db sqlplugin.DB, cfg *config.SQL) (*sqlitepool.Log, error) {
 	field := reflect.ValueOf(db).Elem().FieldByName("db")
 	if !field.IsValid() || field.Type() != reflect.TypeFor[*sqlx.DB]() {
 		return nil, errors.New("the engine's SQLite plugin keeps its pool elsewhere")
 	}
 	theirs := (*sqlx.DB)(field.UnsafePointer())
-	exchanging.Lock()
-	defer exchanging.Unlock()
-	if sqlitepool.Keeps(theirs.DB) {
+	poolMu.Lock()
+	defer poolMu.Unlock()
+	if sqlitepool.CachesStatements(theirs.DB) {
 		return sqlitepool.LogOf(theirs.DB)
 	}
 	ours, err := sqlitepool.Open(writerURI(cfg))

@@ -37,7 +37,7 @@ func TestTheEngineWritesThroughOurPool(t *testing.T) {
 	}
 	theirs := settings()
 	require.Equal(t, "2", theirs["synchronous"])
-	require.False(t, sqlitepool.Keeps(pool.DB))
+	require.False(t, sqlitepool.CachesStatements(pool.DB))
 
 	part := func(kind sqlplugin.DbKind) {
 		db, err := enginesql.NewSQLDB(kind, storeConfig(d.path(), t.Name()), nil, newEngineLogger(quiet()), nil)
@@ -46,7 +46,7 @@ func TestTheEngineWritesThroughOurPool(t *testing.T) {
 	}
 	part(sqlplugin.DbKindVisibility)
 	ours := pool.DB
-	require.True(t, sqlitepool.Keeps(ours))
+	require.True(t, sqlitepool.CachesStatements(ours))
 	require.Equal(t, theirs, settings())
 	require.Equal(t, 1, ours.Stats().MaxOpenConnections)
 	part(sqlplugin.DbKindMain)

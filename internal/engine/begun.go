@@ -19,7 +19,7 @@ import (
 
 // AnyInput returns the raw start payload of some open case, or nil if there is none.
 func (m *Inspector) AnyInput(ctx context.Context) (*commonpb.Payload, error) {
-	for _, query := range open {
+	for _, query := range openCaseQueries {
 		r, err := m.client.ListWorkflow(ctx, &workflowservice.ListWorkflowExecutionsRequest{Namespace: m.namespace, Query: query, PageSize: 1})
 		if errors.As(err, new(*serviceerror.NamespaceNotFound)) {
 			return nil, nil
@@ -64,7 +64,7 @@ func (m *Inspector) Forget(ctx context.Context, number string) error {
 
 // BegunSince returns the numbers of the cases whose workflows started after t, open or closed.
 func (m *Inspector) BegunSince(ctx context.Context, t time.Time) (numbers []string, err error) {
-	err = m.list(ctx, "WorkflowId STARTS_WITH 'case:' AND StartTime > '"+t.UTC().Format(time.RFC3339)+"'", func(w *workflowpb.WorkflowExecutionInfo) {
+	err = m.eachWorkflow(ctx, "WorkflowId STARTS_WITH 'case:' AND StartTime > '"+t.UTC().Format(time.RFC3339)+"'", func(w *workflowpb.WorkflowExecutionInfo) {
 		numbers = append(numbers, strings.TrimPrefix(w.GetExecution().GetWorkflowId(), "case:"))
 	})
 	return numbers, err
@@ -73,7 +73,7 @@ func (m *Inspector) BegunSince(ctx context.Context, t time.Time) (numbers []stri
 // Terminate terminates a case's workflow without changing the store. Its history is kept.
 func (m *Inspector) Terminate(ctx context.Context, in record.Inside, by record.RepairRequest) error {
 	_, err := m.client.WorkflowService().TerminateWorkflowExecution(ctx, &workflowservice.TerminateWorkflowExecutionRequest{Namespace: m.namespace,
-		WorkflowExecution: &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run}, Identity: identity(by), Reason: by.Reason})
+		WorkflowExecution: &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run}, Identity: operatorIdentity(by), Reason: by.Reason})
 	if isNotFound(err) { // it has ended
 		return nil
 	}

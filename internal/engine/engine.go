@@ -25,18 +25,18 @@ const TaskQueue = "gongzhi"
 // are already recorded.
 type Recorder interface {
 	Append(ctx context.Context, number string, events []procedure.Event) (head int64, err error)
-	// Pinned returns a filing with the text of its definition, if it has one.
-	Pinned(ctx context.Context, f procedure.Filing) (procedure.Filing, error)
-	// Standing returns the recorded state of a case, or "".
-	Standing(ctx context.Context, number string) (procedure.CaseState, error)
+	// WithDefinitionText returns a filing with the text of its definition, if it has one.
+	WithDefinitionText(ctx context.Context, f procedure.Filing) (procedure.Filing, error)
+	// CaseState returns the recorded state of a case, or "".
+	CaseState(ctx context.Context, number string) (procedure.CaseState, error)
 }
 
 // Engine sends commands through a Temporal client and records the resulting events.
 type Engine struct {
-	client   client.Client
-	record   Recorder
-	searched bool // see EnableSearch
-	limiter  caseLimiter
+	client        client.Client
+	record        Recorder
+	searchEnabled bool // see EnableSearch
+	limiter       caseLimiter
 }
 
 // New returns an Engine that uses a connected client.
@@ -48,7 +48,7 @@ func New(c client.Client, r Recorder) *Engine { return &Engine{client: c, record
 func (e *Engine) Send(ctx context.Context, c record.Command) (procedure.Receipt, error) {
 	for {
 		receipt, err := e.sendOnce(ctx, c)
-		if !errors.Is(err, errBetweenRuns) && !hasType(err, record.CodeContinuing) {
+		if !errors.Is(err, errBetweenRuns) && !hasErrorType(err, record.CodeContinuing) {
 			return receipt, err
 		}
 		select {
@@ -59,7 +59,7 @@ func (e *Engine) Send(ctx context.Context, c record.Command) (procedure.Receipt,
 	}
 }
 
-func hasType(err error, kind string) bool {
+func hasErrorType(err error, kind string) bool {
 	app, is := errors.AsType[*temporal.ApplicationError](err)
 	return is && app.Type() == kind
 }
@@ -76,11 +76,11 @@ func (e *Engine) sendOnce(ctx context.Context, c record.Command) (procedure.Rece
 		}
 		return handle.Get(ctx, &r)
 	})
-	if isNotFound(err) || hasType(err, record.CodeRunFailed) && c.Filing == nil { // a filing stays pending
+	if isNotFound(err) || hasErrorType(err, record.CodeRunFailed) && c.Filing == nil { // a filing stays pending
 		return procedure.Receipt{}, e.explainMissingRun(ctx, c.Case)
 	}
 	if err != nil {
-		return procedure.Receipt{}, translate(err)
+		return procedure.Receipt{}, toRefusal(err)
 	}
 	if len(r.Events) > 0 {
 		if _, err := e.record.Append(ctx, c.Case, r.Events); err != nil {
@@ -93,27 +93,27 @@ func (e *Engine) sendOnce(ctx context.Context, c record.Command) (procedure.Rece
 func (e *Engine) deliver(ctx context.Context, c record.Command) (client.WorkflowUpdateHandle, error) {
 	update := client.UpdateWorkflowOptions{
 		WorkflowID: procedure.WorkflowID(c.Case), UpdateID: c.ID, UpdateName: procedure.ActUpdate,
-		Args: []any{c.Delivered()}, WaitForStage: client.WorkflowUpdateStageCompleted,
+		Args: []any{c.ForWorkflow()}, WaitForStage: client.WorkflowUpdateStageCompleted,
 	}
 	if c.Filing == nil {
 		return e.client.UpdateWorkflow(ctx, update)
 	}
-	filing, err := e.record.Pinned(ctx, *c.Filing)
+	filing, err := e.record.WithDefinitionText(ctx, *c.Filing)
 	if err != nil {
 		return nil, err
 	}
 	start := e.client.NewWithStartWorkflowOperation(client.StartWorkflowOptions{
-		ID: procedure.WorkflowID(c.Case), TaskQueue: TaskQueue, StaticSummary: c.Case, TypedSearchAttributes: e.attributes(*c.Filing),
+		ID: procedure.WorkflowID(c.Case), TaskQueue: TaskQueue, StaticSummary: c.Case, TypedSearchAttributes: e.searchAttributes(*c.Filing),
 		WorkflowIDConflictPolicy: enumspb.WORKFLOW_ID_CONFLICT_POLICY_USE_EXISTING,
 		WorkflowIDReusePolicy:    enumspb.WORKFLOW_ID_REUSE_POLICY_REJECT_DUPLICATE,
-	}, string(filing.Carrier()), filing)
+	}, string(filing.WorkflowType()), filing)
 	return e.client.UpdateWithStartWorkflow(ctx, client.UpdateWithStartWorkflowOptions{StartWorkflowOperation: start, UpdateOptions: update})
 }
 
 // Recover starts the workflow of a case from a script that leads to the event head. It terminates any workflow that the case has.
 func (e *Engine) Recover(ctx context.Context, filing procedure.Filing, head int64, script []byte) error {
 	_, err := e.client.ExecuteWorkflow(ctx, client.StartWorkflowOptions{
-		ID: procedure.WorkflowID(filing.Case), TaskQueue: TaskQueue, StaticSummary: filing.Case, TypedSearchAttributes: e.attributes(filing),
+		ID: procedure.WorkflowID(filing.Case), TaskQueue: TaskQueue, StaticSummary: filing.Case, TypedSearchAttributes: e.searchAttributes(filing),
 		WorkflowIDConflictPolicy: enumspb.WORKFLOW_ID_CONFLICT_POLICY_TERMINATE_EXISTING,
 		WorkflowIDReusePolicy:    enumspb.WORKFLOW_ID_REUSE_POLICY_ALLOW_DUPLICATE,
 		WorkflowTaskTimeout:      record.TaskTimeout(filing, script),
@@ -126,7 +126,7 @@ func (e *Engine) Recover(ctx context.Context, filing procedure.Filing, head int6
 
 // toRefusal converts an engine error to a *procedure.Error if it is a refusal or the workflow has ended. Other errors pass
 // through.
-func translate(err error) error {
+func toRefusal(err error) error {
 	if app, ok := errors.AsType[*temporal.ApplicationError](err); ok && app.HasDetails() {
 		var kind string
 		if app.Details(&kind) == nil && kind != "" {

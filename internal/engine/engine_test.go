@@ -35,11 +35,11 @@ type recorder struct {
 	state procedure.CaseState
 }
 
-func (r *recorder) Standing(context.Context, string) (procedure.CaseState, error) {
+func (r *recorder) CaseState(context.Context, string) (procedure.CaseState, error) {
 	return r.state, nil
 }
 
-func (r *recorder) Pinned(_ context.Context, f procedure.Filing) (procedure.Filing, error) {
+func (r *recorder) WithDefinitionText(_ context.Context, f procedure.Filing) (procedure.Filing, error) {
 	return f, nil
 }
 

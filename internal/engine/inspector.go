@@ -37,7 +37,7 @@ const pageSize = 10_000
 
 // openCaseQueries select the running and the paused cases. Each asks for one state: the engine's database does not use its index
 // of states for several at once, and would scan the closed workflows too.
-var open = []string{
+var openCaseQueries = []string{
 	"ExecutionStatus = 'Running' AND WorkflowId STARTS_WITH 'case:'",
 	"ExecutionStatus = 'Paused' AND WorkflowId STARTS_WITH 'case:'",
 }
@@ -46,9 +46,9 @@ var open = []string{
 // next successful task.
 func (m *Inspector) Problems(ctx context.Context) ([]record.Problem, error) {
 	var all []record.Problem
-	err := m.list(ctx, "TemporalReportedProblems IS NOT NULL AND ExecutionStatus = 'Running'", func(w *workflowpb.WorkflowExecutionInfo) {
+	err := m.eachWorkflow(ctx, "TemporalReportedProblems IS NOT NULL AND ExecutionStatus = 'Running'", func(w *workflowpb.WorkflowExecutionInfo) {
 		if number, ok := strings.CutPrefix(w.GetExecution().GetWorkflowId(), "case:"); ok {
-			all = append(all, record.Problem{Case: number, Cause: cause(w.GetSearchAttributes())})
+			all = append(all, record.Problem{Case: number, Cause: problemCause(w.GetSearchAttributes())})
 		}
 	})
 	return all, err
@@ -56,7 +56,7 @@ func (m *Inspector) Problems(ctx context.Context) ([]record.Problem, error) {
 
 // problemCause extracts the cause from the engine's mark on a failing workflow:
 // cause=WorkflowTaskFailedCauseNonDeterministicError.
-func cause(attributes *commonpb.SearchAttributes) string {
+func problemCause(attributes *commonpb.SearchAttributes) string {
 	text := string(attributes.GetIndexedFields()["TemporalReportedProblems"].GetData())
 	_, after, ok := strings.Cut(text, "cause=")
 	if !ok {
@@ -69,7 +69,7 @@ func cause(attributes *commonpb.SearchAttributes) string {
 // Open counts the cases with an open workflow.
 func (m *Inspector) Open(ctx context.Context) (int64, error) {
 	all := int64(0)
-	for _, query := range open {
+	for _, query := range openCaseQueries {
 		r, err := m.client.CountWorkflow(ctx, &workflowservice.CountWorkflowExecutionsRequest{Namespace: m.namespace, Query: query})
 		if err != nil {
 			return 0, fmt.Errorf("count the cases of the engine: %w", err)
@@ -81,8 +81,8 @@ func (m *Inspector) Open(ctx context.Context) (int64, error) {
 
 // EachOpen calls f for each case with an open workflow.
 func (m *Inspector) EachOpen(ctx context.Context, f func(record.Opened)) error {
-	for _, query := range open {
-		err := m.list(ctx, query, func(w *workflowpb.WorkflowExecutionInfo) {
+	for _, query := range openCaseQueries {
+		err := m.eachWorkflow(ctx, query, func(w *workflowpb.WorkflowExecutionInfo) {
 			f(record.Opened{Case: strings.TrimPrefix(w.GetExecution().GetWorkflowId(), "case:"), Since: w.GetStartTime().AsTime()})
 		})
 		if err != nil {
@@ -92,7 +92,7 @@ func (m *Inspector) EachOpen(ctx context.Context, f func(record.Opened)) error {
 	return nil
 }
 
-func (m *Inspector) list(ctx context.Context, query string, f func(*workflowpb.WorkflowExecutionInfo)) error {
+func (m *Inspector) eachWorkflow(ctx context.Context, query string, f func(*workflowpb.WorkflowExecutionInfo)) error {
 	var token []byte
 	for {
 		r, err := m.client.ListWorkflow(ctx, &workflowservice.ListWorkflowExecutionsRequest{
@@ -181,11 +181,11 @@ func (m *Inspector) Retry(ctx context.Context, number string, by record.RepairRe
 	return m.eachPending(ctx, number, func(at *commonpb.WorkflowExecution, a record.Unfinished) error {
 		service := m.client.WorkflowService()
 		if a.State == "paused" {
-			_, err := service.UnpauseActivity(ctx, &workflowservice.UnpauseActivityRequest{Namespace: m.namespace, Execution: at, Identity: identity(by),
+			_, err := service.UnpauseActivity(ctx, &workflowservice.UnpauseActivityRequest{Namespace: m.namespace, Execution: at, Identity: operatorIdentity(by),
 				Activity: &workflowservice.UnpauseActivityRequest_Id{Id: a.ID}, ResetAttempts: true})
 			return err
 		}
-		_, err := service.ResetActivity(ctx, &workflowservice.ResetActivityRequest{Namespace: m.namespace, Execution: at, Identity: identity(by),
+		_, err := service.ResetActivity(ctx, &workflowservice.ResetActivityRequest{Namespace: m.namespace, Execution: at, Identity: operatorIdentity(by),
 			Activity: &workflowservice.ResetActivityRequest_Id{Id: a.ID}, ResetHeartbeat: true})
 		return err
 	})
@@ -195,7 +195,7 @@ func (m *Inspector) Retry(ctx context.Context, number string, by record.RepairRe
 func (m *Inspector) Hold(ctx context.Context, number string, by record.RepairRequest) error {
 	return m.eachPending(ctx, number, func(at *commonpb.WorkflowExecution, a record.Unfinished) error {
 		_, err := m.client.WorkflowService().PauseActivity(ctx, &workflowservice.PauseActivityRequest{Namespace: m.namespace, Execution: at,
-			Identity: identity(by), Activity: &workflowservice.PauseActivityRequest_Id{Id: a.ID}, Reason: by.Reason})
+			Identity: operatorIdentity(by), Activity: &workflowservice.PauseActivityRequest_Id{Id: a.ID}, Reason: by.Reason})
 		return err
 	})
 }
@@ -234,7 +234,7 @@ func (m *Inspector) Rewind(ctx context.Context, number string, by record.RepairR
 	if failed == nil {
 		return procedure.Errorf(procedure.Conflict, "machine.sound", "引擎没有记下出错的一步，请稍后再试")
 	}
-	_, err = m.client.ResetWorkflowExecution(ctx, &workflowservice.ResetWorkflowExecutionRequest{Namespace: m.namespace, Identity: identity(by),
+	_, err = m.client.ResetWorkflowExecution(ctx, &workflowservice.ResetWorkflowExecutionRequest{Namespace: m.namespace, Identity: operatorIdentity(by),
 		WorkflowExecution: &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run}, Reason: by.Reason,
 		WorkflowTaskFinishEventId: failed.GetEventId(), RequestId: by.ID})
 	if err != nil {
@@ -244,4 +244,4 @@ func (m *Inspector) Rewind(ctx context.Context, number string, by record.RepairR
 }
 
 // operatorIdentity returns the name under which the engine's history records the user who asked for a repair.
-func identity(by record.RepairRequest) string { return "user:" + by.Actor.User }
+func operatorIdentity(by record.RepairRequest) string { return "user:" + by.Actor.User }

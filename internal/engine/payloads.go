@@ -18,7 +18,7 @@ import (
 // Unfinished returns the ids of the namespace's workflows that are not over, cases and others.
 func (m *Inspector) Unfinished(ctx context.Context) (ids []string, _ error) {
 	for _, status := range []string{"Running", "Paused"} {
-		err := m.list(ctx, "ExecutionStatus = '"+status+"'", func(w *workflowpb.WorkflowExecutionInfo) {
+		err := m.eachWorkflow(ctx, "ExecutionStatus = '"+status+"'", func(w *workflowpb.WorkflowExecutionInfo) {
 			ids = append(ids, w.GetExecution().GetWorkflowId())
 		})
 		if err != nil && !errors.As(err, new(*serviceerror.NamespaceNotFound)) { // the first worker creates the housekeeping namespace
@@ -56,13 +56,13 @@ func visitPayloads(ctx context.Context, e *historypb.HistoryEvent, f func(*commo
 	return proxy.VisitPayloads(ctx, e, proxy.VisitPayloadsOptions{SkipSearchAttributes: true, Visitor: visitor})
 }
 
-func readable(ctx context.Context, data converter.DataConverter, e *historypb.HistoryEvent) (bool, error) {
+func isEventReadable(ctx context.Context, data converter.DataConverter, e *historypb.HistoryEvent) (bool, error) {
 	all := true
-	err := visitPayloads(ctx, e, func(p *commonpb.Payload) { all = all && readablePayload(data, p) })
+	err := visitPayloads(ctx, e, func(p *commonpb.Payload) { all = all && isPayloadReadable(data, p) })
 	return all, err
 }
 
-func readablePayload(data converter.DataConverter, p *commonpb.Payload) bool {
+func isPayloadReadable(data converter.DataConverter, p *commonpb.Payload) bool {
 	if len(p.GetData()) == 0 {
 		return true
 	}

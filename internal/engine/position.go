@@ -11,7 +11,7 @@ import (
 func (e *Engine) Position(ctx context.Context, number string) (p flow.Position, err error) {
 	answer, err := e.client.QueryWorkflow(ctx, procedure.WorkflowID(number), "", flow.PositionQuery)
 	if err != nil {
-		return p, translate(err)
+		return p, toRefusal(err)
 	}
 	err = answer.Get(&p)
 	return p, err

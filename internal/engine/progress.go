@@ -19,8 +19,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Decoding returns an Inspector that decodes payloads with the converter of the program's client.
-func (m *Inspector) Decoding(data converter.DataConverter) *Inspector {
+// WithConverter returns an Inspector that decodes payloads with the converter of the program's client.
+func (m *Inspector) WithConverter(data converter.DataConverter) *Inspector {
 	return &Inspector{client: m.client, namespace: m.namespace, data: data}
 }
 
@@ -41,7 +41,7 @@ func (m *Inspector) Progress(ctx context.Context, in record.Inside, seq int64, w
 		size = wholePage
 	}
 	for token, more := []byte(nil), true; more; more = len(token) > 0 {
-		r, err := m.pageBack(ctx, in, size, token)
+		r, err := m.readPageBackward(ctx, in, size, token)
 		if r == nil {
 			return record.Progress{Damaged: err == nil}, err
 		}
@@ -50,13 +50,13 @@ func (m *Inspector) Progress(ctx context.Context, in record.Inside, seq int64, w
 				return record.Progress{Damaged: true}, nil
 			}
 			next = e.GetEventId() - 1
-			if ok, err := readable(ctx, m.data, e); err != nil || !ok {
+			if ok, err := isEventReadable(ctx, m.data, e); err != nil || !ok {
 				return record.Progress{Damaged: err == nil}, err
 			}
 			if p.Reached {
 				continue
 			}
-			events, recorded, err := carried(m.data, e, written)
+			events, recorded, err := decodeCaseEvents(m.data, e, written)
 			if err != nil { // a payload is not what its place requires
 				return record.Progress{Damaged: true}, nil
 			}
@@ -86,7 +86,7 @@ func (m *Inspector) Progress(ctx context.Context, in record.Inside, seq int64, w
 const pageLimit = 5 * time.Second
 
 // readPageBackward reads a page of a history from its end. It returns nil, nil if the engine is up but cannot read the page.
-func (m *Inspector) pageBack(ctx context.Context, in record.Inside, size int32, token []byte) (*workflowservice.GetWorkflowExecutionHistoryReverseResponse, error) {
+func (m *Inspector) readPageBackward(ctx context.Context, in record.Inside, size int32, token []byte) (*workflowservice.GetWorkflowExecutionHistoryReverseResponse, error) {
 	for range 2 { // an engine that has just come back is not taken for damaged
 		limited, cancel := context.WithTimeout(ctx, pageLimit)
 		r, err := m.client.WorkflowService().GetWorkflowExecutionHistoryReverse(limited, &workflowservice.GetWorkflowExecutionHistoryReverseRequest{
@@ -107,7 +107,7 @@ func (m *Inspector) pageBack(ctx context.Context, in record.Inside, size int32, 
 
 // LastSeq returns the sequence number of the last case event that a history event proves the workflow to have produced.
 func LastSeq(data converter.DataConverter, e *historypb.HistoryEvent) (int64, error) {
-	events, recorded, err := carried(data, e, map[int64]bool{})
+	events, recorded, err := decodeCaseEvents(data, e, map[int64]bool{})
 	if len(events) > 0 {
 		return events[len(events)-1].Seq, err
 	}
@@ -115,7 +115,7 @@ func LastSeq(data converter.DataConverter, e *historypb.HistoryEvent) (int64, er
 }
 
 // decodeCaseEvents returns the case events in a history event, and the last sequence number that it proves to have been recorded.
-func carried(data converter.DataConverter, e *historypb.HistoryEvent, written map[int64]bool) (events []procedure.Event, recorded int64, err error) {
+func decodeCaseEvents(data converter.DataConverter, e *historypb.HistoryEvent, written map[int64]bool) (events []procedure.Event, recorded int64, err error) {
 	switch e.GetEventType() {
 	case enumspb.EVENT_TYPE_WORKFLOW_EXECUTION_UPDATE_COMPLETED:
 		var reply procedure.Reply

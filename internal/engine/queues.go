@@ -47,7 +47,7 @@ func (m *Inspector) Lanes(ctx context.Context, queue string) ([]Lane, error) {
 		r, err := m.client.WorkflowService().DescribeTaskQueue(ctx, &workflowservice.DescribeTaskQueueRequest{
 			Namespace: m.namespace, TaskQueue: &taskqueuepb.TaskQueue{Name: queue}, TaskQueueType: k.kind, ReportStats: true})
 		if err != nil {
-			return nil, fmt.Errorf("describe the queue %s: %w", queue, m.known(err))
+			return nil, fmt.Errorf("describe the queue %s: %w", queue, m.explainMissingNamespace(err))
 		}
 		stats := r.GetStats()
 		lanes[i] = Lane{Kind: k.name, Backlog: stats.GetApproximateBacklogCount(), Oldest: stats.GetApproximateBacklogAge().AsDuration(),
@@ -56,21 +56,21 @@ func (m *Inspector) Lanes(ctx context.Context, queue string) ([]Lane, error) {
 		versions := record.Versions{Current: routing.GetCurrentDeploymentVersion().GetBuildId(), Idle: map[string]time.Time{}}
 		lanes[i].Versions = versions
 		for _, p := range r.GetPollers() {
-			if version, seen := routedAs(p), p.GetLastAccessTime().AsTime(); version != versions.Current {
+			if version, seen := routingVersion(p), p.GetLastAccessTime().AsTime(); version != versions.Current {
 				if !seen.Before(versions.Idle[version]) {
 					versions.Idle[version] = seen
 				}
 				continue
 			}
-			lanes[i].Pollers = append(lanes[i].Pollers, Poller{Identity: p.GetIdentity(), Seen: p.GetLastAccessTime().AsTime(), Build: build(p)})
+			lanes[i].Pollers = append(lanes[i].Pollers, Poller{Identity: p.GetIdentity(), Seen: p.GetLastAccessTime().AsTime(), Build: buildID(p)})
 		}
 		slices.SortFunc(lanes[i].Pollers, func(a, b Poller) int { return b.Seen.Compare(a.Seen) })
 	}
 	return lanes, nil
 }
 
-// routedAs returns the version by which the engine routes work to a worker. It is empty for an unversioned one, whatever its build.
-func routedAs(p *taskqueuepb.PollerInfo) string {
+// routingVersion returns the version by which the engine routes work to a worker. It is empty for an unversioned one, whatever its build.
+func routingVersion(p *taskqueuepb.PollerInfo) string {
 	if o := p.GetDeploymentOptions(); o.GetWorkerVersioningMode() == enumspb.WORKER_VERSIONING_MODE_VERSIONED {
 		return o.GetBuildId()
 	}
@@ -82,7 +82,7 @@ func (m *Inspector) Serves(ctx context.Context, queue, version string) error {
 	r, err := m.client.WorkflowService().DescribeTaskQueue(ctx, &workflowservice.DescribeTaskQueueRequest{
 		Namespace: m.namespace, TaskQueue: &taskqueuepb.TaskQueue{Name: queue}, TaskQueueType: enumspb.TASK_QUEUE_TYPE_WORKFLOW})
 	if err != nil {
-		return fmt.Errorf("describe the queue %s: %w", queue, m.known(err))
+		return fmt.Errorf("describe the queue %s: %w", queue, m.explainMissingNamespace(err))
 	}
 	if current := r.GetVersioningInfo().GetCurrentDeploymentVersion().GetBuildId(); current != version {
 		return fmt.Errorf("the work of %s goes to version %q and this worker has %q; gongzhi-worker take-over gives it to this one", queue, current, version)
@@ -91,7 +91,7 @@ func (m *Inspector) Serves(ctx context.Context, queue, version string) error {
 }
 
 // buildID returns a poller's build id from its deployment options, or else from the deprecated version capabilities.
-func build(p *taskqueuepb.PollerInfo) string {
+func buildID(p *taskqueuepb.PollerInfo) string {
 	if id := p.GetDeploymentOptions().GetBuildId(); id != "" {
 		return id
 	}
@@ -136,7 +136,7 @@ func (m *Inspector) Ping(ctx context.Context) error {
 func (m *Inspector) Retention(ctx context.Context) (time.Duration, error) {
 	r, err := m.client.WorkflowService().DescribeNamespace(ctx, &workflowservice.DescribeNamespaceRequest{Namespace: m.namespace})
 	if err != nil {
-		return 0, fmt.Errorf("describe the namespace %s: %w", m.namespace, m.known(err))
+		return 0, fmt.Errorf("describe the namespace %s: %w", m.namespace, m.explainMissingNamespace(err))
 	}
 	return r.GetConfig().GetWorkflowExecutionRetentionTtl().AsDuration(), nil
 }
@@ -145,7 +145,7 @@ func (m *Inspector) Retention(ctx context.Context) (time.Duration, error) {
 func (m *Inspector) Namespace() string { return m.namespace }
 
 // explainMissingNamespace replaces a NamespaceNotFound error with a refusal in Chinese. Other errors pass through.
-func (m *Inspector) known(err error) error {
+func (m *Inspector) explainMissingNamespace(err error) error {
 	if errors.As(err, new(*serviceerror.NamespaceNotFound)) {
 		return procedure.Errorf(procedure.NotFound, "engine.namespace", "引擎里没有命名空间 %s，办理程序还没有启动过", m.namespace)
 	}

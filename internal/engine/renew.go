@@ -33,7 +33,7 @@ func (m *Inspector) StopForRebuild(ctx context.Context, number string, head int6
 		if err != nil {
 			return nil, fmt.Errorf("read the history of %s: %w", number, err)
 		}
-		events, _, err := carried(m.data, entry, map[int64]bool{})
+		events, _, err := decodeCaseEvents(m.data, entry, map[int64]bool{})
 		if err != nil {
 			return nil, fmt.Errorf("event %d of %s: %w", entry.GetEventId(), id, err)
 		}
@@ -55,14 +55,14 @@ var errBetweenRuns = errors.New("the case is being rebuilt")
 
 // explainMissingRun returns the error for a command that has found no running workflow.
 func (e *Engine) explainMissingRun(ctx context.Context, number string) error {
-	state, err := e.record.Standing(ctx, number) // a workflow records the end of its case before it ends
+	state, err := e.record.CaseState(ctx, number) // a workflow records the end of its case before it ends
 	if err != nil {
 		return err
 	}
 	if !state.Open() {
 		return procedure.CaseOver()
 	}
-	switch rebuilt, err := e.beingRebuilt(ctx, number); {
+	switch rebuilt, err := e.isBeingRebuilt(ctx, number); {
 	case err != nil:
 		return err
 	case rebuilt:
@@ -71,8 +71,8 @@ func (e *Engine) explainMissingRun(ctx context.Context, number string) error {
 	return record.ErrEngineLost()
 }
 
-// beingRebuilt reports whether a case, whose run a command has not found, has a new one or is about to.
-func (e *Engine) beingRebuilt(ctx context.Context, number string) (bool, error) {
+// isBeingRebuilt reports whether a case, whose run a command has not found, has a new one or is about to.
+func (e *Engine) isBeingRebuilt(ctx context.Context, number string) (bool, error) {
 	id := procedure.WorkflowID(number)
 	described, err := e.client.DescribeWorkflowExecution(ctx, id, "")
 	if isNotFound(err) {

@@ -16,9 +16,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// Search enables search attributes for cases started from now on. It creates those that the namespace does not have;
+// EnableSearch enables search attributes for cases started from now on. It creates those that the namespace does not have;
 // if an operator has already created them, no permission to do so is needed.
-func (e *Engine) Search(ctx context.Context, namespace string) error {
+func (e *Engine) EnableSearch(ctx context.Context, namespace string) error {
 	ctx, cancel := context.WithTimeout(ctx, 90*time.Second) // its servers hear of new ones within a minute
 	defer cancel()
 	const word, words = enumspb.INDEXED_VALUE_TYPE_KEYWORD, enumspb.INDEXED_VALUE_TYPE_KEYWORD_LIST
@@ -41,12 +41,12 @@ func (e *Engine) Search(ctx context.Context, namespace string) error {
 			return fmt.Errorf("检索属性 %v 还不能用：%w", missing, ctx.Err())
 		}
 	}
-	e.searched = true
+	e.searchEnabled = true
 	return nil
 }
 
-func (e *Engine) attributes(f procedure.Filing) temporal.SearchAttributes {
-	if !e.searched {
+func (e *Engine) searchAttributes(f procedure.Filing) temporal.SearchAttributes {
+	if !e.searchEnabled {
 		return temporal.SearchAttributes{}
 	}
 	return temporal.NewSearchAttributes(temporal.NewSearchAttributeKeyKeyword(procedure.SearchUnit).ValueSet(f.Initiator.Unit))

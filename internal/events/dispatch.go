@@ -70,15 +70,15 @@ func (d *Dispatcher) Wait() { d.running.Wait() }
 // serve sends the pushes of a subscription until none is due.
 func (d *Dispatcher) serve(ctx context.Context, sub record.Subscription) error {
 	for {
-		more, err := d.step(ctx, sub.Account, sub.ID)
+		more, err := d.enqueueAndSend(ctx, sub.Account, sub.ID)
 		if err != nil || !more {
 			return err
 		}
 	}
 }
 
-// step queues new events and makes one attempt. It reads subscription and account anew, so that a change applies to the next request.
-func (d *Dispatcher) step(ctx context.Context, account, id string) (more bool, err error) {
+// enqueueAndSend queues new events and makes one attempt. It reads subscription and account anew, so that a change applies to the next request.
+func (d *Dispatcher) enqueueAndSend(ctx context.Context, account, id string) (more bool, err error) {
 	sub, err := d.Queue.Subscription(ctx, account, id)
 	if err != nil || sub.State != record.SubscriptionActive {
 		return false, err

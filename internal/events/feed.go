@@ -30,8 +30,8 @@ func Kinds() []EventKind {
 	}
 }
 
-// Known reports whether a type is one of Kinds.
-func Known(t procedure.EventType) bool {
+// IsKnownType reports whether a type is one of Kinds.
+func IsKnownType(t procedure.EventType) bool {
 	return slices.ContainsFunc(Kinds(), func(k EventKind) bool { return k.Type == t })
 }
 
@@ -97,8 +97,8 @@ type Batch struct {
 	More   bool
 }
 
-// window is how many changes one read looks at, which bounds its time for a reader who sees few of them.
-const window = 100_000
+// maxScannedChanges is how many changes one read looks at, which bounds its time for a reader who sees few of them.
+const maxScannedChanges = 100_000
 
 // Read returns the events after a position that a principal may see now, oldest first. Every reader gets a restore, whatever it selects.
 func Read(ctx context.Context, r Reader, who *access.Principal, q Query) (Batch, error) {
@@ -121,7 +121,7 @@ func Read(ctx context.Context, r Reader, who *access.Principal, q Query) (Batch,
 			q.Types = append(q.Types, k.Type)
 		}
 	}
-	b := Batch{Events: []FeedEvent{}, Next: min(head, q.After+window)}
+	b := Batch{Events: []FeedEvent{}, Next: min(head, q.After+maxScannedChanges)}
 	if restore != nil {
 		b.Next = min(b.Next, restore.KeptPosition)
 	}
@@ -142,7 +142,7 @@ func Read(ctx context.Context, r Reader, who *access.Principal, q Query) (Batch,
 		return b, err
 	}
 	for _, c := range changes {
-		e, err := describe(ctx, r, c, cases[c.Case], who.User.ID)
+		e, err := describeChange(ctx, r, c, cases[c.Case], who.User.ID)
 		if err != nil {
 			return b, err
 		}
@@ -159,7 +159,7 @@ func describeRestore(r record.Restore) FeedEvent {
 	return e
 }
 
-func describe(ctx context.Context, r Reader, c record.Change, kase record.Case, reader string) (FeedEvent, error) {
+func describeChange(ctx context.Context, r Reader, c record.Change, kase record.Case, reader string) (FeedEvent, error) {
 	recorded, err := r.Events(ctx, c.Case, c.Seq-1, 1)
 	if err != nil {
 		return FeedEvent{}, err

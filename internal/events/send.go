@@ -51,13 +51,13 @@ func (d *Dispatcher) send(ctx context.Context, sub record.Subscription, a *attem
 	if err := d.Check(sub.URL); err != nil {
 		return fmt.Errorf("接收地址被拒绝：%w", err)
 	}
-	r, err := signed(ctx, sub, a.push, d.Now())
+	r, err := newSignedRequest(ctx, sub, a.push, d.Now())
 	if err != nil {
 		return errors.New("接收地址或者签名密钥无效")
 	}
 	answer, err := d.Client.Do(r)
 	if err != nil {
-		return errors.New(failureOf(err))
+		return errors.New(explainRequestError(err))
 	}
 	defer answer.Body.Close()
 	_, _ = io.CopyN(io.Discard, answer.Body, maxDrained) // the status decides
@@ -65,7 +65,7 @@ func (d *Dispatcher) send(ctx context.Context, sub record.Subscription, a *attem
 	return checkStatus(a.status)
 }
 
-func signed(ctx context.Context, sub record.Subscription, p record.Push, now time.Time) (*http.Request, error) {
+func newSignedRequest(ctx context.Context, sub record.Subscription, p record.Push, now time.Time) (*http.Request, error) {
 	secrets := []string{sub.Secret}
 	if sub.Former != "" && now.Before(sub.FormerUntil) {
 		secrets = append(secrets, sub.Former)
@@ -73,8 +73,8 @@ func signed(ctx context.Context, sub record.Subscription, p record.Push, now tim
 	return webhook.NewRequest(ctx, sub.URL, p.ID, p.Body, now, secrets...)
 }
 
-func failureOf(err error) string {
-	if channel.IsInner(err) {
+func explainRequestError(err error) string {
+	if channel.IsInternalAddress(err) {
 		return "接收地址属于内部网络，它的网段也要写进 GONGZHI_WEBHOOK_HOSTS"
 	}
 	return cmp.Or(string(netfault.Of(err)), "连接不成功，或者对方的回答不是 HTTP")

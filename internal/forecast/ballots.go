@@ -9,7 +9,7 @@ import (
 )
 
 // judgeBallot simulates the activity CountBallot: it returns the next count, with the consequences that the event log shows.
-func (p *simulation) judged(o count.Opening) count.Judged {
+func (p *simulation) judgeBallot(o count.Opening) count.Judged {
 	var counts []int // where the record has them
 	for i, e := range p.Events {
 		if e.Type == procedure.BallotCounted {
@@ -18,10 +18,10 @@ func (p *simulation) judged(o count.Opening) count.Judged {
 	}
 	next := p.timeline.counts
 	// A ballot that is counted with fewer people is recorded only if its result changes, and then before the next answer.
-	if o.Revised && next > 0 && next <= len(counts) && (next == len(counts) || answers(p.Events[:counts[next]]) > answers(p.timeline.events)) {
+	if o.Revised && next > 0 && next <= len(counts) && (next == len(counts) || countAnswers(p.Events[:counts[next]]) > countAnswers(p.timeline.events)) {
 		return count.Judged{Counted: payload[procedure.Counted](p.timeline, p.Events[counts[next-1]])}
 	}
-	j := p.count(o)
+	j := p.nextCount(o)
 	j.Changed = o.Revised
 	if next >= len(counts) {
 		return j
@@ -58,7 +58,7 @@ func (p *simulation) countTasks(events []procedure.Event) (tasks []procedure.Ope
 	return tasks
 }
 
-func answers(events []procedure.Event) (n int) {
+func countAnswers(events []procedure.Event) (n int) {
 	for _, e := range events {
 		if e.Type == procedure.TaskAnswered {
 			n++

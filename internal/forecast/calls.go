@@ -13,10 +13,10 @@ type pendingCall struct {
 }
 
 // callSystem returns the future of a call. During the replay it ends as the event log says; afterwards it succeeds at once.
-func (p *simulation) call(ctx workflow.Context, c procedure.SystemCall) workflow.Future {
-	if len(p.Events) == 0 || p.present {
-		p.suppose("发给「" + c.Connection + "」的内容当天送到")
-		return ready{}
+func (p *simulation) callSystem(ctx workflow.Context, c procedure.SystemCall) workflow.Future {
+	if len(p.Events) == 0 || p.pastReplayed {
+		p.noteAssumption("发给「" + c.Connection + "」的内容当天送到")
+		return readyFuture{}
 	}
 	future, result := workflow.NewFuture(ctx)
 	p.calls = append(p.calls, pendingCall{c.Line, result})

@@ -55,27 +55,27 @@ type simulation struct {
 	now     time.Time
 	assumed []procedure.Assumption
 
-	act      func(workflow.Context, procedure.Command) (procedure.Reply, error) // as the case has registered it
-	signals  map[string]workflow.Channel
-	clock    procedure.Clock
-	facts    json.RawMessage
-	attempts map[string]int // to open other cases
-	timeline *timeline
-	calls    []pendingCall
-	present  bool
-	over     bool
-	failed   error
+	act          func(workflow.Context, procedure.Command) (procedure.Reply, error) // as the case has registered it
+	signals      map[string]workflow.Channel
+	clock        procedure.Clock
+	facts        json.RawMessage
+	attempts     map[string]int // to open other cases
+	timeline     *timeline
+	calls        []pendingCall
+	pastReplayed bool
+	over         bool
+	failed       error
 
-	supposed []string
-	hangs    string // the title of the step whose outcome cannot be assumed
-	distant  bool   // the case does not end within maxYears
+	supposed      []string
+	dependsOn     string // the title of the step whose outcome cannot be assumed
+	beyondHorizon bool   // the case does not end within maxYears
 }
 
 // Of simulates a case from now on and returns the forecast.
 func Of(ctx context.Context, c Case, now time.Time, assumed []procedure.Assumption) (f procedure.Forecast, err error) {
 	p := newSimulation(ctx, c, now)
 	p.assumed = assumed
-	if broken := p.stage(func(ctx workflow.Context) { f, err = p.run(ctx) }); broken != nil {
+	if broken := p.runWorkflow(func(ctx workflow.Context) { f, err = p.run(ctx) }); broken != nil {
 		return f, fmt.Errorf("forecast of %s: %w", c.Filing.Case, broken)
 	}
 	return f, err
@@ -87,8 +87,8 @@ func newSimulation(ctx context.Context, c Case, now time.Time) *simulation {
 		clock: c.Filing.Clock, facts: c.Filing.Facts, timeline: newTimeline()}
 }
 
-// stage starts the case's workflow in a test environment, and runs player beside it until player returns.
-func (p *simulation) stage(player func(workflow.Context)) error {
+// runWorkflow starts the case's workflow in a test environment, and runs player beside it until player returns.
+func (p *simulation) runWorkflow(player func(workflow.Context)) error {
 	var suite testsuite.WorkflowTestSuite
 	suite.SetLogger(sdklog.NewStructuredLogger(slog.New(slog.DiscardHandler)))
 	env := suite.NewTestWorkflowEnvironment()
@@ -96,7 +96,7 @@ func (p *simulation) stage(player func(workflow.Context)) error {
 	// While a workflow starts, the environment sets a wall-clock timer for its earliest timer. That of a run timeout is never stopped, and
 	// would keep the simulation in memory. The workflow below limits its own time instead.
 	env.SetWorkflowRunTimeout(0)
-	env.SetWorkerOptions(worker.Options{DeadlockDetectionTimeout: deadlockTimeout, Interceptors: []interceptor.WorkerInterceptor{&enclosure{p: p}}})
+	env.SetWorkerOptions(worker.Options{DeadlockDetectionTimeout: deadlockTimeout, Interceptors: []interceptor.WorkerInterceptor{&simulationInterceptor{p: p}}})
 	began := p.now
 	if len(p.Events) > 0 {
 		began = p.Events[0].At
@@ -122,11 +122,11 @@ func (p *simulation) stage(player func(workflow.Context)) error {
 }
 
 func (p *simulation) run(ctx workflow.Context) (procedure.Forecast, error) {
-	if err := p.past(ctx); err != nil {
+	if err := p.replayPast(ctx); err != nil {
 		return procedure.Forecast{}, err
 	}
 	p.timeline.forgetEnded()
-	if err := p.future(ctx); err != nil {
+	if err := p.simulateFuture(ctx); err != nil {
 		return procedure.Forecast{}, err
 	}
 	if p.failed != nil && !workflow.IsContinueAsNewError(p.failed) {
@@ -138,9 +138,9 @@ func (p *simulation) run(ctx workflow.Context) (procedure.Forecast, error) {
 func (p *simulation) result() procedure.Forecast {
 	f := procedure.Forecast{Steps: p.timeline.steps(), Supposed: p.supposed, Provisional: p.timeline.provisional}
 	switch o := p.timeline.outcome; {
-	case o == nil && p.hangs != "":
-		f.Sentence = "哪天办结，现在还算不出：要看「" + p.hangs + "」。"
-	case o == nil && p.distant:
+	case o == nil && p.dependsOn != "":
+		f.Sentence = "哪天办结，现在还算不出：要看「" + p.dependsOn + "」。"
+	case o == nil && p.beyondHorizon:
 		f.Sentence = fmt.Sprintf("%d 年内不会办结，只算到这里。", maxYears)
 	case o == nil:
 		f.Sentence = "以后的步骤太多，只算到这里。"
@@ -152,18 +152,18 @@ func (p *simulation) result() procedure.Forecast {
 	return f
 }
 
-func (p *simulation) time(ctx workflow.Context) time.Time { return p.clock.Case(workflow.Now(ctx)) }
+func (p *simulation) caseTime(ctx workflow.Context) time.Time { return p.clock.Case(workflow.Now(ctx)) }
 
 // sleep lets d pass. Even with 0 it waits until the case's workflow is blocked.
 func (p *simulation) sleep(ctx workflow.Context, d time.Duration) {
 	_ = workflow.Sleep(ctx, max(d, time.Microsecond)) // nobody cancels a simulation
 }
 
-func (p *simulation) send(ctx workflow.Context, c procedure.Command) error {
+func (p *simulation) sendCommand(ctx workflow.Context, c procedure.Command) error {
 	if p.over {
 		return procedure.CaseOver()
 	}
-	c.Head, c.At = p.timeline.seq, p.time(ctx)
+	c.Head, c.At = p.timeline.seq, p.caseTime(ctx)
 	if c.Amended != nil { // drop its base, an event number: a simulation numbers events differently
 		c.Amended = &procedure.Amended{Title: c.Amended.Title, Facts: c.Amended.Facts}
 	}
@@ -175,6 +175,6 @@ func (p *simulation) send(ctx workflow.Context, c procedure.Command) error {
 	if err == nil && c.Amended != nil {
 		p.facts = c.Amended.Facts
 	}
-	p.timeline.write(reply.Events...)
+	p.timeline.addEvents(reply.Events...)
 	return err
 }

@@ -15,41 +15,41 @@ import (
 
 // How far a simulation goes: in answers, in years, and in days beside a wait that has no end.
 const (
-	maxAnswers = 2000
-	maxYears   = 12
-	openEnded  = 62
+	maxAnswers        = 2000
+	maxYears          = 12
+	openEndedWaitDays = 62
 )
 
-// future answers task after task, until the case ends or the rest cannot be known.
-func (p *simulation) future(ctx workflow.Context) error {
-	p.present = true
+// simulateFuture answers task after task, until the case ends or the rest cannot be known.
+func (p *simulation) simulateFuture(ctx workflow.Context) error {
+	p.pastReplayed = true
 	if len(p.calls) > 0 {
 		p.endCalls(ctx, "", "")
 	}
-	p.wake(ctx)
+	p.resumeIfSuspended(ctx)
 	given := map[string][]procedure.Answer{}
-	for n := 0; n < maxAnswers && !p.over && p.hangs == ""; {
+	for n := 0; n < maxAnswers && !p.over && p.dependsOn == ""; {
 		if err := p.request.Err(); err != nil {
 			return err
 		}
 		at, waits := p.horizon()
 		var next *task
-		for _, t := range p.timeline.open() {
-			if when := p.when(t); !t.blocked && !t.unused && when.Before(at) {
+		for _, t := range p.timeline.openTasks() {
+			if when := p.answerTime(t); !t.blocked && !t.unused && when.Before(at) {
 				at, next = when, t
 			}
 		}
-		if left, seq := at.Sub(p.time(ctx)), p.timeline.seq; left > 0 {
+		if left, seq := at.Sub(p.caseTime(ctx)), p.timeline.seq; left > 0 {
 			_, _ = workflow.AwaitWithTimeout(ctx, left, func() bool { return p.over || p.timeline.seq != seq }) // nobody cancels a simulation
 			p.sleep(ctx, 0)
 			continue
 		}
 		if next == nil {
-			p.hangs, p.distant = waits, waits == ""
+			p.dependsOn, p.beyondHorizon = waits, waits == ""
 			return nil
 		}
 		n++
-		if err := p.answer(ctx, next, given); err != nil {
+		if err := p.answerTask(ctx, next, given); err != nil {
 			return err
 		}
 	}
@@ -57,12 +57,12 @@ func (p *simulation) future(ctx workflow.Context) error {
 }
 
 // resumeIfSuspended lifts a suspension and resumes a paused clock. A case that has neither refuses the commands, which is ignored.
-func (p *simulation) wake(ctx workflow.Context) {
-	if p.send(ctx, procedure.Command{ID: "continue", Action: procedure.ActContinue, Actor: procedure.Actor{User: "forecast", Role: procedure.Operator}}) == nil {
-		p.suppose("今天解除挂起")
+func (p *simulation) resumeIfSuspended(ctx workflow.Context) {
+	if p.sendCommand(ctx, procedure.Command{ID: "continue", Action: procedure.ActContinue, Actor: procedure.Actor{User: "forecast", Role: procedure.Operator}}) == nil {
+		p.noteAssumption("今天解除挂起")
 	}
-	if p.send(ctx, procedure.Command{ID: "resume", Action: procedure.ActResume, Actor: procedure.Actor{User: "forecast", Role: p.Procedure.Pauses}}) == nil {
-		p.suppose("今天恢复计时")
+	if p.sendCommand(ctx, procedure.Command{ID: "resume", Action: procedure.ActResume, Actor: procedure.Actor{User: "forecast", Role: p.Procedure.Pauses}}) == nil {
+		p.noteAssumption("今天恢复计时")
 	}
 }
 
@@ -70,14 +70,14 @@ func (p *simulation) wake(ctx workflow.Context) {
 func (p *simulation) horizon() (time.Time, string) {
 	for _, s := range p.timeline.spans {
 		if s.endless && s.to.IsZero() {
-			return slices.MaxFunc([]time.Time{s.from, p.now}, time.Time.Compare).AddDate(0, 0, openEnded), s.title
+			return slices.MaxFunc([]time.Time{s.from, p.now}, time.Time.Compare).AddDate(0, 0, openEndedWaitDays), s.title
 		}
 	}
 	return p.now.AddDate(maxYears, 0, 0), ""
 }
 
 // answerTime returns when a task is assumed to be answered. A time in the past means at once.
-func (p *simulation) when(t *task) time.Time {
+func (p *simulation) answerTime(t *task) time.Time {
 	var day calendar.Date
 	for _, a := range p.assumed {
 		if a.Step == t.step && (a.Unit == t.seat.Unit || a.Unit == "" && day.IsZero()) {
@@ -94,7 +94,7 @@ func (p *simulation) when(t *task) time.Time {
 }
 
 // answerTask sends the first answer that moves the case forward. When the same question comes again, it sends the next such answer.
-func (p *simulation) answer(ctx workflow.Context, t *task, given map[string][]procedure.Answer) error {
+func (p *simulation) answerTask(ctx workflow.Context, t *task, given map[string][]procedure.Answer) error {
 	stage, _ := p.Procedure.Stage(t.Stage)
 	options, advises := t.Options, t.helper || t.Parent != ""
 	if t.helper {
@@ -103,7 +103,7 @@ func (p *simulation) answer(ctx workflow.Context, t *task, given map[string][]pr
 	var s procedure.Supposed
 	if p.Suppose != nil && !advises {
 		var err error
-		s, err = p.Suppose(procedure.Supposing{Stage: t.Stage, Day: calendar.DateOf(p.time(ctx)), Form: p.Form, Facts: p.facts,
+		s, err = p.Suppose(procedure.Supposing{Stage: t.Stage, Day: calendar.DateOf(p.caseTime(ctx)), Form: p.Form, Facts: p.facts,
 			District: p.Filing.District, Figures: p.Filing.Figures, Calendar: p.Calendar})
 		if err != nil {
 			return err
@@ -118,27 +118,27 @@ func (p *simulation) answer(ctx workflow.Context, t *task, given map[string][]pr
 		return o.Effect == procedure.Forward && !o.Danger && o.To == nil && !slices.Contains(o.Then, t.Stage) && !slices.Contains(given[question], o.Answer)
 	})
 	if i < 0 || s.Unknown {
-		p.hangs = t.Title
+		p.dependsOn = t.Title
 		return nil
 	}
 	given[question] = append(given[question], options[i].Answer)
 	c := procedure.Command{ID: fmt.Sprint("forecast ", p.timeline.seq), Action: procedure.ActAnswer, Task: t.Task, Answer: options[i].Answer,
 		Actor: procedure.Actor{User: "forecast " + t.Task, For: t.Holder.User, Unit: t.Holder.Unit, Role: t.Holder.Role}}
 	if s.Facts != nil {
-		facts, err := changed(p.facts, s.Facts)
+		facts, err := mergeFacts(p.facts, s.Facts)
 		if err != nil {
 			return err
 		}
 		c.Amended = &procedure.Amended{Facts: facts}
 	}
-	p.suppose(s.Text)
-	if p.send(ctx, c) != nil {
-		p.hangs = t.Title
+	p.noteAssumption(s.Text)
+	if p.sendCommand(ctx, c) != nil {
+		p.dependsOn = t.Title
 	}
 	return nil
 }
 
-func changed(facts json.RawMessage, changes map[string]any) (json.RawMessage, error) {
+func mergeFacts(facts json.RawMessage, changes map[string]any) (json.RawMessage, error) {
 	var old map[string]json.RawMessage
 	if err := json.Unmarshal(facts, &old); err != nil {
 		return nil, err

@@ -17,23 +17,23 @@ var ErrDiffers = procedure.Errorf(procedure.Conflict, "forecast.differs",
 	"这件事不能试算：照现在的岗位和工作日历重演一遍，和它实际的经过对不上。各项期限见「期限」。")
 
 // dateNeutralActions change no date, so the replay skips them. The simulation uses the calendar in force anyway.
-var idle = []procedure.Action{procedure.ActStart, procedure.ActRead, procedure.ActUrge, procedure.ActCopy, procedure.ActEscalate, procedure.ActRepublish, procedure.ActRedate, procedure.ActPlace}
+var dateNeutralActions = []procedure.Action{procedure.ActStart, procedure.ActRead, procedure.ActUrge, procedure.ActCopy, procedure.ActEscalate, procedure.ActRepublish, procedure.ActRedate, procedure.ActPlace}
 
 // replayPast repeats the recorded commands and signals, and checks that they lead to the same open tasks with the same due days.
-func (p *simulation) past(ctx workflow.Context) error {
+func (p *simulation) replayPast(ctx workflow.Context) error {
 	if len(p.Events) == 0 {
 		return nil
 	}
 	record := newTimeline()
-	record.write(p.Events...)
+	record.addEvents(p.Events...)
 	sent := map[string]bool{"": true, p.Filing.Command: true}
 	for _, e := range p.Events {
 		if e.Type == procedure.TaskReminded || e.Type == procedure.TaskRead {
 			continue
 		}
-		p.reach(ctx, e.At)
+		p.advanceTo(ctx, e.At)
 		if sent[e.Command] {
-			p.hear(ctx, e)
+			p.replaySignal(ctx, e)
 			continue
 		}
 		sent[e.Command] = true
@@ -41,25 +41,25 @@ func (p *simulation) past(ctx workflow.Context) error {
 		if err != nil {
 			return err
 		}
-		if slices.Contains(idle, c.Action) {
+		if slices.Contains(dateNeutralActions, c.Action) {
 			continue
 		}
-		c.Task, c.Removed = p.timeline.same(record, c.Task), p.timeline.same(record, c.Removed)
-		if p.send(ctx, c) != nil {
+		c.Task, c.Removed = p.timeline.matchTaskID(record, c.Task), p.timeline.matchTaskID(record, c.Removed)
+		if p.sendCommand(ctx, c) != nil {
 			return cmp.Or[error](p.request.Err(), ErrDiffers)
 		}
 	}
 	p.sleep(ctx, 0)
-	if !maps.Equal(p.timeline.standing(), record.standing()) {
+	if !maps.Equal(p.timeline.openDueDays(), record.openDueDays()) {
 		return ErrDiffers
 	}
-	p.reach(ctx, p.now)
+	p.advanceTo(ctx, p.now)
 	return record.err
 }
 
 // advanceTo moves case time to at. It reaches another day by a jump: what fell due while no worker ran took effect when one came back.
-func (p *simulation) reach(ctx workflow.Context, at time.Time) {
-	now := p.time(ctx)
+func (p *simulation) advanceTo(ctx workflow.Context, at time.Time) {
+	now := p.caseTime(ctx)
 	switch {
 	case !at.After(now):
 	case calendar.DateOf(at) == calendar.DateOf(now):
@@ -70,7 +70,7 @@ func (p *simulation) reach(ctx workflow.Context, at time.Time) {
 	}
 }
 
-func (p *simulation) hear(ctx workflow.Context, e procedure.Event) {
+func (p *simulation) replaySignal(ctx workflow.Context, e procedure.Event) {
 	switch e.Type {
 	case procedure.ChildOpened:
 		if child := payload[procedure.Child](p.timeline, e); child.Key == child.Case { // a user filed it about this case
@@ -109,6 +109,6 @@ func (p *simulation) hear(ctx workflow.Context, e procedure.Event) {
 }
 
 func (p *simulation) signal(ctx workflow.Context, name string, payload any) {
-	p.channel(ctx, name).SendAsync(payload)
+	p.signalChannel(ctx, name).SendAsync(payload)
 	p.sleep(ctx, 0)
 }

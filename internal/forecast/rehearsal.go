@@ -39,13 +39,13 @@ type rehearsal struct {
 // events. c needs Workflow, Calendar, Plan and the filing's district. Everybody answers on the next working day, or
 // halfway through a shorter period.
 func Rehearse(ctx context.Context, c Case, def *flow.Definition, way flow.Way, now time.Time) ([]procedure.Event, error) {
-	way = def.Dated(way, calendar.DateOf(now))
+	way = def.ShiftToToday(way, calendar.DateOf(now))
 	c.Plan = withStandIns(def, c.Plan)
 	r := &rehearsal{simulation: newSimulation(ctx, c, now), def: def, late: way.Overdue, left: slices.Clone(way.Steps), asked: map[string]*flow.Step{}}
-	r.host = r.cast(def.Starts[0])
+	r.host = r.findHolder(def.Starts[0])
 	by := procedure.Actor{User: "rehearsal", Name: r.host.UnitName + r.host.PostTitle(), Unit: r.host.Unit, Role: r.host.Role}
 	if def.Public {
-		r.host = r.cast(procedure.CommunityDirector)
+		r.host = r.findHolder(procedure.CommunityDirector)
 		by = procedure.ResidentOf(r.host.Unit)
 	}
 	if def.Schedule != nil {
@@ -53,16 +53,16 @@ func Rehearse(ctx context.Context, c Case, def *flow.Definition, way flow.Way, n
 	}
 	text := def.Text()
 	r.Filing = procedure.Filing{Case: "预演", Kind: rehearsalKind, District: c.Filing.District, Initiator: by, Clock: r.clock, Command: "start",
-		Definition: flow.Digest(text), Text: text, Facts: r.dress(way.Form, nil, "", now).Facts}
+		Definition: flow.Digest(text), Text: text, Facts: r.fillForm(way.Form, nil, "", now).Facts}
 	if r.err != nil {
 		return nil, r.err
 	}
-	broken := r.stage(r.run)
+	broken := r.runWorkflow(r.run)
 	return r.timeline.events, cmp.Or(broken, r.err, r.failed, r.timeline.err)
 }
 
 // findHolder returns the first holder of a role in the district. It sets r.err if there is none.
-func (r *rehearsal) cast(role procedure.Role) procedure.Holder {
+func (r *rehearsal) findHolder(role procedure.Role) procedure.Holder {
 	p, err := r.Plan(r.request, activities.PlanRequest{District: r.Filing.District, Now: r.now, People: true,
 		Seat: procedure.Seat{Role: role, Where: procedure.AtDistrict}})
 	if err == nil && len(p.Holders) == 0 {
@@ -76,7 +76,7 @@ func (r *rehearsal) cast(role procedure.Role) procedure.Holder {
 }
 
 // fillForm puts real dates and units into the fields that a stage fills in, and returns the resulting facts.
-func (r *rehearsal) dress(form, totals flow.Values, stage string, now time.Time) *procedure.Amended {
+func (r *rehearsal) fillForm(form, totals flow.Values, stage string, now time.Time) *procedure.Amended {
 	form = slices.Clone(form)
 	for i, v := range form {
 		_, undated := calendar.ParseDate(v.Is)
@@ -91,7 +91,7 @@ func (r *rehearsal) dress(form, totals flow.Values, stage string, now time.Time)
 			}
 			form[i].Is, form[i].Text = day.String(), day.Long()
 		case f.Level != "":
-			h := r.cast(r.def.Holding(*f))
+			h := r.findHolder(r.def.RequiredPost(*f))
 			form[i].Is, form[i].Text, form[i].Holders = h.Unit, h.UnitName, []procedure.Holder{{Unit: h.Unit, UnitName: h.UnitName}}
 		}
 		if form[i].Name == "" { // a correction has brought it
@@ -108,7 +108,7 @@ func (r *rehearsal) dress(form, totals flow.Values, stage string, now time.Time)
 }
 
 // takeStep removes and returns the first remaining step for a line of the definition, or nil if the path does not reach it.
-func (r *rehearsal) next(line string) *flow.Step {
+func (r *rehearsal) takeStep(line string) *flow.Step {
 	leaves := func(s flow.Step) bool { return s.Answer == procedure.NoAnswer }
 	for len(r.left) > 0 && leaves(r.left[0]) && len(r.asked) == 0 { // until then, what comes after it is not for the other lanes
 		r.left = r.left[1:]
@@ -123,14 +123,14 @@ func (r *rehearsal) next(line string) *flow.Step {
 }
 
 // handleNewEvents chooses the steps of new rounds, raises objections, and ends the child cases that were opened.
-func (r *rehearsal) follow(ctx workflow.Context) {
+func (r *rehearsal) handleNewEvents(ctx workflow.Context) {
 	for ; r.read < len(r.timeline.events); r.read++ {
 		switch e := r.timeline.events[r.read]; e.Type {
 		case procedure.StageEntered:
 			stage := payload[procedure.Entered](r.timeline, e).Stage
 			if strings.HasSuffix(stage, procedure.ChildStartSuffix) {
 				r.asked[stage] = &flow.Step{Line: stage, Result: flow.Result{Answer: flow.FileChild}}
-			} else if step := r.next(stage); step != nil {
+			} else if step := r.takeStep(stage); step != nil {
 				r.asked[stage] = step
 			}
 		case procedure.StageLeft:
@@ -140,12 +140,12 @@ func (r *rehearsal) follow(ctx workflow.Context) {
 				r.late, r.idle = "", k.Deadline.Due.Add(10*time.Hour)
 			}
 		case procedure.NoticePosted:
-			r.object(ctx, payload[procedure.Posted](r.timeline, e))
+			r.raiseObjection(ctx, payload[procedure.Posted](r.timeline, e))
 		case procedure.ObjectionRaised:
 			r.objections = append(r.objections, payload[procedure.Objected](r.timeline, e).No)
 		case procedure.ChildOpened:
 			child := payload[procedure.Child](r.timeline, e)
-			if step := r.next(flow.LineOf(child.Key)); step != nil {
+			if step := r.takeStep(flow.LineOf(child.Key)); step != nil {
 				r.signal(ctx, procedure.FamilySignal, procedure.FamilyNews{Case: child.Case, Outcome: procedure.Outcome{State: procedure.CaseState(step.Answer), Vote: step.Vote()}})
 			}
 		}
@@ -157,18 +157,18 @@ const idleYears = 6
 
 func (r *rehearsal) run(ctx workflow.Context) {
 	for n := 0; n < maxAnswers && !r.over && r.err == nil; n++ {
-		r.follow(ctx)
-		now := r.time(ctx)
+		r.handleNewEvents(ctx)
+		now := r.caseTime(ctx)
 		at := now.AddDate(idleYears, 0, 0)
 		var next *task
-		for _, t := range r.timeline.open() {
-			if step := r.asked[t.Stage]; step != nil && step.Answer != procedure.Silent && r.moment(t).Before(at) {
-				at, next = r.moment(t), t
+		for _, t := range r.timeline.openTasks() {
+			if step := r.asked[t.Stage]; step != nil && step.Answer != procedure.Silent && r.plannedAnswerTime(t).Before(at) {
+				at, next = r.plannedAnswerTime(t), t
 			}
 		}
 		seq := r.timeline.seq
 		if !at.After(now) {
-			r.say(ctx, next, *r.asked[next.Stage])
+			r.sendAnswer(ctx, next, *r.asked[next.Stage])
 		} else if moved, _ := workflow.AwaitWithTimeout(ctx, at.Sub(now), func() bool { return r.over || r.timeline.seq != seq }); !moved && next == nil {
 			return
 		}
@@ -177,7 +177,7 @@ func (r *rehearsal) run(ctx workflow.Context) {
 	}
 }
 
-func (r *rehearsal) moment(t *task) time.Time {
+func (r *rehearsal) plannedAnswerTime(t *task) time.Time {
 	if t.from.Before(r.idle) {
 		return r.idle
 	}
@@ -189,24 +189,24 @@ func (r *rehearsal) moment(t *task) time.Time {
 	return at
 }
 
-func (r *rehearsal) say(ctx workflow.Context, t *task, step flow.Step) {
+func (r *rehearsal) sendAnswer(ctx workflow.Context, t *task, step flow.Step) {
 	c := procedure.Command{ID: fmt.Sprint("rehearsal ", r.timeline.seq), Action: procedure.ActAnswer, Task: t.Task, Answer: step.Answer,
 		ReturnTo: step.ReturnTo, Mode: step.Mode, Actor: procedure.Actor{User: cmp.Or(t.Holder.User, t.Task), Name: cmp.Or(t.Holder.UserName, t.Holder.PostTitle()),
 			Unit: t.Holder.Unit, Role: t.Holder.Role}}
 	if role := step.Named.Role; role != "" {
-		c.Target, c.Level = new(r.cast(role)), role.Level()
+		c.Target, c.Level = new(r.findHolder(role)), role.Level()
 		if n := r.def.Stage(step.Line).Answer(step.Answer).Names; n.People > 0 {
 			c.Target.User, c.Target.UserName = "rehearsal "+n.As, cmp.Or(n.Title, c.Target.PostTitle())
 		}
 	}
-	r.reply(ctx, c)
+	r.dismissObjections(ctx, c)
 	if s := r.def.Stage(step.Line); r.def.Public && s != nil && s.Corrects && step.Answer != procedure.Return && s.Answer(step.Answer).Resident != "" {
 		c.Actor = r.Filing.Initiator
 	}
 	if step.Form != nil {
-		c.Amended = r.dress(step.Form, step.Totals, step.Line, r.time(ctx))
+		c.Amended = r.fillForm(step.Form, step.Totals, step.Line, r.caseTime(ctx))
 	}
-	r.err = cmp.Or(r.err, r.send(ctx, c))
+	r.err = cmp.Or(r.err, r.sendCommand(ctx, c))
 }
 
 // Diary returns a readable transcript of events, without lines that only repeat another.
@@ -229,7 +229,7 @@ func Diary(events []procedure.Event) []procedure.DiaryLine {
 		}
 		if e.Type == procedure.LetterIssued {
 			l := payload[procedure.IssuedLetter](d, e)
-			text += "「" + strings.Join(strings.Fields(l.Addressed()+l.Fill(l.Text+"\n"+l.Signed)), " ") + "」"
+			text += "「" + strings.Join(strings.Fields(l.Salutation()+l.Fill(l.Text+"\n"+l.Signed)), " ") + "」"
 		}
 		lines = append(lines, procedure.DiaryLine{At: e.At, Type: e.Type, Text: text})
 	}

@@ -10,22 +10,22 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-func (r *rehearsal) object(ctx workflow.Context, n procedure.Posted) {
+func (r *rehearsal) raiseObjection(ctx workflow.Context, n procedure.Posted) {
 	if n.Objections == "" {
 		return
 	}
-	if step := r.next(n.What); step != nil && step.Answer == flow.Opposed {
-		r.err = cmp.Or(r.err, r.send(ctx, procedure.Command{ID: fmt.Sprint("objection ", n.Notice), Action: procedure.ActObject,
+	if step := r.takeStep(n.What); step != nil && step.Answer == flow.Opposed {
+		r.err = cmp.Or(r.err, r.sendCommand(ctx, procedure.Command{ID: fmt.Sprint("objection ", n.Notice), Action: procedure.ActObject,
 			Actor: procedure.ResidentOf(r.host.Unit), Notice: &procedure.Posted{Notice: n.Notice}}))
 	}
 }
 
-func (r *rehearsal) reply(ctx workflow.Context, answer procedure.Command) {
+func (r *rehearsal) dismissObjections(ctx workflow.Context, answer procedure.Command) {
 	if len(r.objections) == 0 {
 		return
 	}
 	c := procedure.Command{ID: answer.ID + " reply", Action: procedure.ActReply, Task: answer.Task, Actor: answer.Actor,
 		Answer: procedure.ObjectionDismissed, Objections: r.objections}
 	r.objections = nil
-	r.err = cmp.Or(r.err, r.send(ctx, c))
+	r.err = cmp.Or(r.err, r.sendCommand(ctx, c))
 }

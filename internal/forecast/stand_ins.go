@@ -19,7 +19,7 @@ func withStandIns(def *flow.Definition, plan planner) planner {
 			p.Unmanned = nil
 		}
 		s := def.Stage(r.Stage)
-		if r.Stage == "" || s == nil || s.Quorum == nil || !r.Seat.Growing() {
+		if r.Stage == "" || s == nil || s.Quorum == nil || !r.Seat.CanGrow() {
 			return p, err
 		}
 		for n := int64(len(p.Holders)); n < max(s.Quorum.Count, 1); n++ {

@@ -54,13 +54,13 @@ func payload[P any](d *timeline, e procedure.Event) (p P) {
 	return p
 }
 
-func (d *timeline) round(what, unit string) string {
+func (d *timeline) nextStepID(what, unit string) string {
 	d.rounds[what+" "+unit]++
 	return fmt.Sprintf("%s#%d", what, d.rounds[what+" "+unit])
 }
 
 // addEvents folds events into the timeline, and skips those that it already has.
-func (d *timeline) write(events ...procedure.Event) {
+func (d *timeline) addEvents(events ...procedure.Event) {
 	for _, e := range events {
 		if e.Seq <= d.seq {
 			continue
@@ -71,11 +71,11 @@ func (d *timeline) write(events ...procedure.Event) {
 		case procedure.TaskOpened:
 			o := payload[procedure.Opened](d, e)
 			t := &task{Opened: o, seat: o.Holder}
-			t.span = span{step: d.round(o.Stage+o.Added, o.Holder.Unit), title: o.Title, from: e.At, of: t}
+			t.span = span{step: d.nextStepID(o.Stage+o.Added, o.Holder.Unit), title: o.Title, from: e.At, of: t}
 			d.tasks[o.Task], d.spans = t, append(d.spans, &t.span)
 		case procedure.WaitOpened:
 			w := payload[procedure.Waiting](d, e)
-			d.waits[w.Wait] = &span{step: d.round("wait:"+w.What, ""), title: w.For, from: e.At, endless: w.Until == nil}
+			d.waits[w.Wait] = &span{step: d.nextStepID("wait:"+w.What, ""), title: w.For, from: e.At, endless: w.Until == nil}
 			d.spans = append(d.spans, d.waits[w.Wait])
 		case procedure.WaitClosed:
 			if s := d.waits[payload[procedure.Waiting](d, e).Wait]; s != nil {
@@ -89,13 +89,13 @@ func (d *timeline) write(events ...procedure.Event) {
 			d.outcome, d.ended = new(payload[procedure.Closed](d, e).Outcome), calendar.DateOf(e.At)
 		default:
 			if t := d.tasks[payload[struct{ Task string }](d, e).Task]; t != nil {
-				d.change(t, e)
+				d.updateTask(t, e)
 			}
 		}
 	}
 }
 
-func (d *timeline) change(t *task, e procedure.Event) {
+func (d *timeline) updateTask(t *task, e procedure.Event) {
 	switch e.Type {
 	case procedure.TaskMoved:
 		m := payload[procedure.Moved](d, e)
@@ -116,7 +116,7 @@ func (d *timeline) change(t *task, e procedure.Event) {
 	}
 }
 
-func (d *timeline) open() (tasks []*task) {
+func (d *timeline) openTasks() (tasks []*task) {
 	for _, s := range d.spans {
 		if s.of != nil && s.to.IsZero() {
 			tasks = append(tasks, s.of)
@@ -125,16 +125,16 @@ func (d *timeline) open() (tasks []*task) {
 	return tasks
 }
 
-func (d *timeline) standing() map[string]string {
+func (d *timeline) openDueDays() map[string]string {
 	days := map[string]string{}
-	for _, t := range d.open() {
+	for _, t := range d.openTasks() {
 		days[t.key()] = t.Day
 	}
 	return days
 }
 
-// same returns this timeline's id for a task of another timeline.
-func (d *timeline) same(other *timeline, id string) string {
+// matchTaskID returns this timeline's id for a task of another timeline.
+func (d *timeline) matchTaskID(other *timeline, id string) string {
 	if there := other.tasks[id]; there != nil {
 		for _, s := range d.spans {
 			if s.of != nil && s.step == there.step && s.of.seat.Unit == there.seat.Unit {

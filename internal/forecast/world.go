@@ -17,62 +17,62 @@ import (
 )
 
 // simulationInterceptor routes a workflow's activities, signals and update handler to the simulation.
-type enclosure struct {
+type simulationInterceptor struct {
 	interceptor.WorkerInterceptorBase
 	p *simulation
 }
 
-func (e *enclosure) InterceptWorkflow(_ workflow.Context, next interceptor.WorkflowInboundInterceptor) interceptor.WorkflowInboundInterceptor {
-	return &entrance{interceptor.WorkflowInboundInterceptorBase{Next: next}, e.p}
+func (e *simulationInterceptor) InterceptWorkflow(_ workflow.Context, next interceptor.WorkflowInboundInterceptor) interceptor.WorkflowInboundInterceptor {
+	return &inboundInterceptor{interceptor.WorkflowInboundInterceptorBase{Next: next}, e.p}
 }
 
-type entrance struct {
+type inboundInterceptor struct {
 	interceptor.WorkflowInboundInterceptorBase
 	p *simulation
 }
 
-func (e *entrance) Init(next interceptor.WorkflowOutboundInterceptor) error {
-	return e.Next.Init(&world{interceptor.WorkflowOutboundInterceptorBase{Next: next}, e.p})
+func (e *inboundInterceptor) Init(next interceptor.WorkflowOutboundInterceptor) error {
+	return e.Next.Init(&outboundInterceptor{interceptor.WorkflowOutboundInterceptorBase{Next: next}, e.p})
 }
 
-type world struct {
+type outboundInterceptor struct {
 	interceptor.WorkflowOutboundInterceptorBase
 	p *simulation
 }
 
-func (w *world) SetUpdateHandler(_ workflow.Context, _ string, handler any, _ workflow.UpdateHandlerOptions) error {
+func (w *outboundInterceptor) SetUpdateHandler(_ workflow.Context, _ string, handler any, _ workflow.UpdateHandlerOptions) error {
 	w.p.act = handler.(func(workflow.Context, procedure.Command) (procedure.Reply, error))
 	return nil
 }
 
-func (w *world) GetSignalChannel(ctx workflow.Context, name string) workflow.ReceiveChannel {
-	return w.p.channel(ctx, name)
+func (w *outboundInterceptor) GetSignalChannel(ctx workflow.Context, name string) workflow.ReceiveChannel {
+	return w.p.signalChannel(ctx, name)
 }
 
-func (w *world) SignalExternalWorkflow(workflow.Context, string, string, string, any) workflow.Future {
-	return ready{}
+func (w *outboundInterceptor) SignalExternalWorkflow(workflow.Context, string, string, string, any) workflow.Future {
+	return readyFuture{}
 }
 
-func (w *world) ExecuteLocalActivity(ctx workflow.Context, name string, args ...any) workflow.Future {
+func (w *outboundInterceptor) ExecuteLocalActivity(ctx workflow.Context, name string, args ...any) workflow.Future {
 	return w.ExecuteActivity(ctx, name, args...)
 }
 
-func (w *world) ExecuteActivity(ctx workflow.Context, name string, args ...any) workflow.Future {
+func (w *outboundInterceptor) ExecuteActivity(ctx workflow.Context, name string, args ...any) workflow.Future {
 	if name == "CallSystem" {
-		return w.p.call(ctx, args[0].(procedure.SystemCall))
+		return w.p.callSystem(ctx, args[0].(procedure.SystemCall))
 	}
-	result, err := w.p.activity(name, args)
-	return ready{result, err}
+	result, err := w.p.simulateActivity(name, args)
+	return readyFuture{result, err}
 }
 
-type ready struct {
+type readyFuture struct {
 	result any
 	err    error
 }
 
-func (ready) IsReady() bool { return true }
+func (readyFuture) IsReady() bool { return true }
 
-func (r ready) Get(_ workflow.Context, into any) error {
+func (r readyFuture) Get(_ workflow.Context, into any) error {
 	if r.err != nil || r.result == nil || into == nil {
 		return r.err
 	}
@@ -83,7 +83,7 @@ func (r ready) Get(_ workflow.Context, into any) error {
 	return json.Unmarshal(raw, into)
 }
 
-func (p *simulation) channel(ctx workflow.Context, name string) workflow.Channel {
+func (p *simulation) signalChannel(ctx workflow.Context, name string) workflow.Channel {
 	if p.signals[name] == nil {
 		p.signals[name] = workflow.NewBufferedChannel(ctx, 1)
 	}
@@ -91,13 +91,13 @@ func (p *simulation) channel(ctx workflow.Context, name string) workflow.Channel
 }
 
 // simulateActivity returns an activity's recorded result or, beyond the event log, a successful one. Others return their zero value.
-func (p *simulation) activity(name string, args []any) (any, error) {
+func (p *simulation) simulateActivity(name string, args []any) (any, error) {
 	switch name {
 	case "Record":
-		p.timeline.write(args[1].([]procedure.Event)...)
+		p.timeline.addEvents(args[1].([]procedure.Event)...)
 	case "Plan":
 		plan, err := p.Plan(p.request, args[0].(activities.PlanRequest))
-		plan = p.asSeated(args[0].(activities.PlanRequest), plan)
+		plan = p.applyRecordedHolders(args[0].(activities.PlanRequest), plan)
 		plan.Alarms = slices.DeleteFunc(plan.Alarms, func(a procedure.Alarm) bool { return a.Rung != procedure.RungRed }) // only it ends a step
 		return plan, err
 	case "DatePoll":
@@ -115,12 +115,12 @@ func (p *simulation) activity(name string, args []any) (any, error) {
 		if p.Tally != nil {
 			return p.Tally, nil
 		}
-		p.suppose("表决通过")
+		p.noteAssumption("表决通过")
 		return ballot.Tally{Passed: true}, nil
 	case "ElectorateChanges":
 		return map[string]bool{"corrected": record.FirstPayload(p.Events, procedure.NoticePosted, func(n procedure.Posted) bool { return n.What == "corrected" }) != nil}, nil
 	case "CountBallot":
-		return p.judged(args[0].(count.Opening)), nil
+		return p.judgeBallot(args[0].(count.Opening)), nil
 	case "CancelBallot":
 		return true, nil
 	case "MoveElections":
@@ -128,13 +128,13 @@ func (p *simulation) activity(name string, args []any) (any, error) {
 			return []string{o.Subject}, nil
 		}
 	case "OpenCase":
-		return p.open(args[0].(procedure.Opening).Parent.Key), nil
+		return p.openChild(args[0].(procedure.Opening).Parent.Key), nil
 	}
 	return nil, nil
 }
 
 // openChild returns the recorded result of the next attempt to open a child case. An attempt beyond the event log succeeds.
-func (p *simulation) open(key string) procedure.Child {
+func (p *simulation) openChild(key string) procedure.Child {
 	earlier := p.attempts[key]
 	p.attempts[key]++
 	for _, e := range p.Events {
@@ -155,16 +155,16 @@ func (p *simulation) open(key string) procedure.Child {
 }
 
 // nextCount returns the next recorded count, or else one that fills all seats.
-func (p *simulation) count(o count.Opening) count.Judged {
+func (p *simulation) nextCount(o count.Opening) count.Judged {
 	earlier := p.timeline.counts
 	if c := record.FirstPayload(p.Events, procedure.BallotCounted, func(procedure.Counted) bool { earlier--; return earlier < 0 }); c != nil {
 		return count.Judged{Counted: *c}
 	}
-	p.suppose("投票有效，一次得出结果")
+	p.noteAssumption("投票有效，一次得出结果")
 	return count.Judged{Counted: procedure.Counted{Ballot: o.N, State: rules.ElectionValid, Next: rules.NextCompleted, Filled: 1}}
 }
 
-func (p *simulation) suppose(text string) {
+func (p *simulation) noteAssumption(text string) {
 	if text != "" && !slices.Contains(p.supposed, text) {
 		p.supposed = append(p.supposed, text)
 	}

@@ -20,51 +20,51 @@ type Address struct {
 // The words of an address, behind the number or letter that they belong to. 号 counts houses in a street as well as buildings and rooms,
 // 楼 buildings as well as floors: these say something only with what follows.
 const (
-	count    = `[0-9一二三四五六七八九十〇零壹贰叁肆伍陆柒捌玖拾]+`
-	building = `([A-Z]?` + count + `[A-Z]?|[A-Z]|[甲乙丙丁])`
-	stair    = `(?:第?(` + count + `|[A-Z甲乙丙丁东西中])(?:单元|门洞|门栋|门|梯)-?)`
-	storey   = `(?:第?(-?` + count + `)(?:层|楼|F)-?)?`
-	room     = `((?:商铺|商业|门面|店面|门市|网点|底商|铺|地下室|储藏室|储藏间|车库|车位|阁楼)?(?:[A-Z]?` + count + `(?:-?[A-Z]|-[0-9]{1,2})?(?:[、/,+&]` + count + `)*|[A-Z])[东西南北中]?|[东西南北中]{1,2})` +
+	countPattern    = `[0-9一二三四五六七八九十〇零壹贰叁肆伍陆柒捌玖拾]+`
+	buildingPattern = `([A-Z]?` + countPattern + `[A-Z]?|[A-Z]|[甲乙丙丁])`
+	stairPattern    = `(?:第?(` + countPattern + `|[A-Z甲乙丙丁东西中])(?:单元|门洞|门栋|门|梯)-?)`
+	storeyPattern   = `(?:第?(-?` + countPattern + `)(?:层|楼|F)-?)?`
+	roomPattern     = `((?:商铺|商业|门面|店面|门市|网点|底商|铺|地下室|储藏室|储藏间|车库|车位|阁楼)?(?:[A-Z]?` + countPattern + `(?:-?[A-Z]|-[0-9]{1,2})?(?:[、/,+&]` + countPattern + `)*|[A-Z])[东西南北中]?|[东西南北中]{1,2})` +
 		`(?:室|号房|房|户|号)?`
 )
 
 var (
-	worded = []*regexp.Regexp{
-		regexp.MustCompile(`^(.*?)-?第?` + building + `(号楼|#楼|#|栋楼?|幢楼?|座)-?` + stair + `?` + storey + room + `$`),
-		regexp.MustCompile(`^(.*?)-?` + building + `(号楼|#楼|#|栋楼?|幢楼?|座)-?([0-9]{1,2})-()([0-9]{3,4}[A-Z]?)(?:室|号)?$`),
-		regexp.MustCompile(`^(.*?)` + building + `(号)` + stair + `?` + storey + room + `$`),
-		regexp.MustCompile(`^(.*?)` + building + `(楼)` + stair + storey + room + `$`),
+	wordedAddresses = []*regexp.Regexp{
+		regexp.MustCompile(`^(.*?)-?第?` + buildingPattern + `(号楼|#楼|#|栋楼?|幢楼?|座)-?` + stairPattern + `?` + storeyPattern + roomPattern + `$`),
+		regexp.MustCompile(`^(.*?)-?` + buildingPattern + `(号楼|#楼|#|栋楼?|幢楼?|座)-?([0-9]{1,2})-()([0-9]{3,4}[A-Z]?)(?:室|号)?$`),
+		regexp.MustCompile(`^(.*?)` + buildingPattern + `(号)` + stairPattern + `?` + storeyPattern + roomPattern + `$`),
+		regexp.MustCompile(`^(.*?)` + buildingPattern + `(楼)` + stairPattern + storeyPattern + roomPattern + `$`),
 	}
 	// underground are places for cars and things, which have a number of their own and often no building.
-	underground = regexp.MustCompile(`^(.*?)((?:地下|负|车库|地库|停车场|车位).*?)([A-Z]*-?[0-9]+(?:-[0-9]+)*)(?:号|#)?(?:机动车|停车|人防)?(?:车位|车库|位)?$`)
-	house       = regexp.MustCompile(`^(.+(?:巷|路|街|弄|道|村|里|坊|胡同|组))(` + count + `(?:-[0-9]+)?号(?:附[0-9]+号|之` + count + `|[甲乙丙丁院]|-[0-9])?)$`)
-	bare        = regexp.MustCompile(`^(|.*[^-0-9A-Z])([A-Z]?[0-9]+[A-Z]?|[A-Z])((?:-[0-9]+)*)-([0-9]+[A-Z]?)(?:室|号|房)?$`)
-	dashes      = strings.NewReplacer("‐", "-", "‑", "-", "–", "-", "—", "-", "−", "-", "_", "-")
-	dotted      = regexp.MustCompile(`^[0-9]+(\.[0-9]+)+$`)
+	underground   = regexp.MustCompile(`^(.*?)((?:地下|负|车库|地库|停车场|车位).*?)([A-Z]*-?[0-9]+(?:-[0-9]+)*)(?:号|#)?(?:机动车|停车|人防)?(?:车位|车库|位)?$`)
+	house         = regexp.MustCompile(`^(.+(?:巷|路|街|弄|道|村|里|坊|胡同|组))(` + countPattern + `(?:-[0-9]+)?号(?:附[0-9]+号|之` + countPattern + `|[甲乙丙丁院]|-[0-9])?)$`)
+	bareAddress   = regexp.MustCompile(`^(|.*[^-0-9A-Z])([A-Z]?[0-9]+[A-Z]?|[A-Z])((?:-[0-9]+)*)-([0-9]+[A-Z]?)(?:室|号|房)?$`)
+	dashes        = strings.NewReplacer("‐", "-", "‑", "-", "–", "-", "—", "-", "−", "-", "_", "-")
+	dottedNumbers = regexp.MustCompile(`^[0-9]+(\.[0-9]+)+$`)
 )
 
 // readAddress splits one address into its parts. The result has no Room if the text has no known form.
 func readAddress(text string) Address {
 	text = dashes.Replace(strings.Join(strings.Fields(strings.ToUpper(norm.NFKC.String(text))), ""))
-	if dotted.MatchString(text) {
+	if dottedNumbers.MatchString(text) {
 		text = strings.ReplaceAll(text, ".", "-")
 	}
-	for _, form := range worded {
+	for _, form := range wordedAddresses {
 		if m := form.FindStringSubmatch(text); m != nil {
-			a := Address{estate: m[1], word: m[3], Place: Place{Building: figures(m[2]), Stair: figures(m[4]), Floor: figures(m[5]), Room: figures(m[6])}}
-			if a.Stair != "" && !plain(a.Stair) {
+			a := Address{estate: m[1], word: m[3], Place: Place{Building: toArabicNumerals(m[2]), Stair: toArabicNumerals(m[4]), Floor: toArabicNumerals(m[5]), Room: toArabicNumerals(m[6])}}
+			if a.Stair != "" && !isDigits(a.Stair) {
 				a.Stair += "单元"
 			}
 			return a
 		}
 	}
 	if m := house.FindStringSubmatch(text); m != nil {
-		return Address{House: true, Place: Place{Building: m[1], Room: figures(m[2])}}
+		return Address{House: true, Place: Place{Building: m[1], Room: toArabicNumerals(m[2])}}
 	}
 	if m := underground.FindStringSubmatch(text); m != nil {
 		return Address{estate: m[1], Place: Place{Building: m[2], Room: m[3]}}
 	}
-	m := bare.FindStringSubmatch(text)
+	m := bareAddress.FindStringSubmatch(text)
 	if m == nil {
 		return Address{}
 	}
@@ -74,7 +74,7 @@ func readAddress(text string) Address {
 	case m[3] == "":
 	case len(between) == 1:
 		a.Stair, a.Bare = between[0], 3
-	case len(between) == 2 && onFloor(between[1], a.Room):
+	case len(between) == 2 && isOnFloor(between[1], a.Room):
 		a.Stair, a.Floor, a.Bare = between[0], between[1], 4
 	default:
 		return Address{}
@@ -82,8 +82,8 @@ func readAddress(text string) Address {
 	return a
 }
 
-// onFloor reports whether the number of a room begins with that of its floor.
-func onFloor(floor, room string) bool {
+// isOnFloor reports whether the number of a room begins with that of its floor.
+func isOnFloor(floor, room string) bool {
 	floor, room = trimZeros(floor), trimZeros(strings.TrimRight(room, "ABCDEFGHIJKLMNOPQRSTUVWXYZ"))
 	return len(room) > 2 && room[:len(room)-2] == floor
 }
@@ -99,7 +99,7 @@ func ReadAddresses(texts []string) []Address {
 			estates[all[i].estate] = true
 		}
 	}
-	alike := common(estates)
+	alike := commonPrefix(estates)
 	floors, middles := true, map[string]bool{}
 	for i := range all {
 		a := &all[i]
@@ -109,11 +109,11 @@ func ReadAddresses(texts []string) []Address {
 		if len(alike) <= len(a.estate) {
 			a.estate = a.estate[len(alike):]
 		}
-		if a.estate != "" || !plain(a.Building) || a.word == "号" {
+		if a.estate != "" || !isDigits(a.Building) || a.word == "号" {
 			a.Building = a.estate + a.Building + a.word
 		}
 		if a.Bare == 3 {
-			floors = floors && onFloor(a.Stair, a.Room)
+			floors = floors && isOnFloor(a.Stair, a.Room)
 			middles[trimZeros(a.Stair)] = true
 		}
 	}
@@ -127,7 +127,7 @@ func ReadAddresses(texts []string) []Address {
 
 // commonPrefix returns the prefix that all estates share, cut after the last word for a place or street. A single estate is its
 // own prefix, even if some homes have none.
-func common(estates map[string]bool) string {
+func commonPrefix(estates map[string]bool) string {
 	first, none := "", estates[""]
 	names := 0
 	for name := range estates {

@@ -41,11 +41,11 @@ func ParseCard(text string) (card Card, why string) {
 	case len(number) != places:
 		return Card{}, fmt.Sprintf("应是 18 位，现在是 %d 位", len(number))
 	}
-	born := day(number[bornFrom:bornTo])
+	born := parseBirthDate(number[bornFrom:bornTo])
 	switch {
 	case born.IsZero():
 		return Card{}, "第 7 至 14 位不是出生日期，请核对"
-	case check(number[:places-1]) != number[places-1:]:
+	case checkDigit(number[:places-1]) != number[places-1:]:
 		return Card{}, "校验不通过，有数字填错了，请对照身份证逐位核对"
 	}
 	return Card{Number: number, Born: born}, ""
@@ -54,5 +54,5 @@ func ParseCard(text string) (card Card, why string) {
 // NewCard returns the identity number with a region, a day of birth and a serial number below 1000, for sample data.
 func NewCard(region string, born calendar.Date, serial int) string {
 	number := fmt.Sprintf("%s%04d%02d%02d%03d", region, born.Year, born.Month, born.Day, serial)
-	return number + check(number)
+	return number + checkDigit(number)
 }

@@ -11,9 +11,9 @@ import (
 
 // What people write between entries. A space and 和 also stand within one of them.
 var (
-	marks       = regexp.MustCompile(`\s*[;,、丶﹑､|\\]\s*|[\t\r ]*\n\s*`)
-	conjunction = regexp.MustCompile(`\s*[和与及&+]\s*`)
-	loose       = regexp.MustCompile(`\s*[和与及&+]\s*|[\s\x{3000}\x{00A0}]+`)
+	entrySeparators = regexp.MustCompile(`\s*[;,、丶﹑､|\\]\s*|[\t\r ]*\n\s*`)
+	conjunction     = regexp.MustCompile(`\s*[和与及&+]\s*`)
+	looseSeparators = regexp.MustCompile(`\s*[和与及&+]\s*|[\s\x{3000}\x{00A0}]+`)
 )
 
 // Parts splits a cell at unambiguous separators: ； 、 ， | \ and line breaks. Two adjacent separators give an empty
@@ -23,7 +23,7 @@ func Parts(cell string) []string {
 	if cell == "" {
 		return nil
 	}
-	parts := marks.Split(cell, -1)
+	parts := entrySeparators.Split(cell, -1)
 	if last := len(parts) - 1; last > 0 && parts[last] == "" {
 		parts = parts[:last]
 	}
@@ -31,7 +31,7 @@ func Parts(cell string) []string {
 }
 
 // splitEntries is Parts that also splits at slashes. It does not suit shares, where a slash is part of the fraction.
-func entries(cell string) []string {
+func splitEntries(cell string) []string {
 	return Parts(strings.ReplaceAll(strings.Map(halfWidth, cell), "/", ";"))
 }
 
@@ -45,11 +45,11 @@ func halfWidth(r rune) rune {
 
 // ReadNumbers parses a cell with the document numbers of one or more people. An empty entry is the zero Number.
 func ReadNumbers(cell string) (numbers []Number, why string) {
-	if !digits(cell, oldPlaces) && dated(cell) {
-		return nil, noNumber // a slash within a day parts no numbers
+	if !hasDigits(cell, oldPlaces) && hasDate(cell) {
+		return nil, dateNotNumber // a slash within a day parts no numbers
 	}
-	for _, part := range entries(conjunction.ReplaceAllString(strings.Map(halfWidth, cell), ";")) {
-		found, why := readSpaced(strings.Fields(part))
+	for _, part := range splitEntries(conjunction.ReplaceAllString(strings.Map(halfWidth, cell), ";")) {
+		found, why := readSpacedNumbers(strings.Fields(part))
 		if why != "" {
 			return nil, why
 		}
@@ -62,9 +62,9 @@ func ReadNumbers(cell string) (numbers []Number, why string) {
 }
 
 // readSpacedNumbers parses words as one number or as several: a space may stand within a number or between two.
-func readSpaced(words []string) ([]Number, string) {
+func readSpacedNumbers(words []string) ([]Number, string) {
 	n, why := ReadNumber(strings.Join(words, " "))
-	if len(words) < 2 || why == "" && (n.card && n.Complete() || !alike(words)) {
+	if len(words) < 2 || why == "" && (n.card && n.Complete() || !haveSameShape(words)) {
 		return []Number{n}, why
 	}
 	var numbers []Number
@@ -73,7 +73,7 @@ func readSpaced(words []string) ([]Number, string) {
 		for end := min(len(words), places); used == 0; end-- {
 			one, fault := ReadNumber(strings.Join(words[:end], " "))
 			switch {
-			case fault == "" && (end == 1 || one.card && !alike(words[:end])):
+			case fault == "" && (end == 1 || one.card && !haveSameShape(words[:end])):
 				numbers, used = append(numbers, one), end
 			case end == 1:
 				return nil, cmp.Or(why, fault)
@@ -84,10 +84,10 @@ func readSpaced(words []string) ([]Number, string) {
 	return numbers, ""
 }
 
-// alike reports whether each word is a number by itself, like the others: 990101********0105 990101********0205.
-func alike(words []string) bool {
+// haveSameShape reports whether each word is a number by itself, like the others: 990101********0105 990101********0205.
+func haveSameShape(words []string) bool {
 	shape := func(word string) string {
-		word = compact(word)
+		word = compactNumber(word)
 		return openRow.ReplaceAllStringFunc(strings.TrimSuffix(word, "X")+strings.Repeat("0", len(word)-len(strings.TrimSuffix(word, "X"))),
 			func(row string) string { return strings.Repeat("0", len(row)) })
 	}
@@ -99,7 +99,7 @@ func alike(words []string) bool {
 // numbers or shares, or 0 if unknown. If it is ambiguous whether the cell names several, more holds the alternative
 // split.
 func ReadNames(cell string, known int) (names, more []string) {
-	names = entries(cell)
+	names = splitEntries(cell)
 	if known < 2 && surnameFirst.MatchString(cell) {
 		if known == 0 && strings.Contains(names[0], " ") { // JOHN SMITH, MARY SMITH
 			return []string{cell}, names
@@ -107,8 +107,8 @@ func ReadNames(cell string, known int) (names, more []string) {
 		return []string{cell}, nil
 	}
 	if known > len(names) {
-		for _, between := range []*regexp.Regexp{conjunction, loose} {
-			if found := regroup(names, between, known); found != nil {
+		for _, between := range []*regexp.Regexp{conjunction, looseSeparators} {
+			if found := splitIntoNames(names, between, known); found != nil {
 				return found, nil
 			}
 		}
@@ -118,8 +118,8 @@ func ReadNames(cell string, known int) (names, more []string) {
 	}
 	doubt := false
 	for _, name := range names {
-		words := loose.Split(name, -1)
-		if len(words) < 2 || organisation.MatchString(name) || !strings.ContainsFunc(name, han) || slices.ContainsFunc(words, short) {
+		words := looseSeparators.Split(name, -1)
+		if len(words) < 2 || organisationEnding.MatchString(name) || !strings.ContainsFunc(name, isHan) || slices.ContainsFunc(words, isTooShort) {
 			words = []string{name}
 		}
 		more, doubt = append(more, words...), doubt || len(words) > 1
@@ -130,16 +130,16 @@ func ReadNames(cell string, known int) (names, more []string) {
 	return names, more
 }
 
-// regroup cuts names where between matches, so that there are n of them, none a single character. It returns nil unless there is exactly
+// splitIntoNames cuts names where between matches, so that there are n of them, none a single character. It returns nil unless there is exactly
 // one way.
-func regroup(names []string, between *regexp.Regexp, n int) []string {
+func splitIntoNames(names []string, between *regexp.Regexp, n int) []string {
 	const most = 16 // words; nobody sees through more
 	var words []string
 	for _, name := range names {
 		words = append(words, between.Split(name, -1)...)
 	}
 	switch {
-	case len(words) == n && !slices.ContainsFunc(words, short):
+	case len(words) == n && !slices.ContainsFunc(words, isTooShort):
 		return words
 	case len(words) <= n || len(words) > most:
 		return nil
@@ -155,11 +155,11 @@ func regroup(names []string, between *regexp.Regexp, n int) []string {
 			return
 		}
 		name, rest := rest[0], rest[1:]
-		if !short(name) {
+		if !isTooShort(name) {
 			cut(append(done, name), rest)
 		}
 		for _, at := range between.FindAllStringIndex(name, -1) {
-			if head := name[:at[0]]; !short(head) {
+			if head := name[:at[0]]; !isTooShort(head) {
 				cut(append(done, head), append([]string{name[at[1]:]}, rest...))
 			}
 		}
@@ -174,9 +174,9 @@ func regroup(names []string, between *regexp.Regexp, n int) []string {
 // surnameFirst is a name in Latin letters as documents write it: SMITH, JOHN.
 var surnameFirst = regexp.MustCompile(`^[A-Za-z][A-Za-z' -]*[,，] ?[A-Za-z][A-Za-z'. -]*$`)
 
-// organisation is how names end that often have a space or 和 in them and are one owner.
-var organisation = regexp.MustCompile(`(公司|集团|中心|银行|委员会|合作社|企业|厂|店|学校|医院|局)\s*([（(].*[）)])?$`)
+// organisationEnding is how names end that often have a space or 和 in them and are one owner.
+var organisationEnding = regexp.MustCompile(`(公司|集团|中心|银行|委员会|合作社|企业|厂|店|学校|医院|局)\s*([（(].*[）)])?$`)
 
-func short(name string) bool { return utf8.RuneCountInString(FoldName(name)) < 2 }
+func isTooShort(name string) bool { return utf8.RuneCountInString(FoldName(name)) < 2 }
 
-func han(r rune) bool { return unicode.Is(unicode.Han, r) }
+func isHan(r rune) bool { return unicode.Is(unicode.Han, r) }

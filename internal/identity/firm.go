@@ -71,14 +71,14 @@ func (f Firm) Find(among []Firm) []int {
 // SimilarFirm reports whether one name may be a short form of the other: without the legal form, one contains the other.
 func SimilarFirm(a, b string) bool {
 	legalForms := []string{"有限责任公司", "股份有限公司", "有限公司", "公司", "中心", "服务"}
-	return overlap(stem(a, legalForms), stem(b, legalForms))
+	return namesOverlap(stripEndings(a, legalForms), stripEndings(b, legalForms))
 }
 
 // SameItem reports whether two purchase items (品目) are one: 助浴, 助浴 服务 and 助浴服务项目 are.
 func SameItem(a, b string) bool { return itemStem(a) == itemStem(b) }
 
 // SimilarItem reports whether one purchase item contains the other, as 老年助浴 contains 助浴服务.
-func SimilarItem(a, b string) bool { return overlap(itemStem(a), itemStem(b)) }
+func SimilarItem(a, b string) bool { return namesOverlap(itemStem(a), itemStem(b)) }
 
 // yearOrLot matches what only numbers an item: 2026年, 二期, 第3包.
 var yearOrLot = regexp.MustCompile(`20\d\d(年度?)?|第?[一二三四五六七八九十\d]+(期|批|包|标段)`)
@@ -87,18 +87,18 @@ func itemStem(item string) string {
 	if rest := yearOrLot.ReplaceAllString(FoldName(item), ""); utf8.RuneCountInString(rest) >= minStem {
 		item = rest
 	}
-	return stem(item, []string{"项目", "采购", "服务", "类"})
+	return stripEndings(item, []string{"项目", "采购", "服务", "类"})
 }
 
 // minStem is the fewest characters that distinguish a name.
 const minStem = 2
 
-// stem folds a name and removes generic endings, as long as something distinctive remains.
-func stem(name string, endings []string) string {
+// stripEndings folds a name and removes generic endings, as long as something distinctive remains.
+func stripEndings(name string, endings []string) string {
 	folded := FoldName(name)
 	for _, ending := range endings {
 		if rest, cut := strings.CutSuffix(folded, ending); cut && utf8.RuneCountInString(rest) >= minStem {
-			return stem(rest, endings)
+			return stripEndings(rest, endings)
 		}
 	}
 	return folded
@@ -106,7 +106,7 @@ func stem(name string, endings []string) string {
 
 // namesOverlap reports whether two names are equal and not empty, or one contains the other and that has at least minStem
 // characters.
-func overlap(a, b string) bool {
+func namesOverlap(a, b string) bool {
 	if len(a) > len(b) {
 		a, b = b, a
 	}

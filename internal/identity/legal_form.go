@@ -9,9 +9,9 @@ var nonEnterprises = []struct{ prefix, name string }{
 	{"5", "社会组织"}, {"6", "境外旅游部门常驻机构"}, {"7", "宗教场所或者院校"}, {"8", "工会"}, {"A", "军队单位"},
 }
 
-// NonEnterprise returns the Chinese name of an organisation's kind if its credit code shows that it is no enterprise, such as 社会组织.
+// NonEnterpriseKind returns the Chinese name of an organisation's kind if its credit code shows that it is no enterprise, such as 社会组织.
 // It is empty for an enterprise, for an invalid code, and where the code does not decide it (see IsEnterprise).
-func NonEnterprise(typed string) string {
+func NonEnterpriseKind(typed string) string {
 	code, valid := CreditCode(typed)
 	for _, kind := range nonEnterprises {
 		if valid && strings.HasPrefix(code, kind.prefix) {
@@ -21,9 +21,9 @@ func NonEnterprise(typed string) string {
 	return ""
 }
 
-// Enterprise reports whether a credit code is that of an enterprise or a sole trader (个体工商户). Law firms, cooperatives and rural
+// IsEnterprise reports whether a credit code is that of an enterprise or a sole trader (个体工商户). Law firms, cooperatives and rural
 // collectives are neither enterprises nor named by NonEnterpriseKind: authorities differ about them.
-func Enterprise(typed string) bool {
+func IsEnterprise(typed string) bool {
 	code, valid := CreditCode(typed)
 	return valid && (strings.HasPrefix(code, "91") || strings.HasPrefix(code, "92"))
 }

@@ -15,8 +15,8 @@ func TestLegalForm(t *testing.T) {
 				code = typed
 			}
 		}
-		require.Equal(t, want, NonEnterprise(code), code)
-		require.Equal(t, prefix == "91" || prefix == "92", Enterprise(code), code)
+		require.Equal(t, want, NonEnterpriseKind(code), code)
+		require.Equal(t, prefix == "91" || prefix == "92", IsEnterprise(code), code)
 	}
-	require.Empty(t, NonEnterprise("52"), "an invalid code says nothing")
+	require.Empty(t, NonEnterpriseKind("52"), "an invalid code says nothing")
 }

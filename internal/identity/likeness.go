@@ -30,29 +30,29 @@ var compoundSurnames = strings.Fields("欧阳 歐陽 上官 司马 司徒 司空
 	"呼延 赫连 淳于 万俟 濮阳 百里 东郭 西门 南门 第五 左丘 拓跋 即墨 相里 叶赫")
 
 var (
-	// describing are words with which people describe a home or a vacancy where a name should stand.
-	describing = regexp.MustCompile(`无人|没人|空置|空关|空房|空缺|空岗|缺编|闲置|出租|装修|毛坯|联系|失联|搬|拒绝|不在|在外|外出|国外|外地|住院|不详|不明|未知|未登记|未入住|待定|待补|待聘|` +
+	// descriptiveWords are words with which people describe a home or a vacancy where a name should stand.
+	descriptiveWords = regexp.MustCompile(`无人|没人|空置|空关|空房|空缺|空岗|缺编|闲置|出租|装修|毛坯|联系|失联|搬|拒绝|不在|在外|外出|国外|外地|住院|不详|不明|未知|未登记|未入住|待定|待补|待聘|` +
 		`暂无|暂缺|查无|此人|[原新前]业主|^房东$|门卫|传达|值班|[室部站院馆]$|招录|(老师|主任|书记|先生|女士|师傅|阿姨|大爷|大妈|经理|医生)$|房屋|商铺|门面|车库|仓库|宿舍|物业用房|拆迁|已售|已卖|转让|继承|纠纷|常年|长期|全家|家中|电话|钥匙|敲门|^(已|未|待|无|不)`)
 	estateEnding = regexp.MustCompile(`(园|苑|庭|府|湾|城|村|里|坊|居|阁|院|区|期|厦|巷|弄|街|路|组团|地块|公寓|广场|山庄)$`)
 )
 
-// bareName returns a name without the prefix of the demonstration and without a remark.
-func bareName(text string) string {
+// nameWithoutDemoPrefix returns a name without the prefix of the demonstration and without a remark.
+func nameWithoutDemoPrefix(text string) string {
 	name, _ := SplitRemark(text)
 	return strings.TrimPrefix(FoldName(name), strings.TrimSuffix(demoPrefix, "-"))
 }
 
-// Describes reports whether a text in a column of names has words that describe something: 长期无人, 装修中.
-func Describes(text string) bool {
-	return !organisation.MatchString(text) && !bodyEnding.MatchString(text) && describing.MatchString(bareName(text))
+// IsDescription reports whether a text in a column of names has words that describe something: 长期无人, 装修中.
+func IsDescription(text string) bool {
+	return !organisationEnding.MatchString(text) && !bodyEnding.MatchString(text) && descriptiveWords.MatchString(nameWithoutDemoPrefix(text))
 }
 
 // LooksLikeName reports whether a text has the form of a Han name: a surname and one or two more characters.
 func LooksLikeName(text string) bool {
-	name := bareName(text)
+	name := nameWithoutDemoPrefix(text)
 	first, size := utf8.DecodeRuneInString(name)
 	length := utf8.RuneCountInString(name)
-	if length < 2 || length > 4 || !han(first) {
+	if length < 2 || length > 4 || !isHan(first) {
 		return false
 	}
 	if slices.ContainsFunc(compoundSurnames, func(s string) bool { return strings.HasPrefix(name, s) }) {
@@ -61,9 +61,9 @@ func LooksLikeName(text string) bool {
 	second, _ := utf8.DecodeRuneInString(name[size:])
 	frequent := surnames[:frequentSurnames*len("王")]
 	if length == 4 { // of father and mother
-		return strings.ContainsRune(frequent, first) && strings.ContainsRune(frequent, second) && !Describes(text)
+		return strings.ContainsRune(frequent, first) && strings.ContainsRune(frequent, second) && !IsDescription(text)
 	}
-	return strings.ContainsRune(surnames, first) && !Describes(text)
+	return strings.ContainsRune(surnames, first) && !IsDescription(text)
 }
 
 // MayBeName reports whether a text can be taken for a name without asking: a Han name, a name in another script or of several parts, or that
@@ -72,18 +72,18 @@ func MayBeName(text string) bool {
 	if LooksLikeName(text) {
 		return true
 	}
-	name := bareName(text)
+	name := nameWithoutDemoPrefix(text)
 	first, _ := utf8.DecodeRuneInString(name)
 	last, _ := utf8.DecodeLastRuneInString(name)
-	return !Describes(text) && (!han(first) || !han(last) || strings.ContainsRune(stems, last) || len(name) == len("王") || name != BareName(text) || strings.ContainsFunc(text, separates) ||
-		organisation.MatchString(text) || bodyEnding.MatchString(name))
+	return !IsDescription(text) && (!isHan(first) || !isHan(last) || strings.ContainsRune(heavenlyStems, last) || len(name) == len("王") || name != BareName(text) || strings.ContainsFunc(text, isNameSeparator) ||
+		organisationEnding.MatchString(text) || bodyEnding.MatchString(name))
 }
 
-// stems end the names of a list that has been made anonymous: 居民甲.
-const stems = "甲乙丙丁戊己庚辛壬癸"
+// heavenlyStems end the names of a list that has been made anonymous: 居民甲.
+const heavenlyStems = "甲乙丙丁戊己庚辛壬癸"
 
-// separates reports whether a rune stands between the parts of a name: 阿里·木江.
-func separates(r rune) bool {
+// isNameSeparator reports whether a rune stands between the parts of a name: 阿里·木江.
+func isNameSeparator(r rune) bool {
 	return unicode.IsSpace(r) || strings.ContainsRune("·•‧・･∙⋅.．", r)
 }
 

@@ -8,30 +8,30 @@ import (
 	"golang.org/x/text/encoding/simplifiedchinese"
 )
 
-// Mistyped reports whether a cell has a person's complete number whose check digit is wrong. That of a company tells no age, and
+// HasMistypedNumber reports whether a cell has a person's complete number whose check digit is wrong. That of a company tells no age, and
 // matters only beside a namesake: see compareMistyped.
-func Mistyped(cell string) bool {
-	if !digits(cell, places/2) || len(cell) == places && (strings.Contains(cell, "*") || plain(cell[:places-1]) && check(cell[:places-1]) == cell[places-1:]) {
+func HasMistypedNumber(cell string) bool {
+	if !hasDigits(cell, places/2) || len(cell) == places && (strings.Contains(cell, "*") || isDigits(cell[:places-1]) && checkDigit(cell[:places-1]) == cell[places-1:]) {
 		return false
 	}
 	numbers, _ := ReadNumbers(cell)
-	return slices.ContainsFunc(numbers, func(n Number) bool { return n.mistyped() && !n.born.IsZero() })
+	return slices.ContainsFunc(numbers, func(n Number) bool { return n.isMistyped() && !n.born.IsZero() })
 }
 
-func (n Number) mistyped() bool {
+func (n Number) isMistyped() bool {
 	switch {
 	case !n.Complete() || len(n.full) != places:
 		return false
-	case !n.born.IsZero() && check(n.full[:places-1]) == n.full[places-1:]:
+	case !n.born.IsZero() && checkDigit(n.full[:places-1]) == n.full[places-1:]:
 		return false
-	case n.full[0] == '9' && company(n.full):
-		return !validCredit(n.full)
+	case n.full[0] == '9' && isCompanyNumber(n.full):
+		return !hasValidCreditCheck(n.full)
 	}
-	return !n.born.IsZero() && !company(n.full)
+	return !n.born.IsZero() && !isCompanyNumber(n.full)
 }
 
-// validCredit reports whether the last place of a company's number is right (GB 32100).
-func validCredit(number string) bool {
+// hasValidCreditCheck reports whether the last place of a company's number is right (GB 32100).
+func hasValidCreditCheck(number string) bool {
 	sum, weight := 0, 1
 	for _, r := range number[:places-1] {
 		sum, weight = sum+strings.IndexRune(creditDigits, r)*weight, weight*3%31
@@ -47,12 +47,12 @@ func (c *comparison) compareMistyped(mentions []int) {
 	}
 	for _, i := range mentions {
 		wrong := c.mentions[i].Number
-		if !wrong.mistyped() {
+		if !wrong.isMistyped() {
 			continue
 		}
 		for _, j := range mentions {
 			other := c.mentions[j].Number
-			if c.find(i) != c.find(j) && len(other.full) == places && differences(wrong.full, other.full) <= 2 && c.same(Doubt{First: min(i, j), Second: max(i, j)}) {
+			if c.find(i) != c.find(j) && len(other.full) == places && countDifferences(wrong.full, other.full) <= 2 && c.same(Doubt{First: min(i, j), Second: max(i, j)}) {
 				c.join(i, j)
 				break
 			}
@@ -60,7 +60,7 @@ func (c *comparison) compareMistyped(mentions []int) {
 	}
 }
 
-func differences(a, b string) (n int) {
+func countDifferences(a, b string) (n int) {
 	for i := range len(a) {
 		if a[i] != b[i] {
 			n++
@@ -85,10 +85,10 @@ var commonCharacters = sync.OnceValue(func() map[rune]bool {
 	return all
 })
 
-func uncommon(r rune) bool { return r > 0x3000 && !commonCharacters()[r] }
+func isUncommon(r rune) bool { return r > 0x3000 && !commonCharacters()[r] }
 
-// variants reports whether two names may be one in two scripts, as 陈伟 and 陳偉: wherever they differ, one has an uncommon character.
-func variants(a, b string) bool {
+// areScriptVariants reports whether two names may be one in two scripts, as 陈伟 and 陳偉: wherever they differ, one has an uncommon character.
+func areScriptVariants(a, b string) bool {
 	x, y := []rune(a), []rune(b)
-	return a != b && slices.EqualFunc(x, y, func(r, s rune) bool { return r == s || uncommon(r) || uncommon(s) })
+	return a != b && slices.EqualFunc(x, y, func(r, s rune) bool { return r == s || isUncommon(r) || isUncommon(s) })
 }

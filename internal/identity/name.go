@@ -11,7 +11,7 @@ import (
 // width and case. For display, use the name as written.
 func FoldName(name string) string {
 	folded := strings.Map(func(r rune) rune {
-		if !unicode.IsLetter(r) && !unicode.IsNumber(r) && !unicode.IsMark(r) && !unicode.Is(unicode.Co, r) || variant(r) {
+		if !unicode.IsLetter(r) && !unicode.IsNumber(r) && !unicode.IsMark(r) && !unicode.Is(unicode.Co, r) || isVariationSelector(r) {
 			return -1
 		}
 		return unicode.ToLower(r)
@@ -25,4 +25,6 @@ func FoldName(name string) string {
 // SameName reports whether two names are equal after FoldName.
 func SameName(a, b string) bool { return a == b || FoldName(a) == FoldName(b) }
 
-func variant(r rune) bool { return r >= 0xFE00 && r <= 0xFE0F || r >= 0xE0100 && r <= 0xE01EF }
+func isVariationSelector(r rune) bool {
+	return r >= 0xFE00 && r <= 0xFE0F || r >= 0xE0100 && r <= 0xE01EF
+}

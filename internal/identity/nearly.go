@@ -7,14 +7,14 @@ import (
 
 // compareSimilarNames asks about people with similar names, such as 王芳 and 王芳（女）, whose visible digits agree. In a district many
 // people share a masked number, so the names must be similar too.
-func (c *comparison) compareNearly() {
+func (c *comparison) compareSimilarNames() {
 	ends := map[string][]int{} // by the last places, which every way of masking shows
 	var order []string
 	for i, m := range c.mentions {
-		if !m.Number.card || m.Number.known()&lastPlaces != lastPlaces || c.find(i) != i {
+		if !m.Number.card || m.Number.knownPlaces()&lastPlaces != lastPlaces || c.find(i) != i {
 			continue
 		}
-		end := m.Number.only(lastPlaces)
+		end := m.Number.digitsAt(lastPlaces)
 		if ends[end] == nil {
 			order = append(order, end)
 		}
@@ -22,7 +22,7 @@ func (c *comparison) compareNearly() {
 	}
 	for _, end := range order {
 		if len(ends[end]) > 1 {
-			c.askNearly(ends[end])
+			c.askSimilarNames(ends[end])
 		}
 	}
 }
@@ -31,21 +31,21 @@ func (c *comparison) compareNearly() {
 const lastPlaces = uint64(1<<places - 1<<bornTo)
 
 // askSimilarNames asks about similar names among people whose numbers end alike, and joins those who are one person.
-func (c *comparison) askNearly(people []int) {
+func (c *comparison) askSimilarNames(people []int) {
 	const most = 5 // people indexed under one form; with more, the user has to check the list
 	written := map[string][]int{}
 	var rare []int // who has an uncommon character in the name
 	for n, i := range people {
 		m := c.mentions[i]
 		name := FoldName(m.Name)
-		stored, wanted := nearly(name)
+		stored, wanted := similarityKeys(name)
 		var others []int
 		earlier := rare
-		if strings.ContainsFunc(name, uncommon) {
+		if strings.ContainsFunc(name, isUncommon) {
 			earlier, rare = people[:n], append(rare, i)
 		}
 		for _, j := range earlier[max(0, len(earlier)-100):] {
-			if variants(name, FoldName(c.mentions[j].Name)) {
+			if areScriptVariants(name, FoldName(c.mentions[j].Name)) {
 				others = append(others, j)
 			}
 		}
@@ -71,7 +71,7 @@ func (c *comparison) askNearly(people []int) {
 
 // similarityKeys returns the keys under which a name is indexed, and those that find similar names: one begins or ends with the
 // other, or they have three or more characters and differ in one.
-func nearly(name string) (stored, wanted []string) {
+func similarityKeys(name string) (stored, wanted []string) {
 	const most = 12 // characters; longer names are those of companies
 	runes := []rune(name)
 	if len(runes) < 2 || len(runes) > most {
@@ -94,6 +94,6 @@ func nearly(name string) (stored, wanted []string) {
 
 // agrees reports whether two numbers are equal in every place that both show.
 func (n Number) agrees(other Number) bool {
-	both := n.known() & other.known()
-	return n.only(both) == other.only(both)
+	both := n.knownPlaces() & other.knownPlaces()
+	return n.digitsAt(both) == other.digitsAt(both)
 }

@@ -50,8 +50,8 @@ func (n Number) Hidden() string {
 // Complete reports whether every digit is known.
 func (n Number) Complete() bool { return n.full != "" && n.full == n.text }
 
-// Of18 returns the day on which the person turns 18 (民法典第十七条), if the number has the date of birth.
-func (n Number) Of18() (calendar.Date, bool) {
+// EighteenthBirthday returns the day on which the person turns 18 (民法典第十七条), if the number has the date of birth.
+func (n Number) EighteenthBirthday() (calendar.Date, bool) {
 	if n.born.IsZero() {
 		return calendar.Date{}, false
 	}
@@ -85,14 +85,14 @@ func ReadNumber(text string) (n Number, why string) {
 			}
 		}
 	}
-	text = compact(text)
+	text = compactNumber(text)
 	switch {
 	case !strings.ContainsAny(text, "0123456789") && strings.Contains(text, "*"):
 		return Number{}, "全部隐去了，无法比较，请留下前 6 位和后 4 位"
 	case !strings.ContainsAny(text, "0123456789"):
 		return Number{}, ""
 	}
-	row := longest(digitRow.FindAllString(text, -1))
+	row := longestString(digitRow.FindAllString(text, -1))
 	words := strings.Replace(text, row, "", 1)
 	alone := !strings.ContainsAny(words, "0123456789*")
 	masked := strings.Contains(row, "*")
@@ -104,37 +104,37 @@ func ReadNumber(text string) (n Number, why string) {
 	case alone && !masked && len(row) == places:
 		return readCard(row)
 	case alone && !masked && len(row) == oldPlaces:
-		return readOld(row)
-	case dated(written):
-		return Number{}, noNumber
+		return readOldCard(row)
+	case hasDate(written):
+		return Number{}, dateNotNumber
 	}
 	return readOther(text)
 }
 
-const noNumber = "是日期，不是证件号码"
+const dateNotNumber = "是日期，不是证件号码"
 
 // readCard reads 18 digits, of which the last may be an X. Companies have as many, without a day of birth (GB 32100).
 func readCard(row string) (Number, string) {
-	n := Number{text: row, full: row, shown: hide(row), card: true}
-	n.born = day(row[bornFrom:bornTo])
-	if n.born.IsZero() && !company(row) {
+	n := Number{text: row, full: row, shown: maskBirthDate(row), card: true}
+	n.born = parseBirthDate(row[bornFrom:bornTo])
+	if n.born.IsZero() && !isCompanyNumber(row) {
 		return Number{}, "第 7 至 14 位不是出生日期，请核对"
 	}
 	// A spreadsheet that takes a number for an amount keeps 15 places of it. One in a thousand ends in three zeros by itself.
-	if !n.born.IsZero() && strings.HasSuffix(row, "000") && check(row[:places-1]) != "0" {
+	if !n.born.IsZero() && strings.HasSuffix(row, "000") && checkDigit(row[:places-1]) != "0" {
 		return Number{}, "末三位都是零，校验码也不对，可能是电子表格截断的，请将这一列设为文本后重新填写"
 	}
 	return n, ""
 }
 
 // readOldCard reads an identity number of 15 digits. The check digit is left unknown: a copy that has one may have it wrong.
-func readOld(row string) (Number, string) {
+func readOldCard(row string) (Number, string) {
 	full := row[:bornFrom] + "19" + row[bornFrom:]
-	born := day(full[bornFrom:bornTo])
+	born := parseBirthDate(full[bornFrom:bornTo])
 	if born.IsZero() {
 		return Number{}, "有 15 位，第 7 至 12 位却不是出生日期，请核对"
 	}
-	return Number{text: full + "*", full: full + check(full), shown: hide(full + "*"), born: born, card: true}, ""
+	return Number{text: full + "*", full: full + checkDigit(full), shown: maskBirthDate(full + "*"), born: born, card: true}, ""
 }
 
 // readMasked reads an identity number of which some places are hidden. Unless it has exactly 18 places, nobody knows how many are
@@ -143,9 +143,9 @@ func readMasked(row string) (Number, string) {
 	first, last := row[:strings.Index(row, "*")], row[strings.LastIndex(row, "*")+1:]
 	switch {
 	case len(row) == places:
-		n := Number{text: row, shown: hide(row), card: true}
+		n := Number{text: row, shown: maskBirthDate(row), card: true}
 		if !strings.Contains(row[bornFrom:bornTo], "*") {
-			n.born = day(row[bornFrom:bornTo])
+			n.born = parseBirthDate(row[bornFrom:bornTo])
 		}
 		return n, ""
 	case len(first)+len(last) >= places || len(row) > 2*places || strings.Count(row, "*") != len(row)-len(first)-len(last):
@@ -157,21 +157,21 @@ func readMasked(row string) (Number, string) {
 	}
 	first, last = first[:min(len(first), bornTo)], last[max(0, len(last)-places+bornTo):]
 	text := first + strings.Repeat("*", places-len(first)-len(last)) + last
-	return Number{text: text, shown: hide(text), card: true}, ""
+	return Number{text: text, shown: maskBirthDate(text), card: true}, ""
 }
 
 // readOther reads the number of another document. Letters of a company's number do not make it longer than an identity number.
 func readOther(text string) (Number, string) {
 	n := Number{text: text, shown: text}
-	digits := len(longest(openRow.FindAllString(strings.ReplaceAll(text, "*", ""), -1)))
+	digits := len(longestString(openRow.FindAllString(strings.ReplaceAll(text, "*", ""), -1)))
 	switch {
-	case digits > openDigits && len(text) == places && company(text):
-		n.shown = hide(text)
+	case digits > openDigits && len(text) == places && isCompanyNumber(text):
+		n.shown = maskBirthDate(text)
 	case digits > openDigits:
 		return Number{}, fmt.Sprintf("有 %d 位数字，身份证号码是 18 位，请核对；其他证件请隐去中间的数位", digits)
-	case len(text) == bornTo-bornFrom && !day(text).IsZero():
-		return Number{}, noNumber
-	case digits == len(text) && digits == openDigits && !day(text[bornFrom:]+"0101").IsZero():
+	case len(text) == bornTo-bornFrom && !parseBirthDate(text).IsZero():
+		return Number{}, dateNotNumber
+	case digits == len(text) && digits == openDigits && !parseBirthDate(text[bornFrom:]+"0101").IsZero():
 		return Number{}, "只有 10 位，像是身份证号码少了后半截，请核对"
 	case len(text) > 2*places:
 		return Number{}, "过长，不是一个证件号码"
@@ -185,7 +185,7 @@ func readOther(text string) (Number, string) {
 }
 
 // compactNumber keeps the digits and letters of a text, and writes * for each masked place.
-func compact(text string) string {
+func compactNumber(text string) string {
 	const marks = "*×✕●○•■□█#_" // one of them hides a place
 	const rows = "-.·?~—–‐−"    // several in a row do, one alone parts the digits
 	runes := []rune(strings.ToUpper(norm.NFKC.String(text)))
@@ -202,12 +202,12 @@ func compact(text string) string {
 	return hiddenRow.ReplaceAllStringFunc(b.String(), func(x string) string { return strings.Repeat("*", len(x)) })
 }
 
-func hide(number string) string {
+func maskBirthDate(number string) string {
 	return number[:bornFrom] + strings.Repeat("*", bornTo-bornFrom) + number[bornTo:]
 }
 
 // parseBirthDate parses a date written as 19700101. It returns zero if the date is invalid or outside the years 1880 to 2099.
-func day(text string) calendar.Date {
+func parseBirthDate(text string) calendar.Date {
 	t, err := time.Parse("20060102", text)
 	if err != nil || t.Year() < 1880 || t.Year() > 2099 {
 		return calendar.Date{}
@@ -216,7 +216,7 @@ func day(text string) calendar.Date {
 }
 
 // checkDigit computes the last place of an identity number from the 17 before it.
-func check(number string) string {
+func checkDigit(number string) string {
 	sum := 0
 	for i, r := range number {
 		sum += int(r-'0') * (1 << (places - 1 - i) % 11)
@@ -227,16 +227,16 @@ func check(number string) string {
 // creditDigits are the digits of the numbers that companies and other bodies have (GB 32100), in their order.
 const creditDigits = "0123456789ABCDEFGHJKLMNPQRTUWXY"
 
-// company reports whether 18 places may be the number of a company. No region begins with 91 to 93; what begins as a region does must
+// isCompanyNumber reports whether 18 places may be the number of a company. No region begins with 91 to 93; what begins as a region does must
 // have the right check.
-func company(number string) bool {
+func isCompanyNumber(number string) bool {
 	if !strings.Contains("11 12 13 19 51 52 53 59 91 92 93", number[:2]) {
 		return false
 	}
 	foreign := func(r rune) bool { return !strings.ContainsRune(creditDigits, r) }
-	return !strings.ContainsFunc(number, foreign) && (number[0] == '9' || validCredit(number))
+	return !strings.ContainsFunc(number, foreign) && (number[0] == '9' || hasValidCreditCheck(number))
 }
 
-func longest(rows []string) string {
+func longestString(rows []string) string {
 	return slices.MaxFunc(append(rows, ""), func(a, b string) int { return len(a) - len(b) })
 }

@@ -95,7 +95,7 @@ func TestAge(t *testing.T) {
 	t.Parallel()
 	n, why := ReadNumber("990101200902280037")
 	require.Empty(t, why)
-	from, known := n.Of18()
+	from, known := n.EighteenthBirthday()
 	assert.True(t, known)
 	assert.Equal(t, calendar.Date{Year: 2027, Month: 2, Day: 28}, from)
 	for day, years := range map[calendar.Date]int{
@@ -106,7 +106,7 @@ func TestAge(t *testing.T) {
 		assert.Equal(t, years, age, day)
 	}
 	leap, _ := ReadNumber("990101200802290012")
-	from, _ = leap.Of18()
+	from, _ = leap.EighteenthBirthday()
 	assert.Equal(t, calendar.Date{Year: 2026, Month: 2, Day: 28}, from, "no such day: the last of the month")
 	hidden, _ := ReadNumber("990101********0037")
 	_, known = hidden.Age(calendar.Date{Year: 2027, Month: 1, Day: 1})
@@ -117,13 +117,13 @@ func TestAge(t *testing.T) {
 func TestReveals(t *testing.T) {
 	t.Parallel()
 	for _, text := range []string{"990101197001010015", "甲 990101-19700101-0015", "990101 700101 001", "身份证99010119700101001X"} {
-		assert.True(t, HasNumber(text) && Reveals(text) && ContactReveals(text), text)
+		assert.True(t, HasNumber(text) && NameReveals(text) && ContactReveals(text), text)
 	}
 	for _, text := range []string{"甲（1970年1月1日生）", "甲 1970-01-01", "甲19700101", "甲13800000000"} {
-		assert.True(t, Reveals(text), text)
+		assert.True(t, NameReveals(text), text)
 	}
 	for _, text := range []string{"示例-孙10", "示例2046影业公司", "甲·乙", "王　芳"} {
-		assert.False(t, Reveals(text), text)
+		assert.False(t, NameReveals(text), text)
 	}
 	for _, text := range []string{"13800000000", "138 0000 0000 / 139 0000 0000", "0571-87654321-8001", "0086 13800000000", "008613800000000", "000-0000-0001", "微信 a123456789012"} {
 		assert.False(t, ContactReveals(text), text)

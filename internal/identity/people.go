@@ -48,7 +48,7 @@ func Compare(mentions []Mention, same func(Doubt) bool) []int {
 		}
 	}
 	c.compareNames()
-	c.compareNearly()
+	c.compareSimilarNames()
 	for i := range c.first {
 		c.first[i] = c.find(i)
 	}
@@ -102,12 +102,12 @@ func (c *comparison) compareNumbers(mentions []int) {
 		}
 	}
 	slices.SortStableFunc(numbers, func(a, b int) int {
-		return cmp.Compare(bits.OnesCount64(c.mentions[b].Number.known()), bits.OnesCount64(c.mentions[a].Number.known()))
+		return cmp.Compare(bits.OnesCount64(c.mentions[b].Number.knownPlaces()), bits.OnesCount64(c.mentions[a].Number.knownPlaces()))
 	})
-	people := index{}
+	people := numberIndex{}
 	for _, i := range numbers {
 		number, known := c.mentions[i].Number, c.mentions[i].Known
-		all, fitting := written[number.text+known], c.possible(people.fitting(number), known)
+		all, fitting := written[number.text+known], c.dropContradicted(people.findMatching(number), known)
 		if len(fitting) < 2 { // else two of them may be two of those
 			for _, j := range all {
 				c.join(i, j)
@@ -116,7 +116,7 @@ func (c *comparison) compareNumbers(mentions []int) {
 		}
 		var left []int
 		for _, j := range all {
-			if !c.fits(j, fitting) {
+			if !c.joinMatching(j, fitting) {
 				left = append(left, j)
 			}
 		}
@@ -142,7 +142,7 @@ func (c *comparison) compareNumbers(mentions []int) {
 
 // dropContradicted removes the people whose complete number has another digest than known. One with that digest is returned
 // alone.
-func (c *comparison) possible(people []person, known string) []person {
+func (c *comparison) dropContradicted(people []person, known string) []person {
 	if known == "" {
 		return people
 	}
@@ -160,11 +160,11 @@ func (c *comparison) possible(people []person, known string) []person {
 
 // joinMatching joins mention i with the first of people who is the same person, asking if in doubt. It reports whether it found
 // one.
-func (c *comparison) fits(i int, people []person) bool {
+func (c *comparison) joinMatching(i int, people []person) bool {
 	m := c.mentions[i]
 	for _, p := range people {
 		other := c.mentions[p.at]
-		if len(people) == 1 && p.sure(m.Number) || m.Known != "" && m.Known == other.Known || m.Circle != "" && m.Circle == other.Circle ||
+		if len(people) == 1 && p.isCertainMatch(m.Number) || m.Known != "" && m.Known == other.Known || m.Circle != "" && m.Circle == other.Circle ||
 			c.same(Doubt{First: min(p.at, i), Second: max(p.at, i)}) {
 			c.join(p.at, i)
 			return true
@@ -198,7 +198,7 @@ func (c *comparison) compareNames() {
 }
 
 // knownPlaces returns a bit mask of the places that are not masked.
-func (n Number) known() uint64 {
+func (n Number) knownPlaces() uint64 {
 	places := uint64(0)
 	for i := range len(n.text) {
 		if n.text[i] != '*' {
@@ -209,12 +209,12 @@ func (n Number) known() uint64 {
 }
 
 // isCertainMatch reports whether two agreeing numbers share as many known places as a masked number shows.
-func (p person) sure(n Number) bool {
-	return bits.OnesCount64(p.number.known()&n.known()) >= openDigits
+func (p person) isCertainMatch(n Number) bool {
+	return bits.OnesCount64(p.number.knownPlaces()&n.knownPlaces()) >= openDigits
 }
 
-// index finds people by numbers of which only some places are known, however many people there are.
-type index map[shape]*shelf
+// numberIndex finds people by numbers of which only some places are known, however many people there are.
+type numberIndex map[shape]*shapeGroup
 
 // shape is the length of a number and the mask of its known places.
 type shape struct {
@@ -222,27 +222,27 @@ type shape struct {
 	known  uint64
 }
 
-type shelf struct {
+type shapeGroup struct {
 	people []person
 	by     map[uint64]map[string][]person // by the places that are compared, and what stands there
 }
 
-func (x index) add(p person) {
-	s := shape{len(p.number.text), p.number.known()}
+func (x numberIndex) add(p person) {
+	s := shape{len(p.number.text), p.number.knownPlaces()}
 	if x[s] == nil {
-		x[s] = &shelf{by: map[uint64]map[string][]person{}}
+		x[s] = &shapeGroup{by: map[uint64]map[string][]person{}}
 	}
 	x[s].people = append(x[s].people, p)
 	for places, people := range x[s].by {
-		text := p.number.only(places)
+		text := p.number.digitsAt(places)
 		people[text] = append(people[text], p)
 	}
 }
 
-// fitting returns those whose numbers do not contradict n, in the order of their mentions.
-func (x index) fitting(n Number) []person {
+// findMatching returns those whose numbers do not contradict n, in the order of their mentions.
+func (x numberIndex) findMatching(n Number) []person {
 	var found []person
-	own := shape{len(n.text), n.known()}
+	own := shape{len(n.text), n.knownPlaces()}
 	for s, shelf := range x {
 		if s.length != own.length {
 			continue
@@ -251,18 +251,18 @@ func (x index) fitting(n Number) []person {
 		if shelf.by[places] == nil {
 			shelf.by[places] = map[string][]person{}
 			for _, p := range shelf.people {
-				text := p.number.only(places)
+				text := p.number.digitsAt(places)
 				shelf.by[places][text] = append(shelf.by[places][text], p)
 			}
 		}
-		found = append(found, shelf.by[places][n.only(places)]...)
+		found = append(found, shelf.by[places][n.digitsAt(places)]...)
 	}
 	slices.SortFunc(found, func(a, b person) int { return cmp.Compare(a.at, b.at) })
 	return found
 }
 
 // digitsAt returns the characters of the number at the places in a bit mask.
-func (n Number) only(places uint64) string {
+func (n Number) digitsAt(places uint64) string {
 	text := make([]byte, 0, len(n.text))
 	for i := range len(n.text) {
 		if places&(1<<i) != 0 {

@@ -30,17 +30,17 @@ func (p Place) KeyWithoutStair() string {
 
 // parts returns the words of building, stair and room, without what the room repeats of the other two.
 func (p Place) parts() (building, stair, room []string) {
-	building, stair, room = words(p.Building), words(p.Stair), words(p.Room)
+	building, stair, room = addressWords(p.Building), addressWords(p.Stair), addressWords(p.Room)
 	before := slices.Concat(building, stair)
 	for n := min(len(before), len(room)-1); n > 0; n-- { // the room is written with its building, with its stair, or with both
-		if slices.Equal(room[:n], before[len(before)-n:]) && (n == len(before) || plain(room[n])) {
+		if slices.Equal(room[:n], before[len(before)-n:]) && (n == len(before) || isDigits(room[n])) {
 			room = room[n:]
 			break
 		}
 	}
 	if len(room) == 1 { // 2 on the third floor is 302
 		if n, err := strconv.Atoi(room[0]); err == nil && n < 100 {
-			if floor, known := level(p.Floor); known && floor > 0 {
+			if floor, known := parseFloor(p.Floor); known && floor > 0 {
 				room = []string{strconv.Itoa(floor*100 + n)}
 			}
 		}
@@ -51,8 +51,8 @@ func (p Place) parts() (building, stair, room []string) {
 // Door returns the room qualified by its floor, so that it is unique within a stair: 302 for 2 on the third floor,
 // 3层东户 for 东户.
 func (p Place) Door() string {
-	floor, known := level(p.Floor)
-	room := words(p.Room)
+	floor, known := parseFloor(p.Floor)
+	room := addressWords(p.Room)
 	if !known || len(room) != 1 {
 		return p.Room
 	}
@@ -76,17 +76,17 @@ type Shorter struct {
 // Shorter returns the alternative keys of a home whose address has extra words. Only a person can tell whether they
 // are significant: 商铺101 may be another home than 101.
 func (p Place) Shorter() []Shorter {
-	if plain(p.Building) && plain(p.Room) {
+	if isDigits(p.Building) && isDigits(p.Room) {
 		return nil
 	}
 	building, stair, room := p.parts()
-	shortBuilding, shortRoom := building, slices.DeleteFunc(slices.Clone(room), isWord)
-	if at := lastWord(building); at == len(building)-1 { // 1号楼高层
-		shortBuilding = slices.DeleteFunc(slices.Clone(building), isWord)
+	shortBuilding, shortRoom := building, slices.DeleteFunc(slices.Clone(room), hasHan)
+	if at := lastHanIndex(building); at == len(building)-1 { // 1号楼高层
+		shortBuilding = slices.DeleteFunc(slices.Clone(building), hasHan)
 	} else { // 示例花园1号楼, 二期1号楼
 		shortBuilding = building[at+1:]
 	}
-	if n := len(shortRoom); n > 1 && len(stair) > 0 && plain(shortRoom[0]) { // 2-201 on the second floor, 1-201 in building 1
+	if n := len(shortRoom); n > 1 && len(stair) > 0 && isDigits(shortRoom[0]) { // 2-201 on the second floor, 1-201 in building 1
 		door, err := strconv.Atoi(shortRoom[n-1])
 		if err == nil && shortRoom[0] == strconv.Itoa(door/100) || slices.Contains(building, shortRoom[0]) {
 			shortRoom = shortRoom[1:]
@@ -103,18 +103,18 @@ func (p Place) Shorter() []Shorter {
 		}
 		all = append(all, Shorter{
 			Key:      strings.Join(slices.Concat(s.building, stair, s.room), " "),
-			Building: strings.Join(leftOut(building, s.building), ""), Room: strings.Join(leftOut(room, s.room), ""),
+			Building: strings.Join(omittedWords(building, s.building), ""), Room: strings.Join(omittedWords(room, s.room), ""),
 		})
 	}
 	return all
 }
 
-func isWord(word string) bool { return strings.ContainsFunc(word, han) }
+func hasHan(word string) bool { return strings.ContainsFunc(word, isHan) }
 
 // lastHanIndex returns the index of the last word with a Han character, or -1.
-func lastWord(words []string) int {
+func lastHanIndex(words []string) int {
 	for i, word := range slices.Backward(words) {
-		if isWord(word) {
+		if hasHan(word) {
 			return i
 		}
 	}
@@ -122,7 +122,7 @@ func lastWord(words []string) int {
 }
 
 // omittedWords returns the words that are missing from shorter, a subsequence of words.
-func leftOut(words, shorter []string) []string {
+func omittedWords(words, shorter []string) []string {
 	var out []string
 	for i := len(words) - 1; i >= 0; i-- {
 		if n := len(shorter); n > 0 && shorter[n-1] == words[i] {
@@ -135,21 +135,21 @@ func leftOut(words, shorter []string) []string {
 }
 
 // Level returns the floor, if known; basements are negative. Two homes with one Key may be on different floors.
-func (p Place) Level() (int, bool) { return level(p.Floor) }
+func (p Place) Level() (int, bool) { return parseFloor(p.Floor) }
 
 // Order returns a sort key in walking order: by building, stair, floor and room, comparing numbers numerically.
 func (p Place) Order() string {
-	floor, known := level(p.Floor)
-	room := words(p.Room)
+	floor, known := parseFloor(p.Floor)
+	room := addressWords(p.Room)
 	if !known && len(room) > 0 {
 		if n, err := strconv.Atoi(room[len(room)-1]); err == nil {
 			floor = n / 100 // 1201 is on the twelfth
 		}
 	}
 	var b strings.Builder
-	for _, part := range [][]string{words(p.Building), words(p.Stair), {strconv.Itoa(floor)}, room} {
+	for _, part := range [][]string{addressWords(p.Building), addressWords(p.Stair), {strconv.Itoa(floor)}, room} {
 		for _, word := range part {
-			b.WriteString(sortable(word))
+			b.WriteString(sortKey(word))
 		}
 		b.WriteByte(partEnd)
 	}
@@ -159,59 +159,59 @@ func (p Place) Order() string {
 // Order returns a natural sort key for a code: 2-101 sorts before 10-101.
 func Order(code string) string {
 	var b strings.Builder
-	for _, word := range words(code) {
-		b.WriteString(sortable(word))
+	for _, word := range addressWords(code) {
+		b.WriteString(sortKey(word))
 	}
 	return b.String()
 }
 
 // Bytes with which sortable parts begin: shorter lists come first, then numbers by their length, then texts.
 const (
-	partEnd  = 0x01
-	negative = 0x20
-	text     = 0x7f
+	partEnd    = 0x01
+	numberMark = 0x20
+	textMark   = 0x7f
 )
 
-func sortable(word string) string {
+func sortKey(word string) string {
 	n, err := strconv.Atoi(word)
 	switch {
 	case err != nil:
-		return string(rune(text)) + word + string(rune(partEnd))
+		return string(rune(textMark)) + word + string(rune(partEnd))
 	case n < 0:
 		digits := []byte(word[1:])
 		for i := range digits {
 			digits[i] = '9' - digits[i] + '0'
 		}
-		return string(rune(negative-len(digits))) + string(digits)
+		return string(rune(numberMark-len(digits))) + string(digits)
 	}
-	return string(rune(negative+len(word))) + word
+	return string(rune(numberMark+len(word))) + word
 }
 
 var (
 	wordRow = regexp.MustCompile(`[0-9]+|[A-Z]+|[^0-9A-Z\s\pP\pS]+`)
-	// units are the words that only say what a number counts.
-	units = strings.NewReplacer("号楼", " ", "单元", " ", "号房", " ", "栋", " ", "幢", " ", "座", " ", "楼", " ", "室", " ", "号", " ", "层", " ", "第", " ", "房间", " ", "房", " ",
+	// unitWords are the words that only say what a number counts.
+	unitWords = strings.NewReplacer("号楼", " ", "单元", " ", "号房", " ", "栋", " ", "幢", " ", "座", " ", "楼", " ", "室", " ", "号", " ", "层", " ", "第", " ", "房间", " ", "房", " ",
 		"门栋", " ", "门洞", " ", "门", " ", "梯", " ", "户", " ")
-	ground = regexp.MustCompile(`^\s*(?:-|负|地下|B)\s*([0-9]+)`)
-	above  = regexp.MustCompile(`^\s*(?:第|F|L)?\s*([0-9]+)`)
+	basementFloor = regexp.MustCompile(`^\s*(?:-|负|地下|B)\s*([0-9]+)`)
+	upperFloor    = regexp.MustCompile(`^\s*(?:第|F|L)?\s*([0-9]+)`)
 )
 
 // addressWords splits a part of an address into numbers and texts, without leading zeros and the words for building, stair and
 // room.
-func words(part string) []string {
-	if plain(part) {
+func addressWords(part string) []string {
+	if isDigits(part) {
 		return []string{trimZeros(part)}
 	}
-	found := wordRow.FindAllString(units.Replace(figures(strings.ToUpper(norm.NFKC.String(part)))), -1)
+	found := wordRow.FindAllString(unitWords.Replace(toArabicNumerals(strings.ToUpper(norm.NFKC.String(part)))), -1)
 	for i, word := range found {
-		if plain(word) {
+		if isDigits(word) {
 			found[i] = trimZeros(word)
 		}
 	}
 	return found
 }
 
-func plain(part string) bool {
+func isDigits(part string) bool {
 	return part != "" && !strings.ContainsFunc(part, func(r rune) bool { return r < '0' || r > '9' })
 }
 
@@ -219,16 +219,16 @@ func trimZeros(digits string) string {
 	return cmp.Or(strings.TrimLeft(digits, "0"), "0")
 }
 
-// level reads a floor; those below the ground are negative.
-func level(floor string) (int, bool) {
-	if plain(floor) {
+// parseFloor reads a floor; those below the ground are negative.
+func parseFloor(floor string) (int, bool) {
+	if isDigits(floor) {
 		n, err := strconv.Atoi(floor)
 		return n, err == nil
 	}
-	floor = figures(strings.ToUpper(norm.NFKC.String(floor)))
-	sign, match := -1, ground.FindStringSubmatch(floor)
+	floor = toArabicNumerals(strings.ToUpper(norm.NFKC.String(floor)))
+	sign, match := -1, basementFloor.FindStringSubmatch(floor)
 	if match == nil {
-		sign, match = 1, above.FindStringSubmatch(floor)
+		sign, match = 1, upperFloor.FindStringSubmatch(floor)
 	}
 	if match == nil {
 		return 0, false
@@ -239,17 +239,17 @@ func level(floor string) (int, bool) {
 
 var (
 	numeral = regexp.MustCompile(`[一二三四五六七八九十]+`)
-	// spelt is a number of which each digit is named: 一〇一. The formal numerals are those of contracts.
-	spelt  = regexp.MustCompile(`[一二三四五六七八九]+[〇零][〇零一二三四五六七八九]*`)
-	digit  = strings.NewReplacer("〇", "0", "零", "0", "一", "1", "二", "2", "三", "3", "四", "4", "五", "5", "六", "6", "七", "7", "八", "8", "九", "9")
-	formal = strings.NewReplacer("壹", "一", "贰", "二", "叁", "三", "肆", "四", "伍", "五", "陆", "六", "柒", "七", "捌", "八", "玖", "九", "拾", "十")
+	// speltDigits is a number of which each digit is named: 一〇一. The formal numerals are those of contracts.
+	speltDigits    = regexp.MustCompile(`[一二三四五六七八九]+[〇零][〇零一二三四五六七八九]*`)
+	digit          = strings.NewReplacer("〇", "0", "零", "0", "一", "1", "二", "2", "三", "3", "四", "4", "五", "5", "六", "6", "七", "7", "八", "8", "九", "9")
+	formalNumerals = strings.NewReplacer("壹", "一", "贰", "二", "叁", "三", "肆", "四", "伍", "五", "陆", "六", "柒", "七", "捌", "八", "玖", "九", "拾", "十")
 	// letterO stands among digits for a zero.
 	letterO = regexp.MustCompile(`([0-9])O([0-9])`)
 )
 
 // toArabicNumerals rewrites Chinese numbers up to 99, and those spelt digit by digit, in Arabic numerals.
-func figures(text string) string {
-	text = letterO.ReplaceAllString(spelt.ReplaceAllStringFunc(formal.Replace(text), digit.Replace), "${1}0$2")
+func toArabicNumerals(text string) string {
+	text = letterO.ReplaceAllString(speltDigits.ReplaceAllStringFunc(formalNumerals.Replace(text), digit.Replace), "${1}0$2")
 	return numeral.ReplaceAllStringFunc(text, func(row string) string {
 		tens, ones, cut := strings.Cut(row, "十")
 		if !cut {
@@ -279,7 +279,7 @@ var groupWords = regexp.MustCompile(`第|居民|村民|小组|组|\s`)
 
 // GroupKey returns a key that is equal for the same group of residents, however it is written: 1组, 一组, 第一居民小组.
 func GroupKey(group string) string {
-	return cmp.Or(strings.Join(words(groupWords.ReplaceAllString(group, " ")), " "), group)
+	return cmp.Or(strings.Join(addressWords(groupWords.ReplaceAllString(group, " ")), " "), group)
 }
 
 // String returns building, stair and room as they are written, joined with hyphens: 3-1-201.

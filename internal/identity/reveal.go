@@ -21,7 +21,7 @@ var (
 // HasNumber reports whether a text contains a complete identity number, even with separators between its digits. It
 // suits texts that have many digits of their own, such as the code of a home.
 func HasNumber(text string) bool {
-	if !digits(text, oldPlaces) {
+	if !hasDigits(text, oldPlaces) {
 		return false
 	}
 	for _, row := range digitGroups.FindAllString(strings.ToUpper(norm.NFKC.String(text)), -1) {
@@ -33,11 +33,11 @@ func HasNumber(text string) bool {
 				if len(joined) >= places {
 					break
 				}
-				if len(joined) == oldPlaces && !mobile.MatchString(joined) && joined[0] != '0' && !day("19"+joined[bornFrom:bornTo-2]).IsZero() {
+				if len(joined) == oldPlaces && !mobile.MatchString(joined) && joined[0] != '0' && !parseBirthDate("19"+joined[bornFrom:bornTo-2]).IsZero() {
 					return true
 				}
 			}
-			if len(joined) == places && joined[0] != '0' && !day(joined[bornFrom:bornTo]).IsZero() {
+			if len(joined) == places && joined[0] != '0' && !parseBirthDate(joined[bornFrom:bornTo]).IsZero() {
 				return true
 			}
 		}
@@ -45,19 +45,19 @@ func HasNumber(text string) bool {
 	return false
 }
 
-// Reveals reports whether a name contains an identity number or a date of birth: more digits than a masked number may
+// NameReveals reports whether a name contains an identity number or a date of birth: more digits than a masked number may
 // show, or a date.
-func Reveals(name string) bool {
-	if !digits(name, 6) {
+func NameReveals(name string) bool {
+	if !hasDigits(name, 6) {
 		return false
 	}
 	name = norm.NFKC.String(name)
-	return HasNumber(name) || birthday.MatchString(name) || maxDigits(name) >= bornTo-bornFrom
+	return HasNumber(name) || birthday.MatchString(name) || longestDigitRun(name) >= bornTo-bornFrom
 }
 
 // ContactReveals is NameReveals for a text that contains telephone numbers.
 func ContactReveals(contact string) bool {
-	if !digits(contact, 6) {
+	if !hasDigits(contact, 6) {
 		return false
 	}
 	contact = norm.NFKC.String(contact)
@@ -72,13 +72,13 @@ func ContactReveals(contact string) bool {
 	return false
 }
 
-func dated(text string) bool {
+func hasDate(text string) bool {
 	text = norm.NFKC.String(text)
 	return birthday.MatchString(text) || someDay.MatchString(text)
 }
 
 // hasDigits reports whether a text has at least n digits. Most texts have fewer and need no closer look.
-func digits(text string, n int) bool {
+func hasDigits(text string, n int) bool {
 	for _, r := range text {
 		if unicode.IsNumber(r) {
 			n--
@@ -87,7 +87,7 @@ func digits(text string, n int) bool {
 	return n <= 0
 }
 
-func maxDigits(text string) int {
+func longestDigitRun(text string) int {
 	most := 0
 	for _, row := range digitGroups.FindAllString(text, -1) {
 		most = max(most, len(strings.Join(groups.FindAllString(row, -1), "")))

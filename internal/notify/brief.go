@@ -26,12 +26,12 @@ type Brief struct {
 
 // Brief returns the parcel as an SMS for an outside provider.
 func (p Parcel) Brief() Brief {
-	number := cut(cmp.Or(p.Case, "无"), maxVariable)
+	number := truncate(cmp.Or(p.Case, "无"), maxVariable)
 	switch p.Kind {
 	case Received:
 		return Brief{ReceivedBrief, map[string]string{"number": number}}
 	case Progress:
-		return Brief{ResultBrief, map[string]string{"number": number, "result": cut(p.Result, maxVariable)}}
+		return Brief{ResultBrief, map[string]string{"number": number, "result": truncate(p.Result, maxVariable)}}
 	}
 	return Brief{ReminderBrief, map[string]string{"number": number, "kind": cmp.Or(p.Kind.Title(), "测试消息")}}
 }

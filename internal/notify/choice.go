@@ -65,27 +65,27 @@ type Choice struct {
 	Lost bool `json:"-"`
 }
 
-// Usual returns the default quiet hours, without any external channel.
-func Usual() Choice {
+// DefaultQuietHours returns the default quiet hours, without any external channel.
+func DefaultQuietHours() Choice {
 	return Choice{Channels: []Channel{}, Quiet: true, From: "21:00", To: "08:00"}
 }
 
-// Unchosen returns the preferences of a person who has saved none.
-func Unchosen() Choice {
-	c := Usual()
+// DefaultChoice returns the preferences of a person who has saved none.
+func DefaultChoice() Choice {
+	c := DefaultQuietHours()
 	c.Follow = true
 	return c
 }
 
 // WithContact fills in the addresses of the user's account. Addresses that the user entered take precedence.
-func (c Choice) With(contact record.Contact) Choice {
+func (c Choice) WithContact(contact record.Contact) Choice {
 	c.Address, c.Phone = cmp.Or(c.Address, contact.Mail), cmp.Or(c.Phone, contact.Phone)
 	c.Workplace, c.Unknown = contact.Workplace, contact.Unknown
 	return c
 }
 
-// Addressed reports whether the person has an address on an external channel.
-func (c Choice) Addressed(ch Channel) bool {
+// HasAddress reports whether the person has an address on an external channel.
+func (c Choice) HasAddress(ch Channel) bool {
 	return map[Channel]string{Workplace: c.Workplace, Mail: c.Address, Webhook: c.URL, SMS: c.Phone}[ch] != ""
 }
 
@@ -96,23 +96,23 @@ func (c Choice) Wants(ch Channel) bool { return ch == InApp || slices.Contains(c
 // has chosen so.
 func (c Choice) InDigest(m Message) bool { return c.Digest && m.Kind == Early && !m.Emergency }
 
-// Hold returns the earliest case time at which a message may be sent, given quiet hours. In-app messages are never delayed.
-func (c Choice) Hold(m Message, ch Channel, now time.Time) time.Time {
-	if ch == InApp || c.wakes(m, ch) {
+// EarliestSendTime returns the earliest case time at which a message may be sent, given quiet hours. In-app messages are never delayed.
+func (c Choice) EarliestSendTime(m Message, ch Channel, now time.Time) time.Time {
+	if ch == InApp || c.ignoresQuietHours(m, ch) {
 		return now
 	}
-	end, _ := c.quiet(now)
+	end, _ := c.quietUntil(now)
 	return end
 }
 
 // ignoresQuietHours is true for a message about an emergency, for one to a person without an account, and for an urgent kind, except as an
 // SMS that the user has not asked for: most periods end at midnight.
-func (c Choice) wakes(m Message, ch Channel) bool {
+func (c Choice) ignoresQuietHours(m Message, ch Channel) bool {
 	return m.Emergency || m.Kind == ToExternal || m.Kind.Urgent() && (ch != SMS || c.Wants(SMS))
 }
 
 // quietUntil returns the end of the quiet hours that include a moment. Outside them it returns the moment itself and false.
-func (c Choice) quiet(at time.Time) (end time.Time, quiet bool) {
+func (c Choice) quietUntil(at time.Time) (end time.Time, quiet bool) {
 	if !c.Quiet || c.From == c.To {
 		return at, false
 	}
@@ -125,11 +125,11 @@ func (c Choice) quiet(at time.Time) (end time.Time, quiet bool) {
 	if !quiet {
 		return at, false
 	}
-	return next(at, c.To), true
+	return nextTimeOfDay(at, c.To), true
 }
 
 // nextTimeOfDay returns the first moment, from at on, whose local time is hhmm.
-func next(at time.Time, hhmm string) time.Time {
+func nextTimeOfDay(at time.Time, hhmm string) time.Time {
 	t, err := time.Parse("15:04", hhmm)
 	if err != nil { // a choice is checked before it is stored
 		return at
@@ -153,47 +153,47 @@ var (
 // Check validates the preferences, after WithContact.
 func (c Choice) Check() error {
 	for _, ch := range c.Channels {
-		if !slices.Contains(Outside(), ch) {
-			return refuse("没有「%.20s」这种渠道。", ch)
+		if !slices.Contains(ExternalChannels(), ch) {
+			return invalidChoice("没有「%.20s」这种渠道。", ch)
 		}
 	}
 	if !clockPattern.MatchString(c.From) || !clockPattern.MatchString(c.To) {
-		return refuse("免打扰时段应写作 21:00 至 08:00。")
+		return invalidChoice("免打扰时段应写作 21:00 至 08:00。")
 	}
 	if c.Address != "" {
 		a, err := mail.ParseAddress(c.Address)
 		if err != nil || a.Name != "" || a.Address != c.Address || !strings.Contains(a.Address[strings.LastIndexByte(a.Address, '@')+1:], ".") {
-			return refuse("邮件地址「%.60s」无效。", c.Address)
+			return invalidChoice("邮件地址「%.60s」无效。", c.Address)
 		}
 	}
 	if c.Phone != "" && !phonePattern.MatchString(c.Phone) {
-		return refuse("手机号「%.30s」无效：只写数字，可以 + 开头。", c.Phone)
+		return invalidChoice("手机号「%.30s」无效：只写数字，可以 + 开头。", c.Phone)
 	}
 	if c.URL != "" {
 		u, err := url.Parse(c.URL)
 		if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Host == "" || u.User != nil || u.Fragment != "" {
-			return refuse("机器人地址应以 https:// 开头，不带账号。")
+			return invalidChoice("机器人地址应以 https:// 开头，不带账号。")
 		}
 	}
 	switch c.Form {
 	case "", Plain, WeCom, DingTalk, Feishu:
 	default:
-		return refuse("没有「%.20s」这种机器人。", c.Form)
+		return invalidChoice("没有「%.20s」这种机器人。", c.Form)
 	}
 	for ch, missing := range map[Channel]bool{Mail: c.Address == "", Webhook: c.URL == "" || c.Form == "", SMS: c.Phone == ""} {
 		if missing && c.Wants(ch) {
-			return refuse("选择了%s，但没有写地址。", ch.Title())
+			return invalidChoice("选择了%s，但没有写地址。", ch.Title())
 		}
 	}
 	if c.Wants(Workplace) && c.Workplace == "" {
-		return refuse("您的账号上还没有企业微信或钉钉账号，请系统管理员填写。")
+		return invalidChoice("您的账号上还没有企业微信或钉钉账号，请系统管理员填写。")
 	}
 	if c.Wants(Webhook) && c.Form == Plain && c.Secret == "" {
-		return refuse("通用机器人须有签名密钥。")
+		return invalidChoice("通用机器人须有签名密钥。")
 	}
 	return nil
 }
 
-func refuse(format string, args ...any) error {
+func invalidChoice(format string, args ...any) error {
 	return procedure.Errorf(procedure.Invalid, CodeChoice, format, args...)
 }

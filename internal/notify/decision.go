@@ -27,15 +27,15 @@ func chosenOption(t record.Task) procedure.Option {
 	return o
 }
 
-// passes reports whether a task is a review whose answer lets the case go on, and does not send it back, at once or after a correction.
-func (s CaseState) passes(t record.Task) bool {
+// passesReview reports whether a task is a review whose answer lets the case go on, and does not send it back, at once or after a correction.
+func (s CaseState) passesReview(t record.Task) bool {
 	o := chosenOption(t)
 	if !isReview(t.Options) || o.Effect != procedure.Forward || o.Danger || o.Answer == procedure.Supplement || o.Revises || o.Joins {
 		return false
 	}
 	isEarlier := func(name string) bool {
-		place := s.placeOf(name)
-		return place >= 0 && place <= s.placeOf(t.Stage)
+		place := s.stageIndex(name)
+		return place >= 0 && place <= s.stageIndex(t.Stage)
 	}
 	returns := func(o procedure.Option) bool { return slices.ContainsFunc(o.Then, isEarlier) }
 	return !returns(o) && !slices.ContainsFunc(o.Then, func(name string) bool {
@@ -44,7 +44,7 @@ func (s CaseState) passes(t record.Task) bool {
 	})
 }
 
-func (s CaseState) placeOf(stage string) int {
+func (s CaseState) stageIndex(stage string) int {
 	return slices.IndexFunc(s.Procedure.Stages, func(other procedure.Stage) bool { return other.Name == stage })
 }
 
@@ -57,7 +57,7 @@ func inRound(t record.Task, stage string, round int) bool {
 func (s CaseState) passedBefore(stage string, round int) bool {
 	for earlier := 1; earlier < round; earlier++ {
 		last, found := s.lastAnswered(func(t record.Task) bool { return inRound(t, stage, earlier) })
-		if found && s.passes(last) {
+		if found && s.passesReview(last) {
 			return true
 		}
 	}
@@ -72,7 +72,7 @@ func (s CaseState) leadsToReview(answered record.Task) bool {
 	}
 	names := slices.Clone(chosenOption(answered).Then)
 	// An answer names no stage beyond a notice, a wait or a linked case.
-	for _, later := range s.Procedure.Stages[s.placeOf(answered.Stage)+1:] {
+	for _, later := range s.Procedure.Stages[s.stageIndex(answered.Stage)+1:] {
 		if s.Procedure.Definition != "" || s.followsAnAnswer(later.Name) {
 			names = appendOnce(names, later.Name)
 		}
@@ -118,7 +118,7 @@ func (s CaseState) reportStage(e procedure.Event) ([]Message, error) {
 	if s.Case.State == procedure.Executing {
 		return s.toComplainant(m, p.Round)
 	}
-	if !s.passes(t) || chosenOption(t).Last { // the case closes, and that is reported
+	if !s.passesReview(t) || chosenOption(t).Last { // the case closes, and that is reported
 		return nil, nil
 	}
 	if !s.leadsToReview(t) {
@@ -127,7 +127,7 @@ func (s CaseState) reportStage(e procedure.Event) ([]Message, error) {
 		}
 		return s.toApplicantAndObjectors(m), nil
 	}
-	if slices.ContainsFunc(s.Tasks, func(earlier record.Task) bool { return earlier.Stage != t.Stage && s.passes(earlier) }) {
+	if slices.ContainsFunc(s.Tasks, func(earlier record.Task) bool { return earlier.Stage != t.Stage && s.passesReview(earlier) }) {
 		return nil, nil
 	}
 	m.Kind = Update
@@ -169,20 +169,20 @@ func (s CaseState) reportEnd(e procedure.Event) ([]Message, error) {
 	}
 	m := newMessage(e, s.Case)
 	m.Kind, m.Except = Decided, append(s.lastActors(e), s.Case.Initiator)
-	m.Remark = cmp.Or(p.Outcome.Brief, s.result())
+	m.Remark = cmp.Or(p.Outcome.Brief, s.resultText())
 	if s.Case.State != procedure.Rejected { // a rejection is news also after a review was passed
 		m.Source = decisionSource(e.Case)
 	}
 	return s.toObjectors(m), nil
 }
 
-func (s CaseState) result() string {
+func (s CaseState) resultText() string {
 	return strings.TrimSuffix(cmp.Or(s.Case.Result, s.Procedure.Ending(s.Case.State)), "。")
 }
 
 // lastActors returns the user whose action caused an event. For an event of the engine it is the author of that day's last answer.
 func (s CaseState) lastActors(e procedure.Event) []string {
-	if !e.Actor.System() {
+	if !e.Actor.IsSystem() {
 		return []string{e.Actor.User}
 	}
 	t, found := s.lastAnswered(func(t record.Task) bool { return calendar.DateOf(*t.ClosedAt) == calendar.DateOf(e.At) })

@@ -70,7 +70,7 @@ func mondayOf(d calendar.Date) calendar.Date { return d.AddDays(-((int(d.Weekday
 // Messages returns today's daily digests, this week's digests for superiors, and the news of delays for applicants. Their sources name
 // the day, the week and the step, so that the outbox takes each only once.
 func (m DigestInput) Messages() []Message {
-	return slices.Concat(m.daily(), m.weekly(), m.delays())
+	return slices.Concat(m.dailyDigests(), m.weeklyDigests(), m.delayMessages())
 }
 
 // digests collects the lines of each recipient, by user.
@@ -121,7 +121,7 @@ func (m Message) digestPage() string {
 func (m DigestInput) lineOf(i awaited.Item) Line {
 	l := Line{
 		Urgency: Expected, Case: i.Case, Title: i.CaseTitle, Step: i.Title, Subject: i.Subject, Does: i.Does,
-		Day:     lastOf(record.Task{Day: i.Day.String(), Due: &i.Due}),
+		Day:     formatDeadline(record.Task{Day: i.Day.String(), Due: &i.Due}),
 		Holders: []LineHolder{{Name: i.Holder.Title(), Task: i.Task}},
 	}
 	if i.Obstacle == awaited.Vacancy {
@@ -143,8 +143,8 @@ func (m DigestInput) hasOwnReminder(i awaited.Item) bool {
 	return i.Deadline && (i.Day == m.today() || calendar.DateOf(i.Due) == m.today())
 }
 
-// daily returns a digest for each person who has something due or late, unless all of that has its own reminder today.
-func (m DigestInput) daily() []Message {
+// dailyDigests returns a digest for each person who has something due or late, unless all of that has its own reminder today.
+func (m DigestInput) dailyDigests() []Message {
 	all := digests{}
 	needed := map[string]bool{} // by user
 	for _, i := range m.Items {
@@ -175,9 +175,9 @@ func (m DigestInput) isDelay(i awaited.Item) bool {
 	return i.Late(m.Now) && (i.Obstacle == "" || i.Obstacle == awaited.Vacancy)
 }
 
-// weekly returns a digest for each superior of somebody who is late, for each applicant whose case has been late since an earlier week,
+// weeklyDigests returns a digest for each superior of somebody who is late, for each applicant whose case has been late since an earlier week,
 // and for the officers of incidents that have lasted as long. It leaves out what is reported to a person (上报) today or was this week.
-func (m DigestInput) weekly() []Message {
+func (m DigestInput) weeklyDigests() []Message {
 	reported := map[[2]string]bool{}
 	for _, d := range m.Reminders {
 		if d.Kind == Escalated {
@@ -232,9 +232,9 @@ func (m DigestInput) waitingApplicants(i awaited.Item) []Person {
 	return m.People(m.toFiler(i))
 }
 
-// delays returns a message to the applicant for each step that is late, however many hold it. An applicant who is the step's holder or
+// delayMessages returns a message to the applicant for each step that is late, however many hold it. An applicant who is the step's holder or
 // superior hears of it as such.
-func (m DigestInput) delays() (list []Message) {
+func (m DigestInput) delayMessages() (list []Message) {
 	places := map[string]int{}
 	for _, i := range m.Items {
 		c := m.Cases[i.Case]

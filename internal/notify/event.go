@@ -11,23 +11,23 @@ import (
 	"gongzhi/procedure"
 )
 
-var told = map[procedure.EventType]bool{
+var notifiedEvents = map[procedure.EventType]bool{
 	procedure.TaskOpened: true, procedure.TaskMoved: true, procedure.TaskReopened: true, procedure.TaskReminded: true,
 	procedure.TaskUrged: true, procedure.CaseCopied: true, procedure.CaseClosed: true,
 }
 
-// Told reports whether an event type causes a message.
-func Told(t procedure.EventType) bool { return told[t] }
+// CausesMessage reports whether an event type causes a message.
+func CausesMessage(t procedure.EventType) bool { return notifiedEvents[t] }
 
-var rungs = map[procedure.Rung]Kind{
+var rungKinds = map[procedure.Rung]Kind{
 	procedure.RungEarly: Early, procedure.RungYellow: Yellow, procedure.RungDue: Due, procedure.RungRed: Red, procedure.RungEscalate: Escalated,
 }
 
 // MessageOf returns the message for an event for which CausesMessage is true. task looks up a task of the case as it is after the event.
-func Of(e procedure.Event, c record.Case, task func(id string) (record.Task, error)) (Message, error) {
+func MessageOf(e procedure.Event, c record.Case, task func(id string) (record.Task, error)) (Message, error) {
 	m := newMessage(e, c)
 	from := e.Actor.Title()
-	if e.Actor.System() {
+	if e.Actor.IsSystem() {
 		from = "系统"
 	}
 	switch e.Type {
@@ -60,7 +60,7 @@ func Of(e procedure.Event, c record.Case, task func(id string) (record.Task, err
 	m.Task = t.ID
 	m.TaskTitle = t.Title
 	m.Subject = t.Subject
-	m.Day = lastOf(t)
+	m.Day = formatDeadline(t)
 	m.To = t.Holder
 	switch e.Type {
 	case procedure.TaskOpened:
@@ -75,7 +75,7 @@ func Of(e procedure.Event, c record.Case, task func(id string) (record.Task, err
 	case procedure.TaskUrged:
 		m.Kind, m.From = Urged, from
 	case procedure.TaskReminded:
-		if m.Kind = rungs[p.Rung]; m.Kind == "" {
+		if m.Kind = rungKinds[p.Rung]; m.Kind == "" {
 			return m, fmt.Errorf("rung %q is unknown", p.Rung)
 		}
 		if p.To != nil { // 上报上级
@@ -103,10 +103,10 @@ func applicantOf(c record.Case) procedure.Holder {
 	return procedure.Holder{Unit: c.Unit, UnitName: c.UnitName, User: c.Initiator, UserName: c.InitiatorName}
 }
 
-// HandedOver returns the message to a person who has got an open task with its post. source identifies the handover.
-func HandedOver(source string, t record.Task, user, from string, at time.Time) Message {
+// HandoverMessage returns the message to a person who has got an open task with its post. source identifies the handover.
+func HandoverMessage(source string, t record.Task, user, from string, at time.Time) Message {
 	m := Message{Source: source + "." + t.ID, Kind: Moved, At: at, Case: t.Case, Title: t.CaseTitle, Procedure: t.Kind, Task: t.ID, TaskTitle: t.Title,
-		Subject: t.Subject, Day: lastOf(t), From: from, To: t.Holder}
+		Subject: t.Subject, Day: formatDeadline(t), From: from, To: t.Holder}
 	m.To.User = user
 	return m
 }
@@ -119,7 +119,7 @@ func (m *Message) MarkOptional(stage procedure.Stage) {
 }
 
 // formatDeadline returns the last day of a task's period, with the time if the period ends within that day.
-func lastOf(t record.Task) string {
+func formatDeadline(t record.Task) string {
 	if t.Due == nil || t.Due.Equal(calendar.DateOf(*t.Due).Start()) {
 		return t.Day
 	}

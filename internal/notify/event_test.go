@@ -24,7 +24,7 @@ func TestACopySaysWhyItIsSent(t *testing.T) {
 	} {
 		e := procedure.NewEvent(procedure.CaseCopied, time.Now(), c.by, "", procedure.Copied{Why: c.why})
 		e.Note = c.note
-		m, err := notify.Of(e, record.Case{Title: "换届"}, nil)
+		m, err := notify.MessageOf(e, record.Case{Title: "换届"}, nil)
 		require.NoError(t, err)
 		words, err := notify.Default(m.Kind).Parse()
 		require.NoError(t, err)

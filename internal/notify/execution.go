@@ -42,7 +42,7 @@ func (s CaseState) reportEndOfExecution(e procedure.Event) ([]Message, error) {
 	m := newMessage(e, s.Case)
 	m.Source += ".ended"
 	m.Kind, m.Except = Ended, append(s.lastActors(e), s.Case.Initiator)
-	m.Remark = s.result()
+	m.Remark = s.resultText()
 	var holders []procedure.Holder
 	var silent []string
 	for _, t := range s.Tasks {
@@ -56,13 +56,13 @@ func (s CaseState) reportEndOfExecution(e procedure.Event) ([]Message, error) {
 	}
 	var list []Message
 	add := func(m Message, to procedure.Holder) {
-		told := slices.ContainsFunc(list, func(other Message) bool { return other.To.Same(to) })
-		if !told && !isApplicant(to, s.Case) && !to.Missing() && to.Role != procedure.Service {
+		told := slices.ContainsFunc(list, func(other Message) bool { return other.To.IsSame(to) })
+		if !told && !isApplicant(to, s.Case) && !to.IsMissing() && to.Role != procedure.Service {
 			m.To = to
 			list = append(list, m)
 		}
 	}
-	if first := slices.IndexFunc(s.Tasks, func(t record.Task) bool { return t.OpenedAt.Before(*start) && s.passes(t) }); first >= 0 {
+	if first := slices.IndexFunc(s.Tasks, func(t record.Task) bool { return t.OpenedAt.Before(*start) && s.passesReview(t) }); first >= 0 {
 		summary := m
 		if len(silent) > 0 {
 			summary.Remark += "。执行中，" + listNames(silent) + "有过逾期未反馈"

@@ -58,13 +58,13 @@ const standbyDelay = 3 * time.Minute
 
 // FanOut returns the deliveries of a message to one user: in-app, one for each external channel, and for a case an SMS on standby. An
 // outdated reminder has none.
-func Fan(m Message, p Person, c Choice, r Route, l Letter, t Tick) []Delivery {
-	if m.Overtaken(t.Case) {
+func FanOut(m Message, p Person, c Choice, r Route, l Letter, t Tick) []Delivery {
+	if m.IsOutdated(t.Case) {
 		return nil
 	}
 	var list []Delivery
-	ways := c.Ways(r, t.Channels)
-	standby := m.Case != "" && c.Follow && r.SMS == SMSFallback && c.Addressed(SMS) && t.Ready(SMS) && !slices.Contains(ways, SMS)
+	ways := c.ChannelsFor(r, t.Channels)
+	standby := m.Case != "" && c.Follow && r.SMS == SMSFallback && c.HasAddress(SMS) && t.Ready(SMS) && !slices.Contains(ways, SMS)
 	if standby {
 		ways = append(ways, SMS)
 	}
@@ -74,7 +74,7 @@ func Fan(m Message, p Person, c Choice, r Route, l Letter, t Tick) []Delivery {
 	for _, ch := range append([]Channel{InApp}, ways...) {
 		d := Delivery{
 			ID: ID(m.Source, p.User, ch), Channel: ch, Person: p, Kind: m.Kind, Case: m.Case, Task: m.Task, At: m.At, State: Queued,
-			Held: c.Hold(m, ch, t.Case), Digest: c.InDigest(m), Letter: l, Message: m,
+			Held: c.EarliestSendTime(m, ch, t.Case), Digest: c.InDigest(m), Letter: l, Message: m,
 		}
 		switch {
 		case ch == InApp:
@@ -91,7 +91,7 @@ func Fan(m Message, p Person, c Choice, r Route, l Letter, t Tick) []Delivery {
 
 // IsOutdated reports whether a reminder has become untrue before it is sent, as after an outage: 即将到期 on the last day, 今天到期 after it, a
 // digest after its day or week.
-func (m Message) Overtaken(now time.Time) bool {
+func (m Message) IsOutdated(now time.Time) bool {
 	switch m.Kind {
 	case Daily:
 		return calendar.DateOf(now).After(calendar.DateOf(m.At))

@@ -29,7 +29,7 @@ func TestOvertakenRemindersAreNotTold(t *testing.T) {
 		var told []notify.Kind
 		for _, kind := range []notify.Kind{notify.Early, notify.Yellow, notify.Due, notify.Red} {
 			m := notify.Message{Kind: kind, Day: c.due, At: at(8, 9)}
-			if len(notify.Fan(m, notify.Person{User: "li"}, notify.Choice{}, notify.Route{}, notify.Letter{}, notify.Tick{Case: c.now})) > 0 {
+			if len(notify.FanOut(m, notify.Person{User: "li"}, notify.Choice{}, notify.Route{}, notify.Letter{}, notify.Tick{Case: c.now})) > 0 {
 				told = append(told, kind)
 			}
 		}

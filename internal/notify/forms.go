@@ -29,7 +29,7 @@ func (l Letter) PlainText(link string) string {
 
 // markupEscaper replaces the characters that robots interpret (the Markdown of 企业微信 and 钉钉, and the mention tags of 飞书) by their full-width
 // forms, because the robots treat backslashes differently. A name then never becomes a link or a mention.
-var markdownMarks = strings.NewReplacer(
+var markupEscaper = strings.NewReplacer(
 	"<", "＜", ">", "＞", "[", "［", "]", "］", "(", "（", ")", "）", "*", "＊", "_", "＿", "`", "｀", "#", "＃", "!", "！", "@", "＠", "~", "～", "|", "｜", "\\", "＼",
 )
 
@@ -38,7 +38,7 @@ const maxMarkdown = 1000
 
 // Markdown renders the letter as Markdown for a chat robot.
 func (l Letter) Markdown(link string) string {
-	text := "**" + markdownMarks.Replace(l.Subject) + "**\n\n" + strings.ReplaceAll(markdownMarks.Replace(cut(l.Text, maxMarkdown)), "\n", "\n\n")
+	text := "**" + markupEscaper.Replace(l.Subject) + "**\n\n" + strings.ReplaceAll(markupEscaper.Replace(truncate(l.Text, maxMarkdown)), "\n", "\n\n")
 	if link != "" {
 		text += "\n\n[打开办件](" + link + ")"
 	}
@@ -47,7 +47,7 @@ func (l Letter) Markdown(link string) string {
 
 // Chat renders the letter as plain text for a chat robot.
 func (l Letter) Chat(link string) string {
-	text := markdownMarks.Replace(l.Subject) + "\n" + markdownMarks.Replace(l.Text)
+	text := markupEscaper.Replace(l.Subject) + "\n" + markupEscaper.Replace(l.Text)
 	if link != "" {
 		text += "\n\n" + link
 	}
@@ -56,5 +56,5 @@ func (l Letter) Chat(link string) string {
 
 // Short renders the letter as an SMS.
 func (l Letter) Short() string {
-	return cut(strings.ReplaceAll(cmp.Or(l.SMSText, l.Text), "\n", " "), 300)
+	return truncate(strings.ReplaceAll(cmp.Or(l.SMSText, l.Text), "\n", " "), 300)
 }

@@ -134,10 +134,10 @@ func (m Message) summary() string {
 	return strings.Join(parts, "，")
 }
 
-func (l Line) when() string {
+func (l Line) describeDay() string {
 	switch l.Urgency {
 	case Overdue:
-		return "已于 " + written(l.Day) + " 到期"
+		return "已于 " + formatDay(l.Day) + " 到期"
 	case DueToday:
 		if _, clock, withinDay := strings.Cut(l.Day, " "); withinDay {
 			return "今天 " + clock + " 到期"
@@ -146,9 +146,9 @@ func (l Line) when() string {
 	case Lapsing:
 		return "已连续多次逾期未反馈"
 	case DueSoon:
-		return "将于 " + written(l.Day) + " 到期"
+		return "将于 " + formatDay(l.Day) + " 到期"
 	}
-	return "预计 " + written(l.Day) + " 前办完"
+	return "预计 " + formatDay(l.Day) + " 前办完"
 }
 
 func (l Line) holderNames() string {
@@ -164,7 +164,7 @@ func (l Line) sentence(k Kind) string {
 	if l.Incident != "" {
 		return strings.TrimSuffix(l.Title, "。") + "。请" + l.Does
 	}
-	text := "「" + l.Step + "」" + l.when()
+	text := "「" + l.Step + "」" + l.describeDay()
 	if k != Delayed {
 		text = l.Case + "「" + l.Title + "」的" + text
 	}
@@ -185,7 +185,7 @@ func (l Line) sentence(k Kind) string {
 func (f *Fields) fillLines(m Message) {
 	for _, l := range m.Lines {
 		f.Items = append(f.Items, Fields{
-			Case: l.Case, Title: l.Title, Task: l.Step, Subject: strings.TrimSuffix(l.Subject, "。"), Day: written(l.Day), For: l.For,
+			Case: l.Case, Title: l.Title, Task: l.Step, Subject: strings.TrimSuffix(l.Subject, "。"), Day: formatDay(l.Day), For: l.For,
 			Who: l.holderNames(), Remark: l.sentence(m.Kind),
 		})
 	}

@@ -73,7 +73,7 @@ func toApplicant(m Message, c record.Case) []Message {
 
 // isApplicant reports whether a holder is the applicant, or the post in which the case was filed.
 func isApplicant(h procedure.Holder, c record.Case) bool {
-	return h.Competent(c.Filer())
+	return h.IsHeldBy(c.Filer())
 }
 
 // reportLapse returns a message to the holder of a task that ended unanswered, and one to the applicant about all tasks that lapse at that
@@ -92,11 +92,11 @@ func (s CaseState) reportLapse(e procedure.Event) ([]Message, error) {
 	own.Kind, own.To = Lapsed, lapsed.Holder
 	own.TaskTitle = lapsed.Title
 	own.Subject = lapsed.Subject
-	own.Day = lastOf(lapsed)
+	own.Day = formatDeadline(lapsed)
 
 	var steps, silent []string
 	for _, t := range s.Tasks {
-		if lastOf(t) != own.Day {
+		if formatDeadline(t) != own.Day {
 			continue
 		}
 		if t.ID != lapsed.ID && t.ClosedFor() == procedure.DropSilent { // the applicant was told with that one
@@ -116,7 +116,7 @@ func (s CaseState) reportLapse(e procedure.Event) ([]Message, error) {
 	m.Source += ".applicant"
 	m.Kind = Update
 	m.Remark = fmt.Sprintf("%s已于 %s 到期，%s没有答复，记为逾期未反馈",
-		strings.Join(steps, ""), written(own.Day), listNames(silent))
+		strings.Join(steps, ""), formatDay(own.Day), listNames(silent))
 	return append(toApplicant(m, s.Case), own), nil
 }
 
@@ -134,18 +134,18 @@ func (s CaseState) reportClock(e procedure.Event) ([]Message, error) {
 	}
 	day := p.Deadline.Day.String()
 	switch {
-	case e.Type == procedure.ClockPaused && p.Wait != procedure.Applicant && (p.Wait != "" || !e.Actor.System()):
+	case e.Type == procedure.ClockPaused && p.Wait != procedure.Applicant && (p.Wait != "" || !e.Actor.IsSystem()):
 		m.Remark = fmt.Sprintf("「%s」暂停计时（%s），恢复以后期限顺延。详情请打开办件查看", p.Title, procedure.GroundTitle(p.Ground))
 	case e.Type == procedure.ClockRedated && p.Clock == procedure.VotingClock && e.Actor == procedure.SystemEngine && day > p.Was:
 		m.Kind, m.Subject = VoteNews, "表决期延长"
-		m.Remark = fmt.Sprintf("%s，延至 %s。请继续走访还没有表决的人家。", p.Basis.Text, written(day))
+		m.Remark = fmt.Sprintf("%s，延至 %s。请继续走访还没有表决的人家。", p.Basis.Text, formatDay(day))
 		return toApplicant(m, s.Case), nil
 	case e.Type == procedure.ClockRedated && p.Was != "" && day > p.Was && e.Actor != procedure.SystemSchedule:
-		m.Remark = fmt.Sprintf("「%s」的期限由 %s 延至 %s。详情请打开办件查看", p.Title, written(p.Was), written(day))
+		m.Remark = fmt.Sprintf("「%s」的期限由 %s 延至 %s。详情请打开办件查看", p.Title, formatDay(p.Was), formatDay(day))
 	default:
 		return nil, nil
 	}
-	if e.Actor.System() {
+	if e.Actor.IsSystem() {
 		m.Except = s.lastActors(e)
 	}
 	return toApplicant(m, s.Case), nil

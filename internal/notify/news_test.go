@@ -194,7 +194,7 @@ func TestAReportOfATaskThatIsNotOverdue(t *testing.T) {
 	for _, task := range []record.Task{{}, {Day: "2026-09-08", Due: new(now.AddDate(0, 0, 7))}} {
 		task.Title = "确认"
 		task.Holder.UnitName = "和平社区"
-		m, err := notify.Of(e, record.Case{Number: "N", Title: "摸底"}, func(string) (record.Task, error) { return task, nil })
+		m, err := notify.MessageOf(e, record.Case{Number: "N", Title: "摸底"}, func(string) (record.Task, error) { return task, nil })
 		require.NoError(t, err)
 		letter := render(t, m, "周")
 		require.Equal(t, "上报：摸底", letter.Subject)

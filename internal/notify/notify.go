@@ -105,8 +105,8 @@ const (
 	Workplace Channel = "workplace"
 )
 
-// Outside returns the external channels, in display order, with SMS last because it is the fallback. In-app is always on.
-func Outside() []Channel { return []Channel{Workplace, Mail, Webhook, SMS} }
+// ExternalChannels returns the external channels, in display order, with SMS last because it is the fallback. In-app is always on.
+func ExternalChannels() []Channel { return []Channel{Workplace, Mail, Webhook, SMS} }
 
 var channelTitles = map[Channel]string{InApp: "站内", Mail: "邮件", Webhook: "机器人", SMS: "短信", Workplace: "企业微信或钉钉"}
 

@@ -24,7 +24,7 @@ func at(t *testing.T, text string) time.Time {
 
 func TestHold(t *testing.T) {
 	t.Parallel()
-	usual := notify.Usual()
+	usual := notify.DefaultQuietHours()
 	texted := usual
 	texted.Channels = []notify.Channel{notify.SMS}
 	never := usual
@@ -45,30 +45,30 @@ func TestHold(t *testing.T) {
 		"the first minute of the morning":  {usual, notify.Urged, notify.Mail, "2026-09-08 08:00", "2026-09-08 08:00"},
 		"a red card does not wait":         {usual, notify.Red, notify.Mail, "2026-09-08 00:00", "2026-09-08 00:00"},
 		"nor does what goes to a superior": {texted, notify.Escalated, notify.SMS, "2026-09-08 00:00", "2026-09-08 00:00"},
-		"but the district's SMS does":      {notify.Unchosen(), notify.Red, notify.SMS, "2026-09-08 00:00", "2026-09-08 08:00"},
+		"but the district's SMS does":      {notify.DefaultChoice(), notify.Red, notify.SMS, "2026-09-08 00:00", "2026-09-08 08:00"},
 		"in the platform":                  {usual, notify.Early, notify.InApp, "2026-09-08 00:00", "2026-09-08 00:00"},
 		"without quiet hours":              {never, notify.Urged, notify.Mail, "2026-09-08 03:00", "2026-09-08 03:00"},
 		"over noon":                        {noon, notify.Urged, notify.Mail, "2026-09-08 12:30", "2026-09-08 14:00"},
 		"at night, quiet at noon":          {noon, notify.Urged, notify.Mail, "2026-09-08 03:00", "2026-09-08 03:00"},
 	} {
-		got := c.choice.Hold(notify.Message{Kind: c.kind}, c.channel, at(t, c.now))
+		got := c.choice.EarliestSendTime(notify.Message{Kind: c.kind}, c.channel, at(t, c.now))
 		require.Equal(t, at(t, c.want), got.In(calendar.Zone), name)
 	}
 	night := at(t, "2026-09-07 22:00")
-	require.Equal(t, night, notify.Unchosen().Hold(notify.Message{Kind: notify.Opened, Emergency: true}, notify.SMS, night))
+	require.Equal(t, night, notify.DefaultChoice().EarliestSendTime(notify.Message{Kind: notify.Opened, Emergency: true}, notify.SMS, night))
 }
 
 func TestCheckChoice(t *testing.T) {
 	t.Parallel()
-	good := notify.Usual()
-	good.Channels = notify.Outside()
+	good := notify.DefaultQuietHours()
+	good.Channels = notify.ExternalChannels()
 	good.Address = "li@example.cn"
 	good.Phone = "13800000000"
 	good.URL = "https://qyapi.example.cn/send?key=1"
 	good.Form = notify.WeCom
 	good.Workplace = "LiSi"
 	require.NoError(t, good.Check())
-	require.NoError(t, notify.Usual().Check())
+	require.NoError(t, notify.DefaultQuietHours().Check())
 	for name, spoil := range map[string]func(*notify.Choice){
 		"邮件地址":   func(c *notify.Choice) { c.Address = "示例 <li@example.cn>" },
 		"没有写地址":  func(c *notify.Choice) { c.Address = "" },
@@ -90,7 +90,7 @@ func TestSettle(t *testing.T) {
 	t.Parallel()
 	now := at(t, "2026-09-07 10:00")
 	began := now
-	d := notify.Delivery{ID: "d", Kind: notify.Urged, Attempts: 1, Began: &began, Held: now, Choice: notify.Usual()}
+	d := notify.Delivery{ID: "d", Kind: notify.Urged, Attempts: 1, Began: &began, Held: now, Choice: notify.DefaultQuietHours()}
 
 	require.Equal(t, notify.Sent, notify.Settle(d, notify.Retries.Judge(d.History(), nil, now), now).State)
 
@@ -231,10 +231,10 @@ func TestOf(t *testing.T) {
 		{procedure.CaseCopied, procedure.Copied{Copy: "c", To: above}, notify.Copied, above},
 		{procedure.CaseClosed, procedure.Closed{}, notify.Closed, procedure.Holder{Unit: "XW-TJ", User: "sun", UserName: "示例-孙一"}},
 	} {
-		require.True(t, notify.Told(c.kind))
+		require.True(t, notify.CausesMessage(c.kind))
 		e := procedure.NewEvent(c.kind, time.Now(), by, "", c.payload)
 		e.Case, e.Seq, e.Note = kase.Number, 9, "机密意见"
-		m, err := notify.Of(e, kase, func(id string) (record.Task, error) {
+		m, err := notify.MessageOf(e, kase, func(id string) (record.Task, error) {
 			require.Equal(t, task.ID, id)
 			return task, nil
 		})
@@ -252,7 +252,7 @@ func TestOf(t *testing.T) {
 		require.NotContains(t, l.Text, "机密", "no opinions")
 		require.Contains(t, l.Text, kase.Number)
 	}
-	require.False(t, notify.Told(procedure.TaskAnswered))
+	require.False(t, notify.CausesMessage(procedure.TaskAnswered))
 
 	// A period in hours ends within a day, and the message says when.
 	for due, want := range map[time.Time]string{
@@ -260,7 +260,7 @@ func TestOf(t *testing.T) {
 		time.Date(2026, 9, 29, 0, 0, 0, 0, calendar.Zone):  "将于 2026年9月28日（周一） 到期",
 	} {
 		e := procedure.NewEvent(procedure.TaskReminded, time.Now(), by, "", procedure.Reminded{Task: task.ID, Rung: procedure.RungYellow})
-		m, err := notify.Of(e, kase, func(string) (record.Task, error) { hourly := task; hourly.Due = &due; return hourly, nil })
+		m, err := notify.MessageOf(e, kase, func(string) (record.Task, error) { hourly := task; hourly.Due = &due; return hourly, nil })
 		require.NoError(t, err)
 		words, err := notify.Default(m.Kind).Parse()
 		require.NoError(t, err)

@@ -62,21 +62,21 @@ func (all Plans) At(path string) Plan {
 
 // ChannelsFor returns the external channels of a message to a user, in the order of ExternalChannels. A route adds only configured channels
 // for which the user has an address. The choice must have its addresses filled in: see WithContact.
-func (c Choice) Ways(r Route, ready []Channel) []Channel {
+func (c Choice) ChannelsFor(r Route, ready []Channel) []Channel {
 	var ways []Channel
-	for _, ch := range Outside() {
-		fallback := r.SMS == SMSFallback && !slices.ContainsFunc(ways, c.arrives)
+	for _, ch := range ExternalChannels() {
+		fallback := r.SMS == SMSFallback && !slices.ContainsFunc(ways, c.isReachableBy)
 		routed := map[Channel]bool{Workplace: r.Workplace, Mail: r.Mail, SMS: r.SMS == SMSAlways || fallback}[ch]
 		// A lost address still gets its delivery, which fails where the operator sees it.
-		if c.Wants(ch) && (c.Addressed(ch) || c.Lost) || c.Follow && routed && c.Addressed(ch) && slices.Contains(ready, ch) {
+		if c.Wants(ch) && (c.HasAddress(ch) || c.Lost) || c.Follow && routed && c.HasAddress(ch) && slices.Contains(ready, ch) {
 			ways = append(ways, ch)
 		}
 	}
 	return ways
 }
 
-// arrives reports whether a channel is expected to reach the person. A refused workplace account is still tried, so that it can recover.
-func (c Choice) arrives(ch Channel) bool { return ch != Workplace || !c.Unknown }
+// isReachableBy reports whether a channel is expected to reach the person. A refused workplace account is still tried, so that it can recover.
+func (c Choice) isReachableBy(ch Channel) bool { return ch != Workplace || !c.Unknown }
 
 // UnknownAccount says in Chinese what Unknown means.
 func (c Choice) UnknownAccount() string {
@@ -84,10 +84,10 @@ func (c Choice) UnknownAccount() string {
 }
 
 // UnreachableReason returns in Chinese why a user learns of a new task only in the console, or "" if an external channel works.
-func (c Choice) Unreached(p Plan, ready []Channel) string {
+func (c Choice) UnreachableReason(p Plan, ready []Channel) string {
 	route := p.Route(Opened)
-	ways := c.Ways(route, ready)
-	if slices.ContainsFunc(ways, func(ch Channel) bool { return slices.Contains(ready, ch) && c.Addressed(ch) && c.arrives(ch) }) {
+	ways := c.ChannelsFor(route, ready)
+	if slices.ContainsFunc(ways, func(ch Channel) bool { return slices.Contains(ready, ch) && c.HasAddress(ch) && c.isReachableBy(ch) }) {
 		return ""
 	}
 	switch {
@@ -101,7 +101,7 @@ func (c Choice) Unreached(p Plan, ready []Channel) string {
 	var missing []string
 	complete := Choice{Follow: true, Address: "-", Phone: "-", Workplace: "-"}
 	for _, ch := range ready {
-		if len(complete.Ways(route, []Channel{ch})) > 0 {
+		if len(complete.ChannelsFor(route, []Channel{ch})) > 0 {
 			missing = append(missing, ch.AddressTitle())
 		}
 	}

@@ -27,13 +27,13 @@ func (k Kind) PerDay() int {
 	return 6
 }
 
-const answered = "已有答复"
+const answeredRemark = "已有答复"
 
 // ForJoined readdresses a resident's message to the resident of a joined case. It reports true only for an answer, while that case is open.
 func (m Message) ForJoined(c record.Case) (Message, bool) {
 	m.Source, m.Case, m.Seq, m.Title = m.Source+"."+c.Number, c.Number, 0, c.Title
 	m.To.Unit, m.To.UnitName = c.Unit, c.UnitName
-	return m, m.Remark == answered && c.State.Open()
+	return m, m.Remark == answeredRemark && c.State.Open()
 }
 
 // ResidentMessage returns the message of an event to the resident, and whether there is one. The caller checks that the procedure is public.
@@ -60,7 +60,7 @@ func ResidentMessage(e procedure.Event, c record.Case, task func(id string) (rec
 			return m, false, err
 		}
 		if i := slices.IndexFunc(t.Options, func(o procedure.Option) bool { return o.Resident != "" }); i >= 0 && t.Added == "" {
-			m.Task, m.Remark = t.ID, answered
+			m.Task, m.Remark = t.ID, answeredRemark
 			if t.Options[i].Applicant {
 				m.Remark = "需要补正"
 			}
@@ -75,7 +75,7 @@ func ResidentDelivery(m Message, sent int, t Tick) Delivery {
 	who := procedure.ResidentOf("")
 	d := Delivery{
 		ID: ID(m.Source, who.User, SMS), Channel: SMS, Person: Person{User: who.User, Name: who.Name}, Kind: m.Kind, Case: m.Case, Task: m.Task, At: m.At,
-		State: Queued, Held: Usual().Hold(m, SMS, t.Case), Message: m,
+		State: Queued, Held: DefaultQuietHours().EarliestSendTime(m, SMS, t.Case), Message: m,
 		Letter: Letter{Subject: m.Kind.Title(), Text: Parcel{Kind: m.Kind, Case: m.Case, Result: m.Remark}.Brief().Text()},
 	}
 	if sent >= m.Kind.PerDay() {

@@ -34,7 +34,7 @@ func Settle(d Delivery, o retry.Outcome, at time.Time) Result {
 	switch {
 	case !o.Next.IsZero():
 		r.State, r.Next = Queued, o.Next
-		if end, quiet := d.Choice.quiet(at); quiet && !d.Choice.wakes(Message{Kind: d.Kind, Emergency: d.Message.Emergency}, d.Channel) {
+		if end, quiet := d.Choice.quietUntil(at); quiet && !d.Choice.ignoresQuietHours(Message{Kind: d.Kind, Emergency: d.Message.Emergency}, d.Channel) {
 			r.Held = end
 		}
 	case d.Kind == ToExternal: // no operator could mend or resend it, so it must not count as a failure on the health page

@@ -133,7 +133,7 @@ const (
 )
 
 // allowedFunctions are the functions of text/template that cost nothing. printf could fill the memory.
-var functions = []string{"and", "or", "not", "eq", "ne", "lt", "le", "gt", "ge", "len"}
+var allowedFunctions = []string{"and", "or", "not", "eq", "ne", "lt", "le", "gt", "ge", "len"}
 
 // Words is a parsed template.
 type Words struct{ subject, text *template.Template }
@@ -145,10 +145,10 @@ func (t Template) Parse() (Words, error) {
 		return w, procedure.Errorf(procedure.Invalid, CodeTemplate, "没有「%.20s」这种消息。", t.Kind)
 	}
 	var err error
-	if w.subject, err = parsed(SubjectPart, t.Subject); err != nil {
+	if w.subject, err = parsePart(SubjectPart, t.Subject); err != nil {
 		return w, err
 	}
-	if w.text, err = parsed(TextPart, t.Text); err != nil {
+	if w.text, err = parsePart(TextPart, t.Text); err != nil {
 		return w, err
 	}
 	for _, s := range Samples(t.Kind) {
@@ -189,7 +189,7 @@ func badTemplate(part, format string, args ...any) error {
 	return &PartError{part, procedure.Errorf(procedure.Invalid, CodeTemplate, partTitles[part]+format, args...)}
 }
 
-func parsed(part, source string) (*template.Template, error) {
+func parsePart(part, source string) (*template.Template, error) {
 	if strings.TrimSpace(source) == "" {
 		return nil, badTemplate(part, "没有写。")
 	}
@@ -198,19 +198,19 @@ func parsed(part, source string) (*template.Template, error) {
 	}
 	t, err := template.New(partTitles[part]).Parse(source)
 	if err != nil {
-		return nil, badTemplate(part, "写法有误：%s。", reason(err))
+		return nil, badTemplate(part, "写法有误：%s。", translateError(err))
 	}
 	if len(t.Templates()) > 1 || t.Tree == nil {
 		return nil, badTemplate(part, "里不能定义别的模板。")
 	}
-	if err := allowed(t.Root); err != nil {
+	if err := checkNode(t.Root); err != nil {
 		return nil, badTemplate(part, "：%s。", err.Error())
 	}
 	return t, nil
 }
 
 // errorTranslations map the common errors of text/template to Chinese.
-var reasons = []struct {
+var errorTranslations = []struct {
 	english *regexp.Regexp
 	chinese string
 }{
@@ -225,8 +225,8 @@ var reasons = []struct {
 }
 
 // translateError returns a template error in Chinese. Rare errors get a general text, because their own names our code.
-func reason(err error) string {
-	for _, r := range reasons {
+func translateError(err error) string {
+	for _, r := range errorTranslations {
 		if found := r.english.FindStringSubmatchIndex(err.Error()); found != nil {
 			return string(r.english.ExpandString(nil, r.chinese, err.Error(), found))
 		}
@@ -234,21 +234,21 @@ func reason(err error) string {
 	return "这样的写法不认识"
 }
 
-// allowed walks through a template and refuses what could run for ever or fill the memory.
-func allowed(n parse.Node) error {
+// checkNode walks through a template and refuses what could run for ever or fill the memory.
+func checkNode(n parse.Node) error {
 	switch n := n.(type) {
 	case *parse.ListNode:
 		if n == nil {
 			return nil
 		}
 		for _, c := range n.Nodes {
-			if err := allowed(c); err != nil {
+			if err := checkNode(c); err != nil {
 				return err
 			}
 		}
 	case *parse.TextNode, *parse.CommentNode:
 	case *parse.ActionNode:
-		return allowedPipe(n.Pipe)
+		return checkPipe(n.Pipe)
 	case *parse.IfNode:
 		return checkBranch(n.BranchNode)
 	case *parse.WithNode:
@@ -265,10 +265,10 @@ func allowed(n parse.Node) error {
 }
 
 func checkBranch(b parse.BranchNode) error {
-	return cmp.Or(allowedPipe(b.Pipe), allowed(b.List), allowed(b.ElseList))
+	return cmp.Or(checkPipe(b.Pipe), checkNode(b.List), checkNode(b.ElseList))
 }
 
-func allowedPipe(p *parse.PipeNode) error {
+func checkPipe(p *parse.PipeNode) error {
 	if len(p.Decl) > 0 {
 		return fmt.Errorf("不能定义变量")
 	}
@@ -276,11 +276,11 @@ func allowedPipe(p *parse.PipeNode) error {
 		for _, a := range c.Args {
 			switch a := a.(type) {
 			case *parse.PipeNode:
-				if err := allowedPipe(a); err != nil {
+				if err := checkPipe(a); err != nil {
 					return err
 				}
 			case *parse.IdentifierNode:
-				if !slices.Contains(functions, a.Ident) {
+				if !slices.Contains(allowedFunctions, a.Ident) {
 					return fmt.Errorf("不能使用函数 %s", a.Ident)
 				}
 			case *parse.FieldNode, *parse.DotNode, *parse.StringNode, *parse.NumberNode, *parse.BoolNode:
@@ -296,14 +296,14 @@ func allowedPipe(p *parse.PipeNode) error {
 func (w Words) Write(f Fields) (Letter, error) {
 	var subject, text, sms strings.Builder
 	if err := w.subject.Execute(&subject, f); err != nil {
-		return Letter{}, badTemplate(SubjectPart, "不能填写：%s。", reason(err))
+		return Letter{}, badTemplate(SubjectPart, "不能填写：%s。", translateError(err))
 	}
 	if err := cmp.Or(w.text.Execute(&text, f), w.text.Execute(&sms, f.cleanForSMS())); err != nil {
-		return Letter{}, badTemplate(TextPart, "不能填写：%s。", reason(err))
+		return Letter{}, badTemplate(TextPart, "不能填写：%s。", translateError(err))
 	}
-	l := Letter{Subject: cut(oneLine(subject.String()), maxSubject), Text: cut(strings.TrimSpace(text.String()), maxText)}
+	l := Letter{Subject: truncate(oneLine(subject.String()), maxSubject), Text: truncate(strings.TrimSpace(text.String()), maxText)}
 	if sms.String() != text.String() {
-		l.SMSText = cut(strings.TrimSpace(sms.String()), maxText)
+		l.SMSText = truncate(strings.TrimSpace(sms.String()), maxText)
 	}
 	return l, nil
 }
@@ -313,7 +313,7 @@ func oneLine(s string) string {
 	return strings.Join(strings.FieldsFunc(s, func(r rune) bool { return unicode.IsControl(r) || r == 0x2028 || r == 0x2029 }), " ")
 }
 
-func cut(s string, most int) string {
+func truncate(s string, most int) string {
 	if r := []rune(s); len(r) > most {
 		return string(r[:most-1]) + "…"
 	}
@@ -324,10 +324,10 @@ func cut(s string, most int) string {
 func FieldsOf(m Message, p Person) Fields {
 	var items []Fields
 	for _, e := range m.Ending {
-		items = append(items, Fields{Title: e.Name, Day: written(e.Day)})
+		items = append(items, Fields{Title: e.Name, Day: formatDay(e.Day)})
 	}
 	f := Fields{
-		Items: items, Name: p.Name, For: p.For, Case: m.Case, Title: m.Title, Task: m.TaskTitle, Subject: strings.TrimSuffix(m.Subject, "。"), Day: written(m.Day), Who: m.Who, From: m.From,
+		Items: items, Name: p.Name, For: p.For, Case: m.Case, Title: m.Title, Task: m.TaskTitle, Subject: strings.TrimSuffix(m.Subject, "。"), Day: formatDay(m.Day), Who: m.Who, From: m.From,
 		Remark: m.Remark, State: m.State.Ending(), Silent: m.Silent, Building: m.Building,
 	}
 	f.fillLines(m)
@@ -338,7 +338,7 @@ func FieldsOf(m Message, p Person) Fields {
 // names.
 func Samples(k Kind) []Fields {
 	full := Fields{
-		Name: "示例-李四", For: "示例-王五", Case: "XW-ZR-2026-014", Title: "协助秋季小微服务网点摸底登记", Task: "会审", Subject: "2026年10月", Day: written("2026-09-28"),
+		Name: "示例-李四", For: "示例-王五", Case: "XW-ZR-2026-014", Title: "协助秋季小微服务网点摸底登记", Task: "会审", Subject: "2026年10月", Day: formatDay("2026-09-28"),
 		Who: "区财政局", From: "示例-赵六（区政府办）", Remark: "请按选举日做好准备", State: procedure.Completed.Ending(), Silent: 14, Building: "3",
 	}
 	least := Fields{Name: "示例-李四", Case: full.Case, Title: full.Title, Task: full.Task, Day: full.Day}
@@ -363,7 +363,7 @@ func Samples(k Kind) []Fields {
 }
 
 // formatDay formats a civil day, with its time if it has one. It includes the year, because messages are read later too.
-func written(day string) string {
+func formatDay(day string) string {
 	date, clock, _ := strings.Cut(day, " ")
 	if d, err := calendar.ParseDate(date); err == nil {
 		return strings.TrimSpace(d.Long() + " " + clock)

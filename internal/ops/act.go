@@ -47,7 +47,7 @@ const (
 func (i Incident) Act(a Act, last Entry) (Change, error) {
 	switch {
 	case a.Version != i.Version:
-		return Change{}, procedure.Errorf(procedure.Conflict, CodeStale, "%s，您的操作没有生效。请刷新后再办", last.said(a.At))
+		return Change{}, procedure.Errorf(procedure.Conflict, CodeStale, "%s，您的操作没有生效。请刷新后再办", last.describeConflict(a.At))
 	case i.State == Resolved && !slices.Contains([]string{Comment, RemedyResult}, a.What):
 		return Change{}, procedure.Errorf(procedure.Conflict, CodeOver, "这件事已经解决（%s），不必再办", i.How)
 	case a.What == Acknowledge && i.State != Open:
@@ -80,7 +80,7 @@ func (i Incident) Act(a Act, last Entry) (Change, error) {
 }
 
 // describeConflict describes the entry to a user whose action conflicts with it.
-func (e Entry) said(now time.Time) string {
+func (e Entry) describeConflict(now time.Time) string {
 	what, known := map[string]string{
 		Acknowledge: "登记了知悉", Assign: e.Text, Comment: "写了备注", Ended: "关闭了它", Reopened: "重新打开了它", ActRemedy: "做了处置",
 		RemedyResult: "记下了处置结果",
@@ -97,11 +97,11 @@ func (e Entry) formatConflict(what string, now time.Time) string {
 	if e.By == "" {
 		who = "系统"
 	}
-	return who + "已先一步在" + clockOf(e.At, now) + what
+	return who + "已先一步在" + formatDayAndTime(e.At, now) + what
 }
 
 func trimStop(text string) string { return strings.TrimSuffix(text, "。") }
 
-func clockOf(t, now time.Time) string {
+func formatDayAndTime(t, now time.Time) string {
 	return calendar.DateOf(t).Seen(now) + t.In(calendar.Zone).Format(" 15:04")
 }

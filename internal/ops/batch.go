@@ -136,7 +136,7 @@ const (
 // Act applies an action to a batch and returns the new state.
 func (b Batch) Act(a BatchAct) (Batch, error) {
 	if a.By != "" && a.Version != b.Version {
-		return b, procedure.Errorf(procedure.Conflict, CodeBatchStale, "%s，您的操作没有生效。请刷新后再办", b.last(a.At))
+		return b, procedure.Errorf(procedure.Conflict, CodeBatchStale, "%s，您的操作没有生效。请刷新后再办", b.describeConflict(a.At))
 	}
 	var err error
 	switch a.What {
@@ -145,14 +145,14 @@ func (b Batch) Act(a BatchAct) (Batch, error) {
 	case BatchRun, BatchResume:
 		err = b.start(a)
 	case BatchStop:
-		if err = b.in(BatchRunning); err == nil {
+		if err = b.requireState(BatchRunning); err == nil {
 			b.State, b.Why = BatchStopped, ""
 			if a.By == "" {
 				b.Why = a.Text
 			}
 		}
 	case BatchEnd:
-		if err = b.in(BatchRunning); err == nil {
+		if err = b.requireState(BatchRunning); err == nil {
 			b.State = BatchDone
 		}
 	default:
@@ -176,7 +176,7 @@ func (b *Batch) confirm(a BatchAct) error {
 		return procedure.Errorf(procedure.Conflict, CodeBatchSame, "提出人不能复核自己提出的处置，请另一位同事确认")
 	}
 	b.Confirmer, b.ConfirmerName = a.By, a.ByName
-	return b.in(BatchDraft)
+	return b.requireState(BatchDraft)
 }
 
 func (b *Batch) start(a BatchAct) error {
@@ -184,7 +184,7 @@ func (b *Batch) start(a BatchAct) error {
 	if a.What == BatchResume {
 		from = BatchStopped
 	}
-	if err := b.in(from); err != nil {
+	if err := b.requireState(from); err != nil {
 		return err
 	}
 	switch {
@@ -205,7 +205,7 @@ func (b *Batch) start(a BatchAct) error {
 
 var batchStates = map[BatchState]string{BatchDraft: "还没有开始", BatchRunning: "正在执行", BatchStopped: "已经停止", BatchDone: "已经执行完"}
 
-func (b *Batch) in(state BatchState) error {
+func (b *Batch) requireState(state BatchState) error {
 	if b.State == state {
 		return nil
 	}
@@ -213,7 +213,7 @@ func (b *Batch) in(state BatchState) error {
 }
 
 // describeConflict describes the newest history entry to a user whose action conflicts with it.
-func (b Batch) last(now time.Time) string {
+func (b Batch) describeConflict(now time.Time) string {
 	if len(b.History) == 0 {
 		return "这一批已有变化"
 	}

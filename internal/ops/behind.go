@@ -19,7 +19,7 @@ const (
 	mostCompared  = 1000 // when one differs, and twice an hour
 )
 
-var outOfStep = map[record.Drift]string{record.Behind: "进度比记录旧", record.Ahead: "进度比记录新", record.Damaged: "它的历史读不出来（已损坏，或者密钥已经放弃）"}
+var driftTexts = map[record.Drift]string{record.Behind: "进度比记录旧", record.Ahead: "进度比记录新", record.Damaged: "它的历史读不出来（已损坏，或者密钥已经放弃）"}
 
 // sampleTime is how long a sweep compares cases while all of them agree. An engine that works off thousands of reminders answers slowly:
 // more comparisons would delay the reminders, and make the detector run out of time.
@@ -27,13 +27,13 @@ const sampleTime = 3 * time.Second
 
 // findDrifted returns the open cases whose running workflows differ from their records. suspected widens the sample, because some
 // case is already known to differ.
-func (d Differing) behind(ctx context.Context, now, lastOK time.Time, suspected bool) (found []record.Opened, err error) {
+func (d Differing) findDrifted(ctx context.Context, now, lastOK time.Time, suspected bool) (found []record.Opened, err error) {
 	if d.Compare == nil {
 		return nil, nil
 	}
 	sample, cancel := context.WithTimeout(ctx, sampleTime)
 	defer cancel()
-	thorough := thoroughDue(now, lastOK)
+	thorough := isThoroughDue(now, lastOK)
 	recent, err := d.LastChanged(ctx, mostCompared)
 	if err != nil {
 		return nil, err
@@ -48,7 +48,7 @@ func (d Differing) behind(ctx context.Context, now, lastOK time.Time, suspected 
 		if err != nil {
 			return nil, err
 		}
-		if outOfStep[drift] != "" {
+		if driftTexts[drift] != "" {
 			found = append(found, opened)
 			suspected = true
 		}
@@ -58,7 +58,7 @@ func (d Differing) behind(ctx context.Context, now, lastOK time.Time, suspected 
 
 // findUnreadable returns the cases whose workflow task fails because their history cannot be read. The damage may be anywhere in
 // the history, and findDrifted reads only its end.
-func (d Differing) unreadable(ctx context.Context, listed []Finding) (numbers []string, _ error) {
+func (d Differing) findUnreadable(ctx context.Context, listed []Finding) (numbers []string, _ error) {
 	if d.Examine == nil {
 		return nil, nil
 	}
@@ -86,7 +86,7 @@ func (d Differing) unreadable(ctx context.Context, listed []Finding) (numbers []
 	return numbers, nil
 }
 
-func (d Differing) lastOK(ctx context.Context) (time.Time, error) {
+func (d Differing) loadLastSuccess(ctx context.Context) (time.Time, error) {
 	runs, err := d.Record.Runs(ctx)
 	return lastSuccess(runs, Disagree), err
 }
@@ -103,14 +103,14 @@ func lastSuccess(runs []Run, kind Kind) time.Time {
 const causeRest = "*"
 
 // newSharedFinding returns the one finding for all differing cases that get none of their own.
-func (d Differing) rest(ctx context.Context, listed int, numbers []string, since time.Time) (Finding, error) {
-	cases, err := affected(ctx, d.Titles, numbers)
+func (d Differing) newSharedFinding(ctx context.Context, listed int, numbers []string, since time.Time) (Finding, error) {
+	cases, err := loadAffected(ctx, d.Titles, numbers)
 	text := fmt.Sprintf("共有 %d 件办件的记录与引擎不一致", listed+len(cases))
 	if listed > 0 {
 		text += fmt.Sprintf("，其中 %d 件另列", listed)
 	}
 	text += "。多半是引擎的数据丢了、恢复过较早的备份，或者放弃过引擎密钥：请运维执行 recover 命令，或者成批「校正」。"
-	return Finding{Cause: causeRest, Since: since, Court: technicians, Cases: cases, Sentence: words(text, procedure.ToneRed)}, err
+	return Finding{Cause: causeRest, Since: since, Court: technicians, Cases: cases, Sentence: plainSentence(text, procedure.ToneRed)}, err
 }
 
 // causeEngineOnly is the cause of the incident that counts the cases which only the engine has, when there are more than maxDiffering.
@@ -118,8 +118,8 @@ const causeEngineOnly = "*engine"
 
 // findEngineOnly removes from doubts the cases that the store lacks, and returns a finding for each, since an incident can hold
 // only one of them. Beyond maxDiffering findings, including the listed ones, one more finding counts the rest.
-func (d Differing) engineOnly(ctx context.Context, doubts map[string]time.Time, listed int) (found []Finding, err error) {
-	numbers := sorted(doubts)
+func (d Differing) findEngineOnly(ctx context.Context, doubts map[string]time.Time, listed int) (found []Finding, err error) {
+	numbers := sortedKeys(doubts)
 	titles, err := d.Titles.CaseTitles(ctx, numbers)
 	if err != nil {
 		return nil, err
@@ -135,7 +135,7 @@ func (d Differing) engineOnly(ctx context.Context, doubts map[string]time.Time, 
 			waiting = append(waiting, since)
 			continue
 		}
-		f, _, err := d.compare(ctx, number, since)
+		f, _, err := d.compareCase(ctx, number, since)
 		if err != nil {
 			return nil, err
 		}
@@ -143,7 +143,7 @@ func (d Differing) engineOnly(ctx context.Context, doubts map[string]time.Time, 
 	}
 	if len(waiting) > 0 {
 		text := fmt.Sprintf("除了另列的，还有 %d 件办件只在引擎里、记录里没有：数据库比引擎旧。先找更新的数据库备份；没有的，把另列的成批「放弃并终止」，这些随后列出。", len(waiting))
-		found = append(found, Finding{Cause: causeEngineOnly, Since: slices.MinFunc(waiting, time.Time.Compare), Court: technicians, Sentence: words(text, procedure.ToneRed)})
+		found = append(found, Finding{Cause: causeEngineOnly, Since: slices.MinFunc(waiting, time.Time.Compare), Court: technicians, Sentence: plainSentence(text, procedure.ToneRed)})
 	}
 	return found, nil
 }

@@ -35,7 +35,7 @@ func (d ChildDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, erro
 		byCause[cause] = append(byCause[cause], t)
 	}
 	found := make([]Finding, 0, len(byCause))
-	for _, cause := range sorted(byCause) {
+	for _, cause := range sortedKeys(byCause) {
 		same := byCause[cause]
 		first := same[0]
 		what := procedure.FullStop(first.Subject)
@@ -43,8 +43,8 @@ func (d ChildDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, erro
 			what = fmt.Sprintf("%d 件子办件没有办成，其中一件：%s", len(same), what)
 		}
 		f := Finding{
-			Cause: cause, Since: first.OpenedAt, Court: courtOf(first.Holder), Unit: first.Holder.Unit,
-			Sentence: say(procedure.ToneRed, what+"等 ", courtOf(first.Holder), " 重新发起或者终止本件。"), Facts: map[string]string{"task": first.ID},
+			Cause: cause, Since: first.OpenedAt, Court: describeHolder(first.Holder), Unit: first.Holder.Unit,
+			Sentence: emphasisedSentence(procedure.ToneRed, what+"等 ", describeHolder(first.Holder), " 重新发起或者终止本件。"), Facts: map[string]string{"task": first.ID},
 		}
 		for _, t := range same {
 			f.Cases = append(f.Cases, Affected{Number: t.Case, Title: t.CaseTitle, Task: t.ID})

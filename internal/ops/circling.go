@@ -34,31 +34,31 @@ type CirclingDetector struct {
 	Stages Stages
 }
 
-// circlesFrom is how often a case must have been sent back between the same two stages.
-const circlesFrom = 3
+// minCircles is how often a case must have been sent back between the same two stages.
+const minCircles = 3
 
 // Kind implements Detector.
 func (CirclingDetector) Kind() Kind { return Circling }
 
 // Detect implements Detector.
 func (d CirclingDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
-	circles, err := d.Cases.Circles(ctx, circlesFrom)
+	circles, err := d.Cases.Circles(ctx, minCircles)
 	if err != nil {
 		return nil, err
 	}
 	found := make([]Finding, 0, len(circles))
 	for _, c := range circles {
-		from, to := d.title(c.Kind, c.From), d.title(c.Kind, c.To)
+		from, to := d.stageTitle(c.Kind, c.From), d.stageTitle(c.Kind, c.To)
 		found = append(found, Finding{
 			Cause: c.Case + "/" + c.From + "/" + c.To, Since: c.Since, Court: cmp.Or(c.Who, c.UnitName), Unit: c.Unit,
-			Sentence: say(procedure.ToneYellow, "在「"+to+"」与「"+from+"」之间", fmt.Sprintf("退回 %d 次", c.Times), "。"),
+			Sentence: emphasisedSentence(procedure.ToneYellow, "在「"+to+"」与「"+from+"」之间", fmt.Sprintf("退回 %d 次", c.Times), "。"),
 			Facts:    map[string]string{"from": c.From, "to": c.To}, Cases: []Affected{{Number: c.Case, Title: c.Title}},
 		})
 	}
 	return found, nil
 }
 
-func (d CirclingDetector) title(kind procedure.Kind, name string) string {
+func (d CirclingDetector) stageTitle(kind procedure.Kind, name string) string {
 	if s, ok := d.Stages(kind, name); ok {
 		return s.Title
 	}

@@ -78,7 +78,7 @@ func (d ClockDetector) Detect(ctx context.Context, now time.Time) ([]Finding, er
 		if n.Least == nil || newest[[2]string{n.Case, n.What}] != i {
 			continue
 		}
-		f, short, err := n.short(cal, calendar.DateOf(now))
+		f, short, err := n.checkDisplayPeriod(cal, calendar.DateOf(now))
 		if err != nil {
 			return nil, err
 		}
@@ -96,7 +96,7 @@ func (d ClockDetector) Detect(ctx context.Context, now time.Time) ([]Finding, er
 			for _, b := range begun {
 				if _, shown := newest[[2]string{b.Case, one.What}]; !shown && !missed[b.Case] {
 					missed[b.Case] = true
-					found = append(found, b.without(one))
+					found = append(found, b.newMissingNoticeFinding(one))
 				}
 			}
 		}
@@ -105,7 +105,7 @@ func (d ClockDetector) Detect(ctx context.Context, now time.Time) ([]Finding, er
 }
 
 // checkDisplayPeriod returns a finding and true if a notice is displayed for too few days. The day of publication does not count.
-func (n Shown) short(cal *calendar.Calendar, today calendar.Date) (Finding, bool, error) {
+func (n Shown) checkDisplayPeriod(cal *calendar.Calendar, today calendar.Date) (Finding, bool, error) {
 	until, err := calendar.ParseDate(n.Until)
 	if err != nil {
 		return Finding{}, false, fmt.Errorf("notice %s: %w", n.ID, err)
@@ -123,16 +123,16 @@ func (n Shown) short(cal *calendar.Calendar, today calendar.Date) (Finding, bool
 		Cause: n.Case + "/" + n.What, Since: n.From, Court: n.UnitName, Unit: n.Unit, Basis: n.Basis,
 		Cases: []Affected{{Number: n.Case, Title: n.CaseTitle}},
 		Facts: map[string]string{FactNotice: n.What, FactTitle: n.Title, FactLeast: strconv.Itoa(least), "id": n.ID},
-		Sentence: say(procedure.ToneRed, "「"+n.Title+"」", fmt.Sprintf("公示仅 %s，少于 %s", calendar.Period{N: days, Unit: n.Least.Unit}, n.Least),
+		Sentence: emphasisedSentence(procedure.ToneRed, "「"+n.Title+"」", fmt.Sprintf("公示仅 %s，少于 %s", calendar.Period{N: days, Unit: n.Least.Unit}, n.Least),
 			fmt.Sprintf("（依据：%s）。", n.Basis.Text)),
 	}, true, nil
 }
 
 // newMissingNoticeFinding returns the finding that b began before the notice d was published.
-func (b Begun) without(d procedure.Display) Finding {
+func (b Begun) newMissingNoticeFinding(d procedure.Display) Finding {
 	return Finding{
 		Cause: b.Case + "/" + d.What, Since: b.Since, Court: b.UnitName, Unit: b.Unit, Basis: d.Basis,
 		Cases: []Affected{{Number: b.Case, Title: b.CaseTitle}}, Facts: map[string]string{FactNotice: d.What, FactTitle: d.Title},
-		Sentence: say(procedure.ToneRed, "「"+b.CaseTitle+"」的", d.Title, fmt.Sprintf("未按时公布，「%s」已经开始（依据：%s）。", b.Title, d.Basis.Text)),
+		Sentence: emphasisedSentence(procedure.ToneRed, "「"+b.CaseTitle+"」的", d.Title, fmt.Sprintf("未按时公布，「%s」已经开始（依据：%s）。", b.Title, d.Basis.Text)),
 	}
 }

@@ -24,7 +24,7 @@ type Failing struct {
 // Kind implements Detector.
 func (Failing) Kind() Kind { return Code }
 
-var causes = map[string]string{
+var causeTitles = map[string]string{
 	"NonDeterministicError":          "新版程序与办件的历史不一致",
 	"WorkflowWorkerUnhandledFailure": "程序出错",
 	"GrpcMessageTooLarge":            "一步的数据过大",
@@ -60,21 +60,21 @@ func (d Failing) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 		}
 	}
 	var found []Finding
-	for _, cause := range sorted(numbers) {
-		cases, err := affected(ctx, d.Titles, numbers[cause])
+	for _, cause := range sortedKeys(numbers) {
+		cases, err := loadAffected(ctx, d.Titles, numbers[cause])
 		if err != nil {
 			return nil, err
 		}
 		name := facts[cause]["cause"]
-		what := cmp.Or(causes[name], "程序出错（"+name+"）")
+		what := cmp.Or(causeTitles[name], "程序出错（"+name+"）")
 		found = append(found, Finding{Cause: cause, Court: technicians, Cases: cases, Facts: facts[cause],
-			Sentence: words(what+"，"+halted(len(cases))+"。", procedure.ToneRed)})
+			Sentence: plainSentence(what+"，"+describeHalted(len(cases))+"。", procedure.ToneRed)})
 	}
 	return found, nil
 }
 
 // describeHalted returns the phrase that n cases have stopped.
-func halted(n int) string {
+func describeHalted(n int) string {
 	if n == 1 {
 		return "办件已停住"
 	}

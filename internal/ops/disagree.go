@@ -26,10 +26,10 @@ type Differing struct {
 		CountOpen(ctx context.Context) (int64, error)
 		EachOpenCase(ctx context.Context, f func(record.Opened)) error
 		// Standing returns the stored state of a case, or "" if there is none.
-		Standing(ctx context.Context, number string) (procedure.CaseState, error)
+		CaseState(ctx context.Context, number string) (procedure.CaseState, error)
 		// StandingCauses returns the causes of the incidents of a kind that are unresolved, or were closed by hand
 		// while the cause persisted.
-		StandingCauses(ctx context.Context, kind Kind) ([]string, error)
+		PersistingCauses(ctx context.Context, kind Kind) ([]string, error)
 		Runs(ctx context.Context) ([]Run, error)
 	}
 	// Unconfirmed returns the cases that were filed a while ago and are not known to have started. It may be nil.
@@ -53,28 +53,28 @@ const maxDiffering = 50
 
 // Detect implements Detector. The lists of open cases may be slightly stale, so each case in doubt is checked again by itself.
 func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error) {
-	known, err := d.Record.StandingCauses(ctx, Disagree)
+	known, err := d.Record.PersistingCauses(ctx, Disagree)
 	if err != nil {
 		return nil, err
 	}
-	found, explained, err := d.follow(ctx, known)
+	found, explained, err := d.recheckKnown(ctx, known)
 	if err != nil {
 		return nil, err
 	}
-	unrecorded, err := d.unrecorded(ctx)
+	unrecorded, err := d.findUnrecorded(ctx)
 	if err != nil {
 		return nil, err
 	}
 	found = append(found, unrecorded...)
-	doubts, err := d.oneSided(ctx, now, explained)
+	doubts, err := d.findOneSided(ctx, now, explained)
 	if err != nil {
 		return nil, err
 	}
-	lastOK, err := d.lastOK(ctx)
+	lastOK, err := d.loadLastSuccess(ctx)
 	if err != nil {
 		return nil, err
 	}
-	unreadable, err := d.unreadable(ctx, found)
+	unreadable, err := d.findUnreadable(ctx, found)
 	if err != nil {
 		return nil, err
 	}
@@ -82,18 +82,18 @@ func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error)
 		doubts[number] = now.Add(-time.Minute)
 	}
 	shared := slices.Contains(known, causeRest)
-	behind, err := d.behind(ctx, now, lastOK, len(doubts) > 0 || shared)
+	behind, err := d.findDrifted(ctx, now, lastOK, len(doubts) > 0 || shared)
 	if err != nil {
 		return nil, err
 	}
 	for _, o := range behind {
-		doubts[o.Case] = o.Since.Add(-settling) // both sides were read in an order that leaves no doubt
+		doubts[o.Case] = o.Since.Add(-settleTime) // both sides were read in an order that leaves no doubt
 	}
 	for _, f := range found {
 		delete(doubts, f.Cause)
 	}
-	maps.DeleteFunc(doubts, func(_ string, changed time.Time) bool { return now.Sub(changed) < settling })
-	lost, err := d.engineOnly(ctx, doubts, len(found))
+	maps.DeleteFunc(doubts, func(_ string, changed time.Time) bool { return now.Sub(changed) < settleTime })
+	lost, err := d.findEngineOnly(ctx, doubts, len(found))
 	if err != nil {
 		return nil, err
 	}
@@ -101,14 +101,14 @@ func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error)
 	shared = shared || len(found)+len(doubts) > maxDiffering
 	var rest []string
 	first := now
-	for _, number := range sorted(doubts) {
+	for _, number := range sortedKeys(doubts) {
 		since := doubts[number]
 		if before := lastOK.Add(-time.Minute); since.Before(before) { // a case that has not changed for long was not stuck all that time
 			since = before
 		}
 		var f []Finding
 		if len(doubts) <= maxDiffering {
-			if f, _, err = d.compare(ctx, number, since); err != nil {
+			if f, _, err = d.compareCase(ctx, number, since); err != nil {
 				return nil, err
 			}
 		}
@@ -123,12 +123,12 @@ func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error)
 	if len(rest) == 0 {
 		return found, nil
 	}
-	f, err := d.rest(ctx, len(found), rest, first)
+	f, err := d.newSharedFinding(ctx, len(found), rest, first)
 	return append(found, f), err
 }
 
-// oneSided returns the cases that only one side lists as open, with the time of their last change.
-func (d Differing) oneSided(ctx context.Context, now time.Time, explained int64) (map[string]time.Time, error) {
+// findOneSided returns the cases that only one side lists as open, with the time of their last change.
+func (d Differing) findOneSided(ctx context.Context, now time.Time, explained int64) (map[string]time.Time, error) {
 	doubts := map[string]time.Time{}
 	engine, err := d.Inspector.Open(ctx)
 	if err != nil {
@@ -139,7 +139,7 @@ func (d Differing) oneSided(ctx context.Context, now time.Time, explained int64)
 		return nil, err
 	}
 	if engine-onRecord == explained {
-		if compare, err := d.thorough(ctx, onRecord, now); err != nil || !compare {
+		if compare, err := d.shouldCompareAll(ctx, onRecord, now); err != nil || !compare {
 			return doubts, err
 		}
 	}
@@ -157,10 +157,10 @@ func (d Differing) oneSided(ctx context.Context, now time.Time, explained int64)
 
 // recheckKnown compares again the cases that already have an incident. explained is how much of the engine's surplus of open cases
 // over the store they account for.
-func (d Differing) follow(ctx context.Context, known []string) (found []Finding, explained int64, err error) {
+func (d Differing) recheckKnown(ctx context.Context, known []string) (found []Finding, explained int64, err error) {
 	known = slices.DeleteFunc(slices.Clone(known), func(cause string) bool { return cause == causeRest || cause == causeEngineOnly })
 	for _, number := range known[:min(len(known), maxDiffering)] {
-		f, side, err := d.compare(ctx, number, time.Time{})
+		f, side, err := d.compareCase(ctx, number, time.Time{})
 		if err != nil {
 			return nil, 0, err
 		}
@@ -172,31 +172,31 @@ func (d Differing) follow(ctx context.Context, known []string) (found []Finding,
 // fewOpen is the number of open cases up to which every sweep compares them all. Above it, isThoroughDue decides.
 const fewOpen = 2000
 
-// thoroughDue reports whether a sweep is the first since a quarter past or a quarter to the hour. Reminders come on the hour, and the
+// isThoroughDue reports whether a sweep is the first since a quarter past or a quarter to the hour. Reminders come on the hour, and the
 // engine is busy then.
-func thoroughDue(now, lastOK time.Time) bool {
+func isThoroughDue(now, lastOK time.Time) bool {
 	const every, offset = 30 * time.Minute, 15 * time.Minute
 	return lastOK.Before(now.Add(-offset).Truncate(every).Add(offset))
 }
 
 // shouldCompareAll reports whether all open cases are to be compared although the counts agree.
-func (d Differing) thorough(ctx context.Context, open int64, now time.Time) (bool, error) {
+func (d Differing) shouldCompareAll(ctx context.Context, open int64, now time.Time) (bool, error) {
 	if open <= fewOpen {
 		return true, nil
 	}
-	lastOK, err := d.lastOK(ctx)
-	return thoroughDue(now, lastOK), err
+	lastOK, err := d.loadLastSuccess(ctx)
+	return isThoroughDue(now, lastOK), err
 }
 
 // FactCase is the key of Finding.Facts that holds the case number. If the case's row is lost, nothing else in the
 // incident names it.
 const FactCase = "case"
 
-// settling is how old a case must be before engine and record are expected to agree about it.
-const settling = 15 * time.Second
+// settleTime is how old a case must be before engine and record are expected to agree about it.
+const settleTime = 15 * time.Second
 
 // endingTexts translate the engine's status of a workflow that has ended.
-var ended = map[string]string{"Completed": "正常", "Failed": "因出错", "Canceled": "被取消而", "Terminated": "被强行", "TimedOut": "因超时"}
+var endingTexts = map[string]string{"Completed": "正常", "Failed": "因出错", "Canceled": "被取消而", "Terminated": "被强行", "TimedOut": "因超时"}
 
 // side is which of the engine and the store alone has a case open.
 type side int64
@@ -208,7 +208,7 @@ const (
 )
 
 // compareCase returns a finding if the engine and the store differ about a case, and the side that alone has it open.
-func (d Differing) compare(ctx context.Context, number string, since time.Time) ([]Finding, side, error) {
+func (d Differing) compareCase(ctx context.Context, number string, since time.Time) ([]Finding, side, error) {
 	in, known, err := d.Inspector.Inside(ctx, number)
 	if err != nil {
 		return nil, agreed, err
@@ -218,7 +218,7 @@ func (d Differing) compare(ctx context.Context, number string, since time.Time) 
 			return nil, agreed, err
 		}
 	}
-	state, err := d.Record.Standing(ctx, number)
+	state, err := d.Record.CaseState(ctx, number)
 	if err != nil {
 		return nil, agreed, err
 	}
@@ -226,7 +226,7 @@ func (d Differing) compare(ctx context.Context, number string, since time.Time) 
 	switch {
 	case state.Open() && in.Running() && d.Examine != nil:
 		drift, err := d.Examine(ctx, number)
-		does = outOfStep[drift]
+		does = driftTexts[drift]
 		says, who = "仍在办理", agreed
 		if err != nil || does == "" {
 			return nil, agreed, err
@@ -234,14 +234,14 @@ func (d Differing) compare(ctx context.Context, number string, since time.Time) 
 	case state.Open() == in.Running():
 		return nil, agreed, nil
 	case state.Open():
-		says, does, who = "仍在办理", "已"+ended[in.Status]+"结束", onlyRecord
+		says, does, who = "仍在办理", "已"+endingTexts[in.Status]+"结束", onlyRecord
 		if !known {
 			does = "没有这件办件"
 		}
 	case state != "":
 		says = "已经办结"
 	}
-	cases, err := affected(ctx, d.Titles, []string{number})
+	cases, err := loadAffected(ctx, d.Titles, []string{number})
 	return []Finding{{Cause: number, Since: since, Court: technicians, Cases: cases, Facts: map[string]string{FactCase: number, "record": says, "engine": does},
-		Sentence: words(fmt.Sprintf("办件 %s：记录显示%s，引擎显示%s。", number, says, does), procedure.ToneRed)}}, who, err
+		Sentence: plainSentence(fmt.Sprintf("办件 %s：记录显示%s，引擎显示%s。", number, says, does), procedure.ToneRed)}}, who, err
 }

@@ -16,14 +16,18 @@ const (
 	FullServer  = 90               // percent of the connections that a database server allows
 )
 
-// Asked reports whether a worker polled recently. seen is the last poll, nil if there was none.
-func Asked(seen *time.Time, now time.Time) bool { return seen != nil && now.Sub(*seen) <= AskedWithin }
+// PolledRecently reports whether a worker polled recently. seen is the last poll, nil if there was none.
+func PolledRecently(seen *time.Time, now time.Time) bool {
+	return seen != nil && now.Sub(*seen) <= AskedWithin
+}
 
-// Lies reports whether a queue has a backlog that is too old. oldest is the age of its oldest task.
-func Lies(backlog int64, oldest time.Duration) bool { return backlog > 0 && oldest > TakenWithin }
+// HasStaleBacklog reports whether a queue has a backlog that is too old. oldest is the age of its oldest task.
+func HasStaleBacklog(backlog int64, oldest time.Duration) bool {
+	return backlog > 0 && oldest > TakenWithin
+}
 
-// Span formats a duration in its largest unit: 45 秒, 12 分钟, 5 小时, 3 天.
-func Span(d time.Duration) string {
+// FormatDuration formats a duration in its largest unit: 45 秒, 12 分钟, 5 小时, 3 天.
+func FormatDuration(d time.Duration) string {
 	switch {
 	case d < time.Minute:
 		return fmt.Sprintf("%d 秒", int(max(0, d).Seconds()))

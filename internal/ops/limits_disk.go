@@ -6,5 +6,5 @@ const (
 	lowDiskBytes   = 5 << 30
 )
 
-// LowDisk reports whether a disk is nearly full.
-func LowDisk(free, size int64) bool { return free < lowDiskBytes && free*100 < size*lowDiskPercent }
+// IsDiskLow reports whether a disk is nearly full.
+func IsDiskLow(free, size int64) bool { return free < lowDiskBytes && free*100 < size*lowDiskPercent }

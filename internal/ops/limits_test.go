@@ -44,13 +44,13 @@ func TestSpan(t *testing.T) {
 		48*time.Hour - time.Second: "47 小时",
 		48 * time.Hour:             "2 天",
 	} {
-		require.Equal(t, want, Span(d), "%s", d)
+		require.Equal(t, want, FormatDuration(d), "%s", d)
 	}
 }
 
 func TestRemedies(t *testing.T) {
 	t.Parallel()
-	require.Len(t, Remedies(), len(remedies), "every remedy is in the list")
+	require.Len(t, Remedies(), len(repairSpecs), "every remedy is in the list")
 	for _, c := range Remedies() {
 		require.NotEmpty(t, c.Label(), "%s", c)
 	}

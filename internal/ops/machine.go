@@ -15,7 +15,7 @@ type Titles interface {
 }
 
 // loadAffected returns the given cases with their titles, sorted by number and without duplicates.
-func affected(ctx context.Context, t Titles, numbers []string) ([]Affected, error) {
+func loadAffected(ctx context.Context, t Titles, numbers []string) ([]Affected, error) {
 	slices.Sort(numbers)
 	numbers = slices.Compact(numbers)
 	titles, err := t.CaseTitles(ctx, numbers)
@@ -29,4 +29,4 @@ func affected(ctx context.Context, t Titles, numbers []string) ([]Affected, erro
 	return cases, nil
 }
 
-func sorted[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
+func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }

@@ -98,7 +98,7 @@ func (w *world) EachOpenCase(_ context.Context, f func(record.Opened)) error {
 	return w.err
 }
 
-func (w *world) StandingCauses(_ context.Context, kind Kind) ([]string, error) {
+func (w *world) PersistingCauses(_ context.Context, kind Kind) ([]string, error) {
 	if kind != Disagree {
 		return nil, errors.New("asked for another kind")
 	}
@@ -107,7 +107,7 @@ func (w *world) StandingCauses(_ context.Context, kind Kind) ([]string, error) {
 
 func (w *world) Runs(context.Context) ([]Run, error) { return w.runs, w.err }
 
-func (w *world) Standing(_ context.Context, number string) (procedure.CaseState, error) {
+func (w *world) CaseState(_ context.Context, number string) (procedure.CaseState, error) {
 	return w.record[number], w.err
 }
 

@@ -41,14 +41,14 @@ func Merge(kind Kind, known []Incident, found []Finding, now time.Time) []Change
 		}
 		switch {
 		case old && i.State != Resolved:
-			changes = append(changes, meet(i, f, now))
+			changes = append(changes, refreshIncident(i, f, now))
 		case old && i.Quiet && len(f.Cases) <= i.Count:
 			// A user closed it while the cause persisted, and it has not grown.
 		case now.Sub(f.Since) < wait.before:
-		case old && (i.Quiet || i.Ended != nil && now.Sub(*i.Ended) < flap):
-			changes = append(changes, reopen(i, f, now))
+		case old && (i.Quiet || i.Ended != nil && now.Sub(*i.Ended) < reopenWindow):
+			changes = append(changes, reopenIncident(i, f, now))
 		default:
-			changes = append(changes, begin(kind, f, now))
+			changes = append(changes, openIncident(kind, f, now))
 		}
 	}
 	for _, i := range known {
@@ -61,17 +61,17 @@ func Merge(kind Kind, known []Incident, found []Finding, now time.Time) []Change
 			changes = append(changes, Change{Incident: i})
 			continue
 		}
-		changes = append(changes, miss(i, wait.after, now))
+		changes = append(changes, markMissing(i, wait.after, now))
 	}
 	return changes
 }
 
-func begin(kind Kind, f Finding, now time.Time) Change {
+func openIncident(kind Kind, f Finding, now time.Time) Change {
 	i := Incident{Kind: kind, State: Open, Version: 1, Opened: now, Seen: now, Times: 1, Count: len(f.Cases), Finding: f}
 	return Change{Incident: i, New: true, Found: true, History: []Entry{{At: now, What: Opened, Text: f.Sentence.Text}}}
 }
 
-func reopen(i Incident, f Finding, now time.Time) Change {
+func reopenIncident(i Incident, f Finding, now time.Time) Change {
 	i.State = Open
 	i.Seen = now
 	i.Ended = nil
@@ -88,7 +88,7 @@ func reopen(i Incident, f Finding, now time.Time) Change {
 }
 
 // refreshIncident updates an unresolved incident from its finding. It adds a history entry only if the number of cases changed.
-func meet(i Incident, f Finding, now time.Time) Change {
+func refreshIncident(i Incident, f Finding, now time.Time) Change {
 	c := Change{Found: true}
 	if len(f.Cases) != i.Count {
 		c.History = append(c.History, Entry{At: now, What: Changed, Text: f.Sentence.Text})
@@ -102,7 +102,7 @@ func meet(i Incident, f Finding, now time.Time) Change {
 }
 
 // markMissing notes that an incident's cause was not found, and resolves the incident once the cause has been absent for after.
-func miss(i Incident, after time.Duration, now time.Time) Change {
+func markMissing(i Incident, after time.Duration, now time.Time) Change {
 	if i.Missing == nil {
 		i.Missing = &now
 	}
@@ -117,6 +117,6 @@ func miss(i Incident, after time.Duration, now time.Time) Change {
 	return Change{Incident: i, History: []Entry{{At: now, What: Ended, Text: i.How + "。"}}}
 }
 
-func words(text string, tone procedure.Tone) procedure.Sentence {
+func plainSentence(text string, tone procedure.Tone) procedure.Sentence {
 	return procedure.Sentence{Text: text, Parts: []procedure.Phrase{{Text: text}}, Tone: tone}
 }

@@ -53,7 +53,7 @@ func TestMerge(t *testing.T) {
 				}
 				var known []Incident
 				for _, i := range list {
-					if i.Ended == nil || i.Ended.After(now.Add(-flap)) {
+					if i.Ended == nil || i.Ended.After(now.Add(-reopenWindow)) {
 						known = append(known, i)
 					}
 				}

@@ -52,8 +52,8 @@ var titles = map[Kind]string{
 // Title returns the display name of the kind.
 func (k Kind) Title() string { return titles[k] }
 
-// OfMachine reports whether the kind is a technical failure, as opposed to a delay by people.
-func (k Kind) OfMachine() bool {
+// IsTechnical reports whether the kind is a technical failure, as opposed to a delay by people.
+func (k Kind) IsTechnical() bool {
 	return k == NoEngine || k == Code || k == NoWorker || k == Disagree || k == Sweeping || k == Retrying || k == Oversized
 }
 
@@ -72,7 +72,7 @@ var debounces = map[Kind]debounce{
 }
 
 // reopenWindow is how long after an incident's end the same cause reopens it instead of opening a new one.
-const flap = 10 * time.Minute
+const reopenWindow = 10 * time.Minute
 
 // Finding is one cause as a detector reports it.
 type Finding struct {

@@ -49,7 +49,7 @@ func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, 
 	if err != nil {
 		return nil, err
 	}
-	late := workdays(cal, now)
+	late := newWorkdayCounter(cal, now)
 	found := make([]Finding, 0, len(items))
 	for _, item := range items {
 		if item.Obstacle != "" && item.Obstacle != awaited.Suspended { // a suspension moves no deadline
@@ -66,7 +66,7 @@ func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, 
 		}
 		f := newFinding(item)
 		f.Basis = cmp.Or(item.Basis, stage.Basis)
-		f.Sentence = say(procedure.ToneRed, "", f.Court,
+		f.Sentence = emphasisedSentence(procedure.ToneRed, "", f.Court,
 			fmt.Sprintf("%s未办「%s」（应于%s前），%s。", by, item.Title, item.Day.Seen(now), describeReading(item, now)))
 		found = append(found, f)
 	}
@@ -76,7 +76,7 @@ func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, 
 // newFinding returns the finding for an item, without its sentence.
 func newFinding(item awaited.Item) Finding {
 	return Finding{
-		Cause: item.Cause, Since: item.Due, Court: courtOf(item.Holder), Unit: item.Holder.Unit, Basis: item.Basis,
+		Cause: item.Cause, Since: item.Due, Court: describeHolder(item.Holder), Unit: item.Holder.Unit, Basis: item.Basis,
 		Facts: map[string]string{"task": item.Task, "stage": item.Stage},
 		Cases: []Affected{{Number: item.Case, Title: item.CaseTitle, Task: item.Task}},
 	}
@@ -86,11 +86,11 @@ func describeReading(item awaited.Item, now time.Time) string {
 	if item.ReadAt == nil {
 		return "还没有查看过"
 	}
-	return "最近一次查看：" + clockOf(*item.ReadAt, now)
+	return "最近一次查看：" + formatDayAndTime(*item.ReadAt, now)
 }
 
 // newWorkdayCounter returns a function that counts the working days since a day. It caches, because many tasks share a day.
-func workdays(cal *calendar.Calendar, now time.Time) func(calendar.Date) int {
+func newWorkdayCounter(cal *calendar.Calendar, now time.Time) func(calendar.Date) int {
 	today, known := calendar.DateOf(now), map[calendar.Date]int{}
 	return func(day calendar.Date) int {
 		n, ok := known[day]
@@ -103,7 +103,7 @@ func workdays(cal *calendar.Calendar, now time.Time) func(calendar.Date) int {
 }
 
 // describeHolder returns a holder as Finding.Court shows it: a person, or a unit with its post.
-func courtOf(h procedure.Holder) string {
+func describeHolder(h procedure.Holder) string {
 	if h.User != "" || h.Role == "" {
 		return h.Title()
 	}
@@ -111,7 +111,7 @@ func courtOf(h procedure.Holder) string {
 }
 
 // emphasisedSentence returns a sentence with one strong phrase between two plain ones.
-func say(tone procedure.Tone, before, strong, after string) procedure.Sentence {
+func emphasisedSentence(tone procedure.Tone, before, strong, after string) procedure.Sentence {
 	s := procedure.Sentence{Text: before + strong + after, Tone: tone}
 	for _, p := range []procedure.Phrase{{Text: before}, {Text: strong, Strong: true}, {Text: after}} {
 		if p.Text != "" {

@@ -18,7 +18,7 @@ type OversizedDetector struct {
 	Record interface {
 		// CaseSizes returns the open cases that have at least some events.
 		CaseSizes(ctx context.Context, leastEvents int64) ([]record.CaseSize, error)
-		StandingCauses(ctx context.Context, kind Kind) ([]string, error)
+		PersistingCauses(ctx context.Context, kind Kind) ([]string, error)
 		Runs(ctx context.Context) ([]Run, error)
 	}
 	Titles Titles
@@ -36,7 +36,7 @@ func (d OversizedDetector) Detect(ctx context.Context, now time.Time) ([]Finding
 	if err != nil || len(sizes) == 0 {
 		return nil, err
 	}
-	listed, err := d.Record.StandingCauses(ctx, Oversized)
+	listed, err := d.Record.PersistingCauses(ctx, Oversized)
 	if err != nil {
 		return nil, err
 	}
@@ -47,8 +47,8 @@ func (d OversizedDetector) Detect(ctx context.Context, now time.Time) ([]Finding
 	last := lastSuccess(runs, Oversized)
 	var found []Finding
 	add := func(cause, number, text string) error {
-		cases, err := affected(ctx, d.Titles, []string{number})
-		found = append(found, Finding{Cause: cause, Court: technicians, Cases: cases, Sentence: words(text, procedure.ToneYellow)})
+		cases, err := loadAffected(ctx, d.Titles, []string{number})
+		found = append(found, Finding{Cause: cause, Court: technicians, Cases: cases, Sentence: plainSentence(text, procedure.ToneYellow)})
 		return err
 	}
 	for _, size := range sizes {
@@ -58,7 +58,7 @@ func (d OversizedDetector) Detect(ctx context.Context, now time.Time) ([]Finding
 			}
 		}
 		changed := !size.Since.Before(last.Add(-time.Minute))
-		if !changed && !thoroughDue(now, last) && !slices.Contains(listed, size.Case) {
+		if !changed && !isThoroughDue(now, last) && !slices.Contains(listed, size.Case) {
 			continue
 		}
 		in, _, err := d.Inspector.Inside(ctx, size.Case)

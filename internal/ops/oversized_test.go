@@ -18,7 +18,7 @@ type sizedWorld struct {
 
 func (w sizedWorld) CaseSizes(context.Context, int64) ([]record.CaseSize, error) { return w.sizes, nil }
 
-func (w sizedWorld) StandingCauses(context.Context, Kind) ([]string, error) { return w.known, nil }
+func (w sizedWorld) PersistingCauses(context.Context, Kind) ([]string, error) { return w.known, nil }
 
 func TestOversized(t *testing.T) {
 	t.Parallel()

@@ -40,14 +40,14 @@ func Remedies() []Remedy {
 	return []Remedy{Urge, Reassign, Escalate, Extend, SendBack, Resume, Copy, Terminate, Suspend, Continue, Republish, Retry, Hold, Rewind, Reconcile, Abandon, Redeliver}
 }
 
-type remedy struct {
-	label, next string
-	action      procedure.Action // the case action; empty for a technical repair
-	second      bool             // what cannot be undone needs a second person
-	then        string           // what must still happen before the cause disappears; empty if nothing
+type repairSpec struct {
+	label, next   string
+	action        procedure.Action // the case action; empty for a technical repair
+	needsApproval bool             // what cannot be undone needs a second person
+	followUp      string           // what must still happen before the cause disappears; empty if nothing
 }
 
-var remedies = map[Remedy]remedy{
+var repairSpecs = map[Remedy]repairSpec{
 	Urge:      {"催办", "提醒办理人，记入经过。", procedure.ActUrge, false, "催办只是提醒，办理以后原因才会消除。"},
 	Reassign:  {procedure.Reassign, "责任转给选定的岗位或人员。", procedure.ActTransfer, false, ""},
 	Escalate:  {"上报上级", "上级收到报告，能看到办件。", procedure.ActEscalate, false, "上报只是告知上级，办理以后原因才会消除。"},
@@ -68,7 +68,7 @@ var remedies = map[Remedy]remedy{
 }
 
 // repairsByKind lists the repairs for each kind of incident, the preferred one first.
-var remediesByKind = map[Kind][]Remedy{
+var repairsByKind = map[Kind][]Remedy{
 	Overdue:  {Urge, Reassign, Escalate, Extend, SendBack, Continue},
 	Unmanned: {Reassign, Escalate, SendBack},
 	Silent:   {Resume, Urge, Reassign, Escalate, Continue},
@@ -85,26 +85,26 @@ var remediesByKind = map[Kind][]Remedy{
 }
 
 // Remedies returns the repairs for a kind of incident. If there are none, only the responsible person can resolve it.
-func (k Kind) Remedies() []Remedy { return remediesByKind[k] }
+func (k Kind) Remedies() []Remedy { return repairsByKind[k] }
 
 // Label returns the text of the repair's button.
-func (c Remedy) Label() string { return remedies[c].label }
+func (c Remedy) Label() string { return repairSpecs[c].label }
 
 // Next describes the repair's effect.
-func (c Remedy) Next() string { return remedies[c].next }
+func (c Remedy) Next() string { return repairSpecs[c].next }
 
 // Action returns the case action that the repair performs. ok is false for a technical repair.
 func (c Remedy) Action() (a procedure.Action, ok bool) {
-	return remedies[c].action, remedies[c].action != ""
+	return repairSpecs[c].action, repairSpecs[c].action != ""
 }
 
 // ActsOnWholeCase reports whether the repair acts on the case, and not on one of its tasks.
-func (c Remedy) OfCase() bool {
-	return slices.Contains([]Remedy{Resume, Copy, Terminate, Suspend, Continue, Republish}, c) || remedies[c].action == ""
+func (c Remedy) ActsOnWholeCase() bool {
+	return slices.Contains([]Remedy{Resume, Copy, Terminate, Suspend, Continue, Republish}, c) || repairSpecs[c].action == ""
 }
 
 // NeedsApproval reports whether the repair is irreversible and so needs a second person's approval.
-func (c Remedy) Second() bool { return remedies[c].second }
+func (c Remedy) NeedsApproval() bool { return repairSpecs[c].needsApproval }
 
 // ProposalState is the state of a proposal.
 type ProposalState string

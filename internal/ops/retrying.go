@@ -30,28 +30,28 @@ type Repeating struct {
 }
 
 // minFailedAttempts is how often an activity must have failed to be reported. A restart of the database causes one or two failures.
-const enoughAttempts = 3
+const minFailedAttempts = 3
 
 // Kind implements Detector.
 func (Repeating) Kind() Kind { return Retrying }
 
-var activities = map[string]string{
+var activityTitles = map[string]string{
 	"Record": "写入记录", "Plan": "查找办理人和期限", "NumberList": "给清单编号", "FindItems": "查找清单事项", callSystem: "发给外部系统",
 	"PreparePoll": "登记表决", "ReadyPoll": "核对能否办理", "RollHead": "读取清册", "DatePoll": "定下表决时间", "FreezeRoll": "冻结清册", "OpenPoll": "打开表决", "ExtendPoll": "延长表决期", "QuoratePoll": "核对参与比例",
 	"ClosePoll": "关闭表决", "CountPoll": "计票", "FinishPoll": "确认结果", "VoidPoll": "表决作废",
 }
 
 // ActivityTitle returns the display name of an activity, or its name if it has none.
-func ActivityTitle(name string) string { return cmp.Or(activities[name], name) }
+func ActivityTitle(name string) string { return cmp.Or(activityTitles[name], name) }
 
 // Detect implements Detector.
 func (d Repeating) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
-	faults, err := d.Faults.Faults(ctx, enoughAttempts)
+	faults, err := d.Faults.Faults(ctx, minFailedAttempts)
 	if err != nil {
 		return nil, err
 	}
 	byCause := map[string][]record.Fault{}
-	if faults, err = d.pending(ctx, faults); err != nil {
+	if faults, err = d.dropEnded(ctx, faults); err != nil {
 		return nil, err
 	}
 	for _, f := range faults {
@@ -59,7 +59,7 @@ func (d Repeating) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 		byCause[cause] = append(byCause[cause], f)
 	}
 	var found []Finding
-	for _, cause := range sorted(byCause) {
+	for _, cause := range sortedKeys(byCause) {
 		same := byCause[cause]
 		numbers := make([]string, len(same))
 		since, attempts := same[0].First, int32(0)
@@ -70,13 +70,13 @@ func (d Repeating) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 				since = f.First
 			}
 		}
-		cases, err := affected(ctx, d.Titles, numbers)
+		cases, err := loadAffected(ctx, d.Titles, numbers)
 		if err != nil {
 			return nil, err
 		}
 		found = append(found, Finding{Cause: cause, Since: d.Case(since), Court: technicians, Cases: cases,
 			Facts:    map[string]string{"activity": same[0].Type, "error": same[0].Error},
-			Sentence: words(fmt.Sprintf("「%s」第 %d 次重试仍失败，%s：%s。", ActivityTitle(same[0].Type), attempts, halted(len(cases)), brief(same[0].Error)), procedure.ToneRed)})
+			Sentence: plainSentence(fmt.Sprintf("「%s」第 %d 次重试仍失败，%s：%s。", ActivityTitle(same[0].Type), attempts, describeHalted(len(cases)), shortenError(same[0].Error)), procedure.ToneRed)})
 	}
 	return found, nil
 }
@@ -84,19 +84,19 @@ func (d Repeating) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 // Activities are retried at least once a minute, so one whose last recorded failure is older than staleFailureAge may have ended
 // unnoticed when its worker stopped. Each sweep asks the engine about at most maxAsked of them.
 const (
-	unheard  = 3 * time.Minute
-	maxAsked = 20
+	staleFailureAge = 3 * time.Minute
+	maxAsked        = 20
 )
 
 // callSystem is the activity that people can cancel between two attempts, which no worker sees.
 const callSystem = "CallSystem"
 
 // dropEnded removes the failures whose activities the engine reports as ended. It asks about the stalest ones first.
-func (d Repeating) pending(ctx context.Context, faults []record.Fault) ([]record.Fault, error) {
-	doubtful := slices.DeleteFunc(slices.Clone(faults), func(f record.Fault) bool { return d.Engine().Sub(f.Last) <= unheard && f.Type != callSystem })
+func (d Repeating) dropEnded(ctx context.Context, faults []record.Fault) ([]record.Fault, error) {
+	doubtful := slices.DeleteFunc(slices.Clone(faults), func(f record.Fault) bool { return d.Engine().Sub(f.Last) <= staleFailureAge && f.Type != callSystem })
 	slices.SortStableFunc(doubtful, func(a, b record.Fault) int { return a.Last.Compare(b.Last) })
 	for _, f := range doubtful[:min(len(doubtful), maxAsked)] {
-		ended, err := d.ended(ctx, f)
+		ended, err := d.clearIfEnded(ctx, f)
 		if err != nil {
 			return nil, err
 		}
@@ -108,7 +108,7 @@ func (d Repeating) pending(ctx context.Context, faults []record.Fault) ([]record
 }
 
 // clearIfEnded reports whether the engine has ended an activity, and if so deletes its recorded failure.
-func (d Repeating) ended(ctx context.Context, f record.Fault) (bool, error) {
+func (d Repeating) clearIfEnded(ctx context.Context, f record.Fault) (bool, error) {
 	in, known, err := d.Inspector.Inside(ctx, f.Case)
 	if err != nil {
 		return false, err
@@ -122,13 +122,13 @@ func (d Repeating) ended(ctx context.Context, f record.Fault) (bool, error) {
 // Fingerprint normalizes an error text by removing what identifies a single case or connection, so that errors with
 // one cause group together.
 func Fingerprint(text string) string {
-	return digitRuns.ReplaceAllString(string([]rune(brief(text))), "#") // the conversion replaces invalid UTF-8
+	return digitRuns.ReplaceAllString(string([]rune(shortenError(text))), "#") // the conversion replaces invalid UTF-8
 }
 
 var digitRuns = regexp.MustCompile(`[0-9]+`)
 
 // shortenError returns the first line of an error text, cut to 160 characters.
-func brief(text string) string {
+func shortenError(text string) string {
 	line, _, _ := strings.Cut(text, "\n")
 	runes := []rune(line)
 	if len(runes) > 160 {

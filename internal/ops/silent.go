@@ -29,7 +29,7 @@ func (d SilentDetector) Detect(ctx context.Context, now time.Time) ([]Finding, e
 	if err != nil {
 		return nil, err
 	}
-	since := workdays(cal, now)
+	since := newWorkdayCounter(cal, now)
 	var found []Finding
 	for _, item := range items {
 		if item.Obstacle == "" {
@@ -64,6 +64,6 @@ func describeSilence(item awaited.Item, days int, now time.Time) Finding {
 		before = "办件挂起" + lasted + "，等 "
 		after = " 解除挂起。"
 	}
-	f.Sentence = say(procedure.ToneYellow, before, f.Court, after)
+	f.Sentence = emphasisedSentence(procedure.ToneYellow, before, f.Court, after)
 	return f
 }

@@ -40,31 +40,31 @@ func (s *Sweep) Run(ctx context.Context) error {
 	var errs []error
 	noEngine := false
 	for _, d := range s.Detectors {
-		if noEngine && d.Kind().OfMachine() {
-			errs = append(errs, s.Store.Fold(ctx, d.Kind(), now, Run{Kind: d.Kind(), At: now, Error: NoEngine.Title()}, unchanged))
+		if noEngine && d.Kind().IsTechnical() {
+			errs = append(errs, s.Store.Fold(ctx, d.Kind(), now, Run{Kind: d.Kind(), At: now, Error: NoEngine.Title()}, noChanges))
 			continue
 		}
 		began := s.Watch()
-		found, err := s.look(ctx, d, now)
+		found, err := s.runDetector(ctx, d, now)
 		noEngine = noEngine || d.Kind() == NoEngine && len(found) > 0
 		run := Run{Kind: d.Kind(), At: now, Took: s.Watch().Sub(began), Found: len(found)}
 		if err != nil {
 			s.Logger.ErrorContext(ctx, "detector failed", "kind", d.Kind(), "error", err)
 			run.Error = err.Error()
-			failed = append(failed, failure(d.Kind(), err, now))
-			errs = append(errs, s.Store.Fold(ctx, d.Kind(), now, run, unchanged))
+			failed = append(failed, newDetectorFailure(d.Kind(), err, now))
+			errs = append(errs, s.Store.Fold(ctx, d.Kind(), now, run, noChanges))
 			continue
 		}
-		errs = append(errs, s.fold(ctx, run, found, now))
+		errs = append(errs, s.saveFindings(ctx, run, found, now))
 	}
 	run := Run{Kind: Sweeping, At: now, Found: len(failed)}
-	return errors.Join(append(errs, s.fold(ctx, run, failed, now))...)
+	return errors.Join(append(errs, s.saveFindings(ctx, run, failed, now))...)
 }
 
-func unchanged([]Incident) []Change { return nil }
+func noChanges([]Incident) []Change { return nil }
 
-func (s *Sweep) fold(ctx context.Context, run Run, found []Finding, now time.Time) error {
-	err := s.Store.Fold(ctx, run.Kind, now.Add(-flap), run, func(known []Incident) []Change { return Merge(run.Kind, known, found, now) })
+func (s *Sweep) saveFindings(ctx context.Context, run Run, found []Finding, now time.Time) error {
+	err := s.Store.Fold(ctx, run.Kind, now.Add(-reopenWindow), run, func(known []Incident) []Change { return Merge(run.Kind, known, found, now) })
 	if err != nil {
 		return fmt.Errorf("fold %s: %w", run.Kind, err)
 	}
@@ -72,7 +72,7 @@ func (s *Sweep) fold(ctx context.Context, run Run, found []Finding, now time.Tim
 }
 
 // runDetector runs a detector with a timeout. It turns a panic into an error, so that the other detectors still run.
-func (s *Sweep) look(ctx context.Context, d Detector, now time.Time) (found []Finding, err error) {
+func (s *Sweep) runDetector(ctx context.Context, d Detector, now time.Time) (found []Finding, err error) {
 	ctx, cancel := context.WithTimeout(ctx, detectorTimeout)
 	defer cancel()
 	defer func() {
@@ -83,9 +83,9 @@ func (s *Sweep) look(ctx context.Context, d Detector, now time.Time) (found []Fi
 	return d.Detect(ctx, now)
 }
 
-func failure(kind Kind, err error, now time.Time) Finding {
+func newDetectorFailure(kind Kind, err error, now time.Time) Finding {
 	return Finding{
-		Cause: string(kind), Sentence: words("「"+kind.Title()+"」的检测未能完成，该类问题暂时看不到新情况。", procedure.ToneRed),
+		Cause: string(kind), Sentence: plainSentence("「"+kind.Title()+"」的检测未能完成，该类问题暂时看不到新情况。", procedure.ToneRed),
 		Since: now, Court: "运维", Facts: map[string]string{"error": err.Error()},
 	}
 }

@@ -64,12 +64,12 @@ func (d UnmannedDetector) Detect(ctx context.Context, now time.Time) ([]Finding,
 	}
 	found := make([]Finding, 0, len(order))
 	for _, cause := range order {
-		found = append(found, vacant(cause, posts[cause]))
+		found = append(found, newUnmannedFinding(cause, posts[cause]))
 	}
 	return found, nil
 }
 
-func vacant(cause string, tasks []UnmannedTask) Finding {
+func newUnmannedFinding(cause string, tasks []UnmannedTask) Finding {
 	first := tasks[0]
 	f := Finding{
 		Cause: cause, Court: first.Holder.UnitName, Unit: first.Holder.Unit,
@@ -96,7 +96,7 @@ func vacant(cause string, tasks []UnmannedTask) Finding {
 	switch {
 	case first.AllRecused:
 		who, why = first.Holder.Post(), "应当回避，上级也没有人能接办"
-	case first.Holder.Missing():
+	case first.Holder.IsMissing():
 		who, why = "「"+first.Holder.PostTitle()+"」岗位", "还没有任何单位设立，请系统管理员任命"
 	case first.Disabled != "":
 		who, why = first.Disabled, "已停用"
@@ -105,7 +105,7 @@ func vacant(cause string, tasks []UnmannedTask) Finding {
 	case first.Holder.User != "":
 		who, why = first.Holder.Title(), "已不在原岗位"
 	case len(units) > 1:
-		paths := sorted(units)
+		paths := sortedKeys(units)
 		names := make([]string, len(paths))
 		for i, path := range paths {
 			names[i] = units[path]
@@ -118,7 +118,7 @@ func vacant(cause string, tasks []UnmannedTask) Finding {
 	if len(tasks) > 1 {
 		after += fmt.Sprintf("，%d 项待办在等", len(tasks))
 	}
-	f.Sentence = say(procedure.ToneRed, what+"无人可办：", who, after+"。")
+	f.Sentence = emphasisedSentence(procedure.ToneRed, what+"无人可办：", who, after+"。")
 	return f
 }
 

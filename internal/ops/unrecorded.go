@@ -7,9 +7,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// unrecorded finds cases whose workflow ended before any event was recorded. Their filings are kept and resent, and
+// findUnrecorded finds cases whose workflow ended before any event was recorded. Their filings are kept and resent, and
 // the engine refuses each time, because the workflow id was already used.
-func (d Differing) unrecorded(ctx context.Context) ([]Finding, error) {
+func (d Differing) findUnrecorded(ctx context.Context) ([]Finding, error) {
 	if d.Unconfirmed == nil {
 		return nil, nil
 	}
@@ -26,17 +26,17 @@ func (d Differing) unrecorded(ctx context.Context) ([]Finding, error) {
 		if !known || in.Running() {
 			continue
 		}
-		state, err := d.Record.Standing(ctx, o.Case)
+		state, err := d.Record.CaseState(ctx, o.Case)
 		if err != nil {
 			return nil, err
 		}
 		if state != "" {
 			continue
 		}
-		does := "已" + ended[in.Status] + "结束"
+		does := "已" + endingTexts[in.Status] + "结束"
 		found = append(found, Finding{Cause: o.Case, Since: d.Case(o.Since), Court: technicians,
 			Facts:    map[string]string{FactCase: o.Case, "record": "没有这件办件", "engine": does},
-			Sentence: words(fmt.Sprintf("办件 %s：申请已收下，引擎显示%s，记录里没有。排除原因以后「校正」，按原申请重新发起。", o.Case, does), procedure.ToneRed)})
+			Sentence: plainSentence(fmt.Sprintf("办件 %s：申请已收下，引擎显示%s，记录里没有。排除原因以后「校正」，按原申请重新发起。", o.Case, does), procedure.ToneRed)})
 	}
 	return found, nil
 }

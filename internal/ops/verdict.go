@@ -47,45 +47,45 @@ func (l Look) Judge() Verdict {
 	case l.Other != nil && (l.After.State == Resolved || l.After.Missing != nil):
 		return Verdict{Outcome: Stands, Text: l.doneClause() + "这个原因已检测不到，但办件还因别的原因停住：" + procedure.FullStop(l.Other.Sentence.Text)}
 	case l.After.State == Resolved:
-		return l.over()
+		return l.judgeResolved()
 	case !l.Swept:
 		return Verdict{Outcome: Unknown, Text: l.doneClause() + "检测还没有完成，不知道原因是否消除；检测完成后清单会自己更新。"}
 	case l.Run.Error != "":
 		return Verdict{Outcome: Unknown, Text: l.doneClause() + "「" + l.After.Kind.Title() + "」的检测出错，不知道原因是否消除；检测恢复后清单会自己更新。"}
 	case l.After.Missing != nil:
-		return l.waiting()
+		return l.judgeMissing()
 	}
 	text := l.doneClause() + "原因尚在：" + procedure.FullStop(l.After.Sentence.Text)
 	if l.After.Count < l.Before.Count {
 		text += fmt.Sprintf("受影响的办件由 %d 件减为 %d 件。", l.Before.Count, l.After.Count)
 	}
 	if l.Done > 0 {
-		text += remedies[l.Remedy].then
+		text += repairSpecs[l.Remedy].followUp
 	}
 	return Verdict{Outcome: Stands, Text: text}
 }
 
-func (l Look) over() Verdict {
+func (l Look) judgeResolved() Verdict {
 	switch {
 	case l.After.Quiet:
 		return Verdict{Outcome: Closed, Text: l.doneClause() + "这件事已有人人工关闭，原因是否消除没有再检测。"}
 	case l.Done == 0:
 		return Verdict{Outcome: Gone, Text: l.doneClause() + "原因已经不在，不是这次处置的结果。"}
 	case l.Before.Missing != nil:
-		return Verdict{Outcome: Gone, Text: "原因已消除：处置以前，从 " + second(*l.Before.Missing) + " 起就已检测不到。"}
+		return Verdict{Outcome: Gone, Text: "原因已消除：处置以前，从 " + formatTimeOfDay(*l.Before.Missing) + " 起就已检测不到。"}
 	}
-	return Verdict{Outcome: Mended, Text: "原因已消除：" + second(l.Before.Seen) + " 的检测还看得到，处置后的检测已看不到。"}
+	return Verdict{Outcome: Mended, Text: "原因已消除：" + formatTimeOfDay(l.Before.Seen) + " 的检测还看得到，处置后的检测已看不到。"}
 }
 
-func (l Look) waiting() Verdict {
+func (l Look) judgeMissing() Verdict {
 	since := *l.After.Missing
 	until := since.Add(debounces[l.After.Kind].after)
-	text := l.doneClause() + "原因从 " + second(since) + " 起检测不到"
+	text := l.doneClause() + "原因从 " + formatTimeOfDay(since) + " 起检测不到"
 	if l.Before.Missing != nil {
 		text += "（在这次处置以前）"
 	}
 	return Verdict{Outcome: Waiting, Until: &until,
-		Text: text + "；可能再来，" + second(until) + " 以后的检测（每分钟一次）仍看不到，才算消除。"}
+		Text: text + "；可能再来，" + formatTimeOfDay(until) + " 以后的检测（每分钟一次）仍看不到，才算消除。"}
 }
 
 // doneClause returns the opening clause that says what was done.
@@ -103,4 +103,4 @@ func (l Look) doneClause() string {
 	return fmt.Sprintf("已办 %d 件；", l.Done)
 }
 
-func second(t time.Time) string { return t.In(calendar.Zone).Format("15:04:05") }
+func formatTimeOfDay(t time.Time) string { return t.In(calendar.Zone).Format("15:04:05") }

@@ -11,10 +11,10 @@ import (
 )
 
 // DescribeIdleVersions names the versions whose workers run but get no work, and the command that hands it over; "" if none.
-func Handover(v record.Versions, now time.Time) string {
+func DescribeIdleVersions(v record.Versions, now time.Time) string {
 	var idle []string
 	for version, seen := range v.Idle {
-		if Asked(&seen, now) {
+		if PolledRecently(&seen, now) {
 			idle = append(idle, versionName(version))
 		}
 	}

@@ -21,5 +21,5 @@ func TestAWorkerOfAnotherVersionIsNamed(t *testing.T) {
 	require.Len(t, found, 1)
 	require.Contains(t, fmt.Sprint(found[0].Sentence), "工作只交给「2.0」的办理程序，正在运行的「1.0」、「不带版本」的领不到")
 	require.Contains(t, fmt.Sprint(found[0].Sentence), "take-over")
-	require.Empty(t, Handover(q.Versions, now.Add(time.Hour)), "they have stopped")
+	require.Empty(t, DescribeIdleVersions(q.Versions, now.Add(time.Hour)), "they have stopped")
 }

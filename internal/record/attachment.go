@@ -24,7 +24,7 @@ type Attachment struct {
 }
 
 // AppendAttachmentIDs returns ids with the ids of a form's attachments added, each once.
-func WithPapers(ids []string, papers []procedure.Paper) []string {
+func AppendAttachmentIDs(ids []string, papers []procedure.Paper) []string {
 	ids = slices.Clip(ids)
 	for _, p := range papers {
 		if !slices.Contains(ids, p.ID) {
@@ -40,13 +40,13 @@ const (
 	CodeAttached   = "attachment.used"
 )
 
-// NoFile returns the error for an attachment that does not exist or that another user uploaded. The caller cannot
+// ErrNoFile returns the error for an attachment that does not exist or that another user uploaded. The caller cannot
 // tell which.
-func NoFile(id string) error {
+func ErrNoFile(id string) error {
 	return procedure.Errorf(procedure.Invalid, CodeAttachment, "附件 %.80s 不存在，请重新上传", id)
 }
 
-// UsedFile returns the error for an attachment of another case. Reusing it would expose it to this case's readers.
-func UsedFile(id string) error {
+// ErrUsedFile returns the error for an attachment of another case. Reusing it would expose it to this case's readers.
+func ErrUsedFile(id string) error {
 	return procedure.Errorf(procedure.Conflict, CodeAttached, "附件 %.80s 已用于另一办件，请重新上传", id)
 }

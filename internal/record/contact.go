@@ -62,7 +62,7 @@ var (
 )
 
 // ParseMail extracts a mail address from a text, with its domain in lower case, and reports whether the text is one.
-func ReadMail(text string) (string, bool) {
+func ParseMail(text string) (string, bool) {
 	text = strings.TrimPrefix(strings.TrimSpace(width.Fold.String(strings.ReplaceAll(text, "。", "."))), "mailto:")
 	m := mailAddress.FindStringSubmatch(namedAddress.ReplaceAllString(text, "$1"))
 	if m == nil || len(m[0]) > 254 {
@@ -78,7 +78,7 @@ var workplaceAccount = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9_@.-]{0,63}$`)
 const WorkplaceRule = "应是通讯录里的账号（UserID），不是姓名或者昵称：字母、数字和 _ - @ .，至多 64 个"
 
 // ParseWorkplace normalizes a workplace account, and reports whether it is valid.
-func ReadWorkplace(text string) (string, bool) {
+func ParseWorkplace(text string) (string, bool) {
 	text = strings.TrimSpace(width.Fold.String(text))
 	return text, workplaceAccount.MatchString(text)
 }

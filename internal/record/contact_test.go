@@ -30,12 +30,12 @@ func TestReadMailAndWorkplace(t *testing.T) {
 		" Lin＠Example。CN ": "Lin@example.cn", "林杏 <lin@example.cn>": "lin@example.cn", "mailto:lin@example.cn": "lin@example.cn",
 		"lin": "", "lin@example": "", "lin..x@example.cn": "", "a@example.cn,b@example.cn": "", "林@example.cn": "", `"a b"@example.cn`: "",
 	} {
-		got, ok := record.ReadMail(text)
+		got, ok := record.ParseMail(text)
 		require.Equal(t, want, got, text)
 		require.Equal(t, want != "", ok, text)
 	}
 	for text, want := range map[string]bool{"ＬinXing ": true, "0123456789012345678": true, "@all": false, "a|b": false, "a,b": false, "林杏": false, "": false} {
-		_, ok := record.ReadWorkplace(text)
+		_, ok := record.ParseWorkplace(text)
 		require.Equal(t, want, ok, text)
 	}
 }
@@ -47,7 +47,7 @@ func FuzzContact(f *testing.F) {
 		for _, number := range record.Mobiles(text) {
 			require.Regexp(t, `^1[3-9][0-9]{9}$`, number)
 		}
-		if address, ok := record.ReadMail(text); ok {
+		if address, ok := record.ParseMail(text); ok {
 			parsed, err := mail.ParseAddress(address)
 			require.NoError(t, err)
 			require.Equal(t, address, parsed.Address)

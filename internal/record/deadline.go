@@ -27,10 +27,10 @@ type RunningDeadline struct {
 	CaseTitle string
 }
 
-// By recomputes the deadline with another calendar. moves reports whether it would end on another day. A deadline
+// Recompute recomputes the deadline with another calendar. moves reports whether it would end on another day. A deadline
 // announced to the public never moves, nor does a date that the case itself names.
-func (d RunningDeadline) By(cal *calendar.Calendar) (next calendar.Deadline, moves bool, err error) {
-	if procedure.Announced(d.Clock) || d.Deadline.Deadline.Rule.Period.N == 0 {
+func (d RunningDeadline) Recompute(cal *calendar.Calendar) (next calendar.Deadline, moves bool, err error) {
+	if procedure.IsAnnouncedClock(d.Clock) || d.Deadline.Deadline.Rule.Period.N == 0 {
 		return d.Deadline.Deadline, false, nil
 	}
 	next, err = cal.Deadline(d.Deadline.Deadline.Anchor, d.Deadline.Deadline.Rule, d.Deadline.Deadline.Pauses)

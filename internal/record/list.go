@@ -19,8 +19,8 @@ type ListVersion struct {
 	Items     []procedure.ListItem `json:"items,omitempty"`
 }
 
-// Brought reports whether the list has imported items. Items admitted by cases alone do not make a list, because they
+// HasImportedItems reports whether the list has imported items. Items admitted by cases alone do not make a list, because they
 // say nothing about other work.
-func (v ListVersion) Brought() bool {
+func (v ListVersion) HasImportedItems() bool {
 	return slices.ContainsFunc(v.Items, func(i procedure.ListItem) bool { return i.Case == "" })
 }

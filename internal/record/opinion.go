@@ -12,8 +12,8 @@ import (
 // OpinionKept tells the user that the text sent with a refused action was saved.
 const OpinionKept = "您填写的意见已保存为草稿。"
 
-// HasWords reports whether the command has user input that a refusal would lose.
-func (c Command) HasWords() bool { return strings.TrimSpace(c.Opinion) != "" || len(c.Fields) > 0 }
+// HasUserInput reports whether the command has user input that a refusal would lose.
+func (c Command) HasUserInput() bool { return strings.TrimSpace(c.Opinion) != "" || len(c.Fields) > 0 }
 
 // OpinionDraft returns the text sent with an action as a draft. There is one draft per task and user, however often
 // the action is refused. task is the task's title, empty for an action on the case.

@@ -81,7 +81,7 @@ func (d Drift) Text() string {
 func (in Inside) Running() bool { return in.Status == "Running" || in.Status == "Paused" }
 
 // ForWorkflow returns the command as it is sent to the workflow, without the corrected title, which the store adds to the record.
-func (c Command) Delivered() procedure.Command {
+func (c Command) ForWorkflow() procedure.Command {
 	if c.Amended != nil {
 		amended := *c.Amended
 		amended.Title, c.Amended = "", &amended

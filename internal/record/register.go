@@ -90,4 +90,6 @@ type RegisterFilter struct {
 }
 
 // NormalizeName normalizes a name for comparison in registers. It applies NormalizeForSearch and removes all spaces.
-func Typed(text string) string { return strings.Join(strings.Fields(Searched(text)), "") }
+func NormalizeName(text string) string {
+	return strings.Join(strings.Fields(NormalizeForSearch(text)), "")
+}

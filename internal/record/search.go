@@ -5,8 +5,8 @@ import (
 	"unicode"
 )
 
-// Searched normalizes a text for search: lower case, and full-width characters converted to half width.
-func Searched(text string) string {
+// NormalizeForSearch normalizes a text for search: lower case, and full-width characters converted to half width.
+func NormalizeForSearch(text string) string {
 	return strings.Map(func(r rune) rune {
 		switch {
 		case r >= '！' && r <= '～':

@@ -8,6 +8,6 @@ import (
 
 func TestSearched(t *testing.T) {
 	t.Parallel()
-	require.Equal(t, "xw-zr-2026-0001 (扫码)", Searched("ＸＷ－ＺＲ－２０２６－０００１　（扫码）"))
-	require.Equal(t, Searched("APP 下载率：95%"), Searched("ａｐｐ　下载率:９５％"))
+	require.Equal(t, "xw-zr-2026-0001 (扫码)", NormalizeForSearch("ＸＷ－ＺＲ－２０２６－０００１　（扫码）"))
+	require.Equal(t, NormalizeForSearch("APP 下载率：95%"), NormalizeForSearch("ａｐｐ　下载率:９５％"))
 }

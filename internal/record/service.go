@@ -49,8 +49,8 @@ func (a ServiceAccount) Has(scopes ...string) bool {
 	return slices.ContainsFunc(scopes, func(s string) bool { return slices.Contains(a.Scopes, s) })
 }
 
-// Answers reports whether the account can answer its tasks.
-func (a ServiceAccount) Answers() bool { return !a.Disabled && a.Has(ScopeAnswer) }
+// CanAnswer reports whether the account can answer its tasks.
+func (a ServiceAccount) CanAnswer() bool { return !a.Disabled && a.Has(ScopeAnswer) }
 
 // Area returns the path of the subtree whose administrators look after the account.
 func (a ServiceAccount) Area() string { return AreaOf(Unit{Path: a.Path, District: a.District}) }

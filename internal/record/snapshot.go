@@ -44,7 +44,7 @@ func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time)
 		snapshot.Clocks = append(snapshot.Clocks, c.clockSnapshot(slices.Contains(halted, c.Clock)))
 	}
 	snapshot.Tasks = d.taskSnapshots(of, snapshot.Clocks)
-	snapshot.Passed = func(t procedure.TaskSnapshot) bool { return d.passed(snapshot.Tasks, t) }
+	snapshot.Passed = func(t procedure.TaskSnapshot) bool { return d.hasMovedPast(snapshot.Tasks, t) }
 	return snapshot
 }
 
@@ -54,7 +54,7 @@ func (c Deadline) clockSnapshot(held bool) procedure.ClockSnapshot {
 		Name: c.Clock, Title: c.Title, Most: c.Deadline.Rule.Period.N, Extended: c.Extended,
 		Stopped: c.State == "stopped", Stands: c.State == "paused",
 		ByHand: c.State == "paused" && !held && slices.Contains(procedure.PauseGrounds(), c.Ground),
-		Fixed:  procedure.Announced(c.Clock) || c.Deadline.Rule.Period.N == 0, // without a period its day was named by the case
+		Fixed:  procedure.IsAnnouncedClock(c.Clock) || c.Deadline.Rule.Period.N == 0, // without a period its day was named by the case
 	}
 }
 
@@ -95,7 +95,7 @@ func (d Desk) taskSnapshots(of procedure.Procedure, clockSnapshots []procedure.C
 		turn := t.taskSnapshot(of, entered[r])
 		turn.Back = t.Returns
 		if t.Returns == nil {
-			turn.Back = d.before(t.Stage)
+			turn.Back = d.stagesBefore(t.Stage)
 		}
 		turn.Clock = running[t.Clock]
 		turns = append(turns, turn)
@@ -126,7 +126,7 @@ func (t Task) taskSnapshot(of procedure.Procedure, round int64) procedure.TaskSn
 }
 
 // stagesBefore returns the stages entered before a stage, each once, in order. They are the return targets of old tasks that record none.
-func (d Desk) before(stage string) []string {
+func (d Desk) stagesBefore(stage string) []string {
 	var names []string
 	for _, s := range d.Stages {
 		if s.Stage == stage {
@@ -141,7 +141,7 @@ func (d Desk) before(stage string) []string {
 
 // hasMovedPast reports whether the case is beyond the step after a task's round: a later round has ended, and an open one began after that.
 // Parallel rounds do not count.
-func (d Desk) passed(all []procedure.TaskSnapshot, mine procedure.TaskSnapshot) bool {
+func (d Desk) hasMovedPast(all []procedure.TaskSnapshot, mine procedure.TaskSnapshot) bool {
 	type span struct {
 		opened, closed time.Time
 		live           bool
@@ -149,7 +149,7 @@ func (d Desk) passed(all []procedure.TaskSnapshot, mine procedure.TaskSnapshot) 
 	later := map[int64]span{}
 	for i, t := range d.Tasks {
 		n := all[i].Round
-		if n <= mine.Round || all[i].Beside(mine) {
+		if n <= mine.Round || all[i].IsParallelTo(mine) {
 			continue
 		}
 		s, known := later[n]

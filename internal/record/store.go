@@ -22,8 +22,8 @@ type Verification struct {
 	Broken []Break `json:"broken"`
 }
 
-// Whole reports whether the record is intact.
-func (v Verification) Whole() bool { return len(v.Broken) == 0 }
+// IsIntact reports whether the record is intact.
+func (v Verification) IsIntact() bool { return len(v.Broken) == 0 }
 
 // Break is a point at which a record was altered after it was written.
 type Break struct {

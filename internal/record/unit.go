@@ -33,9 +33,9 @@ type FormerUnit struct {
 	Until time.Time `json:"until"`
 }
 
-// Below returns the unit placed under a parent; under the zero Unit it is a root. A street with no district above it
+// PlacedUnder returns the unit placed under a parent; under the zero Unit it is a root. A street with no district above it
 // acts as its own district.
-func (u Unit) Below(parent Unit) Unit {
+func (u Unit) PlacedUnder(parent Unit) Unit {
 	u.Parent, u.Path, u.District = parent.Code, cmp.Or(parent.Path, "/")+u.Code+"/", parent.District
 	if parent.Level == procedure.District {
 		u.District = parent.Code
@@ -47,10 +47,10 @@ func (u Unit) Below(parent Unit) Unit {
 }
 
 // IsDistrict reports whether the unit is a district, or a street that acts as its own.
-func (u Unit) IsDistrict() bool { return u.Level == procedure.District || u.Alone() }
+func (u Unit) IsDistrict() bool { return u.Level == procedure.District || u.IsStandaloneStreet() }
 
-// Alone reports whether the unit is a street without a district.
-func (u Unit) Alone() bool { return u.Level == procedure.Street && u.District == u.Code }
+// IsStandaloneStreet reports whether the unit is a street without a district.
+func (u Unit) IsStandaloneStreet() bool { return u.Level == procedure.Street && u.District == u.Code }
 
 // Plain returns the unit with its name as it was entered.
 func (u Unit) Plain() Unit {

@@ -11,8 +11,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// office ends the full name of a street. Notices name the street without it.
-const office = "办事处"
+// streetSuffix ends the full name of a street. Notices name the street without it.
+const streetSuffix = "办事处"
 
 // Renamer returns a replacer from the names that units have had since a moment to their present names. It leaves alone texts that merely
 // contain such a name: other units' names, and the typed texts, which may be an address, a supplier or a poll's question.
@@ -24,7 +24,7 @@ func Renamer(units []Unit, since time.Time, typed []string) *strings.Replacer {
 	for _, u := range units {
 		for _, f := range u.Former {
 			if f.Name != u.Name && !f.Until.Before(since) {
-				names[strings.TrimSuffix(f.Name, office)] = strings.TrimSuffix(u.Name, office)
+				names[strings.TrimSuffix(f.Name, streetSuffix)] = strings.TrimSuffix(u.Name, streetSuffix)
 				names[f.Name] = u.Name
 			}
 		}
@@ -42,11 +42,11 @@ func Renamer(units []Unit, since time.Time, typed []string) *strings.Replacer {
 	return strings.NewReplacer(pairs...)
 }
 
-// BySuccessor returns a signature with the successor in the place of a merged unit. An election committee is chosen by the merged
+// SignedBySuccessor returns a signature with the successor in the place of a merged unit. An election committee is chosen by the merged
 // community, and does not become its successor's.
-func BySuccessor(signed string, units []Unit) string {
+func SignedBySuccessor(signed string, units []Unit) string {
 	var issuer Unit
-	short := func(u Unit) string { return strings.TrimSuffix(u.Name, office) }
+	short := func(u Unit) string { return strings.TrimSuffix(u.Name, streetSuffix) }
 	for _, u := range units {
 		if name := short(u); strings.HasPrefix(signed, name) && (len(name) > len(short(issuer)) || name == short(issuer) && u.MergedInto == "") {
 			issuer = u
@@ -64,7 +64,7 @@ func BySuccessor(signed string, units []Unit) string {
 func (t Tree) Sentence(e procedure.Event) (text, icon string) {
 	var a procedure.Answered
 	if e.Type == procedure.TaskAnswered && json.Unmarshal(e.Data, &a) == nil {
-		if name := t[a.Holder.Unit].Updated(a.Holder.UnitName, e.At); name != a.Holder.UnitName {
+		if name := t[a.Holder.Unit].UpdateName(a.Holder.UnitName, e.At); name != a.Holder.UnitName {
 			a.Holder.UnitName = name
 			e.Data = procedure.NewEvent(e.Type, e.At, e.Actor, e.Command, a).Data
 		}
@@ -72,8 +72,8 @@ func (t Tree) Sentence(e procedure.Event) (text, icon string) {
 	return e.Text()
 }
 
-// Updated returns the name that the unit had at a moment if the recorded one is an earlier name of it, and otherwise the recorded one.
-func (u Unit) Updated(recorded string, at time.Time) string {
+// UpdateName returns the name that the unit had at a moment if the recorded one is an earlier name of it, and otherwise the recorded one.
+func (u Unit) UpdateName(recorded string, at time.Time) string {
 	if slices.ContainsFunc(u.Former, func(f FormerUnit) bool { return f.Name == recorded && f.Until.Before(at) }) {
 		return u.NameAt(at)
 	}

@@ -64,7 +64,7 @@ func (t Tree) Qualify() {
 
 // Reorganise applies a move or a merge, or returns the reason against it and changes nothing. It does not check r.Area.
 func (t Tree) Reorganise(r Reorganisation) error {
-	if err := t.mayReorganise(r); err != nil {
+	if err := t.checkReorganisation(r); err != nil {
 		return err
 	}
 	u := t[r.Unit]
@@ -79,25 +79,25 @@ func (t Tree) Reorganise(r Reorganisation) error {
 			t[code] = other
 		}
 	} else {
-		u.Parent, u.Joined = r.To, u.Joined || u.Alone()
+		u.Parent, u.Joined = r.To, u.Joined || u.IsStandaloneStreet()
 		t[r.Unit] = u
 	}
-	t.place(t[r.To])
+	t.updatePaths(t[r.To])
 	return nil
 }
 
-// place recomputes the path and the district of all units below one. A merged unit lies in the subtree of its
+// updatePaths recomputes the path and the district of all units below one. A merged unit lies in the subtree of its
 // successor, so that whoever sees the successor's work sees its work too.
-func (t Tree) place(above Unit) {
+func (t Tree) updatePaths(above Unit) {
 	for code, u := range t {
 		switch {
 		case u.MergedInto == above.Code:
-			u = u.Below(above)
+			u = u.PlacedUnder(above)
 			u.Parent = above.Parent
 			t[code] = u
 		case u.MergedInto == "" && u.Parent == above.Code:
-			t[code] = u.Below(above)
-			t.place(t[code])
+			t[code] = u.PlacedUnder(above)
+			t.updatePaths(t[code])
 		}
 	}
 }
@@ -115,7 +115,7 @@ func parentLevel(l procedure.Level) procedure.Level {
 	return ""
 }
 
-func (t Tree) mayReorganise(r Reorganisation) error {
+func (t Tree) checkReorganisation(r Reorganisation) error {
 	u, to := t[r.Unit], t[r.To]
 	invalid := func(code, format string, args ...any) error {
 		return procedure.Errorf(procedure.Invalid, code, format, args...)

@@ -24,21 +24,21 @@ type attempt struct {
 	matched int      // events reproduced so far
 	failure error
 
-	silent   int // moves since the last event
-	lastCall int
-	given    map[string]bool   // commands, by id
-	heard    map[int]bool      // signals that events show, by the event's index
-	arrived  map[int]bool      // other signals, by their index in incoming
-	lanes    map[string]string // by task
-	seated   map[string][]procedure.Holder
+	silentMoves      int // moves since the last event
+	lastCall         int
+	sentCommands     map[string]bool   // commands, by id
+	sentShownSignals map[int]bool      // signals that events show, by the event's index
+	arrived          map[int]bool      // other signals, by their index in incoming
+	lanes            map[string]string // by task
+	seated           map[string][]procedure.Holder
 }
 
 func newAttempt(s *search, picks map[string]int) *attempt {
-	return &attempt{search: s, picks: picks, script: workflows.Script{Start: s.events[0].At}, given: map[string]bool{"": true, s.filing.Command: true},
-		heard: map[int]bool{}, arrived: map[int]bool{}, lanes: map[string]string{}, seated: map[string][]procedure.Holder{}}
+	return &attempt{search: s, picks: picks, script: workflows.Script{Start: s.events[0].At}, sentCommands: map[string]bool{"": true, s.filing.Command: true},
+		sentShownSignals: map[int]bool{}, arrived: map[int]bool{}, lanes: map[string]string{}, seated: map[string][]procedure.Holder{}}
 }
 
-func (a *attempt) done() bool { return a.failure == nil && a.matched == len(a.events) }
+func (a *attempt) hasSucceeded() bool { return a.failure == nil && a.matched == len(a.events) }
 
 var (
 	errDiffers = errors.New("the workflow emits another event")
@@ -53,7 +53,7 @@ func (a *attempt) Emitted(e procedure.Event) {
 	case a.matched == len(a.events) || !matches(a.events[a.matched], e):
 		a.failure = fmt.Errorf("%w: %s", errDiffers, e.Type) // it is logged, and a payload may name people
 	default:
-		a.matched, a.silent = a.matched+1, 0
+		a.matched, a.silentMoves = a.matched+1, 0
 		if e.Type == procedure.TaskOpened {
 			o := payload[procedure.Opened](e)
 			a.lanes[o.Task] = o.Lane
@@ -97,12 +97,12 @@ func (a *attempt) Next(b workflows.Blocked) (workflows.Move, bool) {
 		return workflows.Move{}, false
 	}
 	options := a.options(b)
-	a.silent++
-	if len(options) == 0 || a.silent > maxSilent {
+	a.silentMoves++
+	if len(options) == 0 || a.silentMoves > maxSilent {
 		a.failure = errStuck
 		return workflows.Move{}, false
 	}
-	key := fmt.Sprint(a.matched, ".", a.silent)
+	key := fmt.Sprint(a.matched, ".", a.silentMoves)
 	m, ok := options[a.pick(key, len(options), false)](key)
 	if !ok {
 		return m, false
@@ -122,9 +122,9 @@ func (a *attempt) options(b workflows.Blocked) []option {
 	next := a.events[a.matched]
 	var records, calls, unlikely []option
 	opening := systemOptions(b.Calls, next)
-	for _, c := range a.byLikelihood(b.Calls) {
+	for _, c := range a.sortByLikelihood(b.Calls) {
 		switch request, isPlan := planRequest(c); {
-		case activityName(c) == callsSystem:
+		case activityName(c) == callSystemActivity:
 		case activityName(c) == "Record":
 			records = append(records, a.recordOption(c, b.Now))
 		case c.Activity == nil: // a signal, whose time its receiver goes by
@@ -226,21 +226,21 @@ func (a *attempt) timerOptions(b workflows.Blocked, next procedure.Event) (named
 // commandOptions returns the next command of the record, if there is one.
 func (a *attempt) commandOptions() []option {
 	rest := a.events[a.matched:]
-	first := slices.IndexFunc(rest, func(e procedure.Event) bool { return !a.given[e.Command] })
+	first := slices.IndexFunc(rest, func(e procedure.Event) bool { return !a.sentCommands[e.Command] })
 	if first < 0 {
 		return nil
 	}
 	return []option{func(string) (workflows.Move, bool) {
 		e := rest[first]
-		a.given[e.Command] = true
+		a.sentCommands[e.Command] = true
 		// Commands of one workflow task have the same time, and nothing between their events.
 		after := slices.IndexFunc(rest[first:], func(o procedure.Event) bool { return o.Command != e.Command })
-		more := after > 0 && !a.given[rest[first+after].Command] && rest[first+after].At.Equal(e.At)
+		more := after > 0 && !a.sentCommands[rest[first+after].Command] && rest[first+after].At.Equal(e.At)
 		return workflows.Move{At: rest[0].At, Command: new(a.commands[e.Command]), More: more}, true
 	}}
 }
 
-func (a *attempt) byLikelihood(calls []*workflows.Call) []*workflows.Call {
+func (a *attempt) sortByLikelihood(calls []*workflows.Call) []*workflows.Call {
 	scores := make(map[int]int, len(calls))
 	for _, c := range calls {
 		scores[c.ID] = a.likelihood(c)

@@ -8,8 +8,8 @@ import (
 	"gongzhi/workflows"
 )
 
-// callsSystem is the activity that calls another system. It may be retried for days, and an event records when it returns.
-const callsSystem = "CallSystem"
+// callSystemActivity is the activity that calls another system. It may be retried for days, and an event records when it returns.
+const callSystemActivity = "CallSystem"
 
 // systemOptions returns the move that ends the call which the next event names. Earlier calls of its line were cancelled.
 func systemOptions(calls []*workflows.Call, next procedure.Event) []option {
@@ -18,7 +18,7 @@ func systemOptions(calls []*workflows.Call, next procedure.Event) []option {
 	}
 	ended := payload[procedure.Called](next)
 	for _, c := range slices.Backward(calls) {
-		if activityName(c) == callsSystem && c.Args[0].(procedure.SystemCall).Line == ended.Line {
+		if activityName(c) == callSystemActivity && c.Args[0].(procedure.SystemCall).Line == ended.Line {
 			failure, _ := json.Marshal(ended.Failure) // a string can be encoded
 			return []option{func(string) (workflows.Move, bool) {
 				return workflows.Move{At: next.At, Call: c.ID, Value: failure}, true

@@ -13,12 +13,12 @@ import (
 )
 
 // replayJournal runs a case on its recorded inputs, and checks that they lead to its events.
-func (out *replayed) replayJournal(s *search, inputs []record.RecordedInputs) error {
+func (out *replayResult) replayJournal(s *search, inputs []record.RecordedInputs) error {
 	events := s.events
 	if checkpoint := inputs[0].Checkpoint; checkpoint != nil {
-		filing, err := s.Store.Pinned(s.ctx, *checkpoint)
+		filing, err := s.Store.WithDefinitionText(s.ctx, *checkpoint)
 		if err != nil {
-			return unrecoverable("找不到本件所用的事项定义（第 %d 版）", checkpoint.Version)
+			return errUnrecoverable("找不到本件所用的事项定义（第 %d 版）", checkpoint.Version)
 		}
 		out.filing = filing
 		events = events[inputs[0].Seq-1:]
@@ -29,7 +29,7 @@ func (out *replayed) replayJournal(s *search, inputs []record.RecordedInputs) er
 	}
 	var result workflows.Replayed
 	failure := runInMemory(func(ctx workflow.Context) (err error) {
-		result, err = workflows.Replay(ctx, s.carry, out.filing, moves, s.now)
+		result, err = workflows.Replay(ctx, s.caseWorkflow, out.filing, moves, s.now)
 		return err
 	})
 	for _, signal := range result.Signals {
@@ -37,23 +37,23 @@ func (out *replayed) replayJournal(s *search, inputs []record.RecordedInputs) er
 	}
 	for i, e := range events {
 		if i >= len(result.Events) || !matches(e, result.Events[i]) {
-			out.differAt(s, e, errDiffers)
+			out.noteMismatch(s, e, errDiffers)
 			return nil
 		}
 	}
 	if failure != nil {
-		out.differAt(s, events[len(events)-1], errRefused) // the workflow's own words may name people
+		out.noteMismatch(s, events[len(events)-1], errRefused) // the workflow's own words may name people
 		return nil
 	}
 	script := workflows.Script{Journal: true, Moves: moves}
-	for _, signal := range latest(s.incoming, false) { // one that came after the last event is not in the journal
+	for _, signal := range currentSignals(s.incoming, false) { // one that came after the last event is not in the journal
 		payload, err := json.Marshal(signal.Payload)
 		if err != nil {
 			return err
 		}
 		script.Pending = append(script.Pending, workflows.Move{Signal: signal.Name, Value: payload})
 	}
-	return out.encode(script)
+	return out.encodeScript(script)
 }
 
 func (s *search) decodeMoves(inputs []record.RecordedInputs) ([]workflows.Move, error) {
@@ -61,7 +61,7 @@ func (s *search) decodeMoves(inputs []record.RecordedInputs) ([]workflows.Move, 
 	for _, in := range inputs {
 		var moves []workflows.Move
 		if err := json.Unmarshal(in.Moves, &moves); err != nil {
-			return nil, errors.Join(unrecoverable("第 %d 条记录的办理经过读不出来", in.Seq), err)
+			return nil, errors.Join(errUnrecoverable("第 %d 条记录的办理经过读不出来", in.Seq), err)
 		}
 		for _, m := range moves {
 			if m.CommandID != "" {
@@ -82,10 +82,10 @@ func (s *search) decodeMoves(inputs []record.RecordedInputs) ([]workflows.Move, 
 func (s *search) readCommand(id string, seq int64) (procedure.Command, error) {
 	stored, err := s.Store.Command(s.ctx, id)
 	if procedure.AsError(err) != nil {
-		return procedure.Command{}, unrecoverable("找不到第 %d 条记录的原始操作", seq)
+		return procedure.Command{}, errUnrecoverable("找不到第 %d 条记录的原始操作", seq)
 	}
 	if err != nil {
 		return procedure.Command{}, fmt.Errorf("read command %s: %w", id, err)
 	}
-	return stored.Delivered(), nil
+	return stored.ForWorkflow(), nil
 }

@@ -7,11 +7,11 @@ import (
 	"gongzhi/workflows"
 )
 
-// filedAbout reports whether a child was filed about its parent, as a complaint is, and not opened by it.
-func filedAbout(c procedure.Child) bool { return c.Key == c.Case }
+// isFiledAboutParent reports whether a child was filed about its parent, as a complaint is, and not opened by it.
+func isFiledAboutParent(c procedure.Child) bool { return c.Key == c.Case }
 
-// children returns the linked cases that a record names, each with its outcome if it has ended.
-func children(events []procedure.Event) (list []procedure.Child) {
+// linkedCases returns the linked cases that a record names, each with its outcome if it has ended.
+func linkedCases(events []procedure.Event) (list []procedure.Child) {
 	for _, e := range events {
 		switch e.Type {
 		case procedure.ChildOpened:
@@ -27,13 +27,13 @@ func children(events []procedure.Event) (list []procedure.Child) {
 }
 
 // hasOpenCaseFiledAbout reports whether a case that was filed about this one, and so may suspend it, is still open.
-func mayBeHeld(events []procedure.Event) bool {
-	return slices.ContainsFunc(children(events), func(c procedure.Child) bool { return filedAbout(c) && c.Outcome == nil })
+func hasOpenCaseFiledAbout(events []procedure.Event) bool {
+	return slices.ContainsFunc(linkedCases(events), func(c procedure.Child) bool { return isFiledAboutParent(c) && c.Outcome == nil })
 }
 
-// senders lists the cases from which a case may have got signals. Its own children seldom send one that its record does not show, and
+// possibleSenders lists the cases from which a case may have got signals. Its own children seldom send one that its record does not show, and
 // there may be hundreds: running and ended say which of them are wanted.
-func senders(filing procedure.Filing, events []procedure.Event, running, ended bool) (numbers []string) {
+func possibleSenders(filing procedure.Filing, events []procedure.Event, running, ended bool) (numbers []string) {
 	for _, e := range events {
 		if e.Type == procedure.CaseJoined {
 			j := payload[procedure.Joined](e)
@@ -43,8 +43,8 @@ func senders(filing procedure.Filing, events []procedure.Event, running, ended b
 			}
 		}
 	}
-	for _, c := range children(events) {
-		if filedAbout(c) || c.Outcome == nil && running || c.Outcome != nil && ended {
+	for _, c := range linkedCases(events) {
+		if isFiledAboutParent(c) || c.Outcome == nil && running || c.Outcome != nil && ended {
 			numbers = append(numbers, c.Case)
 		}
 	}
@@ -54,10 +54,10 @@ func senders(filing procedure.Filing, events []procedure.Event, running, ended b
 	return numbers
 }
 
-// implied returns the signals that the record of a case implies. They stand in for those of a case that cannot be replayed, such as one
+// impliedSignals returns the signals that the record of a case implies. They stand in for those of a case that cannot be replayed, such as one
 // that an operator has closed without its workflow.
-func implied(filing procedure.Filing, events []procedure.Event) (sent []Signal) {
-	opened := children(events)
+func impliedSignals(filing procedure.Filing, events []procedure.Event) (sent []Signal) {
+	opened := linkedCases(events)
 	for _, e := range events {
 		tell := func(to, about string, o procedure.Outcome) {
 			news := procedure.FamilyNews{Case: about, Outcome: o}
@@ -86,11 +86,11 @@ func implied(filing procedure.Filing, events []procedure.Event) (sent []Signal) 
 	return sent
 }
 
-// unshown returns those of the signals to a case that leave no event in its record, oldest first. The others are taken from the record,
+// signalsWithoutEvents returns those of the signals to a case that leave no event in its record, oldest first. The others are taken from the record,
 // or have not arrived.
-func unshown(signals []Signal, filing procedure.Filing, events []procedure.Event) (list []Signal) {
+func signalsWithoutEvents(signals []Signal, filing procedure.Filing, events []procedure.Event) (list []Signal) {
 	linked, joined := map[string]bool{}, map[string]bool{}
-	for _, c := range children(events) {
+	for _, c := range linkedCases(events) {
 		linked[c.Case] = true
 	}
 	closed := events[len(events)-1].Type == procedure.CaseClosed
@@ -103,7 +103,7 @@ func unshown(signals []Signal, filing procedure.Filing, events []procedure.Event
 		case procedure.FamilyNews:
 			parent := filing.Parent
 			if news.Joins == nil {
-				keep = parent != nil && (parent.Case == news.Case || parent.After == news.Case) || s.demands()
+				keep = parent != nil && (parent.Case == news.Case || parent.After == news.Case) || s.isDemand()
 				break
 			}
 			keep, joined[news.Case] = linked[news.Case] && joined[news.Case], true // the first one is the link itself
@@ -116,10 +116,10 @@ func unshown(signals []Signal, filing procedure.Filing, events []procedure.Event
 }
 
 // currentSignals returns the signals of a case that no later one has replaced. Sending one of them again changes nothing.
-func latest(sent []Signal, closed bool) (list []Signal) {
+func currentSignals(sent []Signal, closed bool) (list []Signal) {
 	for i, s := range sent {
 		replaced := slices.ContainsFunc(sent[i+1:], func(o Signal) bool {
-			return o.To == s.To && o.Name == s.Name && o.about() == s.about() && o.demands() == s.demands()
+			return o.To == s.To && o.Name == s.Name && o.subjectCase() == s.subjectCase() && o.isDemand() == s.isDemand()
 		})
 		news, joins := s.Payload.(procedure.JoinNews)
 		if !replaced && (closed || !joins || news.Event != procedure.JoinReleased) { // a case that an open one released may have joined it again

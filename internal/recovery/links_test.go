@@ -21,11 +21,11 @@ func holds(on bool) Signal {
 func TestOnlyTheLatestSignalsAreSentAgain(t *testing.T) {
 	t.Parallel()
 	demand := toPurchase(procedure.FamilyNews{Case: "complaint", Outcome: procedure.Outcome{Asks: procedure.Return}})
-	require.Equal(t, []Signal{demand, holds(false)}, latest([]Signal{holds(false), holds(true), demand, holds(false)}, false))
+	require.Equal(t, []Signal{demand, holds(false)}, currentSignals([]Signal{holds(false), holds(true), demand, holds(false)}, false))
 
 	released := []Signal{toPurchase(procedure.JoinNews{Case: "lead", Event: procedure.JoinReleased})}
-	require.Empty(t, latest(released, false), "it may have been joined again")
-	require.Equal(t, released, latest(released, true))
+	require.Empty(t, currentSignals(released, false), "it may have been joined again")
+	require.Equal(t, released, currentSignals(released, true))
 }
 
 func TestAHoldIsTakenFromItsSenderAndALinkFromTheRecord(t *testing.T) {
@@ -33,10 +33,10 @@ func TestAHoldIsTakenFromItsSenderAndALinkFromTheRecord(t *testing.T) {
 	ended := toPurchase(procedure.FamilyNews{Case: "complaint", Outcome: procedure.Outcome{State: procedure.Completed}})
 	sent := []Signal{holds(false), holds(true), ended}
 	events := []procedure.Event{{Type: procedure.CaseStarted}}
-	require.Empty(t, unshown(sent, procedure.Filing{}, events), "the link has not arrived")
-	require.False(t, mayBeHeld(events))
+	require.Empty(t, signalsWithoutEvents(sent, procedure.Filing{}, events), "the link has not arrived")
+	require.False(t, hasOpenCaseFiledAbout(events))
 
 	events = append(events, procedure.NewEvent(procedure.ChildOpened, time.Time{}, procedure.SystemEngine, "", procedure.Child{Key: "complaint", Case: "complaint"}))
-	require.Equal(t, []Signal{holds(true)}, unshown(sent, procedure.Filing{}, events))
-	require.True(t, mayBeHeld(events))
+	require.Equal(t, []Signal{holds(true)}, signalsWithoutEvents(sent, procedure.Filing{}, events))
+	require.True(t, hasOpenCaseFiledAbout(events))
 }

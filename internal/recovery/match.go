@@ -16,16 +16,16 @@ func matches(recorded, emitted procedure.Event) bool {
 	return recorded.Type == procedure.CaseStarted || covers(payload[any](recorded), payload[any](emitted))
 }
 
-// uncompared are the members of payloads that hold words, exact times, or what can change without an event.
-var uncompared = []string{
+// ignoredMembers are the members of payloads that hold words, exact times, or what can change without an event.
+var ignoredMembers = []string{
 	"basis", "title", "segment", "does", "options", "label", "subject", "text", "why", "for", "court", "result", "part", "name", "unit_name",
 	"role_name", "user_name", "signed", "series", "missing", "ground", "changes", "body", "stated", "brief",
 	"from", "since", "anchor", "pauses",
 	"lane", "calendar_version", "provisional", "holds",
 }
 
-// required are the members that every release has written if they had a value.
-var required = []string{"due", "to", "recused", "overdue", "deadline"}
+// requiredMembers are the members that every release has written if they had a value.
+var requiredMembers = []string{"due", "to", "recused", "overdue", "deadline"}
 
 // covers reports whether an emitted value has all that a recorded one has.
 func covers(recorded, emitted any) bool {
@@ -33,9 +33,9 @@ func covers(recorded, emitted any) bool {
 	case map[string]any:
 		emitted, ok := emitted.(map[string]any)
 		for key, value := range recorded {
-			ok = ok && (slices.Contains(uncompared, key) || covers(value, emitted[key]))
+			ok = ok && (slices.Contains(ignoredMembers, key) || covers(value, emitted[key]))
 		}
-		return ok && !slices.ContainsFunc(required, func(key string) bool { return recorded[key] == nil && emitted[key] != nil })
+		return ok && !slices.ContainsFunc(requiredMembers, func(key string) bool { return recorded[key] == nil && emitted[key] != nil })
 	case []any:
 		emitted, _ := emitted.([]any)
 		return slices.EqualFunc(recorded, emitted, covers)

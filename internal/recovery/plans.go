@@ -35,7 +35,7 @@ type opening struct {
 
 // nextOpening returns the opening of the stage that the next event enters, or nil if it enters none.
 func (a *attempt) nextOpening() *opening {
-	return cached(a.search, fmt.Sprint("opening ", a.matched), func() (*opening, error) {
+	return readOnce(a.search, fmt.Sprint("opening ", a.matched), func() (*opening, error) {
 		rest := a.events[a.matched:]
 		if len(rest) == 0 || rest[0].Type != procedure.StageEntered {
 			return nil, nil
@@ -62,7 +62,7 @@ func (a *attempt) likelihood(c *workflows.Call) (score int) {
 		return 0
 	}
 	if r.Stage == "" {
-		if to := a.addressed(r); r.Reckon == nil && len(to) > 0 && to[0].Unit == r.Target || a.nextDeadline(r) != nil {
+		if to := a.recordedAddressees(r); r.Reckon == nil && len(to) > 0 && to[0].Unit == r.Target || a.nextDeadline(r) != nil {
 			return 1
 		}
 		return 0
@@ -103,10 +103,10 @@ func (a *attempt) planToday(r activities.PlanRequest) activities.Plan {
 		return activities.Plan{}
 	}
 	key, _ := json.Marshal(r) // it has passed through Temporal as JSON
-	return cached(a.search, string(key), func() (activities.Plan, error) { return a.Plan(a.ctx, r) })
+	return readOnce(a.search, string(key), func() (activities.Plan, error) { return a.Plan(a.ctx, r) })
 }
 
-func (a *attempt) plan(key string, r activities.PlanRequest, lane string) activities.Plan {
+func (a *attempt) reconstructPlan(key string, r activities.PlanRequest, lane string) activities.Plan {
 	today, p := a.planToday(r), activities.Plan{}
 	var tasks []procedure.Opened
 	switch o := a.nextOpening(); {
@@ -114,9 +114,9 @@ func (a *attempt) plan(key string, r activities.PlanRequest, lane string) activi
 		return activities.Plan{Merged: today.Merged} // no stage opens: its community has merged, or the case has ended meanwhile
 	case r.Stage != "":
 		tasks = o.tasks
-		p = a.holders(key, r, lane, tasks, today)
+		p = a.reconstructHolders(key, r, lane, tasks, today)
 	case r.Reckon == nil && r.People:
-		candidates := [][]procedure.Holder{a.addressed(r), today.Holders, nil}
+		candidates := [][]procedure.Holder{a.recordedAddressees(r), today.Holders, nil}
 		p.Holders = candidates[a.pick(key+" holders", len(candidates), false)]
 	}
 	if r.EscalateTo.Role != "" {
@@ -124,9 +124,9 @@ func (a *attempt) plan(key string, r activities.PlanRequest, lane string) activi
 		p.Superior = candidates[a.pick(key+" superior", len(candidates), true)]
 	}
 	if p.Superior != nil && r.EscalateTo.Where == procedure.AtStreets {
-		p.Superiors = a.superiors(tasks, today)
+		p.Superiors = a.communitySuperiors(tasks, today)
 	}
-	calendars := a.calendars()
+	calendars := a.possibleCalendars()
 	if len(calendars) == 0 || r.Reckon == nil && r.Running == nil {
 		return p
 	}
@@ -155,7 +155,7 @@ func (f fixedCalendar) Calendar(context.Context, string) (*calendar.Calendar, er
 }
 
 // recordedAddressees returns the holders for a request that opens no stage: the recipients of the next copies, or an amendment's unit.
-func (a *attempt) addressed(r activities.PlanRequest) (holders []procedure.Holder) {
+func (a *attempt) recordedAddressees(r activities.PlanRequest) (holders []procedure.Holder) {
 	for _, e := range a.events[a.matched:] {
 		if e.Type == procedure.AmendmentOpened && holders == nil {
 			return []procedure.Holder{{Unit: e.Actor.Unit}}
@@ -180,30 +180,30 @@ func seatOf(t procedure.Opened) procedure.Holder {
 	return *cmp.Or(t.Seat, &t.Holder)
 }
 
-// holders returns the people of a stage that has opened with some tasks.
-func (a *attempt) holders(key string, r activities.PlanRequest, lane string, tasks []procedure.Opened, today activities.Plan) (p activities.Plan) {
+// reconstructHolders returns the people of a stage that has opened with some tasks.
+func (a *attempt) reconstructHolders(key string, r activities.PlanRequest, lane string, tasks []procedure.Opened, today activities.Plan) (p activities.Plan) {
 	rest := a.events[a.matched:]
-	inTurn := r.Opening.Sign == procedure.InTurn && len(tasks) > 0 && !tasks[0].Holder.Missing()
+	inTurn := r.Opening.Sign == procedure.InTurn && len(tasks) > 0 && !tasks[0].Holder.IsMissing()
 	if inTurn {
-		tasks = turns(tasks[0], rest)
+		tasks = tasksInTurn(tasks[0], rest)
 	}
 	var recorded []procedure.Holder
 	for _, t := range tasks {
-		if seat := seatOf(t); !seat.Missing() && !slices.Contains(recorded, seat) {
+		if seat := seatOf(t); !seat.IsMissing() && !slices.Contains(recorded, seat) {
 			recorded = append(recorded, seat)
 		}
 	}
 	candidates := [][]procedure.Holder{recorded}
 	if inTurn {
-		later := slices.DeleteFunc(slices.Clone(today.Holders), func(h procedure.Holder) bool { return slices.ContainsFunc(recorded, h.Same) })
+		later := slices.DeleteFunc(slices.Clone(today.Holders), func(h procedure.Holder) bool { return slices.ContainsFunc(recorded, h.IsSame) })
 		candidates = slices.Insert(candidates, 0, slices.Concat(recorded, later))
 	}
 	// After a decision was taken back, the others of its round stand, and their holders get no new task.
 	round := r.Stage + " " + r.Target + " " + lane
 	previous := a.seated[round]
-	if a.takenBack(r.Stage) {
-		kept := slices.DeleteFunc(slices.Clone(previous), func(h procedure.Holder) bool { return slices.ContainsFunc(recorded, h.Same) })
-		candidates = slices.Insert(candidates, 0, inOrder(slices.Concat(kept, recorded), previous), previous, today.Holders)
+	if a.wasTakenBack(r.Stage) {
+		kept := slices.DeleteFunc(slices.Clone(previous), func(h procedure.Holder) bool { return slices.ContainsFunc(recorded, h.IsSame) })
+		candidates = slices.Insert(candidates, 0, sortLikeEarlierRound(slices.Concat(kept, recorded), previous), previous, today.Holders)
 	}
 	p.Holders = candidates[a.pick(key+" holders", len(candidates), true)]
 	a.seated[round] = p.Holders
@@ -217,7 +217,7 @@ func (a *attempt) holders(key string, r activities.PlanRequest, lane string, tas
 			p.Recused = append(p.Recused, slices.DeleteFunc(slices.Clone(today.Recused), func(o procedure.Recused) bool { return o.From != h })...)
 			continue
 		}
-		switch unmanned := a.unmanned(tasks[at].Task); {
+		switch unmanned := a.findUnmannedEvent(tasks[at].Task); {
 		case unmanned != nil && unmanned.Recused && tasks[at].Recused == nil:
 			p.Recused = append(p.Recused, procedure.Recused{From: h})
 		case unmanned != nil:
@@ -231,13 +231,13 @@ func (a *attempt) holders(key string, r activities.PlanRequest, lane string, tas
 }
 
 // sortLikeEarlierRound sorts holders in the order of earlier. New ones come last.
-func inOrder(holders, earlier []procedure.Holder) []procedure.Holder {
-	place := func(h procedure.Holder) uint { return uint(slices.IndexFunc(earlier, h.Same)) }
+func sortLikeEarlierRound(holders, earlier []procedure.Holder) []procedure.Holder {
+	place := func(h procedure.Holder) uint { return uint(slices.IndexFunc(earlier, h.IsSame)) }
 	slices.SortStableFunc(holders, func(x, y procedure.Holder) int { return cmp.Compare(place(x), place(y)) })
 	return holders
 }
 
-func turns(first procedure.Opened, rest []procedure.Event) (tasks []procedure.Opened) {
+func tasksInTurn(first procedure.Opened, rest []procedure.Event) (tasks []procedure.Opened) {
 	for _, e := range rest {
 		if e.Type != procedure.TaskOpened || e.Command != "" {
 			continue
@@ -249,8 +249,8 @@ func turns(first procedure.Opened, rest []procedure.Event) (tasks []procedure.Op
 	return tasks
 }
 
-// unmanned returns the event that says, directly after a task has opened, that nobody can act on it.
-func (a *attempt) unmanned(task string) *procedure.Tasked {
+// findUnmannedEvent returns the event that says, directly after a task has opened, that nobody can act on it.
+func (a *attempt) findUnmannedEvent(task string) *procedure.Tasked {
 	var seq int
 	_, _ = fmt.Sscan(task[strings.LastIndex(task, ".")+1:], &seq) // its id ends with the number of its event
 	next := a.events[min(seq, len(a.events)):min(seq+1, len(a.events))]
@@ -260,8 +260,8 @@ func (a *attempt) unmanned(task string) *procedure.Tasked {
 	return record.FirstPayload(next, procedure.TaskUnmanned, func(t procedure.Tasked) bool { return t.Task == task })
 }
 
-// takenBack reports whether a decision of a stage was taken back since the stage was last entered.
-func (a *attempt) takenBack(stage string) bool {
+// wasTakenBack reports whether a decision of a stage was taken back since the stage was last entered.
+func (a *attempt) wasTakenBack(stage string) bool {
 	undone := map[string]bool{}
 	for _, e := range slices.Backward(a.events[:a.matched]) {
 		switch e.Type {
@@ -281,11 +281,11 @@ func (a *attempt) takenBack(stage string) bool {
 }
 
 // recordedSuperior returns the holder to which one of the tasks was escalated, by an operator if manual and else by the clock, or nil.
-func (a *attempt) superior(tasks []procedure.Opened, manual bool) *procedure.Holder {
+func (a *attempt) recordedSuperior(tasks []procedure.Opened, manual bool) *procedure.Holder {
 	if len(tasks) == 0 {
 		return nil
 	}
-	escalated := cached(a.search, fmt.Sprint("escalations ", manual), func() (map[string]*procedure.Holder, error) {
+	escalated := readOnce(a.search, fmt.Sprint("escalations ", manual), func() (map[string]*procedure.Holder, error) {
 		to := map[string]*procedure.Holder{}
 		for _, e := range slices.Backward(a.events) {
 			if e.Type == procedure.TaskReminded && (e.Command != "") == manual {
@@ -306,23 +306,23 @@ func (a *attempt) superior(tasks []procedure.Opened, manual bool) *procedure.Hol
 // possibleSuperiors lists what the plan of a round may have named as its superior, the most likely first; nil stands for none. An
 // operator's report says little, because it passes over a superior whose post is vacant or does not exist.
 func (a *attempt) possibleSuperiors(r activities.PlanRequest, tasks []procedure.Opened, today activities.Plan) []*procedure.Holder {
-	likely := cmp.Or(a.superior(tasks, false), today.Superior)
+	likely := cmp.Or(a.recordedSuperior(tasks, false), today.Superior)
 	candidates := []*procedure.Holder{likely, nil}
 	if likely == nil { // only its existence matters, and only for the past
 		candidates[1] = new(procedure.NoPost(r.District, r.EscalateTo.Role))
 	}
-	if reported := a.superior(tasks, true); reported != nil {
+	if reported := a.recordedSuperior(tasks, true); reported != nil {
 		candidates = append(candidates, reported)
 	}
 	return candidates
 }
 
-// superiors returns the superior of each community of a round: to whom the clock has reported it, or else today's.
-func (a *attempt) superiors(tasks []procedure.Opened, today activities.Plan) map[string]procedure.Holder {
+// communitySuperiors returns the superior of each community of a round: to whom the clock has reported it, or else today's.
+func (a *attempt) communitySuperiors(tasks []procedure.Opened, today activities.Plan) map[string]procedure.Holder {
 	superiors := map[string]procedure.Holder{}
 	maps.Copy(superiors, today.Superiors)
 	for i, t := range tasks {
-		if to := a.superior(tasks[i:i+1], false); to != nil {
+		if to := a.recordedSuperior(tasks[i:i+1], false); to != nil {
 			superiors[seatOf(t).Unit] = *to
 		}
 	}

@@ -14,11 +14,11 @@ import (
 // CodeUnrecoverable is the code of the refusal that says why a case cannot be rebuilt.
 const CodeUnrecoverable = "recover.impossible"
 
-func unrecoverable(format string, args ...any) error {
+func errUnrecoverable(format string, args ...any) error {
 	return procedure.Errorf(procedure.Conflict, CodeUnrecoverable, format, args...)
 }
 
-type replayed struct {
+type replayResult struct {
 	filing      procedure.Filing
 	head        int64
 	closed      bool
@@ -36,7 +36,7 @@ type replayed struct {
 // replayer replays cases. Some signals leave no event, such as whether a complaint holds a purchase, so it replays their senders too.
 type replayer struct {
 	*Service
-	known map[string]*replayed
+	known map[string]*replayResult
 
 	// Of the current round:
 	visited          map[string]bool
@@ -45,7 +45,7 @@ type replayer struct {
 
 // replay finds the script of a case. Linked cases depend on each other's signals, so it goes over them again while one fails and
 // another gets further. The error is one of the database.
-func (r *replayer) replay(ctx context.Context, number string) (*replayed, error) {
+func (r *replayer) replay(ctx context.Context, number string) (*replayResult, error) {
 	for {
 		r.visited, r.searched, r.failed = map[string]bool{}, false, false
 		out, err := r.visit(ctx, number, true)
@@ -56,7 +56,7 @@ func (r *replayer) replay(ctx context.Context, number string) (*replayed, error)
 }
 
 // visit replays a case unless nothing has changed for it. It returns nil for a case whose own replay is in progress and has no result yet.
-func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*replayed, error) {
+func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*replayResult, error) {
 	last := r.known[number]
 	if r.visited[number] {
 		return last, nil
@@ -68,8 +68,8 @@ func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*repl
 		}
 	}
 	s := &search{Service: r.Service, ctx: ctx, now: r.Now(), commands: map[string]procedure.Command{}, cache: map[string]any{}}
-	out := &replayed{}
-	err := r.load(s, number)
+	out := &replayResult{}
+	err := r.loadCase(s, number)
 	if len(s.events) > 0 {
 		end := s.events[len(s.events)-1]
 		out.filing, out.head, out.closed = s.filing, end.Seq, end.Type == procedure.CaseClosed
@@ -79,7 +79,7 @@ func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*repl
 	}
 	if err == nil {
 		failed := last != nil && last.why != nil
-		err = r.listen(s, out, senders(s.filing, s.events, wanted || failed, failed))
+		err = r.collectSignals(s, out, possibleSenders(s.filing, s.events, wanted || failed, failed))
 	}
 	switch {
 	case err != nil:
@@ -88,10 +88,10 @@ func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*repl
 		out.heard, out.script, out.sent, out.why, out.detail = last.heard, last.script, last.sent, last.why, last.detail
 	default:
 		r.searched = true
-		err = out.solve(s)
+		err = out.findScript(s)
 	}
 	if refusal := procedure.AsError(err); refusal != nil {
-		out.why, out.sent, err = unrecoverable("%s", refusal.Message), implied(s.filing, s.events), nil
+		out.why, out.sent, err = errUnrecoverable("%s", refusal.Message), impliedSignals(s.filing, s.events), nil
 	}
 	if err != nil {
 		return nil, fmt.Errorf("replay %s: %w", number, err)
@@ -100,14 +100,14 @@ func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*repl
 	return out, nil
 }
 
-// solve replays the journal of a case, or searches for the script of one that has none.
-func (out *replayed) solve(s *search) error {
+// findScript replays the journal of a case, or searches for the script of one that has none.
+func (out *replayResult) findScript(s *search) error {
 	inputs, err := s.Store.Inputs(s.ctx, s.filing.Case)
 	if err != nil {
 		return err
 	}
 	if len(inputs) > 0 && inputs[0].Seq > out.head {
-		return unrecoverable("这件办件正在办理，读取记录时又有了进展，请再试一次")
+		return errUnrecoverable("这件办件正在办理，读取记录时又有了进展，请再试一次")
 	}
 	inputs = slices.DeleteFunc(inputs, func(in record.RecordedInputs) bool { return in.Seq > out.head })
 	if len(inputs) > 0 {
@@ -121,53 +121,53 @@ func (out *replayed) solve(s *search) error {
 		return err
 	}
 	out.sent = best.sent
-	if best.done() {
-		return out.encode(best.script)
+	if best.hasSucceeded() {
+		return out.encodeScript(best.script)
 	}
 	e := s.events[min(best.matched, len(s.events)-1)]
-	out.differAt(s, e, best.failure)
+	out.noteMismatch(s, e, best.failure)
 	if s.exhausted {
-		out.why = unrecoverable("这是升级以前发起的办件，没有记下并行环节的先后；推算到第 %d 条（%s）时，限定的时间或者次数用完了", e.Seq, eventTime(e))
+		out.why = errUnrecoverable("这是升级以前发起的办件，没有记下并行环节的先后；推算到第 %d 条（%s）时，限定的时间或者次数用完了", e.Seq, eventTime(e))
 	}
 	return nil
 }
 
-func (out *replayed) differAt(s *search, e procedure.Event, detail error) {
-	out.why = unrecoverable("按记录重演到第 %d 条（%s，%s）时，现在的程序得不出同样的结果", e.Seq, eventTime(e), e.Type)
-	out.sent = append(out.sent, implied(s.filing, s.events)...)
+func (out *replayResult) noteMismatch(s *search, e procedure.Event, detail error) {
+	out.why = errUnrecoverable("按记录重演到第 %d 条（%s，%s）时，现在的程序得不出同样的结果", e.Seq, eventTime(e), e.Type)
+	out.sent = append(out.sent, impliedSignals(s.filing, s.events)...)
 	out.detail = detail
 }
 
 func eventTime(e procedure.Event) string { return e.At.In(calendar.Zone).Format("2006-01-02 15:04") }
 
-func (out *replayed) encode(script workflows.Script) (err error) {
+func (out *replayResult) encodeScript(script workflows.Script) (err error) {
 	out.script, err = script.Encode()
 	if len(out.script) > workflows.MaxScript {
-		out.why = unrecoverable("办件的经过太长，压缩后有 %d KiB，超过了 %d KiB", len(out.script)>>10, workflows.MaxScript>>10)
+		out.why = errUnrecoverable("办件的经过太长，压缩后有 %d KiB，超过了 %d KiB", len(out.script)>>10, workflows.MaxScript>>10)
 	}
 	return err
 }
 
 // loadCase reads a case's events, filing and workflow into s, and checks that the event log has no gap.
-func (r *replayer) load(s *search, number string) (err error) {
+func (r *replayer) loadCase(s *search, number string) (err error) {
 	if s.events, err = r.Store.Events(s.ctx, number, 0, 0); err != nil {
 		return err
 	}
 	if len(s.events) == 0 || s.events[0].Type != procedure.CaseStarted {
-		return unrecoverable("没有这件办件的立案记录")
+		return errUnrecoverable("没有这件办件的立案记录")
 	}
 	filing := payload[procedure.Started](s.events[0]).Filing
 	s.filing = filing
 	for i, e := range s.events {
 		if e.Seq != int64(i+1) || i > 0 && e.Prev != s.events[i-1].Hash {
-			return unrecoverable("记录从第 %d 条起不完整，请用 verify case 核验", i+1)
+			return errUnrecoverable("记录从第 %d 条起不完整，请用 verify case 核验", i+1)
 		}
 	}
-	if s.filing, err = r.Store.Pinned(s.ctx, filing); err != nil {
-		return unrecoverable("找不到立案时的事项定义（第 %d 版）", filing.Version)
+	if s.filing, err = r.Store.WithDefinitionText(s.ctx, filing); err != nil {
+		return errUnrecoverable("找不到立案时的事项定义（第 %d 版）", filing.Version)
 	}
-	if s.carry = r.Workflow(s.filing); s.carry == nil {
-		return unrecoverable("本程序没有「%s」这类事项", filing.Kind)
+	if s.caseWorkflow = r.Workflow(s.filing); s.caseWorkflow == nil {
+		return errUnrecoverable("本程序没有「%s」这类事项", filing.Kind)
 	}
 	return nil
 }
@@ -186,7 +186,7 @@ func (s *search) readCommands() (err error) {
 }
 
 // collectSignals replays the senders, and adds to s the signals that they have sent to its case.
-func (r *replayer) listen(s *search, out *replayed, senders []string) error {
+func (r *replayer) collectSignals(s *search, out *replayResult, senders []string) error {
 	toOthers := func(signal Signal) bool { return signal.To != s.filing.Case }
 	var all []Signal
 	for _, number := range senders {
@@ -197,13 +197,13 @@ func (r *replayer) listen(s *search, out *replayed, senders []string) error {
 		if sender == nil {
 			continue
 		}
-		if sender.why != nil && !sender.closed && mayBeHeld(s.events) {
-			out.doubt = unrecoverable("关联办件 %s 不能重建，不知道本件是否因质疑、投诉暂停；先处理那一件", number)
+		if sender.why != nil && !sender.closed && hasOpenCaseFiledAbout(s.events) {
+			out.doubt = errUnrecoverable("关联办件 %s 不能重建，不知道本件是否因质疑、投诉暂停；先处理那一件", number)
 		}
 		all = append(all, slices.DeleteFunc(slices.Clone(sender.sent), toOthers)...)
-		out.missed = append(out.missed, slices.DeleteFunc(latest(sender.sent, sender.closed), toOthers)...)
+		out.missed = append(out.missed, slices.DeleteFunc(currentSignals(sender.sent, sender.closed), toOthers)...)
 	}
-	s.incoming = unshown(all, s.filing, s.events)
+	s.incoming = signalsWithoutEvents(all, s.filing, s.events)
 	out.heard = len(s.incoming)
 	return nil
 }

@@ -30,10 +30,10 @@ func (a *attempt) callOption(c *workflows.Call, at time.Time) option {
 		m := workflows.Move{At: at, Call: c.ID}
 		var result any
 		if request, isPlan := planRequest(c); isPlan {
-			result = a.plan(key, request, c.Lane)
+			result = a.reconstructPlan(key, request, c.Lane)
 		} else if c.Activity == nil {
 			m.Failed = a.pick(key+" failed", 2, false) == 1
-		} else if results := a.results(c); len(results) > 0 {
+		} else if results := a.possibleResults(c); len(results) > 0 {
 			result = results[a.pick(key+" result", len(results), true)]
 		}
 		if result != nil {
@@ -43,28 +43,28 @@ func (a *attempt) callOption(c *workflows.Call, at time.Time) option {
 	}
 }
 
-// results lists what an activity may have returned. Without any, it returns its zero value: a precondition of an answer that is on
+// possibleResults lists what an activity may have returned. Without any, it returns its zero value: a precondition of an answer that is on
 // record was met.
-func (a *attempt) results(c *workflows.Call) []any {
+func (a *attempt) possibleResults(c *workflows.Call) []any {
 	past := record.PastCall{Activity: activityName(c), Args: c.Args, Before: a.events[:a.matched], After: a.events[a.matched:]}
 	switch past.Activity {
 	case "Record":
 		return nil
 	case "OpenCase":
-		return opened(past)
+		return recordedChild(past)
 	case "RepeatAnswer":
 		return []any{"", past.Subject()}
 	case "NumberList":
-		return listNumber(past)
+		return recordedListNumber(past)
 	case "FindItems":
 		return removedItems(past)
 	}
-	past.Calendars = a.calendars()
-	return cached(a.search, fmt.Sprint(past.Activity, a.matched, c.Args), func() ([]any, error) { return a.PastActivityResults(a.ctx, past) })
+	past.Calendars = a.possibleCalendars()
+	return readOnce(a.search, fmt.Sprint(past.Activity, a.matched, c.Args), func() ([]any, error) { return a.PastActivityResults(a.ctx, past) })
 }
 
 // recordedChild returns the result of OpenCase: the next child in the event log with the requested key.
-func opened(c record.PastCall) []any {
+func recordedChild(c record.PastCall) []any {
 	for _, e := range c.After {
 		if e.Type != procedure.ChildOpened && e.Type != procedure.ChildRefused {
 			continue
@@ -76,12 +76,12 @@ func opened(c record.PastCall) []any {
 	return nil
 }
 
-func nextList(c record.PastCall) *procedure.Published {
+func nextPublishedList(c record.PastCall) *procedure.Published {
 	return record.FirstPayload(c.After, procedure.ListPublished, func(procedure.Published) bool { return true })
 }
 
-func listNumber(c record.PastCall) []any {
-	p := nextList(c)
+func recordedListNumber(c record.PastCall) []any {
+	p := nextPublishedList(c)
 	if p == nil {
 		return nil
 	}
@@ -97,7 +97,7 @@ func listNumber(c record.PastCall) []any {
 
 func removedItems(c record.PastCall) []any {
 	var items []procedure.ListItem
-	if p := nextList(c); p != nil {
+	if p := nextPublishedList(c); p != nil {
 		for _, change := range p.Changes {
 			items = append(items, change.Item)
 		}
@@ -106,7 +106,7 @@ func removedItems(c record.PastCall) []any {
 }
 
 // possibleCalendars lists the calendars that may have been in force: those of the next and the previous recorded deadline, and today's.
-func (a *attempt) calendars() (list []*calendar.Calendar) {
+func (a *attempt) possibleCalendars() (list []*calendar.Calendar) {
 	var versions []string
 	if next := slices.IndexFunc(a.events[a.matched:], computesDeadline); next >= 0 {
 		versions = append(versions, payload[procedure.Clocked](a.events[a.matched+next]).Deadline.CalendarVersion)
@@ -118,7 +118,7 @@ func (a *attempt) calendars() (list []*calendar.Calendar) {
 		}
 	}
 	for _, version := range append(versions, "") {
-		cal := cached(a.search, "calendar "+version, func() (*calendar.Calendar, error) {
+		cal := readOnce(a.search, "calendar "+version, func() (*calendar.Calendar, error) {
 			cal, err := a.Store.Calendar(a.ctx, version)
 			if procedure.AsError(err) != nil { // it is not kept
 				return nil, nil

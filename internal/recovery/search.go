@@ -28,13 +28,13 @@ import (
 
 type search struct {
 	*Service
-	ctx      context.Context
-	now      time.Time
-	filing   procedure.Filing
-	carry    workflows.Func
-	events   []procedure.Event
-	commands map[string]procedure.Command
-	incoming []Signal // of which the record has no event, oldest first
+	ctx          context.Context
+	now          time.Time
+	filing       procedure.Filing
+	caseWorkflow workflows.Func
+	events       []procedure.Event
+	commands     map[string]procedure.Command
+	incoming     []Signal // of which the record has no event, oldest first
 
 	attempts  int
 	exhausted bool           // its time or its attempts have run out
@@ -56,8 +56,8 @@ func (s *search) run() (*attempt, error) {
 	limited, cancel := context.WithTimeout(s.ctx, maxSearchTime)
 	defer cancel()
 	spent := func() bool { return s.err != nil || s.attempts >= maxAttempts || limited.Err() != nil }
-	best := s.try(map[string]int{})
-	for !best.done() && !spent() {
+	best := s.runAttempt(map[string]int{})
+	for !best.hasSucceeded() && !spent() {
 		better := s.improve(best, spent)
 		if better == nil {
 			break
@@ -80,8 +80,8 @@ func (s *search) improve(best *attempt, spent func() bool) *attempt {
 				}
 				picks := maps.Clone(from.picks)
 				picks[c.key] = alternative
-				switch a := s.try(picks); {
-				case a.done() || a.matched > best.matched:
+				switch a := s.runAttempt(picks); {
+				case a.hasSucceeded() || a.matched > best.matched:
 					found = a
 				case then != nil:
 					then(a, c)
@@ -99,10 +99,12 @@ func (s *search) improve(best *attempt, spent func() bool) *attempt {
 	return found
 }
 
-func (s *search) try(picks map[string]int) *attempt {
+func (s *search) runAttempt(picks map[string]int) *attempt {
 	s.attempts++
 	a := newAttempt(s, picks)
-	err := runInMemory(func(ctx workflow.Context) error { return workflows.Play(ctx, s.carry, s.filing, a.script.Start, a) })
+	err := runInMemory(func(ctx workflow.Context) error {
+		return workflows.Play(ctx, s.caseWorkflow, s.filing, a.script.Start, a)
+	})
 	if err != nil && a.failure == nil {
 		a.failure = errRefused // the workflow's own words may name people
 	}
@@ -144,7 +146,7 @@ func (c choice) alternatives(matched int) (picks []int) {
 }
 
 // readOnce returns the result of read, which it calls once per key for all attempts. An error is stored in s.err.
-func cached[T any](s *search, key string, read func() (T, error)) T {
+func readOnce[T any](s *search, key string, read func() (T, error)) T {
 	if v, known := s.cache[key].(T); known {
 		return v
 	}

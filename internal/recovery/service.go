@@ -21,7 +21,7 @@ type Store interface {
 	LastEvent(ctx context.Context, number string) (procedure.Event, error)
 	Inputs(ctx context.Context, number string) ([]record.RecordedInputs, error)
 	Command(ctx context.Context, id string) (record.Command, error)
-	Pinned(ctx context.Context, f procedure.Filing) (procedure.Filing, error)
+	WithDefinitionText(ctx context.Context, f procedure.Filing) (procedure.Filing, error)
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
 }
 
@@ -123,7 +123,7 @@ type Batch struct {
 
 // Batch begins a recovery. A dry one only finds out whether cases can be rebuilt.
 func (s *Service) Batch(by record.RepairRequest, dry bool) *Batch {
-	return &Batch{replayer: replayer{Service: s, known: map[string]*replayed{}}, by: by, dry: dry}
+	return &Batch{replayer: replayer{Service: s, known: map[string]*replayResult{}}, by: by, dry: dry}
 }
 
 // SetDry makes the batch dry or not. It keeps the scripts that it has found.
@@ -140,7 +140,7 @@ func (b *Batch) Recover(ctx context.Context, number string) error {
 		b.Logger.WarnContext(ctx, "a case cannot be replayed", "case", number, "status", c.why, "error", c.detail)
 	}
 	if c.closed {
-		return b.retire(ctx, c)
+		return b.terminateClosedCase(ctx, c)
 	}
 	if why := cmp.Or(c.why, c.doubt); why != nil || b.dry {
 		return why
@@ -157,15 +157,15 @@ func (b *Batch) Recover(ctx context.Context, number string) error {
 		news := procedure.CalendarNews{Version: cal.Version()}
 		b.signals = append(b.signals, Signal{Outgoing: workflows.Outgoing{To: number, Name: procedure.CalendarSignal, Payload: news}})
 	}
-	b.signals = append(append(b.signals, c.missed...), latest(c.sent, false)...)
+	b.signals = append(append(b.signals, c.missed...), currentSignals(c.sent, false)...)
 	return nil
 }
 
-func (b *Batch) retire(ctx context.Context, c *replayed) error {
+func (b *Batch) terminateClosedCase(ctx context.Context, c *replayResult) error {
 	if b.dry {
 		return nil
 	}
-	b.signals = append(b.signals, latest(c.sent, true)...)
+	b.signals = append(b.signals, currentSignals(c.sent, true)...)
 	in, _, err := b.Inspector.Inside(ctx, c.filing.Case)
 	if err != nil || !in.Running() {
 		return err

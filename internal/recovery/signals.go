@@ -16,7 +16,7 @@ type Signal struct {
 	At time.Time
 }
 
-func (s Signal) about() string {
+func (s Signal) subjectCase() string {
 	switch news := s.Payload.(type) {
 	case procedure.FamilyNews:
 		return news.Case
@@ -26,8 +26,8 @@ func (s Signal) about() string {
 	return ""
 }
 
-// demands reports whether a signal asks its receiver to act while the sender goes on.
-func (s Signal) demands() bool {
+// isDemand reports whether a signal asks its receiver to act while the sender goes on.
+func (s Signal) isDemand() bool {
 	news, is := s.Payload.(procedure.FamilyNews)
 	return is && news.Joins == nil && news.Outcome.State == ""
 }
@@ -45,7 +45,7 @@ func (a *attempt) noteSignals(b workflows.Blocked) {
 func shownSignal(e procedure.Event) (name string, payloads []any) {
 	switch e.Type {
 	case procedure.ChildOpened:
-		if child := payload[procedure.Child](e); filedAbout(child) {
+		if child := payload[procedure.Child](e); isFiledAboutParent(child) {
 			return procedure.FamilySignal, []any{procedure.FamilyNews{Case: child.Case, Joins: &procedure.Joining{Child: child, By: e.Actor}}}
 		}
 	case procedure.ChildEnded:
@@ -89,11 +89,11 @@ const maxEarly = 100
 func (a *attempt) shownSignalOptions() (now, early []option) {
 	for i := a.matched; i < min(len(a.events), a.matched+maxEarly); i++ {
 		name, payloads := shownSignal(a.events[i])
-		if name == "" || a.heard[i] {
+		if name == "" || a.sentShownSignals[i] {
 			continue
 		}
 		deliver := func(key string) (workflows.Move, bool) {
-			a.heard[i] = true
+			a.sentShownSignals[i] = true
 			m := a.signalMove(name, payloads[a.pick(key+" payload", len(payloads), false)], a.events[a.matched].At)
 			if i+1 < len(a.events) && name != procedure.CalendarSignal {
 				following, _ := shownSignal(a.events[i+1])
@@ -114,12 +114,12 @@ func (a *attempt) shownSignalOptions() (now, early []option) {
 func (a *attempt) signalOptions(now, by time.Time) (due, later []option) {
 	var waiting []string
 	for i, s := range a.incoming {
-		if a.arrived[i] || slices.Contains(waiting, s.about()) {
+		if a.arrived[i] || slices.Contains(waiting, s.subjectCase()) {
 			continue
 		}
-		waiting = append(waiting, s.about())
+		waiting = append(waiting, s.subjectCase())
 		delay := fmt.Sprint("signal ", i)
-		if a.matched < a.picks[delay] || a.matched < len(a.events) && a.linksLater(s.about()) {
+		if a.matched < a.picks[delay] || a.matched < len(a.events) && a.isLinkedLater(s.subjectCase()) {
 			continue
 		}
 		options, at := &due, latestOf(now, s.At)
@@ -135,8 +135,8 @@ func (a *attempt) signalOptions(now, by time.Time) (due, later []option) {
 	return due, later
 }
 
-func (a *attempt) linksLater(number string) bool {
-	linked := cached(a.search, "links", func() (map[string]int, error) {
+func (a *attempt) isLinkedLater(number string) bool {
+	linked := readOnce(a.search, "links", func() (map[string]int, error) {
 		at := map[string]int{}
 		for i, e := range a.events {
 			if e.Type == procedure.ChildOpened {

@@ -34,8 +34,8 @@ type Config struct {
 // while the provider is down.
 type Provider struct {
 	Config
-	client *http.Client
-	asking singleflight.Group
+	client    *http.Client
+	discovery singleflight.Group
 }
 
 // ErrDown is the cause when discovery fails.
@@ -46,7 +46,7 @@ func New(c Config) (*Provider, error) {
 	u, err := url.Parse(c.Issuer)
 	claim, value, _ := strings.Cut(c.Create, "=")
 	switch {
-	case err != nil || !isSafe(u):
+	case err != nil || !isSecureURL(u):
 		return nil, errors.New("GONGZHI_OIDC_ISSUER 应写作 https://sso.example.cn")
 	case c.ClientID == "":
 		return nil, errors.New("没有设置 GONGZHI_OIDC_CLIENT_ID")
@@ -57,12 +57,12 @@ func New(c Config) (*Provider, error) {
 }
 
 // isSecureURL reports whether a URL is https, or http on the loopback address.
-func isSafe(u *url.URL) bool {
+func isSecureURL(u *url.URL) bool {
 	return u.Scheme == "https" && u.Host != "" || u.Scheme == "http" && (u.Hostname() == "localhost" || net.ParseIP(u.Hostname()).IsLoopback())
 }
 
 func (p *Provider) discover() (*oidc.Provider, error) {
-	found, err, _ := p.asking.Do("", func() (any, error) { // shared by concurrent callers, so it uses no caller's context
+	found, err, _ := p.discovery.Do("", func() (any, error) { // shared by concurrent callers, so it uses no caller's context
 		return oidc.NewProvider(oidc.ClientContext(context.Background(), p.client), p.Issuer)
 	})
 	if err != nil {
@@ -84,7 +84,7 @@ func (a Attempt) derive(purpose string) string {
 	return base64.RawURLEncoding.EncodeToString(sum[:])
 }
 
-func (p *Provider) flow(at *oidc.Provider, a Attempt) *oauth2.Config {
+func (p *Provider) oauthConfig(at *oidc.Provider, a Attempt) *oauth2.Config {
 	return &oauth2.Config{ClientID: p.ClientID, ClientSecret: p.Secret, Endpoint: at.Endpoint(), RedirectURL: a.Back,
 		Scopes: append([]string{oidc.ScopeOpenID}, strings.Fields(p.Scopes)...)}
 }
@@ -99,7 +99,7 @@ func (p *Provider) Begin(a Attempt) (string, error) {
 	if a.Fresh { // with max_age the token must have auth_time (OpenID Connect Core, 3.1.2.1)
 		options = append(options, oauth2.SetAuthURLParam("max_age", "60"))
 	}
-	return p.flow(at, a).AuthCodeURL(a.derive("state"), options...), nil
+	return p.oauthConfig(at, a).AuthCodeURL(a.derive("state"), options...), nil
 }
 
 // Identity is a user whom the provider has authenticated.
@@ -122,7 +122,7 @@ func (p *Provider) Finish(ctx context.Context, a Attempt, state, code string) (I
 		return Identity{}, err
 	}
 	ctx = oidc.ClientContext(ctx, p.client)
-	granted, err := p.flow(at, a).Exchange(ctx, code, oauth2.VerifierOption(a.derive("verifier")))
+	granted, err := p.oauthConfig(at, a).Exchange(ctx, code, oauth2.VerifierOption(a.derive("verifier")))
 	if err != nil {
 		return Identity{}, err
 	}
@@ -150,7 +150,7 @@ func (p *Provider) Finish(ctx context.Context, a Attempt, state, code string) (I
 	err = token.Claims(&said)
 	asked, _ := said["auth_time"].(float64)
 	return Identity{Issuer: token.Issuer, Subject: token.Subject, Session: said.text("sid"), Token: raw, Asked: time.Unix(int64(asked), 0),
-		Login: said.text(p.LoginClaim), Name: cmp.Or(said.text("name"), said.text(p.LoginClaim)), Welcome: said.meet(p.Create)}, err
+		Login: said.text(p.LoginClaim), Name: cmp.Or(said.text("name"), said.text(p.LoginClaim)), Welcome: said.satisfy(p.Create)}, err
 }
 
 type claims map[string]any
@@ -158,14 +158,14 @@ type claims map[string]any
 func (c claims) text(name string) string { s, _ := c[name].(string); return s }
 
 // satisfy reports whether the claims satisfy a rule of Config.Create: "yes", or claim=value.
-func (c claims) meet(rule string) bool {
+func (c claims) satisfy(rule string) bool {
 	name, value, _ := strings.Cut(rule, "=")
 	list, _ := c[name].([]any)
 	return rule == "yes" || value != "" && (c.text(name) == value || slices.Contains(list, any(value)))
 }
 
-// Leave returns the provider's logout URL, or "" if it has none.
-func (p *Provider) Leave(token, back string) (string, error) {
+// LogoutURL returns the provider's logout URL, or "" if it has none.
+func (p *Provider) LogoutURL(token, back string) (string, error) {
 	at, err := p.discover()
 	if err != nil {
 		return "", err
@@ -175,7 +175,7 @@ func (p *Provider) Leave(token, back string) (string, error) {
 		return "", err
 	}
 	u, err := url.Parse(said.text("end_session_endpoint"))
-	if err != nil || !isSafe(u) {
+	if err != nil || !isSecureURL(u) {
 		return "", err
 	}
 	q := u.Query()

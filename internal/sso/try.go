@@ -28,7 +28,7 @@ func (p *Provider) Try(ctx context.Context) error {
 	}
 	a := Attempt{Secret: rand.Text()}
 	for _, style := range []oauth2.AuthStyle{oauth2.AuthStyleInHeader, oauth2.AuthStyleInParams} { // a provider may take only one
-		flow := p.flow(at, a)
+		flow := p.oauthConfig(at, a)
 		flow.Endpoint.AuthStyle = style
 		_, err := flow.Exchange(oidc.ClientContext(ctx, p.client), a.derive("code"), oauth2.VerifierOption(a.derive("verifier")))
 		var answer *oauth2.RetrieveError

@@ -11,42 +11,42 @@ import (
 // Logs wraps a log handler so that it masks mobile numbers, identity numbers and personal voting codes. Nobody logs
 // these on purpose, but an error text may quote input. m, if not nil, counts the lines.
 func Logs(h slog.Handler, m *Measures) slog.Handler {
-	return masking{h, m}
+	return maskingHandler{h, m}
 }
 
-type masking struct {
+type maskingHandler struct {
 	slog.Handler
 	measures *Measures
 }
 
 // Handle implements slog.Handler.
-func (k masking) Handle(ctx context.Context, r slog.Record) error {
+func (k maskingHandler) Handle(ctx context.Context, r slog.Record) error {
 	if k.measures != nil {
 		k.measures.lines.WithLabelValues(strings.ToLower(r.Level.String())).Inc()
 	}
 	clean := slog.NewRecord(r.Time, r.Level, mask(r.Message), r.PC)
 	r.Attrs(func(a slog.Attr) bool {
-		clean.AddAttrs(masked(a))
+		clean.AddAttrs(maskAttr(a))
 		return true
 	})
 	return k.Handler.Handle(ctx, clean)
 }
 
 // WithAttrs implements slog.Handler.
-func (k masking) WithAttrs(attrs []slog.Attr) slog.Handler {
+func (k maskingHandler) WithAttrs(attrs []slog.Attr) slog.Handler {
 	list := make([]slog.Attr, len(attrs))
 	for i, a := range attrs {
-		list[i] = masked(a)
+		list[i] = maskAttr(a)
 	}
-	return masking{k.Handler.WithAttrs(list), k.measures}
+	return maskingHandler{k.Handler.WithAttrs(list), k.measures}
 }
 
 // WithGroup implements slog.Handler.
-func (k masking) WithGroup(name string) slog.Handler {
-	return masking{k.Handler.WithGroup(name), k.measures}
+func (k maskingHandler) WithGroup(name string) slog.Handler {
+	return maskingHandler{k.Handler.WithGroup(name), k.measures}
 }
 
-func masked(a slog.Attr) slog.Attr {
+func maskAttr(a slog.Attr) slog.Attr {
 	v := a.Value.Resolve()
 	switch v.Kind() {
 	case slog.KindString:
@@ -56,7 +56,7 @@ func masked(a slog.Attr) slog.Attr {
 	case slog.KindGroup:
 		list := make([]any, 0, len(v.Group()))
 		for _, inner := range v.Group() {
-			list = append(list, masked(inner))
+			list = append(list, maskAttr(inner))
 		}
 		return slog.Group(a.Key, list...)
 	}
@@ -65,11 +65,11 @@ func masked(a slog.Attr) slog.Attr {
 
 // A mobile number (GB: 11 digits from 13 to 19), an identity number (GB 11643: 17 digits and a check character), and the 16
 // characters of a personal code, in groups of four.
-var personal = regexp.MustCompile(`\b(?:1[3-9][0-9]{9}|[1-9][0-9]{16}[0-9Xx]|[0-9A-Z]{4}(?:-[0-9A-Z]{4}){3})\b`)
+var personalPattern = regexp.MustCompile(`\b(?:1[3-9][0-9]{9}|[1-9][0-9]{16}[0-9Xx]|[0-9A-Z]{4}(?:-[0-9A-Z]{4}){3})\b`)
 
 func mask(text string) string {
 	if len(text) < 11 { // shorter than the shortest
 		return text
 	}
-	return personal.ReplaceAllLiteralString(text, "***")
+	return personalPattern.ReplaceAllLiteralString(text, "***")
 }

@@ -45,7 +45,7 @@ func (m *Measures) Registry() *prometheus.Registry { return m.registry }
 
 // Answered records a completed request. route is a route pattern. A stream's duration is not recorded.
 func (m *Measures) Answered(method, route string, status int, took time.Duration, stream bool) {
-	method = known(method)
+	method = methodLabel(method)
 	m.requests.WithLabelValues(method, route, strconv.Itoa(status)).Inc()
 	if !stream {
 		m.took.WithLabelValues(method, route).Observe(took.Seconds())
@@ -53,7 +53,7 @@ func (m *Measures) Answered(method, route string, status int, took time.Duration
 }
 
 // methodLabel returns a standard HTTP method as it is and any other as "other", so that clients cannot create new series.
-func known(method string) string {
+func methodLabel(method string) string {
 	switch method {
 	case http.MethodGet, http.MethodHead, http.MethodPost, http.MethodPut, http.MethodDelete, http.MethodPatch, http.MethodOptions:
 		return method
@@ -61,8 +61,8 @@ func known(method string) string {
 	return "other"
 }
 
-// Pool exports the statistics of a database connection pool.
-func (m *Measures) Pool(name string, pool *sql.DB) error {
+// ExportPool exports the statistics of a database connection pool.
+func (m *Measures) ExportPool(name string, pool *sql.DB) error {
 	return m.registry.Register(collectors.NewDBStatsCollector(pool, name))
 }
 

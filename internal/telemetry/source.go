@@ -34,7 +34,7 @@ var sourceUp = prometheus.NewDesc("gongzhi_source_up", "1 if the gauges of a sou
 
 // Watch exports the gauges of a source. now is the clock by which cached readings expire.
 func (m *Measures) Watch(s Source, now func() time.Time) error {
-	w := &watched{source: s, now: now, descs: map[string]*prometheus.Desc{}}
+	w := &sourceCollector{source: s, now: now, descs: map[string]*prometheus.Desc{}}
 	for _, g := range s.Gauges {
 		var labels []string
 		if g.Label != "" {
@@ -45,7 +45,7 @@ func (m *Measures) Watch(s Source, now func() time.Time) error {
 	return m.registry.Register(w)
 }
 
-type watched struct {
+type sourceCollector struct {
 	source Source
 	now    func() time.Time
 	descs  map[string]*prometheus.Desc
@@ -56,21 +56,21 @@ type watched struct {
 }
 
 // Describe implements prometheus.Collector.
-func (w *watched) Describe(to chan<- *prometheus.Desc) {
+func (w *sourceCollector) Describe(to chan<- *prometheus.Desc) {
 	for _, d := range w.descs {
 		to <- d
 	}
 }
 
 // Collect implements prometheus.Collector.
-func (w *watched) Collect(to chan<- prometheus.Metric) {
+func (w *sourceCollector) Collect(to chan<- prometheus.Metric) {
 	for _, m := range w.readings() {
 		to <- m
 	}
 }
 
 // readings returns the source's metrics, and reads them again if the cached ones are older than freshFor.
-func (w *watched) readings() []prometheus.Metric {
+func (w *sourceCollector) readings() []prometheus.Metric {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	now := w.now()

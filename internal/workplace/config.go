@@ -33,7 +33,7 @@ func (c Config) On() bool { return c.Vendor != "" }
 
 func (c Config) vendor() Vendor { return Vendor(c.Vendor) }
 
-func (c Config) agent() int64 { n, _ := strconv.ParseInt(c.AgentID, 10, 64); return n }
+func (c Config) agentID() int64 { n, _ := strconv.ParseInt(c.AgentID, 10, 64); return n }
 
 // Quota returns the monthly quota of calls, or 0 if there is none.
 func (c Config) Quota() int {
@@ -48,7 +48,7 @@ func (c Config) Quota() int {
 
 // Address returns the base URL of the API, or "" if the settings are wrong.
 func (c Config) Address() string {
-	c, err := c.complete()
+	c, err := c.withDefaults()
 	if err != nil {
 		return ""
 	}
@@ -60,15 +60,15 @@ func (c Config) Check() error {
 	if c == (Config{}) {
 		return nil
 	}
-	_, err := c.complete()
+	_, err := c.withDefaults()
 	return err
 }
 
 var verification = regexp.MustCompile(`^[A-Za-z0-9]{1,64}$`)
 
-// complete validates the settings and fills in the defaults. With an address of its own for the API, a private deployment has no default
+// withDefaults validates the settings and fills in the defaults. With an address of its own for the API, a private deployment has no default
 // that points to the vendor's public servers.
-func (c Config) complete() (Config, error) {
+func (c Config) withDefaults() (Config, error) {
 	if c.vendor() != WeCom && c.vendor() != DingTalk {
 		return c, errors.New("GONGZHI_WORKPLACE 应写作 wecom（企业微信）或者 dingtalk（钉钉）；不用的，GONGZHI_WORKPLACE_ 开头的设置都不要写")
 	}
@@ -80,15 +80,15 @@ func (c Config) complete() (Config, error) {
 	}
 	require(c.CorpID != "", "CORP_ID", "没有设置")
 	require(c.Secret != "", "SECRET", "没有设置")
-	require(c.agent() > 0, "AGENT_ID", "应是应用的 AgentId，一串数字")
+	require(c.agentID() > 0, "AGENT_ID", "应是应用的 AgentId，一串数字")
 	require(c.vendor() != DingTalk || c.ClientID != "", "CLIENT_ID", "没有设置")
 	require(c.Verification == "" || verification.MatchString(c.Verification), "VERIFY", "应是 WW_verify_ 开头的那个文件里的一行字母和数字")
 	calls, err := strconv.Atoi(cmp.Or(c.MonthlyCalls, "0"))
 	require(err == nil && calls >= 0, "MONTHLY_CALLS", "须为整数，0 是不限")
 	require(c.UserPath == "" || strings.HasPrefix(c.UserPath, "/") && !strings.ContainsAny(c.UserPath, "?# "), "USER_PATH", "应写作 /cgi-bin/user/getuserinfo")
-	require(isBase(c.API), "API_URL", "应写作 https://主机名，不带账号和参数")
-	require(isBase(c.OldAPI), "OAPI_URL", "应写作 https://主机名，不带账号和参数")
-	require(isBase(c.Authorize), "AUTHORIZE_URL", "应写作 https://主机名/connect/oauth2/authorize，不带账号和参数")
+	require(isBaseURL(c.API), "API_URL", "应写作 https://主机名，不带账号和参数")
+	require(isBaseURL(c.OldAPI), "OAPI_URL", "应写作 https://主机名，不带账号和参数")
+	require(isBaseURL(c.Authorize), "AUTHORIZE_URL", "应写作 https://主机名/connect/oauth2/authorize，不带账号和参数")
 
 	c.API, c.OldAPI = strings.TrimRight(c.API, "/"), strings.TrimRight(c.OldAPI, "/")
 	if c.vendor() == DingTalk {
@@ -104,7 +104,7 @@ func (c Config) complete() (Config, error) {
 	return c, errors.Join(errs...)
 }
 
-func isBase(address string) bool {
+func isBaseURL(address string) bool {
 	u, err := url.Parse(address)
 	return address == "" || err == nil && (u.Scheme == "https" || u.Scheme == "http") && u.Host != "" && u.User == nil && !strings.ContainsAny(address, "?#")
 }

@@ -56,40 +56,40 @@ func newDingTalk(c Config, meter Meter, now func() time.Time) *dingTalk {
 	d := &dingTalk{newTransport(DingTalk, dingTalkPerSecond, now), c, meter}
 	d.issue = func(ctx context.Context) (string, int, error) {
 		var got tokenResponse
-		err := d.withStatus(ctx, request{method: http.MethodPost, url: c.API + "/v1.0/oauth2/" + url.PathEscape(c.CorpID) + "/token",
+		err := d.callWithStatus(ctx, request{method: http.MethodPost, url: c.API + "/v1.0/oauth2/" + url.PathEscape(c.CorpID) + "/token",
 			body: object{"client_id": c.ClientID, "client_secret": c.Secret, "grant_type": "client_credentials"}}, &got)
 		return got.Token, got.Seconds, err
 	}
 	return d
 }
 
-// withStatus makes a call of the new API, which refuses with an HTTP status and a code.
-func (d *dingTalk) withStatus(ctx context.Context, r request, answer any) error {
+// callWithStatus makes a call of the new API, which refuses with an HTTP status and a code.
+func (d *dingTalk) callWithStatus(ctx context.Context, r request, answer any) error {
 	var said struct{ Code, Message string }
 	status, err := d.exchange(ctx, r, &said, answer)
 	switch {
 	case err != nil || status/100 == 2:
 		return err
 	case said.Code == "":
-		return d.unreadable(status)
+		return d.errUnreadable(status)
 	}
 	for _, f := range dingTalkFamilies {
 		if strings.Contains(said.Code, f.part) {
-			return DingTalk.refusal(map[string]meaning{said.Code: f.meaning}, said.Code, said.Message)
+			return DingTalk.explainCode(map[string]meaning{said.Code: f.meaning}, said.Code, said.Message)
 		}
 	}
-	return DingTalk.refusal(dingTalkCodes, said.Code, said.Message)
+	return DingTalk.explainCode(dingTalkCodes, said.Code, said.Message)
 }
 
-func (d *dingTalk) old(ctx context.Context, path string, body object, answer any) error {
-	return d.authorised(ctx, func(token string) error {
-		return d.withErrcode(ctx, request{method: http.MethodPost, url: d.config.OldAPI + path + "?access_token=" + url.QueryEscape(token), body: body},
+func (d *dingTalk) callOldAPI(ctx context.Context, path string, body object, answer any) error {
+	return d.withAccessToken(ctx, func(token string) error {
+		return d.callWithErrcode(ctx, request{method: http.MethodPost, url: d.config.OldAPI + path + "?access_token=" + url.QueryEscape(token), body: body},
 			dingTalkCodes, answer)
 	})
 }
 
-// metered counts a call against the monthly quota, if it was served. Tokens, sign-in and the directory are free.
-func (d *dingTalk) metered(ctx context.Context, err error) error {
+// countCall counts a call against the monthly quota, if it was served. Tokens, sign-in and the directory are free.
+func (d *dingTalk) countCall(ctx context.Context, err error) error {
 	if d.meter != nil && (err == nil || ClassOf(err) == Refused || ClassOf(err) == NoMember) {
 		d.meter(context.WithoutCancel(ctx))
 	}
@@ -116,42 +116,42 @@ type dingTalkMember struct {
 	Closed  bool   `json:"disable_status"`
 }
 
-func (d *dingTalk) member(ctx context.Context, account string) (dingTalkMember, error) {
+func (d *dingTalk) readActiveMember(ctx context.Context, account string) (dingTalkMember, error) {
 	var got struct{ Result dingTalkMember }
-	err := d.old(ctx, "/topapi/v2/user/get", object{"userid": account}, &got)
+	err := d.callOldAPI(ctx, "/topapi/v2/user/get", object{"userid": account}, &got)
 	if err == nil && got.Result.Closed {
-		err = d.noMember()
+		err = d.errNoMember()
 	}
 	return got.Result, err
 }
 
 func (d *dingTalk) Identify(ctx context.Context, code string) (string, error) {
 	var got struct{ Result dingTalkMember }
-	if err := d.old(ctx, d.config.UserPath, object{"code": code}, &got); err != nil {
+	if err := d.callOldAPI(ctx, d.config.UserPath, object{"code": code}, &got); err != nil {
 		return "", err
 	}
 	if got.Result.Account == "" {
 		return "", &Error{Class: Outsider, Reason: "不是本单位钉钉的成员"}
 	}
-	_, err := d.member(ctx, got.Result.Account)
+	_, err := d.readActiveMember(ctx, got.Result.Account)
 	return got.Result.Account, err
 }
 
 // Send sends an OA message, whose text is not read as Markdown.
 func (d *dingTalk) Send(ctx context.Context, account string, c Card) (string, error) {
 	if strings.Contains(account, ",") { // a list of people
-		return "", d.noMember()
+		return "", d.errNoMember()
 	}
 	message := func(text string) object {
 		return object{"msgtype": "oa", "oa": object{"message_url": c.Link, "pc_message_url": c.Link, "head": object{"bgcolor": "FFBBBBBB", "text": "共治"},
-			"body": object{"title": cut(line(c.Title), dingTalkTitle, runes), "content": text, "author": c.Footer}}}
+			"body": object{"title": truncate(singleLine(c.Title), dingTalkTitle, utf16Length), "content": text, "author": c.Footer}}}
 	}
-	text := cut(cut(plain(c.Text), dingTalkText, runes), dingTalkMessage, func(text string) int { return len(encode(message(text))) })
+	text := truncate(truncate(stripControls(c.Text), dingTalkText, utf16Length), dingTalkMessage, func(text string) int { return len(encode(message(text))) })
 	var got struct {
 		Task json.Number `json:"task_id"`
 	}
-	err := d.old(ctx, "/topapi/message/corpconversation/asyncsend_v2", object{"agent_id": d.config.agent(), "userid_list": account, "msg": message(text)}, &got)
-	return got.Task.String(), d.metered(ctx, err)
+	err := d.callOldAPI(ctx, "/topapi/message/corpconversation/asyncsend_v2", object{"agent_id": d.config.agentID(), "userid_list": account, "msg": message(text)}, &got)
+	return got.Task.String(), d.countCall(ctx, err)
 }
 
 // Outcome implements Receipts.
@@ -168,12 +168,12 @@ func (d *dingTalk) Outcome(ctx context.Context, receipt string) (known bool, dro
 			} `json:"forbidden_list"`
 		} `json:"send_result"`
 	}
-	err = d.metered(ctx, d.old(ctx, "/topapi/message/corpconversation/getsendresult", object{"agent_id": d.config.agent(), "task_id": json.Number(receipt)}, &got))
+	err = d.countCall(ctx, d.callOldAPI(ctx, "/topapi/message/corpconversation/getsendresult", object{"agent_id": d.config.agentID(), "task_id": json.Number(receipt)}, &got))
 	switch r := got.Result; {
 	case err != nil:
 		return false, "", err
 	case len(r.Invalid) > 0:
-		return true, d.noMember().Reason, nil
+		return true, d.errNoMember().Reason, nil
 	case len(r.Causes) > 0 && r.Causes[0].Code == "143106": // every card has its own footer, so this very card has arrived before
 		return true, "", nil
 	case len(r.Causes) > 0 && r.Causes[0].Code == "143105":
@@ -190,7 +190,7 @@ func (d *dingTalk) Outcome(ctx context.Context, receipt string) (known bool, dro
 // Roots returns the top department, after a call that shows whether it can be read.
 func (d *dingTalk) Roots(ctx context.Context) ([]Department, error) {
 	var got struct{ Result struct{ Name string } }
-	err := d.old(ctx, "/topapi/v2/department/get", object{"dept_id": dingTalkRoot}, &got)
+	err := d.callOldAPI(ctx, "/topapi/v2/department/get", object{"dept_id": dingTalkRoot}, &got)
 	return []Department{{ID: dingTalkRoot, Path: []string{got.Result.Name}}}, err
 }
 
@@ -201,7 +201,7 @@ func (d *dingTalk) Read(ctx context.Context, of Department) (members []Member, b
 			Name string
 		}
 	}
-	if err := d.old(ctx, "/topapi/v2/department/listsub", object{"dept_id": of.ID}, &subs); err != nil {
+	if err := d.callOldAPI(ctx, "/topapi/v2/department/listsub", object{"dept_id": of.ID}, &subs); err != nil {
 		return nil, nil, err
 	}
 	for _, s := range subs.Result {
@@ -216,7 +216,7 @@ func (d *dingTalk) Read(ctx context.Context, of Department) (members []Member, b
 				List []dingTalkMember
 			}
 		}
-		if err := d.old(ctx, "/topapi/v2/user/list", object{"dept_id": of.ID, "cursor": cursor, "size": dingTalkPage}, &got); err != nil {
+		if err := d.callOldAPI(ctx, "/topapi/v2/user/list", object{"dept_id": of.ID, "cursor": cursor, "size": dingTalkPage}, &got); err != nil {
 			return nil, nil, err
 		}
 		for _, m := range got.Result.List {

@@ -10,29 +10,29 @@ import (
 const dingTalkSubject = 1024 // characters
 
 func (d *dingTalk) todoCall(ctx context.Context, method, owner, path string, body object, answer any) error {
-	return d.metered(ctx, d.authorised(ctx, func(token string) error {
-		return d.withStatus(ctx, request{method, d.config.API + "/v1.0/todo/users/" + url.PathEscape(owner) + path, token, body}, answer)
+	return d.countCall(ctx, d.withAccessToken(ctx, func(token string) error {
+		return d.callWithStatus(ctx, request{method, d.config.API + "/v1.0/todo/users/" + url.PathEscape(owner) + path, token, body}, answer)
 	}))
 }
 
 // hasVendorMessage reports whether the vendor's error message contains words. All errors about a to-do have the same code.
-func says(err error, words string) bool {
+func hasVendorMessage(err error, words string) bool {
 	e, ok := err.(*Error)
 	return ok && strings.Contains(e.words, words)
 }
 
 // Owner implements TodoList.
 func (d *dingTalk) Owner(ctx context.Context, account string) (string, error) {
-	m, err := d.member(ctx, account)
+	m, err := d.readActiveMember(ctx, account)
 	if err == nil && m.UnionID == "" {
-		err = d.unreadable(http.StatusOK)
+		err = d.errUnreadable(http.StatusOK)
 	}
 	return m.UnionID, err
 }
 
 // CreateTodo implements TodoList.
 func (d *dingTalk) CreateTodo(ctx context.Context, t Todo) (string, error) {
-	body := object{"sourceId": t.Source, "subject": cut(line(t.Subject), dingTalkSubject, runes), "executorIds": []string{t.Owner},
+	body := object{"sourceId": t.Source, "subject": truncate(singleLine(t.Subject), dingTalkSubject, utf16Length), "executorIds": []string{t.Owner},
 		"detailUrl": object{"appUrl": t.Link, "pcUrl": t.Link}, "isOnlyShowExecutor": true}
 	if !t.Due.IsZero() {
 		body["dueTime"] = t.Due.UnixMilli()
@@ -40,10 +40,10 @@ func (d *dingTalk) CreateTodo(ctx context.Context, t Todo) (string, error) {
 	var got struct{ ID string }
 	err := d.todoCall(ctx, http.MethodPost, t.Owner, "/tasks", body, &got)
 	switch {
-	case says(err, "task exist"):
+	case hasVendorMessage(err, "task exist"):
 		return d.FindTodo(ctx, t)
 	case err == nil && got.ID == "":
-		return "", d.unreadable(http.StatusOK)
+		return "", d.errUnreadable(http.StatusOK)
 	}
 	return got.ID, err
 }
@@ -86,7 +86,7 @@ func (d *dingTalk) updateTodo(ctx context.Context, t Todo, change object) error 
 	var got struct{ Result bool }
 	err := d.todoCall(ctx, http.MethodPut, t.Owner, "/tasks/"+url.PathEscape(t.Remote), change, &got)
 	switch {
-	case says(err, "task not exist"): // its owner has deleted it
+	case hasVendorMessage(err, "task not exist"): // its owner has deleted it
 		return nil
 	case err == nil && !got.Result:
 		return &Error{Class: Refused, Reason: "钉钉没有修改这条待办"}

@@ -50,12 +50,12 @@ type meaning struct {
 }
 
 // explainCode returns the error for a vendor's error code. Its reason begins with the vendor's name.
-func (v Vendor) refusal(meanings map[string]meaning, code, words string) *Error {
+func (v Vendor) explainCode(meanings map[string]meaning, code, words string) *Error {
 	m, known := meanings[code]
 	if !known {
 		m = meaning{class: Refused, reason: "拒绝了请求"}
 	}
-	return &Error{Class: m.class, Reason: v.Title() + m.reason + "（代码 " + cut(code, 80, runes) + "）", Advice: m.advice, code: code, words: words}
+	return &Error{Class: m.class, Reason: v.Title() + m.reason + "（代码 " + truncate(code, 80, utf16Length) + "）", Advice: m.advice, code: code, words: words}
 }
 
 // Meanings that both vendors have.

@@ -48,12 +48,12 @@ type Store interface {
 func Open(c Config, s Store, publicURL string, now func() time.Time, log *slog.Logger) (*Link, error) {
 	l := &Link{Store: s, Quota: c.Quota(), PublicURL: publicURL, Now: now, Logger: log}
 	var err error
-	l.App, err = New(c, func(ctx context.Context) { l.logged(ctx, s.CountWorkplaceCall(ctx, monthOf(now()))) }, now)
+	l.App, err = New(c, func(ctx context.Context) { l.logError(ctx, s.CountWorkplaceCall(ctx, monthOf(now()))) }, now)
 	return l, err
 }
 
-// logged logs a failed write whose loss changes no outcome.
-func (l *Link) logged(ctx context.Context, err error) {
+// logError logs a failed write whose loss changes no outcome.
+func (l *Link) logError(ctx context.Context, err error) {
 	if err != nil && ctx.Err() == nil {
 		l.Logger.WarnContext(ctx, "workplace app", "error", err)
 	}
@@ -70,7 +70,7 @@ func (l *Link) Entry(back, state string) Entry { return l.App.Entry(back, state)
 func (l *Link) Identify(ctx context.Context, code string) (string, error) {
 	account, err := l.App.Identify(ctx, code)
 	if err == nil || ClassOf(err) == Setup {
-		l.note(ctx, SignIn, err)
+		l.recordPartStatus(ctx, SignIn, err)
 	}
 	return account, err
 }

@@ -48,7 +48,7 @@ type office struct {
 
 func newOffice(t *testing.T, b storetest.Bundle, name string) *office {
 	o := &office{vendor: newVendor(t, name), t: t, store: b, script: storetest.NewScript("XW-ZR-2026-001")}
-	require.NoError(t, b.SealWith(t.Context(), [32]byte{1}))
+	require.NoError(t, b.EncryptWith(t.Context(), [32]byte{1}))
 	storetest.SaveTree(t, b)
 	storetest.SaveUsers(t, b, "li", "wang", "zhou")
 	for user, account := range map[string]string{"li": "Li", "wang": "Wang", "zhou": "Zhou"} {
@@ -98,7 +98,7 @@ func (o *office) event(kind procedure.EventType, payload any) {
 // urge sends li the same words n times.
 func (o *office) urge(n int) {
 	for i := range n {
-		require.NoError(o.t, o.store.Tell(o.t.Context(), []notify.Message{{Source: fmt.Sprint("urged", i), To: procedure.Holder{Unit: "XW-BG", User: "li"},
+		require.NoError(o.t, o.store.QueueMessages(o.t.Context(), []notify.Message{{Source: fmt.Sprint("urged", i), To: procedure.Holder{Unit: "XW-BG", User: "li"},
 			Kind: notify.Urged, At: o.now(), Case: o.script.Number, Title: "摸底", Task: o.task, TaskTitle: "会审", From: "示例-钱二"}}))
 	}
 }

@@ -41,8 +41,8 @@ func (l *Link) FollowUp(ctx context.Context, day string) error {
 	return err
 }
 
-// concernsAll reports whether the calls that follow a failed one would fail too.
-func concernsAll(err error) bool {
+// affectsAllCalls reports whether the calls that follow a failed one would fail too.
+func affectsAllCalls(err error) bool {
 	return err != nil && ClassOf(err) != NoMember && ClassOf(err) != Refused
 }
 
@@ -58,9 +58,9 @@ func (l *Link) followReceipts(ctx context.Context, receipts Receipts) error {
 		History: func(s Sent) retry.History { return retry.History{Failures: s.Asked} },
 		Send: retry.SendEach(func(ctx context.Context, s *Sent) error {
 			known := false
-			if !concernsAll(failure) {
+			if !affectsAllCalls(failure) {
 				known, dropped[s.Receipt], failure = receipts.Outcome(ctx, s.Receipt)
-				l.note(ctx, Outcomes, failure)
+				l.recordPartStatus(ctx, Outcomes, failure)
 			}
 			if !known {
 				return errors.New(l.Vendor().Title() + "收下了，但查不到有没有送达")
@@ -77,7 +77,7 @@ func (l *Link) followReceipts(ctx context.Context, receipts Receipts) error {
 // settleReceipt stores the result of one request. dropped is why the vendor has dropped the message, if it has.
 func (l *Link) settleReceipt(ctx context.Context, s Sent, o retry.Outcome, dropped string) error {
 	if unknown := dropped == l.Vendor().Title()+noMember.reason; unknown || o.Err == nil && dropped == "" {
-		l.logged(ctx, l.Store.NoteWorkplaceMember(ctx, s.User, !unknown))
+		l.logError(ctx, l.Store.NoteWorkplaceMember(ctx, s.User, !unknown))
 	}
 	s.Asked, s.Next = s.Asked+1, o.Next
 	if o.Err != nil && o.Next.IsZero() {

@@ -40,7 +40,7 @@ func (l *Link) Send(ctx context.Context, parcels []notify.Parcel) []error {
 		if stop != nil {
 			continue
 		}
-		err := l.send(ctx, p)
+		err := l.sendParcel(ctx, p)
 		failure, ok := err.(*Error)
 		errs[i] = err
 		switch {
@@ -57,7 +57,7 @@ func (l *Link) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	return errs
 }
 
-func (l *Link) send(ctx context.Context, p notify.Parcel) error {
+func (l *Link) sendParcel(ctx context.Context, p notify.Parcel) error {
 	times, answered, err := l.Store.WorkplaceSends(ctx, p.Person.User, p.ID)
 	if err != nil {
 		return errStore
@@ -70,24 +70,24 @@ func (l *Link) send(ctx context.Context, p notify.Parcel) error {
 			return &retry.Postponed{Until: free, Reason: fmt.Sprintf("%s每人每%s至多收 %d 条，多的会被丢掉，所以稍后再发", l.Vendor().Title(), limit.Title, limit.Most)}
 		}
 	}
-	receipt, err := l.App.Send(ctx, p.Choice.Workplace, l.card(p, answered))
-	l.note(ctx, Messages, err)
+	receipt, err := l.App.Send(ctx, p.Choice.Workplace, l.newCard(p, answered))
+	l.recordPartStatus(ctx, Messages, err)
 	if err == nil || ClassOf(err) == NoMember {
 		s := Sent{Delivery: p.ID, N: answered, User: p.Person.User, At: l.Now(), Receipt: receipt}
 		ctx := context.WithoutCancel(ctx)
 		if receipt != "" {
 			s.Next = s.At.Add(firstAsk)
 		} else {
-			l.logged(ctx, l.Store.NoteWorkplaceMember(ctx, s.User, err == nil))
+			l.logError(ctx, l.Store.NoteWorkplaceMember(ctx, s.User, err == nil))
 		}
-		l.logged(ctx, l.Store.NoteWorkplaceSend(ctx, s))
+		l.logError(ctx, l.Store.NoteWorkplaceSend(ctx, s))
 	}
 	return err
 }
 
-// card returns the card of a parcel. Both vendors drop a message that repeats an earlier one, so the footer makes each delivery differ from
+// newCard returns the card of a parcel. Both vendors drop a message that repeats an earlier one, so the footer makes each delivery differ from
 // all others, and from its own attempts that are known to have failed. After a lost answer the card is the same, and arrives once.
-func (l *Link) card(p notify.Parcel, answered int) Card {
+func (l *Link) newCard(p notify.Parcel, answered int) Card {
 	c := Card{Title: p.Subject, Text: p.Text, Link: cmp.Or(p.DirectLink(), l.PublicURL+"/desk"), Footer: fmt.Sprintf("%s · %.6s", p.At.In(calendar.Zone).Format("1月2日 15:04"), p.ID)}
 	if answered > 0 {
 		c.Footer += fmt.Sprintf("-%d", answered)

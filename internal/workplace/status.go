@@ -53,7 +53,7 @@ const (
 func monthOf(t time.Time) string { return t.In(calendar.Zone).Format("2006-01") }
 
 // recordPartStatus stores whether a part works, judging by err. An error about one person or one request shows that it does.
-func (l *Link) note(ctx context.Context, p Part, err error) {
+func (l *Link) recordPartStatus(ctx context.Context, p Part, err error) {
 	if ctx.Err() != nil { // the caller has given up, which says nothing about the vendor
 		return
 	}
@@ -72,7 +72,7 @@ func (l *Link) note(ctx context.Context, p Part, err error) {
 		faults[0] = Fault{p, err.Error(), now.Add(faultLife)}
 	}
 	for _, f := range faults {
-		l.logged(ctx, l.Store.NoteWorkplaceFault(ctx, f))
+		l.logError(ctx, l.Store.NoteWorkplaceFault(ctx, f))
 	}
 }
 

@@ -60,12 +60,12 @@ func (l *Link) followTodos(ctx context.Context, vendor TodoList, day string) err
 			if t.Ended && (t.Owner == "" || t.Created && t.Remote == "") { // nothing to close
 				return nil
 			}
-			if concernsAll(failure) {
+			if affectsAllCalls(failure) {
 				return failure
 			}
 			failure = l.followTodo(ctx, vendor, t)
 			if !isStoreError(failure) {
-				l.note(ctx, Todos, failure)
+				l.recordPartStatus(ctx, Todos, failure)
 			}
 			return failure
 		}),

@@ -53,7 +53,7 @@ func (t *transport) accessToken(ctx context.Context, rejected string) (string, e
 	case t.lock <- struct{}{}:
 		defer func() { <-t.lock }()
 	case <-ctx.Done():
-		return "", t.unreachable(ctx.Err())
+		return "", t.errUnreachable(ctx.Err())
 	}
 	if t.token != rejected && t.now().Before(t.until) {
 		return t.token, nil
@@ -66,14 +66,14 @@ func (t *transport) accessToken(ctx context.Context, rejected string) (string, e
 		return "", err
 	}
 	if token == "" {
-		return "", t.unreadable(http.StatusOK)
+		return "", t.errUnreadable(http.StatusOK)
 	}
 	t.token, t.until = token, t.now().Add(time.Duration(seconds)*time.Second-tokenMargin)
 	return token, nil
 }
 
-// authorised runs a call with the access token. It repeats it once with a new token, because a token may end early, and after a rate limit.
-func (t *transport) authorised(ctx context.Context, call func(token string) error) error {
+// withAccessToken runs a call with the access token. It repeats it once with a new token, because a token may end early, and after a rate limit.
+func (t *transport) withAccessToken(ctx context.Context, call func(token string) error) error {
 	rejected, waited := "", 0
 	for {
 		token, err := t.accessToken(ctx, rejected)
@@ -114,7 +114,7 @@ type request struct {
 // exchange sends a request and decodes its JSON answer into each of answers, whatever its status below 500.
 func (t *transport) exchange(ctx context.Context, r request, answers ...any) (status int, err error) {
 	if err := t.pace.Wait(ctx); err != nil {
-		return 0, t.unreachable(context.DeadlineExceeded)
+		return 0, t.errUnreachable(context.DeadlineExceeded)
 	}
 	var body io.Reader
 	if r.body != nil {
@@ -122,7 +122,7 @@ func (t *transport) exchange(ctx context.Context, r request, answers ...any) (st
 	}
 	q, err := http.NewRequestWithContext(ctx, r.method, r.url, body)
 	if err != nil {
-		return 0, t.unreachable(err)
+		return 0, t.errUnreachable(err)
 	}
 	q.Header.Set("Content-Type", "application/json")
 	if r.token != "" {
@@ -130,27 +130,27 @@ func (t *transport) exchange(ctx context.Context, r request, answers ...any) (st
 	}
 	answer, err := t.client.Do(q)
 	if err != nil {
-		return 0, t.unreachable(err)
+		return 0, t.errUnreachable(err)
 	}
 	defer answer.Body.Close()
 	text, err := io.ReadAll(io.LimitReader(answer.Body, maxAnswer))
 	if err != nil {
-		return 0, t.unreachable(err)
+		return 0, t.errUnreachable(err)
 	}
 	status = answer.StatusCode
 	if status/100 != 2 && status/100 != 4 {
-		return status, t.unreadable(status)
+		return status, t.errUnreadable(status)
 	}
 	for _, v := range answers {
 		if v != nil && json.Unmarshal(text, v) != nil {
-			return status, t.unreadable(status)
+			return status, t.errUnreadable(status)
 		}
 	}
 	return status, nil
 }
 
-// withErrcode makes a call of an API that answers with "errcode".
-func (t *transport) withErrcode(ctx context.Context, r request, meanings map[string]meaning, answer any) error {
+// callWithErrcode makes a call of an API that answers with "errcode".
+func (t *transport) callWithErrcode(ctx context.Context, r request, meanings map[string]meaning, answer any) error {
 	var said struct {
 		Code    *int64      `json:"errcode"`
 		Words   string      `json:"errmsg"`
@@ -159,26 +159,26 @@ func (t *transport) withErrcode(ctx context.Context, r request, meanings map[str
 	status, err := t.exchange(ctx, r, &said, answer)
 	switch {
 	case said.Code != nil && *said.Code == 88 && said.SubCode != "": // 钉钉's gateway wraps the code
-		return t.vendor.refusal(meanings, said.SubCode.String(), said.Words)
+		return t.vendor.explainCode(meanings, said.SubCode.String(), said.Words)
 	case said.Code != nil && *said.Code != 0:
-		return t.vendor.refusal(meanings, fmt.Sprint(*said.Code), said.Words)
+		return t.vendor.explainCode(meanings, fmt.Sprint(*said.Code), said.Words)
 	case err == nil && (status != http.StatusOK || said.Code == nil):
-		return t.unreadable(status)
+		return t.errUnreadable(status)
 	}
 	return err
 }
 
-// unreachable names the cause of a failed connection and drops the error itself, which contains the URL.
-func (t *transport) unreachable(err error) *Error {
+// errUnreachable names the cause of a failed connection and drops the error itself, which contains the URL.
+func (t *transport) errUnreachable(err error) *Error {
 	cause := netfault.Of(err)
 	return &Error{Reason: "连不上" + t.vendor.Title() + "：" + cmp.Or(string(cause), "请求没有完成"), Advice: cause.Advice()}
 }
 
-func (t *transport) noMember() *Error {
+func (t *transport) errNoMember() *Error {
 	return &Error{Class: NoMember, Reason: t.vendor.Title() + noMember.reason}
 }
 
-func (t *transport) unreadable(status int) *Error {
+func (t *transport) errUnreadable(status int) *Error {
 	if status >= 500 {
 		return &Error{Reason: fmt.Sprintf("%s的服务器出错（HTTP %d）", t.vendor.Title(), status)}
 	}

@@ -43,7 +43,7 @@ func newWeCom(c Config, now func() time.Time) *weCom {
 	w.issue = func(ctx context.Context) (string, int, error) {
 		var got tokenResponse
 		query := url.Values{"corpid": {c.CorpID}, "corpsecret": {c.Secret}}
-		err := w.withErrcode(ctx, request{method: http.MethodGet, url: c.API + "/cgi-bin/gettoken?" + query.Encode()}, weComCodes, &got)
+		err := w.callWithErrcode(ctx, request{method: http.MethodGet, url: c.API + "/cgi-bin/gettoken?" + query.Encode()}, weComCodes, &got)
 		return got.Token, got.Seconds, err
 	}
 	return w
@@ -54,9 +54,9 @@ func (w *weCom) get(ctx context.Context, path string, query url.Values, answer a
 }
 
 func (w *weCom) call(ctx context.Context, method, path string, query url.Values, body, answer any) error {
-	return w.authorised(ctx, func(token string) error {
+	return w.withAccessToken(ctx, func(token string) error {
 		query.Set("access_token", token)
-		return w.withErrcode(ctx, request{method: method, url: w.config.API + path + "?" + query.Encode(), body: body}, weComCodes, answer)
+		return w.callWithErrcode(ctx, request{method: method, url: w.config.API + path + "?" + query.Encode(), body: body}, weComCodes, answer)
 	})
 }
 
@@ -83,8 +83,8 @@ type weComMember struct {
 	Status  int    `json:"status"`
 }
 
-// closed reports whether the member is disabled (2) or has left (5).
-func (m weComMember) closed() bool { return m.Status == 2 || m.Status == 5 }
+// isClosed reports whether the member is disabled (2) or has left (5).
+func (m weComMember) isClosed() bool { return m.Status == 2 || m.Status == 5 }
 
 // Identify also reads the member, because a code is exchanged even for one outside of the app's range.
 func (w *weCom) Identify(ctx context.Context, code string) (string, error) {
@@ -96,30 +96,30 @@ func (w *weCom) Identify(ctx context.Context, code string) (string, error) {
 		return "", &Error{Class: Outsider, Reason: "不是本单位企业微信的成员"}
 	}
 	err := w.get(ctx, "/cgi-bin/user/get", url.Values{"userid": {who.Account}}, &member)
-	if e, ok := err.(*Error); ok && e.code == "60011" || err == nil && member.closed() {
-		return "", w.noMember()
+	if e, ok := err.(*Error); ok && e.code == "60011" || err == nil && member.isClosed() {
+		return "", w.errNoMember()
 	}
 	return who.Account, err
 }
 
 func (w *weCom) Send(ctx context.Context, account string, c Card) (string, error) {
 	if strings.Contains(account, "|") || strings.EqualFold(account, "@all") { // these address other people
-		return "", w.noMember()
+		return "", w.errNoMember()
 	}
 	description := func(text string) string {
 		return `<div class="normal">` + strings.ReplaceAll(html.EscapeString(text), "\n", "<br>") + `</div><div class="gray">` + html.EscapeString(c.Footer) + `</div>`
 	}
-	text := cut(plain(c.Text), weComText, func(text string) int { return runes(description(text)) })
+	text := truncate(stripControls(c.Text), weComText, func(text string) int { return utf16Length(description(text)) })
 	var got struct {
 		Invalid    string `json:"invaliduser"`
 		Unlicensed string `json:"unlicenseduser"`
 	}
 	err := w.call(ctx, http.MethodPost, "/cgi-bin/message/send", url.Values{}, object{
-		"touser": account, "agentid": w.config.agent(), "msgtype": "textcard", "enable_duplicate_check": 1, "duplicate_check_interval": weComRepeats,
-		"textcard": object{"title": cut(line(c.Title), weComTitle, runes), "description": description(text), "url": c.Link, "btntxt": "查看"},
+		"touser": account, "agentid": w.config.agentID(), "msgtype": "textcard", "enable_duplicate_check": 1, "duplicate_check_interval": weComRepeats,
+		"textcard": object{"title": truncate(singleLine(c.Title), weComTitle, utf16Length), "description": description(text), "url": c.Link, "btntxt": "查看"},
 	}, &got)
 	if err == nil && got.Invalid+got.Unlicensed != "" {
-		return "", w.noMember()
+		return "", w.errNoMember()
 	}
 	return "", err
 }
@@ -161,7 +161,7 @@ func (w *weCom) Read(ctx context.Context, d Department) (members []Member, _ []D
 	err = w.get(ctx, "/cgi-bin/user/list", url.Values{"department_id": {strconv.FormatInt(d.ID, 10)}}, &got)
 	for _, m := range got.List {
 		members = append(members, Member{Account: m.Account, Name: m.Name, Title: m.Title, Phone: m.Phone, Mail: cmp.Or(m.Mail, m.BizMail),
-			Department: d.Path, Main: m.Main == d.ID, Closed: m.closed()})
+			Department: d.Path, Main: m.Main == d.ID, Closed: m.isClosed()})
 	}
 	return members, nil, err
 }

@@ -85,7 +85,7 @@ type Meter func(context.Context)
 
 // New returns the client of the configured vendor. It makes no call. meter may be nil.
 func New(c Config, meter Meter, now func() time.Time) (App, error) {
-	c, err := c.complete()
+	c, err := c.withDefaults()
 	if err != nil {
 		return nil, err
 	}

@@ -15,22 +15,24 @@ type Running struct {
 	Form       Form
 }
 
-// alikeFrom is how much two titles must have in common, of 100, to be taken for the same matter. It is a product default [D].
-const alikeFrom = 60
+// minTitleLikeness is how much two titles must have in common, of 100, to be taken for the same matter. It is a product default [D].
+const minTitleLikeness = 60
 
-// Same reports whether two applications ask communities for the same work: alike titles, at overlapping times, in the same communities.
-func (f Form) Same(o Form) bool {
-	return f.titledLike(o.Title) && f.meets(o) && f.sharesCommunity(o)
+// IsSameWork reports whether two applications ask communities for the same work: alike titles, at overlapping times, in the same communities.
+func (f Form) IsSameWork(o Form) bool {
+	return f.hasSimilarTitle(o.Title) && f.overlapsInTime(o) && f.sharesCommunity(o)
 }
 
 func (f Form) sharesCommunity(o Form) bool {
 	return slices.ContainsFunc(f.Communities, func(c string) bool { return slices.Contains(o.Communities, c) })
 }
 
-func (f Form) titledLike(title string) bool { return rules.Likeness(f.Title, title) >= alikeFrom }
+func (f Form) hasSimilarTitle(title string) bool {
+	return rules.Likeness(f.Title, title) >= minTitleLikeness
+}
 
-// meets reports whether the periods of two matters overlap. One without an end goes on.
-func (f Form) meets(o Form) bool {
+// overlapsInTime reports whether the periods of two matters overlap. One without an end goes on.
+func (f Form) overlapsInTime(o Form) bool {
 	return (f.End.IsZero() || !f.End.Before(o.Start)) && (o.End.IsZero() || !o.End.Before(f.Start))
 }
 

@@ -40,22 +40,22 @@ type Earlier struct {
 // Check validates a form and reports its matches on the lists. Findings at level "block" refuse it.
 func Check(f Form, c Context) []procedure.Finding {
 	var k checker
-	k.texts(f)
-	k.dates(f, c)
-	k.offerStart(f, c)
-	k.money(f)
-	k.communities(f, c)
-	k.demands(f, "要求社区%s属于加重负担，会审时须说明理由")
-	k.renewal(f, c)
-	k.reapplication(f, c)
-	k.lists(f, c)
-	k.running(f, c)
+	k.checkTexts(f)
+	k.checkDates(f, c)
+	k.suggestEarliestStart(f, c)
+	k.checkMoney(f)
+	k.checkCommunities(f, c)
+	k.warnOfDemands(f, "要求社区%s属于加重负担，会审时须说明理由")
+	k.checkRenewal(f, c)
+	k.checkReapplication(f, c)
+	k.checkLists(f, c)
+	k.warnOfDuplicates(f, c)
 	return k.Findings
 }
 
 type checker struct{ procedure.Findings }
 
-func (k *checker) texts(f Form) {
+func (k *checker) checkTexts(f Form) {
 	for _, t := range []struct {
 		field, label, text string
 		limit              int
@@ -67,12 +67,12 @@ func (k *checker) texts(f Form) {
 		{"not_negative", "不属于负面清单的理由", f.NotNegative, maxText, false},
 		{"impact", "居民影响", f.Impact, maxText, false}, {"exit", "退出条件", f.Exit, maxText, true}, {"contact", "联系人", f.Contact, maxTitle, true},
 	} {
-		k.text(t.field, t.label, t.text, t.limit, t.need)
+		k.checkText(t.field, t.label, t.text, t.limit, t.need)
 	}
 }
 
-// text checks one text field. One with the limit of a title takes a single line.
-func (k *checker) text(field, label, text string, limit int, need bool) {
+// checkText checks one text field. One with the limit of a title takes a single line.
+func (k *checker) checkText(field, label, text string, limit int, need bool) {
 	switch n := utf8.RuneCountInString(text); {
 	case need && strings.TrimSpace(text) == "":
 		k.Block("form.required", field, "请填写%s", label)
@@ -83,7 +83,7 @@ func (k *checker) text(field, label, text string, limit int, need bool) {
 	}
 }
 
-func (k *checker) term(f Form) {
+func (k *checker) checkTerm(f Form) {
 	switch {
 	case f.Term != Temporary && f.Term != LongTerm:
 		k.Block("form.term", "term", "请选择临时或长期")
@@ -99,8 +99,8 @@ func (k *checker) term(f Form) {
 	}
 }
 
-// farDates blocks a day whose year is probably mistyped, and reports whether it has.
-func (k *checker) farDates(f Form, today calendar.Date) bool {
+// blockFarDates blocks a day whose year is probably mistyped, and reports whether it has.
+func (k *checker) blockFarDates(f Form, today calendar.Date) bool {
 	switch lastStart, lastEnd := today.Year+5, today.Year+10; {
 	case f.Start.Year > lastStart:
 		k.Block("form.date_far", "start", "开始日期太远，最迟 %d 年 12 月 31 日，请核对年份", lastStart)
@@ -112,8 +112,8 @@ func (k *checker) farDates(f Form, today calendar.Date) bool {
 	return true
 }
 
-func (k *checker) dates(f Form, c Context) {
-	k.term(f)
+func (k *checker) checkDates(f Form, c Context) {
+	k.checkTerm(f)
 	if f.Start.IsZero() {
 		return
 	}
@@ -121,7 +121,7 @@ func (k *checker) dates(f Form, c Context) {
 		k.Block("form.start_past", "start", "开始日期 %s 已经过去", f.Start.Long())
 		return
 	}
-	if k.farDates(f, c.Today) {
+	if k.blockFarDates(f, c.Today) {
 		return
 	}
 	if f.Urgent {
@@ -132,7 +132,7 @@ func (k *checker) dates(f Form, c Context) {
 		return
 	}
 	lead := int(c.Figures[FilingLead])
-	earliest, provisional := c.earliest()
+	earliest, provisional := c.earliestStart()
 	switch {
 	case f.Start.Before(earliest):
 		k.Block("admission.lead", "start", "须在开始前 %d 个工作日申请：今天申请，最早可从 %s 开始%s", lead, earliest.Long(), c.Sources.Note(FilingLead))
@@ -144,13 +144,13 @@ func (k *checker) dates(f Form, c Context) {
 }
 
 // earliestStart returns the first day on which work that is not urgent may begin.
-func (c Context) earliest() (day calendar.Date, provisional bool) {
+func (c Context) earliestStart() (day calendar.Date, provisional bool) {
 	return c.Calendar.AddWorkdays(cmp.Or(c.Filed, c.Today), int(c.Figures[FilingLead]))
 }
 
 // suggestEarliestStart adds the earliest possible day to every finding about the start date.
-func (k *checker) offerStart(f Form, c Context) {
-	first, _ := c.earliest()
+func (k *checker) suggestEarliestStart(f Form, c Context) {
+	first, _ := c.earliestStart()
 	if f.Urgent || first.Before(c.Today) {
 		first = c.Today
 	}
@@ -161,7 +161,7 @@ func (k *checker) offerStart(f Form, c Context) {
 	}
 }
 
-func (k *checker) money(f Form) {
+func (k *checker) checkMoney(f Form) {
 	switch {
 	case f.Fen < 0 || f.Fen > maxFen:
 		k.Block("form.money", "fen", "每社区经费须在 0 至 1 亿元之间")
@@ -175,7 +175,7 @@ func (k *checker) money(f Form) {
 	}
 }
 
-func (k *checker) communities(f Form, c Context) {
+func (k *checker) checkCommunities(f Form, c Context) {
 	if len(f.Communities) == 0 {
 		k.Block("form.communities", "communities", "请选择涉及的社区")
 	}
@@ -210,8 +210,8 @@ func listBurdens(f Form) []burden {
 	}
 }
 
-// demands warns of each burden that a form asks for. format takes its name.
-func (k *checker) demands(f Form, format string) {
+// warnOfDemands warns of each burden that a form asks for. format takes its name.
+func (k *checker) warnOfDemands(f Form, format string) {
 	for _, d := range listBurdens(f) {
 		if d.on {
 			k.Warn("admission.demand", "demands."+d.field, format, d.text)
@@ -219,7 +219,7 @@ func (k *checker) demands(f Form, format string) {
 	}
 }
 
-func (k *checker) renewal(f Form, c Context) {
+func (k *checker) checkRenewal(f Form, c Context) {
 	if f.Renews == "" {
 		return
 	}
@@ -237,7 +237,7 @@ const RefusalText = "该事项属于负面清单第 %s 项「%s」，不得交�
 // NoList is the message for a district that has no lists yet.
 const NoList = "本区还没有清单"
 
-func (k *checker) lists(f Form, c Context) {
+func (k *checker) checkLists(f Form, c Context) {
 	if c.NoList {
 		k.Warn("admission.no_list", "title", NoList+"，无法核对这件事是否已在清单上、是否属于负面清单；由准入办审查时判断")
 		return
@@ -249,7 +249,7 @@ func (k *checker) lists(f Form, c Context) {
 			k.Warn("admission.near_negative", "title", "与负面清单第 %s 项「%s」相近，请核对：如属同一事项，不得交由社区办理", hit.Item.No, hit.Item.Title)
 		case hit.Near:
 		case hit.Item.Kind == rules.Negative && len(rules.Match([]rules.Item{hit.Item}, f.Title)) == 0: // the text may only mention the work
-			k.mentioned(f, hit)
+			k.checkNegativeMention(f, hit)
 		case hit.Item.Kind == rules.Negative:
 			k.Block("admission.negative_list", "title", RefusalText, hit.Item.No, hit.Item.Title)
 			k.Findings[len(k.Findings)-1].Stops = true
@@ -257,9 +257,9 @@ func (k *checker) lists(f Form, c Context) {
 			k.Warn("admission.other_communities", "communities", "清单第 %s 项「%s」只对当时申请的社区准入。所选的社区有 %d 个不在其中，须为它们申请准入",
 				hit.Item.No, hit.Item.Title, len(c.Uncovered[hit.Item.No]))
 		case hit.Item.ValidUntil != nil && (f.End.IsZero() || f.End.String() > *hit.Item.ValidUntil):
-			k.Warn("admission.other_days", "title", "清单第 %s 项「%s」%s到期：如属同一事项，此后的工作须申请准入", hit.Item.No, hit.Item.Title, long(*hit.Item.ValidUntil))
+			k.Warn("admission.other_days", "title", "清单第 %s 项「%s」%s到期：如属同一事项，此后的工作须申请准入", hit.Item.No, hit.Item.Title, formatDay(*hit.Item.ValidUntil))
 		case !f.Start.IsZero() && f.Start.String() < hit.Item.Start:
-			k.Warn("admission.other_days", "title", "清单第 %s 项「%s」自 %s起：如属同一事项，此前的工作须申请准入", hit.Item.No, hit.Item.Title, long(hit.Item.Start))
+			k.Warn("admission.other_days", "title", "清单第 %s 项「%s」自 %s起：如属同一事项，此前的工作须申请准入", hit.Item.No, hit.Item.Title, formatDay(hit.Item.Start))
 		default:
 			k.Warn("admission.on_list", "title", "与清单第 %s 项「%s」相近：如属同一事项，无须申请准入", hit.Item.No, hit.Item.Title)
 		}
@@ -271,9 +271,9 @@ func (k *checker) lists(f Form, c Context) {
 		Message: "按字面没有在清单中找到相同事项。说法不同的查不出来，以准入办的审查为准"})
 }
 
-// mentioned handles an item of the negative list that only the content matches. With a stated reason the reviewers decide. The urgent path
+// checkNegativeMention handles an item of the negative list that only the content matches. With a stated reason the reviewers decide. The urgent path
 // takes no reason, because it reaches the communities before any review.
-func (k *checker) mentioned(f Form, hit rules.Hit) {
+func (k *checker) checkNegativeMention(f Form, hit rules.Hit) {
 	words := strings.Join(hit.Words, "」「")
 	const found = RefusalText + "查到的是「社区做什么」里的「%s」："
 	switch {
@@ -290,9 +290,9 @@ func (k *checker) mentioned(f Form, hit rules.Hit) {
 }
 
 // warnOfDuplicates warns of running applications for the same work, so that communities do not do it twice.
-func (k *checker) running(f Form, c Context) {
+func (k *checker) warnOfDuplicates(f Form, c Context) {
 	for _, r := range c.Running {
-		if r.Number != f.Renews && r.Number != f.Reapplies && f.Same(r.Form) {
+		if r.Number != f.Renews && r.Number != f.Reapplies && f.IsSameWork(r.Form) {
 			k.Warn("admission.running", "title", "%s已申请相同的工作：%s（%s）。请先与对方核对，不要让社区重复做", r.Department, r.Number, r.Stage())
 		}
 	}

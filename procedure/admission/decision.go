@@ -16,19 +16,19 @@ import (
 // The checks of a filing, such as its lead time, do not bind the meeting.
 func CheckDecision(decided Form, applied Facts, today calendar.Date) []procedure.Finding {
 	var k checker
-	k.decidedDates(decided, applied, today)
-	k.decidedCommunities(decided, applied)
-	k.money(decided)
-	k.demands(decided, "仍然要求社区%s。不准许的，请去掉这一项，并核对「社区做什么」")
-	k.text("content", "社区做什么", decided.Content, maxText, true)
-	k.text("systems", "台账与系统", decided.Systems, maxText, false)
-	k.text("payer", "经费承担", decided.Payer, maxTitle, true)
+	k.checkDecidedDates(decided, applied, today)
+	k.checkDecidedCommunities(decided, applied)
+	k.checkMoney(decided)
+	k.warnOfDemands(decided, "仍然要求社区%s。不准许的，请去掉这一项，并核对「社区做什么」")
+	k.checkText("content", "社区做什么", decided.Content, maxText, true)
+	k.checkText("systems", "台账与系统", decided.Systems, maxText, false)
+	k.checkText("payer", "经费承担", decided.Payer, maxTitle, true)
 	return k.Findings
 }
 
-func (k *checker) decidedDates(f Form, applied Facts, today calendar.Date) {
-	k.term(f)
-	if f.Start.IsZero() || k.farDates(f, today) {
+func (k *checker) checkDecidedDates(f Form, applied Facts, today calendar.Date) {
+	k.checkTerm(f)
+	if f.Start.IsZero() || k.blockFarDates(f, today) {
 		return
 	}
 	if !f.End.IsZero() && today.After(f.End) {
@@ -43,7 +43,7 @@ func (k *checker) decidedDates(f Form, applied Facts, today calendar.Date) {
 	}
 }
 
-func (k *checker) decidedCommunities(f Form, applied Facts) {
+func (k *checker) checkDecidedCommunities(f Form, applied Facts) {
 	left := len(applied.Communities)
 	for i, code := range f.Communities {
 		switch {
@@ -66,7 +66,7 @@ func (k *checker) decidedCommunities(f Form, applied Facts) {
 
 // checkDecision is Check for the answer of the joint meeting.
 func (i intake) checkDecision(ctx context.Context, form Form, raw []byte, who procedure.Filer, today calendar.Date) (procedure.Check, error) {
-	applied, err := i.applied(ctx, who.Case)
+	applied, err := i.loadAppliedScope(ctx, who.Case)
 	if err != nil {
 		return procedure.Check{}, err
 	}
@@ -80,11 +80,11 @@ func (i intake) checkDecision(ctx context.Context, form Form, raw []byte, who pr
 			applied.Communities = append(applied.Communities, code)
 		}
 	}
-	_, reviewed, err := i.filed(ctx, who.Case)
+	_, reviewed, err := i.loadFiledForm(ctx, who.Case)
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	forbidden, err := i.addedNegativeWork(ctx, form, reviewed, who, today)
+	forbidden, err := i.checkAddedNegativeWork(ctx, form, reviewed, who, today)
 	findings := slices.Concat(withMissingFunds(CheckDecision(form, applied, today), raw), checkStruckDemands(form, reviewed), forbidden)
 	return procedure.Check{Findings: findings, Money: &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()}}, err
 }
@@ -105,8 +105,8 @@ func checkStruckDemands(decided, reviewed Form) []procedure.Finding {
 	return k.Findings
 }
 
-// addedNegativeWork blocks the items of the negative list that the decided text names and the reviewed one does not.
-func (i intake) addedNegativeWork(ctx context.Context, decided, reviewed Form, who procedure.Filer, today calendar.Date) ([]procedure.Finding, error) {
+// checkAddedNegativeWork blocks the items of the negative list that the decided text names and the reviewed one does not.
+func (i intake) checkAddedNegativeWork(ctx context.Context, decided, reviewed Form, who procedure.Filer, today calendar.Date) ([]procedure.Finding, error) {
 	if reviewed.Content == decided.Content {
 		return nil, nil
 	}
@@ -115,7 +115,7 @@ func (i intake) addedNegativeWork(ctx context.Context, decided, reviewed Form, w
 		return nil, err
 	}
 	var k checker
-	for _, hit := range rules.Match(list.On(today), decided.Text()) {
+	for _, hit := range rules.Match(list.ItemsOn(today), decided.Text()) {
 		if hit.Item.Kind == rules.Negative && len(rules.Match([]rules.Item{hit.Item}, reviewed.Text())) == 0 {
 			k.Block("admission.negative_list", "content", "改写的内容涉及负面清单第 %s 项「%s」。不许社区做的事，请写在意见里", hit.Item.No, hit.Item.Title)
 		}
@@ -123,8 +123,8 @@ func (i intake) addedNegativeWork(ctx context.Context, decided, reviewed Form, w
 	return k.Findings, nil
 }
 
-// applied returns the scope as the applicant has filed or last corrected it. The form in force may have been narrowed by an earlier decision.
-func (i intake) applied(ctx context.Context, number string) (Facts, error) {
+// loadAppliedScope returns the scope as the applicant has filed or last corrected it. The form in force may have been narrowed by an earlier decision.
+func (i intake) loadAppliedScope(ctx context.Context, number string) (Facts, error) {
 	s, err := procedure.ReadState(ctx, i, number, Fold)
 	if err != nil {
 		return Facts{}, err

@@ -32,11 +32,11 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if who.Stage == Decision.Name {
 		return i.checkDecision(ctx, form, raw, who, calendar.DateOf(now))
 	}
-	c, err := i.context(ctx, form, who, now)
+	c, err := i.loadContext(ctx, form, who, now)
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	if c.Running, err = i.running(ctx, who.District, form); err != nil {
+	if c.Running, err = i.findRunningDuplicates(ctx, who.District, form); err != nil {
 		return procedure.Check{}, err
 	}
 	c.Running = slices.DeleteFunc(c.Running, func(r Running) bool { return r.Number == who.Case })
@@ -49,18 +49,18 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 			derived = map[string]any{"reapplies": form.Reapplies}
 		}
 	}
-	if c.Earlier, err = i.earlier(ctx, form, who); err != nil {
+	if c.Earlier, err = i.loadEarlierCases(ctx, form, who); err != nil {
 		return procedure.Check{}, err
 	}
 	check := procedure.Check{Findings: withMissingFunds(Check(form, c), raw), Hits: procedure.Hits(c.Items, form.Text()),
 		Money: &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()}, Derived: derived}
-	check.Plan, err = i.plan(ctx, form, who, c, now)
+	check.Plan, err = i.planTimetable(ctx, form, who, c, now)
 	return check, err
 }
 
-// context reads what a form is validated against, except the running cases and those that it names.
-func (i intake) context(ctx context.Context, form Form, who procedure.Filer, now time.Time) (Context, error) {
-	pack, cal, err := procedure.Law(ctx, i, who, PackID)
+// loadContext reads what a form is validated against, except the running cases and those that it names.
+func (i intake) loadContext(ctx context.Context, form Form, who procedure.Filer, now time.Time) (Context, error) {
+	pack, cal, err := procedure.LoadLaw(ctx, i, who, PackID)
 	if err != nil {
 		return Context{}, err
 	}
@@ -69,11 +69,11 @@ func (i intake) context(ctx context.Context, form Form, who procedure.Filer, now
 	if err != nil {
 		return c, err
 	}
-	c.Items, c.NoList = list.On(c.Today), !list.Brought
-	if c.Uncovered, err = list.Uncovered(ctx, i, c.Today, form.Text(), form.Communities); err != nil {
+	c.Items, c.NoList = list.ItemsOn(c.Today), !list.Brought
+	if c.Uncovered, err = list.UnboundCommunities(ctx, i, c.Today, form.Text(), form.Communities); err != nil {
 		return c, err
 	}
-	if c.Rejected, err = i.rejected(ctx, form, who); err != nil {
+	if c.Rejected, err = i.findRejected(ctx, form, who); err != nil {
 		return c, err
 	}
 	c.Communities, err = i.UnitsAt(ctx, who.District, procedure.Community)
@@ -90,7 +90,7 @@ func withMissingFunds(found procedure.Findings, raw []byte) []procedure.Finding 
 	return found
 }
 
-func (i intake) plan(ctx context.Context, f Form, who procedure.Filer, c Context, now time.Time) ([]procedure.PlanStep, error) {
+func (i intake) planTimetable(ctx context.Context, f Form, who procedure.Filer, c Context, now time.Time) ([]procedure.PlanStep, error) {
 	chosen := slices.DeleteFunc(slices.Clone(f.Communities), func(code string) bool { return !slices.Contains(c.Communities, code) })
 	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: c.Figures, Sources: c.Sources, Communities: chosen}
 	accepted, err := t.Stage(ctx, FormalReview, now)
@@ -120,8 +120,8 @@ func (i intake) plan(ctx context.Context, f Form, who procedure.Filer, c Context
 	return t.Plan, nil
 }
 
-// earlier looks up the cases that an application refers to; only the applicant's own unit counts.
-func (i intake) earlier(ctx context.Context, f Form, who procedure.Filer) (map[string]Earlier, error) {
+// loadEarlierCases looks up the cases that an application refers to; only the applicant's own unit counts.
+func (i intake) loadEarlierCases(ctx context.Context, f Form, who procedure.Filer) (map[string]Earlier, error) {
 	found := map[string]Earlier{}
 	for _, number := range []string{f.Renews, f.Reapplies} {
 		if number == "" {
@@ -136,7 +136,7 @@ func (i intake) earlier(ctx context.Context, f Form, who procedure.Filer) (map[s
 		}
 		e := Earlier{State: c.State}
 		if number == f.Reapplies {
-			if e, err = i.reapplied(ctx, *c, who); err != nil {
+			if e, err = i.loadReappliedCase(ctx, *c, who); err != nil {
 				return nil, err
 			}
 		}
@@ -175,14 +175,14 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ tim
 // maxAlike bounds the applications for the same work that a check names.
 const maxAlike = 20
 
-// running returns the admissions under way in a district that ask for the same work as a form. One that cannot be read any more is left out.
-func (i intake) running(ctx context.Context, district string, f Form) ([]Running, error) {
+// findRunningDuplicates returns the admissions under way in a district that ask for the same work as a form. One that cannot be read any more is left out.
+func (i intake) findRunningDuplicates(ctx context.Context, district string, f Form) ([]Running, error) {
 	var out []Running
-	for a, err := range i.RunningTitled(ctx, district, Kind, f.titledLike) {
+	for a, err := range i.RunningTitled(ctx, district, Kind, f.hasSimilarTitle) {
 		if err != nil {
 			return nil, err
 		}
-		if form, err := Parse(a.Form); err == nil && f.Same(form) {
+		if form, err := Parse(a.Form); err == nil && f.IsSameWork(form) {
 			out = append(out, Running{Number: a.Number, Department: a.UnitName, State: a.State, Form: form})
 		}
 		if len(out) == maxAlike {
@@ -194,11 +194,11 @@ func (i intake) running(ctx context.Context, district string, f Form) ([]Running
 
 // Alike is part of procedure.Intake.
 func (i intake) Alike(ctx context.Context, number string) ([]procedure.AlikeCase, error) {
-	kase, form, err := i.filed(ctx, number)
+	kase, form, err := i.loadFiledForm(ctx, number)
 	if err != nil {
 		return nil, err
 	}
-	running, err := i.running(ctx, kase.District, form)
+	running, err := i.findRunningDuplicates(ctx, kase.District, form)
 	var out []procedure.AlikeCase
 	for _, r := range running {
 		if r.Number != number && r.Number != form.Renews && r.Form.Renews != number {
@@ -208,7 +208,7 @@ func (i intake) Alike(ctx context.Context, number string) ([]procedure.AlikeCase
 	return out, err
 }
 
-func (i intake) filed(ctx context.Context, number string) (procedure.Filed, Form, error) {
+func (i intake) loadFiledForm(ctx context.Context, number string) (procedure.Filed, Form, error) {
 	kase, err := i.Filed(ctx, number)
 	if err != nil || kase == nil {
 		return procedure.Filed{}, Form{}, err
@@ -220,7 +220,7 @@ func (i intake) filed(ctx context.Context, number string) (procedure.Filed, Form
 // Publishes is part of procedure.Intake: the entry as it will appear on the list, with the conditions that have been set so far. A
 // matter that is in execution is listed already.
 func (i intake) Publishes(ctx context.Context, number string) (procedure.ListPreview, error) {
-	kase, form, err := i.filed(ctx, number)
+	kase, form, err := i.loadFiledForm(ctx, number)
 	if err != nil || kase.State != procedure.Running {
 		return procedure.ListPreview{Changes: []procedure.ItemChange{}}, err
 	}
@@ -241,7 +241,7 @@ func (i intake) Publishes(ctx context.Context, number string) (procedure.ListPre
 		why = "附条件准入"
 	}
 	work := form.Work(names[1:], conditions)
-	item := work.On(form.Facts(names[0]).Item(number))
+	item := work.ApplyTo(form.Facts(names[0]).Item(number))
 	view := procedure.PreviewList(why+"："+form.Title, i.ListNotice(work).String())
 	view.Changes = append(view.Changes, procedure.ItemChange{Op: "add", New: &item})
 	return view, nil

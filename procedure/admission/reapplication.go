@@ -28,10 +28,10 @@ const (
 
 // findRepeatedRejection returns the number of a rejected application that the form clearly repeats, or "". It must have the same department,
 // title and season, a common community, and the same content unless the form states new facts. A looser match only brings a warning.
-func (f Form) repeats(c Context) string {
+func (f Form) findRepeatedRejection(c Context) string {
 	for _, r := range c.Rejected {
 		o := r.Form
-		near := f.meets(o) || f.Start.Before(o.Start.AddMonths(sameSeason)) && o.Start.Before(f.Start.AddMonths(sameSeason))
+		near := f.overlapsInTime(o) || f.Start.Before(o.Start.AddMonths(sameSeason)) && o.Start.Before(f.Start.AddMonths(sameSeason))
 		again := identity.SameReference(f.Content, o.Content) || strings.TrimSpace(f.NewFacts) != ""
 		if r.Own && identity.SameReference(f.Title, o.Title) && f.sharesCommunity(o) && near && again {
 			return r.Number
@@ -43,7 +43,7 @@ func (f Form) repeats(c Context) string {
 // derivedReapplication returns the rejected application that a new form counts as repeating; empty: none. A rejection no longer counts
 // once a later application of the unit for the same matter has been admitted.
 func (i intake) derivedReapplication(ctx context.Context, f Form, who procedure.Filer, c Context) (string, error) {
-	number := f.repeats(c)
+	number := f.findRepeatedRejection(c)
 	if number == "" {
 		return "", nil
 	}
@@ -67,8 +67,8 @@ func (i intake) derivedReapplication(ctx context.Context, f Form, who procedure.
 	return number, nil
 }
 
-// reapplication checks the limit on applying again, and tells of rejected applications that the form resembles.
-func (k *checker) reapplication(f Form, c Context) {
+// checkReapplication checks the limit on applying again, and tells of rejected applications that the form resembles.
+func (k *checker) checkReapplication(f Form, c Context) {
 	named := 0
 	for _, r := range c.Rejected {
 		if r.Number != f.Reapplies && named < namedRejections && (r.Own || f.sharesCommunity(r.Form)) {
@@ -101,11 +101,11 @@ func (k *checker) reapplication(f Form, c Context) {
 	}
 }
 
-// rejected returns the rejected applications of a district whose title is like that of a form, newest first.
-func (i intake) rejected(ctx context.Context, f Form, who procedure.Filer) ([]Rejected, error) {
+// findRejected returns the rejected applications of a district whose title is like that of a form, newest first.
+func (i intake) findRejected(ctx context.Context, f Form, who procedure.Filer) ([]Rejected, error) {
 	var out []Rejected
 	match := func(title string) bool {
-		return identity.SameReference(f.Title, title) || len(out) < maxAlike && f.titledLike(title)
+		return identity.SameReference(f.Title, title) || len(out) < maxAlike && f.hasSimilarTitle(title)
 	}
 	for a, err := range i.RejectedTitled(ctx, who.District, Kind, match) {
 		if err != nil {
@@ -121,8 +121,8 @@ func (i intake) rejected(ctx context.Context, f Form, who procedure.Filer) ([]Re
 	return out, nil
 }
 
-// reapplied describes a case that an application applies for again. All applications for one matter count against its first one.
-func (i intake) reapplied(ctx context.Context, named procedure.Filed, who procedure.Filer) (Earlier, error) {
+// loadReappliedCase describes a case that an application applies for again. All applications for one matter count against its first one.
+func (i intake) loadReappliedCase(ctx context.Context, named procedure.Filed, who procedure.Filer) (Earlier, error) {
 	if err := procedure.ClaimUnit(ctx, Kind, named.Unit); err != nil {
 		return Earlier{}, err
 	}

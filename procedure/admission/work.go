@@ -48,15 +48,15 @@ func (intake) ListNotice(w procedure.Work) blocks.Body {
 	if w.Conditions != "" {
 		conditions = blocks.Pair("准入条件", w.Conditions)
 	}
-	period := long(w.From) + "起，长期"
+	period := formatDay(w.From) + "起，长期"
 	if w.Until != "" {
-		period = long(w.From) + "至 " + long(w.Until) + "，到期自动退出"
+		period = formatDay(w.From) + "至 " + formatDay(w.Until) + "，到期自动退出"
 	}
 	return blocks.Join(blocks.Pair("社区做什么", w.Content), conditions,
 		blocks.Pair("涉及社区", strings.Join(w.Communities, "、")), blocks.Pair("时间", period))
 }
 
-func long(day string) string {
+func formatDay(day string) string {
 	d, err := calendar.ParseDate(day)
 	if err != nil {
 		return day

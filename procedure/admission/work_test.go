@@ -65,7 +65,7 @@ func TestTheSameWork(t *testing.T) {
 	} {
 		other := mine
 		c.spoil(&other)
-		if got := mine.Same(other); got != c.want || other.Same(mine) != got {
+		if got := mine.IsSameWork(other); got != c.want || other.IsSameWork(mine) != got {
 			t.Errorf("%s: %v, want %v", name, got, c.want)
 		}
 	}

@@ -133,7 +133,7 @@ func (b Body) Map(replace func(string) string) Body {
 // or name is a paragraph too. The result is never nil.
 func (b Body) Layout() Body {
 	var merged Body
-	for _, block := range b.Map(CloseUp) {
+	for _, block := range b.Map(RemoveDigitSpaces) {
 		last := len(merged) - 1
 		if last >= 0 && block.Kind == KindRows && merged[last].Kind == KindRows {
 			merged[last].Rows = append(merged[last].Rows, block.Rows...)
@@ -159,7 +159,7 @@ var (
 	spaceAfterDigit  = regexp.MustCompile(`([0-9]) (\p{Han})`)
 )
 
-// CloseUp removes the spaces between Chinese characters and digits. They help on a screen, but official documents have none.
-func CloseUp(text string) string {
+// RemoveDigitSpaces removes the spaces between Chinese characters and digits. They help on a screen, but official documents have none.
+func RemoveDigitSpaces(text string) string {
 	return spaceAfterDigit.ReplaceAllString(spaceBeforeDigit.ReplaceAllString(text, "$1$2"), "$1$2")
 }

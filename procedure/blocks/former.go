@@ -17,11 +17,11 @@ var heading = regexp.MustCompile(`^[一二三四五六七八九十]+、`)
 // 项目：内容 without a full stop are a table, and a line of only names separated by 、 is a list.
 func FromFormerText(text string) Body {
 	all := Body{}
-	lines := strings.Split(strings.TrimSpace(CloseUp(text)), "\n")
+	lines := strings.Split(strings.TrimSpace(RemoveDigitSpaces(text)), "\n")
 	for i := 0; i < len(lines); i++ {
 		line := strings.TrimSpace(lines[i])
-		rows := rowsFrom(lines[i:])
-		names := namesIn(line)
+		rows := parseLeadingRows(lines[i:])
+		names := parseNames(line)
 		switch {
 		case line == "":
 		case heading.MatchString(line):
@@ -38,7 +38,7 @@ func FromFormerText(text string) Body {
 	return all
 }
 
-func rowsFrom(lines []string) (rows []Row) {
+func parseLeadingRows(lines []string) (rows []Row) {
 	for _, line := range lines {
 		line = strings.TrimSpace(line)
 		head, text, ok := strings.Cut(line, "：")
@@ -51,7 +51,7 @@ func rowsFrom(lines []string) (rows []Row) {
 	return rows
 }
 
-func namesIn(line string) []string {
+func parseNames(line string) []string {
 	names := strings.Split(line, "、")
 	for _, name := range names {
 		if name == "" || utf8.RuneCountInString(name) > longestName || strings.ContainsAny(name, "，。；：！？（") {

@@ -67,7 +67,7 @@ func refusedAt(t *testing.T, p procedure.Procedure, stage, path string, form any
 	t.Helper()
 	sent, err := json.Marshal(form)
 	require.NoError(t, err)
-	found := p.Screen(sent)
+	found := p.CheckFiledForm(sent)
 	if stage != "" {
 		written, err := p.Write(stage, []byte("{}"), sent)
 		require.NoError(t, err)
@@ -108,7 +108,7 @@ func TestAStoredValueBeyondALimitDoesNotBlockLaterAnswers(t *testing.T) {
 	p := purchase.Procedure()
 	stored, err := json.Marshal(map[string]any{"lots": make([]any, 21), "approval": strings.Repeat("字", 81)})
 	require.NoError(t, err)
-	found := p.Screen(stored)
+	found := p.CheckFiledForm(stored)
 	require.Len(t, found, 2)
 	require.Contains(t, found[1].Message, "最多 20 项，现在有 21 项")
 	for _, s := range p.Stages {

@@ -93,8 +93,8 @@ func (f Form) repeats(e Earlier) bool {
 	return e.Scheme == f.Scheme() || e.Scheme == f.Estate+"："+f.Title
 }
 
-// Judged returns the consent rule that the form selects.
-func (f Form) Judged() (rules.ConsentRule, error) {
+// ConsentRule returns the consent rule that the form selects.
+func (f Form) ConsentRule() (rules.ConsentRule, error) {
 	r, err := rules.FindConsentRule(f.Rule)
 	if err != nil {
 		return r, err
@@ -143,8 +143,8 @@ func Check(f Form, c Context) []procedure.Finding {
 	if f.LateEntry && f.Hidden != nil && !*f.Hidden && f.Platform == "" {
 		out.Warn("consent.late_entry", "hidden", "截止前看得到票数的，截止后录入纸质票的人就知道还差几票。建议截止前不公开票数；监票人会看到这一提示。")
 	}
-	out = append(out, f.proposed(c.Either)...)
-	rule, err := f.Judged()
+	out = append(out, f.checkProposer(c.Either)...)
+	rule, err := f.ConsentRule()
 	switch prefixes := map[string]string{Owners278: "cc278.", Resident: "seed75.", UnitLift: "lift."}; {
 	case prefixes[f.LegalKind] == "":
 		out.Block("consent.animal", "animal", "请选择表决的法律性质。")
@@ -203,7 +203,7 @@ type Facts struct {
 
 // Facts returns the workflow's facts, with the chosen rule pinned.
 func (f Form) Facts(by procedure.Actor, proxies int64) (Facts, error) {
-	rule, err := f.Judged()
+	rule, err := f.ConsentRule()
 	if err != nil {
 		return Facts{}, err
 	}
@@ -216,7 +216,7 @@ func (f Form) Facts(by procedure.Actor, proxies int64) (Facts, error) {
 		facts.Proxies = proxies
 	}
 	if f.Proposer == ByPetition {
-		p, faults := f.petition()
+		p, faults := f.parsePetition()
 		if len(faults) > 0 {
 			return Facts{}, procedure.Errorf(procedure.Invalid, faults[0].Code, "%s", faults[0].Message)
 		}

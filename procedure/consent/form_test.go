@@ -110,9 +110,9 @@ func TestFacts_Open(t *testing.T) {
 		facts, err := form.Facts(procedure.Actor{Unit: "0103", Role: procedure.OwnersCommittee}, 3)
 		require.NoError(t, err)
 		require.Equal(t, hidden, facts.Hidden)
-		require.Contains(t, facts.readBy("公布票数。"), says)
+		require.Contains(t, facts.describeChoiceReaders("公布票数。"), says)
 		facts.Sealed = false
-		require.Empty(t, facts.readBy(""), "a notice of a vote that was filed before stays as it was")
+		require.Empty(t, facts.describeChoiceReaders(""), "a notice of a vote that was filed before stays as it was")
 	}
 }
 
@@ -125,8 +125,8 @@ func TestFacts_Areas(t *testing.T) {
 		facts, err := form.Facts(procedure.Actor{Unit: "0103", Role: procedure.OwnersCommittee}, 3)
 		require.NoError(t, err)
 		require.Equal(t, withheld, facts.WithholdAreas)
-		require.Contains(t, facts.readBy("可能算得出。"), "可能算得出。")
-		require.NotContains(t, facts.readBy("可能算得出。"), "看不出")
+		require.Contains(t, facts.describeChoiceReaders("可能算得出。"), "可能算得出。")
+		require.NotContains(t, facts.describeChoiceReaders("可能算得出。"), "看不出")
 	}
 	form := good()
 	form.Areas = "rounded"

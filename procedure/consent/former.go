@@ -9,7 +9,7 @@ import (
 )
 
 // formerNotices identifies the notices of the first releases, which have no code, by the end of their titles.
-var formerPapers = []struct {
+var formerNotices = []struct {
 	title string
 	what  string
 	shown func(Facts) (procedure.Span, procedure.Basis)
@@ -25,7 +25,7 @@ var formerPapers = []struct {
 // ReadFormerNotice is part of procedure.Intake: it fills in a notice's kind and minimum display period, from the figures pinned in
 // the filing.
 func (intake) ReadFormerNotice(f procedure.Filing, n procedure.Posted) (procedure.Posted, error) {
-	for _, p := range formerPapers {
+	for _, p := range formerNotices {
 		if !strings.HasSuffix(n.Title, p.title) {
 			continue
 		}

@@ -23,24 +23,24 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	pack, cal, err := procedure.Law(ctx, i, who, PackID)
+	pack, cal, err := procedure.LoadLaw(ctx, i, who, PackID)
 	if err != nil {
 		return procedure.Check{}, err
 	}
 	figures := procedure.Figures(pack)
-	failed, err := i.failed(ctx, who.Actor.Unit, cal, figures)
+	failed, err := i.loadFailedVotes(ctx, who.Actor.Unit, cal, figures)
 	if err != nil {
 		return procedure.Check{}, err
 	}
 	against := Context{Today: calendar.DateOf(now), Failed: failed, Either: figures[PetitionEither] == 1}
 	check := procedure.Check{Findings: Check(form, against)}
 	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: figures, Sources: pack.Local}
-	check.Plan, err = plan(ctx, t, form, now)
+	check.Plan, err = planTimetable(ctx, t, form, now)
 	return check, err
 }
 
 // planTimetable returns the timetable of a vote filed now, if every stage uses its full period.
-func plan(ctx context.Context, t procedure.Timetable, f Form, now time.Time) ([]procedure.PlanStep, error) {
+func planTimetable(ctx context.Context, t procedure.Timetable, f Form, now time.Time) ([]procedure.PlanStep, error) {
 	matter := Facts{LegalKind: f.LegalKind, Organiser: t.Who.Actor.Role, Platform: f.Platform}
 	at, err := now, error(nil)
 	stage := func(s procedure.Stage) {
@@ -54,7 +54,7 @@ func plan(ctx context.Context, t procedure.Timetable, f Form, now time.Time) ([]
 		}
 	}
 	voters := "全体业主"
-	if matter.OfResidents() {
+	if matter.IsResidentsVote() {
 		voters = "居民（户）"
 	}
 	stage(Advice)
@@ -73,7 +73,7 @@ func plan(ctx context.Context, t procedure.Timetable, f Form, now time.Time) ([]
 }
 
 // loadFailedVotes returns the unit's failed votes, each with the day from which the same scheme may be voted on again.
-func (i intake) failed(ctx context.Context, unit string, cal *calendar.Calendar, figures map[string]int64) ([]Earlier, error) {
+func (i intake) loadFailedVotes(ctx context.Context, unit string, cal *calendar.Calendar, figures map[string]int64) ([]Earlier, error) {
 	votes, err := i.FailedVotes(ctx, unit)
 	if err != nil {
 		return nil, err

@@ -6,8 +6,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// OfResidents reports whether the vote is governed by the residents' committee law rather than the law of owners.
-func (f Facts) OfResidents() bool { return f.LegalKind == Resident }
+// IsResidentsVote reports whether the vote is governed by the residents' committee law rather than the law of owners.
+func (f Facts) IsResidentsVote() bool { return f.LegalKind == Resident }
 
 // HostName returns the organiser's name as it signs notices.
 func HostName(unit string, r procedure.Role) string {
@@ -22,8 +22,8 @@ func (f Facts) Stage(s procedure.Stage) procedure.Stage {
 	if s.Seat == organiser {
 		s.Seat.Role = f.Organiser
 	}
-	s.Basis = f.basis(s.Name, s.Basis)
-	if f.OfResidents() && s.Name == Advice.Name {
+	s.Basis = f.chooseBasis(s.Name, s.Basis)
+	if f.IsResidentsVote() && s.Name == Advice.Name {
 		s.Options = slices.Clone(s.Options)
 		s.Options[0].Label, s.Options[0].Then = "同意，组织协商", []string{Deliberation.Name}
 	}
@@ -33,7 +33,7 @@ func (f Facts) Stage(s procedure.Stage) procedure.Stage {
 var disclosure = procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十四条：居务公开不少于 15 日", Tag: "T"}
 
 // residentBases replace the owners' legal bases in a vote of residents, by stage name.
-var ofResidents = map[string]procedure.Basis{
+var residentBases = map[string]procedure.Basis{
 	Advice.Name:         {Text: "城市居民委员会组织法（2025年修订）第三十条：重要事项先经社区党组织研究；期限为本平台设定的 5 日", Tag: "D"},
 	Roll.Name:           {Text: "本平台设定：居民（户）清册在表决前核定并公示，比照业主清册", Tag: "D"},
 	RollObjections.Name: {Text: "本平台设定：有异议的，表决前复核并答复，比照业主清册", Tag: "D"},
@@ -46,8 +46,8 @@ var ofResidents = map[string]procedure.Basis{
 
 const opinions = "opinions" // 询异
 
-func (f Facts) basis(name string, ofOwners procedure.Basis) procedure.Basis {
-	if b, ok := ofResidents[name]; ok && f.OfResidents() {
+func (f Facts) chooseBasis(name string, ofOwners procedure.Basis) procedure.Basis {
+	if b, ok := residentBases[name]; ok && f.IsResidentsVote() {
 		return b
 	}
 	return ofOwners
@@ -55,7 +55,7 @@ func (f Facts) basis(name string, ofOwners procedure.Basis) procedure.Basis {
 
 // RollDisplay returns how long the roll is shown before the vote, and why.
 func (f Facts) RollDisplay() (procedure.Span, procedure.Basis) {
-	return *days(RollPublication), f.basis(Roll.Name, procedure.Basis{Text: "业主大会和业主委员会指导规则（建房〔2009〕274号）：业主身份、面积核定后，在首次会议 15 日前公示", Tag: "T"})
+	return *days(RollPublication), f.chooseBasis(Roll.Name, procedure.Basis{Text: "业主大会和业主委员会指导规则（建房〔2009〕274号）：业主身份、面积核定后，在首次会议 15 日前公示", Tag: "T"})
 }
 
 // Display returns how long the matter must be known before the vote, and why: it differs by legal kind.
@@ -71,23 +71,23 @@ func (f Facts) Display() (procedure.Span, procedure.Basis) {
 
 // Opinions returns how long the provisional result is open to objections (询异), and why.
 func (f Facts) Opinions() (procedure.Span, procedure.Basis) {
-	return *days(ResultOpinions), f.basis(opinions, procedure.Basis{Text: "本平台设定：初步结果征求业主意见 7 日", Tag: "D"})
+	return *days(ResultOpinions), f.chooseBasis(opinions, procedure.Basis{Text: "本平台设定：初步结果征求业主意见 7 日", Tag: "D"})
 }
 
 // ResultDisplay returns the minimum display period of the final result, and its basis. No locality can shorten what the law fixes for
 // residents.
 func (f Facts) ResultDisplay() (procedure.Span, procedure.Basis) {
-	if f.OfResidents() {
+	if f.IsResidentsVote() {
 		return *days(Disclosure), disclosure
 	}
 	return *days(ResultDisplay), procedure.Basis{Text: "本平台设定：结果公示不少于 30 日", Tag: "D"}
 }
 
-// Informed returns the bodies that are notified of the agenda in addition to the owners: the residents' committee (物业管理条例第十四条)
+// SeatsToInform returns the bodies that are notified of the agenda in addition to the owners: the residents' committee (物业管理条例第十四条)
 // unless it organises the vote itself, and the street. A vote of residents has no such duty.
-func (f Facts) Informed() []procedure.Seat {
+func (f Facts) SeatsToInform() []procedure.Seat {
 	switch {
-	case f.OfResidents():
+	case f.IsResidentsVote():
 		return nil
 	case f.Organiser == committee.Role:
 		return []procedure.Seat{street}

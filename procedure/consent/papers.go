@@ -26,8 +26,8 @@ const (
 // chapter is a part of a notice under its own heading.
 type chapter struct{ title, text string }
 
-// chapters numbers the parts of a notice as official documents do. Parts without text are left out.
-func chapters(parts ...chapter) (body blocks.Body) {
+// numberChapters numbers the parts of a notice as official documents do. Parts without text are left out.
+func numberChapters(parts ...chapter) (body blocks.Body) {
 	parts = slices.DeleteFunc(parts, func(p chapter) bool { return p.text == "" })
 	for i, p := range parts {
 		if i < len(parts)-1 {
@@ -38,15 +38,15 @@ func chapters(parts ...chapter) (body blocks.Body) {
 	return body
 }
 
-// RollPaper returns the notice of a roll that is on display until a day (清册公示).
-func (f Facts) RollPaper(r procedure.RollHead, until calendar.Date) procedure.Posted {
+// RollNotice returns the notice of a roll that is on display until a day (清册公示).
+func (f Facts) RollNotice(r procedure.RollHead, until calendar.Date) procedure.Posted {
 	subjects := "单元、面积、业主或表决人"
-	if f.OfResidents() {
+	if f.IsResidentsVote() {
 		subjects = "户、居民或表决人"
 	}
 	return procedure.Posted{
 		What: PaperRoll, Title: f.Title + "：清册公示", Signed: f.Host, Until: until.String(), Objections: until.String(),
-	}.WithBody(chapters(
+	}.WithBody(numberChapters(
 		chapter{"公示什么", fmt.Sprintf("清册第 %d 版已核定，现予公示：共 %d 张表决票，%s。按楼栋排列的名单随本公告张贴，姓名、证件号码和电话已隐去。",
 			r.Version, r.Voters, r.Total.Text(f.Options.Counting))},
 		chapter{"公示到哪天", "公示到" + until.Long() + " 24:00为止。清册有更正的，从更正之日起重新公示。"},
@@ -54,29 +54,29 @@ func (f Facts) RollPaper(r procedure.RollHead, until calendar.Date) procedure.Po
 		chapter{"核对", "清册核对码（SHA-256）：" + r.Fingerprint + "。清册改一个字，核对码就不同。"}))
 }
 
-// NoticePaper returns the notice of a vote (表决公告). reveals tells voters what the published result reveals.
-func (f Facts) NoticePaper(d procedure.Dates, reveals string) (procedure.Posted, error) {
+// VoteNotice returns the notice of a vote (表决公告). reveals tells voters what the published result reveals.
+func (f Facts) VoteNotice(d procedure.Dates, reveals string) (procedure.Posted, error) {
 	rule, err := f.Rule.Notice(f.Options.Counting)
 	if err != nil {
 		return procedure.Posted{}, err
 	}
 	effect := cmp.Or(f.Effect, "做什么、多少钱、谁出，见随本公告张贴的方案、预算和费用分摊。")
-	after := f.readBy(reveals) + "先公布初步统计结果，听取意见、答复异议以后，再公布最终结果。"
+	after := f.describeChoiceReaders(reveals) + "先公布初步统计结果，听取意见、答复异议以后，再公布最终结果。"
 	if f.Meeting {
 		after += "事项涉及全体居民，表决通过以后由居民会议或者居民代表会议决定。"
 	}
 	return procedure.Posted{
 		What: PaperVote, Title: f.Title + "：表决公告", Signed: f.Host, Until: d.Notice.Day.String(),
-	}.WithBody(chapters(
+	}.WithBody(numberChapters(
 		chapter{"表决什么", f.Question + "\n提议人：" + f.ProposedBy() + "。"},
 		chapter{"通过后做什么、多少钱、谁出", effect},
-		chapter{"什么时候表决", f.when(d)},
-		chapter{"怎样表决", f.how()},
+		chapter{"什么时候表决", f.describeVotingPeriod(d)},
+		chapter{"怎样表决", f.describeVotingMethods()},
 		chapter{"怎样计票", rule},
 		chapter{"怎样公布", after})), nil
 }
 
-func (f Facts) when(d procedure.Dates) string {
+func (f Facts) describeVotingPeriod(d procedure.Dates) string {
 	if d.Voting == nil {
 		return "本公告到" + d.Notice.Day.Long() + "期满，此后在" + f.Platform + "表决，起止时间以该平台公布的为准。"
 	}
@@ -87,7 +87,7 @@ func (f Facts) when(d procedure.Dates) string {
 	return text
 }
 
-func (f Facts) how() string {
+func (f Facts) describeVotingMethods() string {
 	if f.Platform != "" {
 		return "本次表决在" + f.Platform + "进行，结果以该平台出具的为准。"
 	}
@@ -111,7 +111,7 @@ func (f Facts) how() string {
 	} else {
 		lines = append(lines, "本次表决不接受委托。")
 	}
-	if !f.OfResidents() {
+	if !f.IsResidentsVote() {
 		lines = append(lines, "表决票无法送达的，在小区内公告（业主大会和业主委员会指导规则第二十二条）。")
 	}
 	return strings.Join(lines, "\n")
@@ -121,7 +121,7 @@ func (f Facts) how() string {
 const ChoiceReaders = "社区书记和主任、业委会、监票人、街道和审计"
 
 // describeChoiceReaders returns the paragraph that says who can read a voter's choice, and when.
-func (f Facts) readBy(reveals string) string {
+func (f Facts) describeChoiceReaders(reveals string) string {
 	if !f.Sealed || f.Platform != "" {
 		return reveals
 	}
@@ -139,18 +139,18 @@ func (f Facts) readBy(reveals string) string {
 	return "表决期间和截止以后，" + ChoiceReaders + "都可以随时查看各选项的票数和每户选了什么。\n" + reveals + "\n"
 }
 
-// ProvisionalPaper returns the notice of the count, while one may object to it (初步统计结果).
-func (f Facts) ProvisionalPaper(tally, until string) procedure.Posted {
+// ProvisionalResultNotice returns the notice of the count, while one may object to it (初步统计结果).
+func (f Facts) ProvisionalResultNotice(tally, until string) procedure.Posted {
 	return procedure.Posted{
 		What: PaperProvisional, Title: f.Title + "：初步统计结果", Signed: f.Host, Until: until, Objections: until,
 		Text: "初步统计结果：" + tally + "。对结果有异议的，请在询异期内提出。",
 	}
 }
 
-// ResultPaper returns the notice of the final result.
-func (f Facts) ResultPaper(tally, until string) procedure.Posted {
+// ResultNotice returns the notice of the final result.
+func (f Facts) ResultNotice(tally, until string) procedure.Posted {
 	remedy := "业主认为决定侵害其合法权益的，可以自知道之日起一年内请求人民法院撤销（民法典第二百八十条）。"
-	if f.OfResidents() {
+	if f.IsResidentsVote() {
 		remedy = "决定违反法律、法规的，区、街道可以责令改正（城市居民委员会组织法（2025年修订）第三十一条）。"
 	}
 	return procedure.Posted{

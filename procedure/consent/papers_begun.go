@@ -15,18 +15,18 @@ const formerReadBy = "截止以后，组织者和审计可以查看每户的选�
 // formerReadEarly precedes formerReadBy in a poll that shows running totals.
 const formerReadEarly = "表决截止以前，组织者可以随时查看各选项的票数和每户选了什么。"
 
-// BareRollPaper returns the notice of a roll without its figures.
-func (f Facts) BareRollPaper(until, objections string) procedure.Posted {
+// BareRollNotice returns the notice of a roll without its figures.
+func (f Facts) BareRollNotice(until, objections string) procedure.Posted {
 	subjects := "单元、面积、业主或表决人"
-	if f.OfResidents() {
+	if f.IsResidentsVote() {
 		subjects = "户、居民或表决人"
 	}
 	return procedure.Posted{What: PaperRoll, Title: f.Title + "：清册公示", Until: until, Objections: objections,
 		Text: "清册已核定，现予公示。对" + subjects + "有异议的，请在公示期内向组织者提出，由组织者在表决前复核并答复。"}
 }
 
-// UndatedPaper returns the notice of a vote that does not say when people vote.
-func (f Facts) UndatedPaper(until string) (procedure.Posted, error) {
+// UndatedVoteNotice returns the notice of a vote that does not say when people vote.
+func (f Facts) UndatedVoteNotice(until string) (procedure.Posted, error) {
 	rule, err := f.Rule.Notice(f.Options.Counting)
 	if err != nil {
 		return procedure.Posted{}, err
@@ -44,7 +44,7 @@ func (f Facts) UndatedPaper(until string) (procedure.Posted, error) {
 	if f.Meeting {
 		more += "事项涉及全体居民，表决通过以后由居民会议或者居民代表会议决定。"
 	}
-	if !f.OfResidents() {
+	if !f.IsResidentsVote() {
 		more += "表决票无法送达的，在小区内公告（业主大会和业主委员会指导规则第二十二条）。"
 	}
 	return procedure.Posted{What: PaperVote, Title: f.Title + "：表决公告", Until: until,

@@ -36,7 +36,7 @@ func TestNoticePaper(t *testing.T) {
 	require.NoError(t, err)
 	dates, err := schedule.From(calendar.Official(), time.Date(2026, 9, 23, 11, 0, 0, 0, calendar.Zone))
 	require.NoError(t, err)
-	p, err := facts.NoticePaper(dates, "")
+	p, err := facts.VoteNotice(dates, "")
 	require.NoError(t, err)
 	require.Equal(t, "听雨社区业主委员会", p.Signed)
 	require.Equal(t, "2026-10-08", p.Until)
@@ -53,7 +53,7 @@ func TestNoticePaper(t *testing.T) {
 	dates, err = schedule.From(calendar.Official(), time.Date(2026, 9, 23, 11, 0, 0, 0, calendar.Zone))
 	require.NoError(t, err)
 	require.Nil(t, dates.Voting, "the platform sets the days")
-	p, err = facts.NoticePaper(dates, "")
+	p, err = facts.VoteNotice(dates, "")
 	require.NoError(t, err)
 	require.Contains(t, p.Text, "此后在省级业主电子表决系统表决")
 	require.NotContains(t, p.Text, "投票口令信")
@@ -97,7 +97,7 @@ func TestPlan_WhoActsUntilWhen(t *testing.T) {
 		Resident:  {"社区 09-14", display + " 09-29", "在小区公示 10-08", "居民（户） 11-09", "社区 11-13", display + " 11-20", "社区 11-24"},
 	} {
 		table := procedure.Timetable{Seats: oneHolder{}, Calendar: calendar.Official(), Figures: figures(t)}
-		steps, err := plan(t.Context(), table, Form{LegalKind: kind}, day("2026-09-07").Start())
+		steps, err := planTimetable(t.Context(), table, Form{LegalKind: kind}, day("2026-09-07").Start())
 		require.NoError(t, err)
 		var got []string
 		for _, s := range steps {
@@ -112,7 +112,7 @@ func TestExtended(t *testing.T) {
 	t.Parallel()
 	closes := time.Date(2026, 12, 3, 0, 0, 0, 0, calendar.Zone) // 12-02, 24:00
 	for days, last := range map[int]string{1: "2026-12-03", 2: "2026-12-04", 3: "2026-12-07", 15: "2026-12-17"} {
-		d, err := procedure.Extended(calendar.Official(), closes, days)
+		d, err := procedure.ExtendedDeadline(calendar.Official(), closes, days)
 		require.NoError(t, err)
 		require.Equal(t, last, d.Day.String(), days)
 	}

@@ -17,7 +17,7 @@ func Hooks(r polling.Reads) polling.Hooks {
 
 // Paper is part of polling.Hooks.
 func (intake) Paper(filed procedure.Filing, stage string, on procedure.NoticeInputs, reveals string) (*procedure.Posted, procedure.Answer, error) {
-	f, err := pinned(filed)
+	f, err := decodeFacts(filed)
 	if err != nil {
 		return nil, "", err
 	}
@@ -41,7 +41,7 @@ func (intake) Paper(filed procedure.Filing, stage string, on procedure.NoticeInp
 		if stage == RollObjections.Name {
 			answer = Renew
 		}
-		posted = f.RollPaper(*on.Roll, until)
+		posted = f.RollNotice(*on.Roll, until)
 	case stage == Scheme.Name:
 		schedule, err := f.Schedule(filed.Figures)
 		if err != nil {
@@ -52,7 +52,7 @@ func (intake) Paper(filed procedure.Filing, stage string, on procedure.NoticeInp
 		if err != nil {
 			return nil, "", err
 		}
-		if posted, err = f.NoticePaper(dates, reveals); err != nil {
+		if posted, err = f.VoteNotice(dates, reveals); err != nil {
 			return nil, "", err
 		}
 	case stage == Witnessing.Name && on.Tally != "":
@@ -60,13 +60,13 @@ func (intake) Paper(filed procedure.Filing, stage string, on procedure.NoticeInp
 		if err != nil {
 			return nil, "", err
 		}
-		answer, posted = procedure.Agree, f.ProvisionalPaper(on.Tally, until.String())
+		answer, posted = procedure.Agree, f.ProvisionalResultNotice(on.Tally, until.String())
 	case stage == Settle.Name && on.Tally != "":
 		until, err := last(f.ResultDisplay())
 		if err != nil {
 			return nil, "", err
 		}
-		posted = f.ResultPaper(on.Tally, until.String())
+		posted = f.ResultNotice(on.Tally, until.String())
 	default:
 		return nil, "", nil
 	}
@@ -75,14 +75,14 @@ func (intake) Paper(filed procedure.Filing, stage string, on procedure.NoticeInp
 
 // Schedule is part of polling.Hooks.
 func (intake) Schedule(filed procedure.Filing) (procedure.Schedule, error) {
-	f, err := pinned(filed)
+	f, err := decodeFacts(filed)
 	if err != nil {
 		return procedure.Schedule{}, err
 	}
 	return f.Schedule(filed.Figures)
 }
 
-func pinned(filed procedure.Filing) (f Facts, err error) {
+func decodeFacts(filed procedure.Filing) (f Facts, err error) {
 	if err := json.Unmarshal(filed.Facts, &f); err != nil {
 		return f, fmt.Errorf("facts of %s: %w", filed.Case, err)
 	}

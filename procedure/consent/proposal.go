@@ -38,7 +38,7 @@ var mayPropose = map[string][]string{
 const maxPetitionArea = 100_000_000_000
 
 // parsePetition returns the numbers of a joint proposal, and a finding for each that is missing or invalid.
-func (f Form) petition() (p rules.Petition, faults []procedure.Finding) {
+func (f Form) parsePetition() (p rules.Petition, faults []procedure.Finding) {
 	fault := func(field, format string, args ...any) {
 		faults = append(faults, procedure.Finding{Level: procedure.Block, Code: "consent.petition", Field: field, Message: fmt.Sprintf(format, args...)})
 	}
@@ -73,7 +73,7 @@ func (f Form) petition() (p rules.Petition, faults []procedure.Finding) {
 }
 
 // checkProposer validates the proposer. either means that a joint proposal needs only one of its two shares.
-func (f Form) proposed(either bool) []procedure.Finding {
+func (f Form) checkProposer(either bool) []procedure.Finding {
 	say := func(level procedure.Weight, code, field, message string) []procedure.Finding {
 		return []procedure.Finding{{Level: level, Code: code, Field: field, Message: message}}
 	}
@@ -92,7 +92,7 @@ func (f Form) proposed(either bool) []procedure.Finding {
 	case f.Proposer != ByPetition:
 		return nil
 	}
-	p, faults := f.petition()
+	p, faults := f.parsePetition()
 	if len(faults) > 0 {
 		return faults
 	}

@@ -32,7 +32,7 @@ const (
 )
 
 // attendanceRules are the notice's sentences on who may attend each body, and on its quorum.
-var calls = map[Body]string{
+var attendanceRules = map[Body]string{
 	Residents:       "本社区年满 18 周岁的居民都可以参加，过半数到会，会议有效",
 	Households:      "每户派一名代表参加，过半数到会，会议有效",
 	Representatives: "受居民会议授权，由居民代表会议的组成人员参加，三分之二以上到会，会议有效",
@@ -40,7 +40,7 @@ var calls = map[Body]string{
 
 // Call returns the text of the notice that calls the body together.
 func (f Facts) Call() string {
-	return "居民委员会将召开" + f.Body.Name() + "，表决《" + f.Title + "》。" + calls[f.Body] +
+	return "居民委员会将召开" + f.Body.Name() + "，表决《" + f.Title + "》。" + attendanceRules[f.Body] +
 		"；到会的过半数同意，公约通过。通知期满后开会，时间和地点另行张贴。"
 }
 
@@ -64,7 +64,7 @@ func Check(f Form, stage string, today calendar.Date) []procedure.Finding {
 	if strings.ContainsAny(f.Title, "\r\n") {
 		out.Block("form.one_line", "title", "公约名称只能写一行")
 	}
-	if stage != "" && calls[f.Body] == "" {
+	if stage != "" && attendanceRules[f.Body] == "" {
 		out.Block("convention.body", "body", "请选择由谁表决")
 	}
 	if stage != Assembly.Name {
@@ -84,12 +84,12 @@ func Check(f Form, stage string, today calendar.Date) []procedure.Finding {
 	case f.Yes < 0 || f.Yes > f.Present:
 		out.Block("convention.yes", "yes", "同意人数应在 0 至 %d 之间", f.Present)
 	default:
-		out = append(out, outcome(f.Meeting))
+		out = append(out, outcomeFinding(f.Meeting))
 	}
 	return out
 }
 
-func outcome(m Meeting) procedure.Finding {
+func outcomeFinding(m Meeting) procedure.Finding {
 	switch {
 	case !m.Valid():
 		return procedure.Finding{Level: procedure.Warn, Code: "convention.quorum", Field: "present",

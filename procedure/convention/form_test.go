@@ -77,7 +77,7 @@ func TestMeeting(t *testing.T) {
 		if !tc.adopted {
 			want = procedure.Warn
 		}
-		require.Equal(t, want, outcome(tc.Meeting).Level, tc.Meeting)
+		require.Equal(t, want, outcomeFinding(tc.Meeting).Level, tc.Meeting)
 	}
 }
 

@@ -45,13 +45,13 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 				Message: fmt.Sprintf("本社区的公约修订 %s 还没有办结，不能同时再修订", r.Number)})
 		}
 	}
-	check.Plan, err = i.plan(ctx, who, now)
+	check.Plan, err = i.planTimetable(ctx, who, now)
 	return check, err
 }
 
 // planTimetable returns the timetable of a revision filed now, if every stage uses its full period.
-func (i intake) plan(ctx context.Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
-	pack, cal, err := procedure.Law(ctx, i, who, PackID)
+func (i intake) planTimetable(ctx context.Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
+	pack, cal, err := procedure.LoadLaw(ctx, i, who, PackID)
 	if err != nil {
 		return nil, err
 	}

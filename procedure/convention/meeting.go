@@ -11,11 +11,11 @@ import (
 // checkHeld compares the day of the meeting with the day on which it was last called.
 func (i intake) checkHeld(ctx context.Context, number string, held calendar.Date) ([]procedure.Finding, error) {
 	s, err := procedure.ReadState(ctx, i, number, Fold)
-	return heldAfterNotice(held, s), err
+	return checkNoticePeriod(held, s), err
 }
 
-// heldAfterNotice refuses a meeting before its notice. One within the notice period is lawful in special circumstances (art. 26).
-func heldAfterNotice(held calendar.Date, s State) []procedure.Finding {
+// checkNoticePeriod refuses a meeting before its notice. One within the notice period is lawful in special circumstances (art. 26).
+func checkNoticePeriod(held calendar.Date, s State) []procedure.Finding {
 	const law = "城市居民委员会组织法（2025年修订）第二十六条"
 	switch {
 	case held.IsZero() || s.Called.IsZero():

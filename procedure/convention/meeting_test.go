@@ -20,7 +20,7 @@ func TestAMeetingFollowsItsNotice(t *testing.T) {
 	s, err := Fold(events)
 	require.NoError(t, err)
 	for days, want := range map[int]procedure.Weight{-1: procedure.Block, 0: procedure.Warn, 9: procedure.Warn, 10: ""} {
-		found := heldAfterNotice(called.AddDays(days), s)
+		found := checkNoticePeriod(called.AddDays(days), s)
 		var got procedure.Weight
 		for _, f := range found {
 			got += f.Level

@@ -21,7 +21,7 @@ func (f Facts) Paper(what string) (title string, p procedure.Posted) {
 }
 
 // noticeForAnswer returns the code of the notice that an answer publishes, or "". A meeting without a quorum is called again.
-func (f Facts) publishes(stage string, answer procedure.Answer) string {
+func (f Facts) noticeForAnswer(stage string, answer procedure.Answer) string {
 	switch {
 	case stage == Study.Name && answer == procedure.Agree:
 		return PaperOpinions
@@ -39,7 +39,7 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ pr
 	if err := json.Unmarshal(facts, &f); err != nil {
 		return nil, err
 	}
-	what := f.publishes(stage, answer)
+	what := f.noticeForAnswer(stage, answer)
 	if what == "" {
 		return nil, nil
 	}

@@ -12,7 +12,7 @@ import (
 // Nominate is the answer that asks for a further nomination before the stage is answered.
 const Nominate procedure.Answer = "nominate"
 
-func orNominate(options []procedure.Option, label string) []procedure.Option {
+func withNominateOption(options []procedure.Option, label string) []procedure.Option {
 	return append(options, procedure.Option{Answer: Nominate, Label: label, Said: "先补充提名", Effect: procedure.Stop, Opinion: true,
 		After: "选举委员会登记补充提名，街道审查以后回到本环节"})
 }
@@ -25,13 +25,13 @@ var (
 		Editing:     procedure.Editing{Corrects: true, Writes: []string{"people", "withdrawn", "deceased", "reinstated"}},
 		RecusalRule: candidatesRecuse,
 		Options:     []procedure.Option{{Answer: procedure.Submit, Label: "提交资格审查", Effect: procedure.Forward, Then: []string{"revetting"}}}}
-	Revetting = vetting(procedure.Stage{Name: "revetting", Title: "补充提名审查", Segment: "候选人", Does: "审查补充提名的人的资格", Undated: "须在投票以前办完",
-		Basis: law(lawCommittee+"第十八条", "T"), Seat: street, RecusalRule: communityRecuses, Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "提交审查结论，公布名单", Said: "已审查", Effect: procedure.Forward}, sendBack("renomination"),
+	Revetting = asVettingStage(procedure.Stage{Name: "revetting", Title: "补充提名审查", Segment: "候选人", Does: "审查补充提名的人的资格", Undated: "须在投票以前办完",
+		Basis: legalBasis(lawCommittee+"第十八条", "T"), Seat: street, RecusalRule: communityRecuses, Options: []procedure.Option{
+			{Answer: procedure.Agree, Label: "提交审查结论，公布名单", Said: "已审查", Effect: procedure.Forward}, sendBackOption("renomination"),
 		}})
 )
 
-func namesOf(people []Person) string {
+func joinNames(people []Person) string {
 	names := make([]string, len(people))
 	for i, p := range people {
 		names[i] = p.Name
@@ -40,25 +40,25 @@ func namesOf(people []Person) string {
 }
 
 // checkVetted checks that every candidate and every newly withdrawn person has passed the vetting.
-func (k *checker) selection(h *history) {
+func (k *checker) checkVetted(h *history) {
 	const remedy = "要增加或者更正的，请在「正式候选人」点「补充提名」，由街道审查"
 	for _, p := range k.form.People {
-		at := indexOf(h.vetted, p)
+		at := indexOfPerson(h.vetted, p)
 		if at < 0 {
 			k.Block("election.unvetted", "people", "%s没有被提名并通过资格审查，不能列为候选人（%s第十八条）。%s", p.Name, lawCommittee, remedy)
 			continue
 		}
-		k.unchanged(p, h.vetted[at], remedy)
+		k.checkUnchanged(p, h.vetted[at], remedy)
 	}
 	for _, name := range except(k.form.Withdrawn, h.withdrawn) {
-		if !slices.ContainsFunc(h.vetted, func(p Person) bool { return p.among([]string{name}) }) {
-			k.Block("election.withdrawn", "withdrawn", "%.30s不是被提名人，请照名单填写：%s", name, namesOf(h.vetted))
+		if !slices.ContainsFunc(h.vetted, func(p Person) bool { return p.isAmong([]string{name}) }) {
+			k.Block("election.withdrawn", "withdrawn", "%.30s不是被提名人，请照名单填写：%s", name, joinNames(h.vetted))
 		}
 	}
 }
 
 // checkUnchanged refuses a change to the vetted facts that the count depends on: office, sex and a close relative.
-func (k *checker) unchanged(p, vetted Person, remedy string) {
+func (k *checker) checkUnchanged(p, vetted Person, remedy string) {
 	switch relative := k.form.relativeOf(vetted); {
 	case p.Office != vetted.Office:
 		k.Block("election.unvetted", "people", "%s被提名为%s，不能改为%s候选人（%s第十八条）。%s", p.Name, vetted.Office.Label(), p.Office.Label(), lawCommittee, remedy)
@@ -69,50 +69,50 @@ func (k *checker) unchanged(p, vetted Person, remedy string) {
 	}
 }
 
-// withoutDuty refuses a new candidate who has been published as staff or as an agent.
-func (k *checker) withoutDuty(p Person, remedy string) {
-	if slices.ContainsFunc(k.form.Staff, func(s Staffer) bool { return p.is(s.Name, s.No) }) {
+// checkNoDuty refuses a new candidate who has been published as staff or as an agent.
+func (k *checker) checkNoDuty(p Person, remedy string) {
+	if slices.ContainsFunc(k.form.Staff, func(s Staffer) bool { return p.matches(s.Name, s.No) }) {
 		k.Block("election.staff", "people", "%s已经公布为选举工作人员，不能同时是候选人（%s）。%s", p.Name, k.sources.Cite(provisionStaff), remedy)
 	}
-	if slices.ContainsFunc(k.form.Proxies, func(o Proxy) bool { return p.is(o.Agent, o.AgentNo) }) {
+	if slices.ContainsFunc(k.form.Proxies, func(o Proxy) bool { return p.matches(o.Agent, o.AgentNo) }) {
 		k.Block("election.proxy", "people", "%s已经接受了委托，候选人不能接受委托（%s第十九条）。%s", p.Name, lawCommittee, remedy)
 	}
 }
 
 // checkRenomination checks a further nomination. Once the final list is published, people can only be added.
-func (k *checker) renomination(h *history) {
-	if hint := h.mistaken(); hint != "" {
+func (k *checker) checkRenomination(h *history) {
+	if hint := h.restoreHint(); hint != "" {
 		k.Warn("election.withdrawn", "people", "%s", hint)
 	}
 	if h.nominating == Final.Name {
-		k.nomination()
+		k.checkNomination()
 		return
 	}
 	var added []Person
 	second := h.nominating == Arrange.Name || h.decided
 	for _, p := range k.form.People {
-		at := indexOf(h.standing, p)
+		at := indexOfPerson(h.standing, p)
 		switch {
 		case at < 0, second && p.Office != h.standing[at].Office: // who lost may stand for another office
 			added = append(added, p)
-			k.withoutDuty(p, "请提名别的人")
+			k.checkNoDuty(p, "请提名别的人")
 		default:
-			k.unchanged(p, h.standing[at], "这里只能增加人选")
+			k.checkUnchanged(p, h.standing[at], "这里只能增加人选")
 		}
 	}
 	for _, p := range h.standing {
-		if indexOf(k.form.People, p) < 0 && !p.among(k.form.Withdrawn) {
+		if indexOfPerson(k.form.People, p) < 0 && !p.isAmong(k.form.Withdrawn) {
 			k.Block("election.withdrawn", "people", "%s是已经公布的候选人，请保留在名单里：这里只能增加人选。本人退出或者去世的，请在上面勾选", p.Name)
 		}
 	}
-	k.nominees(added)
+	k.checkNominees(added)
 	if !second {
-		k.faults(exactly)
+		k.checkContests(exactly)
 		return
 	}
-	k.distinct()
-	k.enoughCandidates(h)
-	next := h.last.next(k.form)
+	k.checkDistinct()
+	k.warnOfFewCandidates(h)
+	next := h.last.nextContests(k.form)
 	for _, p := range added {
 		if !slices.ContainsFunc(next, func(c rules.Contest) bool { return hasName(c.Candidates, p.Name) }) {
 			k.Block("election.renomination", "people", "%s不能列入这次投票：只为候选人不够的缺额提名；已经当选、当选无效的人和当选人的近亲属不能提名，妇女名额只提名妇女（%s第八条、第十九条）",
@@ -122,8 +122,8 @@ func (k *checker) renomination(h *history) {
 }
 
 // warnOfFewCandidates warns of a second ballot with too few candidates. It is lawful: voters can write a name in.
-func (k *checker) enoughCandidates(h *history) {
-	for _, c := range h.last.next(k.form) {
+func (k *checker) warnOfFewCandidates(h *history) {
+	for _, c := range h.last.nextContests(k.form) {
 		if c.Short() {
 			k.Warn("election.renomination", "people", "%s缺 %d 人，候选人只有 %d 人：宜先补充提名，使候选人多于名额（%s）；不补充的，选民可以另选他人",
 				c.Office.Label(), c.Seats, len(c.Candidates), k.sources.Cite(provisionRenomination))
@@ -132,8 +132,8 @@ func (k *checker) enoughCandidates(h *history) {
 }
 
 // checkBarredWinners checks that each newly barred person is a current winner, and that earlier ones stay on the list.
-func (k *checker) voided(h *history) {
-	elected, found := h.last.elected(), false
+func (k *checker) checkBarredWinners(h *history) {
+	elected, found := h.last.winners(), false
 	for _, name := range k.form.Barred {
 		switch near := slices.IndexFunc(elected, func(e string) bool { return identity.BareName(e) == identity.BareName(name) }); {
 		case hasName(elected, name):

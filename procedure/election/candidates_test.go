@@ -13,7 +13,7 @@ func TestRelativeWhoHasLeftTheListIsNoFault(t *testing.T) {
 	form := Form{Members: 1, People: []Person{{Name: "甲", Office: rules.Member, Sex: female, By: ByParty, Relative: "乙"}}}
 	for name, faults := range map[string]int{"乙": 0, "丙": 1} {
 		k := checker{form: form, vetted: []Person{{Name: name}}}
-		k.nominees(form.People)
+		k.checkNominees(form.People)
 		require.Len(t, k.Findings, faults, name)
 	}
 }

@@ -14,36 +14,36 @@ const (
 )
 
 func (k *planner) warn(code, key, format string, args ...any) {
-	k.find(procedure.Warn, code, key, format, args...)
+	k.addFinding(procedure.Warn, code, key, format, args...)
 }
 
 func (k *planner) block(code, key, format string, args ...any) {
-	k.find(procedure.Block, code, key, format, args...)
+	k.addFinding(procedure.Block, code, key, format, args...)
 }
 
-func (k *planner) find(level procedure.Weight, code, key, format string, args ...any) {
+func (k *planner) addFinding(level procedure.Weight, code, key, format string, args ...any) {
 	k.findings = append(k.findings, procedure.Finding{Level: level, Code: code, Field: key, Message: fmt.Sprintf(format, args...)})
 }
 
 // formatDay formats a day, with its year if that is not the current one.
-func (k *planner) said(d calendar.Date) string { return d.Seen(k.draft.Today.Start()) }
+func (k *planner) formatDay(d calendar.Date) string { return d.Seen(k.draft.Today.Start()) }
 
 // check compares every day with the law, with its neighbours and with today.
 func (k *planner) check() {
-	k.earliest()
+	k.setEarliestDays()
 	for i, r := range k.rows {
 		s := k.steps[i]
 		switch {
 		case (r.limit != "" || r.after != "") && s.Day.After(s.Latest):
-			k.late(r, s)
-		case r.next != "" && s.Day.After(k.bound(r)):
-			k.disorder(r, s)
+			k.reportLate(r, s)
+		case r.next != "" && s.Day.After(k.latestBeforeNext(r)):
+			k.reportWrongOrder(r, s)
 		}
 		if r.act && s.Chosen && s.Off != "" {
-			k.warn("election.day_off", r.key, "%s选在%s，是休息日（%s）。", r.title, k.said(s.Day), s.Off)
+			k.warn("election.day_off", r.key, "%s选在%s，是休息日（%s）。", r.title, k.formatDay(s.Day), s.Off)
 		}
 		if r.after == "" && !s.Chosen && s.Day.Before(k.draft.Today) {
-			k.passed(r, s)
+			k.reportPassed(r, s)
 		}
 	}
 	if i, again := k.at[RollAgain]; again && !k.steps[i].Chosen {
@@ -55,27 +55,27 @@ func (k *planner) check() {
 	}
 	decision, nominees := k.step("decision"), k.step("nominees")
 	if decision.Day.After(nominees.Day) {
-		k.warn("election.objections_open", "decision", "对选民名单的申诉可能到%s才处理完，被提名人名单%s就公布了：选民名单宜更早公布。", k.said(decision.Day), k.said(nominees.Day))
+		k.warn("election.objections_open", "decision", "对选民名单的申诉可能到%s才处理完，被提名人名单%s就公布了：选民名单宜更早公布。", k.formatDay(decision.Day), k.formatDay(nominees.Day))
 	}
 }
 
-func (k *planner) late(r row, s Step) {
+func (k *planner) reportLate(r stepRule, s Step) {
 	if r.usual {
-		k.warn(codeLate, r.key, "%s一般最迟%s，特殊情况除外（%s）。", r.title, k.said(s.Latest), s.Basis.Text)
+		k.warn(codeLate, r.key, "%s一般最迟%s，特殊情况除外（%s）。", r.title, k.formatDay(s.Latest), s.Basis.Text)
 		return
 	}
 	switch {
 	case k.draft.Running && r.limit != "" && s.Day == k.draft.Today:
-		k.passed(r, s)
+		k.reportPassed(r, s)
 	case k.draft.Running && r.limit != "" && !s.Chosen:
-		k.block(codeLate, r.key, "%s最迟%s，已经来不及：选举日须推后（%s）。%s", r.title, k.said(s.Latest), s.Basis.Text, k.remedy())
+		k.block(codeLate, r.key, "%s最迟%s，已经来不及：选举日须推后（%s）。%s", r.title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
 	default:
-		k.block(codeLate, r.key, "%s最迟%s（%s）。", r.title, k.said(s.Latest), s.Basis.Text)
+		k.block(codeLate, r.key, "%s最迟%s（%s）。", r.title, k.formatDay(s.Latest), s.Basis.Text)
 	}
 }
 
 // moveDayHint returns the advice on how to move the day of a running election, or "" for a draft.
-func (k *planner) remedy() string {
+func (k *planner) moveDayHint() string {
 	if !k.draft.Running {
 		return ""
 	}
@@ -85,53 +85,53 @@ func (k *planner) remedy() string {
 	return "请在办件里办理「变更选举日」。"
 }
 
-func (k *planner) disorder(r row, s Step) {
+func (k *planner) reportWrongOrder(r stepRule, s Step) {
 	next := k.step(r.next)
 	if r.provision != "" {
 		r.order = k.pack.Local.Cite(r.provision)
 	}
 	switch {
 	case r.order != "":
-		k.block("election.order", r.key, "%s须在%s（%s）以前（%s）。", r.title, next.Title, k.said(next.Day), r.order)
+		k.block("election.order", r.key, "%s须在%s（%s）以前（%s）。", r.title, next.Title, k.formatDay(next.Day), r.order)
 	case !s.Day.Before(k.draft.Day):
 		k.block("election.order", r.key, "%s须在选举日以前（%s）。", r.title, lawCommittee)
 	default:
-		k.warn("election.order", r.key, "%s一般在%s（%s）以前。", r.title, next.Title, k.said(next.Day))
+		k.warn("election.order", r.key, "%s一般在%s（%s）以前。", r.title, next.Title, k.formatDay(next.Day))
 	}
 }
 
 // reportPassed adds a finding for a step that has not been taken although its day has passed.
-func (k *planner) passed(r row, s Step) {
+func (k *planner) reportPassed(r stepRule, s Step) {
 	switch {
 	case r.key == Vote:
-		k.block(codePassed, r.key, "选举日%s已经过去。%s", k.said(s.Day), k.remedy())
+		k.block(codePassed, r.key, "选举日%s已经过去。%s", k.formatDay(s.Day), k.moveDayHint())
 	case r.key == Proxies.Name && k.draft.Running && s.Latest.Before(k.draft.Today):
-		k.block(codePassed, r.key, "%s最迟%s，已经过去（%s）：不办理委托的，请提交空的名单；要办理的，选举日须推后。%s", r.title, k.said(s.Latest), s.Basis.Text, k.remedy())
+		k.block(codePassed, r.key, "%s最迟%s，已经过去（%s）：不办理委托的，请提交空的名单；要办理的，选举日须推后。%s", r.title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
 	case r.limit != "" && s.Latest.Before(k.draft.Today):
-		k.block(codePassed, r.key, "%s最迟%s，已经过去：选举日须推后（%s）。%s", r.title, k.said(s.Latest), s.Basis.Text, k.remedy())
+		k.block(codePassed, r.key, "%s最迟%s，已经过去：选举日须推后（%s）。%s", r.title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
 	default:
-		k.warn(codePassed, r.key, "%s的计划日%s已经过去：尽快办理，或者推后选举日。", r.title, k.said(s.Day))
+		k.warn(codePassed, r.key, "%s的计划日%s已经过去：尽快办理，或者推后选举日。", r.title, k.formatDay(s.Day))
 	}
 }
 
 // setEarliestDays sets each step's Earliest from today and from the steps before it.
-func (k *planner) earliest() {
+func (k *planner) setEarliestDays() {
 	for i, r := range k.rows {
 		day := k.steps[i].Day
 		switch {
 		case r.next != "" && r.same:
-			k.notBefore(r.next, day)
+			k.raiseEarliest(r.next, day)
 		case r.next != "":
-			k.notBefore(r.next, day.AddDays(1))
+			k.raiseEarliest(r.next, day.AddDays(1))
 		case r.of != "":
 			n, _ := k.figure(r.limit)
-			k.notBefore(r.of, day.AddDays(n))
+			k.raiseEarliest(r.of, day.AddDays(n))
 		}
-		k.notBefore(r.key, k.draft.Today)
+		k.raiseEarliest(r.key, k.draft.Today)
 	}
 }
 
-func (k *planner) notBefore(key string, day calendar.Date) {
+func (k *planner) raiseEarliest(key string, day calendar.Date) {
 	if s := k.step(key); s.Earliest.Before(day) {
 		s.Earliest = day
 	}

@@ -39,7 +39,7 @@ func Check(f Form, stage string, figures map[string]int64, today calendar.Date) 
 	return k.Findings
 }
 
-func (k *checker) filing() {
+func (k *checker) checkFiling() {
 	if k.form.Community == "" {
 		k.Block("form.required", "community", "请选择社区")
 	}
@@ -52,7 +52,7 @@ func (k *checker) filing() {
 }
 
 // checkNames checks that a list has no blank or repeated name, and between least and most names.
-func (k *checker) names(field, what string, list []string, least, most int64) {
+func (k *checker) checkNames(field, what string, list []string, least, most int64) {
 	for i, name := range list {
 		switch {
 		case strings.TrimSpace(name) == "":
@@ -66,18 +66,18 @@ func (k *checker) names(field, what string, list []string, least, most int64) {
 	}
 }
 
-func (k *checker) committee() {
-	k.names("organisers", "选举委员会", k.form.Organisers, k.figures["organisers_least"], k.figures["organisers_most"])
-	k.names("reserves", "候补人员", k.form.Reserves, 0, 30)
+func (k *checker) checkCommittee() {
+	k.checkNames("organisers", "选举委员会", k.form.Organisers, k.figures["organisers_least"], k.figures["organisers_most"])
+	k.checkNames("reserves", "候补人员", k.form.Reserves, 0, 30)
 	for _, name := range k.form.Reserves {
 		if hasName(k.form.Organisers, name) {
 			k.Block("election.name", "reserves", "%s已是选举委员会成员，不能同时候补", name)
 		}
 	}
-	k.meeting(Committee)
+	k.checkMeeting(Committee)
 }
 
-func (k *checker) method() {
+func (k *checker) checkMethod() {
 	if k.form.Mode.Label() == "" {
 		k.Block("form.required", "mode", "请选择选举方式（%s第十四条）", lawCommittee)
 	}
@@ -88,10 +88,10 @@ func (k *checker) method() {
 	if all := k.form.Chairs + k.form.Vices + k.form.Members; k.form.Vices < 0 || k.form.Members < 1 || all < least || all > most {
 		k.Block("election.seats", "members", "居民委员会共 %d 人：应为 %d 至 %d 人（%s第八条）", all, least, most, lawCommittee)
 	}
-	k.meeting(Method)
+	k.checkMeeting(Method)
 }
 
-func (k *checker) roll() {
+func (k *checker) checkVoterCount() {
 	if k.form.Voters < 1 || k.form.Voters > 1_000_000 {
 		k.Block("election.voters", "voters", "请填写名单上的人数：%s", k.form.Mode.Label())
 	}
@@ -101,12 +101,12 @@ func (k *checker) roll() {
 }
 
 // checkNomination checks the nominees of the form. Too many are no error: a pre-selection follows.
-func (k *checker) nomination() {
-	k.nominees(k.form.People)
-	k.faults(anyMore)
+func (k *checker) checkNomination() {
+	k.checkNominees(k.form.People)
+	k.checkContests(anyMore)
 }
 
-func (k *checker) nominees(people []Person) {
+func (k *checker) checkNominees(people []Person) {
 	for _, p := range people {
 		if p.Sex != female && p.Sex != "male" {
 			k.Block("form.required", "people", "请选择%s的性别", p.Name)
@@ -117,18 +117,18 @@ func (k *checker) nominees(people []Person) {
 		case p.By != ByVoters && p.By != ByParty:
 			k.Block("form.required", "people", "请选择%s由谁提名", p.Name)
 		}
-		if !k.form.elects(p.Office) {
+		if !k.form.hasSeatsFor(p.Office) {
 			k.Block("election.office", "people", "%s被提名的职务这次没有名额：请改为要选的职务，或者从名单里删去", p.Name)
 		}
-		k.besideSitting(p)
-		k.particulars(p)
-		earlier := slices.ContainsFunc(k.vetted, func(o Person) bool { return o.among([]string{p.Relative}) })
+		k.checkAgainstSitting(p)
+		k.checkParticulars(p)
+		earlier := slices.ContainsFunc(k.vetted, func(o Person) bool { return o.isAmong([]string{p.Relative}) })
 		if p.Relative != "" && k.form.relativeOf(p) == "" && !earlier && !hasName(k.form.stillUnfit(), p.Relative) {
 			k.Block("election.relative", "people", "%s的近亲属“%.30s”不在被提名人里：只填写同时被提名的近亲属，同名的写作 姓名（名单编号）", p.Name, p.Relative)
 		}
 	}
-	next := k.form.successors()
-	for i, name := range k.form.stepping() {
+	next := k.form.organiserSuccessors()
+	for i, name := range k.form.nominatedOrganisers() {
 		follows := "没有登记候补人员，须另行推选"
 		if i < len(next) {
 			follows = "由" + next[i] + "递补"
@@ -137,9 +137,9 @@ func (k *checker) nominees(people []Person) {
 	}
 }
 
-func (k *checker) candidates() {
-	k.roll()
-	k.faults(exactly)
+func (k *checker) checkCandidates() {
+	k.checkVoterCount()
+	k.checkContests(exactly)
 }
 
 // margin says which numbers of candidates a stage lets through.
@@ -151,20 +151,20 @@ const (
 	anyFewer               // a further nomination follows
 )
 
-func (k *checker) distinct() {
+func (k *checker) checkDistinct() {
 	for i, p := range k.form.People {
 		at := slices.IndexFunc(k.form.People[:i], func(o Person) bool {
 			return voterKey(o.Name, o.No) == voterKey(p.Name, p.No) || identity.SameName(o.Name, p.Name)
 		})
 		if at >= 0 {
-			k.Block(rules.CodeSheetNames, k.form.personRow(i), "%s写了两次：一人只能接受一个职务的提名（%s）。是两位同名选民的，请各自填写名单编号", p.Name, k.sources.Cite(provisionOneOffice))
+			k.Block(rules.CodeSheetNames, k.form.personField(i), "%s写了两次：一人只能接受一个职务的提名（%s）。是两位同名选民的，请各自填写名单编号", p.Name, k.sources.Cite(provisionOneOffice))
 		}
 	}
 }
 
 // checkContests reports what the law forbids in the list of candidates, except the numbers that allowed permits.
-func (k *checker) faults(allowed margin) {
-	k.distinct()
+func (k *checker) checkContests(allowed margin) {
+	k.checkDistinct()
 	e, err := k.form.Election(k.figures)
 	if err != nil {
 		k.Block("election.rule", "people", "%v", err)
@@ -190,8 +190,8 @@ func (k *checker) faults(allowed margin) {
 	}
 }
 
-func (k *checker) place() {
-	k.hours()
+func (k *checker) checkPollingPlaces() {
+	k.checkHours()
 	if len(k.form.Stations) == 0 {
 		k.Block("form.required", "stations", "请至少填写一个投票站")
 	}
@@ -206,8 +206,8 @@ func (k *checker) place() {
 		}
 	}
 	for i, s := range k.form.Staff {
-		if k.form.stands(s.Name, s.No) {
-			k.Block("election.staff", rowOf("staff", i), "%s是候选人，不能担任选举工作人员或者代写人（%s）。请换别人；是另一位同名选民的，请填写名单编号", s.Name, k.sources.Cite(provisionStaff))
+		if k.form.isNominee(s.Name, s.No) {
+			k.Block("election.staff", rowField("staff", i), "%s是候选人，不能担任选举工作人员或者代写人（%s）。请换别人；是另一位同名选民的，请填写名单编号", s.Name, k.sources.Cite(provisionStaff))
 		}
 	}
 	if k.form.Mode == rules.ResidentReps && len(k.form.Stations) > 1 {
@@ -216,7 +216,7 @@ func (k *checker) place() {
 }
 
 // checkProxies checks the limits on proxy voting (art. 19).
-func (k *checker) proxies() {
+func (k *checker) checkProxies() {
 	if k.form.Mode == rules.ResidentReps && len(k.form.Proxies) > 0 {
 		k.Block("election.proxy", "proxies", "由居民代表选举的，不能委托投票（%s第十九条）", lawCommittee)
 		return
@@ -227,32 +227,32 @@ func (k *checker) proxies() {
 		voter, agent := voterKey(p.Voter, p.VoterNo), voterKey(p.Agent, p.AgentNo)
 		switch {
 		case strings.TrimSpace(p.Voter) == "" || strings.TrimSpace(p.Agent) == "" || voter == agent:
-			k.Block("election.proxy", rowOf("proxies", i), "第 %d 项须写明委托人和受托人，不能是同一人", i+1)
+			k.Block("election.proxy", rowField("proxies", i), "第 %d 项须写明委托人和受托人，不能是同一人", i+1)
 			continue
 		case voters[voter]:
-			k.Block("election.proxy", rowOf("proxies", i), "%s委托了两次。是两位同名选民的，请各自填写名单编号", p.Voter)
+			k.Block("election.proxy", rowField("proxies", i), "%s委托了两次。是两位同名选民的，请各自填写名单编号", p.Voter)
 		}
-		if k.form.stands(p.Agent, p.AgentNo) {
-			k.Block("election.proxy", rowOf("proxies", i), "%s是候选人，不能接受委托（%s第十九条）", p.Agent, lawCommittee)
+		if k.form.isNominee(p.Agent, p.AgentNo) {
+			k.Block("election.proxy", rowField("proxies", i), "%s是候选人，不能接受委托（%s第十九条）", p.Agent, lawCommittee)
 		}
 		voters[voter] = true
 		agents[agent]++
 		if agents[agent] > most {
-			k.Block("election.proxy", rowOf("proxies", i), "%s接受了 %d 人以上的委托：每人最多 %d 人（%s第十九条）", p.Agent, most+1, most, lawCommittee)
+			k.Block("election.proxy", rowField("proxies", i), "%s接受了 %d 人以上的委托：每人最多 %d 人（%s第十九条）", p.Agent, most+1, most, lawCommittee)
 		}
 	}
 	for i, p := range k.form.Proxies {
 		if voters[voterKey(p.Agent, p.AgentNo)] {
-			k.Block("election.proxy", rowOf("proxies", i), "%s自己委托了别人，不能再接受委托（%s）", p.Agent, rules.PlatformDefault)
+			k.Block("election.proxy", rowField("proxies", i), "%s自己委托了别人，不能再接受委托（%s）", p.Agent, rules.PlatformDefault)
 		}
 	}
 }
 
-func (k *checker) next() {
+func (k *checker) checkNextBallotDay() {
 	within := int(k.figures["second_ballot"])
 	last := k.form.Day.AddDays(within)
 	// No new roll is made for this ballot. One that is overdue already must still be held, and soon.
-	limit := later(k.form.Day.AddDays(int(k.figures["postponement"])), k.today.AddDays(within))
+	limit := laterOf(k.form.Day.AddDays(int(k.figures["postponement"])), k.today.AddDays(within))
 	switch {
 	case k.form.Next.IsZero():
 		k.Block("form.required", "next", "请选择再次投票的日期")
@@ -264,10 +264,10 @@ func (k *checker) next() {
 	case k.form.Next.After(last):
 		k.Warn("election.next", "next", "另行选举最迟%s（%s）", last.Seen(k.today.Start()), k.sources.Cite("second_ballot"))
 	}
-	k.nextHours()
+	k.checkNextHours()
 }
 
-func (k *checker) newDay() {
+func (k *checker) checkNewDay() {
 	if !k.form.Day.After(k.today) {
 		k.Block("election.day", "day", "新的选举日须晚于今天")
 	}
@@ -276,10 +276,10 @@ func (k *checker) newDay() {
 // maxBarred is the length of the list in the form. It grows with every ruling.
 const maxBarred = 60
 
-func (k *checker) barred() {
-	k.names("barred", "当选无效的人", k.form.Barred, 1, maxBarred)
+func (k *checker) checkBarredNames() {
+	k.checkNames("barred", "当选无效的人", k.form.Barred, 1, maxBarred)
 }
 
-func (k *checker) supervisors() {
-	k.names("supervisors", "居务监督委员会", k.form.Supervisors, 1, 99)
+func (k *checker) checkSupervisorNames() {
+	k.checkNames("supervisors", "居务监督委员会", k.form.Supervisors, 1, 99)
 }

@@ -98,11 +98,11 @@ func TestAnOrganiserIsNominated(t *testing.T) {
 	require.Len(t, found, 1)
 	require.Equal(t, procedure.Warn, found[0].Level)
 	require.Contains(t, found[0].Message, "由甲二递补（城市居民委员会组织法（2025年修订）第十五条）")
-	text := f.noticeBody(procedure.Posted{What: PaperReplaced}, State{})
+	text := f.noticeBody(procedure.Posted{What: NoticeReplaced}, State{})
 	require.Equal(t, "不再担任：子\n递补：甲二", text.String())
 
 	f.People[1].Name = "甲二" // who is nominated too
-	require.Equal(t, []string{"甲三"}, f.successors())
+	require.Equal(t, []string{"甲三"}, f.organiserSuccessors())
 	f.Reserves = nil
 	require.Contains(t, Check(f, Nomination.Name, procedure.Figures(pack(t)), day(t, "2026-10-30"))[0].Message, "须另行推选")
 }

@@ -8,25 +8,25 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// choices returns the lists that the widget "among" offers in an election or a by-election: vetted (found eligible and not withdrawn),
+// listChoices returns the lists that the widget "among" offers in an election or a by-election: vetted (found eligible and not withdrawn),
 // standing (the candidates in force who have no seat yet), elected, and reinstatable (see reinstate and restoreLeavers).
-func (i Shared) choices(ctx context.Context, number string, raw []byte) (map[string][]electing.Choice, error) {
+func (i Shared) listChoices(ctx context.Context, number string, raw []byte) (map[string][]electing.Choice, error) {
 	f, err := i.parse(raw)
 	if err != nil {
 		return nil, err
 	}
-	h, err := f.history(ctx, i, number)
+	h, err := f.loadHistory(ctx, i, number)
 	if err != nil {
 		return nil, err
 	}
-	elected := h.last.elected()
+	elected := h.last.winners()
 	lists := map[string][]electing.Choice{"vetted": {}, "standing": {}, "elected": {}, "reinstatable": {}}
 	for _, name := range union(h.reinstatable, slices.Concat(h.leaverNames(), h.struck, h.diedBefore)...) {
 		lists["reinstatable"] = append(lists["reinstatable"], electing.Choice{Name: name})
 	}
 	for list, people := range map[string][]Person{"vetted": h.vetted, "standing": h.standing} {
 		for _, p := range people {
-			if p.among(h.withdrawn) || p.among(elected) {
+			if p.isAmong(h.withdrawn) || p.isAmong(elected) {
 				continue
 			}
 			choice, err := p.choice()
@@ -42,9 +42,9 @@ func (i Shared) choices(ctx context.Context, number string, raw []byte) (map[str
 	if h.last == nil {
 		return lists, nil
 	}
-	for _, c := range h.last.next(f) { // write-ins stand in a second ballot by their votes
+	for _, c := range h.last.nextContests(f) { // write-ins stand in a second ballot by their votes
 		for _, name := range c.Candidates {
-			if !hasName(h.withdrawn, name) && !slices.ContainsFunc(h.standing, func(p Person) bool { return p.among([]string{name}) }) {
+			if !hasName(h.withdrawn, name) && !slices.ContainsFunc(h.standing, func(p Person) bool { return p.isAmong([]string{name}) }) {
 				lists["standing"] = append(lists["standing"], electing.Choice{Name: name})
 			}
 		}
@@ -55,7 +55,7 @@ func (i Shared) choices(ctx context.Context, number string, raw []byte) (map[str
 // choice returns the person as a Choice, with the person's row of the form as its values.
 func (p Person) choice() (electing.Choice, error) {
 	c := electing.Choice{Name: p.Name}
-	p.Name = p.written()
+	p.Name = p.typedName()
 	raw, err := json.Marshal(p)
 	if err != nil {
 		return c, err

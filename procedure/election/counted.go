@@ -7,11 +7,11 @@ import (
 	"gongzhi/rules"
 )
 
-// counted is the tally of a ballot. Its methods accept nil, which means that nobody has voted.
-type counted electing.Tally
+// tally is the tally of a ballot. Its methods accept nil, which means that nobody has voted.
+type tally electing.Tally
 
 // winners returns the names of the members whom this election has seated.
-func (c *counted) elected() (names []string) {
+func (c *tally) winners() (names []string) {
 	if c == nil {
 		return nil
 	}
@@ -24,12 +24,12 @@ func (c *counted) elected() (names []string) {
 }
 
 // keepsWholeList reports whether the next ballot has all candidates: it is the first, or repeats one with too low a turnout.
-func (c *counted) wholeList() bool {
+func (c *tally) keepsWholeList() bool {
 	return c == nil || len(c.Result.Seated) == 0 && c.Result.State == rules.ElectionTooFew
 }
 
 // nextContests returns the contests of the next ballot, refilled with the candidates of f.
-func (c *counted) next(f Form) []rules.Contest {
+func (c *tally) nextContests(f Form) []rules.Contest {
 	switch {
 	case c == nil:
 		return nil
@@ -41,10 +41,10 @@ func (c *counted) next(f Form) []rules.Contest {
 }
 
 // lastTally returns the latest count that has its names.
-func lastTally(s electing.State) *counted {
+func lastTally(s electing.State) *tally {
 	for _, c := range slices.Backward(s.Counts) {
 		if c.Tally != nil {
-			return (*counted)(c.Tally)
+			return (*tally)(c.Tally)
 		}
 	}
 	return nil

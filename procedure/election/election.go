@@ -36,11 +36,11 @@ const (
 // Replace is the answer to a list of people of whom some do not fulfil the conditions.
 const Replace procedure.Answer = "replace"
 
-func submit(label string) []procedure.Option {
+func submitOptions(label string) []procedure.Option {
 	return []procedure.Option{{Answer: procedure.Submit, Label: label, Effect: procedure.Forward}}
 }
 
-func publish(label string) []procedure.Option {
+func publishOptions(label string) []procedure.Option {
 	return []procedure.Option{{Answer: procedure.Publish, Label: label, Effect: procedure.Forward}}
 }
 
@@ -55,32 +55,32 @@ func WithReason(s procedure.Stage, answer procedure.Answer, label string) proced
 	return s
 }
 
-func law(article, tag string) procedure.Basis { return procedure.Basis{Text: article, Tag: tag} }
+func legalBasis(article, tag string) procedure.Basis { return procedure.Basis{Text: article, Tag: tag} }
 
 // The stages, in the order in which people go through them.
 var (
 	MeetingNotice = procedure.Stage{Name: "meeting_notice", Title: "居民会议通知", Segment: "筹备", Does: "公布居民会议的时间和议题", Undated: planned,
-		Basis: law(lawCommittee+"第二十六条", "T"), Seat: Outgoing, EscalateTo: street, Options: publish("公布会议通知")}
+		Basis: legalBasis(lawCommittee+"第二十六条", "T"), Seat: Outgoing, EscalateTo: street, Options: publishOptions("公布会议通知")}
 	Audit = procedure.Stage{Name: "audit", Title: "离任审计", Segment: "筹备", Does: "公布居民委员会主任的离任审计结果", Undated: planned,
-		Basis: law(lawCommittee+"第三十八条", "T"), Seat: street, RecusalRule: communityRecuses,
+		Basis: legalBasis(lawCommittee+"第三十八条", "T"), Seat: street, RecusalRule: communityRecuses,
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "写明审计结果并公布", Instructs: true, Effect: procedure.Forward, Opinion: true}}}
 	Committee = procedure.Stage{Name: "committee", Title: "选举委员会", Segment: "筹备", Does: "推选居民选举委员会，登记并公布名单", Undated: planned,
-		Basis: law(lawCommittee+"第十五条", "T"), Seat: Outgoing, EscalateTo: street,
+		Basis: legalBasis(lawCommittee+"第十五条", "T"), Seat: Outgoing, EscalateTo: street,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"organisers", "reserves", "meetings"}},
-		Options: submit("公布选举委员会名单")}
+		Options: submitOptions("公布选举委员会名单")}
 	Method = procedure.Stage{Name: "method", Title: "选举办法", Segment: "筹备", Does: "提请居民（代表）会议通过选举办法，登记方式和名额", Undated: planned,
-		Basis: law(lawCommittee+"第十四条", "T"), Seat: organisers, EscalateTo: street,
+		Basis: legalBasis(lawCommittee+"第十四条", "T"), Seat: organisers, EscalateTo: street,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"meetings", "mode", "chairs", "vices", "members", "delegates"}},
-		Options: submit("办法已通过，公布选民登记公告")}
+		Options: submitOptions("办法已通过，公布选民登记公告")}
 
 	Roll = procedure.Stage{Name: "roll", Title: "选民名单", Segment: "登记", Does: "核定并公布选民名单", Undated: planned,
 		RecusalRule: candidatesRecuse,
-		Basis:       law(lawCommittee+"第十六条、第十七条", "T"), Seat: organisers, EscalateTo: street,
+		Basis:       legalBasis(lawCommittee+"第十六条、第十七条", "T"), Seat: organisers, EscalateTo: street,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"voters", "representatives", "women"}},
-		Options: submit("公布选民名单")}
+		Options: submitOptions("公布选民名单")}
 	Objections = procedure.Stage{Name: "decision", Title: "名单申诉", Segment: "登记", Does: "答复对选民名单的申诉，公布更正", Undated: planned,
 		RecusalRule: candidatesRecuse,
-		Basis:       law(lawCommittee+"第十七条", "T"), Seat: organisers, EscalateTo: street,
+		Basis:       legalBasis(lawCommittee+"第十七条", "T"), Seat: organisers, EscalateTo: street,
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "没有申诉，或者都已答复并公布", Effect: procedure.Forward, Requires: electing.OnElectorate},
 			{Answer: procedure.Publish, Label: "名单有更正，公布补充公告", Said: "已更正并公布", Effect: procedure.Forward, Opinion: true, Requires: electing.OnElectorate},
@@ -88,13 +88,13 @@ var (
 
 	Nomination = procedure.Stage{Name: "nomination", Title: "提名", Segment: "候选人", Does: "登记被提名人", Undated: planned,
 		RecusalRule: candidatesRecuse, OptionalDuring: WaitNominations,
-		Basis: law(lawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street,
+		Basis: legalBasis(lawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"people"}, Writes: []string{"reinstated"}},
-		Options: submit("提交资格审查")}
-	Vetting = vetting(procedure.Stage{Name: "vetting", Title: "资格审查", Segment: "候选人", Does: "审查被提名人的资格", Undated: planned,
+		Options: submitOptions("提交资格审查")}
+	Vetting = asVettingStage(procedure.Stage{Name: "vetting", Title: "资格审查", Segment: "候选人", Does: "审查被提名人的资格", Undated: planned,
 		RecusalRule: communityRecuses,
-		Basis:       law(lawCommittee+"第十八条", "T"), Seat: street, Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "提交审查结论", Said: "已审查", Effect: procedure.Forward, Then: []string{"nominees"}}, sendBack("nomination"),
+		Basis:       legalBasis(lawCommittee+"第十八条", "T"), Seat: street, Options: []procedure.Option{
+			{Answer: procedure.Agree, Label: "提交审查结论", Said: "已审查", Effect: procedure.Forward, Then: []string{"nominees"}}, sendBackOption("nomination"),
 		}})
 	Nominees = procedure.Stage{Name: "nominees", Title: "被提名人名单", Segment: "候选人", Does: "公布被提名人名单", Undated: planned,
 		RecusalRule: candidatesRecuse,
@@ -104,35 +104,35 @@ var (
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"pre_issued", "pre_returned", "pre_votes"}, Anew: true,
 			Writes: []string{"people"}, FormOptional: true}, RecusalRule: candidatesRecuse,
 		Basis: procedure.DefaultBasis(provisionPreselection, "被提名人过多的，先预选"), Seat: organisers, EscalateTo: street,
-		Options: submit("登记预选结果")}
+		Options: submitOptions("登记预选结果")}
 	Final = procedure.Stage{Name: "final", Title: "正式候选人", Segment: "候选人", Does: "确定并公布正式候选人", Undated: planned,
 		Editing: procedure.Editing{Corrects: true,
 			Writes: []string{"people", "withdrawn", "deceased", "voters", "roll_note", "representatives", "women"}},
 		RecusalRule: candidatesRecuse,
 		Basis:       procedure.DefaultBasis("final_notice", "选举日的 5 日前公布"), Seat: organisers, EscalateTo: street,
-		Options: orNominate(submit("公布正式候选人"), "补充提名")}
+		Options: withNominateOption(submitOptions("公布正式候选人"), "补充提名")}
 
 	Place = procedure.Stage{Name: "place", Title: "投票安排", Segment: "投票", Does: "公布投票的时间、地点和方式", Undated: planned,
 		RecusalRule: candidatesRecuse,
 		Basis:       procedure.DefaultBasis("place_notice", "选举日的 5 日前公布"),
 		Seat:        organisers, EscalateTo: street, Editing: procedure.Editing{Corrects: true, Asks: []string{"hours", "stations", "staff"}},
-		Options: submit("公布投票时间和地点")}
+		Options: submitOptions("公布投票时间和地点")}
 	Proxies = procedure.Stage{Name: "proxies", Title: "委托投票", Segment: "投票", Does: "核对并公布委托投票名单", Undated: planned,
 		RecusalRule: candidatesRecuse,
-		Basis:       law(lawCommittee+"第十九条", "T"), Seat: organisers, EscalateTo: street,
-		Editing: procedure.Editing{Corrects: true, Asks: []string{"proxies"}}, Options: submit("公布委托投票名单")}
+		Basis:       legalBasis(lawCommittee+"第十九条", "T"), Seat: organisers, EscalateTo: street,
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"proxies"}}, Options: submitOptions("公布委托投票名单")}
 	// Meeting is held while the polling is prepared. It has no notice of its own: what was asked and answered stays on record.
 	Meeting = procedure.Stage{Name: "candidates_meeting", Title: "候选人见面会", Segment: "投票", Does: "组织候选人与居民见面，回答居民的问题", Undated: planned,
 		RecusalRule: candidatesRecuse,
-		Basis:       law(lawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street,
+		Basis:       legalBasis(lawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "见面会已经召开，写明时间、地点和问答情况", Instructs: true, Said: "见面会已经召开", Effect: procedure.Forward, Opinion: true}}}
 	Count = procedure.Stage{Name: "count", Title: "投票计票", Segment: "投票", Does: "组织投票，当日开箱计票，两人分别录入计票单", Next: "录入计票单", Undated: atOnce,
 		RecusalRule: candidatesRecuse,
-		Basis:       law(lawCommittee+"第十九条", "T"), Seat: organisers, EscalateTo: street, Options: []procedure.Option{
+		Basis:       legalBasis(lawCommittee+"第十九条", "T"), Seat: organisers, EscalateTo: street, Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "计票单已核对一致，请监票人确认", Effect: procedure.Forward, Requires: electing.OnSheets, Then: []string{"witness"}}}}
 	Witnessing = procedure.Stage{Name: "witness", Title: "监票", Segment: "投票", Does: "确认计票结果", Undated: atOnce,
 		RecusalRule: procedure.RecusalRule{Excludes: candidatesRecuse.Excludes, Confirms: []string{Count.Name}},
-		Basis:       law(lawCommittee+"第十九条", "T"), Seat: witness, EscalateTo: street, Options: []procedure.Option{
+		Basis:       legalBasis(lawCommittee+"第十九条", "T"), Seat: witness, EscalateTo: street, Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "确认结果，当场公布", Said: "已确认", Effect: procedure.Forward},
 			{Answer: procedure.Object, Label: "数字有疑问，重新清点", Said: "重新清点", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"count"}},
 		}}
@@ -140,10 +140,10 @@ var (
 		RecusalRule: candidatesRecuse,
 		Basis:       procedure.DefaultBasis("second_ballot", "当日或者选举日后 10 日内"), Seat: organisers, EscalateTo: street,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"next", "runners"}, Writes: []string{"hours"}},
-		Options: orNominate(submit("公布再次投票的日期"), "候选人不够，先补充提名")}
+		Options: withNominateOption(submitOptions("公布再次投票的日期"), "候选人不够，先补充提名")}
 	NewDay = procedure.Stage{Name: "new_day", Title: "另定选举日", Segment: "投票", Does: "另定选举日并公布", Undated: "法律没有规定期限",
 		Editing: procedure.Editing{Corrects: true, Writes: []string{"day"}}, RecusalRule: candidatesRecuse,
-		Basis: law(lawCommittee+"第十九条", "T"), Seat: street, Options: submit("公布新的选举日")}
+		Basis: legalBasis(lawCommittee+"第十九条", "T"), Seat: street, Options: submitOptions("公布新的选举日")}
 
 	Review = procedure.Stage{Name: "review", Title: "备案", Segment: "交接", Does: "备案，颁发当选证书", Undated: "法律要求及时办理",
 		RecusalRule: communityRecuses,
@@ -154,7 +154,7 @@ var (
 		}}
 	Bar = procedure.Stage{Name: "bar", Title: "当选无效", Segment: "交接", Does: "登记当选无效的人", Undated: "法律要求及时办理",
 		RecusalRule: communityRecuses,
-		Basis:       law(lawCommittee+"第二十二条", "T"), Seat: street,
+		Basis:       legalBasis(lawCommittee+"第二十二条", "T"), Seat: street,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"barred"}, Irrevocable: true},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "公布当选无效，重新确定结果", Effect: procedure.Forward, Then: []string{"review"}},
@@ -162,11 +162,11 @@ var (
 		}}
 	Handover = procedure.Stage{Name: "handover", Title: "工作移交", Segment: "交接", Does: "主持新老居民委员会移交工作和选举档案", Undated: planned,
 		RecusalRule: candidatesRecuse,
-		Basis:       law(lawCommittee+"第二十五条", "T"), Seat: organisers, EscalateTo: street, Options: submit("已移交，移交清单随附")}
+		Basis:       legalBasis(lawCommittee+"第二十五条", "T"), Seat: organisers, EscalateTo: street, Options: submitOptions("已移交，移交清单随附")}
 	Leaders = procedure.Stage{Name: "leaders", Title: "小组长和监督委员会", Segment: "交接", Does: "推选居民小组长和居务监督委员会，公布监督委员会名单（小组长名单另行张贴）", Undated: planned,
 		Basis: procedure.DefaultBasis("leaders", "新一届居民委员会产生后 15 日内"),
 		Seat:  Outgoing, EscalateTo: street, Editing: procedure.Editing{Corrects: true, Asks: []string{"supervisors"}},
-		Options: submit("公布名单")}
+		Options: submitOptions("公布名单")}
 )
 
 // Procedure returns the procedure's definition for the catalogue.
@@ -191,7 +191,7 @@ func Procedure() procedure.Procedure {
 			StandDown, Renomination, Revetting, Place, Proxies, Meeting, MoveDay, AddStation, Count, SuspendPoll, PollRuling, VoidBox, Repoll, RevokeBox,
 			Witnessing, Arrange, MoveNext, NewDay, EarlyLeave, LateLeave, WriteInVetting, Review, Bar, Handover, Leaders},
 		Segments: []string{"筹备", "登记", "候选人", "投票", "交接"}, DoneNeedsAnswer: true,
-		Schema: schema, UI: ui, FieldRules: procedure.FieldRules{Computed: Computed()},
+		Schema: schema, UI: ui, FieldRules: procedure.FieldRules{Computed: ComputedFields()},
 	}
 }
 

@@ -23,13 +23,13 @@ type mention struct {
 func (f *Form) mentions() (all []mention) {
 	f.People, f.Staff, f.Proxies = slices.Clone(f.People), slices.Clone(f.Staff), slices.Clone(f.Proxies)
 	for i, p := range f.People {
-		all = append(all, mention{"people", f.personRow(i), p.written(), &f.People[i].No})
+		all = append(all, mention{"people", f.personField(i), p.typedName(), &f.People[i].No})
 	}
 	for i, s := range f.Staff {
-		all = append(all, mention{"staff", rowOf("staff", i), s.Name, &f.Staff[i].No})
+		all = append(all, mention{"staff", rowField("staff", i), s.Name, &f.Staff[i].No})
 	}
 	for i, p := range f.Proxies {
-		row := rowOf("proxies", i)
+		row := rowField("proxies", i)
 		all = append(all, mention{"proxies", row, p.Voter, &f.Proxies[i].VoterNo}, mention{"proxies", row, p.Agent, &f.Proxies[i].AgentNo})
 	}
 	return slices.DeleteFunc(all, func(m mention) bool { return strings.TrimSpace(m.name) == "" })
@@ -37,14 +37,14 @@ func (f *Form) mentions() (all []mention) {
 
 // checkAgainstRoll compares the number of voters and the names in the form with the voters' roll. field is the list of people
 // that the stage enters, or empty.
-func (k *checker) onRoll(ctx context.Context, rolls electing.Electorates, h *history, field string) error {
+func (k *checker) checkAgainstRoll(ctx context.Context, rolls electing.Electorates, h *history, field string) error {
 	voters, err := rolls.VotersOn(ctx, k.number)
 	if err != nil {
 		return err
 	}
 	switch {
 	case k.stage == Final.Name:
-		k.rollSize(h, voters)
+		k.checkRollSize(h, voters)
 	case k.stage != Roll.Name:
 	case voters == 0:
 		k.Warn("election.no_roll", "voters", "还没有导入选民名单：年龄、政治权利和重复登记都没有核对。请先在“选民名单”里导入")
@@ -60,7 +60,7 @@ func (k *checker) onRoll(ctx context.Context, rolls electing.Electorates, h *his
 		return nil
 	}
 	mentions := k.form.mentions()
-	lines := declared(mentions)
+	lines := declaredLines(mentions)
 	if voters > 0 {
 		names := make([]string, len(mentions))
 		for i, m := range mentions {
@@ -74,11 +74,11 @@ func (k *checker) onRoll(ctx context.Context, rolls electing.Electorates, h *his
 			if err != nil {
 				return err
 			}
-			mentions = k.withoutStruck(h, mentions, electing.IndexRoll(lines), electing.IndexRoll(struck))
+			mentions = k.reportStruckNominees(h, mentions, electing.IndexRoll(lines), electing.IndexRoll(struck))
 		}
 	}
-	if strangers := k.identify(mentions, electing.IndexRoll(lines), field, voters > 0); voters > 0 && len(strangers) > 0 {
-		k.strangers(field, strangers)
+	if strangers := k.assignRollNumbers(mentions, electing.IndexRoll(lines), field, voters > 0); voters > 0 && len(strangers) > 0 {
+		k.reportNotOnRoll(field, strangers)
 	}
 	if field == "people" || field == "staff" {
 		k.noteNamesakes(electing.IndexRoll(lines))
@@ -87,7 +87,7 @@ func (k *checker) onRoll(ctx context.Context, rolls electing.Electorates, h *his
 }
 
 // declaredLines returns roll lines for the mentions that have a number. They substitute for a roll that was not imported.
-func declared(mentions []mention) (lines []electing.RollLine) {
+func declaredLines(mentions []mention) (lines []electing.RollLine) {
 	seen := map[string]bool{}
 	for _, m := range mentions {
 		if key := identity.BareName(m.name) + voterKey(m.name, *m.no); *m.no != "" && !seen[key] {
@@ -100,7 +100,7 @@ func declared(mentions []mention) (lines []electing.RollLine) {
 
 // assignRollNumbers fills in the roll number of each mention. In the list field it refuses a wrong number and asks for the number
 // of a namesake; it returns the mentions of that list that match no line.
-func (k *checker) identify(mentions []mention, roll electing.RollIndex, field string, imported bool) (strangers []mention) {
+func (k *checker) assignRollNumbers(mentions []mention, roll electing.RollIndex, field string, imported bool) (strangers []mention) {
 	for _, m := range mentions {
 		_, remark := identity.SplitRemark(m.name)
 		lines := roll.Find(m.name, *m.no)
@@ -111,11 +111,11 @@ func (k *checker) identify(mentions []mention, roll electing.RollIndex, field st
 			*m.no = lines[0].No
 		case m.field != field:
 		case *m.no != "":
-			k.Block("election.roll_number", m.row, "选民名单第 %.10s 号不是%s，请核对编号%s", *m.no, m.name, choices("：", roll.Find(m.name, "")))
+			k.Block("election.roll_number", m.row, "选民名单第 %.10s 号不是%s，请核对编号%s", *m.no, m.name, describeLines("：", roll.Find(m.name, "")))
 		case len(lines) > 1 && field == "proxies": // the proxy would hold for all of them
-			k.Block("election.namesake", m.row, "选民名单上有 %d 位%s，请填写名单编号%s", len(lines), m.name, choices("：", lines))
+			k.Block("election.namesake", m.row, "选民名单上有 %d 位%s，请填写名单编号%s", len(lines), m.name, describeLines("：", lines))
 		case len(lines) > 1:
-			k.Warn("election.namesake", m.row, "请填写%s的名单编号%s", m.name, choices("：", lines)) // with addresses, so it is not kept
+			k.Warn("election.namesake", m.row, "请填写%s的名单编号%s", m.name, describeLines("：", lines)) // with addresses, so it is not kept
 			k.Doubt("election.namesake", m.row, "选民名单上有 %d 位%s，没有填写名单编号，看不出是哪一位", len(lines), m.name)
 		default:
 			strangers = append(strangers, m)
@@ -125,7 +125,7 @@ func (k *checker) identify(mentions []mention, roll electing.RollIndex, field st
 }
 
 // describeLines lists the numbers and homes of namesakes after a prefix. It returns "" if there are none.
-func choices(prefix string, lines []electing.RollLine) string {
+func describeLines(prefix string, lines []electing.RollLine) string {
 	if len(lines) == 0 {
 		return ""
 	}
@@ -139,7 +139,7 @@ func choices(prefix string, lines []electing.RollLine) string {
 	return prefix + strings.Join(said, "、")
 }
 
-func (k *checker) strangers(field string, strangers []mention) {
+func (k *checker) reportNotOnRoll(field string, strangers []mention) {
 	var names []string
 	for _, m := range strangers {
 		names = append(names, m.name)
@@ -162,7 +162,7 @@ func (k *checker) strangers(field string, strangers []mention) {
 // franchise returns the eligibility rules for the roll; the zero value for a by-election without a roll of its own.
 func (i Shared) franchise(raw []byte, figures map[string]int64) (electing.Franchise, error) {
 	f, err := i.parse(raw)
-	if err != nil || f.Partial && !Enrols(figures) {
+	if err != nil || f.Partial && !HasOwnRoll(figures) {
 		return electing.Franchise{}, err
 	}
 	pack, err := procedure.Filing{Figures: figures}.Load(PackID)
@@ -172,7 +172,7 @@ func (i Shared) franchise(raw []byte, figures map[string]int64) (electing.Franch
 		of.Proxies = append(of.Proxies, electing.Proxy(p))
 	}
 	for _, p := range f.People {
-		of.Nominees = append(of.Nominees, electing.RollLine{No: p.No, Name: p.written()})
+		of.Nominees = append(of.Nominees, electing.RollLine{No: p.No, Name: p.typedName()})
 	}
 	return of, err
 }

@@ -147,8 +147,8 @@ type Proxy struct {
 // Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) {
 	f, err := procedure.Decode[Form](raw)
-	f.Drop()
-	f.Stations = f.With(f.Stations)
+	f.Normalize()
+	f.Stations = f.AllStations(f.Stations)
 	return f, err
 }
 
@@ -194,16 +194,18 @@ func (f Form) contests() []rules.Contest {
 				all[i].Candidates = append(all[i].Candidates, p.Name)
 			}
 		}
-		all[i].Candidates = f.ordered(all[i].Candidates)
+		all[i].Candidates = f.inBallotOrder(all[i].Candidates)
 	}
 	return all
 }
 
 // needsPreselection reports whether an office has more nominees than may stand.
-func (f Form) crowded(figures map[string]int64) bool { return len(f.crowdedContests(figures)) > 0 }
+func (f Form) needsPreselection(figures map[string]int64) bool {
+	return len(f.preselectionContests(figures)) > 0
+}
 
 // preselectionContests returns the offices with too many nominees. Their Seats are how many may stand.
-func (f Form) crowdedContests(figures map[string]int64) (crowded []rules.Contest) {
+func (f Form) preselectionContests(figures map[string]int64) (crowded []rules.Contest) {
 	for _, c := range f.contests() {
 		c.Seats += figures[marginFigure(c.Office)]
 		if int64(len(c.Candidates)) > c.Seats {
@@ -285,10 +287,10 @@ func (f Form) title(community string) string {
 }
 
 // nominatedOrganisers returns the members of the election committee who were nominated and so leave it (art. 15).
-func (f Form) stepping() []string {
+func (f Form) nominatedOrganisers() []string {
 	var out []string
 	for _, name := range f.Organisers {
-		if f.stands(name, "") {
+		if f.isNominee(name, "") {
 			out = append(out, name)
 		}
 	}
@@ -296,9 +298,9 @@ func (f Form) stepping() []string {
 }
 
 // organiserSuccessors returns the reserves who replace the nominated organisers, as far as there are any.
-func (f Form) successors() []string {
-	free := slices.DeleteFunc(slices.Clone(f.Reserves), func(name string) bool { return f.stands(name, "") })
-	return free[:min(len(free), len(f.stepping()))]
+func (f Form) organiserSuccessors() []string {
+	free := slices.DeleteFunc(slices.Clone(f.Reserves), func(name string) bool { return f.isNominee(name, "") })
+	return free[:min(len(free), len(f.nominatedOrganisers()))]
 }
 
 // marginFigure returns the key of the figure that says how many more candidates than seats an office may have (差额).

@@ -28,10 +28,10 @@ func ReadHeld(ctx context.Context, r Records, filed procedure.Filed) (Held, erro
 	if err := json.Unmarshal(filed.Form, &h.Asked); err != nil {
 		return h, fmt.Errorf("the form of %s: %w", filed.Number, err)
 	}
-	h.Asked.Drop()
+	h.Asked.Normalize()
 	h.Asked.Partial = filed.Kind != Kind
 	var err error
-	if h.history, err = h.Asked.history(ctx, r, filed.Number); err != nil {
+	if h.history, err = h.Asked.loadHistory(ctx, r, filed.Number); err != nil {
 		return h, err
 	}
 	h.Title, h.Asked.Enrolled = h.history.Title, h.history.progress.draft.Enrolled

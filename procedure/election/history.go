@@ -26,8 +26,8 @@ type history struct {
 	diedBefore, unseated []string
 }
 
-// history reads the history of the case to which the form belongs.
-func (f Form) history(ctx context.Context, r Records, number string) (*history, error) {
+// loadHistory reads the history of the case to which the form belongs.
+func (f Form) loadHistory(ctx context.Context, r Records, number string) (*history, error) {
 	s, err := procedure.ReadState(ctx, r, number, Fold)
 	if err != nil {
 		return nil, err
@@ -53,7 +53,7 @@ func newHistory(s State, cal *calendar.Calendar, partial bool) (*history, error)
 	if figures := s.Pinned.Figures; len(figures) > 0 {
 		h.figures, pack = figures, pack.WithValues(figures).WithSources(s.Pinned.Sources)
 	}
-	h.progress = newProgress(cal, pack, partial, partial && Enrols(s.Pinned.Figures))
+	h.progress = newProgress(cal, pack, partial, partial && HasOwnRoll(s.Pinned.Figures))
 	if !partial && !s.Started.IsZero() {
 		h.progress.draft.Chosen["programme"] = calendar.DateOf(s.Started)
 	}
@@ -63,7 +63,7 @@ func newHistory(s State, cal *calendar.Calendar, partial bool) (*history, error)
 		}
 	}
 	for _, step := range s.steps {
-		if err := h.progress.take(step.stage, step.on, step.electionDay); err != nil {
+		if err := h.progress.recordStage(step.stage, step.on, step.electionDay); err != nil {
 			return nil, err
 		}
 	}

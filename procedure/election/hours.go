@@ -18,11 +18,11 @@ func CheckHours(hours string) (found procedure.Findings) {
 	return found
 }
 
-func (k *checker) hours() { k.Findings = append(k.Findings, CheckHours(k.form.Hours)...) }
+func (k *checker) checkHours() { k.Findings = append(k.Findings, CheckHours(k.form.Hours)...) }
 
 // checkNextHours checks the hours of a further ballot, which default to those of the last one.
-func (k *checker) nextHours() {
-	k.hours()
+func (k *checker) checkNextHours() {
+	k.checkHours()
 	if k.form.Next == k.today {
 		k.Warn("election.hours", "hours", "今天再次投票：请确认“%.60s”是这一次的投票时间，它结束以后才能计票", k.form.Hours)
 	}

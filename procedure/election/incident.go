@@ -37,8 +37,8 @@ type Incidents struct {
 // decisionFields are the fields of the latest decision.
 var decisionFields = []string{"boxes", "every_box", "seal", "outcome", "poll_day", "poll_hours", "poll_open", "box_voters"}
 
-// With returns the announced stations followed by the added ones. One that a later announcement lists itself is not added again.
-func (i Incidents) With(announced []Station) []Station {
+// AllStations returns the announced stations followed by the added ones. One that a later announcement lists itself is not added again.
+func (i Incidents) AllStations(announced []Station) []Station {
 	all := slices.Clone(announced)
 	for _, s := range i.Added {
 		s.Added = true
@@ -112,9 +112,9 @@ func IncidentStages() []procedure.Stage {
 }
 
 // IsIncident reports whether a name is that of one of IncidentStages, or of the notice that it publishes.
-func IsIncident(name string) bool { return incidentAt(name).Name != "" }
+func IsIncident(name string) bool { return findIncidentStage(name).Name != "" }
 
-func incidentAt(name string) procedure.Stage {
+func findIncidentStage(name string) procedure.Stage {
 	all := IncidentStages()
 	if i := slices.IndexFunc(all, func(s procedure.Stage) bool { return s.Name == name }); i >= 0 {
 		return all[i]

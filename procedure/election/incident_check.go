@@ -37,7 +37,7 @@ func (f Form) Polling() Polling {
 }
 
 // incidentChecker validates one decision about polling stations against the last ballot.
-type incident struct {
+type incidentChecker struct {
 	Polling
 	procedure.Findings
 	stage procedure.Stage
@@ -56,21 +56,21 @@ type incident struct {
 
 // CheckIncident validates an answer to one of IncidentStages.
 func (p Polling) CheckIncident(ctx context.Context, r Records, who procedure.Filer, now time.Time) (procedure.Check, error) {
-	k, err := p.judge(ctx, r, who, now)
+	k, err := p.validateDecision(ctx, r, who, now)
 	check := procedure.Check{Findings: k.Findings, Derived: map[string]any{}}
 	for _, field := range decisionFields { // of an earlier decision
 		if !slices.Contains(k.stage.Asks, field) {
 			check.Derived[field] = nil
 		}
 	}
-	if held := k.named(electing.BoxSuspended); who.Stage == PollRuling.Name && len(held) == 1 && len(p.Boxes) == 0 {
+	if held := k.stationsInState(electing.BoxSuspended); who.Stage == PollRuling.Name && len(held) == 1 && len(p.Boxes) == 0 {
 		check.Proposed = map[string]any{"boxes": held}
 	}
 	return check, err
 }
 
-func (p Polling) judge(ctx context.Context, r Records, who procedure.Filer, now time.Time) (k *incident, err error) {
-	k = &incident{Polling: p, stage: incidentAt(who.Stage), now: now}
+func (p Polling) validateDecision(ctx context.Context, r Records, who procedure.Filer, now time.Time) (k *incidentChecker, err error) {
+	k = &incidentChecker{Polling: p, stage: findIncidentStage(who.Stage), now: now}
 	k.decision.Measure = electing.Measure(who.Stage)
 	if who.Stage == PollRuling.Name {
 		k.decision.Measure = p.Outcome
@@ -88,33 +88,33 @@ func (p Polling) judge(ctx context.Context, r Records, who procedure.Filer, now 
 	k.published = len(s.Counts) > 0 && s.LastCount().Ballot == k.poll.Ballot
 	k.submitted = k.published || s.SinceCount().LastExit(procedure.Submit, Count.Name).Stage != ""
 	if who.Stage == AddStation.Name {
-		return k, k.add(ctx, r, who.Case)
+		return k, k.checkAddedStations(ctx, r, who.Case)
 	}
 	if who.Stage == PollRuling.Name && !slices.Contains([]electing.Measure{electing.Resume, electing.VoidBox, electing.Repoll}, p.Outcome) {
 		k.Block("form.required", "outcome", "请选择恢复投票、票箱作废还是重新投票")
 		return k, nil
 	}
-	if !k.choose() {
+	if !k.selectBoxes() {
 		return k, nil
 	}
 	switch k.decision.Measure {
 	case electing.Suspend:
-		k.suspend()
+		k.checkSuspension()
 	case electing.Resume:
-		k.resume()
+		k.checkResumption()
 	case electing.Repoll:
-		k.repoll()
+		k.checkRepoll()
 	case electing.Revoke:
-		k.revoke()
+		k.checkRevocation()
 	case electing.VoidBox:
-		err = k.void(ctx, r, who.Case)
+		err = k.checkVoiding(ctx, r, who.Case)
 	}
 	return k, err
 }
 
-func (k *incident) today() calendar.Date { return calendar.DateOf(k.now) }
+func (k *incidentChecker) today() calendar.Date { return calendar.DateOf(k.now) }
 
-func (k *incident) named(states ...electing.BoxState) (names []string) {
+func (k *incidentChecker) stationsInState(states ...electing.BoxState) (names []string) {
 	for _, b := range k.poll.Boxes {
 		if slices.Contains(states, b.State) {
 			names = append(names, b.Name)
@@ -124,17 +124,17 @@ func (k *incident) named(states ...electing.BoxState) (names []string) {
 }
 
 // selectBoxes finds the boxes that the form names, and reports whether all are in a state that allows the measure.
-func (k *incident) choose() bool {
-	fit, need := k.named(electing.BoxOpen, electing.BoxRepolled, electing.BoxSuspended), "票箱已经作废"
+func (k *incidentChecker) selectBoxes() bool {
+	fit, need := k.stationsInState(electing.BoxOpen, electing.BoxRepolled, electing.BoxSuspended), "票箱已经作废"
 	switch {
 	case k.stage.Name == PollRuling.Name:
-		fit, need = k.named(electing.BoxSuspended), "投票没有中止"
+		fit, need = k.stationsInState(electing.BoxSuspended), "投票没有中止"
 	case k.decision.Measure == electing.Suspend:
-		fit, need = k.named(electing.BoxOpen, electing.BoxRepolled), "投票已经中止，或者票箱已经作废"
+		fit, need = k.stationsInState(electing.BoxOpen, electing.BoxRepolled), "投票已经中止，或者票箱已经作废"
 	case k.decision.Measure == electing.Repoll:
-		fit = append(fit, k.named(electing.BoxVoid)...)
+		fit = append(fit, k.stationsInState(electing.BoxVoid)...)
 	case k.decision.Measure == electing.Revoke:
-		fit, need = k.named(electing.BoxVoid, electing.BoxRepolled), "没有可以撤销的作废或者重新投票决定"
+		fit, need = k.stationsInState(electing.BoxVoid, electing.BoxRepolled), "没有可以撤销的作废或者重新投票决定"
 	}
 	names := k.Boxes
 	if k.EveryBox && slices.Contains(k.stage.Asks, "every_box") {
@@ -161,13 +161,13 @@ func (k *incident) choose() bool {
 	return len(k.Findings) == 0
 }
 
-func (k *incident) suspend() {
+func (k *incidentChecker) checkSuspension() {
 	if strings.TrimSpace(k.Seal) == "" {
 		k.Block("form.required", "seal", "请写明封存情况：谁在场、已经发出多少选票、票箱存放在哪里")
 	}
 }
 
-func (k *incident) resume() {
+func (k *incidentChecker) checkResumption() {
 	if k.PollDay.IsZero() && strings.TrimSpace(k.PollHours) == "" {
 		k.Warn(codeBoxDay, "poll_day", "没有另定投票时间：按原定的时间继续投票，已经过了的，启封计票。要补足中止的时间的，请填写日期和时间")
 		return
@@ -177,11 +177,11 @@ func (k *incident) resume() {
 			k.Block(codeBox, "poll_day", "%s已经开箱计票，不能再往里投票。照常计票的，请去掉日期和时间；还要投票的，请改为重新投票", b.Name)
 		}
 	}
-	k.schedule()
+	k.checkPollTime()
 }
 
-func (k *incident) repoll() {
-	k.schedule()
+func (k *incidentChecker) checkRepoll() {
+	k.checkPollTime()
 	k.decision.Open = k.PollOpen
 	for _, b := range k.boxes {
 		switch {
@@ -197,8 +197,8 @@ func (k *incident) repoll() {
 	}
 }
 
-// schedule checks the day and hours of a repeated or resumed poll. Where the ruling itself comes too late, the period runs from it.
-func (k *incident) schedule() {
+// checkPollTime checks the day and hours of a repeated or resumed poll. Where the ruling itself comes too late, the period runs from it.
+func (k *incidentChecker) checkPollTime() {
 	k.decision.Day, k.decision.Hours = k.PollDay, strings.TrimSpace(k.PollHours)
 	days, cite := int(k.pack.Values()[RepollFigure]), k.pack.Local.Cite(RepollFigure)
 	due := k.poll.Day.AddDays(days)
@@ -216,7 +216,7 @@ func (k *incident) schedule() {
 	case k.PollDay.After(due):
 		k.Warn(codeBoxDay, "poll_day", "已经超过投票日后 %d 日（%s），请在理由里写明原因", days, cite)
 	}
-	closes, readable := electing.ClosingTime(k.PollHours, later(k.PollDay, k.today()))
+	closes, readable := electing.ClosingTime(k.PollHours, laterOf(k.PollDay, k.today()))
 	switch {
 	case !readable:
 		k.Block("form.required", "poll_hours", "请写明投票从几点到几点，如：8:00 至 17:00")
@@ -230,7 +230,7 @@ func (k *incident) schedule() {
 	}
 }
 
-func (k *incident) revoke() {
+func (k *incidentChecker) checkRevocation() {
 	for _, b := range k.boxes {
 		begun := b.Used() || !k.today().Before(b.Day) && b.Decided != k.today()
 		if b.State == electing.BoxRepolled && (begun || b.Latest != string(electing.Repoll)) {
@@ -239,8 +239,8 @@ func (k *incident) revoke() {
 	}
 }
 
-func (k *incident) void(ctx context.Context, r Records, number string) (err error) {
-	if len(k.boxes)+len(k.named(electing.BoxVoid)) == len(k.poll.Boxes) {
+func (k *incidentChecker) checkVoiding(ctx context.Context, r Records, number string) (err error) {
+	if len(k.boxes)+len(k.stationsInState(electing.BoxVoid)) == len(k.poll.Boxes) {
 		k.Block(codeBox, "boxes", "不能把全部票箱都作废，那样就没有选票可计。请改为重新投票（「%s」）", Repoll.Title)
 		return nil
 	}
@@ -274,12 +274,12 @@ func (k *incident) void(ctx context.Context, r Records, number string) (err erro
 	k.effect, err = r.IfVoided(ctx, number, k.boxes, takePart)
 	k.Warn(codeEffect, "boxes", "%s。这一点写在公告里", k.effect.Text())
 	k.Warn("election.void_turnout", "boxes", "%s（%s，可以在规则包里改）。这些选民不能再领票；要让他们再投一次的，请改为重新投票",
-		electing.VoidVoters(k.voidVoters(), takePart), k.pack.Local.Cite(VoidTurnoutFigure))
+		electing.DescribeVoidVoters(k.voidVoters(), takePart), k.pack.Local.Cite(VoidTurnoutFigure))
 	return err
 }
 
 // voidVoters returns how many people voted in the selected boxes, or 0 if that is unknown for one of them.
-func (k *incident) voidVoters() (sum int64) {
+func (k *incidentChecker) voidVoters() (sum int64) {
 	for _, b := range k.boxes {
 		if b.Issued == 0 {
 			return 0
@@ -289,8 +289,8 @@ func (k *incident) voidVoters() (sum int64) {
 	return sum
 }
 
-// add checks a change of the added stations. One that was added by mistake can be removed until it is used.
-func (k *incident) add(ctx context.Context, r Records, number string) error {
+// checkAddedStations checks a change of the added stations. One that was added by mistake can be removed until it is used.
+func (k *incidentChecker) checkAddedStations(ctx context.Context, r Records, number string) error {
 	filed, err := r.Filed(ctx, number)
 	if err != nil || filed == nil {
 		return err
@@ -305,11 +305,11 @@ func (k *incident) add(ctx context.Context, r Records, number string) error {
 	}
 	voting := k.poll.Ballot > 0 && !k.poll.Counted
 	closes, timed := electing.ClosingTime(k.Hours, k.poll.Day)
-	if voting && len(without(k.Added, k.former)) > 0 &&
+	if voting && len(stationsExcept(k.Added, k.former)) > 0 &&
 		(k.submitted || timed && !k.now.Before(closes) || k.today().After(k.poll.Day) || slices.ContainsFunc(k.poll.Boxes, func(b electing.BallotBox) bool { return b.Entered })) {
 		k.Block(codeBox, "added", "投票已经结束，不能再增设投票站。有选民没有能投票的，请报告街道，由它决定是否重新投票")
 	}
-	for _, s := range without(k.former, k.Added) {
+	for _, s := range stationsExcept(k.former, k.Added) {
 		if voting && slices.ContainsFunc(k.poll.Boxes, func(b electing.BallotBox) bool {
 			return b.Name == s.Name && (k.submitted || b.Used() || b.Latest != "")
 		}) {
@@ -337,6 +337,6 @@ func (k *incident) add(ctx context.Context, r Records, number string) error {
 // maxStationName is the longest name under which sheets and handouts are accepted.
 const maxStationName = 30
 
-func without(list, others []Station) []Station {
+func stationsExcept(list, others []Station) []Station {
 	return slices.DeleteFunc(slices.Clone(list), func(s Station) bool { return slices.Contains(others, s) })
 }

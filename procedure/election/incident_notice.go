@@ -35,7 +35,7 @@ func (p Polling) Decide(ctx context.Context, r IncidentReads, who procedure.File
 	if !IsIncident(who.Stage) {
 		return nil, nil
 	}
-	k, err := p.judge(ctx, r, who, now)
+	k, err := p.validateDecision(ctx, r, who, now)
 	if err != nil || len(k.boxes) == 0 && who.Stage != AddStation.Name {
 		return nil, err
 	}
@@ -54,18 +54,18 @@ func (p Polling) Decide(ctx context.Context, r IncidentReads, who procedure.File
 		}
 		signed = names[0] + "人民政府"
 	}
-	subject, text := k.wording()
+	subject, text := k.noticeText()
 	return &Decided{Decision: k.decision,
 		Notice: procedure.Posted{What: who.Stage, Title: h.Title + "：" + subject, Series: h.Title + "公告", Subject: subject, Signed: signed, Text: text}}, nil
 }
 
-func (k *incident) wording() (subject, text string) {
+func (k *incidentChecker) noticeText() (subject, text string) {
 	d := k.decision
 	which := fmt.Sprintf("第 %d 次投票中，%s", k.poll.Ballot, strings.Join(d.Stations, "、"))
 	when := d.Day.Long() + " " + d.Hours
 	switch d.Measure {
 	case electing.AddStation:
-		return k.additions()
+		return k.addedStationsText()
 	case electing.Suspend:
 		return "中止投票公告", which + "自" + k.now.In(k.today().Start().Location()).Format("1月2日 15:04") +
 			"起中止投票，票箱已经封存。已经投入的选票是否有效、何时继续投票，待作出处理决定后另行公告；在此以前不公布结果。"
@@ -75,13 +75,13 @@ func (k *incident) wording() (subject, text string) {
 		}
 		return "恢复投票公告", which + "解除封存，于" + when + "继续投票。已经投入的选票有效，已经领过票的选民不再投票。"
 	case electing.VoidBox:
-		return "票箱作废公告", which + "的票箱作废，其中的选票不计票；" + electing.VoidVoters(k.voidVoters(), d.TakePart) + "。" + k.afterCount() + k.effect.Text() + "。"
+		return "票箱作废公告", which + "的票箱作废，其中的选票不计票；" + electing.DescribeVoidVoters(k.voidVoters(), d.TakePart) + "。" + k.countDisclosure() + k.effect.Text() + "。"
 	case electing.Repoll:
 		who := "只有原来在该站领过票的选民参加，其他选民不再投票。"
 		if d.Open {
 			who = "原来在该站领过票的选民和还没有领过票的选民参加，在其他投票站领过票的不再投票。"
 		}
-		return "投票站重新投票公告", which + "原来的投票作废，定于" + when + "重新投票。" + who + k.afterCount() + "全部票箱计完以后，一并公布结果。"
+		return "投票站重新投票公告", which + "原来的投票作废，定于" + when + "重新投票。" + who + k.countDisclosure() + "全部票箱计完以后，一并公布结果。"
 	}
 	for _, b := range k.boxes {
 		what := "票箱作废"
@@ -90,11 +90,11 @@ func (k *incident) wording() (subject, text string) {
 		}
 		text += fmt.Sprintf("%s作出的%s%s的决定，予以撤销。", b.Decided.Long(), b.Name, what)
 	}
-	return "撤销票箱决定公告", text + "恢复到作出该决定以前的状态。" + k.afterCount()
+	return "撤销票箱决定公告", text + "恢复到作出该决定以前的状态。" + k.countDisclosure()
 }
 
 // countDisclosure returns the sentence that discloses which figures were known at the decision, or "" if none were.
-func (k *incident) afterCount() string {
+func (k *incidentChecker) countDisclosure() string {
 	if k.published {
 		return "作出决定时，已经有计票单录入，结果也已经公布过。"
 	}
@@ -108,12 +108,12 @@ func (k *incident) afterCount() string {
 	return ""
 }
 
-func (k *incident) additions() (subject, text string) {
+func (k *incidentChecker) addedStationsText() (subject, text string) {
 	subject = "投票站变动公告"
-	if removed := without(k.former, k.Added); len(removed) > 0 {
+	if removed := stationsExcept(k.former, k.Added); len(removed) > 0 {
 		text = "撤销原来增设的" + strings.Join(stationNames(removed), "、") + "。"
 	}
-	if added := without(k.Added, k.former); len(added) > 0 {
+	if added := stationsExcept(k.Added, k.former); len(added) > 0 {
 		if text == "" {
 			subject = "增设投票站公告"
 		}
@@ -130,7 +130,7 @@ func (k *incident) additions() (subject, text string) {
 
 // NoticeBody returns what the recorder adds to the notice of a decision: the reason, and where people vote. See Intake.WriteNotice.
 func (p Polling) NoticeBody(n procedure.Posted, state electing.State) blocks.Body {
-	body := blocks.Pair("理由", state.LastOpinion(incidentAt(n.What)))
+	body := blocks.Pair("理由", state.LastOpinion(findIncidentStage(n.What)))
 	switch {
 	case n.What == AddStation.Name:
 		body = blocks.Join(body, Places(p.Hours, p.Stations))

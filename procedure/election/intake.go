@@ -35,7 +35,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if form.Repeats != "" {
 		return form.CheckRepeatFiling(ctx, i, who, now)
 	}
-	pack, cal, err := procedure.Law(ctx, i, who, PackID)
+	pack, cal, err := procedure.LoadLaw(ctx, i, who, PackID)
 	if err != nil {
 		return procedure.Check{}, err
 	}
@@ -49,42 +49,42 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if err != nil {
 		return check, err
 	}
-	check.Findings = append(check.Findings, form.Ahead(plan, who.Stage, pack.Values())...)
+	check.Findings = append(check.Findings, form.RemainingFindings(plan, who.Stage, pack.Values())...)
 	for _, s := range plan.Steps {
-		if form.has(s.Key, pack.Values()) {
-			check.Plan = append(check.Plan, procedure.PlanStep{Stage: s.Key, Title: s.Title, Who: []string{does(s.Key)}, DueDay: s.Day.String(), On: true,
+		if form.hasStep(s.Key, pack.Values()) {
+			check.Plan = append(check.Plan, procedure.PlanStep{Stage: s.Key, Title: s.Title, Who: []string{stepActor(s.Key)}, DueDay: s.Day.String(), On: true,
 				Provisional: s.Provisional, Basis: s.Basis})
 		}
 	}
-	against, err := i.against(ctx, form, who, today)
+	against, err := i.checkCommunity(ctx, form, who, today)
 	check.Findings = append(check.Findings, against...)
 	return check, err
 }
 
 // hasStep reports whether the election has a step, as far as the form shows. The meeting notice needs an assembly, a
 // pre-selection needs too many nominees, and representatives cannot vote by proxy.
-func (f Form) has(step string, figures map[string]int64) bool {
+func (f Form) hasStep(step string, figures map[string]int64) bool {
 	switch step {
 	case MeetingNotice.Name:
 		return f.Chooser != Representatives
 	case Preselection.Name:
-		return len(f.People) == 0 || f.crowded(figures)
+		return len(f.People) == 0 || f.needsPreselection(figures)
 	case Proxies.Name:
 		return f.Mode != rules.ResidentReps
 	case Meeting.Name:
-		return Meets(figures)
+		return HasCandidatesMeeting(figures)
 	}
 	return true
 }
 
 // HasCandidatesMeeting reports whether the figures that an election was filed with require the candidates' meeting.
-func Meets(figures map[string]int64) bool {
+func HasCandidatesMeeting(figures map[string]int64) bool {
 	_, planned := figures[meetingFigure]
 	return planned
 }
 
 // stepActor returns the Chinese name of the body that takes a step.
-func does(step string) string {
+func stepActor(step string) string {
 	switch step {
 	case "programme", Audit.Name, Vetting.Name:
 		return "街道"
@@ -111,8 +111,8 @@ func stageOf(step string) string {
 	return ""
 }
 
-// Ahead returns the findings of a plan about the steps that remain at a stage.
-func (f Form) Ahead(plan Plan, stage string, figures map[string]int64) []procedure.Finding {
+// RemainingFindings returns the findings of a plan about the steps that remain at a stage.
+func (f Form) RemainingFindings(plan Plan, stage string, figures map[string]int64) []procedure.Finding {
 	step := cmp.Or(stepOf[stage], stage)
 	from := slices.IndexFunc(plan.Steps, func(s Step) bool { return s.Key == step })
 	if from < 0 {
@@ -121,7 +121,7 @@ func (f Form) Ahead(plan Plan, stage string, figures map[string]int64) []procedu
 	var out []procedure.Finding
 	for _, found := range plan.Findings {
 		at := slices.IndexFunc(plan.Steps, func(s Step) bool { return s.Key == found.Field })
-		if at < from || !f.has(found.Field, figures) {
+		if at < from || !f.hasStep(found.Field, figures) {
 			continue
 		}
 		found.Field = "day"
@@ -131,7 +131,7 @@ func (f Form) Ahead(plan Plan, stage string, figures map[string]int64) []procedu
 }
 
 // checkCommunity refuses a community that belongs to another street or already has a running election.
-func (i intake) against(ctx context.Context, f Form, who procedure.Filer, today calendar.Date) ([]procedure.Finding, error) {
+func (i intake) checkCommunity(ctx context.Context, f Form, who procedure.Filer, today calendar.Date) ([]procedure.Finding, error) {
 	if f.Community == "" {
 		return nil, nil
 	}
@@ -215,8 +215,8 @@ func (f Form) Facts(r procedure.Rules, cal *calendar.Calendar, community, street
 	facts := Facts{
 		Title: f.title(community), Community: f.Community, Name: community, Term: f.Term, Street: street, Chooser: f.Chooser,
 		Day: f.Day, Days: daysOf(plan), Timed: true, Mode: f.Mode, Chairs: f.Chairs, Vices: f.Vices, Members: f.Members, Voters: f.Voters,
-		Crowded: f.crowded(pack.Values()), Next: f.Next, Replace: len(f.stepping()), Nominated: len(f.People), Delegates: f.Delegates,
-		Chosen: len(f.Representatives), Women: f.Women, Writers: len(f.with(WriterFor)), Staff: len(f.Staff) - len(f.with(WriterFor)),
+		Crowded: f.needsPreselection(pack.Values()), Next: f.Next, Replace: len(f.nominatedOrganisers()), Nominated: len(f.People), Delegates: f.Delegates,
+		Chosen: len(f.Representatives), Women: f.Women, Writers: len(f.staffWithDuty(WriterFor)), Staff: len(f.Staff) - len(f.staffWithDuty(WriterFor)),
 		Residence: pack.Figures[electing.ResidenceFigure].Value, Proxies: len(f.Proxies), Partial: f.Partial, Short: len(f.People) > 0 && slices.ContainsFunc(f.contests(), rules.Contest.Short),
 	}
 	rule, err := rules.NewElectionRule(pack.Values())

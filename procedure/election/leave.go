@@ -17,8 +17,8 @@ const ShortageFigure = "polling_day_shortage"
 // SameDay is the value of ShortageFigure that lets people vote that day, if the nomination ends in time.
 const SameDay int64 = 1
 
-// leaving returns an amendment that records a withdrawal or a death from the polling day on.
-func leaving(s procedure.Stage, closed string, during ...string) procedure.Stage {
+// newLeaveStage returns an amendment that records a withdrawal or a death from the polling day on.
+func newLeaveStage(s procedure.Stage, closed string, during ...string) procedure.Stage {
 	s.Segment, s.Undated, s.Seat, s.RecusalRule = "投票", "有人退出或者去世才办理", organisers, candidatesRecuse
 	s.Corrects, s.Optional, s.Binding, s.Writes = true, true, true, append([]string{"withdrawn", "deceased"}, s.Writes...)
 	s.Options = procedure.AmendmentOptions("写明情况，公布变动")
@@ -28,84 +28,84 @@ func leaving(s procedure.Stage, closed string, during ...string) procedure.Stage
 }
 
 // EarlyLeave changes the ballot on the polling day, while no ballot paper has been handed out.
-var EarlyLeave = leaving(procedure.Stage{Name: "early_leave", Title: "发票前候选人变动", Does: "登记退出或者去世的候选人，更换选票",
+var EarlyLeave = newLeaveStage(procedure.Stage{Name: "early_leave", Title: "发票前候选人变动", Does: "登记退出或者去世的候选人，更换选票",
 	Editing: procedure.Editing{Writes: []string{"people", "reinstated"}},
 	Basis:   procedure.DefaultBasis(ShortageFigure, "还没有发票的，更换选票；候选人不够的，递补或者补充提名")},
 	"只在投票日发票以前办理。投票日以前的，请办理待办「候选人退出」；已经发票的，请办理「发票后退出或者去世」", Count.Name)
 
 // LateLeave records a withdrawal or death after ballot papers were issued: the person's votes are counted but win no seat.
-var LateLeave = leaving(procedure.Stage{Name: "late_leave", Title: "发票后退出或者去世", Does: "登记退出或者去世的候选人、当选人",
+var LateLeave = newLeaveStage(procedure.Stage{Name: "late_leave", Title: "发票后退出或者去世", Does: "登记退出或者去世的候选人、当选人",
 	Editing: procedure.Editing{Asks: []string{"reinstated"}},
 	Basis:   procedure.DefaultBasis("retired_votes", "已经发票的，选票不改，得票照记，本人不计入当选")},
 	"从发票到备案以前办理。投票日以前的，请办理待办「候选人退出」；正在补充提名的，候选人在「补充提名」里勾选，当选人等审查以后再登记；备案以后的，请发起「居民委员会成员职务终止」",
 	Count.Name, PollRuling.Name, WaitStationPoll, Witnessing.Name, Arrange.Name, WaitNextBallot, WriteInVetting.Name, Review.Name)
 
 // recordLeavers checks and stores who has withdrawn or died, and promotes reserves where too few candidates remain.
-func (k *checker) leave(h *history) {
+func (k *checker) recordLeavers(h *history) {
 	withdrew := except(k.form.Withdrawn, k.form.Died)
-	k.names("deceased", "去世的候选人", k.form.Died, 0, 60)
+	k.checkNames("deceased", "去世的候选人", k.form.Died, 0, 60)
 	if k.stage != Final.Name { // whose list may have been shortened
 		k.form.Died = union(h.recorded.Died, k.form.Died...)
 	}
 	if h.last != nil || k.stage == LateLeave.Name { // a later ballot takes its candidates from the count, and only these lists keep a person off it
 		withdrew = except(union(h.withdrawn, withdrew...), k.form.Died)
 	}
-	if restores(k.stage) { // only reinstated takes these off the lists
+	if canRestoreAt(k.stage) { // only reinstated takes these off the lists
 		withdrew = union(withdrew, except(h.offList, k.form.Died)...)
 	}
-	k.setLeft(withdrew)
+	k.setLeavers(withdrew)
 	if fresh := except(k.form.Withdrawn, h.withdrawn); len(fresh) > 0 && (k.stage == EarlyLeave.Name || k.stage == LateLeave.Name) {
 		k.derive("retired", union(k.form.Retired, fresh...))
 	}
 	if k.stage == LateLeave.Name {
 		k.reinstate(h)
 	} else if !h.decided {
-		k.stepIn(h)
+		k.promoteReserves(h)
 	}
 }
 
 // recordLeaversInRenomination records who leaves during a further nomination. Earlier leavers stay recorded.
-func (k *checker) leaveMeanwhile(h *history) {
-	k.names("withdrawn", "退出或者去世的候选人", k.form.Withdrawn, 0, 60)
+func (k *checker) recordLeaversInRenomination(h *history) {
+	k.checkNames("withdrawn", "退出或者去世的候选人", k.form.Withdrawn, 0, 60)
 	fresh := except(k.form.Withdrawn, h.withdrawn)
 	unknown := Form{People: slices.Concat(h.standing, h.vetted)}.notStanding(fresh)
-	for _, c := range h.nextBefore(k.form) {
+	for _, c := range h.contestsBeforeWithdrawals(k.form) {
 		unknown = except(unknown, c.Candidates)
 	}
 	for _, name := range fresh {
-		if hasName(h.last.elected(), name) {
+		if hasName(h.last.winners(), name) {
 			k.Block("election.withdrawn", "withdrawn", "%s已经当选：请在补充提名审查以后办理「%s」", name, LateLeave.Title)
 		} else if hasName(unknown, name) {
 			k.Block("election.withdrawn", "withdrawn", "%.30s现在不是候选人。这次才提名的人不参选的，从名单里删去即可", name)
 		}
 	}
 	k.form.Died = union(h.recorded.Died, k.form.Died...)
-	k.setLeft(except(union(Form{People: h.standing}.notStanding(h.withdrawn), k.form.Withdrawn...), k.form.Died))
+	k.setLeavers(except(union(Form{People: h.standing}.notStanding(h.withdrawn), k.form.Withdrawn...), k.form.Died))
 	if len(fresh)+len(k.form.Reinstated) > 0 && !h.decided {
-		k.stepIn(h)
+		k.promoteReserves(h)
 	}
 }
 
-// setLeft stores who has withdrawn and who has died.
-func (k *checker) setLeft(withdrew []string) {
+// setLeavers stores who has withdrawn and who has died.
+func (k *checker) setLeavers(withdrew []string) {
 	deriveList(k, "withdrawn", withdrew)
 	deriveList(k, "deceased", k.form.Died)
 	k.form.Withdrawn, k.form.People = withdrew, slices.Clone(k.form.entered)
-	k.form.Drop()
+	k.form.Normalize()
 }
 
 // reserves returns the vetted nominees for an office who neither stand nor have left, by their pre-selection votes.
 func (k *checker) reserves(h *history, o rules.Office) []Person {
 	next := slices.DeleteFunc(slices.Clone(h.vetted), func(p Person) bool {
-		return p.Office != o || indexOf(k.form.People, p) >= 0 || p.among(k.form.Withdrawn) || p.among(h.withdrawn)
+		return p.Office != o || indexOfPerson(k.form.People, p) >= 0 || p.isAmong(k.form.Withdrawn) || p.isAmong(h.withdrawn)
 	})
 	slices.SortStableFunc(next, k.form.compareRanks)
 	return next
 }
 
-// stepIn adds the next by the votes of the pre-selection to each office for which too few stand (四川 art. 23). Among equal votes the
+// promoteReserves adds the next by the votes of the pre-selection to each office for which too few stand (四川 art. 23). Among equal votes the
 // election committee has to choose.
-func (k *checker) stepIn(h *history) {
+func (k *checker) promoteReserves(h *history) {
 	if len(k.form.Withdrawn) == 0 {
 		return
 	}
@@ -122,7 +122,7 @@ func (k *checker) stepIn(h *history) {
 	}
 }
 
-func (k *checker) unissued(ctx context.Context, r Records, h *history) error {
+func (k *checker) checkBallotUnused(ctx context.Context, r Records, h *history) error {
 	poll, err := r.LastPoll(ctx, k.number)
 	closes, timed := electing.ClosingTime(k.form.Hours, poll.Day)
 	const remedy = "选票不能再改：请点「不再变更」，改办「%s」"
@@ -140,12 +140,12 @@ func (k *checker) unissued(ctx context.Context, r Records, h *history) error {
 }
 
 // checkLateLeavers checks that each person who leaves after ballot papers were issued is a candidate or a winner.
-func (k *checker) retirement(h *history) {
-	known := h.last.elected()
+func (k *checker) checkLateLeavers(h *history) {
+	known := h.last.winners()
 	for _, p := range h.standing {
 		known = union(known, p.Name)
 	}
-	for _, c := range h.nextBefore(k.form) {
+	for _, c := range h.contestsBeforeWithdrawals(k.form) {
 		known = union(known, c.Candidates...)
 	}
 	known = except(known, h.withdrawn)
@@ -176,7 +176,7 @@ func (k *checker) retirement(h *history) {
 }
 
 // departureRows returns the rows of a notice that name who has just withdrawn, died or been reinstated.
-func (f Form) departures(c candidateChanges) blocks.Body {
+func (f Form) departureRows(c candidateChanges) blocks.Body {
 	return blocks.Join(
 		blocks.NamesRow("退出", except(f.Withdrawn, slices.Concat(c.leftBefore, f.Died))),
 		blocks.NamesRow("去世", except(f.Died, c.leftBefore)),
@@ -185,7 +185,7 @@ func (f Form) departures(c candidateChanges) blocks.Body {
 }
 
 // cancellationText returns the sentence that the latest LateLeave has cancelled an announced ballot, or "".
-func (f Form) calledOff(c candidateChanges) string {
+func (f Form) cancellationText(c candidateChanges) string {
 	if c.calledOffOn.IsZero() || !c.calledOffOn.Before(f.Next) {
 		return ""
 	}
@@ -193,25 +193,25 @@ func (f Form) calledOff(c candidateChanges) string {
 }
 
 // changedBallotBody returns the part of a notice that says who has left and who stands now.
-func (f Form) changedBallot(what string, s State) blocks.Body {
+func (f Form) changedBallotBody(what string, s State) blocks.Body {
 	contests := f.contests()
-	if !s.last.wholeList() {
-		contests = s.last.next(f)
+	if !s.last.keepsWholeList() {
+		contests = s.last.nextContests(f)
 	}
 	next := ""
 	if slices.ContainsFunc(contests, rules.Contest.Short) {
 		next = "候选人不多于应选名额，随即补充提名，名单另行公布。"
-		if what == PaperReprinted {
+		if what == NoticeReprinted {
 			next += "现在不发票，何时投票另行公告。"
 		}
-	} else if what == PaperReprinted {
+	} else if what == NoticeReprinted {
 		next = "投票照常进行，使用更改后的选票。"
 	}
-	return blocks.Join(f.departures(s.changes), f.alsoChanged(s.changes), listed(contests), blocks.Text(f.namesakeNote(), next))
+	return blocks.Join(f.departureRows(s.changes), f.otherChangeRows(s.changes), contestRows(contests), blocks.Text(f.namesakeNote(), next))
 }
 
 // contestsBeforeWithdrawals returns the contests of the next ballot without the withdrawals that f adds.
-func (h *history) nextBefore(f Form) []rules.Contest {
+func (h *history) contestsBeforeWithdrawals(f Form) []rules.Contest {
 	f.Withdrawn, f.Unfit = h.withdrawn, nil
-	return h.last.next(f)
+	return h.last.nextContests(f)
 }

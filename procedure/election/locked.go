@@ -10,26 +10,26 @@ func (i Shared) listLockedFields(ctx context.Context, number, stage string) (loc
 	if !slices.Contains([]string{Nomination.Name, Preselection.Name, StandDown.Name, EarlyLeave.Name, Renomination.Name, Arrange.Name}, stage) {
 		return nil, nil
 	}
-	h, err := Form{Partial: i.partial}.history(ctx, i, number)
+	h, err := Form{Partial: i.partial}.loadHistory(ctx, i, number)
 	if err != nil {
 		return nil, err
 	}
-	if h.settlesPeople(stage) {
+	if h.votesDecideList(stage) {
 		locked = append(locked, "people")
 	}
 	nominates := stage == Nomination.Name || stage == Renomination.Name
-	if open := restores(stage) && len(h.leaverNames()) > 0 || nominates && len(h.diedBefore) > 0; !open && (nominates || restores(stage)) {
+	if open := canRestoreAt(stage) && len(h.leaverNames()) > 0 || nominates && len(h.diedBefore) > 0; !open && (nominates || canRestoreAt(stage)) {
 		locked = append(locked, "reinstated")
 	}
-	if stage == Arrange.Name && (h.last == nil || len(h.last.runners(h.withdrawn)) == 0) {
+	if stage == Arrange.Name && (h.last == nil || len(h.last.listRunners(h.withdrawn)) == 0) {
 		locked = append(locked, "runners")
 	}
 	return locked, nil
 }
 
-// settlesPeople reports whether votes decide the list of people at a stage, so that an answer need not bring it. They do not where a person
+// votesDecideList reports whether votes decide the list of people at a stage, so that an answer need not bring it. They do not where a person
 // could step in who was in no pre-selection, or has as many votes as another.
-func (h *history) settlesPeople(stage string) bool {
+func (h *history) votesDecideList(stage string) bool {
 	switch {
 	case len(h.recorded.entered) == 0:
 		return false
@@ -39,7 +39,7 @@ func (h *history) settlesPeople(stage string) bool {
 		return false
 	}
 	f := Form{Selection: Selection{Ranking: h.recorded.Ranking}}
-	reserves := slices.DeleteFunc(slices.Clone(h.vetted), func(p Person) bool { return indexOf(h.standing, p) >= 0 || p.among(h.withdrawn) })
+	reserves := slices.DeleteFunc(slices.Clone(h.vetted), func(p Person) bool { return indexOfPerson(h.standing, p) >= 0 || p.isAmong(h.withdrawn) })
 	for i, p := range reserves {
 		_, ranked := f.rankOf(p)
 		if !ranked || h.decided || slices.ContainsFunc(reserves[:i], func(o Person) bool { return o.Office == p.Office && f.compareRanks(o, p) == 0 }) {

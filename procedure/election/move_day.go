@@ -57,7 +57,7 @@ var MoveNext = procedure.Stage{Name: "move_next", Title: "再次投票改期", S
 const maxSearchDays = 90
 
 // checkMovedDay checks a new election day against the steps already taken, and warns of its consequences.
-func (k *checker) anotherDay(h *history) error {
+func (k *checker) checkMovedDay(h *history) error {
 	if h.voting && k.stage == MoveDay.Name {
 		k.Block("election.day", "day", "居民已经投票，选举日不能变更：再次投票的日期由选举委员会公布")
 		return nil
@@ -85,20 +85,20 @@ func (k *checker) anotherDay(h *history) error {
 
 // tryDay lists the legal minimum periods that an election day would cut short.
 func (k *checker) tryDay(h *history, day calendar.Date) (p progress, tooSoon []string, err error) {
-	if p, err = h.progress.after(k.stage, k.today, day); err != nil {
+	if p, err = h.progress.afterStage(k.stage, k.today, day); err != nil {
 		return p, nil, err
 	}
 	plan, err := p.plan(day, k.today)
-	for _, r := range p.draft.rows(p.draft.Renewed) {
+	for _, r := range p.draft.stepRules(p.draft.Renewed) {
 		s, planned := plan.Step(r.key)
-		if !planned || h.taken(r.key) || r.limit == "" || r.usual || !k.form.has(r.key, h.figures) || !later(s.Day, k.today).After(s.Latest) || s.Chosen && !s.Day.After(s.Latest) {
+		if !planned || h.isInherited(r.key) || r.limit == "" || r.usual || !k.form.hasStep(r.key, h.figures) || !laterOf(s.Day, k.today).After(s.Latest) || s.Chosen && !s.Day.After(s.Latest) {
 			continue
 		}
-		when := "最早是" + later(s.Day, k.today).Long()
+		when := "最早是" + laterOf(s.Day, k.today).Long()
 		if s.Chosen {
 			when = "是" + s.Day.Long()
 		}
-		tooSoon = append(tooSoon, r.title+when+"，离选举日不足 "+number(int64(s.Latest.DaysUntil(day)))+" 日（"+s.Basis.Text+"）")
+		tooSoon = append(tooSoon, r.title+when+"，离选举日不足 "+formatNumber(int64(s.Latest.DaysUntil(day)))+" 日（"+s.Basis.Text+"）")
 	}
 	return p, tooSoon, err
 }
@@ -107,7 +107,7 @@ func (k *checker) tryDay(h *history, day calendar.Date) (p progress, tooSoon []s
 func (k *checker) refuseDay(h *history, why []string) error {
 	found := procedure.Finding{Level: procedure.Block, Code: codeLate, Field: "day", Message: strings.Join(slices.Compact(why), "；")}
 	for n := 1; n <= maxSearchDays && found.Earliest == ""; n++ {
-		day := later(k.form.Day, k.today).AddDays(n)
+		day := laterOf(k.form.Day, k.today).AddDays(n)
 		_, tooSoon, err := k.tryDay(h, day)
 		if err != nil {
 			return err
@@ -131,9 +131,9 @@ func (f Facts) Due(stage string) calendar.Date {
 	return f.Days[stage]
 }
 
-// newElection holds the day of a repeated election to the local limit, if there is one: that of a new election day after too few have
+// checkNewElectionLimit holds the day of a repeated election to the local limit, if there is one: that of a new election day after too few have
 // voted, and that of a vote which replaces a void one. A later day is only warned of once no day within the limit is possible.
-func (k *checker) newElection(h *history) {
+func (k *checker) checkNewElectionLimit(h *history) {
 	days := k.figures["new_election"]
 	field, day := "day", k.form.Day
 	switch {

@@ -6,8 +6,10 @@ import (
 	"gongzhi/internal/identity/strokes"
 )
 
-// ordered returns the candidates for an office in the order of notices and ballots (四川 arts. 21, 22).
-func (f Form) ordered(names []string) []string { return f.byVotes(strokes.Sorted(names)) }
+// inBallotOrder returns the candidates for an office in the order of notices and ballots (四川 arts. 21, 22).
+func (f Form) inBallotOrder(names []string) []string {
+	return f.sortByPreselection(strokes.Sorted(names))
+}
 
 // orderNote returns the sentence of a notice that says how the candidates are ordered.
 func (f Form) orderNote() string {

@@ -15,7 +15,7 @@ func TestNomineesAreInStrokeOrder(t *testing.T) {
 	for _, name := range []string{"潘明", "丁明", "葛明", "于明"} {
 		f.People = append(f.People, Person{Name: name, Office: rules.Member})
 	}
-	names := f.noticeBody(procedure.Posted{What: PaperNominees}, State{})
+	names := f.noticeBody(procedure.Posted{What: NoticeNominees}, State{})
 	require.Equal(t, "委员（应选 3 人）：丁明、于明、葛明、潘明", names.String())
 }
 

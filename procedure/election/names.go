@@ -45,47 +45,47 @@ func (f Form) noticeBody(n procedure.Posted, s State) blocks.Body {
 		return f.Polling().NoticeBody(n, s.State)
 	}
 	switch n.What {
-	case PaperAudit:
+	case NoticeAudit:
 		return blocks.Text(s.LastOpinion(Audit))
-	case PaperCorrected:
-		return blocks.Text(cmp.Or(f.resizedWhy(s), s.LastOpinion(Objections)))
-	case PaperCommittee:
+	case NoticeCorrected:
+		return blocks.Text(cmp.Or(f.resizeReason(s), s.LastOpinion(Objections)))
+	case NoticeCommittee:
 		return blocks.Names(f.Organisers)
-	case PaperDelegates:
+	case NoticeDelegates:
 		return blocks.Names(f.Representatives)
-	case PaperReplaced:
-		if next := f.successors(); len(next) > 0 {
-			return blocks.Join(blocks.NamesRow("不再担任", f.stepping()), blocks.NamesRow("递补", next))
+	case NoticeReplaced:
+		if next := f.organiserSuccessors(); len(next) > 0 {
+			return blocks.Join(blocks.NamesRow("不再担任", f.nominatedOrganisers()), blocks.NamesRow("递补", next))
 		}
-		return blocks.Names(f.stepping())
-	case PaperNominees:
+		return blocks.Names(f.nominatedOrganisers())
+	case NoticeNominees:
 		f.Ranking = nil // this notice says stroke order, also in a repeated election that has inherited a pre-selection
-		return blocks.Join(f.listed(), blocks.Text(f.quota()))
-	case PaperFinal:
-		return blocks.Join(f.listed(), blocks.Text(f.orderNote()+f.quota()))
-	case PaperPreselected:
-		return blocks.Join(f.listed(), blocks.Text(f.quota()), f.preselectionResult())
-	case PaperDay:
-		return blocks.Text(f.quota())
-	case PaperNewDay:
-		return blocks.Join(s.moveReason(), f.openSeats(s.last))
-	case PaperRenominated:
-		return blocks.Join(f.alsoChanged(s.changes), f.nextBallot(n.What, s.last))
-	case PaperAgain:
-		return f.again(s)
-	case PaperStoodDown, PaperReprinted:
-		return f.changedBallot(n.What, s)
-	case PaperRetired:
-		return blocks.Join(f.departures(s.changes), blocks.Text(f.calledOff(s.changes)))
-	case PaperPlace:
+		return blocks.Join(f.candidateList(), blocks.Text(f.quotaNote()))
+	case NoticeFinal:
+		return blocks.Join(f.candidateList(), blocks.Text(f.orderNote()+f.quotaNote()))
+	case NoticePreselected:
+		return blocks.Join(f.candidateList(), blocks.Text(f.quotaNote()), f.preselectionResult())
+	case NoticeDay:
+		return blocks.Text(f.quotaNote())
+	case NoticeNewDay:
+		return blocks.Join(s.moveReason(), f.openSeatsBody(s.last))
+	case NoticeRenominated:
+		return blocks.Join(f.otherChangeRows(s.changes), f.nextBallotRows(n.What, s.last))
+	case NoticeAgain:
+		return f.furtherBallotBody(s)
+	case NoticeStoodDown, NoticeReprinted:
+		return f.changedBallotBody(n.What, s)
+	case NoticeRetired:
+		return blocks.Join(f.departureRows(s.changes), blocks.Text(f.cancellationText(s.changes)))
+	case NoticePlace:
 		return Places(f.Hours, f.Stations)
-	case PaperStaff:
-		return f.serving()
-	case PaperMobile:
-		return f.boxes()
-	case PaperWriters:
-		return blocks.Names(f.with(WriterFor))
-	case PaperProxies:
+	case NoticeStaff:
+		return f.staffRows()
+	case NoticeMobile:
+		return f.mobileBoxRows()
+	case NoticeWriters:
+		return blocks.Names(f.staffWithDuty(WriterFor))
+	case NoticeProxies:
 		if len(f.Proxies) == 0 {
 			return blocks.Text("没有人委托他人投票。")
 		}
@@ -94,22 +94,22 @@ func (f Form) noticeBody(n procedure.Posted, s State) blocks.Body {
 			rows = append(rows, blocks.Row{Head: electing.WithRollNumber(p.Voter, p.VoterNo), Text: electing.WithRollNumber(p.Agent, p.AgentNo)})
 		}
 		return blocks.Table("", rows...)
-	case PaperBarred:
+	case NoticeBarred:
 		return f.newlyBarred(s.last)
-	case PaperLeaders:
+	case NoticeLeaders:
 		return blocks.Names(f.Supervisors)
-	case PaperResult:
+	case NoticeResult:
 		return Result(s.State)
 	}
 	return nil
 }
 
 // candidateList returns the part of a notice that lists the candidates by office.
-func (f Form) listed() blocks.Body {
-	return blocks.Join(listed(f.contests()), blocks.Text(f.namesakeNote()))
+func (f Form) candidateList() blocks.Body {
+	return blocks.Join(contestRows(f.contests()), blocks.Text(f.namesakeNote()))
 }
 
-func listed(contests []rules.Contest) (rows blocks.Body) {
+func contestRows(contests []rules.Contest) (rows blocks.Body) {
 	for _, c := range contests {
 		candidates := cmp.Or(strings.Join(c.Candidates, "、"), "没有候选人，选民可以另选他人")
 		rows = blocks.Join(rows, blocks.Pair(fmt.Sprintf("%s（应选 %d 人）", c.Office.Label(), c.Seats), candidates))
@@ -117,45 +117,45 @@ func listed(contests []rules.Contest) (rows blocks.Body) {
 	return rows
 }
 
-// nextBallot lists the seats and the candidates of the coming ballot.
-func (f Form) nextBallot(what string, last *counted) blocks.Body {
-	if what != PaperAgain && last.wholeList() {
-		return f.listed()
+// nextBallotRows lists the seats and the candidates of the coming ballot.
+func (f Form) nextBallotRows(what string, last *tally) blocks.Body {
+	if what != NoticeAgain && last.keepsWholeList() {
+		return f.candidateList()
 	}
-	return listed(last.next(f))
+	return contestRows(last.nextContests(f))
 }
 
 // furtherBallotBody returns the part of a notice that says what a further ballot decides, and how people vote in it.
-func (f Form) again(s State) blocks.Body {
+func (f Form) furtherBallotBody(s State) blocks.Body {
 	var scope, proxies string
 	switch {
 	case s.last == nil:
 	case s.last.Result.Next == rules.NextRevote:
 		scope = "这次只在得票相同的人之间投票。"
-	case len(s.last.elected()) > 0:
+	case len(s.last.winners()) > 0:
 		scope = "这次是另行选举，只选缺额，已经当选的不受影响。"
 	}
 	if len(f.Proxies) > 0 {
 		proxies = "已经公布的委托仍然有效，不办理新的委托。"
 	}
-	return blocks.Join(s.moveReason(), blocks.Text(scope), f.nextBallot(PaperAgain, s.last), Places(f.Hours, f.Stations), blocks.Text(proxies))
+	return blocks.Join(s.moveReason(), blocks.Text(scope), f.nextBallotRows(NoticeAgain, s.last), Places(f.Hours, f.Stations), blocks.Text(proxies))
 }
 
 // openSeatsBody returns the part of a notice that lists the seats still to be voted on; nil before the first ballot.
-func (f Form) openSeats(last *counted) blocks.Body {
+func (f Form) openSeatsBody(last *tally) blocks.Body {
 	if last == nil {
 		return nil
 	}
 	scope := ""
-	if len(last.elected()) > 0 {
+	if len(last.winners()) > 0 {
 		scope = "已经当选的不受影响，这次只选缺额。"
 	}
-	return blocks.Join(blocks.Text(scope), f.nextBallot(PaperNewDay, last))
+	return blocks.Join(blocks.Text(scope), f.nextBallotRows(NoticeNewDay, last))
 }
 
 // newlyBarred returns the names of the winners whose election the latest ruling voids.
-func (f Form) newlyBarred(last *counted) blocks.Body {
-	names := slices.DeleteFunc(slices.Clone(f.Barred), func(name string) bool { return !hasName(last.elected(), name) })
+func (f Form) newlyBarred(last *tally) blocks.Body {
+	names := slices.DeleteFunc(slices.Clone(f.Barred), func(name string) bool { return !hasName(last.winners(), name) })
 	if len(names) == 0 {
 		names = f.Barred
 	}
@@ -173,7 +173,7 @@ func (s State) moveReason() blocks.Body {
 	return nil
 }
 
-func (f Form) with(d Duty) (names []string) {
+func (f Form) staffWithDuty(d Duty) (names []string) {
 	for _, s := range f.Staff {
 		if s.Duty == d {
 			names = append(names, f.staffName(s.Name, s.No))
@@ -183,24 +183,24 @@ func (f Form) with(d Duty) (names []string) {
 }
 
 // staffRows returns a notice's rows of staff by duty. Those who write for others have a notice of their own.
-func (f Form) serving() (rows blocks.Body) {
+func (f Form) staffRows() (rows blocks.Body) {
 	for _, d := range duties {
 		if d.duty != WriterFor {
-			rows = blocks.Join(rows, blocks.NamesRow(d.label, f.with(d.duty)))
+			rows = blocks.Join(rows, blocks.NamesRow(d.label, f.staffWithDuty(d.duty)))
 		}
 	}
 	return rows
 }
 
 // mobileBoxRows returns a notice's rows for the mobile boxes, each with its route and reason, and for their staff.
-func (f Form) boxes() (rows blocks.Body) {
+func (f Form) mobileBoxRows() (rows blocks.Body) {
 	for _, s := range f.Stations {
 		if s.Mobile > 0 {
 			why := cmp.Or(s.Why, "行动不便，不能到投票站投票")
 			rows = blocks.Join(rows, blocks.Pair(s.Name, fmt.Sprintf("%s；%d 人；理由：%s", s.Place, s.Mobile, why)))
 		}
 	}
-	return blocks.Join(rows, blocks.NamesRow("工作人员", f.with(MobileBox)))
+	return blocks.Join(rows, blocks.NamesRow("工作人员", f.staffWithDuty(MobileBox)))
 }
 
 // Places returns the table of the polling hours and stations for a notice.
@@ -213,7 +213,7 @@ func Places(hours string, stations []Station) blocks.Body {
 }
 
 // replacementNote returns the sentence that the last result replaces an earlier one of the same ballot, or "".
-func replacing(s electing.State) string {
+func replacementNote(s electing.State) string {
 	last := s.LastCount()
 	first := s.Counts[slices.IndexFunc(s.Counts, func(c electing.Count) bool { return c.Ballot == last.Ballot })]
 	if first.Index == last.Index {
@@ -242,7 +242,7 @@ func Result(s electing.State) blocks.Body {
 		elected += len(o.Elected)
 	}
 	if (len(r.Barred)+len(r.Result.Left) > 0 || len(r.Result.Seated) > elected) && r.Result.State == rules.ElectionValid && r.Result.Revote == nil {
-		body = blocks.Join(body, r.standing())
+		body = blocks.Join(body, r.seatRows())
 	}
 	for _, o := range r.Sheet.Offices {
 		var votes []string
@@ -262,13 +262,13 @@ func Result(s electing.State) blocks.Body {
 			body = blocks.Join(body, blocks.Pair(o.Office.Label()+"当选所需", fmt.Sprintf("至少 %d 票", o.Need)))
 		}
 	}
-	lines := slices.Concat(r.Incidents, []string{replacing(s)}, electing.Tally(*r).StationRemarks())
+	lines := slices.Concat(r.Incidents, []string{replacementNote(s)}, electing.Tally(*r).StationRemarks())
 	return blocks.Join(body, blocks.Text(lines...))
 }
 
-// standing says who has a seat and which seats are open. Some have theirs from an earlier ballot, and a ruling or the election to a higher
+// seatRows says who has a seat and which seats are open. Some have theirs from an earlier ballot, and a ruling or the election to a higher
 // office can vacate a seat that was not on the last one.
-func (c *counted) standing() blocks.Body {
+func (c *tally) seatRows() blocks.Body {
 	var seated, open []string
 	for _, s := range c.Result.Seated {
 		if s.Office == rules.WomanMember { // the quota is no office

@@ -12,8 +12,8 @@ import (
 func (k *checker) noteNamesakes(roll electing.RollIndex) {
 	all := k.form.Namesakes
 	for _, p := range k.form.People {
-		if p.No != "" && len(roll.Find(p.written(), "")) > 1 {
-			all = union(all, p.numbered())
+		if p.No != "" && len(roll.Find(p.typedName(), "")) > 1 {
+			all = union(all, p.numberedName())
 		}
 	}
 	for _, s := range k.form.Staff {
@@ -31,7 +31,7 @@ func (k *checker) noteNamesakes(roll electing.RollIndex) {
 func (f Form) namesakeNote() string {
 	var notes []string
 	for _, p := range f.People {
-		if p.Typed == "" && p.No != "" && p.among(f.Namesakes) {
+		if p.Typed == "" && p.No != "" && p.isAmong(f.Namesakes) {
 			notes = append(notes, p.Name+"是选民名单第 "+electing.RollNumber(p.No)+" 号")
 		}
 	}
@@ -43,12 +43,12 @@ func (f Form) namesakeNote() string {
 
 // staffName adds the number on the roll to the name of a staff member who could be taken for a candidate or for another voter.
 func (f Form) staffName(name, no string) string {
-	if numbered := electing.WithRollNumber(name, no); slices.Contains(f.Namesakes, numbered) || f.nominates(name) {
+	if numbered := electing.WithRollNumber(name, no); slices.Contains(f.Namesakes, numbered) || f.hasNomineeNamed(name) {
 		return numbered
 	}
 	return name
 }
 
-func (f Form) nominates(name string) bool {
-	return slices.ContainsFunc(f.People, func(p Person) bool { return identity.SameName(p.written(), name) })
+func (f Form) hasNomineeNamed(name string) bool {
+	return slices.ContainsFunc(f.People, func(p Person) bool { return identity.SameName(p.typedName(), name) })
 }

@@ -9,7 +9,7 @@ import (
 // struck off before ballot papers were issued, and a candidate of a void election. For those on it, see restoreLeavers and reinstate.
 
 // retiredOrDead returns the people whose votes cannot win them a seat.
-func (f Form) unseatable() []string { return union(f.Retired, f.Died...) }
+func (f Form) retiredOrDead() []string { return union(f.Retired, f.Died...) }
 
 // restoreOffList takes a reserve or a write-in off the lists of those who have left. A reserve replaces a candidate who has stepped in with fewer
 // votes.
@@ -18,9 +18,9 @@ func (k *checker) restoreOffList(h *history, name string) {
 	h.offList, h.withdrawn, h.recorded.Died = except(h.offList, names), except(h.withdrawn, names), except(h.recorded.Died, names)
 	k.form.Died, k.form.Retired = except(k.form.Died, names), except(k.form.Retired, names)
 	deriveList(k, "retired", k.form.Retired)
-	k.setLeft(except(k.form.Withdrawn, union(k.form.Died, name)))
+	k.setLeavers(except(k.form.Withdrawn, union(k.form.Died, name)))
 	then := "可以按得票成为候选人"
-	if at := slices.IndexFunc(h.vetted, func(p Person) bool { return p.among(names) }); at >= 0 && !h.decided && indexOf(k.form.People, h.vetted[at]) < 0 {
+	if at := slices.IndexFunc(h.vetted, func(p Person) bool { return p.isAmong(names) }); at >= 0 && !h.decided && indexOfPerson(k.form.People, h.vetted[at]) < 0 {
 		reserve := h.vetted[at]
 		behind := slices.DeleteFunc(slices.Clone(k.form.People), func(p Person) bool {
 			_, ranked := k.form.rankOf(p)
@@ -28,8 +28,8 @@ func (k *checker) restoreOffList(h *history, name string) {
 		})
 		if _, ranked := k.form.rankOf(reserve); ranked && len(behind) > 0 {
 			out := slices.MaxFunc(behind, k.form.compareRanks)
-			isOut := func(p Person) bool { return p.is(out.written(), out.No) }
-			k.keepPeople(func(p Person) bool { return !isOut(p) })
+			isOut := func(p Person) bool { return p.matches(out.typedName(), out.No) }
+			k.filterPeople(func(p Person) bool { return !isOut(p) })
 			k.setPeople(append(slices.Clone(k.form.entered), reserve))
 			h.standing = append(slices.DeleteFunc(slices.Clone(h.standing), isOut), reserve)
 			then = "由他递补，得票较少的" + out.Name + "不再是候选人"

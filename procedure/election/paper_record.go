@@ -11,7 +11,7 @@ import (
 )
 
 // documentRecord returns the facts that the documents of an election or a by-election state.
-func (i Shared) record(raw []byte, events []procedure.Event) (r electing.Record, err error) {
+func (i Shared) documentRecord(raw []byte, events []procedure.Event) (r electing.Record, err error) {
 	f, err := i.parse(raw)
 	if err != nil {
 		return r, err
@@ -22,7 +22,7 @@ func (i Shared) record(raw []byte, events []procedure.Event) (r electing.Record,
 	}
 	// These stages publish or change the day or the candidates of a ballot.
 	listing := []string{Final.Name, StandDown.Name, EarlyLeave.Name, Revetting.Name, MoveDay.Name, Arrange.Name, MoveNext.Name, NewDay.Name}
-	r = electing.Record{Community: f.Community, Subject: f.title(""), Figures: s.Pinned.Figures, Quota: f.quota(), Day: f.Day,
+	r = electing.Record{Community: f.Community, Subject: f.title(""), Figures: s.Pinned.Figures, Quota: f.quotaNote(), Day: f.Day,
 		Hours: f.Hours, Places: PlacesOf(f.Stations), Counts: s.Confirmed(listing...),
 		Counting: s.AwaitsAny(Count.Name, Witnessing.Name),
 		Seats:    electing.Fact{WaitsFor: "定下选举方式和名额以后"},
@@ -46,14 +46,14 @@ func (i Shared) record(raw []byte, events []procedure.Event) (r electing.Record,
 		r.Representatives = f.Representatives
 	} else {
 		r.ProxyList = s.Fact(Proxies.Name, procedure.Submit, "公布委托投票名单以后（没有人委托的，提交空的名单）")
-		if s.Awaits(Place.Name) { // the day has moved, and the list is published again
+		if s.IsStageOpen(Place.Name) { // the day has moved, and the list is published again
 			r.ProxyList = r.Arranged
 		}
 	}
 	for _, p := range f.Proxies {
 		r.Proxies = append(r.Proxies, electing.Proxy(p))
 	}
-	r.Coming = f.coming(s, r.Counts)
+	r.Coming = f.comingBallot(s, r.Counts)
 	if r.Coming.Known() {
 		r.Coming.At = s.LastPassed(listing...)
 	}
@@ -63,27 +63,27 @@ func (i Shared) record(raw []byte, events []procedure.Event) (r electing.Record,
 		r.Nominated = electing.Fact{WaitsFor: "登记被提名人以后"}
 	}
 	for _, p := range f.People { // a repeated election may have taken its candidates over
-		if !slices.ContainsFunc(r.People, p.onPaper().Is) {
-			r.People = append(r.People, p.onPaper())
+		if !slices.ContainsFunc(r.People, p.forDocuments().Is) {
+			r.People = append(r.People, p.forDocuments())
 		}
 	}
 	return r, nil
 }
 
-// coming returns the ballot that follows the counts.
-func (f Form) coming(s State, counts []electing.Confirmed) electing.Coming {
+// comingBallot returns the ballot that follows the counts.
+func (f Form) comingBallot(s State, counts []electing.Confirmed) electing.Coming {
 	waits := func(what string) electing.Coming { return electing.Coming{Fact: electing.Fact{WaitsFor: what}} }
 	called := s.SinceCount().LastExit(procedure.Submit, Final.Name, Arrange.Name, NewDay.Name)
 	switch {
 	case s.AwaitsAny(Renomination.Name, Revetting.Name):
 		return waits("补充提名经街道审查以后")
-	case s.Awaits(NewDay.Name):
+	case s.IsStageOpen(NewDay.Name):
 		return waits("另定选举日以后")
 	case len(counts) == 0 && (called.Stage == "" || s.AwaitsAny(Preselection.Name, Final.Name)):
 		return waits("公布正式候选人以后")
 	case called.Stage == "" && slices.Contains([]rules.ElectionNext{rules.NextCompleted, rules.NextMayRest}, counts[len(counts)-1].Next):
 		return electing.Coming{}
-	case called.Stage == "" || s.Awaits(Arrange.Name):
+	case called.Stage == "" || s.IsStageOpen(Arrange.Name):
 		return waits("公布再次投票的日期以后")
 	case called.Stage == Arrange.Name:
 		return electing.Coming{Fact: electing.Fact{At: called.At}, Day: f.Next}
@@ -102,7 +102,7 @@ func PlacesOf(stations []Station) []electing.Place {
 
 // lastPreselection returns the pre-selection that is due or was held last. Its nominees are those of the last list that was too long.
 func (s State) lastPreselection() electing.Preselection {
-	due := s.Awaits(Preselection.Name)
+	due := s.IsStageOpen(Preselection.Name)
 	if !due && !s.HasPassed(Preselection.Name) {
 		return electing.Preselection{}
 	}
@@ -111,7 +111,7 @@ func (s State) lastPreselection() electing.Preselection {
 	return pre
 }
 
-func (p Person) onPaper() electing.Person {
+func (p Person) forDocuments() electing.Person {
 	o := electing.Person{Name: p.Name, No: electing.RollNumber(p.No), Office: p.Office, Education: p.Education, Reason: p.Reason,
 		Sex:       map[string]string{female: "女", "male": "男"}[p.Sex],
 		Party:     map[string]string{"secretary": "中共党员", "member": "中共党员", "none": "非中共党员"}[p.Party],

@@ -11,14 +11,14 @@ import (
 
 // Paper returns a notice as it would be published now. result is a ballot's result in numbers.
 func (f Facts) Paper(what, result string) procedure.Posted {
-	set := f.set()
-	p := set[slices.IndexFunc(set, func(p paper) bool { return p.What == what })]
-	if what == PaperNewDay && f.OrganisersMoved {
+	set := f.noticeTemplates()
+	p := set[slices.IndexFunc(set, func(p noticeTemplate) bool { return p.What == what })]
+	if what == NoticeNewDay && f.OrganisersMoved {
 		p.By = "committee"
 	}
-	no, filled := f.number(p), f.fill(p.Text, result)
+	no, filled := f.noticeNumber(p), f.fillPlaceholders(p.Text, result)
 	posted := procedure.Posted{What: what, Title: f.Title + "：" + p.Title, Series: f.Title + "公告", No: no, Subject: p.Title,
-		Signed: f.issuer(p.By), Text: filled.Text, Missing: filled.Missing, Objections: f.objections(what), Local: p.Local}
+		Signed: f.issuer(p.By), Text: filled.Text, Missing: filled.Missing, Objections: f.objectionDeadline(what), Local: p.Local}
 	if no != "" {
 		posted.Title = fmt.Sprintf("%s第 %s 号：%s", posted.Series, no, p.Title)
 	}
@@ -33,14 +33,14 @@ func (f Facts) issuer(by string) string {
 }
 
 // objectionDeadline returns the last day for objections to a notice, or "" if it invites none.
-func (f Facts) objections(what string) string {
-	if what == PaperRoll {
+func (f Facts) objectionDeadline(what string) string {
+	if what == NoticeRoll {
 		return f.Days["objection"].String()
 	}
 	return ""
 }
 
-func (f Facts) fill(text, result string) procedure.Posted {
+func (f Facts) fillPlaceholders(text, result string) procedure.Posted {
 	day := func(key string) string { return f.Days[key].Long() }
 	corrected := ""
 	if f.OnRoll > 0 {
@@ -51,12 +51,12 @@ func (f Facts) fill(text, result string) procedure.Posted {
 		residence = fmt.Sprintf("在本社区居住 %d 个月以上", f.Residence)
 	}
 	values := map[string]string{
-		"社区": f.Name, "届": number(f.Term), "选举日": f.Day.Long(), "推选机构": f.Chooser.Name(), "推选日": day(Committee.Name),
+		"社区": f.Name, "届": formatNumber(f.Term), "选举日": f.Day.Long(), "推选机构": f.Chooser.Name(), "推选日": day(Committee.Name),
 		"登记开始": day("registration_from"), "登记截止": day("registration_to"), "申诉截止": day("objection"),
 		"提名开始": day("nomination_from"), "提名截止": day("nomination_to"), "选举方式": f.Mode.Label(),
-		"主任": number(f.Chairs), "副主任": number(f.Vices), "委员": number(f.Members), "选民": number(f.Voters),
-		"再次投票日": f.Next.Long(), "投票结果": result, "预选日": day(Preselection.Name), "居民代表": number(f.Delegates),
-		"代表人数": delegates(f.Chosen, f.Women), "流动票箱": number(int64(f.Mobile)), "居住条件": residence,
+		"主任": formatNumber(f.Chairs), "副主任": formatNumber(f.Vices), "委员": formatNumber(f.Members), "选民": formatNumber(f.Voters),
+		"再次投票日": f.Next.Long(), "投票结果": result, "预选日": day(Preselection.Name), "居民代表": formatNumber(f.Delegates),
+		"代表人数": describeDelegates(f.Chosen, f.Women), "流动票箱": formatNumber(int64(f.Mobile)), "居住条件": residence,
 	}
 	overmarked, twice := "这个职务的部分无效，其他职务照计", ""
 	if f.OvermarkVoidsAll {
@@ -69,9 +69,9 @@ func (f Facts) fill(text, result string) procedure.Posted {
 	return procedure.Posted{Text: text}.Fill(func(name string) string { return values[name] })
 }
 
-func number(n int64) string { return strconv.FormatInt(n, 10) }
+func formatNumber(n int64) string { return strconv.FormatInt(n, 10) }
 
-func delegates(n int, women int64) string {
+func describeDelegates(n int, women int64) string {
 	if women == 0 {
 		return fmt.Sprintf("%d 人", n)
 	}

@@ -3,7 +3,7 @@ package election
 import "time"
 
 // checkParticulars checks a nominee's date of birth and list of nominators.
-func (k *checker) particulars(p Person) {
+func (k *checker) checkParticulars(p Person) {
 	if p.Born != "" {
 		const adult = 18 // art. 16
 		born, err := time.Parse("2006-01", p.Born)

@@ -30,13 +30,13 @@ func (i Shared) listParties(_ context.Context, raw []byte) ([]procedure.Party, e
 func (f Form) Parties() []procedure.Party {
 	parties := make([]procedure.Party, len(f.People))
 	for i, p := range f.People {
-		parties[i] = procedure.Party{Kind: Candidate, Name: p.written(), Unit: f.Community, Why: "是本次选举的候选人（" + lawCommittee + "第十五条）"}
+		parties[i] = procedure.Party{Kind: Candidate, Name: p.typedName(), Unit: f.Community, Why: "是本次选举的候选人（" + lawCommittee + "第十五条）"}
 	}
 	return append(parties, procedure.ElectingIn(f.Community)...)
 }
 
 // Normalize adds roll numbers to the names of namesakes in a decoded form, and removes the people who withdrew or died.
-func (f *Form) Drop() {
+func (f *Form) Normalize() {
 	typed := slices.Clone(f.People)
 	f.entered, f.Withdrawn = typed, slices.Concat(f.Withdrawn, except(f.Died, f.Withdrawn))
 	for i, p := range typed {
@@ -47,38 +47,38 @@ func (f *Form) Drop() {
 			f.People[i].Name, f.People[i].Typed = electing.WithRollNumber(p.Name, no), p.Name
 		}
 	}
-	f.People = slices.DeleteFunc(f.People, func(p Person) bool { return p.among(f.Withdrawn) })
+	f.People = slices.DeleteFunc(f.People, func(p Person) bool { return p.isAmong(f.Withdrawn) })
 }
 
 // typedName returns the name as it was entered, without the number that tells namesakes apart.
-func (p Person) written() string { return cmp.Or(p.Typed, p.Name) }
+func (p Person) typedName() string { return cmp.Or(p.Typed, p.Name) }
 
-// among reports whether a list of names has the person: by the name on the ballot, or with the number on the roll.
-func (p Person) among(names []string) bool {
-	return hasName(names, p.Name) || hasName(names, p.numbered())
+// isAmong reports whether a list of names has the person: by the name on the ballot, or with the number on the roll.
+func (p Person) isAmong(names []string) bool {
+	return hasName(names, p.Name) || hasName(names, p.numberedName())
 }
 
-// is reports whether a name, with or without a number on the roll, means the person.
-func (p Person) is(name, no string) bool {
+// matches reports whether a name, with or without a number on the roll, means the person.
+func (p Person) matches(name, no string) bool {
 	if p.No != "" && no != "" {
-		return electing.RollNumber(p.No) == electing.RollNumber(no) && identity.BareName(p.written()) == identity.BareName(name)
+		return electing.RollNumber(p.No) == electing.RollNumber(no) && identity.BareName(p.typedName()) == identity.BareName(name)
 	}
-	return identity.SameName(p.written(), name) || identity.SameName(p.Name, name)
+	return identity.SameName(p.typedName(), name) || identity.SameName(p.Name, name)
 }
 
-func indexOf(people []Person, p Person) int {
-	return slices.IndexFunc(people, func(o Person) bool { return o.is(p.written(), p.No) })
+func indexOfPerson(people []Person, p Person) int {
+	return slices.IndexFunc(people, func(o Person) bool { return o.matches(p.typedName(), p.No) })
 }
 
-// stands reports whether a name, with or without a number on the roll, is that of a nominee.
-func (f Form) stands(name, no string) bool {
-	return slices.ContainsFunc(f.People, func(p Person) bool { return p.is(name, no) })
+// isNominee reports whether a name, with or without a number on the roll, is that of a nominee.
+func (f Form) isNominee(name, no string) bool {
+	return slices.ContainsFunc(f.People, func(p Person) bool { return p.matches(name, no) })
 }
 
 // relativeOf returns the name of a nominee's close relative among the nominees or sitting members, or "".
 func (f Form) relativeOf(p Person) string {
 	for _, o := range f.People {
-		if o.Name != p.Name && o.among([]string{p.Relative}) {
+		if o.Name != p.Name && o.isAmong([]string{p.Relative}) {
 			return o.Name
 		}
 	}
@@ -91,14 +91,14 @@ func (f Form) relativeOf(p Person) string {
 }
 
 // rowField returns the field name for a finding about one row of a list. The console shows the finding at that row.
-func rowOf(list string, i int) string { return list + "." + strconv.Itoa(i) }
+func rowField(list string, i int) string { return list + "." + strconv.Itoa(i) }
 
 // personField is rowField for a nominee. Once Normalize has removed people, indexes no longer match the submitted form.
-func (f Form) personRow(i int) string {
+func (f Form) personField(i int) string {
 	if len(f.Withdrawn) > 0 {
 		return "people"
 	}
-	return rowOf("people", i)
+	return rowField("people", i)
 }
 
 // voterKey is equal for two mentions of one voter.

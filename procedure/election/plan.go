@@ -40,48 +40,48 @@ type (
 // own with Pack.WithValues. It refuses a day that does not exist, a chosen day of a step that has none to choose, and a pack without the
 // figures.
 func Make(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
-	if !possible(d.Day) || !d.RollFor.IsZero() && !possible(d.RollFor) {
+	if !isPlannable(d.Day) || !d.RollFor.IsZero() && !isPlannable(d.RollFor) {
 		return Plan{}, procedure.Errorf(procedure.Invalid, "election.day", "选举日无效：请选择一个真实存在的日期。")
 	}
 	k := planner{cal: cal, draft: d, pack: pack, at: map[string]int{}, findings: []procedure.Finding{}}
-	k.rows = d.rows(d.Renewed || k.rollHolds().Before(d.Day))
+	k.rows = d.stepRules(d.Renewed || k.rollValidUntil().Before(d.Day))
 	k.steps = make([]Step, len(k.rows))
 	for i, r := range k.rows {
 		k.at[r.key] = i
 	}
 	for key, day := range d.Chosen {
-		if i, known := k.at[key]; known && !k.rows[i].free() || !known && key != RollAgain || !possible(day) {
+		if i, known := k.at[key]; known && !k.rows[i].isChoosable() || !known && key != RollAgain || !isPlannable(day) {
 			return Plan{}, procedure.Errorf(procedure.Invalid, "election.step", "“%.40s”这一天不能选择，或者日期无效。", key)
 		}
 	}
 	for i := len(k.rows) - 1; i >= 0; i-- { // each step looks at the one that follows it
 		if k.rows[i].after == "" {
-			k.back(i)
+			k.planBackward(i)
 		}
 	}
 	if d.Running {
-		k.follow(registration)
-		k.follow(nominations)
+		k.delayWindow(registration)
+		k.delayWindow(nominations)
 	}
 	for i := range k.rows {
 		if k.rows[i].after != "" {
-			k.forward(i)
+			k.planForward(i)
 		}
 	}
 	k.check()
 	if k.err != nil {
 		return Plan{}, k.err
 	}
-	return Plan{Steps: k.steps, Findings: k.findings, RollHolds: k.rollHolds(), Calendar: cal.Version()}, nil
+	return Plan{Steps: k.steps, Findings: k.findings, RollHolds: k.rollValidUntil(), Calendar: cal.Version()}, nil
 }
 
 // stepRules returns the rules for the draft's steps. again adds the second publication of the roll.
-func (d Draft) rows(again bool) []row {
+func (d Draft) stepRules(again bool) []stepRule {
 	if d.Partial {
-		return partial(rows(again), d.Enrolled)
+		return byElectionSteps(allStepRules(again), d.Enrolled)
 	}
-	return rows(again)
+	return allStepRules(again)
 }
 
 // isPlannable reports whether a day is valid and within the years that the calendar can count.
-func possible(d calendar.Date) bool { return d.Valid() && d.Year > 1900 && d.Year < 2200 }
+func isPlannable(d calendar.Date) bool { return d.Valid() && d.Year > 1900 && d.Year < 2200 }

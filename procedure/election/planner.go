@@ -14,7 +14,7 @@ type planner struct {
 	cal      *calendar.Calendar
 	draft    Draft
 	pack     rules.Pack
-	rows     []row
+	rows     []stepRule
 	steps    []Step
 	at       map[string]int // the place of a step by its key
 	findings []procedure.Finding
@@ -39,12 +39,12 @@ func (k *planner) step(key string) *Step { return &k.steps[k.at[key]] }
 func (k *planner) rollFor() calendar.Date { return cmp.Or(k.draft.RollFor, k.draft.Day) }
 
 // rollValidUntil returns the last election day for which the published roll remains valid.
-func (k *planner) rollHolds() calendar.Date {
+func (k *planner) rollValidUntil() calendar.Date {
 	n, _ := k.figure("postponement")
 	return k.rollFor().AddDays(n)
 }
 
-func (k *planner) workday(d calendar.Date) calendar.Date {
+func (k *planner) workdayOnOrBefore(d calendar.Date) calendar.Date {
 	for !k.cal.IsWorkday(d) {
 		d = d.AddDays(-1)
 	}
@@ -52,32 +52,32 @@ func (k *planner) workday(d calendar.Date) calendar.Date {
 }
 
 // planBackward sets the day of step i, which is not after the election, from the steps that follow it.
-func (k *planner) back(i int) {
+func (k *planner) planBackward(i int) {
 	r, s := k.rows[i], &k.steps[i]
-	counted := k.counted(i)
-	bound := k.bound(r)
+	counted := k.countBack(i)
+	bound := k.latestBeforeNext(r)
 	s.Latest = bound
 	if r.limit != "" {
 		n, basis := k.figure(r.limit)
-		s.Latest, s.Basis = k.origin(r).AddDays(-n), basis
+		s.Latest, s.Basis = k.limitOrigin(r).AddDays(-n), basis
 	}
-	day := earlier(counted, s.Latest, bound)
+	day := earliestOf(counted, s.Latest, bound)
 	if r.act {
-		day = k.workday(day)
-		counted = k.workday(counted)
+		day = k.workdayOnOrBefore(day)
+		counted = k.workdayOnOrBefore(counted)
 	}
 	if !bound.IsZero() && bound.Before(counted) {
-		k.warn("election.crowded", r.key, "%s提前到%s：后面的环节因休息日提前，几件事挤在一起，可以更早启动。", r.title, k.said(day))
+		k.warn("election.crowded", r.key, "%s提前到%s：后面的环节因休息日提前，几件事挤在一起，可以更早启动。", r.title, k.formatDay(day))
 	}
-	k.settle(i, day)
+	k.assignDay(i, day)
 }
 
 // countBack sets and returns the day that counting back from the election gives step i. It also sets the basis.
-func (k *planner) counted(i int) calendar.Date {
+func (k *planner) countBack(i int) calendar.Date {
 	r, s := k.rows[i], &k.steps[i]
 	s.Basis = procedure.Basis{Text: r.basis, Tag: "T"}
 	if r.plan == "" {
-		s.Counted = k.origin(r)
+		s.Counted = k.limitOrigin(r)
 		if r.limit != "" {
 			n, _ := k.figure(r.limit)
 			s.Counted = s.Counted.AddDays(-n)
@@ -99,7 +99,7 @@ func (k *planner) counted(i int) calendar.Date {
 }
 
 // limitOrigin returns the day from which a step's legal limit is counted back.
-func (k *planner) origin(r row) calendar.Date {
+func (k *planner) limitOrigin(r stepRule) calendar.Date {
 	if r.of != "" {
 		return k.step(r.of).Day
 	}
@@ -107,7 +107,7 @@ func (k *planner) origin(r row) calendar.Date {
 }
 
 // latestBeforeNext returns the last day that keeps a step in order with its next step; zero if it has none.
-func (k *planner) bound(r row) calendar.Date {
+func (k *planner) latestBeforeNext(r stepRule) calendar.Date {
 	switch {
 	case r.next == "":
 		return calendar.Date{}
@@ -118,7 +118,7 @@ func (k *planner) bound(r row) calendar.Date {
 }
 
 // planForward sets step i to the last day of a period that begins with another step.
-func (k *planner) forward(i int) {
+func (k *planner) planForward(i int) {
 	r, s := k.rows[i], &k.steps[i]
 	n, basis := k.figure(r.within)
 	from := k.step(r.after).Day
@@ -133,13 +133,13 @@ func (k *planner) forward(i int) {
 	}
 	s.Latest = d.Day
 	if d.Day.After(s.Counted) {
-		s.Safe = k.workday(s.Counted)
+		s.Safe = k.workdayOnOrBefore(s.Counted)
 	}
-	k.settle(i, s.Latest)
+	k.assignDay(i, s.Latest)
 }
 
 // assignDay sets the day of step i, unless the draft has chosen another.
-func (k *planner) settle(i int, day calendar.Date) {
+func (k *planner) assignDay(i int, day calendar.Date) {
 	r, s := k.rows[i], &k.steps[i]
 	s.Key, s.Title, s.Day = r.key, r.title, day
 	if chosen, ok := k.draft.Chosen[r.key]; ok {
@@ -153,7 +153,7 @@ func (k *planner) settle(i int, day calendar.Date) {
 }
 
 // earliestOf returns the earliest of the days that are not zero.
-func earlier(days ...calendar.Date) calendar.Date {
+func earliestOf(days ...calendar.Date) calendar.Date {
 	first := calendar.Date{}
 	for _, d := range days {
 		if first.IsZero() || !d.IsZero() && d.Before(first) {

@@ -44,7 +44,7 @@ func (f Form) Preselected(o rules.Office) bool {
 
 // rankOf returns a person's votes in the pre-selection for that person's office. ok is false if the person was in none.
 func (f Form) rankOf(p Person) (v PreVotes, ok bool) {
-	at := slices.IndexFunc(f.Ranking, func(v PreVotes) bool { return v.Office == p.Office && p.among([]string{v.Name}) })
+	at := slices.IndexFunc(f.Ranking, func(v PreVotes) bool { return v.Office == p.Office && p.isAmong([]string{v.Name}) })
 	if at < 0 {
 		return PreVotes{Votes: new(int64(-1))}, false
 	}
@@ -58,8 +58,8 @@ func (f Form) compareRanks(a, b Person) int {
 	return compareVotes(x, y)
 }
 
-// byVotes sorts candidates by the votes of a pre-selection (四川 art. 22). Others, and those with equal votes, keep their order.
-func (f Form) byVotes(names []string) []string {
+// sortByPreselection sorts candidates by the votes of a pre-selection (四川 art. 22). Others, and those with equal votes, keep their order.
+func (f Form) sortByPreselection(names []string) []string {
 	person := func(name string) (p Person) {
 		if at := slices.IndexFunc(f.People, func(p Person) bool { return p.Name == name }); at >= 0 {
 			p = f.People[at]
@@ -71,10 +71,10 @@ func (f Form) byVotes(names []string) []string {
 }
 
 // applyPreselection checks a pre-selection's count and keeps the nominees who advance. A form may list them without votes.
-func (k *checker) preselect(h *history) {
+func (k *checker) applyPreselection(h *history) {
 	f := k.form
 	f.People, f.Ranking = h.standing, nil
-	crowded := f.crowdedContests(k.figures) // a ballot may name as many as go on
+	crowded := f.preselectionContests(k.figures) // a ballot may name as many as go on
 	var rows []PreVotes
 	for _, c := range crowded {
 		for _, name := range c.Candidates {
@@ -82,15 +82,15 @@ func (k *checker) preselect(h *history) {
 		}
 	}
 	k.propose("pre_votes", rows)
-	if len(f.PreVotes) == 0 || slices.EqualFunc(f.PreVotes, h.recorded.PreVotes, func(a, b PreVotes) bool { return a.Name == b.Name && compareVotes(a, b) == 0 }) && !k.form.crowded(k.figures) {
-		k.withoutVotes(crowded)
+	if len(f.PreVotes) == 0 || slices.EqualFunc(f.PreVotes, h.recorded.PreVotes, func(a, b PreVotes) bool { return a.Name == b.Name && compareVotes(a, b) == 0 }) && !k.form.needsPreselection(k.figures) {
+		k.acceptWithoutVotes(crowded)
 		return
 	}
 	k.setPeople(h.recorded.entered)
 	found := len(k.Findings)
-	rows = k.preVotes(rows)
+	rows = k.collectPreVotes(rows)
 	if len(k.Findings) == found {
-		k.preCount(crowded, rows)
+		k.checkPreCount(crowded, rows)
 	}
 	if k.unsettled = len(k.Findings) > found; k.unsettled {
 		return
@@ -99,8 +99,8 @@ func (k *checker) preselect(h *history) {
 	for _, c := range crowded {
 		ranked := slices.DeleteFunc(slices.Clone(rows), func(v PreVotes) bool { return v.Office != c.Office })
 		slices.SortStableFunc(ranked, compareVotes)
-		k.unsettled = !k.preTies(ranked, int(c.Seats)) || !k.revotes(ranked, int(c.Seats)) || k.unsettled
-		k.unmarked(ranked)
+		k.unsettled = !k.checkPreTies(ranked, int(c.Seats)) || !k.checkRevotes(ranked, int(c.Seats)) || k.unsettled
+		k.warnOfUnmarkedBallots(ranked)
 		for _, v := range ranked[c.Seats:] {
 			out = append(out, v.Name)
 		}
@@ -112,13 +112,13 @@ func (k *checker) preselect(h *history) {
 	k.derive("pre_votes", rows)
 	k.derive("pre_voters", k.form.Voters)
 	k.derive("ranking", k.form.Ranking)
-	k.keepPeople(func(p Person) bool { return !p.among(out) })
-	k.Fine("election.preselected", "pre_votes", "按得票进入正式候选人的是：%s", strings.ReplaceAll(k.form.listed().String(), "\n", "；"))
+	k.filterPeople(func(p Person) bool { return !p.isAmong(out) })
+	k.Fine("election.preselected", "pre_votes", "按得票进入正式候选人的是：%s", strings.ReplaceAll(k.form.candidateList().String(), "\n", "；"))
 }
 
-// withoutVotes checks a form that has the remaining people and no votes, as clients of earlier releases send it. The votes of an
+// acceptWithoutVotes checks a form that has the remaining people and no votes, as clients of earlier releases send it. The votes of an
 // earlier pre-selection no longer rank those who stand for a crowded office.
-func (k *checker) withoutVotes(crowded []rules.Contest) {
+func (k *checker) acceptWithoutVotes(crowded []rules.Contest) {
 	for _, c := range crowded {
 		if k.form.Preselected(c.Office) {
 			k.form.Ranking = slices.DeleteFunc(slices.Clone(k.form.Ranking), func(v PreVotes) bool { return v.Office == c.Office })
@@ -128,15 +128,15 @@ func (k *checker) withoutVotes(crowded []rules.Contest) {
 	for _, field := range []string{"pre_votes", "pre_issued", "pre_returned"} {
 		k.derive(field, nil)
 	}
-	if k.unsettled = k.form.crowded(k.figures); k.unsettled {
+	if k.unsettled = k.form.needsPreselection(k.figures); k.unsettled {
 		k.Block(rules.CodeElection, "pre_votes", "被提名人过多，须先预选：请填写每个人的得票")
 		return
 	}
 	k.Warn("election.pre_votes", "pre_votes", "没有登记得票：公告里没有票数，选票不按得票排列，递补的人须自己核对")
 }
 
-// preVotes returns the votes that the form gives for each of the wanted rows.
-func (k *checker) preVotes(wanted []PreVotes) []PreVotes {
+// collectPreVotes returns the votes that the form gives for each of the wanted rows.
+func (k *checker) collectPreVotes(wanted []PreVotes) []PreVotes {
 	rows := slices.Clone(wanted)
 	for _, v := range k.form.PreVotes {
 		at := slices.IndexFunc(rows, func(w PreVotes) bool { return hasName([]string{w.Name}, v.Name) })
@@ -158,8 +158,8 @@ func (k *checker) preVotes(wanted []PreVotes) []PreVotes {
 	return rows
 }
 
-// preCount checks that the votes are possible, and that as many took part as an election needs (四川 art. 22).
-func (k *checker) preCount(contests []rules.Contest, rows []PreVotes) {
+// checkPreCount checks that the votes are possible, and that as many took part as an election needs (四川 art. 22).
+func (k *checker) checkPreCount(contests []rules.Contest, rows []PreVotes) {
 	f, law := k.form, k.sources.Cite(provisionPreselection)
 	enough, least := rules.Election{Mode: f.Mode, Voters: f.Voters}.Quorate(f.PreReturned)
 	switch {
@@ -176,12 +176,12 @@ func (k *checker) preCount(contests []rules.Contest, rows []PreVotes) {
 			f.Voters, least, f.PreReturned, law, MoveDay.Title)
 	default:
 		for _, c := range contests {
-			k.preMarks(c, rows)
+			k.checkPreMarks(c, rows)
 		}
 	}
 }
 
-func (k *checker) preMarks(c rules.Contest, rows []PreVotes) {
+func (k *checker) checkPreMarks(c rules.Contest, rows []PreVotes) {
 	marks, returned := int64(0), k.form.PreReturned
 	for _, v := range rows {
 		if v.Office != c.Office {
@@ -199,7 +199,7 @@ func (k *checker) preMarks(c rules.Contest, rows []PreVotes) {
 }
 
 // checkPreTies reports whether the votes decide who gets the places. Otherwise it asks for a re-vote among the tied.
-func (k *checker) preTies(ranked []PreVotes, places int) bool {
+func (k *checker) checkPreTies(ranked []PreVotes, places int) bool {
 	last, next := ranked[places-1], ranked[places]
 	var tied []string
 	for _, v := range ranked {
@@ -223,8 +223,8 @@ func (k *checker) preTies(ranked []PreVotes, places int) bool {
 	return false
 }
 
-// revotes reports whether the re-votes for the last places are possible: each voter has one ballot, with a mark for each open place.
-func (k *checker) revotes(ranked []PreVotes, places int) bool {
+// checkRevotes reports whether the re-votes for the last places are possible: each voter has one ballot, with a mark for each open place.
+func (k *checker) checkRevotes(ranked []PreVotes, places int) bool {
 	last := ranked[places-1]
 	var again, third, openAgain, openThird int64
 	for i, v := range ranked {
@@ -253,8 +253,8 @@ func (k *checker) revotes(ranked []PreVotes, places int) bool {
 	return true
 }
 
-// unmarked warns of an office whose votes leave returned ballots unexplained.
-func (k *checker) unmarked(ranked []PreVotes) {
+// warnOfUnmarkedBallots warns of an office whose votes leave returned ballots unexplained.
+func (k *checker) warnOfUnmarkedBallots(ranked []PreVotes) {
 	left := k.form.PreReturned
 	for _, v := range ranked {
 		left -= v.votes()
@@ -264,8 +264,8 @@ func (k *checker) unmarked(ranked []PreVotes) {
 	}
 }
 
-// inVoteOrder refuses a final list that passes over a nominee who had more votes in the pre-selection and has not withdrawn.
-func (k *checker) inVoteOrder(h *history) {
+// checkVoteOrder refuses a final list that passes over a nominee who had more votes in the pre-selection and has not withdrawn.
+func (k *checker) checkVoteOrder(h *history) {
 	for _, c := range k.form.offices() {
 		for _, next := range k.reserves(h, c.Office) {
 			at := slices.IndexFunc(k.form.People, func(p Person) bool {

@@ -32,24 +32,24 @@ func (p progress) plan(day, today calendar.Date) (Plan, error) {
 }
 
 // afterStage returns the progress after a stage is answered today. Only stages from which a period runs change it.
-func (p progress) after(stage string, today, day calendar.Date) (progress, error) {
+func (p progress) afterStage(stage string, today, day calendar.Date) (progress, error) {
 	if !slices.Contains([]string{Method.Name, SchemeStage, Roll.Name, MoveDay.Name, NewDay.Name}, stage) {
 		return p, nil
 	}
 	p.draft.Chosen = maps.Clone(p.draft.Chosen)
-	err := p.take(stage, today, day)
+	err := p.recordStage(stage, today, day)
 	return p, err
 }
 
 // recordStage records that a stage ended on the date on, when day was the election day.
-func (p *progress) take(stage string, on, day calendar.Date) error {
+func (p *progress) recordStage(stage string, on, day calendar.Date) error {
 	chosen := p.draft.Chosen
 	switch stage {
 	case Method.Name:
 		chosen[stage] = on
-		return p.announce(on, day, registration)
+		return p.fixWindows(on, day, registration)
 	case SchemeStage:
-		return p.announce(on, day, registration, nominations)
+		return p.fixWindows(on, day, registration, nominations)
 	case Roll.Name:
 		return p.publishRoll(on, day)
 	case MoveDay.Name, NewDay.Name:
@@ -60,7 +60,7 @@ func (p *progress) take(stage string, on, day calendar.Date) error {
 			delete(chosen, RollAgain)
 		}
 	default:
-		if slices.ContainsFunc(p.draft.rows(false), func(r row) bool { return r.key == stage && r.free() }) {
+		if slices.ContainsFunc(p.draft.stepRules(false), func(r stepRule) bool { return r.key == stage && r.isChoosable() }) {
 			chosen[stage] = on
 		}
 	}
@@ -80,11 +80,11 @@ func (p *progress) publishRoll(on, day calendar.Date) error {
 		delete(chosen, nominations.to)
 		p.shifted = true
 	}
-	return p.announce(on, day, nominations)
+	return p.fixWindows(on, day, nominations)
 }
 
-// announce fixes windows as the plan has them on the day of their notice.
-func (p *progress) announce(on, day calendar.Date, windows ...window) error {
+// fixWindows fixes windows as the plan has them on the day of their notice.
+func (p *progress) fixWindows(on, day calendar.Date, windows ...window) error {
 	if day.IsZero() {
 		return nil
 	}
@@ -112,7 +112,7 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 	p := h.progress
 	if !other.IsZero() && other != f.Day {
 		f.Day = other
-		if p, err = p.after(MoveDay.Name, today, other); err != nil {
+		if p, err = p.afterStage(MoveDay.Name, today, other); err != nil {
 			return procedure.DayPlan{}, err
 		}
 	}
@@ -127,7 +127,7 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 		if s.Key == Meeting.Name && !h.met && (h.counting || h.LastCount().Ballot > 0) { // its task has ended; the street is told when it files the result
 			return true
 		}
-		return !f.has(s.Key, h.figures) || h.taken(s.Key) || s.Key == Proxies.Name && !s.Chosen && len(f.Proxies) == 0 && !today.Before(f.Day)
+		return !f.hasStep(s.Key, h.figures) || h.isInherited(s.Key) || s.Key == Proxies.Name && !s.Chosen && len(f.Proxies) == 0 && !today.Before(f.Day)
 	}
 	plan.Findings = slices.DeleteFunc(plan.Findings, func(found procedure.Finding) bool {
 		at := slices.IndexFunc(plan.Steps, func(s Step) bool { return s.Key == found.Field })
@@ -144,7 +144,7 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 	})
 	plan.Steps = slices.DeleteFunc(plan.Steps, omitted)
 	for i, s := range plan.Steps {
-		plan.Steps[i].Stage, plan.Steps[i].Done = stageOf(s.Key), p.repeated(s, h.heard)
+		plan.Steps[i].Stage, plan.Steps[i].Done = stageOf(s.Key), p.isRepeatedStepDone(s, h.heard)
 		if s.Key == RollAgain {
 			plan.Steps[i].Stage = Roll.Name
 		}
@@ -152,9 +152,9 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 	return plan, err
 }
 
-// repeated reports whether a step that another election day makes people take again is done; nil for every other step. heard is true if the
+// isRepeatedStepDone reports whether a step that another election day makes people take again is done; nil for every other step. heard is true if the
 // objections to the roll that was published last are answered.
-func (p progress) repeated(s Step, heard bool) *bool {
+func (p progress) isRepeatedStepDone(s Step, heard bool) *bool {
 	_, republished := p.draft.Chosen[RollAgain]
 	switch {
 	case s.Key == Place.Name, s.Key == Proxies.Name, p.draft.Renewed && s.Key == rollStep:

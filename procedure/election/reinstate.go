@@ -25,7 +25,7 @@ func (k *checker) reinstate(h *history) {
 	offBallot := except(back, h.reinstatable) // they stay withdrawn, which keeps the ballot as it was printed
 	onBallot := except(back, offBallot)
 	k.form.Died = except(k.form.Died, back)
-	k.setLeft(except(k.form.Withdrawn, slices.Concat(onBallot, k.form.Died)))
+	k.setLeavers(except(k.form.Withdrawn, slices.Concat(onBallot, k.form.Died)))
 	retired := except(union(k.form.Retired, except(k.form.Withdrawn, h.withdrawn)...), back)
 	deriveList(k, "retired", retired)
 	if len(onBallot) > 0 {

@@ -35,7 +35,7 @@ type Repeating struct {
 }
 
 // FindRepeatedRuling returns the ruling that the form names, or nil if it has voided no election of the community.
-func (f Form) Repeating(ctx context.Context, r Records) (*Repeating, error) {
+func (f Form) FindRepeatedRuling(ctx context.Context, r Records) (*Repeating, error) {
 	rulings, err := RulingsIn(ctx, r, f.Community)
 	i := slices.IndexFunc(rulings, func(o electing.Ruling) bool { return o.Case == f.Repeats && o.Scope != "" })
 	if err != nil || i < 0 {
@@ -49,7 +49,7 @@ func (f Form) Repeating(ctx context.Context, r Records) (*Repeating, error) {
 func (g Repeating) Partial() bool { return g.Scope != electing.Whole || g.Void.Asked.Partial }
 
 // newRepeat returns the steps and days of the void election that remain valid for the form.
-func (g Repeating) repeat(f Form) Repeat {
+func (g Repeating) newRepeat(f Form) Repeat {
 	old := g.Void.history.progress.draft
 	r := Repeat{Of: g.Void.Number, From: g.From, Day: f.Day, Taken: map[string]calendar.Date{}}
 	if enrols := !f.Partial || f.Enrolled; enrols && old.RollFor.IsZero() { // no roll was published
@@ -57,31 +57,31 @@ func (g Repeating) repeat(f Form) Repeat {
 	} else if enrols && r.From != electing.FromCommittee {
 		r.RollFor = old.RollFor
 	}
-	for _, step := range rows(false) {
-		if day, taken := old.Chosen[step.key]; taken && r.stands(step.key) {
+	for _, step := range allStepRules(false) {
+		if day, taken := old.Chosen[step.key]; taken && r.keepsStep(step.key) {
 			r.Taken[step.key] = day
 		}
 	}
-	if again, renewed := old.Chosen[RollAgain]; renewed && r.stands(rollStep) {
+	if again, renewed := old.Chosen[RollAgain]; renewed && r.keepsStep(rollStep) {
 		r.Taken[rollStep] = again
 	}
 	return r
 }
 
 // keepsStep reports whether a step of the void election remains valid, and so is not taken again. r may be nil.
-func (r *Repeat) stands(step string) bool {
+func (r *Repeat) keepsStep(step string) bool {
 	if r == nil {
 		return false
 	}
 	first := map[electing.Step]string{electing.FromCommittee: MeetingNotice.Name, electing.FromCandidates: nominations.from, electing.FromVote: Final.Name}[r.From]
-	all := rows(false)
-	at := func(key string) int { return slices.IndexFunc(all, func(o row) bool { return o.key == key }) }
+	all := allStepRules(false)
+	at := func(key string) int { return slices.IndexFunc(all, func(o stepRule) bool { return o.key == key }) }
 	return at(step) >= 0 && at(step) < at(first)
 }
 
 // resume starts the progress of a repeated election that is filed on a day.
 func (p *progress) resume(r Repeat, on calendar.Date) error {
-	for _, step := range p.draft.rows(false) {
+	for _, step := range p.draft.stepRules(false) {
 		if day, taken := r.Taken[step.key]; taken {
 			p.draft.Chosen[step.key] = day
 		}
@@ -91,12 +91,12 @@ func (p *progress) resume(r Repeat, on calendar.Date) error {
 	if r.From != electing.FromCandidates {
 		return nil
 	}
-	return p.announce(on, r.Day, nominations)
+	return p.fixWindows(on, r.Day, nominations)
 }
 
 // isInherited reports whether a step is taken over from the void election. Objections to a republished roll are not.
-func (h *history) taken(step string) bool {
-	return h.repeat.stands(step) && !(h.progress.draft.Renewed && (step == "objection" || step == Objections.Name))
+func (h *history) isInherited(step string) bool {
+	return h.repeat.keepsStep(step) && !(h.progress.draft.Renewed && (step == "objection" || step == Objections.Name))
 }
 
 // inherit adds what a repeated election knows from the void one: who has died or lost a seat, the roll and the vetted nominees.
@@ -116,64 +116,66 @@ func (h *history) inherit(ctx context.Context, r Records, f Form) error {
 			h.unseated = union(h.unseated, ruling.Unseated...)
 		}
 	}
-	if err != nil || !h.repeat.stands(rollStep) {
+	if err != nil || !h.repeat.keepsStep(rollStep) {
 		return err
 	}
 	if h.roll.Community == "" {
 		h.roll, h.heard = void.Asked, true
-		if h.roll.Voters, err = void.voters(ctx, r); err != nil {
+		if h.roll.Voters, err = void.countVoters(ctx, r); err != nil {
 			return err
 		}
 	}
-	if !h.repeat.stands(Vetting.Name) {
+	if !h.repeat.keepsStep(Vetting.Name) {
 		return nil
 	}
-	earlier := slices.DeleteFunc(f.eligible(void, void.history.vetted), func(p Person) bool { return indexOf(h.vetted, p) >= 0 })
+	earlier := slices.DeleteFunc(f.eligiblePeople(void, void.history.vetted), func(p Person) bool { return indexOfPerson(h.vetted, p) >= 0 })
 	h.vetted = append(h.vetted, earlier...)
 	if h.standing == nil {
-		h.standing = f.eligible(void, void.Asked.People)
+		h.standing = f.eligiblePeople(void, void.Asked.People)
 	}
 	return nil
 }
 
-func (h Held) voters(ctx context.Context, r Records) (int64, error) {
+func (h Held) countVoters(ctx context.Context, r Records) (int64, error) {
 	imported, err := r.VotersOn(ctx, h.Number)
 	return cmp.Or(imported, h.Asked.Voters), err
 }
 
-// eligible returns those of a void election's people who can stand for the seats of the form.
-func (f Form) eligible(void Held, people []Person) []Person {
+// eligiblePeople returns those of a void election's people who can stand for the seats of the form.
+func (f Form) eligiblePeople(void Held, people []Person) []Person {
 	gone := slices.Concat(void.history.withdrawn, void.Asked.Retired, void.Asked.Barred)
 	for _, m := range f.Sitting {
 		gone = append(gone, m.Name)
 	}
-	return slices.DeleteFunc(slices.Clone(people), func(p Person) bool { return p.among(gone) || !f.elects(p.Office) })
+	return slices.DeleteFunc(slices.Clone(people), func(p Person) bool { return p.isAmong(gone) || !f.hasSeatsFor(p.Office) })
 }
 
-func (f Form) elects(o rules.Office) bool {
+func (f Form) hasSeatsFor(o rules.Office) bool {
 	return slices.ContainsFunc(f.offices(), func(c rules.Contest) bool { return c.Office == o })
 }
 
 // inheritVettingFailures copies who failed a vetting in the void election, and why: an annulment changes no eligibility.
-func (f *Form) keepFailures(void Held) { f.Grounds, f.Unfit = void.Asked.Grounds, void.Asked.Unfit }
+func (f *Form) inheritVettingFailures(void Held) {
+	f.Grounds, f.Unfit = void.Asked.Grounds, void.Asked.Unfit
+}
 
 // TakeOver fills the form with the roll, the candidates and the polling arrangements of the void election. Its seats must be set.
 // The votes of a pre-selection stand unless people are nominated again.
 func (f *Form) TakeOver(ctx context.Context, r Records, g Repeating) (err error) {
 	old := g.Void.Asked
-	f.Mode, f.Hours, f.Stations, f.Staff = old.Mode, old.Hours, old.With(old.Stations), old.Staff
-	if f.Voters, err = g.Void.voters(ctx, r); err != nil {
+	f.Mode, f.Hours, f.Stations, f.Staff = old.Mode, old.Hours, old.AllStations(old.Stations), old.Staff
+	if f.Voters, err = g.Void.countVoters(ctx, r); err != nil {
 		return err
 	}
-	f.keepFailures(g.Void)
+	f.inheritVettingFailures(g.Void)
 	for _, v := range old.Ranking {
-		if g.From == electing.FromVote && f.elects(v.Office) {
+		if g.From == electing.FromVote && f.hasSeatsFor(v.Office) {
 			f.Ranking = append(f.Ranking, v)
 		}
 	}
-	for _, p := range f.eligible(g.Void, old.People) {
-		if g.Scope != electing.Winners || !p.among(g.Unseated) {
-			p.Name, p.Typed = p.written(), ""
+	for _, p := range f.eligiblePeople(g.Void, old.People) {
+		if g.Scope != electing.Winners || !p.isAmong(g.Unseated) {
+			p.Name, p.Typed = p.typedName(), ""
 			f.People = append(f.People, p)
 		}
 	}
@@ -186,12 +188,12 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	if err != nil || f.Repeats == "" {
 		return raw, err
 	}
-	g, err := f.Repeating(ctx, i)
+	g, err := f.FindRepeatedRuling(ctx, i)
 	if err != nil || g == nil {
 		return raw, err
 	}
 	old := g.Void.Asked
-	f.keepFailures(g.Void)
+	f.inheritVettingFailures(g.Void)
 	f.Term, f.Chooser = old.Term, old.Chooser
 	if g.From != electing.FromCommittee {
 		f.Organisers, f.Reserves, f.Representatives, f.Women = old.Organisers, old.Reserves, old.Representatives, old.Women
@@ -203,9 +205,9 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	return json.Marshal(f)
 }
 
-// RepeatPaper returns the first notice of a repeated election.
-func (f Facts) RepeatPaper() procedure.Posted {
-	n, r := f.Paper(PaperDay, ""), f.Repeat
+// RepeatNotice returns the first notice of a repeated election.
+func (f Facts) RepeatNotice() procedure.Posted {
+	n, r := f.Paper(NoticeDay, ""), f.Repeat
 	var seats []string
 	for _, c := range (Form{Chairs: f.Chairs, Vices: f.Vices, Members: f.Members}).offices() {
 		seats = append(seats, fmt.Sprintf("%s %d 名", c.Office.Label(), c.Seats))

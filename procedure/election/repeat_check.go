@@ -12,9 +12,9 @@ import (
 	"gongzhi/rules"
 )
 
-// begun returns the history of a repeated election that is filed today.
-func (f Form) begun(g Repeating, cal *calendar.Calendar, pack rules.Pack, today calendar.Date) (*history, error) {
-	h := &history{State: State{repeat: new(g.repeat(f))}, figures: pack.Values(), progress: newProgress(cal, pack, f.Partial, f.Enrolled)}
+// newRepeatHistory returns the history of a repeated election that is filed today.
+func (f Form) newRepeatHistory(g Repeating, cal *calendar.Calendar, pack rules.Pack, today calendar.Date) (*history, error) {
+	h := &history{State: State{repeat: new(g.newRepeat(f))}, figures: pack.Values(), progress: newProgress(cal, pack, f.Partial, f.Enrolled)}
 	err := h.progress.resume(*h.repeat, today)
 	return h, err
 }
@@ -35,12 +35,12 @@ func (f Form) CheckRepeatFiling(ctx context.Context, r interface {
 
 // CheckRepeat validates the filing of a repeated election: its ruling, and a day that keeps every legal period.
 func (f Form) CheckRepeat(ctx context.Context, r Records, who procedure.Filer, now time.Time) ([]procedure.Finding, error) {
-	pack, cal, err := procedure.Law(ctx, r, who, PackID)
+	pack, cal, err := procedure.LoadLaw(ctx, r, who, PackID)
 	if err != nil {
 		return nil, err
 	}
 	k := checker{form: f, figures: pack.Values(), sources: pack.Local, today: calendar.DateOf(now)}
-	g, err := f.Repeating(ctx, r)
+	g, err := f.FindRepeatedRuling(ctx, r)
 	switch {
 	case err != nil:
 		return nil, err
@@ -51,25 +51,25 @@ func (f Form) CheckRepeat(ctx context.Context, r Records, who procedure.Filer, n
 		k.Block("election.day", "day", "请选择重新选举的日期，须晚于今天")
 		return k.Findings, nil
 	}
-	if err := k.repeatedOnce(ctx, r, *g); err != nil {
+	if err := k.checkRepeatedOnce(ctx, r, *g); err != nil {
 		return nil, err
 	}
 	k.form.Chooser, k.form.Mode = g.Void.Asked.Chooser, g.Void.Asked.Mode
 	try := func(day calendar.Date) (progress, []string, error) {
 		other := k.form
 		other.Day = day
-		h, err := other.begun(*g, cal, pack, k.today)
+		h, err := other.newRepeatHistory(*g, cal, pack, k.today)
 		if err != nil {
 			return progress{}, nil, err
 		}
 		return k.tryDay(h, day)
 	}
-	err = k.repeatDay(*g, try)
+	err = k.checkRepeatDay(*g, try)
 	return k.Findings, err
 }
 
-// repeatedOnce refuses a second repetition, and one beside another election of the same kind.
-func (k *checker) repeatedOnce(ctx context.Context, r Records, g Repeating) error {
+// checkRepeatedOnce refuses a second repetition, and one beside another election of the same kind.
+func (k *checker) checkRepeatedOnce(ctx context.Context, r Records, g Repeating) error {
 	kind := Kind
 	if g.Partial() {
 		kind = "by-election"
@@ -91,8 +91,8 @@ func (k *checker) repeatedOnce(ctx context.Context, r Records, g Repeating) erro
 	return err
 }
 
-// repeatDay refuses a day that is too soon, and one after the period while a lawful day is left within it.
-func (k *checker) repeatDay(g Repeating, try func(calendar.Date) (progress, []string, error)) error {
+// checkRepeatDay refuses a day that is too soon, and one after the period while a lawful day is left within it.
+func (k *checker) checkRepeatDay(g Repeating, try func(calendar.Date) (progress, []string, error)) error {
 	p, tooSoon, err := try(k.form.Day)
 	if err != nil {
 		return err
@@ -131,15 +131,15 @@ func (k *checker) repeatDay(g Repeating, try func(calendar.Date) (progress, []st
 
 // planRepeat adds to the facts of a filing what the repeated election takes over, and the days that follow from it.
 func (f Form) planRepeat(ctx context.Context, r Records, who procedure.Filer, today calendar.Date, facts Facts) (Facts, error) {
-	g, err := f.Repeating(ctx, r)
+	g, err := f.FindRepeatedRuling(ctx, r)
 	if err != nil || g == nil {
 		return facts, err
 	}
-	pack, cal, err := procedure.Law(ctx, r, who, PackID)
+	pack, cal, err := procedure.LoadLaw(ctx, r, who, PackID)
 	if err != nil {
 		return facts, err
 	}
-	h, err := f.begun(*g, cal, pack, today)
+	h, err := f.newRepeatHistory(*g, cal, pack, today)
 	if err != nil {
 		return facts, err
 	}

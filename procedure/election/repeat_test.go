@@ -16,5 +16,5 @@ func TestRepeat_TakesOverOnlyThoseWhoCanStand(t *testing.T) {
 		people = append(people, Person{Name: name, Office: rules.Member})
 	}
 	f := Form{Members: 1, Sitting: []Member{{Name: "留任"}}}
-	require.Equal(t, []Person{{Name: "再选", Office: rules.Member}}, f.eligible(void, people))
+	require.Equal(t, []Person{{Name: "再选", Office: rules.Member}}, f.eligiblePeople(void, people))
 }

@@ -17,7 +17,7 @@ type Met struct {
 }
 
 // checkMeeting refuses a stage whose meeting lacked a quorum or rejected the method. Recording the meeting is optional.
-func (k *checker) meeting(about procedure.Stage) {
+func (k *checker) checkMeeting(about procedure.Stage) {
 	var last *Met
 	for i, m := range k.form.Meetings {
 		if !m.Body.Known() || m.Held.IsZero() || m.Held.After(k.today) || m.Eligible < 1 || m.Present < 0 || m.Present > m.Eligible || m.Yes < 0 || m.Yes > m.Present {

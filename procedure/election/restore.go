@@ -12,7 +12,7 @@ import (
 // of candidates again. For a later one, see reinstate.
 
 // canRestoreAt reports whether a stage can put a candidate who has left back on the list.
-func restores(stage string) bool {
+func canRestoreAt(stage string) bool {
 	return stage == StandDown.Name || stage == EarlyLeave.Name || stage == Renomination.Name
 }
 
@@ -23,8 +23,8 @@ func (h *history) leaverNames() (names []string) {
 	return union(names, h.offList...)
 }
 
-// restore puts those whom the form reinstates back on the list. It changes the history as if they had not left.
-func (k *checker) restore(h *history) {
+// restoreLeavers puts those whom the form reinstates back on the list. It changes the history as if they had not left.
+func (k *checker) restoreLeavers(h *history) {
 	k.derive("reinstated", nil)
 	if wrong := except(k.form.Reinstated, h.leaverNames()); len(wrong) > 0 {
 		k.Block("election.reinstated", "reinstated", "%s的登记不能在这里撤销。可以撤销的：%s", strings.Join(wrong, "、"), cmp.Or(strings.Join(h.leaverNames(), "、"), "没有"))
@@ -38,20 +38,20 @@ func (k *checker) restore(h *history) {
 			continue
 		}
 		others := func(names []string) []string {
-			return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return l.among([]string{name}) })
+			return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return l.isAmong([]string{name}) })
 		}
 		h.withdrawn, h.recorded.Died = others(h.withdrawn), others(h.recorded.Died)
 		h.standing = append(slices.Clone(h.standing), l.Person)
 		k.form.Died, k.form.Retired = others(k.form.Died), others(k.form.Retired)
 		deriveList(k, "retired", k.form.Retired)
-		k.setLeft(except(others(k.form.Withdrawn), k.form.Died))
-		if indexOf(k.form.People, l.Person) < 0 {
+		k.setLeavers(except(others(k.form.Withdrawn), k.form.Died))
+		if indexOfPerson(k.form.People, l.Person) < 0 {
 			k.setPeople(append(slices.Clone(k.form.entered), l.Person))
 		}
 		then := ""
-		if out, found := k.standIn(h, l); found {
-			k.keepPeople(func(p Person) bool { return indexOf([]Person{out}, p) < 0 })
-			h.standing = slices.DeleteFunc(h.standing, func(p Person) bool { return indexOf([]Person{out}, p) >= 0 })
+		if out, found := k.findReplacement(h, l); found {
+			k.filterPeople(func(p Person) bool { return indexOfPerson([]Person{out}, p) < 0 })
+			h.standing = slices.DeleteFunc(h.standing, func(p Person) bool { return indexOfPerson([]Person{out}, p) >= 0 })
 			then = "，递补的" + out.Name + "不再是候选人"
 		}
 		k.Warn("election.reinstated", "reinstated", "%s的登记撤销以后，他仍是候选人%s", l.Name, then)
@@ -64,9 +64,9 @@ func (k *checker) restore(h *history) {
 }
 
 // findReplacement returns the lowest ranked candidate who joined a leaver's office later, if enough remain without that one.
-func (k *checker) standIn(h *history, l leaver) (Person, bool) {
-	standing := slices.DeleteFunc(slices.Clone(h.standing), func(p Person) bool { return p.Office != l.Office || p.among(k.form.Withdrawn) })
-	joined := slices.DeleteFunc(slices.Clone(standing), func(p Person) bool { return indexOf(l.before, p) >= 0 })
+func (k *checker) findReplacement(h *history, l leaver) (Person, bool) {
+	standing := slices.DeleteFunc(slices.Clone(h.standing), func(p Person) bool { return p.Office != l.Office || p.isAmong(k.form.Withdrawn) })
+	joined := slices.DeleteFunc(slices.Clone(standing), func(p Person) bool { return indexOfPerson(l.before, p) >= 0 })
 	slices.SortStableFunc(joined, k.form.compareRanks)
 	for _, c := range k.form.offices() {
 		if c.Office == l.Office && len(joined) > 0 && int64(len(standing)) > c.Seats+1 {
@@ -77,7 +77,7 @@ func (k *checker) standIn(h *history, l leaver) (Person, bool) {
 }
 
 // restoreHint returns the advice on how to put a leaver back, or "" if there is no leaver.
-func (h *history) mistaken() string {
+func (h *history) restoreHint() string {
 	names := slices.DeleteFunc(h.leaverNames(), func(name string) bool { return !hasName(h.withdrawn, name) })
 	if len(names) == 0 {
 		return ""
@@ -87,7 +87,7 @@ func (h *history) mistaken() string {
 
 // otherChangeRows returns a notice's rows for the people whom the latest change of candidates has put back, and for those who
 // left during its further nomination.
-func (f Form) alsoChanged(c candidateChanges) blocks.Body {
+func (f Form) otherChangeRows(c candidateChanges) blocks.Body {
 	withdrew := except(c.leftMeanwhile, f.Died)
 	return blocks.Join(
 		blocks.NamesRow("退出", withdrew),
@@ -99,6 +99,6 @@ func (f Form) alsoChanged(c candidateChanges) blocks.Body {
 // notStanding returns those of some names that are not on the list of candidates.
 func (f Form) notStanding(names []string) []string {
 	return slices.DeleteFunc(slices.Clone(names), func(name string) bool {
-		return slices.ContainsFunc(f.People, func(p Person) bool { return p.among([]string{name}) })
+		return slices.ContainsFunc(f.People, func(p Person) bool { return p.isAmong([]string{name}) })
 	})
 }

@@ -15,7 +15,7 @@ func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now ti
 	if IsIncident(who.Stage) {
 		return f.Polling().CheckIncident(ctx, r, who, now)
 	}
-	h, err := f.history(ctx, r, who.Case)
+	h, err := f.loadHistory(ctx, r, who.Case)
 	if err != nil {
 		return procedure.Check{}, err
 	}
@@ -33,12 +33,12 @@ func (k *checker) loadVoters(ctx context.Context, r Records, _ *history) error {
 	return err
 }
 
-func (k *checker) ahead(h *history) error {
+func (k *checker) checkRemainingSteps(h *history) error {
 	stage := k.stage
 	if k.form.Day.IsZero() || stage == Proxies.Name && len(k.form.Proxies) == 0 { // the period protects a list; without one, the poll can be held
 		return nil
 	}
-	p, err := h.progress.after(stage, k.today, k.form.Day)
+	p, err := h.progress.afterStage(stage, k.today, k.form.Day)
 	if err != nil {
 		return err
 	}
@@ -49,17 +49,17 @@ func (k *checker) ahead(h *history) error {
 	}
 	plan.Findings = slices.DeleteFunc(plan.Findings, func(found procedure.Finding) bool { // a step that was already taken cannot be corrected
 		s, _ := plan.Step(found.Field)
-		return s.Chosen && found.Code != codePassed || h.taken(found.Field)
+		return s.Chosen && found.Code != codePassed || h.isInherited(found.Field)
 	})
 	if stage == SchemeStage {
 		stage = plan.Steps[0].Key
 	}
-	k.Findings = append(k.Findings, k.form.Ahead(plan, stage, h.figures)...)
+	k.Findings = append(k.Findings, k.form.RemainingFindings(plan, stage, h.figures)...)
 	return nil
 }
 
 // warnIfNominationsOpen warns that a list which is submitted early does not end the nominations.
-func (k *checker) windowOpen(h *history) {
+func (k *checker) warnIfNominationsOpen(h *history) {
 	if last, announced := h.progress.draft.Chosen[nominations.to]; announced && !k.today.After(last) {
 		k.nominating = true
 		k.Warn("election.nominations_open", "people", "提名到%s截止，截止以后才交街道审查；在此以前收到的提名可以继续登记", last.Long())
@@ -74,12 +74,12 @@ func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now ti
 	if who.Case == "" || f.Day.IsZero() {
 		return facts, nil
 	}
-	h, err := f.history(ctx, r, who.Case)
+	h, err := f.loadHistory(ctx, r, who.Case)
 	if err != nil {
 		return facts, err
 	}
 	today := calendar.DateOf(now)
-	p, err := h.progress.after(who.Stage, today, f.Day)
+	p, err := h.progress.afterStage(who.Stage, today, f.Day)
 	if err != nil {
 		return facts, err
 	}
@@ -90,21 +90,21 @@ func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now ti
 	facts.Days, facts.Shifted = daysOf(plan), p.shifted
 	facts.Incomplete = facts.Short && len(h.vetted) == 0
 	facts.Short = facts.Short && !h.decided // a second ballot can be held with the candidates that are left
-	facts = h.selected(f, who.Stage, facts)
+	facts = h.addSelectionFacts(f, who.Stage, facts)
 	facts.OrganisersMoved = who.Stage == MoveDay.Name && h.figures[DeciderFigure] == OrganisersDecide
 	if facts.OnRoll, err = r.VotersOn(ctx, who.Case); err != nil || who.Stage == Roll.Name || who.Stage == SchemeStage {
 		return facts, err
 	}
 	if facts.OnRoll > 0 {
-		if facts.Unlisted, err = f.unlistedNominees(ctx, r, who.Case); err != nil {
+		if facts.Unlisted, err = f.countUnlistedNominees(ctx, r, who.Case); err != nil {
 			return facts, err
 		}
 	}
-	if facts.OnRoll == 0 && h.resized(f) {
-		facts.OnRoll, facts.Republished = f.Voters, []string{PaperCorrected}
+	if facts.OnRoll == 0 && h.isRollResized(f) {
+		facts.OnRoll, facts.Republished = f.Voters, []string{NoticeCorrected}
 	}
 	if len(f.Representatives) > 0 && (!slices.Equal(f.Representatives, h.roll.Representatives) || f.Women != h.roll.Women) {
-		facts.Republished = append(facts.Republished, PaperDelegates)
+		facts.Republished = append(facts.Republished, NoticeDelegates)
 	}
 	return facts, nil
 }

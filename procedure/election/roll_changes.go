@@ -8,16 +8,16 @@ import (
 	"gongzhi/rules"
 )
 
-func (h *history) resized(f Form) bool { return h.roll.Voters > 0 && f.Voters != h.roll.Voters }
+func (h *history) isRollResized(f Form) bool { return h.roll.Voters > 0 && f.Voters != h.roll.Voters }
 
 // checkRollSize checks a change of the number of voters, the base of the quorum. imported is 0 if no roll was imported.
-func (k *checker) rollSize(h *history, imported int64) {
+func (k *checker) checkRollSize(h *history, imported int64) {
 	switch f := k.form; {
-	case !h.resized(f), imported > 0 && f.Voters == imported:
+	case !h.isRollResized(f), imported > 0 && f.Voters == imported:
 	case imported > 0:
 		k.Block("election.voters", "voters", "选民名单上有 %d 人，这里填写的是 %d 人", imported, f.Voters)
 	case f.Voters < 1 || f.Voters > 1_000_000:
-		k.roll()
+		k.checkVoterCount()
 	case !h.corrected && strings.TrimSpace(f.RollNote) == "":
 		k.Doubt("election.voters", "voters", "公布的名单是 %d 人，现在填的是 %d 人，没有写「人数变动的原因」。更正公告随即公布，选举是否有效按 %[2]d 人计算（%[3]s第十七条、第十九条）",
 			h.roll.Voters, f.Voters, lawCommittee)
@@ -27,7 +27,7 @@ func (k *checker) rollSize(h *history, imported int64) {
 }
 
 // resizeReason returns the reason for a correction that comes with the final list, or "" if it came with the objections.
-func (f Form) resizedWhy(s State) string {
+func (f Form) resizeReason(s State) string {
 	if !s.finalAfterObjections {
 		return ""
 	}
@@ -36,7 +36,7 @@ func (f Form) resizedWhy(s State) string {
 
 // reportStruckNominees reports the nominees who were struck off the roll, and returns the other mentions. Where all voters vote,
 // such a person is no longer a voter and cannot be on a published list of candidates.
-func (k *checker) withoutStruck(h *history, mentions []mention, roll, struck electing.RollIndex) []mention {
+func (k *checker) reportStruckNominees(h *history, mentions []mention, roll, struck electing.RollIndex) []mention {
 	return slices.DeleteFunc(mentions, func(m mention) bool {
 		if m.field != "people" || len(roll.Find(m.name, *m.no)) > 0 || len(struck.Find(m.name, *m.no)) == 0 {
 			return false
@@ -47,7 +47,7 @@ func (k *checker) withoutStruck(h *history, mentions []mention, roll, struck ele
 			k.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请从候选人里去掉；人数不够的，点「补充提名」", name, lawCommittee)
 		case k.form.Mode == rules.AllVoters && (k.stage == StandDown.Name || k.stage == EarlyLeave.Name):
 			k.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请写进“退出的候选人”", name, lawCommittee)
-		case k.form.Mode == rules.AllVoters && k.stage == Renomination.Name && !(Form{People: h.standing}).stands(m.name, *m.no):
+		case k.form.Mode == rules.AllVoters && k.stage == Renomination.Name && !(Form{People: h.standing}).isNominee(m.name, *m.no):
 			k.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请提名别的人", name, lawCommittee)
 		default:
 			k.Warn(code, "people", "%s已经从名单上除名，请核对是否还有被选举权", name)

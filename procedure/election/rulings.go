@@ -67,7 +67,7 @@ func (i Shared) describeDisputes(ctx context.Context, number, stage, _ string) (
 		return "", err
 	}
 	s, err := procedure.ReadState(ctx, i, number, Fold)
-	said := s.decisiveBoxes()
+	said := s.describeDecisiveBoxes()
 	for _, r := range rulings {
 		said = append(said, strings.TrimSuffix(r.Text, "。")+"（"+r.Case+"）")
 	}
@@ -75,7 +75,7 @@ func (i Shared) describeDisputes(ctx context.Context, number, stage, _ string) (
 }
 
 // describeDecisiveBoxes returns a sentence for each ballot whose void boxes may have changed its latest result.
-func (s State) decisiveBoxes() (said []string) {
+func (s State) describeDecisiveBoxes() (said []string) {
 	for i, c := range s.Counts {
 		superseded := i+1 < len(s.Counts) && s.Counts[i+1].Ballot == c.Ballot
 		if !superseded && c.Tally != nil && c.Tally.Voided != "" && c.Tally.Voided != electing.VoidHarmless {
@@ -106,7 +106,7 @@ func (i Shared) guardReview(ctx context.Context, number, stage string, _ time.Ti
 		if !s.LastCount().At.After(r.Recount) {
 			refused := map[procedure.Answer]*procedure.Error{procedure.Agree: procedure.Errorf(procedure.Conflict, "election.recount_ordered",
 				"申诉 %s 的处理机关要求重新清点。请先重新清点，或者在那个办件里登记清点的结果，再备案。", r.Case)}
-			if void := annulment(rulings); void != "" {
+			if void := annulmentNumber(rulings); void != "" {
 				refused[Recount] = procedure.Errorf(procedure.Conflict, codeAnnulled,
 					"%s 已经认定部分当选无效，缺额由重新选举补足，这里不再重新计票。请当众清点，把结果登记在申诉 %s 里。", void, r.Case)
 			}
@@ -119,16 +119,16 @@ func (i Shared) guardReview(ctx context.Context, number, stage string, _ time.Ti
 
 const codeAnnulled = "election.annulled"
 
-// annulment returns the number of a ruling that has declared seats void; empty: there is none.
-func annulment(rulings electing.Rulings) string {
+// annulmentNumber returns the number of a ruling that has declared seats void; empty: there is none.
+func annulmentNumber(rulings electing.Rulings) string {
 	if i := slices.IndexFunc(rulings, func(r electing.Ruling) bool { return r.Scope != "" }); i >= 0 {
 		return rulings[i].Case
 	}
 	return ""
 }
 
-// annulledSeats keeps an election from filling a seat that a ruling has given to a repeated election.
-func (k *checker) annulledSeats(ctx context.Context, r Records, h *history) error {
+// checkAnnulledSeats keeps an election from filling a seat that a ruling has given to a repeated election.
+func (k *checker) checkAnnulledSeats(ctx context.Context, r Records, h *history) error {
 	field, names := "withdrawn", except(k.form.Withdrawn, h.withdrawn)
 	if k.stage == Bar.Name {
 		field, names = "barred", except(k.form.Barred, h.recorded.Barred)
@@ -139,15 +139,15 @@ func (k *checker) annulledSeats(ctx context.Context, r Records, h *history) erro
 			k.Block(codeAnnulled, field, "%s的当选已经认定无效，缺额由重新选举补足，这里不用再登记。他又是重新选举的候选人的，请到那个办件里办理", name)
 		}
 	}
-	if void := annulment(rulings); void != "" && k.stage == LateLeave.Name && len(k.form.Reinstated) > 0 {
+	if void := annulmentNumber(rulings); void != "" && k.stage == LateLeave.Name && len(k.form.Reinstated) > 0 {
 		k.Block(codeAnnulled, "reinstated", "%s 已经按现在的结果认定部分当选无效，登记不能再撤销。对结果有异议的，请发起「选举结果申诉」", void)
 	}
 	return err
 }
 
-// withinTerm compares a later election day with the end of the sitting committee's term. Only the district government postpones a 换届
+// checkWithinTerm compares a later election day with the end of the sitting committee's term. Only the district government postpones a 换届
 // (四川 art. 6). Where the local law is not known to say so, the day passes with a warning.
-func (k *checker) withinTerm(ctx context.Context, r Records, _ *history) error {
+func (k *checker) checkWithinTerm(ctx context.Context, r Records, _ *history) error {
 	if k.form.Partial || k.form.Repeats != "" {
 		return nil
 	}

@@ -16,7 +16,7 @@ type Runner struct {
 }
 
 // listRunners returns the runners-up who are not in left, by office and votes. Each person is listed once.
-func (c *counted) runners(left []string) (all []Runner) {
+func (c *tally) listRunners(left []string) (all []Runner) {
 	for _, r := range c.Runners {
 		for _, v := range r.Votes {
 			if !hasName(left, v.Name) && !slices.ContainsFunc(all, func(o Runner) bool { return o.Name == v.Name }) {
@@ -27,14 +27,14 @@ func (c *counted) runners(left []string) (all []Runner) {
 	return all
 }
 
-// decline proposes the candidates of a second ballot, and withdraws those who do not want to stand (art. 19, 四川 art. 35).
-func (k *checker) decline(h *history) {
+// applyDeclines proposes the candidates of a second ballot, and withdraws those who do not want to stand (art. 19, 四川 art. 35).
+func (k *checker) applyDeclines(h *history) {
 	k.derive("runners", nil)
 	if h.last == nil {
 		return
 	}
 	left := slices.Concat(h.withdrawn, k.form.stillUnfit())
-	runners := h.last.runners(left)
+	runners := h.last.listRunners(left)
 	if len(runners) > 0 {
 		k.propose("runners", runners)
 	}
@@ -48,11 +48,11 @@ func (k *checker) decline(h *history) {
 		}
 	}
 	if len(declined) > 0 {
-		k.setLeft(except(union(h.withdrawn, declined...), k.form.Died))
+		k.setLeavers(except(union(h.withdrawn, declined...), k.form.Died))
 	}
-	next := h.last.next(k.form)
+	next := h.last.nextContests(k.form)
 	for _, c := range next {
-		k.Fine("election.runners", "runners", "这次投票：%s", listed([]rules.Contest{c}).String())
+		k.Fine("election.runners", "runners", "这次投票：%s", contestRows([]rules.Contest{c}).String())
 	}
 	if names := k.form.staffAmong(next); len(names) > 0 {
 		k.Warn("election.staff", "runners", "%s已经公布为选举工作人员，不能同时是候选人（%s）。参选的，这次投票不能再担任工作人员；不参选的，请勾选不再参选",
@@ -66,27 +66,27 @@ func (k *checker) decline(h *history) {
 // staffAmong returns the staff who have become candidates by write-in votes. A nominee of the same name is another person.
 func (f Form) staffAmong(contests []rules.Contest) (names []string) {
 	for _, s := range f.Staff {
-		if !f.nominates(s.Name) && slices.ContainsFunc(contests, func(c rules.Contest) bool { return hasName(c.Candidates, s.Name) }) {
+		if !f.hasNomineeNamed(s.Name) && slices.ContainsFunc(contests, func(c rules.Contest) bool { return hasName(c.Candidates, s.Name) }) {
 			names = union(names, s.Name)
 		}
 	}
 	return names
 }
 
-// shortAfter reports whether the withdrawals that a form brings leave the coming ballot with too few candidates.
-func (h *history) shortAfter(f Form) bool {
-	return len(except(f.Withdrawn, h.withdrawn)) > 0 && slices.ContainsFunc(h.last.next(f), rules.Contest.Short)
+// isShortAfter reports whether the withdrawals that a form brings leave the coming ballot with too few candidates.
+func (h *history) isShortAfter(f Form) bool {
+	return len(except(f.Withdrawn, h.withdrawn)) > 0 && slices.ContainsFunc(h.last.nextContests(f), rules.Contest.Short)
 }
 
 // addSelectionFacts sets the facts that say whether an answer has left too few candidates or voided a winner.
-func (h *history) selected(f Form, stage string, facts Facts) Facts {
+func (h *history) addSelectionFacts(f Form, stage string, facts Facts) Facts {
 	switch stage {
 	case Vetting.Name, Revetting.Name:
 		facts.Lacking = facts.Short
 	case Arrange.Name:
-		facts.Lacking = h.shortAfter(f)
+		facts.Lacking = h.isShortAfter(f)
 	case StandDown.Name, EarlyLeave.Name:
-		facts.Short = facts.Short || h.decided && h.shortAfter(f)
+		facts.Short = facts.Short || h.decided && h.isShortAfter(f)
 	case WriteInVetting.Name:
 		facts.Voided = len(except(f.Barred, h.recorded.Barred)) > 0
 	}

@@ -33,8 +33,8 @@ type Selection struct {
 	entered []Person
 }
 
-// Computed returns the fields that only the intake writes.
-func Computed() []string {
+// ComputedFields returns the fields that only the intake writes.
+func ComputedFields() []string {
 	return []string{"grounds", "unfit", "cleared", "ranking", "pre_voters", "retired", "namesakes"}
 }
 
@@ -66,30 +66,30 @@ func (k *checker) propose(field string, value any) {
 func (k *checker) setPeople(people []Person) {
 	people = slices.Clone(people)
 	for i, p := range people {
-		people[i].Name, people[i].Typed = p.written(), ""
+		people[i].Name, people[i].Typed = p.typedName(), ""
 	}
 	k.derive("people", people)
 	k.form.People = slices.Clone(people)
-	k.form.Drop()
+	k.form.Normalize()
 }
 
 // filterPeople removes the people for whom keep is false. Leavers stay, so that their namesakes keep their numbers.
-func (k *checker) keepPeople(keep func(Person) bool) {
+func (k *checker) filterPeople(keep func(Person) bool) {
 	out := slices.DeleteFunc(slices.Clone(k.form.People), keep)
-	k.setPeople(slices.DeleteFunc(slices.Clone(k.form.entered), func(p Person) bool { return indexOf(out, p) >= 0 }))
+	k.setPeople(slices.DeleteFunc(slices.Clone(k.form.entered), func(p Person) bool { return indexOfPerson(out, p) >= 0 }))
 }
 
-// keepList fills in the list of people where votes decide it and the answer has not brought it.
-func (k *checker) keepList(h *history) {
-	if len(k.form.entered) == 0 && h.settlesPeople(k.stage) {
+// fillPeople fills in the list of people where votes decide it and the answer has not brought it.
+func (k *checker) fillPeople(h *history) {
+	if len(k.form.entered) == 0 && h.votesDecideList(k.stage) {
 		k.setPeople(h.recorded.entered)
 	}
 }
 
-func (k *checker) clearChecks(*history) { k.derive("checks", nil) }
+func (k *checker) clearVettingDecisions(*history) { k.derive("checks", nil) }
 
-// womanStands warns of a list without a woman, unless one sits already (art. 8).
-func (k *checker) womanStands(h *history) {
+// warnIfNoWoman warns of a list without a woman, unless one sits already (art. 8).
+func (k *checker) warnIfNoWoman(h *history) {
 	woman := slices.ContainsFunc(k.form.People, func(p Person) bool { return p.Sex == female })
 	if !woman && len(k.form.People) > 0 && !h.decided && (!k.form.Partial || k.form.needsWoman()) {
 		k.Warn("election.no_woman", "people", "名单里没有妇女：居民委员会成员中至少要有 1 名妇女（%s第八条），没有妇女当选的，须留出一个名额另行选举。宜提名妇女", lawCommittee)

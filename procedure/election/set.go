@@ -24,8 +24,8 @@ var notices []byte
 //go:embed notices_partial.json
 var partialNotices []byte
 
-// paper is a notice before it is published.
-type paper struct {
+// noticeTemplate is a notice before it is published.
+type noticeTemplate struct {
 	What  string `json:"what"`
 	No    string `json:"no"` // 第几号; empty: it has no number
 	Title string `json:"title"`
@@ -74,41 +74,41 @@ var conditions = map[string]condition{
 
 // The codes of an election's notices (procedure.Posted.What).
 const (
-	PaperDay         = "day"
-	PaperAudit       = "audit"
-	PaperCommittee   = "committee"
-	PaperRoll        = "roll"
-	PaperDelegates   = "delegates_list"
-	PaperCorrected   = "corrected"
-	PaperReplaced    = "replaced"
-	PaperNominees    = "nominees"
-	PaperPreselected = "preselected"
-	PaperFinal       = "final"
-	PaperStoodDown   = "stood_down"
-	PaperReprinted   = "reprinted"
-	PaperRetired     = "retired"
-	PaperRenominated = "renominated"
-	PaperAgain       = "again"
-	PaperNewDay      = "new_day"
-	PaperPlace       = "place"
-	PaperStaff       = "staff"
-	PaperMobile      = "mobile"
-	PaperWriters     = "writers"
-	PaperProxies     = "proxies"
-	PaperResult      = electing.PaperResult
-	PaperBarred      = "barred"
-	PaperLeaders     = "leaders"
+	NoticeDay         = "day"
+	NoticeAudit       = "audit"
+	NoticeCommittee   = "committee"
+	NoticeRoll        = "roll"
+	NoticeDelegates   = "delegates_list"
+	NoticeCorrected   = "corrected"
+	NoticeReplaced    = "replaced"
+	NoticeNominees    = "nominees"
+	NoticePreselected = "preselected"
+	NoticeFinal       = "final"
+	NoticeStoodDown   = "stood_down"
+	NoticeReprinted   = "reprinted"
+	NoticeRetired     = "retired"
+	NoticeRenominated = "renominated"
+	NoticeAgain       = "again"
+	NoticeNewDay      = "new_day"
+	NoticePlace       = "place"
+	NoticeStaff       = "staff"
+	NoticeMobile      = "mobile"
+	NoticeWriters     = "writers"
+	NoticeProxies     = "proxies"
+	NoticeResult      = electing.NoticeResult
+	NoticeBarred      = "barred"
+	NoticeLeaders     = "leaders"
 )
 
 // Registered is the pseudo-stage that triggers the notice of nomination: the first publication of the roll.
 const Registered = "registered"
 
 var (
-	ordered        = sync.OnceValue(func() []paper { return read(notices) })
-	partialOrdered = sync.OnceValue(func() []paper { return read(partialNotices) })
+	electionTemplates   = sync.OnceValue(func() []noticeTemplate { return mustParseTemplates(notices) })
+	byElectionTemplates = sync.OnceValue(func() []noticeTemplate { return mustParseTemplates(partialNotices) })
 )
 
-func read(raw []byte) (list []paper) {
+func mustParseTemplates(raw []byte) (list []noticeTemplate) {
 	if err := json.Unmarshal(raw, &list); err != nil {
 		panic("notices of an election: " + err.Error()) // the files are embedded, and a test reads them
 	}
@@ -116,23 +116,23 @@ func read(raw []byte) (list []paper) {
 }
 
 // noticeTemplates returns the notices that the election can have, in their order.
-func (f Facts) set() []paper {
+func (f Facts) noticeTemplates() []noticeTemplate {
 	if f.Partial {
-		return partialOrdered()
+		return byElectionTemplates()
 	}
-	return ordered()
+	return electionTemplates()
 }
 
-var papers = sync.OnceValue(func() map[string]paper {
-	all := map[string]paper{}
-	for _, p := range ordered() {
+var templatesByCode = sync.OnceValue(func() map[string]noticeTemplate {
+	all := map[string]noticeTemplate{}
+	for _, p := range electionTemplates() {
 		all[p.What] = p
 	}
 	return all
 })
 
 // noticeNumber returns the number of a notice in this election. A local numbering overrides the default.
-func (f Facts) number(p paper) string {
+func (f Facts) noticeNumber(p noticeTemplate) string {
 	if own, has := f.Numbers[p.What]; has {
 		return own
 	}
@@ -145,8 +145,8 @@ type Hung struct {
 	Added bool // elections that began before there was this notice have none
 }
 
-// Unlocked returns the notices that an answer to a stage publishes, in their order.
-func (f Facts) Unlocked(stage string, answer procedure.Answer) (all []Hung) {
+// NoticesAfter returns the notices that an answer to a stage publishes, in their order.
+func (f Facts) NoticesAfter(stage string, answer procedure.Answer) (all []Hung) {
 	switch {
 	case answer == procedure.Abandon || answer == Nominate:
 		return nil
@@ -163,7 +163,7 @@ func (f Facts) Unlocked(stage string, answer procedure.Answer) (all []Hung) {
 			all = append(all, Hung{what, true})
 		}
 	}
-	for _, p := range f.set() {
+	for _, p := range f.noticeTemplates() {
 		holds := conditions[p.If].holds
 		if p.After == stage && (p.Answer == "" || p.Answer == answer) && (holds == nil || holds(f)) {
 			all = append(all, Hung{p.What, p.Added})
@@ -181,9 +181,9 @@ func announce(facts []byte, stage string, answer procedure.Answer, on procedure.
 	if IsIncident(stage) {
 		return f.Decided.Notices(answer), nil
 	}
-	hung := f.Unlocked(stage, answer)
+	hung := f.NoticesAfter(stage, answer)
 	if stage == Roll.Name && f.Nominated == 0 {
-		hung = append(hung, f.Unlocked(Registered, answer)...)
+		hung = append(hung, f.NoticesAfter(Registered, answer)...)
 	}
 	posted := make([]procedure.Posted, len(hung))
 	for i, h := range hung {
@@ -192,19 +192,19 @@ func announce(facts []byte, stage string, answer procedure.Answer, on procedure.
 	return posted, nil
 }
 
-// series returns all notices that an election or a by-election can have.
-func series(facts []byte) ([]electing.Issue, error) {
+// listNoticeSeries returns all notices that an election or a by-election can have.
+func listNoticeSeries(facts []byte) ([]electing.Issue, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil {
 		return nil, err
 	}
 	var all []electing.Issue
-	for _, p := range f.set() {
+	for _, p := range f.noticeTemplates() {
 		stage := p.After
 		if stage == Registered {
 			stage = Roll.Name
 		}
-		all = append(all, electing.Issue{What: p.What, No: f.number(p), Title: p.Title, By: f.issuer(p.By), Stage: stage, Step: p.Day, If: conditions[p.If].label})
+		all = append(all, electing.Issue{What: p.What, No: f.noticeNumber(p), Title: p.Title, By: f.issuer(p.By), Stage: stage, Step: p.Day, If: conditions[p.If].label})
 	}
 	return all, nil
 }
@@ -219,9 +219,9 @@ func ReadNumbers(text string) (map[string]string, error) {
 		}
 		what, no, ok := strings.Cut(part, "=")
 		what, no = strings.TrimSpace(what), strings.TrimSpace(no)
-		if _, known := papers()[what]; !known || !ok || len(no) > 20 {
+		if _, known := templatesByCode()[what]; !known || !ok || len(no) > 20 {
 			return nil, procedure.Errorf(procedure.Invalid, "election.notices", "公告编号“%.40s”无法识别：应写作 名称=编号，名称是 %s 之一",
-				part, strings.Join(slices.Sorted(maps.Keys(papers())), "、"))
+				part, strings.Join(slices.Sorted(maps.Keys(templatesByCode())), "、"))
 		}
 		numbers[what] = no
 	}

@@ -24,7 +24,7 @@ func facts(t *testing.T, change func(*Form)) Facts {
 
 func whats(f Facts, stage string, answer procedure.Answer) []string {
 	var all []string
-	for _, h := range f.Unlocked(stage, answer) {
+	for _, h := range f.NoticesAfter(stage, answer) {
 		all = append(all, h.What)
 	}
 	return all
@@ -35,7 +35,7 @@ func TestTheSetOfNoticesIsWhole(t *testing.T) {
 	t.Parallel()
 	f := facts(t, func(*Form) {})
 	seen := map[string]bool{}
-	for _, p := range ordered() {
+	for _, p := range electionTemplates() {
 		require.False(t, seen[p.What], p.What)
 		seen[p.What] = true
 		require.NotEmpty(t, f.issuer(p.By), p.What)
@@ -53,7 +53,7 @@ func TestTheSetOfNoticesIsWhole(t *testing.T) {
 		require.False(t, strings.ContainsAny(paper.Text+paper.Title, "{}"), "%s: %s", p.What, paper.Text)
 	}
 	var numbers []string
-	for _, p := range ordered() {
+	for _, p := range electionTemplates() {
 		if p.No != "" && p.What != "new_day" {
 			numbers = append(numbers, p.No)
 		}
@@ -91,12 +91,12 @@ func TestAPlaceNumbersItsNoticesItself(t *testing.T) {
 	own, err := ReadNumbers(" result=17, leaders=17-1,void=")
 	require.NoError(t, err)
 	f := facts(t, func(*Form) {})
-	require.Equal(t, "潮声社区第 7 届居民委员会换届选举公告第 16 号：选举结果公告", f.Paper(PaperResult, "").Title)
+	require.Equal(t, "潮声社区第 7 届居民委员会换届选举公告第 16 号：选举结果公告", f.Paper(NoticeResult, "").Title)
 	f.Numbers = own
-	require.Equal(t, "潮声社区第 7 届居民委员会换届选举公告第 17 号：选举结果公告", f.Paper(PaperResult, "").Title)
-	require.Equal(t, "17-1", f.Paper(PaperLeaders, "").No)
+	require.Equal(t, "潮声社区第 7 届居民委员会换届选举公告第 17 号：选举结果公告", f.Paper(NoticeResult, "").Title)
+	require.Equal(t, "17-1", f.Paper(NoticeLeaders, "").No)
 	require.Equal(t, "潮声社区第 7 届居民委员会换届选举：无效票认定规则公告", f.Paper("void", "").Title)
-	require.Equal(t, "9", f.Paper(PaperFinal, "").No, "others stay")
+	require.Equal(t, "9", f.Paper(NoticeFinal, "").No, "others stay")
 	for _, wrong := range []string{"results=17", "result", "result=" + strings.Repeat("1", 21)} {
 		_, err := ReadNumbers(wrong)
 		require.Error(t, err, wrong)
@@ -116,8 +116,8 @@ func TestNoticesNamePeople(t *testing.T) {
 		require.NoError(t, err)
 		return text.Body.String()
 	}
-	require.Equal(t, "监票人：戊、辛\n流动票箱工作人员：庚", names(PaperStaff))
-	require.Equal(t, "流动票箱：幸福路；12 人；理由：卧床\n工作人员：庚", names(PaperMobile))
-	require.Equal(t, "己", names(PaperWriters))
-	require.Equal(t, "委托人：受托人\n甲：乙", names(PaperProxies))
+	require.Equal(t, "监票人：戊、辛\n流动票箱工作人员：庚", names(NoticeStaff))
+	require.Equal(t, "流动票箱：幸福路；12 人；理由：卧床\n工作人员：庚", names(NoticeMobile))
+	require.Equal(t, "己", names(NoticeWriters))
+	require.Equal(t, "委托人：受托人\n甲：乙", names(NoticeProxies))
 }

@@ -38,8 +38,8 @@ func (i Shared) Intake() procedure.Intake {
 // Hooks returns the hooks that elections and by-elections have in common.
 func (i Shared) Hooks() electing.Hooks {
 	return electing.Hooks{
-		Elect: i.elect, Hours: i.hours, Franchise: i.franchise, Choices: i.choices, Series: series, Record: i.record,
-		ResolveWriteIns: i.resolveWriteIns, Unlisted: i.unlisted, Unvetted: i.unvetted, Profiles: i.profiles,
+		Elect: i.readElection, Hours: i.readHours, Franchise: i.franchise, Choices: i.listChoices, Series: listNoticeSeries, Record: i.documentRecord,
+		ResolveWriteIns: i.resolveWriteIns, Unlisted: i.findUnlistedWinners, Unvetted: i.listUnvetted, Profiles: i.readProfiles,
 	}
 }
 
@@ -52,7 +52,7 @@ func (i Shared) planDays(in procedure.Planning) (procedure.DayPlan, error) {
 	return f.PlanFrom(in.Calendar, in.Events, in.Other, in.Today)
 }
 
-func (i Shared) elect(raw []byte, figures map[string]int64) (rules.Election, []electing.Station, error) {
+func (i Shared) readElection(raw []byte, figures map[string]int64) (rules.Election, []electing.Station, error) {
 	f, err := i.parse(raw)
 	if err != nil {
 		return rules.Election{}, nil, err
@@ -61,17 +61,17 @@ func (i Shared) elect(raw []byte, figures map[string]int64) (rules.Election, []e
 	return e, Stations(f.Stations), err
 }
 
-func (i Shared) hours(raw []byte) (string, error) {
+func (i Shared) readHours(raw []byte) (string, error) {
 	f, err := i.parse(raw)
 	return f.Hours, err
 }
 
-func (i Shared) unvetted(raw []byte, elected []string) ([]string, error) {
+func (i Shared) listUnvetted(raw []byte, elected []string) ([]string, error) {
 	f, err := i.parse(raw)
-	return f.unvetted(elected), err
+	return f.unvettedWinners(elected), err
 }
 
-func (i Shared) profiles(raw []byte) (map[string]electing.Profile, error) {
+func (i Shared) readProfiles(raw []byte) (map[string]electing.Profile, error) {
 	f, err := i.parse(raw)
 	all := map[string]electing.Profile{}
 	for _, p := range f.People {

@@ -12,12 +12,12 @@ func (f Form) needsWoman() bool {
 }
 
 // isOnlySeatForWoman reports whether a by-election fills a single seat, which must go to a woman.
-func (f Form) onlyWomen() bool { return f.needsWoman() && f.Chairs+f.Vices+f.Members == 1 }
+func (f Form) isOnlySeatForWoman() bool { return f.needsWoman() && f.Chairs+f.Vices+f.Members == 1 }
 
 // quotaNote returns the sentence of a notice that a by-election must elect a woman, or "".
-func (f Form) quota() string {
+func (f Form) quotaNote() string {
 	switch {
-	case f.onlyWomen():
+	case f.isOnlySeatForWoman():
 		return "现任成员里没有妇女，这个名额是妇女名额，只有妇女能够当选。"
 	case f.needsWoman():
 		return "现任成员里没有妇女，补选的成员中至少要有 1 名妇女。"
@@ -26,12 +26,12 @@ func (f Form) quota() string {
 }
 
 // checkAgainstSitting checks a nominee against the sitting members, the women's quota and the recorded deaths.
-func (k *checker) besideSitting(p Person) {
-	if k.form.onlyWomen() && p.Sex == "male" {
+func (k *checker) checkAgainstSitting(p Person) {
+	if k.form.isOnlySeatForWoman() && p.Sex == "male" {
 		k.Block("election.woman", "people", "%s不能被提名：现任成员里没有妇女，这个名额只有妇女能够当选（%s第八条）。请提名妇女", p.Name, lawCommittee)
 	}
 	const namesake = "是另一位同名居民的，请在姓名后面用括号写明名单编号或者住址"
-	if p.among(k.form.Deceased) {
+	if p.isAmong(k.form.Deceased) {
 		mistake := ""
 		if k.form.Repeats != "" {
 			mistake = "原来的选举里登记错了的，请在“登记错了，撤销”里选他。"
@@ -43,7 +43,7 @@ func (k *checker) besideSitting(p Person) {
 		switch {
 		case k.form.relativeOf(p) == m.Name:
 			k.Block("election.sitting", "people", "%s是现任成员%s的近亲属，不能当选（%s第八条）：请提名别的人", p.Name, m.Name, lawCommittee)
-		case !p.among([]string{m.Name}):
+		case !p.isAmong([]string{m.Name}):
 		case slices.Index(offices, p.Office) < slices.Index(offices, m.Office):
 			k.Warn("election.sitting", "people", "%s是现任%s：当选%s的，原来的职务出缺，成员不足 %d 人时须再次补选",
 				p.Name, m.Office.Label(), p.Office.Label(), k.figures["committee_least"])
@@ -53,5 +53,5 @@ func (k *checker) besideSitting(p Person) {
 	}
 }
 
-// Enrols reports whether a by-election has a voters' roll of its own, by the figures with which it was filed.
-func Enrols(figures map[string]int64) bool { return figures["by_election_roll"] == 1 }
+// HasOwnRoll reports whether a by-election has a voters' roll of its own, by the figures with which it was filed.
+func HasOwnRoll(figures map[string]int64) bool { return figures["by_election_roll"] == 1 }

@@ -27,62 +27,62 @@ type stageRules struct {
 
 // rulesByStage has the rules of the stages that bring a form; the empty stage is the filing. For IncidentStages, see CheckIncident.
 var rulesByStage = map[string]stageRules{
-	"":             {alone: (*checker).filing},
-	Committee.Name: {alone: (*checker).committee},
-	Method.Name:    {alone: (*checker).method},
-	Roll.Name:      {alone: (*checker).roll},
+	"":             {alone: (*checker).checkFiling},
+	Committee.Name: {alone: (*checker).checkCommittee},
+	Method.Name:    {alone: (*checker).checkMethod},
+	Roll.Name:      {alone: (*checker).checkVoterCount},
 	Nomination.Name: {
-		derive: []historyStep{(*checker).correctDeaths, (*checker).clearChecks, (*checker).windowOpen},
-		list:   "people", alone: (*checker).nomination,
-		checks: []historyStep{(*checker).returning, (*checker).womanStands},
+		derive: []historyStep{(*checker).correctDeaths, (*checker).clearVettingDecisions, (*checker).warnIfNominationsOpen},
+		list:   "people", alone: (*checker).checkNomination,
+		checks: []historyStep{(*checker).warnOfEarlierFailures, (*checker).warnIfNoWoman},
 	},
 	Vetting.Name:        {derive: []historyStep{(*checker).vetNominees}, deriveOnly: true},
 	Revetting.Name:      {derive: []historyStep{(*checker).vetNominees}, deriveOnly: true},
 	WriteInVetting.Name: {derive: []historyStep{(*checker).vetWriteIns}, deriveOnly: true},
 	Preselection.Name: {
 		load:   (*checker).loadVoters,
-		derive: []historyStep{(*checker).keepList, (*checker).preselect},
-		list:   "people", alone: (*checker).candidates,
-		checks: []historyStep{(*checker).selection, (*checker).inVoteOrder, (*checker).womanStands},
+		derive: []historyStep{(*checker).fillPeople, (*checker).applyPreselection},
+		list:   "people", alone: (*checker).checkCandidates,
+		checks: []historyStep{(*checker).checkVetted, (*checker).checkVoteOrder, (*checker).warnIfNoWoman},
 	},
 	Final.Name: {
-		derive: []historyStep{(*checker).leave},
-		list:   "people", alone: (*checker).candidates,
-		checks: []historyStep{(*checker).selection, (*checker).inVoteOrder, (*checker).womanStands},
+		derive: []historyStep{(*checker).recordLeavers},
+		list:   "people", alone: (*checker).checkCandidates,
+		checks: []historyStep{(*checker).checkVetted, (*checker).checkVoteOrder, (*checker).warnIfNoWoman},
 	},
 	StandDown.Name: {
-		derive: []historyStep{(*checker).restore, (*checker).keepList, (*checker).leave},
-		list:   "people", alone: (*checker).standDown,
-		checks: []historyStep{(*checker).withdrawal, (*checker).inVoteOrder, (*checker).womanStands},
+		derive: []historyStep{(*checker).restoreLeavers, (*checker).fillPeople, (*checker).recordLeavers},
+		list:   "people", alone: (*checker).checkRemainingCandidates,
+		checks: []historyStep{(*checker).checkWithdrawals, (*checker).checkVoteOrder, (*checker).warnIfNoWoman},
 	},
 	EarlyLeave.Name: {
-		derive: []historyStep{(*checker).restore, (*checker).keepList, (*checker).leave},
-		list:   "people", alone: (*checker).standDown,
-		checks:  []historyStep{(*checker).withdrawal, (*checker).inVoteOrder, (*checker).womanStands},
-		consult: (*checker).unissued,
+		derive: []historyStep{(*checker).restoreLeavers, (*checker).fillPeople, (*checker).recordLeavers},
+		list:   "people", alone: (*checker).checkRemainingCandidates,
+		checks:  []historyStep{(*checker).checkWithdrawals, (*checker).checkVoteOrder, (*checker).warnIfNoWoman},
+		consult: (*checker).checkBallotUnused,
 	},
 	LateLeave.Name: {
-		derive:  []historyStep{(*checker).leave},
-		checks:  []historyStep{(*checker).retirement},
-		consult: (*checker).annulledSeats,
+		derive:  []historyStep{(*checker).recordLeavers},
+		checks:  []historyStep{(*checker).checkLateLeavers},
+		consult: (*checker).checkAnnulledSeats,
 	},
 	Renomination.Name: {
-		derive: []historyStep{(*checker).correctDeaths, (*checker).restore, (*checker).clearChecks, (*checker).leaveMeanwhile},
+		derive: []historyStep{(*checker).correctDeaths, (*checker).restoreLeavers, (*checker).clearVettingDecisions, (*checker).recordLeaversInRenomination},
 		list:   "people",
-		checks: []historyStep{(*checker).renomination, (*checker).returning, (*checker).womanStands},
+		checks: []historyStep{(*checker).checkRenomination, (*checker).warnOfEarlierFailures, (*checker).warnIfNoWoman},
 	},
-	Place.Name:   {list: "staff", alone: (*checker).place},
-	Proxies.Name: {list: "proxies", alone: (*checker).proxies},
+	Place.Name:   {list: "staff", alone: (*checker).checkPollingPlaces},
+	Proxies.Name: {list: "proxies", alone: (*checker).checkProxies},
 	Arrange.Name: {
-		derive: []historyStep{(*checker).decline},
-		alone:  (*checker).next,
-		checks: []historyStep{(*checker).enoughCandidates, (*checker).newElection},
+		derive: []historyStep{(*checker).applyDeclines},
+		alone:  (*checker).checkNextBallotDay,
+		checks: []historyStep{(*checker).warnOfFewCandidates, (*checker).checkNewElectionLimit},
 	},
-	MoveNext.Name: {alone: (*checker).next, checks: []historyStep{(*checker).newElection}},
-	NewDay.Name:   {alone: (*checker).newDay, checks: []historyStep{(*checker).newElection}, movesDay: true},
-	MoveDay.Name:  {alone: (*checker).newDay, checks: []historyStep{(*checker).newElection}, consult: (*checker).withinTerm, movesDay: true},
-	Bar.Name:      {alone: (*checker).barred, checks: []historyStep{(*checker).voided}, consult: (*checker).annulledSeats},
-	Leaders.Name:  {alone: (*checker).supervisors, checks: []historyStep{(*checker).independent}},
+	MoveNext.Name: {alone: (*checker).checkNextBallotDay, checks: []historyStep{(*checker).checkNewElectionLimit}},
+	NewDay.Name:   {alone: (*checker).checkNewDay, checks: []historyStep{(*checker).checkNewElectionLimit}, movesDay: true},
+	MoveDay.Name:  {alone: (*checker).checkNewDay, checks: []historyStep{(*checker).checkNewElectionLimit}, consult: (*checker).checkWithinTerm, movesDay: true},
+	Bar.Name:      {alone: (*checker).checkBarredNames, checks: []historyStep{(*checker).checkBarredWinners}, consult: (*checker).checkAnnulledSeats},
+	Leaders.Name:  {alone: (*checker).checkSupervisorNames, checks: []historyStep{(*checker).checkSupervisorsIndependent}},
 }
 
 // run applies the rules to the checker's form.
@@ -98,7 +98,7 @@ func (s stageRules) run(ctx context.Context, r Records, k *checker, h *history) 
 	if s.deriveOnly || k.unsettled {
 		return nil
 	}
-	if err := k.onRoll(ctx, r, h, s.list); err != nil {
+	if err := k.checkAgainstRoll(ctx, r, h, s.list); err != nil {
 		return err
 	}
 	if s.alone != nil {
@@ -113,7 +113,7 @@ func (s stageRules) run(ctx context.Context, r Records, k *checker, h *history) 
 		}
 	}
 	if s.movesDay {
-		return k.anotherDay(h)
+		return k.checkMovedDay(h)
 	}
-	return k.ahead(h)
+	return k.checkRemainingSteps(h)
 }

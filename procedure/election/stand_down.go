@@ -19,28 +19,28 @@ var StandDown = procedure.Stage{Name: "stand_down", Title: "候选人退出", Se
 	Seat:    organisers, EscalateTo: street,
 	Editing:     procedure.Editing{Corrects: true, Asks: []string{"withdrawn", "deceased"}, Writes: []string{"people", "reinstated"}},
 	RecusalRule: candidatesRecuse,
-	Options:     submit("公布候选人变动")}
+	Options:     submitOptions("公布候选人变动")}
 
 // checkRemainingCandidates checks those who still stand. checkWithdrawals decides whether they are enough.
-func (k *checker) standDown() {
-	k.names("withdrawn", "退出的候选人", k.form.Withdrawn, 0, 60)
+func (k *checker) checkRemainingCandidates() {
+	k.checkNames("withdrawn", "退出的候选人", k.form.Withdrawn, 0, 60)
 	if len(k.form.Withdrawn)+len(k.form.Reinstated) == 0 {
 		k.Block("election.count", "withdrawn", "请写明是谁退出或者去世。没有的，不用办理")
 	}
-	k.faults(anyFewer)
+	k.checkContests(anyFewer)
 }
 
 // checkWithdrawals compares the form with the previous candidates: each missing one must be recorded as withdrawn, and each new
 // one must have been nominated for the office and vetted.
-func (k *checker) withdrawal(h *history) {
+func (k *checker) checkWithdrawals(h *history) {
 	f, free := k.form, map[rules.Office]int{}
 	for _, p := range h.standing {
 		switch {
-		case !p.among(f.Withdrawn):
-			if indexOf(f.People, p) < 0 {
+		case !p.isAmong(f.Withdrawn):
+			if indexOfPerson(f.People, p) < 0 {
 				k.Block("election.withdrawn", "people", "%s还是候选人：本人书面退出的，写在“退出的候选人”里", p.Name)
 			}
-		case hasName(h.last.elected(), p.Name):
+		case hasName(h.last.winners(), p.Name):
 			k.Block("election.withdrawn", "withdrawn", "%s已经当选：去世或者不愿任职的，请办理「%s」", p.Name, LateLeave.Title)
 			return
 		default:
@@ -49,10 +49,10 @@ func (k *checker) withdrawal(h *history) {
 	}
 	writtenIn := func(name string) bool { // stands in a second ballot by the votes of the first
 		return h.last != nil && !hasName(h.withdrawn, name) && (slices.ContainsFunc(h.last.Open, func(c rules.Contest) bool { return hasName(c.Candidates, name) }) ||
-			slices.ContainsFunc(h.last.runners(nil), func(r Runner) bool { return hasName([]string{r.Name}, name) }))
+			slices.ContainsFunc(h.last.listRunners(nil), func(r Runner) bool { return hasName([]string{r.Name}, name) }))
 	}
 	unknown := slices.DeleteFunc(slices.Clone(f.Withdrawn), func(name string) bool {
-		return hasName(h.withdrawn, name) || writtenIn(name) || slices.ContainsFunc(slices.Concat(h.standing, h.vetted), func(p Person) bool { return p.among([]string{name}) })
+		return hasName(h.withdrawn, name) || writtenIn(name) || slices.ContainsFunc(slices.Concat(h.standing, h.vetted), func(p Person) bool { return p.isAmong([]string{name}) })
 	})
 	if len(free) == 0 && len(unknown) == 0 && len(f.Reinstated) == 0 && !slices.ContainsFunc(f.Withdrawn, writtenIn) {
 		if unknown = except(f.Withdrawn, h.withdrawn); len(unknown) == 0 && len(f.Withdrawn) > 0 {
@@ -61,17 +61,17 @@ func (k *checker) withdrawal(h *history) {
 	}
 	if len(unknown) > 0 {
 		k.Block("election.withdrawn", "withdrawn", "%s现在不是候选人，请照候选人名单填写：%s", strings.Join(unknown, "、"),
-			strings.TrimSuffix(namesOf(h.standing)+"。"+h.mistaken(), "。"))
+			strings.TrimSuffix(joinNames(h.standing)+"。"+h.restoreHint(), "。"))
 	}
 	for _, p := range f.People {
-		if at := indexOf(h.standing, p); at >= 0 {
-			k.unchanged(p, h.standing[at], "这里不能更改")
+		if at := indexOfPerson(h.standing, p); at >= 0 {
+			k.checkUnchanged(p, h.standing[at], "这里不能更改")
 			continue
 		}
 		free[p.Office]--
-		k.successor(h, p, free[p.Office] >= 0)
+		k.checkSuccessor(h, p, free[p.Office] >= 0)
 	}
-	k.shortage(h)
+	k.checkShortage(h)
 	if k.stage == EarlyLeave.Name {
 		k.Warn("election.reprint", "withdrawn", "提交以后选票和计票单随即更改：须重印，或者在每张选票上划去姓名、补上递补的人，再发票")
 		return
@@ -86,39 +86,39 @@ func (k *checker) withdrawal(h *history) {
 }
 
 // checkSuccessor checks a person who replaces a candidate. free is whether a withdrawal has left a place.
-func (k *checker) successor(h *history, p Person, free bool) {
-	switch at := indexOf(h.vetted, p); {
+func (k *checker) checkSuccessor(h *history, p Person, free bool) {
+	switch at := indexOfPerson(h.vetted, p); {
 	case at < 0 || h.vetted[at].Office != p.Office:
 		k.Block("election.successor", "people", "%s没有被提名为%s并通过资格审查，不能递补（%s第十八条）。没有人递补的照常提交，随后补充提名", p.Name, p.Office.Label(), lawCommittee)
-	case p.among(h.withdrawn):
+	case p.isAmong(h.withdrawn):
 		k.Block("election.successor", "people", "%s已经退出，不能递补。登记错了的，请在“登记错了，撤销”里选他", p.Name)
 	case !free:
 		k.Block("election.successor", "people", "%s候选人退出几人，最多递补几人", p.Office.Label())
-	case !k.form.onNextBallot(h.last, p):
+	case !k.form.isOnNextBallot(h.last, p):
 		k.Block("election.successor", "people", "再次投票沿用上一次的候选人，人数不够才递补：%s不会列入选票，请从候选人里去掉他", p.Name)
 	default:
-		k.unchanged(p, h.vetted[at], "这里不能更改")
-		k.withoutDuty(p, "请把他也写进“退出的候选人”，由下一位递补或者补充提名")
+		k.checkUnchanged(p, h.vetted[at], "这里不能更改")
+		k.checkNoDuty(p, "请把他也写进“退出的候选人”，由下一位递补或者补充提名")
 		if _, ranked := k.form.rankOf(p); !ranked {
 			k.Warn("election.successor", "people", "%s递补：请核对是预选时得票次多的人", p.Name)
 		}
 	}
 }
 
-// onNextBallot reports whether a person on the form's list stands in the ballot that follows a count.
-func (f Form) onNextBallot(last *counted, p Person) bool {
-	return last.wholeList() || slices.ContainsFunc(last.next(f), func(c rules.Contest) bool { return p.among(c.Candidates) })
+// isOnNextBallot reports whether a person on the form's list stands in the ballot that follows a count.
+func (f Form) isOnNextBallot(last *tally, p Person) bool {
+	return last.keepsWholeList() || slices.ContainsFunc(last.nextContests(f), func(c rules.Contest) bool { return p.isAmong(c.Candidates) })
 }
 
 // checkShortage requires a reserve, or else a further nomination, where too few candidates stand (四川 art. 23).
-func (k *checker) shortage(h *history) {
+func (k *checker) checkShortage(h *history) {
 	limit := ""
 	if choice, set := h.figures[ShortageFigure]; set && choice != SameDay { // elections of earlier releases lack it
 		limit = "。投票日以前没有办完的，那天不投票，另定日期"
 	}
 	if h.decided {
-		k.enoughCandidates(h)
-		if h.shortAfter(k.form) {
+		k.warnOfFewCandidates(h)
+		if h.isShortAfter(k.form) {
 			k.Warn("election.renomination", "withdrawn", "提交以后随即补充提名；没有人可以提名的，那一步照原样提交%s", limit)
 		}
 		return
@@ -129,7 +129,7 @@ func (k *checker) shortage(h *history) {
 		}
 		if next := k.reserves(h, c.Office); len(next) > 0 {
 			k.Block(rules.CodeElection, "people", "%s应选 %d 人，候选人只剩 %d 人：候选人须多于应选名额（%s第十八条）。请由%s按得票递补；本人不愿递补的，也写进“退出的候选人”",
-				c.Office.Label(), c.Seats, len(c.Candidates), lawCommittee, namesOf(next))
+				c.Office.Label(), c.Seats, len(c.Candidates), lawCommittee, joinNames(next))
 			continue
 		}
 		k.Warn("election.renomination", "people", "%s应选 %d 人，候选人只剩 %d 人，没有人可以递补：提交以后须补充提名，经街道审查才能投票（%s）%s",

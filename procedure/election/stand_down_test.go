@@ -42,10 +42,10 @@ func TestStandDown(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			f := Form{Day: day(t, "2026-11-22"), Chairs: 1, Vices: 1, Members: 3, Mode: rules.AllVoters, Voters: 2400, People: tc.people, Withdrawn: tc.withdrawn}
-			f.Drop()
+			f.Normalize()
 			k := checker{form: f, stage: StandDown.Name, figures: figures, today: calendar.Date{Year: 2026, Month: 11, Day: 18}}
-			k.standDown()
-			k.withdrawal(&history{State: State{standing: candidates("甲", "乙", "丙", "丁"), vetted: candidates("甲", "乙", "丙", "丁", "戊")}})
+			k.checkRemainingCandidates()
+			k.checkWithdrawals(&history{State: State{standing: candidates("甲", "乙", "丙", "丁"), vetted: candidates("甲", "乙", "丙", "丁", "戊")}})
 			var codes []string
 			for _, found := range k.Findings {
 				codes = append(codes, found.Code)
@@ -61,6 +61,6 @@ func TestPreselectionWithoutVotesDropsTheRanking(t *testing.T) {
 	f, chair := whole(t), PreVotes{Name: "甲", Office: rules.Chair}
 	f.Ranking = []PreVotes{chair, {Name: "戊", Office: rules.Member}}
 	k := checker{form: f, figures: pack(t).Values()}
-	k.preselect(&history{State: State{standing: candidates("戊", "己", "庚", "辛", "壬", "癸", "子")}})
+	k.applyPreselection(&history{State: State{standing: candidates("戊", "己", "庚", "辛", "壬", "癸", "子")}})
 	require.Equal(t, map[string]any{"ranking": []PreVotes{chair}, "pre_votes": nil, "pre_issued": nil, "pre_returned": nil}, k.derived)
 }

@@ -47,10 +47,10 @@ type State struct {
 	changes         candidateChanges
 
 	// The ballots.
-	last     *counted // the latest count; nil: nobody has voted
-	voting   bool     // from a count until another election day is set
-	called   bool     // another ballot was announced since the latest one was opened
-	counting bool     // a ballot is open, or open again
+	last     *tally // the latest count; nil: nobody has voted
+	voting   bool   // from a count until another election day is set
+	called   bool   // another ballot was announced since the latest one was opened
+	counting bool   // a ballot is open, or open again
 	// decided is true if a ballot was valid: whatever follows is about the seats that it left open. decidedEarlier is the same without the
 	// latest ballot, which can be counted again.
 	decided, decidedEarlier bool
@@ -113,7 +113,7 @@ func (s *State) applyAnswer(a procedure.TaskAnswer) error {
 		if err := json.Unmarshal(a.Fields, &form); err != nil {
 			return err
 		}
-		form.Drop()
+		form.Normalize()
 		s.applyForm(a, form)
 	}
 	switch a.Stage {
@@ -147,7 +147,7 @@ func (s *State) applyForm(a procedure.TaskAnswer, form Form) {
 	case Preselection.Name, Final.Name, StandDown.Name, EarlyLeave.Name:
 		s.standing = form.People
 	}
-	s.standing = slices.DeleteFunc(slices.Clone(s.standing), func(p Person) bool { return p.among(form.Withdrawn) })
+	s.standing = slices.DeleteFunc(slices.Clone(s.standing), func(p Person) bool { return p.isAmong(form.Withdrawn) })
 	s.recorded = form
 }
 
@@ -175,7 +175,7 @@ func (s *State) applyExit(left procedure.Left, on calendar.Date) {
 		return
 	case left.Stage == Vetting.Name, left.Stage == Revetting.Name:
 		people := s.recorded.People
-		earlier := slices.DeleteFunc(s.vetted, func(p Person) bool { return indexOf(people, p) >= 0 })
+		earlier := slices.DeleteFunc(s.vetted, func(p Person) bool { return indexOfPerson(people, p) >= 0 })
 		s.vetted, s.standing = slices.Concat(people, earlier), people
 	case left.Stage == Objections.Name:
 		s.corrected, s.heard = left.Answer == procedure.Publish, true
@@ -190,7 +190,7 @@ func (s *State) noteNominees(people []Person, at time.Time) {
 	earlier := slices.Concat(s.nominated, s.unreviewed)
 	s.unreviewed = nil
 	for _, nominee := range people {
-		p := nominee.onPaper()
+		p := nominee.forDocuments()
 		p.At = at
 		if i := slices.IndexFunc(earlier, p.Is); i >= 0 {
 			p.At = earlier[i].At
@@ -214,7 +214,7 @@ func (s State) allNominated() []electing.Person {
 
 // notePreselection keeps the offices for which the list in force has too many nominees, if there are any.
 func (s *State) notePreselection(at time.Time) {
-	crowded := s.recorded.crowdedContests(s.Pinned.Figures)
+	crowded := s.recorded.preselectionContests(s.Pinned.Figures)
 	if len(crowded) == 0 {
 		return
 	}

@@ -27,12 +27,12 @@ func (s *State) applyLeavers(stage string, form Form) {
 
 // followOffBallot follows who leaves with an answer without being on the ballot, and whose record the answer takes back.
 func (s *State) followOffBallot(stage string, form Form) {
-	s.struck = except(s.struck, except(s.struck, form.unseatable()))
-	if stage != Final.Name && !restores(stage) {
+	s.struck = except(s.struck, except(s.struck, form.retiredOrDead()))
+	if stage != Final.Name && !canRestoreAt(stage) {
 		return
 	}
-	s.struck = union(s.struck, except(form.unseatable(), s.recorded.unseatable())...)
-	if restores(stage) {
+	s.struck = union(s.struck, except(form.retiredOrDead(), s.recorded.retiredOrDead())...)
+	if canRestoreAt(stage) {
 		back := except(s.offList, form.Withdrawn)
 		s.offList, s.withdrawn = except(s.offList, back), except(s.withdrawn, back)
 	}
@@ -49,7 +49,7 @@ func (s *State) followLateLeavers(stage string, form Form) {
 		s.reinstatable = union(except(s.reinstatable, back), except(form.Withdrawn, s.withdrawn)...)
 		s.withdrawn = except(s.withdrawn, back)
 		for _, p := range form.People {
-			if p.among(back) {
+			if p.isAmong(back) {
 				s.standing = append(slices.Clone(s.standing), p)
 			}
 		}
@@ -60,15 +60,15 @@ func (s *State) followLateLeavers(stage string, form Form) {
 func (s *State) followEarlyLeavers(stage string, form Form) {
 	var still []leaver
 	for _, l := range s.leavers {
-		if !restores(stage) || indexOf(form.People, l.Person) < 0 {
+		if !canRestoreAt(stage) || indexOfPerson(form.People, l.Person) < 0 {
 			still = append(still, l)
 			continue
 		}
-		s.withdrawn = slices.DeleteFunc(slices.Clone(s.withdrawn), func(name string) bool { return l.among([]string{name}) })
-		s.standing = append(slices.DeleteFunc(slices.Clone(s.standing), func(p Person) bool { return indexOf(form.People, p) < 0 && !p.among(form.Withdrawn) }), l.Person)
+		s.withdrawn = slices.DeleteFunc(slices.Clone(s.withdrawn), func(name string) bool { return l.isAmong([]string{name}) })
+		s.standing = append(slices.DeleteFunc(slices.Clone(s.standing), func(p Person) bool { return indexOfPerson(form.People, p) < 0 && !p.isAmong(form.Withdrawn) }), l.Person)
 	}
 	for _, p := range s.standing {
-		if p.among(form.Withdrawn) && (stage == Final.Name || restores(stage)) {
+		if p.isAmong(form.Withdrawn) && (stage == Final.Name || canRestoreAt(stage)) {
 			still = append(still, leaver{p, s.standing})
 		}
 	}
@@ -122,7 +122,7 @@ func (c *candidateChanges) applyForm(stage string, form Form, offList, struck []
 	c.leftBefore, c.leftWith = form.notStanding(c.leftBefore), form.Withdrawn
 	c.restoredOffList = union(c.restoredOffList, form.notStanding(offList)...)
 	stillOut := form.notStanding(c.left)
-	if restores(stage) {
+	if canRestoreAt(stage) {
 		c.restored = union(c.restored, except(c.left, stillOut)...)
 	}
 	switch stage {

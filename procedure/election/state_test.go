@@ -88,8 +88,8 @@ func TestFoldFollowsTheNominees(t *testing.T) {
 	t.Parallel()
 	c := listedScript(t)
 	s := c.fold()
-	require.Equal(t, "甲、乙、丙、丁", namesOf(s.vetted))
-	require.Equal(t, "甲、乙、丙", namesOf(s.standing))
+	require.Equal(t, "甲、乙、丙、丁", joinNames(s.vetted))
+	require.Equal(t, "甲、乙、丙", joinNames(s.standing))
 	all := s.allNominated()
 	require.Len(t, all, 4, "an entry that was corrected before the vetting is left out")
 	require.Equal(t, []time.Time{c.events[2].At, c.events[5].At}, []time.Time{all[0].At, all[3].At}, "each keeps the time of the first entry")
@@ -104,15 +104,15 @@ func TestFoldFollowsWhoLeavesBeforeThePoll(t *testing.T) {
 	c := listedScript(t)
 	c.form.Withdrawn, c.form.Died = []string{"丙"}, []string{"丁"}
 	c.pass(StandDown, procedure.Submit)
-	require.Equal(t, "甲、乙", namesOf(c.fold().standing))
+	require.Equal(t, "甲、乙", joinNames(c.fold().standing))
 	require.Equal(t, []string{"丙", "丁"}, (&history{State: c.fold()}).leaverNames())
-	require.Contains(t, c.notice(PaperStoodDown), "退出：丙\n去世：丁\n")
+	require.Contains(t, c.notice(NoticeStoodDown), "退出：丙\n去世：丁\n")
 
 	c.form.Withdrawn, c.form.Died = nil, nil
 	c.pass(StandDown, procedure.Submit)
-	require.Equal(t, "甲、乙、丙", namesOf(c.fold().standing))
+	require.Equal(t, "甲、乙、丙", joinNames(c.fold().standing))
 	require.Empty(t, c.fold().withdrawn)
-	require.Contains(t, c.notice(PaperStoodDown), "此前登记退出或者去世有误，现予撤销，仍是候选人：丙\n此前登记退出或者去世有误，现予撤销：丁\n")
+	require.Contains(t, c.notice(NoticeStoodDown), "此前登记退出或者去世有误，现予撤销，仍是候选人：丙\n此前登记退出或者去世有误，现予撤销：丁\n")
 }
 
 func TestFoldFollowsWhoLeavesAfterThePoll(t *testing.T) {
@@ -124,11 +124,11 @@ func TestFoldFollowsWhoLeavesAfterThePoll(t *testing.T) {
 	c.form.Withdrawn = []string{"甲"}
 	c.pass(LateLeave, procedure.Submit)
 	require.Equal(t, []string{"甲"}, c.fold().reinstatable)
-	require.Contains(t, c.notice(PaperRetired), "退出：甲\n原定")
+	require.Contains(t, c.notice(NoticeRetired), "退出：甲\n原定")
 
 	c.form.Withdrawn = []string{"乙"}
 	c.pass(LateLeave, procedure.Submit)
-	require.Equal(t, "退出：乙\n此前登记有误，现予撤销，得票照常计入当选：甲", c.notice(PaperRetired))
+	require.Equal(t, "退出：乙\n此前登记有误，现予撤销，得票照常计入当选：甲", c.notice(NoticeRetired))
 
 	c.add(procedure.StageEntered, procedure.Entered{Stage: Count.Name}, nil)
 	require.Empty(t, c.fold().reinstatable, "the next ballot is opened without him")
@@ -139,19 +139,19 @@ func TestFoldLetsARecountReplaceItsBallot(t *testing.T) {
 	c := listedScript(t)
 	c.count(1, rules.ElectionValid, electing.VoidMayChange)
 	require.True(t, c.fold().decided)
-	require.Len(t, c.fold().decisiveBoxes(), 1)
-	require.Empty(t, replacing(c.fold().State))
+	require.Len(t, c.fold().describeDecisiveBoxes(), 1)
+	require.Empty(t, replacementNote(c.fold().State))
 
 	c.pass(Review, Recount)
 	c.count(1, rules.ElectionTooFew, electing.VoidHarmless)
 	require.False(t, c.fold().decided)
-	require.Empty(t, c.fold().decisiveBoxes())
-	require.Contains(t, replacing(c.fold().State), "已经重新清点")
+	require.Empty(t, c.fold().describeDecisiveBoxes())
+	require.Contains(t, replacementNote(c.fold().State), "已经重新清点")
 
 	c.count(2, rules.ElectionValid, "")
 	c.count(3, rules.ElectionTooFew, "")
 	require.True(t, c.fold().decided, "a later ballot does not undo a valid one")
-	require.Empty(t, replacing(c.fold().State))
+	require.Empty(t, replacementNote(c.fold().State))
 }
 
 func TestFoldRefusesAFormThatItCannotRead(t *testing.T) {

@@ -18,8 +18,8 @@ const (
 // meetingFigure is the day on which residents meet the candidates. An election that was filed without it has no such step.
 const meetingFigure = "plan_candidates_meeting"
 
-// row says how the day of one step is found.
-type row struct {
+// stepRule says how the day of one step is found.
+type stepRule struct {
 	key, title string
 	// act marks a step that an office takes: on a day off it moves to the working day before. Other steps ignore days off.
 	act bool
@@ -44,7 +44,9 @@ type row struct {
 }
 
 // isChoosable reports whether users may choose the step's day. The vote and the ends of legal periods are computed.
-func (r row) free() bool { return r.key != Vote && r.key != "objection" && r.key != "decision" }
+func (r stepRule) isChoosable() bool {
+	return r.key != Vote && r.key != "objection" && r.key != "decision"
+}
 
 const lawCommittee = "城市居民委员会组织法（2025年修订）"
 
@@ -61,10 +63,10 @@ const (
 	ProvisionVoid = "void"
 )
 
-// rows lists the steps in the order in which people go through them. again adds the second publication of the roll.
-func rows(again bool) []row {
+// allStepRules lists the steps in the order in which people go through them. again adds the second publication of the roll.
+func allStepRules(again bool) []stepRule {
 	roll := rollStep
-	all := []row{
+	all := []stepRule{
 		{key: "programme", title: "部署选举，印发工作方案", act: true, plan: "plan_programme", next: "meeting_notice"},
 		{key: "audit", title: "公布离任审计结果", act: true, plan: "plan_audit", next: "committee", provision: provisionAudit},
 		{key: "meeting_notice", title: "通知居民会议（由居民会议推选选举委员会的）", act: true, limit: "meeting_notice", of: "committee", usual: true},
@@ -76,34 +78,34 @@ func rows(again bool) []row {
 	}
 	if again {
 		roll = RollAgain
-		all = append(all, row{key: RollAgain, title: "重新核实并公布选民名单", act: true, plan: "plan_roll", limit: "roll_notice", next: Vote})
+		all = append(all, stepRule{key: RollAgain, title: "重新核实并公布选民名单", act: true, plan: "plan_roll", limit: "roll_notice", next: Vote})
 	}
 	return append(all,
-		row{key: "objection", title: "对选民名单提出申诉的最后一天", after: roll, within: "roll_objection"},
-		row{key: "decision", title: "对申诉作出处理决定的最后一天", after: "objection", within: "objection_decision"},
-		row{key: "nomination_from", title: "提名候选人第一天", plan: "plan_nomination_from", through: "nomination_to", next: "nomination_to", same: true},
-		row{key: "nomination_to", title: "提名候选人最后一天", plan: "plan_nomination_to", next: "vetting"},
-		row{key: "vetting", title: "资格审查结束", act: true, plan: "plan_vetting", next: "nominees", same: true},
-		row{key: "nominees", title: "公布被提名人名单", act: true, plan: "plan_nominees", limit: "nominees_notice", next: "preselection"},
-		row{key: "preselection", title: "预选（被提名人过多的）", act: true, plan: "plan_preselection", next: "final", provision: provisionPreselection},
-		row{key: "final", title: "公布正式候选人名单", act: true, plan: "plan_final", limit: "final_notice", next: meetingStep},
-		row{key: "place", title: "公布投票时间、地点和方式", act: true, plan: "plan_place", limit: "place_notice", next: Vote},
-		row{key: "proxies", title: "公布委托投票名单", act: true, plan: "plan_proxies", limit: "proxies_notice", next: Vote},
-		row{key: meetingStep, title: "组织候选人与居民见面", plan: meetingFigure, next: Vote, order: lawCommittee + "第十八条"}, // on days off people have time
-		row{key: Vote, title: "投票、计票，当场公布结果", basis: lawCommittee + "第十九条"},
-		row{key: electing.SecondBallotStep, title: "另行选举的最后一天", after: Vote, within: "second_ballot", fixed: true},
-		row{key: "handover", title: "移交工作和选举档案的最后一天", after: Vote, within: "handover"},
-		row{key: "leaders", title: "推选居民小组长、居务监督委员会的最后一天", after: Vote, within: "leaders"},
+		stepRule{key: "objection", title: "对选民名单提出申诉的最后一天", after: roll, within: "roll_objection"},
+		stepRule{key: "decision", title: "对申诉作出处理决定的最后一天", after: "objection", within: "objection_decision"},
+		stepRule{key: "nomination_from", title: "提名候选人第一天", plan: "plan_nomination_from", through: "nomination_to", next: "nomination_to", same: true},
+		stepRule{key: "nomination_to", title: "提名候选人最后一天", plan: "plan_nomination_to", next: "vetting"},
+		stepRule{key: "vetting", title: "资格审查结束", act: true, plan: "plan_vetting", next: "nominees", same: true},
+		stepRule{key: "nominees", title: "公布被提名人名单", act: true, plan: "plan_nominees", limit: "nominees_notice", next: "preselection"},
+		stepRule{key: "preselection", title: "预选（被提名人过多的）", act: true, plan: "plan_preselection", next: "final", provision: provisionPreselection},
+		stepRule{key: "final", title: "公布正式候选人名单", act: true, plan: "plan_final", limit: "final_notice", next: meetingStep},
+		stepRule{key: "place", title: "公布投票时间、地点和方式", act: true, plan: "plan_place", limit: "place_notice", next: Vote},
+		stepRule{key: "proxies", title: "公布委托投票名单", act: true, plan: "plan_proxies", limit: "proxies_notice", next: Vote},
+		stepRule{key: meetingStep, title: "组织候选人与居民见面", plan: meetingFigure, next: Vote, order: lawCommittee + "第十八条"}, // on days off people have time
+		stepRule{key: Vote, title: "投票、计票，当场公布结果", basis: lawCommittee + "第十九条"},
+		stepRule{key: electing.SecondBallotStep, title: "另行选举的最后一天", after: Vote, within: "second_ballot", fixed: true},
+		stepRule{key: "handover", title: "移交工作和选举档案的最后一天", after: Vote, within: "handover"},
+		stepRule{key: "leaders", title: "推选居民小组长、居务监督委员会的最后一天", after: Vote, within: "leaders"},
 	)
 }
 
 // byElectionSteps returns the steps of a by-election: no handover, and no registration unless it has its own roll.
-func partial(all []row, enrolled bool) []row {
+func byElectionSteps(all []stepRule, enrolled bool) []stepRule {
 	first := "nomination_from"
 	if enrolled {
 		first = "registration_from"
 	}
-	from := slices.IndexFunc(all, func(r row) bool { return r.key == first })
-	to := slices.IndexFunc(all, func(r row) bool { return r.key == electing.SecondBallotStep })
+	from := slices.IndexFunc(all, func(r stepRule) bool { return r.key == first })
+	to := slices.IndexFunc(all, func(r stepRule) bool { return r.key == electing.SecondBallotStep })
 	return all[from : to+1]
 }

@@ -7,13 +7,13 @@ import (
 )
 
 // checkSupervisorsIndependent refuses winners and their declared close relatives as supervisors (art. 36).
-func (k *checker) independent(h *history) {
+func (k *checker) checkSupervisorsIndependent(h *history) {
 	const remedy = "请另行推选；是另一位同名居民的，请在姓名后面用括号写明名单编号或者住址"
-	elected := h.last.elected()
+	elected := h.last.winners()
 	list, _ := k.form.Election(k.figures) // the rule plays no part
 	for _, typed := range k.form.Supervisors {
 		name := typed
-		if at := slices.IndexFunc(k.form.People, func(p Person) bool { return p.among([]string{typed}) }); at >= 0 {
+		if at := slices.IndexFunc(k.form.People, func(p Person) bool { return p.isAmong([]string{typed}) }); at >= 0 {
 			name = k.form.People[at].Name
 		}
 		related := slices.ContainsFunc(list.Relatives, func(pair [2]string) bool {

@@ -8,9 +8,9 @@ import (
 	"gongzhi/rules"
 )
 
-// unlisted returns those of the elected who were struck off the roll, and the write-ins who are missing from a roll of all voters. On a
+// findUnlistedWinners returns those of the elected who were struck off the roll, and the write-ins who are missing from a roll of all voters. On a
 // candidate who was never on the roll the street has decided at the vetting. Nothing is known of a roll on paper.
-func (i Shared) unlisted(ctx context.Context, number string, raw []byte, elected []string) (unlisted []string, err error) {
+func (i Shared) findUnlistedWinners(ctx context.Context, number string, raw []byte, elected []string) (unlisted []string, err error) {
 	f, err := i.parse(raw)
 	if err != nil {
 		return nil, err
@@ -33,26 +33,26 @@ func (i Shared) unlisted(ctx context.Context, number string, raw []byte, elected
 		if at >= 0 {
 			p = f.People[at]
 		}
-		if len(roll.Find(p.written(), p.No)) == 0 && (len(former.Find(p.written(), p.No)) > 0 || at < 0 && f.Mode == rules.AllVoters) {
+		if len(roll.Find(p.typedName(), p.No)) == 0 && (len(former.Find(p.typedName(), p.No)) > 0 || at < 0 && f.Mode == rules.AllVoters) {
 			unlisted = append(unlisted, name)
 		}
 	}
 	return unlisted, nil
 }
 
-// unlistedNominees counts the nominees who are missing from an imported roll of all voters.
-func (f Form) unlistedNominees(ctx context.Context, rolls electing.Electorates, number string) (n int, err error) {
+// countUnlistedNominees counts the nominees who are missing from an imported roll of all voters.
+func (f Form) countUnlistedNominees(ctx context.Context, rolls electing.Electorates, number string) (n int, err error) {
 	if f.Mode != rules.AllVoters {
 		return 0, nil
 	}
 	names := make([]string, len(f.People))
 	for i, p := range f.People {
-		names[i] = p.written()
+		names[i] = p.typedName()
 	}
 	lines, err := rolls.Namesakes(ctx, number, names)
 	roll := electing.IndexRoll(lines)
 	for _, p := range f.People {
-		if len(roll.Find(p.written(), p.No)) == 0 {
+		if len(roll.Find(p.typedName(), p.No)) == 0 {
 			n++
 		}
 	}

@@ -12,19 +12,19 @@ import (
 )
 
 // asVettingStage makes a stage ask for a decision on each person. An answer without the form finds all of them eligible.
-func vetting(s procedure.Stage) procedure.Stage {
+func asVettingStage(s procedure.Stage) procedure.Stage {
 	s.Corrects, s.Anew, s.FormOptional, s.Asks, s.Writes = true, true, true, []string{"checks"}, []string{"checks"}
 	return s
 }
 
 // sendBackOption returns the option that sends the nominations back to a stage, for a cause other than a nominee's failure.
-func sendBack(stage string) procedure.Option {
+func sendBackOption(stage string) procedure.Option {
 	return procedure.Option{Answer: Replace, Label: "退回选举委员会更换或者更正", Said: "须更换", Effect: procedure.Forward, Opinion: true, Then: []string{stage}}
 }
 
 // WriteInVetting comes before the filing when a person is elected who was not on the list of candidates (四川 art. 33).
-var WriteInVetting = vetting(procedure.Stage{Name: "write_in_vetting", Title: "另选人资格复核", Segment: "交接", Does: "审查不是候选人而当选的人的资格",
-	Undated: "须在备案以前办完", Basis: law(lawCommittee+"第十八条", "T"), Seat: street, RecusalRule: communityRecuses,
+var WriteInVetting = asVettingStage(procedure.Stage{Name: "write_in_vetting", Title: "另选人资格复核", Segment: "交接", Does: "审查不是候选人而当选的人的资格",
+	Undated: "须在备案以前办完", Basis: legalBasis(lawCommittee+"第十八条", "T"), Seat: street, RecusalRule: communityRecuses,
 	Editing: procedure.Editing{Irrevocable: true},
 	Options: []procedure.Option{{Answer: procedure.Agree, Label: "提交复核结论", Said: "已复核", Effect: procedure.Forward, Then: []string{"review"}}}})
 
@@ -62,8 +62,8 @@ var negativeList = []struct{ key, text, article string }{
 	{"local", "本区文件规定的其他情形", ""},
 }
 
-// grounds returns the source of each ground that applies in this election, and the list as one sentence.
-func (k *checker) grounds() (sources map[string]string, sentence string) {
+// applicableGrounds returns the source of each ground that applies in this election, and the list as one sentence.
+func (k *checker) applicableGrounds() (sources map[string]string, sentence string) {
 	sources = map[string]string{}
 	var said []string
 	for _, g := range negativeList {
@@ -93,11 +93,11 @@ func (f Form) failedBefore(name string) (Ground, bool) {
 }
 
 // numberedName returns a person's name with the roll number, if the form has one.
-func (p Person) numbered() string { return electing.WithRollNumber(p.written(), p.No) }
+func (p Person) numberedName() string { return electing.WithRollNumber(p.typedName(), p.No) }
 
-// decide checks the decisions on some people, records them, and returns those who fail.
-func (k *checker) decide(h *history, pending []Person) (failed []Person) {
-	sources, list := k.grounds()
+// recordVetting checks the decisions on some people, records them, and returns those who fail.
+func (k *checker) recordVetting(h *history, pending []Person) (failed []Person) {
+	sources, list := k.applicableGrounds()
 	k.Fine("election.negative_list", "checks", "有下列情形之一的不合格：%s。情形和理由只有审查的岗位和督查、审计能看，请不要写进办理意见", list)
 	var rows, stored []Decision
 	var undecided []Person
@@ -106,28 +106,28 @@ func (k *checker) decide(h *history, pending []Person) (failed []Person) {
 		k.form.Checks = nil
 	}
 	checks := slices.DeleteFunc(slices.Clone(k.form.Checks), func(d Decision) bool {
-		if slices.ContainsFunc(pending, func(p Person) bool { return p.among([]string{d.Name}) }) {
+		if slices.ContainsFunc(pending, func(p Person) bool { return p.isAmong([]string{d.Name}) }) {
 			return false
 		}
 		if d.Result != fit {
-			k.Block("election.check", "checks", "%.30s不在这次审查的人里。要审查的是：%s", d.Name, namesOf(pending))
+			k.Block("election.check", "checks", "%.30s不在这次审查的人里。要审查的是：%s", d.Name, joinNames(pending))
 		}
 		return true
 	})
 	for _, p := range pending {
-		earlier, again := k.form.failedBefore(p.numbered())
+		earlier, again := k.form.failedBefore(p.numberedName())
 		row := Decision{Name: p.Name, Office: p.Office}
 		if again {
 			row.Result, row.Ground, row.Reason = unfit, earlier.Ground, earlier.Reason
 			k.Warn("election.unfit", "checks", "%s在%s的资格审查中不合格", p.Name, earlier.Day.Long())
 		}
-		if p.among(h.unseated) {
+		if p.isAmong(h.unseated) {
 			k.Warn("election.unseated", "checks", "%s上一次的当选被认定无效：请对照认定的理由，审查他是否还能参选", p.Name)
 		}
 		rows = append(rows, row)
 		d := Decision{}
 		for _, o := range checks {
-			if p.among([]string{o.Name}) {
+			if p.isAmong([]string{o.Name}) {
 				if d.Name != "" {
 					k.Block("election.check", "checks", "%s写了两次", p.Name)
 				}
@@ -149,16 +149,16 @@ func (k *checker) decide(h *history, pending []Person) (failed []Person) {
 		case d.Result == fit && again && (d.Reason == "" || d.Reason == earlier.Reason):
 			k.Block("election.reason", "checks", "%s此前审查不合格：改为合格的，请写明理由", p.Name)
 		case d.Result == unfit:
-			failed, names = append(failed, p), union(names, p.numbered())
+			failed, names = append(failed, p), union(names, p.numberedName())
 		}
 		stored = append(stored, Decision{Name: p.Name, Office: p.Office, Result: d.Result})
 		if d.Result == unfit || d.Reason != "" {
-			d.Name, d.Office = p.numbered(), p.Office
+			d.Name, d.Office = p.numberedName(), p.Office
 			grounds = append(grounds, Ground{d, sources[d.Ground], k.today})
 		}
 	}
 	if len(undecided) > 0 {
-		k.Block("election.check", "checks", "请写明%s是否合格", namesOf(undecided))
+		k.Block("election.check", "checks", "请写明%s是否合格", joinNames(undecided))
 	}
 	if len(rows) > 0 {
 		k.propose("checks", rows)
@@ -175,40 +175,40 @@ func (k *checker) decide(h *history, pending []Person) (failed []Person) {
 
 // vetNominees decides on those who have not been vetted for their office. Who fails leaves the list.
 func (k *checker) vetNominees(h *history) {
-	failed := k.decide(h, slices.DeleteFunc(slices.Clone(k.form.People), func(p Person) bool {
-		at := indexOf(h.vetted, p)
+	failed := k.recordVetting(h, slices.DeleteFunc(slices.Clone(k.form.People), func(p Person) bool {
+		at := indexOfPerson(h.vetted, p)
 		return at >= 0 && h.vetted[at].Office == p.Office
 	}))
 	if len(failed) == 0 {
 		return
 	}
-	k.keepPeople(func(p Person) bool { return indexOf(failed, p) < 0 })
+	k.filterPeople(func(p Person) bool { return indexOfPerson(failed, p) < 0 })
 	then := "其余的人继续"
 	if !h.decided && slices.ContainsFunc(k.form.contests(), rules.Contest.Short) {
 		then = "剩下的人不多于应选名额，选举委员会随即补充提名"
 	}
-	k.Warn("election.unfit", "checks", "%s不合格，提交以后从名单里去掉；%s", namesOf(failed), then)
-	k.womanStands(h)
+	k.Warn("election.unfit", "checks", "%s不合格，提交以后从名单里去掉；%s", joinNames(failed), then)
+	k.warnIfNoWoman(h)
 }
 
-// returning warns of nominees who have failed a vetting. It names no ground: the election committee may not read it.
-func (k *checker) returning(h *history) {
+// warnOfEarlierFailures warns of nominees who have failed a vetting. It names no ground: the election committee may not read it.
+func (k *checker) warnOfEarlierFailures(h *history) {
 	for _, p := range k.form.People {
-		if _, again := k.form.failedBefore(p.numbered()); again && indexOf(h.vetted, p) < 0 {
+		if _, again := k.form.failedBefore(p.numberedName()); again && indexOfPerson(h.vetted, p) < 0 {
 			k.Warn("election.unfit", "people", "%s此前资格审查不合格：再次提名的，街道须写明理由才能改为合格", p.Name)
 		}
 	}
 }
 
-// unvetted returns those of the elected who are not on the list of candidates and have passed no vetting as write-ins.
-func (f Form) unvetted(elected []string) []string {
+// unvettedWinners returns those of the elected who are not on the list of candidates and have passed no vetting as write-ins.
+func (f Form) unvettedWinners(elected []string) []string {
 	return f.notStanding(except(elected, f.Cleared))
 }
 
 // vetWriteIns decides on write-ins who are elected. The election of one who fails is void.
 func (k *checker) vetWriteIns(h *history) {
 	var pending []Person
-	names := k.form.unvetted(h.last.elected())
+	names := k.form.unvettedWinners(h.last.winners())
 	for _, name := range names {
 		p := Person{Name: name, Office: rules.Member}
 		if seat := h.last.Result.Seated[slices.IndexFunc(h.last.Result.Seated, func(s rules.Seated) bool { return s.Name == name })]; seat.Office != rules.WomanMember {
@@ -217,7 +217,7 @@ func (k *checker) vetWriteIns(h *history) {
 		pending = append(pending, p)
 	}
 	var void []string
-	for _, p := range k.decide(h, pending) {
+	for _, p := range k.recordVetting(h, pending) {
 		void = append(void, p.Name)
 	}
 	if cleared := union(k.form.Cleared, except(names, void)...); len(cleared) > 0 {
@@ -235,7 +235,7 @@ func (f Form) stillUnfit() (names []string) {
 		bare, _ := identity.SplitRemark(name)
 		if _, failed := f.failedBefore(name); failed {
 			names = union(names, name)
-			if !f.stands(bare, "") {
+			if !f.isNominee(bare, "") {
 				names = union(names, bare)
 			}
 		}

@@ -13,7 +13,7 @@ func TestVetting_ALocalGroundNeedsTheDistrictsDocument(t *testing.T) {
 	vet := func(enabled int64) (failed []Person, k checker) {
 		k = checker{figures: map[string]int64{"ground_defaulter": enabled}, sources: rules.Sources{"ground_defaulter": {Article: "换届工作方案第五条"}}}
 		k.form.Checks = []Decision{{Name: "甲", Result: unfit, Ground: "defaulter", Reason: "法院的函"}}
-		failed = k.decide(&history{}, []Person{{Name: "甲", Office: rules.Member}})
+		failed = k.recordVetting(&history{}, []Person{{Name: "甲", Office: rules.Member}})
 		return failed, k
 	}
 	failed, k := vet(0)

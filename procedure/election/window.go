@@ -21,34 +21,34 @@ func isWindow(key string) bool {
 	return key == registration.from || key == registration.to || key == nominations.from || key == nominations.to
 }
 
-// follow makes a window begin no earlier than its notice, and the steps after it wait for its end. A window that begins late keeps its
+// delayWindow makes a window begin no earlier than its notice, and the steps after it wait for its end. A window that begins late keeps its
 // length as far as the legal limit of those steps allows.
-func (k *planner) follow(w window) {
+func (k *planner) delayWindow(w window) {
 	if _, planned := k.at[w.from]; !planned {
 		return
 	}
 	from, to := k.step(w.from), k.step(w.to)
 	first := k.draft.Today
 	if i, planned := k.at[w.after]; planned {
-		first = later(first, k.steps[i].Day.AddDays(w.gap))
+		first = laterOf(first, k.steps[i].Day.AddDays(w.gap))
 	}
 	if !from.Chosen && from.Day.Before(first) {
-		limit := k.workday(k.step(w.then[len(w.then)-1]).Latest).AddDays(-1)
-		k.shift(to, later(first, earlier(first.AddDays(from.Day.DaysUntil(to.Day)), later(limit, to.Day))))
-		k.shift(from, first)
+		limit := k.workdayOnOrBefore(k.step(w.then[len(w.then)-1]).Latest).AddDays(-1)
+		k.moveStep(to, laterOf(first, earliestOf(first.AddDays(from.Day.DaysUntil(to.Day)), laterOf(limit, to.Day))))
+		k.moveStep(from, first)
 	}
 	for _, key := range w.then {
 		if s := k.step(key); !s.Chosen && !s.Day.After(to.Day) {
-			k.shift(s, to.Day.AddDays(1))
+			k.moveStep(s, to.Day.AddDays(1))
 		}
 	}
 }
 
-func (k *planner) shift(s *Step, day calendar.Date) {
+func (k *planner) moveStep(s *Step, day calendar.Date) {
 	s.Day, s.Off, s.Counted = day, k.cal.DayOff(day), calendar.Date{}
 }
 
-func later(a, b calendar.Date) calendar.Date {
+func laterOf(a, b calendar.Date) calendar.Date {
 	if a.Before(b) {
 		return b
 	}

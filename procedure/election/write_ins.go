@@ -21,17 +21,17 @@ func (i Shared) resolveWriteIns(ctx context.Context, number string, raw []byte, 
 	}
 	imported := len(lines) > 0
 	if !imported {
-		lines = declared(f.mentions())
+		lines = declaredLines(f.mentions())
 	}
 	roll, resolved := electing.IndexRoll(lines), map[string]string{}
 	for _, name := range names {
-		meant := roll.Marked(name)
+		meant := roll.FindByRemark(name)
 		if len(meant) != 1 {
 			continue
 		}
 		line := meant[0]
 		candidate := slices.IndexFunc(f.People, func(p Person) bool {
-			return (imported || p.No != "") && slices.Equal(roll.Find(p.written(), p.No), meant)
+			return (imported || p.No != "") && slices.Equal(roll.Find(p.typedName(), p.No), meant)
 		})
 		namesake := slices.ContainsFunc(lines, func(l electing.RollLine) bool { return l != line && identity.SameName(l.Name, line.Name) })
 		switch {

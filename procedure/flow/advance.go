@@ -36,11 +36,11 @@ func Communities(codes []string) Value {
 func (d *Definition) Advance(w Walk, list []Line, r Result, before Values, change Change) (Walk, []Act) {
 	allowed := func() bool { return change.Allowed == nil || change.Allowed() }
 	if change.Filled {
-		w.Known = d.dropped(w.Known, list[w.At].Name)
+		w.Known = d.dropLaterValues(w.Known, list[w.At].Name)
 	}
 	next, acts := w.Next(list, r)
 	values := change.Form.With(next.Known...)
-	path := append(slices.Clip(w.Path), Visit{w.At, d.inputs(list, w, values)})
+	path := append(slices.Clip(w.Path), Visit{w.At, d.changeableInputs(list, w, values)})
 	switch {
 	case r.Answer == procedure.Return && next.Straight != "":
 		next.Returned = w.Path
@@ -51,8 +51,8 @@ func (d *Definition) Advance(w Walk, list []Line, r Result, before Values, chang
 		if rerun, _ = rerun.Next(list, r); rerun.At == next.At {
 			break
 		}
-		skipped := slices.DeleteFunc(slices.Clone(w.Returned), func(v Visit) bool { return onPath(path, v.At) >= 0 })
-		if (!d.maySkip(list, skipped, rerun.At, values, change.Filled) || d.reissues(list, skipped, w.At, change.Filled)) && allowed() {
+		skipped := slices.DeleteFunc(slices.Clone(w.Returned), func(v Visit) bool { return indexOnPath(path, v.At) >= 0 })
+		if (!d.canSkip(list, skipped, rerun.At, values, change.Filled) || d.mustReissue(list, skipped, w.At, change.Filled)) && allowed() {
 			next = rerun
 		} else {
 			path = append(path, skipped...)
@@ -61,14 +61,14 @@ func (d *Definition) Advance(w Walk, list []Line, r Result, before Values, chang
 	if next.Out != "" {
 		return next, acts
 	}
-	if i := onPath(path, next.At); i >= 0 {
+	if i := indexOnPath(path, next.At); i >= 0 {
 		path = path[:i]
 	}
-	stale := slices.IndexFunc(path, func(v Visit) bool { return d.outdated(v, values) })
-	if stale < 0 && d.outgrown(list[w.At], r.Answer, before.With(w.Known...), change.Form.With(w.Known...)) {
-		stale = onPath(path, w.At)
+	stale := slices.IndexFunc(path, func(v Visit) bool { return d.hasChangedInputs(v, values) })
+	if stale < 0 && d.correctionVoidsAnswer(list[w.At], r.Answer, before.With(w.Known...), change.Form.With(w.Known...)) {
+		stale = indexOnPath(path, w.At)
 	}
-	if stale >= 0 && !refusal(list, next.At) && allowed() {
+	if stale >= 0 && !isRefusal(list, next.At) && allowed() {
 		for _, aside := range slices.Compact([]string{w.Aside, next.Aside}) {
 			if aside != "" {
 				acts = append(acts, Act{Do: Stop, Clock: aside})
@@ -80,62 +80,62 @@ func (d *Definition) Advance(w Walk, list []Line, r Result, before Values, chang
 	return next, acts
 }
 
-func onPath(path []Visit, at int) int {
+func indexOnPath(path []Visit, at int) int {
 	return slices.IndexFunc(path, func(v Visit) bool { return v.At == at })
 }
 
 // isRefusal reports whether the line at an index always ends the case without completing it, which needs no approval.
-func refusal(list []Line, at int) bool {
-	at = afterDocuments(list, at)
+func isRefusal(list []Line, at int) bool {
+	at = skipDocuments(list, at)
 	return at < len(list) && len(list[at].When) == 0 && list[at].End != nil && list[at].End.State != procedure.Completed
 }
 
 // canSkip reports whether the results of the lines between a returned stage and the stage that returned it are still valid.
 // onward is the line to which the returned stage's answer leads.
-func (d *Definition) maySkip(list []Line, skipped []Visit, onward int, values Values, filled bool) bool {
+func (d *Definition) canSkip(list []Line, skipped []Visit, onward int, values Values, filled bool) bool {
 	return len(skipped) > 0 && skipped[0].At == onward && !slices.ContainsFunc(skipped, func(v Visit) bool {
-		return d.outdated(v, values) || filled && slices.ContainsFunc(flatten(list[v.At:v.At+1]), func(l *Line) bool { return len(d.askedAt(l.Name)) > 0 })
+		return d.hasChangedInputs(v, values) || filled && slices.ContainsFunc(flattenLines(list[v.At:v.At+1]), func(l *Line) bool { return len(d.fieldsAskedAt(l.Name)) > 0 })
 	})
 }
 
 // hasChangedInputs reports whether an input of a visit has changed. A stage's field that was dropped since does not count.
-func (d *Definition) outdated(v Visit, values Values) bool {
+func (d *Definition) hasChangedInputs(v Visit, values Values) bool {
 	return slices.ContainsFunc(v.Inputs, func(was Value) bool {
 		is := values.Get(was.Name)
-		if f := d.Field(was.Name); f != nil && f.At != "" && is.Is == "" && !d.followsFiling(f.Name) {
+		if f := d.Field(was.Name); f != nil && f.At != "" && is.Is == "" && !d.isComputedFromFiling(f.Name) {
 			return false
 		}
 		return is.Is != was.Is || !slices.EqualFunc(is.Holders, was.Holders, func(a, b procedure.Holder) bool { return a.Unit == b.Unit })
 	})
 }
 
-// outgrown reports whether an answer came with a correction under which it is not offered, while another answer is.
-func (d *Definition) outgrown(l Line, answer procedure.Answer, before, after Values) bool {
-	if l.Ask == nil || l.Ask.Answer(answer) == nil || len(l.Ask.Offered(after)) == 0 {
+// correctionVoidsAnswer reports whether an answer came with a correction under which it is not offered, while another answer is.
+func (d *Definition) correctionVoidsAnswer(l Line, answer procedure.Answer, before, after Values) bool {
+	if l.Ask == nil || l.Ask.Answer(answer) == nil || len(l.Ask.OfferedAnswers(after)) == 0 {
 		return false
 	}
 	tests := slices.DeleteFunc(slices.Clone(l.Ask.Answer(answer).When), func(t Test) bool {
-		return !d.filed(t.Of) && (!t.since2() || !slices.ContainsFunc(namesIn(t), d.filed)) && !slices.ContainsFunc(namesIn(t), d.followsFiling)
+		return !d.isFiledField(t.Of) && (!t.needsFormat2() || !slices.ContainsFunc(namesIn(t), d.isFiledField)) && !slices.ContainsFunc(namesIn(t), d.isComputedFromFiling)
 	})
 	return before.Hold(tests) && !after.Hold(tests)
 }
 
 // changeableInputs returns the values that the walk's current line depends on and that can change while it stays on the path:
 // filed fields, if a stage corrects them, and the fields and answers of earlier stages, if a return can skip the line.
-func (d *Definition) inputs(list []Line, w Walk, values Values) (inputs Values) {
-	correctable := d.correctable()
+func (d *Definition) changeableInputs(list []Line, w Walk, values Values) (inputs Values) {
+	correctable := d.isCorrectable()
 	returns := slices.ContainsFunc(list, func(l Line) bool { return l.Ask != nil && len(l.Ask.Back) > 0 })
 	if !correctable && !returns {
 		return nil
 	}
 	var earlier []string
 	for _, v := range w.Path {
-		for _, l := range flatten(list[v.At : v.At+1]) {
-			earlier = append(append(earlier, l.Name), d.askedAt(l.Name)...)
+		for _, l := range flattenLines(list[v.At : v.At+1]) {
+			earlier = append(append(earlier, l.Name), d.fieldsAskedAt(l.Name)...)
 		}
 	}
-	for _, name := range d.dependsOn(list[w.At]) {
-		filed := d.corrected(name, list[w.At].Name) || name == string(procedure.AtCommunities)
+	for _, name := range d.dependencies(list[w.At]) {
+		filed := d.isCorrectableAt(name, list[w.At].Name) || name == string(procedure.AtCommunities)
 		if (correctable && filed || returns && slices.Contains(earlier, name)) && inputs.Get(name).Name == "" {
 			v := values.Get(name)
 			v.Name = name
@@ -148,7 +148,7 @@ func (d *Definition) inputs(list []Line, w Walk, values Values) (inputs Values) 
 // dependencies returns the names that decide whether a line is carried out, by whom, and with which answers and fields; also the
 // sums that it approves, the values that its notice, linked case or call uses, and the end of its wait. Lines in a repetition are
 // left out: each period evaluates them anew, and a past period cannot be repeated.
-func (d *Definition) dependsOn(l Line) (names []string) {
+func (d *Definition) dependencies(l Line) (names []string) {
 	tests := slices.Clone(l.When)
 	switch {
 	case l.Ask != nil:
@@ -161,20 +161,20 @@ func (d *Definition) dependsOn(l Line) (names []string) {
 		case d.Field(at) != nil:
 			names = append(names, at)
 		}
-		names = slices.Concat(names, d.shapes(l.Name), d.approved(l))
+		names = slices.Concat(names, d.shapingFields(l.Name), d.approvedAmounts(l))
 	case l.Issue != nil:
-		names = append(l.needs(), d.issueReads(l)...)
+		names = append(l.neededNames(), d.documentInputs(l)...)
 	case l.Call != nil: // private fields never reach the workflow
 		names = slices.Clone(l.Call.Fields)
 	case l.Open != nil:
-		names = append(d.taken(l), slices.DeleteFunc(l.needs(), func(name string) bool { return d.Field(name) == nil })...)
+		names = append(d.fieldsPassedToChild(l), slices.DeleteFunc(l.neededNames(), func(name string) bool { return d.Field(name) == nil })...)
 	case l.Each != nil, l.Show != nil, l.Wait != nil:
-		names = slices.DeleteFunc(l.needs(), func(name string) bool { return d.Field(name) == nil })
+		names = slices.DeleteFunc(l.neededNames(), func(name string) bool { return d.Field(name) == nil })
 	}
 	names = append(names, namesIn(tests...)...)
 	if l.Every == nil {
 		for _, inner := range slices.Concat(l.Lists()...) {
-			names = append(names, d.dependsOn(inner)...)
+			names = append(names, d.dependencies(inner)...)
 		}
 	}
 	return names
@@ -182,24 +182,24 @@ func (d *Definition) dependsOn(l Line) (names []string) {
 
 // shapingFields returns the filed fields that select or bound a stage's fields, except private ones, which never reach the
 // workflow.
-func (d *Definition) shapes(stage string) []string {
-	names := d.computedFrom(stage)
-	for _, name := range d.askedAt(stage) {
+func (d *Definition) shapingFields(stage string) []string {
+	names := d.laneSourceFields(stage)
+	for _, name := range d.fieldsAskedAt(stage) {
 		names = append(names, d.Field(name).Within)
 		for _, t := range d.Field(name).When {
 			names = append(names, t.Of)
 		}
 	}
-	return slices.DeleteFunc(names, func(name string) bool { return !d.filed(name) || len(d.Field(name).Only) > 0 })
+	return slices.DeleteFunc(names, func(name string) bool { return !d.isFiledField(name) || len(d.Field(name).Only) > 0 })
 }
 
 // approvedAmounts returns the filed money fields that a stage can approve, except private ones, which never reach the workflow.
-func (d *Definition) approved(l Line) (names []string) {
-	if l.Ask == nil || l.Ask.Corrects || l.Ask.Answer(procedure.Agree) == nil && !slices.ContainsFunc(l.Ask.Answers, Answer.saysYes) {
+func (d *Definition) approvedAmounts(l Line) (names []string) {
+	if l.Ask == nil || l.Ask.Corrects || l.Ask.Answer(procedure.Agree) == nil && !slices.ContainsFunc(l.Ask.Answers, Answer.isConsent) {
 		return nil
 	}
 	for _, f := range d.Form {
-		if f.Type == procedure.FieldMoney && d.corrected(f.Name, l.Name) && len(f.Only) == 0 {
+		if f.Type == procedure.FieldMoney && d.isCorrectableAt(f.Name, l.Name) && len(f.Only) == 0 {
 			names = append(names, f.Name)
 		}
 	}
@@ -208,16 +208,16 @@ func (d *Definition) approved(l Line) (names []string) {
 
 // fieldsPassedToChild returns the filed fields that a line copies to its linked case, except private ones, which never reach the
 // workflow.
-func (d *Definition) taken(l Line) []string {
+func (d *Definition) fieldsPassedToChild(l Line) []string {
 	if l.Open == nil {
 		return nil
 	}
 	//workflowcheck:ignore the values are sorted
 	names := slices.Sorted(maps.Values(l.Open.Take))
-	return slices.DeleteFunc(names, func(name string) bool { return !d.filed(name) || len(d.Field(name).Only) > 0 })
+	return slices.DeleteFunc(names, func(name string) bool { return !d.isFiledField(name) || len(d.Field(name).Only) > 0 })
 }
 
-func (d *Definition) askedAt(stage string) (names []string) {
+func (d *Definition) fieldsAskedAt(stage string) (names []string) {
 	for _, f := range d.Form {
 		if f.At == stage {
 			names = append(names, f.Name)
@@ -227,12 +227,12 @@ func (d *Definition) askedAt(stage string) (names []string) {
 }
 
 // isFiledField reports whether name is a field that is filled in when the case is filed.
-func (d *Definition) filed(name string) bool {
+func (d *Definition) isFiledField(name string) bool {
 	f := d.Field(name)
 	return f != nil && f.At == ""
 }
 
-// correctable reports whether some stage can change the fields of the filing.
-func (d *Definition) correctable() bool {
+// isCorrectable reports whether some stage can change the fields of the filing.
+func (d *Definition) isCorrectable() bool {
 	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Ask != nil && l.Ask.Corrects })
 }

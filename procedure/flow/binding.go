@@ -19,8 +19,8 @@ func (u NamedUnit) keywords() []string {
 	return strings.Split(words, "|")
 }
 
-// candidates returns the departments that a placeholder may mean.
-func (u NamedUnit) candidates(departments []NamedUnit) []NamedUnit {
+// matchingDepartments returns the departments that a placeholder may mean.
+func (u NamedUnit) matchingDepartments(departments []NamedUnit) []NamedUnit {
 	return slices.DeleteFunc(slices.Clone(departments), func(o NamedUnit) bool {
 		return !slices.ContainsFunc(u.keywords(), func(word string) bool { return word != "" && strings.Contains(o.Name, word) })
 	})
@@ -28,9 +28,9 @@ func (u NamedUnit) candidates(departments []NamedUnit) []NamedUnit {
 
 // BindUnits replaces each placeholder that matches exactly one department.
 func (d *Definition) BindUnits(departments []NamedUnit) {
-	for _, w := range d.whos() {
+	for _, w := range d.allWhos() {
 		for i, u := range w.Units { // the copy of a Who shares its units
-			if found := u.candidates(departments); len(found) == 1 {
+			if found := u.matchingDepartments(departments); len(found) == 1 {
 				w.Units[i] = found[0]
 			}
 		}
@@ -39,7 +39,7 @@ func (d *Definition) BindUnits(departments []NamedUnit) {
 
 // Placeholders returns the units that are not bound, each once.
 func (d *Definition) Placeholders() (all []NamedUnit) {
-	for _, w := range d.whos() {
+	for _, w := range d.allWhos() {
 		for _, u := range w.Units {
 			if u.keywords() != nil && !slices.Contains(all, u) {
 				all = append(all, u)
@@ -51,7 +51,7 @@ func (d *Definition) Placeholders() (all []NamedUnit) {
 
 // OwnPosts returns the posts of the district's own that a definition names, each once.
 func (d *Definition) OwnPosts() (roles []procedure.Role) {
-	for _, w := range d.posts() {
+	for _, w := range d.allPosts() {
 		if w.Role.Own() && !slices.Contains(roles, w.Role) {
 			roles = append(roles, w.Role)
 		}
@@ -106,14 +106,14 @@ func (d *Definition) ReplacePost(old, with procedure.Role) {
 }
 
 // reportUnboundUnit adds a flaw for a placeholder that is not bound, with advice that depends on how many departments match.
-func (c *checker) unbound(u NamedUnit, departments []NamedUnit) {
+func (c *checker) reportUnboundUnit(u NamedUnit, departments []NamedUnit) {
 	names := func(u NamedUnit) string { return "「" + u.Name + "」" }
-	switch found := u.candidates(departments); len(found) {
+	switch found := u.matchingDepartments(departments); len(found) {
 	case 0:
-		c.flaw("seat.unbound", "模板写的是%s，本区没有名称里带「%s」的部门。请改选本区负责这件事的单位；还没有的，先在「单位」里添加", u.Name, u.keywords()[0])
+		c.addFlaw("seat.unbound", "模板写的是%s，本区没有名称里带「%s」的部门。请改选本区负责这件事的单位；还没有的，先在「单位」里添加", u.Name, u.keywords()[0])
 	case 1:
-		c.flaw("seat.unbound", "模板写的是%s。请改选本区的单位，如%s", u.Name, names(found[0]))
+		c.addFlaw("seat.unbound", "模板写的是%s。请改选本区的单位，如%s", u.Name, names(found[0]))
 	default:
-		c.flaw("seat.unbound", "模板写的是%s，本区的%s都像。请改选其中负责这件事的一个", u.Name, joined(found, names))
+		c.addFlaw("seat.unbound", "模板写的是%s，本区的%s都像。请改选其中负责这件事的一个", u.Name, joinWords(found, names))
 	}
 }

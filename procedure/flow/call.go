@@ -19,17 +19,17 @@ type Call struct {
 // SkipCall is the answer with which a post lets the case go on although its call has not arrived.
 const SkipCall procedure.Answer = "skip"
 
-func (c Call) sent() []string { return slices.Concat(c.Fields, c.Private) }
+func (c Call) sentFields() []string { return slices.Concat(c.Fields, c.Private) }
 
 // Request returns the call of a line, without what identifies the case.
 func (d *Definition) Request(l Line) procedure.SystemCall {
 	r := procedure.SystemCall{Line: l.Name, Title: l.Call.Title, Connection: l.Call.Connection}
-	for _, name := range l.Call.sent() {
+	for _, name := range l.Call.sentFields() {
 		r.Fields = append(r.Fields, d.Field(name).registerColumn())
 	}
 	for _, o := range d.Lines() {
 		if o.Ask != nil && o.Ask.System == r.Connection {
-			r.Replies = append(r.Replies, d.awaited(*o))
+			r.Replies = append(r.Replies, d.compileAwaited(*o))
 		}
 	}
 	return r
@@ -45,58 +45,58 @@ func (d *Definition) CallFailedStage(line string) procedure.Stage {
 			{Answer: Retry, Label: "马上再发一次", Said: "重新发送", Effect: procedure.Forward, After: "送到以后自动往下办"},
 			{Answer: SkipCall, Label: "已另行告知对方，不再发送", Said: "不再发送", Effect: procedure.Forward, Opinion: true, After: "系统不再发送，本件往下办"},
 		}}
-	if d.several(c.Who) {
+	if d.mayAskSeveral(c.Who) {
 		s.Sign = procedure.Any
 	}
 	return s
 }
 
-func (c *checker) call(call Call, in place) {
-	c.said(call.Title, "这一步的名称", 20)
-	c.connection(call.Connection)
-	c.placedWho(call.Who)
+func (c *checker) checkCall(call Call, in listContext) {
+	c.requireText(call.Title, "这一步的名称", 20)
+	c.checkConnectionName(call.Connection)
+	c.checkPlacedWho(call.Who)
 	if in.each != nil {
-		c.flaw("call.each", "逐个单位办理的步骤里不能发给外部系统。请把这一步移到外面")
+		c.addFlaw("call.each", "逐个单位办理的步骤里不能发给外部系统。请把这一步移到外面")
 	}
-	sent := call.sent()
+	sent := call.sentFields()
 	for i, name := range sent {
 		switch f := c.d.Field(name); {
 		case f == nil || slices.Contains(sent[:i], name):
-			c.flaw("call.field", "要发送的栏目不存在，或者选了两次")
+			c.addFlaw("call.field", "要发送的栏目不存在，或者选了两次")
 		case f.Type == procedure.FieldFile:
-			c.flaw("call.field", "「%s」是上传的材料，不能发给外部系统", f.Title)
-		case c.d.perSet(*f):
-			c.flaw("call.field", "「%s」是%s，不能发给外部系统", f.Title, c.d.setWords(f.At))
+			c.addFlaw("call.field", "「%s」是上传的材料，不能发给外部系统", f.Title)
+		case c.d.isPerSet(*f):
+			c.addFlaw("call.field", "「%s」是%s，不能发给外部系统", f.Title, c.d.describeSets(f.At))
 		case len(f.Only) > 0 && i < len(call.Fields):
-			c.flaw("call.private", "「%s」是保密的。确实要发给对方的，请改在「保密栏目」里选（private）", f.Title)
+			c.addFlaw("call.private", "「%s」是保密的。确实要发给对方的，请改在「保密栏目」里选（private）", f.Title)
 		}
 	}
 }
 
-func (c *checker) connection(name string) {
+func (c *checker) checkConnectionName(name string) {
 	if name == "" {
-		c.flaw("connection.missing", "请选择外部系统")
+		c.addFlaw("connection.missing", "请选择外部系统")
 	}
-	c.short(name, "外部系统的名称", 20)
+	c.checkLength(name, "外部系统的名称", 20)
 }
 
 // warnAboutCall warns of private fields that leave the platform, and of fields that are still empty when they are sent.
-func (c *checker) callWarnings(l Line) {
+func (c *checker) warnAboutCall(l Line) {
 	if len(l.Call.Private) > 0 {
-		c.warn("call.private", "保密的%s会发给「%s」。请确认对方有权得到，并且已经告知填写的人", joined(l.Call.Private, c.d.fieldWord), l.Call.Connection)
+		c.warn("call.private", "保密的%s会发给「%s」。请确认对方有权得到，并且已经告知填写的人", joinWords(l.Call.Private, c.d.fieldDisplayName), l.Call.Connection)
 	}
-	if len(l.Call.Private) > 0 && c.d.correctable() {
-		c.warn("call.corrected", "补正只改了保密的%s的，不会重新发送，要由经办人另行告知「%s」", joined(l.Call.Private, c.d.fieldWord), l.Call.Connection)
+	if len(l.Call.Private) > 0 && c.d.isCorrectable() {
+		c.warn("call.corrected", "补正只改了保密的%s的，不会重新发送，要由经办人另行告知「%s」", joinWords(l.Call.Private, c.d.fieldDisplayName), l.Call.Connection)
 	}
-	for _, name := range l.Call.sent() {
-		if f := c.d.Field(name); c.d.later(f.At, l.Name) {
+	for _, name := range l.Call.sentFields() {
+		if f := c.d.Field(name); c.d.isLater(f.At, l.Name) {
 			c.warn("call.empty", "「%s」在后面的环节才填，发送时还是空的", f.Title)
 		}
 	}
 }
 
-func (d *Definition) callWords(c Call) string {
-	sent := "办件编号" + when(len(c.Fields) > 0, "和"+joined(c.Fields, d.fieldWord)) + when(len(c.Private) > 0, "，连同保密的"+joined(c.Private, d.fieldWord))
+func (d *Definition) describeCall(c Call) string {
+	sent := "办件编号" + textIf(len(c.Fields) > 0, "和"+joinWords(c.Fields, d.fieldDisplayName)) + textIf(len(c.Private) > 0, "，连同保密的"+joinWords(c.Private, d.fieldDisplayName))
 	return c.Title + "：把" + sent + "发给「" + cmp.Or(c.Connection, "？") + "」"
 }
 
@@ -108,8 +108,8 @@ type Connection struct {
 	Disabled bool   `json:"disabled"`
 }
 
-// connection returns the name of the system that a line calls or waits for.
-func (l Line) connection() string {
+// connectionName returns the name of the system that a line calls or waits for.
+func (l Line) connectionName() string {
 	switch {
 	case l.Call != nil:
 		return l.Call.Connection
@@ -121,31 +121,31 @@ func (l Line) connection() string {
 
 // UsesConnection reports whether a line calls a system or waits for it.
 func (d *Definition) UsesConnection(name string) bool {
-	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.connection() == name })
+	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.connectionName() == name })
 }
 
 func (d *Definition) usesSystems() bool {
-	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Call != nil || l.connection() != "" })
+	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Call != nil || l.connectionName() != "" })
 }
 
 // CheckConnections returns a flaw for each line whose system the district lacks, or has not set up for that use.
 func (d *Definition) CheckConnections(registered []Connection) []Flaw {
 	c := &checker{d: d}
 	for _, l := range d.Lines() {
-		name := l.connection()
+		name := l.connectionName()
 		if name == "" {
 			continue
 		}
-		c.inLine(*l)
-		switch k := first(registered, func(k Connection) bool { return k.Name == name }); {
+		c.locateAtLine(*l)
+		switch k := findFirst(registered, func(k Connection) bool { return k.Name == name }); {
 		case k == nil:
-			c.flaw("connection.unknown", "本区没有登记「%s」。请在「管理」的「外部系统」里登记，或者另选一个", name)
+			c.addFlaw("connection.unknown", "本区没有登记「%s」。请在「管理」的「外部系统」里登记，或者另选一个", name)
 		case k.Disabled:
-			c.flaw("connection.disabled", "「%s」已经停用。请在「管理」的「外部系统」里启用，或者另选一个", name)
+			c.addFlaw("connection.disabled", "「%s」已经停用。请在「管理」的「外部系统」里启用，或者另选一个", name)
 		case l.Call != nil && !k.Sends:
-			c.flaw("connection.address", "「%s」还没有接收地址。请在「管理」的「外部系统」里填写", name)
+			c.addFlaw("connection.address", "「%s」还没有接收地址。请在「管理」的「外部系统」里填写", name)
 		case l.Ask != nil && !k.Answers:
-			c.flaw("connection.account", "「%s」还没有答复用的账号。请在「管理」的「外部系统」里选择", name)
+			c.addFlaw("connection.account", "「%s」还没有答复用的账号。请在「管理」的「外部系统」里选择", name)
 		}
 	}
 	return c.flaws

@@ -31,7 +31,7 @@ type Proof struct {
 // Check validates a definition: first its completeness, then every path through it.
 func Check(d *Definition) Proof {
 	c := &checker{d: d}
-	c.whole()
+	c.checkStructure()
 	if len(c.flaws) > 0 {
 		return Proof{Flaws: c.flaws}
 	}
@@ -57,11 +57,15 @@ type checker struct {
 	names    []string
 }
 
-func (c *checker) flaw(code, format string, args ...any) { c.note(&c.flaws, code, format, args...) }
+func (c *checker) addFlaw(code, format string, args ...any) {
+	c.addAtLocation(&c.flaws, code, format, args...)
+}
 
-func (c *checker) warn(code, format string, args ...any) { c.note(&c.warnings, code, format, args...) }
+func (c *checker) warn(code, format string, args ...any) {
+	c.addAtLocation(&c.warnings, code, format, args...)
+}
 
-func (c *checker) note(list *[]Flaw, code, format string, args ...any) {
+func (c *checker) addAtLocation(list *[]Flaw, code, format string, args ...any) {
 	f := c.at
 	f.Code, f.Message = code, fmt.Sprintf(format, args...)
 	if c.at.Message != "" {
@@ -72,7 +76,7 @@ func (c *checker) note(list *[]Flaw, code, format string, args ...any) {
 	}
 }
 
-func (c *checker) inLine(l Line) { c.at = Flaw{Line: l.Name, Message: c.d.called(l.Name)} }
+func (c *checker) locateAtLine(l Line) { c.at = Flaw{Line: l.Name, Message: c.d.displayName(l.Name)} }
 
 var (
 	namePattern   = regexp.MustCompile(`^[a-z][a-z0-9_]{0,29}$`)
@@ -80,51 +84,51 @@ var (
 )
 
 // isReservedName reports whether this package or the workflows already use a name. In a browser every form has a «constructor».
-func reserved(name string) bool {
-	return placed(name) || procedure.ReservedClock(name) || slices.Contains([]string{Onward, Back, OwnClock, Unit, Round, "target", "constructor"}, name)
+func isReservedName(name string) bool {
+	return isBuiltInPlace(name) || procedure.IsReservedClock(name) || slices.Contains([]string{Onward, Back, OwnClock, Unit, Round, "target", "constructor"}, name)
 }
 
-func (c *checker) name(name string) {
+func (c *checker) checkName(name string) {
 	switch {
 	case !namePattern.MatchString(name):
-		c.flaw("name.invalid", "代号 %.40q 须是小写字母开头的字母、数字和下划线，最多 30 个", name)
-	case reserved(name):
-		c.flaw("name.reserved", "代号 %s 另有用处，请换一个", name)
+		c.addFlaw("name.invalid", "代号 %.40q 须是小写字母开头的字母、数字和下划线，最多 30 个", name)
+	case isReservedName(name):
+		c.addFlaw("name.reserved", "代号 %s 另有用处，请换一个", name)
 	case slices.Contains(c.names, name):
-		c.flaw("name.twice", "代号 %s 用了两次", name)
+		c.addFlaw("name.twice", "代号 %s 用了两次", name)
 	}
 	c.names = append(c.names, name)
 }
 
 // requireText is checkLength for a text that must not be blank.
-func (c *checker) said(text, what string, most int) {
+func (c *checker) requireText(text, what string, most int) {
 	if procedure.IsBlank(text) {
-		c.flaw("text.missing", "请写明%s", what)
+		c.addFlaw("text.missing", "请写明%s", what)
 	}
-	c.short(text, what, most)
+	c.checkLength(text, what, most)
 }
 
 // checkLength checks that a text has at most most characters, and only one line unless the limit is 500 or more.
-func (c *checker) short(text, what string, most int) {
+func (c *checker) checkLength(text, what string, most int) {
 	switch {
 	case utf8.RuneCountInString(text) > most:
-		c.flaw("text.long", "%s最多 %d 字", what, most)
+		c.addFlaw("text.long", "%s最多 %d 字", what, most)
 	case strings.ContainsFunc(text, func(r rune) bool { return unicode.IsControl(r) && (r != '\n' || most < 500) }):
-		c.flaw("text.long", "%s只能写一行", what)
+		c.addFlaw("text.long", "%s只能写一行", what)
 	}
 }
 
-func (c *checker) basis(b procedure.Basis) {
-	c.said(b.Text, "依据", 300)
+func (c *checker) checkBasis(b procedure.Basis) {
+	c.requireText(b.Text, "依据", 300)
 	if !slices.Contains([]string{"T", "X", "M", "P", "D"}, b.Tag) {
-		c.flaw("basis.tag", "请注明依据有多可靠")
+		c.addFlaw("basis.tag", "请注明依据有多可靠")
 	}
 }
 
-func (c *checker) role(r procedure.Role) bool {
-	known := r.Own() || slices.Contains(procedure.Roles(), r) && !slices.Contains(procedure.Separated(), r)
+func (c *checker) checkRole(r procedure.Role) bool {
+	known := r.Own() || slices.Contains(procedure.Roles(), r) && !slices.Contains(procedure.SeparatedRoles(), r)
 	if !known {
-		c.flaw("seat.role", "请选择一个办理业务的岗位")
+		c.addFlaw("seat.role", "请选择一个办理业务的岗位")
 	}
 	return known
 }
@@ -149,82 +153,82 @@ func (d *Definition) CheckSize() string {
 	return ""
 }
 
-func (c *checker) whole() {
+func (c *checker) checkStructure() {
 	d := c.d
 	if why := d.CheckSize(); why != "" {
-		c.flaw("size", "%s", why)
+		c.addFlaw("size", "%s", why)
 		return
 	}
-	if !Readable(d.Format) {
-		c.flaw("format", "格式应为 1 至 %d", Format)
+	if !IsReadableFormat(d.Format) {
+		c.addFlaw("format", "格式应为 1 至 %d", Format)
 	}
-	c.said(d.Name, "事项名称", 20)
-	c.said(d.Summary, "一句话的说明", 120)
-	c.said(d.Title, "办件的标题", 80)
-	c.short(d.Duration, "办理时长", 120)
-	c.short(d.Retained, "保密栏目长期保存的依据", 120)
+	c.requireText(d.Name, "事项名称", 20)
+	c.requireText(d.Summary, "一句话的说明", 120)
+	c.requireText(d.Title, "办件的标题", 80)
+	c.checkLength(d.Duration, "办理时长", 120)
+	c.checkLength(d.Retained, "保密栏目长期保存的依据", 120)
 	for _, thing := range d.Prepare {
-		c.said(thing, "要准备的东西", 80)
+		c.requireText(thing, "要准备的东西", 80)
 	}
 	if !prefixPattern.MatchString(d.Prefix) {
-		c.flaw("prefix", "编号前缀是 2 至 4 个大写字母")
+		c.addFlaw("prefix", "编号前缀是 2 至 4 个大写字母")
 	}
 	if len(d.Starts) == 0 {
-		c.flaw("seat.role", "请选择谁可以发起")
+		c.addFlaw("seat.role", "请选择谁可以发起")
 	}
 	for _, r := range d.Starts {
-		c.role(r)
+		c.checkRole(r)
 	}
 	if d.Pauses != "" {
-		c.role(d.Pauses)
+		c.checkRole(d.Pauses)
 	}
-	c.form()
-	c.reporting()
-	c.schedule()
+	c.checkForm()
+	c.checkUrgentAndReopen()
+	c.checkSchedule()
 	c.at = Flaw{Message: "超期报给谁"}
-	c.superior(d.Above)
+	c.checkSuperior(d.Above)
 	for _, k := range d.Clocks {
 		c.at = Flaw{Clock: k.Name, Message: "时限「" + k.Title + "」"}
-		c.clock(k)
+		c.checkClock(k)
 	}
-	c.list(d.Order, place{tasks: 1})
+	c.checkList(d.Order, listContext{tasks: 1})
 	c.at = Flaw{}
 	if !slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Ask != nil }) {
-		c.flaw("order.empty", "至少要有一个环节")
+		c.addFlaw("order.empty", "至少要有一个环节")
 	}
 }
 
-func (c *checker) clock(k Clock) {
-	c.name(k.Name)
-	c.said(k.Title, "时限的名称", 20)
-	c.basis(k.Basis)
-	c.periods(k.Within)
-	c.short(k.Lapses, "失效的说明", 200)
+func (c *checker) checkClock(k Clock) {
+	c.checkName(k.Name)
+	c.requireText(k.Title, "时限的名称", 20)
+	c.checkBasis(k.Basis)
+	c.checkPeriods(k.Within)
+	c.checkLength(k.Lapses, "失效的说明", 200)
 	if k.Late != nil {
-		c.placedWho(k.Late.Who)
-		c.said(k.Late.Why, "督办的说明", 200)
+		c.checkPlacedWho(k.Late.Who)
+		c.requireText(k.Late.Why, "督办的说明", 200)
 	}
 }
 
-func (c *checker) periods(all []Period) {
+func (c *checker) checkPeriods(all []Period) {
 	if len(all) == 0 || len(all[len(all)-1].When) > 0 {
-		c.flaw("wait.undated", "要有一个不带条件的期限，放在最后")
+		c.addFlaw("wait.undated", "要有一个不带条件的期限，放在最后")
 	}
 	for i, p := range all {
 		if p.N < 1 || p.Length().Validate() != nil || p.N > map[calendar.Unit]int{calendar.Hour: 720, calendar.Day: 1830, calendar.Workday: 500, calendar.Month: 60, calendar.Year: 5}[p.Unit] {
-			c.flaw("period", "期限至少是 1，最长 720 小时、500 个工作日或 5 年")
+			c.addFlaw("period", "期限至少是 1，最长 720 小时、500 个工作日或 5 年")
 		}
 		if len(p.When) == 0 && i < len(all)-1 {
-			c.flaw("period", "不带条件的期限只能放在最后")
+			c.addFlaw("period", "不带条件的期限只能放在最后")
 		}
-		c.tests(p.When)
+		c.checkTests(p.When)
 	}
 }
 
-func (c *checker) period(p Period) { c.periods([]Period{p}) }
+func (c *checker) checkPeriod(p Period) { c.checkPeriods([]Period{p}) }
 
 // possibleValues returns the values that a test may compare a field or a line's answer with.
-func (d *Definition) possible(name string) (all []string) {
+func (d *Definition) possibleValues(name string) (all []string) {
 	f, l := d.Field(name), d.Line(name)
 	switch {
 	case f != nil && f.Type == procedure.FieldYes:
@@ -247,7 +251,7 @@ func (d *Definition) possible(name string) (all []string) {
 	return all
 }
 
-func count(facts ...bool) (n int) {
+func countTrue(facts ...bool) (n int) {
 	for _, is := range facts {
 		if is {
 			n++
@@ -257,21 +261,21 @@ func count(facts ...bool) (n int) {
 }
 
 // checkPlacedWho is checkWho for a post that must be at one of the built-in places.
-func (c *checker) placedWho(w Who) {
-	if !placed(w.At) {
-		c.flaw("seat.nobody", "请选择发起单位、所在社区、所在街道或全区")
+func (c *checker) checkPlacedWho(w Who) {
+	if !isBuiltInPlace(w.At) {
+		c.addFlaw("seat.nobody", "请选择发起单位、所在社区、所在街道或全区")
 		return
 	}
-	c.who(w, place{})
+	c.checkWho(w, listContext{})
 }
 
 // checkWho checks that a holder of the post can be found where w looks for one.
-func (c *checker) who(w Who, in place) {
-	c.named(w)
-	if c.d.naming(w.At) != nil {
+func (c *checker) checkWho(w Who, in listContext) {
+	c.checkNamedHolders(w)
+	if c.d.findNaming(w.At) != nil {
 		return
 	}
-	if !c.role(w.Role) {
+	if !c.checkRole(w.Role) {
 		return
 	}
 	starters := func(levels ...procedure.Level) bool {
@@ -293,24 +297,24 @@ func (c *checker) who(w Who, in place) {
 		there = f.Type == procedure.FieldUnit && f.Level == level
 	}
 	if !there {
-		c.flaw("seat.nobody", "找不到%s：%s是%s的岗位", c.d.who(w), c.d.postTitle(w.Role), level.Title())
+		c.addFlaw("seat.nobody", "找不到%s：%s是%s的岗位", c.d.describeWho(w), c.d.postTitle(w.Role), level.Title())
 	}
 }
 
-// Unheld returns a flaw for each stage whose post nobody in the district holds, and one if nobody there could start the definition.
-func (d *Definition) Unheld(held func(procedure.Role) bool) []Flaw {
+// CheckVacancies returns a flaw for each stage whose post nobody in the district holds, and one if nobody there could start the definition.
+func (d *Definition) CheckVacancies(held func(procedure.Role) bool) []Flaw {
 	c := &checker{d: d}
 	if !slices.ContainsFunc(d.Starts, held) {
-		c.flaw("seat.vacant", "本区还没有人担任可以发起的岗位，请先任职")
+		c.addFlaw("seat.vacant", "本区还没有人担任可以发起的岗位，请先任职")
 	}
 	for _, l := range d.Lines() {
-		who := l.asks()
+		who := l.assignee()
 		if who == nil {
 			continue
 		}
 		if role := d.Seat(*who).Role; !held(role) {
-			c.inLine(*l)
-			c.flaw("seat.vacant", "本区还没有人担任%s，请先任职，或者换一个岗位", d.postTitle(role))
+			c.locateAtLine(*l)
+			c.addFlaw("seat.vacant", "本区还没有人担任%s，请先任职，或者换一个岗位", d.postTitle(role))
 		}
 	}
 	return c.flaws

@@ -12,7 +12,7 @@ import (
 const maxBands = 12
 
 // checkComputed checks how a field is computed. Its sources must stand earlier in the form, so there is no cycle.
-func (c *checker) computed(f Field) {
+func (c *checker) checkComputed(f Field) {
 	how := f.Computed
 	if how == nil {
 		return
@@ -21,43 +21,43 @@ func (c *checker) computed(f Field) {
 	for i, name := range f.sources() {
 		switch source := c.d.Field(name); {
 		case source == nil:
-			c.flaw("computed.source", "算它要用的栏目不存在。分档也只能看栏目，不能看环节的答复")
-		case c.d.later(source.At, f.At):
-			c.flaw("computed.source", "算它要用%s，可那个栏目到%s才填。请把它也放到那一步", c.d.called(name), c.d.called(source.At))
-		case !c.earlier(name, f, source.Type):
-			c.flaw("computed.source", "算它要用%s，那个栏目须排在它前面：不能用自己，也不能互相算", c.d.called(name))
+			c.addFlaw("computed.source", "算它要用的栏目不存在。分档也只能看栏目，不能看环节的答复")
+		case c.d.isLater(source.At, f.At):
+			c.addFlaw("computed.source", "算它要用%s，可那个栏目到%s才填。请把它也放到那一步", c.d.displayName(name), c.d.displayName(source.At))
+		case !c.isEarlierField(name, f, source.Type):
+			c.addFlaw("computed.source", "算它要用%s，那个栏目须排在它前面：不能用自己，也不能互相算", c.d.displayName(name))
 		case i < len(how.Of) && slices.Contains(how.Of[:i], name):
-			c.flaw("computed.source", "%s用了两次", c.d.called(name))
+			c.addFlaw("computed.source", "%s用了两次", c.d.displayName(name))
 		case source.ForStaff() && c.d.Public:
-			c.flaw("computed.private", "%s不能让居民知道，不能用它再算别的栏目", c.d.called(name))
-		case slices.ContainsFunc(c.d.Lines(), func(l *Line) bool { return slices.Contains(l.Ask.Revised(), name) }):
-			c.flaw("computed.source", "%s可以在答复时更正，不能用它来算。要改它，请用补正", c.d.called(name))
+			c.addFlaw("computed.private", "%s不能让居民知道，不能用它再算别的栏目", c.d.displayName(name))
+		case slices.ContainsFunc(c.d.Lines(), func(l *Line) bool { return slices.Contains(l.Ask.RevisedFields(), name) }):
+			c.addFlaw("computed.source", "%s可以在答复时更正，不能用它来算。要改它，请用补正", c.d.displayName(name))
 		}
 	}
 	if len(c.flaws) > before {
 		return
 	}
-	if needs := c.d.misfit(f); needs != "" {
-		c.flaw("computed.kind", "%s", needs)
+	if needs := c.d.typeMismatch(f); needs != "" {
+		c.addFlaw("computed.kind", "%s", needs)
 		return
 	}
 	switch {
 	case how.Column != "" && how.Op != OpSum, how.SameYear && how.Op != OpCases, len(how.Bands) > 0 && how.Op != OpBands,
 		how.Period != nil && how.Op != OpAfter && how.Op != OpCases, f.Ahead != nil, f.Within != "" && f.Type == procedure.FieldDate:
-		c.flaw("computed.kind", "有这种算法用不到的设置，请重新选一次算法")
+		c.addFlaw("computed.kind", "有这种算法用不到的设置，请重新选一次算法")
 	case how.Period != nil && (how.Period.N < 1 || how.Period.N > maxGap[how.Period.Unit] || len(how.Period.When) > 0 || how.SameYear):
-		c.flaw("computed.kind", "期间按日、月或年算，至少 1 日，最长 150 年；和「同一自然年度」只能选一个")
-	case c.d.opaque(f) && slices.ContainsFunc(how.Of, func(name string) bool { return c.d.Field(name).At != f.At }):
-		c.flaw("computed.source", "它须和%s在同一步", joined(how.Of, c.d.called))
-	case c.d.opaque(f) && first(c.d.Form, func(o Field) bool { return reflect.DeepEqual(o.Computed, how) }).Name != f.Name:
-		c.flaw("computed.kind", "前面已经有一个栏目是这样算的，请直接用它")
+		c.addFlaw("computed.kind", "期间按日、月或年算，至少 1 日，最长 150 年；和「同一自然年度」只能选一个")
+	case c.d.isOpaque(f) && slices.ContainsFunc(how.Of, func(name string) bool { return c.d.Field(name).At != f.At }):
+		c.addFlaw("computed.source", "它须和%s在同一步", joinWords(how.Of, c.d.displayName))
+	case c.d.isOpaque(f) && findFirst(c.d.Form, func(o Field) bool { return reflect.DeepEqual(o.Computed, how) }).Name != f.Name:
+		c.addFlaw("computed.kind", "前面已经有一个栏目是这样算的，请直接用它")
 	}
-	c.bands(f)
-	c.forStaff(f)
+	c.checkBands(f)
+	c.checkStaffOnly(f)
 }
 
 // typeMismatch says which types a field's operation needs if the field or its sources lack them, or returns "".
-func (d *Definition) misfit(f Field) string {
+func (d *Definition) typeMismatch(f Field) string {
 	how := f.Computed
 	is := func(i int, types ...procedure.FieldType) bool {
 		return i < len(how.Of) && slices.Contains(types, d.Field(how.Of[i]).Type)
@@ -65,51 +65,51 @@ func (d *Definition) misfit(f Field) string {
 	money := func(i int) bool { return is(i, procedure.FieldMoney) }
 	like := func(o *Field) bool { return o != nil && o.Type == f.Type && o.Places == f.Places }
 	allLike := !slices.ContainsFunc(how.Of, func(name string) bool { return !like(d.Field(name)) })
-	numeric := f.summable()
+	numeric := f.isNumeric()
 	whole := f.Type == procedure.FieldNumber && f.Places == 0
 	one := len(how.Of) == 1
 	two := numeric && len(how.Of) == 2 && is(0, procedure.FieldNumber, procedure.FieldMoney) && is(1, procedure.FieldNumber, procedure.FieldMoney)
-	inMoney := count(f.Type == procedure.FieldMoney)
+	inMoney := countTrue(f.Type == procedure.FieldMoney)
 	switch how.Op {
 	case OpSum:
 		if how.Column != "" || is(0, procedure.FieldRows) {
-			return when(!numeric || !like(d.column(how)), "请选择合计表格的哪一列：那一列须和它同是金额，或者同是小数位数相同的数字")
+			return textIf(!numeric || !like(d.summedColumn(how)), "请选择合计表格的哪一列：那一列须和它同是金额，或者同是小数位数相同的数字")
 		}
-		return when(!numeric || len(how.Of) == 0 || !allLike, "请选择相加的栏目：须和它同是金额，或者同是小数位数相同的数字")
+		return textIf(!numeric || len(how.Of) == 0 || !allLike, "请选择相加的栏目：须和它同是金额，或者同是小数位数相同的数字")
 	case OpCount:
-		return when(!whole || !one || !is(0, procedure.FieldRows), "请选择数哪个表格的行数；它自己须是整数")
+		return textIf(!whole || !one || !is(0, procedure.FieldRows), "请选择数哪个表格的行数；它自己须是整数")
 	case OpDifference:
-		return when(!two || !allLike, "请选择相减的两个栏目：须和它同是金额，或者同是小数位数相同的数字")
+		return textIf(!two || !allLike, "请选择相减的两个栏目：须和它同是金额，或者同是小数位数相同的数字")
 	case OpProduct:
-		return when(!two || count(money(0), money(1)) != inMoney, "请选择相乘的两个栏目：金额乘数字得金额，数字乘数字得数字")
+		return textIf(!two || countTrue(money(0), money(1)) != inMoney, "请选择相乘的两个栏目：金额乘数字得金额，数字乘数字得数字")
 	case OpQuotient:
-		return when(!two || count(money(0))-count(money(1)) != inMoney, "请选择相除的两个栏目：金额除以数字得金额，同类的相除得数字")
+		return textIf(!two || countTrue(money(0))-countTrue(money(1)) != inMoney, "请选择相除的两个栏目：金额除以数字得金额，同类的相除得数字")
 	case OpAge:
-		return when(!whole || !one || !is(0, procedure.FieldDate, procedure.FieldID), "请选择按哪个日期或身份证号算周岁；它自己须是整数")
+		return textIf(!whole || !one || !is(0, procedure.FieldDate, procedure.FieldID), "请选择按哪个日期或身份证号算周岁；它自己须是整数")
 	case OpAfter:
-		return when(f.Type != procedure.FieldDate || !one || !is(0, procedure.FieldDate) || how.Period == nil, "请选择从哪个日期起、过多久；它自己须是日期")
+		return textIf(f.Type != procedure.FieldDate || !one || !is(0, procedure.FieldDate) || how.Period == nil, "请选择从哪个日期起、过多久；它自己须是日期")
 	case OpBands:
-		return when(!numeric || len(how.Of) > 0 || len(how.Bands) == 0 || len(how.Bands) > maxBands, "分档须有 1 至 12 档；它自己须是金额或数字")
+		return textIf(!numeric || len(how.Of) > 0 || len(how.Bands) == 0 || len(how.Bands) > maxBands, "分档须有 1 至 12 档；它自己须是金额或数字")
 	case OpCases:
-		return when(!whole || !is(0, procedure.FieldID) ||
+		return textIf(!whole || !is(0, procedure.FieldID) ||
 			slices.ContainsFunc(how.Of[1:], func(name string) bool { return d.Field(name).Type != procedure.FieldChoice }),
 			"请选择按哪个身份证号认定同一人，另外只能加单选的栏目；它自己须是整数")
 	}
 	return "请选择怎样算"
 }
 
-func (c *checker) bands(f Field) {
+func (c *checker) checkBands(f Field) {
 	for i, b := range f.Computed.Bands {
-		c.tests(b.When)
-		if least, most := f.span(); b.Value < least || b.Value > most {
-			c.flaw("computed.band", "第 %d 档的数不在这个栏目的上下限之内", i+1)
+		c.checkTests(b.When)
+		if least, most := f.valueRange(); b.Value < least || b.Value > most {
+			c.addFlaw("computed.band", "第 %d 档的数不在这个栏目的上下限之内", i+1)
 		}
 	}
 }
 
 // checkStaffOnly checks that residents cannot learn a count of cases: they could enter another person's identity number and see
 // whether that person has applied.
-func (c *checker) forStaff(f Field) {
+func (c *checker) checkStaffOnly(f Field) {
 	if !f.ForStaff() || !c.d.Public {
 		return
 	}
@@ -119,27 +119,27 @@ func (c *checker) forStaff(f Field) {
 			texts = append(texts, l.texts()...)
 		}
 		if l.Open != nil && slices.Contains(slices.Collect(maps.Values(l.Open.Take)), f.Name) {
-			c.flaw("computed.private", "它不能让居民知道，不能带到另一个事项里")
+			c.addFlaw("computed.private", "它不能让居民知道，不能带到另一个事项里")
 		}
 	}
 	if f.Least > 0 || f.Most > 0 || f.Within != "" || slices.ContainsFunc(c.d.Form, func(o Field) bool { return o.Within == f.Name }) {
-		c.flaw("computed.private", "居民提交的事项不能用它作上下限：谁都可以借此试出别人申请过没有。请在办理步骤里加条件，交工作人员核实")
+		c.addFlaw("computed.private", "居民提交的事项不能用它作上下限：谁都可以借此试出别人申请过没有。请在办理步骤里加条件，交工作人员核实")
 	}
-	if slices.ContainsFunc(texts, func(text string) bool { return slices.Contains(variables(text), f.Name) }) ||
+	if slices.ContainsFunc(texts, func(text string) bool { return slices.Contains(variablesIn(text), f.Name) }) ||
 		slices.Contains(namesIn(slices.Concat(c.d.Urgent, c.d.Discreet)...), f.Name) {
-		c.flaw("computed.private", "它不能让居民知道，不能用在标题、公告和办结的说明里")
+		c.addFlaw("computed.private", "它不能让居民知道，不能用在标题、公告和办结的说明里")
 	}
 }
 
 // canBlockStage reports whether values of earlier stages can make the intake refuse a computed field at a stage whose answers all
 // need the form. The explorer tries values at the limits of conditions; this also covers those in between.
-func (d *Definition) mayHoldUp(f Field) bool {
+func (d *Definition) canBlockStage(f Field) bool {
 	s := d.Stage(f.At)
 	if f.Computed == nil || s == nil || len(s.Back) > 0 ||
 		!slices.ContainsFunc(d.withSources([]string{f.Name, f.Within}), func(name string) bool { return d.Field(name) != nil && d.Field(name).At != f.At }) {
 		return false
 	}
-	partial := f.op() == OpQuotient && d.Field(f.Computed.Of[1]).Least == 0 || f.op() == OpAge && !d.opaque(f) ||
+	partial := f.op() == OpQuotient && d.Field(f.Computed.Of[1]).Least == 0 || f.op() == OpAge && !d.isOpaque(f) ||
 		f.op() == OpBands && len(f.Computed.Bands[len(f.Computed.Bands)-1].When) > 0
 	stage, _ := d.Procedure().Stage(f.At)
 	return (partial && !f.Optional || f.Least > 0 || f.Most > 0 || f.Within != "") &&
@@ -148,13 +148,13 @@ func (d *Definition) mayHoldUp(f Field) bool {
 
 // warnAboutComputed warns of a stage that may have no usable answer, of a test that rounding can decide, and of a refusal that
 // reveals earlier cases to a resident.
-func (c *checker) computedWarnings() {
+func (c *checker) warnAboutComputed() {
 	for _, f := range c.d.Form {
 		c.at = Flaw{Field: f.Name, Message: "栏目「" + f.Title + "」"}
-		if c.d.mayHoldUp(f) {
-			c.warn("computed.stuck", "按前面填的内容，它可能算不出或者超出上下限，那时%s就没有能用的答复。请给那一步加一个「不用填表」的答复", c.d.called(f.At))
+		if c.d.canBlockStage(f) {
+			c.warn("computed.stuck", "按前面填的内容，它可能算不出或者超出上下限，那时%s就没有能用的答复。请给那一步加一个「不用填表」的答复", c.d.displayName(f.At))
 		}
-		if c.d.rounds(f) && slices.ContainsFunc(leaves(c.d.allTests()), func(t Test) bool {
+		if c.d.mayRound(f) && slices.ContainsFunc(flattenTests(c.d.allTests()), func(t Test) bool {
 			return t.Of == f.Name && (t.MoreThan != nil || t.Share != nil && t.Share.Strict)
 		}) {
 			c.warn("computed.rounded", "它的零头舍去了，只多出一点零头的会算作「不超过」。用「达到」或「不到」来比，不受零头影响")

@@ -29,43 +29,43 @@ type DistrictUnit struct {
 // CheckIn checks the units, posts and people that a valid definition names against one district. PostTitles must be set.
 func (d *Definition) CheckIn(district District) (flaws, warnings []Flaw) {
 	c := &checker{d: d}
-	for _, w := range d.posts() {
+	for _, w := range d.allPosts() {
 		c.at = w.at
 		if w.Role.Own() && d.PostTitles[w.Role] == "" {
-			c.flaw("seat.unknown", "本区没有%s的「%s」这个岗位。请在「岗位设置」里新设并选好层级，或者换一个岗位", w.Role.Level().Title(), w.Role.Title())
+			c.addFlaw("seat.unknown", "本区没有%s的「%s」这个岗位。请在「岗位设置」里新设并选好层级，或者换一个岗位", w.Role.Level().Title(), w.Role.Title())
 		}
 	}
-	for _, w := range d.whos() {
+	for _, w := range d.allWhos() {
 		c.at = w.at
-		c.unitsIn(district, w.Who)
+		c.checkUnitsIn(district, w.Who)
 	}
 	for _, l := range d.Lines() {
 		if l.Ask != nil && l.Ask.Quorum != nil && len(c.flaws) == 0 {
-			c.inLine(*l)
-			c.votesIn(district, l.Ask)
+			c.locateAtLine(*l)
+			c.checkQuorumIn(district, l.Ask)
 		}
 	}
 	return c.flaws, c.warnings
 }
 
-func (c *checker) unitsIn(district District, w Who) {
+func (c *checker) checkUnitsIn(district District, w Who) {
 	post := c.d.postTitle(w.Role)
 	for _, named := range w.Units {
 		u, found := district.Unit(named.Code)
 		name, holders := cmp.Or(named.Name, named.Code), district.Holders(u.Code, w.Role)
 		switch {
 		case named.keywords() != nil:
-			c.unbound(named, district.Departments())
+			c.reportUnboundUnit(named, district.Departments())
 		case !found:
-			c.flaw("seat.unknown", "本区没有「%s」（代码 %.32s）这个单位。别的区的文件，请重新选择本区的单位", name, named.Code)
+			c.addFlaw("seat.unknown", "本区没有「%s」（代码 %.32s）这个单位。别的区的文件，请重新选择本区的单位", name, named.Code)
 		case !slices.Contains(u.Known, named.Name):
-			c.flaw("seat.unknown", "代码 %s 在本区是「%s」，这里写的是「%s」。请重新选择单位", named.Code, u.Known[0], named.Name)
+			c.addFlaw("seat.unknown", "代码 %s 在本区是「%s」，这里写的是「%s」。请重新选择单位", named.Code, u.Known[0], named.Name)
 		case u.Disabled:
-			c.flaw("seat.unknown", "「%s」已经停用，请换一个单位", name)
+			c.addFlaw("seat.unknown", "「%s」已经停用，请换一个单位", name)
 		case len(holders) == 0:
-			c.flaw("seat.vacant", "%s还没有%s，请先任职，或者换一个单位、岗位", u.Name, post)
+			c.addFlaw("seat.vacant", "%s还没有%s，请先任职，或者换一个单位、岗位", u.Name, post)
 		case w.Person != nil && !slices.Contains(holders, w.Person.Login):
-			c.flaw("seat.unknown", "%s（%.64s）现在不是%s的%s，请重新选择人员", w.Person.Name, w.Person.Login, u.Name, post)
+			c.addFlaw("seat.unknown", "%s（%.64s）现在不是%s的%s，请重新选择人员", w.Person.Name, w.Person.Login, u.Name, post)
 		case u.Code != named.Code:
 			c.warn("seat.merged", "「%s」已经并入「%s」，由它办理。请改选它", name, u.Name)
 		}
@@ -73,14 +73,14 @@ func (c *checker) unitsIn(district District, w Who) {
 }
 
 // checkQuorumIn checks that the district has enough holders today to reach a stage's quorum.
-func (c *checker) votesIn(district District, s *Stage) {
+func (c *checker) checkQuorumIn(district District, s *Stage) {
 	seat := c.d.Seat(s.Who)
-	if !seat.Growing() {
+	if !seat.CanGrow() {
 		return
 	}
 	switch most, least := district.Votes(seat); {
 	case s.Quorum.Count > int64(most):
-		c.flaw("sign.quorum", "%s现在最多 %d 票，达不到 %d 票同意。请先任职，或者减少票数", c.d.who(s.Who), most, s.Quorum.Count)
+		c.addFlaw("sign.quorum", "%s现在最多 %d 票，达不到 %d 票同意。请先任职，或者减少票数", c.d.describeWho(s.Who), most, s.Quorum.Count)
 	case s.Quorum.Count > int64(least):
 		c.warn("seat.few", "有的单位只有 %d 位%s，不够 %d 票，那里的办件到这一步要等任职", least, c.d.postTitle(seat.Role), s.Quorum.Count)
 	}

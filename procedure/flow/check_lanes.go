@@ -10,21 +10,21 @@ import (
 
 // fieldsRead names the fields whose values a line uses in any way, also those that decide or bound the fields that it asks for.
 func (d *Definition) fieldsRead(l Line) []string {
-	names := d.reads(l)
+	names := d.namesRead(l)
 	switch {
 	case l.Enter != nil:
 		names = append(append(names, l.Enter.Fields...), l.Enter.KeyField)
 	case l.Call != nil:
-		names = append(names, l.Call.sent()...)
+		names = append(names, l.Call.sentFields()...)
 	case l.Open != nil:
 		names = append(names, slices.Sorted(maps.Values(l.Open.Take))...)
 	}
-	return append(names, d.formReads(l.Name)...)
+	return append(names, d.formDependencies(l.Name)...)
 }
 
 // formDependencies returns the fields on which the fields of a stage depend; the empty stage is the filing.
-func (d *Definition) formReads(stage string) (names []string) {
-	for _, name := range d.askedAt(stage) {
+func (d *Definition) formDependencies(stage string) (names []string) {
+	for _, name := range d.fieldsAskedAt(stage) {
 		f := d.Field(name)
 		names = slices.Concat(names, []string{f.Within}, namesIn(f.When...), f.sources())
 	}
@@ -32,62 +32,62 @@ func (d *Definition) formReads(stage string) (names []string) {
 }
 
 // checkLaneFields checks that a line uses no field of another lane, and of other sets only the total.
-func (c *checker) lanes(l Line, in place) {
+func (c *checker) checkLaneFields(l Line, in listContext) {
 	d := c.d
 	var whole []string // a total cannot stand for these
-	for _, t := range leaves(d.tests(l)) {
+	for _, t := range flattenTests(d.testsOf(l)) {
 		if t.Share != nil {
 			whole = append(whole, namesIn(t)...)
 		}
 	}
-	whole = append(whole, d.formReads(l.Name)...)
+	whole = append(whole, d.formDependencies(l.Name)...)
 	if l.Open != nil {
 		whole = append(whole, slices.Sorted(maps.Values(l.Open.Take))...)
 	}
 	for _, name := range d.fieldsRead(l) {
 		switch f := d.Field(name); {
 		case f == nil:
-		case d.beside(l.Name, f.At):
-			c.flaw("side.shared", "它和%s同时办理，不能用对方填的「%s」。请把这一步放到几路都办完以后", d.called(f.At), f.Title)
-		case len(f.Only) > 0 && d.correctable() && slices.Contains(d.computedFrom(l.Name), name):
-			c.flaw("side.shared", "「%s」是保密的，补正时又可能更改，不能在这一步用它算别的栏目。请在发起时先算好", f.Title)
-		case d.inLane(l.Name) && len(f.Only) > 0 && f.At != l.Name && !slices.Contains(f.Only, l.Name) && d.asksByIt(l.Name, name):
-			c.flaw("form.private", "它填不填有的栏目，要看保密的「%s」。请把这个环节加到那个栏目的「谁能看」里", f.Title)
-		case !d.perSet(*f):
+		case d.areParallel(l.Name, f.At):
+			c.addFlaw("side.shared", "它和%s同时办理，不能用对方填的「%s」。请把这一步放到几路都办完以后", d.displayName(f.At), f.Title)
+		case len(f.Only) > 0 && d.isCorrectable() && slices.Contains(d.laneSourceFields(l.Name), name):
+			c.addFlaw("side.shared", "「%s」是保密的，补正时又可能更改，不能在这一步用它算别的栏目。请在发起时先算好", f.Title)
+		case d.inLane(l.Name) && len(f.Only) > 0 && f.At != l.Name && !slices.Contains(f.Only, l.Name) && d.controlsStageFields(l.Name, name):
+			c.addFlaw("form.private", "它填不填有的栏目，要看保密的「%s」。请把这个环节加到那个栏目的「谁能看」里", f.Title)
+		case !d.isPerSet(*f):
 		case l.Enter != nil && len(f.Only) > 0 && slices.Contains(l.Enter.Fields, name):
-			c.flaw("form.private", "「%s」是保密的，又是%s，不能记入台账", f.Title, d.setWords(f.At))
+			c.addFlaw("form.private", "「%s」是保密的，又是%s，不能记入台账", f.Title, d.describeSets(f.At))
 		case l.Open != nil && slices.Contains(whole, name):
-			c.flaw("side.sets", "「%s」是%s，不能带到别的事项", f.Title, d.setWords(f.At))
+			c.addFlaw("side.sets", "「%s」是%s，不能带到别的事项", f.Title, d.describeSets(f.At))
 		case !d.isTotal(*f, l.Name):
-		case !f.summable():
-			c.flaw("side.sets", "「%s」是%s，在这里不知道用哪一份。请把这一步移到里面；数字和金额才能在外面用合计", f.Title, d.setWords(f.At))
+		case !f.isNumeric():
+			c.addFlaw("side.sets", "「%s」是%s，在这里不知道用哪一份。请把这一步移到里面；数字和金额才能在外面用合计", f.Title, d.describeSets(f.At))
 		case slices.Contains(whole, name):
-			c.flaw("side.sets", "「%s」在这里是合计，不能算比例，不能作别的栏目的上限，也不能用来算别的栏目", f.Title)
+			c.addFlaw("side.sets", "「%s」在这里是合计，不能算比例，不能作别的栏目的上限，也不能用来算别的栏目", f.Title)
 		}
 	}
 	if l.Enter != nil && l.Enter.Otherwise != "" && d.Scope(l.Name) != (procedure.Scope{}) {
-		c.flaw("side.sets", "每个单位或每期各记一条的台账，不能设没有办完时的状态")
+		c.addFlaw("side.sets", "每个单位或每期各记一条的台账，不能设没有办完时的状态")
 	}
 	if l.Ask == nil {
 		return
 	}
-	switch asks := d.askedAt(l.Name); {
-	case d.fills(l) && l.Ask.Sign != procedure.Single && l.Ask.Sign != procedure.Any:
-		c.flaw("side.shared", "几家都要答复的环节不能填表。要各填各的，请改用几路同时办理，或者逐个单位办理")
-	case l.Ask.Corrects && (in.beside || len(asks) > 0 && d.inLane(l.Name)):
-		c.flaw("side.shared", "申请表只有一张：补正不能和别的环节同时办理，也不能每期各填一份")
-	case slices.ContainsFunc(asks, func(name string) bool { return d.Field(name).Shared != "" && d.perSet(*d.Field(name)) }):
-		c.flaw("form.private", "%s的保密栏目，不能设成经同意后告知", d.setWords(l.Name))
+	switch asks := d.fieldsAskedAt(l.Name); {
+	case d.submitsForm(l) && l.Ask.Sign != procedure.Single && l.Ask.Sign != procedure.Any:
+		c.addFlaw("side.shared", "几家都要答复的环节不能填表。要各填各的，请改用几路同时办理，或者逐个单位办理")
+	case l.Ask.Corrects && (in.parallel || len(asks) > 0 && d.inLane(l.Name)):
+		c.addFlaw("side.shared", "申请表只有一张：补正不能和别的环节同时办理，也不能每期各填一份")
+	case slices.ContainsFunc(asks, func(name string) bool { return d.Field(name).Shared != "" && d.isPerSet(*d.Field(name)) }):
+		c.addFlaw("form.private", "%s的保密栏目，不能设成经同意后告知", d.describeSets(l.Name))
 	case d.Scope(l.Name).Units != "" && slices.ContainsFunc(asks, func(name string) bool {
 		return d.Field(name).Type == procedure.FieldFile && len(d.Field(name).Only) > 0
 	}):
-		c.flaw("form.private", "每个单位各传一份的材料，单位之间互相能看，不能设成保密")
+		c.addFlaw("form.private", "每个单位各传一份的材料，单位之间互相能看，不能设成保密")
 	}
 }
 
 // controlsStageFields reports whether a field decides which fields a stage asks for.
-func (d *Definition) asksByIt(stage, field string) bool {
-	return slices.ContainsFunc(d.askedAt(stage), func(name string) bool { return slices.Contains(namesIn(d.Field(name).When...), field) })
+func (d *Definition) controlsStageFields(stage, field string) bool {
+	return slices.ContainsFunc(d.fieldsAskedAt(stage), func(name string) bool { return slices.Contains(namesIn(d.Field(name).When...), field) })
 }
 
 // The explorer keeps the fields of lanes in the form of a state, and totals among its known values.
@@ -99,20 +99,20 @@ func (vs Values) without(names Values) Values {
 	return slices.DeleteFunc(slices.Clone(vs), func(v Value) bool { return names.Get(v.Name).Name != "" })
 }
 
-// emptied returns a state in which some fields have neither a value nor a total.
-func (s state) emptied(fields Values) state {
+// withoutFields returns a state in which some fields have neither a value nor a total.
+func (s state) withoutFields(fields Values) state {
 	s.form, s.Known = s.form.without(fields), s.Known.without(fields)
 	return s
 }
 
 // joinLanes returns the trails that continue after the nested lists of a line, each with its result. The explorer follows one
 // unit, and the others may have entered anything, so a total is any number up to its limit, unless nothing was entered.
-func (e *explorer) joined(l Line, before state, inner trail) (all []trail, results []Result) {
+func (e *explorer) joinLanes(l Line, before state, inner trail) (all []trail, results []Result) {
 	r := Result{Go: inner.Out, Learnt: inner.Known}
 	if l.Each != nil && inner.Out == "" { // every unit has answers of its own
 		r.Learnt = nil
 	}
-	for _, v := range e.d.Reset(l) {
+	for _, v := range e.d.InitialLaneValues(l) {
 		if before.Known.Get(v.Name).Name != "" && r.Learnt.Get(v.Name).Name == "" {
 			r.Learnt = r.Learnt.With(v)
 		}
@@ -127,16 +127,16 @@ func (e *explorer) joined(l Line, before state, inner trail) (all []trail, resul
 		}
 	}
 	all, results = []trail{inner}, []Result{r}
-	for _, f := range e.d.summed(l) {
-		if !e.matters(f.Name) {
+	for _, f := range e.d.totalledFields(l) {
+		if !e.isRelevant(f.Name) {
 			continue
 		}
 		var ways []trail
 		var ends []Result
 		for i, t := range all {
-			for _, n := range e.totals(f, l, last >= 0 || before.Known.Get(f.Name).Is != "") {
+			for _, n := range e.sampleTotals(f, l, last >= 0 || before.Known.Get(f.Name).Is != "") {
 				t, r := t, results[i]
-				r.Learnt = r.Learnt.With(f.numbered(n))
+				r.Learnt = r.Learnt.With(f.valueOfNumber(n))
 				t.steps = slices.Clone(t.steps)
 				if last >= 0 {
 					t.steps[last].Totals = t.steps[last].Totals.With(Value{Name: totalName(l, f), Is: strconv.FormatInt(n, 10)})
@@ -155,31 +155,31 @@ func (e *explorer) joined(l Line, before state, inner trail) (all []trail, resul
 }
 
 // sampleTotals returns one total of a field for each possible outcome of the tests outside a line.
-func (e *explorer) totals(f Field, l Line, entered bool) []int64 {
+func (e *explorer) sampleTotals(f Field, l Line, entered bool) []int64 {
 	if !entered {
 		return []int64{0}
 	}
-	most := f.most()
-	for _, frame := range e.d.frames(f.At) {
+	most := f.limit()
+	for _, frame := range e.d.enclosingLists(f.At) {
 		switch {
 		case frame.line.Each != nil:
-			most *= e.d.Field(frame.line.Each.Of).most()
+			most *= e.d.Field(frame.line.Each.Of).limit()
 		case e.d.hasSets(*frame.line):
 			most *= int64(frame.line.Every.Times)
 		}
 	}
 	var figures []int64
-	inside := flatten([]Line{l})[1:]
+	inside := flattenLines([]Line{l})[1:]
 	for _, o := range e.d.Lines() {
-		for _, t := range leaves(e.d.tests(*o)) {
-			if n, ok := t.least(); ok && t.Of == f.Name && n > 0 && n <= most && !slices.Contains(inside, o) {
+		for _, t := range flattenTests(e.d.testsOf(*o)) {
+			if n, ok := t.threshold(); ok && t.Of == f.Name && n > 0 && n <= most && !slices.Contains(inside, o) {
 				figures = append(figures, n)
 			}
 		}
 	}
 	slices.Sort(figures)
 	if len(figures) == 0 {
-		return []int64{min(most, (&group{fields: []Field{f}}).usual(0, nil))}
+		return []int64{min(most, (&group{fields: []Field{f}}).usualValue(0, nil))}
 	}
 	return append([]int64{figures[0] - 1}, slices.Compact(figures)...)
 }

@@ -49,17 +49,17 @@ func childFields(p procedure.Procedure) map[string]childField {
 }
 
 // findChoice returns the choice with this code or else this title, or nil.
-func (f childField) choice(value any) *childChoice {
-	return cmp.Or(first(f.OneOf, func(c childChoice) bool { return c.Const == value }), first(f.OneOf, func(c childChoice) bool { return c.Title == value }))
+func (f childField) findChoice(value any) *childChoice {
+	return cmp.Or(findFirst(f.OneOf, func(c childChoice) bool { return c.Const == value }), findFirst(f.OneOf, func(c childChoice) bool { return c.Title == value }))
 }
 
-// Coded converts a value to the form that a procedure's field takes: the title of a choice becomes its code.
-func Coded(p procedure.Procedure, field string, value json.RawMessage) json.RawMessage {
+// ToChildValue converts a value to the form that a procedure's field takes: the title of a choice becomes its code.
+func ToChildValue(p procedure.Procedure, field string, value json.RawMessage) json.RawMessage {
 	var title string
 	if json.Unmarshal(value, &title) != nil || title == "" {
 		return value
 	}
-	if c := childFields(p)[field].choice(title); c != nil {
+	if c := childFields(p)[field].findChoice(title); c != nil {
 		value, _ = json.Marshal(c.Const) // it was read from JSON
 	}
 	return value
@@ -69,36 +69,36 @@ func Coded(p procedure.Procedure, field string, value json.RawMessage) json.RawM
 // that only some applicants will enter.
 func (d *Definition) CheckOpen(l Line, child procedure.Procedure) (flaws, warnings []Flaw) {
 	c, o, fields := &checker{d: d}, l.Open, childFields(child)
-	c.inLine(l)
-	if r := first(d.Openers(*o), func(r procedure.Role) bool { return !child.Opens(r) }); r != nil {
-		c.flaw("order.open", "%s不能发起「%s」", r.Title(), child.Name)
+	c.locateAtLine(l)
+	if r := findFirst(d.Openers(*o), func(r procedure.Role) bool { return !child.CanBeOpenedFor(r) }); r != nil {
+		c.addFlaw("order.open", "%s不能发起「%s」", r.Title(), child.Name)
 	}
 	_, required := child.Fields()
 	for _, name := range required {
-		typed := o.Who != nil && !slices.Contains(Untypable(child), name)
+		typed := o.Who != nil && !slices.Contains(UntypableFields(child), name)
 		if !typed && !o.Gives(name) {
-			c.flaw("order.open", "「%s」必填的「%s」没有带过去：请选一个栏目，或者填一个固定值", child.Name, fields[name].Title)
+			c.addFlaw("order.open", "「%s」必填的「%s」没有带过去：请选一个栏目，或者填一个固定值", child.Name, fields[name].Title)
 		}
 	}
-	for _, name := range slices.Concat(slices.Sorted(maps.Keys(o.Take)), slices.Sorted(maps.Keys(o.Set)), o.written()) {
+	for _, name := range slices.Concat(slices.Sorted(maps.Keys(o.Take)), slices.Sorted(maps.Keys(o.Set)), o.writtenFields()) {
 		theirs, known := fields[name]
 		switch {
 		case !known:
-			c.flaw("order.open", "带过去的栏目，「%s」发起时的表里没有", child.Name)
-		case o.Who != nil && slices.Contains(Untypable(child), name):
-			c.flaw("order.open", "它的「%s」是保密栏目或者材料，由岗位发起时不能带过去", theirs.Title)
+			c.addFlaw("order.open", "带过去的栏目，「%s」发起时的表里没有", child.Name)
+		case o.Who != nil && slices.Contains(UntypableFields(child), name):
+			c.addFlaw("order.open", "它的「%s」是保密栏目或者材料，由岗位发起时不能带过去", theirs.Title)
 		case o.Write[name] != "" && (o.Take[name] != "" || o.Set[name] != nil):
-			c.flaw("order.open", "它的「%s」不能既写成一句话，又取自栏目或者填固定值", theirs.Title)
+			c.addFlaw("order.open", "它的「%s」不能既写成一句话，又取自栏目或者填固定值", theirs.Title)
 		case o.Write[name] != "":
-			c.written(o.Write[name], theirs)
+			c.checkWrittenText(o.Write[name], theirs)
 		case o.Take[name] == "":
-			c.constant(o.Set[name], theirs)
+			c.checkConstant(o.Set[name], theirs)
 		case o.Set[name] != nil:
-			c.flaw("order.open", "它的「%s」不能既取自栏目，又填固定值", theirs.Title)
+			c.addFlaw("order.open", "它的「%s」不能既取自栏目，又填固定值", theirs.Title)
 		default:
-			c.taken(*d.Field(o.Take[name]), theirs, o.Who != nil)
-			if o.Who == nil && slices.Contains(required, name) && d.mayLack(l.Name, o.Take[name]) {
-				c.flaw("order.open", "它的「%s」必填，可是到这里时%s可能没有填", theirs.Title, d.called(o.Take[name]))
+			c.checkCopiedField(*d.Field(o.Take[name]), theirs, o.Who != nil)
+			if o.Who == nil && slices.Contains(required, name) && d.canBeEmptyAt(l.Name, o.Take[name]) {
+				c.addFlaw("order.open", "它的「%s」必填，可是到这里时%s可能没有填", theirs.Title, d.displayName(o.Take[name]))
 			}
 		}
 	}
@@ -107,15 +107,15 @@ func (d *Definition) CheckOpen(l Line, child procedure.Procedure) (flaws, warnin
 
 // checkCopiedField checks that the child's field accepts every value of the parent's. A post that files the case can shorten a
 // text.
-func (c *checker) taken(ours Field, theirs childField, byPost bool) {
+func (c *checker) checkCopiedField(ours Field, theirs childField, byPost bool) {
 	plain := theirs.Type == "string" && theirs.Format == "" && !theirs.isUnit() && theirs.widget != "date"
 	fits, limit := false, theirs.MaxLength
 	switch ours.Type {
 	case procedure.FieldChoice:
 		fits = plain
 		for _, choice := range ours.Choices {
-			if plain && !theirs.admits(choice.Title) {
-				c.flaw("order.open", "它的「%s」不能是「%s」：两边的选项须一样，或者改填固定值", theirs.Title, choice.Title)
+			if plain && !theirs.accepts(choice.Title) {
+				c.addFlaw("order.open", "它的「%s」不能是「%s」：两边的选项须一样，或者改填固定值", theirs.Title, choice.Title)
 			}
 		}
 	case procedure.FieldText, procedure.FieldPhone:
@@ -125,7 +125,7 @@ func (c *checker) taken(ours Field, theirs childField, byPost bool) {
 	case procedure.FieldNumber, procedure.FieldMoney:
 		fits, limit = theirs.Type == "integer" && (ours.Type == procedure.FieldMoney) == (theirs.widget == "money"), theirs.Maximum
 		if fits && ours.Places != theirs.Places {
-			c.flaw("order.open", "它的「%s」不能取自%s：小数位数须一样", theirs.Title, c.d.called(ours.Name))
+			c.addFlaw("order.open", "它的「%s」不能取自%s：小数位数须一样", theirs.Title, c.d.displayName(ours.Name))
 		}
 	case procedure.FieldDate:
 		fits = theirs.Format == "date" || theirs.widget == "date"
@@ -138,9 +138,9 @@ func (c *checker) taken(ours Field, theirs childField, byPost bool) {
 	}
 	switch {
 	case !fits:
-		c.flaw("order.open", "它的「%s」不能取自%s：类型不同。请换一个栏目，或者改填固定值", theirs.Title, c.d.called(ours.Name))
-	case limit != nil && ours.most() > *limit && !(byPost && plain):
-		c.warn("open.limit", "%s的上限比它的「%s」大，超出的发起不了。请把上限改成一样", c.d.called(ours.Name), theirs.Title)
+		c.addFlaw("order.open", "它的「%s」不能取自%s：类型不同。请换一个栏目，或者改填固定值", theirs.Title, c.d.displayName(ours.Name))
+	case limit != nil && ours.limit() > *limit && !(byPost && plain):
+		c.warn("open.limit", "%s的上限比它的「%s」大，超出的发起不了。请把上限改成一样", c.d.displayName(ours.Name), theirs.Title)
 	}
 }
 
@@ -154,14 +154,14 @@ func (f childField) isUnit() bool { return unitWidgets[f.widget] != "" }
 
 func (f childField) takesUnits(level procedure.Level) bool { return unitWidgets[f.widget] == level }
 
-func (c *checker) constant(value any, theirs childField) {
-	if !theirs.admits(value) {
-		c.flaw("order.open", "它的「%s」不能是固定值 %.40s：类型、选项或者大小不对", theirs.Title, constantWords(value))
+func (c *checker) checkConstant(value any, theirs childField) {
+	if !theirs.accepts(value) {
+		c.addFlaw("order.open", "它的「%s」不能是固定值 %.40s：类型、选项或者大小不对", theirs.Title, formatConstant(value))
 	}
 }
 
 // accepts reports whether the field can hold a decoded JSON value.
-func (f childField) admits(value any) bool {
+func (f childField) accepts(value any) bool {
 	within := func(n float64, least, most *int64) bool {
 		return (least == nil || n >= float64(*least)) && (most == nil || n <= float64(*most))
 	}
@@ -169,34 +169,34 @@ func (f childField) admits(value any) bool {
 	case bool:
 		return f.Type == "boolean"
 	case float64:
-		return f.Type == "integer" && v == math.Trunc(v) && within(v, f.Minimum, f.Maximum) && (len(f.OneOf) == 0 || f.choice(v) != nil)
+		return f.Type == "integer" && v == math.Trunc(v) && within(v, f.Minimum, f.Maximum) && (len(f.OneOf) == 0 || f.findChoice(v) != nil)
 	case string:
 		if f.Format == "date" || f.widget == "date" {
 			_, err := calendar.ParseDate(v)
 			return err == nil
 		}
 		if len(f.OneOf) > 0 {
-			return v != "" && f.choice(v) != nil
+			return v != "" && f.findChoice(v) != nil
 		}
 		return f.Type == "string" && v != "" && within(float64(utf8.RuneCountInString(v)), nil, f.MaxLength)
 	}
 	return false
 }
 
-func constantWords(value any) string {
+func formatConstant(value any) string {
 	text, _ := json.Marshal(value) // it was read from JSON
 	return string(text)
 }
 
 // canBeEmptyAt reports whether some path reaches a line while a field is empty. An unticked checkbox is not empty.
-func (d *Definition) mayLack(line, field string) (lacks bool) {
+func (d *Definition) canBeEmptyAt(line, field string) (lacks bool) {
 	if d.Field(field).Type == procedure.FieldYes {
 		return false
 	}
 	e := newExplorer(&checker{d: d})
 	e.needed = append(e.needed, field)
 	e.visit = func(l Line, values Values) { lacks = lacks || l.Name == line && values.Get(field).Is == "" }
-	e.all()
+	e.exploreAllFilings()
 	return lacks
 }
 

@@ -9,108 +9,108 @@ import (
 )
 
 // listContext describes where in the order a list of lines lies.
-type place struct {
-	around []Line // the lines to which the list can jump
-	each   *Field // the field for whose units the list runs, or nil
-	beside bool   // other lists run in parallel
-	every  bool
-	depth  int
-	tasks  int64 // how often a case may run the list
+type listContext struct {
+	around   []Line // the lines to which the list can jump
+	each     *Field // the field for whose units the list runs, or nil
+	parallel bool   // other lists run in parallel
+	repeated bool
+	depth    int
+	tasks    int64 // how often a case may run the list
 }
 
-func (c *checker) list(list []Line, in place) {
+func (c *checker) checkList(list []Line, in listContext) {
 	if len(list) == 0 {
-		c.flaw("order.empty", "里面还没有步骤")
+		c.addFlaw("order.empty", "里面还没有步骤")
 	}
 	in.around = slices.Concat(list, in.around)
 	for i, l := range list {
-		c.inLine(l)
-		c.name(l.Name)
-		c.tests(l.When)
-		verbs := count(l.Ask != nil, len(l.Side) > 0, l.Each != nil, l.Every != nil, l.Show != nil, l.Copy != nil, l.Wait != nil, l.Clock != nil,
+		c.locateAtLine(l)
+		c.checkName(l.Name)
+		c.checkTests(l.When)
+		verbs := countTrue(l.Ask != nil, len(l.Side) > 0, l.Each != nil, l.Every != nil, l.Show != nil, l.Copy != nil, l.Wait != nil, l.Clock != nil,
 			l.Enter != nil, l.Open != nil, l.Call != nil, l.Issue != nil, l.Phase != "", l.Go != "", l.End != nil)
 		if verbs != 1 {
-			c.flaw("order.verb", "一步要做、也只能做一件事")
+			c.addFlaw("order.verb", "一步要做、也只能做一件事")
 			continue
 		}
-		c.variables(l, in)
-		c.lanes(l, in)
-		c.objections(list, l, in)
+		c.checkVariables(l, in)
+		c.checkLaneFields(l, in)
+		c.checkObjections(list, l, in)
 		switch {
 		case l.Ask != nil:
-			c.stage(list, i, in)
+			c.checkStage(list, i, in)
 		case len(l.Lists()) > 0:
-			c.nested(l, in)
+			c.checkNestedLists(l, in)
 		default:
-			c.plain(l, in)
+			c.checkAutomaticLine(l, in)
 		}
 	}
 }
 
-func (c *checker) variables(l Line, in place) {
+func (c *checker) checkVariables(l Line, in listContext) {
 	for _, text := range l.texts() {
-		for _, name := range variables(text) {
-			c.variable(name, in)
+		for _, name := range variablesIn(text) {
+			c.checkVariable(name, in)
 		}
 	}
 }
 
-func (c *checker) variable(name string, in place) {
+func (c *checker) checkVariable(name string, in listContext) {
 	line := c.d.Line(name)
-	known := c.d.Field(name) != nil || c.d.figure(name) != nil || c.d.naming(name) != nil || line != nil && len(line.writes()) > 0 || name == Unit && in.each != nil ||
-		name == Round && in.every
+	known := c.d.Field(name) != nil || c.d.findFigure(name) != nil || c.d.findNaming(name) != nil || line != nil && len(line.namesWritten()) > 0 || name == Unit && in.each != nil ||
+		name == Round && in.repeated
 	if !known {
-		c.flaw("text.unknown", "文字里的 {%.30s} 不是栏目，也不是环节", name)
+		c.addFlaw("text.unknown", "文字里的 {%.30s} 不是栏目，也不是环节", name)
 	}
 }
 
-func (c *checker) leads(to string, in place) {
-	if to != "" && index(in.around, to) < 0 {
-		c.flaw("then.nowhere", "要去的那一步不存在，或者在别的分支里面")
+func (c *checker) checkTarget(to string, in listContext) {
+	if to != "" && lineIndex(in.around, to) < 0 {
+		c.addFlaw("then.nowhere", "要去的那一步不存在，或者在别的分支里面")
 	}
 }
 
-func (c *checker) nested(l Line, in place) {
+func (c *checker) checkNestedLists(l Line, in listContext) {
 	in.depth++
 	switch {
 	case in.depth > maxDepth:
-		c.flaw("size", "最多套 %d 层", maxDepth)
+		c.addFlaw("size", "最多套 %d 层", maxDepth)
 		return
 	case l.Each != nil:
 		f := c.d.Field(l.Each.Of)
 		if f == nil || f.Type != procedure.FieldUnits || in.each != nil {
-			c.flaw("order.each", "逐个单位办理，要用一个多选单位的栏目，并且不能再套一层")
+			c.addFlaw("order.each", "逐个单位办理，要用一个多选单位的栏目，并且不能再套一层")
 			return
 		}
-		in.each, in.beside, in.tasks = f, true, in.tasks*max(1, min(f.most(), maxTasks))
+		in.each, in.parallel, in.tasks = f, true, in.tasks*max(1, min(f.limit(), maxTasks))
 	case l.Every != nil:
-		c.period(l.Every.Period)
-		c.basis(l.Every.Basis)
-		if unit := l.Every.Period.Unit; l.Every.Times < 1 || l.Every.Times > 60 || in.every || unit == calendar.Hour || unit == calendar.Workday {
-			c.flaw("order.every", "定期办理按日、月或年算，1 至 60 次，不能再套一层")
+		c.checkPeriod(l.Every.Period)
+		c.checkBasis(l.Every.Basis)
+		if unit := l.Every.Period.Unit; l.Every.Times < 1 || l.Every.Times > 60 || in.repeated || unit == calendar.Hour || unit == calendar.Workday {
+			c.addFlaw("order.every", "定期办理按日、月或年算，1 至 60 次，不能再套一层")
 			return
 		}
-		in.every, in.tasks = true, in.tasks*int64(l.Every.Times)
+		in.repeated, in.tasks = true, in.tasks*int64(l.Every.Times)
 	default:
-		in.beside = true
-		c.apart(l.Side)
+		in.parallel = true
+		c.checkLanesIndependent(l.Side)
 	}
 	for _, list := range l.Lists() {
-		c.inLine(l)
-		c.list(list, in)
+		c.locateAtLine(l)
+		c.checkList(list, in)
 	}
 }
 
 // checkLanesIndependent checks that no lane reads what another writes. Their order is unknown, and the explorer checks them one
 // by one.
-func (c *checker) apart(lanes []Lane) {
+func (c *checker) checkLanesIndependent(lanes []Lane) {
 	for i, lane := range lanes {
 		for j, other := range lanes {
-			for _, l := range flatten(lane.Do) {
-				for _, o := range flatten(other.Do) {
-					touched := slices.Concat(c.d.reads(*l), l.writes())
-					if i != j && slices.ContainsFunc(o.writes(), func(name string) bool { return slices.Contains(touched, name) }) {
-						c.flaw("side.shared", "%s和%s同时办理，不能用对方的答复", c.d.called(l.Name), c.d.called(o.Name))
+			for _, l := range flattenLines(lane.Do) {
+				for _, o := range flattenLines(other.Do) {
+					touched := slices.Concat(c.d.namesRead(*l), l.namesWritten())
+					if i != j && slices.ContainsFunc(o.namesWritten(), func(name string) bool { return slices.Contains(touched, name) }) {
+						c.addFlaw("side.shared", "%s和%s同时办理，不能用对方的答复", c.d.displayName(l.Name), c.d.displayName(o.Name))
 					}
 				}
 			}
@@ -119,197 +119,197 @@ func (c *checker) apart(lanes []Lane) {
 }
 
 // checkAutomaticLine checks a line that is neither a stage nor has nested lists.
-func (c *checker) plain(l Line, in place) {
-	c.leads(l.Go, in)
-	c.short(l.Phase, "转入执行的说明", 200)
+func (c *checker) checkAutomaticLine(l Line, in listContext) {
+	c.checkTarget(l.Go, in)
+	c.checkLength(l.Phase, "转入执行的说明", 200)
 	switch {
 	case l.Show != nil:
-		c.said(l.Show.Title, "公告的标题", 60)
-		c.said(l.Show.Text, "公告的正文", 2000)
-		c.short(l.Show.Signed, "落款", 40)
+		c.requireText(l.Show.Title, "公告的标题", 60)
+		c.requireText(l.Show.Text, "公告的正文", 2000)
+		c.checkLength(l.Show.Signed, "落款", 40)
 		if l.Show.For != nil {
-			c.period(*l.Show.For)
-			c.basis(l.Show.Basis)
+			c.checkPeriod(*l.Show.For)
+			c.checkBasis(l.Show.Basis)
 		}
 	case l.Copy != nil:
-		c.who(l.Copy.Who, in)
-		c.said(l.Copy.Why, "为什么抄送", 200)
+		c.checkWho(l.Copy.Who, in)
+		c.requireText(l.Copy.Why, "为什么抄送", 200)
 	case l.Wait != nil:
-		c.said(l.Wait.Title, "等什么", 30)
-		c.basis(l.Wait.Basis)
+		c.requireText(l.Wait.Title, "等什么", 30)
+		c.checkBasis(l.Wait.Basis)
 		if l.Wait.For != nil {
-			c.period(*l.Wait.For)
+			c.checkPeriod(*l.Wait.For)
 		}
-		if count(l.Wait.For != nil, l.Wait.Until != "") != 1 || l.Wait.Until != "" && !c.dated(l.Wait.Until) {
-			c.flaw("wait.undated", "请写明等多久，或者等到哪个日期栏目")
+		if countTrue(l.Wait.For != nil, l.Wait.Until != "") != 1 || l.Wait.Until != "" && !c.isDateField(l.Wait.Until) {
+			c.addFlaw("wait.undated", "请写明等多久，或者等到哪个日期栏目")
 		}
 	case l.Clock != nil:
-		c.act(*l.Clock, in, false)
+		c.checkClockAct(*l.Clock, in, false)
 	case l.Issue != nil:
-		c.issue(l, in)
+		c.checkIssue(l, in)
 	case l.Enter != nil:
-		c.entry(*l.Enter)
+		c.checkRegisterEntry(*l.Enter)
 	case l.Open != nil:
-		c.open(*l.Open, in)
+		c.checkOpenLine(*l.Open, in)
 	case l.Call != nil:
-		c.call(*l.Call, in)
+		c.checkCall(*l.Call, in)
 	case l.End != nil:
-		c.said(l.End.Text, "办结的说明", 200)
+		c.requireText(l.End.Text, "办结的说明", 200)
 		if !slices.Contains([]procedure.CaseState{procedure.Completed, procedure.Rejected, procedure.Refused, procedure.Withdrawn}, l.End.State) {
-			c.flaw("order.end", "请选择怎样办结")
+			c.addFlaw("order.end", "请选择怎样办结")
 		}
 	}
 }
 
-func (c *checker) dated(field string) bool {
+func (c *checker) isDateField(field string) bool {
 	f := c.d.Field(field)
 	return f != nil && f.Type == procedure.FieldDate
 }
 
 // checkClockAct checks an operation on a clock. aside says that it belongs to a detour from a stage (Answer.Aside).
-func (c *checker) act(a Act, in place, aside bool) {
+func (c *checker) checkClockAct(a Act, in listContext, aside bool) {
 	switch {
 	case a.Clock == OwnClock && (!aside || a.Do == Start || a.Do == Stop):
-		c.flaw("clock.unknown", "原环节的期限只能在它先去办别的环节时暂停、恢复或延长")
+		c.addFlaw("clock.unknown", "原环节的期限只能在它先去办别的环节时暂停、恢复或延长")
 	case a.Clock == OwnClock:
 	case c.d.Clock(a.Clock) == nil:
-		c.flaw("clock.unknown", "没有这个时限")
-	case in.beside:
-		c.flaw("side.shared", "同时办理的分支里不能动时限")
+		c.addFlaw("clock.unknown", "没有这个时限")
+	case in.parallel:
+		c.addFlaw("side.shared", "同时办理的分支里不能动时限")
 	}
 	switch a.Do {
 	case Start, Stop, Resume:
 	case Pause:
-		c.said(a.Why, "暂停的事由", 30)
+		c.requireText(a.Why, "暂停的事由", 30)
 	case Extend:
 		if a.By == nil {
-			c.flaw("period", "请写明延长多久")
+			c.addFlaw("period", "请写明延长多久")
 		} else {
-			c.period(*a.By)
+			c.checkPeriod(*a.By)
 		}
 	default:
-		c.flaw("clock.unknown", "请选择对时限做什么")
+		c.addFlaw("clock.unknown", "请选择对时限做什么")
 	}
 }
 
-func (c *checker) stage(list []Line, i int, in place) {
+func (c *checker) checkStage(list []Line, i int, in listContext) {
 	l, s := list[i], list[i].Ask
-	c.said(s.Title, "环节的名称", 20)
-	c.said(s.Does, "要办什么", 60)
-	c.short(s.Segment, "所属阶段", 20)
-	c.short(s.Undated, "没有期限的原因", 100)
-	c.basis(s.Basis)
-	c.who(s.Who, in)
+	c.requireText(s.Title, "环节的名称", 20)
+	c.requireText(s.Does, "要办什么", 60)
+	c.checkLength(s.Segment, "所属阶段", 20)
+	c.checkLength(s.Undated, "没有期限的原因", 100)
+	c.checkBasis(s.Basis)
+	c.checkWho(s.Who, in)
 	if s.Above != nil {
-		c.superior(*s.Above)
+		c.checkSuperior(*s.Above)
 	}
 	switch {
-	case count(len(s.Within) > 0, s.On != "", s.Due != "", strings.TrimSpace(s.Undated) != "") != 1:
-		c.flaw("wait.undated", "请写明期限，或者为什么没有期限")
+	case countTrue(len(s.Within) > 0, s.On != "", s.Due != "", strings.TrimSpace(s.Undated) != "") != 1:
+		c.addFlaw("wait.undated", "请写明期限，或者为什么没有期限")
 	case len(s.Within) > 0:
-		c.periods(s.Within)
-	case s.On != "" && (c.d.Clock(s.On) == nil || in.beside):
-		c.flaw("clock.unknown", "没有这个时限；同时办理的分支里也不能用它")
-	case s.Due != "" && !c.dated(s.Due):
-		c.flaw("wait.undated", "期限须是一个日期栏目")
+		c.checkPeriods(s.Within)
+	case s.On != "" && (c.d.Clock(s.On) == nil || in.parallel):
+		c.addFlaw("clock.unknown", "没有这个时限；同时办理的分支里也不能用它")
+	case s.Due != "" && !c.isDateField(s.Due):
+		c.addFlaw("wait.undated", "期限须是一个日期栏目")
 	}
 	if in.tasks > maxTasks && slices.ContainsFunc(c.d.Form, func(f Field) bool { return f.At == l.Name }) {
-		c.flaw("order.long", "要填栏目的环节，一件办件最多办它 %d 次：请减少单位的上限或定期的次数，或者不设栏目，改为写意见、传附件", maxTasks)
+		c.addFlaw("order.long", "要填栏目的环节，一件办件最多办它 %d 次：请减少单位的上限或定期的次数，或者不设栏目，改为写意见、传附件", maxTasks)
 	}
 	for _, back := range s.Back {
-		if at := index(list, back); at < 0 || at >= i || list[at].Ask == nil {
-			c.flaw("then.nowhere", "只能退回同一层里排在前面的环节")
+		if at := lineIndex(list, back); at < 0 || at >= i || list[at].Ask == nil {
+			c.addFlaw("then.nowhere", "只能退回同一层里排在前面的环节")
 		}
 	}
 	if len(s.Answers) == 0 || len(s.Answers) > maxAnswers {
-		c.flaw("answer.none", "要有 1 至 %d 个答复", maxAnswers)
+		c.addFlaw("answer.none", "要有 1 至 %d 个答复", maxAnswers)
 		return
 	}
 	for n := range s.Answers {
-		c.answer(list, i, n, in)
+		c.checkAnswer(list, i, n, in)
 	}
-	c.signing(s)
-	c.quorum(s)
-	c.systemStage(l, in)
-	c.silence(s, in)
-	c.reportingAnswers(l, in)
+	c.checkSigning(s)
+	c.checkQuorum(s)
+	c.checkSystemStage(l, in)
+	c.checkSilence(s, in)
+	c.checkRevisionsAndJoins(l, in)
 }
 
-func (c *checker) answer(list []Line, i, n int, in place) {
+func (c *checker) checkAnswer(list []Line, i, n int, in listContext) {
 	l := list[i]
 	a := l.Ask.Answers[n]
 	if !namePattern.MatchString(string(a.Answer)) || a.Answer == procedure.Silent || a.Answer == procedure.Return ||
 		slices.ContainsFunc(l.Ask.Answers[:n], func(o Answer) bool { return o.Answer == a.Answer || o.Label == a.Label }) {
-		c.flaw("then.answer", "答复「%s」重复了，或者代号不能用", a.Label)
+		c.addFlaw("then.answer", "答复「%s」重复了，或者代号不能用", a.Label)
 	}
-	c.said(a.Label, "每个答复的按钮文字", 30)
-	c.short(a.Said, "记入经过的说法", 20)
-	c.short(a.Resident, "居民看到的按钮文字", 20)
-	c.tests(a.When)
+	c.requireText(a.Label, "每个答复的按钮文字", 30)
+	c.checkLength(a.Said, "记入经过的说法", 20)
+	c.checkLength(a.Resident, "居民看到的按钮文字", 20)
+	c.checkTests(a.When)
 	if a.Danger && !a.Opinion {
-		c.flaw("answer.reason", "红色的答复「%s」须写明理由", a.Label)
+		c.addFlaw("answer.reason", "红色的答复「%s」须写明理由", a.Label)
 	}
 	if a.Pays && (a.Resident != "" || l.Ask.Sign != procedure.Single && l.Ask.Sign != procedure.Any) {
-		c.flaw("answer.pays", "表示已经付款的答复「%s」须由一位工作人员作出，不能会签，也不能由居民答复", a.Label)
+		c.addFlaw("answer.pays", "表示已经付款的答复「%s」须由一位工作人员作出，不能会签，也不能由居民答复", a.Label)
 	}
-	c.residentAnswer(list, i, a)
+	c.checkResidentAnswer(list, i, a)
 	if a.Names != nil {
-		c.naming(*a.Names)
+		c.checkNaming(*a.Names)
 	}
 	returns := slices.ContainsFunc(list, func(o Line) bool {
 		return o.Ask != nil && slices.ContainsFunc(o.Ask.Answers, func(b Answer) bool { return b.Aside && b.Then == l.Name })
 	})
 	for _, act := range a.Clocks {
-		c.act(act, in, returns || a.Aside)
+		c.checkClockAct(act, in, returns || a.Aside)
 	}
-	switch to := index(list, a.Then); {
+	switch to := lineIndex(list, a.Then); {
 	case a.Aside && (a.Then == "" || to < 0 || list[to].Ask == nil || len(list[to].When) > 0 || returns || len(l.Ask.Within) == 0 || in.each != nil):
-		c.flaw("then.aside", "「%s」：有自己期限的环节才能先去办同一层的另一个环节，那个环节不能带条件，也不能再转出去", a.Label)
+		c.addFlaw("then.aside", "「%s」：有自己期限的环节才能先去办同一层的另一个环节，那个环节不能带条件，也不能再转出去", a.Label)
 	case a.Then == Back && !returns:
-		c.flaw("then.aside", "「%s」要回到原环节，可是没有环节会先来办这一步", a.Label)
+		c.addFlaw("then.aside", "「%s」要回到原环节，可是没有环节会先来办这一步", a.Label)
 	case a.Then != Back:
-		c.leads(a.Then, in)
+		c.checkTarget(a.Then, in)
 	}
 }
 
-func (c *checker) naming(n Naming) {
-	c.role(n.Role)
-	c.chosen(n)
-	if !namePattern.MatchString(n.As) || reserved(n.As) || c.d.Field(n.As) != nil || c.d.Line(n.As) != nil {
-		c.flaw("name.invalid", "被派单位的代号 %.40q 不能用", n.As)
+func (c *checker) checkNaming(n Naming) {
+	c.checkRole(n.Role)
+	c.checkChosenPeople(n)
+	if !namePattern.MatchString(n.As) || isReservedName(n.As) || c.d.Field(n.As) != nil || c.d.Line(n.As) != nil {
+		c.addFlaw("name.invalid", "被派单位的代号 %.40q 不能用", n.As)
 	}
 	if slices.ContainsFunc(n.Levels, func(l procedure.Level) bool { return l.Title() == "" }) || len(n.Levels) > 0 && !slices.Contains(n.Levels, n.Role.Level()) {
-		c.flaw("seat.nobody", "可派的那一级没有%s", n.Role.Title())
+		c.addFlaw("seat.nobody", "可派的那一级没有%s", n.Role.Title())
 	}
 }
 
 // checkSigning checks a stage that several holders answer. It has one result, so only a refusal may lead to another line.
-func (c *checker) signing(s *Stage) {
+func (c *checker) checkSigning(s *Stage) {
 	switch s.Sign {
 	case procedure.Single, procedure.Any:
 		return
 	case procedure.All, procedure.InTurn, procedure.Collect, procedure.ByQuorum:
 	default:
-		c.flaw("sign", "请选择几家怎样办理")
+		c.addFlaw("sign", "请选择几家怎样办理")
 	}
 	ordinary := slices.DeleteFunc(slices.Clone(s.Answers), func(a Answer) bool { return a.Answer == procedure.Object && s.Sign != procedure.Collect })
 	for _, a := range ordinary {
 		if a.Then != ordinary[0].Then || a.Names != nil || a.Aside || len(a.Clocks) > 0 {
-			c.flaw("sign", "几家都要答复时，答复不能派单或动时限，也只有会签里的「不同意」能去别处")
+			c.addFlaw("sign", "几家都要答复时，答复不能派单或动时限，也只有会签里的「不同意」能去别处")
 		}
 	}
 }
 
 // checkSilence checks that a stage may end unanswered. The explorer checks that silence does not amount to consent.
-func (c *checker) silence(s *Stage, in place) {
+func (c *checker) checkSilence(s *Stage, in listContext) {
 	if s.Silence == "" {
 		return
 	}
 	if s.Silence != Onward {
-		c.leads(s.Silence, in)
+		c.checkTarget(s.Silence, in)
 	}
 	// A period that others use up could be over before anybody is asked.
-	if s.Undated != "" || s.On != "" || s.goesAside() && len(s.SilenceWhen) == 0 || s.Sign == procedure.All || s.Sign == procedure.InTurn {
-		c.flaw("silence", "到期自动往下走的环节须有只属于自己的期限，也不能是会签")
+	if s.Undated != "" || s.On != "" || s.hasDetour() && len(s.SilenceWhen) == 0 || s.Sign == procedure.All || s.Sign == procedure.InTurn {
+		c.addFlaw("silence", "到期自动往下走的环节须有只属于自己的期限，也不能是会签")
 	}
 }

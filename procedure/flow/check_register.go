@@ -7,24 +7,24 @@ import (
 	"gongzhi/procedure"
 )
 
-func (c *checker) entry(e Entry) {
-	c.said(e.Register, "台账的名称", 20)
-	c.short(e.State, "台账里的状态", 10)
-	c.short(e.Otherwise, "没有办完时的状态", 10)
+func (c *checker) checkRegisterEntry(e Entry) {
+	c.requireText(e.Register, "台账的名称", 20)
+	c.checkLength(e.State, "台账里的状态", 10)
+	c.checkLength(e.Otherwise, "没有办完时的状态", 10)
 	if strings.ContainsAny(e.Register, ":/") || e.Register != strings.TrimSpace(e.Register) {
-		c.flaw("order.enter", "台账的名称不能有冒号、斜线，前后不能有空格")
+		c.addFlaw("order.enter", "台账的名称不能有冒号、斜线，前后不能有空格")
 	}
 	if !c.d.hasColumns(e) || c.d.Field(e.Fields[0]).Type != procedure.FieldText {
-		c.flaw("order.enter", "请选择记入台账的栏目；第一个是这一行的名称，须是单行文字")
+		c.addFlaw("order.enter", "请选择记入台账的栏目；第一个是这一行的名称，须是单行文字")
 		return
 	}
-	c.entryReaders(e)
-	c.entryKey(e)
+	c.checkRegisterReaders(e)
+	c.checkRegisterKey(e)
 	differs := func(o Entry) bool {
 		return o.Register == e.Register && (o.Readers != e.Readers || !slices.Equal(o.Posts, e.Posts) || o.Key != e.Key || o.KeyField != e.KeyField)
 	}
-	if slices.ContainsFunc(c.d.entries(), differs) {
-		c.flaw("register.differs", "记入「%s」的几步，「谁能看」和「怎样算一条」须选得一样", e.Register)
+	if slices.ContainsFunc(c.d.registerEntries(), differs) {
+		c.addFlaw("register.differs", "记入「%s」的几步，「谁能看」和「怎样算一条」须选得一样", e.Register)
 	}
 }
 
@@ -33,57 +33,57 @@ func (d *Definition) hasColumns(e Entry) bool {
 }
 
 // PublishesField reports whether a notice of the procedure publishes a field.
-func (d *Definition) Posts(field string) bool {
-	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Show != nil && slices.Contains(l.needs(), field) })
+func (d *Definition) PublishesField(field string) bool {
+	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Show != nil && slices.Contains(l.neededNames(), field) })
 }
 
-// entersResidents reports whether an entry has a field that residents fill in and that no notice of the procedure makes public.
-func (d *Definition) entersResidents(e Entry) bool {
+// recordsResidentData reports whether an entry has a field that residents fill in and that no notice of the procedure makes public.
+func (d *Definition) recordsResidentData(e Entry) bool {
 	return slices.ContainsFunc(e.Fields, func(name string) bool {
-		return d.ofResident(*d.Field(name)) && name != d.Concerned && !d.Posts(name)
+		return d.isResidentField(*d.Field(name)) && name != d.Concerned && !d.PublishesField(name)
 	})
 }
 
-func (c *checker) entryReaders(e Entry) {
+func (c *checker) checkRegisterReaders(e Entry) {
 	switch {
 	case e.Readers != "" && readersWords[e.Readers] == "":
-		c.flaw("register.readers", "请选择谁能看这本台账")
-	case c.d.entersResidents(e) && e.Readers != "" && e.Readers != procedure.ReadersCase:
-		c.flaw("register.readers", "这里记了居民填写、又不公示的栏目，居民得到的告知是只有能看办件的人看得到。「谁能看」请选「%s」", readersWords[procedure.ReadersCase])
+		c.addFlaw("register.readers", "请选择谁能看这本台账")
+	case c.d.recordsResidentData(e) && e.Readers != "" && e.Readers != procedure.ReadersCase:
+		c.addFlaw("register.readers", "这里记了居民填写、又不公示的栏目，居民得到的告知是只有能看办件的人看得到。「谁能看」请选「%s」", readersWords[procedure.ReadersCase])
 	case (e.Readers == procedure.ReadersPosts) != (len(e.Posts) > 0):
-		c.flaw("register.readers", "给指定的岗位看的台账，也只有它，要选岗位")
+		c.addFlaw("register.readers", "给指定的岗位看的台账，也只有它，要选岗位")
 	}
 	for _, post := range e.Posts {
-		c.role(post)
+		c.checkRole(post)
 	}
 	for _, column := range c.d.Row(e).Columns[1:] {
 		if column.Private && e.Readers == procedure.ReadersDistrict {
-			c.flaw("register.private", "「%s」是保密的，不能记入全区都能看的台账。请改「谁能看」，或者不记这一栏", column.Title)
+			c.addFlaw("register.private", "「%s」是保密的，不能记入全区都能看的台账。请改「谁能看」，或者不记这一栏", column.Title)
 		}
 	}
 }
 
-func (c *checker) entryKey(e Entry) {
+func (c *checker) checkRegisterKey(e Entry) {
 	f := c.d.Field(e.KeyField)
 	switch {
 	case e.Key != "" && keyWords[e.Key] == "":
-		c.flaw("register.key", "请选择怎样算一条")
+		c.addFlaw("register.key", "请选择怎样算一条")
 	case e.Key != procedure.KeyField && e.KeyField != "":
-		c.flaw("register.key", "按证件号码合并的台账才要选号码栏目")
-	case e.Key == procedure.KeyField && (f == nil || f.Type != procedure.FieldText && f.Type != procedure.FieldID || c.d.later(f.At, c.at.Line)):
-		c.flaw("register.key", "请选择填证件号码的栏目：须是身份证号码或单行文字，在这一步以前填写")
+		c.addFlaw("register.key", "按证件号码合并的台账才要选号码栏目")
+	case e.Key == procedure.KeyField && (f == nil || f.Type != procedure.FieldText && f.Type != procedure.FieldID || c.d.isLater(f.At, c.at.Line)):
+		c.addFlaw("register.key", "请选择填证件号码的栏目：须是身份证号码或单行文字，在这一步以前填写")
 	}
 }
 
-// registerWarnings warns of personal data that the whole district would read, and of rows that would overwrite each other.
-func (c *checker) registerWarnings(e Entry) {
+// warnAboutRegister warns of personal data that the whole district would read, and of rows that would overwrite each other.
+func (c *checker) warnAboutRegister(e Entry) {
 	row := c.d.Row(e).WithDefaults()
 	for i, column := range row.Columns {
 		if row.Readers == procedure.ReadersDistrict && (column.LooksPersonal() || i == 0 && column.NamesPerson()) {
 			c.warn("register.personal", "「%s」像是个人信息，记入以后全区的工作人员都能看、能导出。请改「谁能看」，或者不记这一栏", column.Title)
 		}
 	}
-	money := first(row.Columns, func(column procedure.Column) bool { return column.Type == procedure.FieldMoney })
+	money := findFirst(row.Columns, func(column procedure.Column) bool { return column.Type == procedure.FieldMoney })
 	switch name := row.Columns[0]; {
 	case row.Key == procedure.KeyName && name.NamesPerson():
 		c.warn("register.namesakes", "按「%s」合并，同名的两个人会成为一条。「怎样算一条」请选「%s」，或者按证件号码", name.Title, keyWords[procedure.KeyCase])

@@ -36,7 +36,7 @@ func TestRegisterSettingsAreChecked(t *testing.T) {
 		if len(found) == 0 {
 			found = d.Warnings(func(procedure.Seat) (int, int) { return 1, 0 })
 		}
-		require.Equal(t, c.want, joined(found, func(f Flaw) string { return f.Code }), name)
+		require.Equal(t, c.want, joinWords(found, func(f Flaw) string { return f.Code }), name)
 	}
 }
 
@@ -56,10 +56,10 @@ func TestTheRegistersOfTemplatesAreSharedAndMergedByName(t *testing.T) {
 	t.Parallel()
 	for _, name := range Templates() {
 		d := Template(name)
-		for _, e := range d.entries() {
+		for _, e := range d.registerEntries() {
 			row := d.Row(e).WithDefaults()
 			c := &checker{d: d}
-			c.registerWarnings(e)
+			c.warnAboutRegister(e)
 			require.Empty(t, c.warnings, name)
 			if e.Readers == procedure.ReadersCase { // it lists persons or payments
 				continue

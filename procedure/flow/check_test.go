@@ -20,7 +20,7 @@ func codes(flaws []Flaw) (all []string) {
 }
 
 func (d *Definition) insert(before string, lines ...Line) {
-	d.Order = slices.Insert(d.Order, index(d.Order, before), lines...)
+	d.Order = slices.Insert(d.Order, lineIndex(d.Order, before), lines...)
 }
 
 func ask(name string) Line {
@@ -145,8 +145,8 @@ func TestTooManyWaysAreRefused(t *testing.T) {
 func TestVacantPosts(t *testing.T) {
 	t.Parallel()
 	d := Template("report")
-	require.Empty(t, d.Unheld(func(procedure.Role) bool { return true }))
-	require.Equal(t, []string{"seat.vacant grid"}, codes(d.Unheld(func(r procedure.Role) bool { return r != procedure.GridWorker })))
+	require.Empty(t, d.CheckVacancies(func(procedure.Role) bool { return true }))
+	require.Equal(t, []string{"seat.vacant grid"}, codes(d.CheckVacancies(func(r procedure.Role) bool { return r != procedure.GridWorker })))
 }
 
 // meeting is a template in which the law has fixed a display and a quorum.
@@ -164,7 +164,7 @@ func TestAQuorumIsTriedOnBothSides(t *testing.T) {
 	d := meeting()
 	var told []string
 	for _, way := range Check(d).Ways {
-		told = append(told, d.Told(way))
+		told = append(told, d.Summarize(way))
 	}
 	require.Contains(t, strings.Join(told, "\n"), "到会：30", "half of 60 is not more than half")
 }

@@ -13,26 +13,26 @@ import (
 // Procedure compiles the definition into the procedure.Procedure that workflows and pages use. The result has no form: see Published.
 func (d *Definition) Procedure() procedure.Procedure {
 	p := procedure.Procedure{Name: d.Name, Summary: d.Summary, Duration: d.Duration, Prepare: append([]string{}, d.Prepare...), Prefix: d.Prefix,
-		Pauses: d.Pauses, Figures: map[string]int64{}, Investigations: d.investigations()}
+		Pauses: d.Pauses, Figures: map[string]int64{}, Investigations: d.objectionStages()}
 	if len(d.Starts) > 0 {
 		p.Initiator, p.Also = d.Starts[0], d.Starts[1:]
 	}
-	d.describe(&p, nil, d.Order)
-	p.SealedWhy = when(d.pays(), "款项已经发放，不能撤回，请联系办理单位。")
-	p.Tables = d.storedTables()
+	d.compileList(&p, nil, d.Order)
+	p.SealedWhy = textIf(d.recordsPayment(), "款项已经发放，不能撤回，请联系办理单位。")
+	p.Tables = d.compileTables()
 	d.markJudging(&p)
 	markCallBacks(p.Stages)
 	return p
 }
 
 // compileList adds the stages of a list to p; around are the lines of the enclosing lists.
-func (d *Definition) describe(p *procedure.Procedure, around []Line, list []Line) {
+func (d *Definition) compileList(p *procedure.Procedure, around []Line, list []Line) {
 	for i, l := range list {
 		for _, inner := range l.Lists() {
-			d.describe(p, slices.Concat(list, around), inner)
+			d.compileList(p, slices.Concat(list, around), inner)
 		}
 		if l.Open != nil {
-			d.describeOpen(p, l)
+			d.compileOpen(p, l)
 		}
 		if l.Call != nil {
 			p.Stages = append(p.Stages, d.CallFailedStage(l.Name))
@@ -40,7 +40,7 @@ func (d *Definition) describe(p *procedure.Procedure, around []Line, list []Line
 		if l.Ask == nil {
 			continue
 		}
-		s := d.stage(list, i, around)
+		s := d.compileStage(list, i, around)
 		if len(l.Ask.Within) == 1 { // otherwise the period depends on the case's values
 			p.Figures[l.Name] = int64(l.Ask.Within[0].N)
 		}
@@ -51,12 +51,12 @@ func (d *Definition) describe(p *procedure.Procedure, around []Line, list []Line
 	}
 }
 
-func (d *Definition) stage(list []Line, i int, around []Line) procedure.Stage {
+func (d *Definition) compileStage(list []Line, i int, around []Line) procedure.Stage {
 	name, s := list[i].Name, list[i].Ask
 	out := procedure.Stage{Name: name, Title: s.Title, Segment: cmp.Or(s.Segment, s.Title), Does: s.Does, Basis: s.Basis, Sign: s.Sign, Quorum: s.Quorum,
 		Seat: d.Seat(s.Who), EscalateTo: d.Seat(*cmp.Or(s.Above, &d.Above)), Undated: s.Undated, Clock: s.On, RemindDays: 2, System: s.System}
-	out.Excludes = d.excludes(out.Seat)
-	if s.Sign == procedure.Single && (d.several(s.Who) || s.System != "") {
+	out.Excludes = d.recusedParties(out.Seat)
+	if s.Sign == procedure.Single && (d.mayAskSeveral(s.Who) || s.System != "") {
 		out.Sign = procedure.Any
 	}
 	within := s.Within
@@ -74,36 +74,36 @@ func (d *Definition) stage(list []Line, i int, around []Line) procedure.Stage {
 	if s.Silence != "" {
 		out.Silence = procedure.Noted
 	}
-	out.Asks = d.askedAt(name)
+	out.Asks = d.fieldsAskedAt(name)
 	if s.Corrects {
 		out.Writes = []string{procedure.Application}
 	}
 	out.Corrects, out.Anew = s.Corrects || len(out.Asks) > 0, len(out.Asks) > 0 && !s.Corrects
-	out.Binding = s.Binding || out.Corrects || s.pays() || s.System != ""
+	out.Binding = s.Binding || out.Corrects || s.recordsPayment() || s.System != ""
 	out.CanTakeBack = !out.Binding && s.Sign == procedure.Single
 	for _, a := range s.Answers {
-		o, next := d.option(a, list, i, around)
+		o, next := d.compileOption(a, list, i, around)
 		out.Options = append(out.Options, o)
 		out.CanTakeBack = out.CanTakeBack && next && len(a.Clocks) == 0 && !a.Aside
 	}
-	out.Lane = d.lane(name)
+	out.Lane = d.compileLane(name)
 	s.compileReporting(&out)
-	if s.goesAside() {
+	if s.hasDetour() {
 		out.Clock = name
 	}
 	if len(s.Back) > 0 {
 		out.Options = append(out.Options, procedure.Option{Answer: procedure.Return, Label: "退回", Effect: procedure.Back, Opinion: true})
 	}
 	for _, back := range s.Back {
-		out.CanTakeBack = out.CanTakeBack && index(list, back) >= 0 && len(list[index(list, back)].When) == 0
+		out.CanTakeBack = out.CanTakeBack && lineIndex(list, back) >= 0 && len(list[lineIndex(list, back)].When) == 0
 	}
 	return out
 }
 
 // compileOption converts an answer to a button. next reports that the answer always leads directly to a stage of the same list;
 // only then can it be taken back until that stage answers.
-func (d *Definition) option(a Answer, list []Line, i int, around []Line) (o procedure.Option, next bool) {
-	o = procedure.Option{Answer: a.Answer, Label: a.Label, Said: a.word(), Effect: procedure.Forward, Opinion: a.Opinion, Attachment: a.Attachment,
+func (d *Definition) compileOption(a Answer, list []Line, i int, around []Line) (o procedure.Option, next bool) {
+	o = procedure.Option{Answer: a.Answer, Label: a.Label, Said: a.summary(), Effect: procedure.Forward, Opinion: a.Opinion, Attachment: a.Attachment,
 		Danger: a.Danger, Told: a.Told, Resident: a.Resident, Applicant: a.Resident != "" && list[i].Ask.Corrects, SkipsForm: a.SkipsForm, Pays: a.Pays}
 	if a.Names != nil {
 		o.To = &procedure.Addressee{Role: a.Names.Role, Levels: a.Names.Levels, People: a.Names.People, Least: a.Names.Least}
@@ -111,14 +111,14 @@ func (d *Definition) option(a Answer, list []Line, i int, around []Line) (o proc
 	}
 	i++
 	if a.Then != "" {
-		i = index(list, a.Then)
+		i = lineIndex(list, a.Then)
 	}
 	var to *Line
 	switch {
 	case a.Then == Back:
 		o.After = "回到申请的环节，接着办理"
 	case i < 0:
-		to = first(around, func(l Line) bool { return l.Name == a.Then })
+		to = findFirst(around, func(l Line) bool { return l.Name == a.Then })
 	case i < len(list):
 		to = &list[i]
 	}
@@ -129,14 +129,14 @@ func (d *Definition) option(a Answer, list []Line, i int, around []Line) (o proc
 		o.Effect, o.Opinion, o.After = procedure.Stop, true, "办件结束，"+to.End.State.Ending()
 		return o, false
 	}
-	o.After = d.issuing(to)
+	o.After = d.describeIssuing(to)
 	if to.Issue != nil {
-		if end := refusalBehind(to, list, around); end != nil {
+		if end := refusalAfterDocuments(to, list, around); end != nil {
 			o.Effect, o.Opinion, o.After = procedure.Stop, true, o.After+"；办件结束，"+end.State.Ending()
 			return o, false
 		}
 	}
-	next = byPerson(to) && i >= 0
+	next = isHumanStage(to) && i >= 0
 	for i >= 0 && i+1 < len(list) && len(list[i+1].When) == 0 && (to.Clock != nil || to.Enter != nil || to.Copy != nil || to.Issue != nil || to.Call != nil || to.Phase != "") {
 		i++
 		to = &list[i] // the button names the next stage, not the automatic lines before it
@@ -154,35 +154,35 @@ func (d *Definition) option(a Answer, list []Line, i int, around []Line) (o proc
 
 // Seat converts a Who into a procedure.Seat. For a holder named by an answer it uses the post of the first such answer.
 func (d *Definition) Seat(w Who) procedure.Seat {
-	if placed(w.At) {
+	if isBuiltInPlace(w.At) {
 		return w.placedSeat()
 	}
-	if n := d.naming(w.At); n != nil {
+	if n := d.findNaming(w.At); n != nil {
 		w.Role = n.Role
 	}
 	return procedure.Seat{Role: w.Role, Where: procedure.AtTarget}
 }
 
-// placed reports whether at is one of the built-in places (procedure.Where).
-func placed(at string) bool {
+// isBuiltInPlace reports whether at is one of the built-in places (procedure.Where).
+func isBuiltInPlace(at string) bool {
 	return slices.Contains([]procedure.Where{procedure.AtInitiator, procedure.AtDistrict, procedure.AtStreets, procedure.AtCommunities}, procedure.Where(at))
 }
 
 // findNaming returns the Naming of the first answer that assigns holders under this name, or nil.
-func (d *Definition) naming(as string) *Naming {
+func (d *Definition) findNaming(as string) *Naming {
 	for _, l := range d.Lines() {
 		if l.Ask == nil {
 			continue
 		}
-		if a := first(l.Ask.Answers, func(a Answer) bool { return a.Names != nil && a.Names.As == as }); a != nil {
+		if a := findFirst(l.Ask.Answers, func(a Answer) bool { return a.Names != nil && a.Names.As == as }); a != nil {
 			return a.Names
 		}
 	}
 	return nil
 }
 
-// several reports whether more than one unit or person may be asked in a seat.
-func (d *Definition) several(w Who) bool {
+// mayAskSeveral reports whether more than one unit or person may be asked in a seat.
+func (d *Definition) mayAskSeveral(w Who) bool {
 	if w.Everyone || d.ChoosesPeople(w) {
 		return true
 	}
@@ -197,16 +197,16 @@ func (d *Definition) several(w Who) bool {
 }
 
 // isLater reports whether stage comes after than in the order, and not in a parallel lane. The empty stage is the filing.
-func (d *Definition) later(stage, than string) bool {
+func (d *Definition) isLater(stage, than string) bool {
 	lines := d.Lines()
 	at := func(name string) int { return slices.IndexFunc(lines, func(l *Line) bool { return l.Name == name }) }
-	return at(stage) > at(than) && !d.beside(stage, than)
+	return at(stage) > at(than) && !d.areParallel(stage, than)
 }
 
 // Row returns what an entry writes into its register.
 func (d *Definition) Row(e Entry) procedure.Registered {
 	row := procedure.Registered{Register: e.Register, State: e.State, Readers: e.Readers, Posts: e.Posts, Key: e.Key, KeyField: e.KeyField}
-	if d.entersResidents(e) { // as the privacy notice for residents says
+	if d.recordsResidentData(e) { // as the privacy notice for residents says
 		row.Readers = procedure.ReadersCase
 	}
 	for _, name := range e.Fields {
@@ -215,14 +215,14 @@ func (d *Definition) Row(e Entry) procedure.Registered {
 	return row
 }
 
-// Holding returns the post that the units in a field must have: that of a stage which asks them, or else the usual one of their level.
-func (d *Definition) Holding(f Field) procedure.Role {
+// RequiredPost returns the post that the units in a field must have: that of a stage which asks them, or else the usual one of their level.
+func (d *Definition) RequiredPost(f Field) procedure.Role {
 	for _, l := range d.Lines() {
 		at, within := f.Name, []*Line{l}
 		if l.Each != nil && l.Each.Of == f.Name {
-			at, within = Unit, flatten(l.Each.Do)
+			at, within = Unit, flattenLines(l.Each.Do)
 		}
-		if asks := first(within, func(l *Line) bool { return l.Ask != nil && l.Ask.Who.At == at }); asks != nil {
+		if asks := findFirst(within, func(l *Line) bool { return l.Ask != nil && l.Ask.Who.At == at }); asks != nil {
 			return (*asks).Ask.Who.Role
 		}
 	}

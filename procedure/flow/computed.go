@@ -82,8 +82,8 @@ func (d *Definition) computedFields() (names []string) {
 	return names
 }
 
-// followsFiling reports whether a computed field depends on a filed one, so that a correction can change it.
-func (d *Definition) followsFiling(name string) bool {
+// isComputedFromFiling reports whether a computed field depends on a filed one, so that a correction can change it.
+func (d *Definition) isComputedFromFiling(name string) bool {
 	if f := d.Field(name); f == nil || f.Computed == nil {
 		return false
 	}
@@ -94,15 +94,15 @@ func (d *Definition) followsFiling(name string) bool {
 	return following[name]
 }
 
-// corrected reports whether a correction can change a field that a line has read.
-func (d *Definition) corrected(name, line string) bool {
-	return d.filed(name) || d.followsFiling(name) && !d.later(d.Field(name).At, line)
+// isCorrectableAt reports whether a correction can change a field that a line has read.
+func (d *Definition) isCorrectableAt(name, line string) bool {
+	return d.isFiledField(name) || d.isComputedFromFiling(name) && !d.isLater(d.Field(name).At, line)
 }
 
-// computedAt reports whether a stage computes a field anew; the empty stage is the filing.
-func (d *Definition) computedAt(f Field, stage string) bool {
+// isComputedAt reports whether a stage computes a field anew; the empty stage is the filing.
+func (d *Definition) isComputedAt(f Field, stage string) bool {
 	s := d.Stage(stage)
-	return f.Computed != nil && (f.At == stage || s != nil && s.Corrects && !d.later(f.At, stage) && d.followsFiling(f.Name))
+	return f.Computed != nil && (f.At == stage || s != nil && s.Corrects && !d.isLater(f.At, stage) && d.isComputedFromFiling(f.Name))
 }
 
 // decimals is the number of decimal places in a field's integers.
@@ -128,7 +128,7 @@ func mulDiv(a, b, c int64) (n int64, exact bool) {
 
 // arithmeticFunc returns the function that computes a sum of fields, a difference, a product or a quotient. A divisor must not be
 // 0.
-func (d *Definition) arithmetic(f Field) func(of []int64) (n int64, exact bool) {
+func (d *Definition) arithmeticFunc(f Field) func(of []int64) (n int64, exact bool) {
 	switch f.op() {
 	case OpSum:
 		return func(of []int64) (sum int64, exact bool) {
@@ -165,7 +165,7 @@ func age(born, on calendar.Date) int64 {
 func (p Period) gap() Gap { return Gap{N: p.N, Unit: p.Unit} }
 
 // matchingBand returns the index of the first band whose tests hold, or -1.
-func (c *Computed) band(values Values) int {
+func (c *Computed) matchingBand(values Values) int {
 	return slices.IndexFunc(c.Bands, func(b Band) bool { return values.Hold(b.When) })
 }
 
@@ -180,7 +180,7 @@ func (d *Definition) withSources(names []string) []string {
 }
 
 // translateComputed returns a template's Computed with the field names of the copy.
-func (names counterparts) computed(c *Computed) *Computed {
+func (names counterparts) translateComputed(c *Computed) *Computed {
 	if c == nil {
 		return nil
 	}
@@ -190,7 +190,7 @@ func (names counterparts) computed(c *Computed) *Computed {
 		own.Of = append(own.Of, names[name])
 	}
 	for _, b := range c.Bands {
-		own.Bands = append(own.Bands, Band{names.tests(b.When), b.Value})
+		own.Bands = append(own.Bands, Band{names.translateTests(b.When), b.Value})
 	}
 	return &own
 }

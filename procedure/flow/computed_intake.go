@@ -14,7 +14,7 @@ import (
 )
 
 // computedState holds what the validation of a form has found about computed fields and identity numbers.
-type computing struct {
+type computedState struct {
 	derived map[string]any // nil: empty
 	unknown []string       // computed fields with a source that is wrong
 	persons []procedure.PersonSeen
@@ -22,24 +22,24 @@ type computing struct {
 }
 
 // computedValue is a computed value, or the reason why there is none.
-type outcome struct {
+type computedValue struct {
 	n       int64 // or missing
 	rounded bool
 	why     string // it is missing although its sources are filled in
 }
 
 // computeField sets the value of a computed field. A stage that changes none of its sources keeps the stored value.
-func (r *reading) compute(ctx context.Context, f Field, form map[string]json.RawMessage) (err error) {
-	d, o := r.Definition, outcome{n: missing}
-	anew := d.computedAt(f, r.who.Stage)
+func (r *formReader) computeField(ctx context.Context, f Field, form map[string]json.RawMessage) (err error) {
+	d, o := r.Definition, computedValue{n: missing}
+	anew := d.isComputedAt(f, r.who.Stage)
 	wrong := func(name string) bool {
 		return slices.Contains(r.unknown, name) || slices.ContainsFunc(r.findings, func(found procedure.Finding) bool {
 			return found.Level == procedure.Block && (found.Field == name || strings.HasPrefix(found.Field, name+"."))
 		})
 	}
-	stored, _ := f.value(form[f.Name])
+	stored, _ := f.parseValue(form[f.Name])
 	switch {
-	case d.later(f.At, r.who.Stage) || !r.values.Hold(f.When):
+	case d.isLater(f.At, r.who.Stage) || !r.values.Hold(f.When):
 	case !anew:
 		o.n = stored.number()
 	case slices.ContainsFunc(f.sources(), wrong):
@@ -52,60 +52,60 @@ func (r *reading) compute(ctx context.Context, f Field, form map[string]json.Raw
 	r.derived[f.Name] = nil
 	if o.n == missing {
 		if o.why != "" && !f.Optional {
-			r.block("form.computed", f, "算不出「%s」：%s", f.Title, o.why)
+			r.addError("form.computed", f, "算不出「%s」：%s", f.Title, o.why)
 		}
 		return nil
 	}
-	v := f.numbered(o.n)
+	v := f.valueOfNumber(o.n)
 	r.values, r.derived[f.Name] = append(r.values, v), o.n
 	if f.Type == procedure.FieldDate {
 		r.derived[f.Name] = v.Is
 	}
 	if anew {
-		r.judgeComputed(f, o)
+		r.checkComputedValue(f, o)
 	}
 	return nil
 }
 
 // checkComputedValue adds a finding that shows a computed value to a user who may see it, and refuses a value out of bounds.
-func (r *reading) judgeComputed(f Field, o outcome) {
-	shown := f.shown(o.n)
+func (r *formReader) checkComputedValue(f Field, o computedValue) {
+	shown := f.formatValue(o.n)
 	if f.ForStaff() && r.who.Actor.Role == procedure.Resident { // the checker allows it no bounds
 		return
 	}
 	if o.n >= overflow {
-		r.block("computed.range", f, "「%s」不能超过 %s，按所填的内容会超过", f.Title, f.shown(f.most()))
+		r.addError("computed.range", f, "「%s」不能超过 %s，按所填的内容会超过", f.Title, f.formatValue(f.limit()))
 		return
 	}
 	found := procedure.Finding{Level: procedure.Fine, Code: "computed", Field: f.Name, Value: shown,
-		Message: fmt.Sprintf("「%s」是 %s%s", f.Title, shown, when(o.rounded, "（有零头，已经舍去）"))}
+		Message: fmt.Sprintf("「%s」是 %s%s", f.Title, shown, textIf(o.rounded, "（有零头，已经舍去）"))}
 	if f.ForStaff() && o.n > 0 {
 		found.Level = procedure.Warn
 	}
 	r.findings = append(r.findings, found)
-	least, most := f.span()
+	least, most := f.valueRange()
 	switch bound := r.values.Get(f.Within).number(); {
 	case f.Type == procedure.FieldDate:
 	case o.n < least:
-		r.block("computed.range", f, "「%s」须达到 %s，按所填的内容是 %s", f.Title, f.shown(least), shown)
+		r.addError("computed.range", f, "「%s」须达到 %s，按所填的内容是 %s", f.Title, f.formatValue(least), shown)
 	case o.n > most && f.ForStaff():
-		r.block("computed.range", f, "同一人已经办过或正在办理，不能再申请：「%s」是 %s", f.Title, shown)
+		r.addError("computed.range", f, "同一人已经办过或正在办理，不能再申请：「%s」是 %s", f.Title, shown)
 	case o.n > most:
-		r.block("computed.range", f, "「%s」不能超过 %s，按所填的内容是 %s", f.Title, f.shown(most), shown)
+		r.addError("computed.range", f, "「%s」不能超过 %s，按所填的内容是 %s", f.Title, f.formatValue(most), shown)
 	case bound != missing && o.n > bound:
-		r.block("computed.range", f, "「%s」不能多于%s，按所填的内容是 %s", f.Title, r.Definition.called(f.Within), shown)
+		r.addError("computed.range", f, "「%s」不能多于%s，按所填的内容是 %s", f.Title, r.Definition.displayName(f.Within), shown)
 	}
 }
 
 // formatValue formats a value for display, with the unit of an age or of a count of cases.
-func (f Field) shown(n int64) string {
+func (f Field) formatValue(n int64) string {
 	if f.Type == procedure.FieldDate {
 		return dayOf(n).Long()
 	}
-	return f.figure(n) + when(f.Unit == "", map[Op]string{OpAge: " 周岁", OpCases: " 件"}[f.op()])
+	return f.formatNumber(n) + textIf(f.Unit == "", map[Op]string{OpAge: " 周岁", OpCases: " 件"}[f.op()])
 }
 
-func (r *reading) evaluate(ctx context.Context, f Field, form map[string]json.RawMessage) (outcome, error) {
+func (r *formReader) evaluate(ctx context.Context, f Field, form map[string]json.RawMessage) (computedValue, error) {
 	d, c := r.Definition, f.Computed
 	var of []int64
 	for _, name := range c.Of {
@@ -113,44 +113,44 @@ func (r *reading) evaluate(ctx context.Context, f Field, form map[string]json.Ra
 	}
 	switch {
 	case c.Op == OpBands:
-		if i := c.band(r.values); i >= 0 {
-			return outcome{n: c.Bands[i].Value}, nil
+		if i := c.matchingBand(r.values); i >= 0 {
+			return computedValue{n: c.Bands[i].Value}, nil
 		}
-		return outcome{n: missing, why: "不符合任何一档的条件"}, nil
+		return computedValue{n: missing, why: "不符合任何一档的条件"}, nil
 	case c.Op == OpCount:
-		return outcome{n: int64(len(r.values.Get(c.Of[0]).Rows))}, nil
+		return computedValue{n: int64(len(r.values.Get(c.Of[0]).Rows))}, nil
 	case c.Column != "":
-		return outcome{n: r.values.Get(c.Of[0]).Sum(c.Column)}, nil
+		return computedValue{n: r.values.Get(c.Of[0]).Sum(c.Column)}, nil
 	case c.Op == OpSum:
 		of = slices.DeleteFunc(of, func(n int64) bool { return n == missing })
 	case r.values.Get(c.Of[0]).Is == "":
-		return outcome{n: missing}, nil
+		return computedValue{n: missing}, nil
 	case c.Op == OpCases:
 		return r.countCases(ctx, f, form[f.Name])
 	case c.Op == OpAfter:
-		return outcome{n: dayNumber(c.Period.gap().from(dayOf(of[0])))}, nil
+		return computedValue{n: dayNumber(c.Period.gap().addTo(dayOf(of[0])))}, nil
 	case c.Op == OpAge:
 		born, card := r.values.Get(c.Of[0]).Born()
 		if !card {
 			born = dayOf(of[0])
 		}
 		if n := age(born, dayOf(r.values.Get(FiledOn).number())); n >= 0 {
-			return outcome{n: n}, nil
+			return computedValue{n: n}, nil
 		}
-		return outcome{n: missing, why: d.called(c.Of[0]) + "晚于发起当天"}, nil
+		return computedValue{n: missing, why: d.displayName(c.Of[0]) + "晚于发起当天"}, nil
 	case of[1] == missing:
-		return outcome{n: missing}, nil
+		return computedValue{n: missing}, nil
 	case c.Op == OpQuotient && of[1] == 0:
-		return outcome{n: missing, why: d.called(c.Of[1]) + "是 0"}, nil
+		return computedValue{n: missing, why: d.displayName(c.Of[1]) + "是 0"}, nil
 	}
-	n, exact := d.arithmetic(f)(of)
-	return outcome{n: n, rounded: !exact}, nil
+	n, exact := d.arithmeticFunc(f)(of)
+	return computedValue{n: n, rounded: !exact}, nil
 }
 
 var errNoPersons = errors.New("the intake cannot look up the cases of a person")
 
 // loadCasesOf returns the cases with an identity number, cached for this validation.
-func (r *reading) casesOf(ctx context.Context, number string) ([]procedure.PersonCase, error) {
+func (r *formReader) loadCasesOf(ctx context.Context, number string) ([]procedure.PersonCase, error) {
 	if found, known := r.cases[number]; known {
 		return found, nil
 	}
@@ -164,15 +164,15 @@ func (r *reading) casesOf(ctx context.Context, number string) ([]procedure.Perso
 	return found, err
 }
 
-// personsSeen returns the identity numbers that the stage writes. All are indexed, since a later version may count by them.
-func (r *reading) personsSeen(ctx context.Context) ([]procedure.PersonSeen, error) {
+// collectPersons returns the identity numbers that the stage writes. All are indexed, since a later version may count by them.
+func (r *formReader) collectPersons(ctx context.Context) ([]procedure.PersonSeen, error) {
 	s := r.Definition.Stage(r.who.Stage)
 	for _, f := range r.Definition.Form {
 		number := r.values.Get(f.Name).Is
 		if f.Type != procedure.FieldID || number == "" || f.At != r.who.Stage && (f.At != "" || !s.Corrects) {
 			continue
 		}
-		if _, err := r.casesOf(ctx, number); err != nil && !errors.Is(err, errNoPersons) {
+		if _, err := r.loadCasesOf(ctx, number); err != nil && !errors.Is(err, errNoPersons) {
 			return nil, err
 		}
 	}
@@ -181,38 +181,38 @@ func (r *reading) personsSeen(ctx context.Context) ([]procedure.PersonSeen, erro
 
 // countCases counts the same person's other cases. A correction that keeps the person and the choices does not raise the stored count:
 // the cases that came later have counted this one.
-func (r *reading) countCases(ctx context.Context, f Field, stored json.RawMessage) (outcome, error) {
-	all, err := r.casesOf(ctx, r.values.Get(f.Computed.Of[0]).Is)
+func (r *formReader) countCases(ctx context.Context, f Field, stored json.RawMessage) (computedValue, error) {
+	all, err := r.loadCasesOf(ctx, r.values.Get(f.Computed.Of[0]).Is)
 	if err != nil {
-		return outcome{}, err
+		return computedValue{}, err
 	}
-	n := int64(len(r.Definition.counted(f, r.values, r.who.Case, all)))
-	own := first(all, func(c procedure.PersonCase) bool { return c.Number == r.who.Case })
-	if was, _ := f.value(stored); own != nil && was.Is != "" && r.Definition.alike(f, r.values, own.Forms[0], true) {
+	n := int64(len(r.Definition.selectCountedCases(f, r.values, r.who.Case, all)))
+	own := findFirst(all, func(c procedure.PersonCase) bool { return c.Number == r.who.Case })
+	if was, _ := f.parseValue(stored); own != nil && was.Is != "" && r.Definition.hasSamePersonAndChoices(f, r.values, own.Forms[0], true) {
 		n = min(n, was.number())
 	}
-	return outcome{n: n}, nil
+	return computedValue{n: n}, nil
 }
 
-func (d *Definition) counted(f Field, values Values, own string, all []procedure.PersonCase) []procedure.PersonCase {
+func (d *Definition) selectCountedCases(f Field, values Values, own string, all []procedure.PersonCase) []procedure.PersonCase {
 	filed, c := dayOf(values.Get(FiledOn).number()), f.Computed
 	return slices.DeleteFunc(slices.Clone(all), func(other procedure.PersonCase) bool {
 		day := calendar.DateOf(other.Filed)
 		apart := c.SameYear && day.Year != filed.Year ||
-			c.Period != nil && !(filed.Before(c.Period.gap().from(day)) && day.Before(c.Period.gap().from(filed)))
-		return other.Number == own || apart || !slices.ContainsFunc(other.Forms, func(form json.RawMessage) bool { return d.alike(f, values, form, false) })
+			c.Period != nil && !(filed.Before(c.Period.gap().addTo(day)) && day.Before(c.Period.gap().addTo(filed)))
+		return other.Number == own || apart || !slices.ContainsFunc(other.Forms, func(form json.RawMessage) bool { return d.hasSamePersonAndChoices(f, values, form, false) })
 	})
 }
 
 // hasSamePersonAndChoices compares a stored form with values. Unless exactly is set, a value that one side lacks counts as equal,
 // because an earlier version may not have asked for it; so does a choice that this version no longer offers.
-func (d *Definition) alike(f Field, values Values, raw json.RawMessage, exactly bool) bool {
+func (d *Definition) hasSamePersonAndChoices(f Field, values Values, raw json.RawMessage, exactly bool) bool {
 	var form map[string]json.RawMessage
 	_ = json.Unmarshal(raw, &form) // it was read when it was stored
 	return !slices.ContainsFunc(f.Computed.Of, func(name string) bool {
 		source, ours := d.Field(name), values.Get(name).Is
-		theirs, _ := source.value(form[name])
-		open := ours == "" || theirs.Is == "" || source.Type == procedure.FieldChoice && source.choice(theirs.Is) == nil
+		theirs, _ := source.parseValue(form[name])
+		open := ours == "" || theirs.Is == "" || source.Type == procedure.FieldChoice && source.findChoice(theirs.Is) == nil
 		return theirs.Is != ours && (exactly || !open)
 	})
 }
@@ -228,7 +228,7 @@ func (p *Published) CountedCases(ctx context.Context, persons procedure.Persons,
 	}
 	d, values := p.Definition, Values{{Name: FiledOn, Is: calendar.DateOf(filed).String()}}
 	for _, f := range d.Form {
-		v, _ := f.value(form[f.Name]) // it was read when it was stored
+		v, _ := f.parseValue(form[f.Name]) // it was read when it was stored
 		values = append(values, v)
 		if !f.ForStaff() || values.Get(f.Computed.Of[0]).Is == "" {
 			continue
@@ -237,7 +237,7 @@ func (p *Published) CountedCases(ctx context.Context, persons procedure.Persons,
 		if err != nil {
 			return nil, err
 		}
-		for _, c := range d.counted(f, values, number, found) {
+		for _, c := range d.selectCountedCases(f, values, number, found) {
 			if !slices.ContainsFunc(all, func(o procedure.PersonCase) bool { return o.Number == c.Number }) {
 				all = append(all, c)
 			}

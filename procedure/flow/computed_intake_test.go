@@ -166,7 +166,7 @@ func TestACorrectionThatChangesAComputedSumGoesBackToWhoAgreedToIt(t *testing.T)
 	require.Contains(t, told(t, p.Intake(district{}), fmt.Sprintf(stored, 300), procedure.Filer{Stage: "mend"}, friday), "3.00 元")
 
 	resumesAt := func(corrected int64) string {
-		sum := func(fen int64) Values { return Values{d.Field("x").numbered(fen)} }
+		sum := func(fen int64) Values { return Values{d.Field("x").valueOfNumber(fen)} }
 		w, _ := d.Advance(Walk{}, d.Order, Result{Answer: procedure.Agree}, nil, Change{Form: sum(100), Filled: true})
 		w, _ = d.Advance(w, d.Order, Result{Answer: procedure.Supplement}, sum(100), Change{Form: sum(100)})
 		w, _ = d.Advance(w, d.Order, Result{Answer: procedure.Submit}, sum(100), Change{Form: sum(corrected), Filled: true})

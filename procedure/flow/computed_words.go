@@ -12,7 +12,7 @@ func (o Op) Title() string {
 }
 
 // describeComputed says how a field is computed, or returns "" if a user fills it in.
-func (d *Definition) computedWords(f Field) string {
+func (d *Definition) describeComputed(f Field) string {
 	c := f.Computed
 	if c == nil {
 		return ""
@@ -21,21 +21,21 @@ func (d *Definition) computedWords(f Field) string {
 		if i >= len(c.Of) {
 			return "「？」"
 		}
-		return d.fieldWord(c.Of[i])
+		return d.fieldDisplayName(c.Of[i])
 	}
 	const rounding = "，零头舍去，不进位"
 	switch c.Op {
 	case OpSum:
-		if column := d.column(c); column != nil {
+		if column := d.summedColumn(c); column != nil {
 			return of(0) + "里各行「" + column.Title + "」的合计"
 		}
-		return strings.ReplaceAll(joined(c.Of, d.fieldWord), "」、「", "」加「")
+		return strings.ReplaceAll(joinWords(c.Of, d.fieldDisplayName), "」、「", "」加「")
 	case OpCount:
 		return of(0) + "的行数"
 	case OpDifference:
 		return of(0) + "减" + of(1) + "，不够减的算 0"
 	case OpProduct:
-		return of(0) + "乘以" + of(1) + when(d.rounds(f), rounding)
+		return of(0) + "乘以" + of(1) + textIf(d.mayRound(f), rounding)
 	case OpQuotient:
 		return of(0) + "除以" + of(1) + rounding
 	case OpAge:
@@ -43,31 +43,31 @@ func (d *Definition) computedWords(f Field) string {
 	case OpAfter:
 		return of(0) + "之后满 " + cmp.Or(c.Period, &Period{}).Length().String() + "的那一天"
 	case OpCases:
-		words := "同一" + of(0) + "在全区在办和已办成的其他办件" + when(d.pays(), "（付过款的，怎样结束都算）")
+		words := "同一" + of(0) + "在全区在办和已办成的其他办件" + textIf(d.recordsPayment(), "（付过款的，怎样结束都算）")
 		if len(c.Of) > 1 {
-			words += "，只算" + joined(c.Of[1:], d.fieldWord) + "相同的"
+			words += "，只算" + joinWords(c.Of[1:], d.fieldDisplayName) + "相同的"
 		}
 		if c.Period != nil {
 			words += "，只算 " + c.Period.Length().String() + "内发起的"
 		}
-		return words + when(c.SameYear, "，只算同一自然年度发起的") + "；撤回的和未通过的不算"
+		return words + textIf(c.SameYear, "，只算同一自然年度发起的") + "；撤回的和未通过的不算"
 	}
 	var bands []string
 	for _, b := range c.Bands {
-		lead := cmp.Or(when(len(b.When) > 0, d.all(b.When)+"的"), when(len(c.Bands) > 1, "其他"), "固定为")
-		bands = append(bands, lead+" "+f.shown(b.Value))
+		lead := cmp.Or(textIf(len(b.When) > 0, d.describeTests(b.When)+"的"), textIf(len(c.Bands) > 1, "其他"), "固定为")
+		bands = append(bands, lead+" "+f.formatValue(b.Value))
 	}
 	return strings.Join(bands, "；否则，")
 }
 
-func (d *Definition) column(c *Computed) *Field {
+func (d *Definition) summedColumn(c *Computed) *Field {
 	if len(c.Of) != 1 || d.Field(c.Of[0]) == nil {
 		return nil
 	}
 	return d.Field(c.Of[0]).Column(c.Column)
 }
 
-func (d *Definition) rounds(f Field) bool {
+func (d *Definition) mayRound(f Field) bool {
 	places := 0
 	for _, name := range f.sources() {
 		places += cmp.Or(d.Field(name), &Field{}).decimals()
@@ -76,10 +76,10 @@ func (d *Definition) rounds(f Field) bool {
 }
 
 // addComputedHints adds the computed fields, each with its description, to the console's layout hints.
-func (d *Definition) computedHints(hints map[string]any) {
+func (d *Definition) addComputedHints(hints map[string]any) {
 	how := map[string]string{}
 	for _, name := range d.computedFields() {
-		how[name] = d.computedWords(*d.Field(name))
+		how[name] = d.describeComputed(*d.Field(name))
 	}
 	if len(how) > 0 {
 		hints["computed"], hints["counts"] = how, d.CountsCases()

@@ -34,15 +34,15 @@ func (g Gap) months() int {
 }
 
 // addTo returns the day that lies the gap after day.
-func (g Gap) from(day calendar.Date) calendar.Date {
+func (g Gap) addTo(day calendar.Date) calendar.Date {
 	if n := g.months(); n != 0 {
 		return day.AddMonths(n)
 	}
 	return day.AddDays(g.N)
 }
 
-// dates returns the names of the earlier and the later day of a test on dates. gap is nil for any other test.
-func (t Test) dates() (earlier, later string, gap *Gap) {
+// dateOperands returns the names of the earlier and the later day of a test on dates. gap is nil for any other test.
+func (t Test) dateOperands() (earlier, later string, gap *Gap) {
 	switch {
 	case t.Before != nil:
 		return t.Of, cmp.Or(t.Before.Of, FiledOn), t.Before
@@ -53,7 +53,7 @@ func (t Test) dates() (earlier, later string, gap *Gap) {
 }
 
 // threshold returns the smallest number that meets a test against a constant; ok is false for any other test.
-func (t Test) least() (n int64, ok bool) {
+func (t Test) threshold() (n int64, ok bool) {
 	switch {
 	case t.AtLeast != nil:
 		return *t.AtLeast, true
@@ -64,19 +64,19 @@ func (t Test) least() (n int64, ok bool) {
 }
 
 // flattenTests returns the tests and their alternatives as one list, without nesting.
-func leaves(tests []Test) (all []Test) {
+func flattenTests(tests []Test) (all []Test) {
 	for _, t := range tests {
 		alternatives := t.Or
 		t.Or = nil
-		all = append(append(all, t), leaves(alternatives)...)
+		all = append(append(all, t), flattenTests(alternatives)...)
 	}
 	return all
 }
 
 // namesIn returns the names that tests read.
 func namesIn(tests ...Test) (names []string) {
-	for _, t := range leaves(tests) {
-		switch earlier, later, gap := t.dates(); {
+	for _, t := range flattenTests(tests) {
+		switch earlier, later, gap := t.dateOperands(); {
 		case gap != nil:
 			names = append(names, earlier, later)
 		case t.Share != nil:
@@ -88,7 +88,7 @@ func namesIn(tests ...Test) (names []string) {
 	return names
 }
 
-func (t Test) since2() bool {
+func (t Test) needsFormat2() bool {
 	return t.MoreThan != nil || t.Before != nil || t.After != nil || len(t.Or) > 0
 }
 
@@ -103,71 +103,71 @@ func (d *Definition) allTests() []Test {
 		}
 	}
 	for _, l := range d.Lines() {
-		all = append(all, d.tests(*l)...)
+		all = append(all, d.testsOf(*l)...)
 	}
 	return all
 }
 
-// decided reports whether the result of a test follows from the known names alone.
-func (vs Values) decided(t Test, known func(name string) bool) bool {
+// determines reports whether the result of a test follows from the known names alone.
+func (vs Values) determines(t Test, known func(name string) bool) bool {
 	readable := func(t Test) bool {
 		return !slices.ContainsFunc(namesIn(t), func(name string) bool { return name != FiledOn && !known(name) })
 	}
-	return readable(t) || slices.ContainsFunc(leaves([]Test{t}), func(one Test) bool { return readable(one) && vs.Hold([]Test{one}) })
+	return readable(t) || slices.ContainsFunc(flattenTests([]Test{t}), func(one Test) bool { return readable(one) && vs.Hold([]Test{one}) })
 }
 
-func (c *checker) tests(all []Test) {
+func (c *checker) checkTests(all []Test) {
 	for _, t := range all {
 		if slices.ContainsFunc(t.Or, func(o Test) bool { return len(o.Or) > 0 }) {
-			c.flaw("when.value", "「或者」里不能再套「或者」，请并排写")
+			c.addFlaw("when.value", "「或者」里不能再套「或者」，请并排写")
 		}
 	}
-	for _, t := range leaves(all) {
-		f, l := cmp.Or(c.d.Field(t.Of), c.d.figure(t.Of)), c.d.Line(t.Of)
-		numeric := f != nil && f.summable()
-		_, _, gap := t.dates()
+	for _, t := range flattenTests(all) {
+		f, l := cmp.Or(c.d.Field(t.Of), c.d.findFigure(t.Of)), c.d.Line(t.Of)
+		numeric := f != nil && f.isNumeric()
+		_, _, gap := t.dateOperands()
 		switch {
 		case f == nil && (l == nil || l.Ask == nil && l.Open == nil):
-			c.flaw("when.value", "条件用到的栏目或环节不存在")
-		case count(len(t.Is) > 0, t.AtLeast != nil, t.MoreThan != nil, t.Share != nil, t.Before != nil, t.After != nil) != 1:
-			c.flaw("when.value", "请写明对%s的条件", c.d.called(t.Of))
-		case gap != nil && !c.dated(t.Of):
-			c.flaw("when.value", "%s不是日期，不能比早晚", c.d.called(t.Of))
-		case gap != nil && gap.Of != "" && (gap.Of == t.Of || !c.dated(gap.Of)):
-			c.flaw("when.value", "%s只能和发起当天或者另一个日期栏目比", c.d.called(t.Of))
+			c.addFlaw("when.value", "条件用到的栏目或环节不存在")
+		case countTrue(len(t.Is) > 0, t.AtLeast != nil, t.MoreThan != nil, t.Share != nil, t.Before != nil, t.After != nil) != 1:
+			c.addFlaw("when.value", "请写明对%s的条件", c.d.displayName(t.Of))
+		case gap != nil && !c.isDateField(t.Of):
+			c.addFlaw("when.value", "%s不是日期，不能比早晚", c.d.displayName(t.Of))
+		case gap != nil && gap.Of != "" && (gap.Of == t.Of || !c.isDateField(gap.Of)):
+			c.addFlaw("when.value", "%s只能和发起当天或者另一个日期栏目比", c.d.displayName(t.Of))
 		case gap != nil && (gap.N < 1 || gap.N > maxGap[gap.Unit]):
-			c.flaw("when.value", "两个日期相隔多久按日、月或年算，至少 1 日，最长 150 年")
+			c.addFlaw("when.value", "两个日期相隔多久按日、月或年算，至少 1 日，最长 150 年")
 		case gap != nil:
 		case len(t.Is) == 0 && !numeric:
-			c.flaw("when.value", "%s不是数字，不能比大小", c.d.called(t.Of))
-		case t.MoreThan != nil && (*t.MoreThan < 0 || *t.MoreThan > f.ceiling()):
-			c.flaw("when.value", "和%s比的数不在它能填的范围里", c.d.called(t.Of))
-		case t.Share != nil && (t.Share.Num < 1 || t.Share.Num > t.Share.Den || t.Share.Den > 1000 || !c.earlier(t.Share.Of, *f, f.Type) && !c.d.shareOfFigure(t)):
-			c.flaw("when.value", "比例须是真分数，并且以表里排在前面的同类栏目为基数")
-		case t.Share != nil && !c.d.samePlaces(*f, t.Share.Of):
-			c.flaw("when.value", "%s和%s的小数位数须一样，才能算比例", c.d.called(t.Of), c.d.called(t.Share.Of))
+			c.addFlaw("when.value", "%s不是数字，不能比大小", c.d.displayName(t.Of))
+		case t.MoreThan != nil && (*t.MoreThan < 0 || *t.MoreThan > f.maxLimit()):
+			c.addFlaw("when.value", "和%s比的数不在它能填的范围里", c.d.displayName(t.Of))
+		case t.Share != nil && (t.Share.Num < 1 || t.Share.Num > t.Share.Den || t.Share.Den > 1000 || !c.isEarlierField(t.Share.Of, *f, f.Type) && !c.d.isShareOfFigure(t)):
+			c.addFlaw("when.value", "比例须是真分数，并且以表里排在前面的同类栏目为基数")
+		case t.Share != nil && !c.d.hasSamePlaces(*f, t.Share.Of):
+			c.addFlaw("when.value", "%s和%s的小数位数须一样，才能算比例", c.d.displayName(t.Of), c.d.displayName(t.Share.Of))
 		}
 		for _, is := range t.Is {
-			if !slices.Contains(c.d.possible(t.Of), is) {
-				c.flaw("when.value", "%s不会是 %.40q", c.d.called(t.Of), is)
+			if !slices.Contains(c.d.possibleValues(t.Of), is) {
+				c.addFlaw("when.value", "%s不会是 %.40q", c.d.displayName(t.Of), is)
 			}
 		}
 	}
 }
 
 // checkFormTests checks tests that the form's page evaluates too. The page supports neither alternatives nor dates.
-func (c *checker) formTests(all []Test) {
-	c.tests(all)
+func (c *checker) checkFormTests(all []Test) {
+	c.checkTests(all)
 	if slices.ContainsFunc(all, func(t Test) bool { return len(t.Or) > 0 || t.Before != nil || t.After != nil }) {
-		c.flaw("when.value", "这里的条件不能用「或者」和日期；同一个单选可以选几项")
+		c.addFlaw("when.value", "这里的条件不能用「或者」和日期；同一个单选可以选几项")
 	}
 }
 
 // describeWithAlternatives describes a test and its alternatives, in brackets unless it is the only test.
-func (d *Definition) either(t Test, alone bool) string {
-	words := d.test(t)
+func (d *Definition) describeWithAlternatives(t Test, alone bool) string {
+	words := d.describeTest(t)
 	for _, o := range t.Or {
-		words += "，或者" + d.test(o)
+		words += "，或者" + d.describeTest(o)
 	}
 	if len(t.Or) > 0 && !alone {
 		return "（" + words + "）"
@@ -176,13 +176,13 @@ func (d *Definition) either(t Test, alone bool) string {
 }
 
 // describeThreshold describes a test against a constant. An amount one fen above whole yuan reads as «more than» those yuan.
-func figureWords(t Test, f Field) string {
-	n, _ := t.least()
+func describeThreshold(t Test, f Field) string {
+	n, _ := t.threshold()
 	exceeds := t.MoreThan != nil || f.Type == procedure.FieldMoney && n%100 == 1
 	if exceeds {
 		n--
 	}
-	figure := f.figure(n)
+	figure := f.formatNumber(n)
 	switch {
 	case exceeds && t.Not:
 		return "不超过 " + figure + "（含）"
@@ -194,8 +194,8 @@ func figureWords(t Test, f Field) string {
 	return "达到 " + figure
 }
 
-func (d *Definition) dateWords(t Test) string {
-	_, _, gap := t.dates()
+func (d *Definition) describeDateTest(t Test) string {
+	_, _, gap := t.dateOperands()
 	words := "晚于"
 	if t.Before != nil {
 		words = "早于"
@@ -203,16 +203,16 @@ func (d *Definition) dateWords(t Test) string {
 	if gap.Of == "" {
 		words += "发起当天"
 	} else {
-		words += d.fieldWord(gap.Of)
+		words += d.fieldDisplayName(gap.Of)
 	}
 	if gap.N == 1 && gap.Unit == calendar.Day {
-		return when(t.Not, "不") + words
+		return textIf(t.Not, "不") + words
 	}
-	return words + when(t.Not, "不") + "满 " + calendar.Period{N: gap.N, Unit: gap.Unit}.String()
+	return words + textIf(t.Not, "不") + "满 " + calendar.Period{N: gap.N, Unit: gap.Unit}.String()
 }
 
 // emptyText returns what a text shows for a field that is left empty, or "" if the field must have a value.
-func (f Field) blank() string {
+func (f Field) emptyText() string {
 	switch {
 	case f.Type == procedure.FieldYes:
 		return "否"
@@ -223,12 +223,12 @@ func (f Field) blank() string {
 }
 
 // emptyFieldTexts returns display texts for the empty fields that texts quote. Tests still see these fields as empty.
-func (d *Definition) blanks(form Values) (all Values) {
+func (d *Definition) emptyFieldTexts(form Values) (all Values) {
 	for _, l := range d.Lines() {
 		for _, text := range l.texts() {
-			for _, name := range variables(text) {
-				if f := d.Field(name); f != nil && f.blank() != "" && form.Get(name).Is == "" {
-					all = all.With(Value{Name: name, Text: f.blank()})
+			for _, name := range variablesIn(text) {
+				if f := d.Field(name); f != nil && f.emptyText() != "" && form.Get(name).Is == "" {
+					all = all.With(Value{Name: name, Text: f.emptyText()})
 				}
 			}
 		}
@@ -236,13 +236,13 @@ func (d *Definition) blanks(form Values) (all Values) {
 	return all
 }
 
-// requires returns the names that must have a value when a line is reached. For a field that a text may show empty, this is the stage
+// requiredNames returns the names that must have a value when a line is reached. For a field that a text may show empty, this is the stage
 // that asks for it.
-func (d *Definition) requires(l Line) (names []string) {
-	for _, name := range append(l.needs(), d.issueNeeds(l)...) {
+func (d *Definition) requiredNames(l Line) (names []string) {
+	for _, name := range append(l.neededNames(), d.documentRequirements(l)...) {
 		shown := l.Show != nil || l.Issue != nil || l.End != nil || l.Phase != "" || l.Copy != nil && l.Copy.Who.At != name
 		switch f := d.Field(name); {
-		case f == nil || !shown || f.blank() == "" || d.isTotal(*f, l.Name):
+		case f == nil || !shown || f.emptyText() == "" || d.isTotal(*f, l.Name):
 			names = append(names, name)
 		case f.At != "":
 			names = append(names, f.At)

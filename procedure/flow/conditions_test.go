@@ -47,16 +47,16 @@ func TestNewConditionsHoldAndRead(t *testing.T) {
 		{or(urgent, not(over)), "「urgent」勾了，或者「sum」不超过 2,000.00 元（含）", "sum", "5", "200001"},
 	} {
 		d, form := allowance().askIf("x", c.test), Values{{Name: FiledOn, Is: "2026-02-28"}, {Name: "from", Is: "2026-03-31"}}
-		require.Equal(t, c.words, d.all([]Test{c.test}))
+		require.Equal(t, c.words, d.describeTests([]Test{c.test}))
 		require.True(t, form.With(Value{Name: c.name, Is: c.holds}).Hold([]Test{c.test}), c.words)
 		require.False(t, form.With(Value{Name: c.name, Is: c.fails}).Hold([]Test{c.test}), c.words)
 		require.Empty(t, Check(d).Flaws, c.words)
 		require.Equal(t, 2, d.NeededFormat(), c.words)
-		require.Subset(t, d.used(), namesIn(c.test))
-		require.Subset(t, d.dependsOn(*d.Line("x")), []string{c.name})
+		require.Subset(t, d.usedNames(), namesIn(c.test))
+		require.Subset(t, d.dependencies(*d.Line("x")), []string{c.name})
 	}
 	d := allowance().askIf("x", not(reaches("sum", 200_001)))
-	require.Equal(t, "「sum」不超过 2,000.00 元（含）", d.all(d.Line("x").When))
+	require.Equal(t, "「sum」不超过 2,000.00 元（含）", d.describeTests(d.Line("x").When))
 	require.Equal(t, 1, d.NeededFormat())
 }
 
@@ -100,11 +100,11 @@ func TestAWayIsDatedForTheDayOfItsRehearsal(t *testing.T) {
 	tests := []Test{aged(80), after(1, calendar.Month)}
 	d, today := allowance().askIf("x", tests...).askIf("y", not(tests[0]), not(tests[1])), calendar.Date{Year: 2032, Month: 2, Day: 29}
 	for _, way := range Check(d).Ways {
-		dated := d.Dated(way, today)
+		dated := d.ShiftToToday(way, today)
 		require.Equal(t, today.String(), dated.Form.Get(FiledOn).Is)
 		for i, step := range way.Steps {
 			for _, test := range tests {
-				require.Equal(t, step.Form.meets(test), dated.Steps[i].Form.meets(test))
+				require.Equal(t, step.Form.meetsIgnoringNot(test), dated.Steps[i].Form.meetsIgnoringNot(test))
 			}
 		}
 	}
@@ -169,9 +169,9 @@ func TestAFigureThatTheLawPublishesStaysRequired(t *testing.T) {
 	t.Parallel()
 	d := Template("fund")
 	d.Field("scheme").Optional = true
-	require.Empty(t, Unlawful(d))
+	require.Empty(t, CheckLaw(d))
 	d.Field("budget").Optional = true
-	require.Contains(t, fmt.Sprint(Unlawful(d)), "「预算金额」须是必填的")
+	require.Contains(t, fmt.Sprint(CheckLaw(d)), "「预算金额」须是必填的")
 }
 
 func TestAPeriodMayBeInDaysOrWorkingDaysByCase(t *testing.T) {

@@ -97,17 +97,17 @@ func (d *Definition) describeOutlets(f Field) (words string) {
 			words += "，" + outlet
 		}
 	}
-	add(slices.Contains(variables(d.Title), f.Name), "会写进办件的标题")
-	add(d.Posts(f.Name), "会公示")
+	add(slices.Contains(variablesIn(d.Title), f.Name), "会写进办件的标题")
+	add(d.PublishesField(f.Name), "会公示")
 	add(slices.Contains(namesIn(d.allTests()...), f.Name), "会决定办件怎样往下办")
 	for _, l := range d.Lines() {
 		switch {
 		case l.Enter != nil:
 			add(slices.Contains(l.Enter.Fields, f.Name), "会记入台账「"+l.Enter.Register+"」")
 		case l.Call != nil:
-			add(slices.Contains(l.Call.sent(), f.Name), "会发给「"+l.Call.Connection+"」")
+			add(slices.Contains(l.Call.sentFields(), f.Name), "会发给「"+l.Call.Connection+"」")
 		case l.Open != nil:
-			add(slices.Contains(slices.AppendSeq(l.needs(), maps.Values(l.Open.Take)), f.Name), "会带到子办件里")
+			add(slices.Contains(slices.AppendSeq(l.neededNames(), maps.Values(l.Open.Take)), f.Name), "会带到子办件里")
 		}
 	}
 	return words

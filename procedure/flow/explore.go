@@ -42,18 +42,18 @@ type Step struct {
 type clockState byte
 
 const (
-	runs clockState = iota + 1
-	paused
-	stopped
+	clockRunning clockState = iota + 1
+	clockPaused
+	clockStopped
 )
 
 // state holds everything that determines how a list continues.
 type state struct {
 	Walk
-	form   Values
-	clocks map[string]clockState // never changed in place
-	end    string                // the line that has closed the case
-	timed  bool                  // a user has acted or time has passed since the list began
+	form       Values
+	clocks     map[string]clockState // never changed in place
+	end        string                // the line that has closed the case
+	timePassed bool                  // a user has acted or time has passed since the list began
 }
 
 func (s state) values() Values { return s.form.With(s.Known...) }
@@ -61,29 +61,29 @@ func (s state) values() Values { return s.form.With(s.Known...) }
 // trail is a path from one state to another, through one line or a whole list.
 type trail struct {
 	state
-	steps []Step
-	marks []string // the lines and answers that it passes
-	asked []asking // in a definition with clocks
-	takes bool
-	raced bool
+	steps     []Step
+	marks     []string      // the lines and answers that it passes
+	asked     []stageClocks // in a definition with clocks
+	takesTime bool
+	raced     bool
 
 	unusual int
 }
 
-func (t trail) then(next trail) trail {
+func (t trail) followedBy(next trail) trail {
 	return trail{state: next.state, steps: slices.Concat(t.steps, next.steps), marks: slices.Concat(t.marks, next.marks), asked: slices.Concat(t.asked, next.asked),
-		takes: t.takes || next.takes, raced: t.raced || next.raced}
+		takesTime: t.takesTime || next.takesTime, raced: t.raced || next.raced}
 }
 
 // toWay converts a trail through the whole order.
-func (t trail) way() Way {
+func (t trail) toWay() Way {
 	return Way{Form: t.steps[0].Form, Steps: t.steps[1:], End: t.end, Raced: t.raced}
 }
 
 // explorer searches the states of a definition for flaws and for the paths that cover it.
 type explorer struct {
 	*checker
-	kit        procedure.Procedure
+	compiled   procedure.Procedure
 	conditions []Test
 	tested     []string           // names whose value matters
 	needed     []string           // names of which only the presence of a value matters
@@ -94,22 +94,22 @@ type explorer struct {
 	lost       map[clockAt]bool // how a clock that ran at a stage stands when the case comes back there
 	groups     []*group
 	examples   map[string]string   // by line
-	after      map[string][]Values // the forms after a stage, by the values that it keeps
+	formCache  map[string][]Values // the forms after a stage, by the values that it keeps
 	filled     int
 	steps      int // of the solver
 }
 
 func newExplorer(c *checker) *explorer {
-	e := &explorer{checker: c, kit: c.d.Procedure(), reached: map[string]bool{}, lost: map[clockAt]bool{},
-		examples: map[string]string{}, after: map[string][]Values{}}
+	e := &explorer{checker: c, compiled: c.d.Procedure(), reached: map[string]bool{}, lost: map[clockAt]bool{},
+		examples: map[string]string{}, formCache: map[string][]Values{}}
 	for _, l := range c.d.Lines() {
-		e.needed = append(e.needed, c.d.requires(*l)...)
-		e.conditions = append(e.conditions, leaves(c.d.tests(*l))...)
+		e.needed = append(e.needed, c.d.requiredNames(*l)...)
+		e.conditions = append(e.conditions, flattenTests(c.d.testsOf(*l))...)
 	}
 	for _, f := range c.d.Form {
-		e.conditions = slices.Concat(e.conditions, f.When, leaves(f.bandTests()))
+		e.conditions = slices.Concat(e.conditions, f.When, flattenTests(f.bandTests()))
 	}
-	e.tested, e.groups = namesIn(e.conditions...), c.d.groups(e.conditions)
+	e.tested, e.groups = namesIn(e.conditions...), c.d.groupFields(e.conditions)
 	e.trackComputed()
 	for _, l := range c.d.Lines() { // what a document can quote depends on the answer
 		e.tested = append(e.tested, c.d.quotedStages(*l)...)
@@ -125,26 +125,26 @@ func newExplorer(c *checker) *explorer {
 	return e
 }
 
-// matters reports whether some line depends on a name.
-func (e *explorer) matters(name string) bool {
+// isRelevant reports whether some line depends on a name.
+func (e *explorer) isRelevant(name string) bool {
 	return slices.Contains(e.tested, name) || slices.Contains(e.needed, name)
 }
 
 // exploreAllFilings returns the trails through the order for every form; the first step of each is its filing.
-func (e *explorer) all() (all []trail) {
+func (e *explorer) exploreAllFilings() (all []trail) {
 	var filings []trail
-	for _, form := range e.forms(nil, "") {
-		filings = append(filings, trail{state: state{form: form}, steps: []Step{{Form: form}}, marks: e.bandMarks(form, "")})
+	for _, form := range e.sampleForms(nil, "") {
+		filings = append(filings, trail{state: state{form: form}, steps: []Step{{Form: form}}, marks: e.markBands(form, "")})
 	}
 	if len(filings) == 0 {
 		e.at = Flaw{}
-		e.flaw("form.impossible", "发起时的表怎样填都通不过：请检查算出的栏目的上下限和分档")
+		e.addFlaw("form.impossible", "发起时的表怎样填都通不过：请检查算出的栏目的上下限和分档")
 	}
-	if e.d.correctable() || e.d.revisable() { // each filing leads to the states of all others
-		return e.search(e.d.Order, filings, true)
+	if e.d.isCorrectable() || e.d.isRevisable() { // each filing leads to the states of all others
+		return e.exploreFrom(e.d.Order, filings, true)
 	}
 	for _, filing := range filings {
-		all = append(all, e.search(e.d.Order, []trail{filing}, true)...)
+		all = append(all, e.exploreFrom(e.d.Order, []trail{filing}, true)...)
 	}
 	return all
 }
@@ -152,13 +152,13 @@ func (e *explorer) all() (all []trail) {
 func (c *checker) explore() Proof {
 	e := newExplorer(c)
 	var ways []Way
-	few := e.covering(e.all())
+	few := e.selectCoveringTrails(e.exploreAllFilings())
 	for _, t := range few {
-		ways = append(ways, t.way())
+		ways = append(ways, t.toWay())
 	}
 	for _, k := range c.d.Clocks {
-		if t := first(few, func(t trail) bool { return t.clocks[k.Name] != 0 }); t != nil && (k.Late != nil || k.Lapses != "") {
-			late := t.way()
+		if t := findFirst(few, func(t trail) bool { return t.clocks[k.Name] != 0 }); t != nil && (k.Late != nil || k.Lapses != "") {
+			late := t.toWay()
 			late.Overdue, late.Raced = k.Name, true
 			ways = slices.Insert(ways, 1, late)
 		}
@@ -168,10 +168,10 @@ func (c *checker) explore() Proof {
 	}
 	met := c.flaws // found during the search; most follow from the lost clocks, so they come after those
 	c.flaws = nil
-	e.lostClocks()
+	e.reportLostClocks()
 	c.flaws = append(c.flaws, met...)
-	e.unreached(c.d.Order)
-	e.unreachedBands()
+	e.reportUnreachable(c.d.Order)
+	e.reportUnreachableBands()
 	if len(c.flaws) > 0 {
 		ways = nil
 	}
@@ -179,8 +179,8 @@ func (c *checker) explore() Proof {
 }
 
 // stateKey identifies a state by only those values that some line reads.
-func (e *explorer) key(s state) string {
-	parts := []string{fmt.Sprint(s.At, s.timed, pathKey(s.Path), pathKey(s.Returned)), s.Out, s.Straight, s.Aside, s.end}
+func (e *explorer) stateKey(s state) string {
+	parts := []string{fmt.Sprint(s.At, s.timePassed, pathKey(s.Path), pathKey(s.Returned)), s.Out, s.Straight, s.Aside, s.end}
 	for _, v := range slices.Concat(s.form, s.Known) {
 		switch {
 		case v.Is == "":
@@ -203,7 +203,7 @@ func pathKey(path []Visit) (key []string) {
 		path = path[:len(path)-1]
 	}
 	for _, v := range path {
-		key = append(key, fmt.Sprint(v.At, joined(v.Inputs, func(v Value) string { return v.Is })))
+		key = append(key, fmt.Sprint(v.At, joinWords(v.Inputs, func(v Value) string { return v.Is })))
 	}
 	return key
 }
@@ -211,12 +211,12 @@ func pathKey(path []Visit) (key []string) {
 // node is a state of a list, with the shortest ways to it and from it to an end.
 type node struct {
 	state
-	edges    []edge
-	from     *node
-	by       trail
-	onward   *edge
-	ends     bool
-	spinning byte
+	edges     []edge
+	from      *node
+	by        trail
+	onward    *edge
+	ends      bool
+	cycleMark byte
 }
 
 type edge struct {
@@ -225,33 +225,33 @@ type edge struct {
 }
 
 // exploreList returns trails through a list that reach every end state and together cover every reachable line and answer.
-func (e *explorer) through(list []Line, begin state) []trail {
-	begin.Walk, begin.timed = Walk{Known: begin.Known}, false
-	return e.search(list, []trail{{state: begin}}, false)
+func (e *explorer) exploreList(list []Line, begin state) []trail {
+	begin.Walk, begin.timePassed = Walk{Known: begin.Known}, false
+	return e.exploreFrom(list, []trail{{state: begin}}, false)
 }
 
 // exploreFrom is exploreList for several beginnings, which share their states.
-func (e *explorer) search(list []Line, beginnings []trail, top bool) []trail {
+func (e *explorer) exploreFrom(list []Line, beginnings []trail, top bool) []trail {
 	var nodes []*node
 	known := map[string]*node{}
 	for _, t := range beginnings {
 		nodes = append(nodes, &node{state: t.state, by: t})
-		known[e.key(t.state)] = nodes[len(nodes)-1]
+		known[e.stateKey(t.state)] = nodes[len(nodes)-1]
 	}
 	for i := 0; i < len(nodes) && e.states <= maxStates; i++ {
 		n := nodes[i]
 		e.states++
-		if n.end != "" || n.Over(list) {
+		if n.end != "" || n.IsOver(list) {
 			n.ends = true
 			if top && n.end == "" {
-				e.inLine(list[n.from.At])
-				e.flaw("order.open_end", "这之后没有下一步，也没有办结")
+				e.locateAtLine(list[n.from.At])
+				e.addFlaw("order.open_end", "这之后没有下一步，也没有办结")
 			}
 			continue
 		}
-		for _, t := range e.line(list, n.state) {
-			t.timed = !top && (n.timed || t.takes)
-			key := e.key(t.state)
+		for _, t := range e.exploreLine(list, n.state) {
+			t.timePassed = !top && (n.timePassed || t.takesTime)
+			key := e.stateKey(t.state)
 			if known[key] == nil {
 				known[key] = &node{state: t.state, from: n, by: t}
 				nodes = append(nodes, known[key])
@@ -266,15 +266,15 @@ func (e *explorer) search(list []Line, beginnings []trail, top bool) []trail {
 		return nil
 	}
 	for _, n := range nodes {
-		e.spin(list, n)
+		e.checkIdleLoops(list, n)
 	}
-	e.deadEnds(list, nodes)
+	e.checkDeadEnds(list, nodes)
 	e.findLostClocks(nodes)
-	return trails(nodes)
+	return collectTrails(nodes)
 }
 
 // checkDeadEnds gives every node its shortest path to an end, and reports a node that has none.
-func (e *explorer) deadEnds(list []Line, nodes []*node) {
+func (e *explorer) checkDeadEnds(list []Line, nodes []*node) {
 	before := map[*node][]*node{}
 	var queue []*node
 	for _, n := range nodes {
@@ -288,7 +288,7 @@ func (e *explorer) deadEnds(list []Line, nodes []*node) {
 	for ; len(queue) > 0; queue = queue[1:] {
 		for _, n := range before[queue[0]] {
 			if !n.ends {
-				n.ends, n.onward = true, first(n.edges, func(e edge) bool { return e.to == queue[0] })
+				n.ends, n.onward = true, findFirst(n.edges, func(e edge) bool { return e.to == queue[0] })
 				queue = append(queue, n)
 			}
 		}
@@ -297,8 +297,8 @@ func (e *explorer) deadEnds(list []Line, nodes []*node) {
 	for _, n := range slices.Backward(nodes) {
 		if !n.ends {
 			if len(n.edges) > 0 && !slices.ContainsFunc(nodes, func(o *node) bool { return !o.ends && len(o.edges) == 0 }) {
-				e.inLine(list[n.At])
-				e.flaw("order.dead_end", "到了这里，怎样答复都走不到办结%s", e.example(n.form))
+				e.locateAtLine(list[n.At])
+				e.addFlaw("order.dead_end", "到了这里，怎样答复都走不到办结%s", e.describeExample(n.form))
 			}
 			return
 		}
@@ -306,37 +306,37 @@ func (e *explorer) deadEnds(list []Line, nodes []*node) {
 }
 
 // checkIdleLoops reports cycles in which no user acts and no time passes.
-func (e *explorer) spin(list []Line, n *node) {
+func (e *explorer) checkIdleLoops(list []Line, n *node) {
 	const open, done = 1, 2
-	if n.spinning == open {
-		e.inLine(list[n.At])
-		e.flaw("order.spin", "这里会空转：绕一圈回来，中间没有人办理，也不用等")
+	if n.cycleMark == open {
+		e.locateAtLine(list[n.At])
+		e.addFlaw("order.spin", "这里会空转：绕一圈回来，中间没有人办理，也不用等")
 	}
-	if n.spinning != 0 {
+	if n.cycleMark != 0 {
 		return
 	}
-	n.spinning = open
+	n.cycleMark = open
 	for _, edge := range n.edges {
-		if !edge.takes {
-			e.spin(list, edge.to)
+		if !edge.takesTime {
+			e.checkIdleLoops(list, edge.to)
 		}
 	}
-	n.spinning = done
+	n.cycleMark = done
 }
 
 // collectTrails returns the shortest trail to every end, and the shortest through every edge with a new mark.
-func trails(nodes []*node) (all []trail) {
+func collectTrails(nodes []*node) (all []trail) {
 	var to func(*node) trail
 	to = func(n *node) trail {
 		if n.from == nil {
 			return n.by
 		}
-		return to(n.from).then(n.by)
+		return to(n.from).followedBy(n.by)
 	}
 	passed := map[string]bool{}
 	add := func(t trail, n *node) {
 		for ; n.onward != nil; n = n.onward.to {
-			t = t.then(n.onward.trail)
+			t = t.followedBy(n.onward.trail)
 		}
 		all = append(all, t)
 		for _, mark := range t.marks {
@@ -348,13 +348,13 @@ func trails(nodes []*node) (all []trail) {
 			add(to(n), n)
 		}
 	}
-	combined := combines(nodes)
+	combined := shouldCombine(nodes)
 	for _, n := range nodes {
 		for _, edge := range n.edges {
 			if edge.to.ends && slices.ContainsFunc(edge.marks, func(mark string) bool { return !passed[mark] }) {
-				t, at := to(n).then(edge.trail), edge.to
+				t, at := to(n).followedBy(edge.trail), edge.to
 				if combined {
-					t, at = combine(t, at, passed)
+					t, at = extendTrail(t, at, passed)
 				}
 				add(t, at)
 			}
@@ -365,7 +365,7 @@ func trails(nodes []*node) (all []trail) {
 
 // selectCoveringTrails picks short trails that together have all marks. The first is the usual one: it completes the case with
 // the fewest answers that are not the first of their stage.
-func (e *explorer) covering(all []trail) (few []trail) {
+func (e *explorer) selectCoveringTrails(all []trail) (few []trail) {
 	unusual := func(t trail) (n int) {
 		if t.end == "" || e.d.Line(t.end).End.State != procedure.Completed {
 			n = maxLines
@@ -392,22 +392,22 @@ func (e *explorer) covering(all []trail) (few []trail) {
 }
 
 // reportUnreachable reports the first of every run of unreachable lines, and answers that are never offered.
-func (e *explorer) unreached(list []Line) {
+func (e *explorer) reportUnreachable(list []Line) {
 	for i, l := range list {
-		e.inLine(l)
+		e.locateAtLine(l)
 		switch {
 		case !e.reached[l.Name] && (i == 0 || e.reached[list[i-1].Name]):
-			e.flaw("order.unreachable", "没有哪条路会走到这一步")
+			e.addFlaw("order.unreachable", "没有哪条路会走到这一步")
 		case !e.reached[l.Name]:
 		case l.Ask != nil:
 			for n, a := range l.Ask.Answers {
-				if !e.reached[mark(l, n, string(a.Answer))] {
-					e.flaw("order.unreachable", "答复「%s」的条件永远不会满足", a.Label)
+				if !e.reached[answerMark(l, n, string(a.Answer))] {
+					e.addFlaw("order.unreachable", "答复「%s」的条件永远不会满足", a.Label)
 				}
 			}
 		default:
 			for _, inner := range l.Lists() {
-				e.unreached(inner)
+				e.reportUnreachable(inner)
 			}
 		}
 	}

@@ -7,13 +7,13 @@ import (
 
 // sampleSelections returns values of a multiple-choice field, one for each possible combination of test results. Options that no
 // test distinguishes count once, as do those that only decide whether an irrelevant field is asked.
-func (e *explorer) selections(f Field) (all []Value) {
+func (e *explorer) sampleSelections(f Field) (all []Value) {
 	var tests []Test
 	for _, l := range e.d.Lines() {
-		tests = append(tests, leaves(e.d.tests(*l))...)
+		tests = append(tests, flattenTests(e.d.testsOf(*l))...)
 	}
 	for _, o := range e.d.Form {
-		if e.matters(o.Name) {
+		if e.isRelevant(o.Name) {
 			tests = append(tests, o.When...)
 		}
 	}
@@ -21,7 +21,7 @@ func (e *explorer) selections(f Field) (all []Value) {
 	for _, c := range f.Choices {
 		met[c] = new(big.Int)
 		for i, t := range tests {
-			met[c].SetBit(met[c], i, uint(count(t.Of == f.Name && Values{f.chosen([]Choice{c})}.meets(t))))
+			met[c].SetBit(met[c], i, uint(countTrue(t.Of == f.Name && Values{f.valueOfChoices([]Choice{c})}.meetsIgnoringNot(t))))
 		}
 	}
 	type selection struct {
@@ -30,7 +30,7 @@ func (e *explorer) selections(f Field) (all []Value) {
 	}
 	// Breadth first, so each combination is found with the fewest options.
 	found, seen := []selection{{met: new(big.Int)}}, map[string]bool{}
-	for i := 0; i < len(found) && int64(len(found[i].chosen)) < f.most(); i++ {
+	for i := 0; i < len(found) && int64(len(found[i].chosen)) < f.limit(); i++ {
 		for _, c := range f.Choices {
 			if both := new(big.Int).Or(found[i].met, met[c]); !seen[both.String()] {
 				found = append(found, selection{append(slices.Clip(found[i].chosen), c), both})
@@ -49,7 +49,7 @@ func (e *explorer) selections(f Field) (all []Value) {
 			}
 		}
 		if int64(len(s.chosen)) >= f.Least {
-			all = append(all, f.chosen(s.chosen))
+			all = append(all, f.valueOfChoices(s.chosen))
 		}
 	}
 	return all

@@ -3,7 +3,7 @@ package flow
 import "maps"
 
 // stageClocks holds the states of the clocks when a stage is asked.
-type asking struct {
+type stageClocks struct {
 	stage  string
 	clocks map[string]clockState
 }
@@ -29,7 +29,7 @@ func (e *explorer) findLostClocks(nodes []*node) {
 		}
 	}
 	for at, queue := range after {
-		if at.is != runs || after[clockAt{at.stage, at.clock, stopped}] == nil && after[clockAt{at.stage, at.clock, paused}] == nil {
+		if at.is != clockRunning || after[clockAt{at.stage, at.clock, clockStopped}] == nil && after[clockAt{at.stage, at.clock, clockPaused}] == nil {
 			continue
 		}
 		for seen := map[*node]bool{}; len(queue) > 0; queue = queue[1:] {
@@ -39,7 +39,7 @@ func (e *explorer) findLostClocks(nodes []*node) {
 			seen[queue[0]] = true
 			for _, edge := range queue[0].edges {
 				queue = append(queue, edge.to)
-				if a := first(edge.asked, func(a asking) bool { return a.stage == at.stage }); a != nil {
+				if a := findFirst(edge.asked, func(a stageClocks) bool { return a.stage == at.stage }); a != nil {
 					e.lost[clockAt{at.stage, at.clock, a.clocks[at.clock]}] = true
 				}
 			}
@@ -47,42 +47,42 @@ func (e *explorer) findLostClocks(nodes []*node) {
 	}
 }
 
-func (e *explorer) lostClocks() {
+func (e *explorer) reportLostClocks() {
 	for _, l := range e.d.Lines() {
 		for _, k := range e.d.Clocks {
-			e.inLine(*l)
+			e.locateAtLine(*l)
 			switch {
-			case e.lost[clockAt{l.Name, k.Name, stopped}]:
+			case e.lost[clockAt{l.Name, k.Name, clockStopped}]:
 				e.at.Clock = k.Name
-				e.flaw("clock.lost", "回到这里时，「%s」已经不走了：须在回来之前重新起算", k.Title)
-			case e.lost[clockAt{l.Name, k.Name, paused}]:
+				e.addFlaw("clock.lost", "回到这里时，「%s」已经不走了：须在回来之前重新起算", k.Title)
+			case e.lost[clockAt{l.Name, k.Name, clockPaused}]:
 				e.at.Clock = k.Name
-				e.flaw("clock.held", "回到这里时，「%s」还停着：须在回来之前恢复", k.Title)
+				e.addFlaw("clock.held", "回到这里时，「%s」还停着：须在回来之前恢复", k.Title)
 			}
 		}
 	}
 }
 
 // applyClockActs returns the state after some clock operations, and reports those that the clock's state does not allow.
-func (e *explorer) move(s state, acts ...Act) state {
+func (e *explorer) applyClockActs(s state, acts ...Act) state {
 	for _, a := range acts {
-		was, is := s.clocks[a.Clock], runs
+		was, is := s.clocks[a.Clock], clockRunning
 		switch {
 		case a.Do == Stop && was == 0:
 			continue
 		case a.Do == Stop:
-			is = stopped
-		case was == paused && (a.Do == Start || a.Do == Extend):
-			e.flaw("clock.held", "%s还停着，须先恢复", e.d.clockWord(a.Clock))
-		case a.Do != Start && was != runs && was != paused:
-			e.flaw("clock.lost", "到这里时，%s可能还没有起算，或者已经结束", e.d.clockWord(a.Clock))
+			is = clockStopped
+		case was == clockPaused && (a.Do == Start || a.Do == Extend):
+			e.addFlaw("clock.held", "%s还停着，须先恢复", e.d.clockDisplayName(a.Clock))
+		case a.Do != Start && was != clockRunning && was != clockPaused:
+			e.addFlaw("clock.lost", "到这里时，%s可能还没有起算，或者已经结束", e.d.clockDisplayName(a.Clock))
 		case a.Do == Pause:
-			is = paused
+			is = clockPaused
 		}
 		clocks := map[string]clockState{}
 		maps.Copy(clocks, s.clocks)
 		clocks[a.Clock] = is
-		if is == stopped && e.d.Clock(a.Clock) == nil { // a stage's own clock restarts anyway
+		if is == clockStopped && e.d.Clock(a.Clock) == nil { // a stage's own clock restarts anyway
 			delete(clocks, a.Clock)
 		}
 		s.clocks = clocks

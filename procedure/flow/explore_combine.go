@@ -8,7 +8,7 @@ import "slices"
 // manyMarks is the number of lines and answers in a list from which each path tries several unusual answers.
 const manyMarks = 300
 
-func combines(nodes []*node) bool {
+func shouldCombine(nodes []*node) bool {
 	marks := map[string]bool{}
 	for _, n := range nodes {
 		for _, edge := range n.edges {
@@ -21,18 +21,18 @@ func combines(nodes []*node) bool {
 }
 
 // extendTrail extends a trail that ends at n, preferring edges with new marks, and returns it with its new last node.
-func combine(t trail, n *node, passed map[string]bool) (trail, *node) {
+func extendTrail(t trail, n *node, passed map[string]bool) (trail, *node) {
 	for last := t; n.onward != nil && len(t.steps) < maxLines; {
 		for _, mark := range last.marks {
 			passed[mark] = true
 		}
-		next := first(n.edges, func(e edge) bool {
+		next := findFirst(n.edges, func(e edge) bool {
 			return e.to.ends && slices.ContainsFunc(e.marks, func(mark string) bool { return !passed[mark] })
 		})
 		if next == nil {
 			next = n.onward
 		}
-		t, last, n = t.then(next.trail), next.trail, next.to
+		t, last, n = t.followedBy(next.trail), next.trail, next.to
 	}
 	return t, n
 }

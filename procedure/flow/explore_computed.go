@@ -13,8 +13,8 @@ import (
 // A computed field is a variable of a group, tied to its sources. The checker has no model of rows and identity numbers, so what is
 // computed from them is a free variable within the range that they allow.
 
-// opaque reports whether a field is computed from rows or an identity number.
-func (d *Definition) opaque(f Field) bool {
+// isOpaque reports whether a field is computed from rows or an identity number.
+func (d *Definition) isOpaque(f Field) bool {
 	if f.Computed == nil || len(f.Computed.Of) == 0 {
 		return false
 	}
@@ -22,8 +22,8 @@ func (d *Definition) opaque(f Field) bool {
 	return source.Type == procedure.FieldRows || source.Type == procedure.FieldID
 }
 
-// tied names the numbers and days that must be in one group with a computed field.
-func (d *Definition) tied(f Field) (names []string) {
+// linkedFields names the numbers and days that must be in one group with a computed field.
+func (d *Definition) linkedFields(f Field) (names []string) {
 	if f.Type == procedure.FieldDate && f.Computed != nil {
 		names = append(names, FiledOn)
 	}
@@ -34,7 +34,7 @@ func (d *Definition) tied(f Field) (names []string) {
 		case procedure.FieldNumber, procedure.FieldMoney:
 			names = append(names, name)
 		case procedure.FieldRows:
-			if rows := d.rowCount(name); rows != nil {
+			if rows := d.rowCountField(name); rows != nil {
 				names = append(names, rows.Name)
 			}
 		}
@@ -42,8 +42,8 @@ func (d *Definition) tied(f Field) (names []string) {
 	return names
 }
 
-func (d *Definition) rowCount(rows string) *Field {
-	return first(d.Form, func(f Field) bool { return f.op() == OpCount && f.Computed.Of[0] == rows })
+func (d *Definition) rowCountField(rows string) *Field {
+	return findFirst(d.Form, func(f Field) bool { return f.op() == OpCount && f.Computed.Of[0] == rows })
 }
 
 // trackComputed marks computed fields and their sources as relevant. An empty summand is treated like 0.
@@ -51,7 +51,7 @@ func (e *explorer) trackComputed() {
 	var more []string
 	for _, f := range e.d.Form {
 		if f.Computed != nil && f.op() != OpSum {
-			e.tested = append(e.tested, e.d.tied(f)...)
+			e.tested = append(e.tested, e.d.linkedFields(f)...)
 		}
 		if f.Computed != nil {
 			more = append(append(more, f.Name), f.sources()...)
@@ -63,7 +63,7 @@ func (e *explorer) trackComputed() {
 	for _, name := range more {
 		f := e.d.Field(name)
 		bounds := slices.ContainsFunc(e.d.Form, func(o Field) bool { return o.Within == name })
-		if !e.matters(name) && f.Least == 0 && !bounds && f.Computed == nil {
+		if !e.isRelevant(name) && f.Least == 0 && !bounds && f.Computed == nil {
 			e.summands = append(e.summands, name)
 		}
 	}
@@ -72,17 +72,17 @@ func (e *explorer) trackComputed() {
 
 // computedSlot returns the slot of a field that this or a later stage computes. form has the choices, rows and identity numbers.
 func (e *explorer) computedSlot(g *group, f Field, form Values, stage string) fieldSlot {
-	later := e.d.later(f.At, stage)
-	slot := fieldSlot{free: true, judged: true, later: later, computed: true,
-		optional: f.Optional && slices.Contains([]Op{OpQuotient, OpAge, OpBands}, f.op()) && !e.d.opaque(f) || later && len(f.When) > 0}
-	for _, t := range leaves(f.bandTests()) {
-		if source := e.d.Field(t.Of); g.index(t.Of) >= 0 || e.d.later(source.At, stage) {
+	later := e.d.isLater(f.At, stage)
+	slot := fieldSlot{free: true, validated: true, later: later, computed: true,
+		optional: f.Optional && slices.Contains([]Op{OpQuotient, OpAge, OpBands}, f.op()) && !e.d.isOpaque(f) || later && len(f.When) > 0}
+	for _, t := range flattenTests(f.bandTests()) {
+		if source := e.d.Field(t.Of); g.index(t.Of) >= 0 || e.d.isLater(source.At, stage) {
 			slot.known += "?"
 		} else {
-			slot.known += strconv.Itoa(count(form.meets(t)))
+			slot.known += strconv.Itoa(countTrue(form.meetsIgnoringNot(t)))
 		}
 	}
-	if !e.d.opaque(f) {
+	if !e.d.isOpaque(f) {
 		return slot
 	}
 	switch source := e.d.Field(f.Computed.Of[0]); {
@@ -93,7 +93,7 @@ func (e *explorer) computedSlot(g *group, f Field, form Values, stage string) fi
 	case form.Get(source.Name).Is == "" && source.Type == procedure.FieldID:
 		return fieldSlot{value: missing}
 	case form.Get(source.Name).Is == "":
-		return fieldSlot{value: 0, judged: true}
+		return fieldSlot{value: 0, validated: true}
 	}
 	return slot
 }
@@ -101,7 +101,7 @@ func (e *explorer) computedSlot(g *group, f Field, form Values, stage string) fi
 // withoutUncomputable empties the computed fields that have an empty source.
 func (g *group) withoutUncomputable(slots []fieldSlot) []fieldSlot {
 	for v, f := range g.fields {
-		empty := func(name string) bool { return g.index(name) >= 0 && slots[g.index(name)].empty() }
+		empty := func(name string) bool { return g.index(name) >= 0 && slots[g.index(name)].isEmpty() }
 		if slots[v].computed && f.op() != OpSum && slices.ContainsFunc(f.Computed.Of, empty) {
 			slots = slices.Clone(slots)
 			slots[v] = fieldSlot{value: missing, later: slots[v].later}
@@ -110,7 +110,7 @@ func (g *group) withoutUncomputable(slots []fieldSlot) []fieldSlot {
 	return slots
 }
 
-func (s fieldSlot) empty() bool { return !s.free && s.value == missing }
+func (s fieldSlot) isEmpty() bool { return !s.free && s.value == missing }
 
 // withComputed returns the system with the constraints between computed fields and their sources, except for bands.
 func (g *group) withComputed(s system, slots []fieldSlot, at func(name string) int) system {
@@ -125,21 +125,21 @@ func (g *group) withComputed(s system, slots []fieldSlot, at func(name string) i
 			}
 		}
 		switch {
-		case g.d.opaque(f):
+		case g.d.isOpaque(f):
 			s = g.withRows(s, f, at)
-		case slots[v].empty() && f.op() == OpQuotient:
-			s = s.between(in[1], 0, 0)
-		case slots[v].empty():
-			s = s.with(atLeastAfter(in[0], at(FiledOn), Gap{N: 1}))
+		case slots[v].isEmpty() && f.op() == OpQuotient:
+			s = s.withBounds(in[1], 0, 0)
+		case slots[v].isEmpty():
+			s = s.withRule(atLeastAfter(in[0], at(FiledOn), Gap{N: 1}))
 		case f.op() == OpAfter:
 			s.rules = slices.Concat(s.rules, exactlyAfter(v, in[0], f.Computed.Period.gap()))
 		case f.op() == OpAge:
 			s.formulas = append(s.formulas, formula{OpAge, v, []int{at(FiledOn), in[0]}, func(of []int64) int64 { return age(dayOf(of[1]), dayOf(of[0])) }})
 		default:
 			if f.op() == OpQuotient {
-				s = s.between(in[1], 1, math.MaxInt64)
+				s = s.withBounds(in[1], 1, math.MaxInt64)
 			}
-			apply := g.d.arithmetic(f)
+			apply := g.d.arithmeticFunc(f)
 			s.formulas = append(s.formulas, formula{f.op(), v, in, func(of []int64) int64 { n, _ := apply(of); return n }})
 		}
 	}
@@ -152,21 +152,21 @@ func (g *group) withRows(s system, f Field, at func(name string) int) system {
 	if rows.Type != procedure.FieldRows {
 		return s
 	}
-	fewest, column := max(rows.Least, 1), g.d.column(f.Computed)
+	fewest, column := max(rows.Least, 1), g.d.summedColumn(f.Computed)
 	if column == nil {
-		return s.between(v, fewest, rows.most())
+		return s.withBounds(v, fewest, rows.limit())
 	}
-	least, most := column.span()
+	least, most := column.valueRange()
 	if column.Optional {
 		least = 0
 	}
-	if n := g.d.rowCount(rows.Name); n != nil && at(n.Name) >= 0 {
-		s = s.with(atLeastShare(at(n.Name), v, 1, most, false))
+	if n := g.d.rowCountField(rows.Name); n != nil && at(n.Name) >= 0 {
+		s = s.withRule(atLeastShare(at(n.Name), v, 1, most, false))
 		if least > 0 {
-			s = s.with(atLeastShare(v, at(n.Name), least, 1, false))
+			s = s.withRule(atLeastShare(v, at(n.Name), least, 1, false))
 		}
 	}
-	return s.between(v, fewest*least, rows.most()*most)
+	return s.withBounds(v, fewest*least, rows.limit()*most)
 }
 
 // exactlyAfter returns the inequalities that make the day high exactly a gap after the day low.
@@ -175,17 +175,17 @@ func exactlyAfter(high, low int, gap Gap) []inequality {
 	beyond := q
 	beyond.adds = [2]int64{q.adds[0] + 1, q.adds[1] + 1}
 	beyond.up, beyond.down = func(n int64) int64 { return q.up(n) + 1 }, func(n int64) int64 { return q.down(n - 1) }
-	return []inequality{q, beyond.not()}
+	return []inequality{q, beyond.negate()}
 }
 
 // forEachBand assigns every possible band to the banded fields from v on, and calls each for the systems that have a solution.
 // outcome has one digit for each field and each test of the group.
-func (g *group) withBands(s system, slots []fieldSlot, outcome string, v int, each func(outcome string, s system)) {
+func (g *group) forEachBand(s system, slots []fieldSlot, outcome string, v int, each func(outcome string, s system)) {
 	for v < len(slots) && (!slots[v].computed || g.fields[v].op() != OpBands) {
 		v++
 	}
 	if v == len(slots) {
-		if len(s.formulas) == 0 || s.search(g.usual) != nil {
+		if len(s.formulas) == 0 || s.findSolution(g.usualValue) != nil {
 			each(outcome, s)
 		}
 		return
@@ -195,46 +195,46 @@ func (g *group) withBands(s system, slots []fieldSlot, outcome string, v int, ea
 		may, must := true, true
 		for _, t := range b.When {
 			some, surely := false, false
-			for _, leaf := range leaves([]Test{t}) {
+			for _, leaf := range flattenTests([]Test{t}) {
 				met := known[0]
 				known = known[1:]
 				if g.index(leaf.Of) >= 0 {
-					met = outcome[len(slots)+slices.IndexFunc(g.tests, func(o Test) bool { return o.meaning() == leaf.meaning() })]
+					met = outcome[len(slots)+slices.IndexFunc(g.tests, func(o Test) bool { return o.canonicalKey() == leaf.canonicalKey() })]
 				}
 				holds := met != '?' && (met == '1') != leaf.Not
 				some, surely = some || holds || met == '?', surely || holds
 			}
 			may, must = may && some, must && surely
 		}
-		if may && !slots[v].empty() {
-			if next, ok := s.between(v, b.Value, b.Value).solve(); ok {
-				g.withBands(next, slots, fmt.Sprint(outcome, ",", i), v+1, each)
+		if may && !slots[v].isEmpty() {
+			if next, ok := s.withBounds(v, b.Value, b.Value).solve(); ok {
+				g.forEachBand(next, slots, fmt.Sprint(outcome, ",", i), v+1, each)
 			}
 		}
 		if must {
 			return
 		}
 	}
-	if slots[v].empty() {
-		g.withBands(s, slots, outcome, v+1, each)
+	if slots[v].isEmpty() {
+		g.forEachBand(s, slots, outcome, v+1, each)
 	}
 }
 
-func (g *group) computes() bool {
+func (g *group) hasComputedField() bool {
 	return slices.ContainsFunc(g.fields, func(f Field) bool { return f.Computed != nil })
 }
 
 // sampleComputedValues is sampleValues for a group with computed fields. It takes one solution for each outcome of the fields
 // filled in now. If later stages depend on them, it adds solutions with each such field at and next to its limits, and the others
 // as low and as high as possible.
-func (g *group) computedChoices(slots []fieldSlot, steps *int) (all [][]int64) {
-	now := g.until(slots, func(v int) bool { return slots[v].later })
+func (g *group) sampleComputedValues(slots []fieldSlot, steps *int) (all [][]int64) {
+	now := g.withEmptySlots(slots, func(v int) bool { return slots[v].later })
 	later := slices.ContainsFunc(slots, func(s fieldSlot) bool { return s.later })
 	tried, seen := map[string]bool{}, map[string]bool{}
 	add := func(outcome string, s system, chosen []fieldSlot, wanted func(int, []int64) int64) {
-		values := s.search(wanted)
+		values := s.findSolution(wanted)
 		for v := range values {
-			if chosen[v].empty() {
+			if chosen[v].isEmpty() {
 				values[v] = missing
 			}
 		}
@@ -243,39 +243,39 @@ func (g *group) computedChoices(slots []fieldSlot, steps *int) (all [][]int64) {
 		}
 		tried[fmt.Sprint(values)] = true
 		if later {
-			outcome += g.leftOpenByStage(slots, values, steps)
+			outcome += g.feasibleOutcomesByStage(slots, values, steps)
 		}
 		if !seen[outcome] {
 			all, seen[outcome] = append(all, values), true
 		}
 	}
-	g.outcomes(now, steps, func(outcome string, s system, chosen []fieldSlot) { add(outcome, s, chosen, g.usual) })
+	g.forEachOutcome(now, steps, func(outcome string, s system, chosen []fieldSlot) { add(outcome, s, chosen, g.usualValue) })
 	if later {
 		limits := g.limitsForLater(slots, steps, func(values []int64) {
-			g.outcomes(now, steps, func(outcome string, s system, chosen []fieldSlot) {
+			g.forEachOutcome(now, steps, func(outcome string, s system, chosen []fieldSlot) {
 				for v, n := range values {
-					if n != missing && !chosen[v].empty() {
-						s = s.between(v, n, n)
+					if n != missing && !chosen[v].isEmpty() {
+						s = s.withBounds(v, n, n)
 					}
 				}
-				add(outcome, s, chosen, g.usual)
+				add(outcome, s, chosen, g.usualValue)
 			})
 		})
-		g.outcomes(now, steps, func(outcome string, s system, chosen []fieldSlot) {
-			for _, wanted := range []func(int, []int64) int64{g.lowest, g.highest} {
+		g.forEachOutcome(now, steps, func(outcome string, s system, chosen []fieldSlot) {
+			for _, wanted := range []func(int, []int64) int64{g.lowestValue, g.highestValue} {
 				add(outcome, s, chosen, wanted)
 				for _, l := range limits {
-					add(outcome, s.between(int(l[0]), l[1], l[1]), chosen, wanted)
+					add(outcome, s.withBounds(int(l[0]), l[1], l[1]), chosen, wanted)
 				}
 			}
 		})
 	}
-	slices.SortStableFunc(all, func(a, b []int64) int { return g.unusual(a) - g.unusual(b) })
+	slices.SortStableFunc(all, func(a, b []int64) int { return g.countUnusual(a) - g.countUnusual(b) })
 	return all
 }
 
 // withEmptySlots returns a copy of slots in which the selected fields are empty.
-func (g *group) until(slots []fieldSlot, empty func(v int) bool) []fieldSlot {
+func (g *group) withEmptySlots(slots []fieldSlot, empty func(v int) bool) []fieldSlot {
 	cut := slices.Clone(slots)
 	for v := range cut {
 		if empty(v) {
@@ -285,21 +285,21 @@ func (g *group) until(slots []fieldSlot, empty func(v int) bool) []fieldSlot {
 	return cut
 }
 
-// laterStages returns the slots as each later stage would leave them.
-func (g *group) laterStages(slots []fieldSlot) (all [][]fieldSlot) {
+// slotsAfterLaterStages returns the slots as each later stage would leave them.
+func (g *group) slotsAfterLaterStages(slots []fieldSlot) (all [][]fieldSlot) {
 	var stages []string
 	for v, f := range g.fields {
 		if slots[v].later && !slices.Contains(stages, f.At) {
 			stages = append(stages, f.At)
-			all = append(all, g.until(slots, func(o int) bool { return slots[o].later && g.d.later(g.fields[o].At, f.At) }))
+			all = append(all, g.withEmptySlots(slots, func(o int) bool { return slots[o].later && g.d.isLater(g.fields[o].At, f.At) }))
 		}
 	}
 	return all
 }
 
-func (g *group) leftOpenByStage(slots []fieldSlot, values []int64, steps *int) (open string) {
-	for _, cut := range g.laterStages(slots) {
-		open += "|" + g.leftOpen(cut, values, steps)
+func (g *group) feasibleOutcomesByStage(slots []fieldSlot, values []int64, steps *int) (open string) {
+	for _, cut := range g.slotsAfterLaterStages(slots) {
+		open += "|" + g.feasibleOutcomes(cut, values, steps)
 	}
 	return open
 }
@@ -311,7 +311,7 @@ func (g *group) limitsForLater(slots []fieldSlot, steps *int, witness func([]int
 	isLater := func(name string) bool { return g.index(name) >= 0 && slots[g.index(name)].later }
 	for _, f := range g.fields {
 		if isLater(f.Name) {
-			read = append(append(read, f.Within), g.d.tied(f)...)
+			read = append(append(read, f.Within), g.d.linkedFields(f)...)
 		}
 	}
 	for _, t := range g.tests {
@@ -320,16 +320,16 @@ func (g *group) limitsForLater(slots []fieldSlot, steps *int, witness func([]int
 		}
 	}
 	told := map[string]bool{}
-	for _, cut := range g.laterStages(slots) {
-		g.outcomes(cut, steps, func(_ string, s system, chosen []fieldSlot) {
-			values := s.search(g.usual)
+	for _, cut := range g.slotsAfterLaterStages(slots) {
+		g.forEachOutcome(cut, steps, func(_ string, s system, chosen []fieldSlot) {
+			values := s.findSolution(g.usualValue)
 			for v := range values {
 				if f := g.fields[v]; !chosen[v].free || chosen[v].later || !slices.Contains(read, f.Name) {
 					values[v] = missing
 					continue
 				}
 				for _, n := range []int64{s.least[v], s.least[v] - 1, s.most[v], s.most[v] + 1} {
-					if pair := [2]int64{int64(v), n}; !g.fields[v].arbitrary(n) && !slices.Contains(all, pair) {
+					if pair := [2]int64{int64(v), n}; !g.fields[v].isArtificialLimit(n) && !slices.Contains(all, pair) {
 						all = append(all, pair)
 					}
 				}
@@ -344,19 +344,19 @@ func (g *group) limitsForLater(slots []fieldSlot, steps *int, witness func([]int
 }
 
 // lowestValue returns the lowest value to try for a number, or the usual value of a date.
-func (g *group) lowest(v int, earlier []int64) int64 {
+func (g *group) lowestValue(v int, earlier []int64) int64 {
 	if g.fields[v].Type == procedure.FieldDate {
-		return g.usual(v, earlier)
+		return g.usualValue(v, earlier)
 	}
 	return 0
 }
 
-func (g *group) highest(v int, earlier []int64) int64 {
-	return max(g.fields[v].Most, g.usual(v, earlier))
+func (g *group) highestValue(v int, earlier []int64) int64 {
+	return max(g.fields[v].Most, g.usualValue(v, earlier))
 }
 
-// usualComputed is the value that a rehearsal shows for a computed field, or for a day of birth.
-func (g *group) usualComputed(f Field, earlier []int64) (n int64, ok bool) {
+// usualComputedValue is the value that a rehearsal shows for a computed field, or for a day of birth.
+func (g *group) usualComputedValue(f Field, earlier []int64) (n int64, ok bool) {
 	switch {
 	case f.op() == OpCases:
 		return 0, true
@@ -369,10 +369,10 @@ func (g *group) usualComputed(f Field, earlier []int64) (n int64, ok bool) {
 }
 
 // markBands returns the marks of the bands that apply in a stage's form, and records them as reached.
-func (e *explorer) bandMarks(form Values, stage string) (marks []string) {
+func (e *explorer) markBands(form Values, stage string) (marks []string) {
 	for _, f := range e.d.Form {
 		if f.op() == OpBands && f.At == stage && form.Get(f.Name).Is != "" {
-			marks = append(marks, bandMark(f, f.Computed.band(form)))
+			marks = append(marks, bandMark(f, f.Computed.matchingBand(form)))
 			e.reached[marks[len(marks)-1]] = true
 		}
 	}
@@ -381,7 +381,7 @@ func (e *explorer) bandMarks(form Values, stage string) (marks []string) {
 
 func bandMark(f Field, i int) string { return fmt.Sprint(f.Name, " band ", i) }
 
-func (e *explorer) unreachedBands() {
+func (e *explorer) reportUnreachableBands() {
 	for _, f := range e.d.Form {
 		if f.op() != OpBands || f.At != "" && !e.reached[f.At] {
 			continue
@@ -389,14 +389,14 @@ func (e *explorer) unreachedBands() {
 		e.at = Flaw{Field: f.Name, Message: "栏目「" + f.Title + "」"}
 		for i, b := range f.Computed.Bands {
 			if !e.reached[bandMark(f, i)] {
-				e.flaw("computed.band", "第 %d 档（%s）永远用不上：它的条件不会满足，或者总是先符合前面的一档", i+1, f.shown(b.Value))
+				e.addFlaw("computed.band", "第 %d 档（%s）永远用不上：它的条件不会满足，或者总是先符合前面的一档", i+1, f.formatValue(b.Value))
 			}
 		}
 	}
 }
 
 // computedDateRules returns the inequalities that preserve the ages and computed dates of a form when its days are moved.
-func (d *Definition) computedDays(form Values, at func(name string) int) (all []inequality) {
+func (d *Definition) computedDateRules(form Values, at func(name string) int) (all []inequality) {
 	for _, f := range d.Form {
 		if f.op() != OpAge && f.op() != OpAfter || at(f.Computed.Of[0]) < 0 {
 			continue
@@ -407,7 +407,7 @@ func (d *Definition) computedDays(form Values, at func(name string) int) (all []
 			all = append(all, exactlyAfter(at(f.Name), source, f.Computed.Period.gap())...)
 		default:
 			all = append(all, atLeastAfter(at(FiledOn), source, Gap{N: int(years), Unit: calendar.Year}),
-				atLeastAfter(at(FiledOn), source, Gap{N: int(years) + 1, Unit: calendar.Year}).not())
+				atLeastAfter(at(FiledOn), source, Gap{N: int(years) + 1, Unit: calendar.Year}).negate())
 		}
 	}
 	return all

@@ -19,7 +19,7 @@ func randomComputed(r *rand.Rand) (*Definition, []Test) {
 	var tests []Test
 	stage, typed := 0, 0
 	for i := range 3 + r.IntN(3) {
-		stage = min(2, stage+count(i > 0 && r.IntN(3) == 0))
+		stage = min(2, stage+countTrue(i > 0 && r.IntN(3) == 0))
 		f := Field{Name: fmt.Sprint("n", i), Type: procedure.FieldNumber, At: []string{"", "review", "second"}[stage], Optional: r.IntN(5) == 0}
 		if i < 2 || typed < 3 && r.IntN(4) == 0 {
 			f.Most, typed = 1+r.Int64N(4), typed+1
@@ -33,11 +33,11 @@ func randomComputed(r *rand.Rand) (*Definition, []Test) {
 				f.Most = 1 + r.Int64N(6)
 			}
 		}
-		f.Least = int64(count(r.IntN(5) == 0))
+		f.Least = int64(countTrue(r.IntN(5) == 0))
 		if i > 0 && r.IntN(6) == 0 {
 			f.Within = fields[r.IntN(i)].Name
 		}
-		for range r.IntN(2 + count(f.Computed != nil)) {
+		for range r.IntN(2 + countTrue(f.Computed != nil)) {
 			if i > 0 && r.IntN(4) == 0 {
 				tests = append(tests, share(f.Name, 1, 1+r.Int64N(3), r.IntN(2) == 0, fields[r.IntN(i)].Name))
 			} else {
@@ -60,7 +60,7 @@ func accepted(t *testing.T, d *Definition, form Values, stage string) (Values, b
 		}
 	}
 	raw, _ := json.Marshal(sent)
-	r, err := intake{district{}, &Published{Definition: &numbers}}.read(t.Context(), raw, procedure.Filer{Stage: stage}, friday)
+	r, err := intake{district{}, &Published{Definition: &numbers}}.readForm(t.Context(), raw, procedure.Filer{Stage: stage}, friday)
 	require.NoError(t, err)
 	return r.values[1:], !slices.ContainsFunc(r.findings, func(f procedure.Finding) bool { return f.Level == procedure.Block })
 }
@@ -75,7 +75,7 @@ func everyAcceptedForm(t *testing.T, d *Definition) func(Values, string) []Value
 			}
 			for _, form := range typed {
 				for n := range f.Most + 1 {
-					typed = append(typed, form.With(f.numbered(n)))
+					typed = append(typed, form.With(f.valueOfNumber(n)))
 				}
 			}
 		}
@@ -103,17 +103,17 @@ func TestProperty_ComputedFieldsAreProvenAsTheyAreComputed(t *testing.T) {
 					for _, form := range last {
 						stored, ok := accepted(t, d, form, "second")
 						require.True(t, ok, "seed %d: %v", seed, form)
-						found[joined(tests, func(t Test) string { return fmt.Sprint(form.meets(t), stored.meets(t)) })] = true
+						found[joinWords(tests, func(t Test) string { return fmt.Sprint(form.meetsIgnoringNot(t), stored.meetsIgnoringNot(t)) })] = true
 					}
 				}
 			}
 			return slices.Sorted(maps.Keys(found)), stuck
 		}
 		want, stuck := explore(everyAcceptedForm(t, d))
-		got, _ := explore(newExplorer(&checker{d: d}).forms)
+		got, _ := explore(newExplorer(&checker{d: d}).sampleForms)
 		require.Equal(t, want, got, "seed %d", seed)
 		if stuck {
-			require.True(t, slices.ContainsFunc(d.Form, d.mayHoldUp) || len(Check(d).Flaws) > 0, "seed %d", seed)
+			require.True(t, slices.ContainsFunc(d.Form, d.canBlockStage) || len(Check(d).Flaws) > 0, "seed %d", seed)
 		}
 	}
 }

@@ -9,12 +9,12 @@ import (
 
 // ShiftToToday returns a path for a case that is filed today: the days that tests depend on are moved so that every test has the
 // same result. A path that is possible only in another month keeps its own days.
-func (d *Definition) Dated(w Way, today calendar.Date) Way {
+func (d *Definition) ShiftToToday(w Way, today calendar.Date) Way {
 	filed := w.Form.Get(FiledOn).number()
 	if filed == missing {
 		return w
 	}
-	g := d.groups(leaves(d.allTests()))[0]
+	g := d.groupFields(flattenTests(d.allTests()))[0]
 	g.fields = slices.DeleteFunc(g.fields, func(f Field) bool { return f.Type != procedure.FieldDate })
 	dated := w
 	dated.Form, dated.Steps = slices.Clone(w.Form), slices.Clone(w.Steps)
@@ -33,34 +33,34 @@ func (d *Definition) Dated(w Way, today calendar.Date) Way {
 		var rules []inequality
 		for _, f := range g.fields {
 			if v := form.Get(f.Name); v.Is != "" && variable(v) < 0 {
-				least, most := f.span()
+				least, most := f.valueRange()
 				if f.Name == FiledOn {
 					least, most = dayNumber(today), dayNumber(today)
 				}
 				days, s.least, s.most = append(days, v), append(s.least, least), append(s.most, most)
-				rules = append(rules, f.limits(at)...)
+				rules = append(rules, f.boundRules(at)...)
 			}
 		}
 		for _, t := range g.tests {
-			if earlier, later, gap := t.dates(); gap != nil && at(earlier) >= 0 && at(later) >= 0 {
+			if earlier, later, gap := t.dateOperands(); gap != nil && at(earlier) >= 0 && at(later) >= 0 {
 				q := atLeastAfter(at(later), at(earlier), *gap)
-				if !form.meets(t) {
-					q = q.not()
+				if !form.meetsIgnoringNot(t) {
+					q = q.negate()
 				}
 				rules = append(rules, q)
 			}
 		}
-		s.rules = slices.Concat(s.rules, rules, d.computedDays(form, at))
+		s.rules = slices.Concat(s.rules, rules, d.computedDateRules(form, at))
 	}
 	s, ok := s.solve()
 	if !ok {
 		return w
 	}
-	moved := s.nearest(func(v int, _ []int64) int64 { return days[v].number() - filed + dayNumber(today) })
+	moved := s.nearestSolution(func(v int, _ []int64) int64 { return days[v].number() - filed + dayNumber(today) })
 	for _, form := range forms {
 		for i, v := range form {
 			if at := variable(v); at >= 0 {
-				form[i] = g.fields[g.index(v.Name)].numbered(moved[at])
+				form[i] = g.fields[g.index(v.Name)].valueOfNumber(moved[at])
 			}
 		}
 	}

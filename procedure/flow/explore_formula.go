@@ -12,8 +12,8 @@ type formula struct {
 	apply func([]int64) int64
 }
 
-// falls reports whether the result falls when an argument rises.
-func (f formula) falls(argument int) bool {
+// isDecreasingIn reports whether the result falls when an argument rises.
+func (f formula) isDecreasingIn(argument int) bool {
 	return argument == 1 && (f.op == OpDifference || f.op == OpQuotient || f.op == OpAge)
 }
 
@@ -23,7 +23,7 @@ func (f formula) narrow(s system) (changed, ok bool) {
 		corner := make([]int64, len(f.in)) // the arguments of the lowest or the highest result
 		for i, v := range f.in {
 			corner[i] = s.least[v]
-			if highest != f.falls(i) {
+			if highest != f.isDecreasingIn(i) {
 				corner[i] = s.most[v]
 			}
 		}
@@ -45,7 +45,7 @@ func (f formula) narrow(s system) (changed, ok bool) {
 		}
 		for i, v := range f.in {
 			own, far := corner[i], &s.most[v]
-			if highest != f.falls(i) {
+			if highest != f.isDecreasingIn(i) {
 				far = &s.least[v]
 			}
 			corner[i] = *far
@@ -67,9 +67,9 @@ func (f formula) narrow(s system) (changed, ok bool) {
 	return changed, true
 }
 
-// implied returns inequalities that follow from a sum or a difference within the bounds of s. They let diverges find a contradiction
+// impliedRules returns inequalities that follow from a sum or a difference within the bounds of s. They let diverges find a contradiction
 // that propagation would take one fen at a time.
-func (f formula) implied(s system) (all []inequality) {
+func (f formula) impliedRules(s system) (all []inequality) {
 	exceeds := func(high, low int, by int64) {
 		all = append(all, inequality{high: high, low: low, num: 1, den: 1, adds: [2]int64{by, by}})
 	}
@@ -97,13 +97,13 @@ func (f formula) implied(s system) (all []inequality) {
 // withImplied returns the system with its formulas' implied inequalities, for use by diverges only.
 func (s system) withImplied() system {
 	for _, f := range s.formulas {
-		s.rules = slices.Concat(s.rules, f.implied(s))
+		s.rules = slices.Concat(s.rules, f.impliedRules(s))
 	}
 	return s
 }
 
 // findSolution returns a solution near the wanted values, by bisection, or nil if there is none or the steps are used up.
-func (s system) search(wanted func(v int, earlier []int64) int64) []int64 {
+func (s system) findSolution(wanted func(v int, earlier []int64) int64) []int64 {
 	s, ok := s.solve()
 	if !ok {
 		return nil
@@ -122,7 +122,7 @@ func (s system) search(wanted func(v int, earlier []int64) int64) []int64 {
 			if part[0] > part[1] {
 				continue
 			}
-			if found := s.between(v, part[0], part[1]).search(wanted); found != nil {
+			if found := s.withBounds(v, part[0], part[1]).findSolution(wanted); found != nil {
 				return found
 			}
 		}

@@ -8,7 +8,7 @@ import (
 )
 
 // answerMark returns the coverage mark of a line's nth answer. A "!" marks all but the first as unusual.
-func mark(l Line, n int, what string) string {
+func answerMark(l Line, n int, what string) string {
 	if n > 0 {
 		return l.Name + "!" + what
 	}
@@ -16,112 +16,112 @@ func mark(l Line, n int, what string) string {
 }
 
 // exploreLine returns the trails through the current line of a list.
-func (e *explorer) line(list []Line, s state) (all []trail) {
+func (e *explorer) exploreLine(list []Line, s state) (all []trail) {
 	l, values := list[s.At], s.values()
 	after := func(t trail, r Result) {
 		var acts []Act
 		filled := l.Ask != nil && len(t.steps) > 0 && t.steps[len(t.steps)-1].Form != nil
 		t.Walk, acts = e.d.Advance(s.Walk, list, r, s.form, Change{Form: t.form, Filled: filled})
-		e.inLine(l)
-		t.state = e.move(t.state, acts...)
+		e.locateAtLine(l)
+		t.state = e.applyClockActs(t.state, acts...)
 		all = append(all, t)
 	}
 	if !values.Hold(l.When) {
 		after(trail{state: s}, Result{})
 		return all
 	}
-	e.inLine(l)
+	e.locateAtLine(l)
 	if e.visit != nil {
 		e.visit(l, values)
 	}
-	for _, name := range e.d.requires(l) {
+	for _, name := range e.d.requiredNames(l) {
 		if values.Get(name).Is == "" && name != Unit && name != Round {
-			e.unknown(l, name)
+			e.reportMissingValue(l, name)
 		}
 	}
-	e.quotes(l, values)
+	e.checkQuotedAnswers(l, values)
 	t := trail{state: s, marks: []string{l.Name}}
-	for _, a := range l.acts() {
+	for _, a := range l.clockActs() {
 		if k := e.d.Clock(a.Clock); k != nil && a.Do == Start {
 			t.marks = append(t.marks, fmt.Sprint(k.Name, values.Period(k.Within).Length()))
 		}
 	}
 	switch {
 	case l.Ask != nil:
-		e.ask(l, t, after)
+		e.exploreStage(l, t, after)
 	case len(l.Lists()) > 0:
-		for _, inner := range e.within(l, t) {
-			ways, results := e.joined(l, s, inner)
+		for _, inner := range e.exploreNestedLists(l, t) {
+			ways, results := e.joinLanes(l, s, inner)
 			for i, way := range ways {
 				after(way, results[i])
 			}
 		}
 	case l.Open != nil:
-		for n, outcome := range e.d.possible(l.Name) {
-			for _, figures := range e.figures(l) {
+		for n, outcome := range e.d.possibleValues(l.Name) {
+			for _, figures := range e.sampleFigures(l) {
 				r := Result{Answer: procedure.Answer(outcome), Learnt: figures}
-				after(t.then(trail{state: s, steps: []Step{{Line: l.Name, Result: r}}, marks: []string{mark(l, n, outcome)}, takes: l.Open.Who != nil}), r)
+				after(t.followedBy(trail{state: s, steps: []Step{{Line: l.Name, Result: r}}, marks: []string{answerMark(l, n, outcome)}, takesTime: l.Open.Who != nil}), r)
 			}
 		}
-	case l.investigation() != "":
-		e.display(l, t, after)
+	case l.objectionStage() != "":
+		e.exploreDisplay(l, t, after)
 	case l.Clock != nil:
-		t.state = e.move(s, *l.Clock)
+		t.state = e.applyClockActs(s, *l.Clock)
 		after(t, Result{})
 	default:
 		if l.End != nil {
 			t.end = l.Name
 		}
-		t.takes = len(e.d.periods(l)) > 0
+		t.takesTime = len(e.d.periodsOf(l)) > 0
 		after(t, Result{Go: l.Go})
 	}
 	return all
 }
 
-func (e *explorer) unknown(l Line, name string) {
+func (e *explorer) reportMissingValue(l Line, name string) {
 	if l.Wait != nil || l.Ask != nil && l.Ask.Due == name {
-		e.flaw("wait.undated", "到这里时，%s可能没有填，也就没有日期", e.d.called(name))
+		e.addFlaw("wait.undated", "到这里时，%s可能没有填，也就没有日期", e.d.displayName(name))
 		return
 	}
-	e.flaw("text.unknown", "到这里时，%s可能还没有", e.d.called(name))
+	e.addFlaw("text.unknown", "到这里时，%s可能还没有", e.d.displayName(name))
 }
 
 // exploreStage calls after for each answer of a stage, each return and its silence.
-func (e *explorer) ask(l Line, t trail, after func(trail, Result)) {
+func (e *explorer) exploreStage(l Line, t trail, after func(trail, Result)) {
 	s, values := l.Ask, t.values()
 	if len(e.d.Clocks) > 0 {
-		t.asked = []asking{{l.Name, t.clocks}}
+		t.asked = []stageClocks{{l.Name, t.clocks}}
 	}
 	switch {
 	case s.On != "":
-		e.move(t.state, Act{Do: Extend, Clock: s.On}) // it must run
-	case s.goesAside():
-		t.state = e.move(t.state, Act{Do: Start, Clock: l.Name})
+		e.applyClockActs(t.state, Act{Do: Extend, Clock: s.On}) // it must run
+	case s.hasDetour():
+		t.state = e.applyClockActs(t.state, Act{Do: Start, Clock: l.Name})
 	}
 	if len(s.Within) > 0 {
 		t.marks = append(t.marks, fmt.Sprint(l.Name, values.Period(s.Within).Length()))
 	}
-	if len(s.Offered(values)) == 0 {
-		e.flaw("answer.none", "有时一个答复也不能选%s", e.example(t.form))
+	if len(s.OfferedAnswers(values)) == 0 {
+		e.addFlaw("answer.none", "有时一个答复也不能选%s", e.describeExample(t.form))
 	}
 	if s.System != "" {
-		if why := e.d.systemDecides(e.d.Line(l.Name), values); why != "" {
-			e.flaw("system.decides", "外部系统只报告事实和结果，不能替人决定：%s。请让答复转到由人决定的环节", why)
+		if why := e.d.whySystemDecides(e.d.Line(l.Name), values); why != "" {
+			e.addFlaw("system.decides", "外部系统只报告事实和结果，不能替人决定：%s。请让答复转到由人决定的环节", why)
 		}
 	}
 	said := false
 	say := func(r Result, marked string, form Values) {
-		next := trail{state: t.state, steps: []Step{{Line: l.Name, Result: r, Form: form}}, marks: []string{marked}, takes: true}
+		next := trail{state: t.state, steps: []Step{{Line: l.Name, Result: r, Form: form}}, marks: []string{marked}, takesTime: true}
 		said = true
 		if form != nil {
-			next.form, next.marks = form, append(next.marks, e.bandMarks(form, l.Name)...)
+			next.form, next.marks = form, append(next.marks, e.markBands(form, l.Name)...)
 		}
 		if r.Answer == procedure.Silent { // a day or a clock may be over already
-			next.takes = len(s.Within) > 0
+			next.takesTime = len(s.Within) > 0
 		}
-		after(t.then(next), r)
+		after(t.followedBy(next), r)
 	}
-	stage, _ := e.kit.Stage(l.Name)
+	stage, _ := e.compiled.Stage(l.Name)
 	for n, a := range s.Answers {
 		if !values.Hold(a.When) {
 			continue
@@ -131,54 +131,54 @@ func (e *explorer) ask(l Line, t trail, after func(trail, Result)) {
 			r.Named = procedure.Holder{Unit: "named", Role: a.Names.Role}
 		}
 		if stage.Corrects && stage.Options[n].TakesForm() {
-			forms = e.formsAfter(t.form, l.Name)
+			forms = e.cachedForms(t.form, l.Name)
 		}
 		for _, form := range forms {
-			say(r, mark(l, n, string(a.Answer)), form)
+			say(r, answerMark(l, n, string(a.Answer)), form)
 		}
 	}
 	for _, back := range s.Back {
-		say(Result{Answer: procedure.Return, ReturnTo: back, Mode: procedure.Rerun}, mark(l, 1, "<"+back), nil)
-		say(Result{Answer: procedure.Return, ReturnTo: back, Mode: procedure.Straight}, mark(l, 1, "<"+back), nil)
+		say(Result{Answer: procedure.Return, ReturnTo: back, Mode: procedure.Rerun}, answerMark(l, 1, "<"+back), nil)
+		say(Result{Answer: procedure.Return, ReturnTo: back, Mode: procedure.Straight}, answerMark(l, 1, "<"+back), nil)
 	}
 	if s.Lapses(values) {
-		if slices.ContainsFunc(s.Offered(values), func(a Answer) bool { return a.Aside }) {
-			e.inLine(l)
-			e.flaw("silence", "到期不再等的情形下，不能有先去后回的答复：请给那个答复加上条件")
+		if slices.ContainsFunc(s.OfferedAnswers(values), func(a Answer) bool { return a.Aside }) {
+			e.locateAtLine(l)
+			e.addFlaw("silence", "到期不再等的情形下，不能有先去后回的答复：请给那个答复加上条件")
 		}
 		if a := e.d.SilenceConsents(l.Name, values); a != nil {
-			e.inLine(l)
-			e.flaw("silence", "到期没有答复，不能算作「%s」：沉默不是同意。请让它到期后继续等、交给别人决定，或者不予办理", a.Label)
+			e.locateAtLine(l)
+			e.addFlaw("silence", "到期没有答复，不能算作「%s」：沉默不是同意。请让它到期后继续等、交给别人决定，或者不予办理", a.Label)
 		}
-		say(Result{Answer: procedure.Silent}, mark(l, 1, string(procedure.Silent)), nil)
+		say(Result{Answer: procedure.Silent}, answerMark(l, 1, string(procedure.Silent)), nil)
 	}
-	if !said && len(s.Offered(values)) > 0 {
-		e.inLine(l)
-		e.flaw("form.impossible", "有时这一步的表怎样填都通不过，也就不能答复%s", e.example(t.form))
+	if !said && len(s.OfferedAnswers(values)) > 0 {
+		e.locateAtLine(l)
+		e.addFlaw("form.impossible", "有时这一步的表怎样填都通不过，也就不能答复%s", e.describeExample(t.form))
 	}
 }
 
 // exploreNestedLists returns the trails through the lists within a line. A trail that leaves them has Out or end set, and knows
 // only the values of its own lane.
-func (e *explorer) within(l Line, t trail) (all []trail) {
-	lists, reset := l.Lists(), e.d.Reset(l)
-	t.state = t.emptied(reset)
+func (e *explorer) exploreNestedLists(l Line, t trail) (all []trail) {
+	lists, reset := l.Lists(), e.d.InitialLaneValues(l)
+	t.state = t.withoutFields(reset)
 	if l.Every != nil {
-		lists, t.takes = slices.Repeat(lists, l.Every.Times), true
+		lists, t.takesTime = slices.Repeat(lists, l.Every.Times), true
 	}
 	left := func(t trail) bool { return t.Out != "" || t.end != "" }
 	if len(l.Side) > 1 {
 		for _, list := range lists {
-			for _, inner := range e.through(list, t.state) {
+			for _, inner := range e.exploreList(list, t.state) {
 				if !left(inner) {
 					continue
 				}
-				cutOff := inner.takes && len(inner.steps) == 0
+				cutOff := inner.takesTime && len(inner.steps) == 0
 				exit := trail{state: inner.state, steps: []Step{{Line: l.Name, CutOff: cutOff}}, raced: true}
 				if cutOff {
-					exit.marks = []string{mark(l, 1, "cut-off")}
+					exit.marks = []string{answerMark(l, 1, "cut-off")}
 				}
-				all = append(all, t.then(inner).then(exit))
+				all = append(all, t.followedBy(inner).followedBy(exit))
 			}
 		}
 	}
@@ -187,18 +187,18 @@ func (e *explorer) within(l Line, t trail) (all []trail) {
 		var next []trail
 		seen := map[string]bool{}
 		for _, sofar := range going {
-			for _, inner := range e.through(list, sofar.state) {
-				whole := sofar.then(inner)
+			for _, inner := range e.exploreList(list, sofar.state) {
+				whole := sofar.followedBy(inner)
 				if len(l.Side) == 0 { // the values of one set end with it
-					whole.state = whole.emptied(reset)
+					whole.state = whole.withoutFields(reset)
 				}
-				key := fmt.Sprint(whole.takes, e.key(whole.state))
+				key := fmt.Sprint(whole.takesTime, e.stateKey(whole.state))
 				news := slices.ContainsFunc(whole.marks, func(mark string) bool { return !passed[mark] })
 				switch {
 				case left(inner) && len(l.Side) > 1:
 				case left(inner):
 					all = append(all, whole)
-				case news || !seen[key] || !slices.ContainsFunc(next, func(o trail) bool { return covers(o, sofar) }):
+				case news || !seen[key] || !slices.ContainsFunc(next, func(o trail) bool { return hasAllMarksOf(o, sofar) }):
 					next, seen[key] = append(next, whole), true
 					for _, mark := range whole.marks {
 						passed[mark] = true
@@ -211,28 +211,28 @@ func (e *explorer) within(l Line, t trail) (all []trail) {
 	return append(all, going...)
 }
 
-func covers(t, other trail) bool {
+func hasAllMarksOf(t, other trail) bool {
 	return !slices.ContainsFunc(other.marks, func(mark string) bool { return !slices.Contains(t.marks, mark) })
 }
 
 // cachedForms is sampleForms for a stage, cached and limited in number.
-func (e *explorer) formsAfter(old Values, stage string) []Values {
+func (e *explorer) cachedForms(old Values, stage string) []Values {
 	corrects := e.d.Stage(stage).Corrects
-	kept := slices.DeleteFunc(slices.Clone(old), func(v Value) bool { return corrects && e.d.filed(v.Name) })
+	kept := slices.DeleteFunc(slices.Clone(old), func(v Value) bool { return corrects && e.d.isFiledField(v.Name) })
 	key := fmt.Sprint(stage, kept)
-	if e.after[key] == nil {
-		e.after[key] = e.forms(kept, stage)
+	if e.formCache[key] == nil {
+		e.formCache[key] = e.sampleForms(kept, stage)
 	}
-	e.filled += len(e.after[key])
+	e.filled += len(e.formCache[key])
 	if e.filled > maxFilled {
 		e.states += maxStates + 1
 		return nil
 	}
-	return e.after[key]
+	return e.formCache[key]
 }
 
 // sampleForms returns all forms after a stage that the order can distinguish. The empty stage is the filing.
-func (e *explorer) forms(old Values, stage string) []Values {
+func (e *explorer) sampleForms(old Values, stage string) []Values {
 	all := []Values{{}}
 	for _, f := range e.d.Form {
 		if slices.ContainsFunc(e.groups, func(g *group) bool { return g.index(f.Name) >= 0 }) {
@@ -242,10 +242,10 @@ func (e *explorer) forms(old Values, stage string) []Values {
 		for _, form := range all {
 			var values []Value
 			switch {
-			case e.d.later(f.At, stage) || !form.Hold(f.When):
+			case e.d.isLater(f.At, stage) || !form.Hold(f.When):
 				values = []Value{{}}
-			case f.At == stage || f.At == "" && e.d.Stage(stage).Corrects || slices.Contains(e.d.Stage(stage).Revised(), f.Name):
-				values = e.candidates(f, form)
+			case f.At == stage || f.At == "" && e.d.Stage(stage).Corrects || slices.Contains(e.d.Stage(stage).RevisedFields(), f.Name):
+				values = e.sampleFieldValues(f, form)
 			default:
 				values = []Value{old.Get(f.Name)}
 			}
@@ -265,7 +265,7 @@ func (e *explorer) forms(old Values, stage string) []Values {
 	for _, g := range e.groups {
 		var next []Values
 		for _, form := range all {
-			for _, values := range e.fill(g, form, old, stage) {
+			for _, values := range e.sampleGroup(g, form, old, stage) {
 				next = append(next, slices.Concat(form, values))
 			}
 		}
@@ -282,23 +282,23 @@ func (e *explorer) forms(old Values, stage string) []Values {
 }
 
 // describeExample lists the numbers and days with which a flaw was found. The first example for each line is reused.
-func (e *explorer) example(form Values) string {
+func (e *explorer) describeExample(form Values) string {
 	if words, ok := e.examples[e.at.Line]; ok {
 		return words
 	}
 	tested := slices.DeleteFunc(slices.Clone(form), func(v Value) bool {
 		return v.Name == FiledOn || v.number() == missing || !slices.Contains(e.tested, v.Name)
 	})
-	words := joined(tested, func(v Value) string { return e.d.called(v.Name) + "是 " + form.Fill("{"+v.Name+"}") })
+	words := joinWords(tested, func(v Value) string { return e.d.displayName(v.Name) + "是 " + form.Fill("{"+v.Name+"}") })
 	if filed := form.Get(FiledOn); words != "" && filed.Is != "" {
 		words = filed.Text + "发起，" + words
 	}
-	e.examples[e.at.Line] = when(words != "", "（例如："+words+"）")
+	e.examples[e.at.Line] = textIf(words != "", "（例如："+words+"）")
 	return e.examples[e.at.Line]
 }
 
 // sampleFieldValues returns values of a field outside the groups, one for each outcome of the tests on it.
-func (e *explorer) candidates(f Field, form Values) []Value {
+func (e *explorer) sampleFieldValues(f Field, form Values) []Value {
 	var tests []Test
 	for _, t := range e.conditions {
 		if t.Of == f.Name {
@@ -313,18 +313,18 @@ func (e *explorer) candidates(f Field, form Values) []Value {
 			all = append(all, Value{Name: f.Name, Is: c.Title, Group: c.Group})
 		}
 	case procedure.FieldChoices:
-		all = e.selections(f)
+		all = e.sampleSelections(f)
 	case procedure.FieldYes:
 		all = []Value{{Name: f.Name, Is: Yes, Text: "是"}}
 	}
-	if (f.Optional || f.Type == procedure.FieldYes) && e.matters(f.Name) {
+	if (f.Optional || f.Type == procedure.FieldYes) && e.isRelevant(f.Name) {
 		all = append(all, Value{Name: f.Name})
 	}
 	seen := map[string]bool{}
 	return slices.DeleteFunc(all, func(v Value) bool {
 		outcome := fmt.Sprint(v.Is == "")
 		for _, t := range tests {
-			outcome += fmt.Sprint(form.With(v).meets(t))
+			outcome += fmt.Sprint(form.With(v).meetsIgnoringNot(t))
 		}
 		known := seen[outcome]
 		seen[outcome] = true

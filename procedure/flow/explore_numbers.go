@@ -29,8 +29,8 @@ const (
 	century     = 36_525
 )
 
-// groups divides the numbers of a form, and the days that tests depend on, into groups.
-func (d *Definition) groups(tests []Test) (all []*group) {
+// groupFields divides the numbers of a form, and the days that tests depend on, into groups.
+func (d *Definition) groupFields(tests []Test) (all []*group) {
 	fields := append([]Field{{Name: FiledOn, Type: procedure.FieldDate}}, d.Form...)
 	leader := map[string]string{}
 	find := func(name string) string {
@@ -45,7 +45,7 @@ func (d *Definition) groups(tests []Test) (all []*group) {
 		}
 	}
 	for _, f := range fields {
-		for _, name := range append(d.tied(f), f.Within) {
+		for _, name := range append(d.linkedFields(f), f.Within) {
 			link(f.Name, name)
 		}
 	}
@@ -53,14 +53,14 @@ func (d *Definition) groups(tests []Test) (all []*group) {
 		for _, name := range namesIn(t) {
 			link(t.Of, name)
 		}
-		if _, _, gap := t.dates(); gap != nil {
+		if _, _, gap := t.dateOperands(); gap != nil {
 			link(t.Of, FiledOn)
 		}
 	}
 	of := map[string]*group{}
 	for _, f := range fields {
 		name := find(f.Name)
-		if !f.summable() && name != find(FiledOn) {
+		if !f.isNumeric() && name != find(FiledOn) {
 			continue
 		}
 		if of[name] == nil {
@@ -71,22 +71,22 @@ func (d *Definition) groups(tests []Test) (all []*group) {
 	}
 	seen := map[string]bool{}
 	for _, t := range tests {
-		if g := of[find(t.Of)]; g != nil && !seen[t.meaning()] {
-			g.tests, seen[t.meaning()] = append(g.tests, t), true
+		if g := of[find(t.Of)]; g != nil && !seen[t.canonicalKey()] {
+			g.tests, seen[t.canonicalKey()] = append(g.tests, t), true
 		}
 	}
 	return slices.DeleteFunc(all, func(g *group) bool { return g.index(FiledOn) == 0 && len(g.fields) == 1 })
 }
 
 // canonicalKey returns the same key for tests on numbers or days that are equivalent or opposite.
-func (t Test) meaning() string {
-	if earlier, later, gap := t.dates(); gap != nil {
-		return fmt.Sprintln(earlier, later, gap.from(epoch), gap.months())
+func (t Test) canonicalKey() string {
+	if earlier, later, gap := t.dateOperands(); gap != nil {
+		return fmt.Sprintln(earlier, later, gap.addTo(epoch), gap.months())
 	}
 	if t.Share != nil {
 		return fmt.Sprintln(t.Of, t.Share.Of, t.Share.Ratio)
 	}
-	n, _ := t.least()
+	n, _ := t.threshold()
 	return fmt.Sprintln(t.Of, n)
 }
 
@@ -96,16 +96,16 @@ func (g *group) index(name string) int {
 
 // fieldSlot is what a stage may do with a field of a group.
 type fieldSlot struct {
-	value    int64 // unless free
-	free     bool
-	optional bool
-	judged   bool   // its bounds apply; the intake does not validate earlier values again
-	later    bool   // a later stage fills it in
-	computed bool   // it follows from its sources
-	known    string // for each test of its bands: 1, 0, or ? if the choices so far do not decide it
+	value     int64 // unless free
+	free      bool
+	optional  bool
+	validated bool   // its bounds apply; the intake does not validate earlier values again
+	later     bool   // a later stage fills it in
+	computed  bool   // it follows from its sources
+	known     string // for each test of its bands: 1, 0, or ? if the choices so far do not decide it
 }
 
-func (f Field) span() (least, most int64) {
+func (f Field) valueRange() (least, most int64) {
 	switch {
 	case f.Name == FiledOn:
 		return 0, lastFiling
@@ -113,13 +113,13 @@ func (f Field) span() (least, most int64) {
 		return -6 * century, 6 * century
 	}
 	if f.op() == OpAge {
-		return f.Least, min(f.most(), maxAge)
+		return f.Least, min(f.limit(), maxAge)
 	}
-	return f.Least, f.most()
+	return f.Least, f.limit()
 }
 
 // boundRules returns the inequalities that the intake enforces on a field. at returns a name's variable, or -1 if it is empty.
-func (f Field) limits(at func(name string) int) (all []inequality) {
+func (f Field) boundRules(at func(name string) int) (all []inequality) {
 	own := at(f.Name)
 	switch bound := at(f.Within); {
 	case bound >= 0 && f.Type == procedure.FieldDate:
@@ -140,16 +140,16 @@ func (f Field) limits(at func(name string) int) (all []inequality) {
 	return all
 }
 
-// outcomes calls each for every feasible combination of present fields and test results, with the solved system.
-func (g *group) outcomes(slots []fieldSlot, steps *int, each func(outcome string, s system, slots []fieldSlot)) {
+// forEachOutcome calls each for every feasible combination of present fields and test results, with the solved system.
+func (g *group) forEachOutcome(slots []fieldSlot, steps *int, each func(outcome string, s system, slots []fieldSlot)) {
 	slots = g.withoutUncomputable(slots)
 	if v := slices.IndexFunc(slots, func(s fieldSlot) bool { return s.optional }); v >= 0 {
 		slots = slices.Clone(slots)
 		slots[v].optional = false
-		g.outcomes(slots, steps, each)
+		g.forEachOutcome(slots, steps, each)
 		if *steps <= maxSolverSteps {
 			slots[v] = fieldSlot{value: missing, later: slots[v].later, computed: slots[v].computed && !slots[v].later, known: slots[v].known}
-			g.outcomes(slots, steps, each)
+			g.forEachOutcome(slots, steps, each)
 		}
 		return
 	}
@@ -161,16 +161,16 @@ func (g *group) outcomes(slots []fieldSlot, steps *int, each func(outcome string
 	}
 	s, present := system{least: make([]int64, len(slots)), most: make([]int64, len(slots)), steps: steps}, ""
 	for v, f := range g.fields {
-		present += strconv.Itoa(count(at(f.Name) >= 0))
+		present += strconv.Itoa(countTrue(at(f.Name) >= 0))
 		if at(f.Name) < 0 {
 			continue
 		}
-		s.least[v], s.most[v] = f.span()
+		s.least[v], s.most[v] = f.valueRange()
 		if !slots[v].free {
-			s = s.between(v, slots[v].value, slots[v].value)
+			s = s.withBounds(v, slots[v].value, slots[v].value)
 		}
-		if slots[v].judged {
-			s.rules = append(s.rules, f.limits(at)...)
+		if slots[v].validated {
+			s.rules = append(s.rules, f.boundRules(at)...)
 		}
 	}
 	var decide func(s system, outcome string, tests []Test)
@@ -179,42 +179,42 @@ func (g *group) outcomes(slots []fieldSlot, steps *int, each func(outcome string
 		switch {
 		case !ok:
 		case len(tests) == 0:
-			g.withBands(s, slots, outcome, 0, func(outcome string, s system) { each(outcome, s, slots) })
+			g.forEachBand(s, slots, outcome, 0, func(outcome string, s system) { each(outcome, s, slots) })
 		default:
-			for _, c := range s.cases(tests[0], at) {
-				decide(c.system, outcome+strconv.Itoa(count(c.met)), tests[1:])
+			for _, c := range s.splitByTest(tests[0], at) {
+				decide(c.system, outcome+strconv.Itoa(countTrue(c.met)), tests[1:])
 			}
 		}
 	}
 	decide(g.withComputed(s, slots, at), present, g.tests)
 }
 
-// result is a system in which a test is met, or is not.
-type result struct {
+// testBranch is a system in which a test is met, or is not.
+type testBranch struct {
 	system
 	met bool
 }
 
-func (s system) cases(t Test, at func(name string) int) []result {
+func (s system) splitByTest(t Test, at func(name string) int) []testBranch {
 	if slices.ContainsFunc(namesIn(t), func(name string) bool { return at(name) < 0 }) {
-		return []result{{s, false}}
+		return []testBranch{{s, false}}
 	}
-	if earlier, later, gap := t.dates(); gap != nil {
+	if earlier, later, gap := t.dateOperands(); gap != nil {
 		q := atLeastAfter(at(later), at(earlier), *gap)
-		return []result{{s.with(q), true}, {s.with(q.not()), false}}
+		return []testBranch{{s.withRule(q), true}, {s.withRule(q.negate()), false}}
 	}
 	v := at(t.Of)
-	if n, ok := t.least(); ok {
-		return []result{{s.between(v, n, math.MaxInt64), true}, {s.between(v, 0, max(n, 0)-1), false}}
+	if n, ok := t.threshold(); ok {
+		return []testBranch{{s.withBounds(v, n, math.MaxInt64), true}, {s.withBounds(v, 0, max(n, 0)-1), false}}
 	}
 	base := at(t.Share.Of)
-	q, some := atLeastShare(v, base, t.Share.Num, t.Share.Den, t.Share.Strict), s.between(base, 1, math.MaxInt64)
-	return []result{{some.with(q), true}, {some.with(q.not()), false}, {s.between(base, 0, 0), false}} // no share of a zero base is reached
+	q, some := atLeastShare(v, base, t.Share.Num, t.Share.Den, t.Share.Strict), s.withBounds(base, 1, math.MaxInt64)
+	return []testBranch{{some.withRule(q), true}, {some.withRule(q.negate()), false}, {s.withBounds(base, 0, 0), false}} // no share of a zero base is reached
 }
 
-// usual is the value that a rehearsal shows for a field where no test needs another.
-func (g *group) usual(v int, earlier []int64) int64 {
-	if n, ok := g.usualComputed(g.fields[v], earlier); ok {
+// usualValue is the value that a rehearsal shows for a field where no test needs another.
+func (g *group) usualValue(v int, earlier []int64) int64 {
+	if n, ok := g.usualComputedValue(g.fields[v], earlier); ok {
 		return n
 	}
 	switch f := g.fields[v]; {
@@ -228,32 +228,32 @@ func (g *group) usual(v int, earlier []int64) int64 {
 		return earlier[g.index(f.Within)] + 30
 	}
 	for _, t := range g.tests {
-		if from, to, gap := t.dates(); from == g.fields[v].Name && to == FiledOn {
+		if from, to, gap := t.dateOperands(); from == g.fields[v].Name && to == FiledOn {
 			return atLeastAfter(0, v, *gap).down(earlier[0])
 		}
 	}
 	return earlier[0] + 30
 }
 
-// arbitrary reports whether a value comes from a limit of the program, and not from one that the definition sets.
-func (f Field) arbitrary(n int64) bool {
+// isArtificialLimit reports whether a value comes from a limit of the program, and not from one that the definition sets.
+func (f Field) isArtificialLimit(n int64) bool {
 	if f.Type == procedure.FieldDate {
 		return n != missing && (n < -2*century || n > 2*century)
 	}
-	return f.Most == 0 && n > f.most()/10
+	return f.Most == 0 && n > f.limit()/10
 }
 
 // sampleValues returns values for the fields that are filled in now: one set for each outcome of the tests, including those on
 // later fields. Where values restrict later stages, it adds those at and next to the limits of each outcome. Sets that leave the
 // same outcomes feasible count once.
-func (g *group) choices(slots []fieldSlot, steps *int) (all [][]int64) {
-	if g.computes() {
-		return g.computedChoices(slots, steps)
+func (g *group) sampleValues(slots []fieldSlot, steps *int) (all [][]int64) {
+	if g.hasComputedField() {
+		return g.sampleComputedValues(slots, steps)
 	}
 	var usual, limits [][]int64
 	var outcomes []string
 	later := slices.ContainsFunc(slots, func(s fieldSlot) bool { return s.later })
-	g.outcomes(slots, steps, func(outcome string, s system, chosen []fieldSlot) {
+	g.forEachOutcome(slots, steps, func(outcome string, s system, chosen []fieldSlot) {
 		now := func(values []int64) []int64 {
 			values = slices.Clone(values)
 			for v, c := range chosen {
@@ -263,16 +263,16 @@ func (g *group) choices(slots []fieldSlot, steps *int) (all [][]int64) {
 			}
 			return values
 		}
-		witness := now(s.nearest(g.usual))
+		witness := now(s.nearestSolution(g.usualValue))
 		usual, outcomes = append(usual, witness), append(outcomes, outcome)
 		for v, f := range g.fields {
 			if !later || !chosen[v].free || chosen[v].later {
 				continue
 			}
 			for _, n := range []int64{s.least[v], s.most[v]} {
-				if at, ok := s.between(v, n, n).solve(); ok && !f.arbitrary(n) {
+				if at, ok := s.withBounds(v, n, n).solve(); ok && !f.isArtificialLimit(n) {
 					for _, beside := range []int64{0, -1, 1} {
-						values := now(at.nearest(g.usual))
+						values := now(at.nearestSolution(g.usualValue))
 						values[v] += beside
 						limits = append(limits, values)
 					}
@@ -288,7 +288,7 @@ func (g *group) choices(slots []fieldSlot, steps *int) (all [][]int64) {
 		tried[fmt.Sprint(values)] = true
 		var open string
 		if later {
-			open = g.leftOpen(slots, values, steps)
+			open = g.feasibleOutcomes(slots, values, steps)
 		} else {
 			open = outcomes[i]
 		}
@@ -296,28 +296,28 @@ func (g *group) choices(slots []fieldSlot, steps *int) (all [][]int64) {
 			all, seen[open] = append(all, values), true
 		}
 	}
-	slices.SortStableFunc(all, func(a, b []int64) int { return g.unusual(a) - g.unusual(b) })
+	slices.SortStableFunc(all, func(a, b []int64) int { return g.countUnusual(a) - g.countUnusual(b) })
 	return all
 }
 
-func (g *group) leftOpen(slots []fieldSlot, values []int64, steps *int) string {
+func (g *group) feasibleOutcomes(slots []fieldSlot, values []int64, steps *int) string {
 	slots = slices.Clone(slots)
 	for v, s := range slots {
 		if !s.later {
-			slots[v] = fieldSlot{value: values[v], judged: s.judged}
+			slots[v] = fieldSlot{value: values[v], validated: s.validated}
 		}
 	}
 	var open []string
-	g.outcomes(slots, steps, func(outcome string, _ system, _ []fieldSlot) { open = append(open, outcome) })
+	g.forEachOutcome(slots, steps, func(outcome string, _ system, _ []fieldSlot) { open = append(open, outcome) })
 	slices.Sort(open)
 	return strings.Join(slices.Compact(open), " ")
 }
 
-// unusual counts the values that differ from the usual ones. An empty field and a zero count more.
-func (g *group) unusual(values []int64) (n int) {
+// countUnusual counts the values that differ from the usual ones. An empty field and a zero count more.
+func (g *group) countUnusual(values []int64) (n int) {
 	for v, value := range values {
-		if f := g.fields[v]; f.Computed == nil || g.d.opaque(f) {
-			n += count(value == missing, value == missing || value == 0 && !f.ForStaff(), value != g.usual(v, values))
+		if f := g.fields[v]; f.Computed == nil || g.d.isOpaque(f) {
+			n += countTrue(value == missing, value == missing || value == 0 && !f.ForStaff(), value != g.usualValue(v, values))
 		}
 	}
 	return n
@@ -335,41 +335,41 @@ func (v Value) number() int64 {
 }
 
 // valueOfNumber converts a number, or a day number, to a Value of the field.
-func (f Field) numbered(n int64) Value {
+func (f Field) valueOfNumber(n int64) Value {
 	if f.Type == procedure.FieldDate {
 		return Value{Name: f.Name, Is: dayOf(n).String(), Text: dayOf(n).Long()}
 	}
-	v, _ := f.value(strconv.AppendInt(nil, n, 10)) // it is a number
+	v, _ := f.parseValue(strconv.AppendInt(nil, n, 10)) // it is a number
 	return v
 }
 
 // sampleGroup returns the distinguishable values of a group's fields after a stage. form has the choices and checkboxes after it.
-func (e *explorer) fill(g *group, form, old Values, stage string) []Values {
+func (e *explorer) sampleGroup(g *group, form, old Values, stage string) []Values {
 	slots := make([]fieldSlot, len(g.fields))
 	for v, f := range g.fields {
 		slots[v].value = missing
 		switch {
-		case f.Computed != nil && (e.d.later(f.At, stage) || e.d.computedAt(f, stage) && form.Hold(f.When)):
+		case f.Computed != nil && (e.d.isLater(f.At, stage) || e.d.isComputedAt(f, stage) && form.Hold(f.When)):
 			slots[v] = e.computedSlot(g, f, form, stage)
-		case e.d.later(f.At, stage):
+		case e.d.isLater(f.At, stage):
 			if slices.Contains(e.tested, f.Name) {
 				skippable := slices.ContainsFunc(g.fields, func(o Field) bool { return o.Within == f.Name && o.At != f.At })
-				slots[v] = fieldSlot{free: true, judged: true, later: true, optional: (f.Optional || len(f.When) > 0 || skippable) && (!slices.Contains(e.summands, f.Name) || len(f.When) > 0)}
+				slots[v] = fieldSlot{free: true, validated: true, later: true, optional: (f.Optional || len(f.When) > 0 || skippable) && (!slices.Contains(e.summands, f.Name) || len(f.When) > 0)}
 			}
 		case !form.Hold(f.When):
 		case f.At == stage || f.At == "" && f.Name != FiledOn && e.d.Stage(stage).Corrects:
-			slots[v] = fieldSlot{free: true, judged: true, optional: f.Optional && e.matters(f.Name) && !slices.Contains(e.summands, f.Name)}
+			slots[v] = fieldSlot{free: true, validated: true, optional: f.Optional && e.isRelevant(f.Name) && !slices.Contains(e.summands, f.Name)}
 		default:
 			slots[v].value = old.Get(f.Name).number()
 		}
 	}
 	key := fmt.Sprint(slots)
 	if g.filled[key] == nil {
-		for _, numbers := range g.choices(slots, &e.steps) {
+		for _, numbers := range g.sampleValues(slots, &e.steps) {
 			var values Values
 			for v, n := range numbers {
 				if n != missing {
-					values = append(values, g.fields[v].numbered(n))
+					values = append(values, g.fields[v].valueOfNumber(n))
 				}
 			}
 			g.filled[key] = append(g.filled[key], values)

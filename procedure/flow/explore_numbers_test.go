@@ -121,10 +121,10 @@ func randomNumbers(r *rand.Rand) (*Definition, []Test) {
 
 // lawful reports whether the intake takes the numbers of a form.
 func lawful(d *Definition, form Values) bool {
-	r := &reading{intake: intake{Published: &Published{Definition: d}}, values: form}
+	r := &formReader{intake: intake{Published: &Published{Definition: d}}, values: form}
 	for _, v := range form {
 		if f := d.Field(v.Name); f.Type == procedure.FieldNumber {
-			r.number(*f, v.Is)
+			r.checkNumber(*f, v.Is)
 		}
 	}
 	return len(r.findings) == 0
@@ -164,15 +164,15 @@ func TestProperty_TheCheckerFindsExactlyTheFeasibleOutcomes(t *testing.T) {
 				for _, reviewed := range forms(filed, "review") {
 					for _, form := range forms(reviewed, "second") {
 						require.True(t, lawful(d, form))
-						found[joined(tests, func(t Test) string { return fmt.Sprint(form.meets(t)) })] = true
+						found[joinWords(tests, func(t Test) string { return fmt.Sprint(form.meetsIgnoringNot(t)) })] = true
 					}
 				}
 			}
 			return slices.Sorted(maps.Keys(found))
 		}
 		want := outcomes(everyForm(d))
-		require.Equal(t, want, outcomes(newExplorer(&checker{d: d}).forms), "%s", d.Text())
-		reachable := slices.Contains(want, joined(tests, func(Test) string { return "true" }))
+		require.Equal(t, want, outcomes(newExplorer(&checker{d: d}).sampleForms), "%s", d.Text())
+		reachable := slices.Contains(want, joinWords(tests, func(Test) string { return "true" }))
 		require.Equal(t, reachable, len(Check(d).Flaws) == 0, "%s", d.Text())
 	}
 }

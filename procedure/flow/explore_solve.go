@@ -19,14 +19,14 @@ type inequality struct {
 	adds     [2]int64
 }
 
-func (q inequality) not() inequality {
+func (q inequality) negate() inequality {
 	return inequality{high: q.low, low: q.high, num: q.den, den: q.num, adds: [2]int64{1 - q.adds[1], 1 - q.adds[0]},
 		up: func(n int64) int64 { return q.down(n) + 1 }, down: func(n int64) int64 { return q.up(n) - 1 }}
 }
 
 // atLeastShare is high·den ≥ low·num, or > if strict. No product overflows: values are at most 1e13, factors at most 1000.
 func atLeastShare(high, low int, num, den int64, strict bool) inequality {
-	margin := int64(count(strict))
+	margin := int64(countTrue(strict))
 	return inequality{high: high, low: low, num: num, den: den, adds: [2]int64{margin, margin},
 		up:   func(n int64) int64 { return (n*num + margin + den - 1) / den },
 		down: func(n int64) int64 { return (n*den-margin+num)/num - 1 }}
@@ -50,7 +50,7 @@ func atLeastAfter(high, low int, gap Gap) inequality {
 	}
 	mean := int64(months) * 146_097 / 4800 // 400 years have that many days and months
 	q.adds = [2]int64{mean - 5, mean + 5}
-	q.up = func(n int64) int64 { return dayNumber(gap.from(dayOf(n))) }
+	q.up = func(n int64) int64 { return dayNumber(gap.addTo(dayOf(n))) }
 	q.down = func(n int64) int64 {
 		last := dayNumber(dayOf(n).AddMonths(-months))
 		for q.up(last+1) <= n { // several days lead to the last day of a shorter month
@@ -72,13 +72,13 @@ type system struct {
 // maxSolverSteps bounds the time for ratios so close to each other that propagation takes millions of rounds.
 const maxSolverSteps = 20_000_000
 
-func (s system) between(v int, least, most int64) system {
+func (s system) withBounds(v int, least, most int64) system {
 	s.least, s.most = slices.Clone(s.least), slices.Clone(s.most)
 	s.least[v], s.most[v] = max(s.least[v], least), min(s.most[v], most)
 	return s
 }
 
-func (s system) with(q inequality) system {
+func (s system) withRule(q inequality) system {
 	s.rules = append(slices.Clip(s.rules), q)
 	return s
 }
@@ -139,16 +139,16 @@ func (s system) diverges() bool {
 	return true
 }
 
-// nearest returns a solution of a solved system. It takes the variables in order, each as near as it can to a wanted value, which may
+// nearestSolution returns a solution of a solved system. It takes the variables in order, each as near as it can to a wanted value, which may
 // depend on the earlier ones.
-func (s system) nearest(wanted func(v int, earlier []int64) int64) []int64 {
+func (s system) nearestSolution(wanted func(v int, earlier []int64) int64) []int64 {
 	for v := range s.least {
 		n := min(max(wanted(v, s.least), s.least[v]), s.most[v])
-		next, ok := s.between(v, n, s.most[v]).solve() // n itself may be no multiple of a denominator
+		next, ok := s.withBounds(v, n, s.most[v]).solve() // n itself may be no multiple of a denominator
 		if ok {
 			s = next
 		}
-		if next, ok = s.between(v, s.least[v], s.least[v]).solve(); ok {
+		if next, ok = s.withBounds(v, s.least[v], s.least[v]).solve(); ok {
 			s = next
 		}
 	}

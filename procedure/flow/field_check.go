@@ -20,62 +20,62 @@ var columnTypes = []procedure.FieldType{
 	procedure.FieldDate, procedure.FieldChoice, procedure.FieldYes, procedure.FieldID,
 }
 
-func (f Field) since2() bool {
+func (f Field) needsFormat2() bool {
 	return f.Places != 0 || f.Unit != "" || f.Least != 0 || f.Happened != "" ||
 		slices.Contains([]procedure.FieldType{procedure.FieldChoices, procedure.FieldID, procedure.FieldRows}, f.Type)
 }
 
-func (d *Definition) widensForResidents(f Field) bool {
-	return d.ofResident(f) && slices.Contains([]procedure.FieldType{procedure.FieldNumber, procedure.FieldMoney, procedure.FieldDate}, f.Type)
+func (d *Definition) residentFieldNeedsFormat2(f Field) bool {
+	return d.isResidentField(f) && slices.Contains([]procedure.FieldType{procedure.FieldNumber, procedure.FieldMoney, procedure.FieldDate}, f.Type)
 }
 
-// ceiling is the largest limit that a definition may set for the field.
-func (f Field) ceiling() int64 { return limits[f.Type][1] * f.scale() }
+// maxLimit is the largest limit that a definition may set for the field.
+func (f Field) maxLimit() int64 { return fieldLimits[f.Type][1] * f.scale() }
 
 func (f Field) hasChoices() bool {
 	return f.Type == procedure.FieldChoice || f.Type == procedure.FieldChoices
 }
 
-// identifying reports whether a field must be private wherever it is used.
-func (f Field) identifying() bool {
+// isIdentifying reports whether a field must be private wherever it is used.
+func (f Field) isIdentifying() bool {
 	return f.Type == procedure.FieldID ||
 		slices.ContainsFunc(f.Columns, func(c Field) bool { return c.Type == procedure.FieldID || c.Type == procedure.FieldPhone })
 }
 
 // hasSamePlaces reports whether two fields have the same decimal places. An unknown field passes: it is reported elsewhere.
-func (d *Definition) samePlaces(f Field, other string) bool {
+func (d *Definition) hasSamePlaces(f Field, other string) bool {
 	return d.Field(other) == nil || d.Field(other).Places == f.Places
 }
 
 // checkNumberSettings checks the decimal places, the unit and the minimum of a field.
-func (c *checker) measures(f Field) {
-	c.short(f.Unit, "计量单位", 10)
+func (c *checker) checkNumberSettings(f Field) {
+	c.checkLength(f.Unit, "计量单位", 10)
 	counted := []procedure.FieldType{procedure.FieldNumber, procedure.FieldMoney, procedure.FieldChoices, procedure.FieldRows}
 	switch bound := c.d.Field(f.Within); {
 	case f.Type != procedure.FieldNumber && (f.Places != 0 || f.Unit != ""):
-		c.flaw("form.places", "数字栏目才有小数位数和计量单位")
+		c.addFlaw("form.places", "数字栏目才有小数位数和计量单位")
 	case f.Places < 0 || f.Places > maxPlaces:
-		c.flaw("form.places", "小数最多 %d 位", maxPlaces)
+		c.addFlaw("form.places", "小数最多 %d 位", maxPlaces)
 	case f.Unit != strings.TrimSpace(f.Unit) || strings.IndexAny(f.Unit, "0123456789.") == 0:
-		c.flaw("form.places", "计量单位不能以数字开头，前后不能有空格")
-	case !c.d.samePlaces(f, f.Within):
-		c.flaw("form.within", "它以%s为限，两个栏目的小数位数须一样", c.d.called(f.Within))
+		c.addFlaw("form.places", "计量单位不能以数字开头，前后不能有空格")
+	case !c.d.hasSamePlaces(f, f.Within):
+		c.addFlaw("form.within", "它以%s为限，两个栏目的小数位数须一样", c.d.displayName(f.Within))
 	case f.Least == 0:
 	case !slices.Contains(counted, f.Type):
-		c.flaw("form.least", "数字、金额、多选和表格才有下限")
-	case f.Least < 0 || f.Least > f.most():
-		c.flaw("form.least", "下限不能是负数，也不能大于上限 %s", f.figure(f.most()))
+		c.addFlaw("form.least", "数字、金额、多选和表格才有下限")
+	case f.Least < 0 || f.Least > f.limit():
+		c.addFlaw("form.least", "下限不能是负数，也不能大于上限 %s", f.formatNumber(f.limit()))
 	case f.Type == procedure.FieldChoices && f.Least > int64(len(f.Choices)):
-		c.flaw("form.least", "至少要选 %d 项，可是只有 %d 个选项", f.Least, len(f.Choices))
+		c.addFlaw("form.least", "至少要选 %d 项，可是只有 %d 个选项", f.Least, len(f.Choices))
 	case bound != nil && bound.Least < f.Least:
-		c.flaw("form.least", "%s填得小于 %s 时，这一栏怎么填都不对。请给它也设上不低于这个数的下限", c.d.called(f.Within), f.figure(f.Least))
+		c.addFlaw("form.least", "%s填得小于 %s 时，这一栏怎么填都不对。请给它也设上不低于这个数的下限", c.d.displayName(f.Within), f.formatNumber(f.Least))
 	}
 }
 
 // checkColumns checks the columns of a table. Column names have their own namespace.
-func (c *checker) columns(f Field) {
+func (c *checker) checkColumns(f Field) {
 	if (f.Type == procedure.FieldRows) != (len(f.Columns) > 0) || len(f.Columns) > maxColumns {
-		c.flaw("form.columns", "表格栏目，也只有它，要有 1 至 %d 列", maxColumns)
+		c.addFlaw("form.columns", "表格栏目，也只有它，要有 1 至 %d 列", maxColumns)
 		return
 	}
 	at, names := c.at, c.names
@@ -86,19 +86,19 @@ func (c *checker) columns(f Field) {
 			Choices: column.Choices, Most: column.Most, Least: column.Least, Places: column.Places, Unit: column.Unit, Happened: column.Happened}
 		switch {
 		case !slices.Contains(columnTypes, column.Type):
-			c.flaw("form.columns", "一列只能是%s", joined(columnTypes, func(t procedure.FieldType) string { return typeWords[t] }))
-		case !equal(plain, column):
-			c.flaw("form.columns", "一列只能设名称、类型、说明、选项、上下限和是否必填；谁来填、何时填、谁能看，请设在整个表格上")
+			c.addFlaw("form.columns", "一列只能是%s", joinWords(columnTypes, func(t procedure.FieldType) string { return typeWords[t] }))
+		case !equalJSON(plain, column):
+			c.addFlaw("form.columns", "一列只能设名称、类型、说明、选项、上下限和是否必填；谁来填、何时填、谁能看，请设在整个表格上")
 		case slices.ContainsFunc(f.Columns[:i], func(o Field) bool { return o.Title == column.Title }):
-			c.flaw("name.twice", "有两列叫这个名字")
+			c.addFlaw("name.twice", "有两列叫这个名字")
 		default:
-			c.field(column)
+			c.checkField(column)
 		}
 	}
 	c.at, c.names = at, names
 }
 
-func (f Field) typeWord() string {
+func (f Field) describeType() string {
 	var details []string
 	if f.Places > 0 {
 		details = append(details, procedure.NumberText(int64(f.Places), 0, "位小数"))
@@ -110,21 +110,21 @@ func (f Field) typeWord() string {
 		details = append(details, f.Happened.Title())
 	}
 	if f.Least > 0 {
-		details = append(details, "下限 "+f.figure(f.Least))
+		details = append(details, "下限 "+f.formatNumber(f.Least))
 	}
-	return typeWords[f.Type] + when(len(details) > 0, "（"+strings.Join(details, "，")+"）")
+	return typeWords[f.Type] + textIf(len(details) > 0, "（"+strings.Join(details, "，")+"）")
 }
 
-func (f Field) choicesWords() string {
-	return joined(f.Choices, func(c Choice) string { return c.Title + when(c.Group != "", "（"+c.Group+"）") })
+func (f Field) describeChoices() string {
+	return joinWords(f.Choices, func(c Choice) string { return c.Title + textIf(c.Group != "", "（"+c.Group+"）") })
 }
 
-// columnStatements lists each column, and their order, for the differences between versions.
-func (f Field) columnStatements(all *statements) {
+// addColumnStatements lists each column, and their order, for the differences between versions.
+func (f Field) addColumnStatements(all *statements) {
 	key, what := "field "+f.Name, "栏目「"+f.Title+"」"
-	all.add(key+"/columns", what+"的各列", joined(f.Columns, func(c Field) string { return c.Title }))
+	all.add(key+"/columns", what+"的各列", joinWords(f.Columns, func(c Field) string { return c.Title }))
 	for _, c := range f.Columns {
-		all.add(key+"/!"+c.Name, what+"的「"+c.Title+"」列", c.Title, c.typeWord(), c.choicesWords(), when(c.Optional, "可以不填"), c.Help,
-			when(c.Most > 0, "上限 "+c.figure(c.Most)))
+		all.add(key+"/!"+c.Name, what+"的「"+c.Title+"」列", c.Title, c.describeType(), c.describeChoices(), textIf(c.Optional, "可以不填"), c.Help,
+			textIf(c.Most > 0, "上限 "+c.formatNumber(c.Most)))
 	}
 }

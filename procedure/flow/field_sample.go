@@ -14,7 +14,7 @@ const sampleRegion = "990101"
 func (f Field) Sample(serial int) any {
 	switch f.Type {
 	case procedure.FieldRows:
-		rows := make([]any, min(max(f.Least, 2), f.most()))
+		rows := make([]any, min(max(f.Least, 2), f.limit()))
 		for i := range rows {
 			row := map[string]any{}
 			for _, column := range f.Columns {
@@ -34,9 +34,9 @@ func (f Field) Sample(serial int) any {
 	case procedure.FieldChoice:
 		return f.Choices[serial%len(f.Choices)].Title
 	case procedure.FieldNumber:
-		return float64(min(max(60*f.scale(), f.Least), f.most()))
+		return float64(min(max(60*f.scale(), f.Least), f.limit()))
 	case procedure.FieldMoney:
-		return float64(min(max(30_000, f.Least), f.most()))
+		return float64(min(max(30_000, f.Least), f.limit()))
 	case procedure.FieldDate:
 		return "2026-03-02"
 	case procedure.FieldYes:
@@ -44,7 +44,7 @@ func (f Field) Sample(serial int) any {
 	case procedure.FieldPhone:
 		return "13900000000"
 	}
-	return string([]rune("示例")[:min(2, f.most())])
+	return string([]rune("示例")[:min(2, f.limit())])
 }
 
 // SampleFor is Sample for an identity number or rows in a form of a Way: the age, count and sums computed from it are those of the form.
@@ -52,7 +52,7 @@ func (d *Definition) SampleFor(f Field, form Values, filed calendar.Date) any {
 	sums, count := map[string]int64{}, int64(missing)
 	for _, o := range d.Form {
 		switch n := form.Get(o.Name).number(); {
-		case n == missing || !d.opaque(o) || o.Computed.Of[0] != f.Name:
+		case n == missing || !d.isOpaque(o) || o.Computed.Of[0] != f.Name:
 		case o.op() == OpAge:
 			return identity.NewCard(sampleRegion, filed.AddMonths(-12*int(n)).AddDays(-100), 1)
 		case o.op() == OpCount:
@@ -67,7 +67,7 @@ func (d *Definition) SampleFor(f Field, form Values, filed calendar.Date) any {
 	if count == missing {
 		count = max(f.Least, 1)
 		for name, sum := range sums {
-			most := f.Column(name).most()
+			most := f.Column(name).limit()
 			count = max(count, (sum+most-1)/most)
 		}
 	}

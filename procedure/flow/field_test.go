@@ -79,7 +79,7 @@ func TestTheIntakeNamesWhatIsWrongWithAField(t *testing.T) {
 	} {
 		check, err := in.Check(t.Context(), householdForm(changes), procedure.Filer{}, friday)
 		require.NoError(t, err, want)
-		require.Len(t, check.Findings, count(want != ""), want)
+		require.Len(t, check.Findings, countTrue(want != ""), want)
 		for _, f := range check.Findings {
 			require.Contains(t, f.Field+" "+f.Message, want)
 		}
@@ -101,14 +101,14 @@ func TestAFormIsStoredInOneSpellingAndReadsAsText(t *testing.T) {
 	require.Empty(t, w.Refused)
 	require.False(t, w.Changed)
 
-	r, err := intake{district{}, p}.read(t.Context(), p.Procedure.Normalized(householdForm(object{"needs": []string{"残疾", "失业"}})), procedure.Filer{}, friday)
+	r, err := intake{district{}, p}.readForm(t.Context(), p.Procedure.Normalized(householdForm(object{"needs": []string{"残疾", "失业"}})), procedure.Filer{}, friday)
 	require.NoError(t, err)
 	require.Equal(t, "86.50 平方米 残疾、失业\n1. 姓名：甲；号码："+cardX+"；月收入：1,200.50 元\n2. 姓名：乙；月收入：0.00 元",
 		r.values.Fill("{area} {needs}\n{members}"))
 	require.EqualValues(t, 120_050, r.values.Get("members").Sum("income"))
 	require.True(t, r.values.Hold([]Test{{Of: "needs", Is: []string{"健康"}}, {Of: "needs", Is: []string{"失业"}}, not(Test{Of: "needs", Is: []string{"重病"}})}))
 	require.Equal(t, "「面积」达到 86.50 平方米并且「困难」不含重病、残疾",
-		p.Definition.all([]Test{reaches("area", 8650), not(Test{Of: "needs", Is: []string{"重病", "残疾"}})}))
+		p.Definition.describeTests([]Test{reaches("area", 8650), not(Test{Of: "needs", Is: []string{"重病", "残疾"}})}))
 	require.Equal(t, 2, p.Definition.NeededFormat())
 }
 
@@ -159,11 +159,11 @@ func TestSelectionsGiveTheOutcomesOfAllSubsets(t *testing.T) {
 		}
 		d := &Definition{Form: []Field{f}, Order: []Line{{}}}
 		for range 1 + random.IntN(4) {
-			names := d.possible("needs")
+			names := d.possibleValues("needs")
 			d.Order[0].When = append(d.Order[0].When, Test{Of: "needs", Is: []string{names[random.IntN(12)], names[random.IntN(12)]}})
 		}
 		outcome := func(v Value) string {
-			return joined(d.Order[0].When, func(t Test) string { return fmt.Sprint(Values{v}.meets(t)) })
+			return joinWords(d.Order[0].When, func(t Test) string { return fmt.Sprint(Values{v}.meetsIgnoringNot(t)) })
 		}
 		allowed := func(chosen []Choice) bool {
 			return int64(len(chosen)) >= max(1, f.Least) && int64(len(chosen)) <= f.Most
@@ -171,10 +171,10 @@ func TestSelectionsGiveTheOutcomesOfAllSubsets(t *testing.T) {
 		want, got := map[string]bool{}, map[string]bool{}
 		for set := range 1 << 6 {
 			if chosen := slices.DeleteFunc(slices.Clone(f.Choices), func(c Choice) bool { return set>>(c.Title[0]-'0')&1 == 0 }); allowed(chosen) {
-				want[outcome(f.chosen(chosen))] = true
+				want[outcome(f.valueOfChoices(chosen))] = true
 			}
 		}
-		for _, v := range (&explorer{checker: &checker{d: d}}).selections(f) {
+		for _, v := range (&explorer{checker: &checker{d: d}}).sampleSelections(f) {
 			require.True(t, allowed(v.Chosen))
 			got[outcome(v)] = true
 		}

@@ -36,7 +36,7 @@ func (v Value) Born() (calendar.Date, bool) {
 
 // Column returns the column of rows with the given name, or nil.
 func (f Field) Column(name string) *Field {
-	return first(f.Columns, func(c Field) bool { return c.Name == name })
+	return findFirst(f.Columns, func(c Field) bool { return c.Name == name })
 }
 
 // scale is the stored value of 1: 100 with two decimal places.
@@ -49,7 +49,7 @@ func (f Field) scale() int64 {
 }
 
 // formatNumber formats a value or a limit of the field with its unit.
-func (f Field) figure(n int64) string {
+func (f Field) formatNumber(n int64) string {
 	if f.Type == procedure.FieldMoney {
 		return rules.Yuan(n) + " 元"
 	}
@@ -64,11 +64,11 @@ func (f Field) registerColumn() procedure.Column {
 	return c
 }
 
-func (f Field) chosen(choices []Choice) Value {
-	return Value{Name: f.Name, Is: joined(choices, func(c Choice) string { return c.Title }), Chosen: choices}
+func (f Field) valueOfChoices(choices []Choice) Value {
+	return Value{Name: f.Name, Is: joinWords(choices, func(c Choice) string { return c.Title }), Chosen: choices}
 }
 
-func (f Field) choicesValue(raw json.RawMessage) (Value, error) {
+func (f Field) parseChoices(raw json.RawMessage) (Value, error) {
 	var titles []string
 	if json.Unmarshal(raw, &titles) != nil || len(titles) > maxChoices {
 		return Value{Name: f.Name}, errMalformed
@@ -76,15 +76,15 @@ func (f Field) choicesValue(raw json.RawMessage) (Value, error) {
 	var choices []Choice
 	for _, title := range titles {
 		choices = append(choices, Choice{Title: title})
-		if f.choice(title) != nil {
-			choices[len(choices)-1] = *f.choice(title)
+		if f.findChoice(title) != nil {
+			choices[len(choices)-1] = *f.findChoice(title)
 		}
 	}
-	return f.chosen(choices), nil
+	return f.valueOfChoices(choices), nil
 }
 
-// rowsValue reads a table without the empty rows at its end. A row holds its filled cells only.
-func (f Field) rowsValue(raw json.RawMessage) (Value, error) {
+// parseRows reads a table without the empty rows at its end. A row holds its filled cells only.
+func (f Field) parseRows(raw json.RawMessage) (Value, error) {
 	v := Value{Name: f.Name}
 	var rows []map[string]json.RawMessage
 	if json.Unmarshal(raw, &rows) != nil {
@@ -95,11 +95,11 @@ func (f Field) rowsValue(raw json.RawMessage) (Value, error) {
 		var cells Values
 		known := 0
 		for _, column := range f.Columns {
-			cell, err := column.value(row[column.Name])
+			cell, err := column.parseValue(row[column.Name])
 			if err != nil {
 				return Value{Name: f.Name}, err
 			}
-			known += count(row[column.Name] != nil)
+			known += countTrue(row[column.Name] != nil)
 			if cell.Is != "" {
 				cells, filled = append(cells, cell), i+1
 			}
@@ -117,43 +117,43 @@ func (f Field) rowsValue(raw json.RawMessage) (Value, error) {
 	return v, nil
 }
 
-func (r *reading) choices(f Field, v Value) {
+func (r *formReader) checkChoices(f Field, v Value) {
 	for i, c := range v.Chosen {
-		if f.choice(c.Title) == nil || slices.Contains(v.Chosen[:i], c) {
-			r.block("form.choice", f, "「%s」只能选列出的选项，每项一次", f.Title)
+		if f.findChoice(c.Title) == nil || slices.Contains(v.Chosen[:i], c) {
+			r.addError("form.choice", f, "「%s」只能选列出的选项，每项一次", f.Title)
 			return
 		}
 	}
 	switch n := int64(len(v.Chosen)); {
 	case n < f.Least:
-		r.block("form.range", f, "「%s」至少选 %d 项", f.Title, f.Least)
-	case n > f.most():
-		r.block("form.range", f, "「%s」最多选 %d 项", f.Title, f.most())
+		r.addError("form.range", f, "「%s」至少选 %d 项", f.Title, f.Least)
+	case n > f.limit():
+		r.addError("form.range", f, "「%s」最多选 %d 项", f.Title, f.limit())
 	}
 }
 
-func (r *reading) card(f Field, text string) {
+func (r *formReader) checkIdentityNumber(f Field, text string) {
 	switch card, why := identity.ParseCard(text); {
 	case why != "":
-		r.block("form.id", f, "「%s」%s", f.Title, why)
+		r.addError("form.id", f, "「%s」%s", f.Title, why)
 	case card.Born.After(r.today):
-		r.block("form.id", f, "「%s」里的出生日期还没有到，请核对第 7 至 14 位", f.Title)
+		r.addError("form.id", f, "「%s」里的出生日期还没有到，请核对第 7 至 14 位", f.Title)
 	}
 }
 
 // checkRows validates a table. A finding about a cell has the path members.0.name, and its message names the row and the column.
-func (r *reading) rows(ctx context.Context, f Field, v Value) error {
+func (r *formReader) checkRows(ctx context.Context, f Field, v Value) error {
 	switch n := int64(len(v.Rows)); {
-	case n > f.most():
-		r.block("form.rows", f, "「%s」最多 %d 行", f.Title, f.most())
+	case n > f.limit():
+		r.addError("form.rows", f, "「%s」最多 %d 行", f.Title, f.limit())
 		return nil
 	case n < f.Least:
-		r.block("form.rows", f, "「%s」至少填 %d 行", f.Title, f.Least)
+		r.addError("form.rows", f, "「%s」至少填 %d 行", f.Title, f.Least)
 	case utf8.RuneCountInString(v.Text) > maxRowsText:
-		r.block("form.long", f, "「%s」合起来最多 %d 字", f.Title, maxRowsText)
+		r.addError("form.long", f, "「%s」合起来最多 %d 字", f.Title, maxRowsText)
 	}
 	for i, row := range v.Rows {
-		found, err := r.row(ctx, f, row, v.Rows[:i])
+		found, err := r.checkRow(ctx, f, row, v.Rows[:i])
 		if err != nil {
 			return err
 		}
@@ -167,25 +167,25 @@ func (r *reading) rows(ctx context.Context, f Field, v Value) error {
 }
 
 // checkRow validates the cells of a row as a form of their own.
-func (r *reading) row(ctx context.Context, f Field, row Values, above []Values) ([]procedure.Finding, error) {
-	cells := &reading{intake: r.intake, who: r.who, today: r.today}
+func (r *formReader) checkRow(ctx context.Context, f Field, row Values, above []Values) ([]procedure.Finding, error) {
+	cells := &formReader{intake: r.intake, who: r.who, today: r.today}
 	if len(row) == 0 {
-		cells.block("form.required", f.Columns[0], "这一行是空的，请填写或者删除")
+		cells.addError("form.required", f.Columns[0], "这一行是空的，请填写或者删除")
 		return cells.findings, nil
 	}
 	for _, column := range f.Columns {
 		cell := row.Get(column.Name)
 		if cell.Is == "" {
 			if !column.Optional && column.Type != procedure.FieldYes {
-				cells.block("form.required", column, "请填写「%s」", column.Title)
+				cells.addError("form.required", column, "请填写「%s」", column.Title)
 			}
 			continue
 		}
-		if err := cells.take(ctx, column, cell, true); err != nil {
+		if err := cells.addValue(ctx, column, cell, true); err != nil {
 			return nil, err
 		}
 		if same := slices.IndexFunc(above, func(o Values) bool { return o.Get(column.Name).Is == cell.Is }); same >= 0 && column.Type == procedure.FieldID {
-			cells.block("form.id_twice", column, "「%s」和第 %d 行的相同，一个人只填一行", column.Title, same+1)
+			cells.addError("form.id_twice", column, "「%s」和第 %d 行的相同，一个人只填一行", column.Title, same+1)
 		}
 	}
 	return cells.findings, nil

@@ -20,11 +20,11 @@ import (
 // MaxBytes is the size limit of a definition, as a file and as the text in every case's workflow input.
 const MaxBytes = 96 << 10
 
-func unreadable(format string, args ...any) error {
+func unreadableError(format string, args ...any) error {
 	return procedure.Errorf(procedure.Invalid, "definition.unreadable", format, args...)
 }
 
-var errTooLarge = unreadable("事项定义最多 %d KB。", MaxBytes>>10)
+var errTooLarge = unreadableError("事项定义最多 %d KB。", MaxBytes>>10)
 
 // Read parses a definition file in UTF-8, YAML or JSON. It refuses, with the line and the cause, what it cannot read with certainty and
 // what the editor could not save. Check validates everything else.
@@ -36,38 +36,38 @@ func Read(file []byte) (*Definition, error) {
 	if err != nil {
 		return nil, err
 	}
-	roots, err := documents(lines)
+	roots, err := parseYAMLDocuments(lines)
 	r := &fileReader{lines: lines}
 	switch {
 	case err != nil:
 		return nil, syntaxError(lines, err)
 	case len(roots) == 0:
-		return nil, unreadable("文件是空的，不是事项定义。")
+		return nil, unreadableError("文件是空的，不是事项定义。")
 	case len(roots) > 1:
-		return nil, atLine(roots[1].Line, "一个文件只能有一个事项定义")
+		return nil, lineError(roots[1].Line, "一个文件只能有一个事项定义")
 	case roots[0].Kind != yaml.MappingNode:
-		return nil, r.refuse(roots[0], "这不是事项定义的文件，开头应有 format: 1")
+		return nil, r.errorAt(roots[0], "这不是事项定义的文件，开头应有 format: 1")
 	}
-	top, err := r.members(roots[0], 0)
+	top, err := r.readMembers(roots[0], 0)
 	if err != nil {
 		return nil, err
 	}
-	if format, _ := strconv.Atoi(folded(memberText(top, "format"))); format > Format {
-		return nil, unreadable("文件是更新的程序写的（格式 %d），请先升级。", format)
+	if format, _ := strconv.Atoi(foldText(memberText(top, "format"))); format > Format {
+		return nil, unreadableError("文件是更新的程序写的（格式 %d），请先升级。", format)
 	}
-	r.survey(roots[0])
+	r.collectNames(roots[0])
 	r.size = 0
-	tree, err := r.value(roots[0], reflect.TypeFor[Definition](), slot{key: "文件"})
+	tree, err := r.readValue(roots[0], reflect.TypeFor[Definition](), valueSlot{key: "文件"})
 	if err != nil {
 		return nil, err
 	}
 	text, err := json.Marshal(tree)
 	var d Definition
 	if err != nil || json.Unmarshal(text, &d) != nil {
-		return nil, unreadable("这不是事项定义的文件。")
+		return nil, unreadableError("这不是事项定义的文件。")
 	}
-	if !Readable(d.Format) {
-		return nil, unreadable("文件开头应有 format: 1 或者 format: %d。", Format)
+	if !IsReadableFormat(d.Format) {
+		return nil, unreadableError("文件开头应有 format: 1 或者 format: %d。", Format)
 	}
 	d.NameLines()
 	if len(d.Text()) > MaxBytes {
@@ -92,10 +92,10 @@ func (d *Definition) NameLines() {
 // Text returns the definition's JSON as it is stored and pinned in a case.
 func (d *Definition) Text() []byte {
 	stored := *d
-	if Readable(d.Format) {
+	if IsReadableFormat(d.Format) {
 		stored.Format = d.NeededFormat()
 	}
-	return encoded(stored)
+	return mustMarshal(stored)
 }
 
 // Digest returns the SHA-256 of a definition's text, in hex.
@@ -106,7 +106,7 @@ func Digest(text []byte) string {
 
 // File returns the definition as YAML for people to read and edit.
 func (d *Definition) File() ([]byte, error) {
-	tree, err := yamlOf(json.NewDecoder(bytes.NewReader(d.Text())))
+	tree, err := jsonToYAML(json.NewDecoder(bytes.NewReader(d.Text())))
 	if err != nil {
 		return nil, err
 	}
@@ -118,7 +118,7 @@ func (d *Definition) File() ([]byte, error) {
 }
 
 // jsonToYAML converts JSON to YAML in the order of its members. A list or object of scalars stands on one line.
-func yamlOf(from *json.Decoder) (*yaml.Node, error) {
+func jsonToYAML(from *json.Decoder) (*yaml.Node, error) {
 	from.UseNumber()
 	token, err := from.Token()
 	if err != nil {
@@ -139,7 +139,7 @@ func yamlOf(from *json.Decoder) (*yaml.Node, error) {
 			n.Kind = yaml.MappingNode
 		}
 		for from.More() {
-			inner, err := yamlOf(from)
+			inner, err := jsonToYAML(from)
 			if err != nil {
 				return nil, err
 			}

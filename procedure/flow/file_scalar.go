@@ -17,30 +17,30 @@ import (
 
 var textUnmarshaler = reflect.TypeFor[encoding.TextUnmarshaler]()
 
-func (r *fileReader) scalar(n *yaml.Node, t reflect.Type, at slot) (any, error) {
+func (r *fileReader) readScalar(n *yaml.Node, t reflect.Type, at valueSlot) (any, error) {
 	switch zero := reflect.Zero(t); {
 	case n.Kind != yaml.ScalarNode && t.Kind() == reflect.String:
-		return nil, atLine(n.Line, "%s 只能写一段文字；以 { 或 [ 开头的、里面有半角冒号的，请加上半角引号", at.key)
+		return nil, lineError(n.Line, "%s 只能写一段文字；以 { 或 [ 开头的、里面有半角冒号的，请加上半角引号", at.key)
 	case n.Kind != yaml.ScalarNode:
-		return nil, atLine(n.Line, "%s 只能写一个值", at.key)
+		return nil, lineError(n.Line, "%s 只能写一个值", at.key)
 	case t.Kind() == reflect.Interface:
-		return r.constant(n, at)
+		return r.readConstant(n, at)
 	case t.Kind() == reflect.Bool:
-		if is, known := truthWords[folded(n.Value)]; known {
+		if is, known := truthWords[foldText(n.Value)]; known {
 			return is, nil
 		}
-		return nil, r.refuse(n, "%s 应写 true（是）或者 false（否），不能写 %.20q", at.key, n.Value)
+		return nil, r.errorAt(n, "%s 应写 true（是）或者 false（否），不能写 %.20q", at.key, n.Value)
 	case zero.CanInt() || zero.CanUint():
-		return r.integer(n, at)
+		return r.readInteger(n, at)
 	}
-	text, err := r.text(n, at)
+	text, err := r.readText(n, at)
 	if err != nil {
 		return nil, err
 	}
 	if parser, ok := reflect.New(t).Interface().(encoding.TextUnmarshaler); ok && parser.UnmarshalText([]byte(text)) != nil {
-		return nil, atLine(n.Line, "%s 不能写 %.20q", at.key, text)
+		return nil, lineError(n.Line, "%s 不能写 %.20q", at.key, text)
 	}
-	return r.code(n, text, t, at)
+	return r.readEnum(n, text, t, at)
 }
 
 var truthWords = map[string]bool{"true": true, "yes": true, "on": true, "是": true, "false": false, "no": false, "off": false, "否": false}
@@ -58,14 +58,14 @@ const maxInteger = 1<<53 - 1
 
 // readInteger reads half- or full-width decimal digits; leading zeros are ignored. It refuses an amount that looks like yuan,
 // because the format counts fen.
-func (r *fileReader) integer(n *yaml.Node, at slot) (any, error) {
-	text := folded(n.Value)
+func (r *fileReader) readInteger(n *yaml.Node, at valueSlot) (any, error) {
+	text := foldText(n.Value)
 	if based, err := strconv.ParseInt(text, 0, 54); err == nil && strings.ContainsAny(text, "xob") {
 		return based, nil
 	}
 	parts, number := numberPattern.FindStringSubmatch(strings.TrimPrefix(text, "¥")), new(big.Rat)
 	if parts == nil {
-		return nil, r.refuse(n, "%s 应写整数，只用阿拉伯数字，不能写 %.20q", at.key, n.Value)
+		return nil, r.errorAt(n, "%s 应写整数，只用阿拉伯数字，不能写 %.20q", at.key, n.Value)
 	}
 	number.SetString(strings.NewReplacer(",", "", "_", "").Replace(parts[1])) // the pattern admits only numbers
 	if strings.HasPrefix(parts[2], "万") {
@@ -75,95 +75,95 @@ func (r *fileReader) integer(n *yaml.Node, at slot) (any, error) {
 	fen := new(big.Rat).Mul(number, big.NewRat(100, 1))
 	switch {
 	case at.money && (yuan || strings.Contains(text, ".")):
-		return nil, atLine(n.Line, "金额以分为单位，只写整数：%s 元请写成 %s", number.FloatString(2), fen.FloatString(0))
+		return nil, lineError(n.Line, "金额以分为单位，只写整数：%s 元请写成 %s", number.FloatString(2), fen.FloatString(0))
 	case at.places > 0 && !yuan && strings.Contains(text, "."):
 		stored := new(big.Rat).Mul(number, big.NewRat(Field{Places: at.places}.scale(), 1))
-		return nil, atLine(n.Line, "有 %d 位小数的栏目，数字按最后一位写成整数：%s 请写成 %s", at.places, number.FloatString(at.places), stored.FloatString(0))
+		return nil, lineError(n.Line, "有 %d 位小数的栏目，数字按最后一位写成整数：%s 请写成 %s", at.places, number.FloatString(at.places), stored.FloatString(0))
 	case yuan || !number.IsInt():
-		return nil, atLine(n.Line, "%s 应写整数，不带小数和单位，不能写 %.20q", at.key, n.Value)
+		return nil, lineError(n.Line, "%s 应写整数，不带小数和单位，不能写 %.20q", at.key, n.Value)
 	case number.Num().CmpAbs(big.NewInt(maxInteger)) > 0:
-		return nil, atLine(n.Line, "%s 的数字太大", at.key)
+		return nil, lineError(n.Line, "%s 的数字太大", at.key)
 	}
 	value := number.Num().Int64()
-	if least, err := strconv.ParseInt(at.tag.Get("minimum"), 10, 64); err == nil && value < least && (value != 0 || !omittable(at.tag)) {
-		return nil, atLine(n.Line, "%s 至少是 %d", at.key, least)
+	if least, err := strconv.ParseInt(at.tag.Get("minimum"), 10, 64); err == nil && value < least && (value != 0 || !isOmittable(at.tag)) {
+		return nil, lineError(n.Line, "%s 至少是 %d", at.key, least)
 	}
 	if most, err := strconv.ParseInt(at.tag.Get("maximum"), 10, 64); err == nil && value > most {
-		return nil, atLine(n.Line, "%s 最大是 %d", at.key, most)
+		return nil, lineError(n.Line, "%s 最大是 %d", at.key, most)
 	}
 	return value, nil
 }
 
 // readConstant reads a value whose type only another procedure's form knows, so it refuses an ambiguous one.
-func (r *fileReader) constant(n *yaml.Node, at slot) (any, error) {
+func (r *fileReader) readConstant(n *yaml.Node, at valueSlot) (any, error) {
 	switch tag := n.ShortTag(); {
 	case tag == "!!bool":
-		return truthWords[folded(n.Value)], nil
+		return truthWords[foldText(n.Value)], nil
 	case tag != "!!int" && tag != "!!float":
 		at.tag = `text:"lines"`
-		return r.text(n, at)
+		return r.readText(n, at)
 	case len(n.Value) > 1 && n.Value[0] == '0' || len(n.Value) > 15 || tag == "!!float":
-		return nil, atLine(n.Line, "%.40s 是数字的，请写整数，前面不加 0，金额以分为单位；是文字的，请加上半角引号", at.key)
+		return nil, lineError(n.Line, "%.40s 是数字的，请写整数，前面不加 0，金额以分为单位；是文字的，请加上半角引号", at.key)
 	}
-	return r.integer(n, at)
+	return r.readInteger(n, at)
 }
 
-// text reads a text as it is written, even if YAML would make a number or a date of it.
-func (r *fileReader) text(n *yaml.Node, at slot) (string, error) {
+// readText reads a text as it is written, even if YAML would make a number or a date of it.
+func (r *fileReader) readText(n *yaml.Node, at valueSlot) (string, error) {
 	text, oneLine := n.Value, at.tag.Get("text") != "lines"
 	if oneLine && n.Style&(yaml.LiteralStyle|yaml.FoldedStyle) != 0 {
 		text = strings.TrimRight(text, "\n")
 	}
 	switch {
-	case strings.ContainsFunc(text, invisible):
-		return "", atLine(n.Line, "%s 里有看不见的控制字符，请删除", at.key)
+	case strings.ContainsFunc(text, isInvisible):
+		return "", lineError(n.Line, "%s 里有看不见的控制字符，请删除", at.key)
 	case oneLine && strings.ContainsAny(text, "\n\t"):
-		return "", atLine(n.Line, "%s 只能写一行，里面不能有换行和制表符（Tab）", at.key)
+		return "", lineError(n.Line, "%s 只能写一行，里面不能有换行和制表符（Tab）", at.key)
 	case n.Style == 0:
-		if err := r.unquoted(n, at); err != nil {
+		if err := r.checkUnquoted(n, at); err != nil {
 			return "", err
 		}
 	}
 	if open := openVariable.FindStringSubmatch(text); open != nil && slices.Contains(r.names, open[1]) {
-		return "", atLine(n.Line, "括号不成对：{%s 后面少了 }", open[1])
+		return "", lineError(n.Line, "括号不成对：{%s 后面少了 }", open[1])
 	}
 	return wideVariable.ReplaceAllStringFunc(text, func(written string) string {
 		name := strings.TrimSpace(strings.Trim(written, "{}｛｝"))
-		if f := first(r.fields, func(f Field) bool { return f.Title == name }); f != nil && namePattern.MatchString(f.Name) {
+		if f := findFirst(r.fields, func(f Field) bool { return f.Title == name }); f != nil && namePattern.MatchString(f.Name) {
 			return "{" + f.Name + "}"
 		}
-		if namePattern.MatchString(folded(name)) {
-			return "{" + folded(name) + "}"
+		if namePattern.MatchString(foldText(name)) {
+			return "{" + foldText(name) + "}"
 		}
 		return written
 	}), nil
 }
 
-// unquoted refuses a text without quotes that was probably meant as something else.
-func (r *fileReader) unquoted(n *yaml.Node, at slot) error {
+// checkUnquoted refuses a text without quotes that was probably meant as something else.
+func (r *fileReader) checkUnquoted(n *yaml.Node, at valueSlot) error {
 	if numberSign.MatchString(n.LineComment) {
-		return atLine(n.Line, "空格和 # 后面的字会被当作注释：是文字的，请给整段加上半角引号；是注释的，请在 # 后面空一格")
+		return lineError(n.Line, "空格和 # 后面的字会被当作注释：是文字的，请给整段加上半角引号；是注释的，请在 # 后面空一格")
 	}
 	if at.owner == nil {
 		return nil
 	}
 	fields := jsonFields(at.owner)
-	own := first(fields, func(f reflect.StructField) bool { return f.Name == at.key })
+	own := findFirst(fields, func(f reflect.StructField) bool { return f.Name == at.key })
 	_, truth := truthWords[strings.ToLower(n.Value)]
-	switched := truth && len(n.Value) == len([]rune(n.Value)) && own.Type == reflect.TypeFor[string]() && omittable(at.tag)
+	switched := truth && len(n.Value) == len([]rune(n.Value)) && own.Type == reflect.TypeFor[string]() && isOmittable(at.tag)
 	if (switched || n.ShortTag() == "!!bool") && !slices.Contains(r.names, n.Value) {
-		return atLine(n.Line, "%s 应写文字，不是开关，不需要的请删除；文字就是 %s 的，请加上半角引号", at.key, n.Value)
+		return lineError(n.Line, "%s 应写文字，不是开关，不需要的请删除；文字就是 %s 的，请加上半角引号", at.key, n.Value)
 	}
 	for _, match := range embeddedKey.FindAllStringSubmatch(n.Value, -1) {
 		if slices.ContainsFunc(fields, func(f reflect.StructField) bool { return f.Name == match[1] }) {
-			return atLine(n.Line, "%s 被读成了 %s 的文字：请检查它前后的全角逗号、全角冒号和缩进，冒号后面要空一格", match[1], at.key)
+			return lineError(n.Line, "%s 被读成了 %s 的文字：请检查它前后的全角逗号、全角冒号和缩进，冒号后面要空一格", match[1], at.key)
 		}
 	}
 	return nil
 }
 
-// code reads a value of an enumeration, given by its code or by the word that the screens use. Other texts stay as they are.
-func (r *fileReader) code(n *yaml.Node, text string, t reflect.Type, at slot) (string, error) {
+// readEnum reads a value of an enumeration, given by its code or by the word that the screens use. Other texts stay as they are.
+func (r *fileReader) readEnum(n *yaml.Node, text string, t reflect.Type, at valueSlot) (string, error) {
 	var codes []string
 	switch {
 	case at.tag.Get("enum") != "":
@@ -175,16 +175,16 @@ func (r *fileReader) code(n *yaml.Node, text string, t reflect.Type, at slot) (s
 	case at.owner == reflect.TypeFor[Who]() && at.key == "at":
 		t, codes = reflect.TypeFor[procedure.Where](), []string{"initiator", "district", "streets", "communities"}
 	}
-	words := func(code string) []string { return wordsFor(reflect.ValueOf(code).Convert(t).Interface()) }
-	if code := first(codes, func(code string) bool {
-		return code == folded(text) || slices.Contains(words(code), strings.TrimSpace(text))
+	words := func(code string) []string { return chineseWordsFor(reflect.ValueOf(code).Convert(t).Interface()) }
+	if code := findFirst(codes, func(code string) bool {
+		return code == foldText(text) || slices.Contains(words(code), strings.TrimSpace(text))
 	}); code != nil {
 		return *code, nil
 	}
-	if at.tag.Get("enum") == "" || text == "" && omittable(at.tag) && !isList(at) {
+	if at.tag.Get("enum") == "" || text == "" && isOmittable(at.tag) && !isList(at) {
 		return text, nil
 	}
-	return "", r.refuse(n, "%s 不能写 %.20q，可以写：%s", at.key, text, joined(codes, func(code string) string {
+	return "", r.errorAt(n, "%s 不能写 %.20q，可以写：%s", at.key, text, joinWords(codes, func(code string) string {
 		if all := words(code); len(all) > 0 && all[0] != "" {
 			return code + "（" + all[0] + "）"
 		}
@@ -192,7 +192,7 @@ func (r *fileReader) code(n *yaml.Node, text string, t reflect.Type, at slot) (s
 	}))
 }
 
-func isList(at slot) bool {
+func isList(at valueSlot) bool {
 	return slices.ContainsFunc(jsonFields(at.owner), func(f reflect.StructField) bool { return f.Name == at.key && f.Type.Kind() == reflect.Slice })
 }
 
@@ -206,7 +206,7 @@ var codeWords = map[any][]string{
 	procedure.AtInitiator: {"发起单位"}, procedure.AtDistrict: {"全区"}, procedure.AtStreets: {"所在街道"}, procedure.AtCommunities: {"所在社区"},
 }
 
-func wordsFor(code any) []string {
+func chineseWordsFor(code any) []string {
 	word := ""
 	switch code := code.(type) {
 	case interface{ Title() string }:
@@ -228,5 +228,5 @@ func wordsFor(code any) []string {
 
 // isMoney reports whether a type, as a file writes it, is that of an amount.
 func isMoney(written string) bool {
-	return folded(written) == string(procedure.FieldMoney) || written == typeWords[procedure.FieldMoney]
+	return foldText(written) == string(procedure.FieldMoney) || written == typeWords[procedure.FieldMoney]
 }

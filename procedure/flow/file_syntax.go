@@ -44,18 +44,18 @@ var typos = []typo{
 
 // typoIn returns the first typing mistake that a line seems to have, or an empty string.
 func typoIn(line string) string {
-	if t := first(typos, func(t typo) bool { return t.pattern.MatchString(line) }); t != nil {
+	if t := findFirst(typos, func(t typo) bool { return t.pattern.MatchString(line) }); t != nil {
 		return t.says
 	}
 	return ""
 }
 
-func atLine(n int, format string, args ...any) error {
-	return unreadable("第 %d 行：%s。", n, fmt.Sprintf(format, args...))
+func lineError(n int, format string, args ...any) error {
+	return unreadableError("第 %d 行：%s。", n, fmt.Sprintf(format, args...))
 }
 
-// invisible reports whether the API refuses a character in every text.
-func invisible(r rune) bool {
+// isInvisible reports whether the API refuses a character in every text.
+func isInvisible(r rune) bool {
 	return unicode.IsControl(r) && r != '\n' && r != '\t' || r >= 0x2028 && r <= 0x202e || r >= 0x2066 && r <= 0x2069 || r == 0xfeff ||
 		r >= utf8.RuneError && r <= 0xffff
 }
@@ -68,17 +68,17 @@ func sourceLines(file []byte) ([]string, error) {
 			lines[i] = ""
 		}
 		if strings.ContainsRune(line, utf8.RuneError) {
-			return nil, atLine(i+1, "有乱码，请改正后用 UTF-8 编码保存")
+			return nil, lineError(i+1, "有乱码，请改正后用 UTF-8 编码保存")
 		}
-		if at := strings.IndexFunc(line, invisible); at >= 0 {
-			return nil, atLine(i+1, "第 %d 个字是看不见的控制字符，请删除", utf8.RuneCountInString(line[:at])+1)
+		if at := strings.IndexFunc(line, isInvisible); at >= 0 {
+			return nil, lineError(i+1, "第 %d 个字是看不见的控制字符，请删除", utf8.RuneCountInString(line[:at])+1)
 		}
 	}
 	return lines, nil
 }
 
-// documents parses YAML and returns the root of each document that is not empty.
-func documents(lines []string) (roots []*yaml.Node, err error) {
+// parseYAMLDocuments parses YAML and returns the root of each document that is not empty.
+func parseYAMLDocuments(lines []string) (roots []*yaml.Node, err error) {
 	from := yaml.NewDecoder(strings.NewReader(strings.Join(lines, "\n")))
 	for {
 		var doc yaml.Node
@@ -97,7 +97,7 @@ const maxRepairs = 20
 // syntaxError explains why lines could not be parsed. A typing mistake is the cause if the parser's error changes once it is repaired.
 func syntaxError(lines []string, failure error) error {
 	fails := func(lines []string) bool {
-		_, err := documents(lines)
+		_, err := parseYAMLDocuments(lines)
 		return err != nil && err.Error() == failure.Error()
 	}
 	last := min(sort.Search(len(lines), func(i int) bool { return fails(lines[:i+1]) }), len(lines)-1)
@@ -110,8 +110,8 @@ func syntaxError(lines []string, failure error) error {
 			repaired := slices.Clone(lines)
 			repaired[i] = t.pattern.ReplaceAllString(lines[i], t.repair)
 			// The line after the error is a suspect only if its repair leaves no error at all.
-			if _, err := documents(repaired); err == nil || i <= last && err.Error() != failure.Error() {
-				return atLine(i+1, "%s", t.says)
+			if _, err := parseYAMLDocuments(repaired); err == nil || i <= last && err.Error() != failure.Error() {
+				return lineError(i+1, "%s", t.says)
 			}
 			tried++
 		}
@@ -132,5 +132,5 @@ func syntaxError(lines []string, failure error) error {
 	if t := typoIn(lines[last]); t != "" {
 		says = t
 	}
-	return atLine(last+1, "%s", says)
+	return lineError(last+1, "%s", says)
 }

@@ -97,7 +97,7 @@ func FuzzRead(f *testing.F) {
 		Differences(simple, d)
 		proof := Check(d)
 		for _, way := range proof.Ways {
-			d.Told(way)
+			d.Summarize(way)
 		}
 		if len(proof.Flaws) == 0 {
 			_, err := Publish(d.Text(), "XW", "xw-own", 1)

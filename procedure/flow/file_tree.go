@@ -27,7 +27,7 @@ type fileReader struct {
 const maxNesting = 30
 
 // valueSlot describes the position of a value in the file, which decides how it is read.
-type slot struct {
+type valueSlot struct {
 	key    string
 	tag    reflect.StructTag
 	owner  reflect.Type // the struct that has the key; nil in a map
@@ -40,47 +40,47 @@ type member struct{ key, value *yaml.Node }
 
 func isNull(n *yaml.Node) bool { return n.Kind == yaml.ScalarNode && n.ShortTag() == "!!null" }
 
-func resolved(n *yaml.Node) *yaml.Node { return cmp.Or(n.Alias, n) }
+func resolveAlias(n *yaml.Node) *yaml.Node { return cmp.Or(n.Alias, n) }
 
-func folded(text string) string { return strings.ToLower(strings.TrimSpace(width.Fold.String(text))) }
+func foldText(text string) string { return strings.ToLower(strings.TrimSpace(width.Fold.String(text))) }
 
 // errorAt returns an error for a node. A typing mistake in the node's line replaces the message, as the likelier cause.
-func (r *fileReader) refuse(n *yaml.Node, format string, args ...any) error {
+func (r *fileReader) errorAt(n *yaml.Node, format string, args ...any) error {
 	if n.Line >= 1 && n.Line <= len(r.lines) {
 		if says := typoIn(r.lines[n.Line-1]); says != "" {
-			return atLine(n.Line, "%s", says)
+			return lineError(n.Line, "%s", says)
 		}
 	}
-	return atLine(n.Line, format, args...)
+	return lineError(n.Line, format, args...)
 }
 
-func (r *fileReader) visit(n *yaml.Node, depth int) error {
+func (r *fileReader) checkLimits(n *yaml.Node, depth int) error {
 	r.size += 1 + len(n.Value)
 	if r.size > 4*MaxBytes {
 		return errTooLarge
 	}
 	if depth > maxNesting {
-		return atLine(n.Line, "套的层数太多")
+		return lineError(n.Line, "套的层数太多")
 	}
 	return nil
 }
 
 // readMembers returns the members of a mapping, including merged ones (<<). Its own keys come first and override merged ones.
-func (r *fileReader) members(n *yaml.Node, depth int) (all []member, err error) {
+func (r *fileReader) readMembers(n *yaml.Node, depth int) (all []member, err error) {
 	var merged []*yaml.Node
 	seen := map[string]int{}
 	for pair := range slices.Chunk(n.Content, 2) {
-		key, value := pair[0], resolved(pair[1])
-		if err := r.visit(key, depth); err != nil {
+		key, value := pair[0], resolveAlias(pair[1])
+		if err := r.checkLimits(key, depth); err != nil {
 			return nil, err
 		}
-		if line, twice := seen[folded(key.Value)]; twice {
-			return nil, atLine(key.Line, "%.40s 在第 %d 行已经写过，请只留一个；是列表里新的一项的，前面要有“- ”", key.Value, line)
+		if line, twice := seen[foldText(key.Value)]; twice {
+			return nil, lineError(key.Line, "%.40s 在第 %d 行已经写过，请只留一个；是列表里新的一项的，前面要有“- ”", key.Value, line)
 		}
-		seen[folded(key.Value)] = key.Line
+		seen[foldText(key.Value)] = key.Line
 		switch {
 		case key.ShortTag() != "!!merge":
-			all = append(all, member{resolved(key), value})
+			all = append(all, member{resolveAlias(key), value})
 		case value.Kind == yaml.SequenceNode:
 			merged = value.Content
 		default:
@@ -88,16 +88,16 @@ func (r *fileReader) members(n *yaml.Node, depth int) (all []member, err error) 
 		}
 	}
 	for _, other := range merged {
-		if other = resolved(other); other.Kind != yaml.MappingNode {
-			return nil, atLine(other.Line, "<< 只能引用写成“名称: 内容”的一段")
+		if other = resolveAlias(other); other.Kind != yaml.MappingNode {
+			return nil, lineError(other.Line, "<< 只能引用写成“名称: 内容”的一段")
 		}
-		more, err := r.members(other, depth+1)
+		more, err := r.readMembers(other, depth+1)
 		if err != nil {
 			return nil, err
 		}
 		for _, m := range more {
-			if _, own := seen[folded(m.key.Value)]; !own {
-				all, seen[folded(m.key.Value)] = append(all, m), m.key.Line
+			if _, own := seen[foldText(m.key.Value)]; !own {
+				all, seen[foldText(m.key.Value)] = append(all, m), m.key.Line
 			}
 		}
 	}
@@ -105,71 +105,71 @@ func (r *fileReader) members(n *yaml.Node, depth int) (all []member, err error) 
 }
 
 func memberText(all []member, key string) string {
-	if m := first(all, func(m member) bool { return folded(m.key.Value) == key }); m != nil {
+	if m := findFirst(all, func(m member) bool { return foldText(m.key.Value) == key }); m != nil {
 		return m.value.Value
 	}
 	return ""
 }
 
 // fieldFromMembers returns the name, title, type and decimal places of a field or column, which reading other values needs.
-func writtenField(all []member) Field {
-	places, _ := strconv.Atoi(folded(memberText(all, "places"))) // readValue reports the error
+func fieldFromMembers(all []member) Field {
+	places, _ := strconv.Atoi(foldText(memberText(all, "places"))) // readValue reports the error
 	return Field{Name: memberText(all, "name"), Title: memberText(all, "title"), Type: procedure.FieldType(memberText(all, "type")), Places: places}
 }
 
-// survey collects the names and the fields of a file, on which the reading of other values depends.
-func (r *fileReader) survey(n *yaml.Node) {
+// collectNames collects the names and the fields of a file, on which the reading of other values depends.
+func (r *fileReader) collectNames(n *yaml.Node) {
 	if n.Kind == yaml.MappingNode {
-		all, _ := r.members(n, 0) // readValue reports the error
+		all, _ := r.readMembers(n, 0) // readValue reports the error
 		name := cmp.Or(memberText(all, "name"), memberText(all, "as"))
 		r.names = append(r.names, name)
 		if name != "" && memberText(all, "type") != "" {
-			r.fields = append(r.fields, writtenField(all))
+			r.fields = append(r.fields, fieldFromMembers(all))
 			return // its columns are no fields
 		}
 	}
 	for _, inner := range n.Content {
-		r.survey(inner)
+		r.collectNames(inner)
 	}
 }
 
-func (r *fileReader) value(n *yaml.Node, t reflect.Type, at slot) (any, error) {
+func (r *fileReader) readValue(n *yaml.Node, t reflect.Type, at valueSlot) (any, error) {
 	for t.Kind() == reflect.Pointer {
 		t = t.Elem()
 	}
-	if err := r.visit(n, at.depth); err != nil {
+	if err := r.checkLimits(n, at.depth); err != nil {
 		return nil, err
 	}
 	if !strings.HasPrefix(n.ShortTag(), "!!") || n.ShortTag() == "!!binary" {
-		return nil, atLine(n.Line, "以 ! 开头的文字，请加上半角引号")
+		return nil, lineError(n.Line, "以 ! 开头的文字，请加上半角引号")
 	}
 	at.depth++
 	switch kind := t.Kind(); {
 	case kind == reflect.Slice:
-		return r.list(n, t.Elem(), at)
+		return r.readList(n, t.Elem(), at)
 	case kind != reflect.Struct && kind != reflect.Map || reflect.PointerTo(t).Implements(textUnmarshaler):
-		return r.scalar(n, t, at)
+		return r.readScalar(n, t, at)
 	case n.Kind != yaml.MappingNode:
-		return nil, r.refuse(n, "%s 的内容应写成“名称: 内容”%s", at.key, keysOf(t))
+		return nil, r.errorAt(n, "%s 的内容应写成“名称: 内容”%s", at.key, describeKeys(t))
 	}
-	return r.object(n, t, at)
+	return r.readObject(n, t, at)
 }
 
 var joinedNames = regexp.MustCompile(`^[a-z][a-z0-9_.]*(\s*[，、；]\s*[a-z][a-z0-9_.]*)+$`)
 
-func (r *fileReader) list(n *yaml.Node, of reflect.Type, at slot) (any, error) {
+func (r *fileReader) readList(n *yaml.Node, of reflect.Type, at valueSlot) (any, error) {
 	if n.Kind != yaml.SequenceNode {
-		return nil, r.refuse(n, "%s 是列表：请写在 [ ] 里，或者每项一行、以“- ”开头", at.key)
+		return nil, r.errorAt(n, "%s 是列表：请写在 [ ] 里，或者每项一行、以“- ”开头", at.key)
 	}
 	all := []any{}
 	for _, item := range n.Content {
-		switch item = resolved(item); {
+		switch item = resolveAlias(item); {
 		case isNull(item):
-			return nil, atLine(item.Line, "%s 里有一项是空的，请写上内容或者删除", at.key)
+			return nil, lineError(item.Line, "%s 里有一项是空的，请写上内容或者删除", at.key)
 		case item.Style == 0 && joinedNames.MatchString(item.Value):
-			return nil, atLine(item.Line, "用了全角的逗号、顿号或分号来分隔，请改成半角逗号“,”")
+			return nil, lineError(item.Line, "用了全角的逗号、顿号或分号来分隔，请改成半角逗号“,”")
 		}
-		v, err := r.value(item, of, at)
+		v, err := r.readValue(item, of, at)
 		if err != nil {
 			return nil, err
 		}
@@ -178,24 +178,24 @@ func (r *fileReader) list(n *yaml.Node, of reflect.Type, at slot) (any, error) {
 	return all, nil
 }
 
-func (r *fileReader) object(n *yaml.Node, t reflect.Type, at slot) (any, error) {
-	all, err := r.members(n, at.depth)
+func (r *fileReader) readObject(n *yaml.Node, t reflect.Type, at valueSlot) (any, error) {
+	all, err := r.readMembers(n, at.depth)
 	if err != nil {
 		return nil, err
 	}
-	of := first(r.fields, func(f Field) bool { return f.Name == cmp.Or(memberText(all, "of"), memberText(all, "name")) })
-	own := writtenField(all)
+	of := findFirst(r.fields, func(f Field) bool { return f.Name == cmp.Or(memberText(all, "of"), memberText(all, "name")) })
+	own := fieldFromMembers(all)
 	if t == reflect.TypeFor[Field]() {
 		of = &own
 	}
 	out, fields := map[string]any{}, jsonFields(t)
 	for _, m := range all {
-		inner := slot{key: m.key.Value, depth: at.depth}
+		inner := valueSlot{key: m.key.Value, depth: at.depth}
 		known := t.Kind() == reflect.Map && m.key.Kind == yaml.ScalarNode
 		var typ reflect.Type
 		if known {
 			typ = t.Elem()
-		} else if f := first(fields, func(f reflect.StructField) bool { return f.Name == folded(m.key.Value) }); f != nil {
+		} else if f := findFirst(fields, func(f reflect.StructField) bool { return f.Name == foldText(m.key.Value) }); f != nil {
 			known, typ = true, f.Type
 			inner.key, inner.tag, inner.owner = f.Name, f.Tag, t
 			inner.money = of != nil && isMoney(string(of.Type)) && len(f.Index) == 1 // the numbers of an embedded ratio are no amounts
@@ -209,21 +209,21 @@ func (r *fileReader) object(n *yaml.Node, t reflect.Type, at slot) (any, error) 
 		bare := n.Style == yaml.FlowStyle && isNull(m.value) && m.value.Value == ""
 		switch {
 		case bare && !known:
-			return nil, r.refuse(m.key, "半角逗号把“%.20s”分成了另一项：数字里不要写逗号，有逗号的文字请加上半角引号", m.key.Value)
-		case !known || strings.ContainsFunc(inner.key, func(c rune) bool { return invisible(c) || c == '\n' || c == '\t' }):
-			return nil, r.refuse(m.key, "不认识 %.40q，请核对拼写和缩进%s", m.key.Value, keysOf(t))
+			return nil, r.errorAt(m.key, "半角逗号把“%.20s”分成了另一项：数字里不要写逗号，有逗号的文字请加上半角引号", m.key.Value)
+		case !known || strings.ContainsFunc(inner.key, func(c rune) bool { return isInvisible(c) || c == '\n' || c == '\t' }):
+			return nil, r.errorAt(m.key, "不认识 %.40q，请核对拼写和缩进%s", m.key.Value, describeKeys(t))
 		case bare && (typ.Kind() == reflect.Bool || t.Kind() == reflect.Map):
-			return nil, r.refuse(m.key, "%.40s 后面没有写内容", inner.key)
+			return nil, r.errorAt(m.key, "%.40s 后面没有写内容", inner.key)
 		case isNull(m.value):
 			continue
 		}
-		if out[inner.key], err = r.value(m.value, typ, inner); err != nil {
+		if out[inner.key], err = r.readValue(m.value, typ, inner); err != nil {
 			return nil, err
 		}
 	}
 	for _, f := range fields {
-		if _, given := out[f.Name]; !given && indispensable(f) {
-			return nil, r.refuse(n, "%s 里少了 %s", at.key, f.Name)
+		if _, given := out[f.Name]; !given && isRequired(f) {
+			return nil, r.errorAt(n, "%s 里少了 %s", at.key, f.Name)
 		}
 	}
 	return out, nil
@@ -244,16 +244,16 @@ func jsonFields(t reflect.Type) (all []reflect.StructField) {
 	return all
 }
 
-func omittable(tag reflect.StructTag) bool { return strings.Contains(tag.Get("json"), ",omit") }
+func isOmittable(tag reflect.StructTag) bool { return strings.Contains(tag.Get("json"), ",omit") }
 
-// indispensable reports whether the API refuses a field's zero value. Check reports what else is missing, and the editor can add it.
-func indispensable(f reflect.StructField) bool {
-	return !omittable(f.Tag) && (f.Tag.Get("enum") != "" && f.Type.Kind() == reflect.String || slices.ContainsFunc(jsonFields(f.Type), indispensable))
+// isRequired reports whether the API refuses a field's zero value. Check reports what else is missing, and the editor can add it.
+func isRequired(f reflect.StructField) bool {
+	return !isOmittable(f.Tag) && (f.Tag.Get("enum") != "" && f.Type.Kind() == reflect.String || slices.ContainsFunc(jsonFields(f.Type), isRequired))
 }
 
-func keysOf(t reflect.Type) string {
+func describeKeys(t reflect.Type) string {
 	if t.Kind() != reflect.Struct {
 		return ""
 	}
-	return "。这里可以写：" + joined(jsonFields(t), func(f reflect.StructField) string { return f.Name })
+	return "。这里可以写：" + joinWords(jsonFields(t), func(f reflect.StructField) string { return f.Name })
 }

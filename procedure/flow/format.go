@@ -347,13 +347,13 @@ func (l Line) Lists() [][]Line {
 func (p Period) Length() calendar.Period { return calendar.Period{N: p.N, Unit: p.Unit} }
 
 // Lines returns all lines of the order, each before those nested in it.
-func (d *Definition) Lines() []*Line { return flatten(d.Order) }
+func (d *Definition) Lines() []*Line { return flattenLines(d.Order) }
 
-func flatten(list []Line) (all []*Line) {
+func flattenLines(list []Line) (all []*Line) {
 	for i := range list {
 		all = append(all, &list[i])
 		for _, inner := range list[i].Lists() {
-			all = append(all, flatten(inner)...)
+			all = append(all, flattenLines(inner)...)
 		}
 	}
 	return all
@@ -379,20 +379,20 @@ func (d *Definition) Stage(name string) *Stage {
 
 // Field returns the field with the given name, or nil.
 func (d *Definition) Field(name string) *Field {
-	return first(d.Form, func(f Field) bool { return f.Name == name })
+	return findFirst(d.Form, func(f Field) bool { return f.Name == name })
 }
 
 // Clock returns the clock with the given name, or nil.
 func (d *Definition) Clock(name string) *Clock {
-	return first(d.Clocks, func(k Clock) bool { return k.Name == name })
+	return findFirst(d.Clocks, func(k Clock) bool { return k.Name == name })
 }
 
 // Answer returns the answer with the given code, or nil.
 func (s *Stage) Answer(code procedure.Answer) *Answer {
-	return first(s.Answers, func(a Answer) bool { return a.Answer == code })
+	return findFirst(s.Answers, func(a Answer) bool { return a.Answer == code })
 }
 
-func first[T any](list []T, is func(T) bool) *T {
+func findFirst[T any](list []T, is func(T) bool) *T {
 	for i := range list {
 		if is(list[i]) {
 			return &list[i]

@@ -21,29 +21,29 @@ func (h Happened) Title() string {
 	return map[Happened]string{ByToday: "不晚于填写当天", DuringStage: "在这一步开始到填写当天之间"}[h]
 }
 
-func (c *checker) happened(f Field) {
+func (c *checker) checkPastDateSetting(f Field) {
 	switch bound := c.d.Field(f.Within); {
 	case f.Happened == "":
 	case f.Happened.Title() == "" || f.Type != procedure.FieldDate || f.Computed != nil || f.Ahead != nil:
-		c.flaw("form.happened", "由人填写的日期才能限定为已经发生，也不能同时要求提前")
+		c.addFlaw("form.happened", "由人填写的日期才能限定为已经发生，也不能同时要求提前")
 	case f.Happened == DuringStage && f.At == "":
-		c.flaw("form.happened", "发起时填的日期和表格里的日期，只能限定为不晚于填写当天")
+		c.addFlaw("form.happened", "发起时填的日期和表格里的日期，只能限定为不晚于填写当天")
 	case bound != nil && bound.At == f.At && bound.Ahead != nil:
-		c.flaw("form.happened", "它不能早于%s，而那一天在填写时还没有到，怎么填都不对", c.d.called(f.Within))
+		c.addFlaw("form.happened", "它不能早于%s，而那一天在填写时还没有到，怎么填都不对", c.d.displayName(f.Within))
 	}
 }
 
 // checkPastDate refuses a day in the future, or one before its stage opened.
-func (r *reading) happened(f Field, day calendar.Date) {
+func (r *formReader) checkPastDate(f Field, day calendar.Date) {
 	filed, opened := r.values.Get(FiledOn).number(), calendar.DateOf(r.who.Opened)
 	switch {
 	case f.Happened == "":
 	case day.After(r.today):
-		r.block("form.future", f, "「%s」还没有到：这里填已经发生的日期，最晚是今天 %s", f.Title, r.today.Long())
+		r.addError("form.future", f, "「%s」还没有到：这里填已经发生的日期，最晚是今天 %s", f.Title, r.today.Long())
 	case f.At == "" && filed != missing && dayNumber(day) > filed: // not in a row: a correction may add one about something later
-		r.block("form.future", f, "「%s」不能晚于发起当天 %s", f.Title, dayOf(filed).Long())
+		r.addError("form.future", f, "「%s」不能晚于发起当天 %s", f.Title, dayOf(filed).Long())
 	case f.Happened == DuringStage && !r.who.Opened.IsZero() && day.Before(opened):
-		r.block("form.early", f, "「%s」不能早于 %s：办件那一天才到%s这一步", f.Title, opened.Long(), r.Definition.called(f.At))
+		r.addError("form.early", f, "「%s」不能早于 %s：办件那一天才到%s这一步", f.Title, opened.Long(), r.Definition.displayName(f.At))
 	}
 }
 
@@ -56,14 +56,14 @@ func (d *Definition) HappenedOn(today calendar.Date, stage string, form, before 
 		switch {
 		case i < 0:
 		case f.Happened != "" && f.At == stage:
-			moved[i] = f.numbered(dayNumber(today))
+			moved[i] = f.valueOfNumber(dayNumber(today))
 		case f.Happened != "" && before.Get(f.Name).Is != "":
 			moved[i] = before.Get(f.Name)
 		case f.op() == OpAfter && moved.Get(f.Computed.Of[0]).number() != missing:
-			moved[i] = f.numbered(dayNumber(f.Computed.Period.gap().from(dayOf(moved.Get(f.Computed.Of[0]).number()))))
+			moved[i] = f.valueOfNumber(dayNumber(f.Computed.Period.gap().addTo(dayOf(moved.Get(f.Computed.Of[0]).number()))))
 		}
 	}
-	if slices.ContainsFunc(leaves(d.allTests()), func(t Test) bool { return moved.meets(t) != form.meets(t) }) {
+	if slices.ContainsFunc(flattenTests(d.allTests()), func(t Test) bool { return moved.meetsIgnoringNot(t) != form.meetsIgnoringNot(t) }) {
 		return form
 	}
 	return moved

@@ -15,7 +15,7 @@ func refusalOf(t *testing.T, template, stage, field, form string) string {
 	p, err := Publish(Template(template).Text(), "XW", "xw-own", 1)
 	require.NoError(t, err)
 	opened := calendar.Date{Year: 2026, Month: 6, Day: 10}
-	r, err := intake{noEarlierCases{}, p}.read(t.Context(), []byte("{"+form+"}"), procedure.Filer{Stage: stage, Opened: opened.End().Add(-1e9)}, opened.AddDays(10).Start())
+	r, err := intake{noEarlierCases{}, p}.readForm(t.Context(), []byte("{"+form+"}"), procedure.Filer{Stage: stage, Opened: opened.End().Add(-1e9)}, opened.AddDays(10).Start())
 	require.NoError(t, err)
 	for _, f := range r.findings {
 		if f.Field == field && f.Level == procedure.Block {
@@ -57,7 +57,7 @@ func TestOnlyAnEnteredDateCanHaveHappened(t *testing.T) {
 
 func TestACopyKeepsTheProbationYear(t *testing.T) {
 	t.Parallel()
-	require.Empty(t, Unlawful(Template("membership")))
+	require.Empty(t, CheckLaw(Template("membership")))
 	for name, change := range map[string]func(*Definition){
 		"shorter":   func(d *Definition) { d.Field("probation_ends").Computed.Period = &Period{N: 6, Unit: calendar.Month} },
 		"unbounded": func(d *Definition) { d.Field("regular_on").Within = "" },
@@ -65,7 +65,7 @@ func TestACopyKeepsTheProbationYear(t *testing.T) {
 	} {
 		d := Template("membership")
 		change(d)
-		require.NotEmpty(t, Unlawful(d), name)
+		require.NotEmpty(t, CheckLaw(d), name)
 	}
 }
 
@@ -73,17 +73,17 @@ func TestAFailedCountGivesItsFigures(t *testing.T) {
 	t.Parallel()
 	r := readAt(t, "membership", "admit", `"entitled":10,"attending":5,"in_favour":6`)
 	d := r.Definition
-	require.Equal(t, "「其中到会的人数」是 5，没有超过「应到会有表决权的正式党员数」10 的 1/2", d.FailedCount(*d.Line("few_attending"), r.values))
-	require.Empty(t, d.FailedCount(*d.Line("few_in_favour"), r.values))
+	require.Equal(t, "「其中到会的人数」是 5，没有超过「应到会有表决权的正式党员数」10 的 1/2", d.ExplainFailedCount(*d.Line("few_attending"), r.values))
+	require.Empty(t, d.ExplainFailedCount(*d.Line("few_in_favour"), r.values))
 }
 
 func TestARefusalOfReliefNamesWhoDecidedAndTheAdvance(t *testing.T) {
 	t.Parallel()
 	d := Template("relief")
-	values := Values{{Name: "advance", Is: "paid"}, d.Field("advanced").numbered(100_000)}
+	values := Values{{Name: "advance", Is: "paid"}, d.Field("advanced").valueOfNumber(100_000)}
 	notify := d.Stage("large").Answer(procedure.Object).Then
 	require.Equal(t, d.Stage("large").Who, d.Stage(notify).Who)
-	l := first(d.Order[index(d.Order, notify)+1:], func(l Line) bool { return values.Hold(l.When) })
+	l := findFirst(d.Order[lineIndex(d.Order, notify)+1:], func(l Line) bool { return values.Hold(l.When) })
 	letter := d.Letter(*l, values)
 	require.Equal(t, "{"+notify+".unit}", letter.Signed)
 	require.Contains(t, letter.Fill(letter.Text), "此前已向你先行发放 1,000.00 元。")

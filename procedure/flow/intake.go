@@ -41,69 +41,69 @@ func (p *Published) Intake(r Reads) procedure.Intake {
 }
 
 // fieldLimits are the default and the maximum limit of each field type.
-var limits = map[procedure.FieldType][2]int64{
+var fieldLimits = map[procedure.FieldType][2]int64{
 	procedure.FieldText: {80, 200}, procedure.FieldLong: {2000, 10_000}, procedure.FieldPhone: {24, 24},
 	procedure.FieldNumber: {1e9, 1e9}, procedure.FieldMoney: {1e13, 1e13}, procedure.FieldUnits: {50, 200},
 	procedure.FieldChoices: {maxChoices, maxChoices}, procedure.FieldRows: {20, 100},
 	procedure.FieldFile: {usualFiles, maxFiles},
 }
 
-func (f Field) most() int64 { return cmp.Or(f.Most, limits[f.Type][0]*f.scale()) }
+func (f Field) limit() int64 { return cmp.Or(f.Most, fieldLimits[f.Type][0]*f.scale()) }
 
 // formReader holds the values and findings of a form while it is validated.
-type reading struct {
+type formReader struct {
 	intake
 	who      procedure.Filer
 	today    calendar.Date
 	values   Values
 	findings []procedure.Finding
-	computing
+	computedState
 }
 
-func (i intake) read(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (*reading, error) {
+func (i intake) readForm(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (*formReader, error) {
 	d := i.Definition
 	var form map[string]json.RawMessage
 	if json.Unmarshal(raw, &form) != nil {
 		return nil, errMalformed
 	}
 	for _, name := range slices.Sorted(maps.Keys(form)) {
-		if d.foreign(name) {
+		if d.isUnknownMember(name) {
 			return nil, procedure.Errorf(procedure.Invalid, errMalformed.Code, "表格格式不对：没有栏目 %.40q", name)
 		}
 	}
-	r := &reading{intake: i, who: who, today: calendar.DateOf(now)}
+	r := &formReader{intake: i, who: who, today: calendar.DateOf(now)}
 	r.derived, r.cases = map[string]any{}, map[string][]procedure.PersonCase{}
 	r.values = Values{{Name: FiledOn, Is: calendar.DateOf(cmp.Or(who.Filed, now)).String()}}
 	for _, f := range d.Form {
 		if f.Computed != nil {
-			if err := r.compute(ctx, f, form); err != nil {
+			if err := r.computeField(ctx, f, form); err != nil {
 				return nil, err
 			}
 			continue
 		}
-		v, err := f.value(form[f.Name])
+		v, err := f.parseValue(form[f.Name])
 		if errors.Is(err, errMalformed) {
 			return nil, procedure.Errorf(procedure.Invalid, errMalformed.Code, "表格格式不对：「%s」（%s）的内容类型不符", f.Title, f.Name)
 		}
 		if err != nil {
 			return nil, err
 		}
-		asked := !d.later(f.At, who.Stage) && r.values.Hold(f.When)
+		asked := !d.isLater(f.At, who.Stage) && r.values.Hold(f.When)
 		// Earlier values are not validated again: a date may have passed since, or a unit been disabled.
 		judged := f.At == who.Stage || f.At == "" && d.Stage(who.Stage) != nil && d.Stage(who.Stage).Corrects ||
-			slices.Contains(d.Stage(who.Stage).Revised(), f.Name)
+			slices.Contains(d.Stage(who.Stage).RevisedFields(), f.Name)
 		switch {
-		case !asked && v.Is != "" && (judged || d.later(f.At, who.Stage)): // an earlier stage's value may outlive a correction
-			r.block("form.unasked", f, "这里不用填写「%s」", f.Title)
+		case !asked && v.Is != "" && (judged || d.isLater(f.At, who.Stage)): // an earlier stage's value may outlive a correction
+			r.addError("form.unasked", f, "这里不用填写「%s」", f.Title)
 		case !asked:
 		case v.Is != "":
-			if err := r.take(ctx, f, v, judged); err != nil {
+			if err := r.addValue(ctx, f, v, judged); err != nil {
 				return nil, err
 			}
 		case judged && !f.Optional && f.Type == procedure.FieldFile:
-			r.block("form.required", f, "请上传「%s」", f.Title)
+			r.addError("form.required", f, "请上传「%s」", f.Title)
 		case judged && !f.Optional && f.Type != procedure.FieldYes:
-			r.block("form.required", f, "请填写「%s」", f.Title)
+			r.addError("form.required", f, "请填写「%s」", f.Title)
 		}
 	}
 	return r, nil
@@ -112,7 +112,7 @@ func (i intake) read(ctx context.Context, raw []byte, who procedure.Filer, now t
 var errMalformed = procedure.Errorf(procedure.Invalid, "form.malformed", "表格格式不对：有不认识的栏目，或内容类型不符")
 
 // parseValue decodes a field's JSON. An empty field gives a Value whose Is is empty.
-func (f Field) value(raw json.RawMessage) (Value, error) {
+func (f Field) parseValue(raw json.RawMessage) (Value, error) {
 	v := Value{Name: f.Name}
 	if len(raw) == 0 || string(raw) == "null" {
 		return v, nil
@@ -122,15 +122,15 @@ func (f Field) value(raw json.RawMessage) (Value, error) {
 	case procedure.FieldNumber, procedure.FieldMoney:
 		var n int64
 		err = json.Unmarshal(raw, &n)
-		if v.Is = strconv.FormatInt(n, 10); f.figure(n) != v.Is {
-			v.Text = f.figure(n)
+		if v.Is = strconv.FormatInt(n, 10); f.formatNumber(n) != v.Is {
+			v.Text = f.formatNumber(n)
 		}
 	case procedure.FieldChoices:
-		return f.choicesValue(raw)
+		return f.parseChoices(raw)
 	case procedure.FieldRows:
-		return f.rowsValue(raw)
+		return f.parseRows(raw)
 	case procedure.FieldFile:
-		return f.filesValue(raw)
+		return f.parseAttachments(raw)
 	case procedure.FieldYes:
 		var set bool
 		err = json.Unmarshal(raw, &set)
@@ -159,36 +159,36 @@ func (f Field) value(raw json.RawMessage) (Value, error) {
 	return v, nil
 }
 
-func (r *reading) block(code string, f Field, format string, args ...any) {
+func (r *formReader) addError(code string, f Field, format string, args ...any) {
 	r.findings = append(r.findings, procedure.Finding{Level: procedure.Block, Code: code, Field: f.Name, Message: fmt.Sprintf(format, args...)})
 }
 
 // addValue validates a value and adds it with its display text. Findings are discarded unless judged is set.
-func (r *reading) take(ctx context.Context, f Field, v Value, judged bool) (err error) {
+func (r *formReader) addValue(ctx context.Context, f Field, v Value, judged bool) (err error) {
 	before := len(r.findings)
 	switch f.Type {
 	case procedure.FieldText, procedure.FieldLong, procedure.FieldPhone:
-		r.text(f, v.Is)
+		r.checkText(f, v.Is)
 	case procedure.FieldNumber, procedure.FieldMoney:
-		r.number(f, v.Is)
+		r.checkNumber(f, v.Is)
 	case procedure.FieldChoice:
-		if c := f.choice(v.Is); c != nil {
+		if c := f.findChoice(v.Is); c != nil {
 			v.Group = c.Group
 		} else {
-			r.block("form.choice", f, "「%s」没有这个选项", f.Title)
+			r.addError("form.choice", f, "「%s」没有这个选项", f.Title)
 		}
 	case procedure.FieldFile:
-		r.files(f, v)
+		r.checkAttachmentCount(f, v)
 	case procedure.FieldChoices:
-		r.choices(f, v)
+		r.checkChoices(f, v)
 	case procedure.FieldID:
-		r.card(f, v.Is)
+		r.checkIdentityNumber(f, v.Is)
 	case procedure.FieldRows:
-		err = r.rows(ctx, f, v)
+		err = r.checkRows(ctx, f, v)
 	case procedure.FieldDate:
-		err = r.day(ctx, f, &v)
+		err = r.checkDate(ctx, f, &v)
 	case procedure.FieldUnit, procedure.FieldUnits:
-		err = r.units(ctx, f, &v)
+		err = r.checkUnits(ctx, f, &v)
 	}
 	r.values = append(r.values, v)
 	if !judged {
@@ -197,14 +197,14 @@ func (r *reading) take(ctx context.Context, f Field, v Value, judged bool) (err 
 	return err
 }
 
-func (r *reading) text(f Field, text string) {
+func (r *formReader) checkText(f Field, text string) {
 	switch {
-	case int64(utf8.RuneCountInString(text)) > f.most():
-		r.block("form.long", f, "「%s」最多 %d 字", f.Title, f.most())
+	case int64(utf8.RuneCountInString(text)) > f.limit():
+		r.addError("form.long", f, "「%s」最多 %d 字", f.Title, f.limit())
 	case f.Type != procedure.FieldLong && strings.ContainsFunc(text, unicode.IsControl):
-		r.block("form.one_line", f, "「%s」只能写一行", f.Title)
+		r.addError("form.one_line", f, "「%s」只能写一行", f.Title)
 	case f.Type == procedure.FieldPhone && !isPhoneNumber(text):
-		r.block("form.phone", f, "「%s」不像电话号码：请写 11 位手机号，或者座机号", f.Title)
+		r.addError("form.phone", f, "「%s」不像电话号码：请写 11 位手机号，或者座机号", f.Title)
 	}
 }
 
@@ -222,36 +222,36 @@ func isPhoneNumber(text string) bool {
 	return len(digits) >= 7 && strings.Trim(digits, "0123456789") == ""
 }
 
-func (r *reading) number(f Field, text string) {
+func (r *formReader) checkNumber(f Field, text string) {
 	n, _ := strconv.ParseInt(text, 10, 64) // parseValue formatted it
 	bound, none := strconv.ParseInt(r.values.Get(f.Within).Is, 10, 64)
 	switch {
 	case n < f.Least && f.Least > 0:
-		r.block("form.range", f, "「%s」不能少于 %s", f.Title, f.figure(f.Least))
-	case n < 0 || n > f.most():
-		r.block("form.range", f, "「%s」应在 %s 至 %s 之间", f.Title, cmp.Or(when(f.Least > 0, f.figure(f.Least)), "0"), f.figure(f.most()))
+		r.addError("form.range", f, "「%s」不能少于 %s", f.Title, f.formatNumber(f.Least))
+	case n < 0 || n > f.limit():
+		r.addError("form.range", f, "「%s」应在 %s 至 %s 之间", f.Title, cmp.Or(textIf(f.Least > 0, f.formatNumber(f.Least)), "0"), f.formatNumber(f.limit()))
 	case none == nil && n > bound:
 		limit, figure := r.Definition.Field(f.Within), ""
 		if len(limit.Only) == 0 { // the form of a stage may not show it
-			figure = "（" + limit.figure(bound) + "）"
+			figure = "（" + limit.formatNumber(bound) + "）"
 		}
-		r.block("form.within", f, "「%s」不能多于「%s」%s", f.Title, limit.Title, figure)
+		r.addError("form.within", f, "「%s」不能多于「%s」%s", f.Title, limit.Title, figure)
 	}
 }
 
-func (r *reading) day(ctx context.Context, f Field, v *Value) error {
+func (r *formReader) checkDate(ctx context.Context, f Field, v *Value) error {
 	day, err := calendar.ParseDate(v.Is)
 	if err != nil {
-		r.block("form.date", f, "「%s」不存在或格式不对，请写成 2026-10-26 的样子", f.Title)
+		r.addError("form.date", f, "「%s」不存在或格式不对，请写成 2026-10-26 的样子", f.Title)
 		return nil
 	}
 	v.Text = day.Long()
 	if v.Is < r.values.Get(f.Within).Is {
 		limit := r.Definition.Field(f.Within)
-		shown := when(len(limit.Only) == 0, "（"+procedure.WithoutWeekdays(r.values.Get(f.Within).Text)+"）") // the form of a stage may not show it
-		r.block("form.within", f, "「%s」不能早于「%s」%s", f.Title, limit.Title, shown)
+		shown := textIf(len(limit.Only) == 0, "（"+procedure.WithoutWeekdays(r.values.Get(f.Within).Text)+"）") // the form of a stage may not show it
+		r.addError("form.within", f, "「%s」不能早于「%s」%s", f.Title, limit.Title, shown)
 	} else {
-		r.happened(f, day)
+		r.checkPastDate(f, day)
 	}
 	if f.Ahead == nil {
 		return nil
@@ -268,15 +268,15 @@ func (r *reading) day(ctx context.Context, f Field, v *Value) error {
 	rule.Roll = calendar.None
 	least, err := cal.Deadline(from.Start(), rule, nil)
 	if err == nil && day.Before(least.Day) {
-		r.block("form.ahead", f, "「%s」须提前 %s，最早是 %s", f.Title, f.Ahead.Length(), least.Day.Long())
+		r.addError("form.ahead", f, "「%s」须提前 %s，最早是 %s", f.Title, f.Ahead.Length(), least.Day.Long())
 		r.findings[len(r.findings)-1].Earliest = least.Day.String()
 	}
 	return err
 }
 
-func (r *reading) units(ctx context.Context, f Field, v *Value) error {
-	if f.Type == procedure.FieldUnits && int64(len(v.Holders)) > f.most() {
-		r.block("form.range", f, "「%s」最多 %d 个", f.Title, f.most())
+func (r *formReader) checkUnits(ctx context.Context, f Field, v *Value) error {
+	if f.Type == procedure.FieldUnits && int64(len(v.Holders)) > f.limit() {
+		r.addError("form.range", f, "「%s」最多 %d 个", f.Title, f.limit())
 		return nil
 	}
 	known, err := r.UnitsAt(ctx, r.who.District, f.Level)
@@ -286,12 +286,12 @@ func (r *reading) units(ctx context.Context, f Field, v *Value) error {
 	var codes []string
 	for _, h := range v.Holders {
 		if !slices.Contains(known, h.Unit) || slices.Contains(codes, h.Unit) {
-			r.block("form.unit", f, "「%s」只能选本区在用的%s，每个一次", f.Title, f.Level.Title())
+			r.addError("form.unit", f, "「%s」只能选本区在用的%s，每个一次", f.Title, f.Level.Title())
 		}
 		codes = append(codes, h.Unit)
 	}
-	if own := r.own(); own != "" && f.Name == r.Definition.Concerned && v.Is != own {
-		r.block("form.unit", f, "社区只能为自己发起")
+	if own := r.ownCommunity(); own != "" && f.Name == r.Definition.Concerned && v.Is != own {
+		r.addError("form.unit", f, "社区只能为自己发起")
 	}
 	if f.Name == r.Definition.Concerned && r.who.Case == "" && r.who.Actor.Role.Level() == procedure.Street {
 		own, err := r.CommunitiesOf(ctx, r.who.Actor.Unit)
@@ -299,7 +299,7 @@ func (r *reading) units(ctx context.Context, f Field, v *Value) error {
 			return err
 		}
 		if slices.ContainsFunc(codes, func(code string) bool { return slices.Contains(known, code) && !slices.Contains(own, code) }) {
-			r.block("form.unit", f, "「%s」只能选本街道的社区，其他社区由它所在的街道办理", f.Title)
+			r.addError("form.unit", f, "「%s」只能选本街道的社区，其他社区由它所在的街道办理", f.Title)
 		}
 	}
 	names, err := r.UnitNames(ctx, codes...)
@@ -311,7 +311,7 @@ func (r *reading) units(ctx context.Context, f Field, v *Value) error {
 }
 
 // ownCommunity returns the filer's community if the form must name it as the one concerned, or "" if the filer may choose.
-func (r *reading) own() string {
+func (r *formReader) ownCommunity() string {
 	f := r.Definition.Field(r.Definition.Concerned)
 	if f == nil || f.Type != procedure.FieldUnit || r.who.Case != "" || r.who.Actor.Role.Level() != procedure.Community {
 		return ""
@@ -321,26 +321,26 @@ func (r *reading) own() string {
 
 // Check validates a form, and returns the findings with the computed and the suggested values.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
-	r, err := i.read(ctx, raw, who, now)
+	r, err := i.readForm(ctx, raw, who, now)
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	persons, err := r.personsSeen(ctx)
+	persons, err := r.collectPersons(ctx)
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	proposed, err := r.propose(ctx)
-	maps.Copy(r.derived, r.unasked())
+	proposed, err := r.proposeValues(ctx)
+	maps.Copy(r.derived, r.obsoleteFields())
 	return procedure.Check{Findings: slices.Compact(r.findings), Proposed: proposed, Derived: r.derived, Persons: persons}, err
 }
 
 // proposeValues suggests values from the register rows that the form names, so that users need not enter them again.
-func (r *reading) propose(ctx context.Context) (map[string]any, error) {
+func (r *formReader) proposeValues(ctx context.Context) (map[string]any, error) {
 	proposed := map[string]any{}
-	if own := r.own(); own != "" {
+	if own := r.ownCommunity(); own != "" {
 		proposed[r.Definition.Concerned] = own
 	}
-	for _, e := range r.Definition.entries() {
+	for _, e := range r.Definition.registerEntries() {
 		name := r.values.Get(e.Fields[0]).Is
 		if name == "" || !r.Definition.mergesByName(e) || r.who.Actor.Role == procedure.Resident {
 			continue
@@ -354,7 +354,7 @@ func (r *reading) propose(ctx context.Context) (map[string]any, error) {
 			if row == nil || f.At != r.who.Stage || f.Type == procedure.FieldDate || f.Places > 0 || proposed[field] != nil {
 				continue
 			}
-			if v, err := f.value(row.Values[f.Title]); err == nil && v.Is != "" {
+			if v, err := f.parseValue(row.Values[f.Title]); err == nil && v.Is != "" {
 				proposed[field] = row.Values[f.Title]
 				r.findings = append(r.findings, procedure.Finding{Level: procedure.Fine, Code: "form.known", Field: e.Fields[0],
 					Message: fmt.Sprintf("「%s」已在台账「%s」里（%s），没有填的照那里带入", name, e.Register, row.Case)})
@@ -373,8 +373,8 @@ func (p *Published) FiledIn(raw []byte) string {
 	return class.Community
 }
 
-func (f Field) choice(title string) *Choice {
-	return first(f.Choices, func(c Choice) bool { return c.Title == title })
+func (f Field) findChoice(title string) *Choice {
+	return findFirst(f.Choices, func(c Choice) bool { return c.Title == title })
 }
 
 // maxTitle is how long the title of a case is at most, in characters.
@@ -382,7 +382,7 @@ const maxTitle = 80
 
 // File returns the filing of a form, and the title of its case.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
-	r, err := i.read(ctx, raw, who, now)
+	r, err := i.readForm(ctx, raw, who, now)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
@@ -408,7 +408,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 
 // Suppose is part of procedure.Intake: the result is unknown if the stage fills in a field that the order uses.
 func (d *Definition) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
-	used := d.used()
+	used := d.usedNames()
 	return procedure.Supposed{Unknown: slices.ContainsFunc(d.Form, func(f Field) bool { return f.At == s.Stage && slices.Contains(used, f.Name) })}, nil
 }
 
@@ -425,8 +425,8 @@ func (d *Definition) Facts(form Values, host procedure.Holder) Facts {
 			facts.Communities = append(facts.Communities, h.Unit)
 		}
 	}
-	used := d.used()
+	used := d.usedNames()
 	facts.Values = slices.DeleteFunc(slices.Clone(form), func(v Value) bool { return !slices.Contains(used, v.Name) })
-	facts.Values = append(facts.Values, d.blanks(form)...)
+	facts.Values = append(facts.Values, d.emptyFieldTexts(form)...)
 	return facts
 }

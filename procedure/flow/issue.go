@@ -35,11 +35,11 @@ func (i *Issue) variables() []string {
 	if i == nil {
 		return nil
 	}
-	return slices.Concat(variables(i.To), variables(i.Text), variables(i.Signed))
+	return slices.Concat(variablesIn(i.To), variablesIn(i.Text), variablesIn(i.Signed))
 }
 
 // splitAnswerVariable splits a variable such as review.opinion into stage and part. Both are empty for any other variable.
-func (d *Definition) quoted(name string) (stage, part string) {
+func (d *Definition) splitAnswerVariable(name string) (stage, part string) {
 	if stage, part, _ = strings.Cut(name, "."); d.Stage(stage) == nil || partWords[part] == "" {
 		return "", ""
 	}
@@ -48,7 +48,7 @@ func (d *Definition) quoted(name string) (stage, part string) {
 
 func (d *Definition) quotedStages(l Line) (stages []string) {
 	for _, name := range l.Issue.variables() {
-		if stage, _ := d.quoted(name); stage != "" {
+		if stage, _ := d.splitAnswerVariable(name); stage != "" {
 			stages = append(stages, stage)
 		}
 	}
@@ -56,8 +56,8 @@ func (d *Definition) quotedStages(l Line) (stages []string) {
 }
 
 // describeDottedName returns the Chinese name of a fact of the case or a part of an answer, or "" for any other name.
-func (d *Definition) dottedWord(name string) string {
-	if stage, part := d.quoted(name); stage != "" {
+func (d *Definition) describeDottedName(name string) string {
+	if stage, part := d.splitAnswerVariable(name); stage != "" {
 		return d.Stage(stage).Title + partWords[part]
 	}
 	return caseWords[name]
@@ -68,15 +68,15 @@ func (d *Definition) isPrivate(name string) bool {
 	return f != nil && len(f.Only) > 0
 }
 
-// issueReads names the values of the workflow that a document uses, apart from its title.
-func (d *Definition) issueReads(l Line) []string {
-	names := slices.DeleteFunc(l.Issue.variables(), func(name string) bool { return d.dottedWord(name) != "" || d.isPrivate(name) })
+// documentInputs names the values of the workflow that a document uses, apart from its title.
+func (d *Definition) documentInputs(l Line) []string {
+	names := slices.DeleteFunc(l.Issue.variables(), func(name string) bool { return d.describeDottedName(name) != "" || d.isPrivate(name) })
 	return append(names, d.quotedStages(l)...)
 }
 
 // documentRequirements is documentInputs plus the private fields, which must have values too.
-func (d *Definition) issueNeeds(l Line) []string {
-	return append(d.issueReads(l), slices.DeleteFunc(l.Issue.variables(), func(name string) bool { return !d.isPrivate(name) })...)
+func (d *Definition) documentRequirements(l Line) []string {
+	return append(d.documentInputs(l), slices.DeleteFunc(l.Issue.variables(), func(name string) bool { return !d.isPrivate(name) })...)
 }
 
 // Letter returns a line's document as it is stored in the event log. values include the facts of the case.
@@ -87,115 +87,115 @@ func (d *Definition) Letter(l Line, values Values) procedure.IssuedLetter {
 		Values: map[string]string{}}
 	for _, name := range i.variables() {
 		text := values.Fill("{" + name + "}")
-		switch stage, _ := d.quoted(name); {
+		switch stage, _ := d.splitAnswerVariable(name); {
 		case d.isPrivate(name):
-			text = d.text("{" + name + "}")
+			text = d.describeText("{" + name + "}")
 			if !slices.Contains(letter.Private, name) {
 				letter.Private = append(letter.Private, name)
 			}
 		case d.Field(name) != nil && d.Field(name).Type == procedure.FieldRows:
-			text, letter.Tables = d.text("{"+name+"}"), append(letter.Tables, name)
+			text, letter.Tables = d.describeText("{"+name+"}"), append(letter.Tables, name)
 		case stage != "" || name == CaseFiled:
-			text = d.text("{" + name + "}")
+			text = d.describeText("{" + name + "}")
 		case text == "" && d.Field(name) != nil:
-			text = d.Field(name).blank()
+			text = d.Field(name).emptyText()
 		}
 		letter.Values[name] = text
 	}
 	return letter
 }
 
-// afterDocuments returns the first line from at on that is not a document issued in every case.
-func afterDocuments(list []Line, at int) int {
+// skipDocuments returns the first line from at on that is not a document issued in every case.
+func skipDocuments(list []Line, at int) int {
 	for at >= 0 && at+1 < len(list) && list[at].Issue != nil && len(list[at].When) == 0 {
 		at++
 	}
 	return at
 }
 
-// refusalBehind returns the refusal to which an answer leads once its documents are issued, or nil. from is the first of these lines.
-func refusalBehind(from *Line, lists ...[]Line) *End {
+// refusalAfterDocuments returns the refusal to which an answer leads once its documents are issued, or nil. from is the first of these lines.
+func refusalAfterDocuments(from *Line, lists ...[]Line) *End {
 	for _, list := range lists {
-		if at := index(list, from.Name); at >= 0 && refusal(list, at) {
-			return list[afterDocuments(list, at)].End
+		if at := lineIndex(list, from.Name); at >= 0 && isRefusal(list, at) {
+			return list[skipDocuments(list, at)].End
 		}
 	}
 	return nil
 }
 
 // describeIssuing says, for an answer's button, which document follows and whether it quotes an opinion.
-func (d *Definition) issuing(l *Line) string {
+func (d *Definition) describeIssuing(l *Line) string {
 	if l.Issue == nil {
 		return ""
 	}
 	quotes := slices.ContainsFunc(l.Issue.variables(), func(name string) bool { return strings.HasSuffix(name, "."+procedure.PartOpinion) })
-	return "出具《" + d.text(l.Issue.Title) + "》" + when(quotes, "，意见会写在上面")
+	return "出具《" + d.describeText(l.Issue.Title) + "》" + textIf(quotes, "，意见会写在上面")
 }
 
-func (d *Definition) issues() bool {
+func (d *Definition) issuesDocuments() bool {
 	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Issue != nil })
 }
 
-func (c *checker) issue(l Line, in place) {
+func (c *checker) checkIssue(l Line, in listContext) {
 	i := l.Issue
-	c.said(i.Title, "文书的标题", 60)
-	c.short(i.To, "致谁", 100)
-	c.said(i.Text, "文书的正文", 4000)
-	c.said(i.Signed, "落款", 100)
+	c.requireText(i.Title, "文书的标题", 60)
+	c.checkLength(i.To, "致谁", 100)
+	c.requireText(i.Text, "文书的正文", 4000)
+	c.requireText(i.Signed, "落款", 100)
 	for _, name := range i.variables() {
-		if c.d.dottedWord(name) == "" {
-			c.variable(name, in)
+		if c.d.describeDottedName(name) == "" {
+			c.checkVariable(name, in)
 		}
 		switch f := c.d.Field(name); {
 		case f == nil:
 		case f.ForStaff() && i.Applicant:
-			c.flaw("computed.private", "%s不能让居民知道，不能写进给居民的文书", c.d.called(name))
-		case len(f.Only) > 0 && c.d.perSet(*f):
-			c.flaw("form.private", "「%s」是保密的，又是%s，不能写进文书", f.Title, c.d.setWords(f.At))
-		case f.Type == procedure.FieldRows && c.d.perSet(*f):
-			c.flaw("side.sets", "表格「%s」是%s，不能写进文书", f.Title, c.d.setWords(f.At))
-		case len(f.Only) > 0 && c.d.beside(l.Name, f.At):
-			c.flaw("side.shared", "它和%s同时办理，不能用对方填的「%s」", c.d.called(f.At), f.Title)
+			c.addFlaw("computed.private", "%s不能让居民知道，不能写进给居民的文书", c.d.displayName(name))
+		case len(f.Only) > 0 && c.d.isPerSet(*f):
+			c.addFlaw("form.private", "「%s」是保密的，又是%s，不能写进文书", f.Title, c.d.describeSets(f.At))
+		case f.Type == procedure.FieldRows && c.d.isPerSet(*f):
+			c.addFlaw("side.sets", "表格「%s」是%s，不能写进文书", f.Title, c.d.describeSets(f.At))
+		case len(f.Only) > 0 && c.d.areParallel(l.Name, f.At):
+			c.addFlaw("side.shared", "它和%s同时办理，不能用对方填的「%s」", c.d.displayName(f.At), f.Title)
 		}
 	}
 	for _, stage := range c.d.quotedStages(l) {
 		repeated := func(o *Line) bool {
-			return o.Each != nil && slices.ContainsFunc(flatten(o.Each.Do), func(inner *Line) bool { return inner.Name == stage })
+			return o.Each != nil && slices.ContainsFunc(flattenLines(o.Each.Do), func(inner *Line) bool { return inner.Name == stage })
 		}
 		if slices.ContainsFunc(c.d.Lines(), repeated) {
-			c.flaw("text.unknown", "%s由每个单位各办一份，文书不能引用它的意见和办理单位", c.d.called(stage))
+			c.addFlaw("text.unknown", "%s由每个单位各办一份，文书不能引用它的意见和办理单位", c.d.displayName(stage))
 		}
 	}
 }
 
-// quotes checks that the answers which a document quotes have the parts that it quotes.
-func (e *explorer) quotes(l Line, values Values) {
+// checkQuotedAnswers checks that the answers which a document quotes have the parts that it quotes.
+func (e *explorer) checkQuotedAnswers(l Line, values Values) {
 	for _, name := range l.Issue.variables() {
-		stage, part := e.d.quoted(name)
+		stage, part := e.d.splitAnswerVariable(name)
 		answer := procedure.Answer(values.Get(stage).Is)
-		kit, _ := e.kit.Stage(stage)
-		o := first(kit.Options, func(o procedure.Option) bool { return o.Answer == answer })
+		kit, _ := e.compiled.Stage(stage)
+		o := findFirst(kit.Options, func(o procedure.Option) bool { return o.Answer == answer })
 		switch {
 		case stage == "":
 		case answer == procedure.Silent:
-			e.flaw("text.unknown", "到这里时，%s可能到期没有答复，也就没有「%s」", e.d.called(stage), e.d.dottedWord(name))
+			e.addFlaw("text.unknown", "到这里时，%s可能到期没有答复，也就没有「%s」", e.d.displayName(stage), e.d.describeDottedName(name))
 		case part == procedure.PartOpinion && o != nil && !o.Opinion:
-			e.flaw("text.unknown", "文书要写上%s的意见，可是答复「%s」不用写意见。请让这个答复须写意见，或者从文书里去掉它", e.d.called(stage), o.Label)
+			e.addFlaw("text.unknown", "文书要写上%s的意见，可是答复「%s」不用写意见。请让这个答复须写意见，或者从文书里去掉它", e.d.displayName(stage), o.Label)
 		}
 	}
 }
 
-// reissues reports whether a direct return would skip a document that quotes what the workflow cannot compare: the opinion of the stage
+// mustReissue reports whether a direct return would skip a document that quotes what the workflow cannot compare: the opinion of the stage
 // that has answered again, or a private field after that stage has sent the form.
-func (d *Definition) reissues(list []Line, skipped []Visit, answered int, filled bool) bool {
+func (d *Definition) mustReissue(list []Line, skipped []Visit, answered int, filled bool) bool {
 	return slices.ContainsFunc(skipped, func(v Visit) bool {
-		return slices.ContainsFunc(flatten(list[v.At:v.At+1]), func(l *Line) bool {
+		return slices.ContainsFunc(flattenLines(list[v.At:v.At+1]), func(l *Line) bool {
 			return slices.Contains(d.quotedStages(*l), list[answered].Name) || filled && slices.ContainsFunc(l.Issue.variables(), d.isPrivate)
 		})
 	})
 }
 
-func (d *Definition) lists() [][]Line {
+func (d *Definition) allLists() [][]Line {
 	all := [][]Line{d.Order}
 	for _, l := range d.Lines() {
 		all = append(all, l.Lists()...)

@@ -11,39 +11,39 @@ import (
 // whenever the list begins, and known from the stage on. After an each or an every its name means the total.
 
 // enclosingList is one list around a line: the list with the index lane within line.
-type frame struct {
+type enclosingList struct {
 	line *Line
 	lane int
 }
 
-// framesOf returns the lists around a line, the outermost first.
-func framesOf(list []Line, name string) (frames []frame, found bool) {
+// findEnclosingLists returns the lists around a line, the outermost first.
+func findEnclosingLists(list []Line, name string) (frames []enclosingList, found bool) {
 	for i := range list {
 		if list[i].Name == name {
 			return nil, true
 		}
 		for n, inner := range list[i].Lists() {
-			if frames, found = framesOf(inner, name); found {
-				return append([]frame{{&list[i], n}}, frames...), true
+			if frames, found = findEnclosingLists(inner, name); found {
+				return append([]enclosingList{{&list[i], n}}, frames...), true
 			}
 		}
 	}
 	return nil, false
 }
 
-func (d *Definition) frames(line string) []frame {
+func (d *Definition) enclosingLists(line string) []enclosingList {
 	if line == "" {
 		return nil
 	}
-	frames, _ := framesOf(d.Order, line)
+	frames, _ := findEnclosingLists(d.Order, line)
 	return frames
 }
 
-// beside reports whether two lines lie in different lanes of one side.
-func (d *Definition) beside(a, b string) bool {
-	ours := d.frames(a)
-	return len(ours) > 0 && slices.ContainsFunc(d.frames(b), func(f frame) bool {
-		return slices.ContainsFunc(ours, func(o frame) bool { return o.line == f.line && o.lane != f.lane })
+// areParallel reports whether two lines lie in different lanes of one side.
+func (d *Definition) areParallel(a, b string) bool {
+	ours := d.enclosingLists(a)
+	return len(ours) > 0 && slices.ContainsFunc(d.enclosingLists(b), func(f enclosingList) bool {
+		return slices.ContainsFunc(ours, func(o enclosingList) bool { return o.line == f.line && o.lane != f.lane })
 	})
 }
 
@@ -55,7 +55,7 @@ func (d *Definition) hasSets(l Line) bool {
 // fieldsIn returns the fields that the stages within a line ask for.
 func (d *Definition) fieldsIn(l Line) (fields []Field) {
 	for _, f := range d.Form {
-		if slices.ContainsFunc(d.frames(f.At), func(o frame) bool { return o.line.Name == l.Name }) {
+		if slices.ContainsFunc(d.enclosingLists(f.At), func(o enclosingList) bool { return o.line.Name == l.Name }) {
 			fields = append(fields, f)
 		}
 	}
@@ -64,7 +64,7 @@ func (d *Definition) fieldsIn(l Line) (fields []Field) {
 
 // Scope names the lists around a line that keep sets of fields.
 func (d *Definition) Scope(line string) (s procedure.Scope) {
-	for _, f := range d.frames(line) {
+	for _, f := range d.enclosingLists(line) {
 		switch {
 		case !d.hasSets(*f.line):
 		case f.line.Each != nil:
@@ -79,69 +79,73 @@ func (d *Definition) Scope(line string) (s procedure.Scope) {
 // SetAt returns the set for which a line is carried out.
 func (d *Definition) SetAt(line string, values Values) procedure.Set {
 	s := d.Scope(line)
-	return s.Shared(s, procedure.Set{Unit: values.Get(Unit).Is, Period: values.Get(Round).Is})
+	return s.SharedSet(s, procedure.Set{Unit: values.Get(Unit).Is, Period: values.Get(Round).Is})
 }
 
 // inLane reports whether the fields of a stage belong to its lane.
 func (d *Definition) inLane(stage string) bool {
-	return slices.ContainsFunc(d.frames(stage), func(f frame) bool { return f.line.Every == nil || f.line.Every.Separate })
+	return slices.ContainsFunc(d.enclosingLists(stage), func(f enclosingList) bool { return f.line.Every == nil || f.line.Every.Separate })
 }
 
-// perSet reports whether a field has one value for each unit or period.
-func (d *Definition) perSet(f Field) bool { return d.Scope(f.At) != procedure.Scope{} }
+// isPerSet reports whether a field has one value for each unit or period.
+func (d *Definition) isPerSet(f Field) bool { return d.Scope(f.At) != procedure.Scope{} }
 
 // isTotal reports whether a field's name means its total at a line.
-func (d *Definition) isTotal(f Field, line string) bool { return !d.Scope(line).Within(d.Scope(f.At)) }
+func (d *Definition) isTotal(f Field, line string) bool {
+	return !d.Scope(line).IsWithin(d.Scope(f.At))
+}
 
-func (f Field) summable() bool {
+func (f Field) isNumeric() bool {
 	return f.Type == procedure.FieldNumber || f.Type == procedure.FieldMoney
 }
 
 // usesLanes reports whether some lane has fields, or some every is separate.
 func (d *Definition) usesLanes() bool {
-	return len(d.Unfilled()) > 0 || slices.ContainsFunc(d.Lines(), func(l *Line) bool { return d.hasSets(*l) })
+	return len(d.EmptyLaneValues()) > 0 || slices.ContainsFunc(d.Lines(), func(l *Line) bool { return d.hasSets(*l) })
 }
 
 // compileLane returns the procedure.Lane of a stage.
-func (d *Definition) lane(stage string) procedure.Lane {
-	lane := procedure.Lane{Scope: d.Scope(stage), Own: d.inLane(stage) && len(d.askedAt(stage)) > 0}
+func (d *Definition) compileLane(stage string) procedure.Lane {
+	lane := procedure.Lane{Scope: d.Scope(stage), Own: d.inLane(stage) && len(d.fieldsAskedAt(stage)) > 0}
 	if !lane.Own {
 		return lane
 	}
 	for _, l := range d.Lines() {
-		if l.Ask != nil && d.beside(stage, l.Name) {
+		if l.Ask != nil && d.areParallel(stage, l.Name) {
 			lane.Beside = append(lane.Beside, l.Name)
 		}
 	}
 	return lane
 }
 
-func (f Field) unfilled() Value { return Value{Name: f.Name, Text: f.blank()} }
+func (f Field) emptyValue() Value { return Value{Name: f.Name, Text: f.emptyText()} }
 
 // emptyLaneValues returns empty values for the lanes' fields that the predicate selects.
-func (d *Definition) emptied(is func(Field) bool) (empty Values) {
+func (d *Definition) emptyLaneValues(is func(Field) bool) (empty Values) {
 	for _, f := range d.Form {
 		if d.inLane(f.At) && is(f) {
-			empty = append(empty, f.unfilled())
+			empty = append(empty, f.emptyValue())
 		}
 	}
 	return empty
 }
 
-// Unfilled returns empty values for the fields of all lanes. The workflow takes these fields from the answers, never from the facts.
-func (d *Definition) Unfilled() Values { return d.emptied(func(Field) bool { return true }) }
+// EmptyLaneValues returns empty values for the fields of all lanes. The workflow takes these fields from the answers, never from the facts.
+func (d *Definition) EmptyLaneValues() Values {
+	return d.emptyLaneValues(func(Field) bool { return true })
+}
 
-// Reset returns the values with which the lists of a line begin: the fields of its lanes are empty, and so are those of later lanes.
-func (d *Definition) Reset(l Line) Values {
+// InitialLaneValues returns the values with which the lists of a line begin: the fields of its lanes are empty, and so are those of later lanes.
+func (d *Definition) InitialLaneValues(l Line) Values {
 	if len(l.Lists()) == 0 || !slices.ContainsFunc(d.fieldsIn(l), func(f Field) bool { return d.inLane(f.At) }) || l.Every != nil && !l.Every.Separate {
 		return nil
 	}
-	return d.emptied(func(f Field) bool { return d.later(f.At, l.Name) })
+	return d.emptyLaneValues(func(f Field) bool { return d.isLater(f.At, l.Name) })
 }
 
 // Own returns the values that the answer of a stage gives to the fields of its lane. form has the values of the answer's facts.
 func (d *Definition) Own(stage string, form Values) Values {
-	own := d.emptied(func(f Field) bool { return f.At == stage })
+	own := d.emptyLaneValues(func(f Field) bool { return f.At == stage })
 	for i, v := range own {
 		if given := form.Get(v.Name); given.Is != "" {
 			own[i] = given
@@ -151,8 +155,8 @@ func (d *Definition) Own(stage string, form Values) Values {
 }
 
 // dropLaterValues returns known with the lane fields of later stages emptied, as an answer that includes the form requires.
-func (d *Definition) dropped(known Values, stage string) Values {
-	if empty := d.emptied(func(f Field) bool { return known.Get(f.Name).Is != "" && d.later(f.At, stage) }); empty != nil {
+func (d *Definition) dropLaterValues(known Values, stage string) Values {
+	if empty := d.emptyLaneValues(func(f Field) bool { return known.Get(f.Name).Is != "" && d.isLater(f.At, stage) }); empty != nil {
 		return known.With(empty...)
 	}
 	return known
@@ -176,13 +180,13 @@ type Cell struct {
 func (s *Sets) Take(d *Definition, stage string, set procedure.Set, facts Facts) {
 	scope := d.Scope(stage)
 	s.Cells = slices.DeleteFunc(s.Cells, func(c Cell) bool {
-		if of := d.unitsOf(c.Stage); of != "" && !slices.ContainsFunc(facts.Values.Get(of).Holders, func(h procedure.Holder) bool { return h.Unit == c.Set.Unit }) {
+		if of := d.unitsField(c.Stage); of != "" && !slices.ContainsFunc(facts.Values.Get(of).Holders, func(h procedure.Holder) bool { return h.Unit == c.Set.Unit }) {
 			return true
 		}
-		return (c.Stage == stage || d.later(c.Stage, stage)) && scope.Shared(d.Scope(c.Stage), set).Covers(c.Set)
+		return (c.Stage == stage || d.isLater(c.Stage, stage)) && scope.SharedSet(d.Scope(c.Stage), set).Covers(c.Set)
 	})
 	for _, f := range d.Form {
-		if n := facts.Values.Get(f.Name).number(); f.At == stage && f.summable() && d.perSet(f) && n != missing {
+		if n := facts.Values.Get(f.Name).number(); f.At == stage && f.isNumeric() && d.isPerSet(f) && n != missing {
 			s.Cells = append(s.Cells, Cell{Field: f.Name, Stage: f.At, Set: set, N: n})
 		}
 	}
@@ -191,7 +195,7 @@ func (s *Sets) Take(d *Definition, stage string, set procedure.Set, facts Facts)
 
 // Totals returns the sums of the numbers within a line that has ended. set is that for which the line itself was carried out.
 func (s *Sets) Totals(d *Definition, l Line, set procedure.Set) (totals Values) {
-	for _, f := range d.summed(l) {
+	for _, f := range d.totalledFields(l) {
 		var sum int64
 		for _, c := range s.Cells {
 			if c.Field == f.Name && set.Covers(c.Set) {
@@ -201,23 +205,23 @@ func (s *Sets) Totals(d *Definition, l Line, set procedure.Set) (totals Values) 
 		if n := s.Assumed.Get(totalName(l, f)).number(); n != missing {
 			sum = n
 		}
-		totals = append(totals, f.numbered(sum))
+		totals = append(totals, f.valueOfNumber(sum))
 	}
 	return totals
 }
 
-// summed returns the fields that have a total after a line.
-func (d *Definition) summed(l Line) []Field {
+// totalledFields returns the fields that have a total after a line.
+func (d *Definition) totalledFields(l Line) []Field {
 	if !d.hasSets(l) {
 		return nil
 	}
-	return slices.DeleteFunc(d.fieldsIn(l), func(f Field) bool { return !f.summable() || len(f.Only) > 0 })
+	return slices.DeleteFunc(d.fieldsIn(l), func(f Field) bool { return !f.isNumeric() || len(f.Only) > 0 })
 }
 
 func totalName(l Line, f Field) string { return l.Name + " " + f.Name }
 
 // unitsField returns the field that lists the units for which a line has sets, or "".
-func (d *Definition) unitsOf(line string) string {
+func (d *Definition) unitsField(line string) string {
 	if each := d.Scope(line).Units; each != "" {
 		return d.Line(each).Each.Of
 	}
@@ -229,8 +233,8 @@ func (d *Definition) RowAt(l Line, values Values) procedure.Registered {
 	row, scope := d.Row(*l.Enter), d.Scope(l.Name)
 	row.Set = d.SetAt(l.Name, values)
 	for _, name := range append(slices.Clip(l.Enter.Fields), l.Enter.KeyField) {
-		if f := d.Field(name); f != nil && d.perSet(*f) {
-			rows := procedure.Rows{Table: f.table(), Set: scope.Shared(d.Scope(f.At), row.Set)}
+		if f := d.Field(name); f != nil && d.isPerSet(*f) {
+			rows := procedure.Rows{Table: f.tableName(), Set: scope.SharedSet(d.Scope(f.At), row.Set)}
 			row.Sources = append(row.Sources, procedure.Source{Field: name, Rows: rows, Total: d.isTotal(*f, l.Name)})
 		}
 	}
@@ -248,7 +252,7 @@ func (d *Definition) RowAt(l Line, values Values) procedure.Registered {
 
 // setColumns returns the columns that name the sets of a line.
 func (d *Definition) setColumns(line string) (columns []Field) {
-	if of := d.unitsOf(line); of != "" {
+	if of := d.unitsField(line); of != "" {
 		columns = append(columns, Field{Name: procedure.UnitColumn, Title: "填报单位", Type: procedure.FieldUnit, Level: d.Field(of).Level})
 	}
 	if d.Scope(line).Periods != "" {
@@ -259,24 +263,24 @@ func (d *Definition) setColumns(line string) (columns []Field) {
 
 // tableName returns the member of the form that stores the sets of a field: its stage's table, or its own if it is private. No
 // field's name begins with a capital letter.
-func (f Field) table() string {
+func (f Field) tableName() string {
 	if len(f.Only) > 0 {
 		return procedure.TablePrefix + f.Name
 	}
 	return procedure.TablePrefix + f.At
 }
 
-// tables returns the tables of the form as fields with columns.
-func (d *Definition) tables() (tables []Field) {
+// setTables returns the tables of the form as fields with columns.
+func (d *Definition) setTables() (tables []Field) {
 	for _, f := range d.Form {
-		if !d.perSet(f) {
+		if !d.isPerSet(f) {
 			continue
 		}
-		t := first(tables, func(t Field) bool { return t.Name == f.table() })
+		t := findFirst(tables, func(t Field) bool { return t.Name == f.tableName() })
 		if t == nil {
-			title := when(d.Scope(f.At).Units != "", "各单位") + when(d.Scope(f.At).Periods != "", "各期") + "填写的"
-			title += when(len(f.Only) == 0, "内容") + when(len(f.Only) > 0, f.Title)
-			tables = append(tables, Field{Name: f.table(), Title: title, Type: procedure.FieldRows, Optional: true, Most: maxTasks, At: f.At,
+			title := textIf(d.Scope(f.At).Units != "", "各单位") + textIf(d.Scope(f.At).Periods != "", "各期") + "填写的"
+			title += textIf(len(f.Only) == 0, "内容") + textIf(len(f.Only) > 0, f.Title)
+			tables = append(tables, Field{Name: f.tableName(), Title: title, Type: procedure.FieldRows, Optional: true, Most: maxTasks, At: f.At,
 				Only: f.Only, Columns: d.setColumns(f.At)})
 			t = &tables[len(tables)-1]
 		}
@@ -287,8 +291,8 @@ func (d *Definition) tables() (tables []Field) {
 
 // addTableHints adds to the layout the widgets of rows nested in the tables, and the stages that may read a whole private table.
 // A stage that runs for each unit may not: its task carries the values of its own set.
-func (d *Definition) tableHints(widgets map[string]string, only map[string][]string) {
-	for _, t := range d.tables() {
+func (d *Definition) addTableHints(widgets map[string]string, only map[string][]string) {
+	for _, t := range d.setTables() {
 		for _, f := range t.Columns {
 			for _, column := range f.Columns {
 				if w := column.widget(); w != "" {
@@ -303,20 +307,20 @@ func (d *Definition) tableHints(widgets map[string]string, only map[string][]str
 	}
 }
 
-// computedFrom names the filed fields from which a lane's stage computes some of its own. The workflow has these values from the answer,
+// laneSourceFields names the filed fields from which a lane's stage computes some of its own. The workflow has these values from the answer,
 // so after a correction of a source the stage is asked again.
-func (d *Definition) computedFrom(stage string) []string {
+func (d *Definition) laneSourceFields(stage string) []string {
 	if !d.inLane(stage) {
 		return nil
 	}
-	return slices.DeleteFunc(d.withSources(d.askedAt(stage)), func(name string) bool { return !d.filed(name) })
+	return slices.DeleteFunc(d.withSources(d.fieldsAskedAt(stage)), func(name string) bool { return !d.isFiledField(name) })
 }
 
-func (d *Definition) storedTables() (all []procedure.Table) {
-	for _, t := range d.tables() {
-		table := procedure.Table{Name: t.Name, Stage: t.At, Of: d.unitsOf(t.At)}
+func (d *Definition) compileTables() (all []procedure.Table) {
+	for _, t := range d.setTables() {
+		table := procedure.Table{Name: t.Name, Stage: t.At, Of: d.unitsField(t.At)}
 		for _, f := range d.Form {
-			if f.At == t.At && f.table() == t.Name {
+			if f.At == t.At && f.tableName() == t.Name {
 				table.Fields = append(table.Fields, f.Name)
 			}
 		}
@@ -326,7 +330,7 @@ func (d *Definition) storedTables() (all []procedure.Table) {
 }
 
 // describeSets says how often a stage's fields are filled in, or returns "" for once.
-func (d *Definition) setWords(stage string) string {
+func (d *Definition) describeSets(stage string) string {
 	switch s := d.Scope(stage); {
 	case s.Units != "" && s.Periods != "":
 		return "每个单位每期各填一份"
@@ -339,8 +343,8 @@ func (d *Definition) setWords(stage string) string {
 }
 
 // formMembers returns everything that a stored form can contain: the fields and the tables.
-func (d *Definition) members() []Field { return slices.Concat(d.Form, d.tables()) }
+func (d *Definition) formMembers() []Field { return slices.Concat(d.Form, d.setTables()) }
 
-func (d *Definition) foreign(name string) bool {
-	return d.Field(name) == nil && !slices.ContainsFunc(d.tables(), func(t Field) bool { return t.Name == name })
+func (d *Definition) isUnknownMember(name string) bool {
+	return d.Field(name) == nil && !slices.ContainsFunc(d.setTables(), func(t Field) bool { return t.Name == name })
 }

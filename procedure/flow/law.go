@@ -11,33 +11,33 @@ import (
 
 // legalRules are what the Fixed marks of a template imply: the lines and fields that a copy must keep. law_order.go checks their
 // order.
-type law struct {
+type legalRules struct {
 	template *Definition
 	fields   []string // that a fixed test reads, or that must lie a fixed period ahead
 	lines    []string // all that must stay: those with a fixed figure, and those below
 	failures []string // lines with a fixed test, which are carried out when a vote has failed
 	votes    []string // the stages that enter the numbers which these read
 	displays []string // notices with a fixed period
-	meetings []summons
+	meetings []meetingCall
 }
 
-// summons is how a meeting is called: a stage sets its day, a notice announces it, and the case waits for it.
-type summons struct{ stage, notice, wait string }
+// meetingCall is how a meeting is called: a stage sets its day, a notice announces it, and the case waits for it.
+type meetingCall struct{ stage, notice, wait string }
 
 // templateRules are the legal rules of all templates that have any.
-var laws = sync.OnceValue(func() (all []*law) {
+var templateRules = sync.OnceValue(func() (all []*legalRules) {
 	for _, name := range Templates() {
-		if l := lawOf(Template(name)); len(l.lines) > 0 {
+		if l := newLegalRules(Template(name)); len(l.lines) > 0 {
 			all = append(all, l)
 		}
 	}
 	return all
 })
 
-// Unlawful returns a flaw for everything fixed by law that a definition changes, omits or bypasses. The law is taken from the library,
+// CheckLaw returns a flaw for everything fixed by law that a definition changes, omits or bypasses. The law is taken from the library,
 // never from the marks of the definition itself. Check must have found no flaw in d.
-func Unlawful(d *Definition) (flaws []Flaw) {
-	for _, l := range governing(d) {
+func CheckLaw(d *Definition) (flaws []Flaw) {
+	for _, l := range applicableRules(d) {
 		for _, f := range l.violations(d) {
 			if l.template.Template != d.Template {
 				f.Message += "（本事项的环节或栏目大多和模板「" + l.template.Name + "」相同，按它的法定要求检查）"
@@ -48,21 +48,21 @@ func Unlawful(d *Definition) (flaws []Flaw) {
 	return flaws
 }
 
-func lawOf(t *Definition) *law {
-	w := &law{template: t}
+func newLegalRules(t *Definition) *legalRules {
+	w := &legalRules{template: t}
 	add := func(list *[]string, name string) { *list = addNew(*list, name) }
 	lines := t.Lines()
 	for _, f := range t.Form {
 		if f.Ahead == nil || !f.Ahead.Fixed {
 			continue
 		}
-		s := summons{stage: f.At}
+		s := meetingCall{stage: f.At}
 		for _, l := range lines {
 			if l.Wait != nil && l.Wait.Until == f.Name {
 				s.wait = l.Name
 				break
 			}
-			if l.Show != nil && slices.Contains(l.needs(), f.Name) {
+			if l.Show != nil && slices.Contains(l.neededNames(), f.Name) {
 				s.notice = l.Name
 			}
 		}
@@ -90,7 +90,7 @@ func lawOf(t *Definition) *law {
 	}
 	for _, l := range lines {
 		if slices.ContainsFunc(l.When, func(t Test) bool { return t.Fixed }) {
-			for _, name := range t.withSources(t.reads(Line{When: l.When})) {
+			for _, name := range t.withSources(t.namesRead(Line{When: l.When})) {
 				if f := t.Field(name); f != nil {
 					add(&w.fields, name)
 					add(&w.lines, f.At)
@@ -102,7 +102,7 @@ func lawOf(t *Definition) *law {
 			add(&w.failures, l.Name)
 			add(&w.lines, l.Name)
 		}
-		if l.Open != nil && l.Open.Fixed || slices.ContainsFunc(t.periods(*l), func(p Period) bool { return p.Fixed }) {
+		if l.Open != nil && l.Open.Fixed || slices.ContainsFunc(t.periodsOf(*l), func(p Period) bool { return p.Fixed }) {
 			add(&w.lines, l.Name)
 			if l.Show != nil {
 				add(&w.displays, l.Name)
@@ -115,67 +115,67 @@ func lawOf(t *Definition) *law {
 // comparison holds the state of checking a copy against the legal rules of a template.
 type comparison struct {
 	*checker
-	*law
+	*legalRules
 	names counterparts
 	// quorums are the copy's own tests, for the kinds of meeting of which the law says nothing.
 	quorums []string
 }
 
-func (w *law) violations(d *Definition) []Flaw {
-	c := &comparison{checker: &checker{d: d}, law: w, names: match(w.template, d)}
+func (w *legalRules) violations(d *Definition) []Flaw {
+	c := &comparison{checker: &checker{d: d}, legalRules: w, names: matchCounterparts(w.template, d)}
 	for _, name := range w.fields {
-		c.keepsField(*w.template.Field(name))
+		c.checkFieldKept(*w.template.Field(name))
 	}
 	for _, name := range w.lines {
-		c.keepsLine(*w.template.Line(name))
+		c.checkLineKept(*w.template.Line(name))
 	}
 	for _, name := range w.lines {
-		if mine := d.Line(c.names[name]); mine != nil && mine.Ask != nil && !byPerson(mine) {
-			c.inLine(*mine)
-			c.flaw("fixed", "这是法律规定的环节，须由人办理，不能交给外部系统答复")
+		if mine := d.Line(c.names[name]); mine != nil && mine.Ask != nil && !isHumanStage(mine) {
+			c.locateAtLine(*mine)
+			c.addFlaw("fixed", "这是法律规定的环节，须由人办理，不能交给外部系统答复")
 		}
 	}
 	if len(c.flaws) == 0 {
-		c.keepsOrder()
+		c.checkOrderKept()
 	}
 	return c.flaws
 }
 
-func (c *comparison) keepsField(f Field) {
+func (c *comparison) checkFieldKept(f Field) {
 	mine := c.d.Field(c.names[f.Name])
 	c.at = Flaw{Field: c.names[f.Name], Message: "栏目「" + f.Title + "」"}
 	if mine == nil {
-		c.flaw("fixed", "法律规定的人数或期限要看它，不能去掉")
+		c.addFlaw("fixed", "法律规定的人数或期限要看它，不能去掉")
 		return
 	}
-	if f.Ahead != nil && (mine.Ahead == nil || !atLeast(*mine.Ahead, *f.Ahead)) {
-		c.flaw("fixed", "法律规定至少提前 %s，不能缩短", f.Ahead.Length())
+	if f.Ahead != nil && (mine.Ahead == nil || !isNeverShorter(*mine.Ahead, *f.Ahead)) {
+		c.addFlaw("fixed", "法律规定至少提前 %s，不能缩短", f.Ahead.Length())
 	}
 	// All else is compared as a whole, so that whatever the format gains is guarded too.
 	want := f
 	want.Name, want.Title, want.Help, want.Choices, want.Ahead = mine.Name, mine.Title, mine.Help, mine.Choices, mine.Ahead
 	want.At, want.Within, want.When = c.names[f.At], c.names[f.Within], mine.When
-	want.Computed = c.names.computed(f.Computed)
-	if f.endsFixedPeriod() && mine.op() == OpAfter && atLeast(*mine.Computed.Period, *f.Computed.Period) {
+	want.Computed = c.names.translateComputed(f.Computed)
+	if f.endsFixedPeriod() && mine.op() == OpAfter && isNeverShorter(*mine.Computed.Period, *f.Computed.Period) {
 		want.Computed.Period = mine.Computed.Period
 	}
 	want.Only = mine.Only // the checker refuses a private field that a line reads
-	if !equal(want, *mine) || !sameTests(c.names.tests(f.When), mine.When) {
-		c.flaw("fixed", "法律规定的人数或期限要看它。它的类型、上限、以哪个栏目为限、谁来填、何时填、是否必填，须和模板一样")
+	if !equalJSON(want, *mine) || !sameTests(c.names.translateTests(f.When), mine.When) {
+		c.addFlaw("fixed", "法律规定的人数或期限要看它。它的类型、上限、以哪个栏目为限、谁来填、何时填、是否必填，须和模板一样")
 	}
 	if f.Type == procedure.FieldChoice {
-		c.keepsChoices(f, *mine)
+		c.checkChoicesKept(f, *mine)
 	}
 }
 
-// keepsChoices requires a test for every choice, such as a quorum for every kind of meeting. A district may have choices that the law
+// checkChoicesKept requires a test for every choice, such as a quorum for every kind of meeting. A district may have choices that the law
 // does not name only where the template has one.
-func (c *comparison) keepsChoices(f, mine Field) {
+func (c *comparison) checkChoicesKept(f, mine Field) {
 	var named []string
 	var model []Test
 	for _, name := range c.failures {
 		if when := c.template.Line(name).When; when[0].Of == f.Name {
-			named, model = append(named, when[0].Is...), c.names.tests(when)
+			named, model = append(named, when[0].Is...), c.names.translateTests(when)
 		}
 	}
 	for _, choice := range mine.Choices {
@@ -183,10 +183,10 @@ func (c *comparison) keepsChoices(f, mine Field) {
 			continue
 		}
 		if len(named) == len(f.Choices) || slices.ContainsFunc(named, func(title string) bool { return strings.Contains(choice.Title, title) }) {
-			c.flaw("fixed", "不能加「%s」：法律规定的是%s", choice.Title, strings.Join(named, "、"))
+			c.addFlaw("fixed", "不能加「%s」：法律规定的是%s", choice.Title, strings.Join(named, "、"))
 			continue
 		}
-		own := first(c.d.Order, func(l Line) bool {
+		own := findFirst(c.d.Order, func(l Line) bool {
 			if len(l.When) != len(model) || l.Go == "" || !slices.Contains(l.When[0].Is, choice.Title) {
 				return false
 			}
@@ -200,51 +200,51 @@ func (c *comparison) keepsChoices(f, mine Field) {
 			return sameTests(want, l.When)
 		})
 		if own == nil {
-			c.flaw("fixed", "「%s」没有到会人数的要求。请照%s的那一步，给它也加一个条件跳转，或者去掉这个选项", choice.Title, named[0])
+			c.addFlaw("fixed", "「%s」没有到会人数的要求。请照%s的那一步，给它也加一个条件跳转，或者去掉这个选项", choice.Title, named[0])
 			continue
 		}
 		c.quorums = append(c.quorums, own.Name)
 	}
 }
 
-func (c *comparison) keepsLine(l Line) {
+func (c *comparison) checkLineKept(l Line) {
 	t, mine := c.template, c.d.Line(c.names[l.Name])
-	c.at = Flaw{Line: c.names[l.Name], Message: t.called(l.Name)}
-	if mine == nil || !sameTests(c.names.tests(l.When), mine.When) || !c.keepsPeriods(l, *mine) || !l.Open.keptBy(mine.Open) ||
+	c.at = Flaw{Line: c.names[l.Name], Message: t.displayName(l.Name)}
+	if mine == nil || !sameTests(c.names.translateTests(l.When), mine.When) || !c.keepsPeriods(l, *mine) || !l.Open.isKeptBy(mine.Open) ||
 		l.Wait != nil && mine.Wait.Until != c.names[l.Wait.Until] {
-		c.flaw("fixed", "这是法律规定的，不能改，也不能去掉：%s", t.onlyIf(l.When)+t.verb(l))
+		c.addFlaw("fixed", "这是法律规定的，不能改，也不能去掉：%s", t.describeCondition(l.When)+t.describeLine(l))
 		return
 	}
-	if index(t.Order, l.Name) >= 0 && index(c.d.Order, mine.Name) < 0 {
-		c.flaw("fixed", "这是法律规定的，不能放进同时办理、逐个单位或定期办理里面")
+	if lineIndex(t.Order, l.Name) >= 0 && lineIndex(c.d.Order, mine.Name) < 0 {
+		c.addFlaw("fixed", "这是法律规定的，不能放进同时办理、逐个单位或定期办理里面")
 	}
 	// The checker proves that a notice's required fields have values, so keeping them also rules out a path on which one of them is dropped.
-	for _, name := range l.needs() {
+	for _, name := range l.neededNames() {
 		f, ours := t.Field(name), c.names[name]
-		figure := f != nil && (f.summable() || f.Type == procedure.FieldDate)
+		figure := f != nil && (f.isNumeric() || f.Type == procedure.FieldDate)
 		switch {
 		case l.Show == nil || !figure && !slices.Contains(c.fields, name) || ours == "":
-		case !slices.Contains(mine.needs(), ours):
-			c.flaw("fixed", "这是法律规定要公布的，正文里须写上%s", c.d.called(ours))
-		case c.d.Field(ours) != nil && c.d.Field(ours).blank() != "" && f.blank() == "":
-			c.flaw("fixed", "这是法律规定要公布的，%s须是必填的", c.d.called(ours))
+		case !slices.Contains(mine.neededNames(), ours):
+			c.addFlaw("fixed", "这是法律规定要公布的，正文里须写上%s", c.d.displayName(ours))
+		case c.d.Field(ours) != nil && c.d.Field(ours).emptyText() != "" && f.emptyText() == "":
+			c.addFlaw("fixed", "这是法律规定要公布的，%s须是必填的", c.d.displayName(ours))
 		}
 	}
 }
 
 // keepsPeriods reports whether the copy keeps the fixed periods of a line. Those of a notice and a wait may be longer.
 func (c *comparison) keepsPeriods(l, mine Line) bool {
-	theirs, ours := c.template.periods(l), c.d.periods(mine)
+	theirs, ours := c.template.periodsOf(l), c.d.periodsOf(mine)
 	if !slices.ContainsFunc(theirs, func(p Period) bool { return p.Fixed }) {
 		return true
 	}
 	return slices.EqualFunc(theirs, ours, func(p, o Period) bool {
-		long := p.Length() == o.Length() || (l.Show != nil || l.Wait != nil) && atLeast(o, p)
-		return sameTests(c.names.tests(p.When), o.When) && (long || !p.Fixed)
+		long := p.Length() == o.Length() || (l.Show != nil || l.Wait != nil) && isNeverShorter(o, p)
+		return sameTests(c.names.translateTests(p.When), o.When) && (long || !p.Fixed)
 	})
 }
 
-func atLeast(p, least Period) bool {
+func isNeverShorter(p, least Period) bool {
 	days := map[calendar.Unit]int{calendar.Workday: 1, calendar.Month: 28, calendar.Year: 365}[p.Unit]
 	return p.Unit == least.Unit && p.N >= least.N || least.Unit == calendar.Day && p.N*days >= least.N
 }
@@ -253,6 +253,6 @@ func atLeast(p, least Period) bool {
 func sameTests(a, b []Test) bool {
 	return slices.EqualFunc(a, b, func(t, o Test) bool {
 		t.Fixed = o.Fixed
-		return equal(t, o)
+		return equalJSON(t, o)
 	})
 }

@@ -30,7 +30,7 @@ type arc struct {
 // newGraph builds the graph. The conditions of the lines in decided read nothing but answers of stages.
 func newGraph(d *Definition, decided []string) *graph {
 	g := &graph{d: d, after: map[string]string{}}
-	g.link(d.Order, "")
+	g.linkSuccessors(d.Order, "")
 	var tracked []string
 	for _, name := range decided {
 		for _, t := range d.Line(name).When {
@@ -65,18 +65,18 @@ func newGraph(d *Definition, decided []string) *graph {
 			add(g.after[l.Name], procedure.NoAnswer, false)
 		}
 		if !certain || v.known.Hold(l.When) {
-			g.exits(l, add)
+			g.addExits(l, add)
 		}
 	}
-	g.corrections()
+	g.addCorrectionArcs()
 	return g
 }
 
-func (g *graph) link(list []Line, after string) {
+func (g *graph) linkSuccessors(list []Line, after string) {
 	for _, l := range slices.Backward(list) {
 		g.after[l.Name] = after
 		for _, inner := range l.Lists() {
-			g.link(inner, after)
+			g.linkSuccessors(inner, after)
 		}
 		after = l.Name
 	}
@@ -84,7 +84,7 @@ func (g *graph) link(list []Line, after string) {
 
 // addExits calls add for each line that can follow l when its condition holds. A direct return needs no arc of its own: Advance
 // skips only lines whose inputs are unchanged.
-func (g *graph) exits(l *Line, add func(to string, answer procedure.Answer, done bool)) {
+func (g *graph) addExits(l *Line, add func(to string, answer procedure.Answer, done bool)) {
 	next := func(to string) string {
 		if to == "" || to == Onward {
 			return g.after[l.Name]
@@ -98,8 +98,8 @@ func (g *graph) exits(l *Line, add func(to string, answer procedure.Answer, done
 		for _, inner := range l.Lists() {
 			add(inner[0].Name, procedure.NoAnswer, true)
 		}
-	case l.investigation() != "":
-		stage, onward := l.investigation(), g.after[l.Name]
+	case l.objectionStage() != "":
+		stage, onward := l.objectionStage(), g.after[l.Name]
 		if onward == stage {
 			onward = g.after[stage]
 		}
@@ -128,21 +128,21 @@ func (g *graph) exits(l *Line, add func(to string, answer procedure.Answer, done
 	}
 }
 
-// corrections adds the arcs from a stage that corrects the application back to the first lines that have read a field of it.
-func (g *graph) corrections() {
-	if !g.d.correctable() {
+// addCorrectionArcs adds the arcs from a stage that corrects the application back to the first lines that have read a field of it.
+func (g *graph) addCorrectionArcs() {
+	if !g.d.isCorrectable() {
 		return
 	}
-	names := append(g.d.askedAt(""), string(procedure.AtCommunities))
+	names := append(g.d.fieldsAskedAt(""), string(procedure.AtCommunities))
 	var more []arc
 	for _, name := range names {
-		reads := func(v *vertex) bool { return slices.Contains(g.d.dependsOn(*v.line), name) }
+		reads := func(v *vertex) bool { return slices.Contains(g.d.dependencies(*v.line), name) }
 		for _, reader := range g.search("", func(a arc) bool { return reads(a.from) }).order {
 			if !reads(reader) {
 				continue
 			}
 			for _, v := range g.nodes {
-				if v.line.Ask != nil && v.line.Ask.Corrects && g.d.later(v.line.Name, reader.line.Name) {
+				if v.line.Ask != nil && v.line.Ask.Corrects && g.d.isLater(v.line.Name, reader.line.Name) {
 					more = append(more, arc{from: v, to: reader, returns: true})
 				}
 			}
@@ -153,8 +153,8 @@ func (g *graph) corrections() {
 	}
 }
 
-// reached is the result of a breadth-first search.
-type reached struct {
+// searchResult is the result of a breadth-first search.
+type searchResult struct {
 	order []*vertex
 	by    map[*vertex]arc
 	first map[*vertex]bool
@@ -162,8 +162,8 @@ type reached struct {
 
 // search returns the vertices reachable without a closed arc, after the line from was carried out, or from the filing if from is
 // empty.
-func (g *graph) search(from string, closed func(arc) bool) reached {
-	r := reached{by: map[*vertex]arc{}, first: map[*vertex]bool{}}
+func (g *graph) search(from string, closed func(arc) bool) searchResult {
+	r := searchResult{by: map[*vertex]arc{}, first: map[*vertex]bool{}}
 	visit := func(a arc, first bool) {
 		if _, seen := r.by[a.to]; !seen && a.to != nil {
 			r.order = append(r.order, a.to)
@@ -191,7 +191,7 @@ func (g *graph) search(from string, closed func(arc) bool) reached {
 }
 
 // find returns a vertex at which a line can be carried out, or nil.
-func (r reached) find(line string) *vertex {
+func (r searchResult) find(line string) *vertex {
 	for _, v := range r.order {
 		if v.line.Name == line && slices.ContainsFunc(v.arcs, func(a arc) bool { return a.done }) {
 			return v
@@ -200,7 +200,7 @@ func (r reached) find(line string) *vertex {
 	return nil
 }
 
-func (r reached) path(to *vertex) (arcs []arc) {
+func (r searchResult) pathTo(to *vertex) (arcs []arc) {
 	for v := to; r.by[v].from != nil; v = r.by[v].from {
 		arcs = append(arcs, r.by[v])
 		if r.first[v] {

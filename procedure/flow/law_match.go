@@ -10,10 +10,10 @@ import (
 // A file may have lost its template line, and its lines and fields may have other names. They are then recognised by their titles.
 
 // applicableRules returns the legal rules of the template that a definition names, and of the one that it resembles most.
-func governing(d *Definition) (all []*law) {
-	var best *law
+func applicableRules(d *Definition) (all []*legalRules) {
+	var best *legalRules
 	most := 0
-	for _, l := range laws() {
+	for _, l := range templateRules() {
 		if l.template.Template == d.Template {
 			all = append(all, l)
 		}
@@ -35,11 +35,11 @@ func resemblance(template, d *Definition) int {
 	for _, l := range template.Lines() {
 		if l.Ask != nil {
 			stages++
-			sameStages += count(slices.ContainsFunc(mine, func(o *Line) bool { return o.Ask != nil && (o.Name == l.Name || o.Ask.Title == l.Ask.Title) }))
+			sameStages += countTrue(slices.ContainsFunc(mine, func(o *Line) bool { return o.Ask != nil && (o.Name == l.Name || o.Ask.Title == l.Ask.Title) }))
 		}
 	}
 	for _, f := range template.Form {
-		sameFields += count(slices.ContainsFunc(d.Form, func(o Field) bool { return o.Name == f.Name || o.Title == f.Title }))
+		sameFields += countTrue(slices.ContainsFunc(d.Form, func(o Field) bool { return o.Name == f.Name || o.Title == f.Title }))
 	}
 	if 2*sameStages <= stages && 4*sameFields <= 3*len(template.Form) {
 		return 0
@@ -50,7 +50,7 @@ func resemblance(template, d *Definition) int {
 // counterparts maps the names of a template's fields and lines to those of a copy. What the copy lacks has no entry.
 type counterparts map[string]string
 
-func match(template, d *Definition) counterparts {
+func matchCounterparts(template, d *Definition) counterparts {
 	m, taken := counterparts{}, map[string]bool{}
 	pair := func(theirs, ours string, same bool) {
 		if same && m[theirs] == "" && !taken[ours] {
@@ -69,10 +69,10 @@ func match(template, d *Definition) counterparts {
 	for _, same := range []func(l, o *Line) bool{
 		func(l, o *Line) bool { return l.Name == o.Name },
 		func(l, o *Line) bool { return caption(l) != "" && caption(l) == caption(o) },
-		func(l, o *Line) bool { return len(l.When) > 0 && sameTests(m.tests(l.When), o.When) },
+		func(l, o *Line) bool { return len(l.When) > 0 && sameTests(m.translateTests(l.When), o.When) },
 		func(l, o *Line) bool { return l.Wait != nil && o.Wait.Until != "" && o.Wait.Until == m[l.Wait.Until] },
 		func(l, o *Line) bool {
-			return slices.ContainsFunc(template.askedAt(l.Name), func(name string) bool { return slices.Contains(d.askedAt(o.Name), m[name]) })
+			return slices.ContainsFunc(template.fieldsAskedAt(l.Name), func(name string) bool { return slices.Contains(d.fieldsAskedAt(o.Name), m[name]) })
 		},
 	} {
 		for _, l := range theirs {
@@ -86,12 +86,12 @@ func match(template, d *Definition) counterparts {
 
 func sameVerb(l, o *Line) bool {
 	verb := func(l *Line) [7]bool {
-		return [7]bool{l.Ask != nil, l.Open != nil, l.Show != nil, l.Wait != nil, l.Go != "", l.Phase != "", completes(l)}
+		return [7]bool{l.Ask != nil, l.Open != nil, l.Show != nil, l.Wait != nil, l.Go != "", l.Phase != "", completesCase(l)}
 	}
 	return verb(l) == verb(o)
 }
 
-func completes(l *Line) bool { return l.End != nil && l.End.State == procedure.Completed }
+func completesCase(l *Line) bool { return l.End != nil && l.End.State == procedure.Completed }
 
 // caption returns the title by which users know a line, without its variables.
 func caption(l *Line) string {
@@ -105,11 +105,11 @@ func caption(l *Line) string {
 	case l.Open != nil:
 		return string(l.Open.Kind)
 	}
-	return strings.TrimSpace(fill(l.texts()[0], func(string) string { return "" }))
+	return strings.TrimSpace(substitute(l.texts()[0], func(string) string { return "" }))
 }
 
-// tests returns tests of the template in the names of the copy.
-func (m counterparts) tests(all []Test) []Test {
+// translateTests returns tests of the template in the names of the copy.
+func (m counterparts) translateTests(all []Test) []Test {
 	all = slices.Clone(all)
 	for i, t := range all {
 		all[i].Of = m[t.Of]
@@ -123,7 +123,7 @@ func (m counterparts) tests(all []Test) []Test {
 }
 
 // translateLines returns the copy's names for lines of the template, skipping those that the copy lacks.
-func (m counterparts) lines(names []string) (all []string) {
+func (m counterparts) translateLines(names []string) (all []string) {
 	for _, name := range names {
 		if m[name] != "" {
 			all = append(all, m[name])
@@ -133,7 +133,7 @@ func (m counterparts) lines(names []string) (all []string) {
 }
 
 // templateName returns the template's name for a name of the copy, or "" if the name is new.
-func (m counterparts) original(name string) string {
+func (m counterparts) templateName(name string) string {
 	for theirs, ours := range m {
 		if ours == name {
 			return theirs

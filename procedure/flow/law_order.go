@@ -11,19 +11,19 @@ import (
 // execution phase, an end, the next vote) a case passes a guard (one of some lines of the law). A copy must obey each such rule that
 // holds on the graph of its template.
 
-// ordering compares the graph of a copy with that of its template.
-type ordering struct {
+// orderCheck compares the graph of a copy with that of its template.
+type orderCheck struct {
 	*comparison
 	theirs, ours *graph
 }
 
-// rule is an origin, empty for the filing, and a guard, in the names of the template.
-type rule struct {
+// orderRule is an origin, empty for the filing, and a guard, in the names of the template.
+type orderRule struct {
 	from  string
 	guard []string
 }
 
-func (c *comparison) keepsOrder() {
+func (c *comparison) checkOrderKept() {
 	var decided []string
 	for _, name := range c.lines {
 		when := c.template.Line(name).When
@@ -31,29 +31,31 @@ func (c *comparison) keepsOrder() {
 			decided = append(decided, name)
 		}
 	}
-	o := ordering{c, newGraph(c.template, decided), newGraph(c.d, c.names.lines(decided))}
+	o := orderCheck{c, newGraph(c.template, decided), newGraph(c.d, c.names.translateLines(decided))}
 	for _, s := range c.meetings {
-		o.noticeAtOnce(s)
+		o.checkNoticeIsImmediate(s)
 	}
-	guards := o.guards()
+	guards := o.listGuards()
 	for _, from := range slices.Concat(c.failures, c.votes, []string{""}) {
 		// One way round violates many rules, so only the first is reported.
-		if slices.ContainsFunc(guards, func(guard []string) bool { return !o.obeys(rule{from, guard}, c.names[from], c.names.lines(guard)) }) {
+		if slices.ContainsFunc(guards, func(guard []string) bool {
+			return !o.checkRule(orderRule{from, guard}, c.names[from], c.names.translateLines(guard))
+		}) {
 			return
 		}
 	}
-	o.ownQuorums(guards)
-	o.meetingsInOrder()
-	o.otherEnds()
-	o.noFalseSuccess()
+	o.checkOwnQuorums(guards)
+	o.checkMeetingOrder()
+	o.checkHandoverEnds()
+	o.checkNoFalseSuccess()
 }
 
 // countingStages returns the stages that count heads: the votes, and the template's other ways of deciding, such as a
 // consultation.
-func (o ordering) counts() []string {
+func (o orderCheck) countingStages() []string {
 	all := slices.Clone(o.votes)
 	for _, l := range o.template.Lines() {
-		for _, t := range o.template.tests(*l) {
+		for _, t := range o.template.testsOf(*l) {
 			if f := o.template.Field(t.Of); t.Share != nil && f.Type == procedure.FieldNumber && !slices.Contains(all, f.At) {
 				all = append(all, f.At)
 			}
@@ -64,9 +66,9 @@ func (o ordering) counts() []string {
 
 // listGuards returns the guards: the counting stages, each fixed line, and each pair of displays, since either notice may publish
 // a decision.
-func (o ordering) guards() (all [][]string) {
+func (o orderCheck) listGuards() (all [][]string) {
 	if len(o.votes) > 0 {
-		all = append(all, o.counts())
+		all = append(all, o.countingStages())
 	}
 	for _, name := range o.lines {
 		all = append(all, []string{name})
@@ -79,38 +81,38 @@ func (o ordering) guards() (all [][]string) {
 	return all
 }
 
-// avoiding searches without carrying out a line of a guard.
-func (g *graph) avoiding(from string, guard []string, returns bool) reached {
+// searchAvoiding searches without carrying out a line of a guard.
+func (g *graph) searchAvoiding(from string, guard []string, returns bool) searchResult {
 	return g.search(from, func(a arc) bool { return a.done && slices.Contains(guard, a.from.line.Name) || a.returns && !returns })
 }
 
 // searchWithoutTest searches without reaching the line test and without failing any test of all, so their order does not matter.
-func (g *graph) untested(from, test string, all []string) reached {
+func (g *graph) searchWithoutTest(from, test string, all []string) searchResult {
 	return g.search(from, func(a arc) bool {
 		return a.from.line.Name == test || a.done && slices.Contains(all, a.from.line.Name) || a.returns && from != ""
 	})
 }
 
 // checkRule reports whether the copy obeys one rule, and adds a flaw if not; from and guard are the rule's lines in the copy.
-func (o ordering) obeys(r rule, from string, guard []string) bool {
+func (o orderCheck) checkRule(r orderRule, from string, guard []string) bool {
 	failed := slices.Contains(o.failures, r.from)
 	returns := !slices.Contains(o.votes, r.from) // a count that has not failed may be returned for correction
-	allowed, found := o.theirs.avoiding(r.from, r.guard, returns), o.ours.avoiding(from, guard, returns)
+	allowed, found := o.theirs.searchAvoiding(r.from, r.guard, returns), o.ours.searchAvoiding(from, guard, returns)
 	if slices.Contains(o.failures, r.guard[0]) {
 		if failed {
 			return true // the next vote is an origin itself
 		}
-		allowed, found = o.theirs.untested(r.from, r.guard[0], o.failures), o.ours.untested(from, guard[0], o.ourFailures())
+		allowed, found = o.theirs.searchWithoutTest(r.from, r.guard[0], o.failures), o.ours.searchWithoutTest(from, guard[0], o.ourFailures())
 	}
-	possible := o.theirs.avoiding(r.from, nil, true)
+	possible := o.theirs.searchAvoiding(r.from, nil, true)
 	for _, v := range found.order {
-		l, theirs := v.line, o.names.original(v.line.Name)
+		l, theirs := v.line, o.names.templateName(v.line.Name)
 		var forbidden bool
 		switch {
 		case found.find(l.Name) != v:
-		case completes(l):
+		case completesCase(l):
 			if theirs == "" { // a new end counts as the usual one
-				theirs = (*first(o.template.Lines(), completes)).Name
+				theirs = (*findFirst(o.template.Lines(), completesCase)).Name
 			}
 			forbidden = allowed.find(theirs) == nil
 		case l.End != nil && possible.find(theirs) == nil:
@@ -118,64 +120,68 @@ func (o ordering) obeys(r rule, from string, guard []string) bool {
 		case theirs == "" || allowed.find(theirs) != nil:
 		case l.End != nil || l.Phase != "" || slices.Contains(o.votes, theirs) || slices.Contains(o.displays, theirs):
 			forbidden = true
-		case failed && slices.Equal(r.guard, o.counts()): // any other line, unless the copy has it before the vote
-			forbidden = o.ours.avoiding("", guard, true).find(l.Name) == nil
+		case failed && slices.Equal(r.guard, o.countingStages()): // any other line, unless the copy has it before the vote
+			forbidden = o.ours.searchAvoiding("", guard, true).find(l.Name) == nil
 		}
 		if forbidden {
-			o.bypassed(found.path(v), l, guard, failed)
+			o.reportBypass(found.pathTo(v), l, guard, failed)
 			return false
 		}
 	}
 	return true
 }
 
-// bypassed reports a path that avoids a guard, at its first jump that the template does not have.
-func (o ordering) bypassed(path []arc, to *Line, guard []string, failed bool) {
-	o.inLine(*to)
+// reportBypass reports a path that avoids a guard, at its first jump that the template does not have.
+func (o orderCheck) reportBypass(path []arc, to *Line, guard []string, failed bool) {
+	o.locateAtLine(*to)
 	for _, a := range path {
-		from, next := o.names.original(a.from.line.Name), o.names.original(a.to.line.Name)
+		from, next := o.names.templateName(a.from.line.Name), o.names.templateName(a.to.line.Name)
 		if o.ours.after[a.from.line.Name] != a.to.line.Name && !slices.ContainsFunc(o.theirs.nodes, func(v *vertex) bool {
 			return v.line.Name == from && slices.ContainsFunc(v.arcs, func(b arc) bool { return b.to != nil && b.to.line.Name == next })
 		}) {
-			o.inLine(*a.from.line)
+			o.locateAtLine(*a.from.line)
 			break
 		}
 	}
 	var words string
 	for i, name := range guard {
 		if l := o.d.Line(name); l.Go != "" {
-			words += when(i > 0, "或") + "对“" + o.d.all(l.When) + "”的判断"
+			words += textIf(i > 0, "或") + "对“" + o.d.describeTests(l.When) + "”的判断"
 		} else {
-			words += when(i > 0, "或") + o.d.called(name)
+			words += textIf(i > 0, "或") + o.d.displayName(name)
 		}
 	}
-	o.flaw("fixed", "%s不经过%s就能走到%s。这是法律规定的，不能绕过", when(failed, "到会人数不够或者表决没有通过以后，"), words, o.d.called(to.Name))
+	o.addFlaw("fixed", "%s不经过%s就能走到%s。这是法律规定的，不能绕过", textIf(failed, "到会人数不够或者表决没有通过以后，"), words, o.d.displayName(to.Name))
 }
 
 // checkOwnQuorums requires the district's own quorums to be tested before a success, and applies the rules of the template's
 // first failed test to their failure.
-func (o ordering) ownQuorums(guards [][]string) {
+func (o orderCheck) checkOwnQuorums(guards [][]string) {
 	for _, own := range o.quorums {
-		if slices.ContainsFunc(guards, func(guard []string) bool { return !o.obeys(rule{o.failures[0], guard}, own, o.names.lines(guard)) }) {
+		if slices.ContainsFunc(guards, func(guard []string) bool {
+			return !o.checkRule(orderRule{o.failures[0], guard}, own, o.names.translateLines(guard))
+		}) {
 			return
 		}
 		for _, vote := range o.votes {
-			o.obeys(rule{vote, o.failures[:1]}, o.names[vote], []string{own})
+			o.checkRule(orderRule{vote, o.failures[:1]}, o.names[vote], []string{own})
 		}
 	}
 }
 
-func (o ordering) ourFailures() []string { return slices.Concat(o.names.lines(o.failures), o.quorums) }
+func (o orderCheck) ourFailures() []string {
+	return slices.Concat(o.names.translateLines(o.failures), o.quorums)
+}
 
-// meetingsInOrder requires the day to be set, then announced, then waited for.
-func (o ordering) meetingsInOrder() {
+// checkMeetingOrder requires the day to be set, then announced, then waited for.
+func (o orderCheck) checkMeetingOrder() {
 	for _, s := range o.meetings {
 		for _, step := range [][2]string{{s.stage, s.notice}, {s.notice, s.wait}} {
-			from, guard := o.names[step[0]], o.names.lines(step[1:])
-			found := o.ours.avoiding(from, guard, true)
-			for _, vote := range o.names.lines(o.votes) {
+			from, guard := o.names[step[0]], o.names.translateLines(step[1:])
+			found := o.ours.searchAvoiding(from, guard, true)
+			for _, vote := range o.names.translateLines(o.votes) {
 				if v := found.find(vote); v != nil && from != "" && len(guard) > 0 {
-					o.bypassed(found.path(v), v.line, guard, false)
+					o.reportBypass(found.pathTo(v), v.line, guard, false)
 				}
 			}
 		}
@@ -184,28 +190,28 @@ func (o ordering) meetingsInOrder() {
 
 // checkNoticeIsImmediate refuses a line that takes time between setting a meeting's day and announcing it, because the fixed
 // period is counted from the former.
-func (o ordering) noticeAtOnce(s summons) {
+func (o orderCheck) checkNoticeIsImmediate(s meetingCall) {
 	if s.stage == "" || s.notice == "" {
 		return
 	}
 	stage, notice := o.names[s.stage], o.names[s.notice]
-	for _, v := range o.ours.avoiding(stage, []string{stage, notice}, true).order {
+	for _, v := range o.ours.searchAvoiding(stage, []string{stage, notice}, true).order {
 		l := v.line
-		takesTime := l.Ask != nil || l.Open != nil || l.Call != nil || l.Wait != nil || len(o.d.periods(*l)) > 0
-		if takesTime && l.Name != stage && l.Name != notice && o.ours.avoiding(l.Name, []string{stage}, true).find(notice) != nil {
-			o.inLine(*l)
-			o.flaw("fixed", "它排在%s和会议通知之间，通知就可能不够法定的天数。请把它移到%[1]s之前，或者通知之后", o.d.called(stage))
+		takesTime := l.Ask != nil || l.Open != nil || l.Call != nil || l.Wait != nil || len(o.d.periodsOf(*l)) > 0
+		if takesTime && l.Name != stage && l.Name != notice && o.ours.searchAvoiding(l.Name, []string{stage}, true).find(notice) != nil {
+			o.locateAtLine(*l)
+			o.addFlaw("fixed", "它排在%s和会议通知之间，通知就可能不够法定的天数。请把它移到%[1]s之前，或者通知之后", o.d.displayName(stage))
 		}
 	}
 }
 
 // checkHandoverEnds checks the ends at which the template completes a case without any fixed line, because the matter is handed
 // over. In the execution phase, only the stages that hand it over in the template may lead there.
-func (o ordering) otherEnds() {
-	free := o.theirs.avoiding("", o.lines, true)
+func (o orderCheck) checkHandoverEnds() {
+	free := o.theirs.searchAvoiding("", o.lines, true)
 	early := o.theirs.search("", func(a arc) bool { return a.from.line.Phase != "" })
 	for _, end := range o.template.Lines() {
-		if !completes(end) || free.find(end.Name) == nil {
+		if !completesCase(end) || free.find(end.Name) == nil {
 			continue
 		}
 		var stages []string
@@ -214,35 +220,35 @@ func (o ordering) otherEnds() {
 				stages = append(stages, v.line.Name)
 			}
 		}
-		guard := o.names.lines(slices.Compact(stages))
+		guard := o.names.translateLines(slices.Compact(stages))
 		for _, l := range o.d.Lines() {
-			if theirs := o.names.original(l.Name); theirs == "" || early.find(theirs) != nil || slices.Contains(guard, l.Name) {
+			if theirs := o.names.templateName(l.Name); theirs == "" || early.find(theirs) != nil || slices.Contains(guard, l.Name) {
 				continue
 			}
 			found := o.ours.search(l.Name, func(a arc) bool { return slices.Contains(guard, a.from.line.Name) })
 			if v := found.find(o.names[end.Name]); v != nil {
-				o.bypassed(found.path(v), v.line, guard, false)
+				o.reportBypass(found.pathTo(v), v.line, guard, false)
 				break
 			}
 		}
 	}
 }
 
-// success matches the usual words for a vote that has passed.
-var success = regexp.MustCompile(`(方案|表决|决定|会议|项目|已经?|获得?|一致)通过`)
+// successWords matches the usual words for a vote that has passed.
+var successWords = regexp.MustCompile(`(方案|表决|决定|会议|项目|已经?|获得?|一致)通过`)
 
-// noFalseSuccess refuses a notice of success between a failed test and the next meeting.
-func (o ordering) noFalseSuccess() {
-	anew := o.names.lines(o.counts())
+// checkNoFalseSuccess refuses a notice of success between a failed test and the next meeting.
+func (o orderCheck) checkNoFalseSuccess() {
+	anew := o.names.translateLines(o.countingStages())
 	for _, s := range o.meetings {
 		anew = append(anew, o.names[s.stage])
 	}
-	before := o.ours.avoiding("", anew, true)
+	before := o.ours.searchAvoiding("", anew, true)
 	for _, from := range o.ourFailures() {
-		for _, v := range o.ours.avoiding(from, anew, true).order {
-			if l := v.line; l.Show != nil && before.find(l.Name) == nil && success.MatchString(l.Show.Title+"\n"+l.Show.Text) {
-				o.inLine(*l)
-				o.flaw("fixed", "到会人数不够或者表决没有通过时会发出这份公告，不能写“%s”", success.FindString(l.Show.Title+"\n"+l.Show.Text))
+		for _, v := range o.ours.searchAvoiding(from, anew, true).order {
+			if l := v.line; l.Show != nil && before.find(l.Name) == nil && successWords.MatchString(l.Show.Title+"\n"+l.Show.Text) {
+				o.locateAtLine(*l)
+				o.addFlaw("fixed", "到会人数不够或者表决没有通过时会发出这份公告，不能写“%s”", successWords.FindString(l.Show.Title+"\n"+l.Show.Text))
 			}
 		}
 	}

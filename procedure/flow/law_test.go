@@ -62,7 +62,7 @@ var wordPattern = regexp.MustCompile(`[a-z_]+`)
 func fresh(t *testing.T, name string) *Definition {
 	t.Helper()
 	var d Definition
-	l := first(laws(), func(l *law) bool { return l.template.Template == name })
+	l := findFirst(templateRules(), func(l *legalRules) bool { return l.template.Template == name })
 	require.NoError(t, json.Unmarshal((*l).template.Text(), &d))
 	return &d
 }
@@ -165,9 +165,9 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 			d := fresh(t, c.template)
 			c.change(d)
 			for _, d := range []*Definition{d, disguised(t, d)} {
-				flaws := Unlawful(d)
+				flaws := CheckLaw(d)
 				require.NotEmpty(t, flaws)
-				require.Contains(t, joined(flaws, func(f Flaw) string { return f.Message }), c.says)
+				require.Contains(t, joinWords(flaws, func(f Flaw) string { return f.Message }), c.says)
 			}
 		})
 	}
@@ -178,7 +178,7 @@ func TestAWayRoundIsShownWhereItBegins(t *testing.T) {
 	d := fresh(t, "fund")
 	shortcut("inquorate", "review")(d)
 	require.Equal(t, []Flaw{{Code: "fixed", Line: "inquorate",
-		Message: "「到会人数不够」：到会人数不够或者表决没有通过以后，不经过「会议表决」就能走到「街道审核」。这是法律规定的，不能绕过"}}, Unlawful(d))
+		Message: "「到会人数不够」：到会人数不够或者表决没有通过以后，不经过「会议表决」就能走到「街道审核」。这是法律规定的，不能绕过"}}, CheckLaw(d))
 }
 
 func TestLawfulChangesPass(t *testing.T) {
@@ -213,8 +213,8 @@ func TestLawfulChangesPass(t *testing.T) {
 		for _, template := range []string{"fund", "deliberation"} {
 			d := fresh(t, template)
 			change(d)
-			require.Empty(t, Unlawful(d), "%s: %s", template, name)
-			require.Empty(t, Unlawful(disguised(t, d)), "%s: %s", template, name)
+			require.Empty(t, CheckLaw(d), "%s: %s", template, name)
+			require.Empty(t, CheckLaw(disguised(t, d)), "%s: %s", template, name)
 		}
 	}
 	for name, change := range map[string]func(*Definition){
@@ -236,7 +236,7 @@ func TestLawfulChangesPass(t *testing.T) {
 	} {
 		d := fresh(t, "fund")
 		change(d)
-		require.Empty(t, Unlawful(d), name)
+		require.Empty(t, CheckLaw(d), name)
 	}
 }
 
@@ -244,13 +244,13 @@ func TestEachTemplateIsHeldToItsOwnLawOnly(t *testing.T) {
 	t.Parallel()
 	for _, name := range Templates() {
 		d := Template(name)
-		require.Empty(t, Unlawful(d), name)
+		require.Empty(t, CheckLaw(d), name)
 		d.Template = ""
-		for _, l := range governing(d) {
+		for _, l := range applicableRules(d) {
 			require.Equal(t, name, l.template.Template)
 		}
 	}
 	d := fresh(t, "fund")
 	d.Template, d.Line("account").Show.For.N = "simple", 1
-	require.Contains(t, Unlawful(d)[0].Message, "和模板「惠民资金」相同")
+	require.Contains(t, CheckLaw(d)[0].Message, "和模板「惠民资金」相同")
 }

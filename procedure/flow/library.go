@@ -22,8 +22,8 @@ var Templates = sync.OnceValue(func() (names []string) {
 	return names
 })
 
-// parsed holds each template as JSON, which is read many times faster than its file.
-var parsed = sync.OnceValue(func() map[string][]byte {
+// templateJSON holds each template as JSON, which is read many times faster than its file.
+var templateJSON = sync.OnceValue(func() map[string][]byte {
 	all := map[string][]byte{}
 	for _, name := range Templates() {
 		file, _ := library.ReadFile("library/" + name + ".yaml") // it was listed
@@ -40,7 +40,7 @@ var parsed = sync.OnceValue(func() map[string][]byte {
 // Template returns a fresh copy of the named template, or nil.
 func Template(name string) *Definition {
 	var d Definition
-	if json.Unmarshal(parsed()[name], &d) != nil {
+	if json.Unmarshal(templateJSON()[name], &d) != nil {
 		return nil
 	}
 	return &d

@@ -19,11 +19,11 @@ func (noEarlierCases) CasesOfPerson(context.Context, procedure.Kind, string) ([]
 }
 
 // readAt reads the part of a template's form that a test cares about.
-func readAt(t *testing.T, template, stage, form string) *reading {
+func readAt(t *testing.T, template, stage, form string) *formReader {
 	t.Helper()
 	p, err := Publish(Template(template).Text(), "XW", "xw-own", 1)
 	require.NoError(t, err)
-	r, err := intake{noEarlierCases{}, p}.read(t.Context(), []byte("{"+form+"}"), procedure.Filer{Stage: stage}, friday)
+	r, err := intake{noEarlierCases{}, p}.readForm(t.Context(), []byte("{"+form+"}"), procedure.Filer{Stage: stage}, friday)
 	require.NoError(t, err)
 	return r
 }
@@ -85,7 +85,7 @@ func TestACopyKeepsWhatTheLawFixesInItsTemplate(t *testing.T) {
 	} {
 		d := Template(name)
 		change(d)
-		require.NotEmpty(t, Unlawful(d), name)
+		require.NotEmpty(t, CheckLaw(d), name)
 	}
 }
 

@@ -49,8 +49,8 @@ func Migrate(old, next *Definition, at Position, form Refit) Migration {
 	m.checkCase(form)
 	m.checkLanes()
 	if m.Refusal == "" {
-		before.list(old.Order, old.Order, at.Track, nil)
-		m.Track, _ = m.list(old.Order, next.Order, at.Track, nil)
+		before.migrateList(old.Order, old.Order, at.Track, nil)
+		m.Track, _ = m.migrateList(old.Order, next.Order, at.Track, nil)
 		m.checkClocks(before.clocks)
 	}
 	if m.Refusal != "" {
@@ -61,8 +61,8 @@ func Migrate(old, next *Definition, at Position, form Refit) Migration {
 
 func newMigrator(old, next *Definition, at Position, form Refit) *migrator {
 	return &migrator{old: old, next: next, at: at, missing: form.Missing, clocks: map[string]Verb{},
-		was: at.Facts.Values.With(append(old.Unfilled(), Communities(at.Facts.Communities))...),
-		is:  form.Facts.Values.With(append(next.Unfilled(), Communities(form.Facts.Communities))...)}
+		was: at.Facts.Values.With(append(old.EmptyLaneValues(), Communities(at.Facts.Communities))...),
+		is:  form.Facts.Values.With(append(next.EmptyLaneValues(), Communities(form.Facts.Communities))...)}
 }
 
 // refuse records why the case cannot migrate; the first reason wins.
@@ -72,7 +72,7 @@ func (m *migrator) refuse(format string, args ...any) {
 	}
 }
 
-func (m *migrator) note(format string, args ...any) {
+func (m *migrator) addNote(format string, args ...any) {
 	if text := fmt.Sprintf(format, args...); !slices.Contains(m.Notes, text) {
 		m.Notes = append(m.Notes, text)
 	}
@@ -112,7 +112,7 @@ func (m *migrator) requireFields(stage string) {
 		switch missing := slices.Contains(m.missing, f.Name); {
 		case f.At != stage || !missing && m.old.Field(f.Name) != nil || !m.next.mentions(f.Name):
 		case !missing:
-			m.note("新增的「%s」本件没有填，按没有填办理", f.Title)
+			m.addNote("新增的「%s」本件没有填，按没有填办理", f.Title)
 		case f.Computed != nil:
 			m.refuse("新版要用到自动算出的「%s」，本件已经过了算它的环节", f.Title)
 		default:
@@ -125,7 +125,7 @@ func (m *migrator) requireFields(stage string) {
 func (d *Definition) mentions(field string) bool {
 	rest := *d
 	rest.Title, rest.Form = "", slices.DeleteFunc(slices.Clone(d.Form), func(f Field) bool { return f.Name == field })
-	text := strings.ReplaceAll(string(encoded(rest)), `"`+field+`":`, "")
+	text := strings.ReplaceAll(string(mustMarshal(rest)), `"`+field+`":`, "")
 	text = strings.ReplaceAll(text, `"type":"`+field+`"`, "")
 	return strings.Contains(text, `"`+field+`"`) || strings.Contains(text, "{"+field+"}")
 }
@@ -139,35 +139,35 @@ func (m *migrator) checkClocks(before map[string]Verb) {
 		case running == nil:
 		case next == nil:
 			m.Clocks = append(m.Clocks, Act{Do: Stop, Clock: old.Name})
-			m.note("新版没有「%s」，停止计时", old.Title)
+			m.addNote("新版没有「%s」，停止计时", old.Title)
 		case before[old.Name] != m.clocks[old.Name]:
 			m.refuse("「%s」正在计时，新版改了它在哪里起算、暂停或结束", old.Title)
 		default:
-			m.reckon(running, next.Title, m.was.With(known...).Period(old.Within), m.is.With(known...).Period(next.Within))
-			if old.Lapses == "" && next.Lapses != "" && !m.at.overdue(running) {
-				m.note("「%s」到期没有办完，本件失效", next.Title)
+			m.extendClock(running, next.Title, m.was.With(known...).Period(old.Within), m.is.With(known...).Period(next.Within))
+			if old.Lapses == "" && next.Lapses != "" && !m.at.isOverdue(running) {
+				m.addNote("「%s」到期没有办完，本件失效", next.Title)
 			}
 		}
 	}
 	for _, k := range m.next.Clocks {
 		if m.old.Clock(k.Name) == nil && m.clocks[k.Name] == Start {
-			m.note("新增的「%s」不从以前的环节起算", k.Title)
+			m.addNote("新增的「%s」不从以前的环节起算", k.Title)
 		}
 	}
 }
 
 // extendClock extends a running clock if the new period is longer. A deadline never moves earlier, and a missed one stays missed.
-func (m *migrator) reckon(k *RunningClock, title string, old, next Period) {
+func (m *migrator) extendClock(k *RunningClock, title string, old, next Period) {
 	if k == nil || old.Length() == next.Length() {
 		return
 	}
 	has := k.Deadline.Rule.Period
-	if next.Unit != has.Unit || next.N <= has.N || m.at.overdue(k) {
-		m.note("「%s」新版是 %s，本件已经起算，期限不变", title, next.Length())
+	if next.Unit != has.Unit || next.N <= has.N || m.at.isOverdue(k) {
+		m.addNote("「%s」新版是 %s，本件已经起算，期限不变", title, next.Length())
 		return
 	}
 	m.Clocks = append(m.Clocks, Act{Do: Extend, Clock: k.Name, By: &Period{N: next.N - has.N, Unit: next.Unit}})
-	m.note("「%s」由 %s延长为 %s", title, has, next.Length())
+	m.addNote("「%s」由 %s延长为 %s", title, has, next.Length())
 }
 
 // Deadline returns the last day of a stand after the migration, or the zero date.
@@ -182,7 +182,7 @@ func (m Migration) Deadline(s Stand, at Position, cal *calendar.Calendar) (calen
 	case k == nil || k.Held:
 		return calendar.Date{}, nil
 	}
-	d, longer := k.Deadline, first(m.Clocks, func(a Act) bool { return a.Clock == s.Clock && a.Do == Extend })
+	d, longer := k.Deadline, findFirst(m.Clocks, func(a Act) bool { return a.Clock == s.Clock && a.Do == Extend })
 	if longer == nil {
 		return d.Day, nil
 	}
@@ -191,7 +191,7 @@ func (m Migration) Deadline(s Stand, at Position, cal *calendar.Calendar) (calen
 	return d.Day, err
 }
 
-func encoded(v any) []byte {
+func mustMarshal(v any) []byte {
 	text, err := json.Marshal(v)
 	if err != nil {
 		panic(err) // a definition has nothing but texts, numbers and lists
@@ -200,7 +200,7 @@ func encoded(v any) []byte {
 }
 
 // equalJSON compares two parts of definitions as they are stored, where an empty list equals a missing one.
-func equal[T any](a, b T) bool { return bytes.Equal(encoded(a), encoded(b)) }
+func equalJSON[T any](a, b T) bool { return bytes.Equal(mustMarshal(a), mustMarshal(b)) }
 
 // CleanupOf is Cleanup for the rows in a case's event log. versions are those that the case may have had, its present one first.
 func CleanupOf(rows []procedure.Registered, versions []*Definition) procedure.Cleanup {

@@ -27,7 +27,7 @@ func (p *Published) Refit(ctx context.Context, reads Reads, old *Published, raw 
 	if err := json.Unmarshal(raw, &form); err != nil {
 		return Refit{}, fmt.Errorf("the form of %s: %w", who.Case, err)
 	}
-	was, err := old.readWhole(ctx, reads, form, who, now)
+	was, err := old.readAllFields(ctx, reads, form, who, now)
 	if err != nil {
 		return Refit{}, err
 	}
@@ -36,14 +36,14 @@ func (p *Published) Refit(ctx context.Context, reads Reads, old *Published, raw 
 			return Refit{Refusal: why}, nil
 		}
 	}
-	filled := slices.ContainsFunc(from.members(), func(f Field) bool { return from.inLane(f.At) && form[f.Name] != nil })
+	filled := slices.ContainsFunc(from.formMembers(), func(f Field) bool { return from.inLane(f.At) && form[f.Name] != nil })
 	if filled && !sameLanes(from, to) {
 		return Refit{Refusal: changedLanes}, nil
 	}
 	if from.Classify(raw).Discreet != to.Classify(raw).Discreet {
 		return Refit{Refusal: "新版改了哪些办件不让社区看到"}, nil
 	}
-	is, err := p.readWhole(ctx, reads, form, who, now)
+	is, err := p.readAllFields(ctx, reads, form, who, now)
 	if err != nil {
 		return Refit{}, err
 	}
@@ -55,23 +55,23 @@ func (p *Published) Refit(ctx context.Context, reads Reads, old *Published, raw 
 	fit.Facts.Title = "" // the case keeps its title
 	for _, f := range to.Form {
 		switch v := is.Get(f.Name); {
-		case form[f.Name] != nil && v.Is != was.Get(f.Name).Is, !f.admits(v, from.Field(f.Name), is):
-			return Refit{Refusal: changedField(f)}, nil
-		case v.Is == "" && (!f.Optional && f.Type != procedure.FieldYes || f.computedAnew(from.Field(f.Name))) && is.Hold(f.When) && !to.perSet(f):
+		case form[f.Name] != nil && v.Is != was.Get(f.Name).Is, !f.acceptsStoredNumber(v, from.Field(f.Name), is):
+			return Refit{Refusal: fieldChangedText(f)}, nil
+		case v.Is == "" && (!f.Optional && f.Type != procedure.FieldYes || f.isNewlyComputed(from.Field(f.Name))) && is.Hold(f.When) && !to.isPerSet(f):
 			fit.Missing = append(fit.Missing, f.Name)
 		}
 	}
 	return fit, nil
 }
 
-// computedAnew reports whether a field may have a value where the old version computed none.
-func (f Field) computedAnew(old *Field) bool {
-	return f.Computed != nil && (old == nil || !equal(old.Computed, f.Computed) || !equal(old.When, f.When))
+// isNewlyComputed reports whether a field may have a value where the old version computed none.
+func (f Field) isNewlyComputed(old *Field) bool {
+	return f.Computed != nil && (old == nil || !equalJSON(old.Computed, f.Computed) || !equalJSON(old.When, f.When))
 }
 
-// readWhole returns the stored values of all fields that this version has, whichever stage asks for them. It reads them as of a line after
+// readAllFields returns the stored values of all fields that this version has, whichever stage asks for them. It reads them as of a line after
 // the last, at which nothing is computed.
-func (p *Published) readWhole(ctx context.Context, reads Reads, form map[string]json.RawMessage, who procedure.Filer, now time.Time) (Values, error) {
+func (p *Published) readAllFields(ctx context.Context, reads Reads, form map[string]json.RawMessage, who procedure.Filer, now time.Time) (Values, error) {
 	own := map[string]json.RawMessage{}
 	for _, f := range p.Definition.Form {
 		if form[f.Name] != nil {
@@ -81,14 +81,14 @@ func (p *Published) readWhole(ctx context.Context, reads Reads, form map[string]
 	d := *p.Definition
 	who.Stage = "(after the last line)"
 	d.Order = append(slices.Clip(d.Order), Line{Name: who.Stage})
-	r, err := intake{reads, &Published{Definition: &d, Procedure: p.Procedure}}.read(ctx, encoded(own), who, now)
+	r, err := intake{reads, &Published{Definition: &d, Procedure: p.Procedure}}.readForm(ctx, mustMarshal(own), who, now)
 	if err != nil {
 		return nil, err
 	}
 	return r.values, nil
 }
 
-func changedField(f Field) string {
+func fieldChangedText(f Field) string {
 	return "新版改了栏目「" + f.Title + "」的类型、选项或范围，已填的内容不能沿用"
 }
 
@@ -103,31 +103,31 @@ func fieldRefusal(from, to *Definition, f Field, v Value, stored bool) string {
 		return ""
 	case !private && len(next.Only) > 0:
 		return "新版把「" + f.Title + "」改成了保密栏目，在办的没有按保密保存"
-	case private && widens(from, to, f, *next):
+	case private && widensAccess(from, to, f, *next):
 		return "按新版，保密栏目「" + f.Title + "」会让更多的人看到"
 	case private && (strings.TrimSpace(from.Retained) == "") != (strings.TrimSpace(to.Retained) == ""):
 		return "新版改了保密栏目是否长期保存"
-	case (stored || private) && !equal(f.outline(), next.outline()), private && (f.most() > next.most() || f.Least < next.Least || f.Within != next.Within):
-		return changedField(f)
+	case (stored || private) && !equalJSON(f.comparablePart(), next.comparablePart()), private && (f.limit() > next.limit() || f.Least < next.Least || f.Within != next.Within):
+		return fieldChangedText(f)
 	}
 	for _, c := range f.Choices {
-		if next.choice(c.Title) == nil && (private || (Values{v}).Hold([]Test{{Of: f.Name, Is: []string{c.Title}}})) {
-			return changedField(f)
+		if next.findChoice(c.Title) == nil && (private || (Values{v}).Hold([]Test{{Of: f.Name, Is: []string{c.Title}}})) {
+			return fieldChangedText(f)
 		}
 	}
 	return ""
 }
 
 // widensAccess reports whether the new version shows a private field to users who cannot read it under the old one.
-func widens(from, to *Definition, was, is Field) bool {
+func widensAccess(from, to *Definition, was, is Field) bool {
 	return len(is.Only) == 0 || is.Shared != "" && is.Shared != was.Shared || slices.ContainsFunc(is.Only, func(name string) bool {
 		old, next := from.Stage(name), to.Stage(name)
-		return !slices.Contains(was.Only, name) || old == nil || next == nil || !equal(old.Who, next.Who) || !equal(from.Seat(old.Who), to.Seat(next.Who))
+		return !slices.Contains(was.Only, name) || old == nil || next == nil || !equalJSON(old.Who, next.Who) || !equalJSON(from.Seat(old.Who), to.Seat(next.Who))
 	})
 }
 
-// outline returns a field without its texts and without what is checked against the value or the readers.
-func (f Field) outline() Field {
+// comparablePart returns a field without its texts and without what is checked against the value or the readers.
+func (f Field) comparablePart() Field {
 	f.Title, f.Help, f.Optional, f.Choices, f.When, f.Only, f.Shared = "", "", false, nil, nil, nil, ""
 	f.Most, f.Least, f.Within, f.Ahead, f.Happened = 0, 0, "", nil, ""
 	return f
@@ -135,11 +135,11 @@ func (f Field) outline() Field {
 
 // acceptsStoredNumber reports whether a stored number is within the new bounds. The checker has proven the order only for such
 // numbers.
-func (f Field) admits(v Value, old *Field, form Values) bool {
+func (f Field) acceptsStoredNumber(v Value, old *Field, form Values) bool {
 	n, err := strconv.ParseInt(v.Is, 10, 64)
-	if old == nil || err != nil || !f.summable() {
+	if old == nil || err != nil || !f.isNumeric() {
 		return true
 	}
 	bound, none := strconv.ParseInt(form.Get(f.Within).Is, 10, 64)
-	return n <= f.most() && n >= f.Least && (none != nil || n <= bound || f.Within == old.Within)
+	return n <= f.limit() && n >= f.Least && (none != nil || n <= bound || f.Within == old.Within)
 }

@@ -12,14 +12,14 @@ func sameLanes(old, next *Definition) bool {
 	outlines := func(d *Definition) (all []Field) {
 		for _, f := range d.Form {
 			if d.inLane(f.At) {
-				f.Title, f.Help = d.setWords(f.At)+d.unitsOf(f.At), ""
+				f.Title, f.Help = d.describeSets(f.At)+d.unitsField(f.At), ""
 				all = append(all, f)
 			}
 		}
 		return all
 	}
-	was, is := old.used(), next.used()
-	return equal(outlines(old), outlines(next)) && !slices.ContainsFunc(next.Unfilled(), func(v Value) bool {
+	was, is := old.usedNames(), next.usedNames()
+	return equalJSON(outlines(old), outlines(next)) && !slices.ContainsFunc(next.EmptyLaneValues(), func(v Value) bool {
 		return slices.Contains(is, v.Name) && !slices.Contains(was, v.Name)
 	})
 }
@@ -31,8 +31,8 @@ func (m *migrator) checkLanes() {
 	}
 	for _, done := range m.at.Track.Done {
 		top := m.old.Line(done.Line)
-		if top != nil && slices.ContainsFunc(flatten([]Line{*top})[1:], func(l *Line) bool {
-			return l.Ask != nil && (m.old.lane(l.Name).Own || m.next.lane(l.Name).Own)
+		if top != nil && slices.ContainsFunc(flattenLines([]Line{*top})[1:], func(l *Line) bool {
+			return l.Ask != nil && (m.old.compileLane(l.Name).Own || m.next.compileLane(l.Name).Own)
 		}) {
 			m.refuse(changedLanes)
 		}
@@ -42,7 +42,7 @@ func (m *migrator) checkLanes() {
 // laneValues returns those of the known values that the stages of a line have given to fields of lanes.
 func (d *Definition) laneValues(l Line, known Values) (values Values) {
 	for _, f := range d.Form {
-		within := f.At == l.Name || slices.ContainsFunc(d.frames(f.At), func(o frame) bool { return o.line.Name == l.Name })
+		within := f.At == l.Name || slices.ContainsFunc(d.enclosingLists(f.At), func(o enclosingList) bool { return o.line.Name == l.Name })
 		if v := known.Get(f.Name); v.Name != "" && within && d.inLane(f.At) {
 			values = append(values, v)
 		}

@@ -21,7 +21,7 @@ func versioned(lines ...Line) *Definition {
 // changed returns a deep copy of a definition with a change.
 func changed(t *testing.T, d *Definition, change func(*Definition)) *Definition {
 	var next Definition
-	require.NoError(t, json.Unmarshal(encoded(d), &next))
+	require.NoError(t, json.Unmarshal(mustMarshal(d), &next))
 	change(&next)
 	return &next
 }
@@ -33,7 +33,7 @@ func standing(d *Definition, form Values, results ...Result) Position {
 		line, r := d.Order[track.Walk.At], Result{}
 		carried := form.With(track.Walk.Known...).Hold(line.When)
 		track.Reach(line.Name, carried)
-		if carried && !line.incidental() {
+		if carried && !line.isIncidental() {
 			if len(results) == 0 {
 				return Position{Now: friday, Filer: d.Starts[0], Facts: Facts{Values: form}, Track: track}
 			}
@@ -63,7 +63,9 @@ func TestMigrate(t *testing.T) {
 	same := func(*Definition) {}
 	add := func(before string, l Line) func(*Definition) { return func(d *Definition) { d.insert(before, l) } }
 	drop := func(name string) func(*Definition) {
-		return func(d *Definition) { d.Order = slices.Delete(d.Order, index(d.Order, name), index(d.Order, name)+1) }
+		return func(d *Definition) {
+			d.Order = slices.Delete(d.Order, lineIndex(d.Order, name), lineIndex(d.Order, name)+1)
+		}
 	}
 	winners := func(d *Definition) { d.Line("done").End.Text = "{poll.winners}" }
 	ab := []Line{ask("a"), ask("b")}
@@ -129,7 +131,7 @@ func TestMigrate(t *testing.T) {
 			require.Empty(t, m.Refusal)
 			require.Equal(t, []any{c.at, c.again}, []any{next.Order[m.Track.Walk.At].Name, m.Track.Again})
 			require.Equal(t, c.note == "", len(m.Notes) == 0, m.Notes)
-			require.Contains(t, string(encoded(m.Notes)), c.note)
+			require.Contains(t, string(mustMarshal(m.Notes)), c.note)
 		})
 	}
 }
@@ -218,13 +220,13 @@ func TestMigrateChecksTheForm(t *testing.T) {
 			require.NoError(t, err)
 			fit, err := to.Refit(t.Context(), district{}, from, []byte(form), procedure.Filer{}, friday)
 			require.NoError(t, err)
-			require.NotContains(t, string(encoded(fit)), "13900000731")
+			require.NotContains(t, string(mustMarshal(fit)), "13900000731")
 			at := standing(old, was.Facts.Values, Result{Answer: procedure.Agree})
 			at.Facts = was.Facts
 			m := Migrate(old, next, at, fit)
 			require.Equal(t, c.refusal == "", m.Refusal == "", m.Refusal)
 			require.Contains(t, m.Refusal, c.refusal)
-			require.Contains(t, string(encoded(m.Notes)), c.note)
+			require.Contains(t, string(mustMarshal(m.Notes)), c.note)
 		})
 	}
 }

@@ -10,8 +10,8 @@ import (
 
 // The walk of a migration: the new version's lines with the answers that the case has been given.
 
-// retrace is the walk of a migration through one list.
-type retrace struct {
+// migrationWalk is the walk of a migration through one list.
+type migrationWalk struct {
 	*migrator
 	from    []Line // the list in the old version
 	track   *Track // through it
@@ -23,11 +23,11 @@ type retrace struct {
 
 // migrateList walks the new version of a list as far as the track has come in the old one. It also returns the answers on that
 // path.
-func (m *migrator) list(from, to []Line, t *Track, known Values) (*Track, Values) {
-	r := &retrace{migrator: m, from: from, track: t, before: m.was.With(t.Walk.Known...), after: m.is.With(t.Walk.Known...), walk: Walk{Known: known.With(t.Own...)}}
+func (m *migrator) migrateList(from, to []Line, t *Track, known Values) (*Track, Values) {
+	r := &migrationWalk{migrator: m, from: from, track: t, before: m.was.With(t.Walk.Known...), after: m.is.With(t.Walk.Known...), walk: Walk{Known: known.With(t.Own...)}}
 	out := &Track{ID: t.ID, Own: t.Own}
 	for _, l := range from {
-		if l.connection() != "" && t.done(l.Name) != nil {
+		if l.connectionName() != "" && t.findDone(l.Name) != nil {
 			m.checkSystem(l)
 		}
 	}
@@ -35,15 +35,15 @@ func (m *migrator) list(from, to []Line, t *Track, known Values) (*Track, Values
 	target := -1
 	if t.ID != 0 {
 		current = &from[min(t.Walk.At, len(from)-1)]
-		if t.Walk.Over(from) || t.done(current.Name) == nil {
+		if t.Walk.IsOver(from) || t.findDone(current.Name) == nil {
 			m.refuse("本件正在流转，请稍后再试")
 		}
-		if target = slices.IndexFunc(to, func(l Line) bool { return counterpart(from, to, l) == t.Walk.At }); target < 0 {
-			m.refuse("本件现在在%s，新版没有这一步", m.old.called(current.Name))
+		if target = slices.IndexFunc(to, func(l Line) bool { return counterpartIndex(from, to, l) == t.Walk.At }); target < 0 {
+			m.refuse("本件现在在%s，新版没有这一步", m.old.displayName(current.Name))
 		}
 	}
-	for m.Refusal == "" && !r.walk.Over(to) && r.walk.At != target {
-		r.pass(to)
+	for m.Refusal == "" && !r.walk.IsOver(to) && r.walk.At != target {
+		r.replayLine(to)
 	}
 	switch {
 	case m.Refusal != "":
@@ -51,39 +51,39 @@ func (m *migrator) list(from, to []Line, t *Track, known Values) (*Track, Values
 		m.refuse("按新版，已经办过的几步通向别处")
 	case current == nil:
 		r.checkRepeats(to, len(to)-1)
-	case r.walk.Over(to) || !r.holds(current.When, to[target].When, true):
-		m.refuse("按新版，本件不经过现在的%s", m.old.called(current.Name))
+	case r.walk.IsOver(to) || !r.stillHolds(current.When, to[target].When, true):
+		m.refuse("按新版，本件不经过现在的%s", m.old.displayName(current.Name))
 	default:
 		r.checkRepeats(to, target)
-		r.stand(*current, to[target], out)
+		r.migrateCurrentLine(*current, to[target], out)
 	}
 	out.Walk, out.Done = r.walk, r.carried
 	out.Walk.Known = t.Walk.Known
 	for _, v := range t.Walk.Known {
 		if m.next.Field(v.Name) != nil && m.old.Field(v.Name) == nil {
-			m.refuse("新版的栏目%s用了一个办过的环节的代号", m.next.called(v.Name))
+			m.refuse("新版的栏目%s用了一个办过的环节的代号", m.next.displayName(v.Name))
 		}
 	}
 	return out, r.walk.Known
 }
 
 // stillHolds evaluates the new conditions. Unchanged ones keep their result held, because values may have been revised since.
-func (r *retrace) holds(old, next []Test, held bool) bool {
-	if slices.EqualFunc(old, next, equal) && r.before.Hold(old) == r.after.Hold(next) {
+func (r *migrationWalk) stillHolds(old, next []Test, held bool) bool {
+	if slices.EqualFunc(old, next, equalJSON) && r.before.Hold(old) == r.after.Hold(next) {
 		return held
 	}
 	return r.is.With(r.walk.Known...).Hold(next)
 }
 
 // replayLine advances the walk over one line that lies before the case's position.
-func (r *retrace) pass(to []Line) {
+func (r *migrationWalk) replayLine(to []Line) {
 	line := to[r.walk.At]
 	var old *Line
 	var done *Done
 	required := r.is.With(r.walk.Known...).Hold(line.When)
-	if at := counterpart(r.from, to, line); slices.Contains(r.track.behind(), at) {
-		old, done = &r.from[at], r.track.done(r.from[at].Name)
-		required = r.holds(old.When, line.When, done != nil)
+	if at := counterpartIndex(r.from, to, line); slices.Contains(r.track.passedIndexes(), at) {
+		old, done = &r.from[at], r.track.findDone(r.from[at].Name)
+		required = r.stillHolds(old.When, line.When, done != nil)
 	}
 	var result Result
 	var inner []*Track
@@ -93,21 +93,21 @@ func (r *retrace) pass(to []Line) {
 		r.refuse("按新版，本件在前面就该%s", line.End.State.Ending())
 	case line.Go != "":
 		result.Go = line.Go
-	case line.incidental():
+	case line.isIncidental():
 		if done == nil && line.Clock == nil {
-			r.note("新版在前面有%s，不补做", r.next.called(line.Name))
+			r.addNote("新版在前面有%s，不补做", r.next.displayName(line.Name))
 		}
-	case len(line.Lists()) > 0 && done != nil && equal(old.outline(), line.outline()):
-		inner, result = r.lanes(*old, line, done.Inner)
+	case len(line.Lists()) > 0 && done != nil && equalJSON(old.comparablePart(), line.comparablePart()):
+		inner, result = r.migrateLanes(*old, line, done.Inner)
 	case done == nil:
-		r.refuse("按新版须先经过%s，本件没有经过", r.next.called(line.Name))
+		r.refuse("按新版须先经过%s，本件没有经过", r.next.displayName(line.Name))
 	case line.Ask != nil:
-		result = r.answered(*old, line)
-	case !equal(old.outline(), line.outline()):
-		r.refuse("本件已经过了%s，新版改了这一步", r.old.called(old.Name))
+		result = r.pastAnswer(*old, line)
+	case !equalJSON(old.comparablePart(), line.comparablePart()):
+		r.refuse("本件已经过了%s，新版改了这一步", r.old.displayName(old.Name))
 	default:
-		r.checkWait(*old, line)
-		result = r.ended(*old)
+		r.noteUnchangedWait(*old, line)
+		result = r.pastResult(*old)
 	}
 	if required && (done != nil || line.Go != "") {
 		r.carried = append(r.carried, Done{line.Name, inner})
@@ -116,44 +116,44 @@ func (r *retrace) pass(to []Line) {
 	if required && line.Clock != nil {
 		acts = append(acts, *line.Clock)
 	}
-	r.operate(acts...)
+	r.recordClockActs(acts...)
 	next.Known = next.Known.With(r.next.laneValues(line, r.track.Walk.Known)...)
-	for _, name := range line.writes() { // Next does not know whom an answer has named
+	for _, name := range line.namesWritten() { // Next does not know whom an answer has named
 		if v := r.track.Walk.Known.Get(name); v.Name != "" && next.Known.Get(name).Name != "" {
 			next.Known = next.Known.With(v)
 		}
 	}
 	if next.Out == "" {
-		next.Path = append(slices.Clip(r.walk.Path), Visit{r.walk.At, r.next.inputs(to, r.walk, r.after)})
-		if onPath(next.Path, next.At) >= 0 {
-			r.refuse("按新版，本件要回到%s重新办理", r.next.called(to[next.At].Name))
+		next.Path = append(slices.Clip(r.walk.Path), Visit{r.walk.At, r.next.changeableInputs(to, r.walk, r.after)})
+		if indexOnPath(next.Path, next.At) >= 0 {
+			r.refuse("按新版，本件要回到%s重新办理", r.next.displayName(to[next.At].Name))
 		}
 	}
 	r.walk = next
 }
 
-// ended returns the result of a display, a wait or a linked case that the case has passed.
-func (r *retrace) ended(old Line) Result {
+// pastResult returns the result of a display, a wait or a linked case that the case has passed.
+func (r *migrationWalk) pastResult(old Line) Result {
 	known := r.track.Walk.Known
 	result := Result{Answer: procedure.Answer(known.Get(old.Name).Is)}
-	if stage := old.investigation(); stage != "" {
+	if stage := old.objectionStage(); stage != "" {
 		result.Answer = Unopposed
-		if slices.Contains(append(r.track.behind(), r.track.Walk.At), index(r.from, stage)) {
+		if slices.Contains(append(r.track.passedIndexes(), r.track.Walk.At), lineIndex(r.from, stage)) {
 			result.Answer = Opposed // only objections lead there
 		}
 	}
-	for _, f := range old.figures() {
+	for _, f := range old.figureFields() {
 		v := known.Get(f.Name)
 		if unread := v.Name == "" || f.Name == old.Name+figureWinners && !r.old.ReadsWinners(old.Name); !unread {
 			result.Learnt = append(result.Learnt, v)
-		} else if slices.Contains(r.next.used(), f.Name) {
+		} else if slices.Contains(r.next.usedNames(), f.Name) {
 			r.refuse("新版要用到「%s」，本件当时没有记下", f.Title)
 		}
 	}
 	return result
 }
 
-func (r *retrace) operate(acts ...Act) {
+func (r *migrationWalk) recordClockActs(acts ...Act) {
 	for _, a := range acts {
 		switch was := r.clocks[a.Clock]; {
 		case a.Do == Start && was != Pause, a.Do == Resume && was == Pause:
@@ -165,15 +165,15 @@ func (r *retrace) operate(acts ...Act) {
 }
 
 // pastAnswer returns the answer that a stage gave, and refuses the migration if the new version does not allow it.
-func (r *retrace) answered(old, line Line) Result {
+func (r *migrationWalk) pastAnswer(old, line Line) Result {
 	result := Result{Answer: procedure.Answer(r.track.Walk.Known.Get(old.Name).Is)}
-	r.operate(Act{Do: Start, Clock: line.Ask.On})
+	r.recordClockActs(Act{Do: Start, Clock: line.Ask.On})
 	switch result.Answer {
 	case procedure.Return: // to a line that was not on its path
-		way := append(r.track.behind(), r.track.Walk.At)
-		result.ReturnTo = r.from[min(way[slices.Index(way, index(r.from, old.Name))+1], len(r.from)-1)].Name
+		way := append(r.track.passedIndexes(), r.track.Walk.At)
+		result.ReturnTo = r.from[min(way[slices.Index(way, lineIndex(r.from, old.Name))+1], len(r.from)-1)].Name
 	case procedure.Silent:
-		if line.Ask.Silence == "" || !r.holds(old.Ask.SilenceWhen, line.Ask.SilenceWhen, true) {
+		if line.Ask.Silence == "" || !r.stillHolds(old.Ask.SilenceWhen, line.Ask.SilenceWhen, true) {
 			r.refuse("「%s」当时没有答复，按新版必须答复", line.Ask.Title)
 		}
 	default:
@@ -182,15 +182,15 @@ func (r *retrace) answered(old, line Line) Result {
 	switch {
 	case sameHolders(r.old, r.next, old.Ask, line.Ask):
 	case old.Ask.Title != line.Ask.Title: // another stage under the same name
-		r.refuse("按新版须先经过%s，本件没有经过", r.next.called(line.Name))
+		r.refuse("按新版须先经过%s，本件没有经过", r.next.displayName(line.Name))
 	default:
-		r.note("「%s」新版换了办理人，已有的答复仍然有效", line.Ask.Title)
+		r.addNote("「%s」新版换了办理人，已有的答复仍然有效", line.Ask.Title)
 	}
 	return result
 }
 
 // checkAnswer refuses if an answer that was given could not be given in the same way under the new version.
-func (r *retrace) checkAnswer(old, line Line, code procedure.Answer) {
+func (r *migrationWalk) checkAnswer(old, line Line, code procedure.Answer) {
 	was, is := old.Ask.Answer(code), line.Ask.Answer(code)
 	if was == nil { // of an added signer
 		return
@@ -200,24 +200,24 @@ func (r *retrace) checkAnswer(old, line Line, code procedure.Answer) {
 		return Naming{As: n.As, People: min(n.People, 1)}
 	}
 	switch {
-	case is == nil || !r.holds(was.When, is.When, true):
+	case is == nil || !r.stillHolds(was.When, is.When, true):
 		r.refuse("「%s」已有的答复，按新版不能这样答复", line.Ask.Title)
-	case is.Names != nil && !equal(naming(was), naming(is)):
+	case is.Names != nil && !equalJSON(naming(was), naming(is)):
 		r.refuse("按新版，「%s」答复时要指定办理人，本件没有指定", line.Ask.Title)
 	case !is.SkipsForm:
 		r.requireFields(line.Name)
 	}
 }
 
-// checkWait notes that a display or a wait which has begun keeps its length.
-func (r *retrace) checkWait(old, line Line) {
-	if !equal(r.old.periods(old), r.next.periods(line)) {
-		r.note("%s已经开始或者结束，起止日期不变", r.old.called(old.Name))
+// noteUnchangedWait notes that a display or a wait which has begun keeps its length.
+func (r *migrationWalk) noteUnchangedWait(old, line Line) {
+	if !equalJSON(r.old.periodsOf(old), r.next.periodsOf(line)) {
+		r.addNote("%s已经开始或者结束，起止日期不变", r.old.displayName(old.Name))
 	}
 }
 
 // migrateLanes walks the lists within a line. If one lane has jumped out of them, only that lane counts.
-func (r *retrace) lanes(old, line Line, tracks []*Track) (out []*Track, result Result) {
+func (r *migrationWalk) migrateLanes(old, line Line, tracks []*Track) (out []*Track, result Result) {
 	from, to := old.Lists(), line.Lists()
 	left := slices.IndexFunc(tracks, func(t *Track) bool { return t.Walk.Out != "" })
 	for i, t := range tracks {
@@ -226,7 +226,7 @@ func (r *retrace) lanes(old, line Line, tracks []*Track) (out []*Track, result R
 			continue
 		}
 		lane := min(i, len(to)-1)
-		moved, known := r.list(from[lane], to[lane], t, r.walk.Known)
+		moved, known := r.migrateList(from[lane], to[lane], t, r.walk.Known)
 		out, result.Go = append(out, moved), moved.Walk.Out
 		if line.Each == nil || i == left {
 			result.Learnt = result.Learnt.With(known.Since(r.walk.Known)...)
@@ -236,71 +236,71 @@ func (r *retrace) lanes(old, line Line, tracks []*Track) (out []*Track, result R
 }
 
 // checkRepeats refuses if the new version would repeat, after the index upTo, a line that the case has carried out.
-func (r *retrace) checkRepeats(to []Line, upTo int) {
-	for _, at := range r.track.behind() {
+func (r *migrationWalk) checkRepeats(to []Line, upTo int) {
+	for _, at := range r.track.passedIndexes() {
 		old := r.from[at]
-		if r.track.done(old.Name) == nil || old.Go != "" || old.Clock != nil {
+		if r.track.findDone(old.Name) == nil || old.Go != "" || old.Clock != nil {
 			continue
 		}
 		name := old.Name // it may have moved into another list
-		if l := first(to, func(l Line) bool { return counterpart(r.from, to, l) == at }); l != nil {
+		if l := findFirst(to, func(l Line) bool { return counterpartIndex(r.from, to, l) == at }); l != nil {
 			name = l.Name
-		} else if l := r.next.Line(name); l == nil || l.kind() != old.kind() || index(to, name) >= 0 {
+		} else if l := r.next.Line(name); l == nil || l.kind() != old.kind() || lineIndex(to, name) >= 0 {
 			continue
 		}
-		if !slices.ContainsFunc(r.carried, func(d Done) bool { return d.Line == name }) && r.next.later(name, to[upTo].Name) {
-			r.refuse("本件已经过了%s，按新版还要再来一次", r.old.called(old.Name))
+		if !slices.ContainsFunc(r.carried, func(d Done) bool { return d.Line == name }) && r.next.isLater(name, to[upTo].Name) {
+			r.refuse("本件已经过了%s，按新版还要再来一次", r.old.displayName(old.Name))
 		}
 	}
 }
 
 // migrateCurrentLine migrates the line at which the case waits.
-func (r *retrace) stand(old, line Line, out *Track) {
+func (r *migrationWalk) migrateCurrentLine(old, line Line, out *Track) {
 	w, done := r.track.Walk, Done{Line: line.Name}
-	if slices.ContainsFunc(w.Path, func(v Visit) bool { return r.old.outdated(v, r.before) }) {
+	if slices.ContainsFunc(w.Path, func(v Visit) bool { return r.old.hasChangedInputs(v, r.before) }) {
 		r.refuse("表格刚刚更正过，这一步办完以后才能改")
 	}
 	if w.Aside != r.walk.Aside {
-		r.refuse("本件正在%s，新版改了它的来去", r.old.called(old.Name))
+		r.refuse("本件正在%s，新版改了它的来去", r.old.displayName(old.Name))
 	}
 	r.walk.Straight = ""
 	if w.Straight != "" {
-		r.note("退回时选的「直达」不再适用，逐个环节重走")
+		r.addNote("退回时选的「直达」不再适用，逐个环节重走")
 	}
 	switch {
 	case line.Ask != nil:
-		out.Again = r.standAtStage(old, line)
-	case !equal(old.outline(), line.outline()):
-		r.refuse("本件正在%s，新版改了这一步", r.old.called(old.Name))
+		out.Again = r.migrateOpenStage(old, line)
+	case !equalJSON(old.comparablePart(), line.comparablePart()):
+		r.refuse("本件正在%s，新版改了这一步", r.old.displayName(old.Name))
 	case len(line.Lists()) > 0:
-		tracks := r.track.done(old.Name).Inner
+		tracks := r.track.findDone(old.Name).Inner
 		if line.Every != nil && (len(tracks) == 0 || tracks[0].ID == 0) { // a period that is over is not repeated
-			r.Stands = append(r.Stands, Stand{Title: r.next.verb(line)})
+			r.Stands = append(r.Stands, Stand{Title: r.next.describeLine(line)})
 			break
 		}
-		done.Inner, _ = r.lanes(old, line, tracks)
+		done.Inner, _ = r.migrateLanes(old, line, tracks)
 	default:
-		r.checkWait(old, line)
-		r.Stands = append(r.Stands, Stand{Title: r.old.verb(old)})
+		r.noteUnchangedWait(old, line)
+		r.Stands = append(r.Stands, Stand{Title: r.old.describeLine(old)})
 	}
 	r.carried = append(r.carried, done)
 }
 
-// standAtStage reports whether the open stage is asked again. Its tasks stay if only its texts, answers or period have changed.
-func (r *retrace) standAtStage(old, line Line) (again bool) {
+// migrateOpenStage reports whether the open stage is asked again. Its tasks stay if only its texts, answers or period have changed.
+func (r *migrationWalk) migrateOpenStage(old, line Line) (again bool) {
 	s, asking := line.Ask, cmp.Or(r.track.Asking, &Asking{})
-	r.operate(Act{Do: Start, Clock: s.On})
+	r.recordClockActs(Act{Do: Start, Clock: s.On})
 	for _, code := range asking.Given {
 		r.checkAnswer(old, line, code)
 	}
-	if len(s.Offered(r.after)) == 0 {
+	if len(s.OfferedAnswers(r.after)) == 0 {
 		r.refuse("按新版，「%s」对本件没有可用的答复", s.Title)
 	}
-	stand := Stand{Title: s.Title, Who: r.next.who(s.Who) + s.signWords(), Clock: asking.Clock}
+	stand := Stand{Title: s.Title, Who: r.next.describeWho(s.Who) + s.describeSigning(), Clock: asking.Clock}
 	running := r.at.Clock(asking.Clock)
-	if sameHolders(r.old, r.next, old.Ask, s) && equal(old.Ask.outline(), s.outline()) {
+	if sameHolders(r.old, r.next, old.Ask, s) && equalJSON(old.Ask.comparablePart(), s.comparablePart()) {
 		if len(s.Within) > 0 {
-			r.reckon(running, s.Title, r.before.Period(old.Ask.Within), r.after.Period(s.Within))
+			r.extendClock(running, s.Title, r.before.Period(old.Ask.Within), r.after.Period(s.Within))
 		}
 		r.Stands = append(r.Stands, stand)
 		return false
@@ -309,7 +309,7 @@ func (r *retrace) standAtStage(old, line Line) (again bool) {
 	stand.Clock = s.On
 	switch {
 	case s.On != "" && r.at.Clock(s.On) != nil:
-		missed = r.at.overdue(r.at.Clock(s.On))
+		missed = r.at.isOverdue(r.at.Clock(s.On))
 	case s.On != "":
 		stand.Period = new(r.after.Period(r.next.Clock(s.On).Within))
 	case len(s.Within) > 0:
@@ -323,36 +323,36 @@ func (r *retrace) standAtStage(old, line Line) (again bool) {
 		r.refuse("新版改了「%s」，而加签或委派的人还没有答复", s.Title)
 	case missed && (s.Lapses(r.after) || s.On != old.Ask.On || s.Due != old.Ask.Due):
 		r.refuse("按新版，「%s」的期限已经过了", s.Title)
-	case !r.after.Hold(line.When) || slices.ContainsFunc(line.needs(), func(name string) bool { return r.after.Get(name).Is == "" }):
+	case !r.after.Hold(line.When) || slices.ContainsFunc(line.neededNames(), func(name string) bool { return r.after.Get(name).Is == "" }):
 		r.refuse("按新版，「%s」不能重新交办", s.Title)
 	}
-	r.note("「%s」按新版重新交给%s%s%s", s.Title, stand.Who, when(stand.Period != nil, "，期限重新起算"), when(len(asking.Given) > 0, "；已经答复的不用再答"))
+	r.addNote("「%s」按新版重新交给%s%s%s", s.Title, stand.Who, textIf(stand.Period != nil, "，期限重新起算"), textIf(len(asking.Given) > 0, "；已经答复的不用再答"))
 	r.Stands = append(r.Stands, stand)
 	return true
 }
 
 func sameHolders(old, next *Definition, was, is *Stage) bool {
-	return equal(was.Who, is.Who) && equal(old.Seat(was.Who), next.Seat(is.Who)) && was.Sign == is.Sign && equal(was.Quorum, is.Quorum)
+	return equalJSON(was.Who, is.Who) && equalJSON(old.Seat(was.Who), next.Seat(is.Who)) && was.Sign == is.Sign && equalJSON(was.Quorum, is.Quorum)
 }
 
 // counterpartIndex returns the index of the old line that a new one continues, or -1. Stages, linked cases and calls match by
 // name. Other lines are often numbered automatically, so they match by content first.
-func counterpart(from, to []Line, l Line) int {
+func counterpartIndex(from, to []Line, l Line) int {
 	alike := func(a, b Line) bool {
 		if len(a.Lists()) > 0 {
-			return a.kind() == b.kind() && slices.ContainsFunc(flatten(slices.Concat(a.Lists()...)), func(in *Line) bool {
+			return a.kind() == b.kind() && slices.ContainsFunc(flattenLines(slices.Concat(a.Lists()...)), func(in *Line) bool {
 				return in.Ask != nil && (&Definition{Order: []Line{b}}).Stage(in.Name) != nil
 			})
 		}
 		a.Name, a.When, b.Name, b.When = "", nil, "", nil
-		return a.Ask == nil && a.Open == nil && a.Call == nil && a.kind() == b.kind() && equal(a, b)
+		return a.Ask == nil && a.Open == nil && a.Call == nil && a.kind() == b.kind() && equalJSON(a, b)
 	}
 	named := slices.IndexFunc(from, func(o Line) bool { return o.Name == l.Name && o.kind() == l.kind() })
 	if named >= 0 && (l.Ask != nil || l.Open != nil || l.Call != nil || alike(from[named], l)) {
 		return named
 	}
 	// A line that both versions have under one name is nobody else's counterpart.
-	free := func(o Line) bool { i := index(to, o.Name); return i < 0 || !alike(o, to[i]) }
+	free := func(o Line) bool { i := lineIndex(to, o.Name); return i < 0 || !alike(o, to[i]) }
 	if at := slices.IndexFunc(from, func(o Line) bool { return alike(o, l) && free(o) }); at >= 0 {
 		return at
 	}
@@ -368,18 +368,18 @@ func (l Line) kind() string {
 		return "ask"
 	}
 	l.Name, l.When = "", nil
-	text := encoded(l)
+	text := mustMarshal(l)
 	return string(text[:max(0, slices.Index(text, ':'))])
 }
 
 // isIncidental reports whether a line neither decides anything nor has a period. A migration skips such a line before the
 // position.
-func (l Line) incidental() bool {
+func (l Line) isIncidental() bool {
 	return l.Call != nil || l.Copy != nil || l.Issue != nil || l.Enter != nil || l.Clock != nil || l.Phase != "" || l.Show != nil && l.Show.For == nil
 }
 
-// outline returns a line without what may change while a case is at it or past it: texts, periods and the lists within it.
-func (l Line) outline() Line {
+// comparablePart returns a line without what may change while a case is at it or past it: texts, periods and the lists within it.
+func (l Line) comparablePart() Line {
 	l.Name, l.When, l.Side = "", nil, slices.Clone(l.Side)
 	for i := range l.Side {
 		l.Side[i].Do = nil
@@ -403,10 +403,10 @@ func (l Line) outline() Line {
 	return l
 }
 
-// outline returns a stage without what may change while its tasks stay open.
-func (s Stage) outline() Stage {
-	s.Answers = []Answer{{Aside: s.goesAside()}}
-	s.Within, s.Silence = make([]Period, min(len(s.Within), 1)), when(s.Silence != "", Onward)
+// comparablePart returns a stage without what may change while its tasks stay open.
+func (s Stage) comparablePart() Stage {
+	s.Answers = []Answer{{Aside: s.hasDetour()}}
+	s.Within, s.Silence = make([]Period, min(len(s.Within), 1)), textIf(s.Silence != "", Onward)
 	s.Title, s.Does, s.Segment, s.Undated, s.Basis, s.Above, s.Back, s.Binding = "", "", "", "", procedure.Basis{}, nil, nil, false
 	return s
 }

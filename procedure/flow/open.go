@@ -32,7 +32,7 @@ func (d *Definition) FailureStage(line string) procedure.Stage {
 		s.Seat = procedure.Seat{Role: d.Starts[0], Where: procedure.AtInitiator}
 	}
 	if o := d.Line(line).Open; o.Who != nil {
-		return d.filedByPost(s, *o)
+		return d.assignToFilingPost(s, *o)
 	}
 	s.Segment = d.segmentNear(line)
 	return s
@@ -63,7 +63,7 @@ func Decision(o procedure.Outcome) (answer procedure.CaseState, decided bool) {
 	return procedure.Rejected, end == procedure.Rejected || end == procedure.Refused || end == procedure.Revoked
 }
 
-func (d *Definition) opened() (kinds []procedure.Kind) {
+func (d *Definition) childKinds() (kinds []procedure.Kind) {
 	for _, l := range d.Lines() {
 		if l.Open != nil && !slices.Contains(kinds, l.Open.Kind) {
 			kinds = append(kinds, l.Open.Kind)
@@ -72,31 +72,31 @@ func (d *Definition) opened() (kinds []procedure.Kind) {
 	return kinds
 }
 
-// Nesting returns a flaw for each line of a definition that would close a cycle of linked cases, or make a chain longer than
+// CheckNesting returns a flaw for each line of a definition that would close a cycle of linked cases, or make a chain longer than
 // MaxNesting. all are the district's definitions, with this one under its kind.
-func Nesting(kind procedure.Kind, all map[procedure.Kind]*Definition) []Flaw {
+func CheckNesting(kind procedure.Kind, all map[procedure.Kind]*Definition) []Flaw {
 	opens, openedBy := map[procedure.Kind][]procedure.Kind{}, map[procedure.Kind][]procedure.Kind{}
 	for parent, d := range all {
-		opens[parent] = d.opened()
+		opens[parent] = d.childKinds()
 		for _, child := range opens[parent] {
 			openedBy[child] = append(openedBy[child], parent)
 		}
 	}
 	c := &checker{d: all[kind]}
-	above := depth(openedBy, kind)
+	above := chainDepth(openedBy, kind)
 	for _, l := range c.d.Lines() {
 		if l.Open == nil {
 			continue
 		}
-		c.inLine(*l)
-		if cycle := pathTo(opens, l.Open.Kind, kind, map[procedure.Kind]bool{}); cycle != nil {
+		c.locateAtLine(*l)
+		if cycle := findChain(opens, l.Open.Kind, kind, map[procedure.Kind]bool{}); cycle != nil {
 			names := []string{c.d.Name}
 			for _, k := range cycle {
 				names = append(names, all[k].Name)
 			}
-			c.flaw("order.cycle", "事项互相发起，永远办不完：「%s」。请去掉其中一处发起", strings.Join(names, "」→「"))
-		} else if above+1+depth(opens, l.Open.Kind) > MaxNesting {
-			c.flaw("order.deep", "连同发起本事项的和它再发起的，子办件最多 %d 层。请把其中一层改成环节", MaxNesting)
+			c.addFlaw("order.cycle", "事项互相发起，永远办不完：「%s」。请去掉其中一处发起", strings.Join(names, "」→「"))
+		} else if above+1+chainDepth(opens, l.Open.Kind) > MaxNesting {
+			c.addFlaw("order.deep", "连同发起本事项的和它再发起的，子办件最多 %d 层。请把其中一层改成环节", MaxNesting)
 		}
 	}
 	if slices.ContainsFunc(c.flaws, func(f Flaw) bool { return f.Code == "order.cycle" }) { // it makes every chain too long
@@ -105,7 +105,7 @@ func Nesting(kind procedure.Kind, all map[procedure.Kind]*Definition) []Flaw {
 	return c.flaws
 }
 
-func pathTo(edges map[procedure.Kind][]procedure.Kind, from, to procedure.Kind, seen map[procedure.Kind]bool) []procedure.Kind {
+func findChain(edges map[procedure.Kind][]procedure.Kind, from, to procedure.Kind, seen map[procedure.Kind]bool) []procedure.Kind {
 	if from == to {
 		return []procedure.Kind{to}
 	}
@@ -114,15 +114,15 @@ func pathTo(edges map[procedure.Kind][]procedure.Kind, from, to procedure.Kind, 
 	}
 	seen[from] = true
 	for _, next := range edges[from] {
-		if rest := pathTo(edges, next, to, seen); rest != nil {
+		if rest := findChain(edges, next, to, seen); rest != nil {
 			return append([]procedure.Kind{from}, rest...)
 		}
 	}
 	return nil
 }
 
-// depth is the length of the longest chain from a kind, up to MaxNesting.
-func depth(edges map[procedure.Kind][]procedure.Kind, from procedure.Kind) (n int) {
+// chainDepth is the length of the longest chain from a kind, up to MaxNesting.
+func chainDepth(edges map[procedure.Kind][]procedure.Kind, from procedure.Kind) (n int) {
 	for level := edges[from]; len(level) > 0 && n < MaxNesting; n++ {
 		var next []procedure.Kind
 		for _, k := range level {

@@ -27,12 +27,12 @@ const (
 )
 
 // figureFields describes the figures of a line's vote or election as fields, so that the checker treats them like a form.
-func (l Line) figures() []Field {
+func (l Line) figureFields() []Field {
 	if l.Open == nil {
 		return nil
 	}
 	one := func(name, title string, t procedure.FieldType, within string) Field {
-		return Field{Name: l.Name + name, Title: l.Open.Name() + "的" + title, Type: t, Within: when(within != "", l.Name+within)}
+		return Field{Name: l.Name + name, Title: l.Open.Name() + "的" + title, Type: t, Within: textIf(within != "", l.Name+within)}
 	}
 	common := []Field{one(figureResult, "计票结果", procedure.FieldLong, ""), one(figureAll, "应参加人数", procedure.FieldNumber, ""),
 		one(figureCast, "参加人数", procedure.FieldNumber, figureAll)}
@@ -45,17 +45,17 @@ func (l Line) figures() []Field {
 	return nil
 }
 
-func (d *Definition) figure(name string) *Field {
+func (d *Definition) findFigure(name string) *Field {
 	line, _, dotted := strings.Cut(name, ".")
 	if !dotted || d.Line(line) == nil {
 		return nil
 	}
-	return first(d.Line(line).figures(), func(f Field) bool { return f.Name == name })
+	return findFirst(d.Line(line).figureFields(), func(f Field) bool { return f.Name == name })
 }
 
-// shareOfFigure reports whether a test compares a figure with one that bounds it.
-func (d *Definition) shareOfFigure(t Test) bool {
-	for f := d.figure(t.Of); f != nil; f = d.figure(f.Within) {
+// isShareOfFigure reports whether a test compares a figure with one that bounds it.
+func (d *Definition) isShareOfFigure(t Test) bool {
+	for f := d.findFigure(t.Of); f != nil; f = d.findFigure(f.Within) {
 		if f.Within != "" && f.Within == t.Share.Of {
 			return true
 		}
@@ -65,7 +65,7 @@ func (d *Definition) shareOfFigure(t Test) bool {
 
 // ReadsWinners reports whether a text names those who were elected at a line. Only then do their names reach the workflow.
 func (d *Definition) ReadsWinners(line string) bool {
-	return slices.Contains(d.used(), line+figureWinners)
+	return slices.Contains(d.usedNames(), line+figureWinners)
 }
 
 // Figures returns the values that a line learns from the result of its linked case.
@@ -73,7 +73,7 @@ func (l Line) Figures(r procedure.VoteResult, winners string) (values Values) {
 	number := func(n int64) string { return strconv.FormatInt(n, 10) }
 	known := map[string]string{figureAll: number(r.All), figureCast: number(r.Cast), figureAgreed: number(r.Agreed), figureSeated: number(r.Seated),
 		figureResult: r.Text, figureWinners: winners}
-	for _, f := range l.figures() {
+	for _, f := range l.figureFields() {
 		v := Value{Name: f.Name, Is: known[strings.TrimPrefix(f.Name, l.Name)]}
 		if v.Is == "" { // in a rehearsal
 			v.Is = "〔" + f.Title + "〕"
@@ -91,18 +91,18 @@ func (s Step) Vote() *procedure.VoteResult {
 
 // sampleFigures returns values of a line's figures, one set for each outcome of the tests on them. The rule of the vote is
 // unknown here, so any figures may come with either answer.
-func (e *explorer) figures(l Line) []Values {
-	fields := l.figures()
+func (e *explorer) sampleFigures(l Line) []Values {
+	fields := l.figureFields()
 	if len(fields) == 0 {
 		return []Values{nil}
 	}
 	key := "figures of " + l.Name
-	if e.after[key] == nil {
+	if e.formCache[key] == nil {
 		own := newExplorer(&checker{d: &Definition{Form: fields}})
 		own.conditions = slices.DeleteFunc(slices.Clone(e.conditions), func(t Test) bool { return own.d.Field(t.Of) == nil })
-		own.tested, own.groups = namesIn(own.conditions...), own.d.groups(own.conditions)
-		e.after[key] = own.forms(nil, "")
+		own.tested, own.groups = namesIn(own.conditions...), own.d.groupFields(own.conditions)
+		e.formCache[key] = own.sampleForms(nil, "")
 		e.states += own.states
 	}
-	return e.after[key]
+	return e.formCache[key]
 }

@@ -38,21 +38,21 @@ func (d *Definition) StartStage(line string) procedure.Stage {
 	} else {
 		s.Within = &procedure.Span{Figure: s.Name, Unit: o.Within.Unit}
 	}
-	return d.filedByPost(s, *o)
+	return d.assignToFilingPost(s, *o)
 }
 
 // assignToFilingPost assigns a stage to the post that files the linked case, and makes its first answer include the child's form.
-func (d *Definition) filedByPost(s procedure.Stage, o Open) procedure.Stage {
+func (d *Definition) assignToFilingPost(s procedure.Stage, o Open) procedure.Stage {
 	s.Seat, s.Segment = d.Seat(*o.Who), o.Name()
-	s.Excludes = d.excludes(s.Seat)
-	if d.several(*o.Who) {
+	s.Excludes = d.recusedParties(s.Seat)
+	if d.mayAskSeveral(*o.Who) {
 		s.Sign = procedure.Any
 	}
 	s.Options[0].Opens, s.Options[0].After = &procedure.Prefill{Kind: o.Kind}, "以您的名义发起，由您的岗位组织；本件等它的结果"
 	return s
 }
 
-func (d *Definition) describeOpen(p *procedure.Procedure, l Line) {
+func (d *Definition) compileOpen(p *procedure.Procedure, l Line) {
 	if o := l.Open; o.Who != nil {
 		s := d.StartStage(l.Name)
 		if o.Within != nil {
@@ -74,47 +74,47 @@ func (o Open) Constants(values Values) map[string]any {
 	form := map[string]any{}
 	//workflowcheck:ignore it fills a map
 	maps.Copy(form, o.Set)
-	for _, field := range o.written() {
+	for _, field := range o.writtenFields() {
 		form[field] = values.Fill(o.Write[field])
 	}
 	return form
 }
 
 // writtenFields returns the sorted keys of Write.
-func (o Open) written() []string {
+func (o Open) writtenFields() []string {
 	//workflowcheck:ignore the keys are sorted
 	return slices.Sorted(maps.Keys(o.Write))
 }
 
 func (o Open) texts() (all []string) {
-	for _, field := range o.written() {
+	for _, field := range o.writtenFields() {
 		all = append(all, o.Write[field])
 	}
 	return all
 }
 
-// open checks a line that opens a case, apart from the child's form: see CheckOpen.
-func (c *checker) open(o Open, in place) {
-	c.short(o.Title, "这一步的名称", 12)
+// checkOpenLine checks a line that opens a case, apart from the child's form: see CheckOpen.
+func (c *checker) checkOpenLine(o Open, in listContext) {
+	c.checkLength(o.Title, "这一步的名称", 12)
 	if o.Kind == "" || slices.ContainsFunc(slices.Collect(maps.Values(o.Take)), func(name string) bool { return c.d.Field(name) == nil }) {
-		c.flaw("order.open", "请选择要发起的事项和带过去的栏目")
+		c.addFlaw("order.open", "请选择要发起的事项和带过去的栏目")
 	}
 	if in.each != nil {
-		c.flaw("order.open", "逐个单位办理的步骤里不能发起别的事项")
+		c.addFlaw("order.open", "逐个单位办理的步骤里不能发起别的事项")
 	}
 	for _, text := range o.texts() {
-		c.said(text, "带过去的文字", 500)
+		c.requireText(text, "带过去的文字", 500)
 	}
 	if o.Within != nil {
-		c.period(*o.Within)
+		c.checkPeriod(*o.Within)
 	}
 	switch {
 	case o.Who != nil:
-		c.placedWho(*o.Who)
+		c.checkPlacedWho(*o.Who)
 	case c.d.Public || c.d.Schedule != nil:
-		c.flaw("order.open", "居民提交的和按期自动发起的办件没有经办的发起人，请选择由哪个岗位发起")
+		c.addFlaw("order.open", "居民提交的和按期自动发起的办件没有经办的发起人，请选择由哪个岗位发起")
 	case o.Within != nil:
-		c.flaw("order.open", "由岗位发起的才有发起的期限")
+		c.addFlaw("order.open", "由岗位发起的才有发起的期限")
 	}
 }
 
@@ -127,17 +127,17 @@ func (d *Definition) Openers(o Open) []procedure.Role {
 }
 
 // checkWrittenText checks that a field of the child accepts a composed text.
-func (c *checker) written(text string, theirs childField) {
+func (c *checker) checkWrittenText(text string, theirs childField) {
 	if theirs.Type != "string" || len(theirs.OneOf) > 0 || theirs.Format != "" || theirs.widget != "" && theirs.widget != "textarea" {
-		c.flaw("order.open", "它的「%s」不是文字栏目，不能写成一句话带过去", theirs.Title)
-	} else if least := fill(text, func(string) string { return "某" }); !theirs.admits(least) {
-		c.flaw("order.open", "带给它的「%s」的文字太长", theirs.Title)
+		c.addFlaw("order.open", "它的「%s」不是文字栏目，不能写成一句话带过去", theirs.Title)
+	} else if least := substitute(text, func(string) string { return "某" }); !theirs.accepts(least) {
+		c.addFlaw("order.open", "带给它的「%s」的文字太长", theirs.Title)
 	}
 }
 
-// Untypable returns the fields of a child that cannot be filled in at the parent's task: all who see the parent read that answer, and
+// UntypableFields returns the fields of a child that cannot be filled in at the parent's task: all who see the parent read that answer, and
 // its attachments belong to the parent.
-func Untypable(child procedure.Procedure) []string {
+func UntypableFields(child procedure.Procedure) []string {
 	private, _ := child.Private() // a layout that cannot be read has none
 	var names []string
 	for name, f := range childFields(child) {
@@ -151,7 +151,7 @@ func Untypable(child procedure.Procedure) []string {
 
 // GivenFields returns the fields of a child's form that the parent supplies and the post cannot change. A text that is too long
 // for the child is left to the post to shorten. unitName returns the name of a unit by its code.
-func Given(child procedure.Procedure, form map[string]json.RawMessage, unitName func(string) string) (given []procedure.GivenField) {
+func GivenFields(child procedure.Procedure, form map[string]json.RawMessage, unitName func(string) string) (given []procedure.GivenField) {
 	fields := childFields(child)
 	for _, name := range slices.Sorted(maps.Keys(fields)) {
 		f := fields[name]
@@ -161,15 +161,15 @@ func Given(child procedure.Procedure, form map[string]json.RawMessage, unitName 
 		switch {
 		case isText && f.MaxLength != nil && int64(utf8.RuneCountInString(text)) > *f.MaxLength:
 		case value != nil && value != "":
-			given = append(given, procedure.GivenField{Field: name, Title: f.Title, Value: form[name], Text: f.words(value, unitName)})
-		case slices.Contains(Untypable(child), name):
+			given = append(given, procedure.GivenField{Field: name, Title: f.Title, Value: form[name], Text: f.formatValue(value, unitName)})
+		case slices.Contains(UntypableFields(child), name):
 			given = append(given, procedure.GivenField{Field: name, Title: f.Title})
 		}
 	}
 	return given
 }
 
-func (f childField) words(value any, unitName func(string) string) string {
+func (f childField) formatValue(value any, unitName func(string) string) string {
 	switch v := value.(type) {
 	case bool:
 		return map[bool]string{true: "是", false: "否"}[v]
@@ -179,9 +179,9 @@ func (f childField) words(value any, unitName func(string) string) string {
 		}
 		return strconv.FormatInt(int64(v), 10)
 	case []any:
-		return joined(v, func(one any) string { return f.words(one, unitName) })
+		return joinWords(v, func(one any) string { return f.formatValue(one, unitName) })
 	case string:
-		if c := f.choice(v); c != nil {
+		if c := f.findChoice(v); c != nil {
 			return cmp.Or(c.Title, v)
 		}
 		if f.isUnit() {
@@ -192,12 +192,12 @@ func (f childField) words(value any, unitName func(string) string) string {
 	return ""
 }
 
-func (d *Definition) openWords(o Open) string {
+func (d *Definition) describeOpenLine(o Open) string {
 	switch {
 	case o.Who != nil && o.Within != nil:
-		return o.Name() + "（" + d.who(*o.Who) + "在 " + o.Within.Length().String() + "内发起，等它的结果）"
+		return o.Name() + "（" + d.describeWho(*o.Who) + "在 " + o.Within.Length().String() + "内发起，等它的结果）"
 	case o.Who != nil:
-		return o.Name() + "（" + d.who(*o.Who) + "发起，等它的结果）"
+		return o.Name() + "（" + d.describeWho(*o.Who) + "发起，等它的结果）"
 	case o.Title != "":
 		return o.Title + "（自动发起，等它的结果）"
 	}
@@ -205,21 +205,21 @@ func (d *Definition) openWords(o Open) string {
 }
 
 // describeChildInputs describes a line's linked case and the values passed to it, with the child's titles if Children has them.
-func (d *Definition) givenWords(o Open) []string {
+func (d *Definition) describeChildInputs(o Open) []string {
 	child := d.Children[o.Kind]
 	fields := childFields(child)
 	list := func(names []string, from func(theirs string) string) string {
-		return joined(names, func(theirs string) string { return from(theirs) + " → " + cmp.Or(fields[theirs].Title, theirs) })
+		return joinWords(names, func(theirs string) string { return from(theirs) + " → " + cmp.Or(fields[theirs].Title, theirs) })
 	}
 	return []string{cmp.Or(child.Name, string(o.Kind)),
-		list(slices.Sorted(maps.Keys(o.Take)), func(theirs string) string { return d.fieldWord(o.Take[theirs]) }),
+		list(slices.Sorted(maps.Keys(o.Take)), func(theirs string) string { return d.fieldDisplayName(o.Take[theirs]) }),
 		list(slices.Sorted(maps.Keys(o.Set)), func(theirs string) string {
 			if f, known := fields[theirs]; known {
-				return "固定值 " + f.words(o.Set[theirs], func(string) string { return "" })
+				return "固定值 " + f.formatValue(o.Set[theirs], func(string) string { return "" })
 			}
-			return "固定值 " + constantWords(o.Set[theirs])
+			return "固定值 " + formatConstant(o.Set[theirs])
 		}),
-		list(o.written(), func(theirs string) string { return d.text(o.Write[theirs]) })}
+		list(o.writtenFields(), func(theirs string) string { return d.describeText(o.Write[theirs]) })}
 }
 
 // opensNeedFormat2 reports whether a line opens a case in a way that format 1 does not have, or reads its figures.
@@ -227,7 +227,7 @@ func (d *Definition) opensNeedFormat2() bool {
 	return slices.ContainsFunc(d.Lines(), func(l *Line) bool {
 		o := l.Open
 		return o != nil && (o.Title != "" || o.Who != nil || o.Within != nil || len(o.Write) > 0 || o.Fixed) ||
-			slices.ContainsFunc(d.reads(*l), func(name string) bool { return d.figure(name) != nil })
+			slices.ContainsFunc(d.namesRead(*l), func(name string) bool { return d.findFigure(name) != nil })
 	})
 }
 
@@ -236,18 +236,18 @@ func (o Open) Gives(field string) bool {
 	return o.Take[field] != "" || o.Set[field] != nil || o.Write[field] != ""
 }
 
-// keptBy reports whether a copy keeps what the law fixes of a template's line: the procedure and its constants.
-func (o *Open) keptBy(mine *Open) bool {
+// isKeptBy reports whether a copy keeps what the law fixes of a template's line: the procedure and its constants.
+func (o *Open) isKeptBy(mine *Open) bool {
 	if o == nil || !o.Fixed {
 		return true
 	}
 	return mine != nil && mine.Kind == o.Kind && !slices.ContainsFunc(slices.Collect(maps.Keys(o.Set)), func(field string) bool {
-		return constantWords(mine.Set[field]) != constantWords(o.Set[field])
+		return formatConstant(mine.Set[field]) != formatConstant(o.Set[field])
 	})
 }
 
 // assignee returns the post that gets a task at a line, or nil.
-func (l Line) asks() *Who {
+func (l Line) assignee() *Who {
 	switch {
 	case l.Ask != nil:
 		return &l.Ask.Who

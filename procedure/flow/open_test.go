@@ -31,7 +31,7 @@ func TestNesting(t *testing.T) {
 				all[kind].insert("done", Line{Name: string(child), Open: &Open{Kind: child}})
 			}
 		}
-		require.Equal(t, c.want, codes(Nesting("a", all)), name)
+		require.Equal(t, c.want, codes(CheckNesting("a", all)), name)
 	}
 }
 
@@ -51,7 +51,7 @@ func TestAChildsFormIsChecked(t *testing.T) {
 		Field{Name: "later", Type: procedure.FieldText, At: "review"})
 	check := func(theirs string, o Open) (flaws, warnings []string) {
 		child := Template("simple")
-		child.Form = []Field{*first(fields, func(f Field) bool { return f.Name == theirs })}
+		child.Form = []Field{*findFirst(fields, func(f Field) bool { return f.Name == theirs })}
 		p, err := Publish(child.Text(), "XW", "xw-child", 1)
 		require.NoError(t, err)
 		d := *parent
@@ -89,9 +89,9 @@ func TestAChildsFormIsChecked(t *testing.T) {
 func TestATitleBecomesItsCode(t *testing.T) {
 	t.Parallel()
 	p := procedure.Procedure{Schema: json.RawMessage(`{"properties":{"sort":{"type":"string","oneOf":[{"const":"LIFT","title":"电梯"}]},"name":{"type":"string"}}}`)}
-	require.JSONEq(t, `"LIFT"`, string(Coded(p, "sort", json.RawMessage(`"电梯"`))))
-	require.JSONEq(t, `"LIFT"`, string(Coded(p, "sort", json.RawMessage(`"LIFT"`))))
-	require.JSONEq(t, `"电梯"`, string(Coded(p, "name", json.RawMessage(`"电梯"`))))
+	require.JSONEq(t, `"LIFT"`, string(ToChildValue(p, "sort", json.RawMessage(`"电梯"`))))
+	require.JSONEq(t, `"LIFT"`, string(ToChildValue(p, "sort", json.RawMessage(`"LIFT"`))))
+	require.JSONEq(t, `"电梯"`, string(ToChildValue(p, "name", json.RawMessage(`"电梯"`))))
 }
 
 func TestWarnings(t *testing.T) {

@@ -76,7 +76,7 @@ func TestAFixedVoteIsKept(t *testing.T) {
 		d, template := voting(), voting()
 		template.Line("lost").When[0].Fixed = true
 		c.change(d)
-		flaws := lawOf(template).violations(d)
+		flaws := newLegalRules(template).violations(d)
 		require.Equal(t, c.lawful, len(flaws) == 0, "%s: %v", name, flaws)
 	}
 }

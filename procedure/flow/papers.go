@@ -18,7 +18,7 @@ const (
 	maxFiles   = 30
 )
 
-func (f Field) filesValue(raw json.RawMessage) (Value, error) {
+func (f Field) parseAttachments(raw json.RawMessage) (Value, error) {
 	var ids []string
 	if json.Unmarshal(raw, &ids) != nil || slices.ContainsFunc(ids, func(id string) bool { return id == "" || strings.Contains(id, " ") }) {
 		return Value{}, errMalformed
@@ -30,20 +30,20 @@ func (f Field) filesValue(raw json.RawMessage) (Value, error) {
 	return v, nil
 }
 
-func (r *reading) files(f Field, v Value) {
-	if int64(strings.Count(v.Is, " ")) >= f.most() {
-		r.block("form.range", f, "「%s」最多 %d 个文件", f.Title, f.most())
+func (r *formReader) checkAttachmentCount(f Field, v Value) {
+	if int64(strings.Count(v.Is, " ")) >= f.limit() {
+		r.addError("form.range", f, "「%s」最多 %d 个文件", f.Title, f.limit())
 	}
 }
 
 // checkAttachmentField refuses an attachment field in a register, whose readers could not open the files.
-func (c *checker) paper(f Field) {
+func (c *checker) checkAttachmentField(f Field) {
 	entered := func(e Entry) bool { return slices.Contains(e.Fields, f.Name) }
-	if f.Type == procedure.FieldFile && slices.ContainsFunc(c.d.entries(), entered) {
-		c.flaw("order.enter", "上传的材料不能记入台账：它留在办件里，从台账可以打开办件")
+	if f.Type == procedure.FieldFile && slices.ContainsFunc(c.d.registerEntries(), entered) {
+		c.addFlaw("order.enter", "上传的材料不能记入台账：它留在办件里，从台账可以打开办件")
 	}
 }
 
-func (d *Definition) hasPapers() bool {
+func (d *Definition) hasAttachmentFields() bool {
 	return slices.ContainsFunc(d.Form, func(f Field) bool { return f.Type == procedure.FieldFile })
 }

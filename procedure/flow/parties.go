@@ -21,7 +21,7 @@ func (i intake) Parties(_ context.Context, form []byte) ([]procedure.Party, erro
 }
 
 // recusedParties returns the parties that must recuse themselves from a stage; none if the definition assigns it to a community.
-func (d *Definition) excludes(seat procedure.Seat) []procedure.PartyKind {
+func (d *Definition) recusedParties(seat procedure.Seat) []procedure.PartyKind {
 	if len(d.Discreet) == 0 || seat.Role.Level() == procedure.Community {
 		return nil
 	}

@@ -64,12 +64,12 @@ func (t *Track) Reach(line string, carried bool) {
 	}
 }
 
-func (t *Track) done(line string) *Done {
-	return first(t.Done, func(d Done) bool { return d.Line == line })
+func (t *Track) findDone(line string) *Done {
+	return findFirst(t.Done, func(d Done) bool { return d.Line == line })
 }
 
 // passedIndexes returns the indexes of the lines that led to the walk's position or end, in order.
-func (t *Track) behind() (places []int) {
+func (t *Track) passedIndexes() (places []int) {
 	for _, v := range t.Walk.Path {
 		places = append(places, v.At)
 	}
@@ -81,9 +81,9 @@ func (t *Track) behind() (places []int) {
 
 // Clock returns the running clock with the given name, or nil.
 func (p Position) Clock(name string) *RunningClock {
-	return first(p.Clocks, func(k RunningClock) bool { return k.Name == name })
+	return findFirst(p.Clocks, func(k RunningClock) bool { return k.Name == name })
 }
 
-func (p Position) overdue(k *RunningClock) bool {
+func (p Position) isOverdue(k *RunningClock) bool {
 	return k != nil && !k.Held && !p.Now.Before(k.Deadline.Due)
 }

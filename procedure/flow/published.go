@@ -20,7 +20,7 @@ type Published struct {
 // Publish builds a Published version from the text of a definition that has passed Check.
 func Publish(text []byte, district string, kind procedure.Kind, version int) (*Published, error) {
 	var d Definition
-	if err := json.Unmarshal(text, &d); err != nil || !Readable(d.Format) {
+	if err := json.Unmarshal(text, &d); err != nil || !IsReadableFormat(d.Format) {
 		return nil, fmt.Errorf("definition %s, version %d, format %d cannot be read: %w", kind, version, d.Format, err)
 	}
 	p := d.Procedure()
@@ -30,11 +30,11 @@ func Publish(text []byte, district string, kind procedure.Kind, version int) (*P
 	if p.Schema, err = d.schema(); err != nil {
 		return nil, err
 	}
-	p.UI, err = json.Marshal(d.layout())
+	p.UI, err = json.Marshal(d.layoutHints())
 	return &Published{&d, text, p}, err
 }
 
-func (d *Definition) schema() (json.RawMessage, error) { return objectSchema(d.Name, d.members()) }
+func (d *Definition) schema() (json.RawMessage, error) { return objectSchema(d.Name, d.formMembers()) }
 
 // objectSchema describes a form, or a row of a table.
 func objectSchema(title string, fields []Field) (json.RawMessage, error) {
@@ -46,7 +46,7 @@ func objectSchema(title string, fields []Field) (json.RawMessage, error) {
 			return nil, err
 		}
 		properties = append(properties, property[1:len(property)-1])
-		if f.mandatory() && f.alwaysAsked() {
+		if f.isMandatory() && f.isAlwaysAsked() {
 			required = append(required, f.Name)
 		}
 	}
@@ -54,14 +54,14 @@ func objectSchema(title string, fields []Field) (json.RawMessage, error) {
 		"properties": json.RawMessage("{" + string(bytes.Join(properties, []byte(","))) + "}")})
 }
 
-// mandatory reports whether a field must be filled in wherever it is asked.
-func (f Field) mandatory() bool {
+// isMandatory reports whether a field must be filled in wherever it is asked.
+func (f Field) isMandatory() bool {
 	return !f.Optional && f.Type != procedure.FieldYes && f.Computed == nil
 }
 
-// alwaysAsked reports whether every filing, or every row, is asked for a field. Only these can be required by the schema. The layout
+// isAlwaysAsked reports whether every filing, or every row, is asked for a field. Only these can be required by the schema. The layout
 // lists the other mandatory fields as needed.
-func (f Field) alwaysAsked() bool { return f.At == "" && len(f.When) == 0 }
+func (f Field) isAlwaysAsked() bool { return f.At == "" && len(f.When) == 0 }
 
 func (f Field) schema() map[string]any {
 	s := map[string]any{"title": f.Title, "type": "string"}
@@ -73,24 +73,24 @@ func (f Field) schema() map[string]any {
 	}
 	switch f.Type {
 	case procedure.FieldText, procedure.FieldLong, procedure.FieldPhone:
-		s["maxLength"] = f.most()
+		s["maxLength"] = f.limit()
 	case procedure.FieldNumber, procedure.FieldMoney:
-		s["type"], s["minimum"], s["maximum"] = "integer", f.Least, f.most()
+		s["type"], s["minimum"], s["maximum"] = "integer", f.Least, f.limit()
 		if f.Places > 0 || f.Unit != "" {
 			s["places"], s["unit"] = f.Places, f.Unit
 		}
 	case procedure.FieldChoices:
 		one := Field{Type: procedure.FieldChoice, Choices: f.Choices}.schema()
-		s["type"], s["items"], s["uniqueItems"], s["minItems"], s["maxItems"] = "array", one, true, f.Least, f.most()
+		s["type"], s["items"], s["uniqueItems"], s["minItems"], s["maxItems"] = "array", one, true, f.Least, f.limit()
 	case procedure.FieldRows:
 		row, _ := objectSchema(f.Title, f.Columns) // it has only texts and numbers
-		s["type"], s["items"], s["minItems"], s["maxItems"] = "array", row, f.Least, f.most()
+		s["type"], s["items"], s["minItems"], s["maxItems"] = "array", row, f.Least, f.limit()
 	case procedure.FieldDate:
 		s["format"] = "date"
 	case procedure.FieldYes:
 		s["type"] = "boolean"
 	case procedure.FieldUnits, procedure.FieldFile:
-		s["type"], s["items"], s["uniqueItems"], s["maxItems"] = "array", map[string]any{"type": "string"}, true, f.most()
+		s["type"], s["items"], s["uniqueItems"], s["maxItems"] = "array", map[string]any{"type": "string"}, true, f.limit()
 	case procedure.FieldChoice:
 		var choices []map[string]string
 		for _, c := range f.Choices {
@@ -102,7 +102,7 @@ func (f Field) schema() map[string]any {
 }
 
 // layoutHints returns the console's hints for the form: a section for the filing, and one for each stage with fields.
-func (d *Definition) layout() map[string]any {
+func (d *Definition) layoutHints() map[string]any {
 	type section struct {
 		Title  string   `json:"title"`
 		Fields []string `json:"fields"`
@@ -110,7 +110,7 @@ func (d *Definition) layout() map[string]any {
 	var sections []section
 	var brief, anywhere, needed []string
 	widgets, only, shared, when := map[string]string{}, map[string][]string{}, map[string]string{}, map[string]map[string]any{}
-	for _, f := range d.members() {
+	for _, f := range d.formMembers() {
 		title := d.Name
 		if s := d.Stage(f.At); s != nil {
 			title = s.Title
@@ -118,7 +118,7 @@ func (d *Definition) layout() map[string]any {
 		if !slices.ContainsFunc(sections, func(s section) bool { return s.Title == title }) {
 			sections = append(sections, section{Title: title})
 		}
-		s := first(sections, func(s section) bool { return s.Title == title })
+		s := findFirst(sections, func(s section) bool { return s.Title == title })
 		s.Fields = append(s.Fields, f.Name)
 		if w := d.widget(f); w != "" {
 			widgets[f.Name] = w
@@ -128,7 +128,7 @@ func (d *Definition) layout() map[string]any {
 				widgets[f.Name+"."+column.Name] = w
 			}
 		}
-		if f.Level == procedure.Community && (f.Name != d.Concerned || f.Type == procedure.FieldUnits && slices.ContainsFunc(d.Starts, inCommunity)) {
+		if f.Level == procedure.Community && (f.Name != d.Concerned || f.Type == procedure.FieldUnits && slices.ContainsFunc(d.Starts, isCommunityRole)) {
 			anywhere = append(anywhere, f.Name) // the intake does not limit it to the filer's own
 		}
 		if len(f.Only) > 0 {
@@ -138,12 +138,12 @@ func (d *Definition) layout() map[string]any {
 			shared[f.Name] = f.Shared
 		}
 		if len(f.When) > 0 {
-			when[f.Name] = d.asked(f)
+			when[f.Name] = d.askingConditions(f)
 		}
-		if f.mandatory() && !f.alwaysAsked() {
+		if f.isMandatory() && !f.isAlwaysAsked() {
 			needed = append(needed, f.Name)
 		}
-		if f.alwaysAsked() && (!f.Optional || f.Type == procedure.FieldPhone) && f.Type != procedure.FieldYes {
+		if f.isAlwaysAsked() && (!f.Optional || f.Type == procedure.FieldPhone) && f.Type != procedure.FieldYes {
 			brief = append(brief, f.Name)
 		}
 	}
@@ -158,18 +158,18 @@ func (d *Definition) layout() map[string]any {
 	if len(anywhere) > 0 {
 		hints["anywhere"] = anywhere
 	}
-	if slices.ContainsFunc(d.Lines(), func(l *Line) bool { return slices.Contains(l.Ask.Revised(), d.Concerned) }) {
+	if slices.ContainsFunc(d.Lines(), func(l *Line) bool { return slices.Contains(l.Ask.RevisedFields(), d.Concerned) }) {
 		hints["movable"] = d.Concerned
 	}
 	if d.Reopen != nil {
 		hints["stressed"] = []string{d.Reopen.Reason}
 	}
-	d.computedHints(hints)
-	d.tableHints(widgets, only)
+	d.addComputedHints(hints)
+	d.addTableHints(widgets, only)
 	return hints
 }
 
-func inCommunity(r procedure.Role) bool { return r.Level() == procedure.Community }
+func isCommunityRole(r procedure.Role) bool { return r.Level() == procedure.Community }
 
 // widget returns the control for a field's type, or "" if the schema is enough.
 func (f Field) widget() string {
@@ -177,7 +177,7 @@ func (f Field) widget() string {
 	case procedure.FieldLong:
 		return "textarea"
 	case procedure.FieldNumber:
-		return when(f.since2(), "decimal")
+		return textIf(f.needsFormat2(), "decimal")
 	case procedure.FieldRows:
 		return procedure.WidgetTable
 	case procedure.FieldMoney, procedure.FieldDate, procedure.FieldFile, procedure.FieldID:
@@ -189,7 +189,7 @@ func (f Field) widget() string {
 }
 
 func (d *Definition) widget(f Field) string {
-	if e := first(d.entries(), func(e Entry) bool { return e.Fields[0] == f.Name && d.mergesByName(e) }); e != nil {
+	if e := findFirst(d.registerEntries(), func(e Entry) bool { return e.Fields[0] == f.Name && d.mergesByName(e) }); e != nil {
 		return "register:" + e.Register
 	}
 	return f.widget()
@@ -200,7 +200,7 @@ func (d *Definition) mergesByName(e Entry) bool {
 	return d.hasColumns(e) && d.Row(e).WithDefaults().Key == procedure.KeyName
 }
 
-func (d *Definition) entries() (all []Entry) {
+func (d *Definition) registerEntries() (all []Entry) {
 	for _, l := range d.Lines() {
 		if l.Enter != nil {
 			all = append(all, *l.Enter)
@@ -210,7 +210,7 @@ func (d *Definition) entries() (all []Entry) {
 }
 
 // askingConditions returns, for each field that f depends on, the values with which f is asked for.
-func (d *Definition) asked(f Field) map[string]any {
+func (d *Definition) askingConditions(f Field) map[string]any {
 	when := map[string]any{}
 	for _, t := range f.When {
 		of := d.Field(t.Of)

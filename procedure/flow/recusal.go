@@ -16,14 +16,14 @@ func (d *Definition) markJudging(p *procedure.Procedure) {
 	for i := range p.Stages {
 		s := &p.Stages[i]
 		line := d.Line(s.Name)
-		if !p.Opens(s.Seat.Role) || line == nil || !byPerson(line) {
+		if !p.CanBeOpenedFor(s.Seat.Role) || line == nil || !isHumanStage(line) {
 			continue
 		}
 		other := func(o procedure.Stage) bool { return o.Seat.Role != s.Seat.Role }
-		outside := func(o procedure.Stage) bool { return !p.Opens(o.Seat.Role) }
+		outside := func(o procedure.Stage) bool { return !p.CanBeOpenedFor(o.Seat.Role) }
 		independent := func(o procedure.Stage) bool { return outside(o) || o.Seat.Role.Level() != s.Seat.Role.Level() }
 		forOthers := d.Public || len(d.Starts) > 1 || s.Seat.Role.Level() == procedure.Community
-		agrees := line.Ask.Answer(procedure.Agree) != nil || slices.ContainsFunc(line.Ask.Answers, Answer.saysYes)
+		agrees := line.Ask.Answer(procedure.Agree) != nil || slices.ContainsFunc(line.Ask.Answers, Answer.isConsent)
 		decides := (d.rejects(line) || d.choosesEnd(line)) && (agrees || !d.resubmits(line))
 		s.Judges = decides && !(forOthers && slices.ContainsFunc(p.Stages[i+1:], independent)) || agrees && !slices.ContainsFunc(p.Stages, other)
 		s.Screens = decides && (agrees || !slices.ContainsFunc(p.Stages[:i], outside))
@@ -35,7 +35,7 @@ func (d *Definition) markJudging(p *procedure.Procedure) {
 func markCallBacks(stages []procedure.Stage) {
 	for i := range stages {
 		s := &stages[i]
-		if !slices.ContainsFunc(s.Options, procedure.Option.CallsBack) {
+		if !slices.ContainsFunc(s.Options, procedure.Option.IsCallBack) {
 			continue
 		}
 		for _, work := range stages {
@@ -51,7 +51,7 @@ func markCallBacks(stages []procedure.Stage) {
 func (d *Definition) resubmits(stage *Line) bool {
 	return stage.Ask.Corrects && slices.ContainsFunc(stage.Ask.Answers, func(a Answer) bool {
 		to := d.Line(a.Then)
-		return a.Then == Back || to != nil && to.Ask != nil && d.later(stage.Name, a.Then)
+		return a.Then == Back || to != nil && to.Ask != nil && d.isLater(stage.Name, a.Then)
 	})
 }
 
@@ -60,7 +60,7 @@ func (d *Definition) rejects(stage *Line) bool {
 	return slices.ContainsFunc(stage.Ask.Answers, func(a Answer) bool {
 		to := d.Line(a.Then)
 		if to != nil && to.Issue != nil {
-			to = &Line{End: refusalBehind(to, d.lists()...)}
+			to = &Line{End: refusalAfterDocuments(to, d.allLists()...)}
 		}
 		return a.Then != "" && to != nil && to.End != nil && (to.End.State == procedure.Rejected || to.End.State == procedure.Refused)
 	})
@@ -72,12 +72,12 @@ func (d *Definition) choosesEnd(stage *Line) bool {
 	g, answers := newRoutes(d, stage, nil), stage.Ask.Answers
 	ends := make([][]*Line, len(answers))
 	for i, a := range answers {
-		ends[i] = slices.DeleteFunc(g.reach(a, func(l *Line) bool { return l.Ask != nil }), func(l *Line) bool { return l.End == nil })
+		ends[i] = slices.DeleteFunc(g.reachableAfter(a, func(l *Line) bool { return l.Ask != nil }), func(l *Line) bool { return l.End == nil })
 	}
 	last := !slices.ContainsFunc(ends, func(reached []*Line) bool { return len(reached) == 0 })
 	for i, a := range answers {
 		differs := func(end *Line) bool { return !slices.Contains(ends[i], end) }
-		if (last || a.saysYes()) && slices.ContainsFunc(slices.Concat(ends...), differs) {
+		if (last || a.isConsent()) && slices.ContainsFunc(slices.Concat(ends...), differs) {
 			return true
 		}
 	}

@@ -16,7 +16,7 @@ type Written struct {
 
 // Registers returns what the definition writes, once for each register.
 func (d *Definition) Registers() (all []Written) {
-	entries := d.entries()
+	entries := d.registerEntries()
 	for _, e := range entries {
 		if !d.hasColumns(e) || slices.ContainsFunc(all, func(w Written) bool { return w.Register == e.Register }) {
 			continue
@@ -45,26 +45,26 @@ func addNew(list []string, texts ...string) []string {
 // CheckPast validates values that were recorded outside of any case, as the form would. No field is required and no day has to lie ahead.
 // Units, rows and files are left to the caller.
 func (d *Definition) CheckPast(values map[string]json.RawMessage, today calendar.Date) []procedure.Finding {
-	r := &reading{intake: intake{Published: &Published{Definition: d}}, today: today}
+	r := &formReader{intake: intake{Published: &Published{Definition: d}}, today: today}
 	for _, f := range d.Form {
-		v, err := f.value(values[f.Name])
+		v, err := f.parseValue(values[f.Name])
 		if err != nil || v.Is == "" {
 			continue
 		}
 		switch f.Type {
 		case procedure.FieldText, procedure.FieldLong, procedure.FieldPhone:
-			r.text(f, v.Is)
+			r.checkText(f, v.Is)
 		case procedure.FieldNumber, procedure.FieldMoney:
-			r.number(f, v.Is)
+			r.checkNumber(f, v.Is)
 		case procedure.FieldChoices:
-			r.choices(f, v)
+			r.checkChoices(f, v)
 		case procedure.FieldID:
-			r.card(f, v.Is)
+			r.checkIdentityNumber(f, v.Is)
 		case procedure.FieldDate:
 			if v.Is < r.values.Get(f.Within).Is {
-				r.block("form.within", f, "「%s」不能早于「%s」", f.Title, d.Field(f.Within).Title)
+				r.addError("form.within", f, "「%s」不能早于「%s」", f.Title, d.Field(f.Within).Title)
 			} else if f.Happened != "" && v.Is > today.String() {
-				r.block("form.date", f, "「%s」不能晚于今天", f.Title)
+				r.addError("form.date", f, "「%s」不能晚于今天", f.Title)
 			}
 		}
 		r.values = append(r.values, v)

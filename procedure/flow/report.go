@@ -23,13 +23,13 @@ const reopenedPrefix = "【重办】"
 
 // usesReporting reports whether a definition has any construct of this file.
 func (d *Definition) usesReporting() bool {
-	return len(d.Urgent) > 0 || d.Reopen != nil || d.Joins() || d.revisable() || slices.ContainsFunc(d.Lines(), func(l *Line) bool {
+	return len(d.Urgent) > 0 || d.Reopen != nil || d.Joins() || d.isRevisable() || slices.ContainsFunc(d.Lines(), func(l *Line) bool {
 		return l.Ask != nil && len(l.Ask.SilenceWhen) > 0
 	})
 }
 
-func (d *Definition) revisable() bool {
-	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return len(l.Ask.Revised()) > 0 })
+func (d *Definition) isRevisable() bool {
+	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return len(l.Ask.RevisedFields()) > 0 })
 }
 
 // Joins reports whether some answer joins a case to another.
@@ -42,8 +42,8 @@ func (d *Definition) Joins() bool {
 // Lapses reports whether the stage ends unanswered when its period is over, in a case with these values.
 func (s *Stage) Lapses(values Values) bool { return s.Silence != "" && values.Hold(s.SilenceWhen) }
 
-// Revised names the filed fields that an answer of the stage can change. A nil stage has none.
-func (s *Stage) Revised() (fields []string) {
+// RevisedFields names the filed fields that an answer of the stage can change. A nil stage has none.
+func (s *Stage) RevisedFields() (fields []string) {
 	if s != nil {
 		for _, a := range s.Answers {
 			fields = append(fields, a.Revises...)
@@ -61,7 +61,7 @@ func (d *Definition) SetOnReopening(field string) bool {
 }
 
 func (d *Definition) titlePrefix(form Values) string {
-	return when(d.IsUrgent(form), "【紧急】") + when(d.Reopen != nil && form.Get(d.Reopen.Mark).Is != "", reopenedPrefix)
+	return textIf(d.IsUrgent(form), "【紧急】") + textIf(d.Reopen != nil && form.Get(d.Reopen.Mark).Is != "", reopenedPrefix)
 }
 
 // Class holds the facts of a form that decide who sees the case and how urgent it is.
@@ -76,8 +76,8 @@ func (d *Definition) Classify(raw []byte) Class {
 	_ = json.Unmarshal(raw, &form) // the intake refuses one that cannot be read
 	var values Values
 	for _, f := range d.Form {
-		v, _ := f.value(form[f.Name])
-		v.Group = cmp.Or(f.choice(v.Is), &Choice{}).Group
+		v, _ := f.parseValue(form[f.Name])
+		v.Group = cmp.Or(f.findChoice(v.Is), &Choice{}).Group
 		values = append(values, v)
 	}
 	return Class{values.Get(d.Concerned).Is, len(d.Discreet) > 0 && values.Hold(d.Discreet), d.IsUrgent(values)}
@@ -101,8 +101,8 @@ func (d *Definition) ReopenedForm(old []byte, number, reason string) (json.RawMe
 
 // obsoleteFields returns the filed fields that a revision makes obsolete, each set to nil for removal: consent to pass on a
 // telephone number does not hold for a complaint.
-func (r *reading) unasked() map[string]any {
-	revised, removed := r.Definition.Stage(r.who.Stage).Revised(), map[string]any{}
+func (r *formReader) obsoleteFields() map[string]any {
+	revised, removed := r.Definition.Stage(r.who.Stage).RevisedFields(), map[string]any{}
 	for _, f := range r.Definition.Form {
 		if slices.ContainsFunc(f.When, func(t Test) bool { return slices.Contains(revised, t.Of) }) && !r.values.Hold(f.When) {
 			removed[f.Name] = nil
@@ -117,7 +117,7 @@ func (s *Stage) compileReporting(out *procedure.Stage) {
 		out.Silence = procedure.Duty
 	}
 	for i, a := range s.Answers {
-		if len(s.Revised()) > 0 {
+		if len(s.RevisedFields()) > 0 {
 			out.Options[i].SkipsForm = len(a.Revises) == 0
 		}
 		o := &out.Options[i]
@@ -132,19 +132,19 @@ func (s *Stage) compileReporting(out *procedure.Stage) {
 	}
 }
 
-func (d *Definition) reportingStatements(all *statements) {
-	all.add("10", "紧急事项", d.all(d.Urgent))
+func (d *Definition) addReportingStatements(all *statements) {
+	all.add("10", "紧急事项", d.describeTests(d.Urgent))
 	words := ""
 	if r := d.Reopen; r != nil {
-		words = "办结后 " + r.Within.Length().String() + "内，勾上" + d.fieldWord(r.Mark) + "，情况写在" + d.fieldWord(r.Reason)
+		words = "办结后 " + r.Within.Length().String() + "内，勾上" + d.fieldDisplayName(r.Mark) + "，情况写在" + d.fieldDisplayName(r.Reason)
 	}
 	all.add("11", "居民要求重办", words)
 }
 
-func (d *Definition) reportingWords(a Answer) []string {
+func (d *Definition) describeRevisionOrJoin(a Answer) []string {
 	switch {
 	case len(a.Revises) > 0:
-		return []string{"更正" + joined(a.Revises, d.fieldWord)}
+		return []string{"更正" + joinWords(a.Revises, d.fieldDisplayName)}
 	case a.Joins:
 		return []string{"随另一件办结；撤销并案的"}
 	}

@@ -45,7 +45,7 @@ func TestTheTitleMarksAnEmergency(t *testing.T) {
 func TestTheLayoutOfAReport(t *testing.T) {
 	t.Parallel()
 	report := Template("report")
-	require.Equal(t, report.Concerned, report.layout()["movable"])
-	require.Equal(t, []string{"still"}, report.layout()["stressed"], "the dispatcher reads why it was reopened")
-	require.NotContains(t, Template("fund").layout(), "movable")
+	require.Equal(t, report.Concerned, report.layoutHints()["movable"])
+	require.Equal(t, []string{"still"}, report.layoutHints()["stressed"], "the dispatcher reads why it was reopened")
+	require.NotContains(t, Template("fund").layoutHints(), "movable")
 }

@@ -15,8 +15,8 @@ const (
 	Opposed   procedure.Answer = "opposed"
 )
 
-// investigation names the stage to which objections to a line lead, or "" if it takes none.
-func (l Line) investigation() string {
+// objectionStage names the stage to which objections to a line lead, or "" if it takes none.
+func (l Line) objectionStage() string {
 	if l.Show == nil {
 		return ""
 	}
@@ -25,8 +25,8 @@ func (l Line) investigation() string {
 
 // indexAfterDisplay returns the index of the line after a display that takes objections. Without objections their stage is
 // skipped.
-func afterDisplay(list []Line, at int, result procedure.Answer) int {
-	stage := index(list, list[at].investigation())
+func indexAfterDisplay(list []Line, at int, result procedure.Answer) int {
+	stage := lineIndex(list, list[at].objectionStage())
 	switch {
 	case result == Opposed:
 		return stage
@@ -36,10 +36,10 @@ func afterDisplay(list []Line, at int, result procedure.Answer) int {
 	return at + 1
 }
 
-func (d *Definition) investigations() (stages []string) {
+func (d *Definition) objectionStages() (stages []string) {
 	for _, l := range d.Lines() {
-		if l.investigation() != "" {
-			stages = append(stages, l.investigation())
+		if l.objectionStage() != "" {
+			stages = append(stages, l.objectionStage())
 		}
 	}
 	return stages
@@ -47,10 +47,10 @@ func (d *Definition) investigations() (stages []string) {
 
 // involvesResidents reports whether a definition has one of the constructs of this file.
 func (d *Definition) involvesResidents() bool {
-	return len(d.investigations()) > 0 || slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Ask != nil && l.Ask.ofApplicant() })
+	return len(d.objectionStages()) > 0 || slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Ask != nil && l.Ask.isCorrectedByResident() })
 }
 
-func (s *Stage) ofApplicant() bool {
+func (s *Stage) isCorrectedByResident() bool {
 	return s.Corrects && slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Resident != "" })
 }
 
@@ -59,61 +59,61 @@ func (d *Definition) ResidentFields() []Field {
 	return slices.DeleteFunc(slices.Clone(d.Form), func(f Field) bool { return f.At != "" || d.SetOnReopening(f.Name) || f.ForStaff() })
 }
 
-// Routing names the filed fields that decided who may see the case. A resident cannot correct them.
-func (d *Definition) Routing() []string { return append(namesIn(d.Discreet...), d.Concerned) }
+// RoutingFields names the filed fields that decided who may see the case. A resident cannot correct them.
+func (d *Definition) RoutingFields() []string { return append(namesIn(d.Discreet...), d.Concerned) }
 
-// objections checks that the objections to a notice reach a stage which cannot be left without replying to them.
-func (c *checker) objections(list []Line, l Line, in place) {
-	if l.investigation() == "" {
+// checkObjections checks that the objections to a notice reach a stage which cannot be left without replying to them.
+func (c *checker) checkObjections(list []Line, l Line, in listContext) {
+	if l.objectionStage() == "" {
 		return
 	}
-	at := index(list, l.investigation())
+	at := lineIndex(list, l.objectionStage())
 	switch {
 	case l.Show.For == nil || l.Show.For.Unit == calendar.Hour:
-		c.flaw("objections", "有公示期的公告才能收异议，公示期不能按小时算")
-	case in.beside:
-		c.flaw("objections", "同时办理的分支里的公示不能收异议：请把它移到分支外面")
+		c.addFlaw("objections", "有公示期的公告才能收异议，公示期不能按小时算")
+	case in.parallel:
+		c.addFlaw("objections", "同时办理的分支里的公示不能收异议：请把它移到分支外面")
 	case at < 0 || list[at].Ask == nil:
-		c.flaw("objections", "请选择有异议时交给哪个环节核查，它须和公示在同一层")
+		c.addFlaw("objections", "请选择有异议时交给哪个环节核查，它须和公示在同一层")
 	case len(list[at].When) > 0 || list[at].Ask.Silence != "" || len(list[at].Ask.Back) > 0:
-		c.flaw("objections", "%s要答复每一条异议，不能带条件、退回，也不能到期自动往下走", c.d.called(list[at].Name))
-	case list[at].Ask.ofApplicant() || list[at].Ask.Sign != procedure.Single && list[at].Ask.Sign != procedure.Any:
-		c.flaw("objections", "%s核查异议，须由一个岗位办理：不能是会签，也不能由申请人自己办", c.d.called(list[at].Name))
+		c.addFlaw("objections", "%s要答复每一条异议，不能带条件、退回，也不能到期自动往下走", c.d.displayName(list[at].Name))
+	case list[at].Ask.isCorrectedByResident() || list[at].Ask.Sign != procedure.Single && list[at].Ask.Sign != procedure.Any:
+		c.addFlaw("objections", "%s核查异议，须由一个岗位办理：不能是会签，也不能由申请人自己办", c.d.displayName(list[at].Name))
 	}
 }
 
 // checkResidentAnswer checks an answer that the resident reads or gives, or that asks the resident for a correction.
-func (c *checker) residentAnswer(list []Line, i int, a Answer) {
+func (c *checker) checkResidentAnswer(list []Line, i int, a Answer) {
 	l, to := list[i], c.d.Line(a.Then)
 	if a.Then == "" && i+1 < len(list) {
 		to = &list[i+1]
 	}
 	switch {
 	case (a.Told || a.Resident != "") && !c.d.Public:
-		c.flaw("answer.resident", "「%s」：居民提交的事项才能告知居民，或者由居民答复", a.Label)
+		c.addFlaw("answer.resident", "「%s」：居民提交的事项才能告知居民，或者由居民答复", a.Label)
 	case a.Resident != "" && (a.Names != nil || a.Attachment || l.Ask.Sign != procedure.Single):
-		c.flaw("answer.resident", "「%s」：由居民作的答复不能派单、会签或要附件；要他补材料，请用申请表里的材料栏目", a.Label)
-	case a.Resident != "" && len(c.d.askedAt(l.Name)) > 0:
-		c.flaw("answer.resident", "「%s」：居民只能改他自己的申请表，这个环节不能另有栏目", a.Label)
-	case to != nil && to.Name != l.Name && len(to.When) == 0 && to.Ask != nil && to.Ask.ofApplicant() && !(a.Told && a.Opinion):
-		c.flaw("answer.resident", "「%s」以后要居民补正，须写意见并告知居民：否则他不知道补什么", a.Label)
+		c.addFlaw("answer.resident", "「%s」：由居民作的答复不能派单、会签或要附件；要他补材料，请用申请表里的材料栏目", a.Label)
+	case a.Resident != "" && len(c.d.fieldsAskedAt(l.Name)) > 0:
+		c.addFlaw("answer.resident", "「%s」：居民只能改他自己的申请表，这个环节不能另有栏目", a.Label)
+	case to != nil && to.Name != l.Name && len(to.When) == 0 && to.Ask != nil && to.Ask.isCorrectedByResident() && !(a.Told && a.Opinion):
+		c.addFlaw("answer.resident", "「%s」以后要居民补正，须写意见并告知居民：否则他不知道补什么", a.Label)
 	}
 }
 
 // exploreDisplay calls after for both results of a display that takes objections.
-func (e *explorer) display(l Line, t trail, after func(trail, Result)) {
+func (e *explorer) exploreDisplay(l Line, t trail, after func(trail, Result)) {
 	for n, result := range []procedure.Answer{Unopposed, Opposed} {
 		r := Result{Answer: result}
-		after(t.then(trail{state: t.state, steps: []Step{{Line: l.Name, Result: r}}, marks: []string{mark(l, n, string(result))}, takes: true}), r)
+		after(t.followedBy(trail{state: t.state, steps: []Step{{Line: l.Name, Result: r}}, marks: []string{answerMark(l, n, string(result))}, takesTime: true}), r)
 	}
 }
 
 // describeObjections returns the clause on objections that follows the description of a display.
-func (d *Definition) objectionWords(l Line) string {
-	if l.investigation() == "" {
+func (d *Definition) describeObjections(l Line) string {
+	if l.objectionStage() == "" {
 		return ""
 	}
-	if s := d.Stage(l.investigation()); s != nil {
+	if s := d.Stage(l.objectionStage()); s != nil {
 		return "；有异议的，期满后交「" + s.Title + "」"
 	}
 	return "；收异议"

@@ -103,11 +103,11 @@ func (d *Definition) scheduledPost() Who {
 	return w
 }
 
-// longestPeriod is the length of 2027年第1季度, in characters.
-const longestPeriod = 9
+// maxPeriodLength is the length of 2027年第1季度, in characters.
+const maxPeriodLength = 9
 
 // checkSchedule checks that a scheduled filing is accepted without any user input.
-func (c *checker) schedule() {
+func (c *checker) checkSchedule() {
 	d, s := c.d, c.d.Schedule
 	if s == nil || len(d.Starts) == 0 {
 		return
@@ -116,40 +116,40 @@ func (c *checker) schedule() {
 	post := d.scheduledPost()
 	level, period, unit := post.Role.Level(), d.Field(s.PeriodField), d.Field(s.UnitField)
 	plain := func(f *Field, t procedure.FieldType) bool {
-		return f != nil && f.Type == t && c.always(f.Name) && len(f.Only) == 0
+		return f != nil && f.Type == t && c.isAlwaysFiled(f.Name) && len(f.Only) == 0
 	}
-	c.named(post)
+	c.checkNamedHolders(post)
 	switch {
 	case !s.Valid():
-		c.flaw("schedule", "请选择每月、每季度或每年，在其中的第几个月、1 至 31 日")
+		c.addFlaw("schedule", "请选择每月、每季度或每年，在其中的第几个月、1 至 31 日")
 	case d.Public:
-		c.flaw("schedule", "居民提交的事项不能按期自动发起")
+		c.addFlaw("schedule", "居民提交的事项不能按期自动发起")
 	case level != procedure.Community && level != procedure.Street && len(s.Units) == 0:
-		c.flaw("schedule", "%s不是社区或街道的岗位，请指定为哪些单位发起", d.postTitle(post.Role))
-	case !plain(period, procedure.FieldText) || period.most() < longestPeriod:
-		c.flaw("schedule", "哪一期，要记在一个发起时必填、不保密、至少能写 %d 个字的单行文字栏目里", longestPeriod)
+		c.addFlaw("schedule", "%s不是社区或街道的岗位，请指定为哪些单位发起", d.postTitle(post.Role))
+	case !plain(period, procedure.FieldText) || period.limit() < maxPeriodLength:
+		c.addFlaw("schedule", "哪一期，要记在一个发起时必填、不保密、至少能写 %d 个字的单行文字栏目里", maxPeriodLength)
 	case !plain(unit, procedure.FieldUnit) || unit.Level != level:
-		c.flaw("schedule", "哪个单位，要记在一个发起时必填、不保密、选一个%s的栏目里：办件记在%s名下", level.Title(), d.postTitle(post.Role))
+		c.addFlaw("schedule", "哪个单位，要记在一个发起时必填、不保密、选一个%s的栏目里：办件记在%s名下", level.Title(), d.postTitle(post.Role))
 	default:
-		c.untyped(s)
+		c.checkScheduledForm(s)
 	}
 }
 
 // checkScheduledForm checks that the title names period and unit, and that a scheduled filing needs no other field.
-func (c *checker) untyped(s *Schedule) {
-	if names := variables(c.d.Title); !slices.Contains(names, s.PeriodField) || !slices.Contains(names, s.UnitField) {
-		c.flaw("schedule", "办件的标题里要有%s和%s，各期、各单位的办件才分得清", c.d.called(s.UnitField), c.d.called(s.PeriodField))
+func (c *checker) checkScheduledForm(s *Schedule) {
+	if names := variablesIn(c.d.Title); !slices.Contains(names, s.PeriodField) || !slices.Contains(names, s.UnitField) {
+		c.addFlaw("schedule", "办件的标题里要有%s和%s，各期、各单位的办件才分得清", c.d.displayName(s.UnitField), c.d.displayName(s.PeriodField))
 	}
 	for _, f := range c.d.Form {
 		asked := f.At == "" && Values{}.Hold(f.When) // a scheduled filing has no choice and no tick
 		if asked && !f.Optional && f.Type != procedure.FieldYes && f.Name != s.PeriodField && f.Name != s.UnitField {
 			c.at = Flaw{Field: f.Name, Message: "栏目「" + f.Title + "」"}
-			c.flaw("schedule", "按期自动发起时没有人填表。请改到某个环节填写，或者改成可以不填")
+			c.addFlaw("schedule", "按期自动发起时没有人填表。请改到某个环节填写，或者改成可以不填")
 		}
 	}
 }
 
-func (d *Definition) scheduleWords() string {
+func (d *Definition) describeSchedule() string {
 	s := d.Schedule
 	if s == nil {
 		return ""
@@ -157,8 +157,8 @@ func (d *Definition) scheduleWords() string {
 	month := map[Cycle]string{Quarterly: "第 " + strconv.Itoa(max(s.Month, 1)) + " 个月", Yearly: " " + strconv.Itoa(max(s.Month, 1)) + " 月"}[s.Every]
 	units := "每个" + d.scheduledPost().Role.Level().Title()
 	if len(s.Units) > 0 {
-		units = joined(s.Units, func(u NamedUnit) string { return u.Name })
+		units = joinWords(s.Units, func(u NamedUnit) string { return u.Name })
 	}
-	return fmt.Sprintf("%s%s %d 日，为%s各发起一件；%s记%s，%s记单位", s.Every.Title(), month, s.Day, units, d.fieldWord(s.PeriodField),
-		map[bool]string{true: "上一期", false: "本期"}[s.Previous], d.fieldWord(s.UnitField))
+	return fmt.Sprintf("%s%s %d 日，为%s各发起一件；%s记%s，%s记单位", s.Every.Title(), month, s.Day, units, d.fieldDisplayName(s.PeriodField),
+		map[bool]string{true: "上一期", false: "本期"}[s.Previous], d.fieldDisplayName(s.UnitField))
 }

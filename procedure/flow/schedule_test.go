@@ -78,6 +78,6 @@ func TestFlawsOfASchedule(t *testing.T) {
 	} {
 		d := scheduled()
 		plant(d)
-		require.Contains(t, string(encoded(Check(d).Flaws)), says)
+		require.Contains(t, string(mustMarshal(Check(d).Flaws)), says)
 	}
 }

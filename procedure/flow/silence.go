@@ -20,37 +20,37 @@ func (d *Definition) SilenceConsents(stage string, values Values) *Answer {
 	}
 	g := newRoutes(d, own, values)
 	granting := slices.DeleteFunc(slices.Clone(own.Ask.Answers), func(a Answer) bool {
-		return a.Danger || a.Answer == procedure.Object || !g.completes(a, nil)
+		return a.Danger || a.Answer == procedure.Object || !g.canComplete(a, nil)
 	})
-	explicit := first(granting, Answer.saysYes)
+	explicit := findFirst(granting, Answer.isConsent)
 	if len(granting) == 0 || len(granting) == len(own.Ask.Answers) && len(own.Ask.Back) == 0 && explicit == nil {
 		return nil // the stage is no approval
 	}
-	for _, reached := range g.reach(Answer{Answer: procedure.Silent, Then: own.Ask.Silence}, decides) {
-		leadsThere := func(a Answer) bool { return a.saysYes() && slices.Contains(g.reach(a, decides), reached) }
+	for _, reached := range g.reachableAfter(Answer{Answer: procedure.Silent, Then: own.Ask.Silence}, isDecision) {
+		leadsThere := func(a Answer) bool { return a.isConsent() && slices.Contains(g.reachableAfter(a, isDecision), reached) }
 		switch {
-		case reached == own || !approves(reached) && !decides(reached):
+		case reached == own || !isApproval(reached) && !isDecision(reached):
 		case slices.ContainsFunc(granting, leadsThere):
-			return first(granting, leadsThere)
-		case approves(reached) || !slices.ContainsFunc(granting, func(a Answer) bool { return g.completes(a, reached) }):
+			return findFirst(granting, leadsThere)
+		case isApproval(reached) || !slices.ContainsFunc(granting, func(a Answer) bool { return g.canComplete(a, reached) }):
 			return cmp.Or(explicit, &granting[0])
 		}
 	}
 	return nil
 }
 
-// saysYes reports whether the button of an answer reads as consent. Its code says nothing: the editor keeps it when the label changes.
-func (a Answer) saysYes() bool {
+// isConsent reports whether the button of an answer reads as consent. Its code says nothing: the editor keeps it when the label changes.
+func (a Answer) isConsent() bool {
 	return !strings.ContainsAny(a.Label, "不未没") &&
 		slices.ContainsFunc([]string{"同意", "批准", "通过", "准予"}, func(word string) bool { return strings.Contains(a.Label, word) })
 }
 
-// decides reports whether a line is a stage at which a person has a choice to make.
-func decides(l *Line) bool {
-	return byPerson(l) && (len(l.Ask.Answers) > 1 || len(l.Ask.Back) > 0 || l.Ask.Answers[0].saysYes())
+// isDecision reports whether a line is a stage at which a person has a choice to make.
+func isDecision(l *Line) bool {
+	return isHumanStage(l) && (len(l.Ask.Answers) > 1 || len(l.Ask.Back) > 0 || l.Ask.Answers[0].isConsent())
 }
 
-func approves(l *Line) bool {
+func isApproval(l *Line) bool {
 	return l.Phase != "" || l.End != nil && l.End.State == procedure.Completed
 }
 
@@ -66,18 +66,18 @@ type routes struct {
 
 func newRoutes(d *Definition, own *Line, values Values) *routes {
 	g := &routes{d: d, own: own, values: values, lines: d.Lines(), after: map[*Line]*Line{}}
-	g.link(d.Order, nil)
+	g.linkSuccessors(d.Order, nil)
 	return g
 }
 
-// link chains the lines of a list. Lanes follow each other, since all must end; those beside the stage itself do not follow from it.
-func (g *routes) link(list []Line, after *Line) {
+// linkSuccessors chains the lines of a list. Lanes follow each other, since all must end; those beside the stage itself do not follow from it.
+func (g *routes) linkSuccessors(list []Line, after *Line) {
 	for i := len(list) - 1; i >= 0; i-- {
 		l, lane := &list[i], after
 		g.after[l] = after
 		for _, inner := range slices.Backward(l.Lists()) {
-			g.link(inner, lane)
-			if !slices.Contains(flatten(list[i:i+1]), g.own) {
+			g.linkSuccessors(inner, lane)
+			if !slices.Contains(flattenLines(list[i:i+1]), g.own) {
 				lane = &inner[0]
 			}
 		}
@@ -93,8 +93,8 @@ func (g *routes) target(from *Line, name string) *Line {
 	return g.lines[slices.IndexFunc(g.lines, func(l *Line) bool { return l.Name == name })]
 }
 
-// leads are the lines to which an answer of a stage can lead.
-func (g *routes) leads(from *Line, a Answer) []*Line {
+// targetsOf are the lines to which an answer of a stage can lead.
+func (g *routes) targetsOf(from *Line, a Answer) []*Line {
 	if a.Then != Back {
 		return []*Line{g.target(from, a.Then)}
 	}
@@ -105,17 +105,17 @@ func (g *routes) leads(from *Line, a Answer) []*Line {
 
 // reachableAfter returns the lines that can be carried out after an answer of the stage. It stops at the stage itself and at
 // lines for which stops is true.
-func (g *routes) reach(a Answer, stops func(*Line) bool) (reached []*Line) {
+func (g *routes) reachableAfter(a Answer, stops func(*Line) bool) (reached []*Line) {
 	values := g.values.With(Value{Name: g.own.Name, Is: string(a.Answer)})
 	seen := map[*Line]bool{nil: true}
-	for queue := g.leads(g.own, a); len(queue) > 0; queue = queue[1:] {
+	for queue := g.targetsOf(g.own, a); len(queue) > 0; queue = queue[1:] {
 		l := queue[0]
 		if seen[l] {
 			continue
 		}
 		seen[l] = true
 		known := slices.DeleteFunc(slices.Clone(l.When), func(t Test) bool {
-			return !values.decided(t, func(name string) bool { return name == g.own.Name || g.d.filed(name) })
+			return !values.determines(t, func(name string) bool { return name == g.own.Name || g.d.isFiledField(name) })
 		})
 		holds := values.Hold(known)
 		if !holds || len(known) < len(l.When) {
@@ -129,10 +129,10 @@ func (g *routes) reach(a Answer, stops func(*Line) bool) (reached []*Line) {
 		case l == g.own || stops(l) || l.End != nil:
 		case l.Ask != nil:
 			for _, answer := range l.Ask.Answers {
-				queue = append(queue, g.leads(l, answer)...)
+				queue = append(queue, g.targetsOf(l, answer)...)
 			}
-		case l.investigation() != "":
-			stage, next := g.target(l, l.investigation()), g.after[l]
+		case l.objectionStage() != "":
+			stage, next := g.target(l, l.objectionStage()), g.after[l]
 			if next == stage {
 				next = g.after[stage]
 			}
@@ -147,6 +147,6 @@ func (g *routes) reach(a Answer, stops func(*Line) bool) (reached []*Line) {
 }
 
 // canComplete reports whether the case can be completed after an answer without passing the stage again or the line without.
-func (g *routes) completes(a Answer, without *Line) bool {
-	return slices.ContainsFunc(g.reach(a, func(l *Line) bool { return l == without }), func(l *Line) bool { return l.End != nil && approves(l) })
+func (g *routes) canComplete(a Answer, without *Line) bool {
+	return slices.ContainsFunc(g.reachableAfter(a, func(l *Line) bool { return l == without }), func(l *Line) bool { return l.End != nil && isApproval(l) })
 }

@@ -8,12 +8,12 @@ func (d *Definition) skipsForms() bool {
 	})
 }
 
-// needlessFields warns of a refusal or a request for more time that cannot be given without an amount or a number.
-func (c *checker) needlessFields() {
+// warnAboutNeedlessFields warns of a refusal or a request for more time that cannot be given without an amount or a number.
+func (c *checker) warnAboutNeedlessFields() {
 	kit := c.d.Procedure()
 	for _, l := range c.d.Lines() {
-		f := first(c.d.Form, func(f Field) bool {
-			return f.At == l.Name && !f.Optional && f.Computed == nil && f.summable()
+		f := findFirst(c.d.Form, func(f Field) bool {
+			return f.At == l.Name && !f.Optional && f.Computed == nil && f.isNumeric()
 		})
 		if l.Ask == nil || f == nil {
 			continue
@@ -22,7 +22,7 @@ func (c *checker) needlessFields() {
 		for i, a := range l.Ask.Answers {
 			extends := slices.ContainsFunc(a.Clocks, func(act Act) bool { return act.Do == Extend })
 			if (a.Danger || a.Aside || extends) && stage.Options[i].TakesForm() {
-				c.inLine(*l)
+				c.locateAtLine(*l)
 				c.warn("answer.form", "答复「%s」也须先填「%s」。不需要的，请在这个答复的「设置」里勾上「不用填表」", a.Label, f.Title)
 			}
 		}

@@ -8,7 +8,7 @@ import (
 
 // Stages that another system answers. It reports facts and results; people decide.
 
-func (d *Definition) awaited(l Line) procedure.Awaited {
+func (d *Definition) compileAwaited(l Line) procedure.Awaited {
 	a := procedure.Awaited{Step: l.Name, Title: l.Ask.Title}
 	for _, answer := range l.Ask.Answers {
 		a.Answers = append(a.Answers, procedure.AwaitedValue{Name: string(answer.Answer), Title: answer.Label})
@@ -24,83 +24,83 @@ func (d *Definition) awaited(l Line) procedure.Awaited {
 // checkSystem refuses to migrate a case that has reached a line of another system, if the next version names a different system there, or
 // would not understand the answers that this one has been told to give.
 func (m *migrator) checkSystem(reached Line) {
-	system := reached.connection()
+	system := reached.connectionName()
 	for _, old := range m.old.Lines() {
 		next := m.next.Line(old.Name)
 		switch {
-		case old.connection() != system || next == nil || old.Call != nil && old.Name != reached.Name:
-		case next.connection() != system && next.connection() != "":
-			m.refuse("本件已经交给「%s」，新版换成了「%s」", system, next.connection())
-		case old.Ask != nil && next.Ask != nil && next.connection() == system && !m.next.awaited(*next).Accepts(m.old.awaited(*old)):
+		case old.connectionName() != system || next == nil || old.Call != nil && old.Name != reached.Name:
+		case next.connectionName() != system && next.connectionName() != "":
+			m.refuse("本件已经交给「%s」，新版换成了「%s」", system, next.connectionName())
+		case old.Ask != nil && next.Ask != nil && next.connectionName() == system && !m.next.compileAwaited(*next).Accepts(m.old.compileAwaited(*old)):
 			m.refuse("本件已经交给「%s」，新版改了它答复「%s」要用的代号", system, old.Ask.Title)
 		}
 	}
 }
 
 // checkSystemStage checks that a stage which another system answers does nothing that only people may do.
-func (c *checker) systemStage(l Line, in place) {
+func (c *checker) checkSystemStage(l Line, in listContext) {
 	s := l.Ask
 	if s.System == "" {
 		return
 	}
-	c.connection(s.System)
+	c.checkConnectionName(s.System)
 	switch {
 	case in.each != nil:
-		c.flaw("system.stage", "逐个单位办理的步骤里不能等外部系统。请把这一步移到外面")
+		c.addFlaw("system.stage", "逐个单位办理的步骤里不能等外部系统。请把这一步移到外面")
 	case s.Undated != "":
-		c.flaw("system.stage", "等外部系统答复须有期限，到期才有人过问")
+		c.addFlaw("system.stage", "等外部系统答复须有期限，到期才有人过问")
 	case s.Sign != procedure.Single && s.Sign != procedure.Any || s.Corrects || len(s.Back) > 0:
-		c.flaw("system.stage", "外部系统不能会签、改申请表或者退回。请让它的答复转到由人办理的环节")
+		c.addFlaw("system.stage", "外部系统不能会签、改申请表或者退回。请让它的答复转到由人办理的环节")
 	}
 	for _, a := range s.Answers {
 		switch {
-		case a.saysYes():
-			c.flaw("system.decides", "外部系统不能审批，答复不能是「%s」。请改成它报告的事实或结果，如「已办结」「查有记录」，再由人决定", a.Label)
+		case a.isConsent():
+			c.addFlaw("system.decides", "外部系统不能审批，答复不能是「%s」。请改成它报告的事实或结果，如「已办结」「查有记录」，再由人决定", a.Label)
 		case a.Names != nil || a.Pays || a.Joins || a.Attachment || a.Resident != "" || len(a.Revises)+len(a.Clocks) > 0:
-			c.flaw("system.stage", "外部系统的答复「%s」不能派单、付款、并案、更正或动时限，不能要求附件，也不能由居民作出", a.Label)
+			c.addFlaw("system.stage", "外部系统的答复「%s」不能派单、付款、并案、更正或动时限，不能要求附件，也不能由居民作出", a.Label)
 		}
 	}
-	for _, name := range c.d.askedAt(l.Name) {
+	for _, name := range c.d.fieldsAskedAt(l.Name) {
 		if f := c.d.Field(name); f.Type == procedure.FieldFile && !f.Optional {
-			c.flaw("system.stage", "外部系统不能上传材料，「%s」不能必填", f.Title)
+			c.addFlaw("system.stage", "外部系统不能上传材料，「%s」不能必填", f.Title)
 		}
 	}
 }
 
-// systemDecides returns why the answer of a system would decide a case with these values, or "". It does if, before any person has a
+// whySystemDecides returns why the answer of a system would decide a case with these values, or "". It does if, before any person has a
 // choice, it can lead to a refusal, past an approval that it can also lead to, or to the approval of a case that no person has handled.
-func (d *Definition) systemDecides(own *Line, values Values) string {
+func (d *Definition) whySystemDecides(own *Line, values Values) string {
 	g := newRoutes(d, own, values)
 	after := func(stops func(*Line) bool) (reached []*Line) {
-		for _, a := range own.Ask.Offered(values) {
-			reached = append(reached, g.reach(a, stops)...)
+		for _, a := range own.Ask.OfferedAnswers(values) {
+			reached = append(reached, g.reachableAfter(a, stops)...)
 		}
 		return reached
 	}
-	undecided, unattended := after(decides), after(byPerson)
-	if slices.ContainsFunc(undecided, func(l *Line) bool { return l.End != nil && !approves(l) }) {
+	undecided, unattended := after(isDecision), after(isHumanStage)
+	if slices.ContainsFunc(undecided, func(l *Line) bool { return l.End != nil && !isApproval(l) }) {
 		return "它的答复直接让申请办不成"
 	}
 	for _, approval := range undecided {
-		if !decides(approval) {
+		if !isDecision(approval) {
 			continue
 		}
 		for _, a := range approval.Ask.Answers {
-			next := newRoutes(d, approval, values).reach(a, func(l *Line) bool { return l == own || decides(l) })
+			next := newRoutes(d, approval, values).reachableAfter(a, func(l *Line) bool { return l == own || isDecision(l) })
 			skipped := func(l *Line) bool {
-				return l != approval && (approves(l) || decides(l)) && slices.Contains(undecided, l)
+				return l != approval && (isApproval(l) || isDecision(l)) && slices.Contains(undecided, l)
 			}
-			if a.saysYes() && slices.ContainsFunc(next, skipped) {
+			if a.isConsent() && slices.ContainsFunc(next, skipped) {
 				return "凭它的答复就能跳过「" + approval.Ask.Title + "」"
 			}
 		}
 	}
-	chooses := len(own.Ask.Answers) > 1 || slices.ContainsFunc(d.askedAt(own.Name), func(name string) bool { return slices.Contains(namesIn(d.allTests()...), name) })
-	granted := slices.ContainsFunc(unattended, func(l *Line) bool { return l.Phase != "" || chooses && approves(l) })
-	if granted && slices.Contains(g.reach(Answer{Then: d.Order[0].Name}, byPerson), own) {
+	chooses := len(own.Ask.Answers) > 1 || slices.ContainsFunc(d.fieldsAskedAt(own.Name), func(name string) bool { return slices.Contains(namesIn(d.allTests()...), name) })
+	granted := slices.ContainsFunc(unattended, func(l *Line) bool { return l.Phase != "" || chooses && isApproval(l) })
+	if granted && slices.Contains(g.reachableAfter(Answer{Then: d.Order[0].Name}, isHumanStage), own) {
 		return "没有任何人经手，凭它的答复申请就办成了"
 	}
 	return ""
 }
 
-func byPerson(l *Line) bool { return l.Ask != nil && l.Ask.System == "" }
+func isHumanStage(l *Line) bool { return l.Ask != nil && l.Ask.System == "" }

@@ -94,7 +94,7 @@ func TestACallSendsPrivateFieldsOnlyByChoice(t *testing.T) {
 	d := calling("fields: [matter], private: [phone]")
 	require.Equal(t, 3, d.NeededFormat())
 	require.Equal(t, "派单：把办件编号和「事项」，连同保密的「电话」发给「平台」", d.Words()[0].Text)
-	require.NotContains(t, d.used(), "phone")
+	require.NotContains(t, d.usedNames(), "phone")
 	require.Empty(t, d.CheckConnections([]Connection{{Name: "平台", Sends: true, Answers: true}}))
 	require.Equal(t, []string{"connection.address", "connection.account"}, flawCodes(d.CheckConnections([]Connection{{Name: "平台"}})))
 }
@@ -102,9 +102,9 @@ func TestACallSendsPrivateFieldsOnlyByChoice(t *testing.T) {
 func TestASystemTakesNoStageThatTheLawFixes(t *testing.T) {
 	t.Parallel()
 	d := Template("deliberation")
-	require.Empty(t, Unlawful(d))
-	d.Stage(first(d.Form, func(f Field) bool { return f.Ahead != nil && f.Ahead.Fixed && f.At != "" }).At).System = "平台"
-	require.Equal(t, []string{"fixed"}, flawCodes(Unlawful(d)))
+	require.Empty(t, CheckLaw(d))
+	d.Stage(findFirst(d.Form, func(f Field) bool { return f.Ahead != nil && f.Ahead.Fixed && f.At != "" }).At).System = "平台"
+	require.Equal(t, []string{"fixed"}, flawCodes(CheckLaw(d)))
 }
 
 func TestACaseThatASystemHasStaysWithItsTerms(t *testing.T) {

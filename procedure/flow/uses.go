@@ -8,9 +8,9 @@ import (
 // What the lines of a definition read.
 
 // testsOf returns the tests of a line, without nested lines, including those of the periods that it may start.
-func (d *Definition) tests(l Line) []Test {
+func (d *Definition) testsOf(l Line) []Test {
 	tests := slices.Clone(l.When)
-	for _, p := range d.periods(l) {
+	for _, p := range d.periodsOf(l) {
 		tests = append(tests, p.When...)
 	}
 	if l.Ask != nil {
@@ -23,7 +23,7 @@ func (d *Definition) tests(l Line) []Test {
 }
 
 // periodsOf returns the periods of a line, without nested lines, including those of the clocks that it starts.
-func (d *Definition) periods(l Line) (all []Period) {
+func (d *Definition) periodsOf(l Line) (all []Period) {
 	add := func(p *Period) {
 		if p != nil {
 			all = append(all, *p)
@@ -41,7 +41,7 @@ func (d *Definition) periods(l Line) (all []Period) {
 	case l.Every != nil:
 		add(&l.Every.Period)
 	}
-	for _, a := range l.acts() {
+	for _, a := range l.clockActs() {
 		if k := d.Clock(a.Clock); k != nil && a.Do == Start {
 			all = append(all, k.Within...)
 		}
@@ -50,7 +50,7 @@ func (d *Definition) periods(l Line) (all []Period) {
 	return all
 }
 
-func (l Line) acts() (all []Act) {
+func (l Line) clockActs() (all []Act) {
 	if l.Clock != nil {
 		return []Act{*l.Clock}
 	}
@@ -63,9 +63,9 @@ func (l Line) acts() (all []Act) {
 }
 
 // neededNames returns the names whose values a line uses outside its tests.
-func (l Line) needs() (names []string) {
+func (l Line) neededNames() (names []string) {
 	at := func(w Who) {
-		if !placed(w.At) {
+		if !isBuiltInPlace(w.At) {
 			names = append(names, w.At)
 		}
 	}
@@ -76,37 +76,37 @@ func (l Line) needs() (names []string) {
 	case l.Each != nil:
 		names = []string{l.Each.Of}
 	case l.Show != nil:
-		names = variables(l.Show.Title + "\n" + l.Show.Text)
+		names = variablesIn(l.Show.Title + "\n" + l.Show.Text)
 	case l.Copy != nil:
 		at(l.Copy.Who)
-		names = append(names, variables(l.Copy.Why)...)
+		names = append(names, variablesIn(l.Copy.Why)...)
 	case l.Issue != nil:
-		names = variables(l.Issue.Title)
+		names = variablesIn(l.Issue.Title)
 	case l.Wait != nil:
 		names = []string{l.Wait.Until}
 	case l.Enter != nil:
 		names = slices.Clone(l.Enter.Fields[:min(1, len(l.Enter.Fields))])
 	case l.End != nil:
-		names = variables(l.End.Text)
+		names = variablesIn(l.End.Text)
 	case l.Open != nil:
-		names = variables(strings.Join(l.Open.texts(), "\n"))
+		names = variablesIn(strings.Join(l.Open.texts(), "\n"))
 	default:
-		names = variables(l.Phase)
+		names = variablesIn(l.Phase)
 	}
 	return slices.DeleteFunc(names, func(name string) bool { return name == "" })
 }
 
 // namesRead returns all names whose values a line reads, without nested lines.
-func (d *Definition) reads(l Line) []string {
-	return slices.Concat(l.needs(), d.issueReads(l), namesIn(d.tests(l)...))
+func (d *Definition) namesRead(l Line) []string {
+	return slices.Concat(l.neededNames(), d.documentInputs(l), namesIn(d.testsOf(l)...))
 }
 
 // usedNames returns all names whose values the order reads.
-func (d *Definition) used() (names []string) {
+func (d *Definition) usedNames() (names []string) {
 	for _, l := range d.Lines() {
-		names = append(names, d.reads(*l)...)
-		if d.correctable() {
-			names = slices.Concat(names, d.shapes(l.Name), d.taken(*l), d.approved(*l))
+		names = append(names, d.namesRead(*l)...)
+		if d.isCorrectable() {
+			names = slices.Concat(names, d.shapingFields(l.Name), d.fieldsPassedToChild(*l), d.approvedAmounts(*l))
 			if l.Call != nil {
 				names = append(names, l.Call.Fields...)
 			}
@@ -116,11 +116,11 @@ func (d *Definition) used() (names []string) {
 }
 
 // namesWritten returns the names to which a line assigns values, without nested lines.
-func (l Line) writes() (names []string) {
+func (l Line) namesWritten() (names []string) {
 	if l.Ask != nil || l.Open != nil {
 		names = []string{l.Name}
 	}
-	for _, f := range l.figures() {
+	for _, f := range l.figureFields() {
 		names = append(names, f.Name)
 	}
 	if l.Ask != nil {

@@ -37,7 +37,7 @@ type Values []Value
 
 // Get returns the value of a name, or the zero Value.
 func (vs Values) Get(name string) Value {
-	if v := first(vs, func(v Value) bool { return v.Name == name }); v != nil {
+	if v := findFirst(vs, func(v Value) bool { return v.Name == name }); v != nil {
 		return *v
 	}
 	return Value{}
@@ -55,26 +55,26 @@ func (vs Values) Hold(tests []Test) bool {
 }
 
 func (vs Values) holds(t Test) bool {
-	return vs.meets(t) != t.Not || slices.ContainsFunc(t.Or, vs.holds)
+	return vs.meetsIgnoringNot(t) != t.Not || slices.ContainsFunc(t.Or, vs.holds)
 }
 
 // meetsIgnoringNot evaluates the comparison of a test, without its Not and Or.
-func (vs Values) meets(t Test) bool {
+func (vs Values) meetsIgnoringNot(t Test) bool {
 	v := vs.Get(t.Of)
 	n, err := strconv.ParseInt(v.Is, 10, 64)
-	least, figure := t.least()
-	switch earlier, later, gap := t.dates(); {
+	least, figure := t.threshold()
+	switch earlier, later, gap := t.dateOperands(); {
 	case figure:
 		return err == nil && n >= least
 	case gap != nil:
 		from, none := calendar.ParseDate(vs.Get(earlier).Is)
 		to, err := calendar.ParseDate(vs.Get(later).Is)
-		return none == nil && err == nil && !to.Before(gap.from(from))
+		return none == nil && err == nil && !to.Before(gap.addTo(from))
 	case t.Share != nil:
 		whole, none := strconv.ParseInt(vs.Get(t.Share.Of).Is, 10, 64)
 		return err == nil && none == nil && t.Share.OK(n, whole)
 	case len(v.Chosen) > 0:
-		return slices.ContainsFunc(v.Chosen, func(c Choice) bool { return Values{{Name: t.Of, Is: c.Title, Group: c.Group}}.meets(t) })
+		return slices.ContainsFunc(v.Chosen, func(c Choice) bool { return Values{{Name: t.Of, Is: c.Title, Group: c.Group}}.meetsIgnoringNot(t) })
 	}
 	return v.Is != "" && (slices.Contains(t.Is, v.Is) || v.Group != "" && slices.Contains(t.Is, v.Group))
 }
@@ -86,13 +86,13 @@ func (vs Values) Period(of []Period) Period {
 
 // Fill substitutes the variables in a text. Values are not scanned for further variables.
 func (vs Values) Fill(text string) string {
-	return fill(text, func(name string) string {
+	return substitute(text, func(name string) string {
 		v := vs.Get(name)
 		return cmp.Or(v.Text, v.Is)
 	})
 }
 
-func fill(text string, with func(name string) string) string {
+func substitute(text string, with func(name string) string) string {
 	var out strings.Builder
 	for {
 		before, rest, opens := strings.Cut(text, "{")
@@ -105,7 +105,7 @@ func fill(text string, with func(name string) string) string {
 	}
 }
 
-func variables(text string) (names []string) {
-	fill(text, func(name string) string { names = append(names, name); return "" })
+func variablesIn(text string) (names []string) {
+	substitute(text, func(name string) string { names = append(names, name); return "" })
 	return names
 }

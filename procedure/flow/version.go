@@ -5,8 +5,8 @@ import "slices"
 // Format is the latest version of the definition format. The meaning of a version never changes, because running cases replay on it.
 const Format = 3
 
-// Readable reports whether this program knows a format.
-func Readable(format int) bool { return format >= 1 && format <= Format }
+// IsReadableFormat reports whether this program knows a format.
+func IsReadableFormat(format int) bool { return format >= 1 && format <= Format }
 
 // NeededFormat is the earliest format that can express a definition. It is stored with that one, so that an older worker runs what it can,
 // and refuses the rest.
@@ -17,18 +17,18 @@ func (d *Definition) NeededFormat() int {
 	since2 := []bool{
 		d.skipsForms(),
 		len(d.computedFields()) > 0,
-		slices.ContainsFunc(d.allTests(), Test.since2),
+		slices.ContainsFunc(d.allTests(), Test.needsFormat2),
 		d.whoNeedsFormat2(),
 		d.usesReporting(),
 		d.usesLanes(),
 		d.opensNeedFormat2(),
 		d.Schedule != nil,
-		slices.ContainsFunc(d.Form, Field.since2),
-		slices.ContainsFunc(d.Form, d.widensForResidents),
+		slices.ContainsFunc(d.Form, Field.needsFormat2),
+		slices.ContainsFunc(d.Form, d.residentFieldNeedsFormat2),
 		d.involvesResidents(),
-		d.hasPapers(),
-		d.issues(),
-		d.pays(),
+		d.hasAttachmentFields(),
+		d.issuesDocuments(),
+		d.recordsPayment(),
 	}
 	if slices.Contains(since2, true) {
 		return 2

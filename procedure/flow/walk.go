@@ -30,8 +30,8 @@ type Result struct {
 	Learnt   Values // the values that nested lists or a linked case produced
 }
 
-// Over reports whether a list has ended or was left.
-func (w Walk) Over(list []Line) bool { return w.Out != "" || w.At >= len(list) }
+// IsOver reports whether a list has ended or was left.
+func (w Walk) IsOver(list []Line) bool { return w.Out != "" || w.At >= len(list) }
 
 // Next returns the walk after its current line has ended, and the clock operations on the way, provided that no value has changed.
 // Checker and workflow call it through Advance.
@@ -41,15 +41,15 @@ func (w Walk) Next(list []Line, r Result) (Walk, []Act) {
 	var acts []Act
 	switch {
 	case r.Answer == procedure.NoAnswer:
-	case line.investigation() != "":
-		w.At = afterDisplay(list, w.At, r.Answer)
+	case line.objectionStage() != "":
+		w.At = indexAfterDisplay(list, w.At, r.Answer)
 		return w, nil
 	case line.Ask == nil:
 		w.Known = w.Known.With(Value{Name: line.Name, Is: string(r.Answer), Text: procedure.CaseState(r.Answer).Ending()})
 	default:
-		to, acts = w.answered(line, r)
+		to, acts = w.applyAnswer(line, r)
 	}
-	switch at := index(list, to); {
+	switch at := lineIndex(list, to); {
 	case to == "":
 		w.At++
 	case at >= 0:
@@ -61,7 +61,7 @@ func (w Walk) Next(list []Line, r Result) (Walk, []Act) {
 }
 
 // applyAnswer records the answer of a stage, and returns the line to which it leads and its clock operations.
-func (w *Walk) answered(line Line, r Result) (to string, acts []Act) {
+func (w *Walk) applyAnswer(line Line, r Result) (to string, acts []Act) {
 	straight := w.Straight
 	w.Straight = ""
 	a := line.Ask.Answer(r.Answer)
@@ -79,7 +79,7 @@ func (w *Walk) answered(line Line, r Result) (to string, acts []Act) {
 	case a == nil: // the answer of an added signer, at a stage with several holders
 		a = &line.Ask.Answers[0]
 	}
-	w.Known = w.Known.With(Value{Name: line.Name, Is: string(a.Answer), Text: a.word()})
+	w.Known = w.Known.With(Value{Name: line.Name, Is: string(a.Answer), Text: a.summary()})
 	if a.Names != nil {
 		w.Known = w.Known.With(a.Names.value(r))
 	}
@@ -94,7 +94,7 @@ func (w *Walk) answered(line Line, r Result) (to string, acts []Act) {
 	}
 	switch to = a.Then; {
 	case a.Aside:
-	case line.Ask.goesAside(): // it has been answered at last
+	case line.Ask.hasDetour(): // it has been answered at last
 		acts = append(acts, Act{Do: Stop, Clock: line.Name})
 	case to == Back:
 		to, w.Aside = w.Aside, ""
@@ -110,24 +110,24 @@ func (w *Walk) answered(line Line, r Result) (to string, acts []Act) {
 
 // hasDetour reports whether an answer is marked Aside. The stage's period then outlasts a round, as a clock with the stage's
 // name.
-func (s *Stage) goesAside() bool {
+func (s *Stage) hasDetour() bool {
 	return slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Aside })
 }
 
-func index(list []Line, name string) int {
+func lineIndex(list []Line, name string) int {
 	return slices.IndexFunc(list, func(l Line) bool { return l.Name == name })
 }
 
 // summary returns the answer's wording in the event log.
-func (a Answer) word() string {
+func (a Answer) summary() string {
 	if a.Said == "" && a.Label != "" {
 		return strings.TrimSuffix(a.Label, "…")
 	}
 	return procedure.Option{Answer: a.Answer, Said: a.Said}.Word()
 }
 
-// Offered returns the answers of a stage whose conditions hold.
-func (s *Stage) Offered(vs Values) []Answer {
+// OfferedAnswers returns the answers of a stage whose conditions hold.
+func (s *Stage) OfferedAnswers(vs Values) []Answer {
 	return slices.DeleteFunc(slices.Clone(s.Answers), func(a Answer) bool { return !vs.Hold(a.When) })
 }
 

@@ -14,34 +14,34 @@ func (d *Definition) Warnings(staff Staffing) []Flaw {
 	c := &checker{d: d}
 	lines, p := d.Lines(), d.Procedure()
 	for _, l := range lines {
-		c.inLine(*l)
+		c.locateAtLine(*l)
 		switch {
 		case l.Ask != nil:
-			c.ownApproval(*l, p)
-			c.rarePost(l.Ask.Who, staff)
-			c.joinedPeriods(*l)
+			c.warnAboutOwnApproval(*l, p)
+			c.warnAboutRarePost(l.Ask.Who, staff)
+			c.warnAboutBlockedPeriods(*l)
 		case l.Call != nil:
-			c.callWarnings(*l)
+			c.warnAboutCall(*l)
 		case l.Enter != nil:
-			c.registerWarnings(*l.Enter)
+			c.warnAboutRegister(*l.Enter)
 		case l.Open != nil && !slices.Contains(namesIn(d.allTests()...), l.Name):
 			c.warn("open.ignored", "后面没有哪一步看它的结果：它没有通过，本件也照常往下办。请加一个条件跳转")
 		}
 	}
 	for _, k := range d.Clocks {
 		starts := func(a Act) bool { return a.Do == Start && a.Clock == k.Name }
-		if !slices.ContainsFunc(lines, func(l *Line) bool { return slices.ContainsFunc(l.acts(), starts) }) {
+		if !slices.ContainsFunc(lines, func(l *Line) bool { return slices.ContainsFunc(l.clockActs(), starts) }) {
 			c.at = Flaw{Clock: k.Name, Message: "时限「" + k.Title + "」"}
-			c.warn("clock.unstarted", "没有哪一步让它起算，%s。请在办理步骤里加一步「起算」", unstartedWords(k))
+			c.warn("clock.unstarted", "没有哪一步让它起算，%s。请在办理步骤里加一步「起算」", describeUnstartedClock(k))
 		}
 	}
-	c.needlessFields()
-	c.computedWarnings()
+	c.warnAboutNeedlessFields()
+	c.warnAboutComputed()
 	c.warnOfDisclosures()
 	return c.warnings
 }
 
-func unstartedWords(k Clock) string {
+func describeUnstartedClock(k Clock) string {
 	switch {
 	case k.Lapses != "":
 		return "办件永远不会因它失效"
@@ -51,12 +51,12 @@ func unstartedWords(k Clock) string {
 	return "它不起作用"
 }
 
-// ownApproval warns of an approval that is held by a post which may also file the case.
-func (c *checker) ownApproval(l Line, p procedure.Procedure) {
+// warnAboutOwnApproval warns of an approval that is held by a post which may also file the case.
+func (c *checker) warnAboutOwnApproval(l Line, p procedure.Procedure) {
 	s, _ := p.Stage(l.Name)
-	approves := l.Ask.Sign != procedure.Collect && slices.ContainsFunc(l.Ask.Answers, Answer.saysYes)
+	approves := l.Ask.Sign != procedure.Collect && slices.ContainsFunc(l.Ask.Answers, Answer.isConsent)
 	switch role := s.Seat.Role; {
-	case !p.Opens(role):
+	case !p.CanBeOpenedFor(role):
 	case p.ExcludesApplicant(s, role):
 		c.warn("seat.own", "%s既能发起，又在这里审批。发起人本人须回避，岗位上没有别人时交上一级办理。不是这个意思的，请换一个岗位", c.d.postTitle(role))
 	case approves:
@@ -64,22 +64,22 @@ func (c *checker) ownApproval(l Line, p procedure.Procedure) {
 	}
 }
 
-// joinedPeriods warns of a stage at which one silent unit holds up the next period of all others.
-func (c *checker) joinedPeriods(l Line) {
-	frames := c.d.frames(l.Name)
-	every := slices.IndexFunc(frames, func(f frame) bool { return f.line.Every != nil && f.line.Every.Times > 1 })
+// warnAboutBlockedPeriods warns of a stage at which one silent unit holds up the next period of all others.
+func (c *checker) warnAboutBlockedPeriods(l Line) {
+	frames := c.d.enclosingLists(l.Name)
+	every := slices.IndexFunc(frames, func(f enclosingList) bool { return f.line.Every != nil && f.line.Every.Times > 1 })
 	if every < 0 || l.Ask.Silence != "" {
 		return
 	}
-	inEach := slices.ContainsFunc(frames[every:], func(f frame) bool { return f.line.Each != nil })
-	if inEach || l.Ask.Sign == procedure.Collect && c.d.several(l.Ask.Who) {
+	inEach := slices.ContainsFunc(frames[every:], func(f enclosingList) bool { return f.line.Each != nil })
+	if inEach || l.Ask.Sign == procedure.Collect && c.d.mayAskSeveral(l.Ask.Who) {
 		c.warn("every.waits", "有一个单位不办，其他单位的下一期也不会开始。请改成每个单位各自按期办理，或者让这一步到期自动往下走")
 	}
 }
 
 // warnAboutRarePost warns of a post that is vacant in at least half of the units where it may be looked up.
-func (c *checker) rarePost(w Who, staff Staffing) {
-	if c.d.naming(w.At) != nil || procedure.Where(w.At) == procedure.AtDistrict { // only units that have it are asked
+func (c *checker) warnAboutRarePost(w Who, staff Staffing) {
+	if c.d.findNaming(w.At) != nil || procedure.Where(w.At) == procedure.AtDistrict { // only units that have it are asked
 		return
 	}
 	all, lacking := staff(c.d.Seat(w))

@@ -46,47 +46,47 @@ func (w Who) placedSeat() procedure.Seat {
 
 // ChoosesPeople reports whether a Who refers to people whom an earlier answer has chosen by name.
 func (d *Definition) ChoosesPeople(w Who) bool {
-	n := d.naming(w.At)
+	n := d.findNaming(w.At)
 	return n != nil && n.People > 0
 }
 
 // maxSeats returns how many seats a Who has at most, or 0 if that depends on the district or the case.
-func (d *Definition) mostAsked(w Who) int {
-	switch n := d.naming(w.At); {
+func (d *Definition) maxSeats(w Who) int {
+	switch n := d.findNaming(w.At); {
 	case n != nil:
 		return max(n.People, 1)
 	case w.Everyone:
 		return 0
 	case len(w.Units) > 0:
 		return len(w.Units)
-	case d.several(w):
+	case d.mayAskSeveral(w):
 		return 0
 	}
 	return 1
 }
 
-// located is a Who with its place in the definition.
-type located struct {
+// locatedWho is a Who with its place in the definition.
+type locatedWho struct {
 	Who
 	at Flaw
 }
 
-func (d *Definition) whos() []located {
-	all := []located{{d.Above, Flaw{Message: "超期报给谁"}}}
+func (d *Definition) allWhos() []locatedWho {
+	all := []locatedWho{{d.Above, Flaw{Message: "超期报给谁"}}}
 	if d.Schedule != nil && len(d.Schedule.Units) > 0 {
-		all = append(all, located{d.scheduledPost(), Flaw{Message: "按期发起"}})
+		all = append(all, locatedWho{d.scheduledPost(), Flaw{Message: "按期发起"}})
 	}
 	for _, k := range d.Clocks {
 		if k.Late != nil {
-			all = append(all, located{k.Late.Who, Flaw{Clock: k.Name, Message: "时限「" + k.Title + "」"}})
+			all = append(all, locatedWho{k.Late.Who, Flaw{Clock: k.Name, Message: "时限「" + k.Title + "」"}})
 		}
 	}
 	for _, l := range d.Lines() {
-		add := func(w Who) { all = append(all, located{w, Flaw{Line: l.Name, Message: d.called(l.Name)}}) }
+		add := func(w Who) { all = append(all, locatedWho{w, Flaw{Line: l.Name, Message: d.displayName(l.Name)}}) }
 		if l.Copy != nil {
 			add(l.Copy.Who)
 		}
-		if who := l.asks(); who != nil {
+		if who := l.assignee(); who != nil {
 			add(*who)
 		}
 		if l.Ask != nil && l.Ask.Above != nil {
@@ -96,20 +96,20 @@ func (d *Definition) whos() []located {
 	return all
 }
 
-// posts returns every post that the definition names, each as a Who with only a role.
-func (d *Definition) posts() (all []located) {
+// allPosts returns every post that the definition names, each as a Who with only a role.
+func (d *Definition) allPosts() (all []locatedWho) {
 	add := func(at Flaw, roles ...procedure.Role) {
 		for _, r := range roles {
-			all = append(all, located{Who{Role: r}, at})
+			all = append(all, locatedWho{Who{Role: r}, at})
 		}
 	}
 	add(Flaw{Message: "谁可以发起"}, d.Starts...)
 	add(Flaw{Message: "谁可以暂停计时"}, d.Pauses)
-	for _, w := range d.whos() {
+	for _, w := range d.allWhos() {
 		add(w.at, w.Role)
 	}
 	for _, l := range d.Lines() {
-		at := Flaw{Line: l.Name, Message: d.called(l.Name)}
+		at := Flaw{Line: l.Name, Message: d.displayName(l.Name)}
 		if l.Enter != nil {
 			add(at, l.Enter.Posts...)
 		}
@@ -124,14 +124,14 @@ func (d *Definition) posts() (all []located) {
 
 // UsesPost reports whether the definition names a post anywhere.
 func (d *Definition) UsesPost(role procedure.Role) bool {
-	return slices.ContainsFunc(d.posts(), func(w located) bool { return w.Role == role })
+	return slices.ContainsFunc(d.allPosts(), func(w locatedWho) bool { return w.Role == role })
 }
 
 // whoNeedsFormat2 reports whether the definition says who acts in a way that format 1 cannot express.
 func (d *Definition) whoNeedsFormat2() bool {
 	chooses := func(a Answer) bool { return a.Names != nil && (a.Names.People != 0 || a.Names.Title != "") }
-	return slices.ContainsFunc(d.posts(), func(w located) bool { return w.Role.Own() }) ||
-		slices.ContainsFunc(d.whos(), func(w located) bool { return len(w.Units) > 0 || w.Person != nil || w.Everyone }) ||
+	return slices.ContainsFunc(d.allPosts(), func(w locatedWho) bool { return w.Role.Own() }) ||
+		slices.ContainsFunc(d.allWhos(), func(w locatedWho) bool { return len(w.Units) > 0 || w.Person != nil || w.Everyone }) ||
 		slices.ContainsFunc(d.Lines(), func(l *Line) bool {
 			return l.Ask != nil && (l.Ask.Sign == procedure.ByQuorum || l.Ask.Quorum != nil || slices.ContainsFunc(l.Ask.Answers, chooses))
 		})
@@ -140,43 +140,43 @@ func (d *Definition) whoNeedsFormat2() bool {
 func (d *Definition) postTitle(r procedure.Role) string { return cmp.Or(d.PostTitles[r], r.Title()) }
 
 // assigneeTitle returns the Chinese name for the unit or people that an answer assigns.
-func (n *Naming) assignee() string {
+func (n *Naming) assigneeTitle() string {
 	if n.People > 0 {
 		return cmp.Or(n.Title, "选定的人")
 	}
 	return "被派的单位"
 }
 
-func (d *Definition) namingWords(n Naming) string {
-	post := joined(n.Levels, procedure.Level.Title) + d.postTitle(n.Role)
+func (d *Definition) describeNaming(n Naming) string {
+	post := joinWords(n.Levels, procedure.Level.Title) + d.postTitle(n.Role)
 	if n.Least > 1 {
-		return fmt.Sprintf("从%s里选至少 %d 位、至多 %d 位作为%s", post, n.Least, n.People, n.assignee())
+		return fmt.Sprintf("从%s里选至少 %d 位、至多 %d 位作为%s", post, n.Least, n.People, n.assigneeTitle())
 	}
 	if n.People > 0 {
-		return fmt.Sprintf("从%s里选至多 %d 位作为%s", post, n.People, n.assignee())
+		return fmt.Sprintf("从%s里选至多 %d 位作为%s", post, n.People, n.assigneeTitle())
 	}
 	return "派给" + post
 }
 
-func (d *Definition) who(w Who) string {
-	if n := d.naming(w.At); n != nil {
-		return n.assignee()
+func (d *Definition) describeWho(w Who) string {
+	if n := d.findNaming(w.At); n != nil {
+		return n.assigneeTitle()
 	}
 	where := map[string]string{"initiator": "发起单位", "district": "全区", "streets": "所在街道", "communities": "所在社区", Unit: "这个单位"}[w.At]
 	switch {
 	case len(w.Units) > 0:
-		where = joined(w.Units, func(u NamedUnit) string { return cmp.Or(u.Name, u.Code) })
+		where = joinWords(w.Units, func(u NamedUnit) string { return cmp.Or(u.Name, u.Code) })
 	case where == "":
-		where = d.fieldWord(w.At)
+		where = d.fieldDisplayName(w.At)
 	}
-	words := where + "的" + when(w.Everyone, "每一位") + d.postTitle(w.Role)
+	words := where + "的" + textIf(w.Everyone, "每一位") + d.postTitle(w.Role)
 	if p := w.Person; p != nil {
 		words += " " + p.Name + "〔" + p.Login + "〕"
 	}
 	return words
 }
 
-func (s *Stage) signWords() string {
+func (s *Stage) describeSigning() string {
 	if s.Sign == procedure.ByQuorum && s.Quorum != nil {
 		return "会签，" + s.Quorum.String()
 	}
@@ -188,7 +188,7 @@ func (n *Naming) value(r Result) Value {
 	v := Value{Name: n.As, Is: r.Named.Unit, Holders: append([]procedure.Holder{r.Named}, r.Also...)}
 	v.Text = procedure.Titles(v.Holders)
 	if n.People > 0 { // other people of the same unit are another value
-		v.Is += joined(v.Holders, func(h procedure.Holder) string { return " " + h.User })
+		v.Is += joinWords(v.Holders, func(h procedure.Holder) string { return " " + h.User })
 	}
 	return v
 }

@@ -24,13 +24,13 @@ type Wording struct {
 // Words describes the order in Chinese, line by line.
 func (d *Definition) Words() []Wording {
 	all := []Wording{}
-	d.numbered(d.Order, "", 0, func(l Line, no string, depth int) {
-		all = append(all, Wording{l.Name, no, depth, d.onlyIf(l.When) + d.verb(l), d.answers(l.Ask)})
+	d.forEachNumbered(d.Order, "", 0, func(l Line, no string, depth int) {
+		all = append(all, Wording{l.Name, no, depth, d.describeCondition(l.When) + d.describeLine(l), d.describeAnswers(l.Ask)})
 	})
 	return all
 }
 
-func (d *Definition) numbered(list []Line, above string, depth int, each func(l Line, no string, depth int)) {
+func (d *Definition) forEachNumbered(list []Line, above string, depth int, each func(l Line, no string, depth int)) {
 	for i, l := range list {
 		no := above + strconv.Itoa(i+1)
 		each(l, no, depth)
@@ -39,19 +39,19 @@ func (d *Definition) numbered(list []Line, above string, depth int, each func(l 
 			if len(l.Side) > 0 {
 				lane = string([]rune("甲乙丙丁戊己庚辛壬癸")[n%10])
 			}
-			d.numbered(inner, no+lane+".", depth+1, each)
+			d.forEachNumbered(inner, no+lane+".", depth+1, each)
 		}
 	}
 }
 
 // displayName returns the Chinese name of a field, line or assignee, for messages.
-func (d *Definition) called(name string) string {
-	f, l := cmp.Or(d.Field(name), d.figure(name)), d.Line(name)
+func (d *Definition) displayName(name string) string {
+	f, l := cmp.Or(d.Field(name), d.findFigure(name)), d.Line(name)
 	switch {
 	case f != nil:
 		return "「" + f.Title + "」"
-	case l == nil && d.naming(name) != nil:
-		return d.naming(name).assignee()
+	case l == nil && d.findNaming(name) != nil:
+		return d.findNaming(name).assigneeTitle()
 	case l == nil:
 		return "「？」"
 	case l.Ask != nil:
@@ -63,51 +63,51 @@ func (d *Definition) called(name string) string {
 	case l.Go != "":
 		return "「转到别处」"
 	}
-	words := []rune(d.verb(*l))
+	words := []rune(d.describeLine(*l))
 	if len(words) > 18 {
 		words = append(words[:17], '…')
 	}
 	return "〈" + string(words) + "〉"
 }
 
-func (d *Definition) verb(l Line) string {
+func (d *Definition) describeLine(l Line) string {
 	switch {
 	case l.Call != nil:
-		return d.callWords(*l.Call)
+		return d.describeCall(*l.Call)
 	case l.Ask != nil && l.Ask.System != "":
-		return l.Ask.Title + "（等「" + l.Ask.System + "」答复，" + d.time(l.Ask) + "，由" + d.who(l.Ask.Who) + "跟进）"
+		return l.Ask.Title + "（等「" + l.Ask.System + "」答复，" + d.describeDeadline(l.Ask) + "，由" + d.describeWho(l.Ask.Who) + "跟进）"
 	case l.Ask != nil:
-		return l.Ask.Title + "（" + d.who(l.Ask.Who) + l.Ask.signWords() + "，" + d.time(l.Ask) + when(len(d.askedAt(l.Name)) > 0 && d.setWords(l.Name) != "", "，"+d.setWords(l.Name)) + "）"
+		return l.Ask.Title + "（" + d.describeWho(l.Ask.Who) + l.Ask.describeSigning() + "，" + d.describeDeadline(l.Ask) + textIf(len(d.fieldsAskedAt(l.Name)) > 0 && d.describeSets(l.Name) != "", "，"+d.describeSets(l.Name)) + "）"
 	case len(l.Side) > 0:
 		return fmt.Sprintf("%d 路同时办理", len(l.Side))
 	case l.Each != nil:
-		return d.fieldWord(l.Each.Of) + "里的每个单位同时办理"
+		return d.fieldDisplayName(l.Each.Of) + "里的每个单位同时办理"
 	case l.Every != nil:
-		return fmt.Sprintf("每过 %s办一次，共 %d 次", l.Every.Period.Length(), l.Every.Times) + when(l.Every.Separate, "，每期各留一份")
+		return fmt.Sprintf("每过 %s办一次，共 %d 次", l.Every.Period.Length(), l.Every.Times) + textIf(l.Every.Separate, "，每期各留一份")
 	case l.Show != nil && l.Show.For != nil:
-		return fmt.Sprintf("公示 %s：%s", l.Show.For.Length(), d.text(l.Show.Title)) + d.objectionWords(l)
+		return fmt.Sprintf("公示 %s：%s", l.Show.For.Length(), d.describeText(l.Show.Title)) + d.describeObjections(l)
 	case l.Show != nil:
-		return "公告：" + d.text(l.Show.Title)
+		return "公告：" + d.describeText(l.Show.Title)
 	case l.Copy != nil:
-		return "抄送" + d.who(l.Copy.Who) + "：" + d.text(l.Copy.Why)
+		return "抄送" + d.describeWho(l.Copy.Who) + "：" + d.describeText(l.Copy.Why)
 	case l.Wait != nil && l.Wait.For != nil:
 		return fmt.Sprintf("等 %s：%s", l.Wait.For.Length(), l.Wait.Title)
 	case l.Wait != nil:
-		return "等到" + d.fieldWord(l.Wait.Until) + "：" + l.Wait.Title
+		return "等到" + d.fieldDisplayName(l.Wait.Until) + "：" + l.Wait.Title
 	case l.Clock != nil:
-		return d.act(*l.Clock)
+		return d.describeClockAct(*l.Clock)
 	case l.Issue != nil:
-		return "出具文书：" + d.text(l.Issue.Title)
+		return "出具文书：" + d.describeText(l.Issue.Title)
 	case l.Enter != nil:
 		return strings.TrimSuffix("记入台账「"+l.Enter.Register+"」："+l.Enter.State, "：")
 	case l.Open != nil:
-		return d.openWords(*l.Open)
+		return d.describeOpenLine(*l.Open)
 	case l.Phase != "":
-		return "转入执行：" + d.text(l.Phase)
+		return "转入执行：" + d.describeText(l.Phase)
 	case l.Go != "":
-		return "转到" + d.called(l.Go)
+		return "转到" + d.displayName(l.Go)
 	case l.End != nil:
-		return l.End.State.Ending() + "：" + d.text(l.End.Text)
+		return l.End.State.Ending() + "：" + d.describeText(l.End.Text)
 	}
 	return "还没有写"
 }
@@ -121,31 +121,31 @@ var typeWords = map[procedure.FieldType]string{
 	procedure.FieldFile: "上传材料",
 }
 
-func (d *Definition) fieldWord(name string) string {
-	if d.Field(name) == nil && d.figure(name) == nil {
+func (d *Definition) fieldDisplayName(name string) string {
+	if d.Field(name) == nil && d.findFigure(name) == nil {
 		return "「？」"
 	}
-	return d.called(name)
+	return d.displayName(name)
 }
 
-func (d *Definition) time(s *Stage) string {
+func (d *Definition) describeDeadline(s *Stage) string {
 	switch {
 	case s.On != "":
-		return d.clockWord(s.On) + "内"
+		return d.clockDisplayName(s.On) + "内"
 	case s.Due != "":
-		return d.fieldWord(s.Due) + "前"
+		return d.fieldDisplayName(s.Due) + "前"
 	case len(s.Within) > 0:
-		return d.within(s.Within) + "内"
+		return d.describePeriods(s.Within) + "内"
 	}
 	return "没有期限"
 }
 
-func (d *Definition) within(periods []Period) string {
+func (d *Definition) describePeriods(periods []Period) string {
 	var parts []string
 	for _, p := range periods {
 		switch {
 		case len(p.When) > 0:
-			parts = append(parts, d.all(p.When)+"的 "+p.Length().String())
+			parts = append(parts, d.describeTests(p.When)+"的 "+p.Length().String())
 		case len(periods) > 1:
 			parts = append(parts, "其他 "+p.Length().String())
 		default:
@@ -155,15 +155,15 @@ func (d *Definition) within(periods []Period) string {
 	return strings.Join(parts, "，")
 }
 
-func (d *Definition) clockWord(name string) string {
+func (d *Definition) clockDisplayName(name string) string {
 	if k := d.Clock(name); k != nil {
 		return "「" + k.Title + "」"
 	}
 	return "原环节的期限"
 }
 
-func (d *Definition) act(a Act) string {
-	words := map[Verb]string{Start: "起算", Stop: "结束", Pause: "暂停", Resume: "恢复", Extend: "延长"}[a.Do] + d.clockWord(a.Clock)
+func (d *Definition) describeClockAct(a Act) string {
+	words := map[Verb]string{Start: "起算", Stop: "结束", Pause: "暂停", Resume: "恢复", Extend: "延长"}[a.Do] + d.clockDisplayName(a.Clock)
 	if a.By != nil && a.Do == Extend {
 		words += " " + a.By.Length().String()
 	}
@@ -171,21 +171,21 @@ func (d *Definition) act(a Act) string {
 }
 
 // describeText replaces the variables of a text by their Chinese names in brackets.
-func (d *Definition) text(text string) string {
-	return fill(text, func(name string) string {
-		switch f, s := cmp.Or(d.Field(name), d.figure(name)), d.Stage(name); {
+func (d *Definition) describeText(text string) string {
+	return substitute(text, func(name string) string {
+		switch f, s := cmp.Or(d.Field(name), d.findFigure(name)), d.Stage(name); {
 		case f != nil:
 			name = f.Title
 		case s != nil:
 			name = s.Title + "的答复"
-		case d.naming(name) != nil:
-			name = d.naming(name).assignee()
+		case d.findNaming(name) != nil:
+			name = d.findNaming(name).assigneeTitle()
 		case d.Line(name) != nil && d.Line(name).Open != nil:
 			name = d.Line(name).Open.Name() + "的结果"
 		case name == Unit:
 			name = "这个单位"
-		case d.dottedWord(name) != "":
-			name = d.dottedWord(name)
+		case d.describeDottedName(name) != "":
+			name = d.describeDottedName(name)
 		case name == Round:
 			name = "第几期"
 		}
@@ -193,23 +193,23 @@ func (d *Definition) text(text string) string {
 	})
 }
 
-func (d *Definition) onlyIf(tests []Test) string {
+func (d *Definition) describeCondition(tests []Test) string {
 	if len(tests) == 0 {
 		return ""
 	}
-	return "如果" + d.all(tests) + "："
+	return "如果" + d.describeTests(tests) + "："
 }
 
-func (d *Definition) all(tests []Test) string {
+func (d *Definition) describeTests(tests []Test) string {
 	var parts []string
 	for _, t := range tests {
-		parts = append(parts, d.either(t, len(tests) == 1))
+		parts = append(parts, d.describeWithAlternatives(t, len(tests) == 1))
 	}
 	return strings.Join(parts, "并且")
 }
 
-func (d *Definition) test(t Test) string {
-	of, f, s := d.called(t.Of), d.Field(t.Of), d.Stage(t.Of)
+func (d *Definition) describeTest(t Test) string {
+	of, f, s := d.displayName(t.Of), d.Field(t.Of), d.Stage(t.Of)
 	either := func(holds, fails string) string {
 		if t.Not {
 			return of + fails
@@ -218,11 +218,11 @@ func (d *Definition) test(t Test) string {
 	}
 	switch {
 	case t.AtLeast != nil || t.MoreThan != nil:
-		return of + figureWords(t, *cmp.Or(f, &Field{}))
+		return of + describeThreshold(t, *cmp.Or(f, &Field{}))
 	case t.Before != nil || t.After != nil:
-		return of + d.dateWords(t)
+		return of + d.describeDateTest(t)
 	case t.Share != nil:
-		base := d.fieldWord(t.Share.Of) + when(t.Share.Num != t.Share.Den, fmt.Sprintf("的 %d/%d", t.Share.Num, t.Share.Den))
+		base := d.fieldDisplayName(t.Share.Of) + textIf(t.Share.Num != t.Share.Den, fmt.Sprintf("的 %d/%d", t.Share.Num, t.Share.Den))
 		if t.Share.Strict {
 			return either("超过", "没有超过") + base
 		}
@@ -236,9 +236,9 @@ func (d *Definition) test(t Test) string {
 	for i, code := range is {
 		switch {
 		case s != nil && s.Answer(procedure.Answer(code)) != nil:
-			is[i] = s.Answer(procedure.Answer(code)).word()
+			is[i] = s.Answer(procedure.Answer(code)).summary()
 		case s != nil:
-			is[i] = Answer{Answer: procedure.Answer(code)}.word()
+			is[i] = Answer{Answer: procedure.Answer(code)}.summary()
 		case f == nil:
 			is[i] = procedure.CaseState(code).Ending()
 		}
@@ -246,7 +246,7 @@ func (d *Definition) test(t Test) string {
 	return either("是", "不是") + strings.Join(slices.Compact(is), "或")
 }
 
-func (d *Definition) answers(s *Stage) []string {
+func (d *Definition) describeAnswers(s *Stage) []string {
 	all := []string{}
 	if s == nil {
 		return all
@@ -258,12 +258,12 @@ func (d *Definition) answers(s *Stage) []string {
 		case Back:
 			return "回到原环节"
 		}
-		return d.called(name)
+		return d.displayName(name)
 	}
 	for _, a := range s.Answers {
-		parts := append([]string{d.onlyIf(a.When) + a.Label}, d.reportingWords(a)...)
+		parts := append([]string{d.describeCondition(a.When) + a.Label}, d.describeRevisionOrJoin(a)...)
 		for _, act := range a.Clocks {
-			parts = append(parts, d.act(act))
+			parts = append(parts, d.describeClockAct(act))
 		}
 		words := strings.Join(append(parts, to(a.Then)), " → ")
 		if a.Aside {
@@ -275,16 +275,16 @@ func (d *Definition) answers(s *Stage) []string {
 		all = append(all, words)
 	}
 	for _, back := range s.Back {
-		all = append(all, "退回 → "+d.called(back))
+		all = append(all, "退回 → "+d.displayName(back))
 	}
 	if s.Silence != "" {
-		all = append(all, d.onlyIf(s.SilenceWhen)+"到期没有答复 → "+to(s.Silence))
+		all = append(all, d.describeCondition(s.SilenceWhen)+"到期没有答复 → "+to(s.Silence))
 	}
 	return all
 }
 
 // Summarize summarises a path in Chinese by its unusual steps and its end.
-func (d *Definition) Told(w Way) string {
+func (d *Definition) Summarize(w Way) string {
 	if k := d.Clock(w.Overdue); k != nil {
 		return "拖到「" + k.Title + "」过了还没有办"
 	}
@@ -292,7 +292,7 @@ func (d *Definition) Told(w Way) string {
 	chosen := func(form Values, stage string) {
 		for _, v := range form {
 			if f := d.Field(v.Name); f != nil && f.At == stage && slices.ContainsFunc(d.Lines(), func(l *Line) bool {
-				return slices.ContainsFunc(leaves(d.tests(*l)), func(t Test) bool { return t.Of == v.Name })
+				return slices.ContainsFunc(flattenTests(d.testsOf(*l)), func(t Test) bool { return t.Of == v.Name })
 			}) {
 				parts = append(parts, f.Title+"："+form.Fill("{"+v.Name+"}"))
 			}
@@ -310,7 +310,7 @@ func (d *Definition) Told(w Way) string {
 		case s == nil:
 			parts = append(parts, "另一个事项"+procedure.CaseState(step.Answer).Ending())
 		case step.Answer == procedure.Return:
-			parts = append(parts, s.Title+"退回"+d.called(step.ReturnTo))
+			parts = append(parts, s.Title+"退回"+d.displayName(step.ReturnTo))
 		case step.Answer == procedure.Silent:
 			parts = append(parts, s.Title+"没有答复")
 		case step.Answer != s.Answers[0].Answer:

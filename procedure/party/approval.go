@@ -8,7 +8,7 @@ import (
 )
 
 // ApprovalStage returns the stage Approval and its task's subject. If the counts are implausible, approving needs a reason.
-func (f Facts) Approving() (stage procedure.Stage, subject string) {
+func (f Facts) ApprovalStage() (stage procedure.Stage, subject string) {
 	stage = Approval
 	if len(f.Doubts) == 0 {
 		return stage, ""

@@ -23,8 +23,8 @@ type tally struct {
 }
 
 // electedMembers returns the members of the new committee, by the votes and the street's ruling.
-func (f Form) members(figures map[string]int64, ruling procedure.Answer) []string {
-	t := f.count(figures, f.Due)
+func (f Form) electedMembers(figures map[string]int64, ruling procedure.Answer) []string {
+	t := f.countVotes(figures, f.Due)
 	if ruling == procedure.Agree {
 		return slices.Concat(t.elected, t.confirm)
 	}
@@ -32,14 +32,14 @@ func (f Form) members(figures map[string]int64, ruling procedure.Answer) []strin
 }
 
 // countSheet returns the count sheet of one vote. Names are spelled as first written, so that a space makes no second person.
-func (f Form) sheet(votes []Vote) rules.CountSheet {
+func (f Form) countSheet(votes []Vote) rules.CountSheet {
 	known := slices.Clone(f.People)
 	for _, v := range slices.Concat(f.Votes, f.More) {
 		known = append(known, v.Name)
 	}
 	o := rules.OfficeCount{Office: rules.PartyMember}
 	for _, v := range votes {
-		n := rules.Votes{Name: spelled(known, v.Name)}
+		n := rules.Votes{Name: listedSpelling(known, v.Name)}
 		if v.For != nil {
 			n.For = *v.For
 		}
@@ -60,25 +60,25 @@ type counter struct {
 
 // countVotes counts the first vote, the vote for seats left open, and the tie-breaks that either needs. voters is the most who can have
 // voted in a tie-break: those present, or all members at a later meeting.
-func (f Form) count(figures map[string]int64, voters int64) tally {
-	return f.countReturned(figures, voters, voters)
+func (f Form) countVotes(figures map[string]int64, voters int64) tally {
+	return f.countVotesWithReturned(figures, voters, voters)
 }
 
 // countVotesWithReturned is countVotes with the number of ballots returned in the last tie-break.
-func (f Form) countReturned(figures map[string]int64, voters, returned int64) tally {
+func (f Form) countVotesWithReturned(figures map[string]int64, voters, returned int64) tally {
 	rule, err := rules.NewPartyRule(figures)
 	if err != nil {
 		return tally{fault: &rules.Fault{Code: "party.rule", Text: err.Error()}}
 	}
 	c := counter{Form: f, election: rules.PartyElection{Due: f.Due, Seats: f.Seats, Candidates: f.People, Rule: rule}, unused: f.Again, voters: voters, returned: returned}
-	if !c.vote("votes", f.Votes) {
+	if !c.countVote("votes", f.Votes) {
 		return c.tally
 	}
 	switch {
 	case len(f.More) == 0:
-	case c.open() == 0:
+	case c.openSeats() == 0:
 		c.extra = "more"
-	case !c.fill():
+	case !c.countSecondVote():
 		return c.tally
 	}
 	if len(c.unused) > 0 {
@@ -89,7 +89,7 @@ func (f Form) countReturned(figures map[string]int64, voters, returned int64) ta
 }
 
 // openSeats returns how many seats are unfilled under both readings of the majority.
-func (c *counter) open() int64 {
+func (c *counter) openSeats() int64 {
 	return max(c.Seats-int64(len(c.elected)+len(c.confirm)+len(c.tied)), 0)
 }
 
@@ -99,16 +99,16 @@ func (c *counter) refuse(field, text string) bool {
 }
 
 // countVote counts one vote for the open seats, and reports whether the count can go on.
-func (c *counter) vote(field string, votes []Vote) bool {
-	e, sheet := c.election, c.sheet(votes)
-	e.Seats = c.open()
+func (c *counter) countVote(field string, votes []Vote) bool {
+	e, sheet := c.election, c.countSheet(votes)
+	e.Seats = c.openSeats()
 	for _, fault := range e.Check(sheet) {
 		if !fault.Voids {
 			c.fault, c.field = &fault, field
 			return false
 		}
 	}
-	r, ok := c.settle(e, sheet)
+	r, ok := c.countWithTieBreaks(e, sheet)
 	switch {
 	case !ok:
 		return false
@@ -129,7 +129,7 @@ func (c *counter) vote(field string, votes []Vote) bool {
 		return true
 	}
 	e.Rule.Base = rules.MajorityPresent // the tie matters only by this reading
-	present, ok := c.settle(e, sheet)
+	present, ok := c.countWithTieBreaks(e, sheet)
 	if !ok {
 		return false
 	}
@@ -141,7 +141,7 @@ func (c *counter) vote(field string, votes []Vote) bool {
 }
 
 // countWithTieBreaks counts a sheet with the tie-breaks that it needs and the form has. Each uses one row for each tied candidate.
-func (c *counter) settle(e rules.PartyElection, sheet rules.CountSheet) (rules.PartyResult, bool) {
+func (c *counter) countWithTieBreaks(e rules.PartyElection, sheet rules.CountSheet) (rules.PartyResult, bool) {
 	var revotes []rules.CountSheet
 	for {
 		r, err := e.Count(sheet, revotes...)
@@ -152,7 +152,7 @@ func (c *counter) settle(e rules.PartyElection, sheet rules.CountSheet) (rules.P
 			return r, true
 		}
 		n := min(len(r.Revote.Names), len(c.unused))
-		revote := c.sheet(c.unused[:n])
+		revote := c.countSheet(c.unused[:n])
 		revote.SignedIn, revote.Issued, revote.Returned = c.voters, c.voters, c.voters
 		if n == len(c.unused) {
 			revote.Returned = c.returned
@@ -161,20 +161,20 @@ func (c *counter) settle(e rules.PartyElection, sheet rules.CountSheet) (rules.P
 	}
 }
 
-// fill counts the vote for the seats that the first has left open.
-func (c *counter) fill() bool {
+// countSecondVote counts the vote for the seats that the first has left open.
+func (c *counter) countSecondVote() bool {
 	for _, v := range c.More {
-		if find(slices.Concat(c.elected, c.confirm), v.Name) >= 0 {
+		if indexOfName(slices.Concat(c.elected, c.confirm), v.Name) >= 0 {
 			return c.refuse("more", v.Name+"已经有名额，不能再次投票")
 		}
 	}
-	return c.vote("more", c.More)
+	return c.countVote("more", c.More)
 }
 
 // finish sets the meeting's result. If seats are still open, it asks for another vote, or for consent to leave them open.
 func (c *counter) finish() {
 	fewer := c.Fewer > 0 && rules.FewerSeats(c.Fewer, c.Present).Pass
-	switch open := c.open(); {
+	switch open := c.openSeats(); {
 	case open == c.Seats && (fewer || len(c.More) > 0):
 		c.why = "没有人得到过半数的赞成票，委员会没有产生，须重新召开"
 	case open == 0 || fewer:

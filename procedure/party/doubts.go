@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-func (m Meeting) doubts() (found []string) {
+func (m Meeting) findDoubts() (found []string) {
 	if m.Issued < m.Present {
 		found = append(found, fmt.Sprintf("实到会 %d 人，发出选票只有 %d 张", m.Present, m.Issued))
 	}
@@ -24,9 +24,9 @@ func (m Meeting) doubts() (found []string) {
 	return found
 }
 
-// questioned asks for the explanation of implausible counts.
-func (k *checker) questioned() {
-	found := strings.Join(k.form.doubts(), "；")
+// checkDoubts asks for the explanation of implausible counts.
+func (k *checker) checkDoubts() {
+	found := strings.Join(k.form.findDoubts(), "；")
 	switch {
 	case found == "":
 	case strings.TrimSpace(k.form.Explanation) == "":

@@ -70,8 +70,8 @@ type Facts struct {
 	Doubts      []string `json:"doubts,omitempty"` // what is implausible in the counts
 }
 
-// Ruling returns the stage Base adapted to the meeting's result, and what the street is asked there.
-func (f Facts) Ruling() (stage procedure.Stage, subject string) {
+// RulingStage returns the stage Base adapted to the meeting's result, and what the street is asked there.
+func (f Facts) RulingStage() (stage procedure.Stage, subject string) {
 	stage = Base
 	if f.Due == 0 { // facts of an earlier release
 		return stage, ""
@@ -105,14 +105,14 @@ var rulesByStage = map[string]struct {
 	check   func(*checker)
 	propose func(f Form, figures map[string]int64) map[string]any
 }{
-	"":             {check: (*checker).request},
-	Request.Name:   {check: (*checker).request},
-	Reply.Name:     {check: (*checker).departments},
-	Recommend.Name: {check: (*checker).people},
-	MoveDay.Name:   {check: (*checker).moved},
-	Assembly.Name:  {check: (*checker).meeting, propose: proposeVotes},
-	Runoff.Name:    {check: (*checker).runoff, propose: proposeRunoff},
-	Session.Name:   {check: (*checker).leaders},
+	"":             {check: (*checker).checkRequest},
+	Request.Name:   {check: (*checker).checkRequest},
+	Reply.Name:     {check: (*checker).checkDepartments},
+	Recommend.Name: {check: (*checker).checkCandidates},
+	MoveDay.Name:   {check: (*checker).checkFutureDay},
+	Assembly.Name:  {check: (*checker).checkMeeting, propose: proposeVotes},
+	Runoff.Name:    {check: (*checker).checkRunoff, propose: proposeRunoff},
+	Session.Name:   {check: (*checker).checkLeaders},
 }
 
 // Check validates a form at a stage; the empty stage is the filing.
@@ -124,7 +124,7 @@ func Check(f Form, stage string, figures map[string]int64, today calendar.Date, 
 	return k.Findings
 }
 
-func (k *checker) request() {
+func (k *checker) checkRequest() {
 	f := k.form
 	if f.Term < 1 || f.Term > 99 {
 		k.Block("form.required", "term", "请填写本届是第几届")
@@ -132,7 +132,7 @@ func (k *checker) request() {
 	if f.Day.IsZero() {
 		k.Block("party.day", "day", "请填写党员大会的日期")
 	} else {
-		k.moved()
+		k.checkFutureDay()
 	}
 	switch {
 	case f.Seats == 0:
@@ -142,28 +142,28 @@ func (k *checker) request() {
 	}
 }
 
-func (k *checker) departments() {
+func (k *checker) checkDepartments() {
 	if len(k.form.Departments) == 0 {
 		k.Block("form.required", "departments", "请选择参加联审的部门")
 	}
 }
 
-func (k *checker) names(field, what string, names []string) {
+func (k *checker) checkNames(field, what string, names []string) {
 	for i, name := range names {
-		if strings.TrimSpace(name) == "" || find(names[:i], name) >= 0 {
+		if strings.TrimSpace(name) == "" || indexOfName(names[:i], name) >= 0 {
 			k.Block("party.name", field, "%s第 %d 位没有写姓名，或者写了两次：同名的请加以区别，如“王芳（大）”", what, i+1)
 		}
 	}
 }
 
-func (k *checker) people() {
-	k.names("people", "候选人", k.form.People)
-	for _, f := range (rules.PartyElection{Due: 1, Seats: max(k.form.Seats, 1), Candidates: k.form.People, Rule: k.rule()}).Faults() {
+func (k *checker) checkCandidates() {
+	k.checkNames("people", "候选人", k.form.People)
+	for _, f := range (rules.PartyElection{Due: 1, Seats: max(k.form.Seats, 1), Candidates: k.form.People, Rule: k.loadRule()}).Faults() {
 		k.Block(f.Code, "people", "%s", f.Text)
 	}
 }
 
-func (k *checker) rule() rules.PartyRule {
+func (k *checker) loadRule() rules.PartyRule {
 	r, err := rules.NewPartyRule(k.figures)
 	if err != nil {
 		k.Block("party.rule", "", "%v", err)
@@ -171,33 +171,33 @@ func (k *checker) rule() rules.PartyRule {
 	return r
 }
 
-func (k *checker) leaders() {
+func (k *checker) checkLeaders() {
 	if strings.TrimSpace(k.form.Secretary) == "" {
 		k.Block("form.required", "secretary", "请填写书记")
 		return
 	}
 	leaders := append([]string{k.form.Secretary}, k.form.Deputies...)
-	k.names("deputies", "书记、副书记", leaders)
-	members := k.form.members(k.figures, k.state.Ruling)
+	k.checkNames("deputies", "书记、副书记", leaders)
+	members := k.form.electedMembers(k.figures, k.state.Ruling)
 	for i, name := range leaders {
 		field := "deputies"
 		if i == 0 {
 			field = "secretary"
 		}
-		if find(members, name) < 0 {
+		if indexOfName(members, name) < 0 {
 			k.Block("party.leader", field, "%s不是新当选的委员：书记、副书记从委员中选举产生（%s）。请从%s中选举", name, law, strings.Join(members, "、"))
 		}
 	}
 }
 
 // indexOfName returns the index of a name in a list, ignoring spaces, or -1.
-func find(names []string, name string) int {
+func indexOfName(names []string, name string) int {
 	return slices.IndexFunc(names, func(n string) bool { return identity.SameName(n, name) })
 }
 
 // listedSpelling returns a name as the list spells it, or unchanged if it is not in the list.
-func spelled(names []string, name string) string {
-	if i := find(names, name); i >= 0 {
+func listedSpelling(names []string, name string) string {
+	if i := indexOfName(names, name); i >= 0 {
 		return names[i]
 	}
 	return name

@@ -48,12 +48,12 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if who.Case != "" {
 		return check, nil
 	}
-	against, err := i.against(ctx, form, who, now)
+	against, err := i.checkMayStart(ctx, form, who, now)
 	if err != nil {
 		return check, err
 	}
 	check.Findings = append(check.Findings, against...)
-	check.Plan, err = i.plan(ctx, pack, who, form.home(who.Actor.Unit), now)
+	check.Plan, err = i.planTimetable(ctx, pack, who, form.electingCommunity(who.Actor.Unit), now)
 	return check, err
 }
 
@@ -70,7 +70,7 @@ func proposeRunoff(f Form, figures map[string]int64) map[string]any {
 	if len(f.Again) > 0 {
 		return nil
 	}
-	return map[string]any{"again": blankVotes(f.count(figures, f.Due).tied)}
+	return map[string]any{"again": blankVotes(f.countVotes(figures, f.Due).tied)}
 }
 
 func blankVotes(names []string) (votes []Vote) {
@@ -85,7 +85,7 @@ func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) 
 	f, err := Parse(raw)
 	names := slices.Clone(f.People)
 	for _, v := range slices.Concat(f.Votes, f.More) {
-		if find(names, v.Name) < 0 {
+		if indexOfName(names, v.Name) < 0 {
 			names = append(names, v.Name)
 		}
 	}
@@ -96,11 +96,11 @@ func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) 
 	return append(parties, procedure.ElectingIn(f.Community)...), err
 }
 
-func (f Form) home(filer string) string { return cmp.Or(f.Community, filer) }
+func (f Form) electingCommunity(filer string) string { return cmp.Or(f.Community, filer) }
 
 // checkMayStart returns the findings that block a new election: only a community's own street may open it, and only one runs at a time.
-func (i intake) against(ctx context.Context, f Form, who procedure.Filer, now time.Time) ([]procedure.Finding, error) {
-	home := f.home(who.Actor.Unit)
+func (i intake) checkMayStart(ctx context.Context, f Form, who procedure.Filer, now time.Time) ([]procedure.Finding, error) {
+	home := f.electingCommunity(who.Actor.Unit)
 	if home != who.Actor.Unit {
 		above, err := i.Holders(ctx, procedure.HolderQuery{District: who.District, Communities: []string{home}, Seat: street, Day: calendar.DateOf(now).String()})
 		if err != nil {
@@ -129,9 +129,9 @@ func (i intake) against(ctx context.Context, f Form, who procedure.Filer, now ti
 	for _, r := range running {
 		switch other, err := Parse(r.Form); {
 		case err != nil || len(found) > 0:
-		case other.home(r.Unit) == home:
+		case other.electingCommunity(r.Unit) == home:
 			found.Block("party.running", field, "本社区党组织的换届 %s 还没有办结", r.Number)
-		case slices.Contains(merged, other.home(r.Unit)):
+		case slices.Contains(merged, other.electingCommunity(r.Unit)):
 			found.Block("party.running", field, "并入本社区的原社区还有党组织换届 %s 在办：请先终止它，再办合并后的换届", r.Number)
 		}
 	}
@@ -139,7 +139,7 @@ func (i intake) against(ctx context.Context, f Form, who procedure.Filer, now ti
 }
 
 // planTimetable returns the timetable of an election filed now, if every stage uses its full period.
-func (i intake) plan(ctx context.Context, pack rules.Pack, who procedure.Filer, home string, now time.Time) ([]procedure.PlanStep, error) {
+func (i intake) planTimetable(ctx context.Context, pack rules.Pack, who procedure.Filer, home string, now time.Time) ([]procedure.PlanStep, error) {
 	cal, err := i.Calendar(ctx, "")
 	if err != nil {
 		return nil, err
@@ -173,7 +173,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ tim
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	home := form.home(who.Actor.Unit)
+	home := form.electingCommunity(who.Actor.Unit)
 	names, err := i.UnitNames(ctx, home)
 	if err != nil {
 		return procedure.Filing{}, "", err
@@ -192,11 +192,11 @@ func (f Form) Facts(r procedure.Rules, community, code string) (Facts, error) {
 	if err != nil {
 		return Facts{}, err
 	}
-	t := f.count(pack.Values(), f.Due)
+	t := f.countVotes(pack.Values(), f.Due)
 	return Facts{
 		Title: fmt.Sprintf("%s第 %d 届党组织换届选举", community, f.Term), Community: code, Host: community + "党组织", Seats: f.Seats,
 		Departments: f.Departments, Valid: t.valid, Elected: int64(len(t.elected)), Confirm: int64(len(t.confirm)), Tied: len(t.tied) > 0,
-		Due: f.Due, Present: f.Present, Doubts: f.doubts(),
+		Due: f.Due, Present: f.Present, Doubts: f.findDoubts(),
 	}, nil
 }
 
@@ -220,11 +220,11 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Eve
 		if err != nil {
 			return procedure.Content{}, err
 		}
-		members := f.members(pack.Values(), s.Ruling)
-		text := "委员：" + strings.Join(members, "、") + "；书记：" + spelled(members, f.Secretary)
+		members := f.electedMembers(pack.Values(), s.Ruling)
+		text := "委员：" + strings.Join(members, "、") + "；书记：" + listedSpelling(members, f.Secretary)
 		var deputies []string
 		for _, name := range f.Deputies {
-			deputies = append(deputies, spelled(members, name))
+			deputies = append(deputies, listedSpelling(members, name))
 		}
 		if len(deputies) > 0 {
 			text += "；副书记：" + strings.Join(deputies, "、")

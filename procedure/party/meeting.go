@@ -8,7 +8,7 @@ import (
 )
 
 // requireAllVotes blocks the first candidate whose votes are missing, and reports whether all are filled in.
-func (k *checker) counted() bool {
+func (k *checker) requireAllVotes() bool {
 	for _, list := range []struct {
 		field string
 		votes []Vote
@@ -23,20 +23,20 @@ func (k *checker) counted() bool {
 	return true
 }
 
-func (k *checker) meeting() {
-	k.held()
+func (k *checker) checkMeeting() {
+	k.checkMeetingDate()
 	if k.form.Due < 1 {
 		k.Block("form.required", "due", "请填写应到会人数")
 		return
 	}
-	if !k.counted() {
+	if !k.requireAllVotes() {
 		return
 	}
 	if k.form.Fewer < 0 || k.form.Fewer > k.form.Present {
 		k.Block("party.fewer", "fewer", "同意减少名额的 %d 人，到会的只有 %d 人：请核对", k.form.Fewer, k.form.Present)
 		return
 	}
-	t := k.form.count(k.figures, k.form.Present)
+	t := k.form.countVotes(k.figures, k.form.Present)
 	switch {
 	case t.fault != nil:
 		k.Block(t.fault.Code, t.field, "%s", t.fault.Text)
@@ -44,15 +44,15 @@ func (k *checker) meeting() {
 	case t.why != "":
 		k.Warn("party.invalid", "present", "%s。登记后重新开会", t.why)
 		if t.counts {
-			k.questioned()
+			k.checkDoubts()
 		}
 		return
 	case t.extra != "":
-		k.notDue(t.extra)
+		k.blockExtraVote(t.extra)
 	case t.asks != "":
 		k.Block("party.open", t.field, "%s", t.asks)
 	case len(t.tied) > 0 && len(k.form.Again) > 0:
-		k.stillTied(t)
+		k.blockTie(t)
 	case len(t.tied) > 0:
 		k.Warn("party.tied", "again", "%s只过实到会的半数，得票相同，名额不够：请当场在他们之间再投一次，填在这里。没有再投的，街道党工委认定当选以后须再次开会投票", strings.Join(t.tied, "、"))
 	}
@@ -62,12 +62,12 @@ func (k *checker) meeting() {
 	if t.valid && len(t.elected) > 0 {
 		k.Fine("party.elected", "votes", "%s当选", strings.Join(t.elected, "、"))
 	}
-	k.sheetNames(t)
-	k.questioned()
+	k.checkSheetNames(t)
+	k.checkDoubts()
 }
 
 // checkMeetingDate requires the meeting to be after the display of the candidates, and not before the meeting that it repeats.
-func (k *checker) held() {
+func (k *checker) checkMeetingDate() {
 	switch held, s := k.form.Held, k.state; {
 	case held.IsZero():
 		k.Block("form.required", "held", "请填写开会日期")
@@ -80,47 +80,47 @@ func (k *checker) held() {
 	}
 }
 
-// sheetNames compares the sheet with the approved candidates: one who is left out has no votes, and anybody else was written in.
-func (k *checker) sheetNames(t tally) {
+// checkSheetNames compares the sheet with the approved candidates: one who is left out has no votes, and anybody else was written in.
+func (k *checker) checkSheetNames(t tally) {
 	var named []string
 	for _, v := range k.form.Votes {
 		named = append(named, v.Name)
 	}
 	for _, name := range k.form.People {
-		if find(named, name) < 0 {
+		if indexOfName(named, name) < 0 {
 			k.Doubt("party.candidate", "votes", "%s是批准的候选人，得票里没有，按 0 票计算：请核对是不是漏填，或者写错了姓名", name)
 		}
 	}
 	for _, name := range slices.Concat(t.elected, t.confirm, t.tied) {
-		if find(k.form.People, name) < 0 {
+		if indexOfName(k.form.People, name) < 0 {
 			k.Warn("party.write_in", "votes", "%s不是候选人，按另选他人计票，没有经过联审：请核对姓名，报告结果时向街道党工委说明", name)
 		}
 	}
 }
 
-// runoff checks the vote among those whom the street's ruling has left tied.
-func (k *checker) runoff() {
-	if !k.counted() || !k.runoffMeeting() {
+// checkRunoff checks the vote among those whom the street's ruling has left tied.
+func (k *checker) checkRunoff() {
+	if !k.requireAllVotes() || !k.checkRunoffMeeting() {
 		return
 	}
-	switch t := k.form.countReturned(k.figures, max(k.form.Present, k.form.RunoffPresent), k.form.RunoffReturned); {
+	switch t := k.form.countVotesWithReturned(k.figures, max(k.form.Present, k.form.RunoffPresent), k.form.RunoffReturned); {
 	case t.fault != nil:
 		k.Block(t.fault.Code, "again", "%s", t.fault.Text)
 	case len(t.tied) > 0:
-		k.stillTied(t)
+		k.blockTie(t)
 	case t.extra == "again":
-		k.notDue(t.extra)
+		k.blockExtraVote(t.extra)
 	default:
 		k.Fine("party.elected", "again", "%s当选", strings.Join(slices.Concat(t.elected, t.confirm), "、"))
 	}
 }
 
-// runoffMeeting reports whether the later meeting could elect: it needs the same quorum as the first.
-func (k *checker) runoffMeeting() bool {
+// checkRunoffMeeting reports whether the later meeting could elect: it needs the same quorum as the first.
+func (k *checker) checkRunoffMeeting() bool {
 	f := k.form
-	sheet := f.sheet(nil)
+	sheet := f.countSheet(nil)
 	sheet.SignedIn, sheet.Issued, sheet.Returned = f.RunoffPresent, f.RunoffIssued, f.RunoffReturned
-	r, err := rules.PartyElection{Due: f.Due, Seats: f.Seats, Candidates: f.People, Rule: k.rule()}.Count(sheet)
+	r, err := rules.PartyElection{Due: f.Due, Seats: f.Seats, Candidates: f.People, Rule: k.loadRule()}.Count(sheet)
 	excess := slices.IndexFunc(f.Again, func(v Vote) bool { return *v.For > f.RunoffReturned })
 	switch {
 	case f.RunoffHeld.IsZero():
@@ -143,10 +143,10 @@ func (k *checker) runoffMeeting() bool {
 	return false
 }
 
-func (k *checker) stillTied(t tally) {
+func (k *checker) blockTie(t tally) {
 	k.Block("party.open", "again", "%s得票相同：在他们之间再投一次，加行填写结果（%s）", strings.Join(t.tied, "、"), law)
 }
 
-func (k *checker) notDue(field string) {
+func (k *checker) blockExtraVote(field string) {
 	k.Block("party.votes", field, "多填了一次投票：按前面的得票，不需要这一次。请核对得票，或者删去多填的行")
 }

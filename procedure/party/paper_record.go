@@ -11,10 +11,10 @@ import (
 )
 
 // Hooks returns the hooks of elections of a Party organisation.
-func Hooks(electing.Reads) electing.Hooks { return electing.Hooks{PartyRecord: record} }
+func Hooks(electing.Reads) electing.Hooks { return electing.Hooks{PartyRecord: buildRecord} }
 
 // buildRecord returns the data for the election's documents.
-func record(raw []byte, events []procedure.Event) (r electing.PartyRecord, err error) {
+func buildRecord(raw []byte, events []procedure.Event) (r electing.PartyRecord, err error) {
 	f, err := Parse(raw)
 	if err != nil {
 		return r, err
@@ -24,19 +24,19 @@ func record(raw []byte, events []procedure.Event) (r electing.PartyRecord, err e
 		return r, err
 	}
 	figures := s.Pinned.Figures
-	r = electing.PartyRecord{Community: f.home(s.Pinned.Initiator.Unit), Term: f.Term, Seats: f.Seats, Candidates: strokes.Sorted(f.People),
+	r = electing.PartyRecord{Community: f.electingCommunity(s.Pinned.Initiator.Unit), Term: f.Term, Seats: f.Seats, Candidates: strokes.Sorted(f.People),
 		Superior: s.DecidingUnit(Approve.Name, procedure.Agree),
 		Approved: s.Fact(Approve.Name, procedure.Agree, "街道党工委批准候选人以后"), Elected: electing.Fact{WaitsFor: "党员大会选出委员以后"}}
-	t := f.count(figures, f.Due)
-	if s.Awaits(Runoff.Name) {
+	t := f.countVotes(figures, f.Due)
+	if s.IsStageOpen(Runoff.Name) {
 		r.RunoffDue.At = s.LastPassed(Base.Name)
 		r.Runoff = rules.Contest{Office: rules.PartyMember, Seats: f.Seats - int64(len(t.elected)+len(t.confirm)), Candidates: strokes.Sorted(t.tied)}
 	}
-	if s.AwaitsAny(Assembly.Name, Base.Name, Runoff.Name) || !s.Awaits(Session.Name) && s.LastPassed(Session.Name).IsZero() {
+	if s.AwaitsAny(Assembly.Name, Base.Name, Runoff.Name) || !s.IsStageOpen(Session.Name) && s.LastPassed(Session.Name).IsZero() {
 		return r, nil
 	}
 	r.Elected = electing.Fact{At: s.LastPassed(Assembly.Name, Base.Name, Runoff.Name, Session.Name)}
-	r.Meetings, r.Members, r.Explanation = f.meetings(), f.members(figures, s.Ruling), f.Explanation
+	r.Meetings, r.Members, r.Explanation = f.meetings(), f.electedMembers(figures, s.Ruling), f.Explanation
 	if int64(len(r.Members)) < f.Seats && f.Fewer > 0 && rules.FewerSeats(f.Fewer, f.Present).Pass {
 		r.Fewer = f.Fewer
 	}
@@ -47,10 +47,10 @@ func record(raw []byte, events []procedure.Event) (r electing.PartyRecord, err e
 	case s.Ruling == procedure.Object:
 		r.Ruling = doubtful + "的赞成票超过实到会人数的一半、没有超过应到会人数的一半，经街道党工委认定没有当选。"
 	}
-	if !s.Awaits(Session.Name) { // while it is open, the form may still name a secretary whom the street has not approved
-		r.Secretary = spelled(r.Members, f.Secretary)
+	if !s.IsStageOpen(Session.Name) { // while it is open, the form may still name a secretary whom the street has not approved
+		r.Secretary = listedSpelling(r.Members, f.Secretary)
 		for _, name := range f.Deputies {
-			r.Deputies = append(r.Deputies, spelled(r.Members, name))
+			r.Deputies = append(r.Deputies, listedSpelling(r.Members, name))
 		}
 	}
 	return r, nil
@@ -62,7 +62,7 @@ func (f Form) meetings() []electing.PartyMeeting {
 		if len(votes) == 0 {
 			return nil
 		}
-		return []electing.PartyRound{{Title: title, Votes: f.sheet(votes).Offices[0].Votes}}
+		return []electing.PartyRound{{Title: title, Votes: f.countSheet(votes).Offices[0].Votes}}
 	}
 	first := electing.PartyMeeting{Held: f.Held, Due: f.Due, Present: f.Present, Issued: f.Issued, Returned: f.Returned,
 		Rounds: slices.Concat(round("第一次投票", f.Votes), round("对缺额的再次投票", f.More))}

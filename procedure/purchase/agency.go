@@ -26,9 +26,9 @@ type Agency struct {
 	Agent string `json:"agent,omitempty"`
 }
 
-// Entrusted reports whether an agent does a stage for the buyer. The need, the award, the contract and the answers to challenges stay with
+// IsEntrusted reports whether an agent does a stage for the buyer. The need, the award, the contract and the answers to challenges stay with
 // the buyer.
-func Entrusted(stage string) bool {
+func IsEntrusted(stage string) bool {
 	return slices.Contains([]string{Start, Change.Name, Open, FinalCall.Name, Reported, Result, Losers.Name, Winner.Name}, stage)
 }
 
@@ -39,21 +39,21 @@ type Mandate struct {
 }
 
 // listAgents returns the holders of the street's agent post, or none if the form names no agency.
-func (i intake) agents(ctx context.Context, a Agency, street string, today calendar.Date) ([]procedure.Person, error) {
+func (i intake) listAgents(ctx context.Context, a Agency, street string, today calendar.Date) ([]procedure.Person, error) {
 	if a == (Agency{}) {
 		return nil, nil
 	}
 	return i.Incumbents(ctx, procedure.Holder{Unit: street, Role: procedure.PurchaseAgent}, today.String())
 }
 
-func (a Agency) named(agents []procedure.Person) []procedure.Person {
+func (a Agency) matchingAgents(agents []procedure.Person) []procedure.Person {
 	return slices.DeleteFunc(slices.Clone(agents), func(p procedure.Person) bool { return !identity.SameName(p.Name, a.Agent) })
 }
 
 // loadMandate returns the mandate of the form's agent, or nil if the form names none or the agent has left the post.
-func (i intake) mandate(ctx context.Context, f Form, street, streetName string, today calendar.Date) (*Mandate, error) {
-	agents, err := i.agents(ctx, f.Agency, street, today)
-	agents = f.Agency.named(agents)
+func (i intake) loadMandate(ctx context.Context, f Form, street, streetName string, today calendar.Date) (*Mandate, error) {
+	agents, err := i.listAgents(ctx, f.Agency, street, today)
+	agents = f.Agency.matchingAgents(agents)
 	if err != nil || len(agents) != 1 {
 		return nil, err
 	}
@@ -63,7 +63,7 @@ func (i intake) mandate(ctx context.Context, f Form, street, streetName string, 
 
 // checkAgency blocks an agent who edits the mandate or acts after it expired. Otherwise, if the form names an agency, it runs
 // own, the stage's check of the agency, which may be nil.
-func (k *checker) agency(own func(*checker)) {
+func (k *checker) checkAgency(own func(*checker)) {
 	a := k.form.Agency
 	switch {
 	case k.ByAgent && a != k.Stored.Agency:
@@ -76,25 +76,25 @@ func (k *checker) agency(own func(*checker)) {
 	}
 }
 
-func (k *checker) agencyMandate() {
+func (k *checker) checkAgencyMandate() {
 	if !k.ByAgent {
-		k.agencyTerms()
-		k.agent()
+		k.checkAgencyTerms()
+		k.checkAgentAccount()
 	}
 }
 
-func (k *checker) agencyBids() {
+func (k *checker) checkAgencyIsNoBidder() {
 	a := k.form.Agency
-	if slices.ContainsFunc(k.form.Bidders, func(b Bidder) bool { return b.Passed && a.bids(b) }) {
+	if slices.ContainsFunc(k.form.Bidders, func(b Bidder) bool { return b.Passed && a.isPartOfBidder(b) }) {
 		k.Block("purchase.agency", "bidders", "%s是本项目的代理机构，不能同时是供应商：它的资格审查不能通过", a.Name)
 	}
 }
 
-func (a Agency) bids(b Bidder) bool {
+func (a Agency) isPartOfBidder(b Bidder) bool {
 	return identity.SameName(b.Name, a.Name) || slices.ContainsFunc(b.Members, func(m purchasing.ConsortiumMember) bool { return identity.SameName(m.Name, a.Name) })
 }
 
-func (k *checker) agencyTerms() {
+func (k *checker) checkAgencyTerms() {
 	a := k.form.Agency
 	for _, field := range [][2]string{{a.Name, "名称"}, {a.Address, "地址"}, {a.Phone, "电话"}} {
 		if strings.TrimSpace(field[0]) == "" {
@@ -114,13 +114,13 @@ func (k *checker) agencyTerms() {
 	}
 }
 
-func (k *checker) agent() {
+func (k *checker) checkAgentAccount() {
 	var names []string
 	for _, p := range k.Agents {
 		names = append(names, p.Name)
 	}
 	a := k.form.Agency
-	switch found := len(a.named(k.Agents)); {
+	switch found := len(a.matchingAgents(k.Agents)); {
 	case a.Agent == "":
 		if len(names) > 0 {
 			k.Warn("purchase.agent", "agency", "没有填经办人，公告、开标和评审报告由街道自己在系统里办理。本街道的采购代理账号有：%s", strings.Join(names, "、"))
@@ -134,7 +134,7 @@ func (k *checker) agent() {
 	}
 }
 
-func (k *checker) agencyJudges() {
+func (k *checker) checkNoAgencyStaffOnCommittee() {
 	a := k.form.Agency
 	for _, judge := range k.form.Judges {
 		tied := slices.ContainsFunc(judge.Ties, func(firm string) bool { return identity.SameName(firm, a.Name) })

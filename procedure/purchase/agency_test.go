@@ -41,7 +41,7 @@ func TestAgency(t *testing.T) {
 			Until: today.AddDays(90), Fee: 8000_00, Agent: "李代"}}
 		k := checker{form: form, Context: Context{Today: today, Stored: form, Agents: []procedure.Person{{User: "li", Name: "李代"}}}}
 		c.change(&k)
-		k.agency(stageChecks[c.stage].agency)
+		k.checkAgency(stageChecks[c.stage].agency)
 		if c.says == "" {
 			require.Empty(t, k.Findings, name)
 			continue

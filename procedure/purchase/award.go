@@ -13,7 +13,7 @@ import (
 )
 
 // loadRule returns the purchase rule pack and the rule built from its figures.
-func ruleOf(r procedure.Rules) (rules.PurchaseRule, rules.Pack, error) {
+func loadRule(r procedure.Rules) (rules.PurchaseRule, rules.Pack, error) {
 	pack, err := r.Load(PackID)
 	if err != nil {
 		return rules.PurchaseRule{}, pack, err
@@ -23,12 +23,12 @@ func ruleOf(r procedure.Rules) (rules.PurchaseRule, rules.Pack, error) {
 }
 
 // candidateAt returns the offer at a place of the ranking, from 1.
-func (f Form) candidate(rule rules.PurchaseRule, place int) (Offer, bool) {
+func (f Form) candidateAt(rule rules.PurchaseRule, place int) (Offer, bool) {
 	ranked, err := f.Ranked(rule)
 	if err != nil || place < 1 || place > len(ranked) {
 		return Offer{}, false
 	}
-	return f.offerOf(ranked[place-1].Bidder), true
+	return f.offerByLabel(ranked[place-1].Bidder), true
 }
 
 // NameSubject is part of procedure.Intake. It names the supplier and price for the award and the signing, and warns of deposits
@@ -43,20 +43,20 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 		return "", err
 	}
 	if deposits {
-		return r.State.Refund.warning(stage), nil
+		return r.State.Refund.doubleRefundWarning(stage), nil
 	}
-	o, found := r.Form.candidate(r.State.rule, r.State.Candidate)
+	o, found := r.Form.candidateAt(r.State.rule, r.State.Candidate)
 	if stage == Signature.Name {
-		o, found = r.Form.winner(r.State.rule, r.State.Result())
+		o, found = r.Form.winningOffer(r.State.rule, r.State.Result())
 	}
 	if !found {
 		return "", nil
 	}
-	return fmt.Sprintf("%s，报价 %s 元", r.Form.label(o), rules.Yuan(o.Price)), nil
+	return fmt.Sprintf("%s，报价 %s 元", r.Form.offerLabel(o), rules.Yuan(o.Price)), nil
 }
 
 // doubleRefundWarning warns of deposits that were returned under an earlier result; empty if there are none.
-func (r Refund) warning(stage string) string {
+func (r Refund) doubleRefundWarning(stage string) string {
 	switch {
 	case stage == Winner.Name && r.Replaced:
 		return "它当时没有成交，保证金已于" + r.Day.Long() + "登记退还：没有再交的，不要重复退还，直接确认"
@@ -68,7 +68,7 @@ func (r Refund) warning(stage string) string {
 
 // winningOffer returns the offer that a published result names. The recorded facts decide, so that a signed contract keeps its
 // supplier when a later release ranks differently.
-func (f Form) winner(rule rules.PurchaseRule, a Announcement) (Offer, bool) {
+func (f Form) winningOffer(rule rules.PurchaseRule, a Announcement) (Offer, bool) {
 	if f.IsRenewal() {
 		return f.renewedOffer()
 	}
@@ -83,8 +83,8 @@ func (f Form) winner(rule rules.PurchaseRule, a Announcement) (Offer, bool) {
 	return Offer{}, false
 }
 
-// sealedOffers returns the offers that came online in the last round; none before they are opened.
-func (i intake) sealedOffers(ctx context.Context, r *Record) ([]purchasing.OpenedOffer, error) {
+// loadOpenedOffers returns the offers that came online in the last round; none before they are opened.
+func (i intake) loadOpenedOffers(ctx context.Context, r *Record) ([]purchasing.OpenedOffer, error) {
 	tender := r.Form.tender(r.State.Tenders)
 	if last := tender.Last(); last == nil || !last.Opened {
 		return nil, nil
@@ -95,7 +95,7 @@ func (i intake) sealedOffers(ctx context.Context, r *Record) ([]purchasing.Opene
 // codedFirmOf is firmOf with the credit code of the sealed offer where the form has none.
 func (f Form) codedFirmOf(o Offer, sealed []purchasing.OpenedOffer) identity.Firm {
 	firm := f.firmOf(o)
-	if at := firm.Find(sealedFirms(sealed)); firm.Code == "" && len(at) == 1 {
+	if at := firm.Find(onlineFirms(sealed)); firm.Code == "" && len(at) == 1 {
 		firm.Code = sealed[at[0]].Code
 	}
 	return firm
@@ -111,6 +111,6 @@ func (f Form) signingDay(recorded calendar.Date) calendar.Date {
 
 // HasNextCandidate reports whether another supplier is ranked after the current candidate.
 func (f Form) HasNextCandidate(s State) bool {
-	_, found := f.candidate(s.rule, s.Candidate+1)
-	return found && s.Candidate > 0 && !f.failed(s.rule, s.pack)
+	_, found := f.candidateAt(s.rule, s.Candidate+1)
+	return found && s.Candidate > 0 && !f.hasFailed(s.rule, s.pack)
 }

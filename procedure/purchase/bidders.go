@@ -32,7 +32,7 @@ func (f Form) bidderFirms() (all []identity.Firm) {
 	return all
 }
 
-func sealedFirms(offers []purchasing.OpenedOffer) (all []identity.Firm) {
+func onlineFirms(offers []purchasing.OpenedOffer) (all []identity.Firm) {
 	for _, o := range offers {
 		all = append(all, identity.Firm{Name: o.Name, Code: o.Code})
 	}
@@ -50,8 +50,8 @@ func (f Form) firmOf(o Offer) identity.Firm {
 	return ref
 }
 
-// label names the supplier of an offer in the ranking and in notices.
-func (f Form) label(o Offer) string {
+// offerLabel names the supplier of an offer in the ranking and in notices.
+func (f Form) offerLabel(o Offer) string {
 	firm := f.firmOf(o)
 	return f.bidderLabel(Bidder{Name: firm.Name, Code: firm.Code, Members: f.MembersOf(o)})
 }
@@ -65,15 +65,15 @@ func (f Form) bidderLabel(b Bidder) string {
 		}
 	}
 	if code, _ := identity.CreditCode(b.Code); namesakes > 1 && code != "" {
-		return withCode(identity.Firm{Name: b.Label(), Code: code})
+		return nameWithCode(identity.Firm{Name: b.Label(), Code: code})
 	}
 	return b.Label()
 }
 
-func withCode(firm identity.Firm) string { return firm.Name + "（" + firm.Code + "）" }
+func nameWithCode(firm identity.Firm) string { return firm.Name + "（" + firm.Code + "）" }
 
-func (f Form) offerOf(label string) Offer {
-	if i := slices.IndexFunc(f.Offers, func(o Offer) bool { return f.label(o) == label }); i >= 0 {
+func (f Form) offerByLabel(label string) Offer {
+	if i := slices.IndexFunc(f.Offers, func(o Offer) bool { return f.offerLabel(o) == label }); i >= 0 {
 		return f.Offers[i]
 	}
 	return Offer{Name: label}
@@ -101,7 +101,7 @@ func (k *checker) openingProposals() map[string]any {
 	if len(k.form.Bidders) > 0 || len(k.Offered) == 0 {
 		return nil
 	}
-	return map[string]any{"bidders": k.bidderProposals()}
+	return map[string]any{"bidders": k.biddersFromOnlineOffers()}
 }
 
 // deriveOpening completes the bidders, and clears the final prices of an earlier round.
@@ -113,54 +113,54 @@ func (k *checker) deriveOpening() map[string]any {
 	return derived
 }
 
-// opening checks the list of bidders against the sealed offers.
-func (k *checker) opening() {
+// checkOpening checks the list of bidders against the sealed offers.
+func (k *checker) checkOpening() {
 	f := k.form
 	if k.Today.Before(f.Open) {
-		k.Block("purchase.open_early", "bidders", "%s才截止，在此以前不得开启响应文件（%s）", f.Open.Long(), procedure.BasisOf(k.Pack.Figures[window[f.Channel]].Source).Text)
+		k.Block("purchase.open_early", "bidders", "%s才截止，在此以前不得开启响应文件（%s）", f.Open.Long(), procedure.BasisOf(k.Pack.Figures[windowFigures[f.Channel]].Source).Text)
 	}
 	listed := make([]bool, len(k.Offered))
 	for i, b := range f.Bidders {
-		k.creditCode("bidders", b.firm())
+		k.checkCreditCode("bidders", b.firm())
 		if b.Price != 0 {
-			k.ruled("bidders", rules.CheckMoney(b.Name+"的报价", b.Price))
+			k.blockOnRuleError("bidders", rules.CheckMoney(b.Name+"的报价", b.Price))
 		}
-		if f.Channel == rules.Tender && b.Passed && k.recorded(b).Price == 0 {
+		if f.Channel == rules.Tender && b.Passed && k.withOnlineOffer(b).Price == 0 {
 			k.Warn("purchase.price_unrecorded", "bidders", "请登记开标时宣布的%s的报价，否则评审时无法核对（%s第四十一条、第四十二条）", b.Name, lawTender)
 		}
 		if !b.Passed && strings.TrimSpace(b.Why) == "" {
 			k.Warn("purchase.why_unqualified", "bidders", "%s没有通过资格审查，请写明原因：评审报告要记载，也要告知这家供应商", b.Name)
 		}
-		k.consortium(b)
-		k.qualification(i)
-		k.priceAtOpening(b)
+		k.checkConsortium(b)
+		k.checkQualification(i)
+		k.warnOfPriceOverLimit(b)
 		twice := slices.ContainsFunc(f.Bidders[:i], func(o Bidder) bool { return o.firm().Same(b.firm()) && sameMembers(o.Members, b.Members) })
 		if strings.TrimSpace(b.Name) == "" || twice {
 			k.Block("purchase.name", "bidders", "第 %d 项没有写名称，或者写了两次；同名的两家，请都填上统一社会信用代码", i+1)
 		}
-		if at, found := k.sealedOffer("bidders", b.firm()); found {
+		if at, found := k.findOnlineOffer("bidders", b.firm()); found {
 			listed[at] = true
-			if sealed := k.Offered[at].Fen; b.Price != 0 && b.Price != sealed && !k.secondBid(b, k.Offered[at]) {
+			if sealed := k.Offered[at].Fen; b.Price != 0 && b.Price != sealed && !k.isSecondBid(b, k.Offered[at]) {
 				k.Block("purchase.price", "bidders", "%s在网上递交的报价是 %s 元，请照此登记（%s第四十一条）", b.Name, rules.Yuan(sealed), lawTender)
 			}
 		} else if at := slices.IndexFunc(k.Offered, func(o purchasing.OpenedOffer) bool { return identity.SimilarFirm(o.Name, b.Name) }); at >= 0 && b.Code == "" {
 			k.Warn("purchase.similar", "bidders", "“%s”与网上递交的%s名称相近：是同一家的，只登记一次；不是的，请填上统一社会信用代码", b.Name, k.Offered[at].Name)
 		}
 	}
-	for i, firm := range sealedFirms(k.Offered) {
+	for i, firm := range onlineFirms(k.Offered) {
 		if !listed[i] {
-			k.Block("purchase.bidder_left_out", "bidders", "%s递交了响应文件，须登记；不合格的，不勾选「通过资格审查」", withCode(firm))
+			k.Block("purchase.bidder_left_out", "bidders", "%s递交了响应文件，须登记；不合格的，不勾选「通过资格审查」", nameWithCode(firm))
 		}
 	}
-	k.soleSupplier("bidders", f.passed(), "只给公示的那一家勾选「通过资格审查」")
-	if err := f.tooFew(k.rule, k.Pack, f.passed()); err != nil {
-		k.Warn(rules.CodeSuppliers, "bidders", "%s", saidBy(err))
+	k.checkSoleSupplier("bidders", f.countQualified(), "只给公示的那一家勾选「通过资格审查」")
+	if err := f.checkEnoughSuppliers(k.rule, k.Pack, f.countQualified()); err != nil {
+		k.Warn(rules.CodeSuppliers, "bidders", "%s", errorMessage(err))
 	}
-	k.publishedSupplier()
+	k.checkPublishedSupplier()
 }
 
 // checkPublishedSupplier blocks qualifying any supplier but the one named in the single-source notice.
-func (k *checker) publishedSupplier() {
+func (k *checker) checkPublishedSupplier() {
 	f := k.form
 	for _, b := range f.Bidders {
 		if b.Passed && f.Channel == rules.SoleSource && f.Sole.Supplier != "" && !identity.SameName(b.Name, f.Sole.Supplier) {
@@ -171,26 +171,26 @@ func (k *checker) publishedSupplier() {
 }
 
 // checkSoleSupplier blocks a single-source purchase with n > 1 suppliers. instead is the advice to the user.
-func (k *checker) soleSupplier(field string, n int64, instead string) {
+func (k *checker) checkSoleSupplier(field string, n int64, instead string) {
 	if k.form.Channel == rules.SoleSource && n > 1 {
 		k.Block("purchase.sole_source", field, "单一来源只能向一家供应商采购，这里有 %d 家（%s第三十一条）：请%s。确有几家能够承接的，一家也不选，终止后改用其他方式", n, lawBuy, instead)
 	}
 }
 
-func (k *checker) creditCode(field string, firm identity.Firm) {
+func (k *checker) checkCreditCode(field string, firm identity.Firm) {
 	if _, valid := identity.CreditCode(firm.Code); firm.Code != "" && !valid {
 		k.Block("purchase.code", field, "%s的统一社会信用代码有误，请对照营业执照或者登记证书核对", firm.Name)
 	}
 }
 
 // findOnlineOffer returns the index of a firm's offer in k.Offered. It blocks an ambiguous or contradictory firm.
-func (k *checker) sealedOffer(field string, firm identity.Firm) (index int, found bool) {
-	all := sealedFirms(k.Offered)
-	return k.resolve(field, firm, all, firm.Find(all))
+func (k *checker) findOnlineOffer(field string, firm identity.Firm) (index int, found bool) {
+	all := onlineFirms(k.Offered)
+	return k.requireSingleMatch(field, firm, all, firm.Find(all))
 }
 
 // requireSingleMatch returns the only index in matches. It blocks several matches, and a match under another name.
-func (k *checker) resolve(field string, firm identity.Firm, among []identity.Firm, matches []int) (index int, found bool) {
+func (k *checker) requireSingleMatch(field string, firm identity.Firm, among []identity.Firm, matches []int) (index int, found bool) {
 	switch {
 	case len(matches) == 0:
 		return 0, false
@@ -204,7 +204,7 @@ func (k *checker) resolve(field string, firm identity.Firm, among []identity.Fir
 	return matches[0], true
 }
 
-func (k *checker) bidderProposals() (all []Bidder) {
+func (k *checker) biddersFromOnlineOffers() (all []Bidder) {
 	for _, o := range k.Offered {
 		all = append(all, Bidder{Name: o.Name, Code: o.Code, Price: o.Fen, Members: o.Members})
 	}
@@ -215,8 +215,8 @@ func (k *checker) bidderProposals() (all []Bidder) {
 }
 
 // withOnlineOffer returns b with the credit code and the price of its online offer, if it has one.
-func (k *checker) recorded(b Bidder) Bidder {
-	if at := b.firm().Find(sealedFirms(k.Offered)); len(at) == 1 && !k.secondBid(b, k.Offered[at[0]]) {
+func (k *checker) withOnlineOffer(b Bidder) Bidder {
+	if at := b.firm().Find(onlineFirms(k.Offered)); len(at) == 1 && !k.isSecondBid(b, k.Offered[at[0]]) {
 		b.Code, b.Price = k.Offered[at[0]].Code, k.Offered[at[0]].Fen
 	}
 	return b

@@ -15,7 +15,7 @@ func (f Form) Limit() int64 {
 }
 
 // overLimitReason explains that a price exceeds Limit; empty if it does not.
-func (f Form) overLimit(price int64) string {
+func (f Form) overLimitReason(price int64) string {
 	if price <= f.Limit() {
 		return ""
 	}
@@ -26,7 +26,7 @@ func (f Form) overLimit(price int64) string {
 	return fmt.Sprintf("报价 %s 元高于%s %s 元", rules.Yuan(price), limit, rules.Yuan(f.Limit()))
 }
 
-func (k *checker) ceiling() {
+func (k *checker) checkCeiling() {
 	switch f := k.form; {
 	case f.Ceiling > f.Budget:
 		k.Block("purchase.ceiling", "ceiling", "最高限价 %s 元不能高于预算 %s 元；不另设的不填（%s第十二条）", rules.Yuan(f.Ceiling), rules.Yuan(f.Budget), lawTender)
@@ -36,8 +36,8 @@ func (k *checker) ceiling() {
 }
 
 // warnOfPriceOverLimit only warns: at the opening such a price is no ground to refuse the offer or disqualify the bidder.
-func (k *checker) priceAtOpening(b Bidder) {
-	over := k.form.overLimit(k.recorded(b).Price)
+func (k *checker) warnOfPriceOverLimit(b Bidder) {
+	over := k.form.overLimitReason(k.withOnlineOffer(b).Price)
 	switch {
 	case over == "" || !b.Passed:
 	case priceIsFinal(k.form.Channel):

@@ -23,7 +23,7 @@ func (f Form) ChallengeDeadline(about purchasing.LetterAbout, s State, cal *cale
 	case purchasing.AboutOutcome:
 		return f.resultChallengeEnd(s, cal, pack), nil
 	case purchasing.AboutDocuments:
-		plan, err := f.plan(cal, pack, s.Days, calendar.Date{}, today)
+		plan, err := f.buildSchedule(cal, pack, s.Days, calendar.Date{}, today)
 		if err != nil {
 			return calendar.Date{}, err
 		}
@@ -47,7 +47,7 @@ func (f Form) resultChallengeEnd(s State, cal *calendar.Calendar, pack rules.Pac
 		return calendar.Date{}
 	}
 	days := pack.Figures["display"].Value
-	if Lawful(f.Channel) {
+	if UnderProcurementLaw(f.Channel) {
 		days = pack.Figures["result_notice"].Value + pack.Figures["challenge"].Value
 	}
 	day, _ := cal.AddWorkdays(announced, int(days))
@@ -65,14 +65,14 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now ti
 		return nil, err
 	}
 	if stage == Appraisal.Name {
-		return i.refusedRenewal(ctx, number, Appraisal)
+		return i.refuseRenewal(ctx, number, Appraisal)
 	}
 	if r.Form.IsRenewal() {
-		return i.refusedRenewal(ctx, r.Form.Origin.Case, RenewalSignature())
+		return i.refuseRenewal(ctx, r.Form.Origin.Case, RenewalSignature())
 	}
-	refusal := r.Form.unlawfulAward(r.State)
+	refusal := r.Form.refuseUnlawfulAward(r.State)
 	if refusal == nil {
-		refusal, err = i.unansweredChallenge(ctx, r.Filed, r.Form, r.State, calendar.DateOf(now))
+		refusal, err = i.refuseIfChallenged(ctx, r.Filed, r.Form, r.State, calendar.DateOf(now))
 	}
 	if refusal == nil {
 		return nil, err
@@ -81,21 +81,21 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now ti
 }
 
 // refuseUnlawfulAward returns an error if the report does not support the announced result. Earlier releases allowed that.
-func (f Form) unlawfulAward(s State) *procedure.Error {
+func (f Form) refuseUnlawfulAward(s State) *procedure.Error {
 	rule, pack := s.rule, s.pack
 	const wayOn = "请选择「供应商拒绝签订，改由下一名」，在意见里写明实际原因；没有可以成交的供应商，就转入重新采购。"
-	switch won, found := f.winner(rule, s.Result()); {
+	switch won, found := f.winningOffer(rule, s.Result()); {
 	case !found || won.Void:
 		return procedure.Errorf(procedure.Conflict, "purchase.award", "公告的成交供应商没有有效的响应，不能签订合同（%s第六十三条）。%s", lawTender, wayOn)
-	case f.failed(rule, pack):
-		return procedure.Errorf(procedure.Conflict, rules.CodeSuppliers, "有效的响应不足，不能签订合同：%s。%s", saidBy(f.tooFew(rule, pack, f.valid())), wayOn)
+	case f.hasFailed(rule, pack):
+		return procedure.Errorf(procedure.Conflict, rules.CodeSuppliers, "有效的响应不足，不能签订合同：%s。%s", errorMessage(f.checkEnoughSuppliers(rule, pack, f.countValid())), wayOn)
 	}
 	return nil
 }
 
 // refuseIfChallenged returns a refusal if a timely 质疑 is an unregistered letter or an open case.
-func (i intake) unansweredChallenge(ctx context.Context, filed procedure.Filed, f Form, s State, today calendar.Date) (*procedure.Error, error) {
-	pack, cal, err := procedure.Law(ctx, i, s.Pinned, PackID)
+func (i intake) refuseIfChallenged(ctx context.Context, filed procedure.Filed, f Form, s State, today calendar.Date) (*procedure.Error, error) {
+	pack, cal, err := procedure.LoadLaw(ctx, i, s.Pinned, PackID)
 	if err != nil {
 		return nil, err
 	}

@@ -8,12 +8,12 @@ import "gongzhi/rules"
 const PackID = "purchase"
 
 // channelTitles holds the Chinese names of a procurement method's documents and steps.
-type words struct {
-	papers      string
+type channelTitles struct {
+	documents   string
 	start, open string // how it begins, and what happens when the time for offers is over
 }
 
-var channels = map[rules.Channel]words{
+var titlesByChannel = map[rules.Channel]channelTitles{
 	rules.Tender:      {"招标文件", "发布招标公告，提供招标文件", "投标截止，开标"},
 	rules.Talks:       {"磋商文件", "发布磋商公告，提供磋商文件", "响应截止，磋商"},
 	rules.Negotiation: {"谈判文件", "邀请供应商，发出谈判文件", "首次响应截止，谈判"},
@@ -22,4 +22,4 @@ var channels = map[rules.Channel]words{
 }
 
 // UnderProcurementLaw reports whether government procurement law, with its notices and remedies, applies to a method.
-func Lawful(c rules.Channel) bool { return c != rules.BelowLimit }
+func UnderProcurementLaw(c rules.Channel) bool { return c != rules.BelowLimit }

@@ -56,7 +56,7 @@ type checker struct {
 }
 
 // blockOnRuleError adds err, if not nil, as a blocking finding, citing the local documents that set any of the figures.
-func (k *checker) ruled(field string, err error, figures ...string) {
+func (k *checker) blockOnRuleError(field string, err error, figures ...string) {
 	if own, ok := errors.AsType[*rules.Error](k.Pack.Local.Annotate(err, figures...)); ok {
 		k.Block(own.Code, field, "%s", own.Text)
 	} else if err != nil {
@@ -64,8 +64,8 @@ func (k *checker) ruled(field string, err error, figures ...string) {
 	}
 }
 
-func (k *checker) source(key string) string { return k.Pack.Figures[key].Source.Article }
-func (k *checker) figure(key string) int64  { return k.Pack.Figures[key].Value }
+func (k *checker) figureArticle(key string) string { return k.Pack.Figures[key].Source.Article }
+func (k *checker) figure(key string) int64         { return k.Pack.Figures[key].Value }
 
 // stageCheck holds the functions that process the form at a stage. They run in the order of the fields; each may be nil.
 type stageCheck struct {
@@ -84,30 +84,30 @@ type loader func(i intake, ctx context.Context, f Form, c *Context) error
 
 // stageChecks has the stages with a form, by name; the empty stage is the filing.
 var stageChecks = map[string]stageCheck{
-	"": {load: []loader{intake.loadLastUsed}, propose: (*checker).filingProposals, check: (*checker).filing,
-		agency: (*checker).agencyMandate},
-	Need.Name: {load: []loader{intake.loadLastUsed}, propose: (*checker).needProposals, check: (*checker).need,
-		agency: (*checker).agencyMandate},
+	"": {load: []loader{intake.loadLastUsed}, propose: (*checker).filingProposals, check: (*checker).checkFiling,
+		agency: (*checker).checkAgencyMandate},
+	Need.Name: {load: []loader{intake.loadLastUsed}, propose: (*checker).needProposals, check: (*checker).checkNeed,
+		agency: (*checker).checkAgencyMandate},
 	Invitation.Name: {load: []loader{intake.loadLastUsed, intake.loadServed}, propose: (*checker).invitationProposals,
-		derive: (*checker).deriveInvitation, check: (*checker).invitation, agency: (*checker).agencyMandate},
-	Change.Name: {derive: (*checker).deriveChange, check: (*checker).change},
+		derive: (*checker).deriveInvitation, check: (*checker).checkInvitation, agency: (*checker).checkAgencyMandate},
+	Change.Name: {derive: (*checker).deriveChange, check: (*checker).checkChange},
 	Opening.Name: {load: []loader{intake.loadOffers}, propose: (*checker).openingProposals, derive: (*checker).deriveOpening,
-		check: (*checker).opening, agency: (*checker).agencyBids},
+		check: (*checker).checkOpening, agency: (*checker).checkAgencyIsNoBidder},
 	FinalCall.Name: {load: []loader{intake.loadOffers}, propose: (*checker).finalCallProposals, derive: (*checker).deriveFinalCall,
-		check: (*checker).finalCall},
+		check: (*checker).checkFinalCall},
 	Evaluation.Name: {load: []loader{intake.loadOffers}, propose: (*checker).evaluationProposals, derive: (*checker).deriveEvaluation,
-		check: (*checker).evaluation, agency: (*checker).agencyJudges},
+		check: (*checker).checkEvaluation, agency: (*checker).checkNoAgencyStaffOnCommittee},
 	Notice.Name: {load: []loader{intake.loadServed}, propose: (*checker).resultProposals, derive: (*checker).deriveServed,
-		check: (*checker).result},
-	Again.Name:        {propose: (*checker).againProposals, check: (*checker).again, agency: (*checker).agencyMandate},
-	RenewalTerms.Name: {check: (*checker).renewalTerms},
+		check: (*checker).checkResultNotice},
+	Again.Name:        {propose: (*checker).againProposals, check: (*checker).checkRestart, agency: (*checker).checkAgencyMandate},
+	RenewalTerms.Name: {check: (*checker).checkRenewalTerms},
 	Signature.Name: {load: []loader{intake.loadServed}, propose: (*checker).signatureProposals, derive: (*checker).deriveServed,
-		check: (*checker).signature},
+		check: (*checker).checkSignature},
 	Acceptance.Name: {load: []loader{intake.loadServed, intake.loadBook}, propose: (*checker).acceptanceProposals,
-		derive: (*checker).deriveAcceptance, check: (*checker).acceptance},
+		derive: (*checker).deriveAcceptance, check: (*checker).checkAcceptance},
 	Correction.Name: {load: []loader{intake.loadBook}, propose: (*checker).correctionProposals, derive: (*checker).deriveCorrection},
-	Termination.Name: {load: []loader{intake.loadBook}, propose: (*checker).terminationDay, derive: (*checker).terminationDay,
-		check: (*checker).termination},
+	Termination.Name: {load: []loader{intake.loadBook}, propose: (*checker).terminationDayFromLedger, derive: (*checker).terminationDayFromLedger,
+		check: (*checker).checkTermination},
 }
 
 // Check validates a form at a stage; the empty stage is the filing.
@@ -115,7 +115,7 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 	k := checker{Context: c, form: f}
 	var err error
 	k.rule, err = rules.NewPurchaseRule(c.Pack.Values())
-	k.ruled("", err)
+	k.blockOnRuleError("", err)
 	at := stageChecks[stage]
 	if at.propose != nil {
 		result.Proposed = at.propose(&k)
@@ -126,25 +126,25 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 	if at.check != nil {
 		at.check(&k)
 	}
-	k.agency(at.agency)
+	k.checkAgency(at.agency)
 	result.Findings = k.Findings
 	return result
 }
 
 // filingProposals proposes the street's last contact, and the first method that the amount allows.
 func (k *checker) filingProposals() map[string]any {
-	proposed := k.LastUsed.Contact.propose(nil, "contact")
-	if choice, err := k.choice(); err == nil && k.form.Channel == "" {
+	proposed := k.LastUsed.Contact.addToProposals(nil, "contact")
+	if choice, err := k.allowedChannels(); err == nil && k.form.Channel == "" {
 		return withValue(proposed, "channel", choice.Open[0])
 	}
 	return proposed
 }
 
-func (k *checker) filing() {
-	k.ceiling()
+func (k *checker) checkFiling() {
+	k.checkCeiling()
 	k.RequireText("title", "项目名称", k.form.Title, 60)
 	k.RequireText("item", "采购品目", k.form.Item, 60)
-	k.nature()
+	k.checkNature()
 	if len(k.form.Communities) == 0 {
 		k.Block("form.required", "communities", "请选择服务哪些社区")
 	}
@@ -152,38 +152,38 @@ func (k *checker) filing() {
 		k.Block("purchase.community", "communities", "所选的第 %d 个社区不属于本街道。请只选本街道的社区，其他社区由它所在的街道采购", i+1)
 	}
 	k.RequireText("need", "需求", k.form.Need, 5000)
-	k.term()
-	k.termAfterNotice(k.form.Start, nil)
+	k.checkServiceTerm()
+	k.checkTermAfterNotice(k.form.Start, nil)
 	if strings.TrimSpace(k.form.BudgetLine) == "" {
 		k.Block("purchase.unbudgeted", "budget_line", "没有列入预算的，不得采购：请填写预算项目（%s第三十三条）", lawBuy)
 	}
 	if err := rules.CheckMoney("预算金额", k.form.Budget); err != nil {
-		k.ruled("budget", err)
+		k.blockOnRuleError("budget", err)
 	} else {
-		k.ruled("deposit", k.rule.CheckBidBond(k.form.Deposit, k.form.Budget))
-		k.method()
-		k.reserve()
-		k.begin()
+		k.blockOnRuleError("deposit", k.rule.CheckBidBond(k.form.Deposit, k.form.Budget))
+		k.checkChannel()
+		k.checkReserve()
+		k.checkStartDay()
 	}
-	k.commonTerms()
+	k.checkCommonTerms()
 }
 
-// commonTerms checks what the filing, the need and a new start can all change: lots, renewals, the contact and the qualifications.
-func (k *checker) commonTerms() {
-	k.lots()
-	k.renewals()
+// checkCommonTerms checks what the filing, the need and a new start can all change: lots, renewals, the contact and the qualifications.
+func (k *checker) checkCommonTerms() {
+	k.checkLots()
+	k.checkRenewals()
 	k.Findings = append(k.Findings, k.form.Contact.Check("contact", "采购单位")...)
-	k.within("qualifications", "特定资格要求", k.form.Qualifications, 2000)
+	k.checkLength("qualifications", "特定资格要求", k.form.Qualifications, 2000)
 }
 
 // prohibitedNatures names, by Form.Nature, what may never be bought as a service.
-var never = map[string]string{
+var prohibitedNatures = map[string]string{
 	"no_duty": "不属于政府职责的事项", "own_duty": "应当由政府直接履行的事项", "goods": "货物、工程和打包的工程",
 	"finance": "融资", "hiring": "招聘人员、劳务派遣、公益性岗位",
 }
 
-func (k *checker) nature() {
-	switch what, forbidden := never[k.form.Nature]; {
+func (k *checker) checkNature() {
+	switch what, forbidden := prohibitedNatures[k.form.Nature]; {
 	case forbidden:
 		k.Findings = append(k.Findings, procedure.Finding{Level: procedure.Block, Code: "purchase.never", Field: "nature", Stops: true,
 			Message: fmt.Sprintf("%s不得纳入政府购买服务（%s第十条）", what, lawService)})
@@ -193,24 +193,24 @@ func (k *checker) nature() {
 }
 
 // checkServiceTerm limits the service to one year, or to three if its content, funding and price are steady.
-func (k *checker) term() {
+func (k *checker) checkServiceTerm() {
 	f := k.form
 	if f.From.IsZero() || f.Until.IsZero() {
 		k.Block("form.required", "until", "请填写服务开始和结束的日期")
 		return
 	}
-	k.ruled("until", k.rule.CheckTerm(f.period()), "term", "term_long")
+	k.blockOnRuleError("until", k.rule.CheckTerm(f.serviceTerm()), "term", "term_long")
 }
 
 // allowedChannels returns the methods allowed for the budget plus the purchases of the same item in the year the service begins.
-func (k *checker) choice() (rules.ChannelChoice, error) {
+func (k *checker) allowedChannels() (rules.ChannelChoice, error) {
 	f := k.form
 	day := cmp.Or(f.Start, k.Today)
 	return rules.ChooseChannel(rules.Purchase{Item: f.Item, Kind: rules.Services, Day: day.String(), Budget: cmp.Or(k.WholeBudget, f.Budget), BudgetYear: f.From.Year,
 		Approved: rules.NamesApproval(f.Approval)}, k.Earlier, k.Pack.Limits())
 }
 
-func (k *checker) method() {
+func (k *checker) checkChannel() {
 	if rules.CheckApproval(k.form.Approval) != nil {
 		k.Doubt(rules.CodePurchaseChannel, "approval", "“%.40s”不是批准文号，按没有批准办理", k.form.Approval)
 	}
@@ -218,40 +218,40 @@ func (k *checker) method() {
 		k.Block("form.required", "channel", "请选择采购方式")
 		return
 	}
-	choice, err := k.choice()
+	choice, err := k.allowedChannels()
 	if err == nil {
 		err = choice.Check(k.form.Channel)
 	}
-	k.ruled("channel", err, rules.PurchaseLimit, rules.TenderThreshold)
+	k.blockOnRuleError("channel", err, rules.PurchaseLimit, rules.TenderThreshold)
 	if err == nil {
-		k.similarItems()
+		k.warnOfSimilarItems()
 	}
 }
 
 // warnOfSimilarItems warns if adding the year's purchases of similar items would rule out the chosen method.
-func (k *checker) similarItems() {
+func (k *checker) warnOfSimilarItems() {
 	merged := *k
 	merged.Earlier = purchasing.MergeSimilar(k.Earlier, k.form.Item)
-	if choice, err := merged.choice(); err == nil && choice.Check(k.form.Channel) != nil {
-		k.Warn(rules.CodePurchaseSplit, "item", "本年度的采购 %s 品目相近。如果是同一品目，%s", strings.Join(choice.With, "、"), saidBy(choice.Check(k.form.Channel)))
+	if choice, err := merged.allowedChannels(); err == nil && choice.Check(k.form.Channel) != nil {
+		k.Warn(rules.CodePurchaseSplit, "item", "本年度的采购 %s 品目相近。如果是同一品目，%s", strings.Join(choice.With, "、"), errorMessage(choice.Check(k.form.Channel)))
 	}
 }
 
 // checkStartDay checks that the notice day is not past, and leaves time to publish the intention (采购意向) first.
-func (k *checker) begin() {
+func (k *checker) checkStartDay() {
 	f := k.form
 	if f.Channel.Label() == "" {
 		return
 	}
-	p, err := Make(k.Calendar, Draft{Channel: f.Channel, Start: f.Start, Today: k.Today}, k.Pack)
+	p, err := MakePlan(k.Calendar, Draft{Channel: f.Channel, Start: f.Start, Today: k.Today}, k.Pack)
 	switch {
 	case err != nil:
 		k.Block("purchase.start", "start", "请填写哪天发布采购公告")
 	case f.Start.Before(k.Today):
 		k.Block("purchase.start", "start", "采购公告的日期不能早于今天")
-	case Lawful(f.Channel) && !f.Urgent:
+	case UnderProcurementLaw(f.Channel) && !f.Urgent:
 		if s, _ := p.Step(Intent); s.Latest.Before(k.Today) {
-			k.Block("purchase.intent", "start", "采购意向最迟须在%s公开，已经过去：公开后满 %d 日才能采购（%s）", s.Latest.Long(), k.figure("intent"), k.source("intent"))
+			k.Block("purchase.intent", "start", "采购意向最迟须在%s公开，已经过去：公开后满 %d 日才能采购（%s）", s.Latest.Long(), k.figure("intent"), k.figureArticle("intent"))
 		}
 	}
 }

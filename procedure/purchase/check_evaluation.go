@@ -14,72 +14,72 @@ import (
 // deriveEvaluation completes the report, and records how each final price was submitted.
 func (k *checker) deriveEvaluation() (derived map[string]any) {
 	k.form, derived = completeReport(k.form, k.Context)
-	return withText(derived, "final_record", k.finalRecord())
+	return withText(derived, "final_record", k.describeFinalPrices())
 }
 
-// evaluation checks the report: the committee, the offers against the opening, and the ranking against the published scoring rules.
-func (k *checker) evaluation() {
+// checkEvaluation checks the report: the committee, the offers against the opening, and the ranking against the published scoring rules.
+func (k *checker) checkEvaluation() {
 	f := k.form
-	k.meeting()
-	k.committee()
+	k.checkMeetingDay()
+	k.checkCommittee()
 	k.Findings = append(k.Findings, CheckSigns(f.Signs, k.standings(), "勾选「响应无效」")...)
-	if !k.finalPrices() {
+	if !k.checkFinalPrices() {
 		return
 	}
 	if len(f.Offers) == 0 {
 		k.Warn("purchase.nobody", "offers", "没有有效的响应：登记后废标")
 		return
 	}
-	if !k.priced() {
+	if !k.requirePrices() {
 		return
 	}
-	k.soleSupplier("offers", f.valid(), "只列出公示的那一家")
-	if !k.offers() || !k.lowOffers() {
+	k.checkSoleSupplier("offers", f.countValid(), "只列出公示的那一家")
+	if !k.checkOffers() || !k.checkLowOffers() {
 		return
 	}
-	if err := f.tooFew(k.rule, k.Pack, f.valid()); err != nil {
-		if f.failed(k.rule, k.Pack) {
-			k.Warn(rules.CodeSuppliers, "offers", "有效的响应不足，送交后本次采购废标。%s", saidBy(err))
+	if err := f.checkEnoughSuppliers(k.rule, k.Pack, f.countValid()); err != nil {
+		if f.hasFailed(k.rule, k.Pack) {
+			k.Warn(rules.CodeSuppliers, "offers", "有效的响应不足，送交后本次采购废标。%s", errorMessage(err))
 			return
 		}
-		k.Warn(rules.CodeSuppliers, "offers", "有效的报价只有 %d 家，比选不充分；需要重新询价的，把报价全部移除", f.valid())
+		k.Warn(rules.CodeSuppliers, "offers", "有效的报价只有 %d 家，比选不充分；需要重新询价的，把报价全部移除", f.countValid())
 	}
-	k.declarations()
-	if !k.scoringAsPublished() {
+	k.checkSizeDeclarations()
+	if !k.checkScoringAsPublished() {
 		return
 	}
-	if len(f.Criteria) > 0 && len(f.Sheets) == 0 && scored(f.Channel) {
+	if len(f.Criteria) > 0 && len(f.Sheets) == 0 && isScored(f.Channel) {
 		k.Block(rules.CodeScoreSheet, "sheets", "请录入每个人给每家供应商的评分表")
 		return
 	}
 	if _, err := ReadSheets(f.Sheets); err != nil {
-		k.ruled("sheets", err)
+		k.blockOnRuleError("sheets", err)
 		return
 	}
 	ranked, err := f.Ranked(k.rule)
-	k.ruled("offers", err)
+	k.blockOnRuleError("offers", err)
 	if err != nil {
 		return
 	}
-	k.ties(ranked)
-	for i := 1; i < len(ranked) && scored(f.Channel); i++ {
+	k.checkTies(ranked)
+	for i := 1; i < len(ranked) && isScored(f.Channel); i++ {
 		if a, b := ranked[i-1], ranked[i]; a.TotalShown == b.TotalShown && a.Fen != b.Fen {
 			k.Fine("purchase.close_scores", "ranking", "%s和%s都显示为 %s 分：排名按没有四舍五入的得分，仍相同的报价低的在前", a.Bidder, b.Bidder, a.TotalShown)
 		}
 	}
-	k.lateScoring()
-	if want := f.order(k.rule, ranked); f.Ranking != "" && f.Ranking != want && f.Ranking != k.Stored.Ranking {
+	k.checkLateScoring()
+	if want := f.rankingText(k.rule, ranked); f.Ranking != "" && f.Ranking != want && f.Ranking != k.Stored.Ranking {
 		k.Block("purchase.ranking", "ranking", "排名与报价和得分不符，应为：%s", strings.ReplaceAll(want, "\n", "；"))
 	}
 }
 
 // checkCommittee checks the committee's size and its members' conflicts of interest with bidders.
-func (k *checker) committee() {
+func (k *checker) checkCommittee() {
 	f := k.form
 	var names []string
 	codes := map[string]string{} // names by credit code
 	for _, b := range f.Bidders {
-		for _, firm := range k.recorded(b).firms() {
+		for _, firm := range k.withOnlineOffer(b).firms() {
 			code, _ := identity.CreditCode(firm.Code)
 			names, codes[code] = append(names, firm.Name), firm.Name
 		}
@@ -104,18 +104,18 @@ func (k *checker) committee() {
 }
 
 // requirePrices blocks valid offers without a price, and reports whether there are none.
-func (k *checker) priced() bool {
+func (k *checker) requirePrices() bool {
 	var missing []string
 	for _, o := range k.form.Offers {
 		if o.Price == 0 && !o.Void {
-			missing = append(missing, k.form.label(o))
+			missing = append(missing, k.form.offerLabel(o))
 		}
 	}
 	if len(missing) == 0 {
 		return true
 	}
 	way := "请照开标记录填写"
-	if negotiated(k.form.Channel) {
+	if isNegotiated(k.form.Channel) {
 		way = "先「" + FinalCall.Title + "」，由供应商自己在网上提交；当场交了书面报价的，照报价单填写"
 	} else if !priceIsFinal(k.form.Channel) {
 		way = "请填写商定的价格"
@@ -125,28 +125,28 @@ func (k *checker) priced() bool {
 }
 
 // checkOffers checks that each offer is from a qualified bidder at the recorded price, and reports whether none was blocked.
-func (k *checker) offers() bool {
+func (k *checker) checkOffers() bool {
 	f, before := k.form, len(k.Findings)
 	bidders := f.bidderFirms()
 	listed := make([]bool, len(bidders))
 	for _, o := range f.Offers {
 		ref := identity.Firm{Name: o.Name, Code: o.Code}
-		k.creditCode("offers", ref)
+		k.checkCreditCode("offers", ref)
 		matches := ref.Find(bidders)
-		at, found := k.resolve("offers", ref, bidders, matches)
+		at, found := k.requireSingleMatch("offers", ref, bidders, matches)
 		switch {
 		case len(matches) > 1:
 		case !found || !f.Bidders[at].Passed:
 			k.Block("purchase.unqualified", "offers", "%s没有通过资格审查，不能作为候选供应商：请从开标时登记合格的供应商中选择", o.Name)
 		default:
 			listed[at] = true
-			k.offer(o, f.Bidders[at])
-			k.smallClaim(o, f.Bidders[at])
+			k.checkOffer(o, f.Bidders[at])
+			k.checkSizeClaim(o, f.Bidders[at])
 		}
 	}
 	for i, b := range f.Bidders {
 		if b.Passed && !listed[i] {
-			k.leftOut(b)
+			k.warnOfOmittedBidder(b)
 		}
 	}
 	return !slices.ContainsFunc(k.Findings[before:], func(found procedure.Finding) bool { return found.Level == procedure.Block })
@@ -154,10 +154,10 @@ func (k *checker) offers() bool {
 
 // warnOfOmittedBidder warns of a qualified bidder that the report omits. A supplier may leave a negotiation, but a tender bid or
 // the lowest quote should be ranked or struck out with a reason, unless it exceeds the ceiling or the round fails anyway.
-func (k *checker) leftOut(b Bidder) {
+func (k *checker) warnOfOmittedBidder(b Bidder) {
 	const code = "purchase.offer_left_out"
-	f, name := k.form, k.form.label(Offer{Name: b.Name, Code: b.Code})
-	price, basis := k.recorded(b).Price, lawTender+"第五十八条"
+	f, name := k.form, k.form.offerLabel(Offer{Name: b.Name, Code: b.Code})
+	price, basis := k.withOnlineOffer(b).Price, lawTender+"第五十八条"
 	if f.Channel == rules.BelowLimit {
 		basis = "本平台设定"
 	}
@@ -165,7 +165,7 @@ func (k *checker) leftOut(b Bidder) {
 	switch {
 	case !priceIsFinal(f.Channel):
 		k.Warn(code, "offers", "%s通过了资格审查，这里没有列出：按没有提交最后报价、自行退出处理。提交了而被认定无效的，请列出，勾选「响应无效」并写明理由", name)
-	case price > f.Limit(), f.failed(k.rule, k.Pack), f.Channel == rules.BelowLimit && !lowest:
+	case price > f.Limit(), f.hasFailed(k.rule, k.Pack), f.Channel == rules.BelowLimit && !lowest:
 		k.Warn(code, "offers", "%s通过了资格审查，这里没有列出：按响应无效处理，请在评审报告里写明理由", name)
 	default:
 		k.Warn(code, "offers", "%s通过了资格审查，请列出它的报价；响应无效的，勾选「响应无效」并写明理由", name)
@@ -173,11 +173,11 @@ func (k *checker) leftOut(b Bidder) {
 	}
 }
 
-func (k *checker) offer(o Offer, b Bidder) {
-	f, name, submitted := k.form, k.form.label(o), b.Price
-	if at, found := k.sealedOffer("offers", f.firmOf(o)); found {
+func (k *checker) checkOffer(o Offer, b Bidder) {
+	f, name, submitted := k.form, k.form.offerLabel(o), b.Price
+	if at, found := k.findOnlineOffer("offers", f.firmOf(o)); found {
 		submitted = k.Offered[at].Fen
-	} else if sealed := k.recorded(b); b.Code == "" && sealed.Code != "" {
+	} else if sealed := k.withOnlineOffer(b); b.Code == "" && sealed.Code != "" {
 		k.Block("purchase.code", "offers", "%s的统一社会信用代码是 %s，请照此填写，或者不填", name, sealed.Code)
 	}
 	switch {
@@ -185,9 +185,9 @@ func (k *checker) offer(o Offer, b Bidder) {
 		k.Warn(rules.CodeLowReview, "offers", "请写明%s的响应为什么无效；认为报价过低的，先听取说明，写明审查意见", name)
 		k.Doubt(rules.CodeLowReview, "offers", "有响应被认定无效，没有写明理由")
 	case !o.Void && o.Price > f.Limit():
-		k.Block(rules.CodeOffer, "offers", "%s的%s：请勾选「响应无效」并写明理由（%s第六十三条）", name, f.overLimit(o.Price), lawTender)
+		k.Block(rules.CodeOffer, "offers", "%s的%s：请勾选「响应无效」并写明理由（%s第六十三条）", name, f.overLimitReason(o.Price), lawTender)
 	}
-	switch corrected := corrections[o.Correction] != ""; {
+	switch corrected := correctionGrounds[o.Correction] != ""; {
 	case corrected && submitted == o.Price:
 		k.Block("purchase.price", "offers", "%s的报价与递交的相同：请填写修正以后的报价，或者选择「没有修正」", name)
 	case submitted == 0 && priceIsFinal(f.Channel):
@@ -203,19 +203,19 @@ func (k *checker) offer(o Offer, b Bidder) {
 		k.Block("purchase.price", "offers", "%s递交的报价是 %s 元，不能改为 %s 元。文件里前后不一致的，请选择修正的依据，写明怎样修正、供应商怎样确认（%s第五十九条）",
 			name, rules.Yuan(submitted), rules.Yuan(o.Price), lawTender)
 	default:
-		k.Warn("purchase.price_corrected", "offers", "%s的报价由 %s 元修正为 %s 元：%s", name, rules.Yuan(submitted), rules.Yuan(o.Price), corrections[o.Correction])
+		k.Warn("purchase.price_corrected", "offers", "%s的报价由 %s 元修正为 %s 元：%s", name, rules.Yuan(submitted), rules.Yuan(o.Price), correctionGrounds[o.Correction])
 	}
 }
 
 // checkLowOffers blocks an abnormally low offer without an explanation, and reports whether there is none.
-func (k *checker) lowOffers() bool {
-	low, err := k.form.low(k.rule)
-	k.ruled("offers", err)
+func (k *checker) checkLowOffers() bool {
+	low, err := k.form.lowOffers(k.rule)
+	k.blockOnRuleError("offers", err)
 	if err != nil {
 		return false
 	}
 	for _, l := range low {
-		if strings.TrimSpace(k.form.offerOf(l.Bidder).Proof) == "" {
+		if strings.TrimSpace(k.form.offerByLabel(l.Bidder).Proof) == "" {
 			k.Block(rules.CodeLowReview, "offers", "%s", l.Text)
 			return false
 		}
@@ -231,7 +231,7 @@ func (k *checker) offerProposals() []map[string]any {
 		if !b.Passed || left {
 			continue
 		}
-		known := k.recorded(b)
+		known := k.withOnlineOffer(b)
 		offer := map[string]any{"name": b.Name}
 		if code := cmp.Or(b.Code, known.Code); code != "" {
 			offer["code"] = code
@@ -270,25 +270,25 @@ func (k *checker) evaluationProposals() map[string]any {
 func completeReport(f Form, c Context) (Form, map[string]any) {
 	rule, _ := rules.NewPurchaseRule(c.Pack.Values()) // Check reports the error
 	derived := map[string]any{}
-	if c.ScoringPublished && f.competes() {
+	if c.ScoringPublished && f.isCompetitive() {
 		published := c.Stored
-		if !published.statesScoring() {
+		if !published.hasOwnScoring() {
 			published = f.withDefaultScoring(rule, c.Pack)
 		}
 		if f.Deduction == 0 && published.Deduction != 0 {
 			f.Deduction, derived["deduction"] = published.Deduction, published.Deduction
 		}
-		if scored(f.Channel) && f.Weight == 0 {
+		if isScored(f.Channel) && f.Weight == 0 {
 			f.Weight, derived["weight"] = published.Weight, published.Weight
 		}
-		if scored(f.Channel) && len(f.Criteria) == 0 && len(published.Criteria) > 0 {
+		if isScored(f.Channel) && len(f.Criteria) == 0 && len(published.Criteria) > 0 {
 			f.Criteria, derived["criteria"] = published.Criteria, published.Criteria
 		}
 	}
-	if f.failed(rule, c.Pack) {
+	if f.hasFailed(rule, c.Pack) {
 		derived["ranking"] = failedRanking
 	} else if ranked, err := f.Ranked(rule); err == nil {
-		derived["ranking"] = f.order(rule, ranked)
+		derived["ranking"] = f.rankingText(rule, ranked)
 	}
 	return f, derived
 }

@@ -8,25 +8,25 @@ import (
 	"gongzhi/rules"
 )
 
-const contractFirst = lawBuy + "第四十四条、第四十六条：先确定供应商、签订书面合同，再提供服务"
+const lawContractFirst = lawBuy + "第四十四条、第四十六条：先确定供应商、签订书面合同，再提供服务"
 
 // checkTermAfterNotice blocks a service that begins before the notice, and warns if it begins before the planned signing.
-func (k *checker) termAfterNotice(notice calendar.Date, chosen map[string]calendar.Date) {
+func (k *checker) checkTermAfterNotice(notice calendar.Date, chosen map[string]calendar.Date) {
 	f := k.form
 	notice = laterOf(notice, k.Today)
 	if f.From.IsZero() {
 		return
 	}
 	signing := notice
-	if plan, err := Make(k.Calendar, Draft{Channel: f.Channel, Start: notice, Today: k.Today, Chosen: chosen}, k.Pack); err == nil {
+	if plan, err := MakePlan(k.Calendar, Draft{Channel: f.Channel, Start: notice, Today: k.Today, Chosen: chosen}, k.Pack); err == nil {
 		step, _ := plan.Step(Signed)
 		signing = step.Day
 	}
 	switch {
 	case !f.From.After(notice):
-		k.Block("purchase.term_early", "from", "服务不能在采购以前开始（%s）。按日程%s签订合同，请把服务期限改到那以后", contractFirst, signing.Long())
+		k.Block("purchase.term_early", "from", "服务不能在采购以前开始（%s）。按日程%s签订合同，请把服务期限改到那以后", lawContractFirst, signing.Long())
 	case f.From.Before(signing):
-		k.Warn("purchase.term_early", "from", "按日程%s才签订合同，晚于服务开始的日期：届时服务期限须顺延（%s）", signing.Long(), contractFirst)
+		k.Warn("purchase.term_early", "from", "按日程%s才签订合同，晚于服务开始的日期：届时服务期限须顺延（%s）", signing.Long(), lawContractFirst)
 	}
 }
 
@@ -39,23 +39,23 @@ func (k *checker) resultProposals() map[string]any {
 }
 
 // checkResultNotice checks the winner's contact details, and asks for its declaration of size as an attachment.
-func (k *checker) result() {
+func (k *checker) checkResultNotice() {
 	f := k.form
-	k.within("awardee.address", "地址", f.Awardee.Address, 100)
-	k.within("awardee.phone", "电话", f.Awardee.Phone, 40)
-	if oneLine(f.Awardee.Address) == "" && Lawful(f.Channel) {
+	k.checkLength("awardee.address", "地址", f.Awardee.Address, 100)
+	k.checkLength("awardee.phone", "电话", f.Awardee.Phone, 40)
+	if oneLine(f.Awardee.Address) == "" && UnderProcurementLaw(f.Channel) {
 		k.Warn("purchase.notice_incomplete", "awardee.address", "请填写成交供应商的地址，结果公告须写明（%s第四十三条）", lawDetail)
 	}
-	if won, found := f.candidate(k.rule, k.Candidate); found && strings.TrimSpace(won.Declared) != "" {
+	if won, found := f.candidateAt(k.rule, k.Candidate); found && strings.TrimSpace(won.Declared) != "" {
 		k.Warn("purchase.declaration_file", "awardee", "请把%s的《中小企业声明函》作为附件上传，它须随结果公开（%s第十三条）。文件名里有“%s”的附件任何人都能下载，其他附件不公开",
-			f.label(won), lawSmall, declarationWord)
+			f.offerLabel(won), lawSmall, declarationWord)
 	}
 }
 
 // signatureProposals proposes a contract that is signed today and paid in one part.
 func (k *checker) signatureProposals() map[string]any {
 	f, proposed := k.form, withText(nil, "contract_no", k.Case)
-	won, found := f.winner(k.rule, k.Result())
+	won, found := f.winningOffer(k.rule, k.Result())
 	if !found {
 		return proposed
 	}
@@ -69,13 +69,13 @@ func (k *checker) signatureProposals() map[string]any {
 }
 
 // checkSignature checks the signing day, and that the contract matches the announced term and the winning price.
-func (k *checker) signature() {
+func (k *checker) checkSignature() {
 	f := k.form
-	k.term()
-	k.signingDay()
-	k.movedTerm()
-	k.renewedContract()
-	k.within("contract_no", "合同编号", f.ContractNo, 60)
+	k.checkServiceTerm()
+	k.checkSigningDay()
+	k.checkChangedTerm()
+	k.checkRenewalContract()
+	k.checkLength("contract_no", "合同编号", f.ContractNo, 60)
 	var sum int64
 	last := f.From.AddDays(-1)
 	for i, p := range f.Parts {
@@ -89,7 +89,7 @@ func (k *checker) signature() {
 		k.Doubt("purchase.last_part", "parts", "最后一期到%s，服务期限却到%s：此后的服务没有验收就已付清，请对照合同核对（%s第四十五条）",
 			last.Long(), f.Until.Long(), lawDetail)
 	}
-	won, found := f.winner(k.rule, k.Result())
+	won, found := f.winningOffer(k.rule, k.Result())
 	switch {
 	case !found:
 		k.Block("purchase.award", "parts", "还没有确定供应商")
@@ -97,14 +97,14 @@ func (k *checker) signature() {
 		k.Block("purchase.contract", "parts", "请填写各期的日期和金额：合计不能超过 %s 元（成交价和本年度预算中较低的）", rules.Yuan(min(won.Price, f.Budget)))
 	case sum != won.Price:
 		k.Block("purchase.contract", "parts", "各期合计 %s 元，应等于%s的成交价 %s 元：不得改变实质性内容（%s第四十六条）",
-			rules.Yuan(sum), f.label(won), rules.Yuan(won.Price), lawBuy)
+			rules.Yuan(sum), f.offerLabel(won), rules.Yuan(won.Price), lawBuy)
 	default:
-		k.paymentTerms(sum)
+		k.checkPaymentTerms(sum)
 	}
 }
 
 // checkSigningDay checks the date on the contract (today if empty) against the challenge period, holds and the term.
-func (k *checker) signingDay() {
+func (k *checker) checkSigningDay() {
 	f, day := k.form, cmp.Or(k.form.SignedOn, k.Today)
 	if day.After(k.Today) {
 		k.Block("purchase.signed_on", "signed_on", "签订日期不能晚于今天：请在双方签字盖章以后再登记")
@@ -126,12 +126,12 @@ func (k *checker) signingDay() {
 	}
 	if !f.From.IsZero() && f.From.Before(day) {
 		k.Block("purchase.term_early", "from", "服务开始的日期早于签订日期%s（%s）。请顺延服务期限，如%s至%s；合同是早些时候签的，请填写合同上的签订日期，没有填的按今天算",
-			day.Long(), contractFirst, day.Long(), k.Stored.termEndFrom(day).Long())
+			day.Long(), lawContractFirst, day.Long(), k.Stored.termEndFrom(day).Long())
 	}
 }
 
 // checkChangedTerm lets the announced term move or shrink, but not grow: suppliers priced its length.
-func (k *checker) movedTerm() {
+func (k *checker) checkChangedTerm() {
 	f, announced := k.form, k.Stored
 	if f.From == announced.From && f.Until == announced.Until || f.From.IsZero() || f.Until.Before(f.From) {
 		return

@@ -50,7 +50,7 @@ func TestSigningDay(t *testing.T) {
 		r.finds(Signed, procedure.Block, "purchase.signed_on", words)
 	}
 	r.SignedOn, r.c.Days[Signed] = day(t, "2026-11-05"), day(t, "2026-11-20")
-	plan, err := r.plan(r.c.Calendar, r.c.Pack, r.c.Days, calendar.Date{}, r.c.Today)
+	plan, err := r.buildSchedule(r.c.Calendar, r.c.Pack, r.c.Days, calendar.Date{}, r.c.Today)
 	require.NoError(t, err)
 	notice, _ := plan.Step("contract_notice")
 	require.Equal(t, "2026-11-09", notice.Day.String(), "two working days after the day on the paper")

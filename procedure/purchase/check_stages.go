@@ -13,55 +13,55 @@ import (
 
 // needProposals proposes the contact and the qualifications of the street's last purchase.
 func (k *checker) needProposals() map[string]any {
-	return withText(k.LastUsed.Contact.propose(nil, "contact"), "qualifications", k.LastUsed.Qualifications)
+	return withText(k.LastUsed.Contact.addToProposals(nil, "contact"), "qualifications", k.LastUsed.Qualifications)
 }
 
 func (k *checker) checkPlanFields() {
-	k.ceiling()
+	k.checkCeiling()
 	k.RequireText("need", "需求", k.form.Need, 5000)
-	k.term()
-	k.termAfterNotice(k.form.Start, nil)
-	k.method()
-	k.reserve()
+	k.checkServiceTerm()
+	k.checkTermAfterNotice(k.form.Start, nil)
+	k.checkChannel()
+	k.checkReserve()
 }
 
 // checkNeed checks the need and its market survey. A survey from the last year may be reused.
-func (k *checker) need() {
+func (k *checker) checkNeed() {
 	k.checkPlanFields()
 	k.RequireText("heard", "意见采纳情况", k.form.Heard, 2000)
 	f := k.form
 	switch first := k.Today.AddMonths(-int(k.figure("survey"))); {
 	case f.Survey.IsZero():
-		k.Block("form.required", "survey", "请填写需求调查的日期（%s）", k.source("survey_asked"))
+		k.Block("form.required", "survey", "请填写需求调查的日期（%s）", k.figureArticle("survey_asked"))
 	case f.Survey.After(k.Today):
 		k.Block("purchase.survey", "survey", "需求调查的日期不能晚于今天")
 	case f.Survey.Before(first):
-		k.Block("purchase.survey", "survey", "%s以前的需求调查不能再用（%s）", first.Long(), k.source("survey"))
+		k.Block("purchase.survey", "survey", "%s以前的需求调查不能再用（%s）", first.Long(), k.figureArticle("survey"))
 	}
 	if n := int64(len(f.Asked)); n < k.figure("survey_asked") {
-		k.Block("purchase.asked", "asked", "至少调查 %d 家供应商，现在 %d 家（%s）", k.figure("survey_asked"), n, k.source("survey_asked"))
+		k.Block("purchase.asked", "asked", "至少调查 %d 家供应商，现在 %d 家（%s）", k.figure("survey_asked"), n, k.figureArticle("survey_asked"))
 	}
-	k.commonTerms()
+	k.checkCommonTerms()
 }
 
 // currentPlan returns the schedule, counted from the day of the notice or else from today, and whether it could be made.
-func (k *checker) plan(chosen map[string]calendar.Date) (procedure.DayPlan, bool) {
+func (k *checker) currentPlan(chosen map[string]calendar.Date) (procedure.DayPlan, bool) {
 	start := cmp.Or(k.Days[Start], k.Today)
-	p, err := Make(k.Calendar, Draft{Channel: k.form.Channel, Start: start, Today: k.Today, Chosen: chosen}, k.Pack)
+	p, err := MakePlan(k.Calendar, Draft{Channel: k.form.Channel, Start: start, Today: k.Today, Chosen: chosen}, k.Pack)
 	return p, err == nil
 }
 
 // invitationProposals proposes the earliest opening day, the previous round's scoring rules, and the usual contacts and place.
 func (k *checker) invitationProposals() map[string]any {
 	proposed := k.scoringProposals()
-	if p, ok := k.plan(nil); ok && k.form.Open.IsZero() {
+	if p, ok := k.currentPlan(nil); ok && k.form.Open.IsZero() {
 		s, _ := p.Step(Open)
 		proposed["open"], proposed["open_at"] = s.Day, usualHour
 	}
 	if k.form.Channel == rules.SoleSource {
-		proposed = k.LastUsed.Finance.propose(proposed, "finance")
+		proposed = k.LastUsed.Finance.addToProposals(proposed, "finance")
 	}
-	return withText(k.LastUsed.Contact.propose(proposed, "contact"), "place", k.LastUsed.Place)
+	return withText(k.LastUsed.Contact.addToProposals(proposed, "contact"), "place", k.LastUsed.Place)
 }
 
 func (k *checker) deriveInvitation() map[string]any {
@@ -71,7 +71,7 @@ func (k *checker) deriveInvitation() map[string]any {
 // deriveTerms brings the closing hour of a notice into the stored format, and adds the deduction for consortia that it publishes.
 // usualRate is that deduction where none was ever entered.
 func (k *checker) deriveTerms(usualRate int64) map[string]any {
-	if hour, ok := readHour(k.form.OpenAt); ok {
+	if hour, ok := parseHour(k.form.OpenAt); ok {
 		k.form.OpenAt = hour
 	}
 	derived := withText(nil, "open_at", k.form.OpenAt)
@@ -81,27 +81,27 @@ func (k *checker) deriveTerms(usualRate int64) map[string]any {
 	return derived
 }
 
-// invitation checks what the notice publishes: the time for offers, the scoring rules and the term of the service.
-func (k *checker) invitation() {
-	k.ceiling()
-	k.closing()
-	k.scoringToPublish()
-	k.term()
-	k.termAfterNotice(k.Today, map[string]calendar.Date{Open: k.form.Open})
-	k.lots()
-	k.renewals()
-	k.noticeFields()
+// checkInvitation checks what the notice publishes: the time for offers, the scoring rules and the term of the service.
+func (k *checker) checkInvitation() {
+	k.checkCeiling()
+	k.checkClosing()
+	k.checkScoringToPublish()
+	k.checkServiceTerm()
+	k.checkTermAfterNotice(k.Today, map[string]calendar.Date{Open: k.form.Open})
+	k.checkLots()
+	k.checkRenewals()
+	k.checkNoticeFields()
 }
 
 // checkClosing checks that the closing day and hour leave suppliers the legal time for their offers.
-func (k *checker) closing() {
-	p, ok := k.plan(map[string]calendar.Date{Open: k.form.Open})
+func (k *checker) checkClosing() {
+	p, ok := k.currentPlan(map[string]calendar.Date{Open: k.form.Open})
 	if !ok {
 		k.Block("purchase.open", "open", "请填写响应截止的日期")
 		return
 	}
 	step, _ := p.Step(Open)
-	k.closingHour(step.Earliest)
+	k.checkClosingHour(step.Earliest)
 	for _, f := range p.Findings {
 		if f.Field == Open {
 			f.Field = "open"
@@ -118,25 +118,25 @@ func (k *checker) deriveChange() map[string]any {
 	return withText(k.deriveTerms(0), "need", need)
 }
 
-func (k *checker) change() {
-	k.ceiling()
+func (k *checker) checkChange() {
+	k.checkCeiling()
 	k.RequireText("change", "澄清、修改的内容", k.form.Change, 2000)
-	k.notEarlier()
-	k.closing()
-	if k.form.statesScoring() || k.ScoringPublished {
-		k.scoringToPublish()
+	k.checkClosingNotEarlier()
+	k.checkClosing()
+	if k.form.hasOwnScoring() || k.ScoringPublished {
+		k.checkScoringToPublish()
 	}
-	k.lateChange()
-	k.noticeFields()
+	k.checkLateChange()
+	k.checkNoticeFields()
 	if _, whyNot := k.form.correctedNeed(k.Today); whyNot != "" {
 		k.Warn("purchase.change_need", "change_was", "%s", whyNot)
 	}
 }
 
 // checkLateChange blocks a correction that comes too close to the opening unless it postpones the opening.
-func (k *checker) lateChange() {
+func (k *checker) checkLateChange() {
 	fits := func(open calendar.Date) bool {
-		p, _ := k.plan(map[string]calendar.Date{Open: open})
+		p, _ := k.currentPlan(map[string]calendar.Date{Open: open})
 		s, there := p.Step("clarify")
 		return !there || !s.Day.Before(k.Today)
 	}
@@ -147,17 +147,17 @@ func (k *checker) lateChange() {
 	for !fits(day) || !k.Calendar.IsWorkday(day) {
 		day = day.AddDays(1)
 	}
-	k.Block("purchase.late_change", "open", "离响应截止太近：截止日期至少顺延到%s（%s）", day.Long(), k.source(change[k.form.Channel]))
+	k.Block("purchase.late_change", "open", "离响应截止太近：截止日期至少顺延到%s（%s）", day.Long(), k.figureArticle(changeFigures[k.form.Channel]))
 }
 
-func saidBy(err error) string {
+func errorMessage(err error) string {
 	if refusal := procedure.AsError(err); refusal != nil {
 		return refusal.Message
 	}
 	return err.Error()
 }
 
-func (k *checker) names(field string, n int, name func(int) string) {
+func (k *checker) checkUniqueNames(field string, n int, name func(int) string) {
 	seen := map[string]bool{}
 	for i := range n {
 		if at := strings.TrimSpace(name(i)); at == "" || seen[at] {
@@ -170,21 +170,21 @@ func (k *checker) names(field string, n int, name func(int) string) {
 
 // againProposals proposes a reason for reserving nothing if the previous round had too few small firms.
 func (k *checker) againProposals() map[string]any {
-	if f := k.form; f.Reserve != KeptOpen || strings.TrimSpace(f.KeptWhy) != "" || !f.deserted(k.rule) {
+	if f := k.form; f.Reserve != KeptOpen || strings.TrimSpace(f.KeptWhy) != "" || !f.hadTooFewForReserve(k.rule) {
 		return nil
 	}
 	return map[string]any{"kept_why": "上一次采购符合要求的供应商太少"}
 }
 
-func (k *checker) again() {
+func (k *checker) checkRestart() {
 	k.checkPlanFields()
-	if k.form.Reserve == KeptWhole && k.Stored.deserted(k.rule) {
-		k.ruled("reserve", k.rule.CheckReserved(k.Stored.passed()))
+	if k.form.Reserve == KeptWhole && k.Stored.hadTooFewForReserve(k.rule) {
+		k.blockOnRuleError("reserve", k.rule.CheckReserved(k.Stored.countQualified()))
 	}
 	if k.form.Start.Before(k.Today) {
 		k.Block("purchase.start", "start", "重新发布采购公告的日期不能早于今天")
 	}
-	k.commonTerms()
+	k.checkCommonTerms()
 }
 
 // loadBook loads the contract's ledger state, with the verdicts on the part that is being accepted.
@@ -192,7 +192,7 @@ func (i intake) loadBook(ctx context.Context, f Form, c *Context) (err error) {
 	if c.Book, err = i.ContractBook(ctx, c.Case); err != nil || c.Book == nil {
 		return err
 	}
-	c.Accepted, c.TerminatedOn = Judged(f.booked(c.Book, c.Paid+1)), c.Book.TerminatedOn
+	c.Accepted, c.TerminatedOn = CollectVerdicts(f.milestonesOfPart(c.Book, c.Paid+1)), c.Book.TerminatedOn
 	return nil
 }
 
@@ -208,24 +208,24 @@ func (k *checker) deriveAcceptance() map[string]any {
 	if k.Book == nil {
 		return k.deriveServed()
 	}
-	milestones := k.form.booked(k.Book, k.Paid+1)
-	return withText(map[string]any{"booked": bookedOf(k.Book.Number, milestones), "pay_by": payBy(milestones)}, "served", k.Served)
+	milestones := k.form.milestonesOfPart(k.Book, k.Paid+1)
+	return withText(map[string]any{"booked": summarizeAcceptances(k.Book.Number, milestones), "pay_by": earliestPayDay(milestones)}, "served", k.Served)
 }
 
-func (k *checker) acceptance() {
+func (k *checker) checkAcceptance() {
 	if len(k.form.Checked) == 0 {
 		k.Block("form.required", "checked", "请按合同逐项填写验收结果")
 	}
-	k.names("checked", len(k.form.Checked), func(i int) string { return k.form.Checked[i].Item })
+	k.checkUniqueNames("checked", len(k.form.Checked), func(i int) string { return k.form.Checked[i].Item })
 	if len(k.Accepted) > 0 && !slices.Equal(k.form.Checked, k.Accepted) {
-		k.Block("purchase.booked", "checked", "验收结果以合同里登记的为准，这里不能另外填写：%s", said(k.Accepted))
+		k.Block("purchase.booked", "checked", "验收结果以合同里登记的为准，这里不能另外填写：%s", verdictText(k.Accepted))
 	}
 	if n := CountRefused(k.form.Checked); n > 0 {
 		k.Warn("purchase.refused", "checked", "%d 项不合格：整改后再次验收，本期款项暂不支付", n)
 	}
 }
 
-func (k *checker) terminationDay() map[string]any {
+func (k *checker) terminationDayFromLedger() map[string]any {
 	if k.TerminatedOn.IsZero() {
 		return nil
 	}
@@ -233,7 +233,7 @@ func (k *checker) terminationDay() map[string]any {
 }
 
 // checkTermination blocks a termination day that differs from the contract ledger's.
-func (k *checker) termination() {
+func (k *checker) checkTermination() {
 	if day := k.form.TerminatedOn; !day.IsZero() && !k.TerminatedOn.IsZero() && day != k.TerminatedOn {
 		k.Block("purchase.terminated_on", "terminated_on", "合同里登记的解除日期是%s：请填写这一天，或者留空", k.TerminatedOn.Long())
 	}

@@ -17,8 +17,8 @@ const usualHour = "09:30"
 
 var typedHour = regexp.MustCompile(`^(\d{1,2})(?::(\d{2})|[点时](?:(\d{1,2})分?)?)$`)
 
-// readHour reads a time of day such as 9:30, 14：00 or 9点30, and returns it as 09:30.
-func readHour(typed string) (hour string, ok bool) {
+// parseHour reads a time of day such as 9:30, 14：00 or 9点30, and returns it as 09:30.
+func parseHour(typed string) (hour string, ok bool) {
 	m := typedHour.FindStringSubmatch(strings.Join(strings.Fields(width.Narrow.String(typed)), ""))
 	if m == nil {
 		return "", false
@@ -30,7 +30,7 @@ func readHour(typed string) (hour string, ok bool) {
 
 // atHour returns the moment of an hour on a day. Without an hour it is the start of the day.
 func atHour(day calendar.Date, hour string) time.Time {
-	hour, _ = readHour(hour)
+	hour, _ = parseHour(hour)
 	t, err := time.Parse("15:04", hour)
 	if err != nil {
 		return day.Start()
@@ -40,7 +40,7 @@ func atHour(day calendar.Date, hour string) time.Time {
 
 // ClosingText states a closing day and hour: 2026年10月12日（周一） 09:30.
 func ClosingText(day calendar.Date, hour string) string {
-	if hour, ok := readHour(hour); ok {
+	if hour, ok := parseHour(hour); ok {
 		return day.Long() + " " + hour
 	}
 	return day.Long() + " 0 时"
@@ -58,9 +58,9 @@ func (f Facts) Closes() time.Time { return atHour(f.Open, f.OpenAt) }
 // ClosingText states when offers close.
 func (f Facts) ClosingText() string { return ClosingText(f.Open, f.OpenAt) }
 
-// hour checks a typed time of day, and reports whether it can be read.
-func (k *checker) hour(field, typed string) bool {
-	hour, ok := readHour(typed)
+// checkHour checks a typed time of day, and reports whether it can be read.
+func (k *checker) checkHour(field, typed string) bool {
+	hour, ok := parseHour(typed)
 	switch {
 	case !ok:
 		k.Block("purchase.hour", field, "请按 24 小时制填写几点几分，如 09:30、14:00")
@@ -70,17 +70,17 @@ func (k *checker) hour(field, typed string) bool {
 	return ok
 }
 
-// closingHour checks the hour of a notice. earliest is the first day on which offers may close.
-func (k *checker) closingHour(earliest calendar.Date) {
+// checkClosingHour checks the hour of a notice. earliest is the first day on which offers may close.
+func (k *checker) checkClosingHour(earliest calendar.Date) {
 	f := k.form
-	if f.OpenAt != "" && k.hour("open_at", f.OpenAt) && f.Open == earliest && f.competes() {
+	if f.OpenAt != "" && k.checkHour("open_at", f.OpenAt) && f.Open == earliest && f.isCompetitive() {
 		k.Fine("purchase.last_day", "open_at", "%s 截止，正好在法定期限的最后一天。这一天是否须满一整天没有定论，稳妥的是再晚一天", f.ClosingText())
 	}
 }
 
-func (k *checker) notEarlier() {
+func (k *checker) checkClosingNotEarlier() {
 	f, was := k.form, k.Stored
-	if _, ok := readHour(f.OpenAt); f.Open.IsZero() || f.OpenAt != "" && !ok || !f.Closes().Before(was.Closes()) {
+	if _, ok := parseHour(f.OpenAt); f.Open.IsZero() || f.OpenAt != "" && !ok || !f.Closes().Before(was.Closes()) {
 		return
 	}
 	field := "open"

@@ -21,7 +21,7 @@ func (b Bidder) Label() string { return purchasing.BidderName(b.Name, b.Members)
 func (b Bidder) firms() []identity.Firm { return purchasing.Firms(b.firm(), b.Members) }
 
 // consentingFirms returns the bidder and the members that signed its agreement. Merely being named in one excludes no firm.
-func (b Bidder) consenting() []identity.Firm {
+func (b Bidder) consentingFirms() []identity.Firm {
 	all := []identity.Firm{b.firm()}
 	for _, m := range b.Members {
 		if !m.Unsigned {
@@ -41,7 +41,7 @@ func (f Form) MembersOf(o Offer) []purchasing.ConsortiumMember {
 
 // deductsForConsortia reports whether the notice must state a deduction for consortia with small firms (财库〔2020〕46号 art. 9).
 func (f Form) deductsForConsortia() bool {
-	return f.competes() && f.Reserve == KeptOpen && f.AdmitsConsortia()
+	return f.isCompetitive() && f.Reserve == KeptOpen && f.AdmitsConsortia()
 }
 
 // consortiumRate is the published deduction for a consortium with small firms, in percent. Earlier releases published none.
@@ -60,17 +60,17 @@ func (k *checker) consortiumRateToPublish(usual int64) int64 {
 	return cmp.Or(k.form.ConsortiumDeduction, k.Stored.ConsortiumDeduction, usual)
 }
 
-func (k *checker) consortiumTerms() {
+func (k *checker) checkConsortiumDeduction() {
 	switch f := k.form; {
 	case f.deductsForConsortia():
-		k.ruled("consortium_deduction", k.rule.CheckDeduction(rules.Scoring{Deduction: k.rule.SmallLeast, ConsortiumDeduction: f.ConsortiumDeduction}))
-	case f.ConsortiumDeduction != 0 && f.competes():
+		k.blockOnRuleError("consortium_deduction", k.rule.CheckDeduction(rules.Scoring{Deduction: k.rule.SmallLeast, ConsortiumDeduction: f.ConsortiumDeduction}))
+	case f.ConsortiumDeduction != 0 && f.isCompetitive():
 		k.Warn(rules.CodeScoring, "consortium_deduction", "不接受联合体或者已经预留份额的，没有联合体的价格扣除：填写的比例不会公布，也不会使用")
 	}
 }
 
 // minSmallShare returns the percentage that small firms must hold for that deduction. No district or case can change it.
-var consortiumShare = sync.OnceValue(func() int64 {
+var minSmallShare = sync.OnceValue(func() int64 {
 	pack, _ := rules.Load(PackID) // it is embedded
 	return pack.Figures["consortium_share"].Value
 })
@@ -87,7 +87,7 @@ func smallShare(members []purchasing.ConsortiumMember) (share int64) {
 
 // sizeClass reports whether an offer earns the deduction for small firms (a consortium only if all members are small) or that for
 // mixed consortia. A consortium earns neither without its members' declarations.
-func (f Form) size(o Offer) (small, mixed bool) {
+func (f Form) sizeClass(o Offer) (small, mixed bool) {
 	members := f.MembersOf(o)
 	if len(members) == 0 {
 		return o.Small, false
@@ -96,11 +96,11 @@ func (f Form) size(o Offer) (small, mixed bool) {
 		return false, false
 	}
 	share := smallShare(members)
-	return share == 100, share < 100 && share >= consortiumShare() && f.consortiumRate() > 0
+	return share == 100, share < 100 && share >= minSmallShare() && f.consortiumRate() > 0
 }
 
 // memberSizeDeclaration names a consortium's small members and their share; empty if none is small.
-func declaredByMembers(members []purchasing.ConsortiumMember) string {
+func memberSizeDeclaration(members []purchasing.ConsortiumMember) string {
 	var small []purchasing.ConsortiumMember
 	var places []string
 	for i, m := range members {
@@ -161,8 +161,8 @@ func (b Bidder) withLead() Bidder {
 	return b
 }
 
-// secondBid reports whether a row is a paper bid of a firm that another row records with its sealed offer.
-func (k *checker) secondBid(b Bidder, sealed purchasing.OpenedOffer) bool {
+// isSecondBid reports whether a row is a paper bid of a firm that another row records with its sealed offer.
+func (k *checker) isSecondBid(b Bidder, sealed purchasing.OpenedOffer) bool {
 	return !sameMembers(b.Members, sealed.Members) && slices.ContainsFunc(k.form.Bidders, func(o Bidder) bool {
 		return o.firm().Same(b.firm()) && sameMembers(o.Members, sealed.Members)
 	})
@@ -183,14 +183,14 @@ func (k *checker) completeBidders() []Bidder {
 		rows[i] = b.withLead()
 	}
 	for i, b := range rows {
-		if at := b.firm().Find(sealedFirms(k.Offered)); len(at) == 1 && len(b.Members) == 0 && !k.secondBid(b, k.Offered[at[0]]) {
+		if at := b.firm().Find(onlineFirms(k.Offered)); len(at) == 1 && len(b.Members) == 0 && !k.isSecondBid(b, k.Offered[at[0]]) {
 			rows[i].Members = k.Offered[at[0]].Members
 			rows[i] = rows[i].withLead()
 		}
 	}
 	for i, b := range rows {
 		if !b.Passed && strings.TrimSpace(b.Why) == "" {
-			rows[i].Why = k.exclusion(i)
+			rows[i].Why = k.exclusionReason(i)
 		}
 	}
 	if slices.EqualFunc(typed, rows, func(a, b Bidder) bool {
@@ -202,9 +202,9 @@ func (k *checker) completeBidders() []Bidder {
 }
 
 // checkConsortium checks a row's members against its online offer. A qualified paper bid must list them completely.
-func (k *checker) consortium(b Bidder) {
+func (k *checker) checkConsortium(b Bidder) {
 	const code = purchasing.CodeConsortium
-	if at := b.firm().Find(sealedFirms(k.Offered)); len(at) == 1 && !k.secondBid(b, k.Offered[at[0]]) {
+	if at := b.firm().Find(onlineFirms(k.Offered)); len(at) == 1 && !k.isSecondBid(b, k.Offered[at[0]]) {
 		switch sealed := k.Offered[at[0]].Members; {
 		case len(sealed) == 0 && len(b.Members) > 0:
 			k.Block(code, "bidders", "%s在网上是单独递交的，请移除联合体成员；它另外递交了联合体的纸质文件的，另登记一项", b.Name)
@@ -226,13 +226,13 @@ func (k *checker) consortium(b Bidder) {
 	case !purchasing.MemberFirm(b.Members[0]).Same(b.firm()):
 		k.Block(code, "bidders", "%s是牵头方，也须列在「联合体成员」里，写明它的份额", b.Name)
 	case err != nil && b.Passed:
-		k.Block(code, "bidders", "%s：%s响应文件本身有误的，不勾选「通过资格审查」", b.Label(), saidBy(err))
+		k.Block(code, "bidders", "%s：%s响应文件本身有误的，不勾选「通过资格审查」", b.Label(), errorMessage(err))
 	}
 }
 
 // exclusionReason returns why the law excludes the bidder in a row; empty if nothing on record does.
-func (k *checker) exclusion(row int) string {
-	f, b := k.form, k.recorded(k.form.Bidders[row])
+func (k *checker) exclusionReason(row int) string {
+	f, b := k.form, k.withOnlineOffer(k.form.Bidders[row])
 	switch {
 	case len(b.Members) > 0 && !f.AdmitsConsortia():
 		return "本次采购不接受联合体（" + lawTender + "第十九条）"
@@ -241,25 +241,25 @@ func (k *checker) exclusion(row int) string {
 	}
 	for _, firm := range b.firms() {
 		for i, other := range f.Bidders {
-			if i != row && len(b.Members)+len(other.Members) > 0 && slices.ContainsFunc(k.recorded(other).consenting(), firm.Same) {
+			if i != row && len(b.Members)+len(other.Members) > 0 && slices.ContainsFunc(k.withOnlineOffer(other).consentingFirms(), firm.Same) {
 				return firm.Name + "参加了联合体，又单独或者在另一个联合体里参加本次采购，相关的响应都无效（" + lawDetail + "第二十二条）"
 			}
 		}
 	}
-	return f.reservedAgainst(b)
+	return f.reserveExclusion(b)
 }
 
-func (k *checker) qualification(row int) {
-	b := k.recorded(k.form.Bidders[row])
-	switch why := k.exclusion(row); {
+func (k *checker) checkQualification(row int) {
+	b := k.withOnlineOffer(k.form.Bidders[row])
+	switch why := k.exclusionReason(row); {
 	case !b.Passed:
 	case why != "":
 		wayOn := ""
-		if len(b.Members) == 0 && k.form.reservedAgainst(b) == "" {
+		if len(b.Members) == 0 && k.form.reserveExclusion(b) == "" {
 			wayOn = "；它没有在联合协议上签字盖章的，在那个联合体的成员里给它勾选「未签署联合协议」"
 		}
 		k.Block("purchase.excluded", "bidders", "%s。请不要给%s勾选「通过资格审查」%s", why, b.Label(), wayOn)
-	case k.form.smallOnly() && b.Code == "":
+	case k.form.isForSmallFirmsOnly() && b.Code == "":
 		k.Doubt("purchase.small_code", "bidders", "本次采购专门面向中小企业，第 %d 家供应商没有填写统一社会信用代码，系统无法核对它是不是企业", row+1)
 	}
 }

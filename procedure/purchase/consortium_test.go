@@ -17,7 +17,7 @@ var (
 	codeOfLawFirm              = creditCode("31510100MD0000076")
 )
 
-// creditCode appends the check digit.
+// checkCreditCode appends the check digit.
 func creditCode(first string) string {
 	for _, last := range "0123456789ABCDEFGHJKLMNPQRTUWXY" {
 		if code, valid := identity.CreditCode(first + string(last)); valid {
@@ -84,18 +84,18 @@ func TestLowPriceIsMeasuredAgainstTheCeiling(t *testing.T) {
 func TestConsortiumDeduction(t *testing.T) {
 	t.Parallel()
 	evaluated := func(r *trial) string {
-		row, found := standingsOf(t, r.Form).Of(identity.Firm{Code: codeE})
+		row, found := standingsOf(t, r.Form).RowOf(identity.Firm{Code: codeE})
 		require.True(t, found)
 		return row.Evaluated
 	}
 	for share, want := range map[int64]string{29: "500,000.00", 30: "475,000.00", 99: "475,000.00"} {
 		r := joint(t, rules.Talks, share)
-		r.Offers[0].Declared = declaredByMembers(r.Bidders[0].Members)
+		r.Offers[0].Declared = memberSizeDeclaration(r.Bidders[0].Members)
 		r.passes(Reported)
 		require.Equal(t, want, evaluated(r), share)
 		s := standingsOf(t, r.Form)
 		notes := map[int64]string{30: "联合体，小微企业份额 30%，报价扣除 5%", 99: "联合体，小微企业份额 99%，报价扣除 5%"}
-		require.Equal(t, notes[share], r.Form.evaluation(s, false).Bids[0].Note)
+		require.Equal(t, notes[share], r.Form.evaluationFacts(s, false).Bids[0].Note)
 		require.Contains(t, r.ranking(), "1. 联合体（甲、戊） 500,000.00 元")
 	}
 	r := joint(t, rules.Talks, 40)

@@ -31,7 +31,7 @@ type Awardee struct {
 }
 
 // currentAwardee returns the winner's contact details, or none if they are stale (State.StaleAwardee).
-func (f Form) awardee(stale bool) Awardee {
+func (f Form) currentAwardee(stale bool) Awardee {
 	if stale {
 		return Awardee{}
 	}

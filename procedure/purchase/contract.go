@@ -16,18 +16,18 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 		return nil, err
 	}
 	f, s := r.Form, r.State
-	won, found := f.winner(s.rule, s.Result())
+	won, found := f.winningOffer(s.rule, s.Result())
 	if !found || s.Days[Signed].IsZero() || s.SignableFrom.IsZero() {
 		return nil, nil
 	}
-	sealed, err := i.sealedOffers(ctx, r)
+	sealed, err := i.loadOpenedOffers(ctx, r)
 	if err != nil {
 		return nil, err
 	}
 	firm := f.codedFirmOf(won, sealed)
 	c := &purchasing.SignedContract{Number: oneLine(f.ContractNo), Title: f.Title, Item: f.Item, Communities: f.Communities,
-		Channel: f.Channel, Provider: firm.Name, Members: f.MembersOf(won), Others: f.rivals(firm, sealed), Budget: f.Budget,
-		BudgetLine: f.BudgetLine, Earliest: cmp.Or(f.SignedOn, s.SignableFrom), Signed: f.signingDay(s.Days[Signed]), Term: f.period(),
+		Channel: f.Channel, Provider: firm.Name, Members: f.MembersOf(won), Others: f.otherBiddersByCode(firm, sealed), Budget: f.Budget,
+		BudgetLine: f.BudgetLine, Earliest: cmp.Or(f.SignedOn, s.SignableFrom), Signed: f.signingDay(s.Days[Signed]), Term: f.serviceTerm(),
 		PayWithin: f.PayWithin, Bond: f.Bond}
 	c.ProviderCode, _ = identity.CreditCode(firm.Code)
 	c.Parts = f.contractParts(c.Signed)
@@ -35,13 +35,13 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 }
 
 // serviceTerm returns the dates of the service, and whether it may last longer than a year.
-func (f Form) period() rules.Term {
+func (f Form) serviceTerm() rules.Term {
 	return rules.Term{From: f.From.String(), Until: f.Until.String(), Fixed: f.Steady, Continuous: f.Steady, Funded: f.Steady, Stable: f.Steady}
 }
 
-func (f Form) rivals(winner identity.Firm, sealed []purchasing.OpenedOffer) map[string]string {
+func (f Form) otherBiddersByCode(winner identity.Firm, sealed []purchasing.OpenedOffer) map[string]string {
 	names := map[string]string{}
-	for _, firm := range append(f.bidderFirms(), sealedFirms(sealed)...) {
+	for _, firm := range append(f.bidderFirms(), onlineFirms(sealed)...) {
 		if code, valid := identity.CreditCode(firm.Code); valid && !firm.Same(winner) {
 			names[code] = firm.Name
 		}

@@ -17,9 +17,9 @@ func (f Form) correctedNeed(today calendar.Date) (need, whyNot string) {
 	switch {
 	case was == "":
 		return "", ""
-	case !f.quotes(f.Need) && slices.ContainsFunc(f.Lots, func(l Lot) bool { return f.quotes(l.Need) }): // the lot corrects its own
+	case !f.changeQuotes(f.Need) && slices.ContainsFunc(f.Lots, func(l Lot) bool { return f.changeQuotes(l.Need) }): // the lot corrects its own
 		return "", ""
-	case !f.quotes(f.Need):
+	case !f.changeQuotes(f.Need):
 		return "", "需求里没有这段原文，这次更正不会写进以后的公告和合同的服务内容。更正的是需求的，请照抄需求里的原文"
 	case utf8.RuneCountInString(need) > needLength:
 		return "", "需求加上这次更正就超过了字数，更正不会写进以后的公告和合同的服务内容：请写得短一些，或者签订合同时附上更正公告"
@@ -28,12 +28,12 @@ func (f Form) correctedNeed(today calendar.Date) (need, whyNot string) {
 }
 
 // changeQuotes reports whether need contains the wording that the correction replaces.
-func (f Form) quotes(need string) bool {
+func (f Form) changeQuotes(need string) bool {
 	was := strings.Join(strings.Fields(f.ChangeWas), "")
 	return was != "" && strings.Contains(strings.Join(strings.Fields(need), ""), was)
 }
 
 // correctsOtherLot reports whether a correction is about the need of some lot, but not of lot n, from 1.
 func (f Form) correctsOtherLot(n int) bool {
-	return !f.quotes(f.Need) && !f.quotes(f.Lots[n-1].Need) && slices.ContainsFunc(f.Lots, func(l Lot) bool { return f.quotes(l.Need) })
+	return !f.changeQuotes(f.Need) && !f.changeQuotes(f.Lots[n-1].Need) && slices.ContainsFunc(f.Lots, func(l Lot) bool { return f.changeQuotes(l.Need) })
 }

@@ -11,15 +11,15 @@ import (
 )
 
 // Correction is the amendment that updates a purchase after an entry of the contract ledger was reversed.
-var Correction = CorrectionOf("履约", []string{"checked"}, "改动记入经过；改动了验收的，同时公布验收结果更正公告",
+var Correction = NewCorrectionStage("履约", []string{"checked"}, "改动记入经过；改动了验收的，同时公布验收结果更正公告",
 	WaitService, procedure.WaitRemedy, Opinion.Name, Acceptance.Name, Rectify.Name, Payment.Name,
 	TerminationNotice.Name, TerminationFiling.Name, FinalAccount.Name, Performance.Name, Archive.Name)
 
 // NewCorrectionStage returns the amendment in which a case records corrections of its contract ledger. Its answer is Publish,
 // whose event always copies the ledger's text.
-func CorrectionOf(segment string, asks []string, after string, during ...string) procedure.Stage {
+func NewCorrectionStage(segment string, asks []string, after string, during ...string) procedure.Stage {
 	return procedure.Stage{Name: purchasing.CorrectionStage, Title: "更正验收和支付", Segment: segment, Does: "把合同里冲销、重新登记的验收和支付记入办件", Seat: buyer, EscalateTo: head,
-		Basis: by("本平台设定：办件和公告须与合同台账一致", "D"), Undated: "合同里冲销以后办理，办完才能归档",
+		Basis: newBasis("本平台设定：办件和公告须与合同台账一致", "D"), Undated: "合同里冲销以后办理，办完才能归档",
 		Editing: procedure.Editing{Corrects: true, Asks: asks, Anew: true}, Optional: true, Binding: true,
 		Options: []procedure.Option{
 			{Answer: procedure.Publish, Label: "按合同更正", Said: "已更正", Effect: procedure.Forward, Opinion: true, After: after},
@@ -32,16 +32,16 @@ func CorrectionOf(segment string, asks []string, after string, during ...string)
 // are some. It returns nil if that stage may proceed.
 func SettleCorrections(h procedure.History, stage string, book *purchasing.ContractBook) *purchasing.Settlement {
 	var texts []string
-	for _, c := range purchasing.Unrecorded(book, h) {
+	for _, c := range purchasing.UnrecordedCorrections(book, h) {
 		texts = append(texts, c.Text)
 	}
 	switch correcting := stage == purchasing.CorrectionStage; {
 	case correcting && len(texts) == 0:
-		return purchasing.Lacks("到合同里冲销", "purchase.uncorrected", "合同里没有须记入办件的改动。验收、支付写错的，先在合同的「经过」里点「冲销」，再重新登记。")
+		return purchasing.BlockStage("到合同里冲销", "purchase.uncorrected", "合同里没有须记入办件的改动。验收、支付写错的，先在合同的「经过」里点「冲销」，再重新登记。")
 	case correcting:
 		return &purchasing.Settlement{Says: strings.Join(texts, "\n")}
 	case len(texts) > 0:
-		return purchasing.Lacks("", "purchase.correction_due", "办件记下的验收或者支付已在合同里改动：请先在本办件里办理「%s」。", Correction.Title)
+		return purchasing.BlockStage("", "purchase.correction_due", "办件记下的验收或者支付已在合同里改动：请先在本办件里办理「%s」。", Correction.Title)
 	}
 	return nil
 }
@@ -79,12 +79,12 @@ func (k *checker) deriveCorrection() map[string]any {
 		part++
 	}
 	fields := map[string]any{"checked": nil, "booked": nil}
-	if checked := Judged(f.booked(book, part)); len(checked) > 0 {
-		fields["checked"], fields["booked"] = checked, bookedOf(book.Number, f.booked(book, part))
+	if checked := CollectVerdicts(f.milestonesOfPart(book, part)); len(checked) > 0 {
+		fields["checked"], fields["booked"] = checked, summarizeAcceptances(book.Number, f.milestonesOfPart(book, part))
 	}
 	var lines []string
 	var results []CorrectedResult
-	unrecorded := purchasing.Unrecorded(book, k.History)
+	unrecorded := purchasing.UnrecordedCorrections(book, k.History)
 	for _, m := range book.Milestones {
 		if slices.ContainsFunc(unrecorded, func(c purchasing.BookCorrection) bool { return c.Acceptance && c.Milestone == m.Name }) {
 			lines = append(lines, f.correctionText(m, k.State))
@@ -100,7 +100,7 @@ func (k *checker) deriveCorrection() map[string]any {
 
 // earliestPayDay returns the earliest payment deadline of the unpaid milestones, or of all if none is unpaid; nil if none was
 // accepted. Advances do not count.
-func payBy(milestones []purchasing.BookedMilestone) any {
+func earliestPayDay(milestones []purchasing.BookedMilestone) any {
 	var first calendar.Date
 	owing := slices.ContainsFunc(milestones, func(m purchasing.BookedMilestone) bool { return !m.Advance && m.Owed > 0 })
 	for _, m := range milestones {

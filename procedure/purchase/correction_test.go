@@ -21,11 +21,11 @@ func TestReversedChangeIsRevokedInPublic(t *testing.T) {
 		}
 		return folded(t, events...)
 	}
-	require.Empty(t, unpublished([]string{revoked}, notices()), "it was never public")
-	require.Equal(t, []string{revoked}, unpublished([]string{revoked}, notices(change)))
-	require.Empty(t, unpublished([]string{revoked}, notices(change, revoked)))
-	require.Empty(t, unpublished([]string{revoked, change}, notices(change)), "it was entered again")
-	require.Equal(t, []string{change}, unpublished([]string{revoked, change}, notices(change, revoked)))
+	require.Empty(t, unpublishedChanges([]string{revoked}, notices()), "it was never public")
+	require.Equal(t, []string{revoked}, unpublishedChanges([]string{revoked}, notices(change)))
+	require.Empty(t, unpublishedChanges([]string{revoked}, notices(change, revoked)))
+	require.Empty(t, unpublishedChanges([]string{revoked, change}, notices(change)), "it was entered again")
+	require.Equal(t, []string{change}, unpublishedChanges([]string{revoked, change}, notices(change, revoked)))
 }
 
 func TestCorrectionQuotesTheNoticeOfItsPart(t *testing.T) {

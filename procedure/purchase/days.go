@@ -27,12 +27,12 @@ func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 	if err != nil {
 		return procedure.DayPlan{}, err
 	}
-	return f.plan(in.Calendar, pack, in.Done, in.Other, in.Today)
+	return f.buildSchedule(in.Calendar, pack, in.Done, in.Other, in.Today)
 }
 
 // buildSchedule returns the schedule, with the actual days of the steps in done. other, if set, is a start day to try instead of
 // the form's. A restarted purchase ignores the days of its first round.
-func (f Form) plan(cal *calendar.Calendar, pack rules.Pack, done map[string]calendar.Date, other, today calendar.Date) (procedure.DayPlan, error) {
+func (f Form) buildSchedule(cal *calendar.Calendar, pack rules.Pack, done map[string]calendar.Date, other, today calendar.Date) (procedure.DayPlan, error) {
 	d := Draft{Channel: f.Channel, Start: f.Start, Today: today, Chosen: map[string]calendar.Date{}}
 	began, begun := done[Start]
 	switch {
@@ -49,16 +49,16 @@ func (f Form) plan(cal *calendar.Calendar, pack rules.Pack, done map[string]cale
 	if begun && !f.Open.IsZero() {
 		d.Chosen[Open] = f.Open
 	}
-	for _, r := range rows(f.Channel) {
+	for _, r := range stepRules(f.Channel) {
 		day, taken := done[r.key]
-		if taken && r.of(f.Channel) && (r.free || r.event) && r.key != Start && (r.key == Intent || begun && !day.Before(d.Start)) {
+		if taken && r.appliesTo(f.Channel) && (r.choosable || r.event) && r.key != Start && (r.key == Intent || begun && !day.Before(d.Start)) {
 			d.Chosen[r.key] = day
 		}
 	}
 	if _, signed := d.Chosen[Signed]; signed && !f.SignedOn.IsZero() {
 		d.Chosen[Signed] = f.SignedOn
 	}
-	p, err := Make(cal, d, pack)
+	p, err := MakePlan(cal, d, pack)
 	if f.IsRenewal() {
 		p, err = f.renewalPlan(cal, done), nil
 	}
@@ -75,7 +75,7 @@ func (f Form) plan(cal *calendar.Calendar, pack rules.Pack, done map[string]cale
 	}
 	p.Steps = append(f.ownSteps(p.Steps, done), f.renewalStep(pack)...)
 	for i, part := range f.Parts {
-		p.Steps = append(p.Steps, procedure.DayStep{Key: fmt.Sprintf("part-%d", i+1), Title: fmt.Sprintf("第 %d 期服务期满", i+1), Day: part.Day, Basis: by("合同约定", "D")})
+		p.Steps = append(p.Steps, procedure.DayStep{Key: fmt.Sprintf("part-%d", i+1), Title: fmt.Sprintf("第 %d 期服务期满", i+1), Day: part.Day, Basis: newBasis("合同约定", "D")})
 	}
 	return p, err
 }

@@ -36,7 +36,7 @@ func TestDays(t *testing.T) {
 		if name == "a round before counts for nothing" {
 			f.Open = calendar.Date{}
 		}
-		p, err := f.plan(calendar.Official(), pack, days(t, r.done...), calendar.Date{}, day(t, r.today))
+		p, err := f.buildSchedule(calendar.Official(), pack, days(t, r.done...), calendar.Date{}, day(t, r.today))
 		require.NoError(t, err, name)
 		for key, want := range r.want {
 			require.Equal(t, want, read(t, p, key, on), "%s: %s", name, key)
@@ -118,7 +118,7 @@ func TestSignedContract(t *testing.T) {
 func TestPurchasesOfAMergedStreetCount(t *testing.T) {
 	t.Parallel()
 	for want, merged := range map[int][]string{1: nil, 2: {"XW-02"}} {
-		bought, err := intake{purchased{form: homeCare(t), merged: merged}}.earlier(t.Context(), procedure.Filer{Actor: procedure.Actor{Unit: "XW-01"}})
+		bought, err := intake{purchased{form: homeCare(t), merged: merged}}.listEarlier(t.Context(), procedure.Filer{Actor: procedure.Actor{Unit: "XW-01"}})
 		require.NoError(t, err)
 		require.Len(t, bought, want)
 	}
@@ -138,7 +138,7 @@ func TestPurchasesLeaveContractsToTheLedger(t *testing.T) {
 	inCases, err := i.Purchases(t.Context(), who)
 	require.NoError(t, err)
 	require.Len(t, inCases, 2)
-	all, err := i.earlier(t.Context(), who)
+	all, err := i.listEarlier(t.Context(), who)
 	require.NoError(t, err)
 	require.Len(t, all, 4)
 }

@@ -42,14 +42,14 @@ func (intake) Disclose(filed []byte, events []procedure.Event) (purchasing.Discl
 	}
 	d.number, d.Parts = events[0].Case, purchasing.ListChildren(d.state.History, Kind) // a renewal among them names no parent
 	for _, p := range purchasing.Postings(filed, d.state.History) {
-		if err := d.add(p); err != nil {
+		if err := d.addPosting(p); err != nil {
 			return d.Disclosure, err
 		}
 	}
 	return d.Disclosure, nil
 }
 
-func (d *discloser) process(failures int) string {
+func (d *discloser) processID(failures int) string {
 	switch {
 	case failures > 0:
 		return fmt.Sprintf("%s-r%d", d.number, failures+1)
@@ -59,7 +59,7 @@ func (d *discloser) process(failures int) string {
 	return d.number
 }
 
-func (d *discloser) add(p purchasing.Posting) error {
+func (d *discloser) addPosting(p purchasing.Posting) error {
 	f, err := Parse(p.Form)
 	if err != nil {
 		return err
@@ -68,10 +68,10 @@ func (d *discloser) add(p purchasing.Posting) error {
 	if i := slices.IndexFunc(d.state.Publications, func(o Publication) bool { return o.Index == p.Index }); i >= 0 {
 		published = d.state.Publications[i]
 	}
-	n := p.Notice(d.process(d.failures))
+	n := p.Notice(d.processID(d.failures))
 	n.Agency, n.Repeats = oneLine(f.Agency.Name), published.Repeats
 	if d.failures > 0 {
-		n.Retries = d.process(d.failures - 1)
+		n.Retries = d.processID(d.failures - 1)
 	} else {
 		n.Lot = d.lot
 	}
@@ -81,34 +81,34 @@ func (d *discloser) add(p purchasing.Posting) error {
 	case p.What == PaperIntent:
 		n.Step, n.Title, n.Need, n.Budget = purchasing.Planned, f.Title, f.Need, f.Budget
 	case p.What == PaperStart:
-		f.invites(&n, purchasing.Invited)
-		d.terms(&n, f)
+		f.addInvitationFacts(&n, purchasing.Invited)
+		d.addEvaluationTerms(&n, f)
 	case p.What == PaperChange:
-		f.invites(&n, purchasing.Amended)
-		d.terms(&n, f)
-	case awardOf(p.What) > 0:
+		f.addInvitationFacts(&n, purchasing.Amended)
+		d.addEvaluationTerms(&n, f)
+	case awardedPlace(p.What) > 0:
 		n.Step = purchasing.Awarded
-		d.awards(&n, f, published.Result)
+		d.addAward(&n, f, published.Result)
 		if len(n.Awards) > 0 {
 			n.Tenderers = f.tenderers()
 		}
 	case p.What == PaperContract:
 		if d.Renews != "" && d.award == "" { // a renewal has no earlier notice
-			f.invites(&n, purchasing.Contracted)
+			f.addInvitationFacts(&n, purchasing.Contracted)
 			n.Renewal = "原合同的采购方式是" + f.Channel.Label() + "。" + n.Renewal
 			n.Channel = rules.SoleSource
-			d.awards(&n, f, published.Result)
+			d.addAward(&n, f, published.Result)
 		}
 		n.Step, n.Award, d.contracted = purchasing.Contracted, d.award, true
 		n.Contract = &purchasing.PublicContract{Number: oneLine(cmp.Or(f.Booked.Number, f.ContractNo)), Title: f.Title,
-			Signed: f.signingDay(published.Signed), Term: f.period()}
+			Signed: f.signingDay(published.Signed), Term: f.serviceTerm()}
 	case p.What == PaperVoid && !p.Last:
-		n.Step, n.Withdrawn = purchasing.Failed, d.withdraw()
+		n.Step, n.Withdrawn = purchasing.Failed, d.withdrawAward()
 		d.failures++
 		d.announced, d.Notices = false, append(d.Notices, n)
 		return nil
-	case p.What == PaperVoid || purchasing.Aborted(p.Closed) && d.announced && !d.contracted:
-		n.Step, n.Withdrawn = purchasing.Cancelled, d.withdraw()
+	case p.What == PaperVoid || purchasing.IsAborted(p.Closed) && d.announced && !d.contracted:
+		n.Step, n.Withdrawn = purchasing.Cancelled, d.withdrawAward()
 	default:
 		return nil
 	}
@@ -117,7 +117,7 @@ func (d *discloser) add(p purchasing.Posting) error {
 }
 
 // withdrawAward clears the award in force, if any, and returns its id.
-func (d *discloser) withdraw() (ids []string) {
+func (d *discloser) withdrawAward() (ids []string) {
 	if d.award != "" {
 		ids = []string{d.award}
 	}
@@ -125,9 +125,9 @@ func (d *discloser) withdraw() (ids []string) {
 	return ids
 }
 
-func (d *discloser) awards(n *purchasing.Notice, f Form, result Announcement) {
-	n.Withdrawn = d.withdraw()
-	won, found := f.winner(d.state.rule, result)
+func (d *discloser) addAward(n *purchasing.Notice, f Form, result Announcement) {
+	n.Withdrawn = d.withdrawAward()
+	won, found := f.winningOffer(d.state.rule, result)
 	if !found {
 		return
 	}
@@ -139,8 +139,8 @@ func (d *discloser) awards(n *purchasing.Notice, f Form, result Announcement) {
 	d.award, n.Awards = n.ID, []purchasing.PublicAward{{ID: n.ID, Firms: firms, Fen: won.Price}}
 }
 
-func (f Form) invites(n *purchasing.Notice, step purchasing.Step) {
-	n.Step, n.Title, n.Need, n.Item, n.Channel, n.Budget, n.Term = step, f.Title, f.Need, f.Item, f.Channel, f.Budget, f.period()
+func (f Form) addInvitationFacts(n *purchasing.Notice, step purchasing.Step) {
+	n.Step, n.Title, n.Need, n.Item, n.Channel, n.Budget, n.Term = step, f.Title, f.Need, f.Item, f.Channel, f.Budget, f.serviceTerm()
 	n.Ceiling, n.Renewal = f.Ceiling, f.RenewalText()
 	if step != purchasing.Contracted && !f.Open.IsZero() && f.Channel != rules.SoleSource {
 		n.Closes = f.Closes()
@@ -151,9 +151,9 @@ func (f Form) invites(n *purchasing.Notice, step purchasing.Step) {
 }
 
 // addEvaluationTerms adds the scoring rules, and to a correction its changes. Contacts are omitted: they name people.
-func (d *discloser) terms(n *purchasing.Notice, f Form) {
-	n.Criteria = f.publishedScoring(d.state)
-	if scored(f.Channel) {
+func (d *discloser) addEvaluationTerms(n *purchasing.Notice, f Form) {
+	n.Criteria = f.publishedScoringText(d.state)
+	if isScored(f.Channel) {
 		n.Basis = purchasing.HighestScore
 	} else if f.Channel != rules.SoleSource {
 		n.Basis = purchasing.LowestPrice

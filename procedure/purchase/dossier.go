@@ -19,7 +19,7 @@ type dossierBuilder struct {
 }
 
 // actWithForm is an act with the form in force at that time, or a draft act with the input so far.
-type occasion struct {
+type actWithForm struct {
 	purchasing.Act
 	form Form
 }
@@ -49,18 +49,18 @@ func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Un
 }
 
 // actAt returns the act recorded by an event at a stage, with the form in force then.
-func (b *dossierBuilder) recorded(m procedure.Moment, stage procedure.Stage, round int) (occasion, error) {
+func (b *dossierBuilder) actAt(m procedure.Moment, stage procedure.Stage, round int) (actWithForm, error) {
 	f, err := b.FormAt(m)
-	return occasion{purchasing.Act{At: m.At, Stage: stage.Name, Round: round}, f}, err
+	return actWithForm{purchasing.Act{At: m.At, Stage: stage.Name, Round: round}, f}, err
 }
 
 // addRound adds the documents, the opening and the evaluation of round no. The last two remain true when the round has failed.
 func (b *dossierBuilder) addRound(ctx context.Context, no int, round Round) error {
 	for _, version := range round.Versions {
-		if purchasing.Uploaded(b.State.History, Invitation.Name, version.Moment) {
+		if purchasing.RequiredUpload(b.State.History, Invitation.Name, version.Moment) {
 			continue
 		}
-		o, err := b.recorded(version.Moment, Invitation, no)
+		o, err := b.actAt(version.Moment, Invitation, no)
 		if err != nil {
 			return err
 		}
@@ -75,14 +75,14 @@ func (b *dossierBuilder) addRound(ctx context.Context, no int, round Round) erro
 	if round.Opening == nil {
 		return nil
 	}
-	o, err := b.recorded(*round.Opening, Opening, no)
+	o, err := b.actAt(*round.Opening, Opening, no)
 	if err != nil {
 		return err
 	}
 	if err := b.addOpening(ctx, o, true); err != nil || round.Evaluation == nil {
 		return err
 	}
-	if o, err = b.recorded(*round.Evaluation, Evaluation, no); err != nil {
+	if o, err = b.actAt(*round.Evaluation, Evaluation, no); err != nil {
 		return err
 	}
 	return b.addEvaluation(ctx, o)
@@ -91,7 +91,7 @@ func (b *dossierBuilder) addRound(ctx context.Context, no int, round Round) erro
 // addAwards adds the announced results and the signed contracts, without those whose text is the buyer's own.
 func (b *dossierBuilder) addAwards(ctx context.Context) error {
 	for _, result := range b.State.Results {
-		o, err := b.recorded(result.Moment, Notice, result.Round)
+		o, err := b.actAt(result.Moment, Notice, result.Round)
 		if err != nil {
 			return err
 		}
@@ -101,11 +101,11 @@ func (b *dossierBuilder) addAwards(ctx context.Context) error {
 		}
 	}
 	for _, signing := range b.State.Signings {
-		b.dossier.OwnContract = purchasing.Uploaded(b.State.History, Signature.Name, signing.Moment)
+		b.dossier.OwnContract = purchasing.RequiredUpload(b.State.History, Signature.Name, signing.Moment)
 		if b.dossier.OwnContract {
 			continue
 		}
-		o, err := b.recorded(signing.Moment, Signature, signing.Round)
+		o, err := b.actAt(signing.Moment, Signature, signing.Round)
 		if err != nil {
 			return err
 		}
@@ -134,12 +134,12 @@ func (b *dossierBuilder) addDrafts(ctx context.Context, unsent purchasing.Unsent
 		stage procedure.Stage
 		due   bool
 	}{
-		{Invitation, s.round().Invitation == nil && !b.Form.IsRenewal()},
-		{Change, s.Awaits(Change.Name) && unsent.Stage == Change.Name},
-		{Opening, s.Awaits(Opening.Name)},
-		{Evaluation, s.Awaits(Evaluation.Name)},
-		{Notice, s.Awaits(Notice.Name)},
-		{Signature, (awarded || s.Awaits(Signature.Name)) && !signed},
+		{Invitation, s.currentRound().Invitation == nil && !b.Form.IsRenewal()},
+		{Change, s.IsStageOpen(Change.Name) && unsent.Stage == Change.Name},
+		{Opening, s.IsStageOpen(Opening.Name)},
+		{Evaluation, s.IsStageOpen(Evaluation.Name)},
+		{Notice, s.IsStageOpen(Notice.Name)},
+		{Signature, (awarded || s.IsStageOpen(Signature.Name)) && !signed},
 	} {
 		if !d.due {
 			continue
@@ -148,7 +148,7 @@ func (b *dossierBuilder) addDrafts(ctx context.Context, unsent purchasing.Unsent
 		if err != nil {
 			return err
 		}
-		o := occasion{purchasing.DraftAct(s.History, d.stage.Name), form}
+		o := actWithForm{purchasing.DraftAct(s.History, d.stage.Name), form}
 		o.Round = len(s.Rounds)
 		switch o.Stage {
 		case Invitation.Name, Change.Name:
@@ -169,9 +169,9 @@ func (b *dossierBuilder) addDrafts(ctx context.Context, unsent purchasing.Unsent
 	return nil
 }
 
-func (b *dossierBuilder) addSolicitation(o occasion) {
+func (b *dossierBuilder) addSolicitation(o actWithForm) {
 	f := o.form
-	s := purchasing.Solicitation{Act: o.Act, Project: b.withScoring(f).project(b.number), DefaultScoring: f.competes() && !f.statesScoring()}
+	s := purchasing.Solicitation{Act: o.Act, Project: b.withScoring(f).projectFacts(b.number), DefaultScoring: f.isCompetitive() && !f.hasOwnScoring()}
 	if all := b.dossier.Solicitations; len(all) > 0 && all[len(all)-1].Round == o.Round {
 		previous := &all[len(all)-1]
 		previous.Replaced = !o.Draft
@@ -189,14 +189,14 @@ func (b *dossierBuilder) addSolicitation(o occasion) {
 
 // withScoring returns a form with the scoring rules that its notice publishes.
 func (b *dossierBuilder) withScoring(f Form) Form {
-	if f.competes() && !f.statesScoring() {
+	if f.isCompetitive() && !f.hasOwnScoring() {
 		return f.withDefaultScoring(b.State.rule, b.State.pack)
 	}
 	return f
 }
 
 // readOffers returns the online offers of an act's round, or nil if the form already has all codes and prices.
-func (b *dossierBuilder) readOffers(ctx context.Context, o occasion) ([]purchasing.OpenedOffer, error) {
+func (b *dossierBuilder) readOffers(ctx context.Context, o actWithForm) ([]purchasing.OpenedOffer, error) {
 	bidders := o.form.Bidders
 	if len(bidders) > 0 && !slices.ContainsFunc(bidders, func(b Bidder) bool { return b.Code == "" || b.Price == 0 }) {
 		return nil, nil
@@ -210,7 +210,7 @@ func (b *dossierBuilder) readOffers(ctx context.Context, o occasion) ([]purchasi
 }
 
 // addOpening adds a record of the opening. reviewed reports that the form has the results of the qualification review.
-func (b *dossierBuilder) addOpening(ctx context.Context, o occasion, reviewed bool) error {
+func (b *dossierBuilder) addOpening(ctx context.Context, o actWithForm, reviewed bool) error {
 	offered, err := b.readOffers(ctx, o)
 	if err != nil {
 		return err
@@ -218,11 +218,11 @@ func (b *dossierBuilder) addOpening(ctx context.Context, o occasion, reviewed bo
 	f := o.form
 	k := checker{Context: Context{Offered: offered}, form: f}
 	if o.Draft && len(f.Bidders) == 0 {
-		f.Bidders, reviewed = k.bidderProposals(), false
+		f.Bidders, reviewed = k.biddersFromOnlineOffers(), false
 	}
-	opening := purchasing.Opening{Act: o.Act, Project: f.project(b.number)}
+	opening := purchasing.Opening{Act: o.Act, Project: f.projectFacts(b.number)}
 	for _, bidder := range f.Bidders {
-		known := k.recorded(bidder)
+		known := k.withOnlineOffer(bidder)
 		bid := purchasing.Bid{Name: bidder.Label(), Code: known.Code, Members: bidder.Members, First: known.Price}
 		if reviewed {
 			bid.Qualified = &bidder.Passed
@@ -238,19 +238,19 @@ func (b *dossierBuilder) addOpening(ctx context.Context, o occasion, reviewed bo
 }
 
 // loadStandings returns an act's form with its published scoring rules, and its evaluation table.
-func (b *dossierBuilder) standings(ctx context.Context, o occasion) (Form, purchasing.Standings, error) {
+func (b *dossierBuilder) loadStandings(ctx context.Context, o actWithForm) (Form, purchasing.Standings, error) {
 	f := b.withScoring(o.form)
 	offered, err := b.readOffers(ctx, o)
 	return f, f.standings(b.State, offered), err
 }
 
-func (b *dossierBuilder) addEvaluation(ctx context.Context, o occasion) error {
-	f, s, err := b.standings(ctx, o)
+func (b *dossierBuilder) addEvaluation(ctx context.Context, o actWithForm) error {
+	f, s, err := b.loadStandings(ctx, o)
 	if err != nil {
 		return err
 	}
-	e := f.evaluation(s, o.Draft && len(f.Offers) == 0)
-	e.Act, e.Project = o.Act, f.project(b.number)
+	e := f.evaluationFacts(s, o.Draft && len(f.Offers) == 0)
+	e.Act, e.Project = o.Act, f.projectFacts(b.number)
 	if invitation := b.State.Rounds[o.Round-1].Invitation; invitation != nil {
 		e.Announced, e.Notice = invitation.At, invitation.Notice
 	}
@@ -262,7 +262,7 @@ func (b *dossierBuilder) addEvaluation(ctx context.Context, o occasion) error {
 func (f Form) winningBid(won Offer, s purchasing.Standings) purchasing.Bid {
 	firm := f.firmOf(won)
 	bid := purchasing.Bid{Name: firm.Name, Code: firm.Code}
-	if row, listed := s.Of(firm); listed {
+	if row, listed := s.RowOf(firm); listed {
 		bid = BidOf(row)
 		bid.Name = purchasing.BidderName(row.Name, row.Members)
 	}
@@ -271,28 +271,28 @@ func (f Form) winningBid(won Offer, s purchasing.Standings) purchasing.Bid {
 }
 
 // addAward adds a result. A draft is for the candidate at its place.
-func (b *dossierBuilder) addAward(ctx context.Context, o occasion, result Announcement) error {
-	f, s, err := b.standings(ctx, o)
-	won, found := f.winner(b.State.rule, result)
+func (b *dossierBuilder) addAward(ctx context.Context, o actWithForm, result Announcement) error {
+	f, s, err := b.loadStandings(ctx, o)
+	won, found := f.winningOffer(b.State.rule, result)
 	if o.Draft {
-		won, found = f.candidate(b.State.rule, result.Place)
+		won, found = f.candidateAt(b.State.rule, result.Place)
 	}
 	if err != nil || !found {
 		return err
 	}
-	award := purchasing.Award{Act: o.Act, Project: f.project(b.number), Place: result.Place, Winner: f.winningBid(won, s), SignBy: result.SignBy}
+	award := purchasing.Award{Act: o.Act, Project: f.projectFacts(b.number), Place: result.Place, Winner: f.winningBid(won, s), SignBy: result.SignBy}
 	b.dossier.Awards = append(b.dossier.Awards, award)
 	return nil
 }
 
-func (b *dossierBuilder) addContract(ctx context.Context, o occasion, signing Signing) error {
-	f, s, err := b.standings(ctx, o)
-	won, found := f.winner(b.State.rule, signing.Result)
+func (b *dossierBuilder) addContract(ctx context.Context, o actWithForm, signing Signing) error {
+	f, s, err := b.loadStandings(ctx, o)
+	won, found := f.winningOffer(b.State.rule, signing.Result)
 	if err != nil || !found {
 		return err
 	}
-	awardee := f.awardee(signing.StaleAwardee)
-	c := purchasing.Contract{Act: o.Act, Project: f.project(b.number), Place: signing.Result.Place, Provider: f.winningBid(won, s),
+	awardee := f.currentAwardee(signing.StaleAwardee)
+	c := purchasing.Contract{Act: o.Act, Project: f.projectFacts(b.number), Place: signing.Result.Place, Provider: f.winningBid(won, s),
 		ProviderContact: purchasing.Party{Address: awardee.Address, Phone: awardee.Phone}, ContractNumber: f.ContractNo,
 		SignedOn: f.SignedOn, PayWithin: f.PayWithin, Bond: f.Bond, Published: signing.Published}
 	if !o.Draft {

@@ -17,8 +17,8 @@ func (f Form) ProjectNumber(number string) string {
 	return number
 }
 
-// project returns the facts of a form that documents print. number is that of its case.
-func (f Form) project(number string) purchasing.Project {
+// projectFacts returns the facts of a form that documents print. number is that of its case.
+func (f Form) projectFacts(number string) purchasing.Project {
 	p := purchasing.Project{Number: f.ProjectNumber(number), Title: f.Title, Need: f.Need, Communities: f.Communities, Channel: f.Channel, Budget: f.Budget, Ceiling: f.Ceiling,
 		Deposit: f.Deposit, From: f.From, Until: f.Until, Renewal: f.RenewalText(),
 		Contact:   purchasing.Party{Name: f.Contact.Name, Phone: f.Contact.Phone, Address: f.Contact.Address},
@@ -29,7 +29,7 @@ func (f Form) project(number string) purchasing.Project {
 		p.Lots = append(p.Lots, purchasing.LotTerms{Title: l.Title, Need: l.Need, Communities: l.Communities, Budget: l.Budget, Ceiling: l.Ceiling,
 			Deposit: f.LotForm(n + 1).Deposit})
 	}
-	if f.competes() {
+	if f.isCompetitive() {
 		p.SmallOnly, p.Deduction, p.ConsortiumDeduction = f.Reserve == KeptWhole, f.Deduction, f.consortiumRate()
 		_, p.TieRule = tieRule(f.Channel)
 		if f.Reserve == KeptPart {
@@ -39,7 +39,7 @@ func (f Form) project(number string) purchasing.Project {
 			p.ReservedSmall = f.KeptSmall
 		}
 	}
-	if scored(f.Channel) {
+	if isScored(f.Channel) {
 		p.Weight, p.Criteria = f.Weight, f.Criteria
 	}
 	return p
@@ -60,7 +60,7 @@ func BidOf(s purchasing.Standing) purchasing.Bid {
 }
 
 // evaluationFacts returns the evaluation for the dossier. If blank, nothing is entered and no qualified bidder is invalid.
-func (f Form) evaluation(s purchasing.Standings, blank bool) purchasing.Evaluation {
+func (f Form) evaluationFacts(s purchasing.Standings, blank bool) purchasing.Evaluation {
 	e := purchasing.Evaluation{Day: f.Meeting.Day, Members: f.Judges, Blank: blank, Failed: s.Failed && !blank, Talks: f.Meeting.Talks, Dissent: f.Meeting.Dissent,
 		Finals: f.FinalRecord}
 	for _, r := range f.Replaced {
@@ -78,13 +78,13 @@ func (f Form) evaluation(s purchasing.Standings, blank bool) purchasing.Evaluati
 		if blank && row.Status != purchasing.BidUnqualified {
 			b.Invalid, b.Why = "", ""
 		}
-		o := f.offerOf(row.Label)
+		o := f.offerByLabel(row.Label)
 		if row.Status == purchasing.BidValid {
 			var notes []string
 			if row.Mixed {
 				notes = append(notes, fmt.Sprintf("联合体，小微企业份额 %d%%，报价扣除 %d%%", smallShare(row.Members), f.consortiumRate()))
 			}
-			if ground := corrections[o.Correction]; ground != "" {
+			if ground := correctionGrounds[o.Correction]; ground != "" {
 				notes = append(notes, "报价经修正，"+ground+"："+o.CorrectionNote)
 			}
 			if o.Proof != "" {

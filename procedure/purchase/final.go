@@ -15,7 +15,7 @@ import (
 // round; afterwards it opens another.
 var FinalCall = procedure.Stage{Name: purchasing.FinalCallStage, Title: "征集最后报价", Segment: "采购", Seat: buyer, EscalateTo: head,
 	Does:  "写明最后报价的截止时间；意见里写对报价的要求，合格的供应商都会看到",
-	Basis: by(lawTalks+"第二十一条、政府采购非招标采购方式管理办法（财政部令第74号）第三十三条", "T"), Undated: "磋商、谈判结束以后办理",
+	Basis: newBasis(lawTalks+"第二十一条、政府采购非招标采购方式管理办法（财政部令第74号）第三十三条", "T"), Undated: "磋商、谈判结束以后办理",
 	Editing: procedure.Editing{Corrects: true, Asks: []string{"final_day", "final_at", "final_paper"}}, Optional: true, Binding: true,
 	Options: []procedure.Option{
 		{Answer: procedure.Submit, Label: "通知供应商提交最后报价", Said: "已通知", Effect: procedure.Forward, Opinion: true,
@@ -44,7 +44,7 @@ type PaperPrice struct {
 	Price int64  `json:"price,omitempty"` // fen; 0: it has not come yet
 }
 
-func negotiated(c rules.Channel) bool { return c == rules.Talks || c == rules.Negotiation }
+func isNegotiated(c rules.Channel) bool { return c == rules.Talks || c == rules.Negotiation }
 
 // finalUntil is when the last round of final prices closes; zero: there is none.
 func (f FinalPrices) finalUntil() time.Time {

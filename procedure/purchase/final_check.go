@@ -22,7 +22,7 @@ type Finals struct {
 }
 
 // nextRound returns the number of the round that a call for final prices changes or opens.
-func (f Finals) next() int {
+func (f Finals) nextRound() int {
 	if f.Sealed {
 		return len(f.Rounds)
 	}
@@ -35,17 +35,17 @@ func minuteText(t time.Time) string {
 
 // deriveFinalCall brings the closing hour into the stored format, and numbers the round.
 func (k *checker) deriveFinalCall() map[string]any {
-	hour, _ := readHour(k.form.FinalAt)
-	return map[string]any{"final_at": hour, "final_round": k.Finals.next()}
+	hour, _ := parseHour(k.form.FinalAt)
+	return map[string]any{"final_at": hour, "final_round": k.Finals.nextRound()}
 }
 
-func (k *checker) finalCall() {
+func (k *checker) checkFinalCall() {
 	f, finals := k.form, k.Finals
-	if !negotiated(f.Channel) {
+	if !isNegotiated(f.Channel) {
 		k.Block("purchase.final_channel", "final_day", "只有竞争性磋商和竞争性谈判征集最后报价。请选择「暂不办理」，在评审报告里登记价格")
 		return
 	}
-	switch readable := k.hour("final_at", f.FinalAt); {
+	switch readable := k.checkHour("final_at", f.FinalAt); {
 	case f.FinalDay.IsZero():
 		k.Block("form.required", "final_day", "请填写最后报价哪天截止")
 	case !readable:
@@ -61,23 +61,25 @@ func (k *checker) finalCall() {
 	for _, p := range f.FinalPaper {
 		ref := identity.Firm{Name: p.Name, Code: p.Code}
 		matches := ref.Find(firms)
-		at, found := k.resolve("final_paper", ref, firms, matches)
+		at, found := k.requireSingleMatch("final_paper", ref, firms, matches)
 		switch {
 		case len(matches) > 1:
 		case !found || !f.Bidders[at].Passed:
 			k.Block("purchase.unqualified", "final_paper", "%s不是通过资格审查的供应商，请照开标时登记的名称填写", p.Name)
-		case k.bidOnline(f.Bidders[at]):
+		case k.hasOnlineOffer(f.Bidders[at]):
 			k.Block("purchase.final_online", "final_paper", "%s在网上递交了响应文件，最后报价由它自己在网上提交：请移除这一项", p.Name)
 		case listed[at]:
 			k.Block("purchase.name", "final_paper", "%s写了两次", p.Name)
 		case p.Price != 0:
-			k.ruled("final_paper", rules.CheckMoney(p.Name+"的最后报价", p.Price))
+			k.blockOnRuleError("final_paper", rules.CheckMoney(p.Name+"的最后报价", p.Price))
 		}
 		listed[at] = listed[at] || found
 	}
 }
 
-func (k *checker) bidOnline(b Bidder) bool { return len(b.firm().Find(sealedFirms(k.Offered))) == 1 }
+func (k *checker) hasOnlineOffer(b Bidder) bool {
+	return len(b.firm().Find(onlineFirms(k.Offered))) == 1
+}
 
 // finalCallProposals proposes closing in two hours, and a row for each qualified bidder whose offer came on paper.
 func (k *checker) finalCallProposals() map[string]any {
@@ -85,7 +87,7 @@ func (k *checker) finalCallProposals() map[string]any {
 	proposed := map[string]any{"final_day": calendar.DateOf(until), "final_at": until.In(calendar.Zone).Format("15:04")}
 	var paper []PaperPrice
 	for _, b := range k.form.Bidders {
-		if b.Passed && !k.bidOnline(b) {
+		if b.Passed && !k.hasOnlineOffer(b) {
 			paper = append(paper, PaperPrice{Name: b.Name, Code: b.Code})
 		}
 	}
@@ -96,8 +98,8 @@ func (k *checker) finalCallProposals() map[string]any {
 }
 
 // onlineFinalPrice returns the last final price that a bidder submitted online in a closed round.
-func (k *checker) submitted(b Bidder) (purchasing.FinalPrice, bool) {
-	known := k.recorded(b)
+func (k *checker) onlineFinalPrice(b Bidder) (purchasing.FinalPrice, bool) {
+	known := k.withOnlineOffer(b)
 	for _, p := range slices.Backward(k.Finals.Prices) {
 		if p.Code == known.Code {
 			return p, true
@@ -107,7 +109,7 @@ func (k *checker) submitted(b Bidder) (purchasing.FinalPrice, bool) {
 }
 
 // paperFinalPrice returns a bidder's latest final price entered from paper, and the first round that had this price.
-func (k *checker) onPaper(b Bidder) (fen int64, round int) {
+func (k *checker) paperFinalPrice(b Bidder) (fen int64, round int) {
 	for no, r := range k.Finals.Rounds {
 		for _, other := range r.Bidders {
 			if other.Name == b.Name && other.Code == b.Code && other.PaperFen != fen {
@@ -123,14 +125,14 @@ func (k *checker) finalPriceOf(b Bidder) (fen int64, left bool) {
 	if k.Finals.Sealed {
 		return 0, false
 	}
-	if p, online := k.submitted(b); online {
+	if p, online := k.onlineFinalPrice(b); online {
 		return p.Fen, p.Fen == 0
 	}
-	fen, _ = k.onPaper(b)
+	fen, _ = k.paperFinalPrice(b)
 	return fen, false
 }
 
-func (k *checker) reported(bidder int) (Offer, bool) {
+func (k *checker) offerInReport(bidder int) (Offer, bool) {
 	firms := k.form.bidderFirms()
 	for _, o := range k.form.Offers {
 		if slices.Equal(identity.Firm{Name: o.Name, Code: o.Code}.Find(firms), []int{bidder}) {
@@ -141,7 +143,7 @@ func (k *checker) reported(bidder int) (Offer, bool) {
 }
 
 // checkFinalPrices compares the report with the submitted final prices, and reports whether nothing was blocked.
-func (k *checker) finalPrices() bool {
+func (k *checker) checkFinalPrices() bool {
 	const code = "purchase.final_price"
 	if len(k.Finals.Rounds) == 0 {
 		return true
@@ -153,9 +155,9 @@ func (k *checker) finalPrices() bool {
 	}
 	before := len(k.Findings)
 	for i, b := range k.form.Bidders {
-		o, listed := k.reported(i)
-		p, online := k.submitted(b)
-		paper, _ := k.onPaper(b)
+		o, listed := k.offerInReport(i)
+		p, online := k.onlineFinalPrice(b)
+		paper, _ := k.paperFinalPrice(b)
 		switch {
 		case !b.Passed:
 		case online && p.Fen == 0 && listed:
@@ -172,7 +174,7 @@ func (k *checker) finalPrices() bool {
 }
 
 // describeFinalPrices returns how each final price in the report was submitted; empty if none were called for.
-func (k *checker) finalRecord() string {
+func (k *checker) describeFinalPrices() string {
 	var lines []string
 	for no, r := range k.Finals.Rounds {
 		lines = append(lines, fmt.Sprintf("第 %d 轮：%s 通知，最迟 %s 截止。", no+1, minuteText(r.From), minuteText(r.Until)))
@@ -182,16 +184,16 @@ func (k *checker) finalRecord() string {
 	}
 	for i, b := range k.form.Bidders {
 		if b.Passed {
-			lines = append(lines, k.form.label(Offer{Name: b.Name, Code: b.Code})+"："+strings.Join(k.finalSteps(i), "；")+"。")
+			lines = append(lines, k.form.offerLabel(Offer{Name: b.Name, Code: b.Code})+"："+strings.Join(k.describeSubmissions(i), "；")+"。")
 		}
 	}
 	return strings.Join(lines, "\n")
 }
 
-func (k *checker) finalSteps(bidder int) (steps []string) {
+func (k *checker) describeSubmissions(bidder int) (steps []string) {
 	b := k.form.Bidders[bidder]
 	for _, p := range k.Finals.Prices {
-		if p.Code != k.recorded(b).Code {
+		if p.Code != k.withOnlineOffer(b).Code {
 			continue
 		}
 		what := "提交 " + rules.Yuan(p.Fen) + " 元"
@@ -203,11 +205,11 @@ func (k *checker) finalSteps(bidder int) (steps []string) {
 	if len(steps) > 0 {
 		return steps
 	}
-	paper, round := k.onPaper(b)
+	paper, round := k.paperFinalPrice(b)
 	if paper > 0 {
 		steps = append(steps, fmt.Sprintf("书面报价 %s 元，经办人在第 %d 轮开启以前录入", rules.Yuan(paper), round))
 	}
-	switch o, listed := k.reported(bidder); {
+	switch o, listed := k.offerInReport(bidder); {
 	case !listed:
 		steps = append(steps, "没有提交最后报价")
 	case o.Price == paper:

@@ -178,7 +178,7 @@ func (f Form) Facts(r procedure.Rules, street string) (Facts, error) {
 	for _, p := range f.Parts {
 		facts.Parts = append(facts.Parts, p.Day)
 	}
-	rule, pack, err := ruleOf(r)
+	rule, pack, err := loadRule(r)
 	if err != nil {
 		return facts, err
 	}
@@ -186,11 +186,11 @@ func (f Form) Facts(r procedure.Rules, street string) (Facts, error) {
 	if f.IsLot() {
 		facts.Lot = f.Origin.Lot
 	}
-	if f.renewable(pack) {
+	if f.canRenew(pack) {
 		facts.RenewsAfter = f.Until
 	}
-	facts.Enough = f.tooFew(rule, pack, f.passed()) == nil
-	if ranked, err := f.Ranked(rule); err == nil && !f.failed(rule, pack) { // what cannot be ranked yet was not evaluated
+	facts.Enough = f.checkEnoughSuppliers(rule, pack, f.countQualified()) == nil
+	if ranked, err := f.Ranked(rule); err == nil && !f.hasFailed(rule, pack) { // what cannot be ranked yet was not evaluated
 		facts.Ranked = len(ranked)
 	}
 	return facts, nil
@@ -207,21 +207,23 @@ func CountRefused(checked []Checked) (n int) {
 }
 
 // countValid returns how many offers are within the price limit and not struck out.
-func (f Form) valid() int64 { return int64(len(f.prices(func(o Offer) bool { return !o.Void }))) }
+func (f Form) countValid() int64 {
+	return int64(len(f.selectOffers(func(o Offer) bool { return !o.Void })))
+}
 
-// failed reports whether too few offers are valid for an award (废标). Below the limit no law sets a minimum of valid quotes.
-func (f Form) failed(rule rules.PurchaseRule, pack rules.Pack) bool {
-	return f.valid() == 0 || Lawful(f.Channel) && f.tooFew(rule, pack, f.valid()) != nil
+// hasFailed reports whether too few offers are valid for an award (废标). Below the limit no law sets a minimum of valid quotes.
+func (f Form) hasFailed(rule rules.PurchaseRule, pack rules.Pack) bool {
+	return f.countValid() == 0 || UnderProcurementLaw(f.Channel) && f.checkEnoughSuppliers(rule, pack, f.countValid()) != nil
 }
 
 // checkEnoughSuppliers returns an error if passed suppliers are too few for the purchase to continue.
-func (f Form) tooFew(rule rules.PurchaseRule, pack rules.Pack, passed int64) error {
+func (f Form) checkEnoughSuppliers(rule rules.PurchaseRule, pack rules.Pack, passed int64) error {
 	switch {
 	case passed == 0:
 		return procedure.Errorf(procedure.Conflict, rules.CodeSuppliers, "没有合格的供应商：终止采购，重新开始")
 	case f.Channel == rules.BelowLimit && passed < pack.Figures["quotes_least"].Value:
 		return procedure.Errorf(procedure.Conflict, rules.CodeSuppliers, "至少要有 %d 家报价：重新询价（%s）", pack.Figures["quotes_least"].Value, pack.Local.Cite("quotes_least"))
-	case f.smallOnly():
+	case f.isForSmallFirmsOnly():
 		return rule.CheckReserved(passed)
 	}
 	return rule.CheckSuppliers(f.Channel, passed, false)

@@ -46,16 +46,16 @@ func formerFacts(n procedure.PostedNotice) *NoticeFacts {
 
 // formerWinner returns the offer that the text of a result names, or else the one at its place in the ranking.
 func (f Form) formerWinner(rule rules.PurchaseRule, a Announcement) (Offer, bool) {
-	if i := slices.IndexFunc(f.Offers, func(o Offer) bool { return f.announces(a.Note, o) }); i >= 0 {
+	if i := slices.IndexFunc(f.Offers, func(o Offer) bool { return f.noticeNamesWinner(a.Note, o) }); i >= 0 {
 		return f.Offers[i], true
 	}
-	return f.candidate(rule, a.Place)
+	return f.candidateAt(rule, a.Place)
 }
 
-// announces reports whether the recorded body of a result notice names an offer as the winner.
-func (f Form) announces(body string, o Offer) bool {
+// noticeNamesWinner reports whether the recorded body of a result notice names an offer as the winner.
+func (f Form) noticeNamesWinner(body string, o Offer) bool {
 	if strings.HasPrefix(body, "供应商：") { // the one-line layout of the first release
-		return strings.HasPrefix(body, fmt.Sprintf("供应商：%s；成交价：%s 元", f.label(o), rules.Yuan(o.Price)))
+		return strings.HasPrefix(body, fmt.Sprintf("供应商：%s；成交价：%s 元", f.offerLabel(o), rules.Yuan(o.Price)))
 	}
 	at := formerPrice.FindStringIndex(body)
 	if at == nil {

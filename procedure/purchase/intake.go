@@ -39,29 +39,29 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		return check, nil
 	}
 	check.Findings = append(check.Findings, referToSmall(form, c)...)
-	check.Plan, err = i.timetable(ctx, form, c, who, now)
+	check.Plan, err = i.buildTimetable(ctx, form, c, who, now)
 	return check, err
 }
 
 func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, now time.Time) (c Context, err error) {
 	c = Context{Today: calendar.DateOf(now), Case: who.Case, Unit: who.Actor.Unit, Finals: Finals{Now: now}}
-	if c.Pack, c.Calendar, err = procedure.Law(ctx, i, who, PackID); err != nil {
+	if c.Pack, c.Calendar, err = procedure.LoadLaw(ctx, i, who, PackID); err != nil {
 		return c, err
 	}
 	if c.Communities, err = i.CommunitiesOf(ctx, c.Unit); err != nil {
 		return c, err
 	}
-	if c.Earlier, err = i.earlier(ctx, who); err != nil {
+	if c.Earlier, err = i.listEarlier(ctx, who); err != nil {
 		return c, err
 	}
 	if who.Case != "" {
-		r, err := i.record(ctx, who.Case)
+		r, err := i.requireRecord(ctx, who.Case)
 		if err != nil {
 			return c, err
 		}
 		c.State, c.Stored = r.State, r.Form
 	}
-	if c.Agents, err = i.agents(ctx, cmp.Or(f.Agency, c.Stored.Agency), c.Unit, c.Today); err != nil {
+	if c.Agents, err = i.listAgents(ctx, cmp.Or(f.Agency, c.Stored.Agency), c.Unit, c.Today); err != nil {
 		return c, err
 	}
 	c.ByAgent = who.Case != "" && slices.ContainsFunc(c.Agents, func(p procedure.Person) bool { return p.User == who.Actor.User })
@@ -74,8 +74,8 @@ func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, no
 }
 
 // listEarlier returns the other purchases of the unit and the units merged into it, from cases and from the contract ledger.
-func (i intake) earlier(ctx context.Context, who procedure.Filer) ([]rules.Bought, error) {
-	all, units, err := i.inCases(ctx, who)
+func (i intake) listEarlier(ctx context.Context, who procedure.Filer) ([]rules.Bought, error) {
+	all, units, err := i.listPurchaseCases(ctx, who)
 	if err != nil {
 		return nil, err
 	}
@@ -94,7 +94,7 @@ func (i intake) earlier(ctx context.Context, who procedure.Filer) ([]rules.Bough
 
 // listPurchaseCases returns the open and completed purchases of the filer's unit and the units merged into it, and those units.
 // Lots count instead of their parent.
-func (i intake) inCases(ctx context.Context, who procedure.Filer) (all []rules.Bought, units []string, err error) {
+func (i intake) listPurchaseCases(ctx context.Context, who procedure.Filer) (all []rules.Bought, units []string, err error) {
 	if units, err = purchasing.ClaimBuyer(ctx, i, who.Actor.Unit); err != nil {
 		return nil, nil, err
 	}
@@ -113,7 +113,7 @@ func (i intake) inCases(ctx context.Context, who procedure.Filer) (all []rules.B
 				continue
 			}
 			if o.State.Open() || o.State == procedure.Completed {
-				all = append(all, old.bought(o.Number))
+				all = append(all, old.asBought(o.Number))
 			}
 		}
 	}
@@ -121,7 +121,7 @@ func (i intake) inCases(ctx context.Context, who procedure.Filer) (all []rules.B
 }
 
 // buildTimetable schedules the reviews, each taking its full period, and then the steps of the purchase.
-func (i intake) timetable(ctx context.Context, f Form, c Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
+func (i intake) buildTimetable(ctx context.Context, f Form, c Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
 	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: procedure.Figures(c.Pack), Sources: c.Pack.Local, Communities: f.Communities}
 	at, start := now, f.Start
 	for _, s := range []procedure.Stage{Voices, Need, Funding, Counsel, General, Focused} {
@@ -129,18 +129,18 @@ func (i intake) timetable(ctx context.Context, f Form, c Context, who procedure.
 		if at, err = t.Stage(ctx, s, at); err != nil {
 			return nil, err
 		}
-		if s.Name == Counsel.Name && Lawful(f.Channel) && !f.Urgent { // the intention is published next
+		if s.Name == Counsel.Name && UnderProcurementLaw(f.Channel) && !f.Urgent { // the intention is published next
 			start = laterOf(start, calendar.DateOf(at).AddDays(int(c.Pack.Figures["intent"].Value)))
 		}
 	}
-	if !possible(f.Start) || f.Channel.Label() == "" { // the findings say so
+	if !isPlannable(f.Start) || f.Channel.Label() == "" { // the findings say so
 		return t.Plan, nil
 	}
 	start = laterOf(start, calendar.DateOf(at))
 	for !c.Calendar.IsWorkday(start) {
 		start = start.AddDays(1)
 	}
-	p, err := Make(c.Calendar, Draft{Channel: f.Channel, Start: start, Today: c.Today}, c.Pack)
+	p, err := MakePlan(c.Calendar, Draft{Channel: f.Channel, Start: start, Today: c.Today}, c.Pack)
 	for _, s := range p.Steps {
 		if s.Key != Intent {
 			t.Plan = append(t.Plan, procedure.PlanStep{Title: s.Title, DueDay: s.Day.String(), On: true, Provisional: s.Provisional, Basis: s.Basis})
@@ -163,7 +163,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	if facts.Mandate, err = i.mandate(ctx, form, who.Actor.Unit, names[0], calendar.DateOf(now)); err != nil {
+	if facts.Mandate, err = i.loadMandate(ctx, form, who.Actor.Unit, names[0], calendar.DateOf(now)); err != nil {
 		return procedure.Filing{}, "", err
 	}
 	filing, err := Procedure().File(who, facts)

@@ -25,7 +25,7 @@ const Awarded procedure.Answer = "awarded"
 
 // Retry is opened when a lot could not be filed, or did not take over the notice or a correction of its parent.
 var Retry = procedure.Stage{Name: "lots_retry", Title: "同步到采购包", Segment: "采购", Does: "把公告同步到还没有收到的采购包", Seat: buyer, EscalateTo: head,
-	Basis: by("本平台设定：采购公告和更正公告对每个采购包都有效", "D"), Undated: "供应商正在等候，越早越好",
+	Basis: newBasis("本平台设定：采购公告和更正公告对每个采购包都有效", "D"), Undated: "供应商正在等候，越早越好",
 	Options: []procedure.Option{
 		{Answer: procedure.Submit, Label: "再试一次", Said: "再试一次", Effect: procedure.Forward},
 		{Answer: procedure.Abandon, Label: "不再同步", Said: "不再同步", Effect: procedure.Stop, Opinion: true, Danger: true,
@@ -95,8 +95,8 @@ const (
 	needLength     = 5000
 )
 
-// lots checks the division into lots (政府采购需求管理办法 art. 17).
-func (k *checker) lots() {
+// checkLots checks the division into lots (政府采购需求管理办法 art. 17).
+func (k *checker) checkLots() {
 	f := k.form
 	switch {
 	case len(f.Lots) == 0:
@@ -113,11 +113,11 @@ func (k *checker) lots() {
 	case f.Ceiling > 0:
 		k.Block("purchase.lots", "ceiling", "分包的项目，最高限价在各个采购包里填写，这里请留空")
 	}
-	k.names("lots", len(f.Lots), func(i int) string { return f.Lots[i].Title })
+	k.checkUniqueNames("lots", len(f.Lots), func(i int) string { return f.Lots[i].Title })
 	var sum int64
 	unserved := slices.Clone(f.Communities)
 	for i, lot := range f.Lots {
-		if !k.lot(i+1, lot) {
+		if !k.checkLot(i+1, lot) {
 			return
 		}
 		sum += lot.Budget
@@ -132,7 +132,7 @@ func (k *checker) lots() {
 }
 
 // checkLot checks lot n, and reports whether its budget is a valid amount.
-func (k *checker) lot(n int, lot Lot) bool {
+func (k *checker) checkLot(n int, lot Lot) bool {
 	k.RequireText("lots", fmt.Sprintf("第 %d 包的名称", n), lot.Title, lotTitleLength)
 	k.RequireText("lots", fmt.Sprintf("第 %d 包的需求", n), lot.Need, lotNeedLength)
 	if len([]rune(k.form.LotForm(n).Need)) > needLength {
@@ -144,7 +144,7 @@ func (k *checker) lot(n int, lot Lot) bool {
 		}
 	}
 	if err := rules.CheckMoney(fmt.Sprintf("第 %d 包的预算", n), lot.Budget); err != nil {
-		k.ruled("lots", err)
+		k.blockOnRuleError("lots", err)
 		return false
 	}
 	if lot.Ceiling < 0 || lot.Ceiling > lot.Budget {

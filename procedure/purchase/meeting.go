@@ -9,7 +9,7 @@ type Meeting struct {
 	Dissent string        `json:"dissent,omitempty"` // of members who disagree with the report
 }
 
-func (k *checker) meeting() {
+func (k *checker) checkMeetingDay() {
 	switch day := k.form.Meeting.Day; {
 	case day.IsZero():
 	case day.After(k.Today):

@@ -21,10 +21,10 @@ func (f Form) supplierName(o Offer) string {
 }
 
 // committeeText lists the committee's members, and marks the buyer's representatives.
-func (f Form) committee() string {
+func (f Form) committeeText() string {
 	var names []string
 	for _, j := range f.Judges {
-		if !j.Expert && Lawful(f.Channel) {
+		if !j.Expert && UnderProcurementLaw(f.Channel) {
 			j.Name += "（采购人代表）"
 		}
 		names = append(names, j.Name)
@@ -36,14 +36,14 @@ func (f Form) committee() string {
 const declarationWord = "声明函"
 
 // consortiumRow lists the members of the consortium that made an offer; empty for a single firm.
-func (f Form) consortium(o Offer) blocks.Body {
+func (f Form) consortiumRow(o Offer) blocks.Body {
 	var names []string
 	for i, m := range f.MembersOf(o) {
 		role := ""
 		if i == 0 {
 			role = "牵头方"
 		}
-		if about := joined("，", role, m.Code); about != "" {
+		if about := joinNonEmpty("，", role, m.Code); about != "" {
 			m.Name += "（" + about + "）"
 		}
 		names = append(names, oneLine(m.Name))
@@ -52,11 +52,11 @@ func (f Form) consortium(o Offer) blocks.Body {
 }
 
 // writeResult writes the result notice, which names the winner and, for the first time, the committee's members.
-func (n *notice) result(place int) {
+func (n *notice) writeResult(place int) {
 	f, award := n.form, n.form.awardWord()
-	n.Item("项目编号", n.number())
+	n.Item("项目编号", n.projectNumber())
 	n.Item("项目名称", n.title())
-	won, found := f.candidate(n.state.rule, place)
+	won, found := f.candidateAt(n.state.rule, place)
 	if !found { // an earlier release counted an invalid offer among the candidates
 		n.Section(award+"信息", blocks.Text("没有可以"+award+"的供应商"))
 		return
@@ -65,61 +65,61 @@ func (n *notice) result(place int) {
 	firm := f.firmOf(won)
 	n.facts.Winner = &NamedWinner{Name: firm.Name, Code: firm.Code, Supplier: f.supplierName(won), Price: won.Price}
 	n.facts.Files = strings.TrimSpace(won.Declared) != ""
-	row, _ := standings.Of(firm)
+	row, _ := standings.RowOf(firm)
 	score := Field("评审总得分", row.Total)
-	if !standings.Scored && f.competes() && row.Evaluated != "" {
+	if !standings.Scored && f.isCompetitive() && row.Evaluated != "" {
 		score = Field("评审报价（价格扣除以后）", row.Evaluated+" 元")
 	}
-	n.Section(award+"信息", Field("供应商名称", f.supplierName(won)), Field("统一社会信用代码", firm.Code), f.consortium(won),
-		Field("供应商地址", oneLine(f.awardee(n.state.StaleAwardee).Address)), Field(award+"金额", inYuan(won.Price)), score)
-	n.Section("主要标的信息", Field("名称", oneLine(f.Item)), Field("服务范围、要求和标准", f.Need), Field("服务时间", n.term()), n.place())
+	n.Section(award+"信息", Field("供应商名称", f.supplierName(won)), Field("统一社会信用代码", firm.Code), f.consortiumRow(won),
+		Field("供应商地址", oneLine(f.currentAwardee(n.state.StaleAwardee).Address)), Field(award+"金额", inYuan(won.Price)), score)
+	n.Section("主要标的信息", Field("名称", oneLine(f.Item)), Field("服务范围、要求和标准", f.Need), Field("服务时间", n.term()), n.placeRow())
 	if f.Channel == rules.SoleSource {
-		n.Item("单一来源采购人员名单", f.committee())
+		n.Item("单一来源采购人员名单", f.committeeText())
 	} else {
-		n.Item("评审专家名单", f.committee())
+		n.Item("评审专家名单", f.committeeText())
 	}
 	n.Item("代理服务收费标准及金额", f.feeLine())
-	if Lawful(f.Channel) {
-		n.Section("公告期限", blocks.Text(n.period("result_notice")))
+	if UnderProcurementLaw(f.Channel) {
+		n.Section("公告期限", blocks.Text(n.periodText("result_notice")))
 	} else {
-		n.Section("公告期限", blocks.Text(n.period("display")))
+		n.Section("公告期限", blocks.Text(n.periodText("display")))
 	}
 	var notes []string
 	if place > 1 {
 		notes = append(notes, fmt.Sprintf("排在前面的不能%s，由第 %d 名候选供应商%[1]s。", award, place))
 	}
-	if last, voided := n.state.Result(), n.state.voidedResult(); place != last.Place && voided != "" {
+	if last, voided := n.state.Result(), n.state.voidResultText(); place != last.Place && voided != "" {
 		cause := cmp.Or(last.Void.Cause, remedyUpheld) // a remedy shows only in the entry of a stage, which a writer does not get
 		notes = append(notes, cause+"，"+voided)
 	}
-	if slices.Contains(f.tied(n.state.rule), f.label(won)) && f.TieBy != "" {
+	if slices.Contains(f.tiedLabels(n.state.rule), f.offerLabel(won)) && f.TieBy != "" {
 		notes = append(notes, "与其他供应商并列，"+tieBreakTitles[f.TieBy]+"确定名次。")
 	}
-	if Lawful(f.Channel) {
+	if UnderProcurementLaw(f.Channel) {
 		notes = append(notes, fmt.Sprintf("对结果有异议的，可以在公告期限届满之日起 %d 个工作日内，书面向采购人提出质疑。", n.state.pack.Figures["challenge"].Value))
 	}
 	n.Section("其他补充事宜", blocks.Text(notes...), Field("《中小企业声明函》", won.Declared))
-	n.contacts()
+	n.writeContacts()
 }
 
-// contractHead adds the five sections that open every notice about a contract, and returns the winner's offer.
-func (n *notice) contractHead() Offer {
+// writeContractHead adds the five sections that open every notice about a contract, and returns the winner's offer.
+func (n *notice) writeContractHead() Offer {
 	f := n.form
 	n.Item("合同编号", cmp.Or(f.Booked.Number, f.ContractNo))
 	n.Item("合同名称", n.title()+"合同")
-	n.Item("项目编号", n.number())
+	n.Item("项目编号", n.projectNumber())
 	n.Item("项目名称", n.title())
-	won, _ := f.winner(n.state.rule, n.state.Result())
-	awardee := f.awardee(n.state.StaleAwardee)
+	won, _ := f.winningOffer(n.state.rule, n.state.Result())
+	awardee := f.currentAwardee(n.state.StaleAwardee)
 	n.Section("合同主体", Field("采购人（甲方）", n.posted.Signed), Field("甲方地址", oneLine(f.Contact.Address)), Field("甲方联系方式", oneLine(f.Contact.Phone)),
-		Field("供应商（乙方）", f.supplierName(won)), Field("统一社会信用代码", f.firmOf(won).Code), f.consortium(won),
+		Field("供应商（乙方）", f.supplierName(won)), Field("统一社会信用代码", f.firmOf(won).Code), f.consortiumRow(won),
 		Field("乙方地址", oneLine(awardee.Address)), Field("乙方联系方式", oneLine(awardee.Phone)))
 	return won
 }
 
-func (n *notice) contract() {
+func (n *notice) writeContract() {
 	f := n.form
-	price := inYuan(n.contractHead().Price)
+	price := inYuan(n.writeContractHead().Price)
 	n.Section("合同主要信息", Field("主要标的名称", oneLine(f.Item)), Field("服务要求", f.Need), Field("主要标的数量", "1 项"), Field("主要标的单价", price),
 		Field("合同金额", price), Field("履约期限", n.term()), Field("履约地点", f.Served), Field("续签", f.RenewalText()), Field("采购方式", f.Channel.Label()))
 	signed := f.SignedOn
@@ -136,8 +136,8 @@ func (n *notice) contract() {
 }
 
 // writeContractChange writes the notice of a change or termination, from the ledger text in the stage's answer.
-func (n *notice) contractChange(title string, stage procedure.Stage) {
-	won := n.contractHead()
+func (n *notice) writeContractChange(title string, stage procedure.Stage) {
+	won := n.writeContractHead()
 	n.Section("原合同主要信息", Field("合同金额", inYuan(won.Price)), Field("履约期限", n.term()))
 	text := n.state.LastOpinion(stage)
 	if stage.Name == TerminationNotice.Name { // the ledger's line is public, the clerk's opinion below it is not
@@ -149,15 +149,15 @@ func (n *notice) contractChange(title string, stage procedure.Stage) {
 	n.Item("公告日期", calendar.DateOf(n.posted.From).Long())
 }
 
-func (n *notice) acceptance() {
+func (n *notice) writeAcceptance() {
 	f, b := n.form, n.form.Booked
-	n.contractHead()
+	n.writeContractHead()
 	part := ""
 	if i := n.state.Paid; len(f.Parts) > 1 && i < len(f.Parts) {
 		n.facts.Part = i + 1
 		part = fmt.Sprintf("第 %d 期（共 %d 期），服务至 %s", i+1, len(f.Parts), f.Parts[i].Day.Long())
 	}
-	n.Section("合同主要信息", Field("服务内容", oneLine(f.Item)), Field("服务要求", f.Need), Field("服务期限", n.term()), n.place(), Field("本次验收", part))
+	n.Section("合同主要信息", Field("服务内容", oneLine(f.Item)), Field("服务要求", f.Need), Field("服务期限", n.term()), n.placeRow(), Field("本次验收", part))
 	day, users := "", ""
 	if !b.Day.IsZero() {
 		day = b.Day.Long()

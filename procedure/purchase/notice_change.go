@@ -10,7 +10,7 @@ import (
 
 // ContractChange publishes the supplements and moved deadlines of the contract ledger. Such an entry opens it.
 var ContractChange = procedure.Stage{Name: purchasing.ChangeStage, Title: "合同变更公告", Segment: "履约", Does: "公告补充合同或者合同的变更", Seat: buyer, EscalateTo: head,
-	Basis: by("财办库〔2023〕243号：合同变更之日起 2 个工作日内公告", "X"), Within: Workdays("contract_notice"), RemindDays: 1,
+	Basis: newBasis("财办库〔2023〕243号：合同变更之日起 2 个工作日内公告", "X"), Within: Workdays("contract_notice"), RemindDays: 1,
 	Editing: procedure.Editing{Corrects: true}, Optional: true, Binding: true,
 	Options: []procedure.Option{
 		{Answer: procedure.Publish, Label: "公告合同变更", Said: "已公告", Effect: procedure.Forward, Opinion: true, After: "合同里登记的变更和您写的说明随公告公开"},
@@ -24,16 +24,16 @@ var ContractChange = procedure.Stage{Name: purchasing.ChangeStage, Title: "合�
 func settleChange(book *purchasing.ContractBook, s State) *purchasing.Settlement {
 	var changes []string
 	if book != nil {
-		changes = unpublished(book.Changes, s)
+		changes = unpublishedChanges(book.Changes, s)
 	}
 	if len(changes) == 0 {
-		return purchasing.Lacks("到合同里登记变更", "purchase.unchanged", "合同里没有还未公告的变更：请先在合同里登记补充合同或者变更，内容自动带到这里。")
+		return purchasing.BlockStage("到合同里登记变更", "purchase.unchanged", "合同里没有还未公告的变更：请先在合同里登记补充合同或者变更，内容自动带到这里。")
 	}
 	return &purchasing.Settlement{Says: strings.Join(changes, "\n")}
 }
 
 // unpublishedChanges returns the changes that no notice states, and the revocations of changes that a notice still states.
-func unpublished(changes []string, s State) (due []string) {
+func unpublishedChanges(changes []string, s State) (due []string) {
 	var notices strings.Builder
 	for _, p := range s.Publications {
 		notices.WriteString(p.Stated.Changes)

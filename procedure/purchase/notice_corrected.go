@@ -35,7 +35,7 @@ func correctedResult(m purchasing.BookedMilestone) string {
 	if len(m.Items) == 0 {
 		return "“" + m.Name + "”原来的验收结果撤销，重新验收以后另行公布。"
 	}
-	text := "“" + m.Name + "”的验收结果以本公告为准。" + m.Day.Long() + "验收：" + said(Judged([]purchasing.BookedMilestone{m})) + "。"
+	text := "“" + m.Name + "”的验收结果以本公告为准。" + m.Day.Long() + "验收：" + verdictText(CollectVerdicts([]purchasing.BookedMilestone{m})) + "。"
 	if len(m.Group) > 0 {
 		text += "验收小组：" + strings.Join(m.Group, "、") + "。"
 	}
@@ -48,9 +48,9 @@ func correctedResult(m purchasing.BookedMilestone) string {
 	return oneLine(text)
 }
 
-func (n *notice) correctedAcceptance() {
+func (n *notice) writeCorrectedAcceptance() {
 	n.facts.Corrected = n.form.CorrectedResults
-	n.contractHead()
+	n.writeContractHead()
 	n.Section("更正信息", blocks.Text(n.form.Corrected[max(len(n.form.Corrected)-1, 0):]...))
 	n.Item("更正日期", calendar.DateOf(n.posted.From).Long())
 }

@@ -19,10 +19,10 @@ func (intake) NoticeDuties(cal *calendar.Calendar, raw []byte, events []procedur
 	}
 	duties := map[string]purchasing.NoticeDuty{}
 	for _, p := range n.state.Publications {
-		d := purchasing.NoticeDuty{Required: Lawful(n.form.Channel) && p.What != PaperNeed && !p.Repeats, Repeats: p.Repeats,
+		d := purchasing.NoticeDuty{Required: UnderProcurementLaw(n.form.Channel) && p.What != PaperNeed && !p.Repeats, Repeats: p.Repeats,
 			Early: p.What == PaperNeed || p.What == PaperIntent, Invites: p.What == PaperStart, Files: p.PublicFiles,
 			EndsContract: p.What == PaperTerminated, Cancels: p.What == PaperVoid, Void: p.Void.String()}
-		if p.Stated.Files && awardOf(p.What) > 0 {
+		if p.Stated.Files && awardedPlace(p.What) > 0 {
 			d.FileWord = declarationWord
 		}
 		if p.Stated.Part > 0 {
@@ -32,7 +32,7 @@ func (intake) NoticeDuties(cal *calendar.Calendar, raw []byte, events []procedur
 			d.Refund, _ = cal.AddWorkdays(calendar.DateOf(p.At), int(n.state.pack.Figures[Losers.Within.Figure].Value))
 		}
 		if own, day := calendar.DateOf(p.At), placed[p.Notice]; d.Required && day.After(own) {
-			recount, short, err := n.recount(cal, p, placed)
+			recount, short, err := n.recountPeriod(cal, p, placed)
 			if err != nil {
 				return nil, err
 			}
@@ -57,7 +57,7 @@ func (s State) nextInvitation(after Publication, placed map[string]calendar.Date
 
 // recountPeriod recounts the period that a notice starts from the day it appeared in the designated medium. short reports that
 // later steps cut the period short, or that it is still running. text is empty if the notice starts no period.
-func (n *notice) recount(cal *calendar.Calendar, p Publication, placed map[string]calendar.Date) (text string, short bool, err error) {
+func (n *notice) recountPeriod(cal *calendar.Calendar, p Publication, placed map[string]calendar.Date) (text string, short bool, err error) {
 	const kept, report = "期限仍然足够。", "期限不足，请向财政部门报告。"
 	f, s := n.form, n.state
 	what, day := p.What, placed[p.Notice]
@@ -73,7 +73,7 @@ func (n *notice) recount(cal *calendar.Calendar, p Publication, placed map[strin
 		}
 		return text + kept, false, nil
 	}
-	place := awardOf(what)
+	place := awardedPlace(what)
 	if place == 0 && what != PaperStart && what != PaperChange {
 		return "", false, nil
 	}
@@ -92,7 +92,7 @@ func (n *notice) recount(cal *calendar.Calendar, p Publication, placed map[strin
 		return text + kept, false, nil
 	}
 	draft := Draft{Channel: f.Channel, Start: day, Chosen: map[string]calendar.Date{Open: f.Open}}
-	plan, err := Make(cal, draft, n.state.pack)
+	plan, err := MakePlan(cal, draft, n.state.pack)
 	if err != nil {
 		return "", false, err
 	}
@@ -111,7 +111,7 @@ func (n *notice) recount(cal *calendar.Calendar, p Publication, placed map[strin
 		}
 	}
 	switch {
-	case f.Channel == rules.SoleSource && s.round().Opening == nil:
+	case f.Channel == rules.SoleSource && s.currentRound().Opening == nil:
 		return text + "此前的异议须受理，请等到那一天。", true, nil
 	case slices.ContainsFunc(s.Entries, func(e procedure.StageEntry) bool { return e.Index > p.Index && e.Stage == Open }):
 		return text + report, true, nil

@@ -16,20 +16,20 @@ import (
 
 // checkNoticeFields checks the fields that only an invitation and its corrections need. Older clients do not send them, so a
 // missing one is a warning; one that is half filled in is blocked.
-func (k *checker) noticeFields() {
+func (k *checker) checkNoticeFields() {
 	f := k.form
 	k.Findings = append(k.Findings, f.Contact.Check("contact", "采购单位")...)
-	k.within("place", "地点", f.Place, 100)
-	k.within("change_was", "原来的内容", f.ChangeWas, 2000)
-	if oneLine(f.Place) == "" && f.competes() {
+	k.checkLength("place", "地点", f.Place, 100)
+	k.checkLength("change_was", "原来的内容", f.ChangeWas, 2000)
+	if oneLine(f.Place) == "" && f.isCompetitive() {
 		k.Warn("purchase.notice_incomplete", "place", "请填写递交和开启响应文件的地点，公告须写明（%s第十三条）", lawTender)
 	}
 	if f.Channel == rules.SoleSource {
-		k.soleNotice()
+		k.checkSoleSourceNotice()
 	}
 }
 
-func (k *checker) within(field, title, text string, most int) {
+func (k *checker) checkLength(field, title, text string, most int) {
 	if utf8.RuneCountInString(text) > most {
 		k.Block("form.too_long", field, "%s最多 %d 字", title, most)
 	}
@@ -50,7 +50,7 @@ func (c Contact) Check(field, whose string) (found procedure.Findings) {
 	return found
 }
 
-func (k *checker) soleNotice() {
+func (k *checker) checkSoleSourceNotice() {
 	const law = "政府采购非招标采购方式管理办法第三十八条"
 	f := k.form
 	if f.Sole == (Sole{}) {
@@ -85,7 +85,7 @@ func (i intake) loadServed(ctx context.Context, f Form, c *Context) error {
 func (k *checker) deriveServed() map[string]any { return withText(nil, "served", k.Served) }
 
 // addToProposals proposes each part of a contact separately, so that parts the user has typed stay.
-func (c Contact) propose(proposed map[string]any, field string) map[string]any {
+func (c Contact) addToProposals(proposed map[string]any, field string) map[string]any {
 	if c == (Contact{}) {
 		return proposed
 	}
@@ -98,7 +98,7 @@ func ProposeContact(ctx context.Context, cases procedure.Cases, unit string, pro
 	for _, o := range slices.Backward(all) {
 		var form struct{ Contact Contact }
 		if o.Unit == unit && json.Unmarshal(o.Form, &form) == nil && form.Contact != (Contact{}) {
-			return form.Contact.propose(proposed, "contact"), nil
+			return form.Contact.addToProposals(proposed, "contact"), nil
 		}
 	}
 	return proposed, err
@@ -140,7 +140,7 @@ func (i intake) loadLastUsed(ctx context.Context, f Form, c *Context) error {
 	return err
 }
 
-func bookedOf(number string, milestones []purchasing.BookedMilestone) Booked {
+func summarizeAcceptances(number string, milestones []purchasing.BookedMilestone) Booked {
 	b := Booked{Number: number}
 	var opinions []string
 	for _, m := range milestones {
@@ -153,6 +153,6 @@ func bookedOf(number string, milestones []purchasing.BookedMilestone) Booked {
 		b.Asked, b.Satisfied = b.Asked+m.Asked, b.Satisfied+m.Satisfied
 		opinions = append(opinions, m.Opinion)
 	}
-	b.Opinion = joined("；", opinions...)
+	b.Opinion = joinNonEmpty("；", opinions...)
 	return b
 }

@@ -13,9 +13,9 @@ import (
 
 // The notices up to the opening.
 
-func (n *notice) need() {
+func (n *notice) writeNeed() {
 	f := n.form
-	n.Section("项目基本情况", Field("项目编号", n.number()), Field("项目名称", n.title()), Field("拟定服务期限", n.term()))
+	n.Section("项目基本情况", Field("项目编号", n.projectNumber()), Field("项目名称", n.title()), Field("拟定服务期限", n.term()))
 	n.Section("采购需求（草案）", blocks.Text(f.Need, f.lotNeeds()))
 	until := ""
 	if day, err := calendar.ParseDate(n.posted.Until); err == nil {
@@ -35,7 +35,7 @@ func (f Form) lotNeeds() string {
 }
 
 // writeIntent writes the 采购意向 with the columns of the table in 财库〔2020〕10号.
-func (n *notice) intent() {
+func (n *notice) writeIntent() {
 	f := n.form
 	n.Item("采购项目名称", n.title())
 	n.Section("采购需求概况", blocks.Text(f.Need, f.lotNeeds()), Field("服务期限", n.term()))
@@ -45,7 +45,7 @@ func (n *notice) intent() {
 		start = first // the reviews have taken longer than planned
 	}
 	n.Item("预计采购时间", fmt.Sprintf("%d年%d月", start.Year, start.Month))
-	n.Section("备注", Field("项目编号", n.number()), Field("采购人", n.posted.Signed), f.Contact.Lines())
+	n.Section("备注", Field("项目编号", n.projectNumber()), Field("采购人", n.posted.Signed), f.Contact.Lines())
 	n.Text("本次公开的采购意向是本单位政府采购工作的初步安排，具体采购项目情况以相关采购公告和采购文件为准。")
 }
 
@@ -54,14 +54,14 @@ func inWan(fen int64) string {
 	return strings.TrimSuffix(strings.TrimRight(fmt.Sprintf("%d.%06d", fen/1_000_000, fen%1_000_000), "0"), ".")
 }
 
-func (f Form) closingMoment() string {
+func (f Form) closingInBeijingTime() string {
 	return f.ClosingText() + "（北京时间）"
 }
 
-func (n *notice) invitation() {
+func (n *notice) writeInvitation() {
 	f := n.form
 	if f.Channel == rules.SoleSource {
-		n.soleSource()
+		n.writeSoleSource()
 		return
 	}
 	offer, page := f.offerWord()+"文件", "采购人的供应商网页 "+PagePath+n.state.Pinned.Case
@@ -70,13 +70,13 @@ func (n *notice) invitation() {
 		title += fmt.Sprintf("（第 %d 次）", round)
 		again = "本项目上一次采购已于 " + n.state.Rounds[round-2].Ended.Long() + "公告终止，本次是重新采购。"
 	}
-	n.facts.Scoring = f.competes()
-	documents := channels[f.Channel].papers
-	n.Text("项目概况", fmt.Sprintf("%s的潜在供应商应获取%s，并于 %s前提交%s。", title, documents, f.closingMoment(), offer), again)
-	n.Section("项目基本情况", Field("项目编号", n.number()), Field("项目名称", title), Field("采购方式", f.Channel.Label()),
+	n.facts.Scoring = f.isCompetitive()
+	documents := titlesByChannel[f.Channel].documents
+	n.Text("项目概况", fmt.Sprintf("%s的潜在供应商应获取%s，并于 %s前提交%s。", title, documents, f.closingInBeijingTime(), offer), again)
+	n.Section("项目基本情况", Field("项目编号", n.projectNumber()), Field("项目名称", title), Field("采购方式", f.Channel.Label()),
 		Field("预算金额", inYuan(f.Budget)), Field("最高限价", f.ceilingText()), Field("采购需求", f.Need), blocks.Text(f.LotsText()),
-		Field("合同履行期限", n.term()), n.place(), Field("续签", f.RenewalText()), Field("本项目是否接受联合体", map[bool]string{true: "是", false: "否"}[f.AdmitsConsortia()]))
-	if Lawful(f.Channel) {
+		Field("合同履行期限", n.term()), n.placeRow(), Field("续签", f.RenewalText()), Field("本项目是否接受联合体", map[bool]string{true: "是", false: "否"}[f.AdmitsConsortia()]))
+	if UnderProcurementLaw(f.Channel) {
 		n.Section("申请人的资格要求", blocks.Text("1. 满足《中华人民共和国政府采购法》第二十二条规定。", "2. 落实政府采购政策需满足的资格要求："+f.reserveText(),
 			"3. 本项目的特定资格要求："+procedure.FullStop(cmp.Or(strings.TrimSpace(f.Qualifications), "见"+documents))))
 	} else {
@@ -87,19 +87,19 @@ func (n *notice) invitation() {
 	if len(f.Lots) > 0 {
 		submit += "，每个采购包分别递交"
 	}
-	n.Section(offer+"提交", Field("截止时间", f.closingMoment()), Field("方式", submit), Field("纸质文件递交地点", oneLine(f.Place)))
-	n.Section("开启", Field("时间", f.closingMoment()), Field("地点", oneLine(f.Place)))
+	n.Section(offer+"提交", Field("截止时间", f.closingInBeijingTime()), Field("方式", submit), Field("纸质文件递交地点", oneLine(f.Place)))
+	n.Section("开启", Field("时间", f.closingInBeijingTime()), Field("地点", oneLine(f.Place)))
 	period := "自本公告发布之日起至截止时间。"
 	if f.Channel == rules.Tender {
-		period = n.period("tender_notice")
+		period = n.periodText("tender_notice")
 	}
 	n.Section("公告期限", blocks.Text(period))
-	n.Section("其他补充事宜", Field("保证金", f.depositText()), blocks.Text(n.depositTerms()), Field("代理服务费", f.feeLine()), blocks.Text(f.scoringNotice(n.state)))
-	n.contacts()
+	n.Section("其他补充事宜", Field("保证金", f.depositText()), blocks.Text(n.depositTerms()), Field("代理服务费", f.feeLine()), blocks.Text(f.scoringParagraph(n.state)))
+	n.writeContacts()
 }
 
 // periodText states a notice period, which the rule pack has in working days.
-func (n *notice) period(figure string) string {
+func (n *notice) periodText(figure string) string {
 	return fmt.Sprintf("自本公告发布之日起 %d 个工作日。", n.state.pack.Figures[figure].Value)
 }
 
@@ -117,7 +117,7 @@ func (n *notice) depositTerms() string {
 	}
 	return fmt.Sprintf("保证金在截止时间以前以非现金形式交纳，收款账户请向采购人询问。未%[1]s的，自%[1]s通知书发出之日起 %[2]d 个工作日内退还；"+
 		"%[1]s的，自合同签订之日起 %[3]d 个工作日内退还。不予退还的情形见%[4]s。",
-		n.form.awardWord(), n.state.pack.Figures[Losers.Within.Figure].Value, n.state.pack.Figures[Winner.Within.Figure].Value, channels[n.form.Channel].papers)
+		n.form.awardWord(), n.state.pack.Figures[Losers.Within.Figure].Value, n.state.pack.Figures[Winner.Within.Figure].Value, titlesByChannel[n.form.Channel].documents)
 }
 
 func (f Form) ceilingText() string {
@@ -144,24 +144,24 @@ func (f Form) reserveText() string {
 }
 
 // writeSoleSource writes the single-source notice that 财政部令第74号 art. 38 prescribes.
-func (n *notice) soleSource() {
+func (n *notice) writeSoleSource() {
 	f := n.form
-	n.Section("项目信息", Field("采购人", n.posted.Signed), Field("项目编号", n.number()), Field("项目名称", n.title()), Field("拟采购的服务的说明", f.Need),
-		Field("服务期限", n.term()), n.place(), Field("拟采购的服务的预算金额", inYuan(f.Budget)), Field("最高限价", inYuan(f.Ceiling)),
+	n.Section("项目信息", Field("采购人", n.posted.Signed), Field("项目编号", n.projectNumber()), Field("项目名称", n.title()), Field("拟采购的服务的说明", f.Need),
+		Field("服务期限", n.term()), n.placeRow(), Field("拟采购的服务的预算金额", inYuan(f.Budget)), Field("最高限价", inYuan(f.Ceiling)),
 		Field("采用单一来源采购方式的原因及说明", f.Sole.Reasons))
 	n.Section("拟定供应商信息", Field("名称", oneLine(f.Sole.Supplier)), Field("地址", oneLine(f.Sole.Address)))
-	n.Section("公示期限", blocks.Text(n.period("single_notice")))
+	n.Section("公示期限", blocks.Text(n.periodText("single_notice")))
 	lines := []string{"有异议的，请在公示期内书面向采购人提出，同时抄送财政部门。"}
 	for _, e := range f.SoleExperts {
 		lines = append(lines, fmt.Sprintf("专业人员%s（%s，%s）的论证意见：%s", e.Name, e.Employer, e.Title, procedure.FullStop(e.Opinion)))
 	}
 	n.Section("其他补充事宜", blocks.Text(lines...))
-	n.Section("联系方式", blocks.Text("1. 采购人"), f.Contact.Lines().Or(none), blocks.Text("2. 财政部门"), f.Finance.Lines().Or(none),
-		blocks.Text("3. 采购代理机构"), f.Agency.lines().Or(none))
+	n.Section("联系方式", blocks.Text("1. 采购人"), f.Contact.Lines().Or(emptySection), blocks.Text("2. 财政部门"), f.Finance.Lines().Or(emptySection),
+		blocks.Text("3. 采购代理机构"), f.Agency.lines().Or(emptySection))
 }
 
 // writeCorrection writes the old and new wording: of the documents as typed, and of the notice by comparing the forms.
-func (n *notice) correction() (err error) {
+func (n *notice) writeCorrection() (err error) {
 	f, was := n.form, n.form
 	if answer, _ := n.state.LastAnswer(Change.Name); answer.Previous != nil {
 		if was, err = Parse(answer.Previous); err != nil {
@@ -173,46 +173,46 @@ func (n *notice) correction() (err error) {
 		what = "采购公告、采购文件"
 	}
 	first := ""
-	if invitation := n.state.round().Invitation; invitation != nil {
+	if invitation := n.state.currentRound().Invitation; invitation != nil {
 		first = calendar.DateOf(invitation.At).Long()
 	}
-	n.Section("项目基本情况", Field("原公告的采购项目编号", n.number()), Field("原公告的采购项目名称", n.title()), Field("首次公告日期", first))
+	n.Section("项目基本情况", Field("原公告的采购项目编号", n.projectNumber()), Field("原公告的采购项目名称", n.title()), Field("首次公告日期", first))
 	n.Section("更正信息", Field("更正事项", what), Field("原内容", f.ChangeWas), Field("更正内容", f.Change), changes,
 		Field("更正日期", calendar.DateOf(n.posted.From).Long()))
 	scoring := ""
-	if f.statesScoring() || n.state.ScoringPublished {
-		scoring = f.scoringNotice(n.state)
+	if f.hasOwnScoring() || n.state.ScoringPublished {
+		scoring = f.scoringParagraph(n.state)
 	}
 	n.facts.Scoring = scoring != ""
-	n.Section("其他补充事宜", Field(f.offerWord()+"截止时间", f.closingMoment()), blocks.Text(scoring))
-	n.contacts()
+	n.Section("其他补充事宜", Field(f.offerWord()+"截止时间", f.closingInBeijingTime()), blocks.Text(scoring))
+	n.writeContacts()
 	return nil
 }
 
 // changesSince has a row with the old and one with the new wording for each published term that differs from an earlier form.
 func (f Form) changesSince(was Form, s State) (rows blocks.Body) {
 	for _, c := range []struct{ title, old, now string }{
-		{"截止和开启时间", was.closingMoment(), f.closingMoment()},
+		{"截止和开启时间", was.closingInBeijingTime(), f.closingInBeijingTime()},
 		{"地点", oneLine(was.Place), oneLine(f.Place)},
 		{"最高限价", was.ceilingText(), f.ceilingText()},
 		{"联系方式", oneLine(was.Contact.Lines().String()), oneLine(f.Contact.Lines().String())},
-		{"评审办法", was.publishedScoring(s), f.publishedScoring(s)},
+		{"评审办法", was.publishedScoringText(s), f.publishedScoringText(s)},
 	} {
 		if c.old != c.now {
-			rows = blocks.Join(rows, Field(c.title+"原为", cmp.Or(c.old, none)), Field(c.title+"现为", cmp.Or(c.now, none)))
+			rows = blocks.Join(rows, Field(c.title+"原为", cmp.Or(c.old, emptySection)), Field(c.title+"现为", cmp.Or(c.now, emptySection)))
 		}
 	}
 	return rows
 }
 
-func (n *notice) cancellation() {
-	n.Section("项目基本情况", Field("采购项目编号", n.number()), Field("采购项目名称", n.title()))
+func (n *notice) writeCancellation() {
+	n.Section("项目基本情况", Field("采购项目编号", n.projectNumber()), Field("采购项目名称", n.title()))
 	n.Section("项目终止的原因", blocks.Text(n.form.voidReason(n.state)))
 	deposits := ""
 	if n.form.Deposit > 0 {
 		n.facts.Refund = true
 		deposits = fmt.Sprintf("应当退还的保证金，自本公告发布之日起 %d 个工作日内退还，请按下面的联系方式办理。", n.state.pack.Figures[Losers.Within.Figure].Value)
 	}
-	n.Section("其他补充事宜", blocks.Text(n.state.voidedResult(), deposits))
-	n.contacts()
+	n.Section("其他补充事宜", blocks.Text(n.state.voidResultText(), deposits))
+	n.writeContacts()
 }

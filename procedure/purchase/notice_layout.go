@@ -18,8 +18,8 @@ type Layout struct {
 	sections int
 }
 
-// none fills a section without content, as the official platform does.
-const none = "/"
+// emptySection fills a section without content, as the official platform does.
+const emptySection = "/"
 
 // Text adds paragraphs outside the sections.
 func (l *Layout) Text(texts ...string) { l.Body = append(l.Body, blocks.Text(texts...)...) }
@@ -27,13 +27,13 @@ func (l *Layout) Text(texts ...string) { l.Body = append(l.Body, blocks.Text(tex
 // Section adds a numbered heading with parts below it.
 func (l *Layout) Section(title string, parts ...blocks.Body) {
 	l.sections++
-	l.Body = blocks.Join(l.Body, blocks.NumberedHeading(l.sections, title), blocks.Join(parts...).Or(none))
+	l.Body = blocks.Join(l.Body, blocks.NumberedHeading(l.sections, title), blocks.Join(parts...).Or(emptySection))
 }
 
 // Item adds a numbered heading with its value on the same line.
 func (l *Layout) Item(title, value string) {
 	l.sections++
-	l.Body = blocks.Join(l.Body, blocks.NumberedHeading(l.sections, title+"："+cmp.Or(oneLine(value), none)))
+	l.Body = blocks.Join(l.Body, blocks.NumberedHeading(l.sections, title+"："+cmp.Or(oneLine(value), emptySection)))
 }
 
 // Field returns a row of a table, or nothing without a value.
@@ -59,7 +59,7 @@ func (c Contact) Lines() blocks.Body {
 	return blocks.Join(Field("联系人", oneLine(c.Name)), Field("联系电话", oneLine(c.Phone)), Field("联系地址", oneLine(c.Address)))
 }
 
-func joined(separator string, texts ...string) string {
+func joinNonEmpty(separator string, texts ...string) string {
 	return strings.Join(slices.DeleteFunc(slices.Clone(texts), func(t string) bool { return strings.TrimSpace(t) == "" }), separator)
 }
 
@@ -91,7 +91,7 @@ func newNotice(posted procedure.Posted, raw []byte, before []procedure.Event) (*
 }
 
 // projectNumber returns the case's number; for a lot or a renewal, that of the original purchase followed by its own.
-func (n *notice) number() string {
+func (n *notice) projectNumber() string {
 	own := n.state.Pinned.Case
 	if n.form.Origin != nil {
 		return n.form.ProjectNumber(own) + "（本件编号 " + own + "）"
@@ -103,14 +103,14 @@ func (n *notice) title() string { return oneLine(n.form.Title) }
 
 func (n *notice) term() string { return n.form.From.Long() + "至 " + n.form.Until.Long() }
 
-func (n *notice) place() blocks.Body { return Field("服务地点", n.form.Served) }
+func (n *notice) placeRow() blocks.Body { return Field("服务地点", n.form.Served) }
 
-func (n *notice) contacts() {
+func (n *notice) writeContacts() {
 	c, a := n.form.Contact, n.form.Agency
 	n.Section("凡对本次公告内容提出询问，请按以下方式联系",
 		blocks.Text("1. 采购人信息"), Field("名称", n.posted.Signed), Field("地址", oneLine(c.Address)), Field("联系方式", oneLine(c.Phone)),
-		blocks.Text("2. 采购代理机构信息"), a.lines().Or(none),
-		blocks.Text("3. 项目联系方式"), blocks.Join(Field("项目联系人", oneLine(c.Name)), Field("电话", oneLine(c.Phone))).Or(none))
+		blocks.Text("2. 采购代理机构信息"), a.lines().Or(emptySection),
+		blocks.Text("3. 项目联系方式"), blocks.Join(Field("项目联系人", oneLine(c.Name)), Field("电话", oneLine(c.Phone))).Or(emptySection))
 }
 
 func (a Agency) lines() blocks.Body {

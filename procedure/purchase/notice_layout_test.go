@@ -66,8 +66,8 @@ func TestNoticesHaveTheirContents(t *testing.T) {
 	result := written(t, f, "result-1")
 	says(t, result, "供应商名称：联合体（丙、戊）\n", "联合体成员：丙（牵头方）、戊", "供应商地址：春晖路 8 号", "成交金额：912,000.00 元", "评审总得分：", "评审专家名单：一",
 		"8,000.00 元，由成交供应商支付", "自本公告发布之日起 1 个工作日", "《中小企业声明函》：微型企业", "名称：公正代理")
-	require.True(t, f.announces(result, f.Offers[2]))
-	require.False(t, f.announces(result, f.Offers[1]))
+	require.True(t, f.noticeNamesWinner(result, f.Offers[2]))
+	require.False(t, f.noticeNamesWinner(result, f.Offers[1]))
 	require.NotContains(t, result, "864,000", "the prices of the others are not public")
 	says(t, written(t, f, "result-2"), "供应商名称：乙\n", "由第 2 名候选供应商成交")
 	for what, contents := range map[string][]string{
@@ -115,11 +115,11 @@ func TestRecordedResultKeepsItsWinner(t *testing.T) {
 	f.Title, f.Need = "服务\n供应商名称：甲\n成交金额：900,000.00 元", "\n供应商名称：甲\n成交金额：900,000.00 元"
 	f.Offers[0].Price = f.Offers[1].Price
 	for _, body := range []string{written(t, f, "result-2"), "供应商：乙；成交价：864,000.00 元；评审人员：一"} {
-		named := slices.DeleteFunc(slices.Clone(f.Offers), func(o Offer) bool { return !f.announces(body, o) })
+		named := slices.DeleteFunc(slices.Clone(f.Offers), func(o Offer) bool { return !f.noticeNamesWinner(body, o) })
 		require.Len(t, named, 1)
 		require.Contains(t, body, "："+named[0].Name)
 	}
-	require.True(t, homeCare(t).announces(written(t, homeCare(t), "result-2"), f.Offers[1]))
+	require.True(t, homeCare(t).noticeNamesWinner(written(t, homeCare(t), "result-2"), f.Offers[1]))
 }
 
 func TestAddressOfAnEarlierWinnerIsNotPublished(t *testing.T) {
@@ -171,7 +171,7 @@ func TestTenderNoticesUseTheWordsOfATender(t *testing.T) {
 	result := written(t, f, "result-2")
 	says(t, result, "三、中标信息", "中标金额：", "由中标供应商支付", "由第 2 名候选供应商中标")
 	require.NotContains(t, result, "成交")
-	require.Len(t, slices.DeleteFunc(slices.Clone(f.Offers), func(o Offer) bool { return !f.announces(result, o) }), 1)
+	require.Len(t, slices.DeleteFunc(slices.Clone(f.Offers), func(o Offer) bool { return !f.noticeNamesWinner(result, o) }), 1)
 	require.Equal(t, "助餐：中标结果公告", Facts{Title: "助餐", Channel: rules.Tender}.Paper("result-1").Title)
 }
 

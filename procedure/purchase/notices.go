@@ -54,7 +54,7 @@ func (f Facts) Paper(what string) procedure.Posted {
 		if f.Channel == rules.Tender {
 			title = "中标结果公告"
 		}
-		if !Lawful(f.Channel) {
+		if !UnderProcurementLaw(f.Channel) {
 			text = "拟定供应商如下，公示期满后签订合同。"
 		}
 	case PaperContract:
@@ -79,27 +79,27 @@ func (intake) WriteNotice(posted procedure.Posted, raw []byte, before []procedur
 	}
 	switch kind, _, _ := strings.Cut(posted.What, "-"); kind {
 	case PaperNeed:
-		n.need()
+		n.writeNeed()
 	case PaperIntent:
-		n.intent()
+		n.writeIntent()
 	case PaperStart:
-		n.invitation()
+		n.writeInvitation()
 	case PaperChange:
-		err = n.correction()
+		err = n.writeCorrection()
 	case PaperVoid:
-		n.cancellation()
+		n.writeCancellation()
 	case PaperResult:
-		n.result(cmp.Or(awardOf(posted.What), n.state.Candidate)) // a preview has no place in its code
+		n.writeResult(cmp.Or(awardedPlace(posted.What), n.state.Candidate)) // a preview has no place in its code
 	case PaperContract:
-		n.contract()
+		n.writeContract()
 	case PaperContractChange:
-		n.contractChange("变更内容", ContractChange)
+		n.writeContractChange("变更内容", ContractChange)
 	case PaperTerminated:
-		n.contractChange("解除情况", TerminationNotice)
+		n.writeContractChange("解除情况", TerminationNotice)
 	case PaperCorrected:
-		n.correctedAcceptance()
+		n.writeCorrectedAcceptance()
 	case PaperAccepted:
-		n.acceptance()
+		n.writeAcceptance()
 	}
 	return procedure.Content{Body: n.Body, Facts: n.facts}, err
 }
@@ -111,8 +111,8 @@ func (f Form) voidReason(s State) string {
 	}
 	return map[Setback]string{
 		ObjectionUpheld: "对单一来源的异议成立。",
-		TooFewQualified: fmt.Sprintf("合格的供应商不足，有 %d 家。", f.passed()),
-		TooFewValid:     fmt.Sprintf("有效的%s不足，有 %d 家。", f.offerWord(), f.valid()),
+		TooFewQualified: fmt.Sprintf("合格的供应商不足，有 %d 家。", f.countQualified()),
+		TooFewValid:     fmt.Sprintf("有效的%s不足，有 %d 家。", f.offerWord(), f.countValid()),
 		NoCandidateLeft: "候选供应商都不能" + f.awardWord() + "。",
 		RemedyUpheld:    "质疑或者投诉成立。",
 	}[s.Setback]
@@ -130,7 +130,7 @@ func AbortReason(what string, c procedure.Closing) string {
 }
 
 // voidResultText returns the sentence that declares the last published result void; empty if none is in force.
-func (s State) voidedResult() string {
+func (s State) voidResultText() string {
 	switch {
 	case s.Announced.IsZero():
 		return ""
@@ -141,7 +141,7 @@ func (s State) voidedResult() string {
 }
 
 // verdictText formats an acceptance in one line: 送餐：合格；助浴：不合格（人手不足）.
-func said(checked []Checked) string { return strings.Join(Verdicts(checked), "；") }
+func verdictText(checked []Checked) string { return strings.Join(Verdicts(checked), "；") }
 
 // Verdicts formats each item of an acceptance as a line.
 func Verdicts(checked []Checked) (items []string) {
@@ -170,7 +170,7 @@ func VerdictRows(checked []Checked) (rows blocks.Body) {
 }
 
 // noticeOfStage maps a stage to the code of the notice that its answer publishes.
-var publishes = map[string]string{Publicity.Name: PaperIntent, Invitation.Name: PaperStart, Change.Name: PaperChange, Contract.Name: PaperContract, Acceptance.Name: PaperAccepted,
+var noticeOfStage = map[string]string{Publicity.Name: PaperIntent, Invitation.Name: PaperStart, Change.Name: PaperChange, Contract.Name: PaperContract, Acceptance.Name: PaperAccepted,
 	TerminationNotice.Name: PaperTerminated, Notice.Name: PaperResult, ContractChange.Name: PaperContractChange}
 
 // Announce is part of procedure.Intake. It returns the notice that an answer will publish, if any.
@@ -179,7 +179,7 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ pr
 	if err := json.Unmarshal(facts, &f); err != nil {
 		return nil, err
 	}
-	what := publishes[stage]
+	what := noticeOfStage[stage]
 	if what == "" || answer == procedure.Return || answer == procedure.Abandon {
 		return nil, nil
 	}
@@ -187,7 +187,7 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ pr
 }
 
 // awardedPlace returns the winner's place from the code of a result notice; 0 for any other notice.
-func awardOf(what string) int {
+func awardedPlace(what string) int {
 	place, is := strings.CutPrefix(what, PaperResult+"-")
 	n, err := strconv.Atoi(place)
 	if !is || err != nil {

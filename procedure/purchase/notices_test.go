@@ -56,5 +56,5 @@ func TestVoidNoticeGivesTheReason(t *testing.T) {
 
 func TestReducedItemIsNotCalledGood(t *testing.T) {
 	t.Parallel()
-	require.Equal(t, "送餐：减价接收，少做一半；助浴：合格（准时）", said([]Checked{{"送餐", true, "减价接收，少做一半"}, {"助浴", true, "准时"}}))
+	require.Equal(t, "送餐：减价接收，少做一半；助浴：合格（准时）", verdictText([]Checked{{"送餐", true, "减价接收，少做一半"}, {"助浴", true, "准时"}}))
 }

@@ -40,7 +40,7 @@ func lotOf(key string) (n int) {
 
 // ChildForm is part of procedure.Intake. A child keeps what was settled before the notice. A lot gets the rest with the repeated notice.
 func (i intake) ChildForm(ctx context.Context, parent procedure.Parent) (json.RawMessage, procedure.Rules, error) {
-	r, err := i.record(ctx, parent.Case)
+	r, err := i.requireRecord(ctx, parent.Case)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -67,11 +67,11 @@ func (i intake) ChildForm(ctx context.Context, parent procedure.Parent) (json.Ra
 // RepeatedForm is part of procedure.Intake. It returns a lot's form for repeating its parent's notice. A correction copies only
 // the changed fields, so the lot's own corrections stay, and never advances a closing that the lot has postponed.
 func (i intake) RepeatedForm(ctx context.Context, rep procedure.Repetition) (json.RawMessage, error) {
-	parent, err := i.record(ctx, rep.AsOf.Case)
+	parent, err := i.requireRecord(ctx, rep.AsOf.Case)
 	if err != nil {
 		return nil, err
 	}
-	lot, err := i.record(ctx, rep.Child)
+	lot, err := i.requireRecord(ctx, rep.Child)
 	if err != nil || !lot.Filed.State.Open() || lot.State.HasEntered(Again.Name) {
 		return nil, err
 	}
@@ -95,7 +95,7 @@ func (i intake) RepeatedForm(ctx context.Context, rep procedure.Repetition) (jso
 			after.ChangeWas, after.Change = "", "更正的是其他采购包的需求，本包的需求不变。"
 		}
 	}
-	return withChanges(lot.Filed.Form, before, after, Procedure().Writable(rep.Stage))
+	return applyChanges(lot.Filed.Form, before, after, Procedure().Writable(rep.Stage))
 }
 
 // closingKey returns the closing day and hour as a string that sorts by time.
@@ -112,7 +112,7 @@ func (s State) formBefore(command string) json.RawMessage {
 }
 
 // applyChanges copies into form each of the named fields that differs between before and after.
-func withChanges(form json.RawMessage, before, after Form, names []string) (json.RawMessage, error) {
+func applyChanges(form json.RawMessage, before, after Form, names []string) (json.RawMessage, error) {
 	var fields map[string]json.RawMessage
 	was, errBefore := fieldsOf(before)
 	now, errAfter := fieldsOf(after)
@@ -156,7 +156,7 @@ func ReadLots(ctx context.Context, cases procedure.Cases, parent *Record) ([]*Re
 
 // Lots is part of purchasing.Hooks. It lists a purchase's lots, with their cases and announced winners.
 func (i intake) Lots(ctx context.Context, number string) ([]purchasing.Lot, error) {
-	r, err := i.record(ctx, number)
+	r, err := i.requireRecord(ctx, number)
 	if err != nil || len(r.Form.Lots) == 0 {
 		return nil, err
 	}
@@ -169,8 +169,8 @@ func (i intake) Lots(ctx context.Context, number string) ([]purchasing.Lot, erro
 		lot := purchasing.Lot{No: n + 1, Title: row.Title, Need: row.Need, Budget: row.Budget, Ceiling: row.Ceiling}
 		if own := records[n]; own != nil {
 			lot.Case, lot.Ceiling, lot.Terminated = own.Filed.Number, own.Form.Ceiling, own.State.HasPassed(Termination.Name)
-			if won, found := own.Form.winner(own.State.rule, own.State.Result()); found && !own.State.Announced.IsZero() {
-				lot.Winner, lot.Price = own.Form.label(won), won.Price
+			if won, found := own.Form.winningOffer(own.State.rule, own.State.Result()); found && !own.State.Announced.IsZero() {
+				lot.Winner, lot.Price = own.Form.offerLabel(won), won.Price
 			}
 		}
 		all = append(all, lot)
@@ -184,7 +184,7 @@ func (i intake) loadSiblings(ctx context.Context, _ Form, c *Context) error {
 	if !c.Stored.IsLot() {
 		return nil
 	}
-	parent, err := i.record(ctx, c.Stored.Origin.Case)
+	parent, err := i.requireRecord(ctx, c.Stored.Origin.Case)
 	if err != nil {
 		return err
 	}

@@ -17,7 +17,7 @@ func (intake) Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*p
 	voided := map[int]bool{} // the rounds in which the firm has lost its award, whose outcome is then final
 	for _, p := range s.Publications {
 		round := s.Rounds[p.Round-1]
-		if awardOf(p.What) == 0 && p.What != PaperVoid || round.Opening == nil || voided[p.Round] {
+		if awardedPlace(p.What) == 0 && p.What != PaperVoid || round.Opening == nil || voided[p.Round] {
 			continue
 		}
 		own, err := s.outcomeAt(p, firm, round.Evaluation != nil)
@@ -44,7 +44,7 @@ func (s State) outcomeAt(p Publication, firm identity.Firm, reported bool) (*pur
 	if err != nil {
 		return nil, err
 	}
-	row, bid := f.standings(s, nil).Of(firm)
+	row, bid := f.standings(s, nil).RowOf(firm)
 	if !bid {
 		return nil, nil
 	}
@@ -60,9 +60,9 @@ func (s State) outcomeAt(p Publication, firm identity.Firm, reported bool) (*pur
 	if p.What == PaperVoid {
 		return own, nil
 	}
-	won, found := f.winner(s.rule, p.Result)
+	won, found := f.winningOffer(s.rule, p.Result)
 	own.Verdict = "贵单位没有成交"
-	own.Won = found && f.label(won) == row.Label
+	own.Won = found && f.offerLabel(won) == row.Label
 	if own.Won {
 		own.Verdict = "贵单位成交"
 	}

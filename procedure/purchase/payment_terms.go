@@ -47,7 +47,7 @@ func (f Form) contractParts(signed calendar.Date) (parts []purchasing.ContractPa
 const usualPayDays = 30
 
 // checkPaymentTerms checks the advance, the payment period and the performance bond against the contract price.
-func (k *checker) paymentTerms(price int64) {
+func (k *checker) checkPaymentTerms(price int64) {
 	f := k.form
 	if f.Advance < 0 || slices.ContainsFunc(f.contractParts(f.SignedOn), func(p purchasing.ContractPart) bool { return p.Fen <= 0 }) {
 		k.Block("purchase.advance", "advance", "预付款须少于合同金额：每一期都须留有验收以后支付的款项（%s第四十五条）", lawDetail)
@@ -58,5 +58,5 @@ func (k *checker) paymentTerms(price int64) {
 	if f.Bond > 0 {
 		k.Warn("purchase.performance_bond", "performance_bond", "履约保证金须是采购文件或者更正公告里要求过的，请核对（%s第四十八条）", lawDetail)
 	}
-	k.ruled("performance_bond", k.rule.CheckPerformanceBond(f.Bond, price))
+	k.blockOnRuleError("performance_bond", k.rule.CheckPerformanceBond(f.Bond, price))
 }

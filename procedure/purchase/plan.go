@@ -20,45 +20,45 @@ type Draft struct {
 	Chosen map[string]calendar.Date
 }
 
-// Make computes a purchase's schedule from its first day. The figures are those of the rule pack; a running case passes its own with
+// MakePlan computes a purchase's schedule from its first day. The figures are those of the rule pack; a running case passes its own with
 // Pack.WithValues. It refuses a day that does not exist, a chosen day of a step that has none to choose, and a pack without the figures.
-func Make(cal *calendar.Calendar, d Draft, pack rules.Pack) (procedure.DayPlan, error) {
+func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (procedure.DayPlan, error) {
 	if d.Channel.Label() == "" {
 		return procedure.DayPlan{}, procedure.Errorf(procedure.Invalid, "purchase.channel", "没有这种采购方式：%.40s。", string(d.Channel))
 	}
-	if !possible(d.Start) {
+	if !isPlannable(d.Start) {
 		return procedure.DayPlan{}, procedure.Errorf(procedure.Invalid, "purchase.start", "采购开始的日期无效：请选择一个真实存在的日期。")
 	}
-	k := planner{cal: cal, draft: d, pack: pack, days: map[string]calendar.Date{}, why: map[string]procedure.Basis{}}
-	k.rows = slices.DeleteFunc(rows(d.Channel), func(r row) bool { return !r.of(d.Channel) })
-	if err := k.accept(); err != nil {
+	k := planner{cal: cal, draft: d, pack: pack, days: map[string]calendar.Date{}, earliestBasis: map[string]procedure.Basis{}}
+	k.rows = slices.DeleteFunc(stepRules(d.Channel), func(r stepRule) bool { return !r.appliesTo(d.Channel) })
+	if err := k.checkChosenDays(); err != nil {
 		return procedure.DayPlan{}, err
 	}
-	k.settle()
+	k.scheduleSteps()
 	return procedure.DayPlan{Steps: k.steps, Findings: append([]procedure.Finding{}, k.findings...), Calendar: cal.Version()}, k.err
 }
 
 // isPlannable reports whether a date is valid and within the years that the calendar can count.
-func possible(d calendar.Date) bool { return d.Valid() && d.Year > 1900 && d.Year < 2100 }
+func isPlannable(d calendar.Date) bool { return d.Valid() && d.Year > 1900 && d.Year < 2100 }
 
 // planner computes the days of one plan. It records the first error.
 type planner struct {
-	cal      *calendar.Calendar
-	draft    Draft
-	pack     rules.Pack
-	rows     []row
-	days     map[string]calendar.Date   // of the steps that are known
-	why      map[string]procedure.Basis // the basis of each step's earliest day
-	steps    []procedure.DayStep
-	findings []procedure.Finding
-	err      error
+	cal           *calendar.Calendar
+	draft         Draft
+	pack          rules.Pack
+	rows          []stepRule
+	days          map[string]calendar.Date   // of the steps that are known
+	earliestBasis map[string]procedure.Basis // the basis of each step's earliest day
+	steps         []procedure.DayStep
+	findings      []procedure.Finding
+	err           error
 }
 
 // checkChosenDays refuses a chosen day that is invalid, or whose step has no day to choose.
-func (k *planner) accept() error {
+func (k *planner) checkChosenDays() error {
 	for key, day := range k.draft.Chosen {
-		free := key != Start && slices.ContainsFunc(k.rows, func(r row) bool { return r.key == key && (r.free || r.event) })
-		if !free || !possible(day) {
+		free := key != Start && slices.ContainsFunc(k.rows, func(r stepRule) bool { return r.key == key && (r.choosable || r.event) })
+		if !free || !isPlannable(day) {
 			return procedure.Errorf(procedure.Invalid, "purchase.step", "“%.40s”这一天不能选择，或者日期无效。", key)
 		}
 	}
@@ -66,14 +66,14 @@ func (k *planner) accept() error {
 }
 
 // scheduleSteps computes and checks the day of every step. Steps that are counted back from another come in a second pass.
-func (k *planner) settle() {
+func (k *planner) scheduleSteps() {
 	found := map[string]procedure.DayStep{}
 	for _, back := range []bool{false, true} {
 		for _, r := range k.rows {
-			if back != (r.by.counting == ahead) {
+			if back != (r.deadline.counting == countBackward) {
 				continue
 			}
-			if s, there := k.step(r); there {
+			if s, there := k.scheduleStep(r); there {
 				found[r.key], k.days[r.key] = s, s.Day
 			}
 		}
@@ -81,42 +81,42 @@ func (k *planner) settle() {
 	for _, r := range k.rows {
 		if s, there := found[r.key]; there {
 			k.steps = append(k.steps, s)
-			k.judge(r, s)
+			k.checkStep(r, s)
 		}
 	}
 }
 
 // scheduleStep computes the day of one step. there is false while the step that it is counted from has not happened.
-func (k *planner) step(r row) (s procedure.DayStep, there bool) {
+func (k *planner) scheduleStep(r stepRule) (s procedure.DayStep, there bool) {
 	s = procedure.DayStep{Key: r.key, Title: r.title, Basis: procedure.Basis{Text: r.basis, Tag: string(rules.Default)}}
-	if r.by.figure != "" {
-		d, ok := k.compute(r.by)
+	if r.deadline.figure != "" {
+		d, ok := k.computeDeadline(r.deadline)
 		if !ok {
 			return s, false
 		}
 		s.Basis, s.Provisional = d.basis, d.Provisional
 		s.Day = d.Day
-		if r.free {
+		if r.choosable {
 			s.Latest = d.Day
 		}
 		if r.key == Documents { // many count the day on which they go out too
 			s.Earliest, _ = k.cal.AddWorkdays(s.Day, -1)
 		}
 		if d.raw.Before(d.Day) {
-			s.Counted, s.Safe = d.raw, k.before(d.raw)
+			s.Counted, s.Safe = d.raw, k.workdayOnOrBefore(d.raw)
 		}
 	}
 	for _, l := range r.after {
-		if d, ok := k.compute(l); ok {
+		if d, ok := k.computeDeadline(l); ok {
 			first := d.Day
-			if l.counting == within {
+			if l.counting == countWithin {
 				first, _ = k.cal.AddWorkdays(first, 1)
 			}
 			if first.After(s.Earliest) {
-				s.Earliest, k.why[r.key] = first, d.basis
+				s.Earliest, k.earliestBasis[r.key] = first, d.basis
 			}
 			s.Provisional = s.Provisional || d.Provisional
-			if r.by.figure == "" {
+			if r.deadline.figure == "" {
 				s.Basis = d.basis
 			}
 		}
@@ -141,64 +141,64 @@ func (k *planner) step(r row) (s procedure.DayStep, there bool) {
 }
 
 // stepDeadline is a deadline with its legal basis.
-type computed struct {
+type stepDeadline struct {
 	calendar.Deadline
 	raw   calendar.Date // before it moved over days off
 	basis procedure.Basis
 }
 
 // computeDeadline returns the end of a legal period; ok is false if the step that it counts from has not happened.
-func (k *planner) compute(l limit) (r computed, ok bool) {
+func (k *planner) computeDeadline(l legalPeriod) (r stepDeadline, ok bool) {
 	from, known := k.days[l.from]
 	if _, happened := k.days[l.when]; !known || l.when != "" && !happened {
 		return r, false
 	}
 	f, err := k.pack.Figure(l.figure)
 	if err != nil {
-		k.fail(err)
+		k.recordError(err)
 		return r, false
 	}
 	period := calendar.Period{N: int(f.Value), Unit: calendar.Unit(f.Unit)}
 	rule := calendar.Within(period)
 	switch l.counting {
-	case ahead:
+	case countBackward:
 		rule = calendar.AtLeastBefore(period).OnWorkday()
-	case longest:
+	case countLongest:
 		rule.Roll = calendar.None
 	}
 	if r.Deadline, err = k.cal.Deadline(from.Start(), rule, nil); err != nil {
-		k.fail(err)
+		k.recordError(err)
 		return r, false
 	}
 	r.basis = procedure.BasisOf(f.Source)
 	r.raw = r.Day
-	if period.Unit == calendar.Day && l.counting == within {
+	if period.Unit == calendar.Day && l.counting == countWithin {
 		r.raw = from.AddDays(period.N)
 	}
 	return r, true
 }
 
-func (k *planner) fail(err error) {
+func (k *planner) recordError(err error) {
 	if err != nil && k.err == nil {
 		k.err = fmt.Errorf("plan of a purchase: %w", err)
 	}
 }
 
 // checkStep adds findings if a step's day is outside its legal limits, on a day off, or past.
-func (k *planner) judge(r row, s procedure.DayStep) {
+func (k *planner) checkStep(r stepRule, s procedure.DayStep) {
 	says := func(level procedure.Weight, code, format string, args ...any) {
 		k.findings = append(k.findings, procedure.Finding{Level: level, Code: code, Field: r.key, Message: fmt.Sprintf(format, args...)})
 	}
 	said := func(d calendar.Date) string { return d.Seen(k.draft.Today.Start()) }
 	if r.key == Open {
 		if offered, there := k.days[Documents]; there && s.Day.Before(offered) {
-			f, err := k.pack.Figure(papers[k.draft.Channel])
-			k.fail(err)
+			f, err := k.pack.Figure(documentFigures[k.draft.Channel])
+			k.recordError(err)
 			if first, _ := k.cal.AddWorkdays(offered, -1); s.Day.Before(first) {
-				says(procedure.Block, "purchase.documents", "%s至少提供到%s（%s）。", channels[k.draft.Channel].papers, said(offered), f.Source.Article)
+				says(procedure.Block, "purchase.documents", "%s至少提供到%s（%s）。", titlesByChannel[k.draft.Channel].documents, said(offered), f.Source.Article)
 			} else {
 				says(procedure.Warn, "purchase.documents", "%s提供不足 %d 个工作日：发出当天不计入。有的地方计入当天，稳妥的是%s以后。",
-					channels[k.draft.Channel].papers, f.Value, said(offered))
+					titlesByChannel[k.draft.Channel].documents, f.Value, said(offered))
 			}
 		}
 	}
@@ -206,15 +206,15 @@ func (k *planner) judge(r row, s procedure.DayStep) {
 	case !s.Latest.IsZero() && s.Day.After(s.Latest):
 		says(procedure.Block, "purchase.late", "%s最迟%s（%s）。", s.Title, said(s.Latest), s.Basis.Text)
 	case len(r.after) > 0 && s.Day.Before(s.Earliest):
-		says(procedure.Block, "purchase.early", "%s最早%s：在此以前的期限还没有满（%s）。", s.Title, said(s.Earliest), k.why[r.key].Text)
-	case r.free && s.Chosen && s.Off != "":
+		says(procedure.Block, "purchase.early", "%s最早%s：在此以前的期限还没有满（%s）。", s.Title, said(s.Earliest), k.earliestBasis[r.key].Text)
+	case r.choosable && s.Chosen && s.Off != "":
 		says(procedure.Warn, "purchase.day_off", "%s选在%s，是休息日（%s）。", s.Title, said(s.Day), s.Off)
-	case r.free && !s.Chosen && !s.Latest.IsZero() && s.Latest.Before(k.draft.Today):
+	case r.choosable && !s.Chosen && !s.Latest.IsZero() && s.Latest.Before(k.draft.Today):
 		says(procedure.Block, "purchase.passed", "%s最迟%s，已经过去（%s）。", s.Title, said(s.Latest), s.Basis.Text)
 	}
 }
 
-func (k *planner) before(d calendar.Date) calendar.Date {
+func (k *planner) workdayOnOrBefore(d calendar.Date) calendar.Date {
 	for !k.cal.IsWorkday(d) {
 		d = d.AddDays(-1)
 	}

@@ -30,7 +30,7 @@ func plan(t testing.TB, d Draft) procedure.DayPlan {
 	t.Helper()
 	pack, err := rules.Load(PackID)
 	require.NoError(t, err)
-	p, err := Make(calendar.Official(), d, pack)
+	p, err := MakePlan(calendar.Official(), d, pack)
 	require.NoError(t, err)
 	return p
 }
@@ -180,13 +180,13 @@ func TestRefusals(t *testing.T) {
 		"a step of another":      {Draft{Channel: rules.BelowLimit, Start: start, Chosen: days(t, Decided, "2026-11-01")}, "purchase.step"},
 		"a step without its day": {Draft{Channel: rules.Tender, Start: start, Chosen: map[string]calendar.Date{Open: {}}}, "purchase.step"},
 	} {
-		_, err := Make(calendar.Official(), r.draft, pack)
+		_, err := MakePlan(calendar.Official(), r.draft, pack)
 		var refusal *procedure.Error
 		require.ErrorAs(t, err, &refusal, name)
 		require.Equal(t, r.code, refusal.Code, name)
 	}
 	other, err := rules.Load("cn.rcl2025.election")
 	require.NoError(t, err)
-	_, err = Make(calendar.Official(), Draft{Channel: rules.Tender, Start: start}, other)
+	_, err = MakePlan(calendar.Official(), Draft{Channel: rules.Tender, Start: start}, other)
 	require.ErrorIs(t, err, &rules.Error{Code: rules.CodeFigureUnknown})
 }

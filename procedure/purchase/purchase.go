@@ -30,12 +30,12 @@ var schema []byte
 var ui []byte
 
 var (
-	buyer     = procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtInitiator}
-	head      = procedure.Seat{Role: procedure.StreetHead, Where: procedure.AtInitiator}
-	counsel   = procedure.Seat{Role: procedure.StreetCounsel, Where: procedure.AtInitiator}
-	reviewers = procedure.Seat{Role: procedure.PurchaseReview, Where: procedure.AtInitiator}
-	finance   = procedure.Seat{Role: procedure.PurchaseOffice, Where: procedure.AtDistrict}
-	served    = procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtCommunities}
+	buyer              = procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtInitiator}
+	head               = procedure.Seat{Role: procedure.StreetHead, Where: procedure.AtInitiator}
+	counsel            = procedure.Seat{Role: procedure.StreetCounsel, Where: procedure.AtInitiator}
+	reviewers          = procedure.Seat{Role: procedure.PurchaseReview, Where: procedure.AtInitiator}
+	finance            = procedure.Seat{Role: procedure.PurchaseOffice, Where: procedure.AtDistrict}
+	communityDirectors = procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtCommunities}
 )
 
 const (
@@ -48,45 +48,45 @@ const (
 	lawSmall   = "政府采购促进中小企业发展管理办法（财库〔2020〕46号）"
 )
 
-func by(text, tag string) procedure.Basis { return procedure.Basis{Text: text, Tag: tag} }
+func newBasis(text, tag string) procedure.Basis { return procedure.Basis{Text: text, Tag: tag} }
 
-func span(figure string, unit calendar.Unit) *procedure.Span {
+func newSpan(figure string, unit calendar.Unit) *procedure.Span {
 	return &procedure.Span{Figure: figure, Unit: unit}
 }
 
 // Workdays returns a period of as many working days as a figure of the rule pack states.
-func Workdays(figure string) *procedure.Span { return span(figure, calendar.Workday) }
+func Workdays(figure string) *procedure.Span { return newSpan(figure, calendar.Workday) }
 
-func done(label, said string) []procedure.Option {
+func submitOptions(label, said string) []procedure.Option {
 	return []procedure.Option{{Answer: procedure.Submit, Label: label, Said: said, Effect: procedure.Forward}}
 }
 
-func publish(label string) []procedure.Option {
+func publishOptions(label string) []procedure.Option {
 	return []procedure.Option{{Answer: procedure.Publish, Label: label, Effect: procedure.Forward}}
 }
 
-func back(label string) procedure.Option {
+func returnOption(label string) procedure.Option {
 	return procedure.Option{Answer: procedure.Return, Label: label, Effect: procedure.Back, Opinion: true}
 }
 
 // datedByPlan is the Undated text of a stage whose day comes from the plan.
-const planned = "按采购计划的日期"
+const datedByPlan = "按采购计划的日期"
 
 // planFields can be changed while no notice is out: when the need is settled, and before a new round.
 var planFields = []string{"agency", "lots", "renewals", "need", "from", "until", "start", "channel", "approval", "reserve", "kept", "kept_small", "kept_why", "ceiling", "no_consortia", "contact"}
 
 // The stages up to the notice of the purchase.
 var (
-	Voices = procedure.Stage{Name: "voices", Title: "社区意见", Segment: "需求", Does: "说明居民对这项服务的需要", Seat: served, Sign: procedure.Collect,
-		Basis:  by(lawDetail+"第十五条：公共服务项目征求社会公众的意见；期限为本平台设定的 7 日", "D"),
-		Within: span("opinions", calendar.Day), RemindDays: 2, EscalateTo: buyer, Silence: procedure.Noted,
+	Voices = procedure.Stage{Name: "voices", Title: "社区意见", Segment: "需求", Does: "说明居民对这项服务的需要", Seat: communityDirectors, Sign: procedure.Collect,
+		Basis:  newBasis(lawDetail+"第十五条：公共服务项目征求社会公众的意见；期限为本平台设定的 7 日", "D"),
+		Within: newSpan("opinions", calendar.Day), RemindDays: 2, EscalateTo: buyer, Silence: procedure.Noted,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "需要这项服务", Said: "需要", Effect: procedure.Forward, Then: []string{"need"}},
 			{Answer: procedure.AgreeIf, Label: "需要，有具体要求", Said: "需要，有要求", Effect: procedure.Forward, Opinion: true, Then: []string{"need"}},
 			{Answer: procedure.Object, Label: "不需要", Said: "不需要", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"need"}},
 		}}
 	Need = procedure.Stage{Name: "need", Title: "需求调查和定稿", Segment: "需求", Does: "完成需求调查，写定采购需求", Seat: buyer, EscalateTo: head,
-		Basis:  by(lawNeed+"第十条、第十一条：面向公众的服务须做需求调查；期限为本平台设定的 20 个工作日", "D"),
+		Basis:  newBasis(lawNeed+"第十条、第十一条：面向公众的服务须做需求调查；期限为本平台设定的 20 个工作日", "D"),
 		Within: Workdays("needing"), RemindDays: 3,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"qualifications", "survey", "asked", "heard"}, Writes: planFields},
 		Options: []procedure.Option{
@@ -94,36 +94,36 @@ var (
 			{Answer: procedure.Abandon, Label: "不再采购", Said: "不再采购", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 	Funding = procedure.Stage{Name: "funding", Title: "预算和实施计划", Segment: "审查", Does: "核对预算，把采购实施计划备案", Seat: finance,
-		Basis:  by(lawBuy+"第三十三条、"+lawDetail+"第二十九条：按批准的预算编制实施计划并备案；期限为本平台设定的 10 个工作日", "D"),
+		Basis:  newBasis(lawBuy+"第三十三条、"+lawDetail+"第二十九条：按批准的预算编制实施计划并备案；期限为本平台设定的 10 个工作日", "D"),
 		Within: Workdays("planning"), RemindDays: 3, EscalateTo: procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict},
 		Options: []procedure.Option{
 			{Answer: procedure.Accept, Label: "预算已落实，计划已备案", Said: "已备案", Effect: procedure.Forward, Then: []string{"counsel"}},
-			back("计划须修改，退回"),
+			returnOption("计划须修改，退回"),
 			{Answer: procedure.Refuse, Label: "没有预算，不得采购", Said: "没有预算", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 	Counsel = procedure.Stage{Name: "counsel", Title: "法律顾问审定", Segment: "审查", Does: "审定合同文本和风险处置措施", Seat: counsel, EscalateTo: head,
-		Basis:  by(lawNeed+"第二十三条、第二十五条：合同文本经法律顾问审定；期限为本平台设定的 5 个工作日", "D"),
+		Basis:  newBasis(lawNeed+"第二十三条、第二十五条：合同文本经法律顾问审定；期限为本平台设定的 5 个工作日", "D"),
 		Within: Workdays("counsel"), RemindDays: 2,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "合同文本可以使用", Said: "已审定", Effect: procedure.Forward, Then: []string{Intent}},
-			back("合同文本须修改，退回"),
+			returnOption("合同文本须修改，退回"),
 		}}
 	Publicity = procedure.Stage{Name: Intent, Title: "采购意向公开", Segment: "审查", Does: "公开采购意向", Seat: buyer, EscalateTo: head,
-		Basis: by("财库〔2020〕10号：原则上不得晚于采购活动开始前 30 日", "X").Of("intent"), Undated: "公开满 30 日才能开始采购，越早越好",
-		Options: publish("公开采购意向")}
+		Basis: newBasis("财库〔2020〕10号：原则上不得晚于采购活动开始前 30 日", "X").WithFigure("intent"), Undated: "公开满 30 日才能开始采购，越早越好",
+		Options: publishOptions("公开采购意向")}
 	General = procedure.Stage{Name: "general", Title: "一般性审查", Segment: "审查", Does: "审查需求和实施计划是否完整、程序是否合规", Seat: reviewers, EscalateTo: head,
-		Basis:  by(lawNeed+"第二十九条、第三十条；期限为本平台设定的 5 个工作日", "D"),
+		Basis:  newBasis(lawNeed+"第二十九条、第三十条；期限为本平台设定的 5 个工作日", "D"),
 		Within: Workdays("review"), RemindDays: 2,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "通过，转入重点审查", Said: "通过", Effect: procedure.Forward, Then: []string{"focused"}},
-			back("没有通过，修改后再审"),
+			returnOption("没有通过，修改后再审"),
 		}}
 	Focused = procedure.Stage{Name: "focused", Title: "重点审查", Segment: "审查", Does: "审查有没有歧视、是否充分竞争、政策是否落实、履约风险", Seat: reviewers, EscalateTo: head,
-		Basis:  by(lawNeed+"第三十一条：面向公众的服务须做重点审查；期限为本平台设定的 5 个工作日", "D"),
+		Basis:  newBasis(lawNeed+"第三十一条：面向公众的服务须做重点审查；期限为本平台设定的 5 个工作日", "D"),
 		Within: Workdays("review"), RemindDays: 2,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "通过，可以采购", Said: "通过", Effect: procedure.Forward, Attachment: true, Then: []string{Start}},
-			back("没有通过，修改后再审"),
+			returnOption("没有通过，修改后再审"),
 		}}
 )
 

@@ -29,8 +29,8 @@ type Offer struct {
 	Tie            int64  `json:"tie,omitempty"`             // its place among equal offers, from 1
 }
 
-// corrections are the grounds on which a price is corrected (财政部令第87号 art. 59).
-var corrections = map[string]string{
+// correctionGrounds are the grounds on which a price is corrected (财政部令第87号 art. 59).
+var correctionGrounds = map[string]string{
 	"summary": "以开标一览表为准", "words": "以大写金额为准", "decimal": "单价的小数点或者百分比明显错位，以总价为准", "unit": "以单价汇总的金额为准",
 }
 
@@ -40,25 +40,25 @@ const fullMarks = 100_00
 // priceIsFinal reports whether the submitted price is the last one: nobody negotiates it.
 func priceIsFinal(c rules.Channel) bool { return c == rules.Tender || c == rules.BelowLimit }
 
-// scored reports whether the offers of a channel are scored. Otherwise the lowest price wins.
-func scored(c rules.Channel) bool { return c == rules.Tender || c == rules.Talks }
+// isScored reports whether the offers of a channel are scored. Otherwise the lowest price wins.
+func isScored(c rules.Channel) bool { return c == rules.Tender || c == rules.Talks }
 
 // scoring returns the form's scoring rules. If a share is reserved for small firms, nothing is deducted from their prices.
 func (f Form) scoring(rule rules.PurchaseRule) rules.Scoring {
-	s := rules.Scoring{Channel: f.Channel, Price: fullMarks, Reserved: f.reserved(), Rounded: rule.Rounded}
-	if f.competes() {
+	s := rules.Scoring{Channel: f.Channel, Price: fullMarks, Reserved: f.isReserved(), Rounded: rule.Rounded}
+	if f.isCompetitive() {
 		s.Deduction, s.ConsortiumDeduction = f.Deduction, f.consortiumRate()
 	}
-	if scored(f.Channel) {
+	if isScored(f.Channel) {
 		s.Price = min(max(f.Weight, 0), 100) * 100
 		s.Criteria = f.criteria(fullMarks - s.Price)
 	}
 	return s
 }
 
-// lowOffers returns the offers that must be explained before the ranking. Struck-out offers are compared too.
-func (f Form) low(rule rules.PurchaseRule) ([]rules.LowOffer, error) {
-	compared := f.prices(func(Offer) bool { return true })
+// checkLowOffers returns the offers that must be explained before the ranking. Struck-out offers are compared too.
+func (f Form) lowOffers(rule rules.PurchaseRule) ([]rules.LowOffer, error) {
+	compared := f.selectOffers(func(Offer) bool { return true })
 	if len(compared) == 0 {
 		return nil, nil
 	}
@@ -66,11 +66,11 @@ func (f Form) low(rule rules.PurchaseRule) ([]rules.LowOffer, error) {
 }
 
 // selectOffers returns the offers within the price limit that include accepts, each under its label.
-func (f Form) prices(include func(Offer) bool) (all []rules.Offer) {
+func (f Form) selectOffers(include func(Offer) bool) (all []rules.Offer) {
 	for _, o := range f.Offers {
 		if include(o) && o.Price <= f.Limit() {
-			small, mixed := f.size(o)
-			all = append(all, rules.Offer{Bidder: f.label(o), Fen: o.Price, Small: small, Mixed: mixed})
+			small, mixed := f.sizeClass(o)
+			all = append(all, rules.Offer{Bidder: f.offerLabel(o), Fen: o.Price, Small: small, Mixed: mixed})
 		}
 	}
 	return all
@@ -78,14 +78,14 @@ func (f Form) prices(include func(Offer) bool) (all []rules.Offer) {
 
 var decimal = regexp.MustCompile(`^\d{1,6}(\.\d{1,2})?$`)
 
-// score ranks the valid offers by total and price; equal ones share a rank.
-func (f Form) score(rule rules.PurchaseRule) ([]rules.Scored, error) {
-	valid := f.prices(func(o Offer) bool { return !o.Void })
+// scoreOffers ranks the valid offers by total and price; equal ones share a rank.
+func (f Form) scoreOffers(rule rules.PurchaseRule) ([]rules.Scored, error) {
+	valid := f.selectOffers(func(o Offer) bool { return !o.Void })
 	if len(valid) == 0 {
 		return nil, nil
 	}
 	s := f.scoring(rule)
-	other, err := f.beside(s, valid)
+	other, err := f.nonPriceScores(s, valid)
 	if err != nil {
 		return nil, err
 	}
@@ -94,23 +94,23 @@ func (f Form) score(rule rules.PurchaseRule) ([]rules.Scored, error) {
 
 // Ranked returns the valid offers, the best first, with ties broken as the report says.
 func (f Form) Ranked(rule rules.PurchaseRule) ([]rules.Scored, error) {
-	ranked, err := f.score(rule)
+	ranked, err := f.scoreOffers(rule)
 	if err != nil {
 		return nil, err
 	}
 	return f.breakTies(ranked)
 }
 
-// order is the ranking in words: 1. 丙 912,000.00 元，93.55 分.
-func (f Form) order(rule rules.PurchaseRule, ranked []rules.Scored) string {
+// rankingText is the ranking in words: 1. 丙 912,000.00 元，93.55 分.
+func (f Form) rankingText(rule rules.PurchaseRule, ranked []rules.Scored) string {
 	var lines []string
-	tied := f.tied(rule)
+	tied := f.tiedLabels(rule)
 	for _, r := range ranked {
 		line := fmt.Sprintf("%d. %s %s 元", r.Rank, r.Bidder, rules.Yuan(r.Fen))
-		if scored(f.Channel) {
+		if isScored(f.Channel) {
 			line += "，" + r.TotalShown + " 分"
 		}
-		if ground := corrections[f.offerOf(r.Bidder).Correction]; ground != "" {
+		if ground := correctionGrounds[f.offerByLabel(r.Bidder).Correction]; ground != "" {
 			line += "（报价经修正：" + ground + "）"
 		}
 		if slices.Contains(tied, r.Bidder) {
@@ -122,7 +122,7 @@ func (f Form) order(rule rules.PurchaseRule, ranked []rules.Scored) string {
 }
 
 // meanPoints divides the sum points among n members; nil if points is no number or n is 0.
-func mean(points string, n int) *big.Rat {
+func meanPoints(points string, n int) *big.Rat {
 	if !decimal.MatchString(points) || n == 0 {
 		return nil
 	}

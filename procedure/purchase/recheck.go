@@ -22,10 +22,10 @@ func (i intake) Recheck(ctx context.Context, number, stage string) (procedure.Fi
 	if err != nil || r == nil || r.Form.IsLot() || r.Form.IsRenewal() {
 		return nil, err
 	}
-	return RecheckTotal(ctx, i.Reads, r.Filed, r.Form.bought(number))
+	return RecheckTotal(ctx, i.Reads, r.Filed, r.Form.asBought(number))
 }
 
-func (f Form) bought(number string) rules.Bought {
+func (f Form) asBought(number string) rules.Bought {
 	return rules.Bought{Number: number, Item: f.Item, Day: f.Start.String(), Budget: f.Budget, BudgetYear: f.From.Year, Channel: f.Channel,
 		Approved: rules.NamesApproval(f.Approval)}
 }
@@ -52,7 +52,7 @@ func RecheckTotal(ctx context.Context, r purchasing.Reads, filed procedure.Filed
 		choice, _ := rules.ChooseChannel(p, others, pack.Limits()) // a purchase that cannot be counted has no total
 		return choice
 	}
-	others, err := i.earlier(ctx, who)
+	others, err := i.listEarlier(ctx, who)
 	if err != nil {
 		return nil, err
 	}
@@ -80,18 +80,18 @@ func RecheckTotal(ctx context.Context, r purchasing.Reads, filed procedure.Filed
 // ListOwn is ListEarlier without the units merged into the filer's. What was lawful for each of two buyers stays so after a
 // merger.
 func ListOwn(ctx context.Context, r purchasing.Reads, who procedure.Filer) ([]rules.Bought, error) {
-	return intake{unmerged{r}}.earlier(ctx, who)
+	return intake{readsWithoutMerges{r}}.listEarlier(ctx, who)
 }
 
-type unmerged struct{ purchasing.Reads }
+type readsWithoutMerges struct{ purchasing.Reads }
 
 // MergedInto implements procedure.Merges.
-func (unmerged) MergedInto(context.Context, string) ([]string, error) { return nil, nil }
+func (readsWithoutMerges) MergedInto(context.Context, string) ([]string, error) { return nil, nil }
 
 // listPreceding returns those of numbers that the filer's own unit buys below the limit and that take precedence over the filer's
 // case: contracts, cases filed earlier, and fully approved cases.
 func (i intake) listPreceding(ctx context.Context, who procedure.Filer, filed time.Time, numbers []string) ([]rules.Bought, error) {
-	all, err := intake{unmerged(i)}.earlier(ctx, who)
+	all, err := intake{readsWithoutMerges(i)}.listEarlier(ctx, who)
 	if err != nil {
 		return nil, err
 	}

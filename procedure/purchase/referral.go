@@ -16,8 +16,8 @@ import (
 
 // ListEarlier returns the other purchases of the filer's unit and the units merged into it, from all cases and the contract
 // ledger.
-func Earlier(ctx context.Context, r purchasing.Reads, who procedure.Filer) ([]rules.Bought, error) {
-	return intake{r}.earlier(ctx, who)
+func ListEarlier(ctx context.Context, r purchasing.Reads, who procedure.Filer) ([]rules.Bought, error) {
+	return intake{r}.listEarlier(ctx, who)
 }
 
 // Refer returns the referral to another procedure's form, with those of the values that are filled in.
@@ -30,7 +30,7 @@ func Refer(kind procedure.Kind, label string, values map[string]any) *procedure.
 func referToSmall(f Form, c Context) []procedure.Finding {
 	k := checker{Context: c, form: f}
 	k.form.Item = cmp.Or(strings.TrimSpace(f.Item), "未填") // the sum alone is enough for the advice
-	choice, err := k.choice()
+	choice, err := k.allowedChannels()
 	if err != nil || f.Origin != nil || !slices.Contains(choice.Open, rules.BelowLimit) {
 		return nil
 	}

@@ -22,7 +22,7 @@ const WaitRenewal = "renewal"
 // Appraisal decides during the running year whether to renew. A renewal is a new case that begins with the other two stages.
 var (
 	Appraisal = procedure.Stage{Name: "renewal_appraisal", Title: "续签考核", Segment: "履约", Does: "考核本年度的服务，决定是否续签", Seat: buyer, EscalateTo: head,
-		Basis:  by("本平台设定：公告载明可以续签的，考核合格、预算落实以后一年一签；期限为 10 个工作日", "D"),
+		Basis:  newBasis("本平台设定：公告载明可以续签的，考核合格、预算落实以后一年一签；期限为 10 个工作日", "D"),
 		Within: Workdays("acceptance"), RemindDays: 2,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "考核合格，办理续签", Said: "考核合格，续签", Effect: procedure.Forward, Opinion: true,
@@ -31,7 +31,7 @@ var (
 				After: "本年度的合同照常履行到期满；还需要这项服务的，另行采购"},
 		}}
 	RenewalTerms = procedure.Stage{Name: "renewal_terms", Title: "续签的期限和预算", Segment: "审查", Does: "核对下一年度的服务期限，填写预算", Seat: buyer, EscalateTo: head,
-		Basis:  by(lawBuy+"第三十三条：按批准的预算执行；期限为本平台设定的 5 个工作日", "D"),
+		Basis:  newBasis(lawBuy+"第三十三条：按批准的预算执行；期限为本平台设定的 5 个工作日", "D"),
 		Within: Workdays("review"), RemindDays: 2,
 		Editing: procedure.Editing{Corrects: true, Writes: []string{"from", "until", "budget", "budget_line"}},
 		Options: []procedure.Option{
@@ -39,11 +39,11 @@ var (
 			{Answer: procedure.Abandon, Label: "不再续签", Said: "不再续签", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 	RenewalFunding = procedure.Stage{Name: "renewal_funding", Title: "续签预算核对", Segment: "审查", Does: "核对下一年度的预算", Seat: finance,
-		Basis:  by(lawBuy+"第三十三条：按批准的预算执行；期限为本平台设定的 10 个工作日", "D"),
+		Basis:  newBasis(lawBuy+"第三十三条：按批准的预算执行；期限为本平台设定的 10 个工作日", "D"),
 		Within: Funding.Within, RemindDays: 3, EscalateTo: Funding.EscalateTo,
 		Options: []procedure.Option{
 			{Answer: procedure.Accept, Label: "预算已落实，可以续签", Said: "预算已落实", Effect: procedure.Forward, Then: []string{Signed}},
-			back("须修改，退回"),
+			returnOption("须修改，退回"),
 			{Answer: procedure.Refuse, Label: "没有预算，不得续签", Said: "没有预算", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 )
@@ -51,24 +51,24 @@ var (
 // RenewalSignature is Signature in a renewal, which has no notice to count from and no other candidate.
 func RenewalSignature() procedure.Stage {
 	s := Signature
-	s.Basis, s.Within, s.Clock = by("本平台设定：在下一年度的服务开始以前签订", "D"), nil, ""
+	s.Basis, s.Within, s.Clock = newBasis("本平台设定：在下一年度的服务开始以前签订", "D"), nil, ""
 	s.Options = []procedure.Option{s.Options[0],
 		{Answer: Declined, Label: "没有签成，不再续签", Said: "没有签成", Effect: procedure.Stop, Opinion: true, Danger: true, After: "本件结束；还需要这项服务的，另行采购"}}
 	return s
 }
 
 // IsRenewal reports whether the form is that of a later year of a service.
-func (f Form) IsRenewal() bool { return f.year() > 1 }
+func (f Form) IsRenewal() bool { return f.serviceYear() > 1 }
 
-// year is which year of the service the contract is for, from 1.
-func (f Form) year() int {
+// serviceYear is which year of the service the contract is for, from 1.
+func (f Form) serviceYear() int {
 	if f.Origin == nil {
 		return 1
 	}
 	return max(f.Origin.Year, 1)
 }
 
-func (f Form) lastDay(pack rules.Pack) calendar.Date {
+func (f Form) lastRenewableDay(pack rules.Pack) calendar.Date {
 	since := f.From
 	if f.IsRenewal() {
 		since = f.Origin.Since
@@ -76,19 +76,19 @@ func (f Form) lastDay(pack rules.Pack) calendar.Date {
 	return since.AddMonths(int(pack.Figures["term_long"].Value)).AddDays(-1)
 }
 
-func (f Form) renewable(pack rules.Pack) bool {
-	return f.year() <= f.Renewals && f.Until.Before(f.lastDay(pack))
+func (f Form) canRenew(pack rules.Pack) bool {
+	return f.serviceYear() <= f.Renewals && f.Until.Before(f.lastRenewableDay(pack))
 }
 
 // RenewalText says in a notice or a contract whether the contract may be renewed, and which one it renews; empty: neither.
 func (f Form) RenewalText() string {
 	const terms = "考核合格、预算落实的，可以与同一供应商续签，一年一签，价格不高于成交价"
-	left := f.Renewals - f.year() + 1
+	left := f.Renewals - f.serviceYear() + 1
 	switch {
 	case f.IsRenewal() && left > 0:
-		return fmt.Sprintf("本合同是 %s 成交以后第 %d 年的续签合同。%s，还可以续签 %d 次。", f.Origin.Awarded, f.year(), terms, left)
+		return fmt.Sprintf("本合同是 %s 成交以后第 %d 年的续签合同。%s，还可以续签 %d 次。", f.Origin.Awarded, f.serviceYear(), terms, left)
 	case f.IsRenewal():
-		return fmt.Sprintf("本合同是 %s 成交以后第 %d 年的续签合同，期满以后不再续签。", f.Origin.Awarded, f.year())
+		return fmt.Sprintf("本合同是 %s 成交以后第 %d 年的续签合同，期满以后不再续签。", f.Origin.Awarded, f.serviceYear())
 	case left > 0:
 		return fmt.Sprintf("%s，最多续签 %d 次。", terms, left)
 	}
@@ -96,7 +96,7 @@ func (f Form) RenewalText() string {
 }
 
 // checkRenewals checks the announced renewals: yearly contracts, for a steady service, within the longest term.
-func (k *checker) renewals() {
+func (k *checker) checkRenewals() {
 	f, longest := k.form, k.figure("term_long")
 	most := int(longest/monthsInYear) - 1
 	switch {
@@ -108,16 +108,16 @@ func (k *checker) renewals() {
 	case !f.From.IsZero() && !f.Until.Before(f.From.AddMonths(monthsInYear)):
 		k.Block("purchase.renewals", "until", "续签的项目一年一签：服务期限和预算只填第一年的，最晚到%s", f.From.AddMonths(monthsInYear).AddDays(-1).Long())
 	default:
-		k.methodOfAllYears()
+		k.checkChannelForAllYears()
 	}
 }
 
 // checkChannelForAllYears warns if the budget of all years would need another method. No national rule says which sum counts.
-func (k *checker) methodOfAllYears() {
+func (k *checker) checkChannelForAllYears() {
 	all := *k
 	all.WholeBudget = cmp.Or(k.WholeBudget, k.form.Budget) * int64(k.form.Renewals+1)
-	one, errOne := k.choice()
-	years, errYears := all.choice()
+	one, errOne := k.allowedChannels()
+	years, errYears := all.allowedChannels()
 	if errOne == nil && errYears == nil && one.Check(k.form.Channel) == nil && years.Check(k.form.Channel) != nil {
 		k.Warn("purchase.renewals_sum", "renewals", "采购方式是按一年的预算定的。%d 年合计 %s 元，按合计计算就不能用这种方式：请向财政部门确认本地按哪个数计算",
 			k.form.Renewals+1, rules.Yuan(all.WholeBudget))
@@ -128,11 +128,11 @@ func (k *checker) methodOfAllYears() {
 func (i intake) renewalForm(ctx context.Context, r *Record) (Form, error) {
 	f := r.Form
 	pack := r.State.pack
-	won, found := f.winner(r.State.rule, r.State.Result())
-	if !found || !r.State.Contracted || !f.renewable(pack) {
+	won, found := f.winningOffer(r.State.rule, r.State.Result())
+	if !found || !r.State.Contracted || !f.canRenew(pack) {
 		return f, procedure.Errorf(procedure.Conflict, "purchase.renewal", "这份合同不能续签。")
 	}
-	sealed, err := i.sealedOffers(ctx, r)
+	sealed, err := i.loadOpenedOffers(ctx, r)
 	if err != nil {
 		return f, err
 	}
@@ -144,14 +144,14 @@ func (i intake) renewalForm(ctx context.Context, r *Record) (Form, error) {
 	if at := f.firmOf(won).Find(f.bidderFirms()); len(at) == 1 {
 		bidder = f.Bidders[at[0]]
 	}
-	origin.Year, bidder.Code = f.year()+1, firm.Code
+	origin.Year, bidder.Code = f.serviceYear()+1, firm.Code
 	next := f
 	next.Origin, next.Title = &origin, fmt.Sprintf("%s（第 %d 年续签）", origin.Title, origin.Year)
-	next.Bidders, next.Awardee = []Bidder{bidder}, f.awardee(r.State.StaleAwardee)
+	next.Bidders, next.Awardee = []Bidder{bidder}, f.currentAwardee(r.State.StaleAwardee)
 	next.Offers = []Offer{{Name: bidder.Name, Code: firm.Code, Price: won.Price, Small: won.Small, Declared: won.Declared}}
 	next.Deposit, next.Ceiling, next.Kept, next.KeptSmall, next.Agency = 0, 0, 0, 0, Agency{}
 	next.ContractNo, next.From = "", f.Until.AddDays(1)
-	next.Until = slices.MinFunc([]calendar.Date{next.From.AddMonths(monthsInYear).AddDays(-1), f.lastDay(pack)}, calendar.Date.Compare)
+	next.Until = slices.MinFunc([]calendar.Date{next.From.AddMonths(monthsInYear).AddDays(-1), f.lastRenewableDay(pack)}, calendar.Date.Compare)
 	return next, nil
 }
 
@@ -170,24 +170,24 @@ func (f Form) renewedOffer() (Offer, bool) {
 	return o, true
 }
 
-func (k *checker) renewalTerms() {
+func (k *checker) checkRenewalTerms() {
 	f := k.form
-	k.term()
-	k.renewedTerm()
+	k.checkServiceTerm()
+	k.checkRenewalPeriod()
 	if f.From.Before(k.Today) {
-		k.Block("purchase.term_early", "from", "服务不能在签订合同以前开始（%s）：请把服务开始改到今天以后", contractFirst)
+		k.Block("purchase.term_early", "from", "服务不能在签订合同以前开始（%s）：请把服务开始改到今天以后", lawContractFirst)
 	}
 	k.RequireText("budget_line", "预算项目", f.BudgetLine, 80)
-	k.ruled("budget", rules.CheckMoney("预算金额", f.Budget))
+	k.blockOnRuleError("budget", rules.CheckMoney("预算金额", f.Budget))
 	if len(f.Offers) > 0 && f.Budget < f.Offers[0].Price {
 		k.Warn("purchase.renewal_budget", "budget", "预算低于成交价 %s 元：续签的价格不能超过预算，须先与供应商商定", rules.Yuan(f.Offers[0].Price))
 	}
 }
 
 // checkRenewalPeriod limits a renewal to one year after the previous contract, and all years to the longest term.
-func (k *checker) renewedTerm() {
+func (k *checker) checkRenewalPeriod() {
 	f := k.form
-	switch last := f.lastDay(k.Pack); {
+	switch last := f.lastRenewableDay(k.Pack); {
 	case f.From.IsZero() || f.Until.IsZero():
 	case !f.From.After(k.PreviousUntil):
 		k.Block("purchase.renewal_term", "from", "上一年度的合同到%s才期满，续签的服务最早从第二天开始", k.PreviousUntil.Long())
@@ -199,13 +199,13 @@ func (k *checker) renewedTerm() {
 }
 
 // checkRenewalContract checks that a renewal is signed after its budget is confirmed, within that and the awarded price.
-func (k *checker) renewedContract() {
+func (k *checker) checkRenewalContract() {
 	f := k.form
 	o, found := f.renewedOffer()
 	if !f.IsRenewal() || !found {
 		return
 	}
-	k.renewedTerm()
+	k.checkRenewalPeriod()
 	if funded := k.Days[RenewalFunding.Name]; !f.SignedOn.IsZero() && f.SignedOn.Before(funded) {
 		k.Block("purchase.signed_on", "signed_on", "预算在%s才落实，合同不能在此以前签订。日期写错的请改正；提前签了的，请双方重新签署", funded.Long())
 	}
@@ -223,7 +223,7 @@ func (i intake) loadPreviousYear(ctx context.Context, _ Form, c *Context) error 
 	if !c.Stored.IsRenewal() {
 		return nil
 	}
-	previous, err := i.record(ctx, c.Stored.Origin.Case)
+	previous, err := i.requireRecord(ctx, c.Stored.Origin.Case)
 	if err != nil {
 		return err
 	}
@@ -233,8 +233,8 @@ func (i intake) loadPreviousYear(ctx context.Context, _ Form, c *Context) error 
 
 // refuseRenewal refuses the first answer of s, which renews, if the case's contract was terminated or failed its last acceptance.
 // The message recommends the second answer.
-func (i intake) refusedRenewal(ctx context.Context, number string, s procedure.Stage) (map[procedure.Answer]*procedure.Error, error) {
-	r, err := i.record(ctx, number)
+func (i intake) refuseRenewal(ctx context.Context, number string, s procedure.Stage) (map[procedure.Answer]*procedure.Error, error) {
+	r, err := i.requireRecord(ctx, number)
 	if err != nil {
 		return nil, err
 	}
@@ -262,13 +262,13 @@ func (f Form) renewalPlan(cal *calendar.Calendar, done map[string]calendar.Date)
 	}
 	return procedure.DayPlan{Calendar: cal.Version(), Findings: []procedure.Finding{}, Steps: []procedure.DayStep{
 		{Key: Signed, Stage: Signed, Title: "签订续签合同", Day: signing, Basis: RenewalSignature().Basis},
-		{Key: WaitBegin, Title: "服务开始", Day: f.From, Basis: by("合同约定", "D")},
+		{Key: WaitBegin, Title: "服务开始", Day: f.From, Basis: newBasis("合同约定", "D")},
 	}}
 }
 
 // renewalStep returns the step at which the renewal appraisal opens, if there will be one.
 func (f Form) renewalStep(pack rules.Pack) []procedure.DayStep {
-	if !f.renewable(pack) || len(f.Lots) > 0 || !f.TerminatedOn.IsZero() {
+	if !f.canRenew(pack) || len(f.Lots) > 0 || !f.TerminatedOn.IsZero() {
 		return nil
 	}
 	lead := pack.Figures["renewal_lead"]

@@ -22,17 +22,17 @@ const (
 )
 
 // isReserved reports whether a share is reserved for small firms, so that their prices get no deduction.
-func (f Form) reserved() bool {
+func (f Form) isReserved() bool {
 	if f.Reserve == "" {
 		return f.Deduction == 0
 	}
 	return f.Reserve != KeptOpen
 }
 
-// competes reports whether suppliers compete under the law on government procurement.
-func (f Form) competes() bool { return slices.Contains(competing, f.Channel) }
+// isCompetitive reports whether suppliers compete under the law on government procurement.
+func (f Form) isCompetitive() bool { return slices.Contains(competitiveChannels, f.Channel) }
 
-func (f Form) passed() (n int64) {
+func (f Form) countQualified() (n int64) {
 	for _, b := range f.Bidders {
 		if b.Passed {
 			n++
@@ -42,82 +42,82 @@ func (f Form) passed() (n int64) {
 }
 
 // hadTooFewForReserve reports whether the last opening had too few qualified bidders for a reserved purchase.
-func (f Form) deserted(rule rules.PurchaseRule) bool {
-	return len(f.Bidders) > 0 && rule.CheckReserved(f.passed()) != nil
+func (f Form) hadTooFewForReserve(rule rules.PurchaseRule) bool {
+	return len(f.Bidders) > 0 && rule.CheckReserved(f.countQualified()) != nil
 }
 
 // checkReserve requires a share for small and medium firms, or a reason for none, in a competitive purchase.
-func (k *checker) reserve() {
+func (k *checker) checkReserve() {
 	f := k.form
-	choice, err := k.choice()
-	if err != nil || !f.competes() {
+	choice, err := k.allowedChannels()
+	if err != nil || !f.isCompetitive() {
 		return
 	}
 	switch f.Reserve {
 	case KeptWhole:
 		k.Warn("purchase.reserve_excludes", "reserve", "专门面向中小企业的，社会组织、事业单位不能参加，也不能加入联合体。希望它们参加的，请选择不预留并写明理由（%s第二条、第六条）", lawSmall)
-		k.ruled("reserve", k.rule.CheckReserve(f.Budget, f.Budget, f.KeptSmall, "", choice.Limits), "reserve_share")
+		k.blockOnRuleError("reserve", k.rule.CheckReserve(f.Budget, f.Budget, f.KeptSmall, "", choice.Limits), "reserve_share")
 	case KeptPart:
 		k.Warn("purchase.reserve_excludes", "reserve", "社会组织、事业单位不是中小企业，不能承接预留的部分（%s第二条）", lawSmall)
-		k.ruled("kept", k.rule.CheckReserve(f.Budget, f.Kept, f.KeptSmall, "", choice.Limits), "reserve_share")
+		k.blockOnRuleError("kept", k.rule.CheckReserve(f.Budget, f.Kept, f.KeptSmall, "", choice.Limits), "reserve_share")
 	case KeptOpen:
-		k.ruled("kept_why", k.rule.CheckReserve(f.Budget, 0, 0, f.KeptWhy, choice.Limits), "reserve_share")
+		k.blockOnRuleError("kept_why", k.rule.CheckReserve(f.Budget, 0, 0, f.KeptWhy, choice.Limits), "reserve_share")
 	default:
 		k.Block("form.required", "reserve", "请选择是否给中小企业预留份额（%s第七条、第八条）", lawSmall)
 	}
 }
 
-func (f Form) smallOnly() bool { return f.Reserve == KeptWhole && f.competes() }
+func (f Form) isForSmallFirmsOnly() bool { return f.Reserve == KeptWhole && f.isCompetitive() }
 
 // reserveExclusion returns why the reservation for small firms excludes a bidder; empty if it does not.
-func (f Form) reservedAgainst(b Bidder) string {
-	if !f.smallOnly() {
+func (f Form) reserveExclusion(b Bidder) string {
+	if !f.isForSmallFirmsOnly() {
 		return ""
 	}
-	return purchasing.ReservedAgainst(b.firms())
+	return purchasing.ReserveExclusion(b.firms())
 }
 
-// smallClaim checks the size claimed for a valid offer against the credit codes of its firms.
-func (k *checker) smallClaim(o Offer, b Bidder) {
+// checkSizeClaim checks the size claimed for a valid offer against the credit codes of its firms.
+func (k *checker) checkSizeClaim(o Offer, b Bidder) {
 	const code = "purchase.not_small"
-	f, name := k.form, k.form.label(o)
-	if o.Void || !f.competes() {
+	f, name := k.form, k.form.offerLabel(o)
+	if o.Void || !f.isCompetitive() {
 		return
 	}
-	b = k.recorded(b)
+	b = k.withOnlineOffer(b)
 	b.Code = cmp.Or(b.Code, o.Code)
 	share := smallShare(b.Members)
-	switch why, kind := f.reservedAgainst(b), identity.NonEnterprise(b.Code); {
+	switch why, kind := f.reserveExclusion(b), identity.NonEnterpriseKind(b.Code); {
 	case why != "":
 		k.Block(code, "offers", "%s。请给%s勾选「响应无效」并写明理由", why, name)
 	case len(b.Members) > 0 && o.Small && share < 100:
 		k.Block(code, "offers", "%s不是各方都是小微企业，不能勾选「小微企业」（%s第四条）。它的价格扣除由系统按开标时登记的份额计算", name, lawSmall)
-	case len(b.Members) > 0 && share >= consortiumShare() && !f.reserved() && strings.TrimSpace(o.Declared) == "":
+	case len(b.Members) > 0 && share >= minSmallShare() && !f.isReserved() && strings.TrimSpace(o.Declared) == "":
 		k.Warn("purchase.declaration", "offers", "%s的小微企业份额是 %d%%，但没有填写《中小企业声明函》，不给价格扣除；提交了的，请填写", name, share)
-	case len(b.Members) > 0 || !o.Small && !f.smallOnly():
+	case len(b.Members) > 0 || !o.Small && !f.isForSmallFirmsOnly():
 	case b.Code == "":
 		k.Warn("purchase.small_code", "offers", "%s声明是中小企业：请填写它的统一社会信用代码", name)
 		k.Doubt("purchase.small_code", "offers", "有按中小企业对待的供应商没有信用代码，系统无法核对它是不是企业")
 	case kind != "":
 		k.Block(code, "offers", "%s是%s，不是企业，不享受价格扣除：请不要勾选「小微企业」（%s第二条）", name, kind, lawSmall)
-	case !identity.Enterprise(b.Code):
+	case !identity.IsEnterprise(b.Code):
 		k.Warn(code, "offers", "%s的统一社会信用代码不是企业或者个体工商户的：请按采购文件核对它能不能算作中小企业（%s第二条）", name, lawSmall)
 	}
 }
 
 // proposeVerdict adds to a proposed offer what is on record: its members' declarations, and why it is invalid.
 func (k *checker) proposeVerdict(offer map[string]any, b Bidder) {
-	if declared := declaredByMembers(b.Members); declared != "" {
+	if declared := memberSizeDeclaration(b.Members); declared != "" {
 		offer["declared"], offer["small"] = declared, smallShare(b.Members) == 100
 	}
 	price, _ := offer["price"].(int64)
-	if why := cmp.Or(k.form.overLimit(price), k.form.reservedAgainst(b)); why != "" {
+	if why := cmp.Or(k.form.overLimitReason(price), k.form.reserveExclusion(b)); why != "" {
 		offer["void"], offer["proof"] = true, why
 	}
 }
 
 // checkSizeDeclarations requires a 中小企业声明函 of each valid offer that counts as small. It is published with the result.
-func (k *checker) declarations() {
+func (k *checker) checkSizeDeclarations() {
 	for _, o := range k.form.Offers {
 		if !o.Void && (o.Small || k.form.Reserve == KeptWhole) && strings.TrimSpace(o.Declared) == "" {
 			k.Block("purchase.declaration", "offers", "请填写%s的《中小企业声明函》，成交后随结果公布（%s第十一条、第十三条）", o.Name, lawSmall)

@@ -23,11 +23,11 @@ var scoringFields = []string{"weight", "deduction", "criteria"}
 // noticeScoringFields are scoringFields and the rate that only a notice or its correction sets.
 var noticeScoringFields = append([]string{"consortium_deduction"}, scoringFields...)
 
-func (f Form) statesScoring() bool {
-	if scored(f.Channel) {
+func (f Form) hasOwnScoring() bool {
+	if isScored(f.Channel) {
 		return f.Weight != 0 || f.Deduction != 0 || len(f.Criteria) > 0
 	}
-	return f.competes() && (f.Deduction != 0 || f.Reserve == KeptWhole || f.Reserve == KeptPart)
+	return f.isCompetitive() && (f.Deduction != 0 || f.Reserve == KeptWhole || f.Reserve == KeptPart)
 }
 
 // withDefaultScoring is the form with the scoring rules of a notice that states none.
@@ -41,7 +41,7 @@ func (f Form) withDefaultScoring(rule rules.PurchaseRule, pack rules.Pack) Form 
 
 func (f Form) scoringText() string {
 	text := "符合要求的供应商中，报价最低的成交"
-	if scored(f.Channel) {
+	if isScored(f.Channel) {
 		text = fmt.Sprintf("综合评分，满分 100 分，其中价格 %d 分", f.Weight)
 		for _, c := range f.Criteria {
 			text += fmt.Sprintf("，%s %d 分", c.Name, c.Most)
@@ -51,64 +51,64 @@ func (f Form) scoringText() string {
 		text += fmt.Sprintf("；小微企业的报价扣除 %d%% 后参加评审", f.Deduction)
 	}
 	if rate := f.consortiumRate(); rate > 0 {
-		text += fmt.Sprintf("；联合体各方都是小微企业的视同小微企业，其他联合体中小微企业的合同份额占 %d%% 以上的，报价扣除 %d%% 后参加评审", consortiumShare(), rate)
+		text += fmt.Sprintf("；联合体各方都是小微企业的视同小微企业，其他联合体中小微企业的合同份额占 %d%% 以上的，报价扣除 %d%% 后参加评审", minSmallShare(), rate)
 	}
 	return text
 }
 
 // publishedScoringText states the scoring rules as a notice does; empty if the purchase is not competitive.
-func (f Form) publishedScoring(s State) string {
+func (f Form) publishedScoringText(s State) string {
 	switch {
-	case !f.competes():
+	case !f.isCompetitive():
 		return ""
-	case f.statesScoring():
+	case f.hasOwnScoring():
 		return f.scoringText() + "。"
 	}
 	return "见采购文件。采购文件没有写明的：" + f.withDefaultScoring(s.rule, s.pack).scoringText() + "。"
 }
 
 // scoringParagraph returns publishedScoringText under its heading.
-func (f Form) scoringNotice(s State) string {
-	if !f.competes() {
+func (f Form) scoringParagraph(s State) string {
+	if !f.isCompetitive() {
 		return ""
 	}
-	return "【评审办法】" + f.publishedScoring(s)
+	return "【评审办法】" + f.publishedScoringText(s)
 }
 
-func (k *checker) scoringToPublish() {
-	k.consortiumTerms()
+func (k *checker) checkScoringToPublish() {
+	k.checkConsortiumDeduction()
 	switch f := k.form; {
-	case f.statesScoring():
-		k.lawfulScoring()
-	case f.competes():
+	case f.hasOwnScoring():
+		k.checkScoringIsLawful()
+	case f.isCompetitive():
 		k.Warn("purchase.scoring_default", k.scoringField(), "请按采购文件填写评审办法，开标以后不能再改。不填的，公告按本平台的默认办法公布：%s",
 			f.withDefaultScoring(k.rule, k.Pack).scoringText())
 	}
 }
 
 func (k *checker) scoringField() string {
-	if scored(k.form.Channel) {
+	if isScored(k.form.Channel) {
 		return "weight"
 	}
 	return "deduction"
 }
 
-func (k *checker) lawfulScoring() {
+func (k *checker) checkScoringIsLawful() {
 	f := k.form
 	f.ConsortiumDeduction = 0 // checkConsortiumDeduction reports it at its own field
 	switch {
-	case scored(f.Channel):
-		k.ruled("weight", k.rule.CheckScoring(f.scoring(k.rule)))
-	case f.competes():
-		k.ruled("deduction", k.rule.CheckDeduction(f.scoring(k.rule)))
+	case isScored(f.Channel):
+		k.blockOnRuleError("weight", k.rule.CheckScoring(f.scoring(k.rule)))
+	case f.isCompetitive():
+		k.blockOnRuleError("deduction", k.rule.CheckDeduction(f.scoring(k.rule)))
 	}
 }
 
 // checkScoringAsPublished checks the report's scoring rules, and returns false if they differ from the published ones.
-func (k *checker) scoringAsPublished() bool {
+func (k *checker) checkScoringAsPublished() bool {
 	f, published := k.form, k.Stored
-	k.lawfulScoring()
-	if !k.ScoringPublished || !published.statesScoring() {
+	k.checkScoringIsLawful()
+	if !k.ScoringPublished || !published.hasOwnScoring() {
 		return true
 	}
 	sameCriterion := func(a, b purchasing.Criterion) bool {
@@ -116,11 +116,11 @@ func (k *checker) scoringAsPublished() bool {
 	}
 	field := ""
 	switch {
-	case scored(f.Channel) && f.Weight != published.Weight:
+	case isScored(f.Channel) && f.Weight != published.Weight:
 		field = "weight"
 	case f.Deduction != published.Deduction:
 		field = "deduction"
-	case scored(f.Channel) && !slices.EqualFunc(f.Criteria, published.Criteria, sameCriterion):
+	case isScored(f.Channel) && !slices.EqualFunc(f.Criteria, published.Criteria, sameCriterion):
 		field = "criteria"
 	default:
 		return true
@@ -143,30 +143,30 @@ func (i intake) LockedFields(ctx context.Context, number, stage string) ([]strin
 		}
 		return nil, err
 	}
-	if err != nil || r == nil || !r.State.ScoringPublished || !r.Form.statesScoring() {
+	if err != nil || r == nil || !r.State.ScoringPublished || !r.Form.hasOwnScoring() {
 		return []string{"ranking"}, err
 	}
 	return append([]string{"ranking"}, scoringFields...), nil
 }
 
 // checkLateScoring blocks scoring rules entered after the opening if they rank differently from the published default.
-func (k *checker) lateScoring() {
+func (k *checker) checkLateScoring() {
 	f := k.form
 	switch {
-	case !f.competes() || k.ScoringPublished && k.Stored.statesScoring():
+	case !f.isCompetitive() || k.ScoringPublished && k.Stored.hasOwnScoring():
 		return
 	case !k.ScoringPublished:
 		k.Warn("purchase.scoring_late", k.scoringField(), "本次采购的公告里没有评审办法，系统无法核对：填写的须与采购文件一致（%s）", scoringLaw)
 		return
 	}
 	fallback := f.withDefaultScoring(k.rule, k.Pack)
-	entered, err := f.score(k.rule)
-	k.ruled("offers", err)
+	entered, err := f.scoreOffers(k.rule)
+	k.blockOnRuleError("offers", err)
 	if err != nil {
 		return
 	}
 	published, err := f.rescore(k.rule, fallback.scoring(k.rule))
-	k.ruled("offers", err)
+	k.blockOnRuleError("offers", err)
 	if err != nil {
 		return
 	}
@@ -176,7 +176,7 @@ func (k *checker) lateScoring() {
 			order = append(order, fmt.Sprintf("%d. %s", r.Rank, r.Bidder))
 		}
 		ranking := strings.Join(order, "，")
-		if scored(f.Channel) && f.Weight != fallback.Weight {
+		if isScored(f.Channel) && f.Weight != fallback.Weight {
 			ranking = fmt.Sprintf("把价格以外的得分由满分 %d 分折算为 %d 分以后：%s", 100-f.Weight, 100-fallback.Weight, ranking)
 		}
 		k.Block("purchase.scoring_late", k.scoringField(), "发布公告时没有填写评审办法，现在填写的会改变排名，不能采用（%s）。请按公告里的办法评审：%s（%s）；"+
@@ -187,8 +187,8 @@ func (k *checker) lateScoring() {
 // rescore ranks the valid offers under other rules. Marks keep their share of the points beside the price.
 func (f Form) rescore(rule rules.PurchaseRule, under rules.Scoring) ([]rules.Scored, error) {
 	own := f.scoring(rule)
-	valid := f.prices(func(o Offer) bool { return !o.Void })
-	marks, err := f.beside(own, valid)
+	valid := f.selectOffers(func(o Offer) bool { return !o.Void })
+	marks, err := f.nonPriceScores(own, valid)
 	if err != nil {
 		return nil, err
 	}
@@ -205,7 +205,7 @@ func (f Form) rescore(rule rules.PurchaseRule, under rules.Scoring) ([]rules.Sco
 // scoringProposals proposes the previous round's scoring rules for a new notice.
 func (k *checker) scoringProposals() map[string]any {
 	source, proposed := k.Stored, map[string]any{}
-	if !k.form.competes() {
+	if !k.form.isCompetitive() {
 		return proposed
 	}
 	if source.Deduction > 0 && k.form.Reserve != KeptWhole && k.form.Reserve != KeptPart {
@@ -214,10 +214,10 @@ func (k *checker) scoringProposals() map[string]any {
 	if rate := k.consortiumRateToPublish(k.rule.ConsortiumLeast); rate > 0 {
 		proposed["consortium_deduction"] = rate
 	}
-	if source.Weight > 0 && scored(k.form.Channel) {
+	if source.Weight > 0 && isScored(k.form.Channel) {
 		proposed["weight"] = source.Weight
 	}
-	if len(source.Criteria) > 0 && scored(k.form.Channel) {
+	if len(source.Criteria) > 0 && isScored(k.form.Channel) {
 		proposed["criteria"] = source.Criteria
 	}
 	return proposed

@@ -12,7 +12,7 @@ import (
 
 // Purchases is part of purchasing.Hooks. It lists the purchase cases that count against splitting.
 func (i intake) Purchases(ctx context.Context, who procedure.Filer) ([]rules.Bought, error) {
-	all, _, err := i.inCases(ctx, who)
+	all, _, err := i.listPurchaseCases(ctx, who)
 	return all, err
 }
 
@@ -20,13 +20,13 @@ func (i intake) Purchases(ctx context.Context, who procedure.Filer) ([]rules.Bou
 func (i intake) Heard(ctx context.Context, number string) (said []string, err error) {
 	s, err := procedure.ReadState(ctx, i, number, Fold)
 	for _, a := range s.Opinions {
-		said = append(said, a.Holder.UnitName+"："+joined("，", a.Label, a.Note))
+		said = append(said, a.Holder.UnitName+"："+joinNonEmpty("，", a.Label, a.Note))
 	}
 	return said, err
 }
 
 // milestonesOfPart returns the ledger's milestones that are due within a part of the contract, from 1.
-func (f Form) booked(b *purchasing.ContractBook, part int) (in []purchasing.BookedMilestone) {
+func (f Form) milestonesOfPart(b *purchasing.ContractBook, part int) (in []purchasing.BookedMilestone) {
 	if b == nil || part < 1 || part > len(f.Parts) {
 		return nil
 	}
@@ -47,7 +47,7 @@ func (f Form) partOf(m purchasing.BookedMilestone) int {
 }
 
 // CollectVerdicts returns the verdicts on all items. With several milestones, each item's name is prefixed by its milestone's.
-func Judged(milestones []purchasing.BookedMilestone) (all []Checked) {
+func CollectVerdicts(milestones []purchasing.BookedMilestone) (all []Checked) {
 	for _, m := range milestones {
 		for _, item := range m.Items {
 			name := item.Name
@@ -78,7 +78,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 		return settleChange(book, r.State), nil
 	}
 	if book == nil {
-		return purchasing.Lacks("", "purchase.unregistered", "合同还没有登记。验收、支付和解除登记在合同里，这里直接读取。"), nil
+		return purchasing.BlockStage("", "purchase.unregistered", "合同还没有登记。验收、支付和解除登记在合同里，这里直接读取。"), nil
 	}
 	if stage == Correction.Name || stage == Payment.Name || stage == Archive.Name {
 		if s := SettleCorrections(r.State.History, stage, book); s != nil {
@@ -91,23 +91,23 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	}
 	switch {
 	case signed != nil && book.Signed.Before(signed.Earliest):
-		return purchasing.Lacks("", "purchase.cancelled", "登记的是已被撤销的那份合同：请先作废它（已经付款的，登记解除），再登记与%s签订的合同。", signed.Provider), nil
+		return purchasing.BlockStage("", "purchase.cancelled", "登记的是已被撤销的那份合同：请先作废它（已经付款的，登记解除），再登记与%s签订的合同。", signed.Provider), nil
 	case ending && book.Termination == "":
-		return purchasing.Lacks("到合同里登记解除", "purchase.unterminated", "请先在合同里点「解除合同」，登记事由、日期和结算，结果自动带到这里。"), nil
+		return purchasing.BlockStage("到合同里登记解除", "purchase.unterminated", "请先在合同里点「解除合同」，登记事由、日期和结算，结果自动带到这里。"), nil
 	case stage == FinalAccount.Name && (book.Owed > 0 || book.Back > 0):
-		return purchasing.Lacks("到合同里结清", "purchase.unpaid", "款项还没有结清：%s。", strings.Join(book.Left, "；")), nil
+		return purchasing.BlockStage("到合同里结清", "purchase.unpaid", "款项还没有结清：%s。", strings.Join(book.Left, "；")), nil
 	case stage == FinalAccount.Name:
 		says := "合同台账里没有应付的款项。"
 		if *book.Spent > 0 {
 			says = "结算的 " + rules.Yuan(*book.Spent) + " 元已经结清。"
 		}
 		return &purchasing.Settlement{Says: says + strings.Join(book.Returns, "")}, nil
-	case stage == TerminationNotice.Name && len(Judged(book.Milestones)) > 0: // the termination has ended the tasks that publish them
-		return &purchasing.Settlement{Says: oneLine(book.Termination + "验收结果：" + said(Judged(book.Milestones)) + "。")}, nil
+	case stage == TerminationNotice.Name && len(CollectVerdicts(book.Milestones)) > 0: // the termination has ended the tasks that publish them
+		return &purchasing.Settlement{Says: oneLine(book.Termination + "验收结果：" + verdictText(CollectVerdicts(book.Milestones)) + "。")}, nil
 	case ending:
 		return &purchasing.Settlement{Says: book.Termination}, nil
 	case stage == Archive.Name && len(book.Left) > 0:
-		return purchasing.Lacks("", "purchase.unsettled", "合同还有没办完的事，不能归档：%s。", strings.Join(book.Left, "；")), nil
+		return purchasing.BlockStage("", "purchase.unsettled", "合同还有没办完的事，不能归档：%s。", strings.Join(book.Left, "；")), nil
 	case stage == Archive.Name:
 		return &purchasing.Settlement{}, nil
 	}
@@ -117,22 +117,22 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 // settlePart is Settles for the acceptance or the payment of the contract's current part.
 func (f Form) settlePart(state State, stage string, book *purchasing.ContractBook) *purchasing.Settlement {
 	owed, s := int64(0), &purchasing.Settlement{}
-	for _, m := range f.booked(book, state.Paid+1) {
+	for _, m := range f.milestonesOfPart(book, state.Paid+1) {
 		bad := slices.ContainsFunc(m.Items, func(item purchasing.AcceptedItem) bool { return !item.Passed })
 		switch {
 		case m.Stopped:
-			return purchasing.Lacks("", "purchase.terminated", "合同已经解除，“%s”不再履行：请在本办件里办理「%s」。", m.Name, Termination.Title)
+			return purchasing.BlockStage("", "purchase.terminated", "合同已经解除，“%s”不再履行：请在本办件里办理「%s」。", m.Name, Termination.Title)
 		case stage == Payment.Name && (m.Unjudged || bad): // its acceptance was reversed
-			return purchasing.Lacks("到合同里逐项验收", "purchase.unjudged", "“%s”在合同里还没有通过验收：请先逐项验收，再登记支付。", m.Name)
+			return purchasing.BlockStage("到合同里逐项验收", "purchase.unjudged", "“%s”在合同里还没有通过验收：请先逐项验收，再登记支付。", m.Name)
 		case stage == Payment.Name:
 			owed += m.Owed
 			s.Says += strings.Join(m.Payments, "")
 		case m.Unjudged || bad && !m.Judged.After(state.Checked):
-			return purchasing.Lacks("到合同里逐项验收", "purchase.unjudged", "请先在合同里逐项验收“%s”，结论自动带到这里。", m.Name)
+			return purchasing.BlockStage("到合同里逐项验收", "purchase.unjudged", "请先在合同里逐项验收“%s”，结论自动带到这里。", m.Name)
 		}
 	}
 	if owed > 0 {
-		return purchasing.Lacks("到合同里登记支付", "purchase.unpaid", "第 %d 期已经验收的 %s 元还没有支付：请先在合同里登记支付。", state.Paid+1, rules.Yuan(owed))
+		return purchasing.BlockStage("到合同里登记支付", "purchase.unpaid", "第 %d 期已经验收的 %s 元还没有支付：请先在合同里登记支付。", state.Paid+1, rules.Yuan(owed))
 	}
 	return s
 }

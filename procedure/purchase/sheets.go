@@ -35,9 +35,9 @@ func ReadCriteria(lines []purchasing.Criterion) (all []rules.Criterion) {
 func ReadSheets(sheets []purchasing.Sheet) ([]rules.ScoreSheet, error) {
 	all := make([]rules.ScoreSheet, len(sheets))
 	for i, s := range sheets {
-		all[i] = rules.ScoreSheet{Expert: s.Expert, Bidder: s.Bidder, Total: purchasing.Hundredths(s.Total)}
+		all[i] = rules.ScoreSheet{Expert: s.Expert, Bidder: s.Bidder, Total: purchasing.ParseHundredths(s.Total)}
 		for _, mark := range strings.FieldsFunc(s.Marks, func(r rune) bool { return strings.ContainsRune(" 　,，、", r) }) {
-			all[i].Marks = append(all[i].Marks, purchasing.Hundredths(mark))
+			all[i].Marks = append(all[i].Marks, purchasing.ParseHundredths(mark))
 		}
 		if strings.Contains(s.Marks, emptyMark) {
 			return nil, &rules.Error{Code: rules.CodeScoreSheet, Text: fmt.Sprintf("%s给%s的分还没有填完", s.Expert, s.Bidder)}
@@ -49,7 +49,7 @@ func ReadSheets(sheets []purchasing.Sheet) ([]rules.ScoreSheet, error) {
 	return all, nil
 }
 
-func (f Form) experts() (names []string) {
+func (f Form) judgeNames() (names []string) {
 	for _, j := range f.Judges {
 		names = append(names, j.Name)
 	}
@@ -57,19 +57,19 @@ func (f Form) experts() (names []string) {
 }
 
 // nonPriceScores returns each supplier's mean score beside the price, from the sheets or else from their sums.
-func (f Form) beside(s rules.Scoring, left []rules.Offer) (map[string]*big.Rat, error) {
-	if scored(f.Channel) && len(f.Sheets) > 0 {
+func (f Form) nonPriceScores(s rules.Scoring, left []rules.Offer) (map[string]*big.Rat, error) {
+	if isScored(f.Channel) && len(f.Sheets) > 0 {
 		sheets, err := ReadSheets(f.validSheets())
 		if err != nil {
 			return nil, err
 		}
-		return s.Average(f.experts(), names(left), sheets)
+		return s.Average(f.judgeNames(), bidderNames(left), sheets)
 	}
 	other := map[string]*big.Rat{}
 	for _, o := range f.Offers {
-		other[f.label(o)] = new(big.Rat)
-		if scored(f.Channel) {
-			other[f.label(o)] = mean(o.Points, len(f.Judges))
+		other[f.offerLabel(o)] = new(big.Rat)
+		if isScored(f.Channel) {
+			other[f.offerLabel(o)] = meanPoints(o.Points, len(f.Judges))
 		}
 	}
 	return other, nil
@@ -81,10 +81,10 @@ func (f Form) validSheets() (all []purchasing.Sheet) {
 	firms := make([]identity.Firm, len(f.Offers))
 	labels := make([]identity.Firm, len(f.Offers))
 	for i, o := range f.Offers {
-		firms[i], labels[i] = f.firmOf(o), identity.Firm{Name: f.label(o)}
+		firms[i], labels[i] = f.firmOf(o), identity.Firm{Name: f.offerLabel(o)}
 	}
 	for _, s := range f.Sheets {
-		if !slices.Contains(f.experts(), s.Expert) {
+		if !slices.Contains(f.judgeNames(), s.Expert) {
 			if at := slices.IndexFunc(f.Judges, func(j rules.Assessor) bool { return identity.SameName(j.Name, s.Expert) }); at >= 0 {
 				s.Expert = f.Judges[at].Name
 			}
@@ -102,7 +102,7 @@ func (f Form) validSheets() (all []purchasing.Sheet) {
 				continue
 			}
 		}
-		if len(at) == 0 && slices.ContainsFunc(f.Bidders, func(b Bidder) bool { return b.Passed && f.label(Offer{Name: b.Name, Code: b.Code}) == s.Bidder }) {
+		if len(at) == 0 && slices.ContainsFunc(f.Bidders, func(b Bidder) bool { return b.Passed && f.offerLabel(Offer{Name: b.Name, Code: b.Code}) == s.Bidder }) {
 			continue // it has left since it was scored
 		}
 		all = append(all, s)
@@ -110,7 +110,7 @@ func (f Form) validSheets() (all []purchasing.Sheet) {
 	return all
 }
 
-func names(offers []rules.Offer) (all []string) {
+func bidderNames(offers []rules.Offer) (all []string) {
 	for _, o := range offers {
 		all = append(all, o.Bidder)
 	}

@@ -13,7 +13,7 @@ func TestOnlyThePublishedSoleSupplierQualifies(t *testing.T) {
 	t.Parallel()
 	findings := func(b Bidder) procedure.Findings {
 		k := checker{form: Form{Channel: rules.SoleSource, Solicitation: Solicitation{Sole: Sole{Supplier: "安康养老"}}, Bidders: []Bidder{b}}}
-		k.publishedSupplier()
+		k.checkPublishedSupplier()
 		return k.Findings
 	}
 	require.Empty(t, findings(Bidder{Name: "安康养老", Passed: true}))

@@ -8,57 +8,57 @@ import (
 // The stages from the notice of the purchase to the contract. Those whose names are keys of the plan end that step of it.
 var (
 	Invitation = procedure.Stage{Name: Start, Title: "采购公告", Segment: "采购", Does: "发布采购公告，提供采购文件", Seat: buyer, EscalateTo: head,
-		Basis: by(lawBuy+"第三十五条、"+lawDetail+"第三十一条", "T"), Undated: planned,
+		Basis: newBasis(lawBuy+"第三十五条、"+lawDetail+"第三十一条", "T"), Undated: datedByPlan,
 		Editing: procedure.Editing{Corrects: true,
 			Asks: append([]string{"open", "open_at", "place", "sole", "sole_experts", "finance"}, noticeScoringFields...), Anew: true,
 			Writes: []string{"agency", "lots", "ceiling", "no_consortia", "from", "until", "contact"}},
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "发布公告，提供采购文件", Said: "已发布", Effect: procedure.Forward, Then: []string{Open}}}}
 	Objections = procedure.Stage{Name: "argument", Title: "单一来源异议", Segment: "采购", Does: "核对公示期内的异议，有异议的组织补充论证", Seat: buyer, EscalateTo: head,
-		Basis:  by("政府采购非招标采购方式管理办法（财政部令第74号）第四十条", "T"),
+		Basis:  newBasis("政府采购非招标采购方式管理办法（财政部令第74号）第四十条", "T"),
 		Within: Workdays("single_argument"), RemindDays: 2,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "没有异议，或者论证后异议不成立", Said: "异议不成立", Effect: procedure.Forward, Opinion: true, Then: []string{Open}},
 			{Answer: Hold, Label: "异议成立，改用其他采购方式", Said: "异议成立", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"again"}},
 		}}
 	Change = procedure.Stage{Name: "change", Title: "澄清和修改", Segment: "采购", Does: "接收响应文件；采购文件须澄清、修改的，公布更正公告", Next: "公布更正公告", Seat: buyer,
-		Basis: by(lawDetail+"第三十一条：临近截止才更正的，顺延截止时间", "T"), Undated: "截止以前都可以更正",
+		Basis: newBasis(lawDetail+"第三十一条：临近截止才更正的，顺延截止时间", "T"), Undated: "截止以前都可以更正",
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"change_was", "change"}, Anew: true,
 			Writes: append([]string{"ceiling", "open", "open_at", "place", "contact"}, noticeScoringFields...)},
 		OptionalDuring: "offers", NoReminders: true,
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布更正公告", Said: "已更正", Effect: procedure.Forward}}}
 	Opening = procedure.Stage{Name: Open, Title: "开标", Segment: "采购", Does: "开标，登记供应商和资格审查", Seat: buyer, EscalateTo: head,
-		Basis: by(lawTender+"第四十一条、第四十三条、第四十四条", "T"), Undated: planned,
+		Basis: newBasis(lawTender+"第四十一条、第四十三条、第四十四条", "T"), Undated: datedByPlan,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"bidders"}, Anew: true},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记开标结果", Said: "已登记", Effect: procedure.Forward, Then: []string{Reported}}}}
 	Evaluation = procedure.Stage{Name: Reported, Title: "评审报告", Segment: "采购", Does: "登记评审结果，送交评审报告", Seat: buyer, EscalateTo: head,
-		Basis: by(lawDetail+"第四十三条", "T"), Within: Workdays("report"), RemindDays: 1,
+		Basis: newBasis(lawDetail+"第四十三条", "T"), Within: Workdays("report"), RemindDays: 1,
 		Editing: procedure.Editing{Corrects: true,
 			Asks: []string{"meeting", "judges", "replaced", "signs", "offers", "sheets", "tie_by", "tie_note", "ranking"}, Anew: true,
 			Writes: scoringFields},
 		// only where the notice stated none: see checkScoringAsPublished
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "送交评审报告", Said: "已送交", Effect: procedure.Forward, Then: []string{Decided}}}}
 	Award = procedure.Stage{Name: Decided, Title: "确定供应商", Segment: "采购", Does: "按评审报告的顺序确定供应商", Seat: head,
-		Basis:  by(lawDetail+"第四十三条：逾期未确定又没有理由的，视为确定排名第一的供应商", "T"),
+		Basis:  newBasis(lawDetail+"第四十三条：逾期未确定又没有理由的，视为确定排名第一的供应商", "T"),
 		Within: Workdays("decision"), RemindDays: 2, EscalateTo: procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict}, Silence: procedure.Noted,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "确定这名供应商", Said: "已确定", Effect: procedure.Forward, Then: []string{Result}},
 			{Answer: Next, Label: "依法不能确定，改由下一名", Said: "改由下一名", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{Decided}},
 		}}
 	Notice = procedure.Stage{Name: Result, Title: "结果公告和通知书", Segment: "采购", Does: "公告结果，发出通知书，告知其他供应商得分和排名", Seat: buyer, EscalateTo: head,
-		Basis: by(lawDetail+"第四十三条", "T"), Within: Workdays("result"), RemindDays: 1,
+		Basis: newBasis(lawDetail+"第四十三条", "T"), Within: Workdays("result"), RemindDays: 1,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"awardee"}, Anew: true, FormOptional: true},
-		Options: publish("公告结果，发出通知书")}
+		Options: publishOptions("公告结果，发出通知书")}
 	Again = procedure.Stage{Name: "again", Title: "重新采购", Segment: "采购", Does: "决定重新采购、改用其他方式，还是不再采购", Seat: buyer, EscalateTo: head,
-		Basis: by(lawBuy+"第三十六条、第三十七条：废标后重新组织招标，须改用其他方式的先经批准", "T"), Undated: "法律没有规定期限",
+		Basis: newBasis(lawBuy+"第三十六条、第三十七条：废标后重新组织招标，须改用其他方式的先经批准", "T"), Undated: "法律没有规定期限",
 		Editing: procedure.Editing{Corrects: true, Writes: append([]string{"qualifications", "survey", "asked", "heard"}, planFields...)},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "重新采购", Said: "重新采购", Effect: procedure.Forward, Then: []string{Start}},
 			{Answer: procedure.Abandon, Label: "不再采购", Said: "不再采购", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 	Losers = procedure.Stage{Name: "bond_losers", Title: "退还保证金", Segment: "签约", Does: "退还未成交供应商的保证金", Seat: buyer, EscalateTo: head,
-		Basis: by(lawDetail+"第三十三条", "T"), Within: Workdays("bond_losers"), RemindDays: 1, Options: done("已全部退还", "已退还")}
+		Basis: newBasis(lawDetail+"第三十三条", "T"), Within: Workdays("bond_losers"), RemindDays: 1, Options: submitOptions("已全部退还", "已退还")}
 	Signature = procedure.Stage{Name: Signed, Title: "签订合同", Segment: "签约", Does: "与供应商签订合同", Seat: buyer, EscalateTo: head,
-		Basis: by(lawBuy+"第四十六条", "T"), Within: span("signing", calendar.Day), Clock: SigningClock, RemindDays: 5,
+		Basis: newBasis(lawBuy+"第四十六条", "T"), Within: newSpan("signing", calendar.Day), Clock: SigningClock, RemindDays: 5,
 		Editing: procedure.Editing{Corrects: true,
 			Asks: []string{"signed_on", "contract_no", "parts", "advance", "pay_within", "performance_bond"}, Anew: true,
 			Writes: []string{"from", "until"}},
@@ -68,11 +68,11 @@ var (
 				After: "街道负责人确定下一名候选供应商；没有下一名的，转入重新采购"},
 		}}
 	Contract = procedure.Stage{Name: "contract_notice", Title: "合同公告", Segment: "签约", Does: "公告合同，附上删去秘密后的合同文本", Seat: buyer, EscalateTo: head,
-		Basis: by(lawDetail+"第五十条", "T"), Within: Workdays("contract_notice"), RemindDays: 1, Options: publish("公告合同")}
+		Basis: newBasis(lawDetail+"第五十条", "T"), Within: Workdays("contract_notice"), RemindDays: 1, Options: publishOptions("公告合同")}
 	Winner = procedure.Stage{Name: "bond_winner", Title: "退还成交供应商保证金", Segment: "签约", Does: "退还成交供应商的保证金", Seat: buyer, EscalateTo: head,
-		Basis: by(lawDetail+"第三十三条", "T"), Within: Workdays("bond_winner"), RemindDays: 1, Options: done("已退还", "已退还")}
+		Basis: newBasis(lawDetail+"第三十三条", "T"), Within: Workdays("bond_winner"), RemindDays: 1, Options: submitOptions("已退还", "已退还")}
 	Copy = procedure.Stage{Name: "contract_filing", Title: "合同备案", Segment: "签约", Does: "把合同副本报财政部门备案", Seat: buyer, EscalateTo: head,
-		Basis: by(lawBuy+"第四十七条", "T"), Within: Workdays("contract_filing"), RemindDays: 2, Options: done("已报财政部门备案", "已备案")}
+		Basis: newBasis(lawBuy+"第四十七条", "T"), Within: Workdays("contract_filing"), RemindDays: 2, Options: submitOptions("已报财政部门备案", "已备案")}
 )
 
 // SigningClock is the period in which the contract is signed. It is paused while a 质疑 or a 投诉 holds the purchase.
@@ -80,11 +80,11 @@ const SigningClock = "signing"
 
 // The legal bases of displaying the need, and of the waits before the signing.
 var (
-	Hearing  = by("本平台设定：需求草案公示 7 日征求意见；公共服务征求社会公众的意见见"+lawDetail+"第十五条", "D").Of("opinions")
-	Protests = by("政府采购质疑和投诉办法（财政部令第94号）第十条；本平台设定：质疑期满后签订合同", "D")
-	Shown    = by("本平台设定：拟定供应商公示 3 个工作日", "D")
-	Held     = by(lawDetail+"第五十四条：质疑、投诉可能影响采购结果的，暂停签订合同或者履行合同", "T")
+	Hearing  = newBasis("本平台设定：需求草案公示 7 日征求意见；公共服务征求社会公众的意见见"+lawDetail+"第十五条", "D").WithFigure("opinions")
+	Protests = newBasis("政府采购质疑和投诉办法（财政部令第94号）第十条；本平台设定：质疑期满后签订合同", "D")
+	Shown    = newBasis("本平台设定：拟定供应商公示 3 个工作日", "D")
+	Held     = newBasis(lawDetail+"第五十四条：质疑、投诉可能影响采购结果的，暂停签订合同或者履行合同", "T")
 )
 
 // ChosenStart is the basis of a wait for the day that the buyer has chosen for the notice.
-var ChosenStart = by("本平台设定：到采购人填写的日期再发布采购公告", "D")
+var ChosenStart = newBasis("本平台设定：到采购人填写的日期再发布采购公告", "D")

@@ -18,7 +18,7 @@ func (i intake) Standings(ctx context.Context, number string, raw []byte, now ti
 	if err != nil {
 		return purchasing.Standings{}, err
 	}
-	r, err := i.record(ctx, number)
+	r, err := i.requireRecord(ctx, number)
 	if err != nil {
 		return purchasing.Standings{}, err
 	}
@@ -26,7 +26,7 @@ func (i intake) Standings(ctx context.Context, number string, raw []byte, now ti
 	if err := i.loadOffers(ctx, form, &k.Context); err != nil {
 		return purchasing.Standings{}, err
 	}
-	if r.State.ScoringPublished && r.Form.statesScoring() {
+	if r.State.ScoringPublished && r.Form.hasOwnScoring() {
 		form.Weight, form.Deduction, form.Criteria = r.Form.Weight, r.Form.Deduction, r.Form.Criteria
 		form.ConsortiumDeduction = r.Form.ConsortiumDeduction
 	}
@@ -44,8 +44,8 @@ func (f Form) standings(s State, opened []purchasing.OpenedOffer) purchasing.Sta
 func (k *checker) standings() purchasing.Standings {
 	f := k.form
 	scoring := f.scoring(k.rule)
-	s := purchasing.Standings{Scored: scored(f.Channel), Deduction: scoring.Deduction, Criteria: []purchasing.Criterion{}, Experts: append([]string{}, f.experts()...),
-		Failed: f.failed(k.rule, k.Pack), Informal: !Lawful(f.Channel), Bidders: []purchasing.Standing{}}
+	s := purchasing.Standings{Scored: isScored(f.Channel), Deduction: scoring.Deduction, Criteria: []purchasing.Criterion{}, Experts: append([]string{}, f.judgeNames()...),
+		Failed: f.hasFailed(k.rule, k.Pack), Informal: !UnderProcurementLaw(f.Channel), Bidders: []purchasing.Standing{}}
 	if s.Scored {
 		s.Weight, s.Criteria = f.Weight, append(s.Criteria, f.Criteria...)
 		summed := len(f.Sheets) == 0 && slices.ContainsFunc(f.Offers, func(o Offer) bool { return o.Points != "" })
@@ -54,38 +54,38 @@ func (k *checker) standings() purchasing.Standings {
 		}
 	}
 	for _, b := range f.Bidders {
-		s.Bidders = append(s.Bidders, k.standing(b))
+		s.Bidders = append(s.Bidders, k.standingRow(b))
 	}
-	low, _ := f.low(k.rule) // prices that cannot be compared yet are not low
+	low, _ := f.lowOffers(k.rule) // prices that cannot be compared yet are not low
 	for _, l := range low {
 		rowOf(&s, l.Bidder).Low = l.Text
 	}
-	valid := f.prices(func(o Offer) bool { return !o.Void })
+	valid := f.selectOffers(func(o Offer) bool { return !o.Void })
 	means := AddSheets(&s, scoring, f.validSheets())
 	if !s.Scored || len(f.Sheets) == 0 {
-		means, _ = f.beside(scoring, valid) // without sheets it cannot fail
+		means, _ = f.nonPriceScores(scoring, valid) // without sheets it cannot fail
 	}
 	AddScores(&s, scoring, valid, means)
 	if ranked, err := f.Ranked(k.rule); err == nil && !s.Failed {
-		AddRanks(&s, ranked, f.tied(k.rule))
+		AddRanks(&s, ranked, f.tiedLabels(k.rule))
 	}
 	return s
 }
 
-// standing is a bidder's row without its points.
-func (k *checker) standing(b Bidder) purchasing.Standing {
-	f, known := k.form, k.recorded(b)
+// standingRow is a bidder's row without its points.
+func (k *checker) standingRow(b Bidder) purchasing.Standing {
+	f, known := k.form, k.withOnlineOffer(b)
 	row := purchasing.Standing{Label: f.bidderLabel(b), Name: b.Name, Members: b.Members, Status: purchasing.BidValid, FirstPrice: known.Price,
 		Sheets: []purchasing.MemberMarks{}}
 	row.Code, _ = identity.CreditCode(known.Code)
 	if len(b.Members) == 0 {
-		row.NonEnterprise = identity.NonEnterprise(row.Code)
+		row.NonEnterprise = identity.NonEnterpriseKind(row.Code)
 	}
 	row.OnRecord, _ = k.finalPriceOf(b)
 	if priceIsFinal(f.Channel) {
 		row.OnRecord = known.Price
 	}
-	at := slices.IndexFunc(f.Offers, func(o Offer) bool { return f.label(o) == row.Label })
+	at := slices.IndexFunc(f.Offers, func(o Offer) bool { return f.offerLabel(o) == row.Label })
 	switch {
 	case !b.Passed:
 		row.Status, row.Why = purchasing.BidUnqualified, b.Why
@@ -96,11 +96,11 @@ func (k *checker) standing(b Bidder) purchasing.Standing {
 	default:
 		o := f.Offers[at]
 		row.FinalPrice = o.Price
-		row.Small, row.Mixed = f.size(o)
+		row.Small, row.Mixed = f.sizeClass(o)
 		if row.Code == "" {
 			row.Code = f.firmOf(o).Code
 		}
-		if over := f.overLimit(o.Price); o.Void || over != "" {
+		if over := f.overLimitReason(o.Price); o.Void || over != "" {
 			row.Status, row.Why = purchasing.BidInvalid, cmp.Or(o.Proof, over)
 		}
 	}
@@ -121,9 +121,9 @@ func AddSheets(s *purchasing.Standings, scoring rules.Scoring, sheets []purchasi
 			if at := slices.IndexFunc(sheets, func(t purchasing.Sheet) bool { return t.Expert == expert && t.Bidder == b.Label }); at >= 0 {
 				marks.Online = sheets[at].Online
 				if read, err := ReadSheets(sheets[at : at+1]); err == nil && len(scoring.CheckSheets([]string{expert}, []string{b.Label}, read)) == 0 {
-					correct, marks.Total = append(correct, read[0]), purchasing.Points(read[0].Total)
+					correct, marks.Total = append(correct, read[0]), purchasing.FormatPoints(read[0].Total)
 					for _, mark := range read[0].Marks {
-						marks.Marks = append(marks.Marks, purchasing.Points(mark))
+						marks.Marks = append(marks.Marks, purchasing.FormatPoints(mark))
 					}
 				}
 			}

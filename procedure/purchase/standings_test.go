@@ -25,7 +25,7 @@ func TestStandings(t *testing.T) {
 	f.Offers = []Offer{{Name: "甲", Price: 900_000_00}, {Name: "乙", Price: 900_000_05, Small: true}, {Name: "丙", Price: 500_000_00, Void: true, Proof: "没有盖章"}}
 	s := standingsOf(t, f, purchasing.OpenedOffer{Name: "乙", Code: codeA, Fen: 950_000_00})
 
-	second, found := s.Of(identity.Firm{Code: codeA})
+	second, found := s.RowOf(identity.Firm{Code: codeA})
 	require.True(t, found)
 	require.Equal(t, []any{int64(950_000_00), int64(900_000_05), "810,000.05", "20.00", []string{"43.50", "30.00"}, "73.50", "93.50", 2},
 		[]any{second.FirstPrice, second.FinalPrice, second.Evaluated, second.PriceScore, second.Means, second.OtherScore, second.Total, second.Rank})

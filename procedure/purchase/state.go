@@ -155,7 +155,7 @@ func Read(ctx context.Context, cases procedure.Cases, number string) (*Record, e
 	return purchasing.ReadRecord[Form](ctx, cases, number, Fold)
 }
 
-func (i intake) record(ctx context.Context, number string) (*Record, error) {
+func (i intake) requireRecord(ctx context.Context, number string) (*Record, error) {
 	return purchasing.RequireRecord[Form](ctx, i, number, Fold)
 }
 
@@ -170,7 +170,7 @@ func Fold(events []procedure.Event) (State, error) {
 	if err != nil {
 		return s, err
 	}
-	s.rule, s.pack, err = ruleOf(s.Pinned)
+	s.rule, s.pack, err = loadRule(s.Pinned)
 	return s, err
 }
 
@@ -182,12 +182,12 @@ func (s State) Result() Announcement {
 	return s.Results[len(s.Results)-1]
 }
 
-func (s *State) round() *Round { return &s.Rounds[len(s.Rounds)-1] }
+func (s *State) currentRound() *Round { return &s.Rounds[len(s.Rounds)-1] }
 
 func (s *State) apply(m procedure.Moment, payload any) error {
 	steps := purchasing.TenderSteps{Invites: Start, Changes: Change.Name, Opens: Open, Ends: Again.Name}
 	s.Tenders = steps.Apply(s.Tenders, m, payload)
-	s.round().Tenders = len(s.Tenders)
+	s.currentRound().Tenders = len(s.Tenders)
 	switch p := payload.(type) {
 	case procedure.Entered:
 		s.enterStage(calendar.DateOf(m.At), p.Stage)
@@ -264,9 +264,9 @@ func (s *State) leaveStage(m procedure.Moment, left procedure.Left) {
 	s.Days[left.Stage] = day
 	switch left.Stage {
 	case Open:
-		s.round().Opening, s.Setback = &m, TooFewQualified
+		s.currentRound().Opening, s.Setback = &m, TooFewQualified
 	case Reported:
-		s.round().Evaluation, s.Setback = &m, TooFewValid
+		s.currentRound().Evaluation, s.Setback = &m, TooFewValid
 	case Losers.Name:
 		if winner := s.Result().Winner; s.Refund.Day.IsZero() && winner != nil {
 			s.Refund.Winner = winner.Supplier
@@ -324,9 +324,9 @@ func (s *State) addNotice(n procedure.PostedNotice) error {
 		facts = formerFacts(n)
 	}
 	p := Publication{PostedNotice: n, Stated: *facts, Round: len(s.Rounds)}
-	switch day, place := calendar.DateOf(n.At), awardOf(n.What); {
+	switch day, place := calendar.DateOf(n.At), awardedPlace(n.What); {
 	case n.What == PaperStart:
-		s.round().Invitation, s.Refund = &n, Refund{}
+		s.currentRound().Invitation, s.Refund = &n, Refund{}
 		s.addVersion(&p, Invitation)
 	case n.What == PaperChange:
 		s.addVersion(&p, Change)
@@ -351,7 +351,7 @@ func (s *State) addNotice(n procedure.PostedNotice) error {
 
 // addVersion adds the invitation or the correction that the answer to a stage has published.
 func (s *State) addVersion(p *Publication, stage procedure.Stage) {
-	round := s.round()
+	round := s.currentRound()
 	round.Versions = append(round.Versions, p.PostedNotice)
 	s.ScoringPublished = s.ScoringPublished || p.Stated.Scoring
 	s.Documents = calendar.DateOf(p.At)
@@ -373,8 +373,8 @@ func (s *State) endRound(day calendar.Date) {
 	s.voidResult(day, roundEnded)
 	s.Candidate, s.ScoringPublished = 0, false
 	s.Announced, s.Contracted = calendar.Date{}, false
-	if s.round().Invitation != nil {
-		s.round().Ended = day
+	if s.currentRound().Invitation != nil {
+		s.currentRound().Ended = day
 		s.Rounds = append(s.Rounds, Round{Tenders: len(s.Tenders)})
 	}
 }
@@ -389,7 +389,7 @@ func (s *State) voidResult(day calendar.Date, cause string) {
 		mark(&s.Signings[i].Void)
 	}
 	for i, p := range s.Publications {
-		if awardOf(p.What) > 0 || p.What == PaperContract {
+		if awardedPlace(p.What) > 0 || p.What == PaperContract {
 			mark(&s.Publications[i].Void)
 		}
 	}

@@ -100,18 +100,18 @@ func TestWinnerIsRecorded(t *testing.T) {
 	t.Parallel()
 	f := homeCare(t)
 	present, former := recordedNotice(t, f, "result-1")
-	rule, _, err := ruleOf(procedure.Filing{})
+	rule, _, err := loadRule(procedure.Filing{})
 	require.NoError(t, err)
 	f.Offers[0].Points = "400"
-	first, _ := f.candidate(rule, 1)
+	first, _ := f.candidateAt(rule, 1)
 	require.Equal(t, "甲", first.Name)
 	for _, e := range []procedure.Event{present, former} {
-		won, found := f.winner(rule, folded(t, e).Result())
+		won, found := f.winningOffer(rule, folded(t, e).Result())
 		require.True(t, found)
 		require.Equal(t, "丙", won.Name)
 	}
 	f.Offers = f.Offers[:2]
-	_, found := f.winner(rule, folded(t, present).Result())
+	_, found := f.winningOffer(rule, folded(t, present).Result())
 	require.False(t, found, "nobody takes the place of a recorded winner")
 }
 

@@ -37,7 +37,7 @@ func supposeOpening(s procedure.Supposing) (procedure.Supposed, error) {
 	if err != nil {
 		return procedure.Supposed{}, err
 	}
-	plan, err := Make(s.Calendar, Draft{Channel: f.Channel, Start: s.Day, Today: s.Day}, pack)
+	plan, err := MakePlan(s.Calendar, Draft{Channel: f.Channel, Start: s.Day, Today: s.Day}, pack)
 	if step, ok := plan.Step(Open); ok {
 		return procedure.Supposed{Facts: map[string]any{"open": step.Day}, Text: "在日程排出的那一天开标"}, err
 	}

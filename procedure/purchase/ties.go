@@ -34,7 +34,7 @@ func tieRule(c rules.Channel) (allowed []TieBreak, text string) {
 
 // breakTies orders each group of equal offers by the places entered for them. A group without distinct places stays tied.
 func (f Form) breakTies(ranked []rules.Scored) ([]rules.Scored, error) {
-	place := func(label string) int64 { return f.offerOf(label).Tie }
+	place := func(label string) int64 { return f.offerByLabel(label).Tie }
 	for _, group := range rules.Tied(ranked) {
 		slices.SortFunc(group, func(a, b string) int { return cmp.Compare(place(a), place(b)) })
 		distinct := slices.CompactFunc(slices.Clone(group), func(a, b string) bool { return place(a) == place(b) })
@@ -49,15 +49,15 @@ func (f Form) breakTies(ranked []rules.Scored) ([]rules.Scored, error) {
 	return ranked, nil
 }
 
-func (f Form) tied(rule rules.PurchaseRule) []string {
-	ranked, _ := f.score(rule) // offers that cannot be ranked are not tied
+func (f Form) tiedLabels(rule rules.PurchaseRule) []string {
+	ranked, _ := f.scoreOffers(rule) // offers that cannot be ranked are not tied
 	return slices.Concat(rules.Tied(ranked)...)
 }
 
-// ties requires an order for equal offers, found in a way that the channel allows.
-func (k *checker) ties(ranked []rules.Scored) {
+// checkTies requires an order for equal offers, found in a way that the channel allows.
+func (k *checker) checkTies(ranked []rules.Scored) {
 	f := k.form
-	tied := f.tied(k.rule)
+	tied := f.tiedLabels(k.rule)
 	if len(tied) == 0 {
 		return
 	}

@@ -14,20 +14,20 @@ import (
 // Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
-func negative(items []rules.Item, matter string) *rules.Item {
+func findNegativeItem(items []rules.Item, matter string) *rules.Item {
 	if hits := rules.Of(rules.Match(items, matter), rules.Negative); len(hits) > 0 {
 		return &hits[0].Item
 	}
 	return nil
 }
 
-// Found returns the reason that the lists give for refusing a matter. It is empty when the matter resembles work that communities do: then a
+// SuggestReason returns the reason that the lists give for refusing a matter. It is empty when the matter resembles work that communities do: then a
 // person must say why.
-func Found(items []rules.Item, matter string) Reason {
+func SuggestReason(items []rules.Item, matter string) Reason {
 	switch {
 	case strings.TrimSpace(matter) == "":
 		return ""
-	case negative(items, matter) != nil:
+	case findNegativeItem(items, matter) != nil:
 		return Negative
 	case len(rules.Match(items, matter)) > 0:
 		return ""
@@ -37,9 +37,9 @@ func Found(items []rules.Item, matter string) Reason {
 
 // findListedItem returns the duty or assistance item with exactly the matter's title, or nil. A merely similar item is left to the user to
 // judge. Admitted work counts from its first day.
-func listed(items []rules.Item, matter string, today calendar.Date) *rules.Item {
+func findListedItem(items []rules.Item, matter string, today calendar.Date) *rules.Item {
 	for _, hit := range rules.Match(items, matter) {
-		if hit.Item.Kind != rules.Negative && startsLater(hit.Item, today) == "" &&
+		if hit.Item.Kind != rules.Negative && futureStart(hit.Item, today) == "" &&
 			strings.Join(strings.Fields(hit.Item.Title), "") == strings.Join(strings.Fields(matter), "") {
 			return &hit.Item
 		}
@@ -47,8 +47,8 @@ func listed(items []rules.Item, matter string, today calendar.Date) *rules.Item 
 	return nil
 }
 
-// startsLater returns the first day of an item in words if it is after today, and otherwise "".
-func startsLater(item rules.Item, today calendar.Date) string {
+// futureStart returns the first day of an item in words if it is after today, and otherwise "".
+func futureStart(item rules.Item, today calendar.Date) string {
 	if first, err := calendar.ParseDate(item.Start); err == nil && first.After(today) {
 		return first.Long()
 	}
@@ -57,12 +57,12 @@ func startsLater(item rules.Item, today calendar.Date) string {
 
 // Normalized returns the form with a missing reason and date filled in, and with a reason that the list contradicts replaced. The reason is
 // empty if the user must choose another.
-func (f Form) Settled(items []rules.Item, today calendar.Date) Form {
-	found := Found(items, f.Matter)
+func (f Form) Normalized(items []rules.Item, today calendar.Date) Form {
+	found := SuggestReason(items, f.Matter)
 	switch {
 	case f.Reason == "", f.Reason == Negative && items != nil, f.Reason == OffList && found == Negative:
 		f.Reason = found
-	case f.Reason == OffList && listed(items, f.Matter, today) != nil:
+	case f.Reason == OffList && findListedItem(items, f.Matter, today) != nil:
 		f.Reason = ""
 	}
 	if f.Demanded == "" {
@@ -75,7 +75,7 @@ func (f Form) Settled(items []rules.Item, today calendar.Date) Form {
 func Check(f Form, today calendar.Date, departments []string, items []rules.Item) []procedure.Finding {
 	var out procedure.Findings
 	chosen := f.Reason
-	f = f.Settled(items, today)
+	f = f.Normalized(items, today)
 	if n := utf8.RuneCountInString(f.Matter); strings.TrimSpace(f.Matter) == "" || strings.ContainsAny(f.Matter, "\r\n") || n > 200 {
 		out.Block("form.required", "matter", "请写明被要求做什么，一行，最多 200 字")
 	}
@@ -109,7 +109,7 @@ func Check(f Form, today calendar.Date, departments []string, items []rules.Item
 	for _, hit := range rules.Match(items, f.Matter) {
 		if hit.Item.Kind == rules.Negative {
 			out.Fine("refusal.list", "matter", "属于负面清单第 %s 项「%s」", hit.Item.No, hit.Item.Title)
-		} else if first := startsLater(hit.Item, today); first != "" {
+		} else if first := futureStart(hit.Item, today); first != "" {
 			out.Fine("refusal.not_begun", "matter", "清单第 %s 项「%s」自 %s起才开始，此前可以选「不在清单，也未经准入」拒绝", hit.Item.No, hit.Item.Title, first)
 		} else {
 			out.Warn("refusal.list", "matter", "与清单第 %s 项「%s」相近，该项属于社区应当办理或协助的工作，请核对后再拒绝", hit.Item.No, hit.Item.Title)
@@ -121,7 +121,7 @@ func Check(f Form, today calendar.Date, departments []string, items []rules.Item
 // Receipt returns the text of the 拒绝回执 of a settled form. It points to the admission only where one is possible. elsewhere are
 // matching items that were admitted for other communities.
 func Receipt(f Form, items []rules.Item, community, department string, on calendar.Date, elsewhere ...rules.Item) string {
-	reason, item := f.Reason.Text(), negative(items, f.Matter)
+	reason, item := f.Reason.Text(), findNegativeItem(items, f.Matter)
 	switch {
 	case f.Reason == Negative && item != nil:
 		reason = fmt.Sprintf("属于负面清单第 %s 项「%s」", item.No, item.Title)
@@ -133,7 +133,7 @@ func Receipt(f Form, items []rules.Item, community, department string, on calend
 		// What resembles it is on the list: that the two are not the same is what the community says, and stands there as such.
 		if like := rules.Match(items, f.Matter); len(like) > 0 {
 			reason = fmt.Sprintf("与清单第 %s 项「%s」相近，但不是同一事项，未经准入", like[0].Item.No, like[0].Item.Title)
-			if first := startsLater(like[0].Item, on); first != "" {
+			if first := futureStart(like[0].Item, on); first != "" {
 				reason = fmt.Sprintf("现在未经准入（清单第 %s 项「%s」自 %s起才开始）", like[0].Item.No, like[0].Item.Title, first)
 			}
 		}

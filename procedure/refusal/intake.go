@@ -26,7 +26,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		return procedure.Check{}, err
 	}
 	today := calendar.DateOf(now)
-	items, elsewhere, err := i.items(ctx, who, form.Matter, today)
+	items, elsewhere, err := i.loadItems(ctx, who, form.Matter, today)
 	if err != nil {
 		return procedure.Check{}, err
 	}
@@ -42,21 +42,21 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if form.Matter != "" { // an empty form stays empty: looking at it makes no draft
 		check.Proposed["demanded"] = today.String()
 	}
-	if found := Found(items, form.Matter); found != "" {
+	if found := SuggestReason(items, form.Matter); found != "" {
 		check.Proposed["reason"] = found
 	}
 	return check, nil
 }
 
-// items returns the items in force for the filer's community, or nil in a district without a list. elsewhere are those that the matter
+// loadItems returns the items in force for the filer's community, or nil in a district without a list. elsewhere are those that the matter
 // matches but that were admitted for other communities.
-func (i intake) items(ctx context.Context, who procedure.Filer, matter string, today calendar.Date) (items, elsewhere []rules.Item, err error) {
+func (i intake) loadItems(ctx context.Context, who procedure.Filer, matter string, today calendar.Date) (items, elsewhere []rules.Item, err error) {
 	list, err := i.CurrentList(ctx, who.District)
 	if !list.Brought || err != nil {
 		return nil, nil, err
 	}
-	uncovered, err := list.Uncovered(ctx, i, today, matter, []string{who.Actor.Unit})
-	items = slices.DeleteFunc(list.On(today), func(item rules.Item) bool {
+	uncovered, err := list.UnboundCommunities(ctx, i, today, matter, []string{who.Actor.Unit})
+	items = slices.DeleteFunc(list.ItemsOn(today), func(item rules.Item) bool {
 		_, other := uncovered[item.No]
 		if other {
 			elsewhere = append(elsewhere, item)
@@ -77,7 +77,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 		return procedure.Filing{}, "", err
 	}
 	today := calendar.DateOf(now)
-	items, elsewhere, err := i.items(ctx, who, form.Matter, today)
+	items, elsewhere, err := i.loadItems(ctx, who, form.Matter, today)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
@@ -86,6 +86,6 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 		title = string(r[:60]) + "…"
 	}
 	filing, err := Procedure().File(who, Facts{Title: title, Community: who.Actor.Unit, Department: form.Department,
-		Receipt: Receipt(form.Settled(items, today), items, names[0], names[1], today, elsewhere...)})
+		Receipt: Receipt(form.Normalized(items, today), items, names[0], names[1], today, elsewhere...)})
 	return filing, title, err
 }

@@ -18,12 +18,12 @@ const (
 	maxWords   = 20
 )
 
-func badWord(w string) bool {
+func isInvalidKeyword(w string) bool {
 	return strings.TrimSpace(w) == "" || strings.ContainsAny(w, "\r\n") || utf8.RuneCountInString(w) > 40
 }
 
-// Words returns the keywords for a change that names none: those the item has on the list in force, or what its title says.
-func Words(c procedure.ListChange, list []procedure.ListItem) []string {
+// DefaultKeywords returns the keywords for a change that names none: those the item has on the list in force, or what its title says.
+func DefaultKeywords(c procedure.ListChange, list []procedure.ListItem) []string {
 	i := slices.IndexFunc(list, func(o procedure.ListItem) bool { return o.No == c.Item.No })
 	if c.Op != "add" && i >= 0 && list[i].Title == c.Item.Title && len(list[i].Keywords) > 0 {
 		return list[i].Keywords
@@ -31,12 +31,12 @@ func Words(c procedure.ListChange, list []procedure.ListItem) []string {
 	return rules.Keywords(c.Item.Title)
 }
 
-// Worded returns the form with keywords for every change. Without them an item is found by its exact title alone.
-func (f Form) Worded(list []procedure.ListItem) Form {
+// WithKeywords returns the form with keywords for every change. Without them an item is found by its exact title alone.
+func (f Form) WithKeywords(list []procedure.ListItem) Form {
 	f.Changes = slices.Clone(f.Changes)
 	for i, c := range f.Changes {
 		if c.Op != "remove" && len(c.Item.Keywords) == 0 {
-			f.Changes[i].Item.Keywords = Words(c, list)
+			f.Changes[i].Item.Keywords = DefaultKeywords(c, list)
 		}
 	}
 	return f
@@ -71,7 +71,7 @@ func Check(f Form, list []procedure.ListItem) []procedure.Finding {
 		if !slices.Contains([]string{"duty", "assist", "negative"}, c.Item.Kind) {
 			out.Block("revision.kind", field+".item.kind", "类别只能是职责、协助或负面")
 		}
-		if len(c.Item.Keywords) > maxWords || slices.ContainsFunc(c.Item.Keywords, badWord) {
+		if len(c.Item.Keywords) > maxWords || slices.ContainsFunc(c.Item.Keywords, isInvalidKeyword) {
 			out.Block("revision.keywords", field+".item.keywords", "检索词最多 %d 个，每个一行，最多 40 字", maxWords)
 		}
 	}

@@ -30,7 +30,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, _ ti
 	}
 	check := procedure.Check{Findings: Check(form, list.Items), Proposed: map[string]any{}}
 	for n, c := range form.Changes {
-		if words := Words(c, list.Items); c.Op != "remove" && len(words) > 0 {
+		if words := DefaultKeywords(c, list.Items); c.Op != "remove" && len(words) > 0 {
 			check.Proposed[fmt.Sprintf("changes.%d.item.keywords", n)] = words
 		}
 	}
@@ -47,7 +47,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ tim
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	filing, err := Procedure().File(who, form.Worded(list.Items))
+	filing, err := Procedure().File(who, form.WithKeywords(list.Items))
 	return filing, form.Title, err
 }
 
@@ -63,7 +63,7 @@ func (i intake) Publishes(ctx context.Context, number string) (procedure.ListPre
 	}
 	list, err := i.CurrentList(ctx, kase.District)
 	view := procedure.PreviewList(form.Title, "")
-	for _, c := range form.Worded(list.Items).Changes {
+	for _, c := range form.WithKeywords(list.Items).Changes {
 		change := procedure.ItemChange{Op: c.Op, No: c.Item.No}
 		if n := slices.IndexFunc(list.Items, func(o procedure.ListItem) bool { return o.No == c.Item.No }); n >= 0 {
 			change.Old = &list.Items[n]

@@ -46,12 +46,12 @@ type AccountVerification struct {
 }
 
 func (s *Service) accountChecks(ctx context.Context, _ *rest.None) (*rest.Reply[AccountChecks], error) {
-	accounts, err := s.unverified(ctx)
+	accounts, err := s.listUnverifiedAccounts(ctx)
 	return rest.Answer(AccountChecks{Accounts: accounts, Days: record.ControlDays}), err
 }
 
 // listUnverifiedAccounts returns the accounts of the session's area that another person may still control, ordered by login.
-func (s *Service) unverified(ctx context.Context) ([]AccountCheck, error) {
+func (s *Service) listUnverifiedAccounts(ctx context.Context) ([]AccountCheck, error) {
 	who, accounts := access.From(ctx), []AccountCheck{}
 	open, err := s.Reader.OpenControls(ctx, s.Clock.Now())
 	if err != nil || len(open) == 0 {
@@ -59,7 +59,7 @@ func (s *Service) unverified(ctx context.Context) ([]AccountCheck, error) {
 	}
 	byUser := map[string][]record.Control{}
 	for _, c := range open {
-		if !access.Trusted(c, who.Area) {
+		if !access.IsTrusted(c, who.Area) {
 			byUser[c.User] = append(byUser[c.User], c)
 		}
 	}
@@ -111,7 +111,7 @@ func (s *Service) explainChecks(ctx context.Context, accounts []AccountCheck) er
 					return err
 				}
 			}
-			switch _, one := verifier.Shared(makers[act]); {
+			switch _, one := verifier.SharedWith(makers[act]); {
 			case a.User == who.User.ID:
 				why = "自己的账号要由另一位同事核实。"
 			case c.By == who.User.ID:
@@ -134,7 +134,7 @@ func (s *Service) verifyAccounts(ctx context.Context, in *rest.Body[AccountVerif
 	if reason == "" {
 		return nil, procedure.Invalidf("reason.required", "请写明是怎样向本人核实的。")
 	}
-	accounts, err := s.unverified(ctx)
+	accounts, err := s.listUnverifiedAccounts(ctx)
 	if err != nil {
 		return nil, err
 	}

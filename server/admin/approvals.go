@@ -17,14 +17,14 @@ import (
 // Once an area has its three officers, an administrator only proposes the changes of this file. Another officer approves them.
 
 // overseers are the roles that check the work of others. Removing their holder needs a second person.
-var overseers = append(procedure.Separated(), procedure.Supervision)
+var overseers = append(procedure.SeparatedRoles(), procedure.Supervision)
 
 // protectedRoles are the overseers and the roles that read private data of a whole district. Appointing to such a post, or resetting its
 // holder's account, needs a second person.
 var protectedRoles = append(slices.Clone(overseers), procedure.Hotline)
 
-// separatedAt reports whether the area of a unit has its three officers.
-func (s *Service) separatedAt(ctx context.Context, unit string) (bool, error) {
+// areDutiesSeparatedAt reports whether the area of a unit has its three officers.
+func (s *Service) areDutiesSeparatedAt(ctx context.Context, unit string) (bool, error) {
 	area, err := s.Access.AreaOfUnit(ctx, unit)
 	if err != nil {
 		return false, err
@@ -38,17 +38,17 @@ func (s *Service) needsApproval(ctx context.Context, rows []record.Post) (bool, 
 	if rows[0].User != access.From(ctx).User.ID && !slices.ContainsFunc(rows, access.InRole(protectedRoles...)) {
 		return false, nil
 	}
-	return s.separatedAt(ctx, rows[0].Unit)
+	return s.areDutiesSeparatedAt(ctx, rows[0].Unit)
 }
 
-// guardedPost returns the first current or future post in one of the roles that needs a second person to change, or nil. Changes to the
+// findGuardedPost returns the first current or future post in one of the roles that needs a second person to change, or nil. Changes to the
 // caller's own posts and account need none.
-func (s *Service) guardedPost(ctx context.Context, posts []record.Post, roles []procedure.Role) (*record.Post, error) {
+func (s *Service) findGuardedPost(ctx context.Context, posts []record.Post, roles []procedure.Role) (*record.Post, error) {
 	for _, p := range posts {
 		if p.User == access.From(ctx).User.ID || p.Ended(s.Clock.Today()) || !slices.Contains(roles, p.Role) {
 			continue
 		}
-		if separated, err := s.separatedAt(ctx, p.Unit); err != nil || separated {
+		if separated, err := s.areDutiesSeparatedAt(ctx, p.Unit); err != nil || separated {
 			return &p, err
 		}
 	}
@@ -65,7 +65,7 @@ func dutiesOf(p record.Post, among []record.Post) []record.Post {
 	})
 }
 
-func (s *Service) holdBack(ctx context.Context, change *record.Staffing) (waiting [][]record.Post, err error) {
+func (s *Service) extractPostsForApproval(ctx context.Context, change *record.Staffing) (waiting [][]record.Post, err error) {
 	var direct []record.Post
 	for _, p := range change.Posts {
 		rows := dutiesOf(p, change.Posts)
@@ -85,7 +85,7 @@ func (s *Service) holdBack(ctx context.Context, change *record.Staffing) (waitin
 // proposePost stores an appointment as a proposal, under the id of its first row.
 func (s *Service) proposePost(ctx context.Context, rows []record.Post) error {
 	p := &rows[0]
-	u, err := s.userInArea(ctx, p.User)
+	u, err := s.findUserInArea(ctx, p.User)
 	if err != nil {
 		return err
 	}
@@ -115,8 +115,8 @@ func describeTerm(p record.Post) (string, error) {
 	return from.Long() + "起，至 " + to.Long(), err
 }
 
-// proposeAccount stores a change to the account or the post p of a user as a proposal; label describes it.
-func (s *Service) proposeAccount(ctx context.Context, label string, u record.User, p record.Post, w record.Watched) error {
+// proposeAccountChange stores a change to the account or the post p of a user as a proposal; label describes it.
+func (s *Service) proposeAccountChange(ctx context.Context, label string, u record.User, p record.Post, w record.Watched) error {
 	w.User = u.ID
 	return s.propose(ctx, p, ops.Proposal{ID: rand.Text(), Label: label, Details: "同意以前请先向本人核实",
 		Sentence: u.Name + "（" + u.ID + "），" + p.UnitName + "的" + p.RoleName}, w)
@@ -146,7 +146,7 @@ func (s *Service) requireUnguardedDuties(ctx context.Context, c record.CustomPos
 	if len(added) == 0 && !takes {
 		return nil
 	}
-	posts, err := s.Reader.Officers(ctx, "", append(procedure.Duties(), procedure.Member, procedure.AnyOwnRole)...)
+	posts, err := s.Reader.Officers(ctx, "", append(procedure.GrantableRoles(), procedure.Member, procedure.AnyOwnRole)...)
 	if err != nil {
 		return err
 	}
@@ -155,7 +155,7 @@ func (s *Service) requireUnguardedDuties(ctx context.Context, c record.CustomPos
 		if p.Custom != c.ID || p.Ended(s.Clock.Today()) || !gives && !takes && !own {
 			continue
 		}
-		if separated, err := s.separatedAt(ctx, p.Unit); err != nil {
+		if separated, err := s.areDutiesSeparatedAt(ctx, p.Unit); err != nil {
 			return err
 		} else if separated {
 			return procedure.Conflictf("custom_post.watched", "「%s」有人在任。增加督查、区城运中心的职责，去掉督查的职责，给自己增加职责，都要第二个人复核：请到「账号与岗位」里逐个任职或者免去。", c.Title)

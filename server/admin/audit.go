@@ -86,13 +86,13 @@ func (s *Service) auditXLSX(ctx context.Context, in *AuditQuery) (*rest.Stream, 
 		"序号", "时间", "何人", "以什么岗位", "从哪里", "类别", "做了什么", "对象", "对象的代码", "改动", "摘要"}}
 	for _, d := range page.Items {
 		lines.Rows = append(lines.Rows, []any{d.Seq, d.At.In(calendar.Zone).Format(time.DateTime), d.By.Title(), d.Post, d.Address, d.Kind.Title(),
-			d.What, d.Name, d.Thing, changesOf(d), d.Hash})
+			d.What, d.Name, d.Thing, formatChanges(d), d.Hash})
 	}
 	content, err := table.Workbook("管理记录", []table.Sheet{lines})
 	return rest.File("管理记录 "+s.Clock.Today()+".xlsx", rest.XLSX, content), err
 }
 
-func changesOf(d record.AuditEntry) string {
+func formatChanges(d record.AuditEntry) string {
 	var all []string
 	for _, c := range d.Changes {
 		if c.Before != "" {

@@ -72,7 +72,7 @@ func (s *Service) previewCalendar(ctx context.Context, in *yearInput) (*rest.Rep
 	if err != nil {
 		return nil, err
 	}
-	v, err := s.changes(ctx, next)
+	v, err := s.findMovedDeadlines(ctx, next)
 	if err != nil {
 		return nil, err
 	}
@@ -124,14 +124,14 @@ func (s *Service) calendarChanges(ctx context.Context, _ *rest.None) (*rest.Repl
 	if err != nil {
 		return nil, err
 	}
-	return rest.ReplyOf(s.changes(ctx, cal))
+	return rest.ReplyOf(s.findMovedDeadlines(ctx, cal))
 }
 
-// maxShown is how many changed deadlines a response lists; the rest are only counted.
-const maxShown = 500
+// maxListedDeadlines is how many changed deadlines a response lists; the rest are only counted.
+const maxListedDeadlines = 500
 
-// changes returns the running deadlines in the caller's scope that a calendar would move.
-func (s *Service) changes(ctx context.Context, cal *calendar.Calendar) (CalendarChanges, error) {
+// findMovedDeadlines returns the running deadlines in the caller's scope that a calendar would move.
+func (s *Service) findMovedDeadlines(ctx context.Context, cal *calendar.Calendar) (CalendarChanges, error) {
 	v := CalendarChanges{Off: []string{}, Work: []string{}, Deadlines: []DeadlineChange{}}
 	running, err := s.Reader.RunningDeadlines(ctx, access.From(ctx).Scope)
 	if err != nil {
@@ -139,7 +139,7 @@ func (s *Service) changes(ctx context.Context, cal *calendar.Calendar) (Calendar
 	}
 	now := s.Clock.Now()
 	for _, d := range running {
-		next, moves, err := d.By(cal)
+		next, moves, err := d.Recompute(cal)
 		if err != nil {
 			return v, err
 		}
@@ -147,7 +147,7 @@ func (s *Service) changes(ctx context.Context, cal *calendar.Calendar) (Calendar
 			continue
 		}
 		v.Total++
-		if len(v.Deadlines) < maxShown {
+		if len(v.Deadlines) < maxListedDeadlines {
 			v.Deadlines = append(v.Deadlines, DeadlineChange{Case: d.Case, CaseTitle: d.CaseTitle, Clock: d.Clock, Title: d.Title,
 				From: d.Deadline.Deadline.Day.String(), To: next.Day.String(), Provisional: d.Deadline.Deadline.Provisional, Passed: !next.Due.After(now)})
 		}
@@ -155,11 +155,11 @@ func (s *Service) changes(ctx context.Context, cal *calendar.Calendar) (Calendar
 	return v, nil
 }
 
-// redateAtOnce is how many cases are updated concurrently, and redateBudget how long the request waits. The remaining
+// redateConcurrency is how many cases are updated concurrently, and redateBudget how long the request waits. The remaining
 // commands are stored, and housekeeping delivers them.
 const (
-	redateAtOnce = 8
-	redateBudget = 20 * time.Second
+	redateConcurrency = 8
+	redateBudget      = 20 * time.Second
 )
 
 // redate recomputes running deadlines with the current calendar, for the chosen cases or for all that would move. Each
@@ -178,7 +178,7 @@ func (s *Service) redate(ctx context.Context, in *rest.Body[RedateOrder]) (*rest
 	}
 	var numbers []string
 	for _, d := range running {
-		_, moves, err := d.By(cal)
+		_, moves, err := d.Recompute(cal)
 		if err != nil {
 			return nil, err
 		}
@@ -200,7 +200,7 @@ func (s *Service) redate(ctx context.Context, in *rest.Body[RedateOrder]) (*rest
 	waiting, cancel := context.WithTimeout(ctx, redateBudget)
 	defer cancel()
 	var g errgroup.Group
-	g.SetLimit(redateAtOnce)
+	g.SetLimit(redateConcurrency)
 	for i, c := range stored {
 		g.Go(func() error {
 			ends[i] = s.Cases.SendAndSettle(waiting, *c)

@@ -27,10 +27,10 @@ type ContactInput struct {
 	Workplace *string `json:"workplace,omitempty" maxLength:"80"`
 }
 
-const ownWorkplace = "自己的企业微信或钉钉账号不能自己改，请另一位系统管理员填写，或者请运维人员用 gongzhi staff import 导入"
+const ownWorkplaceRefusal = "自己的企业微信或钉钉账号不能自己改，请另一位系统管理员填写，或者请运维人员用 gongzhi staff import 导入"
 
-// read validates the input and returns it in its stored form.
-func (in ContactInput) read() (c record.ContactChange, _ error) {
+// parse validates the input and returns it in its stored form.
+func (in ContactInput) parse() (c record.ContactChange, _ error) {
 	for _, f := range []struct {
 		typed   *string
 		into    **string
@@ -38,9 +38,9 @@ func (in ContactInput) read() (c record.ContactChange, _ error) {
 		code    string
 		refusal string
 	}{
-		{in.Phone, &c.Phone, oneMobile, "contact.phone", "请写一个 11 位的手机号；座机收不到短信。"},
-		{in.Mail, &c.Mail, record.ReadMail, "contact.mail", "邮箱应写成 name@example.cn 这样，只写一个。"},
-		{in.Workplace, &c.Workplace, record.ReadWorkplace, "contact.workplace", "企业微信或钉钉账号" + record.WorkplaceRule + "。"},
+		{in.Phone, &c.Phone, parseOneMobile, "contact.phone", "请写一个 11 位的手机号；座机收不到短信。"},
+		{in.Mail, &c.Mail, record.ParseMail, "contact.mail", "邮箱应写成 name@example.cn 这样，只写一个。"},
+		{in.Workplace, &c.Workplace, record.ParseWorkplace, "contact.workplace", "企业微信或钉钉账号" + record.WorkplaceRule + "。"},
 	} {
 		if f.typed == nil {
 			continue
@@ -54,7 +54,7 @@ func (in ContactInput) read() (c record.ContactChange, _ error) {
 	return c, nil
 }
 
-func oneMobile(text string) (string, bool) {
+func parseOneMobile(text string) (string, bool) {
 	if numbers := record.Mobiles(text); len(numbers) == 1 {
 		return numbers[0], true
 	}
@@ -62,7 +62,7 @@ func oneMobile(text string) (string, bool) {
 }
 
 func (s *Service) userContact(ctx context.Context, in *rest.IDPath) (*rest.Reply[UserContact], error) {
-	u, err := s.userInArea(ctx, in.ID)
+	u, err := s.findUserInArea(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -75,7 +75,7 @@ func (s *Service) changeContact(ctx context.Context, in *rest.IDBody[ContactInpu
 	if err != nil {
 		return nil, err
 	}
-	change, err := in.Body.read()
+	change, err := in.Body.parse()
 	if err != nil {
 		return nil, err
 	}
@@ -117,7 +117,7 @@ func (s *Service) checkWorkplace(ctx context.Context, u record.User, account str
 		return nil, err
 	}
 	if other != "" {
-		if holder, err := s.userInArea(ctx, other); err == nil {
+		if holder, err := s.findUserInArea(ctx, other); err == nil {
 			return nil, procedure.Conflictf("workplace.taken", "%s 已经填在%s的账号 %s 上，请先在那里清除。", account, holder.Name, holder.ID)
 		}
 		return nil, procedure.Conflictf("workplace.taken", "%s 已经填在一个不归您管的账号上。", account)
@@ -127,7 +127,7 @@ func (s *Service) checkWorkplace(ctx context.Context, u record.User, account str
 	case err != nil:
 		return nil, err
 	case !allowed:
-		return nil, procedure.Conflictf("workplace.own", ownWorkplace+"。")
+		return nil, procedure.Conflictf("workplace.own", ownWorkplaceRefusal+"。")
 	}
 	return post, s.Auth.RequireProof(ctx)
 }
@@ -136,10 +136,10 @@ func (s *Service) checkWorkplace(ctx context.Context, u record.User, account str
 // account always needs one, and is not allowed in an area without its three officers.
 func (s *Service) workplaceGuard(ctx context.Context, u record.User) (post *record.Post, allowed bool, err error) {
 	if who := access.From(ctx); who.User.ID == u.ID {
-		allowed, err = s.separatedAt(ctx, who.Active.Unit)
+		allowed, err = s.areDutiesSeparatedAt(ctx, who.Active.Unit)
 		return &who.Active, allowed, err
 	}
-	post, err = s.guardedPost(ctx, u.Posts, protectedRoles)
+	post, err = s.findGuardedPost(ctx, u.Posts, protectedRoles)
 	return post, true, err
 }
 
@@ -148,7 +148,7 @@ func (s *Service) proposeWorkplace(ctx context.Context, u record.User, post reco
 	if account != "" {
 		label = "把企业微信或钉钉账号设为 " + account
 	}
-	return s.proposeAccount(ctx, label, u, post, record.Watched{Workplace: &account})
+	return s.proposeAccountChange(ctx, label, u, post, record.Watched{Workplace: &account})
 }
 
 // StaffContact is what an import changes in the contact of one person.
@@ -178,7 +178,7 @@ func (s *Service) holdBackWorkplaces(ctx context.Context, change *record.Staffin
 			case err != nil:
 				return nil, err
 			case !allowed:
-				v.Note, v.After.Workplace, c.Workplace = ownWorkplace, "", ""
+				v.Note, v.After.Workplace, c.Workplace = ownWorkplaceRefusal, "", ""
 			case post != nil:
 				v.Note, v.post, c.Workplace = "企业微信或钉钉账号要另一岗位的人复核以后才生效", post, ""
 			}

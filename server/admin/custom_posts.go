@@ -66,7 +66,7 @@ func (s *Service) customPosts(ctx context.Context) ([]CustomPostView, error) {
 	return views, nil
 }
 
-func (s *Service) customPost(ctx context.Context, id string) (CustomPostView, error) {
+func (s *Service) findCustomPost(ctx context.Context, id string) (CustomPostView, error) {
 	all, err := s.customPosts(ctx)
 	if err != nil {
 		return CustomPostView{}, err
@@ -78,8 +78,8 @@ func (s *Service) customPost(ctx context.Context, id string) (CustomPostView, er
 	return all[i], nil
 }
 
-func (s *Service) changeableCustomPost(ctx context.Context, id string) (record.CustomPost, error) {
-	c, err := s.customPost(ctx, id)
+func (s *Service) findChangeableCustomPost(ctx context.Context, id string) (record.CustomPost, error) {
+	c, err := s.findCustomPost(ctx, id)
 	if err == nil && !c.MayChange {
 		err = procedure.Errorf(procedure.Forbidden, "admin.city", "「%s」是%s设的岗位，由那里的系统管理员修改。", c.Title, c.OwnerName)
 	}
@@ -91,7 +91,7 @@ func (s *Service) postTypes(ctx context.Context, _ *rest.None) (*rest.Reply[Post
 	if err != nil {
 		return nil, err
 	}
-	held, err := s.Reader.Officers(ctx, s.Clock.Today(), append(procedure.Duties(), procedure.Member, procedure.AnyOwnRole)...)
+	held, err := s.Reader.Officers(ctx, s.Clock.Today(), append(procedure.GrantableRoles(), procedure.Member, procedure.AnyOwnRole)...)
 	for i, c := range custom {
 		people := map[string]bool{}
 		for _, p := range held {
@@ -102,8 +102,8 @@ func (s *Service) postTypes(ctx context.Context, _ *rest.None) (*rest.Reply[Post
 		custom[i].Holders = len(people)
 	}
 	v := PostTypes{Custom: custom}
-	for _, role := range procedure.Duties() {
-		b := BuiltInPost{Role: role, Name: role.Title(), Separated: slices.Contains(procedure.Separated(), role)}
+	for _, role := range procedure.GrantableRoles() {
+		b := BuiltInPost{Role: role, Name: role.Title(), Separated: slices.Contains(procedure.SeparatedRoles(), role)}
 		b.Where, b.Does = staff.Describe(role)
 		if role.Level() != procedure.Department {
 			b.Level = role.Level()
@@ -115,7 +115,7 @@ func (s *Service) postTypes(ctx context.Context, _ *rest.None) (*rest.Reply[Post
 
 // validateCustomPost returns c normalised, with a role if it has a level. Its title must differ from those of the other custom posts that
 // can be held in the same units.
-func (s *Service) checkedCustomPost(ctx context.Context, c record.CustomPost) (record.CustomPost, error) {
+func (s *Service) validateCustomPost(ctx context.Context, c record.CustomPost) (record.CustomPost, error) {
 	c, invalid := staff.CheckCustomPost(c)
 	if invalid != nil {
 		return c, invalid
@@ -135,17 +135,17 @@ func (s *Service) checkedCustomPost(ctx context.Context, c record.CustomPost) (r
 }
 
 func (s *Service) createCustomPost(ctx context.Context, in *rest.Body[CustomPostInput]) (*rest.Reply[record.CustomPost], error) {
-	c, err := s.checkedCustomPost(ctx, record.CustomPost{
+	c, err := s.validateCustomPost(ctx, record.CustomPost{
 		ID: rand.Text(), Owner: path.Base(access.From(ctx).Area), Title: in.Body.Title, Duties: in.Body.Duties, Level: in.Body.Level, Version: 1,
 	})
 	if err != nil {
 		return nil, err
 	}
-	return rest.Answer(c), s.People.Staff(ctx, record.Staffing{Custom: []record.CustomPost{c}})
+	return rest.Answer(c), s.People.ApplyStaffing(ctx, record.Staffing{Custom: []record.CustomPost{c}})
 }
 
 func (s *Service) changeCustomPost(ctx context.Context, in *rest.IDBody[CustomPostInput]) (*rest.Reply[record.CustomPost], error) {
-	c, err := s.changeableCustomPost(ctx, in.ID)
+	c, err := s.findChangeableCustomPost(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -155,7 +155,7 @@ func (s *Service) changeCustomPost(ctx context.Context, in *rest.IDBody[CustomPo
 		return nil, procedure.Conflictf("custom_post.level", "「%s」是%s的岗位，事项按这一级找人，不能改。别的层级请另设一个岗位。", old.Title, old.Level.Title())
 	}
 	c.Title, c.Duties, c.Version = in.Body.Title, in.Body.Duties, in.Body.Version
-	if c, err = s.checkedCustomPost(ctx, c); err != nil {
+	if c, err = s.validateCustomPost(ctx, c); err != nil {
 		return nil, err
 	}
 	if err := s.requireUnguardedDuties(ctx, old, c.Duties); err != nil {
@@ -168,7 +168,7 @@ func (s *Service) changeCustomPost(ctx context.Context, in *rest.IDBody[CustomPo
 }
 
 func (s *Service) deleteCustomPost(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {
-	c, err := s.changeableCustomPost(ctx, in.ID)
+	c, err := s.findChangeableCustomPost(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -181,14 +181,14 @@ func (s *Service) deleteCustomPost(ctx context.Context, in *rest.IDPath) (*rest.
 
 // appointToCustomPost appoints the user of p to all duties of a custom post, and returns the row of the first duty.
 func (s *Service) appointToCustomPost(ctx context.Context, id string, unit record.Unit, p record.Post) (*rest.Reply[record.Post], error) {
-	c, err := s.customPost(ctx, id)
+	c, err := s.findCustomPost(ctx, id)
 	if err != nil {
 		return nil, err
 	}
 	if !c.AppliesTo(unit) {
 		return nil, procedure.Invalidf("custom_post.elsewhere", "「%s」是%s设的岗位，不能在%s任职。请在「岗位设置」里另设一个。", c.Title, c.OwnerName, unit.Name)
 	}
-	u, err := s.userInArea(ctx, p.User)
+	u, err := s.findUserInArea(ctx, p.User)
 	if err != nil {
 		return nil, err
 	}
@@ -208,5 +208,5 @@ func (s *Service) appointToCustomPost(ctx context.Context, id string, unit recor
 		err = s.proposePost(ctx, rows) // it marks rows[0] as waiting
 		return rest.Answer(rows[0]), err
 	}
-	return rest.Answer(rows[0]), s.People.Staff(ctx, record.Staffing{Posts: rows})
+	return rest.Answer(rows[0]), s.People.ApplyStaffing(ctx, record.Staffing{Posts: rows})
 }

@@ -38,7 +38,7 @@ type Deps struct {
 
 // Outbox queues messages. It is idempotent by source and holder.
 type Outbox interface {
-	Tell(ctx context.Context, list []notify.Message) error
+	QueueMessages(ctx context.Context, list []notify.Message) error
 }
 
 // Service holds the handlers.
@@ -105,7 +105,7 @@ type People interface {
 	Reorganise(ctx context.Context, r record.Reorganisation) (record.Reorganised, error)
 	SaveCalendarYear(ctx context.Context, table calendar.YearTable) error
 	SavePost(ctx context.Context, p record.Post) error
-	Staff(ctx context.Context, c record.Staffing) error
+	ApplyStaffing(ctx context.Context, c record.Staffing) error
 }
 
 // AuditLog is the audit log (管理记录).

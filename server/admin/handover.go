@@ -29,12 +29,12 @@ type Handover struct {
 }
 
 func (s *Service) openWork(ctx context.Context, in *rest.IDPath) (*rest.Reply[OpenWork], error) {
-	return rest.ReplyOf(s.workOf(ctx, in.ID))
+	return rest.ReplyOf(s.collectOpenWork(ctx, in.ID))
 }
 
 // collectOpenWork returns the posts and open tasks that a user can hand over, and the posts that cannot be handed over.
-func (s *Service) workOf(ctx context.Context, login string) (w OpenWork, err error) {
-	u, err := s.userInArea(ctx, login)
+func (s *Service) collectOpenWork(ctx context.Context, login string) (w OpenWork, err error) {
+	u, err := s.findUserInArea(ctx, login)
 	if err != nil {
 		return w, err
 	}
@@ -43,7 +43,7 @@ func (s *Service) workOf(ctx context.Context, login string) (w OpenWork, err err
 	for _, p := range u.Posts {
 		guarded := slices.ContainsFunc(dutiesOf(p, u.Posts), access.InRole(protectedRoles...))
 		if guarded {
-			if guarded, err = s.separatedAt(ctx, p.Unit); err != nil {
+			if guarded, err = s.areDutiesSeparatedAt(ctx, p.Unit); err != nil {
 				return w, err
 			}
 		}
@@ -51,7 +51,7 @@ func (s *Service) workOf(ctx context.Context, login string) (w OpenWork, err err
 		case p.Ended(s.Clock.Today()):
 		case units[p.Unit].MergedInto != "": // its tasks follow the post in the successor unit
 			court.Holders = append(court.Holders, procedure.Holder{Unit: p.Unit, Role: p.Role})
-		case guarded || slices.Contains(procedure.Separated(), p.Role) || !access.InArea(units[p.Unit], access.From(ctx).Area):
+		case guarded || slices.Contains(procedure.SeparatedRoles(), p.Role) || !access.InArea(units[p.Unit], access.From(ctx).Area):
 			w.Stays = append(w.Stays, p)
 		default:
 			w.Posts, court.Holders = append(w.Posts, p), append(court.Holders, procedure.Holder{Unit: p.Unit, Role: p.Role})
@@ -72,11 +72,11 @@ func (s *Service) workOf(ctx context.Context, login string) (w OpenWork, err err
 // handOver gives a departing user's posts to a successor atomically, then each task assigned to that user by name. If
 // tasks are left, it can be called again.
 func (s *Service) handOver(ctx context.Context, in *rest.IDBody[Handover]) (*rest.Reply[OpenWork], error) {
-	w, err := s.workOf(ctx, in.ID)
+	w, err := s.collectOpenWork(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
-	to, err := s.userInArea(ctx, in.Body.To)
+	to, err := s.findUserInArea(ctx, in.Body.To)
 	if err != nil {
 		return nil, err
 	}
@@ -97,12 +97,12 @@ func (s *Service) handOver(ctx context.Context, in *rest.IDBody[Handover]) (*res
 		change.Posts = append(change.Posts, p)
 	}
 	defer s.Cases.StaffChanged(ctx)
-	if err := s.People.Staff(ctx, change); err != nil {
+	if err := s.People.ApplyStaffing(ctx, change); err != nil {
 		return nil, err
 	}
 	waiting, cancel := context.WithTimeout(ctx, redateBudget)
 	defer cancel()
-	if err := s.tellSuccessor(ctx, w.Tasks, to.ID); err != nil {
+	if err := s.notifySuccessor(ctx, w.Tasks, to.ID); err != nil {
 		return nil, err
 	}
 	for i, t := range w.Tasks {
@@ -115,7 +115,7 @@ func (s *Service) handOver(ctx context.Context, in *rest.IDBody[Handover]) (*res
 			continue
 		}
 		target := procedure.Holder{Unit: seat.Unit, UnitName: seat.UnitName, User: to.ID, UserName: to.TitleInUnit()}
-		if err := s.Cases.FitSuccessor(ctx, t, target); rest.Refusal(err) != "" {
+		if err := s.Cases.CheckSuccessor(ctx, t, target); rest.Refusal(err) != "" {
 			w.Tasks[i].Refused = rest.Refusal(err) + "这件待办请运行监控改派。"
 			continue
 		} else if err != nil {
@@ -145,7 +145,7 @@ func (s *Service) handOver(ctx context.Context, in *rest.IDBody[Handover]) (*res
 // read-only one.
 func chooseSeat(seats []record.Post, unit string) (seat record.Post, found bool) {
 	for _, p := range seats {
-		if !p.Role.ReadOnly() && (!found || p.Unit == unit) {
+		if !p.Role.IsReadOnly() && (!found || p.Unit == unit) {
 			seat, found = p, true
 		}
 	}
@@ -153,7 +153,7 @@ func chooseSeat(seats []record.Post, unit string) (seat record.Post, found bool)
 }
 
 // notifySuccessor announces the tasks that came with the posts. They stay with their post, so no event announces them.
-func (s *Service) tellSuccessor(ctx context.Context, tasks []cases.HandedTask, successor string) error {
+func (s *Service) notifySuccessor(ctx context.Context, tasks []cases.HandedTask, successor string) error {
 	var messages []notify.Message
 	for _, handed := range tasks {
 		if handed.Named {
@@ -167,10 +167,10 @@ func (s *Service) tellSuccessor(ctx context.Context, tasks []cases.HandedTask, s
 		if err != nil {
 			return err
 		}
-		m := notify.HandedOver("handover."+rest.CallOf(ctx).Key, t, successor, access.From(ctx).User.Title(), s.Clock.Now())
+		m := notify.HandoverMessage("handover."+rest.CallOf(ctx).Key, t, successor, access.From(ctx).User.Title(), s.Clock.Now())
 		p, _ := s.Cases.Procedure(t.Kind)
 		m.Emergency = p.Public && kase.IsEmergency()
 		messages = append(messages, m)
 	}
-	return s.Outbox.Tell(ctx, messages)
+	return s.Outbox.QueueMessages(ctx, messages)
 }

@@ -28,7 +28,7 @@ type IdentityBinding struct {
 }
 
 func (s *Service) userIdentity(ctx context.Context, in *rest.IDPath) (*rest.Reply[UserIdentity], error) {
-	u, err := s.userInArea(ctx, in.ID)
+	u, err := s.findUserInArea(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -54,17 +54,17 @@ func (s *Service) bindIdentity(ctx context.Context, in *rest.IDBody[IdentityBind
 	if err := s.Auth.RequireProof(ctx); err != nil {
 		return nil, err
 	}
-	post, err := s.guardedPost(ctx, u.Posts, protectedRoles)
+	post, err := s.findGuardedPost(ctx, u.Posts, protectedRoles)
 	if err != nil {
 		return nil, err
 	}
-	v := person(u)
+	v := personView(u)
 	if v.Waits = post != nil; v.Waits {
 		label := "解除统一身份认证的绑定"
 		if login != "" {
 			label = "绑定统一身份认证的登录名 " + login
 		}
-		return rest.Answer(v), s.proposeAccount(ctx, label, u, *post, record.Watched{Identity: &login})
+		return rest.Answer(v), s.proposeAccountChange(ctx, label, u, *post, record.Watched{Identity: &login})
 	}
 	if err := s.Auth.Logins.AssignLogin(ctx, u.ID, login); err != nil || u.ID == access.From(ctx).User.ID {
 		return rest.Answer(v), err
@@ -98,7 +98,7 @@ func (s *Service) checkLoginFree(ctx context.Context, u record.User, login strin
 	case err != nil || other == u.ID:
 		return err
 	case other != "":
-		if holder, err := s.userInArea(ctx, other); err == nil {
+		if holder, err := s.findUserInArea(ctx, other); err == nil {
 			return procedure.Conflictf("identity.taken", "%s 已经绑定在%s的账号 %s 上，请先在那里解除。", login, holder.Name, holder.ID)
 		}
 		return procedure.Conflictf("identity.taken", "%s 已经绑定在一个不归您管的账号上，请区里的系统管理员先解除。", login)

@@ -20,18 +20,18 @@ type Officers struct {
 }
 
 // singleOfficeWarning describes the safeguards that an area without its three officers lacks.
-const singleOffice = "现在任命、停用和重置密码马上生效，没有第二个人复核：管理员一个人就能任自己为督查、看到投诉人的电话，也能重置两个账号、独自完成计票和会签。" +
+const singleOfficeWarning = "现在任命、停用和重置密码马上生效，没有第二个人复核：管理员一个人就能任自己为督查、看到投诉人的电话，也能重置两个账号、独自完成计票和会签。" +
 	"系统不拦，只记入管理记录。"
 
-// verifyFirst says which steps wait until accounts are verified.
-const verifyFirst = "新建和导入的账号可以直接审批、会签。计票、监票、录入表决票、回访和各种复核，要先核实本人；" +
+// verificationAdvice says which steps wait until accounts are verified.
+const verificationAdvice = "新建和导入的账号可以直接审批、会签。计票、监票、录入表决票、回访和各种复核，要先核实本人；" +
 	"重置过的账号，要同重置的人或者他新建、重置的另一个账号会签的，也要先核实。" +
 	"请本人修改密码，再请审计或者运行监控在「运行监控」→「核实本人」里确认。"
 
 // savePost stores a post that needs no approval. The first holder of each separated role in an area is marked as trusted, unless the area
 // contains a district that has its own three officers.
 func (s *Service) savePost(ctx context.Context, p record.Post, area string) error {
-	if !slices.Contains(procedure.Separated(), p.Role) {
+	if !slices.Contains(procedure.SeparatedRoles(), p.Role) {
 		return s.People.SavePost(ctx, p)
 	}
 	units := access.From(ctx).Units()
@@ -57,8 +57,8 @@ func (s *Service) savePost(ctx context.Context, p record.Post, area string) erro
 	return s.People.AppointFirstOfficer(ctx, p, area)
 }
 
-// officers returns the state of the three separated posts in the caller's area.
-func (s *Service) officers(ctx context.Context, _ *rest.None) (*rest.Reply[Officers], error) {
+// getOfficers returns the state of the three separated posts in the caller's area.
+func (s *Service) getOfficers(ctx context.Context, _ *rest.None) (*rest.Reply[Officers], error) {
 	today := calendar.DateOf(s.Clock.Now())
 	area := access.From(ctx).Area
 	posts, err := s.Access.OfficersOf(ctx, area, today.String())
@@ -70,19 +70,19 @@ func (s *Service) officers(ctx context.Context, _ *rest.None) (*rest.Reply[Offic
 		return nil, err
 	}
 	if !v.Apart {
-		v.Notes = append(v.Notes, "系统管理、运行监控、审计还没有分别任命。"+singleOffice+"三个岗位都有人以后，这些都要第二个人，不能再退回。")
+		v.Notes = append(v.Notes, "系统管理、运行监控、审计还没有分别任命。"+singleOfficeWarning+"三个岗位都有人以后，这些都要第二个人，不能再退回。")
 	}
-	for _, role := range procedure.Separated() {
+	for _, role := range procedure.SeparatedRoles() {
 		if v.Apart && !slices.ContainsFunc(posts, access.InRole(role)) {
 			v.Notes = append(v.Notes, role.Title()+"岗位空缺，或者账号已停用。请任命一位；没有人能复核的，请运维人员用 gongzhi user add 补任。")
 		}
 	}
-	unverified, err := s.unverified(ctx)
+	unverified, err := s.listUnverifiedAccounts(ctx)
 	if err != nil {
 		return nil, err
 	}
 	if v.Apart && len(unverified) > 0 {
-		v.Notes = append(v.Notes, fmt.Sprintf("有 %d 个账号是新建或者重置的，还没有核实本人。%s", len(unverified), verifyFirst))
+		v.Notes = append(v.Notes, fmt.Sprintf("有 %d 个账号是新建或者重置的，还没有核实本人。%s", len(unverified), verificationAdvice))
 	}
 	var urgent []string
 	for _, a := range unverified {

@@ -27,7 +27,7 @@ func (s *Service) unitPeople(ctx context.Context, in *UnitPath) (*rest.Reply[[]P
 	for _, u := range users {
 		u.Posts = slices.DeleteFunc(slices.Clone(u.Posts), func(p record.Post) bool { return p.Unit != in.Code })
 		if len(u.Posts) > 0 {
-			people = append(people, person(u))
+			people = append(people, personView(u))
 		}
 	}
 	return rest.Answer(people), nil
@@ -58,8 +58,8 @@ func (s *Service) listUsers(ctx context.Context, in *usersInput) (*rest.Reply[[]
 	return rest.Answer(personViews(users)), nil
 }
 
-// userInArea returns an account in the administrator's area. Any other is reported as not found.
-func (s *Service) userInArea(ctx context.Context, login string) (record.User, error) {
+// findUserInArea returns an account in the administrator's area. Any other is reported as not found.
+func (s *Service) findUserInArea(ctx context.Context, login string) (record.User, error) {
 	users, err := s.Reader.Users(ctx, record.UserFilter{ID: login, Area: access.From(ctx).Area, Day: s.Clock.Today()})
 	if err != nil {
 		return record.User{}, err
@@ -74,7 +74,7 @@ func (s *Service) userInArea(ctx context.Context, login string) (record.User, er
 // administrator who sets its password could act.
 func (s *Service) findChangeableUser(ctx context.Context, login string) (record.User, error) {
 	who := access.From(ctx)
-	u, err := s.userInArea(ctx, login)
+	u, err := s.findUserInArea(ctx, login)
 	for _, p := range u.Posts {
 		if !p.Ended(s.Clock.Today()) && !access.InArea(who.Units()[p.Unit], who.Area) {
 			return u, procedure.Conflictf("user.elsewhere", "%s在%s也有岗位，账号要由市级的系统管理员修改。", u.Name, p.UnitName)
@@ -100,7 +100,7 @@ func (s *Service) createUser(ctx context.Context, in *rest.Body[NewUser]) (*rest
 		return nil, err
 	}
 	u := record.User{ID: in.Body.ID, Name: name, PasswordGiven: rules.Initial}
-	return rest.Answer(person(u)), s.People.CreateUser(ctx, u, hash)
+	return rest.Answer(personView(u)), s.People.CreateUser(ctx, u, hash)
 }
 
 func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (*rest.Reply[Person], error) {
@@ -123,16 +123,16 @@ func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (
 		if u.Disabled { // enabling gives the posts back
 			label, roles = "恢复使用账号", protectedRoles
 		}
-		switch post, err := s.guardedPost(ctx, u.Posts, roles); {
+		switch post, err := s.findGuardedPost(ctx, u.Posts, roles); {
 		case err != nil:
 			return nil, err
 		case post == nil:
 		case in.Body.Name != nil || in.Body.Password != nil:
 			return nil, procedure.Invalidf("user.watched", "%s是%s，%s要另一岗位的人复核。请单独提出，不和姓名、密码一起改。", u.Name, post.RoleName, label)
 		default:
-			v := person(u)
+			v := personView(u)
 			v.Waits = true
-			return rest.Answer(v), s.proposeAccount(ctx, label, u, *post, record.Watched{Disable: !u.Disabled, Enable: u.Disabled})
+			return rest.Answer(v), s.proposeAccountChange(ctx, label, u, *post, record.Watched{Disable: !u.Disabled, Enable: u.Disabled})
 		}
 	}
 	defer s.Cases.StaffChanged(ctx)
@@ -148,7 +148,7 @@ func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (
 		if err != nil {
 			return nil, err
 		}
-		post, err := s.guardedPost(ctx, u.Posts, protectedRoles)
+		post, err := s.findGuardedPost(ctx, u.Posts, protectedRoles)
 		if err != nil {
 			return nil, err
 		}
@@ -156,9 +156,9 @@ func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (
 			if in.Body.Name != nil || in.Body.Disabled != nil {
 				return nil, procedure.Invalidf("user.watched", "%s是%s，重置密码要另一岗位的人复核。请单独提出，不和姓名、停用一起改。", u.Name, post.RoleName)
 			}
-			v := person(u)
+			v := personView(u)
 			v.Waits = true
-			return rest.Answer(v), s.proposeAccount(ctx, "重置密码", u, *post, record.Watched{Password: hash})
+			return rest.Answer(v), s.proposeAccountChange(ctx, "重置密码", u, *post, record.Watched{Password: hash})
 		}
 		change.PasswordHash, change.Given = &hash, true
 	}
@@ -166,14 +166,14 @@ func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (
 		return nil, err
 	}
 	u, _, err = s.Reader.UserByLogin(ctx, u.ID)
-	return rest.Answer(person(u)), err
+	return rest.Answer(personView(u)), err
 }
 
 func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest.Reply[record.Post], error) {
 	if (in.Body.Role == "") == (in.Body.Custom == "") {
 		return nil, procedure.Invalidf("post.role", "请选择一个岗位：内置的，或者自设的。")
 	}
-	if in.Body.Custom == "" && !slices.Contains(procedure.Duties(), in.Body.Role) {
+	if in.Body.Custom == "" && !slices.Contains(procedure.GrantableRoles(), in.Body.Role) {
 		return nil, procedure.Invalidf("post.role", "没有「%s」这种岗位。", in.Body.Role)
 	}
 	if in.Body.To == "9999-12-31" {
@@ -182,7 +182,7 @@ func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest
 	if in.Body.To != "" && in.Body.To < in.Body.From {
 		return nil, procedure.Invalidf("post.term", "任期的结束日期早于开始日期。")
 	}
-	if _, err := s.userInArea(ctx, in.Body.User); err != nil {
+	if _, err := s.findUserInArea(ctx, in.Body.User); err != nil {
 		return nil, err
 	}
 	unit, err := s.Access.GovernedUnit(ctx, in.Body.Unit)
@@ -233,10 +233,10 @@ func (s *Service) endPost(ctx context.Context, in *rest.IDPath) (*postEnded, err
 		if err != nil {
 			return nil, err
 		}
-		if post, err := s.guardedPost(ctx, dutiesOf(p, u.Posts), overseers); err != nil {
+		if post, err := s.findGuardedPost(ctx, dutiesOf(p, u.Posts), overseers); err != nil {
 			return nil, err
 		} else if post != nil {
-			return &postEnded{http.StatusAccepted}, s.proposeAccount(ctx, "免去岗位", u, p, record.Watched{Ends: p.ID})
+			return &postEnded{http.StatusAccepted}, s.proposeAccountChange(ctx, "免去岗位", u, p, record.Watched{Ends: p.ID})
 		}
 	}
 	defer s.Cases.StaffChanged(ctx)
@@ -244,14 +244,14 @@ func (s *Service) endPost(ctx context.Context, in *rest.IDPath) (*postEnded, err
 	return &postEnded{http.StatusNoContent}, s.People.EndPost(ctx, in.ID, yesterday.String())
 }
 
-func person(u record.User) Person {
+func personView(u record.User) Person {
 	return Person{User: u.ID, Name: u.Name, Disabled: u.Disabled, Posts: u.Posts}
 }
 
 func personViews(users []record.User) []Person {
 	views := make([]Person, len(users))
 	for i, u := range users {
-		views[i] = person(u)
+		views[i] = personView(u)
 	}
 	return views
 }
@@ -265,11 +265,11 @@ func (s *Service) resetFactor(ctx context.Context, in *rest.IDPath) (*rest.Reply
 	if err := s.Auth.RequireProof(ctx); err != nil {
 		return nil, err
 	}
-	post, err := s.guardedPost(ctx, u.Posts, protectedRoles)
+	post, err := s.findGuardedPost(ctx, u.Posts, protectedRoles)
 	if err != nil {
 		return nil, err
 	}
-	v := person(u)
+	v := personView(u)
 	if post != nil {
 		f, err := s.Auth.Logins.Factor(ctx, u.ID)
 		if err != nil {
@@ -279,7 +279,7 @@ func (s *Service) resetFactor(ctx context.Context, in *rest.IDPath) (*rest.Reply
 			return nil, procedure.Errorf(procedure.NotFound, "factor.none", "%s没有设置动态口令。", u.Name)
 		}
 		v.Waits = true
-		return rest.Answer(v), s.proposeAccount(ctx, "清除动态口令", u, *post, record.Watched{Factor: true})
+		return rest.Answer(v), s.proposeAccountChange(ctx, "清除动态口令", u, *post, record.Watched{Factor: true})
 	}
 	if err := s.Auth.Logins.DropFactor(ctx, u.ID); err != nil {
 		return nil, err

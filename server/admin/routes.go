@@ -9,7 +9,7 @@ import (
 )
 
 func (s *Service) routes() []rest.Route {
-	officers := policy.Policy{Who: policy.InRole, Roles: procedure.Separated(), Object: policy.Visible}
+	officers := policy.Policy{Who: policy.InRole, Roles: procedure.SeparatedRoles(), Object: policy.Visible}
 	return []rest.Route{
 		rest.Get("/units", "units", access.SignedIn, "单位", rest.Bind(s.listUnits)).ForSystems(record.Scopes()...),
 		rest.Post("/units", "createUnit", access.Administers, "新建单位", rest.Once(s.createUnit)),
@@ -54,10 +54,10 @@ func (s *Service) routes() []rest.Route {
 			Described("对在任的人马上生效。要去掉的职责还有待办的，409 custom_post.open_tasks。"),
 		rest.Delete("/post-types/{id}", "deleteCustomPost", access.Administers, "删除自设岗位", rest.Once(s.deleteCustomPost)).
 			Described("在任的人随之免去。还有待办的，409 custom_post.open_tasks。"),
-		rest.Get("/setup", "setup", access.Administers, "启用检查", rest.Bind(s.setup)).
+		rest.Get("/setup", "setup", access.Administers, "启用检查", rest.Bind(s.getSetup)).
 			Described("一个区哪些已经设好、还缺什么，每个事项需要哪些岗位、哪里空缺。"),
 
-		rest.Get("/officers", "officers", officers, "三员分立的情况", rest.Bind(s.officers)).
+		rest.Get("/officers", "officers", officers, "三员分立的情况", rest.Bind(s.getOfficers)).
 			Described("notes 是要补正的：三个岗位没有分开或者空缺，有账号等着核实本人，一个人兼任两个，最后一位系统管理员快到期。"),
 		rest.Get("/account-checks", "accountChecks", officers, "待核实本人的账号", rest.Bind(s.accountChecks)).
 			Described("一个人新建或者重置的账号，核实以前同他本人、同他新建或者重置的其他账号不算两个人，409 account.same_person。审批不受限制；会签只拦重置过的账号。"),

@@ -50,7 +50,7 @@ func (s *Service) previewRules(ctx context.Context, in *rest.Body[PackText]) (*r
 	next, err := rules.Parse([]byte(strings.TrimPrefix(in.Body.Text, "\ufeff")))
 	now, unknown := rules.Load(next.ID)
 	if err = cmp.Or(err, unknown); err != nil {
-		return nil, invalidPack(err)
+		return nil, asInvalidPack(err)
 	}
 	v := PackChanges{Name: next.Name, Was: now.Version, Version: next.Version, Figures: figureChanges(now, next)}
 	changed := map[string]rules.Pack{}
@@ -59,12 +59,12 @@ func (s *Service) previewRules(ctx context.Context, in *rest.Body[PackText]) (*r
 			changed[id] = next
 		}
 	}
-	v.Cases, v.More, err = s.pinnedCases(ctx, access.From(ctx).Scope, changed)
+	v.Cases, v.More, err = s.findPinnedCases(ctx, access.From(ctx).Scope, changed)
 	return rest.Answer(v), err
 }
 
 // asInvalidPack converts a rules.Error to a refusal of the request, and returns other errors unchanged.
-func invalidPack(err error) error {
+func asInvalidPack(err error) error {
 	if no := (*rules.Error)(nil); errors.As(err, &no) {
 		return procedure.Invalidf(no.Code, "%s", procedure.FullStop(no.Text))
 	}
@@ -73,7 +73,7 @@ func invalidPack(err error) error {
 
 // findPinnedCases returns the running cases, among the newest 200, whose figures differ from those of their pack in changed. more reports
 // that older cases were not compared.
-func (s *Service) pinnedCases(ctx context.Context, scope record.Scope, changed map[string]rules.Pack) (list []PinnedCase, more bool, err error) {
+func (s *Service) findPinnedCases(ctx context.Context, scope record.Scope, changed map[string]rules.Pack) (list []PinnedCase, more bool, err error) {
 	running := record.CaseFilter{Open: new(true), Sort: "started", Limit: 200}
 	packs := map[procedure.Kind]string{}
 	for _, p := range s.Cases.Catalog() {

@@ -29,17 +29,17 @@ type Rules interface {
 // shownVersions is how many versions the history lists.
 const shownVersions = 50
 
-// ruledDistrict is a district that the session administers, with its rules.
-type ruledDistrict struct {
+// administeredDistrict is a district that the session administers, with its rules.
+type administeredDistrict struct {
 	record.Unit
 	all      []RuleDistrict
 	versions []record.RuleVersion // newest first, with one more than is shown; never empty
 }
 
-func (d ruledDistrict) inForce() record.RuleVersion { return d.versions[0] }
+func (d administeredDistrict) inForce() record.RuleVersion { return d.versions[0] }
 
 // findDistrictRules returns a district of the session's area with its rule versions. An empty code selects the first.
-func (s *Service) ruledDistrict(ctx context.Context, code string) (d ruledDistrict, err error) {
+func (s *Service) findDistrictRules(ctx context.Context, code string) (d administeredDistrict, err error) {
 	who := access.From(ctx)
 	units := who.Units()
 	for _, u := range units {
@@ -63,8 +63,8 @@ func (s *Service) ruledDistrict(ctx context.Context, code string) (d ruledDistri
 	return d, err
 }
 
-// joinedRules returns the matching streets of the session's area that had rules of their own before they joined a district.
-func (s *Service) joinedRules(ctx context.Context, match func(record.Unit) bool) (streets []ruledDistrict, err error) {
+// findJoinedStreetRules returns the matching streets of the session's area that had rules of their own before they joined a district.
+func (s *Service) findJoinedStreetRules(ctx context.Context, match func(record.Unit) bool) (streets []administeredDistrict, err error) {
 	units := access.From(ctx).Units()
 	for _, u := range units {
 		if !u.Joined || !match(u) || !access.InArea(u, access.From(ctx).Area) {
@@ -75,15 +75,15 @@ func (s *Service) joinedRules(ctx context.Context, match func(record.Unit) bool)
 			return nil, err
 		}
 		if len(versions) > 0 {
-			streets = append(streets, ruledDistrict{Unit: u, versions: versions})
+			streets = append(streets, administeredDistrict{Unit: u, versions: versions})
 		}
 	}
-	slices.SortFunc(streets, func(a, b ruledDistrict) int { return cmp.Compare(a.Code, b.Code) })
+	slices.SortFunc(streets, func(a, b administeredDistrict) int { return cmp.Compare(a.Code, b.Code) })
 	return streets, nil
 }
 
 func (s *Service) districtRules(ctx context.Context, in *rulesInput) (*rest.Reply[DistrictRules], error) {
-	d, err := s.ruledDistrict(ctx, in.District)
+	d, err := s.findDistrictRules(ctx, in.District)
 	if err != nil {
 		return nil, err
 	}
@@ -122,7 +122,7 @@ func (s *Service) districtRules(ctx context.Context, in *rulesInput) (*rest.Repl
 			return nil, err
 		}
 	}
-	streets, err := s.joinedRules(ctx, func(u record.Unit) bool { return u.District == d.Code })
+	streets, err := s.findJoinedStreetRules(ctx, func(u record.Unit) bool { return u.District == d.Code })
 	if err != nil {
 		return nil, err
 	}
@@ -154,7 +154,7 @@ func (s *Service) ruleConfirmers(ctx context.Context, area, proposer string) ([]
 }
 
 func (s *Service) checkRules(ctx context.Context, in *rest.Body[RuleDraft]) (*rest.Reply[RulePreview], error) {
-	d, err := s.ruledDistrict(ctx, in.Body.District)
+	d, err := s.findDistrictRules(ctx, in.Body.District)
 	if err != nil {
 		return nil, err
 	}
@@ -194,7 +194,7 @@ func (s *Service) checkRules(ctx context.Context, in *rest.Body[RuleDraft]) (*re
 			changed[id] = is
 		}
 	}
-	v.Cases, v.More, err = s.pinnedCases(ctx, record.Scope{{Paths: []string{d.Path}}}, changed)
+	v.Cases, v.More, err = s.findPinnedCases(ctx, record.Scope{{Paths: []string{d.Path}}}, changed)
 	return rest.Answer(v), err
 }
 
@@ -205,7 +205,7 @@ func (s *Service) proposeRules(ctx context.Context, in *rest.Body[RuleProposalIn
 }
 
 func (s *Service) attemptRuleProposal(ctx context.Context, in *rest.Body[RuleProposalInput]) (*rest.Reply[DistrictRules], error) {
-	d, err := s.ruledDistrict(ctx, in.Body.District)
+	d, err := s.findDistrictRules(ctx, in.Body.District)
 	if err != nil {
 		return nil, err
 	}
@@ -213,7 +213,7 @@ func (s *Service) attemptRuleProposal(ctx context.Context, in *rest.Body[RulePro
 	if in.Body.Base != now.Version {
 		return nil, procedure.Conflictf("rules.stale", "您修改的是第 %d 版，现行的是第 %d 版：请放弃修改，在现行版本上重新修改。", in.Body.Base, now.Version)
 	}
-	if err := refuseChoices(next); err != nil {
+	if err := validateChoices(next); err != nil {
 		return nil, err
 	}
 	changes, err := changesBetween(now.Rules, next)
@@ -248,7 +248,7 @@ func (s *Service) attemptRuleProposal(ctx context.Context, in *rest.Body[RulePro
 }
 
 // validateChoices returns all objections to a district's choices as one refusal, or nil.
-func refuseChoices(d rules.District) error {
+func validateChoices(d rules.District) error {
 	objections, err := d.Check()
 	if err != nil || len(objections) == 0 {
 		return err
@@ -261,7 +261,7 @@ func refuseChoices(d rules.District) error {
 }
 
 func (s *Service) withdrawRules(ctx context.Context, in *rulesInput) (*rest.Done, error) {
-	d, err := s.ruledDistrict(ctx, in.District)
+	d, err := s.findDistrictRules(ctx, in.District)
 	if err != nil {
 		return nil, err
 	}
@@ -276,14 +276,14 @@ func (s *Service) withdrawRules(ctx context.Context, in *rulesInput) (*rest.Done
 }
 
 func (s *Service) exportRules(ctx context.Context, in *ruleFileInput) (*rest.Stream, error) {
-	streets, err := s.joinedRules(ctx, func(u record.Unit) bool { return u.Code == in.District })
+	streets, err := s.findJoinedStreetRules(ctx, func(u record.Unit) bool { return u.Code == in.District })
 	if err != nil {
 		return nil, err
 	}
-	var d ruledDistrict
+	var d administeredDistrict
 	if len(streets) > 0 {
 		d = streets[0]
-	} else if d, err = s.ruledDistrict(ctx, in.District); err != nil {
+	} else if d, err = s.findDistrictRules(ctx, in.District); err != nil {
 		return nil, err
 	}
 	i := slices.IndexFunc(d.versions, func(v record.RuleVersion) bool { return in.Version == 0 || v.Version == in.Version })
@@ -299,7 +299,7 @@ func (s *Service) exportRules(ctx context.Context, in *ruleFileInput) (*rest.Str
 func (s *Service) importRules(_ context.Context, in *rest.Body[RuleImport]) (*rest.Reply[RuleChoices], error) {
 	next, err := in.Body.Choices.district().Import([]byte(in.Body.Text))
 	if err != nil {
-		return nil, invalidPack(err)
+		return nil, asInvalidPack(err)
 	}
 	objections, err := next.Check()
 	if err != nil {

@@ -39,11 +39,11 @@ type setupInput struct {
 	District string `query:"district" maxLength:"32" doc:"for an administrator of a city; by default the first"`
 }
 
-func (s *Service) offered(district string) []procedure.Procedure {
-	return slices.DeleteFunc(slices.Clone(s.Cases.Catalog()), func(p procedure.Procedure) bool { return !p.Offered(district) })
+func (s *Service) proceduresOfferedIn(district string) []procedure.Procedure {
+	return slices.DeleteFunc(slices.Clone(s.Cases.Catalog()), func(p procedure.Procedure) bool { return !p.IsOfferedIn(district) })
 }
 
-func (s *Service) setup(ctx context.Context, in *setupInput) (*rest.Reply[Setup], error) {
+func (s *Service) getSetup(ctx context.Context, in *setupInput) (*rest.Reply[Setup], error) {
 	units := access.From(ctx).Units()
 	var v Setup
 	for _, u := range units {
@@ -65,13 +65,13 @@ func (s *Service) setup(ctx context.Context, in *setupInput) (*rest.Reply[Setup]
 	if err != nil {
 		return nil, err
 	}
-	catalog := s.offered(district.Code)
+	catalog := s.proceduresOfferedIn(district.Code)
 	v.District, v.Posts = district.Code, roster.AllNeeds(catalog)
 	for _, p := range catalog {
 		v.Procedures = append(v.Procedures, ProcedureNeeds{Kind: p.Kind, Name: p.Name, Needs: roster.Needs(p, catalog)})
 	}
 	for _, p := range roster.Posts() {
-		if why := vacancy.Misplaced(p.Role, units[p.Unit]); why != "" {
+		if why := vacancy.WhyMisplaced(p.Role, units[p.Unit]); why != "" {
 			v.Misplaced = append(v.Misplaced, MisplacedPost{p, why})
 		}
 	}

@@ -108,7 +108,7 @@ func accountsItem(users []record.User, today string) SetupItem {
 		if len(posts) == 0 {
 			idle = append(idle, u.Name)
 		}
-		working = working || slices.ContainsFunc(posts, func(p record.Post) bool { return !slices.Contains(procedure.Separated(), p.Role) })
+		working = working || slices.ContainsFunc(posts, func(p record.Post) bool { return !slices.Contains(procedure.SeparatedRoles(), p.Role) })
 	}
 	switch {
 	case !working:
@@ -135,7 +135,7 @@ func officersItem(posts []record.Post, separated bool) SetupItem {
 		item.State, item.Text = setupMissing, item.Text+"还没有审计：没有人查看管理记录。"
 	}
 	if !separated {
-		item.Text += singleOffice
+		item.Text += singleOfficeWarning
 	}
 	if len(people[procedure.Admin]) < 2 {
 		item.Text += "只有一位系统管理员，他不在时没有人能管理账号，建议再任命一位。"
@@ -150,7 +150,7 @@ func officersItem(posts []record.Post, separated bool) SetupItem {
 	if !separated {
 		item.Text += "三个岗位任命齐以后："
 	}
-	item.Text += verifyFirst
+	item.Text += verificationAdvice
 	return item
 }
 
@@ -226,7 +226,7 @@ func leftoverItems(r *vacancy.Roster, units map[string]record.Unit) []SetupItem 
 			_, also := access.JoinedStreet(q.Unit, units)
 			return q.Role == p.Role && !also
 		}
-		if joined && p.Role.OfDistrict() && slices.ContainsFunc(r.Posts(), replaces) {
+		if joined && p.Role.IsDistrictRole() && slices.ContainsFunc(r.Posts(), replaces) {
 			leftover = append(leftover, street.Name+"的"+p.Role.Title()+"（"+p.User+"）")
 		}
 	}

@@ -46,7 +46,7 @@ func (s *Service) channelsItem(ctx context.Context, district record.Unit, users 
 	var mistyped []Unreached // another channel reaches them
 	for _, u := range users {
 		c, serving := choices[u.ID]
-		switch why := c.Unreached(plans.At(district.Path), s.Channels); {
+		switch why := c.UnreachableReason(plans.At(district.Path), s.Channels); {
 		case !serving:
 		case why != "":
 			item.Unreached = append(item.Unreached, Unreached{u.ID, u.Name, units[u.ID], why})

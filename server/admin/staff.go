@@ -87,7 +87,7 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 	switch {
 	case err != nil:
 		return nil, err
-	case len(v.Bad) > 0 || table.Open(v.Questions) > 0:
+	case len(v.Bad) > 0 || table.CountUnanswered(v.Questions) > 0:
 		return nil, procedure.Invalidf("staff.bad_lines", "表里还有须先改好或者说明的地方，没有导入。")
 	case v.Fingerprint != in.RawBody.Data().Fingerprint:
 		return nil, procedure.Conflictf("staff.moved", "要导入的内容和核对时不一样了，可能已经导入过。请重新选择文件核对。")
@@ -104,12 +104,12 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 	for i, p := range v.People {
 		v.People[i].Password = passwords[p.User]
 	}
-	waiting, err := s.holdBack(ctx, &change)
+	waiting, err := s.extractPostsForApproval(ctx, &change)
 	if err != nil {
 		return nil, err
 	}
 	defer s.Cases.StaffChanged(ctx)
-	if err := s.People.Staff(ctx, change); err != nil {
+	if err := s.People.ApplyStaffing(ctx, change); err != nil {
 		return nil, err
 	}
 	s.settleWorkplaces(ctx, v.Contacts)
@@ -153,7 +153,7 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport,
 	if err != nil {
 		return v, change, err
 	}
-	known, err := staff.Know(ctx, s.Reader, access.From(ctx).Area, s.Clock.Today())
+	known, err := staff.LoadKnown(ctx, s.Reader, access.From(ctx).Area, s.Clock.Today())
 	if err != nil {
 		return v, change, err
 	}
@@ -179,7 +179,7 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport,
 		}
 		v.People[at[p.User]].Posts = append(v.People[at[p.User]].Posts, p)
 	}
-	waiting, err := s.holdBack(ctx, &record.Staffing{Posts: r.Posts})
+	waiting, err := s.extractPostsForApproval(ctx, &record.Staffing{Posts: r.Posts})
 	if err != nil {
 		return v, change, err
 	}
@@ -187,7 +187,7 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport,
 		v.Waiting = append(v.Waiting, v.People[at[rows[0].User]].Name+"任"+rows[0].UnitName+"的"+rows[0].RoleName)
 	}
 	for _, d := range r.Rosters(known) {
-		needs := slices.DeleteFunc(d.Roster.AllNeeds(s.offered(d.District.Code)), func(n vacancy.PostNeed) bool { return !n.Missing() })
+		needs := slices.DeleteFunc(d.Roster.AllNeeds(s.proceduresOfferedIn(d.District.Code)), func(n vacancy.PostNeed) bool { return !n.Missing() })
 		if len(needs) > 0 {
 			v.Vacancies = append(v.Vacancies, DistrictVacancies{District: d.District.Name, Needs: needs})
 		}

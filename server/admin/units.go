@@ -40,7 +40,7 @@ func (s *Service) createUnit(ctx context.Context, in *rest.Body[NewUnit]) (*rest
 	}
 	who := access.From(ctx)
 	home := units[who.District]
-	toJoin := home.Alone() && u.Level == procedure.District && u.Parent == home.Parent // a street founds the district that it will join
+	toJoin := home.IsStandaloneStreet() && u.Level == procedure.District && u.Parent == home.Parent // a street founds the district that it will join
 	if (u.Parent != "" || who.District != "") && !access.InArea(units[u.Parent], who.Area) && !toJoin {
 		return nil, procedure.Invalidf("unit.parent", "请选择您管辖范围内的上级单位。")
 	}
@@ -68,7 +68,7 @@ func Place(in NewUnit, units map[string]record.Unit) (record.Unit, error) {
 	if parent.District != "" && (in.Level == procedure.District || in.Level == procedure.City) {
 		return record.Unit{}, procedure.Invalidf("unit.parent", "%s不能设在「%s」下面。请改选层级；要新设一个区的，请市级的系统管理员办理。", in.Level.Title(), parent.Name)
 	}
-	u := record.Unit{Code: in.Code, Name: name, Level: in.Level}.Below(parent)
+	u := record.Unit{Code: in.Code, Name: name, Level: in.Level}.PlacedUnder(parent)
 	if u.Level == procedure.Community && u.District == "" {
 		return record.Unit{}, procedure.Invalidf("unit.parent", "社区的上级应是街道。请先建立街道，再把它写作上级单位。")
 	}

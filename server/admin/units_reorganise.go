@@ -19,16 +19,16 @@ type reorganisationInput struct {
 	Body Reorganisation
 }
 
-func (in *reorganisationInput) order(ctx context.Context, preview bool) record.Reorganisation {
+func (in *reorganisationInput) toRecord(ctx context.Context, preview bool) record.Reorganisation {
 	return record.Reorganisation{Unit: in.Code, To: in.Body.To, Merge: in.Body.Action == "merge", Area: access.From(ctx).Area, Preview: preview}
 }
 
 func (s *Service) previewReorganisation(ctx context.Context, in *reorganisationInput) (*rest.Reply[record.Reorganised], error) {
-	return rest.ReplyOf(s.People.Reorganise(ctx, in.order(ctx, true)))
+	return rest.ReplyOf(s.People.Reorganise(ctx, in.toRecord(ctx, true)))
 }
 
 func (s *Service) reorganise(ctx context.Context, in *reorganisationInput) (*rest.Reply[record.Reorganised], error) {
-	done, err := s.People.Reorganise(ctx, in.order(ctx, false))
+	done, err := s.People.Reorganise(ctx, in.toRecord(ctx, false))
 	if err != nil {
 		return nil, err
 	}

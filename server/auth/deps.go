@@ -64,7 +64,7 @@ type Service struct {
 
 // New returns the service.
 func New(d Deps) *Service {
-	return &Service{Deps: d, hasher: newHasher(cmp.Or(d.HashParams, hashParams())), pause: wait}
+	return &Service{Deps: d, hasher: newHasher(cmp.Or(d.HashParams, hashParams())), pause: sleep}
 }
 
 // Module returns the service's routes and pages. features supply their menu entries.
@@ -90,7 +90,7 @@ type Reader interface {
 type People interface {
 	RevokeDelegation(ctx context.Context, id string, at time.Time) error
 	SaveDelegation(ctx context.Context, d record.Delegation) error
-	SawNotice(ctx context.Context, user string, version int) error
+	MarkPrivacyNoticeSeen(ctx context.Context, user string, version int) error
 	SetPassword(ctx context.Context, user, passwordHash string) error
 }
 
@@ -103,10 +103,10 @@ type AuditLog interface {
 // Logins stores sign-in state that all servers share: attempt counters, second factors, SSO identities, password
 // history and settings. A counter's key is an opaque digest of the account, or of account and address.
 type Logins interface {
-	// LoginAttempt counts an attempt before the password is checked. n is its number in the current run of attempts,
+	// CountLoginAttempt counts an attempt before the password is checked. n is its number in the current run of attempts,
 	// which ends after a gap of within. Once limit attempts are counted, n is 0, the attempt must be refused, and last
 	// is the time of the last counted one.
-	LoginAttempt(ctx context.Context, key string, at time.Time, within time.Duration, limit int) (n int, last time.Time, err error)
+	CountLoginAttempt(ctx context.Context, key string, at time.Time, within time.Duration, limit int) (n int, last time.Time, err error)
 	// DropLoginAttempt uncounts an attempt whose password was not checked.
 	DropLoginAttempt(ctx context.Context, key string) error
 	// ClearLoginAttempts resets counters.
@@ -114,9 +114,9 @@ type Logins interface {
 
 	Factors
 
-	// Identified returns the account bound to a subject of an identity provider, if any. Without a subject it returns
+	// UsersOfIdentity returns the account bound to a subject of an identity provider, if any. Without a subject it returns
 	// all of the provider's accounts that have a session.
-	Identified(ctx context.Context, issuer, subject string) ([]string, error)
+	UsersOfIdentity(ctx context.Context, issuer, subject string) ([]string, error)
 	// BindIdentity binds an account to a subject, and creates the account if isNew is set.
 	BindIdentity(ctx context.Context, issuer, subject string, u record.User, isNew bool) error
 	// AssignLogin replaces an account's bindings by a login at the identity provider. An empty login removes them.
@@ -140,20 +140,20 @@ type Factors interface {
 	PrepareFactor(ctx context.Context, user, secret string) error
 	// StartFactor activates the prepared secret. done is false if another one has been prepared since.
 	StartFactor(ctx context.Context, user, secret string, step int64, recoveries []string) (done bool, err error)
-	SetRecoveries(ctx context.Context, user string, recoveries []string) error
-	// TakeStep consumes a TOTP time step. It returns false if that step or a later one was already used.
-	TakeStep(ctx context.Context, user string, step int64) (bool, error)
-	// TakeRecovery consumes a recovery code.
-	TakeRecovery(ctx context.Context, user, code string) (bool, error)
+	SetRecoveryCodes(ctx context.Context, user string, recoveries []string) error
+	// UseTOTPStep consumes a TOTP time step. It returns false if that step or a later one was already used.
+	UseTOTPStep(ctx context.Context, user string, step int64) (bool, error)
+	// UseRecoveryCode consumes a recovery code.
+	UseRecoveryCode(ctx context.Context, user, code string) (bool, error)
 	DropFactor(ctx context.Context, user string) error
 }
 
 // Sessions stores sessions under a hash of their token.
 type Sessions interface {
 	scs.CtxStore
-	// Keep stores a session together with its user, who is empty if the session is not an official's.
-	Keep(ctx context.Context, user, token string, data []byte, expiry time.Time) error
-	// Of returns the data of a user's sessions by name, as End takes it.
-	Of(ctx context.Context, user string) (map[string][]byte, error)
+	// Save stores a session together with its user, who is empty if the session is not an official's.
+	Save(ctx context.Context, user, token string, data []byte, expiry time.Time) error
+	// OfUser returns the data of a user's sessions by name, as End takes it.
+	OfUser(ctx context.Context, user string) (map[string][]byte, error)
 	End(ctx context.Context, names ...string) error
 }

@@ -11,7 +11,7 @@ import (
 
 const (
 	CodeStep     = codeStep
-	Hashers      = hashers
+	Hashers      = maxConcurrentHashes
 	KeyAgent     = keyAgent
 	KeyFirst     = keyFirst
 	KeyFrom      = keyFrom
@@ -23,7 +23,7 @@ const (
 	SessionIdle  = sessionIdle
 	SessionLife  = sessionLife
 	SeenEvery    = lastUsedPrecision
-	Slowest      = slowest
+	Slowest      = maxDelay
 	VouchedFor   = ssoCodeTimeout
 )
 

@@ -30,12 +30,12 @@ import (
 // counted before the password is checked; otherwise concurrent guesses would all get through. Counters are keyed by the
 // password hash too, so that a password reset by an administrator works at once.
 const (
-	maxAttempts = 5
-	LockFor     = 15 * time.Minute
-	slowAfter   = 10
-	slowStep    = 200 * time.Millisecond
-	slowest     = 4 * time.Second
-	hashers     = 3 // each takes 64 MiB
+	maxAttempts         = 5
+	LockFor             = 15 * time.Minute
+	slowAfter           = 10
+	slowStep            = 200 * time.Millisecond
+	maxDelay            = 4 * time.Second
+	maxConcurrentHashes = 3 // each takes 64 MiB
 )
 
 // hashParams is the cost of a password hash: 64 MiB, three passes.
@@ -97,7 +97,7 @@ func newHasher(params *argon2id.Params) hasher {
 		hash, _ := argon2id.CreateHash(rand.Text(), params) // empty after an error, which matches nothing
 		return hash
 	})
-	return hasher{params: params, slots: make(chan struct{}, hashers), decoy: decoy, compare: argon2id.ComparePasswordAndHash}
+	return hasher{params: params, slots: make(chan struct{}, maxConcurrentHashes), decoy: decoy, compare: argon2id.ComparePasswordAndHash}
 }
 
 // matches compares a password with a hash. The empty hash matches nothing, in the same time.
@@ -145,7 +145,7 @@ func (s *Service) login(ctx context.Context, in *rest.Body[LoginInput]) (*rest.R
 // signIn starts the session of a user whom a password or the identity provider has authenticated, after checking the second factor. kept
 // names the values to carry over from the previous session.
 func (s *Service) signIn(ctx context.Context, user record.User, code string, notice int, kept ...string) (*rest.Reply[Me], error) {
-	if err := s.secondFactor(ctx, user.ID, code); err != nil {
+	if err := s.checkSecondFactor(ctx, user.ID, code); err != nil {
 		if errors.Is(err, errCodeWrong) {
 			err = cmp.Or(s.auditFailedSignIn(ctx, user), err)
 		}
@@ -162,8 +162,8 @@ func (s *Service) signIn(ctx context.Context, user record.User, code string, not
 	if err := s.auditSignIn(ctx, who); err != nil {
 		return nil, err
 	}
-	if shown := personal.Told(personal.Official, notice); shown.Version > 0 {
-		if err := s.People.SawNotice(ctx, user.ID, shown.Version); err != nil {
+	if shown := personal.NoticeVersion(personal.Official, notice); shown.Version > 0 {
+		if err := s.People.MarkPrivacyNoticeSeen(ctx, user.ID, shown.Version); err != nil {
 			return nil, err
 		}
 	}
@@ -174,7 +174,7 @@ func (s *Service) signIn(ctx context.Context, user record.User, code string, not
 		return nil, err
 	}
 	s.Logger.InfoContext(ctx, "login", "ok", true)
-	return s.meOf(ctx, who)
+	return s.describeSession(ctx, who)
 }
 
 // attemptKey returns the key of an attempt counter. It is a digest, so that no login, address or password hash is
@@ -187,7 +187,7 @@ func attemptKey(login, addr, hash string) string {
 // Throttle counts one attempt at an action from an address (empty: from anywhere). It returns false once limit attempts have been made
 // without a gap of pause between two of them.
 func (s *Service) Throttle(ctx context.Context, action, address string, pause time.Duration, limit int) (allowed bool, err error) {
-	n, _, err := s.Logins.LoginAttempt(ctx, attemptKey(action, address, ""), s.Clock.Engine(), pause, limit)
+	n, _, err := s.Logins.CountLoginAttempt(ctx, attemptKey(action, address, ""), s.Clock.Engine(), pause, limit)
 	return n > 0, err
 }
 
@@ -212,29 +212,29 @@ func (s *Service) IsPassword(ctx context.Context, login, password, hash string) 
 // after limit attempts.
 func (s *Service) countAttempt(ctx context.Context, account, pair string, limit int) error {
 	now := s.Clock.Engine()
-	n, last, err := s.Logins.LoginAttempt(ctx, pair, now, LockFor, maxAttempts)
+	n, last, err := s.Logins.CountLoginAttempt(ctx, pair, now, LockFor, maxAttempts)
 	if err != nil {
 		return err
 	}
 	if n == 0 {
-		return locked(last.Add(LockFor).Sub(now))
+		return errLocked(last.Add(LockFor).Sub(now))
 	}
-	if n, last, err = s.Logins.LoginAttempt(ctx, account, now, LockFor, limit); err != nil {
+	if n, last, err = s.Logins.CountLoginAttempt(ctx, account, now, LockFor, limit); err != nil {
 		return err
 	}
 	if n == 0 {
-		return locked(last.Add(LockFor).Sub(now))
+		return errLocked(last.Add(LockFor).Sub(now))
 	}
 	if n <= slowAfter {
 		return nil
 	}
-	if err := s.pause(ctx, min(time.Duration(n-slowAfter)*slowStep, slowest)); err != nil {
+	if err := s.pause(ctx, min(time.Duration(n-slowAfter)*slowStep, maxDelay)); err != nil {
 		return errors.Join(err, s.uncountAttempt(ctx, account, pair))
 	}
 	return nil
 }
 
-func locked(left time.Duration) error {
+func errLocked(left time.Duration) error {
 	return rest.NewProblem(http.StatusTooManyRequests, "login.locked", fmt.Sprintf("连续输错次数过多，请 %d 分钟后再试，或联系系统管理员。", int(left.Minutes())+1)).
 		RetryIn(int(left.Seconds()) + 1)
 }
@@ -245,7 +245,7 @@ func (s *Service) uncountAttempt(ctx context.Context, account, pair string) erro
 	return errors.Join(s.Logins.DropLoginAttempt(ctx, pair), s.Logins.DropLoginAttempt(ctx, account))
 }
 
-func wait(ctx context.Context, d time.Duration) error {
+func sleep(ctx context.Context, d time.Duration) error {
 	select {
 	case <-time.After(d):
 		return nil
@@ -300,7 +300,7 @@ func (s *Service) setPassword(ctx context.Context, who *access.Principal, passwo
 		return nil, err
 	}
 	s.Access.Forget()
-	m := manager(ctx)
+	m := sessionManager(ctx)
 	if err := m.RenewToken(ctx); err != nil {
 		return nil, err
 	}

@@ -11,11 +11,11 @@ import (
 	"gongzhi/server/rest"
 )
 
-func (s *Service) me(ctx context.Context, _ *rest.None) (*rest.Reply[Me], error) {
-	return s.meOf(ctx, access.From(ctx))
+func (s *Service) getMe(ctx context.Context, _ *rest.None) (*rest.Reply[Me], error) {
+	return s.describeSession(ctx, access.From(ctx))
 }
 
-func (s *Service) meOf(ctx context.Context, who *access.Principal) (*rest.Reply[Me], error) {
+func (s *Service) describeSession(ctx context.Context, who *access.Principal) (*rest.Reply[Me], error) {
 	counts, err := s.Cases.Counts(ctx, who)
 	if err != nil {
 		return nil, err
@@ -40,7 +40,7 @@ func (s *Service) menuOf(who *access.Principal) []string {
 	var merged []string
 	for _, in := range who.InEachPost() {
 		next := 0
-		for _, entry := range s.menu(in.Active.Role, in.District) {
+		for _, entry := range s.menuOfRole(in.Active.Role, in.District) {
 			if !slices.Contains(merged, entry) {
 				merged = slices.Insert(merged, next, entry)
 			}
@@ -50,12 +50,12 @@ func (s *Service) menuOf(who *access.Principal) []string {
 	return merged
 }
 
-func (s *Service) menu(role procedure.Role, district string) []string {
+func (s *Service) menuOfRole(role procedure.Role, district string) []string {
 	menu := []string{"desk"}
 	if slices.Contains(access.Leaders(), role) {
 		menu = append(menu, "overview")
 	}
-	if slices.ContainsFunc(s.Cases.Catalog(), func(p procedure.Procedure) bool { return p.Starts(role) && p.Offered(district) }) || role == procedure.Assistant {
+	if slices.ContainsFunc(s.Cases.Catalog(), func(p procedure.Procedure) bool { return p.CanBeStartedBy(role) && p.IsOfferedIn(district) }) || role == procedure.Assistant {
 		menu = append(menu, "launch")
 	}
 	menu = append(menu, "cases")
@@ -91,8 +91,8 @@ func (s *Service) switchPost(ctx context.Context, in *rest.Body[PostInput]) (*re
 	if who == nil {
 		return nil, procedure.Errorf(procedure.NotFound, "post.not_found", "您没有这个岗位，或任期已结束。")
 	}
-	manager(ctx).Put(ctx, keyPost, who.Active.ID)
-	return s.meOf(ctx, who)
+	sessionManager(ctx).Put(ctx, keyPost, who.Active.ID)
+	return s.describeSession(ctx, who)
 }
 
 // hasPublicPassword reports whether this is the demonstration rather than a training district, whose accounts are real people's.
@@ -135,5 +135,5 @@ func (s *Service) countOpenTasks(ctx context.Context, user string, post record.P
 
 // signInNotice returns the privacy notice that officials see before they sign in.
 func (s *Service) signInNotice(context.Context, *rest.None) (*rest.Reply[personal.Notice], error) {
-	return rest.Answer(personal.Newest(personal.Official)), nil
+	return rest.Answer(personal.CurrentNotice(personal.Official)), nil
 }

@@ -73,7 +73,7 @@ func (s *Service) WithSession(secureName, plainName string, next http.Handler) h
 		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			if has, err := r.Cookie(m.Cookie.Name); err == nil {
 				news := cookieFilter{w, has, r.Method == http.MethodDelete && strings.HasSuffix(r.URL.Path, "/session")}
-				defer news.drop() // for a response without a body
+				defer news.dropRedundantCookies() // for a response without a body
 				w = news
 			}
 			saved.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), baseKey{}, r.Context())))
@@ -94,25 +94,25 @@ func (s *Service) WithSession(secureName, plainName string, next http.Handler) h
 // then overwrite the cookie of a user who has signed in since. A stale cookie is harmless.
 type cookieFilter struct {
 	http.ResponseWriter
-	has    *http.Cookie
-	leaves bool
+	sent     *http.Cookie
+	signsOut bool
 }
 
-func (w cookieFilter) drop() {
+func (w cookieFilter) dropRedundantCookies() {
 	if set := w.Header()["Set-Cookie"]; len(set) > 0 {
 		w.Header()["Set-Cookie"] = slices.DeleteFunc(set, func(c string) bool {
-			return strings.HasPrefix(c, w.has.Name+"="+w.has.Value+";") || !w.leaves && strings.HasPrefix(c, w.has.Name+"=;")
+			return strings.HasPrefix(c, w.sent.Name+"="+w.sent.Value+";") || !w.signsOut && strings.HasPrefix(c, w.sent.Name+"=;")
 		})
 	}
 }
 
 func (w cookieFilter) WriteHeader(code int) {
-	w.drop()
+	w.dropRedundantCookies()
 	w.ResponseWriter.WriteHeader(code)
 }
 
 func (w cookieFilter) Write(b []byte) (int, error) {
-	w.drop()
+	w.dropRedundantCookies()
 	return w.ResponseWriter.Write(b)
 }
 
@@ -129,7 +129,7 @@ func (s *Service) MayHaveSession(r *http.Request) error {
 	return procedure.Errorf(procedure.Forbidden, "auth.insecure", "当前连接未加密，不能登录。请改用 https:// 开头的地址。")
 }
 
-func manager(ctx context.Context) *scs.SessionManager {
+func sessionManager(ctx context.Context) *scs.SessionManager {
 	m, _ := ctx.Value(managerKey{}).(*scs.SessionManager)
 	return m
 }
@@ -137,7 +137,7 @@ func manager(ctx context.Context) *scs.SessionManager {
 // Principal returns the official of the request's session, or nil without one. A session that has expired, whose account is disabled,
 // whose password was changed elsewhere, or whose post has ended is destroyed.
 func (s *Service) Principal(ctx context.Context) (*access.Principal, error) {
-	m := manager(ctx)
+	m := sessionManager(ctx)
 	if m == nil {
 		return nil, nil
 	}
@@ -165,7 +165,7 @@ func (s *Service) startOfficialSession(ctx context.Context, who *access.Principa
 	if err := s.StartSession(ctx, keyUser, who.User.ID, who.Fingerprint, kept...); err != nil {
 		return err
 	}
-	m := manager(ctx)
+	m := sessionManager(ctx)
 	m.Put(ctx, keyPost, who.Active.ID)
 	m.Put(ctx, keyFirst, who.First)
 	r := rest.RequestOf(ctx)
@@ -179,7 +179,7 @@ func (s *Service) startOfficialSession(ctx context.Context, who *access.Principa
 // Refresh reloads the session and returns its principal, or nil if it has ended. Long-lived streams call it so that
 // they do not outlive their session.
 func (s *Service) Refresh(ctx context.Context) (*access.Principal, error) {
-	m := manager(ctx)
+	m := sessionManager(ctx)
 	base, ok := ctx.Value(baseKey{}).(context.Context)
 	if m == nil || !ok {
 		return nil, nil

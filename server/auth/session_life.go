@@ -11,7 +11,7 @@ import (
 // StartSession signs an account in under a new token. key is the session value that holds the ID for this kind of account (officials,
 // suppliers), and fingerprint is access.Fingerprint of its password hash. Of the previous session only the values named in kept remain.
 func (s *Service) StartSession(ctx context.Context, key, id, fingerprint string, kept ...string) error {
-	m := manager(ctx)
+	m := sessionManager(ctx)
 	for _, name := range m.Keys(ctx) {
 		if !slices.Contains(kept, name) {
 			m.Remove(ctx, name)
@@ -34,7 +34,7 @@ func (s *Service) StartSession(ctx context.Context, key, id, fingerprint string,
 // lookUp returns the current password fingerprint of an account. An empty one, or a refusal, means that the account may no longer be
 // signed in.
 func (s *Service) CheckSession(ctx context.Context, key string, idle time.Duration, lookUp func(id string) (fingerprint string, err error)) (bool, error) {
-	m := manager(ctx)
+	m := sessionManager(ctx)
 	id := m.GetString(ctx, key)
 	if id == "" {
 		return false, nil
@@ -58,4 +58,4 @@ func (s *Service) CheckSession(ctx context.Context, key string, idle time.Durati
 }
 
 // SignOut destroys the request's session.
-func SignOut(ctx context.Context) error { return manager(ctx).Destroy(ctx) }
+func SignOut(ctx context.Context) error { return sessionManager(ctx).Destroy(ctx) }

@@ -24,7 +24,7 @@ func (c ctxStore) CommitCtx(ctx context.Context, token string, data []byte, expi
 	if err != nil {
 		return err
 	}
-	return c.Keep(ctx, h.text(keyUser), token, data, expiry)
+	return c.Save(ctx, h.text(keyUser), token, data, expiry)
 }
 
 // StoredSession is a decoded session from the store.
@@ -54,7 +54,7 @@ func (s *Service) sessionsOf(ctx context.Context, user string) ([]StoredSession,
 	if err != nil {
 		return nil, err
 	}
-	kept, err := s.Sessions.Of(ctx, user)
+	kept, err := s.Sessions.OfUser(ctx, user)
 	if err != nil {
 		return nil, err
 	}
@@ -102,12 +102,12 @@ func (s *Service) listSessions(ctx context.Context, _ *rest.None) (*rest.Reply[[
 	if err != nil {
 		return nil, err
 	}
-	here := manager(ctx).GetString(ctx, keyID)
+	here := sessionManager(ctx).GetString(ctx, keyID)
 	views := make([]OwnSession, len(all))
 	for i, h := range all {
 		clock := s.Clock.Mapping()
 		views[i] = OwnSession{ID: h.text(keyID), Here: h.text(keyID) == here, Since: clock.Case(h.timeOf(keyStarted)), Seen: clock.Case(h.timeOf(keyLastUsed)),
-			From: h.text(keyFrom), Browser: browserOf(h.text(keyAgent))}
+			From: h.text(keyFrom), Browser: describeBrowser(h.text(keyAgent))}
 	}
 	return rest.Answer(views), nil
 }
@@ -126,7 +126,7 @@ func (s *Service) endSession(ctx context.Context, in *rest.IDPath) (*rest.Done, 
 }
 
 func (s *Service) endOtherSessions(ctx context.Context, _ *rest.None) (*rest.Done, error) {
-	here := manager(ctx).GetString(ctx, keyID)
+	here := sessionManager(ctx).GetString(ctx, keyID)
 	return &rest.Done{}, s.EndSessions(ctx, access.From(ctx).User.ID, func(h StoredSession) bool { return h.text(keyID) != here })
 }
 
@@ -144,7 +144,7 @@ var (
 	}
 )
 
-func browserOf(agent string) string {
+func describeBrowser(agent string) string {
 	named := func(list [][2]string) string {
 		if i := slices.IndexFunc(list, func(k [2]string) bool { return strings.Contains(agent, k[0]) }); i >= 0 {
 			return list[i][1]

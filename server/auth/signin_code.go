@@ -21,13 +21,13 @@ const (
 	secretSize = 20 // bytes, as RFC 4226 recommends
 )
 
-var secretText = base32.StdEncoding.WithPadding(base32.NoPadding)
+var secretEncoding = base32.StdEncoding.WithPadding(base32.NoPadding)
 
 // newSecret returns a random TOTP secret in base32.
 func newSecret() string {
 	b := make([]byte, secretSize)
 	_, _ = rand.Read(b) // never fails
-	return secretText.EncodeToString(b)
+	return secretEncoding.EncodeToString(b)
 }
 
 // codeAt returns the TOTP code of a time step.
@@ -40,8 +40,8 @@ func codeAt(secret []byte, step int64) string {
 }
 
 // findCodeStep returns the time step near now for which a TOTP code is valid.
-func stepOf(secret, code string, now time.Time) (step int64, ok bool) {
-	key, err := secretText.DecodeString(secret)
+func findCodeStep(secret, code string, now time.Time) (step int64, ok bool) {
+	key, err := secretEncoding.DecodeString(secret)
 	if err != nil || secret == "" {
 		return 0, false
 	}
@@ -63,12 +63,12 @@ func secretURL(login, secret string) string {
 
 // A recovery code replaces a TOTP code once.
 const (
-	recoveries   = 10
-	recoverySize = 10 // letters of five bits
+	recoveryCodeCount = 10
+	recoverySize      = 10 // letters of five bits
 )
 
 func newRecoveries() []string {
-	codes := make([]string, recoveries)
+	codes := make([]string, recoveryCodeCount)
 	for i := range codes {
 		codes[i] = rand.Text()[:recoverySize]
 	}

@@ -196,7 +196,7 @@ func TestOlderSession(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	c := w.As("clerk")
-	kept, err := w.Sessions().Of(t.Context(), "clerk")
+	kept, err := w.Sessions().OfUser(t.Context(), "clerk")
 	require.NoError(t, err)
 	for _, data := range kept {
 		h, err := auth.ReadSession("", data)

@@ -21,8 +21,8 @@ var (
 	errFactorLost = procedure.Conflictf("factor.lost", "系统更换过密钥，您的动态口令已经失效。请联系系统管理员清除后重新设置。")
 )
 
-// secondFactor checks the code of a user who has a second factor. Other users pass.
-func (s *Service) secondFactor(ctx context.Context, user, code string) error {
+// checkSecondFactor checks the code of a user who has a second factor. Other users pass.
+func (s *Service) checkSecondFactor(ctx context.Context, user, code string) error {
 	f, err := s.Logins.Factor(ctx, user)
 	if err != nil || !f.On() {
 		return err
@@ -40,7 +40,7 @@ func (s *Service) acceptCode(ctx context.Context, user string, f record.Factor, 
 	}
 	code = normaliseCode(code)
 	if len(code) == recoverySize { // too many to be guessed
-		ok, err := s.Logins.TakeRecovery(ctx, user, code)
+		ok, err := s.Logins.UseRecoveryCode(ctx, user, code)
 		if err == nil && !ok {
 			err = errCodeWrong
 		}
@@ -51,11 +51,11 @@ func (s *Service) acceptCode(ctx context.Context, user string, f record.Factor, 
 	if err := s.countAttempt(ctx, account, pair, maxCodes); err != nil {
 		return err
 	}
-	step, ok := stepOf(f.Secret, code, s.Clock.Engine())
+	step, ok := findCodeStep(f.Secret, code, s.Clock.Engine())
 	if !ok {
 		return errCodeWrong
 	}
-	switch unused, err := s.Logins.TakeStep(ctx, user, step); {
+	switch unused, err := s.Logins.UseTOTPStep(ctx, user, step); {
 	case err != nil:
 		return err
 	case !unused:
@@ -92,7 +92,7 @@ func (s *Service) startFactor(ctx context.Context, in *rest.Body[FactorCode]) (*
 	if err != nil {
 		return nil, err
 	}
-	step, ok := stepOf(f.Prepared, normaliseCode(in.Body.Code), s.Clock.Engine())
+	step, ok := findCodeStep(f.Prepared, normaliseCode(in.Body.Code), s.Clock.Engine())
 	codes := newRecoveries()
 	if ok {
 		ok, err = s.Logins.StartFactor(ctx, user, f.Prepared, step, codes)
@@ -118,7 +118,7 @@ func (s *Service) renewRecoveries(ctx context.Context, _ *rest.None) (*rest.Repl
 		return nil, procedure.Errorf(procedure.NotFound, "factor.none", "您没有设置动态口令。")
 	}
 	codes := newRecoveries()
-	return rest.Answer(Recoveries{Codes: codes}), s.Logins.SetRecoveries(ctx, access.From(ctx).User.ID, codes)
+	return rest.Answer(Recoveries{Codes: codes}), s.Logins.SetRecoveryCodes(ctx, access.From(ctx).User.ID, codes)
 }
 
 func (s *Service) dropFactor(ctx context.Context, _ *rest.None) (*rest.Done, error) {

@@ -19,9 +19,9 @@ const ProofLifetime = 10 * time.Minute
 // ProofLifetime. It applies to users with a second factor, and to all others if the sign-in rules say so. The console
 // then calls reauthenticate and repeats the request with the same idempotency key.
 func (s *Service) RequireProof(ctx context.Context) error {
-	m := manager(ctx)
+	m := sessionManager(ctx)
 	recent := func(key string) bool { return s.Clock.Engine().Sub(time.Unix(m.GetInt64(ctx, key), 0)) < ProofLifetime }
-	if recent(keyProved) || recent(keyStarted) && !byWorkplace(ctx) {
+	if recent(keyProved) || recent(keyStarted) && !isWorkplaceSession(ctx) {
 		return nil
 	}
 	f, err := s.Logins.Factor(ctx, access.From(ctx).User.ID)
@@ -37,7 +37,7 @@ func (s *Service) RequireProof(ctx context.Context) error {
 	if r, err := s.SignInRules(ctx); err != nil || !r.Again {
 		return err
 	}
-	if bySSO(ctx) { // the user may have no password
+	if isSSOSession(ctx) { // the user may have no password
 		return rest.NewProblem(http.StatusForbidden, "proof.signin", "为了确认是您本人，请退出后重新登录，再做一次。设置了动态口令就不用退出。")
 	}
 	return rest.NewProblem(http.StatusForbidden, "proof.password", "为了确认是您本人，请输入密码。")
@@ -45,14 +45,14 @@ func (s *Service) RequireProof(ctx context.Context) error {
 
 // RequireProofForPost is RequireProof for a change to one of the three separated posts (三员). Other roles pass.
 func (s *Service) RequireProofForPost(ctx context.Context, role procedure.Role) error {
-	if !slices.Contains(procedure.Separated(), role) {
+	if !slices.Contains(procedure.SeparatedRoles(), role) {
 		return nil
 	}
 	return s.RequireProof(ctx)
 }
 
 // reauthenticate checks the user's code if there is a second factor, otherwise the password, and notes the time in the session.
-func (s *Service) prove(ctx context.Context, in *rest.Body[ProofInput]) (*rest.Done, error) {
+func (s *Service) reauthenticate(ctx context.Context, in *rest.Body[ProofInput]) (*rest.Done, error) {
 	user := access.From(ctx).User.ID
 	f, err := s.Logins.Factor(ctx, user)
 	if err != nil {
@@ -65,7 +65,7 @@ func (s *Service) prove(ctx context.Context, in *rest.Body[ProofInput]) (*rest.D
 	} else if err := s.requirePassword(ctx, user, in.Body.Password, "密码不正确。"); err != nil {
 		return nil, err
 	}
-	manager(ctx).Put(ctx, keyProved, s.Clock.Engine().Unix())
+	sessionManager(ctx).Put(ctx, keyProved, s.Clock.Engine().Unix())
 	return &rest.Done{}, nil
 }
 

@@ -72,7 +72,7 @@ func (s *Service) saveSignInRules(ctx context.Context, in *rest.Body[SignInRules
 // separated posts.
 func (s *Service) needsFactor(ctx context.Context, posts []record.Post) (bool, error) {
 	r, err := s.SignInRules(ctx)
-	return r.Factor && slices.ContainsFunc(posts, access.InRole(procedure.Separated()...)), err
+	return r.Factor && slices.ContainsFunc(posts, access.InRole(procedure.SeparatedRoles()...)), err
 }
 
 // pendingSetup returns the setup step that a user must complete after signing in, or "" if there is none. Sessions that
@@ -100,7 +100,7 @@ func (s *Service) pendingSetup(ctx context.Context, user record.User, posts []re
 }
 
 func (s *Service) updatePendingSetup(ctx context.Context) error {
-	if manager(ctx).GetString(ctx, keyFirst) == "" {
+	if sessionManager(ctx).GetString(ctx, keyFirst) == "" {
 		return nil
 	}
 	s.Access.Forget()
@@ -108,9 +108,9 @@ func (s *Service) updatePendingSetup(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	first, err := s.pendingSetup(ctx, a.User, a.Posts, bySSO(ctx) || byWorkplace(ctx))
+	first, err := s.pendingSetup(ctx, a.User, a.Posts, isSSOSession(ctx) || isWorkplaceSession(ctx))
 	if err == nil {
-		manager(ctx).Put(ctx, keyFirst, first)
+		sessionManager(ctx).Put(ctx, keyFirst, first)
 	}
 	return err
 }

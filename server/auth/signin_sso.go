@@ -19,7 +19,7 @@ import (
 type IdentityProvider interface {
 	Begin(a sso.Attempt) (string, error)
 	Finish(ctx context.Context, a sso.Attempt, state, code string) (sso.Identity, error)
-	Leave(token, back string) (string, error)
+	LogoutURL(token, back string) (string, error)
 	Left(ctx context.Context, token string) (sso.Identity, error)
 }
 
@@ -59,7 +59,7 @@ var (
 	loginName    = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{1,63}$`)
 )
 
-func bySSO(ctx context.Context) bool { return manager(ctx).Exists(ctx, keySSOToken) }
+func isSSOSession(ctx context.Context) bool { return sessionManager(ctx).Exists(ctx, keySSOToken) }
 
 func (s *Service) offerSSO(context.Context, *rest.None) (*rest.Reply[SSOOffer], error) {
 	offer := SSOOffer{On: s.SSO != nil}
@@ -69,9 +69,9 @@ func (s *Service) offerSSO(context.Context, *rest.None) (*rest.Reply[SSOOffer], 
 	return rest.Answer(offer), nil
 }
 
-// ssoAttempt builds an authentication request. A sign-in counts as re-authentication for some minutes, so where the
+// newSSOAttempt builds an authentication request. A sign-in counts as re-authentication for some minutes, so where the
 // rules require that, the provider must prompt the user too.
-func (s *Service) ssoAttempt(ctx context.Context, secret string) (sso.Attempt, error) {
+func (s *Service) newSSOAttempt(ctx context.Context, secret string) (sso.Attempt, error) {
 	if s.SSO == nil {
 		return sso.Attempt{}, procedure.ErrNotFound
 	}
@@ -89,7 +89,7 @@ func (s *Service) ssoRefusal(ctx context.Context, err error) error {
 }
 
 func (s *Service) beginSSO(ctx context.Context, _ *rest.None) (*rest.Reply[SSOWay], error) {
-	a, err := s.ssoAttempt(ctx, rand.Text())
+	a, err := s.newSSOAttempt(ctx, rand.Text())
 	if err != nil {
 		return nil, err
 	}
@@ -112,7 +112,7 @@ func (s *Service) finishExternal(ctx context.Context, in SSOInput, authenticate 
 			return nil, err
 		}
 	}
-	m := manager(ctx)
+	m := sessionManager(ctx)
 	if !m.Exists(ctx, keySSOUser) || s.Clock.Engine().Sub(time.Unix(m.GetInt64(ctx, keyStarted), 0)) > ssoCodeTimeout {
 		return nil, errStale
 	}
@@ -123,9 +123,9 @@ func (s *Service) finishExternal(ctx context.Context, in SSOInput, authenticate 
 	return s.signIn(ctx, user, in.Code, in.Notice, keySSOToken, keySSOSession, keyWorkplace)
 }
 
-// vouch stores an authenticated account and the given values in a new session that is not yet signed in.
-func (s *Service) vouch(ctx context.Context, user string, values map[string]string) error {
-	m := manager(ctx)
+// startPendingSession stores an authenticated account and the given values in a new session that is not yet signed in.
+func (s *Service) startPendingSession(ctx context.Context, user string, values map[string]string) error {
+	m := sessionManager(ctx)
 	err := errors.Join(m.Clear(ctx), m.RenewToken(ctx))
 	m.Put(ctx, keySSOUser, user)
 	m.Put(ctx, keyStarted, s.Clock.Engine().Unix())
@@ -136,7 +136,7 @@ func (s *Service) vouch(ctx context.Context, user string, values map[string]stri
 }
 
 // withUserAsAuditActor returns a context whose audit entries name a user who is about to sign in.
-func (s *Service) asSelf(ctx context.Context, u record.User) context.Context {
+func (s *Service) withUserAsAuditActor(ctx context.Context, u record.User) context.Context {
 	self := s.Access.AuditActor(s.Proxies.Client(rest.RequestOf(ctx)), nil)
 	self.By, self.Area = procedure.Actor{User: u.ID, Name: u.Name}, record.Everywhere
 	return record.WithAuditActor(ctx, self)
@@ -144,7 +144,7 @@ func (s *Service) asSelf(ctx context.Context, u record.User) context.Context {
 
 // authenticateSSO completes the provider's redirect, and starts a pending session for the authenticated account.
 func (s *Service) authenticateSSO(ctx context.Context, in SSOInput) error {
-	a, err := s.ssoAttempt(ctx, in.Secret)
+	a, err := s.newSSOAttempt(ctx, in.Secret)
 	if err != nil {
 		return err
 	}
@@ -155,11 +155,11 @@ func (s *Service) authenticateSSO(ctx context.Context, in SSOInput) error {
 	if err != nil {
 		return cmp.Or(s.auditFailedSSO(ctx), s.ssoRefusal(ctx, err))
 	}
-	user, err := s.accountOf(ctx, who)
+	user, err := s.findOrBindAccount(ctx, who)
 	if err != nil {
 		return cmp.Or(s.auditFailedSSO(ctx), err)
 	}
-	return s.vouch(ctx, user, map[string]string{keySSOToken: who.Token, keySSOSession: who.Session})
+	return s.startPendingSession(ctx, user, map[string]string{keySSOToken: who.Token, keySSOSession: who.Session})
 }
 
 func (s *Service) auditFailedSSO(ctx context.Context) error {
@@ -168,12 +168,12 @@ func (s *Service) auditFailedSSO(ctx context.Context) error {
 
 // findOrBindAccount returns the account of an identity. The first time it finds or creates the account by login and binds it; from then
 // on it finds it by subject.
-func (s *Service) accountOf(ctx context.Context, who sso.Identity) (string, error) {
-	bound, err := s.Logins.Identified(ctx, who.Issuer, who.Subject)
+func (s *Service) findOrBindAccount(ctx context.Context, who sso.Identity) (string, error) {
+	bound, err := s.Logins.UsersOfIdentity(ctx, who.Issuer, who.Subject)
 	if err != nil || len(bound) > 0 {
 		return cmp.Or(bound...), err
 	}
-	login, err := s.accountNamed(ctx, who.Login)
+	login, err := s.findAccountByLogin(ctx, who.Login)
 	if err != nil {
 		return "", err
 	}
@@ -189,18 +189,18 @@ func (s *Service) accountOf(ctx context.Context, who sso.Identity) (string, erro
 	if err != nil {
 		return "", err
 	}
-	return u.ID, s.Logins.BindIdentity(s.asSelf(ctx, u), who.Issuer, who.Subject, u, missing)
+	return u.ID, s.Logins.BindIdentity(s.withUserAsAuditActor(ctx, u), who.Issuer, who.Subject, u, missing)
 }
 
 // leaveSSO ends the session whether or not the provider answers.
 func (s *Service) leaveSSO(ctx context.Context, _ *rest.None) (*rest.Reply[SSOWay], error) {
 	var way SSOWay
-	token := manager(ctx).GetString(ctx, keySSOToken)
-	err := manager(ctx).Destroy(ctx)
+	token := sessionManager(ctx).GetString(ctx, keySSOToken)
+	err := sessionManager(ctx).Destroy(ctx)
 	if err != nil || token == "" || s.SSO == nil {
 		return rest.Answer(way), err
 	}
-	if way.URL, err = s.SSO.Leave(token, s.Proxies.Origin(ctx, "")+"/login"); err != nil {
+	if way.URL, err = s.SSO.LogoutURL(token, s.Proxies.Origin(ctx, "")+"/login"); err != nil {
 		s.Logger.WarnContext(ctx, "identity provider", "error", err)
 	}
 	return rest.Answer(way), nil
@@ -224,7 +224,7 @@ func (s *Service) endSSOSessions(ctx context.Context, token string) error {
 	if err != nil {
 		return err
 	}
-	users, err := s.Logins.Identified(ctx, who.Issuer, who.Subject)
+	users, err := s.Logins.UsersOfIdentity(ctx, who.Issuer, who.Subject)
 	for _, user := range users {
 		err = errors.Join(err, s.EndSessions(ctx, user, func(h StoredSession) bool {
 			if own := h.text(keySSOSession); own != "" && who.Session != "" {

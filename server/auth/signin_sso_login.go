@@ -20,7 +20,7 @@ func FoldLogin(login string) string {
 
 // findAccountByLogin returns the account for a login at the identity provider: the one to which an administrator has bound the login, or
 // else the account of the same name, unless another login is bound to that account.
-func (s *Service) accountNamed(ctx context.Context, login string) (string, error) {
+func (s *Service) findAccountByLogin(ctx context.Context, login string) (string, error) {
 	folded := FoldLogin(login)
 	if user, err := s.Logins.AssignedUser(ctx, folded); err != nil || user != "" {
 		return user, err

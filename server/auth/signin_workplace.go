@@ -41,7 +41,9 @@ type WorkplaceWay struct {
 // keyWorkplace marks a session that the app has started, without asking its user for anything.
 const keyWorkplace = "workplace"
 
-func byWorkplace(ctx context.Context) bool { return manager(ctx).Exists(ctx, keyWorkplace) }
+func isWorkplaceSession(ctx context.Context) bool {
+	return sessionManager(ctx).Exists(ctx, keyWorkplace)
+}
 
 // workplaceState binds a redirect to the browser that holds the secret. 企业微信 accepts only letters and digits.
 func workplaceState(secret string) string {
@@ -84,22 +86,22 @@ func (s *Service) authenticateWorkplace(ctx context.Context, in SSOInput) error 
 	if err != nil || !allowed {
 		return cmp.Or(err, error(rest.NewProblem(http.StatusTooManyRequests, "workplace.busy", "这一分钟登录的人太多。请过一分钟再试，或者用账号和密码登录。").RetryIn(60)))
 	}
-	user, err := s.workplaceUser(ctx, in.Grant)
+	user, err := s.findWorkplaceUser(ctx, in.Grant)
 	if err != nil {
 		failed := record.AuditEntry{Kind: record.AuditSignIn, What: "登录失败：" + s.Workplace.Vendor().Title(), Area: record.Everywhere}
 		return cmp.Or(s.Audit.WriteAudit(ctx, failed), err)
 	}
-	if err := s.WorkplaceAccounts.UseWorkplace(s.asSelf(ctx, user), user.ID); err != nil {
+	if err := s.WorkplaceAccounts.UseWorkplace(s.withUserAsAuditActor(ctx, user), user.ID); err != nil {
 		return err
 	}
-	return s.vouch(ctx, user.ID, map[string]string{keyWorkplace: string(s.Workplace.Vendor())})
+	return s.startPendingSession(ctx, user.ID, map[string]string{keyWorkplace: string(s.Workplace.Vendor())})
 }
 
 // workplaceAttempts is how many sign-ins one address may attempt in a minute.
 const workplaceAttempts = 120
 
 // findWorkplaceUser returns the account to which an authorisation code belongs, or a refusal that says what the user can do.
-func (s *Service) workplaceUser(ctx context.Context, code string) (u record.User, err error) {
+func (s *Service) findWorkplaceUser(ctx context.Context, code string) (u record.User, err error) {
 	vendor := s.Workplace.Vendor().Title()
 	forbid := func(code, format string, args ...any) (record.User, error) {
 		return u, procedure.Errorf(procedure.Forbidden, code, format, args...)

@@ -25,7 +25,7 @@ func (s *Service) upload(ctx context.Context, in *uploadInput) (*rest.Reply[reco
 		return nil, err
 	}
 	eraseMetadata(kind, file.Content)
-	return rest.ReplyOf(s.Cases.KeepFile(ctx, file.Name, kind, file.Content))
+	return rest.ReplyOf(s.Cases.SaveUpload(ctx, file.Name, kind, file.Content))
 }
 
 type downloadInput struct {
@@ -35,7 +35,7 @@ type downloadInput struct {
 
 // findReadableAttachment returns an attachment if the session may read it in its case. One that is in no case yet is readable by its
 // uploader, while still in the same post, and by the signer of its preparation.
-func (s *Service) readableFile(ctx context.Context, id string) (record.Attachment, error) {
+func (s *Service) findReadableAttachment(ctx context.Context, id string) (record.Attachment, error) {
 	missing := procedure.Errorf(procedure.NotFound, "attachment.not_found", "没有这个附件，或您无权查看。")
 	a, err := s.Reader.Attachment(ctx, id)
 	if procedure.AsError(err) != nil {
@@ -45,7 +45,7 @@ func (s *Service) readableFile(ctx context.Context, id string) (record.Attachmen
 		return a, err
 	}
 	if a.Case != "" {
-		err := s.Cases.SeesFile(ctx, a)
+		err := s.Cases.CheckFileAccess(ctx, a)
 		if procedure.AsError(err) != nil {
 			return a, missing
 		}
@@ -54,18 +54,18 @@ func (s *Service) readableFile(ctx context.Context, id string) (record.Attachmen
 	if cases.MayReadUpload(access.From(ctx), a) {
 		return a, nil
 	}
-	if handed, err := s.Cases.HandedFile(ctx, a.ID); !handed {
+	if handed, err := s.Cases.IsPreparationFile(ctx, a.ID); !handed {
 		return a, cmp.Or[error](err, missing)
 	}
 	return a, nil
 }
 
 func (s *Service) aboutAttachment(ctx context.Context, in *rest.IDPath) (*rest.Reply[record.Attachment], error) {
-	return rest.ReplyOf(s.readableFile(ctx, in.ID))
+	return rest.ReplyOf(s.findReadableAttachment(ctx, in.ID))
 }
 
 func (s *Service) download(ctx context.Context, in *downloadInput) (*rest.Stream, error) {
-	a, err := s.readableFile(ctx, in.ID)
+	a, err := s.findReadableAttachment(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}

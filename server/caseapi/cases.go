@@ -97,7 +97,7 @@ func (s *Service) getTask(ctx context.Context, in *rest.TaskPath) (*rest.Reply[*
 	return rest.ReplyOf(s.Cases.Task(ctx, in.ID))
 }
 
-func (s *Service) duplicates(ctx context.Context, in *rest.TaskPath) (*rest.Reply[[]cases.DuplicateCase], error) {
+func (s *Service) listDuplicates(ctx context.Context, in *rest.TaskPath) (*rest.Reply[[]cases.DuplicateCase], error) {
 	return rest.ReplyOf(s.Cases.Duplicates(ctx, in.ID))
 }
 
@@ -114,7 +114,7 @@ func (s *Service) previewNotices(ctx context.Context, in *rest.TaskBody[cases.Pr
 	return rest.ReplyOf(s.Cases.PreviewNotices(ctx, in.ID, in.Body))
 }
 
-func (s *Service) check(ctx context.Context, in *rest.KindBody[CheckInput]) (*rest.Reply[*procedure.Check], error) {
+func (s *Service) checkFiling(ctx context.Context, in *rest.KindBody[CheckInput]) (*rest.Reply[*procedure.Check], error) {
 	return rest.ReplyOf(s.Cases.CheckFiling(ctx, procedure.Kind(in.Kind), in.Body.Form))
 }
 
@@ -134,7 +134,7 @@ func (s *Service) startCase(ctx context.Context, in *rest.Body[cases.CaseInput])
 	return s.Cases.Start(ctx, rest.CallOf(ctx), in.Body)
 }
 
-func (s *Service) standings(ctx context.Context, in *rest.KindPath) (*rest.Reply[[]record.Standing], error) {
+func (s *Service) countCasesBySegment(ctx context.Context, in *rest.KindPath) (*rest.Reply[[]record.Standing], error) {
 	p, ok := s.Cases.Procedure(procedure.Kind(in.Kind))
 	if !ok {
 		return nil, cases.ErrNoProcedure
@@ -154,7 +154,7 @@ func (s *Service) standings(ctx context.Context, in *rest.KindPath) (*rest.Reply
 	return rest.Answer(all), err
 }
 
-func (s *Service) counts(ctx context.Context, _ *rest.None) (*rest.Reply[record.Counts], error) {
+func (s *Service) getCounts(ctx context.Context, _ *rest.None) (*rest.Reply[record.Counts], error) {
 	return rest.ReplyOf(s.Cases.Counts(ctx, access.From(ctx)))
 }
 

@@ -19,7 +19,7 @@ import (
 // casesXLSX exports all pages of the case list.
 func (s *Service) casesXLSX(ctx context.Context, in *CaseQuery) (*rest.Stream, error) {
 	f := s.caseFilter(*in)
-	list, err := cases.AllPages(func(after string, limit int) (record.Page[record.Case], error) {
+	list, err := cases.ReadAllForExport(func(after string, limit int) (record.Page[record.Case], error) {
 		f.After, f.Limit = after, limit
 		return s.Reader.Cases(ctx, access.From(ctx).Scope, f)
 	}, func(c record.Case) string { return c.Number })
@@ -41,13 +41,13 @@ func (s *Service) casesXLSX(ctx context.Context, in *CaseQuery) (*rest.Stream, e
 		c := row.Case
 		segment, ended := c.Segment, ""
 		if c.ClosedAt != nil {
-			segment, ended = "", minute(*c.ClosedAt)
+			segment, ended = "", formatMinute(*c.ClosedAt)
 		}
-		sheet.Rows = append(sheet.Rows, []any{c.Number, c.Title, c.KindName, c.StateName, segment, c.NextTitle, waitsFor(c), c.NextDay,
-			warning(row, f.Now), c.UnitName, cases.StreetOf(units, c.Unit), c.InitiatorName, minute(c.StartedAt), ended, c.Result})
+		sheet.Rows = append(sheet.Rows, []any{c.Number, c.Title, c.KindName, c.StateName, segment, c.NextTitle, describeNextHolder(c), c.NextDay,
+			caseWarning(row, f.Now), c.UnitName, cases.StreetOf(units, c.Unit), c.InitiatorName, formatMinute(c.StartedAt), ended, c.Result})
 	}
 	about := table.Sheet{Name: "说明", Heads: []any{"办件列表"}, Texts: []float64{80}, Rows: [][]any{
-		{fmt.Sprintf("%s 导出，共 %d 件。一次至多导出 %d 件。", minute(f.Now), len(list), cases.MaxExported)}}}
+		{fmt.Sprintf("%s 导出，共 %d 件。一次至多导出 %d 件。", formatMinute(f.Now), len(list), cases.MaxExported)}}}
 	for _, line := range describeFilter(f, kinds[f.Kind], units) {
 		about.Rows = append(about.Rows, []any{line})
 	}
@@ -61,9 +61,9 @@ func (s *Service) casesXLSX(ctx context.Context, in *CaseQuery) (*rest.Stream, e
 	return rest.File(title+".xlsx", rest.XLSX, content), err
 }
 
-func minute(t time.Time) string { return t.In(calendar.Zone).Format("2006-01-02 15:04") }
+func formatMinute(t time.Time) string { return t.In(calendar.Zone).Format("2006-01-02 15:04") }
 
-func waitsFor(c record.Case) string {
+func describeNextHolder(c record.Case) string {
 	if c.OpenTasks > 1 {
 		return fmt.Sprintf("%s（另有 %d 项待办）", c.NextWho, c.OpenTasks-1)
 	}
@@ -73,7 +73,7 @@ func waitsFor(c record.Case) string {
 var cardTitles = map[string]string{"yellow": "黄牌", "red": "红牌"}
 
 // caseWarning returns the most urgent remark on an open case, or "".
-func warning(c cases.CaseRow, now time.Time) string {
+func caseWarning(c cases.CaseRow, now time.Time) string {
 	switch {
 	case !c.State.Open():
 		return ""

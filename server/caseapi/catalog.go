@@ -17,19 +17,19 @@ func (s *Service) listProcedures(ctx context.Context, _ *rest.None) (*rest.Reply
 	if err != nil {
 		return nil, err
 	}
-	all, err := s.Cases.InForce(ctx, who.District, s.Cases.Catalog()...)
+	all, err := s.Cases.WithDistrictRules(ctx, who.District, s.Cases.Catalog()...)
 	if err != nil {
 		return nil, err
 	}
 	cards := []ProcedureCard{}
 	for _, p := range all {
-		offered := func(in *access.Principal) bool { return p.Offered(cmp.Or(in.District, p.District)) }
+		offered := func(in *access.Principal) bool { return p.IsOfferedIn(cmp.Or(in.District, p.District)) }
 		if !slices.ContainsFunc(who.InEachPost(), offered) {
 			continue
 		}
-		card := ProcedureCard{Kind: p.Kind, Name: p.Name, Summary: p.Summary, Duration: p.Duration, Prepare: p.Prepare, WhoDecides: whoDecides(p),
+		card := ProcedureCard{Kind: p.Kind, Name: p.Name, Summary: p.Summary, Duration: p.Duration, Prepare: p.Prepare, WhoDecides: decidingPosts(p),
 			Start: p.Start, Refuses: p.Refuses}
-		starters, no := cases.Starters(who, p, p.Starts)
+		starters, no := cases.Starters(who, p, p.CanBeStartedBy)
 		if no != nil {
 			starters = cases.StartingSigners(signers, p)
 			card.WhyNot, card.MayPrepare = no.Message, len(starters) > 0
@@ -46,14 +46,14 @@ func (s *Service) listProcedures(ctx context.Context, _ *rest.None) (*rest.Reply
 // listRoles returns all roles, in the order in which administrators choose from them.
 func (s *Service) listRoles(context.Context, *rest.None) (*rest.Reply[[]RoleView], error) {
 	views := []RoleView{}
-	for _, r := range procedure.Duties() {
+	for _, r := range procedure.GrantableRoles() {
 		views = append(views, RoleView{Role: r, Name: r.Title()})
 	}
 	return rest.Answer(views), nil
 }
 
-// whoDecides lists the posts whose answer can end a case, in the order of the stages. The applicant's own post is not among them.
-func whoDecides(p procedure.Procedure) []string {
+// decidingPosts lists the posts whose answer can end a case, in the order of the stages. The applicant's own post is not among them.
+func decidingPosts(p procedure.Procedure) []string {
 	if p.Voters != "" {
 		return []string{"由" + p.Voters + "决定"}
 	}
@@ -76,7 +76,7 @@ func (s *Service) getProcedure(ctx context.Context, in *rest.KindPath) (*rest.Re
 	if !ok || !slices.ContainsFunc(access.From(ctx).InEachPost(), near) {
 		return nil, cases.ErrNoProcedure
 	}
-	under, err := s.Cases.InForce(ctx, access.From(ctx).District, p)
+	under, err := s.Cases.WithDistrictRules(ctx, access.From(ctx).District, p)
 	if err != nil {
 		return nil, err
 	}
@@ -84,5 +84,5 @@ func (s *Service) getProcedure(ctx context.Context, in *rest.KindPath) (*rest.Re
 	if p.UI, err = p.Layout(""); err != nil {
 		return nil, err
 	}
-	return rest.Answer(p.Described()), nil
+	return rest.Answer(p.WithFieldAccess()), nil
 }

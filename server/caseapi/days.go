@@ -38,17 +38,17 @@ func (s *Service) caseDays(ctx context.Context, in *rest.CasePath) (*rest.Reply[
 	}
 	kind, _ := s.Cases.Procedure(kase.Kind)
 	waits, err := s.Reader.CaseWaits(ctx, in.Number)
-	line := progress(kind, days.Line, days.Desk.Tasks, waits, calendar.DateOf(s.Clock.Now()))
+	line := markProgress(kind, days.Line, days.Desk.Tasks, waits, calendar.DateOf(s.Clock.Now()))
 	if err != nil || kase.ClosedAt == nil || kase.State == procedure.Completed {
 		return rest.Answer(CaseDays{Line: line, Findings: days.Plan.Findings}), err
 	}
 	copies, err := s.Cases.Reader.CaseCopies(ctx, in.Number)
-	return rest.Answer(CaseDays{Line: untilEnd(line, kase, copies), Findings: []procedure.Finding{}}), err
+	return rest.Answer(CaseDays{Line: truncateAtEnd(line, kase, copies), Findings: []procedure.Finding{}}), err
 }
 
 // truncateAtEnd removes from the timeline of a case that ended early the steps that it never reached. It appends the end, with the case's
 // note on what remains to be done.
-func untilEnd(line []cases.DayMark, c record.Case, copies []record.Copy) []cases.DayMark {
+func truncateAtEnd(line []cases.DayMark, c record.Case, copies []record.Copy) []cases.DayMark {
 	end := cases.DayMark{DayStep: procedure.DayStep{Key: "end", Title: c.Result, Day: calendar.DateOf(*c.ClosedAt)}, State: "done"}
 	for _, told := range copies {
 		if told.From == procedure.SystemEngine.Title() && calendar.DateOf(told.At) == end.Day {
@@ -62,7 +62,7 @@ func untilEnd(line []cases.DayMark, c record.Case, copies []record.Copy) []cases
 // markProgress returns a plan's timeline with the current state of each step. A step with an open task is moved to the task's due day,
 // and an open task that the plan lacks is added. Each suspension by a remedy is added too, and while one lasts the steps without a task
 // are marked as held.
-func progress(kind procedure.Procedure, plan []cases.DayMark, tasks []record.Task, waits []record.Wait, today calendar.Date) []cases.DayMark {
+func markProgress(kind procedure.Procedure, plan []cases.DayMark, tasks []record.Task, waits []record.Wait, today calendar.Date) []cases.DayMark {
 	line, held := slices.Clone(plan), false
 	for _, t := range tasks {
 		day, err := calendar.ParseDate(t.Day)

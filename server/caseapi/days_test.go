@@ -29,7 +29,7 @@ func TestProgress(t *testing.T) {
 	tasks := []record.Task{{Stage: "bond", State: record.TaskOpen, Day: "2026-11-09", Card: procedure.CardYellow}, {Stage: "signed", State: record.TaskClosed},
 		{ID: "t1", Stage: "opinion", Title: "意见", State: record.TaskOpen, Day: "2026-11-18"}, {ID: "t2", Stage: "opinion", Title: "意见", State: record.TaskOpen, Day: "2026-11-18"}}
 	say := func(tasks []record.Task, w record.Wait, today string) (all []string) {
-		for _, m := range progress(procedure.Procedure{}, plan, tasks, []record.Wait{{What: "offers", Since: time.Time{}}, w}, day(today)) {
+		for _, m := range markProgress(procedure.Procedure{}, plan, tasks, []record.Wait{{What: "offers", Since: time.Time{}}, w}, day(today)) {
 			all = append(all, m.Day.String()+" "+m.Key+" "+m.State+" "+m.Title+m.Risk)
 		}
 		return all
@@ -43,6 +43,6 @@ func TestProgress(t *testing.T) {
 	require.Equal(t, "late", plan[1].State, "others read the same plan")
 	right := cases.DayMark{DayStep: procedure.DayStep{Key: "challenge", Day: day("2026-11-02")}, State: "done"}
 	for today, want := range map[string]string{"2026-11-01": "coming", "2026-11-02": "done"} {
-		require.Equal(t, want, progress(procedure.Procedure{}, []cases.DayMark{right}, nil, nil, day(today))[0].State, today)
+		require.Equal(t, want, markProgress(procedure.Procedure{}, []cases.DayMark{right}, nil, nil, day(today))[0].State, today)
 	}
 }

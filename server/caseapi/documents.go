@@ -99,7 +99,7 @@ func (s *Service) listDocuments(ctx context.Context, in *CasesQuery) (*rest.Repl
 	return rest.Answer(list), nil
 }
 
-func (s *Service) fill(ctx context.Context, in *documentInput) (*document.File, error) {
+func (s *Service) fillDocuments(ctx context.Context, in *documentInput) (*document.File, error) {
 	filter := map[string]string{}
 	for _, pair := range in.Filter {
 		key, value, _ := strings.Cut(pair, "=")
@@ -109,30 +109,30 @@ func (s *Service) fill(ctx context.Context, in *documentInput) (*document.File, 
 }
 
 func (s *Service) documentPage(ctx context.Context, in *documentInput) (*rest.Stream, error) {
-	return asPage(s.fill(ctx, in))
+	return streamHTML(s.fillDocuments(ctx, in))
 }
 
 func (s *Service) documentFile(ctx context.Context, in *documentInput) (*rest.Stream, error) {
-	return asWord(s.fill(ctx, in))
+	return streamWord(s.fillDocuments(ctx, in))
 }
 
-func asPage(file *document.File, err error) (*rest.Stream, error) {
+func streamHTML(file *document.File, err error) (*rest.Stream, error) {
 	if err != nil {
 		return nil, err
 	}
-	return streamed("text/html; charset=utf-8", "Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; img-src data:; frame-ancestors 'none'", file.WriteHTML), nil
+	return streamDocument("text/html; charset=utf-8", "Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; img-src data:; frame-ancestors 'none'", file.WriteHTML), nil
 }
 
-func asWord(file *document.File, err error) (*rest.Stream, error) {
+func streamWord(file *document.File, err error) (*rest.Stream, error) {
 	if err != nil {
 		return nil, err
 	}
-	return streamed(rest.DOCX, "Content-Disposition", rest.Disposition(file.Title+".docx"), file.WriteWord), nil
+	return streamDocument(rest.DOCX, "Content-Disposition", rest.Disposition(file.Title+".docx"), file.WriteWord), nil
 }
 
 // streamDocument sends what write produces. If that fails, the connection is aborted, so that a partial document cannot be taken for the
 // whole.
-func streamed(mediaType, header, value string, write func(io.Writer) error) *rest.Stream {
+func streamDocument(mediaType, header, value string, write func(io.Writer) error) *rest.Stream {
 	return &rest.Stream{Body: func(hc huma.Context) {
 		hc.SetHeader("Content-Type", mediaType)
 		hc.SetHeader(header, value)

@@ -186,7 +186,7 @@ func TestDocumentsJoinTheArchive(t *testing.T) {
 	require.Contains(t, documenttest.TextOf(t, word), "示例-郑八")
 	require.Contains(t, string(whole.Texts["目录.txt"]), "审批表.docx")
 	require.NotContains(t, string(whole.Texts["目录.txt"]), "便条")
-	require.Equal(t, []string{name}, export(`{"black_out":true}`).TakenOut(), "a Word file cannot be redacted")
+	require.Equal(t, []string{name}, export(`{"black_out":true}`).RemovedAttachments(), "a Word file cannot be redacted")
 }
 
 func TestIssuedPapersKeepTheNameOfTheirDay(t *testing.T) {

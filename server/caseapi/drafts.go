@@ -31,7 +31,7 @@ func (s *Service) listDrafts(ctx context.Context, _ *rest.None) (*rest.Reply[[]D
 }
 
 // findReadableDraft returns a draft of the session's user, unless the user has left the post in which it was written.
-func (s *Service) readableDraft(ctx context.Context, id string) (record.Draft, error) {
+func (s *Service) findReadableDraft(ctx context.Context, id string) (record.Draft, error) {
 	d, err := s.Reader.Draft(ctx, access.From(ctx).User.ID, id)
 	if err != nil {
 		return d, err
@@ -44,7 +44,7 @@ func (s *Service) readableDraft(ctx context.Context, id string) (record.Draft, e
 }
 
 func (s *Service) getDraft(ctx context.Context, in *rest.IDPath) (*rest.Reply[DraftView], error) {
-	d, err := s.readableDraft(ctx, in.ID)
+	d, err := s.findReadableDraft(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -88,7 +88,7 @@ func (s *Service) createDraft(ctx context.Context, in *rest.Body[NewDraft]) (*re
 	if !ok {
 		return nil, cases.ErrNoProcedure
 	}
-	who = who.Prefer(func(post record.Post) bool { return p.Starts(post.Role) || post.Role == procedure.Assistant })
+	who = who.Prefer(func(post record.Post) bool { return p.CanBeStartedBy(post.Role) || post.Role == procedure.Assistant })
 	if _, err := s.Cases.UsableFiles(ctx, in.Body.Files); err != nil {
 		return nil, err
 	}
@@ -103,7 +103,7 @@ func (s *Service) createDraft(ctx context.Context, in *rest.Body[NewDraft]) (*re
 }
 
 func (s *Service) saveDraft(ctx context.Context, in *rest.IDBody[DraftSave]) (*rest.Reply[DraftView], error) {
-	d, err := s.readableDraft(ctx, in.ID)
+	d, err := s.findReadableDraft(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}

@@ -61,7 +61,7 @@ func (s *Service) exportCase(ctx context.Context, in *rest.CaseBody[ExportInput]
 			_ = attachments.Close()
 		}
 	}()
-	a, err := s.signedArchive(ctx, export, attachments)
+	a, err := s.buildSignedArchive(ctx, export, attachments)
 	if errors.Is(err, archive.ErrTooLarge) {
 		err = procedure.Invalidf("archive.size", "%v。请逐份下载材料。", err)
 	}
@@ -82,13 +82,13 @@ func (s *Service) exportCase(ctx context.Context, in *rest.CaseBody[ExportInput]
 	return file, s.Audit.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditExport, What: "导出" + what, Thing: in.Number})
 }
 
-func (s *Service) signedArchive(ctx context.Context, export cases.Export, attachments *spool) (*archive.Archive, error) {
+func (s *Service) buildSignedArchive(ctx context.Context, export cases.Export, attachments *spool) (*archive.Archive, error) {
 	number := export.Case.Number
 	checked, err := s.Reader.VerifyCase(ctx, number)
 	if err != nil {
 		return nil, err
 	}
-	if !checked.Whole() {
+	if !checked.IsIntact() {
 		return nil, procedure.Conflictf("archive.broken", "这件办件的记录被改动过，不能签名导出。请联系审计。")
 	}
 	files, err := s.recordFiles(ctx, export, checked)
@@ -98,7 +98,7 @@ func (s *Service) signedArchive(ctx context.Context, export cases.Export, attach
 	if len(export.Private) > 0 {
 		files[archive.Private] = []byte(strings.Join(export.Private, "\n") + "\n")
 	}
-	if err := s.attachmentFiles(ctx, export, checked, files, attachments); err != nil {
+	if err := s.addAttachmentFiles(ctx, export, checked, files, attachments); err != nil {
 		return nil, err
 	}
 	secret, err := s.ArchiveKeys(ctx, number)
@@ -110,7 +110,7 @@ func (s *Service) signedArchive(ctx context.Context, export cases.Export, attach
 	if err := errors.Join(err, keyErr); err != nil {
 		return nil, err
 	}
-	return archive.Sign(fmt.Sprintf("%s，%d 条记录，%s 导出", number, checked.Events, minute(s.Clock.Now())), files, attachments.attachments, signer, key)
+	return archive.Sign(fmt.Sprintf("%s，%d 条记录，%s 导出", number, checked.Events, formatMinute(s.Clock.Now())), files, attachments.attachments, signer, key)
 }
 
 // namedPeople matches the logins and names of procedure.Actor and procedure.Holder anywhere in an event's JSON.
@@ -139,7 +139,7 @@ func (s *Service) recordFiles(ctx context.Context, export cases.Export, checked 
 			return nil, err
 		}
 		text, _ := units.Sentence(e)
-		fmt.Fprintf(&words, "%d. %s　%s\n", e.Seq, minute(e.At), oneLine(text))
+		fmt.Fprintf(&words, "%d. %s　%s\n", e.Seq, formatMinute(e.At), oneLine(text))
 		for line := range strings.Lines(e.Note) {
 			fmt.Fprintf(&words, "　　> %s\n", oneLine(line))
 		}
@@ -163,7 +163,7 @@ func oneLine(text string) string { return strings.Join(strings.Fields(text), " "
 
 // addAttachmentFiles adds a case's attachments, notices and their index to an archive. The files are numbered, because a file name could
 // not be blacked out.
-func (s *Service) attachmentFiles(ctx context.Context, export cases.Export, checked record.Verification, files map[string][]byte, attachments *spool) error {
+func (s *Service) addAttachmentFiles(ctx context.Context, export cases.Export, checked record.Verification, files map[string][]byte, attachments *spool) error {
 	kase, head := export.Case, "末条摘要 "+checked.Head
 	if len(export.Omitted) > 0 {
 		head = "\n导出的人不能看「" + strings.Join(export.Omitted, "」「") + "」，档案里没有这些栏目和各条记录的摘要。"
@@ -187,7 +187,7 @@ func (s *Service) attachmentFiles(ctx context.Context, export cases.Export, chec
 	for _, part := range parts {
 		index = fmt.Appendf(index, "\n%s\n", part.Title)
 		for _, p := range part.Papers {
-			index = fmt.Appendf(index, "　%s　%s\n", minute(p.At), cmp.Or(p.Label, oneLine(p.Name)+"（"+oneLine(p.What)+"）"))
+			index = fmt.Appendf(index, "　%s　%s\n", formatMinute(p.At), cmp.Or(p.Label, oneLine(p.Name)+"（"+oneLine(p.What)+"）"))
 			for _, name := range []string{p.By.Name, p.By.ForName, p.By.PreparerName} { // the person may have acted only in a linked case
 				if name != "" && !slices.Contains(strings.Split(string(files[archive.People]), "\n"), name) {
 					files[archive.People] = append(files[archive.People], name+"\n"...)

@@ -42,7 +42,7 @@ func (s *Service) caseForecast(ctx context.Context, in *rest.CaseBody[Assumption
 	if err != nil {
 		return nil, err
 	}
-	return s.forecast(ctx, filing, form, in.Body)
+	return s.runForecast(ctx, filing, form, in.Body)
 }
 
 func (s *Service) formForecast(ctx context.Context, in *rest.KindBody[FormAssumptions]) (*rest.Reply[procedure.Forecast], error) {
@@ -50,17 +50,17 @@ func (s *Service) formForecast(ctx context.Context, in *rest.KindBody[FormAssump
 	if err != nil {
 		return nil, err
 	}
-	if err := s.Cases.Admissible(ctx, intake, in.Body.Form, who); err != nil {
+	if err := s.Cases.ValidateFiling(ctx, intake, in.Body.Form, who); err != nil {
 		return nil, err
 	}
 	filing, _, err := intake.File(ctx, in.Body.Form, who, s.Clock.Now())
 	if err != nil {
 		return nil, err
 	}
-	return s.forecast(ctx, filing, in.Body.Form, in.Body.Assumptions)
+	return s.runForecast(ctx, filing, in.Body.Form, in.Body.Assumptions)
 }
 
-func (s *Service) forecast(ctx context.Context, filing procedure.Filing, form json.RawMessage, a Assumptions) (*rest.Reply[procedure.Forecast], error) {
+func (s *Service) runForecast(ctx context.Context, filing procedure.Filing, form json.RawMessage, a Assumptions) (*rest.Reply[procedure.Forecast], error) {
 	if s.Forecaster == nil {
 		return nil, procedure.ErrNotFound
 	}

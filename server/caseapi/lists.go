@@ -24,7 +24,7 @@ func (s *Service) listLists(ctx context.Context, in *listsInput) (*rest.Reply[[]
 }
 
 func (s *Service) getList(ctx context.Context, in *listInput) (*rest.Reply[record.ListVersion], error) {
-	list, err := s.currentList(ctx, in.District)
+	list, err := s.currentListWithPresentNames(ctx, in.District)
 	if in.Version != "current" && (err != nil || in.Version != list.Version) {
 		list, err = s.Reader.List(ctx, in.District, in.Version)
 	}
@@ -32,7 +32,7 @@ func (s *Service) getList(ctx context.Context, in *listInput) (*rest.Reply[recor
 }
 
 // currentListWithPresentNames returns the list in force, with today's names of the department and communities in its admitted items.
-func (s *Service) currentList(ctx context.Context, district string) (record.ListVersion, error) {
+func (s *Service) currentListWithPresentNames(ctx context.Context, district string) (record.ListVersion, error) {
 	list, err := s.Reader.List(ctx, district, "")
 	if err != nil {
 		return list, err
@@ -67,20 +67,20 @@ func (s *Service) diffLists(ctx context.Context, in *diffInput) (*rest.Reply[Lis
 }
 
 func (s *Service) searchList(ctx context.Context, in *searchInput) (*rest.Reply[[]procedure.ListHit], error) {
-	return rest.ReplyOf(s.searched(ctx, in))
+	return rest.ReplyOf(s.findListHits(ctx, in))
 }
 
 // findListHits searches the items in force, with the same matcher that checks forms.
-func (s *Service) searched(ctx context.Context, in *searchInput) ([]procedure.ListHit, error) {
-	list, err := s.currentList(ctx, in.District)
+func (s *Service) findListHits(ctx context.Context, in *searchInput) ([]procedure.ListHit, error) {
+	list, err := s.currentListWithPresentNames(ctx, in.District)
 	if procedure.IsNotFound(err) {
 		return nil, errNoList
 	}
 	if err != nil {
 		return nil, err
 	}
-	hits := procedure.Hits(procedure.List{Items: list.Items}.On(calendar.DateOf(s.Clock.Now())), in.Q)
-	if len(hits) == 0 && !list.Brought() {
+	hits := procedure.Hits(procedure.List{Items: list.Items}.ItemsOn(calendar.DateOf(s.Clock.Now())), in.Q)
+	if len(hits) == 0 && !list.HasImportedItems() {
 		return nil, errNoList
 	}
 	for i, h := range hits { // with the case that admitted it, and its terms
@@ -91,7 +91,7 @@ func (s *Service) searched(ctx context.Context, in *searchInput) ([]procedure.Li
 
 // askList answers whether a piece of work may be asked of a community.
 func (s *Service) askList(ctx context.Context, in *searchInput) (*rest.Reply[ListAnswer], error) {
-	hits, err := s.searched(ctx, in)
+	hits, err := s.findListHits(ctx, in)
 	if err != nil {
 		return nil, err
 	}
@@ -103,16 +103,16 @@ func (s *Service) askList(ctx context.Context, in *searchInput) (*rest.Reply[Lis
 	switch {
 	case a.Is == "yes" && listAnswer(in.Q, general).Is != "yes":
 		admitted = slices.DeleteFunc(admitted, func(h procedure.ListHit) bool { return h.Near || !lists.Describes(h, in.Q) })
-		a, err = s.forCommunities(ctx, in, admitted, a)
-		a = withStart(a, admitted, today)
+		a, err = s.restrictToCommunities(ctx, in, admitted, a)
+		a = withStartDay(a, admitted, today)
 	case a.Is == "ask":
 		for _, h := range admitted {
 			one := []procedure.ListHit{h}
-			limits, err := s.forCommunities(ctx, in, one, ListAnswer{Is: "yes"})
+			limits, err := s.restrictToCommunities(ctx, in, one, ListAnswer{Is: "yes"})
 			if err != nil {
 				return nil, err
 			}
-			if limits = withStart(limits, one, today); limits.Is != "yes" {
+			if limits = withStartDay(limits, one, today); limits.Is != "yes" {
 				a.Text += "如属第 " + h.Item.No + " 项：" + limits.Text
 			}
 		}
@@ -122,7 +122,7 @@ func (s *Service) askList(ctx context.Context, in *searchInput) (*rest.Reply[Lis
 }
 
 // withStartDay adds the first day to an answer about admitted work that has not begun, and turns "yes" into "ask".
-func withStart(a ListAnswer, hits []procedure.ListHit, today calendar.Date) ListAnswer {
+func withStartDay(a ListAnswer, hits []procedure.ListHit, today calendar.Date) ListAnswer {
 	var starts []string
 	for _, h := range hits {
 		starts = append(starts, h.Item.Start)
@@ -144,7 +144,7 @@ func withStart(a ListAnswer, hits []procedure.ListHit, today calendar.Date) List
 
 // restrictToCommunities narrows the answer "yes" to the communities for which the work was admitted. It considers the caller's own
 // community, or all of the district if the active post is not in a community.
-func (s *Service) forCommunities(ctx context.Context, in *searchInput, hits []procedure.ListHit, yes ListAnswer) (ListAnswer, error) {
+func (s *Service) restrictToCommunities(ctx context.Context, in *searchInput, hits []procedure.ListHit, yes ListAnswer) (ListAnswer, error) {
 	units := access.From(ctx).Units()
 	var bound []string
 	for _, h := range hits {
@@ -152,7 +152,7 @@ func (s *Service) forCommunities(ctx context.Context, in *searchInput, hits []pr
 		if err != nil && !procedure.IsNotFound(err) {
 			return yes, err
 		}
-		bound = append(bound, procedure.AdmittedFor(current)...)
+		bound = append(bound, procedure.AdmittedCommunities(current)...)
 	}
 	if bound = units.Successors(bound); len(bound) == 0 {
 		return yes, nil

@@ -22,7 +22,7 @@ func (s *Service) caseList(ctx context.Context, in *rest.CasePath) (*rest.Reply[
 }
 
 // listAlikeCases returns the other open applications for the same work or by the same person, as a warning to the decider.
-func (s *Service) alikeCases(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]procedure.AlikeCase], error) {
+func (s *Service) listAlikeCases(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]procedure.AlikeCase], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {
 		return nil, err

@@ -37,7 +37,7 @@ func (s *Service) editList(ctx context.Context, in *listEditInput) (*rest.Reply[
 	if err := rest.OneLine("why", why); err != nil {
 		return nil, err
 	}
-	current, err := s.current(ctx, in.District)
+	current, err := s.currentListOrEmpty(ctx, in.District)
 	if err != nil {
 		return nil, err
 	}

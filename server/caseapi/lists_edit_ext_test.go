@@ -99,7 +99,7 @@ func TestAdmittedWorkBeforeItsFirstDay(t *testing.T) {
 	for days, want := range map[int]string{0: "已在协助清单中", 1: "已经准入，还没有开始"} {
 		w := servertest.New(t, servertest.WithForm(`{"communities":["0101"]}`))
 		start := calendar.DateOf(w.Now).AddDays(days)
-		item := procedure.Work{From: start.String()}.On(procedure.ListItem{No: "2026.2-1", Title: "网点摸底登记", Kind: "assist", Case: servertest.SampleNumber})
+		item := procedure.Work{From: start.String()}.ApplyTo(procedure.ListItem{No: "2026.2-1", Title: "网点摸底登记", Kind: "assist", Case: servertest.SampleNumber})
 		w.AddList("2026.2", procedure.ListItem{No: "1", Title: "人民调解", Kind: "duty"}, item)
 		answer := servertest.Read[caseapi.ListAnswer](t, w.As("director").Do(http.MethodGet, "/lists/XW/question?q="+url.QueryEscape("网点摸底登记"), nil))
 		require.Equal(t, want, answer.Title)

@@ -16,8 +16,8 @@ import (
 
 // ListKeeper stores imported lists of duties.
 type ListKeeper interface {
-	// BringList stores the next version. It refuses with list.moved when the list in force is no longer v.Base.
-	BringList(ctx context.Context, v record.ListVersion) (record.ListVersion, error)
+	// ImportNextList stores the next version. It refuses with list.moved when the list in force is no longer v.Base.
+	ImportNextList(ctx context.Context, v record.ListVersion) (record.ListVersion, error)
 }
 
 // ListReport is the result of a dry run of a list import: how the file would change the list in force.
@@ -52,11 +52,11 @@ type listImportInput struct {
 
 // listTable returns the list in force as a workbook to fill in, which is empty if there is no list.
 func (s *Service) listTable(ctx context.Context, in *DistrictPath) (*rest.Stream, error) {
-	current, err := s.current(ctx, in.District)
+	current, err := s.currentListOrEmpty(ctx, in.District)
 	if err != nil {
 		return nil, err
 	}
-	content, err := lists.Write(lists.Own(current.Items))
+	content, err := lists.Write(lists.WithoutAdmitted(current.Items))
 	name := "社区工作清单.xlsx"
 	if current.Version != "" {
 		name = "社区工作清单（" + current.Version + "）.xlsx"
@@ -64,7 +64,7 @@ func (s *Service) listTable(ctx context.Context, in *DistrictPath) (*rest.Stream
 	return rest.File(name, rest.XLSX, content), err
 }
 
-func (s *Service) current(ctx context.Context, district string) (record.ListVersion, error) {
+func (s *Service) currentListOrEmpty(ctx context.Context, district string) (record.ListVersion, error) {
 	list, err := s.Reader.List(ctx, district, "")
 	if procedure.IsNotFound(err) {
 		return record.ListVersion{District: district}, nil
@@ -82,7 +82,7 @@ func (s *Service) readList(ctx context.Context, district string, file huma.FormF
 	if err != nil {
 		return lists.Report{}, record.ListVersion{}, err
 	}
-	current, err := s.current(ctx, district)
+	current, err := s.currentListOrEmpty(ctx, district)
 	if err != nil {
 		return lists.Report{}, current, err
 	}
@@ -96,7 +96,7 @@ func (s *Service) checkList(ctx context.Context, in *listCheckInput) (*rest.Repl
 	if err != nil {
 		return nil, err
 	}
-	next := lists.Next(r.Items, current.Items)
+	next := lists.MergeAdmitted(r.Items, current.Items)
 	if err := r.OfferCorrections(); err != nil {
 		return nil, err
 	}
@@ -122,8 +122,8 @@ func (s *Service) importList(ctx context.Context, in *listImportInput) (*rest.Re
 	switch {
 	case err != nil:
 		return nil, err
-	case table.Open(r.Questions) > 0:
-		return nil, procedure.Invalidf("list.questions", "核对报告里还有 %d 个问题没有回答，没有导入。请先回答。", table.Open(r.Questions))
+	case table.CountUnanswered(r.Questions) > 0:
+		return nil, procedure.Invalidf("list.questions", "核对报告里还有 %d 个问题没有回答，没有导入。请先回答。", table.CountUnanswered(r.Questions))
 	case len(r.Bad) > 0:
 		return nil, procedure.Invalidf("list.bad_lines", "表里有 %d 处须先改好，没有导入。", len(r.Bad))
 	case form.Base != current.Version:
@@ -134,11 +134,11 @@ func (s *Service) importList(ctx context.Context, in *listImportInput) (*rest.Re
 
 // publishList stores the office's own items as the version after current.
 func (s *Service) publishList(ctx context.Context, current record.ListVersion, why string, own []procedure.ListItem) (*rest.Reply[record.ListVersion], error) {
-	next := lists.Next(own, current.Items)
+	next := lists.MergeAdmitted(own, current.Items)
 	if len(lists.Diff(current.Items, next)) == 0 {
 		return nil, procedure.Invalidf("list.same", "与现行清单没有差别，不用公布新版。")
 	}
-	v, err := s.Lists.BringList(ctx, record.ListVersion{District: current.District, Base: current.Version, Why: lists.Why(why, current.Version),
+	v, err := s.Lists.ImportNextList(ctx, record.ListVersion{District: current.District, Base: current.Version, Why: lists.VersionReason(why, current.Version),
 		By: access.From(ctx).Actor().Title(), Published: s.Clock.Now(), Items: next})
 	v.Items = nil
 	return rest.Answer(v), err

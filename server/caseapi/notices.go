@@ -58,9 +58,9 @@ func (s *Service) fillNotice(ctx context.Context, in *rest.IDPath) (*document.Fi
 }
 
 func (s *Service) noticeFile(ctx context.Context, in *rest.IDPath) (*rest.Stream, error) {
-	return asWord(s.fillNotice(ctx, in))
+	return streamWord(s.fillNotice(ctx, in))
 }
 
 func (s *Service) noticePage(ctx context.Context, in *rest.IDPath) (*rest.Stream, error) {
-	return asPage(s.fillNotice(ctx, in))
+	return streamHTML(s.fillNotice(ctx, in))
 }

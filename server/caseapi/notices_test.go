@@ -60,8 +60,8 @@ func TestRoles(t *testing.T) {
 	t.Parallel()
 	roles := servertest.Read[[]caseapi.RoleView](t, servertest.New(t).As("street").Do(http.MethodGet, "/roles", nil))
 	require.Contains(t, roles, caseapi.RoleView{Role: procedure.PurchaseAgent, Name: "采购代理"})
-	require.Len(t, roles, len(procedure.Duties()))
-	for i, r := range procedure.Duties() {
+	require.Len(t, roles, len(procedure.GrantableRoles()))
+	for i, r := range procedure.GrantableRoles() {
 		require.Equal(t, caseapi.RoleView{Role: r, Name: r.Title()}, roles[i])
 		require.True(t, servertest.Chinese(roles[i].Name), r)
 	}

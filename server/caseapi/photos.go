@@ -96,8 +96,8 @@ func (e exif) erase() {
 	}
 }
 
-// part returns a range of the data, or nil if it lies outside or the budget is used up.
-func (e exif) part(at, size int64) []byte {
+// takeRange returns a range of the data, or nil if it lies outside or the budget is used up.
+func (e exif) takeRange(at, size int64) []byte {
 	if at < 8 || at+size > int64(len(e.data)) || size > int64(*e.budget) {
 		return nil
 	}
@@ -107,11 +107,11 @@ func (e exif) part(at, size int64) []byte {
 
 // eraseDirectory erases a directory with its values and the directories that it points to. It returns its orientation entry, if any.
 func (e exif) eraseDirectory(order binary.ByteOrder, at int64, depth int) (orientation []byte) {
-	head := e.part(at, 2)
+	head := e.takeRange(at, 2)
 	if head == nil || depth > 2 {
 		return nil
 	}
-	table := e.part(at+2, int64(order.Uint16(head))*entrySize+4)
+	table := e.takeRange(at+2, int64(order.Uint16(head))*entrySize+4)
 	if table == nil {
 		return nil
 	}
@@ -129,9 +129,9 @@ func (e exif) eraseDirectory(order binary.ByteOrder, at int64, depth int) (orien
 		case tag == tagThumbnail:
 			thumbnail = value
 		case tag == tagThumbnailLength:
-			clear(e.part(thumbnail, value))
+			clear(e.takeRange(thumbnail, value))
 		case size > 4:
-			clear(e.part(value, size))
+			clear(e.takeRange(value, size))
 		}
 	}
 	e.eraseDirectory(order, int64(order.Uint32(entries)), depth+1)

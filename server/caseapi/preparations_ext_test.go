@@ -18,7 +18,7 @@ import (
 func holdsOnly(w *servertest.World, login, unit, title string, duties ...procedure.Role) {
 	c := record.CustomPost{ID: "c-" + login, Owner: "XW", Title: title, Duties: duties}
 	w.Leaves(login)
-	require.NoError(w.T, w.Staff(w.T.Context(), record.Staffing{Custom: []record.CustomPost{c}, Posts: c.Appoint(record.Post{User: login, Unit: unit, From: "2026-01-01"})}))
+	require.NoError(w.T, w.ApplyStaffing(w.T.Context(), record.Staffing{Custom: []record.CustomPost{c}, Posts: c.Appoint(record.Post{User: login, Unit: unit, From: "2026-01-01"})}))
 }
 
 func deskOf(t *testing.T, c *servertest.Client) cases.PreparationDesk {

@@ -33,7 +33,7 @@ type HoldInput struct {
 	Why  string `json:"why" maxLength:"500"`
 }
 
-func (s *Service) retention(ctx context.Context, in *rest.CasePath) (*rest.Reply[RetentionView], error) {
+func (s *Service) getRetention(ctx context.Context, in *rest.CasePath) (*rest.Reply[RetentionView], error) {
 	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
 		return nil, err
 	}
@@ -57,5 +57,5 @@ func (s *Service) holdRoll(ctx context.Context, in *rest.CaseBody[HoldInput]) (*
 	if err := s.Retention.HoldRoll(ctx, in.Number, in.Body.Held, personal.Hold{By: access.From(ctx).User.Title(), Why: why, At: s.Clock.Now()}); err != nil {
 		return nil, err
 	}
-	return s.retention(ctx, &in.CasePath)
+	return s.getRetention(ctx, &in.CasePath)
 }

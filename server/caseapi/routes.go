@@ -13,11 +13,11 @@ func (s *Service) routes() []rest.Route {
 	return []rest.Route{
 		rest.Get("/procedures", "procedures", access.SignedIn, "事项目录", rest.Bind(s.listProcedures)).ForSystems(all...),
 		rest.Get("/procedures/{kind}", "procedure", access.SignedIn, "事项", rest.Bind(s.getProcedure)).ForSystems(all...),
-		rest.Post("/procedures/{kind}/check", "check", access.Starts, "申请前校核", rest.Bind(s.check)).ForSystems(record.ScopeStart).WithoutKey().
+		rest.Post("/procedures/{kind}/check", "check", access.Starts, "申请前校核", rest.Bind(s.checkFiling)).ForSystems(record.ScopeStart).WithoutKey().
 			Described("什么也不保存。发现分三级：block 的改好才能提交，warn 请留意，ok 是符合；stops 的说明这件事本身不能申请。" +
 				"proposed 是给没有填写的栏目的值。时间表按每一步用足期限推算。"),
 		rest.Post("/procedures/{kind}/forecast", "formForecast", access.Starts, "申请前试算", rest.Bind(s.formForecast)).WithoutKey(),
-		rest.Get("/procedures/{kind}/standing", "standing", access.Sees, "在办的办件各到哪一步", rest.Bind(s.standings)),
+		rest.Get("/procedures/{kind}/standing", "standing", access.Sees, "在办的办件各到哪一步", rest.Bind(s.countCasesBySegment)),
 
 		rest.Get("/drafts", "drafts", access.Owns, "草稿箱", rest.Bind(s.listDrafts)),
 		rest.Post("/drafts", "createDraft", access.Owns, "保存新草稿", rest.Once(s.createDraft)),
@@ -51,19 +51,19 @@ func (s *Service) routes() []rest.Route {
 		rest.Post("/cases/{number}/archive.zip", "exportCase", access.Sees, "导出档案", rest.Bind(s.exportCase)).WithoutKey(),
 		rest.Get("/public/archive-keys/{number}", "archiveKey", access.Public, "核验档案用的公钥", rest.Bind(s.archiveKey)),
 		rest.Get("/cases/{number}/verify", "verifyCase", access.Sees, "校验记录链", rest.Bind(s.verifyCase)),
-		rest.Get("/cases/{number}/retention", "retention", access.Sees, "名单的保存期限", rest.Bind(s.retention)),
+		rest.Get("/cases/{number}/retention", "retention", access.Sees, "名单的保存期限", rest.Bind(s.getRetention)),
 		rest.Put("/cases/{number}/retention", "holdRoll", access.Audits, "暂缓删除名单", rest.Once(s.holdRoll)),
 		rest.Get("/cases/{number}/list", "caseList", access.Sees, "办件将怎样改清单", rest.Bind(s.caseList)).
 			Described("公布以后清单和公告的样子。"),
-		rest.Get("/cases/{number}/alike", "alikeCases", access.Sees, "相同的在办申请", rest.Bind(s.alikeCases)).
+		rest.Get("/cases/{number}/alike", "alikeCases", access.Sees, "相同的在办申请", rest.Bind(s.listAlikeCases)).
 			Described("相同工作的其他在办申请，只有编号、申请单位和状态。"),
 		rest.Post("/cases/{number}/actions", "actOnCase", access.Acts, "对办件的操作", rest.BindCommand(http.StatusOK, s.actOnCase)).ForSystems(record.ScopeStart).MayBePending(),
 
 		rest.Get("/tasks", "tasks", access.Sees, "工作台", rest.Bind(s.listTasks)).ForSystems(record.ScopeAnswer),
-		rest.Get("/tasks/counts", "counts", access.Sees, "工作台计数", rest.Bind(s.counts)),
+		rest.Get("/tasks/counts", "counts", access.Sees, "工作台计数", rest.Bind(s.getCounts)),
 		rest.Get("/tasks/{id}", "task", access.Sees, "待办", rest.Bind(s.getTask)).ForSystems(record.ScopeAnswer),
 		rest.Post("/tasks/{id}/actions", "actOnTask", access.Acts, "对待办的操作", rest.BindCommand(http.StatusOK, s.actOnTask)).ForSystems(record.ScopeAnswer).MayBePending(),
-		rest.Get("/tasks/{id}/duplicates", "duplicates", access.Sees, "可以并入的办件", rest.Bind(s.duplicates)),
+		rest.Get("/tasks/{id}/duplicates", "duplicates", access.Sees, "可以并入的办件", rest.Bind(s.listDuplicates)),
 		rest.Post("/tasks/{id}/check", "checkCorrection", access.Acts, "补正申请表前校核", rest.Bind(s.checkCorrection)).ForSystems(record.ScopeAnswer).WithoutKey(),
 		rest.Post("/tasks/{id}/notices", "previewNotices", access.Acts, "办理以后会公布的公告", rest.Bind(s.previewNotices)).WithoutKey().
 			Described("什么也不保存。form 是正在填的申请表，没有就按现在的；填得还不够写出公告的，回空的列表。"),

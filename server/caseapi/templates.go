@@ -83,7 +83,7 @@ type templateUploadInput struct {
 }
 
 // findAdministeredDistricts returns the districts of the session's area, and the one with a code. An empty code selects the first.
-func (s *Service) administered(ctx context.Context, code string) (all []TemplateDistrict, found record.Unit, err error) {
+func (s *Service) findAdministeredDistricts(ctx context.Context, code string) (all []TemplateDistrict, found record.Unit, err error) {
 	who := access.From(ctx)
 	units := who.Units()
 	for _, u := range units {
@@ -100,7 +100,7 @@ func (s *Service) administered(ctx context.Context, code string) (all []Template
 }
 
 func (s *Service) listTemplates(ctx context.Context, in *templatesInput) (*rest.Reply[DocumentTemplates], error) {
-	districts, district, err := s.administered(ctx, in.District)
+	districts, district, err := s.findAdministeredDistricts(ctx, in.District)
 	if err != nil {
 		return nil, err
 	}
@@ -114,7 +114,7 @@ func (s *Service) listTemplates(ctx context.Context, in *templatesInput) (*rest.
 		if err != nil {
 			return nil, err
 		}
-		v := DocumentKind{Key: k.Key, Title: k.Title, Procedures: []string{}, Placeholders: placeholders(append(own, common...), 0), Versions: []document.TemplateVersion{}}
+		v := DocumentKind{Key: k.Key, Title: k.Title, Procedures: []string{}, Placeholders: flattenPlaceholders(append(own, common...), 0), Versions: []document.TemplateVersion{}}
 		for _, kind := range k.Procedures {
 			if p, offered := s.Cases.Procedure(kind); offered {
 				v.Procedures = append(v.Procedures, p.Name)
@@ -130,23 +130,23 @@ func (s *Service) listTemplates(ctx context.Context, in *templatesInput) (*rest.
 	return rest.Answer(out), nil
 }
 
-func placeholders(fields []*fill.Field, depth int) (all []Placeholder) {
+func flattenPlaceholders(fields []*fill.Field, depth int) (all []Placeholder) {
 	for _, f := range fields {
 		all = append(all, Placeholder{Name: f.Name, Help: f.Help, Type: string(f.Type), Required: f.Required, Depth: depth})
-		all = append(all, placeholders(f.Fields, depth+1)...)
+		all = append(all, flattenPlaceholders(f.Fields, depth+1)...)
 	}
 	return all
 }
 
-// districtTemplate is a kind of document in a district that the session administers.
+// findDistrictTemplate is a kind of document in a district that the session administers.
 type districtTemplate struct {
 	district record.Unit
 	kind     document.Kind
 	versions document.Versions
 }
 
-func (s *Service) districtTemplate(ctx context.Context, path TemplatePath) (t districtTemplate, err error) {
-	if _, t.district, err = s.administered(ctx, path.District); err != nil {
+func (s *Service) findDistrictTemplate(ctx context.Context, path TemplatePath) (t districtTemplate, err error) {
+	if _, t.district, err = s.findAdministeredDistricts(ctx, path.District); err != nil {
 		return t, err
 	}
 	if t.kind, err = s.Cases.DocumentKind(path.Kind); err != nil {
@@ -156,8 +156,8 @@ func (s *Service) districtTemplate(ctx context.Context, path TemplatePath) (t di
 	return t, err
 }
 
-func (s *Service) version(ctx context.Context, in *templateVersionInput) (document.Kind, []byte, error) {
-	t, err := s.districtTemplate(ctx, in.TemplatePath)
+func (s *Service) loadTemplateVersion(ctx context.Context, in *templateVersionInput) (document.Kind, []byte, error) {
+	t, err := s.findDistrictTemplate(ctx, in.TemplatePath)
 	if err != nil {
 		return t.kind, nil, err
 	}
@@ -175,19 +175,19 @@ func (s *Service) version(ctx context.Context, in *templateVersionInput) (docume
 }
 
 func (s *Service) templateFile(ctx context.Context, in *templateVersionInput) (*rest.Stream, error) {
-	kind, content, err := s.version(ctx, in)
+	kind, content, err := s.loadTemplateVersion(ctx, in)
 	return rest.File(kind.Title+"模板.docx", rest.DOCX, content), err
 }
 
 func (s *Service) templatePage(ctx context.Context, in *templateVersionInput) (*rest.Stream, error) {
-	kind, content, err := s.version(ctx, in)
+	kind, content, err := s.loadTemplateVersion(ctx, in)
 	if err != nil {
 		return nil, err
 	}
-	return asPage(s.sample(kind, content))
+	return streamHTML(s.fillWithSample(kind, content))
 }
 
-func (s *Service) sample(kind document.Kind, content []byte) (*document.File, error) {
+func (s *Service) fillWithSample(kind document.Kind, content []byte) (*document.File, error) {
 	template, err := kind.Open(content)
 	if err != nil {
 		return nil, err
@@ -198,8 +198,8 @@ func (s *Service) sample(kind document.Kind, content []byte) (*document.File, er
 }
 
 // readTemplateUpload validates an uploaded template and returns it as it would be stored.
-func (s *Service) accepted(ctx context.Context, in *templateUploadInput) (t districtTemplate, file rest.FormFile, err error) {
-	if t, err = s.districtTemplate(ctx, in.TemplatePath); err != nil {
+func (s *Service) readTemplateUpload(ctx context.Context, in *templateUploadInput) (t districtTemplate, file rest.FormFile, err error) {
+	if t, err = s.findDistrictTemplate(ctx, in.TemplatePath); err != nil {
 		return t, file, err
 	}
 	if file, err = rest.NamedUpload(in.RawBody.Data().File, docx.MaxBytes); err != nil {
@@ -210,11 +210,11 @@ func (s *Service) accepted(ctx context.Context, in *templateUploadInput) (t dist
 }
 
 func (s *Service) checkTemplate(ctx context.Context, in *templateUploadInput) (*rest.Reply[DocumentSample], error) {
-	t, file, err := s.accepted(ctx, in)
+	t, file, err := s.readTemplateUpload(ctx, in)
 	if err != nil {
 		return nil, err
 	}
-	filled, err := s.sample(t.kind, file.Content)
+	filled, err := s.fillWithSample(t.kind, file.Content)
 	if err != nil {
 		return nil, err
 	}
@@ -222,7 +222,7 @@ func (s *Service) checkTemplate(ctx context.Context, in *templateUploadInput) (*
 }
 
 func (s *Service) uploadTemplate(ctx context.Context, in *templateUploadInput) (*rest.Reply[document.TemplateVersion], error) {
-	t, file, err := s.accepted(ctx, in)
+	t, file, err := s.readTemplateUpload(ctx, in)
 	if err != nil {
 		return nil, err
 	}
@@ -230,7 +230,7 @@ func (s *Service) uploadTemplate(ctx context.Context, in *templateUploadInput) (
 }
 
 func (s *Service) resetTemplate(ctx context.Context, in *TemplatePath) (*rest.Reply[document.TemplateVersion], error) {
-	t, err := s.districtTemplate(ctx, *in)
+	t, err := s.findDistrictTemplate(ctx, *in)
 	if err != nil {
 		return nil, err
 	}

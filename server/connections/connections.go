@@ -30,19 +30,19 @@ func (s *Service) list(ctx context.Context, _ *rest.None) (*rest.Reply[Connectio
 		return nil, err
 	}
 	out := ConnectionList{Items: []ConnectionView{}}
-	if out.Accounts, err = s.accounts(ctx); err != nil {
+	if out.Accounts, err = s.answeringAccounts(ctx); err != nil {
 		return nil, err
 	}
 	inUse, err := s.definitionsInUse(ctx)
 	for _, c := range all {
 		out.Items = append(out.Items, ConnectionView{ID: c.ID, Revision: c.Revision, Name: c.Name, URL: c.URL, HasToken: c.Token != "", Account: c.Account,
-			Disabled: c.Disabled, UsedBy: users(inUse, c.Name), Problem: s.problem(c, out.Accounts)})
+			Disabled: c.Disabled, UsedBy: proceduresUsing(inUse, c.Name), Problem: s.describeProblem(c, out.Accounts)})
 	}
 	return rest.Answer(out), err
 }
 
 // describeProblem returns why a saved connection no longer works because of a change elsewhere, or "".
-func (s *Service) problem(c record.Connection, accounts []ConnectionAccount) string {
+func (s *Service) describeProblem(c record.Connection, accounts []ConnectionAccount) string {
 	switch refused := s.Caller.Check(c.URL); {
 	case c.Lost:
 		return "地址和密钥已不能解密，请重新填写。"
@@ -58,8 +58,8 @@ func hasAccount(accounts []ConnectionAccount, code string) bool {
 	return slices.ContainsFunc(accounts, func(a ConnectionAccount) bool { return a.Code == code })
 }
 
-// accounts returns the service accounts of the caller's district that may answer tasks.
-func (s *Service) accounts(ctx context.Context) ([]ConnectionAccount, error) {
+// answeringAccounts returns the service accounts of the caller's district that may answer tasks.
+func (s *Service) answeringAccounts(ctx context.Context) ([]ConnectionAccount, error) {
 	all, err := s.Store.ServiceAccounts(ctx, "")
 	usable := []ConnectionAccount{}
 	for _, a := range all {
@@ -95,7 +95,7 @@ func (s *Service) definitionsInUse(ctx context.Context) (inUse []flow.Definition
 	return inUse, nil
 }
 
-func users(inUse []flow.Definition, connection string) []string {
+func proceduresUsing(inUse []flow.Definition, connection string) []string {
 	names := []string{}
 	for _, d := range inUse {
 		if d.UsesConnection(connection) && !slices.Contains(names, d.Name) {
@@ -133,7 +133,7 @@ func (s *Service) create(ctx context.Context, in *rest.Body[NewConnection]) (*re
 	case len(all) >= maxConnections:
 		return nil, procedure.Conflictf("connection.many", "一个区最多登记 %d 个外部系统，请先删除不用的。", maxConnections)
 	}
-	return s.store(ctx, c, ConnectionChange{ConnectionSettings: in.Body.ConnectionSettings}, "登记外部系统")
+	return s.applyChange(ctx, c, ConnectionChange{ConnectionSettings: in.Body.ConnectionSettings}, "登记外部系统")
 }
 
 func (s *Service) save(ctx context.Context, in *rest.IDBody[ConnectionChange]) (*rest.Reply[SavedConnection], error) {
@@ -144,11 +144,11 @@ func (s *Service) save(ctx context.Context, in *rest.IDBody[ConnectionChange]) (
 	if c.Revision != in.Body.Revision {
 		return nil, record.ErrConnectionMoved()
 	}
-	return s.store(ctx, c, in.Body, "修改外部系统")
+	return s.applyChange(ctx, c, in.Body, "修改外部系统")
 }
 
-func (s *Service) store(ctx context.Context, old record.Connection, change ConnectionChange, what string) (*rest.Reply[SavedConnection], error) {
-	c, err := s.changed(ctx, old, change)
+func (s *Service) applyChange(ctx context.Context, old record.Connection, change ConnectionChange, what string) (*rest.Reply[SavedConnection], error) {
+	c, err := s.validateChange(ctx, old, change)
 	if err != nil {
 		return nil, err
 	}
@@ -168,13 +168,13 @@ func (s *Service) remove(ctx context.Context, in *rest.IDPath) (*rest.Done, erro
 	if err != nil {
 		return nil, err
 	}
-	if names := users(inUse, c.Name); len(names) > 0 {
+	if names := proceduresUsing(inUse, c.Name); len(names) > 0 {
 		return nil, procedure.Conflictf("connection.used", "「%s」或者它在办的办件还用着「%s」，不能删除。不想再发送的，可以停用。", strings.Join(names, "」「"), c.Name)
 	}
 	return &rest.Done{}, s.Store.DeleteConnection(ctx, c, auditEntry("删除外部系统", c, c))
 }
 
-func (s *Service) try(ctx context.Context, in *rest.IDPath) (*rest.Reply[ConnectionTrial], error) {
+func (s *Service) sendTestMessage(ctx context.Context, in *rest.IDPath) (*rest.Reply[ConnectionTrial], error) {
 	c, err := s.find(ctx, in.ID)
 	if err != nil {
 		return nil, err

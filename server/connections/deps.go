@@ -54,7 +54,7 @@ func (s *Service) Module() module.Module {
 			Described("名称不能改。token 不写就不变，从不读出；换了主机须重新给。正在重发的办件下一次就用新的设置。"),
 		rest.Delete("/connections/{id}", "deleteConnection", access.Administers, "删除外部系统", rest.Once(s.remove)).
 			Described("现行的事项或者在办的办件还用着的，409 connection.used。"),
-		rest.Post("/connections/{id}/trial", "tryConnection", access.Administers, "给外部系统发一条测试消息", rest.Once(s.try)).
+		rest.Post("/connections/{id}/trial", "tryConnection", access.Administers, "给外部系统发一条测试消息", rest.Once(s.sendTestMessage)).
 			Described("发一条 type 为 connection.test 的消息，最多等 15 秒，当场回答收到没有。"),
 	}}
 }

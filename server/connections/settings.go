@@ -12,13 +12,13 @@ import (
 
 // validateChange returns a connection with new settings, or a refusal. Unchanged settings are not checked again, so that a connection
 // which has stopped working can still be disabled.
-func (s *Service) changed(ctx context.Context, old record.Connection, change ConnectionChange) (record.Connection, error) {
+func (s *Service) validateChange(ctx context.Context, old record.Connection, change ConnectionChange) (record.Connection, error) {
 	c := old
 	c.URL, c.Account, c.Disabled = strings.TrimSpace(change.URL), change.Account, change.Disabled
 	if change.Token != nil {
 		c.Token = bearerToken(*change.Token)
 	}
-	accounts, err := s.accounts(ctx)
+	accounts, err := s.answeringAccounts(ctx)
 	if err != nil {
 		return c, err
 	}

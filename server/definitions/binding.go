@@ -15,11 +15,11 @@ import (
 
 // bindToDistrict replaces the placeholders in the copy of a template by a district's departments and custom posts. A post that the
 // district lacks is created without duties or holders, so it grants no rights. The checker reports what cannot be bound.
-func (s *Service) bind(ctx context.Context, district string, text *flow.Definition) error {
+func (s *Service) bindToDistrict(ctx context.Context, district string, text *flow.Definition) error {
 	if !text.NeedsBinding() {
 		return nil
 	}
-	roster, err := s.roster(ctx, district)
+	roster, err := s.loadRoster(ctx, district)
 	if err != nil {
 		return err
 	}
@@ -44,7 +44,7 @@ func (s *Service) bind(ctx context.Context, district string, text *flow.Definiti
 	if len(missing) == 0 {
 		return nil
 	}
-	return s.Definitions.Staff(ctx, record.Staffing{Custom: missing})
+	return s.Definitions.ApplyStaffing(ctx, record.Staffing{Custom: missing})
 }
 
 func departments(roster *vacancy.Roster) (all []flow.NamedUnit) {

@@ -17,18 +17,18 @@ const (
 )
 
 // checkResult holds the findings that depend only on the text of a definition. It is never modified.
-type checked struct {
-	digest   string
-	flaws    []flow.Flaw // the checker's; with any there are no paths
-	unlawful []flow.Flaw
-	ways     []flow.Way
-	told     []string // the paths in words
-	steps    int
+type checkResult struct {
+	digest       string
+	flaws        []flow.Flaw // the checker's; with any there are no paths
+	unlawful     []flow.Flaw
+	paths        []flow.Way
+	descriptions []string // the paths in words
+	steps        int
 }
 
-func check(d *flow.Definition, digest string) *checked {
+func checkDefinition(d *flow.Definition, digest string) *checkResult {
 	proof := flow.Check(d)
-	c := &checked{digest: digest, flaws: proof.Flaws}
+	c := &checkResult{digest: digest, flaws: proof.Flaws}
 	for _, way := range proof.Ways {
 		c.steps += len(way.Steps)
 	}
@@ -39,18 +39,18 @@ func check(d *flow.Definition, digest string) *checked {
 	if len(c.flaws) > 0 {
 		return c
 	}
-	c.ways, c.unlawful = proof.Ways, flow.Unlawful(d)
-	for _, way := range c.ways {
-		c.told = append(c.told, d.Told(way))
+	c.paths, c.unlawful = proof.Ways, flow.CheckLaw(d)
+	for _, way := range c.paths {
+		c.descriptions = append(c.descriptions, d.Summarize(way))
 	}
 	return c
 }
 
-// turn lets one check, or one path of a rehearsal, use a processor at a time. Waiters are served in order, so a short job never waits
+// cpuTurn lets one check, or one path of a rehearsal, use a processor at a time. Waiters are served in order, so a short job never waits
 // for the whole of a long one.
-type turn chan struct{}
+type cpuTurn chan struct{}
 
-func (t turn) do(ctx context.Context, work func() error) error {
+func (t cpuTurn) do(ctx context.Context, work func() error) error {
 	select {
 	case t <- struct{}{}:
 	case <-ctx.Done():
@@ -61,15 +61,15 @@ func (t turn) do(ctx context.Context, work func() error) error {
 }
 
 // checkCache caches a process's check results, the most recently used last.
-type checks struct {
-	turn turn
-	mu   sync.Mutex
-	kept []*checked
+type checkCache struct {
+	turn    cpuTurn
+	mu      sync.Mutex
+	results []*checkResult
 }
 
 // check returns the result for a definition, from the cache if possible. A check that has begun is finished and cached, even if its
 // request ends.
-func (cs *checks) of(ctx context.Context, d *flow.Definition) (*checked, error) {
+func (cs *checkCache) check(ctx context.Context, d *flow.Definition) (*checkResult, error) {
 	digest := flow.Digest(d.Text())
 	c := cs.find(digest)
 	if c != nil {
@@ -77,36 +77,36 @@ func (cs *checks) of(ctx context.Context, d *flow.Definition) (*checked, error) 
 	}
 	err := cs.turn.do(ctx, func() error {
 		if c = cs.find(digest); c == nil { // another request may have checked it meanwhile
-			c = check(d, digest)
-			cs.keep(c)
+			c = checkDefinition(d, digest)
+			cs.add(c)
 		}
 		return nil
 	})
 	return c, err
 }
 
-func (cs *checks) find(digest string) *checked {
+func (cs *checkCache) find(digest string) *checkResult {
 	cs.mu.Lock()
 	defer cs.mu.Unlock()
-	i := slices.IndexFunc(cs.kept, func(c *checked) bool { return c.digest == digest })
+	i := slices.IndexFunc(cs.results, func(c *checkResult) bool { return c.digest == digest })
 	if i < 0 {
 		return nil
 	}
-	c := cs.kept[i]
-	cs.kept = append(slices.Delete(cs.kept, i, i+1), c)
+	c := cs.results[i]
+	cs.results = append(slices.Delete(cs.results, i, i+1), c)
 	return c
 }
 
-func (cs *checks) keep(c *checked) {
+func (cs *checkCache) add(c *checkResult) {
 	cs.mu.Lock()
 	defer cs.mu.Unlock()
-	cs.kept = append(cs.kept, c)
+	cs.results = append(cs.results, c)
 	steps := 0
-	for _, c := range cs.kept {
+	for _, c := range cs.results {
 		steps += c.steps
 	}
-	for len(cs.kept) > maxCachedTexts || steps > maxCachedSteps {
-		steps -= cs.kept[0].steps
-		cs.kept = slices.Delete(cs.kept, 0, 1)
+	for len(cs.results) > maxCachedTexts || steps > maxCachedSteps {
+		steps -= cs.results[0].steps
+		cs.results = slices.Delete(cs.results, 0, 1)
 	}
 }

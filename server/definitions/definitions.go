@@ -23,15 +23,15 @@ type Definitions interface {
 	SaveDefinition(ctx context.Context, d record.Definition, published *record.DefinitionVersion, entry record.AuditEntry) error
 	// Published returns a published version, or nil if there is none.
 	Published(ctx context.Context, kind procedure.Kind, version int) (*flow.Published, error)
-	// Staff creates the posts that the copy of a template needs.
-	Staff(ctx context.Context, c record.Staffing) error
+	// ApplyStaffing creates the posts that the copy of a template needs.
+	ApplyStaffing(ctx context.Context, c record.Staffing) error
 	Connections(ctx context.Context, district string) ([]record.Connection, error)
 
 	RunningCases(ctx context.Context, kind procedure.Kind) ([]record.Case, error)
 	// Migration returns the latest order, or the zero value. SaveMigration returns definition.stale like SaveDefinition.
 	Migration(ctx context.Context, kind procedure.Kind) (record.Migration, error)
 	SaveMigration(ctx context.Context, m record.Migration, entry record.AuditEntry) error
-	CoverPrivateFields(ctx context.Context, c record.Case, version int) error
+	ExtendPrivateFields(ctx context.Context, c record.Case, version int) error
 }
 
 // DefinitionRow is a procedure of the district in a list.
@@ -116,18 +116,18 @@ type definitionFileInput struct {
 var errNoDefinition = procedure.Errorf(procedure.NotFound, "definition.not_found", "本区没有这个事项。")
 
 // loadedDefinition is a stored definition with its current text: the draft, or else the version in force.
-type defined struct {
+type loadedDefinition struct {
 	record.Definition
 	text    *flow.Definition
 	inForce *flow.Definition // nil: none
 }
 
-func (s *Service) allDefined(ctx context.Context) ([]defined, error) {
+func (s *Service) loadDefinitions(ctx context.Context) ([]loadedDefinition, error) {
 	stored, err := s.Definitions.Definitions(ctx, access.From(ctx).District)
 	if err != nil {
 		return nil, err
 	}
-	all := make([]defined, len(stored))
+	all := make([]loadedDefinition, len(stored))
 	for i, d := range stored {
 		all[i].Definition = d
 		if d.Version > 0 {
@@ -154,35 +154,35 @@ func decodeDefinition(text []byte) (*flow.Definition, error) {
 	return &d, nil
 }
 
-func (s *Service) defined(ctx context.Context, kind string) (defined, error) {
-	all, err := s.allDefined(ctx)
-	i := slices.IndexFunc(all, func(d defined) bool { return string(d.Kind) == kind })
+func (s *Service) loadDefinition(ctx context.Context, kind string) (loadedDefinition, error) {
+	all, err := s.loadDefinitions(ctx)
+	i := slices.IndexFunc(all, func(d loadedDefinition) bool { return string(d.Kind) == kind })
 	if i < 0 {
-		return defined{}, cmp.Or[error](err, errNoDefinition)
+		return loadedDefinition{}, cmp.Or[error](err, errNoDefinition)
 	}
 	return all[i], nil
 }
 
 // loadDefinitionAtRevision loads a definition, and refuses if it has changed since the client read that revision.
-func (s *Service) definedAt(ctx context.Context, kind string, revision int64) (defined, error) {
-	d, err := s.defined(ctx, kind)
+func (s *Service) loadDefinitionAtRevision(ctx context.Context, kind string, revision int64) (loadedDefinition, error) {
+	d, err := s.loadDefinition(ctx, kind)
 	if err == nil && d.Revision != revision {
 		err = record.StaleDefinition()
 	}
 	return d, err
 }
 
-func (d defined) row() DefinitionRow {
+func (d loadedDefinition) row() DefinitionRow {
 	return DefinitionRow{Kind: d.Kind, Name: d.text.Name, Summary: d.text.Summary, Template: d.text.Template, Version: d.Version,
 		Public: cmp.Or(d.inForce, d.text).Public, Drafted: d.Draft != nil, Proposer: d.ProposerName, Retired: d.Retired}
 }
 
-func (d defined) entry(what string) record.AuditEntry {
+func (d loadedDefinition) auditEntry(what string) record.AuditEntry {
 	return record.AuditEntry{Kind: record.AuditDefinition, What: what, Thing: string(d.Kind), Name: d.text.Name}
 }
 
 func (s *Service) listDefinitions(ctx context.Context, _ *rest.None) (*rest.Reply[DefinitionList], error) {
-	all, err := s.allDefined(ctx)
+	all, err := s.loadDefinitions(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -195,22 +195,22 @@ func (s *Service) listDefinitions(ctx context.Context, _ *rest.None) (*rest.Repl
 		list.Templates = append(list.Templates, TemplateRow{name, t.Name, t.Summary, t.Procedure().Decides})
 	}
 	for _, r := range procedure.Roles() {
-		if !slices.Contains(procedure.Separated(), r) {
+		if !slices.Contains(procedure.SeparatedRoles(), r) {
 			list.Posts = append(list.Posts, PostLevel{r, r.Title(), r.Level()})
 		}
 	}
-	err = s.addDistrict(ctx, &list)
+	err = s.addDistrictChoices(ctx, &list)
 	return rest.Answer(list), err
 }
 
 func (s *Service) getDefinition(ctx context.Context, in *rest.KindPath) (*rest.Reply[DefinitionView], error) {
-	d, err := s.defined(ctx, in.Kind)
+	d, err := s.loadDefinition(ctx, in.Kind)
 	if err != nil {
 		return nil, err
 	}
 	who := access.From(ctx)
 	view := DefinitionView{DefinitionRow: d.row(), Revision: d.Revision, Definition: *d.text, Declined: d.Declined,
-		Oversize: d.text.CheckSize(), MayEdit: who.Has(procedure.Admin), MayConfirm: d.mayConfirm(who) == nil}
+		Oversize: d.text.CheckSize(), MayEdit: who.Has(procedure.Admin), MayConfirm: d.checkConfirmer(who) == nil}
 	if view.Second, err = s.Access.DutiesSeparated(ctx, who.Area); err != nil {
 		return nil, err
 	}
@@ -229,14 +229,14 @@ func (s *Service) getDefinition(ctx context.Context, in *rest.KindPath) (*rest.R
 		if err != nil {
 			return nil, err
 		}
-		view.Versions = slices.Insert(view.Versions, 0, VersionView{v, s.changes(before, text)})
+		view.Versions = slices.Insert(view.Versions, 0, VersionView{v, s.diffDefinitions(before, text)})
 		before = text
 	}
 	return rest.Answer(view), nil
 }
 
 // diffDefinitions returns the differences between text and the version before it, or its template if before is nil.
-func (s *Service) changes(before, text *flow.Definition) []flow.Difference {
+func (s *Service) diffDefinitions(before, text *flow.Definition) []flow.Difference {
 	if before = cmp.Or(before, flow.Template(text.Template)); before == nil {
 		return nil
 	}
@@ -249,7 +249,7 @@ func (s *Service) changes(before, text *flow.Definition) []flow.Difference {
 	return flow.Differences(&old, &next)
 }
 
-func (s *Service) saveDefined(ctx context.Context, d defined, v *record.DefinitionVersion, entry record.AuditEntry) (*rest.Reply[DefinitionView], error) {
+func (s *Service) saveDefinition(ctx context.Context, d loadedDefinition, v *record.DefinitionVersion, entry record.AuditEntry) (*rest.Reply[DefinitionView], error) {
 	if err := s.Definitions.SaveDefinition(ctx, d.Definition, v, entry); err != nil {
 		return nil, err
 	}
@@ -277,7 +277,7 @@ func (s *Service) createDefinition(ctx context.Context, in *rest.Body[NewDefinit
 	if flow.Template(text.Template) == nil {
 		text.Template = ""
 	}
-	all, err := s.allDefined(ctx)
+	all, err := s.loadDefinitions(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -285,22 +285,22 @@ func (s *Service) createDefinition(ctx context.Context, in *rest.Body[NewDefinit
 		return nil, procedure.Conflictf("definition.many", "一个区最多 %d 个自己设计的事项。", maxDefinitions)
 	}
 	if in.Body.File == "" && in.Body.Bytes == nil { // a file creates no posts
-		if err := s.bind(ctx, district, text); err != nil {
+		if err := s.bindToDistrict(ctx, district, text); err != nil {
 			return nil, err
 		}
 	}
-	d := defined{Definition: record.Definition{District: district, Draft: text.Text()}, text: text}
+	d := loadedDefinition{Definition: record.Definition{District: district, Draft: text.Text()}, text: text}
 	base := strings.ToLower(district) + "-" + cmp.Or(text.Template, "own")
 	d.Kind = procedure.Kind(base)
-	for n := 2; slices.ContainsFunc(all, func(o defined) bool { return o.Kind == d.Kind }); n++ {
+	for n := 2; slices.ContainsFunc(all, func(o loadedDefinition) bool { return o.Kind == d.Kind }); n++ {
 		d.Kind = procedure.Kind(fmt.Sprint(base, "-", n))
 	}
-	return s.saveDefined(ctx, d, nil, d.entry("新建事项"))
+	return s.saveDefinition(ctx, d, nil, d.auditEntry("新建事项"))
 }
 
 // normalizeDraft checks the size of a definition sent by the editor, names its lines and restores its template, which the editor may not
 // change.
-func (d defined) written(text *flow.Definition) (*flow.Definition, error) {
+func (d loadedDefinition) normalizeDraft(text *flow.Definition) (*flow.Definition, error) {
 	if len(text.Text()) > flow.MaxBytes {
 		return nil, procedure.Invalidf("definition.large", "事项定义最多 %d KB。", flow.MaxBytes>>10)
 	}
@@ -311,7 +311,7 @@ func (d defined) written(text *flow.Definition) (*flow.Definition, error) {
 
 // draftDefinition saves a draft even if it has flaws, and cancels a pending request for review.
 func (s *Service) draftDefinition(ctx context.Context, in *rest.KindBody[DefinitionDraft]) (*rest.Reply[DefinitionView], error) {
-	d, err := s.definedAt(ctx, in.Kind, in.Body.Revision)
+	d, err := s.loadDefinitionAtRevision(ctx, in.Kind, in.Body.Revision)
 	if err != nil {
 		return nil, err
 	}
@@ -321,27 +321,27 @@ func (s *Service) draftDefinition(ctx context.Context, in *rest.KindBody[Definit
 			return nil, err
 		}
 	}
-	if d.text, err = d.written(text); err != nil {
+	if d.text, err = d.normalizeDraft(text); err != nil {
 		return nil, err
 	}
 	d.Draft, d.Proposer, d.ProposerName = text.Text(), "", ""
 	if d.inForce != nil && slices.Equal(d.Draft, d.inForce.Text()) {
 		d.Draft, d.Declined = nil, ""
 	}
-	return s.saveDefined(ctx, d, nil, record.AuditEntry{})
+	return s.saveDefinition(ctx, d, nil, record.AuditEntry{})
 }
 
 func (s *Service) discardDefinition(ctx context.Context, in *rest.KindBody[Revision]) (*rest.Done, error) {
-	d, err := s.definedAt(ctx, in.Kind, in.Body.Revision)
+	d, err := s.loadDefinitionAtRevision(ctx, in.Kind, in.Body.Revision)
 	if err != nil {
 		return nil, err
 	}
 	d.Draft, d.Proposer, d.ProposerName, d.Declined = nil, "", "", ""
-	return &rest.Done{}, s.Definitions.SaveDefinition(ctx, d.Definition, nil, d.entry("放弃事项的草稿"))
+	return &rest.Done{}, s.Definitions.SaveDefinition(ctx, d.Definition, nil, d.auditEntry("放弃事项的草稿"))
 }
 
 func (s *Service) definitionFile(ctx context.Context, in *definitionFileInput) (*rest.Stream, error) {
-	d, err := s.defined(ctx, in.Kind)
+	d, err := s.loadDefinition(ctx, in.Kind)
 	if err != nil {
 		return nil, err
 	}

@@ -27,14 +27,14 @@ type Deps struct {
 // Service holds the handlers.
 type Service struct {
 	Deps
-	checks     *checks
+	checks     *checkCache
 	rehearsals *rehearsals
 }
 
 // New returns the service.
 func New(d Deps) *Service {
-	one := make(turn, 1)
-	return &Service{Deps: d, checks: &checks{turn: one}, rehearsals: newRehearsals(one)}
+	one := make(cpuTurn, 1)
+	return &Service{Deps: d, checks: &checkCache{turn: one}, rehearsals: newRehearsals(one)}
 }
 
 // Module returns what the service adds to the program.

@@ -26,8 +26,8 @@ func (s *Service) ownPosts(ctx context.Context, district string) ([]record.Custo
 	return slices.DeleteFunc(all, func(c record.CustomPost) bool { return c.Role == "" || !c.AppliesTo(units[district]) }), err
 }
 
-// addDistrict adds to the editor's choices the district's own posts, its units and its connections.
-func (s *Service) addDistrict(ctx context.Context, list *DefinitionList) error {
+// addDistrictChoices adds to the editor's choices the district's own posts, its units and its connections.
+func (s *Service) addDistrictChoices(ctx context.Context, list *DefinitionList) error {
 	district := access.From(ctx).District
 	own, err := s.ownPosts(ctx, district)
 	if err != nil {
@@ -39,7 +39,7 @@ func (s *Service) addDistrict(ctx context.Context, list *DefinitionList) error {
 	if list.Connections, err = s.connections(ctx, district); err != nil {
 		return err
 	}
-	roster, err := s.roster(ctx, district)
+	roster, err := s.loadRoster(ctx, district)
 	if err != nil {
 		return err
 	}
@@ -58,7 +58,7 @@ func (s *Service) addDistrict(ctx context.Context, list *DefinitionList) error {
 }
 
 // withPostTitles returns a copy of a definition with today's titles of the district's custom posts.
-func (s *Service) titled(ctx context.Context, d defined) (*flow.Definition, error) {
+func (s *Service) withPostTitles(ctx context.Context, d loadedDefinition) (*flow.Definition, error) {
 	own, err := s.ownPosts(ctx, d.District)
 	text := *d.text
 	text.PostTitles = map[procedure.Role]string{}
@@ -69,15 +69,15 @@ func (s *Service) titled(ctx context.Context, d defined) (*flow.Definition, erro
 }
 
 // staffFindings checks the units, posts and people that a valid definition names against the district's staff.
-func (s *Service) staffFindings(ctx context.Context, d defined, roster *vacancy.Roster) (flaws, warnings []flow.Flaw, err error) {
+func (s *Service) staffFindings(ctx context.Context, d loadedDefinition, roster *vacancy.Roster) (flaws, warnings []flow.Flaw, err error) {
 	units := access.From(ctx).Units()
-	text, err := s.titled(ctx, d)
+	text, err := s.withPostTitles(ctx, d)
 	if err != nil {
 		return nil, nil, err
 	}
 	in := districtView{roster, d.District, units, text.Procedure()}
 	if flaws, warnings = text.CheckIn(in); len(flaws) == 0 {
-		flaws = text.Unheld(roster.Held)
+		flaws = text.CheckVacancies(roster.Held)
 	}
 	count := func(seat procedure.Seat) (all, vacant int) { return roster.Count(in.drafted, seat) }
 	return flaws, append(text.Warnings(count), warnings...), nil

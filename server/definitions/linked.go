@@ -13,8 +13,8 @@ import (
 )
 
 // linkFindings checks a draft against the procedures that it opens and those that open it.
-func (s *Service) linkFindings(ctx context.Context, d defined, posts []record.Post) (flaws, warnings []flow.Flaw, err error) {
-	all, err := s.allDefined(ctx)
+func (s *Service) linkFindings(ctx context.Context, d loadedDefinition, posts []record.Post) (flaws, warnings []flow.Flaw, err error) {
+	all, err := s.loadDefinitions(ctx)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -29,7 +29,7 @@ func (s *Service) linkFindings(ctx context.Context, d defined, posts []record.Po
 			continue
 		}
 		child, ok := s.Cases.Procedure(l.Open.Kind)
-		if !ok || !child.Offered(d.District) || child.Kind == d.Kind {
+		if !ok || !child.IsOfferedIn(d.District) || child.Kind == d.Kind {
 			flaws = append(flaws, flow.Flaw{Code: "order.open", Line: l.Name, Message: "要发起的事项须是本区在用的另一个事项"})
 			continue
 		}
@@ -37,18 +37,18 @@ func (s *Service) linkFindings(ctx context.Context, d defined, posts []record.Po
 		if err != nil {
 			return nil, nil, err
 		}
-		found, warned, err := s.checkOpen(ctx, d.text, *l, child, intake, applicantOf(d.text.Openers(*l.Open), d.District, posts))
+		found, warned, err := s.checkOpen(ctx, d.text, *l, child, intake, sampleApplicant(d.text.Openers(*l.Open), d.District, posts))
 		if err != nil {
 			return nil, nil, err
 		}
 		flaws, warnings = append(flaws, found...), append(warnings, warned...)
 	}
-	broken, err := s.brokenParents(ctx, d, all, posts)
-	return slices.Concat(flaws, flow.Nesting(d.Kind, inForce), broken), warnings, err
+	broken, err := s.findBrokenParents(ctx, d, all, posts)
+	return slices.Concat(flaws, flow.CheckNesting(d.Kind, inForce), broken), warnings, err
 }
 
 // findBrokenParents returns a flaw for each procedure in use that can open the version in force but could not open the draft.
-func (s *Service) brokenParents(ctx context.Context, d defined, all []defined, posts []record.Post) (flaws []flow.Flaw, err error) {
+func (s *Service) findBrokenParents(ctx context.Context, d loadedDefinition, all []loadedDefinition, posts []record.Post) (flaws []flow.Flaw, err error) {
 	if d.inForce == nil {
 		return nil, nil
 	}
@@ -69,7 +69,7 @@ func (s *Service) brokenParents(ctx context.Context, d defined, all []defined, p
 			}
 			var found [2][]flow.Flaw
 			for i, v := range versions {
-				found[i], _, err = s.checkOpen(ctx, parent.inForce, *l, v.Procedure, v.Intake(s.Cases.FormReads), applicantOf(parent.inForce.Openers(*l.Open), d.District, posts))
+				found[i], _, err = s.checkOpen(ctx, parent.inForce, *l, v.Procedure, v.Intake(s.Cases.FormReads), sampleApplicant(parent.inForce.Openers(*l.Open), d.District, posts))
 				if err != nil {
 					return nil, err
 				}
@@ -85,7 +85,7 @@ func (s *Service) brokenParents(ctx context.Context, d defined, all []defined, p
 }
 
 // sampleApplicant returns a filer who holds one of the roles. Its actor is empty if none of them is held.
-func applicantOf(roles []procedure.Role, district string, posts []record.Post) procedure.Filer {
+func sampleApplicant(roles []procedure.Role, district string, posts []record.Post) procedure.Filer {
 	who := procedure.Filer{District: district}
 	if i := slices.IndexFunc(posts, func(p record.Post) bool { return slices.Contains(roles, p.Role) }); i >= 0 {
 		who.Actor = procedure.Actor{User: posts[i].User, Unit: posts[i].Unit, Role: posts[i].Role}
@@ -108,7 +108,7 @@ func (s *Service) checkOpen(ctx context.Context, d *flow.Definition, l flow.Line
 		form := map[string]json.RawMessage{}
 		for field, value := range sample {
 			raw, _ := json.Marshal(value) // it was read from JSON
-			form[field] = flow.Coded(child, field, raw)
+			form[field] = flow.ToChildValue(child, field, raw)
 		}
 		raw, _ := json.Marshal(form)
 		check, err := intake.Check(ctx, raw, who, s.Clock.Now())

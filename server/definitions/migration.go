@@ -54,8 +54,8 @@ func migrationView(ctx context.Context, m record.Migration) *rest.Reply[Migratio
 		Declined: m.Declined, Cases: m.Cases, Mine: mine, MayConfirm: m.State == record.MigrationProposed && !mine && who.Has(access.Reviewers...)})
 }
 
-func (s *Service) latestMigration(ctx context.Context, kind string) (defined, record.Migration, error) {
-	d, err := s.defined(ctx, kind)
+func (s *Service) latestMigration(ctx context.Context, kind string) (loadedDefinition, record.Migration, error) {
+	d, err := s.loadDefinition(ctx, kind)
 	if err != nil {
 		return d, record.Migration{}, err
 	}
@@ -110,7 +110,7 @@ func (s *Service) orderMigration(ctx context.Context, in *rest.KindBody[Migratio
 	if second {
 		m.State, what = record.MigrationProposed, "提请"+what
 	}
-	entry := d.entry(fmt.Sprintf(what, m.Version))
+	entry := d.auditEntry(fmt.Sprintf(what, m.Version))
 	entry.Changes = []record.AuditChange{{Name: "理由", After: m.Reason}, {Name: "办件", After: strings.Join(numbers, "、")}}
 	return migrationView(ctx, m), s.Definitions.SaveMigration(ctx, m, entry)
 }
@@ -129,7 +129,7 @@ func (s *Service) reviewMigration(ctx context.Context, in *rest.KindBody[Migrati
 		if m.Declined == "" {
 			return nil, procedure.Invalidf("reason.required", "请写明为什么不同意。")
 		}
-		entry := d.entry(fmt.Sprintf("不同意在办的改按第 %d 版办理", m.Version))
+		entry := d.auditEntry(fmt.Sprintf("不同意在办的改按第 %d 版办理", m.Version))
 		entry.Changes = []record.AuditChange{{Name: "理由", After: m.Declined}}
 		return migrationView(ctx, m), s.Definitions.SaveMigration(ctx, m, entry)
 	case m.By.User == who.User.ID:
@@ -141,7 +141,7 @@ func (s *Service) reviewMigration(ctx context.Context, in *rest.KindBody[Migrati
 		return nil, err
 	}
 	m.State, m.Confirmed = record.MigrationRunning, who.User.Name
-	return migrationView(ctx, m), s.Definitions.SaveMigration(ctx, m, d.entry(fmt.Sprintf("同意在办的改按第 %d 版办理", m.Version)))
+	return migrationView(ctx, m), s.Definitions.SaveMigration(ctx, m, d.auditEntry(fmt.Sprintf("同意在办的改按第 %d 版办理", m.Version)))
 }
 
 // continueMigration moves the next cases of an order that is in force. Each case has one command, so the request can be repeated.
@@ -156,7 +156,7 @@ func (s *Service) continueMigration(ctx context.Context, in *rest.KindPath) (*re
 			next = append(next, &m.Cases[i])
 		}
 	}
-	failed := inParallel(len(next), func(i int) error { return s.migrateCase(ctx, m, next[i]) })
+	failed := runInParallel(len(next), func(i int) error { return s.migrateCase(ctx, m, next[i]) })
 	if !slices.ContainsFunc(m.Cases, record.MigrationCase.Pending) {
 		m.State = record.MigrationFinished
 	}
@@ -172,14 +172,14 @@ func (s *Service) migrateCase(ctx context.Context, m record.Migration, c *record
 	id := idempotency.SubKey(m.ID, c.Case)
 	stored, err := s.Cases.Reader.Command(ctx, id)
 	if procedure.IsNotFound(err) {
-		var t trial
-		if t, err = s.try(ctx, c.Case, m.Version); err != nil {
+		var t migrationTrial
+		if t, err = s.dryRunMigration(ctx, c.Case, m.Version); err != nil {
 			return err
 		}
 		if c.Refusal = t.Refusal; c.Refusal != "" {
 			return nil
 		}
-		if err := s.Definitions.CoverPrivateFields(ctx, t.kase, m.Version); err != nil {
+		if err := s.Definitions.ExtendPrivateFields(ctx, t.kase, m.Version); err != nil {
 			return err
 		}
 		t.argument.Confirmed = m.Confirmed
@@ -198,8 +198,8 @@ func (s *Service) migrateCase(ctx context.Context, m record.Migration, c *record
 	return err
 }
 
-// inParallel calls work for 0 to n-1, a few at a time, and returns the first error.
-func inParallel(n int, work func(i int) error) error {
+// runInParallel calls work for 0 to n-1, a few at a time, and returns the first error.
+func runInParallel(n int, work func(i int) error) error {
 	var g errgroup.Group
 	g.SetLimit(5)
 	for i := range n {

@@ -49,19 +49,19 @@ type previewInput struct {
 // casesPerRequest is how many cases one request examines or moves.
 const casesPerRequest = 20
 
-// outdated returns the open cases that run on a version before the one in force.
-func (s *Service) outdated(ctx context.Context, d defined) ([]record.Case, error) {
+// listOutdatedCases returns the open cases that run on a version before the one in force.
+func (s *Service) listOutdatedCases(ctx context.Context, d loadedDefinition) ([]record.Case, error) {
 	all, err := s.Definitions.RunningCases(ctx, d.Kind)
 	return slices.DeleteFunc(all, func(c record.Case) bool { return c.Version >= d.Version }), err
 }
 
 // previewMigration dry-runs the migration for one page of cases. It never writes.
 func (s *Service) previewMigration(ctx context.Context, in *previewInput) (*rest.Reply[MigrationPreview], error) {
-	d, err := s.defined(ctx, in.Kind)
+	d, err := s.loadDefinition(ctx, in.Kind)
 	if err != nil {
 		return nil, err
 	}
-	all, err := s.outdated(ctx, d)
+	all, err := s.listOutdatedCases(ctx, d)
 	if err != nil {
 		return nil, err
 	}
@@ -74,7 +74,7 @@ func (s *Service) previewMigration(ctx context.Context, in *previewInput) (*rest
 		all, out.Next = all[:casesPerRequest], all[casesPerRequest-1].Number
 	}
 	out.Items = make([]MigrationRow, len(all))
-	err = inParallel(len(all), func(i int) (err error) {
+	err = runInParallel(len(all), func(i int) (err error) {
 		out.Items[i], err = s.previewRow(ctx, all[i].Number, d.Version, cal)
 		return err
 	})
@@ -82,7 +82,7 @@ func (s *Service) previewMigration(ctx context.Context, in *previewInput) (*rest
 }
 
 func (s *Service) previewRow(ctx context.Context, number string, version int, cal *calendar.Calendar) (MigrationRow, error) {
-	t, err := s.try(ctx, number, version)
+	t, err := s.dryRunMigration(ctx, number, version)
 	if err != nil {
 		return MigrationRow{}, err
 	}
@@ -106,15 +106,15 @@ func (s *Service) previewRow(ctx context.Context, number string, version int, ca
 	return row, nil
 }
 
-// trial is the dry run of one case, with the command's argument that would carry it out.
-type trial struct {
+// migrationTrial is the dry run of one case, with the command's argument that would carry it out.
+type migrationTrial struct {
 	flow.Migration
 	kase     record.Case
 	at       flow.Position
 	argument procedure.Migrating
 }
 
-func (s *Service) try(ctx context.Context, number string, version int) (t trial, err error) {
+func (s *Service) dryRunMigration(ctx context.Context, number string, version int) (t migrationTrial, err error) {
 	if t.kase, err = s.Cases.Reader.Case(ctx, access.Everything, number); err != nil {
 		return t, err
 	}

@@ -62,29 +62,29 @@ type Retirement struct {
 
 // proveDefinition validates a draft and simulates one of its paths. It never writes.
 func (s *Service) proveDefinition(ctx context.Context, in *rest.KindBody[ProofRequest]) (*rest.Reply[DefinitionProof], error) {
-	d, err := s.defined(ctx, in.Kind)
+	d, err := s.loadDefinition(ctx, in.Kind)
 	if err != nil {
 		return nil, err
 	}
-	if d.text, err = d.written(&in.Body.Definition); err != nil {
+	if d.text, err = d.normalizeDraft(&in.Body.Definition); err != nil {
 		return nil, err
 	}
-	if d.text, err = s.titled(ctx, d); err != nil {
+	if d.text, err = s.withPostTitles(ctx, d); err != nil {
 		return nil, err
 	}
-	found, err := s.findingsOf(ctx, d)
+	found, err := s.collectFindings(ctx, d)
 	if err != nil {
 		return nil, err
 	}
-	ways := found.ways
-	out := DefinitionProof{Flaws: found.flaws, Warnings: found.warnings, Words: d.text.Words(), Changes: s.changes(d.inForce, d.text)}
+	ways := found.paths
+	out := DefinitionProof{Flaws: found.flaws, Warnings: found.warnings, Words: d.text.Words(), Changes: s.diffDefinitions(d.inForce, d.text)}
 	if out.Starts, err = s.nextStarts(ctx, d.text); err != nil {
 		return nil, err
 	}
 	if len(ways) == 0 {
 		return rest.Answer(out), nil
 	}
-	out.Ways = found.told
+	out.Ways = found.descriptions
 	if in.Body.Way < len(ways) {
 		out.Way = in.Body.Way
 	}
@@ -102,30 +102,30 @@ func (s *Service) proveDefinition(ctx context.Context, in *rest.KindBody[ProofRe
 // findings are the results of checking a definition in its district.
 type findings struct {
 	flaws, warnings []flow.Flaw
-	ways            []flow.Way
-	told            []string // the paths in words
+	paths           []flow.Way
+	descriptions    []string // the paths in words
 	rehearsalKey    string   // what their rehearsal depends on: the text, and which posts anybody holds
 }
 
 // collectFindings checks a definition by itself, and then against its district's staff, connections and other procedures.
-func (s *Service) findingsOf(ctx context.Context, d defined) (findings, error) {
-	proof, err := s.checks.of(ctx, d.text)
+func (s *Service) collectFindings(ctx context.Context, d loadedDefinition) (findings, error) {
+	proof, err := s.checks.check(ctx, d.text)
 	if err != nil {
 		return findings{}, err
 	}
 	if len(proof.flaws) > 0 {
 		return findings{flaws: proof.flaws}, nil
 	}
-	roster, err := s.roster(ctx, d.District)
+	roster, err := s.loadRoster(ctx, d.District)
 	if err != nil {
 		return findings{}, err
 	}
-	found := findings{ways: proof.ways, told: proof.told}
+	found := findings{paths: proof.paths, descriptions: proof.descriptions}
 	if found.flaws, found.warnings, err = s.staffFindings(ctx, d, roster); err != nil {
 		return findings{}, err
 	}
 	if len(found.flaws) > 0 {
-		found.ways = nil // nobody is there to play them
+		found.paths = nil // nobody is there to play them
 	}
 	registered, err := s.connections(ctx, d.District)
 	if err != nil {
@@ -139,7 +139,7 @@ func (s *Service) findingsOf(ctx context.Context, d defined) (findings, error) {
 	}
 	found.rehearsalKey = fmt.Sprint(proof.digest, slices.Sorted(maps.Keys(held)))
 	for _, p := range s.Cases.Catalog() {
-		if p.Kind != d.Kind && p.Offered(d.District) && (p.Name == d.text.Name || p.Prefix == d.text.Prefix) {
+		if p.Kind != d.Kind && p.IsOfferedIn(d.District) && (p.Name == d.text.Name || p.Prefix == d.text.Prefix) {
 			found.flaws = append(found.flaws, flow.Flaw{Code: "name.taken", Message: fmt.Sprintf("名称或编号前缀和「%s」（%s）相同，请换一个", p.Name, p.Prefix)})
 		}
 	}
@@ -148,18 +148,18 @@ func (s *Service) findingsOf(ctx context.Context, d defined) (findings, error) {
 	return found, err
 }
 
-func (s *Service) roster(ctx context.Context, district string) (*vacancy.Roster, error) {
+func (s *Service) loadRoster(ctx context.Context, district string) (*vacancy.Roster, error) {
 	units := access.From(ctx).Units()
 	return vacancy.Load(ctx, s.Reader, units, district, s.Clock.Today())
 }
 
 // rehearseDraft starts or continues the rehearsal of a draft, and waits for it for at most within. It refuses a draft that has a flaw, or
 // a path that cannot be simulated.
-func (s *Service) rehearseDraft(ctx context.Context, d defined, within time.Duration) (RehearsalProgress, error) {
+func (s *Service) rehearseDraft(ctx context.Context, d loadedDefinition, within time.Duration) (RehearsalProgress, error) {
 	if d.Draft == nil {
 		return RehearsalProgress{}, procedure.Conflictf("definition.unchanged", "没有要发布的修改。")
 	}
-	found, err := s.findingsOf(ctx, d)
+	found, err := s.collectFindings(ctx, d)
 	if err != nil {
 		return RehearsalProgress{}, err
 	}
@@ -171,8 +171,8 @@ func (s *Service) rehearseDraft(ctx context.Context, d defined, within time.Dura
 	}
 	waiting, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
-	return s.rehearsals.await(waiting, d.Kind, found.rehearsalKey, len(found.ways), func(ctx context.Context, way int) error {
-		_, err := s.Rehearser.Rehearse(ctx, d.District, d.text, found.ways[way], s.Clock.Now())
+	return s.rehearsals.await(waiting, d.Kind, found.rehearsalKey, len(found.paths), func(ctx context.Context, way int) error {
+		_, err := s.Rehearser.Rehearse(ctx, d.District, d.text, found.paths[way], s.Clock.Now())
 		return err
 	})
 }
@@ -184,7 +184,7 @@ const (
 
 // rehearseDefinition starts the rehearsal of a draft and reports its progress. It never writes.
 func (s *Service) rehearseDefinition(ctx context.Context, in *rest.KindBody[Revision]) (*rest.Reply[RehearsalProgress], error) {
-	d, err := s.definedAt(ctx, in.Kind, in.Body.Revision)
+	d, err := s.loadDefinitionAtRevision(ctx, in.Kind, in.Body.Revision)
 	if err != nil {
 		return nil, err
 	}
@@ -193,7 +193,7 @@ func (s *Service) rehearseDefinition(ctx context.Context, in *rest.KindBody[Revi
 
 // requireRehearsedDraft refuses a draft unless its rehearsal passes. It waits as long as the request may take, so that a client need not
 // poll.
-func (s *Service) provenDraft(ctx context.Context, d defined) error {
+func (s *Service) requireRehearsedDraft(ctx context.Context, d loadedDefinition) error {
 	progress, err := s.rehearseDraft(ctx, d, rest.RequestTimeout)
 	if err == nil && !progress.Finished {
 		return procedure.Conflictf("definition.rehearsing", "还在预演：共 %d 条路，已走完 %d 条。预演不会中断，请稍后再提交一次。", progress.Total, progress.Done)
@@ -204,11 +204,11 @@ func (s *Service) provenDraft(ctx context.Context, d defined) error {
 // publishDefinition puts a draft in force. Where the three officers have been appointed it waits for a second person: a definition says
 // who decides, and who reads what.
 func (s *Service) publishDefinition(ctx context.Context, in *rest.KindBody[Revision]) (*rest.Reply[DefinitionView], error) {
-	d, err := s.definedAt(ctx, in.Kind, in.Body.Revision)
+	d, err := s.loadDefinitionAtRevision(ctx, in.Kind, in.Body.Revision)
 	if err != nil {
 		return nil, err
 	}
-	if err := s.provenDraft(ctx, d); err != nil {
+	if err := s.requireRehearsedDraft(ctx, d); err != nil {
 		return nil, err
 	}
 	who := access.From(ctx)
@@ -218,24 +218,24 @@ func (s *Service) publishDefinition(ctx context.Context, in *rest.KindBody[Revis
 	}
 	d.Proposer, d.ProposerName, d.Declined = who.User.ID, who.User.Name, ""
 	if second {
-		return s.saveDefined(ctx, d, nil, d.entry("提请发布事项"))
+		return s.saveDefinition(ctx, d, nil, d.auditEntry("提请发布事项"))
 	}
 	return s.putInForce(ctx, d, "")
 }
 
-func (s *Service) putInForce(ctx context.Context, d defined, confirmed string) (*rest.Reply[DefinitionView], error) {
+func (s *Service) putInForce(ctx context.Context, d loadedDefinition, confirmed string) (*rest.Reply[DefinitionView], error) {
 	v := &record.DefinitionVersion{By: d.ProposerName, Confirmed: confirmed, At: s.Clock.Now(), Text: d.Draft}
 	d.Version, d.Draft, d.Retired, d.Proposer, d.ProposerName = d.Version+1, nil, false, "", ""
-	entry := d.entry(fmt.Sprintf("发布事项第 %d 版", d.Version))
+	entry := d.auditEntry(fmt.Sprintf("发布事项第 %d 版", d.Version))
 	entry.Changes = []record.AuditChange{{Name: "摘要", After: flow.Digest(v.Text)}}
-	for _, c := range s.changes(d.inForce, d.text) {
+	for _, c := range s.diffDefinitions(d.inForce, d.text) {
 		entry.Changes = append(entry.Changes, record.AuditChange{Name: c.What, Before: c.Before, After: c.After})
 	}
-	return s.saveDefined(ctx, d, v, entry)
+	return s.saveDefinition(ctx, d, v, entry)
 }
 
 // checkConfirmer returns why a user may not confirm the draft as the second person, or nil.
-func (d defined) mayConfirm(who *access.Principal) error {
+func (d loadedDefinition) checkConfirmer(who *access.Principal) error {
 	switch {
 	case d.Proposer == "":
 		return procedure.Conflictf("definition.unproposed", "没有等待复核的修改。")
@@ -246,15 +246,15 @@ func (d defined) mayConfirm(who *access.Principal) error {
 }
 
 func (s *Service) reviewDefinition(ctx context.Context, in *rest.KindBody[DefinitionReview]) (*rest.Reply[DefinitionView], error) {
-	d, err := s.definedAt(ctx, in.Kind, in.Body.Revision)
-	if err = cmp.Or(err, d.mayConfirm(access.From(ctx))); err != nil {
+	d, err := s.loadDefinitionAtRevision(ctx, in.Kind, in.Body.Revision)
+	if err = cmp.Or(err, d.checkConfirmer(access.From(ctx))); err != nil {
 		return nil, err
 	}
 	if in.Body.Agree {
 		if err := s.Access.RequireTwoPeople(ctx, access.Step{Title: "发布事项"}, record.Act{User: d.Proposer}); err != nil {
 			return nil, err
 		}
-		if err := s.provenDraft(ctx, d); err != nil { // a post may have fallen vacant meanwhile, or a linked procedure changed
+		if err := s.requireRehearsedDraft(ctx, d); err != nil { // a post may have fallen vacant meanwhile, or a linked procedure changed
 			return nil, err
 		}
 		return s.putInForce(ctx, d, access.From(ctx).User.Name)
@@ -263,14 +263,14 @@ func (s *Service) reviewDefinition(ctx context.Context, in *rest.KindBody[Defini
 	if d.Declined == "" {
 		return nil, procedure.Invalidf("reason.required", "请写明为什么不同意。")
 	}
-	entry := d.entry("不同意发布事项")
+	entry := d.auditEntry("不同意发布事项")
 	entry.Changes = []record.AuditChange{{Name: "理由", After: d.Declined}}
-	return s.saveDefined(ctx, d, nil, entry)
+	return s.saveDefinition(ctx, d, nil, entry)
 }
 
 // retireDefinition closes a procedure to new filings, or reopens it. Running cases continue.
 func (s *Service) retireDefinition(ctx context.Context, in *rest.KindBody[Retirement]) (*rest.Reply[DefinitionView], error) {
-	d, err := s.definedAt(ctx, in.Kind, in.Body.Revision)
+	d, err := s.loadDefinitionAtRevision(ctx, in.Kind, in.Body.Revision)
 	if err != nil {
 		return nil, err
 	}
@@ -281,5 +281,5 @@ func (s *Service) retireDefinition(ctx context.Context, in *rest.KindBody[Retire
 	if d.Retired = in.Body.Retired; d.Retired {
 		what = "停用事项"
 	}
-	return s.saveDefined(ctx, d, nil, d.entry(what))
+	return s.saveDefinition(ctx, d, nil, d.auditEntry(what))
 }

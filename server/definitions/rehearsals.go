@@ -31,14 +31,14 @@ type rehearsal struct {
 
 // rehearsals holds the latest rehearsal of each procedure. It lives in memory: another process, or this one after a restart, rehearses anew.
 type rehearsals struct {
-	turn    turn
+	turn    cpuTurn
 	slots   chan struct{}
 	running sync.WaitGroup
 	mu      sync.Mutex
 	latest  map[procedure.Kind]*rehearsal
 }
 
-func newRehearsals(t turn) *rehearsals {
+func newRehearsals(t cpuTurn) *rehearsals {
 	return &rehearsals{turn: t, slots: make(chan struct{}, maxRehearsals), latest: map[procedure.Kind]*rehearsal{}}
 }
 

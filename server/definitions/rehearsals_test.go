@@ -35,7 +35,7 @@ func (s *slow) wait(within time.Duration, kind procedure.Kind, key string, total
 func TestARehearsalOutlivesItsRequestAndRunsOnce(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		s := &slow{rehearsals: newRehearsals(make(turn, 1))}
+		s := &slow{rehearsals: newRehearsals(make(cpuTurn, 1))}
 		defer s.close()
 		p, err := s.wait(2500*time.Millisecond, "large", "a", 100)
 		require.NoError(t, err)
@@ -54,7 +54,7 @@ func TestARehearsalOutlivesItsRequestAndRunsOnce(t *testing.T) {
 func TestRehearsalsAreBounded(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		s := &slow{rehearsals: newRehearsals(make(turn, 1))}
+		s := &slow{rehearsals: newRehearsals(make(cpuTurn, 1))}
 		for i := range maxRehearsals + 1 {
 			_, err := s.wait(time.Millisecond, procedure.Kind(fmt.Sprint(i)), "a", 1000)
 			require.NoError(t, err)
@@ -69,7 +69,7 @@ func TestRehearsalsAreBounded(t *testing.T) {
 
 func TestAFailedRehearsalIsTriedAgain(t *testing.T) {
 	t.Parallel()
-	rs, broken := newRehearsals(make(turn, 1)), errors.New("no database")
+	rs, broken := newRehearsals(make(cpuTurn, 1)), errors.New("no database")
 	_, err := rs.await(t.Context(), "k", "a", 2, func(context.Context, int) error { return broken })
 	require.ErrorIs(t, err, broken)
 	_, err = rs.await(t.Context(), "k", "a", 2, func(context.Context, int) error { panic("bug") })
@@ -81,9 +81,9 @@ func TestAFailedRehearsalIsTriedAgain(t *testing.T) {
 
 func TestChecksAreCachedWithinBounds(t *testing.T) {
 	t.Parallel()
-	cs, d := &checks{turn: make(turn, 1)}, flow.Template("simple")
-	of := func() *checked {
-		c, err := cs.of(t.Context(), d)
+	cs, d := &checkCache{turn: make(cpuTurn, 1)}, flow.Template("simple")
+	of := func() *checkResult {
+		c, err := cs.check(t.Context(), d)
 		require.NoError(t, err)
 		return c
 	}
@@ -91,10 +91,10 @@ func TestChecksAreCachedWithinBounds(t *testing.T) {
 	require.Same(t, first, of())
 	d.Prefix = "?"
 	require.NotEmpty(t, of().flaws)
-	cs.keep(&checked{steps: maxCachedSteps})
+	cs.add(&checkResult{steps: maxCachedSteps})
 	require.Nil(t, cs.find(first.digest))
 	for range 2 * maxCachedTexts {
-		cs.keep(&checked{})
+		cs.add(&checkResult{})
 	}
-	require.Len(t, cs.kept, maxCachedTexts)
+	require.Len(t, cs.results, maxCachedTexts)
 }

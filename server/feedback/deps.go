@@ -33,7 +33,7 @@ type Store interface {
 	AddFeedback(ctx context.Context, f record.Feedback, limits record.FeedbackLimits, tell []notify.Message) error
 	AnswerFeedback(ctx context.Context, id, answer, by string, at time.Time, tell []notify.Message) error
 	WithdrawFeedback(ctx context.Context, id string, at time.Time) error
-	FeedbackToldBefore(ctx context.Context, before time.Time) ([]record.Feedback, error)
+	FeedbackNotifiedBefore(ctx context.Context, before time.Time) ([]record.Feedback, error)
 	RemindOfFeedback(ctx context.Context, id string, at time.Time, tell []notify.Message) error
 	EraseFeedback(ctx context.Context, before, now time.Time) error
 	// Users finds accounts.
@@ -54,14 +54,14 @@ func (s *Service) Module() module.Module {
 	return module.Module{Name: "feedback", Schemas: schemas, Jobs: []jobs.Job{sweep}, Routes: []rest.Route{
 		rest.Get("/me/feedback", "ownFeedback", access.Owns, "我的投诉建议", rest.Bind(s.listOwn)),
 		rest.Get("/me/feedback/desks", "feedbackDesks", access.Owns, "投诉建议可以交给谁", rest.Bind(s.listDesks)),
-		rest.Post("/me/feedback", "writeFeedback", access.Owns, "提交投诉建议", rest.Once(s.write)).Creating().
+		rest.Post("/me/feedback", "writeFeedback", access.Owns, "提交投诉建议", rest.Once(s.createFeedback)).Creating().
 			Described("没有人能答复 409 feedback.nobody；24 小时内超过 5 条 409 feedback.daily；同一方已有 10 条没有答复 409 feedback.waiting。"),
 		rest.Delete("/me/feedback/{id}", "withdrawFeedback", access.Owns, "撤回投诉建议", rest.Once(s.withdraw)).
 			Described("只对还没有答复的。内容随即删除。"),
 		rest.Get("/feedback", "receivedFeedback", answers, "收到的投诉建议", rest.Bind(s.listReceived)).
 			Described("不含本人写的和要求本人回避的。待答复的，等得最久的在前。"),
 		rest.Get("/feedback/count", "feedbackCount", answers, "待答复的投诉建议有几条", rest.Bind(s.countWaiting)),
-		rest.Post("/feedback/{id}/answer", "answerFeedback", answers, "答复投诉建议", rest.Once(s.answer)).
+		rest.Post("/feedback/{id}/answer", "answerFeedback", answers, "答复投诉建议", rest.Once(s.answerFeedback)).
 			Described("只答复一次，不能修改（409 feedback.closed）。"),
 	}}
 }

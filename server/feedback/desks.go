@@ -31,7 +31,7 @@ type roster struct {
 	units map[string]record.Unit
 }
 
-func (s *Service) roster(ctx context.Context) (r roster, err error) {
+func (s *Service) loadRoster(ctx context.Context) (r roster, err error) {
 	if r.posts, err = s.Access.Reader.Officers(ctx, s.Clock.Today(), procedure.Admin, procedure.Supervision, procedure.Auditor); err != nil {
 		return r, err
 	}
@@ -57,7 +57,7 @@ func (r roster) readers(f record.Feedback) (found []record.Post) {
 	return found
 }
 
-func (r roster) received(user string) record.FeedbackFilter {
+func (r roster) receivedFilter(user string) record.FeedbackFilter {
 	f := record.FeedbackFilter{User: user, Received: true}
 	for _, p := range r.posts {
 		if desk := deskOf(p, r.posts); p.User == user && desk != "" {
@@ -67,14 +67,14 @@ func (r roster) received(user string) record.FeedbackFilter {
 	return f
 }
 
-// nearest returns the readers at the lowest level that has any.
-func (r roster) nearest(readers []record.Post) []record.Post {
+// nearestReaders returns the readers at the lowest level that has any.
+func (r roster) nearestReaders(readers []record.Post) []record.Post {
 	return slices.DeleteFunc(slices.Clone(readers), func(p record.Post) bool { return r.area(p) != r.area(readers[0]) })
 }
 
-// addressed returns a copy of a message for each post's holder, by name. Messages hold neither the text nor the writer: they go to chat
+// addressToHolders returns a copy of a message for each post's holder, by name. Messages hold neither the text nor the writer: they go to chat
 // groups and to deputies too.
-func addressed(m notify.Message, to []record.Post) (all []notify.Message) {
+func addressToHolders(m notify.Message, to []record.Post) (all []notify.Message) {
 	for _, p := range to {
 		m.To = procedure.Holder{Unit: p.Unit, User: p.User}
 		all = append(all, m)

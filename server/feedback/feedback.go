@@ -116,7 +116,7 @@ func (s *Service) find(ctx context.Context, f record.FeedbackFilter, id string) 
 }
 
 func (s *Service) listOwn(ctx context.Context, in *rest.Paging) (*listReply, error) {
-	r, err := s.roster(ctx)
+	r, err := s.loadRoster(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -124,28 +124,28 @@ func (s *Service) listOwn(ctx context.Context, in *rest.Paging) (*listReply, err
 }
 
 func (s *Service) listReceived(ctx context.Context, in *receivedInput) (*listReply, error) {
-	r, err := s.roster(ctx)
+	r, err := s.loadRoster(ctx)
 	if err != nil {
 		return nil, err
 	}
-	f := r.received(access.From(ctx).User.ID)
+	f := r.receivedFilter(access.From(ctx).User.ID)
 	f.State = in.State
 	return s.list(ctx, r, f, in.Paging)
 }
 
 func (s *Service) countWaiting(ctx context.Context, _ *rest.None) (*rest.Reply[FeedbackCount], error) {
-	r, err := s.roster(ctx)
+	r, err := s.loadRoster(ctx)
 	if err != nil {
 		return nil, err
 	}
-	f := r.received(access.From(ctx).User.ID)
+	f := r.receivedFilter(access.From(ctx).User.ID)
 	f.State = record.FeedbackWaiting
 	n, err := s.Store.CountFeedback(ctx, f)
 	return rest.Answer(FeedbackCount{Waiting: n}), err
 }
 
-// readersOf returns the people at both desks who would read the caller's feedback.
-func (s *Service) readersOf(ctx context.Context, r roster) ([]FeedbackReader, error) {
+// listReaders returns the people at both desks who would read the caller's feedback.
+func (s *Service) listReaders(ctx context.Context, r roster) ([]FeedbackReader, error) {
 	who, all := access.From(ctx), []FeedbackReader{}
 	for _, desk := range []record.FeedbackDesk{record.DeskAdmin, record.DeskOversight} {
 		for _, p := range r.readers(record.Feedback{Desk: desk, Unit: who.Active.Unit, User: who.User.ID}) {
@@ -162,20 +162,20 @@ func (s *Service) readersOf(ctx context.Context, r roster) ([]FeedbackReader, er
 }
 
 func (s *Service) listDesks(ctx context.Context, _ *rest.None) (*rest.Reply[FeedbackDesks], error) {
-	r, err := s.roster(ctx)
+	r, err := s.loadRoster(ctx)
 	if err != nil {
 		return nil, err
 	}
-	readers, err := s.readersOf(ctx, r)
+	readers, err := s.listReaders(ctx, r)
 	return rest.Answer(FeedbackDesks{Readers: readers, KeepDays: s.KeepDays}), err
 }
 
-func (s *Service) write(ctx context.Context, in *rest.Body[FeedbackInput]) (*rest.Reply[FeedbackView], error) {
+func (s *Service) createFeedback(ctx context.Context, in *rest.Body[FeedbackInput]) (*rest.Reply[FeedbackView], error) {
 	text, err := cleanText(in.Body.Text)
 	if err != nil {
 		return nil, err
 	}
-	r, err := s.roster(ctx)
+	r, err := s.loadRoster(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -183,7 +183,7 @@ func (s *Service) write(ctx context.Context, in *rest.Body[FeedbackInput]) (*res
 	f := record.Feedback{ID: now.In(calendar.Zone).Format("20060102-") + rand.Text()[:8], Kind: in.Body.Kind, Desk: in.Body.Desk, State: record.FeedbackWaiting,
 		Unit: who.Active.Unit, User: who.User.ID, UserName: who.User.Title(), About: in.Body.About, Text: text, At: now}
 	if f.About != "" {
-		people, err := s.readersOf(ctx, r)
+		people, err := s.listReaders(ctx, r)
 		if err != nil {
 			return nil, err
 		}
@@ -197,7 +197,7 @@ func (s *Service) write(ctx context.Context, in *rest.Body[FeedbackInput]) (*res
 	if len(readers) == 0 {
 		return nil, procedure.Conflictf("feedback.nobody", "除了您自己和要求回避的人，这一方没有人能答复，没有提交。请交给另一方；两方都没有人的，请直接向上级单位反映。")
 	}
-	tell := addressed(notify.Message{Source: "feedback." + f.ID, Kind: notify.Feedback, At: now, Title: f.ID}, r.nearest(readers))
+	tell := addressToHolders(notify.Message{Source: "feedback." + f.ID, Kind: notify.Feedback, At: now, Title: f.ID}, r.nearestReaders(readers))
 	view := s.view(r, f)
 	return rest.Answer(view), s.Store.AddFeedback(ctx, f, record.FeedbackLimits{PerDay: perDay, Waiting: maxWaiting}, tell)
 }
@@ -210,22 +210,22 @@ func (s *Service) withdraw(ctx context.Context, in *rest.IDPath) (*rest.Done, er
 	return &rest.Done{}, s.Store.WithdrawFeedback(ctx, f.ID, s.Clock.Now())
 }
 
-func (s *Service) answer(ctx context.Context, in *rest.IDBody[FeedbackAnswer]) (*rest.Done, error) {
+func (s *Service) answerFeedback(ctx context.Context, in *rest.IDBody[FeedbackAnswer]) (*rest.Done, error) {
 	text, err := cleanText(in.Body.Text)
 	if err != nil {
 		return nil, err
 	}
-	r, err := s.roster(ctx)
+	r, err := s.loadRoster(ctx)
 	if err != nil {
 		return nil, err
 	}
-	f, err := s.find(ctx, r.received(access.From(ctx).User.ID), in.ID)
+	f, err := s.find(ctx, r.receivedFilter(access.From(ctx).User.ID), in.ID)
 	if err != nil {
 		return nil, err
 	}
 	ctx = access.Prefer(ctx, func(p record.Post) bool { return r.covers(p, f) })
 	who, now := access.From(ctx), s.Clock.Now()
 	by := who.User.Name + "（" + who.Active.UnitName + "·" + who.Active.Title() + "）"
-	tell := addressed(notify.Message{Source: "feedback." + f.ID + ".answer", Kind: notify.FeedbackAnswer, At: now, Title: f.ID}, []record.Post{{Unit: f.Unit, User: f.User}})
+	tell := addressToHolders(notify.Message{Source: "feedback." + f.ID + ".answer", Kind: notify.FeedbackAnswer, At: now, Title: f.ID}, []record.Post{{Unit: f.Unit, User: f.User}})
 	return &rest.Done{}, s.Store.AnswerFeedback(ctx, f.ID, text, by, now, tell)
 }

@@ -26,11 +26,11 @@ func (s *Service) Sweep(ctx context.Context) error {
 
 // remind notifies all current readers of overdue feedback, including those of the city and new holders of a post.
 func (s *Service) remind(ctx context.Context, now time.Time) error {
-	due, err := s.Store.FeedbackToldBefore(ctx, now.Add(-remindEvery))
+	due, err := s.Store.FeedbackNotifiedBefore(ctx, now.Add(-remindEvery))
 	if err != nil || len(due) == 0 {
 		return err
 	}
-	r, err := s.roster(ctx)
+	r, err := s.loadRoster(ctx)
 	if err != nil {
 		return err
 	}
@@ -38,7 +38,7 @@ func (s *Service) remind(ctx context.Context, now time.Time) error {
 		if readers := r.readers(f); len(readers) > 0 {
 			m := notify.Message{Source: fmt.Sprintf("feedback.%s.%d", f.ID, now.Sub(f.At)/remindEvery), Kind: notify.Feedback, At: now, Title: f.ID,
 				Remark: fmt.Sprintf("已经等了 %d 天", daysBetween(f.At, now))}
-			err = errors.Join(err, s.Store.RemindOfFeedback(ctx, f.ID, now, addressed(m, readers)))
+			err = errors.Join(err, s.Store.RemindOfFeedback(ctx, f.ID, now, addressToHolders(m, readers)))
 		}
 	}
 	return err

@@ -51,7 +51,7 @@ func routeViews(p notify.Plan) []RouteView {
 
 func (s *Service) getPlan(ctx context.Context, _ *rest.None) (*rest.Reply[ChannelPlan], error) {
 	plan, err := s.ownPlan(ctx)
-	return rest.Answer(ChannelPlan{s.channels(), routeViews(plan)}), err
+	return rest.Answer(ChannelPlan{s.channelViews(), routeViews(plan)}), err
 }
 
 func (s *Service) savePlan(ctx context.Context, in *rest.Body[ChannelPlanInput]) (*rest.Reply[ChannelPlan], error) {

@@ -33,7 +33,7 @@ func New(d Deps) *Service {
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
 	return module.Module{Name: "notify", Routes: s.routes(),
-		Checks:  []module.Check{module.NewCheck("提醒发送的情况", s.backlog, undelivered)},
+		Checks:  []module.Check{module.NewCheck("提醒发送的情况", s.backlog, backlogConditions)},
 		Schemas: rest.Schemas{Aliases: []rest.Alias{rest.EnumOf[notify.Kind]()}},
 	}
 }
@@ -57,10 +57,10 @@ type Notifying struct {
 type Messages interface {
 	// Messages lists a user's in-app messages, newest first.
 	Messages(ctx context.Context, user string, unread bool, after string, limit int) (record.Page[notify.Delivery], error)
-	// ReadMessage and ReadMessages mark messages as read. They return message.not_found for one that is not the
+	// MarkMessageRead and ReadMessages mark messages as read. They return message.not_found for one that is not the
 	// user's.
-	ReadMessage(ctx context.Context, user, id string, at time.Time) error
-	ReadMessages(ctx context.Context, user, through string, at time.Time) error
+	MarkMessageRead(ctx context.Context, user, id string, at time.Time) error
+	MarkMessagesRead(ctx context.Context, user, through string, at time.Time) error
 
 	NotifyChoice(ctx context.Context, user string) (notify.Choice, error)
 	SaveNotifyChoice(ctx context.Context, user string, c notify.Choice) error

@@ -31,11 +31,11 @@ func (s *Service) listMessages(ctx context.Context, in *messagesInput) (*rest.Re
 }
 
 func (s *Service) readMessage(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {
-	return &rest.Done{}, s.Notifying.Messages.ReadMessage(ctx, access.From(ctx).User.ID, in.ID, s.Clock.Now())
+	return &rest.Done{}, s.Notifying.Messages.MarkMessageRead(ctx, access.From(ctx).User.ID, in.ID, s.Clock.Now())
 }
 
 func (s *Service) readMessages(ctx context.Context, in *rest.Body[ReadThrough]) (*rest.Done, error) {
-	return &rest.Done{}, s.Notifying.Messages.ReadMessages(ctx, access.From(ctx).User.ID, in.Body.Through, s.Clock.Now())
+	return &rest.Done{}, s.Notifying.Messages.MarkMessagesRead(ctx, access.From(ctx).User.ID, in.Body.Through, s.Clock.Now())
 }
 
 // caseDeliveries lists who was notified of what in a case, and when each message was sent and read. It omits addresses, which are

@@ -102,7 +102,7 @@ func TestChoice(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, "秘密", kept.Secret)
 	require.False(t, put(robot+`,"secret":""`+same).HasSecret)
-	require.NoError(t, w.SealWith(t.Context(), [32]byte{2})) // the key of another installation
+	require.NoError(t, w.EncryptWith(t.Context(), [32]byte{2})) // the key of another installation
 	v = servertest.Read[notifyapi.ChoiceView](t, c.Do(http.MethodGet, "/me/notify", nil))
 	require.True(t, v.Lost, "what cannot be read any more is said to be lost")
 	require.False(t, v.HasSecret)

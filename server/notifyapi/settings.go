@@ -15,9 +15,9 @@ import (
 	"gongzhi/server/rest"
 )
 
-func (s *Service) channels() []ChannelView {
+func (s *Service) channelViews() []ChannelView {
 	var list []ChannelView
-	for _, c := range notify.Outside() {
+	for _, c := range notify.ExternalChannels() {
 		v := ChannelView{Channel: c, Title: c.Title(), Ready: slices.Contains(s.Notifying.Channels, c)}
 		if !v.Ready {
 			v.Why = notify.Unconfigured(c)
@@ -44,8 +44,8 @@ func (s *Service) choiceView(ctx context.Context, c notify.Choice) (*rest.Reply[
 		return nil, err
 	}
 	return rest.Answer(ChoiceView{
-		Follow: c.Follow, Contact: contact, Routes: routeViews(plan), Unreached: c.With(contact).Unreached(plan, s.Notifying.Channels),
-		Available: s.channels(), Channels: c.Channels, Address: c.Address, Phone: c.Phone, URL: c.URL, Form: c.Form, HasSecret: c.Secret != "",
+		Follow: c.Follow, Contact: contact, Routes: routeViews(plan), Unreached: c.WithContact(contact).UnreachableReason(plan, s.Notifying.Channels),
+		Available: s.channelViews(), Channels: c.Channels, Address: c.Address, Phone: c.Phone, URL: c.URL, Form: c.Form, HasSecret: c.Secret != "",
 		Lost: c.Lost, Refusal: refusal, Quiet: c.Quiet, From: c.From, To: c.To, Digest: c.Digest,
 	}), nil
 }
@@ -87,7 +87,7 @@ func (s *Service) saveChoice(ctx context.Context, in *rest.Body[ChoiceInput]) (*
 	if err != nil {
 		return nil, err
 	}
-	if err := c.With(contact).Check(); err != nil {
+	if err := c.WithContact(contact).Check(); err != nil {
 		return nil, err
 	}
 	for _, ch := range c.Channels {
@@ -206,14 +206,14 @@ func (s *Service) previewTemplate(_ context.Context, in *messageTemplateInput) (
 
 func (s *Service) notifyHealth(ctx context.Context, _ *rest.None) (*rest.Reply[NotifyHealth], error) {
 	b, err := s.backlog(ctx)
-	return rest.Answer(NotifyHealth{Channels: s.channels(), Backlog: b}), err
+	return rest.Answer(NotifyHealth{Channels: s.channelViews(), Backlog: b}), err
 }
 
 func (s *Service) backlog(ctx context.Context) (notify.Backlog, error) {
 	return s.Notifying.Messages.NotifyBacklog(ctx, notify.Tick{Engine: s.Clock.Engine(), Case: s.Clock.Now(), Channels: s.Notifying.Channels})
 }
 
-func undelivered(b notify.Backlog) []module.Condition {
+func backlogConditions(b notify.Backlog) []module.Condition {
 	var all []module.Condition
 	if b.Failed > 0 {
 		all = append(all, module.Condition{Level: module.LevelDegraded, Text: fmt.Sprintf("%d 条提醒没有送达，不再重试", b.Failed)})

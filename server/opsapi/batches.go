@@ -23,7 +23,7 @@ func (s *Service) createBatch(ctx context.Context, in *rest.Body[BatchOrder]) (*
 	if err != nil {
 		return nil, err
 	}
-	set, err := s.freeze(ctx, in.Body)
+	set, err := s.selectBatchCases(ctx, in.Body)
 	if err != nil {
 		return nil, err
 	}
@@ -32,11 +32,11 @@ func (s *Service) createBatch(ctx context.Context, in *rest.Body[BatchOrder]) (*
 		return nil, fmt.Errorf("batch cannot be kept: %w", err)
 	}
 	who := access.From(ctx)
-	b := ops.Batch{ID: idempotency.SubKey(rest.CallOf(ctx).Key, "batch"), Remedy: order.Remedy, Label: order.Remedy.Label(), Details: details, Chosen: set.words,
-		Reason: order.Reason, State: ops.BatchDraft, Version: 1, Second: order.Remedy.Second(), By: who.User.ID, ByName: who.User.Title(),
+	b := ops.Batch{ID: idempotency.SubKey(rest.CallOf(ctx).Key, "batch"), Remedy: order.Remedy, Label: order.Remedy.Label(), Details: details, Chosen: set.description,
+		Reason: order.Reason, State: ops.BatchDraft, Version: 1, Second: order.Remedy.NeedsApproval(), By: who.User.ID, ByName: who.User.Title(),
 		At: s.Clock.Now(), Area: monitoredArea(ctx), Order: raw}
 	b.History = []ops.Entry{{At: b.At, By: b.By, ByName: b.ByName, What: ops.BatchMade, Text: order.Reason}}
-	items, err := s.rehearseAll(ctx, order, set.cases)
+	items, err := s.dryRunAll(ctx, order, set.cases)
 	if err != nil {
 		return nil, err
 	}
@@ -52,13 +52,13 @@ func (s *Service) validateBatch(ctx context.Context, in BatchOrder, order Remedy
 	switch {
 	case (in.Cases == nil) == (in.Incidents == nil):
 		return "", procedure.Invalidf("batch.choice", "请按办件，或按卡住的事选定范围，两者取一。")
-	case in.Incidents != nil && !slices.Contains(batchable(in.Incidents.Kind), order.Remedy):
+	case in.Incidents != nil && !slices.Contains(batchableRepairs(in.Incidents.Kind), order.Remedy):
 		return "", procedure.Invalidf("remedy.kind", "「%s」类的问题没有这种成批的处置。", in.Incidents.Kind.Title())
-	case in.Cases != nil && !slices.Contains(batchable(""), order.Remedy):
+	case in.Cases != nil && !slices.Contains(batchableRepairs(""), order.Remedy):
 		return "", procedure.Invalidf("remedy.machine", "「%s」不能按办件成批处置，请从卡住的事选定范围。", order.Remedy.Label())
 	}
-	o := cases.Action{ActionView: cases.ActionView{Action: action, Label: order.Remedy.Label(), Needs: remediesNeed[order.Remedy]}}
-	if err := cases.Unexpected(o, cases.TaskAction{Days: order.Days}); err != nil {
+	o := cases.Action{ActionView: cases.ActionView{Action: action, Label: order.Remedy.Label(), Needs: repairInputs[order.Remedy]}}
+	if err := cases.CheckUnusedParameters(o, cases.TaskAction{Days: order.Days}); err != nil {
 		return "", err
 	}
 	if action == procedure.ActExtend && order.Days < 1 {
@@ -78,9 +78,9 @@ func (s *Service) validateBatch(ctx context.Context, in BatchOrder, order Remedy
 	return strings.Join(parts, "；"), nil
 }
 
-// batchable returns the repairs allowed in a batch: those of a kind of incident or, for the empty kind, those of any
+// batchableRepairs returns the repairs allowed in a batch: those of a kind of incident or, for the empty kind, those of any
 // case. Returning a case and displaying a notice again need input per case, so they are excluded.
-func batchable(kind ops.Kind) []ops.Remedy {
+func batchableRepairs(kind ops.Kind) []ops.Remedy {
 	all := []ops.Remedy{ops.Urge, ops.Reassign, ops.Escalate, ops.Extend, ops.Resume, ops.Copy, ops.Suspend, ops.Continue, ops.Terminate}
 	if kind == "" {
 		return all
@@ -91,8 +91,8 @@ func batchable(kind ops.Kind) []ops.Remedy {
 
 func (s *Service) batchRemedies(_ context.Context, in *batchRemediesInput) (*rest.Reply[[]RemedyAction], error) {
 	offers := []RemedyAction{}
-	for _, remedy := range batchable(in.Kind) {
-		offers = append(offers, RemedyAction{Remedy: remedy, Label: remedy.Label(), Next: remedy.Next(), Second: remedy.Second(), Allowed: true, Needs: remediesNeed[remedy]})
+	for _, remedy := range batchableRepairs(in.Kind) {
+		offers = append(offers, RemedyAction{Remedy: remedy, Label: remedy.Label(), Next: remedy.Next(), Second: remedy.NeedsApproval(), Allowed: true, Needs: repairInputs[remedy]})
 	}
 	return rest.Answer(offers), nil
 }
@@ -138,7 +138,7 @@ func (s *Service) batchItems(ctx context.Context, in *batchItemsInput) (*rest.Re
 }
 
 func (s *Service) confirmBatch(ctx context.Context, in *rest.IDBody[BatchOpinion]) (*rest.Reply[BatchView], error) {
-	if err := s.provenForBatch(ctx, in.ID); err != nil {
+	if err := s.requireProofForBatch(ctx, in.ID); err != nil {
 		return nil, err
 	}
 	return s.actOnBatch(ctx, in.ID, ops.BatchAct{What: ops.BatchConfirm, Version: in.Body.Version, Text: in.Body.Reason})
@@ -160,7 +160,7 @@ func (s *Service) stopBatch(ctx context.Context, in *rest.IDBody[BatchDecision])
 // startBatch starts a batch. Its running state is stored first; if the engine is unreachable now, housekeeping starts
 // it later.
 func (s *Service) startBatch(ctx context.Context, in *rest.IDBody[BatchDecision], what string) (*rest.Reply[BatchView], error) {
-	if err := s.provenForBatch(ctx, in.ID); err != nil {
+	if err := s.requireProofForBatch(ctx, in.ID); err != nil {
 		return nil, err
 	}
 	out, err := s.actOnBatch(ctx, in.ID, ops.BatchAct{What: what, Version: in.Body.Version, Text: in.Body.Text})
@@ -175,8 +175,8 @@ func (s *Service) startBatch(ctx context.Context, in *rest.IDBody[BatchDecision]
 	return out, nil
 }
 
-// provenForBatch requires re-authentication if a batch's repair is irreversible.
-func (s *Service) provenForBatch(ctx context.Context, id string) error {
+// requireProofForBatch requires re-authentication if a batch's repair is irreversible.
+func (s *Service) requireProofForBatch(ctx context.Context, id string) error {
 	b, err := s.Batches.Batch(ctx, monitoredArea(ctx), id)
 	if err != nil || !b.Second {
 		return err

@@ -19,17 +19,17 @@ const (
 	batchPage   = 200
 )
 
-// frozen is the fixed set of cases of a batch, with a description of the filter that selected them.
-type frozen struct {
-	cases []ops.Affected
-	words string
-	whole bool // each case once, whatever its tasks
-	seen  map[ops.Affected]bool
+// caseSelection is the fixed set of cases of a batch, with a description of the filter that selected them.
+type caseSelection struct {
+	cases       []ops.Affected
+	description string
+	wholeCases  bool // each case once, whatever its tasks
+	seen        map[ops.Affected]bool
 }
 
-func (f *frozen) add(a ops.Affected) error {
+func (f *caseSelection) add(a ops.Affected) error {
 	key := ops.Affected{Number: a.Number, Task: a.Task}
-	if f.whole {
+	if f.wholeCases {
 		a.Task, key.Task = "", ""
 	}
 	if f.seen[key] {
@@ -43,13 +43,13 @@ func (f *frozen) add(a ops.Affected) error {
 	return nil
 }
 
-func (s *Service) freeze(ctx context.Context, in BatchOrder) (*frozen, error) {
-	f := &frozen{whole: in.Remedy.OfCase(), seen: map[ops.Affected]bool{}}
+func (s *Service) selectBatchCases(ctx context.Context, in BatchOrder) (*caseSelection, error) {
+	f := &caseSelection{wholeCases: in.Remedy.ActsOnWholeCase(), seen: map[ops.Affected]bool{}}
 	var err error
 	if in.Cases != nil {
-		err = s.freezeCases(ctx, *in.Cases, f)
+		err = s.selectByCaseFilter(ctx, *in.Cases, f)
 	} else {
-		err = s.freezeIncidents(ctx, *in.Incidents, f)
+		err = s.selectByIncidentFilter(ctx, *in.Incidents, f)
 	}
 	if err == nil && len(f.cases) == 0 {
 		err = procedure.Conflictf("batch.empty", "没有符合条件的办件。")
@@ -57,8 +57,8 @@ func (s *Service) freeze(ctx context.Context, in BatchOrder) (*frozen, error) {
 	return f, err
 }
 
-func (s *Service) freezeCases(ctx context.Context, in BatchCases, f *frozen) error {
-	f.words = s.describeCases(ctx, in)
+func (s *Service) selectByCaseFilter(ctx context.Context, in BatchCases, f *caseSelection) error {
+	f.description = s.describeCaseFilter(ctx, in)
 	n := 0
 	// A batch changes what it selects, so its text is one phrase: the search for separate words would select more.
 	filter := record.CaseFilter{Kind: in.Kind, State: in.State, Open: new(true), Card: in.Card, Unit: in.Unit, Phrase: in.Text, Sort: "started", Limit: batchPage}
@@ -72,7 +72,7 @@ func (s *Service) freezeCases(ctx context.Context, in BatchCases, f *frozen) err
 			return procedure.Invalidf("batch.many", "一批至多 %d 件，符合条件的更多，请缩小范围，分几批处置。", maxFiltered)
 		}
 		for _, kase := range page.Items {
-			if err := s.freezeCase(ctx, kase, in.Stage, f); err != nil {
+			if err := s.selectCase(ctx, kase, in.Stage, f); err != nil {
 				return err
 			}
 		}
@@ -83,9 +83,9 @@ func (s *Service) freezeCases(ctx context.Context, in BatchCases, f *frozen) err
 }
 
 // selectCase adds a case to f, or each of its open tasks. A stage, if given, limits the tasks.
-func (s *Service) freezeCase(ctx context.Context, kase record.Case, stage string, f *frozen) error {
+func (s *Service) selectCase(ctx context.Context, kase record.Case, stage string, f *caseSelection) error {
 	a := ops.Affected{Number: kase.Number, Title: kase.Title}
-	if f.whole && stage == "" {
+	if f.wholeCases && stage == "" {
 		return f.add(a)
 	}
 	tasks, err := s.Reader.CaseTasks(ctx, kase.Number)
@@ -105,8 +105,8 @@ func (s *Service) freezeCase(ctx context.Context, kase record.Case, stage string
 	return nil
 }
 
-func (s *Service) freezeIncidents(ctx context.Context, in BatchIncidents, f *frozen) error {
-	f.words = describeIncidents(ctx, in)
+func (s *Service) selectByIncidentFilter(ctx context.Context, in BatchIncidents, f *caseSelection) error {
+	f.description = describeIncidentFilter(ctx, in)
 	area := monitoredArea(ctx)
 	if in.ID != "" {
 		i, err := s.Incidents.Incident(ctx, area, in.ID)
@@ -116,7 +116,7 @@ func (s *Service) freezeIncidents(ctx context.Context, in BatchIncidents, f *fro
 		if i.Kind != in.Kind {
 			return procedure.Invalidf("batch.kind", "这件事属于「%s」，不是「%s」。", i.Kind.Title(), in.Kind.Title())
 		}
-		return s.freezeIncident(ctx, i, f)
+		return s.selectIncidentCases(ctx, i, f)
 	}
 	filter := ops.Filter{Kind: in.Kind, State: in.State, Unit: in.Unit, Assignee: in.Assignee, Case: in.Case, Phrase: in.Text, Limit: batchPage}
 	if filter.Assignee == "me" {
@@ -128,7 +128,7 @@ func (s *Service) freezeIncidents(ctx context.Context, in BatchIncidents, f *fro
 			return err
 		}
 		for _, i := range page.Items {
-			if err := s.freezeIncident(ctx, i, f); err != nil {
+			if err := s.selectIncidentCases(ctx, i, f); err != nil {
 				return err
 			}
 		}
@@ -139,7 +139,7 @@ func (s *Service) freezeIncidents(ctx context.Context, in BatchIncidents, f *fro
 }
 
 // selectIncidentCases adds the cases of an incident to f. A case whose row is lost is taken from the incident's facts.
-func (s *Service) freezeIncident(ctx context.Context, i ops.Incident, f *frozen) error {
+func (s *Service) selectIncidentCases(ctx context.Context, i ops.Incident, f *caseSelection) error {
 	if i.State == ops.Resolved {
 		return procedure.Conflictf(ops.CodeOver, "这件事已经解决，没有可以处置的办件。")
 	}
@@ -165,14 +165,14 @@ func (s *Service) freezeIncident(ctx context.Context, i ops.Incident, f *frozen)
 	return nil
 }
 
-func (s *Service) describeCases(ctx context.Context, in BatchCases) string {
+func (s *Service) describeCaseFilter(ctx context.Context, in BatchCases) string {
 	kind, _ := s.Cases.Procedure(in.Kind)
 	parts := []string{"未办结的办件", kind.Name, map[procedure.CaseState]string{procedure.Running: "办理中", procedure.Executing: "执行中"}[in.State],
 		map[string]string{"yellow": "黄牌", "red": "红牌"}[in.Card]}
 	if in.Stage != "" {
 		parts = append(parts, "在「"+s.stageTitle(in.Kind, in.Stage)+"」")
 	}
-	return describeRest(ctx, parts, in.Unit, in.Text)
+	return joinFilterDescription(ctx, parts, in.Unit, in.Text)
 }
 
 // stageTitle returns the title of a stage of a procedure. With an empty kind it searches all procedures.
@@ -185,7 +185,7 @@ func (s *Service) stageTitle(kind procedure.Kind, name string) string {
 	return name
 }
 
-func describeIncidents(ctx context.Context, in BatchIncidents) string {
+func describeIncidentFilter(ctx context.Context, in BatchIncidents) string {
 	parts := []string{"卡住的事：" + in.Kind.Title(), map[ops.State]string{ops.Open: "待处置", ops.Acknowledged: "已知悉", ops.Assigned: "已指派"}[in.State]}
 	if in.ID != "" {
 		parts = append(parts, "其中一件事的办件")
@@ -196,11 +196,11 @@ func describeIncidents(ctx context.Context, in BatchIncidents) string {
 	if in.Assignee != "" {
 		parts = append(parts, "有指派人")
 	}
-	return describeRest(ctx, parts, in.Unit, in.Text)
+	return joinFilterDescription(ctx, parts, in.Unit, in.Text)
 }
 
-// describeRest adds a filter's unit and text to the other parts of its description, and joins those that are not empty.
-func describeRest(ctx context.Context, parts []string, unit, text string) string {
+// joinFilterDescription adds a filter's unit and text to the other parts of its description, and joins those that are not empty.
+func joinFilterDescription(ctx context.Context, parts []string, unit, text string) string {
 	parts = append(parts, cmp.Or(access.From(ctx).Units()[unit].Name, unit))
 	if text != "" {
 		parts = append(parts, "含「"+text+"」")

@@ -20,8 +20,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// prepare validates an order for one case exactly as applying it would. Nothing is stored.
-func (s *Service) prepare(ctx context.Context, order RemedyOrder, action procedure.Action, a ops.Affected) (cases.Prepared, error) {
+// prepareAction validates an order for one case exactly as applying it would. Nothing is stored.
+func (s *Service) prepareAction(ctx context.Context, order RemedyOrder, action procedure.Action, a ops.Affected) (cases.Prepared, error) {
 	onTask, onWhole, err := order.asAction(action, a)
 	switch {
 	case err != nil:
@@ -32,9 +32,9 @@ func (s *Service) prepare(ctx context.Context, order RemedyOrder, action procedu
 	return s.Cases.PrepareOnTask(ctx, a.Task, *onTask)
 }
 
-// planRepair describes what a repair on the engine or on a case's messages would do, or returns why there is nothing
+// planEngineRepair describes what a repair on the engine or on a case's messages would do, or returns why there is nothing
 // to repair.
-func (s *Service) planRepair(ctx context.Context, remedy ops.Remedy, number string) (plan string, err error) {
+func (s *Service) planEngineRepair(ctx context.Context, remedy ops.Remedy, number string) (plan string, err error) {
 	plan = remedy.Label() + "。"
 	if remedy == ops.Reconcile { // it can be done at any time, also where the case has no row any more
 		return "按记录校正，不会结束办件。", nil
@@ -48,7 +48,7 @@ func (s *Service) planRepair(ctx context.Context, remedy ops.Remedy, number stri
 	if remedy != ops.Redeliver {
 		return plan, s.requireRepairable(ctx, remedy, number)
 	}
-	failed, err := s.undelivered(ctx, number)
+	failed, err := s.listFailedDeliveries(ctx, number)
 	return fmt.Sprintf("%s：没有送达的通知 %d 条。", remedy.Label(), len(failed)), err
 }
 
@@ -69,7 +69,7 @@ func (s *Service) requireRepairable(ctx context.Context, remedy ops.Remedy, numb
 // dryRunConcurrency is how many cases a dry run checks in parallel, because the caller waits for the response.
 const dryRunConcurrency = 4
 
-func (s *Service) rehearseAll(ctx context.Context, order RemedyOrder, affected []ops.Affected) ([]ops.BatchItem, error) {
+func (s *Service) dryRunAll(ctx context.Context, order RemedyOrder, affected []ops.Affected) ([]ops.BatchItem, error) {
 	items, acts := make([]ops.BatchItem, len(affected)), make([]cases.Prepared, len(affected))
 	now := s.Clock.Now()
 	g, ctx := errgroup.WithContext(ctx)
@@ -77,7 +77,7 @@ func (s *Service) rehearseAll(ctx context.Context, order RemedyOrder, affected [
 	for i, a := range affected {
 		items[i] = ops.BatchItem{N: int64(i + 1), Number: a.Number, Title: a.Title, Task: a.Task, At: now}
 		g.Go(func() (err error) {
-			acts[i], err = s.rehearse(ctx, order, &items[i])
+			acts[i], err = s.dryRunItem(ctx, order, &items[i])
 			return err
 		})
 	}
@@ -95,22 +95,22 @@ func skipSecondSeats(items []ops.BatchItem, acts []cases.Prepared) {
 		if items[i].State != ops.ItemPlanned || a.Command.Action != procedure.ActTransfer {
 			continue
 		}
-		round := cases.Cosigned(*a.Task)
+		round := cases.CosigningRound(*a.Task)
 		if given[round] {
-			items[i].State, items[i].Plan, items[i].Place = ops.ItemSkipped, rest.Refusal(cases.SecondSeat(*a.Command.Target, a.Task.Title)), ""
+			items[i].State, items[i].Plan, items[i].Place = ops.ItemSkipped, rest.Refusal(cases.ErrSecondSeat(*a.Command.Target, a.Task.Title)), ""
 		}
 		given[round] = round != ""
 	}
 }
 
 // dryRunItem sets an item's plan to what the order would do to its case (预演), or to why it would do nothing.
-func (s *Service) rehearse(ctx context.Context, order RemedyOrder, item *ops.BatchItem) (a cases.Prepared, err error) {
+func (s *Service) dryRunItem(ctx context.Context, order RemedyOrder, item *ops.BatchItem) (a cases.Prepared, err error) {
 	item.State = ops.ItemPlanned
 	if action, onCase := order.Remedy.Action(); onCase {
-		a, err = s.prepare(ctx, order, action, ops.Affected{Number: item.Number, Task: item.Task})
-		item.Place, item.Plan = a.Place, plan(a, order)
+		a, err = s.prepareAction(ctx, order, action, ops.Affected{Number: item.Number, Task: item.Task})
+		item.Place, item.Plan = a.Place, describePlan(a, order)
 	} else {
-		item.Plan, err = s.planRepair(ctx, order.Remedy, item.Number)
+		item.Plan, err = s.planEngineRepair(ctx, order.Remedy, item.Number)
 	}
 	if why := rest.Refusal(err); why != "" {
 		item.State, item.Plan, item.Place = ops.ItemSkipped, why, ""
@@ -120,7 +120,7 @@ func (s *Service) rehearse(ctx context.Context, order RemedyOrder, item *ops.Bat
 }
 
 // describePlan returns what an action would do: «催办：「形式审查」，现由区委社会工作部准入办办理。»
-func plan(a cases.Prepared, order RemedyOrder) string {
+func describePlan(a cases.Prepared, order RemedyOrder) string {
 	text := order.Remedy.Label()
 	if a.Command.Target != nil {
 		text += "，交给 " + a.Command.Target.Title() + a.Command.Target.RoleName
@@ -219,7 +219,7 @@ func (s *Service) runItem(ctx context.Context, b ops.Batch, item ops.BatchItem) 
 	if !onCase {
 		return s.itemOutcome(ctx, order, item, s.repairItem(ctx, order, item))
 	}
-	stored, err := s.itemCommand(ctx, order, action, item)
+	stored, err := s.loadOrStoreItemCommand(ctx, order, action, item)
 	if err != nil {
 		return s.itemOutcome(ctx, order, item, err)
 	}
@@ -234,7 +234,7 @@ func (s *Service) runItem(ctx context.Context, b ops.Batch, item ops.BatchItem) 
 }
 
 func (s *Service) repairItem(ctx context.Context, order RemedyOrder, item ops.BatchItem) error {
-	if _, err := s.planRepair(ctx, order.Remedy, item.Number); err != nil {
+	if _, err := s.planEngineRepair(ctx, order.Remedy, item.Number); err != nil {
 		return err
 	}
 	return s.repairInEngine(ctx, order, item.Number)
@@ -242,13 +242,13 @@ func (s *Service) repairItem(ctx context.Context, order RemedyOrder, item ops.Ba
 
 // loadOrStoreItemCommand returns an item's stored command, whatever has happened to the case since. If there is none, it validates a new
 // one like the user's own request and stores it.
-func (s *Service) itemCommand(ctx context.Context, order RemedyOrder, action procedure.Action, item ops.BatchItem) (*record.Command, error) {
+func (s *Service) loadOrStoreItemCommand(ctx context.Context, order RemedyOrder, action procedure.Action, item ops.BatchItem) (*record.Command, error) {
 	key := rest.CallOf(ctx).Key
 	old, err := s.Reader.Command(ctx, key)
 	if procedure.AsError(err) == nil {
 		return &old, err
 	}
-	a, err := s.prepare(ctx, order, action, ops.Affected{Number: item.Number, Task: item.Task})
+	a, err := s.prepareAction(ctx, order, action, ops.Affected{Number: item.Number, Task: item.Task})
 	if err != nil {
 		return nil, err
 	}

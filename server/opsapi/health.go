@@ -142,25 +142,25 @@ type healthCache struct {
 }
 
 func (s *Service) opsHealth(ctx context.Context, _ *rest.None) (*rest.Reply[HealthView], error) {
-	v := s.examined(ctx)
-	v.Verdict, v.Version = s.verdict(ctx, v), s.Version
+	v := s.cachedHealth(ctx)
+	v.Verdict, v.Version = s.overallHealth(ctx, v), s.Version
 	v.Proxy = s.UnnamedProxy.Address()
 	return rest.Answer(v), nil
 }
 
-// examined returns the health of the components, cached for healthCacheAge.
-func (s *Service) examined(ctx context.Context) HealthView {
+// cachedHealth returns the health of the components, cached for healthCacheAge.
+func (s *Service) cachedHealth(ctx context.Context) HealthView {
 	s.healthCache.mu.Lock()
 	defer s.healthCache.mu.Unlock()
 	now := s.Clock.Engine()
 	if age := now.Sub(s.healthCache.last.Now); age < 0 || age >= healthCacheAge {
-		s.healthCache.last = s.examine(context.WithoutCancel(ctx), now) // others wait for it too
+		s.healthCache.last = s.queryHealth(context.WithoutCancel(ctx), now) // others wait for it too
 	}
 	return s.healthCache.last
 }
 
-// examine queries all components concurrently.
-func (s *Service) examine(ctx context.Context, now time.Time) HealthView {
+// queryHealth queries all components concurrently.
+func (s *Service) queryHealth(ctx context.Context, now time.Time) HealthView {
 	vitals := s.Vitals
 	queues := vitals.Queues()
 	v := HealthView{Now: now, Queues: make([]QueueView, len(queues))}
@@ -169,7 +169,7 @@ func (s *Service) examine(ctx context.Context, now time.Time) HealthView {
 		parts.Go(func() {
 			v.Queues[i] = QueueView{Name: q.Name, Title: q.Title, Stops: q.Stops, Lanes: []LaneView{}}
 			ask := func(ctx context.Context) ([]Lane, error) { return vitals.Lanes(ctx, q.Name) }
-			lanes, failure := part(ctx, s, "「"+q.Title+"」队列", ask)
+			lanes, failure := queryComponent(ctx, s, "「"+q.Title+"」队列", ask)
 			if lanes == nil {
 				v.Queues[i].Error = failure
 				return
@@ -179,16 +179,16 @@ func (s *Service) examine(ctx context.Context, now time.Time) HealthView {
 			}
 		})
 	}
-	parts.Go(func() { v.Database.Figures, v.Database.Error = part(ctx, s, "数据库", vitals.Database) })
-	parts.Go(func() { v.Engine.Figures, v.Engine.Error = part(ctx, s, "流程引擎", vitals.Engine) })
-	parts.Go(func() { v.Storage = s.examineStorage(ctx) })
+	parts.Go(func() { v.Database.Figures, v.Database.Error = queryComponent(ctx, s, "数据库", vitals.Database) })
+	parts.Go(func() { v.Engine.Figures, v.Engine.Error = queryComponent(ctx, s, "流程引擎", vitals.Engine) })
+	parts.Go(func() { v.Storage = s.queryStorage(ctx) })
 	parts.Wait()
 	v.Troubles = v.troubles()
 	return v
 }
 
-// part queries one component with its own timeout. On failure it returns a sentence for the page, and logs the cause.
-func part[T any](ctx context.Context, s *Service, what string, ask func(context.Context) (T, error)) (*T, string) {
+// queryComponent queries one component with its own timeout. On failure it returns a sentence for the page, and logs the cause.
+func queryComponent[T any](ctx context.Context, s *Service, what string, ask func(context.Context) (T, error)) (*T, string) {
 	bounded, cancel := context.WithTimeout(ctx, s.componentTimeout)
 	defer cancel()
 	v, err := ask(bounded)
@@ -212,31 +212,31 @@ func (l Lane) view(now time.Time) LaneView {
 	v := LaneView{
 		Kind: l.Kind, Title: laneTitles[l.Kind], State: "taken", Workers: []WorkerView{}, Backlog: l.Backlog, Oldest: seconds(l.Oldest), Added: l.Added, Taken: l.Taken,
 	}
-	v.handover = ops.Handover(l.Versions, now)
+	v.handover = ops.DescribeIdleVersions(l.Versions, now)
 	var last *time.Time
 	if len(l.Pollers) > 0 {
 		last = &l.Pollers[0].Seen
 		v.Asked = new(seconds(now.Sub(*last)))
 	}
 	for _, p := range l.Pollers {
-		if ops.Asked(&p.Seen, now) {
+		if ops.PolledRecently(&p.Seen, now) {
 			w := WorkerView{Asked: seconds(now.Sub(p.Seen)), Build: p.Build}
-			w.Process, w.Host = whichProgram(p.Identity)
+			w.Process, w.Host = parseWorkerIdentity(p.Identity)
 			v.Workers = append(v.Workers, w)
 		}
 	}
 	switch {
-	case !ops.Asked(last, now):
+	case !ops.PolledRecently(last, now):
 		v.State = "deserted"
-	case ops.Lies(l.Backlog, l.Oldest):
+	case ops.HasStaleBacklog(l.Backlog, l.Oldest):
 		v.State = "slow"
 	}
 	return v
 }
 
-// whichProgram parses process and host from process@host@. Any other worker identity may name a person, and is not
+// parseWorkerIdentity parses process and host from process@host@. Any other worker identity may name a person, and is not
 // shown.
-func whichProgram(identity string) (process, host string) {
+func parseWorkerIdentity(identity string) (process, host string) {
 	process, rest, ok := strings.Cut(identity, "@")
 	if !ok || process == "" || strings.Trim(process, "0123456789") != "" {
 		return "", ""

@@ -48,16 +48,16 @@ type BackupFigures struct {
 }
 
 // queryStorage queries the storage concurrently. It returns nil if the service has none.
-func (s *Service) examineStorage(ctx context.Context) *StorageView {
+func (s *Service) queryStorage(ctx context.Context) *StorageView {
 	if s.Storage == nil {
 		return nil
 	}
 	v := &StorageView{Disks: []Disk{}}
 	var parts sync.WaitGroup
-	parts.Go(func() { v.Files, v.filesError = part(ctx, s, "附件存储", s.Storage.Files) })
-	parts.Go(func() { v.Backup, v.backupError = part(ctx, s, "备份的情况", s.Storage.Backup) })
+	parts.Go(func() { v.Files, v.filesError = queryComponent(ctx, s, "附件存储", s.Storage.Files) })
+	parts.Go(func() { v.Backup, v.backupError = queryComponent(ctx, s, "备份的情况", s.Storage.Backup) })
 	var disks *[]Disk
-	if disks, v.disksError = part(ctx, s, "磁盘", s.Storage.Disks); disks != nil {
+	if disks, v.disksError = queryComponent(ctx, s, "磁盘", s.Storage.Disks); disks != nil {
 		v.Disks = append(v.Disks, *disks...)
 	}
 	parts.Wait()
@@ -87,7 +87,7 @@ func (v *StorageView) troubles(databaseDown bool) (found []module.Condition) {
 		degraded("%s", v.disksError)
 	}
 	for _, d := range v.Disks {
-		if d.Free >= fullDisk && ops.LowDisk(d.Free, d.Size) {
+		if d.Free >= fullDisk && ops.IsDiskLow(d.Free, d.Size) {
 			degraded("%s所在的磁盘快满了：只剩 %d MB。", d.Title, d.Free>>20)
 		}
 	}
@@ -105,7 +105,7 @@ func (v *StorageView) troubles(databaseDown bool) (found []module.Condition) {
 	case b.Overdue && b.Age == nil:
 		degraded("还没有做过通过核验的备份。")
 	case b.Overdue:
-		degraded("最近一份通过核验的备份是 %s以前的。", ops.Span(time.Duration(*b.Age)*time.Second))
+		degraded("最近一份通过核验的备份是 %s以前的。", ops.FormatDuration(time.Duration(*b.Age)*time.Second))
 	}
 	return found
 }

@@ -75,7 +75,7 @@ func (s *Service) getIncident(ctx context.Context, in *incidentInput) (*rest.Rep
 		return nil, err
 	}
 	p := IncidentPage{Incident: views[0]}
-	if p.Remedies, err = s.remedyOffers(ctx, i, views[0].Cases); err != nil {
+	if p.Remedies, err = s.repairActions(ctx, i, views[0].Cases); err != nil {
 		return nil, err
 	}
 	if p.History, err = s.Incidents.IncidentHistory(ctx, in.ID); err != nil {
@@ -94,10 +94,10 @@ func (s *Service) countIncidents(ctx context.Context) (ops.Counts, error) {
 }
 
 func (s *Service) incidentRuns(ctx context.Context, _ *rest.None) (*rest.Reply[RunsView], error) {
-	return rest.ReplyOf(s.runs(ctx))
+	return rest.ReplyOf(s.detectorRuns(ctx))
 }
 
-func (s *Service) runs(ctx context.Context) (RunsView, error) {
+func (s *Service) detectorRuns(ctx context.Context) (RunsView, error) {
 	runs, err := s.Incidents.Runs(ctx)
 	if err != nil {
 		return RunsView{}, err
@@ -115,7 +115,7 @@ func (s *Service) runs(ctx context.Context) (RunsView, error) {
 			v.Lag = max(v.Lag, int64(v.Now.Sub(*r.LastOK)/time.Second))
 		}
 	}
-	v.Fresh = v.fresh()
+	v.Fresh = v.freshness()
 	return v, nil
 }
 

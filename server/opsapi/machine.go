@@ -30,7 +30,7 @@ func (s *Service) repairInEngine(ctx context.Context, order RemedyOrder, number 
 	return fmt.Errorf("remedy %s does nothing", order.Remedy)
 }
 
-func (s *Service) caseInside(ctx context.Context, in *rest.CasePath) (*rest.Reply[InsideView], error) {
+func (s *Service) getWorkflowState(ctx context.Context, in *rest.CasePath) (*rest.Reply[InsideView], error) {
 	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
 		return nil, err
 	}

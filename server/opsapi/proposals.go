@@ -15,19 +15,19 @@ import (
 	"gongzhi/server/rest"
 )
 
-// asSecond returns a context in which the user acts in the post that may decide a proposal.
-func asSecond(ctx context.Context, p ops.Proposal) context.Context {
+// withDecidingPost returns a context in which the user acts in the post that may decide a proposal.
+func withDecidingPost(ctx context.Context, p ops.Proposal) context.Context {
 	if p.Incident != "" {
 		return access.Prefer(ctx, access.InRole(access.Confirmers...))
 	}
-	return access.Prefer(ctx, access.InRole(procedure.Separated()...))
+	return access.Prefer(ctx, access.InRole(procedure.SeparatedRoles()...))
 }
 
-// mayConfirm returns why the session's user may not decide a proposal, or nil. A repair needs one of
+// checkDecider returns why the session's user may not decide a proposal, or nil. A repair needs one of
 // access.Confirmers. A change to a separated role needs a user in another separated role than the proposer's, who is
 // not the affected user. A change to the rules needs any other user in a separated role.
-func (s *Service) mayConfirm(ctx context.Context, p ops.Proposal) (*procedure.Error, error) {
-	who := access.From(asSecond(ctx, p))
+func (s *Service) checkDecider(ctx context.Context, p ops.Proposal) (*procedure.Error, error) {
+	who := access.From(withDecidingPost(ctx, p))
 	no := procedure.Errorf(procedure.Forbidden, "auth.forbidden", "您当前的岗位「%s」不能复核这一项。", who.Active.Role.Title())
 	if p.Incident != "" {
 		if slices.Contains(access.Confirmers, who.Active.Role) {
@@ -39,7 +39,7 @@ func (s *Service) mayConfirm(ctx context.Context, p ops.Proposal) (*procedure.Er
 	if err := json.Unmarshal(p.Order, &w); err != nil {
 		return nil, fmt.Errorf("proposal %s cannot be read: %w", p.ID, err)
 	}
-	if w.Rules != nil && slices.Contains(procedure.Separated(), who.Active.Role) {
+	if w.Rules != nil && slices.Contains(procedure.SeparatedRoles(), who.Active.Role) {
 		return nil, nil
 	}
 	by, err := s.Reader.Post(ctx, p.Post)
@@ -49,7 +49,7 @@ func (s *Service) mayConfirm(ctx context.Context, p ops.Proposal) (*procedure.Er
 	switch {
 	case who.User.ID == w.Subject():
 		no = procedure.Errorf(procedure.Forbidden, "auth.forbidden", "这一项涉及您本人，要由系统管理、运行监控、审计中的另一位同事复核，不能是提出人同岗位的人。")
-	case !slices.Contains(procedure.Separated(), who.Active.Role):
+	case !slices.Contains(procedure.SeparatedRoles(), who.Active.Role):
 	case who.Active.Role == by.Role:
 		no = procedure.Errorf(procedure.Forbidden, "auth.forbidden", "您和提出人都是%s，这一项要由另一岗位的人复核。", by.Role.Title())
 	default:
@@ -60,7 +60,7 @@ func (s *Service) mayConfirm(ctx context.Context, p ops.Proposal) (*procedure.Er
 
 // confirmAdminChange applies an approved change to an account, a post or the rules. If it changes how a user signs in, it ends that
 // user's sessions, which the finder of a lost phone may have.
-func (s *Service) confirmWatched(ctx context.Context, area string, p ops.Proposal, opinion string) (*rest.Reply[RemedyResult], error) {
+func (s *Service) confirmAdminChange(ctx context.Context, area string, p ops.Proposal, opinion string) (*rest.Reply[RemedyResult], error) {
 	if err := s.Auth.RequireProof(ctx); err != nil {
 		return nil, err
 	}
@@ -121,7 +121,7 @@ func (s *Service) proposalView(ctx context.Context, p ops.Proposal) (ProposalVie
 		v.WhyNot = "您提出的这一项要由系统管理、运行监控、审计中的另一位同事复核；任命和重置密码，须是另一岗位的人。"
 		return v, nil
 	}
-	no, err := s.mayConfirm(ctx, p)
+	no, err := s.checkDecider(ctx, p)
 	if no != nil && p.Incident == "" {
 		v.WhyNot = no.Message
 	}
@@ -151,7 +151,7 @@ func (s *Service) proposalToDecide(ctx context.Context, id string) (area string,
 	if p, err = s.Proposals.Proposal(ctx, area, id); err != nil {
 		return area, p, err
 	}
-	if no, err := s.mayConfirm(ctx, p); err != nil || no != nil {
+	if no, err := s.checkDecider(ctx, p); err != nil || no != nil {
 		return area, p, cmp.Or(err, error(no))
 	}
 	return area, p, nil
@@ -163,20 +163,20 @@ func (s *Service) confirmProposal(ctx context.Context, in *rest.IDBody[SecondOpi
 	if err != nil {
 		return nil, err
 	}
-	ctx = asSecond(ctx, p)
+	ctx = withDecidingPost(ctx, p)
 	if p.State == ops.Pending {
 		if err := s.Access.RequireTwoPeople(ctx, access.Step{Title: p.Label}, record.Act{User: p.By, At: p.At}); err != nil {
 			return nil, err
 		}
 	}
 	if p.Incident == "" {
-		return s.confirmWatched(ctx, area, p, in.Body.Reason)
+		return s.confirmAdminChange(ctx, area, p, in.Body.Reason)
 	}
 	var order RemedyOrder
 	if err := json.Unmarshal(p.Order, &order); err != nil {
 		return nil, fmt.Errorf("proposal %s cannot be read: %w", p.ID, err)
 	}
-	proposer, err := s.proposer(ctx, p)
+	proposer, err := s.loadProposer(ctx, p)
 	if err != nil {
 		return nil, err
 	}
@@ -193,7 +193,7 @@ func (s *Service) confirmProposal(ctx context.Context, in *rest.IDBody[SecondOpi
 		return nil, err
 	}
 	order.Reason = strings.TrimSuffix(order.Reason, "。") + "（" + access.From(ctx).User.Title() + "复核）"
-	return rest.ReplyOf(s.applyRemedy(access.NewContext(ctx, proposer), area, i, order, p.Cases))
+	return rest.ReplyOf(s.applyRepair(access.NewContext(ctx, proposer), area, i, order, p.Cases))
 }
 
 // requireApplicable refuses an order that none of the cases allows, so that no user is asked to approve it and it is
@@ -202,16 +202,16 @@ func (s *Service) requireApplicable(ctx context.Context, order RemedyOrder, case
 	if _, onCase := order.Remedy.Action(); !onCase && order.Remedy != ops.Abandon {
 		return nil
 	}
-	items, err := s.rehearseAll(ctx, order, cases)
+	items, err := s.dryRunAll(ctx, order, cases)
 	if err != nil || slices.ContainsFunc(items, func(i ops.BatchItem) bool { return i.State == ops.ItemPlanned }) {
 		return err
 	}
 	return procedure.Conflictf("remedy.impossible", "现在不能「%s」：%s", order.Remedy.Label(), items[0].Plan)
 }
 
-// proposer returns the principal who made a proposal, in the post held then. If that post is gone, the proposal stays
+// loadProposer returns the principal who made a proposal, in the post held then. If that post is gone, the proposal stays
 // open: it can be declined and made again.
-func (s *Service) proposer(ctx context.Context, p ops.Proposal) (*access.Principal, error) {
+func (s *Service) loadProposer(ctx context.Context, p ops.Proposal) (*access.Principal, error) {
 	who, err := s.Access.Principal(ctx, p.By, access.PostID(p.Post))
 	if who == nil && err == nil {
 		return nil, procedure.Conflictf("remedy.proposer", "提出人%s已不在原岗位，这项处置不能执行。", p.ByName)
@@ -224,7 +224,7 @@ func (s *Service) declineProposal(ctx context.Context, in *rest.IDBody[SecondOpi
 	if err != nil {
 		return nil, err
 	}
-	_, _, err = s.decideProposal(asSecond(ctx, p), area, in, ops.Declined)
+	_, _, err = s.decideProposal(withDecidingPost(ctx, p), area, in, ops.Declined)
 	return &rest.Done{}, err
 }
 

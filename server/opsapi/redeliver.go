@@ -13,7 +13,7 @@ import (
 var errDelivered = procedure.Conflictf("remedy.delivered", "这件办件没有需要重发的通知，可能已有人重发。")
 
 // listFailedDeliveries returns the failed deliveries of a case, or a refusal if there are none.
-func (s *Service) undelivered(ctx context.Context, number string) ([]notify.Delivery, error) {
+func (s *Service) listFailedDeliveries(ctx context.Context, number string) ([]notify.Delivery, error) {
 	all, err := record.ReadAll(func(after string) (record.Page[notify.Delivery], error) {
 		return s.Deliveries.CaseDeliveries(ctx, number, after, 200)
 	})
@@ -29,7 +29,7 @@ func (s *Service) undelivered(ctx context.Context, number string) ([]notify.Deli
 
 // redeliver retries a case's failed deliveries, for example after a wrong address or a gateway outage.
 func (s *Service) redeliver(ctx context.Context, number string) error {
-	failed, err := s.undelivered(ctx, number)
+	failed, err := s.listFailedDeliveries(ctx, number)
 	if err != nil {
 		return err
 	}

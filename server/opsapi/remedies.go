@@ -18,10 +18,10 @@ import (
 )
 
 // maxRepairedCases limits the cases of one repair. More need a batch.
-const maxRemedied = 50
+const maxRepairedCases = 50
 
-// remedyOffers returns the repairs of an incident, each with the reason if it is not allowed now.
-func (s *Service) remedyOffers(ctx context.Context, i ops.Incident, affected []ops.Affected) ([]RemedyAction, error) {
+// repairActions returns the repairs of an incident, each with the reason if it is not allowed now.
+func (s *Service) repairActions(ctx context.Context, i ops.Incident, affected []ops.Affected) ([]RemedyAction, error) {
 	offers := []RemedyAction{}
 	var m *cases.Loaded
 	var task *record.Task
@@ -38,16 +38,16 @@ func (s *Service) remedyOffers(ctx context.Context, i ops.Incident, affected []o
 		}
 	}
 	for _, remedy := range i.Kind.Remedies() {
-		o := RemedyAction{Remedy: remedy, Label: remedy.Label(), Next: remedy.Next(), Second: remedy.Second()}
+		o := RemedyAction{Remedy: remedy, Label: remedy.Label(), Next: remedy.Next(), Second: remedy.NeedsApproval()}
 		action, onCase := remedy.Action()
 		if onCase {
-			o.Needs = remediesNeed[remedy]
+			o.Needs = repairInputs[remedy]
 		}
 		if onCase && m != nil {
-			o.take(*m, task, action)
+			o.restrictToCase(*m, task, action)
 		}
 		if remedy == ops.Republish && m != nil && m.Case.State.Open() {
-			o.concern(i.Facts, m.Notices)
+			o.restrictToIncidentNotices(i.Facts, m.Notices)
 		}
 		if remedy == ops.SendBack && m == nil { // each has been through other stages
 			o.WhyNot = "涉及多件办件，请打开各办件分别退回。"
@@ -65,7 +65,7 @@ func (s *Service) remedyOffers(ctx context.Context, i ops.Incident, affected []o
 }
 
 // restrictToCase sets the action's inputs and refusal from what one case allows.
-func (o *RemedyAction) take(m cases.Loaded, task *record.Task, action procedure.Action) {
+func (o *RemedyAction) restrictToCase(m cases.Loaded, task *record.Task, action procedure.Action) {
 	offers := m.CaseActions()
 	if task != nil {
 		offers = append(m.TaskActions(*task), offers...)
@@ -81,7 +81,7 @@ func (o *RemedyAction) take(m cases.Loaded, task *record.Task, action procedure.
 
 // restrictToIncidentNotices limits the notices to republish to those that the incident is about, and sets the missing days. A notice that
 // was never displayed has no text to republish, and the operator cannot write it for the organiser.
-func (o *RemedyAction) concern(facts map[string]string, notices []record.Notice) {
+func (o *RemedyAction) restrictToIncidentNotices(facts map[string]string, notices []record.Notice) {
 	o.Needs.Notice = slices.DeleteFunc(o.Needs.Notice, func(ref cases.NoticeRef) bool {
 		return !slices.ContainsFunc(notices, func(n record.Notice) bool { return n.ID == ref.Notice && n.What == facts[ops.FactNotice] })
 	})
@@ -92,13 +92,13 @@ func (o *RemedyAction) concern(facts map[string]string, notices []record.Notice)
 }
 
 // repairInputs lists the inputs that repairs need when they apply to many cases.
-var remediesNeed = map[ops.Remedy]cases.Needs{
+var repairInputs = map[ops.Remedy]cases.Needs{
 	ops.Reassign: {Target: true}, ops.Copy: {Target: true}, ops.Extend: {Days: 30},
 }
 
-// remedy applies a repair to the cases of an incident, or stores it for a second person's approval. The action and
+// repairIncident applies a repair to the cases of an incident, or stores it for a second person's approval. The action and
 // its outcome go into the incident's history; a change to a case is also in that case's record.
-func (s *Service) remedy(ctx context.Context, in *rest.IDBody[RemedyOrder]) (*rest.Reply[RemedyResult], error) {
+func (s *Service) repairIncident(ctx context.Context, in *rest.IDBody[RemedyOrder]) (*rest.Reply[RemedyResult], error) {
 	area := monitoredArea(ctx)
 	i, err := s.Incidents.Incident(ctx, area, in.ID)
 	if err != nil {
@@ -108,11 +108,11 @@ func (s *Service) remedy(ctx context.Context, in *rest.IDBody[RemedyOrder]) (*re
 	if !slices.Contains(i.Kind.Remedies(), order.Remedy) {
 		return nil, procedure.Invalidf("remedy.kind", "「%s」类的问题没有这种处置。", i.Kind.Title())
 	}
-	cases, err := s.chosen(ctx, i, order.Cases)
+	cases, err := s.selectRepairCases(ctx, i, order.Cases)
 	if err != nil {
 		return nil, err
 	}
-	if order.Remedy.Second() {
+	if order.Remedy.NeedsApproval() {
 		if err := s.requireApplicable(ctx, order, cases); err != nil {
 			return nil, err
 		}
@@ -123,16 +123,16 @@ func (s *Service) remedy(ctx context.Context, in *rest.IDBody[RemedyOrder]) (*re
 	who := access.From(ctx)
 	act := ops.Act{What: ops.ActRemedy, Version: order.Version, By: who.User.ID, ByName: who.User.Title(), At: s.Clock.Now(),
 		Text: fmt.Sprintf("%s（%d 件）：%s", order.Remedy.Label(), len(cases), order.Reason)}
-	if order.Remedy.Second() {
+	if order.Remedy.NeedsApproval() {
 		act.Text = "提出" + act.Text + "，等另一位同事复核"
 	}
 	if _, err := s.Incidents.ActOnIncident(ctx, area, i.ID, act); err != nil {
 		return nil, err
 	}
-	if !order.Remedy.Second() {
-		return rest.ReplyOf(s.applyRemedy(ctx, area, i, order, cases))
+	if !order.Remedy.NeedsApproval() {
+		return rest.ReplyOf(s.applyRepair(ctx, area, i, order, cases))
 	}
-	offers, err := s.remedyOffers(ctx, i, cases)
+	offers, err := s.repairActions(ctx, i, cases)
 	if err != nil {
 		return nil, err
 	}
@@ -140,7 +140,7 @@ func (s *Service) remedy(ctx context.Context, in *rest.IDBody[RemedyOrder]) (*re
 	if err != nil {
 		return nil, fmt.Errorf("proposal cannot be kept: %w", err)
 	}
-	p := ops.Proposal{ID: idempotency.SubKey(rest.CallOf(ctx).Key, i.ID), Incident: i.ID, Remedy: order.Remedy, Label: order.Remedy.Label(), Details: details(order, offers), Sentence: i.Sentence.Text,
+	p := ops.Proposal{ID: idempotency.SubKey(rest.CallOf(ctx).Key, i.ID), Incident: i.ID, Remedy: order.Remedy, Label: order.Remedy.Label(), Details: describeOrder(order, offers), Sentence: i.Sentence.Text,
 		Cases: cases, Reason: order.Reason, Order: raw, By: who.User.ID, ByName: who.User.Title(), Post: who.Active.ID, At: act.At, State: ops.Pending}
 	if err := s.Proposals.Propose(ctx, p); err != nil {
 		return nil, err
@@ -149,7 +149,7 @@ func (s *Service) remedy(ctx context.Context, in *rest.IDBody[RemedyOrder]) (*re
 }
 
 // describeOrder returns exactly what an order asks for, for the second person who confirms it.
-func details(order RemedyOrder, offers []RemedyAction) string {
+func describeOrder(order RemedyOrder, offers []RemedyAction) string {
 	var parts []string
 	if order.ReturnTo != "" {
 		title := order.ReturnTo
@@ -176,8 +176,8 @@ func details(order RemedyOrder, offers []RemedyAction) string {
 }
 
 // selectRepairCases returns the cases of an incident that numbers names, or all of them if it is empty.
-func (s *Service) chosen(ctx context.Context, i ops.Incident, numbers []string) ([]ops.Affected, error) {
-	page, err := s.Incidents.IncidentCases(ctx, access.From(ctx).Scope, i.ID, "", maxRemedied)
+func (s *Service) selectRepairCases(ctx context.Context, i ops.Incident, numbers []string) ([]ops.Affected, error) {
+	page, err := s.Incidents.IncidentCases(ctx, access.From(ctx).Scope, i.ID, "", maxRepairedCases)
 	if err != nil {
 		return nil, err
 	}
@@ -192,7 +192,7 @@ func (s *Service) chosen(ctx context.Context, i ops.Incident, numbers []string) 
 	case len(cases) == 0:
 		return nil, procedure.Conflictf("remedy.none", "这件事没有可以处置的办件，可能已经恢复。")
 	case len(numbers) == 0 && page.Next != "":
-		return nil, procedure.Invalidf("remedy.many", "一次至多处置 %d 件，请选择其中的办件。", maxRemedied)
+		return nil, procedure.Invalidf("remedy.many", "一次至多处置 %d 件，请选择其中的办件。", maxRepairedCases)
 	}
 	return cases, nil
 }

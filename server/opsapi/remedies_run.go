@@ -14,13 +14,13 @@ import (
 	"gongzhi/server/rest"
 )
 
-// applyRemedy applies an order to each case, runs the detectors and returns the outcome.
-func (s *Service) applyRemedy(ctx context.Context, area string, i ops.Incident, order RemedyOrder, cases []ops.Affected) (RemedyResult, error) {
+// applyRepair applies an order to each case, runs the detectors and returns the outcome.
+func (s *Service) applyRepair(ctx context.Context, area string, i ops.Incident, order RemedyOrder, cases []ops.Affected) (RemedyResult, error) {
 	r := RemedyResult{Results: make([]CaseRemedied, len(cases))}
 	done := 0
 	for n, a := range cases {
 		r.Results[n] = CaseRemedied{Case: a.Number, Title: a.Title, Done: true, Text: "已" + order.Remedy.Label() + "。"}
-		err := s.remedyCase(ctx, order, a)
+		err := s.repairCase(ctx, order, a)
 		switch refusal := rest.Refusal(err); {
 		case refusal != "":
 			r.Results[n].Done, r.Results[n].Text = false, refusal
@@ -40,7 +40,7 @@ func (s *Service) applyRemedy(ctx context.Context, area string, i ops.Incident, 
 	if err := s.recordOutcome(ctx, area, i.ID, outcome); err != nil {
 		return r, err
 	}
-	v, err := s.judge(ctx, area, ops.Look{Remedy: order.Remedy, Done: done, Before: i}, cases)
+	v, err := s.assessRepair(ctx, area, ops.Look{Remedy: order.Remedy, Done: done, Before: i}, cases)
 	if err != nil {
 		return r, err
 	}
@@ -52,9 +52,9 @@ func (s *Service) applyRemedy(ctx context.Context, area string, i ops.Incident, 
 	return r, s.recordOutcome(ctx, area, i.ID, ops.Act{What: ops.RemedyResult, Text: "处置后检测：" + v.Text})
 }
 
-// judge runs the detectors and returns the repair's outcome. The repair is already applied, so a failed sweep is
+// assessRepair runs the detectors and returns the repair's outcome. The repair is already applied, so a failed sweep is
 // reported in the verdict, not as an error.
-func (s *Service) judge(ctx context.Context, area string, l ops.Look, cases []ops.Affected) (ops.Verdict, error) {
+func (s *Service) assessRepair(ctx context.Context, area string, l ops.Look, cases []ops.Affected) (ops.Verdict, error) {
 	waiting, cancel := context.WithTimeout(ctx, s.sweepTimeout)
 	defer cancel()
 	err := s.Sweeper.Sweep(waiting, idempotency.SubKey(rest.CallOf(ctx).Key, "sweep"))
@@ -73,16 +73,16 @@ func (s *Service) judge(ctx context.Context, area string, l ops.Look, cases []op
 		l.Run = runs[n]
 	}
 	if l.After.State == ops.Resolved || l.After.Missing != nil {
-		if l.Other, err = s.otherBlocker(ctx, area, l.Before, cases); err != nil {
+		if l.Other, err = s.findOtherBlocker(ctx, area, l.Before, cases); err != nil {
 			return ops.Verdict{}, err
 		}
 	}
 	return l.Judge(), nil
 }
 
-// otherBlocker finds another incident of the same kind that still blocks one of the tasks, or one of the cases that
+// findOtherBlocker finds another incident of the same kind that still blocks one of the tasks, or one of the cases that
 // have none.
-func (s *Service) otherBlocker(ctx context.Context, area string, i ops.Incident, cases []ops.Affected) (*ops.Incident, error) {
+func (s *Service) findOtherBlocker(ctx context.Context, area string, i ops.Incident, cases []ops.Affected) (*ops.Incident, error) {
 	for _, a := range cases {
 		page, err := s.Incidents.Incidents(ctx, area, ops.Filter{Kind: i.Kind, Case: a.Number})
 		if err != nil {
@@ -92,7 +92,7 @@ func (s *Service) otherBlocker(ctx context.Context, area string, i ops.Incident,
 			if other.ID == i.ID {
 				continue
 			}
-			if held, err := s.holds(ctx, other.ID, a); held || err != nil {
+			if held, err := s.blocksTask(ctx, other.ID, a); held || err != nil {
 				return &other, err
 			}
 		}
@@ -101,7 +101,7 @@ func (s *Service) otherBlocker(ctx context.Context, area string, i ops.Incident,
 }
 
 // blocksTask reports whether an incident about a's case blocks a's task. It is true if a has no task.
-func (s *Service) holds(ctx context.Context, incident string, a ops.Affected) (bool, error) {
+func (s *Service) blocksTask(ctx context.Context, incident string, a ops.Affected) (bool, error) {
 	same := func(h ops.Affected) bool { return h.Number == a.Number && h.Task == a.Task }
 	for after := ""; a.Task != ""; {
 		page, err := s.Incidents.IncidentCases(ctx, access.From(ctx).Scope, incident, after, 200)
@@ -135,7 +135,7 @@ func (s *Service) recordOutcome(ctx context.Context, area, id string, a ops.Act)
 }
 
 // repairCase applies an order to one case: as an operator's action, checked and recorded like any other, or in the engine.
-func (s *Service) remedyCase(ctx context.Context, order RemedyOrder, a ops.Affected) error {
+func (s *Service) repairCase(ctx context.Context, order RemedyOrder, a ops.Affected) error {
 	call := rest.CallOf(ctx).Part(a.Number + a.Task)
 	ctx = rest.WithCall(ctx, call)
 	action, onCase := order.Remedy.Action()
@@ -157,7 +157,7 @@ func (s *Service) remedyCase(ctx context.Context, order RemedyOrder, a ops.Affec
 // asAction converts an order to an action on a task or on the case. At most one of the two is not nil.
 func (order RemedyOrder) asAction(action procedure.Action, a ops.Affected) (*cases.TaskAction, *cases.CaseAction, error) {
 	switch {
-	case order.Remedy.OfCase():
+	case order.Remedy.ActsOnWholeCase():
 		return nil, &cases.CaseAction{
 			Action: action, Opinion: order.Reason, Target: order.Target, Files: order.Files, Notice: order.Notice, Days: order.Days}, nil
 	case a.Task == "":

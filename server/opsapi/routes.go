@@ -9,8 +9,8 @@ import (
 var (
 	watch   = policy.Policy{Who: policy.InRole, Roles: access.Watchers, Object: policy.Visible}
 	operate = policy.Policy{Who: policy.InRole, Roles: access.Operators, Object: policy.Visible}
-	other   = policy.Policy{Who: policy.InRole, Roles: access.Deciders, Object: policy.Visible}
-	second  = policy.Policy{Who: policy.InRole, Roles: access.Confirmers, Object: policy.Visible}
+	decide  = policy.Policy{Who: policy.InRole, Roles: access.Deciders, Object: policy.Visible}
+	confirm = policy.Policy{Who: policy.InRole, Roles: access.Confirmers, Object: policy.Visible}
 	ownView = policy.Policy{Who: policy.InRole, Roles: access.Watchers, Object: policy.Own}
 )
 
@@ -35,14 +35,14 @@ func (s *Service) routes() []rest.Route {
 		rest.Post("/incidents/{id}/comment", "commentIncident", operate, "备注", rest.Once(s.commentIncident)),
 		rest.Post("/incidents/{id}/resolve", "resolveIncident", operate, "人工关闭", rest.Once(s.resolveIncident)).
 			Described("原因还在的不再打开，直到原因消失过，或停住的办件更多了。"),
-		rest.Post("/incidents/{id}/remedies", "remedyIncident", operate, "处置", rest.Once(s.remedy)).
+		rest.Post("/incidents/{id}/remedies", "remedyIncident", operate, "处置", rest.Once(s.repairIncident)).
 			Described("做完立即检测一遍。outcome：mended 原因已消除；gone 原因不在了，但不是这次处置的结果；" +
 				"waiting 到 until 以后仍看不到才算消除；stands 还在；closed 有人人工关闭；unknown 检测没有完成。" +
 				"second 的回 pending，等另一位同事复核。"),
 		rest.Get("/remedies", "remedies", watch, "待复核的处置和任职", rest.Bind(s.listProposals)),
-		rest.Post("/remedies/{id}/confirm", "confirmRemedy", other, "复核同意并执行", rest.Once(s.confirmProposal)).
+		rest.Post("/remedies/{id}/confirm", "confirmRemedy", decide, "复核同意并执行", rest.Once(s.confirmProposal)).
 			Described("不能是提出人。同意即以提出人的名义执行。"),
-		rest.Post("/remedies/{id}/decline", "declineRemedy", other, "复核不同意", rest.Once(s.declineProposal)),
+		rest.Post("/remedies/{id}/decline", "declineRemedy", decide, "复核不同意", rest.Once(s.declineProposal)),
 		rest.Get("/batches", "batches", watch, "批量处置", rest.Bind(s.listBatches)),
 		rest.Post("/batches", "createBatch", operate, "选定一批办件并预演", rest.Once(s.createBatch)).
 			Described("cases 与 incidents 取一。选定以后不增不减，至多 1000 件；预演不做任何事。"),
@@ -50,13 +50,13 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/batches/{id}", "batch", watch, "一批处置", rest.Bind(s.getBatch)),
 		rest.Get("/batches/{id}/items", "batchItems", watch, "一批处置的逐件结果", rest.Bind(s.batchItems)).
 			Described("plan 是预演，text 是结果。skipped 是选定时或轮到时不能办，failed 是系统出错。"),
-		rest.Post("/batches/{id}/confirm", "confirmBatch", second, "复核一批处置", rest.Once(s.confirmBatch)).
+		rest.Post("/batches/{id}/confirm", "confirmBatch", confirm, "复核一批处置", rest.Once(s.confirmBatch)).
 			Described("second 的要先由另一位同事复核整批；复核人不能执行。"),
 		rest.Post("/batches/{id}/run", "runBatch", operate, "开始执行", rest.Once(s.runBatch)).
 			Described("每一件都以执行人的名义办理，编号由批号、办件和待办算出，中途被杀再来一遍也只做一次。执行人离开岗位，这一批自动停止。"),
 		rest.Post("/batches/{id}/stop", "stopBatch", operate, "停止执行", rest.Once(s.stopBatch)),
 		rest.Post("/batches/{id}/resume", "resumeBatch", operate, "继续执行", rest.Once(s.resumeBatch)),
-		rest.Get("/cases/{number}/inside", "caseInside", watch, "办件在引擎里的情况", rest.Bind(s.caseInside)).
+		rest.Get("/cases/{number}/inside", "caseInside", watch, "办件在引擎里的情况", rest.Bind(s.getWorkflowState)).
 			Described("历史长度、没做完的动作、第几次、上一次的错误。url 是在 Temporal 控制台里的地址。"),
 		rest.Get("/views", "views", ownView, "保存的视图", rest.Bind(s.listViews)),
 		rest.Get("/views/{id}", "view", watch, "凭链接打开视图", rest.Bind(s.getView)),

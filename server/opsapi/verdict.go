@@ -26,32 +26,32 @@ type HealthVerdict struct {
 	Why   []string     `json:"why" doc:"each reason in a sentence, the worst first"`
 }
 
-// verdict combines the health of the components, the detectors and their incidents, and the modules' checks.
-func (s *Service) verdict(ctx context.Context, h HealthView) HealthVerdict {
+// overallHealth combines the health of the components, the detectors and their incidents, and the modules' checks.
+func (s *Service) overallHealth(ctx context.Context, h HealthView) HealthVerdict {
 	var all []module.Condition
 	for _, t := range h.Troubles {
 		all = append(all, t.Condition)
 	}
 	if h.Database.Error == "" { // without the database the checks cannot run
-		own := []module.Check{module.NewCheck("检测的情况", s.runs, RunsView.conditions), module.NewCheck("卡住的事", s.countIncidents, machineIncidents)}
+		own := []module.Check{module.NewCheck("检测的情况", s.detectorRuns, RunsView.conditions), module.NewCheck("卡住的事", s.countIncidents, machineIncidents)}
 		for _, check := range append(own, s.Checks...) {
-			found, _ := part(ctx, s, check.What, check.Run)
+			found, _ := queryComponent(ctx, s, check.What, check.Run)
 			if found == nil {
 				found = &[]module.Condition{{Level: module.LevelDegraded, Text: "没有取到" + check.What + "，原因已写入日志"}}
 			}
 			all = append(all, *found...)
 		}
 	}
-	return weigh(all)
+	return verdictOf(all)
 }
 
 var levelWords = map[module.Level]string{module.LevelNormal: "正常", module.LevelDegraded: "降级", module.LevelDown: "故障"}
 
 // verdictOf returns the level of the worst condition, with the texts of all that are not normal, the worst first.
-func weigh(all []module.Condition) HealthVerdict {
+func verdictOf(all []module.Condition) HealthVerdict {
 	v := HealthVerdict{Level: module.LevelNormal, Why: []string{}}
 	all = slices.DeleteFunc(all, func(c module.Condition) bool { return c.Level == module.LevelNormal })
-	slices.SortStableFunc(all, func(a, b module.Condition) int { return cmp.Compare(badness(b.Level), badness(a.Level)) })
+	slices.SortStableFunc(all, func(a, b module.Condition) int { return cmp.Compare(severity(b.Level), severity(a.Level)) })
 	for _, c := range all {
 		v.Why = append(v.Why, procedure.FullStop(c.Text))
 	}
@@ -62,12 +62,12 @@ func weigh(all []module.Condition) HealthVerdict {
 	return v
 }
 
-func badness(l module.Level) int {
+func severity(l module.Level) int {
 	return slices.Index([]module.Level{module.LevelNormal, module.LevelDegraded, module.LevelDown}, l)
 }
 
 // freshness rates how stale the incident list may be, by the oldest of the detectors' last successful runs.
-func (v RunsView) fresh() module.Condition {
+func (v RunsView) freshness() module.Condition {
 	var never []string
 	for _, r := range v.Runs {
 		if r.LastOK == nil {
@@ -81,11 +81,11 @@ func (v RunsView) fresh() module.Condition {
 	case len(never) > 0:
 		return module.Condition{Level: module.LevelDown, Text: strings.Join(never, "、") + "的检测从未成功，清单不完整"}
 	case lag > ops.LostAfter:
-		return module.Condition{Level: module.LevelDown, Text: "数据滞后 " + ops.Span(lag) + "，清单不能作为依据"}
+		return module.Condition{Level: module.LevelDown, Text: "数据滞后 " + ops.FormatDuration(lag) + "，清单不能作为依据"}
 	case lag > ops.LateAfter:
-		return module.Condition{Level: module.LevelDegraded, Text: "数据滞后 " + ops.Span(lag)}
+		return module.Condition{Level: module.LevelDegraded, Text: "数据滞后 " + ops.FormatDuration(lag)}
 	}
-	return module.Condition{Level: module.LevelNormal, Text: "检测于 " + ops.Span(lag) + "前"}
+	return module.Condition{Level: module.LevelNormal, Text: "检测于 " + ops.FormatDuration(lag) + "前"}
 }
 
 func (v RunsView) conditions() []module.Condition {
@@ -102,7 +102,7 @@ func (v RunsView) conditions() []module.Condition {
 func machineIncidents(c ops.Counts) []module.Condition {
 	var all []module.Condition
 	for _, k := range c.Kinds {
-		if k.Count == 0 || !k.Kind.OfMachine() {
+		if k.Count == 0 || !k.Kind.IsTechnical() {
 			continue
 		}
 		level := module.LevelDegraded
@@ -148,19 +148,19 @@ func (q QueueView) troubles() []module.Condition {
 		switch l.State {
 		case "deserted":
 			deserted = append(deserted, l)
-			found = append(found, module.Condition{Level: module.LevelDown, Text: "没有程序在取" + name + waits(l) + "：这类事项不会前进。" + l.handover})
+			found = append(found, module.Condition{Level: module.LevelDown, Text: "没有程序在取" + name + describeBacklog(l) + "：这类事项不会前进。" + l.handover})
 		case "slow":
-			found = append(found, module.Condition{Level: module.LevelDegraded, Text: name + "没有及时取走" + waits(l) + "：" + cmp.Or(l.handover, "程序可能太少、太慢，或刚刚停了。")})
+			found = append(found, module.Condition{Level: module.LevelDegraded, Text: name + "没有及时取走" + describeBacklog(l) + "：" + cmp.Or(l.handover, "程序可能太少、太慢，或刚刚停了。")})
 		}
 	}
 	if len(deserted) > 0 && len(deserted) == len(q.Lanes) {
-		return []module.Condition{{Level: module.LevelDown, Text: "没有程序在取「" + q.Title + "」的任务" + waits(deserted...) + "：" + q.Stops + "。" + deserted[0].handover}}
+		return []module.Condition{{Level: module.LevelDown, Text: "没有程序在取「" + q.Title + "」的任务" + describeBacklog(deserted...) + "：" + q.Stops + "。" + deserted[0].handover}}
 	}
 	return found
 }
 
 // describeBacklog returns a clause, with a leading comma, about the waiting tasks, or "" if there are none.
-func waits(lanes ...LaneView) string {
+func describeBacklog(lanes ...LaneView) string {
 	n, oldest := int64(0), int64(0)
 	for _, l := range lanes {
 		n, oldest = n+l.Backlog, max(oldest, l.Oldest)
@@ -168,7 +168,7 @@ func waits(lanes ...LaneView) string {
 	if n == 0 {
 		return ""
 	}
-	return fmt.Sprintf("，积压 %d 项，最早的已等 %s", n, ops.Span(time.Duration(oldest)*time.Second))
+	return fmt.Sprintf("，积压 %d 项，最早的已等 %s", n, ops.FormatDuration(time.Duration(oldest)*time.Second))
 }
 
 func (v DatabaseView) troubles() []module.Condition {
@@ -182,12 +182,12 @@ func (v DatabaseView) troubles() []module.Condition {
 		if lag > ops.LostAfter {
 			level = module.LevelDown
 		}
-		found = append(found, module.Condition{Level: level, Text: fmt.Sprintf("数据滞后 %s：%d 项操作已存下，还没有办成；办理人看到的可能不是最新的。", ops.Span(lag), f.Pending)})
+		found = append(found, module.Condition{Level: level, Text: fmt.Sprintf("数据滞后 %s：%d 项操作已存下，还没有办成；办理人看到的可能不是最新的。", ops.FormatDuration(lag), f.Pending)})
 	}
 	if lag := time.Duration(f.OutboxLag) * time.Second; lag > ops.LateAfter {
-		found = append(found, module.Condition{Level: module.LevelDegraded, Text: fmt.Sprintf("提醒滞后 %s：%d 条还没有分到人。", ops.Span(lag), f.Outbox)})
+		found = append(found, module.Condition{Level: module.LevelDegraded, Text: fmt.Sprintf("提醒滞后 %s：%d 条还没有分到人。", ops.FormatDuration(lag), f.Outbox)})
 	}
-	if slow(f.TookMS) {
+	if isSlow(f.TookMS) {
 		found = append(found, module.Condition{Level: module.LevelDegraded, Text: fmt.Sprintf("数据库答得慢：最简单的一问用了 %d 毫秒。", f.TookMS)})
 	}
 	if f.MaxClients > 0 && f.Clients*100 >= f.MaxClients*ops.FullServer {
@@ -200,10 +200,10 @@ func (v EngineView) troubles() []module.Condition {
 	switch {
 	case v.Figures == nil:
 		return []module.Condition{{Level: module.LevelDown, Text: v.Error + "查询照常；新的操作存着，恢复后办成；期限不丢。"}}
-	case slow(v.Figures.TookMS):
+	case isSlow(v.Figures.TookMS):
 		return []module.Condition{{Level: module.LevelDegraded, Text: fmt.Sprintf("流程引擎答得慢：最简单的一问用了 %d 毫秒。", v.Figures.TookMS)}}
 	}
 	return nil
 }
 
-func slow(ms int64) bool { return time.Duration(ms)*time.Millisecond > ops.SlowAnswer }
+func isSlow(ms int64) bool { return time.Duration(ms)*time.Millisecond > ops.SlowAnswer }

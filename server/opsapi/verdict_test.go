@@ -105,6 +105,6 @@ func TestRuns_Fresh(t *testing.T) {
 		{[]RunView{run("超期未办", &ok)}, ops.LateAfter + time.Second, module.Condition{Level: module.LevelDegraded, Text: "数据滞后 2 分钟"}},
 		{[]RunView{run("超期未办", &ok)}, ops.LostAfter + time.Second, module.Condition{Level: module.LevelDown, Text: "数据滞后 5 分钟，清单不能作为依据"}},
 	} {
-		require.Equal(t, c.want, RunsView{Runs: c.runs, Lag: int64(c.lag / time.Second)}.fresh())
+		require.Equal(t, c.want, RunsView{Runs: c.runs, Lag: int64(c.lag / time.Second)}.freshness())
 	}
 }

@@ -107,13 +107,13 @@ func (s *Service) dueBoard(ctx context.Context, in *BoardFilter) (*rest.Reply[Du
 	for _, c := range cells {
 		row := rows[c.Unit]
 		if row == nil {
-			row = &DueUnit{Unit: c.Unit, Name: nameOf(units, c.Unit), Above: above(units, c.Unit)}
+			row = &DueUnit{Unit: c.Unit, Name: unitName(units, c.Unit), Above: streetNameOf(units, c.Unit)}
 			rows[c.Unit] = row
 		}
 		row.add(c)
 		v.Total.add(c)
 	}
-	for _, code := range inTree(units, rows) {
+	for _, code := range codesInTreeOrder(units, rows) {
 		v.Units = append(v.Units, *rows[code])
 	}
 	return rest.Answer(v), nil
@@ -131,9 +131,11 @@ func (u *DueUnit) add(c record.DueCell) {
 	u.Cells[i].Red += c.Red
 }
 
-func nameOf(units map[string]record.Unit, code string) string { return cmp.Or(units[code].Name, code) }
+func unitName(units map[string]record.Unit, code string) string {
+	return cmp.Or(units[code].Name, code)
+}
 
-func namedOn(units map[string]record.Unit, day calendar.Date) map[string]record.Unit {
+func withNamesOn(units map[string]record.Unit, day calendar.Date) map[string]record.Unit {
 	end := time.Date(day.Year, time.Month(day.Month), day.Day+1, 0, 0, 0, 0, calendar.Zone)
 	named := make(map[string]record.Unit, len(units))
 	for code, u := range units {
@@ -144,7 +146,7 @@ func namedOn(units map[string]record.Unit, day calendar.Date) map[string]record.
 }
 
 // streetNameOf returns the name of a community's street. It is empty for other units, and if the community's name includes it.
-func above(units map[string]record.Unit, code string) string {
+func streetNameOf(units map[string]record.Unit, code string) string {
 	if u := units[code]; u.Level == procedure.Community && !strings.HasPrefix(u.Name, strings.TrimSuffix(units[u.Parent].Name, "办事处")) {
 		return units[u.Parent].Name
 	}
@@ -152,7 +154,7 @@ func above(units map[string]record.Unit, code string) string {
 }
 
 // codesInTreeOrder returns the keys of rows, which are unit codes, in the order of the tree, so that no unit is ranked.
-func inTree[V any](units map[string]record.Unit, rows map[string]V) []string {
+func codesInTreeOrder[V any](units map[string]record.Unit, rows map[string]V) []string {
 	return slices.SortedFunc(maps.Keys(rows), func(a, b string) int {
 		return cmp.Or(strings.Compare(units[a].Path, units[b].Path), strings.Compare(a, b))
 	})
@@ -174,11 +176,11 @@ func (s *Service) dueTasks(ctx context.Context, in *boardTasksInput) (*rest.Repl
 	}
 	list := record.Page[DueTask]{Next: page.Next, Items: make([]DueTask, 0, len(page.Items))}
 	for _, t := range page.Items {
-		stage, _ := s.Cases.ProcedureAt(t).Stage(t.Stage)
+		stage, _ := s.Cases.ProcedureOfTask(t).Stage(t.Stage)
 		list.Items = append(list.Items, DueTask{
 			ID: t.ID, Case: t.Case, CaseTitle: t.CaseTitle, KindName: t.KindName, Title: t.Title, Subject: t.Subject, Holder: t.Holder,
 			Basis: cmp.Or(t.Basis, stage.Basis), Due: t.Due, Day: t.Day, Paused: t.Paused, Card: t.Card, Unmanned: t.Unmanned,
-			Left: cases.SayLeft(s.Cases.TaskLeft(t, cal), t.Card),
+			Left: cases.FormatTimeLeft(s.Cases.TaskLeft(t, cal), t.Card),
 		})
 	}
 	return rest.Answer(list), nil

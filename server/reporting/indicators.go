@@ -68,7 +68,7 @@ type ScoredIndicator struct {
 
 // resolveIndicatorQuery returns the unit and period that a session asks for, with the district's sheet. It refuses a unit that the
 // session does not oversee.
-func (s *Service) indicatorQuestion(ctx context.Context, in IndicatorChoice) (indicators.Question, indicators.Sheet, error) {
+func (s *Service) resolveIndicatorQuery(ctx context.Context, in IndicatorChoice) (indicators.Question, indicators.Sheet, error) {
 	who := access.From(ctx).Prefer(func(p record.Post) bool { return access.SeesIndicators(p.Role) })
 	units := who.Units()
 	q := indicators.Question{Unit: in.Unit, Now: s.Clock.Now()}
@@ -92,13 +92,13 @@ func (s *Service) indicatorQuestion(ctx context.Context, in IndicatorChoice) (in
 
 func (s *Service) computeIndicators(ctx context.Context, in *IndicatorChoice) (*rest.Reply[IndicatorsView], error) {
 	units := access.From(ctx).Units()
-	q, sheet, err := s.indicatorQuestion(ctx, *in)
+	q, sheet, err := s.resolveIndicatorQuery(ctx, *in)
 	if err != nil {
 		return nil, err
 	}
 	who, catalog := access.From(ctx).Prefer(access.InRole(access.Administers.Roles...)), s.Cases.Catalog()
 	v := IndicatorsView{
-		Unit: q.Unit, Name: units[q.Unit].Name, District: q.District, Communities: communitiesOf(units[q.Unit], units),
+		Unit: q.Unit, Name: units[q.Unit].Name, District: q.District, Communities: countCommunities(units[q.Unit], units),
 		From: q.Period.First.Start().Format(indicators.MonthLayout), To: q.Period.Last().Start().Format(indicators.MonthLayout),
 		Default: sheet.Version == 0, MayChange: slices.Contains(access.Administers.Roles, who.Active.Role) && access.InArea(units[q.District], who.Area),
 	}
@@ -110,7 +110,7 @@ func (s *Service) computeIndicators(ctx context.Context, in *IndicatorChoice) (*
 	for _, system := range sheet.Systems {
 		scored := ScoredSystem{Title: system.Title}
 		for _, one := range system.Indicators {
-			line := ScoredIndicator{Indicator: one, From: one.Source.Text(catalog), Absent: unpublished(one.Source, catalog)}
+			line := ScoredIndicator{Indicator: one, From: one.Source.Text(catalog), Absent: isUnpublished(one.Source, catalog)}
 			var tally indicators.Tally
 			if !line.Absent {
 				if tally, err = s.Indicators.IndicatorTally(ctx, who.Scope, one.Source, q); err != nil {
@@ -128,13 +128,13 @@ func (s *Service) computeIndicators(ctx context.Context, in *IndicatorChoice) (*
 	return rest.Answer(v), nil
 }
 
-// unpublished reports whether a source depends on a procedure that is not published.
-func unpublished(source indicators.Source, catalog []procedure.Procedure) bool {
+// isUnpublished reports whether a source depends on a procedure that is not published.
+func isUnpublished(source indicators.Source, catalog []procedure.Procedure) bool {
 	_, known := source.Procedure(catalog)
 	return !known && !source.Way.OfRegister()
 }
 
-func communitiesOf(top record.Unit, units map[string]record.Unit) int {
+func countCommunities(top record.Unit, units map[string]record.Unit) int {
 	n := 0
 	for _, u := range units {
 		if u.Level == procedure.Community && !u.Disabled && access.InArea(u, top.Path) {
@@ -145,7 +145,7 @@ func communitiesOf(top record.Unit, units map[string]record.Unit) int {
 }
 
 func (s *Service) indicatorItems(ctx context.Context, in *indicatorItemsInput) (*rest.Reply[record.Page[indicators.Item]], error) {
-	q, sheet, err := s.indicatorQuestion(ctx, in.IndicatorChoice)
+	q, sheet, err := s.resolveIndicatorQuery(ctx, in.IndicatorChoice)
 	if err != nil {
 		return nil, err
 	}
@@ -153,7 +153,7 @@ func (s *Service) indicatorItems(ctx context.Context, in *indicatorItemsInput) (
 	if !known {
 		return nil, procedure.Errorf(procedure.NotFound, "indicator.not_found", "没有这项指标，可能刚刚改过名称。请刷新页面。")
 	}
-	if unpublished(one.Source, s.Cases.Catalog()) {
+	if isUnpublished(one.Source, s.Cases.Catalog()) {
 		return rest.Answer(record.Page[indicators.Item]{}), nil
 	}
 	l := indicators.Listing{After: in.After, Limit: in.Limit}

@@ -42,7 +42,7 @@ type IndicatorStage struct {
 	Options []procedure.Option `json:"options"`
 }
 
-func (s *Service) governedDistrict(ctx context.Context, code string) (record.Unit, error) {
+func (s *Service) findGovernedDistrict(ctx context.Context, code string) (record.Unit, error) {
 	u, err := s.Access.GovernedUnit(ctx, code)
 	if err == nil && !u.IsDistrict() {
 		err = procedure.Errorf(procedure.NotFound, "district.not_found", "%s不是区：指标由各区统一设定。", u.Name)
@@ -51,7 +51,7 @@ func (s *Service) governedDistrict(ctx context.Context, code string) (record.Uni
 }
 
 func (s *Service) indicatorSheet(ctx context.Context, in *indicatorSheetPath) (*rest.Reply[IndicatorEditing], error) {
-	district, err := s.governedDistrict(ctx, in.District)
+	district, err := s.findGovernedDistrict(ctx, in.District)
 	if err != nil {
 		return nil, err
 	}
@@ -78,12 +78,12 @@ func (s *Service) indicatorSheet(ctx context.Context, in *indicatorSheetPath) (*
 }
 
 func (s *Service) saveIndicatorSheet(ctx context.Context, in *indicatorSheetInput) (*rest.Done, error) {
-	district, err := s.governedDistrict(ctx, in.District)
+	district, err := s.findGovernedDistrict(ctx, in.District)
 	if err != nil {
 		return nil, err
 	}
 	catalog := s.Cases.Catalog()
-	sheet, err := in.Body.Checked(catalog)
+	sheet, err := in.Body.Normalize(catalog)
 	if err != nil {
 		return nil, err
 	}

@@ -83,7 +83,7 @@ func (c *OverviewCounts) add(n record.CaseCount) {
 	c.Soon += n.Focus[record.FocusSoon]
 }
 
-func (s *Service) overview(ctx context.Context, in *overviewInput) (*rest.Reply[OverviewView], error) {
+func (s *Service) getOverview(ctx context.Context, in *overviewInput) (*rest.Reply[OverviewView], error) {
 	scope := access.From(ctx).Scope
 	units := access.From(ctx).Units()
 	covered := coveredUnits(scope, units, in.Area)
@@ -93,7 +93,7 @@ func (s *Service) overview(ctx context.Context, in *overviewInput) (*rest.Reply[
 	v := OverviewView{Now: s.Clock.Now()}
 	f := record.OverviewFilter{Now: v.Now, Area: in.Area, Lines: overviewLines}
 	var tops []string
-	for _, code := range inTree(units, covered) {
+	for _, code := range codesInTreeOrder(units, covered) {
 		if _, below := covered[units[code].Parent]; !below {
 			if _, successor := covered[units[code].MergedInto]; !successor {
 				tops = append(tops, units[code].Name)
@@ -128,7 +128,7 @@ func (s *Service) overview(ctx context.Context, in *overviewInput) (*rest.Reply[
 			v.Streets = append(v.Streets, street)
 		}
 	}
-	v.Topics, v.Others = s.byTopic(o)
+	v.Topics, v.Others = s.groupByTopic(o)
 	return rest.Answer(v), nil
 }
 
@@ -159,13 +159,13 @@ func causesOf(o record.Overview) (causes []OverviewCause) {
 	return causes
 }
 
-// byTopic sorts the procedures that have cases into the topics, in the order of the catalogue.
-func (s *Service) byTopic(o record.Overview) (topics []OverviewTopic, others []OverviewKind) {
+// groupByTopic sorts the procedures that have cases into the topics, in the order of the catalogue.
+func (s *Service) groupByTopic(o record.Overview) (topics []OverviewTopic, others []OverviewKind) {
 	for _, t := range s.Topics {
 		topics = append(topics, OverviewTopic{Title: t.Title})
 	}
 	for _, p := range s.Cases.Catalog() {
-		k := kindOf(p, o)
+		k := countKind(p, o)
 		if k.Open+k.Ended == 0 {
 			continue
 		}
@@ -178,7 +178,7 @@ func (s *Service) byTopic(o record.Overview) (topics []OverviewTopic, others []O
 	return topics, others
 }
 
-func kindOf(p procedure.Procedure, o record.Overview) OverviewKind {
+func countKind(p procedure.Procedure, o record.Overview) OverviewKind {
 	k := OverviewKind{Kind: p.Kind, Name: p.Name, Ended: o.Ended[p.Kind]}
 	for _, n := range o.Segments {
 		if n.Kind != p.Kind {

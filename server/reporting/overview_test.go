@@ -86,8 +86,8 @@ func TestOverview(t *testing.T) {
 	require.Contains(t, head.Menu, "overview")
 	require.NotContains(t, director.Menu, "overview")
 	for _, board := range []string{procedure.Polls, procedure.Elections} {
-		require.True(t, w.App.Access.Follows(procedure.StreetHead, board), board)
-		require.False(t, w.App.Access.Follows(procedure.DepartmentHead, board), board)
+		require.True(t, w.App.Access.FollowsBoard(procedure.StreetHead, board), board)
+		require.False(t, w.App.Access.FollowsBoard(procedure.DepartmentHead, board), board)
 	}
 }
 
@@ -193,7 +193,7 @@ func TestAnExportHasALimit(t *testing.T) {
 	t.Parallel()
 	read := func(n int) ([]int, error) {
 		next := 0
-		return cases.AllPages(func(_ string, limit int) (page record.Page[int], _ error) {
+		return cases.ReadAllForExport(func(_ string, limit int) (page record.Page[int], _ error) {
 			page.Items = []int{0} // it has moved, and comes again
 			for ; next < n && len(page.Items) < limit; next++ {
 				page.Items = append(page.Items, next)

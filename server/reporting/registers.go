@@ -82,7 +82,7 @@ type RegisterEntryView struct {
 // oversees reports whether a session oversees a unit. A grant for only some procedures, as from a delegation, does not count.
 func oversees(who *access.Principal, u record.Unit) bool {
 	return slices.ContainsFunc(who.Scope, func(g record.Grant) bool {
-		return len(g.Kinds) == 0 && (g.Everything || access.BelowAny(u.Path, g.Paths))
+		return len(g.Kinds) == 0 && (g.Everything || access.IsBelowAny(u.Path, g.Paths))
 	})
 }
 
@@ -103,7 +103,7 @@ func districtsOf(who *access.Principal) []string {
 }
 
 // resolve returns the chosen district, or by default the first. One that is not in districts is reported as not found.
-func (c DistrictChoice) among(districts []string) (string, error) {
+func (c DistrictChoice) resolve(districts []string) (string, error) {
 	switch {
 	case c.District == "" && len(districts) > 0:
 		return districts[0], nil
@@ -116,7 +116,7 @@ func (c DistrictChoice) among(districts []string) (string, error) {
 func (s *Service) listRegisters(ctx context.Context, in *DistrictChoice) (*rest.Reply[RegisterList], error) {
 	who := access.From(ctx)
 	districts := districtsOf(who)
-	district, err := in.among(districts)
+	district, err := in.resolve(districts)
 	if err != nil {
 		return nil, err
 	}
@@ -127,7 +127,7 @@ func (s *Service) listRegisters(ctx context.Context, in *DistrictChoice) (*rest.
 // registerFilter returns the filter that a session asks for, if it may read that district.
 func registerFilter(who *access.Principal, in RegisterChoice) (f record.RegisterFilter, err error) {
 	f = record.RegisterFilter{Reader: registerReader(who), Register: in.Register, Unit: in.Unit, State: in.State, Text: in.Text, ID: in.Row}
-	f.District, err = in.among(districtsOf(who))
+	f.District, err = in.resolve(districtsOf(who))
 	return f, err
 }
 
@@ -159,7 +159,7 @@ func (s *Service) registerRows(ctx context.Context, in *registerRowsInput) (*res
 
 func registerRowView(row record.RegisterRow, units map[string]record.Unit) RegisterRowView {
 	v := RegisterRowView{
-		ID: row.ID, Name: cellText(row.Name, units), Unit: row.Unit, UnitName: nameOf(units, row.Unit), State: row.State, Values: map[string]string{},
+		ID: row.ID, Name: cellText(row.Name, units), Unit: row.Unit, UnitName: unitName(units, row.Unit), State: row.State, Values: map[string]string{},
 	}
 	for _, cell := range row.Cells {
 		v.Values[cell.Title] = cellText(cell, units)
@@ -180,10 +180,10 @@ func cellText(c record.RegisterCell, units map[string]record.Unit) string {
 	var codes []string
 	switch {
 	case c.Type == procedure.FieldUnit && json.Unmarshal(c.Value, &code) == nil:
-		return nameOf(units, code)
+		return unitName(units, code)
 	case c.Type == procedure.FieldUnits && json.Unmarshal(c.Value, &codes) == nil:
 		for i, code := range codes {
-			codes[i] = nameOf(units, code)
+			codes[i] = unitName(units, code)
 		}
 		return strings.Join(codes, "、")
 	}

@@ -79,15 +79,15 @@ type registerWithdrawalInput struct {
 
 var errRegisterTooLarge = rest.NewProblem(http.StatusRequestEntityTooLarge, "file.too_large", "文件超过 10 MB。请只保留台账的栏目，或者分成几个文件。")
 
-// targets lists what the session may import: the registers of the procedures that one of its own posts may file.
-func (s *Service) targets(ctx context.Context) ([]RegisterTarget, error) {
+// listTargets lists what the session may import: the registers of the procedures that one of its own posts may file.
+func (s *Service) listTargets(ctx context.Context) ([]RegisterTarget, error) {
 	units := access.From(ctx).Units()
 	list := []RegisterTarget{}
 	for _, post := range access.From(ctx).Usable() {
 		unit, district := units[post.Unit], access.DistrictOf(post.Unit, units)
 		for _, p := range s.Cases.Catalog() {
 			listed := slices.ContainsFunc(list, func(t RegisterTarget) bool { return t.Kind == p.Kind && t.Unit == post.Unit })
-			if listed || p.Definition == "" || !p.Offered(district) || !p.Starts(post.Role) || unit.Disabled || unit.MergedInto != "" {
+			if listed || p.Definition == "" || !p.IsOfferedIn(district) || !p.CanBeStartedBy(post.Role) || unit.Disabled || unit.MergedInto != "" {
 				continue
 			}
 			published, err := s.Cases.Definitions.Published(ctx, p.Kind, p.Version)
@@ -109,12 +109,12 @@ func (s *Service) targets(ctx context.Context) ([]RegisterTarget, error) {
 }
 
 func (s *Service) registerTargets(ctx context.Context, _ *struct{}) (*rest.Reply[[]RegisterTarget], error) {
-	return rest.ReplyOf(s.targets(ctx))
+	return rest.ReplyOf(s.listTargets(ctx))
 }
 
-// target returns the chosen target, and its register without the stored rows.
-func (s *Service) target(ctx context.Context, in RegisterTargetChoice) (RegisterTarget, registers.Register, error) {
-	list, err := s.targets(ctx)
+// findTarget returns the chosen target, and its register without the stored rows.
+func (s *Service) findTarget(ctx context.Context, in RegisterTargetChoice) (RegisterTarget, registers.Register, error) {
+	list, err := s.listTargets(ctx)
 	if err != nil {
 		return RegisterTarget{}, registers.Register{}, err
 	}
@@ -136,7 +136,7 @@ func (s *Service) target(ctx context.Context, in RegisterTargetChoice) (Register
 }
 
 func (s *Service) registerTemplate(ctx context.Context, in *RegisterTargetChoice) (*rest.Stream, error) {
-	t, r, err := s.target(ctx, *in)
+	t, r, err := s.findTarget(ctx, *in)
 	if err != nil {
 		return nil, err
 	}
@@ -153,14 +153,14 @@ func (s *Service) readRegister(ctx context.Context, t RegisterTarget, r register
 	if err := upload.CheckSize(registers.MaxBytes, errRegisterTooLarge); err != nil {
 		return registers.Report{}, "", err
 	}
-	if err := s.addStored(ctx, t, &r); err != nil {
+	if err := s.loadStoredRows(ctx, t, &r); err != nil {
 		return registers.Report{}, "", err
 	}
 	report, err := registers.Read(upload.Name, upload.Content, upload.Answers, r)
 	return report, upload.Name, err
 }
 
-func (s *Service) addStored(ctx context.Context, t RegisterTarget, r *registers.Register) error {
+func (s *Service) loadStoredRows(ctx context.Context, t RegisterTarget, r *registers.Register) error {
 	f := record.RegisterFilter{Reader: registerReader(access.From(ctx)), District: t.district, Register: t.Register}
 	all, err := s.Registers.Registers(ctx, f.Reader, f.District)
 	if err != nil {
@@ -177,7 +177,7 @@ func (s *Service) addStored(ctx context.Context, t RegisterTarget, r *registers.
 }
 
 func (s *Service) checkRegister(ctx context.Context, in *registerCheckInput) (*rest.Reply[RegisterReport], error) {
-	t, r, err := s.target(ctx, in.RegisterTargetChoice)
+	t, r, err := s.findTarget(ctx, in.RegisterTargetChoice)
 	if err != nil {
 		return nil, err
 	}
@@ -191,7 +191,7 @@ func (s *Service) checkRegister(ctx context.Context, in *registerCheckInput) (*r
 }
 
 func (s *Service) importRegister(ctx context.Context, in *registerImportInput) (*rest.Reply[record.RegisterImport], error) {
-	t, r, err := s.target(ctx, in.RegisterTargetChoice)
+	t, r, err := s.findTarget(ctx, in.RegisterTargetChoice)
 	if err != nil {
 		return nil, err
 	}
@@ -204,7 +204,7 @@ func (s *Service) importRegister(ctx context.Context, in *registerImportInput) (
 		return nil, err
 	}
 	report, name, err := s.readRegister(ctx, t, r, form.File, form.Answers)
-	switch open := table.Open(report.Questions); {
+	switch open := table.CountUnanswered(report.Questions); {
 	case err != nil:
 		return nil, err
 	case open > 0:
@@ -215,18 +215,18 @@ func (s *Service) importRegister(ctx context.Context, in *registerImportInput) (
 		return nil, procedure.Invalidf("register.empty", "文件里没有要新增或者更新的行，没有导入。")
 	}
 	ctx = access.Prefer(ctx, access.PostID(t.post.ID))
-	i := record.RegisterImport{Kind: t.Kind, Unit: t.Unit, File: name, By: importer(ctx), At: s.Clock.Now()}
+	i := record.RegisterImport{Kind: t.Kind, Unit: t.Unit, File: name, By: importerName(ctx), At: s.Clock.Now()}
 	i, err = s.Registers.ImportRegister(ctx, t.district, r.Registered, i, len(earlier), report.Rows)
 	return rest.Answer(i), err
 }
 
-func importer(ctx context.Context) string {
+func importerName(ctx context.Context) string {
 	user := access.From(ctx).User
 	return cmp.Or(user.Name, user.ID)
 }
 
-// importsOf lists the imports of the units for which a target imports, and of those that were merged into them.
-func (s *Service) importsOf(ctx context.Context, r registers.Register) ([]record.RegisterImport, error) {
+// listImports lists the imports of the units for which a target imports, and of those that were merged into them.
+func (s *Service) listImports(ctx context.Context, r registers.Register) ([]record.RegisterImport, error) {
 	var codes []string
 	for code := range r.Units {
 		if registers.Covers(r.Units[r.Unit], r.Units[record.Tree(r.Units).Successor(code)]) {
@@ -237,19 +237,19 @@ func (s *Service) importsOf(ctx context.Context, r registers.Register) ([]record
 }
 
 func (s *Service) registerImports(ctx context.Context, in *RegisterTargetChoice) (*rest.Reply[[]record.RegisterImport], error) {
-	_, r, err := s.target(ctx, *in)
+	_, r, err := s.findTarget(ctx, *in)
 	if err != nil {
 		return nil, err
 	}
-	return rest.ReplyOf(s.importsOf(ctx, r))
+	return rest.ReplyOf(s.listImports(ctx, r))
 }
 
 func (s *Service) withdrawRegisterImport(ctx context.Context, in *registerWithdrawalInput) (*rest.Done, error) {
-	t, r, err := s.target(ctx, in.RegisterTargetChoice)
+	t, r, err := s.findTarget(ctx, in.RegisterTargetChoice)
 	if err != nil {
 		return nil, err
 	}
-	list, err := s.importsOf(ctx, r)
+	list, err := s.listImports(ctx, r)
 	if err != nil {
 		return nil, err
 	}
@@ -257,5 +257,5 @@ func (s *Service) withdrawRegisterImport(ctx context.Context, in *registerWithdr
 		return nil, procedure.Errorf(procedure.NotFound, "register.import_not_found", "没有这一次导入，或者它不是本单位导入的。")
 	}
 	ctx = access.Prefer(ctx, access.PostID(t.post.ID))
-	return &rest.Done{}, s.Registers.WithdrawRegisterImport(ctx, in.ID, importer(ctx), s.Clock.Now())
+	return &rest.Done{}, s.Registers.WithdrawRegisterImport(ctx, in.ID, importerName(ctx), s.Clock.Now())
 }

@@ -27,8 +27,8 @@ func registerReader(who *access.Principal) record.RegisterReader {
 	return r
 }
 
-// withheld stands for a private value that the session may not read.
-var withheld = json.RawMessage(`"（保密）"`)
+// withheldValue stands for a private value that the session may not read.
+var withheldValue = json.RawMessage(`"（保密）"`)
 
 // addPrivateCells fills in the private columns of rows from their cases. A register holds no private value: it shows what the page of the
 // case would show to the session, from the newest case that has a value.
@@ -46,8 +46,8 @@ func (s *Service) addPrivateCells(ctx context.Context, rows []record.RegisterRow
 			}
 			switch value := form.values[p.Field]; {
 			case form.unseen || slices.Contains(form.hidden, p.Field):
-				row.Cells = append(row.Cells, record.RegisterCell{RegisterColumn: record.RegisterColumn{Title: p.Title, Type: procedure.FieldText}, Value: withheld})
-			case filled(value):
+				row.Cells = append(row.Cells, record.RegisterCell{RegisterColumn: record.RegisterColumn{Title: p.Title, Type: procedure.FieldText}, Value: withheldValue})
+			case isFilled(value):
 				row.Cells = append(row.Cells, record.RegisterCell{RegisterColumn: p.RegisterColumn, Value: value})
 			}
 		}
@@ -55,7 +55,7 @@ func (s *Service) addPrivateCells(ctx context.Context, rows []record.RegisterRow
 	return nil
 }
 
-func filled(value json.RawMessage) bool {
+func isFilled(value json.RawMessage) bool {
 	return !slices.Contains([]string{"", "null", `""`, "[]"}, string(value))
 }
 
@@ -73,8 +73,8 @@ func (s *Service) addPrivateChanges(ctx context.Context, row *record.RegisterRow
 		switch {
 		case form.unseen || slices.Contains(form.hidden, p.Field):
 			delete(last, p.Title)
-		case filled(cell.Value):
-			if old, had := last[p.Title]; had && record.Typed(string(old.Value)) != record.Typed(string(cell.Value)) {
+		case isFilled(cell.Value):
+			if old, had := last[p.Title]; had && record.NormalizeName(string(old.Value)) != record.NormalizeName(string(cell.Value)) {
 				entries[0].Replaced = append(entries[0].Replaced, [2]record.RegisterCell{old, cell})
 			}
 			last[p.Title] = cell

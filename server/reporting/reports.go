@@ -103,15 +103,15 @@ type PerformanceView struct {
 	Waits   []WaitFigures  `json:"waits"`
 }
 
-func (s *Service) performance(ctx context.Context, in *reportInput) (*rest.Reply[PerformanceView], error) {
-	return rest.ReplyOf(s.report(ctx, in))
+func (s *Service) getPerformance(ctx context.Context, in *reportInput) (*rest.Reply[PerformanceView], error) {
+	return rest.ReplyOf(s.buildReport(ctx, in))
 }
 
-func (s *Service) report(ctx context.Context, in *reportInput) (PerformanceView, error) {
+func (s *Service) buildReport(ctx context.Context, in *reportInput) (PerformanceView, error) {
 	f := record.SpellFilter{Kind: in.Kind, Unit: in.Unit}
 	var err error
 	today := calendar.DateOf(s.Clock.Now())
-	if f.From, f.To, err = reportPeriod(in.From, in.To, today); err != nil {
+	if f.From, f.To, err = parseReportPeriod(in.From, in.To, today); err != nil {
 		return PerformanceView{}, err
 	}
 	cal, err := s.Reader.Calendar(ctx, "")
@@ -123,18 +123,18 @@ func (s *Service) report(ctx context.Context, in *reportInput) (PerformanceView,
 	if err != nil {
 		return PerformanceView{}, err
 	}
-	late, err := s.overdueNow(ctx, scope, in.Unit)
+	late, err := s.countOverdueTasks(ctx, scope, in.Unit)
 	if err != nil {
 		return PerformanceView{}, err
 	}
-	units := namedOn(access.From(ctx).Units(), f.To)
+	units := withNamesOn(access.From(ctx).Units(), f.To)
 	v := PerformanceView{From: f.From.String(), To: f.To.String(), Today: today.String(), Kind: in.Kind, Unit: in.Unit}
 	if in.Unit != "" {
-		v.Name = nameOf(units, in.Unit)
+		v.Name = unitName(units, in.Unit)
 	}
-	tasks, waits := tasksAndWaits(sums)
+	tasks, waits := splitTasksAndWaits(sums)
 	v.Figures = figuresOf(tasks)
-	catalog, err := s.Cases.InForce(ctx, access.From(ctx).District, s.Cases.Catalog()...)
+	catalog, err := s.Cases.WithDistrictRules(ctx, access.From(ctx).District, s.Cases.Catalog()...)
 	if err != nil {
 		return v, err
 	}
@@ -185,14 +185,14 @@ func (s *Service) monthFigures(ctx context.Context, scope record.Scope, cal *cal
 		if err != nil {
 			return nil, err
 		}
-		tasks, _ := tasksAndWaits(sums)
+		tasks, _ := splitTasksAndWaits(sums)
 		months = append(months, MonthFigures{Month: month.String()[:len("2006-01")], Cases: sum(cases), Figures: figuresOf(tasks)})
 	}
 	return months, nil
 }
 
 // parseReportPeriod parses the first and last day of a report. If both are empty, it returns the quarter so far.
-func reportPeriod(from, to string, today calendar.Date) (a, b calendar.Date, err error) {
+func parseReportPeriod(from, to string, today calendar.Date) (a, b calendar.Date, err error) {
 	if from == "" && to == "" {
 		return calendar.Date{Year: today.Year, Month: (today.Month-1)/3*3 + 1, Day: 1}, today, nil
 	}
@@ -205,7 +205,7 @@ func reportPeriod(from, to string, today calendar.Date) (a, b calendar.Date, err
 	return a, b, nil
 }
 
-func tasksAndWaits(sums []record.SpellSum) (tasks, waits []record.SpellSum) {
+func splitTasksAndWaits(sums []record.SpellSum) (tasks, waits []record.SpellSum) {
 	for _, s := range sums {
 		if s.What == record.SpellTask {
 			tasks = append(tasks, s)
@@ -225,7 +225,7 @@ func figuresOf(sums []record.SpellSum) Figures {
 }
 
 // countOverdueTasks counts the open tasks past their deadline by unit, so that a unit which answers nothing does not look fast.
-func (s *Service) overdueNow(ctx context.Context, scope record.Scope, unit string) (map[string]int, error) {
+func (s *Service) countOverdueTasks(ctx context.Context, scope record.Scope, unit string) (map[string]int, error) {
 	f, _ := s.dueFilter(BoardFilter{Unit: unit})
 	cells, err := s.Reader.DueBoard(ctx, scope, f)
 	late := map[string]int{}
@@ -240,15 +240,15 @@ func (s *Service) overdueNow(ctx context.Context, scope record.Scope, unit strin
 func unitFigures(sums []record.SpellSum, units map[string]record.Unit, late map[string]int) []UnitFigures {
 	by := tallies{}
 	for _, s := range sums {
-		by.of(s.Unit).add(s)
+		by.getOrCreate(s.Unit).add(s)
 	}
 	for unit := range late {
-		by.of(unit)
+		by.getOrCreate(unit)
 	}
 	rows := make([]UnitFigures, 0, len(by))
-	for _, code := range inTree(units, by) {
+	for _, code := range codesInTreeOrder(units, by) {
 		rows = append(rows, UnitFigures{
-			Unit: code, Name: nameOf(units, code), Above: above(units, code), Figures: by[code].figures(), OverdueNow: late[code],
+			Unit: code, Name: unitName(units, code), Above: streetNameOf(units, code), Figures: by[code].figures(), OverdueNow: late[code],
 		})
 	}
 	return rows
@@ -269,7 +269,7 @@ func kindFigures(catalog []procedure.Procedure, sums []record.SpellSum, units ma
 				Stage: stage.Name, Title: stage.Title, Segment: stage.Segment, Figures: figuresOf(here), Units: unitFigures(here, units, nil),
 				Shared: sharesClock(p, stage),
 			}
-			f.Limit, f.LimitDays = limitOf(p, stage)
+			f.Limit, f.LimitDays = stagePeriod(p, stage)
 			k.Stages = append(k.Stages, f)
 		}
 		list = append(list, k)
@@ -286,7 +286,7 @@ func sharesClock(p procedure.Procedure, stage procedure.Stage) bool {
 
 // stagePeriod returns a stage's period in words, and in working days if it is counted in those. It uses the rules in force in the
 // reader's district, although a case keeps those of its filing day.
-func limitOf(p procedure.Procedure, stage procedure.Stage) (string, int) {
+func stagePeriod(p procedure.Procedure, stage procedure.Stage) (string, int) {
 	if stage.Within == nil {
 		return "", 0
 	}
@@ -303,12 +303,12 @@ func limitOf(p procedure.Procedure, stage procedure.Stage) (string, int) {
 func waitFigures(sums []record.SpellSum) []WaitFigures {
 	by := tallies{}
 	for _, s := range sums {
-		by.of(s.Court).add(s)
+		by.getOrCreate(s.Court).add(s)
 	}
 	rows := make([]WaitFigures, 0, len(by))
 	for court, t := range by {
 		rows = append(rows, WaitFigures{
-			Court: court, Count: t.sum.Count, Days: t.sum.Days, Median: t.days.at(50), P90: t.days.at(90), Longest: t.days.longest(),
+			Court: court, Count: t.sum.Count, Days: t.sum.Days, Median: t.days.percentile(50), P90: t.days.percentile(90), Longest: t.days.longest(),
 		})
 	}
 	slices.SortFunc(rows, func(a, b WaitFigures) int {

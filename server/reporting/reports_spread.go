@@ -9,10 +9,10 @@ import (
 
 // histogram counts durations in working days. Quantiles are exact, as with PostgreSQL's percentile_disc: the smallest value that at least
 // the given share of all values does not exceed.
-type spread map[int]int
+type histogram map[int]int
 
 // percentile returns the given percentile, or 0 if nothing was counted.
-func (s spread) at(percent int) int {
+func (s histogram) percentile(percent int) int {
 	need := (sum(s)*percent + 99) / 100
 	for _, days := range slices.Sorted(maps.Keys(s)) {
 		need -= s[days]
@@ -23,7 +23,7 @@ func (s spread) at(percent int) int {
 	return 0
 }
 
-func (s spread) longest() int {
+func (s histogram) longest() int {
 	longest := 0
 	for days := range s {
 		longest = max(longest, days)
@@ -33,13 +33,13 @@ func (s spread) longest() int {
 
 // tally accumulates the durations and counts of finished tasks or waits.
 type tally struct {
-	days spread
+	days histogram
 	sum  record.SpellSum
 }
 
 func (t *tally) add(s record.SpellSum) {
 	if t.days == nil {
-		t.days = spread{}
+		t.days = histogram{}
 	}
 	t.days[s.Days] += s.Count
 	t.sum.Days += s.Days * s.Count
@@ -54,7 +54,7 @@ func (t *tally) add(s record.SpellSum) {
 
 func (t *tally) figures() Figures {
 	return Figures{
-		Count: t.sum.Count, Median: t.days.at(50), P90: t.days.at(90), Longest: t.days.longest(),
+		Count: t.sum.Count, Median: t.days.percentile(50), P90: t.days.percentile(90), Longest: t.days.longest(),
 		Dated: t.sum.Dated, Late: t.sum.Late, LatePercent: percent(t.sum.Late, t.sum.Dated), Silent: t.sum.Silent,
 		Returned: t.sum.Returned, ReturnedPercent: percent(t.sum.Returned, t.sum.Count), Yellow: t.sum.Yellow, Red: t.sum.Red,
 	}
@@ -70,7 +70,7 @@ func percent(part, whole int) int {
 
 type tallies map[string]*tally
 
-func (t tallies) of(name string) *tally {
+func (t tallies) getOrCreate(name string) *tally {
 	if t[name] == nil {
 		t[name] = &tally{}
 	}

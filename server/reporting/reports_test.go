@@ -11,13 +11,13 @@ import (
 // The quantiles are those of the sorted list.
 func TestSpread(t *testing.T) {
 	t.Parallel()
-	require.Zero(t, spread{}.at(50))
-	require.Equal(t, 2, spread{1: 1, 2: 1, 3: 1}.at(50))
-	require.Equal(t, 1, spread{1: 1, 2: 1}.at(50), "the lower of two: a length that occurred")
+	require.Zero(t, histogram{}.percentile(50))
+	require.Equal(t, 2, histogram{1: 1, 2: 1, 3: 1}.percentile(50))
+	require.Equal(t, 1, histogram{1: 1, 2: 1}.percentile(50), "the lower of two: a length that occurred")
 	rapid.Check(t, func(t *rapid.T) {
 		list := rapid.SliceOfN(rapid.IntRange(0, 40), 1, 200).Draw(t, "days")
 		percent := rapid.IntRange(1, 100).Draw(t, "percent")
-		s := spread{}
+		s := histogram{}
 		for _, days := range list {
 			s[days]++
 		}
@@ -31,6 +31,6 @@ func TestSpread(t *testing.T) {
 			}
 			return below*100 >= percent*len(list)
 		})
-		require.Equal(t, list[first], s.at(percent))
+		require.Equal(t, list[first], s.percentile(percent))
 	})
 }

@@ -10,12 +10,12 @@ import (
 
 // performanceXLSX exports the report, with the same figures as the page.
 func (s *Service) performanceXLSX(ctx context.Context, in *reportInput) (*rest.Stream, error) {
-	v, err := s.report(ctx, in)
+	v, err := s.buildReport(ctx, in)
 	if err != nil {
 		return nil, err
 	}
 	title := "效能报表 " + v.From + " 至 " + v.To
-	content, err := table.Workbook(title, sheets(v))
+	content, err := table.Workbook(title, reportSheets(v))
 	return rest.File(title+".xlsx", rest.XLSX, content), err
 }
 
@@ -42,7 +42,7 @@ var reportNotes = []string{
 }
 
 // reportSheets returns the sheets of a report. The notes come last, because a workbook opens on its first sheet.
-func sheets(v PerformanceView) []table.Sheet {
+func reportSheets(v PerformanceView) []table.Sheet {
 	about := table.Sheet{Name: "说明", Heads: []any{"效能报表"}, Texts: []float64{110}, Rows: [][]any{
 		{"期间：" + v.From + " 至 " + v.To}, {fmt.Sprintf("办理 %d 次，涉及 %d 件办件", v.Figures.Count, v.Cases)}}}
 	if v.Name != "" {

@@ -8,14 +8,14 @@ import (
 func (s *Service) routes() []rest.Route {
 	return []rest.Route{
 		// Not limited by role, which would narrow its scope below that of the lists behind its numbers.
-		rest.Get("/overview", "overview", access.Sees, "总览", rest.Bind(s.overview)).
+		rest.Get("/overview", "overview", access.Sees, "总览", rest.Bind(s.getOverview)).
 			Described("每个数是办件的件数，等于 GET /cases 用同样的 area、kind、segment、focus 列出的行数。不含任何个人的数字。"),
 		rest.Get("/board/deadlines", "dueBoard", access.Sees, "期限看板", rest.Bind(s.dueBoard)).
 			Described("只列本岗位监督的单位。一件待办只在一列：某一天，或 overdue、later、paused、undated。off 是不上班的日子。"),
 		rest.Get("/board/deadlines/tasks", "dueTasks", access.Sees, "期限看板的一格", rest.Bind(s.dueTasks)),
 		rest.Get("/board/deadlines.xlsx", "dueTasksXLSX", access.Sees, "下载期限看板的待办", rest.Bind(s.dueTasksXLSX)).
 			Described("整个看板，或者其中一格。至多 20000 行，更多时 422 export.many。"),
-		rest.Get("/reports/performance", "performance", access.Sees, "效能报表", rest.Bind(s.performance)).
+		rest.Get("/reports/performance", "performance", access.Sees, "效能报表", rest.Bind(s.getPerformance)).
 			Described("期内办结的待办用了几个工作日：收到当日不计，办结当日计入，暂停计时的不计。median、p90 是实际发生过的时长。" +
 				"转办的计在最后办理的单位，撤回又办的只计最后一次。late 的分母是 dated。"),
 		rest.Get("/reports/performance.xlsx", "performanceXLSX", access.Sees, "下载效能报表", rest.Bind(s.performanceXLSX)),

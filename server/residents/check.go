@@ -31,7 +31,7 @@ type withoutPersons struct{ flow.Reads }
 
 // computeForm returns the computed fields of a form. It stores nothing, and never looks an identity number up.
 func (s *Service) computeForm(ctx context.Context, in *rest.Body[UnsentForm]) (*rest.Reply[[]ComputedValue], error) {
-	version, who, err := s.versionFor(ctx, in.Body)
+	version, who, err := s.resolveVersion(ctx, in.Body)
 	if err != nil {
 		return nil, err
 	}
@@ -66,12 +66,12 @@ func (s *Service) computeForm(ctx context.Context, in *rest.Body[UnsentForm]) (*
 	return rest.Answer(values), nil
 }
 
-// versionFor returns the version that will validate a form, and its filer. A correction keeps the version and the day of its filing.
-func (s *Service) versionFor(ctx context.Context, b UnsentForm) (*flow.Published, procedure.Filer, error) {
+// resolveVersion returns the version that will validate a form, and its filer. A correction keeps the version and the day of its filing.
+func (s *Service) resolveVersion(ctx context.Context, b UnsentForm) (*flow.Published, procedure.Filer, error) {
 	p, _ := s.Cases.Procedure(b.Kind)
 	who := procedure.Filer{Actor: procedure.ResidentOf(""), District: p.District}
 	if b.Code != "" {
-		filed, err := s.filingByCode(ctx, b.Code)
+		filed, err := s.findFilingByCode(ctx, b.Code)
 		if err != nil {
 			return nil, who, err
 		}
@@ -88,7 +88,7 @@ func (s *Service) versionFor(ctx context.Context, b UnsentForm) (*flow.Published
 }
 
 // pickFields returns the members of a JSON form that belong to the given fields.
-func fieldsOf(form []byte, fields []flow.Field) map[string]json.RawMessage {
+func pickFields(form []byte, fields []flow.Field) map[string]json.RawMessage {
 	var all map[string]json.RawMessage
 	_ = json.Unmarshal(form, &all) // what is no object has no fields
 	kept := map[string]json.RawMessage{}

@@ -48,7 +48,7 @@ type correctionInput struct {
 	}]
 }
 
-func (s *Service) application(ctx context.Context, k record.Case) (*flow.Published, []byte, error) {
+func (s *Service) loadVersionAndForm(ctx context.Context, k record.Case) (*flow.Published, []byte, error) {
 	version, err := s.Cases.Definitions.Published(ctx, k.Kind, k.Version)
 	if err != nil {
 		return nil, nil, err
@@ -58,16 +58,16 @@ func (s *Service) application(ctx context.Context, k record.Case) (*flow.Publish
 }
 
 // isAnswerable reports whether a task is in a state in which a resident can answer it.
-func answerable(t record.Task) bool {
+func isAnswerable(t record.Task) bool {
 	return t.State == record.TaskOpen && t.Owner == nil && t.Suspended == nil && t.Added == ""
 }
 
 // isCorrection reports whether the applicant gives this answer together with a corrected form.
-func corrects(o procedure.Option) bool { return o.Applicant && o.TakesForm() }
+func isCorrection(o procedure.Option) bool { return o.Applicant && o.TakesForm() }
 
 // addApplicantActions adds what an applicant can do: correct and withdraw. It removes the follow-up question (回访) from a case that a
 // clerk has filed, since the clerk has seen its code.
-func (s *Service) addApplicant(ctx context.Context, f *Followed, desk record.Desk, version *flow.Published, filer procedure.Actor) error {
+func (s *Service) addApplicantActions(ctx context.Context, f *Followed, desk record.Desk, version *flow.Published, filer procedure.Actor) error {
 	k, d := desk.Case, version.Definition
 	f.Application = audienceOf(d) == personal.Applicant
 	leave := procedure.Command{Case: k.Number, Action: procedure.ActWithdraw, Actor: procedure.ResidentOf(k.Unit)}
@@ -76,7 +76,7 @@ func (s *Service) addApplicant(ctx context.Context, f *Followed, desk record.Des
 	}
 	callsBack := func(a FollowedAsk) bool {
 		return slices.ContainsFunc(desk.Tasks, func(t record.Task) bool {
-			return t.ID == a.Task && slices.ContainsFunc(t.Options, procedure.Option.CallsBack)
+			return t.ID == a.Task && slices.ContainsFunc(t.Options, procedure.Option.IsCallBack)
 		})
 	}
 	if filer.Role != procedure.Resident {
@@ -88,7 +88,7 @@ func (s *Service) addApplicant(ctx context.Context, f *Followed, desk record.Des
 	case len(f.Asks) > 0:
 		f.Sentence = "请您答复。"
 	}
-	i := slices.IndexFunc(desk.Tasks, func(t record.Task) bool { return answerable(t) && slices.ContainsFunc(t.Options, corrects) })
+	i := slices.IndexFunc(desk.Tasks, func(t record.Task) bool { return isAnswerable(t) && slices.ContainsFunc(t.Options, isCorrection) })
 	if i < 0 {
 		return nil
 	}
@@ -97,10 +97,10 @@ func (s *Service) addApplicant(ctx context.Context, f *Followed, desk record.Des
 		return err
 	}
 	t, fields := desk.Tasks[i], d.ResidentFields()
-	c := &ResidentCorrection{Unit: t.Holder.UnitName, Due: s.correctionDue(t, d), Fields: fields, Fixed: d.Routing(), Form: fieldsOf(form, fields),
-		Notice: s.filerNotice(d, audienceOf(d))}
+	c := &ResidentCorrection{Unit: t.Holder.UnitName, Due: s.correctionDue(t, d), Fields: fields, Fixed: d.RoutingFields(), Form: pickFields(form, fields),
+		Notice: s.privacyNotice(d, audienceOf(d))}
 	for _, o := range t.Options {
-		if corrects(o) {
+		if isCorrection(o) {
 			c.Answers = append(c.Answers, FollowedAsk{t.ID, o.Answer, o.Resident, o.Opinion})
 		}
 	}
@@ -125,10 +125,10 @@ func (c *ResidentCorrection) addRequests(tasks []record.Task, open record.Task) 
 			c.Missing, c.Disputed = append(c.Missing, t.Opinion), append(c.Disputed, t.Disputed...)
 		}
 	}
-	c.Disputed = slices.DeleteFunc(c.Disputed, func(name string) bool { return !c.has(name) })
+	c.Disputed = slices.DeleteFunc(c.Disputed, func(name string) bool { return !c.hasField(name) })
 }
 
-func (c *ResidentCorrection) has(field string) bool {
+func (c *ResidentCorrection) hasField(field string) bool {
 	return slices.ContainsFunc(c.Fields, func(f flow.Field) bool { return f.Name == field })
 }
 
@@ -141,7 +141,7 @@ func (s *Service) correctionDue(t record.Task, d *flow.Definition) string {
 	if err != nil {
 		day = calendar.DateOf(*t.Due)
 	}
-	last := s.moment(calendar.Deadline{Day: day, Due: *t.Due})
+	last := s.formatDeadline(calendar.Deadline{Day: day, Due: *t.Due})
 	switch stage := d.Stage(t.Stage); {
 	case !t.Due.After(s.Clock.Now()):
 		return "本应在 " + last + "补正，已经过期，请尽快提交。"
@@ -153,7 +153,7 @@ func (s *Service) correctionDue(t record.Task, d *flow.Definition) string {
 
 func (s *Service) correctAsResident(ctx context.Context, in *correctionInput) (*rest.Reply[Followed], error) {
 	sent := in.RawBody.Data()
-	filed, err := s.filingByCode(ctx, sent.Code)
+	filed, err := s.findFilingByCode(ctx, sent.Code)
 	if err != nil {
 		return nil, err
 	}
@@ -162,7 +162,7 @@ func (s *Service) correctAsResident(ctx context.Context, in *correctionInput) (*
 		return nil, err
 	}
 	b := ResidentAnswer{Task: sent.Task, Answer: procedure.Answer(sent.Answer), Opinion: strings.TrimSpace(sent.Opinion)}
-	ctx = asResident(ctx, filed.Actor.Unit, idempotency.Digest(filed.Case, b.Task, b.Answer, form, b.Opinion))
+	ctx = withResidentCaller(ctx, filed.Actor.Unit, idempotency.Digest(filed.Case, b.Task, b.Answer, form, b.Opinion))
 	return s.sendOnce(ctx, filed, func() (*record.Command, error) { return s.storeCorrection(ctx, filed, b, form, sent.Papers) })
 }
 
@@ -171,7 +171,7 @@ const maxCorrections = 60
 
 // storeCorrection validates and stores a corrected application. Its attachments are stored only when the rest has passed.
 func (s *Service) storeCorrection(ctx context.Context, filed record.Command, b ResidentAnswer, sent []byte, files []huma.FormFile) (*record.Command, error) {
-	now, err := s.followed(ctx, filed)
+	now, err := s.buildResidentView(ctx, filed)
 	if err != nil {
 		return nil, err
 	}
@@ -179,22 +179,22 @@ func (s *Service) storeCorrection(ctx context.Context, filed record.Command, b R
 	if asked == nil {
 		return nil, errNotAsked
 	}
-	if err := among(asked.Answers, b); err != nil {
+	if err := checkAnswerIn(asked.Answers, b); err != nil {
 		return nil, err
 	}
 	desk, err := s.Cases.Reader.CaseDesk(ctx, access.Everything, filed.Case)
 	if err != nil {
 		return nil, err
 	}
-	version, current, err := s.application(ctx, desk.Case)
+	version, current, err := s.loadVersionAndForm(ctx, desk.Case)
 	if err != nil {
 		return nil, err
 	}
-	form, err := asked.applied(version.Definition, current, sent)
+	form, err := asked.mergeForm(version.Definition, current, sent)
 	if err != nil {
 		return nil, err
 	}
-	papers, err := readPapers(version.Definition, form, current, files)
+	papers, err := readAttachments(version.Definition, form, current, files)
 	if err != nil {
 		return nil, err
 	}
@@ -204,51 +204,51 @@ func (s *Service) storeCorrection(ctx context.Context, filed record.Command, b R
 		if err := s.rateLimit(ctx, "correction", maxCorrections); err != nil {
 			return nil, err
 		}
-		if form, err = s.storePapers(ctx, version.Definition, form, papers); err != nil {
+		if form, err = s.storeAttachments(ctx, version.Definition, form, papers); err != nil {
 			return nil, err
 		}
 		c, err = s.Cases.CorrectAsResident(ctx, desk, task, form)
 	}
 	if err != nil {
-		return nil, asked.censored(err)
+		return nil, asked.hideStaffFindings(err)
 	}
 	if c.Amended == nil && b.Opinion == "" {
 		return nil, procedure.Invalidf("correction.unchanged", "还没有改动。请补上材料或者改正内容；认为不用补的，请写明原因。")
 	}
-	if c.Papers, err = s.Cases.NewPapers(ctx, version.Procedure, filed.Case, c.Fields); err != nil {
+	if c.Papers, err = s.Cases.NewFormAttachments(ctx, version.Procedure, filed.Case, c.Fields); err != nil {
 		return nil, err
 	}
-	c.Files, c.Action, c.Task, c.Answer, c.Opinion = record.WithPapers(nil, c.Papers), procedure.ActAnswer, b.Task, b.Answer, b.Opinion
-	return s.submit(ctx, filed, c)
+	c.Files, c.Action, c.Task, c.Answer, c.Opinion = record.AppendAttachmentIDs(nil, c.Papers), procedure.ActAnswer, b.Task, b.Answer, b.Opinion
+	return s.storeResidentCommand(ctx, filed, c)
 }
 
 // mergeForm returns the filed fields with the applicant's changes. Any other field that is sent is dropped, so that no refusal reveals
 // whether the applicant has guessed a field of the staff.
-func (c *ResidentCorrection) applied(d *flow.Definition, current, sent []byte) ([]byte, error) {
+func (c *ResidentCorrection) mergeForm(d *flow.Definition, current, sent []byte) ([]byte, error) {
 	var own, others []flow.Field
 	for _, f := range d.Form {
 		switch {
 		case f.At != "":
-		case c.has(f.Name) && !slices.Contains(c.Fixed, f.Name):
+		case c.hasField(f.Name) && !slices.Contains(c.Fixed, f.Name):
 			own = append(own, f)
 		default:
 			others = append(others, f)
 		}
 	}
-	form := fieldsOf(sent, own)
-	maps.Copy(form, fieldsOf(current, others))
+	form := pickFields(sent, own)
+	maps.Copy(form, pickFields(current, others))
 	return json.Marshal(form)
 }
 
 // hideStaffFindings removes from a refusal the findings on fields of the staff, which may quote their values.
-func (c *ResidentCorrection) censored(err error) error {
+func (c *ResidentCorrection) hideStaffFindings(err error) error {
 	p := procedure.AsError(err)
 	if p == nil || len(p.Fields) == 0 {
 		return err
 	}
 	p.Fields = slices.DeleteFunc(p.Fields, func(e procedure.FieldError) bool {
 		field, _, _ := strings.Cut(strings.TrimPrefix(e.Path, "form."), ".")
-		return !c.has(field)
+		return !c.hasField(field)
 	})
 	if len(p.Fields) == 0 {
 		return procedure.Invalidf("correction.counter", "这样改，和已经审核的内容对不上。请带上材料，到%s办理。", c.Unit)

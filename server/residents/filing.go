@@ -29,7 +29,7 @@ import (
 
 // ResidentCodes stores which tracking code belongs to which filing.
 type ResidentCodes interface {
-	KeepResidentCode(ctx context.Context, digest, command string, notice int) error
+	SaveResidentCode(ctx context.Context, digest, command string, notice int) error
 	// ReplaceResidentCode makes a code the only one of its filing.
 	ReplaceResidentCode(ctx context.Context, digest, command string, notice int, entry record.AuditEntry) error
 	// ResidentCommand returns the ID of the command that filed the case of a code, or "" if there is none.
@@ -99,10 +99,10 @@ func (s *Service) publicForms(ctx context.Context, _ *rest.None) (*rest.Reply[[]
 		}
 		audience := audienceOf(version.Definition)
 		form := PublicForm{Kind: p.Kind, Name: p.Name, Summary: p.Summary, Duration: p.Duration, District: units[p.District].Name,
-			Notice: s.filerNotice(version.Definition, audience), Application: audience == personal.Applicant,
+			Notice: s.privacyNotice(version.Definition, audience), Application: audience == personal.Applicant,
 			Fields: s.residentFields(version.Definition), Prepare: version.Definition.Prepare, Urgent: version.Definition.Urgent}
 		if when := version.Definition.Discreet; len(when) > 0 {
-			form.Complaint = &PublicComplaint{when, s.filerNotice(version.Definition, personal.Complainer)}
+			form.Complaint = &PublicComplaint{when, s.privacyNotice(version.Definition, personal.Complainer)}
 		}
 		for _, u := range units {
 			if u.Level == procedure.Community && u.District == p.District && !u.Disabled {
@@ -126,23 +126,23 @@ func audienceOf(d *flow.Definition) personal.Audience {
 	return personal.Applicant
 }
 
-// filerNotice is an audience's privacy notice, followed by how long the procedure keeps private fields, which fields it makes
+// privacyNotice is an audience's privacy notice, followed by how long the procedure keeps private fields, which fields it makes
 // public, and what can be inferred from open fields about private ones.
-func (s *Service) filerNotice(d *flow.Definition, a personal.Audience) personal.Notice {
+func (s *Service) privacyNotice(d *flow.Definition, a personal.Audience) personal.Notice {
 	periods, posted := s.Periods, ""
 	if d.Retained != "" {
 		periods.Private = 0
 	}
 	notice := periods.FilerNotice(a)
 	for _, f := range d.Form {
-		if d.Posts(f.Name) {
+		if d.PublishesField(f.Name) {
 			posted += "「" + f.Title + "」"
 		}
 		if f.At == "" && f.Type == procedure.FieldPhone && !f.Optional {
 			notice.Text = strings.Replace(notice.Text, "电话可以不留；留了只给", "电话只给", 1)
 		}
 	}
-	if s.textedField(d) != "" {
+	if s.smsField(d) != "" {
 		notice.Text += "发短信时，手机号、编号和结果会交给短信服务商。"
 	}
 	if posted != "" {
@@ -171,9 +171,9 @@ func describeDisclosures(d *flow.Definition) string {
 // behind one address.
 const maxReports = 60
 
-// asResident returns a context whose caller is an anonymous resident. The idempotency key is the resident's secret and
+// withResidentCaller returns a context whose caller is an anonymous resident. The idempotency key is the resident's secret and
 // officials see command IDs, so the call uses a key derived from it.
-func asResident(ctx context.Context, unit, digest string) context.Context {
+func withResidentCaller(ctx context.Context, unit, digest string) context.Context {
 	by := procedure.ResidentOf(unit)
 	who := &access.Principal{User: record.User{ID: by.User, Name: by.Name}, Active: record.Post{Unit: by.Unit, Role: by.Role}}
 	return access.NewContext(rest.WithCall(ctx, idempotency.Call{User: by.User, Key: "r-" + idempotency.Digest("command", rest.CallOf(ctx).Key)[:40], Digest: digest}), who)
@@ -206,12 +206,12 @@ func (s *Service) filePublicly(ctx context.Context, in *publicCaseInput) (*rest.
 	if err != nil {
 		return nil, err
 	}
-	papers, err := readPapers(version.Definition, form, nil, sent.Papers)
+	papers, err := readAttachments(version.Definition, form, nil, sent.Papers)
 	if err != nil {
 		return nil, err
 	}
 	// Only the number of pictures counts: a page that re-encodes them for a retry sends other bytes for the same report.
-	ctx = asResident(ctx, version.FiledIn(form), idempotency.Digest(sent.Kind, form, len(pictures)))
+	ctx = withResidentCaller(ctx, version.FiledIn(form), idempotency.Digest(sent.Kind, form, len(pictures)))
 	stored, err := s.Cases.StoredOnce(ctx, rest.CallOf(ctx), func() (*record.Command, error) {
 		return s.storeReport(ctx, p, version.Definition, form, pictures, papers, code, sent.Notice)
 	})
@@ -219,7 +219,7 @@ func (s *Service) filePublicly(ctx context.Context, in *publicCaseInput) (*rest.
 		return nil, err
 	}
 	s.startCase(ctx, *stored)
-	return rest.Answer(PublicReceipt{stored.Case, code, version.Definition.Classify(form).Urgent, s.texted(version.Definition, form)}), nil
+	return rest.Answer(PublicReceipt{stored.Case, code, version.Definition.Classify(form).Urgent, s.sendsSMS(version.Definition, form)}), nil
 }
 
 // startCase sends a stored filing to the engine. A failure is only logged, because the relay sends it again.
@@ -232,7 +232,7 @@ func (s *Service) startCase(ctx context.Context, filing record.Command) {
 
 // storeReport validates and stores a resident's report. The filing is written last: until then the code and the
 // pictures are unreachable.
-func (s *Service) storeReport(ctx context.Context, p procedure.Procedure, d *flow.Definition, form []byte, pictures []picture.Picture, papers []sentPaper,
+func (s *Service) storeReport(ctx context.Context, p procedure.Procedure, d *flow.Definition, form []byte, pictures []picture.Picture, papers []sentAttachment,
 	code string, notice int,
 ) (*record.Command, error) {
 	if p.Retired {
@@ -243,14 +243,14 @@ func (s *Service) storeReport(ctx context.Context, p procedure.Procedure, d *flo
 		return nil, err
 	}
 	who := procedure.Filer{Actor: access.From(ctx).Actor(), District: p.District}
-	if err := s.Cases.Admissible(ctx, cases.WithCommonRules(intake, p, nil), form, who); err != nil {
+	if err := s.Cases.ValidateFiling(ctx, cases.WithCommonRules(intake, p, nil), form, who); err != nil {
 		return nil, err
 	}
 	if err := s.rateLimit(ctx, "report", maxReports); err != nil {
 		return nil, err
 	}
 	in, audience := cases.CaseInput{Kind: p.Kind}, audienceOf(d)
-	if in.Form, err = s.storePapers(ctx, d, form, papers); err != nil {
+	if in.Form, err = s.storeAttachments(ctx, d, form, papers); err != nil {
 		return nil, err
 	}
 	if in.Files, err = s.storePictures(ctx, pictures); err != nil {
@@ -259,8 +259,8 @@ func (s *Service) storeReport(ctx context.Context, p procedure.Procedure, d *flo
 	if who.Actor.Unit == p.District { // a complaint: see flow.Published.FiledIn
 		audience = personal.Complainer
 	}
-	told := personal.Told(audience, notice)
-	if err := s.Residents.KeepResidentCode(ctx, idempotency.Digest(code), rest.CallOf(ctx).Key, told.Version); err != nil {
+	told := personal.NoticeVersion(audience, notice)
+	if err := s.Residents.SaveResidentCode(ctx, idempotency.Digest(code), rest.CallOf(ctx).Key, told.Version); err != nil {
 		return nil, err
 	}
 	return s.Cases.StoreFiling(ctx, cases.Application{CaseInput: in, Call: rest.CallOf(ctx), Intake: intake, Filer: who})

@@ -80,7 +80,7 @@ const (
 var errWrongCode = procedure.Errorf(procedure.NotFound, "resident.code", "没有这个查询码。请核对 16 位数字。")
 
 // normalizeCode removes spaces and dashes from a typed tracking code, and folds full-width digits.
-func plainCode(typed string) string {
+func normalizeCode(typed string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsSpace(r) || unicode.Is(unicode.Dash, r) {
 			return -1
@@ -89,9 +89,9 @@ func plainCode(typed string) string {
 	}, width.Fold.String(typed))
 }
 
-// filingByCode finds the latest filing of a tracking code. Codes cannot be guessed; the rate limit only deters attempts.
-func (s *Service) filingByCode(ctx context.Context, typed string) (record.Command, error) {
-	id, err := s.Residents.ResidentCommand(ctx, idempotency.Digest(plainCode(typed)))
+// findFilingByCode finds the latest filing of a tracking code. Codes cannot be guessed; the rate limit only deters attempts.
+func (s *Service) findFilingByCode(ctx context.Context, typed string) (record.Command, error) {
+	id, err := s.Residents.ResidentCommand(ctx, idempotency.Digest(normalizeCode(typed)))
 	if err != nil {
 		return record.Command{}, err
 	}
@@ -105,21 +105,21 @@ func (s *Service) filingByCode(ctx context.Context, typed string) (record.Comman
 	if first.Action == procedure.ActObject {
 		return record.Command{}, errObjectorsCode
 	}
-	return s.latest(ctx, typed, first)
+	return s.followReopenings(ctx, typed, first)
 }
 
 func (s *Service) followCase(ctx context.Context, in *rest.Body[ResidentCode]) (*rest.Reply[Followed], error) {
-	filed, err := s.filingByCode(ctx, in.Body.Code)
+	filed, err := s.findFilingByCode(ctx, in.Body.Code)
 	if errors.Is(err, errObjectorsCode) {
 		return s.followObjection(ctx, in.Body.Code)
 	}
 	if err != nil {
 		return nil, err
 	}
-	return s.followed(ctx, filed)
+	return s.buildResidentView(ctx, filed)
 }
 
-func (s *Service) followed(ctx context.Context, filed record.Command) (*rest.Reply[Followed], error) {
+func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (*rest.Reply[Followed], error) {
 	kind, _ := s.Cases.Procedure(filed.Filing.Kind)
 	out := Followed{Number: filed.Case, Name: kind.Name, Open: true, Sentence: "已收到，正在登记。", Steps: []FollowedStep{{At: filed.At, Text: "您提交了这件事"}}}
 	if earlier := filed.Filing.Follows; earlier != "" {
@@ -140,7 +140,7 @@ func (s *Service) followed(ctx context.Context, filed record.Command) (*rest.Rep
 	}
 	for _, t := range desk.Tasks {
 		if t.Added == "" {
-			out.add(t)
+			out.addTask(t)
 		}
 	}
 	if err := s.addNotices(ctx, &out, desk); err != nil {
@@ -152,7 +152,7 @@ func (s *Service) followed(ctx context.Context, filed record.Command) (*rest.Rep
 	if out.Letters, err = s.followedLetters(ctx, desk); err != nil {
 		return nil, err
 	}
-	handled, err := s.addLeads(ctx, &out, desk.Case)
+	handled, err := s.addLeadCaseSteps(ctx, &out, desk.Case)
 	if err != nil {
 		return nil, err
 	}
@@ -167,10 +167,10 @@ func (s *Service) followed(ctx context.Context, filed record.Command) (*rest.Rep
 	if err != nil {
 		return nil, err
 	}
-	if err := s.addApplicant(ctx, &out, desk, version, filed.Actor); err != nil {
+	if err := s.addApplicantActions(ctx, &out, desk, version, filed.Actor); err != nil {
 		return nil, err
 	}
-	if out.Objection, err = s.objection(ctx, desk.Case, version.Definition); err != nil {
+	if out.Objection, err = s.availableObjection(ctx, desk.Case, version.Definition); err != nil {
 		return nil, err
 	}
 	if out.Open && len(version.Definition.Urgent) > 0 {
@@ -186,16 +186,16 @@ func (s *Service) followed(ctx context.Context, filed record.Command) (*rest.Rep
 		case k.State == "paused":
 			out.Due = k.Title + "已暂停：" + procedure.FullStop(procedure.GroundTitle(k.Ground))
 		case k.Deadline.Due.After(s.Clock.Now()):
-			out.Due = "最迟 " + s.moment(k.Deadline) + "答复您。"
+			out.Due = "最迟 " + s.formatDeadline(k.Deadline) + "答复您。"
 		default:
-			out.Due = "本应在 " + s.moment(k.Deadline) + "答复您，已经超期。"
+			out.Due = "本应在 " + s.formatDeadline(k.Deadline) + "答复您，已经超期。"
 		}
 	}
 	return rest.Answer(out), nil
 }
 
 // addTask adds a task's completed step, or the answers that the resident can give to it.
-func (f *Followed) add(t record.Task) {
+func (f *Followed) addTask(t record.Task) {
 	who := t.Holder.UnitName
 	if t.Holder.Role == procedure.GridWorker {
 		who += t.Holder.Role.Title()
@@ -205,7 +205,7 @@ func (f *Followed) add(t record.Task) {
 	}
 	for _, o := range t.Options {
 		switch {
-		case answerable(t) && o.Resident != "" && !corrects(o):
+		case isAnswerable(t) && o.Resident != "" && !isCorrection(o):
 			if !slices.ContainsFunc(f.Asks, func(a FollowedAsk) bool { return a.Answer == o.Answer }) {
 				f.Asks = append(f.Asks, FollowedAsk{t.ID, o.Answer, o.Resident, o.Opinion})
 			}
@@ -218,7 +218,7 @@ func (f *Followed) add(t record.Task) {
 			f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: who + "：" + o.Word()})
 		}
 	}
-	if t.ClosedFor() == procedure.DropSilent && slices.ContainsFunc(t.Options, corrects) {
+	if t.ClosedFor() == procedure.DropSilent && slices.ContainsFunc(t.Options, isCorrection) {
 		f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: "到期没有收到您的补正"})
 	} else if t.ClosedFor() == procedure.DropSilent {
 		f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: who + "到期没有答复，已转下一步"})
@@ -227,11 +227,11 @@ func (f *Followed) add(t record.Task) {
 
 func (s *Service) answerAsResident(ctx context.Context, in *rest.Body[ResidentAnswer]) (*rest.Reply[Followed], error) {
 	b := in.Body
-	filed, err := s.filingByCode(ctx, b.Code)
+	filed, err := s.findFilingByCode(ctx, b.Code)
 	if err != nil {
 		return nil, err
 	}
-	ctx = asResident(ctx, filed.Actor.Unit, rest.CallOf(ctx).Digest)
+	ctx = withResidentCaller(ctx, filed.Actor.Unit, rest.CallOf(ctx).Digest)
 	if b.Answer == reopen && !strings.HasPrefix(b.Task, filed.Case+".") { // a definition may have an answer of that code
 		return s.reopenCase(ctx, filed, b)
 	}
@@ -253,13 +253,13 @@ func (s *Service) sendOnce(ctx context.Context, filed record.Command, store func
 	if err != nil {
 		return nil, err // the same key gives its result later
 	}
-	return s.followed(ctx, filed)
+	return s.buildResidentView(ctx, filed)
 }
 
 var errNotAsked = procedure.Conflictf("resident.not_asked", "这件事现在不用您答复了，请刷新看看进展。")
 
-func (s *Service) asked(ctx context.Context, filed record.Command, b ResidentAnswer) error {
-	now, err := s.followed(ctx, filed)
+func (s *Service) checkAnswerAllowed(ctx context.Context, filed record.Command, b ResidentAnswer) error {
+	now, err := s.buildResidentView(ctx, filed)
 	if err != nil {
 		return err
 	}
@@ -270,11 +270,11 @@ func (s *Service) asked(ctx context.Context, filed record.Command, b ResidentAns
 	if w := now.Body.Withdrawal; w != nil {
 		asks = append(asks, *w)
 	}
-	return among(asks, b)
+	return checkAnswerIn(asks, b)
 }
 
 // checkAnswerIn refuses an answer that is not in asks, or that lacks a required opinion.
-func among(asks []FollowedAsk, b ResidentAnswer) error {
+func checkAnswerIn(asks []FollowedAsk, b ResidentAnswer) error {
 	switch i := slices.IndexFunc(asks, func(a FollowedAsk) bool { return a.Task == b.Task && a.Answer == b.Answer }); {
 	case i < 0:
 		return errNotAsked
@@ -285,7 +285,7 @@ func among(asks []FollowedAsk, b ResidentAnswer) error {
 }
 
 func (s *Service) storeAnswer(ctx context.Context, filed record.Command, b ResidentAnswer) (*record.Command, error) {
-	if err := s.asked(ctx, filed, b); err != nil {
+	if err := s.checkAnswerAllowed(ctx, filed, b); err != nil {
 		return nil, err
 	}
 	c := procedure.Command{Action: procedure.ActAnswer, Task: b.Task, Answer: b.Answer}
@@ -295,11 +295,11 @@ func (s *Service) storeAnswer(ctx context.Context, filed record.Command, b Resid
 	case b.Task == filed.Case:
 		c = procedure.Command{Action: procedure.ActSeparate}
 	}
-	return s.submit(ctx, filed, record.Command{Command: c, Opinion: strings.TrimSpace(b.Opinion)})
+	return s.storeResidentCommand(ctx, filed, record.Command{Command: c, Opinion: strings.TrimSpace(b.Opinion)})
 }
 
 // storeResidentCommand stores a command in the resident's name, even if a clerk has filed the case.
-func (s *Service) submit(ctx context.Context, filed record.Command, c record.Command) (*record.Command, error) {
+func (s *Service) storeResidentCommand(ctx context.Context, filed record.Command, c record.Command) (*record.Command, error) {
 	c.Case, c.Actor = filed.Case, procedure.ResidentOf(filed.Actor.Unit)
 	return s.Cases.Store(ctx, rest.CallOf(ctx), c)
 }

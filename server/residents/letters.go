@@ -44,7 +44,7 @@ type ResidentLetter struct {
 var errNoLetter = procedure.Errorf(procedure.NotFound, "document.not_found", "没有这份文书，请刷新进展。")
 
 // loadLetters returns the letters of a case that are addressed to its applicant, who may read all fields of the form.
-func (s *Service) letters(ctx context.Context, desk record.Desk) (all []document.Document[caseforms.LetterText], err error) {
+func (s *Service) loadLetters(ctx context.Context, desk record.Desk) (all []document.Document[caseforms.LetterText], err error) {
 	c := document.Case{Case: desk.Case, Tasks: desk.Tasks}
 	if c.Events, err = s.Cases.Reader.Events(ctx, c.Number, 0, 0); err != nil {
 		return nil, err
@@ -69,7 +69,7 @@ func (s *Service) letters(ctx context.Context, desk record.Desk) (all []document
 
 // followedLetters lists a resident's documents, the latest first.
 func (s *Service) followedLetters(ctx context.Context, desk record.Desk) (all []FollowedLetter, _ error) {
-	letters, err := s.letters(ctx, desk)
+	letters, err := s.loadLetters(ctx, desk)
 	for _, d := range slices.Backward(letters) {
 		all = append(all, FollowedLetter{d.ID, d.Title, d.At, d.Used})
 	}
@@ -77,7 +77,7 @@ func (s *Service) followedLetters(ctx context.Context, desk record.Desk) (all []
 }
 
 func (s *Service) residentLetter(ctx context.Context, in *rest.Body[LetterChoice]) (*rest.Reply[ResidentLetter], error) {
-	filed, err := s.filingByCode(ctx, in.Body.Code)
+	filed, err := s.findFilingByCode(ctx, in.Body.Code)
 	if err != nil {
 		return nil, err
 	}
@@ -88,7 +88,7 @@ func (s *Service) residentLetter(ctx context.Context, in *rest.Body[LetterChoice
 	if err != nil {
 		return nil, err
 	}
-	letters, err := s.letters(ctx, desk)
+	letters, err := s.loadLetters(ctx, desk)
 	if err != nil {
 		return nil, err
 	}

@@ -68,8 +68,8 @@ type ObjectionReply struct {
 
 var errNoDisplay = procedure.Errorf(procedure.NotFound, "notice.not_found", "没有这份公示。请重新扫一次公示上的二维码。")
 
-// display finds a notice that takes objections or has taken them. The id of a notice names its case: «number.nseq».
-func (s *Service) display(ctx context.Context, id string) (record.Case, record.Notice, error) {
+// findObjectableNotice finds a notice that takes objections or has taken them. The id of a notice names its case: «number.nseq».
+func (s *Service) findObjectableNotice(ctx context.Context, id string) (record.Case, record.Notice, error) {
 	notices, err := s.Cases.Reader.CaseNotices(ctx, id[:max(0, strings.LastIndexByte(id, '.'))])
 	if err != nil && procedure.AsError(err) == nil {
 		return record.Case{}, record.Notice{}, err
@@ -86,7 +86,7 @@ func (s *Service) display(ctx context.Context, id string) (record.Case, record.N
 }
 
 func (s *Service) publicNotice(ctx context.Context, in *rest.IDPath) (*rest.Reply[DisplayedNotice], error) {
-	k, n, err := s.display(ctx, in.ID)
+	k, n, err := s.findObjectableNotice(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -112,12 +112,12 @@ func (s *Service) publicNotice(ctx context.Context, in *rest.IDPath) (*rest.Repl
 }
 
 func (s *Service) objectPublicly(ctx context.Context, in *rest.IDBody[NoticeObjection]) (*rest.Reply[PublicReceipt], error) {
-	k, n, err := s.display(ctx, in.ID)
+	k, n, err := s.findObjectableNotice(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
 	call := rest.CallOf(ctx)
-	return s.raise(asResident(ctx, k.District, call.Digest), CodeOf(call.Key), k, n, procedure.ResidentOf(k.District), in.Body)
+	return s.raiseObjection(withResidentCaller(ctx, k.District, call.Digest), CodeOf(call.Key), k, n, procedure.ResidentOf(k.District), in.Body)
 }
 
 func (s *Service) takeObjection(ctx context.Context, in *rest.CaseBody[CounterObjection]) (*rest.Reply[PublicReceipt], error) {
@@ -125,7 +125,7 @@ func (s *Service) takeObjection(ctx context.Context, in *rest.CaseBody[CounterOb
 	if err != nil {
 		return nil, err
 	}
-	_, n, err := s.display(ctx, in.Body.Notice)
+	_, n, err := s.findObjectableNotice(ctx, in.Body.Notice)
 	if err != nil {
 		return nil, err
 	}
@@ -135,11 +135,11 @@ func (s *Service) takeObjection(ctx context.Context, in *rest.CaseBody[CounterOb
 	call := rest.CallOf(ctx)
 	code := CodeOf(call.Key)
 	call.Key = "r-" + idempotency.Digest("command", call.Key)[:40] // the record shows command ids, and the key gives the code
-	return s.raise(rest.WithCall(ctx, call), code, k, n, by, in.Body.NoticeObjection)
+	return s.raiseObjection(rest.WithCall(ctx, call), code, k, n, by, in.Body.NoticeObjection)
 }
 
 // raiseObjection stores and delivers an objection. Its code is stored first, and is useless until the command is stored too.
-func (s *Service) raise(ctx context.Context, code string, k record.Case, n record.Notice, by procedure.Actor, o NoticeObjection,
+func (s *Service) raiseObjection(ctx context.Context, code string, k record.Case, n record.Notice, by procedure.Actor, o NoticeObjection,
 ) (*rest.Reply[PublicReceipt], error) {
 	stored, err := s.Cases.StoredOnce(ctx, rest.CallOf(ctx), func() (*record.Command, error) {
 		switch {
@@ -152,8 +152,8 @@ func (s *Service) raise(ctx context.Context, code string, k record.Case, n recor
 				return nil, err
 			}
 		}
-		told := personal.Told(personal.Objector, o.Privacy)
-		if err := s.Residents.KeepResidentCode(ctx, idempotency.Digest(code), rest.CallOf(ctx).Key, told.Version); err != nil {
+		told := personal.NoticeVersion(personal.Objector, o.Privacy)
+		if err := s.Residents.SaveResidentCode(ctx, idempotency.Digest(code), rest.CallOf(ctx).Key, told.Version); err != nil {
 			return nil, err
 		}
 		c := procedure.Command{Case: k.Number, Action: procedure.ActObject, Actor: by, Notice: &procedure.Posted{Notice: n.ID}}
@@ -185,7 +185,7 @@ var errObjectorsCode = procedure.Errorf(procedure.NotFound, "resident.objector",
 
 // followObjection returns an objection and its reply to the objector, and nothing else of the case.
 func (s *Service) followObjection(ctx context.Context, code string) (*rest.Reply[Followed], error) {
-	id, err := s.Residents.ResidentCommand(ctx, idempotency.Digest(plainCode(code)))
+	id, err := s.Residents.ResidentCommand(ctx, idempotency.Digest(normalizeCode(code)))
 	if err != nil {
 		return nil, err
 	}
@@ -193,7 +193,7 @@ func (s *Service) followObjection(ctx context.Context, code string) (*rest.Reply
 	if err != nil {
 		return nil, err
 	}
-	k, n, err := s.display(ctx, c.Notice.Notice)
+	k, n, err := s.findObjectableNotice(ctx, c.Notice.Notice)
 	if err != nil {
 		return nil, err
 	}
@@ -208,7 +208,7 @@ func (s *Service) followObjection(ctx context.Context, code string) (*rest.Reply
 		out.Open, out.Sentence = false, "这条异议没有登记上。"+procedure.FullStop(c.Reason)
 	case i >= 0 && all[i].Answered != nil:
 		o := all[i]
-		reply, err := s.Cases.ReplyTo(ctx, o)
+		reply, err := s.Cases.LoadReplyText(ctx, o)
 		if err != nil {
 			return nil, err
 		}

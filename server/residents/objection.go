@@ -33,7 +33,7 @@ type ResidentObjection struct {
 }
 
 // availableObjection returns the objection that the resident of a case can raise now, or nil.
-func (s *Service) objection(ctx context.Context, k record.Case, d *flow.Definition) (*ResidentObjection, error) {
+func (s *Service) availableObjection(ctx context.Context, k record.Case, d *flow.Definition) (*ResidentObjection, error) {
 	if k.State.Open() && k.JoinedTo != "" && k.Suspended == nil {
 		return &ResidentObjection{FollowedAsk{k.Number, separate, "不是同一件事，或者还没有解决", true}, "提交以后，您报的事单独办理。"}, nil
 	}
@@ -48,11 +48,11 @@ func (s *Service) objection(ctx context.Context, k record.Case, d *flow.Definiti
 	if err != nil || !last.Due.After(s.Clock.Now()) {
 		return nil, err
 	}
-	return &ResidentObjection{FollowedAsk{k.Number, reopen, "没有解决，要求重办", true}, "最迟 " + s.moment(last) + "可以要求重办，查询码不变。"}, nil
+	return &ResidentObjection{FollowedAsk{k.Number, reopen, "没有解决，要求重办", true}, "最迟 " + s.formatDeadline(last) + "可以要求重办，查询码不变。"}, nil
 }
 
 // formatDeadline formats the last day of a deadline, with the time unless it ends at midnight.
-func (s *Service) moment(d calendar.Deadline) string {
+func (s *Service) formatDeadline(d calendar.Deadline) string {
 	day := d.Day.Seen(s.Clock.Now())
 	if d.Due.Equal(calendar.DateOf(d.Due).Start()) {
 		return day
@@ -62,11 +62,11 @@ func (s *Service) moment(d calendar.Deadline) string {
 
 // reopeningKey is the command id of the filing that reopens a case. Only the holder of the tracking code can compute it.
 func reopeningKey(code, number string) string {
-	return "r-" + idempotency.Digest("reopen", plainCode(code), number)[:40]
+	return "r-" + idempotency.Digest("reopen", normalizeCode(code), number)[:40]
 }
 
 // followReopenings returns the filing of the last reopening of a case, or filed if there is none.
-func (s *Service) latest(ctx context.Context, code string, filed record.Command) (record.Command, error) {
+func (s *Service) followReopenings(ctx context.Context, code string, filed record.Command) (record.Command, error) {
 	for {
 		next, err := s.Cases.Reader.Command(ctx, reopeningKey(code, filed.Case))
 		if procedure.IsNotFound(err) {
@@ -92,18 +92,18 @@ func (s *Service) reopenCase(ctx context.Context, filed record.Command, b Reside
 		return nil, err
 	}
 	s.startCase(ctx, *stored)
-	return s.followed(ctx, *stored)
+	return s.buildResidentView(ctx, *stored)
 }
 
 func (s *Service) storeReopening(ctx context.Context, filed record.Command, b ResidentAnswer) (*record.Command, error) {
-	if err := s.asked(ctx, filed, b); err != nil {
+	if err := s.checkAnswerAllowed(ctx, filed, b); err != nil {
 		return nil, err
 	}
 	kase, err := s.Cases.Reader.Case(ctx, access.Everything, filed.Case)
 	if err != nil {
 		return nil, err
 	}
-	version, old, err := s.application(ctx, kase)
+	version, old, err := s.loadVersionAndForm(ctx, kase)
 	if err != nil {
 		return nil, err
 	}
@@ -111,7 +111,7 @@ func (s *Service) storeReopening(ctx context.Context, filed record.Command, b Re
 	if err != nil {
 		return nil, err
 	}
-	if form, err = s.Cases.CopyPapers(ctx, version.Procedure, form); err != nil {
+	if form, err = s.Cases.CopyFormAttachments(ctx, version.Procedure, form); err != nil {
 		return nil, err
 	}
 	intake := withEarlierCase(version.Intake(s.Cases.FormReads), filed.Case)
@@ -152,7 +152,7 @@ func requireFirstReport(d *flow.Definition, form []byte) error {
 
 // addLeadCaseSteps adds the steps of the cases into which a case was merged, and returns the number of the one that is being handled. It
 // omits everything about their residents: numbers, titles and follow-up questions.
-func (s *Service) addLeads(ctx context.Context, out *Followed, k record.Case) (string, error) {
+func (s *Service) addLeadCaseSteps(ctx context.Context, out *Followed, k record.Case) (string, error) {
 	leads, err := s.Cases.Leads(ctx, k)
 	if err != nil || len(leads) == 0 {
 		return k.Number, err
@@ -164,7 +164,7 @@ func (s *Service) addLeads(ctx context.Context, out *Followed, k record.Case) (s
 			case callBack && t.Unfinished():
 				out.Sentence = "已经答复您，请看下面的经过。"
 			case !callBack && t.Added == "":
-				out.add(t)
+				out.addTask(t)
 			}
 		}
 	}

@@ -23,12 +23,12 @@ const uploadPrefix = "upload:"
 
 // Limits of a resident's attachments. The whole request is limited by rest.MaxFile.
 const (
-	maxPapers   = 30
-	maxPDFBytes = 10 << 20
+	maxAttachments = 30
+	maxPDFBytes    = 10 << 20
 )
 
 // sentAttachment is an uploaded file, with its field and its index in that field.
-type sentPaper struct {
+type sentAttachment struct {
 	field   flow.Field
 	at      int
 	pdf     bool
@@ -40,7 +40,7 @@ var errUnmatched = procedure.Invalidf("paper.unmatched", "上传的材料和表�
 
 // attachmentLists returns the fields of a form, and the ids in each of its file fields. It ignores malformed JSON, which the intake
 // refuses.
-func paperLists(d *flow.Definition, form []byte) (fields map[string]json.RawMessage, lists map[string][]string) {
+func attachmentLists(d *flow.Definition, form []byte) (fields map[string]json.RawMessage, lists map[string][]string) {
 	_ = json.Unmarshal(form, &fields)
 	lists = map[string][]string{}
 	for _, f := range d.Form {
@@ -52,17 +52,17 @@ func paperLists(d *flow.Definition, form []byte) (fields map[string]json.RawMess
 	return fields, lists
 }
 
-// readPapers matches uploaded files with the placeholders of a form, and checks their format and size. All residents act as one user, so
+// readAttachments matches uploaded files with the placeholders of a form, and checks their format and size. All residents act as one user, so
 // the form may name no attachment except those that the same field has in the form in force, which is nil for a filing.
-func readPapers(d *flow.Definition, form, current []byte, files []huma.FormFile) (all []sentPaper, err error) {
+func readAttachments(d *flow.Definition, form, current []byte, files []huma.FormFile) (all []sentAttachment, err error) {
 	for _, f := range files {
 		defer f.Close()
 	}
-	if len(files) > maxPapers {
-		return nil, procedure.Invalidf("paper.many", "一次最多上传 %d 个文件。页数多的，请合成一个 PDF。", maxPapers)
+	if len(files) > maxAttachments {
+		return nil, procedure.Invalidf("paper.many", "一次最多上传 %d 个文件。页数多的，请合成一个 PDF。", maxAttachments)
 	}
-	_, lists := paperLists(d, form)
-	_, kept := paperLists(d, current)
+	_, lists := attachmentLists(d, form)
+	_, kept := attachmentLists(d, current)
 	used := make([]bool, len(files))
 	for _, f := range d.Form {
 		for at, id := range lists[f.Name] {
@@ -74,7 +74,7 @@ func readPapers(d *flow.Definition, form, current []byte, files []huma.FormFile)
 			if !placeholder || err != nil || n < 0 || n >= len(files) || used[n] {
 				return nil, errUnmatched
 			}
-			paper := sentPaper{field: f, at: at}
+			paper := sentAttachment{field: f, at: at}
 			if err := paper.read(files[n]); err != nil {
 				return nil, err
 			}
@@ -87,7 +87,7 @@ func readPapers(d *flow.Definition, form, current []byte, files []huma.FormFile)
 	return all, nil
 }
 
-func (p *sentPaper) read(f huma.FormFile) (err error) {
+func (p *sentAttachment) read(f huma.FormFile) (err error) {
 	large := procedure.Invalidf("paper.large", "「%s」的第 %d 个文件太大：照片最多 5 MB、1600 万像素，PDF 最多 10 MB。", p.field.Title, p.at+1)
 	if f.Size > maxPDFBytes {
 		return large
@@ -101,19 +101,19 @@ func (p *sentPaper) read(f huma.FormFile) (err error) {
 	}
 	switch p.picture, err = picture.Read(p.content); {
 	case err != nil:
-		return p.unreadable()
+		return p.errUnreadable()
 	case len(p.content) > maxPictureBytes || p.picture.Pixels() > maxPixels:
 		return large
 	}
 	return nil
 }
 
-func (p *sentPaper) unreadable() error {
+func (p *sentAttachment) errUnreadable() error {
 	return procedure.Invalidf("paper.unreadable", "「%s」的第 %d 个文件打不开，只收照片（JPEG、PNG）和 PDF；请重新拍一张。", p.field.Title, p.at+1)
 }
 
-// storePapers stores attachments, and returns the form with their ids in place of the placeholders. The names of the files are not kept.
-func (s *Service) storePapers(ctx context.Context, d *flow.Definition, form []byte, papers []sentPaper) (_ []byte, err error) {
+// storeAttachments stores attachments, and returns the form with their ids in place of the placeholders. The names of the files are not kept.
+func (s *Service) storeAttachments(ctx context.Context, d *flow.Definition, form []byte, papers []sentAttachment) (_ []byte, err error) {
 	if len(papers) == 0 {
 		return form, nil
 	}
@@ -121,16 +121,16 @@ func (s *Service) storePapers(ctx context.Context, d *flow.Definition, form []by
 	for i, p := range papers { // all of them first: one that is refused leaves no other behind
 		if p.pdf {
 			files[i] = picture.Clean{Content: p.content, Extension: "pdf", MediaType: rest.PDF}
-		} else if files[i], err = s.clean(ctx, p.picture); rest.Refusal(err) != "" {
-			return nil, p.unreadable()
+		} else if files[i], err = s.stripMetadata(ctx, p.picture); rest.Refusal(err) != "" {
+			return nil, p.errUnreadable()
 		} else if err != nil {
 			return nil, err
 		}
 	}
-	fields, lists := paperLists(d, form)
+	fields, lists := attachmentLists(d, form)
 	for i, p := range papers {
 		title := strings.NewReplacer("/", "／", `\`, "＼").Replace(p.field.Title)
-		a, err := s.Cases.KeepFile(ctx, fmt.Sprintf("%s%d.%s", title, p.at+1, files[i].Extension), files[i].MediaType, files[i].Content)
+		a, err := s.Cases.SaveUpload(ctx, fmt.Sprintf("%s%d.%s", title, p.at+1, files[i].Extension), files[i].MediaType, files[i].Content)
 		if err != nil {
 			return nil, err
 		}

@@ -58,11 +58,11 @@ func readPictures(files []huma.FormFile) (all []picture.Picture, err error) {
 // storePictures stores pictures without their metadata.
 func (s *Service) storePictures(ctx context.Context, pictures []picture.Picture) (ids []string, err error) {
 	for i, p := range pictures {
-		c, err := s.clean(ctx, p)
+		c, err := s.stripMetadata(ctx, p)
 		if err != nil {
 			return nil, err
 		}
-		a, err := s.Cases.KeepFile(ctx, fmt.Sprintf("照片%d.%s", i+1, c.Extension), c.MediaType, c.Content)
+		a, err := s.Cases.SaveUpload(ctx, fmt.Sprintf("照片%d.%s", i+1, c.Extension), c.MediaType, c.Content)
 		if err != nil {
 			return nil, err
 		}
@@ -72,7 +72,7 @@ func (s *Service) storePictures(ctx context.Context, pictures []picture.Picture)
 }
 
 // stripMetadata re-encodes a picture without its metadata. It works on one ordinary and one large picture at a time.
-func (s *Service) clean(ctx context.Context, p picture.Picture) (picture.Clean, error) {
+func (s *Service) stripMetadata(ctx context.Context, p picture.Picture) (picture.Clean, error) {
 	slot := s.decoding
 	if p.Size() > ordinaryBytes || p.Memory() > ordinaryMemory {
 		slot = s.decodingLarge

@@ -23,11 +23,11 @@ func TestAnOrdinaryPictureDoesNotWaitForLargeOnes(t *testing.T) {
 	}
 	s := New(Deps{})
 	s.decodingLarge <- struct{}{} // somebody's large picture is being decoded
-	_, err := s.clean(t.Context(), encoded(800, 600))
+	_, err := s.stripMetadata(t.Context(), encoded(800, 600))
 	require.NoError(t, err)
 
 	gone, cancel := context.WithCancel(t.Context())
 	cancel()
-	_, err = s.clean(gone, encoded(4000, 3000))
+	_, err = s.stripMetadata(gone, encoded(4000, 3000))
 	require.ErrorIs(t, err, context.Canceled, "a large one waits, and no longer than its request")
 }

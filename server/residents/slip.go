@@ -33,7 +33,7 @@ func (s *Service) issueSlip(ctx context.Context, in *slipInput) (*rest.Reply[Res
 	if err != nil {
 		return nil, err
 	}
-	d, form, err := s.application(ctx, m.Case)
+	d, form, err := s.loadVersionAndForm(ctx, m.Case)
 	if err != nil {
 		return nil, err
 	}
@@ -42,7 +42,7 @@ func (s *Service) issueSlip(ctx context.Context, in *slipInput) (*rest.Reply[Res
 		audience = personal.Complainer
 	}
 	call := rest.CallOf(ctx)
-	slip := ResidentSlip{CodeOf(idempotency.Digest("slip", in.Number, call.User, call.Key)), s.filerNotice(d.Definition, audience), s.texted(d.Definition, form)}
+	slip := ResidentSlip{CodeOf(idempotency.Digest("slip", in.Number, call.User, call.Key)), s.privacyNotice(d.Definition, audience), s.sendsSMS(d.Definition, form)}
 	entry := record.AuditEntry{Kind: record.AuditExport, What: "打印居民查询单", Thing: in.Number}
 	return rest.ReplyOf(slip, s.Residents.ReplaceResidentCode(ctx, idempotency.Digest(slip.Code), filing.Command, slip.Notice.Version, entry))
 }

@@ -8,8 +8,8 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// textedField returns the field to whose number text messages go, or "" if none are sent.
-func (s *Service) textedField(d *flow.Definition) string {
+// smsField returns the field to whose number text messages go, or "" if none are sent.
+func (s *Service) smsField(d *flow.Definition) string {
 	if !s.SMS {
 		return ""
 	}
@@ -20,17 +20,17 @@ func (s *Service) textedField(d *flow.Definition) string {
 func (s *Service) residentFields(d *flow.Definition) []flow.Field {
 	fields := d.ResidentFields()
 	for i, f := range fields {
-		if f.Name == s.textedField(d) {
+		if f.Name == s.smsField(d) {
 			fields[i].Help = strings.TrimPrefix(strings.TrimSuffix(f.Help, "。")+"。留手机号的，编号和结果会发短信告诉您", "。")
 		}
 	}
 	return fields
 }
 
-// texted reports whether a form has a mobile number to which text messages go.
-func (s *Service) texted(d *flow.Definition, form []byte) bool {
+// sendsSMS reports whether a form has a mobile number to which text messages go.
+func (s *Service) sendsSMS(d *flow.Definition, form []byte) bool {
 	var values map[string]any
 	_ = json.Unmarshal(form, &values) // the intake has read it
-	typed, _ := values[s.textedField(d)].(string)
+	typed, _ := values[s.smsField(d)].(string)
 	return len(record.Mobiles(typed)) > 0
 }

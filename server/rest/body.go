@@ -45,11 +45,11 @@ func ReadBody(g *gin.Context, op *huma.Operation, now time.Time) (canonical []by
 		return nil, NewProblem(http.StatusBadRequest, "input.incomplete", "请求没有传完，请检查网络后重试。")
 	}
 	g.Request.Body = io.NopCloser(bytes.NewReader(raw))
-	return (&parser{body: true}).canonical(op.OperationID, raw)
+	return (&parser{body: true}).canonicalize(op.OperationID, raw)
 }
 
 // Strict validates the JSON of a form like a request body and returns its canonical form, which is the same for the same values.
-func Strict(form []byte) ([]byte, error) { return (&parser{root: "form"}).canonical("", form) }
+func Strict(form []byte) ([]byte, error) { return (&parser{root: "form"}).canonicalize("", form) }
 
 // Read timeouts of request bodies.
 const (

@@ -14,7 +14,7 @@ func Config(doc *huma.OpenAPI) huma.Config {
 		Formats:                      map[string]huma.Format{"application/json": strictFormat, "json": strictFormat},
 		DefaultFormat:                "application/json",
 		RejectUnknownQueryParameters: true,
-		Transformers:                 []huma.Transformer{translate, emptyLists},
+		Transformers:                 []huma.Transformer{translateErrors, replaceNilLists},
 	}
 }
 
@@ -43,7 +43,7 @@ func FinishDocument(doc *huma.OpenAPI) {
 	delete(schemas, "ErrorModel")
 	delete(schemas, "ErrorDetail")
 	for _, schema := range schemas {
-		neverNull(schema)
+		markListsNotNull(schema)
 	}
 	for _, item := range doc.Paths {
 		for _, op := range []*huma.Operation{item.Get, item.Post, item.Put, item.Delete} {
@@ -52,22 +52,22 @@ func FinishDocument(doc *huma.OpenAPI) {
 			}
 			for _, response := range op.Responses {
 				for _, media := range response.Content {
-					neverNull(media.Schema)
+					markListsNotNull(media.Schema)
 				}
 			}
 		}
 	}
 }
 
-func neverNull(s *huma.Schema) {
+func markListsNotNull(s *huma.Schema) {
 	if s == nil {
 		return
 	}
 	if s.Type == huma.TypeArray {
 		s.Nullable = false
 	}
-	neverNull(s.Items)
+	markListsNotNull(s.Items)
 	for _, p := range s.Properties {
-		neverNull(p)
+		markListsNotNull(p)
 	}
 }

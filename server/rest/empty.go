@@ -6,9 +6,9 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 )
 
-// emptyLists replaces nil slices with empty ones before a response is written, so that no list is null. It copies what
+// replaceNilLists replaces nil slices with empty ones before a response is written, so that no list is null. It copies what
 // it changes, because responses share memory with caches and the catalogue.
-func emptyLists(_ huma.Context, _ string, v any) (any, error) {
+func replaceNilLists(_ huma.Context, _ string, v any) (any, error) {
 	rv := reflect.ValueOf(v)
 	if !rv.IsValid() {
 		return v, nil

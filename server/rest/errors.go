@@ -117,30 +117,30 @@ func Explain(ctx context.Context, log *slog.Logger, err error) *Problem {
 			p.Errors = append(p.Errors, ProblemError(f))
 		}
 		return p
-	case errors.As(err, new(FileStoreError)) && !diskFull(err):
+	case errors.As(err, new(FileStoreError)) && !isDiskFull(err):
 		log.ErrorContext(ctx, "the file store fails", "error", err)
 		return NewProblem(http.StatusServiceUnavailable, "files.unavailable", "附件存储暂时不能用，本次操作未确认完成。请通知运维人员，以后用同一内容重试，不会重复办理。")
 	case errors.Is(err, context.DeadlineExceeded):
 		return NewProblem(http.StatusServiceUnavailable, "server.timeout", "系统繁忙，未能及时完成。请稍后用同一内容重试，不会重复办理。")
-	case diskFull(err):
+	case isDiskFull(err):
 		log.ErrorContext(ctx, "the disk is full", "error", err)
 		return NewProblem(http.StatusServiceUnavailable, "server.disk_full", "服务器的磁盘已满，本次操作未确认完成。请通知运维人员，以后用同一内容重试，不会重复办理。")
-	case unreachable(err):
+	case isDatabaseUnreachable(err):
 		log.WarnContext(ctx, "the database is not there", "error", err)
 		return NewProblem(http.StatusServiceUnavailable, "server.unavailable", "数据库暂时连接不上，本次操作未确认完成。请稍后用同一内容重试，不会重复办理。")
 	}
 	return Fault(ctx, log, err)
 }
 
-// diskFull recognises the disk-full errors of PostgreSQL (disk_full), SQLite (SQLITE_FULL) and the operating system.
-func diskFull(err error) bool {
+// isDiskFull recognises the disk-full errors of PostgreSQL (disk_full), SQLite (SQLITE_FULL) and the operating system.
+func isDiskFull(err error) bool {
 	var postgres interface{ SQLState() string }
 	var sqlite interface{ Code() int }
 	return errors.As(err, &postgres) && postgres.SQLState() == "53100" || errors.As(err, &sqlite) && sqlite.Code() == 13 || errors.Is(err, syscall.ENOSPC)
 }
 
-// unreachable reports whether an error is a transient failure to reach the database, such as during a restart.
-func unreachable(err error) bool {
+// isDatabaseUnreachable reports whether an error is a transient failure to reach the database, such as during a restart.
+func isDatabaseUnreachable(err error) bool {
 	var said interface{ SQLState() string }
 	if errors.As(err, &said) { // PostgreSQL: the operator has ended it (57P), the connection is no more (08)
 		return strings.HasPrefix(said.SQLState(), "57P") || strings.HasPrefix(said.SQLState(), "08")

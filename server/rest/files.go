@@ -16,7 +16,7 @@ func FileName(raw string) (string, error) {
 	name := strings.TrimSpace(path.Base(strings.ReplaceAll(raw, `\`, "/")))
 	const longest = 120
 	switch {
-	case name == "" || name == "/" || strings.HasPrefix(name, ".") || cleanText("", name, false) != nil:
+	case name == "" || name == "/" || strings.HasPrefix(name, ".") || checkControlCharacters("", name, false) != nil:
 		return "", errFileName
 	case len([]rune(name)) > longest:
 		return "", procedure.Invalidf("file.name", "文件名过长，至多 %d 个字。", longest)

@@ -19,9 +19,9 @@ const (
 	typeText = "text/plain"
 )
 
-// accepted maps each allowed extension to the media types that its content may have. SVG and HTML can carry script and
+// allowedTypes maps each allowed extension to the media types that its content may have. SVG and HTML can carry script and
 // are not allowed.
-var accepted = map[string][]string{
+var allowedTypes = map[string][]string{
 	".pdf":  {"application/pdf"},
 	".ofd":  {typeZIP},
 	".png":  {"image/png"},
@@ -55,7 +55,7 @@ var errFileType = procedure.Invalidf("file.type", "不接受这种文件。可�
 // content that does not match the extension.
 func FileType(name string, content []byte) (string, error) {
 	extension := strings.ToLower(path.Ext(name))
-	types, known := accepted[extension]
+	types, known := allowedTypes[extension]
 	if !known {
 		return "", errFileType
 	}
@@ -66,7 +66,7 @@ func FileType(name string, content []byte) (string, error) {
 			return t, nil
 		case !found.Is(t):
 			continue
-		case t == typeZIP && !hasPart(content, requiredEntry[extension]):
+		case t == typeZIP && !hasZipEntry(content, requiredEntry[extension]):
 			continue
 		case extension == ".ofd":
 			return typeOFD, nil
@@ -90,7 +90,7 @@ func isText(found *mimetype.MIME) bool {
 	return false
 }
 
-func hasPart(content []byte, part string) bool {
+func hasZipEntry(content []byte, part string) bool {
 	z, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
 	return err == nil && slices.ContainsFunc(z.File, func(f *zip.File) bool { return strings.TrimPrefix(f.Name, "/") == part })
 }

@@ -49,12 +49,12 @@ func ReadProxies(list []string) (Proxies, error) {
 
 // OverTLS reports whether the client uses TLS, directly or through a trusted proxy.
 func (p Proxies) OverTLS(r *http.Request) bool {
-	return r.TLS != nil || r.Header.Get("X-Forwarded-Proto") == "https" && p.forwarded(r)
+	return r.TLS != nil || r.Header.Get("X-Forwarded-Proto") == "https" && p.isTrustedPeer(r)
 }
 
 // Client returns the client's IP address, looking through trusted proxies.
 func (p Proxies) Client(r *http.Request) string {
-	if p.forwarded(r) {
+	if p.isTrustedPeer(r) {
 		if g := ginOf(r.Context()); g != nil {
 			return g.ClientIP()
 		}
@@ -67,10 +67,10 @@ func (p Proxies) Client(r *http.Request) string {
 // address. A remote one needs no warning: nobody can sign in through it.
 func (p Proxies) Unnamed(r *http.Request) (netip.Addr, bool) {
 	from, _ := Peer(r)
-	return from, from.IsLoopback() && r.Header.Get("X-Forwarded-For")+r.Header.Get("X-Forwarded-Proto") != "" && !p.forwarded(r)
+	return from, from.IsLoopback() && r.Header.Get("X-Forwarded-For")+r.Header.Get("X-Forwarded-Proto") != "" && !p.isTrustedPeer(r)
 }
 
-func (p Proxies) forwarded(r *http.Request) bool {
+func (p Proxies) isTrustedPeer(r *http.Request) bool {
 	from, ok := Peer(r)
 	return ok && slices.ContainsFunc(p, func(n netip.Prefix) bool { return n.Contains(from) })
 }

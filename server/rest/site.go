@@ -81,7 +81,7 @@ func SiteOf(ctx context.Context) Site {
 func (s Site) Mount(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		r = r.WithContext(context.WithValue(r.Context(), siteKey{}, s))
-		if s.holds(r.URL.EscapedPath()) {
+		if s.isUnderBase(r.URL.EscapedPath()) {
 			u := *r.URL
 			u.Path, u.RawPath = strings.TrimPrefix(u.Path, s.Base), strings.TrimPrefix(u.RawPath, s.Base)
 			u.Path = cmp.Or(u.Path, "/")
@@ -97,8 +97,8 @@ func (s Site) Mount(next http.Handler) http.Handler {
 	})
 }
 
-// holds reports whether there is a base and a path is at or below it.
-func (s Site) holds(path string) bool {
+// isUnderBase reports whether there is a base and a path is at or below it.
+func (s Site) isUnderBase(path string) bool {
 	return s.Base != "" && strings.HasPrefix(path+"/", s.Base+"/")
 }
 
@@ -110,7 +110,7 @@ func (s Site) Rebase(page []byte) []byte {
 	}
 	return rootLink.ReplaceAllFunc(page, func(link []byte) []byte {
 		name, path, _ := bytes.Cut(link, []byte(`"`))
-		if bytes.HasPrefix(path, []byte("//")) || s.holds(string(path)) {
+		if bytes.HasPrefix(path, []byte("//")) || s.isUnderBase(string(path)) {
 			return link
 		}
 		return slices.Concat(name, []byte(`"`+s.Base), path)

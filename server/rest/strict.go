@@ -56,7 +56,7 @@ var strictFormat = huma.Format{
 			return err
 		}
 		if generic, ok := v.(*any); ok {
-			*generic = forValidator(tree)
+			*generic = convertNumbers(tree)
 			return nil
 		}
 		if err := checkShape(tree, reflect.TypeOf(v).Elem(), "", ""); err != nil {
@@ -76,14 +76,16 @@ var strictFormat = huma.Format{
 
 // readJSON decodes JSON from a string, such as a form field, as strictly as a request body.
 func readJSON(text string, into any) error {
-	return malformed("", strictFormat.Unmarshal([]byte(text), into))
+	return asInputProblem("", strictFormat.Unmarshal([]byte(text), into))
 }
 
 // OneLine refuses a form field that has line breaks or control characters.
-func OneLine(field, text string) error { return malformed("", cleanText(field, text, false)) }
+func OneLine(field, text string) error {
+	return asInputProblem("", checkControlCharacters(field, text, false))
+}
 
 // asInputProblem converts a strictError to a problem, and returns nil and other errors unchanged.
-func malformed(operation string, err error) error {
+func asInputProblem(operation string, err error) error {
 	if err == nil {
 		return nil
 	}
@@ -109,11 +111,11 @@ type parser struct {
 	names int
 }
 
-// canonical returns a value with sorted names, without white space, with normalised texts, and with numbers as written.
-func (p *parser) canonical(operation string, data []byte) ([]byte, error) {
+// canonicalize returns a value with sorted names, without white space, with normalised texts, and with numbers as written.
+func (p *parser) canonicalize(operation string, data []byte) ([]byte, error) {
 	tree, err := p.parse(data)
 	if err != nil {
-		return nil, malformed(operation, err)
+		return nil, asInputProblem(operation, err)
 	}
 	return json.Marshal(tree)
 }
@@ -125,7 +127,7 @@ func (p *parser) parse(data []byte) (any, error) {
 	}
 	p.d = json.NewDecoder(bytes.NewReader(data))
 	p.d.UseNumber()
-	v, err := p.value(p.root, 0)
+	v, err := p.parseValue(p.root, 0)
 	if err != nil {
 		return nil, err
 	}
@@ -135,7 +137,7 @@ func (p *parser) parse(data []byte) (any, error) {
 	return v, nil
 }
 
-func (p *parser) value(path string, depth int) (any, error) {
+func (p *parser) parseValue(path string, depth int) (any, error) {
 	if depth > maxDepth {
 		return nil, &strictError{"input.depth", "", fmt.Sprintf("层级过深，至多 %d 层", maxDepth)}
 	}
@@ -146,16 +148,16 @@ func (p *parser) value(path string, depth int) (any, error) {
 	switch t := t.(type) {
 	case json.Delim:
 		if t == '[' {
-			return p.list(path, depth)
+			return p.parseList(path, depth)
 		}
-		return p.object(path, depth)
+		return p.parseObject(path, depth)
 	case string:
 		if p.body && path == "file" { // checkShape decides
 			return t, nil
 		}
 		text := normalizeField(path, t)
 		p.normalized = p.normalized || text != t
-		return text, cleanText(path, text, true)
+		return text, checkControlCharacters(path, text, true)
 	}
 	return t, nil
 }
@@ -172,19 +174,19 @@ func normalizeField(path, text string) string {
 	return procedure.NormalizeText(text)
 }
 
-func (p *parser) list(path string, depth int) (any, error) {
+func (p *parser) parseList(path string, depth int) (any, error) {
 	list := []any{}
 	for p.d.More() {
-		v, err := p.value(fmt.Sprintf("%s[%d]", path, len(list)), depth+1)
+		v, err := p.parseValue(fmt.Sprintf("%s[%d]", path, len(list)), depth+1)
 		if err != nil {
 			return nil, err
 		}
 		list = append(list, v)
 	}
-	return list, p.end(path)
+	return list, p.parseClosingDelimiter(path)
 }
 
-func (p *parser) object(path string, depth int) (any, error) {
+func (p *parser) parseObject(path string, depth int) (any, error) {
 	object := map[string]any{}
 	for p.d.More() {
 		t, err := p.d.Token()
@@ -192,7 +194,7 @@ func (p *parser) object(path string, depth int) (any, error) {
 		if err != nil || !ok {
 			return nil, &strictError{"input.malformed", path, "不是完整有效的 JSON"}
 		}
-		if err := cleanText(path, name, false); err != nil {
+		if err := checkControlCharacters(path, name, false); err != nil {
 			return nil, err
 		}
 		if _, twice := object[name]; twice {
@@ -202,16 +204,16 @@ func (p *parser) object(path string, depth int) (any, error) {
 		if p.names > maxNames {
 			return nil, &strictError{"input.too_large", "", "字段过多"}
 		}
-		v, err := p.value(childPath(path, name), depth+1)
+		v, err := p.parseValue(childPath(path, name), depth+1)
 		if err != nil {
 			return nil, err
 		}
 		object[name] = v
 	}
-	return object, p.end(path)
+	return object, p.parseClosingDelimiter(path)
 }
 
-func (p *parser) end(path string) error {
+func (p *parser) parseClosingDelimiter(path string) error {
 	if _, err := p.d.Token(); err != nil {
 		return &strictError{"input.malformed", path, "不是完整有效的 JSON"}
 	}
@@ -229,9 +231,9 @@ func childPath(path, name string) string {
 	return path + "." + name
 }
 
-// cleanText refuses control characters, which could forge a line of a log, a header or the reading order of a screen.
+// checkControlCharacters refuses control characters, which could forge a line of a log, a header or the reading order of a screen.
 // lines allows line breaks and tabulators.
-func cleanText(path, s string, lines bool) error {
+func checkControlCharacters(path, s string, lines bool) error {
 	for _, r := range s {
 		switch {
 		case lines && (r == '\n' || r == '\t'):
@@ -249,15 +251,15 @@ func cleanText(path, s string, lines bool) error {
 
 // convertNumbers converts the numbers in a parsed value to the types that huma's validator knows. Only the validator sees the result: the
 // typed value is decoded from the text.
-func forValidator(tree any) any {
+func convertNumbers(tree any) any {
 	switch v := tree.(type) {
 	case map[string]any:
 		for name := range v {
-			v[name] = forValidator(v[name])
+			v[name] = convertNumbers(v[name])
 		}
 	case []any:
 		for i := range v {
-			v[i] = forValidator(v[i])
+			v[i] = convertNumbers(v[i])
 		}
 	case json.Number:
 		if n, err := v.Int64(); err == nil {
@@ -296,7 +298,7 @@ func checkShape(tree any, t reflect.Type, path string, tag reflect.StructTag) er
 			return &strictError{"input.short", path, "不能是空的"}
 		}
 		if t.Kind() == reflect.String && tag.Get("text") != "file" {
-			return cleanText(path, v, tag.Get("text") == "lines")
+			return checkControlCharacters(path, v, tag.Get("text") == "lines")
 		}
 	case []any:
 		if t.Kind() == reflect.Slice || t.Kind() == reflect.Array {
@@ -310,7 +312,7 @@ func checkShape(tree any, t reflect.Type, path string, tag reflect.StructTag) er
 		if t.Kind() != reflect.Struct {
 			return nil // json.Unmarshal judges
 		}
-		fields := fieldsOf(t)
+		fields := jsonFields(t)
 		for name := range v {
 			f, known := fields[name]
 			if !known {
@@ -325,11 +327,11 @@ func checkShape(tree any, t reflect.Type, path string, tag reflect.StructTag) er
 }
 
 // jsonFieldCache caches jsonFields by type. The types are those of the API, so there are few.
-var shapes sync.Map
+var jsonFieldCache sync.Map
 
 // jsonFields returns the fields of a struct by JSON name, including those of embedded structs.
-func fieldsOf(t reflect.Type) map[string]reflect.StructField {
-	if fields, ok := shapes.Load(t); ok {
+func jsonFields(t reflect.Type) map[string]reflect.StructField {
+	if fields, ok := jsonFieldCache.Load(t); ok {
 		return fields.(map[string]reflect.StructField)
 	}
 	fields := map[string]reflect.StructField{}
@@ -342,6 +344,6 @@ func fieldsOf(t reflect.Type) map[string]reflect.StructField {
 			fields[cmp.Or(name, f.Name)] = f
 		}
 	}
-	shapes.Store(t, fields)
+	jsonFieldCache.Store(t, fields)
 	return fields
 }

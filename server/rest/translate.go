@@ -47,8 +47,8 @@ var phrases = []phrase{
 	{regexp.MustCompile(`^expected object$`), "input.type", "应为一组字段"},
 }
 
-// inChinese translates one message; a message that is not in the table is hidden, since it could show internals.
-func inChinese(message string) (code, text string) {
+// translateMessage translates one message; a message that is not in the table is hidden, since it could show internals.
+func translateMessage(message string) (code, text string) {
 	for _, p := range phrases {
 		found := p.english.FindStringSubmatch(message)
 		if found == nil {
@@ -63,8 +63,8 @@ func inChinese(message string) (code, text string) {
 	return "input.invalid", "填写不符合要求"
 }
 
-// translate turns huma's own errors into problems: in Chinese, with codes, and without echoing the input.
-func translate(hc huma.Context, _ string, v any) (any, error) {
+// translateErrors turns huma's own errors into problems: in Chinese, with codes, and without echoing the input.
+func translateErrors(hc huma.Context, _ string, v any) (any, error) {
 	model, ok := v.(*huma.ErrorModel)
 	if !ok {
 		return v, nil
@@ -115,6 +115,6 @@ func translateDetail(e *huma.ErrorDetail) ProblemError {
 	if missingProperty.MatchString(e.Message) {
 		location += "." + strings.Fields(e.Message)[3]
 	}
-	code, text := inChinese(e.Message)
+	code, text := translateMessage(e.Message)
 	return ProblemError{Path: strings.TrimPrefix(location, "body."), Code: code, Message: text}
 }

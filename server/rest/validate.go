@@ -25,7 +25,7 @@ func FieldErrors(in any) (map[string]string, error) {
 		if !errors.As(err, &detail) {
 			return nil, err
 		}
-		_, wrong[detail.Location] = inChinese(detail.Message)
+		_, wrong[detail.Location] = translateMessage(detail.Message)
 	}
 	return wrong, nil
 }

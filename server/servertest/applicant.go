@@ -22,5 +22,5 @@ func (w *World) AskedToCorrect() {
 	filed := Read[cases.FilingResult](w.T, w.As("director").Do(http.MethodPost, "/cases", Object{"kind": "xw-report", "form": json.RawMessage(LampForm)}))
 	w.OpenTask(filed.Number, procedure.Opened{Task: "t1", Stage: "callback",
 		Options: []procedure.Option{{Answer: "submit", Effect: procedure.Forward, Resident: "提交补正", Applicant: true}}})
-	require.NoError(w.T, w.KeepResidentCode(w.T.Context(), idempotency.Digest(residents.CodeOf(LampKey)), filed.Command, 1))
+	require.NoError(w.T, w.SaveResidentCode(w.T.Context(), idempotency.Digest(residents.CodeOf(LampKey)), filed.Command, 1))
 }

@@ -39,7 +39,7 @@ type obliging struct{}
 
 func (obliging) Begin(a sso.Attempt) (string, error) { return a.Back, nil }
 
-func (obliging) Leave(_, back string) (string, error) { return back, nil }
+func (obliging) LogoutURL(_, back string) (string, error) { return back, nil }
 
 func (o obliging) Finish(ctx context.Context, _ sso.Attempt, _, code string) (sso.Identity, error) {
 	return o.Left(ctx, code)

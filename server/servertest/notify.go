@@ -38,7 +38,7 @@ func (w *World) notifying() notifyapi.Notifying {
 // Chooses sets a user's notification channel.
 func (w *World) Chooses(login string, ch notify.Channel) {
 	w.T.Helper()
-	c := notify.Usual()
+	c := notify.DefaultQuietHours()
 	c.Channels = []notify.Channel{ch}
 	switch ch {
 	case notify.Webhook:
@@ -59,7 +59,7 @@ func (w *World) Urged(login, number, source string) {
 // Tells is Urged for any holder.
 func (w *World) Tells(to procedure.Holder, number, source string) {
 	w.T.Helper()
-	require.NoError(w.T, w.Tell(w.T.Context(), []notify.Message{{
+	require.NoError(w.T, w.QueueMessages(w.T.Context(), []notify.Message{{
 		Source: source, To: to, Kind: notify.Urged, At: w.Now, Case: number, Title: "摸底登记", Task: w.TaskID, TaskTitle: "会审", From: "示例-钱二",
 	}}))
 	_, err := w.FanOut(w.T.Context(), notify.Tick{Engine: w.Now, Case: w.Now})

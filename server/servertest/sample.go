@@ -101,7 +101,7 @@ var sampleTown = storetest.Template{Fill: func(ctx context.Context, s *stores.St
 	if err := town.Fill(ctx, s); err != nil {
 		return err
 	}
-	if err := s.SealWith(ctx, storetest.SealKey); err != nil {
+	if err := s.EncryptWith(ctx, storetest.SealKey); err != nil {
 		return err
 	}
 	return fileSample(ctx, s, Config{Case: SampleCase(), Task: SampleTask()})

@@ -95,7 +95,7 @@ func (w *World) open(database *storetest.Template, c Config) {
 		names[p.Kind] = p.Name
 	}
 	w.Store = database.Copy(w.T, store.Options{Now: w.engineTime, Kinds: names, Intakes: maps.Clone(c.Intakes)})
-	require.NoError(w.T, w.SealWith(w.T.Context(), storetest.SealKey))
+	require.NoError(w.T, w.EncryptWith(w.T.Context(), storetest.SealKey))
 	w.Engine.store = w.Store
 	w.reader.Reader = w.Store.Reader()
 	w.assemble(c)

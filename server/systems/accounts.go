@@ -21,7 +21,7 @@ const defaultPerMinute = 300
 var errNoAccount = procedure.Errorf(procedure.NotFound, "service.not_found", "没有这个对接系统。")
 
 // findOfficerPost returns the user's post in one of the roles whose area contains the account.
-func officer(who *access.Principal, a record.ServiceAccount, roles ...procedure.Role) (post record.Post, ok bool) {
+func findOfficerPost(who *access.Principal, a record.ServiceAccount, roles ...procedure.Role) (post record.Post, ok bool) {
 	for _, in := range who.InEachPost() {
 		if slices.Contains(roles, in.Active.Role) && strings.HasPrefix(a.Path, in.Area) {
 			return in.Active, true
@@ -30,8 +30,8 @@ func officer(who *access.Principal, a record.ServiceAccount, roles ...procedure.
 	return post, false
 }
 
-// inOffice reports whether a person is enabled and holds a post in the area of an account today.
-func (s *Service) inOffice(ctx context.Context, login string, a record.ServiceAccount) (bool, error) {
+// isInOffice reports whether a person is enabled and holds a post in the area of an account today.
+func (s *Service) isInOffice(ctx context.Context, login string, a record.ServiceAccount) (bool, error) {
 	person, err := s.Access.Account(ctx, login)
 	if procedure.AsError(err) != nil {
 		return false, nil
@@ -46,8 +46,8 @@ func (s *Service) inOffice(ctx context.Context, login string, a record.ServiceAc
 
 // isStillResponsible reports whether an account's responsible person still holds a post in its unit, or else works in all the units held
 // when an administrator last saved the account.
-func (s *Service) stillResponsible(ctx context.Context, a record.ServiceAccount) (bool, error) {
-	if serves, err := s.inOffice(ctx, a.Responsible, a); err != nil || !serves {
+func (s *Service) isStillResponsible(ctx context.Context, a record.ServiceAccount) (bool, error) {
+	if serves, err := s.isInOffice(ctx, a.Responsible, a); err != nil || !serves {
 		return false, err
 	}
 	person, err := s.Access.Account(ctx, a.Responsible)
@@ -63,13 +63,13 @@ func (s *Service) stillResponsible(ctx context.Context, a record.ServiceAccount)
 func (s *Service) rights(ctx context.Context, a record.ServiceAccount) (may ServiceRights, sees bool, err error) {
 	who := access.From(ctx)
 	if who.User.ID == a.Responsible {
-		if may.Issue, err = s.stillResponsible(ctx, a); err != nil {
+		if may.Issue, err = s.isStillResponsible(ctx, a); err != nil {
 			return may, false, err
 		}
 	}
-	_, may.Change = officer(who, a, procedure.Admin)
-	_, operator := officer(who, a, procedure.Operator)
-	_, auditor := officer(who, a, procedure.Auditor)
+	_, may.Change = findOfficerPost(who, a, procedure.Admin)
+	_, operator := findOfficerPost(who, a, procedure.Operator)
+	_, auditor := findOfficerPost(who, a, procedure.Auditor)
 	may.Subscribe = may.Issue || may.Change
 	may.Operate = may.Subscribe || operator
 	return may, may.Operate || auditor, nil
@@ -77,8 +77,8 @@ func (s *Service) rights(ctx context.Context, a record.ServiceAccount) (may Serv
 
 // right selects one of ServiceRights, and describes its holders for a refusal.
 type right struct {
-	in  func(ServiceRights) bool
-	who string
+	isGranted func(ServiceRights) bool
+	who       string
 }
 
 var (
@@ -89,8 +89,8 @@ var (
 	toOperate   = right{func(r ServiceRights) bool { return r.Operate }, "它的负责人、系统管理员或者运行监控"}
 )
 
-// account returns an account on which the session has a right, and a context in the post that the audit log should name.
-func (s *Service) account(ctx context.Context, code string, need right) (context.Context, record.ServiceAccount, error) {
+// authorizeAccount returns an account on which the session has a right, and a context in the post that the audit log should name.
+func (s *Service) authorizeAccount(ctx context.Context, code string, need right) (context.Context, record.ServiceAccount, error) {
 	a, err := s.Store.ServiceAccount(ctx, code)
 	if err != nil {
 		return ctx, a, err
@@ -101,10 +101,10 @@ func (s *Service) account(ctx context.Context, code string, need right) (context
 		return ctx, a, err
 	case !sees:
 		return ctx, a, errNoAccount
-	case !need.in(may):
+	case !need.isGranted(may):
 		return ctx, a, procedure.Errorf(procedure.Forbidden, "auth.forbidden", "「%s」的这项操作只能由%s办理。", a.Name, need.who)
 	}
-	if post, ok := officer(access.From(ctx), a, procedure.Admin, procedure.Operator); ok {
+	if post, ok := findOfficerPost(access.From(ctx), a, procedure.Admin, procedure.Operator); ok {
 		ctx = access.Prefer(ctx, access.PostID(post.ID))
 	}
 	return ctx, a, nil
@@ -115,8 +115,8 @@ func (s *Service) list(ctx context.Context, _ *rest.None) (*rest.Reply[ServiceAc
 	out := ServiceAccounts{Items: []ServiceAccountView{}, Procedures: []ServiceProcedure{}, MayCreate: who.Has(procedure.Admin), Events: events.Kinds(),
 		Webhooks: s.Hosts.Any()}
 	for _, p := range s.Cases.Catalog() {
-		near := func(in *access.Principal) bool { return p.Offered(cmp.Or(in.District, p.District)) }
-		if p.TakesSystems() && slices.ContainsFunc(who.InEachPost(), near) {
+		near := func(in *access.Principal) bool { return p.IsOfferedIn(cmp.Or(in.District, p.District)) }
+		if p.AllowsServiceAccounts() && slices.ContainsFunc(who.InEachPost(), near) {
 			out.Procedures = append(out.Procedures, ServiceProcedure{p.Kind, p.Name})
 		}
 	}
@@ -147,22 +147,22 @@ func (s *Service) create(ctx context.Context, in *rest.Body[NewServiceAccount]) 
 	if !procedure.ValidServiceCode(code) {
 		return nil, procedure.Invalidf("service.code", "代码用 2 至 32 个小写字母、数字或连字符，以字母开头，如 hotline。")
 	}
-	a := in.Body.applied(record.ServiceAccount{Code: code})
+	a := in.Body.applyTo(record.ServiceAccount{Code: code})
 	if err := s.checkGrant(ctx, record.ServiceAccount{}, a); err != nil {
 		return nil, err
 	}
 	if err := s.Store.CreateServiceAccount(ctx, a); err != nil {
 		return nil, err
 	}
-	return s.saved(ctx, code)
+	return s.finishAccountChange(ctx, code)
 }
 
 func (s *Service) change(ctx context.Context, in *accountInput[ServiceChange]) (*rest.Reply[record.ServiceAccount], error) {
-	ctx, old, err := s.account(ctx, in.Code, toChange)
+	ctx, old, err := s.authorizeAccount(ctx, in.Code, toChange)
 	if err != nil {
 		return nil, err
 	}
-	a := in.Body.applied(old)
+	a := in.Body.applyTo(old)
 	a.Disabled, a.Revision = in.Body.Disabled, in.Body.Revision
 	if !a.Disabled || !sameGrant(old, a) { // to disable must always work, whatever has become of its unit and its people
 		if err := s.checkGrant(ctx, old, a); err != nil {
@@ -172,22 +172,22 @@ func (s *Service) change(ctx context.Context, in *accountInput[ServiceChange]) (
 	if err := s.Store.ChangeServiceAccount(ctx, a); err != nil {
 		return nil, err
 	}
-	return s.saved(ctx, a.Code)
+	return s.finishAccountChange(ctx, a.Code)
 }
 
 // finishAccountChange returns a saved account. First it has its open tasks rechecked, which may have lost or regained their holder, and
 // reminds its responsible person of what needs attention.
-func (s *Service) saved(ctx context.Context, code string) (*rest.Reply[record.ServiceAccount], error) {
+func (s *Service) finishAccountChange(ctx context.Context, code string) (*rest.Reply[record.ServiceAccount], error) {
 	s.Cases.StaffChanged(ctx)
 	a, err := s.Store.ServiceAccount(ctx, code)
 	if err != nil {
 		return nil, err
 	}
-	s.remindNow(ctx, a)
+	s.remindOrLog(ctx, a)
 	return rest.Answer(a), nil
 }
 
-func (in ServiceSettings) applied(a record.ServiceAccount) record.ServiceAccount {
+func (in ServiceSettings) applyTo(a record.ServiceAccount) record.ServiceAccount {
 	a.Name, a.Unit, a.Responsible = strings.TrimSpace(in.Name), in.Unit, strings.TrimSpace(in.Responsible)
 	a.Scopes, a.Kinds = slices.Compact(slices.Sorted(slices.Values(in.Scopes))), slices.Compact(slices.Sorted(slices.Values(in.Kinds)))
 	a.PerMinute = cmp.Or(in.PerMinute, a.PerMinute, defaultPerMinute)
@@ -226,23 +226,23 @@ func (s *Service) checkGrant(ctx context.Context, old, a record.ServiceAccount) 
 		if !known || p.Retired || p.District != "" && p.District != a.District {
 			return procedure.Invalidf("service.kinds", "本区没有代码为 %.64s 的事项，或者它已经停用。", kind)
 		}
-		if no := cases.FitsSystem(p, unit); no != nil {
+		if no := cases.CheckSystemUnit(p, unit); no != nil {
 			return procedure.Invalidf("service.kinds", "%s", no.Message)
 		}
 	}
-	if serves, err := s.inOffice(ctx, a.Responsible, a); err != nil || !serves {
+	if serves, err := s.isInOffice(ctx, a.Responsible, a); err != nil || !serves {
 		return cmp.Or[error](err, procedure.Invalidf("service.responsible", "负责人须是本区在任的工作人员，账号没有停用。"))
 	}
 	if err := s.requireOtherHolder(ctx, old, a); err != nil {
 		return err
 	}
-	if err := s.requireOwnName(ctx, a); err != nil {
+	if err := s.requireUniqueName(ctx, a); err != nil {
 		return err
 	}
 	return s.Auth.RequireProof(ctx)
 }
 
-func (s *Service) requireOwnName(ctx context.Context, a record.ServiceAccount) error {
+func (s *Service) requireUniqueName(ctx context.Context, a record.ServiceAccount) error {
 	all, err := s.Store.ServiceAccounts(ctx, "")
 	if slices.ContainsFunc(all, func(o record.ServiceAccount) bool {
 		return o.Code != a.Code && o.District == a.District && strings.EqualFold(o.Name, a.Name)

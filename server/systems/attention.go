@@ -41,7 +41,7 @@ func (s *Service) inspect(ctx context.Context, a record.ServiceAccount) (Service
 	tokens, err1 := s.Store.ServiceTokens(ctx, a.Code)
 	subscriptions, err2 := s.Store.Subscriptions(ctx, a.Code)
 	troubles, err3 := s.Store.PushTroubles(ctx)
-	serves, err4 := s.stillResponsible(ctx, a)
+	serves, err4 := s.isStillResponsible(ctx, a)
 	own := record.Scope{{Holders: []procedure.Holder{{User: a.User()}}}}
 	tasks, err5 := s.Store.Counts(ctx, own, s.Clock.Today())
 	if err := errors.Join(err1, err2, err3, err4, err5); err != nil {
@@ -161,7 +161,7 @@ func (s *Service) Chores(ctx context.Context) error {
 }
 
 // remindOrLog sends an account's reminders and only logs an error, so that the change before it succeeds. Chores tries again.
-func (s *Service) remindNow(ctx context.Context, a record.ServiceAccount) {
+func (s *Service) remindOrLog(ctx context.Context, a record.ServiceAccount) {
 	if err := s.remind(ctx, a); err != nil {
 		s.Logger.WarnContext(ctx, "the responsible person is not told yet", "error", err)
 	}
@@ -179,7 +179,7 @@ func (s *Service) remind(ctx context.Context, a record.ServiceAccount) error {
 	if len(messages) == 0 {
 		return err
 	}
-	return s.Store.Tell(ctx, messages)
+	return s.Store.QueueMessages(ctx, messages)
 }
 
 // detector finds the incidents of service accounts.

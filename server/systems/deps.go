@@ -62,8 +62,8 @@ type Store interface {
 	ClearPushes(ctx context.Context, before time.Time) error
 
 	Counts(ctx context.Context, scope record.Scope, today string) (record.Counts, error)
-	// Tell adds messages to the outbox. It is idempotent by source and holder.
-	Tell(ctx context.Context, list []notify.Message) error
+	// QueueMessages adds messages to the outbox. It is idempotent by source and holder.
+	QueueMessages(ctx context.Context, list []notify.Message) error
 }
 
 // Service holds the handlers.
@@ -102,7 +102,7 @@ const (
 func (s *Service) routes() []rest.Route {
 	const account, subscription = "/service-accounts/{code}", "/service-accounts/{code}/subscriptions/{id}"
 	return []rest.Route{
-		rest.Get("/events", "events", access.Sees, "办件事件", rest.Bind(s.feed)).ForSystems(record.Scopes()...).
+		rest.Get("/events", "events", access.Sees, "办件事件", rest.Bind(s.readFeed)).ForSystems(record.Scopes()...).
 			Described("先发生的在前。把 next 作为下一次的 after，就不会遗漏；more 为真时马上再读，否则过几秒再读。"),
 
 		rest.Get("/service-accounts", "serviceAccounts", access.Sees, "对接系统", rest.Bind(s.list)).
@@ -122,7 +122,7 @@ func (s *Service) routes() []rest.Route {
 		rest.Post(subscription+"/secret", "rotateSecret", access.Sees, "更换签名密钥", rest.Bind(s.rotateSecret)).WithoutKey().
 			Described("此后 24 小时，每次推送带新旧两个签名。"),
 		rest.Post(subscription+"/ping", "pingSubscription", access.Sees, "发送测试事件", rest.Once(s.ping)),
-		rest.Get(subscription+"/deliveries", "pushes", access.Sees, "推送记录", rest.Bind(s.pushes)),
+		rest.Get(subscription+"/deliveries", "pushes", access.Sees, "推送记录", rest.Bind(s.listPushes)),
 		rest.Post(subscription+"/resend", "resendPushes", access.Sees, "重发事件", rest.Once(s.resend)),
 	}
 }

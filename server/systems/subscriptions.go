@@ -16,7 +16,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-func (s *Service) feed(ctx context.Context, in *feedInput) (*rest.Reply[FeedPage], error) {
+func (s *Service) readFeed(ctx context.Context, in *feedInput) (*rest.Reply[FeedPage], error) {
 	q := events.Query{Case: in.Case, Limit: in.Limit}
 	for _, t := range in.Types {
 		q.Types = append(q.Types, procedure.EventType(t))
@@ -25,14 +25,14 @@ func (s *Service) feed(ctx context.Context, in *feedInput) (*rest.Reply[FeedPage
 	if err != nil {
 		return nil, err
 	}
-	if q.After, err = s.position(ctx, in.After); err != nil {
+	if q.After, err = s.parseCursor(ctx, in.After); err != nil {
 		return nil, err
 	}
 	b, err := events.Read(ctx, s.Store, access.From(ctx), q)
 	return rest.Answer(FeedPage{Items: b.Events, Next: strconv.FormatInt(b.Next, 10), More: b.More}), err
 }
 
-func (s *Service) position(ctx context.Context, cursor string) (int64, error) {
+func (s *Service) parseCursor(ctx context.Context, cursor string) (int64, error) {
 	if cursor == "now" {
 		return s.Store.LastChange(ctx)
 	}
@@ -45,7 +45,7 @@ func (s *Service) position(ctx context.Context, cursor string) (int64, error) {
 
 func checkTypes(types []procedure.EventType) error {
 	for _, t := range types {
-		if !events.Known(t) {
+		if !events.IsKnownType(t) {
 			var known []string
 			for _, k := range events.Kinds() {
 				known = append(known, string(k.Type))
@@ -72,7 +72,7 @@ func (s *Service) checkReceiver(address string) error {
 }
 
 func (s *Service) subscribe(ctx context.Context, in *accountInput[NewSubscription]) (*rest.Reply[SubscriptionSecret], error) {
-	ctx, a, err := s.account(ctx, in.Code, toSubscribe)
+	ctx, a, err := s.authorizeAccount(ctx, in.Code, toSubscribe)
 	if err != nil {
 		return nil, err
 	}
@@ -91,7 +91,7 @@ func (s *Service) subscribe(ctx context.Context, in *accountInput[NewSubscriptio
 }
 
 func (s *Service) changeSubscription(ctx context.Context, in *partInput[SubscriptionChange]) (*rest.Done, error) {
-	ctx, a, err := s.account(ctx, in.Code, toSubscribe)
+	ctx, a, err := s.authorizeAccount(ctx, in.Code, toSubscribe)
 	if err != nil {
 		return nil, err
 	}
@@ -124,7 +124,7 @@ func (s *Service) changeSubscription(ctx context.Context, in *partInput[Subscrip
 }
 
 func (s *Service) unsubscribe(ctx context.Context, in *PartPath) (*rest.Done, error) {
-	ctx, a, err := s.account(ctx, in.Code, toSubscribe)
+	ctx, a, err := s.authorizeAccount(ctx, in.Code, toSubscribe)
 	if err != nil {
 		return nil, err
 	}
@@ -132,7 +132,7 @@ func (s *Service) unsubscribe(ctx context.Context, in *PartPath) (*rest.Done, er
 }
 
 func (s *Service) rotateSecret(ctx context.Context, in *PartPath) (*rest.Reply[SubscriptionSecret], error) {
-	ctx, a, err := s.account(ctx, in.Code, toSubscribe)
+	ctx, a, err := s.authorizeAccount(ctx, in.Code, toSubscribe)
 	if err != nil {
 		return nil, err
 	}
@@ -147,8 +147,8 @@ func (s *Service) rotateSecret(ctx context.Context, in *PartPath) (*rest.Reply[S
 
 // authorizeSending authorises a request that sends to a subscription, and refuses if the account is disabled or the subscription is not
 // active.
-func (s *Service) served(ctx context.Context, in PartPath) (context.Context, error) {
-	ctx, a, err := s.account(ctx, in.Code, toOperate)
+func (s *Service) authorizeSending(ctx context.Context, in PartPath) (context.Context, error) {
+	ctx, a, err := s.authorizeAccount(ctx, in.Code, toOperate)
 	if err != nil {
 		return ctx, err
 	}
@@ -165,7 +165,7 @@ func (s *Service) served(ctx context.Context, in PartPath) (context.Context, err
 }
 
 func (s *Service) ping(ctx context.Context, in *PartPath) (*rest.Done, error) {
-	ctx, err := s.served(ctx, *in)
+	ctx, err := s.authorizeSending(ctx, *in)
 	if err != nil {
 		return nil, err
 	}
@@ -179,7 +179,7 @@ func (s *Service) ping(ctx context.Context, in *PartPath) (*rest.Done, error) {
 }
 
 func (s *Service) resend(ctx context.Context, in *partInput[Resend]) (*rest.Reply[Resent], error) {
-	ctx, err := s.served(ctx, in.PartPath)
+	ctx, err := s.authorizeSending(ctx, in.PartPath)
 	if err != nil {
 		return nil, err
 	}
@@ -187,8 +187,8 @@ func (s *Service) resend(ctx context.Context, in *partInput[Resend]) (*rest.Repl
 	return rest.Answer(Resent{n}), err
 }
 
-func (s *Service) pushes(ctx context.Context, in *pushesInput) (*rest.Reply[record.Page[record.Push]], error) {
-	ctx, a, err := s.account(ctx, in.Code, toSee)
+func (s *Service) listPushes(ctx context.Context, in *pushesInput) (*rest.Reply[record.Page[record.Push]], error) {
+	ctx, a, err := s.authorizeAccount(ctx, in.Code, toSee)
 	if err != nil {
 		return nil, err
 	}
@@ -199,12 +199,12 @@ func (s *Service) pushes(ctx context.Context, in *pushesInput) (*rest.Reply[reco
 	if err != nil {
 		return nil, err
 	}
-	return rest.Answer(page), s.hideUnseen(ctx, page.Items)
+	return rest.Answer(page), s.hideInvisibleCases(ctx, page.Items)
 }
 
 // hideInvisibleCases clears the bodies of pushes about cases that the session may not see: the responsible person may see less than the
 // account.
-func (s *Service) hideUnseen(ctx context.Context, pushes []record.Push) error {
+func (s *Service) hideInvisibleCases(ctx context.Context, pushes []record.Push) error {
 	var numbers []string
 	for _, p := range pushes {
 		numbers = append(numbers, p.Case)

@@ -279,7 +279,7 @@ func TestTheFeedHasEveryEventOnceInOrder(t *testing.T) {
 	w.AppendScript(script)
 
 	got, end := read(city, now, "")
-	want := slices.DeleteFunc(slices.Clone(script.Events), func(e procedure.Event) bool { return !events.Known(e.Type) })
+	want := slices.DeleteFunc(slices.Clone(script.Events), func(e procedure.Event) bool { return !events.IsKnownType(e.Type) })
 	require.Len(t, got, len(want))
 	for i, e := range got {
 		require.Equal(t, want[i].Seq, e.Data.Seq)

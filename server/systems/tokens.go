@@ -17,7 +17,7 @@ const (
 )
 
 func (s *Service) issueToken(ctx context.Context, in *accountInput[NewToken]) (*rest.Reply[IssuedToken], error) {
-	ctx, a, err := s.account(ctx, in.Code, toIssue)
+	ctx, a, err := s.authorizeAccount(ctx, in.Code, toIssue)
 	if err != nil {
 		return nil, err
 	}
@@ -43,13 +43,13 @@ func (s *Service) issueToken(ctx context.Context, in *accountInput[NewToken]) (*
 }
 
 func (s *Service) revokeToken(ctx context.Context, in *PartPath) (*rest.Done, error) {
-	ctx, a, err := s.account(ctx, in.Code, toOperate)
+	ctx, a, err := s.authorizeAccount(ctx, in.Code, toOperate)
 	if err != nil {
 		return nil, err
 	}
 	if err := s.Store.RevokeServiceToken(ctx, a.Code, in.ID, s.Clock.Engine()); err != nil {
 		return nil, err
 	}
-	s.remindNow(ctx, a)
+	s.remindOrLog(ctx, a)
 	return &rest.Done{}, nil
 }

@@ -44,7 +44,7 @@ func New(d Deps) *Service { return &Service{d} }
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
 	m := module.Module{Name: "workplace", Detectors: []ops.Detector{detector{s.Link}}, Routes: []rest.Route{
-		rest.Get("/workplace", "workplace", policy.Policy{Who: policy.InRole, Roles: access.Watchers}, "企业微信或钉钉的用量和故障", rest.Bind(s.status)),
+		rest.Get("/workplace", "workplace", policy.Policy{Who: policy.InRole, Roles: access.Watchers}, "企业微信或钉钉的用量和故障", rest.Bind(s.getStatus)),
 		rest.Post("/workplace/directory", "readDirectory", access.Administers, "读取企业微信或钉钉的通讯录", rest.Bind(s.readDirectory)).WithoutKey().
 			Described("每次读一部分。把回答里的 pending 再发来，直到它是空的。"),
 		rest.Post("/workplace/staff", "directoryTable", access.Administers, "把通讯录整理成人员表", rest.Bind(s.directoryTable)).WithoutKey().
@@ -58,12 +58,12 @@ func (s *Service) Module() module.Module {
 	followUp := func(ctx context.Context) error { return s.Link.FollowUp(ctx, s.Clock.Today()) }
 	m.Jobs = []jobs.Job{{Name: "workplace", Title: "核对" + s.Link.Vendor().Title() + "的消息和待办", Every: workplace.FollowEvery, Run: followUp}}
 	if s.Verification != "" {
-		m.Pages = []rest.Page{{Name: "workplace", Prefix: "/WW_verify_" + s.Verification + ".txt", Handler: http.HandlerFunc(s.verify)}}
+		m.Pages = []rest.Page{{Name: "workplace", Prefix: "/WW_verify_" + s.Verification + ".txt", Handler: http.HandlerFunc(s.serveVerificationFile)}}
 	}
 	return m
 }
 
-func (s *Service) verify(w http.ResponseWriter, _ *http.Request) {
+func (s *Service) serveVerificationFile(w http.ResponseWriter, _ *http.Request) {
 	w.Header().Set("Content-Type", "text/plain; charset=utf-8")
 	_, _ = io.WriteString(w, s.Verification) // the vendor asks again
 }
@@ -76,7 +76,7 @@ type WorkplaceStatus struct {
 	Troubles []string `json:"troubles"`
 }
 
-func (s *Service) status(ctx context.Context, _ *rest.None) (*rest.Reply[WorkplaceStatus], error) {
+func (s *Service) getStatus(ctx context.Context, _ *rest.None) (*rest.Reply[WorkplaceStatus], error) {
 	v := WorkplaceStatus{Troubles: []string{}}
 	if s.Link == nil {
 		return rest.Answer(v), nil

@@ -44,7 +44,7 @@ func (s *Service) readDirectory(ctx context.Context, in *rest.Body[DirectoryStep
 	if len(pending) == 0 {
 		roots, err := app.Roots(ctx)
 		if err != nil {
-			return nil, unread(err)
+			return nil, errDirectoryUnread(err)
 		}
 		read := record.AuditEntry{Kind: record.AuditAccount, What: "读取" + app.Vendor().Title() + "通讯录"}
 		return rest.Answer(DirectoryPart{Members: []workplace.Member{}, Pending: roots}), s.Audit.WriteAudit(ctx, read)
@@ -59,12 +59,12 @@ func (s *Service) readDirectory(ctx context.Context, in *rest.Body[DirectoryStep
 		})
 	}
 	if err := reads.Wait(); err != nil {
-		return nil, unread(err)
+		return nil, errDirectoryUnread(err)
 	}
 	return rest.Answer(DirectoryPart{Members: slices.Concat(members...), Pending: slices.Concat(below...)}), nil
 }
 
-func unread(err error) error {
+func errDirectoryUnread(err error) error {
 	return procedure.Conflictf("workplace.directory", "通讯录没有读完，什么都没有改动：%s。", err)
 }
 
@@ -86,7 +86,7 @@ func (s *Service) directoryTable(ctx context.Context, in *tableInput) (*rest.Rep
 	if json.Unmarshal(content, &members) != nil {
 		return nil, procedure.Invalidf("workplace.members", "这不是从通讯录读到的内容，请重新读取。")
 	}
-	known, err := staff.Know(ctx, s.Reader, access.From(ctx).Area, s.Clock.Today())
+	known, err := staff.LoadKnown(ctx, s.Reader, access.From(ctx).Area, s.Clock.Today())
 	if err != nil {
 		return nil, err
 	}

@@ -33,7 +33,7 @@ func (b *Bulk) Row(values ...any) {
 	if b.script.conn == nil {
 		row := make([]any, len(values))
 		for i, value := range values {
-			row[i] = again(value)
+			row[i] = cloneValue(value)
 		}
 		b.rows = append(b.rows, row)
 		return
@@ -63,7 +63,7 @@ func (b *Bulk) Row(values ...any) {
 const notBulk = "db: Bulk does not know the type of a value"
 
 // cloneValue copies a value, so that the arguments of Row need not escape to the heap.
-func again(value any) any {
+func cloneValue(value any) any {
 	switch v := value.(type) {
 	case string:
 		return v
@@ -82,14 +82,14 @@ func (b *Bulk) Write() error {
 	defer func() { b.rows, b.encoded = nil, b.encoded[:0] }()
 	tx := b.script.TX
 	for piece := range Pieces(b.rows) {
-		if err := tx.Exec("INSERT INTO ? ?", clause.Table{Name: b.table}, clause.Values{Columns: columns(b.columns), Values: piece}).Error; err != nil {
+		if err := tx.Exec("INSERT INTO ? ?", clause.Table{Name: b.table}, clause.Values{Columns: clauseColumns(b.columns), Values: piece}).Error; err != nil {
 			return err
 		}
 	}
 	if len(b.encoded) == 0 {
 		return nil
 	}
-	return b.script.raw(func(conn *pgx.Conn) error {
+	return b.script.withPgxConn(func(conn *pgx.Conn) error {
 		all := io.MultiReader(strings.NewReader(copyHeader), bytes.NewReader(b.encoded), strings.NewReader(copyTrailer))
 		_, err := conn.PgConn().CopyFrom(tx.Statement.Context, all, "COPY "+b.table+" ("+strings.Join(b.columns, ", ")+") FROM STDIN BINARY")
 		return err

@@ -63,18 +63,18 @@ func Copy(ctx context.Context, from, to string, files fs.FS, hooks CopyHooks) er
 		return err
 	}
 	return inTransaction(ctx, to, func(tx pgx.Tx) error {
-		if tables, err = inOrder(ctx, tx, tables); err != nil {
+		if tables, err = sortByForeignKeys(ctx, tx, tables); err != nil {
 			return err
 		}
 		names := make([]string, len(tables))
 		for i, t := range tables {
-			names[i] = quoted(t.name)
+			names[i] = quoteName(t.name)
 		}
 		all := strings.Join(names, ", ")
 		if _, err := tx.Exec(ctx, "SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0; LOCK TABLE "+all); err != nil {
 			return err
 		}
-		if err := hasOnly(ctx, tx, seeded); err != nil { // again, now that nobody else can write
+		if err := checkOnlySeeded(ctx, tx, seeded); err != nil { // again, now that nobody else can write
 			return err
 		}
 		if _, err := tx.Exec(ctx, "TRUNCATE "+all); err != nil {
@@ -104,7 +104,7 @@ func inTransaction(ctx context.Context, url string, do func(pgx.Tx) error) error
 }
 
 func copyTable(ctx context.Context, source *sql.DB, tx pgx.Tx, t table) (TableSum, error) {
-	if err := sameColumns(ctx, tx, t); err != nil {
+	if err := checkColumns(ctx, tx, t); err != nil {
 		return TableSum{}, err
 	}
 	sent, err := readTable(ctx, source, t, func(r *tableReader) error {
@@ -136,11 +136,11 @@ func copyTable(ctx context.Context, source *sql.DB, tx pgx.Tx, t table) (TableSu
 	return sent, nil
 }
 
-// sameColumns refuses a table whose columns differ, or that takes numbers from a sequence. SQLite has no sequences, so counters are
+// checkColumns refuses a table whose columns differ, or that takes numbers from a sequence. SQLite has no sequences, so counters are
 // rows.
-func sameColumns(ctx context.Context, tx pgx.Tx, t table) error {
-	columns, err := column(ctx, tx, `SELECT attname::text FROM pg_attribute
-		WHERE attrelid = to_regclass($1) AND attnum > 0 AND NOT attisdropped AND pg_get_serial_sequence($1, attname) IS NULL`, quoted(t.name))
+func checkColumns(ctx context.Context, tx pgx.Tx, t table) error {
+	columns, err := queryStrings(ctx, tx, `SELECT attname::text FROM pg_attribute
+		WHERE attrelid = to_regclass($1) AND attnum > 0 AND NOT attisdropped AND pg_get_serial_sequence($1, attname) IS NULL`, quoteName(t.name))
 	if err != nil {
 		return err
 	}
@@ -151,7 +151,7 @@ func sameColumns(ctx context.Context, tx pgx.Tx, t table) error {
 	return nil
 }
 
-func column(ctx context.Context, tx pgx.Tx, query string, args ...any) ([]string, error) {
+func queryStrings(ctx context.Context, tx pgx.Tx, query string, args ...any) ([]string, error) {
 	rows, err := tx.Query(ctx, query, args...)
 	if err != nil {
 		return nil, err
@@ -159,14 +159,14 @@ func column(ctx context.Context, tx pgx.Tx, query string, args ...any) ([]string
 	return pgx.CollectRows(rows, pgx.RowTo[string])
 }
 
-// inOrder sorts tables so that each follows those that its foreign keys refer to. References within a table are checked when it is complete.
-func inOrder(ctx context.Context, tx pgx.Tx, tables []table) (sorted []table, _ error) {
+// sortByForeignKeys sorts tables so that each follows those that its foreign keys refer to. References within a table are checked when it is complete.
+func sortByForeignKeys(ctx context.Context, tx pgx.Tx, tables []table) (sorted []table, _ error) {
 	parents := map[string][]string{}
 	for _, t := range tables {
 		var there bool
 		var refers []string
 		err := tx.QueryRow(ctx, `SELECT to_regclass($1) IS NOT NULL, ARRAY(SELECT relname::text FROM pg_constraint JOIN pg_class p ON p.oid = confrelid
-			WHERE conrelid = to_regclass($1) AND confrelid <> conrelid)`, quoted(t.name)).Scan(&there, &refers)
+			WHERE conrelid = to_regclass($1) AND confrelid <> conrelid)`, quoteName(t.name)).Scan(&there, &refers)
 		if err != nil {
 			return nil, err
 		}
@@ -192,7 +192,7 @@ func inOrder(ctx context.Context, tx pgx.Tx, tables []table) (sorted []table, _ 
 // CheckEmpty refuses a PostgreSQL database that has anything but what migrations have put there, or that may lose what it confirms. It
 // writes nothing. The schema may be absent or older, as an interrupted Copy leaves it.
 func CheckEmpty(ctx context.Context, url string, files fs.FS) error {
-	d, err := parseKind(url, postgresKind)
+	d, err := parseURLOfKind(url, postgresKind)
 	if err != nil {
 		return err
 	}
@@ -214,17 +214,17 @@ func CheckEmpty(ctx context.Context, url string, files fs.FS) error {
 			if err != nil {
 				return err
 			}
-			return hasOnly(ctx, tx, seeded)
+			return checkOnlySeeded(ctx, tx, seeded)
 		}
-		others, err := column(ctx, tx, "SELECT tablename::text FROM pg_tables WHERE schemaname = current_schema() AND tablename <> $1 ORDER BY 1", versionTable)
+		others, err := queryStrings(ctx, tx, "SELECT tablename::text FROM pg_tables WHERE schemaname = current_schema() AND tablename <> $1 ORDER BY 1", versionTable)
 		if err != nil || len(others) == 0 {
 			return err
 		}
-		return notEmpty("别的程序的表", others)
+		return errNotEmpty("别的程序的表", others)
 	})
 }
 
-func notEmpty(what string, tables []string) error {
+func errNotEmpty(what string, tables []string) error {
 	const shown = 5
 	list := strings.Join(tables[:min(len(tables), shown)], "、")
 	if len(tables) > shown {
@@ -246,7 +246,7 @@ func seededRows(ctx context.Context, files fs.FS, version int64) ([]TableSum, er
 		return nil, err
 	}
 	defer db.Close()
-	p, err := provider(d, db, files)
+	p, err := newMigrator(d, db, files)
 	if err != nil {
 		return nil, err
 	}
@@ -260,11 +260,11 @@ func seededRows(ctx context.Context, files fs.FS, version int64) ([]TableSum, er
 }
 
 // checkOnlySeeded refuses a database in which a table has more rows than the migrations put there.
-func hasOnly(ctx context.Context, tx pgx.Tx, seeded []TableSum) error {
+func checkOnlySeeded(ctx context.Context, tx pgx.Tx, seeded []TableSum) error {
 	var filled []string
 	for _, t := range seeded {
 		var more bool
-		if err := tx.QueryRow(ctx, "SELECT EXISTS (SELECT 1 FROM "+quoted(t.Name)+" OFFSET $1)", t.Rows).Scan(&more); err != nil {
+		if err := tx.QueryRow(ctx, "SELECT EXISTS (SELECT 1 FROM "+quoteName(t.Name)+" OFFSET $1)", t.Rows).Scan(&more); err != nil {
 			return fmt.Errorf("look into %s: %w", t.Name, err)
 		}
 		if more {
@@ -272,7 +272,7 @@ func hasOnly(ctx context.Context, tx pgx.Tx, seeded []TableSum) error {
 		}
 	}
 	if filled != nil {
-		return notEmpty("数据", filled)
+		return errNotEmpty("数据", filled)
 	}
 	return nil
 }

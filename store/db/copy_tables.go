@@ -58,18 +58,18 @@ type table struct {
 	columns, types []string
 }
 
-func quoted(name string) string { return pgx.Identifier{name}.Sanitize() }
+func quoteName(name string) string { return pgx.Identifier{name}.Sanitize() }
 
 func (t table) selectAll() string {
 	names := make([]string, len(t.columns))
 	for i, c := range t.columns {
-		names[i] = quoted(c)
+		names[i] = quoteName(c)
 	}
-	return "SELECT " + strings.Join(names, ", ") + " FROM " + quoted(t.name)
+	return "SELECT " + strings.Join(names, ", ") + " FROM " + quoteName(t.name)
 }
 
-// tablesOf returns the tables of a SQLite database by name, without SQLite's and goose's own and the full-text index.
-func tablesOf(ctx context.Context, db *sql.DB) (all []table, _ error) {
+// listTables returns the tables of a SQLite database by name, without SQLite's and goose's own and the full-text index.
+func listTables(ctx context.Context, db *sql.DB) (all []table, _ error) {
 	rows, err := db.QueryContext(ctx, `SELECT t.name, c.name, upper(c.type) FROM sqlite_master t, pragma_table_info(t.name) c
 		WHERE t.type = 'table' AND substr(t.name, 1, 7) <> 'sqlite_' AND substr(t.name, 1, 4) <> 'fts_' AND t.name <> '`+versionTable+`' ORDER BY t.name, c.cid`)
 	if err != nil {
@@ -128,7 +128,7 @@ func (r *tableReader) next() (_ []any, err error) {
 		return nil, err
 	}
 	for i, declared := range r.types {
-		if row[i], err = typed(declared, row[i]); err != nil {
+		if row[i], err = convertValue(declared, row[i]); err != nil {
 			return nil, Invalid(CodeValue, "表 %s 第 %d 行的 %s 不能存入 PostgreSQL：%v", r.name, r.sum.Rows+1, r.columns[i], err)
 		}
 	}
@@ -136,8 +136,8 @@ func (r *tableReader) next() (_ []any, err error) {
 	return row, nil
 }
 
-// typed converts a value to the declared type of its column, which SQLite does not enforce.
-func typed(declared string, value any) (any, error) {
+// convertValue converts a value to the declared type of its column, which SQLite does not enforce.
+func convertValue(declared string, value any) (any, error) {
 	if b, ok := value.([]byte); ok {
 		value = string(b)
 	}
@@ -185,7 +185,7 @@ func Sums(ctx context.Context, url string) (sums []TableSum, _ error) {
 }
 
 func openSource(ctx context.Context, url string) (*sql.DB, []table, error) {
-	d, err := parseKind(url, sqliteKind)
+	d, err := parseURLOfKind(url, sqliteKind)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -193,14 +193,14 @@ func openSource(ctx context.Context, url string) (*sql.DB, []table, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	tables, err := tablesOf(ctx, db)
+	tables, err := listTables(ctx, db)
 	if err != nil {
 		return nil, nil, errors.Join(err, db.Close())
 	}
 	return db, tables, nil
 }
 
-func parseKind(url string, want kind) (database, error) {
+func parseURLOfKind(url string, want kind) (database, error) {
 	d, err := parseURL(url)
 	if err == nil && d.kind != want {
 		err = Invalid(CodeURL, "数据库地址无效：这里要用 %s 的地址", want)

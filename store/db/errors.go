@@ -47,7 +47,7 @@ func CheckText(texts ...string) error {
 }
 
 // IsDuplicateKey reports whether an error is the violation of a unique or primary key.
-func Twice(err error) bool {
+func IsDuplicateKey(err error) bool {
 	const uniqueViolation, primaryKey, unique = "23505", 1555, 2067
 	var postgres interface{ SQLState() string }
 	var sqlite interface{ Code() int }

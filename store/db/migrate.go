@@ -23,7 +23,7 @@ func Migrate(ctx context.Context, url string, files fs.FS) error {
 	if err != nil {
 		return err
 	}
-	if err := d.create(); err != nil {
+	if err := d.createFile(); err != nil {
 		return err
 	}
 	if err := d.checkPooler(ctx); err != nil {
@@ -34,7 +34,7 @@ func Migrate(ctx context.Context, url string, files fs.FS) error {
 		return err
 	}
 	defer func() { _ = db.Close() }()
-	p, err := provider(d, db, files)
+	p, err := newMigrator(d, db, files)
 	if err != nil {
 		return err
 	}
@@ -44,9 +44,9 @@ func Migrate(ctx context.Context, url string, files fs.FS) error {
 	return nil
 }
 
-// create makes the file of a SQLite database that does not exist: only its owner may read it. SQLite gives the files beside it
+// createFile makes the file of a SQLite database that does not exist: only its owner may read it. SQLite gives the files beside it
 // the same permissions.
-func (d database) create() error {
+func (d database) createFile() error {
 	if d.kind != sqliteKind {
 		return nil
 	}
@@ -57,11 +57,11 @@ func (d database) create() error {
 	return f.Close()
 }
 
-func provider(d database, db *sql.DB, files fs.FS) (*goose.Provider, error) {
+func newMigrator(d database, db *sql.DB, files fs.FS) (*goose.Provider, error) {
 	options := []goose.ProviderOption{goose.WithTableName(versionTable), goose.WithDisableGlobalRegistry(true)}
 	dialect := goose.DialectSQLite3
 	if d.kind == sqliteKind {
-		files = forSQLite{files}
+		files = sqliteMigrations{files}
 	} else {
 		dialect = goose.DialectPostgres
 		options = append(options, goose.WithSessionLocker(&migrationLock{db: db}))
@@ -75,7 +75,7 @@ func provider(d database, db *sql.DB, files fs.FS) (*goose.Provider, error) {
 
 // checkSchema refuses a database unless it has the schema of the migration files, or a later one that is compatible with it.
 func checkSchema(ctx context.Context, d database, db *sql.DB, files fs.FS) error {
-	p, err := provider(d, db, files)
+	p, err := newMigrator(d, db, files)
 	if err != nil {
 		return err
 	}
@@ -86,10 +86,10 @@ func checkSchema(ctx context.Context, d database, db *sql.DB, files fs.FS) error
 	case err != nil:
 		return err
 	case have == 0:
-		return unmigrated()
+		return errUnmigrated()
 	case have < want:
 		return Conflict(CodeOlder, "数据库结构（第 %d 版）旧于本程序（第 %d 版），请先运行 gongzhi migrate", have, want)
-	case have > want && !serves(ctx, d, db, want):
+	case have > want && !isCompatibleWith(ctx, d, db, want):
 		return Conflict(CodeNewer, "数据库结构（第 %d 版）新于本程序（第 %d 版），请使用更新的程序", have, want)
 	}
 	return nil
@@ -97,12 +97,12 @@ func checkSchema(ctx context.Context, d database, db *sql.DB, files fs.FS) error
 
 // isCompatibleWith reports whether the database's schema still supports programs of an earlier version. Only a cluster, on PostgreSQL,
 // runs several releases side by side.
-func serves(ctx context.Context, d database, db *sql.DB, earlier int64) bool {
+func isCompatibleWith(ctx context.Context, d database, db *sql.DB, earlier int64) bool {
 	var oldest int64
 	return d.kind == postgresKind && db.QueryRowContext(ctx, "SELECT value FROM settings WHERE id = 'schema.oldest'").Scan(&oldest) == nil && oldest <= earlier
 }
 
-func unmigrated() error {
+func errUnmigrated() error {
 	return Conflict(CodeUnmigrated, "数据库尚未建表，请先运行 gongzhi migrate")
 }
 

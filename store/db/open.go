@@ -100,15 +100,15 @@ func (d database) openWriter() (*sql.DB, error) {
 
 func (d database) openSQLite(readOnly bool, connections int) (*sql.DB, error) {
 	db, err := sqlitepool.Open(d.sqliteDSN(readOnly))
-	return limited(db, err, connections)
+	return limitConnections(db, err, connections)
 }
 
 func (d database) openPostgres(connections int) (*sql.DB, error) {
 	db, err := sql.Open("pgx", d.dsn)
-	return limited(db, err, connections)
+	return limitConnections(db, err, connections)
 }
 
-func limited(db *sql.DB, err error, connections int) (*sql.DB, error) {
+func limitConnections(db *sql.DB, err error, connections int) (*sql.DB, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open the database: %w", err)
 	}
@@ -126,7 +126,7 @@ func Open(ctx context.Context, o Options) (*DB, error) {
 	}
 	if d.kind == sqliteKind { // connecting would create the file
 		if _, err := os.Stat(d.path); errors.Is(err, fs.ErrNotExist) {
-			return nil, unmigrated()
+			return nil, errUnmigrated()
 		}
 		_, err := os.Stat(d.path + "-wal")
 		d.keepLog = o.Inspect && err == nil
@@ -138,7 +138,7 @@ func Open(ctx context.Context, o Options) (*DB, error) {
 	if err != nil {
 		return nil, err
 	}
-	opened, err := open(ctx, d, writer, o)
+	opened, err := openPools(ctx, d, writer, o)
 	if err != nil {
 		_ = writer.Close()
 		return nil, err
@@ -146,7 +146,7 @@ func Open(ctx context.Context, o Options) (*DB, error) {
 	return opened, nil
 }
 
-func open(ctx context.Context, d database, writer *sql.DB, o Options) (*DB, error) {
+func openPools(ctx context.Context, d database, writer *sql.DB, o Options) (*DB, error) {
 	if err := checkSchema(ctx, d, writer, o.Migrations); err != nil {
 		return nil, err
 	}
@@ -155,7 +155,7 @@ func open(ctx context.Context, d database, writer *sql.DB, o Options) (*DB, erro
 			return nil, err
 		}
 	}
-	writers, err := d.gorm(writer)
+	writers, err := d.openGORM(writer)
 	if err != nil {
 		return nil, err
 	}
@@ -165,7 +165,7 @@ func open(ctx context.Context, d database, writer *sql.DB, o Options) (*DB, erro
 		if err != nil {
 			return nil, err
 		}
-		if opened.readers, err = d.gorm(pool); err != nil {
+		if opened.readers, err = d.openGORM(pool); err != nil {
 			_ = pool.Close()
 			return nil, err
 		}
@@ -175,20 +175,20 @@ func open(ctx context.Context, d database, writer *sql.DB, o Options) (*DB, erro
 		if err != nil {
 			return nil, err
 		}
-		if opened.serial, err = d.gorm(pool); err != nil {
+		if opened.serial, err = d.openGORM(pool); err != nil {
 			_ = pool.Close()
 			return nil, err
 		}
 	}
 	if o.Tracer != nil {
-		if err := opened.trace(o.Tracer); err != nil {
+		if err := opened.enableTracing(o.Tracer); err != nil {
 			return nil, err
 		}
 	}
 	return opened, nil
 }
 
-func (d database) gorm(pool *sql.DB) (*gorm.DB, error) {
+func (d database) openGORM(pool *sql.DB) (*gorm.DB, error) {
 	var dialect gorm.Dialector = sqliteDialect{pool: pool}
 	if d.kind == postgresKind {
 		dialect = postgres.New(postgres.Config{Conn: pool})
@@ -225,7 +225,7 @@ func (r *Reader) Read(ctx context.Context) *gorm.DB { return r.readers.WithConte
 
 // ReadWithCustomPlan runs read with query plans made for the actual values. After a few runs PostgreSQL would use a generic plan, which
 // takes a hundred times as long for values at the end of an index. JIT is off, because compiling would take longer than running.
-func (r *Reader) Planned(ctx context.Context, read func(*gorm.DB) error) error {
+func (r *Reader) ReadWithCustomPlan(ctx context.Context, read func(*gorm.DB) error) error {
 	if !r.Postgres() {
 		return read(r.Read(ctx))
 	}

@@ -40,7 +40,7 @@ func Decode[V any](body string) (V, error) {
 	return v, nil
 }
 
-func columns(names []string) []clause.Column {
+func clauseColumns(names []string) []clause.Column {
 	list := make([]clause.Column, len(names))
 	for i, name := range names {
 		list[i] = clause.Column{Name: name}
@@ -50,10 +50,10 @@ func columns(names []string) []clause.Column {
 
 // Once makes the following Create skip a row whose key exists.
 func Once(tx *gorm.DB, key ...string) *gorm.DB {
-	return tx.Clauses(clause.OnConflict{Columns: columns(key), DoNothing: true})
+	return tx.Clauses(clause.OnConflict{Columns: clauseColumns(key), DoNothing: true})
 }
 
 // Replace makes the following Create overwrite a row whose key exists.
 func Replace(tx *gorm.DB, key ...string) *gorm.DB {
-	return tx.Clauses(clause.OnConflict{Columns: columns(key), UpdateAll: true})
+	return tx.Clauses(clause.OnConflict{Columns: clauseColumns(key), UpdateAll: true})
 }

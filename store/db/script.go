@@ -99,7 +99,7 @@ func (c *Script) Change(rows int, text string, args ...any) error {
 	return nil
 }
 
-func (c *Script) raw(use func(*pgx.Conn) error) error {
+func (c *Script) withPgxConn(use func(*pgx.Conn) error) error {
 	return c.conn.Raw(func(raw any) error {
 		driver, ok := raw.(*stdlib.Conn)
 		if !ok {
@@ -115,9 +115,9 @@ func (c *Script) Run() error {
 		return nil
 	}
 	size := trace.WithAttributes(attribute.Int("db.operation.batch.size", c.queued.Len()))
-	ctx, span := c.db.Follow(c.TX.Statement.Context, "sql script", size)
-	err := c.raw(func(conn *pgx.Conn) error { return conn.SendBatch(ctx, &c.queued).Close() })
-	Finish(span, err)
+	ctx, span := c.db.StartSpan(c.TX.Statement.Context, "sql script", size)
+	err := c.withPgxConn(func(conn *pgx.Conn) error { return conn.SendBatch(ctx, &c.queued).Close() })
+	EndSpan(span, err)
 	c.queued = pgx.Batch{}
 	return err
 }

@@ -18,11 +18,11 @@ var sqliteWords = strings.NewReplacer(
 	"/* WITHOUT ROWID */", "WITHOUT ROWID", // to PostgreSQL a comment
 )
 
-// forSQLite is a folder of migrations as SQLite reads them.
-type forSQLite struct{ fs.FS }
+// sqliteMigrations is a folder of migrations as SQLite reads them.
+type sqliteMigrations struct{ fs.FS }
 
 // Open implements fs.FS.
-func (f forSQLite) Open(name string) (fs.File, error) {
+func (f sqliteMigrations) Open(name string) (fs.File, error) {
 	file, err := f.FS.Open(name)
 	if err != nil || !strings.HasSuffix(name, ".sql") {
 		return file, err
@@ -31,13 +31,13 @@ func (f forSQLite) Open(name string) (fs.File, error) {
 	if err != nil {
 		return nil, errors.Join(err, file.Close())
 	}
-	return translated{file, strings.NewReader(sqliteWords.Replace(string(text)))}, nil
+	return translatedFile{file, strings.NewReader(sqliteWords.Replace(string(text)))}, nil
 }
 
-type translated struct {
+type translatedFile struct {
 	fs.File
 	text io.Reader
 }
 
 // Read implements fs.File.
-func (t translated) Read(b []byte) (int, error) { return t.text.Read(b) }
+func (t translatedFile) Read(b []byte) (int, error) { return t.text.Read(b) }

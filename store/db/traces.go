@@ -35,7 +35,7 @@ func (t tracing) Initialize(db *gorm.DB) error {
 
 type statementKey struct{}
 
-type traced struct {
+type tracedStatement struct {
 	span  trace.Span
 	outer context.Context // given back to the statement, which may be used again
 }
@@ -46,16 +46,16 @@ func (t tracing) begin(db *gorm.DB) {
 		return
 	}
 	ctx, span := t.tracer.Start(outer, "sql", trace.WithSpanKind(trace.SpanKindClient))
-	db.Statement.Context = context.WithValue(ctx, statementKey{}, traced{span, outer})
+	db.Statement.Context = context.WithValue(ctx, statementKey{}, tracedStatement{span, outer})
 }
 
 func (t tracing) end(db *gorm.DB) {
-	s, ok := db.Statement.Context.Value(statementKey{}).(traced)
+	s, ok := db.Statement.Context.Value(statementKey{}).(tracedStatement)
 	if !ok {
 		return
 	}
 	db.Statement.Context = s.outer
-	describe(s.span, db.Statement.SQL.String())
+	describeStatement(s.span, db.Statement.SQL.String())
 	if db.Error != nil && !errors.Is(db.Error, gorm.ErrRecordNotFound) {
 		s.span.SetStatus(codes.Error, "") // its text may quote a value
 	}
@@ -65,7 +65,7 @@ func (t tracing) end(db *gorm.DB) {
 // longestText bounds the text of a statement in a span: a batch repeats itself.
 const longestText = 400
 
-func describe(span trace.Span, text string) {
+func describeStatement(span trace.Span, text string) {
 	text = strings.Join(strings.Fields(text), " ")
 	verb, _, _ := strings.Cut(text, " ")
 	if len(text) > longestText {
@@ -75,7 +75,7 @@ func describe(span trace.Span, text string) {
 	span.SetAttributes(attribute.String("db.query.text", text))
 }
 
-func (d *DB) trace(t trace.Tracer) error {
+func (d *DB) enableTracing(t trace.Tracer) error {
 	d.tracer = t
 	var used []*gorm.DB
 	for _, pool := range []*gorm.DB{d.writers, d.readers, d.serial} {
@@ -91,7 +91,7 @@ func (d *DB) trace(t trace.Tracer) error {
 }
 
 // StartSpan starts a span if the context is traced, and else returns a no-op span. EndSpan ends it.
-func (d *DB) Follow(ctx context.Context, name string, options ...trace.SpanStartOption) (context.Context, trace.Span) {
+func (d *DB) StartSpan(ctx context.Context, name string, options ...trace.SpanStartOption) (context.Context, trace.Span) {
 	if d.tracer == nil || !trace.SpanFromContext(ctx).IsRecording() {
 		return ctx, noop.Span{}
 	}
@@ -99,7 +99,7 @@ func (d *DB) Follow(ctx context.Context, name string, options ...trace.SpanStart
 }
 
 // EndSpan ends a span, and marks it as failed if err is not nil.
-func Finish(span trace.Span, err error) {
+func EndSpan(span trace.Span, err error) {
 	if err != nil {
 		span.SetStatus(codes.Error, "")
 	}

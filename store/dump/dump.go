@@ -49,12 +49,12 @@ func (m *Moment) Take(ctx context.Context, engine string, all []string) error {
 		if err != nil {
 			return fmt.Errorf("没能让流程引擎的数据库停一瞬：%w", err)
 		}
-		return errors.Join(m.export(ctx, all), conn.Ping(ctx)) // the lock has held until now
+		return errors.Join(m.exportSnapshots(ctx, all), conn.Ping(ctx)) // the lock has held until now
 	}
-	return m.export(ctx, all)
+	return m.exportSnapshots(ctx, all)
 }
 
-func (m *Moment) export(ctx context.Context, all []string) error {
+func (m *Moment) exportSnapshots(ctx context.Context, all []string) error {
 	for i, address := range all {
 		var id string
 		if err := m.conns[i].QueryRow(ctx, "SELECT pg_export_snapshot()").Scan(&id); err != nil {
@@ -74,11 +74,11 @@ func (m *Moment) Close() {
 
 // Write dumps one of the databases, without Temporal's list of servers: a restored copy would join them.
 func (m *Moment) Write(ctx context.Context, address string, w io.Writer) error {
-	return run(ctx, address, nil, w, "pg_dump", "--format=custom", "--exclude-table-data=cluster_membership", "--snapshot="+m.snapshots[address])
+	return runTool(ctx, address, nil, w, "pg_dump", "--format=custom", "--exclude-table-data=cluster_membership", "--snapshot="+m.snapshots[address])
 }
 
-// Empty refuses a database that has tables.
-func Empty(ctx context.Context, address string) error {
+// CheckEmpty refuses a database that has tables.
+func CheckEmpty(ctx context.Context, address string) error {
 	conn, err := pgx.Connect(ctx, address)
 	if err != nil {
 		return err
@@ -92,8 +92,8 @@ func Empty(ctx context.Context, address string) error {
 }
 
 // Restore fills a database from a dump, in one transaction. The connecting role owns all objects.
-func Read(ctx context.Context, address string, r io.Reader) error {
-	if err := run(ctx, address, r, nil, "pg_restore", "--single-transaction", "--no-owner", "--no-privileges", "--no-comments"); err != nil {
+func Restore(ctx context.Context, address string, r io.Reader) error {
+	if err := runTool(ctx, address, r, nil, "pg_restore", "--single-transaction", "--no-owner", "--no-privileges", "--no-comments"); err != nil {
 		return err
 	}
 	conn, err := pgx.Connect(ctx, address)
@@ -108,7 +108,7 @@ func Read(ctx context.Context, address string, r io.Reader) error {
 }
 
 // runTool runs pg_dump or pg_restore on a database. It hides the password from the process list, and drops parameters that only pgx knows.
-func run(ctx context.Context, address string, in io.Reader, out io.Writer, program string, args ...string) error {
+func runTool(ctx context.Context, address string, in io.Reader, out io.Writer, program string, args ...string) error {
 	config, err := pgx.ParseConfig(address)
 	u, wrong := url.Parse(address)
 	if err != nil || wrong != nil || u.Scheme == "" {

@@ -23,8 +23,8 @@ type Store struct {
 // New returns the store on the core's database, and registers its encrypted columns with the core.
 func New(core *store.Store) *Store {
 	core.RegisterPersonal("idempotency", store.Personal{Sealed: []rolls.Column{
-		core.SealedColumn("近一天的请求", "onces", "digest", store.ByTwoKeys(keyOwner), "user_id", "id"),
-		core.SealedColumn("近一天的请求", "onces", "answer", store.ByTwoKeys(keyOwner), "user_id", "id"),
+		core.EncryptedColumn("近一天的请求", "onces", "digest", store.ByTwoKeys(keyOwner), "user_id", "id"),
+		core.EncryptedColumn("近一天的请求", "onces", "answer", store.ByTwoKeys(keyOwner), "user_id", "id"),
 	}})
 	return &Store{db: core.DB(), core: core}
 }
@@ -43,8 +43,8 @@ func (keyRow) TableName() string { return "onces" }
 func keyOwner(user, key string) string { return "once " + user + " " + key }
 
 const (
-	reservationLasts = time.Minute    // longer than any request may run
-	answerKept       = 24 * time.Hour // longer than anybody repeats a request
+	reservationTimeout = time.Minute    // longer than any request may run
+	answerRetention    = 24 * time.Hour // longer than anybody repeats a request
 )
 
 // ReserveKey reserves the idempotency key of a write that is not a command. fresh is true if the caller must do the work: it is the first, or
@@ -57,7 +57,7 @@ func (s *Store) ReserveKey(ctx context.Context, user, key, digest string) (answe
 		return nil, false, err
 	}
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		if err := tx.Where("reserved < ?", db.Micros(now.Add(-answerKept))).Delete(&keyRow{}).Error; err != nil {
+		if err := tx.Where("reserved < ?", db.Micros(now.Add(-answerRetention))).Delete(&keyRow{}).Error; err != nil {
 			return fmt.Errorf("forget old keys: %w", err)
 		}
 		row := keyRow{UserID: user, ID: key, Digest: sealed, Reserved: db.Micros(now)}
@@ -85,7 +85,7 @@ func (s *Store) ReserveKey(ctx context.Context, user, key, digest string) (answe
 			}
 			return nil
 		}
-		if err := takeOver(tx, old, now); err != nil {
+		if err := takeOverReservation(tx, old, now); err != nil {
 			return err
 		}
 		fresh = true
@@ -95,9 +95,9 @@ func (s *Store) ReserveKey(ctx context.Context, user, key, digest string) (answe
 }
 
 // takeOverReservation renews an expired, unfinished reservation for one caller. All others get CodeRunning.
-func takeOver(tx *gorm.DB, old keyRow, now time.Time) error {
+func takeOverReservation(tx *gorm.DB, old keyRow, now time.Time) error {
 	running := db.Conflict(store.CodeRunning, "同一请求正在处理，请稍候再试")
-	if now.Sub(db.Moment(old.Reserved)) < reservationLasts {
+	if now.Sub(db.Moment(old.Reserved)) < reservationTimeout {
 		return running
 	}
 	result := tx.Model(&keyRow{}).

@@ -21,7 +21,7 @@ type audience struct {
 	posts  map[[2]string][]notify.Person // who holds a post, by unit and role
 	named  map[string]namedPerson        // accounts in use that hold any post
 	deputy map[string][]deputy           // by delegator
-	kept   keptStaff
+	hidden hiddenCases
 }
 
 // namedPerson is a user whom a message names, with the units and roles of that user's posts.
@@ -32,13 +32,13 @@ type namedPerson struct {
 
 // holdsPostFor reports whether the user still holds the post that a message is addressed to. A message about no case needs no post, nor
 // does the news of a vote, which also goes to helpers from other units.
-func (p namedPerson) concerns(m notify.Message) bool {
+func (p namedPerson) holdsPostFor(m notify.Message) bool {
 	if m.Case == "" || m.To.Unit == "" || m.Kind == notify.VoteNews && m.FiledAs == "" {
 		return true
 	}
 	role := cmp.Or(m.To.Role, m.FiledAs)
 	return slices.ContainsFunc(p.posts, func(post record.Post) bool {
-		return post.Unit == m.To.Unit && (post.Role == role || role == "" && (m.Task == "" || !post.Role.ReadOnly()))
+		return post.Unit == m.To.Unit && (post.Role == role || role == "" && (m.Task == "" || !post.Role.IsReadOnly()))
 	})
 }
 
@@ -57,7 +57,7 @@ func readAudience(tx *gorm.DB, messages []notify.Message, day string) (*audience
 	if err = a.readDeputies(tx); err != nil {
 		return nil, fmt.Errorf("read the delegations: %w", err)
 	}
-	if a.kept, err = readKeptStaff(tx, messages, day); err != nil {
+	if a.hidden, err = readHiddenCases(tx, messages, day); err != nil {
 		return nil, fmt.Errorf("read from whom the cases are kept: %w", err)
 	}
 	return a, nil
@@ -162,7 +162,7 @@ func (a *audience) readDeputies(tx *gorm.DB) error {
 
 // recipientsOf returns the users to notify of a message, each once: the holders, and then their deputies. It leaves out the recused users
 // and their deputies.
-func (a *audience) of(m notify.Message, recused []string) []notify.Person {
+func (a *audience) recipientsOf(m notify.Message, recused []string) []notify.Person {
 	if m.Kind.Personal() {
 		return []notify.Person{{User: m.To.User, Name: m.To.UserName}}
 	}
@@ -173,7 +173,7 @@ func (a *audience) of(m notify.Message, recused []string) []notify.Person {
 		seen[user] = true
 	}
 	add := func(p notify.Person) {
-		if !seen[p.User] && !a.kept.hides(m, p.User) {
+		if !seen[p.User] && !a.hidden.hides(m, p.User) {
 			seen[p.User] = true
 			list = append(list, p)
 		}
@@ -197,10 +197,10 @@ func (a *audience) holdersOf(m notify.Message) []notify.Person {
 	if m.To.User == "" {
 		return a.posts[[2]string{m.To.Unit, string(m.To.Role)}]
 	}
-	if p, ok := a.named[m.To.User]; ok && p.concerns(m) {
+	if p, ok := a.named[m.To.User]; ok && p.holdsPostFor(m) {
 		return []notify.Person{p.Person}
 	}
-	if _, complaint := a.kept[m.Case]; complaint || m.FiledAs == "" {
+	if _, complaint := a.hidden[m.Case]; complaint || m.FiledAs == "" {
 		return nil
 	}
 	return a.posts[[2]string{m.To.Unit, string(m.FiledAs)}]

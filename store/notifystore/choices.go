@@ -35,10 +35,10 @@ type templateRow struct {
 func (templateRow) TableName() string { return "notify_templates" }
 
 // readChoices returns the stored or default preferences of some users, without decrypting them.
-func choicesOf(tx *gorm.DB, users []string) (map[string]choiceDoc, error) {
+func readChoices(tx *gorm.DB, users []string) (map[string]choiceDoc, error) {
 	choices := make(map[string]choiceDoc, len(users))
 	for _, user := range users {
-		choices[user] = choiceDoc{Choice: notify.Unchosen()}
+		choices[user] = choiceDoc{Choice: notify.DefaultChoice()}
 	}
 	if len(users) == 0 {
 		return choices, nil
@@ -61,11 +61,11 @@ func choicesOf(tx *gorm.DB, users []string) (map[string]choiceDoc, error) {
 
 // NotifyChoice returns a user's notification preferences.
 func (r *Reader) NotifyChoice(ctx context.Context, user string) (notify.Choice, error) {
-	choices, err := choicesOf(r.db.Read(ctx), []string{user})
+	choices, err := readChoices(r.db.Read(ctx), []string{user})
 	if err != nil {
 		return notify.Choice{}, err
 	}
-	return r.openChoice(user, choices[user])
+	return r.decryptChoice(user, choices[user])
 }
 
 // SaveNotifyChoice stores a user's notification preferences.
@@ -74,10 +74,10 @@ func (s *Store) SaveNotifyChoice(ctx context.Context, user string, c notify.Choi
 	if err != nil {
 		return err
 	}
-	if err := c.With(contacts[user]).Check(); err != nil {
+	if err := c.WithContact(contacts[user]).Check(); err != nil {
 		return err
 	}
-	row, err := s.sealChoice(user, c)
+	row, err := s.encryptChoice(user, c)
 	if err != nil {
 		return err
 	}
@@ -86,10 +86,10 @@ func (s *Store) SaveNotifyChoice(ctx context.Context, user string, c notify.Choi
 
 // NotifyTemplates returns the templates that an administrator has changed or reset. Reset ones have no text.
 func (r *Reader) NotifyTemplates(ctx context.Context) ([]notify.Edit, error) {
-	return editedTemplates(r.db.Read(ctx))
+	return readEditedTemplates(r.db.Read(ctx))
 }
 
-func editedTemplates(tx *gorm.DB) ([]notify.Edit, error) {
+func readEditedTemplates(tx *gorm.DB) ([]notify.Edit, error) {
 	var rows []struct {
 		Kind, Subject, Text, ByUser, ByName string
 		At                                  int64
@@ -134,9 +134,9 @@ func (s *Store) SaveNotifyTemplate(ctx context.Context, t notify.Template, user 
 }
 
 // loadTemplates returns the parsed template of every kind. An edited template that no longer parses is replaced by the default.
-func allWords(tx *gorm.DB) (map[notify.Kind]notify.Words, error) {
+func loadTemplates(tx *gorm.DB) (map[notify.Kind]notify.Words, error) {
 	words := map[notify.Kind]notify.Words{}
-	list, err := editedTemplates(tx)
+	list, err := readEditedTemplates(tx)
 	if err != nil {
 		return nil, err
 	}

@@ -84,12 +84,12 @@ func (r deliveryRow) delivery() (notify.Delivery, error) {
 }
 
 // dueCondition selects the deliveries to send at a case time and an engine time. It matches their partial index.
-const waiting = "state IN ('queued', 'sending') AND held <= ? AND next_at <= ?"
+const dueCondition = "state IN ('queued', 'sending') AND held <= ? AND next_at <= ?"
 
-func (s *Store) due(ctx context.Context, t notify.Tick) (bool, error) {
+func (s *Store) hasDueDeliveries(ctx context.Context, t notify.Tick) (bool, error) {
 	n := 0
 	err := db.Each(s.db.Read(ctx), func(*sql.Rows) error { n++; return nil },
-		"SELECT 1 FROM deliveries WHERE "+waiting+" LIMIT 1", []any{db.Micros(t.Case), db.Micros(t.Engine)})
+		"SELECT 1 FROM deliveries WHERE "+dueCondition+" LIMIT 1", []any{db.Micros(t.Case), db.Micros(t.Engine)})
 	if err != nil {
 		return false, fmt.Errorf("look for deliveries: %w", err)
 	}
@@ -114,11 +114,11 @@ const (
 
 	dropOutdated = `UPDATE deliveries SET state = 'dropped', reason = CASE WHEN ` + taskEnded + ` THEN '这一步已经结束，不再发送'
 		WHEN ` + overtaken + ` THEN '已有更新的提醒，不再发送' ELSE '本人已经离任，不再发送' END
-		WHERE ` + waiting + ` AND (` + taskEnded + ` OR ` + overtaken + ` OR ` + departed + `)`
+		WHERE ` + dueCondition + ` AND (` + taskEnded + ` OR ` + overtaken + ` OR ` + departed + `)`
 )
 
 // deleteStandby deletes each SMS on standby whose message has arrived. The deliveries of one message to one person have adjacent numbers.
-const deleteStandby = `DELETE FROM deliveries WHERE ` + waiting + ` AND reason = ? AND attempts = 0
+const deleteStandby = `DELETE FROM deliveries WHERE ` + dueCondition + ` AND reason = ? AND attempts = 0
 	AND EXISTS (SELECT 1 FROM deliveries AS other WHERE other.n >= deliveries.n - 4 AND other.n < deliveries.n AND other.source = deliveries.source
 		AND other.user_id = deliveries.user_id AND (other.state = 'read' OR other.state = 'sent' AND other.channel <> 'inapp'))`
 
@@ -127,7 +127,7 @@ func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.T
 	var rows []deliveryRow
 	var choices map[string]notify.Choice
 	claim := rand.Text()
-	due := "SELECT id FROM deliveries WHERE " + waiting + " ORDER BY held, n LIMIT ?"
+	due := "SELECT id FROM deliveries WHERE " + dueCondition + " ORDER BY held, n LIMIT ?"
 	if s.db.Postgres() { // concurrent senders take different rows
 		due += " FOR UPDATE SKIP LOCKED"
 	}
@@ -158,7 +158,7 @@ func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.T
 		for i, r := range rows {
 			users[i] = r.UserID
 		}
-		choices, err = s.recipients(tx, users)
+		choices, err = s.readRecipients(tx, users)
 		return err
 	})
 	if err != nil {
@@ -181,7 +181,7 @@ func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.T
 	if list, err = s.refreshLines(ctx, t, list); err != nil {
 		return nil, err
 	}
-	return list, s.addressResidents(ctx, list)
+	return list, s.fillResidentMobiles(ctx, list)
 }
 
 // SettleDeliveries stores the outcomes of attempts. Deliveries whose lease was lost are unchanged.

@@ -37,7 +37,7 @@ func (s *Store) QueueDigests(ctx context.Context, now time.Time, readRecused Rec
 	if err := s.readItems(ctx, &m); err != nil {
 		return err
 	}
-	recused, err := readRecused(ctx, casesOf(m.Audience()))
+	recused, err := readRecused(ctx, caseNumbers(m.Audience()))
 	if err != nil {
 		return err
 	}
@@ -48,16 +48,16 @@ func (s *Store) QueueDigests(ctx context.Context, now time.Time, readRecused Rec
 	if err != nil {
 		return err
 	}
-	m.People = func(to notify.Message) []notify.Person { return people.of(to, recused[to.Task]) }
+	m.People = func(to notify.Message) []notify.Person { return people.recipientsOf(to, recused[to.Task]) }
 	staff, err := readOfficers(tx, today.String())
 	if err != nil {
 		return err
 	}
-	m.Operators = func(unit string) []notify.Officer { return staff.over([]string{unit}, procedure.Operator) }
+	m.Operators = func(unit string) []notify.Officer { return staff.responsibleFor([]string{unit}, procedure.Operator) }
 	if m.Incidents, err = readOpenIncidents(liveIncidents(tx), staff); err != nil {
 		return err
 	}
-	return s.core.Tell(ctx, m.Messages())
+	return s.core.QueueMessages(ctx, m.Messages())
 }
 
 // readItems fills in the items of the digests and their cases. It leaves out a task that ends by silence and whose deadline has passed:
@@ -67,7 +67,7 @@ func (r *Reader) readItems(ctx context.Context, m *notify.DigestInput) (err erro
 	if m.Items, err = r.core.AwaitedBy(ctx, calendar.DateOf(m.Now)); err != nil {
 		return err
 	}
-	if m.Cases, err = store.ReadCases(r.db.Read(ctx), casesOf(m.Audience())); err != nil {
+	if m.Cases, err = store.ReadCases(r.db.Read(ctx), caseNumbers(m.Audience())); err != nil {
 		return err
 	}
 	m.Items = slices.DeleteFunc(m.Items, func(i awaited.Item) bool {
@@ -115,7 +115,7 @@ func supersedeDigests(c *db.Script, messages []notify.Message) error {
 func releaseEarlyReminders(c *db.Script, messages []notify.Message, now time.Time) error {
 	var listed db.Tuples
 	for _, m := range messages {
-		if m.Kind != notify.Daily || m.Overtaken(now) {
+		if m.Kind != notify.Daily || m.IsOutdated(now) {
 			continue
 		}
 		for _, task := range m.ListedTasks() {

@@ -10,8 +10,8 @@ import (
 	"gongzhi/internal/notify"
 )
 
-// readEnded returns the ids of the closed tasks and the resolved incidents among those that some messages are about.
-func readEnded(tx *gorm.DB, messages []notify.Message) (map[string]bool, error) {
+// readEndedIDs returns the ids of the closed tasks and the resolved incidents among those that some messages are about.
+func readEndedIDs(tx *gorm.DB, messages []notify.Message) (map[string]bool, error) {
 	var tasks, incidents []string
 	for _, m := range messages {
 		tasks = append(tasks, m.ListedTasks()...)
@@ -55,11 +55,11 @@ func (s *Store) refreshLines(ctx context.Context, t notify.Tick, claimed []notif
 	if len(listing) == 0 {
 		return claimed, nil
 	}
-	ended, err := readEnded(s.db.Write(ctx), listing)
+	ended, err := readEndedIDs(s.db.Write(ctx), listing)
 	if err != nil {
 		return nil, err
 	}
-	words, err := allWords(s.db.Read(ctx))
+	words, err := loadTemplates(s.db.Read(ctx))
 	if err != nil {
 		return nil, err
 	}
@@ -67,7 +67,7 @@ func (s *Store) refreshLines(ctx context.Context, t notify.Tick, claimed []notif
 	var dropped []notify.Result
 	for _, d := range claimed {
 		if len(d.Message.Lines) > 0 {
-			if d.Message.Obsolete(ended) || d.Message.Overtaken(t.Case) {
+			if d.Message.Obsolete(ended) || d.Message.IsOutdated(t.Case) {
 				dropped = append(dropped, notify.Result{
 					ID: d.ID, State: notify.Dropped, Attempts: d.Attempts - 1, Next: t.Engine, Held: d.Held, Reason: "内容已经过时，不再发送",
 				})

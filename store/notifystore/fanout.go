@@ -47,11 +47,11 @@ func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error
 			for _, m := range messages {
 				switch {
 				case m.Kind.ForResident():
-					err = s.fanResident(c.TX, &f, m, mobiles[m.Case])
+					err = s.addForResident(c.TX, &f, m, mobiles[m.Case])
 				case m.Kind == notify.ToExternal:
-					err = f.fanExternal(m)
+					err = f.addForExternal(m)
 				default:
-					err = f.fan(m)
+					err = f.addForUsers(m)
 				}
 				if err != nil {
 					return err
@@ -76,7 +76,7 @@ func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error
 	if err != nil {
 		return notify.Fanned{}, err
 	}
-	out.Due, err = s.due(ctx, t)
+	out.Due, err = s.hasDueDeliveries(ctx, t)
 	return out, err
 }
 
@@ -100,20 +100,20 @@ func pendingMessages(tx *gorm.DB) ([]notify.Message, error) {
 
 // fanOut is the state of one transaction of FanOut.
 type fanOut struct {
-	tick    notify.Tick
-	day     string
-	people  *audience
-	choices map[string]notify.Choice
-	plans   map[string]notify.Plan // by unit
-	words   map[notify.Kind]notify.Words
-	ended   map[string]bool // tasks and incidents, by id
-	salts   deliverySalts
+	tick      notify.Tick
+	day       string
+	people    *audience
+	choices   map[string]notify.Choice
+	plans     map[string]notify.Plan // by unit
+	templates map[notify.Kind]notify.Words
+	ended     map[string]bool // tasks and incidents, by id
+	salts     deliverySalts
 
-	last   int64
-	made   map[string]bool
-	rows   []deliveryRow
-	told   db.Tuples
-	nobody int
+	last    int64
+	made    map[string]bool
+	rows    []deliveryRow
+	settled db.Tuples
+	nobody  int
 }
 
 // prepare reads everything that the messages need, in a few statements whatever their number.
@@ -128,25 +128,25 @@ func (f *fanOut) prepare(r *Reader, tx *gorm.DB, messages []notify.Message) erro
 			users = append(users, m.To.User)
 		}
 	}
-	if f.choices, err = r.recipients(tx, users); err != nil {
+	if f.choices, err = r.readRecipients(tx, users); err != nil {
 		return err
 	}
 	if f.plans, err = readRoutes(tx, messages); err != nil {
 		return err
 	}
-	if f.ended, err = readEnded(tx, messages); err != nil {
+	if f.ended, err = readEndedIDs(tx, messages); err != nil {
 		return err
 	}
 	if f.salts, err = readDeliverySalts(tx, messages); err != nil {
 		return err
 	}
-	f.words, err = allWords(tx)
+	f.templates, err = loadTemplates(tx)
 	return err
 }
 
 // addForUsers adds the deliveries of a message to its holders and their deputies, unless the message is obsolete.
-func (f *fanOut) fan(m notify.Message) error {
-	people := f.people.of(m, nil)
+func (f *fanOut) addForUsers(m notify.Message) error {
+	people := f.people.recipientsOf(m, nil)
 	if len(people) == 0 {
 		f.nobody++
 	}
@@ -159,11 +159,11 @@ func (f *fanOut) fan(m notify.Message) error {
 		if slices.Contains(m.Except, p.User) {
 			continue
 		}
-		letter, err := f.words[m.Kind].Write(notify.FieldsOf(m, p))
+		letter, err := f.templates[m.Kind].Write(notify.FieldsOf(m, p))
 		if err != nil {
 			return fmt.Errorf("template %s: %w", m.Kind, err)
 		}
-		for _, d := range notify.Fan(m, p, f.choices[p.User], f.plans[m.To.Unit].Route(m.Kind), letter, f.tick) {
+		for _, d := range notify.FanOut(m, p, f.choices[p.User], f.plans[m.To.Unit].Route(m.Kind), letter, f.tick) {
 			if err := f.add(d); err != nil {
 				return err
 			}
@@ -173,7 +173,7 @@ func (f *fanOut) fan(m notify.Message) error {
 }
 
 // addForExternal adds the delivery of a message to a recipient without an account, if a channel reaches that recipient.
-func (f *fanOut) fanExternal(m notify.Message) error {
+func (f *fanOut) addForExternal(m notify.Message) error {
 	f.settle(m, 1) // no post is vacant
 	if m.External.Channel == "" {
 		return nil
@@ -195,7 +195,7 @@ func (f *fanOut) add(d notify.Delivery) error {
 
 // settle notes that a message has been fanned out to a number of people.
 func (f *fanOut) settle(m notify.Message, people int) {
-	f.told = append(f.told, []any{m.Source, m.To.Unit, string(m.To.Role), m.To.User, strconv.Itoa(people)})
+	f.settled = append(f.settled, []any{m.Source, m.To.Unit, string(m.To.Role), m.To.User, strconv.Itoa(people)})
 }
 
 func (f *fanOut) write(c *db.Script) error {
@@ -203,6 +203,6 @@ func (f *fanOut) write(c *db.Script) error {
 		return fmt.Errorf("write the deliveries: %w", err)
 	}
 	err := c.Add(`UPDATE outbox SET fanned = ?, told = CAST(v.column5 AS BIGINT) FROM (VALUES ?) v
-		WHERE source = v.column1 AND unit = v.column2 AND role = v.column3 AND user_id = v.column4`, db.Micros(f.tick.Engine), f.told)
+		WHERE source = v.column1 AND unit = v.column2 AND role = v.column3 AND user_id = v.column4`, db.Micros(f.tick.Engine), f.settled)
 	return db.Wrap(err, "settle the outbox")
 }

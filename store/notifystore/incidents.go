@@ -38,14 +38,14 @@ func (s *Store) QueueIncidents(ctx context.Context, now time.Time) error {
 	for _, i := range incidents {
 		list = append(list, i.Messages(now)...)
 	}
-	return s.core.Tell(ctx, list)
+	return s.core.QueueMessages(ctx, list)
 }
 
 // liveIncidents is a query for the unresolved incidents that cause notifications. Late holders are reminded in other ways.
 func liveIncidents(tx *gorm.DB) *gorm.DB {
 	var kinds []string
 	for _, k := range ops.Kinds() {
-		if k == ops.Unmanned || k.OfMachine() {
+		if k == ops.Unmanned || k.IsTechnical() {
 			kinds = append(kinds, string(k))
 		}
 	}
@@ -80,7 +80,7 @@ func readOpenIncidents(q *gorm.DB, staff officers) ([]notify.OpenIncident, error
 		case ops.Retrying: // its sentence quotes an error, which may hold anything
 			open.Text = fmt.Sprintf("有一步反复重试仍失败，%d 件办件已停住", i.Count)
 		}
-		open.Recipients = staff.over(units, roles...)
+		open.Recipients = staff.responsibleFor(units, roles...)
 		list = append(list, open)
 	}
 	return list, nil

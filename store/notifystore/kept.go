@@ -14,32 +14,32 @@ import (
 )
 
 // hiddenCases has, by number, the cases that are hidden from a community (procedure.Filing.KeptFrom).
-type keptStaff map[string]keptCase
+type hiddenCases map[string]hiddenCase
 
-type keptCase struct {
+type hiddenCase struct {
 	community, successor string
 	filed                int64
 	staff                []record.User // all who have worked there since the filing
 }
 
 // hides reports whether a message would reach one of the staff of such a community through a post elsewhere or as a deputy.
-func (k keptStaff) hides(m notify.Message, user string) bool {
+func (k hiddenCases) hides(m notify.Message, user string) bool {
 	c := k[m.Case]
 	assigned := m.To.User == user || m.To.Unit == c.community || m.To.Unit == c.successor
 	return !assigned && slices.ContainsFunc(c.staff, func(u record.User) bool { return u.ID == user })
 }
 
 // readHiddenCases returns the hidden cases among those of some messages, each with the staff of its community up to a day.
-func readKeptStaff(tx *gorm.DB, messages []notify.Message, day string) (keptStaff, error) {
-	kept := keptStaff{}
+func readHiddenCases(tx *gorm.DB, messages []notify.Message, day string) (hiddenCases, error) {
+	kept := hiddenCases{}
 	scan := func(rows *sql.Rows) error {
 		var number string
-		var c keptCase
+		var c hiddenCase
 		err := rows.Scan(&number, &c.filed, &c.community, &c.successor)
 		kept[number] = c
 		return err
 	}
-	for numbers := range slices.Chunk(casesOf(messages), fanBatch) {
+	for numbers := range slices.Chunk(caseNumbers(messages), fanBatch) {
 		err := db.Each(tx, scan, `SELECT cases.number, cases.started_at, units.code, coalesce(nullif(units.merged_into, ''), units.code)
 			FROM case_holders AS kept JOIN cases ON cases.number = kept.case_number
 			JOIN units ON kept.role = CAST(? AS TEXT) || units.code WHERE kept.case_number IN ? AND kept.unit = ''`, []any{store.KeptFromRole(""), numbers})
@@ -57,8 +57,8 @@ func readKeptStaff(tx *gorm.DB, messages []notify.Message, day string) (keptStaf
 	return kept, nil
 }
 
-// casesOf returns the case numbers of some messages, each once.
-func casesOf(messages []notify.Message) (numbers []string) {
+// caseNumbers returns the case numbers of some messages, each once.
+func caseNumbers(messages []notify.Message) (numbers []string) {
 	for _, m := range messages {
 		numbers = append(numbers, m.Case)
 	}

@@ -41,9 +41,9 @@ func readOfficers(tx *gorm.DB, day string) (officers, error) {
 	return o, nil
 }
 
-// over returns the officers of some roles whose area contains one of some units, each once. Without units it returns those of all areas.
+// responsibleFor returns the officers of some roles whose area contains one of some units, each once. Without units it returns those of all areas.
 // One who is both administrator and operator counts as the former.
-func (o officers) over(units []string, roles ...procedure.Role) (list []notify.Officer) {
+func (o officers) responsibleFor(units []string, roles ...procedure.Role) (list []notify.Officer) {
 	listed := map[string]bool{}
 	for _, post := range o.posts {
 		if listed[post.UserID] || !slices.Contains(roles, procedure.Role(post.Role)) {

@@ -95,14 +95,14 @@ func describeRoute(r notify.Route) string {
 
 // Recipients returns the preferences of some users, with the addresses of their accounts filled in.
 func (r *Reader) Recipients(ctx context.Context, users []string) (map[string]notify.Choice, error) {
-	return r.recipients(r.db.Read(ctx), users)
+	return r.readRecipients(r.db.Read(ctx), users)
 }
 
-func (r *Reader) recipients(tx *gorm.DB, users []string) (map[string]notify.Choice, error) {
+func (r *Reader) readRecipients(tx *gorm.DB, users []string) (map[string]notify.Choice, error) {
 	if len(users) == 0 {
 		return nil, nil
 	}
-	docs, err := choicesOf(tx, users)
+	docs, err := readChoices(tx, users)
 	if err != nil {
 		return nil, err
 	}
@@ -112,11 +112,11 @@ func (r *Reader) recipients(tx *gorm.DB, users []string) (map[string]notify.Choi
 	}
 	all := make(map[string]notify.Choice, len(docs))
 	for user, doc := range docs {
-		c, err := r.openChoice(user, doc)
+		c, err := r.decryptChoice(user, doc)
 		if err != nil {
 			return nil, err
 		}
-		all[user] = c.With(contacts[user])
+		all[user] = c.WithContact(contacts[user])
 	}
 	return all, nil
 }

@@ -22,8 +22,8 @@ const CodeMessage = "message.not_found"
 const CodeDelivery = "delivery.not_failed"
 
 var (
-	newestMessages  = db.Descending("messages", "n", "id")
-	deliveriesInOrd = db.Ascending("deliveries", "n", "id")
+	newestMessages   = db.Descending("messages", "n", "id")
+	oldestDeliveries = db.Ascending("deliveries", "n", "id")
 )
 
 // unread are in-app messages that nobody has read and that still ask for something. A message about a task stops asking when the task
@@ -61,7 +61,7 @@ func (r *Reader) Messages(ctx context.Context, user string, only bool, after str
 
 // CaseDeliveries lists the deliveries about a case, oldest first, a page at a time.
 func (r *Reader) CaseDeliveries(ctx context.Context, number, after string, limit int) (record.Page[notify.Delivery], error) {
-	return deliveryPage(r.db.Read(ctx).Where("case_number = ?", number), deliveriesInOrd, after, limit)
+	return deliveryPage(r.db.Read(ctx).Where("case_number = ?", number), oldestDeliveries, after, limit)
 }
 
 func deliveryPage(q *gorm.DB, o db.Order[int64], after string, limit int) (record.Page[notify.Delivery], error) {
@@ -84,9 +84,9 @@ func (r *Reader) UnreadMessages(ctx context.Context, user string) (int, error) {
 	return n, nil
 }
 
-// ReadMessage marks a message as read, at a moment of case time. Reading it again changes nothing. CodeMessage when the user has no such
+// MarkMessageRead marks a message as read, at a moment of case time. Reading it again changes nothing. CodeMessage when the user has no such
 // message.
-func (s *Store) ReadMessage(ctx context.Context, user, id string, at time.Time) error {
+func (s *Store) MarkMessageRead(ctx context.Context, user, id string, at time.Time) error {
 	mine := func(tx *gorm.DB) *gorm.DB {
 		return tx.Model(&deliveryRow{}).Where("id = ? AND user_id = ? AND channel = 'inapp'", id, user)
 	}
@@ -107,8 +107,8 @@ func (s *Store) ReadMessage(ctx context.Context, user, id string, at time.Time) 
 	return nil
 }
 
-// ReadMessages marks a user's messages as read, up to the newest that the user has seen.
-func (s *Store) ReadMessages(ctx context.Context, user, through string, at time.Time) error {
+// MarkMessagesRead marks a user's messages as read, up to the newest that the user has seen.
+func (s *Store) MarkMessagesRead(ctx context.Context, user, through string, at time.Time) error {
 	tx := s.db.Write(ctx)
 	row, err := db.One[deliveryRow](tx.Where("id = ? AND user_id = ? AND channel = 'inapp'", through, user), "the message", db.NotFound(CodeMessage, "没有这条消息"))
 	if err != nil {

@@ -88,7 +88,7 @@ func (s *Store) countResidentText(tx *gorm.DB, day, mobile string, k notify.Kind
 }
 
 // addForResident adds the delivery of a resident's message, if the resident has left a mobile number.
-func (s *Store) fanResident(tx *gorm.DB, f *fanOut, m notify.Message, mobile string) error {
+func (s *Store) addForResident(tx *gorm.DB, f *fanOut, m notify.Message, mobile string) error {
 	f.settle(m, 1) // no post is vacant
 	if mobile == "" {
 		return nil
@@ -100,7 +100,7 @@ func (s *Store) fanResident(tx *gorm.DB, f *fanOut, m notify.Message, mobile str
 	return f.add(notify.ResidentDelivery(m, earlier, f.tick))
 }
 
-func (s *Store) addressResidents(ctx context.Context, list []notify.Delivery) error {
+func (s *Store) fillResidentMobiles(ctx context.Context, list []notify.Delivery) error {
 	messages := make([]notify.Message, len(list))
 	for i, d := range list {
 		messages[i] = d.Message
@@ -108,7 +108,7 @@ func (s *Store) addressResidents(ctx context.Context, list []notify.Delivery) er
 	mobiles, err := s.residentMobiles(ctx, messages)
 	for i, d := range list {
 		if d.Kind.ForResident() {
-			list[i].Choice = notify.Usual().With(record.Contact{Phone: mobiles[d.Case]})
+			list[i].Choice = notify.DefaultQuietHours().WithContact(record.Contact{Phone: mobiles[d.Case]})
 		}
 	}
 	return err

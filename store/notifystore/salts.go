@@ -20,7 +20,7 @@ func readDeliverySalts(tx *gorm.DB, messages []notify.Message) (salts deliverySa
 	if err := tx.Raw("SELECT COALESCE(CAST(max(place) AS TEXT), '') FROM restores").Scan(&salts.restore).Error; err != nil {
 		return salts, fmt.Errorf("read the last restore: %w", err)
 	}
-	salts.cases, err = store.ReadCaseUIDs(tx, casesOf(messages))
+	salts.cases, err = store.ReadCaseUIDs(tx, caseNumbers(messages))
 	return salts, err
 }
 

@@ -17,7 +17,7 @@ type choiceDoc struct {
 	Sealed string `json:"sealed,omitempty"`
 }
 
-type entrusted struct {
+type choiceSecrets struct {
 	URL     string `json:"url,omitempty"`
 	Secret  string `json:"secret,omitempty"`
 	Address string `json:"address,omitempty"`
@@ -25,9 +25,9 @@ type entrusted struct {
 }
 
 // encryptChoice returns the row of a user's preferences, with the addresses and the secret encrypted.
-func (r *Reader) sealChoice(user string, c notify.Choice) (choiceRow, error) {
+func (r *Reader) encryptChoice(user string, c notify.Choice) (choiceRow, error) {
 	doc := choiceDoc{Choice: c}
-	if e := (entrusted{c.URL, c.Secret, c.Address, c.Phone}); e != (entrusted{}) {
+	if e := (choiceSecrets{c.URL, c.Secret, c.Address, c.Phone}); e != (choiceSecrets{}) {
 		text, err := db.Encode(e)
 		if err != nil {
 			return choiceRow{}, err
@@ -42,7 +42,7 @@ func (r *Reader) sealChoice(user string, c notify.Choice) (choiceRow, error) {
 }
 
 // decryptChoice reverses encryptChoice. If the key does not match it sets Lost, and the user has to enter the addresses again.
-func (r *Reader) openChoice(user string, doc choiceDoc) (notify.Choice, error) {
+func (r *Reader) decryptChoice(user string, doc choiceDoc) (notify.Choice, error) {
 	c := doc.Choice
 	if doc.Sealed == "" {
 		return c, nil
@@ -52,13 +52,13 @@ func (r *Reader) openChoice(user string, doc choiceDoc) (notify.Choice, error) {
 		c.Lost = true
 		return c, nil
 	}
-	e, err := db.Decode[entrusted](text)
+	e, err := db.Decode[choiceSecrets](text)
 	c.URL, c.Secret = e.URL, e.Secret
 	c.Address, c.Phone = cmp.Or(e.Address, c.Address), cmp.Or(e.Phone, c.Phone) // early releases did not encrypt these
 	return c, err
 }
 
-func (s *Store) renewChoice(key []string, body string) (string, seal.Age) {
+func (s *Store) reencryptChoice(key []string, body string) (string, seal.Age) {
 	doc, err := db.Decode[choiceDoc](body)
 	if err != nil {
 		return body, seal.Unreadable
@@ -72,8 +72,8 @@ func (s *Store) renewChoice(key []string, body string) (string, seal.Age) {
 	return fresh, age
 }
 
-// sealPlainChoices encrypts the addresses that an early release stored in plain text.
-func (s *Store) sealPlainChoices(ctx context.Context) error {
+// encryptPlainChoices encrypts the addresses that an early release stored in plain text.
+func (s *Store) encryptPlainChoices(ctx context.Context) error {
 	var plain []choiceRow
 	err := s.db.Write(ctx).Where(`body LIKE '%"url":%' OR body LIKE '%"secret":%'
 		OR body LIKE '%"address":%' OR body LIKE '%"phone":%'`).Find(&plain).Error
@@ -85,14 +85,14 @@ func (s *Store) sealPlainChoices(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		c, err := s.openChoice(old.UserID, doc)
+		c, err := s.decryptChoice(old.UserID, doc)
 		if err != nil {
 			return err
 		}
 		if c.Lost { // the row stays as it is until the user enters the addresses again
 			continue
 		}
-		row, err := s.sealChoice(old.UserID, c)
+		row, err := s.encryptChoice(old.UserID, c)
 		if err != nil {
 			return err
 		}

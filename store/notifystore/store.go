@@ -26,8 +26,8 @@ type Store struct {
 // New returns the store on the core's database, and registers its encrypted columns with the core.
 func New(core *store.Store, people *peoplestore.Reader) *Store {
 	s := &Store{Reader: &Reader{db: core.ReadDB(), core: core.Reader(), people: people}, db: core.DB(), core: core}
-	core.RegisterPersonal("notifications", store.Personal{SealPlain: s.sealPlainChoices, Sealed: []rolls.Column{
-		{Title: "通知地址和机器人", Table: "notify_choices", Name: "body", Key: []string{"user_id"}, Renew: s.renewChoice},
+	core.RegisterPersonal("notifications", store.Personal{SealPlain: s.encryptPlainChoices, Sealed: []rolls.Column{
+		{Title: "通知地址和机器人", Table: "notify_choices", Name: "body", Key: []string{"user_id"}, Renew: s.reencryptChoice},
 	}})
 	return s
 }

@@ -94,7 +94,7 @@ func (s *Store) SaveBatch(ctx context.Context, b ops.Batch, items []ops.BatchIte
 		if err := db.Insert(c, insertBatchItems, rows, batchItemRow.values); err != nil {
 			return fmt.Errorf("keep the cases of the batch: %w", err)
 		}
-		return store.Audit(c.TX, batchAudit("选定", b))
+		return store.Audit(c.TX, newBatchAuditEntry("选定", b))
 	})
 }
 
@@ -104,14 +104,14 @@ var (
 )
 
 // batchesInArea limits a query to the batches of a subtree of units.
-func watched(q *gorm.DB, area string) *gorm.DB {
+func batchesInArea(q *gorm.DB, area string) *gorm.DB {
 	return q.Where("area >= ? AND area < ?", area, area+string(db.MaxRune))
 }
 
 // Batches lists the batches of an area, the newest first, a page at a time.
 func (r *Reader) Batches(ctx context.Context, area, after string, limit int) (record.Page[ops.Batch], error) {
 	var page record.Page[ops.Batch]
-	rows, next, err := db.ReadPage(batchOrder, watched(r.db.Read(ctx), area), after, limit, func(row batchRow) (int64, string) { return row.At, row.ID })
+	rows, next, err := db.ReadPage(batchOrder, batchesInArea(r.db.Read(ctx), area), after, limit, func(row batchRow) (int64, string) { return row.At, row.ID })
 	if err != nil {
 		return page, err
 	}
@@ -124,11 +124,11 @@ func (r *Reader) Batches(ctx context.Context, area, after string, limit int) (re
 
 // Batch returns a batch of an area. It returns CodeBatch both for another area's and for an unknown one.
 func (r *Reader) Batch(ctx context.Context, area, id string) (ops.Batch, error) {
-	return batchIn(r.db.Read(ctx), area, id)
+	return readBatch(r.db.Read(ctx), area, id)
 }
 
-func batchIn(tx *gorm.DB, area, id string) (ops.Batch, error) {
-	row, err := db.One[batchRow](watched(tx.Where("id = ?", id), area), "the batch", db.NotFound(CodeBatch, "没有这一批处置，或您无权查看"))
+func readBatch(tx *gorm.DB, area, id string) (ops.Batch, error) {
+	row, err := db.One[batchRow](batchesInArea(tx.Where("id = ?", id), area), "the batch", db.NotFound(CodeBatch, "没有这一批处置，或您无权查看"))
 	if err != nil {
 		return ops.Batch{}, err
 	}
@@ -187,7 +187,7 @@ func (r *Reader) BatchItems(
 func (s *Store) ActOnBatch(ctx context.Context, area, id string, a ops.BatchAct) (b ops.Batch, err error) {
 	a.At = db.Clean(a.At)
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		old, err := batchIn(db.ForUpdate(tx), area, id)
+		old, err := readBatch(db.ForUpdate(tx), area, id)
 		if err != nil {
 			return err
 		}
@@ -202,14 +202,14 @@ func (s *Store) ActOnBatch(ctx context.Context, area, id string, a ops.BatchAct)
 		if err != nil {
 			return fmt.Errorf("write the batch: %w", err)
 		}
-		return store.Audit(tx, batchAudit(batchActs[a.What], b))
+		return store.Audit(tx, newBatchAuditEntry(batchActs[a.What], b))
 	})
 	return b, err
 }
 
 var batchActs = map[string]string{ops.BatchConfirm: "复核同意", ops.BatchRun: "开始执行", ops.BatchStop: "停止执行", ops.BatchResume: "继续执行"}
 
-func batchAudit(what string, b ops.Batch) record.AuditEntry {
+func newBatchAuditEntry(what string, b ops.Batch) record.AuditEntry {
 	return record.AuditEntry{Kind: record.AuditOperation, What: what + "批量「" + b.Label + "」", Thing: b.ID, Name: b.Chosen, Changes: store.AppendChange(nil, "理由", "", b.Reason)}
 }
 

@@ -27,13 +27,13 @@ func (r faultRow) fault() (record.Fault, error) {
 		First: db.Moment(r.First), Last: db.Moment(r.Last)}, nil
 }
 
-const longestError = 2000
+const maxErrorRunes = 2000
 
 // NoteFault records another failure of an activity, and keeps the time of the first.
 func (s *Store) NoteFault(ctx context.Context, f record.Fault) error {
 	text := []rune(f.Error)
 	row := faultRow{CaseNumber: f.Case, Run: f.Run, Activity: f.Activity, Type: f.Type, Attempt: int64(f.Attempt),
-		Error: string(text[:min(len(text), longestError)]), First: db.Micros(f.First), Last: db.Micros(f.Last)}
+		Error: string(text[:min(len(text), maxErrorRunes)]), First: db.Micros(f.First), Last: db.Micros(f.Last)}
 	result := s.db.Write(ctx).Clauses(clause.OnConflict{
 		Columns:   []clause.Column{{Name: "case_number"}, {Name: "run"}, {Name: "activity"}},
 		DoUpdates: clause.AssignmentColumns([]string{"attempt", "error", "last"}),
@@ -47,9 +47,9 @@ func (s *Store) ClearFault(ctx context.Context, number, run, activity string) er
 	return db.ErrorOf(result, "clear the fault of "+number)
 }
 
-// DoubtFaults marks the faults of a case as stale before a manual retry: counting starts again, and an activity that succeeds at its first
+// MarkFaultsStale marks the faults of a case as stale before a manual retry: counting starts again, and an activity that succeeds at its first
 // attempt clears no fault.
-func (s *Store) DoubtFaults(ctx context.Context, number string) error {
+func (s *Store) MarkFaultsStale(ctx context.Context, number string) error {
 	result := s.db.Write(ctx).Model(&faultRow{}).Where("case_number = ?", number).Update("last", 0)
 	return db.ErrorOf(result, "doubt the faults of "+number)
 }

@@ -96,14 +96,14 @@ func (r entryRow) entry() (ops.Entry, error) {
 // kindSpan exceeds any time in microseconds, so that sortKey orders by kind first and then by age.
 const kindSpan = 10_000_000_000_000_000
 
-func place(i ops.Incident) int64 {
+func sortKey(i ops.Incident) int64 {
 	return int64(slices.Index(ops.Kinds(), i.Kind)-1)*kindSpan + db.Micros(i.Since) // stored places count from the second kind
 }
 
 func newIncidentRow(i ops.Incident, entries int64, affected string) (incidentRow, error) {
 	row := incidentRow{
 		ID: i.ID, Kind: string(i.Kind), Cause: i.Cause, State: string(i.State), Live: i.State != ops.Resolved, Quiet: i.Quiet,
-		Version: i.Version, Place: place(i), Unit: i.Unit, Assignee: i.Assignee, Opened: db.Micros(i.Opened), Seen: db.Micros(i.Seen),
+		Version: i.Version, Place: sortKey(i), Unit: i.Unit, Assignee: i.Assignee, Opened: db.Micros(i.Opened), Seen: db.Micros(i.Seen),
 		Ended: db.MicrosOr(i.Ended, db.Never), Entries: entries, Affected: affected,
 		Search: store.SearchText(i.Sentence.Text, i.Cause, i.Court, i.Named),
 	}
@@ -211,7 +211,7 @@ func saveChanges(c *db.Script, known map[string]incidentRow, changes []ops.Chang
 		}
 		affected := old.Affected
 		if change.Found {
-			affected = digestOf(i.Cases)
+			affected = digestCases(i.Cases)
 		}
 		row, err := newIncidentRow(i, old.Entries+int64(len(change.History)), affected)
 		if err != nil {
@@ -254,11 +254,11 @@ func saveChanges(c *db.Script, known map[string]incidentRow, changes []ops.Chang
 	if len(entries) == 0 {
 		return nil
 	}
-	return store.Announce(c, []procedure.Event{{Type: ops.ChangeType, At: db.Moment(entries[0].At)}})
+	return store.AppendToFeed(c, []procedure.Event{{Type: ops.ChangeType, At: db.Moment(entries[0].At)}})
 }
 
 // digestCases returns a hash of an incident's cases, in any order, to detect that they have changed.
-func digestOf(cases []ops.Affected) string {
+func digestCases(cases []ops.Affected) string {
 	if len(cases) == 0 {
 		return ""
 	}
@@ -274,7 +274,7 @@ func digestOf(cases []ops.Affected) string {
 func (s *Store) ActOnIncident(ctx context.Context, area, id string, a ops.Act) (ops.Incident, error) {
 	a.At = db.Clean(a.At)
 	err := s.db.Script(ctx, func(c *db.Script) error {
-		row, err := incidentIn(c.TX, area, id)
+		row, err := readIncidentRow(c.TX, area, id)
 		if err != nil {
 			return err
 		}
@@ -282,7 +282,7 @@ func (s *Store) ActOnIncident(ctx context.Context, area, id string, a ops.Act) (
 		if err != nil {
 			return err
 		}
-		if row, err = incidentIn(c.TX, area, id); err != nil { // again, under the lock
+		if row, err = readIncidentRow(c.TX, area, id); err != nil { // again, under the lock
 			return err
 		}
 		i, err := row.incident(map[string]int64{last.Kind: lastOK(last)})
@@ -323,6 +323,6 @@ func lastOK(r runRow) int64 {
 	return r.LastOK
 }
 
-func incidentIn(tx *gorm.DB, area, id string) (incidentRow, error) {
-	return db.One[incidentRow](inArea(tx.Where("id = ?", id), area), "the incident", db.NotFound(store.CodeIncident, "没有这件事，或您无权查看"))
+func readIncidentRow(tx *gorm.DB, area, id string) (incidentRow, error) {
+	return db.One[incidentRow](incidentsInArea(tx.Where("id = ?", id), area), "the incident", db.NotFound(store.CodeIncident, "没有这件事，或您无权查看"))
 }

@@ -20,7 +20,7 @@ import (
 )
 
 // incidentsInArea limits a query to the incidents of the units in a subtree, and the technical ones, which have no unit.
-func inArea(q *gorm.DB, area string) *gorm.DB {
+func incidentsInArea(q *gorm.DB, area string) *gorm.DB {
 	return q.Where("unit = ? OR unit IN (?)", "", store.UnitsUnderPath(q, area))
 }
 
@@ -33,7 +33,7 @@ var (
 // last first. Their cases are not with them, see IncidentCases.
 func (r *Reader) Incidents(ctx context.Context, area string, f ops.Filter) (record.Page[ops.Incident], error) {
 	var page record.Page[ops.Incident]
-	q := inArea(r.db.Read(ctx), area)
+	q := incidentsInArea(r.db.Read(ctx), area)
 	o := incidentOrder
 	switch f.State {
 	case "":
@@ -77,7 +77,7 @@ func (r *Reader) Incidents(ctx context.Context, area string, f ops.Filter) (reco
 		return page, err
 	}
 	page.Next = next
-	seen, err := r.lastSeen(ctx)
+	seen, err := r.readLastSuccesses(ctx)
 	if err != nil {
 		return page, err
 	}
@@ -87,11 +87,11 @@ func (r *Reader) Incidents(ctx context.Context, area string, f ops.Filter) (reco
 
 // Incident returns an incident that an area sees, without its cases. It returns CodeIncident for an invisible or unknown one.
 func (r *Reader) Incident(ctx context.Context, area, id string) (ops.Incident, error) {
-	row, err := incidentIn(r.db.Read(ctx), area, id)
+	row, err := readIncidentRow(r.db.Read(ctx), area, id)
 	if err != nil {
 		return ops.Incident{}, err
 	}
-	seen, err := r.lastSeen(ctx)
+	seen, err := r.readLastSuccesses(ctx)
 	if err != nil {
 		return ops.Incident{}, err
 	}
@@ -99,7 +99,7 @@ func (r *Reader) Incident(ctx context.Context, area, id string) (ops.Incident, e
 }
 
 // readLastSuccesses returns the time of each detector's last successful run, by kind.
-func (r *Reader) lastSeen(ctx context.Context) (map[string]int64, error) {
+func (r *Reader) readLastSuccesses(ctx context.Context) (map[string]int64, error) {
 	var rows []runRow
 	if err := r.db.Read(ctx).Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the runs of detectors: %w", err)
@@ -124,13 +124,13 @@ func (r *Reader) IncidentCases(
 	ctx context.Context, s record.Scope, id, after string, limit int,
 ) (record.Page[ops.Affected], error) {
 	var page record.Page[ops.Affected]
-	err := r.db.Planned(ctx, func(tx *gorm.DB) error {
-		rows, next, err := db.ReadPage(affectedOrder, db.Fresh(tx).Model(&affectedRow{}).Where("incident = ?", id).Where(affected(s)), after, limit, func(row affectedRow) (string, string) { return row.CaseNumber, row.Task })
+	err := r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
+		rows, next, err := db.ReadPage(affectedOrder, db.Fresh(tx).Model(&affectedRow{}).Where("incident = ?", id).Where(visibleAffectedCases(s)), after, limit, func(row affectedRow) (string, string) { return row.CaseNumber, row.Task })
 		if err != nil {
 			return err
 		}
 		page.Next = next
-		page.Items, err = titled(tx, rows)
+		page.Items, err = withCaseTitles(tx, rows)
 		return err
 	})
 	return page, db.Wrap(err, "read the cases of the incident")
@@ -139,13 +139,13 @@ func (r *Reader) IncidentCases(
 // affectedOrder is that of the table itself: an incident may have thousands of cases, of which a page reads no more than it shows.
 var affectedOrder = db.Alphabetic("incident.cases", "case_number", "task")
 
-// affected is the condition for the cases of incidents that exist and that a scope sees.
-func affected(s record.Scope) clause.Expr {
+// visibleAffectedCases is the condition for the cases of incidents that exist and that a scope sees.
+func visibleAffectedCases(s record.Scope) clause.Expr {
 	return gorm.Expr("? AND EXISTS (SELECT 1 FROM cases WHERE cases.number = incident_cases.case_number)",
 		store.VisibleCases(s, affectedTable, "case_number"))
 }
 
-func titled(tx *gorm.DB, rows []affectedRow) ([]ops.Affected, error) {
+func withCaseTitles(tx *gorm.DB, rows []affectedRow) ([]ops.Affected, error) {
 	numbers := make([]string, len(rows))
 	for i, row := range rows {
 		numbers[i] = row.CaseNumber
@@ -165,11 +165,11 @@ func (r *Reader) FirstCases(ctx context.Context, s record.Scope, ids []string, n
 		return nil, nil
 	}
 	first := make(map[string][]ops.Affected, len(ids))
-	err := r.db.Planned(ctx, func(tx *gorm.DB) error {
+	err := r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
 		var found []struct{ ID, Keys string }
 		err := db.Fresh(tx).Raw(`SELECT id, coalesce((SELECT string_agg(case_number || ' ' || task, ',') FROM (SELECT case_number, task
 			FROM `+affectedTable+` WHERE incident = incidents.id AND ? ORDER BY case_number, task LIMIT ?) AS first), '') AS keys
-			FROM incidents WHERE id IN ?`, affected(s), n, ids).Scan(&found).Error
+			FROM incidents WHERE id IN ?`, visibleAffectedCases(s), n, ids).Scan(&found).Error
 		if err != nil {
 			return err
 		}
@@ -180,7 +180,7 @@ func (r *Reader) FirstCases(ctx context.Context, s record.Scope, ids []string, n
 				rows = append(rows, affectedRow{Incident: f.ID, CaseNumber: number, Task: task})
 			}
 		}
-		all, err := titled(tx, rows)
+		all, err := withCaseTitles(tx, rows)
 		for i, row := range rows[:len(all)] {
 			first[row.Incident] = append(first[row.Incident], all[i])
 		}
@@ -204,7 +204,7 @@ func (r *Reader) IncidentCounts(ctx context.Context, area string, today calendar
 		Kind, State, Unit string
 		N                 int
 	}
-	err := inArea(r.db.Read(ctx).Table("incidents"), area).Where("live").Select("kind, state, unit, count(*) AS n").
+	err := incidentsInArea(r.db.Read(ctx).Table("incidents"), area).Where("live").Select("kind, state, unit, count(*) AS n").
 		Group("kind, state, unit").Scan(&rows).Error
 	if err != nil {
 		return c, fmt.Errorf("count incidents: %w", err)
@@ -258,7 +258,7 @@ func (r *Reader) incidentTrend(ctx context.Context, area string, today calendar.
 		{"(ended - ?) / ? AS day, count(*) AS n", "ended >= ? AND ended < ?", func(d *ops.DayCount, n int) { d.Ended += n }},
 	} {
 		var rows []struct{ Day, N int }
-		err := inArea(r.db.Read(ctx).Table("incidents"), area).Select(text.days, start, day).
+		err := incidentsInArea(r.db.Read(ctx).Table("incidents"), area).Select(text.days, start, day).
 			Where(text.since, start, start+ops.TrendDays*day).Group("day").Scan(&rows).Error
 		if err != nil {
 			return nil, fmt.Errorf("count incidents by day: %w", err)
@@ -270,8 +270,8 @@ func (r *Reader) incidentTrend(ctx context.Context, area string, today calendar.
 	return list, nil
 }
 
-// StandingCauses returns the causes of a kind's incidents that are live, or were closed while the cause persisted.
-func (r *Reader) StandingCauses(ctx context.Context, kind ops.Kind) ([]string, error) {
+// PersistingCauses returns the causes of a kind's incidents that are live, or were closed while the cause persisted.
+func (r *Reader) PersistingCauses(ctx context.Context, kind ops.Kind) ([]string, error) {
 	q := r.db.Read(ctx).Model(&incidentRow{}).Where("kind = ? AND (live OR quiet)", string(kind)).Order("cause")
 	return db.Column[string](q, "cause", "the causes of incidents")
 }

@@ -34,13 +34,13 @@ type proposalRow struct {
 func (proposalRow) TableName() string { return "proposals" }
 
 // storedProposal is the stored JSON of a proposal, with the field that the API omits.
-type kept struct {
+type storedProposal struct {
 	ops.Proposal
 	Post string `json:"post"`
 }
 
 func (r proposalRow) proposal() (ops.Proposal, error) {
-	k, err := db.Decode[kept](r.Body)
+	k, err := db.Decode[storedProposal](r.Body)
 	k.Proposal.Post, k.Area, k.Order = k.Post, r.Area, json.RawMessage(r.Request)
 	return k.Proposal, err
 }
@@ -55,7 +55,7 @@ const (
 // Propose stores a repair or change that needs a second person's approval. It is idempotent by id, and locks the claims of the context.
 func (s *Store) Propose(ctx context.Context, p ops.Proposal) error {
 	p.At = db.Clean(p.At)
-	body, err := db.Encode(kept{p, p.Post})
+	body, err := db.Encode(storedProposal{p, p.Post})
 	if err != nil {
 		return err
 	}
@@ -72,15 +72,15 @@ func (s *Store) Propose(ctx context.Context, p ops.Proposal) error {
 			return err
 		}
 		if p.Incident == "" {
-			if err := tellConfirmers(tx, p); err != nil {
+			if err := notifyConfirmers(tx, p); err != nil {
 				return err
 			}
 		}
-		return store.Audit(tx, proposalAudit("提出", p))
+		return store.Audit(tx, newProposalAuditEntry("提出", p))
 	})
 }
 
-func proposalAudit(what string, p ops.Proposal) record.AuditEntry {
+func newProposalAuditEntry(what string, p ops.Proposal) record.AuditEntry {
 	return record.AuditEntry{Kind: record.AuditOperation, What: what + "「" + p.Label + "」", Thing: p.ID, Name: p.Sentence,
 		Changes: store.AppendChange(store.AppendChange(nil, "理由", "", p.Reason), "复核意见", "", p.Opinion)}
 }
@@ -91,9 +91,9 @@ func (r *Reader) Proposals(ctx context.Context, area string, state ops.ProposalS
 	if state == ops.Pending {
 		than, direction = ">", ""
 	}
-	q := proposed(r.db.Read(ctx), area).Where("state = ?", string(state)).Order("at" + direction + ", id" + direction).Limit(limit)
+	q := proposalsInArea(r.db.Read(ctx), area).Where("state = ?", string(state)).Order("at" + direction + ", id" + direction).Limit(limit)
 	if after != "" { // it may have been decided since: its place stays
-		last, err := proposalIn(r.db.Read(ctx), area, after)
+		last, err := readProposalRow(r.db.Read(ctx), area, after)
 		if err != nil {
 			return nil, err
 		}
@@ -104,21 +104,21 @@ func (r *Reader) Proposals(ctx context.Context, area string, state ops.ProposalS
 
 // Proposal returns a proposal that an area sees. It returns CodeProposal for an invisible or unknown one.
 func (r *Reader) Proposal(ctx context.Context, area, id string) (ops.Proposal, error) {
-	row, err := proposalIn(r.db.Read(ctx), area, id)
+	row, err := readProposalRow(r.db.Read(ctx), area, id)
 	if err != nil {
 		return ops.Proposal{}, err
 	}
 	return row.proposal()
 }
 
-// proposed limits a query to the proposals about incidents and officers that an area sees.
-func proposed(q *gorm.DB, area string) *gorm.DB {
+// proposalsInArea limits a query to the proposals about incidents and officers that an area sees.
+func proposalsInArea(q *gorm.DB, area string) *gorm.DB {
 	return q.Where("(incident IN (?) OR incident IS NULL AND area >= ? AND area < ?)",
-		inArea(db.Fresh(q).Table("incidents").Select("id"), area), area, area+string(db.MaxRune))
+		incidentsInArea(db.Fresh(q).Table("incidents").Select("id"), area), area, area+string(db.MaxRune))
 }
 
-func proposalIn(q *gorm.DB, area, id string) (proposalRow, error) {
-	return db.One[proposalRow](proposed(q, area).Where("id = ?", id), "the proposal", db.NotFound(CodeProposal, "没有这项待复核的处置"))
+func readProposalRow(q *gorm.DB, area, id string) (proposalRow, error) {
+	return db.One[proposalRow](proposalsInArea(q, area).Where("id = ?", id), "the proposal", db.NotFound(CodeProposal, "没有这项待复核的处置"))
 }
 
 // DecideProposal confirms or declines a proposal of an area, once, and returns it. It refuses the proposer. A confirmed change to
@@ -126,7 +126,7 @@ func proposalIn(q *gorm.DB, area, id string) (proposalRow, error) {
 func (s *Store) DecideProposal(ctx context.Context, area, id string, state ops.ProposalState, by, name, opinion string, at time.Time) (p ops.Proposal, err error) {
 	at = db.Clean(at)
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		row, err := proposalIn(db.ForUpdate(tx), area, id)
+		row, err := readProposalRow(db.ForUpdate(tx), area, id)
 		if err != nil {
 			return err
 		}
@@ -146,12 +146,12 @@ func (s *Store) DecideProposal(ctx context.Context, area, id string, state ops.P
 		p.Named = name
 		p.Opinion = opinion
 		p.Decided = &at
-		body, err := db.Encode(kept{p, p.Post})
+		body, err := db.Encode(storedProposal{p, p.Post})
 		if err != nil {
 			return err
 		}
 		if row.Incident == nil {
-			if row.Request, err = s.people.SettleWatched(tx, row.Request, p); err != nil {
+			if row.Request, err = s.people.SettleProposedChange(tx, row.Request, p); err != nil {
 				return err
 			}
 		}
@@ -164,17 +164,17 @@ func (s *Store) DecideProposal(ctx context.Context, area, id string, state ops.P
 		if state == ops.Declined {
 			what = "复核不同意"
 		}
-		return store.Audit(tx, proposalAudit(what, p))
+		return store.Audit(tx, newProposalAuditEntry(what, p))
 	})
 	return p, err
 }
 
 // notifyConfirmers notifies the officers who can be the second person for a proposal about rules, posts or accounts.
-func tellConfirmers(tx *gorm.DB, p ops.Proposal) error {
+func notifyConfirmers(tx *gorm.DB, p ops.Proposal) error {
 	var posts []struct{ Unit, UserID, Path, District string }
 	day := calendar.DateOf(p.At).String()
 	err := tx.Table("posts").Select("posts.unit, posts.user_id, units.path, units.district").Joins("JOIN units ON units.code = posts.unit").
-		Where("posts.role IN ? AND posts.user_id <> ?", procedure.Separated(), p.By).
+		Where("posts.role IN ? AND posts.user_id <> ?", procedure.SeparatedRoles(), p.By).
 		Where("posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)", day, day).Order("posts.id").Scan(&posts).Error
 	if err != nil {
 		return fmt.Errorf("read the officers: %w", err)
@@ -183,7 +183,7 @@ func tellConfirmers(tx *gorm.DB, p ops.Proposal) error {
 		if !strings.HasPrefix(p.Area, record.AreaOf(record.Unit{Path: post.Path, District: post.District})) {
 			continue
 		}
-		err := store.EnqueueOne(tx, notify.Message{Source: "proposal." + p.ID, Kind: notify.Review, At: p.At, Title: p.Label, From: p.ByName,
+		err := store.EnqueueInTx(tx, notify.Message{Source: "proposal." + p.ID, Kind: notify.Review, At: p.At, Title: p.Label, From: p.ByName,
 			To: procedure.Holder{Unit: post.Unit, User: post.UserID}})
 		if err != nil {
 			return err
@@ -217,7 +217,7 @@ func (r *Reader) RuleProposal(ctx context.Context, district string, version int)
 // WithdrawProposal declines a pending proposal without a second person. name is who withdraws it.
 func (s *Store) WithdrawProposal(ctx context.Context, id, name string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		row, err := proposalIn(db.ForUpdate(tx), "", id)
+		row, err := readProposalRow(db.ForUpdate(tx), "", id)
 		if err != nil {
 			return err
 		}
@@ -234,12 +234,12 @@ func (s *Store) withdraw(tx *gorm.DB, row proposalRow, name string) error {
 		return db.Conflict(CodeDecided, "%s已先一步处理了这一项", p.Named)
 	}
 	p.State, p.Named, p.Decided = ops.Declined, name, new(db.Clean(s.core.EngineTime()))
-	body, err := db.Encode(kept{p, p.Post})
+	body, err := db.Encode(storedProposal{p, p.Post})
 	if err != nil {
 		return err
 	}
 	if err := tx.Model(&proposalRow{ID: row.ID}).Select("state", "body").Updates(proposalRow{State: string(p.State), Body: body}).Error; err != nil {
 		return fmt.Errorf("withdraw the proposal: %w", err)
 	}
-	return store.Audit(tx, proposalAudit("撤回", p))
+	return store.Audit(tx, newProposalAuditEntry("撤回", p))
 }

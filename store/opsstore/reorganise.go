@@ -37,7 +37,7 @@ func (s *Store) WithdrawRules(o *store.Reorganiser) error {
 		if w.Rules.District != o.Unit {
 			continue
 		}
-		o.Say("街道还在等复核的规则修改随之撤回；仍要改的，请在区里的规则包重新提出。")
+		o.AddEffect("街道还在等复核的规则修改随之撤回；仍要改的，请在区里的规则包重新提出。")
 		if err := s.withdraw(o.TX, row, cmp.Or(by.By.Name, "系统")); err != nil {
 			return err
 		}

@@ -14,29 +14,29 @@ import (
 
 // assignedIssuer marks the rows of identities in which an administrator has assigned a login. The subject is unknown until the first
 // sign-in, and then gets its own row. A provider's issuer is a URL.
-const assigned = "assigned login"
+const assignedIssuer = "assigned login"
 
 // AssignedUser returns the account to which an administrator has bound a login, or "".
 func (r *Reader) AssignedUser(ctx context.Context, login string) (string, error) {
 	if db.CheckText(login) != nil {
 		return "", nil
 	}
-	row, _, err := db.Optional[identityRow](r.db.Read(ctx).Where("issuer = ? AND subject = ?", assigned, login), "the identities")
+	row, _, err := db.Optional[identityRow](r.db.Read(ctx).Where("issuer = ? AND subject = ?", assignedIssuer, login), "the identities")
 	return row.UserID, err
 }
 
 // AssignedLogin returns the login that an administrator has bound to an account, and whether a subject has signed in as the account.
 func (r *Reader) AssignedLogin(ctx context.Context, user string) (login string, signedIn bool, err error) {
-	return assignedLogin(r.db.Read(ctx), user)
+	return readAssignedLogin(r.db.Read(ctx), user)
 }
 
-func assignedLogin(tx *gorm.DB, user string) (login string, signedIn bool, _ error) {
+func readAssignedLogin(tx *gorm.DB, user string) (login string, signedIn bool, _ error) {
 	var rows []identityRow
 	if err := tx.Where("user_id = ?", user).Find(&rows).Error; err != nil {
 		return "", false, fmt.Errorf("read the identities: %w", err)
 	}
 	for _, row := range rows {
-		if row.Issuer == assigned {
+		if row.Issuer == assignedIssuer {
 			login = row.Subject
 		} else {
 			signedIn = true
@@ -48,10 +48,10 @@ func assignedLogin(tx *gorm.DB, user string) (login string, signedIn bool, _ err
 // AssignLogin replaces an account's bindings by a login at the identity provider; empty: by none. It counts as a reset by one person.
 func (s *Store) AssignLogin(ctx context.Context, user, login string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		if err := resetAlone(tx, user, record.ControlIdentity); err != nil {
+		if err := recordUnapprovedReset(tx, user, record.ControlIdentity); err != nil {
 			return err
 		}
-		if err := claimBinding(tx, user, record.ControlIdentity); err != nil {
+		if err := restartControlPeriod(tx, user, record.ControlIdentity); err != nil {
 			return err
 		}
 		return assignLogin(tx, user, login)
@@ -59,14 +59,14 @@ func (s *Store) AssignLogin(ctx context.Context, user, login string) error {
 }
 
 func assignLogin(tx *gorm.DB, user, login string) error {
-	holder, err := userAsIs(tx, user)
+	holder, err := lockUser(tx, user)
 	if err != nil {
 		return err
 	}
 	if holder.ID == "" || holder.Disabled {
 		return db.Conflict("identity.disabled", "账号 %.64s 已经停用，不能绑定", user)
 	}
-	before, _, err := assignedLogin(tx, user)
+	before, _, err := readAssignedLogin(tx, user)
 	if err != nil {
 		return err
 	}
@@ -76,7 +76,7 @@ func assignLogin(tx *gorm.DB, user, login string) error {
 	what := "解除统一身份认证的绑定"
 	if login != "" {
 		what = "指定统一身份认证的登录名"
-		bound := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&identityRow{assigned, login, user})
+		bound := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&identityRow{assignedIssuer, login, user})
 		if err := db.RequireChange(bound, "bind the login", db.Conflict("identity.taken", "%s 已经绑定在另一个账号上，请先解除", login)); err != nil {
 			return err
 		}
@@ -87,7 +87,7 @@ func assignLogin(tx *gorm.DB, user, login string) error {
 
 // restartControlPeriod restarts the period of an account's unverified controls of a kind. It is called at a new binding, which leaves the
 // password as it was, and again at the first sign-in, so that waiting does not end the control.
-func claimBinding(tx *gorm.DB, user string, kind record.ControlKind) error {
+func restartControlPeriod(tx *gorm.DB, user string, kind record.ControlKind) error {
 	by, known := record.AuditActorOf(tx.Statement.Context)
 	if !known {
 		return nil

@@ -14,14 +14,14 @@ import (
 // The audit entries about accounts, posts and delegations. None is written if the context has no actor.
 
 // lockUser locks and returns an account's row, or the zero value if there is none.
-func userAsIs(tx *gorm.DB, id string) (row userRow, err error) {
+func lockUser(tx *gorm.DB, id string) (row userRow, err error) {
 	result := db.ForUpdate(tx).Where("id = ?", id).Limit(1).Find(&row)
 	return row, db.ErrorOf(result, "read the user")
 }
 
 // auditUser writes the audit entry for a changed account. old is its row before the change.
 func auditUser(tx *gorm.DB, old userRow, c record.UserChange) error {
-	now, err := userAsIs(tx, old.ID)
+	now, err := lockUser(tx, old.ID)
 	if err != nil {
 		return err
 	}
@@ -51,7 +51,7 @@ func auditFactor(tx *gorm.DB, what, user string) error {
 	if _, known := record.AuditActorOf(tx.Statement.Context); !known {
 		return nil
 	}
-	who, err := userAsIs(tx, user)
+	who, err := lockUser(tx, user)
 	if err != nil {
 		return err
 	}
@@ -80,7 +80,7 @@ func auditPost(tx *gorm.DB, old, now postRow) error {
 	}
 	d.Area = unit.Path
 	if now.UserID != nil {
-		who, err := userAsIs(tx, *now.UserID)
+		who, err := lockUser(tx, *now.UserID)
 		if err != nil {
 			return err
 		}
@@ -107,7 +107,7 @@ func auditDelegation(tx *gorm.DB, what string, row delegationRow) error {
 	if _, known := record.AuditActorOf(tx.Statement.Context); !known {
 		return nil
 	}
-	to, err := userAsIs(tx, row.ToUser)
+	to, err := lockUser(tx, row.ToUser)
 	if err != nil {
 		return err
 	}

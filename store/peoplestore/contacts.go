@@ -29,7 +29,7 @@ func (contactRow) TableName() string { return "contacts" }
 func contactOwner(user string) string { return "contact " + user }
 
 // decryptContact decrypts a row. Addresses that cannot be decrypted are empty, which the setup page then shows.
-func (r *Reader) openContact(row contactRow) record.Contact {
+func (r *Reader) decryptContact(row contactRow) record.Contact {
 	text, _ := r.core.Vault().Open(row.Addresses, contactOwner(row.UserID))
 	phone, mail, _ := strings.Cut(text, " ")
 	return record.Contact{Phone: phone, Mail: mail, Workplace: row.Workplace, Unknown: row.Refused}
@@ -51,7 +51,7 @@ func (r *Reader) ContactsIn(tx *gorm.DB, users []string) (map[string]record.Cont
 	}
 	all := make(map[string]record.Contact, len(rows))
 	for _, row := range rows {
-		all[row.UserID] = r.openContact(row)
+		all[row.UserID] = r.decryptContact(row)
 	}
 	return all, nil
 }
@@ -62,7 +62,7 @@ func (r *Reader) WorkplaceUser(ctx context.Context, account string) (string, err
 }
 
 func workplaceUser(tx *gorm.DB, account string) (string, error) {
-	if read, ok := record.ReadWorkplace(account); !ok || read != account {
+	if read, ok := record.ParseWorkplace(account); !ok || read != account {
 		return "", nil
 	}
 	row, _, err := db.Optional[contactRow](tx.Where("workplace <> '' AND lower(workplace) = ?", strings.ToLower(account)), "the contacts")
@@ -71,11 +71,11 @@ func workplaceUser(tx *gorm.DB, account string) (string, error) {
 
 // ChangeContact updates the contact of an account. A new workplace account counts as a reset by one person.
 func (s *Store) ChangeContact(ctx context.Context, user string, c record.ContactChange) error {
-	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.changeContactAlone(tx, user, c, resetAlone) })
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.changeContactWithControl(tx, user, c, recordUnapprovedReset) })
 }
 
 // changeContactWithControl changes a contact without a second person, and calls control if another workplace account can then sign in.
-func (s *Store) changeContactAlone(tx *gorm.DB, user string, c record.ContactChange, control func(*gorm.DB, string, record.ControlKind) error) error {
+func (s *Store) changeContactWithControl(tx *gorm.DB, user string, c record.ContactChange, control func(*gorm.DB, string, record.ControlKind) error) error {
 	bound, err := s.changeContact(tx, user, c)
 	if err != nil || !bound {
 		return err
@@ -83,12 +83,12 @@ func (s *Store) changeContactAlone(tx *gorm.DB, user string, c record.ContactCha
 	if err := control(tx, user, record.ControlWorkplace); err != nil {
 		return err
 	}
-	return claimBinding(tx, user, record.ControlWorkplace)
+	return restartControlPeriod(tx, user, record.ControlWorkplace)
 }
 
 // changeContact writes and audits a change, and reports whether another workplace account can sign in now.
 func (s *Store) changeContact(tx *gorm.DB, user string, c record.ContactChange) (bound bool, err error) {
-	holder, err := userAsIs(tx, user)
+	holder, err := lockUser(tx, user)
 	if err != nil {
 		return false, err
 	}
@@ -99,7 +99,7 @@ func (s *Store) changeContact(tx *gorm.DB, user string, c record.ContactChange) 
 	if err := tx.Where("user_id = ?", user).Limit(1).Find(&row).Error; err != nil {
 		return false, fmt.Errorf("read the contact: %w", err)
 	}
-	old := s.openContact(row)
+	old := s.decryptContact(row)
 	now := record.Contact{Phone: *cmp.Or(c.Phone, &old.Phone), Mail: *cmp.Or(c.Mail, &old.Mail), Workplace: *cmp.Or(c.Workplace, &old.Workplace),
 		Unknown: old.Unknown}
 	if now == old {
@@ -155,6 +155,6 @@ func (s *Store) UseWorkplace(ctx context.Context, user string) error {
 		if first.Error != nil || first.RowsAffected == 0 {
 			return db.ErrorOf(first, "record the use of a workplace account")
 		}
-		return claimBinding(tx, user, record.ControlWorkplace)
+		return restartControlPeriod(tx, user, record.ControlWorkplace)
 	})
 }

@@ -55,9 +55,9 @@ type controlMarkRow struct {
 
 func (controlMarkRow) TableName() string { return "control_marks" }
 
-// takeControl records that the caller alone has created or reset another person's account. The command line and the program have no
+// recordControl records that the caller alone has created or reset another person's account. The command line and the program have no
 // account, and control nothing.
-func takeControl(tx *gorm.DB, user string, kind record.ControlKind) error {
+func recordControl(tx *gorm.DB, user string, kind record.ControlKind) error {
 	by, _ := record.AuditActorOf(tx.Statement.Context)
 	if by.By.User == "" || by.By.User == user {
 		return nil
@@ -80,25 +80,25 @@ func claimAccount(tx *gorm.DB, user string) (bool, error) {
 }
 
 // notifyOfReset notifies the holder of an account that another user has reset it.
-func tellOfReset(tx *gorm.DB, user string, kind record.ControlKind, from string, at time.Time) error {
-	holder, err := userAsIs(tx, user)
+func notifyOfReset(tx *gorm.DB, user string, kind record.ControlKind, from string, at time.Time) error {
+	holder, err := lockUser(tx, user)
 	if err != nil || holder.ID == "" {
 		return err
 	}
-	return store.EnqueueOne(tx, notify.Message{Source: "reset." + db.NewID(""), Kind: notify.Reset, At: at, Title: kind.Title(), From: from,
+	return store.EnqueueInTx(tx, notify.Message{Source: "reset." + db.NewID(""), Kind: notify.Reset, At: at, Title: kind.Title(), From: from,
 		To: procedure.Holder{Unit: holder.Home, User: user}})
 }
 
 // recordUnapprovedReset records the caller's control over an account reset without a second person, and notifies the holder.
-func resetAlone(tx *gorm.DB, user string, kind record.ControlKind) error {
+func recordUnapprovedReset(tx *gorm.DB, user string, kind record.ControlKind) error {
 	by, _ := record.AuditActorOf(tx.Statement.Context)
 	if by.By.User == "" || by.By.User == user {
 		return nil
 	}
-	if err := tellOfReset(tx, user, kind, by.By.Name, by.At); err != nil {
+	if err := notifyOfReset(tx, user, kind, by.By.Name, by.At); err != nil {
 		return err
 	}
-	return takeControl(tx, user, kind)
+	return recordControl(tx, user, kind)
 }
 
 // AppointFirstOfficer is SavePost for one of the first officers of an area. Nobody can verify their accounts yet, so they are trusted there.
@@ -106,7 +106,7 @@ func resetAlone(tx *gorm.DB, user string, kind record.ControlKind) error {
 func (s *Store) AppointFirstOfficer(ctx context.Context, p record.Post, area string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		serving := db.Fresh(tx).Model(&postRow{}).Select("user_id").Where("user_id IS NOT NULL AND role IN ? AND (to_day = '' OR to_day >= ?)",
-			procedure.Separated(), calendar.DateOf(s.core.CaseTime(tx)).String())
+			procedure.SeparatedRoles(), calendar.DateOf(s.core.CaseTime(tx)).String())
 		if err := tx.Model(&controlRow{}).Where("anchor = ? AND user_id NOT IN (?)", area, serving).Update("anchor", "").Error; err != nil {
 			return fmt.Errorf("end the trust in former officers: %w", err)
 		}
@@ -165,7 +165,7 @@ func (s *Store) ClearControls(ctx context.Context, controls []record.Control, re
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var entries []record.AuditEntry
 		for _, user := range slices.Sorted(maps.Keys(ids)) {
-			holder, err := userAsIs(tx, user)
+			holder, err := lockUser(tx, user)
 			if err != nil {
 				return err
 			}
@@ -231,7 +231,7 @@ func (r *Reader) ControlMarks(ctx context.Context, number string) ([]record.Cont
 func (s *Store) AskToVerify(ctx context.Context, officers []record.Post, source, step, names string, at time.Time) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		for _, p := range officers {
-			err := store.EnqueueOne(tx, notify.Message{Source: source, Kind: notify.Verify, At: at, Title: step, From: names, To: procedure.Holder{Unit: p.Unit, User: p.User}})
+			err := store.EnqueueInTx(tx, notify.Message{Source: source, Kind: notify.Verify, At: at, Title: step, From: names, To: procedure.Holder{Unit: p.Unit, User: p.User}})
 			if err != nil {
 				return err
 			}

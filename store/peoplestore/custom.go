@@ -163,11 +163,11 @@ func (s *Store) DeleteCustomPost(ctx context.Context, id string, today calendar.
 	})
 }
 
-// requireNoTasks refuses if today's holders of a custom post have open tasks in one of the duties or, with byName, tasks that were given
+// requireNoTasks refuses if today's holders of a custom post have open tasks in one of the duties or, with expandToPeople, tasks that were given
 // to them personally in the unit of the post.
 func requireNoTasks(tx *gorm.DB, c record.CustomPost, duties []procedure.Role, byName bool, today string) error {
 	var tasks []struct{ CaseNumber, Name string }
-	err := valid(tx.Table("posts"), today).Distinct("tasks.id", "tasks.case_number", "units.name").
+	err := heldOn(tx.Table("posts"), today).Distinct("tasks.id", "tasks.case_number", "units.name").
 		Joins("JOIN tasks ON tasks.holder_unit = posts.unit").Joins("JOIN units ON units.code = posts.unit").
 		Where("posts.custom = ? AND tasks.open = ?", c.ID, true).
 		Where("(tasks.holder_user = '' AND tasks.holder_role = posts.role AND posts.role IN ?) OR (? AND tasks.holder_user = posts.user_id)", duties, byName).

@@ -45,7 +45,7 @@ func requireUnused(tx *gorm.DB, c record.CustomPost) error {
 		case v.Version == v.InForce && !v.Retired:
 			return db.Conflict(CodeCustomPostUsed, "事项「%s」用到「%s」，不能删除。请先在「事项设计」里换成别的岗位并发布，或者停用这个事项", d.Name, c.Title)
 		}
-		if number, err := runningCase(tx, v.Kind, v.Version); err != nil {
+		if number, err := findRunningCase(tx, v.Kind, v.Version); err != nil {
 			return err
 		} else if number != "" {
 			return db.Conflict(CodeCustomPostUsed, "「%s」还有在办的办件用到「%s」（如 %s），不能删除。请等办完再删", d.Name, c.Title, number)
@@ -54,8 +54,8 @@ func requireUnused(tx *gorm.DB, c record.CustomPost) error {
 	return nil
 }
 
-// runningCase returns the number of an open case of one version of a procedure, or "".
-func runningCase(tx *gorm.DB, kind string, version int) (string, error) {
+// findRunningCase returns the number of an open case of one version of a procedure, or "".
+func findRunningCase(tx *gorm.DB, kind string, version int) (string, error) {
 	var bodies []string
 	if err := tx.Table("cases").Where("open = ? AND kind = ?", true, kind).Order("number").Pluck("body", &bodies).Error; err != nil {
 		return "", fmt.Errorf("read the running cases: %w", err)

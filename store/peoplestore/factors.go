@@ -83,7 +83,7 @@ func (s *Store) StartFactor(ctx context.Context, user, secret string, step int64
 		if done = result.RowsAffected == 1; !done {
 			return nil
 		}
-		if err := s.setRecoveries(tx, user, recoveries); err != nil {
+		if err := s.setRecoveryCodes(tx, user, recoveries); err != nil {
 			return err
 		}
 		what := "启用动态口令"
@@ -95,17 +95,17 @@ func (s *Store) StartFactor(ctx context.Context, user, secret string, step int64
 	return done, err
 }
 
-// SetRecoveries replaces the recovery codes of a person. Only keyed digests of them are kept.
-func (s *Store) SetRecoveries(ctx context.Context, user string, recoveries []string) error {
+// SetRecoveryCodes replaces the recovery codes of a person. Only keyed digests of them are kept.
+func (s *Store) SetRecoveryCodes(ctx context.Context, user string, recoveries []string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		if err := s.setRecoveries(tx, user, recoveries); err != nil {
+		if err := s.setRecoveryCodes(tx, user, recoveries); err != nil {
 			return err
 		}
 		return auditFactor(tx, "重新生成恢复码", user)
 	})
 }
 
-func (s *Store) setRecoveries(tx *gorm.DB, user string, recoveries []string) error {
+func (s *Store) setRecoveryCodes(tx *gorm.DB, user string, recoveries []string) error {
 	if err := tx.Where("user_id = ?", user).Delete(&recoveryRow{}).Error; err != nil {
 		return fmt.Errorf("forget the recovery codes: %w", err)
 	}
@@ -123,14 +123,14 @@ func (s *Store) recoveryDigests(user, code string) (all []string) {
 	return all
 }
 
-// TakeStep accepts a TOTP time step unless it or a later one was used before.
-func (s *Store) TakeStep(ctx context.Context, user string, step int64) (bool, error) {
+// UseTOTPStep accepts a TOTP time step unless it or a later one was used before.
+func (s *Store) UseTOTPStep(ctx context.Context, user string, step int64) (bool, error) {
 	result := s.db.Write(ctx).Model(&factorRow{}).Where("user_id = ? AND step < ?", user, step).Update("step", step)
 	return result.RowsAffected == 1, db.ErrorOf(result, "accept the code")
 }
 
-// TakeRecovery consumes a recovery code.
-func (s *Store) TakeRecovery(ctx context.Context, user, code string) (bool, error) {
+// UseRecoveryCode consumes a recovery code.
+func (s *Store) UseRecoveryCode(ctx context.Context, user, code string) (bool, error) {
 	result := s.db.Write(ctx).Where("user_id = ? AND digest IN ?", user, s.recoveryDigests(user, code)).Delete(&recoveryRow{})
 	return result.RowsAffected == 1, db.ErrorOf(result, "accept the recovery code")
 }
@@ -138,7 +138,7 @@ func (s *Store) TakeRecovery(ctx context.Context, user, code string) (bool, erro
 // DropFactor removes a user's second factor; CodeFactor if there is none.
 func (s *Store) DropFactor(ctx context.Context, user string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		if err := resetAlone(tx, user, record.ControlFactor); err != nil {
+		if err := recordUnapprovedReset(tx, user, record.ControlFactor); err != nil {
 			return err
 		}
 		return dropFactor(tx, user)

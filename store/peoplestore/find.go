@@ -14,17 +14,17 @@ import (
 )
 
 // peopleSearchText is the SQL for the text in which people are searched: unit, post, name and login.
-const asFound = "lower(units.name || ' ' || posts.role_name || ' ' || users.name || ' ' || users.id)"
+const peopleSearchText = "lower(units.name || ' ' || posts.role_name || ' ' || users.name || ' ' || users.id)"
 
 // joinHeldPosts starts a query of posts, past ones too, joined with their units and users.
-func held(q *gorm.DB) *gorm.DB {
+func joinHeldPosts(q *gorm.DB) *gorm.DB {
 	return q.Table("posts").Joins("JOIN units ON units.code = posts.unit AND units.merged_into = ''").Joins("JOIN users ON users.id = posts.user_id")
 }
 
 // matchingPeople limits a query of joinHeldPosts to the rows whose peopleSearchText contains every word of a text.
-func worded(q *gorm.DB, text string) *gorm.DB {
+func matchingPeople(q *gorm.DB, text string) *gorm.DB {
 	for _, word := range strings.Fields(text) {
-		q = store.Containing(q, asFound, word)
+		q = store.Containing(q, peopleSearchText, word)
 	}
 	return q
 }
@@ -33,7 +33,7 @@ func worded(q *gorm.DB, text string) *gorm.DB {
 // Those of the unit f.Near come first, then those of the units directly above and below it.
 func (r *Reader) FindPeople(ctx context.Context, f record.PeopleFilter) (found []record.User, more int, err error) {
 	posts := func() *gorm.DB {
-		q := valid(held(r.db.Read(ctx)), f.Day).Where("users.disabled = ?", false)
+		q := heldOn(joinHeldPosts(r.db.Read(ctx)), f.Day).Where("users.disabled = ?", false)
 		if f.Role != "" {
 			q = q.Where("posts.role = ?", string(f.Role))
 		}
@@ -43,14 +43,14 @@ func (r *Reader) FindPeople(ctx context.Context, f record.PeopleFilter) (found [
 		return q
 	}
 	var all int64
-	if err := worded(posts(), f.Text).Distinct("posts.user_id").Count(&all).Error; err != nil {
+	if err := matchingPeople(posts(), f.Text).Distinct("posts.user_id").Count(&all).Error; err != nil {
 		return nil, 0, fmt.Errorf("count people: %w", err)
 	}
 	var ids []string
 	nearest := clause.Expr{SQL: `MIN(CASE WHEN posts.unit = ? THEN 0
 			WHEN units.parent = ? OR units.code = (SELECT own.parent FROM units AS own WHERE own.code = ?) THEN 1 ELSE 2 END),
 		MIN(units.path), MIN(users.name), posts.user_id`, Vars: []any{f.Near, f.Near, f.Near}}
-	err = worded(posts(), f.Text).Select("posts.user_id").Group("posts.user_id").Order(clause.OrderBy{Expression: nearest}).
+	err = matchingPeople(posts(), f.Text).Select("posts.user_id").Group("posts.user_id").Order(clause.OrderBy{Expression: nearest}).
 		Limit(f.Limit).Scan(&ids).Error
 	if err != nil {
 		return nil, 0, fmt.Errorf("find people: %w", err)

@@ -33,7 +33,7 @@ func (r *Reader) Holders(ctx context.Context, q record.HolderQuery) ([]procedure
 		named.RoleName = q.Seat.Role.Title()
 	}
 	if q.Seat.Role.Own() {
-		if named.RoleName, err = r.ownTitle(ctx, q.Seat.Role, units[0]); err != nil {
+		if named.RoleName, err = r.customPostTitle(ctx, q.Seat.Role, units[0]); err != nil {
 			return nil, err
 		}
 	}
@@ -41,7 +41,7 @@ func (r *Reader) Holders(ctx context.Context, q record.HolderQuery) ([]procedure
 	for i, u := range units {
 		holders[i] = procedure.Holder{Unit: u.Code, UnitName: u.Name, Role: q.Seat.Role, RoleName: named.RoleName}
 	}
-	return r.byName(ctx, q, holders)
+	return r.expandToPeople(ctx, q, holders)
 }
 
 // oncePerSuccessor leaves out a merged unit whose successor is asked already, for itself or for another unit that was merged into it.
@@ -63,23 +63,23 @@ func oncePerSuccessor(units []store.UnitRow) []store.UnitRow {
 func (r *Reader) seatUnits(ctx context.Context, q record.HolderQuery) ([]store.UnitRow, error) {
 	switch q.Seat.Where {
 	case procedure.AtInitiator:
-		return r.unitsBy(ctx, []string{q.InitiatorUnit})
+		return r.requireUnits(ctx, []string{q.InitiatorUnit})
 	case procedure.AtTarget:
-		return r.unitsBy(ctx, []string{q.Target})
+		return r.requireUnits(ctx, []string{q.Target})
 	case procedure.AtCommunities:
-		return r.unitsBy(ctx, q.Communities)
+		return r.requireUnits(ctx, q.Communities)
 	case procedure.AtStreets:
-		return r.streets(ctx, q.Communities)
+		return r.streetsAbove(ctx, q.Communities)
 	case procedure.AtDistrict:
 		return r.unitsWithPost(ctx, q)
 	case procedure.AtNamed:
-		return r.successors(ctx, q.Seat.Units.Codes())
+		return r.currentUnits(ctx, q.Seat.Units.Codes())
 	}
 	return nil, db.Invalid(store.CodeSeat, "岗位所在 %.40q 无效", q.Seat.Where)
 }
 
 // requireUnits returns units by their codes, and refuses an unknown code.
-func (r *Reader) unitsBy(ctx context.Context, codes []string) ([]store.UnitRow, error) {
+func (r *Reader) requireUnits(ctx context.Context, codes []string) ([]store.UnitRow, error) {
 	var rows []store.UnitRow
 	if err := r.db.Read(ctx).Where("code IN ?", codes).Order("code").Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read units: %w", err)
@@ -92,8 +92,8 @@ func (r *Reader) unitsBy(ctx context.Context, codes []string) ([]store.UnitRow, 
 	return rows, nil
 }
 
-func (r *Reader) streets(ctx context.Context, communities []string) ([]store.UnitRow, error) {
-	below, err := r.unitsBy(ctx, communities)
+func (r *Reader) streetsAbove(ctx context.Context, communities []string) ([]store.UnitRow, error) {
+	below, err := r.requireUnits(ctx, communities)
 	if err != nil || len(below) == 0 {
 		return nil, err
 	}
@@ -131,7 +131,7 @@ func (r *Reader) unitsWithPost(ctx context.Context, q record.HolderQuery) ([]sto
 	if err != nil {
 		return nil, fmt.Errorf("read the units of the district: %w", err)
 	}
-	return r.afterJoining(ctx, q, district, rows)
+	return r.narrowForJoinedStreets(ctx, q, district, rows)
 }
 
 // Manned reports whether somebody can act for a holder on a civil day: an active account holds the post, and is the named one if the
@@ -141,15 +141,15 @@ func (r *Reader) Manned(ctx context.Context, h procedure.Holder, day string) (bo
 	return len(people) > 0, err
 }
 
-// afterJoining narrows the units with a post where a street has joined the district. The street's earlier cases stay within the
+// narrowForJoinedStreets narrows the units with a post where a street has joined the district. The street's earlier cases stay within the
 // street. A district's duty that the street held serves these cases while somebody holds it, and the district's cases only if no
 // other unit has it.
-func (r *Reader) afterJoining(ctx context.Context, q record.HolderQuery, district record.Unit, rows []store.UnitRow) ([]store.UnitRow, error) {
+func (r *Reader) narrowForJoinedStreets(ctx context.Context, q record.HolderQuery, district record.Unit, rows []store.UnitRow) ([]store.UnitRow, error) {
 	var joined []store.UnitRow
 	if err := r.db.Read(ctx).Where("district = ? AND joined = ?", district.Code, true).Find(&joined).Error; err != nil {
 		return nil, fmt.Errorf("read the streets that have joined: %w", err)
 	}
-	duty := q.Seat.Role.OfDistrict()
+	duty := q.Seat.Role.IsDistrictRole()
 	if len(joined) == 0 || !duty && q.District == district.Code {
 		return rows, nil
 	}

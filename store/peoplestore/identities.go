@@ -15,9 +15,9 @@ type identityRow struct{ Issuer, Subject, UserID string }
 
 func (identityRow) TableName() string { return "identities" }
 
-// Identified returns the account bound to a subject of an identity provider, if any. Without a subject it returns all of that provider's
+// UsersOfIdentity returns the account bound to a subject of an identity provider, if any. Without a subject it returns all of that provider's
 // accounts that have a session.
-func (r *Reader) Identified(ctx context.Context, issuer, subject string) (users []string, err error) {
+func (r *Reader) UsersOfIdentity(ctx context.Context, issuer, subject string) (users []string, err error) {
 	q := r.db.Read(ctx).Model(&identityRow{}).Where(&identityRow{Issuer: issuer, Subject: subject})
 	if subject == "" {
 		q = q.Where("user_id IN (SELECT user_id FROM sessions)")
@@ -39,7 +39,7 @@ func (s *Store) BindIdentity(ctx context.Context, issuer, subject string, u reco
 		if err := db.RequireChange(bound, "bind the identity", db.Conflict("sso.taken", "账号 %s 已经属于统一身份认证里的另一个人。确实是您的，请系统管理员重新绑定。", u.ID)); err != nil {
 			return err
 		}
-		if err := claimBinding(tx, u.ID, record.ControlIdentity); err != nil {
+		if err := restartControlPeriod(tx, u.ID, record.ControlIdentity); err != nil {
 			return err
 		}
 		given, err := claimAccount(tx, u.ID)

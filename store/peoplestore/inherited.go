@@ -30,7 +30,7 @@ func inheritPosts(tx *gorm.DB, successor string) error {
 		return fmt.Errorf("clear the inherited posts: %w", err)
 	}
 	var posts []postRow
-	if err := tx.Select(postColumns).Where("unit = ? AND role NOT IN ?", successor, procedure.Separated()).Find(&posts).Error; err != nil {
+	if err := tx.Select(postColumns).Where("unit = ? AND role NOT IN ?", successor, procedure.SeparatedRoles()).Find(&posts).Error; err != nil {
 		return fmt.Errorf("read the posts: %w", err)
 	}
 	var rows []postRow

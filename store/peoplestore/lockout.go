@@ -20,12 +20,12 @@ type attemptRow struct {
 func (attemptRow) TableName() string { return "login_attempts" }
 
 // attemptRetention is longer than any lockout.
-const keepAttempts = 24 * time.Hour
+const attemptRetention = 24 * time.Hour
 
-// LoginAttempt counts a sign-in attempt before the password is checked, in one statement, so concurrent guesses cannot pass the limit. n is
+// CountLoginAttempt counts a sign-in attempt before the password is checked, in one statement, so concurrent guesses cannot pass the limit. n is
 // its position in the current series, whose attempts are at most within apart; 0 means that the limit is reached, and last is then the time of
 // the last counted attempt.
-func (s *Store) LoginAttempt(
+func (s *Store) CountLoginAttempt(
 	ctx context.Context, key string, at time.Time, within time.Duration, limit int,
 ) (n int, last time.Time, err error) {
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
@@ -64,6 +64,6 @@ func (s *Store) ClearLoginAttempts(ctx context.Context, keys ...string) error {
 }
 
 func (s *Store) clearOldAttempts(ctx context.Context) error {
-	result := s.db.Write(ctx).Where("at < ?", db.Micros(s.core.EngineTime().Add(-keepAttempts))).Delete(&attemptRow{})
+	result := s.db.Write(ctx).Where("at < ?", db.Micros(s.core.EngineTime().Add(-attemptRetention))).Delete(&attemptRow{})
 	return db.ErrorOf(result, "forget old attempts")
 }

@@ -12,12 +12,12 @@ import (
 )
 
 // currentUnits returns units by their codes, in that order and each once, with merged units replaced by their successors.
-func (r *Reader) successors(ctx context.Context, codes []string) ([]store.UnitRow, error) {
+func (r *Reader) currentUnits(ctx context.Context, codes []string) ([]store.UnitRow, error) {
 	var units []store.UnitRow
 	for _, code := range codes {
 		u := store.UnitRow{MergedInto: code}
 		for u.MergedInto != "" {
-			found, err := r.unitsBy(ctx, []string{u.MergedInto})
+			found, err := r.requireUnits(ctx, []string{u.MergedInto})
 			if err != nil {
 				return nil, err
 			}
@@ -30,9 +30,9 @@ func (r *Reader) successors(ctx context.Context, codes []string) ([]store.UnitRo
 	return units, nil
 }
 
-// byName replaces posts by the people in them, where a seat asks for one person or for everyone. Nobody is returned twice. If the one
+// expandToPeople replaces posts by the people in them, where a seat asks for one person or for everyone. Nobody is returned twice. If the one
 // person has left, the post stays.
-func (r *Reader) byName(ctx context.Context, q record.HolderQuery, posts []procedure.Holder) ([]procedure.Holder, error) {
+func (r *Reader) expandToPeople(ctx context.Context, q record.HolderQuery, posts []procedure.Holder) ([]procedure.Holder, error) {
 	if !q.Seat.Everyone && q.Seat.User == "" {
 		return posts, nil
 	}
@@ -54,8 +54,8 @@ func (r *Reader) byName(ctx context.Context, q record.HolderQuery, posts []proce
 	return people, nil
 }
 
-// ownTitle returns today's title of the custom post that has a role in a unit.
-func (r *Reader) ownTitle(ctx context.Context, role procedure.Role, in store.UnitRow) (string, error) {
+// customPostTitle returns today's title of the custom post that has a role in a unit.
+func (r *Reader) customPostTitle(ctx context.Context, role procedure.Role, in store.UnitRow) (string, error) {
 	var titles []string
 	err := r.db.Read(ctx).Model(&customPostRow{}).Where("role = ? AND owner IN ?", string(role), strings.Split(in.Path, "/")).Order("id").Pluck("title", &titles).Error
 	if err != nil {

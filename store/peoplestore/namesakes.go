@@ -10,7 +10,7 @@ import (
 )
 
 // setQualifier sets what distinguishes a user from namesakes in the district: the unit; if they share it, the only post; or else the login.
-func (r *Reader) qualify(ctx context.Context, u *record.User, home string) error {
+func (r *Reader) setQualifier(ctx context.Context, u *record.User, home string) error {
 	var rows []struct{ ID, Home, UnitName string }
 	err := r.db.Read(ctx).Raw(`SELECT users.id, users.home, own.name AS unit_name FROM users JOIN units ON units.code = users.home
 		JOIN units AS own ON own.code = ? AND own.district = units.district WHERE users.name = ? AND users.id <> ?`,
@@ -26,7 +26,7 @@ func (r *Reader) qualify(ctx context.Context, u *record.User, home string) error
 	if !u.SharesUnit {
 		return nil
 	}
-	theirs, err := r.posts(r.postQuery(ctx).Where("posts.user_id IN ?", namesakes))
+	theirs, err := r.readPosts(r.postQuery(ctx).Where("posts.user_id IN ?", namesakes))
 	u.Qualifier = cmp.Or(distinctPost(u.Posts, theirs), u.ID)
 	return err
 }

@@ -26,9 +26,9 @@ func (r *Reader) Officers(ctx context.Context, day string, roles ...procedure.Ro
 		q = q.Where("posts.role IN ?", roles)
 	}
 	if day != "" {
-		q = valid(q.Where("users.disabled = ?", false), day)
+		q = heldOn(q.Where("users.disabled = ?", false), day)
 	}
-	return r.posts(q)
+	return r.readPosts(q)
 }
 
 // LockAdmins locks the administrators' posts until the transaction ends. If two administrators end each other's post, the second sees
@@ -40,13 +40,13 @@ func LockAdmins(tx *gorm.DB) error {
 }
 
 // requireAdmin refuses if no administrator is responsible for the area of a unit on a day.
-func administered(tx *gorm.DB, unit, day string) error {
+func requireAdmin(tx *gorm.DB, unit, day string) error {
 	var own store.UnitRow
 	if err := tx.Where("code = ?", unit).Take(&own).Error; err != nil {
 		return fmt.Errorf("read the unit: %w", err)
 	}
 	var left []store.UnitRow
-	err := valid(tx.Model(&store.UnitRow{}).Joins("JOIN posts ON posts.unit = units.code").Joins("JOIN users ON users.id = posts.user_id"), day).
+	err := heldOn(tx.Model(&store.UnitRow{}).Joins("JOIN posts ON posts.unit = units.code").Joins("JOIN users ON users.id = posts.user_id"), day).
 		Where("users.disabled = ? AND posts.role = ?", false, string(procedure.Admin)).Find(&left).Error
 	if err != nil {
 		return fmt.Errorf("look for an administrator: %w", err)
@@ -59,14 +59,14 @@ func administered(tx *gorm.DB, unit, day string) error {
 }
 
 // requireOtherAdmin refuses if a user who has just been disabled was the last administrator of an area.
-func (s *Store) leavesAdmin(tx *gorm.DB, user string) error {
+func (s *Store) requireOtherAdmin(tx *gorm.DB, user string) error {
 	day := calendar.DateOf(s.core.CaseTime(tx)).String()
 	var posts []postRow
-	if err := valid(tx, day).Select(postColumns).Where("user_id = ? AND role = ?", user, string(procedure.Admin)).Find(&posts).Error; err != nil {
+	if err := heldOn(tx, day).Select(postColumns).Where("user_id = ? AND role = ?", user, string(procedure.Admin)).Find(&posts).Error; err != nil {
 		return fmt.Errorf("read the posts: %w", err)
 	}
 	for _, p := range posts {
-		if err := administered(tx, p.Unit, day); err != nil {
+		if err := requireAdmin(tx, p.Unit, day); err != nil {
 			return err
 		}
 	}
@@ -74,11 +74,11 @@ func (s *Store) leavesAdmin(tx *gorm.DB, user string) error {
 }
 
 // checkSeparationOfDuties refuses a post if its user holds another of the mutually exclusive posts (三员分立) in an overlapping term.
-func apart(tx *gorm.DB, p postRow) error {
-	if !slices.Contains(procedure.Separated(), procedure.Role(p.Role)) {
+func checkSeparationOfDuties(tx *gorm.DB, p postRow) error {
+	if !slices.Contains(procedure.SeparatedRoles(), procedure.Role(p.Role)) {
 		return nil
 	}
-	q := tx.Where("user_id = ? AND role IN ? AND role <> ? AND (to_day = ? OR to_day >= ?)", *p.UserID, procedure.Separated(), p.Role, "", p.FromDay)
+	q := tx.Where("user_id = ? AND role IN ? AND role <> ? AND (to_day = ? OR to_day >= ?)", *p.UserID, procedure.SeparatedRoles(), p.Role, "", p.FromDay)
 	if p.ToDay != "" {
 		q = q.Where("from_day <= ?", p.ToDay)
 	}
@@ -92,7 +92,7 @@ func apart(tx *gorm.DB, p postRow) error {
 
 // SettleProposedChange applies a proposal's change to an officer or to the rules, if it is confirmed. It returns the request for storing,
 // without the password's hash.
-func (s *Store) SettleWatched(tx *gorm.DB, request string, p ops.Proposal) (string, error) {
+func (s *Store) SettleProposedChange(tx *gorm.DB, request string, p ops.Proposal) (string, error) {
 	w, err := db.Decode[record.Watched](request)
 	if err != nil {
 		return "", err
@@ -122,23 +122,23 @@ func (s *Store) applyProposedChange(tx *gorm.DB, w record.Watched, p ops.Proposa
 	case w.Disable, w.Enable:
 		return s.changeUser(tx, w.User, record.UserChange{Disabled: &w.Disable})
 	case w.Identity != nil:
-		if err := tellOfReset(tx, w.User, record.ControlIdentity, p.ByName, *p.Decided); err != nil {
+		if err := notifyOfReset(tx, w.User, record.ControlIdentity, p.ByName, *p.Decided); err != nil {
 			return err
 		}
 		return assignLogin(tx, w.User, *w.Identity)
 	case w.Workplace != nil:
-		if err := tellOfReset(tx, w.User, record.ControlWorkplace, p.ByName, *p.Decided); err != nil {
+		if err := notifyOfReset(tx, w.User, record.ControlWorkplace, p.ByName, *p.Decided); err != nil {
 			return err
 		}
 		_, err := s.changeContact(tx, w.User, record.ContactChange{Workplace: w.Workplace})
 		return err
 	case w.Factor:
-		if err := tellOfReset(tx, w.User, record.ControlFactor, p.ByName, *p.Decided); err != nil {
+		if err := notifyOfReset(tx, w.User, record.ControlFactor, p.ByName, *p.Decided); err != nil {
 			return err
 		}
 		return dropFactor(tx, w.User)
 	}
-	if err := tellOfReset(tx, w.User, record.ControlPassword, p.ByName, *p.Decided); err != nil {
+	if err := notifyOfReset(tx, w.User, record.ControlPassword, p.ByName, *p.Decided); err != nil {
 		return err
 	}
 	return s.changeUser(tx, w.User, record.UserChange{PasswordHash: &w.Password, Given: true})

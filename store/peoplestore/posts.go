@@ -51,7 +51,7 @@ func savePost(tx *gorm.DB, p record.Post) error {
 			return fmt.Errorf("keep where somebody works: %w", err)
 		}
 		if old.ID == "" { // a post from before this rule stays, and its term may be changed
-			if err := apart(tx, row); err != nil {
+			if err := checkSeparationOfDuties(tx, row); err != nil {
 				return err
 			}
 		}
@@ -115,7 +115,7 @@ func endPost(tx *gorm.DB, id, day string) error {
 	}
 	next := last.AddDays(1).String()
 	if old.Role == string(procedure.Admin) && old.UserID != nil && (old.ToDay == "" || old.ToDay >= next) {
-		if err := administered(tx, old.Unit, next); err != nil {
+		if err := requireAdmin(tx, old.Unit, next); err != nil {
 			return err
 		}
 	}
@@ -130,18 +130,18 @@ func (r *Reader) postQuery(ctx context.Context) *gorm.DB {
 		Where(inheritedInUse).Order("units.merged_into, posts.unit, posts.role, posts.id")
 }
 
-func (r *Reader) posts(q *gorm.DB) ([]record.Post, error) {
+func (r *Reader) readPosts(q *gorm.DB) ([]record.Post, error) {
 	return db.List(q, "posts", postRow.post)
 }
 
-// valid limits a query to posts that hold on a civil day.
-func valid(q *gorm.DB, day string) *gorm.DB {
+// heldOn limits a query to posts that hold on a civil day.
+func heldOn(q *gorm.DB, day string) *gorm.DB {
 	return q.Where("posts.from_day <= ?", day).Where("posts.to_day = ? OR posts.to_day >= ?", "", day)
 }
 
 // Post finds a post by its id; CodePost when there is none.
 func (r *Reader) Post(ctx context.Context, id string) (record.Post, error) {
-	posts, err := r.posts(r.postQuery(ctx).Where("posts.id = ?", id))
+	posts, err := r.readPosts(r.postQuery(ctx).Where("posts.id = ?", id))
 	if err != nil {
 		return record.Post{}, err
 	}
@@ -153,7 +153,7 @@ func (r *Reader) Post(ctx context.Context, id string) (record.Post, error) {
 
 // PostsOf returns the posts a user holds on a civil day.
 func (r *Reader) PostsOf(ctx context.Context, user, day string) ([]record.Post, error) {
-	return r.posts(valid(r.postQuery(ctx).Where("posts.user_id = ?", user), day))
+	return r.readPosts(heldOn(r.postQuery(ctx).Where("posts.user_id = ?", user), day))
 }
 
 const postColumns = `posts.id, posts.user_id, posts.unit, posts.role, posts.role_name, posts.custom, posts.from_day, posts.to_day`

@@ -11,8 +11,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// standingPosts returns the posts of some units that have not ended before the day of the reorganisation.
-func standingPosts(o *store.Reorganiser, units any) ([]postRow, error) {
+// unendedPosts returns the posts of some units that have not ended before the day of the reorganisation.
+func unendedPosts(o *store.Reorganiser, units any) ([]postRow, error) {
 	var posts []postRow
 	result := o.TX.Select(postColumns+", users.name AS user_name").Joins("LEFT JOIN users ON users.id = posts.user_id").
 		Where("posts.unit IN (?) AND (posts.to_day = '' OR posts.to_day >= ?)", units, o.Day.String()).Order("posts.role, posts.id").Find(&posts)
@@ -29,11 +29,11 @@ func (p postRow) covers(q postRow, today string) bool {
 
 // MergePosts moves the posts of the merged unit to its successor under their ids, so that sessions stay valid.
 func MergePosts(o *store.Reorganiser) error {
-	own, err := standingPosts(o, []string{o.Unit})
+	own, err := unendedPosts(o, []string{o.Unit})
 	if err != nil {
 		return err
 	}
-	there, err := standingPosts(o, []string{o.To})
+	there, err := unendedPosts(o, []string{o.To})
 	if err != nil {
 		return err
 	}
@@ -50,7 +50,7 @@ func MergePosts(o *store.Reorganiser) error {
 		}
 	}
 	if len(moved) > 0 {
-		o.Say("%d 个岗位转到「%s」：%s。不再担任的，合并后请免去。", len(moved), o.After[o.To].Name, strings.Join(moved, "、"))
+		o.AddEffect("%d 个岗位转到「%s」：%s。不再担任的，合并后请免去。", len(moved), o.After[o.To].Name, strings.Join(moved, "、"))
 	}
 	if err := o.TX.Model(&userRow{}).Where("home = ?", o.Unit).Update("home", o.To).Error; err != nil {
 		return fmt.Errorf("move the accounts: %w", err)
@@ -82,7 +82,7 @@ func JoinCustomPosts(o *store.Reorganiser) error {
 		}
 	}
 	if len(titles) > 0 {
-		o.Say("街道自设的岗位成为全区的，任职不变：%s。", strings.Join(titles, "、"))
+		o.AddEffect("街道自设的岗位成为全区的，任职不变：%s。", strings.Join(titles, "、"))
 	}
 	return nil
 }
@@ -90,7 +90,7 @@ func JoinCustomPosts(o *store.Reorganiser) error {
 // JoinPosts settles the district's duties that the street held. Its administrator, operator and auditor would govern the whole
 // district, so their posts end where the district has its own. The other posts stay for the running cases: see narrowForJoinedStreets.
 func JoinPosts(o *store.Reorganiser) error {
-	posts, err := standingPosts(o, store.UnitsUnderPath(o.TX, o.After[o.To].Path))
+	posts, err := unendedPosts(o, store.UnitsUnderPath(o.TX, o.After[o.To].Path))
 	if err != nil {
 		return err
 	}
@@ -101,8 +101,8 @@ func JoinPosts(o *store.Reorganiser) error {
 			return q.Role == p.Role && q.UserID != nil && q.FromDay <= o.Day.String() && !slices.Contains(o.Moved, q.Unit)
 		}
 		switch {
-		case p.UserID == nil || !slices.Contains(o.Moved, p.Unit) || !role.OfDistrict():
-		case !slices.Contains(procedure.Separated(), role):
+		case p.UserID == nil || !slices.Contains(o.Moved, p.Unit) || !role.IsDistrictRole():
+		case !slices.Contains(procedure.SeparatedRoles(), role):
 			staying = append(staying, p.title())
 		case !slices.ContainsFunc(posts, replaces):
 			officers = append(officers, p.title())
@@ -117,13 +117,13 @@ func JoinPosts(o *store.Reorganiser) error {
 		}
 	}
 	if len(ended) > 0 {
-		o.Say("区里已有人担任，街道的这些岗位免去：%s。", strings.Join(ended, "、"))
+		o.AddEffect("区里已有人担任，街道的这些岗位免去：%s。", strings.Join(ended, "、"))
 	}
 	if len(officers) > 0 {
-		o.Say("区里还没有人担任，以后管全区：%s。", strings.Join(officers, "、"))
+		o.AddEffect("区里还没有人担任，以后管全区：%s。", strings.Join(officers, "、"))
 	}
 	if len(staying) > 0 {
-		o.Say("街道代行的区级岗位保留，办完手上的办件后请免去：%s。新的办件交给区里的岗位，区里没有的仍交给他们；其中准入办、督查、全区查阅看得到全区的办件。",
+		o.AddEffect("街道代行的区级岗位保留，办完手上的办件后请免去：%s。新的办件交给区里的岗位，区里没有的仍交给他们；其中准入办、督查、全区查阅看得到全区的办件。",
 			strings.Join(staying, "、"))
 	}
 	return nil

@@ -42,11 +42,11 @@ func (x Sessions) FindCtx(ctx context.Context, token string) ([]byte, bool, erro
 
 // CommitCtx is Save for a session without a user.
 func (x Sessions) CommitCtx(ctx context.Context, token string, data []byte, expiry time.Time) error {
-	return x.Keep(ctx, "", token, data, expiry)
+	return x.Save(ctx, "", token, data, expiry)
 }
 
-// Keep creates or updates a user's session. It does not revive an ended one, which a request in flight might try.
-func (x Sessions) Keep(ctx context.Context, user, token string, data []byte, expiry time.Time) error {
+// Save creates or updates a user's session. It does not revive an ended one, which a request in flight might try.
+func (x Sessions) Save(ctx context.Context, user, token string, data []byte, expiry time.Time) error {
 	result := x.s.db.Write(ctx).Exec(`INSERT INTO sessions (token, user_id, data, expiry) VALUES (?, ?, ?, ?)
 		ON CONFLICT (token) DO UPDATE SET user_id = excluded.user_id, data = excluded.data, expiry = excluded.expiry WHERE sessions.expiry > ?`,
 		db.Hash([]byte(token)), user, data, db.Micros(expiry), db.Micros(x.s.core.EngineTime()))
@@ -54,7 +54,7 @@ func (x Sessions) Keep(ctx context.Context, user, token string, data []byte, exp
 }
 
 // OfUser returns the data of a user's sessions, by the hashes of their tokens.
-func (x Sessions) Of(ctx context.Context, user string) (map[string][]byte, error) {
+func (x Sessions) OfUser(ctx context.Context, user string) (map[string][]byte, error) {
 	var rows []sessionRow
 	if err := x.s.db.Read(ctx).Where("user_id = ? AND expiry > ?", user, db.Micros(x.s.core.EngineTime())).Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the sessions: %w", err)
@@ -93,12 +93,12 @@ func (x Sessions) Commit(token string, data []byte, expiry time.Time) error {
 // Delete is DeleteCtx without a context.
 func (x Sessions) Delete(token string) error { return x.DeleteCtx(context.Background(), token) }
 
-// endedKept is longer than any request may run.
-const endedKept = time.Minute
+// endedSessionRetention is longer than any request may run.
+const endedSessionRetention = time.Minute
 
 // Sweep removes sessions that ended a while ago, and returns how many.
 func (x Sessions) Sweep(ctx context.Context) (int64, error) {
-	result := x.s.db.Write(ctx).Where("expiry <= ?", db.Micros(x.s.core.EngineTime().Add(-endedKept))).Delete(&sessionRow{})
+	result := x.s.db.Write(ctx).Where("expiry <= ?", db.Micros(x.s.core.EngineTime().Add(-endedSessionRetention))).Delete(&sessionRow{})
 	return result.RowsAffected, db.ErrorOf(result, "sweep sessions")
 }
 

@@ -11,9 +11,9 @@ import (
 	"gongzhi/internal/record"
 )
 
-// Staff changes units, accounts and posts in one transaction, each with its audit entry. A post that the person holds already is not added
+// ApplyStaffing changes units, accounts and posts in one transaction, each with its audit entry. A post that the person holds already is not added
 // again.
-func (s *Store) Staff(ctx context.Context, c record.Staffing) error {
+func (s *Store) ApplyStaffing(ctx context.Context, c record.Staffing) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if err := LockAdmins(tx); err != nil { // two such changes wait for each other
 			return err
@@ -48,11 +48,11 @@ func (s *Store) Staff(ctx context.Context, c record.Staffing) error {
 			}
 		}
 		for _, user := range slices.Sorted(maps.Keys(c.Contacts)) {
-			control := resetAlone
+			control := recordUnapprovedReset
 			if slices.ContainsFunc(c.Users, func(u record.User) bool { return u.ID == user }) {
-				control = takeControl // a new account has no holder to warn yet
+				control = recordControl // a new account has no holder to warn yet
 			}
-			if err := s.changeContactAlone(tx, user, c.Contacts[user].Change(), control); err != nil {
+			if err := s.changeContactWithControl(tx, user, c.Contacts[user].Change(), control); err != nil {
 				return err
 			}
 		}

@@ -26,9 +26,9 @@ type Store struct {
 func New(core *store.Store, systems *systemstore.Reader) *Store {
 	s := &Store{Reader: &Reader{db: core.ReadDB(), core: core.Reader(), systems: systems}, db: core.DB(), core: core}
 	core.RegisterPersonal("people", store.Personal{Sealed: []rolls.Column{
-		core.SealedColumn("动态口令", "factors", "secret", store.ByKey(factorOwner), "user_id"),
-		core.SealedColumn("动态口令", "factors", "prepared", store.ByKey(factorOwner), "user_id"),
-		core.SealedColumn("工作人员的手机和邮箱", "contacts", "addresses", store.ByKey(contactOwner), "user_id"),
+		core.EncryptedColumn("动态口令", "factors", "secret", store.ByKey(factorOwner), "user_id"),
+		core.EncryptedColumn("动态口令", "factors", "prepared", store.ByKey(factorOwner), "user_id"),
+		core.EncryptedColumn("工作人员的手机和邮箱", "contacts", "addresses", store.ByKey(contactOwner), "user_id"),
 	}})
 	return s
 }

@@ -81,7 +81,7 @@ func (s *Store) createUser(tx *gorm.DB, u record.User, passwordHash string) erro
 	if err := db.RequireChange(result, "create the user", db.Conflict(store.CodeUserExists, "账号 %.40q 已存在", u.ID)); err != nil {
 		return err
 	}
-	if err := takeControl(tx, u.ID, record.ControlCreated); err != nil {
+	if err := recordControl(tx, u.ID, record.ControlCreated); err != nil {
 		return err
 	}
 	return auditNewUser(tx, row)
@@ -107,7 +107,7 @@ func (s *Store) SetPassword(ctx context.Context, id, passwordHash string) error 
 func (s *Store) ChangeUser(ctx context.Context, id string, c record.UserChange) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if c.PasswordHash != nil {
-			if err := resetAlone(tx, id, record.ControlPassword); err != nil {
+			if err := recordUnapprovedReset(tx, id, record.ControlPassword); err != nil {
 				return err
 			}
 			if _, err := claimAccount(tx, id); err != nil {
@@ -143,7 +143,7 @@ func (s *Store) changeUser(tx *gorm.DB, id string, c record.UserChange) error {
 			return err
 		}
 	}
-	old, err := userAsIs(tx, id)
+	old, err := lockUser(tx, id)
 	if err != nil {
 		return err
 	}
@@ -160,7 +160,7 @@ func (s *Store) changeUser(tx *gorm.DB, id string, c record.UserChange) error {
 		return err
 	}
 	if shuts && !old.Disabled {
-		if err := s.leavesAdmin(tx, id); err != nil {
+		if err := s.requireOtherAdmin(tx, id); err != nil {
 			return err
 		}
 		if err := tx.Where("user_id = ?", id).Delete(&identityRow{}).Error; err != nil {
@@ -177,10 +177,10 @@ func (r *Reader) UserByLogin(ctx context.Context, id string) (record.User, strin
 		return record.User{}, "", err
 	}
 	u := row.user()
-	if u.Posts, err = r.posts(r.postQuery(ctx).Where("posts.user_id = ?", id)); err != nil {
+	if u.Posts, err = r.readPosts(r.postQuery(ctx).Where("posts.user_id = ?", id)); err != nil {
 		return u, "", err
 	}
-	err = r.qualify(ctx, &u, row.Home)
+	err = r.setQualifier(ctx, &u, row.Home)
 	return u, row.PasswordHash, err
 }
 
@@ -210,7 +210,7 @@ func (r *Reader) Users(ctx context.Context, f record.UserFilter) ([]record.User,
 			Or("id NOT IN (?) AND (home = ? OR home IN (?))", standing(), "", store.UnitsUnderPath(q, f.Area)))
 	}
 	if f.Text != "" {
-		at := worded(held(db.Fresh(q)), f.Text).Select("posts.user_id")
+		at := matchingPeople(joinHeldPosts(db.Fresh(q)), f.Text).Select("posts.user_id")
 		q = q.Where(store.Containing(db.Fresh(q), "lower(id)", f.Text).Or(store.Containing(db.Fresh(q), "lower(name)", f.Text)).Or("id IN (?)", at))
 	}
 	var rows []userRow
@@ -221,7 +221,7 @@ func (r *Reader) Users(ctx context.Context, f record.UserFilter) ([]record.User,
 	for i, row := range rows {
 		ids[i] = row.ID
 	}
-	posts, err := r.posts(r.postQuery(ctx).Where("posts.user_id IN ?", ids))
+	posts, err := r.readPosts(r.postQuery(ctx).Where("posts.user_id IN ?", ids))
 	if err != nil {
 		return nil, err
 	}

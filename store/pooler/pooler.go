@@ -25,7 +25,7 @@ func Probe(ctx context.Context, address string) (p Pooling, _ error) {
 		return p, err
 	}
 	defer a.Close(ctx)
-	first, err := backend(ctx, a)
+	first, err := backendPID(ctx, a)
 	if err != nil || first == a.PgConn().PID() { // a pooler announces a process number of its own
 		return p, err
 	}
@@ -36,7 +36,7 @@ func Probe(ctx context.Context, address string) (p Pooling, _ error) {
 	defer b.Close(ctx)
 	// A pooler hands out the session that was used last, or each in turn.
 	for _, c := range []*pgx.Conn{b, a, a} {
-		pid, err := backend(ctx, c)
+		pid, err := backendPID(ctx, c)
 		if err != nil {
 			return p, err
 		}
@@ -48,7 +48,7 @@ func Probe(ctx context.Context, address string) (p Pooling, _ error) {
 	return p, err
 }
 
-func backend(ctx context.Context, c *pgx.Conn) (pid uint32, _ error) {
+func backendPID(ctx context.Context, c *pgx.Conn) (pid uint32, _ error) {
 	err := c.QueryRow(ctx, "SELECT pg_backend_pid()", pgx.QueryExecModeSimpleProtocol).Scan(&pid)
 	return pid, err
 }

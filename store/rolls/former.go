@@ -11,17 +11,17 @@ import (
 )
 
 // unencryptedRollRow names a roll that is still in plain text. The empty name asks for a Wipe.
-type formerRow struct {
+type unencryptedRollRow struct {
 	Roll string `gorm:"primaryKey"`
 }
 
-func (formerRow) TableName() string { return "unsealed_rolls" }
+func (unencryptedRollRow) TableName() string { return "unsealed_rolls" }
 
-// SealFormer encrypts the rolls that an early release stored in plain text, as far as the query among selects them. Each has its own
+// EncryptLegacy encrypts the rolls that an early release stored in plain text, as far as the query among selects them. Each has its own
 // transaction, so an interrupted run continues at the next start. Several programs may run it at once.
-func SealFormer(ctx context.Context, d *db.DB, among clause.Expr, seal func(tx *gorm.DB, number string) error) error {
+func EncryptLegacy(ctx context.Context, d *db.DB, among clause.Expr, seal func(tx *gorm.DB, number string) error) error {
 	for {
-		var left []formerRow
+		var left []unencryptedRollRow
 		if err := d.Read(ctx).Where("roll <> '' AND roll IN (?)", among).Order("roll").Limit(1).Find(&left).Error; err != nil {
 			return fmt.Errorf("look for rolls that are not sealed: %w", err)
 		}
@@ -29,7 +29,7 @@ func SealFormer(ctx context.Context, d *db.DB, among clause.Expr, seal func(tx *
 			return nil
 		}
 		err := d.Transaction(ctx, func(tx *gorm.DB) error {
-			var own []formerRow
+			var own []unencryptedRollRow
 			if err := db.ForUpdate(tx).Where("roll = ?", left[0].Roll).Find(&own).Error; err != nil || len(own) == 0 {
 				return err // no row: another program has encrypted it
 			}
@@ -52,7 +52,7 @@ func WipeLater(tx *gorm.DB) error {
 // Wipe rewrites the tables once all rolls are encrypted, to remove plain text from unused pages. It needs as much free disk space as they
 // take; if it fails, the next start tries again.
 func Wipe(ctx context.Context, d *db.DB) error {
-	var due []formerRow
+	var due []unencryptedRollRow
 	if err := d.Read(ctx).Limit(2).Find(&due).Error; err != nil || len(due) != 1 || due[0].Roll != "" {
 		return err
 	}
@@ -66,5 +66,5 @@ func Wipe(ctx context.Context, d *db.DB) error {
 	if err != nil {
 		return fmt.Errorf("wipe what was not sealed: %w", err)
 	}
-	return d.Write(ctx).Where("roll = ''").Delete(&formerRow{}).Error
+	return d.Write(ctx).Where("roll = ''").Delete(&unencryptedRollRow{}).Error
 }

@@ -27,12 +27,12 @@ type Column struct {
 // Column declares a column that Roll.Seal fills. The first column of the key has the roll's case.
 func (s *Safe) Column(title, table string, key []string, whose func(key []string) string) Column {
 	return Column{Title: title, Table: table, Name: "body", Key: key, Renew: func(row []string, value string) (string, seal.Age) {
-		return s.Named(row[0]).Renew(whose(row), value)
+		return s.NamedRoll(row[0]).Renew(whose(row), value)
 	}}
 }
 
-// Texts declares the column of the texts that are searched.
-func (s *Safe) Texts() Column {
+// TextsColumn declares the column of the texts that are searched.
+func (s *Safe) TextsColumn() Column {
 	return s.Column("名单的检索内容", textsRow{}.TableName(), []string{"roll", "part"}, func(key []string) string { return "texts " + key[1] })
 }
 
@@ -41,11 +41,11 @@ func (r Roll) Renew(whose, sealed string) (string, seal.Age) { return r.lock.Ren
 
 // RenewAgent is Renew for a result of EncryptAgent.
 func (r Roll) RenewAgent(sealed string) (string, seal.Age) {
-	name, err := r.OpenAgent(sealed)
+	name, err := r.DecryptAgent(sealed)
 	if err != nil {
 		return sealed, seal.Unreadable
 	}
-	return Renewed(sealed, r.Agent(name))
+	return Renewed(sealed, r.EncryptAgent(name))
 }
 
 // Renewed returns the current form of a deterministic value, and the age of the stored one.
@@ -73,20 +73,20 @@ type Tally struct{ Former, Unreadable int }
 const renewBatch = 200
 
 // staleValue is a value under a former key and its replacement, in the types of the driver.
-type value struct {
+type staleValue struct {
 	key           []any
 	stored, fresh any
 }
 
 // Count counts the column's values that are unreadable or under a former key. It changes nothing.
 func (c Column) Count(ctx context.Context, d *db.DB) (Tally, error) {
-	return c.walk(ctx, d, func([]value) error { return nil })
+	return c.eachStaleBatch(ctx, d, func([]staleValue) error { return nil })
 }
 
 // Rewrite encrypts the values of a column with the current key, and calls done after each batch. It skips a row that a program has changed
 // meanwhile or is changing, so repeat it until it finds none. It keeps no state: an interrupted run is run again.
 func (c Column) Rewrite(ctx context.Context, d *db.DB, done func(values int)) (Tally, error) {
-	return c.walk(ctx, d, func(batch []value) error {
+	return c.eachStaleBatch(ctx, d, func(batch []staleValue) error {
 		began, written := time.Now(), 0 //gongzhi:wallclock it measures how long the database was held
 		err := d.Transaction(ctx, func(tx *gorm.DB) error {
 			written = 0
@@ -111,7 +111,7 @@ func (c Column) Rewrite(ctx context.Context, d *db.DB, done func(values int)) (T
 }
 
 // update replaces a value unless its row has changed.
-func (c Column) update(tx *gorm.DB, postgres bool, v value) *gorm.DB {
+func (c Column) update(tx *gorm.DB, postgres bool, v staleValue) *gorm.DB {
 	table, column := clause.Table{Name: c.Table}, clause.Column{Name: c.Name}
 	unchanged := gorm.Expr("(?) = ? AND ? = ?", columnList(c.Key), v.key, column, v.stored)
 	if postgres { // a transaction that never waits for a row cannot deadlock with a ballot's
@@ -127,8 +127,8 @@ func columnList(names []string) (list clause.CommaExpression) {
 	return list
 }
 
-// walk reads the column in the order of its key, and calls former with each batch of values that are under a former key.
-func (c Column) walk(ctx context.Context, d *db.DB, former func([]value) error) (t Tally, _ error) {
+// eachStaleBatch reads the column in the order of its key, and calls former with each batch of values that are under a former key.
+func (c Column) eachStaleBatch(ctx context.Context, d *db.DB, former func([]staleValue) error) (t Tally, _ error) {
 	key, columns := columnList(c.Key), slices.Concat(c.Key, c.With, []string{c.Name})
 	var after []any
 	for more := true; more; {
@@ -136,7 +136,7 @@ func (c Column) walk(ctx context.Context, d *db.DB, former func([]value) error) 
 		if after != nil {
 			next = gorm.Expr("? AND (?) > ?", next, key, after)
 		}
-		var batch []value
+		var batch []staleValue
 		read := 0
 		err := db.Each(d.Read(ctx), func(rows *sql.Rows) error {
 			raw, texts, err := scanRow(rows, len(columns))
@@ -147,7 +147,7 @@ func (c Column) walk(ctx context.Context, d *db.DB, former func([]value) error) 
 			read, after = read+1, raw[:len(c.Key)]
 			switch fresh, age := c.Renew(texts[:last], texts[last]); age {
 			case seal.Former:
-				v := value{after, raw[last], fresh}
+				v := staleValue{after, raw[last], fresh}
 				if _, binary := v.stored.([]byte); binary {
 					v.fresh = []byte(fresh)
 				}

@@ -33,7 +33,7 @@ func (r Roll) SealText(whose, text string) string { return r.lock.SealText(whose
 func (r Roll) OpenText(whose, sealed string) (string, error) {
 	text, ok := r.lock.OpenText(whose, sealed)
 	if !ok {
-		return "", r.strange(whose)
+		return "", r.errUndecryptable(whose)
 	}
 	return text, nil
 }
@@ -49,7 +49,7 @@ func Open[V any](r Roll, whose, sealed string) (V, error) {
 func (r Roll) OpenInto(v any, room *[]byte, whose, sealed string) error {
 	text, ok := r.lock.OpenColumn(room, whose, sealed)
 	if !ok {
-		return r.strange(whose)
+		return r.errUndecryptable(whose)
 	}
 	if err := jsonv2.Unmarshal(text, v); err != nil {
 		return fmt.Errorf("decode %T: %w", v, err)
@@ -71,7 +71,7 @@ const Erased = "（保存期满，已删除）"
 
 // EncryptAgent encrypts the name of a voter's proxy deterministically, so that the rows with the same proxy can be found under one key.
 // The empty name stays empty.
-func (r Roll) Agent(name string) string {
+func (r Roll) EncryptAgent(name string) string {
 	if name == "" {
 		return ""
 	}
@@ -79,18 +79,18 @@ func (r Roll) Agent(name string) string {
 }
 
 // DecryptAgent reverses EncryptAgent.
-func (r Roll) OpenAgent(sealed string) (string, error) {
+func (r Roll) DecryptAgent(sealed string) (string, error) {
 	if sealed == "" {
 		return "", nil
 	}
 	name, ok := r.ring.Lock("agents").OpenText("", sealed)
 	if !ok {
-		return "", r.strange("an agent")
+		return "", r.errUndecryptable("an agent")
 	}
 	return name, nil
 }
 
-func (r Roll) strange(whose string) error {
+func (r Roll) errUndecryptable(whose string) error {
 	return fmt.Errorf("%s on the roll of %s cannot be opened: it was changed, or sealed with another key", whose, r.number)
 }
 

@@ -80,20 +80,20 @@ func (s *Safe) Roll(tx *gorm.DB, number string) (Roll, error) {
 	if _, err := s.Secret(tx, number); err != nil {
 		return Roll{}, err
 	}
-	return s.Named(number), nil
+	return s.NamedRoll(number), nil
 }
 
 // StandaloneRoll returns a roll that belongs to no case. It fails before Unlock.
-func (s *Safe) Standing(name string) (Roll, error) {
+func (s *Safe) StandaloneRoll(name string) (Roll, error) {
 	if len(s.ring.Keys) == 0 {
 		return Roll{}, errLocked
 	}
-	return s.Named(name), nil
+	return s.NamedRoll(name), nil
 }
 
 // NamedRoll returns a roll of an unlocked safe. Each roll has its own keys, so that two cannot be matched against each other. A row is
 // encrypted with the secret that was current when it was written.
-func (s *Safe) Named(name string) Roll {
+func (s *Safe) NamedRoll(name string) Roll {
 	ring := s.ring.For(purpose + name)
 	return Roll{name, ring, ring.Cipher()}
 }

@@ -30,7 +30,7 @@ func (textsRow) TableName() string { return "roll_texts" }
 func (r textsRow) whose() string { return fmt.Sprint("texts ", r.Part) }
 
 // personSeparator separates two people in a textsRow. No stored text contains it.
-const between = "\x00"
+const personSeparator = "\x00"
 
 // AddTexts makes people searchable with Find. The caller must hold the lock of the roll.
 func (r Roll) AddTexts(tx *gorm.DB, people []Text) error {
@@ -51,11 +51,11 @@ func (t *Texts) Add(p Text) error {
 	if err := db.CheckText(p.Texts...); err != nil {
 		return err
 	}
-	t.all.WriteString(between)
+	t.all.WriteString(personSeparator)
 	t.all.WriteString(p.No)
 	for _, text := range p.Texts {
 		t.all.WriteByte('\n')
-		t.all.WriteString(record.Searched(text))
+		t.all.WriteString(record.NormalizeForSearch(text))
 	}
 	return nil
 }
@@ -84,12 +84,12 @@ func (r Roll) DropTexts(tx *gorm.DB) error {
 	return db.ErrorOf(tx.Where("roll = ?", r.number).Delete(&textsRow{}), "drop the texts of a roll")
 }
 
-// unspaced removes the spaces and dots with which names are padded or divided.
-var unspaced = strings.NewReplacer(" ", "", "\u00a0", "", "·", "", "•", "", "・", "")
+// namePadding removes the spaces and dots with which names are padded or divided.
+var namePadding = strings.NewReplacer(" ", "", "\u00a0", "", "·", "", "•", "", "・", "")
 
 // Find returns, sorted, the numbers greater than after of the people whose texts or number contain a text. Spaces are ignored.
 func (r Roll) Find(tx *gorm.DB, text, after string) ([]string, error) {
-	wanted := unspaced.Replace(record.Searched(text))
+	wanted := namePadding.Replace(record.NormalizeForSearch(text))
 	var found []string
 	err := db.Each(tx, func(rows *sql.Rows) error {
 		var row textsRow
@@ -98,12 +98,12 @@ func (r Roll) Find(tx *gorm.DB, text, after string) ([]string, error) {
 		}
 		all, ok := r.lock.OpenText(row.whose(), row.Body)
 		if !ok {
-			return r.strange(row.whose())
+			return r.errUndecryptable(row.whose())
 		}
-		if all = unspaced.Replace(all); !strings.Contains(all, wanted) {
+		if all = namePadding.Replace(all); !strings.Contains(all, wanted) {
 			return nil
 		}
-		for person := range strings.SplitSeq(all, between) {
+		for person := range strings.SplitSeq(all, personSeparator) {
 			if no, _, _ := strings.Cut(person, "\n"); no > after && strings.Contains(person, wanted) {
 				found = append(found, strings.Clone(no))
 			}
@@ -117,11 +117,11 @@ func (r Roll) Find(tx *gorm.DB, text, after string) ([]string, error) {
 	return slices.Compact(found), nil
 }
 
-const lookedFor = 500
+const numbersPerQuery = 500
 
 // ReadMatching reads up to limit rows of a query, which must list people by number, starting above after. With a text, it reads only the
 // people whom Find returns for it.
-func Chosen[R any](r Roll, tx *gorm.DB, text, after string, limit int, query func() *gorm.DB) ([]R, error) {
+func ReadMatching[R any](r Roll, tx *gorm.DB, text, after string, limit int, query func() *gorm.DB) ([]R, error) {
 	var rows []R
 	if text == "" {
 		return rows, query().Limit(limit).Find(&rows).Error
@@ -130,7 +130,7 @@ func Chosen[R any](r Roll, tx *gorm.DB, text, after string, limit int, query fun
 	if err != nil {
 		return nil, err
 	}
-	for part := range slices.Chunk(found, lookedFor) {
+	for part := range slices.Chunk(found, numbersPerQuery) {
 		var more []R
 		if err := query().Where("no IN ?", part).Limit(limit - len(rows)).Find(&more).Error; err != nil {
 			return nil, err

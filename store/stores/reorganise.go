@@ -44,7 +44,7 @@ func (s *Store) Reorganise(ctx context.Context, r record.Reorganisation) (record
 	case err != nil:
 		return record.Reorganised{}, err
 	}
-	return out, s.ReadPublished(ctx)
+	return out, s.ReloadPublished(ctx)
 }
 
 // reorganisationSteps returns what follows from the change of the tree, in the order in which the user reads of it.
@@ -54,9 +54,9 @@ func (s *Store) reorganisationSteps(o *store.Reorganiser) []func(*store.Reorgani
 	}
 	switch {
 	case o.Merge:
-		steps = append(steps, store.NameOwnCases, peoplestore.MergePosts, systemstore.MergeServices)
-	case o.Before[o.Unit].Alone():
-		steps = append(steps, store.NameDepartments, store.JoinDefinitions, s.WithdrawRules, store.JoinRules, store.JoinList,
+		steps = append(steps, store.DescribeOwnCases, peoplestore.MergePosts, systemstore.MergeServices)
+	case o.Before[o.Unit].IsStandaloneStreet():
+		steps = append(steps, store.DescribeDepartments, store.JoinDefinitions, s.WithdrawRules, store.JoinRules, store.JoinList,
 			store.JoinIndicators, store.JoinDocumentTemplates, peoplestore.JoinCustomPosts, peoplestore.JoinPosts)
 	case o.Before[o.Unit].District != o.After[o.Unit].District:
 		steps = append(steps, store.DescribeNewDistrict)

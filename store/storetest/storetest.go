@@ -78,7 +78,7 @@ func buildOptions(change []Option) store.Options {
 func Open(tb testing.TB, change ...Option) *stores.Store {
 	tb.Helper()
 	s := empty.Copy(tb, buildOptions(change))
-	require.NoError(tb, s.SealWith(tb.Context(), SealKey))
+	require.NoError(tb, s.EncryptWith(tb.Context(), SealKey))
 	return s
 }
 
@@ -96,7 +96,7 @@ func openMigrated(tb testing.TB, url string, change []Option) *stores.Store {
 	s, err := stores.Open(tb.Context(), o)
 	require.NoError(tb, err)
 	tb.Cleanup(func() { require.NoError(tb, s.Close()) })
-	require.NoError(tb, s.SealWith(tb.Context(), SealKey))
+	require.NoError(tb, s.EncryptWith(tb.Context(), SealKey))
 	return s
 }
 

@@ -205,7 +205,7 @@ func (r *Reader) ServiceHolders(ctx context.Context, q record.HolderQuery) ([]pr
 // ServiceIncumbents is Incumbents for a holder that names a service account. It has no units: recusal is for people.
 func (r *Reader) ServiceIncumbents(ctx context.Context, user string) ([]procedure.Person, error) {
 	a, err := r.serviceByUser(ctx, user)
-	if a == nil || !a.Answers() {
+	if a == nil || !a.CanAnswer() {
 		return nil, err
 	}
 	return []procedure.Person{{User: user, Name: a.Name}}, nil
@@ -218,7 +218,7 @@ func MergeServices(o *store.Reorganiser) error {
 		return fmt.Errorf("move the service accounts: %w", moved.Error)
 	}
 	if moved.RowsAffected > 0 {
-		o.Say("%d 个对接系统转到「%s」，令牌照常有效；能查阅本单位办件的，此后查阅的是它的办件。", moved.RowsAffected, o.After[o.To].Name)
+		o.AddEffect("%d 个对接系统转到「%s」，令牌照常有效；能查阅本单位办件的，此后查阅的是它的办件。", moved.RowsAffected, o.After[o.To].Name)
 	}
 	return nil
 }

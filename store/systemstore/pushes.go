@@ -36,7 +36,7 @@ func (r pushRow) push() (record.Push, error) {
 		State: record.PushState(r.State), Failures: r.Failures, Queued: db.Moment(r.Queued), Due: db.Moment(r.Due), Attempts: attempts}, err
 }
 
-const keptAttempts = 20
+const maxLoggedAttempts = 20
 
 func insertPushes(tx *gorm.DB, subscription string, pushes []record.Push, now time.Time) error {
 	if len(pushes) == 0 {
@@ -99,7 +99,7 @@ func (s *Store) ClaimPush(ctx context.Context, subscription string, now, until t
 
 // SettlePush stores the outcome of a claimed push, unless it has been resent or claimed again since.
 func (s *Store) SettlePush(ctx context.Context, p record.Push, o record.PushOutcome) error {
-	log := append(p.Attempts[max(0, len(p.Attempts)-keptAttempts+1):], o.Attempt)
+	log := append(p.Attempts[max(0, len(p.Attempts)-maxLoggedAttempts+1):], o.Attempt)
 	attempts, err := db.Encode(log)
 	if err != nil {
 		return err

@@ -24,7 +24,7 @@ type Store struct {
 func New(core *store.Store) *Store {
 	s := &Store{Reader: &Reader{db: core.ReadDB(), core: core.Reader()}, db: core.DB(), core: core}
 	core.RegisterPersonal("subscriptions", store.Personal{Sealed: []rolls.Column{
-		core.SealedColumn("事件订阅的地址和密钥", "subscriptions", "target", store.ByKey(subscriptionOwner), "id"),
+		core.EncryptedColumn("事件订阅的地址和密钥", "subscriptions", "target", store.ByKey(subscriptionOwner), "id"),
 	}})
 	return s
 }

@@ -76,7 +76,7 @@ func (r *Reader) readSubscription(q *gorm.DB, account, id string) (record.Subscr
 	return found[0], nil
 }
 
-func (s *Store) sealTarget(sub record.Subscription) (string, error) {
+func (s *Store) encryptTarget(sub record.Subscription) (string, error) {
 	text, err := db.Encode(subscriptionTarget{sub.URL, sub.Secret, sub.Former, sub.FormerUntil})
 	if err != nil {
 		return "", err
@@ -86,7 +86,7 @@ func (s *Store) sealTarget(sub record.Subscription) (string, error) {
 
 // CreateSubscription adds a subscription to the events after sub.Position.
 func (s *Store) CreateSubscription(ctx context.Context, sub record.Subscription) error {
-	target, err := s.sealTarget(sub)
+	target, err := s.encryptTarget(sub)
 	if err != nil {
 		return err
 	}
@@ -131,7 +131,7 @@ func (s *Store) withSubscription(ctx context.Context, account, id, what string, 
 		if err != nil {
 			return err
 		}
-		return auditService(tx, a, what, append(store.AppendChange(nil, "订阅", "", receiverOf(sub)), changes...))
+		return auditService(tx, a, what, append(store.AppendChange(nil, "订阅", "", receiverHost(sub)), changes...))
 	})
 }
 
@@ -141,7 +141,7 @@ func (s *Store) ChangeSubscription(ctx context.Context, account, id, what string
 	return s.withSubscription(ctx, account, id, what, func(tx *gorm.DB, old record.Subscription) ([]record.AuditChange, error) {
 		sub := old
 		change(&sub)
-		target, err := s.sealTarget(sub)
+		target, err := s.encryptTarget(sub)
 		if err != nil {
 			return nil, err
 		}
@@ -167,8 +167,8 @@ func (s *Store) DeleteSubscription(ctx context.Context, account, id string) erro
 	})
 }
 
-// receiverOf returns the host of a subscription, which is all of its URL that the audit log may have.
-func receiverOf(sub record.Subscription) string {
+// receiverHost returns the host of a subscription, which is all of its URL that the audit log may have.
+func receiverHost(sub record.Subscription) string {
 	u, err := url.Parse(sub.URL)
 	if err != nil {
 		return ""
@@ -180,7 +180,7 @@ func subscriptionChanges(old, sub record.Subscription) []record.AuditChange {
 	states := map[record.SubscriptionState]string{record.SubscriptionActive: "推送中", record.SubscriptionPaused: "已暂停", record.SubscriptionGone: "对方已拒收"}
 	var changes []record.AuditChange
 	if old.URL != sub.URL {
-		changes = append(changes, record.AuditChange{Name: "接收地址", Before: receiverOf(old), After: receiverOf(sub)})
+		changes = append(changes, record.AuditChange{Name: "接收地址", Before: receiverHost(old), After: receiverHost(sub)})
 	}
 	changes = store.AppendChange(changes, "事件", joinWords(old.Types), joinWords(sub.Types))
 	return store.AppendChange(changes, "状态", states[old.State], states[sub.State])

@@ -38,7 +38,7 @@ func (s *Store) WantTodo(ctx context.Context, t workplace.Todo) error {
 
 // dueTodosQuery selects the to-dos that need a call. A to-do is wanted while its task is open and held by a post of its user, or of a
 // person whom the user represents, and while the user has the same workplace account.
-func dueTodos() string {
+func dueTodosQuery() string {
 	return `SELECT source, task, user_id, account, owner, created, remote, deadline, failures, next_at, wanted, COALESCE(due, 0), COALESCE(body, '')
 	FROM (SELECT w.*, tasks.due, tasks.body, CASE WHEN tasks.open
 		AND EXISTS (SELECT 1 FROM users JOIN contacts ON contacts.user_id = users.id
@@ -69,7 +69,7 @@ func (s *Store) ClaimTodos(ctx context.Context, day string, now, until time.Time
 		}
 		due = append(due, t)
 		return err
-	}, dueTodos(), []any{day, day, day, day, db.Micros(now), limit})
+	}, dueTodosQuery(), []any{day, day, day, day, db.Micros(now), limit})
 	if err != nil || len(due) == 0 {
 		return nil, workplaceError("read the to-dos", err)
 	}

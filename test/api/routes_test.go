@@ -102,7 +102,7 @@ func TestRoutesDocumentPolicies(t *testing.T) {
 		require.Contains(t, string(raw), `"x-policy":"`+string(r.Policy.Who)+`"`)
 		require.Equal(t, r.NeedsKey(), strings.Contains(string(raw), rest.KeyHeader), "%s: key in the document", r.ID)
 		require.False(t, ids[r.ID], "id %s twice", r.ID)
-		require.True(t, r.Policy.Declared(), r.ID)
+		require.True(t, r.Policy.IsValid(), r.ID)
 		require.True(t, servertest.Chinese(r.Summary), r.ID)
 		ids[r.ID] = true
 	}

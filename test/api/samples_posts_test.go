@@ -10,7 +10,7 @@ import (
 
 // hasCashier gives the district a custom post.
 func hasCashier(w *servertest.World) {
-	require.NoError(w.T, w.Staff(w.T.Context(), record.Staffing{Custom: []record.CustomPost{{ID: "cashier", Owner: "XW", Title: "出纳"}}}))
+	require.NoError(w.T, w.ApplyStaffing(w.T.Context(), record.Staffing{Custom: []record.CustomPost{{ID: "cashier", Owner: "XW", Title: "出纳"}}}))
 }
 
 // hasAssistant adds an assistant in the applying department and in the one that holds the task, with a filing that waits.

@@ -112,7 +112,7 @@ func TestTheSampleFormsMatchTheirSchemas(t *testing.T) {
 			text, err := json.Marshal(form)
 			require.NoError(t, err)
 			assert.NoError(t, validateForm(t, all[kind], text), kind)
-			assert.Empty(t, all[kind].Screen(text), kind)
+			assert.Empty(t, all[kind].CheckFiledForm(text), kind)
 		}
 	}
 }

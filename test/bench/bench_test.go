@@ -71,7 +71,7 @@ func TestInventedCasesAreWhole(t *testing.T) {
 	for _, c := range all.Items {
 		v, err := s.VerifyCase(ctx, c.Number)
 		require.NoError(t, err)
-		require.True(t, v.Whole(), c.Number)
+		require.True(t, v.IsIntact(), c.Number)
 		if c.State.Open() {
 			open++
 			require.Equal(t, 1, c.OpenTasks, "an open case waits for somebody")
@@ -151,7 +151,7 @@ func TestMissingBallotsAreNoticed(t *testing.T) {
 	s, err := prepare(ctx, address)
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, s.Close()) })
-	require.NoError(t, s.SealWith(ctx, [32]byte{1}))
+	require.NoError(t, s.EncryptWith(ctx, [32]byte{1}))
 	require.NoError(t, openPoll(ctx, s, ballot.Secret{1}, "A", 50, newLaps()))
 	require.NoError(t, castAll(ctx, s, address, "A", 50))
 	require.NoError(t, counted(ctx, s, "A", 50, 50))

@@ -97,7 +97,7 @@ func (p *place) stored(ctx context.Context, work func(s *stores.Store) error) (e
 		return err
 	}
 	defer func() { err = errors.Join(err, s.Close()) }()
-	if err := s.SealWith(ctx, p.secret); err != nil {
+	if err := s.EncryptWith(ctx, p.secret); err != nil {
 		return err
 	}
 	return work(s)

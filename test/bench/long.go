@@ -287,7 +287,7 @@ func (l *longCase) report(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if state, err := l.store.Standing(ctx, l.number); err != nil || state != procedure.Completed {
+	if state, err := l.store.CaseState(ctx, l.number); err != nil || state != procedure.Completed {
 		return errors.Join(err, fmt.Errorf("the case is %s", state))
 	}
 	fmt.Fprintf(l.out, "The case completed in %d runs. The slowest action took %s ms.\n", runs, ms(l.slowest))

@@ -172,7 +172,7 @@ type bench struct {
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	app.KeepMemory(ctx, app.MaxCachedCases) // as the programs of a cluster do
+	app.LimitMemory(ctx, app.MaxCachedCases) // as the programs of a cluster do
 	err := run(ctx, os.Args[1:], os.Stdout)
 	stop()
 	if errors.Is(err, flag.ErrHelp) {

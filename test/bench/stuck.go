@@ -255,7 +255,7 @@ func (x *standstill) repeatFaults(ctx context.Context) error {
 
 // undelivered lets 500 of the messages out, to somebody who wants them over a channel that is not set up. The others count as told.
 func (x *standstill) undelivered(ctx context.Context) error {
-	choice := notify.Usual()
+	choice := notify.DefaultQuietHours()
 	choice.Channels, choice.Address = []notify.Channel{notify.Mail}, "office@example.cn"
 	if err := x.store.SaveNotifyChoice(ctx, "office.qian", choice); err != nil {
 		return err

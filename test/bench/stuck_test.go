@@ -44,7 +44,7 @@ func TestFatesAreWhatTheDetectorsFind(t *testing.T) {
 	for _, number := range append(open.numbers[:25:25], closed.numbers...) {
 		v, err := s.VerifyCase(ctx, number)
 		require.NoError(t, err)
-		require.True(t, v.Whole(), number)
+		require.True(t, v.IsIntact(), number)
 	}
 	counted, err := s.CountOpen(ctx)
 	require.NoError(t, err)

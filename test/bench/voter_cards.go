@@ -80,7 +80,7 @@ func loadArrangedElection(ctx context.Context, s *stores.Store, voters int) (str
 		roll[i] = electorate.Elector{Name: fmt.Sprint("示例-选民", i), ID: "990101********0015", Group: fmt.Sprintf("%d组", 1+i/60), Home: fmt.Sprintf("%d-%d", 1+i/60, 101+i%60),
 			Kind: electorate.Local, Prints: electorate.Prints{Shown: fmt.Sprint(i)}}
 	}
-	electorate.Number(roll)
+	electorate.AssignNumbers(roll)
 	rolls := electionstore.New(s.Core, nil)
 	if _, err := rolls.BringElectorate(ctx, kase.Number, electorate.Place{District: "XW", Community: "E000"}, roll, electorate.Edition{Why: "bench", At: now}); err != nil {
 		return "", err

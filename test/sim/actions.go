@@ -65,7 +65,7 @@ func (w *World) changeStaff(c *Case) {
 		return
 	}
 	task := Pick(w, tasks)
-	holders := slices.DeleteFunc(w.whoMayAnswer(task.Holder), func(a *Actor) bool { return slices.Contains(procedure.Separated(), a.Role) })
+	holders := slices.DeleteFunc(w.whoMayAnswer(task.Holder), func(a *Actor) bool { return slices.Contains(procedure.SeparatedRoles(), a.Role) })
 	switch {
 	case len(holders) == 0:
 		c.fillPost(task)
@@ -97,7 +97,7 @@ func (c *Case) fillPost(t cases.TaskView) (appointed bool) {
 		units = departmentsWith(h.Role)
 	}
 	for _, unit := range units {
-		if h.User == "" && !slices.Contains(procedure.Separated(), h.Role) && len(w.Holders(unit, h.Role)) == 0 {
+		if h.User == "" && !slices.Contains(procedure.SeparatedRoles(), h.Role) && len(w.Holders(unit, h.Role)) == 0 {
 			w.Appoint(unit, h.Role)
 			appointed = true
 		}

@@ -186,7 +186,7 @@ func (a *admissionAudit) followEmergency(e cases.EventView) {
 
 func (a *admissionAudit) checkEmergencyEntry() {
 	for _, community := range a.form.Communities {
-		told := slices.ContainsFunc(a.copies, procedure.Holder{Unit: community, Role: procedure.CommunityDirector}.Same)
+		told := slices.ContainsFunc(a.copies, procedure.Holder{Unit: community, Role: procedure.CommunityDirector}.IsSame)
 		if told != a.form.Urgent {
 			a.failf("emergency", "urgent: %t; %s is told before the review: %t", a.form.Urgent, community, told)
 		}

@@ -68,7 +68,7 @@ func (c *Case) answers(by *Actor, task string) []cases.ActionView {
 // whoMayAnswer are the holders of a task, and their deputies.
 func (w *World) whoMayAnswer(h procedure.Holder) (out []*Actor) {
 	h.Unit = w.successor(h.Unit)
-	holds := func(a *Actor) bool { return h.Competent(procedure.Actor{User: a.User, Unit: a.Unit, Role: a.Role}) }
+	holds := func(a *Actor) bool { return h.IsHeldBy(procedure.Actor{User: a.User, Unit: a.Unit, Role: a.Role}) }
 	for _, a := range w.Actors {
 		if holds(a) {
 			out = append(out, a)

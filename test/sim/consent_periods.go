@@ -43,7 +43,7 @@ type voteWindow struct {
 func (p *consentPoll) window() (window voteWindow) {
 	for _, n := range EventsOf[procedure.Posted](p.Case, procedure.NoticePosted) {
 		switch {
-		case !n.Actor.System():
+		case !n.Actor.IsSystem():
 		case n.Value.What == "vote" && p.form.Platform == "":
 			_, when, _ := strings.Cut(n.Value.Text, "什么时候表决")
 			days := datesInNotice(when)

@@ -58,7 +58,7 @@ func checkAssemblies(c *Case) {
 			if met.Held.Before(called) {
 				c.Failf("convention.held", "the meeting of %s was called on %s", met.Held, called)
 			}
-		case e.Type == procedure.NoticePosted && p.What == "notice" && e.Actor.System():
+		case e.Type == procedure.NoticePosted && p.What == "notice" && e.Actor.IsSystem():
 			called = calendar.DateOf(e.At)
 			treatAs(voteInvalid)
 		case e.Type == procedure.StageEntered && p.Stage == "report":

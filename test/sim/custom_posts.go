@@ -22,7 +22,7 @@ func (w *World) definePost(title string, duties ...procedure.Role) *record.Custo
 func (c *Case) appointToCustomPost() {
 	w := c.W
 	tasks := slices.DeleteFunc(c.OpenTasks(), func(t cases.TaskView) bool {
-		return t.Holder.User != "" || t.Holder.Unit == DistrictCode || t.Holder.Role.Own() || slices.Contains(procedure.Separated(), t.Holder.Role)
+		return t.Holder.User != "" || t.Holder.Unit == DistrictCode || t.Holder.Role.Own() || slices.Contains(procedure.SeparatedRoles(), t.Holder.Role)
 	})
 	if len(tasks) == 0 || !w.quiet() {
 		return
@@ -42,7 +42,7 @@ func (c *Case) appointToCustomPost() {
 		}
 	}
 	w.Observe()
-	if !c.task(task.ID).Holder.Same(h) || c.task(task.ID).State != record.TaskOpen { // it has gone back to a recused post
+	if !c.task(task.ID).Holder.IsSame(h) || c.task(task.ID).State != record.TaskOpen { // it has gone back to a recused post
 		return
 	}
 	w.coverage.reach(customPostHeld)

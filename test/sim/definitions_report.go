@@ -50,13 +50,13 @@ func (d *definitionCase) checkJoined() {
 
 // revisable reports whether some answer revises a field.
 func revisable(d *flow.Definition, field string) bool {
-	return slices.ContainsFunc(d.Lines(), func(l *flow.Line) bool { return slices.Contains(l.Ask.Revised(), field) })
+	return slices.ContainsFunc(d.Lines(), func(l *flow.Line) bool { return slices.Contains(l.Ask.RevisedFields(), field) })
 }
 
 // lastRevision is the event that brought the form in force of a case whose answers revise it; 0: as filed.
 func (d *definitionCase) lastRevision() (seq int64) {
 	for _, e := range EventsOf[procedure.Answered](d.Case, procedure.TaskAnswered) {
-		if e.Value.Amends != nil && len(d.def.Stage(e.Value.Stage).Revised()) > 0 {
+		if e.Value.Amends != nil && len(d.def.Stage(e.Value.Stage).RevisedFields()) > 0 {
 			seq = e.Seq
 		}
 	}

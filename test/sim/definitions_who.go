@@ -33,7 +33,7 @@ func (c *Case) checkVotes(left procedure.Left) {
 	var seats, against int64
 	var agreed []string
 	for _, t := range c.Tasks {
-		if t.Stage != left.Stage || t.Round != left.Round || t.Added != "" || c.seat(t.ID).Missing() {
+		if t.Stage != left.Stage || t.Round != left.Round || t.Added != "" || c.seat(t.ID).IsMissing() {
 			continue
 		}
 		seats++

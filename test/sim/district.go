@@ -72,7 +72,7 @@ var departments = []struct {
 	{"TJJ", "区统计局", []procedure.Role{procedure.DepartmentClerk, procedure.DepartmentHead}},
 	{"CGJ", "区城管局", []procedure.Role{procedure.DepartmentClerk, procedure.DepartmentHead}},
 	{"CY", "区城运中心", []procedure.Role{procedure.Hotline}},
-	{"SJJ", "区数据局", procedure.Separated()},
+	{"SJJ", "区数据局", procedure.SeparatedRoles()},
 }
 
 // generateDistrict draws the district and saves it.
@@ -89,7 +89,7 @@ func (w *World) generateDistrict(ctx context.Context) error {
 	staff := func(u record.Unit, roles []procedure.Role) {
 		var last *Actor
 		for _, role := range roles {
-			separated := slices.Contains(procedure.Separated(), role)
+			separated := slices.Contains(procedure.SeparatedRoles(), role)
 			if !separated && (role == absent || w.Chance(4)) {
 				continue
 			}

@@ -19,7 +19,7 @@ func newNoticeDisplays(c *Case, least map[string]int) noticeDisplays {
 
 // read takes up a notice, and returns its kind. It is empty for any other event, and for a notice that an operator displays again.
 func (d noticeDisplays) read(e cases.EventView) (what string) {
-	if e.Type != procedure.NoticePosted || !e.Actor.System() {
+	if e.Type != procedure.NoticePosted || !e.Actor.IsSystem() {
 		return ""
 	}
 	var n struct {

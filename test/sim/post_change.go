@@ -40,7 +40,7 @@ func (c *Case) changePost() {
 
 // mayMove reports whether an actor has one built-in post, which an administrator may end alone, and no part in a delegation.
 func (w *World) mayMove(a *Actor) bool {
-	guarded := append(procedure.Separated(), procedure.Supervision, procedure.Hotline)
+	guarded := append(procedure.SeparatedRoles(), procedure.Supervision, procedure.Hotline)
 	delegates := func(d delegation) bool { return d.of.User == a.User || d.deputy.User == a.User }
 	alsoHolds := func(o *Actor) bool { return o != a && o.User == a.User }
 	return a.custom == nil && !slices.Contains(guarded, a.Role) && !slices.ContainsFunc(w.deputies, delegates) && !slices.ContainsFunc(w.Actors, alsoHolds)

@@ -13,7 +13,7 @@ import (
 // isPreparedFor tells whether a clerk may prepare for a post (docs/handbook/posts.md). The independent posts write their own, and so do
 // custom posts where a definition names them.
 func isPreparedFor(role procedure.Role) bool {
-	independent := append(procedure.Separated(), procedure.Witness, procedure.ElectionCommittee, procedure.OwnersCommittee,
+	independent := append(procedure.SeparatedRoles(), procedure.Witness, procedure.ElectionCommittee, procedure.OwnersCommittee,
 		procedure.StreetCounsel, procedure.PurchaseReview, procedure.Supervision)
 	return !role.Own() && !slices.Contains(independent, role)
 }

@@ -199,7 +199,9 @@ func (a *reminderAudit) assign(t *auditedTask, to procedure.Holder, due *procedu
 	}
 }
 
-func (t *auditedTask) heldBy(h procedure.Holder) bool { return slices.ContainsFunc(t.holders, h.Same) }
+func (t *auditedTask) heldBy(h procedure.Holder) bool {
+	return slices.ContainsFunc(t.holders, h.IsSame)
+}
 
 // redate follows the deadline that a task shows: that of its clock, or an own one.
 func (a *reminderAudit) redate(t *auditedTask, p procedure.Redated, now time.Time) {

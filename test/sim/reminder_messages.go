@@ -159,7 +159,7 @@ func (m *messageAudit) checkObjectors(knowsResult map[string]bool) {
 		}
 		// He or his post may have changed that opinion since, or have decided the case.
 		actedAgain := func(o *auditedTask) bool {
-			return o.answer != procedure.NoAnswer && (o.actor.User == t.actor.User || o.stage.Name == t.stage.Name && o.seat.Same(t.seat))
+			return o.answer != procedure.NoAnswer && (o.actor.User == t.actor.User || o.stage.Name == t.stage.Name && o.seat.IsSame(t.seat))
 		}
 		if slices.ContainsFunc(tasks[i+1:], actedAgain) {
 			continue

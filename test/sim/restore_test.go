@@ -160,7 +160,7 @@ func (s *restoreStory) checkFeed(since time.Time) {
 			}
 		}
 		for _, e := range c.Events {
-			if events.Known(e.Type) && e.At.After(since) && !s.received[feedKey{c.Number, e.Seq}] {
+			if events.IsKnownType(e.Type) && e.At.After(since) && !s.received[feedKey{c.Number, e.Seq}] {
 				w.Failf("restore.missed", c.Number, "the reader has missed event %d", e.Seq)
 			}
 		}

@@ -174,13 +174,13 @@ func (a *roundAudit) openSeat(e cases.EventView) {
 	var p procedure.Opened
 	a.c.Decode(e.Data, &p)
 	rule, post := a.rules[p.Stage], assignedSeat(p)
-	s := &auditedSeat{round: a.openRound(p.Stage), task: p.Task, unit: post.Unit, holder: p.Holder, added: p.Added, vacant: post.Missing(), live: true}
+	s := &auditedSeat{round: a.openRound(p.Stage), task: p.Task, unit: post.Unit, holder: p.Holder, added: p.Added, vacant: post.IsMissing(), live: true}
 	switch {
 	case p.Parent != "":
 		s.round = a.seats[p.Parent].round
 	case s.round == nil:
 		a.c.W.Fatalf(string(a.c.Case.Kind)+".order", a.c.Number, "%s opens outside its stage", p.Task)
-	case a.takenBack != nil && a.takenBack.holder.Same(p.Holder): // he may have got the task from somebody else
+	case a.takenBack != nil && a.takenBack.holder.IsSame(p.Holder): // he may have got the task from somebody else
 		s.unit = a.takenBack.unit
 		a.takenBack = nil
 	case post.Role != rule.role || post.User != "":

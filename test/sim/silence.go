@@ -95,7 +95,7 @@ func (s *silence) restart(lastDay calendar.Date) {
 // isWaiting reports whether the task is still open, and with those who are silent.
 func (s *silence) isWaiting() bool {
 	t := s.c.task(s.task)
-	return t.State == record.TaskOpen && t.Holder.Same(s.holder)
+	return t.State == record.TaskOpen && t.Holder.IsSame(s.holder)
 }
 
 // holders returns the people who are silent. A buyer who may answer in the place of his agent is not among them.
@@ -208,7 +208,7 @@ func (s *silence) useRemedy(by *Actor, o cases.ActionView) {
 	t := c.task(s.task)
 	worked := t.Urged > urged
 	if o.Action == procedure.ActTransfer {
-		worked = !t.Holder.Same(s.holder)
+		worked = !t.Holder.IsSame(s.holder)
 	}
 	if !r.OK() || !worked {
 		s.failf("remedy", "%s is offered to %s, and has no effect: %s", o.Label, by.name, r)
@@ -219,7 +219,7 @@ func (s *silence) useRemedy(by *Actor, o cases.ActionView) {
 // appointColleague gives the post of a holder to a new person.
 func (s *silence) appointColleague() *Actor {
 	holders := s.holders()
-	if len(holders) == 0 || slices.Contains(procedure.Separated(), holders[0].Role) {
+	if len(holders) == 0 || slices.Contains(procedure.SeparatedRoles(), holders[0].Role) {
 		return s.c.W.Appoint(DistrictCode+"-ZFB", procedure.GovernmentOffice)
 	}
 	return s.c.W.Appoint(holders[0].Unit, holders[0].Role)

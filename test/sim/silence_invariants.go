@@ -65,7 +65,7 @@ func (c *Case) postponement(t cases.TaskView) (total time.Duration) {
 func (w *World) runPeriodicWork() {
 	ctx := context.Background()
 	sweep := ops.Sweep{
-		Detectors: slices.DeleteFunc(slices.Clone(w.program.Detectors), func(d ops.Detector) bool { return d.Kind().OfMachine() }),
+		Detectors: slices.DeleteFunc(slices.Clone(w.program.Detectors), func(d ops.Detector) bool { return d.Kind().IsTechnical() }),
 		Store:     w.program.Store,
 		Now:       func(context.Context) (time.Time, error) { return w.Now(), nil },
 		Watch:     w.Now,

@@ -200,7 +200,7 @@ func (k *takeover) handOver(unit string, role procedure.Role) (login, secret str
 	w := k.w
 	var from *Actor
 	holders := w.Holders(unit, role)
-	if slices.Contains(procedure.Separated(), role) {
+	if slices.Contains(procedure.SeparatedRoles(), role) {
 		from = holders[0]
 	} else {
 		from = w.givePost(w.newPerson(unit, role))

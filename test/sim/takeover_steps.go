@@ -24,7 +24,7 @@ func (w *World) replaceOfficers() {
 		victim := Pick(w, []*Actor{w.Auditor, w.Operator})
 		w.Admin.Do(http.MethodPut, "/users/"+victim.User, Object{"disabled": true})
 		w.Admin.Do(http.MethodDelete, "/posts/"+victim.PostID, nil)
-		got := k.sessions(victim.Unit, Pick(w, procedure.Separated()))
+		got := k.sessions(victim.Unit, Pick(w, procedure.SeparatedRoles()))
 		got = append(got, k.sessions(DistrictCode+"-ZFB", procedure.Supervision)...)
 		if len(got) > 0 || !victim.Get("/officers").OK() {
 			return true

@@ -85,7 +85,7 @@ var ballotKey = strings.Repeat("5a", 32)
 func (w *World) open(ctx context.Context, databaseURL, dir string) error {
 	catalog := workflows.Catalog()
 	catalog[procedure.Interpreter] = workflows.Flow
-	find := func(f procedure.Filing) workflows.Func { return catalog[f.Carrier()] }
+	find := func(f procedure.Filing) workflows.Func { return catalog[f.WorkflowType()] }
 	carriers := map[string]any{record.RecoveredWorkflow: workflows.Recovered(find)}
 	for kind, fn := range catalog {
 		carriers[string(kind)] = workflows.Journalled(fn)

@@ -27,7 +27,7 @@ func testPrivateAfterMigration(t *testing.T, b bundle) {
 	require.Len(t, running, 1)
 
 	for range 2 {
-		require.NoError(t, s.CoverPrivateFields(ctx, running[0], 2))
+		require.NoError(t, s.ExtendPrivateFields(ctx, running[0], 2))
 	}
 	script.Add(procedure.CaseMigrated, storetest.Officer, "", procedure.Migrated{From: 1, To: 2, Tasks: []procedure.RenewedTask{{Task: task, Title: "改过的"}}})
 	_, _, err = s.SubmitCommand(ctx, record.Command{Request: "digest", Fields: []byte(amendedForm), Command: procedure.Command{ID: "again", Case: filed.Case,

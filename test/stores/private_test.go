@@ -36,7 +36,7 @@ func openWith(t *testing.T, b bundle, ui string) *stores.Store {
 func unlockedWith(t *testing.T, b bundle, ui string) *stores.Store {
 	t.Helper()
 	s := openWith(t, b, ui)
-	require.NoError(t, s.SealWith(t.Context(), storetest.SealKey))
+	require.NoError(t, s.EncryptWith(t.Context(), storetest.SealKey))
 	return s
 }
 
@@ -95,7 +95,7 @@ func verifies(t *testing.T, s *stores.Store, number string) bool {
 	t.Helper()
 	v, err := s.VerifyCase(t.Context(), number)
 	require.NoError(t, err)
-	return v.Whole()
+	return v.IsIntact()
 }
 
 func eraseOn(t *testing.T, s *stores.Store, days ...int) {
@@ -150,7 +150,7 @@ func testPrivateFormer(t *testing.T, b bundle) {
 	before := readable(t, former, number)
 	for range 2 {
 		s := unlockedWith(t, b, privateUI)
-		require.NoError(t, s.WipeFormer(t.Context()))
+		require.NoError(t, s.WipePlainText(t.Context()))
 		require.NotContains(t, rawRows(t, b), phonePrefix)
 		require.Equal(t, before, readable(t, s, number), "with every hash")
 	}
@@ -186,7 +186,7 @@ func testPrivateInterrupted(t *testing.T, b bundle) {
 	}
 
 	setBody("'x' || body")
-	require.ErrorContains(t, openWith(t, b, privateUI).SealWith(ctx, storetest.SealKey), "encrypt the private fields of "+second)
+	require.ErrorContains(t, openWith(t, b, privateUI).EncryptWith(ctx, storetest.SealKey), "encrypt the private fields of "+second)
 	setBody("substr(body, 2)")
 	require.NotContains(t, rawRows(t, b), "13800000003", "the first case is done")
 	require.Equal(t, 2, strings.Count(fmt.Sprint(storetest.Dump(t, b.Bundle, "filings", "events")), phonePrefix), "the second is untouched")

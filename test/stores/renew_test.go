@@ -90,7 +90,7 @@ func testRenewed(t *testing.T, b bundle) {
 	ctx, read := t.Context(), saveSealed(t, b)
 	want, before, next := read(), ciphertexts(t, b), seal.Key{42}
 	b.Unlock(seal.Ring{Keys: []seal.Key{next, storetest.SealKey}, First: storetest.SealKey})
-	for _, c := range b.SealedColumns() {
+	for _, c := range b.EncryptedColumns() {
 		counted, err := c.Count(ctx, b.DB())
 		require.NoError(t, err)
 		require.Equal(t, c.Name != "former_seal", counted.Former > 0, "the fixture fills %s.%s", c.Table, c.Name)
@@ -115,7 +115,7 @@ func testRenewed(t *testing.T, b bundle) {
 	require.Equal(t, want, read())
 
 	b.Unlock(seal.Only(seal.Key{43}))
-	unreadable, err := b.SealedColumns()[0].Rewrite(ctx, b.DB(), nil)
+	unreadable, err := b.EncryptedColumns()[0].Rewrite(ctx, b.DB(), nil)
 	require.NoError(t, err)
 	require.Equal(t, rolls.Tally{Unreadable: 1}, unreadable)
 }
@@ -126,7 +126,7 @@ func testRenewalYields(t *testing.T, b bundle) {
 	draft, err := b.SaveDraft(ctx, record.Draft{User: "li", ID: "d", Title: "旧", Form: []byte(`{}`)})
 	require.NoError(t, err)
 	b.Unlock(seal.Ring{Keys: []seal.Key{{42}, storetest.SealKey}, First: storetest.SealKey})
-	for _, c := range b.SealedColumns() {
+	for _, c := range b.EncryptedColumns() {
 		renew := c.Renew
 		if c.Table == "drafts" && c.Name == "title" {
 			c.Renew = func(row []string, value string) (string, seal.Age) {

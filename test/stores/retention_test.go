@@ -108,7 +108,7 @@ func testErasure(t *testing.T, b bundle) {
 	}, storetest.AuditLines(t, b.Bundle, record.AuditFilter{Of: voteOf}))
 	auditEntries, err := b.VerifyAuditLog(ctx)
 	require.NoError(t, err)
-	require.True(t, auditEntries.Whole())
+	require.True(t, auditEntries.IsIntact())
 	storetest.Refused(t, b.HoldRoll(ctx, voteOf, true, personal.Hold{By: "示例-审", Why: "太迟", At: storetest.Now}), "roll.erased")
 }
 

@@ -190,15 +190,15 @@ func testRollsSealed(t *testing.T, b bundle) {
 	unseal(t, b, first)
 	require.Len(t, clear(), 2*600+1+1+2+601+1+1, "the control")
 	require.Error(t, (&people{}).read(ctx, b))
-	require.NoError(t, storetest.OpenURL(t, b.URL).WipeFormer(ctx))
+	require.NoError(t, storetest.OpenURL(t, b.URL).WipePlainText(ctx))
 	require.Len(t, storetest.Dump(t, b.Bundle, "unsealed_rolls"), 4, "a program without the features leaves their rolls for a later one")
 	storetest.Exec(t, b.Bundle, "UPDATE electorate_voters SET body = '{' || body WHERE no = '00600'") // the program ends here
-	require.Error(t, b.SealWith(ctx, storetest.SealKey))
+	require.Error(t, b.EncryptWith(ctx, storetest.SealKey))
 	require.Len(t, clear(), 601+1+1, "the vote is sealed, of the election nothing")
 	storetest.Exec(t, b.Bundle, "UPDATE electorate_voters SET body = substr(body, 2) WHERE no = '00600'")
 	for range 2 {
-		require.NoError(t, b.SealWith(ctx, storetest.SealKey))
-		require.NoError(t, b.WipeFormer(ctx))
+		require.NoError(t, b.EncryptWith(ctx, storetest.SealKey))
+		require.NoError(t, b.WipePlainText(ctx))
 		require.Empty(t, clear())
 		var again people
 		require.NoError(t, again.read(ctx, b))
@@ -207,7 +207,7 @@ func testRollsSealed(t *testing.T, b bundle) {
 	second := ballot.Cast{Number: voteOf, Voter: "0003", Choice: ballot.Yes, Channel: ballot.Web, Request: "r3", Proxy: "示例 - 户主9"}
 	storetest.Refused(t, b.Cast(ctx, []ballot.Cast{second}, func(time.Time) time.Time { return storetest.Now.Add(time.Hour) })[0].Err, ballot.CodeProxy)
 
-	require.NoError(t, b.SealWith(ctx, [32]byte{9}))
+	require.NoError(t, b.EncryptWith(ctx, [32]byte{9}))
 	require.ErrorContains(t, (&people{}).read(ctx, b), "another key")
 }
 

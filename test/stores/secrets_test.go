@@ -28,7 +28,7 @@ func testSecretChanges(t *testing.T, b bundle) {
 	opens := func(user string, want bool) {
 		f, err := b.Factor(ctx, user)
 		require.NoError(t, err)
-		taken, err := b.TakeRecovery(ctx, user, "ONE")
+		taken, err := b.UseRecoveryCode(ctx, user, "ONE")
 		require.NoError(t, err)
 		require.Equal(t, []bool{want, want}, []bool{f.Secret == "SECRET", taken})
 	}
@@ -39,7 +39,7 @@ func testSecretChanges(t *testing.T, b bundle) {
 	require.NoError(t, before.read(ctx, b))
 	early, next := file("early"), seal.Key{42}
 
-	require.NoError(t, b.SealWithRing(ctx, seal.Ring{Keys: []seal.Key{next, storetest.SealKey}, First: storetest.SealKey}))
+	require.NoError(t, b.EncryptWithRing(ctx, seal.Ring{Keys: []seal.Key{next, storetest.SealKey}, First: storetest.SealKey}))
 	require.NoError(t, after.read(ctx, b))
 	require.Equal(t, before, after)
 	opens("li", true)
@@ -51,7 +51,7 @@ func testSecretChanges(t *testing.T, b bundle) {
 		require.Equal(t, want, got, number)
 	}
 
-	require.NoError(t, b.SealWith(ctx, storetest.SealKey))
+	require.NoError(t, b.EncryptWith(ctx, storetest.SealKey))
 	opens("sun", false)
 	_, err := b.CaseSecret(ctx, late)
 	require.ErrorContains(t, err, "GONGZHI_BALLOT_KEY lacks")

@@ -106,7 +106,7 @@ func (w *town) requireWhole(t *testing.T, number string) {
 	t.Helper()
 	var v record.Verification
 	w.as(t, "audit.dou").get(t, "/cases/"+number+"/verify", &v)
-	require.True(t, v.Whole(), "%+v", v)
+	require.True(t, v.IsIntact(), "%+v", v)
 }
 
 // result is what a write is answered with.

@@ -124,7 +124,7 @@ func TestTheMachineSaysWhatStandsStill(t *testing.T) {
 
 	x, notes := &ill{}, &faults{notes: map[string]record.Fault{}}
 	w := sdkworker.New(c, engine.TaskQueue, sdkworker.Options{
-		Interceptors: []interceptor.WorkerInterceptor{worker.Noting(notes, time.Now, slog.New(slog.DiscardHandler))}})
+		Interceptors: []interceptor.WorkerInterceptor{worker.NewFaultRecorder(notes, time.Now, slog.New(slog.DiscardHandler))}})
 	w.RegisterWorkflowWithOptions(x.step, workflow.RegisterOptions{Name: "ill"})
 	w.RegisterActivityWithOptions(x.write, activity.RegisterOptions{Name: "write"})
 	require.NoError(t, w.Start())

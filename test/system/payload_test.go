@@ -166,7 +166,7 @@ func TestRetiringAPayloadKeyRebuildsOpenCases(t *testing.T) {
 	require.Equal(t, 1, retire.ends(t), retire.out.String())
 	require.Contains(t, retire.out.String(), "其中 1 件已按记录重建")
 	require.Regexp(t, broken+"：.*不能重建", retire.out.String())
-	copies := slices.DeleteFunc(w.events(t, busy), func(e procedure.Event) bool { return e.Type != procedure.CaseCopied || e.Actor.System() })
+	copies := slices.DeleteFunc(w.events(t, busy), func(e procedure.Event) bool { return e.Type != procedure.CaseCopied || e.Actor.IsSystem() })
 	require.Len(t, copies, sent)
 
 	w.onCase(t, "tjj.sun", broken, http.StatusOK, "", fields{"action": "withdraw", "opinion": "不办了"})

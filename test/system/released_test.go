@@ -113,7 +113,7 @@ func goesOn(t *testing.T, release string, prepare func(data string)) {
 	// Rows from before are searched as they were written, and do not say in which post a case was filed, when admitted work starts,
 	// how many rounds have lapsed or when a task was transferred; otherwise they are what the record makes of them today.
 	rows := func() string {
-		text := addedSince.ReplaceAllString(record.Searched(dump(t, filepath.Join(data, "gongzhi.db"))), "$1")
+		text := addedSince.ReplaceAllString(record.NormalizeForSearch(dump(t, filepath.Join(data, "gongzhi.db"))), "$1")
 		return filingPost.ReplaceAllString(text, "$1")
 	}
 	before := rows()

@@ -45,7 +45,7 @@ func openBox(t *testing.T, unsafe bool) *box {
 	b.core, err = stores.Open(ctx, store.Options{URL: dsn, AllowUnsafe: unsafe})
 	require.NoError(t, err)
 	b.store = pollstore.New(b.core.Core)
-	require.NoError(t, b.core.SealWith(ctx, ballot.Secret{1}))
+	require.NoError(t, b.core.EncryptWith(ctx, ballot.Secret{1}))
 	same := func(now time.Time) time.Time { return now }
 	b.Box = ballot.Box{Store: b.store, Clock: same}
 	t.Cleanup(func() {

@@ -40,7 +40,7 @@ func FuzzImporters(f *testing.F) {
 						answers[q.ID] = q.Choices[(len(texts)+len(answers))%len(q.Choices)].Value
 					}
 				}
-				if table.Open(got.Questions) > 0 {
+				if table.CountUnanswered(got.Questions) > 0 {
 					continue
 				}
 				for n := range subjects {

@@ -28,18 +28,18 @@ const (
 	requestTimeout = 2 * time.Minute // an upload of 20 MiB on a slow line
 	maxResponse    = 32 << 20
 	maxPause       = time.Minute
-	// tries is how often a request is sent, except by watch, which never gives up once it has begun.
-	tries = 4
+	// maxTries is how often a request is sent, except by watch, which never gives up once it has begun.
+	maxTries = 4
 )
 
 type client struct {
-	base     string // up to and including /api/v1
-	token    string
-	reread   func() (string, error) // the token, which may have been replaced in its file
-	http     *http.Client
-	warn     io.Writer
-	pause    time.Duration // before the first retry; it doubles
-	persists bool
+	base           string // up to and including /api/v1
+	token          string
+	reread         func() (string, error) // the token, which may have been replaced in its file
+	http           *http.Client
+	warn           io.Writer
+	pause          time.Duration // before the first retry; it doubles
+	retriesForever bool
 }
 
 // apiBase returns the URL of the API for that of the site, which may have a base path.
@@ -95,29 +95,29 @@ type request struct {
 type refusal struct{ rest.Problem }
 
 func (r refusal) Error() string {
-	text := plain(r.Detail + "（" + r.Code + "）")
+	text := sanitize(r.Detail + "（" + r.Code + "）")
 	for _, e := range r.Errors {
-		text += "\n  " + plain(e.Path+"："+e.Message)
+		text += "\n  " + sanitize(e.Path+"："+e.Message)
 	}
 	return text
 }
 
-// transient is a failure after which the same request may succeed.
-type transient struct {
+// transientError is a failure after which the same request may succeed.
+type transientError struct {
 	error
 	pause time.Duration // that the server has asked for
 }
 
 func (c *client) get(ctx context.Context, path string, into any) error {
-	return c.do(ctx, request{method: http.MethodGet, path: path}, into)
+	return c.sendWithRetries(ctx, request{method: http.MethodGet, path: path}, into)
 }
 
-func (c *client) do(ctx context.Context, r request, into any) error {
+func (c *client) sendWithRetries(ctx context.Context, r request, into any) error {
 	pause := c.pause
 	for try := 1; ; try++ {
-		err := c.once(ctx, r, into)
-		again, ok := errors.AsType[transient](err)
-		if !ok || ctx.Err() != nil || try == tries && !c.persists {
+		err := c.sendOnce(ctx, r, into)
+		again, ok := errors.AsType[transientError](err)
+		if !ok || ctx.Err() != nil || try == maxTries && !c.retriesForever {
 			return cmp.Or(ctx.Err(), err)
 		}
 		wait := min(max(pause, again.pause), maxPause)
@@ -138,7 +138,7 @@ func sleep(ctx context.Context, d time.Duration) error {
 	}
 }
 
-func (c *client) once(ctx context.Context, r request, into any) error {
+func (c *client) sendOnce(ctx context.Context, r request, into any) error {
 	sent, err := http.NewRequestWithContext(ctx, r.method, c.base+r.path, bytes.NewReader(r.body))
 	if err != nil {
 		return err
@@ -153,12 +153,12 @@ func (c *client) once(ctx context.Context, r request, into any) error {
 	}
 	answer, err := c.http.Do(sent)
 	if err != nil {
-		return unreached(sent.URL.Host, err)
+		return explainConnectionError(sent.URL.Host, err)
 	}
 	defer answer.Body.Close()
 	body, err := io.ReadAll(io.LimitReader(answer.Body, maxResponse))
 	if err != nil {
-		return unreached(sent.URL.Host, err)
+		return explainConnectionError(sent.URL.Host, err)
 	}
 	status := answer.StatusCode
 	if status/100 == 2 && json.Unmarshal(body, into) == nil {
@@ -177,20 +177,20 @@ func (c *client) once(ctx context.Context, r request, into any) error {
 	}
 	if status == http.StatusTooManyRequests || status >= http.StatusInternalServerError || no.Code == "idempotency.running" {
 		seconds, _ := strconv.Atoi(answer.Header.Get("Retry-After"))
-		return transient{err, time.Duration(min(seconds, int(maxPause/time.Second))) * time.Second}
+		return transientError{err, time.Duration(min(seconds, int(maxPause/time.Second))) * time.Second}
 	}
 	return err
 }
 
-func unreached(host string, err error) error {
+func explainConnectionError(host string, err error) error {
 	cause := netfault.Of(err)
 	if cause == "" {
-		return transient{error: fmt.Errorf("连不上 %s：%s", host, plain(err.Error()))}
+		return transientError{error: fmt.Errorf("连不上 %s：%s", host, sanitize(err.Error()))}
 	}
 	err = fmt.Errorf("连不上 %s：%s。请检查：%s", host, cause, cause.Advice())
 	switch cause {
 	case netfault.Refused, netfault.DNS, netfault.Timeout, netfault.Unreachable, netfault.Closed:
-		return transient{error: err}
+		return transientError{error: err}
 	}
 	return err
 }

@@ -30,10 +30,10 @@ type options struct {
 
 // Command returns `case` with its subcommands.
 func Command(getenv func(string) string) *cobra.Command {
-	return command(&options{getenv: getenv, pause: time.Second})
+	return newCommand(&options{getenv: getenv, pause: time.Second})
 }
 
-func command(o *options) *cobra.Command {
+func newCommand(o *options) *cobra.Command {
 	c := &cobra.Command{Use: "case", Short: "用对接系统的令牌发起、查看办件",
 		Long: "用对接系统的令牌发起、查看办件。\n服务器的地址取自 --server 或者环境变量 " + serverVariable + "；令牌取自 --token-file、" + tokenVariable + " 或者 " +
 			tokenVariable + "_FILE 指向的文件。"}
@@ -41,7 +41,7 @@ func command(o *options) *cobra.Command {
 	return c
 }
 
-func (o *options) flags(c *cobra.Command) *cobra.Command {
+func (o *options) addFlags(c *cobra.Command) *cobra.Command {
 	c.Flags().StringVar(&o.server, "server", "", "服务器的地址，可以带子路径；不写则用 "+serverVariable)
 	c.Flags().StringVar(&o.tokenFile, "token-file", "", "存着令牌的文件；不写则用 "+tokenVariable)
 	c.Flags().BoolVar(&o.allowHTTP, "allow-http", false, "允许把令牌不加密地发给别的机器")
@@ -49,7 +49,7 @@ func (o *options) flags(c *cobra.Command) *cobra.Command {
 	return c
 }
 
-func (o *options) client(c *cobra.Command) (*client, error) {
+func (o *options) newClient(c *cobra.Command) (*client, error) {
 	base, err := apiBase(cmp.Or(o.server, o.getenv(serverVariable)), o.allowHTTP)
 	if err != nil {
 		return nil, err
@@ -60,7 +60,7 @@ func (o *options) client(c *cobra.Command) (*client, error) {
 	return &client{base: base, token: token, reread: read, http: web, warn: c.ErrOrStderr(), pause: o.pause}, err
 }
 
-func arguments(least, most int) cobra.PositionalArgs {
+func argumentRange(least, most int) cobra.PositionalArgs {
 	return func(c *cobra.Command, args []string) error {
 		if len(args) < least || len(args) > most {
 			return errors.New("用法：" + c.UseLine())
@@ -84,12 +84,12 @@ func listCommand(o *options) *cobra.Command {
 	var kind, text string
 	var open, closed bool
 	var limit int
-	c := &cobra.Command{Use: "list", Short: "列出看得到的办件，最近发起的在前", Args: arguments(0, 0),
+	c := &cobra.Command{Use: "list", Short: "列出看得到的办件，最近发起的在前", Args: argumentRange(0, 0),
 		RunE: func(c *cobra.Command, _ []string) error {
 			if open && closed || limit < 0 {
 				return errors.New("--open 和 --closed 只能选一个，--limit 不能是负数")
 			}
-			api, err := o.client(c)
+			api, err := o.newClient(c)
 			if err != nil {
 				return err
 			}
@@ -120,24 +120,24 @@ func listCommand(o *options) *cobra.Command {
 					break
 				}
 			}
-			return output(c.OutOrStdout(), o.json, rows, printCases)
+			return printValue(c.OutOrStdout(), o.json, rows, printCases)
 		}}
 	c.Flags().StringVar(&kind, "kind", "", "只列这种事项，如 xw-report")
 	c.Flags().StringVar(&text, "text", "", "在编号、对方编号、标题和申请表里查找")
 	c.Flags().BoolVar(&open, "open", false, "只列在办的")
 	c.Flags().BoolVar(&closed, "closed", false, "只列已结束的")
 	c.Flags().IntVar(&limit, "limit", 50, "至多列多少件；0 是全部")
-	return o.flags(c)
+	return o.addFlags(c)
 }
 
 func showCommand(o *options) *cobra.Command {
-	return o.flags(&cobra.Command{Use: "show <办件编号>", Short: "一个办件的进展、答复和结果", Args: arguments(1, 1),
+	return o.addFlags(&cobra.Command{Use: "show <办件编号>", Short: "一个办件的进展、答复和结果", Args: argumentRange(1, 1),
 		RunE: func(c *cobra.Command, args []string) error {
 			path, err := casePath(args[0])
 			if err != nil {
 				return err
 			}
-			api, err := o.client(c)
+			api, err := o.newClient(c)
 			if err != nil {
 				return err
 			}
@@ -145,12 +145,12 @@ func showCommand(o *options) *cobra.Command {
 			if err := api.get(c.Context(), path, &raw); err != nil {
 				return err
 			}
-			return output(c.OutOrStdout(), o.json, raw, printCase)
+			return printValue(c.OutOrStdout(), o.json, raw, printCase)
 		}})
 }
 
-// detail is what the commands print of a case.
-type detail struct {
+// caseDetail is what the commands print of a case.
+type caseDetail struct {
 	Case     record.Case
 	Sentence struct{ Text string }
 	Tasks    []record.Task

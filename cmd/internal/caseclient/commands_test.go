@@ -36,7 +36,7 @@ func newShell(t *testing.T, token string, h http.HandlerFunc) shell {
 
 func (s shell) run(stdin string, args ...string) (string, error) {
 	var out strings.Builder
-	c := command(&options{getenv: func(name string) string { return s.env[name] }, pause: time.Millisecond})
+	c := newCommand(&options{getenv: func(name string) string { return s.env[name] }, pause: time.Millisecond})
 	c.SilenceUsage, c.SilenceErrors = true, true
 	c.SetArgs(args)
 	c.SetIn(strings.NewReader(stdin))
@@ -139,7 +139,7 @@ func TestWatchOutlastsAnOutageAndKeepsItsPlace(t *testing.T) {
 		switch after := r.URL.Query().Get("after"); {
 		case after == "7":
 			fmt.Fprint(w, `{"items":[{"type":"case.started","data":{"case":"A\u001b[2J"}}],"next":"8","more":true}`)
-		case requests.Add(1) <= tries+1:
+		case requests.Add(1) <= maxTries+1:
 			w.WriteHeader(http.StatusServiceUnavailable)
 		case after == "8":
 			fmt.Fprint(w, `{"items":[{"type":"case.closed","data":{"case":"A"}}],"next":"9","more":true}`)

@@ -16,15 +16,15 @@ import (
 	"gongzhi/internal/record"
 )
 
-// hostile reports whether a character could move the cursor of a terminal, start an escape sequence or reverse the text around it.
-func hostile(r rune) bool {
+// isUnsafeInTerminal reports whether a character could move the cursor of a terminal, start an escape sequence or reverse the text around it.
+func isUnsafeInTerminal(r rune) bool {
 	return unicode.IsControl(r) || unicode.In(r, unicode.Bidi_Control, unicode.Zl, unicode.Zp)
 }
 
-// plain makes a text from the server safe to print on one line.
-func plain(text string) string {
+// sanitize makes a text from the server safe to print on one line.
+func sanitize(text string) string {
 	return strings.Map(func(r rune) rune {
-		if hostile(r) {
+		if isUnsafeInTerminal(r) {
 			return ' '
 		}
 		return r
@@ -32,7 +32,7 @@ func plain(text string) string {
 }
 
 // printValue writes a value as one line of JSON, or decodes it and prints it with text. JSON keeps the fields unknown to this program.
-func output[T any](w io.Writer, asJSON bool, value any, text func(io.Writer, T)) error {
+func printValue[T any](w io.Writer, asJSON bool, value any, text func(io.Writer, T)) error {
 	raw, err := json.Marshal(value)
 	if err != nil {
 		return err
@@ -40,7 +40,7 @@ func output[T any](w io.Writer, asJSON bool, value any, text func(io.Writer, T))
 	var b strings.Builder
 	if asJSON {
 		for _, r := range string(raw) { // in compact JSON an unsafe character can only be inside a string
-			if hostile(r) && utf16.RuneLen(r) == 1 {
+			if isUnsafeInTerminal(r) && utf16.RuneLen(r) == 1 {
 				fmt.Fprintf(&b, `\u%04x`, r)
 			} else {
 				b.WriteRune(r)
@@ -58,7 +58,7 @@ func output[T any](w io.Writer, asJSON bool, value any, text func(io.Writer, T))
 	return err
 }
 
-func columns(text string) (n int) {
+func displayWidth(text string) (n int) {
 	for _, r := range text {
 		switch kind := width.LookupRune(r).Kind(); {
 		case kind == width.EastAsianWide || kind == width.EastAsianFullwidth:
@@ -70,25 +70,25 @@ func columns(text string) (n int) {
 	return n
 }
 
-// table prints rows in aligned columns. text/tabwriter would count a Chinese character as one.
-func table(w io.Writer, rows [][]string) {
+// printTable prints rows in aligned columns. text/tabwriter would count a Chinese character as one.
+func printTable(w io.Writer, rows [][]string) {
 	widths := map[int]int{}
 	for _, row := range rows {
 		for i := range row {
-			row[i] = cmp.Or(plain(row[i]), "-")
-			widths[i] = max(widths[i], columns(row[i]))
+			row[i] = cmp.Or(sanitize(row[i]), "-")
+			widths[i] = max(widths[i], displayWidth(row[i]))
 		}
 	}
 	for _, row := range rows {
 		line := ""
 		for i, cell := range row {
-			line += cell + strings.Repeat(" ", widths[i]-columns(cell)+2)
+			line += cell + strings.Repeat(" ", widths[i]-displayWidth(cell)+2)
 		}
 		fmt.Fprintln(w, strings.TrimRight(line, " "))
 	}
 }
 
-func moment(at time.Time) string { return at.In(calendar.Zone).Format("2006-01-02 15:04") }
+func formatTime(at time.Time) string { return at.In(calendar.Zone).Format("2006-01-02 15:04") }
 
 func printCases(w io.Writer, list []record.Case) {
 	if len(list) == 0 {
@@ -97,18 +97,18 @@ func printCases(w io.Writer, list []record.Case) {
 	}
 	rows := [][]string{{"编号", "对方编号", "状态", "发起时间", "当前环节", "标题"}}
 	for _, c := range list {
-		rows = append(rows, []string{c.Number, c.Reference, c.StateName, moment(c.StartedAt), c.NextTitle, c.Title})
+		rows = append(rows, []string{c.Number, c.Reference, c.StateName, formatTime(c.StartedAt), c.NextTitle, c.Title})
 	}
-	table(w, rows)
+	printTable(w, rows)
 }
 
-func printCase(w io.Writer, d detail) {
+func printCase(w io.Writer, d caseDetail) {
 	c := d.Case
 	rows := [][]string{{"编号", c.Number}}
 	if c.Reference != "" {
 		rows = append(rows, []string{"对方编号", c.Reference})
 	}
-	rows = append(rows, []string{"事项", c.KindName}, []string{"标题", c.Title}, []string{"发起", moment(c.StartedAt) + " " + c.UnitName + " " + c.InitiatorName},
+	rows = append(rows, []string{"事项", c.KindName}, []string{"标题", c.Title}, []string{"发起", formatTime(c.StartedAt) + " " + c.UnitName + " " + c.InitiatorName},
 		[]string{"状态", c.StateName})
 	if c.State.Open() {
 		rows = append(rows, []string{"进展", d.Sentence.Text})
@@ -119,10 +119,10 @@ func printCase(w io.Writer, d detail) {
 		}
 	}
 	for _, r := range d.Replies {
-		rows = append(rows, []string{"答复", moment(r.At) + " " + r.Unit + "，" + r.Label + "：" + r.Text})
+		rows = append(rows, []string{"答复", formatTime(r.At) + " " + r.Unit + "，" + r.Label + "：" + r.Text})
 	}
 	if c.Result != "" {
 		rows = append(rows, []string{"结果", c.Result})
 	}
-	table(w, rows)
+	printTable(w, rows)
 }

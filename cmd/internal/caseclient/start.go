@@ -28,20 +28,20 @@ import (
 
 const (
 	maxForm = 256 << 10
-	// confirmations is how often a filing that the engine has not confirmed is asked about.
-	confirmations = 30
+	// maxConfirmationPolls is how often a filing that the engine has not confirmed is asked about.
+	maxConfirmationPolls = 30
 )
 
 func startCommand(o *options) *cobra.Command {
 	var formFile, reference string
 	var files, papers []string
-	c := &cobra.Command{Use: "start <事项代码>", Short: "发起一个办件", Args: arguments(1, 1),
+	c := &cobra.Command{Use: "start <事项代码>", Short: "发起一个办件", Args: argumentRange(1, 1),
 		RunE: func(c *cobra.Command, args []string) error {
 			form, err := readForm(formFile, c.InOrStdin())
 			if err != nil {
 				return err
 			}
-			api, err := o.client(c)
+			api, err := o.newClient(c)
 			if err != nil {
 				return err
 			}
@@ -59,13 +59,13 @@ func startCommand(o *options) *cobra.Command {
 			if result.State == record.CommandPending {
 				fmt.Fprintln(c.ErrOrStderr(), "注意：办件已经保存，流程引擎还没有确认。它恢复以后自动开始办理，不必重新发起")
 			}
-			return output(c.OutOrStdout(), o.json, result, func(w io.Writer, r cases.FilingResult) { fmt.Fprintln(w, plain(r.Number)) })
+			return printValue(c.OutOrStdout(), o.json, result, func(w io.Writer, r cases.FilingResult) { fmt.Fprintln(w, sanitize(r.Number)) })
 		}}
 	c.Flags().StringVar(&formFile, "form", "", "申请表，JSON 文件；- 是标准输入")
 	c.Flags().StringVar(&reference, "reference", "", "这件事在您的系统里的编号；同一个编号只发起一次")
 	c.Flags().StringArrayVar(&files, "file", nil, "附件；可以写多次")
 	c.Flags().StringArrayVar(&papers, "paper", nil, "申请表里材料栏目的文件，写作 栏目=文件；可以写多次")
-	return o.flags(c)
+	return o.addFlags(c)
 }
 
 func readForm(name string, stdin io.Reader) (map[string]json.RawMessage, error) {
@@ -175,7 +175,7 @@ func (f *filing) upload(ctx context.Context, name string) (id string, _ error) {
 		return "", err
 	}
 	var stored record.Attachment
-	if err := f.api.do(ctx, request{http.MethodPost, "/attachments", key, parts.FormDataContentType(), body.Bytes()}, &stored); err != nil {
+	if err := f.api.sendWithRetries(ctx, request{http.MethodPost, "/attachments", key, parts.FormDataContentType(), body.Bytes()}, &stored); err != nil {
 		return "", fmt.Errorf("附件 %s：%w", name, err)
 	}
 	return stored.ID, nil
@@ -187,11 +187,11 @@ func (f *filing) send(ctx context.Context, pause time.Duration) (result cases.Fi
 	if err != nil {
 		return result, err
 	}
-	err = f.api.do(ctx, request{http.MethodPost, "/cases", idempotency.Digest(rand.Text()), "application/json", body}, &result)
-	if _, unknown := errors.AsType[transient](err); unknown {
+	err = f.api.sendWithRetries(ctx, request{http.MethodPost, "/cases", idempotency.Digest(rand.Text()), "application/json", body}, &result)
+	if _, unknown := errors.AsType[transientError](err); unknown {
 		return result, fmt.Errorf("%w\n办件可能已经发起。带着同一个 --reference 再执行不会重复；没有带的，请先用 gongzhi case list 查看", err)
 	}
-	for n := 0; err == nil && result.State == record.CommandPending && n < confirmations; n++ {
+	for n := 0; err == nil && result.State == record.CommandPending && n < maxConfirmationPolls; n++ {
 		var command struct {
 			State        record.CommandState
 			Code, Reason string

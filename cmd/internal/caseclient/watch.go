@@ -24,7 +24,7 @@ import (
 func watchCommand(o *options) *cobra.Command {
 	var after, cursorFile string
 	var every, timeout time.Duration
-	c := &cobra.Command{Use: "watch [办件编号]", Short: "跟着一个办件直到结束；不给编号则一直列出新的事件", Args: arguments(0, 1),
+	c := &cobra.Command{Use: "watch [办件编号]", Short: "跟着一个办件直到结束；不给编号则一直列出新的事件", Args: argumentRange(0, 1),
 		RunE: func(c *cobra.Command, args []string) error {
 			if len(args) == 1 && (after != "" || cursorFile != "") {
 				return errors.New("--after 和 --cursor-file 用于不给办件编号的时候")
@@ -32,7 +32,7 @@ func watchCommand(o *options) *cobra.Command {
 			if every <= 0 || timeout < 0 {
 				return errors.New("--every 和 --timeout 应是一段时间，如 5s、2h")
 			}
-			api, err := o.client(c)
+			api, err := o.newClient(c)
 			if err != nil {
 				return err
 			}
@@ -50,7 +50,7 @@ func watchCommand(o *options) *cobra.Command {
 				return err
 			}
 			err = w.followFeed(ctx, after, cursorFile)
-			if ctx.Err() != nil && api.persists {
+			if ctx.Err() != nil && api.retriesForever {
 				return nil
 			} else if ctx.Err() != nil {
 				return errors.New("已停止等待，还没有连上服务器")
@@ -61,7 +61,7 @@ func watchCommand(o *options) *cobra.Command {
 	c.Flags().StringVar(&cursorFile, "cursor-file", "", "把读到的位置记在这个文件里，下次接着读；文件里的位置先于 --after")
 	c.Flags().DurationVar(&every, "every", 2*time.Second, "隔多久问一次")
 	c.Flags().DurationVar(&timeout, "timeout", 0, "至多等多久，如 30m；0 是一直等")
-	return o.flags(c)
+	return o.addFlags(c)
 }
 
 type watcher struct {
@@ -84,10 +84,10 @@ func (w watcher) followCase(ctx context.Context, number string) error {
 		if err := w.api.get(ctx, fmt.Sprintf("%s/events?after_seq=%d&limit=%d", path, seq, eventsPage), &page); err != nil {
 			return err
 		}
-		w.api.persists = true
+		w.api.retriesForever = true
 		for _, raw := range page {
 			var e cases.EventView
-			if err := errors.Join(json.Unmarshal(raw, &e), output(w.out, w.json, raw, printEvent)); err != nil {
+			if err := errors.Join(json.Unmarshal(raw, &e), printValue(w.out, w.json, raw, printEvent)); err != nil {
 				return err
 			}
 			seq, ended = e.Seq, ended || e.Type == procedure.CaseClosed
@@ -101,7 +101,7 @@ func (w watcher) followCase(ctx context.Context, number string) error {
 	if w.json {
 		return nil
 	}
-	var d detail
+	var d caseDetail
 	if err := w.api.get(ctx, path, &d); err != nil {
 		return err
 	}
@@ -131,9 +131,9 @@ func (w watcher) followFeed(ctx context.Context, after, cursorFile string) error
 		if err := w.api.get(ctx, "/events?after="+url.QueryEscape(after), &page); err != nil {
 			return err
 		}
-		w.api.persists = true
+		w.api.retriesForever = true
 		for _, raw := range page.Items {
-			if err := output(w.out, w.json, raw, printFeedEvent); err != nil {
+			if err := printValue(w.out, w.json, raw, printFeedEvent); err != nil {
 				return err
 			}
 		}
@@ -153,18 +153,18 @@ func (w watcher) followFeed(ctx context.Context, after, cursorFile string) error
 }
 
 func printEvent(w io.Writer, e cases.EventView) {
-	fmt.Fprintln(w, moment(e.At)+"  "+plain(strings.TrimSpace(e.Text+" "+e.Note)))
+	fmt.Fprintln(w, formatTime(e.At)+"  "+sanitize(strings.TrimSpace(e.Text+" "+e.Note)))
 }
 
 func printFeedEvent(w io.Writer, e events.FeedEvent) {
-	words := []string{moment(e.Timestamp)}
+	words := []string{formatTime(e.Timestamp)}
 	for _, more := range []string{e.Data.Case, events.Title(e.Type), e.Data.Stage, string(e.Data.Answer), string(e.Data.State), e.Data.Reference} {
 		if more != "" {
 			words = append(words, more)
 		}
 	}
 	if e.Data.KeptUntil != nil {
-		words = append(words, moment(*e.Data.KeptUntil)+" 以后、这一条以前的事件都已不在了，请重新核对有关的办件")
+		words = append(words, formatTime(*e.Data.KeptUntil)+" 以后、这一条以前的事件都已不在了，请重新核对有关的办件")
 	}
-	fmt.Fprintln(w, plain(strings.Join(words, "  ")))
+	fmt.Fprintln(w, sanitize(strings.Join(words, "  ")))
 }

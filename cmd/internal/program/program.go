@@ -22,7 +22,7 @@ func Main(root *cobra.Command) {
 	root.SetVersionTemplate("{{.Name}} {{.Version}}\n")
 	root.AddCommand(&cobra.Command{Use: "version", Short: "本程序的版本", Args: cobra.NoArgs,
 		Run: func(c *cobra.Command, _ []string) { fmt.Fprintln(c.OutOrStdout(), root.Name(), root.Version) }})
-	strict(root)
+	rejectUnknownCommands(root)
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	Must(root.ExecuteContext(ctx))
@@ -40,7 +40,7 @@ func Must(err error) {
 }
 
 // rejectUnknownCommands makes a mistyped subcommand an error. Cobra would print the help and exit with 0, which a script takes for success.
-func strict(c *cobra.Command) {
+func rejectUnknownCommands(c *cobra.Command) {
 	if !c.HasSubCommands() {
 		return
 	}
@@ -54,11 +54,11 @@ func strict(c *cobra.Command) {
 		c.RunE = func(c *cobra.Command, _ []string) error { return c.Help() }
 	}
 	for _, below := range c.Commands() {
-		strict(below)
+		rejectUnknownCommands(below)
 	}
 }
 
 // SettingsHelp returns the part of the help text that lists the settings.
-func Settings() string {
+func SettingsHelp() string {
 	return "设置取自环境变量和 " + settingsFolder + "/env（或者 " + settingsFile + " 指定的文件），环境变量优先（也可以用 名称_FILE 指向文件）：\n  " + strings.Join(config.Variables(), "\n  ")
 }

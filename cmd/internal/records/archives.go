@@ -24,7 +24,7 @@ func archiveCommand() *cobra.Command {
 				return err
 			}
 			defer file.Close()
-			describe(c.OutOrStdout(), a)
+			printArchive(c.OutOrStdout(), a)
 			if strings.TrimSpace(key) == "" {
 				fmt.Fprintf(c.OutOrStdout(), "还不知道是谁签的：请向出具档案的单位核对公钥 %q，或者加上 --key\n", a.Key())
 			}
@@ -51,7 +51,7 @@ func blackOutCommand() *cobra.Command {
 				return fmt.Errorf("新文件写不了，或者已经存在：%w", err)
 			}
 			if err = a.WriteZip(f); err == nil {
-				describe(c.OutOrStdout(), a)
+				printArchive(c.OutOrStdout(), a)
 			}
 			return errors.Join(err, f.Close())
 		}}
@@ -81,6 +81,6 @@ func openArchive(name, key string) (*archive.Archive, io.Closer, error) {
 	return a, file, nil
 }
 
-func describe(out io.Writer, a *archive.Archive) {
-	fmt.Fprintf(out, "档案 %s\n%d 个文件与签名相符。涂黑 %d 个字，抽走 %d 份附件\n", a.About, len(a.Texts)+len(a.Attachments), a.BlackLetters(), len(a.TakenOut()))
+func printArchive(out io.Writer, a *archive.Archive) {
+	fmt.Fprintf(out, "档案 %s\n%d 个文件与签名相符。涂黑 %d 个字，抽走 %d 份附件\n", a.About, len(a.Texts)+len(a.Attachments), a.BlackLetters(), len(a.RemovedAttachments()))
 }

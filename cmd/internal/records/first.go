@@ -25,9 +25,9 @@ import (
 // The first units and accounts of an installation come from the command line, by the rules of the API; afterwards the console makes them.
 
 // applyChange runs f on the database as the operator, and prints the text that f returns.
-func (d *database) change(c *cobra.Command, f func(context.Context, *stores.Store) (string, error)) error {
+func (d *database) applyChange(c *cobra.Command, f func(context.Context, *stores.Store) (string, error)) error {
 	var made string
-	err := d.use(c, func(s *stores.Store) (err error) {
+	err := d.withStore(c, func(s *stores.Store) (err error) {
 		made, err = f(AsOperator(c.Context()), s)
 		return err
 	})
@@ -39,7 +39,7 @@ func (d *database) change(c *cobra.Command, f func(context.Context, *stores.Stor
 }
 
 // fieldHints describes the valid values of each field, by its name in the API.
-var howTo = map[string]string{
+var fieldHints = map[string]string{
 	"id":     "登录名以小写字母或数字开头，只含小写字母、数字、点、下划线和连字符，2 至 64 个",
 	"code":   "单位编码只含字母、数字和连字符，至多 32 个",
 	"name":   "名称不能为空，单位至多 80 个字，姓名至多 50 个字",
@@ -47,14 +47,14 @@ var howTo = map[string]string{
 	"parent": "上级单位的编码至多 32 个字",
 }
 
-func check(in any) error {
+func validateLikeAPI(in any) error {
 	wrong, err := rest.FieldErrors(in)
 	if err != nil || len(wrong) == 0 {
 		return err
 	}
 	var all []string
 	for _, field := range slices.Sorted(maps.Keys(wrong)) {
-		if text, ok := howTo[field]; ok {
+		if text, ok := fieldHints[field]; ok {
 			all = append(all, text)
 		} else {
 			all = append(all, field+"："+wrong[field])
@@ -67,19 +67,19 @@ func userCommand(url string) *cobra.Command {
 	user := &cobra.Command{Use: "user", Short: "账号（首个管理员由此建立）"}
 	d := database{known: url}
 	var unit, role string
-	add := d.flags(&cobra.Command{Use: "add LOGIN NAME", Short: "建立账号和岗位，密码从标准输入读取", Args: cobra.ExactArgs(2),
+	add := d.addFlags(&cobra.Command{Use: "add LOGIN NAME", Short: "建立账号和岗位，密码从标准输入读取", Args: cobra.ExactArgs(2),
 		RunE: func(c *cobra.Command, args []string) error {
-			return d.change(c, func(ctx context.Context, s *stores.Store) (string, error) {
+			return d.applyChange(c, func(ctx context.Context, s *stores.Store) (string, error) {
 				return addUser(ctx, s, admin.NewUser{ID: args[0], Name: args[1]}, unit, procedure.Role(role), c.InOrStdin())
 			})
 		}})
 	add.Flags().StringVar(&unit, "unit", "", "单位编码")
-	add.Flags().StringVar(&role, "role", string(procedure.Admin), "岗位："+roles())
+	add.Flags().StringVar(&role, "role", string(procedure.Admin), "岗位："+listRoles())
 	user.AddCommand(add)
 	return user
 }
 
-func roles() string {
+func listRoles() string {
 	var all []string
 	for _, r := range procedure.Roles() {
 		all = append(all, fmt.Sprintf("%s（%s）", r, r.Title()))
@@ -90,7 +90,7 @@ func roles() string {
 // addUser creates an account with its post. It validates the role and the unit before it reads the password.
 func addUser(ctx context.Context, s *stores.Store, u admin.NewUser, unit string, role procedure.Role, password io.Reader) (string, error) {
 	if !slices.Contains(procedure.Roles(), role) {
-		return "", fmt.Errorf("没有「%s」这种岗位，--role 只能是 %s", role, roles())
+		return "", fmt.Errorf("没有「%s」这种岗位，--role 只能是 %s", role, listRoles())
 	}
 	if unit == "" {
 		return "", errors.New("请用 --unit 写明单位编码")
@@ -110,7 +110,7 @@ func addUser(ctx context.Context, s *stores.Store, u admin.NewUser, unit string,
 	if err := auth.CheckPassword(u.ID, u.Password); err != nil {
 		return "", err
 	}
-	if err := check(u); err != nil {
+	if err := validateLikeAPI(u); err != nil {
 		return "", err
 	}
 	hash, err := auth.HashPassword(u.Password)
@@ -131,20 +131,20 @@ func addUser(ctx context.Context, s *stores.Store, u admin.NewUser, unit string,
 func unitCommand(url string) *cobra.Command {
 	d := database{known: url}
 	unit := &cobra.Command{Use: "unit", Short: "单位"}
-	unit.AddCommand(d.flags(&cobra.Command{Use: "add CODE NAME LEVEL [PARENT]", Short: "建立单位", Args: cobra.RangeArgs(3, 4),
+	unit.AddCommand(d.addFlags(&cobra.Command{Use: "add CODE NAME LEVEL [PARENT]", Short: "建立单位", Args: cobra.RangeArgs(3, 4),
 		RunE: func(c *cobra.Command, args []string) error {
 			in := admin.NewUnit{Code: args[0], Name: args[1], Level: procedure.Level(args[2])}
 			if len(args) == 4 {
 				in.Parent = args[3]
 			}
-			return d.change(c, func(ctx context.Context, s *stores.Store) (string, error) { return addUnit(ctx, s, in) })
+			return d.applyChange(c, func(ctx context.Context, s *stores.Store) (string, error) { return addUnit(ctx, s, in) })
 		}}))
 	unit.AddCommand(d.reorganiseCommands()...)
 	return unit
 }
 
 func addUnit(ctx context.Context, s *stores.Store, in admin.NewUnit) (string, error) {
-	if err := check(in); err != nil {
+	if err := validateLikeAPI(in); err != nil {
 		return "", err
 	}
 	list, err := s.Units(ctx)
@@ -162,7 +162,7 @@ func addUnit(ctx context.Context, s *stores.Store, in admin.NewUnit) (string, er
 	if above, ok := units[u.Parent]; ok {
 		return fmt.Sprintf("已建立单位 %s（%s），上级：%s", u.Code, u.Name, above.Name), nil
 	}
-	if u.Alone() {
+	if u.IsStandaloneStreet() {
 		return fmt.Sprintf("已建立单位 %s（%s），没有上级。这个街道单独使用，区级岗位也设在街道；以后可以用 unit move 划到区里", u.Code, u.Name), nil
 	}
 	return fmt.Sprintf("已建立单位 %s（%s），没有上级", u.Code, u.Name), nil
@@ -170,5 +170,5 @@ func addUnit(ctx context.Context, s *stores.Store, in admin.NewUnit) (string, er
 
 // AsOperator returns a context whose audit entries name the account that runs the command.
 func AsOperator(ctx context.Context) context.Context {
-	return record.WithAuditActor(ctx, record.AuditActor{By: procedure.Actor{Name: operator()}, Area: record.Everywhere, At: time.Now()})
+	return record.WithAuditActor(ctx, record.AuditActor{By: procedure.Actor{Name: operatorName()}, Area: record.Everywhere, At: time.Now()})
 }

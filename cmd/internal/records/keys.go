@@ -17,7 +17,7 @@ import (
 )
 
 // loadSettings reads the settings from the environment, with the key file of the data folder if the command works on one.
-func (d *database) settings() (config.Config, error) {
+func (d *database) loadSettings() (config.Config, error) {
 	cfg, err := config.Load(os.Getenv)
 	if d.url+d.known == "" {
 		cfg.BallotKeyFile = filepath.Join(d.data, datadir.KeyFile)
@@ -27,7 +27,7 @@ func (d *database) settings() (config.Config, error) {
 
 // open opens the database, and returns an error if the configured keys are not the database's.
 func (d *database) open(c *cobra.Command) (*stores.Store, error) {
-	cfg, err := d.settings()
+	cfg, err := d.loadSettings()
 	if err != nil {
 		return nil, err
 	}
@@ -44,9 +44,9 @@ func (d *database) open(c *cobra.Command) (*stores.Store, error) {
 func keyCommand(url string) *cobra.Command {
 	d := database{known: url}
 	var yes bool
-	giveUp := d.flags(&cobra.Command{Use: "give-up ballot|payload", Short: "放弃丢失的表决密钥或者引擎密钥；不加 --yes 只说明后果", Args: cobra.ExactArgs(1),
+	giveUp := d.addFlags(&cobra.Command{Use: "give-up ballot|payload", Short: "放弃丢失的表决密钥或者引擎密钥；不加 --yes 只说明后果", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
-			cfg, err := d.settings()
+			cfg, err := d.loadSettings()
 			if err != nil {
 				return err
 			}
@@ -69,9 +69,9 @@ func keyCommand(url string) *cobra.Command {
 func retireCommand(url string) *cobra.Command {
 	d := database{known: url}
 	var dry bool
-	retire := d.flags(&cobra.Command{Use: "retire ballot|payload", Short: "更换密钥以后，重新加密并停用旧的表决密钥或者引擎密钥；不用停机，可以反复执行", Args: cobra.ExactArgs(1),
+	retire := d.addFlags(&cobra.Command{Use: "retire ballot|payload", Short: "更换密钥以后，重新加密并停用旧的表决密钥或者引擎密钥；不用停机，可以反复执行", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
-			cfg, err := d.settings()
+			cfg, err := d.loadSettings()
 			if err != nil {
 				return err
 			}
@@ -83,7 +83,7 @@ func retireCommand(url string) *cobra.Command {
 			if cfg.DatabaseURL, err = d.address(); err != nil {
 				return err
 			}
-			return d.use(c, func(s *stores.Store) error {
+			return d.withStore(c, func(s *stores.Store) error {
 				return app.RetireKeys(AsOperator(c.Context()), c.OutOrStdout(), cfg, s, args[0], dry)
 			})
 		}})

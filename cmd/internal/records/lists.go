@@ -29,19 +29,19 @@ func listCommand(url string) *cobra.Command {
 
 func tableCommand(url string) *cobra.Command {
 	d, district := database{known: url}, ""
-	c := d.flags(&cobra.Command{Use: "table FILE.xlsx", Short: "把现行清单写成可以修改后导入的表格；还没有清单时是空表", Args: cobra.ExactArgs(1),
+	c := d.addFlags(&cobra.Command{Use: "table FILE.xlsx", Short: "把现行清单写成可以修改后导入的表格；还没有清单时是空表", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
-			return d.use(c, func(s *stores.Store) error {
-				current, err := listInForce(c.Context(), s, district)
+			return d.withStore(c, func(s *stores.Store) error {
+				current, err := loadListInForce(c.Context(), s, district)
 				if err != nil {
 					return err
 				}
-				content, err := lists.Write(lists.Own(current.Items))
+				content, err := lists.Write(lists.WithoutAdmitted(current.Items))
 				if err != nil {
 					return err
 				}
 				if err = writeNew(args[0], content, 0o644); err == nil {
-					fmt.Fprintf(c.OutOrStdout(), "已写入 %s：%d 项\n", args[0], len(lists.Own(current.Items)))
+					fmt.Fprintf(c.OutOrStdout(), "已写入 %s：%d 项\n", args[0], len(lists.WithoutAdmitted(current.Items)))
 				}
 				return err
 			})
@@ -55,14 +55,14 @@ func importCommand(url string) *cobra.Command {
 	var district, why string
 	var yes bool
 	answers := map[string]int{}
-	c := d.flags(&cobra.Command{Use: "import FILE", Short: "核对一份清单（.xlsx、.csv）与现行清单的差别；加 --yes 才导入", Args: cobra.ExactArgs(1),
+	c := d.addFlags(&cobra.Command{Use: "import FILE", Short: "核对一份清单（.xlsx、.csv）与现行清单的差别；加 --yes 才导入", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			content, err := readFile(args[0], lists.MaxBytes)
 			if err != nil {
 				return err
 			}
-			return d.use(c, func(s *stores.Store) error {
-				return bring(c.Context(), c.OutOrStdout(), s, file{filepath.Base(args[0]), content, answers}, district, strings.TrimSpace(why), yes)
+			return d.withStore(c, func(s *stores.Store) error {
+				return importList(c.Context(), c.OutOrStdout(), s, tableFile{filepath.Base(args[0]), content, answers}, district, strings.TrimSpace(why), yes)
 			})
 		}})
 	c.Flags().StringVar(&district, "district", "", "区的单位编码；只有一个区时可以不写")
@@ -73,20 +73,20 @@ func importCommand(url string) *cobra.Command {
 }
 
 // importList prints how a file differs from the list in force, and publishes it as a new version if yes is set.
-func bring(ctx context.Context, out io.Writer, s *stores.Store, f file, district, why string, yes bool) error {
-	current, err := listInForce(ctx, s, district)
+func importList(ctx context.Context, out io.Writer, s *stores.Store, f tableFile, district, why string, yes bool) error {
+	current, err := loadListInForce(ctx, s, district)
 	if err != nil {
 		return err
 	}
 	var report lists.Report
-	err = f.read(func(answers map[string]string) (_ []table.Question, err error) {
+	err = f.readWithAnswers(func(answers map[string]string) (_ []table.Question, err error) {
 		report, err = lists.Read(f.name, f.content, current.Items, answers)
 		return report.Questions, err
 	})
 	if err != nil {
 		return err
 	}
-	if err := summarise(out, report.Summary); err != nil {
+	if err := printSummary(out, report.Summary); err != nil {
 		return err
 	}
 	for _, w := range report.Wordless {
@@ -94,7 +94,7 @@ func bring(ctx context.Context, out io.Writer, s *stores.Store, f file, district
 			fmt.Fprintf(out, "负面事项「%s」没有填检索词，按名称取了「%s」；部门还有别的说法的，请填在表里\n", w.Title, strings.Join(w.Keywords, "、"))
 		}
 	}
-	next := lists.Next(report.Items, current.Items)
+	next := lists.MergeAdmitted(report.Items, current.Items)
 	changes := lists.Diff(current.Items, next)
 	fmt.Fprintf(out, "与现行清单（%s）相比有 %d 处差别：\n", cmp.Or(current.Version, "还没有清单"), len(changes))
 	for _, ch := range changes {
@@ -112,8 +112,8 @@ func bring(ctx context.Context, out io.Writer, s *stores.Store, f file, district
 	if err != nil {
 		return err
 	}
-	v, err := s.BringList(AsOperator(ctx), record.ListVersion{District: current.District, Base: current.Version, Why: lists.Why(why, current.Version),
-		By: operator(), Published: now, Items: next})
+	v, err := s.ImportNextList(AsOperator(ctx), record.ListVersion{District: current.District, Base: current.Version, Why: lists.VersionReason(why, current.Version),
+		By: operatorName(), Published: now, Items: next})
 	if err == nil {
 		fmt.Fprintf(out, "已公布清单 %s 版，共 %d 项\n", v.Version, len(next))
 	}
@@ -121,7 +121,7 @@ func bring(ctx context.Context, out io.Writer, s *stores.Store, f file, district
 }
 
 // operatorName names the operating system's user for the audit log: a command has no account in the program.
-func operator() string {
+func operatorName() string {
 	if u, err := user.Current(); err == nil {
 		return "命令行（" + u.Username + "）"
 	}
@@ -129,7 +129,7 @@ func operator() string {
 }
 
 // loadListInForce returns a district's current list, or an empty one without a version. district may be "" if there is only one.
-func listInForce(ctx context.Context, s *stores.Store, district string) (record.ListVersion, error) {
+func loadListInForce(ctx context.Context, s *stores.Store, district string) (record.ListVersion, error) {
 	units, err := s.Units(ctx)
 	if err != nil {
 		return record.ListVersion{}, err
@@ -155,7 +155,7 @@ func listInForce(ctx context.Context, s *stores.Store, district string) (record.
 	return list, err
 }
 
-func (d *database) use(c *cobra.Command, work func(*stores.Store) error) error {
+func (d *database) withStore(c *cobra.Command, work func(*stores.Store) error) error {
 	s, err := d.open(c)
 	if err != nil {
 		return err

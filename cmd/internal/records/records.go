@@ -37,7 +37,7 @@ type database struct {
 	verifies  bool   // the command only checks the record, which an auditor does without the key
 }
 
-func (d *database) flags(c *cobra.Command) *cobra.Command {
+func (d *database) addFlags(c *cobra.Command) *cobra.Command {
 	c.Flags().StringVar(&d.data, "data", "./data", "数据目录")
 	c.Flags().StringVar(&d.url, "database", "", "数据库地址（代替 --data）：postgres://… 或 sqlite:/…")
 	return c
@@ -70,7 +70,7 @@ func (d *database) connect(c *cobra.Command) (*stores.Store, error) {
 
 func migrateCommand(url string) *cobra.Command {
 	d := database{known: url}
-	return d.flags(&cobra.Command{Use: "migrate", Short: "把数据库升级到本程序的结构", Args: cobra.NoArgs,
+	return d.addFlags(&cobra.Command{Use: "migrate", Short: "把数据库升级到本程序的结构", Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			url, err := d.address()
 			if err != nil {
@@ -86,9 +86,9 @@ func migrateCommand(url string) *cobra.Command {
 
 func rebuildCommand(url string) *cobra.Command {
 	d := database{known: url}
-	return d.flags(&cobra.Command{Use: "rebuild", Short: "从记录重建全部页面数据", Args: cobra.NoArgs,
+	return d.addFlags(&cobra.Command{Use: "rebuild", Short: "从记录重建全部页面数据", Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			return d.use(c, func(s *stores.Store) error {
+			return d.withStore(c, func(s *stores.Store) error {
 				r, err := s.Rebuild(c.Context())
 				fmt.Fprintf(c.OutOrStdout(), "重建 %d 件办件、%d 条记录，用时 %s\n", r.Cases, r.Events, r.Took.Round(time.Millisecond))
 				return err
@@ -99,34 +99,34 @@ func rebuildCommand(url string) *cobra.Command {
 func verifyCommand(url string) *cobra.Command {
 	d := database{known: url, verifies: true}
 	verify := &cobra.Command{Use: "verify", Short: "核验记录，不必相信我们"}
-	verify.AddCommand(d.flags(&cobra.Command{Use: "case NUMBER", Short: "核验一件办件的记录链", Args: cobra.ExactArgs(1),
+	verify.AddCommand(d.addFlags(&cobra.Command{Use: "case NUMBER", Short: "核验一件办件的记录链", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
-			return d.useUnlocked(c, func(s *stores.Store, _ config.Config) error {
+			return d.withUnlockedStore(c, func(s *stores.Store, _ config.Config) error {
 				v, err := s.VerifyCase(c.Context(), args[0])
 				if err != nil {
 					return err
 				}
-				return report(c.OutOrStdout(), "办件 "+v.Case, v)
+				return printVerification(c.OutOrStdout(), "办件 "+v.Case, v)
 			})
 		}}))
-	verify.AddCommand(d.flags(&cobra.Command{Use: "deeds", Short: "核验管理记录的链", Args: cobra.NoArgs,
+	verify.AddCommand(d.addFlags(&cobra.Command{Use: "deeds", Short: "核验管理记录的链", Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			return d.use(c, func(s *stores.Store) error {
+			return d.withStore(c, func(s *stores.Store) error {
 				v, err := s.VerifyAuditLog(c.Context())
 				if err != nil {
 					return err
 				}
-				return report(c.OutOrStdout(), "管理记录", v)
+				return printVerification(c.OutOrStdout(), "管理记录", v)
 			})
 		}}))
-	verify.AddCommand(d.flags(&cobra.Command{Use: "all", Short: "核验全部办件的记录链和附件，以及管理记录；列出结果不合规定的办件", Args: cobra.NoArgs,
+	verify.AddCommand(d.addFlags(&cobra.Command{Use: "all", Short: "核验全部办件的记录链和附件，以及管理记录；列出结果不合规定的办件", Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error { return d.verifyAll(c) }}))
 	verify.AddCommand(voteCommand(), checkpointCommand(), receiptCommand(), archiveCommand())
 	return verify
 }
 
 func (d *database) verifyAll(c *cobra.Command) error {
-	return d.useUnlocked(c, func(s *stores.Store, cfg config.Config) error {
+	return d.withUnlockedStore(c, func(s *stores.Store, cfg config.Config) error {
 		if err := integrity.VerifyAll(c.Context(), c.OutOrStdout(), s, cfg.BlobURL); err != nil {
 			return err
 		}
@@ -135,8 +135,8 @@ func (d *database) verifyAll(c *cobra.Command) error {
 }
 
 // withUnlockedStore is withStore that also unlocks the store if the installation's keys are available.
-func (d *database) useUnlocked(c *cobra.Command, use func(*stores.Store, config.Config) error) error {
-	cfg, err := d.settings()
+func (d *database) withUnlockedStore(c *cobra.Command, use func(*stores.Store, config.Config) error) error {
+	cfg, err := d.loadSettings()
 	if err != nil {
 		return err
 	}
@@ -147,7 +147,7 @@ func (d *database) useUnlocked(c *cobra.Command, use func(*stores.Store, config.
 		}
 		cfg.BlobURL = datadir.FilesURL(dir)
 	}
-	return d.use(c, func(s *stores.Store) error {
+	return d.withStore(c, func(s *stores.Store) error {
 		if _, err := keyring.Unlock(c.Context(), s, cfg.Keys()); err != nil {
 			return err
 		}
@@ -155,12 +155,12 @@ func (d *database) useUnlocked(c *cobra.Command, use func(*stores.Store, config.
 	})
 }
 
-func report(out io.Writer, of string, v record.Verification) error {
+func printVerification(out io.Writer, of string, v record.Verification) error {
 	fmt.Fprintf(out, "%s：%d 条记录，链尾 %s\n", of, v.Events, v.Head)
 	for _, b := range v.Broken {
 		fmt.Fprintf(out, "  第 %d 条：%s\n", b.Seq, b.Why)
 	}
-	if !v.Whole() {
+	if !v.IsIntact() {
 		return fmt.Errorf("记录被改动过：%d 处", len(v.Broken))
 	}
 	fmt.Fprintln(out, "记录完整，没有改动")

@@ -16,7 +16,7 @@ func (d *database) reorganiseCommands() []*cobra.Command {
 	merge := &cobra.Command{Use: "merge CODE INTO", Short: "把单位并入同级的另一个单位"}
 	var yes bool
 	run := func(c *cobra.Command, args []string) error {
-		return d.change(c, func(ctx context.Context, s *stores.Store) (string, error) {
+		return d.applyChange(c, func(ctx context.Context, s *stores.Store) (string, error) {
 			done, err := s.Reorganise(ctx, record.Reorganisation{Unit: args[0], To: args[1], Merge: c == merge, Preview: !yes})
 			end := "还没有保存。确认无误，请加上 --yes 再运行一次。"
 			if yes {
@@ -29,5 +29,5 @@ func (d *database) reorganiseCommands() []*cobra.Command {
 		c.Args, c.RunE = cobra.ExactArgs(2), run
 		c.Flags().BoolVar(&yes, "yes", false, "保存；不写则只列出会有哪些变化")
 	}
-	return []*cobra.Command{d.flags(move), d.flags(merge)}
+	return []*cobra.Command{d.addFlags(move), d.addFlags(merge)}
 }

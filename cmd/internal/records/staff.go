@@ -28,14 +28,14 @@ func staffCommand(url string) *cobra.Command {
 	all := &cobra.Command{Use: "staff", Short: "单位、人员和岗位：下载空表、预演、导入"}
 	d, passwords, yes := database{known: url}, "", false
 	answers := map[string]int{}
-	c := d.flags(&cobra.Command{Use: "import FILE", Short: "预演一张表（.xlsx、.csv）会增加什么；加 --yes 才导入", Args: cobra.ExactArgs(1),
+	c := d.addFlags(&cobra.Command{Use: "import FILE", Short: "预演一张表（.xlsx、.csv）会增加什么；加 --yes 才导入", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			content, err := readFile(args[0], staff.MaxBytes)
 			if err != nil {
 				return err
 			}
-			return d.change(c, func(ctx context.Context, s *stores.Store) (string, error) {
-				cfg, err := d.settings()
+			return d.applyChange(c, func(ctx context.Context, s *stores.Store) (string, error) {
+				cfg, err := d.loadSettings()
 				if err != nil {
 					return "", err
 				}
@@ -43,14 +43,14 @@ func staffCommand(url string) *cobra.Command {
 				if err != nil {
 					return "", err
 				}
-				change, err := rehearse(ctx, c.OutOrStdout(), s, file{filepath.Base(args[0]), content, answers})
+				change, err := previewStaffImport(ctx, c.OutOrStdout(), s, tableFile{filepath.Base(args[0]), content, answers})
 				if !unlocked && slices.ContainsFunc(slices.Collect(maps.Values(change.Contacts)), func(c record.Contact) bool { return c.Phone+c.Mail != "" }) {
 					return "", errors.New("手机和邮箱要加密保存，这里没有这个数据库的密钥（ballot.key 或 GONGZHI_BALLOT_KEY）。还没有启动过服务的，请先启动一次。没有导入")
 				}
 				if err != nil || !yes {
 					return "还没有保存。核对无误后加上 --yes 再执行一次。", err
 				}
-				return hire(ctx, s, change, passwords)
+				return saveStaff(ctx, s, change, passwords)
 			})
 		}})
 	c.Flags().StringVar(&passwords, "passwords", "", "新账号的初始密码写到哪个文件")
@@ -71,24 +71,24 @@ func staffCommand(url string) *cobra.Command {
 }
 
 // previewStaffImport prints and returns what a table would add.
-func rehearse(ctx context.Context, out io.Writer, s *stores.Store, f file) (none record.Staffing, _ error) {
+func previewStaffImport(ctx context.Context, out io.Writer, s *stores.Store, f tableFile) (none record.Staffing, _ error) {
 	now, err := app.CaseTime(ctx, s)
 	if err != nil {
 		return none, err
 	}
-	known, err := staff.Know(ctx, s, record.Everywhere, calendar.DateOf(now).String())
+	known, err := staff.LoadKnown(ctx, s, record.Everywhere, calendar.DateOf(now).String())
 	if err != nil {
 		return none, err
 	}
 	var r staff.Report
-	err = f.read(func(answers map[string]string) (_ []table.Question, err error) {
+	err = f.readWithAnswers(func(answers map[string]string) (_ []table.Question, err error) {
 		r, err = staff.Read(f.name, f.content, answers, known)
 		return r.Questions, err
 	})
 	if err != nil {
 		return none, err
 	}
-	if err := summarise(out, r.Summary); err != nil {
+	if err := printSummary(out, r.Summary); err != nil {
 		return none, err
 	}
 	fmt.Fprintf(out, "将增加 %d 个单位、%d 个账号、%d 个岗位；%d 个岗位已经有了\n", len(r.Units), len(r.Users), r.Added, r.Same)
@@ -115,9 +115,9 @@ func rehearse(ctx context.Context, out io.Writer, s *stores.Store, f file) (none
 }
 
 // saveStaff stores an import. It first writes the initial passwords to the file to, so that none is lost; scripts would log the output.
-func hire(ctx context.Context, s *stores.Store, change record.Staffing, to string) (string, error) {
+func saveStaff(ctx context.Context, s *stores.Store, change record.Staffing, to string) (string, error) {
 	if len(change.Users) == 0 {
-		return "已导入", s.Staff(ctx, change)
+		return "已导入", s.ApplyStaffing(ctx, change)
 	}
 	if to == "" {
 		return "", errors.New("有新账号，请用 --passwords 写明初始密码存到哪个文件。没有导入")
@@ -133,7 +133,7 @@ func hire(ctx context.Context, s *stores.Store, change record.Staffing, to strin
 	if err := writeNew(to, lines, 0o600); err != nil {
 		return "", err
 	}
-	if err := s.Staff(ctx, change); err != nil {
+	if err := s.ApplyStaffing(ctx, change); err != nil {
 		return "", errors.Join(err, os.Remove(to))
 	}
 	return "已导入。初始密码在 " + to + "，分别告诉本人以后请删除", nil

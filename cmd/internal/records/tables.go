@@ -11,14 +11,14 @@ import (
 	"gongzhi/internal/domain/table"
 )
 
-type file struct {
+type tableFile struct {
 	name    string
 	content []byte
 	answers map[string]int // by the number of the question, the number of the choice; both from 1
 }
 
 // readWithAnswers calls once with the answers given so far, and again as long as they raise further questions that f answers.
-func (f file) read(once func(answers map[string]string) ([]table.Question, error)) error {
+func (f tableFile) readWithAnswers(once func(answers map[string]string) ([]table.Question, error)) error {
 	answers := map[string]string{}
 	for {
 		questions, err := once(answers)
@@ -41,9 +41,9 @@ func (f file) read(once func(answers map[string]string) ([]table.Question, error
 	}
 }
 
-// summarise prints how a table was read, and refuses one with open questions or rejected rows.
-func summarise(out io.Writer, s table.Summary) error {
-	if err := unanswered(out, s.Questions); err != nil {
+// printSummary prints how a table was read, and refuses one with open questions or rejected rows.
+func printSummary(out io.Writer, s table.Summary) error {
+	if err := requireAnswers(out, s.Questions); err != nil {
 		return err
 	}
 	for _, b := range s.Bad {
@@ -65,7 +65,7 @@ func summarise(out io.Writer, s table.Summary) error {
 }
 
 // requireAnswers prints the open questions with their choices, and returns an error if there are any.
-func unanswered(out io.Writer, questions []table.Question) error {
+func requireAnswers(out io.Writer, questions []table.Question) error {
 	for i, q := range questions {
 		if q.Answer != "" {
 			continue
@@ -75,7 +75,7 @@ func unanswered(out io.Writer, questions []table.Question) error {
 			fmt.Fprintf(out, "  %d. %s\n", n+1, c.Label)
 		}
 	}
-	if n := table.Open(questions); n > 0 {
+	if n := table.CountUnanswered(questions); n > 0 {
 		return fmt.Errorf("有 %d 处拿不准，没有导入。请用 --answer 回答，如第 1 问选第 2 项：--answer 1=2", n)
 	}
 	return nil

@@ -36,10 +36,10 @@ func voteCommand() *cobra.Command {
 				known.Receipts = append(known.Receipts, string(text))
 			}
 			var r verify.Report
-			err := reading(c, args[0], func(in io.Reader) (err error) {
+			err := withInput(c, args[0], func(in io.Reader) (err error) {
 				file := bufio.NewReader(in)
 				start, _ := file.Peek(1 << 10) // what cannot be read now cannot be read later either
-				if known.Checkpoints, err = keptPoints(points, numberOf(start)); err != nil {
+				if known.Checkpoints, err = readCheckpoints(points, findVoteNumber(start)); err != nil {
 					return err
 				}
 				r, err = known.Verify(file)
@@ -59,7 +59,7 @@ func voteCommand() *cobra.Command {
 
 var voteNumber = regexp.MustCompile(`"number":"([^"]+)"`)
 
-func numberOf(start []byte) string {
+func findVoteNumber(start []byte) string {
 	if found := voteNumber.FindSubmatch(start); found != nil {
 		return string(found[1])
 	}
@@ -67,7 +67,7 @@ func numberOf(start []byte) string {
 }
 
 // readCheckpoints reads checkpoint files. From a folder, which may have those of many polls, it takes only those of the poll number.
-func keptPoints(paths []string, number string) ([]string, error) {
+func readCheckpoints(paths []string, number string) ([]string, error) {
 	var kept []string
 	for _, path := range paths {
 		files, err := os.ReadDir(path)
@@ -103,12 +103,12 @@ func checkpointCommand() *cobra.Command {
 	c := &cobra.Command{Use: "checkpoint FILE", Short: "把一个检查点与留存的对照：账本有没有分叉、倒退", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			number, _, _ := strings.Cut(strings.TrimPrefix(key, "gongzhi/"), "+")
-			kept, err := keptPoints(points, number)
+			kept, err := readCheckpoints(points, number)
 			if err != nil {
 				return err
 			}
 			var r verify.Comparison
-			err = reading(c, args[0], func(in io.Reader) error {
+			err = withInput(c, args[0], func(in io.Reader) error {
 				later, err := io.ReadAll(in)
 				if err != nil {
 					return err
@@ -153,7 +153,7 @@ func receiptCommand() *cobra.Command {
 	c := &cobra.Command{Use: "receipt FILE", Short: "核验一张回执：这张票是否在签过名的账本里", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			var r verify.Receipt
-			err := reading(c, args[0], func(in io.Reader) (err error) {
+			err := withInput(c, args[0], func(in io.Reader) (err error) {
 				r, err = verify.VerifyReceipt(in, key)
 				return err
 			})
@@ -171,7 +171,7 @@ func receiptCommand() *cobra.Command {
 }
 
 // withInput calls use with a file, or with standard input for -. It decompresses gzip, whatever the file's name.
-func reading(c *cobra.Command, name string, use func(io.Reader) error) error {
+func withInput(c *cobra.Command, name string, use func(io.Reader) error) error {
 	in := c.InOrStdin()
 	if name != "-" {
 		f, err := os.Open(name)
@@ -247,13 +247,13 @@ func printCount(out io.Writer, r verify.Report) {
 		return
 	}
 	fmt.Fprintf(out, "\n%s\n规则：%s；计票单位：%s\n清册核对码：%s（含姓名的清册不公开，请与公告对照）\n签名公钥：%s\n", r.Question, r.Rule, r.Counting, r.Print, r.Key)
-	fmt.Fprintf(out, "清册 %s，收到 %d 张票（含改票）\n", weight(r.Totals.All), r.Ballots)
+	fmt.Fprintf(out, "清册 %s，收到 %d 张票（含改票）\n", formatWeight(r.Totals.All), r.Ballots)
 	if r.Late > 0 || r.SetAside > 0 {
 		fmt.Fprintf(out, "据文件所记，截止前收到、截止后录入的 %d 张，写明原因没有计入的纸质票 %d 张\n", r.Late, r.SetAside)
 	}
-	fmt.Fprintf(out, "  同意 %s\n  不同意 %s\n  弃权 %s\n", weight(r.Totals.Yes), weight(r.Totals.No), weight(r.Totals.Abstain))
+	fmt.Fprintf(out, "  同意 %s\n  不同意 %s\n  弃权 %s\n", formatWeight(r.Totals.Yes), formatWeight(r.Totals.No), formatWeight(r.Totals.Abstain))
 	for _, t := range r.Tests {
-		fmt.Fprintf(out, "  %s %s\n", marks[met(t)], testLine(t))
+		fmt.Fprintf(out, "  %s %s\n", marks[thresholdState(t)], formatThreshold(t))
 	}
 	if r.AreasWithheld {
 		fmt.Fprintf(out, "公布的结论：%s\n各选项的面积不公开：同意的面积是否达到比例，凭这个文件核验不了。组织单位、街道、监票人和审计可以下载完整的表决数据核验。\n",
@@ -263,7 +263,7 @@ func printCount(out io.Writer, r verify.Report) {
 	fmt.Fprintf(out, "重新计票的结论：%s\n", verify.OutcomeName(r.Outcome))
 }
 
-func met(t verify.Result) verify.State {
+func thresholdState(t verify.Result) verify.State {
 	switch {
 	case !t.Decides || t.Withheld:
 		return verify.Skipped
@@ -274,11 +274,11 @@ func met(t verify.Result) verify.State {
 }
 
 // formatThreshold says what the test of a threshold compared: 同意的面积 543,200.00/700,000.00，须 3/4 以上.
-func testLine(t verify.Result) string {
+func formatThreshold(t verify.Result) string {
 	who := map[string]string{"all": "全体", "participants": "参与表决", "yes": "同意"}
 	of, number := "人数", func(n int64) string { return fmt.Sprint(n) }
 	if t.Measure == "area" {
-		of, number = "面积", metres
+		of, number = "面积", formatSquareMetres
 	}
 	ratio := fmt.Sprintf("%d/%d 以上", t.Num, t.Den)
 	if t.Strict {
@@ -292,14 +292,14 @@ func testLine(t verify.Result) string {
 }
 
 // formatWeight formats the number of voters and their area, or the number alone if there is no area.
-func weight(w verify.Weight) string {
+func formatWeight(w verify.Weight) string {
 	if w.Area == 0 {
 		return fmt.Sprintf("%d", w.Heads)
 	}
-	return fmt.Sprintf("%d 人、%s 平方米", w.Heads, metres(w.Area))
+	return fmt.Sprintf("%d 人、%s 平方米", w.Heads, formatSquareMetres(w.Area))
 }
 
-func metres(area int64) string { return fmt.Sprintf("%d.%02d", area/100, area%100) }
+func formatSquareMetres(area int64) string { return fmt.Sprintf("%d.%02d", area/100, area%100) }
 
 func printReceipt(out io.Writer, r verify.Receipt, asJSON bool) error {
 	if asJSON {
@@ -309,7 +309,7 @@ func printReceipt(out io.Writer, r verify.Receipt, asJSON bool) error {
 	channel := map[string]string{"web": "网上", "paper": "纸质", "door": "入户"}[r.Channel]
 	var b strings.Builder
 	fmt.Fprintf(&b, "✓ 回执有效：这张票在表决 %s 的账本里，第 %d 条\n", r.Number, r.Index+1)
-	fmt.Fprintf(&b, "  跟踪码 %s\n  %s，%s，第 %d 版，%s\n", r.Tracker, choice, channel, r.N, weight(r.Weight))
+	fmt.Fprintf(&b, "  跟踪码 %s\n  %s，%s，第 %d 版，%s\n", r.Tracker, choice, channel, r.N, formatWeight(r.Weight))
 	if r.Listed != "" {
 		fmt.Fprintf(&b, "  在公布的票表里，编号 %s\n", r.Listed)
 	}

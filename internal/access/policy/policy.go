@@ -43,8 +43,8 @@ type Policy struct {
 	Scopes []string
 }
 
-// Declared reports whether the policy is complete and consistent. A route with any other policy cannot be registered.
-func (p Policy) Declared() bool {
+// IsValid reports whether the policy is complete and consistent. A route with any other policy cannot be registered.
+func (p Policy) IsValid() bool {
 	switch p.Who {
 	case Public, SignedIn:
 		return len(p.Roles) == 0

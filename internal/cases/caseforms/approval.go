@@ -67,13 +67,13 @@ func Approval(detail func(context.Context, string) (*cases.CaseDetail, error)) d
 			if c.Procedure.Refuses { // nobody approves a refusal
 				return nil, nil
 			}
-			return []document.Document[approval]{{Title: formName(c.Case), At: asOf(c.Case), Data: func(ctx context.Context) (approval, error) {
+			return []document.Document[approval]{{Title: formName(c.Case), At: lastChangeTime(c.Case), Data: func(ctx context.Context) (approval, error) {
 				d, err := detail(ctx, c.Number)
 				if err != nil {
 					return approval{}, err
 				}
-				a, err := approvalOf(d, c)
-				if !a.Resident && withinOneUnit(c.Procedure) {
+				a, err := newApproval(d, c)
+				if !a.Resident && staysWithinOneUnit(c.Procedure) {
 					a.Seals = []string{"办理单位"}
 				}
 				return a, err
@@ -82,31 +82,31 @@ func Approval(detail func(context.Context, string) (*cases.CaseDetail, error)) d
 	})
 }
 
-func withinOneUnit(p procedure.Procedure) bool {
+func staysWithinOneUnit(p procedure.Procedure) bool {
 	return !slices.ContainsFunc(p.Stages, func(s procedure.Stage) bool { return s.Seat.Where != procedure.AtInitiator })
 }
 
-func byResident(c record.Case) bool { return c.InitiatorRole == procedure.ResidentOf("").Role }
+func isFiledByResident(c record.Case) bool { return c.InitiatorRole == procedure.ResidentOf("").Role }
 
 func formName(c record.Case) string {
-	if byResident(c) {
+	if isFiledByResident(c) {
 		return c.KindName + "办理单"
 	}
 	return c.KindName + "审批表"
 }
 
-func asOf(c record.Case) time.Time { return *cmp.Or(c.ClosedAt, &c.ChangedAt) }
+func lastChangeTime(c record.Case) time.Time { return *cmp.Or(c.ClosedAt, &c.ChangedAt) }
 
-func moment(t time.Time) string {
+func formatMoment(t time.Time) string {
 	return calendar.DateOf(t).Long() + t.In(calendar.Zone).Format(" 15:04")
 }
 
-func approvalOf(d *cases.CaseDetail, of document.Case) (approval, error) {
+func newApproval(d *cases.CaseDetail, of document.Case) (approval, error) {
 	const titleLength = 30
 	c := d.Case
-	a := approval{Name: formName(c), Title: c.Title, ShortTitle: c.Title, Resident: byResident(c), Unit: c.UnitName, Clerk: c.InitiatorName,
-		Filed: calendar.DateOf(c.StartedAt).Long(), Closed: c.ClosedAt != nil, Standing: cmp.Or(c.Result, standing(of.Procedure, d)), Tallies: tallies(d.Tasks),
-		Opinions: append(opinions(of.Procedure, d.Tasks), ending(of)...), Seals: []string{"申请单位", "受理单位", "审定单位"}, AsOf: moment(asOf(c)), Events: d.Head.Seq, Hash: d.Head.Hash}
+	a := approval{Name: formName(c), Title: c.Title, ShortTitle: c.Title, Resident: isFiledByResident(c), Unit: c.UnitName, Clerk: c.InitiatorName,
+		Filed: calendar.DateOf(c.StartedAt).Long(), Closed: c.ClosedAt != nil, Standing: cmp.Or(c.Result, describeProgress(of.Procedure, d)), Tallies: tallyStages(d.Tasks),
+		Opinions: append(opinionRows(of.Procedure, d.Tasks), endingRows(of)...), Seals: []string{"申请单位", "受理单位", "审定单位"}, AsOf: formatMoment(lastChangeTime(c)), Events: d.Head.Seq, Hash: d.Head.Hash}
 	if runes := []rune(c.Title); len(runes) > titleLength {
 		a.ShortTitle = string(runes[:titleLength-1]) + "…"
 	}
@@ -117,18 +117,18 @@ func approvalOf(d *cases.CaseDetail, of document.Case) (approval, error) {
 		a.Attachments = append(a.Attachments, file.Name)
 	}
 	for _, v := range d.Deadlines {
-		a.Deadlines = append(a.Deadlines, deadlineOf(v))
+		a.Deadlines = append(a.Deadlines, newDeadlineRow(v))
 	}
-	f, err := newForm(d.Filing, of.Units, c.ClosedAt)
+	f, err := newFormFormatter(d.Filing, of.Units, c.ClosedAt)
 	if err != nil {
 		return a, fmt.Errorf("the form of %s: %w", c.Number, err)
 	}
-	a.Lines, a.Corrections = f.lines(d.Filing.Form), f.corrections(d.Filing.Versions)
+	a.Lines, a.Corrections = f.formatFields(d.Filing.Form), f.listCorrections(d.Filing.Versions)
 	return a, nil
 }
 
 // describeProgress returns a case's state and current stages, without the days left, which would not stay true on a printout.
-func standing(p procedure.Procedure, d *cases.CaseDetail) string {
+func describeProgress(p procedure.Procedure, d *cases.CaseDetail) string {
 	parts := []string{d.Case.StateName}
 	if d.Case.State == procedure.Executing && !p.AtOnce {
 		parts[0] = "已批准，执行中"
@@ -148,9 +148,9 @@ func standing(p procedure.Procedure, d *cases.CaseDetail) string {
 	return strings.Join(parts, "；")
 }
 
-func deadlineOf(v cases.DeadlineView) deadline {
+func newDeadlineRow(v cases.DeadlineView) deadline {
 	d := v.Deadline
-	out := deadline{Title: d.Title, From: moment(d.Deadline.Anchor), Length: "至指定日期", Due: cmp.Or(d.Deadline.Day.Long(), "待恢复后计算"),
+	out := deadline{Title: d.Title, From: formatMoment(d.Deadline.Anchor), Length: "至指定日期", Due: cmp.Or(d.Deadline.Day.Long(), "待恢复后计算"),
 		State: v.StateName, Basis: d.Basis.Text}
 	if p := d.Deadline.Rule.Period; p.N > 0 {
 		out.Length = p.String()

@@ -65,15 +65,15 @@ func (p *properties) UnmarshalJSON(data []byte) error {
 	return err
 }
 
-// form writes the values of a form in words, as the console shows them.
-type form struct {
+// formFormatter writes the values of a form in words, as the console shows them.
+type formFormatter struct {
 	fields  properties // in the order of the form's sections
 	widgets map[string]string
 	units   record.Tree
 	closed  *time.Time
 }
 
-func newForm(filing cases.FilingView, units record.Tree, closed *time.Time) (form, error) {
+func newFormFormatter(filing cases.FilingView, units record.Tree, closed *time.Time) (formFormatter, error) {
 	var root schema
 	var ui struct {
 		Sections []struct{ Fields []string }
@@ -82,7 +82,7 @@ func newForm(filing cases.FilingView, units record.Tree, closed *time.Time) (for
 	for into, from := range map[any]json.RawMessage{&root: filing.Schema, &ui: filing.UI} {
 		if len(from) > 0 {
 			if err := json.Unmarshal(from, into); err != nil {
-				return form{}, err
+				return formFormatter{}, err
 			}
 		}
 	}
@@ -92,22 +92,22 @@ func newForm(filing cases.FilingView, units record.Tree, closed *time.Time) (for
 	}
 	place := func(s schema) uint { return uint(slices.Index(order, s.name)) } // a field of no section comes last
 	slices.SortStableFunc(root.Properties, func(a, b schema) int { return cmp.Compare(place(a), place(b)) })
-	return form{fields: root.Properties, widgets: ui.Widgets, units: units, closed: closed}, nil
+	return formFormatter{fields: root.Properties, widgets: ui.Widgets, units: units, closed: closed}, nil
 }
 
-func decode(raw json.RawMessage) (value any) {
+func decodeJSON(raw json.RawMessage) (value any) {
 	d := json.NewDecoder(bytes.NewReader(raw))
 	d.UseNumber()
 	_ = d.Decode(&value) // stored forms are JSON; an absent default has no value
 	return value
 }
 
-func (f form) lines(raw json.RawMessage) (all []line) {
-	values, _ := decode(raw).(map[string]any)
+func (f formFormatter) formatFields(raw json.RawMessage) (all []line) {
+	values, _ := decodeJSON(raw).(map[string]any)
 	for _, s := range f.fields {
 		if rows, is := values[s.name].([]any); is && s.Items != nil && f.widgets[s.name] == procedure.WidgetTable {
-			all = append(all, f.table(s, rows)...)
-		} else if text := f.text(s, values[s.name], s.name); text != "" {
+			all = append(all, f.formatTable(s, rows)...)
+		} else if text := f.formatValue(s, values[s.name], s.name); text != "" {
 			all = append(all, line{cmp.Or(s.Title, s.name), text})
 		}
 	}
@@ -115,10 +115,10 @@ func (f form) lines(raw json.RawMessage) (all []line) {
 }
 
 // formatTable returns a line for each row of a table, and one for the totals of its amounts.
-func (f form) table(s schema, rows []any) (all []line) {
+func (f formFormatter) formatTable(s schema, rows []any) (all []line) {
 	totals := map[string]int64{}
 	for i, row := range rows {
-		all = append(all, line{fmt.Sprintf("%s（%d）", s.Title, i+1), f.text(*s.Items, row, s.name)})
+		all = append(all, line{fmt.Sprintf("%s（%d）", s.Title, i+1), f.formatValue(*s.Items, row, s.name)})
 		cells, _ := row.(map[string]any)
 		for name, cell := range cells {
 			if n, is := cell.(json.Number); is {
@@ -142,17 +142,17 @@ func (f form) table(s schema, rows []any) (all []line) {
 }
 
 // listCorrections returns the values that each version replaced. Values filled in for the first time are left out.
-func (f form) corrections(versions []record.FormVersion) (all []correction) {
+func (f formFormatter) listCorrections(versions []record.FormVersion) (all []correction) {
 	for i := 1; i < len(versions); i++ {
 		v := versions[i]
-		c := correction{Version: v.Version, By: v.By, At: moment(v.At)}
-		before, _ := decode(versions[i-1].Form).(map[string]any)
-		after, _ := decode(v.Form).(map[string]any)
+		c := correction{Version: v.Version, By: v.By, At: formatMoment(v.At)}
+		before, _ := decodeJSON(versions[i-1].Form).(map[string]any)
+		after, _ := decodeJSON(v.Form).(map[string]any)
 		for _, s := range f.fields {
 			if strings.HasPrefix(s.name, procedure.TablePrefix) {
 				before[s.name], after[s.name] = rowsNotIn(before[s.name], after[s.name]), rowsNotIn(after[s.name], before[s.name])
 			}
-			was, is := f.text(s, withDefault(s, before[s.name]), s.name), f.text(s, withDefault(s, after[s.name]), s.name)
+			was, is := f.formatValue(s, withDefault(s, before[s.name]), s.name), f.formatValue(s, withDefault(s, after[s.name]), s.name)
 			if was == is && f.widgets[s.name] == string(procedure.FieldFile) && fmt.Sprint(before[s.name]) != fmt.Sprint(after[s.name]) {
 				is += "（换了文件）"
 			}
@@ -179,13 +179,13 @@ func rowsNotIn(table, other any) []any {
 
 func withDefault(s schema, value any) any {
 	if value == nil {
-		return decode(s.Default)
+		return decodeJSON(s.Default)
 	}
 	return value
 }
 
 // formatValue returns a value as text. path is the field's dotted path, by which its widget is looked up.
-func (f form) text(s schema, value any, path string) string {
+func (f formFormatter) formatValue(s schema, value any, path string) string {
 	widget := f.widgets[path]
 	switch v := value.(type) {
 	case nil:
@@ -193,9 +193,9 @@ func (f form) text(s schema, value any, path string) string {
 	case bool:
 		return map[bool]string{true: "是", false: "否"}[v]
 	case []any:
-		return f.list(s, v, path)
+		return f.formatList(s, v, path)
 	case map[string]any:
-		return f.object(s, v, path)
+		return f.formatObject(s, v, path)
 	case json.Number:
 		if fen, err := v.Int64(); err == nil && widget == "money" {
 			return rules.Yuan(fen) + " 元"
@@ -218,10 +218,10 @@ func (f form) text(s schema, value any, path string) string {
 	return text
 }
 
-func (f form) object(s schema, values map[string]any, path string) string {
+func (f formFormatter) formatObject(s schema, values map[string]any, path string) string {
 	var parts []string
 	for _, p := range s.Properties {
-		text := f.text(p, values[p.name], path+"."+p.name)
+		text := f.formatValue(p, values[p.name], path+"."+p.name)
 		if text == "" && p.Type == "boolean" {
 			text = "否"
 		}
@@ -235,18 +235,18 @@ func (f form) object(s schema, values map[string]any, path string) string {
 	return strings.Join(parts, "；")
 }
 
-func (f form) list(s schema, values []any, path string) string {
+func (f formFormatter) formatList(s schema, values []any, path string) string {
 	if f.widgets[path] == string(procedure.FieldFile) && len(values) > 0 {
 		return fmt.Sprintf("%d 份", len(values))
 	}
 	const listed = 12 // more communities are written by street
 	if f.widgets[path] == "units:community" && len(values) > listed {
-		return f.byStreet(values)
+		return f.formatByStreet(values)
 	}
 	item, separator := *cmp.Or(s.Items, &schema{}), "、"
 	texts := make([]string, len(values))
 	for i, v := range values {
-		texts[i] = f.text(item, v, path)
+		texts[i] = f.formatValue(item, v, path)
 		if len(item.Properties) > 0 {
 			texts[i], separator = fmt.Sprintf("%d. %s", i+1, texts[i]), "\n"
 		}
@@ -255,7 +255,7 @@ func (f form) list(s schema, values []any, path string) string {
 }
 
 // unitName names a unit as it was called when the case was closed.
-func (f form) unitName(code string) string {
+func (f formFormatter) unitName(code string) string {
 	if f.closed != nil {
 		return cmp.Or(f.units[code].NameAt(*f.closed), code)
 	}
@@ -264,9 +264,9 @@ func (f form) unitName(code string) string {
 
 // formatByStreet lists communities with a line for each street. A closed case names every community, because a street's number of them may
 // change later.
-func (f form) byStreet(codes []any) string {
+func (f formFormatter) formatByStreet(codes []any) string {
 	lines := []string{fmt.Sprintf("共 %d 个社区", len(codes))}
-	for _, own := range grouped(codes, func(code any) string { return f.units[fmt.Sprint(code)].Parent }) {
+	for _, own := range groupBy(codes, func(code any) string { return f.units[fmt.Sprint(code)].Parent }) {
 		street, whole := f.units[fmt.Sprint(own[0])].Parent, len(own) > 1 && f.closed == nil
 		for _, u := range f.units {
 			if u.Parent == street && u.Level == procedure.Community && !u.Disabled && !slices.Contains(own, any(u.Code)) {

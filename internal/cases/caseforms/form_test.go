@@ -18,9 +18,9 @@ func TestATableIsPrintedWithItsTotals(t *testing.T) {
 	}}}
 	p, err := flow.Publish(d.Text(), "XW", "xw-lift", 1)
 	require.NoError(t, err)
-	f, err := newForm(cases.FilingView{Schema: p.Procedure.Schema, UI: p.Procedure.UI}, nil, nil)
+	f, err := newFormFormatter(cases.FilingView{Schema: p.Procedure.Schema, UI: p.Procedure.UI}, nil, nil)
 	require.NoError(t, err)
 	require.Equal(t, []line{
 		{"住户（1）", "面积：86.50 平方米；分摊：1,000.50 元"}, {"住户（2）", "面积：0.05 平方米；分摊：2.00 元"}, {"住户合计", "分摊：1,002.50 元"},
-	}, f.lines([]byte(`{"homes":[{"area":8650,"share":100050},{"area":5,"share":200}]}`)))
+	}, f.formatFields([]byte(`{"homes":[{"area":8650,"share":100050},{"area":5,"share":200}]}`)))
 }

@@ -87,7 +87,7 @@ func (l *Letter) Document(c document.Case, filings Filings) document.Document[Le
 			if err != nil {
 				return LetterText{}, err
 			}
-			return l.text(c, filing)
+			return l.fill(c, filing)
 		}}
 	if d.Used {
 		d.Title += "（已被替换）"
@@ -96,7 +96,7 @@ func (l *Letter) Document(c document.Case, filings Filings) document.Document[Le
 }
 
 // fill returns the letter's texts, from the case as it stood when the letter was issued.
-func (l *Letter) text(c document.Case, filing record.Filing) (LetterText, error) {
+func (l *Letter) fill(c document.Case, filing record.Filing) (LetterText, error) {
 	filled := l.IssuedLetter
 	filled.Values = maps.Clone(l.Values)
 	for name := range l.Values {
@@ -104,9 +104,9 @@ func (l *Letter) text(c document.Case, filing record.Filing) (LetterText, error)
 		case name == procedure.LetterFiled:
 			filled.Values[name] = calendar.DateOf(c.StartedAt).Long()
 		case part == procedure.PartOpinion:
-			filled.Values[name] = opinionOf(decisive(c, stage, l.event.Seq))
+			filled.Values[name] = joinOpinions(decisiveAnswers(c, stage, l.event.Seq))
 		case part == procedure.PartUnit:
-			filled.Values[name] = unitsOf(decisive(c, stage, l.event.Seq))
+			filled.Values[name] = joinUnits(decisiveAnswers(c, stage, l.event.Seq))
 		}
 	}
 	if err := l.addFields(filled.Values, c, filing); err != nil {
@@ -117,7 +117,7 @@ func (l *Letter) text(c document.Case, filing record.Filing) (LetterText, error)
 			filled.Values[name] = procedure.WithoutWeekdays(value)
 		}
 	}
-	text := LetterText{Title: l.Title, No: l.no, To: filled.Addressed(), Signed: filled.Fill(l.Signed), Standing: l.standing(filing.PrivateErased)}
+	text := LetterText{Title: l.Title, No: l.no, To: filled.Salutation(), Signed: filled.Fill(l.Signed), Standing: l.validityNote(filing.PrivateErased)}
 	for paragraph := range strings.Lines(filled.Fill(l.Text)) {
 		if paragraph = strings.TrimSpace(paragraph); paragraph != "" {
 			// The template and a quoted opinion may both end the sentence.
@@ -130,7 +130,7 @@ func (l *Letter) text(c document.Case, filing record.Filing) (LetterText, error)
 // addFields adds the private fields and tables that the letter quotes, which never reach the workflow. A migration cannot remove or retype a
 // field that has a value.
 func (l *Letter) addFields(values map[string]string, c document.Case, filing record.Filing) error {
-	f, err := newForm(cases.FilingView{Schema: c.Procedure.Schema, UI: c.Procedure.UI}, c.Units, &l.event.At)
+	f, err := newFormFormatter(cases.FilingView{Schema: c.Procedure.Schema, UI: c.Procedure.UI}, c.Units, &l.event.At)
 	if err != nil {
 		return err
 	}
@@ -140,7 +140,7 @@ func (l *Letter) addFields(values map[string]string, c document.Case, filing rec
 			then = v.Form
 		}
 	}
-	fields, _ := decode(then).(map[string]any)
+	fields, _ := decodeJSON(then).(map[string]any)
 	for _, name := range slices.Concat(l.Private, l.Tables) {
 		var s schema
 		if i := slices.IndexFunc(f.fields, func(s schema) bool { return s.name == name }); i >= 0 {
@@ -150,18 +150,18 @@ func (l *Letter) addFields(values map[string]string, c document.Case, filing rec
 		case filing.PrivateErased && slices.Contains(l.Private, name):
 			values[name] = "〔已删除〕"
 		case s.Type == "boolean":
-			values[name] = f.text(s, fields[name] == true, name)
+			values[name] = f.formatValue(s, fields[name] == true, name)
 		case f.widgets[name] == procedure.WidgetTable && fields[name] != nil: // each row is a paragraph
-			values[name] = "\n" + f.text(s, fields[name], name)
+			values[name] = "\n" + f.formatValue(s, fields[name], name)
 		default:
-			values[name] = cmp.Or(f.text(s, fields[name], name), "（未填）")
+			values[name] = cmp.Or(f.formatValue(s, fields[name], name), "（未填）")
 		}
 	}
 	return nil
 }
 
 // validityNote returns the note that the letter was replaced, replaces another, or has lost its private fields; usually "".
-func (l *Letter) standing(erased bool) (text string) {
+func (l *Letter) validityNote(erased bool) (text string) {
 	named := func(l *Letter) string {
 		return procedure.WithoutWeekdays(calendar.DateOf(l.event.At).Long()) + "出具的 " + l.no + " 号文书"
 	}
@@ -183,9 +183,9 @@ type answer struct {
 	unit, opinion string
 }
 
-// decisive returns the answers by which a stage last ended before an event. Where the answers differ, these are the ones that prevailed.
+// decisiveAnswers returns the answers by which a stage last ended before an event. Where the answers differ, these are the ones that prevailed.
 // Those of added signers and helpers are left out.
-func decisive(c document.Case, stage string, before int64) (ended []answer) {
+func decisiveAnswers(c document.Case, stage string, before int64) (ended []answer) {
 	var open []answer
 	for _, e := range c.Events {
 		var a procedure.Answered // the other two payloads have the members that are read of them
@@ -209,7 +209,7 @@ func decisive(c document.Case, stage string, before int64) (ended []answer) {
 	return ended
 }
 
-func opinionOf(answers []answer) string {
+func joinOpinions(answers []answer) string {
 	var opinions []string
 	for _, a := range answers {
 		if a.opinion != "" && !slices.Contains(opinions, a.opinion) {
@@ -219,7 +219,7 @@ func opinionOf(answers []answer) string {
 	return cmp.Or(strings.Join(opinions, "\n"), "（无）")
 }
 
-func unitsOf(answers []answer) string {
+func joinUnits(answers []answer) string {
 	var units []string
 	for _, a := range answers {
 		if !slices.Contains(units, a.unit) {

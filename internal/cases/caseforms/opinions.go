@@ -13,14 +13,14 @@ import (
 	"gongzhi/procedure"
 )
 
-// opinions lists the tasks that have ended, by stage and round in the order in which these began.
-func opinions(p procedure.Procedure, tasks []cases.TaskView) (all []opinion) {
-	ended := slices.DeleteFunc(slices.Clone(tasks), func(t cases.TaskView) bool { return t.Unfinished() || t.ClosedAt == nil || lapsed(t) })
+// opinionRows lists the tasks that have ended, by stage and round in the order in which these began.
+func opinionRows(p procedure.Procedure, tasks []cases.TaskView) (all []opinion) {
+	ended := slices.DeleteFunc(slices.Clone(tasks), func(t cases.TaskView) bool { return t.Unfinished() || t.ClosedAt == nil || wasNotNeeded(t) })
 	slices.SortStableFunc(ended, func(a, b cases.TaskView) int { return a.OpenedAt.Compare(b.OpenedAt) })
-	for _, group := range grouped(ended, func(t cases.TaskView) string { return fmt.Sprint(t.Stage, "#", t.Round) }) {
+	for _, group := range groupBy(ended, func(t cases.TaskView) string { return fmt.Sprint(t.Stage, "#", t.Round) }) {
 		for _, t := range group {
-			o := opinion{Stage: group[0].Title, Unit: t.Holder.UnitName, By: cmp.Or(t.ActorName, "系统"), At: moment(*t.ClosedAt),
-				Text: strings.TrimSpace(said(p, t) + "\n" + t.Opinion)}
+			o := opinion{Stage: group[0].Title, Unit: t.Holder.UnitName, By: cmp.Or(t.ActorName, "系统"), At: formatMoment(*t.ClosedAt),
+				Text: strings.TrimSpace(describeOutcome(p, t) + "\n" + t.Opinion)}
 			if t.Round > 1 {
 				o.Stage += fmt.Sprintf("（第 %d 轮）", t.Round)
 			}
@@ -37,13 +37,13 @@ func opinions(p procedure.Procedure, tasks []cases.TaskView) (all []opinion) {
 }
 
 // endingRows returns a row for the user who withdrew or terminated the case, or nil if none did.
-func ending(c document.Case) []opinion {
+func endingRows(c document.Case) []opinion {
 	for _, e := range c.Events {
 		var closed procedure.Closed
 		if e.Type != procedure.CaseClosed || e.Actor.User == "" || json.Unmarshal(e.Data, &closed) != nil {
 			continue
 		}
-		o := opinion{Stage: "撤销", Unit: c.UnitName(e.Actor.Unit, e.At), By: e.Actor.Name, At: moment(e.At), Text: strings.TrimSpace(closed.Outcome.Result + "\n" + e.Note)}
+		o := opinion{Stage: "撤销", Unit: c.UnitName(e.Actor.Unit, e.At), By: e.Actor.Name, At: formatMoment(e.At), Text: strings.TrimSpace(closed.Outcome.Result + "\n" + e.Note)}
 		if closed.Outcome.State == procedure.Terminated {
 			o.Stage = "终止"
 		}
@@ -53,13 +53,13 @@ func ending(c document.Case) []opinion {
 }
 
 // wasNotNeeded reports whether a task was closed before any reminder card because it had become moot or its case had ended.
-func lapsed(t cases.TaskView) bool {
+func wasNotNeeded(t cases.TaskView) bool {
 	cause := t.ClosedFor()
 	return (cause == procedure.DropMoot || cause == procedure.DropCaseEnded) && t.Card == "" && !t.Late
 }
 
 // describeOutcome returns how a task ended. If the answer's button is an instruction to the user, the answer's recorded wording is used.
-func said(p procedure.Procedure, t cases.TaskView) string {
+func describeOutcome(p procedure.Procedure, t cases.TaskView) string {
 	stage, _ := p.Stage(t.Stage)
 	if o, _ := stage.Option(t.Answer); o.Instructs && t.Added == "" {
 		return o.Word()
@@ -67,8 +67,8 @@ func said(p procedure.Procedure, t cases.TaskView) string {
 	return cmp.Or(t.Label, t.WhyClosed)
 }
 
-// grouped groups items by a key, in the order in which the keys first occur.
-func grouped[T any](items []T, key func(T) string) (groups [][]T) {
+// groupBy groups items by a key, in the order in which the keys first occur.
+func groupBy[T any](items []T, key func(T) string) (groups [][]T) {
 	at := map[string]int{}
 	for _, item := range items {
 		i, known := at[key(item)]
@@ -82,9 +82,9 @@ func grouped[T any](items []T, key func(T) string) (groups [][]T) {
 	return groups
 }
 
-// tallies sums up the last round of each stage that asks three or more, or in which consulted units differ.
-func tallies(tasks []cases.TaskView) (all []string) {
-	for _, stage := range grouped(tasks, func(t cases.TaskView) string { return t.Stage }) {
+// tallyStages sums up the last round of each stage that asks three or more, or in which consulted units differ.
+func tallyStages(tasks []cases.TaskView) (all []string) {
+	for _, stage := range groupBy(tasks, func(t cases.TaskView) string { return t.Stage }) {
 		// A unit that was asked again counts once.
 		latest := slices.DeleteFunc(slices.Clone(stage), func(t cases.TaskView) bool {
 			return t.Added == "" && slices.ContainsFunc(stage, func(later cases.TaskView) bool {
@@ -92,8 +92,8 @@ func tallies(tasks []cases.TaskView) (all []string) {
 			})
 		})
 		var counts []string
-		for _, same := range grouped(latest, answerOf) {
-			counts = append(counts, fmt.Sprintf("%s %d", answerOf(same[0]), len(same)))
+		for _, same := range groupBy(latest, answerLabel) {
+			counts = append(counts, fmt.Sprintf("%s %d", answerLabel(same[0]), len(same)))
 		}
 		if len(latest) >= 3 || len(counts) > 1 && stage[0].Sign == "collect" {
 			all = append(all, stage[0].Title+"："+strings.Join(counts, "，"))
@@ -102,7 +102,7 @@ func tallies(tasks []cases.TaskView) (all []string) {
 	return all
 }
 
-func answerOf(t cases.TaskView) string {
+func answerLabel(t cases.TaskView) string {
 	switch {
 	case t.Unfinished():
 		return "未答"

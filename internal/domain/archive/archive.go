@@ -82,8 +82,8 @@ type proof struct {
 // Key returns the signer's public key.
 func (a *Archive) Key() string { return a.proof.Key }
 
-// TakenOut returns the names of the removed attachments.
-func (a *Archive) TakenOut() []string {
+// RemovedAttachments returns the names of the removed attachments.
+func (a *Archive) RemovedAttachments() []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(a.proof.Files)), func(name string) bool { return !IsAttachment(name) || a.Attachments[name] != nil })
 }
 
@@ -98,7 +98,7 @@ func Sign(about string, texts map[string][]byte, attachments map[string]Attachme
 		seed := make([]byte, sha256.Size)
 		_, _ = rand.Read(seed) // never fails
 		a.proof.Files[name] = node{Seed: seed}
-		line, size, err := a.line(name)
+		line, size, err := a.signedLine(name)
 		if err != nil {
 			return nil, err
 		}
@@ -114,15 +114,15 @@ func Sign(about string, texts map[string][]byte, attachments map[string]Attachme
 }
 
 // signedLine returns the signed line of a file (its hash, its number of characters if it is a text, its name) and its size.
-func (a *Archive) line(name string) (_ string, size int64, err error) {
+func (a *Archive) signedLine(name string) (_ string, size int64, err error) {
 	n, attachment := a.proof.Files[name], a.Attachments[name]
 	content, there := a.Texts[name]
 	var root []byte
 	var text []rune
 	switch {
-	case IsAttachment(name) && attachment != nil && n.open():
+	case IsAttachment(name) && attachment != nil && n.isReadable():
 		root, size, err = attachment.hash(n.Seed)
-	case IsAttachment(name) && attachment == nil && n.black():
+	case IsAttachment(name) && attachment == nil && n.isRedacted():
 		root = n.Hash
 	case IsAttachment(name) || !there || !utf8.Valid(content):
 		err = errProof
@@ -130,7 +130,7 @@ func (a *Archive) line(name string) (_ string, size int64, err error) {
 		err = ErrTooLarge
 	default:
 		text, size = bytes.Runes(content), int64(len(content))
-		root, err = n.root(text)
+		root, err = n.rootHash(text)
 	}
 	return fmt.Sprintf("%x %d %s", root, len(text), name), size, err
 }
@@ -167,11 +167,11 @@ func Open(file io.ReaderAt, size int64, key string) (*Archive, error) {
 	if err != nil {
 		return nil, fmt.Errorf("不是完整的档案：%w", err)
 	}
-	return check(texts, attachments, key)
+	return verifyFiles(texts, attachments, key)
 }
 
 // verifyFiles checks the signature, and that no file is missing, changed or added. It removes the proof from files.
-func check(files map[string][]byte, attachments map[string]Attachment, key string) (*Archive, error) {
+func verifyFiles(files map[string][]byte, attachments map[string]Attachment, key string) (*Archive, error) {
 	a := &Archive{Texts: files, Attachments: attachments}
 	if json.Unmarshal(files[proofFile], &a.proof) != nil {
 		return nil, errors.New("不是完整的档案：读不出 " + proofFile)
@@ -192,7 +192,7 @@ func check(files map[string][]byte, attachments map[string]Attachment, key strin
 	a.About = lines[1]
 	var wrong []error
 	for i, name := range slices.Sorted(maps.Keys(a.proof.Files)) {
-		if line, _, err := a.line(name); err != nil || line != lines[2+i] {
+		if line, _, err := a.signedLine(name); err != nil || line != lines[2+i] {
 			wrong = append(wrong, fmt.Errorf("%q 缺少或者被改动过", name))
 		}
 	}

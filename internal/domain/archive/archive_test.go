@@ -61,7 +61,7 @@ func TestBlackOut(t *testing.T) {
 	a, err := sent(t, a)
 	require.NoError(t, err)
 	require.Equal(t, `和说， 不同意：\n， `, strings.ReplaceAll(string(a.Texts["a"]), string(Black), ""))
-	require.Equal(t, []string{Papers + "1"}, a.TakenOut())
+	require.Equal(t, []string{Papers + "1"}, a.RemovedAttachments())
 }
 
 // However often it is blacked out it holds, no salt of a black letter is left, and no letter can be changed or written back.
@@ -127,7 +127,7 @@ func FuzzProof(f *testing.F) {
 	f.Fuzz(func(t *testing.T, proof, text []byte) {
 		files := maps.Clone(files)
 		files[proofFile], files["a"] = proof, text
-		if got, err := check(files, nil, a.Key()); err == nil {
+		if got, err := verifyFiles(files, nil, a.Key()); err == nil {
 			require.Equal(t, "██不同意", string(text))
 			require.NoError(t, got.BlackOut([]string{"同"}, nil))
 		}

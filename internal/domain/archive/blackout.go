@@ -31,11 +31,11 @@ func (a *Archive) BlackOut(words, keep []string) error {
 	}
 	for _, word := range slices.Concat(words, people) {
 		word = strings.TrimSpace(strings.ToValidUTF8(word, ""))
-		if allBlack([]rune(word)) {
+		if isAllBlack([]rune(word)) {
 			continue
 		}
 		p, err := wordPattern(word)
-		if err != nil || !a.has(p) {
+		if err != nil || !a.hasMatch(p) {
 			return fmt.Errorf("档案的文字里没有「%.60s」，请核对写法", word)
 		}
 		patterns = append(patterns, p)
@@ -49,8 +49,8 @@ func (a *Archive) BlackOut(words, keep []string) error {
 		patterns = append(patterns, p)
 	}
 	for name, content := range a.Texts {
-		after := blacken(content, patterns, private)
-		a.Texts[name], a.proof.Files[name] = []byte(string(after)), a.proof.Files[name].blacked(bytes.Runes(content), after)
+		after := redactText(content, patterns, private)
+		a.Texts[name], a.proof.Files[name] = []byte(string(after)), a.proof.Files[name].redact(bytes.Runes(content), after)
 	}
 	for name, attachment := range a.Attachments {
 		if slices.Contains(keep, name) {
@@ -72,7 +72,7 @@ func wordPattern(word string) (*regexp.Regexp, error) {
 	return regexp.Compile(regexp.QuoteMeta(word) + "|" + regexp.QuoteMeta(string(quoted[1:len(quoted)-1])))
 }
 
-func (a *Archive) has(p *regexp.Regexp) bool {
+func (a *Archive) hasMatch(p *regexp.Regexp) bool {
 	for _, content := range a.Texts {
 		if p.Match(content) {
 			return true
@@ -82,9 +82,9 @@ func (a *Archive) has(p *regexp.Regexp) bool {
 }
 
 // redactText blacks out numbers, private fields and patterns. It searches the original text, as one name may be part of another.
-func blacken(text []byte, patterns []*regexp.Regexp, private []string) []rune {
+func redactText(text []byte, patterns []*regexp.Regexp, private []string) []rune {
 	after := bytes.Runes(text)
-	for _, at := range numbers(after) {
+	for _, at := range findNumbers(after) {
 		for i := at[0]; i < at[1]; i++ {
 			after[i] = Black
 		}

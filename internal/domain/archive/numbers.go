@@ -9,10 +9,10 @@ import (
 )
 
 var (
-	// unbroken matches identity and mobile numbers without separators, also inside a longer number.
-	unbroken = regexp.MustCompile(`^(?:\d{17}[\dX]|1[3-9]\d{9})`)
-	// whole matches the digits of an identity number of 18 or 15 places, or of a mobile number with or without the country code.
-	whole = regexp.MustCompile(`^(?:\d{6}(?:19|20)\d\d[01]\d[0-3]\d{4}[\dX]|[1-9]\d{7}(?:0[1-9]|1[0-2])[0-3]\d{4}|(?:86|0086|0)?1[3-9]\d{9})$`)
+	// unseparatedNumber matches identity and mobile numbers without separators, also inside a longer number.
+	unseparatedNumber = regexp.MustCompile(`^(?:\d{17}[\dX]|1[3-9]\d{9})`)
+	// completeNumber matches the digits of an identity number of 18 or 15 places, or of a mobile number with or without the country code.
+	completeNumber = regexp.MustCompile(`^(?:\d{6}(?:19|20)\d\d[01]\d[0-3]\d{4}[\dX]|[1-9]\d{7}(?:0[1-9]|1[0-2])[0-3]\d{4}|(?:86|0086|0)?1[3-9]\d{9})$`)
 	// landline matches a fixed-line number with its area code.
 	landline = regexp.MustCompile(`^0(?:10|2\d|[3-9]\d\d)[2-9]\d{6,7}$`)
 )
@@ -30,9 +30,9 @@ type digitRun struct {
 	at     []int  // the place of each in the text
 }
 
-// numbers returns the identity and telephone numbers of a text as ranges [from, to), which may overlap. Digits may be full-width, and grouped
+// findNumbers returns the identity and telephone numbers of a text as ranges [from, to), which may overlap. Digits may be full-width, and grouped
 // in any way by spaces, hyphens, dots or brackets.
-func numbers(text []rune) (found [][2]int) {
+func findNumbers(text []rune) (found [][2]int) {
 	var run digitRun
 	gap := 0
 	for i, r := range text {
@@ -44,30 +44,30 @@ func numbers(text []rune) (found [][2]int) {
 		switch {
 		case '0' <= r && r <= '9', (r == 'X' || r == 'x') && len(run.digits) > 0:
 			run.digits, run.at, gap = append(run.digits, byte(unicode.ToUpper(r))), append(run.at, i), 0
-		case gap < maxGap && (separates(r) || r == 't' && i > 0 && text[i-1] == '\\'): // a tab, as JSON has it
+		case gap < maxGap && (isDigitSeparator(r) || r == 't' && i > 0 && text[i-1] == '\\'): // a tab, as JSON has it
 			gap++
 		default:
-			found = append(found, run.numbers()...)
+			found = append(found, run.findNumbers()...)
 			run = digitRun{run.digits[:0], run.at[:0]}
 		}
 	}
-	return append(found, run.numbers()...)
+	return append(found, run.findNumbers()...)
 }
 
-func separates(r rune) bool {
+func isDigitSeparator(r rune) bool {
 	return unicode.In(r, unicode.Zs, unicode.Pd, unicode.Cf) || slices.Contains([]rune("\t\\.·()−_"), r)
 }
 
 // findNumbers returns the ranges of the identity and telephone numbers in the run. A number with separators must begin and end
 // where a group does, or consecutive dates would be taken for one.
-func (d digitRun) numbers() (found [][2]int) {
+func (d digitRun) findNumbers() (found [][2]int) {
 	startsGroup := func(i int) bool { return i == 0 || i == len(d.at) || d.at[i] > d.at[i-1]+1 || d.digits[i] == 'X' }
 	for from := 0; from+minDigits <= len(d.digits); from++ {
 		groups := 1
 		for to := from + 1; to <= min(from+maxDigits, len(d.digits)); to++ {
 			if digits := d.digits[from:to]; len(digits) >= minDigits {
 				bounded := startsGroup(from) && startsGroup(to)
-				if groups == 1 && len(unbroken.Find(digits)) == len(digits) || bounded && (whole.Match(digits) || groups <= 3 && landline.Match(digits)) {
+				if groups == 1 && len(unseparatedNumber.Find(digits)) == len(digits) || bounded && (completeNumber.Match(digits) || groups <= 3 && landline.Match(digits)) {
 					found = append(found, [2]int{d.at[from], d.at[to-1] + 1})
 				}
 			}

@@ -47,7 +47,7 @@ func FuzzNumbers(f *testing.F) {
 	f.Add("990101 19900307 7774，１３８－００１３－８０００")
 	f.Add(`13 138\t0013\t8000x`)
 	f.Fuzz(func(t *testing.T, text string) {
-		after := string(blacken([]byte(text), nil, nil))
+		after := string(redactText([]byte(text), nil, nil))
 		require.Len(t, []rune(after), len([]rune(text)))
 		require.NotRegexp(t, `1[3-9]\d{9}|\d{17}[\dXx]`, after)
 	})

@@ -31,54 +31,58 @@ const (
 
 var errProof = errors.New("the proof does not fit")
 
-func sum(of byte, a, b []byte) []byte {
+func taggedHash(of byte, a, b []byte) []byte {
 	h := sha256.Sum256(slices.Concat([]byte{of}, a, b))
 	return h[:]
 }
 
-func (n node) open() bool  { return len(n.Seed) == sha256.Size && n.Hash == nil && n.Halves == nil }
-func (n node) black() bool { return len(n.Hash) == sha256.Size && n.Seed == nil && n.Halves == nil }
+func (n node) isReadable() bool {
+	return len(n.Seed) == sha256.Size && n.Hash == nil && n.Halves == nil
+}
+func (n node) isRedacted() bool {
+	return len(n.Hash) == sha256.Size && n.Seed == nil && n.Halves == nil
+}
 
 func (n node) halves() []node {
-	if n.open() {
-		return []node{{Seed: sum(ofFirstSeed, n.Seed, nil)}, {Seed: sum(ofSecondSeed, n.Seed, nil)}}
+	if n.isReadable() {
+		return []node{{Seed: taggedHash(ofFirstSeed, n.Seed, nil)}, {Seed: taggedHash(ofSecondSeed, n.Seed, nil)}}
 	}
 	return n.Halves
 }
 
-func allBlack(text []rune) bool {
+func isAllBlack(text []rune) bool {
 	return !slices.ContainsFunc(text, func(r rune) bool { return r != Black })
 }
 
 // rootHash returns the Merkle root of a text, or errProof if the node does not match its redactions.
-func (n node) root(text []rune) ([]byte, error) {
+func (n node) rootHash(text []rune) ([]byte, error) {
 	switch {
-	case n.black() && allBlack(text):
+	case n.isRedacted() && isAllBlack(text):
 		return n.Hash, nil
-	case n.open() && len(text) <= 1:
-		return sum(ofLetter, n.Seed, []byte(string(text))), nil
+	case n.isReadable() && len(text) <= 1:
+		return taggedHash(ofLetter, n.Seed, []byte(string(text))), nil
 	}
 	halves, middle := n.halves(), len(text)/2
 	if len(halves) != 2 || middle == 0 {
 		return nil, errProof
 	}
-	first, err := halves[0].root(text[:middle])
+	first, err := halves[0].rootHash(text[:middle])
 	if err != nil {
 		return nil, err
 	}
-	second, err := halves[1].root(text[middle:])
-	return sum(ofHalves, first, second), err
+	second, err := halves[1].rootHash(text[middle:])
+	return taggedHash(ofHalves, first, second), err
 }
 
 // redact returns the proof of after, which is before with more characters redacted. n must be a valid proof of before.
-func (n node) blacked(before, after []rune) node {
+func (n node) redact(before, after []rune) node {
 	if slices.Equal(before, after) {
 		return n
 	}
-	if allBlack(after) {
-		hash, _ := n.root(before)
+	if isAllBlack(after) {
+		hash, _ := n.rootHash(before)
 		return node{Hash: hash}
 	}
 	halves, middle := n.halves(), len(before)/2
-	return node{Halves: []node{halves[0].blacked(before[:middle], after[:middle]), halves[1].blacked(before[middle:], after[middle:])}}
+	return node{Halves: []node{halves[0].redact(before[:middle], after[:middle]), halves[1].redact(before[middle:], after[middle:])}}
 }

@@ -70,7 +70,7 @@ func TestOptionalTaskIsAwaitedOnlyWhenNothingElseIs(t *testing.T) {
 func TestSuperiorIsTheFirstHeldPostAbove(t *testing.T) {
 	t.Parallel()
 	unit := func(code string, level procedure.Level, parent record.Unit) record.Unit {
-		return record.Unit{Code: code, Level: level}.Below(parent)
+		return record.Unit{Code: code, Level: level}.PlacedUnder(parent)
 	}
 	district := unit("D", procedure.District, record.Unit{})
 	street := unit("S", procedure.Street, district)
@@ -84,7 +84,7 @@ func TestSuperiorIsTheFirstHeldPostAbove(t *testing.T) {
 	declared := procedure.Seat{Role: procedure.Organisation, Where: procedure.AtDistrict}
 	for i, want := range chain {
 		got := NewPosts(units, append(strangers, chain[i:]...)).Superior(director, declared, "G")
-		require.True(t, want.Same(got), "want %v, got %v", want, got)
+		require.True(t, want.IsSame(got), "want %v, got %v", want, got)
 	}
 	require.Equal(t, procedure.Supervision, NewPosts(units, chain[:5]).Superior(chain[3], procedure.Seat{}, "G").Role, "nobody is his own superior")
 }

@@ -30,7 +30,7 @@ func NewPlanner(cal *calendar.Calendar, district rules.District) (Planner, error
 }
 
 // setExpectedDay returns the item with the expected day and the basis that the figure key gives it.
-func (p Planner) plan(item Item, key string) Item {
+func (p Planner) setExpectedDay(item Item, key string) Item {
 	figure := p.figures[key]
 	day, _ := p.calendar.AddWorkdays(calendar.DateOf(item.Since), int(figure.Value))
 	item.Basis = procedure.Basis{Text: figure.Source.Article + "：" + figure.Source.Text, Tag: string(figure.Source.Tag)}
@@ -48,7 +48,7 @@ func (p Planner) TaskItem(t record.Task, stage procedure.Stage, others []record.
 	if t.Transferred != nil {
 		item.Since = *t.Transferred
 	}
-	item = p.plan(item, key)
+	item = p.setExpectedDay(item, key)
 	latest := item.Day
 	for _, other := range others {
 		if other.Stage == stage.NoLaterThan && other.Due != nil {
@@ -76,7 +76,7 @@ func (p Planner) WaitItem(c record.Case, w record.Wait) Item {
 	item.Title = procedure.WaitSubject(w.For)
 	item.Party = w.Court
 	item.Does = "向" + w.Court + "催问"
-	item = p.plan(item, PeriodFigure)
+	item = p.setExpectedDay(item, PeriodFigure)
 	item.Basis = w.Basis
 	if w.Until != nil && w.Until.After(item.Due) {
 		item.Day = lastDay(*w.Until)
@@ -93,7 +93,7 @@ func (p Planner) PauseItem(c record.Case, d record.Deadline) Item {
 	item.Title = d.Title
 	item.Ground = d.Ground
 	item.Does = "跟进" + procedure.GroundTitle(d.Ground) + "，有了结果就恢复计时"
-	return p.plan(item, PeriodFigure)
+	return p.setExpectedDay(item, PeriodFigure)
 }
 
 // SuspensionItem returns the item of a suspended case, without a holder.
@@ -102,7 +102,7 @@ func (p Planner) SuspensionItem(c record.Case) Item {
 	item.Cause = fmt.Sprintf("suspended/%s/%d", c.Number, item.Since.Unix())
 	item.Title = "挂起"
 	item.Does = "查清原因，解除挂起"
-	return p.plan(item, PeriodFigure)
+	return p.setExpectedDay(item, PeriodFigure)
 }
 
 // pausedSince returns the start of the deadline's current pause, or its anchor if it has none.

@@ -16,20 +16,20 @@ type Open struct {
 // Optional reports whether a task is an action that its holder may take, and not something that the case waits for. An optional stage
 // is awaited after all when the case has nothing else open, because then nothing else can move the case.
 func (o Open) Optional(p procedure.Procedure, t record.Task) bool {
-	if !o.markedOptional(p, t) {
+	if !o.isMarkedOptional(p, t) {
 		return false
 	}
-	required := func(other record.Task) bool { return other.Unfinished() && !o.markedOptional(p, other) }
-	return o.waiting() || slices.ContainsFunc(o.Tasks, required)
+	required := func(other record.Task) bool { return other.Unfinished() && !o.isMarkedOptional(p, other) }
+	return o.hasOpenWait() || slices.ContainsFunc(o.Tasks, required)
 }
 
-func (o Open) markedOptional(p procedure.Procedure, t record.Task) bool {
+func (o Open) isMarkedOptional(p procedure.Procedure, t record.Task) bool {
 	stage, _ := p.Stage(t.Stage)
 	during := func(w record.Wait) bool { return w.Closed == nil && w.What != "" && w.What == stage.OptionalDuring }
 	return stage.Optional || slices.ContainsFunc(o.Waits, during)
 }
 
-func (o Open) waiting() bool {
+func (o Open) hasOpenWait() bool {
 	return slices.ContainsFunc(o.Waits, func(w record.Wait) bool { return w.Closed == nil })
 }
 
@@ -39,7 +39,7 @@ func (o Open) ExplainsPause(d record.Deadline) bool {
 	if PausedByHand(d) {
 		return false
 	}
-	return o.waiting() || slices.ContainsFunc(o.Tasks, func(t record.Task) bool { return t.Unfinished() && !t.Paused })
+	return o.hasOpenWait() || slices.ContainsFunc(o.Tasks, func(t record.Task) bool { return t.Unfinished() && !t.Paused })
 }
 
 // PausedByHand reports whether an official has paused the clock.

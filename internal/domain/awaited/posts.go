@@ -33,12 +33,12 @@ func NewPosts(units []record.Unit, held []procedure.Holder) Posts {
 // of a community, the head of a street, the district's government office, and its supervision. It is zero if all are vacant. filer is
 // the unit that filed the case.
 func (p Posts) Superior(holder procedure.Holder, escalateTo procedure.Seat, filer string) procedure.Holder {
-	candidates := p.seated(escalateTo, holder.Unit, filer)
+	candidates := p.heldInSeat(escalateTo, holder.Unit, filer)
 	if p.units[holder.Unit].Level == procedure.Community {
-		candidates = append(candidates, p.atOrAbove(procedure.StreetOffice, holder.Unit)...)
+		candidates = append(candidates, p.heldAtOrAbove(procedure.StreetOffice, holder.Unit)...)
 	}
-	candidates = slices.Concat(candidates, p.atOrAbove(procedure.StreetHead, holder.Unit),
-		p.inDistrict(procedure.GovernmentOffice, holder.Unit), p.inDistrict(procedure.Supervision, holder.Unit))
+	candidates = slices.Concat(candidates, p.heldAtOrAbove(procedure.StreetHead, holder.Unit),
+		p.heldInDistrict(procedure.GovernmentOffice, holder.Unit), p.heldInDistrict(procedure.Supervision, holder.Unit))
 	for _, c := range candidates {
 		if c.Unit != holder.Unit || c.Role != holder.Role {
 			return c
@@ -50,29 +50,29 @@ func (p Posts) Superior(holder procedure.Holder, escalateTo procedure.Seat, file
 // Follower returns the post that follows up what is nobody's task. It is the first in which somebody can act among the post with the
 // given duty, if there is one, the post that filed the case, and 运行监控. If all are vacant it is the post that filed the case.
 func (p Posts) Follower(c record.Case, duty procedure.Role) procedure.Holder {
-	return slices.Concat(p.atOrAbove(duty, c.Unit), p.inDistrict(duty, c.Unit), p.atOrAbove(c.InitiatorRole, c.Unit),
-		p.inDistrict(procedure.Operator, c.Unit), []procedure.Holder{p.holder(c.InitiatorRole, c.Unit)})[0]
+	return slices.Concat(p.heldAtOrAbove(duty, c.Unit), p.heldInDistrict(duty, c.Unit), p.heldAtOrAbove(c.InitiatorRole, c.Unit),
+		p.heldInDistrict(procedure.Operator, c.Unit), []procedure.Holder{p.holder(c.InitiatorRole, c.Unit)})[0]
 }
 
-// seated returns the held posts of a seat, as seen from a holder's unit.
-func (p Posts) seated(seat procedure.Seat, unit, filer string) []procedure.Holder {
+// heldInSeat returns the held posts of a seat, as seen from a holder's unit.
+func (p Posts) heldInSeat(seat procedure.Seat, unit, filer string) []procedure.Holder {
 	switch seat.Where {
 	case procedure.AtDistrict:
-		return p.inDistrict(seat.Role, unit)
+		return p.heldInDistrict(seat.Role, unit)
 	case procedure.AtInitiator:
-		return p.atOrAbove(seat.Role, filer)
+		return p.heldAtOrAbove(seat.Role, filer)
 	case procedure.AtNamed:
 		var found []procedure.Holder
 		for _, code := range seat.Units.Codes() {
-			found = append(found, p.atOrAbove(seat.Role, code)...)
+			found = append(found, p.heldAtOrAbove(seat.Role, code)...)
 		}
 		return found
 	}
-	return append(p.atOrAbove(seat.Role, unit), p.atOrAbove(seat.Role, filer)...)
+	return append(p.heldAtOrAbove(seat.Role, unit), p.heldAtOrAbove(seat.Role, filer)...)
 }
 
-// atOrAbove returns the held posts of a role on a unit's path, the nearest first. The path of a merged unit includes its successor.
-func (p Posts) atOrAbove(role procedure.Role, unit string) []procedure.Holder {
+// heldAtOrAbove returns the held posts of a role on a unit's path, the nearest first. The path of a merged unit includes its successor.
+func (p Posts) heldAtOrAbove(role procedure.Role, unit string) []procedure.Holder {
 	var found []procedure.Holder
 	for _, code := range slices.Backward(strings.Split(p.units[unit].Path, "/")) {
 		if _, held := slices.BinarySearch(p.held[role], code); held {
@@ -82,7 +82,7 @@ func (p Posts) atOrAbove(role procedure.Role, unit string) []procedure.Holder {
 	return found
 }
 
-func (p Posts) inDistrict(role procedure.Role, unit string) []procedure.Holder {
+func (p Posts) heldInDistrict(role procedure.Role, unit string) []procedure.Holder {
 	var found []procedure.Holder
 	for _, code := range p.held[role] {
 		if p.units[code].District == p.units[unit].District {

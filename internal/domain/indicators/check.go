@@ -21,10 +21,10 @@ func refuse(format string, args ...any) error {
 	return procedure.Errorf(procedure.Invalid, CodeSheet, format, args...)
 }
 
-// Checked validates a sheet and returns it normalized: texts trimmed, and fields that a source does not use cleared.
+// Normalize validates a sheet and returns it normalized: texts trimmed, and fields that a source does not use cleared.
 // Errors have the code CodeSheet. A procedure missing from the catalogue is allowed, because it may be published
 // later.
-func (s Sheet) Checked(catalog []procedure.Procedure) (Sheet, error) {
+func (s Sheet) Normalize(catalog []procedure.Procedure) (Sheet, error) {
 	clean := Sheet{Version: s.Version}
 	systems, titles := map[string]bool{}, map[string]bool{}
 	for n, system := range s.Systems {
@@ -45,9 +45,9 @@ func (s Sheet) Checked(catalog []procedure.Procedure) (Sheet, error) {
 				return s, refuse("有两项指标都叫「%s」，请改掉一个。", one.Title)
 			}
 			titles[one.Title] = true
-			one.Source = one.Source.bare(catalog)
+			one.Source = one.Source.withoutUnusedFields(catalog)
 			one.Each = one.Each && !one.Source.Way.Share()
-			if why := one.wrong(catalog); why != "" {
+			if why := one.validate(catalog); why != "" {
 				return s, refuse("「%s」%s。", one.Title, why)
 			}
 			kept.Indicators = append(kept.Indicators, one)
@@ -60,7 +60,7 @@ func (s Sheet) Checked(catalog []procedure.Procedure) (Sheet, error) {
 	return clean, nil
 }
 
-func (s Source) bare(catalog []procedure.Procedure) Source {
+func (s Source) withoutUnusedFields(catalog []procedure.Procedure) Source {
 	if s.Way.OfRegister() {
 		return Source{Way: s.Way, Register: strings.TrimSpace(s.Register), State: strings.TrimSpace(s.State)}
 	}
@@ -83,7 +83,7 @@ func (s Source) Procedure(catalog []procedure.Procedure) (procedure.Procedure, b
 }
 
 // validate returns why the indicator is invalid, as the rest of a Chinese sentence that begins with its title, or "".
-func (i Indicator) wrong(catalog []procedure.Procedure) string {
+func (i Indicator) validate(catalog []procedure.Procedure) string {
 	s := i.Source
 	switch {
 	case s.Way.Share() && i.Target > 100:

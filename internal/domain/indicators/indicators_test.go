@@ -14,7 +14,7 @@ import (
 func TestDefault(t *testing.T) {
 	t.Parallel()
 	sheet := Default("XW")
-	checked, err := sheet.Checked(nil)
+	checked, err := sheet.Normalize(nil)
 	require.NoError(t, err)
 	require.Equal(t, sheet, checked)
 	var sum Sum
@@ -111,10 +111,10 @@ func TestChecked(t *testing.T) {
 		},
 	} {
 		sheet := Default("XW")
-		_, err := sheet.Checked(catalog)
+		_, err := sheet.Normalize(catalog)
 		require.NoError(t, err)
 		change(&sheet)
-		_, err = sheet.Checked(catalog)
+		_, err = sheet.Normalize(catalog)
 		require.ErrorContains(t, err, says)
 	}
 }

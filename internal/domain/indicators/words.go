@@ -24,9 +24,9 @@ func (s Source) Text(catalog []procedure.Procedure) string {
 		if !known {
 			return name + "某一环节答复的比例"
 		}
-		text := name + "在" + stage.Title + "时答复" + labels(stage, s.Answers, "或") + "的比例"
+		text := name + "在" + stage.Title + "时答复" + joinAnswerLabels(stage, s.Answers, "或") + "的比例"
 		if len(s.Except) > 0 {
-			text += "，剔除" + labels(stage, s.Except, "和")
+			text += "，剔除" + joinAnswerLabels(stage, s.Except, "和")
 		}
 		return text
 	case States:
@@ -38,7 +38,7 @@ func (s Source) Text(catalog []procedure.Procedure) string {
 	return "台账「" + s.Register + "」的条数"
 }
 
-func labels(stage procedure.Stage, answers []procedure.Answer, between string) string {
+func joinAnswerLabels(stage procedure.Stage, answers []procedure.Answer, between string) string {
 	var list []string
 	for _, o := range stage.Options {
 		if slices.Contains(answers, o.Answer) {
@@ -50,8 +50,8 @@ func labels(stage procedure.Stage, answers []procedure.Answer, between string) s
 
 // Changes returns the differences between two sheets for the audit log, one per changed indicator.
 func Changes(before, after Sheet, catalog []procedure.Procedure) []record.AuditChange {
-	was, first := before.lines(catalog)
-	is, second := after.lines(catalog)
+	was, first := before.describeIndicators(catalog)
+	is, second := after.describeIndicators(catalog)
 	var list []record.AuditChange
 	for _, title := range slices.Concat(second, first) {
 		if was[title] != is[title] && !slices.ContainsFunc(list, func(c record.AuditChange) bool { return c.Name == title }) {
@@ -62,7 +62,7 @@ func Changes(before, after Sheet, catalog []procedure.Procedure) []record.AuditC
 }
 
 // describeIndicators returns a Chinese description of each indicator by its title, and the titles in order.
-func (s Sheet) lines(catalog []procedure.Procedure) (map[string]string, []string) {
+func (s Sheet) describeIndicators(catalog []procedure.Procedure) (map[string]string, []string) {
 	lines := map[string]string{}
 	var titles []string
 	for _, system := range s.Systems {

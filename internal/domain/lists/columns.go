@@ -12,20 +12,20 @@ import (
 // column describes one column: its heading, the other headings that offices use for it, and the item field that it
 // holds.
 type column struct {
-	head    string
-	alike   []string
-	need    bool
-	help    string
-	choices []string // of the drop-down list in the template
-	limit   int
-	text    func(procedure.ListItem) string
-	set     func(*procedure.ListItem, string) (why string)
+	head       string
+	otherHeads []string
+	required   bool
+	help       string
+	choices    []string // of the drop-down list in the template
+	limit      int
+	text       func(procedure.ListItem) string
+	set        func(*procedure.ListItem, string) (why string)
 }
 
 // columns are those of the template, in order.
 var columns = func() []column {
 	text := func(head string, limit int, need bool, help string, to func(*procedure.ListItem) *string, alike ...string) column {
-		return column{head: head, alike: alike, need: need, help: help, limit: limit,
+		return column{head: head, otherHeads: alike, required: need, help: help, limit: limit,
 			text: func(i procedure.ListItem) string { return *to(&i) },
 			set:  func(i *procedure.ListItem, text string) string { *to(i) = text; return "" }}
 	}
@@ -33,7 +33,7 @@ var columns = func() []column {
 		text("序号", 10, false, "可以不填，由系统编号；改已有的事项时保留原来的序号", func(i *procedure.ListItem) *string { return &i.No }, "编号", "项号", "序", "No"),
 		text("事项", 200, true, "必填，一行写一项", func(i *procedure.ListItem) *string { return &i.Title },
 			"事项名称", "工作事项", "项目", "项目名称", "名称", "清单事项", "具体事项", "社区工作事项"),
-		{head: "类别", alike: []string{"清单", "清单类别", "清单类型", "种类", "类型", "事项类别", "事项类型"}, need: true, limit: 40,
+		{head: "类别", otherHeads: []string{"清单", "清单类别", "清单类型", "种类", "类型", "事项类别", "事项类型"}, required: true, limit: 40,
 			help: "必填：职责、协助、负面三者之一", choices: []string{"职责", "协助", "负面"},
 			text: func(i procedure.ListItem) string { return kindTitles[i.Kind] }, set: setKind},
 		text("牵头部门", 200, false, "", func(i *procedure.ListItem) *string { return &i.Department },
@@ -43,10 +43,10 @@ var columns = func() []column {
 		text("频次", 100, false, "如 每月、随时", func(i *procedure.ListItem) *string { return &i.Frequency }, "办理频次", "工作频次", "频率", "时限"),
 		text("依据", 1000, false, "法律、法规或政策", func(i *procedure.ListItem) *string { return &i.Basis },
 			"法律依据", "政策依据", "设定依据", "法规依据", "法律法规依据", "文件依据"),
-		{head: "检索词", alike: []string{"关键词", "关键字"}, limit: 1000, help: "用、隔开；写部门常用的说法。不填就沿用原有的；新事项在导入时再填，或者按名称取词",
-			text: func(i procedure.ListItem) string { return strings.Join(i.Keywords, "、") }, set: setWords},
-		{head: "有效期至", alike: []string{"有效期", "截止日期", "到期日"}, limit: 40, help: "如 2026-12-31；长期有效的不填",
-			text: func(i procedure.ListItem) string { return i.ValidUntil }, set: setUntil},
+		{head: "检索词", otherHeads: []string{"关键词", "关键字"}, limit: 1000, help: "用、隔开；写部门常用的说法。不填就沿用原有的；新事项在导入时再填，或者按名称取词",
+			text: func(i procedure.ListItem) string { return strings.Join(i.Keywords, "、") }, set: setKeywords},
+		{head: "有效期至", otherHeads: []string{"有效期", "截止日期", "到期日"}, limit: 40, help: "如 2026-12-31；长期有效的不填",
+			text: func(i procedure.ListItem) string { return i.ValidUntil }, set: setValidUntil},
 	}
 }()
 
@@ -81,12 +81,12 @@ func setKind(i *procedure.ListItem, text string) string {
 	return "只能填职责、协助或负面"
 }
 
-func setWords(i *procedure.ListItem, text string) string {
+func setKeywords(i *procedure.ListItem, text string) string {
 	i.Keywords = strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune("、，,；; /|\n\t", r) })
 	return ""
 }
 
-func setUntil(i *procedure.ListItem, text string) string {
+func setValidUntil(i *procedure.ListItem, text string) string {
 	if slices.Contains([]string{"", "长期", "长期有效", "长期性", "永久", "常年"}, text) {
 		i.ValidUntil = ""
 		return ""

@@ -25,7 +25,7 @@ func Diff(from, to []procedure.ListItem) []ItemChange {
 		switch {
 		case old == nil:
 			changes = append(changes, ItemChange{Op: "add", No: item.No, New: item})
-		case !same(*old, *item):
+		case !equalItems(*old, *item):
 			changes = append(changes, ItemChange{Op: "change", No: item.No, Old: old, New: item})
 		}
 	}
@@ -37,15 +37,15 @@ func Diff(from, to []procedure.ListItem) []ItemChange {
 	return changes
 }
 
-func same(a, b procedure.ListItem) bool {
+func equalItems(a, b procedure.ListItem) bool {
 	return slices.Equal(a.Keywords, b.Keywords) && a.No == b.No && a.Title == b.Title && a.Kind == b.Kind &&
 		a.Department == b.Department && a.Part == b.Part && a.Frequency == b.Frequency && a.Basis == b.Basis &&
 		a.ValidUntil == b.ValidUntil && a.Case == b.Case && a.Conditions == b.Conditions && slices.Equal(a.Communities, b.Communities)
 }
 
-// Next returns the imported items plus those of the current list that cases admitted. Only their cases add and remove
+// MergeAdmitted returns the imported items plus those of the current list that cases admitted. Only their cases add and remove
 // these.
-func Next(brought, current []procedure.ListItem) []procedure.ListItem {
+func MergeAdmitted(brought, current []procedure.ListItem) []procedure.ListItem {
 	next := slices.Clone(brought)
 	for _, item := range current {
 		if item.Case != "" {
@@ -56,13 +56,13 @@ func Next(brought, current []procedure.ListItem) []procedure.ListItem {
 	return next
 }
 
-// Own returns the items that the office maintains itself, without those that cases admitted.
-func Own(items []procedure.ListItem) []procedure.ListItem {
+// WithoutAdmitted returns the items that the office maintains itself, without those that cases admitted.
+func WithoutAdmitted(items []procedure.ListItem) []procedure.ListItem {
 	return slices.DeleteFunc(slices.Clone(items), func(i procedure.ListItem) bool { return i.Case != "" })
 }
 
-// Why returns the reason for the notice of a new version: the given one, or a default.
-func Why(given, base string) string {
+// VersionReason returns the reason for the notice of a new version: the given one, or a default.
+func VersionReason(given, base string) string {
 	switch {
 	case given != "":
 		return given

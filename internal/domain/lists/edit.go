@@ -27,13 +27,13 @@ func Edit(entries []ListEntry, current []procedure.ListItem) ([]procedure.ListIt
 		return nil, procedure.Errorf(procedure.Invalid, "list.empty", "清单至少要有一项。")
 	}
 	own := map[string]procedure.ListItem{}
-	for _, item := range Own(current) {
+	for _, item := range WithoutAdmitted(current) {
 		own[item.No] = item
 	}
 	r := reader{current: current}
 	numbers, titles := map[string]bool{}, map[[2]string]bool{}
 	for _, e := range entries {
-		item, why := e.item(own[e.No])
+		item, why := e.toItem(own[e.No])
 		_, known := own[e.No]
 		switch {
 		case why != "":
@@ -50,24 +50,24 @@ func Edit(entries []ListEntry, current []procedure.ListItem) ([]procedure.ListIt
 		numbers[e.No], titles[[2]string{item.Kind, item.Title}] = true, true
 		r.report.Items = append(r.report.Items, item)
 	}
-	r.number()
+	r.numberItems()
 	return r.report.Items, nil
 }
 
 // toItem returns the entry as an item, or why it is invalid. was is the current item of that number, for unchanged fields.
-func (e ListEntry) item(was procedure.ListItem) (item procedure.ListItem, why string) {
+func (e ListEntry) toItem(was procedure.ListItem) (item procedure.ListItem, why string) {
 	given := procedure.ListItem{No: e.No, Title: strings.Join(strings.Fields(e.Title), " "), Kind: e.Kind, Department: e.Department, Part: e.Part,
 		Frequency: e.Frequency, Basis: e.Basis, Keywords: e.Keywords, ValidUntil: e.ValidUntil}
 	item = was
 	for _, c := range columns {
 		text := strings.TrimSpace(c.text(given))
 		switch {
-		case text == "" && c.need:
+		case text == "" && c.required:
 			why = "没有填写"
 		case text == strings.TrimSpace(c.text(was)):
 			continue
 		default:
-			if why = (table.Cell{Text: strings.Join(strings.Fields(text), " ")}).Unfit(c.limit); why == "" {
+			if why = (table.Cell{Text: strings.Join(strings.Fields(text), " ")}).WhyUnusable(c.limit); why == "" {
 				why = c.set(&item, text)
 			}
 		}
@@ -76,10 +76,10 @@ func (e ListEntry) item(was procedure.ListItem) (item procedure.ListItem, why st
 		}
 	}
 	if len(item.Keywords) == 0 && (item.Title != was.Title || len(was.Keywords) > 0) {
-		item.Keywords = derived(item.Title)
+		item.Keywords = keywordsFromTitle(item.Title)
 	}
 	if !slices.Equal(item.Keywords, was.Keywords) {
-		if why = wordsFault(item.Keywords); why != "" {
+		if why = checkKeywords(item.Keywords); why != "" {
 			return item, "检索词" + why
 		}
 	}

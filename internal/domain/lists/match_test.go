@@ -21,7 +21,7 @@ func district(t *testing.T, answers map[string]string) Report {
 }
 
 func lookup(items []procedure.ListItem, text string) []procedure.ListHit {
-	return procedure.Hits(procedure.List{Items: items}.On(calendar.Date{Year: 2026, Month: 12, Day: 1}), text)
+	return procedure.Hits(procedure.List{Items: items}.ItemsOn(calendar.Date{Year: 2026, Month: 12, Day: 1}), text)
 }
 
 func TestWorkInOtherWordsIsFound(t *testing.T) {

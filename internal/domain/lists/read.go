@@ -42,7 +42,7 @@ type Wordless struct {
 var spec = func() table.Spec {
 	s := table.Spec{Name: "清单", Code: "list", Subject: titleColumn, Limits: table.Limits{File: MaxBytes, Unpacked: 32 << 20, Rows: 2 * maxItems, Columns: 64}}
 	for _, c := range columns {
-		s.Columns = append(s.Columns, table.Column{Head: c.head, Also: c.alike, Kind: table.Prose, Required: c.need, Max: c.limit, Words: c.choices})
+		s.Columns = append(s.Columns, table.Column{Head: c.head, Also: c.otherHeads, Kind: table.Prose, Required: c.required, Max: c.limit, Words: c.choices})
 	}
 	kind := &s.Columns[kindColumn]
 	kind.Kind, kind.Means, kind.PerSheet, kind.Sparse = table.Word, kindWords, true, true
@@ -69,12 +69,12 @@ func Read(name string, content []byte, current []procedure.ListItem, answers map
 	}
 	r := reader{table: t, seen: map[string]string{}, current: current, answers: answers, report: Report{Items: []procedure.ListItem{}, Wordless: []Wordless{}}}
 	for _, row := range t.Rows {
-		r.row(row)
+		r.readRow(row)
 	}
 	if len(r.report.Items) > maxItems {
 		return r.report, procedure.Errorf(procedure.Invalid, "list.too_large", "清单最多 %d 项，表里有 %d 项。", maxItems, len(r.report.Items))
 	}
-	if r.number() {
+	if r.numberItems() {
 		t.Note("", 0, "序号有重复，已重新编号")
 	}
 	r.report.Summary = t.Summary()
@@ -89,11 +89,11 @@ type reader struct {
 	answers map[string]string
 }
 
-func (r *reader) row(row *table.Row) {
+func (r *reader) readRow(row *table.Row) {
 	var item procedure.ListItem
 	for i, c := range columns {
 		text := row.Text(i)
-		if c.need {
+		if c.required {
 			row.Require(i)
 		}
 		if i <= titleColumn {
@@ -123,7 +123,7 @@ func (r *reader) row(row *table.Row) {
 	r.seen[key] = row.At()
 	if len(item.Keywords) == 0 {
 		var why string
-		if item.Keywords, why = r.keywords(item); why != "" {
+		if item.Keywords, why = r.findKeywords(item); why != "" {
 			row.Reject(wordsColumn, "%s", why)
 			return
 		}
@@ -134,29 +134,29 @@ func (r *reader) row(row *table.Row) {
 	r.report.Items = append(r.report.Items, item)
 }
 
-// keywords returns the keywords of an item that has none in the file: those it already has survive a file without that
+// findKeywords returns the keywords of an item that has none in the file: those it already has survive a file without that
 // column; for the others the user is asked.
-func (r *reader) keywords(item procedure.ListItem) (words []string, fault string) {
+func (r *reader) findKeywords(item procedure.ListItem) (words []string, fault string) {
 	at := slices.IndexFunc(r.current, func(c procedure.ListItem) bool { return sameItem(c, item) })
 	if at >= 0 && len(r.current[at].Keywords) > 0 {
 		return r.current[at].Keywords, ""
 	}
 	id := fmt.Sprintf("words:%x", sha256.Sum256([]byte(item.Kind+"\n"+item.Title)))[:24]
-	setWords(&item, r.answers[id])
+	setKeywords(&item, r.answers[id])
 	if len(item.Keywords) == 0 {
-		item.Keywords = derived(item.Title)
+		item.Keywords = keywordsFromTitle(item.Title)
 	}
 	r.report.Wordless = append(r.report.Wordless, Wordless{ID: id, Title: item.Title, Kind: item.Kind, Keywords: append([]string{}, item.Keywords...)})
-	return item.Keywords, wordsFault(item.Keywords)
+	return item.Keywords, checkKeywords(item.Keywords)
 }
 
-func derived(title string) []string {
+func keywordsFromTitle(title string) []string {
 	words := rules.Keywords(title)
 	return words[:min(len(words), maxWords)]
 }
 
 // checkKeywords returns why typed keywords cannot be used, or "". A single character would match nearly every matter.
-func wordsFault(words []string) string {
+func checkKeywords(words []string) string {
 	if len(words) > maxWords {
 		return fmt.Sprintf("最多 %d 个", maxWords)
 	}
@@ -165,14 +165,14 @@ func wordsFault(words []string) string {
 			return "「" + w + "」太短，每个词至少两个字"
 		}
 	}
-	return table.Cell{Text: strings.Join(words, "、")}.Unfit(columns[wordsColumn].limit)
+	return table.Cell{Text: strings.Join(words, "、")}.WhyUnusable(columns[wordsColumn].limit)
 }
 
 func sameItem(a, b procedure.ListItem) bool { return a.Kind == b.Kind && a.Title == b.Title }
 
 // numberItems gives every item a unique number. An office's three lists often each begin with 1; then it renumbers all items and
 // returns true.
-func (r *reader) number() (again bool) {
+func (r *reader) numberItems() (again bool) {
 	items, used := r.report.Items, map[string]bool{}
 	again = slices.ContainsFunc(items, func(i procedure.ListItem) bool {
 		twice := i.No != "" && used[i.No]

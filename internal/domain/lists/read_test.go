@@ -124,7 +124,7 @@ func TestNumbersStayWithTheirItems(t *testing.T) {
 	r := read(t, "a.csv", "事项,类别\n新的一项,职责\n居民协商,职责\n", current...)
 	require.Equal(t, "3", r.Items[0].No, "no number is given twice")
 	require.Equal(t, "2", r.Items[1].No)
-	next := Next(r.Items, current)
+	next := MergeAdmitted(r.Items, current)
 	require.Equal(t, current[2], next[2], "what a case admitted stays until the case takes it off")
 	var ops []string
 	for _, c := range Diff(current, next) {

@@ -30,26 +30,26 @@ type Notice struct {
 }
 
 //go:embed notices.json
-var told []byte
+var noticesJSON []byte
 
-// texts are all versions of each notice, the oldest first. One that somebody may have read never changes: a new text is added behind it.
-var texts = sync.OnceValue(func() map[Audience][]string {
+// noticeTexts are all versions of each notice, the oldest first. One that somebody may have read never changes: a new text is added behind it.
+var noticeTexts = sync.OnceValue(func() map[Audience][]string {
 	all := map[Audience][]string{}
-	if err := json.Unmarshal(told, &all); err != nil {
+	if err := json.Unmarshal(noticesJSON, &all); err != nil {
 		panic(fmt.Errorf("read the notices about personal data: %w", err)) // a test reads the same file
 	}
 	return all
 })
 
-// Newest returns the current privacy notice of an audience.
-func Newest(a Audience) Notice {
-	return Told(a, len(texts()[a]))
+// CurrentNotice returns the current privacy notice of an audience.
+func CurrentNotice(a Audience) Notice {
+	return NoticeVersion(a, len(noticeTexts()[a]))
 }
 
-// Told returns a version of an audience's privacy notice, or the zero value if there is none.
-func Told(a Audience, version int) Notice {
-	if version < 1 || version > len(texts()[a]) {
+// NoticeVersion returns a version of an audience's privacy notice, or the zero value if there is none.
+func NoticeVersion(a Audience, version int) Notice {
+	if version < 1 || version > len(noticeTexts()[a]) {
 		return Notice{}
 	}
-	return Notice{version, texts()[a][version-1]}
+	return Notice{version, noticeTexts()[a][version-1]}
 }

@@ -13,7 +13,7 @@ import (
 )
 
 //go:embed register.json
-var data []byte
+var registerJSON []byte
 
 // Register classifies every column as personal data or not.
 type Register struct {
@@ -40,7 +40,7 @@ type Set struct {
 // Load reads the register.
 func Load() (Register, error) {
 	var r Register
-	if err := json.Unmarshal(data, &r); err != nil {
+	if err := json.Unmarshal(registerJSON, &r); err != nil {
 		return r, fmt.Errorf("read the register of personal data: %w", err)
 	}
 	return r, nil

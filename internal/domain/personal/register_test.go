@@ -51,8 +51,8 @@ func page(r personal.Register) string {
 		name string
 	}{{personal.Resident, "居民"}, {personal.Reporter, "报事的居民"}, {personal.Complainer, "投诉的居民"},
 		{personal.Applicant, "申请其他事项的居民"}, {personal.Objector, "对公示提异议的人"}, {personal.Supplier, "供应商"}, {personal.Official, "工作人员"}} {
-		for version := personal.Newest(a.of).Version; version > 0; version-- {
-			fmt.Fprintf(&b, "\n**%s，第 %d 版：**%s\n", a.name, version, personal.Told(a.of, version).Text)
+		for version := personal.CurrentNotice(a.of).Version; version > 0; version-- {
+			fmt.Fprintf(&b, "\n**%s，第 %d 版：**%s\n", a.name, version, personal.NoticeVersion(a.of, version).Text)
 		}
 	}
 	return b.String()
@@ -62,14 +62,14 @@ func page(r personal.Register) string {
 func TestNoticesStay(t *testing.T) {
 	t.Parallel()
 	for a, want := range map[personal.Audience][]string{personal.Resident: {"0406e09d2ce70d83"}, personal.Supplier: {"0049898ecf02dee3"}, personal.Official: {"6d220e034fd070a9"}} {
-		require.GreaterOrEqual(t, personal.Newest(a).Version, len(want))
+		require.GreaterOrEqual(t, personal.CurrentNotice(a).Version, len(want))
 		for i, digest := range want {
-			n := personal.Told(a, i+1)
+			n := personal.NoticeVersion(a, i+1)
 			require.Equal(t, i+1, n.Version)
 			require.Equal(t, digest, fmt.Sprintf("%x", sha256.Sum256([]byte(n.Text)))[:16], "%s %d", a, i+1)
 		}
-		require.Zero(t, personal.Told(a, personal.Newest(a).Version+1), "nobody was shown it")
-		require.Zero(t, personal.Told(a, 0))
+		require.Zero(t, personal.NoticeVersion(a, personal.CurrentNotice(a).Version+1), "nobody was shown it")
+		require.Zero(t, personal.NoticeVersion(a, 0))
 	}
 }
 

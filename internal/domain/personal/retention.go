@@ -51,19 +51,19 @@ func (p Periods) Days(part Part) int {
 
 // Notice returns the residents' current privacy notice, with this installation's periods.
 func (p Periods) Notice() Notice {
-	n := Newest(Resident)
-	n.Text += fmt.Sprintf("办结以后，电话%s，姓名和住址%s。", keptFor(p.Days(Phones)), keptFor(p.Names))
+	n := CurrentNotice(Resident)
+	n.Text += fmt.Sprintf("办结以后，电话%s，姓名和住址%s。", retentionText(p.Days(Phones)), retentionText(p.Names))
 	return n
 }
 
 // FilerNotice returns the current privacy notice of a Reporter or a Complainer, with this installation's period.
 func (p Periods) FilerNotice(a Audience) Notice {
-	n := Newest(a)
-	n.Text += fmt.Sprintf("电话等保密的栏目加密存放，办结以后%s。", keptFor(p.Private))
+	n := CurrentNotice(a)
+	n.Text += fmt.Sprintf("电话等保密的栏目加密存放，办结以后%s。", retentionText(p.Private))
 	return n
 }
 
-func keptFor(days int) string {
+func retentionText(days int) string {
 	switch {
 	case days == 0:
 		return "一直保存"
@@ -93,9 +93,9 @@ func (p Periods) Sentence(e Erasure, held bool, now time.Time) string {
 	case !e.Erased.IsZero():
 		return "保存期满，已于" + calendar.DateOf(e.Erased).Long() + "删除"
 	case days == 0:
-		return keptFor(days)
+		return retentionText(days)
 	case e.Ended.IsZero():
-		return "办结以后" + keptFor(days)
+		return "办结以后" + retentionText(days)
 	}
 	last := calendar.DateOf(e.Ended).AddDays(days)
 	switch {

@@ -43,18 +43,18 @@ func Read(name string, content []byte, answers map[string]string, register Regis
 	if r.table, err = table.Read(name, content, r.layout.Spec, answers); err != nil {
 		return Report{}, err
 	}
-	r.noteIgnored()
+	r.noteIgnoredColumns()
 	lines := make([]*line, len(r.table.Rows))
 	for i, row := range r.table.Rows {
-		lines[i] = r.read(row)
+		lines[i] = r.readLine(row)
 	}
-	stored := r.leaveStored(lines)
+	stored := r.skipUnchangedLines(lines)
 	for _, l := range lines {
 		if l.Good() || l.Rejected() {
-			r.check(l)
+			r.checkLine(l)
 		}
 	}
-	r.findRepeated(lines)
+	r.handleDuplicates(lines)
 	var report Report
 	for _, l := range lines {
 		if !l.Good() {
@@ -62,10 +62,10 @@ func Read(name string, content []byte, answers map[string]string, register Regis
 		}
 		if old, there := stored[l.id]; there {
 			report.Updated++
-			r.table.Note(l.Sheet, l.Row.Number, "台账里已有“%s”，导入后更新它的%s", table.Shorten(text(old.Name)), strings.Join(r.changes(l, old), "、"))
+			r.table.Note(l.Sheet, l.Row.Number, "台账里已有“%s”，导入后更新它的%s", table.Shorten(cellText(old.Name)), strings.Join(r.changedHeadings(l, old), "、"))
 		} else {
 			report.Added++
-			r.giveState(l)
+			r.fillState(l)
 		}
 		report.Rows = append(report.Rows, l.ImportedRow)
 	}
@@ -73,7 +73,7 @@ func Read(name string, content []byte, answers map[string]string, register Regis
 	return report, nil
 }
 
-func (r *reader) noteIgnored() {
+func (r *reader) noteIgnoredColumns() {
 	fields := r.fields()
 	for i, c := range fields {
 		if r.isKey(c.Field) && c.Private && r.table.Has[i] {
@@ -95,8 +95,8 @@ func (r *reader) noteIgnored() {
 	}
 }
 
-// read converts the cells of a row, and empties those that are not imported.
-func (r *reader) read(row *table.Row) *line {
+// readLine converts the cells of a row, and empties those that are not imported.
+func (r *reader) readLine(row *table.Row) *line {
 	l := &line{Row: row, problems: map[int]string{}, ImportedRow: record.ImportedRow{Unit: r.Unit, Values: map[string]json.RawMessage{}}}
 	for _, i := range r.layout.ignored {
 		l.private += row.Cells[i].Text + "\n"
@@ -107,12 +107,12 @@ func (r *reader) read(row *table.Row) *line {
 	for i, c := range r.fields() {
 		f := r.Definition.Field(c.Field)
 		if row.Text(i) != "" && c.Type == procedure.FieldPhone {
-			row.Cells[i].Text = r.phone(row, i, f)
+			row.Cells[i].Text = r.pickPhone(row, i, f)
 		}
-		if row.Text(i) == "" || c.Private && row.Text(i) == withheld {
+		if row.Text(i) == "" || c.Private && row.Text(i) == withheldText {
 			continue
 		}
-		value, shown, why := r.value(f, row.Cells[i])
+		value, shown, why := r.parseValue(f, row.Cells[i])
 		if why != "" {
 			l.problems[i] = why
 			continue
@@ -121,7 +121,7 @@ func (r *reader) read(row *table.Row) *line {
 		if r.isKey(c.Field) {
 			l.ImportedRow.Number = shown
 		}
-		if imports(c) {
+		if isImported(c) {
 			l.Values[c.Field] = encode(value)
 		}
 	}
@@ -137,31 +137,31 @@ func (r *reader) read(row *table.Row) *line {
 	if r.layout.state >= 0 {
 		l.State = row.Text(r.layout.state)
 	}
-	l.id = r.identify(l.ImportedRow)
+	l.id = r.rowID(l.ImportedRow)
 	return l
 }
 
-// withheld is what an export has in place of a private value, after its width was folded.
-const withheld = "(保密)"
+// withheldText is what an export has in place of a private value, after its width was folded.
+const withheldText = "(保密)"
 
 // rowID returns the id by which a row is merged with a stored one, or "" if the row has no key.
-func (r *reader) identify(row record.ImportedRow) string {
+func (r *reader) rowID(row record.ImportedRow) string {
 	switch {
 	case r.Identify != nil:
 		return r.Identify(row)
 	case r.Key == procedure.KeyName:
-		return row.Unit + "\n" + record.Typed(string(row.Values[r.Columns[0].Field]))
+		return row.Unit + "\n" + record.NormalizeName(string(row.Values[r.Columns[0].Field]))
 	case row.Number != "":
 		n, _ := identity.ReadNumber(row.Number)
 		if n.Complete() {
-			return row.Unit + "\n" + folded(row.Number)
+			return row.Unit + "\n" + foldText(row.Number)
 		}
 	}
 	return ""
 }
 
 // checkLine rejects the cells of a line that break the form's rules or name a unit outside the importer's area.
-func (r *reader) check(l *line) {
+func (r *reader) checkLine(l *line) {
 	for i := range l.Cells {
 		if why := l.problems[i]; why != "" {
 			l.Reject(i, "%s", why)
@@ -207,8 +207,8 @@ func (r *reader) checkConcerned(l *line, column int) {
 	}
 }
 
-// giveState gives a new row whose state is empty the only one, or that which the user chooses for all such rows.
-func (r *reader) giveState(l *line) {
+// fillState gives a new row whose state is empty the only one, or that which the user chooses for all such rows.
+func (r *reader) fillState(l *line) {
 	switch {
 	case l.State != "" || len(r.States) == 0:
 		return

@@ -9,26 +9,26 @@ import (
 	"gongzhi/internal/record"
 )
 
-func compared(value json.RawMessage) string {
+func comparisonKey(value json.RawMessage) string {
 	var text string
 	if json.Unmarshal(value, &text) != nil {
 		text = string(value)
 	}
-	return record.Typed(text)
+	return record.NormalizeName(text)
 }
 
-// changes returns the headings of the cells in which a line says something else than a stored row. An empty cell changes nothing.
-func (r *reader) changes(l *line, old record.RegisterRow) (heads []string) {
+// changedHeadings returns the headings of the cells in which a line says something else than a stored row. An empty cell changes nothing.
+func (r *reader) changedHeadings(l *line, old record.RegisterRow) (heads []string) {
 	for i, c := range r.Columns[1:] {
 		value, filled := l.Values[c.Field]
 		same := func(cell record.RegisterCell) bool {
-			return cell.Title == c.Title && cell.Places == c.Places && compared(cell.Value) == compared(value)
+			return cell.Title == c.Title && cell.Places == c.Places && comparisonKey(cell.Value) == comparisonKey(value)
 		}
 		if l.problems[i+1] != "" || filled && !slices.ContainsFunc(old.Cells, same) {
 			heads = append(heads, c.Title)
 		}
 	}
-	if compared(old.Name.Value) != compared(l.Values[r.Columns[0].Field]) {
+	if comparisonKey(old.Name.Value) != comparisonKey(l.Values[r.Columns[0].Field]) {
 		heads = append(heads, r.Columns[0].Title)
 	}
 	if l.State != "" && l.State != old.State {
@@ -37,11 +37,11 @@ func (r *reader) changes(l *line, old record.RegisterRow) (heads []string) {
 	return heads
 }
 
-// leaveStored leaves out the lines that the register has as they are, and returns its rows by ID. A stored row stands for one line only.
-func (r *reader) leaveStored(lines []*line) map[string]record.RegisterRow {
+// skipUnchangedLines leaves out the lines that the register has as they are, and returns its rows by ID. A stored row stands for one line only.
+func (r *reader) skipUnchangedLines(lines []*line) map[string]record.RegisterRow {
 	byID, byName := map[string]record.RegisterRow{}, map[string][]record.RegisterRow{}
 	for _, row := range r.Stored {
-		name := row.Unit + "\n" + compared(row.Name.Value)
+		name := row.Unit + "\n" + comparisonKey(row.Name.Value)
 		byID[row.ID], byName[name] = row, append(byName[name], row)
 	}
 	for _, l := range lines {
@@ -49,21 +49,21 @@ func (r *reader) leaveStored(lines []*line) map[string]record.RegisterRow {
 			continue
 		}
 		if l.id != "" {
-			if old, there := byID[l.id]; there && len(r.changes(l, old)) == 0 {
-				l.Leave("台账里已有，内容相同")
+			if old, there := byID[l.id]; there && len(r.changedHeadings(l, old)) == 0 {
+				l.LeaveOut("台账里已有，内容相同")
 			}
 			continue
 		}
-		name := l.Unit + "\n" + compared(l.Values[r.Columns[0].Field])
+		name := l.Unit + "\n" + comparisonKey(l.Values[r.Columns[0].Field])
 		alike := byName[name]
 		if len(alike) == 0 {
 			continue
 		}
-		switch i := slices.IndexFunc(alike, func(old record.RegisterRow) bool { return len(r.changes(l, old)) == 0 }); {
+		switch i := slices.IndexFunc(alike, func(old record.RegisterRow) bool { return len(r.changedHeadings(l, old)) == 0 }); {
 		case i < 0:
 			r.table.Note(l.Sheet, l.Row.Number, "台账里已有“%s”，内容不同；这一行另记一条", table.Shorten(l.Text(0)))
 		case r.table.Has[r.layout.source] || r.askSame(l, "stored", "台账里已有的一条"): // an export has nothing but stored rows
-			l.Leave("台账里已有，内容相同")
+			l.LeaveOut("台账里已有，内容相同")
 			alike[i] = alike[0]
 			byName[name] = alike[1:]
 		}
@@ -82,7 +82,7 @@ func (r *reader) askSame(l *line, about, other string) bool {
 }
 
 // handleDuplicates leaves out repeated rows of the file, and rejects both of two rows with one key and different contents.
-func (r *reader) findRepeated(lines []*line) {
+func (r *reader) handleDuplicates(lines []*line) {
 	first := map[string]*line{}
 	key := slices.IndexFunc(r.layout.Columns[:len(r.fields())], func(c table.Column) bool { return c.Kind == table.Document })
 	if r.KeyField == "" {
@@ -94,24 +94,24 @@ func (r *reader) findRepeated(lines []*line) {
 		}
 		id := l.id
 		if id == "" {
-			id = r.contents(l) + l.private
+			id = r.contentKey(l) + l.private
 		}
 		switch earlier := first[id]; {
 		case earlier == nil:
 			first[id] = l
-		case r.contents(earlier) != r.contents(l):
+		case r.contentKey(earlier) != r.contentKey(l):
 			earlier.Reject(key, "和%s是同一条，内容却不同，请只留一行", l.At())
 			l.Reject(key, "和%s是同一条，内容却不同，请只留一行", earlier.At())
 		case l.id != "" || r.askSame(l, "file", earlier.At()):
-			l.Leave("和%s重复", earlier.At())
+			l.LeaveOut("和%s重复", earlier.At())
 		}
 	}
 }
 
-func (r *reader) contents(l *line) string {
+func (r *reader) contentKey(l *line) string {
 	parts := []string{l.Unit, l.State}
 	for _, c := range r.Columns {
-		parts = append(parts, compared(l.Values[c.Field]))
+		parts = append(parts, comparisonKey(l.Values[c.Field]))
 	}
 	return strings.Join(parts, "\n")
 }

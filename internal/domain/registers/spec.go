@@ -55,7 +55,7 @@ func Template(r Register) ([]byte, error) { return table.Template(r.layout().Spe
 
 func (r Register) isKey(field string) bool { return r.Key == procedure.KeyField && field == r.KeyField }
 
-func imports(c procedure.Column) bool {
+func isImported(c procedure.Column) bool {
 	return !c.Private && c.Type != procedure.FieldRows && c.Type != procedure.FieldFile
 }
 
@@ -71,28 +71,28 @@ func (r Register) layout() layout {
 	l := layout{state: -1, Spec: table.Spec{Name: "台账", Code: "register", Partial: true, Custom: true,
 		Limits: table.Limits{File: MaxBytes, Unpacked: 100 << 20, Rows: MaxRows, Columns: 200}}}
 	for i, c := range r.fields() {
-		if imports(c) || r.isKey(c.Field) {
-			l.add(r.column(c))
+		if isImported(c) || r.isKey(c.Field) {
+			l.add(r.tableColumn(c))
 		} else {
 			l.ignored = append(l.ignored, i)
-			l.add(ignored(c.Title, c.Type, c.Unit))
+			l.add(ignoredColumn(c.Title, c.Type, c.Unit))
 		}
 	}
-	r.subject(&l.Columns[0])
-	unit := table.Column{Head: l.free("记入单位"), Kind: table.Label, Extra: len(r.area()) < 2, Words: suggestions(r.area()),
+	r.completeSubject(&l.Columns[0])
+	unit := table.Column{Head: l.unusedHeading("记入单位"), Kind: table.Label, Extra: len(r.importableUnits()) < 2, Words: dropListNames(r.importableUnits()),
 		Note: "这一条属于哪个单位；不填就是" + r.Units[r.Unit].Name}
 	if !unit.Extra && !strings.Contains(l.Columns[0].Head, "单位") {
 		unit.Also = []string{"单位"}
 	}
 	l.unit = l.add(unit)
 	if states := r.states(); len(states) > 0 {
-		l.state = l.add(words(table.Column{Head: l.free("状态"), Required: len(r.States) > 1, Example: states[0]}, states))
+		l.state = l.add(wordColumn(table.Column{Head: l.unusedHeading("状态"), Required: len(r.States) > 1, Example: states[0]}, states))
 	}
-	l.add(ignored(l.free("最近记入"), procedure.FieldDate, ""))
-	l.source = l.add(ignored(l.free("来源办件"), procedure.FieldText, ""))
+	l.add(ignoredColumn(l.unusedHeading("最近记入"), procedure.FieldDate, ""))
+	l.source = l.add(ignoredColumn(l.unusedHeading("来源办件"), procedure.FieldText, ""))
 	for i, c := range r.Shape.Columns {
-		if i > 0 && l.free(c.Title) == c.Title { // of another procedure
-			l.ignored = append(l.ignored, l.add(ignored(c.Title, c.Type, c.Unit)))
+		if i > 0 && l.unusedHeading(c.Title) == c.Title { // of another procedure
+			l.ignored = append(l.ignored, l.add(ignoredColumn(c.Title, c.Type, c.Unit)))
 		}
 	}
 	return l
@@ -103,7 +103,7 @@ func (l *layout) add(c table.Column) int {
 	return len(l.Columns) - 1
 }
 
-func (l *layout) free(head string) string {
+func (l *layout) unusedHeading(head string) string {
 	if slices.ContainsFunc(l.Columns, func(c table.Column) bool { return c.Head == head }) {
 		return "台账" + head
 	}
@@ -116,13 +116,13 @@ func (r Register) states() []string {
 	return slices.Concat(r.States, others)
 }
 
-// subject completes the column that names a row.
-func (r Register) subject(c *table.Column) {
+// completeSubject completes the column that names a row.
+func (r Register) completeSubject(c *table.Column) {
 	c.Required, c.Also = true, []string{"名称"}
 	if r.Columns[0].NamesPerson() {
 		known := map[string]string{} // a name that the register has is not questioned again
 		for _, row := range r.Stored {
-			known[folded(text(row.Name))] = text(row.Name)
+			known[foldText(cellText(row.Name))] = cellText(row.Name)
 		}
 		c.Kind, c.Also, c.Means = table.Name, []string{"姓名", c.Head + "姓名"}, func(name string) string { return known[name] }
 	}
@@ -131,7 +131,7 @@ func (r Register) subject(c *table.Column) {
 	}
 }
 
-func ignored(head string, t procedure.FieldType, unit string) table.Column {
+func ignoredColumn(head string, t procedure.FieldType, unit string) table.Column {
 	c := table.Column{Head: head, Kind: table.Ignored, Extra: true, Units: []string{unit, "元"}}
 	if t == procedure.FieldID || documentTitle.MatchString(head) {
 		c.Also = documentHeads
@@ -139,7 +139,7 @@ func ignored(head string, t procedure.FieldType, unit string) table.Column {
 	return c
 }
 
-func (r Register) column(of procedure.Column) table.Column {
+func (r Register) tableColumn(of procedure.Column) table.Column {
 	f := r.Definition.Field(of.Field)
 	c := table.Column{Head: of.Title, Kind: table.Label, Max: maxCell, Note: f.Help}
 	titles := make([]string, len(f.Choices))
@@ -153,7 +153,7 @@ func (r Register) column(of procedure.Column) table.Column {
 			c.Note = "只用来认出同一条，号码不存入台账"
 		}
 	case of.Type == procedure.FieldChoice && len(titles) > 0:
-		return words(c, titles)
+		return wordColumn(c, titles)
 	case of.Type == procedure.FieldYes:
 		return table.YesNo(c, "", "")
 	case of.Type == procedure.FieldLong:
@@ -176,27 +176,27 @@ func (r Register) column(of procedure.Column) table.Column {
 	return c
 }
 
-// words completes a column that takes one of some words, in any width and case.
-func words(c table.Column, list []string) table.Column {
+// wordColumn completes a column that takes one of some words, in any width and case.
+func wordColumn(c table.Column, list []string) table.Column {
 	c.Kind, c.Words = table.Word, list
 	c.Means = func(text string) string { return wordOf(list, text) }
 	return c
 }
 
 func wordOf(list []string, text string) string {
-	if i := slices.IndexFunc(list, func(word string) bool { return folded(word) == folded(text) }); i >= 0 {
+	if i := slices.IndexFunc(list, func(word string) bool { return foldText(word) == foldText(text) }); i >= 0 {
 		return list[i]
 	}
 	return ""
 }
 
 // foldText normalizes width, case and spaces, as the table reader does before it calls table.Column.Means.
-func folded(text string) string {
+func foldText(text string) string {
 	return strings.ToUpper(strings.Join(strings.Fields(norm.NFKC.String(text)), ""))
 }
 
-// suggestions returns the names of units for a drop-down list, which holds at most 255 characters.
-func suggestions(units []record.Unit) (names []string) {
+// dropListNames returns the names of units for a drop-down list, which holds at most 255 characters.
+func dropListNames(units []record.Unit) (names []string) {
 	for _, u := range units {
 		names = append(names, u.Name)
 	}

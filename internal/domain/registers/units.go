@@ -15,8 +15,8 @@ func Covers(own, other record.Unit) bool {
 	return own.Code == other.Code || own.Level == procedure.Street && other.Level == procedure.Community && other.Parent == own.Code
 }
 
-// area returns the units for which the importer may bring rows, in the order of the tree.
-func (r Register) area() (units []record.Unit) {
+// importableUnits returns the units for which the importer may bring rows, in the order of the tree.
+func (r Register) importableUnits() (units []record.Unit) {
 	for _, u := range r.Units {
 		if Covers(r.Units[r.Unit], u) && inUse(u) {
 			units = append(units, u)
@@ -37,12 +37,12 @@ type directory struct {
 	named map[string][]record.Unit // by code, by name, and by the name without its ending
 }
 
-func shortName(name string) string { return "~" + unitEnding.ReplaceAllString(folded(name), "") }
+func shortName(name string) string { return "~" + unitEnding.ReplaceAllString(foldText(name), "") }
 
 func newDirectory(r Register) directory {
 	d := directory{own: r.Units[r.Unit], named: map[string][]record.Unit{}}
 	for _, u := range r.Units {
-		for _, key := range slices.Compact([]string{folded(u.Code), folded(u.Name), shortName(u.Name)}) {
+		for _, key := range slices.Compact([]string{foldText(u.Code), foldText(u.Name), shortName(u.Name)}) {
 			d.named[key] = append(d.named[key], u)
 		}
 	}
@@ -51,7 +51,7 @@ func newDirectory(r Register) directory {
 
 // find returns the unit of a level (empty: any) that a text names. Of namesakes it takes the one in use in the importer's area.
 func (d directory) find(text string, level procedure.Level) (u record.Unit, why string) {
-	for _, key := range []string{folded(text), shortName(text)} {
+	for _, key := range []string{foldText(text), shortName(text)} {
 		found := slices.DeleteFunc(slices.Clone(d.named[key]), func(u record.Unit) bool { return level != "" && u.Level != level })
 		for _, preferred := range []func(record.Unit) bool{inUse, func(u record.Unit) bool { return Covers(d.own, u) }} {
 			if slices.ContainsFunc(found, preferred) {

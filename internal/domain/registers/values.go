@@ -21,7 +21,7 @@ var (
 	decimal    = regexp.MustCompile(`^([0-9]{1,12}|[0-9]{1,3}(?:,[0-9]{3}){1,3})(?:\.([0-9]+))?$`)
 )
 
-func text(c record.RegisterCell) string {
+func cellText(c record.RegisterCell) string {
 	return procedure.Column{Type: c.Type, Places: c.Places, Unit: c.Unit, Columns: c.Columns}.Text(c.Value)
 }
 
@@ -30,14 +30,14 @@ func encode(value any) json.RawMessage {
 	return raw
 }
 
-// value converts a cell into the value of a field, and returns the text that shows how it was understood. why is the error, in Chinese.
-func (r *reader) value(f *flow.Field, cell table.Cell) (value any, shown, why string) {
+// parseValue converts a cell into the value of a field, and returns the text that shows how it was understood. why is the error, in Chinese.
+func (r *reader) parseValue(f *flow.Field, cell table.Cell) (value any, shown, why string) {
 	switch f.Type {
 	case procedure.FieldMoney:
 		fen, why := cell.Fen()
 		return fen, rules.Yuan(fen), why
 	case procedure.FieldNumber:
-		n, why := number(f, cell)
+		n, why := parseNumber(f, cell)
 		return n, procedure.NumberText(n, f.Places, ""), why
 	case procedure.FieldDate:
 		day, why := cell.Day()
@@ -48,14 +48,14 @@ func (r *reader) value(f *flow.Field, cell table.Cell) (value any, shown, why st
 		card, why := identity.ParseCard(cell.Text)
 		return card.Number, card.Number, why
 	case procedure.FieldChoices:
-		titles, why := choices(f, cell.Text)
+		titles, why := parseChoices(f, cell.Text)
 		return titles, strings.Join(titles, "、"), why
 	case procedure.FieldUnit:
 		u, why := r.directory.find(cell.Text, f.Level)
 		return u.Code, u.Name, why
 	case procedure.FieldUnits:
 		var codes, names []string
-		for _, name := range parts(cell.Text) {
+		for _, name := range splitEntries(cell.Text) {
 			u, why := r.directory.find(name, f.Level)
 			if why != "" {
 				return nil, "", why
@@ -69,13 +69,13 @@ func (r *reader) value(f *flow.Field, cell table.Cell) (value any, shown, why st
 	return cell.Text, cell.Text, ""
 }
 
-func parts(text string) []string {
+func splitEntries(text string) []string {
 	return slices.DeleteFunc(separators.Split(text, -1), func(part string) bool { return part == "" })
 }
 
 // parseNumber parses a decimal as an integer in units of the field's last place: 1.5 with two places is 150.
-func number(f *flow.Field, cell table.Cell) (n int64, why string) {
-	text := strings.TrimSuffix(folded(cell.Text), folded(f.Unit))
+func parseNumber(f *flow.Field, cell table.Cell) (n int64, why string) {
+	text := strings.TrimSuffix(foldText(cell.Text), foldText(f.Unit))
 	m := decimal.FindStringSubmatch(text)
 	if m == nil {
 		return 0, strings.TrimSuffix("不是数字，单位须是"+f.Unit, "，单位须是")
@@ -94,13 +94,13 @@ func number(f *flow.Field, cell table.Cell) (n int64, why string) {
 	return n, ""
 }
 
-// choices reads several choices. A title may itself contain a separator, so the longest run of parts that is one is taken.
-func choices(f *flow.Field, text string) (chosen []string, why string) {
-	for rest := parts(text); len(rest) > 0; {
+// parseChoices reads several choices. A title may itself contain a separator, so the longest run of parts that is one is taken.
+func parseChoices(f *flow.Field, text string) (chosen []string, why string) {
+	for rest := splitEntries(text); len(rest) > 0; {
 		title, length := "", 0
 		for _, c := range f.Choices {
-			own := parts(c.Title)
-			if len(own) > length && len(own) <= len(rest) && folded(strings.Join(own, ",")) == folded(strings.Join(rest[:len(own)], ",")) {
+			own := splitEntries(c.Title)
+			if len(own) > length && len(own) <= len(rest) && foldText(strings.Join(own, ",")) == foldText(strings.Join(rest[:len(own)], ",")) {
 				title, length = c.Title, len(own)
 			}
 		}
@@ -116,9 +116,9 @@ func choices(f *flow.Field, text string) (chosen []string, why string) {
 }
 
 // pickPhone returns the first number of a cell that the form accepts, or "". A bad number gets a note and rejects no row.
-func (r *reader) phone(row *table.Row, column int, f *flow.Field) string {
+func (r *reader) pickPhone(row *table.Row, column int, f *flow.Field) string {
 	whole := row.Text(column)
-	candidates := slices.Concat([]string{whole}, parts(strings.ReplaceAll(whole, "/", ",")), strings.Fields(whole))
+	candidates := slices.Concat([]string{whole}, splitEntries(strings.ReplaceAll(whole, "/", ",")), strings.Fields(whole))
 	if len(strings.Fields(whole)) > 1 && len(strings.Fields(whole)[0]) >= 7 { // two numbers, which the form would take for a long one
 		candidates = candidates[1:]
 		candidates = slices.DeleteFunc(candidates, func(c string) bool { return c == whole })

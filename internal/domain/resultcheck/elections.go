@@ -7,8 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// seats checks that an election has not filled more seats than there are.
-func (c *checker) seats() {
+// checkSeats checks that an election has not filled more seats than there are.
+func (c *checker) checkSeats() {
 	last := c.entries[len(c.entries)-1]
 	m := last.Outcome.Mandates
 	if m == nil {
@@ -41,8 +41,8 @@ type ballotResult struct {
 }
 
 // writeInNames returns the names on the count sheet that are not on the list of candidates.
-func (b ballotResult) writtenIn(f electionForm) (all []string) {
-	listed := names{}
+func (b ballotResult) writeInNames(f electionForm) (all []string) {
+	listed := nameSet{}
 	for _, p := range f.People {
 		listed.add(p.Name)
 	}
@@ -57,32 +57,32 @@ func (b ballotResult) writtenIn(f electionForm) (all []string) {
 }
 
 // nameSet is a set of people's names, compared by identity.FoldName.
-type names map[string]bool
+type nameSet map[string]bool
 
-func (n names) add(all ...string) {
+func (n nameSet) add(all ...string) {
 	for _, name := range all {
 		n[identity.FoldName(name)] = true
 	}
 }
 
-func (n names) has(name string) bool { return n[identity.FoldName(name)] }
+func (n nameSet) has(name string) bool { return n[identity.FoldName(name)] }
 
 // checkElected reports members of the filed committee who were neither vetted nor written in, or whose election is void.
-func (c *checker) election() {
-	eligible, voided, ballot := names{}, names{}, 0
+func (c *checker) checkElected() {
+	eligible, voided, ballot := nameSet{}, nameSet{}, 0
 	var last ballotResult
 	for _, e := range c.entries {
 		switch {
-		case e.answers("vetting", procedure.Agree), e.answers("revetting", procedure.Agree):
-			for _, p := range form[electionForm](c, e).People {
+		case e.isAnswer("vetting", procedure.Agree), e.isAnswer("revetting", procedure.Agree):
+			for _, p := range formAt[electionForm](c, e).People {
 				eligible.add(p.Name)
 			}
 		case e.Type == procedure.TaskAnswered && e.Stage == "bar":
-			voided.add(form[electionForm](c, e).Barred...)
+			voided.add(formAt[electionForm](c, e).Barred...)
 		case e.Type == procedure.BallotCounted:
 			last = ballotResult{}
 			c.decode(e.Event, e.Fields, &last)
-			eligible.add(last.writtenIn(form[electionForm](c, e))...) // they can stand in a second ballot by their votes
+			eligible.add(last.writeInNames(formAt[electionForm](c, e))...) // they can stand in a second ballot by their votes
 			for _, o := range last.Result.Offices {
 				eligible.add(o.WriteIns...)
 				for _, name := range o.Elected {
@@ -92,7 +92,7 @@ func (c *checker) election() {
 				}
 			}
 			ballot = e.Ballot
-		case e.answers("review", procedure.Agree):
+		case e.isAnswer("review", procedure.Agree):
 			for _, s := range last.Result.Seated {
 				switch {
 				case s.Sitting:
@@ -119,16 +119,16 @@ type partyForm struct {
 }
 
 // checkPartyLeaders reports a secretary or deputy without a majority of those due, if the street has ruled that this counts.
-func (c *checker) secretary() {
+func (c *checker) checkPartyLeaders() {
 	strict := false
 	for _, e := range c.entries {
 		if e.Type == procedure.TaskAnswered && e.Stage == "base" {
 			strict = e.Answer == procedure.Object
 		}
-		if !strict || !e.answers("approval", procedure.Agree) {
+		if !strict || !e.isAnswer("approval", procedure.Agree) {
 			continue
 		}
-		f := form[partyForm](c, e)
+		f := formAt[partyForm](c, e)
 		for _, name := range append([]string{f.Secretary}, f.Deputies...) {
 			if !c.hadMajority(name) {
 				c.report("party.leader", e, "%s得票没有过应到会人数的半数，街道认定没有当选，却被批准为书记或者副书记", name)
@@ -143,7 +143,7 @@ func (c *checker) hadMajority(name string) bool {
 		if e.Type != procedure.TaskAnswered {
 			return false
 		}
-		f := form[partyForm](c, e)
+		f := formAt[partyForm](c, e)
 		return slices.ContainsFunc(slices.Concat(f.Votes, f.Again, f.More), func(v partyVote) bool { return identity.SameName(v.Name, name) && 2*v.For > f.Due })
 	})
 }

@@ -117,15 +117,15 @@ func (c *checker) listAnswers() []answer {
 				continue
 			}
 			given := entry{Event: e, Task: data.Task, Stage: data.Stage, Title: data.Title}
-			answers = append(answers, answer{entry: given, option: task.Options[i], settles: settles(task, tasks, open)})
+			answers = append(answers, answer{entry: given, option: task.Options[i], settles: settlesStage(task, tasks, open)})
 		default:
 		}
 	}
 	return answers
 }
 
-// settles reports whether the answer to a task leaves nobody in its stage to wait for.
-func settles(answered procedure.Opened, tasks map[string]procedure.Opened, open map[string]bool) bool {
+// settlesStage reports whether the answer to a task leaves nobody in its stage to wait for.
+func settlesStage(answered procedure.Opened, tasks map[string]procedure.Opened, open map[string]bool) bool {
 	for id := range open {
 		other := tasks[id]
 		if other.Stage == answered.Stage && (answered.Sign != procedure.Any || other.Added != "") {

@@ -34,14 +34,14 @@ var minValid = map[string]struct {
 }
 
 // checkPurchase checks the award in force, and that no timely challenge was unregistered at the signing.
-func (c *checker) purchase() {
+func (c *checker) checkPurchase() {
 	var award *entry
 	var round, awardRound int
 	var challengeEnds time.Time
 	registered := map[string]bool{}
 	for _, e := range c.entries {
 		switch {
-		case e.answers("start", procedure.Publish):
+		case e.isAnswer("start", procedure.Publish):
 			round++
 		case e.Type == procedure.NoticePosted && strings.HasPrefix(e.What, "result-"):
 			award, awardRound, challengeEnds = &e, round, time.Time{}
@@ -51,7 +51,7 @@ func (c *checker) purchase() {
 			c.decode(e.Event, e.Until, &challengeEnds)
 		case e.Type == procedure.ChildOpened:
 			registered[e.Child] = true
-		case e.answers("signed", procedure.Submit) && award != nil:
+		case e.isAnswer("signed", procedure.Submit) && award != nil:
 			for _, l := range c.Challenges {
 				if !registered[l.Case] && !l.At.Before(award.At) && l.At.Before(challengeEnds) {
 					c.report("purchase.challenge", e, "%s在质疑期内提出的质疑还没有登记、答复，就签订了合同（政府采购质疑和投诉办法第十三条）", l.By)
@@ -60,12 +60,12 @@ func (c *checker) purchase() {
 		}
 	}
 	if award != nil {
-		c.award(*award, awardRound)
+		c.checkAward(*award, awardRound)
 	}
 }
 
-func (c *checker) award(notice entry, round int) {
-	f := form[purchaseForm](c, notice)
+func (c *checker) checkAward(notice entry, round int) {
+	f := formAt[purchaseForm](c, notice)
 	valid := slices.DeleteFunc(slices.Clone(f.Offers), func(o bid) bool { return o.Void })
 	winners := c.findWinners(notice, f.Offers)
 	if len(winners) > 0 && !slices.ContainsFunc(winners, func(o bid) bool { return !o.Void }) {
@@ -91,7 +91,7 @@ func (c *checker) findWinners(notice entry, offers []bid) []bid {
 	c.decode(notice.Event, notice.Fields, &recorded)
 	return slices.DeleteFunc(slices.Clone(offers), func(o bid) bool {
 		if recorded.Facts == nil {
-			return !formerlyNames(notice, o)
+			return !formerNoticeNames(notice, o)
 		}
 		w := recorded.Facts.Winner
 		return o.Price != w.Price || !identity.Firm{Name: o.Name, Code: o.Code}.Same(identity.Firm{Name: w.Name, Code: w.Code})

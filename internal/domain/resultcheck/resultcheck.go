@@ -51,7 +51,7 @@ type entry struct {
 	Child           string `json:"case"`
 }
 
-func (e entry) answers(stage string, answer procedure.Answer) bool {
+func (e entry) isAnswer(stage string, answer procedure.Answer) bool {
 	return e.Type == procedure.TaskAnswered && e.Stage == stage && e.Answer == answer
 }
 
@@ -77,7 +77,7 @@ func (c *checker) decode(e procedure.Event, raw json.RawMessage, into any) {
 }
 
 // formAt decodes the form of the last answer that carried one, up to and including an event.
-func form[T any](c *checker, upTo entry) (f T) {
+func formAt[T any](c *checker, upTo entry) (f T) {
 	for i := len(c.entries) - 1; i >= 0; i-- {
 		if e := c.entries[i]; e.Seq <= upTo.Seq && e.Type == procedure.TaskAnswered && len(e.Fields) > 0 {
 			c.decode(e.Event, e.Fields, &f)
@@ -102,23 +102,23 @@ func Check(kase Case) ([]Finding, error) {
 	if len(c.entries) == 0 || c.err != nil {
 		return nil, c.err
 	}
-	c.selfApproval()
+	c.checkSelfApproval()
 	c.checkEnding()
 	switch c.entries[0].Filing.Kind {
 	case "election", "by-election":
-		c.seats()
-		c.election()
+		c.checkSeats()
+		c.checkElected()
 	case "party":
-		c.seats()
-		c.secretary()
+		c.checkSeats()
+		c.checkPartyLeaders()
 	case "purchase":
-		c.purchase()
+		c.checkPurchase()
 	}
 	return c.findings, c.err
 }
 
 // checkSelfApproval reports applicants who decided on their own application, in person or through a deputy.
-func (c *checker) selfApproval() {
+func (c *checker) checkSelfApproval() {
 	applicant := c.entries[0].Actor
 	for _, e := range c.entries {
 		own := applicant.User != "" && (e.Actor.User == applicant.User || e.Actor.For == applicant.User)

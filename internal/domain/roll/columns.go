@@ -20,7 +20,7 @@ var (
 	Room  = table.Column{Head: "房号", Max: 60, Example: "101",
 		Also: []string{"房间号", "室号", "房屋号", "房间", "房间号码", "房间编号", "房号室号", "户室号", "户室", "室", "门牌号", "门牌", "门牌号码"}}
 	// Address has building, stair and room in one text, as registers and property companies write them.
-	Address = table.Column{Head: "房屋坐落", Max: 120, Extra: true, Fallback: true, Detect: wholeAddress,
+	Address = table.Column{Head: "房屋坐落", Max: 120, Extra: true, Fallback: true, Detect: isWholeAddress,
 		Also: []string{"坐落", "地址", "房屋地址", "不动产坐落", "房屋坐落地址", "坐落地址", "房屋坐落位置", "坐落位置", "房屋位置", "房产坐落", "房产地址", "物业地址", "物业坐落",
 			"详细地址", "具体地址", "住址", "家庭住址", "家庭地址", "居住地址", "现住址", "现居住地址", "门牌地址", "楼栋房号", "楼栋门牌号", "楼房号"}}
 
@@ -39,7 +39,7 @@ type Adulthood struct{ First, Last calendar.Date }
 
 // AdulthoodOf returns the day on which the holder of an identity number turns 18, or zero if the birth date is masked.
 func AdulthoodOf(n identity.Number) Adulthood {
-	day, _ := n.Of18()
+	day, _ := n.EighteenthBirthday()
 	return Adulthood{day, day}
 }
 

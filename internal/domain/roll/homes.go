@@ -52,7 +52,7 @@ func (h Homes) Compare() {
 		}
 		switch {
 		case first != nil:
-			h.reject(d, first)
+			h.rejectDuplicate(d, first)
 			continue
 		case known:
 			floors[floorKey{at, floor}] = d
@@ -68,8 +68,8 @@ func (h Homes) Compare() {
 	h.compareShorter(homes)
 }
 
-// reject rejects d as the same home as other, or other if d is stored.
-func (h Homes) reject(d, other *Home) {
+// rejectDuplicate rejects d as the same home as other, or other if d is stored.
+func (h Homes) rejectDuplicate(d, other *Home) {
 	if d.Row.IsStored() {
 		d, other = other, d
 	}
@@ -173,7 +173,7 @@ func (h Homes) compareStairs() {
 			Text: fmt.Sprintf("%s的 %s 没有写单元，同一幢里别的行写了单元，房号也是“%s”。是同一处吗？", d.Row.At(), table.Shorten(d.Code), table.Shorten(d.Room)),
 		})
 		if other := others[answer]; other != nil {
-			h.reject(d, other)
+			h.rejectDuplicate(d, other)
 		}
 	}
 }
@@ -195,7 +195,7 @@ func (h Homes) compareShorter(homes map[homeKey]*Home) {
 				Choices: []table.Choice{{Value: yes, Label: "同一处"}, {Value: no, Label: "两处"}},
 			})
 			if answer == yes {
-				h.reject(d, other)
+				h.rejectDuplicate(d, other)
 				names[d.Building] = other.Building
 				break
 			}

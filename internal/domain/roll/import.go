@@ -9,15 +9,15 @@ import (
 	"gongzhi/procedure"
 )
 
-// Reported cuts a list of an import report to table.MaxReported entries.
-func Reported[T any](list []T) []T { return list[:min(len(list), table.MaxReported)] }
+// TruncateList cuts a list of an import report to table.MaxReported entries.
+func TruncateList[T any](list []T) []T { return list[:min(len(list), table.MaxReported)] }
 
 // TableAnswers stores what each unit has answered about the headings of its spreadsheets.
 type TableAnswers interface {
 	// TableAnswers returns a unit's stored answers by question ID.
 	TableAnswers(ctx context.Context, unit string) (map[string]string, error)
-	// KeepTableAnswers adds answers to those stored.
-	KeepTableAnswers(ctx context.Context, unit string, answers map[string]string, by string, at time.Time) error
+	// SaveTableAnswers adds answers to those stored.
+	SaveTableAnswers(ctx context.Context, unit string, answers map[string]string, by string, at time.Time) error
 }
 
 // Answers returns a unit's stored answers, overridden by those given with this upload. A question about the same headings is thus asked
@@ -59,7 +59,7 @@ func (i Import) Reason(given string, current int) (string, error) {
 
 // CheckReport refuses a file with unanswered questions, or with bad rows that the user has not chosen to skip.
 func (i Import) CheckReport(questions []table.Question, badRows int, skipBad bool) error {
-	switch open := table.Open(questions); {
+	switch open := table.CountUnanswered(questions); {
 	case open > 0:
 		return procedure.Errorf(procedure.Invalid, i.Unanswered, "核对报告里还有 %d 个问题没有回答，没有导入。请先回答。", open)
 	case badRows > 0 && !skipBad:

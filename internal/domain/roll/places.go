@@ -25,7 +25,7 @@ func (p Places) Of(row *table.Row) identity.Place {
 
 // isWholeAddress reports whether a text under another heading is a complete address. Bare numbers, such as 1-1-101, count only in
 // the room column: elsewhere they are codes.
-func wholeAddress(head, text string) bool {
+func isWholeAddress(head, text string) bool {
 	a := identity.ReadAddresses([]string{text})[0]
 	return a.Room != "" && (head == "房号" || strings.ContainsFunc(text, func(r rune) bool { return unicode.Is(unicode.Han, r) }))
 }
@@ -47,12 +47,12 @@ func (p Places) Read(t *table.Table) {
 		}
 	}
 	for i, a := range identity.ReadAddresses(texts) {
-		p.split(t, t.Rows[i], texts[i], a)
+		p.splitAddress(t, t.Rows[i], texts[i], a)
 	}
 	p.prefixEstates(t)
 }
 
-func (p Places) split(t *table.Table, row *table.Row, text string, a identity.Address) {
+func (p Places) splitAddress(t *table.Table, row *table.Row, text string, a identity.Address) {
 	from := row.Cells[p.Address]
 	switch {
 	case text == "":
@@ -118,7 +118,7 @@ func (p Places) prefixEstates(t *table.Table) {
 			parts = slices.DeleteFunc(parts, func(part string) bool { return strings.Contains(building.Text, part) })
 			building.Text = strings.Join(parts, "") + building.Text
 		}
-		if !row.Faulty(p.Estate) && !row.Faulty(p.Address) {
+		if !row.IsCellRejected(p.Estate) && !row.IsCellRejected(p.Address) {
 			row.Cells[p.Estate] = table.Cell{}
 		}
 	}

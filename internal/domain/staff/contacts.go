@@ -21,7 +21,7 @@ type mention struct {
 	row   *table.Row
 }
 
-type cellOf struct {
+type personColumn struct {
 	login  string
 	column int
 }
@@ -30,11 +30,11 @@ func hasContact(row *table.Row) bool {
 	return row.Text(personPhone)+row.Text(personMail)+row.Text(personWorkplace) != ""
 }
 
-// contact adds what a row changes in a person's contact. An empty cell changes nothing. A phone number or mail address that cannot be read is
+// readContact adds what a row changes in a person's contact. An empty cell changes nothing. A phone number or mail address that cannot be read is
 // skipped with a note; a workplace account signs in, so any doubt about it rejects the row.
-func (r *reader) contact(row *table.Row, u record.User) {
+func (r *reader) readContact(row *table.Row, u record.User) {
 	old, change := r.known.Contacts[u.ID], r.Contacts[u.ID]
-	phone := r.agreed(row, u, personPhone, r.phone(row))
+	phone := r.checkConsistent(row, u, personPhone, r.readPhone(row))
 	if phone != old.Phone {
 		change.Phone = cmp.Or(change.Phone, phone)
 	}
@@ -43,10 +43,10 @@ func (r *reader) contact(row *table.Row, u record.User) {
 	} else if phone != "" && first.ID != u.ID {
 		r.table.Note(row.Sheet, row.Number, "%s和%s写的是同一个手机号，两人的提醒都会发给它，请核对", u.Name, first.Name)
 	}
-	if mail := r.agreed(row, u, personMail, r.mail(row)); mail != old.Mail {
+	if mail := r.checkConsistent(row, u, personMail, r.readMail(row)); mail != old.Mail {
 		change.Mail = cmp.Or(change.Mail, mail)
 	}
-	if account := r.agreed(row, u, personWorkplace, r.workplace(row, u)); !strings.EqualFold(account, old.Workplace) {
+	if account := r.checkConsistent(row, u, personWorkplace, r.readWorkplace(row, u)); !strings.EqualFold(account, old.Workplace) {
 		change.Workplace = cmp.Or(change.Workplace, account)
 	}
 	if change == (record.Contact{}) {
@@ -64,13 +64,13 @@ func (r *reader) contact(row *table.Row, u record.User) {
 	r.Contacts[u.ID] = change
 }
 
-// agreed returns the value of a cell, and rejects it if an earlier row gives the same person another.
-func (r *reader) agreed(row *table.Row, u record.User, column int, value string) string {
-	first, seen := r.mentions[cellOf{u.ID, column}]
+// checkConsistent returns the value of a cell, and rejects it if an earlier row gives the same person another.
+func (r *reader) checkConsistent(row *table.Row, u record.User, column int, value string) string {
+	first, seen := r.mentions[personColumn{u.ID, column}]
 	switch {
 	case value == "":
 	case !seen:
-		r.mentions[cellOf{u.ID, column}] = mention{value, row}
+		r.mentions[personColumn{u.ID, column}] = mention{value, row}
 	case !strings.EqualFold(first.value, value):
 		row.Reject(column, "和%s给%s写的不一样，一个人写一个", first.row.At(), u.Name)
 	default:
@@ -79,7 +79,7 @@ func (r *reader) agreed(row *table.Row, u record.User, column int, value string)
 	return value
 }
 
-func (r *reader) phone(row *table.Row) string {
+func (r *reader) readPhone(row *table.Row) string {
 	text := row.Text(personPhone)
 	numbers := record.Mobiles(text)
 	switch {
@@ -94,14 +94,14 @@ func (r *reader) phone(row *table.Row) string {
 	return numbers[0]
 }
 
-func (r *reader) mail(row *table.Row) string {
+func (r *reader) readMail(row *table.Row) string {
 	text := row.Text(personMail)
-	if address, ok := record.ReadMail(text); ok || text == "" {
+	if address, ok := record.ParseMail(text); ok || text == "" {
 		return address
 	}
 	parts := strings.FieldsFunc(text, func(c rune) bool { return strings.ContainsRune(";,；，、/ ", c) })
 	if len(parts) > 1 && strings.Count(text, "@") == len(parts) {
-		if address, ok := record.ReadMail(parts[0]); ok {
+		if address, ok := record.ParseMail(parts[0]); ok {
 			r.table.Note(row.Sheet, row.Number, "写了 %d 个邮箱，邮件发给第一个 %s", len(parts), address)
 			return address
 		}
@@ -110,8 +110,8 @@ func (r *reader) mail(row *table.Row) string {
 	return ""
 }
 
-func (r *reader) workplace(row *table.Row, u record.User) string {
-	account, ok := record.ReadWorkplace(row.Text(personWorkplace))
+func (r *reader) readWorkplace(row *table.Row, u record.User) string {
+	account, ok := record.ParseWorkplace(row.Text(personWorkplace))
 	other := r.workplaces[strings.ToLower(account)]
 	switch {
 	case account == "":

@@ -13,9 +13,9 @@ import (
 
 const maxTitle = 20
 
-// builtIn returns the built-in role that a title names. The usual names of the three separated officers count as theirs.
-func builtIn(title string) (procedure.Role, bool) {
-	for _, role := range procedure.Duties() {
+// findBuiltInRole returns the built-in role that a title names. The usual names of the three separated officers count as theirs.
+func findBuiltInRole(title string) (procedure.Role, bool) {
+	for _, role := range procedure.GrantableRoles() {
 		if identity.SameName(role.Title(), title) {
 			return role, true
 		}
@@ -27,7 +27,7 @@ func builtIn(title string) (procedure.Role, bool) {
 // CustomDuties returns the duties that a custom post may carry: all but the separated ones (三员分立), whose appointments need a second
 // person.
 func CustomDuties() []procedure.Role {
-	return slices.DeleteFunc(procedure.Duties(), func(r procedure.Role) bool { return slices.Contains(procedure.Separated(), r) })
+	return slices.DeleteFunc(procedure.GrantableRoles(), func(r procedure.Role) bool { return slices.Contains(procedure.SeparatedRoles(), r) })
 }
 
 // CheckCustomPost validates the title and duties of a custom post, and returns it with both normalized.
@@ -36,14 +36,14 @@ func CheckCustomPost(c record.CustomPost) (record.CustomPost, *procedure.Error) 
 	if !strings.ContainsFunc(c.Title, unicode.IsLetter) || utf8.RuneCountInString(c.Title) > maxTitle || len(identity.Parts(c.Title)) != 1 {
 		return c, procedure.Errorf(procedure.Invalid, "custom_post.title", "请写一个岗位的名称，至多 %d 个字，不要用顿号、逗号隔开几个。", maxTitle)
 	}
-	if role, taken := builtIn(c.Title); taken {
+	if role, taken := findBuiltInRole(c.Title); taken {
 		return c, procedure.Errorf(procedure.Invalid, "custom_post.built_in", "「%s」是内置岗位「%s」的名称，可以直接任职。自设岗位请用别的名称。", c.Title, role.Title())
 	}
 	for _, role := range c.Duties {
 		switch {
-		case slices.Contains(procedure.Separated(), role):
+		case slices.Contains(procedure.SeparatedRoles(), role):
 			return c, procedure.Errorf(procedure.Invalid, "custom_post.separated", "%s不能作为自设岗位的职责：三员要分开担任，任命要复核。请在账号里单独任命。", role.Title())
-		case !slices.Contains(procedure.Duties(), role):
+		case !slices.Contains(procedure.GrantableRoles(), role):
 			return c, procedure.Errorf(procedure.Invalid, "custom_post.duty", "没有「%.40s」这项职责。", role)
 		}
 	}

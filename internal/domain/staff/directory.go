@@ -44,21 +44,21 @@ type DirectoryNote struct {
 
 type entry struct {
 	Listed
-	departments [][]string // the main one first
-	units       []record.Unit
-	unit        record.Unit
-	login       string
-	isNew       bool
-	check, left string
+	departments            [][]string // the main one first
+	units                  []record.Unit
+	unit                   record.Unit
+	login                  string
+	isNew                  bool
+	assumption, whyLeftOut string
 }
 
 type directory struct {
-	known     Known
-	districts []string                 // the folded names of the governed ones
-	units     map[string][]record.Unit // governed and in use, by unitKey
-	users     map[string][]record.User // governed, by folded name
-	bound     map[string]string        // logins, by workplace account in lower case
-	newLogins map[string]bool
+	known          Known
+	districts      []string                 // the folded names of the governed ones
+	units          map[string][]record.Unit // governed and in use, by unitKey
+	users          map[string][]record.User // governed, by folded name
+	loginByAccount map[string]string        // logins, by workplace account in lower case
+	newLogins      map[string]bool
 }
 
 // maxDirectoryRows leaves room for the heading within the limit of a staff table.
@@ -68,8 +68,8 @@ const maxDirectoryRows = 2990
 func FromDirectory(listed []Listed, known Known) (DirectoryTable, error) {
 	d := newDirectory(known)
 	out := DirectoryTable{Left: []DirectoryNote{}, Check: []DirectoryNote{}}
-	people := merge(listed)
-	out.People, out.Missing = len(people), d.missing(people)
+	people := mergeByAccount(listed)
+	out.People, out.Missing = len(people), d.findMissingAccounts(people)
 	people = slices.DeleteFunc(people, func(e *entry) bool { return e.Closed })
 	out.Closed = out.People - len(people)
 	claims := map[string][]*entry{}
@@ -77,40 +77,40 @@ func FromDirectory(listed []Listed, known Known) (DirectoryTable, error) {
 		if e.Phone != "" {
 			out.Phones++
 		}
-		d.match(e)
-		if e.left == "" && !e.isNew && d.bound[strings.ToLower(e.Account)] == "" {
+		d.matchAccount(e)
+		if e.whyLeftOut == "" && !e.isNew && d.loginByAccount[strings.ToLower(e.Account)] == "" {
 			claims[e.login] = append(claims[e.login], e)
 		}
 	}
 	for login, rivals := range claims {
 		for _, e := range rivals {
 			if len(rivals) > 1 {
-				e.login, e.left = "", fmt.Sprintf("通讯录里有 %d 个人都像是账号 %s 的本人，请分清后再填", len(rivals), login)
+				e.login, e.whyLeftOut = "", fmt.Sprintf("通讯录里有 %d 个人都像是账号 %s 的本人，请分清后再填", len(rivals), login)
 			}
 		}
 	}
-	rows, err := d.importable(people)
+	rows, err := d.importableRows(people)
 	if err != nil {
 		return out, err
 	}
 	var rest []*entry
 	for _, e := range people {
-		if e.left != "" {
-			rest, out.Left = append(rest, e), append(out.Left, DirectoryNote{e.Name, e.Account, e.left})
-		} else if e.check != "" {
-			out.Check = append(out.Check, DirectoryNote{e.Name, e.Account, e.check})
+		if e.whyLeftOut != "" {
+			rest, out.Left = append(rest, e), append(out.Left, DirectoryNote{e.Name, e.Account, e.whyLeftOut})
+		} else if e.assumption != "" {
+			out.Check = append(out.Check, DirectoryNote{e.Name, e.Account, e.assumption})
 		}
 	}
 	out.Rows = len(rows)
-	if out.Table, err = d.workbook(rows, false); err != nil {
+	if out.Table, err = d.writeWorkbook(rows, false); err != nil {
 		return out, err
 	}
-	out.Rest, err = d.workbook(rest, true)
+	out.Rest, err = d.writeWorkbook(rest, true)
 	return out, err
 }
 
 func newDirectory(known Known) *directory {
-	d := &directory{known: known, units: map[string][]record.Unit{}, users: map[string][]record.User{}, bound: map[string]string{}, newLogins: map[string]bool{}}
+	d := &directory{known: known, units: map[string][]record.Unit{}, users: map[string][]record.User{}, loginByAccount: map[string]string{}, newLogins: map[string]bool{}}
 	for _, u := range known.Units {
 		if u.Level == procedure.District && strings.HasPrefix(u.Path, known.Area) {
 			d.districts = append(d.districts, identity.FoldName(u.Name))
@@ -129,7 +129,7 @@ func newDirectory(known Known) *directory {
 			d.users[identity.FoldName(u.Name)] = append(d.users[identity.FoldName(u.Name)], u)
 		}
 		if account := known.Contacts[login].Workplace; account != "" {
-			d.bound[strings.ToLower(account)] = login
+			d.loginByAccount[strings.ToLower(account)] = login
 		}
 	}
 	return d
@@ -151,7 +151,7 @@ func (d *directory) unitKey(name string) string {
 	return strings.TrimPrefix(name, "区")
 }
 
-func merge(listed []Listed) (people []*entry) {
+func mergeByAccount(listed []Listed) (people []*entry) {
 	byAccount := map[string]*entry{}
 	for _, l := range listed {
 		e := byAccount[strings.ToLower(l.Account)]
@@ -168,15 +168,15 @@ func merge(listed []Listed) (people []*entry) {
 	return people
 }
 
-// missing lists the governed accounts in use whose workplace account does not work any more.
-func (d *directory) missing(people []*entry) []DirectoryNote {
+// findMissingAccounts lists the governed accounts in use whose workplace account does not work any more.
+func (d *directory) findMissingAccounts(people []*entry) []DirectoryNote {
 	closed := map[string]bool{}
 	for _, e := range people {
 		closed[strings.ToLower(e.Account)] = e.Closed
 	}
 	notes := []DirectoryNote{}
-	for _, account := range slices.Sorted(maps.Keys(d.bound)) {
-		u := d.known.Users[d.bound[account]]
+	for _, account := range slices.Sorted(maps.Keys(d.loginByAccount)) {
+		u := d.known.Users[d.loginByAccount[account]]
 		isClosed, listed := closed[account]
 		why := "通讯录里没有"
 		if d.known.Own[u.ID] && !u.Disabled && (isClosed || !listed) {
@@ -217,7 +217,7 @@ func endsWith(name string, endings ...string) bool {
 }
 
 // matchAccount matches a person with an existing account or a new one. A workplace account signs in, so a name alone is no match.
-func (d *directory) match(e *entry) {
+func (d *directory) matchAccount(e *entry) {
 	for _, path := range e.departments {
 		if u, found := d.unitOf(path); found && !slices.ContainsFunc(e.units, func(known record.Unit) bool { return known.Code == u.Code }) {
 			e.units = append(e.units, u)
@@ -226,11 +226,11 @@ func (d *directory) match(e *entry) {
 	if len(e.units) > 0 {
 		e.unit = e.units[0]
 	}
-	if login := d.bound[strings.ToLower(e.Account)]; login != "" {
-		d.existing(e, d.known.Users[login])
+	if login := d.loginByAccount[strings.ToLower(e.Account)]; login != "" {
+		d.useExistingAccount(e, d.known.Users[login])
 		return
 	}
-	namesakes := slices.DeleteFunc(slices.Clone(d.users[identity.FoldName(e.Name)]), func(u record.User) bool { return !d.mayBe(e, u) })
+	namesakes := slices.DeleteFunc(slices.Clone(d.users[identity.FoldName(e.Name)]), func(u record.User) bool { return !d.mayBeSamePerson(e, u) })
 	how, same := "手机号", slices.DeleteFunc(slices.Clone(namesakes), func(u record.User) bool {
 		return !slices.Contains(record.Mobiles(e.Phone), d.known.Contacts[u.ID].Phone)
 	})
@@ -239,19 +239,19 @@ func (d *directory) match(e *entry) {
 	}
 	switch {
 	case len(same) == 1 && d.known.Contacts[same[0].ID].Workplace != "":
-		e.left = fmt.Sprintf("同名的账号 %s 已经填了 %s。是同一个人的，请在账号里改", same[0].ID, d.known.Contacts[same[0].ID].Workplace)
+		e.whyLeftOut = fmt.Sprintf("同名的账号 %s 已经填了 %s。是同一个人的，请在账号里改", same[0].ID, d.known.Contacts[same[0].ID].Workplace)
 	case len(same) == 1:
-		d.existing(e, same[0])
-		e.check = fmt.Sprintf("按姓名和%s认作已有的账号 %s，导入后可以用它登录", how, same[0].ID)
+		d.useExistingAccount(e, same[0])
+		e.assumption = fmt.Sprintf("按姓名和%s认作已有的账号 %s，导入后可以用它登录", how, same[0].ID)
 	case len(namesakes) > 0:
-		e.left = fmt.Sprintf("本系统有同名的账号 %s，看不出是不是同一个人", namesakes[0].ID)
+		e.whyLeftOut = fmt.Sprintf("本系统有同名的账号 %s，看不出是不是同一个人", namesakes[0].ID)
 	default:
-		d.newcomer(e)
+		d.planNewAccount(e)
 	}
 }
 
 // mayBeSamePerson reports whether a namesake may be this person. One in another unit with another workplace account is not.
-func (d *directory) mayBe(e *entry, u record.User) bool {
+func (d *directory) mayBeSamePerson(e *entry, u record.User) bool {
 	return d.known.Contacts[u.ID].Workplace == "" || e.worksWith(u)
 }
 
@@ -262,15 +262,15 @@ func (e *entry) worksWith(u record.User) bool {
 }
 
 // useExistingAccount fills the entry from the person's account. Its row names one of the account's units and no post.
-func (d *directory) existing(e *entry, u record.User) {
+func (d *directory) useExistingAccount(e *entry, u record.User) {
 	if !d.known.Own[u.ID] {
-		e.left = "已经填在一个不归您管的账号上"
+		e.whyLeftOut = "已经填在一个不归您管的账号上"
 		return
 	}
 	if !identity.SameName(e.Name, u.Name) {
-		e.check = "通讯录里叫" + e.Name + "，本系统的账号 " + u.ID + " 叫" + u.Name + "。换了人的，请改账号上填的"
+		e.assumption = "通讯录里叫" + e.Name + "，本系统的账号 " + u.ID + " 叫" + u.Name + "。换了人的，请改账号上填的"
 	} else if len(e.units) > 0 && len(u.Posts) > 0 && !e.worksWith(u) {
-		e.check = "通讯录里在" + e.unit.Name + "，本系统的岗位在" + u.Posts[0].UnitName + "。岗位不会改动，调动了的请另外办"
+		e.assumption = "通讯录里在" + e.unit.Name + "，本系统的岗位在" + u.Posts[0].UnitName + "。岗位不会改动，调动了的请另外办"
 	}
 	e.login, e.Name = u.ID, u.Name
 	for _, p := range u.Posts {
@@ -280,12 +280,12 @@ func (d *directory) existing(e *entry, u record.User) {
 		}
 	}
 	if e.unit.Code == "" {
-		e.left = "账号 " + u.ID + " 现在没有岗位"
+		e.whyLeftOut = "账号 " + u.ID + " 现在没有岗位"
 	}
 }
 
 // planNewAccount gives the entry an unused login, and leaves it out if it has no unit or no title.
-func (d *directory) newcomer(e *entry) {
+func (d *directory) planNewAccount(e *entry) {
 	e.isNew, e.login = true, strings.ToLower(e.Account)
 	if _, taken := d.known.Users[e.login]; taken || d.newLogins[e.login] || !loginPattern.MatchString(e.login) || strings.Trim(e.login, "0123456789.-") == "" {
 		sum := sha256.Sum256([]byte(e.login))
@@ -294,25 +294,25 @@ func (d *directory) newcomer(e *entry) {
 	d.newLogins[e.login] = true
 	switch {
 	case len(e.units) == 0:
-		e.left = "部门“" + strings.Join(e.departments[0], "/") + "”对不上您管的单位"
+		e.whyLeftOut = "部门“" + strings.Join(e.departments[0], "/") + "”对不上您管的单位"
 	case strings.TrimSpace(e.Title) == "":
-		e.left = "通讯录里没有写职务，不知道是什么岗位"
+		e.whyLeftOut = "通讯录里没有写职务，不知道是什么岗位"
 	case len(e.units) > 1:
-		e.check = "在 " + fmt.Sprint(len(e.units)) + " 个单位里，只在" + e.unit.Name + "给了岗位"
+		e.assumption = "在 " + fmt.Sprint(len(e.units)) + " 个单位里，只在" + e.unit.Name + "给了岗位"
 	}
 }
 
-// importable returns the rows of the table. One bad row would stop the import, so those that it would reject are left out with its reason.
-func (d *directory) importable(people []*entry) ([]*entry, error) {
+// importableRows returns the rows of the table. One bad row would stop the import, so those that it would reject are left out with its reason.
+func (d *directory) importableRows(people []*entry) ([]*entry, error) {
 	for {
-		rows := slices.DeleteFunc(slices.Clone(people), func(e *entry) bool { return e.left != "" })
+		rows := slices.DeleteFunc(slices.Clone(people), func(e *entry) bool { return e.whyLeftOut != "" })
 		if len(rows) > maxDirectoryRows {
 			for _, e := range rows[maxDirectoryRows:] {
-				e.left = "一张表放不下，请用没有列入的人的表再导入一次"
+				e.whyLeftOut = "一张表放不下，请用没有列入的人的表再导入一次"
 			}
 			rows = rows[:maxDirectoryRows]
 		}
-		content, err := d.workbook(rows, false)
+		content, err := d.writeWorkbook(rows, false)
 		if err != nil || len(rows) == 0 {
 			return nil, err
 		}
@@ -320,7 +320,7 @@ func (d *directory) importable(people []*entry) ([]*entry, error) {
 		rejected := false
 		for _, bad := range r.Bad {
 			if at := bad.Row - 2; at >= 0 && at < len(rows) { // the first row is the heading
-				rows[at].left, rejected = cmp.Or(rows[at].left, bad.Column+"："+bad.Why), true
+				rows[at].whyLeftOut, rejected = cmp.Or(rows[at].whyLeftOut, bad.Column+"："+bad.Why), true
 			}
 		}
 		if err != nil || !rejected {
@@ -329,8 +329,8 @@ func (d *directory) importable(people []*entry) ([]*entry, error) {
 	}
 }
 
-// workbook returns a staff table, or nil without rows.
-func (d *directory) workbook(rows []*entry, withReasons bool) ([]byte, error) {
+// writeWorkbook returns a staff table, or nil without rows.
+func (d *directory) writeWorkbook(rows []*entry, withReasons bool) ([]byte, error) {
 	if len(rows) == 0 {
 		return nil, nil
 	}
@@ -346,7 +346,7 @@ func (d *directory) workbook(rows []*entry, withReasons bool) ([]byte, error) {
 		if e.isNew {
 			title = e.Title
 		}
-		row := []any{unit, e.unit.Code, e.Name, e.login, title, e.Phone, e.Mail, e.Account, e.left}
+		row := []any{unit, e.unit.Code, e.Name, e.login, title, e.Phone, e.Mail, e.Account, e.whyLeftOut}
 		sheet.Rows = append(sheet.Rows, row[:len(sheet.Heads)])
 	}
 	return table.Workbook("人员表", []table.Sheet{sheet})

@@ -26,8 +26,8 @@ type Directory interface {
 	Users(context.Context, record.UserFilter) ([]record.User, error)
 }
 
-// Know loads the existing units and users for an administrator of an area.
-func Know(ctx context.Context, d Directory, area, today string) (Known, error) {
+// LoadKnown loads the existing units and users for an administrator of an area.
+func LoadKnown(ctx context.Context, d Directory, area, today string) (Known, error) {
 	k := Known{Units: map[string]record.Unit{}, Users: map[string]record.User{}, Own: map[string]bool{}, Area: area, Today: today}
 	units, err := d.Units(ctx)
 	if err != nil {

@@ -11,7 +11,7 @@ import (
 // askNamesake handles a row that gives only a name which several units have, below a row that has identified one of them. It asks once
 // for each such unit whether the rows below mean the same, and writes the answer into the row. It returns false while the question is open.
 func (r *reader) askNamesake(row *table.Row, above placedRow) bool {
-	namesakes := r.named(row.Cells[unitName])
+	namesakes := r.unitsNamed(row.Cells[unitName])
 	if len(namesakes) < 2 || row.Cells[unitCode].Text != "" || row.Cells[unitParent].Text != "" ||
 		!slices.ContainsFunc(namesakes, func(u record.Unit) bool { return u.Code == above.unit.Code }) {
 		return true

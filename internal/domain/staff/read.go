@@ -31,7 +31,7 @@ type reader struct {
 	byName   map[string][]record.Unit // those that are governed
 	meanings map[string]string        // the answers about unknown titles, by title
 
-	mentions   map[cellOf]mention
+	mentions   map[personColumn]mention
 	phones     map[string]record.User // the first to whom the table gives each
 	workplaces map[string]string      // logins, by workplace account in lower case
 	// onlyContacts means that the table has contacts and no post: a person whose number is not known yet is no mistake in it.
@@ -52,7 +52,7 @@ func Read(name string, content []byte, answers map[string]string, known Known) (
 		return Report{}, err
 	}
 	known.Units, known.Users, known.Own = maps.Clone(known.Units), maps.Clone(known.Users), maps.Clone(known.Own)
-	r := &reader{known: known, table: t, byName: map[string][]record.Unit{}, mentions: map[cellOf]mention{}, phones: map[string]record.User{},
+	r := &reader{known: known, table: t, byName: map[string][]record.Unit{}, mentions: map[personColumn]mention{}, phones: map[string]record.User{},
 		workplaces: map[string]string{}}
 	for login, c := range known.Contacts {
 		r.workplaces[strings.ToLower(c.Workplace)] = login
@@ -65,25 +65,25 @@ func Read(name string, content []byte, answers map[string]string, known Known) (
 		if len(placed) > 0 && !r.askNamesake(row, placed[len(placed)-1]) {
 			continue
 		}
-		if unit, found := r.unit(row); found {
+		if unit, found := r.findUnit(row); found {
 			placed = append(placed, placedRow{row, unit})
 		}
 	}
 	r.askTitles(placed)
 	for _, row := range placed {
-		r.person(row.Row, row.unit)
+		r.readPerson(row.Row, row.unit)
 	}
 	r.Summary = t.Summary()
 	return r.Report, nil
 }
 
 // codeText returns a cell as a code: full-width characters are folded, and a trailing .0 is removed.
-func code(c table.Cell) string { return width.Fold.String(c.Whole()) }
+func codeText(c table.Cell) string { return width.Fold.String(c.Whole()) }
 
 var loginPattern = regexp.MustCompile(`^[a-z0-9][a-z0-9._-]{1,63}$`)
 
-func (r *reader) person(row *table.Row, unit record.Unit) {
-	name, login, roles := row.Cells[personName].Text, strings.ToLower(code(row.Cells[personLogin])), identity.Parts(row.Cells[postRoles].Text)
+func (r *reader) readPerson(row *table.Row, unit record.Unit) {
+	name, login, roles := row.Cells[personName].Text, strings.ToLower(codeText(row.Cells[personLogin])), identity.Parts(row.Cells[postRoles].Text)
 	u, there := r.known.Users[login]
 	switch {
 	case name == "" && login == "" && len(roles) == 0:
@@ -104,19 +104,19 @@ func (r *reader) person(row *table.Row, unit record.Unit) {
 			u = record.User{ID: login, Name: name, PasswordGiven: true}
 			r.Users, r.known.Own[login] = append(r.Users, u), true
 		}
-		r.posts(row, unit, u, roles)
-		r.contact(row, u)
+		r.readPosts(row, unit, u, roles)
+		r.readContact(row, u)
 	}
 }
 
-func (r *reader) posts(row *table.Row, unit record.Unit, u record.User, titles []string) {
+func (r *reader) readPosts(row *table.Row, unit record.Unit, u record.User, titles []string) {
 	splitTerm(row)
-	from, to := cmp.Or(r.day(row, postFrom), r.known.Today), r.day(row, postTo)
+	from, to := cmp.Or(r.readTermDay(row, postFrom), r.known.Today), r.readTermDay(row, postTo)
 	if to != "" && to < max(from, r.known.Today) {
 		row.Reject(postTo, "早于任职日期，或者已经过去")
 	}
 	for _, title := range titles {
-		rows, why := r.appointment(title, unit, record.Post{User: u.ID, Unit: unit.Code, UnitName: unit.Name, From: from, To: to})
+		rows, why := r.postsForTitle(title, unit, record.Post{User: u.ID, Unit: unit.Code, UnitName: unit.Name, From: from, To: to})
 		switch {
 		case why != "":
 			row.Reject(postRoles, "%s", why)
@@ -125,13 +125,13 @@ func (r *reader) posts(row *table.Row, unit record.Unit, u record.User, titles [
 			return p.Unit == unit.Code && p.Role == rows[0].Role && p.Custom == rows[0].Custom && (p.To == "" || p.To >= max(from, r.known.Today))
 		}):
 			r.Same++
-		case slices.Contains(procedure.Separated(), rows[0].Role):
+		case slices.Contains(procedure.SeparatedRoles(), rows[0].Role):
 			row.Reject(postRoles, "%s要在账号里单独任命，由另一人复核", rows[0].RoleName)
 		default:
 			r.Posts, u.Posts = append(r.Posts, rows...), slices.Concat(u.Posts, rows)
 			r.Added++
 			for _, p := range rows {
-				if why := vacancy.Misplaced(p.Role, unit); why != "" {
+				if why := vacancy.WhyMisplaced(p.Role, unit); why != "" {
 					r.Misplaced = append(r.Misplaced, table.BadLine{Sheet: row.Sheet, Row: row.Number, Column: r.table.Head(postRoles), Value: table.Shorten(title), Why: why})
 				}
 			}
@@ -140,13 +140,13 @@ func (r *reader) posts(row *table.Row, unit record.Unit, u record.User, titles [
 	r.known.Users[u.ID] = u
 }
 
-// term has two days or months in one text: 2026.1-2027.12.
-var term = regexp.MustCompile(`^([0-9]{4}.*?)\s*(?:[-~—–至到]+\s*([0-9]{4}.*)|[-~—–]*至?今)$`)
+// termPattern has two days or months in one text: 2026.1-2027.12.
+var termPattern = regexp.MustCompile(`^([0-9]{4}.*?)\s*(?:[-~—–至到]+\s*([0-9]{4}.*)|[-~—–]*至?今)$`)
 
 // splitTerm puts the two ends of a term into their columns.
 func splitTerm(row *table.Row) {
 	text := row.Text(postTerm)
-	switch m := term.FindStringSubmatch(text); {
+	switch m := termPattern.FindStringSubmatch(text); {
 	case text == "" || text == "长期" || row.Text(postTo) != "":
 	case m == nil:
 		row.Reject(postTerm, "看不出起止，请写成 2026-09-01至2031-08-31")
@@ -155,8 +155,8 @@ func splitTerm(row *table.Row) {
 	}
 }
 
-// day reads the first or the last day of a term. A month stands for its first or its last day.
-func (r *reader) day(row *table.Row, column int) string {
+// readTermDay reads the first or the last day of a term. A month stands for its first or its last day.
+func (r *reader) readTermDay(row *table.Row, column int) string {
 	if text := row.Cells[column].Text; text == "" || column == postTo && (text == "长期" || text == "至今") {
 		return ""
 	}

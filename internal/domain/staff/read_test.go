@@ -104,7 +104,7 @@ func FuzzRead(f *testing.F) {
 			require.True(t, strings.HasPrefix(u.Path, known().Area))
 		}
 		for _, p := range r.Posts {
-			require.NotContains(t, procedure.Separated(), p.Role)
+			require.NotContains(t, procedure.SeparatedRoles(), p.Role)
 			require.True(t, p.Unit != "HC" && p.User != "far")
 		}
 		for _, b := range r.Bad {

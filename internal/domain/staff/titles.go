@@ -27,8 +27,8 @@ type unknownTitle struct {
 	units []record.Unit
 }
 
-// custom returns the custom post of a title that applies to a unit. The one defined nearest to the unit wins.
-func (r *reader) custom(title string, unit record.Unit) (found record.CustomPost, ok bool) {
+// findCustomPost returns the custom post of a title that applies to a unit. The one defined nearest to the unit wins.
+func (r *reader) findCustomPost(title string, unit record.Unit) (found record.CustomPost, ok bool) {
 	for _, c := range slices.Concat(r.known.Custom, r.Custom) {
 		if c.AppliesTo(unit) && identity.SameName(c.Title, title) && (!ok || len(r.known.Units[c.Owner].Path) > len(r.known.Units[found.Owner].Path)) {
 			found, ok = c, true
@@ -42,7 +42,7 @@ func (r *reader) askTitles(rows []placedRow) {
 	var unknown []*unknownTitle
 	for _, row := range rows {
 		for _, title := range identity.Parts(row.Cells[postRoles].Text) {
-			_, exists := r.custom(title, row.unit)
+			_, exists := r.findCustomPost(title, row.unit)
 			if _, invalid := CheckCustomPost(record.CustomPost{Title: title}); exists || invalid != nil {
 				continue
 			}
@@ -55,11 +55,11 @@ func (r *reader) askTitles(rows []placedRow) {
 	}
 	r.meanings = map[string]string{}
 	for _, u := range unknown {
-		r.meanings[identity.FoldName(u.title)], _ = r.table.Ask(r.question(*u))
+		r.meanings[identity.FoldName(u.title)], _ = r.table.Ask(r.titleQuestion(*u))
 	}
 }
 
-func (r *reader) question(u unknownTitle) table.Question {
+func (r *reader) titleQuestion(u unknownTitle) table.Question {
 	fits := func(role procedure.Role) bool {
 		return !slices.Contains(procedure.Roles(), role) || slices.ContainsFunc(u.units, func(unit record.Unit) bool {
 			return unit.Level == role.Level() || role.Level() == procedure.Department && (unit.Level == procedure.District || unit.District == unit.Code)
@@ -78,7 +78,7 @@ func (r *reader) question(u unknownTitle) table.Question {
 			choices = append(choices, table.Choice{Value: asCustom + c.Title, Label: "就是自设岗位「" + c.Title + "」"})
 		}
 	}
-	suggested := suggest(u.title, u.units[0].Level)
+	suggested := suggestAnswer(u.title, u.units[0].Level)
 	i := max(0, slices.IndexFunc(choices, func(c table.Choice) bool { return c.Value == suggested }))
 	first := choices[i]
 	text := fmt.Sprintf("没有「%s」这种岗位，表里至少 %d 行写了它（如%s）。它是什么岗位？建议：%s。", u.title, len(u.units), u.units[0].Name, first.Label)
@@ -95,9 +95,9 @@ func dutyLabel(role procedure.Role) string {
 	}[role], "承担「"+role.Title()+"」的职责")
 }
 
-// suggest returns the most likely answer for a title in a unit of a level. It suggests a duty that signs only for the usual other names of
+// suggestAnswer returns the most likely answer for a title in a unit of a level. It suggests a duty that signs only for the usual other names of
 // a built-in post.
-func suggest(title string, level procedure.Level) string {
+func suggestAnswer(title string, level procedure.Level) string {
 	has := func(words ...string) bool {
 		return slices.ContainsFunc(words, func(w string) bool { return strings.Contains(title, w) })
 	}
@@ -127,14 +127,14 @@ func suggest(title string, level procedure.Level) string {
 	return asNew
 }
 
-// appointment returns the rows that give the user of p the post of a title. It returns none while the question about the title is open,
+// postsForTitle returns the rows that give the user of p the post of a title. It returns none while the question about the title is open,
 // and why the title cannot be used if there is no such question.
-func (r *reader) appointment(title string, unit record.Unit, p record.Post) (rows []record.Post, why string) {
-	if role, ok := builtIn(title); ok {
+func (r *reader) postsForTitle(title string, unit record.Unit, p record.Post) (rows []record.Post, why string) {
+	if role, ok := findBuiltInRole(title); ok {
 		p.Role, p.RoleName = role, role.Title()
 		return []record.Post{p}, ""
 	}
-	if c, ok := r.custom(title, unit); ok {
+	if c, ok := r.findCustomPost(title, unit); ok {
 		return c.Appoint(p), ""
 	}
 	c, invalid := CheckCustomPost(record.CustomPost{Title: title, Owner: cmp.Or(unit.District, unit.Code)})
@@ -143,10 +143,10 @@ func (r *reader) appointment(title string, unit record.Unit, p record.Post) (row
 	}
 	meaning := r.meanings[identity.FoldName(title)]
 	if role, ok := strings.CutPrefix(meaning, asBuiltIn); ok {
-		return r.appointment(procedure.Role(role).Title(), unit, p)
+		return r.postsForTitle(procedure.Role(role).Title(), unit, p)
 	}
 	if other, ok := strings.CutPrefix(meaning, asCustom); ok {
-		return r.appointment(other, unit, p)
+		return r.postsForTitle(other, unit, p)
 	}
 	duty, ok := strings.CutPrefix(meaning, asNew)
 	if !ok {

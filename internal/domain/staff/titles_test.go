@@ -50,7 +50,7 @@ func TestUnknownTitle(t *testing.T) {
 
 func TestEveryBuiltInPostIsDescribed(t *testing.T) {
 	t.Parallel()
-	for _, role := range procedure.Duties() {
+	for _, role := range procedure.GrantableRoles() {
 		where, does := Describe(role)
 		require.NotEmpty(t, where, role)
 		require.NotEmpty(t, does, role)

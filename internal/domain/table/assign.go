@@ -18,8 +18,8 @@ const (
 	separate  = "separate"
 )
 
-// askWhich asks which of several headings is a column, and returns the columns of the sheet to read.
-func (f *finder) askWhich(b *block, column int, cells []int) []int {
+// askWhichHeading asks which of several headings is a column, and returns the columns of the sheet to read.
+func (f *finder) askWhichHeading(b *block, column int, cells []int) []int {
 	if len(cells) == 1 {
 		return cells
 	}
@@ -38,8 +38,8 @@ func (f *finder) askWhich(b *block, column int, cells []int) []int {
 	case c.Several:
 		choices = append(choices, Choice{Value: together, Label: "都是，合在一起读"})
 	}
-	answer := f.ask(Question{
-		Column: c.Head, About: "which\n" + b.given(), Choices: choices,
+	answer := f.askAboutColumns(Question{
+		Column: c.Head, About: "which\n" + b.headingsKey(), Choices: choices,
 		Text: fmt.Sprintf("有 %d 列都像是“%s”。哪一列是？", len(cells), c.Head),
 	})
 	if i := slices.IndexFunc(cells, func(at int) bool { return columnName(at) == answer }); i >= 0 {
@@ -51,7 +51,7 @@ func (f *finder) askWhich(b *block, column int, cells []int) []int {
 // sample returns the first value below a heading, without the day of birth that an identity number holds.
 func (b *block) sample(at int) string {
 	for _, l := range b.lines {
-		if c := cellAt(l.cells, at); c.Text != "" && !c.Across && filled(l) > 1 {
+		if c := cellAt(l.cells, at); c.Text != "" && !c.Across && countFilled(l) > 1 {
 			return excerpt(c.Text)
 		}
 	}
@@ -60,14 +60,14 @@ func (b *block) sample(at int) string {
 
 // inferFromTitles gives a required Word column the word that the sheet's name or a section's title stands for: 车位, 负面清单. The word
 // applies where the column is absent or empty.
-func (f *finder) imply(b *block) {
+func (f *finder) inferFromTitles(b *block) {
 	for i, c := range f.spec.Columns {
-		if !isChoice(c) {
+		if !isRequiredWord(c) {
 			continue
 		}
 		word := c.Meaning(bareTitle(b.sheet))
 		for _, l := range b.above {
-			if filled(l) == 1 && word == "" {
+			if countFilled(l) == 1 && word == "" {
 				word = c.Meaning(bareTitle(b.ownCells(l, true)[0].Text))
 			}
 		}
@@ -101,7 +101,7 @@ func (f *finder) readSections(b *block, column int) {
 			if word != "" {
 				choices = append(choices, Choice{Value: together, Label: "只是小标题，同上一段"})
 			}
-			answer, _ := f.Ask(Question{Row: s.row, Column: c.Head, About: "title\n" + squeezed(s.title), Choices: choices,
+			answer, _ := f.Ask(Question{Row: s.row, Column: c.Head, About: "title\n" + removeSpaces(s.title), Choices: choices,
 				Text: fmt.Sprintf("“%s”下面各行的%s是？", Shorten(s.title), c.Head)})
 			if answer != together && answer != "" {
 				word = answer
@@ -111,15 +111,15 @@ func (f *finder) readSections(b *block, column int) {
 	}
 }
 
-// serial is what distinguishes the names of sheets of one kind: 1号楼 and 2号楼, Sheet1 and Sheet2.
-var serial = regexp.MustCompile(`[0-9一二三四五六七八九十]+|^[A-Z]\b|\s`)
+// sheetSerial is what distinguishes the names of sheets of one kind: 1号楼 and 2号楼, Sheet1 and Sheet2.
+var sheetSerial = regexp.MustCompile(`[0-9一二三四五六七八九十]+|^[A-Z]\b|\s`)
 
 // askMissing asks for the required columns that a block lacks. Sheets of one kind share a question, unless the user separates them.
 func (f *finder) askMissing(b *block, all []*block) {
 	absent := len(b.missing)
 	b.missing = slices.DeleteFunc(b.missing, func(i int) bool {
 		c := f.spec.Columns[i]
-		choices := f.sources(b, c)
+		choices := f.sourceChoices(b, c)
 		if len(choices) == 0 || absent > len(b.columns) && !f.spec.Custom {
 			return false // there is nothing to choose from, or it is another table
 		}
@@ -127,45 +127,47 @@ func (f *finder) askMissing(b *block, all []*block) {
 			if c.Kind != Word {
 				return ""
 			}
-			return serial.ReplaceAllString(b.sheet, "")
+			return sheetSerial.ReplaceAllString(b.sheet, "")
 		}
-		q := Question{Column: c.Head, About: "missing\n" + b.given(), Choices: choices, Text: fmt.Sprintf("文件里没有“%s”一列。各行的%s是？", c.Head, c.Head)}
+		q := Question{Column: c.Head, About: "missing\n" + b.headingsKey(), Choices: choices, Text: fmt.Sprintf("文件里没有“%s”一列。各行的%s是？", c.Head, c.Head)}
 		if len(b.sections) > 0 {
 			q.About += "\nsections"
 		}
 		answer := separate
 		if !slices.ContainsFunc(all, func(other *block) bool { return other.sheet != b.sheet }) {
-			answer = f.ask(q)
-		} else if slices.ContainsFunc(all, func(o *block) bool { return o.sheet != b.sheet && kind(o) == kind(b) && o.given() == b.given() }) {
+			answer = f.askAboutColumns(q)
+		} else if slices.ContainsFunc(all, func(o *block) bool {
+			return o.sheet != b.sheet && kind(o) == kind(b) && o.headingsKey() == b.headingsKey()
+		}) {
 			shared := q
 			shared.About, shared.Choices = q.About+"\nsheets\n"+kind(b), append(slices.Clone(choices), Choice{Value: separate, Label: "各张工作表不一样，分开回答"})
 			shared.Text = fmt.Sprintf("“%s”等几张工作表没有“%s”一列。各行的%s是？", Shorten(b.sheet), c.Head, c.Head)
-			answer = f.ask(shared)
+			answer = f.askAboutColumns(shared)
 		}
 		if answer == separate {
 			b.named = b.named || c.PerSheet && c.Kind == Word
 			q.About += "\nsheet\n" + b.sheet
 			q.Text = fmt.Sprintf("工作表“%s”没有“%s”一列。这张表里各行的%s是？", Shorten(b.sheet), c.Head, c.Head)
-			answer = f.ask(q)
+			answer = f.askAboutColumns(q)
 		}
 		switch word, fixed := strings.CutPrefix(answer, byWord); {
 		case fixed:
 			b.fixed[i] = word
 		case answer == bySheet:
-			b.fixed[i], b.named = b.sheet, !alarming.MatchString(b.sheet)
+			b.fixed[i], b.named = b.sheet, !alarmingText.MatchString(b.sheet)
 		case answer == byTitle:
 			b.fixed[i] = b.titlePart()
 		case answer == bySection:
 			f.readSections(b, i)
 		case answer != "":
-			b.take(i, strings.TrimPrefix(answer, byHeading))
+			b.assignColumn(i, strings.TrimPrefix(answer, byHeading))
 		}
 		return true
 	})
 }
 
-// sources returns where the values of an absent column may come from.
-func (f *finder) sources(b *block, c Column) (choices []Choice) {
+// sourceChoices returns where the values of an absent column may come from.
+func (f *finder) sourceChoices(b *block, c Column) (choices []Choice) {
 	if (c.PerSheet || c.Kind == Word) && len(b.sections) > 0 {
 		choices = append(choices, Choice{Value: bySection, Label: fmt.Sprintf("看各段的小标题，如“%s”", Shorten(b.sections[0].title))})
 	}
@@ -185,7 +187,7 @@ func (f *finder) sources(b *block, c Column) (choices []Choice) {
 	for _, at := range b.unused {
 		sample := b.sample(at)
 		// A number is none of the words, and 使用面积 is no 建筑面积.
-		if sample != "" && (len(words) == 0 || !digits(sample)) && (c.Kind != Amount || !harmless.MatchString(b.columnKey(at))) {
+		if sample != "" && (len(words) == 0 || !isDigits(sample)) && (c.Kind != Amount || !harmlessHeading.MatchString(b.columnKey(at))) {
 			choices = append(choices, Choice{Value: byHeading + b.columnKey(at), Label: "是“" + b.title(at) + "”这一列，如 " + sample})
 		}
 	}
@@ -213,13 +215,13 @@ func (b *block) columnKey(at int) string {
 	return columnName(at)
 }
 
-func (b *block) take(column int, key string) {
+func (b *block) assignColumn(column int, key string) {
 	if i := slices.IndexFunc(b.unused, func(at int) bool { return b.columnKey(at) == key }); i >= 0 {
 		b.columns[column] = append(b.columns[column], b.unused[i])
 		b.unused = slices.Delete(b.unused, i, i+1)
 	}
 }
 
-func (b *block) has(column int) bool {
+func (b *block) hasColumn(column int) bool {
 	return b.columns[column] != nil || b.fixed[column] != "" || slices.ContainsFunc(b.sections, func(s *section) bool { return s.values[column] != "" })
 }

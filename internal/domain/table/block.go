@@ -56,7 +56,7 @@ func (b *block) title(at int) string {
 }
 
 // headingsKey joins the headings into the key under which answers about them are found again.
-func (b *block) given() string {
+func (b *block) headingsKey() string {
 	var keys []string
 	for _, h := range b.heads {
 		if h != nil {
@@ -68,7 +68,7 @@ func (b *block) given() string {
 
 const maxBlocks = 100
 
-func (f *finder) blocks(s *sheet) []*block {
+func (f *finder) findBlocks(s *sheet) []*block {
 	best, most := -1, min(len(f.spec.Columns)/3, 1) // one column is enough only in a table of two
 	for i, l := range s.rows[:min(len(s.rows), maxAbove)] {
 		n := len(f.names.match(l.cells))
@@ -80,7 +80,7 @@ func (f *finder) blocks(s *sheet) []*block {
 		}
 	}
 	if first := s.rows[:min(len(s.rows), maxAbove)]; best < 0 && f.spec.Custom && len(first) > 0 {
-		if widest := slices.MaxFunc(first, func(a, b line) int { return filled(a) - filled(b) }); filled(widest) > 2 {
+		if widest := slices.MaxFunc(first, func(a, b line) int { return countFilled(a) - countFilled(b) }); countFilled(widest) > 2 {
 			best = slices.IndexFunc(first, func(l line) bool { return l.number == widest.number })
 		}
 	}
@@ -96,27 +96,27 @@ func (f *finder) blocks(s *sheet) []*block {
 		best = slices.IndexFunc(b.lines, func(l line) bool { return f.beginsTable(b, l) })
 		if best >= 0 {
 			end := best
-			for end > 0 && best-end < 2 && filled(b.lines[end-1]) == 1 { // its title
+			for end > 0 && best-end < 2 && countFilled(b.lines[end-1]) == 1 { // its title
 				end--
 			}
 			rows, b.lines, best = b.lines[end:], b.lines[:end], best-end
 		}
-		all = append(all, f.halves(b)...)
+		all = append(all, f.splitSideBySide(b)...)
 	}
 	return all
 }
 
 // beginsTable reports whether a line has the headings of another table.
 func (f *finder) beginsTable(b *block, l line) bool {
-	if slices.ContainsFunc(l.cells, func(c Cell) bool { return c.Number || digits(c.Text) }) || b.repeatsHeadings(l) {
+	if slices.ContainsFunc(l.cells, func(c Cell) bool { return c.Number || isDigits(c.Text) }) || b.repeatsHeadings(l) {
 		return false
 	}
 	found := f.names.match(l.cells)
 	return len(found) >= 2 && found[f.spec.Subject] != nil
 }
 
-// halves splits a block whose columns are repeated side by side, as on a sheet that is laid out for printing.
-func (f *finder) halves(b *block) []*block {
+// splitSideBySide splits a block whose columns are repeated side by side, as on a sheet that is laid out for printing.
+func (f *finder) splitSideBySide(b *block) []*block {
 	best, _ := f.names.find(b.heads)
 	subjects := best[f.spec.Subject]
 	repeated, shared, begin := 0, false, len(b.heads)
@@ -132,8 +132,8 @@ func (f *finder) halves(b *block) []*block {
 		begin-- // 序号
 	}
 	if repeated < len(best) {
-		answer := f.ask(Question{
-			Column: f.Head(f.spec.Subject), About: "halves\n" + b.given(),
+		answer := f.askAboutColumns(Question{
+			Column: f.Head(f.spec.Subject), About: "halves\n" + b.headingsKey(),
 			Text:    fmt.Sprintf("每一行有 %d 组“%s”。各组都要列入吗？", len(subjects), f.Head(f.spec.Subject)),
 			Choices: []Choice{{Value: "yes", Label: "都列入，一组算一行"}, {Value: "no", Label: "只有一组要列入"}},
 		})
@@ -175,7 +175,7 @@ func (f *finder) matchColumns(b *block) {
 	}
 	b.columns, b.fixed, b.missing = map[int][]int{}, map[int]string{}, f.missingColumns(best)
 	for _, i := range slices.Sorted(maps.Keys(best)) {
-		b.columns[i] = slices.Concat(f.askWhich(b, i, best[i]), more[i])
+		b.columns[i] = slices.Concat(f.askWhichHeading(b, i, best[i]), more[i])
 	}
 	used, width := map[int]bool{}, len(b.heads)
 	for _, cells := range slices.Concat(slices.Collect(maps.Values(b.columns)), slices.Collect(maps.Values(unfilled))) {
@@ -186,7 +186,7 @@ func (f *finder) matchColumns(b *block) {
 	for _, l := range b.lines {
 		width = max(width, len(l.cells))
 	}
-	if i := slices.IndexFunc(f.spec.Columns, isChoice); i >= 0 && b.columns[i] == nil {
+	if i := slices.IndexFunc(f.spec.Columns, isRequiredWord); i >= 0 && b.columns[i] == nil {
 		if b.ticked = f.tickColumns(b.heads); b.ticked != nil {
 			b.missing = slices.DeleteFunc(b.missing, func(missing int) bool { return missing == i })
 		}
@@ -198,12 +198,12 @@ func (f *finder) matchColumns(b *block) {
 	}
 }
 
-func isChoice(c Column) bool { return c.Required && c.Kind == Word }
+func isRequiredWord(c Column) bool { return c.Required && c.Kind == Word }
 
 // tickColumns returns the columns that are headed by the words of the first required Word column, if there are several: 职责, 协助 and 负面
 // with a tick in one of them.
 func (f *finder) tickColumns(heads []heading) map[int]string {
-	i, words := slices.IndexFunc(f.spec.Columns, isChoice), map[int]string{}
+	i, words := slices.IndexFunc(f.spec.Columns, isRequiredWord), map[int]string{}
 	for at, h := range heads {
 		if i >= 0 && h != nil && f.spec.Columns[i].Meaning(h[len(h)-1]) != "" {
 			words[at] = f.spec.Columns[i].Meaning(h[len(h)-1])
@@ -219,7 +219,7 @@ func (f *finder) tickColumns(heads []heading) map[int]string {
 func (b *block) tickedWords(r record) string {
 	var words []string
 	for at, c := range r.cells {
-		if word := b.ticked[at]; word != "" && c.Text != "" && !Nothing(c.Text) && !slices.Contains(strings.Fields(noMarks), strings.ToUpper(c.Text)) {
+		if word := b.ticked[at]; word != "" && c.Text != "" && !IsPlaceholder(c.Text) && !slices.Contains(strings.Fields(noMarks), strings.ToUpper(c.Text)) {
 			words = append(words, word)
 		}
 	}

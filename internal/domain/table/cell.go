@@ -24,17 +24,17 @@ type Cell struct {
 }
 
 // WhyUnusable returns in Chinese why a cell is unusable in any column, or "". most is the maximum length in characters.
-func (c Cell) Unfit(most int) string {
+func (c Cell) WhyUnusable(most int) string {
 	switch {
 	case c.Fault:
 		return "是错误值"
 	case c.Formula && c.Text == "":
 		return "是公式，文件里没有存下它的结果，请用电子表格打开后保存一次，或者改为数值"
-	case strings.ContainsFunc(c.Text, Invisible):
+	case strings.ContainsFunc(c.Text, IsInvisible):
 		return "含有换行、制表符或者看不见的字符"
 	case utf8.RuneCountInString(c.Text) > most:
 		return fmt.Sprintf("过长，至多 %d 个字", most)
-	case Ditto(c.Text):
+	case IsDitto(c.Text):
 		return "写着“" + Shorten(c.Text) + "”，请写出是什么"
 	}
 	return ""
@@ -45,17 +45,17 @@ const lostText = "有问号或者空框，可能是保存时丢失了生僻字�
 
 var placeholder = regexp.MustCompile(`(?i)^([-/\\‐–—―_]+|无|暂无|没有|n/a|null)$`)
 
-// Nothing reports whether a text is a placeholder for "no value", such as 无 or a dash. Otherwise one person named 无
+// IsPlaceholder reports whether a text is a placeholder for "no value", such as 无 or a dash. Otherwise one person named 无
 // would be the guardian of many.
-func Nothing(text string) bool {
+func IsPlaceholder(text string) bool {
 	return text != "" && len(text) < 20 && (text[0] < '0' || text[0] > '9') && placeholder.MatchString(strings.TrimSpace(norm.NFKC.String(text)))
 }
 
 // dittos are the ditto marks. Width folding turns a double prime into two primes.
 var dittos = []string{"同上", "同前", "同上行", "同上一行", "同上户", "同上一户", "如上", "上同", "〃", "′′", `"`, "“", "”", "〞", "〝"}
 
-// Ditto reports whether a text is a ditto mark, such as 同上.
-func Ditto(text string) bool {
+// IsDitto reports whether a text is a ditto mark, such as 同上.
+func IsDitto(text string) bool {
 	if len(text) > 30 || !strings.ContainsAny(text, "上前〃″′\"“”〞〝＂") {
 		return false
 	}

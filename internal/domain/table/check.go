@@ -20,7 +20,7 @@ func (t *Table) copyDittos() {
 		row, before := t.Rows[n], t.Rows[n-1]
 		var copied []int
 		for i, c := range row.Cells {
-			if c.Text == "" || !Ditto(c.Text) || before.Sheet != row.Sheet || before.Cells[i].Text == "" || Ditto(before.Cells[i].Text) {
+			if c.Text == "" || !IsDitto(c.Text) || before.Sheet != row.Sheet || before.Cells[i].Text == "" || IsDitto(before.Cells[i].Text) {
 				continue
 			}
 			answer, _ := t.Ask(Question{ // without the value: it may be a number
@@ -49,24 +49,24 @@ var (
 )
 
 // tidyCells removes placeholders, invisible characters and line breaks from all cells.
-func (t *Table) tidy() {
+func (t *Table) tidyCells() {
 	for _, row := range t.Rows {
 		for i, c := range t.spec.Columns {
 			cell := &row.Cells[i]
 			if cell.Text == "" || cell.Fault {
 				continue
 			}
-			cell.Text = c.tidy(cell.Text)
-			if cell.Text == "" || Nothing(cell.Text) && c.Meaning(cell.Text) == "" {
+			cell.Text = c.tidyText(cell.Text)
+			if cell.Text == "" || IsPlaceholder(cell.Text) && c.Meaning(cell.Text) == "" {
 				*cell = Cell{}
 			}
 		}
 	}
 }
 
-func (c Column) tidy(text string) string {
+func (c Column) tidyText(text string) string {
 	if strings.ContainsFunc(text, isFormat) {
-		text = strings.TrimFunc(text, func(r rune) bool { return isFormat(r) || blank(r) })
+		text = strings.TrimFunc(text, func(r rune) bool { return isFormat(r) || isBlank(r) })
 		text = strings.Map(func(r rune) rune {
 			if isFormat(r) && (c.Kind == Phone || !unicode.Is(unicode.Bidi_Control, r)) { // within a text it changes what one reads
 				return -1
@@ -150,19 +150,19 @@ func (t *Table) readWords() {
 				*cell = Cell{Text: word, Joined: cell.Joined}
 				continue
 			}
-			if cell.Text == "" || row.left != "" || c.unusable(*cell) != "" {
+			if cell.Text == "" || row.left != "" || c.whyUnusable(*cell) != "" {
 				continue
 			}
-			text, answer := squeezed(norm.NFKC.String(cell.Text)), pointOut
+			text, answer := removeSpaces(norm.NFKC.String(cell.Text)), pointOut
 			if askable.MatchString(text) && (asked[text] || len(asked) < maxWords) {
 				asked[text] = true
 				answer = t.askWord(row, i, text)
 			}
 			switch answer {
 			case pointOut:
-				row.discard(i, "只能填"+strings.Join(c.Words, "、"))
+				row.rejectUnusable(i, "只能填"+strings.Join(c.Words, "、"))
 			case leaveOut:
-				t.decide(row, answer, fault{column: i, why: "是“" + Shorten(text) + "”"})
+				t.applyAnswer(row, answer, cellError{column: i, why: "是“" + Shorten(text) + "”"})
 			default:
 				cell.Text = cmp.Or(answer, c.Words[0]) // nothing is imported while the question is open
 			}
@@ -205,16 +205,16 @@ func (t *Table) checkCells() {
 			if *cell == (Cell{}) || c.Kind == Ignored || c.Kind == Word && slices.Contains(c.Words, cell.Text) {
 				continue
 			}
-			switch why := c.unusable(*cell); {
-			case c.reveals(cell.Text):
-				row.discard(i, "含有证件号码或者出生日期，这里不能填")
+			switch why := c.whyUnusable(*cell); {
+			case c.revealsIdentity(cell.Text):
+				row.rejectUnusable(i, "含有证件号码或者出生日期，这里不能填")
 			case why != "" && c.Kind == Phone:
 				t.Note(row.Sheet, row.Number, "%s%s；这一格没有读", c.Head, why)
 				*cell = Cell{}
 			case why != "":
-				row.discard(i, why)
+				row.rejectUnusable(i, why)
 			default:
-				cell.Text = c.normal(*cell)
+				cell.Text = c.normalize(*cell)
 			}
 		}
 	}
@@ -223,13 +223,13 @@ func (t *Table) checkCells() {
 // negativeInteger is the one text that may start with a minus sign.
 var negativeInteger = regexp.MustCompile(`^-[0-9]{1,3}$`)
 
-// unusable returns in Chinese why nothing can be read from a cell, or "".
-func (c Column) unusable(cell Cell) string {
+// whyUnusable returns in Chinese why nothing can be read from a cell, or "".
+func (c Column) whyUnusable(cell Cell) string {
 	if c.Kind == Prose {
 		cell.Text = strings.Join(strings.Fields(cell.Text), " ")
-		return cell.Unfit(cmp.Or(c.Max, defaultMax))
+		return cell.WhyUnusable(cmp.Or(c.Max, defaultMax))
 	}
-	why := cell.Unfit(cmp.Or(c.Max, defaultMax))
+	why := cell.WhyUnusable(cmp.Or(c.Max, defaultMax))
 	if why == "" && (!c.Signed || !negativeInteger.MatchString(cell.Text)) {
 		why = cell.FormulaRisk()
 	}
@@ -243,17 +243,17 @@ func (c Column) unusable(cell Cell) string {
 		return ""
 	case c.Kind == Document && !cell.Number && identity.HasNumber(cell.Text):
 		return "" // whether its last places were lost, its check digit tells
-	case (c.Kind == Text || c.Kind == Label || c.Kind == Name) && cell.Lost():
+	case (c.Kind == Text || c.Kind == Label || c.Kind == Name) && cell.HasLostCharacters():
 		return lostText
 	}
 	return cell.Mangled()
 }
 
-// reveals reports whether a text has an identity number or a day of birth in a column that is stored as it is written.
-func (c Column) reveals(text string) bool {
+// revealsIdentity reports whether a text has an identity number or a day of birth in a column that is stored as it is written.
+func (c Column) revealsIdentity(text string) bool {
 	switch c.Kind {
 	case Name:
-		return identity.Reveals(text)
+		return identity.NameReveals(text)
 	case Phone:
 		return identity.ContactReveals(text)
 	case Text, Label, Prose:
@@ -263,7 +263,7 @@ func (c Column) reveals(text string) bool {
 }
 
 // normalize returns a cell's text with the width of digits and punctuation folded. Names and prose stay as written.
-func (c Column) normal(cell Cell) string {
+func (c Column) normalize(cell Cell) string {
 	switch c.Kind {
 	case Prose:
 		return cell.Text

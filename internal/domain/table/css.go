@@ -59,7 +59,7 @@ func parseAppearance(declarations string) (a appearance) {
 	return a
 }
 
-func (a appearance) with(later appearance) appearance {
+func (a appearance) overriddenBy(later appearance) appearance {
 	return appearance{cmp.Or(later.decoration, a.decoration), cmp.Or(later.format, a.format), a.hidden || later.hidden, a.overflow || later.overflow}
 }
 
@@ -72,7 +72,7 @@ func readClasses(classes map[string]appearance, css string) {
 		a := parseAppearance(rule[at+1:])
 		for selector := range strings.SplitSeq(rule[:at], ",") {
 			if m := classSelector.FindStringSubmatch(strings.TrimSpace(selector)); m != nil && len(classes) < maxStyles {
-				classes[m[1]] = classes[m[1]].with(a)
+				classes[m[1]] = classes[m[1]].overriddenBy(a)
 			}
 		}
 	}

@@ -15,15 +15,15 @@ import (
 var datePattern = regexp.MustCompile(`^([0-9]{4})(?:年|[-/.] ?)([0-9]{1,2})(?:月|[-/.] ?)([0-9]{1,2})[日号]?(?:[T ]00?:00(?::00)?(?:\.0+)?)?$`)
 
 var (
-	// deadline is what stands around the day by which, or until which, something holds.
-	deadline = regexp.MustCompile(`^(不晚于|不迟于|截至|截止|至)|([之以]?前(完成)?|为?止|起)$`)
-	yearless = regexp.MustCompile(`^[0-9]{1,2}月[0-9]{1,2}[日号]?$`)
+	// deadlineWords is what stands around the day by which, or until which, something holds.
+	deadlineWords  = regexp.MustCompile(`^(不晚于|不迟于|截至|截止|至)|([之以]?前(完成)?|为?止|起)$`)
+	dayWithoutYear = regexp.MustCompile(`^[0-9]{1,2}月[0-9]{1,2}[日号]?$`)
 )
 
 // Day parses a date in any of the usual notations. why says in Chinese why it is invalid or ambiguous: 3/4/2026 may be
 // in March or in April.
 func (c Cell) Day() (day calendar.Date, why string) {
-	text := strings.TrimSpace(deadline.ReplaceAllString(norm.NFKC.String(c.Whole()), ""))
+	text := strings.TrimSpace(deadlineWords.ReplaceAllString(norm.NFKC.String(c.Whole()), ""))
 	if month, ok := strings.CutSuffix(strings.Replace(text, "月末", "月底", 1), "底"); ok {
 		_, last, why := Cell{Text: month}.Span()
 		return last, why
@@ -33,7 +33,7 @@ func (c Cell) Day() (day calendar.Date, why string) {
 	}
 	if m := datePattern.FindStringSubmatch(text); m != nil {
 		text = m[1] + "-" + m[2] + "-" + m[3]
-	} else if len(text) == len("20060102") && digits(text) {
+	} else if len(text) == len("20060102") && isDigits(text) {
 		text = text[:4] + "-" + text[4:6] + "-" + text[6:]
 	}
 	t, err := time.Parse("2006-1-2", text)
@@ -42,7 +42,7 @@ func (c Cell) Day() (day calendar.Date, why string) {
 		return day, fmt.Sprintf("不在 %d 年至 %d 年之间，请核对年份", calendar.MinTypedYear, calendar.MaxTypedYear)
 	case err == nil:
 		return calendar.Date{Year: t.Year(), Month: t.Month(), Day: t.Day()}, ""
-	case yearless.MatchString(text):
+	case dayWithoutYear.MatchString(text):
 		return day, "没有写年份，请写成 2026-03-02"
 	case c.Number:
 		return day, "以数字存放，看不出是哪一天，请把这一列设为日期格式"

@@ -35,7 +35,7 @@ func (f *finder) detectByContent(b *block, headings map[int][]int) {
 			if known {
 				called = f.spec.Columns[name.column].Head
 			}
-			if head == nil || head.key() == reasonHead || !mostly(b.lines, at, func(text string) bool { return c.Detect(called, text) }) {
+			if head == nil || head.key() == reasonHead || !isMostly(b.lines, at, func(text string) bool { return c.Detect(called, text) }) {
 				continue
 			}
 			if known {
@@ -50,8 +50,8 @@ func (f *finder) detectByContent(b *block, headings map[int][]int) {
 	}
 }
 
-// mostly reports whether more than half of the first values of a column satisfy is.
-func mostly(rows []line, column int, is func(string) bool) bool {
+// isMostly reports whether more than half of the first values of a column satisfy is.
+func isMostly(rows []line, column int, is func(string) bool) bool {
 	const looked = 50
 	yes, all := 0, 0
 	for _, l := range rows {

@@ -17,7 +17,7 @@ const numberWidth = 9
 
 // Workbook writes a report as .xlsx, set up for printing under title. Text is escaped with SafeCell.
 func Workbook(title string, sheets []Sheet) ([]byte, error) {
-	bold := &excelize.Style{Font: &excelize.Font{Bold: true}, Alignment: wrapped()}
+	bold := &excelize.Style{Font: &excelize.Font{Bold: true}, Alignment: wrapAlignment()}
 	layouts := make([]sheetLayout, len(sheets))
 	for i, s := range sheets {
 		l := sheetLayout{name: s.Name, printed: true, title: title}
@@ -45,4 +45,4 @@ func safeCells(row []any) []any {
 	return row
 }
 
-func wrapped() *excelize.Alignment { return &excelize.Alignment{WrapText: true, Vertical: "top"} }
+func wrapAlignment() *excelize.Alignment { return &excelize.Alignment{WrapText: true, Vertical: "top"} }

@@ -24,21 +24,21 @@ var (
 // saveAs tells how to convert a file that a spreadsheet opens and this package does not.
 const saveAs = "请用 Excel 或 WPS 打开，点“文件”→“另存为”，文件类型选“Excel 工作簿（*.xlsx）”（WPS 里是“Excel 文件（*.xlsx）”），再导入新存的文件。不用重新录入；只改文件名没有用"
 
-func (s Spec) tooLarge() error {
+func (s Spec) errTooLarge() error {
 	return s.refuse("too_large", "文件过大：文件至多 %d MB，.xlsx 解开后至多 %d MB，至多 %d 行。请删去不用的列和工作表；仍然过大的，另存为“CSV UTF-8”，存后不要再用电子表格打开，直接导入",
 		s.Limits.File>>20, s.Limits.Unpacked>>20, s.Limits.Rows)
 }
 
-func (s Spec) tooWide() error {
+func (s Spec) errTooWide() error {
 	return s.refuse("too_large", "列过多：至多 %d 列", s.Limits.Columns)
 }
 
-func (s Spec) unreadable() error {
+func (s Spec) errUnreadable() error {
 	return s.refuse("unreadable", "文件损坏或者不是 .xlsx 文件，无法读取。如果电子表格还能打开它，请另存为 .xlsx 再导入；否则请重新下载或导出")
 }
 
-// unsupported refuses a format that has to be converted. what says what the file is.
-func (s Spec) unsupported(what string) error {
+// errUnsupported refuses a format that has to be converted. what says what the file is.
+func (s Spec) errUnsupported(what string) error {
 	return s.refuse("format", "%s。%s", what, saveAs)
 }
 
@@ -48,9 +48,9 @@ func (s Spec) decodingRefusal(err error) error {
 	case errors.As(err, new(*procedure.Error)):
 		return err
 	case errors.Is(err, errSize):
-		return s.tooLarge()
+		return s.errTooLarge()
 	default:
-		return s.unreadable()
+		return s.errUnreadable()
 	}
 }
 
@@ -67,7 +67,7 @@ type line struct {
 	rest   map[int]string // by column: what is left of a cell of which only a part is struck through
 }
 
-func hiddenSheet(name string) Note {
+func hiddenSheetNote(name string) Note {
 	return Note{Text: fmt.Sprintf("工作表“%s”是隐藏的，没有读", Shorten(name))}
 }
 
@@ -94,7 +94,7 @@ func CheckName(name string) string {
 // name of a workbook. The notes name what is hidden in the file.
 func readSheets(name string, content []byte, spec Spec) (sheets []sheet, notes []Note, err error) {
 	if int64(len(content)) > spec.Limits.File {
-		return nil, nil, spec.tooLarge()
+		return nil, nil, spec.errTooLarge()
 	}
 	head, isText := asciiHead(content), slices.Contains(textExtensions, extension(name))
 	switch why := CheckName(name); {
@@ -107,7 +107,7 @@ func readSheets(name string, content []byte, spec Spec) (sheets []sheet, notes [
 	case xmlSpreadsheetStart.MatchString(head):
 		sheets, notes, err = readXMLSpreadsheet(content, spec)
 	case webArchiveStart.MatchString(head):
-		err = spec.unsupported("这个文件是“单个文件网页”，不能直接导入")
+		err = spec.errUnsupported("这个文件是“单个文件网页”，不能直接导入")
 	case htmlStart.MatchString(head):
 		sheets, err = readHTML(content, spec)
 	case isText || isDelimited(content):
@@ -160,5 +160,5 @@ func refuseBinaryWorkbook(content []byte, spec Spec) error {
 		return spec.refuse("format", "文件是加密的，无法读取。请先打开它并清空密码（Excel：“文件”→“信息”→“保护工作簿”→“用密码进行加密”；WPS：“文件”→“文档加密”；打开时不要密码的，在“审阅”里撤销保护），"+
 			"再点“文件”→“另存为”，存成 .xlsx 后导入")
 	}
-	return spec.unsupported("这是旧版 .xls 或 WPS 的 .et 格式，不能直接导入")
+	return spec.errUnsupported("这是旧版 .xls 或 WPS 的 .et 格式，不能直接导入")
 }

@@ -17,11 +17,11 @@ type finder struct {
 }
 
 // findTable finds the blocks of all sheets, matches their columns, and reads their rows unless a question is open.
-func (f *finder) find(sheets []sheet) error {
+func (f *finder) findTable(sheets []sheet) error {
 	var all []*block
 	for i := range sheets {
 		s := &sheets[i]
-		found := f.blocks(s)
+		found := f.findBlocks(s)
 		if s.name == helpSheet && len(all) > 0 { // the instructions of a template are no table
 			continue
 		}
@@ -37,9 +37,9 @@ func (f *finder) find(sheets []sheet) error {
 	for _, b := range all {
 		f.matchColumns(b)
 		f.findRecords(b)
-		f.imply(b)
+		f.inferFromTitles(b)
 	}
-	all = f.choose(all)
+	all = f.chooseBlocks(all)
 	if !slices.ContainsFunc(all, func(b *block) bool { return b.label != all[0].label }) {
 		for _, b := range all {
 			b.label = ""
@@ -56,26 +56,26 @@ func (f *finder) find(sheets []sheet) error {
 	if f.blocked {
 		return nil
 	}
-	f.readAll(all)
+	f.readBlocks(all)
 	switch {
-	case len(f.all) == 0 && Open(f.Questions) == 0:
+	case len(f.all) == 0 && CountUnanswered(f.Questions) == 0:
 		return f.spec.refuse("empty", "文件中没有%s内容", f.spec.Name)
 	case len(f.all) > f.spec.Limits.Rows:
-		return f.spec.tooLarge()
+		return f.spec.errTooLarge()
 	}
 	return nil
 }
 
-// ask puts a question about the columns. No row is read until it is answered, and the answer also holds for the next such file.
-func (f *finder) ask(q Question) string {
+// askAboutColumns puts a question about the columns. No row is read until it is answered, and the answer also holds for the next such file.
+func (f *finder) askAboutColumns(q Question) string {
 	q.Keep = true
 	answer, answered := f.Ask(q)
 	f.blocked = f.blocked || !answered
 	return answer
 }
 
-// choose skips blocks that lack more columns than the others, unless the user wants them.
-func (f *finder) choose(all []*block) []*block {
+// chooseBlocks skips blocks that lack more columns than the others, unless the user wants them.
+func (f *finder) chooseBlocks(all []*block) []*block {
 	fewest := len(f.spec.Columns)
 	lacking := func(b *block) []int { // a word can be asked for
 		return slices.DeleteFunc(slices.Clone(b.missing), func(i int) bool { return f.spec.Columns[i].Kind == Word })
@@ -87,9 +87,9 @@ func (f *finder) choose(all []*block) []*block {
 		if len(lacking(b)) == fewest {
 			return false
 		}
-		answer := f.ask(Question{
-			About: "sheet\n" + b.label + "\n" + b.given(),
-			Text:  fmt.Sprintf("%s起的表没有“%s”，和别的表不一样。它也是%s吗？", at(Shorten(b.label), b.headRow()), f.heads(b.missing), f.spec.Name),
+		answer := f.askAboutColumns(Question{
+			About: "sheet\n" + b.label + "\n" + b.headingsKey(),
+			Text:  fmt.Sprintf("%s起的表没有“%s”，和别的表不一样。它也是%s吗？", rowPosition(Shorten(b.label), b.headRow()), f.joinHeadings(b.missing), f.spec.Name),
 			Choices: []Choice{
 				{Value: "no", Label: "不是，不读这一张"}, {Value: "yes", Label: "是，也读"},
 			},
@@ -101,7 +101,7 @@ func (f *finder) choose(all []*block) []*block {
 	})
 }
 
-func (f *finder) heads(columns []int) string {
+func (f *finder) joinHeadings(columns []int) string {
 	heads := make([]string, len(columns))
 	for i, c := range columns {
 		heads[i] = f.Head(c)
@@ -122,7 +122,7 @@ func (f *finder) dropRepeatedSheets(all []*block) []*block {
 		again := 0
 		for _, r := range b.records {
 			var text strings.Builder
-			for _, c := range f.cells(b, r, false) {
+			for _, c := range f.recordCells(b, r, false) {
 				text.WriteString(c.Text + "\n")
 			}
 			sum := maphash.String(seed, text.String())
@@ -132,8 +132,8 @@ func (f *finder) dropRepeatedSheets(all []*block) []*block {
 			}
 		}
 		if again > 0 && 2*again >= len(own) && b.foreign == nil {
-			answer := f.ask(Question{
-				About:   "again\n" + b.sheet + "\n" + b.given(),
+			answer := f.askAboutColumns(Question{
+				About:   "again\n" + b.sheet + "\n" + b.headingsKey(),
 				Text:    fmt.Sprintf("工作表“%s”的 %d 行里，有 %d 行在前面的工作表里已经有了。要读这一张吗？", Shorten(b.sheet), len(own), again),
 				Choices: []Choice{{Value: "no", Label: "不读这一张"}, {Value: "yes", Label: "也读"}},
 			})
@@ -158,24 +158,24 @@ func (f *finder) errNoHeadings(sheets []sheet) error {
 		if len(s.rows) == 0 {
 			continue
 		}
-		widest := slices.MaxFunc(s.rows[:min(len(s.rows), maxAbove)], func(a, b line) int { return filled(a) - filled(b) })
+		widest := slices.MaxFunc(s.rows[:min(len(s.rows), maxAbove)], func(a, b line) int { return countFilled(a) - countFilled(b) })
 		if m := f.names.match(widest.cells); len(m) > len(found) {
 			found = m
 		}
-		looked = append(looked, at(s.name, widest.number)+"是"+quoted(headingsOf(widest.cells)))
+		looked = append(looked, rowPosition(s.name, widest.number)+"是"+quoteHeadings(headingsOf(widest.cells)))
 	}
 	if len(looked) == 0 {
 		return f.spec.refuse("empty", "文件中没有%s内容", f.spec.Name)
 	}
 	return f.spec.refuse("columns", "没有找到表头，缺少必需的列：%s。%s。请下载模板对照",
-		cmp.Or(f.heads(f.missingColumns(found)), f.heads(f.missingColumns(nil))), strings.Join(looked[:min(len(looked), 5)], "；"))
+		cmp.Or(f.joinHeadings(f.missingColumns(found)), f.joinHeadings(f.missingColumns(nil))), strings.Join(looked[:min(len(looked), 5)], "；"))
 }
 
 func (f *finder) errMissingColumns(b *block) error {
-	return f.spec.refuse("columns", "缺少必需的列：%s。%s是表头：%s。请下载模板对照", f.heads(b.missing), at(b.sheet, b.headRow()), quoted(b.heads))
+	return f.spec.refuse("columns", "缺少必需的列：%s。%s是表头：%s。请下载模板对照", f.joinHeadings(b.missing), rowPosition(b.sheet, b.headRow()), quoteHeadings(b.heads))
 }
 
-func quoted(heads []heading) string {
+func quoteHeadings(heads []heading) string {
 	var texts []string
 	for _, h := range heads {
 		if h != nil && len(texts) < 20 {

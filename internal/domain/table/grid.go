@@ -35,13 +35,13 @@ type place struct {
 
 // put stores a cell. rest is its text without the struck-through part. Two different values for one place are an error.
 func (g *grid) put(p place, c Cell, rest string) error {
-	c.Fault = c.Fault || faulty(c.Text)
+	c.Fault = c.Fault || isErrorValue(c.Text)
 	c.Struck = rest != c.Text
 	if c == (Cell{}) {
 		return nil
 	}
 	if p.column >= g.spec.Limits.Columns {
-		return g.spec.tooWide()
+		return g.spec.errTooWide()
 	}
 	l := g.line(p.row)
 	l.hidden = l.hidden || p.hidden

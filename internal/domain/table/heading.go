@@ -14,9 +14,9 @@ const (
 	maxBesides = 1000
 )
 
-// fold normalises a heading: width, case, spaces, line breaks, brackets, punctuation and "required" remarks are
+// foldHeading normalises a heading: width, case, spaces, line breaks, brackets, punctuation and "required" remarks are
 // ignored.
-func fold(heading string) string {
+func foldHeading(heading string) string {
 	heading = strings.Map(func(r rune) rune {
 		if unicode.IsLetter(r) || unicode.IsDigit(r) {
 			return unicode.ToLower(r)
@@ -35,7 +35,7 @@ type heading []string
 func (h heading) String() string { return strings.Join(h, " ") }
 
 // key identifies the heading in questions and answers.
-func (h heading) key() string { return fold(h.String()) }
+func (h heading) key() string { return foldHeading(h.String()) }
 
 // headingsOf combines the rows of the headings. A cell that is merged over several columns, or in a file without merged cells one that is
 // followed by empty ones, belongs to each column that has a heading of its own below it.
@@ -79,9 +79,9 @@ func cellAt(cells []Cell, at int) Cell {
 type rank int
 
 const (
-	further  rank = iota // it has further entries: 共有人
-	usual                // one of Column.Also, or only the last row of the heading
-	template             // in the words of the template
+	rankFurther  rank = iota // it has further entries: 共有人
+	rankUsual                // one of Column.Also, or only the last row of the heading
+	rankTemplate             // in the words of the template
 )
 
 // name is the column that a heading names.
@@ -100,16 +100,16 @@ func (s Spec) names() names {
 		add := func(r rank, headings ...string) {
 			for _, heading := range headings {
 				for _, u := range append([]string{""}, c.units()...) {
-					key := c.withoutUnit(heading) + fold(u)
+					key := c.withoutUnit(heading) + foldHeading(u)
 					if known, there := all[key]; !there || known.rank < r {
 						all[key] = name{column: i, rank: r, several: c.Several}
 					}
 				}
 			}
 		}
-		add(template, c.Head)
-		add(usual, c.Also...)
-		add(further, c.More...)
+		add(rankTemplate, c.Head)
+		add(rankUsual, c.Also...)
+		add(rankFurther, c.More...)
 	}
 	return all
 }
@@ -123,9 +123,9 @@ func (c Column) units() []string {
 
 // withoutUnit folds a heading and strips its unit.
 func (c Column) withoutUnit(heading string) string {
-	heading = fold(heading)
+	heading = foldHeading(heading)
 	for _, u := range c.units() {
-		if rest, ok := strings.CutSuffix(heading, fold(u)); ok && rest != "" {
+		if rest, ok := strings.CutSuffix(heading, foldHeading(u)); ok && rest != "" {
 			return rest
 		}
 	}
@@ -138,23 +138,23 @@ func (n names) lookup(h heading) (name, bool) {
 	if len(h) == 0 {
 		return name{}, false
 	}
-	last := fold(h[len(h)-1])
+	last := foldHeading(h[len(h)-1])
 	if len(h) == 1 {
-		return n.numbered(last)
+		return n.lookupNumbered(last)
 	}
-	upper := fold(h[len(h)-2])
+	upper := foldHeading(h[len(h)-2])
 	for _, key := range []string{upper + last, last + upper} {
-		if found, ok := n.numbered(key); ok {
+		if found, ok := n.lookupNumbered(key); ok {
 			return found, true
 		}
 	}
-	found, ok := n.numbered(last)
-	found.rank = min(found.rank, usual)
+	found, ok := n.lookupNumbered(last)
+	found.rank = min(found.rank, rankUsual)
 	return found, ok
 }
 
-// numbered also finds a column of several entries under a heading with a number: 产权人2.
-func (n names) numbered(key string) (name, bool) {
+// lookupNumbered also finds a column of several entries under a heading with a number: 产权人2.
+func (n names) lookupNumbered(key string) (name, bool) {
 	if found, ok := n[key]; ok {
 		return found, true
 	}
@@ -164,7 +164,7 @@ func (n names) numbered(key string) (name, bool) {
 		}
 		return r
 	}, key)]
-	found.rank = further
+	found.rank = rankFurther
 	return found, ok && found.several
 }
 
@@ -176,7 +176,7 @@ func (n names) find(heads []heading) (best, more map[int][]int) {
 		found, ok := n.lookup(h)
 		switch i := found.column; {
 		case !ok:
-		case found.rank == further:
+		case found.rank == rankFurther:
 			more[i] = append(more[i], at)
 		case found.rank > ranks[i]:
 			best[i], ranks[i] = []int{at}, found.rank
@@ -213,7 +213,7 @@ func (n names) headingRows(rows []line, best int) (first, last int) {
 
 // isUpperRow reports whether a row above the headings is a part of them, and no title.
 func (n names) isUpperRow(upper, heads line) bool {
-	if upper.number+1 != heads.number || filled(upper) < 2 {
+	if upper.number+1 != heads.number || countFilled(upper) < 2 {
 		return false
 	}
 	for at, c := range upper.cells {
@@ -224,10 +224,10 @@ func (n names) isUpperRow(upper, heads line) bool {
 	}
 	alone := n.match(heads.cells)
 	both, _ := n.find(headingsOf(upper.cells, heads.cells))
-	return len(both) > len(alone) || repeats(both) < repeats(alone)
+	return len(both) > len(alone) || countRepeated(both) < countRepeated(alone)
 }
 
-func repeats(columns map[int][]int) (n int) {
+func countRepeated(columns map[int][]int) (n int) {
 	for _, cells := range columns {
 		if len(cells) > 1 {
 			n++
@@ -238,7 +238,7 @@ func repeats(columns map[int][]int) (n int) {
 
 // isLowerRow reports whether the row below the headings is a part of them, and no data.
 func (n names) isLowerRow(heads, lower line) bool {
-	if heads.number+1 != lower.number || filled(lower) == 0 {
+	if heads.number+1 != lower.number || countFilled(lower) == 0 {
 		return false
 	}
 	merged, gap, named, spanned := false, false, false, false
@@ -257,23 +257,23 @@ func (n names) isLowerRow(heads, lower line) bool {
 			named, spanned = named || known, spanned || above.Text == "" || above.Across
 		}
 	}
-	return merged || named && spanned && (gap || filled(lower) > 1 && filled(heads) < filled(lower))
+	return merged || named && spanned && (gap || countFilled(lower) > 1 && countFilled(heads) < countFilled(lower))
 }
 
-// near reports whether an unknown heading may mean this column: it contains the column's name, or differs from it by
+// resembles reports whether an unknown heading may mean this column: it contains the column's name, or differs from it by
 // one character.
-func (c Column) near(heading string) bool {
+func (c Column) resembles(heading string) bool {
 	for _, name := range append([]string{c.Head}, c.Also...) {
 		name = c.withoutUnit(name)
-		if long := len([]rune(name)); long >= 3 && strings.Contains(heading, name) || long >= 4 && editDistance(heading, name) == 1 && !opposed(heading, name) {
+		if long := len([]rune(name)); long >= 3 && strings.Contains(heading, name) || long >= 4 && editDistance(heading, name) == 1 && !isNegated(heading, name) {
 			return true
 		}
 	}
 	return false
 }
 
-// opposed reports whether only one of two headings has a word that turns its meaning around: 是否已售 is not 是否未售.
-func opposed(a, b string) bool {
+// isNegated reports whether only one of two headings has a word that turns its meaning around: 是否已售 is not 是否未售.
+func isNegated(a, b string) bool {
 	const negating = "未不无非离"
 	return strings.ContainsAny(a, negating) != strings.ContainsAny(b, negating)
 }

@@ -46,7 +46,7 @@ type htmlReader struct {
 func readHTML(content []byte, spec Spec) ([]sheet, error) {
 	text, ok := decodeMarkup(content)
 	if !ok {
-		return nil, spec.unknownEncoding()
+		return nil, spec.errUnknownEncoding()
 	}
 	h := &htmlReader{
 		grid: grid{spec: spec, used: &usage{}}, classes: map[string]appearance{}, inline: map[string]appearance{}, formats: map[string]style{},
@@ -56,7 +56,7 @@ func readHTML(content []byte, spec Spec) ([]sheet, error) {
 		return nil, err
 	}
 	if h.frames && len(h.ends) == 0 {
-		return nil, spec.unsupported("这个文件是网页的框架，内容在它旁边的同名文件夹（.files 或 _files）里，要在有这个文件夹的电脑上打开")
+		return nil, spec.errUnsupported("这个文件是网页的框架，内容在它旁边的同名文件夹（.files 或 _files）里，要在有这个文件夹的电脑上打开")
 	}
 	if len(h.ends) == 0 {
 		return nil, spec.refuse("format", "这是网页，里面没有表格。可能是导出时登录已经过期，请重新导出")
@@ -83,15 +83,15 @@ func (h *htmlReader) read(text string) error {
 			}
 			return h.endCell()
 		case html.TextToken:
-			h.text(z.Text())
+			h.addText(z.Text())
 		case html.StartTagToken, html.SelfClosingTagToken:
 			t := z.Token()
-			if err = h.start(t); err == nil && kind == html.SelfClosingTagToken && t.Data != "td" && t.Data != "th" && t.Data != "tr" {
-				err = h.end(t.Data)
+			if err = h.startTag(t); err == nil && kind == html.SelfClosingTagToken && t.Data != "td" && t.Data != "th" && t.Data != "tr" {
+				err = h.endTag(t.Data)
 			}
 		case html.EndTagToken:
 			name, _ := z.TagName()
-			err = h.end(string(name))
+			err = h.endTag(string(name))
 		case html.CommentToken, html.DoctypeToken:
 		}
 		if err != nil {
@@ -102,8 +102,8 @@ func (h *htmlReader) read(text string) error {
 
 func (h *htmlReader) top() *element { return &h.open[len(h.open)-1] }
 
-// innermost returns the depth of the innermost open element with the tag, or 0. It does not look outside the current table.
-func (h *htmlReader) innermost(tag string) int {
+// innermostDepth returns the depth of the innermost open element with the tag, or 0. It does not look outside the current table.
+func (h *htmlReader) innermostDepth(tag string) int {
 	for i := len(h.open) - 1; i >= h.top().table; i-- {
 		if h.open[i].tag == tag {
 			return i
@@ -118,7 +118,7 @@ var (
 	ignoredTags = []string{"script", "style", "title", "xml", "noframes", "noscript", "iframe", "template", "select", "button", "rt", "rp"}
 )
 
-func (h *htmlReader) start(t html.Token) error {
+func (h *htmlReader) startTag(t html.Token) error {
 	// A row or a cell ends the one before it.
 	switch t.Data {
 	case "thead", "tbody", "tfoot":
@@ -134,7 +134,7 @@ func (h *htmlReader) start(t html.Token) error {
 	case "frame":
 		h.frames = true
 	}
-	e, look := h.element(t)
+	e, look := h.newElement(t)
 	if !slices.Contains(voidTags, t.Data) {
 		h.open = append(h.open, e)
 		if len(h.open) > maxOpenElements {
@@ -158,7 +158,7 @@ func (h *htmlReader) start(t html.Token) error {
 	return h.lineBreak(t.Data)
 }
 
-func (h *htmlReader) element(t html.Token) (element, appearance) {
+func (h *htmlReader) newElement(t html.Token) (element, appearance) {
 	e := *h.top()
 	e.tag = t.Data
 	switch e.tag {
@@ -171,14 +171,14 @@ func (h *htmlReader) element(t html.Token) (element, appearance) {
 	}
 	var look appearance
 	for class := range strings.FieldsSeq(htmlAttribute(t, "class")) {
-		look = look.with(h.classes[class])
+		look = look.overriddenBy(h.classes[class])
 		e.ignored = e.ignored || strings.HasPrefix(class, "msocom") // Excel's comments and their marks
 	}
 	if own := htmlAttribute(t, "style"); own != "" {
 		if _, known := h.inline[own]; !known {
 			h.inline[own] = parseAppearance(own)
 		}
-		look = look.with(h.inline[own])
+		look = look.overriddenBy(h.inline[own])
 	}
 	switch {
 	case look.decoration == "line-through", t.Data == "s", t.Data == "del", t.Data == "strike":
@@ -201,8 +201,8 @@ func (h *htmlReader) closeAbove(depth int) {
 	}
 }
 
-func (h *htmlReader) end(tag string) error {
-	depth, table := h.innermost(tag), h.top().table
+func (h *htmlReader) endTag(tag string) error {
+	depth, table := h.innermostDepth(tag), h.top().table
 	switch {
 	case (tag == "body" || tag == "html") && table > 0: // the file is complete, though the end tag of the table is missing
 		h.open, h.ends = h.open[:1], append(h.ends, h.at.row)
@@ -251,7 +251,7 @@ func (h *htmlReader) lineBreak(tag string) error {
 	return nil
 }
 
-func (h *htmlReader) text(text []byte) {
+func (h *htmlReader) addText(text []byte) {
 	e := h.top()
 	if e.tag == "style" {
 		readClasses(h.classes, string(text))

@@ -41,8 +41,8 @@ func (h *htmlReader) startCell(t html.Token, look appearance) error {
 		h.next++
 	}
 	h.at.column = h.next
-	h.next += span(t, "colspan", maxFields)
-	bottom := h.at.row + span(t, "rowspan", maxRowSpan) - 1
+	h.next += spanAttribute(t, "colspan", maxFields)
+	bottom := h.at.row + spanAttribute(t, "rowspan", maxRowSpan) - 1
 	for column := h.at.column; column < min(h.next, len(h.covered)); column++ {
 		h.covered[column] = max(h.covered[column], bottom)
 	}
@@ -54,7 +54,7 @@ func (h *htmlReader) startCell(t html.Token, look appearance) error {
 	return h.grid.merge(mergedRange{top: h.at.row, left: h.at.column, bottom: bottom, right: h.next - 1})
 }
 
-func span(t html.Token, name string, most int) int {
+func spanAttribute(t html.Token, name string, most int) int {
 	n, err := strconv.Atoi(strings.TrimSpace(htmlAttribute(t, name)))
 	if err != nil {
 		return 1
@@ -87,11 +87,11 @@ func (h *htmlReader) endCell() error {
 	case read.text != "":
 		c.Text = trimValue(read.text)
 	case storedNumber.MatchString(read.number) && (read.format != "" || shownNumber.MatchString(c.Text)):
-		c = h.style(read.format).number(read.number, h.from1904)
+		c = h.style(read.format).numberCell(read.number, h.from1904)
 	case read.isNumber && storedNumber.MatchString(c.Text) && shownNumber.MatchString(c.Text):
-		c = style{}.number(c.Text, false)
+		c = style{}.numberCell(c.Text, false)
 	}
-	return h.grid.put(h.at, c, style{struck: rest == ""}.rest(c.Text))
+	return h.grid.put(h.at, c, style{struck: rest == ""}.unstruckText(c.Text))
 }
 
 func (h *htmlReader) style(format string) style {

@@ -34,7 +34,7 @@ func (f *finder) findUnits(b *block) {
 		}
 		found := ""
 		for _, part := range b.head(b.columns[i][0]) {
-			if m := headingUnit.FindString(fold(part)); m != "" {
+			if m := headingUnit.FindString(foldHeading(part)); m != "" {
 				found = m
 			}
 		}
@@ -55,7 +55,7 @@ func (f *finder) statedUnit(b *block, c Column) string {
 		data[r.number] = true
 	}
 	var units []string
-	if m := headingUnit.FindString(fold(b.sheet)); len(m) > len("元") {
+	if m := headingUnit.FindString(foldHeading(b.sheet)); len(m) > len("元") {
 		units = append(units, m)
 	}
 	for _, l := range slices.Concat(b.above, b.lines) {
@@ -63,7 +63,7 @@ func (f *finder) statedUnit(b *block, c Column) string {
 			continue
 		}
 		for _, cell := range b.ownCells(l, true) {
-			if m := statedUnit.FindStringSubmatch(bareWan.ReplaceAllString(squeezed(norm.NFKC.String(cell.Text)), "${1}万元")); m != nil && !slices.Contains(units, m[1]) {
+			if m := statedUnit.FindStringSubmatch(bareWan.ReplaceAllString(removeSpaces(norm.NFKC.String(cell.Text)), "${1}万元")); m != nil && !slices.Contains(units, m[1]) {
 				units = append(units, m[1])
 			}
 		}
@@ -86,9 +86,9 @@ func (b *block) unitOf(r record, column int) string {
 	return b.units[column]
 }
 
-// inYuan converts a cell of a column whose unit is 万 or 千. A cell with a unit of its own stays. One that cannot be converted gets the unit
+// convertToYuan converts a cell of a column whose unit is 万 or 千. A cell with a unit of its own stays. One that cannot be converted gets the unit
 // appended, so that it is never read as yuan.
-func inYuan(c Cell, unit string) Cell {
+func convertToYuan(c Cell, unit string) Cell {
 	text := norm.NFKC.String(c.Text)
 	if unit == "" || c.Date || !bareAmount.MatchString(text) {
 		return c
@@ -97,14 +97,14 @@ func inYuan(c Cell, unit string) Cell {
 	fen, err := rules.ReadYuan(text + "万")
 	switch {
 	case err == nil && unit == "万":
-		c.Text = plainYuan(fen)
+		c.Text = formatYuan(fen)
 	case err == nil && fen%10 == 0:
-		c.Text = plainYuan(fen / 10)
+		c.Text = formatYuan(fen / 10)
 	}
 	return c
 }
 
-func plainYuan(fen int64) string { return fmt.Sprintf("%d.%02d", fen/100, fen%100) }
+func formatYuan(fen int64) string { return fmt.Sprintf("%d.%02d", fen/100, fen%100) }
 
 // Fen reads an amount in yuan as fen. why says in Chinese what is wrong; of a text such as 1.200, whose point may group thousands, it
 // names both readings.

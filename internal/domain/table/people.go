@@ -10,15 +10,15 @@ import (
 	"gongzhi/internal/identity"
 )
 
-const signs = "△▲※☆★◆◇●○#＃"
+const footnoteSigns = "△▲※☆★◆◇●○#＃"
 
 var (
-	// bracketed is a remark behind a name, with what follows it.
-	bracketed = regexp.MustCompile(`\s*[（(【\[]([^（()）【】\[\]]+)[）)】\]](\s*(?:$|[;；,，、/|\s]))`)
+	// bracketedRemark is a remark behind a name, with what follows it.
+	bracketedRemark = regexp.MustCompile(`\s*[（(【\[]([^（()）【】\[\]]+)[）)】\]](\s*(?:$|[;；,，、/|\s]))`)
 	// footnoteMark matches a sign that refers to a footnote. It has the same groups as bracketedRemark.
-	signed = regexp.MustCompile(`([` + signs + `]+)()`)
-	// distinguishing is a remark that tells namesakes apart and stays in the name: 王芳（女）, 王芳（3-1-201）.
-	distinguishing = regexp.MustCompile(`^([男女大小老甲乙丙丁]|[A-Za-z .]+|.*[0-9０-９].*|[一二三四五六七八九十]+(组|栋|号楼)|(普通|有限|特殊普通)合伙|个体工商户|筹)$`)
+	footnoteMark = regexp.MustCompile(`([` + footnoteSigns + `]+)()`)
+	// namesakeRemark is a remark that tells namesakes apart and stays in the name: 王芳（女）, 王芳（3-1-201）.
+	namesakeRemark = regexp.MustCompile(`^([男女大小老甲乙丙丁]|[A-Za-z .]+|.*[0-9０-９].*|[一二三四五六七八九十]+(组|栋|号楼)|(普通|有限|特殊普通)合伙|个体工商户|筹)$`)
 )
 
 // readNames checks the columns of names: remarks behind a name, texts that name nobody, and several people in the cell of one.
@@ -33,31 +33,31 @@ func (t *Table) readNames() {
 			cell := &row.Cells[i]
 			if word := c.Meaning(cell.Text); word != "" {
 				cell.Text = word
-			} else if cell.Text != "" && row.left == "" && c.unusable(*cell) == "" && !c.reveals(cell.Text) {
+			} else if cell.Text != "" && row.left == "" && c.whyUnusable(*cell) == "" && !c.revealsIdentity(cell.Text) {
 				t.askBracketed(row, i, asked)
-				if row.left == "" && !row.Faulty(i) && t.checkName(row, i) {
+				if row.left == "" && !row.IsCellRejected(i) && t.checkName(row, i) {
 					named = append(named, row)
 				}
 			}
 		}
-		t.askDoubtful(named, i)
+		t.askUnlikelyNames(named, i)
 	}
 }
 
 // askBracketed asks once for each remark behind a name what it means.
 func (t *Table) askBracketed(row *Row, column int, asked map[string]bool) {
 	cell := &row.Cells[column]
-	if !strings.ContainsAny(cell.Text, "（(【["+signs) {
+	if !strings.ContainsAny(cell.Text, "（(【["+footnoteSigns) {
 		return
 	}
-	for _, m := range slices.Concat(bracketed.FindAllStringSubmatch(cell.Text, -1), signed.FindAllStringSubmatch(cell.Text, -1)) {
-		note := squeezed(m[1])
-		if distinguishing.MatchString(note) && !alarming.MatchString(note) || m[0] == cell.Text {
+	for _, m := range slices.Concat(bracketedRemark.FindAllStringSubmatch(cell.Text, -1), footnoteMark.FindAllStringSubmatch(cell.Text, -1)) {
+		note := removeSpaces(m[1])
+		if namesakeRemark.MatchString(note) && !alarmingText.MatchString(note) || m[0] == cell.Text {
 			continue
 		}
 		const retain = "retain"
 		answer, choices := pointOut, t.rowChoices("照样列入，姓名里不带这几个字")
-		if !alarming.MatchString(note) {
+		if !alarmingText.MatchString(note) {
 			choices = slices.Insert(choices, 1, Choice{Value: retain, Label: "是区分同名的，留在姓名里"})
 		}
 		if asked[note] || len(asked) < maxAsked {
@@ -69,7 +69,7 @@ func (t *Table) askBracketed(row *Row, column int, asked map[string]bool) {
 		if answer == leaveOut && (column != t.spec.Subject || len(identity.Parts(bare)) > 1) {
 			answer = pointOut // the others of the row stay
 		}
-		t.decide(row, answer, fault{column: column, value: cell.Text, why: "后面写着“" + Shorten(note) + "”"})
+		t.applyAnswer(row, answer, cellError{column: column, value: cell.Text, why: "后面写着“" + Shorten(note) + "”"})
 		if answer != retain && answer != pointOut {
 			cell.Text = strings.TrimSpace(bare)
 		}
@@ -86,21 +86,21 @@ func (t *Table) checkName(row *Row, column int) bool {
 	}
 	for _, name := range names {
 		switch {
-		case Ditto(name):
-			row.discard(column, "有一个姓名写着“"+Shorten(name)+"”，请写出是谁")
-		case identity.Nobody(name):
-			row.discard(column, "“"+Shorten(name)+"”不是姓名，请写出是谁")
-		case identity.AndOthers(name) || strings.HasSuffix(name, "等") && len([]rune(name)) > 2 && t.askOthers(row, column, name):
-			row.discard(column, "“"+Shorten(name)+"”没有写出每一个人，请逐一写出"+onePerRow)
+		case IsDitto(name):
+			row.rejectUnusable(column, "有一个姓名写着“"+Shorten(name)+"”，请写出是谁")
+		case identity.IsPlaceholderName(name):
+			row.rejectUnusable(column, "“"+Shorten(name)+"”不是姓名，请写出是谁")
+		case identity.EndsInAndOthers(name) || strings.HasSuffix(name, "等") && len([]rune(name)) > 2 && t.askOthers(row, column, name):
+			row.rejectUnusable(column, "“"+Shorten(name)+"”没有写出每一个人，请逐一写出"+onePerRow)
 		}
 	}
-	if !c.Several && (len(names) > 1 || more != nil && !alarming.MatchString(text) && t.AskSeveral(row, column, more)) {
-		row.discard(column, "只能填一人"+onePerRow)
+	if !c.Several && (len(names) > 1 || more != nil && !alarmingText.MatchString(text) && t.AskSeveral(row, column, more)) {
+		row.rejectUnusable(column, "只能填一人"+onePerRow)
 	}
 	if strings.ContainsFunc(text, func(r rune) bool { return unicode.Is(unicode.Co, r) }) {
 		t.Note(row.Sheet, row.Number, "“%s”里有生僻字，照原样导入；没有装这个字的电脑和打印机显示不出来", Shorten(text))
 	}
-	return !row.Faulty(column)
+	return !row.IsCellRejected(column)
 }
 
 // askOthers asks whether a name that ends in 等 means "and others", and reports whether it does.
@@ -124,17 +124,17 @@ func (t *Table) AskSeveral(row *Row, column int, names []string) bool {
 	return answer == "several"
 }
 
-// askDoubtful asks about texts in a column of names that do not read like one: 长期无人. Where many do not, as in a district of names
+// askUnlikelyNames asks about texts in a column of names that do not read like one: 长期无人. Where many do not, as in a district of names
 // without a Han surname, one question covers them.
-func (t *Table) askDoubtful(rows []*Row, column int) {
+func (t *Table) askUnlikelyNames(rows []*Row, column int) {
 	var texts []string
 	of := map[string][]*Row{}
 	for _, row := range rows {
 		names, more := identity.ReadNames(row.Cells[column].Text, 0)
-		if more != nil && !slices.ContainsFunc(more, alarming.MatchString) {
+		if more != nil && !slices.ContainsFunc(more, alarmingText.MatchString) {
 			names = more
 		}
-		i := slices.IndexFunc(names, func(n string) bool { return n != "" && (alarming.MatchString(n) || !identity.MayBeName(n)) })
+		i := slices.IndexFunc(names, func(n string) bool { return n != "" && (alarmingText.MatchString(n) || !identity.MayBeName(n)) })
 		if i < 0 {
 			continue
 		}
@@ -143,7 +143,7 @@ func (t *Table) askDoubtful(rows []*Row, column int) {
 		}
 		of[names[i]] = append(of[names[i]], row)
 	}
-	unusual := slices.DeleteFunc(slices.Clone(texts), func(text string) bool { return alarming.MatchString(text) || identity.Describes(text) })
+	unusual := slices.DeleteFunc(slices.Clone(texts), func(text string) bool { return alarmingText.MatchString(text) || identity.IsDescription(text) })
 	together := eachValue
 	if len(unusual) > maxListed {
 		choices := []Choice{{Value: keep, Label: "都是姓名"}, {Value: eachValue, Label: "不都是，逐个回答"}}
@@ -152,7 +152,7 @@ func (t *Table) askDoubtful(rows []*Row, column int) {
 	}
 	asked := 0
 	for _, text := range texts {
-		if together != eachValue && !alarming.MatchString(text) && !identity.Describes(text) {
+		if together != eachValue && !alarmingText.MatchString(text) && !identity.IsDescription(text) {
 			continue
 		}
 		answer := pointOut
@@ -165,7 +165,7 @@ func (t *Table) askDoubtful(rows []*Row, column int) {
 				})})
 		}
 		for _, row := range of[text] {
-			t.decide(row, answer, fault{column: column, value: row.Cells[column].Text, why: "写着“" + Shorten(text) + "”，不是姓名", unusable: true})
+			t.applyAnswer(row, answer, cellError{column: column, value: row.Cells[column].Text, why: "写着“" + Shorten(text) + "”，不是姓名", unusable: true})
 		}
 	}
 }
@@ -176,7 +176,7 @@ func (t *Table) checkDocuments() {
 		if c.Kind != Document {
 			continue
 		}
-		rows := slices.DeleteFunc(slices.Clone(t.Rows), func(r *Row) bool { return !identity.Mistyped(r.Text(i)) })
+		rows := slices.DeleteFunc(slices.Clone(t.Rows), func(r *Row) bool { return !identity.HasMistypedNumber(r.Text(i)) })
 		if len(rows) == 0 {
 			continue
 		}

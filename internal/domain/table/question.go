@@ -57,8 +57,8 @@ func (i *Interview) Ask(q Question) (answer string, answered bool) {
 	return answer, answered
 }
 
-// Kept returns the answers that also hold for the next file with the same headings, by question ID.
-func Kept(questions []Question) map[string]string {
+// ReusableAnswers returns the answers that also hold for the next file with the same headings, by question ID.
+func ReusableAnswers(questions []Question) map[string]string {
 	kept := map[string]string{}
 	for _, q := range questions {
 		if q.Keep && q.Answer != "" {
@@ -68,8 +68,8 @@ func Kept(questions []Question) map[string]string {
 	return kept
 }
 
-// Open returns how many questions are unanswered.
-func Open(questions []Question) int {
+// CountUnanswered returns how many questions are unanswered.
+func CountUnanswered(questions []Question) int {
 	n := 0
 	for _, q := range questions {
 		if q.Answer == "" {

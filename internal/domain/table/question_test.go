@@ -17,7 +17,7 @@ func TestAsk(t *testing.T) {
 	require.False(t, answered)
 	_, _ = first.Ask(q)
 	require.Len(t, first.Questions, 1)
-	require.Equal(t, 1, table.Open(first.Questions))
+	require.Equal(t, 1, table.CountUnanswered(first.Questions))
 	id := first.Questions[0].ID
 
 	q.Row = 7
@@ -26,7 +26,7 @@ func TestAsk(t *testing.T) {
 	require.True(t, answered)
 	require.Equal(t, "2", answer)
 	require.Equal(t, "2", second.Questions[0].Answer)
-	require.Zero(t, table.Open(second.Questions))
+	require.Zero(t, table.CountUnanswered(second.Questions))
 
 	for _, wrong := range []string{"", "3"} {
 		third := table.Interview{Answers: map[string]string{id: wrong}}

@@ -39,11 +39,11 @@ var (
 	sectionTitle = regexp.MustCompile(`^以下|^第?[0-9一二三四五六七八九十A-Z]+(号楼|栋|幢|单元|(居民|村民)?小?组|网格)$`)
 )
 
-func squeezed(text string) string { return strings.Join(strings.Fields(text), "") }
+func removeSpaces(text string) string { return strings.Join(strings.Fields(text), "") }
 
 // bareTitle returns the title of a section or sheet without its number and count.
 func bareTitle(title string) string {
-	return tally.ReplaceAllString(numbering.ReplaceAllString(squeezed(title), ""), "")
+	return tally.ReplaceAllString(numbering.ReplaceAllString(removeSpaces(title), ""), "")
 }
 
 // findRecords separates the data of a block from its sections, totals, signatures and repeated headings.
@@ -53,8 +53,8 @@ func (f *finder) findRecords(b *block) {
 		current = &section{title: title, row: row, values: map[int]string{}}
 		b.sections = append(b.sections, current)
 	}
-	if n := len(b.above); n > 0 && filled(b.above[n-1]) == 1 {
-		if title := b.ownCells(b.above[n-1], true)[0].Text; b.stacked || f.titlesSection(title) {
+	if n := len(b.above); n > 0 && countFilled(b.above[n-1]) == 1 {
+		if title := b.ownCells(b.above[n-1], true)[0].Text; b.stacked || f.isSectionTitle(title) {
 			begin(title, b.above[n-1].number)
 		}
 	}
@@ -66,10 +66,10 @@ func (f *finder) findRecords(b *block) {
 			continue
 		}
 		why, title := f.skipReason(b, l)
-		if why == "" && len(l.cells) == 1 && i+1 < len(b.lines) && b.repeatsHeadings(b.lines[i+1]) && !slices.Contains(b.columns[f.spec.Subject], 0) && !digits(l.cells[0].Text) {
+		if why == "" && len(l.cells) == 1 && i+1 < len(b.lines) && b.repeatsHeadings(b.lines[i+1]) && !slices.Contains(b.columns[f.spec.Subject], 0) && !isDigits(l.cells[0].Text) {
 			title = l.cells[0].Text // of the next table
 		}
-		if why != "" && (alarming.MatchString(lineText(*l)) || footnote.MatchString(lineText(*l))) {
+		if why != "" && (alarmingText.MatchString(lineText(*l)) || footnote.MatchString(lineText(*l))) {
 			b.footnotes = append(b.footnotes, lineText(*l))
 		}
 		switch {
@@ -77,7 +77,7 @@ func (f *finder) findRecords(b *block) {
 			begin(title, l.number)
 		case why == "":
 			b.records = append(b.records, record{l, current})
-		case why != unremarkable:
+		case why != skipSilently:
 			b.skipped = append(b.skipped, Note{Row: l.number, Text: why})
 		}
 	}
@@ -92,7 +92,7 @@ func (f *finder) findRecords(b *block) {
 		text := "“" + Shorten(s.title) + "”是小标题，不算一行"
 		if !headed[s] {
 			text = "“" + Shorten(s.title) + "”不是" + f.spec.Name + "内容，没有读"
-			b.footnotes = append(b.footnotes, squeezed(s.title))
+			b.footnotes = append(b.footnotes, removeSpaces(s.title))
 		}
 		b.skipped = append(b.skipped, Note{Row: s.row, Text: text})
 	}
@@ -115,25 +115,25 @@ func (b *block) ownCells(l line, whole bool) []placedCell {
 	return own
 }
 
-// unremarkable is the reason for a line that is skipped without a note.
-const unremarkable = "-"
+// skipSilently is the reason for a line that is skipped without a note.
+const skipSilently = "-"
 
 // skipReason returns in Chinese why a line is not data, or the title of the section that it begins. Both are empty for data.
 func (f *finder) skipReason(b *block, l *line) (why, title string) {
-	own := b.ownCells(*l, b.foreign != nil && filled(*l) == 1 && slices.ContainsFunc(l.cells, func(c Cell) bool { return c.Across }))
+	own := b.ownCells(*l, b.foreign != nil && countFilled(*l) == 1 && slices.ContainsFunc(l.cells, func(c Cell) bool { return c.Across }))
 	if len(own) == 0 {
-		return unremarkable, ""
+		return skipSilently, ""
 	}
-	first := squeezed(own[0].Text)
-	if len(own) == 2 && (ordinal.MatchString(first) || digits(first) && ending.MatchString(squeezed(own[1].Text))) {
-		own, first = own[1:], squeezed(own[1].Text) // the number of a section stands in a cell of its own
+	first := removeSpaces(own[0].Text)
+	if len(own) == 2 && (ordinal.MatchString(first) || isDigits(first) && ending.MatchString(removeSpaces(own[1].Text))) {
+		own, first = own[1:], removeSpaces(own[1].Text) // the number of a section stands in a cell of its own
 	}
 	lone := len(own) == 1
 	spans := lone && b.spansHeadings(*l, own[0].at)
 	sums := slices.ContainsFunc(own, func(c placedCell) bool {
-		return strings.ContainsAny(c.Text, "计总") && onlyTotal.MatchString(squeezed(c.Text))
+		return strings.ContainsAny(c.Text, "计总") && onlyTotal.MatchString(removeSpaces(c.Text))
 	})
-	switch complete := f.isWhole(b, l) && !spans; {
+	switch complete := f.hasRequiredValues(b, l) && !spans; {
 	case lone && ending.MatchString(first):
 		return "“" + Shorten(first) + "”不是" + f.spec.Name + "内容，没有读", ""
 	case complete && !lone && !sums && !strings.ContainsAny(first, ":："):
@@ -141,12 +141,12 @@ func (f *finder) skipReason(b *block, l *line) (why, title string) {
 	case total.MatchString(first) && (!complete || lone), sums:
 		b.totals = append(b.totals, l)
 		return "是合计，没有读", ""
-	case signature.MatchString(first) && (lone || !complete || signature.MatchString(squeezed(own[1].Text))):
+	case signature.MatchString(first) && (lone || !complete || signature.MatchString(removeSpaces(own[1].Text))):
 		return "“" + Shorten(first) + "”不是" + f.spec.Name + "内容，没有读", ""
-	case !slices.ContainsFunc(own, func(c placedCell) bool { return !unit.MatchString(squeezed(c.Text)) }):
+	case !slices.ContainsFunc(own, func(c placedCell) bool { return !unit.MatchString(removeSpaces(c.Text)) }):
 		return "是表头的单位，没有读", ""
 	case spans || lone && f.isSection(b, l, own[0], complete):
-		if repeatsLine(b.above, *l) && !f.titlesSection(first) {
+		if repeatsLine(b.above, *l) && !f.isSectionTitle(first) {
 			return "是重复的标题，没有读", ""
 		}
 		return "", own[0].Text
@@ -156,7 +156,7 @@ func (f *finder) skipReason(b *block, l *line) (why, title string) {
 	return "", ""
 }
 
-func (f *finder) isWhole(b *block, l *line) bool {
+func (f *finder) hasRequiredValues(b *block, l *line) bool {
 	for i, cells := range b.columns {
 		if c := cellAt(l.cells, cells[0]); f.spec.Columns[i].Required && (c.Text == "" || c.Across) {
 			return false
@@ -170,7 +170,7 @@ func lineText(l line) string {
 	var text strings.Builder
 	for _, c := range l.cells {
 		if !c.Joined {
-			text.WriteString(squeezed(c.Text))
+			text.WriteString(removeSpaces(c.Text))
 		}
 	}
 	return text.String()
@@ -188,33 +188,33 @@ func (b *block) spansHeadings(l line, at int) bool {
 
 // isSection reports whether the only cell of a line, which is not merged, begins a section. complete: it would also do as data.
 func (f *finder) isSection(b *block, l *line, c placedCell, complete bool) bool {
-	text := squeezed(c.Text)
+	text := removeSpaces(c.Text)
 	switch {
 	case slices.ContainsFunc(l.cells, func(c Cell) bool { return c.Joined && !c.Across }):
 		return false
-	case f.wordOf(text):
+	case f.isRequiredColumnWord(text):
 		return true
 	case !complete:
-		return f.titlesSection(text) || listTitle.MatchString(text) || c.at == 0 && slices.Contains(b.unused, 0) && !Nothing(text) && !digits(c.Whole())
-	case !f.titlesSection(text):
+		return f.isSectionTitle(text) || listTitle.MatchString(text) || c.at == 0 && slices.Contains(b.unused, 0) && !IsPlaceholder(text) && !isDigits(c.Whole())
+	case !f.isSectionTitle(text):
 		return false
 	}
 	answer, _ := f.Ask(Question{
 		Row: l.number, About: "section",
-		Text:    fmt.Sprintf("%s只写着“%s”。这样只写了一格的行，是小标题吗？", at(b.label, l.number), Shorten(text)),
+		Text:    fmt.Sprintf("%s只写着“%s”。这样只写了一格的行，是小标题吗？", rowPosition(b.label, l.number), Shorten(text)),
 		Choices: []Choice{{Value: "yes", Label: "是小标题"}, {Value: "no", Label: "不是，照样列入"}},
 	})
 	return answer != "no"
 }
 
-func (f *finder) titlesSection(text string) bool {
-	text = squeezed(text)
-	return numbering.MatchString(text) || sectionTitle.MatchString(bareTitle(text)) || f.wordOf(text)
+func (f *finder) isSectionTitle(text string) bool {
+	text = removeSpaces(text)
+	return numbering.MatchString(text) || sectionTitle.MatchString(bareTitle(text)) || f.isRequiredColumnWord(text)
 }
 
-// wordOf reports whether a title is a word of a required column: 负面清单.
-func (f *finder) wordOf(title string) bool {
-	return slices.ContainsFunc(f.spec.Columns, func(c Column) bool { return isChoice(c) && c.Meaning(bareTitle(title)) != "" })
+// isRequiredColumnWord reports whether a title is a word of a required column: 负面清单.
+func (f *finder) isRequiredColumnWord(title string) bool {
+	return slices.ContainsFunc(f.spec.Columns, func(c Column) bool { return isRequiredWord(c) && c.Meaning(bareTitle(title)) != "" })
 }
 
 // repeatsHeadings reports whether a line repeats a row of the headings, as on a later page.
@@ -225,7 +225,7 @@ func (b *block) repeatsHeadings(l line) bool {
 			if c.Text == "" {
 				continue
 			}
-			if c.Number || fold(c.Text) != fold(cellAt(head.cells, at).Text) {
+			if c.Number || foldHeading(c.Text) != foldHeading(cellAt(head.cells, at).Text) {
 				return false
 			}
 			alike++
@@ -240,8 +240,8 @@ func repeatsLine(lines []line, l line) bool {
 	})
 }
 
-// filled counts the cells in which a line has text of its own.
-func filled(l line) int {
+// countFilled counts the cells in which a line has text of its own.
+func countFilled(l line) int {
 	n := 0
 	for _, c := range l.cells {
 		if c.Text != "" && !c.Joined {

@@ -35,15 +35,15 @@ func (t *Table) rowChoices(kept string) []Choice {
 }
 
 // applyAnswer applies an answer from rowChoices to a row. f describes the finding that was asked about.
-func (t *Table) decide(row *Row, answer string, f fault) {
+func (t *Table) applyAnswer(row *Row, answer string, f cellError) {
 	switch n, outcome := strings.CutPrefix(answer, asOutcome); {
 	case row.left != "":
 	case answer == leaveOut:
-		row.Leave("%s%s", t.headOf(f), f.why)
-		row.faults = nil
+		row.LeaveOut("%s%s", t.headOf(f), f.why)
+		row.cellErrors = nil
 	case answer == pointOut:
 		f.why += "，请核对"
-		row.faults = append(row.faults, f)
+		row.cellErrors = append(row.cellErrors, f)
 	case outcome:
 		i, _ := strconv.Atoi(n) // Ask accepts only the choices
 		o := t.spec.Outcomes[i]
@@ -66,10 +66,10 @@ func (m remark) apply(t *Table, b *block, r record, row *Row) {
 	if text != "" {
 		why = "写着“" + excerpt(text) + "”"
 	}
-	t.decide(row, m.verdicts[text], fault{column: -1, head: m.title, value: excerpt(text), why: why})
+	t.applyAnswer(row, m.verdicts[text], cellError{column: -1, head: m.title, value: excerpt(text), why: why})
 }
 
-func (f *finder) askEach(m *remark, c *contents, wanted func(string) bool) {
+func (f *finder) askEachValue(m *remark, c *contents, wanted func(string) bool) {
 	asked := 0
 	for _, v := range c.values {
 		if _, done := m.verdicts[v]; done || !wanted(v) {
@@ -89,13 +89,13 @@ func (f *finder) askEach(m *remark, c *contents, wanted func(string) bool) {
 
 // askAllValues asks one question about all undecided values of a column, if they distinguish rows. If the user answers that it is
 // one of the absent columns, it returns that column, and otherwise -1.
-func (f *finder) askTogether(m *remark, c *contents, absent []int) int {
+func (f *finder) askAllValues(m *remark, c *contents, absent []int) int {
 	varied := len(c.values) > 1 || c.blank > 0
 	values := slices.DeleteFunc(slices.Clone(c.values), func(v string) bool {
 		_, done := m.verdicts[v]
-		return done || affirming.MatchString(v) || !flag.MatchString(strings.TrimPrefix(c.key, "备注")) && Nothing(v)
+		return done || affirmingText.MatchString(v) || !flagHeading.MatchString(strings.TrimPrefix(c.key, "备注")) && IsPlaceholder(v)
 	})
-	if len(values) == 0 || !varied && !alarming.MatchString(c.key) {
+	if len(values) == 0 || !varied && !alarmingText.MatchString(c.key) {
 		return -1
 	}
 	var quotes []string
@@ -118,7 +118,7 @@ func (f *finder) askTogether(m *remark, c *contents, absent []int) int {
 	case strings.HasPrefix(answer, byHeading):
 		return absent[slices.IndexFunc(absent, func(i int) bool { return answer == byHeading+f.Head(i) })]
 	case answer == eachValue:
-		f.askEach(m, c, func(v string) bool { return slices.Contains(values, v) })
+		f.askEachValue(m, c, func(v string) bool { return slices.Contains(values, v) })
 	case strings.HasPrefix(answer, notValue):
 		m.verdicts[c.valueOf(answer)] = leaveOut
 	case strings.HasPrefix(answer, onlyValue):
@@ -148,7 +148,7 @@ func (c *contents) choices(values []string) []Choice {
 	if c.blank > 0 && len(values) > 1 {
 		choices = append(choices, Choice{Value: leaveOut, Label: "写了这些字的都不列入"})
 	}
-	if i := slices.IndexFunc(c.values, affirming.MatchString); i >= 0 && len(values) > 1 {
+	if i := slices.IndexFunc(c.values, affirmingText.MatchString); i >= 0 && len(values) > 1 {
 		choices = append(choices, Choice{Value: onlyValue + strconv.Itoa(i), Label: "只列入写着“" + c.values[i] + "”的"})
 	}
 	if len(values) <= maxAsked {
@@ -171,12 +171,12 @@ func (c *contents) valueOf(answer string) string {
 func (f *finder) askFootnote(text string, rows []*Row) {
 	named := false
 	for _, row := range rows {
-		if name := squeezed(row.Cells[f.spec.Subject].Text); len([]rune(name)) > 1 && strings.Contains(text, name) {
+		if name := removeSpaces(row.Cells[f.spec.Subject].Text); len([]rune(name)) > 1 && strings.Contains(text, name) {
 			named = true
 			f.askMention(text, row)
 		}
 	}
-	if !named && alarming.MatchString(text) {
+	if !named && alarmingText.MatchString(text) {
 		f.Ask(Question{About: "footnote\n" + text, Choices: []Choice{{Value: keep, Label: "不用改，照样导入"}},
 			Text: fmt.Sprintf("表里写着“%s”，系统不会照这句话增减或者改动哪一行。要照它改的，请改好文件后重新选择。", excerpt(text))})
 	}
@@ -187,18 +187,18 @@ func (f *finder) askMention(text string, row *Row) {
 	if row.left != "" {
 		return
 	}
-	name := squeezed(row.Cells[f.spec.Subject].Text)
+	name := removeSpaces(row.Cells[f.spec.Subject].Text)
 	answer, _ := f.Ask(Question{Row: row.Number, About: "footnote\n" + text + "\n" + name + "\n" + row.At(), Choices: f.rowChoices("照样列入"),
 		Text: fmt.Sprintf("文件里另写着“%s”，说到了%s的“%s”。这一行怎么办？%s", excerpt(text), row.At(), excerpt(name), f.spec.Caution)})
-	f.decide(row, answer, fault{column: -1, head: "附注", value: excerpt(text), why: "写着“" + excerpt(text) + "”"})
+	f.applyAnswer(row, answer, cellError{column: -1, head: "附注", value: excerpt(text), why: "写着“" + excerpt(text) + "”"})
 }
 
 // noteMentions remembers the alarming lines of a sheet that is not read, by the texts of their cells: one may be the subject of a row.
 func (f *finder) noteMentions(s *sheet) {
 	for _, l := range s.rows {
-		if text := s.name + "：" + lineText(l); alarming.MatchString(text) {
+		if text := s.name + "：" + lineText(l); alarmingText.MatchString(text) {
 			for _, c := range l.cells {
-				f.mentions[squeezed(c.Text)] = text
+				f.mentions[removeSpaces(c.Text)] = text
 			}
 		}
 	}
@@ -220,7 +220,7 @@ func (t *Table) askAnnotations() {
 				answer, _ = t.Ask(Question{Row: row.Number, Column: c.Head, About: "annotation\n" + note, Choices: t.rowChoices("照样列入"),
 					Text: fmt.Sprintf("%s的“%s”里写着“%s”。这样写的各行怎么办？%s", row.At(), c.Head, excerpt(note), t.spec.Caution)})
 			}
-			t.decide(row, answer, fault{column: i, value: row.Cells[i].Text, why: "里写着“" + excerpt(note) + "”"})
+			t.applyAnswer(row, answer, cellError{column: i, value: row.Cells[i].Text, why: "里写着“" + excerpt(note) + "”"})
 		}
 	}
 }
@@ -230,19 +230,19 @@ func (c Column) annotation(text string) string {
 	if c.Kind == Word || c.Kind == Name || !strings.ContainsFunc(text, isHan) {
 		return ""
 	}
-	for _, m := range bracketed.FindAllStringSubmatch(text, -1) {
-		if alarming.MatchString(m[1]) || c.Kind == Text && c.Shared && len([]rune(m[1])) > 1 && !strings.ContainsAny(m[1], "0123456789东西南北") {
-			return squeezed(m[1])
+	for _, m := range bracketedRemark.FindAllStringSubmatch(text, -1) {
+		if alarmingText.MatchString(m[1]) || c.Kind == Text && c.Shared && len([]rune(m[1])) > 1 && !strings.ContainsAny(m[1], "0123456789东西南北") {
+			return removeSpaces(m[1])
 		}
 	}
 	const short = 8
 	switch {
 	case c.Kind == Prose:
-		return cancelled.FindString(text)
+		return cancelledText.FindString(text)
 	case (c.Kind == Label || c.Kind == Ignored) && len([]rune(text)) > short:
 		return ""
-	case alarming.MatchString(text), c.Kind == Phone && !strings.ContainsAny(text, "0123456789") && !Ditto(text) && !identity.Nobody(text):
-		return squeezed(strings.TrimFunc(text, func(r rune) bool { return !isHan(r) }))
+	case alarmingText.MatchString(text), c.Kind == Phone && !strings.ContainsAny(text, "0123456789") && !IsDitto(text) && !identity.IsPlaceholderName(text):
+		return removeSpaces(strings.TrimFunc(text, func(r rune) bool { return !isHan(r) }))
 	}
 	return ""
 }

@@ -31,17 +31,17 @@ func (r *runReader) visit(open []string, token xml.Token) {
 	switch t := token.(type) {
 	case xml.StartElement:
 		switch {
-		case within(open, "r", "rPr"):
+		case isWithin(open, "r", "rPr"):
 			r.ownFont = true
-		case within(open, "rPr", "strike"):
-			r.strike = switchedOn(t)
+		case isWithin(open, "rPr", "strike"):
+			r.strike = isSwitchedOn(t)
 		}
 	case xml.EndElement:
-		if within(open, "r") {
+		if isWithin(open, "r") {
 			r.ownFont, r.strike = false, false
 		}
 	case xml.CharData:
-		if !within(open, "t") || within(open, "rPh", "t") {
+		if !isWithin(open, "t") || isWithin(open, "rPh", "t") {
 			return
 		}
 		r.whole = append(r.whole, t...)
@@ -54,7 +54,7 @@ func (r *runReader) visit(open []string, token xml.Token) {
 	}
 }
 
-func (r *runReader) take() richText {
+func (r *runReader) takeText() richText {
 	whole := trimValue(unescape(string(r.whole)))
 	left := func(part []byte) string {
 		if len(part) == len(r.whole) {
@@ -67,8 +67,8 @@ func (r *runReader) take() richText {
 	return text
 }
 
-// switchedOn reads a property such as <strike/>, which holds unless its value says otherwise.
-func switchedOn(t xml.StartElement) bool {
+// isSwitchedOn reads a property such as <strike/>, which holds unless its value says otherwise.
+func isSwitchedOn(t xml.StartElement) bool {
 	value := attribute(t, "val")
 	return value == "" || isTrue(value)
 }

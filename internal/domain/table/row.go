@@ -12,23 +12,23 @@ type Row struct {
 	Number int    // as the spreadsheet numbers it; of a .csv the line of the file
 	Cells  []Cell
 
-	stored string // see NewStoredRow
-	faults []fault
-	left   string // why it is left out
-	merged bool   // into another row
+	stored     string // see NewStoredRow
+	cellErrors []cellError
+	left       string // why it is left out
+	merged     bool   // into another row
 }
 
-// fault is a reason for which a row is rejected.
-type fault struct {
+// cellError is a reason for which a row is rejected.
+type cellError struct {
 	column     int    // of the Spec; -1: another column of the file
 	head       string // of that other column
 	value, why string
 	unusable   bool // nothing can be read from the cell
 }
 
-// Stored returns a row that stands for an entry which is stored already, so that the rows of a file can be compared with it. It cannot be
+// NewStoredRow returns a row that stands for an entry which is stored already, so that the rows of a file can be compared with it. It cannot be
 // rejected. label names it in messages.
-func Stored(label string) *Row { return &Row{stored: label} }
+func NewStoredRow(label string) *Row { return &Row{stored: label} }
 
 // IsStored reports whether the row was made by NewStoredRow.
 func (r *Row) IsStored() bool { return r.stored != "" }
@@ -38,10 +38,10 @@ func (r *Row) At() string {
 	if r.IsStored() {
 		return r.stored
 	}
-	return at(r.Sheet, r.Number)
+	return rowPosition(r.Sheet, r.Number)
 }
 
-func at(sheet string, row int) string {
+func rowPosition(sheet string, row int) string {
 	if sheet == "" {
 		return fmt.Sprintf("第 %d 行", row)
 	}
@@ -50,7 +50,7 @@ func at(sheet string, row int) string {
 
 // Text returns the text of a cell, or "" if Read has found it unusable.
 func (r *Row) Text(column int) string {
-	if slices.ContainsFunc(r.faults, func(f fault) bool { return f.column == column && f.unusable }) {
+	if slices.ContainsFunc(r.cellErrors, func(f cellError) bool { return f.column == column && f.unusable }) {
 		return ""
 	}
 	return r.Cells[column].Text
@@ -58,15 +58,15 @@ func (r *Row) Text(column int) string {
 
 // Reject records what is wrong with a cell. Only the first reason for each cell is kept.
 func (r *Row) Reject(column int, format string, args ...any) {
-	if !r.IsStored() && !r.Faulty(column) {
-		r.faults = append(r.faults, fault{column: column, value: r.Cells[column].Text, why: fmt.Sprintf(format, args...)})
+	if !r.IsStored() && !r.IsCellRejected(column) {
+		r.cellErrors = append(r.cellErrors, cellError{column: column, value: r.Cells[column].Text, why: fmt.Sprintf(format, args...)})
 	}
 }
 
 // rejectUnusable rejects a cell from which nothing can be read, so that Text returns "" for it.
-func (r *Row) discard(column int, why string) {
-	if !r.Faulty(column) {
-		r.faults = append(r.faults, fault{column: column, value: r.Cells[column].Text, why: why, unusable: true})
+func (r *Row) rejectUnusable(column int, why string) {
+	if !r.IsCellRejected(column) {
+		r.cellErrors = append(r.cellErrors, cellError{column: column, value: r.Cells[column].Text, why: why, unusable: true})
 	}
 }
 
@@ -78,23 +78,23 @@ func (r *Row) Require(column int) string {
 	return r.Text(column)
 }
 
-// Faulty reports whether a cell has been rejected.
-func (r *Row) Faulty(column int) bool {
-	return slices.ContainsFunc(r.faults, func(f fault) bool { return f.column == column })
+// IsCellRejected reports whether a cell has been rejected.
+func (r *Row) IsCellRejected(column int) bool {
+	return slices.ContainsFunc(r.cellErrors, func(f cellError) bool { return f.column == column })
 }
 
 // Rejected reports whether anything is wrong with the row.
-func (r *Row) Rejected() bool { return len(r.faults) > 0 }
+func (r *Row) Rejected() bool { return len(r.cellErrors) > 0 }
 
-// Leave leaves the row out for a reason that needs no correction. A row that is rejected afterwards is reported as rejected.
-func (r *Row) Leave(format string, args ...any) {
+// LeaveOut leaves the row out for a reason that needs no correction. A row that is rejected afterwards is reported as rejected.
+func (r *Row) LeaveOut(format string, args ...any) {
 	if !r.IsStored() {
 		r.left = fmt.Sprintf(format, args...)
 	}
 }
 
 // Good reports whether the row is neither rejected nor left out.
-func (r *Row) Good() bool { return len(r.faults) == 0 && r.left == "" && !r.merged }
+func (r *Row) Good() bool { return len(r.cellErrors) == 0 && r.left == "" && !r.merged }
 
 // Continues reports whether a row has no value of its own in any Shared column, and so continues the one above.
 func (t *Table) Continues(row *Row) bool {
@@ -140,18 +140,18 @@ func (t *Table) Merge(into, row *Row, appended ...int) {
 		default:
 			continue
 		}
-		if at := slices.IndexFunc(row.faults, func(f fault) bool { return f.column == i }); at >= 0 && !into.Faulty(i) {
-			f := row.faults[at]
+		if at := slices.IndexFunc(row.cellErrors, func(f cellError) bool { return f.column == i }); at >= 0 && !into.IsCellRejected(i) {
+			f := row.cellErrors[at]
 			f.why += "（" + row.At() + "）"
-			into.faults = append(into.faults, f)
+			into.cellErrors = append(into.cellErrors, f)
 		}
 	}
-	for _, f := range row.faults {
+	for _, f := range row.cellErrors {
 		if f.column < 0 {
-			into.faults = append(into.faults, f)
+			into.cellErrors = append(into.cellErrors, f)
 		}
 	}
-	row.merged, row.faults = true, nil
+	row.merged, row.cellErrors = true, nil
 }
 
 const entrySeparator = "；"
@@ -165,7 +165,7 @@ func (t *Table) Split(derive func(row, second *Row) bool) {
 		if row.left != "" || row.merged {
 			continue
 		}
-		second := &Row{Sheet: row.Sheet, Number: row.Number, Cells: slices.Clone(row.Cells), faults: slices.Clone(row.faults)}
+		second := &Row{Sheet: row.Sheet, Number: row.Number, Cells: slices.Clone(row.Cells), cellErrors: slices.Clone(row.cellErrors)}
 		if derive(row, second) {
 			all = append(all, second)
 		}
@@ -173,15 +173,15 @@ func (t *Table) Split(derive func(row, second *Row) bool) {
 	t.all, t.Rows = all, slices.DeleteFunc(slices.Clone(all), func(r *Row) bool { return r.left != "" || r.merged })
 }
 
-func (t *Table) reasons(row *Row) string {
-	texts := make([]string, len(row.faults))
-	for i, f := range row.faults {
+func (t *Table) joinReasons(row *Row) string {
+	texts := make([]string, len(row.cellErrors))
+	for i, f := range row.cellErrors {
 		texts[i] = t.headOf(f) + "：" + f.why
 	}
 	return strings.Join(texts, "；")
 }
 
-func (t *Table) headOf(f fault) string {
+func (t *Table) headOf(f cellError) string {
 	if f.column < 0 {
 		return f.head
 	}

@@ -8,12 +8,12 @@ import (
 	"strings"
 )
 
-func (f *finder) readAll(all []*block) {
+func (f *finder) readBlocks(all []*block) {
 	var counts []string
 	for _, b := range all {
 		before := len(f.all)
 		f.findUnits(b)
-		f.read(b)
+		f.readBlock(b)
 		counts = append(counts, fmt.Sprintf("“%s” %d 行", Shorten(b.label), len(f.all)-before))
 	}
 	switch {
@@ -25,12 +25,12 @@ func (f *finder) readAll(all []*block) {
 }
 
 // readBlock turns the records of one block into rows, and asks about the struck-through text and remarks that concern them.
-func (f *finder) read(b *block) {
-	f.describe(b)
+func (f *finder) readBlock(b *block) {
+	f.noteLayout(b)
 	erase := f.askStruck(b)
 	first, hidden, empty := len(f.all), 0, 0
 	for n, r := range b.records {
-		row := &Row{Sheet: b.label, Number: r.number, Cells: f.cells(b, r, false)}
+		row := &Row{Sheet: b.label, Number: r.number, Cells: f.recordCells(b, r, false)}
 		if !slices.ContainsFunc(row.Cells, isOwn) {
 			empty++
 			continue
@@ -39,11 +39,11 @@ func (f *finder) read(b *block) {
 			hidden++
 		}
 		f.all = append(f.all, row)
-		if erase && b.struck(r) {
-			f.erase(row, f.cells(b, r, true), n+1 < len(b.records) && f.Continues(&Row{Cells: f.cells(b, b.records[n+1], false)}))
+		if erase && b.hasStruckText(r) {
+			f.eraseStruckText(row, f.recordCells(b, r, true), n+1 < len(b.records) && f.Continues(&Row{Cells: f.recordCells(b, b.records[n+1], false)}))
 		}
 		f.compareImplied(b, r, row)
-		if text := f.mentions[squeezed(row.Cells[f.spec.Subject].Text)]; text != "" {
+		if text := f.mentions[removeSpaces(row.Cells[f.spec.Subject].Text)]; text != "" {
 			f.askMention(text, row)
 		}
 		for _, m := range b.remarks {
@@ -54,7 +54,7 @@ func (f *finder) read(b *block) {
 		f.askFootnote(text, f.all[first:])
 	}
 	for _, l := range b.totals {
-		f.totals = append(f.totals, f.cells(b, record{line: l}, false))
+		f.totals = append(f.totals, f.recordCells(b, record{line: l}, false))
 	}
 	if empty > 0 {
 		f.Note(b.label, 0, "有 %d 行在要读的各列里都是空的，没有读", empty)
@@ -66,12 +66,12 @@ func (f *finder) read(b *block) {
 
 func isOwn(c Cell) bool { return c != Cell{} && !c.Joined }
 
-func (f *finder) describe(b *block) {
+func (f *finder) noteLayout(b *block) {
 	if len(b.above) > 0 {
 		f.Note(b.label, b.headRow(), "是表头，上面 %d 行没有读", len(b.above))
 	}
 	for i, c := range f.spec.Columns {
-		f.Has[i] = f.Has[i] || b.has(i)
+		f.Has[i] = f.Has[i] || b.hasColumn(i)
 		if b.columns[i] == nil && b.fixed[i] != "" && len(b.sections) == 0 && c.Meaning(bareTitle(b.sheet)) != "" {
 			f.Note(b.label, 0, "没有“%s”一列，按工作表的名称读作“%s”", c.Head, b.fixed[i])
 		}
@@ -95,8 +95,8 @@ func (f *finder) describe(b *block) {
 // noFurtherEntry is what a column of further entries says where there is none.
 var noFurtherEntry = regexp.MustCompile(`^(单独所有|否|无共有人)$`)
 
-// cells returns a record's cells for the columns of the Spec, with or without the text that is struck through.
-func (f *finder) cells(b *block, r record, erase bool) []Cell {
+// recordCells returns a record's cells for the columns of the Spec, with or without the text that is struck through.
+func (f *finder) recordCells(b *block, r record, erase bool) []Cell {
 	cells := make([]Cell, len(f.spec.Columns))
 	for i := range cells {
 		for n, at := range b.columns[i] {
@@ -105,33 +105,33 @@ func (f *finder) cells(b *block, r record, erase bool) []Cell {
 				c = Cell{Text: strings.Trim(trimValue(r.rest[at]), ";；、,，/")}
 			}
 			switch {
-			case c.Across && b.reads(at-1): // a merged cell is the value of its first column only
+			case c.Across && b.isColumnRead(at-1): // a merged cell is the value of its first column only
 			case n == 0:
 				cells[i] = c
-			case c.Text != "" && !Nothing(c.Text) && !noFurtherEntry.MatchString(c.Text) && c.Text != cells[i].Text:
+			case c.Text != "" && !IsPlaceholder(c.Text) && !noFurtherEntry.MatchString(c.Text) && c.Text != cells[i].Text:
 				cells[i].Text = strings.TrimPrefix(cells[i].Text+entrySeparator+c.Text, entrySeparator)
 				cells[i].Fault = cells[i].Fault || c.Fault
 			}
 		}
-		if b.ticked != nil && i == slices.IndexFunc(f.spec.Columns, isChoice) {
+		if b.ticked != nil && i == slices.IndexFunc(f.spec.Columns, isRequiredWord) {
 			cells[i].Text = b.tickedWords(r)
 		}
-		if implied := b.implied(r, i); cells[i] == (Cell{}) && implied != "" {
+		if implied := b.impliedValue(r, i); cells[i] == (Cell{}) && implied != "" {
 			cells[i] = Cell{Text: implied, Joined: true}
 		}
 		if f.spec.Columns[i].Kind == Money {
-			cells[i] = inYuan(cells[i], b.unitOf(r, i))
+			cells[i] = convertToYuan(cells[i], b.unitOf(r, i))
 		}
 	}
 	return cells
 }
 
-func (b *block) reads(at int) bool {
+func (b *block) isColumnRead(at int) bool {
 	return b.owns(at) && !slices.Contains(b.unused, at) && b.head(at).key() != reasonHead
 }
 
-// implied returns what the section of a record, or its whole block, says of a column.
-func (b *block) implied(r record, column int) string {
+// impliedValue returns what the section of a record, or its whole block, says of a column.
+func (b *block) impliedValue(r record, column int) string {
 	if r.section != nil {
 		return cmp.Or(r.section.values[column], b.fixed[column])
 	}
@@ -144,7 +144,7 @@ func (f *finder) compareImplied(b *block, r record, row *Row) {
 		if !c.PerSheet || c.Kind != Word || row.left != "" {
 			continue
 		}
-		implied, own := b.implied(r, i), c.Meaning(row.Cells[i].Text)
+		implied, own := b.impliedValue(r, i), c.Meaning(row.Cells[i].Text)
 		if implied == "" || own == "" || own == implied {
 			continue
 		}
@@ -159,9 +159,9 @@ func (f *finder) compareImplied(b *block, r record, row *Row) {
 	}
 }
 
-func (b *block) struck(r record) bool {
+func (b *block) hasStruckText(r record) bool {
 	for at, c := range r.cells {
-		if c.Struck && b.reads(at) {
+		if c.Struck && b.isColumnRead(at) {
 			return true
 		}
 	}
@@ -172,7 +172,7 @@ func (b *block) struck(r record) bool {
 func (f *finder) askStruck(b *block) bool {
 	first, count := 0, 0
 	for _, r := range b.records {
-		if b.struck(r) {
+		if b.hasStruckText(r) {
 			first, count = cmp.Or(first, r.number), count+1
 		}
 	}
@@ -181,15 +181,15 @@ func (f *finder) askStruck(b *block) bool {
 	}
 	answer, _ := f.Ask(Question{
 		Row: first, About: "struck\n" + b.label,
-		Text:    fmt.Sprintf("%s等 %d 行里有划了删除线的字。划掉的还算不算？", at(b.label, first), count),
+		Text:    fmt.Sprintf("%s等 %d 行里有划了删除线的字。划掉的还算不算？", rowPosition(b.label, first), count),
 		Choices: []Choice{{Value: leaveOut, Label: "不算，当作已经删去"}, {Value: keep, Label: "算，照样读"}},
 	})
 	return answer != keep
 }
 
-// erase replaces the cells of a row with those without the struck-through text, and leaves the row out if its subject is gone. A home
+// eraseStruckText replaces the cells of a row with those without the struck-through text, and leaves the row out if its subject is gone. A home
 // that keeps its cells but has lost its only owner stays, so that the importer points it out. continued: the next row continues this one.
-func (f *finder) erase(row *Row, erased []Cell, continued bool) {
+func (f *finder) eraseStruckText(row *Row, erased []Cell, continued bool) {
 	subject := f.spec.Subject
 	gone := erased[subject].Text == "" && row.Cells[subject].Text != "" || !slices.ContainsFunc(erased, isOwn)
 	ownsShared := false
@@ -197,7 +197,7 @@ func (f *finder) erase(row *Row, erased []Cell, continued bool) {
 		ownsShared = ownsShared || c.Shared && isOwn(erased[i])
 	}
 	if gone && (continued || !ownsShared) {
-		row.Leave("划了删除线")
+		row.LeaveOut("划了删除线")
 		return
 	}
 	f.Note(row.Sheet, row.Number, "划了删除线的字没有读")

@@ -141,7 +141,7 @@ func (c Column) Meaning(text string) string {
 	if c.Kind != Word && c.Means == nil {
 		return ""
 	}
-	text = strings.ToUpper(squeezed(norm.NFKC.String(Cell{Text: text}.Whole())))
+	text = strings.ToUpper(removeSpaces(norm.NFKC.String(Cell{Text: text}.Whole())))
 	switch {
 	case slices.Contains(c.Words, text) && c.Kind == Word:
 		return text

@@ -24,18 +24,18 @@ func (b *workbook) readStyles(name string) error {
 	var formats []format
 	var struck []bool // by font
 	own := map[int]style{}
-	err := b.part(name, func(open []string, token xml.Token) error {
+	err := b.parsePart(name, func(open []string, token xml.Token) error {
 		start, ok := token.(xml.StartElement)
 		switch {
 		case !ok:
-		case within(open, "numFmts", "numFmt"):
-			own[integer(start, "numFmtId")] = styleOf(attribute(start, "formatCode"))
-		case within(open, "fonts", "font"):
+		case isWithin(open, "numFmts", "numFmt"):
+			own[intAttribute(start, "numFmtId")] = styleOf(attribute(start, "formatCode"))
+		case isWithin(open, "fonts", "font"):
 			struck = append(struck, false)
-		case within(open, "fonts", "font", "strike"):
-			struck[len(struck)-1] = switchedOn(start)
-		case within(open, "cellXfs", "xf"):
-			formats = append(formats, format{integer(start, "numFmtId"), integer(start, "fontId")})
+		case isWithin(open, "fonts", "font", "strike"):
+			struck[len(struck)-1] = isSwitchedOn(start)
+		case isWithin(open, "cellXfs", "xf"):
+			formats = append(formats, format{intAttribute(start, "numFmtId"), intAttribute(start, "fontId")})
 			if len(formats) > maxStyles {
 				return errSize
 			}
@@ -67,16 +67,16 @@ var (
 	onlyZeros = regexp.MustCompile(`^0{2,18}$`)
 	// decoration is what a format shows without changing the meaning: colours, padding, quotes, the sign of the currency.
 	decoration = regexp.MustCompile(`\[[^\]]*\]|_.|\*.|["\\ ¥￥]`)
-	// scaled matches a literal point, with which a format shows 30000 as 3.0万.
-	scaled   = regexp.MustCompile(`[\\!"]\.`)
-	withUnit = regexp.MustCompile(`^(?i:General|G/通用格式|[#0?,]*[#0?](?:\.[#0?]*)?)[(（]?([千万亿]元?)[)）]?(?:;|$)`)
+	// literalPoint matches a literal point, with which a format shows 30000 as 3.0万.
+	literalPoint = regexp.MustCompile(`[\\!"]\.`)
+	withUnit     = regexp.MustCompile(`^(?i:General|G/通用格式|[#0?,]*[#0?](?:\.[#0?]*)?)[(（]?([千万亿]元?)[)）]?(?:;|$)`)
 )
 
 func styleOf(format string) style {
 	if slices.Contains([]string{"Standard", "Fixed", "Scientific", "Yes/No", "True/False", "Currency", "Euro Currency"}, format) {
 		return style{} // named formats of HTML and XML Spreadsheet 2003; those of dates have the letters of one
 	}
-	if m := withUnit.FindStringSubmatch(decoration.ReplaceAllString(format, "")); m != nil && !scaled.MatchString(format) {
+	if m := withUnit.FindStringSubmatch(decoration.ReplaceAllString(format, "")); m != nil && !literalPoint.MatchString(format) {
 		return style{unit: m[1]}
 	}
 	first, _, _ := strings.Cut(strings.ToLower(literal.ReplaceAllString(format, "")), ";")
@@ -89,15 +89,15 @@ func styleOf(format string) style {
 	}
 }
 
-// number returns the cell that a spreadsheet displays for a stored number. With from1904, day 0 is 1 January 1904.
-func (s style) number(stored string, from1904 bool) Cell {
-	c := Cell{Text: rounded(stored), Number: true, Date: s.day, Month: s.month}
+// numberCell returns the cell that a spreadsheet displays for a stored number. With from1904, day 0 is 1 January 1904.
+func (s style) numberCell(stored string, from1904 bool) Cell {
+	c := Cell{Text: roundAsDisplayed(stored), Number: true, Date: s.day, Month: s.month}
 	switch {
 	case stored == "":
 		return Cell{}
 	case s.unit != "":
 		return Cell{Text: c.Text + s.unit}
-	case s.zeros > len(c.Text) && digits(c.Text):
+	case s.zeros > len(c.Text) && isDigits(c.Text):
 		return Cell{Text: strings.Repeat("0", s.zeros-len(c.Text)) + c.Text}
 	case s.day:
 		whole, _, _ := strings.Cut(c.Text, ".")
@@ -112,8 +112,8 @@ func (s style) number(stored string, from1904 bool) Cell {
 	return c
 }
 
-// date returns the cell for a date that is stored as in ISO 8601, with or without a time.
-func (s style) date(stored string) Cell {
+// dateCell returns the cell for a date that is stored as in ISO 8601, with or without a time.
+func (s style) dateCell(stored string) Cell {
 	if stored == "" {
 		return Cell{}
 	}
@@ -123,8 +123,8 @@ func (s style) date(stored string) Cell {
 	return Cell{Text: stored, Date: true, Month: s.month}
 }
 
-// rest returns what is not struck through of a text without runs.
-func (s style) rest(text string) string {
+// unstruckText returns what is not struck through of a text without runs.
+func (s style) unstruckText(text string) string {
 	if s.struck {
 		return ""
 	}
@@ -133,9 +133,9 @@ func (s style) rest(text string) string {
 
 var storedFraction = regexp.MustCompile(`^-?([0-9]{0,30})\.([0-9]{1,60})(?:[Ee]([-+]?[0-9]{1,2}))?$`)
 
-// rounded rounds a fraction to the digits that a spreadsheet shows: it stores 1234.56 as 1234.5599999999999. A number with more digits
+// roundAsDisplayed rounds a fraction to the digits that a spreadsheet shows: it stores 1234.56 as 1234.5599999999999. A number with more digits
 // before the point stays as it is, so that Cell.Mangled recognises it.
-func rounded(stored string) string {
+func roundAsDisplayed(stored string) string {
 	if len(stored) <= exactDigits {
 		return stored
 	}

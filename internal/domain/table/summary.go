@@ -51,7 +51,7 @@ type BadLine struct {
 }
 
 // At returns the position of the row in Chinese.
-func (b BadLine) At() string { return at(b.Sheet, b.Row) }
+func (b BadLine) At() string { return rowPosition(b.Sheet, b.Row) }
 
 // Excluded is a row that is left out, with the reason.
 type Excluded struct {
@@ -62,18 +62,18 @@ type Excluded struct {
 }
 
 // At returns the position of the row in Chinese.
-func (e Excluded) At() string { return at(e.Sheet, e.Row) }
+func (e Excluded) At() string { return rowPosition(e.Sheet, e.Row) }
 
 // Summary reports on the table, after the importer has applied its rules.
 func (t *Table) Summary() Summary {
-	s := Summary{Questions: reportedQuestions(t.Questions), Bad: []BadLine{}, Left: []Excluded{}, Unused: append([]string{}, t.Unused...),
+	s := Summary{Questions: limitQuestions(t.Questions), Bad: []BadLine{}, Left: []Excluded{}, Unused: append([]string{}, t.Unused...),
 		Notes: append([]Note{}, t.Notes...), table: t}
 	var shown []*Row
 	for _, row := range t.all {
 		switch {
 		case row.Rejected():
 			s.BadRows++
-			for _, f := range row.faults[:min(len(row.faults), MaxReported-len(s.Bad))] {
+			for _, f := range row.cellErrors[:min(len(row.cellErrors), MaxReported-len(s.Bad))] {
 				s.Bad = append(s.Bad, BadLine{Sheet: row.Sheet, Row: row.Number, Column: t.headOf(f), Value: Shorten(f.value), Why: f.why})
 			}
 		case row.left != "":
@@ -90,7 +90,7 @@ func (t *Table) Summary() Summary {
 }
 
 // limitQuestions cuts the list to MaxReported. It drops answered questions first, so that the user can always continue.
-func reportedQuestions(all []Question) []Question {
+func limitQuestions(all []Question) []Question {
 	excess := len(all) - MaxReported
 	all = slices.DeleteFunc(append([]Question{}, all...), func(q Question) bool {
 		drop := excess > 0 && q.Answer != "" && !q.Keep
@@ -144,7 +144,7 @@ const maxCorrections = 5000
 // OfferCorrections adds the file of corrections, if rows are rejected and no question is open. It has the columns of the template and the
 // values as they were understood, so that it can be imported without the titles, sheets and answers of the original.
 func (s *Summary) OfferCorrections() (err error) {
-	if s.BadRows == 0 || Open(s.Questions) > 0 {
+	if s.BadRows == 0 || CountUnanswered(s.Questions) > 0 {
 		return nil
 	}
 	t := s.table
@@ -162,11 +162,11 @@ func (s *Summary) OfferCorrections() (err error) {
 	for n, row := range rows {
 		form.Rows[n] = []any{""}
 		if row.Rejected() {
-			form.Rows[n][0] = "原文件" + row.At() + "，" + t.reasons(row)
+			form.Rows[n][0] = "原文件" + row.At() + "，" + t.joinReasons(row)
 		}
 	}
 	for i, c := range t.spec.Columns {
-		if !anyFilled(rows, i) && !slices.ContainsFunc(rows, func(r *Row) bool { return r.Faulty(i) }) && (c.Extra || c.Required && !t.Has[i]) {
+		if !anyFilled(rows, i) && !slices.ContainsFunc(rows, func(r *Row) bool { return r.IsCellRejected(i) }) && (c.Extra || c.Required && !t.Has[i]) {
 			continue
 		}
 		form.Columns = append(form.Columns, c.guide())

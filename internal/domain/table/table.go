@@ -50,7 +50,7 @@ type Note struct {
 func (n Note) String() string {
 	switch {
 	case n.Row > 0:
-		return at(n.Sheet, n.Row) + "：" + n.Text
+		return rowPosition(n.Sheet, n.Row) + "：" + n.Text
 	case n.Sheet != "":
 		return "工作表“" + n.Sheet + "”：" + n.Text
 	}
@@ -65,22 +65,22 @@ func Read(name string, content []byte, spec Spec, answers map[string]string) (*T
 		return nil, err
 	}
 	t := &Table{spec: spec, Has: make([]bool, len(spec.Columns)), Notes: notes, Interview: Interview{Answers: answers}}
-	if err := (&finder{Table: t, names: spec.names(), mentions: map[string]string{}}).find(sheets); err != nil {
+	if err := (&finder{Table: t, names: spec.names(), mentions: map[string]string{}}).findTable(sheets); err != nil {
 		return nil, err
 	}
-	t.understand()
+	t.cleanAndCheckRows()
 	return t, nil
 }
 
-// Typed checks a row that was typed into a form by the rules of an import. It has one text for each column of the Spec. Nothing is
+// CheckTypedRow checks a row that was typed into a form by the rules of an import. It has one text for each column of the Spec. Nothing is
 // asked: the person who types a row has the document in hand.
-func Typed(spec Spec, texts []string) *Table {
+func CheckTypedRow(spec Spec, texts []string) *Table {
 	row := &Row{Number: 1, Cells: make([]Cell, len(spec.Columns))}
 	for column, text := range texts {
 		row.Cells[column].Text = trimValue(text)
 	}
 	t := &Table{spec: spec, Has: make([]bool, len(spec.Columns)), Rows: []*Row{row}, all: []*Row{row}}
-	t.tidy()
+	t.tidyCells()
 	t.checkCells()
 	for i, c := range spec.Columns {
 		if c.Kind == Name && row.Text(i) != "" {
@@ -91,10 +91,10 @@ func Typed(spec Spec, texts []string) *Table {
 	return t
 }
 
-// understand runs the steps that every import shares, on the rows that were found.
-func (t *Table) understand() {
+// cleanAndCheckRows runs the steps that every import shares, on the rows that were found.
+func (t *Table) cleanAndCheckRows() {
 	t.Rows = slices.Clone(t.all)
-	for _, step := range []func(){t.copyDittos, t.tidy, t.askAnnotations, t.fillDown, t.Compact, t.readNames, t.readWords, t.Compact, t.checkCells, t.checkDocuments, t.Compact} {
+	for _, step := range []func(){t.copyDittos, t.tidyCells, t.askAnnotations, t.fillDown, t.Compact, t.readNames, t.readWords, t.Compact, t.checkCells, t.checkDocuments, t.Compact} {
 		step()
 	}
 }

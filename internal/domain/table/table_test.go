@@ -250,7 +250,7 @@ func FuzzRead(f *testing.F) {
 				require.Len(t, r.Cells, len(spec.Columns))
 				require.Positive(t, r.Number)
 			}
-			if table.Open(found.Questions) == 0 {
+			if table.CountUnanswered(found.Questions) == 0 {
 				s := found.Summary()
 				require.True(t, len(found.Rows) > 0 || s.LeftRows > 0)
 				return

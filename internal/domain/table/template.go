@@ -98,7 +98,7 @@ const (
 func (f Form) XLSX() ([]byte, error) {
 	text := &excelize.Style{NumFmt: textFormat}
 	if f.Wrap {
-		text.Alignment = wrapped()
+		text.Alignment = wrapAlignment()
 	}
 	data := sheetLayout{name: f.Name, rows: f.Rows, maxRows: f.MaxRows}
 	for _, g := range f.Columns {

@@ -21,13 +21,13 @@ const (
 func readText(content []byte, spec Spec, known names) ([]sheet, error) {
 	text, ok := Decode(content)
 	if !ok {
-		return nil, spec.unknownEncoding()
+		return nil, spec.errUnknownEncoding()
 	}
-	r := records{text: text, mark: ','}
-	if mark, rest, ok := declared(text); ok {
-		r = records{text: rest, mark: mark, line: 1}
+	r := csvScanner{text: text, mark: ','}
+	if mark, rest, ok := cutSeparatorLine(text); ok {
+		r = csvScanner{text: rest, mark: mark, line: 1}
 	} else {
-		r.mark = separator(text, known)
+		r.mark = detectSeparator(text, known)
 	}
 	var s sheet
 	kept := 0 // cells
@@ -40,32 +40,32 @@ func readText(content []byte, spec Spec, known names) ([]sheet, error) {
 			return nil, spec.refuse("unreadable", "文件第 %d 行的引号不成对，无法读取", row)
 		}
 		if len(fields) > maxFields {
-			return nil, spec.tooWide()
+			return nil, spec.errTooWide()
 		}
 		for len(fields) > 0 && fields[len(fields)-1] == "" {
 			fields = fields[:len(fields)-1]
 		}
 		if len(fields) > spec.Limits.Columns {
-			return nil, spec.tooWide()
+			return nil, spec.errTooWide()
 		}
 		cells := make([]Cell, len(fields))
 		for i, f := range fields {
 			cells[i].Text = trimValue(f)
-			cells[i].Fault = faulty(cells[i].Text)
+			cells[i].Fault = isErrorValue(cells[i].Text)
 		}
 		if !slices.ContainsFunc(cells, func(c Cell) bool { return c != Cell{} }) {
 			continue
 		}
 		kept += len(cells)
 		if kept > maxCells || len(s.rows) > spec.Limits.Rows+maxBesides {
-			return nil, spec.tooLarge()
+			return nil, spec.errTooLarge()
 		}
 		s.rows = append(s.rows, line{number: row, cells: cells})
 	}
 	return []sheet{s}, nil
 }
 
-func (s Spec) unknownEncoding() error {
+func (s Spec) errUnknownEncoding() error {
 	return s.refuse("encoding", "文件的编码不是 UTF-8、GB18030 或 UTF-16，请另存为“CSV UTF-8”或 .xlsx 再导入")
 }
 
@@ -96,7 +96,7 @@ func Decode(content []byte) (string, bool) {
 	if text, ok := fromUTF16(content); ok {
 		return text, true
 	}
-	if utf8.Valid(content) || mostlyUTF8(content) {
+	if utf8.Valid(content) || isMostlyUTF8(content) {
 		return strings.ToValidUTF8(string(content), "\uFFFD"), true // a broken character is blamed where it stands
 	}
 	text, err := simplifiedchinese.GB18030.NewDecoder().Bytes(content)
@@ -132,8 +132,8 @@ func fromUTF16(content []byte) (string, bool) {
 	return string(utf16.Decode(units)), true
 }
 
-// mostlyUTF8 reports whether content is UTF-8 with a few broken bytes. Decoded as GB18030, all of it would be garbled.
-func mostlyUTF8(content []byte) bool {
+// isMostlyUTF8 reports whether content is UTF-8 with a few broken bytes. Decoded as GB18030, all of it would be garbled.
+func isMostlyUTF8(content []byte) bool {
 	good, broken := 0, 0
 	for len(content) > 0 {
 		r, size := utf8.DecodeRune(content)
@@ -149,8 +149,8 @@ func mostlyUTF8(content []byte) bool {
 
 var separators = []rune{',', ';', '\t', '，', '|'}
 
-// declared reads the line sep=; with which some programs tell Excel the separator.
-func declared(text string) (mark rune, rest string, ok bool) {
+// cutSeparatorLine reads the line sep=; with which some programs tell Excel the separator.
+func cutSeparatorLine(text string) (mark rune, rest string, ok bool) {
 	first, rest, _ := strings.Cut(text, "\n")
 	first = strings.TrimRight(first, "\r")
 	if !strings.HasPrefix(strings.ToLower(first), "sep=") {
@@ -160,12 +160,12 @@ func declared(text string) (mark rune, rest string, ok bool) {
 	return mark, rest, size > 0 && len(first) == 4+size
 }
 
-// separator detects the field separator: the one with which the first lines show the most known headings, and among
+// detectSeparator detects the field separator: the one with which the first lines show the most known headings, and among
 // equals the one that gives the most fields.
-func separator(text string, known names) rune {
+func detectSeparator(text string, known names) rune {
 	best, most := ',', 0
 	for _, mark := range separators {
-		r := records{text: text[:min(len(text), maxSample)], mark: mark}
+		r := csvScanner{text: text[:min(len(text), maxSample)], mark: mark}
 		heads, fields := 0, 0
 		for range maxAbove {
 			record, _, ok := r.next()
@@ -186,9 +186,9 @@ func separator(text string, known names) rune {
 	return best
 }
 
-// records cuts a text into lines of fields (RFC 4180). encoding/csv would refuse the quotes of ="…", which other programs write without
+// csvScanner cuts a text into lines of fields (RFC 4180). encoding/csv would refuse the quotes of ="…", which other programs write without
 // quotes around it, or, told to be lazy, take a quote that is never closed for the rest of the file.
-type records struct {
+type csvScanner struct {
 	text   string
 	mark   rune
 	line   int // lines that were read
@@ -198,7 +198,7 @@ type records struct {
 
 // next returns the fields of the next line that is not empty, with its number. After a quote without its pair broken is set.
 // It stops after one field more than maxFields. The fields are valid until the next call.
-func (r *records) next() (fields []string, row int, ok bool) {
+func (r *csvScanner) next() (fields []string, row int, ok bool) {
 	for strings.HasPrefix(r.text, "\n") || strings.HasPrefix(r.text, "\r") {
 		r.endLine()
 	}
@@ -208,7 +208,7 @@ func (r *records) next() (fields []string, row int, ok bool) {
 	row = r.line + 1
 	r.fields = r.fields[:0]
 	for mark := string(r.mark); ; {
-		r.fields = append(r.fields, r.field())
+		r.fields = append(r.fields, r.readField())
 		if r.broken || len(r.fields) > maxFields {
 			return r.fields, row, true
 		}
@@ -222,7 +222,7 @@ func (r *records) next() (fields []string, row int, ok bool) {
 }
 
 // endLine takes the end of a line off: \n, \r\n, or the \r of old programs.
-func (r *records) endLine() {
+func (r *csvScanner) endLine() {
 	if r.text == "" {
 		return
 	}
@@ -234,7 +234,7 @@ func (r *records) endLine() {
 	r.text = r.text[1:]
 }
 
-func (r *records) field() string {
+func (r *csvScanner) readField() string {
 	if !strings.HasPrefix(r.text, `"`) {
 		end := strings.IndexFunc(r.text, func(c rune) bool { return c == r.mark || c == '\n' || c == '\r' })
 		if end < 0 {

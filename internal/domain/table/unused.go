@@ -39,8 +39,8 @@ func (c *contents) add(text string) {
 	}
 }
 
-// mostly reports whether more than half of the first values satisfy is.
-func (c *contents) mostly(is func(string) bool) bool {
+// isMostly reports whether more than half of the first values satisfy is.
+func (c *contents) isMostly(is func(string) bool) bool {
 	looked, yes := c.values[:min(len(c.values), 50)], 0
 	for _, v := range looked {
 		if is(v) {
@@ -52,16 +52,19 @@ func (c *contents) mostly(is func(string) bool) bool {
 
 func (c *contents) classify() {
 	switch {
-	case c.mostly(func(v string) bool { return identity.HasNumber(v) || maskedNumber.MatchString(v) }):
+	case c.isMostly(func(v string) bool { return identity.HasNumber(v) || maskedNumber.MatchString(v) }):
 		c.kind = Document
-	case c.mostly(func(v string) bool { _, _, why := Cell{Text: v}.Span(); return why == "" && !(digits(v) && len(v) < 6) }):
+	case c.isMostly(func(v string) bool {
+		_, _, why := Cell{Text: v}.Span()
+		return why == "" && !(isDigits(v) && len(v) < 6)
+	}):
 		c.kind = Day
-	case c.mostly(plainNumber.MatchString) && !c.mostly(twoYears.MatchString) && !flag.MatchString(c.key):
+	case c.isMostly(plainNumber.MatchString) && !c.isMostly(twoYears.MatchString) && !flagHeading.MatchString(c.key):
 		c.kind = Amount
 	}
 }
 
-func (c *contents) holds(kind Kind) bool {
+func (c *contents) suitsKind(kind Kind) bool {
 	switch kind {
 	case Amount, Money:
 		return c.kind == Amount
@@ -71,17 +74,17 @@ func (c *contents) holds(kind Kind) bool {
 	return kind == c.kind
 }
 
-// source returns the text that a record has in an unused column.
-func source(at int) func(*block, record) string {
+// columnText returns the text that a record has in an unused column.
+func columnText(at int) func(*block, record) string {
 	return func(_ *block, r record) string {
 		if c := cellAt(r.cells, at); !c.Across && !c.Struck {
-			return squeezed(c.Text)
+			return removeSpaces(c.Text)
 		}
 		return ""
 	}
 }
 
-func collect(blocks []*block, key, title string, text func(*block, record) string) *contents {
+func collectContents(blocks []*block, key, title string, text func(*block, record) string) *contents {
 	c := &contents{key: key, title: title, count: map[string]int{}}
 	for _, b := range blocks {
 		for _, r := range b.records {
@@ -97,7 +100,7 @@ func (f *finder) askUnused(all []*block) {
 	var order []string
 	alike := map[string][]*block{}
 	for _, b := range all {
-		key := b.given() + fmt.Sprint(b.unused)
+		key := b.headingsKey() + fmt.Sprint(b.unused)
 		if alike[key] == nil {
 			order = append(order, key)
 		}
@@ -109,7 +112,7 @@ func (f *finder) askUnused(all []*block) {
 		}
 		for _, at := range slices.Clone(alike[key][0].unused) {
 			// Numbers wait for the answer about the people beside them.
-			if slices.Contains(alike[key][0].unused, at) && (!f.blocked || collect(alike[key], "", "", source(at)).kind != Document) {
+			if slices.Contains(alike[key][0].unused, at) && (!f.blocked || collectContents(alike[key], "", "", columnText(at)).kind != Document) {
 				f.askColumn(alike[key], at)
 			}
 		}
@@ -121,13 +124,13 @@ func (f *finder) askUnused(all []*block) {
 func (f *finder) askTitles(all []*block) {
 	unknown := func(title string) bool {
 		title = bareTitle(title)
-		return alarming.MatchString(title) || !neutral.MatchString(title) && !identity.LooksLikeEstate(title) && !f.wordOf(title)
+		return alarmingText.MatchString(title) || !neutralTitle.MatchString(title) && !identity.LooksLikeEstate(title) && !f.isRequiredColumnWord(title)
 	}
 	f.askRemarks(all, "小标题", unknown, func(_ *block, r record) string {
 		if r.section == nil || len(r.section.values) > 0 {
 			return ""
 		}
-		return squeezed(r.section.title)
+		return removeSpaces(r.section.title)
 	})
 	if !slices.ContainsFunc(all, func(b *block) bool { return b.sheet != all[0].sheet }) {
 		return
@@ -138,18 +141,18 @@ func (f *finder) askTitles(all []*block) {
 		}
 		return b.sheet
 	})
-	f.askRemarks(all, "标题", alarming.MatchString, func(b *block, _ record) string {
-		if len(b.above) == 0 || filled(b.above[0]) == 0 || unknown(b.sheet) {
+	f.askRemarks(all, "标题", alarmingText.MatchString, func(b *block, _ record) string {
+		if len(b.above) == 0 || countFilled(b.above[0]) == 0 || unknown(b.sheet) {
 			return ""
 		}
-		return squeezed(b.ownCells(b.above[0], true)[0].Text)
+		return removeSpaces(b.ownCells(b.above[0], true)[0].Text)
 	})
 }
 
 // askRemarks asks about the wanted ones among texts that stand outside the columns.
 func (f *finder) askRemarks(all []*block, title string, wanted func(string) bool, text func(*block, record) string) {
 	m := remark{title: title, text: text, verdicts: map[string]string{}}
-	f.askEach(&m, collect(all, title, title, text), wanted)
+	f.askEachValue(&m, collectContents(all, title, title, text), wanted)
 	for _, b := range all {
 		b.remarks = append(b.remarks, m)
 	}
@@ -158,14 +161,14 @@ func (f *finder) askRemarks(all []*block, title string, wanted func(string) bool
 // askColumn asks about one unused column of blocks that have the same headings.
 func (f *finder) askColumn(blocks []*block, at int) {
 	b := blocks[0]
-	c := collect(blocks, b.columnKey(at), b.title(at), source(at))
+	c := collectContents(blocks, b.columnKey(at), b.title(at), columnText(at))
 	if len(c.values) == 0 {
 		return
 	}
 	h := b.head(at)
-	dismissed := h != nil && harmless.MatchString(fold(h[len(h)-1])) && c.kind != Document
-	m := remark{title: c.title, text: source(at), verdicts: map[string]string{}}
-	if candidates := f.candidates(b, at, c, dismissed || alarming.MatchString(c.key) && c.kind != Text); len(candidates) > 0 {
+	dismissed := h != nil && harmlessHeading.MatchString(foldHeading(h[len(h)-1])) && c.kind != Document
+	m := remark{title: c.title, text: columnText(at), verdicts: map[string]string{}}
+	if candidates := f.candidateColumns(b, at, c, dismissed || alarmingText.MatchString(c.key) && c.kind != Text); len(candidates) > 0 {
 		answer, people := f.askCandidates(b, c, candidates), f.spec.Columns[candidates[0]].Kind == Name
 		if i := slices.IndexFunc(candidates, func(i int) bool { return answer == byHeading+f.Head(i) }); i >= 0 {
 			f.takeColumn(blocks, candidates[i], at)
@@ -179,14 +182,14 @@ func (f *finder) askColumn(blocks []*block, at int) {
 				m.verdicts[v] = pointOut
 			}
 		}
-		dismissed = dismissed || people || c.kind != Text || !flag.MatchString(c.key) && len(c.values) > maxListed
+		dismissed = dismissed || people || c.kind != Text || !flagHeading.MatchString(c.key) && len(c.values) > maxListed
 		if people {
 			b.declined = at + 1
 		}
 	}
-	f.askEach(&m, c, alarming.MatchString)
-	if !dismissed && (c.kind == Text || c.kind == Document && at != b.declined) || alarming.MatchString(c.key) {
-		if column := f.askTogether(&m, c, f.absentTexts(b)); column >= 0 {
+	f.askEachValue(&m, c, alarmingText.MatchString)
+	if !dismissed && (c.kind == Text || c.kind == Document && at != b.declined) || alarmingText.MatchString(c.key) {
+		if column := f.askAllValues(&m, c, f.absentTexts(b)); column >= 0 {
 			f.takeColumn(blocks, column, at)
 		}
 	}
@@ -198,7 +201,7 @@ func (f *finder) askColumn(blocks []*block, at int) {
 // absentTexts returns the columns of free text that a block lacks. Any unused column of text may be one of them.
 func (f *finder) absentTexts(b *block) (columns []int) {
 	for i, c := range f.spec.Columns {
-		if (c.Kind == Label || c.Kind == Prose) && !c.Extra && !b.has(i) {
+		if (c.Kind == Label || c.Kind == Prose) && !c.Extra && !b.hasColumn(i) {
 			columns = append(columns, i)
 		}
 	}
@@ -210,32 +213,32 @@ func (f *finder) takeColumn(blocks []*block, column, at int) {
 	b := blocks[0]
 	documents := slices.IndexFunc(f.spec.Columns, func(c Column) bool { return c.Kind == Document && c.Several })
 	along := column == f.spec.Subject && documents >= 0 && slices.Contains(b.unused, at+1) &&
-		collect(blocks, "", "", source(at+1)).kind == Document
+		collectContents(blocks, "", "", columnText(at+1)).kind == Document
 	for _, b := range blocks {
 		if !f.spec.Columns[column].Several {
 			b.unused, b.columns[column] = append(b.unused, b.columns[column]...), nil
 		}
-		b.take(column, b.columnKey(at))
+		b.assignColumn(column, b.columnKey(at))
 		if along {
-			b.take(documents, b.columnKey(at+1))
+			b.assignColumn(documents, b.columnKey(at+1))
 		}
 	}
 }
 
-// candidates returns the columns of the Spec that an unused column may be, by its heading or by its contents.
-func (f *finder) candidates(b *block, at int, c *contents, harmless bool) (columns []int) {
+// candidateColumns returns the columns of the Spec that an unused column may be, by its heading or by its contents.
+func (f *finder) candidateColumns(b *block, at int, c *contents, harmless bool) (columns []int) {
 	for i, column := range f.spec.Columns {
 		if column.Required && b.columns[i] != nil && c.kind == Amount && !harmless && column.Kind == Money && strings.Contains(c.key, column.Head) {
 			columns = append(columns, i) // 调整后金额
 			continue
 		}
-		if b.has(i) && (!column.Several || column.Kind == Phone) || column.Required && !b.has(i) || column.Fallback || column.Kind == Ignored {
+		if b.hasColumn(i) && (!column.Several || column.Kind == Phone) || column.Required && !b.hasColumn(i) || column.Fallback || column.Kind == Ignored {
 			continue
 		}
 		fits, alike := false, false
 		switch column.Kind {
 		case Document, Day:
-			fits = c.kind == column.Kind && !b.has(i)
+			fits = c.kind == column.Kind && !b.hasColumn(i)
 			alike = fits && !column.Extra && strings.HasPrefix(c.key, string([]rune(column.Head)[:1])) // 签约时间 for 签订日期
 		case Amount:
 			fits = c.kind == Amount && strings.Contains(c.key, "面积") && strings.Contains(column.Head, "面积")
@@ -243,19 +246,19 @@ func (f *finder) candidates(b *block, at int, c *contents, harmless bool) (colum
 			word := func(v string) bool {
 				return column.Meaning(v) != "" && len([]rune(v)) > 1 && strings.ContainsFunc(v, isHan)
 			}
-			fits = c.kind == Text && (c.mostly(word) || !flag.MatchString(c.key) && len(c.values) <= maxWords && slices.ContainsFunc(c.values, word))
+			fits = c.kind == Text && (c.isMostly(word) || !flagHeading.MatchString(c.key) && len(c.values) <= maxWords && slices.ContainsFunc(c.values, word))
 		case Name:
-			fits = c.kind == Text && column.Several && !flag.MatchString(c.key) && c.mostly(identity.LooksLikeName)
+			fits = c.kind == Text && column.Several && !flagHeading.MatchString(c.key) && c.isMostly(identity.LooksLikeName)
 		case Text:
-			if column.Sparse && column.Extra && !b.has(i) && f.mayBeEstate(b, at, c, harmless) {
+			if column.Sparse && column.Extra && !b.hasColumn(i) && f.mayBeEstate(b, at, c, harmless) {
 				columns = append(columns, i)
 				continue
 			}
 		}
-		if f.spec.Custom && !b.has(i) && !column.Extra && c.key != "序号" && !flag.MatchString(c.key) && c.holds(column.Kind) {
+		if f.spec.Custom && !b.hasColumn(i) && !column.Extra && c.key != "序号" && !flagHeading.MatchString(c.key) && c.suitsKind(column.Kind) {
 			alike = true
 		}
-		if fits && !harmless || alike || !b.has(i) && column.Kind != Phone && column.near(c.key) {
+		if fits && !harmless || alike || !b.hasColumn(i) && column.Kind != Phone && column.resembles(c.key) {
 			columns = append(columns, i)
 		}
 	}
@@ -266,9 +269,9 @@ func (f *finder) candidates(b *block, at int, c *contents, harmless bool) (colum
 // records of the same place apart.
 func (f *finder) mayBeEstate(b *block, at int, c *contents, harmless bool) bool {
 	switch {
-	case c.blank > 0 || len(c.values) < 2 || flag.MatchString(c.key) || harmless && !placeHeading.MatchString(c.key):
+	case c.blank > 0 || len(c.values) < 2 || flagHeading.MatchString(c.key) || harmless && !placeHeading.MatchString(c.key):
 		return false
-	case !harmless && c.mostly(identity.LooksLikeEstate):
+	case !harmless && c.isMostly(identity.LooksLikeEstate):
 		return true
 	case c.runs > len(c.values) || 2*c.runs > len(b.records):
 		return false
@@ -291,13 +294,13 @@ func (f *finder) mayBeEstate(b *block, at int, c *contents, harmless bool) bool 
 func isHan(r rune) bool { return unicode.Is(unicode.Han, r) }
 
 func (f *finder) askCandidates(b *block, c *contents, candidates []int) (answer string) {
-	q := Question{Column: c.title, About: "candidate\n" + b.given(),
-		Text: fmt.Sprintf("“%s”这一列写着“%s”等，是不是“%s”？", c.title, excerpt(c.values[0]), strings.ReplaceAll(f.heads(candidates), "、", "”或者“"))}
+	q := Question{Column: c.title, About: "candidate\n" + b.headingsKey(),
+		Text: fmt.Sprintf("“%s”这一列写着“%s”等，是不是“%s”？", c.title, excerpt(c.values[0]), strings.ReplaceAll(f.joinHeadings(candidates), "、", "”或者“"))}
 	for _, i := range candidates {
 		label := "是“" + f.Head(i) + "”"
-		if b.has(i) && f.spec.Columns[i].Several {
+		if b.hasColumn(i) && f.spec.Columns[i].Several {
 			label = "也" + label + "，合在一起读"
-		} else if b.has(i) {
+		} else if b.hasColumn(i) {
 			label += "，不用“" + b.title(b.columns[i][0]) + "”那一列"
 		}
 		q.Choices = append(q.Choices, Choice{Value: byHeading + f.Head(i), Label: label})
@@ -306,5 +309,5 @@ func (f *finder) askCandidates(b *block, c *contents, candidates []int) (answer 
 		q.Choices = append(q.Choices, Choice{Value: pointOut, Label: "换成了这些人，把这些行指出来"})
 	}
 	q.Choices = append(q.Choices, Choice{Value: "no", Label: "不是，不读这一列"})
-	return f.ask(q)
+	return f.askAboutColumns(q)
 }

@@ -11,14 +11,14 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// escaped is a character as spreadsheets write it where XML has none for it: _x000D_ (ECMA-376 part 1, §22.9.2.19, ST_Xstring).
-var escaped = regexp.MustCompile(`(?:_x[0-9A-Fa-f]{4}_)+`)
+// escapedRun is a character as spreadsheets write it where XML has none for it: _x000D_ (ECMA-376 part 1, §22.9.2.19, ST_Xstring).
+var escapedRun = regexp.MustCompile(`(?:_x[0-9A-Fa-f]{4}_)+`)
 
 func unescape(text string) string {
 	if !strings.Contains(text, "_x") {
 		return text
 	}
-	return escaped.ReplaceAllStringFunc(text, func(run string) string {
+	return escapedRun.ReplaceAllStringFunc(text, func(run string) string {
 		var units []uint16
 		for ; run != ""; run = run[7:] {
 			n, _ := strconv.ParseUint(run[2:6], 16, 16) // the pattern matches only four hex digits
@@ -33,30 +33,32 @@ func trimValue(text string) string {
 	if strings.Contains(text, "&nbsp;") { // of a list that was copied from a page
 		text = strings.ReplaceAll(text, "&nbsp;", " ")
 	}
-	text = strings.TrimFunc(text, blank)
+	text = strings.TrimFunc(text, isBlank)
 	if inner, ok := strings.CutPrefix(text, `="`); ok {
 		if inner, ok = strings.CutSuffix(inner, `"`); ok && !strings.Contains(inner, `"`) {
 			return trimValue(inner)
 		}
 	}
 	if inner, ok := strings.CutPrefix(text, "'"); ok {
-		return strings.TrimFunc(strings.TrimSuffix(inner, "'"), blank)
+		return strings.TrimFunc(strings.TrimSuffix(inner, "'"), isBlank)
 	}
 	return text
 }
 
-// faultText matches a spreadsheet's error values, and the hashes that it shows in a column that is too narrow.
-var faultText = regexp.MustCompile(`^#(N/A|VALUE!|REF!|NAME\?|DIV/0!|NUM!|NULL!|SPILL!|CALC!|#{2,})$`)
+// errorValue matches a spreadsheet's error values, and the hashes that it shows in a column that is too narrow.
+var errorValue = regexp.MustCompile(`^#(N/A|VALUE!|REF!|NAME\?|DIV/0!|NUM!|NULL!|SPILL!|CALC!|#{2,})$`)
 
-func faulty(text string) bool { return strings.HasPrefix(text, "#") && faultText.MatchString(text) }
+func isErrorValue(text string) bool {
+	return strings.HasPrefix(text, "#") && errorValue.MatchString(text)
+}
 
-func blank(r rune) bool { return unicode.IsSpace(r) || r == '\uFEFF' }
+func isBlank(r rune) bool { return unicode.IsSpace(r) || r == '\uFEFF' }
 
 // Shorten truncates a text for a message and removes invisible characters.
 func Shorten(text string) string {
 	const most = 60
 	text = strings.Map(func(r rune) rune {
-		if Invisible(r) {
+		if IsInvisible(r) {
 			return '·'
 		}
 		return r
@@ -67,9 +69,9 @@ func Shorten(text string) string {
 	return text
 }
 
-// Invisible reports whether a rune is a control or format character, such as a direction override. The private-use area is not:
+// IsInvisible reports whether a rune is a control or format character, such as a direction override. The private-use area is not:
 // population registers keep rare characters of names there.
-func Invisible(r rune) bool {
+func IsInvisible(r rune) bool {
 	return unicode.In(r, unicode.Cc, unicode.Cf, unicode.Zl, unicode.Zp) || r == unicode.ReplacementChar
 }
 
@@ -99,7 +101,7 @@ func (c Cell) Mangled() string {
 		return "以数字存放，可能已经失真" + mend
 	case c.Number && len(c.Text) > exactDigits:
 		return "以数字存放，末尾的数字可能已经失真" + mend
-	case len(text) > exactDigits && digits(text) && strings.Trim(text[exactDigits:], "0") == "":
+	case len(text) > exactDigits && isDigits(text) && strings.Trim(text[exactDigits:], "0") == "":
 		return "第 15 位以后都是零，可能是电子表格截断的" + mend
 	}
 	return ""
@@ -126,5 +128,5 @@ func (c Cell) Whole() string {
 	return c.Text
 }
 
-// Lost reports whether characters were lost when the file was saved, leaving a question mark or a box.
-func (c Cell) Lost() bool { return strings.ContainsAny(c.Text, "?？□■〓\uFFFD") }
+// HasLostCharacters reports whether characters were lost when the file was saved, leaving a question mark or a box.
+func (c Cell) HasLostCharacters() bool { return strings.ContainsAny(c.Text, "?？□■〓\uFFFD") }

@@ -46,23 +46,23 @@ func readWorkbook(content []byte, spec Spec) ([]sheet, []Note, error) {
 func openWorkbook(content []byte, spec Spec) (*workbook, error) {
 	archive, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
 	if err != nil {
-		return nil, spec.unreadable()
+		return nil, spec.errUnreadable()
 	}
 	b := &workbook{parts: map[string]*zip.File{}, rich: map[int]richText{}, spec: spec}
 	var declared uint64
 	for _, part := range archive.File {
 		declared += min(part.UncompressedSize64, uint64(spec.Limits.Unpacked)+1)
 		if declared > uint64(spec.Limits.Unpacked) || len(archive.File) > maxParts {
-			return nil, spec.tooLarge()
+			return nil, spec.errTooLarge()
 		}
 		name := partName("", part.Name)
 		if twin := b.parts[name]; twin != nil && twin.CRC32 != part.CRC32 {
-			return nil, spec.unreadable()
+			return nil, spec.errUnreadable()
 		}
 		b.parts[name] = part
 	}
 	if b.parts["mimetype"] != nil && b.parts["xl/workbook.xml"] == nil {
-		return nil, spec.unsupported("这是 .ods 一类的文件，不能直接导入")
+		return nil, spec.errUnsupported("这是 .ods 一类的文件，不能直接导入")
 	}
 	return b, nil
 }
@@ -72,11 +72,11 @@ func (b *workbook) read() ([]sheet, []Note, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	main := b.find(root, "officeDocument", "xl/workbook.xml")
+	main := b.findPart(root, "officeDocument", "xl/workbook.xml")
 	if path.Ext(main) == ".bin" {
-		return nil, nil, b.spec.unsupported("这是二进制工作簿（.xlsb），不能直接导入")
+		return nil, nil, b.spec.errUnsupported("这是二进制工作簿（.xlsb），不能直接导入")
 	}
-	entries, notes, err := b.entries(main)
+	entries, notes, err := b.listSheets(main)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -84,12 +84,12 @@ func (b *workbook) read() ([]sheet, []Note, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	if name := b.find(related, "sharedStrings", partName(main, "sharedStrings.xml")); name != "" {
+	if name := b.findPart(related, "sharedStrings", partName(main, "sharedStrings.xml")); name != "" {
 		if err := b.readShared(name); err != nil {
 			return nil, nil, err
 		}
 	}
-	if name := b.find(related, "styles", partName(main, "styles.xml")); name != "" {
+	if name := b.findPart(related, "styles", partName(main, "styles.xml")); name != "" {
 		if err := b.readStyles(name); err != nil {
 			return nil, nil, err
 		}
@@ -113,7 +113,7 @@ func (b *workbook) read() ([]sheet, []Note, error) {
 }
 
 // parsePart calls visit for each XML token of a file in the archive.
-func (b *workbook) part(name string, visit visitor) error {
+func (b *workbook) parsePart(name string, visit visitor) error {
 	file := b.parts[name]
 	if file == nil {
 		return errShape
@@ -123,7 +123,7 @@ func (b *workbook) part(name string, visit visitor) error {
 		return err
 	}
 	defer reader.Close()
-	decoder := xml.NewDecoder(&elementLimiter{from: withoutUTF16(&countingReader{from: reader, book: b})})
+	decoder := xml.NewDecoder(&elementLimiter{from: convertUTF16(&countingReader{from: reader, book: b})})
 	decoder.CharsetReader = declaredCharset
 	return walkXML(decoder, visit)
 }
@@ -145,22 +145,22 @@ func (m *countingReader) Read(p []byte) (int, error) {
 // entry is a visible sheet with the id of its relationship.
 type entry struct{ name, id string }
 
-// entries lists the visible sheets, and notes the hidden ones.
-func (b *workbook) entries(name string) (visible []entry, hidden []Note, err error) {
-	err = b.part(name, func(open []string, token xml.Token) error {
+// listSheets lists the visible sheets, and notes the hidden ones.
+func (b *workbook) listSheets(name string) (visible []entry, hidden []Note, err error) {
+	err = b.parsePart(name, func(open []string, token xml.Token) error {
 		start, ok := token.(xml.StartElement)
 		switch {
 		case !ok:
-		case within(open, "workbook", "workbookPr"):
+		case isWithin(open, "workbook", "workbookPr"):
 			b.from1904 = isTrue(attribute(start, "date1904"))
 		case len(visible)+len(hidden) > maxParts:
 			return errSize
-		case within(open, "sheets", "sheet"):
+		case isWithin(open, "sheets", "sheet"):
 			name := attribute(start, "name")
 			if state := attribute(start, "state"); !strings.HasSuffix(strings.ToLower(state), "hidden") {
 				visible = append(visible, entry{name: name, id: attribute(start, "id")})
 			} else {
-				hidden = append(hidden, hiddenSheet(name))
+				hidden = append(hidden, hiddenSheetNote(name))
 			}
 		}
 		return nil
@@ -181,8 +181,8 @@ func (b *workbook) relationships(source string) (all []relationship, err error) 
 	if b.parts[name] == nil {
 		return nil, nil
 	}
-	err = b.part(name, func(open []string, token xml.Token) error {
-		if start, ok := token.(xml.StartElement); ok && within(open, "Relationship") {
+	err = b.parsePart(name, func(open []string, token xml.Token) error {
+		if start, ok := token.(xml.StartElement); ok && isWithin(open, "Relationship") {
 			all = append(all, relationship{attribute(start, "Id"), path.Base(attribute(start, "Type")), partName(source, attribute(start, "Target"))})
 		}
 		if len(all) > 2*maxParts {
@@ -193,8 +193,8 @@ func (b *workbook) relationships(source string) (all []relationship, err error) 
 	return all, err
 }
 
-// find returns the name of the part of a kind: the one that is linked, or else the one with the usual name, or "".
-func (b *workbook) find(related []relationship, kind, usual string) string {
+// findPart returns the name of the part of a kind: the one that is linked, or else the one with the usual name, or "".
+func (b *workbook) findPart(related []relationship, kind, usual string) string {
 	for _, r := range related {
 		if r.kind == kind && b.parts[r.target] != nil {
 			return r.target
@@ -217,15 +217,15 @@ func partName(source, reference string) string {
 
 func (b *workbook) readShared(name string) error {
 	var runs runReader
-	return b.part(name, func(open []string, token xml.Token) error {
+	return b.parsePart(name, func(open []string, token xml.Token) error {
 		runs.visit(open, token)
-		if _, end := token.(xml.EndElement); !end || !within(open, "si") {
+		if _, end := token.(xml.EndElement); !end || !isWithin(open, "si") {
 			return nil
 		}
 		if len(b.shared) == maxShared {
 			return errSize
 		}
-		text := runs.take()
+		text := runs.takeText()
 		if text.plain != text.whole || text.struck != "" {
 			b.rich[len(b.shared)] = text
 		}
@@ -242,13 +242,13 @@ func (b *workbook) sharedText(n int) richText {
 }
 
 // parseCellName returns the column, from 0, and the row of a cell's name: A1 is 0 and 1.
-func columnOf(name string) (column, row int, ok bool) {
+func parseCellName(name string) (column, row int, ok bool) {
 	n := 0
 	name = strings.ToUpper(strings.ReplaceAll(name, "$", ""))
 	for i, r := range name {
 		if r < 'A' || r > 'Z' {
 			row, err := strconv.Atoi(name[i:])
-			return n - 1, row, i > 0 && i <= 3 && digits(name[i:]) && err == nil
+			return n - 1, row, i > 0 && i <= 3 && isDigits(name[i:]) && err == nil
 		}
 		n = n*26 + int(r-'A') + 1
 		if i > 2 {
@@ -267,6 +267,6 @@ func columnName(column int) string {
 	return name
 }
 
-func digits(text string) bool {
+func isDigits(text string) bool {
 	return text != "" && !strings.ContainsFunc(text, func(r rune) bool { return r < '0' || r > '9' })
 }

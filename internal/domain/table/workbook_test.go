@@ -42,7 +42,7 @@ func parts(change ...string) map[string]string {
 // rolls is the spec of a table of which only the cells are looked at.
 func rolls(limits Limits) Spec { return Spec{Name: "清册", Code: "roll", Limits: limits} }
 
-// readAll returns what one sees of a workbook, and the workbook with its count of unpacked bytes.
+// readBlocks returns what one sees of a workbook, and the workbook with its count of unpacked bytes.
 func readAll(content []byte, limits Limits) (*workbook, map[int][]Cell, error) {
 	book, err := openWorkbook(content, rolls(limits))
 	if err != nil {
@@ -230,12 +230,12 @@ func TestGreedyWorkbooks(t *testing.T) {
 func TestColumnOf(t *testing.T) {
 	t.Parallel()
 	for name, want := range map[string]int{"A1": 0, "z9": 25, "$B$2": 1, "AA10": 26, "XFD1048576": 16383} {
-		got, _, ok := columnOf(name)
+		got, _, ok := parseCellName(name)
 		assert.True(t, ok, name)
 		assert.Equal(t, want, got, name)
 	}
 	for _, name := range []string{"", "A", "1", "AAAA1", "A1B"} {
-		_, _, ok := columnOf(name)
+		_, _, ok := parseCellName(name)
 		assert.False(t, ok, name)
 	}
 }
@@ -249,7 +249,7 @@ func TestFormulas(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, rows[1], 4)
 	for i, why := range []string{"", "没有存下它的结果", "没有存下它的结果", ""} {
-		assert.Contains(t, rows[1][i].Unfit(10), why)
-		assert.Equal(t, why == "", rows[1][i].Unfit(10) == "", i)
+		assert.Contains(t, rows[1][i].WhyUnusable(10), why)
+		assert.Equal(t, why == "", rows[1][i].WhyUnusable(10) == "", i)
 	}
 }

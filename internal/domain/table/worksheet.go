@@ -50,20 +50,20 @@ type storedCell struct {
 
 func (b *workbook) readSheet(name string) ([]line, error) {
 	s := &sheetReader{book: b, grid: grid{spec: b.spec, used: &b.used}}
-	err := b.part(name, func(open []string, token xml.Token) error {
+	err := b.parsePart(name, func(open []string, token xml.Token) error {
 		if slices.Contains(open, "is") {
 			s.inline.visit(open, token)
 			return nil
 		}
 		switch t := token.(type) {
 		case xml.StartElement:
-			return s.start(open, t)
+			return s.startElement(open, t)
 		case xml.CharData:
-			if within(open, "c", "v") {
+			if isWithin(open, "c", "v") {
 				s.value = append(s.value, t...)
 			}
 		case xml.EndElement:
-			if within(open, "row", "c") {
+			if isWithin(open, "row", "c") {
 				return s.endCell()
 			}
 		}
@@ -78,35 +78,35 @@ func (b *workbook) readSheet(name string) ([]line, error) {
 	return s.grid.finish()
 }
 
-func (s *sheetReader) start(open []string, t xml.StartElement) error {
+func (s *sheetReader) startElement(open []string, t xml.StartElement) error {
 	s.started = true
 	switch {
-	case within(open, "sheetData", "row"):
+	case isWithin(open, "sheetData", "row"):
 		s.at = place{row: s.at.row + 1, column: -1, hidden: isTrue(attribute(t, "hidden"))}
 		s.numbered = attribute(t, "r") != ""
 		if s.numbered {
-			s.at.row = integer(t, "r")
+			s.at.row = intAttribute(t, "r")
 		}
 		if s.at.row < 1 {
 			return errShape
 		}
-	case within(open, "row", "c"):
+	case isWithin(open, "row", "c"):
 		s.cell, s.value = storedCell{kind: attribute(t, "t")}, s.value[:0]
-		if n := integer(t, "s"); n >= 0 && n < len(s.book.styles) {
+		if n := intAttribute(t, "s"); n >= 0 && n < len(s.book.styles) {
 			s.cell.style = s.book.styles[n]
 		}
 		return s.moveTo(attribute(t, "r"))
-	case within(open, "c", "f"):
+	case isWithin(open, "c", "f"):
 		s.cell.formula = true
-	case within(open, "c", "v"):
+	case isWithin(open, "c", "v"):
 		s.cell.stored = true
-	case within(open, "mergeCells", "mergeCell"):
+	case isWithin(open, "mergeCells", "mergeCell"):
 		from, to, isRange := strings.Cut(attribute(t, "ref"), ":")
 		if !isRange {
 			return nil
 		}
-		left, top, ok := columnOf(from)
-		right, bottom, also := columnOf(to)
+		left, top, ok := parseCellName(from)
+		right, bottom, also := parseCellName(to)
 		if !ok || !also {
 			return errShape
 		}
@@ -125,9 +125,9 @@ func (s *sheetReader) moveTo(name string) error {
 		s.at.column = s.numbers.column(int(n), s.at.column)
 		return nil
 	}
-	column, row, ok := columnOf(name)
+	column, row, ok := parseCellName(name)
 	if !ok {
-		column, row, ok = columnOf(name + "0") // only the column is named
+		column, row, ok = parseCellName(name + "0") // only the column is named
 	}
 	if !ok {
 		return errShape
@@ -140,7 +140,7 @@ func (s *sheetReader) moveTo(name string) error {
 }
 
 func (s *sheetReader) endCell() error {
-	value, format, text := strings.TrimSpace(string(s.value)), s.cell.style, s.inline.take()
+	value, format, text := strings.TrimSpace(string(s.value)), s.cell.style, s.inline.takeText()
 	var c Cell
 	switch kind := s.cell.kind; {
 	case value == "" || (kind == "inlineStr" && text.whole != ""):
@@ -153,11 +153,11 @@ func (s *sheetReader) endCell() error {
 		text = s.book.sharedText(n)
 		c.Text = text.whole
 	case kind == "" || kind == "n":
-		c = format.number(value, s.book.from1904)
+		c = format.numberCell(value, s.book.from1904)
 	case kind == "b":
-		c = truthCell(value)
+		c = booleanCell(value)
 	case kind == "d":
-		c = format.date(value)
+		c = format.dateCell(value)
 	case kind == "e":
 		c = Cell{Text: value, Fault: true}
 	default:
@@ -168,10 +168,10 @@ func (s *sheetReader) endCell() error {
 	if c.Text == text.whole {
 		return s.grid.put(s.at, c, text.rest(format))
 	}
-	return s.grid.put(s.at, c, format.rest(c.Text))
+	return s.grid.put(s.at, c, format.unstruckText(c.Text))
 }
 
-func truthCell(value string) Cell {
+func booleanCell(value string) Cell {
 	if isTrue(value) {
 		return Cell{Text: "是"}
 	}

@@ -44,12 +44,12 @@ func walkXML(decoder *xml.Decoder, visit visitor) error {
 			if choice == 0 && t.Name.Local == "Choice" {
 				choice = depth
 			}
-			if choice == 0 && !alternative(t.Name) {
+			if choice == 0 && !isAlternativeWrapper(t.Name) {
 				open = append(open, t.Name.Local)
 				err = visit(open, token)
 			}
 		case xml.EndElement:
-			if choice == 0 && !alternative(t.Name) {
+			if choice == 0 && !isAlternativeWrapper(t.Name) {
 				err = visit(open, token)
 				open = open[:len(open)-1]
 			}
@@ -68,12 +68,12 @@ func walkXML(decoder *xml.Decoder, visit visitor) error {
 	}
 }
 
-func alternative(name xml.Name) bool {
+func isAlternativeWrapper(name xml.Name) bool {
 	return name.Local == "AlternateContent" || name.Local == "Fallback"
 }
 
-// withoutUTF16 converts XML in UTF-16 to UTF-8. Its declaration cannot be read before that.
-func withoutUTF16(from io.Reader) io.Reader {
+// convertUTF16 converts XML in UTF-16 to UTF-8. Its declaration cannot be read before that.
+func convertUTF16(from io.Reader) io.Reader {
 	buffered := bufio.NewReader(from)
 	head, err := buffered.Peek(2)
 	if err != nil && !errors.Is(err, io.EOF) {
@@ -124,7 +124,7 @@ func (l *elementLimiter) Read(p []byte) (int, error) {
 }
 
 // isWithin reports whether the innermost open elements are names, in that order.
-func within(open []string, names ...string) bool {
+func isWithin(open []string, names ...string) bool {
 	return len(open) >= len(names) && slices.Equal(open[len(open)-len(names):], names)
 }
 
@@ -138,7 +138,7 @@ func attribute(t xml.StartElement, name string) string {
 }
 
 // intAttribute returns the value of a numeric attribute, or 0.
-func integer(t xml.StartElement, name string) int {
+func intAttribute(t xml.StartElement, name string) int {
 	n, err := strconv.ParseInt(strings.TrimSpace(attribute(t, name)), 10, 32)
 	if err != nil {
 		return 0

@@ -33,7 +33,7 @@ type xmlSpreadsheet struct {
 func readXMLSpreadsheet(content []byte, spec Spec) ([]sheet, []Note, error) {
 	text, ok := decodeMarkup(content)
 	if !ok {
-		return nil, nil, spec.unknownEncoding()
+		return nil, nil, spec.errUnknownEncoding()
 	}
 	decoder := xml.NewDecoder(&elementLimiter{from: strings.NewReader(text)})
 	decoder.CharsetReader = func(_ string, from io.Reader) (io.Reader, error) { return from, nil }
@@ -43,11 +43,11 @@ func readXMLSpreadsheet(content []byte, spec Spec) ([]sheet, []Note, error) {
 	err := walkXML(decoder, func(open []string, token xml.Token) error {
 		switch t := token.(type) {
 		case xml.StartElement:
-			return x.start(open, t)
+			return x.startElement(open, t)
 		case xml.EndElement:
-			return x.end(open)
+			return x.endElement(open)
 		case xml.CharData:
-			x.text(open, t)
+			x.addText(open, t)
 		}
 		return nil
 	})
@@ -57,29 +57,29 @@ func readXMLSpreadsheet(content []byte, spec Spec) ([]sheet, []Note, error) {
 	return x.sheets, x.notes, err
 }
 
-func (x *xmlSpreadsheet) start(open []string, t xml.StartElement) error {
+func (x *xmlSpreadsheet) startElement(open []string, t xml.StartElement) error {
 	switch {
-	case within(open, "Date1904"):
+	case isWithin(open, "Date1904"):
 		x.from1904 = true
 	case slices.Contains(open, "Styles"):
 		return x.readStyle(open, t)
-	case within(open, "Workbook", "Worksheet"):
+	case isWithin(open, "Workbook", "Worksheet"):
 		x.name, x.hidden, x.columns, x.at, x.skip.rows = attribute(t, "Name"), false, nil, place{}, 0
 		x.grid = grid{spec: x.spec, used: &x.used}
-	case within(open, "Table", "Column"):
-		first := max(integer(t, "Index")-1, len(x.columns))
+	case isWithin(open, "Table", "Column"):
+		first := max(intAttribute(t, "Index")-1, len(x.columns))
 		for len(x.columns) < min(first, x.spec.Limits.Columns) {
 			x.columns = append(x.columns, "")
 		}
-		for len(x.columns) < min(first+1+integer(t, "Span"), x.spec.Limits.Columns) {
+		for len(x.columns) < min(first+1+intAttribute(t, "Span"), x.spec.Limits.Columns) {
 			x.columns = append(x.columns, attribute(t, "StyleID"))
 		}
-	case within(open, "Table", "Row"):
-		x.at = place{row: cmp.Or(integer(t, "Index"), x.at.row+x.skip.rows+1), column: -1, hidden: isTrue(attribute(t, "Hidden"))}
-		x.rowStyle, x.skip.rows, x.skip.columns = attribute(t, "StyleID"), max(integer(t, "Span"), 0), 0
-	case within(open, "Table", "Row", "Cell"):
+	case isWithin(open, "Table", "Row"):
+		x.at = place{row: cmp.Or(intAttribute(t, "Index"), x.at.row+x.skip.rows+1), column: -1, hidden: isTrue(attribute(t, "Hidden"))}
+		x.rowStyle, x.skip.rows, x.skip.columns = attribute(t, "StyleID"), max(intAttribute(t, "Span"), 0), 0
+	case isWithin(open, "Table", "Row", "Cell"):
 		return x.startCell(t)
-	case within(open, "Cell", "Data"):
+	case isWithin(open, "Cell", "Data"):
 		x.cell.kind, x.cell.stored = attribute(t, "Type"), true
 	}
 	return nil
@@ -88,11 +88,11 @@ func (x *xmlSpreadsheet) start(open []string, t xml.StartElement) error {
 func (x *xmlSpreadsheet) readStyle(open []string, t xml.StartElement) error {
 	s := x.styles[x.styleID]
 	switch {
-	case within(open, "Style"):
+	case isWithin(open, "Style"):
 		x.styleID, s = attribute(t, "ID"), x.styles[attribute(t, "Parent")]
-	case within(open, "Font"):
+	case isWithin(open, "Font"):
 		s.struck = isTrue(attribute(t, "StrikeThrough"))
-	case within(open, "NumberFormat"):
+	case isWithin(open, "NumberFormat"):
 		struck := s.struck
 		s = styleOf(attribute(t, "Format"))
 		s.struck = struck
@@ -105,9 +105,9 @@ func (x *xmlSpreadsheet) readStyle(open []string, t xml.StartElement) error {
 }
 
 func (x *xmlSpreadsheet) startCell(t xml.StartElement) error {
-	x.at.column = cmp.Or(integer(t, "Index"), x.at.column+x.skip.columns+2) - 1
-	x.skip.columns = integer(t, "MergeAcross")
-	down := integer(t, "MergeDown")
+	x.at.column = cmp.Or(intAttribute(t, "Index"), x.at.column+x.skip.columns+2) - 1
+	x.skip.columns = intAttribute(t, "MergeAcross")
+	down := intAttribute(t, "MergeDown")
 	if x.at.row < 1 || x.at.column < 0 || x.skip.columns < 0 || down < 0 {
 		return errShape
 	}
@@ -120,29 +120,29 @@ func (x *xmlSpreadsheet) startCell(t xml.StartElement) error {
 	return x.grid.merge(mergedRange{top: x.at.row, left: x.at.column, bottom: x.at.row + down, right: x.at.column + x.skip.columns})
 }
 
-func (x *xmlSpreadsheet) text(open []string, text []byte) {
+func (x *xmlSpreadsheet) addText(open []string, text []byte) {
 	switch {
-	case within(open, "WorksheetOptions", "Visible"):
+	case isWithin(open, "WorksheetOptions", "Visible"):
 		x.hidden = strings.Contains(string(text), "Hidden")
 	case slices.Contains(open, "Data") && !slices.Contains(open, "Comment"):
 		x.whole = append(x.whole, text...)
 		// A run of rich text has its own font.
-		if !slices.Contains(open, "S") && (!x.cell.style.struck || !within(open, "Data")) {
+		if !slices.Contains(open, "S") && (!x.cell.style.struck || !isWithin(open, "Data")) {
 			x.rest = append(x.rest, text...)
 		}
 	}
 }
 
-func (x *xmlSpreadsheet) end(open []string) error {
+func (x *xmlSpreadsheet) endElement(open []string) error {
 	switch {
-	case within(open, "Table", "Row", "Cell"):
+	case isWithin(open, "Table", "Row", "Cell"):
 		return x.endCell()
-	case within(open, "Workbook", "Worksheet"):
+	case isWithin(open, "Workbook", "Worksheet"):
 		if len(x.sheets)+len(x.notes) == maxParts {
 			return errSize
 		}
 		if x.hidden {
-			x.notes = append(x.notes, hiddenSheet(x.name))
+			x.notes = append(x.notes, hiddenSheetNote(x.name))
 			return nil
 		}
 		rows, err := x.grid.finish()
@@ -157,11 +157,11 @@ func (x *xmlSpreadsheet) endCell() error {
 	c := Cell{Text: value}
 	switch x.cell.kind {
 	case "Number":
-		c = format.number(value, x.from1904)
+		c = format.numberCell(value, x.from1904)
 	case "DateTime":
-		c = format.date(value)
+		c = format.dateCell(value)
 	case "Boolean":
-		c = truthCell(value)
+		c = booleanCell(value)
 	case "Error":
 		c.Fault = true
 	}
@@ -169,5 +169,5 @@ func (x *xmlSpreadsheet) endCell() error {
 	if c.Text == value {
 		return x.grid.put(x.at, c, trimValue(string(x.rest)))
 	}
-	return x.grid.put(x.at, c, format.rest(c.Text))
+	return x.grid.put(x.at, c, format.unstruckText(c.Text))
 }

@@ -16,9 +16,9 @@ func (r *Roster) Successor(code string) record.Unit {
 	return u
 }
 
-// named returns the units in use that a seat names.
-func (r *Roster) named(s procedure.Seat) []record.Unit {
-	return r.where(func(u record.Unit) bool {
+// namedUnits returns the units in use that a seat names.
+func (r *Roster) namedUnits(s procedure.Seat) []record.Unit {
+	return r.filterUnits(func(u record.Unit) bool {
 		return slices.ContainsFunc(s.Units.Codes(), func(code string) bool { return r.Successor(code).Code == u.Code })
 	})
 }
@@ -35,7 +35,7 @@ func (r *Roster) Holders(unit string, role procedure.Role) (logins []string) {
 
 // Votes returns the most and the fewest holders that one case of a procedure asks in a seat.
 func (r *Roster) Votes(p procedure.Procedure, s procedure.Seat) (most, least int) {
-	in := r.lookups(p, s)
+	in := r.unitsForSeat(p, s)
 	if !s.Everyone {
 		return len(in), len(in)
 	}

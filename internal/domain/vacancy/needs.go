@@ -59,8 +59,8 @@ func (list *demands) add(role procedure.Role, reason string, in []record.Unit) {
 	}
 }
 
-// stages returns the stages that a case of a procedure waits for, with those of the cases that it opens.
-func stages(p procedure.Procedure, catalog []procedure.Procedure) []procedure.Stage {
+// awaitedStages returns the stages that a case of a procedure waits for, with those of the cases that it opens.
+func awaitedStages(p procedure.Procedure, catalog []procedure.Procedure) []procedure.Stage {
 	all := slices.Clone(p.Stages)
 	for _, child := range catalog {
 		if slices.Contains(p.Children, child.Kind) {
@@ -72,7 +72,7 @@ func stages(p procedure.Procedure, catalog []procedure.Procedure) []procedure.St
 
 // collectDemands adds the posts that a procedure needs anywhere in the district: to be filed, to be handled, and to report delays
 // to. If reason is empty, the title of each stage is used.
-func (r *Roster) collect(list *demands, p procedure.Procedure, catalog []procedure.Procedure, reason string) {
+func (r *Roster) collectDemands(list *demands, p procedure.Procedure, catalog []procedure.Procedure, reason string) {
 	add := func(role procedure.Role, stage string, in []record.Unit) {
 		if reason != "" {
 			stage = reason
@@ -81,18 +81,18 @@ func (r *Roster) collect(list *demands, p procedure.Procedure, catalog []procedu
 	}
 	if !p.Child {
 		level := p.Initiator.Level()
-		add(p.Initiator, "发起", r.where(func(u record.Unit) bool {
+		add(p.Initiator, "发起", r.filterUnits(func(u record.Unit) bool {
 			return r.held[seat{u.Code, p.Initiator}] && (level == procedure.Department || u.Level == level) ||
-				level != procedure.Department && u.Level == level && !r.files(p, u)
+				level != procedure.Department && u.Level == level && !r.canFile(p, u)
 		}))
 	}
-	waited := stages(p, catalog)
+	waited := awaitedStages(p, catalog)
 	for _, s := range waited {
-		add(s.Seat.Role, s.Title, r.lookups(p, s.Seat))
+		add(s.Seat.Role, s.Title, r.unitsForSeat(p, s.Seat))
 	}
 	for _, s := range waited {
 		if s.EscalateTo.Role != "" {
-			add(s.EscalateTo.Role, "接收超期上报", r.lookups(p, s.EscalateTo))
+			add(s.EscalateTo.Role, "接收超期上报", r.unitsForSeat(p, s.EscalateTo))
 		}
 	}
 }
@@ -100,31 +100,31 @@ func (r *Roster) collect(list *demands, p procedure.Procedure, catalog []procedu
 // Needs returns the posts that one procedure of a catalogue needs, in the order of its stages.
 func (r *Roster) Needs(p procedure.Procedure, catalog []procedure.Procedure) []PostNeed {
 	var list demands
-	r.collect(&list, p, catalog, "")
-	return r.describe(list)
+	r.collectDemands(&list, p, catalog, "")
+	return r.describeNeeds(list)
 }
 
 // AllNeeds returns the posts that the procedures of a catalogue need, each once.
 func (r *Roster) AllNeeds(catalog []procedure.Procedure) []PostNeed {
 	var list demands
 	for _, p := range catalog {
-		r.collect(&list, p, catalog, p.Name)
+		r.collectDemands(&list, p, catalog, p.Name)
 	}
-	return r.describe(list)
+	return r.describeNeeds(list)
 }
 
-// Filing returns a warning for each vacant post at which a case would stop. The case is filed in a unit, and concerns that unit and those
+// FilingWarnings returns a warning for each vacant post at which a case would stop. The case is filed in a unit, and concerns that unit and those
 // that its form names.
-func (r *Roster) Filing(p procedure.Procedure, catalog []procedure.Procedure, unit string, form json.RawMessage) procedure.Findings {
+func (r *Roster) FilingWarnings(p procedure.Procedure, catalog []procedure.Procedure, unit string, form json.RawMessage) procedure.Findings {
 	named := map[string]bool{}
 	var value any
 	if json.Unmarshal(form, &value) == nil {
-		texts(value, named)
+		collectStrings(value, named)
 	}
-	concerned := r.where(func(u record.Unit) bool { return u.Code == unit || named[u.Code] })
+	concerned := r.filterUnits(func(u record.Unit) bool { return u.Code == unit || named[u.Code] })
 	var list demands
-	for _, s := range stages(p, catalog) {
-		in := r.where(func(u record.Unit) bool {
+	for _, s := range awaitedStages(p, catalog) {
+		in := r.filterUnits(func(u record.Unit) bool {
 			if s.Seat.Where == procedure.AtInitiator {
 				return u.Code == unit
 			}
@@ -132,13 +132,13 @@ func (r *Roster) Filing(p procedure.Procedure, catalog []procedure.Procedure, un
 		})
 		switch {
 		case s.Seat.Where == procedure.AtDistrict || s.Seat.Where == procedure.AtNamed || s.Seat.Where == procedure.AtTarget && s.Seat.Role.Level() == procedure.Department:
-			list.add(s.Seat.Role, s.Title, r.lookups(p, s.Seat))
+			list.add(s.Seat.Role, s.Title, r.unitsForSeat(p, s.Seat))
 		case len(in) > 0:
 			list.add(s.Seat.Role, s.Title, in)
 		}
 	}
 	var found procedure.Findings
-	for _, n := range r.describe(list) {
+	for _, n := range r.describeNeeds(list) {
 		switch {
 		case n.Filled:
 		case n.Later:
@@ -150,26 +150,26 @@ func (r *Roster) Filing(p procedure.Procedure, catalog []procedure.Procedure, un
 	return found
 }
 
-func texts(value any, into map[string]bool) {
+func collectStrings(value any, into map[string]bool) {
 	switch v := value.(type) {
 	case string:
 		into[v] = true
 	case []any:
 		for _, item := range v {
-			texts(item, into)
+			collectStrings(item, into)
 		}
 	case map[string]any:
 		for _, item := range v {
-			texts(item, into)
+			collectStrings(item, into)
 		}
 	}
 }
 
-func (r *Roster) describe(list demands) []PostNeed {
+func (r *Roster) describeNeeds(list demands) []PostNeed {
 	needs := make([]PostNeed, len(list))
 	for i, d := range list {
-		in := r.where(func(u record.Unit) bool { return d.in[u.Code] })
-		vacant := r.vacant(d.role, in)
+		in := r.filterUnits(func(u record.Unit) bool { return d.in[u.Code] })
+		vacant := r.vacantUnits(d.role, in)
 		n := PostNeed{Role: d.role, RoleName: r.title(d.role), For: d.reasons, Filled: len(in) > 0 && len(vacant) == 0,
 			Later: d.role == procedure.ElectionCommittee, Vacant: []VacantUnits{}}
 		for j, u := range vacant {
@@ -179,21 +179,21 @@ func (r *Roster) describe(list demands) []PostNeed {
 			group := &n.Vacant[len(n.Vacant)-1]
 			group.Units = append(group.Units, VacantUnit{u.Code, u.Name})
 		}
-		n.Text = r.sentence(n, in, vacant)
+		n.Text = r.vacancySentence(n, in, vacant)
 		needs[i] = n
 	}
 	return needs
 }
 
-// sentence says where a post is vacant. It names at most three units.
-func (r *Roster) sentence(n PostNeed, in, vacant []record.Unit) string {
+// vacancySentence says where a post is vacant. It names at most three units.
+func (r *Roster) vacancySentence(n PostNeed, in, vacant []record.Unit) string {
 	kind := "单位"
 	if level := n.Role.Level(); level != procedure.Department {
 		kind = level.Title()
 	}
 	var names []string
 	for _, u := range vacant[:min(3, len(vacant))] {
-		if len(r.where(func(o record.Unit) bool { return o.Name == u.Name })) > 1 {
+		if len(r.filterUnits(func(o record.Unit) bool { return o.Name == u.Name })) > 1 {
 			u.Name += "（" + r.all[u.Parent].Name + "）"
 		}
 		names = append(names, u.Name)

@@ -59,7 +59,7 @@ func TestRoster(t *testing.T) {
 	}, needs[3].Vacant)
 
 	warnings := func(r *vacancy.Roster, unit, form string) (all string) {
-		for _, f := range r.Filing(p, catalog, unit, json.RawMessage(form)) {
+		for _, f := range r.FilingWarnings(p, catalog, unit, json.RawMessage(form)) {
 			require.Equal(t, procedure.Warn, f.Level)
 			all += f.Message + "|"
 		}
@@ -76,9 +76,9 @@ func TestRoster(t *testing.T) {
 func TestMisplaced(t *testing.T) {
 	t.Parallel()
 	all := units()
-	require.NotEmpty(t, vacancy.Misplaced(procedure.StreetCounsel, all["SF"]))
-	require.Empty(t, vacancy.Misplaced(procedure.StreetCounsel, all["S1"]))
-	require.Empty(t, vacancy.Misplaced(procedure.AdmissionOffice, all["S1"]), "a street may hold the duties of a district")
+	require.NotEmpty(t, vacancy.WhyMisplaced(procedure.StreetCounsel, all["SF"]))
+	require.Empty(t, vacancy.WhyMisplaced(procedure.StreetCounsel, all["S1"]))
+	require.Empty(t, vacancy.WhyMisplaced(procedure.AdmissionOffice, all["S1"]), "a street may hold the duties of a district")
 }
 
 func TestRoster_ASeatOfTheDistrictMeansEveryStreetOnlyIfItSaysSo(t *testing.T) {

@@ -73,51 +73,53 @@ func (r *Roster) Held(role procedure.Role) bool {
 
 // Units returns the active units of a level.
 func (r *Roster) Units(level procedure.Level) []record.Unit {
-	return r.where(func(u record.Unit) bool { return u.Level == level })
+	return r.filterUnits(func(u record.Unit) bool { return u.Level == level })
 }
 
-func (r *Roster) where(match func(record.Unit) bool) []record.Unit {
+func (r *Roster) filterUnits(match func(record.Unit) bool) []record.Unit {
 	return slices.DeleteFunc(slices.Clone(r.units), func(u record.Unit) bool { return !match(u) })
 }
 
-func (r *Roster) files(p procedure.Procedure, u record.Unit) bool {
+func (r *Roster) canFile(p procedure.Procedure, u record.Unit) bool {
 	return p.Public && u.Level == procedure.Community ||
 		r.held[seat{u.Code, p.Initiator}] || slices.ContainsFunc(p.Also, func(role procedure.Role) bool { return r.held[seat{u.Code, role}] })
 }
 
-// lookups returns the units in which some case of a procedure may look for a seat.
-func (r *Roster) lookups(p procedure.Procedure, s procedure.Seat) []record.Unit {
+// unitsForSeat returns the units in which some case of a procedure may look for a seat.
+func (r *Roster) unitsForSeat(p procedure.Procedure, s procedure.Seat) []record.Unit {
 	level := s.Role.Level()
 	switch {
 	case s.Where == procedure.AtNamed:
-		return r.named(s)
+		return r.namedUnits(s)
 	case s.Where == procedure.AtDistrict: // as the store does: a unit that has had the post is asked
-		return r.where(func(u record.Unit) bool {
+		return r.filterUnits(func(u record.Unit) bool {
 			return r.had[seat{u.Code, s.Role}] || s.EveryUnit && u.Level == level
 		})
 	case s.Where == procedure.AtInitiator:
-		filers := r.where(func(u record.Unit) bool { return r.files(p, u) && (level == procedure.Department || u.Level == level) })
+		filers := r.filterUnits(func(u record.Unit) bool {
+			return r.canFile(p, u) && (level == procedure.Department || u.Level == level)
+		})
 		if len(filers) > 0 || level == procedure.Department {
 			return filers
 		}
 	case level == procedure.Department: // the case names one of the units that have it
-		return r.where(func(u record.Unit) bool { return r.held[seat{u.Code, s.Role}] })
+		return r.filterUnits(func(u record.Unit) bool { return r.held[seat{u.Code, s.Role}] })
 	}
 	return r.Units(level)
 }
 
-func (r *Roster) vacant(role procedure.Role, in []record.Unit) []record.Unit {
+func (r *Roster) vacantUnits(role procedure.Role, in []record.Unit) []record.Unit {
 	return slices.DeleteFunc(slices.Clone(in), func(u record.Unit) bool { return r.held[seat{u.Code, role}] })
 }
 
 // Count returns in how many units a procedure may look for a seat, and in how many of them it is vacant.
 func (r *Roster) Count(p procedure.Procedure, s procedure.Seat) (all, vacant int) {
-	in := r.lookups(p, s)
-	return len(in), len(r.vacant(s.Role, in))
+	in := r.unitsForSeat(p, s)
+	return len(in), len(r.vacantUnits(s.Role, in))
 }
 
-// Misplaced returns why no procedure finds the holder of a role in a unit, or "" if they do. The roles of a district are found in any unit.
-func Misplaced(role procedure.Role, u record.Unit) string {
+// WhyMisplaced returns why no procedure finds the holder of a role in a unit, or "" if they do. The roles of a district are found in any unit.
+func WhyMisplaced(role procedure.Role, u record.Unit) string {
 	level := role.Level()
 	if level == procedure.Department || level == u.Level {
 		return ""

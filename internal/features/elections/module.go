@@ -46,15 +46,15 @@ func New(d Deps) (module.Module, Reads) {
 			return secret.People(scope), err
 		},
 	}).Module()
-	counts, rolls := countActivities(d, s), &electorate.Activities{Store: s}
-	m.Activities = []any{counts, rolls, postponementActivities(d), &count.Summaries{Cases: d.Filed, Rulings: s.Rulings}}
+	counts, rolls := newCountActivities(d, s), &electorate.Activities{Store: s}
+	m.Activities = []any{counts, rolls, newPostponementActivities(d), &count.Summaries{Cases: d.Filed, Rulings: s.Rulings}}
 	m.PastActivityResults = pastActivityResults(counts, rolls)
 	m.Documents = append(m.Documents, complaints.Answers())
 	m.Remind = func(ctx context.Context) error { return remindTerms(ctx, s, d.Clock.Now()) }
 	return m, Reads{s.Reader}
 }
 
-func countActivities(d Deps, s *electionstore.Store) *count.Activities {
+func newCountActivities(d Deps, s *electionstore.Store) *count.Activities {
 	return &count.Activities{
 		Store: s, Filed: d.Filed.Filed, Hooks: d.Hooks, Now: d.Clock.Now,
 		Voters: func(ctx context.Context, number string) (int64, error) {

@@ -14,9 +14,9 @@ func pastActivityResults(counts *count.Activities, rolls *electorate.Activities)
 	return func(ctx context.Context, call record.PastCall) ([]any, error) {
 		switch call.Activity {
 		case "CountBallot":
-			return count.RecallCount(ctx, *counts, call)
+			return count.PastCountResults(ctx, *counts, call)
 		case "CountMembers":
-			return count.RecallMembers(ctx, counts, call)
+			return count.PastMemberCounts(ctx, counts, call)
 		case "CancelBallot":
 			return []any{true, false}, nil
 		case "MoveElections":

@@ -24,11 +24,11 @@ func remindTerms(ctx context.Context, s termStore, now time.Time) error {
 		return err
 	}
 	today := calendar.DateOf(now)
-	electing.ByEnd(terms)
+	electing.SortByEnd(terms)
 	var list []notify.Message
 	of := map[string]int{} // street: its message
 	for _, t := range terms {
-		if !t.Due(t.Rules, today) {
+		if !t.NeedsReminder(t.Rules, today) {
 			continue
 		}
 		n, begun := of[t.Street]

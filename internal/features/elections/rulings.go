@@ -11,7 +11,7 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-func postponementActivities(d Deps) *postponement.Activities {
+func newPostponementActivities(d Deps) *postponement.Activities {
 	return &postponement.Activities{
 		Filed: d.Filed.Filed,
 		Hooks: d.Hooks[electing.Postponement],

@@ -64,8 +64,8 @@ func CheckLedgers(ctx context.Context, s *stores.Store, folders ...string) (Ledg
 	return found, err
 }
 
-// Keep writes the newest checkpoint of each poll into a folder.
-func (l Ledgers) Keep(folder string) error {
+// SaveCheckpoints writes the newest checkpoint of each poll into a folder.
+func (l Ledgers) SaveCheckpoints(folder string) error {
 	for number, note := range l.newest {
 		if err := (copies{folder}).Write(number, note); err != nil {
 			return err

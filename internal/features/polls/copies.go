@@ -13,9 +13,9 @@ import (
 // copies implements ballot.Copies: folders that hold the newest checkpoint of each poll, one file per poll.
 type copies []string
 
-const copyEnds = ".txt"
+const copySuffix = ".txt"
 
-func copyName(number string) string { return url.PathEscape(number) + copyEnds }
+func copyName(number string) string { return url.PathEscape(number) + copySuffix }
 
 // Numbers implements ballot.Copies.
 func (c copies) Numbers() ([]string, error) {
@@ -26,7 +26,7 @@ func (c copies) Numbers() ([]string, error) {
 			return nil, err
 		}
 		for _, f := range files {
-			escaped, ours := strings.CutSuffix(f.Name(), copyEnds)
+			escaped, ours := strings.CutSuffix(f.Name(), copySuffix)
 			number, err := url.PathUnescape(escaped)
 			if ours && err == nil && copyName(number) == f.Name() {
 				numbers = append(numbers, number)
@@ -56,13 +56,13 @@ func (c copies) Read(number string) ([]string, error) {
 func (c copies) Write(number, note string) error {
 	var errs []error
 	for _, folder := range c {
-		errs = append(errs, writeWhole(folder, copyName(number), note))
+		errs = append(errs, writeFileAtomically(folder, copyName(number), note))
 	}
 	return errors.Join(errs...)
 }
 
 // writeFileAtomically writes and syncs a file, unless it has that text already.
-func writeWhole(folder, name, text string) error {
+func writeFileAtomically(folder, name, text string) error {
 	path := filepath.Join(folder, name)
 	if old, err := os.ReadFile(path); err == nil && string(old) == text {
 		return nil

@@ -71,7 +71,7 @@ func New(d Deps) (module.Module, polling.Votes) {
 	m.Detectors = []ops.Detector{ops.LostDetector{Votes: s.Reader}}
 	m.Abandon, m.Close = acts.VoidPoll, box.Wait
 	m.Start = func(ctx context.Context) error {
-		err := checkpointer.Look(ctx, func(number string, err error) {
+		err := checkpointer.DetectRollbacks(ctx, func(number string, err error) {
 			d.Logger.ErrorContext(ctx, "checkpoint not signed", "poll", number, "error", err)
 		})
 		if err != nil {
@@ -85,9 +85,9 @@ func New(d Deps) (module.Module, polling.Votes) {
 	m.Jobs = []jobs.Job{{Name: "checkpoints", Title: "给表决的检查点签名", Every: ballot.SignEvery, Run: checkpointer.SignOpenPolls}}
 	if len(d.Witnesses) > 0 {
 		courier := ballot.Courier{Store: s, Witnesses: d.Witnesses, Now: d.Clock.Wall}
-		m.Jobs = append(m.Jobs, jobs.Job{Name: "witnesses", Title: "给见证人发检查点", Every: lookForDue, AtStart: true, Run: courier.SendDue})
+		m.Jobs = append(m.Jobs, jobs.Job{Name: "witnesses", Title: "给见证人发检查点", Every: courierInterval, AtStart: true, Run: courier.SendDue})
 	}
-	return m, reads{s.Reader}
+	return m, intakeReader{s.Reader}
 }
 
 // secrets derives the secrets of a poll from the key of its case.
@@ -111,7 +111,7 @@ func voidAbandoned(ctx context.Context, cases *stores.Store, acts *ballot.Activi
 		return err
 	}
 	for _, number := range numbers {
-		state, err := cases.Standing(ctx, number)
+		state, err := cases.CaseState(ctx, number)
 		if err == nil && state != "" && !state.Open() {
 			err = acts.VoidPoll(ctx, number)
 		}

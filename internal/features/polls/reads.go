@@ -9,14 +9,14 @@ import (
 	"gongzhi/rules"
 )
 
-type reads struct{ *pollstore.Reader }
+type intakeReader struct{ *pollstore.Reader }
 
 // maxSearchedVotes is how many of a unit's latest votes are searched for failed ones.
-const lookedBack = 200
+const maxSearchedVotes = 200
 
 // FailedVotes implements polling.Votes.
-func (r reads) FailedVotes(ctx context.Context, unit string) ([]polling.FailedVote, error) {
-	polls, err := r.PollsOf(ctx, unit, lookedBack)
+func (r intakeReader) FailedVotes(ctx context.Context, unit string) ([]polling.FailedVote, error) {
+	polls, err := r.PollsOf(ctx, unit, maxSearchedVotes)
 	var failed []polling.FailedVote
 	for _, p := range polls {
 		if p.State == ballot.Final && p.Result != nil && p.Result.Verdict.Outcome != rules.Passed {

@@ -15,12 +15,12 @@ import (
 
 // The intervals at which witnesses get checkpoints while a poll is open. Mail goes once a day.
 const (
-	lookForDue  = time.Minute
-	toFolder    = 10 * time.Minute
-	toServer    = time.Hour
-	toPerson    = 24 * time.Hour
-	toKeep      = "请保存这封邮件。它签下了到这时为止收到的全部票：以后谁改动其中任何一张，都会与它对不上。核对的办法见表决公示页。\n\n"
-	checkpoints = notify.Kind("checkpoint")
+	courierInterval = time.Minute
+	folderInterval  = 10 * time.Minute
+	webhookInterval = time.Hour
+	mailInterval    = 24 * time.Hour
+	mailPreamble    = "请保存这封邮件。它签下了到这时为止收到的全部票：以后谁改动其中任何一张，都会与它对不上。核对的办法见表决公示页。\n\n"
+	checkpointKind  = notify.Kind("checkpoint")
 )
 
 // ParseWitnesses parses GONGZHI_WITNESSES: folders, https addresses and mail addresses, separated by commas. allowed checks an https address.
@@ -38,16 +38,16 @@ func ParseWitnesses(setting string, senders map[notify.Channel]notify.Sender, al
 				errs = append(errs, fmt.Errorf("GONGZHI_WITNESSES：%s：%w，请先写进 GONGZHI_WEBHOOK_HOSTS", name, err))
 				continue
 			}
-			w.Every, w.Send = toServer, posting(senders[notify.Webhook], notify.Choice{URL: name, Form: notify.Plain}, "")
+			w.Every, w.Send = webhookInterval, newChannelSender(senders[notify.Webhook], notify.Choice{URL: name, Form: notify.Plain}, "")
 		case filepath.IsAbs(name):
-			w.Every, w.Send = toFolder, filing(name)
+			w.Every, w.Send = folderInterval, newFolderSender(name)
 		default:
 			address, err := mail.ParseAddress(name)
 			if err != nil || senders[notify.Mail] == nil {
 				errs = append(errs, fmt.Errorf("GONGZHI_WITNESSES：「%s」须是 https 网址、绝对路径，或者邮箱（要先设好 GONGZHI_SMTP_ADDRESS）", name))
 				continue
 			}
-			w.Every, w.Send = toPerson, posting(senders[notify.Mail], notify.Choice{Address: address.Address}, toKeep)
+			w.Every, w.Send = mailInterval, newChannelSender(senders[notify.Mail], notify.Choice{Address: address.Address}, mailPreamble)
 		}
 		list = append(list, w)
 	}
@@ -55,17 +55,17 @@ func ParseWitnesses(setting string, senders map[notify.Channel]notify.Sender, al
 }
 
 // newFolderSender returns a function that writes each checkpoint to a file of its own in folder.
-func filing(folder string) func(context.Context, string, ballot.Checkpoint) error {
+func newFolderSender(folder string) func(context.Context, string, ballot.Checkpoint) error {
 	return func(_ context.Context, number string, c ballot.Checkpoint) error {
-		return writeWhole(folder, fmt.Sprintf("%s-%08d%s", strings.TrimSuffix(copyName(number), copyEnds), c.Size, copyEnds), c.Note)
+		return writeFileAtomically(folder, fmt.Sprintf("%s-%08d%s", strings.TrimSuffix(copyName(number), copySuffix), c.Size, copySuffix), c.Note)
 	}
 }
 
 // newChannelSender returns a function that sends a checkpoint as a message whose text starts with before.
-func posting(by notify.Sender, to notify.Choice, before string) func(context.Context, string, ballot.Checkpoint) error {
+func newChannelSender(by notify.Sender, to notify.Choice, before string) func(context.Context, string, ballot.Checkpoint) error {
 	return func(ctx context.Context, number string, c ballot.Checkpoint) error {
 		return by.Send(ctx, []notify.Parcel{{
-			ID: fmt.Sprintf("checkpoint-%s-%d", number, c.Size), Kind: checkpoints, Case: number, At: c.At, Choice: to,
+			ID: fmt.Sprintf("checkpoint-%s-%d", number, c.Size), Kind: checkpointKind, Case: number, At: c.At, Choice: to,
 			Letter: notify.Letter{Subject: fmt.Sprintf("表决 %s 的签名检查点：%d 条记录", number, c.Size), Text: before + c.Note},
 		}})[0]
 	}

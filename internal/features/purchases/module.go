@@ -47,7 +47,7 @@ type Deps struct {
 const clearEvery = 10 * time.Minute
 
 // notifyEvery is the interval at which suppliers are notified of new events.
-const tellEvery = time.Minute
+const notifyEvery = time.Minute
 
 // New builds the module, and what intakes read of its tables. It calls none of the dependencies.
 func New(d Deps) (module.Module, Reads) {
@@ -68,7 +68,7 @@ func New(d Deps) (module.Module, Reads) {
 		return err
 	}
 	m.Jobs = []jobs.Job{
-		{Name: "supplier-messages", Title: "通知供应商", Every: tellEvery, AtStart: true, Run: service.TellSuppliers},
+		{Name: "supplier-messages", Title: "通知供应商", Every: notifyEvery, AtStart: true, Run: service.TellSuppliers},
 		{Name: "former-offers", Title: "删除换下的响应文件", Every: clearEvery, AtStart: true, Run: clearFiles},
 	}
 	return m, Reads{s.Reader, d.Store.Reader(), safe}

@@ -24,8 +24,8 @@ type districtRules interface {
 	DistrictRules(ctx context.Context, district string) (rules.District, error)
 }
 
-// reminderLeads returns, by unit, how many days ahead its district reminds of a contract's dates.
-func reminderLeads(ctx context.Context, r districtRules) (map[string]int, error) {
+// loadReminderDays returns, by unit, how many days ahead its district reminds of a contract's dates.
+func loadReminderDays(ctx context.Context, r districtRules) (map[string]int, error) {
 	units, err := r.Units(ctx)
 	leads, byDistrict := map[string]int{}, map[string]int{}
 	for _, u := range units {
@@ -48,7 +48,7 @@ func reminderLeads(ctx context.Context, r districtRules) (map[string]int, error)
 // remindContracts notifies the buying street of what is soon due: a payment, the return of a deposit, a milestone. A message's source
 // names the contract and the day, so the outbox drops repeats.
 func remindContracts(ctx context.Context, s contractLister, districts districtRules, outbox api.Outbox, now time.Time) error {
-	leads, err := reminderLeads(ctx, districts)
+	leads, err := loadReminderDays(ctx, districts)
 	if err != nil {
 		return err
 	}
@@ -75,5 +75,5 @@ func remindContracts(ctx context.Context, s contractLister, districts districtRu
 	if len(list) == 0 {
 		return nil
 	}
-	return outbox.Tell(ctx, list)
+	return outbox.QueueMessages(ctx, list)
 }

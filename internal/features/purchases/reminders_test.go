@@ -29,7 +29,7 @@ func (s *agreements) Units(context.Context) ([]record.Unit, error) {
 func (s *agreements) DistrictRules(context.Context, string) (rules.District, error) {
 	return s.own, nil
 }
-func (s *agreements) Tell(_ context.Context, list []notify.Message) error {
+func (s *agreements) QueueMessages(_ context.Context, list []notify.Message) error {
 	for _, m := range list {
 		if _, known := s.told[m.Source]; !known {
 			s.told[m.Source] = m

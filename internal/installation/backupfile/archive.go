@@ -94,14 +94,14 @@ func (w *Writer) Add(name string, write func(io.Writer) error) error {
 // Copy adds a member with the content of r.
 func (w *Writer) Copy(ctx context.Context, name string, r io.Reader) error {
 	return w.Add(name, func(to io.Writer) error {
-		_, err := io.Copy(to, cancellable{ctx, r})
+		_, err := io.Copy(to, cancellableReader{ctx, r})
 		return err
 	})
 }
 
 // Write writes a backup that only its owner can read, and reads it back. The file gets its name only after that.
 func Write(ctx context.Context, to, passphrase string, fill func(*Writer) error) (*Manifest, error) {
-	if err := isFree(to); err != nil {
+	if err := requireAbsent(to); err != nil {
 		return nil, err
 	}
 	if passphrase == "" && strings.HasSuffix(to, ".age") {
@@ -117,27 +117,27 @@ func Write(ctx context.Context, to, passphrase string, fill func(*Writer) error)
 	if err != nil {
 		return nil, err
 	}
-	if err := errors.Join(pack(f, passphrase, scryptCost, fill), f.Sync(), f.Close()); err != nil {
+	if err := errors.Join(writeArchive(f, passphrase, scryptCost, fill), f.Sync(), f.Close()); err != nil {
 		return nil, err
 	}
 	a, err := Open(ctx, name, passphrase)
 	if err != nil {
 		return nil, fmt.Errorf("写出的文件读不回来：%w", err)
 	}
-	if err := errors.Join(a.Close(), isFree(to)); err != nil {
+	if err := errors.Join(a.Close(), requireAbsent(to)); err != nil {
 		return nil, err
 	}
 	return a.Manifest, durable.Rename(name, to)
 }
 
-func isFree(name string) error {
+func requireAbsent(name string) error {
 	if _, err := os.Lstat(name); err == nil {
 		return fmt.Errorf("%s 已经存在，没有覆盖", name)
 	}
 	return nil
 }
 
-func pack(file io.Writer, passphrase string, cost int, fill func(*Writer) error) error {
+func writeArchive(file io.Writer, passphrase string, cost int, fill func(*Writer) error) error {
 	buffered := bufio.NewWriterSize(file, 1<<20)
 	to, finish := io.Writer(buffered), func() error { return nil }
 	if passphrase != "" {
@@ -184,12 +184,12 @@ func (c *counter) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-type cancellable struct {
+type cancellableReader struct {
 	ctx context.Context
 	io.Reader
 }
 
-func (c cancellable) Read(p []byte) (int, error) {
+func (c cancellableReader) Read(p []byte) (int, error) {
 	if err := c.ctx.Err(); err != nil {
 		return 0, err
 	}

@@ -32,7 +32,7 @@ func names(t *testing.T, dir string) (all []string) {
 // repacked returns a valid zip file with the members of a backup after change.
 func repacked(t testing.TB, change func(members map[string]string)) []byte {
 	var whole bytes.Buffer
-	require.NoError(t, pack(&whole, "", 0, twoMembers))
+	require.NoError(t, writeArchive(&whole, "", 0, twoMembers))
 	members := filetest.Unzip(t, whole.Bytes())
 	change(members)
 	return filetest.Zip(t, members)
@@ -42,7 +42,7 @@ func TestMembersAreComparedWithTheManifest(t *testing.T) {
 	t.Parallel()
 	open := func(change func(map[string]string)) (*Archive, error) {
 		file := repacked(t, change)
-		return read(t.Context(), bytes.NewReader(file), int64(len(file)), "")
+		return readArchive(t.Context(), bytes.NewReader(file), int64(len(file)), "")
 	}
 	for want, change := range map[string]func(map[string]string){
 		"a：与清单不符":        func(m map[string]string) { m["a"] = "示例內容" },
@@ -67,13 +67,13 @@ func TestMembersAreComparedWithTheManifest(t *testing.T) {
 func TestEncrypted(t *testing.T) {
 	t.Parallel()
 	var file bytes.Buffer
-	require.NoError(t, pack(&file, "一句够长的口令 of words", 2, twoMembers))
+	require.NoError(t, writeArchive(&file, "一句够长的口令 of words", 2, twoMembers))
 	require.NotContains(t, file.String(), "示例内容")
 	require.NotContains(t, file.String(), manifestName)
 	for passphrase, want := range map[string]string{"": "是加密的", "another": "不是备份时的口令", "一句够长的口令 of words": ""} {
 		t.Run(want, func(t *testing.T) {
 			t.Parallel()
-			_, err := read(t.Context(), bytes.NewReader(file.Bytes()), int64(file.Len()), passphrase)
+			_, err := readArchive(t.Context(), bytes.NewReader(file.Bytes()), int64(file.Len()), passphrase)
 			if want == "" {
 				require.NoError(t, err)
 			} else {
@@ -112,7 +112,7 @@ func FuzzRead(f *testing.F) {
 	f.Add(repacked(f, func(map[string]string) {}))
 	f.Add([]byte(ageHeader))
 	f.Fuzz(func(t *testing.T, file []byte) {
-		_, _ = read(t.Context(), bytes.NewReader(file), int64(len(file)), "")
+		_, _ = readArchive(t.Context(), bytes.NewReader(file), int64(len(file)), "")
 		field(file, 54)
 	})
 }

@@ -39,7 +39,7 @@ func Startable(ctx context.Context, t Tables) error {
 	err := eachPair(ctx, t, `SELECT 'shards', data FROM shards UNION ALL SELECT 'namespaces', data FROM namespaces
 		UNION ALL SELECT 'cluster_metadata_info', data FROM cluster_metadata_info`, func(table, data string) {
 		if data == "" || proto.Unmarshal([]byte(data), &emptypb.Empty{}) != nil {
-			broken = damage("表 " + table + " 里有读不出来的行")
+			broken = damageError("表 " + table + " 里有读不出来的行")
 		}
 	})
 	return errors.Join(err, broken)
@@ -97,11 +97,11 @@ func (e *Engine) Find(ctx context.Context, workflow string, each func(*historypb
 	h := history{tables: e.tables, shard: r.shard, tree: field(token, 1), next: 1, each: each}
 	for _, ancestor := range fields(token, 3) { // HistoryBranchRange: branch_id, begin_node_id, end_node_id
 		until, _ := protowire.ConsumeVarint(field(ancestor, 3))
-		if err := h.read(ctx, field(ancestor, 1), int64(until)); err != nil {
+		if err := h.readBranch(ctx, field(ancestor, 1), int64(until)); err != nil {
 			return nil, err
 		}
 	}
-	if err := h.read(ctx, field(token, 2), end); err != nil {
+	if err := h.readBranch(ctx, field(token, 2), end); err != nil {
 		return nil, err
 	}
 	return h.input, nil
@@ -120,7 +120,7 @@ type history struct {
 
 // readBranch reads a branch up to the event before end. Like the server (filterHistoryNodes) it skips what failed transactions have
 // left: a node with an earlier transaction than the last. Transaction ids are stored negated.
-func (h *history) read(ctx context.Context, branchID []byte, end int64) error {
+func (h *history) readBranch(ctx context.Context, branchID []byte, end int64) error {
 	tree, err := uuid.ParseBytes(h.tree)
 	branch, err2 := uuid.ParseBytes(branchID)
 	if err != nil || err2 != nil {

@@ -38,7 +38,7 @@ func Open(ctx context.Context, name, passphrase string) (*Archive, error) {
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("%s %w", name, err), f.Close())
 	}
-	a, err := read(ctx, f, info.Size(), passphrase)
+	a, err := readArchive(ctx, f, info.Size(), passphrase)
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("%s %w", name, err), f.Close())
 	}
@@ -46,7 +46,7 @@ func Open(ctx context.Context, name, passphrase string) (*Archive, error) {
 	return a, nil
 }
 
-func read(ctx context.Context, file io.ReaderAt, size int64, passphrase string) (*Archive, error) {
+func readArchive(ctx context.Context, file io.ReaderAt, size int64, passphrase string) (*Archive, error) {
 	file, size, err := decrypt(file, size, passphrase)
 	if err != nil {
 		return nil, err
@@ -65,7 +65,7 @@ func read(ctx context.Context, file io.ReaderAt, size int64, passphrase string) 
 			a.members = append(a.members, f)
 		default:
 			a.Manifest = new(Manifest)
-			if err := use(ctx, f, func(r io.Reader) error { return decode(r, a.Manifest) }); err != nil {
+			if err := readMember(ctx, f, func(r io.Reader) error { return decodeManifest(r, a.Manifest) }); err != nil {
 				return nil, fmt.Errorf("已经损坏：%w", err)
 			}
 			if a.Manifest.Format > format {
@@ -82,7 +82,7 @@ func read(ctx context.Context, file io.ReaderAt, size int64, passphrase string) 
 	return a, nil
 }
 
-func decode(r io.Reader, m *Manifest) error {
+func decodeManifest(r io.Reader, m *Manifest) error {
 	text, err := io.ReadAll(io.LimitReader(r, maxManifest)) // to its end, where the checksum is compared
 	if err != nil {
 		return err
@@ -147,17 +147,17 @@ func (a *Archive) Has(name string) bool {
 // Each calls f for every member but the manifest, in the order in which they were added.
 func (a *Archive) Each(ctx context.Context, f func(name string, content io.Reader) error) error {
 	for _, member := range a.members {
-		if err := use(ctx, member, func(r io.Reader) error { return f(member.Name, r) }); err != nil {
+		if err := readMember(ctx, member, func(r io.Reader) error { return f(member.Name, r) }); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func use(ctx context.Context, member *zip.File, f func(io.Reader) error) error {
+func readMember(ctx context.Context, member *zip.File, f func(io.Reader) error) error {
 	r, err := member.Open()
 	if err == nil {
-		err = errors.Join(f(cancellable{ctx, r}), r.Close())
+		err = errors.Join(f(cancellableReader{ctx, r}), r.Close())
 	}
 	if err != nil {
 		return fmt.Errorf("%s：%w", member.Name, err)

@@ -35,7 +35,7 @@ type Schedule struct {
 
 // Tick takes a backup if one is due, and returns its name. Older ones are removed only after a good one.
 func (s *Schedule) Tick(ctx context.Context, now time.Time) (name string, _ error) {
-	if !s.due(now) {
+	if !s.isDue(now) {
 		return "", nil
 	}
 	s.tried = now
@@ -58,28 +58,28 @@ func (s *Schedule) Tick(ctx context.Context, now time.Time) (name string, _ erro
 	return stem + extension, errors.Join(s.prune(false, s.Keep, now), s.prune(true, 0, now))
 }
 
-func (s *Schedule) due(now time.Time) bool {
+func (s *Schedule) isDue(now time.Time) bool {
 	year, month, day := now.Add(-s.At).In(calendar.Zone).Date()
 	planned := time.Date(year, month, day, 0, 0, 0, 0, calendar.Zone).Add(s.At)
 	if since := now.Sub(s.tried); !s.tried.Before(planned) && since >= 0 && since < retryAfter {
 		return false
 	}
-	return !slices.ContainsFunc(s.files(false, now), func(f dated) bool { return !f.at.Before(planned) })
+	return !slices.ContainsFunc(s.listBackups(false, now), func(f datedFile) bool { return !f.at.Before(planned) })
 }
 
-type dated struct {
+type datedFile struct {
 	name string
 	at   time.Time
 }
 
 // listBackups returns the good or the unchecked backups, oldest first. It ignores those that a wrong clock has dated after now.
-func (s *Schedule) files(unchecked bool, now time.Time) (all []dated) {
+func (s *Schedule) listBackups(unchecked bool, now time.Time) (all []datedFile) {
 	entries, _ := os.ReadDir(s.Dir) // Take says what is wrong with the folder
 	for _, e := range entries {
 		stem, isZip := strings.CutSuffix(strings.TrimSuffix(e.Name(), ".age"), ".zip")
 		stem, tagged := strings.CutSuffix(stem, uncheckedTag)
 		if at, err := time.ParseInLocation(namePrefix+nameTime, stem, calendar.Zone); err == nil && isZip && tagged == unchecked && !at.After(now) {
-			all = append(all, dated{filepath.Join(s.Dir, e.Name()), at})
+			all = append(all, datedFile{filepath.Join(s.Dir, e.Name()), at})
 		}
 	}
 	return all
@@ -87,7 +87,7 @@ func (s *Schedule) files(unchecked bool, now time.Time) (all []dated) {
 
 func (s *Schedule) prune(unchecked bool, keep int, now time.Time) error {
 	var errs []error
-	all := s.files(unchecked, now)
+	all := s.listBackups(unchecked, now)
 	for _, f := range all[:max(0, len(all)-keep)] {
 		errs = append(errs, os.Remove(f.name))
 	}

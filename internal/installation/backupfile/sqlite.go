@@ -106,19 +106,19 @@ func Intact(ctx context.Context, db *sql.DB) error {
 	if err := db.QueryRowContext(ctx, "PRAGMA integrity_check(1)").Scan(&finding); err != nil || finding == "ok" {
 		return err
 	}
-	return damage(strings.Join(strings.Fields(finding), " "))
+	return damageError(strings.Join(strings.Fields(finding), " "))
 }
 
-type damage string
+type damageError string
 
-func (d damage) Error() string { return string(d) }
+func (d damageError) Error() string { return string(d) }
 
 // IsDamage reports whether an error of Intact is about the file's content, and not about access to it.
 func IsDamage(err error) bool {
 	if refused, ok := errors.AsType[*sqlite.Error](err); ok {
 		return refused.Code()&0xff == sqlite3.SQLITE_CORRUPT || refused.Code() == sqlite3.SQLITE_NOTADB
 	}
-	return errors.As(err, new(damage))
+	return errors.As(err, new(damageError))
 }
 
 // IntactFile is Intact for a file that nobody is writing to. It changes neither the file nor its log.

@@ -44,11 +44,11 @@ const (
 	HalfMoved                     // the command move has not finished
 )
 
-const sampled = 20
+const sampleSize = 20
 
 // Relate returns the relation of an engine to a database, from a sample of their cases.
 func Relate(ctx context.Context, s *stores.Store, m *engine.Inspector) (Relation, error) {
-	recorded, err := s.LastChanged(ctx, sampled)
+	recorded, err := s.LastChanged(ctx, sampleSize)
 	if err != nil {
 		return Unused, err
 	}
@@ -65,7 +65,7 @@ func Relate(ctx context.Context, s *stores.Store, m *engine.Inspector) (Relation
 			running = append(running, record.Opened{Case: number})
 		}
 	}
-	for _, o := range append(recorded, running[max(0, len(running)-sampled):]...) { // the engine lists its oldest last
+	for _, o := range append(recorded, running[max(0, len(running)-sampleSize):]...) { // the engine lists its oldest last
 		id, err := m.FiledBy(ctx, o.Case)
 		if err != nil {
 			return Unused, err
@@ -132,7 +132,7 @@ func Bind(ctx context.Context, cfg config.Config, s *stores.Store, m *engine.Ins
 	if err != nil {
 		return err
 	}
-	if kept, err := s.KeepSetting(ctx, EngineSetting, id); err != nil || kept == id {
+	if kept, err := s.InitSetting(ctx, EngineSetting, id); err != nil || kept == id {
 		return err
 	}
 	_, err = Check(ctx, cfg, s, m) // a program with another engine was faster

@@ -60,7 +60,7 @@ func TestTemporalThatAsksWhoWeAre(t *testing.T) {
 	t.Parallel()
 	its, itsKey := certificate(t)
 	ours, ourKey := certificate(t)
-	c, err := config.TemporalAccess{CA: ours, Cert: its, Key: itsKey}.Secured()
+	c, err := config.TemporalAccess{CA: ours, Cert: its, Key: itsKey}.TLSConfig()
 	require.NoError(t, err)
 	c.ClientCAs, c.ClientAuth = c.RootCAs, tls.RequireAndVerifyClientCert
 	engine := grpc.NewServer(grpc.Creds(credentials.NewTLS(c)))

@@ -78,7 +78,7 @@ func (s *Sealer) Encode(in []*commonpb.Payload) ([]*commonpb.Payload, error) {
 func (s *Sealer) Decode(in []*commonpb.Payload) ([]*commonpb.Payload, error) {
 	out := make([]*commonpb.Payload, len(in))
 	for i, p := range in {
-		if !IsSealed(p) {
+		if !IsEncrypted(p) {
 			out[i] = p
 			continue
 		}
@@ -106,18 +106,18 @@ func (s *Sealer) Decode(in []*commonpb.Payload) ([]*commonpb.Payload, error) {
 // Converters returns the data and failure converters that client, worker and replayer must share. With no key they do not encrypt.
 func Converters(key string) (converter.DataConverter, converter.FailureConverter, error) {
 	if key == "" {
-		return stopping{DataConverter: converter.GetDefaultDataConverter()}, temporal.GetDefaultFailureConverter(), nil
+		return panickingConverter{DataConverter: converter.GetDefaultDataConverter()}, temporal.GetDefaultFailureConverter(), nil
 	}
 	s, err := NewSealer(key)
 	if err != nil {
 		return nil, nil, err
 	}
-	data := stopping{DataConverter: converter.NewCodecDataConverter(converter.GetDefaultDataConverter(), s)}
+	data := panickingConverter{DataConverter: converter.NewCodecDataConverter(converter.GetDefaultDataConverter(), s)}
 	failure := temporal.NewDefaultFailureConverter(temporal.DefaultFailureConverterOptions{DataConverter: data, EncodeCommonAttributes: true})
 	return data, failure, nil
 }
 
-// IsSealed reports whether a Sealer has encrypted a payload.
-func IsSealed(p *commonpb.Payload) bool {
+// IsEncrypted reports whether a Sealer has encrypted a payload.
+func IsEncrypted(p *commonpb.Payload) bool {
 	return string(p.GetMetadata()[converter.MetadataEncoding]) == encoding
 }

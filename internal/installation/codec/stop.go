@@ -10,49 +10,49 @@ import (
 
 // panickingConverter panics in workflow code on a payload that it cannot decrypt. That fails the workflow task, which is retried until
 // a program with the right key takes it. An error would end the case for good, or refuse a user's action.
-type stopping struct {
+type panickingConverter struct {
 	converter.DataConverter
 	inWorkflow bool
 }
 
 // WithWorkflowContext implements converter.ContextAware.
-func (s stopping) WithWorkflowContext(ctx converter.WorkflowContext) converter.DataConverter {
+func (s panickingConverter) WithWorkflowContext(ctx converter.WorkflowContext) converter.DataConverter {
 	inner := s.DataConverter
 	if aware, ok := inner.(converter.ContextAware); ok {
 		inner = aware.WithWorkflowContext(ctx)
 	}
-	return stopping{inner, true}
+	return panickingConverter{inner, true}
 }
 
 // WithContext implements converter.ContextAware.
-func (s stopping) WithContext(ctx context.Context) converter.DataConverter {
+func (s panickingConverter) WithContext(ctx context.Context) converter.DataConverter {
 	inner := s.DataConverter
 	if aware, ok := inner.(converter.ContextAware); ok {
 		inner = aware.WithContext(ctx)
 	}
-	return stopping{inner, false}
+	return panickingConverter{inner, false}
 }
 
 // FromPayload implements converter.DataConverter.
-func (s stopping) FromPayload(p *commonpb.Payload, value any) error {
-	return s.stop(s.DataConverter.FromPayload(p, value), p)
+func (s panickingConverter) FromPayload(p *commonpb.Payload, value any) error {
+	return s.panicIfEncrypted(s.DataConverter.FromPayload(p, value), p)
 }
 
 // FromPayloads implements converter.DataConverter.
-func (s stopping) FromPayloads(p *commonpb.Payloads, values ...any) error {
-	return s.stop(s.DataConverter.FromPayloads(p, values...), p.GetPayloads()...)
+func (s panickingConverter) FromPayloads(p *commonpb.Payloads, values ...any) error {
+	return s.panicIfEncrypted(s.DataConverter.FromPayloads(p, values...), p.GetPayloads()...)
 }
 
-func (s stopping) stop(err error, payloads ...*commonpb.Payload) error {
+func (s panickingConverter) panicIfEncrypted(err error, payloads ...*commonpb.Payload) error {
 	if err == nil || !s.inWorkflow {
 		return err
 	}
 	for _, p := range payloads {
-		if IsSealed(p) {
+		if IsEncrypted(p) {
 			panic("办件的内容打不开，请核对 GONGZHI_PAYLOAD_KEY；密钥已经放弃或者内容损坏的，请在「记录与引擎不一致」里校正：" + err.Error()) // the engine's library fails the task with it
 		}
 	}
 	return err
 }
 
-var _ workflow.ContextAware = stopping{}
+var _ workflow.ContextAware = panickingConverter{}

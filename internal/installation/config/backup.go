@@ -24,7 +24,7 @@ type BackupSettings struct {
 	AlertHours string // ALERT_HOURS: the age at which the last good backup is too old; 0: backups are made by other means
 }
 
-const leastPassphrase = 12 // characters
+const minPassphraseLength = 12 // characters
 
 // Schedule returns the daily backup, without its Take.
 func (b BackupSettings) Schedule() (*backupfile.Schedule, error) {
@@ -32,11 +32,11 @@ func (b BackupSettings) Schedule() (*backupfile.Schedule, error) {
 	if b.Dir != "" && !filepath.IsAbs(b.Dir) {
 		errs = append(errs, errors.New("GONGZHI_BACKUP_DIR 要写绝对路径，如 /backup"))
 	}
-	at, err := time.Parse("15:04", narrow(b.At, "02:30"))
+	at, err := time.Parse("15:04", normalizeSetting(b.At, "02:30"))
 	if err != nil {
 		errs = append(errs, errors.New("GONGZHI_BACKUP_AT 是每天备份的北京时间，应写作 02:30"))
 	}
-	keep, err := strconv.Atoi(narrow(b.Keep, "7"))
+	keep, err := strconv.Atoi(normalizeSetting(b.Keep, "7"))
 	if err != nil || keep < 1 || keep > 1000 {
 		errs = append(errs, errors.New("GONGZHI_BACKUP_KEEP 是保留几份备份：1 至 1000"))
 	}
@@ -46,7 +46,7 @@ func (b BackupSettings) Schedule() (*backupfile.Schedule, error) {
 
 // MaxAge is the age at which the last good backup is too old; 0: never.
 func (b BackupSettings) MaxAge() (time.Duration, error) {
-	hours, err := strconv.Atoi(narrow(b.AlertHours, "48"))
+	hours, err := strconv.Atoi(normalizeSetting(b.AlertHours, "48"))
 	if err != nil || hours < 0 || hours > 8760 {
 		return 0, errors.New("GONGZHI_BACKUP_ALERT_HOURS 是多少小时没有备份就告警：1 至 8760，或者写 0 表示不告警")
 	}
@@ -55,8 +55,8 @@ func (b BackupSettings) MaxAge() (time.Duration, error) {
 
 // CheckPassphrase refuses a passphrase that is too short.
 func (b BackupSettings) CheckPassphrase() error {
-	if b.Passphrase != "" && utf8.RuneCountInString(b.Passphrase) < leastPassphrase {
-		return fmt.Errorf("GONGZHI_BACKUP_PASSPHRASE 至少要 %d 个字符", leastPassphrase)
+	if b.Passphrase != "" && utf8.RuneCountInString(b.Passphrase) < minPassphraseLength {
+		return fmt.Errorf("GONGZHI_BACKUP_PASSPHRASE 至少要 %d 个字符", minPassphraseLength)
 	}
 	return nil
 }
@@ -67,7 +67,7 @@ func (b BackupSettings) check() error {
 	return errors.Join(schedule, age, b.CheckPassphrase())
 }
 
-// narrow returns a setting without full-width characters and outer spaces, or its default.
-func narrow(text, otherwise string) string {
+// normalizeSetting returns a setting without full-width characters and outer spaces, or its default.
+func normalizeSetting(text, otherwise string) string {
 	return cmp.Or(strings.TrimSpace(width.Narrow.String(text)), otherwise)
 }

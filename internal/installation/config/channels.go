@@ -32,7 +32,7 @@ func (c Config) Senders(log *slog.Logger) (map[notify.Channel]notify.Sender, cha
 	if allowed.Any() {
 		senders[notify.Webhook] = channel.NewWebhook(allowed, time.Now)
 	}
-	sms, err := c.sms()
+	sms, err := c.newSMSSender()
 	if sms != nil {
 		senders[notify.SMS] = sms
 	}
@@ -58,8 +58,8 @@ func (c Config) FileSMS() notify.Sender {
 	return nil
 }
 
-// sms returns the channel of reminders and of messages to residents, or nil: the provider if there is one, or else the local gateway.
-func (c Config) sms() (notify.Sender, error) {
+// newSMSSender returns the channel of reminders and of messages to residents, or nil: the provider if there is one, or else the local gateway.
+func (c Config) newSMSSender() (notify.Sender, error) {
 	if c.SMS.Provider == "" && c.SMS.Account == "" {
 		return c.FileSMS(), nil
 	}

@@ -215,7 +215,7 @@ func (c Config) Check(server, worker bool) error {
 	if worker && c.TemporalAddress == "" {
 		errs = append(errs, errors.New("没有设置 GONGZHI_TEMPORAL_ADDRESS"))
 	}
-	_, tlsErr := c.TemporalAccess.Secured()
+	_, tlsErr := c.TemporalAccess.TLSConfig()
 	_, providerErr := c.IdentityProvider()
 	errs = append(errs, tlsErr, c.checkWorkplace(), providerErr)
 	for _, v := range c.variables() {
@@ -240,8 +240,8 @@ func (c Config) Check(server, worker bool) error {
 	if _, err := catalog.NoticeNumbers(c.NoticeNumbers); err != nil {
 		errs = append(errs, fmt.Errorf("GONGZHI_NOTICE_NUMBERS：%w", err))
 	}
-	if days := c.KeepAudit() / (24 * time.Hour); c.RecordDays != "" && days < leastRecordDays {
-		errs = append(errs, fmt.Errorf("GONGZHI_RECORD_DAYS 是管理记录保存的天数，至少 %d 天（六个月）", leastRecordDays))
+	if days := c.KeepAudit() / (24 * time.Hour); c.RecordDays != "" && days < minAuditDays {
+		errs = append(errs, fmt.Errorf("GONGZHI_RECORD_DAYS 是管理记录保存的天数，至少 %d 天（六个月）", minAuditDays))
 	}
 	_, periodsErr := c.Periods()
 	_, consoleErr := c.consoleBase()
@@ -259,7 +259,7 @@ func (c Config) IdentityProvider() (*sso.Provider, error) {
 }
 
 // minAuditDays covers any six calendar months, the retention that 网络安全法 requires of logs.
-const leastRecordDays = 184
+const minAuditDays = 184
 
 // KeepAudit returns the retention period of the audit log. It is 0 for a missing setting, and for an invalid one, which Check refuses.
 func (c Config) KeepAudit() time.Duration {

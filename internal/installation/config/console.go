@@ -25,12 +25,12 @@ func (c Config) Console() (func(workflow, run string) string, error) {
 		return nil, err
 	}
 	return func(workflow, run string) string {
-		return base.JoinPath("namespaces", segment(c.TemporalNamespace), "workflows", segment(workflow), segment(run), "history").String()
+		return base.JoinPath("namespaces", escapeSegment(c.TemporalNamespace), "workflows", escapeSegment(workflow), escapeSegment(run), "history").String()
 	}, nil
 }
 
 // escapeSegment escapes a text as one segment of a path. It replaces "", "." and "..", which would change the path.
-func segment(text string) string {
+func escapeSegment(text string) string {
 	switch text {
 	case ".", "..", "":
 		return "-"

@@ -26,7 +26,7 @@ type TemporalAccess struct {
 func SharedCredential(pem string) TemporalAccess { return TemporalAccess{CA: pem, Cert: pem, Key: pem} }
 
 // TLSConfig returns the TLS settings of the connection, or nil if it uses no TLS.
-func (t TemporalAccess) Secured() (*tls.Config, error) {
+func (t TemporalAccess) TLSConfig() (*tls.Config, error) {
 	if t == (TemporalAccess{}) {
 		return nil, nil
 	}
@@ -59,8 +59,8 @@ func (c Config) Dial(namespace string, log *slog.Logger, instrument func(*client
 	// The engine is near and messages are small: packing them costs more than sending them.
 	plain := client.ConnectionOptions{GrpcCompression: &client.GrpcCompressionNone{}}
 	o := client.Options{HostPort: c.TemporalAddress, Namespace: namespace, DataConverter: data, FailureConverter: failure,
-		ConnectionOptions: plain, Logger: sdklog.NewStructuredLogger(slog.New(quiet{log.Handler()}))}
-	if o.ConnectionOptions.TLS, err = c.TemporalAccess.Secured(); err != nil {
+		ConnectionOptions: plain, Logger: sdklog.NewStructuredLogger(slog.New(warningsOnly{log.Handler()}))}
+	if o.ConnectionOptions.TLS, err = c.TemporalAccess.TLSConfig(); err != nil {
 		return nil, err
 	}
 	if key := c.TemporalAccess.APIKey; key != "" {
@@ -77,9 +77,9 @@ func (c Config) Dial(namespace string, log *slog.Logger, instrument func(*client
 }
 
 // warningsOnly drops the SDK's log records below warnings.
-type quiet struct{ slog.Handler }
+type warningsOnly struct{ slog.Handler }
 
-func (q quiet) Enabled(ctx context.Context, l slog.Level) bool {
+func (q warningsOnly) Enabled(ctx context.Context, l slog.Level) bool {
 	return l >= slog.LevelWarn && q.Handler.Enabled(ctx, l)
 }
 

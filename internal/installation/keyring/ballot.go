@@ -59,7 +59,7 @@ func OpenRing(ctx context.Context, k Keys, s Settings) (ring seal.Ring, _ error)
 	if err := checkOverriddenFile(ctx, k, s); err != nil {
 		return ring, err
 	}
-	kept, err := hasAllThatWrote(ctx, BallotSetting, publics, s, ErrOtherBallotKey)
+	kept, err := checkAndRegisterKeys(ctx, BallotSetting, publics, s, ErrOtherBallotKey)
 	return BuildRing(keys, publics, kept), err
 }
 

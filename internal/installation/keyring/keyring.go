@@ -19,7 +19,7 @@ type Keys struct {
 	PayloadKey    string
 }
 
-const givenUp = "given up "
+const givenUpPrefix = "given up "
 
 // Prints are the fingerprints of all keys of one kind that have encrypted data, oldest first.
 type Prints []string
@@ -45,17 +45,17 @@ func ReadPrints(ctx context.Context, s SettingReader, setting string) (all Print
 
 // Required returns the fingerprints whose keys a program must have.
 func (k Prints) Required() []string {
-	return slices.DeleteFunc(slices.Clone(k), dispensed)
+	return slices.DeleteFunc(slices.Clone(k), isGivenUpOrRetired)
 }
 
-func dispensed(kept string) bool {
-	return strings.HasPrefix(kept, givenUp) || strings.HasPrefix(kept, Retired)
+func isGivenUpOrRetired(kept string) bool {
+	return strings.HasPrefix(kept, givenUpPrefix) || strings.HasPrefix(kept, Retired)
 }
 
 // Lacking returns the indexes of the required fingerprints that are not among given.
 func (k Prints) Lacking(given []string) (at []int) {
 	for i, p := range k {
-		if !dispensed(p) && !slices.Contains(given, p) {
+		if !isGivenUpOrRetired(p) && !slices.Contains(given, p) {
 			at = append(at, i)
 		}
 	}
@@ -63,7 +63,7 @@ func (k Prints) Lacking(given []string) (at []int) {
 }
 
 // checkAndRegisterKeys returns refusal if prints lack a required key. Otherwise it stores the first of prints and returns all stored ones.
-func hasAllThatWrote(ctx context.Context, setting string, prints []string, s Settings, refusal error) (Prints, error) {
+func checkAndRegisterKeys(ctx context.Context, setting string, prints []string, s Settings, refusal error) (Prints, error) {
 	for { // again after noting: another program may have been first
 		kept, err := ReadPrints(ctx, s, setting)
 		switch {
@@ -76,7 +76,7 @@ func hasAllThatWrote(ctx context.Context, setting string, prints []string, s Set
 		case slices.Contains(kept, prints[0]):
 			return kept, nil
 		}
-		if _, err := s.KeepSetting(ctx, PrintSetting(setting, len(kept)), prints[0]); err != nil {
+		if _, err := s.InitSetting(ctx, PrintSetting(setting, len(kept)), prints[0]); err != nil {
 			return nil, err
 		}
 	}
@@ -180,7 +180,7 @@ func GiveUp(ctx context.Context, k Keys, s keyStore, name string, confirmed bool
 		if err := s.WriteAudit(ctx, entry); err != nil {
 			return "", err
 		}
-		if err := s.SaveSetting(ctx, entry.Thing, givenUp+kept[i]); err != nil {
+		if err := s.SaveSetting(ctx, entry.Thing, givenUpPrefix+kept[i]); err != nil {
 			return "", err
 		}
 	}
@@ -195,6 +195,6 @@ type SettingReader interface {
 // Settings is a database that keeps the fingerprints of keys in its settings.
 type Settings interface {
 	SettingReader
-	// KeepSetting stores a value unless the setting has one, and returns the stored value.
-	KeepSetting(ctx context.Context, name, value string) (string, error)
+	// InitSetting stores a value unless the setting has one, and returns the stored value.
+	InitSetting(ctx context.Context, name, value string) (string, error)
 }

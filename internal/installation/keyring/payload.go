@@ -40,12 +40,12 @@ func CheckPayloadKey(ctx context.Context, key string, s Settings, input func(con
 		if err != nil {
 			return err
 		}
-		if err := CheckOpens(key, held); err != nil {
+		if err := CheckDecrypts(key, held); err != nil {
 			return err
 		}
 	}
 	if key != "" {
-		_, err = hasAllThatWrote(ctx, PayloadSetting, PayloadPrints(key), s, ErrOtherPayloadKey)
+		_, err = checkAndRegisterKeys(ctx, PayloadSetting, PayloadPrints(key), s, ErrOtherPayloadKey)
 	}
 	return err
 }
@@ -59,9 +59,9 @@ func PayloadPrints(keys string) (prints []string) {
 }
 
 // CheckDecrypts returns an error if a payload is encrypted and the key cannot decrypt it.
-func CheckOpens(key string, p *commonpb.Payload) error {
+func CheckDecrypts(key string, p *commonpb.Payload) error {
 	switch {
-	case !codec.IsSealed(p):
+	case !codec.IsEncrypted(p):
 		return nil
 	case key == "":
 		return ErrNoPayloadKey

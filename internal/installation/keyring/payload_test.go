@@ -11,7 +11,7 @@ import (
 	"gongzhi/internal/installation/codec"
 )
 
-func (f *fakeSecrets) KeepSetting(_ context.Context, name, value string) (string, error) {
+func (f *fakeSecrets) InitSetting(_ context.Context, name, value string) (string, error) {
 	if _, ok := f.settings[name]; !ok {
 		f.settings[name] = value
 	}
@@ -82,10 +82,10 @@ func TestPayloadKeyChanges(t *testing.T) {
 		require.NoError(t, err)
 		p, err := data.ToPayload("申报")
 		require.NoError(t, err)
-		require.NoError(t, CheckOpens(keys.Replace(start.with[:1]), p), "the first writes")
+		require.NoError(t, CheckDecrypts(keys.Replace(start.with[:1]), p), "the first writes")
 		written = append(written, p)
 		for _, p := range written {
-			require.NoError(t, CheckOpens(keys.Replace(start.with), p), "whoever may start reads everything")
+			require.NoError(t, CheckDecrypts(keys.Replace(start.with), p), "whoever may start reads everything")
 		}
 	}
 }

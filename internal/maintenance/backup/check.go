@@ -32,14 +32,14 @@ type backupCheck struct {
 	rebuild string // the command that rebuilds running cases from the record
 	// keysOptional is for the command backup, which works without the keys. Keys that it is given are tried all the same.
 	keysOptional bool
-	faults       []error
-	keyFaults    int // how many of them the right keys would remove
+	errs         []error
+	keyErrors    int // how many of them the right keys would remove
 }
 
-func (c *backupCheck) say(format string, args ...any) { fmt.Fprintf(c.out, format+"\n", args...) }
+func (c *backupCheck) printf(format string, args ...any) { fmt.Fprintf(c.out, format+"\n", args...) }
 
-func (c *backupCheck) fault(format string, args ...any) {
-	c.faults = append(c.faults, fmt.Errorf(format, args...))
+func (c *backupCheck) addError(format string, args ...any) {
+	c.errs = append(c.errs, fmt.Errorf(format, args...))
 }
 
 // verdict returns the collected errors under a heading, or nil.
@@ -47,41 +47,41 @@ func (c *backupCheck) verdict(ctx context.Context, heading string) error {
 	switch {
 	case ctx.Err() != nil:
 		return fmt.Errorf("核验没有做完：%w", ctx.Err())
-	case len(c.faults) > 0:
-		return fmt.Errorf("%s：\n%w", heading, errors.Join(c.faults...))
+	case len(c.errs) > 0:
+		return fmt.Errorf("%s：\n%w", heading, errors.Join(c.errs...))
 	}
 	return nil
 }
 
 // restoreVerdict returns the verdict on a restored backup. data names what was restored; again says how to prepare for another run.
-func (c *backupCheck) restored(ctx context.Context, data, again string) error {
-	if len(c.faults) == c.keyFaults {
+func (c *backupCheck) restoreVerdict(ctx context.Context, data, again string) error {
+	if len(c.errs) == c.keyErrors {
 		return c.verdict(ctx, "备份没有通过核验，问题只在密钥。"+data+"是完整的，改正密钥以后用 doctor 命令核对，不必重新恢复。要再恢复一次的，"+again)
 	}
 	return c.verdict(ctx, "备份没有通过核验，"+data+"不能直接使用。要再恢复一次的，"+again)
 }
 
-func (c *backupCheck) manifest(m *backupfile.Manifest) {
+func (c *backupCheck) printManifest(m *backupfile.Manifest) {
 	if m == nil {
-		c.say("清单：没有，这是较早版本的备份；只核对了 zip 自己的校验码")
+		c.printf("清单：没有，这是较早版本的备份；只核对了 zip 自己的校验码")
 		return
 	}
-	c.say("清单：%s 由 %s 版备份，数据库结构第 %d 版，%d 件办件（在办 %d 件），%d 个账号；%d 个文件的 SHA-256 都相符",
+	c.printf("清单：%s 由 %s 版备份，数据库结构第 %d 版，%d 件办件（在办 %d 件），%d 个账号；%d 个文件的 SHA-256 都相符",
 		m.Time.In(calendar.Zone).Format("2006-01-02 15:04:05"), m.Version, m.Schema, m.Counts.Cases, m.Counts.OpenCases, m.Counts.Accounts, len(m.Members))
 }
 
-func (c *backupCheck) counts(ctx context.Context, record backupfile.Tables, m *backupfile.Manifest) {
+func (c *backupCheck) checkCounts(ctx context.Context, record backupfile.Tables, m *backupfile.Manifest) {
 	if m == nil {
 		return
 	}
 	if got, err := backupfile.Count(ctx, record); err != nil {
-		c.fault("记录读不出来：%w", err)
+		c.addError("记录读不出来：%w", err)
 	} else if got != m.Counts {
-		c.fault("恢复出来的数量与清单不符：清单是 %+v，恢复出来是 %+v", m.Counts, got)
+		c.addError("恢复出来的数量与清单不符：清单是 %+v，恢复出来是 %+v", m.Counts, got)
 	}
 }
 
-func (c *backupCheck) attachments(ctx context.Context, record backupfile.Tables, m *backupfile.Manifest) {
+func (c *backupCheck) checkAttachments(ctx context.Context, record backupfile.Tables, m *backupfile.Manifest) {
 	var wrong []string
 	all := 0
 	err := backupfile.EachAttachment(ctx, record, func(number, sha256 string) {
@@ -92,112 +92,112 @@ func (c *backupCheck) attachments(ctx context.Context, record backupfile.Tables,
 	})
 	switch {
 	case err != nil:
-		c.fault("记录读不出来：%w", err)
+		c.addError("记录读不出来：%w", err)
 	case len(wrong) > 0:
-		c.fault("有 %d 个附件缺少或者被改动过，属于 %s。是哪些文件，见命令 verify all", len(wrong), firstOf(wrong))
+		c.addError("有 %d 个附件缺少或者被改动过，属于 %s。是哪些文件，见命令 verify all", len(wrong), joinFirstTen(wrong))
 	default:
-		c.say("附件：办件的 %d 个附件都在备份里，内容相符", all)
+		c.printf("附件：办件的 %d 个附件都在备份里，内容相符", all)
 	}
 }
 
-func (c *backupCheck) chains(ctx context.Context, s *stores.Store) {
+func (c *backupCheck) checkHashChains(ctx context.Context, s *stores.Store) {
 	var details strings.Builder
 	if err := integrity.VerifyAll(ctx, &details, s, ""); err != nil {
-		c.fault("记录：%w。是哪些，见命令 verify all", err)
+		c.addError("记录：%w。是哪些，见命令 verify all", err)
 		return
 	}
-	c.say("记录：全部办件的记录链和管理记录都完整")
+	c.printf("记录：全部办件的记录链和管理记录都完整")
 }
 
-// ballots compares the ledger of every vote with its signed checkpoints. That needs the key.
-func (c *backupCheck) ballots(ctx context.Context, s *stores.Store, unlocked bool) {
+// checkLedgers compares the ledger of every vote with its signed checkpoints. That needs the key.
+func (c *backupCheck) checkLedgers(ctx context.Context, s *stores.Store, unlocked bool) {
 	if !unlocked {
-		c.say("表决的票：没有核对，要有表决密钥")
+		c.printf("表决的票：没有核对，要有表决密钥")
 		return
 	}
 	switch l, err := polls.CheckLedgers(ctx, s); {
 	case err != nil:
-		c.fault("表决的票读不出来：%w", err)
+		c.addError("表决的票读不出来：%w", err)
 	case l.Faults != nil:
-		c.fault("表决的票不完整：%s", firstOf(l.Faults))
+		c.addError("表决的票不完整：%s", joinFirstTen(l.Faults))
 	default:
-		c.say("表决的票：%d 次表决的 %d 条记录与检查点相符", l.Polls, l.Leaves)
+		c.printf("表决的票：%d 次表决的 %d 条记录与检查点相符", l.Polls, l.Leaves)
 	}
 }
 
-func (c *backupCheck) keys(ctx context.Context, s keyring.SettingReader) {
+func (c *backupCheck) checkKeys(ctx context.Context, s keyring.SettingReader) {
 	for _, kind := range keyring.Kinds() {
 		kept, err := keyring.ReadPrints(ctx, s, kind.Setting)
 		given, unreadable := kind.Given(c.cfg.Keys())
 		setting := "GONGZHI_" + strings.ToUpper(kind.Name) + "_KEY"
 		switch err = errors.Join(err, unreadable); {
 		case err != nil:
-			c.fault("%s读不出来：%w", kind.Title, err)
+			c.addError("%s读不出来：%w", kind.Title, err)
 		case len(kept.Required()) == 0:
-			c.say("%s：这份数据不需要", kind.Title)
+			c.printf("%s：这份数据不需要", kind.Title)
 		case kept.Lacking(given) == nil:
-			c.say("%s：与数据库记下的指纹相符", kind.Title)
-		case given != nil && kind.Setting == keyring.BallotSetting && kept.Lacking(c.keysOfFile()) == nil:
-			c.keyFaults++
-			c.fault("%s不对：设置里的 %s 优先于备份里的 %s，而那个文件里的才是对的。请去掉这项设置（或者 %[2]s_FILE），或者把文件里的密钥加在它的逗号后面",
+			c.printf("%s：与数据库记下的指纹相符", kind.Title)
+		case given != nil && kind.Setting == keyring.BallotSetting && kept.Lacking(c.keyFilePrints()) == nil:
+			c.keyErrors++
+			c.addError("%s不对：设置里的 %s 优先于备份里的 %s，而那个文件里的才是对的。请去掉这项设置（或者 %[2]s_FILE），或者把文件里的密钥加在它的逗号后面",
 				kind.Title, setting, datadir.KeyFile)
 		case given != nil:
-			c.keyFaults++
-			c.fault("%s不对：这份数据要用 %d 个，给出的里面缺 %d 个。请把备份时的密钥写进 %s，有几个的用逗号分隔",
+			c.keyErrors++
+			c.addError("%s不对：这份数据要用 %d 个，给出的里面缺 %d 个。请把备份时的密钥写进 %s，有几个的用逗号分隔",
 				kind.Title, len(kept.Required()), len(kept.Lacking(given)), setting)
 		case c.keysOptional:
-			c.say("%s：没有试。它不在备份里，也没有设置 %s；恢复时要有它", kind.Title, setting)
+			c.printf("%s：没有试。它不在备份里，也没有设置 %s；恢复时要有它", kind.Title, setting)
 		default:
-			c.keyFaults++
-			c.fault("缺少%s：它不在备份里，也没有设置 %s。没有它程序不能启动", kind.Title, setting)
+			c.keyErrors++
+			c.addError("缺少%s：它不在备份里，也没有设置 %s。没有它程序不能启动", kind.Title, setting)
 		}
 	}
 }
 
-// keysOfFile returns the fingerprints of the backup's own key file, whatever the settings say.
-func (c *backupCheck) keysOfFile() []string {
+// keyFilePrints returns the fingerprints of the backup's own key file, whatever the settings say.
+func (c *backupCheck) keyFilePrints() []string {
 	own, _ := keyring.BallotPrints(keyring.Keys{BallotKeyFile: c.cfg.BallotKeyFile}) // an unreadable file has none
 	return own
 }
 
 // reportRecordOnly prints which cases must be rebuilt after restoring a backup without the engine, and for which that may fail.
-func (c *backupCheck) withoutEngine(ctx context.Context, tables backupfile.Tables) {
+func (c *backupCheck) reportRecordOnly(ctx context.Context, tables backupfile.Tables) {
 	open, err := backupfile.OpenCases(ctx, tables)
 	if err != nil {
-		c.fault("记录读不出来：%w", err)
+		c.addError("记录读不出来：%w", err)
 		return
 	}
-	c.say("流程引擎：不在备份里，没有核对。恢复以后，%d 件在办的办件要%s", len(open), c.remedy())
+	c.printf("流程引擎：不在备份里，没有核对。恢复以后，%d 件在办的办件要%s", len(open), c.rebuildAdvice())
 	searched, err := backupfile.CasesWithoutInputs(ctx, tables)
 	if err != nil { // a cluster that has not been migrated yet lacks the table
 		searched = open
 	}
 	if len(searched) > 0 {
-		c.say("注意：其中 %d 件是升级以前发起的，没有记下重建要用的经过，不一定能重建：%s。%s", len(searched), firstOf(searched), dryRunAdvice)
+		c.printf("注意：其中 %d 件是升级以前发起的，没有记下重建要用的经过，不一定能重建：%s。%s", len(searched), joinFirstTen(searched), dryRunAdvice)
 	}
 	if err != nil {
 		return
 	}
 	switch long, err := backupfile.CasesWithManyInputs(ctx, tables, record.ManyInputs); {
 	case err != nil:
-		c.fault("记录读不出来：%w", err)
+		c.addError("记录读不出来：%w", err)
 	case len(long) > 0:
-		c.say("注意：其中 %d 件的经过很长，不一定能重建：%s。%s", len(long), firstOf(long), dryRunAdvice)
+		c.printf("注意：其中 %d 件的经过很长，不一定能重建：%s。%s", len(long), joinFirstTen(long), dryRunAdvice)
 	}
 }
 
 // dryRunAdvice says how to learn whether cases can be rebuilt. recover passes over those that its engine has.
 const dryRunAdvice = "能不能，请恢复到别处，对空的引擎执行 recover --dry-run；有不能重建的，要连引擎一起备份"
 
-func (c *backupCheck) remedy() string {
+func (c *backupCheck) rebuildAdvice() string {
 	return "用 " + c.rebuild + " 从记录重建（先加 --dry-run 看一遍）"
 }
 
-// engine reads the history of every open case from the engine's tables, and decrypts its input.
-func (c *backupCheck) engine(ctx context.Context, record, tables backupfile.Tables) {
+// checkEngine reads the history of every open case from the engine's tables, and decrypts its input.
+func (c *backupCheck) checkEngine(ctx context.Context, record, tables backupfile.Tables) {
 	open, err := backupfile.OpenCases(ctx, record)
 	if err != nil {
-		c.fault("记录读不出来：%w", err)
+		c.addError("记录读不出来：%w", err)
 		return
 	}
 	data, _, err := codec.Converters(c.cfg.PayloadKey)
@@ -226,41 +226,41 @@ func (c *backupCheck) engine(ctx context.Context, record, tables backupfile.Tabl
 			damaged = append(damaged, open[i])
 		case reading != nil:
 			err = reading
-		case codec.IsSealed(input):
+		case codec.IsEncrypted(input):
 			sealed++
-			if keyring.CheckOpens(c.cfg.PayloadKey, input) != nil {
+			if keyring.CheckDecrypts(c.cfg.PayloadKey, input) != nil {
 				locked = append(locked, open[i])
 			}
 		}
 	}
 	switch {
 	case err != nil:
-		c.fault("流程引擎的数据不能用：%w。%d 件在办的办件要%s", err, len(open), c.remedy())
+		c.addError("流程引擎的数据不能用：%w。%d 件在办的办件要%s", err, len(open), c.rebuildAdvice())
 		return
 	case len(missing) > 0:
-		c.fault("%d 件在办的办件里，有 %d 件不在流程引擎的数据里：%s。它们要%s", len(open), len(missing), firstOf(missing), c.remedy())
+		c.addError("%d 件在办的办件里，有 %d 件不在流程引擎的数据里：%s。它们要%s", len(open), len(missing), joinFirstTen(missing), c.rebuildAdvice())
 	case len(damaged)+len(behind) == 0:
-		c.say("流程引擎：历史从头读到尾，%d 件在办的办件都在它的数据里", len(open))
+		c.printf("流程引擎：历史从头读到尾，%d 件在办的办件都在它的数据里", len(open))
 	}
 	if len(behind) > 0 {
-		c.fault("%d 件在办的办件里，有 %d 件在流程引擎里的进度比记录旧：%s。它们要%s", len(open), len(behind), firstOf(behind), c.remedy())
+		c.addError("%d 件在办的办件里，有 %d 件在流程引擎里的进度比记录旧：%s。它们要%s", len(open), len(behind), joinFirstTen(behind), c.rebuildAdvice())
 	}
 	if len(damaged) > 0 {
-		c.fault("%d 件在办的办件里，有 %d 件在流程引擎里的历史残缺或者读不出来：%s。它们要%s", len(open), len(damaged), firstOf(damaged), c.remedy())
+		c.addError("%d 件在办的办件里，有 %d 件在流程引擎里的历史残缺或者读不出来：%s。它们要%s", len(open), len(damaged), joinFirstTen(damaged), c.rebuildAdvice())
 	}
 	switch {
 	case sealed == 0, c.cfg.PayloadKey == "" && c.keysOptional:
 	case len(locked) > 0:
-		if c.keyFaults > 0 { // otherwise the key is right, and the content is damaged
-			c.keyFaults++
+		if c.keyErrors > 0 { // otherwise the key is right, and the content is damaged
+			c.keyErrors++
 		}
-		c.fault("GONGZHI_PAYLOAD_KEY 解不开流程引擎里的 %d 件办件：%s", len(locked), firstOf(locked))
+		c.addError("GONGZHI_PAYLOAD_KEY 解不开流程引擎里的 %d 件办件：%s", len(locked), joinFirstTen(locked))
 	default:
-		c.say("流程引擎：加密的 %d 件，都用 GONGZHI_PAYLOAD_KEY 解开了第一条内容", sealed)
+		c.printf("流程引擎：加密的 %d 件，都用 GONGZHI_PAYLOAD_KEY 解开了第一条内容", sealed)
 	}
 }
 
-func firstOf(numbers []string) string {
+func joinFirstTen(numbers []string) string {
 	if len(numbers) > 10 {
 		return strings.Join(numbers[:10], "、") + " 等"
 	}
@@ -275,10 +275,10 @@ func (c *backupCheck) recordRestore(ctx context.Context, s *stores.Store, m *bac
 	}
 	restore, err := s.RecordRestore(context.WithoutCancel(ctx), backedUp, time.Now()) // an interrupted restore may still be started
 	if err != nil {
-		c.fault("没能跳过备份以后可能用过的编号：%w", err)
+		c.addError("没能跳过备份以后可能用过的编号：%w", err)
 		return
 	}
-	c.say("编号：备份以后发出过的号不能再用，所以今年各类办件的编号和清单的版本号都跳过 %d 个。比如原来该编 001 的，现在编 %d。明年照常从 001 编起",
+	c.printf("编号：备份以后发出过的号不能再用，所以今年各类办件的编号和清单的版本号都跳过 %d 个。比如原来该编 001 的，现在编 %d。明年照常从 001 编起",
 		restore.Skipped, restore.Skipped+1)
-	c.say("对接系统：用这份数据启动以后，它们会收到一条「数据已从备份恢复」的事件，接着收到新的事件，不用重新设置")
+	c.printf("对接系统：用这份数据启动以后，它们会收到一条「数据已从备份恢复」的事件，接着收到新的事件，不用重新设置")
 }

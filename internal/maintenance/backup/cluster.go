@@ -30,21 +30,21 @@ const (
 	engineDump = "temporal.dump"
 )
 
-// dumped is a database of a cluster, and its file in a backup.
-type dumped struct {
+// clusterDatabase is a database of a cluster, and its file in a backup.
+type clusterDatabase struct {
 	file, setting, address string
 	table                  string // one by which the database is recognised
 }
 
 // databasesOf returns a cluster's databases in the order of their snapshots: the visibility store may be ahead of the engine, never behind.
-func databasesOf(c config.Config) []dumped {
-	return []dumped{{engineDump, "GONGZHI_TEMPORAL_DATABASE_URL", c.TemporalDatabaseURL, "shards"},
+func databasesOf(c config.Config) []clusterDatabase {
+	return []clusterDatabase{{engineDump, "GONGZHI_TEMPORAL_DATABASE_URL", c.TemporalDatabaseURL, "shards"},
 		{"visibility.dump", "GONGZHI_TEMPORAL_VISIBILITY_URL", c.TemporalVisibilityURL, "executions_visibility"},
 		{recordDump, "GONGZHI_DATABASE_URL", c.DatabaseURL, "cases"}}
 }
 
-// try connects to a database and, if it should be filled, looks for its table. An error names the setting.
-func (d dumped) try(ctx context.Context, cfg config.Config, filled bool) error {
+// checkConnection connects to a database and, if it should be filled, looks for its table. An error names the setting.
+func (d clusterDatabase) checkConnection(ctx context.Context, cfg config.Config, filled bool) error {
 	db, err := sql.Open("pgx", d.address)
 	if err == nil {
 		defer db.Close()
@@ -73,36 +73,36 @@ func Cluster(ctx context.Context, out io.Writer, cfg config.Config, to string, r
 	}
 	defer bucket.Close()
 	if err := datadir.CheckBackupPlace(cfg.BlobURL, filepath.Dir(to)); err != nil {
-		return notWritten(ctx, err)
+		return errNotWritten(ctx, err)
 	}
 	var moment dump.Moment
 	defer moment.Close()
 	m, err := backupfile.Write(ctx, to, cfg.Backup.Passphrase, func(w *backupfile.Writer) error {
 		w.Manifest.Version, w.Manifest.Shape, w.Manifest.RecordOnly = config.Version(), backupfile.Cluster, recordOnly
-		return withFiles(w, func() error { return addBucket(ctx, w, bucket) }, func() error { return addDumps(ctx, w, cfg, &moment) })
+		return addFilesAndDatabases(w, func() error { return addBucket(ctx, w, bucket) }, func() error { return addDumps(ctx, w, cfg, &moment) })
 	})
 	if err != nil {
-		return notWritten(ctx, err)
+		return errNotWritten(ctx, err)
 	}
 	c := &backupCheck{out: out, cfg: cfg, rebuild: "gongzhi-server recover", keysOptional: true}
-	c.manifest(m)
+	c.printManifest(m)
 	err = moment.Query(ctx, cfg.DatabaseURL, func(record *sql.Tx) error {
-		c.attachments(ctx, record, m)
-		c.keys(ctx, keptKeys(m.Keys))
+		c.checkAttachments(ctx, record, m)
+		c.checkKeys(ctx, manifestPrints(m.Keys))
 		if recordOnly {
-			c.withoutEngine(ctx, record)
+			c.reportRecordOnly(ctx, record)
 			return nil
 		}
-		return moment.Query(ctx, cfg.TemporalDatabaseURL, func(engine *sql.Tx) error { c.engine(ctx, record, engine); return nil })
+		return moment.Query(ctx, cfg.TemporalDatabaseURL, func(engine *sql.Tx) error { c.checkEngine(ctx, record, engine); return nil })
 	})
 	if err != nil {
-		c.fault("数据库读不出来：%w", err)
+		c.addError("数据库读不出来：%w", err)
 	}
-	c.say("没有核对记录链，也没有试着装入数据库：这两项在恢复演练时做")
+	c.printf("没有核对记录链，也没有试着装入数据库：这两项在恢复演练时做")
 	if !recordOnly && cfg.TemporalVisibilityURL == "" {
-		c.say("没有设置 GONGZHI_TEMPORAL_VISIBILITY_URL：引擎的 visibility 在别处的，不在这份备份里")
+		c.printf("没有设置 GONGZHI_TEMPORAL_VISIBILITY_URL：引擎的 visibility 在别处的，不在这份备份里")
 	}
-	if err := c.written(ctx, to, m); err != nil {
+	if err := c.backupVerdict(ctx, to, m); err != nil {
 		return err
 	}
 	db, err := sql.Open("pgx", cfg.DatabaseURL)
@@ -110,14 +110,14 @@ func Cluster(ctx context.Context, out io.Writer, cfg config.Config, to string, r
 	return nil
 }
 
-type keptKeys map[string]string
+type manifestPrints map[string]string
 
-func (k keptKeys) Setting(_ context.Context, name string) (string, bool, error) {
+func (k manifestPrints) Setting(_ context.Context, name string) (string, bool, error) {
 	value, there := k[name]
 	return value, there, nil
 }
 
-func notWritten(ctx context.Context, err error) error {
+func errNotWritten(ctx context.Context, err error) error {
 	if ctx.Err() != nil {
 		return errors.New("备份被中断，没有留下文件")
 	}
@@ -125,7 +125,7 @@ func notWritten(ctx context.Context, err error) error {
 }
 
 // backupVerdict returns the verdict on a new backup. One that fails the check is complete and stays: it may be the best available.
-func (c *backupCheck) written(ctx context.Context, to string, m *backupfile.Manifest) error {
+func (c *backupCheck) backupVerdict(ctx context.Context, to string, m *backupfile.Manifest) error {
 	if err := c.verdict(ctx, "已写出 "+to+"，但是没有通过核验，不算可用的备份"); err != nil {
 		return err
 	}
@@ -136,7 +136,7 @@ func (c *backupCheck) written(ctx context.Context, to string, m *backupfile.Mani
 	if c.cfg.Backup.Passphrase != "" {
 		encrypted = "已经加密，没有口令不能恢复"
 	}
-	c.say("已备份到 %s。里面有个人信息，%s；%s", to, keys, encrypted)
+	c.printf("已备份到 %s。里面有个人信息，%s；%s", to, keys, encrypted)
 	return nil
 }
 
@@ -168,7 +168,7 @@ func addDumps(ctx context.Context, w *backupfile.Writer, cfg config.Config, mome
 		if d.address == "" {
 			continue
 		}
-		if err := d.try(ctx, cfg, true); err != nil {
+		if err := d.checkConnection(ctx, cfg, true); err != nil {
 			return err
 		}
 		addresses, files = append(addresses, d.address), append(files, d.file)
@@ -226,7 +226,7 @@ func RestoreCluster(ctx context.Context, out io.Writer, cfg config.Config, from 
 		return fmt.Errorf("没有恢复：%w", err)
 	}
 	defer a.Close()
-	into, err := targets(ctx, out, cfg, a)
+	into, err := findRestoreTargets(ctx, out, cfg, a)
 	if err != nil {
 		return err
 	}
@@ -244,25 +244,25 @@ func RestoreCluster(ctx context.Context, out io.Writer, cfg config.Config, from 
 		if into[name] == "" {
 			return nil
 		}
-		return dump.Read(ctx, into[name], r)
+		return dump.Restore(ctx, into[name], r)
 	})
 	c := &backupCheck{out: out, cfg: cfg, rebuild: "gongzhi-server recover"}
 	if err == nil {
-		c.manifest(a.Manifest)
-		err = c.cluster(ctx, a.Manifest, into[engineDump])
+		c.printManifest(a.Manifest)
+		err = c.checkCluster(ctx, a.Manifest, into[engineDump])
 	}
 	if err != nil {
 		return fmt.Errorf("没有恢复完，请排除原因，换空库重来：%w", err)
 	}
-	if err := c.restored(ctx, "装入的数据", "先删掉装入的这几个库，再新建空库"); err != nil {
+	if err := c.restoreVerdict(ctx, "装入的数据", "先删掉装入的这几个库，再新建空库"); err != nil {
 		return err
 	}
-	c.say("已恢复，以上核验都通过")
+	c.printf("已恢复，以上核验都通过")
 	return nil
 }
 
-// targets returns the address of an empty database for each dump of a backup.
-func targets(ctx context.Context, out io.Writer, cfg config.Config, a *backupfile.Archive) (map[string]string, error) {
+// findRestoreTargets returns the address of an empty database for each dump of a backup.
+func findRestoreTargets(ctx context.Context, out io.Writer, cfg config.Config, a *backupfile.Archive) (map[string]string, error) {
 	switch {
 	case a.Has(datadir.RecordFile):
 		return nil, errors.New("这是单机的备份，请用 gongzhi restore 恢复。要改用集群的，恢复以后再用 gongzhi move")
@@ -279,10 +279,10 @@ func targets(ctx context.Context, out io.Writer, cfg config.Config, a *backupfil
 		case d.address == "":
 			return nil, fmt.Errorf("备份里有 %s，请用 %s 说明恢复到哪里", d.file, d.setting)
 		default:
-			if err := d.try(ctx, cfg, false); err != nil {
+			if err := d.checkConnection(ctx, cfg, false); err != nil {
 				return nil, err
 			}
-			if err := dump.Empty(ctx, d.address); err != nil {
+			if err := dump.CheckEmpty(ctx, d.address); err != nil {
 				return nil, err
 			}
 			into[d.file] = d.address
@@ -291,32 +291,32 @@ func targets(ctx context.Context, out io.Writer, cfg config.Config, a *backupfil
 	return into, nil
 }
 
-// cluster checks the restored databases, and migrates the record. engineAt is empty if the engine's was not restored.
-func (c *backupCheck) cluster(ctx context.Context, m *backupfile.Manifest, engineAt string) error {
+// checkCluster checks the restored databases, and migrates the record. engineAt is empty if the engine's was not restored.
+func (c *backupCheck) checkCluster(ctx context.Context, m *backupfile.Manifest, engineAt string) error {
 	record, err := sql.Open("pgx", c.cfg.DatabaseURL)
 	if err != nil {
 		return err
 	}
 	defer record.Close()
-	c.counts(ctx, record, m)
+	c.checkCounts(ctx, record, m)
 	err = c.withStore(ctx, c.cfg.DatabaseURL, func(s *stores.Store) {
 		c.recordRestore(ctx, s, m)
 		if err := integrity.VerifyAll(ctx, c.out, s, c.cfg.BlobURL); err != nil {
-			c.fault("记录和附件：%w", err)
+			c.addError("记录和附件：%w", err)
 		}
 	})
 	if err != nil {
 		return err
 	}
 	if engineAt == "" {
-		c.withoutEngine(ctx, record)
+		c.reportRecordOnly(ctx, record)
 		return nil
 	}
 	engine, err := sql.Open("pgx", engineAt)
 	if err != nil {
 		return err
 	}
-	c.engine(ctx, record, engine)
+	c.checkEngine(ctx, record, engine)
 	return engine.Close()
 }
 

@@ -37,7 +37,7 @@ func (f Folder) Backup(ctx context.Context, out io.Writer, to string, recordOnly
 	if _, err := os.Stat(filepath.Join(f.Dir, datadir.RecordFile)); err != nil {
 		return fmt.Errorf("%s 里读不到 %s：%w", f.Dir, datadir.RecordFile, err)
 	}
-	if err := f.backup(ctx, out, to, recordOnly); err != nil {
+	if err := f.writeAndCheck(ctx, out, to, recordOnly); err != nil {
 		return err
 	}
 	db, err := backupfile.OpenSQLite(filepath.Join(f.Dir, datadir.RecordFile))
@@ -45,20 +45,20 @@ func (f Folder) Backup(ctx context.Context, out io.Writer, to string, recordOnly
 	return nil
 }
 
-func (f Folder) backup(ctx context.Context, out io.Writer, to string, recordOnly bool) error {
+func (f Folder) writeAndCheck(ctx context.Context, out io.Writer, to string, recordOnly bool) error {
 	if err := f.Config.Backup.CheckPassphrase(); err != nil {
 		return err
 	}
 	if err := datadir.CheckBackupPlace(datadir.FilesURL(f.Dir), filepath.Dir(to)); err != nil {
-		return notWritten(ctx, err)
+		return errNotWritten(ctx, err)
 	}
 	databases := []string{filepath.Join(f.Dir, datadir.RecordFile), filepath.Join(f.Dir, datadir.EngineFile)}
 	if recordOnly {
 		databases = databases[:1]
-	} else if err := opensAsSQLite(ctx, databases[1]); err != nil {
+	} else if err := checkOpensAsSQLite(ctx, databases[1]); err != nil {
 		return fmt.Errorf("%s 读不出来：%w。只备份记录，请加 --record-only；在办的办件可以用 gongzhi recover 从记录重建", databases[1], err)
 	}
-	if err := hasRoom(f.Dir, databases); err != nil {
+	if err := checkFreeSpace(f.Dir, databases); err != nil {
 		return err
 	}
 	stage, err := backupfile.NewScratch(f.Dir) // not beside the backup: the copies are not encrypted
@@ -68,22 +68,22 @@ func (f Folder) backup(ctx context.Context, out io.Writer, to string, recordOnly
 	defer stage.Remove()
 	m, err := backupfile.Write(ctx, to, f.Config.Backup.Passphrase, func(w *backupfile.Writer) error {
 		w.Manifest.Version, w.Manifest.Shape, w.Manifest.RecordOnly = config.Version(), backupfile.OneMachine, recordOnly
-		return withFiles(w, func() error { return f.addFiles(ctx, w) }, func() error { return f.addDatabases(ctx, w, stage.Dir, databases) })
+		return addFilesAndDatabases(w, func() error { return f.addFiles(ctx, w) }, func() error { return f.addDatabases(ctx, w, stage.Dir, databases) })
 	})
 	if err != nil {
-		return notWritten(ctx, err)
+		return errNotWritten(ctx, err)
 	}
-	c := f.check(out, stage.Dir, "gongzhi recover")
+	c := f.newCheck(out, stage.Dir, "gongzhi recover")
 	c.keysOptional = !f.HasKeys
-	c.manifest(m)
-	c.folder(ctx, stage.Dir, m, func(s *stores.Store, record backupfile.Tables) {
-		c.chains(ctx, s)
-		c.attachments(ctx, record, m)
+	c.printManifest(m)
+	c.checkFolder(ctx, stage.Dir, m, func(s *stores.Store, record backupfile.Tables) {
+		c.checkHashChains(ctx, s)
+		c.checkAttachments(ctx, record, m)
 	})
-	return c.written(ctx, to, m)
+	return c.backupVerdict(ctx, to, m)
 }
 
-func opensAsSQLite(ctx context.Context, file string) error {
+func checkOpensAsSQLite(ctx context.Context, file string) error {
 	if _, err := os.Stat(file); err != nil {
 		return errors.Unwrap(err)
 	}
@@ -96,7 +96,7 @@ func opensAsSQLite(ctx context.Context, file string) error {
 }
 
 // checkFreeSpace returns an error if copies of files in dir would fill the disk of the running program.
-func hasRoom(dir string, files []string) error {
+func checkFreeSpace(dir string, files []string) error {
 	need := int64(64 << 20)
 	for _, file := range files {
 		for _, name := range []string{file, file + "-wal"} {
@@ -192,18 +192,18 @@ func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
 	if err := f.unpack(ctx, a, exists); err != nil {
 		return fmt.Errorf("没有恢复：%w", err)
 	}
-	c := f.check(out, f.Dir, "gongzhi recover --data "+f.Dir)
-	c.manifest(a.Manifest)
-	c.folder(ctx, f.Dir, a.Manifest, func(s *stores.Store, _ backupfile.Tables) {
+	c := f.newCheck(out, f.Dir, "gongzhi recover --data "+f.Dir)
+	c.printManifest(a.Manifest)
+	c.checkFolder(ctx, f.Dir, a.Manifest, func(s *stores.Store, _ backupfile.Tables) {
 		c.recordRestore(ctx, s, a.Manifest)
 		if err := integrity.VerifyAll(ctx, out, s, datadir.FilesURL(f.Dir)); err != nil {
-			c.fault("记录和附件：%w", err)
+			c.addError("记录和附件：%w", err)
 		}
 	})
-	if err := c.restored(ctx, "解开在 "+f.Dir+" 的数据", "先清空这个目录，或者换一个"); err != nil {
+	if err := c.restoreVerdict(ctx, "解开在 "+f.Dir+" 的数据", "先清空这个目录，或者换一个"); err != nil {
 		return err
 	}
-	c.say("已恢复到 %s，以上核验都通过。要用它代替原来的目录，启动以前把原来的 checkpoints/ 复制进来", f.Dir)
+	c.printf("已恢复到 %s，以上核验都通过。要用它代替原来的目录，启动以前把原来的 checkpoints/ 复制进来", f.Dir)
 	return nil
 }
 
@@ -248,38 +248,38 @@ func (f Folder) unpack(ctx context.Context, a *backupfile.Archive, exists bool) 
 	return nil
 }
 
-func (f Folder) check(out io.Writer, dir, rebuild string) *backupCheck {
+func (f Folder) newCheck(out io.Writer, dir, rebuild string) *backupCheck {
 	cfg := f.Config
 	cfg.BallotKeyFile = filepath.Join(dir, datadir.KeyFile)
 	return &backupCheck{out: out, cfg: cfg, rebuild: rebuild}
 }
 
-// folder checks a copy of a data folder, and migrates its record. contents checks the chains and the attachments.
-func (c *backupCheck) folder(ctx context.Context, dir string, m *backupfile.Manifest, contents func(*stores.Store, backupfile.Tables)) {
+// checkFolder checks a copy of a data folder, and migrates its record. contents checks the chains and the attachments.
+func (c *backupCheck) checkFolder(ctx context.Context, dir string, m *backupfile.Manifest, contents func(*stores.Store, backupfile.Tables)) {
 	record, err := openIntact(ctx, filepath.Join(dir, datadir.RecordFile))
 	if err != nil {
-		c.fault("%s 已经损坏：%w。请改用另一份备份", datadir.RecordFile, err)
+		c.addError("%s 已经损坏：%w。请改用另一份备份", datadir.RecordFile, err)
 		return
 	}
 	defer record.Close()
-	c.say("%s：通过 SQLite 的完整性检查", datadir.RecordFile)
-	c.counts(ctx, record, m)
+	c.printf("%s：通过 SQLite 的完整性检查", datadir.RecordFile)
+	c.checkCounts(ctx, record, m)
 	address := "sqlite:" + filepath.Join(dir, datadir.RecordFile)
 	if err := c.withStore(ctx, address, func(s *stores.Store) { contents(s, record) }); err != nil {
-		c.fault("%s 打不开：%w", datadir.RecordFile, err)
+		c.addError("%s 打不开：%w", datadir.RecordFile, err)
 	}
 	if m != nil && m.RecordOnly {
-		c.withoutEngine(ctx, record)
+		c.reportRecordOnly(ctx, record)
 		return
 	}
 	engine, err := openIntact(ctx, filepath.Join(dir, datadir.EngineFile))
 	if err != nil {
-		c.fault("%s 不能用：%w。请改用另一份备份；或者把它移走，%s", datadir.EngineFile, err, c.remedy())
+		c.addError("%s 不能用：%w。请改用另一份备份；或者把它移走，%s", datadir.EngineFile, err, c.rebuildAdvice())
 		return
 	}
 	defer engine.Close()
-	c.say("%s：通过 SQLite 的完整性检查", datadir.EngineFile)
-	c.engine(ctx, record, engine)
+	c.printf("%s：通过 SQLite 的完整性检查", datadir.EngineFile)
+	c.checkEngine(ctx, record, engine)
 }
 
 // withStore migrates a copy of the record, lets verify read it, and tries the keys.
@@ -293,8 +293,8 @@ func (c *backupCheck) withStore(ctx context.Context, address string, verify func
 	}
 	unlocked, err := keyring.Unlock(ctx, s, c.cfg.Keys()) // the chains need no key, and checkKeys reports a wrong one
 	verify(s)
-	c.keys(ctx, s)
-	c.ballots(ctx, s, unlocked && err == nil && c.keyFaults == 0)
+	c.checkKeys(ctx, s)
+	c.checkLedgers(ctx, s, unlocked && err == nil && c.keyErrors == 0)
 	return s.Close()
 }
 
@@ -312,9 +312,9 @@ func openIntact(ctx context.Context, file string) (*sql.DB, error) {
 	return db, nil
 }
 
-// withFiles adds the stored files before and after the databases, so that the backup has all that the snapshots name: a file is there
+// addFilesAndDatabases adds the stored files before and after the databases, so that the backup has all that the snapshots name: a file is there
 // before a row names it and never changes, but it may be erased soon after the snapshots.
-func withFiles(w *backupfile.Writer, files, databases func() error) error {
+func addFilesAndDatabases(w *backupfile.Writer, files, databases func() error) error {
 	if err := files(); err != nil {
 		return err
 	}

@@ -19,7 +19,7 @@ func Explain(err error, settings string) Finding {
 		return Finding{Level: Failed, Text: said.Message + "（" + said.Code + "）", Advice: settings}
 	}
 	text, advice := "不能使用", ""
-	for _, of := range []func(error) (string, string){ofPostgres, ofSQLite, ofObjectStore, ofNetwork, ofFile} {
+	for _, of := range []func(error) (string, string){explainPostgresError, explainSQLiteError, explainObjectStoreError, explainNetworkError, explainFileError} {
 		if t, a := of(err); t != "" {
 			text, advice = t, "："+a
 			break
@@ -28,12 +28,12 @@ func Explain(err error, settings string) Finding {
 	return Finding{Level: Failed, Text: text, Advice: settings + advice, Err: err}
 }
 
-func ofNetwork(err error) (text, advice string) {
+func explainNetworkError(err error) (text, advice string) {
 	cause := netfault.Of(err)
 	return string(cause), cause.Advice()
 }
 
-func ofPostgres(err error) (text, advice string) {
+func explainPostgresError(err error) (text, advice string) {
 	var refused interface{ SQLState() string }
 	if !errors.As(err, &refused) {
 		return "", ""
@@ -57,7 +57,7 @@ func ofPostgres(err error) (text, advice string) {
 	return "数据库或者连接池拒绝了请求", "账号、口令、库名，和对方的日志"
 }
 
-func ofSQLite(err error) (text, advice string) {
+func explainSQLiteError(err error) (text, advice string) {
 	const readOnly, corrupt, cannotOpen, notDatabase = 8, 11, 14, 26
 	var refused interface{ Code() int }
 	if !errors.As(err, &refused) {
@@ -74,7 +74,7 @@ func ofSQLite(err error) (text, advice string) {
 
 const awsKeys = "AWS_ACCESS_KEY_ID、AWS_SECRET_ACCESS_KEY"
 
-func ofObjectStore(err error) (text, advice string) {
+func explainObjectStoreError(err error) (text, advice string) {
 	var op interface {
 		Service() string
 		Unwrap() error
@@ -110,7 +110,7 @@ func ofObjectStore(err error) (text, advice string) {
 	return "", ""
 }
 
-func ofFile(err error) (text, advice string) {
+func explainFileError(err error) (text, advice string) {
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		return "不存在", "路径；网络目录是否已经挂载"

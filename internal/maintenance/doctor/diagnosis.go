@@ -73,7 +73,7 @@ func (d Diagnosis) Run(ctx context.Context, out io.Writer) error {
 		}
 		return c, err
 	})
-	err := Run(ctx, out, d.Limit, d.secrets(), slices.Concat(e.ownChecks(), e.engineChecks(), e.outsideChecks(), e.workplaceChecks()))
+	err := Run(ctx, out, d.Limit, d.secrets(), slices.Concat(e.dataChecks(), e.engineChecks(), e.outsideChecks(), e.workplaceChecks()))
 	for len(e.closers) > 0 {
 		err = errors.Join(err, (<-e.closers)())
 	}
@@ -92,31 +92,31 @@ func (d Diagnosis) secrets() []string {
 }
 
 // settingName returns the setting to name in advice: the given one in a cluster, and --data on a single machine.
-func (d Diagnosis) named(setting string) string {
+func (d Diagnosis) settingName(setting string) string {
 	if d.Folder != "" {
 		return "--data"
 	}
 	return setting
 }
 
-func (e *examination) ownChecks() []Check {
-	checks := []Check{{Name: "设置", Run: e.settings}}
+func (e *examination) dataChecks() []Check {
+	checks := []Check{{Name: "设置", Run: e.checkSettings}}
 	if e.Folder != "" {
-		checks = append(checks, Check{Name: "数据目录", Target: e.Folder, Settings: "--data", Run: e.folder},
-			Check{Name: "数据文件", Settings: "--data", Run: e.dataFiles})
+		checks = append(checks, Check{Name: "数据目录", Target: e.Folder, Settings: "--data", Run: e.checkFolder},
+			Check{Name: "数据文件", Settings: "--data", Run: e.checkDataFiles})
 	}
-	return append(checks, atAddress("数据库", e.Config.DatabaseURL, e.named("GONGZHI_DATABASE_URL"), e.database),
-		Check{Name: "密钥", Settings: e.named("GONGZHI_DATABASE_URL"), Run: e.keys})
+	return append(checks, newURLCheck("数据库", e.Config.DatabaseURL, e.settingName("GONGZHI_DATABASE_URL"), e.checkDatabase),
+		Check{Name: "密钥", Settings: e.settingName("GONGZHI_DATABASE_URL"), Run: e.checkKeys})
 }
 
 // newURLCheck returns the check of the service at a URL. It does not try a URL whose password cannot be isolated: errors would print it.
-func atAddress(name, address, setting string, run func(context.Context) Finding) Check {
+func newURLCheck(name, address, setting string, run func(context.Context) Finding) Check {
 	public, _, ok := Address(address)
 	switch {
 	case strings.HasPrefix(address, "sqlite:"):
 		public = address
 	case address == "":
-		run = func(context.Context) Finding { return Say(Failed, "没有设置 %s", setting) }
+		run = func(context.Context) Finding { return Findingf(Failed, "没有设置 %s", setting) }
 	case !ok:
 		run = func(context.Context) Finding { return malformedAddress(setting) }
 	}
@@ -140,22 +140,22 @@ func ExplainAddress(c config.Config, err error, setting, address string) error {
 	return errors.New(f.Describe(Diagnosis{Config: c}.secrets()))
 }
 
-func (e *examination) settings(context.Context) Finding {
-	f := Say(OK, "写法都对")
+func (e *examination) checkSettings(context.Context) Finding {
+	f := Findingf(OK, "写法都对")
 	if e.Unknown != nil {
-		f = Say(Warning, "没有这些设置，是不是写错了：%s", strings.Join(e.Unknown, "、"))
+		f = Findingf(Warning, "没有这些设置，是不是写错了：%s", strings.Join(e.Unknown, "、"))
 	}
 	if err := errors.Join(e.Unread, e.Config.Check(e.Server, e.Folder == "")); err != nil {
 		if e.Unknown != nil {
 			err = errors.Join(err, errors.New(f.Text))
 		}
-		return Say(Failed, "%v", err)
+		return Findingf(Failed, "%v", err)
 	}
 	return f
 }
 
 // checkFolder checks that the data folder is writable, and has no file of another owner, such as a command run as root leaves.
-func (e *examination) folder(context.Context) Finding {
+func (e *examination) checkFolder(context.Context) Finding {
 	entries, err := os.ReadDir(e.Folder)
 	if err != nil {
 		return Explain(err, "--data")
@@ -164,7 +164,7 @@ func (e *examination) folder(context.Context) Finding {
 		return Explain(err, "--data")
 	}
 	if err := datadir.CheckNotMoved(e.Folder); err != nil {
-		return Say(Failed, "%v", err)
+		return Findingf(Failed, "%v", err)
 	}
 	owner := ownerOf(e.Folder)
 	for _, entry := range slices.DeleteFunc(entries, datadir.IsNoData) {
@@ -173,9 +173,9 @@ func (e *examination) folder(context.Context) Finding {
 		}
 	}
 	if owner != os.Geteuid() {
-		return Say(Warning, "当前账号不是目录的所有者，查不出权限的问题。请用运行程序的账号执行")
+		return Findingf(Warning, "当前账号不是目录的所有者，查不出权限的问题。请用运行程序的账号执行")
 	}
-	return Say(OK, "可以读写")
+	return Findingf(OK, "可以读写")
 }
 
 // ownerOf returns the user id of a file's owner, or -1 if the file cannot be examined.
@@ -187,14 +187,14 @@ func ownerOf(name string) int {
 	return int(stat.Uid)
 }
 
-func (e *examination) database(ctx context.Context) Finding {
-	setting := e.named("GONGZHI_DATABASE_URL")
+func (e *examination) checkDatabase(ctx context.Context) Finding {
+	setting := e.settingName("GONGZHI_DATABASE_URL")
 	if _, err := os.Stat(e.Folder); e.Folder != "" && err != nil {
-		return Say(Skipped, "先要有数据目录")
+		return Findingf(Skipped, "先要有数据目录")
 	}
 	s, err := e.store()
 	if said, ok := errors.AsType[*procedure.Error](err); ok && said.Code == "schema.older" && e.Folder != "" {
-		return Say(Warning, "结构旧于本程序，启动时自动升级。请先备份")
+		return Findingf(Warning, "结构旧于本程序，启动时自动升级。请先备份")
 	}
 	if err != nil {
 		return Explain(err, setting)
@@ -210,18 +210,18 @@ func (e *examination) database(ctx context.Context) Finding {
 	case setup.ReadOnly:
 		return Finding{Level: Failed, Text: "数据库是只读的", Advice: setting + "：是不是连到了备库"}
 	}
-	return Say(OK, "%s %s，结构第 %d 版，%s", v.Kind, v.Version, setup.Schema, setup.Durability)
+	return Findingf(OK, "%s %s，结构第 %d 版，%s", v.Kind, v.Version, setup.Schema, setup.Durability)
 }
 
-func (e *examination) keys(ctx context.Context) Finding {
+func (e *examination) checkKeys(ctx context.Context) Finding {
 	s, err := e.store()
 	if err != nil {
-		return Say(Skipped, "指纹在数据库里，先要打得开数据库")
+		return Findingf(Skipped, "指纹在数据库里，先要打得开数据库")
 	}
 	ballot, err := keyring.ReadPrints(ctx, s, keyring.BallotSetting)
 	payload, err2 := keyring.ReadPrints(ctx, s, keyring.PayloadSetting)
 	if err := errors.Join(err, err2); err != nil {
-		return Explain(err, e.named("GONGZHI_DATABASE_URL"))
+		return Explain(err, e.settingName("GONGZHI_DATABASE_URL"))
 	}
 	ballotOnly, payloadErr := e.Config, error(nil)
 	ballotOnly.PayloadKey = ""
@@ -236,10 +236,10 @@ func (e *examination) keys(ctx context.Context) Finding {
 		err = errors.New("没有设置 GONGZHI_BALLOT_KEY")
 	}
 	if err := errors.Join(err, payloadErr); err != nil {
-		return Say(Failed, "%v", err)
+		return Findingf(Failed, "%v", err)
 	}
 	if len(ballot)+len(payload) == 0 {
-		return Say(OK, "数据库里还没有指纹，第一次启动时登记")
+		return Findingf(OK, "数据库里还没有指纹，第一次启动时登记")
 	}
-	return Say(OK, "与数据库里的指纹相符：表决密钥 %d 个，引擎密钥 %d 个", len(ballot.Required()), len(payload.Required()))
+	return Findingf(OK, "与数据库里的指纹相符：表决密钥 %d 个，引擎密钥 %d 个", len(ballot.Required()), len(payload.Required()))
 }

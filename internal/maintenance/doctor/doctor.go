@@ -32,7 +32,7 @@ type Finding struct {
 }
 
 // Findingf returns a Finding with a formatted text.
-func Say(level Level, format string, args ...any) Finding {
+func Findingf(level Level, format string, args ...any) Finding {
 	return Finding{Level: level, Text: fmt.Sprintf(format, args...)}
 }
 
@@ -100,7 +100,7 @@ func (f Finding) Describe(secrets []string) string {
 		text += "\n请检查：" + f.Advice
 	}
 	if f.Err != nil {
-		text += "\n原始错误：" + detail(f.Err, secrets)
+		text += "\n原始错误：" + redactError(f.Err, secrets)
 	}
 	return text
 }

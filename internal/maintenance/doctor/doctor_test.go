@@ -17,7 +17,7 @@ func TestRunGoesOnAfterAFailureAndAHang(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		never := make(chan Finding)
 		defer close(never)
-		good := Check{Name: "丙", Run: func(context.Context) Finding { return Say(Warning, "慢") }}
+		good := Check{Name: "丙", Run: func(context.Context) Finding { return Findingf(Warning, "慢") }}
 		var out strings.Builder
 		err := Run(t.Context(), &out, time.Minute, []string{"", "p@ss word"}, []Check{
 			{Name: "甲", Settings: "SETTING", Run: func(context.Context) Finding { return <-never }},

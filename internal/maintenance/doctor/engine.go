@@ -29,7 +29,7 @@ const (
 
 func (e *examination) engineChecks() []Check {
 	connected := func(name string, run func(context.Context, client.Client) Finding) Check {
-		return Check{Name: name, Settings: e.named(engineAddress), Run: func(ctx context.Context) Finding {
+		return Check{Name: name, Settings: e.settingName(engineAddress), Run: func(ctx context.Context) Finding {
 			dialled := make(chan struct{})
 			go func() { _, _ = e.engine(); close(dialled) }() // dialling takes no context
 			select {
@@ -39,55 +39,55 @@ func (e *examination) engineChecks() []Check {
 				}
 			case <-ctx.Done():
 			}
-			return Say(Skipped, "先要连得上流程引擎")
+			return Findingf(Skipped, "先要连得上流程引擎")
 		}}
 	}
-	identity := connected("引擎与数据库", e.identity)
+	identity := connected("引擎与数据库", e.checkEngineIdentity)
 	running := identity.Run
 	if e.StoredEngine != nil {
 		identity.Run = func(ctx context.Context) Finding {
 			if _, err := e.engine(); err != nil {
-				return e.storedIdentity(ctx)
+				return e.checkStoredEngineIdentity(ctx)
 			}
 			return running(ctx)
 		}
 	}
-	return []Check{{Name: "流程引擎", Target: e.Config.TemporalAddress, Settings: e.named(engineAddress), Run: e.engineAnswers},
-		connected("命名空间", e.namespaces), identity, connected("办理程序", e.workers)}
+	return []Check{{Name: "流程引擎", Target: e.Config.TemporalAddress, Settings: e.settingName(engineAddress), Run: e.checkEngine},
+		connected("命名空间", e.checkNamespaces), identity, connected("办理程序", e.checkWorkers)}
 }
 
-func (e *examination) engineAnswers(ctx context.Context) Finding {
+func (e *examination) checkEngine(ctx context.Context) Finding {
 	if e.Config.TemporalAddress == "" {
-		return Say(Skipped, "没有找到运行中的 gongzhi up")
+		return Findingf(Skipped, "没有找到运行中的 gongzhi up")
 	}
 	c, err := e.engine()
 	if err != nil {
-		return e.whyNoEngine(ctx, err)
+		return e.explainDialError(ctx, err)
 	}
 	version, err := engine.NewInspector(c, e.Config.TemporalNamespace).Version(ctx)
 	if err != nil {
-		return e.engineRefusal(err)
+		return e.explainEngineError(err)
 	}
-	return Say(OK, "Temporal %s", version)
+	return Findingf(OK, "Temporal %s", version)
 }
 
 // explainDialError connects to the engine again without gRPC, which reduces the cause of a failed connection to a string.
-func (e *examination) whyNoEngine(ctx context.Context, failed error) Finding {
+func (e *examination) explainDialError(ctx context.Context, failed error) Finding {
 	address := strings.TrimPrefix(e.Config.TemporalAddress, "dns:///")
-	secured, err := e.Config.TemporalAccess.Secured()
+	secured, err := e.Config.TemporalAccess.TLSConfig()
 	if err != nil {
-		return Say(Failed, "%v", err)
+		return Findingf(Failed, "%v", err)
 	}
 	host, _, err := net.SplitHostPort(address)
 	if err != nil {
-		return Finding{Level: Failed, Text: "地址应写作 主机:端口", Advice: e.named(engineAddress)}
+		return Finding{Level: Failed, Text: "地址应写作 主机:端口", Advice: e.settingName(engineAddress)}
 	}
 	conn, err := new(net.Dialer).DialContext(ctx, "tcp", address)
 	if e.Folder != "" && netfault.Of(err) == netfault.Refused {
-		return Say(Warning, "gongzhi up 没有在运行，上一次没有正常停止。再启动就接着办")
+		return Findingf(Warning, "gongzhi up 没有在运行，上一次没有正常停止。再启动就接着办")
 	}
 	if err != nil {
-		return Explain(err, e.named(engineAddress))
+		return Explain(err, e.settingName(engineAddress))
 	}
 	defer conn.Close()
 	config := &tls.Config{MinVersion: tls.VersionTLS12}
@@ -103,16 +103,16 @@ func (e *examination) whyNoEngine(ctx context.Context, failed error) Finding {
 	case secured == nil && (err == nil || cause == netfault.Handshake || errors.As(err, new(*tls.CertificateVerificationError))):
 		return Finding{Level: Failed, Text: "对方要求 TLS", Advice: engineTLS}
 	case secured != nil && cause == netfault.Handshake:
-		return Finding{Level: Failed, Text: "对方不接受本程序的证书，或者本程序没有证书", Advice: e.named("GONGZHI_TEMPORAL_CERT、GONGZHI_TEMPORAL_KEY"), Err: err}
+		return Finding{Level: Failed, Text: "对方不接受本程序的证书，或者本程序没有证书", Advice: e.settingName("GONGZHI_TEMPORAL_CERT、GONGZHI_TEMPORAL_KEY"), Err: err}
 	case secured != nil && cause == netfault.Untrusted:
-		return Finding{Level: Failed, Text: string(cause), Advice: e.named("GONGZHI_TEMPORAL_CA"), Err: err}
+		return Finding{Level: Failed, Text: string(cause), Advice: e.settingName("GONGZHI_TEMPORAL_CA"), Err: err}
 	case secured != nil && err != nil:
-		return Explain(err, e.named(engineAddress+"、"+engineTLS))
+		return Explain(err, e.settingName(engineAddress+"、"+engineTLS))
 	}
-	return e.engineRefusal(failed)
+	return e.explainEngineError(failed)
 }
 
-func (e *examination) engineRefusal(err error) Finding {
+func (e *examination) explainEngineError(err error) Finding {
 	cause := err
 	for errors.Unwrap(cause) != nil {
 		cause = errors.Unwrap(cause)
@@ -121,23 +121,23 @@ func (e *examination) engineRefusal(err error) Finding {
 	case codes.Unauthenticated, codes.PermissionDenied:
 		return Finding{Level: Failed, Text: "对方不认凭据，或者它没有权限", Advice: "GONGZHI_TEMPORAL_API_KEY、GONGZHI_TEMPORAL_CERT", Err: err}
 	case codes.DeadlineExceeded:
-		return Finding{Level: Failed, Text: string(netfault.Timeout), Advice: e.named(engineAddress) + "，和 Temporal 的日志", Err: err}
+		return Finding{Level: Failed, Text: string(netfault.Timeout), Advice: e.settingName(engineAddress) + "，和 Temporal 的日志", Err: err}
 	case codes.Unavailable, codes.Unimplemented:
 		return Finding{Level: Failed, Text: "端口是通的，但不是可用的 Temporal",
-			Advice: e.named(engineAddress) + "：要写 gRPC 的端口（默认 7233），不是控制台的；再看 Temporal 的日志", Err: err}
+			Advice: e.settingName(engineAddress) + "：要写 gRPC 的端口（默认 7233），不是控制台的；再看 Temporal 的日志", Err: err}
 	}
-	return Explain(err, e.named(engineAddress))
+	return Explain(err, e.settingName(engineAddress))
 }
 
-func noNamespace(err error) bool {
+func isNamespaceMissing(err error) bool {
 	said, ok := errors.AsType[*procedure.Error](err)
 	return ok && said.Code == "engine.namespace"
 }
 
-func (e *examination) namespaces(ctx context.Context, c client.Client) Finding {
+func (e *examination) checkNamespaces(ctx context.Context, c client.Client) Finding {
 	name := e.Config.TemporalNamespace
 	kept, err := engine.NewInspector(c, name).Retention(ctx)
-	if noNamespace(err) {
+	if isNamespaceMissing(err) {
 		return Finding{Level: Failed, Text: "流程引擎里没有命名空间 " + name,
 			Advice: "GONGZHI_TEMPORAL_NAMESPACE、" + engineAddress + "。第一次安装的：temporal operator namespace create --namespace " + name + " --retention 90d"}
 	}
@@ -145,46 +145,46 @@ func (e *examination) namespaces(ctx context.Context, c client.Client) Finding {
 		_, err = engine.NewInspector(c, config.SweepsNamespace(name)).Retention(ctx)
 	}
 	switch {
-	case noNamespace(err):
-		return Say(Warning, "有 %s，还没有 %s，worker 启动时建立", name, config.SweepsNamespace(name))
+	case isNamespaceMissing(err):
+		return Findingf(Warning, "有 %s，还没有 %s，worker 启动时建立", name, config.SweepsNamespace(name))
 	case err != nil:
-		return e.engineRefusal(err)
+		return e.explainEngineError(err)
 	}
-	return Say(OK, "%s（办结以后保留 %d 天）和 %s", name, int(kept.Hours()/24), config.SweepsNamespace(name))
+	return Findingf(OK, "%s（办结以后保留 %d 天）和 %s", name, int(kept.Hours()/24), config.SweepsNamespace(name))
 }
 
-func (e *examination) workers(ctx context.Context, c client.Client) Finding {
+func (e *examination) checkWorkers(ctx context.Context, c client.Client) Finding {
 	name, now := e.Config.TemporalNamespace, time.Now()
 	cases, err := engine.NewInspector(c, name).Queue(ctx, engine.TaskQueue, "办件")
-	if noNamespace(err) {
-		return Say(Skipped, "先要有命名空间")
+	if isNamespaceMissing(err) {
+		return Findingf(Skipped, "先要有命名空间")
 	}
 	sweeps, err2 := engine.NewInspector(c, config.SweepsNamespace(name)).Queue(ctx, worker.Sweeps, "例行")
-	if err == nil && !noNamespace(err2) {
+	if err == nil && !isNamespaceMissing(err2) {
 		err = err2
 	}
 	if err != nil {
-		return e.engineRefusal(err)
+		return e.explainEngineError(err)
 	}
-	if cases.Seen == nil && len(cases.Versions.Idle) == 0 && cases.Backlog == 0 && !e.casesOpen(ctx) {
-		return Say(Warning, "还没有启动")
+	if cases.Seen == nil && len(cases.Versions.Idle) == 0 && cases.Backlog == 0 && !e.hasOpenCases(ctx) {
+		return Findingf(Warning, "还没有启动")
 	}
 	found, err := ops.Deserted{Engine: time.Now, Queues: func(context.Context) ([]record.Queue, error) { return []record.Queue{cases, sweeps}, nil }}.Detect(ctx, now)
 	if err != nil {
-		return e.engineRefusal(err)
+		return e.explainEngineError(err)
 	}
 	if found != nil {
 		return Finding{Level: Failed, Text: found[0].Sentence.Text,
 			Advice: "gongzhi-worker 是否在运行，它的日志，它的 " + engineAddress + "、GONGZHI_TEMPORAL_NAMESPACE 和 GONGZHI_WORKER_VERSIONS"}
 	}
 	text := fmt.Sprintf("最近一次来领工作是 %d 秒前，积压 %d 项", max(0, int(now.Sub(*cases.Seen).Seconds())), cases.Backlog)
-	if handover := ops.Handover(cases.Versions, now); handover != "" { // the engine remembers a stopped worker for a while
-		return Say(Warning, "%s。%s", text, handover)
+	if handover := ops.DescribeIdleVersions(cases.Versions, now); handover != "" { // the engine remembers a stopped worker for a while
+		return Findingf(Warning, "%s。%s", text, handover)
 	}
-	return Say(OK, "%s", text)
+	return Findingf(OK, "%s", text)
 }
 
-func (e *examination) casesOpen(ctx context.Context) bool {
+func (e *examination) hasOpenCases(ctx context.Context) bool {
 	s, err := e.store()
 	if err != nil {
 		return false

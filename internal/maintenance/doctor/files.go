@@ -13,10 +13,10 @@ import (
 	"gongzhi/internal/installation/datadir"
 )
 
-// dataFiles runs SQLite's check on the databases of a single machine that is not running.
-func (e *examination) dataFiles(ctx context.Context) Finding {
+// checkDataFiles runs SQLite's check on the databases of a single machine that is not running.
+func (e *examination) checkDataFiles(ctx context.Context) Finding {
 	if _, err := e.engine(); err == nil {
-		return Say(Skipped, "程序在运行时不逐页检查；每次备份都检查")
+		return Findingf(Skipped, "程序在运行时不逐页检查；每次备份都检查")
 	}
 	_, _ = e.store() // whether there is a log must not change from here on; the check of the database reports the error
 	var intact []string
@@ -33,35 +33,35 @@ func (e *examination) dataFiles(ctx context.Context) Finding {
 			intact = append(intact, name)
 		case errors.Is(err, fs.ErrNotExist): // other checks say whether it should be there
 		case ctx.Err() != nil:
-			return Say(Warning, "%s 没有在限时内查完，请用 --timeout 10m 放宽", name)
+			return Findingf(Warning, "%s 没有在限时内查完，请用 --timeout 10m 放宽", name)
 		case !backupfile.IsDamage(err):
 			return Explain(err, file)
 		case name == datadir.RecordFile:
-			return Say(Failed, "%s 已经损坏（%.200v）。请留着这个目录，用 gongzhi restore 把最近的备份恢复到另一个目录", name, err)
+			return Findingf(Failed, "%s 已经损坏（%.200v）。请留着这个目录，用 gongzhi restore 把最近的备份恢复到另一个目录", name, err)
 		default:
-			return Say(Failed, "%s 已经损坏（%.200v）。请把它连同 %[1]s-wal、%[1]s-shm 移到别处，再执行 gongzhi recover --data %[3]s，从记录重建在办的办件",
+			return Findingf(Failed, "%s 已经损坏（%.200v）。请把它连同 %[1]s-wal、%[1]s-shm 移到别处，再执行 gongzhi recover --data %[3]s，从记录重建在办的办件",
 				name, err, e.Folder)
 		}
 	}
 	if intact == nil {
-		return Say(Skipped, "还没有数据文件")
+		return Findingf(Skipped, "还没有数据文件")
 	}
-	return Say(OK, "%s 通过 SQLite 的完整性检查", strings.Join(intact, "、"))
+	return Findingf(OK, "%s 通过 SQLite 的完整性检查", strings.Join(intact, "、"))
 }
 
-const attachmentSample = 20
+const attachmentSampleSize = 20
 
-// lostAttachments looks for a sample of the cases' attachments, from the first to the last. A nil bucket is a folder that does not exist.
-func (e *examination) lostAttachments(ctx context.Context, bucket *blob.Bucket) (_ Finding, failed bool) {
+// checkAttachmentSample looks for a sample of the cases' attachments, from the first to the last. A nil bucket is a folder that does not exist.
+func (e *examination) checkAttachmentSample(ctx context.Context, bucket *blob.Bucket) (_ Finding, failed bool) {
 	s, err := e.store()
 	if err != nil { // the check of the database reports it
 		return Finding{}, false
 	}
 	files, err := s.CaseFiles(ctx)
 	if err != nil {
-		return Explain(err, e.named("GONGZHI_DATABASE_URL")), true
+		return Explain(err, e.settingName("GONGZHI_DATABASE_URL")), true
 	}
-	setting, tried, lost := e.named("GONGZHI_BLOB_URL"), min(len(files), attachmentSample), 0
+	setting, tried, lost := e.settingName("GONGZHI_BLOB_URL"), min(len(files), attachmentSampleSize), 0
 	for i := range tried {
 		there := false
 		if bucket != nil {
@@ -73,7 +73,7 @@ func (e *examination) lostAttachments(ctx context.Context, bucket *blob.Bucket) 
 			lost++
 		}
 	}
-	f := Say(Failed, "数据库里有 %d 个附件，抽查 %d 个，有 %d 个不在这里", len(files), tried, lost)
+	f := Findingf(Failed, "数据库里有 %d 个附件，抽查 %d 个，有 %d 个不在这里", len(files), tried, lost)
 	f.Advice = setting + "：是不是原来放附件的地方，网络目录是否已经挂载。缺哪些，见命令 verify all"
 	return f, lost > 0
 }

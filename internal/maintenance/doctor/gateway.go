@@ -59,5 +59,5 @@ func tryGateway(ctx context.Context, site rest.Site, hasProxies bool) Finding {
 	case !overTLS:
 		return warn("没有用 https：在别的域名的门户里，只能在新窗口打开", "GONGZHI_PUBLIC_URL：改用 https")
 	}
-	return Say(OK, "经过网关打得开本系统")
+	return Findingf(OK, "经过网关打得开本系统")
 }

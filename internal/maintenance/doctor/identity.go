@@ -15,31 +15,31 @@ import (
 )
 
 // checkEngineIdentity checks that the engine is the database's, as a program does at its start.
-func (e *examination) identity(ctx context.Context, c client.Client) Finding {
+func (e *examination) checkEngineIdentity(ctx context.Context, c client.Client) Finding {
 	s, err := e.store()
 	if err != nil {
-		return Say(Skipped, "先要打得开数据库")
+		return Findingf(Skipped, "先要打得开数据库")
 	}
 	data, _, err := codec.Converters(e.Config.PayloadKey)
 	if err != nil {
-		return Say(Skipped, "先要有正确的 GONGZHI_PAYLOAD_KEY")
+		return Findingf(Skipped, "先要有正确的 GONGZHI_PAYLOAD_KEY")
 	}
-	switch _, err := binding.Check(ctx, e.Config, s, engine.NewInspector(c, e.Config.TemporalNamespace).Decoding(data)); {
+	switch _, err := binding.Check(ctx, e.Config, s, engine.NewInspector(c, e.Config.TemporalNamespace).WithConverter(data)); {
 	case errors.Is(err, binding.ErrWrongEngine):
-		return Say(Failed, "%v", err)
-	case errors.As(err, new(*serviceerror.NamespaceNotFound)), noNamespace(err):
-		return Say(Skipped, "先要有命名空间")
+		return Findingf(Failed, "%v", err)
+	case errors.As(err, new(*serviceerror.NamespaceNotFound)), isNamespaceMissing(err):
+		return Findingf(Skipped, "先要有命名空间")
 	case err != nil:
-		return e.engineRefusal(err)
+		return e.explainEngineError(err)
 	}
-	return Say(OK, "流程引擎和数据库相配。各办件的进度没有核对，那要用 recover --dry-run")
+	return Findingf(OK, "流程引擎和数据库相配。各办件的进度没有核对，那要用 recover --dry-run")
 }
 
 // checkStoredEngineIdentity is checkEngineIdentity for a single machine that is not running. It reads the engine's file.
-func (e *examination) storedIdentity(ctx context.Context) Finding {
+func (e *examination) checkStoredEngineIdentity(ctx context.Context) Finding {
 	s, err := e.store()
 	if err != nil {
-		return Say(Skipped, "先要打得开数据库")
+		return Findingf(Skipped, "先要打得开数据库")
 	}
 	kept, bound, err := s.Setting(ctx, binding.EngineSetting)
 	open, err2 := s.CountOpen(ctx)
@@ -49,22 +49,22 @@ func (e *examination) storedIdentity(ctx context.Context) Finding {
 	}
 	switch id, err := e.StoredEngine(ctx); {
 	case errors.Is(err, fs.ErrNotExist) && !bound && open == 0:
-		return Say(OK, "还没有 temporal.db，第一次启动时建立")
+		return Findingf(OK, "还没有 temporal.db，第一次启动时建立")
 	case errors.Is(err, fs.ErrNotExist):
-		return Say(Failed, "找不到 temporal.db。%v", binding.Refusal(e.Config, binding.Empty, open))
+		return Findingf(Failed, "找不到 temporal.db。%v", binding.Refusal(e.Config, binding.Empty, open))
 	case backupfile.IsDamage(err):
-		return Say(Skipped, "先要有完好的 temporal.db")
+		return Findingf(Skipped, "先要有完好的 temporal.db")
 	case err != nil:
 		f := Explain(err, "数据目录里的 temporal.db")
 		f.Text = "temporal.db：" + f.Text
 		return f
 	case id != kept && id == recovering:
-		return Say(Failed, "%v", binding.Refusal(e.Config, binding.HalfRecovered, open))
+		return Findingf(Failed, "%v", binding.Refusal(e.Config, binding.HalfRecovered, open))
 	case !bound:
-		return Say(Skipped, "数据库还没有登记它的流程引擎，启动时核对")
+		return Findingf(Skipped, "数据库还没有登记它的流程引擎，启动时核对")
 	case id != kept:
 		return Finding{Level: Failed, Text: "temporal.db 不是这个数据库用的那一个（" + binding.ErrWrongEngine.Error() + "）",
 			Advice: "找回原来的文件；确实丢了的，把这一个移走，再看 gongzhi recover --dry-run"}
 	}
-	return Say(OK, "temporal.db 是这个数据库用的那一个。各办件的进度没有核对，那要用 recover --dry-run")
+	return Findingf(OK, "temporal.db 是这个数据库用的那一个。各办件的进度没有核对，那要用 recover --dry-run")
 }

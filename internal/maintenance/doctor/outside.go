@@ -28,16 +28,16 @@ import (
 func (e *examination) outsideChecks() (checks []Check) {
 	c := e.Config
 	if e.Server {
-		checks = append(checks, atAddress("附件存储", c.BlobURL, e.named("GONGZHI_BLOB_URL"), e.files))
+		checks = append(checks, newURLCheck("附件存储", c.BlobURL, e.settingName("GONGZHI_BLOB_URL"), e.checkFileStore))
 	}
 	if c.SMTPAddress+e.MailTo != "" {
-		checks = append(checks, Check{Name: "邮件", Target: c.SMTPAddress[strings.LastIndex(c.SMTPAddress, "@")+1:], Settings: "GONGZHI_SMTP_ADDRESS", Run: e.mail})
+		checks = append(checks, Check{Name: "邮件", Target: c.SMTPAddress[strings.LastIndex(c.SMTPAddress, "@")+1:], Settings: "GONGZHI_SMTP_ADDRESS", Run: e.checkMail})
 	}
 	if c.SMS.Provider+c.SMS.Account+e.SMSTo != "" {
-		checks = append(checks, Check{Name: "短信", Target: c.SMS.Provider, Settings: "GONGZHI_SMS_URL", Run: e.smsProvider})
+		checks = append(checks, Check{Name: "短信", Target: c.SMS.Provider, Settings: "GONGZHI_SMS_URL", Run: e.checkSMSProvider})
 	}
 	if e.Server && c.OIDC.Issuer != "" {
-		checks = append(checks, Check{Name: "统一身份认证", Target: c.OIDC.Issuer, Settings: "GONGZHI_OIDC_ISSUER", Run: e.identityProvider})
+		checks = append(checks, Check{Name: "统一身份认证", Target: c.OIDC.Issuer, Settings: "GONGZHI_OIDC_ISSUER", Run: e.checkIdentityProvider})
 	}
 	if e.Server {
 		checks = append(checks, e.gatewayChecks()...)
@@ -48,7 +48,7 @@ func (e *examination) outsideChecks() (checks []Check) {
 				if err := try(); err != nil {
 					return Explain(err, setting)
 				}
-				return Say(OK, "可以写入")
+				return Findingf(OK, "可以写入")
 			}})
 		}
 	}
@@ -67,35 +67,35 @@ func (e *examination) outsideChecks() (checks []Check) {
 	}
 	for _, d := range [][2]string{{"GONGZHI_TEMPORAL_DATABASE_URL", c.TemporalDatabaseURL}, {"GONGZHI_TEMPORAL_VISIBILITY_URL", c.TemporalVisibilityURL}} {
 		if setting, address := d[0], d[1]; address != "" {
-			checks = append(checks, atAddress("备份用的引擎数据库", address, setting, func(ctx context.Context) Finding { return tryForBackup(ctx, address, setting) }))
+			checks = append(checks, newURLCheck("备份用的引擎数据库", address, setting, func(ctx context.Context) Finding { return checkDatabaseForBackup(ctx, address, setting) }))
 		}
 	}
 	if c.WebhookHosts != "" {
 		checks = append(checks, Check{Name: "群机器人", Run: func(context.Context) Finding {
-			return Say(Skipped, "每个机器人有自己的地址，请在「通知设置」里发测试消息")
+			return Findingf(Skipped, "每个机器人有自己的地址，请在「通知设置」里发测试消息")
 		}})
 	}
 	return checks
 }
 
-func tryForBackup(ctx context.Context, address, setting string) Finding {
+func checkDatabaseForBackup(ctx context.Context, address, setting string) Finding {
 	switch p, err := pooler.Probe(ctx, address); {
 	case err != nil:
 		return Explain(err, setting)
 	case p.Shared:
 		return Finding{Level: Failed, Text: "备份不能经过事务模式的连接池", Advice: setting + "：要直连 PostgreSQL"}
 	}
-	return Say(OK, "连得上")
+	return Findingf(OK, "连得上")
 }
 
-func (e *examination) files(ctx context.Context) Finding {
-	setting := e.named("GONGZHI_BLOB_URL")
+func (e *examination) checkFileStore(ctx context.Context) Finding {
+	setting := e.settingName("GONGZHI_BLOB_URL")
 	if u, err := url.Parse(e.Config.BlobURL); err == nil && u.Scheme == "file" && (e.Folder != "" || u.Query().Has("create_dir")) {
 		if _, err := os.Stat(u.Path); errors.Is(err, fs.ErrNotExist) {
-			if f, failed := e.lostAttachments(ctx, nil); failed {
+			if f, failed := e.checkAttachmentSample(ctx, nil); failed {
 				return f
 			}
-			return Say(Warning, "还没有这个目录，启动时建立。已经有过附件的，请从备份恢复")
+			return Findingf(Warning, "还没有这个目录，启动时建立。已经有过附件的，请从备份恢复")
 		}
 	}
 	bucket, err := filestore.Open(ctx, e.Config.BlobURL)
@@ -127,16 +127,16 @@ func (e *examination) files(ctx context.Context) Finding {
 	case undeleted != nil:
 		return failed("删不掉试写的 "+key, undeleted)
 	}
-	if f, failed := e.lostAttachments(ctx, bucket); failed {
+	if f, failed := e.checkAttachmentSample(ctx, bucket); failed {
 		return f
 	}
-	return Say(OK, "写入、读出、删除都可以")
+	return Findingf(OK, "写入、读出、删除都可以")
 }
 
-func (e *examination) mail(ctx context.Context) Finding {
+func (e *examination) checkMail(ctx context.Context) Finding {
 	c := e.Config
 	if c.SMTPAddress == "" {
-		return Say(Failed, "没有设置 GONGZHI_SMTP_ADDRESS，发不了测试邮件")
+		return Findingf(Failed, "没有设置 GONGZHI_SMTP_ADDRESS，发不了测试邮件")
 	}
 	settings := c.MailConfig(nil)
 	settings.Limit = e.Limit
@@ -156,7 +156,7 @@ func (e *examination) mail(ctx context.Context) Finding {
 		return Finding{Level: Failed, Text: "测试邮件没有发出：" + err.Error(),
 			Advice: "--mail-to 的地址；GONGZHI_SMTP_FROM 是不是这个账号可以用的发件人；对方要求登录的，GONGZHI_SMTP_USER"}
 	}
-	f := Say(OK, "已加密")
+	f := Findingf(OK, "已加密")
 	if c.SMTPTLS == "none" {
 		f.Text = "没有加密"
 	}
@@ -172,15 +172,15 @@ func (e *examination) mail(ctx context.Context) Finding {
 	return f
 }
 
-func (e *examination) identityProvider(ctx context.Context) Finding {
+func (e *examination) checkIdentityProvider(ctx context.Context) Finding {
 	p, err := sso.New(e.Config.OIDC)
 	if err != nil {
-		return Say(Failed, "%v", err)
+		return Findingf(Failed, "%v", err)
 	}
 	var other *oidc.IssuerMismatchError
 	switch err := p.Try(ctx); {
 	case err == nil:
-		return Say(OK, "取得了对方的配置和公钥，应用编号和密钥没有被拒绝")
+		return Findingf(OK, "取得了对方的配置和公钥，应用编号和密钥没有被拒绝")
 	case errors.As(err, &other):
 		return Finding{Level: Failed, Text: fmt.Sprintf("对方的 issuer 是 %.200q", other.Discovered), Advice: "GONGZHI_OIDC_ISSUER：要一字不差"}
 	case errors.Is(err, sso.ErrClient):
@@ -193,30 +193,30 @@ func (e *examination) identityProvider(ctx context.Context) Finding {
 	}
 }
 
-// smsProvider checks the account at the SMS provider. Only a message shows whether key, sign and templates are right, and it costs money.
-func (e *examination) smsProvider(ctx context.Context) Finding {
+// checkSMSProvider checks the account at the SMS provider. Only a message shows whether key, sign and templates are right, and it costs money.
+func (e *examination) checkSMSProvider(ctx context.Context) Finding {
 	settings := e.Config.SMS
 	if settings.Provider == "" && settings.Account == "" {
-		return Say(Failed, "没有设置 GONGZHI_SMS_PROVIDER，发不了测试短信")
+		return Findingf(Failed, "没有设置 GONGZHI_SMS_PROVIDER，发不了测试短信")
 	}
 	settings.Timeout = e.Limit
 	s, err := channel.NewCloudSMS(settings, e.Config.WebhookHosts, time.Now)
 	if err != nil {
-		return Say(Failed, "%v", err)
+		return Findingf(Failed, "%v", err)
 	}
 	if err := s.Try(ctx); err != nil {
 		return Finding{Level: Failed, Text: err.Error(), Advice: "GONGZHI_SMS_URL；这台机器能不能访问 " + s.Address()}
 	}
 	if e.SMSTo == "" {
-		return Say(OK, "连得上。密钥、签名和模板对不对，要加上 --sms-to 手机号 试发才知道")
+		return Findingf(OK, "连得上。密钥、签名和模板对不对，要加上 --sms-to 手机号 试发才知道")
 	}
 	for _, kind := range []notify.Kind{notify.Trial, notify.Received, notify.Progress} {
 		p := notify.Parcel{ID: "doctor-" + rand.Text(), Kind: kind, Case: "CS-BS-2026-000", Result: "已办结", Choice: notify.Choice{Phone: e.SMSTo}}
 		if err := s.Send(ctx, []notify.Parcel{p})[0]; err != nil {
-			return Say(Failed, "“%s”没有发出：%v", p.Brief().Text(), err)
+			return Findingf(Failed, "“%s”没有发出：%v", p.Brief().Text(), err)
 		}
 	}
-	return Say(OK, "对方收下了三条测试短信，每种一条，请在手机上看一看")
+	return Findingf(OK, "对方收下了三条测试短信，每种一条，请在手机上看一看")
 }
 
 // workplaceChecks returns the check of the app in 企业微信 or 钉钉. checkSettings reports wrong settings.
@@ -227,12 +227,12 @@ func (e *examination) workplaceChecks() []Check {
 		return nil
 	}
 	return []Check{{Name: app.Vendor().Title(), Target: c.Address(), Settings: "GONGZHI_WORKPLACE_API_URL", Run: func(ctx context.Context) Finding {
-		return e.workplace(ctx, app)
+		return e.checkWorkplace(ctx, app)
 	}}}
 }
 
-// workplace gets a token, reads the top of the directory, and presents a code that cannot be valid. None of these calls is charged.
-func (e *examination) workplace(ctx context.Context, app workplace.App) Finding {
+// checkWorkplace gets a token, reads the top of the directory, and presents a code that cannot be valid. None of these calls is charged.
+func (e *examination) checkWorkplace(ctx context.Context, app workplace.App) Finding {
 	failed := func(step string, err error) Finding {
 		f := Finding{Level: Failed, Text: step + err.Error()}
 		if failure, ok := errors.AsType[*workplace.Error](err); ok {
@@ -259,5 +259,5 @@ func (e *examination) workplace(ctx context.Context, app workplace.App) Finding 
 	if quota := e.Config.Workplace.Quota(); quota > 0 {
 		text += fmt.Sprintf("。每月的调用量按 %d 次提醒", quota)
 	}
-	return Say(OK, "%s", text)
+	return Findingf(OK, "%s", text)
 }

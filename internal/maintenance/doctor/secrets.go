@@ -24,8 +24,8 @@ func withoutCredentials(text string) string {
 	return query.ReplaceAllString(userInfo.ReplaceAllString(text, "${1}"+hidden+"@"), "${1}"+hidden)
 }
 
-// detail returns the text of an error on one line and without secrets. The other side chooses part of it, and may repeat what it was sent.
-func detail(err error, secrets []string) string {
+// redactError returns the text of an error on one line and without secrets. The other side chooses part of it, and may repeat what it was sent.
+func redactError(err error, secrets []string) string {
 	text := err.Error()
 	for _, s := range slices.SortedFunc(slices.Values(secrets), func(a, b string) int { return cmp.Compare(len(b), len(a)) }) {
 		if s != "" {

@@ -40,7 +40,7 @@ func TestDoctor_SMS(t *testing.T) {
 		{"IllegalMac", "13800000001", "GONGZHI_SMS_SECRET", true, 1},
 	} {
 		cfg, messages := withMAS(t, c.code)
-		found := (&examination{Diagnosis: Diagnosis{Config: cfg, SMSTo: c.to, Limit: 30 * time.Second}}).smsProvider(t.Context())
+		found := (&examination{Diagnosis: Diagnosis{Config: cfg, SMSTo: c.to, Limit: 30 * time.Second}}).checkSMSProvider(t.Context())
 		require.Equal(t, c.failed, found.Level == Failed, found.Text)
 		require.Contains(t, found.Text, c.says)
 		require.NotContains(t, found.Text, cfg.SMS.Secret)

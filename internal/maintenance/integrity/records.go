@@ -30,7 +30,7 @@ func VerifyAll(ctx context.Context, out io.Writer, s *stores.Store, filesAt stri
 			say("%s 第 %d 条：%s", of, b.Seq, b.Why)
 		}
 	}
-	numbers, err := s.Recorded(ctx)
+	numbers, err := s.RecordedCases(ctx)
 	if err != nil {
 		return err
 	}

@@ -30,7 +30,7 @@ func (n WrongResults) Error() string {
 // VerifyResults names the cases whose result breaks a rule that can be read from the record. It writes nothing to the store. The error is
 // WrongResults if it has named any.
 func VerifyResults(ctx context.Context, out io.Writer, s *stores.Store, keys keyring.Keys, reads purchasing.Reads) error {
-	numbers, err := s.Recorded(ctx)
+	numbers, err := s.RecordedCases(ctx)
 	if err != nil {
 		return err
 	}
@@ -59,7 +59,7 @@ func VerifyResults(ctx context.Context, out io.Writer, s *stores.Store, keys key
 		}
 	}
 	for _, number := range numbers {
-		found, err := r.check(ctx, number)
+		found, err := r.checkCase(ctx, number)
 		noteFailure(number, err)
 		for _, f := range found {
 			name(number, f)
@@ -93,7 +93,7 @@ type resultReader struct {
 	skipped    bool // a case was checked without them, or not at all
 }
 
-func (r *resultReader) check(ctx context.Context, number string) ([]resultcheck.Finding, error) {
+func (r *resultReader) checkCase(ctx context.Context, number string) ([]resultcheck.Finding, error) {
 	events, err := r.store.Events(ctx, number, 0, 0)
 	if err != nil || len(events) == 0 {
 		return nil, err
@@ -119,11 +119,11 @@ func (r *resultReader) check(ctx context.Context, number string) ([]resultcheck.
 	case !r.unlocked:
 		r.skipped = true
 	default:
-		if kase.Challenges, err = r.challenges(ctx, number); err != nil {
+		if kase.Challenges, err = r.loadChallenges(ctx, number); err != nil {
 			return nil, err
 		}
 		kase.SealedPrices = func(round int) (prices map[string][]int64) {
-			prices, unreadable = r.prices(ctx, bidding.Round{Case: number, No: round})
+			prices, unreadable = r.loadSealedPrices(ctx, bidding.Round{Case: number, No: round})
 			return prices
 		}
 	}
@@ -139,7 +139,7 @@ func decidesApplication(p procedure.Procedure, name string, filedAs procedure.Ro
 	return known && (canRefuse || stage.Judges) && p.ExcludesApplicant(stage, filedAs)
 }
 
-func (r *resultReader) challenges(ctx context.Context, number string) (all []resultcheck.Challenge, err error) {
+func (r *resultReader) loadChallenges(ctx context.Context, number string) (all []resultcheck.Challenge, err error) {
 	letters, err := r.purchases.Letters(ctx, number)
 	for _, l := range letters {
 		if l.About != purchasing.AboutOutcome {
@@ -154,7 +154,7 @@ func (r *resultReader) challenges(ctx context.Context, number string) (all []res
 	return all, err
 }
 
-func (r *resultReader) prices(ctx context.Context, round bidding.Round) (map[string][]int64, error) {
+func (r *resultReader) loadSealedPrices(ctx context.Context, round bidding.Round) (map[string][]int64, error) {
 	secret, err := r.store.CaseKey(ctx, round.Case, "")
 	if err != nil {
 		return nil, err

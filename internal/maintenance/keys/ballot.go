@@ -19,14 +19,14 @@ const neverRenewed = `以下内容不能重新加密，仍由旧密钥算出。�
   以前发起的办件的档案签名，表决的口令、假名和检查点：已经发出和公布，公钥不变才能核验。
   证件号码和评审专家姓名的摘要，动态口令的恢复码：没有原文，不能重算。`
 
-func (r *retirement) ballotKeys(ctx context.Context) error {
+func (r *retirement) retireBallotKeys(ctx context.Context) error {
 	keys, publics, err := keyring.ReadBallotKeys(r.cfg.Keys())
 	if err != nil {
 		return err
 	}
 	ring := keyring.BuildRing(keys, publics, r.kept)
 	r.store.Unlock(ring)
-	if err := r.renew(ctx, r.store.SealedColumns()); err != nil {
+	if err := r.reencryptColumns(ctx, r.store.EncryptedColumns()); err != nil {
 		return err
 	}
 	keys, publics = keyring.WithRetired(keys, publics, r.kept)
@@ -45,19 +45,19 @@ func (r *retirement) ballotKeys(ctx context.Context) error {
 	for _, at := range r.former {
 		places[ring.ID(keys[slices.Index(publics, r.kept[at])])] = at
 	}
-	needs, err := r.ballotNeeds(ctx, places)
+	needs, err := r.findBallotNeeds(ctx, places)
 	if err != nil {
 		return err
 	}
 	if len(r.former) > 0 {
-		r.say(neverRenewed)
+		r.printf(neverRenewed)
 	}
-	return r.finish(ctx, needs, mark)
+	return r.retireUnneeded(ctx, needs, mark)
 }
 
 // findBallotNeeds returns the open cases that still derive secrets from the key under which they were filed. places has the indexes of
 // the former keys, by id. A case in execution, which can take years, is left out: its poll or tender is over.
-func (r *retirement) ballotNeeds(ctx context.Context, places map[string]int) (map[int][]keyNeed, error) {
+func (r *retirement) findBallotNeeds(ctx context.Context, places map[string]int) (map[int][]keyNeed, error) {
 	why := map[procedure.Kind]string{"": "已经提交，还没有开始办理"}
 	for _, p := range catalog.All() {
 		if p.Board == procedure.Polls {
@@ -78,18 +78,18 @@ func (r *retirement) ballotNeeds(ctx context.Context, places map[string]int) (ma
 }
 
 // reencryptColumns counts the values under a former key and, unless the run is dry, encrypts them with the current one.
-func (r *retirement) renew(ctx context.Context, columns []rolls.Column) error {
+func (r *retirement) reencryptColumns(ctx context.Context, columns []rolls.Column) error {
 	var due []rolls.Column
 	var titles []string
 	former, all := map[string]int{}, 0
 	for i, c := range columns {
-		r.progress("清点", i, len(columns))
+		r.printProgress("清点", i, len(columns))
 		t, err := c.Count(ctx, r.store.DB())
 		if err != nil {
 			return err
 		}
 		if t.Unreadable > 0 {
-			r.say("%s（%s.%s）有 %d 项用哪个密钥都打不开，保持原样：密钥已经放弃，或者内容被改动过。", c.Title, c.Table, c.Name, t.Unreadable)
+			r.printf("%s（%s.%s）有 %d 项用哪个密钥都打不开，保持原样：密钥已经放弃，或者内容被改动过。", c.Title, c.Table, c.Name, t.Unreadable)
 		}
 		if t.Former > 0 {
 			due, titles, all = append(due, c), append(titles, c.Title), all+t.Former
@@ -97,36 +97,36 @@ func (r *retirement) renew(ctx context.Context, columns []rolls.Column) error {
 		}
 	}
 	if all == 0 {
-		r.say("没有要重新加密的内容。")
+		r.printf("没有要重新加密的内容。")
 		return nil
 	}
 	var counts []record.AuditChange
-	r.say("要重新加密的有 %d 项：", all)
+	r.printf("要重新加密的有 %d 项：", all)
 	for _, title := range slices.Compact(titles) {
-		r.say("  %s %d 项", title, former[title])
+		r.printf("  %s %d 项", title, former[title])
 		counts = append(counts, record.AuditChange{Name: title, After: strconv.Itoa(former[title]) + " 项"})
 	}
 	if r.dry {
 		return nil
 	}
-	if err := r.audit(ctx, "开始重新加密", keyring.BallotSetting, counts...); err != nil {
+	if err := r.writeAudit(ctx, "开始重新加密", keyring.BallotSetting, counts...); err != nil {
 		return err
 	}
 	done := 0
 	for _, c := range due {
-		if err := r.rewrite(ctx, c, func(n int) { done += n; r.progress("已重新加密", done, all) }); err != nil {
+		if err := r.reencryptColumn(ctx, c, func(n int) { done += n; r.printProgress("已重新加密", done, all) }); err != nil {
 			return err
 		}
 	}
 	if err := r.store.WipeReplaced(ctx); err != nil {
 		return err
 	}
-	r.say("已重新加密 %d 项。", done)
-	return r.audit(ctx, "重新加密完成", keyring.BallotSetting, record.AuditChange{Name: "合计", After: strconv.Itoa(done) + " 项"})
+	r.printf("已重新加密 %d 项。", done)
+	return r.writeAudit(ctx, "重新加密完成", keyring.BallotSetting, record.AuditChange{Name: "合计", After: strconv.Itoa(done) + " 项"})
 }
 
 // reencryptColumn passes over a column until no value is under a former key. A row that a program holds is left for the next pass.
-func (r *retirement) rewrite(ctx context.Context, c rolls.Column, done func(int)) error {
+func (r *retirement) reencryptColumn(ctx context.Context, c rolls.Column, done func(int)) error {
 	const passes = 8
 	for pass := range passes {
 		if t, err := c.Rewrite(ctx, r.store.DB(), done); err != nil || t.Former == 0 {

@@ -28,13 +28,13 @@ type histories interface {
 	EachPayload(ctx context.Context, id string, f func(*commonpb.Payload)) (known bool, _ error)
 }
 
-// payloadKeys retires keys of payloads. The database holds nothing under them. A history cannot be rewritten, so the open cases that have
+// retirePayloadKeys retires keys of payloads. The database holds nothing under them. A history cannot be rewritten, so the open cases that have
 // a former key in theirs are rebuilt, which gives them a new one.
-func (r *retirement) payloadKeys(ctx context.Context) error {
+func (r *retirement) retirePayloadKeys(ctx context.Context) error {
 	needs := map[int][]keyNeed{}
 	mark := func(at int) string { return keyring.Retired + r.kept[at] }
 	if len(r.former) == 0 {
-		return r.finish(ctx, needs, mark)
+		return r.retireUnneeded(ctx, needs, mark)
 	}
 	if r.cfg.TemporalAddress == "" {
 		return errors.New("要问流程引擎才知道哪些办件还在用旧密钥。单机请先启动 gongzhi up，集群请设置 GONGZHI_TEMPORAL_ADDRESS")
@@ -42,8 +42,8 @@ func (r *retirement) payloadKeys(ctx context.Context) error {
 	if err := r.open(ctx, r.cfg, func(m repair.Repairer) error { return r.findPayloadNeeds(ctx, m, needs) }); err != nil {
 		return err
 	}
-	r.say("流程引擎里的历史不能重新加密。停用以后，已办结的办件和重建以前的历史，在 Temporal 的控制台里读不出用旧密钥加密的部分；本系统的办理记录不受影响。")
-	return r.finish(ctx, needs, mark)
+	r.printf("流程引擎里的历史不能重新加密。停用以后，已办结的办件和重建以前的历史，在 Temporal 的控制台里读不出用旧密钥加密的部分；本系统的办理记录不受影响。")
+	return r.retireUnneeded(ctx, needs, mark)
 }
 
 // findPayloadNeeds rebuilds the cases that need a former key, and adds to needs the work in the engine that still does.
@@ -51,7 +51,7 @@ func (r *retirement) findPayloadNeeds(ctx context.Context, m repair.Repairer, ne
 	if _, err := binding.Check(ctx, r.cfg, m.Store, m.Inspector); err != nil {
 		return err
 	}
-	if err := r.caseNeeds(ctx, m, needs); err != nil {
+	if err := r.addCaseNeeds(ctx, m, needs); err != nil {
 		return err
 	}
 	outcomes, err := r.rebuildCases(ctx, m, needs)
@@ -60,7 +60,7 @@ func (r *retirement) findPayloadNeeds(ctx context.Context, m repair.Repairer, ne
 	}
 	if !r.dry && len(outcomes) > 0 { // the histories decide: a program may still write with a former key
 		clear(needs)
-		if err := r.caseNeeds(ctx, m, needs); err != nil {
+		if err := r.addCaseNeeds(ctx, m, needs); err != nil {
 			return err
 		}
 	}
@@ -71,16 +71,16 @@ func (r *retirement) findPayloadNeeds(ctx context.Context, m repair.Repairer, ne
 		return err
 	}
 	defer sweeps.Close()
-	return r.payloadNeeds(ctx, engine.NewInspector(sweeps, namespace), nil, needs)
+	return r.addWorkflowNeeds(ctx, engine.NewInspector(sweeps, namespace), nil, needs)
 }
 
-func (r *retirement) caseNeeds(ctx context.Context, h histories, needs map[int][]keyNeed) error {
+func (r *retirement) addCaseNeeds(ctx context.Context, h histories, needs map[int][]keyNeed) error {
 	var recorded []string
 	err := r.store.EachOpenCase(ctx, func(o record.Opened) { recorded = append(recorded, procedure.WorkflowID(o.Case)) })
 	if err != nil {
 		return err
 	}
-	return r.payloadNeeds(ctx, h, recorded, needs)
+	return r.addWorkflowNeeds(ctx, h, recorded, needs)
 }
 
 // rebuildCases rebuilds the cases whose histories have a former key, or tries to in a dry run. For each it returns why that is
@@ -100,14 +100,14 @@ func (r *retirement) rebuildCases(ctx context.Context, m repair.Repairer, needs 
 	}
 	if !r.dry {
 		change := record.AuditChange{Name: "要重建的办件", After: strconv.Itoa(len(numbers))}
-		if err := r.audit(ctx, "为停用旧密钥按记录重建在办的办件", keyring.PayloadSetting, change); err != nil {
+		if err := r.writeAudit(ctx, "为停用旧密钥按记录重建在办的办件", keyring.PayloadSetting, change); err != nil {
 			return nil, err
 		}
 	}
 	outcomes := map[string]*procedure.Error{}
 	rebuilt := 0
 	for i, number := range numbers {
-		r.progress("按记录重建", i, len(numbers))
+		r.printProgress("按记录重建", i, len(numbers))
 		err := r.rebuildCase(ctx, m, number)
 		outcomes[number] = procedure.AsError(err)
 		if err == nil {
@@ -120,7 +120,7 @@ func (r *retirement) rebuildCases(ctx context.Context, m repair.Repairer, needs 
 	if r.dry {
 		did = "可以按记录重建"
 	}
-	r.say("有 %d 件在办的办件用着旧密钥，其中 %d 件%s，待办和期限不变。", len(numbers), rebuilt, did)
+	r.printf("有 %d 件在办的办件用着旧密钥，其中 %d 件%s，待办和期限不变。", len(numbers), rebuilt, did)
 	return outcomes, nil
 }
 
@@ -160,7 +160,7 @@ const inHistory = "引擎里的历史有用它加密的内容"
 
 // addWorkflowNeeds adds the unfinished workflows whose history has a former key. It also reads those in recorded, the database's open
 // cases, whether or not the engine lists them. One that the engine lacks needs every former key.
-func (r *retirement) payloadNeeds(ctx context.Context, h histories, recorded []string, needs map[int][]keyNeed) error {
+func (r *retirement) addWorkflowNeeds(ctx context.Context, h histories, recorded []string, needs map[int][]keyNeed) error {
 	places := map[string]int{}
 	for key := range strings.SplitSeq(r.cfg.PayloadKey, ",") {
 		s, err := codec.NewSealer(key)
@@ -177,10 +177,10 @@ func (r *retirement) payloadNeeds(ctx context.Context, h histories, recorded []s
 	}
 	ids = slices.Compact(slices.Sorted(slices.Values(append(ids, recorded...))))
 	for i, id := range ids {
-		r.progress("已查看", i, len(ids))
+		r.printProgress("已查看", i, len(ids))
 		why := map[int]string{}
 		known, err := h.EachPayload(ctx, id, func(p *commonpb.Payload) {
-			if at, former := places[string(p.GetMetadata()["key"])]; former && codec.IsSealed(p) {
+			if at, former := places[string(p.GetMetadata()["key"])]; former && codec.IsEncrypted(p) {
 				why[at] = inHistory
 			}
 		})

@@ -20,16 +20,16 @@ type keyNeed struct{ name, why string }
 
 // retirement is one run of Retire.
 type retirement struct {
-	cfg    config.Config
-	store  *stores.Store
-	open   repair.Opener
-	out    io.Writer
-	dry    bool
-	kind   keyring.Kind
-	kept   keyring.Prints
-	given  []string
-	former []int // places in kept of the keys to retire
-	told   time.Time
+	cfg          config.Config
+	store        *stores.Store
+	open         repair.Opener
+	out          io.Writer
+	dry          bool
+	kind         keyring.Kind
+	kept         keyring.Prints
+	given        []string
+	former       []int // places in kept of the keys to retire
+	lastProgress time.Time
 }
 
 // Retire lets programs start without the former keys of a kind, ballot or payload. It encrypts again what the database holds under them,
@@ -40,13 +40,13 @@ func Retire(ctx context.Context, out io.Writer, cfg config.Config, s *stores.Sto
 	if err != nil {
 		return err
 	}
-	r := &retirement{cfg: cfg, store: s, open: open, out: out, dry: dry, kind: kind, told: time.Now()}
-	if err := r.choose(ctx); err != nil {
+	r := &retirement{cfg: cfg, store: s, open: open, out: out, dry: dry, kind: kind, lastProgress: time.Now()}
+	if err := r.findFormerKeys(ctx); err != nil {
 		return err
 	}
-	run := r.payloadKeys
+	run := r.retirePayloadKeys
 	if kind.Setting == keyring.BallotSetting {
-		run = r.ballotKeys
+		run = r.retireBallotKeys
 	}
 	err = run(ctx)
 	if ctx.Err() != nil && err != nil {
@@ -55,9 +55,9 @@ func Retire(ctx context.Context, out io.Writer, cfg config.Config, s *stores.Sto
 	return err
 }
 
-// choose finds the keys to retire. The first given key must be the last with which a program has started to write: by the steps of a
+// findFormerKeys finds the keys to retire. The first given key must be the last with which a program has started to write: by the steps of a
 // rotation, all programs can then read what it encrypts.
-func (r *retirement) choose(ctx context.Context) (err error) {
+func (r *retirement) findFormerKeys(ctx context.Context) (err error) {
 	if r.given, err = r.kind.Given(r.cfg.Keys()); err != nil {
 		return err
 	}
@@ -83,53 +83,53 @@ func (r *retirement) choose(ctx context.Context) (err error) {
 		}
 	}
 	if r.dry {
-		r.say("试运行，不作改动。")
+		r.printf("试运行，不作改动。")
 	}
 	return nil
 }
 
-func (r *retirement) say(format string, args ...any) { fmt.Fprintf(r.out, format+"\n", args...) }
+func (r *retirement) printf(format string, args ...any) { fmt.Fprintf(r.out, format+"\n", args...) }
 
-func (r *retirement) progress(what string, done, all int) {
-	if time.Since(r.told) >= 2*time.Second {
-		r.told = time.Now()
-		r.say("  %s：%d / %d", what, done, all)
+func (r *retirement) printProgress(what string, done, all int) {
+	if time.Since(r.lastProgress) >= 2*time.Second {
+		r.lastProgress = time.Now()
+		r.printf("  %s：%d / %d", what, done, all)
 	}
 }
 
-func (r *retirement) audit(ctx context.Context, what, thing string, changes ...record.AuditChange) error {
+func (r *retirement) writeAudit(ctx context.Context, what, thing string, changes ...record.AuditChange) error {
 	return r.store.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditOperation, What: what, Thing: thing, Name: r.kind.Title, Changes: changes})
 }
 
 // retireUnneeded retires the former keys that nothing needs, and prints what needs the others. needs and mark take an index into r.kept;
 // mark returns the setting's new value for a retired key.
-func (r *retirement) finish(ctx context.Context, needs map[int][]keyNeed, mark func(at int) string) error {
+func (r *retirement) retireUnneeded(ctx context.Context, needs map[int][]keyNeed, mark func(at int) string) error {
 	left := 0
 	for _, at := range r.former {
 		name := fmt.Sprintf("设置里的第 %d 个%s", slices.Index(r.given, r.kept[at])+1, r.kind.Title)
 		if len(needs[at]) > 0 {
 			left++
-			r.say("%s还不能停用，有 %d 件在办的要用它：", name, len(needs[at]))
+			r.printf("%s还不能停用，有 %d 件在办的要用它：", name, len(needs[at]))
 			for _, n := range needs[at] {
-				r.say("  %s：%s", n.name, n.why)
+				r.printf("  %s：%s", n.name, n.why)
 			}
 			continue
 		}
 		if r.dry {
-			r.say("%s可以停用：没有在办的办件要用它。", name)
+			r.printf("%s可以停用：没有在办的办件要用它。", name)
 			continue
 		}
 		setting := keyring.PrintSetting(r.kind.Setting, at) // the audit entry first: no key is retired without one
-		if err := r.audit(ctx, "停用旧密钥", setting, record.AuditChange{Name: "指纹", Before: r.kept[at], After: "已停用"}); err != nil {
+		if err := r.writeAudit(ctx, "停用旧密钥", setting, record.AuditChange{Name: "指纹", Before: r.kept[at], After: "已停用"}); err != nil {
 			return err
 		}
 		if err := r.store.SaveSetting(ctx, setting, mark(at)); err != nil {
 			return err
 		}
-		r.say("%s已停用，并写入管理记录。可以把它从设置里删去，再重启程序。恢复以前的备份仍然要用它，请另外保存。", name)
+		r.printf("%s已停用，并写入管理记录。可以把它从设置里删去，再重启程序。恢复以前的备份仍然要用它，请另外保存。", name)
 	}
 	if len(r.former) == 0 {
-		r.say("没有要停用的%s：程序只需要写在最前面的那一个。", r.kind.Title)
+		r.printf("没有要停用的%s：程序只需要写在最前面的那一个。", r.kind.Title)
 	}
 	if left > 0 && !r.dry {
 		return fmt.Errorf("还有 %d 个%s没有停用，请留在设置里。等上面的办件办结或者终止以后，再执行一次（key.needed）", left, r.kind.Title)

@@ -140,7 +140,7 @@ func TestWhoNeedsAPayloadKey(t *testing.T) {
 	r := &retirement{cfg: config.Config{PayloadKey: keysNamed("cba")}, out: io.Discard, kept: keyring.PayloadPrints(keysNamed("abc")), former: []int{0, 1}}
 	needs, names := map[int][]keyNeed{}, map[int][]string{}
 	h := fakeHistories{"case:new": "c", "case:unlisted": "cac", "batch": "b"}
-	require.NoError(t, r.payloadNeeds(t.Context(), h, []string{"case:new", "case:unlisted", "case:lost"}, needs))
+	require.NoError(t, r.addWorkflowNeeds(t.Context(), h, []string{"case:new", "case:unlisted", "case:lost"}, needs))
 	for at, list := range needs {
 		for _, n := range list {
 			names[at] = append(names[at], n.name)

@@ -40,7 +40,7 @@ func (m *move) checkSettings() error {
 		errs = append(errs, errors.New("GONGZHI_CHECKPOINT_DIR 不能在数据目录里面：数据目录要原样留着"))
 	}
 	if m.cfg.BallotKey == "" {
-		errs = append(errs, m.errKey("没有设置 GONGZHI_BALLOT_KEY"))
+		errs = append(errs, m.errBallotKey("没有设置 GONGZHI_BALLOT_KEY"))
 	}
 	if errs != nil {
 		return errors.Join(errs...)
@@ -50,8 +50,8 @@ func (m *move) checkSettings() error {
 
 func (m *move) keyFile() string { return filepath.Join(m.Dir, datadir.KeyFile) }
 
-// errKey says where the cluster's ballot key comes from. It never shows a key.
-func (m *move) errKey(cause string) error {
+// errBallotKey says where the cluster's ballot key comes from. It never shows a key.
+func (m *move) errBallotKey(cause string) error {
 	from := "数据目录里没有 ballot.key，所以要用单机设置里的那个 GONGZHI_BALLOT_KEY；那里也没有的，从备份里找回 ballot.key"
 	if _, err := os.Stat(m.keyFile()); err == nil {
 		from = "请把 " + m.keyFile() + " 里的那一行写进每台 server 和 worker 的 GONGZHI_BALLOT_KEY，或者把这个文件复制过去，用 GONGZHI_BALLOT_KEY_FILE 指向它。" +
@@ -69,14 +69,14 @@ func (m *move) checkKeys(ctx context.Context, s *stores.Store) error {
 	if len(kept) == 0 { // early releases noted no fingerprint before the first vote
 		own, err := keyring.BallotPrints(keyring.Keys{BallotKeyFile: m.keyFile()})
 		if err == nil && own != nil {
-			_, err = s.KeepSetting(ctx, keyring.BallotSetting, own[0])
+			_, err = s.InitSetting(ctx, keyring.BallotSetting, own[0])
 		}
 		if err != nil {
 			return err
 		}
 	}
 	if _, err := keyring.OpenRing(ctx, m.cfg.Keys(), s); errors.Is(err, keyring.ErrOtherBallotKey) {
-		return m.errKey("GONGZHI_BALLOT_KEY 不是这个目录用的那一个")
+		return m.errBallotKey("GONGZHI_BALLOT_KEY 不是这个目录用的那一个")
 	} else if err != nil {
 		return err
 	}
@@ -124,7 +124,7 @@ func (m *move) checkTarget(ctx context.Context) error {
 func (m *move) verify(ctx context.Context, s *stores.Store, filesAt string, checkpoints ...string) (l polls.Ledgers, whole bool, _ error) {
 	broken := integrity.VerifyAll(ctx, m.out, s, filesAt)
 	if broken != nil {
-		m.say("%v", broken)
+		m.printf("%v", broken)
 	}
 	if m.cfg.CheckpointDir != "" {
 		checkpoints = append(checkpoints, m.cfg.CheckpointDir)
@@ -134,10 +134,10 @@ func (m *move) verify(ctx context.Context, s *stores.Store, filesAt string, chec
 		return l, false, err
 	}
 	for _, fault := range l.Faults {
-		m.say("  %s", fault)
+		m.printf("  %s", fault)
 	}
 	if l.Faults == nil {
-		m.say("%d 次表决（%d 次正在收票）的 %d 条表决记录与检查点相符", l.Polls, l.Open, l.Leaves)
+		m.printf("%d 次表决（%d 次正在收票）的 %d 条表决记录与检查点相符", l.Polls, l.Open, l.Leaves)
 	}
 	return l, broken == nil && l.Faults == nil, nil
 }
@@ -156,7 +156,7 @@ func (m *move) checkRunning(ctx context.Context, s *stores.Store) (int, error) {
 		if known && in.Status == "Running" {
 			continue
 		}
-		if state, err := s.Standing(ctx, number); err != nil {
+		if state, err := s.CaseState(ctx, number); err != nil {
 			return 0, err
 		} else if state.Open() { // a worker may have ended it since it was listed
 			missing = append(missing, number)

@@ -27,8 +27,8 @@ func isContentKey(name string) bool {
 	return err == nil && len(sum) == sha256.Size
 }
 
-// folderFiles lists the stored files of a data folder, sorted, and those among them whose content does not match its name.
-func folderFiles(ctx context.Context, dir string) (keys, changed []string, _ error) {
+// listFolderFiles lists the stored files of a data folder, sorted, and those among them whose content does not match its name.
+func listFolderFiles(ctx context.Context, dir string) (keys, changed []string, _ error) {
 	entries, err := os.ReadDir(dir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, nil, err
@@ -49,9 +49,9 @@ func folderFiles(ctx context.Context, dir string) (keys, changed []string, _ err
 	return keys, changed, nil
 }
 
-// hasOnlyFiles refuses a bucket with the files of another installation, which would delete those that both have. It may have any of keys,
+// checkNoForeignFiles refuses a bucket with the files of another installation, which would delete those that both have. It may have any of keys,
 // from an interrupted move.
-func hasOnlyFiles(ctx context.Context, bucket *blob.Bucket, keys []string) error {
+func checkNoForeignFiles(ctx context.Context, bucket *blob.Bucket, keys []string) error {
 	for list := bucket.List(nil); ; {
 		o, err := list.Next(ctx)
 		if errors.Is(err, io.EOF) {

@@ -79,7 +79,7 @@ func Run(ctx context.Context, cfg config.Config, d Deps, out io.Writer, o Option
 	case err != nil:
 		return err
 	case copied && m.mark.Done:
-		m.say("这个目录已经搬到 %s，没有要做的", m.mark.To)
+		m.printf("这个目录已经搬到 %s，没有要做的", m.mark.To)
 		return nil
 	case !copied && m.mark.ID != "" && (m.mark.Done || m.mark.To != m.target()): // two clusters would have the same cases
 		return m.mark.Refusal(m.Dir)
@@ -99,8 +99,8 @@ func Run(ctx context.Context, cfg config.Config, d Deps, out io.Writer, o Option
 	}
 	defer work.Remove()
 	if copied {
-		m.say("上一次已经把记录、附件和检查点搬到 %s，还差核验和重建在办的办件", m.mark.To)
-	} else if err := m.copy(ctx, work.Dir); err != nil {
+		m.printf("上一次已经把记录、附件和检查点搬到 %s，还差核验和重建在办的办件", m.mark.To)
+	} else if err := m.copyToCluster(ctx, work.Dir); err != nil {
 		return fmt.Errorf("没有搬迁：%w", err)
 	}
 	if m.DryRun {
@@ -115,7 +115,7 @@ func Run(ctx context.Context, cfg config.Config, d Deps, out io.Writer, o Option
 	return nil
 }
 
-func (m *move) say(format string, args ...any) { fmt.Fprintf(m.out, format+"\n", args...) }
+func (m *move) printf(format string, args ...any) { fmt.Fprintf(m.out, format+"\n", args...) }
 
 // target names the cluster's database without credentials.
 func (m *move) target() string {
@@ -147,8 +147,8 @@ type source struct {
 	whole   bool
 }
 
-// copy checks both sides, and then copies files, checkpoints and tables, in this order: a row must not name what is not there.
-func (m *move) copy(ctx context.Context, work string) error {
+// copyToCluster checks both sides, and then copies files, checkpoints and tables, in this order: a row must not name what is not there.
+func (m *move) copyToCluster(ctx context.Context, work string) error {
 	if err := m.checkTarget(ctx); err != nil {
 		return err
 	}
@@ -163,63 +163,63 @@ func (m *move) copy(ctx context.Context, work string) error {
 	if err != nil {
 		return fmt.Errorf("GONGZHI_BLOB_URL 指的地方不能存放附件：%w", doctor.ExplainAddress(m.cfg, err, "GONGZHI_BLOB_URL", m.cfg.BlobURL))
 	}
-	from, err := m.read(ctx, filepath.Join(work, datadir.RecordFile))
+	from, err := m.loadSource(ctx, filepath.Join(work, datadir.RecordFile))
 	if from.store != nil {
 		defer from.store.Close()
 	}
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(hasOnlyFiles(ctx, bucket, from.files), m.checkCheckpointDir(from.ledgers)); err != nil {
+	if err := errors.Join(checkNoForeignFiles(ctx, bucket, from.files), m.checkCheckpointDir(from.ledgers)); err != nil {
 		return err
 	}
 	if m.DryRun {
-		return m.rehearse(ctx, from)
+		return m.dryRun(ctx, from)
 	}
 	if err := m.checkRecoverable(ctx, from); err != nil {
 		return err
 	}
 
-	m.say("复制 %d 个文件", len(from.files))
+	m.printf("复制 %d 个文件", len(from.files))
 	if err := copyFolderFiles(ctx, filepath.Join(m.Dir, datadir.FilesFolder), from.files, bucket); err != nil {
 		return err
 	}
 	if m.cfg.CheckpointDir != "" {
-		if err := from.ledgers.Keep(m.cfg.CheckpointDir); err != nil {
+		if err := from.ledgers.SaveCheckpoints(m.cfg.CheckpointDir); err != nil {
 			return fmt.Errorf("GONGZHI_CHECKPOINT_DIR：%w", err)
 		}
 	}
 	m.mark = datadir.Mark{ID: rand.Text(), To: m.target(), At: time.Now().Truncate(time.Second), AsIs: !from.whole}
-	if err := m.record(ctx, from); err != nil {
+	if err := m.recordMove(ctx, from); err != nil {
 		return err
 	}
-	m.say("复制数据库到 %s，每张表读回来核对行数和摘要", m.mark.To)
+	m.printf("复制数据库到 %s，每张表读回来核对行数和摘要", m.mark.To)
 	var sums []store.TableSum
 	err = store.Copy(ctx, from.url, m.cfg.DatabaseURL, store.CopyHooks{
 		Copied: func(t store.TableSum) {
 			sums = append(sums, t)
 			if t.Rows > 0 {
-				m.say("  %-28s %9d 行  %.16s", t.Name, t.Rows, t.Digest())
+				m.printf("  %-28s %9d 行  %.16s", t.Name, t.Rows, t.Digest())
 			}
 		},
 		BeforeCommit: func() error { return m.mark.Write(m.Dir) }, // at no moment can both sides be started
 	})
 	if err == nil {
-		m.say("%d 张表的 %d 行，两边相同", len(sums), allRows(sums))
+		m.printf("%d 张表的 %d 行，两边相同", len(sums), countRows(sums))
 	}
 	return err
 }
 
-func allRows(sums []store.TableSum) (n int64) {
+func countRows(sums []store.TableSum) (n int64) {
 	for _, t := range sums {
 		n += t.Rows
 	}
 	return n
 }
 
-// read copies the folder's database to a file, upgrades the copy as a start would, and verifies it.
-func (m *move) read(ctx context.Context, file string) (from source, err error) {
-	m.say("核验数据目录 %s", m.Dir)
+// loadSource copies the folder's database to a file, upgrades the copy as a start would, and verifies it.
+func (m *move) loadSource(ctx context.Context, file string) (from source, err error) {
+	m.printf("核验数据目录 %s", m.Dir)
 	if err := store.CopyFile(ctx, filepath.Join(m.Dir, datadir.RecordFile), file); err != nil {
 		return from, fmt.Errorf("gongzhi.db 读不出来，或者数据目录所在的磁盘放不下它的一个副本：%w", err)
 	}
@@ -235,7 +235,7 @@ func (m *move) read(ctx context.Context, file string) (from source, err error) {
 	if err := m.checkKeys(ctx, from.store); err != nil {
 		return from, err
 	}
-	if err := m.seal(ctx, from.store); err != nil {
+	if err := m.encryptPlainText(ctx, from.store); err != nil {
 		return from, err
 	}
 	files := filepath.Join(m.Dir, datadir.FilesFolder)
@@ -244,11 +244,11 @@ func (m *move) read(ctx context.Context, file string) (from source, err error) {
 		return from, err
 	}
 	var changed []string
-	if from.files, changed, err = folderFiles(ctx, files); err != nil {
+	if from.files, changed, err = listFolderFiles(ctx, files); err != nil {
 		return from, err
 	}
 	for _, key := range changed {
-		m.say("  文件 files/%s 的内容与摘要不符", key)
+		m.printf("  文件 files/%s 的内容与摘要不符", key)
 	}
 	from.whole = from.whole && changed == nil
 	if !from.whole && !m.AsIs {
@@ -257,16 +257,16 @@ func (m *move) read(ctx context.Context, file string) (from source, err error) {
 	return from, nil
 }
 
-// seal encrypts what earlier releases stored in plain text, so that it never reaches the cluster's disks and logs.
-func (m *move) seal(ctx context.Context, s *stores.Store) error {
+// encryptPlainText encrypts what earlier releases stored in plain text, so that it never reaches the cluster's disks and logs.
+func (m *move) encryptPlainText(ctx context.Context, s *stores.Store) error {
 	ring, err := keyring.OpenRing(ctx, m.cfg.Keys(), s)
 	if err != nil {
 		return err
 	}
-	if err := s.SealWithRing(ctx, ring); err != nil {
+	if err := s.EncryptWithRing(ctx, ring); err != nil {
 		return err
 	}
-	return s.WipeFormer(ctx)
+	return s.WipePlainText(ctx)
 }
 
 // checkCheckpointDir keeps an open vote from losing the checkpoint by which a restored, older database is noticed.
@@ -277,9 +277,9 @@ func (m *move) checkCheckpointDir(l polls.Ledgers) error {
 	return nil
 }
 
-// record writes the move into the copy, so that it is committed with the rows. The folder's backups do not count as the cluster's. The
+// recordMove writes the move into the copy, so that it is committed with the rows. The folder's backups do not count as the cluster's. The
 // engine is set to one that does not exist, so that the cluster's programs refuse to start until the running cases are rebuilt.
-func (m *move) record(ctx context.Context, from source) error {
+func (m *move) recordMove(ctx context.Context, from source) error {
 	for name, value := range map[string]string{moveSetting: m.mark.ID, binding.EngineSetting: binding.MovingEngine, backup.GoodSetting: "", backup.FailedSetting: "",
 		backup.FirstStartSetting: m.mark.At.Format(time.RFC3339Nano)} {
 		if err := from.store.SaveSetting(ctx, name, value); err != nil {
@@ -296,13 +296,13 @@ func (m *move) record(ctx context.Context, from source) error {
 	return from.store.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditOperation, What: "从单机搬到集群", Thing: m.mark.ID, Name: "全部数据", Changes: changes})
 }
 
-// rehearse reads every row as the copy would, and tries to rebuild the running cases.
-func (m *move) rehearse(ctx context.Context, from source) error {
+// dryRun reads every row as the copy would, and tries to rebuild the running cases.
+func (m *move) dryRun(ctx context.Context, from source) error {
 	sums, err := store.Sums(ctx, from.url)
 	if err != nil {
 		return err
 	}
-	m.say("要搬到 %s：%d 张表的 %d 行，%d 个文件", m.target(), len(sums), allRows(sums), len(from.files))
+	m.printf("要搬到 %s：%d 张表的 %d 行，%d 个文件", m.target(), len(sums), countRows(sums), len(from.files))
 	return m.tryRecovery(ctx, from, m.out)
 }
 
@@ -317,7 +317,7 @@ func (m *move) checkRecoverable(ctx context.Context, from source) error {
 	if m.AsIs {
 		return nil
 	}
-	m.say("试着重建在办的办件")
+	m.printf("试着重建在办的办件")
 	err := m.tryRecovery(ctx, from, io.Discard)
 	if errors.Is(err, repair.ErrUnrecovered) {
 		return errors.New("有在办的办件搬过去不能继续，加 --dry-run 看是哪几件。先在单机上办完它们；不要了的，加 --as-is（move.unrecoverable）")
@@ -338,13 +338,13 @@ func (m *move) finish(ctx context.Context) (err error) {
 	if _, err := keyring.Unlock(ctx, s, m.cfg.Keys()); err != nil {
 		return err
 	}
-	m.say("核验集群里的数据")
+	m.printf("核验集群里的数据")
 	if _, whole, err := m.verify(ctx, s, m.cfg.BlobURL); err != nil {
 		return err
 	} else if !whole && !m.mark.AsIs {
 		return errors.New("集群里的数据没有通过核验，问题列在上面")
 	}
-	m.say("在 Temporal 里重建在办的办件")
+	m.printf("在 Temporal 里重建在办的办件")
 	var running int
 	err = repair.Recover(ctx, m.cfg, m.Repairer, m.out, repair.RecoverOptions{})
 	if err == nil {
@@ -357,11 +357,11 @@ func (m *move) finish(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	m.say("%d 件在办的办件都在流程引擎里", running)
+	m.printf("%d 件在办的办件都在流程引擎里", running)
 	if m.Demo {
-		m.say("搬迁完成。这是演示的数据，server 和 worker 不会使用它。删除 %s，演示可以照常启动", datadir.MarkPath(m.Dir))
+		m.printf("搬迁完成。这是演示的数据，server 和 worker 不会使用它。删除 %s，演示可以照常启动", datadir.MarkPath(m.Dir))
 		return nil
 	}
-	m.say("搬迁完成，可以用这些设置启动 gongzhi-server 和 gongzhi-worker。数据目录原样留着，不能再启动。"+datadir.WayBack, datadir.MarkPath(m.Dir))
+	m.printf("搬迁完成，可以用这些设置启动 gongzhi-server 和 gongzhi-worker。数据目录原样留着，不能再启动。"+datadir.WayBack, datadir.MarkPath(m.Dir))
 	return nil
 }

@@ -16,9 +16,9 @@ import (
 	"gongzhi/store/stores"
 )
 
-// closing collects the last events of a case whose workflow is gone. It implements procedure.Cleaner with the activities that the
+// caseCloser collects the last events of a case whose workflow is gone. It implements procedure.Cleaner with the activities that the
 // workflow would have called.
-type closing struct {
+type caseCloser struct {
 	ctx      context.Context
 	store    *stores.Store
 	features []module.Module
@@ -28,15 +28,15 @@ type closing struct {
 	err      error
 }
 
-func (c *closing) nextSeq() int64 { return c.kase.Seq + int64(len(c.events)) + 1 }
+func (c *caseCloser) nextSeq() int64 { return c.kase.Seq + int64(len(c.events)) + 1 }
 
-func (c *closing) add(kind procedure.EventType, actor procedure.Actor, payload any) {
+func (c *caseCloser) addEvent(kind procedure.EventType, actor procedure.Actor, payload any) {
 	e := procedure.NewEvent(kind, c.at, actor, "", payload)
 	e.Case, e.Seq = c.kase.Number, c.nextSeq()
 	c.events = append(c.events, e)
 }
 
-func (c *closing) VoidPoll() {
+func (c *caseCloser) VoidPoll() {
 	for _, m := range c.features {
 		if c.err == nil && m.Abandon != nil {
 			c.err = m.Abandon(c.ctx, c.kase.Number)
@@ -44,14 +44,14 @@ func (c *closing) VoidPoll() {
 	}
 }
 
-func (c *closing) ListedItems() (items []procedure.ListItem) {
+func (c *caseCloser) ListedItems() (items []procedure.ListItem) {
 	if c.err == nil {
 		items, c.err = (&activities.Activities{Lists: c.store}).FindItems(c.ctx, activities.ItemRequest{District: c.kase.District, Case: c.kase.Number})
 	}
 	return items
 }
 
-func (c *closing) PublishList(why string, changes []procedure.ListChange) {
+func (c *caseCloser) PublishList(why string, changes []procedure.ListChange) {
 	if c.err != nil {
 		return
 	}
@@ -59,18 +59,18 @@ func (c *closing) PublishList(why string, changes []procedure.ListChange) {
 	var v activities.ListNumber
 	v, c.err = (&activities.Activities{Lists: c.store}).NumberList(c.ctx, activities.ListRequest{District: c.kase.District, Year: day.Year, Key: c.kase.Number + "#closed"})
 	p := procedure.Published{District: cmp.Or(v.District, c.kase.District), Version: v.Version, Base: v.Base, Why: why, Changes: changes}
-	c.add(procedure.ListPublished, procedure.SystemEngine, p)
+	c.addEvent(procedure.ListPublished, procedure.SystemEngine, p)
 	n := p.Notice(day)
 	n.Notice, n.From, n.District = fmt.Sprintf("%s.n%d", c.kase.Number, c.nextSeq()), c.at, v.District
-	c.add(procedure.NoticePosted, procedure.SystemEngine, n)
+	c.addEvent(procedure.NoticePosted, procedure.SystemEngine, n)
 }
 
-func (c *closing) Enter(row procedure.Registered) {
-	c.add(procedure.RegisterEntered, procedure.SystemEngine, row)
+func (c *caseCloser) Enter(row procedure.Registered) {
+	c.addEvent(procedure.RegisterEntered, procedure.SystemEngine, row)
 }
 
 // loadCleanup reads from a case's event log what must be undone when it is terminated.
-func cleanupOf(ctx context.Context, s *stores.Store, kase record.Case) (u procedure.Cleanup, err error) {
+func loadCleanup(ctx context.Context, s *stores.Store, kase record.Case) (u procedure.Cleanup, err error) {
 	events, err := s.Events(ctx, kase.Number, 0, 0)
 	if err != nil {
 		return u, err

@@ -21,7 +21,7 @@ func (m Repairer) Examine(ctx context.Context, number string) (record.Drift, err
 	if err != nil || !in.Long() {
 		return record.InStep, err
 	}
-	state, err := m.Store.Standing(ctx, number)
+	state, err := m.Store.CaseState(ctx, number)
 	if err != nil || !state.Open() {
 		return record.InStep, err
 	}

@@ -36,15 +36,15 @@ var ErrUnrecovered = errors.New("recover.incomplete")
 // by the next.
 func Recover(ctx context.Context, cfg config.Config, open Opener, out io.Writer, opt RecoverOptions) error {
 	return open(ctx, cfg, func(m Repairer) error {
-		return (&recoveryRun{machine: m, RecoverOptions: opt, out: out}).run(ctx, cfg)
+		return (&recoveryRun{repairer: m, RecoverOptions: opt, out: out}).run(ctx, cfg)
 	})
 }
 
 func (r *recoveryRun) run(ctx context.Context, cfg config.Config) error {
-	id, err := binding.Check(ctx, cfg, r.machine.Store, r.machine.Inspector)
+	id, err := binding.Check(ctx, cfg, r.repairer.Store, r.repairer.Inspector)
 	if errors.Is(err, binding.ErrWrongEngine) {
 		var found binding.Relation
-		if found, err = binding.Relate(ctx, r.machine.Store, r.machine.Inspector); err == nil && found == binding.Foreign {
+		if found, err = binding.Relate(ctx, r.repairer.Store, r.repairer.Inspector); err == nil && found == binding.Foreign {
 			err = binding.Refusal(cfg, found, 0)
 		}
 	}
@@ -52,7 +52,7 @@ func (r *recoveryRun) run(ctx context.Context, cfg config.Config) error {
 		return err
 	}
 	if !r.DryRun {
-		if err := r.machine.Store.SaveSetting(ctx, binding.RecoveringSetting, id); err != nil {
+		if err := r.repairer.Store.SaveSetting(ctx, binding.RecoveringSetting, id); err != nil {
 			return err
 		}
 	}
@@ -63,17 +63,17 @@ func (r *recoveryRun) run(ctx context.Context, cfg config.Config) error {
 		return fmt.Errorf("没有做完，排除原因以后再执行一次，做过的不会重做：%w", err)
 	}
 	if !r.DryRun { // last: until then the programs refuse to start
-		if err := r.bind(ctx, id); err != nil {
+		if err := r.bindEngine(ctx, id); err != nil {
 			return err
 		}
 	}
-	return r.report()
+	return r.printReport()
 }
 
 type recoveryRun struct {
 	RecoverOptions
-	machine Repairer
-	out     io.Writer
+	repairer Repairer
+	out      io.Writer
 
 	mu       sync.Mutex
 	total    int
@@ -88,26 +88,26 @@ type recoveryRun struct {
 }
 
 const (
-	// recoverers is how many cases are rebuilt at once. Most of the time goes into waiting for the engine.
-	recoverers = 8
+	// recoveryConcurrency is how many cases are rebuilt at once. Most of the time goes into waiting for the engine.
+	recoveryConcurrency = 8
 	// maxListed is the most rebuilt cases that the report lists one by one.
 	maxListed     = 100
 	progressEvery = 2 * time.Second
 )
 
 func (r *recoveryRun) recoverAll(ctx context.Context) error {
-	numbers, err := r.chosen(ctx)
+	numbers, err := r.selectCases(ctx)
 	if err != nil {
 		return err
 	}
 	r.total, r.shown = len(numbers), time.Now()
 	fmt.Fprintf(r.out, "核对 %d 件办件的记录和流程引擎\n", r.total)
-	batches := make([]*recovery.Batch, recoverers)
+	batches := make([]*recovery.Batch, recoveryConcurrency)
 	g, working := errgroup.WithContext(ctx)
 	for i := range batches {
-		batches[i] = r.machine.Recovery.Batch(RebuildRequest(ctx), r.DryRun)
+		batches[i] = r.repairer.Recovery.Batch(RebuildRequest(ctx), r.DryRun)
 		g.Go(func() (err error) {
-			for n := i; n < len(numbers) && err == nil; n += recoverers {
+			for n := i; n < len(numbers) && err == nil; n += recoveryConcurrency {
 				err = r.recoverOne(working, batches[i], numbers[n])
 			}
 			return err
@@ -128,12 +128,12 @@ func RebuildRequest(ctx context.Context) record.RepairRequest {
 	return record.RepairRequest{Actor: by.By, Reason: "按记录重建"}
 }
 
-// chosen returns the cases that were named, or all that are open on either side.
-func (r *recoveryRun) chosen(ctx context.Context) ([]string, error) {
+// selectCases returns the cases that were named, or all that are open on either side.
+func (r *recoveryRun) selectCases(ctx context.Context) ([]string, error) {
 	all := map[string]bool{}
 	for _, number := range r.Numbers {
-		number = strings.ToUpper(record.Typed(number))
-		if last, err := r.machine.Store.LastEvent(ctx, number); err != nil || last.Seq == 0 {
+		number = strings.ToUpper(record.NormalizeName(number))
+		if last, err := r.repairer.Store.LastEvent(ctx, number); err != nil || last.Seq == 0 {
 			return nil, errors.Join(err, fmt.Errorf("记录里没有办件 %s", number))
 		}
 		all[number] = true
@@ -141,9 +141,9 @@ func (r *recoveryRun) chosen(ctx context.Context) ([]string, error) {
 	var err error
 	add := func(o record.Opened) { all[o.Case] = true }
 	if len(all) == 0 {
-		err = errors.Join(r.machine.Store.EachOpenCase(ctx, add), r.machine.EachOpen(ctx, add))
+		err = errors.Join(r.repairer.Store.EachOpenCase(ctx, add), r.repairer.EachOpen(ctx, add))
 	} else {
-		err = r.machine.Store.EachOpenCase(ctx, func(o record.Opened) {
+		err = r.repairer.Store.EachOpenCase(ctx, func(o record.Opened) {
 			if !all[o.Case] {
 				r.others++
 			}
@@ -153,18 +153,18 @@ func (r *recoveryRun) chosen(ctx context.Context) ([]string, error) {
 }
 
 func (r *recoveryRun) recoverOne(ctx context.Context, b *recovery.Batch, number string) error {
-	drift, err := r.machine.Examine(ctx, number)
+	drift, err := r.repairer.Examine(ctx, number)
 	switch {
 	case err != nil, drift == record.InStep, drift == record.Unrecorded:
 	case r.DryRun:
 		err = b.Recover(ctx, number)
 	default:
-		err = r.machine.rebuildInBatch(ctx, b, number, drift, RebuildRequest(ctx))
+		err = r.repairer.rebuildInBatch(ctx, b, number, drift, RebuildRequest(ctx))
 	}
 	waits := false
 	if err == nil && drift == record.Unrecorded {
-		if waits, err = r.machine.Store.Awaited(ctx, number); err == nil && !r.DryRun {
-			err = r.machine.Store.PassOver(ctx, number)
+		if waits, err = r.repairer.Store.IsFilingPending(ctx, number); err == nil && !r.DryRun {
+			err = r.repairer.Store.SkipCaseNumber(ctx, number)
 		}
 	}
 	why := procedure.AsError(err)
@@ -195,8 +195,8 @@ func (r *recoveryRun) recoverOne(ctx context.Context, b *recovery.Batch, number 
 	return nil
 }
 
-func (r *recoveryRun) bind(ctx context.Context, id string) error {
-	former, _, err := r.machine.Store.Setting(ctx, binding.EngineSetting)
+func (r *recoveryRun) bindEngine(ctx context.Context, id string) error {
+	former, _, err := r.repairer.Store.Setting(ctx, binding.EngineSetting)
 	if err != nil || former == id && len(r.rebuilt)+r.outlived == 0 {
 		return err
 	}
@@ -205,13 +205,13 @@ func (r *recoveryRun) bind(ctx context.Context, id string) error {
 		changes = append(changes, record.AuditChange{Name: "流程引擎", Before: former, After: id})
 	}
 	entry := record.AuditEntry{Kind: record.AuditOperation, What: "按记录重建在办的办件", Thing: binding.EngineSetting, Name: "流程引擎", Changes: changes}
-	if err := r.machine.Store.WriteAudit(ctx, entry); err != nil {
+	if err := r.repairer.Store.WriteAudit(ctx, entry); err != nil {
 		return err
 	}
-	return r.machine.Store.SaveSetting(ctx, binding.EngineSetting, id)
+	return r.repairer.Store.SaveSetting(ctx, binding.EngineSetting, id)
 }
 
-func (r *recoveryRun) report() error {
+func (r *recoveryRun) printReport() error {
 	list := func(lines []string, format string) {
 		if len(lines) == 0 {
 			return

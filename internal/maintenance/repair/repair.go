@@ -34,7 +34,7 @@ func (m Repairer) Retry(ctx context.Context, number string, by record.RepairRequ
 	if err := m.Inspector.Retry(ctx, number, by); err != nil {
 		return err
 	}
-	return m.Store.DoubtFaults(ctx, number)
+	return m.Store.MarkFaultsStale(ctx, number)
 }
 
 // Reconcile makes engine and event log agree, and ends no case. It rebuilds the case's projections, and its workflow if that is lost, out
@@ -45,7 +45,7 @@ func (m Repairer) Reconcile(ctx context.Context, number string, by record.Repair
 		return err
 	}
 	if drift == record.Unrecorded {
-		return m.fileAgain(ctx, number)
+		return m.refile(ctx, number)
 	}
 	if err := m.Store.Refold(ctx, number); err != nil {
 		return err
@@ -57,7 +57,7 @@ func (m Repairer) Reconcile(ctx context.Context, number string, by record.Repair
 	if err != nil || kase.State.Open() {
 		return err
 	}
-	return m.tellParent(ctx, kase, procedure.Outcome{State: kase.State, Result: kase.Result}) // the parent may have missed the signal
+	return m.signalParent(ctx, kase, procedure.Outcome{State: kase.State, Result: kase.Result}) // the parent may have missed the signal
 }
 
 // explainFailedRebuild adds advice for the operator to the refusal of a rebuild. It returns other errors unchanged.
@@ -75,8 +75,8 @@ func explainFailedRebuild(err error, drift record.Drift) error {
 
 // refile repairs a case that has no events. If its filing is still pending, the engine ended the workflow at once: refile deletes that
 // workflow, so that the filing is resent. Otherwise the database is an older copy, and the form and the opinions are lost.
-func (m Repairer) fileAgain(ctx context.Context, number string) error {
-	waits, err := m.Store.Awaited(ctx, number)
+func (m Repairer) refile(ctx context.Context, number string) error {
+	waits, err := m.Store.IsFilingPending(ctx, number)
 	if err != nil {
 		return err
 	}
@@ -91,7 +91,7 @@ func (m Repairer) fileAgain(ctx context.Context, number string) error {
 // could fail again after a rebuild.
 func (m Repairer) MayAbandon(ctx context.Context, number string) error {
 	drift, err := m.Examine(ctx, number)
-	waits, err2 := m.Store.Awaited(ctx, number)
+	waits, err2 := m.Store.IsFilingPending(ctx, number)
 	in, _, err3 := m.Inside(ctx, number)
 	switch err := errors.Join(err, err2, err3); {
 	case err != nil:
@@ -129,17 +129,17 @@ func (m Repairer) Abandon(ctx context.Context, number string, by record.RepairRe
 		}
 	}
 	if last.Seq == 0 {
-		return m.Store.PassOver(ctx, number)
+		return m.Store.SkipCaseNumber(ctx, number)
 	}
 	if err := m.Store.Refold(ctx, number); err != nil {
 		return err
 	}
-	return m.close(ctx, number, by)
+	return m.recordTermination(ctx, number, by)
 }
 
 // SkipLostNumbers prevents a restored older database from reusing case numbers that the engine knows. For a demo it reads all of the
 // engine's cases, because case time says nothing about engine time there.
-func (m Repairer) PassOverLost(ctx context.Context, demo bool) error {
+func (m Repairer) SkipLostNumbers(ctx context.Context, demo bool) error {
 	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
 	defer cancel()
 	last, err := m.Store.LastStart(ctx)
@@ -158,13 +158,13 @@ func (m Repairer) PassOverLost(ctx context.Context, demo bool) error {
 		}
 	}
 	for _, number := range highest {
-		err = cmp.Or(err, m.Store.PassOver(ctx, number))
+		err = cmp.Or(err, m.Store.SkipCaseNumber(ctx, number))
 	}
 	return err
 }
 
 // recordTermination appends the last events of a case whose workflow is gone. Nothing else numbers its events any more.
-func (m Repairer) close(ctx context.Context, number string, by record.RepairRequest) error {
+func (m Repairer) recordTermination(ctx context.Context, number string, by record.RepairRequest) error {
 	desk, err := m.Store.CaseDesk(ctx, record.Scope{{Everything: true}}, number)
 	if err != nil {
 		return err
@@ -174,19 +174,19 @@ func (m Repairer) close(ctx context.Context, number string, by record.RepairRequ
 		return err
 	}
 	const why = "办件在流程引擎中不能继续，由运行监控人员终止"
-	cleanup, err := cleanupOf(ctx, m.Store, desk.Case)
+	cleanup, err := loadCleanup(ctx, m.Store, desk.Case)
 	if err != nil {
 		return err
 	}
-	c := &closing{ctx: ctx, store: m.Store, features: m.Features, kase: desk.Case, at: by.At}
+	c := &caseCloser{ctx: ctx, store: m.Store, features: m.Features, kase: desk.Case, at: by.At}
 	for _, t := range desk.Tasks {
 		if t.State == record.TaskOpen || t.State == record.TaskBlocked {
-			c.add(procedure.TaskClosed, procedure.SystemEngine, procedure.Dropped{Task: t.ID, Cause: procedure.DropUnneeded, Why: why})
+			c.addEvent(procedure.TaskClosed, procedure.SystemEngine, procedure.Dropped{Task: t.ID, Cause: procedure.DropUnneeded, Why: why})
 		}
 	}
 	for _, d := range deadlines {
 		if d.State != "stopped" {
-			c.add(procedure.ClockStopped, procedure.SystemEngine, procedure.Clocked{Clock: d.Clock, Title: d.Title, Basis: d.Basis, Deadline: d.Deadline})
+			c.addEvent(procedure.ClockStopped, procedure.SystemEngine, procedure.Clocked{Clock: d.Clock, Title: d.Title, Basis: d.Basis, Deadline: d.Deadline})
 		}
 	}
 	o := procedure.Outcome{State: procedure.Terminated, Result: why + "：" + by.Reason}
@@ -194,15 +194,15 @@ func (m Repairer) close(ctx context.Context, number string, by record.RepairRequ
 	if c.err != nil {
 		return c.err
 	}
-	c.add(procedure.CaseClosed, by.Actor, procedure.Closed{Outcome: o})
+	c.addEvent(procedure.CaseClosed, by.Actor, procedure.Closed{Outcome: o})
 	if _, err = m.Store.Append(ctx, number, c.events); err != nil {
 		return err
 	}
-	return errors.Join(m.tellParent(ctx, desk.Case, o), m.tellChildren(ctx, number, o))
+	return errors.Join(m.signalParent(ctx, desk.Case, o), m.signalChildren(ctx, number, o))
 }
 
 // signalParent sends the outcome of a case to its parent, as its workflow would have done.
-func (m Repairer) tellParent(ctx context.Context, c record.Case, o procedure.Outcome) error {
+func (m Repairer) signalParent(ctx context.Context, c record.Case, o procedure.Outcome) error {
 	if c.Parent == "" {
 		return nil
 	}
@@ -210,7 +210,7 @@ func (m Repairer) tellParent(ctx context.Context, c record.Case, o procedure.Out
 }
 
 // signalChildren sends the outcome of a case to the children that end with it.
-func (m Repairer) tellChildren(ctx context.Context, number string, o procedure.Outcome) error {
+func (m Repairer) signalChildren(ctx context.Context, number string, o procedure.Outcome) error {
 	ending, err := m.Store.ChildrenEndingWith(ctx, number)
 	if err != nil {
 		return err

@@ -18,7 +18,7 @@ const (
 )
 
 // permanentRefusals maps the vendors' codes of such refusals to their reasons. Other codes, such as rate limits, are transient.
-var permanent = map[notify.Form]map[int64]string{
+var permanentRefusals = map[notify.Form]map[int64]string{
 	notify.DingTalk: {
 		310000: wrongRules,
 		300001: wrongAddress, 300005: wrongAddress, 400101: wrongAddress, // no such token
@@ -32,7 +32,7 @@ var permanent = map[notify.Form]map[int64]string{
 }
 
 // checkRobotResponse returns the error in the body of a robot's response, or nil. Robots also refuse with status 200.
-func accepted(form notify.Form, text []byte) error {
+func checkRobotResponse(form notify.Form, text []byte) error {
 	if form == notify.Plain {
 		return nil
 	}
@@ -58,10 +58,10 @@ func accepted(form notify.Form, text []byte) error {
 			return nil
 		}
 		words := fmt.Sprintf("代码 %d", *a.code)
-		if w := quoted(a.words); w != "" {
+		if w := cleanVendorText(a.words); w != "" {
 			words += "，原话「" + w + "」"
 		}
-		if why := permanent[form][*a.code]; why != "" {
+		if why := permanentRefusals[form][*a.code]; why != "" {
 			return &retry.PermanentError{Reason: "机器人拒绝了：" + why + "（" + words + "）"}
 		}
 		return errors.New("机器人拒绝了（" + words + "）")
@@ -70,10 +70,10 @@ func accepted(form notify.Form, text []byte) error {
 }
 
 // maxVendorText is how many characters of a vendor's error text are stored.
-const maxWords = 120
+const maxVendorText = 120
 
 // cleanVendorText returns a vendor's error text on one short line, without the request id and other varying hints that 企业微信 appends.
-func quoted(words string) string {
+func cleanVendorText(words string) string {
 	words, _, _ = strings.Cut(words, ", hint:")
 	words = strings.TrimSpace(strings.Map(func(r rune) rune {
 		if unicode.IsControl(r) {
@@ -81,8 +81,8 @@ func quoted(words string) string {
 		}
 		return r
 	}, words))
-	if runes := []rune(words); len(runes) > maxWords {
-		return string(runes[:maxWords]) + "…"
+	if runes := []rune(words); len(runes) > maxVendorText {
+		return string(runes[:maxVendorText]) + "…"
 	}
 	return words
 }

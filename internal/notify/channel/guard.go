@@ -73,13 +73,13 @@ func (a Allowed) check(u *url.URL) error {
 	return nil
 }
 
-var errInner = errors.New("地址属于内部网络，已拒绝")
+var errInternalAddress = errors.New("地址属于内部网络，已拒绝")
 
-// IsInner reports whether a request was refused because its host resolves to an address of the inner network.
-func IsInner(err error) bool { return errors.Is(err, errInner) }
+// IsInternalAddress reports whether a request was refused because its host resolves to an address of the inner network.
+func IsInternalAddress(err error) bool { return errors.Is(err, errInternalAddress) }
 
 // reservedNetworks are the special-purpose networks that webhooks may not reach, besides those that netip recognises.
-var special = func() []netip.Prefix {
+var reservedNetworks = func() []netip.Prefix {
 	var list []netip.Prefix
 	for _, s := range []string{
 		"0.0.0.0/8", "100.64.0.0/10", "192.0.0.0/24", "192.0.2.0/24", "198.18.0.0/15", "198.51.100.0/24", "203.0.113.0/24", "240.0.0.0/4",
@@ -91,32 +91,32 @@ var special = func() []netip.Prefix {
 }()
 
 // metadataAddresses are the clouds' instance metadata services. The allowlist cannot open them.
-var metadata = []netip.Addr{netip.MustParseAddr("169.254.169.254"), netip.MustParseAddr("100.100.100.200"), netip.MustParseAddr("fd00:ec2::254")}
+var metadataAddresses = []netip.Addr{netip.MustParseAddr("169.254.169.254"), netip.MustParseAddr("100.100.100.200"), netip.MustParseAddr("fd00:ec2::254")}
 
-func (a Allowed) reach(ip netip.Addr) bool {
+func (a Allowed) canReach(ip netip.Addr) bool {
 	ip = ip.Unmap().WithZone("")
 	contains := func(n netip.Prefix) bool { return n.Contains(ip) }
-	if slices.Contains(metadata, ip) {
+	if slices.Contains(metadataAddresses, ip) {
 		return false
 	}
-	return slices.ContainsFunc(a.networks, contains) || ip.IsGlobalUnicast() && !ip.IsPrivate() && !slices.ContainsFunc(special, contains)
+	return slices.ContainsFunc(a.networks, contains) || ip.IsGlobalUnicast() && !ip.IsPrivate() && !slices.ContainsFunc(reservedNetworks, contains)
 }
 
 // checkDialAddress is the dialer's Control function. It checks the resolved address, so a DNS answer cannot bypass the allowlist.
-func (a Allowed) control(_, address string, _ syscall.RawConn) error {
+func (a Allowed) checkDialAddress(_, address string, _ syscall.RawConn) error {
 	to, err := netip.ParseAddrPort(address)
-	if err != nil || !a.reach(to.Addr()) {
-		return errInner
+	if err != nil || !a.canReach(to.Addr()) {
+		return errInternalAddress
 	}
 	return nil
 }
 
 // Client returns an HTTP client for the allowed hosts. Callers check each URL with Check first.
-func (a Allowed) Client() *http.Client { return a.client(nil) }
+func (a Allowed) Client() *http.Client { return a.newClient(nil) }
 
 // newClient returns a client that reaches no internal address, follows no redirect and uses no proxy, which would bypass the address check.
-func (a Allowed) client(resolver *net.Resolver) *http.Client {
-	dialer := &net.Dialer{Timeout: requestTimeout, Control: a.control, Resolver: resolver}
+func (a Allowed) newClient(resolver *net.Resolver) *http.Client {
+	dialer := &net.Dialer{Timeout: requestTimeout, Control: a.checkDialAddress, Resolver: resolver}
 	return &http.Client{
 		Timeout:       requestTimeout,
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },

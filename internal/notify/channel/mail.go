@@ -114,7 +114,7 @@ func (l *session) open(ctx context.Context) error {
 	return nil
 }
 
-func (l *session) drop() {
+func (l *session) disconnect() {
 	if l.client != nil {
 		_ = l.client.Close() // the server may be gone already
 		l.client = nil
@@ -125,7 +125,7 @@ func (l *session) drop() {
 func (m *Mail) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	errs := make([]error, len(parcels))
 	l := &session{mail: m}
-	defer l.drop()
+	defer l.disconnect()
 	var down error
 	for i, p := range parcels {
 		switch {
@@ -136,7 +136,7 @@ func (m *Mail) Send(ctx context.Context, parcels []notify.Parcel) []error {
 			errs[i] = &retry.Postponed{Reason: down.Error()}
 		default:
 			var again bool
-			if errs[i], again = m.one(ctx, l, p); again {
+			if errs[i], again = m.sendOne(ctx, l, p); again {
 				down = errs[i]
 			}
 		}
@@ -145,20 +145,20 @@ func (m *Mail) Send(ctx context.Context, parcels []notify.Parcel) []error {
 }
 
 // sendOne sends one mail. down reports that the error lies with the server, not with the mail.
-func (m *Mail) one(ctx context.Context, l *session, p notify.Parcel) (err error, down bool) {
-	msg, err := m.message(p)
+func (m *Mail) sendOne(ctx context.Context, l *session, p notify.Parcel) (err error, down bool) {
+	msg, err := m.buildMessage(p)
 	if err != nil {
 		return err, false
 	}
 	used := l.client != nil
 	if err := l.open(ctx); err != nil {
-		return m.failed(ctx, err), true
+		return m.logFailure(ctx, err), true
 	}
 	err = l.client.Send(msg)
-	if used && endedBefore(err) {
-		l.drop()
+	if used && wasConnectionClosed(err) {
+		l.disconnect()
 		if err := l.open(ctx); err != nil {
-			return m.failed(ctx, err), true
+			return m.logFailure(ctx, err), true
 		}
 		err = l.client.Send(msg)
 	}
@@ -167,7 +167,7 @@ func (m *Mail) one(ctx context.Context, l *session, p notify.Parcel) (err error,
 	}
 	// Whatever went wrong after the server had taken the mail, it has it: sent again, it would arrive twice.
 	if msg.IsDelivered() {
-		l.drop()
+		l.disconnect()
 		return nil, false
 	}
 	code := 0
@@ -175,15 +175,15 @@ func (m *Mail) one(ctx context.Context, l *session, p notify.Parcel) (err error,
 		code = refused.ErrorCode()
 	}
 	switch {
-	case code == unavailable:
+	case code == codeUnavailable:
 		return fmt.Errorf("邮件服务器暂不接收（%d）", code), true
-	case code >= 500 && tooFast.MatchString(err.Error()):
+	case code >= 500 && rateLimitText.MatchString(err.Error()):
 		return fmt.Errorf("邮件服务器限制了发送频率（%d）", code), true
 	case code < 400:
-		return m.failed(ctx, err), true
+		return m.logFailure(ctx, err), true
 	}
 	if l.client.Reset() != nil { // it refuses to go on after a refusal
-		l.drop()
+		l.disconnect()
 	}
 	if code >= 500 {
 		return &retry.PermanentError{Reason: fmt.Sprintf("邮件服务器拒收（%d）", code)}, false
@@ -192,23 +192,23 @@ func (m *Mail) one(ctx context.Context, l *session, p notify.Parcel) (err error,
 }
 
 // rateLimitText matches a rate limit that a server reports under a permanent code. Tencent's answer 550 for a limit of minutes.
-var tooFast = regexp.MustCompile(`(?i)(frequency|rate) limit`)
+var rateLimitText = regexp.MustCompile(`(?i)(frequency|rate) limit`)
 
 // codeUnavailable is the SMTP reply of a server that closes the connection.
-const unavailable = 421
+const codeUnavailable = 421
 
 // wasConnectionClosed reports whether the connection had ended before the server received any part of the mail.
-func endedBefore(err error) bool {
+func wasConnectionClosed(err error) bool {
 	refused, ok := errors.AsType[*mail.SendError](err)
 	if !ok {
 		return false
 	}
 	code := refused.ErrorCode()
-	return refused.Reason == mail.ErrConnCheck || refused.Reason == mail.ErrSMTPMailFrom && (code == 0 || code == unavailable)
+	return refused.Reason == mail.ErrConnCheck || refused.Reason == mail.ErrSMTPMailFrom && (code == 0 || code == codeUnavailable)
 }
 
 // buildMessage returns the mail of a parcel. Its Message-ID is the delivery's id, so that a server can detect a duplicate.
-func (m *Mail) message(p notify.Parcel) (*mail.Msg, error) {
+func (m *Mail) buildMessage(p notify.Parcel) (*mail.Msg, error) {
 	msg := mail.NewMsg()
 	if err := msg.FromFormat(m.from.Name, m.from.Address); err != nil {
 		return nil, &retry.PermanentError{Reason: "发件人地址无效"}

@@ -23,7 +23,7 @@ func (e *MailError) Error() string { return e.Reason }
 func (e *MailError) Unwrap() error { return e.Err }
 
 // logFailure logs a server or connection error, and returns it as a *MailError.
-func (m *Mail) failed(ctx context.Context, err error) error {
+func (m *Mail) logFailure(ctx context.Context, err error) error {
 	e := &MailError{Err: err}
 	e.Reason, e.Advice = mailReason(err)
 	detail := err.Error()
@@ -64,9 +64,9 @@ func mailReason(err error) (reason, advice string) {
 // Try connects and signs in as sending does, and sends nothing.
 func (m *Mail) Try(ctx context.Context) error {
 	l := &session{mail: m}
-	defer l.drop()
+	defer l.disconnect()
 	if err := l.open(ctx); err != nil {
-		return m.failed(ctx, err)
+		return m.logFailure(ctx, err)
 	}
 	return nil
 }

@@ -23,7 +23,7 @@ type FileSMS struct {
 // NewFileSMS makes a channel that appends to a file.
 func NewFileSMS(path string, now func() time.Time) *FileSMS { return &FileSMS{path: path, now: now} }
 
-type line struct {
+type smsLine struct {
 	ID    string    `json:"id"`
 	At    time.Time `json:"at"`
 	Phone string    `json:"phone"`
@@ -35,7 +35,7 @@ func (*FileSMS) Station(notify.Parcel) string { return "file" }
 
 // Send implements notify.Sender: the messages are durable when it returns.
 func (s *FileSMS) Send(_ context.Context, parcels []notify.Parcel) []error {
-	text, err := lines(parcels, s.now())
+	text, err := encodeSMSLines(parcels, s.now())
 	if err != nil {
 		return slices.Repeat([]error{err}, len(parcels))
 	}
@@ -52,9 +52,9 @@ func (s *FileSMS) Send(_ context.Context, parcels []notify.Parcel) []error {
 	return make([]error, len(parcels))
 }
 
-func lines(parcels []notify.Parcel, now time.Time) (text []byte, _ error) {
+func encodeSMSLines(parcels []notify.Parcel, now time.Time) (text []byte, _ error) {
 	for _, p := range parcels {
-		one, err := json.Marshal(line{ID: p.ID, At: now, Phone: p.Choice.Phone, Text: p.Short()})
+		one, err := json.Marshal(smsLine{ID: p.ID, At: now, Phone: p.Choice.Phone, Text: p.Short()})
 		if err != nil {
 			return nil, errors.New("短信写不出来")
 		}

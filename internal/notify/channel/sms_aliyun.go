@@ -62,7 +62,7 @@ var aliyunRefusals = map[string]refusal{
 	"Throttling.Api":   {thisMoment, "请求太快"},
 }
 
-func (a aliyun) request(ctx context.Context, mobile string, p notify.Parcel) (*http.Request, error) {
+func (a aliyun) newRequest(ctx context.Context, mobile string, p notify.Parcel) (*http.Request, error) {
 	brief := p.Brief()
 	variables, err := json.Marshal(brief.Variables)
 	if err != nil {
@@ -79,7 +79,7 @@ func (a aliyun) request(ctx context.Context, mobile string, p notify.Parcel) (*h
 	return r, nil
 }
 
-func (aliyun) answer(body []byte) (code string, accepted bool) {
+func (aliyun) parseResponse(body []byte) (code string, accepted bool) {
 	var said struct{ Code string }
 	_ = json.Unmarshal(body, &said) // without a code the caller goes by the status
 	return said.Code, said.Code == "OK"
@@ -110,6 +110,6 @@ func signACS3(r *http.Request, query url.Values, call acsCall, key, secret strin
 	}
 	signed := strings.Join(names, ";")
 	canonical := strings.Join([]string{r.Method, cmp.Or(r.URL.EscapedPath(), "/"), r.URL.RawQuery, lines.String(), signed, digest("")}, "\n")
-	signature := hex.EncodeToString(sum(secret, algorithm+"\n"+digest(canonical)))
+	signature := hex.EncodeToString(hmacSHA256(secret, algorithm+"\n"+digest(canonical)))
 	r.Header.Set("Authorization", algorithm+" Credential="+key+",SignedHeaders="+signed+",Signature="+signature)
 }

@@ -38,24 +38,24 @@ const smsTimeout = 15 * time.Second
 
 // provider is the protocol of one SMS provider.
 type provider interface {
-	request(ctx context.Context, mobile string, p notify.Parcel) (*http.Request, error)
+	newRequest(ctx context.Context, mobile string, p notify.Parcel) (*http.Request, error)
 	// parseResponse returns the code in the body of a response: "" if it has none, and accepted if the message was taken.
-	answer(body []byte) (code string, accepted bool)
+	parseResponse(body []byte) (code string, accepted bool)
 }
 
 // refusalScope says which messages a provider's refusal applies to.
-type reach int
+type refusalScope int
 
 const (
-	thisText   reach = iota // every message with the same template, or not known
-	thisNumber              // one recipient
-	everything              // the account: the rest of the batch is not tried
-	thisMoment              // it was not sent, and may be tried again
+	thisText   refusalScope = iota // every message with the same template, or not known
+	thisNumber                     // one recipient
+	everything                     // the account: the rest of the batch is not tried
+	thisMoment                     // it was not sent, and may be tried again
 )
 
 // refusal explains a provider's code.
 type refusal struct {
-	reach reach
+	scope refusalScope
 	why   string
 }
 
@@ -125,7 +125,7 @@ func (s *CloudSMS) Try(ctx context.Context) error {
 	}
 	answer, err := s.client.Do(r)
 	if err != nil {
-		return s.unreachable(err)
+		return s.connectionError(err)
 	}
 	return answer.Body.Close()
 }
@@ -160,24 +160,24 @@ func (s *CloudSMS) send(ctx context.Context, p notify.Parcel) (own, rest error) 
 		return &retry.PermanentError{Reason: "不是中国大陆的手机号，" + s.title + "不能发"}, nil
 	}
 	var connected atomic.Bool
-	r, err := s.provider.request(httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { connected.Store(true) }}), mobiles[0], p)
+	r, err := s.provider.newRequest(httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { connected.Store(true) }}), mobiles[0], p)
 	if err != nil {
 		return &retry.PermanentError{Reason: "短信写不出来"}, nil
 	}
 	answer, err := s.client.Do(r)
 	if err != nil && !connected.Load() {
-		err = s.unreachable(err)
+		err = s.connectionError(err)
 		if errors.As(err, new(*retry.PermanentError)) {
 			return err, err
 		}
 		return err, &retry.Postponed{Reason: err.Error()}
 	}
 	if err != nil {
-		return s.unknown("没有回答")
+		return s.unknownOutcome("没有回答")
 	}
 	defer func() { _ = answer.Body.Close() }()
 	body, _ := io.ReadAll(io.LimitReader(answer.Body, maxAnswer)) // a part has no code
-	code, accepted := s.provider.answer(body)
+	code, accepted := s.provider.parseResponse(body)
 	known := s.refusals[code]
 	switch status := answer.StatusCode; {
 	case accepted:
@@ -190,11 +190,11 @@ func (s *CloudSMS) send(ctx context.Context, p notify.Parcel) (own, rest error) 
 	case status >= 300 && status < 500:
 		code, known = fmt.Sprint(status), refusal{everything, "接口地址不对，请核对 GONGZHI_SMS_URL"}
 	default:
-		return s.unknown("的回答读不懂")
+		return s.unknownOutcome("的回答读不懂")
 	}
 	reason := fmt.Sprintf("%s拒绝了：%s（%s）", s.title, known.why, code)
-	own = &retry.PermanentError{Reason: reason, Channel: known.reach != thisNumber}
-	switch known.reach {
+	own = &retry.PermanentError{Reason: reason, Channel: known.scope != thisNumber}
+	switch known.scope {
 	case thisMoment:
 		return errors.New(reason), &retry.Postponed{Reason: reason}
 	case everything:
@@ -204,13 +204,13 @@ func (s *CloudSMS) send(ctx context.Context, p notify.Parcel) (own, rest error) 
 }
 
 // unknownOutcome returns the errors of send for a request that may or may not have been accepted.
-func (s *CloudSMS) unknown(what string) (own, rest error) {
+func (s *CloudSMS) unknownOutcome(what string) (own, rest error) {
 	return &retry.PermanentError{Reason: s.title + what + "，不知道短信发出没有；为免重复，不自动重发", Channel: true}, &retry.Postponed{Reason: s.title + what}
 }
 
 // connectionError returns why no connection was made, without the original error, whose URL contains the recipient.
-func (s *CloudSMS) unreachable(err error) error {
-	if errors.Is(err, errInner) {
+func (s *CloudSMS) connectionError(err error) error {
+	if errors.Is(err, errInternalAddress) {
 		return &retry.PermanentError{Reason: s.title + "的地址属于内部网络，请把它的网段写进 GONGZHI_WEBHOOK_HOSTS", Channel: true}
 	}
 	if cause := netfault.Of(err); cause != "" {

@@ -29,7 +29,7 @@ func masMAC(c CloudSMSConfig, mobile, content string) string {
 	return hex.EncodeToString(d[:])
 }
 
-func (m mas) request(ctx context.Context, mobile string, p notify.Parcel) (*http.Request, error) {
+func (m mas) newRequest(ctx context.Context, mobile string, p notify.Parcel) (*http.Request, error) {
 	content := p.Brief().Text()
 	body, err := json.Marshal(map[string]string{
 		"ecName": m.Company, "apId": m.Account, "mobiles": mobile, "content": content, "sign": m.Sign, "addSerial": "", "mac": masMAC(m.CloudSMSConfig, mobile, content),
@@ -44,7 +44,7 @@ func (m mas) request(ctx context.Context, mobile string, p notify.Parcel) (*http
 	return r, err
 }
 
-func (mas) answer(body []byte) (code string, accepted bool) {
+func (mas) parseResponse(body []byte) (code string, accepted bool) {
 	var said struct {
 		Code string `json:"rspcod"`
 	}

@@ -28,7 +28,7 @@ func (*SpoolSMS) Station(notify.Parcel) string { return "folder" }
 // Send implements notify.Sender: the messages are durable when it returns.
 func (s *SpoolSMS) Send(_ context.Context, parcels []notify.Parcel) []error {
 	now := s.now()
-	text, err := lines(parcels, now)
+	text, err := encodeSMSLines(parcels, now)
 	if err == nil {
 		err = s.write(text, now)
 	}

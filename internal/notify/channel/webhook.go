@@ -90,13 +90,13 @@ func (w *Webhook) post(ctx context.Context, p notify.Parcel) error {
 	if err := w.allowed.check(u); err != nil {
 		return &retry.PermanentError{Reason: "机器人地址被拒绝，" + err.Error()}
 	}
-	r, err := w.request(ctx, u, p)
+	r, err := w.newRequest(ctx, u, p)
 	if err != nil {
 		return err
 	}
 	answer, err := w.client.Do(r)
 	if err != nil {
-		return reasonOf(err)
+		return explainRequestError(err)
 	}
 	defer func() { _ = answer.Body.Close() }()
 	text, err := io.ReadAll(io.LimitReader(answer.Body, maxAnswer))
@@ -106,17 +106,17 @@ func (w *Webhook) post(ctx context.Context, p notify.Parcel) error {
 	case code == http.StatusRequestTimeout || code == http.StatusTooManyRequests || code >= 500:
 		return fmt.Errorf("机器人回答 %d", code)
 	case code >= 400:
-		if err := accepted(p.Choice.Form, text); errors.As(err, new(*retry.PermanentError)) {
+		if err := checkRobotResponse(p.Choice.Form, text); errors.As(err, new(*retry.PermanentError)) {
 			return err // it says more than the status
 		}
 		return &retry.PermanentError{Reason: fmt.Sprintf("机器人回答 %d", code)}
 	case err != nil:
-		return reasonOf(err)
+		return explainRequestError(err)
 	}
-	return accepted(p.Choice.Form, text)
+	return checkRobotResponse(p.Choice.Form, text)
 }
 
-func (w *Webhook) request(ctx context.Context, u *url.URL, p notify.Parcel) (*http.Request, error) {
+func (w *Webhook) newRequest(ctx context.Context, u *url.URL, p notify.Parcel) (*http.Request, error) {
 	now := w.now()
 	secret := p.Choice.Secret
 	target := *u
@@ -130,7 +130,7 @@ func (w *Webhook) request(ctx context.Context, u *url.URL, p notify.Parcel) (*ht
 			stamp := strconv.FormatInt(now.UnixMilli(), 10)
 			q := target.Query()
 			q.Set("timestamp", stamp)
-			q.Set("sign", base64.StdEncoding.EncodeToString(sum(secret, stamp+"\n"+secret)))
+			q.Set("sign", base64.StdEncoding.EncodeToString(hmacSHA256(secret, stamp+"\n"+secret)))
 			target.RawQuery = q.Encode()
 		}
 	case notify.Feishu:
@@ -138,7 +138,7 @@ func (w *Webhook) request(ctx context.Context, u *url.URL, p notify.Parcel) (*ht
 		if secret != "" {
 			stamp := strconv.FormatInt(now.Unix(), 10)
 			body["timestamp"] = stamp
-			body["sign"] = base64.StdEncoding.EncodeToString(sum(stamp+"\n"+secret, "")) // its key is what the others sign
+			body["sign"] = base64.StdEncoding.EncodeToString(hmacSHA256(stamp+"\n"+secret, "")) // its key is what the others sign
 		}
 		payload = body
 	default:
@@ -160,7 +160,7 @@ func (w *Webhook) request(ctx context.Context, u *url.URL, p notify.Parcel) (*ht
 	if p.Choice.Form == notify.Plain {
 		stamp := strconv.FormatInt(now.Unix(), 10)
 		r.Header.Set(headerTimestamp, stamp)
-		r.Header.Set(headerSignature, "sha256="+hex.EncodeToString(sum(secret, stamp+"."+string(body))))
+		r.Header.Set(headerSignature, "sha256="+hex.EncodeToString(hmacSHA256(secret, stamp+"."+string(body))))
 	}
 	return r, nil
 }
@@ -185,18 +185,18 @@ type plainBody struct {
 	At      string      `json:"at"`
 }
 
-func sum(key, text string) []byte {
+func hmacSHA256(key, text string) []byte {
 	h := hmac.New(sha256.New, []byte(key))
 	_, _ = h.Write([]byte(text)) // a hash never fails
 	return h.Sum(nil)
 }
 
 // explainRequestError returns why a request failed, without the original error, whose URL often contains a secret.
-func reasonOf(err error) error {
+func explainRequestError(err error) error {
 	var timeout interface{ Timeout() bool }
 	switch {
-	case errors.Is(err, errInner):
-		return &retry.PermanentError{Reason: "机器人" + errInner.Error()}
+	case errors.Is(err, errInternalAddress):
+		return &retry.PermanentError{Reason: "机器人" + errInternalAddress.Error()}
 	case errors.As(err, &timeout) && timeout.Timeout():
 		return errors.New("机器人在 5 秒内没有回答")
 	case errors.As(err, new(*net.DNSError)):

@@ -248,7 +248,7 @@ func TestWebhookPrivateDNS(t *testing.T) {
 	inner, err := ParseAllowed(host)
 	require.NoError(t, err)
 	w := NewWebhook(inner, time.Now)
-	w.client = inner.client(nameserver(t))
+	w.client = inner.newClient(nameserver(t))
 	err = w.Send(t.Context(), []notify.Parcel{parcel(host, notify.Plain)})[0]
 	require.ErrorContains(t, err, "内部网络")
 	require.Empty(t, got())
@@ -256,7 +256,7 @@ func TestWebhookPrivateDNS(t *testing.T) {
 	allowed, err := ParseAllowed(host + ",127.0.0.0/8")
 	require.NoError(t, err)
 	w = NewWebhook(allowed, time.Now)
-	w.client = allowed.client(nameserver(t))
+	w.client = allowed.newClient(nameserver(t))
 	require.NoError(t, w.Send(t.Context(), []notify.Parcel{parcel(host, notify.Plain)})[0], "the control: the name is looked up, and answers")
 	require.Len(t, got(), 1)
 }
@@ -341,11 +341,11 @@ func TestReach(t *testing.T) {
 		"::ffff:127.0.0.1": false, "64:ff9b::7f00:1": false, "2002:7f00:1::": false, "224.0.0.1": false, "255.255.255.255": false,
 		"198.18.0.1": false, "fe80::1%eth0": false, "fd00:ec2::254": false,
 	} {
-		require.Equal(t, want, a.reach(netip.MustParseAddr(ip)), ip)
+		require.Equal(t, want, a.canReach(netip.MustParseAddr(ip)), ip)
 	}
-	require.ErrorIs(t, a.control("tcp", "127.0.0.1:443", nil), errInner)
-	require.ErrorIs(t, a.control("tcp", "nonsense", nil), errInner)
-	require.NoError(t, a.control("tcp", "8.8.8.8:443", nil))
+	require.ErrorIs(t, a.checkDialAddress("tcp", "127.0.0.1:443", nil), errInternalAddress)
+	require.ErrorIs(t, a.checkDialAddress("tcp", "nonsense", nil), errInternalAddress)
+	require.NoError(t, a.checkDialAddress("tcp", "8.8.8.8:443", nil))
 }
 
 func TestSMS(t *testing.T) {

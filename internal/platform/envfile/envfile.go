@@ -29,17 +29,17 @@ func Parse(text string) File {
 	p := parser{rest: text, line: 1}
 	for p.skip(blanks + newlines); p.rest != ""; p.skip(blanks + newlines) {
 		line := p.line
-		if p.at("#;") {
-			p.until(newlines)
+		if p.isAtAny("#;") {
+			p.takeUntil(newlines)
 			continue
 		}
-		name := strings.TrimRight(p.take(1)+p.until("="+newlines), blanks)
-		if !p.at("=") {
+		name := strings.TrimRight(p.take(1)+p.takeUntil("="+newlines), blanks)
+		if !p.isAtAny("=") {
 			f.Ignored = append(f.Ignored, line)
 			continue
 		}
 		p.take(1)
-		value, closed := p.value()
+		value, closed := p.readValue()
 		if !closed {
 			f.Unclosed = line
 		}
@@ -62,22 +62,22 @@ type parser struct {
 	line int
 }
 
-// value reads any number of quoted parts, and then unquoted text up to the end of the line.
-func (p *parser) value() (value string, closed bool) {
+// readValue reads any number of quoted parts, and then unquoted text up to the end of the line.
+func (p *parser) readValue() (value string, closed bool) {
 	var b strings.Builder
-	for p.skip(blanks); p.at(`'"`); p.skip(blanks) {
+	for p.skip(blanks); p.isAtAny(`'"`); p.skip(blanks) {
 		if p.take(1) == "'" {
-			b.WriteString(p.until("'"))
+			b.WriteString(p.takeUntil("'"))
 		} else {
-			p.doubleQuoted(&b)
+			p.readDoubleQuoted(&b)
 		}
 		if p.take(1) == "" {
 			return b.String(), false
 		}
 	}
 	for {
-		part := p.until(`\` + newlines)
-		if !p.at(`\`) {
+		part := p.takeUntil(`\` + newlines)
+		if !p.isAtAny(`\`) {
 			return b.String() + strings.TrimRight(part, blanks), true
 		}
 		p.take(1)
@@ -85,9 +85,9 @@ func (p *parser) value() (value string, closed bool) {
 	}
 }
 
-// doubleQuoted reads up to the closing quote. A backslash escapes what it does in a shell.
-func (p *parser) doubleQuoted(b *strings.Builder) {
-	for b.WriteString(p.until(`"\`)); p.at(`\`); b.WriteString(p.until(`"\`)) {
+// readDoubleQuoted reads up to the closing quote. A backslash escapes what it does in a shell.
+func (p *parser) readDoubleQuoted(b *strings.Builder) {
+	for b.WriteString(p.takeUntil(`"\`)); p.isAtAny(`\`); b.WriteString(p.takeUntil(`"\`)) {
 		p.take(1)
 		switch c := p.take(1); c {
 		case `"`, `\`, "`", "$", "":
@@ -99,13 +99,13 @@ func (p *parser) doubleQuoted(b *strings.Builder) {
 	}
 }
 
-func (p *parser) at(chars string) bool {
+func (p *parser) isAtAny(chars string) bool {
 	return p.rest != "" && strings.IndexByte(chars, p.rest[0]) >= 0
 }
 
 func (p *parser) skip(chars string) { p.take(len(p.rest) - len(strings.TrimLeft(p.rest, chars))) }
 
-func (p *parser) until(chars string) string {
+func (p *parser) takeUntil(chars string) string {
 	if n := strings.IndexAny(p.rest, chars); n >= 0 {
 		return p.take(n)
 	}

@@ -61,12 +61,12 @@ func (w *Writer[T]) Do(ctx context.Context, item T) error {
 func (w *Writer[T]) Wait() { w.idle.Wait() }
 
 func (w *Writer[T]) run() {
-	for batch := w.next(); len(batch) > 0; batch = w.next() {
-		w.settle(batch)
+	for batch := w.takeBatch(); len(batch) > 0; batch = w.takeBatch() {
+		w.writeOrSplit(batch)
 	}
 }
 
-func (w *Writer[T]) next() []entry[T] {
+func (w *Writer[T]) takeBatch() []entry[T] {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	var batch, rest []entry[T]
@@ -87,12 +87,12 @@ func (w *Writer[T]) next() []entry[T] {
 	return batch
 }
 
-// settle writes a batch. If that fails, it retries each item alone, so that a bad item does not fail the others.
-func (w *Writer[T]) settle(batch []entry[T]) {
-	err := w.try(batch)
+// writeOrSplit writes a batch. If that fails, it retries each item alone, so that a bad item does not fail the others.
+func (w *Writer[T]) writeOrSplit(batch []entry[T]) {
+	err := w.writeBatch(batch)
 	if err != nil && len(batch) > 1 {
 		for _, e := range batch {
-			w.settle([]entry[T]{e})
+			w.writeOrSplit([]entry[T]{e})
 		}
 		return
 	}
@@ -101,8 +101,8 @@ func (w *Writer[T]) settle(batch []entry[T]) {
 	}
 }
 
-// try calls Write and converts a panic into an error of this batch.
-func (w *Writer[T]) try(batch []entry[T]) (err error) {
+// writeBatch calls Write and converts a panic into an error of this batch.
+func (w *Writer[T]) writeBatch(batch []entry[T]) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
 			err = fmt.Errorf("write: %v\n%s", p, debug.Stack())

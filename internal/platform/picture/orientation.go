@@ -12,8 +12,8 @@ const (
 	upright        = 1
 )
 
-// orientation returns the Exif orientation of a JPEG file, 1 to 8: how a viewer must turn its pixels.
-func orientation(content []byte) uint16 {
+// readOrientation returns the Exif orientation of a JPEG file, 1 to 8: how a viewer must turn its pixels.
+func readOrientation(content []byte) uint16 {
 	_, tiff, _ := bytes.Cut(content, []byte(exifMark))
 	if len(tiff) < 8 {
 		return upright

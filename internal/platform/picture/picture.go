@@ -80,7 +80,7 @@ type Clean struct {
 func (p Picture) Clean() (Clean, error) {
 	c, err := p.withoutMetadata()
 	if err == nil && p.format == "jpeg" {
-		c.Content = withOrientation(c.Content, orientation(p.content))
+		c.Content = withOrientation(c.Content, readOrientation(p.content))
 	}
 	return c, err
 }

@@ -75,7 +75,7 @@ func TestTheOrientationIsKept(t *testing.T) {
 	exif := exifMark + "II*\x00\x08\x00\x00\x00\x02\x00" + "\x0f\x01\x02\x00\x04\x00\x00\x00ACME" + "\x12\x01\x03\x00\x01\x00\x00\x00\x06\x00\x00\x00" + secret
 	c, err := cleaned(t, slices.Concat(plain[:2], []byte{0xff, 0xe1, 0, byte(2 + len(exif))}, []byte(exif), plain[2:]))
 	require.NoError(t, err)
-	require.EqualValues(t, 6, orientation(c.Content))
+	require.EqualValues(t, 6, readOrientation(c.Content))
 	require.NotContains(t, string(c.Content), "ACME")
 	_, err = jpeg.Decode(bytes.NewReader(c.Content))
 	require.NoError(t, err)
@@ -147,7 +147,7 @@ func FuzzStrip(f *testing.F) {
 	f.Add(ofPNG)
 	f.Add(ofJPEG)
 	f.Fuzz(func(t *testing.T, content []byte) {
-		require.LessOrEqual(t, orientation(content), uint16(8))
+		require.LessOrEqual(t, readOrientation(content), uint16(8))
 		p, err := Read(content)
 		if err != nil || p.Memory() > 1<<30 {
 			return

@@ -76,7 +76,7 @@ func stripPNG(content []byte, size image.Config) ([]byte, error) {
 		case "IHDR", "PLTE", "tRNS":
 			out = append(out, rest[:end]...)
 		case "IEND":
-			if end != framing || !inflates(pixels, size) {
+			if end != framing || !isValidPixelStream(pixels, size) {
 				return nil, ErrUnreadable
 			}
 			return append(out, rest[:end]...), nil
@@ -86,8 +86,8 @@ func stripPNG(content []byte, size image.Config) ([]byte, error) {
 	return nil, ErrUnreadable
 }
 
-// inflates reports whether data is one whole zlib stream that has between one bit and eight bytes for each pixel.
-func inflates(data []byte, size image.Config) bool {
+// isValidPixelStream reports whether data is one whole zlib stream that has between one bit and eight bytes for each pixel.
+func isValidPixelStream(data []byte, size image.Config) bool {
 	compressed := bytes.NewReader(data)
 	r, err := zlib.NewReader(compressed)
 	if err != nil {

@@ -14,7 +14,7 @@ const (
 
 // Renew encrypts the output of SealText again with the key that writes, if its age is Former.
 func (l Lock) Renew(owner, sealed string) (string, Age) {
-	if _, current := (Lock{aead: l.aead}).OpenText(owner, sealed); current || !strings.HasPrefix(sealed, mark) {
+	if _, current := (Lock{aead: l.aead}).OpenText(owner, sealed); current || !strings.HasPrefix(sealed, versionPrefix) {
 		return sealed, Current
 	}
 	text, ok := l.OpenText(owner, sealed)

@@ -79,11 +79,11 @@ func (l Lock) open(buf []byte, owner string, sealed []byte) ([]byte, bool) {
 // are equal. Decrypt it with the key's Lock and an empty owner.
 func (k Key) SealSame(text string) string {
 	nonce := k.Digest("nonce " + text)[:12]
-	return mark + base64.RawStdEncoding.EncodeToString(k.Lock().aead.Seal(nonce, nonce, []byte(text), nil))
+	return versionPrefix + base64.RawStdEncoding.EncodeToString(k.Lock().aead.Seal(nonce, nonce, []byte(text), nil))
 }
 
-// mark is the prefix of every encrypted text. It names the version of the scheme.
-const mark = "v1."
+// versionPrefix is the prefix of every encrypted text. It names the version of the scheme.
+const versionPrefix = "v1."
 
 // SealText is Seal for a text column: the result is base64 with a version prefix.
 func (l Lock) SealText(owner, text string) string { return l.SealColumn(owner, []byte(text)) }
@@ -91,7 +91,7 @@ func (l Lock) SealText(owner, text string) string { return l.SealColumn(owner, [
 // SealColumn is SealText for a byte slice.
 func (l Lock) SealColumn(owner string, content []byte) string {
 	var buf [512]byte // most values fit, which avoids an allocation
-	return string(base64.RawStdEncoding.AppendEncode(append(buf[:0], mark...), l.Seal(owner, content)))
+	return string(base64.RawStdEncoding.AppendEncode(append(buf[:0], versionPrefix...), l.Seal(owner, content)))
 }
 
 // OpenText decrypts the output of SealText.
@@ -102,7 +102,7 @@ func (l Lock) OpenText(owner, sealed string) (string, bool) {
 
 // OpenColumn is OpenText with a reusable buffer, for bulk reads. The result aliases buf and is valid until its next use.
 func (l Lock) OpenColumn(buf *[]byte, owner, sealed string) ([]byte, bool) {
-	body, marked := strings.CutPrefix(sealed, mark)
+	body, marked := strings.CutPrefix(sealed, versionPrefix)
 	*buf = append(slices.Grow((*buf)[:0], 2*len(body)), body...)
 	raw, err := base64.RawStdEncoding.AppendDecode((*buf)[len(body):], *buf)
 	if !marked || err != nil {

@@ -15,16 +15,16 @@ type logFile struct {
 	open *os.File
 }
 
-func (f *logFile) watch(name string) error {
+func (f *logFile) setName(name string) error {
 	f.mu.Lock()
 	f.name = name
 	f.mu.Unlock()
-	return f.follow()
+	return f.reopenIfReplaced()
 }
 
-// follow opens the log unless the descriptor is of the present file: SQLite creates a new one after its last connection has closed. It
+// reopenIfReplaced opens the log unless the descriptor is of the present file: SQLite creates a new one after its last connection has closed. It
 // removes a log only when all of it is in the database, and that on the disk.
-func (f *logFile) follow() error {
+func (f *logFile) reopenIfReplaced() error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.name == "" {
@@ -58,7 +58,7 @@ func (f *logFile) sync() error {
 	if err := f.syncHeld(); err != nil {
 		return err
 	}
-	if err := f.follow(); !errors.Is(err, os.ErrNotExist) {
+	if err := f.reopenIfReplaced(); !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
 	return nil

@@ -34,8 +34,8 @@ func Open(dsn string) (*sql.DB, error) {
 	return sql.OpenDB(connector{dsn, plain.Driver(), newLog()}), plain.Close()
 }
 
-// Keeps reports whether a pool was created by Open.
-func Keeps(pool *sql.DB) bool {
+// CachesStatements reports whether a pool was created by Open.
+func CachesStatements(pool *sql.DB) bool {
 	_, ours := pool.Driver().(connector)
 	return ours
 }
@@ -53,7 +53,7 @@ func (k connector) Connect(context.Context) (driver.Conn, error) {
 	if !ok {
 		return nil, errors.Join(errors.New("the driver of SQLite lacks a method"), c.Close())
 	}
-	return &cachingConn{connection: inner, kept: map[string]*statement{}, log: k.log}, nil
+	return &cachingConn{connection: inner, cache: map[string]*statement{}, log: k.log}, nil
 }
 
 // Close is called by the pool when it closes.
@@ -72,7 +72,7 @@ type connection interface {
 // cachingConn is a connection with its statement cache. Like every connection, it is used by one goroutine at a time.
 type cachingConn struct {
 	connection
-	kept    map[string]*statement
+	cache   map[string]*statement
 	unsafe  bool // fsync could not be turned back on
 	log     *Log
 	logOpen bool // the Log has a descriptor of the file that this connection writes
@@ -90,7 +90,7 @@ func (k *cachingConn) ExecContext(ctx context.Context, query string, args []driv
 }
 
 func (k *cachingConn) PrepareContext(ctx context.Context, query string) (driver.Stmt, error) {
-	if s := k.kept[query]; s != nil && !s.busy {
+	if s := k.cache[query]; s != nil && !s.busy {
 		s.busy = true
 		return s, nil
 	}
@@ -101,13 +101,13 @@ func (k *cachingConn) PrepareContext(ctx context.Context, query string) (driver.
 		return nil, err
 	}
 	ready, ok := inner.(prepared)
-	if !ok || k.kept[query] != nil { // the cached statement is in use, so this one is not cached
+	if !ok || k.cache[query] != nil { // the cached statement is in use, so this one is not cached
 		return inner, nil
 	}
-	if len(k.kept) >= maxCachedStatements {
-		for text, s := range k.kept { // evict any idle statement
+	if len(k.cache) >= maxCachedStatements {
+		for text, s := range k.cache { // evict any idle statement
 			if !s.busy {
-				delete(k.kept, text)
+				delete(k.cache, text)
 				if err := s.prepared.Close(); err != nil {
 					return nil, errors.Join(err, inner.Close())
 				}
@@ -116,16 +116,16 @@ func (k *cachingConn) PrepareContext(ctx context.Context, query string) (driver.
 		}
 	}
 	s := &statement{prepared: ready, on: k, busy: true}
-	k.kept[query] = s
+	k.cache[query] = s
 	return s, nil
 }
 
 func (k *cachingConn) Close() error {
 	var errs []error
-	for _, s := range k.kept {
+	for _, s := range k.cache {
 		errs = append(errs, s.prepared.Close())
 	}
-	k.kept = nil
+	k.cache = nil
 	return errors.Join(append(errs, k.connection.Close())...)
 }
 

@@ -38,7 +38,7 @@ func TestKeeping(t *testing.T) {
 		require.Equal(t, i+1, n)
 	}
 	require.NoError(t, c.Raw(func(driver any) error {
-		kept := len(driver.(*cachingConn).kept)
+		kept := len(driver.(*cachingConn).cache)
 		require.Positive(t, kept)
 		require.LessOrEqual(t, kept, maxCachedStatements)
 		return nil

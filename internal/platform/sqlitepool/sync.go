@@ -67,7 +67,7 @@ func (k *cachingConn) stopSyncing() error {
 		if _, err := k.connection.ExecContext(context.Background(), "SELECT count(*) FROM sqlite_master", nil); err != nil {
 			return err
 		}
-		if err := k.log.file.follow(); err != nil {
+		if err := k.log.file.reopenIfReplaced(); err != nil {
 			return err
 		}
 		k.logOpen = true
@@ -121,7 +121,7 @@ func LogOf(pool *sql.DB) (*Log, error) {
 	if _, err := os.Stat(file + "-wal"); err != nil {
 		return nil, fmt.Errorf("find the log of the database: %w", err)
 	}
-	return ours.log, ours.log.file.watch(file + "-wal")
+	return ours.log, ours.log.file.setName(file + "-wal")
 }
 
 // Sync blocks until all earlier commits are durable. Callers that arrive during an fsync share the next one.

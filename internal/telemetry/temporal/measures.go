@@ -54,7 +54,7 @@ func (h handler) WithTags(tags map[string]string) client.MetricsHandler {
 }
 
 // loadOrRegister returns the metric of a name, and creates and registers it on first use. It is safe for concurrent use.
-func vec[V prometheus.Collector](m *meters, name string, make func() V) (V, bool) {
+func loadOrRegister[V prometheus.Collector](m *meters, name string, make func() V) (V, bool) {
 	if known, ok := m.byName.Load(name); ok {
 		v, ok := known.(V)
 		return v, ok
@@ -70,7 +70,7 @@ func vec[V prometheus.Collector](m *meters, name string, make func() V) (V, bool
 // Counter implements client.MetricsHandler.
 func (h handler) Counter(name string) client.MetricsCounter {
 	name = strings.TrimSuffix(name, "_total") + "_total"
-	v, ok := vec(h.meters, name, func() *prometheus.CounterVec {
+	v, ok := loadOrRegister(h.meters, name, func() *prometheus.CounterVec {
 		return prometheus.NewCounterVec(prometheus.CounterOpts{Name: name, Help: "Of the engine's library."}, labels[:])
 	})
 	if !ok {
@@ -81,7 +81,7 @@ func (h handler) Counter(name string) client.MetricsCounter {
 
 // Gauge implements client.MetricsHandler.
 func (h handler) Gauge(name string) client.MetricsGauge {
-	v, ok := vec(h.meters, name, func() *prometheus.GaugeVec {
+	v, ok := loadOrRegister(h.meters, name, func() *prometheus.GaugeVec {
 		return prometheus.NewGaugeVec(prometheus.GaugeOpts{Name: name, Help: "Of the engine's library."}, labels[:])
 	})
 	if !ok {
@@ -93,7 +93,7 @@ func (h handler) Gauge(name string) client.MetricsGauge {
 // Timer implements client.MetricsHandler.
 func (h handler) Timer(name string) client.MetricsTimer {
 	name += "_seconds"
-	v, ok := vec(h.meters, name, func() *prometheus.HistogramVec {
+	v, ok := loadOrRegister(h.meters, name, func() *prometheus.HistogramVec {
 		o := prometheus.HistogramOpts{Name: name, Help: "Of the engine's library.", Buckets: latencyBuckets}
 		return prometheus.NewHistogramVec(o, labels[:])
 	})

@@ -40,7 +40,7 @@ type tracing struct {
 // passes over it.
 const header = "gongzhi-trace"
 
-func put(h map[string]*commonpb.Payload, from trace.SpanContext) {
+func injectSpan(h map[string]*commonpb.Payload, from trace.SpanContext) {
 	if h == nil || !from.IsValid() {
 		return
 	}
@@ -51,7 +51,7 @@ func put(h map[string]*commonpb.Payload, from trace.SpanContext) {
 	}
 }
 
-func get(h map[string]*commonpb.Payload) trace.SpanContext {
+func extractSpan(h map[string]*commonpb.Payload) trace.SpanContext {
 	var text string
 	if p := h[header]; p == nil || converter.GetDefaultDataConverter().FromPayload(p, &text) != nil {
 		return trace.SpanContext{}
@@ -60,7 +60,7 @@ func get(h map[string]*commonpb.Payload) trace.SpanContext {
 }
 
 // workflowAttribute returns the span attribute that names a workflow: for a case, its number.
-func about(id string) trace.SpanStartEventOption {
+func workflowAttribute(id string) trace.SpanStartEventOption {
 	if number, ok := strings.CutPrefix(id, "case:"); ok {
 		return trace.WithAttributes(telemetry.Case.String(number))
 	}
@@ -68,7 +68,7 @@ func about(id string) trace.SpanStartEventOption {
 }
 
 // endSpan ends a span and records the error's type, but not its text, which may name a person. A refusal does not fail the span.
-func end(span trace.Span, err error) {
+func endSpan(span trace.Span, err error) {
 	defer span.End()
 	if err == nil {
 		return
@@ -87,44 +87,44 @@ func end(span trace.Span, err error) {
 
 // InterceptClient implements interceptor.ClientInterceptor.
 func (t *tracing) InterceptClient(next interceptor.ClientOutboundInterceptor) interceptor.ClientOutboundInterceptor {
-	return &calls{ClientOutboundInterceptorBase: interceptor.ClientOutboundInterceptorBase{Next: next}, tracing: t}
+	return &clientInterceptor{ClientOutboundInterceptorBase: interceptor.ClientOutboundInterceptorBase{Next: next}, tracing: t}
 }
 
-// calls traces a client's calls to the engine.
-type calls struct {
+// clientInterceptor traces a client's calls to the engine.
+type clientInterceptor struct {
 	interceptor.ClientOutboundInterceptorBase
 	tracing *tracing
 }
 
-func (c *calls) begin(ctx context.Context, name, id string) (context.Context, trace.Span) {
-	ctx, span := c.tracing.tracer.Start(ctx, name, trace.WithSpanKind(trace.SpanKindClient), about(id))
-	put(interceptor.Header(ctx), span.SpanContext())
+func (c *clientInterceptor) startSpan(ctx context.Context, name, id string) (context.Context, trace.Span) {
+	ctx, span := c.tracing.tracer.Start(ctx, name, trace.WithSpanKind(trace.SpanKindClient), workflowAttribute(id))
+	injectSpan(interceptor.Header(ctx), span.SpanContext())
 	return ctx, span
 }
 
 // UpdateWorkflow implements interceptor.ClientOutboundInterceptor.
-func (c *calls) UpdateWorkflow(ctx context.Context, in *interceptor.ClientUpdateWorkflowInput) (client.WorkflowUpdateHandle, error) {
-	ctx, span := c.begin(ctx, "temporal update "+in.UpdateName, in.WorkflowID)
+func (c *clientInterceptor) UpdateWorkflow(ctx context.Context, in *interceptor.ClientUpdateWorkflowInput) (client.WorkflowUpdateHandle, error) {
+	ctx, span := c.startSpan(ctx, "temporal update "+in.UpdateName, in.WorkflowID)
 	h, err := c.Next.UpdateWorkflow(ctx, in)
-	end(span, err)
+	endSpan(span, err)
 	return h, err
 }
 
 // UpdateWithStartWorkflow implements interceptor.ClientOutboundInterceptor.
-func (c *calls) UpdateWithStartWorkflow(
+func (c *clientInterceptor) UpdateWithStartWorkflow(
 	ctx context.Context, in *interceptor.ClientUpdateWithStartWorkflowInput,
 ) (client.WorkflowUpdateHandle, error) {
-	ctx, span := c.begin(ctx, "temporal start and update "+in.UpdateOptions.UpdateName, in.UpdateOptions.WorkflowID)
+	ctx, span := c.startSpan(ctx, "temporal start and update "+in.UpdateOptions.UpdateName, in.UpdateOptions.WorkflowID)
 	h, err := c.Next.UpdateWithStartWorkflow(ctx, in)
-	end(span, err)
+	endSpan(span, err)
 	return h, err
 }
 
 // ExecuteWorkflow implements interceptor.ClientOutboundInterceptor.
-func (c *calls) ExecuteWorkflow(ctx context.Context, in *interceptor.ClientExecuteWorkflowInput) (client.WorkflowRun, error) {
-	ctx, span := c.begin(ctx, "temporal start "+in.WorkflowType, in.Options.ID)
+func (c *clientInterceptor) ExecuteWorkflow(ctx context.Context, in *interceptor.ClientExecuteWorkflowInput) (client.WorkflowRun, error) {
+	ctx, span := c.startSpan(ctx, "temporal start "+in.WorkflowType, in.Options.ID)
 	r, err := c.Next.ExecuteWorkflow(ctx, in)
-	end(span, err)
+	endSpan(span, err)
 	return r, err
 }
 
@@ -132,11 +132,11 @@ func (c *calls) ExecuteWorkflow(ctx context.Context, in *interceptor.ClientExecu
 func (t *tracing) InterceptWorkflow(
 	_ workflow.Context, next interceptor.WorkflowInboundInterceptor,
 ) interceptor.WorkflowInboundInterceptor {
-	return &inside{WorkflowInboundInterceptorBase: interceptor.WorkflowInboundInterceptorBase{Next: next}, tracing: t}
+	return &workflowInterceptor{WorkflowInboundInterceptorBase: interceptor.WorkflowInboundInterceptorBase{Next: next}, tracing: t}
 }
 
 // workflowInterceptor traces one run of a workflow. Its coroutines run one at a time.
-type inside struct {
+type workflowInterceptor struct {
 	interceptor.WorkflowInboundInterceptorBase
 	tracing  *tracing
 	started  trace.SpanContext   // who started the run, until its first update is handled
@@ -144,37 +144,37 @@ type inside struct {
 }
 
 // Init implements interceptor.WorkflowInboundInterceptor.
-func (i *inside) Init(out interceptor.WorkflowOutboundInterceptor) error {
-	return i.Next.Init(&outward{WorkflowOutboundInterceptorBase: interceptor.WorkflowOutboundInterceptorBase{Next: out}, run: i})
+func (i *workflowInterceptor) Init(out interceptor.WorkflowOutboundInterceptor) error {
+	return i.Next.Init(&outboundInterceptor{WorkflowOutboundInterceptorBase: interceptor.WorkflowOutboundInterceptorBase{Next: out}, run: i})
 }
 
 // ExecuteWorkflow implements interceptor.WorkflowInboundInterceptor.
-func (i *inside) ExecuteWorkflow(ctx workflow.Context, in *interceptor.ExecuteWorkflowInput) (any, error) {
+func (i *workflowInterceptor) ExecuteWorkflow(ctx workflow.Context, in *interceptor.ExecuteWorkflowInput) (any, error) {
 	if !workflow.IsReplaying(ctx) {
-		i.started = get(interceptor.WorkflowHeader(ctx))
+		i.started = extractSpan(interceptor.WorkflowHeader(ctx))
 	}
 	return i.Next.ExecuteWorkflow(ctx, in)
 }
 
 // ExecuteUpdate implements interceptor.WorkflowInboundInterceptor.
-func (i *inside) ExecuteUpdate(ctx workflow.Context, in *interceptor.UpdateInput) (_ any, err error) {
+func (i *workflowInterceptor) ExecuteUpdate(ctx workflow.Context, in *interceptor.UpdateInput) (_ any, err error) {
 	if workflow.IsReplaying(ctx) {
 		return i.Next.ExecuteUpdate(ctx, in)
 	}
-	parent := trace.ContextWithRemoteSpanContext(context.Background(), get(interceptor.WorkflowHeader(ctx)))
-	_, span := i.tracing.tracer.Start(parent, "workflow update "+in.Name, about(workflow.GetInfo(ctx).WorkflowExecution.ID))
+	parent := trace.ContextWithRemoteSpanContext(context.Background(), extractSpan(interceptor.WorkflowHeader(ctx)))
+	_, span := i.tracing.tracer.Start(parent, "workflow update "+in.Name, workflowAttribute(workflow.GetInfo(ctx).WorkflowExecution.ID))
 	this := span.SpanContext()
 	i.handling = append(i.handling, this)
 	defer func() { // also when the run is dropped from memory
 		i.started = trace.SpanContext{}
 		i.handling = slices.DeleteFunc(i.handling, this.Equal)
-		end(span, err)
+		endSpan(span, err)
 	}()
 	return i.Next.ExecuteUpdate(ctx, in)
 }
 
 // propagateSpan passes the span of the current update, or else of the run's start, to the activity being scheduled.
-func (i *inside) carry(ctx workflow.Context) {
+func (i *workflowInterceptor) propagateSpan(ctx workflow.Context) {
 	if workflow.IsReplaying(ctx) {
 		return
 	}
@@ -182,43 +182,43 @@ func (i *inside) carry(ctx workflow.Context) {
 	if n := len(i.handling); n > 0 {
 		cause = i.handling[n-1]
 	}
-	put(interceptor.WorkflowHeader(ctx), cause)
+	injectSpan(interceptor.WorkflowHeader(ctx), cause)
 }
 
-type outward struct {
+type outboundInterceptor struct {
 	interceptor.WorkflowOutboundInterceptorBase
-	run *inside
+	run *workflowInterceptor
 }
 
 // ExecuteActivity implements interceptor.WorkflowOutboundInterceptor.
-func (o *outward) ExecuteActivity(ctx workflow.Context, name string, args ...any) workflow.Future {
-	o.run.carry(ctx)
+func (o *outboundInterceptor) ExecuteActivity(ctx workflow.Context, name string, args ...any) workflow.Future {
+	o.run.propagateSpan(ctx)
 	return o.Next.ExecuteActivity(ctx, name, args...)
 }
 
 // ExecuteLocalActivity implements interceptor.WorkflowOutboundInterceptor.
-func (o *outward) ExecuteLocalActivity(ctx workflow.Context, name string, args ...any) workflow.Future {
-	o.run.carry(ctx)
+func (o *outboundInterceptor) ExecuteLocalActivity(ctx workflow.Context, name string, args ...any) workflow.Future {
+	o.run.propagateSpan(ctx)
 	return o.Next.ExecuteLocalActivity(ctx, name, args...)
 }
 
 // InterceptActivity implements interceptor.WorkerInterceptor.
 func (t *tracing) InterceptActivity(_ context.Context, next interceptor.ActivityInboundInterceptor) interceptor.ActivityInboundInterceptor {
-	return &acting{ActivityInboundInterceptorBase: interceptor.ActivityInboundInterceptorBase{Next: next}, tracing: t}
+	return &activityInterceptor{ActivityInboundInterceptorBase: interceptor.ActivityInboundInterceptorBase{Next: next}, tracing: t}
 }
 
-type acting struct {
+type activityInterceptor struct {
 	interceptor.ActivityInboundInterceptorBase
 	tracing *tracing
 }
 
 // ExecuteActivity implements interceptor.ActivityInboundInterceptor.
-func (a *acting) ExecuteActivity(ctx context.Context, in *interceptor.ExecuteActivityInput) (any, error) {
+func (a *activityInterceptor) ExecuteActivity(ctx context.Context, in *interceptor.ExecuteActivityInput) (any, error) {
 	info := activity.GetInfo(ctx)
-	ctx, span := a.tracing.tracer.Start(trace.ContextWithRemoteSpanContext(ctx, get(interceptor.Header(ctx))),
-		"activity "+info.ActivityType.Name, about(info.WorkflowExecution.ID),
+	ctx, span := a.tracing.tracer.Start(trace.ContextWithRemoteSpanContext(ctx, extractSpan(interceptor.Header(ctx))),
+		"activity "+info.ActivityType.Name, workflowAttribute(info.WorkflowExecution.ID),
 		trace.WithAttributes(attribute.Int("temporal.attempt", int(info.Attempt))))
 	result, err := a.Next.ExecuteActivity(ctx, in)
-	end(span, err)
+	endSpan(span, err)
 	return result, err
 }

@@ -22,11 +22,11 @@ var ui []byte
 
 const lawCommittee = "城市居民委员会组织法（2025年修订）"
 
-var scheme = []string{"mode", "chairs", "vices", "members", "size", "sitting", "voters", "day"}
+var schemeFields = []string{"mode", "chairs", "vices", "members", "size", "sitting", "voters", "day"}
 
 // Scheme is the first stage: a by-election that opens by itself knows no more than its community.
 var Scheme = procedure.Stage{Name: election.SchemeStage, Title: "补选方案", Segment: "筹备", Does: "定下补选的名额、方式和投票日",
-	Editing:    procedure.Editing{Corrects: true, Asks: scheme},
+	Editing:    procedure.Editing{Corrects: true, Asks: schemeFields},
 	Seat:       procedure.Seat{Role: procedure.ElectionCommittee, Where: procedure.AtCommunities},
 	EscalateTo: procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
 	Basis:      procedure.Basis{Text: lawCommittee + "第二十四条：由居民会议或者居民代表会议补选；期限为本平台设定", Tag: "D"},
@@ -69,7 +69,7 @@ func Procedure() procedure.Procedure {
 		ExOfficio: []procedure.Role{procedure.StreetOffice, procedure.CommunityDirector},
 
 		Pauses: procedure.StreetOffice, Start: "发起补选",
-		FieldRules: procedure.FieldRules{Early: []string{"day"}, Computed: election.Computed()},
+		FieldRules: procedure.FieldRules{Early: []string{"day"}, Computed: election.ComputedFields()},
 		Ends:       map[procedure.CaseState]string{election.VoidState: "选举无效"},
 		Withdrawal: procedure.Withdrawal{Sealed: election.Count.Name, SealedWhy: "居民已经投票，补选不能撤销。"},
 		Stages:     stages(), Segments: []string{"筹备", "登记", "候选人", "投票", "交接"},

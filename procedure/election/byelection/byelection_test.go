@@ -123,7 +123,7 @@ func TestNotices(t *testing.T) {
 	hung := 0
 	for _, s := range Procedure().Stages {
 		for _, o := range s.Options {
-			for _, n := range facts.Unlocked(s.Name, o.Answer) {
+			for _, n := range facts.NoticesAfter(s.Name, o.Answer) {
 				p := facts.Paper(n.What, "结果")
 				require.NotEmpty(t, p.Text, n.What)
 				require.NotContains(t, p.Text, "{", n.What)
@@ -134,11 +134,11 @@ func TestNotices(t *testing.T) {
 	require.Equal(t, 19, hung)
 
 	// With a roll of its own, the registration is announced with the scheme.
-	require.Len(t, facts.Unlocked(Scheme.Name, procedure.Submit), 1)
+	require.Len(t, facts.NoticesAfter(Scheme.Name, procedure.Submit), 1)
 	form.Enrolled = true
 	facts, err = form.Facts(rules.District{}, calendar.Official(), "潮声社区", "望潮街道办事处")
 	require.NoError(t, err)
-	require.Len(t, facts.Unlocked(Scheme.Name, procedure.Submit), 2)
+	require.Len(t, facts.NoticesAfter(Scheme.Name, procedure.Submit), 2)
 	require.Contains(t, facts.Paper("registration", "").Text, "自2027年4月20日（周二）起，至2027年4月29日")
 }
 
@@ -172,8 +172,8 @@ func TestADayBeyondThreeMonthsIsWarnedOf(t *testing.T) {
 	t.Parallel()
 	form, against := vacant(t)
 	form.Day = calendar.Date{Year: 2027, Month: 6, Day: 1}
-	require.Empty(t, form.putOff(election.MoveDay.Name, against.Figures, nil))
+	require.Empty(t, form.warnOfLateDay(election.MoveDay.Name, against.Figures, nil))
 	form.Day = form.Day.AddDays(1)
-	require.Len(t, form.putOff(election.MoveDay.Name, against.Figures, nil), 1)
-	require.Empty(t, form.putOff(election.Place.Name, against.Figures, nil))
+	require.Len(t, form.warnOfLateDay(election.MoveDay.Name, against.Figures, nil), 1)
+	require.Empty(t, form.warnOfLateDay(election.Place.Name, against.Figures, nil))
 }

@@ -25,8 +25,8 @@ type Form struct {
 func Parse(raw []byte) (Form, error) {
 	f, err := procedure.Decode[Form](raw)
 	f.Partial, f.Sitting = true, f.Stay
-	f.Drop()
-	f.Stations = f.With(f.Stations)
+	f.Normalize()
+	f.Stations = f.AllStations(f.Stations)
 	return f, err
 }
 
@@ -62,14 +62,14 @@ func Examine(f Form, stage string, c Context) []procedure.Finding {
 			k.Block("by_election.full", "community", "居民委员会共 %d 名，现有 %d 名，没有缺额（%s第二十四条）", c.Committee.Size(), len(c.Committee.Members), lawCommittee)
 		}
 	case Scheme.Name:
-		k.scheme()
+		k.checkScheme()
 	default:
 		return election.Check(f.Form, stage, c.Figures, c.Today)
 	}
 	return k.Findings
 }
 
-func (k *checker) scheme() {
+func (k *checker) checkScheme() {
 	if k.Mode.Label() == "" {
 		k.Block("form.required", "mode", "请选择由谁补选（%s第二十四条）", lawCommittee)
 	}
@@ -78,14 +78,14 @@ func (k *checker) scheme() {
 	} else if roll := k.Rolls[k.Mode]; !k.Enrolled && roll.Voters > 0 && k.Voters != roll.Voters {
 		k.Doubt("election.voters", "voters", "补选沿用 %s 的选民名单，上面有 %d 人，现在填的是 %d 人。补选是否有效按填写的人数计算，请核对", roll.Case, roll.Voters, k.Voters)
 	}
-	k.members()
-	k.seats()
+	k.checkSittingMembers()
+	k.checkSeats()
 	if k.Day.IsZero() {
 		k.Block("form.required", "day", "请选择投票日")
 		return
 	}
 	left := int64(len(k.Stay))
-	if latest := k.Since.AddMonths(int(k.Figures["vacancy"])); committee.Short(left, k.Figures) && k.Day.After(latest) {
+	if latest := k.Since.AddMonths(int(k.Figures["vacancy"])); committee.IsTooSmall(left, k.Figures) && k.Day.After(latest) {
 		first := "plan_nomination_from"
 		if k.Enrolled {
 			first = "plan_registration_from"
@@ -99,7 +99,7 @@ func (k *checker) scheme() {
 }
 
 // checkSittingMembers compares the form's sitting members with the recorded committee.
-func (k *checker) members() {
+func (k *checker) checkSittingMembers() {
 	names := make([]string, len(k.Stay))
 	for i, m := range k.Stay {
 		names[i] = m.Name
@@ -129,7 +129,7 @@ func (k *checker) members() {
 }
 
 // checkSeats refuses more seats than are vacant: by office if the committee is on record, otherwise by the form.
-func (k *checker) seats() {
+func (k *checker) checkSeats() {
 	least, most := k.Figures["committee_least"], k.Figures["committee_most"]
 	if k.Size < least || k.Size > most || k.Committee.Known() && k.Size != k.Committee.Size() {
 		text := fmt.Sprintf("应为 %d 至 %d 名", least, most)

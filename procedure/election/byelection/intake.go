@@ -42,11 +42,11 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	against, err := committee.Judge(ctx, i, form.Community, who, now)
+	against, err := committee.LoadContext(ctx, i, form.Community, who, now)
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	if form.Enrolled, err = i.enrols(ctx, who.Case, against.Figures); err != nil {
+	if form.Enrolled, err = i.hasOwnRoll(ctx, who.Case, against.Figures); err != nil {
 		return procedure.Check{}, err
 	}
 	if form.Repeats != "" && who.Case == "" {
@@ -55,40 +55,40 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	form.Deceased = against.Committee.Deceased
 	check := procedure.Check{Findings: Examine(form, who.Stage, against)}
 	if who.Stage == Scheme.Name && against.Committee.Known() {
-		check.Proposed = form.proposed(against.Committee, against.Rolls)
+		check.Proposed = form.proposeScheme(against.Committee, against.Rolls)
 	}
 	if who.Stage == "" {
-		return i.filing(ctx, check, form, against, who, now)
+		return i.checkFiling(ctx, check, form, against, who, now)
 	}
 	reviewed, err := form.Review(ctx, i, who, now)
 	if who.Stage != Scheme.Name { // Examine has nothing to add
-		reviewed.Findings = append(reviewed.Findings, form.putOff(who.Stage, against.Figures, against.Sources)...)
+		reviewed.Findings = append(reviewed.Findings, form.warnOfLateDay(who.Stage, against.Figures, against.Sources)...)
 		return reviewed, err
 	}
 	check.Findings = append(check.Findings, reviewed.Findings...)
 	return check, err
 }
 
-// putOff warns of a new day beyond the period for filling a committee that is too small. It is not refused: the vote must still be held.
-func (f Form) putOff(stage string, figures map[string]int64, sources rules.Sources) (found procedure.Findings) {
+// warnOfLateDay warns of a new day beyond the period for filling a committee that is too small. It is not refused: the vote must still be held.
+func (f Form) warnOfLateDay(stage string, figures map[string]int64, sources rules.Sources) (found procedure.Findings) {
 	left, latest := int64(len(f.Stay)), f.Since.AddMonths(int(figures["vacancy"]))
-	if (stage == election.MoveDay.Name || stage == election.NewDay.Name) && committee.Short(left, figures) && f.Day.After(latest) {
+	if (stage == election.MoveDay.Name || stage == election.NewDay.Name) && committee.IsTooSmall(left, figures) && f.Day.After(latest) {
 		found.Warn("by_election.late", "day", "居民委员会现有 %d 人，不足 %d 人：应在%s以前补选（%s）", left, figures["committee_least"], latest.Long(), sources.Cite("vacancy"))
 	}
 	return found
 }
 
-// enrols reports whether a by-election has a roll of its own. One that runs keeps the figures with which it was filed.
-func (i intake) enrols(ctx context.Context, number string, figures map[string]int64) (bool, error) {
+// hasOwnRoll reports whether a by-election has a roll of its own. One that runs keeps the figures with which it was filed.
+func (i intake) hasOwnRoll(ctx context.Context, number string, figures map[string]int64) (bool, error) {
 	if number == "" {
-		return election.Enrols(figures), nil
+		return election.HasOwnRoll(figures), nil
 	}
 	s, err := procedure.ReadState(ctx, i, number, electing.Fold)
-	return election.Enrols(s.Pinned.Figures), err
+	return election.HasOwnRoll(s.Pinned.Figures), err
 }
 
 // proposeScheme returns values from the recorded committee for the fields of the scheme that are still empty.
-func (f Form) proposed(c committee.Committee, rolls committee.Rolls) map[string]any {
+func (f Form) proposeScheme(c committee.Committee, rolls committee.Rolls) map[string]any {
 	all := map[string]any{}
 	if len(f.Stay) == 0 {
 		all["sitting"] = c.Members
@@ -106,7 +106,7 @@ func (f Form) proposed(c committee.Committee, rolls committee.Rolls) map[string]
 }
 
 // checkFiling adds the findings on a new by-election, and its timetable, to check.
-func (i intake) filing(ctx context.Context, check procedure.Check, f Form, against Context, who procedure.Filer, now time.Time) (procedure.Check, error) {
+func (i intake) checkFiling(ctx context.Context, check procedure.Check, f Form, against Context, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	if err := against.Place(ctx, i, &check, f.Community, who); err != nil {
 		return check, err
 	}
@@ -169,7 +169,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	if form.Enrolled, err = i.enrols(ctx, who.Case, h.Figures); err != nil {
+	if form.Enrolled, err = i.hasOwnRoll(ctx, who.Case, h.Figures); err != nil {
 		return procedure.Filing{}, "", err
 	}
 	facts, err := form.Facts(who, cal, h.Community, h.Office)

@@ -18,7 +18,7 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	if err != nil || f.Repeats == "" {
 		return raw, err
 	}
-	g, err := f.Repeating(ctx, i)
+	g, err := f.FindRepeatedRuling(ctx, i)
 	if err != nil || g == nil {
 		return raw, err
 	}
@@ -50,11 +50,11 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	if err := f.TakeOver(ctx, i, *g); err != nil {
 		return nil, err
 	}
-	return marshal(f)
+	return marshalForm(f)
 }
 
 // marshalForm encodes a form without the fields that only a whole election has.
-func marshal(f Form) ([]byte, error) {
+func marshalForm(f Form) ([]byte, error) {
 	raw, err := json.Marshal(f)
 	if err != nil {
 		return nil, err

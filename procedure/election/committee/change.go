@@ -8,20 +8,20 @@ import (
 	"gongzhi/procedure"
 )
 
-// PaperChange is the notice that a member has left the committee: from then on the seat is vacant.
-const PaperChange = "change"
+// NoticeChange is the notice that a member has left the committee: from then on the seat is vacant.
+const NoticeChange = "change"
 
 // Concerned is the party kind of a member whose office a case would end.
 const Concerned procedure.PartyKind = "member"
 
-// Recused returns the stage with the members concerned excluded from it (回避).
-func Recused(s procedure.Stage) procedure.Stage {
+// WithRecusal returns the stage with the members concerned excluded from it (回避).
+func WithRecusal(s procedure.Stage) procedure.Stage {
 	s.Excludes = append(slices.Clone(s.Excludes), Concerned)
 	return s
 }
 
-// Change returns the stage in which the end of an office is published and filed. segment is its part of the stage bar.
-func Change(segment string) procedure.Stage {
+// ChangeStage returns the stage in which the end of an office is published and filed. segment is its part of the stage bar.
+func ChangeStage(segment string) procedure.Stage {
 	return procedure.Stage{Name: "change", Title: "公布和备案", Segment: segment, Does: "公布居民委员会成员变动，办理备案",
 		Basis:      procedure.DefaultBasis("change_notice", "成员变动，5 日内公布并备案"),
 		Seat:       procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
@@ -31,12 +31,12 @@ func Change(segment string) procedure.Stage {
 		Options:     []procedure.Option{{Answer: procedure.Publish, Label: "公布变动，已经备案", Said: "已公布并备案", Effect: procedure.Forward, Last: true}}}
 }
 
-// Short reports whether so few members are left that the vacant seats must be filled (四川 art. 43).
-func Short(left int64, figures map[string]int64) bool { return left < figures["committee_least"] }
+// IsTooSmall reports whether so few members are left that the vacant seats must be filled (四川 art. 43).
+func IsTooSmall(left int64, figures map[string]int64) bool { return left < figures["committee_least"] }
 
-// Vacancy returns the sentence of a notice on what follows when so many members are left.
-func Vacancy(left int64, figures map[string]int64) string {
-	if Short(left, figures) {
+// VacancyNote returns the sentence of a notice on what follows when so many members are left.
+func VacancyNote(left int64, figures map[string]int64) string {
+	if IsTooSmall(left, figures) {
 		return fmt.Sprintf("居民委员会现有成员 %d 人，不足 %d 人，须在 %d 个月内补选。", left, figures["committee_least"], figures["vacancy"])
 	}
 	return fmt.Sprintf("居民委员会现有成员 %d 人，缺额可以补选，也可以空缺到本届届满。", left)

@@ -2,8 +2,8 @@ package committee
 
 import "gongzhi/procedure"
 
-// CheckStrength compares the number of members with what is known of the committee.
-func CheckStrength(f *procedure.Findings, c Committee, serving int64) {
+// CheckMemberCount compares the number of members with what is known of the committee.
+func CheckMemberCount(f *procedure.Findings, c Committee, serving int64) {
 	switch {
 	case serving < 1 || serving > 9:
 		f.Block("form.required", "serving", "请填写居民委员会现有几名成员")

@@ -60,8 +60,8 @@ func (c Committee) Find(name string) (election.Member, bool) {
 	return c.Members[i], true
 }
 
-// Without returns the number of members other than the named ones.
-func (c Committee) Without(names ...string) (n int64) {
+// CountWithout returns the number of members other than the named ones.
+func (c Committee) CountWithout(names ...string) (n int64) {
 	for _, m := range c.Members {
 		if !electing.HasName(names, m.Name) {
 			n++
@@ -92,8 +92,8 @@ func (c Committee) Open(o rules.Office) int64 {
 
 // change is what a case did to the committee.
 type change struct {
-	at time.Time
-	to func(*Committee)
+	at    time.Time
+	apply func(*Committee)
 }
 
 // CasesOf returns the cases of some kinds about a community, the oldest first, including those that the street handled without the
@@ -130,7 +130,7 @@ func Of(ctx context.Context, cases procedure.Cases, community string) (Committee
 	slices.SortStableFunc(changes, func(a, b change) int { return a.at.Compare(b.at) })
 	var c Committee
 	for _, ch := range changes {
-		ch.to(&c)
+		ch.apply(&c)
 	}
 	return c, nil
 }
@@ -169,17 +169,17 @@ func changesOf(ctx context.Context, cases procedure.Cases, f procedure.Filed, ru
 			asked.Day = first
 		}
 		count := s.Valid[len(s.Valid)-1]
-		last = change{count.At, func(c *Committee) { c.take(f, asked, count.Tally) }}
+		last = change{count.At, func(c *Committee) { c.applyResult(f, asked, count.Tally) }}
 	case f.Kind == Departure && !s.ChangePublished.IsZero():
-		last = change{s.ChangePublished, func(c *Committee) { c.depart(asked) }}
+		last = change{s.ChangePublished, func(c *Committee) { c.applyDeparture(asked) }}
 	}
-	return ruled(f, last, final, rulings), nil
+	return changesWithRulings(f, last, final, rulings), nil
 }
 
-func (c *Committee) take(f procedure.Filed, asked form, b *electing.Tally) {
+func (c *Committee) applyResult(f procedure.Filed, asked form, b *electing.Tally) {
 	if f.Kind == Recall {
 		for _, o := range b.Result.Offices {
-			c.leave(o.Elected...)
+			c.removeMembers(o.Elected...)
 		}
 		return
 	}
@@ -197,7 +197,7 @@ func (c *Committee) take(f procedure.Filed, asked form, b *electing.Tally) {
 		if s.Sitting && c.Known() { // the member may have left since the by-election began
 			continue
 		}
-		c.leave(s.Name) // the winner's former office
+		c.removeMembers(s.Name) // the winner's former office
 		c.Members = append(c.Members, election.SeatedMember(b, s))
 		if !s.Sitting {
 			c.Elected[s.Name] = asked.Day
@@ -208,20 +208,20 @@ func (c *Committee) take(f procedure.Filed, asked form, b *electing.Tally) {
 			c.Vetted = append(c.Vetted, s.Name)
 		}
 	}
-	slices.SortStableFunc(c.Members, func(a, b election.Member) int { return cmp.Compare(rank(a.Office), rank(b.Office)) })
+	slices.SortStableFunc(c.Members, func(a, b election.Member) int { return cmp.Compare(officeRank(a.Office), officeRank(b.Office)) })
 }
 
-func rank(o rules.Office) int { return slices.Index(rules.CommitteeOffices(), o) }
+func officeRank(o rules.Office) int { return slices.Index(rules.CommitteeOffices(), o) }
 
-func (c *Committee) leave(names ...string) {
+func (c *Committee) removeMembers(names ...string) {
 	c.Members = slices.DeleteFunc(c.Members, func(m election.Member) bool { return electing.HasName(names, m.Name) })
 }
 
 // Death is the cause of a departure after which a person cannot stand again.
 const Death = "death"
 
-func (c *Committee) depart(asked form) {
-	c.leave(asked.Name)
+func (c *Committee) applyDeparture(asked form) {
+	c.removeMembers(asked.Name)
 	if asked.Cause == Death {
 		c.Deceased = append(c.Deceased, asked.Name)
 	}

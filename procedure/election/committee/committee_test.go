@@ -73,9 +73,9 @@ func TestOf(t *testing.T) {
 
 	recalled := electing.Tally{Result: rules.ElectionResult{State: rules.ElectionValid, Offices: []rules.OfficeResult{{Office: rules.Recalled, Elected: []string{"丙"}}}}}
 	p.add(t, Recall, procedure.Running, `{}`, 10, procedure.BallotCounted, procedure.Counted{}, recalled)
-	p.add(t, Departure, procedure.Running, `{"name":"甲"}`, 11, procedure.NoticePosted, procedure.Posted{What: PaperChange}, nil)
+	p.add(t, Departure, procedure.Running, `{"name":"甲"}`, 11, procedure.NoticePosted, procedure.Posted{What: NoticeChange}, nil)
 	p.add(t, Departure, procedure.Rejected, `{"name":"乙"}`, 12, procedure.NoticePosted, procedure.Posted{What: "other"}, nil)
-	p.add(t, Departure, procedure.Completed, `{"community":"0202","name":"丁","proof":"0201"}`, 13, procedure.NoticePosted, procedure.Posted{What: PaperChange}, nil)
+	p.add(t, Departure, procedure.Completed, `{"community":"0202","name":"丁","proof":"0201"}`, 13, procedure.NoticePosted, procedure.Posted{What: NoticeChange}, nil)
 	require.Equal(t, "乙、丁、戊", of().Names())
 	require.EqualValues(t, 1, of().Open(rules.Chair))
 	require.EqualValues(t, 1, of().Open(rules.Member))
@@ -105,7 +105,7 @@ func TestOfWhileCasesOverlap(t *testing.T) {
 	p.then(procedure.StageLeft, procedure.Left{Stage: election.Review.Name, Answer: procedure.Agree})
 	require.Equal(t, "甲、乙", names())
 
-	p.add(t, Departure, procedure.Completed, `{"name":"甲 "}`, 11, procedure.NoticePosted, procedure.Posted{What: PaperChange}, nil)
+	p.add(t, Departure, procedure.Completed, `{"name":"甲 "}`, 11, procedure.NoticePosted, procedure.Posted{What: NoticeChange}, nil)
 	p.add(t, ByElection, procedure.Completed, `{}`, 20, procedure.BallotCounted, procedure.Counted{},
 		result(rules.Seated{Name: "甲", Sitting: true}, rules.Seated{Name: "乙", Sitting: true}, rules.Seated{Name: "丙"}))
 	require.Equal(t, "乙、丙", names())

@@ -31,7 +31,7 @@ type Context struct {
 }
 
 // LoadContext returns the Context for a form. Its committee and rolls are empty while no community is chosen.
-func Judge(ctx context.Context, r Reads, community string, who procedure.Filer, now time.Time) (c Context, err error) {
+func LoadContext(ctx context.Context, r Reads, community string, who procedure.Filer, now time.Time) (c Context, err error) {
 	pack, err := who.Load(election.PackID)
 	c.Today, c.Figures, c.Sources = calendar.DateOf(now), pack.Values(), pack.Local
 	if err != nil || community == "" {
@@ -55,14 +55,14 @@ func (c Context) Place(ctx context.Context, r Reads, check *procedure.Check, com
 	if community == who.Actor.Unit {
 		return nil
 	}
-	above, err := streets(ctx, r, community, who.District, c.Today)
+	above, err := streetHolders(ctx, r, community, who.District, c.Today)
 	if err == nil && !slices.ContainsFunc(above, func(h procedure.Holder) bool { return h.Unit == who.Actor.Unit }) {
 		found.Block("election.community", "community", "这个社区不归您的单位管，请由社区自己或者它所在的街道办理")
 	}
 	return err
 }
 
-func streets(ctx context.Context, r Reads, community, district string, on calendar.Date) ([]procedure.Holder, error) {
+func streetHolders(ctx context.Context, r Reads, community, district string, on calendar.Date) ([]procedure.Holder, error) {
 	return r.Holders(ctx, procedure.HolderQuery{District: district, Communities: []string{community}, Day: on.String(),
 		Seat: procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets}})
 }
@@ -81,7 +81,7 @@ func HostsOf(ctx context.Context, r Reads, community string, who procedure.Filer
 		return h, err
 	}
 	h.Community, h.Office = names[0], "街道办事处"
-	above, err := streets(ctx, r, community, who.District, calendar.DateOf(now))
+	above, err := streetHolders(ctx, r, community, who.District, calendar.DateOf(now))
 	if err != nil {
 		return h, err
 	}

@@ -56,7 +56,7 @@ func RollsOf(ctx context.Context, cases procedure.Cases, electorates electing.El
 
 // LowerBound returns the roll of a mode or, if there is none, the largest roll of a narrower mode: there are no fewer voters than
 // households, and no fewer households than representatives.
-func (r Rolls) Least(mode rules.ElectionMode) Roll {
+func (r Rolls) LowerBound(mode rules.ElectionMode) Roll {
 	widest := []rules.ElectionMode{rules.AllVoters, rules.HouseholdReps, rules.ResidentReps}
 	if from := slices.Index(widest, mode); from >= 0 {
 		for _, m := range widest[from:] {
@@ -72,7 +72,7 @@ func (r Rolls) Least(mode rules.ElectionMode) Roll {
 // warning. note is the reason from the field roll_note.
 func CheckElectorate(f *procedure.Findings, rolls Rolls, mode rules.ElectionMode, field string, typed int64, note string) {
 	_, exact := rolls[mode]
-	switch roll := rolls.Least(mode); {
+	switch roll := rolls.LowerBound(mode); {
 	case typed == roll.Voters, !exact && typed > roll.Voters:
 	case strings.TrimSpace(note) == "":
 		f.Doubt("committee.electorate", field, "%s 的选民名单上有 %d 人，现在填的是 %d 人，没有写「人数变动的原因」。法定人数按全体计算（城市居民委员会组织法（2025年修订）第二十条、第二十七条），请核对",

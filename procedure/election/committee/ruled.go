@@ -9,17 +9,17 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// ruled returns the change that a case has made, followed by those of the rulings on it. A ruling that voids a part confirms the rest,
+// changesWithRulings returns the change that a case has made, followed by those of the rulings on it. A ruling that voids a part confirms the rest,
 // so the result then counts even before it is filed.
-func ruled(f procedure.Filed, result change, final bool, rulings electing.Rulings) []change {
+func changesWithRulings(f procedure.Filed, result change, final bool, rulings electing.Rulings) []change {
 	rulings = slices.DeleteFunc(rulings, func(r electing.Ruling) bool { return r.Scope == "" })
-	if result.to == nil || !final && len(rulings) == 0 || rulings.Void() && (!final || f.Kind != election.Kind) {
+	if result.apply == nil || !final && len(rulings) == 0 || rulings.Void() && (!final || f.Kind != election.Kind) {
 		return nil
 	}
 	var before Committee
 	changes := []change{{result.at, func(c *Committee) {
 		before = c.clone()
-		result.to(c)
+		result.apply(c)
 	}}}
 	for _, r := range rulings {
 		at := r.At
@@ -31,7 +31,7 @@ func ruled(f procedure.Filed, result change, final bool, rulings electing.Ruling
 				*c = before
 				return
 			}
-			c.leave(r.Unseated...)
+			c.removeMembers(r.Unseated...)
 		}})
 	}
 	return changes

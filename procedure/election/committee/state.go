@@ -44,7 +44,7 @@ func (s *State) apply(m procedure.Moment, payload any) error {
 			s.RollPublished = true
 		}
 	case procedure.Posted:
-		if p.What == PaperChange {
+		if p.What == NoticeChange {
 			s.ChangePublished = m.At
 		}
 	}

@@ -48,13 +48,13 @@ var (
 			{Answer: procedure.Agree, Label: "事实清楚，职务终止", Said: "职务终止", Effect: procedure.Forward, Then: []string{"change"}},
 			{Answer: procedure.Object, Label: "事实不成立，继续任职", Said: "事实不成立", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
-	Change = committee.Change("公布")
+	Change = committee.ChangeStage("公布")
 	// DoubtfulChange takes the place of Change where the facts have a Doubt.
-	DoubtfulChange = election.WithReason(refusable(Change), procedure.Publish, "经核实属实，写明依据，公布并备案")
+	DoubtfulChange = election.WithReason(withRefusal(Change), procedure.Publish, "经核实属实，写明依据，公布并备案")
 )
 
-// refusable adds the answer that a resignation has not taken effect.
-func refusable(s procedure.Stage) procedure.Stage {
+// withRefusal adds the answer that a resignation has not taken effect.
+func withRefusal(s procedure.Stage) procedure.Stage {
 	s.Options = append(slices.Clone(s.Options), procedure.Option{Answer: procedure.Object, Label: "经核实不属实，继续任职", Said: "辞职不成立",
 		Effect: procedure.Stop, Opinion: true, Danger: true})
 	return s
@@ -74,6 +74,6 @@ func Procedure() procedure.Procedure {
 
 		Pauses: procedure.StreetOffice, Start: "登记辞职或者职务终止",
 		Withdrawal: procedure.Withdrawal{Sealed: Adopt.Name, SealedWhy: "辞职已经审议，不能撤回。"},
-		Stages:     []procedure.Stage{Adopt, Verify, refusable(Change)}, Segments: []string{"审议", "公布"}, Schema: schema, UI: ui,
+		Stages:     []procedure.Stage{Adopt, Verify, withRefusal(Change)}, Segments: []string{"审议", "公布"}, Schema: schema, UI: ui,
 	}
 }

@@ -66,7 +66,7 @@ func (f Form) Facts(community, street string, figures map[string]int64) Facts {
 
 // Paper returns the notice of the departure. follows is the sentence on the vacancy; WriteNotice adds the name.
 func (f Facts) Paper(follows string) procedure.Posted {
-	return procedure.Posted{What: committee.PaperChange, Title: f.Title + "公告", Signed: f.Street,
+	return procedure.Posted{What: committee.NoticeChange, Title: f.Title + "公告", Signed: f.Street,
 		Text: follows + "下列人员不再担任居民委员会职务（" + causes[f.Cause] + "）："}
 }
 
@@ -81,9 +81,9 @@ func Examine(f Form, stage string, c Context) []procedure.Finding {
 	k := checker{Form: f, Context: c}
 	switch stage {
 	case "":
-		k.filing()
+		k.checkFiling()
 	case Adopt.Name:
-		k.meeting()
+		k.checkMeeting()
 	}
 	return k.Findings
 }
@@ -94,7 +94,7 @@ type checker struct {
 	procedure.Findings
 }
 
-func (k *checker) filing() {
+func (k *checker) checkFiling() {
 	if causes[k.Cause] == "" {
 		k.Block("form.required", "cause", "请选择职务为什么终止")
 	}
@@ -110,19 +110,19 @@ func (k *checker) filing() {
 	}
 	if m, sits := k.Committee.Find(k.Name); sits && k.Cause == Resignation && !k.Day.IsZero() && k.Day.Before(k.Committee.Elected[m.Name]) {
 		k.Block("departure.day", "day", "%s是%s当选的，辞职不能早于这一天（%s第二十一条）。请照书面辞职核对日期", m.Name, k.Committee.Elected[m.Name].Long(), lawCommittee)
-	} else if doubt := k.deemed(); doubt != "" {
+	} else if doubt := k.deemedDoubt(); doubt != "" {
 		k.Warn("departure.deemed", "day", "%s", doubt)
 	}
 	if n := utf8.RuneCountInString(k.Proof); strings.TrimSpace(k.Proof) == "" || n > 500 {
 		k.Block("departure.proof", "proof", "请写明书面辞职或者文书的名称和编号，最多 500 字（%s第二十一条、第二十三条）", lawCommittee)
 	}
-	committee.CheckStrength(&k.Findings, k.Committee, k.Serving)
+	committee.CheckMemberCount(&k.Findings, k.Committee, k.Serving)
 }
 
 // modes maps each kind of meeting to the mode of the roll that lists its members.
 var modes = map[rules.Body]rules.ElectionMode{rules.Residents: rules.AllVoters, rules.Households: rules.HouseholdReps, rules.Representatives: rules.ResidentReps}
 
-func (k *checker) meeting() {
+func (k *checker) checkMeeting() {
 	if !k.Body.Known() {
 		k.Block("form.required", "body", "请选择由哪个会议审议（%s第二十一条）", lawCommittee)
 	}
@@ -130,10 +130,10 @@ func (k *checker) meeting() {
 		k.Block("departure.held", "held", "请填写会议日期：在提出辞职以后，不能晚于今天")
 	}
 	// More residents may attend an assembly than have registered to vote.
-	if mode := modes[k.Body]; k.Body.Known() && k.Eligible > 0 && (mode != rules.AllVoters || k.Eligible < k.Rolls.Least(mode).Voters) {
+	if mode := modes[k.Body]; k.Body.Known() && k.Eligible > 0 && (mode != rules.AllVoters || k.Eligible < k.Rolls.LowerBound(mode).Voters) {
 		committee.CheckElectorate(&k.Findings, k.Rolls, mode, "eligible", k.Eligible, k.RollNote)
 	}
-	if doubt := k.unconfirmed(); doubt != "" && len(k.Findings) == 0 {
+	if doubt := k.meetingSizeDoubt(); doubt != "" && len(k.Findings) == 0 {
 		k.Warn("departure.base", "eligible", "%s", doubt)
 	}
 	valid := !slices.ContainsFunc(k.Findings, func(f procedure.Finding) bool { return f.Level == procedure.Block })
@@ -150,7 +150,7 @@ func (k *checker) meeting() {
 }
 
 // deemedDoubt returns what the street must verify if a resignation takes effect at once without a meeting, or "".
-func (k *checker) deemed() string {
+func (k *checker) deemedDoubt() string {
 	if day := k.Facts("", "", k.Figures).Deemed; k.Figures["resignation"] == 0 || day.IsZero() || !day.Before(k.Today) {
 		return ""
 	}
@@ -158,9 +158,9 @@ func (k *checker) deemed() string {
 }
 
 // meetingSizeDoubt returns what the street must verify if the community's rolls do not confirm a meeting's size, or "".
-func (k *checker) unconfirmed() string {
+func (k *checker) meetingSizeDoubt() string {
 	mode := modes[k.Body]
-	switch roll, widest := k.Rolls.Least(mode), k.Rolls.Least(rules.AllVoters); {
+	switch roll, widest := k.Rolls.LowerBound(mode), k.Rolls.LowerBound(rules.AllVoters); {
 	case !k.Body.Known() || k.Eligible < 1 || widest.Voters == 0:
 	case roll.Voters == 0:
 		return fmt.Sprintf("本平台没有%s的名单，无法核对应到 %d 人（%s 的选民名单上有 %d 人）：请街道核实", mode.Label(), k.Eligible, widest.Case, widest.Voters)
@@ -175,15 +175,15 @@ func (f Form) doubt(stage string, c Context) string {
 	k := checker{Form: f, Context: c}
 	switch {
 	case stage == "":
-		return k.deemed()
+		return k.deemedDoubt()
 	case f.Adopted():
-		return k.unconfirmed()
+		return k.meetingSizeDoubt()
 	}
 	return ""
 }
 
 // openDepartures maps the folded name of each member with an open departure case, other than self, to the case's number.
-func running(cases []procedure.Filed, self string) (map[string]string, error) {
+func openDepartures(cases []procedure.Filed, self string) (map[string]string, error) {
 	of := map[string]string{}
 	for _, c := range slices.Backward(cases) {
 		if c.Number == self || !c.State.Open() {

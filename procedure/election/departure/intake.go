@@ -33,7 +33,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		return procedure.Check{}, err
 	}
 	var against Context
-	if against.Context, err = committee.Judge(ctx, i, form.Community, who, now); err != nil {
+	if against.Context, err = committee.LoadContext(ctx, i, form.Community, who, now); err != nil {
 		return procedure.Check{}, err
 	}
 	if form.Community != "" && who.Case == "" {
@@ -41,7 +41,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		if err != nil {
 			return procedure.Check{}, err
 		}
-		if against.Running, err = running(others, who.Case); err != nil {
+		if against.Running, err = openDepartures(others, who.Case); err != nil {
 			return procedure.Check{}, err
 		}
 	}
@@ -55,12 +55,12 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if err := against.Place(ctx, i, &check, form.Community, who); err != nil {
 		return check, err
 	}
-	check.Plan, err = i.plan(ctx, form, who, against.Context, now)
+	check.Plan, err = i.timetable(ctx, form, who, against.Context, now)
 	return check, err
 }
 
 // timetable returns the steps of the case with their due days if every stage uses its full period.
-func (i intake) plan(ctx context.Context, f Form, who procedure.Filer, c committee.Context, now time.Time) ([]procedure.PlanStep, error) {
+func (i intake) timetable(ctx context.Context, f Form, who procedure.Filer, c committee.Context, now time.Time) ([]procedure.PlanStep, error) {
 	if f.Community == "" || causes[f.Cause] == "" {
 		return nil, nil
 	}
@@ -101,7 +101,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	if left.Known { // others may have left since it was filed
 		facts.Serving = left.Members + 1
 	}
-	against, err := committee.Judge(ctx, i, form.Community, who, now)
+	against, err := committee.LoadContext(ctx, i, form.Community, who, now)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
@@ -116,7 +116,7 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on p
 	if err := json.Unmarshal(facts, &f); err != nil || stage != Change.Name || answer != procedure.Publish {
 		return nil, err
 	}
-	return []procedure.Posted{f.Paper(committee.Vacancy(f.Serving-1, on.Figures))}, nil
+	return []procedure.Posted{f.Paper(committee.VacancyNote(f.Serving-1, on.Figures))}, nil
 }
 
 // WriteNotice is part of procedure.Intake. It adds the name of the member who has left.
@@ -132,7 +132,7 @@ func (i intake) membersLeft(ctx context.Context, raw []byte) (electing.Remaining
 		return electing.Remaining{}, err
 	}
 	c, err := committee.Of(ctx, i, f.Community)
-	return electing.Remaining{Known: c.Known(), Members: c.Without(f.Name)}, err
+	return electing.Remaining{Known: c.Known(), Members: c.CountWithout(f.Name)}, err
 }
 
 // Parties is part of procedure.Intake: the member who leaves.

@@ -5,7 +5,7 @@ import "gongzhi/procedure"
 // Suppose is part of procedure.Intake.
 func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	if s.Stage == Adopt.Name {
-		return procedure.Adopting(), nil
+		return procedure.SupposeAdopted(), nil
 	}
 	return procedure.Supposed{}, nil
 }

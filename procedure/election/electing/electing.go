@@ -20,8 +20,8 @@ const OnElectorate procedure.Precondition = "electorate"
 // OnDays is the precondition for a publication without a form: its last lawful day has not passed.
 const OnDays procedure.Precondition = "days"
 
-// PaperResult is the code of the notice of a ballot's result, which is published as soon as the witness has confirmed the count.
-const PaperResult = "result"
+// NoticeResult is the code of the notice of a ballot's result, which is published as soon as the witness has confirmed the count.
+const NoticeResult = "result"
 
 // The keys of the steps of a plan whose state follows from the results.
 const (

@@ -24,7 +24,7 @@ var (
 // ClosingTime returns when the polls close on a day, from hours as people write them: 8:00至18:00, 上午8点到下午6点半. Of several periods
 // the latest end counts. ok is false unless the text has a beginning and a later end.
 func ClosingTime(hours string, day calendar.Date) (closes time.Time, ok bool) {
-	text := date.ReplaceAllString(strings.Map(narrow, hours), "日")
+	text := date.ReplaceAllString(strings.Map(toASCII, hours), "日")
 	text = strings.ReplaceAll(text, " ", "")
 	// Remarks and the time of the count are left out, unless the hours are in them.
 	for _, part := range []string{counting.ReplaceAllString(remark.ReplaceAllString(text, ""), ""), text} {
@@ -40,7 +40,7 @@ func lastMinute(text string) (last int, ok bool) {
 	text = bareStart.ReplaceAllString(bareRange.ReplaceAllString(text, "${1}点至${2}点"), "${1}${2}点至")
 	first, afternoon := -1, false
 	for _, m := range timeOfDay.FindAllStringSubmatch(text, -1) {
-		part, hour, minute := m[1], number(m[2]), number(m[3]+m[4])
+		part, hour, minute := m[1], parseNumeral(m[2]), parseNumeral(m[3]+m[4])
 		at := hour*60 + minute
 		switch {
 		case hour == 12 && (part == "晚" || part == "夜"),
@@ -60,8 +60,8 @@ func lastMinute(text string) (last int, ok bool) {
 	return last, first >= 0 && last > first
 }
 
-// narrow maps full-width characters and all dashes to ASCII.
-func narrow(r rune) rune {
+// toASCII maps full-width characters and all dashes to ASCII.
+func toASCII(r rune) rune {
 	switch {
 	case strings.ContainsRune("~～〜—–－", r):
 		return '-'
@@ -75,8 +75,8 @@ func narrow(r rune) rune {
 	return r
 }
 
-// number reads an hour or minutes, in digits or in Chinese.
-func number(text string) (n int) {
+// parseNumeral reads an hour or minutes, in digits or in Chinese.
+func parseNumeral(text string) (n int) {
 	if n, err := strconv.Atoi(text); err == nil {
 		return n
 	}

@@ -43,8 +43,8 @@ type Incident struct {
 	Round int `json:"round,omitempty"`
 }
 
-// VoidVoters says how the voters of a void box are counted. voters is 0 where their number is not known.
-func VoidVoters(voters int64, takePart bool) string {
+// DescribeVoidVoters says how the voters of a void box are counted. voters is 0 where their number is not known.
+func DescribeVoidVoters(voters int64, takePart bool) string {
 	who := "在该票箱投票的人"
 	if voters > 0 {
 		who = fmt.Sprintf("在该票箱投票的 %d 人", voters)

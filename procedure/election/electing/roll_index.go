@@ -55,14 +55,14 @@ func (index RollIndex) Find(name, no string) []RollLine {
 	if no != "" {
 		return slices.DeleteFunc(slices.Clone(lines), func(l RollLine) bool { return l.No != RollNumber(no) })
 	}
-	if meant := index.Marked(name); len(meant) > 0 {
+	if meant := index.FindByRemark(name); len(meant) > 0 {
 		return meant
 	}
 	return lines
 }
 
-// Marked returns the lines that the remark after a name points to; none for a name without one.
-func (index RollIndex) Marked(name string) []RollLine {
+// FindByRemark returns the lines that the remark after a name points to; none for a name without one.
+func (index RollIndex) FindByRemark(name string) []RollLine {
 	_, remark := identity.SplitRemark(name)
 	return slices.DeleteFunc(slices.Clone(index[identity.BareName(name)]), func(l RollLine) bool {
 		return remark == "" || !(identity.SameName(l.Name, name) || RollNumber(remark) == l.No || identity.SameName(remark, l.Group) ||

@@ -23,9 +23,9 @@ func RulingKinds() []procedure.Kind { return []procedure.Kind{Complaint, Annulme
 
 // The notices with which a ruling takes effect (procedure.Posted.What).
 const (
-	PaperDecided   = "complaint_decided"
-	PaperAnnulled  = "annulled"
-	PaperPostponed = "postponed"
+	NoticeDecided   = "complaint_decided"
+	NoticeAnnulled  = "annulled"
+	NoticePostponed = "postponed"
 )
 
 // RecountStage begins the names of the stages in which a complaint waits for a recount.
@@ -88,11 +88,11 @@ func ReadRuling(f procedure.Filed, events []procedure.Event) (Ruling, error) {
 		switch p := payload.(type) {
 		case procedure.Posted:
 			switch p.What {
-			case PaperAnnulled:
+			case NoticeAnnulled:
 				r.At, r.Scope, r.Unseated, r.From = m.At, form.Scope, form.Winners, form.From
-			case PaperPostponed:
+			case NoticePostponed:
 				r.At, r.Until = m.At, form.Until
-			case PaperDecided:
+			case NoticeDecided:
 				r.At = m.At
 			}
 		case procedure.Entered:
@@ -136,18 +136,18 @@ func (r Ruling) sentence() string {
 // Rulings are rulings, the oldest first.
 type Rulings []Ruling
 
-func (rs Rulings) where(keep func(Ruling) bool) Rulings {
+func (rs Rulings) filter(keep func(Ruling) bool) Rulings {
 	return slices.DeleteFunc(slices.Clone(rs), func(r Ruling) bool { return r.Text == "" || !keep(r) })
 }
 
 // About returns the complaints and annulments about an election.
 func (rs Rulings) About(election string) Rulings {
-	return rs.where(func(r Ruling) bool { return r.Election == election })
+	return rs.filter(func(r Ruling) bool { return r.Election == election })
 }
 
 // In returns the rulings that concern a community.
 func (rs Rulings) In(community string) Rulings {
-	return rs.where(func(r Ruling) bool { return slices.Contains(r.Communities, community) })
+	return rs.filter(func(r Ruling) bool { return slices.Contains(r.Communities, community) })
 }
 
 // Void reports whether one of the rulings has declared the whole election void.

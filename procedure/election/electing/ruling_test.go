@@ -18,18 +18,18 @@ func TestTerm_FollowsAPostponement(t *testing.T) {
 	rules := TermRules{Years: 5, Remind: 6}
 	postponed := Term{Elected: on("2021-11-30"), Told: on("2026-10-01"), Postponed: Ruling{At: on("2026-10-10").Start(), Until: on("2027-06-30")}}
 	term := postponed
-	term.Reckon(rules)
+	term.ComputeEnd(rules)
 	require.Equal(t, on("2027-06-30"), term.Ends)
-	require.False(t, term.Due(rules, on("2026-12-29")))
-	require.True(t, term.Due(rules, on("2026-12-30")), "the new end has a reminder of its own")
+	require.False(t, term.NeedsReminder(rules, on("2026-12-29")))
+	require.True(t, term.NeedsReminder(rules, on("2026-12-30")), "the new end has a reminder of its own")
 
 	term = postponed
 	term.Elected = on("2027-06-20")
-	term.Reckon(rules)
+	term.ComputeEnd(rules)
 	require.Equal(t, on("2032-06-20"), term.Ends)
 
 	term = postponed
 	term.Entry = TermEntry{Ends: on("2027-07-31"), On: on("2026-10-11")}
-	term.Reckon(rules)
+	term.ComputeEnd(rules)
 	require.Equal(t, on("2027-07-31"), term.Ends, "a later correction counts")
 }

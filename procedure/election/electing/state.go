@@ -66,7 +66,7 @@ func (s State) SinceCount() State {
 }
 
 // AwaitsAny reports whether one of the stages is open.
-func (s State) AwaitsAny(stages ...string) bool { return slices.ContainsFunc(stages, s.Awaits) }
+func (s State) AwaitsAny(stages ...string) bool { return slices.ContainsFunc(stages, s.IsStageOpen) }
 
 // LastExit returns the latest end of one of the stages with the answer; zero if there is none.
 func (s State) LastExit(answer procedure.Answer, stages ...string) procedure.StageExit {
@@ -91,7 +91,7 @@ func (s State) DecidingUnit(stage string, answer procedure.Answer) string {
 
 // Fact returns the fact that a stage has ended with the answer and has not been opened again.
 func (s State) Fact(stage string, answer procedure.Answer, waitsFor string) Fact {
-	if exit := s.LastExit(answer, stage); exit.Stage != "" && !s.Awaits(stage) {
+	if exit := s.LastExit(answer, stage); exit.Stage != "" && !s.IsStageOpen(stage) {
 		return Fact{At: exit.At}
 	}
 	return Fact{WaitsFor: waitsFor}

@@ -59,7 +59,7 @@ type TermEntry struct {
 }
 
 // ComputeEnd sets Ends to the day approved or entered last since the last election, or else to that election plus a term.
-func (t *Term) Reckon(r TermRules) {
+func (t *Term) ComputeEnd(r TermRules) {
 	if t.Elected.After(t.Entry.On) {
 		t.Entry = TermEntry{}
 	}
@@ -79,21 +79,21 @@ func (t *Term) Reckon(r TermRules) {
 }
 
 // endsWithin reports whether the term ends within the months or has ended, and no election is under way.
-func (t Term) within(months int, today calendar.Date) bool {
+func (t Term) endsWithin(months int, today calendar.Date) bool {
 	return t.Case == "" && !t.Ends.IsZero() && !today.Before(t.Ends.AddMonths(-months))
 }
 
 // Listed reports whether the community is among those that have to elect.
-func (t Term) Listed(r TermRules, today calendar.Date) bool { return t.within(r.Listed, today) }
+func (t Term) Listed(r TermRules, today calendar.Date) bool { return t.endsWithin(r.Listed, today) }
 
-// Due reports whether the street must be reminded now. One end is never announced twice, even if its day is corrected afterwards: a
+// NeedsReminder reports whether the street must be reminded now. One end is never announced twice, even if its day is corrected afterwards: a
 // reminder sent less than twice the lead time before the end counts for this end.
-func (t Term) Due(r TermRules, today calendar.Date) bool {
-	return t.within(r.Remind, today) && (t.Told.IsZero() || t.Told.Before(t.Ends.AddMonths(-2*r.Remind)))
+func (t Term) NeedsReminder(r TermRules, today calendar.Date) bool {
+	return t.endsWithin(r.Remind, today) && (t.Told.IsZero() || t.Told.Before(t.Ends.AddMonths(-2*r.Remind)))
 }
 
-// ByEnd sorts terms by their end, earliest first and unknown ends last.
-func ByEnd(all []Term) {
+// SortByEnd sorts terms by their end, earliest first and unknown ends last.
+func SortByEnd(all []Term) {
 	slices.SortStableFunc(all, func(a, b Term) int {
 		if a.Ends.IsZero() != b.Ends.IsZero() {
 			return b.Ends.Compare(a.Ends)

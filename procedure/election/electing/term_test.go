@@ -33,7 +33,7 @@ func TestTermEnds(t *testing.T) {
 		"entered on the day itself": {"2026-11-22", "2031-12-01", "2026-11-22", "2031-12-01"},
 	} {
 		term := electing.Term{Elected: day(t, c.elected), Entry: electing.TermEntry{Ends: day(t, c.entered), On: day(t, c.on)}}
-		term.Reckon(electing.TermRules{Years: 5})
+		term.ComputeEnd(electing.TermRules{Years: 5})
 		require.Equal(t, day(t, c.ends), term.Ends, name)
 	}
 }
@@ -59,7 +59,7 @@ func TestTermDue(t *testing.T) {
 		"told of the term before":      {"2031-11-22", "", "2026-05-22", "2031-05-22", true, true},
 	} {
 		term := electing.Term{Ends: day(t, c.ends), Case: c.running, Told: day(t, c.told)}
-		require.Equal(t, c.due, term.Due(r, day(t, c.today)), name)
+		require.Equal(t, c.due, term.NeedsReminder(r, day(t, c.today)), name)
 		require.Equal(t, c.listed, term.Listed(r, day(t, c.today)), name)
 	}
 }

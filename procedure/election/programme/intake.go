@@ -41,15 +41,15 @@ type Facts struct {
 }
 
 // maxCommunities is the most communities of one programme, the same limit as in any application.
-const most = 200
+const maxCommunities = 200
 
-// Of returns the application of one community's election.
-func (f Form) Of(community string) election.Form {
+// ElectionForm returns the application of one community's election.
+func (f Form) ElectionForm(community string) election.Form {
 	return election.Form{Community: community, Term: f.Term, Day: f.Day, Chooser: f.Chooser}
 }
 
-// PartyOf returns the application of the election of one community's Party organisation; nil: it has none now.
-func (f Form) PartyOf(community string) *party.Form {
+// PartyForm returns the application of the election of one community's Party organisation; nil: it has none now.
+func (f Form) PartyForm(community string) *party.Form {
 	if f.Parts != Both {
 		return nil
 	}
@@ -73,9 +73,9 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	if n := len(form.Communities); n < 1 || n > most {
+	if n := len(form.Communities); n < 1 || n > maxCommunities {
 		return procedure.Check{Findings: []procedure.Finding{{Level: procedure.Block, Code: "form.required", Field: "communities",
-			Message: fmt.Sprintf("请选择 1 至 %d 个社区", most)}}}, nil
+			Message: fmt.Sprintf("请选择 1 至 %d 个社区", maxCommunities)}}}, nil
 	}
 	if len(slices.Compact(slices.Sorted(slices.Values(form.Communities)))) < len(form.Communities) {
 		return procedure.Check{Findings: []procedure.Finding{{Level: procedure.Block, Code: "election.community", Field: "communities",
@@ -85,24 +85,24 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	if foreign, err := i.foreign(ctx, form, names, who); err != nil || foreign != nil {
+	if foreign, err := i.checkOwnCommunities(ctx, form, names, who); err != nil || foreign != nil {
 		return procedure.Check{Findings: foreign}, err
 	}
 	var all procedure.Check
 	for n, community := range form.Communities {
-		check, err := judge(ctx, i.committee, form.Of(community), who, now)
+		check, err := checkAsFiled(ctx, i.committee, form.ElectionForm(community), who, now)
 		if err != nil {
 			return all, err
 		}
 		if n == 0 {
 			all.Plan = check.Plan
 		}
-		findings := named(check.Findings, names[n], nil)
-		if first := form.PartyOf(community); first != nil {
-			if check, err = judge(ctx, i.party, first, who, now); err != nil {
+		findings := mapFindings(check.Findings, names[n], nil)
+		if first := form.PartyForm(community); first != nil {
+			if check, err = checkAsFiled(ctx, i.party, first, who, now); err != nil {
 				return all, err
 			}
-			findings = append(findings, named(check.Findings, names[n], partyFields)...)
+			findings = append(findings, mapFindings(check.Findings, names[n], partyFields)...)
 		}
 		for _, f := range findings {
 			if !slices.Contains(all.Findings, f) {
@@ -110,13 +110,13 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 			}
 		}
 	}
-	order, err := form.order(who, all.Plan)
+	order, err := form.checkPartyFirst(who, all.Plan)
 	all.Findings = append(all.Findings, order...)
 	return all, err
 }
 
-// foreign refuses the communities of other streets, in one finding.
-func (i intake) foreign(ctx context.Context, form Form, names []string, who procedure.Filer) ([]procedure.Finding, error) {
+// checkOwnCommunities refuses the communities of other streets, in one finding.
+func (i intake) checkOwnCommunities(ctx context.Context, form Form, names []string, who procedure.Filer) ([]procedure.Finding, error) {
 	own, err := i.CommunitiesOf(ctx, who.Actor.Unit)
 	var others []string
 	for n, community := range form.Communities {
@@ -137,7 +137,7 @@ func (i intake) foreign(ctx context.Context, form Form, names []string, who proc
 }
 
 // checkAsFiled validates one community's application as if a user had filed it.
-func judge(ctx context.Context, i procedure.Intake, form any, who procedure.Filer, now time.Time) (procedure.Check, error) {
+func checkAsFiled(ctx context.Context, i procedure.Intake, form any, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	raw, err := json.Marshal(form)
 	if err != nil {
 		return procedure.Check{}, err
@@ -149,7 +149,7 @@ func judge(ctx context.Context, i procedure.Intake, form any, who procedure.File
 var partyFields = map[string]string{"term": "party_term", "day": "party_day", "seats": "party_seats"}
 
 // mapFindings moves one community's findings to this form's fields, and adds its name to those about the community.
-func named(findings []procedure.Finding, community string, fields map[string]string) []procedure.Finding {
+func mapFindings(findings []procedure.Finding, community string, fields map[string]string) []procedure.Finding {
 	out := slices.Clone(findings)
 	for i, f := range out {
 		if f.Field == "community" {
@@ -162,7 +162,7 @@ func named(findings []procedure.Finding, community string, fields map[string]str
 }
 
 // checkPartyFirst warns if the Party members' meeting is not before the first day of the residents' nominations.
-func (f Form) order(r procedure.Rules, plan []procedure.PlanStep) ([]procedure.Finding, error) {
+func (f Form) checkPartyFirst(r procedure.Rules, plan []procedure.PlanStep) ([]procedure.Finding, error) {
 	pack, err := r.Load(election.PackID)
 	if err != nil || f.Parts != Both || pack.Values()[election.OrderFigure] == election.AnyOrder {
 		return nil, err

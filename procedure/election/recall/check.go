@@ -38,10 +38,10 @@ var rulesByStage = map[string]struct {
 	check   func(*checker)
 	propose func(Form, committee.Context) map[string]any
 }{
-	"":           {check: (*checker).filing, propose: proposeFiling},
-	Defence.Name: {check: (*checker).defence},
-	Call.Name:    {check: (*checker).call, propose: proposeCall},
-	Again.Name:   {check: (*checker).again},
+	"":           {check: (*checker).checkFiling, propose: proposeFiling},
+	Defence.Name: {check: (*checker).checkDefence},
+	Call.Name:    {check: (*checker).checkCall, propose: proposeCall},
+	Again.Name:   {check: (*checker).checkRepeatedVote},
 }
 
 // Examine validates a form at a stage; the empty stage is the filing.
@@ -53,39 +53,39 @@ func Examine(f Form, stage string, c Context) []procedure.Finding {
 	return k.Findings
 }
 
-func (k *checker) defence() {
+func (k *checker) checkDefence() {
 	if utf8.RuneCountInString(k.Defence) > 2000 {
 		k.Block("form.required", "defence", "申辩意见最多 2000 字")
 	}
-	k.verified()
-	k.unverified()
+	k.checkVerifiedVoters()
+	k.warnIfUnverified()
 }
 
-func (k *checker) again() {
+func (k *checker) checkRepeatedVote() {
 	if !k.Next.After(k.Today) {
 		k.Block("election.next", "next", "请选择重新投票的日期，须晚于今天")
 	}
 	k.Findings = append(k.Findings, election.CheckHours(k.Hours)...)
 }
 
-func (k *checker) filing() {
+func (k *checker) checkFiling() {
 	switch {
 	case k.Received.IsZero() || k.Received.After(k.Today):
 		k.Block("recall.received", "received", "请填写收到罢免要求的日期，不能晚于今天")
-	case k.latest(k.Figures).Before(k.Today):
-		k.Warn("recall.late", "received", "收到罢免要求已超过 %d 个月，本应在%s以前投票：请尽快办理（%s）", k.Figures["recall_vote"], k.latest(k.Figures).Long(), k.Sources.Cite("recall_vote"))
+	case k.lastVotingDay(k.Figures).Before(k.Today):
+		k.Warn("recall.late", "received", "收到罢免要求已超过 %d 个月，本应在%s以前投票：请尽快办理（%s）", k.Figures["recall_vote"], k.lastVotingDay(k.Figures).Long(), k.Sources.Cite("recall_vote"))
 	}
 	if n := utf8.RuneCountInString(k.Reasons); strings.TrimSpace(k.Reasons) == "" || n > 2000 {
 		k.Block("recall.reasons", "reasons", "罢免要求须写明事实和理由，最多 2000 字（%s第二十条）", lawCommittee)
 	}
-	k.petition()
-	k.people()
-	committee.CheckStrength(&k.Findings, k.Committee, k.Serving)
-	k.verified()
+	k.checkPetition()
+	k.checkPeople()
+	committee.CheckMemberCount(&k.Findings, k.Committee, k.Serving)
+	k.checkVerifiedVoters()
 }
 
-// verified compares the street's figure of those who may vote with the last roll.
-func (k *checker) verified() {
+// checkVerifiedVoters compares the street's figure of those who may vote with the last roll.
+func (k *checker) checkVerifiedVoters() {
 	switch {
 	case k.Verified < 0 || k.Verified > 1_000_000:
 		k.Block("election.voters", "verified", "请核对有权投票的人数")
@@ -94,17 +94,17 @@ func (k *checker) verified() {
 	}
 }
 
-// unverified asks the street to enter the figure itself where the petition says that the last roll is out of date.
-func (k *checker) unverified() {
+// warnIfUnverified asks the street to enter the figure itself where the petition says that the last roll is out of date.
+func (k *checker) warnIfUnverified() {
 	if roll := k.Rolls[k.By]; k.Verified == 0 && k.By == k.Committee.Mode && roll.Voters > 0 && k.All != roll.Voters && strings.TrimSpace(k.RollNote) != "" {
 		k.Doubt("recall.verified", "verified", "联名时填写的全体人数是 %d 人，%s 的选民名单上是 %d 人，街道没有填写核定的人数。过半数按有权投票的人数计算（%s第二十条）",
 			k.All, roll.Case, roll.Voters, lawCommittee)
 	}
 }
 
-// voters compares the number of those who may vote with the record. The body that calls the vote cannot overrule the street's figure.
-func (k *checker) voters() {
-	voters, source := k.electorate(k.Mode, k.Rolls)
+// checkVoters compares the number of those who may vote with the record. The body that calls the vote cannot overrule the street's figure.
+func (k *checker) checkVoters() {
+	voters, source := k.knownVoters(k.Mode, k.Rolls)
 	switch {
 	case k.Voters < 1 || k.Voters > 1_000_000:
 		k.Block("election.voters", "voters", "请填写有权投票的人数")
@@ -117,8 +117,8 @@ func (k *checker) voters() {
 	}
 }
 
-// petition measures the signatures against those who could have signed (art. 20).
-func (k *checker) petition() {
+// checkPetition measures the signatures against those who could have signed (art. 20).
+func (k *checker) checkPetition() {
 	if k.By.Label() == "" {
 		k.Block("form.required", "by", "请选择由谁联名")
 		return
@@ -127,17 +127,17 @@ func (k *checker) petition() {
 		committee.CheckElectorate(&k.Findings, k.Rolls, k.By, "all", k.All, k.RollNote)
 	}
 	t, err := rules.RecallPetition(k.By, k.Signed, k.All)
-	switch roll := k.Rolls.Least(rules.AllVoters); {
+	switch roll := k.Rolls.LowerBound(rules.AllVoters); {
 	case err != nil:
 		k.Block("recall.petition", "signed", "请填写联名人数和全体人数，联名的不能多于全体")
 	case !t.Pass:
 		k.Block("recall.petition", "signed", "联名 %d 人，全体 %d 人，须%s：至少要有 %d 人（%s）", k.Signed, k.All, t.Ratio, t.Least(k.All), t.Article)
-	case roll.Voters > 0 && k.Rolls.Least(k.By).Voters == 0:
+	case roll.Voters > 0 && k.Rolls.LowerBound(k.By).Voters == 0:
 		k.Warn("recall.base", "all", "本平台没有%s的名单，无法核对全体人数 %d 人（%s 的选民名单上有 %d 人）：请街道核实", k.By.Label(), k.All, roll.Case, roll.Voters)
 	}
 }
 
-func (k *checker) people() {
+func (k *checker) checkPeople() {
 	if len(k.People) == 0 {
 		k.Block("form.required", "people", "请填写被提出罢免的成员")
 	}
@@ -154,12 +154,12 @@ func (k *checker) people() {
 		if m, sits := k.Committee.Find(p.Name); sits && m.Office != p.Office {
 			k.Block("committee.office", "people", "%s的职务是%s", p.Name, m.Office.Label())
 		}
-		k.once(p.Name)
+		k.checkEarlierRecalls(p.Name)
 	}
 }
 
 // checkEarlierRecalls refuses a member whose recall is under way, or failed recently while the form gives no new facts.
-func (k *checker) once(name string) {
+func (k *checker) checkEarlierRecalls(name string) {
 	for _, e := range k.Earlier {
 		if !electing.HasName(e.People, name) {
 			continue
@@ -176,15 +176,15 @@ func (k *checker) once(name string) {
 	}
 }
 
-func (k *checker) call() {
+func (k *checker) checkCall() {
 	switch known := k.Committee; {
 	case k.Mode.Label() == "":
 		k.Block("form.required", "mode", "请选择投票方式")
 	case known.Known() && known.Mode != k.Mode:
 		k.Block("recall.mode", "mode", "本届居民委员会由%s选举，罢免也由%s投票（%s第二十条）", known.Mode.Label(), known.Mode.Label(), lawCommittee)
 	}
-	k.voters()
-	notice, latest := int(k.Figures["meeting_notice"]), k.latest(k.Figures)
+	k.checkVoters()
+	notice, latest := int(k.Figures["meeting_notice"]), k.lastVotingDay(k.Figures)
 	switch {
 	case !k.Day.After(k.Today):
 		k.Block("election.day", "day", "请选择投票日，须晚于今天")

@@ -48,7 +48,7 @@ type Person struct {
 // Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) {
 	f, err := procedure.Decode[Form](raw)
-	f.Stations = f.With(f.Stations)
+	f.Stations = f.AllStations(f.Stations)
 	return f, err
 }
 
@@ -71,7 +71,7 @@ func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) 
 }
 
 // knownVoters returns how many may vote in a mode (0: unknown) and the source. The street's figure overrides the last roll.
-func (f Form) electorate(mode rules.ElectionMode, rolls committee.Rolls) (voters int64, source string) {
+func (f Form) knownVoters(mode rules.ElectionMode, rolls committee.Rolls) (voters int64, source string) {
 	if f.Verified > 0 {
 		return f.Verified, "街道核定"
 	}
@@ -79,7 +79,7 @@ func (f Form) electorate(mode rules.ElectionMode, rolls committee.Rolls) (voters
 }
 
 // describePeople lists the members with their offices: 委员张三、副主任李四.
-func (f Form) listed() string {
+func (f Form) describePeople() string {
 	names := make([]string, len(f.People))
 	for i, p := range f.People {
 		names[i] = p.Office.Label() + p.Name
@@ -87,8 +87,8 @@ func (f Form) listed() string {
 	return strings.Join(names, "、")
 }
 
-// elect returns the vote on the recall and its polling stations.
-func elect(raw []byte, figures map[string]int64) (rules.Election, []electing.Station, error) {
+// readElection returns the vote on the recall and its polling stations.
+func readElection(raw []byte, figures map[string]int64) (rules.Election, []electing.Station, error) {
 	f, err := Parse(raw)
 	if err != nil {
 		return rules.Election{}, nil, err
@@ -119,7 +119,7 @@ type Facts struct {
 
 // Facts returns what the workflow decides on.
 func (f Form) Facts(community, street string, figures map[string]int64) Facts {
-	latest := f.latest(figures)
+	latest := f.lastVotingDay(figures)
 	facts := Facts{Title: community + "居民委员会成员罢免", Community: f.Community, Name: community, Street: street, Serving: f.Serving,
 		Latest: latest, CallBy: latest.AddDays(-int(figures["meeting_notice"])), Mode: f.Mode, Voters: f.Voters, Day: f.Day, Next: f.Next}
 	for _, p := range f.People {
@@ -129,7 +129,7 @@ func (f Form) Facts(community, street string, figures map[string]int64) Facts {
 }
 
 // lastVotingDay returns the last lawful day of the vote. It does not move over days off: people can vote on them.
-func (f Form) latest(figures map[string]int64) calendar.Date {
+func (f Form) lastVotingDay(figures map[string]int64) calendar.Date {
 	if f.Received.IsZero() {
 		return f.Received
 	}
@@ -138,7 +138,7 @@ func (f Form) latest(figures map[string]int64) calendar.Date {
 
 // WaitingPeriodClause says until when a recall that failed on a day cannot be requested again on the same facts. It returns "" if
 // there is no such period.
-func Blocked(state rules.ElectionState, on calendar.Date, figures map[string]int64) string {
+func WaitingPeriodClause(state rules.ElectionState, on calendar.Date, figures map[string]int64) string {
 	if state == rules.ElectionTooFew && figures["recall_again_few"] == 0 {
 		return ""
 	}
@@ -147,8 +147,8 @@ func Blocked(state rules.ElectionState, on calendar.Date, figures map[string]int
 
 // The codes of its notices (procedure.Posted.What).
 const (
-	PaperVote  = "vote"
-	PaperAgain = "again"
+	NoticeVote  = "vote"
+	NoticeAgain = "again"
 )
 
 // Paper returns a notice as it would be published now. result is a ballot's result in numbers, or the sentence on a vacancy.
@@ -159,13 +159,13 @@ func (f Facts) Paper(what, result string, street bool) procedure.Posted {
 		p.Signed = f.Street
 	}
 	switch what {
-	case PaperVote:
+	case NoticeVote:
 		p.Title = "罢免投票公告"
 		p.Text = fmt.Sprintf("居民联名要求罢免%s居民委员会成员，已经核实。定于%s投票表决，由%s投票，方式与选举时相同：参加投票的达到法定人数，并且投票的过半数同意，罢免通过。",
 			f.Name, f.Day.Long(), f.Mode.Label())
-	case PaperAgain:
+	case NoticeAgain:
 		p.Title, p.Text = "重新投票公告", fmt.Sprintf("上次投票无效。重新投票定于%s进行，地点与上次相同。", f.Next.Long())
-	case electing.PaperResult:
+	case electing.NoticeResult:
 		p.Title, p.Text = "罢免投票结果公告", result
 	default:
 		p.Title, p.Text = "居民委员会成员变动公告", result+"下列人员经居民投票罢免，不再担任居民委员会职务："

@@ -17,7 +17,7 @@ func incidentStages() []procedure.Stage {
 			amends.During = slices.DeleteFunc(slices.Clone(amends.During), func(name string) bool { return name == election.WaitNextBallot })
 			s.Amends = &amends
 		}
-		stages[i] = committee.Recused(s)
+		stages[i] = committee.WithRecusal(s)
 	}
 	return stages
 }

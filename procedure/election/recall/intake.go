@@ -31,7 +31,7 @@ func Intake(r electing.Reads) procedure.Intake {
 
 // Hooks returns the hooks of recalls.
 func Hooks(r electing.Reads) electing.Hooks {
-	return electing.Hooks{Elect: elect, Hours: pollingHours, Record: record, MembersLeft: intake{r}.membersLeft}
+	return electing.Hooks{Elect: readElection, Hours: pollingHours, Record: documentRecord, MembersLeft: intake{r}.membersLeft}
 }
 
 func pollingHours(raw []byte) (string, error) {
@@ -49,11 +49,11 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		return form.polling().CheckIncident(ctx, i, who, now)
 	}
 	var against Context
-	if against.Context, err = committee.Judge(ctx, i, form.Community, who, now); err != nil {
+	if against.Context, err = committee.LoadContext(ctx, i, form.Community, who, now); err != nil {
 		return procedure.Check{}, err
 	}
 	if form.Community != "" {
-		if against.Earlier, err = i.earlier(ctx, form.Community, who.Case, against.Figures); err != nil {
+		if against.Earlier, err = i.listEarlierRecalls(ctx, form.Community, who.Case, against.Figures); err != nil {
 			return procedure.Check{}, err
 		}
 	}
@@ -67,7 +67,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if err := against.Place(ctx, i, &check, form.Community, who); err != nil {
 		return check, err
 	}
-	check.Plan, err = i.plan(ctx, form, who, against.Context, now)
+	check.Plan, err = i.timetable(ctx, form, who, against.Context, now)
 	return check, err
 }
 
@@ -89,7 +89,7 @@ func proposeCall(f Form, c committee.Context) map[string]any {
 	if c.Committee.Known() && f.Mode == "" {
 		all["mode"] = c.Committee.Mode
 	}
-	if voters, _ := f.electorate(cmp.Or(f.Mode, c.Committee.Mode), c.Rolls); voters > 0 && f.Voters == 0 {
+	if voters, _ := f.knownVoters(cmp.Or(f.Mode, c.Committee.Mode), c.Rolls); voters > 0 && f.Voters == 0 {
 		all["voters"] = voters
 	}
 	return all
@@ -102,11 +102,11 @@ func (i intake) membersLeft(ctx context.Context, raw []byte) (electing.Remaining
 		return electing.Remaining{}, err
 	}
 	c, err := committee.Of(ctx, i, f.Community)
-	return electing.Remaining{Known: c.Known(), Members: c.Without()}, err
+	return electing.Remaining{Known: c.Known(), Members: c.CountWithout()}, err
 }
 
 // listEarlierRecalls returns the community's other recalls that can block a new one.
-func (i intake) earlier(ctx context.Context, community, self string, figures map[string]int64) ([]Earlier, error) {
+func (i intake) listEarlierRecalls(ctx context.Context, community, self string, figures map[string]int64) ([]Earlier, error) {
 	cases, err := committee.CasesOf(ctx, i, community, Kind)
 	if err != nil {
 		return nil, err
@@ -122,7 +122,7 @@ func (i intake) earlier(ctx context.Context, community, self string, figures map
 		}
 		e := Earlier{Number: c.Number, People: f.names()}
 		if !c.State.Open() {
-			if e, err = i.failed(ctx, e, figures); err != nil {
+			if e, err = i.narrowToFailed(ctx, e, figures); err != nil {
 				return nil, err
 			}
 		}
@@ -134,7 +134,7 @@ func (i intake) earlier(ctx context.Context, community, self string, figures map
 }
 
 // narrowToFailed keeps in an ended recall only the members who were voted on and not recalled, and sets e.Again.
-func (i intake) failed(ctx context.Context, e Earlier, figures map[string]int64) (Earlier, error) {
+func (i intake) narrowToFailed(ctx context.Context, e Earlier, figures map[string]int64) (Earlier, error) {
 	s, err := procedure.ReadState(ctx, i, e.Number, Fold)
 	people := e.People
 	e.People = nil
@@ -149,7 +149,7 @@ func (i intake) failed(ctx context.Context, e Earlier, figures map[string]int64)
 }
 
 // timetable returns the steps of the case with their due days if every stage uses its full period.
-func (i intake) plan(ctx context.Context, f Form, who procedure.Filer, c committee.Context, now time.Time) ([]procedure.PlanStep, error) {
+func (i intake) timetable(ctx context.Context, f Form, who procedure.Filer, c committee.Context, now time.Time) ([]procedure.PlanStep, error) {
 	if f.Community == "" {
 		return nil, nil
 	}
@@ -169,7 +169,7 @@ func (i intake) plan(ctx context.Context, f Form, who procedure.Filer, c committ
 	if f.Facts("", "", c.Figures).Chief {
 		by = "街道召集"
 	}
-	if latest := f.latest(c.Figures); !latest.IsZero() {
+	if latest := f.lastVotingDay(c.Figures); !latest.IsZero() {
 		t.Plan = append(t.Plan, procedure.PlanStep{Stage: Count.Name, Title: "投票表决", Who: []string{by}, DueDay: latest.String(), Basis: Call.Basis})
 		_, err = t.Stage(ctx, Change, latest.Start().Add(20*time.Hour))
 	}
@@ -192,7 +192,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 		return procedure.Filing{}, "", err
 	}
 	if c.Known() { // others may have left since it was filed
-		facts.Serving = c.Without(form.names()...) + int64(len(form.People))
+		facts.Serving = c.CountWithout(form.names()...) + int64(len(form.People))
 	}
 	rolls, err := committee.RollsOf(ctx, i, i, form.Community)
 	if err != nil {
@@ -220,13 +220,13 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on p
 	case election.IsIncident(stage):
 		return f.Decided.Notices(answer), nil
 	case stage == Call.Name && answer == procedure.Submit && !f.Day.IsZero():
-		return []procedure.Posted{f.Paper(PaperVote, "", f.Chief || calendar.DateOf(on.Now).After(f.CallBy))}, nil
+		return []procedure.Posted{f.Paper(NoticeVote, "", f.Chief || calendar.DateOf(on.Now).After(f.CallBy))}, nil
 	case stage == Witnesses.Name && answer == procedure.Agree:
-		return []procedure.Posted{f.Paper(electing.PaperResult, on.Tally, street)}, nil
+		return []procedure.Posted{f.Paper(electing.NoticeResult, on.Tally, street)}, nil
 	case stage == Again.Name && answer == procedure.Submit && !f.Next.IsZero():
-		return []procedure.Posted{f.Paper(PaperAgain, "", street)}, nil
+		return []procedure.Posted{f.Paper(NoticeAgain, "", street)}, nil
 	case stage == Change.Name && answer == procedure.Publish:
-		return []procedure.Posted{f.Paper(committee.PaperChange, committee.Vacancy(f.Serving-on.Counted.Filled, on.Figures), false)}, nil
+		return []procedure.Posted{f.Paper(committee.NoticeChange, committee.VacancyNote(f.Serving-on.Counted.Filled, on.Figures), false)}, nil
 	}
 	return nil, nil
 }
@@ -246,7 +246,7 @@ func (f Form) noticeBody(n procedure.Posted, s State) blocks.Body {
 		return f.polling().NoticeBody(n, s.State)
 	}
 	switch n.What {
-	case PaperVote:
+	case NoticeVote:
 		said := f.Defence
 		if strings.TrimSpace(said) == "" {
 			said = "没有提出"
@@ -255,13 +255,13 @@ func (f Form) noticeBody(n procedure.Posted, s State) blocks.Body {
 		if note := strings.TrimSpace(f.RollNote); note != "" {
 			voters += "（" + note + "）"
 		}
-		return blocks.Join(blocks.Pair("被提出罢免的成员", f.listed()), blocks.Pair("事实和理由", f.Reasons), blocks.Pair("本人申辩", said),
+		return blocks.Join(blocks.Pair("被提出罢免的成员", f.describePeople()), blocks.Pair("事实和理由", f.Reasons), blocks.Pair("本人申辩", said),
 			blocks.Pair("有权投票", voters), election.Places(f.Hours, f.Stations))
-	case PaperAgain:
+	case NoticeAgain:
 		return election.Places(f.Hours, f.Stations)
-	case electing.PaperResult:
+	case electing.NoticeResult:
 		return election.Result(s.State)
-	case committee.PaperChange:
+	case committee.NoticeChange:
 		if last := len(s.Votes) - 1; last >= 0 {
 			return blocks.Names(s.Votes[last].Recalled)
 		}
@@ -275,7 +275,7 @@ func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 	if err != nil {
 		return procedure.DayPlan{}, err
 	}
-	vote := procedure.DayStep{Key: election.Vote, Title: "投票表决", Stage: Witnesses.Name, Day: f.Day, Chosen: true, Latest: f.latest(in.Filed.Figures),
+	vote := procedure.DayStep{Key: election.Vote, Title: "投票表决", Stage: Witnesses.Name, Day: f.Day, Chosen: true, Latest: f.lastVotingDay(in.Filed.Figures),
 		Basis: Call.Under(in.Filed.Sources).Basis}
 	if f.Day.IsZero() {
 		vote.Day, vote.Chosen, vote.Title = vote.Latest, false, "投票表决的最后一天"

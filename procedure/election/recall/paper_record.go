@@ -8,7 +8,7 @@ import (
 )
 
 // documentRecord returns the facts that the documents of a recall state.
-func record(raw []byte, events []procedure.Event) (r electing.Record, err error) {
+func documentRecord(raw []byte, events []procedure.Event) (r electing.Record, err error) {
 	f, err := Parse(raw)
 	if err != nil {
 		return r, err
@@ -29,6 +29,6 @@ func record(raw []byte, events []procedure.Event) (r electing.Record, err error)
 	case r.Counts[n-1].Next == rules.NextAnew:
 		r.Coming = electing.Coming{Fact: s.SinceCount().Fact(Again.Name, procedure.Submit, "公布重新投票的日期以后"), Day: f.Next}
 	}
-	r.Election, _, err = elect(raw, r.Figures)
+	r.Election, _, err = readElection(raw, r.Figures)
 	return r, err
 }

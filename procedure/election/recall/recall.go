@@ -53,20 +53,20 @@ var (
 		Editing:     procedure.Editing{Corrects: true, Asks: []string{"mode", "voters", "day", "hours", "stations"}},
 		RecusalRule: concerned,
 		Options:     []procedure.Option{{Answer: procedure.Submit, Label: "公布投票的日期", Said: "已公布", Effect: procedure.Forward, Then: []string{"count"}}}}
-	Count     = onRecall(election.Count)
-	Witnesses = onRecall(election.Witnessing)
+	Count     = forRecall(election.Count)
+	Witnesses = forRecall(election.Witnessing)
 	Again     = procedure.Stage{Name: "again", Title: "重新投票", Segment: "投票", Does: "定下并公布重新投票的日期", Seat: organisers, EscalateTo: street,
 		Basis: procedure.DefaultBasis(election.ProvisionVoid, "收回的选票多于发出的，投票无效"), Undated: "法律没有规定期限",
 		Editing:     procedure.Editing{Corrects: true, Asks: []string{"next"}, Writes: []string{"hours"}},
 		RecusalRule: concerned,
 		Options:     []procedure.Option{{Answer: procedure.Submit, Label: "公布重新投票的日期", Said: "已公布", Effect: procedure.Forward, Then: []string{"count"}}}}
-	Change = committee.Change("结果")
+	Change = committee.ChangeStage("结果")
 )
 
 // forRecall adapts a counting stage of an election to a recall: it cites art. 20 and recuses the members concerned.
-func onRecall(s procedure.Stage) procedure.Stage {
+func forRecall(s procedure.Stage) procedure.Stage {
 	s.Basis = procedure.Basis{Text: lawCommittee + "第二十条", Tag: "T"}
-	return committee.Recused(s)
+	return committee.WithRecusal(s)
 }
 
 // ByStreet returns the stage Call as held by the street, where the committee cannot be entrusted with it or has done nothing. No law says who calls

@@ -30,7 +30,7 @@ type checker struct {
 	plan              []procedure.PlanStep
 }
 
-func blank(text string) bool { return strings.TrimSpace(text) == "" }
+func isBlank(text string) bool { return strings.TrimSpace(text) == "" }
 
 // governs reports whether the filer's street or district is above a community.
 func governs(ctx context.Context, units procedure.Units, who procedure.Filer, community string) (bool, error) {
@@ -41,8 +41,8 @@ func governs(ctx context.Context, units procedure.Units, who procedure.Filer, co
 	return slices.Contains(own, community), err
 }
 
-func (k *checker) filing(ctx context.Context, complains bool) error {
-	if blank(k.Points) {
+func (k *checker) checkFiling(ctx context.Context, complains bool) error {
+	if isBlank(k.Points) {
 		k.Block("form.required", "points", "请写明事实和理由")
 	}
 	if k.Community == "" {
@@ -53,7 +53,7 @@ func (k *checker) filing(ctx context.Context, complains bool) error {
 		k.Block("election.community", "community", "这个社区不归您的单位管，请由它所在的街道或者区办理")
 		return err
 	}
-	held, rulings, err := k.election(ctx)
+	held, rulings, err := k.findElection(ctx)
 	if err != nil || held == nil {
 		return err
 	}
@@ -67,16 +67,16 @@ func (k *checker) filing(ctx context.Context, complains bool) error {
 		k.Block("ruling.received", "received", "请填写哪天收到：不早于公布结果的%s，不晚于今天", held.Announced.Long())
 		return nil
 	}
-	if err := k.timetable(ctx); err != nil {
+	if err := k.planTimetable(ctx); err != nil {
 		return err
 	}
 	if k.Round == Appeal {
-		return k.appeal(ctx, rulings)
+		return k.checkAppeal(ctx, rulings)
 	}
-	if blank(k.By) {
+	if isBlank(k.By) {
 		k.Block("form.required", "by", "请填写申诉人的姓名")
 	}
-	if slices.ContainsFunc(k.Accused, blank) {
+	if slices.ContainsFunc(k.Accused, isBlank) {
 		k.Block("election.name", "accused", "被申诉的人没有写姓名")
 	}
 	if k.AgainstStreet && k.who.Actor.Role != procedure.GovernmentOffice {
@@ -85,7 +85,7 @@ func (k *checker) filing(ctx context.Context, complains bool) error {
 	return nil
 }
 
-func (k *checker) timetable(ctx context.Context) error {
+func (k *checker) planTimetable(ctx context.Context) error {
 	t := procedure.Timetable{Seats: k.reads, Calendar: k.cal, Who: k.who, Figures: k.pack.Values(), Sources: k.pack.Local, Communities: []string{k.Community}}
 	level := Facts{District: k.AgainstStreet || k.who.Actor.Role == procedure.GovernmentOffice}.Level()
 	_, err := t.Stage(ctx, level.Decide, k.Received.Start())
@@ -94,7 +94,7 @@ func (k *checker) timetable(ctx context.Context) error {
 }
 
 // findElection loads the election that the form names, or adds a finding and returns nil. It proposes the latest one.
-func (k *checker) election(ctx context.Context) (*election.Held, electing.Rulings, error) {
+func (k *checker) findElection(ctx context.Context) (*election.Held, electing.Rulings, error) {
 	filed, err := committee.CasesOf(ctx, k.reads, k.Community, election.Kind, committee.ByElection)
 	if err != nil {
 		return nil, nil, err
@@ -124,8 +124,8 @@ func (k *checker) election(ctx context.Context) (*election.Held, electing.Ruling
 	return nil, nil, nil
 }
 
-// appeal checks a request for review: it goes one level up, once, and in time.
-func (k *checker) appeal(ctx context.Context, rulings electing.Rulings) error {
+// checkAppeal checks a request for review: it goes one level up, once, and in time.
+func (k *checker) checkAppeal(ctx context.Context, rulings electing.Rulings) error {
 	if k.who.Actor.Role != procedure.GovernmentOffice {
 		k.Block("ruling.appeal_level", "round", "复核申请向上一级提出，请交区政府办登记")
 		return nil
@@ -135,7 +135,7 @@ func (k *checker) appeal(ctx context.Context, rulings electing.Rulings) error {
 		if r.Kind != electing.Complaint {
 			continue
 		}
-		_, f, err := complaint(ctx, k.reads, r.Case)
+		_, f, err := findComplaint(ctx, k.reads, r.Case)
 		switch {
 		case err != nil:
 			return err
@@ -170,9 +170,9 @@ func (k *checker) appeal(ctx context.Context, rulings electing.Rulings) error {
 	return err
 }
 
-// annulment checks what is declared void, and derives who loses a seat and where the repeated election begins.
-func (k *checker) annulment(ctx context.Context) error {
-	held, rulings, err := k.election(ctx)
+// checkAnnulment checks what is declared void, and derives who loses a seat and where the repeated election begins.
+func (k *checker) checkAnnulment(ctx context.Context) error {
+	held, rulings, err := k.findElection(ctx)
 	if err != nil || held == nil {
 		return err
 	}
@@ -180,15 +180,15 @@ func (k *checker) annulment(ctx context.Context) error {
 		k.Block("ruling.void", "scope", "这次选举已经认定无效，不必再认定。请点「不认定无效」")
 		return nil
 	}
-	if err := k.superseded(ctx); err != nil {
+	if err := k.checkNotSuperseded(ctx); err != nil {
 		return err
 	}
 	seated := slices.DeleteFunc(slices.Clone(held.Winners), func(m election.Member) bool { return rulings.Unseats(m.Name) })
-	if err := k.propose(ctx, seated); err != nil {
+	if err := k.proposeAnnulment(ctx, seated); err != nil {
 		return err
 	}
 	switch {
-	case blank(k.Reason):
+	case isBlank(k.Reason):
 		k.Block("form.required", "reason", "请写明理由，它随公告公布")
 	case k.Phone != "" && strings.Contains(k.Reason, k.Phone):
 		k.Block("ruling.private", "reason", "理由随公告公布，请删去申诉人的电话")
@@ -200,7 +200,7 @@ func (k *checker) annulment(ctx context.Context) error {
 		return nil
 	}
 	_, known := grounds[k.Ground]
-	switch from := k.from(); {
+	switch from := k.restartStep(); {
 	case k.Scope != electing.Winners && !known:
 		k.Block("form.required", "ground", "请选择属于哪种情形")
 	case !slices.Contains([]electing.Step{electing.FromCommittee, electing.FromCandidates, electing.FromVote}, from):
@@ -210,12 +210,12 @@ func (k *checker) annulment(ctx context.Context) error {
 	case k.Scope != electing.Whole && !held.Final:
 		k.Block("ruling.unfinished", "scope", "这次选举还要再次投票，或者正在重新清点。只有部分无效的，请等结果公布以后再认定")
 	}
-	k.derived = map[string]any{"winners": k.unseated(seated), "from": k.from()}
+	k.derived = map[string]any{"winners": k.resolveUnseated(seated), "from": k.restartStep()}
 	return nil
 }
 
-// superseded refuses to annul an election after the community has begun to elect its next committee.
-func (k *checker) superseded(ctx context.Context) error {
+// checkNotSuperseded refuses to annul an election after the community has begun to elect its next committee.
+func (k *checker) checkNotSuperseded(ctx context.Context) error {
 	filed, err := committee.CasesOf(ctx, k.reads, k.Community, election.Kind, committee.ByElection)
 	at := slices.IndexFunc(filed, func(f procedure.Filed) bool { return f.Number == k.Election })
 	for _, f := range filed[at+1:] {
@@ -226,8 +226,8 @@ func (k *checker) superseded(ctx context.Context) error {
 	return err
 }
 
-// propose fills in what the case has said already: the reason of the decision, and the winners among the accused.
-func (k *checker) propose(ctx context.Context, seated []election.Member) error {
+// proposeAnnulment fills in what the case has said already: the reason of the decision, and the winners among the accused.
+func (k *checker) proposeAnnulment(ctx context.Context, seated []election.Member) error {
 	if k.Reason == "" {
 		s, err := procedure.ReadState(ctx, k.reads, k.who.Case, Fold)
 		if err != nil {
@@ -235,14 +235,14 @@ func (k *checker) propose(ctx context.Context, seated []election.Member) error {
 		}
 		k.proposed["reason"] = cmp.Or(s.Reason, k.Points)
 	}
-	accused := names(seated, func(m election.Member) bool { return electing.HasName(k.Accused, m.Name) })
+	accused := namesWhere(seated, func(m election.Member) bool { return electing.HasName(k.Accused, m.Name) })
 	if k.Scope == electing.Winners && len(k.Winners) == 0 && len(accused) > 0 {
 		k.proposed["winners"] = accused
 	}
 	return nil
 }
 
-func names(members []election.Member, keep func(election.Member) bool) []string {
+func namesWhere(members []election.Member, keep func(election.Member) bool) []string {
 	all := []string{}
 	for _, m := range members {
 		if keep(m) {
@@ -253,8 +253,8 @@ func names(members []election.Member, keep func(election.Member) bool) []string 
 }
 
 // resolveUnseated checks the scope and returns the winners who lose their seats, as the result spells them.
-func (k *checker) unseated(seated []election.Member) []string {
-	everybody := names(seated, func(election.Member) bool { return true })
+func (k *checker) resolveUnseated(seated []election.Member) []string {
+	everybody := namesWhere(seated, func(election.Member) bool { return true })
 	switch k.Scope {
 	case electing.Offices:
 		if len(k.Offices) == 0 {
@@ -265,7 +265,7 @@ func (k *checker) unseated(seated []election.Member) []string {
 				k.Block("ruling.offices", "offices", "这次选举没有人当选%s，或者已经认定无效", cmp.Or(o.Label(), "这个职务"))
 			}
 		}
-		lose := names(seated, func(m election.Member) bool { return slices.Contains(k.Offices, m.Office) })
+		lose := namesWhere(seated, func(m election.Member) bool { return slices.Contains(k.Offices, m.Office) })
 		if len(lose) > 0 && len(lose) == len(everybody) {
 			k.Block("ruling.scope", "scope", "全部职务的选举都无效的，请选择整个选举无效")
 		}
@@ -274,19 +274,19 @@ func (k *checker) unseated(seated []election.Member) []string {
 		if len(k.Winners) == 0 || slices.ContainsFunc(k.Winners, func(name string) bool { return !electing.HasName(everybody, name) }) {
 			k.Block("ruling.winners", "winners", "请照选举结果写明谁当选无效。当选的是：%s", strings.Join(everybody, "、"))
 		}
-		return names(seated, func(m election.Member) bool { return electing.HasName(k.Winners, m.Name) })
+		return namesWhere(seated, func(m election.Member) bool { return electing.HasName(k.Winners, m.Name) })
 	}
 	return everybody
 }
 
-// repeat checks the day of the repeated election, as its filing will be checked.
-func (k *checker) repeat(ctx context.Context) error {
+// checkRepeatDay checks the day of the repeated election, as its filing will be checked.
+func (k *checker) checkRepeatDay(ctx context.Context) error {
 	held, err := election.FindHeld(ctx, k.reads, k.Election)
 	if err != nil {
 		return err
 	}
 	next := election.Form{Community: k.Community, Repeats: k.who.Case, Day: k.Day, Partial: held.Asked.Partial || k.Scope != electing.Whole}
-	next.Enrolled = next.Partial && election.Enrols(k.pack.Values())
+	next.Enrolled = next.Partial && election.HasOwnRoll(k.pack.Values())
 	k.Findings, err = next.CheckRepeat(ctx, k.reads, k.who, k.now)
 	return err
 }

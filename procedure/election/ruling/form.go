@@ -70,7 +70,7 @@ var grounds = map[string]ground{
 }
 
 // restartStep returns the step at which the repeated election begins. If winners lose their seats, others are nominated.
-func (f Form) from() electing.Step {
+func (f Form) restartStep() electing.Step {
 	if f.Scope == electing.Winners {
 		return electing.FromCandidates
 	}
@@ -129,9 +129,9 @@ func (f Facts) Finding() string {
 	return "部分人员当选无效"
 }
 
-// Annulled returns the notice of an annulment. Its reason and names are added when it is recorded.
-func (f Facts) Annulled() procedure.Posted {
-	n := procedure.Posted{What: electing.PaperAnnulled, Title: f.Name + "：选举无效公告", Signed: f.Host, Text: "经查，" + f.Name}
+// AnnulmentNotice returns the notice of an annulment. Its reason and names are added when it is recorded.
+func (f Facts) AnnulmentNotice() procedure.Posted {
+	n := procedure.Posted{What: electing.NoticeAnnulled, Title: f.Name + "：选举无效公告", Signed: f.Host, Text: "经查，" + f.Name}
 	if f.Scope == electing.Winners {
 		n.Title = f.Name + "：当选无效公告"
 		n.Text += "中有人当选无效，缺额重新选举，其他人的当选有效。"
@@ -153,7 +153,7 @@ func (f Facts) Decided(outcome string, figures map[string]int64) procedure.Poste
 		title, received = "申诉复核结果公告", "申诉处理决定的复核申请"
 		decision = "经复核，" + outcome + "。"
 	}
-	n := procedure.Posted{What: electing.PaperDecided, Title: f.Name + "：" + title, Signed: f.Host,
+	n := procedure.Posted{What: electing.NoticeDecided, Title: f.Name + "：" + title, Signed: f.Host,
 		Text: f.Received.Long() + "收到对" + f.Name + received + "。" + decision}
 	return n.WithFacts(electing.ComplaintDecision{Election: f.Name, Decision: decision})
 }
@@ -180,7 +180,7 @@ func (f Facts) Outcome(stage string, a procedure.Answer) string {
 // Papers returns the notices that an answer publishes.
 func (f Facts) Papers(stage string, a procedure.Answer, figures map[string]int64) (all []procedure.Posted) {
 	if stage == f.Level().Annul.Name && a == procedure.Submit {
-		all = append(all, f.Annulled())
+		all = append(all, f.AnnulmentNotice())
 	}
 	if outcome := f.Outcome(stage, a); outcome != "" && !f.Received.IsZero() {
 		all = append(all, f.Decided(outcome, figures))
@@ -200,7 +200,7 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on p
 // WriteNotice is part of procedure.Intake: the reason of an annulment, and who loses a seat.
 func (intake) WriteNotice(n procedure.Posted, raw []byte, _ []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
-	if err != nil || n.What != electing.PaperAnnulled {
+	if err != nil || n.What != electing.NoticeAnnulled {
 		return procedure.Content{}, err
 	}
 	body := blocks.Join(blocks.Pair("理由", f.Reason), blocks.NamesRow("当选无效", f.Winners))

@@ -21,12 +21,12 @@ type intake struct {
 }
 
 // ComplaintIntake returns the validator of complaints.
-func ComplaintIntake(r electing.Reads) procedure.Intake { return intake{r, Complaints}.functions() }
+func ComplaintIntake(r electing.Reads) procedure.Intake { return intake{r, Complaints}.asIntake() }
 
 // AnnulmentIntake returns the validator of annulments.
-func AnnulmentIntake(r electing.Reads) procedure.Intake { return intake{r, Annulments}.functions() }
+func AnnulmentIntake(r electing.Reads) procedure.Intake { return intake{r, Annulments}.asIntake() }
 
-func (i intake) functions() procedure.Intake {
+func (i intake) asIntake() procedure.Intake {
 	return procedure.Intake{
 		Check: i.Check, File: i.File, Inherit: i.Inherit, Parties: i.Parties, Announce: i.Announce, WriteNotice: i.WriteNotice,
 		Suppose: i.Suppose,
@@ -40,16 +40,16 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		return procedure.Check{}, err
 	}
 	k := checker{Form: form, reads: i.Reads, who: who, now: now, today: calendar.DateOf(now), proposed: map[string]any{}}
-	if k.pack, k.cal, err = procedure.Law(ctx, i, who, election.PackID); err != nil {
+	if k.pack, k.cal, err = procedure.LoadLaw(ctx, i, who, election.PackID); err != nil {
 		return procedure.Check{}, err
 	}
 	switch who.Stage {
 	case "":
-		err = k.filing(ctx, i.of().Kind == electing.Complaint)
+		err = k.checkFiling(ctx, i.of().Kind == electing.Complaint)
 	case Repeat.Name:
-		err = k.repeat(ctx)
+		err = k.checkRepeatDay(ctx)
 	default:
-		err = k.annulment(ctx)
+		err = k.checkAnnulment(ctx)
 	}
 	return procedure.Check{Findings: k.Findings, Proposed: k.proposed, Derived: k.derived, Plan: k.plan}, err
 }
@@ -60,19 +60,19 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	if err != nil || f.Round != Appeal {
 		return raw, err
 	}
-	_, first, err := complaint(ctx, i, f.Appeals)
+	_, first, err := findComplaint(ctx, i, f.Appeals)
 	if err != nil {
 		return nil, err
 	}
 	f.Accused, f.AgainstStreet = first.Accused, first.AgainstStreet
-	if blank(f.By) || f.By == first.By {
+	if isBlank(f.By) || f.By == first.By {
 		f.By, f.Phone = first.By, cmp.Or(f.Phone, first.Phone)
 	}
 	return json.Marshal(f)
 }
 
-// complaint finds a complaint by its number; nil: there is none.
-func complaint(ctx context.Context, cases procedure.Cases, number string) (*procedure.Filed, Form, error) {
+// findComplaint finds a complaint by its number; nil: there is none.
+func findComplaint(ctx context.Context, cases procedure.Cases, number string) (*procedure.Filed, Form, error) {
 	filed, err := cases.Filed(ctx, number)
 	if err != nil || filed == nil || filed.Kind != electing.Complaint {
 		return nil, Form{}, err
@@ -118,7 +118,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	}
 	facts.Host = hosts.Office
 	if facts.District {
-		if facts.Host, err = government(ctx, i, who.District); err != nil {
+		if facts.Host, err = governmentName(ctx, i, who.District); err != nil {
 			return procedure.Filing{}, "", err
 		}
 	}
@@ -127,7 +127,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	return filing, facts.Title, err
 }
 
-func government(ctx context.Context, units procedure.Units, district string) (string, error) {
+func governmentName(ctx context.Context, units procedure.Units, district string) (string, error) {
 	names, err := units.UnitNames(ctx, district)
 	if err != nil || strings.HasSuffix(names[0], "街道") { // a street without a district is its own
 		return "上级人民政府", err

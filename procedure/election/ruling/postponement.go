@@ -72,7 +72,7 @@ type Postponing struct {
 
 // Paper returns the notice of the approval.
 func (p Postponing) Paper() procedure.Posted {
-	return procedure.Posted{What: electing.PaperPostponed, Title: p.Title + "公告", Signed: p.Host,
+	return procedure.Posted{What: electing.NoticePostponed, Title: p.Title + "公告", Signed: p.Host,
 		Text: fmt.Sprintf("经批准，%s的居民委员会延期换届，最迟于%s举行选举。新一届居民委员会产生以前，现任居民委员会继续履行职责。", strings.Join(p.Names, "、"), p.Until.Long())}
 }
 
@@ -99,7 +99,7 @@ func (i postponer) Check(ctx context.Context, raw []byte, who procedure.Filer, n
 	}
 	var found procedure.Findings
 	today := calendar.DateOf(now)
-	if blank(f.Reason) {
+	if isBlank(f.Reason) {
 		found.Block("form.required", "reason", "请写明延期的理由，它随公告公布")
 	}
 	if !f.Until.After(today) {
@@ -127,11 +127,11 @@ func (i postponer) Check(ctx context.Context, raw []byte, who procedure.Filer, n
 		return procedure.Check{}, err
 	}
 	for n, name := range names {
-		if err := i.community(ctx, &found, f, f.Communities[n], name); err != nil {
+		if err := i.checkCommunity(ctx, &found, f, f.Communities[n], name); err != nil {
 			return procedure.Check{}, err
 		}
 	}
-	pack, cal, err := procedure.Law(ctx, i, who, election.PackID)
+	pack, cal, err := procedure.LoadLaw(ctx, i, who, election.PackID)
 	if err != nil {
 		return procedure.Check{}, err
 	}
@@ -140,8 +140,8 @@ func (i postponer) Check(ctx context.Context, raw []byte, who procedure.Filer, n
 	return procedure.Check{Findings: found, Plan: t.Plan}, err
 }
 
-// community compares a request with the term and the running cases of one community.
-func (i postponer) community(ctx context.Context, found *procedure.Findings, f Request, code, name string) error {
+// checkCommunity compares a request with the term and the running cases of one community.
+func (i postponer) checkCommunity(ctx context.Context, found *procedure.Findings, f Request, code, name string) error {
 	ends, err := i.TermEnds(ctx, code)
 	if err != nil {
 		return err
@@ -158,14 +158,14 @@ func (i postponer) community(ctx context.Context, found *procedure.Findings, f R
 	if err != nil {
 		return err
 	}
-	running, err := i.running(ctx, code)
+	running, err := i.listRunningElections(ctx, code)
 	for _, r := range running {
 		switch {
 		case r.kind == partyKind && f.PartyDay.IsZero():
 			found.Warn("postponement.party_day", "party_day", "%s的党组织换届 %s 正在办理；不填写新的日期，它照原定日期进行", name, r.number)
 		case r.kind == partyKind:
-		case r.tooLate() != "":
-			found.Block("postponement.voted", "communities", "%s的%s", name, r.tooLate())
+		case r.whyTooLate() != "":
+			found.Block("postponement.voted", "communities", "%s的%s", name, r.whyTooLate())
 		case f.Day.IsZero():
 			found.Block("form.required", "day", "%s的选举 %s 正在办理，请填写新的选举日", name, r.number)
 		case !f.Day.After(r.day):
@@ -188,8 +188,8 @@ type runningElection struct {
 	polling bool
 }
 
-// tooLate says why an election cannot follow a postponement; empty: it can.
-func (r runningElection) tooLate() string {
+// whyTooLate says why an election cannot follow a postponement; empty: it can.
+func (r runningElection) whyTooLate() string {
 	switch {
 	case r.voted:
 		return "选举 " + r.number + " 已经有人当选，不能再延期"
@@ -210,12 +210,12 @@ func (i postponer) RefusedAnswers(ctx context.Context, number, stage string, _ t
 		return nil, err
 	}
 	for _, community := range f.Communities {
-		running, err := i.running(ctx, community)
+		running, err := i.listRunningElections(ctx, community)
 		if err != nil {
 			return nil, err
 		}
 		for _, r := range running {
-			if why := r.tooLate(); why != "" {
+			if why := r.whyTooLate(); why != "" {
 				return map[procedure.Answer]*procedure.Error{procedure.Agree: procedure.Errorf(procedure.Conflict, "postponement.voted",
 					"%s。其他社区仍要延期的，请街道撤销这件请示，去掉这个社区再请示。", why)}, nil
 			}
@@ -224,7 +224,7 @@ func (i postponer) RefusedAnswers(ctx context.Context, number, stage string, _ t
 	return nil, nil
 }
 
-func (i postponer) running(ctx context.Context, community string) (all []runningElection, err error) {
+func (i postponer) listRunningElections(ctx context.Context, community string) (all []runningElection, err error) {
 	filed, err := i.Concerning(ctx, community, partyKind) // one that the community filed itself does not name it
 	if err != nil {
 		return nil, err
@@ -269,7 +269,7 @@ func (i postponer) listMoves(ctx context.Context, number string, raw []byte) (mo
 		return nil, err
 	}
 	for _, community := range f.Communities {
-		running, err := i.running(ctx, community)
+		running, err := i.listRunningElections(ctx, community)
 		if err != nil {
 			return nil, err
 		}
@@ -296,7 +296,7 @@ func (i postponer) File(ctx context.Context, raw []byte, who procedure.Filer, _ 
 	if facts.Names, err = i.UnitNames(ctx, f.Communities...); err != nil {
 		return procedure.Filing{}, "", err
 	}
-	if facts.Host, err = government(ctx, i, who.District); err != nil {
+	if facts.Host, err = governmentName(ctx, i, who.District); err != nil {
 		return procedure.Filing{}, "", err
 	}
 	facts.Title = facts.Names[0]

@@ -31,7 +31,7 @@ var (
 // Accused is the party kind of a person whom a complaint is against.
 const Accused procedure.PartyKind = "accused"
 
-var interested = procedure.RecusalRule{Excludes: []procedure.PartyKind{election.Candidate, procedure.Electing, Accused}}
+var interestedRecuse = procedure.RecusalRule{Excludes: []procedure.PartyKind{election.Candidate, procedure.Electing, Accused}}
 
 // The figures of the rule pack.
 const (
@@ -44,17 +44,17 @@ type Level struct{ Decide, Recount, Annul procedure.Stage }
 
 // The levels.
 var (
-	Street   = level(street, "", "")
-	District = level(district, "_district", "区级")
+	Street   = newLevel(street, "", "")
+	District = newLevel(district, "_district", "区级")
 )
 
-func level(seat procedure.Seat, suffix, prefix string) Level {
+func newLevel(seat procedure.Seat, suffix, prefix string) Level {
 	forward := func(a procedure.Answer, label, said, after string) procedure.Option {
 		return procedure.Option{Answer: a, Label: label, Said: said, After: after, Effect: procedure.Forward, Opinion: true}
 	}
 	const answered = "公布处理结果；意见写进给申诉人的书面答复"
 	decide := procedure.Stage{Name: "decide" + suffix, Title: prefix + "处理申诉", Segment: "处理", Does: "调查申诉，作出处理决定", Seat: seat, EscalateTo: district,
-		Basis: procedure.DefaultBasis(DecisionFigure, "收到书面申诉后 30 日内作出处理决定"), RecusalRule: interested,
+		Basis: procedure.DefaultBasis(DecisionFigure, "收到书面申诉后 30 日内作出处理决定"), RecusalRule: interestedRecuse,
 		Within: &procedure.Span{Figure: DecisionFigure, Unit: calendar.Day}, RemindDays: 5,
 		Options: []procedure.Option{
 			forward(procedure.Object, "申诉不成立，维持选举结果", "不成立", answered),
@@ -66,13 +66,13 @@ func level(seat procedure.Seat, suffix, prefix string) Level {
 	unchanged := forward(procedure.Keep, "已经清点，以现在公布的结果为准", "已重新清点", answered)
 	unchanged.Attachment = true
 	recount := procedure.Stage{Name: electing.RecountStage + suffix, Title: prefix + "重新清点", Segment: "处理", Seat: seat, EscalateTo: district,
-		Does: "组织重新清点封存的选票，登记结果", Undated: "在处理申诉的期限内办完", RecusalRule: interested,
+		Does: "组织重新清点封存的选票，登记结果", Undated: "在处理申诉的期限内办完", RecusalRule: interestedRecuse,
 		Basis: procedure.DefaultBasis(DecisionFigure, "申诉涉及计票的，重新清点封存的选票"),
 		Options: []procedure.Option{unchanged,
 			forward(election.Annul, "公布的当选人有误，认定无效", "当选人有误", "接着写明哪些无效，公布以后才生效")}}
 	annul := procedure.Stage{Name: "annul" + suffix, Title: prefix + "认定无效", Segment: "处理", Does: "写明哪些无效和理由，公布", Seat: seat, EscalateTo: district,
 		Basis:   procedure.Basis{Text: "本平台设定：选举违反程序的，由街道或者区级机关认定无效", Tag: "D"},
-		Undated: "查清以后及时认定", RecusalRule: interested,
+		Undated: "查清以后及时认定", RecusalRule: interestedRecuse,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"scope", "offices", "winners", "ground", "from", "reason"},
 			Irrevocable: true},
 		Options: []procedure.Option{
@@ -95,7 +95,7 @@ var Repeat = procedure.Stage{Name: "repeat", Title: "重新选举", Segment: "�
 
 // Complaints returns the procedure 选举结果申诉.
 func Complaints() procedure.Procedure {
-	p := shared()
+	p := baseProcedure()
 	p.Kind, p.Name, p.Prefix, p.Start = electing.Complaint, "选举结果申诉", "XS", "登记申诉"
 	p.Summary = "居民对换届选举或者补选的结果有异议，书面向街道或者区里申诉；选举办结以后也可以。处理期间结果仍然有效。"
 	p.Duration = "收到后 30 日内作出处理决定；不服的，15 日内向上一级申请复核"
@@ -108,7 +108,7 @@ func Complaints() procedure.Procedure {
 
 // Annulments returns the procedure 认定选举无效.
 func Annulments() procedure.Procedure {
-	p := shared()
+	p := baseProcedure()
 	p.Kind, p.Name, p.Prefix, p.Start = electing.Annulment, "认定选举无效", "WX", "提出认定"
 	p.Summary = "街道或者区里发现选举违反程序，认定整个选举、部分职务的选举或者某人的当选无效；备案、办结以后也可以。"
 	p.Duration = "认定无效后 30 日内重新选举"
@@ -119,7 +119,7 @@ func Annulments() procedure.Procedure {
 	return p
 }
 
-func shared() procedure.Procedure {
+func baseProcedure() procedure.Procedure {
 	return procedure.Procedure{Version: 1, Pack: election.PackID, Initiator: procedure.StreetOffice, Also: []procedure.Role{procedure.GovernmentOffice},
 		ExOfficio: []procedure.Role{procedure.StreetOffice, procedure.GovernmentOffice}, Pauses: procedure.GovernmentOffice,
 		Ends: map[procedure.CaseState]string{procedure.Rejected: "结果维持"}, Segments: []string{"处理", "重新选举"}}

@@ -32,7 +32,7 @@ type checker struct {
 	derived map[string]any // the values that are stored with the answer
 }
 
-func (k *checker) ruled(field string, err error) {
+func (k *checker) blockOnRuleError(field string, err error) {
 	if own, ok := errors.AsType[*rules.Error](err); ok {
 		k.Block(own.Code, field, "%s", own.Text)
 	} else if err != nil {
@@ -53,13 +53,13 @@ type stageCheck struct {
 
 // stageChecks has the stages whose form is checked, by name; the empty stage is the filing.
 var stageChecks = map[string]stageCheck{
-	"":             {propose: (*checker).filingProposals, check: (*checker).filing},
-	Revision.Name:  {check: (*checker).filing},
-	Notice.Name:    {load: intake.loadServed, propose: (*checker).noticeProposals, check: (*checker).notice},
-	Change.Name:    {check: (*checker).change},
-	Screening.Name: {load: intake.loadOffered, propose: (*checker).missingProposals, check: (*checker).screening},
-	Review.Name:    {load: intake.loadScreened, check: (*checker).review},
-	Selection.Name: {propose: (*checker).selectionProposals, check: (*checker).selection},
+	"":             {propose: (*checker).filingProposals, check: (*checker).checkFiling},
+	Revision.Name:  {check: (*checker).checkFiling},
+	Notice.Name:    {load: intake.loadServed, propose: (*checker).noticeProposals, check: (*checker).checkNotice},
+	Change.Name:    {check: (*checker).checkChange},
+	Screening.Name: {load: intake.loadOffered, propose: (*checker).missingProposals, check: (*checker).checkScreening},
+	Review.Name:    {load: intake.loadScreened, check: (*checker).checkReview},
+	Selection.Name: {propose: (*checker).selectionProposals, check: (*checker).checkSelection},
 }
 
 // Check validates a form at a stage; the empty stage is the filing.
@@ -88,26 +88,26 @@ func (k *checker) filingProposals() map[string]any {
 	return map[string]any{"criteria": lines}
 }
 
-func (k *checker) filing() {
+func (k *checker) checkFiling() {
 	f := k.form
 	k.RequireText("title", "名称", f.Title, 60)
-	k.needs()
+	k.checkNeeds()
 	k.Findings = append(k.Findings, f.Contact.Check("contact", "征集单位")...)
 	k.RequireText("source", "资金来源", f.Source, 80)
 	k.RequireText("conditions", "申报条件", f.Conditions, 2000)
-	k.ruled("budget", rules.CheckMoney("总预算", f.Budget))
-	k.ruled("ceiling", rules.CheckMoney("每个项目的上限", f.Ceiling))
+	k.blockOnRuleError("budget", rules.CheckMoney("总预算", f.Budget))
+	k.blockOnRuleError("ceiling", rules.CheckMoney("每个项目的上限", f.Ceiling))
 	if f.Ceiling > f.Budget {
 		k.Block("grant.ceiling", "ceiling", "每个项目最多 %s 元，超过了总预算 %s 元", rules.Yuan(f.Ceiling), rules.Yuan(f.Budget))
 	}
 	if f.Expected < 1 || f.Expected > 200 {
 		k.Block("grant.expected", "expected", "预计资助的项目须在 1 至 200 个之间")
 	}
-	k.term()
-	k.ruled("criteria", f.scoring().CheckTable())
+	k.checkTerm()
+	k.blockOnRuleError("criteria", f.scoring().CheckTable())
 }
 
-func (k *checker) needs() {
+func (k *checker) checkNeeds() {
 	if len(k.form.Needs) == 0 {
 		k.Block("form.required", "needs", "请写明至少一个社区的需求")
 	}
@@ -132,14 +132,14 @@ func (k *checker) needs() {
 }
 
 // checkTerm checks the projects' dates, and that they begin after the earliest end of the call.
-func (k *checker) term() {
-	if first := k.closing(k.Today); k.length() && !k.form.From.After(first) {
+func (k *checker) checkTerm() {
+	if first := k.earliestClosing(k.Today); k.checkProjectDates() && !k.form.From.After(first) {
 		k.Block("grant.term", "from", "今天发布公告，申报也要到%s才截止，项目须在这以后开始", first.Long())
 	}
 }
 
 // checkProjectDates blocks dates that are missing, reversed, too far apart or too far ahead, and reports whether they are valid.
-func (k *checker) length() bool {
+func (k *checker) checkProjectDates() bool {
 	f := k.form
 	switch most := int(k.figure("project_term")); {
 	case f.From.IsZero() || f.Until.IsZero():
@@ -157,9 +157,9 @@ func (k *checker) length() bool {
 }
 
 // earliestClosing returns the first day on which a call published on the given day can end.
-func (k *checker) closing(published calendar.Date) calendar.Date {
+func (k *checker) earliestClosing(published calendar.Date) calendar.Date {
 	d, err := k.Calendar.Deadline(published.Start(), calendar.Within(calendar.Period{N: int(k.figure("window")), Unit: calendar.Day}), nil)
-	k.ruled("last", err)
+	k.blockOnRuleError("last", err)
 	return d.Day
 }
 
@@ -173,37 +173,37 @@ func (k *checker) noticeProposals() map[string]any {
 	if !k.form.Last.IsZero() {
 		return nil
 	}
-	return map[string]any{"last": k.closing(k.Today)}
+	return map[string]any{"last": k.earliestClosing(k.Today)}
 }
 
-func (k *checker) notice() {
+func (k *checker) checkNotice() {
 	k.derived = map[string]any{"served": k.Served}
-	first := k.closing(k.Today)
+	first := k.earliestClosing(k.Today)
 	switch last := k.form.Last; {
 	case last.IsZero():
 		k.Block("form.required", "last", "请填写申报截止日")
 	case last.Before(first):
 		k.Block("grant.window", "last", "申报至少 %d 日：最早%s截止（%s）", k.figure("window"), first.Long(), k.Pack.Local.Cite("window"))
 	default:
-		k.before(last)
+		k.checkClosingBeforeProjects(last)
 		return
 	}
 	k.Findings[len(k.Findings)-1].Earliest = first.String()
 }
 
-func (k *checker) before(last calendar.Date) {
+func (k *checker) checkClosingBeforeProjects(last calendar.Date) {
 	if !last.Before(k.form.From) {
 		k.Block("grant.window", "last", "申报截止日须早于项目开始的%s：请把项目时间顺延", k.form.From.Long())
 	}
-	k.length()
+	k.checkProjectDates()
 }
 
 // checkChange checks a correction of the call. A late one must postpone the closing day.
-func (k *checker) change() {
+func (k *checker) checkChange() {
 	k.RequireText("change", "更正的内容", k.form.Change, 2000)
 	if first, _ := k.Calendar.AddWorkdays(k.Today, int(k.figure("change"))); k.form.Last.Before(first) {
 		k.Block("grant.late_change", "last", "离截止太近：申报截止日至少顺延到%s（%s）", first.Long(), k.Pack.Local.Cite("change"))
 		return
 	}
-	k.before(k.form.Last)
+	k.checkClosingBeforeProjects(k.form.Last)
 }

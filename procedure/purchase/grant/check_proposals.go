@@ -14,12 +14,12 @@ import (
 )
 
 func (i intake) loadOffered(ctx context.Context, f Form, number string, c *Context) (err error) {
-	c.Offered, err = offered(ctx, i, f, number)
+	c.Offered, err = listOnlineProposals(ctx, i, f, number)
 	return err
 }
 
 // checkScreening checks that every online proposal is registered as submitted, and that each rejection has a reason.
-func (k *checker) screening() {
+func (k *checker) checkScreening() {
 	firms := k.form.firms()
 	for i, p := range k.form.Proposals {
 		name := strings.TrimSpace(p.Name)
@@ -45,7 +45,7 @@ func (k *checker) screening() {
 		switch {
 		case i < 0 || taken[i]:
 			k.Block("grant.left_out", "proposals", "%s递交了申报书，须登记，统一社会信用代码是 %s；不合格的，不勾选「通过初审」", o.Name, o.Code)
-		case !k.form.Proposals[i].is(o): // it was resubmitted or mistyped
+		case !k.form.Proposals[i].matchesOffer(o): // it was resubmitted or mistyped
 			k.Block("grant.differs", "proposals", "%s网上递交的是《%s》，申请 %s 元：请照此登记。资助少于申请的，在拟定资助名单时核减", o.Name, o.Project, rules.Yuan(o.Fen))
 		}
 		taken[i] = true
@@ -63,14 +63,14 @@ func (i intake) loadScreened(ctx context.Context, f Form, number string, c *Cont
 }
 
 // checkReview checks the number of experts, their conflicts of interest, and that their score sheets are complete.
-func (k *checker) review() {
-	k.screening() // an objection may have changed who passes
-	k.asScreened()
+func (k *checker) checkReview() {
+	k.checkScreening() // an objection may have changed who passes
+	k.checkUnchangedSinceScreening()
 	f := k.form
 	if n := int64(len(f.Judges)); n < k.figure("judges") || n%2 == 0 {
 		k.Block(rules.CodeCommittee, "judges", "评审人员须为 %d 人以上单数，现在 %d 人（%s）", k.figure("judges"), n, k.Pack.Local.Cite("judges"))
 	}
-	_, names := f.judged()
+	_, names := f.passedOffers()
 	seen := map[string]bool{}
 	for i, j := range f.Judges {
 		if strings.TrimSpace(j.Name) == "" || seen[identity.FoldName(j.Name)] {
@@ -94,24 +94,24 @@ func (k *checker) review() {
 		k.Block(rules.CodeScoreSheet, "sheets", "请录入每个人给每个项目的评分表")
 		return
 	}
-	_, err := f.ranked()
-	k.ruled("sheets", err)
+	_, err := f.rankProposals()
+	k.blockOnRuleError("sheets", err)
 }
 
 // selectionProposals proposes the list of grants that follows from the ranking.
 func (k *checker) selectionProposals() map[string]any {
-	ranked, err := k.form.ranked()
+	ranked, err := k.form.rankProposals()
 	if err != nil || len(k.form.Grants) > 0 {
 		return nil
 	}
-	return map[string]any{"grants": k.form.spread(ranked, k.figure("pass_score"))}
+	return map[string]any{"grants": k.form.allocateBudget(ranked, k.figure("pass_score"))}
 }
 
 // checkSelection checks that the list of grants follows the ranking and stays within the budget.
-func (k *checker) selection() {
+func (k *checker) checkSelection() {
 	f := k.form
-	ranked, err := f.ranked()
-	k.ruled("grants", err)
+	ranked, err := f.rankProposals()
+	k.blockOnRuleError("grants", err)
 	if err != nil {
 		return
 	}
@@ -121,8 +121,8 @@ func (k *checker) selection() {
 	}
 	sum, reserve := int64(0), false
 	for i, g := range f.Grants {
-		named, _ := f.proposal(g.Name)
-		if j := slices.IndexFunc(ranked, func(r rules.Scored) bool { return r.Bidder == f.label(named) }); j > i && tied(ranked[i], ranked[j]) {
+		named, _ := f.findProposal(g.Name)
+		if j := slices.IndexFunc(ranked, func(r rules.Scored) bool { return r.Bidder == f.label(named) }); j > i && areTied(ranked[i], ranked[j]) {
 			ranked[i], ranked[j] = ranked[j], ranked[i]
 		}
 		r := ranked[i]
@@ -139,7 +139,7 @@ func (k *checker) selection() {
 			k.Block("grant.order", "grants", "%s不能越过前面的项目。前面的不资助，须写明原因", g.Name)
 		case g.Fen > 0 && g.Fen < r.Fen && why == "":
 			k.Block("grant.why", "grants", "%s的资助少于申请的 %s 元，请写明原因", g.Name, rules.Yuan(r.Fen))
-		case g.Fen > 0 && why == "" && i+1 < len(ranked) && tied(r, ranked[i+1]) && f.Grants[i+1].Fen == 0 && f.Grants[i+1].Why == "":
+		case g.Fen > 0 && why == "" && i+1 < len(ranked) && areTied(r, ranked[i+1]) && f.Grants[i+1].Fen == 0 && f.Grants[i+1].Why == "":
 			k.Doubt("grant.tie", "grants", "第 %d 名与下一名得分、申请金额都相同，只资助一家，原因里没有写明先后是怎样定的（抽签，或者评审人员议定）", i+1)
 		case g.Fen == 0 && why == "" && !r.Reaches(k.figure("pass_score")):
 			k.Block("grant.why", "grants", "%s得 %s 分，低于 %d 分，不能候补：请写明原因", g.Name, g.Points, k.figure("pass_score"))
@@ -171,7 +171,7 @@ func (k *checker) missingProposals() map[string]any {
 		case i < 0:
 			rows[fmt.Sprintf("proposals.%d", len(f.Proposals)+len(fresh))] = p
 			fresh = append(fresh, p)
-		case !f.Proposals[i].is(o):
+		case !f.Proposals[i].matchesOffer(o):
 			rows[fmt.Sprintf("proposals.%d.title", i)], rows[fmt.Sprintf("proposals.%d.price", i)] = p.Title, p.Price
 		}
 	}
@@ -185,7 +185,7 @@ func (k *checker) missingProposals() map[string]any {
 }
 
 // matchesOffer reports whether a row has the title and the amount of an online proposal.
-func (p Proposal) is(o purchasing.OpenedOffer) bool {
+func (p Proposal) matchesOffer(o purchasing.OpenedOffer) bool {
 	return p.Price == o.Fen && identity.SameName(p.Title, o.Project)
 }
 
@@ -201,7 +201,7 @@ func (k *checker) codeOf(p Proposal) string {
 }
 
 // checkUnchangedSinceScreening lets the review change only which proposals pass. Online ones must match their offer instead.
-func (k *checker) asScreened() {
+func (k *checker) checkUnchangedSinceScreening() {
 	f := k.form
 	if len(k.Screened) > 0 && len(k.Screened) != len(f.Proposals) {
 		k.Block("grant.screened", "proposals", "初审登记了 %d 份申报书，这里不能增减；不再合格的，不勾选「通过初审」并写明原因", len(k.Screened))
@@ -216,4 +216,4 @@ func (k *checker) asScreened() {
 	}
 }
 
-func tied(a, b rules.Scored) bool { return a.TotalShown == b.TotalShown && a.Fen == b.Fen }
+func areTied(a, b rules.Scored) bool { return a.TotalShown == b.TotalShown && a.Fen == b.Fen }

@@ -48,9 +48,9 @@ func neighbours(t *testing.T) Form {
 			f.Sheets = append(f.Sheets, purchasing.Sheet{Expert: judge.Name, Bidder: bidder, Marks: fmt.Sprintf("50 %d", plan), Total: fmt.Sprint(50 + plan)})
 		}
 	}
-	ranked, err := f.ranked()
+	ranked, err := f.rankProposals()
 	require.NoError(t, err)
-	f.Grants = f.spread(ranked, 60)
+	f.Grants = f.allocateBudget(ranked, 60)
 	return f
 }
 
@@ -215,9 +215,9 @@ func TestNext(t *testing.T) {
 	t.Parallel()
 	f := neighbours(t).Facts("街道", nil)
 	require.Equal(t, []Ranked{{Asked: 50_000_00, Fen: 50_000_00}, {Asked: 60_000_00, Fen: 60_000_00}, {Asked: 40_000_00, Reserve: true}}, f.Ranking)
-	require.Equal(t, 3, f.Next(40_000_00, map[int]bool{1: true, 2: true}))
-	require.Zero(t, f.Next(39_999_99, map[int]bool{1: true, 2: true}))
-	require.Zero(t, f.Next(200_000_00, map[int]bool{1: true, 2: true, 3: true}))
+	require.Equal(t, 3, f.NextReserve(40_000_00, map[int]bool{1: true, 2: true}))
+	require.Zero(t, f.NextReserve(39_999_99, map[int]bool{1: true, 2: true}))
+	require.Zero(t, f.NextReserve(200_000_00, map[int]bool{1: true, 2: true, 3: true}))
 }
 
 // TestTender: organisations see what the communities need, and may come until the last day is over.

@@ -19,7 +19,7 @@ func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Un
 		act.Round = len(d.Evaluations) + 1
 		e := purchasing.Evaluation{Act: act, Blank: len(f.Sheets) == 0,
 			Project: purchasing.Project{Number: number, Title: f.Title, Channel: rules.Grant, Budget: f.Budget, Criteria: f.Criteria}}
-		for _, name := range f.experts() {
+		for _, name := range f.judgeNames() {
 			e.Members = append(e.Members, rules.Assessor{Name: name, Expert: true})
 		}
 		for n, row := range f.Standings().Bidders {
@@ -36,7 +36,7 @@ func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Un
 		}
 		add(purchasing.Act{At: review.At, Stage: Review.Name}, f)
 	}
-	if !r.State.Awaits(Review.Name) {
+	if !r.State.IsStageOpen(Review.Name) {
 		return d, nil
 	}
 	f, err := r.DraftForm(Procedure(), Review, unsent)

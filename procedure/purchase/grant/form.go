@@ -115,7 +115,7 @@ func (f Form) Facts(street string, places []string) Facts {
 		}
 	}
 	for _, g := range f.Grants {
-		p, _ := f.proposal(g.Name)
+		p, _ := f.findProposal(g.Name)
 		facts.Ranking = append(facts.Ranking, Ranked{Asked: p.Price, Fen: g.Fen, Reserve: g.Fen == 0 && g.Why == ""})
 	}
 	return facts
@@ -123,7 +123,7 @@ func (f Form) Facts(street string, places []string) Facts {
 
 // NextReserve returns the place of the first reserve proposal not in taken, or 0 if there is none or it asks for more than left
 // fen: a better proposal is never passed over.
-func (f Facts) Next(left int64, taken map[int]bool) int {
+func (f Facts) NextReserve(left int64, taken map[int]bool) int {
 	for i, r := range f.Ranking {
 		if !r.Reserve || taken[i+1] {
 			continue
@@ -154,7 +154,7 @@ func (f Form) label(p Proposal) string {
 }
 
 // findProposal finds a proposal by its label, exactly or else by identity.SameName.
-func (f Form) proposal(label string) (Proposal, bool) {
+func (f Form) findProposal(label string) (Proposal, bool) {
 	i := slices.IndexFunc(f.Proposals, func(p Proposal) bool { return f.label(p) == label })
 	if i < 0 {
 		i = slices.IndexFunc(f.Proposals, func(p Proposal) bool { return identity.SameName(f.label(p), label) })
@@ -170,10 +170,10 @@ func (f Form) At(place int) (Proposal, bool) {
 	if place < 1 || place > len(f.Grants) {
 		return Proposal{}, false
 	}
-	return f.proposal(f.Grants[place-1].Name)
+	return f.findProposal(f.Grants[place-1].Name)
 }
 
-func (f Form) experts() (names []string) {
+func (f Form) judgeNames() (names []string) {
 	for _, j := range f.Judges {
 		names = append(names, j.Name)
 	}
@@ -185,7 +185,7 @@ func (f Form) scoring() rules.Scoring {
 }
 
 // passedOffers returns the proposals that passed the screening, as offers, and their labels.
-func (f Form) judged() (offers []rules.Offer, names []string) {
+func (f Form) passedOffers() (offers []rules.Offer, names []string) {
 	for _, p := range f.Proposals {
 		if p.Passed {
 			offers, names = append(offers, rules.Offer{Bidder: f.label(p), Fen: p.Price}), append(names, f.label(p))
@@ -194,8 +194,8 @@ func (f Form) judged() (offers []rules.Offer, names []string) {
 	return offers, names
 }
 
-func (f Form) ranked() ([]rules.Scored, error) {
-	offers, names := f.judged()
+func (f Form) rankProposals() ([]rules.Scored, error) {
+	offers, names := f.passedOffers()
 	if len(offers) == 0 { // objections have struck them all
 		return nil, nil
 	}
@@ -204,7 +204,7 @@ func (f Form) ranked() ([]rules.Scored, error) {
 		return nil, err
 	}
 	s := f.scoring()
-	points, err := s.Average(f.experts(), names, sheets)
+	points, err := s.Average(f.judgeNames(), names, sheets)
 	if err != nil {
 		return nil, err
 	}
@@ -212,7 +212,7 @@ func (f Form) ranked() ([]rules.Scored, error) {
 }
 
 // allocateBudget grants the budget down the ranking. Unfunded proposals that reach the score pass are in reserve.
-func (f Form) spread(ranked []rules.Scored, pass int64) []Grant {
+func (f Form) allocateBudget(ranked []rules.Scored, pass int64) []Grant {
 	list := make([]Grant, len(ranked))
 	for i, fen := range rules.Spread(ranked, f.Budget, pass) {
 		list[i] = Grant{Name: ranked[i].Bidder, Points: ranked[i].TotalShown, Fen: fen}
@@ -224,10 +224,10 @@ func (f Form) spread(ranked []rules.Scored, pass int64) []Grant {
 }
 
 // grantListText formats the grants, one a line: 1. 暖阳社工《楼道互助》，92.50 分，资助 50,000.00 元.
-func (f Form) lines() string {
+func (f Form) grantListText() string {
 	var lines []string
 	for i, g := range f.Grants {
-		p, _ := f.proposal(g.Name)
+		p, _ := f.findProposal(g.Name)
 		line := fmt.Sprintf("%d. %s《%s》，%s 分，", i+1, g.Name, p.Title, g.Points)
 		switch {
 		case g.Fen > 0:

@@ -50,7 +50,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		return procedure.Check{}, err
 	}
 	c := Context{Today: calendar.DateOf(now)}
-	if c.Pack, c.Calendar, err = procedure.Law(ctx, i, who, PackID); err != nil {
+	if c.Pack, c.Calendar, err = procedure.LoadLaw(ctx, i, who, PackID); err != nil {
 		return procedure.Check{}, err
 	}
 	if c.Communities, err = i.CommunitiesOf(ctx, who.Actor.Unit); err != nil {
@@ -68,7 +68,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if check.Proposed, err = purchase.ProposeContact(ctx, i, who.Actor.Unit, check.Proposed, Kind, purchase.Kind); err != nil {
 		return procedure.Check{}, err
 	}
-	check.Plan, err = i.timetable(ctx, c, who, now)
+	check.Plan, err = i.buildTimetable(ctx, c, who, now)
 	if n := len(check.Plan); n > 0 && !form.From.IsZero() && form.From.String() < check.Plan[n-1].DueDay {
 		check.Findings = append(check.Findings, procedure.Finding{Level: procedure.Warn, Code: "grant.early", Field: "from",
 			Message: "每一步都用足期限的话，项目开始时还没有公布资助名单"})
@@ -88,7 +88,7 @@ func Read(ctx context.Context, r Records, number string) (*Form, error) {
 	if err != nil || f == nil {
 		return nil, err
 	}
-	offers, err := offered(ctx, r, *f, number)
+	offers, err := listOnlineProposals(ctx, r, *f, number)
 	for _, o := range offers {
 		if i := f.rowOf(o); i >= 0 && f.Proposals[i].Code == "" {
 			f.Proposals[i].Code = o.Code
@@ -98,7 +98,7 @@ func Read(ctx context.Context, r Records, number string) (*Form, error) {
 }
 
 // listOnlineProposals returns each organisation's latest online proposal from all rounds: an extension keeps the earlier ones.
-func offered(ctx context.Context, i Records, f Form, number string) (all []purchasing.OpenedOffer, err error) {
+func listOnlineProposals(ctx context.Context, i Records, f Form, number string) (all []purchasing.OpenedOffer, err error) {
 	s, err := procedure.ReadState(ctx, i, number, Fold)
 	if err != nil {
 		return nil, err
@@ -124,7 +124,7 @@ func offered(ctx context.Context, i Records, f Form, number string) (all []purch
 }
 
 // buildTimetable schedules the stages up to the list of grants, each taking its full period.
-func (i intake) timetable(ctx context.Context, c Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
+func (i intake) buildTimetable(ctx context.Context, c Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
 	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: procedure.Figures(c.Pack), Sources: c.Pack.Local}
 	at := now
 	for _, s := range []procedure.Stage{Approval, Notice, Screening, Review, Selection, Decision, Objections, Result} {

@@ -66,7 +66,7 @@ func (f Form) noticeBody(n procedure.Posted, s State) (blocks.Body, error) {
 		if err != nil || !there {
 			return nil, err
 		}
-		return blocks.Join(f.declined(s), blocks.Pair("递补", fmt.Sprintf("第 %d 名 %s《%s》，资助 %s 元", at, p.Name, p.Title, rules.Yuan(p.Price))),
+		return blocks.Join(f.declinedRows(s), blocks.Pair("递补", fmt.Sprintf("第 %d 名 %s《%s》，资助 %s 元", at, p.Name, p.Title, rules.Yuan(p.Price))),
 			blocks.Text("此前公布的资助名单与本公告不一致的，以本公告为准。")), nil
 	}
 	switch n.What {
@@ -75,23 +75,23 @@ func (f Form) noticeBody(n procedure.Posted, s State) (blocks.Body, error) {
 	case PaperChange:
 		return blocks.Join(blocks.Text(f.Change), f.termLine(), applyLine(s.Pinned.Case)), nil
 	case PaperList:
-		return blocks.Join(blocks.Text(f.lines(), voidedList(s)), purchase.DisplayRow(n)), nil
+		return blocks.Join(blocks.Text(f.grantListText(), voidListText(s)), purchase.DisplayRow(n)), nil
 	case PaperVoid:
 		if s.Closing != nil {
 			return blocks.Pair("理由", purchase.AbortReason("征集", *s.Closing)), nil
 		}
 	case PaperNobody:
-		return blocks.Text(voidedList(s)), nil
+		return blocks.Text(voidListText(s)), nil
 	case PaperResult:
-		return blocks.Join(blocks.Text(f.lines()), purchase.Field("公示期内的异议和处理", f.Answers)), nil
+		return blocks.Join(blocks.Text(f.grantListText()), purchase.Field("公示期内的异议和处理", f.Answers)), nil
 	case PaperSummary:
-		return f.results(s), nil
+		return f.projectResultRows(s), nil
 	}
 	return nil, nil
 }
 
-// declined has a row for each organisation that has given up its grant so far.
-func (f Form) declined(s State) (rows blocks.Body) {
+// declinedRows has a row for each organisation that has given up its grant so far.
+func (f Form) declinedRows(s State) (rows blocks.Body) {
 	for _, project := range s.Outcomes {
 		place, _ := strconv.Atoi(project.Key)
 		if p, there := f.At(place); there && project.Outcome != nil && project.Outcome.Asks == purchase.Next {
@@ -102,14 +102,14 @@ func (f Form) declined(s State) (rows blocks.Body) {
 }
 
 // voidListText returns the sentence that declares a list void after an upheld objection; empty if there was none.
-func voidedList(s State) string {
+func voidListText(s State) string {
 	if !s.ListVoided {
 		return ""
 	}
 	return "因异议成立，此前公示的拟资助名单作废。"
 }
 
-func (f Form) results(s State) (rows blocks.Body) {
+func (f Form) projectResultRows(s State) (rows blocks.Body) {
 	for _, child := range s.Outcomes {
 		place, _ := strconv.Atoi(child.Key)
 		if p, there := f.At(place); there && child.Outcome != nil {
@@ -120,7 +120,7 @@ func (f Form) results(s State) (rows blocks.Body) {
 }
 
 // noticeOfAnswer maps a stage and its answer to the code of the notice that they publish.
-var publishes = map[string]map[procedure.Answer]string{
+var noticeOfAnswer = map[string]map[procedure.Answer]string{
 	Notice.Name: {procedure.Publish: PaperCall}, Change.Name: {procedure.Publish: PaperChange}, None.Name: {procedure.Abandon: PaperNobody},
 	Few.Name: {procedure.Abandon: PaperNobody}, Decision.Name: {procedure.Agree: PaperList, procedure.Object: PaperNobody},
 	Result.Name: {procedure.Publish: PaperResult},
@@ -133,7 +133,7 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ pr
 	if err := json.Unmarshal(facts, &f); err != nil {
 		return nil, err
 	}
-	what := publishes[stage][answer]
+	what := noticeOfAnswer[stage][answer]
 	if what == "" {
 		return nil, nil
 	}

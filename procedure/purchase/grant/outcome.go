@@ -16,7 +16,7 @@ func (intake) Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*p
 	if err != nil {
 		return nil, err
 	}
-	row, proposed := f.Standings().Of(firm)
+	row, proposed := f.Standings().RowOf(firm)
 	switch {
 	case !proposed:
 		return nil, nil

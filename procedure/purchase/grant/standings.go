@@ -19,7 +19,7 @@ func (intake) Standings(_ context.Context, _ string, raw []byte, _ time.Time) (p
 
 // Standings returns the table of the review that the form holds. An unfinished review gives what can be computed so far.
 func (f Form) Standings() purchasing.Standings {
-	s := purchasing.Standings{Scored: true, Criteria: append([]purchasing.Criterion{}, f.Criteria...), Experts: append([]string{}, f.experts()...),
+	s := purchasing.Standings{Scored: true, Criteria: append([]purchasing.Criterion{}, f.Criteria...), Experts: append([]string{}, f.judgeNames()...),
 		Bidders: []purchasing.Standing{}}
 	for _, p := range f.Proposals {
 		row := purchasing.Standing{Label: f.label(p), Name: p.Name, Status: purchasing.BidValid, FirstPrice: p.Price, FinalPrice: p.Price,
@@ -30,9 +30,9 @@ func (f Form) Standings() purchasing.Standings {
 		}
 		s.Bidders = append(s.Bidders, row)
 	}
-	offers, _ := f.judged()
+	offers, _ := f.passedOffers()
 	purchase.AddScores(&s, f.scoring(), offers, purchase.AddSheets(&s, f.scoring(), f.countedSheets()))
-	if ranked, err := f.ranked(); err == nil {
+	if ranked, err := f.rankProposals(); err == nil {
 		purchase.AddRanks(&s, ranked, slices.Concat(rules.Tied(ranked)...))
 	}
 	return s
@@ -41,7 +41,7 @@ func (f Form) Standings() purchasing.Standings {
 // countedSheets are the sheets with organisations named by their labels. Those on a proposal that has dropped out since do not count.
 func (f Form) countedSheets() (counted []purchasing.Sheet) {
 	for _, s := range f.Sheets {
-		p, known := f.proposal(s.Bidder)
+		p, known := f.findProposal(s.Bidder)
 		if known {
 			s.Bidder = f.label(p)
 		}

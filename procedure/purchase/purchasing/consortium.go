@@ -52,7 +52,7 @@ func CheckMembers(members []ConsortiumMember) error {
 	sum := int64(0)
 	for i, m := range members {
 		_, valid := identity.CreditCode(m.Code)
-		switch kind := identity.NonEnterprise(m.Code); {
+		switch kind := identity.NonEnterpriseKind(m.Code); {
 		case strings.TrimSpace(m.Name) == "" || utf8.RuneCountInString(m.Name) > maxMemberName || !utf8.ValidString(m.Name) || strings.ContainsFunc(m.Name, unicode.IsControl):
 			return invalid("请填写联合体第 %d 家成员的名称，最多 %d 个字。", i+1, maxMemberName)
 		case !valid:
@@ -91,9 +91,9 @@ func Firms(bidder identity.Firm, members []ConsortiumMember) []identity.Firm {
 
 // ReserveExclusion returns why firms cannot take part in a purchase reserved for small and medium enterprises; empty if their
 // credit codes do not exclude them.
-func ReservedAgainst(firms []identity.Firm) string {
+func ReserveExclusion(firms []identity.Firm) string {
 	for _, firm := range firms {
-		if kind := identity.NonEnterprise(firm.Code); kind != "" {
+		if kind := identity.NonEnterpriseKind(firm.Code); kind != "" {
 			return "本次采购专门面向中小企业，" + firm.Name + "是" + kind + "，不是企业，不能参加（政府采购促进中小企业发展管理办法第二条）"
 		}
 	}

@@ -61,7 +61,7 @@ type Settlement struct {
 	Says string
 }
 
-// Lacks returns the settlement of a stage that cannot be answered yet. first is Settlement.First.
-func Lacks(first, code, format string, args ...any) *Settlement {
+// BlockStage returns the settlement of a stage that cannot be answered yet. first is Settlement.First.
+func BlockStage(first, code, format string, args ...any) *Settlement {
 	return &Settlement{Lacks: procedure.Errorf(procedure.Conflict, code, format, args...), First: first}
 }

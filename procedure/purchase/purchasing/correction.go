@@ -23,7 +23,7 @@ type Taken struct {
 }
 
 // UnrecordedCorrections returns the ledger's corrections that no answer of the case has recorded.
-func Unrecorded(book *ContractBook, h procedure.History) []BookCorrection {
+func UnrecordedCorrections(book *ContractBook, h procedure.History) []BookCorrection {
 	return slices.DeleteFunc(slices.Clone(book.Corrections), func(c BookCorrection) bool {
 		return slices.ContainsFunc(h.Answers, func(a procedure.TaskAnswer) bool {
 			return a.Stage == CorrectionStage && a.Answer == procedure.Publish && strings.Contains(a.Note, c.Text)

@@ -135,7 +135,7 @@ func (p Posting) Notice(process string) Notice {
 	return Notice{ID: fmt.Sprintf("%s-%d", p.Case, p.Seq), At: p.At, Buyer: p.Signed, Case: p.Case, Heading: p.Title, Process: process}
 }
 
-// Aborted reports whether a case has ended in a state other than by performing or terminating a contract.
-func Aborted(state procedure.CaseState) bool {
+// IsAborted reports whether a case has ended in a state other than by performing or terminating a contract.
+func IsAborted(state procedure.CaseState) bool {
 	return state != "" && state != procedure.Completed && state != procedure.Revoked
 }

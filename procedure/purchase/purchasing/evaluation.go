@@ -56,7 +56,7 @@ type Replacement struct {
 var decimal = regexp.MustCompile(`^\d{1,6}(\.\d{1,2})?$`)
 
 // ParseHundredths converts points with at most two decimals to hundredths; -1 if the text is no such number.
-func Hundredths(points string) int64 {
+func ParseHundredths(points string) int64 {
 	points = strings.TrimSpace(points)
 	if !decimal.MatchString(points) {
 		return -1
@@ -65,7 +65,7 @@ func Hundredths(points string) int64 {
 	return n.Mul(n, big.NewRat(100, 1)).Num().Int64()
 }
 
-// Points writes hundredths of a point without trailing zeros: 38, 20.5.
-func Points(hundredths int64) string {
+// FormatPoints writes hundredths of a point without trailing zeros: 38, 20.5.
+func FormatPoints(hundredths int64) string {
 	return strings.TrimSuffix(strings.TrimRight(big.NewRat(hundredths, 100).FloatString(2), "0"), ".")
 }

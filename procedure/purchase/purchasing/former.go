@@ -8,7 +8,7 @@ import (
 
 // RequiredUpload reports whether the last task of a stage before an event required an attachment. Earlier releases generated no
 // documents, so that attachment is the stage's document.
-func Uploaded(h procedure.History, stage string, at procedure.Moment) bool {
+func RequiredUpload(h procedure.History, stage string, at procedure.Moment) bool {
 	for _, task := range slices.Backward(h.Tasks) {
 		if task.Index <= at.Index && task.Stage == stage && task.Added == "" {
 			return len(task.Options) > 0 && task.Options[0].Attachment

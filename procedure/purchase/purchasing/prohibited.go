@@ -13,7 +13,7 @@ var prohibited = []struct {
 
 // ProhibitedWarning returns a warning in Chinese if a title or an item suggests hiring or financing, and is otherwise empty.
 // Words prove nothing, so the approver decides.
-func Prohibited(title, item string) string {
+func ProhibitedWarning(title, item string) string {
 	text := strings.Join(strings.Fields(item+"，"+title), "")
 	for _, p := range prohibited {
 		for _, word := range p.words {

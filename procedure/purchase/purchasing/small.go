@@ -132,7 +132,7 @@ func ReadSmallCases(ctx context.Context, r CaseReads, who procedure.Filer) (all 
 			}
 			one := SmallCase{Number: c.Number, Open: c.State.Open(), SmallForm: form}
 			if !one.Open && !form.SignedOn.IsZero() {
-				if one.Reduced, err = reductions(ctx, r, c.Number); err != nil {
+				if one.Reduced, err = sumReductions(ctx, r, c.Number); err != nil {
 					return nil, err
 				}
 			}
@@ -142,8 +142,8 @@ func ReadSmallCases(ctx context.Context, r CaseReads, who procedure.Filer) (all 
 	return all, nil
 }
 
-// reductions returns by how much the accepted items of a case's contract fall short of their prices.
-func reductions(ctx context.Context, r Books, number string) (fen int64, err error) {
+// sumReductions returns by how much the accepted items of a case's contract fall short of their prices.
+func sumReductions(ctx context.Context, r Books, number string) (fen int64, err error) {
 	book, err := r.ContractBook(ctx, number)
 	if procedure.AsError(err) != nil { // a damaged book must not stop other purchases: the full price counts
 		return 0, nil

@@ -77,8 +77,8 @@ func (s Standings) Ranked() []Standing {
 	return ranked
 }
 
-// Of returns the row of a firm, or else that of its consortium.
-func (s Standings) Of(firm identity.Firm) (Standing, bool) {
+// RowOf returns the row of a firm, or else that of its consortium.
+func (s Standings) RowOf(firm identity.Firm) (Standing, bool) {
 	firms := make([]identity.Firm, len(s.Bidders))
 	for i, b := range s.Bidders {
 		firms[i] = identity.Firm{Name: b.Name, Code: b.Code}

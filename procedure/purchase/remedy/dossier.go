@@ -9,8 +9,8 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// replies are the rulings on a 质疑 as its sender reads them.
-var replies = map[procedure.Answer]string{
+// replyTexts are the rulings on a 质疑 as its sender reads them.
+var replyTexts = map[procedure.Answer]string{
 	procedure.Object: "质疑不成立。",
 	procedure.Keep:   "质疑成立，但不影响采购结果，采购活动继续进行。",
 	purchase.Next:    "质疑成立，影响采购结果。原采购结果无效，从其他合格的候选供应商中依次另行确定。",
@@ -36,12 +36,12 @@ func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Un
 	for _, a := range r.State.Answers {
 		d.Remedy.Steps = append(d.Remedy.Steps, purchasing.RemedyStep{At: a.At, Title: a.Title, Label: a.Label, Opinion: a.Note})
 	}
-	reply := r.State.reply(unsent)
+	reply := r.State.writtenReply(unsent)
 	if reply == nil {
 		return d, nil
 	}
 	d.Remedy.Reply = reply
-	pack, cal, err := procedure.Law(ctx, i, r.State.Pinned, purchase.PackID)
+	pack, cal, err := procedure.LoadLaw(ctx, i, r.State.Pinned, purchase.PackID)
 	if err != nil {
 		return d, err
 	}
@@ -51,26 +51,26 @@ func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Un
 	}
 	holders, err := i.Holders(ctx, procedure.HolderQuery{District: r.Filed.District, InitiatorUnit: r.Filed.Unit,
 		Seat: procedure.Seat{Role: procedure.PurchaseOffice, Where: procedure.AtDistrict}, Day: calendar.DateOf(reply.At).String()})
-	if len(holders) == 1 && !holders[0].Missing() {
+	if len(holders) == 1 && !holders[0].IsMissing() {
 		reply.Authority = holders[0].UnitName
 	}
 	return d, err
 }
 
-// reply returns the written reply to a 质疑, or its draft; nil: there is none.
-func (s State) reply(unsent purchasing.Unsent) *purchasing.Reply {
+// writtenReply returns the written reply to a 质疑, or its draft; nil: there is none.
+func (s State) writtenReply(unsent purchasing.Unsent) *purchasing.Reply {
 	for _, stage := range []string{Dismissal.Name, Answer.Name} {
-		if !s.Awaits(stage) {
+		if !s.IsStageOpen(stage) {
 			continue
 		}
 		draft := &purchasing.Reply{Act: purchasing.DraftAct(s.History, stage)}
 		if unsent.Stage == stage {
-			draft.Ruling, draft.Reasons = replies[unsent.Answer], unsent.Opinion
+			draft.Ruling, draft.Reasons = replyTexts[unsent.Answer], unsent.Opinion
 		}
 		return draft
 	}
-	if s.Ruling == nil || purchasing.Uploaded(s.History, s.Ruling.Stage, s.Ruling.Moment) {
+	if s.Ruling == nil || purchasing.RequiredUpload(s.History, s.Ruling.Stage, s.Ruling.Moment) {
 		return nil
 	}
-	return &purchasing.Reply{Act: purchasing.Act{At: s.Ruling.At, Stage: s.Ruling.Stage}, Ruling: replies[s.Ruling.Answer], Reasons: s.Reasons}
+	return &purchasing.Reply{Act: purchasing.Act{At: s.Ruling.At, Stage: s.Ruling.Stage}, Ruling: replyTexts[s.Ruling.Answer], Reasons: s.Reasons}
 }

@@ -38,7 +38,7 @@ func (f Form) supplier() identity.Firm { return identity.Firm{Name: f.By, Code: 
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
 // maxLetterAge is the age in months beyond which a letter cannot be registered. All relevant periods are shorter.
-const longest = 12
+const maxLetterAge = 12
 
 // checker collects the findings on a form.
 type checker struct {
@@ -47,7 +47,7 @@ type checker struct {
 	procedure.Findings
 }
 
-func (k *checker) texts() {
+func (k *checker) checkFields() {
 	if _, valid := identity.CreditCode(k.form.Code); k.form.Code != "" && !valid {
 		k.Block("remedy.code", "code", "统一社会信用代码有误，请对照来函核对；不知道的可以不填")
 	}
@@ -56,7 +56,7 @@ func (k *checker) texts() {
 	switch {
 	case k.form.Received.IsZero():
 		k.Block("form.required", "received", "请填写收到的日期")
-	case k.form.Received.After(k.today), k.form.Received.Before(k.today.AddMonths(-longest)):
+	case k.form.Received.After(k.today), k.form.Received.Before(k.today.AddMonths(-maxLetterAge)):
 		k.Block("remedy.received", "received", "收到的日期不能晚于今天，也不能早于一年以前")
 	}
 }

@@ -14,19 +14,19 @@ import (
 
 type intake struct {
 	purchasing.Reads
-	of func() procedure.Procedure
+	definition func() procedure.Procedure
 }
 
 // InquiryIntake returns the validator of 询问.
-func InquiryIntake(r purchasing.Reads) procedure.Intake { return intake{r, Inquiries}.functions() }
+func InquiryIntake(r purchasing.Reads) procedure.Intake { return intake{r, Inquiries}.asIntake() }
 
 // ChallengeIntake returns the validator of 质疑.
-func ChallengeIntake(r purchasing.Reads) procedure.Intake { return intake{r, Challenges}.functions() }
+func ChallengeIntake(r purchasing.Reads) procedure.Intake { return intake{r, Challenges}.asIntake() }
 
 // ComplaintIntake returns the validator of 投诉.
-func ComplaintIntake(r purchasing.Reads) procedure.Intake { return intake{r, Complaints}.functions() }
+func ComplaintIntake(r purchasing.Reads) procedure.Intake { return intake{r, Complaints}.asIntake() }
 
-func (i intake) functions() procedure.Intake {
+func (i intake) asIntake() procedure.Intake {
 	return procedure.Intake{
 		Check: i.Check, File: i.File, RefusedAnswers: i.RefusedAnswers, NameSubject: i.NameSubject, Announce: i.Announce,
 	}
@@ -39,26 +39,26 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		return procedure.Check{}, err
 	}
 	k := checker{form: form, today: calendar.DateOf(now)}
-	k.texts()
-	if err := i.against(ctx, &k, who); err != nil {
+	k.checkFields()
+	if err := i.checkAgainstPurchase(ctx, &k, who); err != nil {
 		return procedure.Check{}, err
 	}
 	check := procedure.Check{Findings: k.Findings}
 	if form.Purchase == "" {
-		if check.Proposed, err = i.only(ctx, who); err != nil {
+		if check.Proposed, err = i.proposeOnlyPurchase(ctx, who); err != nil {
 			return check, err
 		}
 	}
-	pack, cal, err := procedure.Law(ctx, i, who, purchase.PackID)
+	pack, cal, err := procedure.LoadLaw(ctx, i, who, purchase.PackID)
 	if err != nil {
 		return check, err
 	}
 	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: procedure.Figures(pack), Sources: pack.Local}
 	from := now
-	if received := form.Received; !received.IsZero() && !received.Before(k.today.AddMonths(-longest)) && !received.After(k.today) {
+	if received := form.Received; !received.IsZero() && !received.Before(k.today.AddMonths(-maxLetterAge)) && !received.After(k.today) {
 		from = received.Start()
 	}
-	for _, s := range i.of().Stages { // each counts from the day on which the letter came
+	for _, s := range i.definition().Stages { // each counts from the day on which the letter came
 		if slices.Contains([]string{Correction.Name, Refusal.Name, Defence.Name, Receipt.Name, Dismissal.Name}, s.Name) {
 			continue
 		}
@@ -71,7 +71,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 }
 
 // proposeOnlyPurchase proposes the office's running purchase, if it has exactly one.
-func (i intake) only(ctx context.Context, who procedure.Filer) (map[string]any, error) {
+func (i intake) proposeOnlyPurchase(ctx context.Context, who procedure.Filer) (map[string]any, error) {
 	merged, err := i.MergedInto(ctx, who.Actor.Unit)
 	if err != nil {
 		return nil, err
@@ -79,7 +79,7 @@ func (i intake) only(ctx context.Context, who procedure.Filer) (map[string]any, 
 	running, err := i.Running(ctx, who.District, purchase.Kind)
 	var own []string
 	for _, p := range running {
-		if i.concerns(p, who, merged) {
+		if i.isResponsible(p, who, merged) {
 			own = append(own, p.Number)
 		}
 	}
@@ -91,12 +91,12 @@ func (i intake) only(ctx context.Context, who procedure.Filer) (map[string]any, 
 
 // isResponsible reports whether the filer's office handles letters about a purchase: as the buying street or, for a 投诉, as the
 // district's finance department. merged are the units that the office has taken over.
-func (i intake) concerns(p procedure.Filed, who procedure.Filer, merged []string) bool {
-	return p.Unit == who.Actor.Unit || slices.Contains(merged, p.Unit) || i.of().Kind == purchase.Complaint && p.District == who.District
+func (i intake) isResponsible(p procedure.Filed, who procedure.Filer, merged []string) bool {
+	return p.Unit == who.Actor.Unit || slices.Contains(merged, p.Unit) || i.definition().Kind == purchase.Complaint && p.District == who.District
 }
 
 // checkAgainstPurchase checks that the purchase exists and is open, and that the letter is admissible and in time.
-func (i intake) against(ctx context.Context, k *checker, who procedure.Filer) error {
+func (i intake) checkAgainstPurchase(ctx context.Context, k *checker, who procedure.Filer) error {
 	f := k.form
 	if f.Purchase == "" {
 		k.Block("form.required", "purchase", "请填写采购的办件编号")
@@ -110,7 +110,7 @@ func (i intake) against(ctx context.Context, k *checker, who procedure.Filer) er
 	if err != nil {
 		return err
 	}
-	if bought == nil || bought.Kind != purchase.Kind || !i.concerns(*bought, who, merged) {
+	if bought == nil || bought.Kind != purchase.Kind || !i.isResponsible(*bought, who, merged) {
 		k.Block("remedy.purchase", "purchase", "没有找到这个编号的采购")
 		return nil
 	}
@@ -118,28 +118,28 @@ func (i intake) against(ctx context.Context, k *checker, who procedure.Filer) er
 		k.Block("remedy.ended", "purchase", "这次采购已经结束")
 		return nil
 	}
-	switch i.of().Kind {
+	switch i.definition().Kind {
 	case purchase.Challenge:
-		r, _, err := i.standing(ctx, bought.Number)
+		r, _, err := i.readPurchase(ctx, bought.Number)
 		if err != nil {
 			return err
 		}
-		if err := i.rightCase(ctx, k, r, who); err != nil || k.blocks("purchase") {
+		if err := i.checkChallengedCase(ctx, k, r, who); err != nil || k.isBlocked("purchase") {
 			return err
 		}
-		return i.inTime(ctx, k, r)
+		return i.checkChallengeInTime(ctx, k, r)
 	case purchase.Complaint:
-		if err := i.follows(ctx, k, who); err != nil {
+		if err := i.checkComplaintFollowsChallenge(ctx, k, who); err != nil {
 			return err
 		}
-		return i.abuse(ctx, k, who)
+		return i.warnOfUnfoundedComplaints(ctx, k, who)
 	}
 	return nil
 }
 
 // warnOfUnfoundedComplaints warns that a supplier with repeated unfounded complaints belongs on the bad-conduct list.
-func (i intake) abuse(ctx context.Context, k *checker, who procedure.Filer) error {
-	pack, _, err := procedure.Law(ctx, i, who, purchase.PackID)
+func (i intake) warnOfUnfoundedComplaints(ctx context.Context, k *checker, who procedure.Filer) error {
+	pack, _, err := procedure.LoadLaw(ctx, i, who, purchase.PackID)
 	if err != nil {
 		return err
 	}
@@ -157,14 +157,14 @@ func (i intake) abuse(ctx context.Context, k *checker, who procedure.Filer) erro
 }
 
 // checkChallengeInTime blocks a 质疑 that is too early or too late, and warns of one from a supplier that did not bid.
-func (i intake) inTime(ctx context.Context, k *checker, r *purchase.Record) error {
+func (i intake) checkChallengeInTime(ctx context.Context, k *checker, r *purchase.Record) error {
 	f := k.form
 	if f.About != purchasing.AboutDocuments && f.About != purchasing.AboutSteps && f.About != purchasing.AboutOutcome {
 		k.Block("form.required", "about", "请选择质疑什么")
 		return nil
 	}
 	of, s := r.Form, r.State
-	pack, cal, err := procedure.Law(ctx, i, s.Pinned, purchase.PackID)
+	pack, cal, err := procedure.LoadLaw(ctx, i, s.Pinned, purchase.PackID)
 	if err != nil {
 		return err
 	}
@@ -188,7 +188,7 @@ func (i intake) inTime(ctx context.Context, k *checker, r *purchase.Record) erro
 }
 
 // checkComplaintFollowsChallenge blocks a 投诉 without a preceding 质疑, and one that is too early or too late.
-func (i intake) follows(ctx context.Context, k *checker, who procedure.Filer) error {
+func (i intake) checkComplaintFollowsChallenge(ctx context.Context, k *checker, who procedure.Filer) error {
 	f := k.form
 	first, err := i.Filed(ctx, f.Challenge)
 	if err != nil {
@@ -200,13 +200,13 @@ func (i intake) follows(ctx context.Context, k *checker, who procedure.Filer) er
 	}
 	old, err := Parse(first.Form)
 	if err != nil || old.Purchase != f.Purchase {
-		k.Block("remedy.unchallenged", "challenge", "这件质疑不是针对这次采购的%s", i.sameProject(ctx, old.Purchase, f.Purchase))
+		k.Block("remedy.unchallenged", "challenge", "这件质疑不是针对这次采购的%s", i.sameProjectHint(ctx, old.Purchase, f.Purchase))
 		return nil
 	}
 	if f.By != "" && !old.supplier().Same(f.supplier()) {
 		k.Warn("remedy.other_supplier", "by", "这件质疑是%s提出的，不是%s。投诉人须自己先依法质疑：请核对名称和编号，确实没有质疑过的，登记后不予受理（%s第十九条）", old.By, f.By, lawProtests)
 	}
-	pack, cal, err := procedure.Law(ctx, i, who, purchase.PackID)
+	pack, cal, err := procedure.LoadLaw(ctx, i, who, purchase.PackID)
 	if err != nil {
 		return err
 	}
@@ -227,7 +227,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	r, _, err := i.standing(ctx, form.Purchase)
+	r, _, err := i.readPurchase(ctx, form.Purchase)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
@@ -235,12 +235,12 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	p := i.of()
+	p := i.definition()
 	title := r.Form.Title + "：" + p.Name
 	facts := Facts{Title: title, Buyer: r.Filed.Unit, Host: names[0], Received: form.Received, Holds: form.Holds, Online: who.Actor.Role == procedure.Supplier}
 	if p.Kind == purchase.Challenge {
 		k := checker{form: form, today: calendar.DateOf(now)}
-		if err := i.inTime(ctx, &k, r); err != nil {
+		if err := i.checkChallengeInTime(ctx, &k, r); err != nil {
 			return procedure.Filing{}, "", err
 		}
 		facts.Untimely = slices.ContainsFunc(k.Findings, func(f procedure.Finding) bool { return f.Level == procedure.Block })

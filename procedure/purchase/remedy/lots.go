@@ -14,12 +14,12 @@ import (
 // The documents of a purchase with lots are challenged in the parent, which passes the remedy on to every lot. What follows the closing is
 // challenged in a lot.
 
-func (k *checker) blocks(field string) bool {
+func (k *checker) isBlocked(field string) bool {
 	return slices.ContainsFunc(k.Findings, func(f procedure.Finding) bool { return f.Level == procedure.Block && f.Field == field })
 }
 
 // checkChallengedCase points to the correct case if a 质疑 names a renewal, or the wrong one of a purchase and its lots.
-func (i intake) rightCase(ctx context.Context, k *checker, r *purchase.Record, who procedure.Filer) error {
+func (i intake) checkChallengedCase(ctx context.Context, k *checker, r *purchase.Record, who procedure.Filer) error {
 	lots, err := purchase.ReadLots(ctx, i, r)
 	var numbers []string
 	for n, lot := range lots {
@@ -39,7 +39,7 @@ func (i intake) rightCase(ctx context.Context, k *checker, r *purchase.Record, w
 }
 
 // sameProjectHint advises entering the challenged case's number if named belongs to the same project; otherwise empty.
-func (i intake) sameProject(ctx context.Context, challenged, named string) string {
+func (i intake) sameProjectHint(ctx context.Context, challenged, named string) string {
 	project := func(number string) string {
 		f, err := purchasing.ReadForm[purchase.Form](ctx, i, number, purchase.Kind)
 		if err == nil && f != nil && f.IsLot() { // without the hint the refusal is still true
@@ -55,7 +55,7 @@ func (i intake) sameProject(ctx context.Context, challenged, named string) strin
 
 // lotsInService reports whether some lot's contract is being performed or has ended, and whether that holds for all lots
 // that have not failed.
-func (i intake) lotsServed(ctx context.Context, parent *purchase.Record) (some, all bool, err error) {
+func (i intake) lotsInService(ctx context.Context, parent *purchase.Record) (some, all bool, err error) {
 	lots, err := purchase.ReadLots(ctx, i, parent)
 	all = true
 	for _, lot := range lots {

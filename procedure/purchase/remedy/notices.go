@@ -11,7 +11,7 @@ import (
 const PaperDecision = "decision"
 
 // decisionTexts are the texts of the notice for each decision on a 投诉.
-var said = map[procedure.Answer]string{
+var decisionTexts = map[procedure.Answer]string{
 	procedure.Object: "投诉事项不成立，驳回投诉。", procedure.Keep: "投诉事项成立，不影响采购结果，采购活动继续进行。",
 	purchase.Next: "投诉事项成立，采购结果无效，由下一名候选供应商成交。", purchase.Anew: "投诉事项成立，影响或者可能影响采购结果，重新开展采购活动。",
 	Compensate: "投诉事项成立。合同已经履行或者解除，给他人造成损失的，由责任人承担赔偿责任。",
@@ -19,13 +19,13 @@ var said = map[procedure.Answer]string{
 
 // Paper returns the notice of the decision.
 func (f Facts) Paper(a procedure.Answer) procedure.Posted {
-	return procedure.Posted{What: PaperDecision, Title: f.Title + "处理结果公告", Text: said[a], Signed: f.Host}
+	return procedure.Posted{What: PaperDecision, Title: f.Title + "处理结果公告", Text: decisionTexts[a], Signed: f.Host}
 }
 
 // Announce is part of procedure.Intake. Only the decision on a 投诉 publishes a notice.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
-	if err := json.Unmarshal(facts, &f); err != nil || stage != Decision.Name || said[answer] == "" {
+	if err := json.Unmarshal(facts, &f); err != nil || stage != Decision.Name || decisionTexts[answer] == "" {
 		return nil, err
 	}
 	return []procedure.Posted{f.Paper(answer)}, nil

@@ -16,16 +16,16 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 	if stage != Receipt.Name && stage != Answer.Name {
 		return "", nil
 	}
-	form, err := purchasing.ReadForm[Form](ctx, i, number, i.of().Kind)
+	form, err := purchasing.ReadForm[Form](ctx, i, number, i.definition().Kind)
 	if err != nil || form == nil {
 		return "", err
 	}
-	r, _, err := i.standing(ctx, form.Purchase)
+	r, _, err := i.readPurchase(ctx, form.Purchase)
 	if err != nil {
 		return "", err
 	}
 	k := checker{form: *form, today: form.Received}
-	if err := i.inTime(ctx, &k, r); err != nil {
+	if err := i.checkChallengeInTime(ctx, &k, r); err != nil {
 		return "", err
 	}
 	hints := map[string]string{"remedy.outsider": "开标时登记的供应商里没有" + form.By, "remedy.signed_meanwhile": "合同是在收到质疑以后签订的"}
@@ -43,11 +43,11 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time
 	if stage != Answer.Name && stage != Decision.Name {
 		return nil, nil
 	}
-	form, err := purchasing.ReadForm[Form](ctx, i, number, i.of().Kind)
+	form, err := purchasing.ReadForm[Form](ctx, i, number, i.definition().Kind)
 	if err != nil || form == nil {
 		return nil, err
 	}
-	r, someServed, err := i.standing(ctx, form.Purchase)
+	r, someServed, err := i.readPurchase(ctx, form.Purchase)
 	if err != nil {
 		return nil, err
 	}
@@ -69,11 +69,11 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time
 }
 
 // readPurchase reads a purchase. A divided one counts as Serving once all lots are; someServed reports that one is.
-func (i intake) standing(ctx context.Context, number string) (r *purchase.Record, someServed bool, err error) {
+func (i intake) readPurchase(ctx context.Context, number string) (r *purchase.Record, someServed bool, err error) {
 	r, err = purchasing.RequireRecord[purchase.Form](ctx, i, number, purchase.Fold)
 	if err != nil || len(r.Form.Lots) == 0 {
 		return r, false, err
 	}
-	someServed, r.State.Serving, err = i.lotsServed(ctx, r)
+	someServed, r.State.Serving, err = i.lotsInService(ctx, r)
 	return r, someServed, err
 }

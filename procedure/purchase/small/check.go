@@ -40,11 +40,11 @@ var stageChecks = map[string]struct {
 	check   func(*checker)
 	propose func(*checker) map[string]any // values for the fields that nobody has filled in yet; may be nil
 }{
-	"":              {(*checker).application, (*checker).applicationProposals},
-	Revision.Name:   {check: (*checker).revision},
-	Signing.Name:    {(*checker).signing, (*checker).signingProposals},
-	Acceptance.Name: {(*checker).acceptance, (*checker).acceptanceProposals},
-	Payment.Name:    {(*checker).payment, (*checker).paymentProposals},
+	"":              {(*checker).checkApplication, (*checker).applicationProposals},
+	Revision.Name:   {check: (*checker).checkRevision},
+	Signing.Name:    {(*checker).checkSigning, (*checker).signingProposals},
+	Acceptance.Name: {(*checker).checkAcceptance, (*checker).acceptanceProposals},
+	Payment.Name:    {(*checker).checkPayment, (*checker).paymentProposals},
 }
 
 // Check validates a form at a stage; the empty stage is the filing.
@@ -76,27 +76,27 @@ func (k *checker) applicationProposals() map[string]any {
 	return proposed
 }
 
-func (k *checker) application() {
+func (k *checker) checkApplication() {
 	f := k.form
 	k.RequireText("title", "买什么", f.Title, 60)
 	k.RequireText("item", "品目", f.Item, 60)
-	k.supplier("supplier", f.Supplier)
+	k.checkSupplierName("supplier", f.Supplier)
 	k.RequireText("budget_line", "经费来源", f.BudgetLine, 80)
-	k.limitText("need", "用途和要求", f.Need, 2000)
-	k.limitText("why_few", "报价不足的理由", f.WhyFew, 500)
-	k.limitText("why_chosen", "不选最低报价的理由", f.WhyChosen, 500)
+	k.checkLength("need", "用途和要求", f.Need, 2000)
+	k.checkLength("why_few", "报价不足的理由", f.WhyFew, 500)
+	k.checkLength("why_chosen", "不选最低报价的理由", f.WhyChosen, 500)
 	for i, code := range f.Communities {
 		if !slices.Contains(k.Communities, code) || slices.Contains(f.Communities[:i], code) {
 			k.Block("purchase.community", "communities", "所选的第 %d 个社区不属于本街道，或者选了两次。请只选本街道的社区", i+1)
 			break
 		}
 	}
-	if warning := purchasing.Prohibited(f.Title, f.Item); warning != "" {
+	if warning := purchasing.ProhibitedWarning(f.Title, f.Item); warning != "" {
 		k.Warn("small.prohibited", "item", "%s", warning)
 	}
-	k.days()
-	k.otherQuotes()
-	if !k.money("amount", "金额", f.Amount) {
+	k.checkDates()
+	k.checkOtherQuotes()
+	if !k.checkAmount("amount", "金额", f.Amount) {
 		return
 	}
 	t, err := k.totalOf(f, f.Amount)
@@ -107,10 +107,10 @@ func (k *checker) application() {
 		k.referToPurchase(t)
 		return
 	}
-	k.enoughQuotes(t.tier)
-	k.timing(t.tier)
-	k.similarItems(t)
-	k.sameSupplier(t)
+	k.checkQuoteCount(t.tier)
+	k.checkStartAfterFiling(t.tier)
+	k.warnOfSimilarItems(t)
+	k.warnOfSameSupplier(t)
 	summary := fmt.Sprintf("%s，%s", t, t.tier.Describe(k.Pack))
 	k.derived["assessment"] = k.withWarnings(summary)
 	k.Fine("small.tier", "amount", "%s", summary)
@@ -128,29 +128,29 @@ func (k *checker) withWarnings(summary string) string {
 }
 
 // checkRevision checks the application again, and clears the fields entered under the previous approval.
-func (k *checker) revision() {
-	k.application()
+func (k *checker) checkRevision() {
+	k.checkApplication()
 	k.derived["signed_on"], k.derived["accepted_on"], k.derived["final"], k.derived["why_over"], k.derived["why_unmet"] = nil, nil, nil, nil, nil
 	if k.Stored.Variance != "" {
 		k.derived["variance"] = "申请已经修改，原来的验收不再算数。"
 	}
 }
 
-func (k *checker) limitText(field, name, text string, most int) {
+func (k *checker) checkLength(field, name, text string, most int) {
 	if utf8.RuneCountInString(text) > most {
 		k.Block("form.range", field, "%s最多 %d 字", name, most)
 	}
 }
 
-func (k *checker) supplier(field, name string) {
+func (k *checker) checkSupplierName(field, name string) {
 	k.RequireText(field, "供应商的名称", name, 60)
-	if length := utf8.RuneCountInString(strings.TrimSpace(name)); length == 1 || length > 1 && identity.Nobody(name) {
+	if length := utf8.RuneCountInString(strings.TrimSpace(name)); length == 1 || length > 1 && identity.IsPlaceholderName(name) {
 		k.Block("small.supplier", field, "“%.60s”不是供应商的名称，请照发票或者报价单填写", name)
 	}
 }
 
-// money reports whether a sum is valid, and blocks it otherwise.
-func (k *checker) money(field, name string, fen int64) bool {
+// checkAmount reports whether a sum is valid, and blocks it otherwise.
+func (k *checker) checkAmount(field, name string, fen int64) bool {
 	switch {
 	case fen == 0:
 		k.Block("form.required", field, "请填写%s", name)
@@ -163,7 +163,7 @@ func (k *checker) money(field, name string, fen int64) bool {
 }
 
 // checkDates limits a purchase's length to the rule pack's term, and its start to as many months around the filing.
-func (k *checker) days() {
+func (k *checker) checkDates() {
 	f, months := k.form, int(k.Pack.Figures["term"].Value)
 	rule := rules.PurchaseRule{Term: int64(months), TermLong: int64(months)}
 	switch {
@@ -179,7 +179,7 @@ func (k *checker) days() {
 }
 
 // checkStartAfterFiling blocks a start before the filing if the tier requires a contract, and otherwise warns of it.
-func (k *checker) timing(t Tier) {
+func (k *checker) checkStartAfterFiling(t Tier) {
 	f := k.form
 	switch {
 	case t.Contract && f.From.Before(k.Filed):
@@ -201,7 +201,7 @@ func (k *checker) referToPurchase(t total) {
 }
 
 // warnOfSimilarItems warns if adding the year's purchases of similar items would raise the tier or reach the limit.
-func (k *checker) similarItems(own total) {
+func (k *checker) warnOfSimilarItems(own total) {
 	merged := k.Context
 	merged.Earlier = purchasing.MergeSimilar(k.Earlier, k.form.Item)
 	t, err := merged.totalOf(k.form, own.own)
@@ -218,7 +218,7 @@ func (k *checker) similarItems(own total) {
 
 // warnOfSameSupplier warns of a likely duplicate, and if adding the year's other items from the same supplier would raise the
 // tier or reach the limit.
-func (k *checker) sameSupplier(own total) {
+func (k *checker) warnOfSameSupplier(own total) {
 	f, fen := k.form, own.fen
 	var twice, others []string
 	for i, bought := range k.Others.Bought() {
@@ -246,8 +246,8 @@ func (k *checker) sameSupplier(own total) {
 	k.Warn("small.same_supplier", "supplier", "同一年度的 %s 也是向%s购买，品目不同。如果是同一类东西，合计 %s 元，%s，品目须写成一样的", purchase.ListNumbers(others), f.Supplier, rules.Yuan(fen), result)
 }
 
-// otherQuotes validates the quotes of the other suppliers, and asks why a lower one was passed over.
-func (k *checker) otherQuotes() {
+// checkOtherQuotes validates the quotes of the other suppliers, and asks why a lower one was passed over.
+func (k *checker) checkOtherQuotes() {
 	const most = 20
 	f := k.form
 	if len(f.Quotes) > most {
@@ -257,8 +257,8 @@ func (k *checker) otherQuotes() {
 	names, lowest := []string{f.Supplier}, f.Amount
 	for i, q := range f.Quotes {
 		field := fmt.Sprintf("quotes.%d.", i)
-		k.supplier(field+"name", q.Name)
-		if k.money(field+"price", "报价", q.Price) {
+		k.checkSupplierName(field+"name", q.Name)
+		if k.checkAmount(field+"price", "报价", q.Price) {
 			lowest = min(lowest, q.Price)
 		}
 		same := slices.IndexFunc(names, func(name string) bool { return identity.SameName(name, q.Name) })
@@ -273,13 +273,13 @@ func (k *checker) otherQuotes() {
 		names = append(names, q.Name)
 	}
 	if lowest < f.Amount {
-		k.needsReason("small.not_lowest", "why_chosen", f.WhyChosen, fmt.Sprintf("选定的报价比最低的高 %s 元", rules.Yuan(f.Amount-lowest)), "请写明为什么选这一家")
+		k.requireReason("small.not_lowest", "why_chosen", f.WhyChosen, fmt.Sprintf("选定的报价比最低的高 %s 元", rules.Yuan(f.Amount-lowest)), "请写明为什么选这一家")
 	}
 }
 
-func (k *checker) enoughQuotes(t Tier) {
+func (k *checker) checkQuoteCount(t Tier) {
 	if have := int64(len(k.form.Quotes)) + 1; have < t.Quotes {
-		k.needsReason("small.few_quotes", "why_few", k.form.WhyFew, fmt.Sprintf("%s须有 %d 家报价，现在连同选定的只有 %d 家", t.name(), t.Quotes, have),
+		k.requireReason("small.few_quotes", "why_few", k.form.WhyFew, fmt.Sprintf("%s须有 %d 家报价，现在连同选定的只有 %d 家", t.name(), t.Quotes, have),
 			"请添加其他供应商的报价，或者写明理由")
 	}
 }
@@ -289,11 +289,11 @@ const shortestReason = 4
 
 // isReason reports whether a text can be a reason. A word such as 无 is none.
 func isReason(text string) bool {
-	return utf8.RuneCountInString(strings.TrimSpace(text)) >= shortestReason && !identity.Nobody(text)
+	return utf8.RuneCountInString(strings.TrimSpace(text)) >= shortestReason && !identity.IsPlaceholderName(text)
 }
 
-// needsReason blocks a departure from the rule that has no reason, and warns of one that has.
-func (k *checker) needsReason(code, field, reason, departure, ask string) {
+// requireReason blocks a departure from the rule that has no reason, and warns of one that has.
+func (k *checker) requireReason(code, field, reason, departure, ask string) {
 	if !isReason(reason) {
 		k.Block(code, field, "%s：%s（理由至少 %d 个字），审批的人会看到", departure, ask, shortestReason)
 		return
@@ -302,7 +302,7 @@ func (k *checker) needsReason(code, field, reason, departure, ask string) {
 }
 
 // amountAtStage returns the final amount at the acceptance and the payment, if entered, and otherwise the amount applied for.
-func sum(f Form, stage string) int64 {
+func amountAtStage(f Form, stage string) int64 {
 	if stage == Acceptance.Name || stage == Payment.Name {
 		return cmp.Or(f.Final, f.Amount)
 	}

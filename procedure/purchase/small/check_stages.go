@@ -9,8 +9,8 @@ import (
 	"gongzhi/rules"
 )
 
-// past reports whether a day is given and not in the future, and blocks it otherwise.
-func (k *checker) past(field, name string, day calendar.Date) bool {
+// checkPastDay reports whether a day is given and not in the future, and blocks it otherwise.
+func (k *checker) checkPastDay(field, name string, day calendar.Date) bool {
 	switch {
 	case day.IsZero():
 		k.Block("form.required", field, "请填写%s", name)
@@ -24,11 +24,11 @@ func (k *checker) past(field, name string, day calendar.Date) bool {
 
 func (k *checker) signingProposals() map[string]any { return map[string]any{"signed_on": k.Today} }
 
-func (k *checker) signing() {
+func (k *checker) checkSigning() {
 	f := k.form
-	k.days()
+	k.checkDates()
 	switch {
-	case !k.past("signed_on", "签订日期", f.SignedOn):
+	case !k.checkPastDay("signed_on", "签订日期", f.SignedOn):
 	case f.SignedOn.Before(k.SignableFrom):
 		k.Block("small.day", "signed_on", "审批的各个环节%s才办完，合同不能在这以前签订。请核对合同上的日期", k.SignableFrom.Long())
 	case !f.From.IsZero() && f.From.Before(f.SignedOn):
@@ -48,17 +48,17 @@ func (k *checker) acceptanceProposals() map[string]any {
 	return map[string]any{"accepted_on": k.Today, "final": k.form.Amount}
 }
 
-func (k *checker) acceptance() {
+func (k *checker) checkAcceptance() {
 	f := k.form
 	k.derived["signed_on"] = nil // left by a signing that was taken back
 	switch {
-	case !k.past("accepted_on", "验收日期", f.AcceptedOn):
+	case !k.checkPastDay("accepted_on", "验收日期", f.AcceptedOn):
 	case f.AcceptedOn.Before(f.From):
 		k.Block("small.day", "accepted_on", "申请的是%s购买或者开始，不能在这以前验收。日期提前了的，请选择「%s」", f.From.Long(), revise.Label)
 	case f.AcceptedOn.Before(f.LastDay()):
 		k.Warn("small.unfinished", "accepted_on", "申请的是%s完成，验收早于这一天：须已经全部完成", f.LastDay().Long())
 	}
-	if !k.money("final", "实际金额", f.Final) {
+	if !k.checkAmount("final", "实际金额", f.Final) {
 		return
 	}
 	summary := "实际金额与批准的相同"
@@ -66,7 +66,7 @@ func (k *checker) acceptance() {
 	case f.Final < f.Amount:
 		summary = fmt.Sprintf("实际金额比批准的 %s 元少 %s 元，不必重新审批", rules.Yuan(f.Amount), rules.Yuan(f.Amount-f.Final))
 	case f.Final > f.Amount:
-		summary = k.overrun()
+		summary = k.checkOverrun()
 	}
 	if f.Final <= f.Amount {
 		k.derived["why_over"], k.derived["why_unmet"] = nil, nil
@@ -78,7 +78,7 @@ func (k *checker) acceptance() {
 }
 
 // checkOverrun checks a final amount above the approved one, and describes the approvals it needs; empty at the purchase limit.
-func (k *checker) overrun() string {
+func (k *checker) checkOverrun() string {
 	f := k.form
 	t, _ := k.totalOf(f, f.Final) // item and day were valid when they were stored
 	if t.overLimit {
@@ -86,24 +86,24 @@ func (k *checker) overrun() string {
 			t, k.Pack.Figures[rules.PurchaseLimit].Text(), rules.Yuan(f.Amount))
 		return ""
 	}
-	k.limitText("why_over", "超支的原因", f.WhyOver, 500)
+	k.checkLength("why_over", "超支的原因", f.WhyOver, 500)
 	if !isReason(f.WhyOver) {
 		k.Block("small.why_over", "why_over", "实际金额比批准的多 %s 元：请写明超支的原因（至少 %d 个字），审批的人会看到", rules.Yuan(f.Final-f.Amount), shortestReason)
 	}
-	k.unmet(t.tier)
+	k.checkUnmetTier(t.tier)
 	for _, q := range f.Quotes {
 		if q.Price >= f.Amount && q.Price < f.Final {
 			k.Warn("small.not_lowest", "final", "实际金额高于%s当时的报价 %s 元", q.Name, rules.Yuan(q.Price))
 		}
 	}
-	return fmt.Sprintf("实际金额比批准的 %s 元多 %s 元，须重新审批。%s，属于%s：%s", rules.Yuan(f.Amount), rules.Yuan(f.Final-f.Amount), t, t.tier.name(), t.tier.steps(false))
+	return fmt.Sprintf("实际金额比批准的 %s 元多 %s 元，须重新审批。%s，属于%s：%s", rules.Yuan(f.Amount), rules.Yuan(f.Final-f.Amount), t, t.tier.name(), t.tier.requirementsText(false))
 }
 
 // noContract is said of an overrun that reaches a tier with a written contract.
 const noContract = "须事先签订书面合同，这次没有签订"
 
 // checkUnmetTier requires a reason if the purchase lacks the quotes or the contract of its final amount's tier.
-func (k *checker) unmet(t Tier) {
+func (k *checker) checkUnmetTier(t Tier) {
 	f := k.form
 	var lacks []string
 	if have := int64(len(f.Quotes)) + 1; have < t.Quotes && !isReason(f.WhyFew) {
@@ -113,7 +113,7 @@ func (k *checker) unmet(t Tier) {
 		lacks = append(lacks, noContract)
 	}
 	departure := t.name() + strings.Join(lacks, "；")
-	k.limitText("why_unmet", "没有比价、签合同的理由", f.WhyUnmet, 500)
+	k.checkLength("why_unmet", "没有比价、签合同的理由", f.WhyUnmet, 500)
 	switch {
 	case len(lacks) == 0:
 		k.derived["why_unmet"] = nil
@@ -127,10 +127,10 @@ func (k *checker) unmet(t Tier) {
 
 func (k *checker) paymentProposals() map[string]any { return map[string]any{"paid_on": k.Today} }
 
-func (k *checker) payment() {
+func (k *checker) checkPayment() {
 	f := k.form
 	switch {
-	case !k.past("paid_on", "支付日期", f.PaidOn):
+	case !k.checkPastDay("paid_on", "支付日期", f.PaidOn):
 	case f.PaidOn.Before(f.From) && f.PaidOn.Before(k.Filed):
 		k.Block("small.day", "paid_on", "支付日期早于申请，也早于购买的那天，请照凭证核对")
 	case f.PaidOn.Before(f.AcceptedOn):

@@ -25,11 +25,11 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 	}
 	return &purchasing.SignedContract{Title: f.Title, Item: f.Item, Communities: f.Communities, Channel: rules.BelowLimit, Provider: f.Supplier,
 		Budget: f.Amount, BudgetLine: f.BudgetLine, Earliest: f.SignedOn, Signed: f.SignedOn, Term: termOf(f),
-		Parts: []purchasing.ContractPart{{Name: "全部完成", Due: f.LastDay(), Fen: f.Amount, What: f.Title, Standard: standard(f.Need)}}}, nil
+		Parts: []purchasing.ContractPart{{Name: "全部完成", Due: f.LastDay(), Fen: f.Amount, What: f.Title, Standard: acceptanceStandard(f.Need)}}}, nil
 }
 
 // acceptanceStandard returns the need as one line for the ledger, or a reference to the contract if it is too long.
-func standard(need string) string {
+func acceptanceStandard(need string) string {
 	const most = 200 // characters
 	if line := strings.Join(strings.Fields(need), " "); utf8.RuneCountInString(line) <= most {
 		return line
@@ -47,9 +47,9 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	case err != nil:
 		return nil, err
 	case book == nil:
-		return purchasing.Lacks("", "purchase.unregistered", "合同还没有登记。验收、支付和解除登记在合同里，这里直接读取。"), nil
+		return purchasing.BlockStage("", "purchase.unregistered", "合同还没有登记。验收、支付和解除登记在合同里，这里直接读取。"), nil
 	case len(book.Left) > 0:
-		return purchasing.Lacks("到合同里验收、支付", "purchase.unsettled", "合同还有没办完的事：%s。", strings.Join(book.Left, "；")), nil
+		return purchasing.BlockStage("到合同里验收、支付", "purchase.unsettled", "合同还有没办完的事：%s。", strings.Join(book.Left, "；")), nil
 	}
 	says := "合同编号：" + book.Number + "。" + book.Termination
 	for _, m := range book.Milestones {
@@ -72,15 +72,15 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time
 	if err != nil || book == nil {
 		return nil, err
 	}
-	refused := map[procedure.Answer]*procedure.Error{Redo: conflict("small.registered", "合同已经登记。登记有误的，请先在合同里作废登记；不再履行的，请在合同里解除。")}
+	refused := map[procedure.Answer]*procedure.Error{Redo: newConflict("small.registered", "合同已经登记。登记有误的，请先在合同里作废登记；不再履行的，请在合同里解除。")}
 	if book.Termination == "" {
-		refused[Ended] = conflict("purchase.unterminated", "合同没有解除。不再履行的，请先在合同里点「解除合同」。")
+		refused[Ended] = newConflict("purchase.unterminated", "合同没有解除。不再履行的，请先在合同里点「解除合同」。")
 	} else {
-		refused[procedure.Paid] = conflict("purchase.terminated", "合同已经解除，请在结清以后选择「合同已解除并结清，办结」。")
+		refused[procedure.Paid] = newConflict("purchase.terminated", "合同已经解除，请在结清以后选择「合同已解除并结清，办结」。")
 	}
 	return refused, nil
 }
 
-func conflict(code, format string, args ...any) *procedure.Error {
+func newConflict(code, format string, args ...any) *procedure.Error {
 	return procedure.Errorf(procedure.Conflict, code, format, args...)
 }

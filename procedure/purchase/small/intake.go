@@ -25,7 +25,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 	}
 }
 
-func (i intake) context(ctx context.Context, f Form, who procedure.Filer, now time.Time) (c Context, err error) {
+func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, now time.Time) (c Context, err error) {
 	c.Today, c.Filed = calendar.DateOf(now), calendar.DateOf(cmp.Or(who.Filed, now))
 	if c.Pack, err = who.Load(purchase.PackID); err != nil {
 		return c, err
@@ -36,7 +36,7 @@ func (i intake) context(ctx context.Context, f Form, who procedure.Filer, now ti
 	if c.Others, err = purchasing.ReadSmallCases(ctx, i, who); err != nil {
 		return c, err
 	}
-	if c.Earlier, err = purchase.Earlier(ctx, i.Reads, who); err != nil || who.Case == "" {
+	if c.Earlier, err = purchase.ListEarlier(ctx, i.Reads, who); err != nil || who.Case == "" {
 		return c, err
 	}
 	r, err := purchasing.RequireRecord[Form](ctx, i, who.Case, Fold)
@@ -45,7 +45,7 @@ func (i intake) context(ctx context.Context, f Form, who procedure.Filer, now ti
 	}
 	c.Stored, c.SignableFrom = r.Form, r.State.SignableFrom
 	if who.Stage == Payment.Name && identity.FoldReference(f.Voucher) != "" {
-		c.VoucherIn, err = i.voucherIn(ctx, who, f)
+		c.VoucherIn, err = i.findVoucherUse(ctx, who, f)
 	}
 	return c, err
 }
@@ -56,19 +56,19 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	c, err := i.context(ctx, form, who, now)
+	c, err := i.loadContext(ctx, form, who, now)
 	if err != nil {
 		return procedure.Check{}, err
 	}
 	check := Check(form, who.Stage, c)
 	if who.Stage == "" {
-		check.Plan, err = i.timetable(ctx, form, c, who, now)
+		check.Plan, err = i.buildTimetable(ctx, form, c, who, now)
 	}
 	return check, err
 }
 
 // buildTimetable schedules the steps before the purchase, each taking its full period.
-func (i intake) timetable(ctx context.Context, f Form, c Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
+func (i intake) buildTimetable(ctx context.Context, f Form, c Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
 	total, wrong := c.totalOf(f, f.Amount)
 	if wrong != nil || total.overLimit { // the findings say so
 		return nil, nil
@@ -105,11 +105,11 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	c, err := i.context(ctx, f, who, now)
+	c, err := i.loadContext(ctx, f, who, now)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	total, err := c.totalOf(f, sum(f, who.Stage))
+	total, err := c.totalOf(f, amountAtStage(f, who.Stage))
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
@@ -149,7 +149,7 @@ func (i intake) CaseWithVoucher(ctx context.Context, who procedure.Filer, vouche
 }
 
 // findVoucherUse names the other case or the contract in which the street has used a form's voucher; empty if none.
-func (i intake) voucherIn(ctx context.Context, who procedure.Filer, f Form) (string, error) {
+func (i intake) findVoucherUse(ctx context.Context, who procedure.Filer, f Form) (string, error) {
 	if number, err := i.CaseWithVoucher(ctx, who, f.Voucher, f.PaidOn.Year); err != nil || number != "" {
 		return "办件 " + number, err
 	}

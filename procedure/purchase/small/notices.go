@@ -32,8 +32,8 @@ func (f Facts) Paper(what, until string) procedure.Posted {
 	return procedure.Posted{What: what, Title: f.Title + "：小额采购公示", Text: text + "有异议的，请在公示期内向" + f.Host + "提出。", Signed: f.Host, Until: until}
 }
 
-// Termination returns the notice that ends a purchase which was on display.
-func (f Facts) Termination() procedure.Posted {
+// TerminationNotice returns the notice that ends a purchase which was on display.
+func (f Facts) TerminationNotice() procedure.Posted {
 	return procedure.Posted{What: purchase.PaperVoid, Title: f.Title + "：终止公告", Text: "下列小额采购已经终止，此前的公示不再有效。", Signed: f.Host}
 }
 

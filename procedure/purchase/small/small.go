@@ -66,7 +66,7 @@ var (
 	Meeting = procedure.Stage{Name: "meeting", Title: "会议研究", Segment: "审批", Does: "提交主任办公会或者党工委会研究，在意见里写明哪天的什么会议、怎样决定", Next: "登记会议的决定",
 		Seat: head, EscalateTo: district, Basis: procedure.DefaultBasis("tier_deliberation", "10 个工作日内集体研究（三重一大）"),
 		Within: purchase.Workdays("tier_deliberation"), RemindDays: 2,
-		RecusalRule: procedure.RecusalRule{Confirms: []string{revision}, Approves: true}, Options: ofMeeting(approvalOptions)}
+		RecusalRule: procedure.RecusalRule{Confirms: []string{revision}, Approves: true}, Options: meetingOptions(approvalOptions)}
 	Revision = procedure.Stage{Name: revision, Title: "修改申请", Segment: "审批", Does: "修改申请，重新报批", Seat: buyer, EscalateTo: head,
 		Basis: procedure.DefaultBasis("tier_approval", "3 个工作日内修改"), Within: purchase.Workdays("tier_approval"), RemindDays: 1,
 		Editing: procedure.Editing{Corrects: true, Writes: []string{procedure.Application}},
@@ -109,9 +109,9 @@ var (
 			{Answer: abandon.Answer, Label: abandon.Label, Said: abandon.Said, Effect: abandon.Effect, Opinion: true, Danger: true,
 				After: "不付款，验收单作废。已经收到东西或者接受了服务的，请在意见里写明怎样退还、了结；留用的不要选这一项，请按批准的金额验收、支付。" + reasonIsPublic},
 		}}
-	OverrunReview   = ofOverrun(Review, "超支审核", "审核超出批准金额的部分", overrunOptions)
-	OverrunApproval = ofOverrun(Approval, "超支审批", "审批超出批准金额的部分", overrunOptions)
-	OverrunMeeting  = ofOverrun(Meeting, "超支研究", "把超支提交会议研究，在意见里写明哪天的什么会议、怎样决定", ofMeeting(overrunOptions))
+	OverrunReview   = overrunStage(Review, "超支审核", "审核超出批准金额的部分", overrunOptions)
+	OverrunApproval = overrunStage(Approval, "超支审批", "审批超出批准金额的部分", overrunOptions)
+	OverrunMeeting  = overrunStage(Meeting, "超支研究", "把超支提交会议研究，在意见里写明哪天的什么会议、怎样决定", meetingOptions(overrunOptions))
 
 	Payment = procedure.Stage{Name: purchasing.SmallPayment, Title: "支付", Segment: "支付", Does: "付款，登记凭证号", Seat: buyer, EscalateTo: head,
 		Basis:  procedure.Basis{Text: "保障中小企业款项支付条例（2025年修订）第九条、第十条：验收后付款的，自验收合格之日起 30 日内；对其他供应商照此办理", Tag: "T"},
@@ -123,8 +123,8 @@ var (
 		}}
 )
 
-// ofMeeting returns an approver's answers as those of a meeting. Each needs an opinion, which says what meeting it was.
-func ofMeeting(options []procedure.Option) (all []procedure.Option) {
+// meetingOptions returns an approver's answers as those of a meeting. Each needs an opinion, which says what meeting it was.
+func meetingOptions(options []procedure.Option) (all []procedure.Option) {
 	for _, o := range options {
 		o.Label, o.Opinion = "会议"+o.Label, true
 		all = append(all, o)
@@ -132,8 +132,8 @@ func ofMeeting(options []procedure.Option) (all []procedure.Option) {
 	return all
 }
 
-// ofOverrun returns the stage in which the holder of an approval decides on a final sum above the approved one.
-func ofOverrun(s procedure.Stage, title, does string, options []procedure.Option) procedure.Stage {
+// overrunStage returns the stage in which the holder of an approval decides on a final sum above the approved one.
+func overrunStage(s procedure.Stage, title, does string, options []procedure.Option) procedure.Stage {
 	s.Name, s.Title, s.Does, s.Segment, s.Options = "overrun_"+s.Name, title, does, "购买和验收", options
 	s.Confirms = []string{purchasing.SmallAcceptance}
 	return s

@@ -48,7 +48,7 @@ func (s *State) apply(m procedure.Moment, payload any) error {
 		}
 		s.overrun = p.Notice
 	case procedure.Closed:
-		if purchasing.Aborted(p.Outcome.State) {
+		if purchasing.IsAborted(p.Outcome.State) {
 			s.voidDisplays("本次采购已于" + day.Long() + "终止")
 		}
 	}

@@ -41,14 +41,14 @@ func TierOf(pack rules.Pack, total int64) Tier {
 }
 
 // Approvals returns the stages that approve a purchase, in order.
-func (t Tier) Approvals() []procedure.Stage { return t.required(Review, Approval, Meeting) }
+func (t Tier) Approvals() []procedure.Stage { return t.requiredStages(Review, Approval, Meeting) }
 
 // OverrunApprovals returns the stages that approve a final sum above the approved one, in order.
 func (t Tier) OverrunApprovals() []procedure.Stage {
-	return t.required(OverrunReview, OverrunApproval, OverrunMeeting)
+	return t.requiredStages(OverrunReview, OverrunApproval, OverrunMeeting)
 }
 
-func (t Tier) required(review, approval, meeting procedure.Stage) (stages []procedure.Stage) {
+func (t Tier) requiredStages(review, approval, meeting procedure.Stage) (stages []procedure.Stage) {
 	if t.Review {
 		stages = append(stages, review)
 	}
@@ -63,13 +63,13 @@ func (t Tier) required(review, approval, meeting procedure.Stage) (stages []proc
 
 func (t Tier) name() string { return []string{"第一档", "第二档", "第三档"}[t.No-1] }
 
-func (t Tier) bounds(pack rules.Pack) string {
+func (t Tier) rangeText(pack rules.Pack) string {
 	second, third := pack.Figures["tier2_from"].Text(), pack.Figures["tier3_from"].Text()
 	return []string{"不足 " + second, "满 " + second + "，不足 " + third, "满 " + third}[t.No-1]
 }
 
 // requirementsText lists in Chinese what the tier requires; quotes and a contract only if beforePurchase.
-func (t Tier) steps(beforePurchase bool) string {
+func (t Tier) requirementsText(beforePurchase bool) string {
 	quotes := "不必比价"
 	if t.Quotes > 1 {
 		quotes = fmt.Sprintf("%d 家报价", t.Quotes)
@@ -91,11 +91,11 @@ func (t Tier) steps(beforePurchase bool) string {
 
 // Describe says in Chinese which tier it is, what it requires, and on whose authority.
 func (t Tier) Describe(pack rules.Pack) string {
-	return fmt.Sprintf("属于%s（%s）：%s%s", t.name(), t.bounds(pack), t.steps(true), t.source(pack))
+	return fmt.Sprintf("属于%s（%s）：%s%s", t.name(), t.rangeText(pack), t.requirementsText(true), t.citeSources(pack))
 }
 
-// source cites the local documents that set the tier. Where they set only some of it, it says which parts.
-func (t Tier) source(pack rules.Pack) string {
+// citeSources cites the local documents that set the tier. Where they set only some of it, it says which parts.
+func (t Tier) citeSources(pack rules.Pack) string {
 	var keys, local []string
 	for _, figure := range []struct {
 		applies   bool

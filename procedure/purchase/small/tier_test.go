@@ -15,7 +15,7 @@ func TestTierCitesALocalDocumentOnlyForWhatItSets(t *testing.T) {
 		for _, key := range keys {
 			local[key] = rules.Source{Article: "办法（1号）"}
 		}
-		return Tier{No: 3}.source(rules.Pack{Local: local})
+		return Tier{No: 3}.citeSources(rules.Pack{Local: local})
 	}
 	require.Equal(t, "（本平台设定）", source("tier2_from", "tier1_quotes"))
 	require.Equal(t, "（本地依据：办法（1号），规定了是否公示；其余为本平台设定）", source("tier_display"))

@@ -12,8 +12,8 @@ import (
 
 const emuPerTwip = 635
 
-// graphic returns the picture, shape or text box of a run, or nil.
-func graphic(run *docx.Node) *docx.Node {
+// findGraphic returns the picture, shape or text box of a run, or nil.
+func findGraphic(run *docx.Node) *docx.Node {
 	return cmp.Or(run.Child("w:drawing"), run.Child("w:pict"), run.Child("mc:AlternateContent"))
 }
 
@@ -23,8 +23,8 @@ func dataURL(img *docx.Image) string {
 
 var vmlLength = regexp.MustCompile(`(?:^|;)(width|height):([0-9.]{1,8})(pt|in|cm|mm)`)
 
-// extent returns the size of a graphic in twips.
-func extent(g *docx.Node) (width, height int) {
+// graphicSize returns the size of a graphic in twips.
+func graphicSize(g *docx.Node) (width, height int) {
 	if size := g.Find("wp:extent"); size != nil {
 		return size.Int("cx") / emuPerTwip, size.Int("cy") / emuPerTwip
 	}
@@ -36,21 +36,21 @@ func extent(g *docx.Node) (width, height int) {
 	return sizes["width"], sizes["height"]
 }
 
-// graphic writes a picture, a line, or a box with its text.
-func (w *writer) graphic(g *docx.Node) {
-	width, height := extent(g)
-	css := fmt.Sprintf("display:inline-block;vertical-align:bottom;text-indent:0;width:%s;min-height:%s", pt(width), pt(height)) + w.position(g.Find("wp:anchor"), width)
+// writeGraphic writes a picture, a line, or a box with its text.
+func (w *writer) writeGraphic(g *docx.Node) {
+	width, height := graphicSize(g)
+	css := fmt.Sprintf("display:inline-block;vertical-align:bottom;text-indent:0;width:%s;min-height:%s", pt(width), pt(height)) + w.positionStyle(g.Find("wp:anchor"), width)
 	box := g.Find("w:txbxContent")
 	if picture := g.Find("a:blip", "v:imagedata"); picture != nil && picture.Image != nil && box == nil {
 		if w.images[picture.Image] == "" { // a picture that every card has is sent once
-			w.images[picture.Image] = w.style("background:" + dataURL(picture.Image) + " 0 0/100% 100% no-repeat")
+			w.images[picture.Image] = w.addStyle("background:" + dataURL(picture.Image) + " 0 0/100% 100% no-repeat")
 		}
-		w.put(`<span role="img" aria-label="`, docx.Escape(cmp.Or(g.Find("wp:docPr").Attr("descr"), "图片")), `" class="`, w.style(css), " ", w.images[picture.Image], `"></span>`)
+		w.write(`<span role="img" aria-label="`, docx.Escape(cmp.Or(g.Find("wp:docPr").Attr("descr"), "图片")), `" class="`, w.addStyle(css), " ", w.images[picture.Image], `"></span>`)
 		return
 	}
 	shape := g.Find("wps:spPr")
 	if line := shape.Child("a:ln"); shape != nil && line.Child("a:noFill") == nil {
-		stroke := pt(max(10, line.Int("w")/emuPerTwip)) + " solid " + colour(line.Find("a:srgbClr").Attr("val"), "#000")
+		stroke := pt(max(10, line.Int("w")/emuPerTwip)) + " solid " + cssColour(line.Find("a:srgbClr").Attr("val"), "#000")
 		switch shape.Child("a:prstGeom").Attr("prst") {
 		case "line", "straightConnector1":
 			css += map[bool]string{true: ";border-top:", false: ";border-left:"}[width >= height] + stroke
@@ -60,18 +60,18 @@ func (w *writer) graphic(g *docx.Node) {
 			css += ";border:" + stroke
 		}
 	}
-	css += ";background:" + colour(shape.Child("a:solidFill", "a:srgbClr").Attr("val"), "none")
+	css += ";background:" + cssColour(shape.Child("a:solidFill", "a:srgbClr").Attr("val"), "none")
 	if box != nil {
 		css += ";padding:3.6pt 7.2pt"
 	}
-	w.put(`<div class="`, w.style(css), `">`)
-	w.blocks(box, width)
-	w.put("</div>")
+	w.write(`<div class="`, w.addStyle(css), `">`)
+	w.writeBlocks(box, width)
+	w.write("</div>")
 }
 
 // positionStyle returns the CSS that places a floating graphic relative to its paragraph. A graphic that is positioned on the page is
 // placed as if its paragraph began the page.
-func (w *writer) position(anchor *docx.Node, width int) string {
+func (w *writer) positionStyle(anchor *docx.Node, width int) string {
 	if anchor == nil {
 		return ""
 	}

@@ -14,8 +14,8 @@ import (
 	"gongzhi/internal/domain/document/docx"
 )
 
-// base is scoped to .doc, because the console shows the body within its own pages. A narrow screen reflows the text.
-const base = `@font-face{font-family:"Doc Title";src:local("FZXiaoBiaoSong-B05S"),local("方正小标宋_GBK"),local("华文中宋"),local("STZhongsong"),` +
+// baseCSS is scoped to .doc, because the console shows the body within its own pages. A narrow screen reflows the text.
+const baseCSS = `@font-face{font-family:"Doc Title";src:local("FZXiaoBiaoSong-B05S"),local("方正小标宋_GBK"),local("华文中宋"),local("STZhongsong"),` +
 	`local("Source Han Serif SC SemiBold"),local("Noto Serif CJK SC Bold"),local("NotoSerifCJKsc-Bold"),local("SimSun")}
 .doc{color:#000;font:10pt serif;overflow-wrap:anywhere;text-spacing-trim:space-all;print-color-adjust:exact;-webkit-print-color-adjust:exact}
 .doc *{box-sizing:border-box}
@@ -35,11 +35,11 @@ const base = `@font-face{font-family:"Doc Title";src:local("FZXiaoBiaoSong-B05S"
 // Write streams a file as a page. It stops at the first error of out.
 func Write(out io.Writer, title string, file *docx.File) error {
 	w := &writer{out: bufio.NewWriterSize(out, 32<<10), rules: map[string]bool{}, classes: map[classKey]string{}, images: map[*docx.Image]string{}}
-	w.put(`<!doctype html><html lang="zh-CN"><head><meta charset="utf-8"><title>`, docx.Escape(title), `</title></head><body><div class="doc">`)
+	w.write(`<!doctype html><html lang="zh-CN"><head><meta charset="utf-8"><title>`, docx.Escape(title), `</title></head><body><div class="doc">`)
 	for i, s := range file.Sections {
-		w.section(s, i == 0)
+		w.writeSection(s, i == 0)
 	}
-	w.put("</div><style>", base, w.css.String(), "</style></body></html>")
+	w.write("</div><style>", baseCSS, w.css.String(), "</style></body></html>")
 	return w.out.Flush()
 }
 
@@ -59,7 +59,7 @@ type classKey struct {
 	variant      int
 }
 
-func (w *writer) put(texts ...string) {
+func (w *writer) write(texts ...string) {
 	for _, s := range texts {
 		_, w.err = w.out.WriteString(s) // the writer keeps its first error
 	}
@@ -67,7 +67,7 @@ func (w *writer) put(texts ...string) {
 
 // addRule adds a CSS rule once, with its name in place of every &, and returns the name. The name is a hash, so that several documents
 // can share a page of the console.
-func (w *writer) rule(css string) (name string) {
+func (w *writer) addRule(css string) (name string) {
 	h := fnv.New64a()
 	_, _ = io.WriteString(h, css)                  // a hash does not fail
 	name = "d" + strconv.FormatUint(h.Sum64(), 36) // all 64 bits: a collision would print one letter's QR code on another
@@ -78,45 +78,47 @@ func (w *writer) rule(css string) (name string) {
 	return name
 }
 
-func (w *writer) style(declarations string) string { return w.rule(".doc .&{" + declarations + "}") }
+func (w *writer) addStyle(declarations string) string {
+	return w.addRule(".doc .&{" + declarations + "}")
+}
 
-func (w *writer) class(key classKey, declarations func() string) string {
+func (w *writer) cachedClass(key classKey, declarations func() string) string {
 	name, known := w.classes[key]
 	if !known {
-		name = w.style(declarations())
+		name = w.addStyle(declarations())
 		w.classes[key] = name
 	}
 	return name
 }
 
-func (w *writer) section(s docx.Section, first bool) {
+func (w *writer) writeSection(s docx.Section, first bool) {
 	p := s.Page()
 	w.page = p
-	printed := "page:" + w.pageRule(s, first)
+	printed := "page:" + w.addPageRule(s, first)
 	if !first && s.Props.Val("w:type") != "continuous" {
 		printed += ";break-before:page"
 	}
-	w.put(`<section class="`, w.rule(fmt.Sprintf("@media print{.doc .&{%s}}@media screen{.doc .&{width:%s;min-height:%s;padding:%s %s %s %s}}.doc .&{columns:%s}",
-		printed, pt(p.Width), pt(p.Height), pt(p.Top), pt(p.Right), pt(p.Bottom), pt(p.Left), columns(s))), `">`)
-	w.screenMargins(s)
-	w.blocks(s.Body, p.TextWidth())
-	w.put("</section>")
+	w.write(`<section class="`, w.addRule(fmt.Sprintf("@media print{.doc .&{%s}}@media screen{.doc .&{width:%s;min-height:%s;padding:%s %s %s %s}}.doc .&{columns:%s}",
+		printed, pt(p.Width), pt(p.Height), pt(p.Top), pt(p.Right), pt(p.Bottom), pt(p.Left), columnCount(s))), `">`)
+	w.writeScreenMargins(s)
+	w.writeBlocks(s.Body, p.TextWidth())
+	w.write("</section>")
 }
 
-func columns(s docx.Section) string {
+func columnCount(s docx.Section) string {
 	if n := s.Props.Child("w:cols").Int("w:num"); n > 1 {
 		return fmt.Sprint(n)
 	}
 	return "auto"
 }
 
-func (w *writer) blocks(parent *docx.Node, width int) {
+func (w *writer) writeBlocks(parent *docx.Node, width int) {
 	for n := range parent.Children {
 		switch n.Name {
 		case "w:p":
-			w.paragraph(n)
+			w.writeParagraph(n)
 		case "w:tbl":
-			w.table(n, width)
+			w.writeTable(n, width)
 		}
 		if w.err != nil {
 			return
@@ -124,66 +126,66 @@ func (w *writer) blocks(parent *docx.Node, width int) {
 	}
 }
 
-func (w *writer) paragraph(p *docx.Node) {
+func (w *writer) writeParagraph(p *docx.Node) {
 	props, element, extra := p.Child("w:pPr"), "p", ""
 	for _, r := range p.Kids {
-		if r.Name == "w:r" && graphic(r) != nil {
-			element, extra = "div", " p "+w.style("position:relative") // a text box holds paragraphs
+		if r.Name == "w:r" && findGraphic(r) != nil {
+			element, extra = "div", " p "+w.addStyle("position:relative") // a text box holds paragraphs
 		}
 	}
 	if level := props.Val("w:outlineLvl"); level != "" && level != "9" && element == "p" && len(p.Kids) > 1 {
 		element = cmp.Or(map[string]string{"0": "h1"}[level], "h2")
 	}
 	if props.On("w:pageBreakBefore") {
-		w.put(`<div class="page-start `, w.style("break-before:page"), `"></div>`)
+		w.write(`<div class="page-start `, w.addStyle("break-before:page"), `"></div>`)
 	}
-	w.put("<", element, ` class="`, w.class(classKey{props: props, variant: docx.FontSize(p)}, func() string { return paragraphStyle(p) }), extra, `">`)
+	w.write("<", element, ` class="`, w.cachedClass(classKey{props: props, variant: docx.FontSize(p)}, func() string { return paragraphStyle(p) }), extra, `">`)
 	empty := true
 	for _, r := range p.Kids {
 		if r.Name == "w:fldSimple" {
 			r = r.Child("w:r")
 		}
 		if r != nil && r.Name == "w:r" && !r.Child("w:rPr").On("w:vanish") {
-			w.run(r)
-			empty = empty && graphic(r).Find("wp:anchor") != nil
+			w.writeRun(r)
+			empty = empty && findGraphic(r).Find("wp:anchor") != nil
 		}
 	}
 	if empty {
-		w.put("<br>")
+		w.write("<br>")
 	}
-	w.put("</", element, ">")
+	w.write("</", element, ">")
 }
 
-func (w *writer) run(r *docx.Node) {
+func (w *writer) writeRun(r *docx.Node) {
 	props := r.Child("w:rPr")
-	if g := graphic(r); g != nil {
-		w.graphic(g)
+	if g := findGraphic(r); g != nil {
+		w.writeGraphic(g)
 		return
 	}
-	w.put(`<span class="`, w.class(classKey{props: props}, func() string { return runStyle(props) }), `">`)
+	w.write(`<span class="`, w.cachedClass(classKey{props: props}, func() string { return runStyle(props) }), `">`)
 	for _, k := range r.Kids {
 		switch k.Name {
 		case "w:t":
-			w.put(docx.Escape(k.Text))
+			w.write(docx.Escape(k.Text))
 		case "w:tab", "w:ptab":
-			w.put("\t")
+			w.write("\t")
 		case "w:noBreakHyphen":
-			w.put("‑")
+			w.write("‑")
 		case "w:sym":
-			w.put(symbol(k))
+			w.write(symbolText(k))
 		case "w:br", "w:cr":
 			if k.Attr("w:type") == "page" {
-				w.put(`<span class="break"></span>`)
+				w.write(`<span class="break"></span>`)
 			} else {
-				w.put("<br>")
+				w.write("<br>")
 			}
 		}
 	}
-	w.put("</span>")
+	w.write("</span>")
 }
 
 // symbolText returns the Unicode equivalent of a character of a symbol font. Forms use these for boxes and ticks.
-func symbol(n *docx.Node) string {
+func symbolText(n *docx.Node) string {
 	code := strings.ToUpper(n.Attr("w:char"))
 	return cmp.Or(map[string]string{"52": "☑", "FE": "☑", "FC": "✓", "50": "✓", "FB": "✗", "A1": "○", "99": "○"}[code[max(0, len(code)-2):]], "□")
 }

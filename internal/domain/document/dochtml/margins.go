@@ -9,17 +9,17 @@ import (
 	"gongzhi/internal/domain/document/docx"
 )
 
-var places = []string{"left", "center", "right"}
+var boxAlignments = []string{"left", "center", "right"}
 
-// pageRule adds the @page rule of a section and returns its name. Headers and footers become margin boxes, which hold text, page numbers
+// addPageRule adds the @page rule of a section and returns its name. Headers and footers become margin boxes, which hold text, page numbers
 // and one picture. Browsers know a first page only for the whole file.
-func (w *writer) pageRule(s docx.Section, first bool) string {
+func (w *writer) addPageRule(s docx.Section, first bool) string {
 	p := s.Page()
 	css := fmt.Sprintf("@page &{size:%s %s;margin:%s %s %s %s;%s}", pt(p.Width), pt(p.Height), pt(p.Top), pt(p.Right), pt(p.Bottom), pt(p.Left), marginBoxes(s, false))
 	if first && s.Props.On("w:titlePg") {
 		css += "@page &:first{" + marginBoxes(s, true) + "}"
 	}
-	return w.rule(css)
+	return w.addRule(css)
 }
 
 // marginBoxes returns the CSS of all six margin boxes. An empty box stops the browser from printing its own title and address there.
@@ -29,46 +29,46 @@ func marginBoxes(s docx.Section, first bool) (css string) {
 		if i := slices.IndexFunc(s.Margins, func(m docx.Margin) bool { return m.Root.Name == edge.Name && m.First == first }); i >= 0 {
 			root = s.Margins[i].Root
 		}
-		var boxes [3]box
-		collect(root, &boxes, 0)
+		var boxes [3]marginBox
+		fillMarginBoxes(root, &boxes, 0)
 		for i, b := range boxes {
-			css += fmt.Sprintf(`@%s-%s{content:""%s;%s;line-height:1.3;white-space:pre%s}`, edge.Value, places[i], b.content, runStyle(b.props), b.picture)
+			css += fmt.Sprintf(`@%s-%s{content:""%s;%s;line-height:1.3;white-space:pre%s}`, edge.Value, boxAlignments[i], b.content, runStyle(b.props), b.picture)
 		}
 	}
 	return css
 }
 
-type box struct {
+type marginBox struct {
 	content, picture string
 	props            *docx.Node
 }
 
-// collect distributes the content of a header or a footer over three boxes, by alignment and tabs. at is the box of left-aligned text.
-func collect(n *docx.Node, boxes *[3]box, at int) {
+// fillMarginBoxes distributes the content of a header or a footer over three boxes, by alignment and tabs. at is the box of left-aligned text.
+func fillMarginBoxes(n *docx.Node, boxes *[3]marginBox, at int) {
 	for k := range n.Children {
 		if k.Name != "w:p" {
-			collect(k, boxes, at)
+			fillMarginBoxes(k, boxes, at)
 			continue
 		}
-		i, begun := cmp.Or(max(0, slices.Index(places, alignment(k.Child("w:pPr")))), at), false
+		i, begun := cmp.Or(max(0, slices.Index(boxAlignments, alignment(k.Child("w:pPr")))), at), false
 		for _, r := range k.Kids {
 			text, props := "", r.Child("w:rPr")
-			switch g := graphic(r); {
+			switch g := findGraphic(r); {
 			case r.Name == "w:fldSimple":
 				text, props = map[string]string{"PAGE": "counter(page)", "NUMPAGES": "counter(pages)"}[r.Attr("w:instr")], r.Child("w:r", "w:rPr")
 			case r.Name != "w:r" || props.On("w:vanish"):
 			case r.Child("w:tab") != nil || r.Child("w:ptab") != nil:
 				i, begun = min(i+1, 2), false
 			case g.Find("w:txbxContent") != nil: // WPS puts page numbers into a text box
-				align := cmp.Or(g.Find("wp:positionH").Child("wp:align"), &docx.Node{Text: places[i]})
-				collect(g.Find("w:txbxContent"), boxes, max(0, slices.Index(places, align.Text)))
+				align := cmp.Or(g.Find("wp:positionH").Child("wp:align"), &docx.Node{Text: boxAlignments[i]})
+				fillMarginBoxes(g.Find("w:txbxContent"), boxes, max(0, slices.Index(boxAlignments, align.Text)))
 			case g != nil:
 				if picture := g.Find("a:blip", "v:imagedata"); picture != nil && picture.Image != nil {
-					width, height := extent(g)
-					boxes[i].picture = fmt.Sprintf(";print-color-adjust:exact;-webkit-print-color-adjust:exact;min-width:%s;background:%s %s/%s %s no-repeat", pt(width), dataURL(picture.Image), places[i], pt(width), pt(height))
+					width, height := graphicSize(g)
+					boxes[i].picture = fmt.Sprintf(";print-color-adjust:exact;-webkit-print-color-adjust:exact;min-width:%s;background:%s %s/%s %s no-repeat", pt(width), dataURL(picture.Image), boxAlignments[i], pt(width), pt(height))
 				}
 			default:
-				text = quoted(docx.Text(r))
+				text = cssString(docx.Text(r))
 			}
 			if text == "" {
 				continue
@@ -81,14 +81,14 @@ func collect(n *docx.Node, boxes *[3]box, at int) {
 	}
 }
 
-// screenMargins shows a section's header and footer once, because a screen has no pages.
-func (w *writer) screenMargins(s docx.Section) {
+// writeScreenMargins shows a section's header and footer once, because a screen has no pages.
+func (w *writer) writeScreenMargins(s docx.Section) {
 	for _, m := range s.Margins {
 		if m.First != s.Props.On("w:titlePg") || strings.TrimSpace(docx.Text(m.Root)) == "" && m.Root.Find("a:blip") == nil {
 			continue
 		}
-		w.put(`<div aria-hidden="true" class="margin `, w.style(map[string]string{"w:hdr": "top", "w:ftr": "bottom"}[m.Root.Name]+":12pt"), `">`)
-		w.blocks(m.Root, w.page.TextWidth())
-		w.put("</div>")
+		w.write(`<div aria-hidden="true" class="margin `, w.addStyle(map[string]string{"w:hdr": "top", "w:ftr": "bottom"}[m.Root.Name]+":12pt"), `">`)
+		w.writeBlocks(m.Root, w.page.TextWidth())
+		w.write("</div>")
 	}
 }

@@ -15,7 +15,7 @@ func pt(twips int) string { return strconv.FormatFloat(float64(twips)/20, 'f', -
 
 var hexColour = regexp.MustCompile(`^[0-9A-Fa-f]{6}$`)
 
-func colour(value, otherwise string) string {
+func cssColour(value, otherwise string) string {
 	if hexColour.MatchString(value) {
 		return "#" + value
 	}
@@ -23,7 +23,7 @@ func colour(value, otherwise string) string {
 }
 
 // cssString quotes a text for CSS. It escapes all ASCII characters but letters, digits and spaces.
-func quoted(text string) string {
+func cssString(text string) string {
 	var b strings.Builder
 	for _, r := range text {
 		if r >= 0xA0 || r == ' ' || r >= '0' && r <= '9' || r|0x20 >= 'a' && r|0x20 <= 'z' {
@@ -41,7 +41,7 @@ func fontFamily(fonts *docx.Node) string {
 	asian := fonts.Attr("w:eastAsia")
 	for _, name := range []string{fonts.Attr("w:ascii"), asian} {
 		if name != "" {
-			names = append(names, quoted(name))
+			names = append(names, cssString(name))
 		}
 	}
 	const song = `"Source Han Serif SC","Noto Serif CJK SC",SimSun,serif`
@@ -61,7 +61,7 @@ func fontFamily(fonts *docx.Node) string {
 func runStyle(props *docx.Node) string {
 	// The paragraph sets the height of its lines: fonts with different baselines would add to it.
 	css := "line-height:0;font-family:" + fontFamily(props.Child("w:rFonts")) + ";font-size:" + pt(10*cmp.Or(props.Child("w:sz").Int("w:val"), 20)) +
-		";color:" + colour(props.Val("w:color"), "#000")
+		";color:" + cssColour(props.Val("w:color"), "#000")
 	for _, on := range []docx.Attr{{Name: "w:b", Value: "font-weight:700"}, {Name: "w:i", Value: "font-style:italic"},
 		{Name: "w:strike", Value: "text-decoration:line-through"}, {Name: "w:u", Value: "text-decoration:underline;text-underline-offset:.2em"}} {
 		if props.On(on.Name) {
@@ -75,13 +75,13 @@ func runStyle(props *docx.Node) string {
 		css += ";font-size:.65em;vertical-align:" + align
 	}
 	if props.On("w:bdr") {
-		css += ";border:" + border(props.Child("w:bdr"))
+		css += ";border:" + borderStyle(props.Child("w:bdr"))
 	}
-	return css + shading(props)
+	return css + shadingStyle(props)
 }
 
-func shading(props *docx.Node) string {
-	if fill := colour(props.Child("w:shd").Attr("w:fill"), ""); fill != "" {
+func shadingStyle(props *docx.Node) string {
+	if fill := cssColour(props.Child("w:shd").Attr("w:fill"), ""); fill != "" {
 		return ";background:" + fill
 	}
 	return ""
@@ -105,21 +105,21 @@ func paragraphStyle(p *docx.Node) string {
 		css += ";break-after:avoid"
 	}
 	for _, name := range sides {
-		if line := side(props.Child("w:pBdr"), name); line != nil {
-			css += fmt.Sprintf(";border-%s:%s;padding-%s:%dpt", name, border(line), name, line.Int("w:space"))
+		if line := findSide(props.Child("w:pBdr"), name); line != nil {
+			css += fmt.Sprintf(";border-%s:%s;padding-%s:%dpt", name, borderStyle(line), name, line.Int("w:space"))
 		}
 	}
-	return css + shading(props)
+	return css + shadingStyle(props)
 }
 
 var sides = []string{"top", "right", "bottom", "left"}
 
 // findSide returns one side of a set of borders or margins. Word also calls the left side "start" and the right one "end".
-func side(set *docx.Node, name string) *docx.Node {
+func findSide(set *docx.Node, name string) *docx.Node {
 	return cmp.Or(set.Child("w:"+name), set.Child("w:"+map[string]string{"left": "start", "right": "end"}[name]))
 }
 
-func border(line *docx.Node) string {
+func borderStyle(line *docx.Node) string {
 	kind, width := line.Attr("w:val"), max(2, line.Int("w:sz"))*20/8
 	switch {
 	case kind == "" || kind == "nil" || kind == "none":
@@ -131,5 +131,5 @@ func border(line *docx.Node) string {
 	case kind != "dotted":
 		kind = "solid"
 	}
-	return pt(width) + " " + kind + " " + colour(line.Attr("w:color"), "#000")
+	return pt(width) + " " + kind + " " + cssColour(line.Attr("w:color"), "#000")
 }

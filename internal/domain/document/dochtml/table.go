@@ -12,7 +12,7 @@ import (
 // wideTable is the number of columns from which a table scrolls on a phone.
 const wideTable = 4
 
-func (w *writer) table(t *docx.Node, room int) {
+func (w *writer) writeTable(t *docx.Node, room int) {
 	if t.Find("w:tr") == nil {
 		return
 	}
@@ -22,15 +22,15 @@ func (w *writer) table(t *docx.Node, room int) {
 	}
 	css := "width:" + percent(cmp.Or(width, room), room) + ";margin-left:" +
 		cmp.Or(map[string]string{"center": percent(room-width, 2*room), "right": percent(room-width, room)}[alignment(props)], pt(props.Child("w:tblInd").Int("w:w")))
-	w.put(`<table class="`, w.style(css))
-	if len(grid) >= wideTable && border(props.Child("w:tblBorders", "w:insideV")) != "none" {
-		w.put(" wide")
+	w.write(`<table class="`, w.addStyle(css))
+	if len(grid) >= wideTable && borderStyle(props.Child("w:tblBorders", "w:insideV")) != "none" {
+		w.write(" wide")
 	}
-	w.put(`"><colgroup>`)
+	w.write(`"><colgroup>`)
 	for _, c := range grid {
-		w.put(`<col class="`, w.style("width:"+percent(c, width)), `">`)
+		w.write(`<col class="`, w.addStyle("width:"+percent(c, width)), `">`)
 	}
-	w.put("</colgroup>")
+	w.write("</colgroup>")
 	// Rows are buffered until all rows that are merged with them have been read.
 	var held []*docx.Node
 	first := true
@@ -38,8 +38,8 @@ func (w *writer) table(t *docx.Node, room int) {
 		if row.Name != "w:tr" {
 			continue
 		}
-		if len(held) > 0 && !slices.ContainsFunc(row.Kids, continues) && !(first && isHeader(held[0]) && isHeader(row)) {
-			w.rows(props, grid, held, first, false)
+		if len(held) > 0 && !slices.ContainsFunc(row.Kids, isMergedWithAbove) && !(first && isHeader(held[0]) && isHeader(row)) {
+			w.writeRows(props, grid, held, first, false)
 			if w.err != nil {
 				return
 			}
@@ -47,8 +47,8 @@ func (w *writer) table(t *docx.Node, room int) {
 		}
 		held = append(held, row)
 	}
-	w.rows(props, grid, held, first, true)
-	w.put("</table>")
+	w.writeRows(props, grid, held, first, true)
+	w.write("</table>")
 }
 
 func percent(part, whole int) string {
@@ -57,7 +57,7 @@ func percent(part, whole int) string {
 
 func isHeader(row *docx.Node) bool { return row.Child("w:trPr").On("w:tblHeader") }
 
-func continues(cell *docx.Node) bool {
+func isMergedWithAbove(cell *docx.Node) bool {
 	merge := cell.Child("w:tcPr", "w:vMerge")
 	return merge != nil && merge.Attr("w:val") != "restart"
 }
@@ -74,51 +74,51 @@ func cellsOf(row *docx.Node) (columns []int, cells []*docx.Node) {
 }
 
 // writeRows writes the header rows, or a group of rows with merged cells. first and last say whether they begin and end the table.
-func (w *writer) rows(table *docx.Node, grid []int, rows []*docx.Node, first, last bool) {
+func (w *writer) writeRows(table *docx.Node, grid []int, rows []*docx.Node, first, last bool) {
 	element := "td"
 	if first && isHeader(rows[0]) {
 		element = "th"
-		w.put("<thead>")
-		defer w.put("</thead>")
+		w.write("<thead>")
+		defer w.write("</thead>")
 	}
 	for i, row := range rows {
 		props := row.Child("w:trPr")
-		w.put(`<tr class="`, w.class(classKey{props: props, table: table, variant: -1}, func() string { return rowStyle(props) }), `">`)
+		w.write(`<tr class="`, w.cachedClass(classKey{props: props, table: table, variant: -1}, func() string { return rowStyle(props) }), `">`)
 		columns, cells := cellsOf(row)
 		if len(columns) > 0 && columns[0] > 0 {
-			w.put(`<td colspan="`, strconv.Itoa(columns[0]), `"></td>`)
+			w.write(`<td colspan="`, strconv.Itoa(columns[0]), `"></td>`)
 		}
 		for j, width := range docx.CellWidths(row, grid) {
-			if i > 0 && continues(cells[j]) {
+			if i > 0 && isMergedWithAbove(cells[j]) {
 				continue
 			}
-			down, across := 1+mergedBelow(rows[i+1:], columns[j]), docx.Span(cells[j])
+			down, across := 1+countMergedBelow(rows[i+1:], columns[j]), docx.Span(cells[j])
 			edges := [4]bool{first && i == 0, j == len(cells)-1, last && i+down == len(rows), j == 0}
-			w.put("<", element, ` class="`, w.cellClass(table, cells[j].Child("w:tcPr"), edges), `"`)
+			w.write("<", element, ` class="`, w.cellClass(table, cells[j].Child("w:tcPr"), edges), `"`)
 			if down > 1 || across > 1 {
-				w.put(` rowspan="`, strconv.Itoa(down), `" colspan="`, strconv.Itoa(across), `"`)
+				w.write(` rowspan="`, strconv.Itoa(down), `" colspan="`, strconv.Itoa(across), `"`)
 			}
-			w.put(">")
-			w.cell(cells[j], props.Child("w:trHeight"), width, down)
-			w.put("</", element, ">")
+			w.write(">")
+			w.writeCell(cells[j], props.Child("w:trHeight"), width, down)
+			w.write("</", element, ">")
 		}
-		w.put("</tr>")
+		w.write("</tr>")
 	}
 }
 
-// cell writes the content of a cell. In a row of exact height it is cut off as in Word, so that cards keep their places on the page.
-func (w *writer) cell(cell, height *docx.Node, width, rows int) {
+// writeCell writes the content of a cell. In a row of exact height it is cut off as in Word, so that cards keep their places on the page.
+func (w *writer) writeCell(cell, height *docx.Node, width, rows int) {
 	if height.Attr("w:hRule") == "exact" && rows == 1 {
-		w.put(`<div class="`, w.class(classKey{props: height}, func() string { return "overflow:clip;max-height:" + pt(height.Int("w:val")-20) }), `">`)
-		defer w.put("</div>")
+		w.write(`<div class="`, w.cachedClass(classKey{props: height}, func() string { return "overflow:clip;max-height:" + pt(height.Int("w:val")-20) }), `">`)
+		defer w.write("</div>")
 	}
-	w.blocks(cell, width)
+	w.writeBlocks(cell, width)
 }
 
-func mergedBelow(rows []*docx.Node, column int) (n int) {
+func countMergedBelow(rows []*docx.Node, column int) (n int) {
 	for _, row := range rows {
 		columns, cells := cellsOf(row)
-		if i := slices.Index(columns, column); i < 0 || !continues(cells[i]) {
+		if i := slices.Index(columns, column); i < 0 || !isMergedWithAbove(cells[i]) {
 			break
 		}
 		n++
@@ -142,19 +142,19 @@ func (w *writer) cellClass(table, cell *docx.Node, edges [4]bool) string {
 			key.variant |= 1 << i
 		}
 	}
-	return w.class(key, func() string {
+	return w.cachedClass(key, func() string {
 		css := "vertical-align:" + cmp.Or(map[string]string{"center": "middle", "bottom": "bottom"}[cell.Val("w:vAlign")], "top")
 		for i, name := range sides {
 			line := table.Child("w:tblBorders", []string{"w:insideH", "w:insideV"}[i%2])
 			if edges[i] {
-				line = side(table.Child("w:tblBorders"), name)
+				line = findSide(table.Child("w:tblBorders"), name)
 			}
-			padding := cmp.Or(side(cell.Child("w:tcMar"), name), side(table.Child("w:tblCellMar"), name))
-			css += fmt.Sprintf(";border-%s:%s;padding-%s:%s", name, border(cmp.Or(side(cell.Child("w:tcBorders"), name), line)), name, pt(padding.Int("w:w")))
+			padding := cmp.Or(findSide(cell.Child("w:tcMar"), name), findSide(table.Child("w:tblCellMar"), name))
+			css += fmt.Sprintf(";border-%s:%s;padding-%s:%s", name, borderStyle(cmp.Or(findSide(cell.Child("w:tcBorders"), name), line)), name, pt(padding.Int("w:w")))
 		}
 		if direction := cell.Val("w:textDirection"); direction == "tbRl" || direction == "tbRlV" {
 			css += ";writing-mode:vertical-rl"
 		}
-		return css + shading(cell)
+		return css + shadingStyle(cell)
 	})
 }

@@ -12,8 +12,8 @@ func (s Section) Fit() Section {
 	page := s.Page()
 	for _, sixteenths := range []int{16, 15, 14, 13, 12} {
 		body := s.Body.Clone()
-		scale(body, sixteenths)
-		if height(body, page.TextWidth()) <= (page.Height-page.Top-page.Bottom)*97/100 {
+		scaleText(body, sixteenths)
+		if estimateHeight(body, page.TextWidth()) <= (page.Height-page.Top-page.Bottom)*97/100 {
 			s.Body = body
 			break
 		}
@@ -21,7 +21,7 @@ func (s Section) Fit() Section {
 	return s
 }
 
-func scale(root *Node, sixteenths int) {
+func scaleText(root *Node, sixteenths int) {
 	for n := range root.All {
 		var lengths []string
 		switch n.Name {
@@ -44,7 +44,7 @@ func scale(root *Node, sixteenths int) {
 }
 
 // estimateHeight returns the height of the paragraphs and tables in an element, in twips.
-func height(n *Node, width int) (total int) {
+func estimateHeight(n *Node, width int) (total int) {
 	const cellMargins, border = 216, 15
 	for _, block := range n.Kids {
 		if block.Name == "w:p" {
@@ -57,7 +57,7 @@ func height(n *Node, width int) (total int) {
 			tallest := row.Child("w:trPr", "w:trHeight").Int("w:val")
 			cells := slices.DeleteFunc(slices.Clone(row.Kids), func(k *Node) bool { return k.Name != "w:tc" })
 			for i, w := range CellWidths(row, Columns(block)) {
-				tallest = max(tallest, height(cells[i], w-cellMargins))
+				tallest = max(tallest, estimateHeight(cells[i], w-cellMargins))
 			}
 			total += tallest + border
 		}

@@ -29,12 +29,12 @@ func (f *File) Flatten() map[*Node]ListItem {
 	for _, s := range f.Sections {
 		c.pitch = 0
 		for _, m := range s.Margins {
-			c.apply(m.Root, nil)
+			c.applyStyles(m.Root, nil)
 		}
 		if grid := s.Props.Child("w:docGrid"); grid.Attr("w:type") != "" && grid.Attr("w:type") != "default" {
 			c.pitch = grid.Int("w:linePitch")
 		}
-		c.apply(s.Body, nil)
+		c.applyStyles(s.Body, nil)
 		// Pages are numbered through the whole file, as browsers number them.
 		s.Props.Kids = slices.DeleteFunc(s.Props.Kids, func(p *Node) bool { return p.Name == "w:docGrid" || p.Name == "w:pgNumType" })
 	}
@@ -50,7 +50,7 @@ type cascade struct {
 }
 
 // styleChain returns a style, preceded by the styles that it is based on. An empty id means the default style of the type kind.
-func (c *cascade) chain(kind, id string) (styles []*Node) {
+func (c *cascade) styleChain(kind, id string) (styles []*Node) {
 	const maxChain = 12
 	for s := cmp.Or(c.styles[id], c.styles["default "+kind]); s.Attr("w:type") == kind && len(styles) < maxChain; s = c.styles[s.Val("w:basedOn")] {
 		styles = append(styles, s)
@@ -59,7 +59,7 @@ func (c *cascade) chain(kind, id string) (styles []*Node) {
 	return styles
 }
 
-func inherited(name string, styles []*Node) *Node {
+func mergeStyleProps(name string, styles []*Node) *Node {
 	layers := []*Node{New(name)}
 	for _, s := range styles {
 		layers = append(layers, s.Child(name))
@@ -73,30 +73,30 @@ func setProps(n, props *Node) {
 }
 
 // applyStyles gives a subtree direct formatting. styles are those of the table or paragraph around it.
-func (c *cascade) apply(n *Node, styles []*Node) {
+func (c *cascade) applyStyles(n *Node, styles []*Node) {
 	defaults := c.Styles.Child("w:docDefaults")
 	switch n.Name {
 	case "w:txbxContent":
 		styles = nil
 	case "w:tbl":
-		styles = c.chain("table", n.Child("w:tblPr").Val("w:tblStyle"))
-		setProps(n, Merge(inherited("w:tblPr", styles), n.Child("w:tblPr")))
+		styles = c.styleChain("table", n.Child("w:tblPr").Val("w:tblStyle"))
+		setProps(n, Merge(mergeStyleProps("w:tblPr", styles), n.Child("w:tblPr")))
 	case "w:p":
-		styles = slices.Concat([]*Node{defaults.Child("w:pPrDefault"), defaults.Child("w:rPrDefault")}, styles, c.chain("paragraph", n.Child("w:pPr").Val("w:pStyle")))
-		c.paragraph(n, styles)
+		styles = slices.Concat([]*Node{defaults.Child("w:pPrDefault"), defaults.Child("w:rPrDefault")}, styles, c.styleChain("paragraph", n.Child("w:pPr").Val("w:pStyle")))
+		c.formatParagraph(n, styles)
 	case "w:r":
 		setProps(n, c.runProps(n.Child("w:rPr"), styles))
 	}
 	for _, k := range n.Kids {
-		c.apply(k, styles)
+		c.applyStyles(k, styles)
 	}
 	if n.Name == "w:p" && c.pitch > 0 {
-		c.snap(n)
+		c.snapToGrid(n)
 	}
 }
 
-func (c *cascade) paragraph(p *Node, styles []*Node) {
-	base, own := inherited("w:pPr", styles), p.Child("w:pPr")
+func (c *cascade) formatParagraph(p *Node, styles []*Node) {
+	base, own := mergeStyleProps("w:pPr", styles), p.Child("w:pPr")
 	var indent *Node
 	if item, ok := c.listItem(Merge(base, own).Child("w:numPr")); ok {
 		c.lists[p], indent = item, item.Levels[item.Level].Child("w:pPr")
@@ -107,7 +107,7 @@ func (c *cascade) paragraph(p *Node, styles []*Node) {
 }
 
 func (c *cascade) runProps(own *Node, styles []*Node) *Node {
-	props := Merge(inherited("w:rPr", slices.Concat(styles, c.chain("character", own.Val("w:rStyle")))), own)
+	props := Merge(mergeStyleProps("w:rPr", slices.Concat(styles, c.styleChain("character", own.Val("w:rStyle")))), own)
 	fonts := props.Child("w:rFonts")
 	if fonts == nil {
 		return props
@@ -142,8 +142,8 @@ func (c *cascade) themeFont(reference string) string {
 	return set.Child("a:ea").Attr("typeface")
 }
 
-// snap gives a paragraph the line height that the section's grid would: a whole number of grid lines.
-func (c *cascade) snap(p *Node) {
+// snapToGrid gives a paragraph the line height that the section's grid would: a whole number of grid lines.
+func (c *cascade) snapToGrid(p *Node) {
 	props := p.Child("w:pPr")
 	spacing := props.Child("w:spacing")
 	if spacing.Attr("w:lineRule") == "exact" || props.Child("w:snapToGrid") != nil && !props.On("w:snapToGrid") {

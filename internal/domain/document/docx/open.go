@@ -18,17 +18,17 @@ const (
 	maxSections = 50
 )
 
-const saveAs = "请在 Word 或 WPS 里「另存为」Word 文档（.docx），再上传。"
+const saveAsHint = "请在 Word 或 WPS 里「另存为」Word 文档（.docx），再上传。"
 
-func refuse(code, format string, args ...any) error {
+func templateError(code, format string, args ...any) error {
 	return procedure.Errorf(procedure.Invalid, "template."+code, format, args...)
 }
 
 var (
-	errDamaged  = refuse("damaged", "文件已损坏，读不出来。"+saveAs)
-	errComplex  = refuse("complex", "文件的内容太多或者嵌套太深，不像一份模板。请删去用不着的内容。")
-	errUnpacked = refuse("unpacked", "文件解压以后超过 %d MB。请删去用不着的内容，或者压缩图片。", maxUnpacked>>20)
-	errMacro    = refuse("macro", "文件带有宏。"+saveAs)
+	errDamaged  = templateError("damaged", "文件已损坏，读不出来。"+saveAsHint)
+	errComplex  = templateError("complex", "文件的内容太多或者嵌套太深，不像一份模板。请删去用不着的内容。")
+	errUnpacked = templateError("unpacked", "文件解压以后超过 %d MB。请删去用不着的内容，或者压缩图片。", maxUnpacked>>20)
+	errMacro    = templateError("macro", "文件带有宏。"+saveAsHint)
 )
 
 // File is a Word file. Styles, Numbering, Fonts and Theme are the roots of those parts, or nil.
@@ -51,24 +51,24 @@ type Margin struct {
 }
 
 // Open reads a file, and keeps only what is harmless. Every error is a refusal that names its cause.
-func Open(content []byte) (*File, error) { return open(content, maxUnpacked) }
+func Open(content []byte) (*File, error) { return openWithLimit(content, maxUnpacked) }
 
 // openWithLimit is Open with a limit on the bytes of XML that are parsed.
-func open(content []byte, maxXML int) (*File, error) {
+func openWithLimit(content []byte, maxXML int) (*File, error) {
 	r, err := newReader(content)
 	if err != nil {
 		return nil, err
 	}
 	r.xmlLeft = maxXML
-	top, err := r.relations("")
+	top, err := r.readRelations("")
 	if err != nil {
 		return nil, err
 	}
-	name := top.ofType("officeDocument")
+	name := top.nameByType("officeDocument")
 	if !strings.HasPrefix(name, "word/") {
-		return nil, refuse("format", "这不是 Word 文档，或者是 Strict 格式的。"+saveAs)
+		return nil, templateError("format", "这不是 Word 文档，或者是 Strict 格式的。"+saveAsHint)
 	}
-	root, rels, err := r.part(name)
+	root, rels, err := r.readPart(name)
 	if err != nil {
 		return nil, err
 	}
@@ -77,13 +77,13 @@ func open(content []byte, maxXML int) (*File, error) {
 	}
 	f := &File{}
 	for _, part := range f.sharedParts() {
-		if name := rels.ofType(part.kind); name != "" {
-			if *part.root, _, err = r.part(name); err != nil {
+		if name := rels.nameByType(part.kind); name != "" {
+			if *part.root, _, err = r.readPart(name); err != nil {
 				return nil, err
 			}
 		}
 	}
-	f.Sections, err = r.sections(root.Child("w:body"), rels)
+	f.Sections, err = r.splitSections(root.Child("w:body"), rels)
 	return f, err
 }
 
@@ -97,56 +97,56 @@ func (f *File) sharedParts() []sharedPart {
 }
 
 type reader struct {
-	files   map[string]*zip.File
-	images  map[string]*Image
-	left    int64 // bytes that may still be unpacked
-	xmlLeft int   // bytes that may still be parsed
+	files      map[string]*zip.File
+	images     map[string]*Image
+	unpackLeft int64 // bytes that may still be unpacked
+	xmlLeft    int   // bytes that may still be parsed
 }
 
 func newReader(content []byte) (*reader, error) {
 	switch {
 	case len(content) == 0:
-		return nil, refuse("empty", "文件是空的。")
+		return nil, templateError("empty", "文件是空的。")
 	case len(content) > MaxBytes:
-		return nil, refuse("size", "模板至多 %d MB。请压缩其中的图片。", MaxBytes>>20)
+		return nil, templateError("size", "模板至多 %d MB。请压缩其中的图片。", MaxBytes>>20)
 	case bytes.HasPrefix(content, []byte("%PDF")):
-		return nil, refuse("format", "这是 PDF 文件，不能填写。请上传 Word 文档（.docx）。")
+		return nil, templateError("format", "这是 PDF 文件，不能填写。请上传 Word 文档（.docx）。")
 	case bytes.HasPrefix(content, []byte("\xD0\xCF\x11\xE0")):
 		if bytes.Contains(content, []byte("E\x00n\x00c\x00r\x00y\x00p\x00t\x00e\x00d\x00P\x00a\x00c\x00k")) {
-			return nil, refuse("encrypted", "文件设了打开密码。请去掉密码，再上传。")
+			return nil, templateError("encrypted", "文件设了打开密码。请去掉密码，再上传。")
 		}
-		return nil, refuse("format", "这是 .doc 或 .wps 格式的文件，只改扩展名不行。"+saveAs)
+		return nil, templateError("format", "这是 .doc 或 .wps 格式的文件，只改扩展名不行。"+saveAsHint)
 	case !bytes.HasPrefix(content, []byte("PK")):
-		return nil, refuse("format", "这不是 Word 文档。"+saveAs)
+		return nil, templateError("format", "这不是 Word 文档。"+saveAsHint)
 	}
 	z, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
 	if err != nil {
 		return nil, errDamaged
 	}
-	r := &reader{files: map[string]*zip.File{}, images: map[string]*Image{}, left: maxUnpacked}
+	r := &reader{files: map[string]*zip.File{}, images: map[string]*Image{}, unpackLeft: maxUnpacked}
 	for _, f := range z.File {
 		if name := strings.ToLower(path.Base(f.Name)); name == "vbaproject.bin" || name == "jdedata.bin" { // the second is of WPS
 			return nil, errMacro
 		}
 		r.files[f.Name] = f
 	}
-	types, err := r.read("[Content_Types].xml")
+	types, err := r.readBytes("[Content_Types].xml")
 	if bytes.Contains(types, []byte("macroEnabled.main")) {
 		return nil, errMacro
 	}
 	return r, err
 }
 
-// read returns a part, or nil if the file lacks it.
-func (r *reader) read(name string) ([]byte, error) {
+// readBytes returns a part, or nil if the file lacks it.
+func (r *reader) readBytes(name string) ([]byte, error) {
 	f := r.files[name]
 	if f == nil {
 		return nil, nil
 	}
-	if f.UncompressedSize64 > uint64(r.left) { // the zip reader gives no more than is declared
+	if f.UncompressedSize64 > uint64(r.unpackLeft) { // the zip reader gives no more than is declared
 		return nil, errUnpacked
 	}
-	r.left -= int64(f.UncompressedSize64)
+	r.unpackLeft -= int64(f.UncompressedSize64)
 	in, err := f.Open()
 	if err != nil {
 		return nil, errDamaged
@@ -159,8 +159,8 @@ func (r *reader) read(name string) ([]byte, error) {
 	return content, nil
 }
 
-func (r *reader) xml(name string) (*Node, error) {
-	content, err := r.read(name)
+func (r *reader) readXML(name string) (*Node, error) {
+	content, err := r.readBytes(name)
 	if err != nil {
 		return nil, err
 	}
@@ -171,18 +171,18 @@ func (r *reader) xml(name string) (*Node, error) {
 	return parse(content)
 }
 
-// part returns a sanitised part and its relationships.
-func (r *reader) part(name string) (*Node, targets, error) {
-	root, err := r.xml(name)
+// readPart returns a sanitised part and its relationships.
+func (r *reader) readPart(name string) (*Node, targets, error) {
+	root, err := r.readXML(name)
 	if err != nil || root == nil {
 		return nil, nil, err
 	}
-	rels, err := r.relations(name)
+	rels, err := r.readRelations(name)
 	if err != nil {
 		return nil, nil, err
 	}
 	root.Attrs = nil
-	return root, rels, (&sanitiser{reader: r, rels: rels}).children(root)
+	return root, rels, (&sanitiser{reader: r, rels: rels}).cleanChildren(root)
 }
 
 // targets are the relationships of a part to other parts of the file. Those that lead outside are left out.
@@ -190,9 +190,9 @@ type targets []target
 
 type target struct{ id, kind, name string }
 
-func (r *reader) relations(part string) (all targets, err error) {
+func (r *reader) readRelations(part string) (all targets, err error) {
 	dir, base := path.Split(part)
-	root, err := r.xml(dir + "_rels/" + base + ".rels")
+	root, err := r.readXML(dir + "_rels/" + base + ".rels")
 	for rel := range root.Children {
 		name, absolute := strings.CutPrefix(rel.Attr("Target"), "/")
 		if !absolute {
@@ -205,23 +205,23 @@ func (r *reader) relations(part string) (all targets, err error) {
 	return all, err
 }
 
-func (all targets) find(match func(target) bool) string {
+func (all targets) findName(match func(target) bool) string {
 	if i := slices.IndexFunc(all, match); i >= 0 {
 		return all[i].name
 	}
 	return ""
 }
 
-func (all targets) ofType(kind string) string {
-	return all.find(func(t target) bool { return t.kind == kind })
+func (all targets) nameByType(kind string) string {
+	return all.findName(func(t target) bool { return t.kind == kind })
 }
 
-func (all targets) withID(id string) string {
-	return all.find(func(t target) bool { return t.id == id })
+func (all targets) nameByID(id string) string {
+	return all.findName(func(t target) bool { return t.id == id })
 }
 
-// sections splits a body at its section breaks. A section without a header or footer of its own has that of the one before.
-func (r *reader) sections(body *Node, rels targets) (all []Section, err error) {
+// splitSections splits a body at its section breaks. A section without a header or footer of its own has that of the one before.
+func (r *reader) splitSections(body *Node, rels targets) (all []Section, err error) {
 	if body.Child("w:sectPr") == nil {
 		body.Add(New("w:sectPr"))
 	}
@@ -242,12 +242,12 @@ func (r *reader) sections(body *Node, rels targets) (all []Section, err error) {
 		s := Section{Props: New("w:sectPr"), Body: blocks}
 		for _, p := range props.Kids {
 			if isMarginReference(p) {
-				inherited[[2]string{p.Name, p.Attr("w:type")}] = rels.withID(p.Attr("r:id"))
+				inherited[[2]string{p.Name, p.Attr("w:type")}] = rels.nameByID(p.Attr("r:id"))
 			} else {
 				s.Props.Add(p)
 			}
 		}
-		if s.Margins, err = r.margins(inherited, s.Props.On("w:titlePg")); err != nil {
+		if s.Margins, err = r.readMargins(inherited, s.Props.On("w:titlePg")); err != nil {
 			return nil, err
 		}
 		all, blocks = append(all, s), New("w:body")
@@ -264,14 +264,14 @@ func isMarginReference(n *Node) bool {
 	return n.Name == "w:headerReference" || n.Name == "w:footerReference"
 }
 
-func (r *reader) margins(parts map[[2]string]string, titlePage bool) (all []Margin, err error) {
+func (r *reader) readMargins(parts map[[2]string]string, titlePage bool) (all []Margin, err error) {
 	for _, reference := range []string{"w:headerReference", "w:footerReference"} {
 		for _, pages := range []string{"default", "first"} {
 			name := parts[[2]string{reference, pages}]
 			if name == "" || pages == "first" && !titlePage {
 				continue
 			}
-			root, _, err := r.part(name)
+			root, _, err := r.readPart(name)
 			if err != nil {
 				return nil, err
 			}

@@ -28,7 +28,7 @@ const (
 	maxNodes = 200_000
 )
 
-func prefixed(name xml.Name) (string, bool) {
+func prefixedName(name xml.Name) (string, bool) {
 	for _, ns := range namespaces {
 		if ns.Value == name.Space && !strings.Contains(name.Local, ":") && name.Local != "" && isLetter(name.Local[0]) {
 			return ns.Name + ":" + name.Local, true
@@ -59,7 +59,7 @@ func parse(content []byte) (*Node, error) {
 			if count > maxNodes || len(open) > maxDepth {
 				return nil, errComplex
 			}
-			n, known := element(t)
+			n, known := newElement(t)
 			if known {
 				top.Add(n)
 			}
@@ -79,12 +79,12 @@ func parse(content []byte) (*Node, error) {
 	return open[0].Kids[0], nil
 }
 
-func element(t xml.StartElement) (*Node, bool) {
+func newElement(t xml.StartElement) (*Node, bool) {
 	const maxAttrs = 64
-	name, known := prefixed(t.Name)
+	name, known := prefixedName(t.Name)
 	n := &Node{Name: name}
 	for _, a := range t.Attr[:min(len(t.Attr), maxAttrs)] {
-		name, ok := prefixed(a.Name)
+		name, ok := prefixedName(a.Name)
 		if a.Name.Space == "" && a.Name.Local != "xmlns" && !strings.Contains(a.Name.Local, ":") {
 			name, ok = a.Name.Local, true
 		}

@@ -8,8 +8,8 @@ import (
 
 const sides = " top left start bottom right end insideH insideV between "
 
-// order lists the properties that are kept, in the order that the schema requires. References to styles are not among them.
-var order = map[string]string{
+// propertyOrder lists the properties that are kept, in the order that the schema requires. References to styles are not among them.
+var propertyOrder = map[string]string{
 	"w:pPr": " keepNext keepLines pageBreakBefore widowControl numPr pBdr shd tabs kinsoku wordWrap overflowPunct autoSpaceDE autoSpaceDN" +
 		" snapToGrid spacing ind jc textAlignment outlineLvl rPr ",
 	"w:rPr":        " rFonts b bCs i iCs strike dstrike vanish color spacing w kern position sz szCs highlight u bdr shd vertAlign em lang ",
@@ -33,30 +33,30 @@ func Merge(layers ...*Node) (merged *Node) {
 			merged = New(layer.Name)
 		}
 		for _, p := range layer.Kids {
-			if rank(merged.Name, p) < 0 {
+			if propertyRank(merged.Name, p) < 0 {
 				continue
 			}
 			i := slices.IndexFunc(merged.Kids, func(k *Node) bool { return k.Name == p.Name })
 			if i < 0 {
 				i, merged.Kids = len(merged.Kids), append(merged.Kids, nil)
 			}
-			merged.Kids[i] = override(merged.Kids[i], p)
+			merged.Kids[i] = overrideProperty(merged.Kids[i], p)
 		}
 	}
 	if merged != nil {
-		slices.SortFunc(merged.Kids, func(a, b *Node) int { return cmp.Compare(rank(merged.Name, a), rank(merged.Name, b)) })
+		slices.SortFunc(merged.Kids, func(a, b *Node) int { return cmp.Compare(propertyRank(merged.Name, a), propertyRank(merged.Name, b)) })
 	}
 	return merged
 }
 
-func rank(set string, p *Node) int {
-	return strings.Index(order[set], " "+strings.TrimPrefix(p.Name, "w:")+" ")
+func propertyRank(set string, p *Node) int {
+	return strings.Index(propertyOrder[set], " "+strings.TrimPrefix(p.Name, "w:")+" ")
 }
 
 // overrideProperty returns the property p combined with the inherited one, base, which may be nil.
-func override(base, p *Node) *Node {
+func overrideProperty(base, p *Node) *Node {
 	switch {
-	case order[p.Name] != "":
+	case propertyOrder[p.Name] != "":
 		return Merge(base, p)
 	case base == nil || p.Name != "w:rFonts" && p.Name != "w:spacing" && p.Name != "w:ind":
 		return p

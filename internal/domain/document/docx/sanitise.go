@@ -8,15 +8,15 @@ import (
 )
 
 // unwrappedElements are replaced by their content: links, content controls and tracked insertions.
-var unwrapped = strings.Fields("w:hyperlink w:sdt w:sdtContent w:smartTag w:customXml w:ins w:moveTo w:bdo w:dir")
+var unwrappedElements = strings.Fields("w:hyperlink w:sdt w:sdtContent w:smartTag w:customXml w:ins w:moveTo w:bdo w:dir")
 
 // droppedElements are removed with their content: tracked deletions, comments, and what only an editor needs.
-var dropped = strings.Fields(`w:del w:moveFrom w:moveFromRangeStart w:moveFromRangeEnd w:moveToRangeStart w:moveToRangeEnd w:sdtPr w:sdtEndPr
+var droppedElements = strings.Fields(`w:del w:moveFrom w:moveFromRangeStart w:moveFromRangeEnd w:moveToRangeStart w:moveToRangeEnd w:sdtPr w:sdtEndPr
 	w:smartTagPr w:customXmlPr w:proofErr w:bookmarkStart w:bookmarkEnd w:permStart w:permEnd w:commentRangeStart w:commentRangeEnd
 	w:commentReference w:lastRenderedPageBreak w:numPicBullet w:lvlPicBulletId w:background w:latentStyles w:fldData a:extLst a:hlinkClick a:hlinkHover`)
 
-// unsupported returns the name of content that a preview could not show, or "".
-func unsupported(n *Node) string {
+// unsupportedContent returns the name of content that a preview could not show, or "".
+func unsupportedContent(n *Node) string {
 	switch n.Name {
 	case "w:object", "w:altChunk", "w:subDoc", "w:control":
 		return "嵌入的对象或文件"
@@ -45,11 +45,11 @@ type field struct {
 	result bool // the code has ended
 }
 
-func (s *sanitiser) children(n *Node) error {
+func (s *sanitiser) cleanChildren(n *Node) error {
 	kids := n.Kids
 	n.Kids = nil
 	for _, k := range kids {
-		kept, err := s.element(k)
+		kept, err := s.cleanElement(k)
 		if err != nil {
 			return err
 		}
@@ -59,20 +59,20 @@ func (s *sanitiser) children(n *Node) error {
 }
 
 // cleanElement returns the harmless nodes that replace an element.
-func (s *sanitiser) element(n *Node) ([]*Node, error) {
-	if what := unsupported(n); what != "" {
-		return nil, refuse("unsupported", "模板里有%s，不能用。请删去，或者改成普通的文字、表格、图片。", what)
+func (s *sanitiser) cleanElement(n *Node) ([]*Node, error) {
+	if what := unsupportedContent(n); what != "" {
+		return nil, templateError("unsupported", "模板里有%s，不能用。请删去，或者改成普通的文字、表格、图片。", what)
 	}
-	unwrap := slices.Contains(unwrapped, n.Name)
+	unwrap := slices.Contains(unwrappedElements, n.Name)
 	switch {
-	case slices.Contains(dropped, n.Name), strings.HasSuffix(n.Name, "Change") && strings.HasPrefix(n.Name, "w:"),
+	case slices.Contains(droppedElements, n.Name), strings.HasSuffix(n.Name, "Change") && strings.HasPrefix(n.Name, "w:"),
 		n.Name == "w:tr" && n.Child("w:trPr", "w:del") != nil, n.Name == "w:instrText", n.Name == "w:fldChar", n.Name == "w:delInstrText":
 		return nil, nil
 	case n.Name == "w:r":
-		return s.run(n)
+		return s.splitRun(n)
 	case n.Name == "w:fldSimple":
 		if counter := pageField(n.Attr("w:instr"), n.Child("w:r", "w:rPr")); counter != nil {
-			return []*Node{counter}, s.children(counter)
+			return []*Node{counter}, s.cleanChildren(counter)
 		}
 		unwrap = true
 	case n.Name == "mc:AlternateContent":
@@ -82,24 +82,24 @@ func (s *sanitiser) element(n *Node) ([]*Node, error) {
 			n.Kids, unwrap = slices.Collect(n.Child("mc:Fallback").Children), true
 		}
 	case n.Name == "a:blip" || n.Name == "v:imagedata":
-		if keep, err := s.picture(n); !keep {
+		if keep, err := s.loadPicture(n); !keep {
 			return nil, err
 		}
 	case !unwrap && !isMarginReference(n) && slices.ContainsFunc(n.Attrs, func(a Attr) bool { return strings.HasPrefix(a.Name, "r:") }):
 		return nil, nil
 	}
 	n.Unset("href", "src", "althref")
-	if err := s.children(n); err != nil || unwrap {
+	if err := s.cleanChildren(n); err != nil || unwrap {
 		return n.Kids, err
 	}
 	return []*Node{n}, nil
 }
 
-// run returns one run for each piece of content. Fields other than page numbers become the text that they showed last.
-func (s *sanitiser) run(n *Node) (runs []*Node, err error) {
+// splitRun returns one run for each piece of content. Fields other than page numbers become the text that they showed last.
+func (s *sanitiser) splitRun(n *Node) (runs []*Node, err error) {
 	props := n.Child("w:rPr")
 	if props != nil {
-		if err := s.children(props); err != nil {
+		if err := s.cleanChildren(props); err != nil {
 			return nil, err
 		}
 	}
@@ -123,7 +123,7 @@ func (s *sanitiser) run(n *Node) (runs []*Node, err error) {
 			open.code += k.Text[:min(len(k.Text), max(0, 200-len(open.code)))]
 		case open != nil && (!open.result || pageField(open.code, nil) != nil):
 		default:
-			kept, err := s.element(k)
+			kept, err := s.cleanElement(k)
 			if err != nil {
 				return nil, err
 			}
@@ -144,18 +144,18 @@ func pageField(code string, props *Node) *Node {
 	return New("w:fldSimple", "w:instr", words[0]).Add(Run(props, "1"))
 }
 
-// picture loads the image of an element, and reports whether it has one.
-func (s *sanitiser) picture(n *Node) (bool, error) {
+// loadPicture loads the image of an element, and reports whether it has one.
+func (s *sanitiser) loadPicture(n *Node) (bool, error) {
 	id := cmp.Or(n.Attr("r:embed"), n.Attr("r:id"), n.Attr("r:link"), n.Attr("r:href"), n.Attr("src"))
 	if id == "" {
 		return false, nil
 	}
-	name := s.rels.withID(id)
+	name := s.rels.nameByID(id)
 	if name == "" {
-		return false, refuse("linked_image", "模板里有链接到别处的图片。请删去，用「插入图片」把它放进文件里。")
+		return false, templateError("linked_image", "模板里有链接到别处的图片。请删去，用「插入图片」把它放进文件里。")
 	}
 	if s.images[name] == nil {
-		data, err := s.read(name)
+		data, err := s.readBytes(name)
 		if err != nil {
 			return false, err
 		}
@@ -167,7 +167,7 @@ func (s *sanitiser) picture(n *Node) (bool, error) {
 	}
 	n.Attrs, n.Image = nil, s.images[name]
 	if n.Image == nil {
-		return false, refuse("image", "模板里的图片只能是 PNG、JPG 或 GIF 格式的。请换一张。")
+		return false, templateError("image", "模板里的图片只能是 PNG、JPG 或 GIF 格式的。请换一张。")
 	}
 	return true, nil
 }

@@ -12,11 +12,11 @@ const (
 	maxProperties = 100 // in one set, such as w:rPr
 )
 
-var errExpands = refuse("complex", "文件展开以后内容太多，不像一份模板。请删去用不着的内容和格式。")
+var errExpands = templateError("complex", "文件展开以后内容太多，不像一份模板。请删去用不着的内容和格式。")
 
 // Clean checks an uploaded file and returns it as it is stored. Every error is a refusal that names its cause.
 func Clean(upload []byte) ([]byte, error) {
-	file, err := open(upload, maxUploadXML)
+	file, err := openWithLimit(upload, maxUploadXML)
 	if err != nil {
 		return nil, err
 	}
@@ -52,10 +52,10 @@ func (f *File) checkSize() error {
 		}
 		switch {
 		case paragraphs > maxParagraphs:
-			return refuse("complex", "模板至多 %d 段，表格的每一格算一段。重复的内容请写成列表占位符，只写一遍。", maxParagraphs)
+			return templateError("complex", "模板至多 %d 段，表格的每一格算一段。重复的内容请写成列表占位符，只写一遍。", maxParagraphs)
 		case characters > maxCharacters:
-			return refuse("complex", "模板至多 %d 万字。请删去用不着的内容。", maxCharacters/10_000)
-		case size > maxExpanded, runs > maxRuns, order[n.Name] != "" && len(n.Kids) > maxProperties:
+			return templateError("complex", "模板至多 %d 万字。请删去用不着的内容。", maxCharacters/10_000)
+		case size > maxExpanded, runs > maxRuns, propertyOrder[n.Name] != "" && len(n.Kids) > maxProperties:
 			return errExpands
 		}
 	}

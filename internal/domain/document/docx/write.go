@@ -23,7 +23,7 @@ func (f *File) Write(out io.Writer) error {
 	z := zip.NewWriter(out)
 	z.RegisterCompressor(zip.Deflate, func(w io.Writer) (io.WriteCloser, error) { return flate.NewWriter(w, flate.BestSpeed) })
 	p := &packer{margins: map[string]string{}, images: map[*Image]string{}}
-	body := &Node{Name: "w:body", More: func(yield func(*Node) bool) { p.body(f.Sections, yield) }}
+	body := &Node{Name: "w:body", More: func(yield func(*Node) bool) { p.yieldBody(f.Sections, yield) }}
 	w, err := z.Create("word/document.xml")
 	if err != nil {
 		return err
@@ -39,8 +39,8 @@ func (f *File) Write(out io.Writer) error {
 	}
 	p.addPart("settings", "settings.xml", New("w:settings").Add(New("w:compat").Add(
 		New("w:compatSetting", "w:name", "compatibilityMode", "w:uri", "http://schemas.microsoft.com/office/word", "w:val", "15"))))
-	p.files = append(p.files, packed{"word/_rels/document.xml.rels", relationships(append(rels, p.parts...))},
-		packed{"_rels/.rels", relationships(targets{{"main", "officeDocument", "word/document.xml"}})}, packed{"[Content_Types].xml", p.contentTypes()})
+	p.files = append(p.files, packedFile{"word/_rels/document.xml.rels", encodeRelationships(append(rels, p.parts...))},
+		packedFile{"_rels/.rels", encodeRelationships(targets{{"main", "officeDocument", "word/document.xml"}})}, packedFile{"[Content_Types].xml", p.contentTypes()})
 	for _, file := range p.files {
 		w, err := z.Create(file.name)
 		if err != nil {
@@ -62,20 +62,20 @@ func (f *File) Bytes() []byte {
 
 // packer collects the parts that the main part refers to.
 type packer struct {
-	files    []packed
+	files    []packedFile
 	parts    targets
 	margins  map[string]string // ids by content
 	images   map[*Image]string
 	drawings int
 }
 
-type packed struct {
+type packedFile struct {
 	name    string
 	content []byte
 }
 
-// body yields the blocks of all sections. The properties of each but the last stand in a paragraph at its end.
-func (p *packer) body(sections []Section, yield func(*Node) bool) {
+// yieldBody yields the blocks of all sections. The properties of each but the last stand in a paragraph at its end.
+func (p *packer) yieldBody(sections []Section, yield func(*Node) bool) {
 	for i, s := range sections {
 		last := ""
 		for n := range s.Body.Children {
@@ -84,7 +84,7 @@ func (p *packer) body(sections []Section, yield func(*Node) bool) {
 				return
 			}
 		}
-		props := New("w:sectPr").Add(p.references(s)...).Add(s.Props.Kids...)
+		props := New("w:sectPr").Add(p.addMargins(s)...).Add(s.Props.Kids...)
 		if i < len(sections)-1 {
 			end := Hairline()
 			end.Kids[0].Add(props)
@@ -100,7 +100,7 @@ func (p *packer) body(sections []Section, yield func(*Node) bool) {
 
 // addMargins adds the headers and footers of a section as parts, and returns the references to them. A missing one is written empty,
 // or Word would repeat that of the section before.
-func (p *packer) references(s Section) (all []*Node) {
+func (p *packer) addMargins(s Section) (all []*Node) {
 	for _, place := range []Attr{{"w:hdr", "header"}, {"w:ftr", "footer"}} {
 		for _, pages := range []string{"default", "first"} {
 			root := New(place.Name).Add(Hairline())
@@ -125,16 +125,16 @@ func (p *packer) references(s Section) (all []*Node) {
 func (p *packer) addPart(kind, name string, root *Node) (id string) {
 	var content bytes.Buffer
 	rels, _ := p.encode(&content, root) // a buffer does not fail
-	p.files = append(p.files, packed{"word/" + name, content.Bytes()})
+	p.files = append(p.files, packedFile{"word/" + name, content.Bytes()})
 	if len(rels) > 0 {
-		p.files = append(p.files, packed{"word/_rels/" + name + ".rels", relationships(rels)})
+		p.files = append(p.files, packedFile{"word/_rels/" + name + ".rels", encodeRelationships(rels)})
 	}
 	id = "part" + strconv.Itoa(len(p.parts)+1)
 	p.parts = append(p.parts, target{id, kind, name})
 	return id
 }
 
-func relationships(all targets) []byte {
+func encodeRelationships(all targets) []byte {
 	b := []byte(prolog + `<Relationships xmlns="` + schemas + `package/2006/relationships">`)
 	for _, t := range all {
 		b = fmt.Appendf(b, `<Relationship Id="%s" Type="%s/%s" Target="%s"/>`, t.id, relations, t.kind, t.name)
@@ -164,8 +164,8 @@ func (p *packer) encode(out io.Writer, root *Node) (targets, error) {
 	for _, ns := range namespaces {
 		declared.Attrs = append(declared.Attrs, Attr{"xmlns:" + ns.Name, ns.Value})
 	}
-	e.put(prolog)
-	e.node(declared)
+	e.write(prolog)
+	e.writeNode(declared)
 	return e.rels, e.w.Flush()
 }
 
@@ -177,62 +177,62 @@ type encoder struct {
 	err        error
 }
 
-func (e *encoder) put(texts ...string) {
+func (e *encoder) write(texts ...string) {
 	for _, s := range texts {
 		_, e.err = e.w.WriteString(s) // the writer keeps its first error
 	}
 }
 
-func (e *encoder) node(n *Node) {
+func (e *encoder) writeNode(n *Node) {
 	if n.Name == "w:tbl" {
 		if n.Find("w:tr") == nil { // Word refuses a table without rows
 			return
 		}
 		if e.afterTable { // tables that touch become one, with the borders of one of them
-			e.node(Hairline())
+			e.writeNode(Hairline())
 		}
 	}
 	e.afterTable = false
-	e.put("<", n.Name)
+	e.write("<", n.Name)
 	for _, a := range n.Attrs {
 		if n.Name == "wp:docPr" && a.Name == "id" { // unique within the file
 			e.drawings++
 			a.Value = strconv.Itoa(e.drawings)
 		}
-		e.put(" ", a.Name, `="`, Escape(a.Value), `"`)
+		e.write(" ", a.Name, `="`, Escape(a.Value), `"`)
 	}
 	switch {
 	case n.Name == "w:t":
-		e.put(` xml:space="preserve"`)
+		e.write(` xml:space="preserve"`)
 	case n.Name == "a:blip" && n.Image != nil:
-		e.put(` r:embed="`, e.image(n.Image), `"`)
+		e.write(` r:embed="`, e.addImage(n.Image), `"`)
 	case n.Image != nil:
-		e.put(` r:id="`, e.image(n.Image), `"`)
+		e.write(` r:id="`, e.addImage(n.Image), `"`)
 	case n.Text == "" && len(n.Kids) == 0 && n.More == nil:
-		e.put("/>")
+		e.write("/>")
 		return
 	}
-	e.put(">", Escape(n.Text))
+	e.write(">", Escape(n.Text))
 	for _, k := range n.Kids {
-		e.node(k)
+		e.writeNode(k)
 	}
 	if n.More != nil {
 		n.More(func(k *Node) bool {
-			e.node(k)
+			e.writeNode(k)
 			return e.err == nil
 		})
 	}
-	e.put("</", n.Name, ">")
+	e.write("</", n.Name, ">")
 	e.afterTable = n.Name == "w:tbl"
 }
 
-func (e *encoder) image(img *Image) (id string) {
+func (e *encoder) addImage(img *Image) (id string) {
 	if e.images[img] == "" {
 		e.images[img] = "image" + strconv.Itoa(len(e.images)+1)
-		e.files = append(e.files, packed{"word/media/" + e.images[img] + "." + img.Format, img.Data})
+		e.files = append(e.files, packedFile{"word/media/" + e.images[img] + "." + img.Format, img.Data})
 	}
 	id = e.images[img]
-	if e.rels.withID(id) == "" {
+	if e.rels.nameByID(id) == "" {
 		e.rels = append(e.rels, target{id, "image", "media/" + id + "." + img.Format})
 	}
 	return id

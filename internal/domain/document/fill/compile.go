@@ -35,8 +35,8 @@ type step struct {
 
 // The fields of a list's own scope.
 var (
-	position = &Field{Name: positionName, Type: Text}
-	item     = &Field{Name: itemName, Type: Text}
+	positionField = &Field{Name: positionName, Type: Text}
+	itemField     = &Field{Name: itemName, Type: Text}
 )
 
 // Compile checks a file against the placeholders that it may use, given as scopes from the outermost in. It takes the file over. Every error
@@ -45,13 +45,13 @@ func Compile(file *docx.File, scopes ...[]*Field) (*Template, error) {
 	c := &compiler{tags: tags{}, lists: file.Flatten(), scopes: scopes, used: map[*Field]bool{}}
 	t := &Template{file: file}
 	for _, s := range file.Sections {
-		body, err := c.part(s.Body)
+		body, err := c.compilePart(s.Body)
 		if err != nil {
 			return nil, err
 		}
 		compiled := section{body: body}
 		for _, m := range s.Margins {
-			margin, err := c.part(m.Root)
+			margin, err := c.compilePart(m.Root)
 			if err != nil {
 				return nil, err
 			}
@@ -60,10 +60,10 @@ func Compile(file *docx.File, scopes ...[]*Field) (*Template, error) {
 		t.sections = append(t.sections, compiled)
 	}
 	if len(c.unknown) > 0 {
-		return nil, refuse("unknown", "不认识的占位符：%s。请对照「可用的占位符」改正。", strings.Join(c.unknown[:min(len(c.unknown), 20)], "、"))
+		return nil, templateError("unknown", "不认识的占位符：%s。请对照「可用的占位符」改正。", strings.Join(c.unknown[:min(len(c.unknown), 20)], "、"))
 	}
-	if missing := c.missing(slices.Concat(scopes...), ""); len(missing) > 0 {
-		return nil, refuse("missing", "这种文书不能没有：%s。请补上。", strings.Join(missing, "、"))
+	if missing := c.missingFields(slices.Concat(scopes...), ""); len(missing) > 0 {
+		return nil, templateError("missing", "这种文书不能没有：%s。请补上。", strings.Join(missing, "、"))
 	}
 	return t, nil
 }
@@ -78,57 +78,57 @@ type compiler struct {
 	unknown []string
 }
 
-func (c *compiler) part(root *docx.Node) (*step, error) {
-	if err := c.tags.find(root); err != nil {
+func (c *compiler) compilePart(root *docx.Node) (*step, error) {
+	if err := c.tags.extractTags(root); err != nil {
 		return nil, err
 	}
-	starts, err := c.tags.pair(root)
+	starts, err := c.tags.pairBlocks(root)
 	if err != nil {
 		return nil, err
 	}
-	c.tags.lift(root)
-	if err := c.tags.hoist(root, starts); err != nil {
+	c.tags.unwrapBlockTags(root)
+	if err := c.tags.hoistBlockTags(root, starts); err != nil {
 		return nil, err
 	}
-	return c.element(root)
+	return c.compileElement(root)
 }
 
-func (c *compiler) element(n *docx.Node) (s *step, err error) {
+func (c *compiler) compileElement(n *docx.Node) (s *step, err error) {
 	if n.Name == "w:p" {
-		if err := c.singleBraces(n); err != nil {
+		if err := c.checkSingleBraces(n); err != nil {
 			return nil, err
 		}
 	}
 	s = &step{node: n}
-	if s.kids, err = c.steps(n.Kids); err != nil {
+	if s.kids, err = c.compileNodes(n.Kids); err != nil {
 		return nil, err
 	}
 	if item, ok := c.lists[n]; ok {
 		s.item = &item
 	}
 	s.fixed = s.item == nil && !slices.ContainsFunc(s.kids, func(k *step) bool { return !k.fixed }) && (!isContainer(n) || endsInParagraph(n))
-	s.divides = divides(s.kids)
+	s.divides = hasSplitCell(s.kids)
 	return s, nil
 }
 
-func divides(steps []*step) bool {
+func hasSplitCell(steps []*step) bool {
 	return slices.ContainsFunc(steps, func(k *step) bool { return k.divides && (k.node == nil || k.node.Name != "w:tbl") })
 }
 
-func (c *compiler) steps(nodes []*docx.Node) (steps []*step, err error) {
+func (c *compiler) compileNodes(nodes []*docx.Node) (steps []*step, err error) {
 	for i := 0; i < len(nodes); i++ {
 		var s *step
 		switch t := c.tags[nodes[i]]; {
 		case t == nil:
-			s, err = c.element(nodes[i])
+			s, err = c.compileElement(nodes[i])
 		case t.sign == "":
-			s, err = c.placeholder(t)
+			s, err = c.compilePlaceholder(t)
 		default:
 			end := slices.Index(nodes[i:], t.partner)
 			if end < 0 {
-				return nil, refuse("overlap", "%s 同别的开始、结束标记挤在一段或者一行里，分不清各管到哪里。请让它单独占一段或者一行。", t)
+				return nil, templateError("overlap", "%s 同别的开始、结束标记挤在一段或者一行里，分不清各管到哪里。请让它单独占一段或者一行。", t)
 			}
-			s, err = c.block(t, nodes[i+1:i+end])
+			s, err = c.compileBlock(t, nodes[i+1:i+end])
 			i += end
 		}
 		if err != nil {
@@ -143,13 +143,13 @@ func (c *compiler) steps(nodes []*docx.Node) (steps []*step, err error) {
 func (c *compiler) resolve(t *tag) *step {
 	for up := range c.scopes {
 		for _, f := range c.scopes[len(c.scopes)-1-up] {
-			if normal(f.Name) == t.name {
+			if normalizeName(f.Name) == t.name {
 				return &step{tag: t, field: f, up: up}
 			}
 		}
 	}
 	name := t.String()
-	if list := holderOf(slices.Concat(c.scopes...), t.name); list != nil {
+	if list := findEnclosingField(slices.Concat(c.scopes...), t.name); list != nil {
 		name += "（只能写在 {{#" + list.Name + "}} 和 {{/" + list.Name + "}} 之间）"
 	}
 	if !slices.Contains(c.unknown, name) {
@@ -159,22 +159,22 @@ func (c *compiler) resolve(t *tag) *step {
 }
 
 // findEnclosingField returns the list or group that contains the placeholder with a name, or nil.
-func holderOf(fields []*Field, name string) *Field {
+func findEnclosingField(fields []*Field, name string) *Field {
 	for _, f := range fields {
-		if named(f.Fields, name) != nil {
+		if findField(f.Fields, name) != nil {
 			return f
 		}
-		if inner := holderOf(f.Fields, name); inner != nil {
+		if inner := findEnclosingField(f.Fields, name); inner != nil {
 			return inner
 		}
 	}
 	return nil
 }
 
-func (c *compiler) placeholder(t *tag) (*step, error) {
+func (c *compiler) compilePlaceholder(t *tag) (*step, error) {
 	s := c.resolve(t)
 	if s.field != nil && (s.field.Type == List || s.field.Type == Group) {
-		return nil, refuse("list", "%s 有多项内容，不能直接写。请写成 {{#%s}}…{{/%s}}，中间写其中的占位符。", t, t.name, t.name)
+		return nil, templateError("list", "%s 有多项内容，不能直接写。请写成 {{#%s}}…{{/%s}}，中间写其中的占位符。", t, t.name, t.name)
 	}
 	if !t.props.On("w:vanish") {
 		c.used[s.field] = true
@@ -183,46 +183,46 @@ func (c *compiler) placeholder(t *tag) (*step, error) {
 	return s, nil
 }
 
-func (c *compiler) block(t *tag, nodes []*docx.Node) (s *step, err error) {
+func (c *compiler) compileBlock(t *tag, nodes []*docx.Node) (s *step, err error) {
 	if s = c.resolve(t); s.field == nil {
 		return s, nil
 	}
 	f, scopes, open, printed := s.field, c.scopes, c.open, c.printed
 	switch {
-	case t.layout != "" && (t.sign == "^" || !f.repeats()):
-		return nil, refuse("layout", "%s：只有重复的列表才能写“%s”。", t, t.layout)
-	case t.layout == flowing && (len(nodes) != 1 || nodes[0].Child("w:tc") == nil):
-		return nil, refuse("layout", "%s 和它的结束要写在一行的第一个单元格里，其余的单元格留空。", t)
+	case t.layout != "" && (t.sign == "^" || !f.isList()):
+		return nil, templateError("layout", "%s：只有重复的列表才能写“%s”。", t, t.layout)
+	case t.layout == layoutFlow && (len(nodes) != 1 || nodes[0].Child("w:tc") == nil):
+		return nil, templateError("layout", "%s 和它的结束要写在一行的第一个单元格里，其余的单元格留空。", t)
 	case t.sign == "^":
 	case slices.Contains(open, f):
-		return nil, refuse("nested", "%s 不能套在它自己里面。", t)
+		return nil, templateError("nested", "%s 不能套在它自己里面。", t)
 	case f.Type == Texts:
-		c.scopes, c.open = append(slices.Clip(scopes), []*Field{item, position}), append(open, f)
+		c.scopes, c.open = append(slices.Clip(scopes), []*Field{itemField, positionField}), append(open, f)
 	case f.Type == List:
-		c.scopes, c.open = append(slices.Clip(scopes), append(slices.Clip(f.Fields), position)), append(open, f)
+		c.scopes, c.open = append(slices.Clip(scopes), append(slices.Clip(f.Fields), positionField)), append(open, f)
 	case f.Type == Group:
 		c.scopes = append(slices.Clip(scopes), f.Fields)
 	}
-	s.kids, err = c.steps(nodes)
+	s.kids, err = c.compileNodes(nodes)
 	c.scopes, c.open = scopes, open
 	if t.sign == "#" && (f.Type == Flag || f.Type == List || (f.Type == Group || f.Type == Texts) && c.printed > printed) {
 		c.used[f] = true
 	}
-	s.divides = t.layout == dividing || divides(s.kids)
+	s.divides = t.layout == layoutSplit || hasSplitCell(s.kids)
 	return s, err
 }
 
-// missing names the required placeholders that the template does not print. Those inside a list count only if the list is used.
-func (c *compiler) missing(fields []*Field, within string) (names []string) {
+// missingFields names the required placeholders that the template does not print. Those inside a list count only if the list is used.
+func (c *compiler) missingFields(fields []*Field, within string) (names []string) {
 	var choices []string
 	for _, f := range fields {
 		switch {
 		case c.used[f]:
-			names = append(names, c.missing(f.Fields, "{{#"+f.Name+"}} 里的 ")...)
+			names = append(names, c.missingFields(f.Fields, "{{#"+f.Name+"}} 里的 ")...)
 		case f.Required:
-			names = append(names, within+f.written())
+			names = append(names, within+f.tagText())
 		case f.Either:
-			choices = append(choices, f.written())
+			choices = append(choices, f.tagText())
 		}
 	}
 	if len(choices) > 0 && !slices.ContainsFunc(fields, func(f *Field) bool { return f.Either && c.used[f] }) {
@@ -231,12 +231,12 @@ func (c *compiler) missing(fields []*Field, within string) (names []string) {
 	return names
 }
 
-// singleBraces refuses a paragraph that has the name of a placeholder in single braces, which would be printed as it stands.
-func (c *compiler) singleBraces(p *docx.Node) error {
+// checkSingleBraces refuses a paragraph that has the name of a placeholder in single braces, which would be printed as it stands.
+func (c *compiler) checkSingleBraces(p *docx.Node) error {
 	fields := slices.Concat(c.scopes...)
 	for _, m := range singlePattern.FindAllStringSubmatch(runText(p), -1) {
-		if t := parseTag(m[1]); named(fields, t.name) != nil || holderOf(fields, t.name) != nil {
-			return refuse("braces", "“%s”只有一层大括号，会原样印出来。请写成 %s。", m[0], t)
+		if t := parseTag(m[1]); findField(fields, t.name) != nil || findEnclosingField(fields, t.name) != nil {
+			return templateError("braces", "“%s”只有一层大括号，会原样印出来。请写成 %s。", m[0], t)
 		}
 	}
 	return nil

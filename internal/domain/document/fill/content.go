@@ -7,7 +7,7 @@ import (
 	"gongzhi/internal/domain/document/docx"
 )
 
-func drawing(img Image, name string) *docx.Node {
+func newInlinePicture(img Image, name string) *docx.Node {
 	const emuPerMillimetre = 36000
 	n := docx.New
 	size := []string{"cx", strconv.Itoa(img.Width * emuPerMillimetre), "cy", strconv.Itoa(img.Height * emuPerMillimetre)}
@@ -20,10 +20,10 @@ func drawing(img Image, name string) *docx.Node {
 }
 
 // listCounts holds the number of items so far in each numbered list, by level.
-type counts map[string]*[9]int
+type listCounts map[string]*[9]int
 
-// next returns the number of a list's next paragraph, such as （二）.
-func (c counts) next(item docx.ListItem) string {
+// nextNumber returns the number of a list's next paragraph, such as （二）.
+func (c listCounts) nextNumber(item docx.ListItem) string {
 	if c[item.List] == nil {
 		c[item.List] = new([9]int)
 	}
@@ -36,7 +36,7 @@ func (c counts) next(item docx.ListItem) string {
 	}
 	text := excerpt(own.Val("w:lvlText"))
 	for i, level := range item.Levels {
-		text = strings.ReplaceAll(text, "%"+strconv.Itoa(i+1), numeral(level.Child("w:start").Int("w:val")+max(1, seen[i])-1, level.Val("w:numFmt")))
+		text = strings.ReplaceAll(text, "%"+strconv.Itoa(i+1), formatNumeral(level.Child("w:start").Int("w:val")+max(1, seen[i])-1, level.Val("w:numFmt")))
 	}
 	if own.Val("w:suff") == "nothing" {
 		return text
@@ -44,7 +44,7 @@ func (c counts) next(item docx.ListItem) string {
 	return text + " "
 }
 
-func numeral(n int, format string) string {
+func formatNumeral(n int, format string) string {
 	switch {
 	case n < 1 || n > 99:
 	case strings.Contains(format, "Counting"):

@@ -59,7 +59,7 @@ func FieldsOf(t reflect.Type) (fields []*Field, err error) {
 		if err := field.setType(f.Type); err != nil {
 			return nil, fmt.Errorf("%s.%s: %w", t, f.Name, err)
 		}
-		if named(fields, name) != nil {
+		if findField(fields, name) != nil {
 			return nil, fmt.Errorf("%s has two placeholders %s", t, name)
 		}
 		fields = append(fields, field)
@@ -92,17 +92,17 @@ func (f *Field) setType(t reflect.Type) (err error) {
 	return err
 }
 
-func (f *Field) repeats() bool { return f.Type == List || f.Type == Texts }
+func (f *Field) isList() bool { return f.Type == List || f.Type == Texts }
 
 // tagText returns the field as it is written in a template, with its braces.
-func (f *Field) written() string {
+func (f *Field) tagText() string {
 	if f.Type == List || f.Type == Group {
 		return "{{#" + f.Name + "}}…{{/" + f.Name + "}}"
 	}
 	return "{{" + f.Name + "}}"
 }
 
-func named(fields []*Field, name string) *Field {
+func findField(fields []*Field, name string) *Field {
 	for _, f := range fields {
 		if f.Name == name {
 			return f
@@ -111,7 +111,7 @@ func named(fields []*Field, name string) *Field {
 	return nil
 }
 
-func format(v reflect.Value) string {
+func formatValue(v reflect.Value) string {
 	switch v = reflect.Indirect(v); {
 	case !v.IsValid():
 		return ""
@@ -140,7 +140,7 @@ func format(v reflect.Value) string {
 }
 
 // hasValue reports whether a value is neither zero nor empty, so that its block is shown.
-func present(v reflect.Value) bool {
+func hasValue(v reflect.Value) bool {
 	if v.Kind() == reflect.Slice {
 		return v.Len() > 0
 	}

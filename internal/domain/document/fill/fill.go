@@ -18,10 +18,10 @@ func (t *Template) Fill(values ...any) *docx.File {
 	for i, s := range t.sections {
 		from := t.file.Sections[i]
 		filled := docx.Section{Props: from.Props, Body: &docx.Node{Name: "w:body", More: func(yield func(*docx.Node) bool) {
-			(&filler{counts: counts{}}).steps(s.body.kids, sc, yield)
+			(&filler{counts: listCounts{}}).yieldSteps(s.body.kids, sc, yield)
 		}}}
 		for j, m := range s.margins {
-			filled.Margins = append(filled.Margins, docx.Margin{First: from.Margins[j].First, Root: (&filler{counts: counts{}}).element(m, sc)})
+			filled.Margins = append(filled.Margins, docx.Margin{First: from.Margins[j].First, Root: (&filler{counts: listCounts{}}).fillElement(m, sc)})
 		}
 		file.Sections = append(file.Sections, filled)
 	}
@@ -39,9 +39,9 @@ func (sc *scope) lookup(s *step) reflect.Value {
 		sc = sc.outer
 	}
 	switch s.field {
-	case position:
+	case positionField:
 		return reflect.ValueOf(sc.position)
-	case item:
+	case itemField:
 		return sc.value
 	}
 	v, _ := sc.value.FieldByIndexErr(s.field.index) // a nil embedded pointer has no value
@@ -50,28 +50,28 @@ func (sc *scope) lookup(s *step) reflect.Value {
 
 // filler holds the state of one pass over a part.
 type filler struct {
-	counts counts
+	counts listCounts
 	// shares are the cells that a split made, each with the number of cells that share the original's width.
 	shares map[*docx.Node]share
 }
 
 type share struct{ index, of int }
 
-// steps yields the nodes of some steps, and reports whether the consumer wants more.
-func (f *filler) steps(steps []*step, sc *scope, yield func(*docx.Node) bool) bool {
+// yieldSteps yields the nodes of some steps, and reports whether the consumer wants more.
+func (f *filler) yieldSteps(steps []*step, sc *scope, yield func(*docx.Node) bool) bool {
 	for _, s := range steps {
 		more := true
 		switch {
 		case s.tag == nil:
-			if n := f.element(s, sc); n != nil {
+			if n := f.fillElement(s, sc); n != nil {
 				more = yield(n)
 			}
 		case s.tag.sign == "":
-			if n := value(s, sc.lookup(s)); n != nil {
+			if n := placeholderRun(s, sc.lookup(s)); n != nil {
 				more = yield(n)
 			}
 		default:
-			more = f.block(s, sc, yield)
+			more = f.yieldBlock(s, sc, yield)
 		}
 		if !more {
 			return false
@@ -80,32 +80,32 @@ func (f *filler) steps(steps []*step, sc *scope, yield func(*docx.Node) bool) bo
 	return true
 }
 
-func (f *filler) collect(steps []*step, sc *scope) []*docx.Node {
+func (f *filler) collectSteps(steps []*step, sc *scope) []*docx.Node {
 	nodes := make([]*docx.Node, 0, len(steps))
-	f.steps(steps, sc, func(n *docx.Node) bool { nodes = append(nodes, n); return true })
+	f.yieldSteps(steps, sc, func(n *docx.Node) bool { nodes = append(nodes, n); return true })
 	return nodes
 }
 
-// element returns a filled element, or nil for a paragraph or a row that its blocks left empty.
-func (f *filler) element(s *step, sc *scope) *docx.Node {
+// fillElement returns a filled element, or nil for a paragraph or a row that its blocks left empty.
+func (f *filler) fillElement(s *step, sc *scope) *docx.Node {
 	if s.fixed {
 		return s.node
 	}
 	n := &docx.Node{Name: s.node.Name, Attrs: s.node.Attrs, Image: s.node.Image}
-	if n.Name == "w:tbl" && !s.divides && !numbered(s) {
+	if n.Name == "w:tbl" && !s.divides && !hasNumberedParagraph(s) {
 		head := slices.IndexFunc(s.kids, func(k *step) bool { return !k.fixed })
-		n.Kids = f.collect(s.kids[:head], sc)
-		n.More = func(yield func(*docx.Node) bool) { f.steps(s.kids[head:], sc, yield) }
+		n.Kids = f.collectSteps(s.kids[:head], sc)
+		n.More = func(yield func(*docx.Node) bool) { f.yieldSteps(s.kids[head:], sc, yield) }
 		return n
 	}
-	n.Kids = f.collect(s.kids, sc)
+	n.Kids = f.collectSteps(s.kids, sc)
 	switch {
 	case n.Name == "w:p":
-		return f.paragraph(s, n)
+		return f.finishParagraph(s, n)
 	case n.Name == "w:tr" && n.Child("w:tc") == nil:
 		return nil
 	case n.Name == "w:tbl" && s.divides:
-		return f.regrid(n)
+		return f.rebuildGrid(n)
 	case isContainer(n) && !endsInParagraph(n):
 		n.Add(docx.New("w:p"))
 	}
@@ -114,9 +114,11 @@ func (f *filler) element(s *step, sc *scope) *docx.Node {
 
 // hasNumberedParagraph reports whether a step contains a list item. A table with one is filled at once, because a lazily filled table
 // may be read twice.
-func numbered(s *step) bool { return s.item != nil || slices.ContainsFunc(s.kids, numbered) }
+func hasNumberedParagraph(s *step) bool {
+	return s.item != nil || slices.ContainsFunc(s.kids, hasNumberedParagraph)
+}
 
-func (f *filler) paragraph(s *step, p *docx.Node) *docx.Node {
+func (f *filler) finishParagraph(s *step, p *docx.Node) *docx.Node {
 	props := p.Child("w:pPr")
 	if props == nil || len(p.Kids) == 1 && slices.ContainsFunc(s.kids, func(k *step) bool { return k.tag != nil && k.tag.sign != "" }) {
 		return nil
@@ -125,22 +127,22 @@ func (f *filler) paragraph(s *step, p *docx.Node) *docx.Node {
 		p.Kids[0] = docx.Merge(props, docx.New("w:pPr").Add(docx.New("w:spacing", "w:lineRule", "atLeast"))) // an exact line would cut the picture
 	}
 	if s.item != nil {
-		p.Kids = slices.Insert(p.Kids, 1, docx.Run(props.Child("w:rPr"), f.counts.next(*s.item)))
+		p.Kids = slices.Insert(p.Kids, 1, docx.Run(props.Child("w:rPr"), f.counts.nextNumber(*s.item)))
 	}
 	return p
 }
 
-// value returns the run of a placeholder, or nil if it prints nothing. The text is never read for placeholders again.
-func value(s *step, v reflect.Value) *docx.Node {
+// placeholderRun returns the run of a placeholder, or nil if it prints nothing. The text is never read for placeholders again.
+func placeholderRun(s *step, v reflect.Value) *docx.Node {
 	run := &docx.Node{Name: "w:r", Kids: append(make([]*docx.Node, 0, 2), s.tag.props)}
 	if s.field.Type == Picture {
-		if !present(v) {
+		if !hasValue(v) {
 			return nil
 		}
 		img, _ := reflect.Indirect(v).Interface().(Image)
-		return run.Add(drawing(img, s.field.Name))
+		return run.Add(newInlinePicture(img, s.field.Name))
 	}
-	text := format(v)
+	text := formatValue(v)
 	if text == "" {
 		return nil
 	}
@@ -153,28 +155,28 @@ func value(s *step, v reflect.Value) *docx.Node {
 	return run
 }
 
-func (f *filler) block(s *step, sc *scope, yield func(*docx.Node) bool) bool {
+func (f *filler) yieldBlock(s *step, sc *scope, yield func(*docx.Node) bool) bool {
 	v := sc.lookup(s)
 	switch {
-	case s.tag.layout == dividing:
-		return f.divide(s, sc, reflect.Indirect(v), yield)
-	case present(v) == (s.tag.sign == "^"):
+	case s.tag.layout == layoutSplit:
+		return f.splitCell(s, sc, reflect.Indirect(v), yield)
+	case hasValue(v) == (s.tag.sign == "^"):
 		return true
 	case s.tag.sign == "#" && s.field.Type == Group:
-		return f.steps(s.kids, &scope{value: reflect.Indirect(v), outer: sc}, yield)
-	case s.tag.sign == "^" || !s.field.repeats():
-		return f.steps(s.kids, sc, yield)
-	case s.tag.layout == flowing:
-		return f.flow(s, sc, reflect.Indirect(v), yield)
+		return f.yieldSteps(s.kids, &scope{value: reflect.Indirect(v), outer: sc}, yield)
+	case s.tag.sign == "^" || !s.field.isList():
+		return f.yieldSteps(s.kids, sc, yield)
+	case s.tag.layout == layoutFlow:
+		return f.flowIntoRows(s, sc, reflect.Indirect(v), yield)
 	}
 	for i := range reflect.Indirect(v).Len() {
-		if i > 0 && s.tag.layout == newPage && !yield(docx.PageBreak()) || !f.steps(s.kids, sc.item(reflect.Indirect(v), i), yield) {
+		if i > 0 && s.tag.layout == layoutNewPage && !yield(docx.PageBreak()) || !f.yieldSteps(s.kids, sc.itemScope(reflect.Indirect(v), i), yield) {
 			return false
 		}
 	}
 	return true
 }
 
-func (sc *scope) item(list reflect.Value, i int) *scope {
+func (sc *scope) itemScope(list reflect.Value, i int) *scope {
 	return &scope{value: list.Index(i), position: i + 1, outer: sc}
 }

@@ -15,8 +15,8 @@ func emptyCell(like *docx.Node) *docx.Node {
 	return docx.New("w:tc").Add(like.Child("w:tcPr"), docx.Hairline())
 }
 
-// flow fills the cells of a row with one item each, and repeats the row until the list ends. The first cell is the pattern of all.
-func (f *filler) flow(s *step, sc *scope, list reflect.Value, yield func(*docx.Node) bool) bool {
+// flowIntoRows fills the cells of a row with one item each, and repeats the row until the list ends. The first cell is the pattern of all.
+func (f *filler) flowIntoRows(s *step, sc *scope, list reflect.Value, yield func(*docx.Node) bool) bool {
 	pattern := s.kids[0]
 	first := slices.IndexFunc(pattern.kids, isCell)
 	for i := 0; first >= 0 && i < list.Len(); {
@@ -29,7 +29,7 @@ func (f *filler) flow(s *step, sc *scope, list reflect.Value, yield func(*docx.N
 				}
 			case i < list.Len():
 				cell := docx.New("w:tc").Add(k.node.Child("w:tcPr"))
-				for _, content := range f.element(pattern.kids[first], sc.item(list, i)).Kids {
+				for _, content := range f.fillElement(pattern.kids[first], sc.itemScope(list, i)).Kids {
 					if content.Name != "w:tcPr" {
 						cell.Add(content)
 					}
@@ -47,15 +47,15 @@ func (f *filler) flow(s *step, sc *scope, list reflect.Value, yield func(*docx.N
 	return true
 }
 
-// divide yields one cell for each item. An empty list leaves one empty cell.
-func (f *filler) divide(s *step, sc *scope, list reflect.Value, yield func(*docx.Node) bool) bool {
-	if !present(list) {
+// splitCell yields one cell for each item. An empty list leaves one empty cell.
+func (f *filler) splitCell(s *step, sc *scope, list reflect.Value, yield func(*docx.Node) bool) bool {
+	if !hasValue(list) {
 		i := slices.IndexFunc(s.kids, isCell)
 		return i < 0 || yield(emptyCell(s.kids[i].node))
 	}
 	var cells []*docx.Node
 	for i := range list.Len() {
-		cells = append(cells, f.collect(s.kids, sc.item(list, i))...)
+		cells = append(cells, f.collectSteps(s.kids, sc.itemScope(list, i))...)
 	}
 	if f.shares == nil {
 		f.shares = map[*docx.Node]share{}
@@ -70,13 +70,13 @@ func (f *filler) divide(s *step, sc *scope, list reflect.Value, yield func(*docx
 	return true
 }
 
-// regrid gives a table with split cells a grid that has a line at every edge of a cell.
-func (f *filler) regrid(table *docx.Node) *docx.Node {
+// rebuildGrid gives a table with split cells a grid that has a line at every edge of a cell.
+func (f *filler) rebuildGrid(table *docx.Node) *docx.Node {
 	grid, lines := docx.Columns(table), []int{0}
 	edges := map[*docx.Node][]int{}
 	for _, row := range table.Kids {
 		if row.Name == "w:tr" {
-			edges[row] = f.edges(row, grid)
+			edges[row] = f.cellEdges(row, grid)
 			lines = append(lines, edges[row]...)
 		}
 	}
@@ -107,8 +107,8 @@ func (f *filler) regrid(table *docx.Node) *docx.Node {
 	return out
 }
 
-// edges returns where the cells of a row begin and end, in twips from its left edge.
-func (f *filler) edges(row *docx.Node, grid []int) []int {
+// cellEdges returns where the cells of a row begin and end, in twips from its left edge.
+func (f *filler) cellEdges(row *docx.Node, grid []int) []int {
 	original := docx.New("w:tr")
 	for _, cell := range row.Kids {
 		if cell.Name == "w:tc" && f.shares[cell].index == 0 {

@@ -11,15 +11,15 @@ import (
 	"gongzhi/procedure"
 )
 
-func refuse(code, format string, args ...any) error {
+func templateError(code, format string, args ...any) error {
 	return procedure.Errorf(procedure.Invalid, "template."+code, format, args...)
 }
 
 // The layouts of a repeated block.
 const (
-	newPage  = "分页"
-	flowing  = "横排"
-	dividing = "分列"
+	layoutNewPage = "分页"
+	layoutFlow    = "横排"
+	layoutSplit   = "分列"
 )
 
 const maxTags = 2000
@@ -49,15 +49,17 @@ var (
 	halfPattern   = regexp.MustCompile(`[{｛]{2}.{0,12}|.{0,12}[}｝]{2}`)
 )
 
-// normal returns a name without spaces, and with signs and letters in their usual width.
-func normal(text string) string { return strings.Join(strings.Fields(width.Fold.String(text)), "") }
+// normalizeName returns a name without spaces, and with signs and letters in their usual width.
+func normalizeName(text string) string {
+	return strings.Join(strings.Fields(width.Fold.String(text)), "")
+}
 
 func parseTag(text string) *tag {
-	t := &tag{name: strings.Replace(normal(text), "……", "^", 1)} // Chinese input methods type …… for ^
+	t := &tag{name: strings.Replace(normalizeName(text), "……", "^", 1)} // Chinese input methods type …… for ^
 	if t.name != "" && strings.Contains("#^/", t.name[:1]) {
 		t.sign, t.name = t.name[:1], t.name[1:]
 	}
-	for _, layout := range []string{newPage, flowing, dividing} {
+	for _, layout := range []string{layoutNewPage, layoutFlow, layoutSplit} {
 		if name, ok := strings.CutSuffix(t.name, layout); ok && name != "" && t.sign != "" {
 			t.name, t.layout = name, layout
 		}
@@ -68,10 +70,10 @@ func parseTag(text string) *tag {
 // tags are the tags of a template by their nodes.
 type tags map[*docx.Node]*tag
 
-// find replaces the text of every tag in a tree by a node, however Word has split it over runs.
-func (all tags) find(n *docx.Node) error {
+// extractTags replaces the text of every tag in a tree by a node, however Word has split it over runs.
+func (all tags) extractTags(n *docx.Node) error {
 	for _, k := range n.Kids {
-		if err := all.find(k); err != nil {
+		if err := all.extractTags(k); err != nil {
 			return err
 		}
 	}
@@ -80,11 +82,11 @@ func (all tags) find(n *docx.Node) error {
 	}
 	whole := runText(n)
 	if half := halfPattern.FindString(tagPattern.ReplaceAllString(whole, " ")); half != "" {
-		return refuse("braces", "“%s”的大括号没有配对。占位符前后各要两个大括号，写在同一段里。", half)
+		return templateError("braces", "“%s”的大括号没有配对。占位符前后各要两个大括号，写在同一段里。", half)
 	}
 	found := tagPattern.FindAllStringSubmatchIndex(whole, maxTags+1)
 	if len(all)+len(found) > maxTags {
-		return refuse("complex", "占位符至多 %d 个。", maxTags)
+		return templateError("complex", "占位符至多 %d 个。", maxTags)
 	}
 	kids, at, end := n.Kids, 0, 0 // at is where the text that is neither kept nor in a tag begins
 	n.Kids = nil
@@ -122,8 +124,8 @@ func runText(p *docx.Node) string {
 	return text.String()
 }
 
-// pair links the start and the end of every block, and returns the starts in document order.
-func (all tags) pair(root *docx.Node) (starts []*docx.Node, err error) {
+// pairBlocks links the start and the end of every block, and returns the starts in document order.
+func (all tags) pairBlocks(root *docx.Node) (starts []*docx.Node, err error) {
 	var open []*docx.Node
 	for n := range root.All {
 		switch t := all[n]; {
@@ -131,32 +133,32 @@ func (all tags) pair(root *docx.Node) (starts []*docx.Node, err error) {
 		case t.sign != "/":
 			open, starts = append(open, n), append(starts, n)
 		case !slices.ContainsFunc(open, func(o *docx.Node) bool { return all[o].name == t.name }):
-			return nil, refuse("unopened", "%s 前面没有对应的 {{#%s}}。", t, excerpt(t.name))
+			return nil, templateError("unopened", "%s 前面没有对应的 {{#%s}}。", t, excerpt(t.name))
 		case all[open[len(open)-1]].name != t.name:
-			return nil, unclosed(all[open[len(open)-1]])
+			return nil, unclosedError(all[open[len(open)-1]])
 		default:
 			start := open[len(open)-1]
 			t.partner, all[start].partner, open = start, n, open[:len(open)-1]
 		}
 	}
 	if len(open) > 0 {
-		return nil, unclosed(all[open[len(open)-1]])
+		return nil, unclosedError(all[open[len(open)-1]])
 	}
 	return starts, nil
 }
 
-func unclosed(t *tag) error {
-	return refuse("unclosed", "%s 没有结束：请在它管到的内容后面写 {{/%s}}，中间不能有分节符。", t, excerpt(t.name))
+func unclosedError(t *tag) error {
+	return templateError("unclosed", "%s 没有结束：请在它管到的内容后面写 {{/%s}}，中间不能有分节符。", t, excerpt(t.name))
 }
 
-// lift replaces the paragraphs and rows that hold nothing but the starts and ends of blocks by these tags.
-func (all tags) lift(n *docx.Node) {
+// unwrapBlockTags replaces the paragraphs and rows that hold nothing but the starts and ends of blocks by these tags.
+func (all tags) unwrapBlockTags(n *docx.Node) {
 	var kids []*docx.Node
 	for _, k := range n.Kids {
-		if only := all.onlyTags(k); len(only) > 0 {
+		if only := all.soleBlockTags(k); len(only) > 0 {
 			kids = append(kids, only...)
 		} else {
-			all.lift(k)
+			all.unwrapBlockTags(k)
 			kids = append(kids, k)
 		}
 	}
@@ -164,7 +166,7 @@ func (all tags) lift(n *docx.Node) {
 }
 
 // soleBlockTags returns the block tags of a paragraph or row that contains nothing else, or nil.
-func (all tags) onlyTags(n *docx.Node) (only []*docx.Node) {
+func (all tags) soleBlockTags(n *docx.Node) (only []*docx.Node) {
 	if n.Name != "w:p" && n.Name != "w:tr" {
 		return nil
 	}
@@ -179,8 +181,8 @@ func (all tags) onlyTags(n *docx.Node) (only []*docx.Node) {
 	return only
 }
 
-// hoist moves the start and the end of each block until they are siblings, around the runs, paragraphs, cells or rows that it repeats.
-func (all tags) hoist(root *docx.Node, starts []*docx.Node) error {
+// hoistBlockTags moves the start and the end of each block until they are siblings, around the runs, paragraphs, cells or rows that it repeats.
+func (all tags) hoistBlockTags(root *docx.Node, starts []*docx.Node) error {
 	parents := map[*docx.Node]*docx.Node{}
 	for n := range root.All {
 		for _, k := range n.Kids {
@@ -200,16 +202,16 @@ func (all tags) hoist(root *docx.Node, starts []*docx.Node) error {
 		for below(level, t.partner) == nil || level.Name == "w:tr" && level != root {
 			level = parents[level]
 		}
-		if wanted := map[string]string{flowing: "w:tbl", dividing: "w:tr"}[t.layout]; wanted != "" {
+		if wanted := map[string]string{layoutFlow: "w:tbl", layoutSplit: "w:tr"}[t.layout]; wanted != "" {
 			for level != nil && level.Name != wanted {
 				level = parents[level]
 			}
 			if level == nil || below(level, start) != below(level, t.partner) {
-				return refuse("layout", "%s 和它的结束要写在表格的同一个单元格里。", t)
+				return templateError("layout", "%s 和它的结束要写在表格的同一个单元格里。", t)
 			}
 		}
-		if t.layout == newPage && level.Name != "w:body" {
-			return refuse("layout", "%s 和它的结束要各占一段，写在表格外面。", t)
+		if t.layout == layoutNewPage && level.Name != "w:body" {
+			return templateError("layout", "%s 和它的结束要各占一段，写在表格外面。", t)
 		}
 		for after, n := range []*docx.Node{start, t.partner} {
 			if holder := below(level, n); holder != n {

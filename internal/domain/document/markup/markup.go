@@ -17,7 +17,7 @@ func Compile(source string) (*docx.File, error) {
 		if line = strings.Trim(line, " \t\r"); line == "" || strings.HasPrefix(line, "//") {
 			continue
 		}
-		c.line(line)
+		c.compileLine(line)
 		if c.err != nil {
 			return nil, fmt.Errorf("line %d: %w", i+1, c.err)
 		}
@@ -25,7 +25,7 @@ func Compile(source string) (*docx.File, error) {
 	if c.table != nil {
 		return nil, fmt.Errorf("a table lacks its @end")
 	}
-	file := &docx.File{Sections: []docx.Section{c.section()}, Styles: c.styles(), Fonts: fontTable()}
+	file := &docx.File{Sections: []docx.Section{c.buildSection()}, Styles: c.buildStyles(), Fonts: fontTable()}
 	return file, c.err
 }
 
@@ -41,31 +41,31 @@ func (c *compiler) fail(format string, args ...any) {
 	c.err = cmp.Or(c.err, fmt.Errorf(format, args...))
 }
 
-func (c *compiler) line(line string) {
+func (c *compiler) compileLine(line string) {
 	word, rest, _ := strings.Cut(line, " ")
 	switch {
 	case c.table != nil && word == "@end":
 		c.endTable()
 	case c.table != nil:
-		c.tableLine(line)
+		c.compileTableLine(line)
 	case word == "@page":
-		c.page = c.options(rest, " landscape official margin size line font numbers ")
+		c.page = c.parseOptions(rest, " landscape official margin size line font numbers ")
 	case word == "@header":
-		c.header = docx.New("w:hdr").Add(c.paragraph(rest, options{"size": "9", "center": ""}))
+		c.header = docx.New("w:hdr").Add(c.compileParagraph(rest, options{"size": "9", "center": ""}))
 	case word == "@footer":
-		c.footer = docx.New("w:ftr").Add(c.paragraph(rest, options{"size": "10.5", "center": ""}))
+		c.footer = docx.New("w:ftr").Add(c.compileParagraph(rest, options{"size": "10.5", "center": ""}))
 	case word == "@pagebreak":
 		c.body.Add(docx.PageBreak())
 	case word == "@table":
 		c.startTable(rest)
 	case word == "#":
-		c.body.Add(c.paragraph(rest, options{"center": "", "font": "小标宋", "size": "22", "line": "32", "after": "10", "keep": "", "outline": "0"}))
+		c.body.Add(c.compileParagraph(rest, options{"center": "", "font": "小标宋", "size": "22", "line": "32", "after": "10", "keep": "", "outline": "0"}))
 	case word == "##":
-		c.body.Add(c.paragraph(rest, options{"font": "黑体", "before": "6", "keep": "", "outline": "1"}))
+		c.body.Add(c.compileParagraph(rest, options{"font": "黑体", "before": "6", "keep": "", "outline": "1"}))
 	case strings.HasPrefix(word, "@"):
 		c.fail("unknown directive %s", word)
 	default:
-		c.body.Add(c.paragraph(line, nil))
+		c.body.Add(c.compileParagraph(line, nil))
 	}
 }
 
@@ -75,7 +75,7 @@ type options map[string]string
 func (o options) has(name string) bool { _, ok := o[name]; return ok }
 
 // parseOptions parses words of the form name or name=value. known lists the allowed names between spaces.
-func (c *compiler) options(words, known string) options {
+func (c *compiler) parseOptions(words, known string) options {
 	o := options{}
 	for word := range strings.FieldsSeq(words) {
 		name, value, _ := strings.Cut(word, "=")
@@ -93,8 +93,8 @@ const (
 	millimetre = 1440 / 25.4
 )
 
-// number returns a value times a unit, or 0 if it is empty.
-func (c *compiler) number(value string, unit float64) int {
+// parseNumber returns a value times a unit, or 0 if it is empty.
+func (c *compiler) parseNumber(value string, unit float64) int {
 	n, err := strconv.ParseFloat(cmp.Or(value, "0"), 64)
 	if err != nil {
 		c.fail("%q is no number", value)
@@ -102,9 +102,9 @@ func (c *compiler) number(value string, unit float64) int {
 	return int(n*unit + 0.5)
 }
 
-// layout returns the page. The official one is that of GB/T 9704-2012: 156 by 225 mm of text, which hold 22 lines of 28 characters in 16 pt.
-func (c *compiler) layout() docx.Page {
-	margin := c.number(cmp.Or(c.page["margin"], "25"), millimetre)
+// pageLayout returns the page. The official one is that of GB/T 9704-2012: 156 by 225 mm of text, which hold 22 lines of 28 characters in 16 pt.
+func (c *compiler) pageLayout() docx.Page {
+	margin := c.parseNumber(cmp.Or(c.page["margin"], "25"), millimetre)
 	p := docx.Page{Width: 11906, Height: 16838, Top: margin, Right: margin, Bottom: margin, Left: margin}
 	if c.page.has("official") {
 		p.Top, p.Right, p.Bottom, p.Left = 2098, 1474, 1984, 1587
@@ -115,8 +115,8 @@ func (c *compiler) layout() docx.Page {
 	return p
 }
 
-func (c *compiler) section() docx.Section {
-	p, n := c.layout(), strconv.Itoa
+func (c *compiler) buildSection() docx.Section {
+	p, n := c.pageLayout(), strconv.Itoa
 	size := docx.New("w:pgSz", "w:w", n(p.Width), "w:h", n(p.Height))
 	if c.page.has("landscape") {
 		size.Set("w:orient", "landscape")
@@ -124,7 +124,7 @@ func (c *compiler) section() docx.Section {
 	s := docx.Section{Body: c.body, Props: docx.New("w:sectPr").Add(size, docx.New("w:pgMar", "w:top", n(p.Top), "w:right", n(p.Right),
 		"w:bottom", n(p.Bottom), "w:left", n(p.Left), "w:header", n(max(0, p.Top/2-160)), "w:footer", n(max(0, p.Bottom/2-160)), "w:gutter", "0"))}
 	if c.footer == nil && c.page["numbers"] != "off" {
-		c.line("@footer 第 %PAGE% 页")
+		c.compileLine("@footer 第 %PAGE% 页")
 	}
 	for _, root := range []*docx.Node{c.header, c.footer} {
 		if root != nil {
@@ -134,7 +134,7 @@ func (c *compiler) section() docx.Section {
 	return s
 }
 
-func (c *compiler) styles() *docx.Node {
+func (c *compiler) buildStyles() *docx.Node {
 	o := options{"font": cmp.Or(c.page["font"], "仿宋"), "size": cmp.Or(c.page["size"], "14"), "line": c.page["line"]}
 	if c.page.has("official") {
 		o["size"], o["line"] = cmp.Or(c.page["size"], "16"), cmp.Or(o["line"], "28.95")

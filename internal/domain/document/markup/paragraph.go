@@ -11,17 +11,17 @@ import (
 
 const paragraphOptions = " left center right indent bold red size font before after line keep rule inset outset "
 
-// cut splits a line into the options at its start and its text.
-func (c *compiler) cut(line, known string) (options, string) {
+// cutOptions splits a line into the options at its start and its text.
+func (c *compiler) cutOptions(line, known string) (options, string) {
 	words, text, closed := strings.Cut(line, "]")
 	if !strings.HasPrefix(line, "[") || !closed {
 		return options{}, line
 	}
-	return c.options(words[1:], known), strings.TrimLeft(text, " ")
+	return c.parseOptions(words[1:], known), strings.TrimLeft(text, " ")
 }
 
 // withDefaults returns the defaults overridden by o.
-func (o options) over(defaults options) options {
+func (o options) withDefaults(defaults options) options {
 	all := options{}
 	maps.Copy(all, defaults)
 	if o.has("left") || o.has("center") || o.has("right") || o.has("indent") {
@@ -36,18 +36,18 @@ func (o options) over(defaults options) options {
 	return all
 }
 
-func (c *compiler) paragraph(line string, defaults options) *docx.Node {
-	own, text := c.cut(line, paragraphOptions)
-	return c.formatted(text, own.over(defaults))
+func (c *compiler) compileParagraph(line string, defaults options) *docx.Node {
+	own, text := c.cutOptions(line, paragraphOptions)
+	return c.formatParagraph(text, own.withDefaults(defaults))
 }
 
-var inline = regexp.MustCompile(`\*\*|__|%PAGE%|%NUMPAGES%`)
+var inlineMarks = regexp.MustCompile(`\*\*|__|%PAGE%|%NUMPAGES%`)
 
-func (c *compiler) formatted(text string, o options) *docx.Node {
+func (c *compiler) formatParagraph(text string, o options) *docx.Node {
 	p := docx.New("w:p").Add(docx.Merge(c.paragraphProps(o), docx.New("w:pPr").Add(c.runProps(o))))
 	o = maps.Clone(o)
-	marks := inline.FindAllString(text, -1)
-	for i, piece := range inline.Split(text, -1) {
+	marks := inlineMarks.FindAllString(text, -1)
+	for i, piece := range inlineMarks.Split(text, -1) {
 		if piece != "" {
 			p.Add(docx.Run(c.runProps(o), piece))
 		}
@@ -82,7 +82,7 @@ func (c *compiler) runProps(o options) *docx.Node {
 		props.Add(docx.Val("w:color", "FF0000"))
 	}
 	if o.has("size") {
-		props.Add(docx.Val("w:sz", strconv.Itoa(c.number(o["size"], 2))))
+		props.Add(docx.Val("w:sz", strconv.Itoa(c.parseNumber(o["size"], 2))))
 	}
 	if o.has("underline") {
 		props.Add(docx.Val("w:u", "single"))
@@ -95,7 +95,7 @@ func (c *compiler) paragraphProps(o options) *docx.Node {
 	props, spacing, indent := docx.New("w:pPr"), docx.New("w:spacing"), docx.New("w:ind")
 	set := func(n *docx.Node, attr, option string, unit float64) {
 		if o[option] != "" {
-			n.Set(attr, strconv.Itoa(c.number(o[option], unit)))
+			n.Set(attr, strconv.Itoa(c.parseNumber(o[option], unit)))
 		}
 	}
 	set(spacing, "w:before", "before", point)
@@ -108,7 +108,7 @@ func (c *compiler) paragraphProps(o options) *docx.Node {
 	set(indent, "w:left", "inset", millimetre)
 	set(indent, "w:right", "outset", millimetre)
 	if o.has("indent") {
-		indent.Set("w:firstLineChars", "200").Set("w:firstLine", strconv.Itoa(c.number(c.size(o), 2*point)))
+		indent.Set("w:firstLineChars", "200").Set("w:firstLine", strconv.Itoa(c.parseNumber(c.fontSize(o), 2*point)))
 	}
 	for _, n := range []*docx.Node{spacing, indent} {
 		if len(n.Attrs) > 0 {
@@ -136,7 +136,7 @@ func (c *compiler) paragraphProps(o options) *docx.Node {
 	return docx.Merge(props)
 }
 
-func (c *compiler) size(o options) string {
+func (c *compiler) fontSize(o options) string {
 	switch {
 	case o.has("size"):
 		return o["size"]

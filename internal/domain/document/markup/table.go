@@ -26,11 +26,11 @@ func (c *compiler) startTable(words string) {
 			named = append(named, word)
 			continue
 		}
-		t.columns = append(t.columns, c.number(word, 100))
+		t.columns = append(t.columns, c.parseNumber(word, 100))
 		sum += t.columns[len(t.columns)-1]
 	}
-	t.options = c.options(strings.Join(named, " "), paragraphOptions+"borders height top ")
-	width, grid := c.layout().TextWidth(), docx.New("w:tblGrid")
+	t.options = c.parseOptions(strings.Join(named, " "), paragraphOptions+"borders height top ")
+	width, grid := c.pageLayout().TextWidth(), docx.New("w:tblGrid")
 	for i := range t.columns {
 		t.columns[i] = t.columns[i] * width / max(1, sum)
 		grid.Add(docx.New("w:gridCol", "w:w", strconv.Itoa(t.columns[i])))
@@ -53,7 +53,7 @@ func (c *compiler) endTable() {
 	c.table = nil
 }
 
-func (c *compiler) tableLine(line string) {
+func (c *compiler) compileTableLine(line string) {
 	t := c.table
 	if t.row == "" && !strings.HasPrefix(line, "|") {
 		c.fail("a row starts with |")
@@ -61,12 +61,12 @@ func (c *compiler) tableLine(line string) {
 	}
 	t.row += line + "\n"
 	if strings.HasSuffix(line, "|") && len(t.row) > len("|\n") {
-		c.row(strings.Split(t.row[1:len(t.row)-len("|\n")], "|"))
+		c.compileRow(strings.Split(t.row[1:len(t.row)-len("|\n")], "|"))
 		t.row = ""
 	}
 }
 
-func (c *compiler) row(cells []string) {
+func (c *compiler) compileRow(cells []string) {
 	t := c.table
 	row := options{"height": t.options["height"]}
 	var nodes []*docx.Node
@@ -74,13 +74,13 @@ func (c *compiler) row(cells []string) {
 	for _, text := range cells {
 		lines := strings.Split(strings.Trim(text, " \n"), "\n")
 		var own options
-		own, lines[0] = c.cut(lines[0], paragraphOptions+"span top bottom header height exact split ")
+		own, lines[0] = c.cutOptions(lines[0], paragraphOptions+"span top bottom header height exact split ")
 		for _, name := range []string{"header", "height", "exact", "split"} {
 			if own.has(name) {
 				row[name] = own[name]
 			}
 		}
-		span := max(1, c.number(own["span"], 1))
+		span := max(1, c.parseNumber(own["span"], 1))
 		if lines[0] == "^" && !own.has("span") {
 			span = max(1, t.above[column].Child("w:gridSpan").Int("w:val"))
 		}
@@ -88,11 +88,11 @@ func (c *compiler) row(cells []string) {
 			c.fail("the row has more than %d columns", len(t.columns))
 			return
 		}
-		defaults := t.options.over(options{"center": ""})
+		defaults := t.options.withDefaults(options{"center": ""})
 		if row.has("header") {
-			defaults = options{"bold": "", "center": ""}.over(defaults)
+			defaults = options{"bold": "", "center": ""}.withDefaults(defaults)
 		}
-		nodes = append(nodes, c.cell(lines, own, defaults, column, span))
+		nodes = append(nodes, c.compileCell(lines, own, defaults, column, span))
 		column += span
 	}
 	if column < len(t.columns) {
@@ -100,7 +100,7 @@ func (c *compiler) row(cells []string) {
 			c.fail("the row has %d of %d columns", column, len(t.columns))
 		}
 		for ; column < len(t.columns); column++ { // a row that holds only the start or the end of a block
-			nodes = append(nodes, c.cell([]string{""}, nil, nil, column, 1))
+			nodes = append(nodes, c.compileCell([]string{""}, nil, nil, column, 1))
 		}
 	}
 	t.node.Add(docx.New("w:tr").Add(c.rowProps(row)).Add(nodes...))
@@ -116,7 +116,7 @@ func (c *compiler) rowProps(o options) *docx.Node {
 		if o.has("exact") {
 			rule = "exact"
 		}
-		props.Add(docx.New("w:trHeight", "w:val", strconv.Itoa(c.number(o["height"], millimetre)), "w:hRule", rule))
+		props.Add(docx.New("w:trHeight", "w:val", strconv.Itoa(c.parseNumber(o["height"], millimetre)), "w:hRule", rule))
 	}
 	if o.has("header") {
 		props.Add(docx.New("w:tblHeader"))
@@ -125,12 +125,12 @@ func (c *compiler) rowProps(o options) *docx.Node {
 }
 
 // compileCell returns a table cell. Its later paragraphs inherit only the alignment from the options of the first.
-func (c *compiler) cell(lines []string, own, defaults options, column, span int) *docx.Node {
+func (c *compiler) compileCell(lines []string, own, defaults options, column, span int) *docx.Node {
 	t, width := c.table, 0
 	for _, w := range t.columns[column : column+span] {
 		width += w
 	}
-	align, first := "center", own.over(defaults)
+	align, first := "center", own.withDefaults(defaults)
 	for _, side := range []string{"top", "bottom"} {
 		if first.has(side) {
 			align = side
@@ -142,14 +142,14 @@ func (c *compiler) cell(lines []string, own, defaults options, column, span int)
 		return docx.New("w:tc").Add(docx.Merge(props, docx.New("w:tcPr").Add(docx.New("w:vMerge"))), docx.New("w:p"))
 	}
 	t.above[column] = props
-	cell := docx.New("w:tc").Add(props, c.formatted(lines[0], first))
+	cell := docx.New("w:tc").Add(props, c.formatParagraph(lines[0], first))
 	for _, name := range []string{"left", "center", "right"} {
 		if own.has(name) {
-			defaults = options{name: ""}.over(defaults)
+			defaults = options{name: ""}.withDefaults(defaults)
 		}
 	}
 	for _, line := range lines[1:] {
-		cell.Add(c.paragraph(line, defaults))
+		cell.Add(c.compileParagraph(line, defaults))
 	}
 	return cell
 }

@@ -23,18 +23,18 @@ type plannedElection struct {
 	done      map[string]calendar.Date
 	unit      string // the community that votes
 	profiles  map[string]electing.Profile
-	announced announced
+	announced confirmedResults
 	left      string // in a departure case, the name of the member who left
 }
 
-// plannedElections caches computed schedules. An election's schedule stays valid until it has a new event or the day
+// scheduleCache caches computed schedules. An election's schedule stays valid until it has a new event or the day
 // ends.
-type plannedElections struct {
+type scheduleCache struct {
 	mu  sync.Mutex
-	all map[string]keptElection
+	all map[string]cachedSchedule
 }
 
-type keptElection struct {
+type cachedSchedule struct {
 	seq      int64
 	today    calendar.Date
 	calendar string
@@ -42,36 +42,36 @@ type keptElection struct {
 }
 
 // maxCachedSchedules bounds the cache. A city has fewer communities that elect at the same time.
-const maxPlanned = 5000
+const maxCachedSchedules = 5000
 
-func (k *plannedElections) find(number string, seq int64, today calendar.Date, version string) (plannedElection, bool) {
+func (k *scheduleCache) find(number string, seq int64, today calendar.Date, version string) (plannedElection, bool) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	old, known := k.all[number]
 	return old.plannedElection, known && old.seq == seq && old.today == today && old.calendar == version
 }
 
-func (k *plannedElections) keep(number string, e keptElection) {
+func (k *scheduleCache) put(number string, e cachedSchedule) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	if k.all == nil || len(k.all) >= maxPlanned {
-		k.all = map[string]keptElection{}
+	if k.all == nil || len(k.all) >= maxCachedSchedules {
+		k.all = map[string]cachedSchedule{}
 	}
 	k.all[number] = e
 }
 
 // listElectionCases returns the visible cases that match f, of all procedures on the elections board.
-func (s *Service) electionCases(ctx context.Context, f record.CaseFilter) ([]record.Case, error) {
+func (s *Service) listElectionCases(ctx context.Context, f record.CaseFilter) ([]record.Case, error) {
 	for _, p := range s.Cases.Catalog() {
 		if p.Board == procedure.Elections {
 			f.Kinds = append(f.Kinds, p.Kind)
 		}
 	}
-	return s.everyCase(ctx, f)
+	return s.listAllCases(ctx, f)
 }
 
 // listAllCases reads all pages of the visible cases that match f. It returns none if f names no kind.
-func (s *Service) everyCase(ctx context.Context, f record.CaseFilter) ([]record.Case, error) {
+func (s *Service) listAllCases(ctx context.Context, f record.CaseFilter) ([]record.Case, error) {
 	f.Limit = 200
 	if len(f.Kinds) == 0 {
 		return nil, nil
@@ -85,7 +85,7 @@ func (s *Service) everyCase(ctx context.Context, f record.CaseFilter) ([]record.
 // listElections returns a page of the open elections: failed ones first, then late ones, then by election day.
 func (s *Service) listElections(ctx context.Context, in *electionsInput) (*rest.Reply[record.Page[ElectionRow]], error) {
 	open := true
-	cases, err := s.electionCases(ctx, record.CaseFilter{Open: &open, Unit: in.Unit})
+	cases, err := s.listElectionCases(ctx, record.CaseFilter{Open: &open, Unit: in.Unit})
 	if err != nil {
 		return nil, err
 	}
@@ -93,7 +93,7 @@ func (s *Service) listElections(ctx context.Context, in *electionsInput) (*rest.
 		of record.Case
 		plannedElection
 	}
-	planned, err := s.plannedAll(ctx, cases)
+	planned, err := s.loadSchedules(ctx, cases)
 	if err != nil {
 		return nil, err
 	}
@@ -102,7 +102,7 @@ func (s *Service) listElections(ctx context.Context, in *electionsInput) (*rest.
 		lines[i] = line{c, planned[i]}
 	}
 	slices.SortStableFunc(lines, func(a, b line) int {
-		return cmp.Or(cmp.Compare(b.row.failedParts(), a.row.failedParts()), cmp.Compare(b.row.Late, a.row.Late), cmp.Compare(a.row.Day, b.row.Day), cmp.Compare(a.of.Number, b.of.Number))
+		return cmp.Or(cmp.Compare(b.row.countFailedParts(), a.row.countFailedParts()), cmp.Compare(b.row.Late, a.row.Late), cmp.Compare(a.row.Day, b.row.Day), cmp.Compare(a.of.Number, b.of.Number))
 	})
 	from := slices.IndexFunc(lines, func(l line) bool { return l.of.Number == in.After }) + 1
 	to := min(from+in.Limit, len(lines))
@@ -114,7 +114,7 @@ func (s *Service) listElections(ctx context.Context, in *electionsInput) (*rest.
 	if err != nil {
 		return nil, err
 	}
-	held, err := s.Counting.LastBallots(ctx, numbersOf(page))
+	held, err := s.Counting.LastBallots(ctx, caseNumbers(page))
 	if err != nil {
 		return nil, err
 	}
@@ -126,8 +126,8 @@ func (s *Service) listElections(ctx context.Context, in *electionsInput) (*rest.
 	for i, l := range lines[from:to] {
 		l.row.Case, l.row.Rulings = rows[i], rulingsOn(rulings, l.of, l.unit)
 		if h, voted := held[l.of.Number]; voted {
-			l.describe(&l.row, h)
-			l.row.markRuled(l.row.Rulings)
+			l.addLastBallot(&l.row, h)
+			l.row.applyRulings(l.row.Rulings)
 		}
 		out.Items = append(out.Items, l.row)
 	}
@@ -137,7 +137,7 @@ func (s *Service) listElections(ctx context.Context, in *electionsInput) (*rest.
 	return rest.Answer(out), nil
 }
 
-func (r ElectionRow) failedParts() (n int) {
+func (r ElectionRow) countFailedParts() (n int) {
 	for _, p := range r.Parts {
 		if p.State == dayFailed {
 			n++
@@ -146,7 +146,7 @@ func (r ElectionRow) failedParts() (n int) {
 	return n
 }
 
-func numbersOf(cases []record.Case) []string {
+func caseNumbers(cases []record.Case) []string {
 	numbers := make([]string, len(cases))
 	for i, c := range cases {
 		numbers[i] = c.Number
@@ -154,22 +154,22 @@ func numbersOf(cases []record.Case) []string {
 	return numbers
 }
 
-func (s *Service) planned(ctx context.Context, c record.Case) (plannedElection, error) {
-	all, err := s.plannedAll(ctx, []record.Case{c})
+func (s *Service) loadSchedule(ctx context.Context, c record.Case) (plannedElection, error) {
+	all, err := s.loadSchedules(ctx, []record.Case{c})
 	if err != nil {
 		return plannedElection{}, err
 	}
 	return all[0], nil
 }
 
-func (s *Service) plannedAll(ctx context.Context, cases []record.Case) ([]plannedElection, error) {
+func (s *Service) loadSchedules(ctx context.Context, cases []record.Case) ([]plannedElection, error) {
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
 		return nil, err
 	}
 	all := make([]plannedElection, len(cases))
 	for i, c := range cases {
-		if all[i], err = s.plannedBy(ctx, cal, c); err != nil {
+		if all[i], err = s.computeSchedule(ctx, cal, c); err != nil {
 			return nil, err
 		}
 		// A task can be overdue without being a day of the plan, as when election day is still to be chosen.
@@ -181,7 +181,7 @@ func (s *Service) plannedAll(ctx context.Context, cases []record.Case) ([]planne
 }
 
 // computeSchedule returns an election's schedule, from the cache if possible. The caller has checked access to the case.
-func (s *Service) plannedBy(ctx context.Context, cal *calendar.Calendar, c record.Case) (plannedElection, error) {
+func (s *Service) computeSchedule(ctx context.Context, cal *calendar.Calendar, c record.Case) (plannedElection, error) {
 	empty := plannedElection{row: ElectionRow{Line: []cases.DayMark{}, Parts: []ElectionPart{}}}
 	hooks := s.Hooks[c.Kind]
 	if hooks.Elect == nil {
@@ -202,12 +202,12 @@ func (s *Service) plannedBy(ctx context.Context, cal *calendar.Calendar, c recor
 			return empty, err
 		}
 	}
-	if p.announced, err = s.announcedOf(ctx, kind, c.Number); err != nil {
+	if p.announced, err = s.loadConfirmedResults(ctx, kind, c.Number); err != nil {
 		return empty, err
 	}
 	p.findings, p.row.Line = p.plan.Findings, days.Line
-	p.announced.mark(p.row.Line, today)
-	p.row.Parts = parts(kind, p.row.Line)
+	p.announced.markSteps(p.row.Line, today)
+	p.row.Parts = summarizeSegments(kind, p.row.Line)
 	for _, m := range p.row.Line {
 		if m.State == "late" {
 			p.row.Late++
@@ -217,12 +217,12 @@ func (s *Service) plannedBy(ctx context.Context, cal *calendar.Calendar, c recor
 		p.row.Day, p.row.Left = vote.Day.String(), today.DaysUntil(vote.Day)
 	}
 	p.unit = electing.CommunityOf(days.Filed.Facts)
-	s.elections.keep(c.Number, keptElection{days.Desk.Case.Seq, today, cal.Version(), p})
+	s.elections.put(c.Number, cachedSchedule{days.Desk.Case.Seq, today, cal.Version(), p})
 	return p, nil
 }
 
 // summarizeSegments returns the state of each segment of the stage bar. A day without a stage joins the next step's segment.
-func parts(kind procedure.Procedure, line []cases.DayMark) []ElectionPart {
+func summarizeSegments(kind procedure.Procedure, line []cases.DayMark) []ElectionPart {
 	all := []ElectionPart{}
 	of := make([]string, len(line))
 	segment := ""
@@ -283,7 +283,7 @@ type ElectionTrial struct {
 }
 
 // previewElectionDay returns the schedule that an election would have with another election day.
-func (s *Service) tryDay(ctx context.Context, in *trialInput) (*rest.Reply[ElectionTrial], error) {
+func (s *Service) previewElectionDay(ctx context.Context, in *trialInput) (*rest.Reply[ElectionTrial], error) {
 	if err := calendar.CheckTyped(in.Day); err != nil {
 		return nil, procedure.Invalidf("election.day", "%s。", err)
 	}
@@ -298,7 +298,7 @@ func (s *Service) tryDay(ctx context.Context, in *trialInput) (*rest.Reply[Elect
 	if s.Cases.Intakes[kase.Kind].PlanDays == nil {
 		return nil, procedure.Errorf(procedure.NotFound, "election.none", "这个办件不是选举。")
 	}
-	now, err := s.planned(ctx, kase)
+	now, err := s.loadSchedule(ctx, kase)
 	if err != nil {
 		return nil, err
 	}
@@ -314,12 +314,12 @@ func (s *Service) tryDay(ctx context.Context, in *trialInput) (*rest.Reply[Elect
 }
 
 // checkLegalDeadline returns a block reason if the last lawful day of a stage has passed.
-func (s *Service) overdue(ctx context.Context, number, stage string) (procedure.BlockReason, error) {
+func (s *Service) checkLegalDeadline(ctx context.Context, number, stage string) (procedure.BlockReason, error) {
 	kase, err := s.Reader.Case(ctx, access.Everything, number)
 	if err != nil {
 		return procedure.BlockReason{}, err
 	}
-	p, err := s.planned(ctx, kase)
+	p, err := s.loadSchedule(ctx, kase)
 	for _, f := range p.findings {
 		if step, _ := p.plan.Step(f.Field); f.Level == procedure.Block && step.Stage == stage && !step.Latest.IsZero() && calendar.DateOf(s.Clock.Now()).After(step.Latest) {
 			return procedure.BlockReason{Code: f.Code, Why: f.Message}, nil

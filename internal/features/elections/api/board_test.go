@@ -17,7 +17,7 @@ func TestCommitteeFigures(t *testing.T) {
 		"甲": {Woman: true, Party: "secretary", Hukou: "here"}, "乙": {Party: "member", Hukou: "elsewhere"}, "丙": {Party: "none"}}
 	var f CommitteeFigures
 	for name, office := range map[string]rules.Office{"甲": rules.Chair, "乙": rules.Member, "丙": rules.Member, "丁": rules.Member} {
-		f.count(is[name], office, name == "丁")
+		f.addMember(is[name], office, name == "丁")
 	}
 	require.Equal(t, CommitteeFigures{People: 4, Women: 2, Party: 2, PartyOpen: 1, Both: 1, Elsewhere: 1, HukouOpen: 2}, f)
 }
@@ -25,9 +25,9 @@ func TestCommitteeFigures(t *testing.T) {
 // What was reckoned holds until something happens, or the day ends.
 func TestPlannedElections(t *testing.T) {
 	t.Parallel()
-	var k plannedElections
+	var k scheduleCache
 	day := calendar.Date{Year: 2026, Month: 11, Day: 22}
-	k.keep("a", keptElection{seq: 3, today: day, calendar: "1"})
+	k.put("a", cachedSchedule{seq: 3, today: day, calendar: "1"})
 	for _, c := range []struct {
 		seq  int64
 		day  calendar.Date

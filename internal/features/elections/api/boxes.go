@@ -18,13 +18,13 @@ type BoxView struct {
 	NoSheet    string `json:"no_sheet,omitempty" doc:"why its count sheet cannot be entered now"`
 }
 
-func addBoxes(v *ElectionBallot, b count.Ballot, now time.Time) {
+func addStationDecisions(v *ElectionBallot, b count.Ballot, now time.Time) {
 	why := func(refusal error) string {
-		h, _ := procedure.Mendable(refusal)
+		h, _ := procedure.AsBlockReason(refusal)
 		return h.Why
 	}
 	for i, s := range v.Sheets {
 		v.Sheets[i].BoxView = BoxView{State: b.Box(s.Station).State, Note: b.BoxNote(s.Station),
-			NoHandouts: why(b.Issues(s.Station, calendar.DateOf(now))), NoSheet: why(b.Counts(s.Station, now))}
+			NoHandouts: why(b.CheckIssuing(s.Station, calendar.DateOf(now))), NoSheet: why(b.CheckCounting(s.Station, now))}
 	}
 }

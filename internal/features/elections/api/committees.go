@@ -52,29 +52,29 @@ func (f *CommitteeFigures) add(o CommitteeFigures) {
 	f.HukouOpen += o.HukouOpen
 }
 
-type committeesInput struct {
+type unitInput struct {
 	Unit string `query:"unit" maxLength:"32" doc:"with everything below it"`
 }
 
-func (s *Service) listCommittees(ctx context.Context, in *committeesInput) (*rest.Reply[Committees], error) {
-	cases, err := s.electionCases(ctx, record.CaseFilter{Unit: in.Unit})
+func (s *Service) listCommittees(ctx context.Context, in *unitInput) (*rest.Reply[Committees], error) {
+	cases, err := s.listElectionCases(ctx, record.CaseFilter{Unit: in.Unit})
 	if err != nil {
 		return nil, err
 	}
-	return rest.ReplyOf(s.committees(ctx, cases, in.Unit))
+	return rest.ReplyOf(s.currentCommittees(ctx, cases, in.Unit))
 }
 
 // departure records that a member left the committee of a unit.
-type leaving struct {
+type departure struct {
 	unit, name string
 	at         time.Time
 }
 
 // currentCommittees returns the last elected committee of each community in or below a unit, without the members who have since
 // been recalled or have left. cases are the elections there.
-func (s *Service) committees(ctx context.Context, cases []record.Case, unit string) (Committees, error) {
+func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, unit string) (Committees, error) {
 	all := Committees{Items: []CommitteeView{}}
-	gone, err := s.departures(ctx, unit)
+	gone, err := s.listDepartures(ctx, unit)
 	if err != nil {
 		return all, err
 	}
@@ -93,7 +93,7 @@ func (s *Service) committees(ctx context.Context, cases []record.Case, unit stri
 	}
 	var now []*sitting
 	of := map[string]*sitting{}
-	planned, err := s.plannedAll(ctx, newest)
+	planned, err := s.loadSchedules(ctx, newest)
 	if err != nil {
 		return all, err
 	}
@@ -107,13 +107,13 @@ func (s *Service) committees(ctx context.Context, cases []record.Case, unit stri
 		for _, o := range r.Result.Offices {
 			if o.Office == rules.Recalled {
 				for _, name := range o.Elected {
-					gone = append(gone, leaving{p.unit, name, r.At})
+					gone = append(gone, departure{p.unit, name, r.At})
 				}
 			}
 		}
 		for _, ruling := range rulings.About(c.Number) {
 			for _, name := range ruling.Unseated {
-				gone = append(gone, leaving{p.unit, name, ruling.At})
+				gone = append(gone, departure{p.unit, name, ruling.At})
 			}
 		}
 		if len(r.Result.Seated) == 0 {
@@ -140,7 +140,7 @@ func (s *Service) committees(ctx context.Context, cases []record.Case, unit stri
 	for _, c := range now {
 		v := CommitteeView{Number: c.of.Number, Title: c.of.Title, Day: c.day, CommitteeFigures: CommitteeFigures{Committees: 1}}
 		for _, member := range c.elected.Result.Seated {
-			v.count(c.profiles[member.Name], member.Office, slices.Contains(c.elected.Women, member.Name))
+			v.addMember(c.profiles[member.Name], member.Office, slices.Contains(c.elected.Women, member.Name))
 		}
 		all.Items = append(all.Items, v)
 		all.Total.add(v.CommitteeFigures)
@@ -149,18 +149,18 @@ func (s *Service) committees(ctx context.Context, cases []record.Case, unit stri
 }
 
 // listDepartures returns the members in or below a unit whose office ended by resignation or by law.
-func (s *Service) departures(ctx context.Context, unit string) ([]leaving, error) {
+func (s *Service) listDepartures(ctx context.Context, unit string) ([]departure, error) {
 	f := record.CaseFilter{State: procedure.Completed, Unit: unit}
 	for kind, hooks := range s.Hooks {
 		if hooks.Leaves != nil {
 			f.Kinds = append(f.Kinds, kind)
 		}
 	}
-	cases, err := s.everyCase(ctx, f)
+	cases, err := s.listAllCases(ctx, f)
 	if err != nil {
 		return nil, err
 	}
-	all := make([]leaving, 0, len(cases))
+	all := make([]departure, 0, len(cases))
 	for _, c := range cases {
 		p, known := s.elections.find(c.Number, c.Seq, calendar.Date{}, "") // nothing that has ended changes
 		if !known {
@@ -171,16 +171,16 @@ func (s *Service) departures(ctx context.Context, unit string) ([]leaving, error
 			if p.unit, p.left, err = s.Hooks[c.Kind].Leaves(current); err != nil {
 				return nil, err
 			}
-			s.elections.keep(c.Number, keptElection{seq: c.Seq, plannedElection: p})
+			s.elections.put(c.Number, cachedSchedule{seq: c.Seq, plannedElection: p})
 		}
 		if c.ClosedAt != nil {
-			all = append(all, leaving{p.unit, p.left, *c.ClosedAt})
+			all = append(all, departure{p.unit, p.left, *c.ClosedAt})
 		}
 	}
 	return all, nil
 }
 
-func (f *CommitteeFigures) count(is electing.Profile, office rules.Office, woman bool) {
+func (f *CommitteeFigures) addMember(is electing.Profile, office rules.Office, woman bool) {
 	f.People++
 	if woman || is.Woman {
 		f.Women++

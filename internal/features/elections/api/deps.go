@@ -40,7 +40,7 @@ type Deps struct {
 // Service holds the handlers.
 type Service struct {
 	Deps
-	elections plannedElections
+	elections scheduleCache
 }
 
 // New returns the service.
@@ -51,7 +51,7 @@ func New(d Deps) *Service {
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
 	return module.Module{Name: "elections", Routes: s.routes(), Documents: s.documents(),
-		Pages:   []rest.Page{rest.PublicPages(s.Proxies, s.noticeBoard, s.isNoticeBoard)},
+		Pages:   []rest.Page{rest.PublicPages(s.Proxies, s.serveNoticeBoard, s.isNoticeBoard)},
 		Schemas: rest.Schemas{Prefixes: map[string]string{rest.PackageOf[electing.Station](): "Procedure"}},
 		Cases: &cases.Extension{
 			Serves:   func(p procedure.Procedure) bool { return p.Board == procedure.Elections },
@@ -59,7 +59,7 @@ func (s *Service) Module() module.Module {
 		},
 		Topic: record.Topic{Title: "换届"},
 		Menu: func(role procedure.Role) []string {
-			return module.Entry("elections", s.Access.Follows(role, procedure.Elections))
+			return module.Entry("elections", s.Access.FollowsBoard(role, procedure.Elections))
 		},
 	}
 }

@@ -148,7 +148,7 @@ func (s *Service) electionBlockers(ctx context.Context, p procedure.Procedure, t
 	blocked := map[procedure.Answer]cases.Blocker{}
 	stage, _ := p.Stage(t.Stage)
 	for _, option := range stage.Options {
-		reason, first, err := s.blockReason(ctx, t.Case, t.Stage, option.Requires)
+		reason, first, err := s.checkPrecondition(ctx, t.Case, t.Stage, option.Requires)
 		if err != nil {
 			return nil, err
 		}
@@ -171,21 +171,21 @@ func (s *Service) lastCount(ctx context.Context, number string) (*procedure.Coun
 	return &counted, names, err
 }
 
-// blockReason returns why an answer's precondition is not met, and where the user can meet it.
-func (s *Service) blockReason(ctx context.Context, number, stage string, on procedure.Precondition) (h procedure.BlockReason, first *cases.FirstStep, err error) {
+// checkPrecondition returns why an answer's precondition is not met, and where the user can meet it.
+func (s *Service) checkPrecondition(ctx context.Context, number, stage string, on procedure.Precondition) (h procedure.BlockReason, first *cases.FirstStep, err error) {
 	switch on {
 	case electing.OnSheets:
-		h, err = procedure.Mendable(s.sheetsReady(ctx, number))
+		h, err = procedure.AsBlockReason(s.checkSheetsReady(ctx, number))
 		return h, &cases.FirstStep{Label: "录入计票单", Link: electionLink(number)}, err
 	case electing.OnDays:
-		h, err = s.overdue(ctx, number, stage)
+		h, err = s.checkLegalDeadline(ctx, number, stage)
 		return h, &cases.FirstStep{Label: "试算另一个选举日", Link: electionLink(number)}, err
 	case electing.OnElectorate:
-		f, err := s.franchise(ctx, number)
+		f, err := s.loadRollAccess(ctx, number)
 		if err != nil {
 			return h, nil, err
 		}
-		h, err = procedure.Mendable(electorate.Ready(ctx, s.Electorates, number, f.at))
+		h, err = procedure.AsBlockReason(electorate.Ready(ctx, s.Electorates, number, f.place))
 		return h, &cases.FirstStep{Label: "核对选民名单", Link: electionLink(number) + "/roll"}, err
 	}
 	return h, nil, nil
@@ -204,12 +204,12 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 		return nil, err
 	}
 	b := ElectionBoard{Ballots: []ElectionBallot{}}
-	franchise, err := s.enrols(ctx, kase)
+	franchise, err := s.loadFranchise(ctx, kase)
 	if err != nil {
 		return nil, err
 	}
 	b.Roll = franchise.Community != ""
-	p, err := s.planned(ctx, kase)
+	p, err := s.loadSchedule(ctx, kase)
 	if err != nil {
 		return nil, err
 	}
@@ -222,19 +222,19 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 		return nil, err
 	}
 	b.Case, b.Rulings = cases[0], rulingsOn(rulings, kase, p.unit)
-	if b.Contests, err = s.candidates(ctx, kase); err != nil {
+	if b.Contests, err = s.loadContests(ctx, kase); err != nil {
 		return nil, err
 	}
 	ballots, err := s.Counting.ElectionBallots(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
-	who, enters, err := s.counter(ctx, kase)
+	who, enters, err := s.findCountActor(ctx, kase)
 	if err != nil {
 		return nil, err
 	}
 	if enters && len(ballots) > 0 {
-		if enters, err = s.unrecused(ctx, kase, electing.OnSheets); err != nil {
+		if enters, err = s.isFreeOfRecusal(ctx, kase, electing.OnSheets); err != nil {
 			return nil, err
 		}
 	}
@@ -243,12 +243,12 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 		if err != nil {
 			return nil, err
 		}
-		view := electionBallot(ballot, p.announced, sheets, who.User, enters)
-		if view.Readings, err = s.readings(ctx, kase, ballot, sheets); err != nil {
+		view := newBallotView(ballot, p.announced, sheets, who.User, enters)
+		if view.Readings, err = s.listCountReadings(ctx, kase, ballot, sheets); err != nil {
 			return nil, err
 		}
-		view.Repeated = repeated(view.Readings)
-		addBoxes(&view, ballot, s.Clock.Now())
+		view.Repeated = warnOfRepeatedEntries(view.Readings)
+		addStationDecisions(&view, ballot, s.Clock.Now())
 		view.Closes, view.Polling = ballot.ClosesAt(), ballot.Closed(s.Clock.Now()) != nil
 		view.Recount = recountView(ballot)
 		if b.Roll {
@@ -257,17 +257,17 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 			}
 		}
 		view.Result.markVoided(ballots)
-		view.markRuled(b.Rulings)
+		view.applyRulings(b.Rulings)
 		b.Ballots = append(b.Ballots, view)
-		p.describe(&b.ElectionRow, count.Held{Ballot: ballot, Sheets: sheets})
-		b.markRuled(b.Rulings)
+		p.addLastBallot(&b.ElectionRow, count.Held{Ballot: ballot, Sheets: sheets})
+		b.applyRulings(b.Rulings)
 		b.May.Enter = enters && ballot.Result == nil
 	}
 	return rest.Answer(b), nil
 }
 
 // loadContests returns the offices with the candidates that the current form names.
-func (s *Service) candidates(ctx context.Context, kase record.Case) ([]ContestView, error) {
+func (s *Service) loadContests(ctx context.Context, kase record.Case) ([]ContestView, error) {
 	elect := s.Hooks[kase.Kind].Elect
 	if elect == nil {
 		return nil, nil
@@ -293,18 +293,18 @@ func contestViews(contests []rules.Contest) []ContestView {
 }
 
 // newBallotView builds the view of a ballot for the user who. enters is whether that user may enter count sheets.
-func electionBallot(b count.Ballot, a announced, sheets []count.Sheet, who string, enters bool) ElectionBallot {
+func newBallotView(b count.Ballot, a confirmedResults, sheets []count.Sheet, who string, enters bool) ElectionBallot {
 	v := ElectionBallot{N: b.N, Title: b.Kind.Title(), Day: b.Day.String(), Voters: b.Election.Voters, Contests: contestViews(b.Contests()), Sheets: []CountSheetView{}}
 	v.Quorum, v.Outcome = quorumView(b, sheets), a.outcome(b)
 	for _, station := range b.Stations {
 		sheet := count.SheetAt(sheets, station.Name)
 		view := sheetView(sheet, station.Mobile, who, enters)
-		view.LeftOut = b.LeftOut(sheet)
+		view.LeftOut = b.WhyLeftOut(sheet)
 		v.Sheets = append(v.Sheets, view)
 	}
 	if b.Result != nil {
-		v.Result = countedView(*b.Result)
-		v.Result.judge(b, a.has(b))
+		v.Result = newCountedView(*b.Result)
+		v.Result.addVerdict(b, a.isConfirmed(b))
 		for i, o := range v.Result.Offices { // a ballot that is not valid has no result by office
 			if at := slices.IndexFunc(b.Contests(), func(c rules.Contest) bool { return c.Office == o.Office }); o.Seats == 0 && at >= 0 {
 				v.Result.Offices[i].Seats = b.Contests()[at].Seats
@@ -329,7 +329,7 @@ func (v *CountedView) markVoided(ballots []count.Ballot) {
 	}
 }
 
-func countedView(r count.Result) *CountedView {
+func newCountedView(r count.Result) *CountedView {
 	v := &CountedView{Text: r.Result.String(), Issued: r.Sheet.Issued, Returned: r.Sheet.Returned, Void: r.Void, Doubts: r.Doubts, Signed: r.Signed, At: r.At}
 	v.Text += strings.Join(r.Incidents, "")
 	if len(r.Unlisted) > 0 {

@@ -57,18 +57,18 @@ type HandoutInput struct {
 var errNotAtTable = procedure.Errorf(procedure.Forbidden, "handout.forbidden", "只有选举委员会、监票人和街道可以登记领票。请交给他们办理。")
 
 // authorizeHandouts checks that the user may record handouts, and returns the roll, the acting user and the ballot.
-func (s *Service) atTable(ctx context.Context, in BallotPath) (f franchise, by procedure.Actor, b count.Ballot, err error) {
-	if f, err = s.franchise(ctx, in.Number); err != nil {
+func (s *Service) authorizeHandouts(ctx context.Context, in BallotPath) (f rollAccess, by procedure.Actor, b count.Ballot, err error) {
+	if f, err = s.loadRollAccess(ctx, in.Number); err != nil {
 		return f, by, b, err
 	}
-	by, enters, err := s.counter(ctx, f.kase)
+	by, enters, err := s.findCountActor(ctx, f.kase)
 	if err != nil {
 		return f, by, b, err
 	}
 	if !enters {
 		return f, by, b, errNotAtTable
 	}
-	if err := s.recusedOn(ctx, f.kase, electing.OnSheets); err != nil {
+	if err := s.checkRecusal(ctx, f.kase, electing.OnSheets); err != nil {
 		return f, by, b, err
 	}
 	ballots, err := s.Counting.ElectionBallots(ctx, in.Number)
@@ -83,8 +83,8 @@ func (s *Service) atTable(ctx context.Context, in BallotPath) (f franchise, by p
 }
 
 // searchTableVoters finds voters at a polling table. A match by roll number comes first: voters bring their number.
-func (s *Service) tableVoters(ctx context.Context, in *tableVotersInput) (*rest.Reply[[]TableVoter], error) {
-	f, _, _, err := s.atTable(ctx, in.BallotPath)
+func (s *Service) searchTableVoters(ctx context.Context, in *tableVotersInput) (*rest.Reply[[]TableVoter], error) {
+	f, _, _, err := s.authorizeHandouts(ctx, in.BallotPath)
 	if err != nil {
 		return nil, err
 	}
@@ -92,7 +92,7 @@ func (s *Service) tableVoters(ctx context.Context, in *tableVotersInput) (*rest.
 		return nil, err
 	}
 	found := []electorate.Elector{}
-	for _, text := range searched(in.Text) {
+	for _, text := range searchTexts(in.Text) {
 		more, err := s.Electorates.RollVoters(ctx, in.Number, electorate.Filter{Text: text}, "", maxAtTable)
 		if err != nil {
 			return nil, err
@@ -124,7 +124,7 @@ func (s *Service) tableVoters(ctx context.Context, in *tableVotersInput) (*rest.
 	list := make([]TableVoter, len(found))
 	for i, v := range found {
 		list[i] = TableVoter{No: v.No, Name: v.Name, ID: v.ID, Group: v.Group, Home: v.Home, Again: discarded[v.No]}
-		list[i].Agent, list[i].For = proxiesOf(v, f.of.Proxies, roll)
+		list[i].Agent, list[i].For = findProxies(v, f.rules.Proxies, roll)
 		if h, came := papers[v.No]; came {
 			list[i].Handout = &h
 		}
@@ -133,7 +133,7 @@ func (s *Service) tableVoters(ctx context.Context, in *tableVotersInput) (*rest.
 }
 
 // findProxies returns the agent who votes for v, and the voters for whom v votes. roll holds the namesakes of v.
-func proxiesOf(v electorate.Elector, proxies []electing.Proxy, roll electing.RollIndex) (agent string, principals []string) {
+func findProxies(v electorate.Elector, proxies []electing.Proxy, roll electing.RollIndex) (agent string, principals []string) {
 	means := func(name, no string) bool {
 		return slices.ContainsFunc(roll.Find(name, no), func(l electing.RollLine) bool { return l.No == v.No })
 	}
@@ -149,19 +149,19 @@ func proxiesOf(v electorate.Elector, proxies []electing.Proxy, roll electing.Rol
 }
 
 // searchTexts returns the texts to search for, the most exact first: "12" is tried as roll number 00012 before as a substring.
-func searched(text string) []string {
+func searchTexts(text string) []string {
 	if n, err := strconv.Atoi(text); err == nil && n > 0 {
-		return []string{electorate.No(n), text}
+		return []string{electorate.FormatNumber(n), text}
 	}
 	return []string{text}
 }
 
 func (s *Service) handOut(ctx context.Context, in *handoutInput) (*rest.Reply[electorate.Handout], error) {
-	_, by, b, err := s.atTable(ctx, in.BallotPath)
+	_, by, b, err := s.authorizeHandouts(ctx, in.BallotPath)
 	if err != nil {
 		return nil, err
 	}
-	if err := s.pollOpen(ctx, in.Number, b, in.Body.Station); err != nil {
+	if err := s.checkPollOpen(ctx, in.Number, b, in.Body.Station); err != nil {
 		return nil, err
 	}
 	h, err := s.Electorates.HandOut(ctx, in.Number, electorate.Handout{Ballot: b.N, No: in.No, Station: in.Body.Station, By: by.User, Name: by.Name, At: s.Clock.Now()})
@@ -169,7 +169,7 @@ func (s *Service) handOut(ctx context.Context, in *handoutInput) (*rest.Reply[el
 }
 
 func (s *Service) takeBackHandout(ctx context.Context, in *handoutPath) (*rest.Done, error) {
-	_, by, b, err := s.atTable(ctx, in.BallotPath)
+	_, by, b, err := s.authorizeHandouts(ctx, in.BallotPath)
 	if err != nil {
 		return nil, err
 	}
@@ -181,18 +181,18 @@ func (s *Service) takeBackHandout(ctx context.Context, in *handoutPath) (*rest.D
 	if !came {
 		return &rest.Done{}, nil
 	}
-	if err := s.pollOpen(ctx, in.Number, b, h.Station); err != nil {
+	if err := s.checkPollOpen(ctx, in.Number, b, h.Station); err != nil {
 		return nil, err
 	}
 	return &rest.Done{}, s.Electorates.TakeBackHandout(ctx, in.Number, electorate.Handout{Ballot: b.N, No: in.No, Name: by.Name, At: s.Clock.Now()})
 }
 
-func (s *Service) pollOpen(ctx context.Context, number string, b count.Ballot, station string) error {
+func (s *Service) checkPollOpen(ctx context.Context, number string, b count.Ballot, station string) error {
 	sheets, err := s.Counting.CountSheets(ctx, number, b.N)
 	if err != nil {
 		return err
 	}
-	return b.HandsOut(station, sheets)
+	return b.CheckHandout(station, sheets)
 }
 
 // addAttendance adds the handouts by group to a ballot's view, and marks each agreed sheet that reports another number of ballot
@@ -207,14 +207,14 @@ func (s *Service) addAttendance(ctx context.Context, number string, b *ElectionB
 		sheet := &b.Sheets[i]
 		sheet.Came = t.Stations[sheet.Station]
 		if t.Came > 0 && sheet.Agreed {
-			sheet.Mismatch = strings.Trim(mismatch(int64(sheet.Came), sheet.Issued)+"；"+sheet.Mismatch, "；")
+			sheet.Mismatch = strings.Trim(describeMismatch(int64(sheet.Came), sheet.Issued)+"；"+sheet.Mismatch, "；")
 		}
 	}
 	return nil
 }
 
 // describeMismatch says how the number of handouts differs from the ballot papers on the count sheet, or "" if it does not.
-func mismatch(came, issued int64) string {
+func describeMismatch(came, issued int64) string {
 	if came == issued {
 		return ""
 	}
@@ -240,13 +240,13 @@ type CommunityAttendance struct {
 }
 
 // votingNow returns the live turnout of the communities whose last ballot has no result yet.
-func (s *Service) votingNow(ctx context.Context, in *committeesInput) (*rest.Reply[VotingNow], error) {
+func (s *Service) votingNow(ctx context.Context, in *unitInput) (*rest.Reply[VotingNow], error) {
 	open := true
-	cases, err := s.electionCases(ctx, record.CaseFilter{Open: &open, Unit: in.Unit})
+	cases, err := s.listElectionCases(ctx, record.CaseFilter{Open: &open, Unit: in.Unit})
 	if err != nil {
 		return nil, err
 	}
-	held, err := s.Counting.LastBallots(ctx, numbersOf(cases))
+	held, err := s.Counting.LastBallots(ctx, caseNumbers(cases))
 	if err != nil {
 		return nil, err
 	}
@@ -254,7 +254,7 @@ func (s *Service) votingNow(ctx context.Context, in *committeesInput) (*rest.Rep
 		h, voted := held[c.Number]
 		return !voted || h.Ballot.Result != nil
 	})
-	came, err := s.Electorates.Came(ctx, numbersOf(cases))
+	came, err := s.Electorates.Came(ctx, caseNumbers(cases))
 	if err != nil {
 		return nil, err
 	}
@@ -266,7 +266,7 @@ func (s *Service) votingNow(ctx context.Context, in *committeesInput) (*rest.Rep
 		now.Communities = append(now.Communities, one)
 	}
 	slices.SortFunc(now.Communities, func(a, b CommunityAttendance) int {
-		return cmp.Or(electorate.Lower(a.Came, a.Voters, b.Came, b.Voters), cmp.Compare(a.Number, b.Number))
+		return cmp.Or(electorate.CompareTurnout(a.Came, a.Voters, b.Came, b.Voters), cmp.Compare(a.Number, b.Number))
 	})
 	return rest.Answer(now), nil
 }

@@ -8,7 +8,7 @@ import (
 
 func TestMismatch(t *testing.T) {
 	t.Parallel()
-	require.Empty(t, mismatch(0, 0))
-	require.Contains(t, mismatch(699, 700), "相差 1")
-	require.Contains(t, mismatch(0, 700), "没有在平台上登记领票")
+	require.Empty(t, describeMismatch(0, 0))
+	require.Contains(t, describeMismatch(699, 700), "相差 1")
+	require.Contains(t, describeMismatch(0, 700), "没有在平台上登记领票")
 }

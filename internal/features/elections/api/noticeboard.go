@@ -72,8 +72,8 @@ func (s *Service) boardCase(r *http.Request) (record.Case, error) {
 	return kase, err
 }
 
-// noticeBoard serves the notices of an election, the newest first.
-func (s *Service) noticeBoard(g *gin.Context) {
+// serveNoticeBoard serves the notices of an election, the newest first.
+func (s *Service) serveNoticeBoard(g *gin.Context) {
 	if err := s.writeBoard(g); err != nil {
 		htmlpage.SendError(g, s.Logger, err)
 	}
@@ -92,27 +92,27 @@ func (s *Service) writeBoard(g *gin.Context) error {
 	if notices, err = s.withRulingNotices(ctx, kase, notices); err != nil {
 		return err
 	}
-	day, err := s.pollingDay(ctx, kase)
+	day, err := s.nextPollingDay(ctx, kase)
 	if err != nil {
 		return err
 	}
-	boardTemplate.Send(g, s.Logger, http.StatusOK, boardFor(kase, notices, day, calendar.DateOf(s.Clock.Now())))
+	boardTemplate.Send(g, s.Logger, http.StatusOK, newBoardPage(kase, notices, day, calendar.DateOf(s.Clock.Now())))
 	return nil
 }
 
 // nextPollingDay returns the day of the next vote. It is zero if the vote is over or suspended, or has no day yet.
-func (s *Service) pollingDay(ctx context.Context, kase record.Case) (calendar.Date, error) {
+func (s *Service) nextPollingDay(ctx context.Context, kase record.Case) (calendar.Date, error) {
 	held, err := s.Counting.LastBallots(ctx, []string{kase.Number})
 	if err != nil || !kase.State.Open() {
 		return calendar.Date{}, err
 	}
 	if last, voted := held[kase.Number]; voted {
-		if last.Ballot.Result != nil || len(last.Ballot.Suspended()) > 0 { // the notice of a suspension stays on top
+		if last.Ballot.Result != nil || len(last.Ballot.SuspendedStations()) > 0 { // the notice of a suspension stays on top
 			return calendar.Date{}, nil
 		}
 		return last.Ballot.Day, nil
 	}
-	p, err := s.planned(ctx, kase)
+	p, err := s.loadSchedule(ctx, kase)
 	if err != nil || p.row.Day == "" {
 		return calendar.Date{}, err
 	}
@@ -120,7 +120,7 @@ func (s *Service) pollingDay(ctx context.Context, kase record.Case) (calendar.Da
 }
 
 // findVotingDay returns the hours and places from the latest notice that has them, or nil if day has passed.
-func calls(notices []record.Notice, day, today calendar.Date) *votingDay {
+func findVotingDay(notices []record.Notice, day, today calendar.Date) *votingDay {
 	if day.Before(today) {
 		return nil
 	}
@@ -128,7 +128,7 @@ func calls(notices []record.Notice, day, today calendar.Date) *votingDay {
 		if n.Former {
 			n.Body = formerPolling(n.Body)
 		}
-		for _, b := range n.Body.Map(blocks.CloseUp) {
+		for _, b := range n.Body.Map(blocks.RemoveDigitSpaces) {
 			if b.What == electing.BlockPolling {
 				return &votingDay{Today: day == today, Day: day.Long(), Rows: b.Rows}
 			}
@@ -137,8 +137,8 @@ func calls(notices []record.Notice, day, today calendar.Date) *votingDay {
 	return nil
 }
 
-func boardFor(kase record.Case, notices []record.Notice, day, today calendar.Date) boardPage {
-	page := boardPage{Title: kase.Title, Now: today.Long(), Voting: calls(notices, day, today)}
+func newBoardPage(kase record.Case, notices []record.Notice, day, today calendar.Date) boardPage {
+	page := boardPage{Title: kase.Title, Now: today.Long(), Voting: findVotingDay(notices, day, today)}
 	for _, n := range slices.Backward(notices) {
 		n.Body = n.Body.Layout()
 		shown := boardNotice{Notice: n, Anchor: n.ID[strings.LastIndexByte(n.ID, '.')+1:], Day: calendar.DateOf(n.From).Long()}
@@ -147,7 +147,7 @@ func boardFor(kase record.Case, notices []record.Notice, day, today calendar.Dat
 			shown.Object = last.Long()
 		}
 		if n.Local {
-			shown.Masked = mask(shown.Body)
+			shown.Masked = maskNames(shown.Body)
 		}
 		page.Notices = append(page.Notices, shown)
 	}
@@ -155,7 +155,7 @@ func boardFor(kase record.Case, notices []record.Notice, day, today calendar.Dat
 }
 
 // maskNames hides residents' given names in place, and reports whether body had any. A table's first row is its header.
-func mask(body blocks.Body) (hid bool) {
+func maskNames(body blocks.Body) (hid bool) {
 	for _, b := range body {
 		hid = hid || len(b.Names) > 0 || len(b.Rows) > 1
 		for i := range b.Names {

@@ -21,7 +21,7 @@ type SeriesNotice struct {
 }
 
 // listNoticeSeries returns all notices of an election: the published ones, and the others with their planned days.
-func (s *Service) noticeSeries(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]SeriesNotice], error) {
+func (s *Service) listNoticeSeries(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]SeriesNotice], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -43,7 +43,7 @@ func (s *Service) noticeSeries(ctx context.Context, in *rest.CasePath) (*rest.Re
 	if err != nil {
 		return nil, err
 	}
-	planned, err := s.planned(ctx, kase)
+	planned, err := s.loadSchedule(ctx, kase)
 	if err != nil {
 		return nil, err
 	}
@@ -64,7 +64,7 @@ func (s *Service) noticeSeries(ctx context.Context, in *rest.CasePath) (*rest.Re
 	for _, issue := range issues {
 		n := SeriesNotice{Issue: issue, Over: left[issue.Stage] || !kase.State.Open()}
 		if kase.State.Open() { // a future notice is signed with the unit's current name
-			n.By = record.BySuccessor(rename.Replace(n.By), units)
+			n.By = record.SignedBySuccessor(rename.Replace(n.By), units)
 		}
 		for _, d := range planned.row.Line {
 			if d.Key == issue.Step {

@@ -55,8 +55,8 @@ const (
 // unconfirmedLabel stands in the place of a result until the witness has confirmed it.
 const unconfirmedLabel = "待监票人确认"
 
-// announced is what the event log says about the ballots of a case.
-type announced struct {
+// confirmedResults is what the event log says about the ballots of a case.
+type confirmedResults struct {
 	// ballots are those whose results the witness has confirmed, in order.
 	ballots []count.Ballot
 	// underWay is true if a further ballot has begun.
@@ -64,7 +64,7 @@ type announced struct {
 }
 
 // loadConfirmedResults reads a case's confirmed ballots. A result is stored before, and logged after, the witness confirms it.
-func (s *Service) announcedOf(ctx context.Context, kind procedure.Procedure, number string) (a announced, err error) {
+func (s *Service) loadConfirmedResults(ctx context.Context, kind procedure.Procedure, number string) (a confirmedResults, err error) {
 	events, err := s.Cases.Reader.Events(ctx, number, 0, 0)
 	if err != nil {
 		return a, err
@@ -87,19 +87,19 @@ func (s *Service) announcedOf(ctx context.Context, kind procedure.Procedure, num
 	return a, err
 }
 
-func (a announced) has(b count.Ballot) bool {
+func (a confirmedResults) isConfirmed(b count.Ballot) bool {
 	return b.Result != nil && slices.ContainsFunc(a.ballots, func(o count.Ballot) bool { return o.N == b.N })
 }
 
-func (a announced) outcome(b count.Ballot) BallotOutcome {
+func (a confirmedResults) outcome(b count.Ballot) BallotOutcome {
 	switch {
-	case len(b.Suspended()) > 0:
+	case len(b.SuspendedStations()) > 0:
 		return BallotOutcome{outcomeCounting, "投票中止，等待处理"}
 	case b.Result == nil && b.LastDay() != b.Day:
 		return BallotOutcome{outcomeCounting, "有投票站在" + b.LastDay().Long() + "再投票"}
 	case b.Result == nil:
 		return BallotOutcome{outcomeCounting, "投票计票中"}
-	case !a.has(b):
+	case !a.isConfirmed(b):
 		return BallotOutcome{outcomeUnconfirmed, unconfirmedLabel}
 	}
 	r := b.Result.Result
@@ -134,7 +134,7 @@ func (a announced) outcome(b count.Ballot) BallotOutcome {
 }
 
 // mainBallot returns the last confirmed ballot on the whole list, and the ballots after it. ok is false if there is none.
-func (a announced) main() (b count.Ballot, further []count.Ballot, ok bool) {
+func (a confirmedResults) mainBallot() (b count.Ballot, further []count.Ballot, ok bool) {
 	for i, b := range slices.Backward(a.ballots) {
 		if b.Tie == nil && !b.Election.Second {
 			return b, a.ballots[i+1:], true
@@ -153,13 +153,13 @@ const (
 
 // markSteps sets the states of the vote and of the later steps from the results. Dates and stages are not enough: the witness
 // also answers for a ballot that has failed, or that is counted again.
-func (a announced) mark(line []cases.DayMark, today calendar.Date) {
+func (a confirmedResults) markSteps(line []cases.DayMark, today calendar.Date) {
 	at := slices.IndexFunc(line, func(m cases.DayMark) bool { return m.Key == electing.VoteStep })
 	if at < 0 {
 		return
 	}
 	vote := &line[at]
-	first, further, voted := a.main()
+	first, further, voted := a.mainBallot()
 	var last string
 	if voted {
 		last = a.outcome(a.ballots[len(a.ballots)-1]).State
@@ -173,7 +173,7 @@ func (a announced) mark(line []cases.DayMark, today calendar.Date) {
 	case voted && !a.underWay && !first.Day.Before(vote.Day):
 		vote.State = dayFailed
 	default: // nobody has voted yet, or another election day is set
-		vote.State = pending(vote.Day, today)
+		vote.State = pendingState(vote.Day, today)
 	}
 	for i := at + 1; i < len(line); i++ {
 		m := &line[i]
@@ -183,7 +183,7 @@ func (a announced) mark(line []cases.DayMark, today calendar.Date) {
 		case second && last == outcomeDecided:
 			m.State, m.Risk = "done", ""
 		case second && valid:
-			m.State, m.Stage = pending(m.Day, today), vote.Stage // it belongs to the voting now
+			m.State, m.Stage = pendingState(m.Day, today), vote.Stage // it belongs to the voting now
 		case last != outcomeDecided && (second || m.State != "done") && (vote.State == dayFailed || m.Day.Before(today)):
 			m.State, m.Risk = dayHeld, ""
 		}
@@ -191,7 +191,7 @@ func (a announced) mark(line []cases.DayMark, today calendar.Date) {
 }
 
 // pendingState returns the state of an unfinished step that is planned for day.
-func pending(day, today calendar.Date) string {
+func pendingState(day, today calendar.Date) string {
 	switch {
 	case day.Before(today):
 		return "late"
@@ -201,12 +201,12 @@ func pending(day, today calendar.Date) string {
 	return "coming"
 }
 
-func (p plannedElection) describe(row *ElectionRow, h count.Held) {
+func (p plannedElection) addLastBallot(row *ElectionRow, h count.Held) {
 	b := h.Ballot
 	row.Turnout = &TurnoutView{Day: b.Day.String(), Voters: b.Election.Voters, Stations: len(b.Stations)}
 	row.Turnout.Issued, row.Turnout.Returned, row.Turnout.Counted = h.Turnout()
-	row.Turnout.Stations -= len(b.Voided()) // nobody checks their sheets
-	row.Turnout.Counted -= len(b.Voided())
+	row.Turnout.Stations -= len(b.VoidStations()) // nobody checks their sheets
+	row.Turnout.Counted -= len(b.VoidStations())
 	row.Ballot, row.Quorum, row.Outcome = b.Kind.Title(), new(quorumView(b, h.Sheets)), new(p.announced.outcome(b))
 	row.Boxes = nil
 	for _, s := range b.Stations {
@@ -221,7 +221,7 @@ func (p plannedElection) describe(row *ElectionRow, h count.Held) {
 }
 
 // addVerdict adds whether the result is confirmed, and the votes that each office requires.
-func (v *CountedView) judge(b count.Ballot, confirmed bool) {
+func (v *CountedView) addVerdict(b count.Ballot, confirmed bool) {
 	r := b.Result.Result
 	v.Confirmed = confirmed
 	if !confirmed {

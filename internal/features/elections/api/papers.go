@@ -10,13 +10,13 @@ import (
 )
 
 func (s *Service) documents() []document.Kind {
-	return papers.Kinds(papers.Source{Hooks: s.Hooks, Counts: s.Counting, Rolls: s.Electorates, Readings: s.Readings, MayReadRoll: s.mayReadRoll,
+	return papers.Kinds(papers.Source{Hooks: s.Hooks, Counts: s.Counting, Rolls: s.Electorates, Readings: s.Readings, MayReadRoll: s.checkRollAccess,
 		Rulings: func(ctx context.Context) (electing.Rulings, error) { return s.Terms.Rulings(ctx) }})
 }
 
-// mayReadRoll refuses a session that may not see who is on the roll of a case.
-func (s *Service) mayReadRoll(ctx context.Context, kase record.Case, community string) error {
-	f, err := s.withRights(ctx, franchise{kase: kase, of: electing.Franchise{Community: community}})
+// checkRollAccess refuses a session that may not see who is on the roll of a case.
+func (s *Service) checkRollAccess(ctx context.Context, kase record.Case, community string) error {
+	f, err := s.withRights(ctx, rollAccess{kase: kase, rules: electing.Franchise{Community: community}})
 	if err == nil && !f.may.People {
 		return errRollPersons
 	}

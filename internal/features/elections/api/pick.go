@@ -17,7 +17,7 @@ type RollSearch struct {
 }
 
 func (s *Service) searchRoll(ctx context.Context, in *rest.CaseBody[RollSearch]) (*rest.Reply[[]electorate.Found], error) {
-	f, err := s.franchise(ctx, in.Number)
+	f, err := s.loadRollAccess(ctx, in.Number)
 	switch {
 	case err != nil:
 		return nil, err

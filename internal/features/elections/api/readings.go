@@ -28,18 +28,18 @@ type CountReading struct {
 }
 
 // listCountReadings returns every entry of a ballot's count sheets; sheets are the current ones. All users see who entered when.
-func (s *Service) readings(ctx context.Context, kase record.Case, b count.Ballot, sheets []count.Sheet) ([]CountReading, error) {
+func (s *Service) listCountReadings(ctx context.Context, kase record.Case, b count.Ballot, sheets []count.Sheet) ([]CountReading, error) {
 	all, err := s.Counting.CountReadings(ctx, kase.Number, b.N)
 	if err != nil || len(all) == 0 {
 		return nil, err
 	}
 	who := access.From(ctx)
 	kind, _ := s.Cases.Procedure(kase.Kind)
-	reviews, err := s.reviewsCount(ctx, kase, kind)
+	reviews, err := s.isCountReviewer(ctx, kase, kind)
 	if err != nil {
 		return nil, err
 	}
-	counts := holdsAnywhere(who, access.Enterers(kind)) || slices.ContainsFunc(all, func(r count.Reading) bool { return r.By == who.User.ID })
+	counts := holdsAnyRole(who, access.Enterers(kind)) || slices.ContainsFunc(all, func(r count.Reading) bool { return r.By == who.User.ID })
 	type author struct {
 		round         int
 		station, user string
@@ -49,7 +49,7 @@ func (s *Service) readings(ctx context.Context, kase record.Case, b count.Ballot
 	for _, r := range all {
 		by := author{r.Round, r.Station, r.By}
 		attempts[by]++
-		v := CountReading{Station: r.Station, Round: r.Round, Name: r.Name, At: r.At, Attempt: attempts[by], Outcome: outcome(r), user: r.By}
+		v := CountReading{Station: r.Station, Round: r.Round, Name: r.Name, At: r.At, Attempt: attempts[by], Outcome: describeReading(r), user: r.By}
 		// The current sheet decides for earlier rounds too: a recount must not be copied from them.
 		settled := count.SheetAt(sheets, r.Station).Agreed()
 		if reviews && (settled || !counts) && b.Closed(s.Clock.Now()) == nil {
@@ -63,17 +63,17 @@ func (s *Service) readings(ctx context.Context, kase record.Case, b count.Ballot
 	return views, nil
 }
 
-// reviewsCount reports whether the session is an auditor, or a witness of the election.
-func (s *Service) reviewsCount(ctx context.Context, kase record.Case, kind procedure.Procedure) (bool, error) {
+// isCountReviewer reports whether the session is an auditor, or a witness of the election.
+func (s *Service) isCountReviewer(ctx context.Context, kase record.Case, kind procedure.Procedure) (bool, error) {
 	if slices.ContainsFunc(access.From(ctx).Seats(kase.Kind), func(seat access.Seat) bool { return seat.Post.Role == procedure.Auditor }) {
 		return true, nil
 	}
-	_, witnesses, err := s.acting(ctx, kase, kind.Witnesses)
+	_, witnesses, err := s.findActor(ctx, kase, kind.Witnesses)
 	return witnesses, err
 }
 
 // holdsAnyRole reports whether a user has one of the roles in any own or delegated post, not only in the active one.
-func holdsAnywhere(who *access.Principal, roles []procedure.Role) bool {
+func holdsAnyRole(who *access.Principal, roles []procedure.Role) bool {
 	posts := slices.Clone(who.Posts)
 	for _, r := range who.Represents {
 		posts = append(posts, r.Posts...)
@@ -81,7 +81,7 @@ func holdsAnywhere(who *access.Principal, roles []procedure.Role) bool {
 	return slices.ContainsFunc(posts, func(p record.Post) bool { return slices.Contains(roles, p.Role) })
 }
 
-func outcome(r count.Reading) string {
+func describeReading(r count.Reading) string {
 	text := "先录入"
 	switch {
 	case r.Agreed:
@@ -96,7 +96,7 @@ func outcome(r count.Reading) string {
 }
 
 // warnOfRepeatedEntries names each user who entered a sheet more than twice, which may be guessing the other's figures.
-func repeated(readings []CountReading) (notes []string) {
+func warnOfRepeatedEntries(readings []CountReading) (notes []string) {
 	for i, r := range readings {
 		last := !slices.ContainsFunc(readings[i+1:], func(o CountReading) bool { return o.Round == r.Round && o.Station == r.Station && o.user == r.user })
 		if last && r.Attempt > 2 {
@@ -117,18 +117,18 @@ func (s *Service) archiveReadings(ctx context.Context, kase record.Case, a *case
 		if err != nil {
 			return err
 		}
-		readings, err := s.readings(ctx, kase, b, sheets)
+		readings, err := s.listCountReadings(ctx, kase, b, sheets)
 		if err != nil {
 			return err
 		}
 		for _, r := range readings {
-			a.Add("计票单的录入记录", r.paper(kase.Number, b))
+			a.Add("计票单的录入记录", r.archiveFile(kase.Number, b))
 		}
 	}
 	return nil
 }
 
-func (r CountReading) paper(number string, b count.Ballot) cases.ArchiveFile {
+func (r CountReading) archiveFile(number string, b count.Ballot) cases.ArchiveFile {
 	p := cases.ArchiveFile{Name: fmt.Sprintf("第 %d 次投票，%s的计票单", b.N, r.Station), What: fmt.Sprintf("%s第 %d 次录入，%s", r.Name, r.Attempt, r.Outcome),
 		At: r.At, Link: electionLink(number), Folder: "计票单", By: procedure.Actor{Name: r.Name}}
 	if r.Round > 0 {

@@ -48,17 +48,17 @@ func (s *Service) chooseRecount(ctx context.Context, in *recountInput) (*rest.Do
 		return nil, err
 	}
 	kind, _ := s.Cases.Procedure(kase.Kind)
-	by, witnesses, err := s.acting(ctx, kase, kind.Witnesses)
+	by, witnesses, err := s.findActor(ctx, kase, kind.Witnesses)
 	if err != nil {
 		return nil, err
 	}
 	if !witnesses {
 		return nil, procedure.Errorf(procedure.Forbidden, "count.forbidden", "只有监票人和街道可以选择重新清点哪些投票站。")
 	}
-	if err := s.recusedOn(ctx, kase, electing.OnSheets); err != nil {
+	if err := s.checkRecusal(ctx, kase, electing.OnSheets); err != nil {
 		return nil, err
 	}
-	if err := s.awaitsWitness(ctx, kind, in.BallotPath); err != nil {
+	if err := s.checkAwaitsWitness(ctx, kind, in.BallotPath); err != nil {
 		return nil, err
 	}
 	choice := count.Recount{Stations: slices.Compact(slices.Sorted(slices.Values(in.Body.Stations))), By: by.User, Name: by.Name, At: s.Clock.Now()}
@@ -66,7 +66,7 @@ func (s *Service) chooseRecount(ctx context.Context, in *recountInput) (*rest.Do
 }
 
 // checkAwaitsWitness returns an error unless the ballot's result awaits the witness's confirmation.
-func (s *Service) awaitsWitness(ctx context.Context, kind procedure.Procedure, at BallotPath) error {
+func (s *Service) checkAwaitsWitness(ctx context.Context, kind procedure.Procedure, at BallotPath) error {
 	desk, err := s.Reader.CaseDesk(ctx, access.From(ctx).Scope, at.Number)
 	if err != nil {
 		return err

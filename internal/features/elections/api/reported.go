@@ -9,9 +9,9 @@ import (
 )
 
 // buildStatisticsSheet returns a row for each election of a whole committee: its preparation, voters and candidates.
-func (s *Service) reported(ctx context.Context, cases []record.Case, planned []plannedElection) (table.Sheet, error) {
+func (s *Service) buildStatisticsSheet(ctx context.Context, cases []record.Case, planned []plannedElection) (table.Sheet, error) {
 	all := table.Sheet{Name: "统计", Texts: []float64{36, 16, 12}, Heads: []any{"选举", "编号", "选举日"}}
-	voters, err := s.Electorates.Compositions(ctx, numbersOf(cases))
+	voters, err := s.Electorates.Compositions(ctx, caseNumbers(cases))
 	if err != nil {
 		return all, err
 	}
@@ -57,7 +57,7 @@ func voterCells(c electorate.Composition) (cells []any) {
 }
 
 // buildMeetingsSheet lists the meetings of residents or representatives that elections and resignations record.
-func (s *Service) meetings(ctx context.Context, unit string) (table.Sheet, error) {
+func (s *Service) buildMeetingsSheet(ctx context.Context, unit string) (table.Sheet, error) {
 	all := table.Sheet{Name: "会议", Texts: []float64{36, 16, 16, 16, 12}, Heads: []any{"办件", "编号", "议题", "会议", "日期", "应到", "到会", "同意"}}
 	f := record.CaseFilter{Unit: unit}
 	for kind, hooks := range s.Hooks {
@@ -65,7 +65,7 @@ func (s *Service) meetings(ctx context.Context, unit string) (table.Sheet, error
 			f.Kinds = append(f.Kinds, kind)
 		}
 	}
-	cases, err := s.everyCase(ctx, f)
+	cases, err := s.listAllCases(ctx, f)
 	if err != nil {
 		return all, err
 	}

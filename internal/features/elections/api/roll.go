@@ -42,16 +42,16 @@ type ElectorateRights struct {
 }
 
 // rollAccess is the roll of an election together with the current user's rights to it.
-type franchise struct {
-	kase record.Case
-	of   electing.Franchise
-	at   electorate.Place
-	by   procedure.Actor
-	may  ElectorateRights
+type rollAccess struct {
+	kase  record.Case
+	rules electing.Franchise
+	place electorate.Place
+	by    procedure.Actor
+	may   ElectorateRights
 }
 
 // loadFranchise returns the eligibility rules for a case's roll, or the zero value if the case has no roll.
-func (s *Service) enrols(ctx context.Context, kase record.Case) (electing.Franchise, error) {
+func (s *Service) loadFranchise(ctx context.Context, kase record.Case) (electing.Franchise, error) {
 	readFranchise := s.Hooks[kase.Kind].Franchise
 	if readFranchise == nil {
 		return electing.Franchise{}, nil
@@ -68,34 +68,34 @@ func (s *Service) enrols(ctx context.Context, kase record.Case) (electing.Franch
 var errNoElectorate = procedure.Errorf(procedure.NotFound, electorate.CodeNone, "这个办件没有选民名单。")
 
 // loadRollAccess returns the rules of a visible case's roll and the user's rights to it.
-func (s *Service) franchise(ctx context.Context, number string) (f franchise, err error) {
+func (s *Service) loadRollAccess(ctx context.Context, number string) (f rollAccess, err error) {
 	if f.kase, err = s.Access.VisibleCase(ctx, number); err != nil {
 		return f, err
 	}
-	if f.of, err = s.enrols(ctx, f.kase); err != nil {
+	if f.rules, err = s.loadFranchise(ctx, f.kase); err != nil {
 		return f, err
 	}
-	if f.of.Community == "" {
+	if f.rules.Community == "" {
 		return f, errNoElectorate
 	}
-	f.at = electorate.Place{District: f.kase.District, Community: f.of.Community, Day: f.of.Day.String()}
+	f.place = electorate.Place{District: f.kase.District, Community: f.rules.Community, Day: f.rules.Day.String()}
 	return s.withRights(ctx, f)
 }
 
 // withRights adds what the session may do with the roll of f.kase, which is that of the community f.of.Community.
-func (s *Service) withRights(ctx context.Context, f franchise) (franchise, error) {
+func (s *Service) withRights(ctx context.Context, f rollAccess) (rollAccess, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return f, err
 	}
 	kind, _ := s.Cases.Procedure(f.kase.Kind)
 	seats := access.From(ctx).Seats(f.kase.Kind)
-	f.by, f.may.Change = access.Acting(seats, append(slices.Clip(kind.Organisers), procedure.StreetOffice), f.of.Community, units)
+	f.by, f.may.Change = access.FindVoteActor(seats, append(slices.Clip(kind.Organisers), procedure.StreetOffice), f.rules.Community, units)
 	if f.may.Change {
 		f.may.People = true
 		return f, nil
 	}
-	f.by, f.may.People = access.Acting(seats, access.Enterers(kind), f.of.Community, units)
+	f.by, f.may.People = access.FindVoteActor(seats, access.Enterers(kind), f.rules.Community, units)
 	f.may.People = f.may.People || access.From(ctx).Has(procedure.Auditor)
 	return f, nil
 }
@@ -103,8 +103,8 @@ func (s *Service) withRights(ctx context.Context, f franchise) (franchise, error
 var errElectorate = procedure.Errorf(procedure.Forbidden, "electorate.forbidden", "只有选举委员会和街道可以更改选民名单。请交给他们办理。")
 
 // authorizeRollChange is loadRollAccess, but returns an error unless the user may change the roll now.
-func (s *Service) changing(ctx context.Context, number string) (franchise, error) {
-	f, err := s.franchise(ctx, number)
+func (s *Service) authorizeRollChange(ctx context.Context, number string) (rollAccess, error) {
+	f, err := s.loadRollAccess(ctx, number)
 	switch {
 	case err != nil:
 		return f, err
@@ -112,19 +112,19 @@ func (s *Service) changing(ctx context.Context, number string) (franchise, error
 		return f, errElectorate
 	case !f.kase.State.Open():
 		return f, procedure.Errorf(procedure.Conflict, electorate.CodeSettled, "选举已经办结，选民名单不能再改。")
-	case f.of.Mode == "":
+	case f.rules.Mode == "":
 		return f, procedure.Errorf(procedure.Conflict, electorate.CodeNone, "还没有定下由全体选民、每户代表还是居民代表选举：先在办件里登记，再导入名单。")
 	}
-	return f, s.recusedOn(ctx, f.kase, electing.OnElectorate)
+	return f, s.checkRecusal(ctx, f.kase, electing.OnElectorate)
 }
 
 func (s *Service) getElectorate(ctx context.Context, in *rest.CasePath) (*rest.Reply[ElectorateView], error) {
-	f, err := s.franchise(ctx, in.Number)
+	f, err := s.loadRollAccess(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
 	if f.may.Change {
-		if f.may.Change, err = s.unrecused(ctx, f.kase, electing.OnElectorate); err != nil {
+		if f.may.Change, err = s.isFreeOfRecusal(ctx, f.kase, electing.OnElectorate); err != nil {
 			return nil, err
 		}
 	}
@@ -139,7 +139,7 @@ func (s *Service) getElectorate(ctx context.Context, in *rest.CasePath) (*rest.R
 		return nil, err
 	}
 	if v.Version == 0 && f.may.Change {
-		if v.Former, err = s.formerRoll(ctx, f); err != nil {
+		if v.Former, err = s.findFormerRoll(ctx, f); err != nil {
 			return nil, err
 		}
 	}
@@ -153,15 +153,15 @@ func (s *Service) getElectorate(ctx context.Context, in *rest.CasePath) (*rest.R
 	if v.Objections, err = s.Electorates.RollObjections(ctx, in.Number); err != nil || v.Settled || v.Version == 0 {
 		return rest.Answer(v), err
 	}
-	twice, err := electorate.OnOthers(ctx, s.Electorates, in.Number, f.at)
+	twice, err := electorate.FindDuplicates(ctx, s.Electorates, in.Number, f.place)
 	if err != nil {
 		return nil, err
 	}
-	v.Twice, err = s.twice(ctx, twice)
+	v.Twice, err = s.duplicateViews(ctx, twice)
 	return rest.Answer(v), err
 }
 
-func (s *Service) twice(ctx context.Context, found []electorate.Twice) ([]TwiceView, error) {
+func (s *Service) duplicateViews(ctx context.Context, found []electorate.Twice) ([]TwiceView, error) {
 	units, err := s.Access.Units(ctx)
 	views := make([]TwiceView, len(found))
 	for i, t := range found {
@@ -179,7 +179,7 @@ type rollVotersInput struct {
 }
 
 func (s *Service) listRollVoters(ctx context.Context, in *rollVotersInput) (*rest.Reply[record.Page[electorate.Elector]], error) {
-	f, err := s.franchise(ctx, in.Number)
+	f, err := s.loadRollAccess(ctx, in.Number)
 	switch {
 	case err != nil:
 		return nil, err
@@ -224,14 +224,14 @@ type CorrectionView struct {
 }
 
 func (s *Service) correctElectorate(ctx context.Context, in *rest.CaseBody[CorrectionInput]) (*rest.Reply[CorrectionView], error) {
-	f, err := s.changing(ctx, in.Number)
+	f, err := s.authorizeRollChange(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
 	if len(in.Body.Strike)+len(in.Body.Add) == 0 {
 		return nil, procedure.Invalidf("electorate.correction", "请选择要除名的人，或者填写要补登的人。")
 	}
-	o, err := s.occasion(ctx, f)
+	o, err := s.loadOccasion(ctx, f)
 	if err != nil {
 		return nil, err
 	}
@@ -243,13 +243,13 @@ func (s *Service) correctElectorate(ctx context.Context, in *rest.CaseBody[Corre
 		}
 		add = append(add, voter)
 	}
-	if f.of.Mode == rules.HouseholdReps {
-		if err := electorate.Represented(ctx, s.Electorates, in.Number, in.Body.Strike, add); err != nil {
+	if f.rules.Mode == rules.HouseholdReps {
+		if err := electorate.CheckHouseholds(ctx, s.Electorates, in.Number, in.Body.Strike, add); err != nil {
 			return nil, err
 		}
 	}
 	var v CorrectionView
-	if v.Warnings, err = s.struckNominees(ctx, f, in.Body.Strike); err != nil {
+	if v.Warnings, err = s.warnOfStruckNominees(ctx, f, in.Body.Strike); err != nil {
 		return nil, err
 	}
 	v.Edition, err = s.Electorates.CorrectElectorate(ctx, in.Number, in.Body.Strike, add, electorate.Edition{Why: in.Body.Why, By: f.by.Title(), At: s.Clock.Now()})
@@ -257,14 +257,14 @@ func (s *Service) correctElectorate(ctx context.Context, in *rest.CaseBody[Corre
 }
 
 // warnOfStruckNominees returns a warning for each nominee whose roll number is in strike.
-func (s *Service) struckNominees(ctx context.Context, f franchise, strike []string) (warnings []string, err error) {
+func (s *Service) warnOfStruckNominees(ctx context.Context, f rollAccess, strike []string) (warnings []string, err error) {
 	var names []string
-	for _, p := range f.of.Nominees {
+	for _, p := range f.rules.Nominees {
 		names = append(names, p.Name)
 	}
 	lines, err := s.Electorates.Namesakes(ctx, f.kase.Number, names)
 	roll := electing.IndexRoll(lines)
-	for _, p := range f.of.Nominees {
+	for _, p := range f.rules.Nominees {
 		if meant := roll.Find(p.Name, p.No); len(meant) == 1 && slices.Contains(strike, meant[0].No) {
 			warnings = append(warnings, p.Name+"是本次选举的被提名人。不再有被选举权的，请在「正式候选人」里去掉；正式候选人已经公布的，请办理「候选人退出」。")
 		}
@@ -280,7 +280,7 @@ type RollObjectionInput struct {
 }
 
 func (s *Service) objectToRoll(ctx context.Context, in *rest.CaseBody[RollObjectionInput]) (*rest.Reply[electorate.Appeal], error) {
-	f, err := s.changing(ctx, in.Number)
+	f, err := s.authorizeRollChange(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -309,7 +309,7 @@ type answerRollObjectionInput struct {
 }
 
 func (s *Service) answerRollObjection(ctx context.Context, in *answerRollObjectionInput) (*rest.Done, error) {
-	f, err := s.changing(ctx, in.Number)
+	f, err := s.authorizeRollChange(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}

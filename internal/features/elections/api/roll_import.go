@@ -71,24 +71,24 @@ type ElectorateReport struct {
 }
 
 // loadOccasion returns the parameters for reading a roll. The key is the district's, so that people match across rolls.
-func (s *Service) occasion(ctx context.Context, f franchise) (electorate.Occasion, error) {
-	key, err := s.PeopleKey(ctx, "elections of "+f.at.District)
-	return electorate.Occasion{Day: f.of.Day, Mode: f.of.Mode, Months: f.of.Months, Residence: f.of.Residence, ResidenceLaw: f.of.ResidenceLaw, Key: key}, err
+func (s *Service) loadOccasion(ctx context.Context, f rollAccess) (electorate.Occasion, error) {
+	key, err := s.PeopleKey(ctx, "elections of "+f.place.District)
+	return electorate.Occasion{Day: f.rules.Day, Mode: f.rules.Mode, Months: f.rules.Months, Residence: f.rules.Residence, ResidenceLaw: f.rules.ResidenceLaw, Key: key}, err
 }
 
 var rollImport = roll.Import{Name: "选民名单", NotAccepted: "electorate.accept", NoReason: "electorate.why", Unanswered: "electorate.questions", BadRows: "electorate.bad_rows"}
 
 // readElectorate parses an uploaded roll, reusing the community's earlier answers about the same headings.
-func (s *Service) readElectorate(ctx context.Context, f franchise, file huma.FormFile, answered string, add bool) (electorate.Report, error) {
+func (s *Service) readElectorate(ctx context.Context, f rollAccess, file huma.FormFile, answered string, add bool) (electorate.Report, error) {
 	upload, err := rest.TableUpload(file, answered, electorate.MaxBytes)
 	if err != nil {
 		return electorate.Report{}, err
 	}
-	o, err := s.occasion(ctx, f)
+	o, err := s.loadOccasion(ctx, f)
 	if err != nil {
 		return electorate.Report{}, err
 	}
-	if o.Answers, err = roll.Answers(ctx, s.TableAnswers, f.at.Community, upload.Answers); err != nil {
+	if o.Answers, err = roll.Answers(ctx, s.TableAnswers, f.place.Community, upload.Answers); err != nil {
 		return electorate.Report{}, err
 	}
 	for voters, err := range electorate.Pages(ctx, s.Electorates, f.kase.Number) {
@@ -102,7 +102,7 @@ func (s *Service) readElectorate(ctx context.Context, f franchise, file huma.For
 }
 
 func (s *Service) checkElectorate(ctx context.Context, in *electorateCheckInput) (*rest.Reply[ElectorateReport], error) {
-	f, err := s.changing(ctx, in.Number)
+	f, err := s.authorizeRollChange(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -124,17 +124,17 @@ func (s *Service) checkElectorate(ctx context.Context, in *electorateCheckInput)
 		}
 		v.Groups[len(v.Groups)-1].Voters++
 	}
-	twice, err := s.Electorates.OnRolls(ctx, in.Number, f.at, r.Voters)
+	twice, err := s.Electorates.OnRolls(ctx, in.Number, f.place, r.Voters)
 	if err != nil {
 		return nil, err
 	}
-	v.Twice, err = s.twice(ctx, roll.Reported(twice))
+	v.Twice, err = s.duplicateViews(ctx, roll.TruncateList(twice))
 	return rest.Answer(v), err
 }
 
 // importElectorate stores an uploaded roll as a new version, provided that the user has accepted its report.
 func (s *Service) importElectorate(ctx context.Context, in *electorateImportInput) (*rest.Reply[electorate.Edition], error) {
-	f, err := s.changing(ctx, in.Number)
+	f, err := s.authorizeRollChange(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -160,13 +160,13 @@ func (s *Service) importElectorate(ctx context.Context, in *electorateImportInpu
 	if err := rollImport.CheckReport(r.Questions, r.BadRows, form.SkipBad); err != nil {
 		return nil, err
 	}
-	if err := s.TableAnswers.KeepTableAnswers(ctx, f.at.Community, table.Kept(r.Questions), f.by.Title(), s.Clock.Now()); err != nil {
+	if err := s.TableAnswers.SaveTableAnswers(ctx, f.place.Community, table.ReusableAnswers(r.Questions), f.by.Title(), s.Clock.Now()); err != nil {
 		return nil, err
 	}
 	v := electorate.Edition{Why: why, By: f.by.Title(), At: s.Clock.Now()}
 	switch {
 	case r.Kept == 0:
-		v, err = s.Electorates.BringElectorate(ctx, in.Number, f.at, r.Voters, v)
+		v, err = s.Electorates.BringElectorate(ctx, in.Number, f.place, r.Voters, v)
 	case len(r.Voters) == 0:
 		err = procedure.Invalidf(electorate.CodeEmpty, "文件里没有可以补充的人，没有导入。")
 	default:
@@ -176,11 +176,11 @@ func (s *Service) importElectorate(ctx context.Context, in *electorateImportInpu
 }
 
 // findFormerRoll returns the roll that a by-election can take over, or nil. It must have the same election mode.
-func (s *Service) formerRoll(ctx context.Context, f franchise) (*electorate.Former, error) {
-	if !f.of.Partial || f.of.Mode == "" {
+func (s *Service) findFormerRoll(ctx context.Context, f rollAccess) (*electorate.Former, error) {
+	if !f.rules.Partial || f.rules.Mode == "" {
 		return nil, nil
 	}
-	former, err := s.Electorates.FormerRoll(ctx, f.kase.Number, f.at)
+	former, err := s.Electorates.FormerRoll(ctx, f.kase.Number, f.place)
 	if err != nil || former.Case == "" {
 		return nil, err
 	}
@@ -188,7 +188,7 @@ func (s *Service) formerRoll(ctx context.Context, f franchise) (*electorate.Form
 	if err != nil {
 		return nil, err
 	}
-	if of, err := s.enrols(ctx, kase); err != nil || of.Mode != f.of.Mode {
+	if of, err := s.loadFranchise(ctx, kase); err != nil || of.Mode != f.rules.Mode {
 		return nil, err
 	}
 	return &former, nil
@@ -196,7 +196,7 @@ func (s *Service) formerRoll(ctx context.Context, f franchise) (*electorate.Form
 
 // takeOverRoll copies the community's last roll to a by-election, where it is checked and corrected like any other.
 func (s *Service) takeOverRoll(ctx context.Context, in *rest.CasePath) (*rest.Reply[electorate.Edition], error) {
-	f, err := s.changing(ctx, in.Number)
+	f, err := s.authorizeRollChange(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -207,7 +207,7 @@ func (s *Service) takeOverRoll(ctx context.Context, in *rest.CasePath) (*rest.Re
 	if roll.Version > 0 {
 		return nil, procedure.Errorf(procedure.Conflict, electorate.CodeFormer, "选民名单已有第 %d 版，请在它上面更正。", roll.Version)
 	}
-	former, err := s.formerRoll(ctx, f)
+	former, err := s.findFormerRoll(ctx, f)
 	if err != nil {
 		return nil, err
 	}
@@ -221,7 +221,7 @@ func (s *Service) takeOverRoll(ctx context.Context, in *rest.CasePath) (*rest.Re
 		}
 		voters = append(voters, page...)
 	}
-	electorate.Number(voters)
-	v, err := s.Electorates.BringElectorate(ctx, in.Number, f.at, voters, electorate.Edition{Why: "沿用 " + former.Case + " 的选民名单", By: f.by.Title(), At: s.Clock.Now()})
+	electorate.AssignNumbers(voters)
+	v, err := s.Electorates.BringElectorate(ctx, in.Number, f.place, voters, electorate.Edition{Why: "沿用 " + former.Case + " 的选民名单", By: f.by.Title(), At: s.Clock.Now()})
 	return rest.Answer(v), err
 }

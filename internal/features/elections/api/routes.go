@@ -7,11 +7,11 @@ import (
 	"gongzhi/server/rest"
 )
 
-var keepTerms = policy.Policy{Who: policy.InRole, Roles: []procedure.Role{procedure.StreetOffice, procedure.Admin}, Object: policy.Visible}
+var enterTermsPolicy = policy.Policy{Who: policy.InRole, Roles: []procedure.Role{procedure.StreetOffice, procedure.Admin}, Object: policy.Visible}
 
 func (s *Service) routes() []rest.Route {
 	return []rest.Route{
-		rest.Get("/elections/{number}/notices", "electionNotices", access.Sees, "一次选举的全部公告，公布了的和还没有公布的", rest.Bind(s.noticeSeries)).
+		rest.Get("/elections/{number}/notices", "electionNotices", access.Sees, "一次选举的全部公告，公布了的和还没有公布的", rest.Bind(s.listNoticeSeries)).
 			Described("notice 是已经公布的那一份；over 是它的环节已经过去而没有公布，这次选举不需要它。"),
 
 		rest.Get("/elections", "elections", access.Sees, "换届选举进度", rest.Bind(s.listElections)).
@@ -33,16 +33,16 @@ func (s *Service) routes() []rest.Route {
 		rest.Post("/elections/{number}/roll/corrections", "correctElectorate", access.Organises, "更正选民名单", rest.Once(s.correctElectorate)),
 		rest.Post("/elections/{number}/roll/objections", "objectToRoll", access.Organises, "登记对选民名单的申诉", rest.Once(s.objectToRoll)),
 		rest.Post("/elections/{number}/roll/objections/{id}/answer", "answerRollObjection", access.Organises, "答复对选民名单的申诉", rest.Once(s.answerRollObjection)),
-		rest.Get("/elections/{number}/trial", "electionTrial", access.Sees, "试算另一个选举日", rest.Bind(s.tryDay)),
+		rest.Get("/elections/{number}/trial", "electionTrial", access.Sees, "试算另一个选举日", rest.Bind(s.previewElectionDay)),
 		rest.Get("/terms", "terms", access.Sees, "各社区居民委员会的任期", rest.Bind(s.listTerms)),
-		rest.Put("/terms", "enterTerms", keepTerms, "填写任期届满的日期", rest.Once(s.enterTerms)),
+		rest.Put("/terms", "enterTerms", enterTermsPolicy, "填写任期届满的日期", rest.Once(s.enterTerms)),
 		rest.Get("/committees", "committees", access.Sees, "新一届居民委员会的构成", rest.Bind(s.listCommittees)),
 		rest.Post("/elections/{number}/ballots/{ballot}/sheets", "enterCount", access.Enters, "录入计票单", rest.Once(s.enterCount)).
 			Described("count 是一个投票站的计票单。投票结束以前不受理。不可能的数字被拒，并说明哪一条；有疑点的须带 explanation。两人一致以后不能再改。"),
 		rest.Put("/elections/{number}/ballots/{ballot}/recount", "chooseRecount", access.Enters, "选择重新清点的投票站", rest.Once(s.chooseRecount)).
 			Described("「监票」答复 object 以前调用：只有这些投票站重新录入，其余的保留。没有选择的，全部重新录入。"),
 		rest.Get("/elections/voting", "votingNow", access.Sees, "正在投票的社区有多少人领票", rest.Bind(s.votingNow)),
-		rest.Get("/elections/{number}/ballots/{ballot}/voters", "tableVoters", access.Enters, "领票时查找选民", rest.Bind(s.tableVoters)),
+		rest.Get("/elections/{number}/ballots/{ballot}/voters", "tableVoters", access.Enters, "领票时查找选民", rest.Bind(s.searchTableVoters)),
 		rest.Put("/elections/{number}/ballots/{ballot}/voters/{no}", "handOut", access.Enters, "登记领票", rest.Once(s.handOut)),
 		rest.Delete("/elections/{number}/ballots/{ballot}/voters/{no}", "takeBackHandout", access.Enters, "撤销领票登记", rest.Once(s.takeBackHandout)),
 	}

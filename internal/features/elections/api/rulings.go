@@ -23,12 +23,12 @@ func rulingsOn(all electing.Rulings, c record.Case, community string) electing.R
 }
 
 // applyRulings removes from the result the winners whom a ruling has unseated. Their votes stay.
-func (b *ElectionBallot) markRuled(rulings electing.Rulings) {
+func (b *ElectionBallot) applyRulings(rulings electing.Rulings) {
 	v := b.Result
 	if v == nil {
 		return
 	}
-	b.Outcome = b.Outcome.ruled(rulings)
+	b.Outcome = b.Outcome.afterRulings(rulings)
 	v.Seated = slices.DeleteFunc(v.Seated, func(s SeatView) bool { return rulings.Unseats(s.Name) })
 	for _, o := range v.Offices {
 		for i, p := range o.Votes {
@@ -42,13 +42,13 @@ func (b *ElectionBallot) markRuled(rulings electing.Rulings) {
 	}
 }
 
-func (r *ElectionRow) markRuled(rulings electing.Rulings) {
+func (r *ElectionRow) applyRulings(rulings electing.Rulings) {
 	if r.Outcome != nil {
-		r.Outcome = new(r.Outcome.ruled(rulings))
+		r.Outcome = new(r.Outcome.afterRulings(rulings))
 	}
 }
 
-func (o BallotOutcome) ruled(rulings electing.Rulings) BallotOutcome {
+func (o BallotOutcome) afterRulings(rulings electing.Rulings) BallotOutcome {
 	switch {
 	case rulings.Void():
 		return BallotOutcome{outcomeFailed, "选举无效"}
@@ -65,7 +65,7 @@ func (s *Service) withRulingNotices(ctx context.Context, kase record.Case, notic
 	if err != nil || len(all) == 0 {
 		return notices, err
 	}
-	p, err := s.planned(ctx, kase)
+	p, err := s.loadSchedule(ctx, kase)
 	if err != nil {
 		return nil, err
 	}

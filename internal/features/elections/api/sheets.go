@@ -68,13 +68,13 @@ type EnteredBy struct {
 func electionLink(number string) string { return "/elections/" + url.PathEscape(number) }
 
 // findCountActor reports whether, and as which actor, the user may enter count sheets: as an organiser or a witness.
-func (s *Service) counter(ctx context.Context, kase record.Case) (procedure.Actor, bool, error) {
+func (s *Service) findCountActor(ctx context.Context, kase record.Case) (procedure.Actor, bool, error) {
 	kind, _ := s.Cases.Procedure(kase.Kind)
-	return s.acting(ctx, kase, access.Enterers(kind))
+	return s.findActor(ctx, kase, access.Enterers(kind))
 }
 
 // findActor reports whether, and as which actor, the user has one of the roles at an election's community or above it.
-func (s *Service) acting(ctx context.Context, kase record.Case, roles []procedure.Role) (procedure.Actor, bool, error) {
+func (s *Service) findActor(ctx context.Context, kase record.Case, roles []procedure.Role) (procedure.Actor, bool, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return procedure.Actor{}, false, err
@@ -86,24 +86,24 @@ func (s *Service) acting(ctx context.Context, kase record.Case, roles []procedur
 	if s.Hooks[kase.Kind].Elect == nil {
 		return procedure.Actor{}, false, nil
 	}
-	by, enters := access.Acting(access.From(ctx).Seats(kase.Kind), roles, electing.CommunityOf(filed.Facts), units)
+	by, enters := access.FindVoteActor(access.From(ctx).Seats(kase.Kind), roles, electing.CommunityOf(filed.Facts), units)
 	return by, enters, nil
 }
 
 // checkRecusal returns an error if the user is recused from the stage that requires work: the count sheets or the roll.
-func (s *Service) recusedOn(ctx context.Context, kase record.Case, work procedure.Precondition) error {
+func (s *Service) checkRecusal(ctx context.Context, kase record.Case, work procedure.Precondition) error {
 	kind, _ := s.Cases.Procedure(kase.Kind)
 	for _, stage := range kind.Stages {
 		if slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return o.Requires == work }) {
-			return s.Cases.Recused(ctx, kase.Number, stage.Name)
+			return s.Cases.CheckRecusal(ctx, kase.Number, stage.Name)
 		}
 	}
 	return nil
 }
 
 // isFreeOfRecusal reports whether checkRecusal passes. Pages use it to decide which buttons to show.
-func (s *Service) unrecused(ctx context.Context, kase record.Case, work procedure.Precondition) (bool, error) {
-	h, err := procedure.Mendable(s.recusedOn(ctx, kase, work))
+func (s *Service) isFreeOfRecusal(ctx context.Context, kase record.Case, work procedure.Precondition) (bool, error) {
+	h, err := procedure.AsBlockReason(s.checkRecusal(ctx, kase, work))
 	return h.Why == "", err
 }
 
@@ -130,8 +130,8 @@ func sheetView(s count.Sheet, mobile int64, who string, enters bool) CountSheetV
 	return v
 }
 
-// sheetsReady returns a refusal while a count cannot end: the polls are open, or sheets are missing or differ.
-func (s *Service) sheetsReady(ctx context.Context, number string) error {
+// checkSheetsReady returns a refusal while a count cannot end: the polls are open, or sheets are missing or differ.
+func (s *Service) checkSheetsReady(ctx context.Context, number string) error {
 	ballots, err := s.Counting.ElectionBallots(ctx, number)
 	if err != nil {
 		return err
@@ -151,14 +151,14 @@ func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[C
 	if err != nil {
 		return nil, err
 	}
-	by, enters, err := s.counter(ctx, kase)
+	by, enters, err := s.findCountActor(ctx, kase)
 	if err != nil {
 		return nil, err
 	}
 	if !enters {
 		return nil, errNotCounting
 	}
-	if err := s.recusedOn(ctx, kase, electing.OnSheets); err != nil {
+	if err := s.checkRecusal(ctx, kase, electing.OnSheets); err != nil {
 		return nil, err
 	}
 	names, err := s.resolveWriteIns(ctx, kase, in.Ballot, in.Body.Count)

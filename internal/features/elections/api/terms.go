@@ -52,18 +52,18 @@ type TermInput struct {
 }
 
 // editableTermPaths returns the unit paths below which the user may enter the ends of terms.
-func (s *Service) enters(ctx context.Context) ([]string, error) {
+func (s *Service) editableTermPaths(ctx context.Context) ([]string, error) {
 	units, err := s.Access.Units(ctx)
 	var g record.Grant
 	for _, post := range access.From(ctx).Usable() {
-		if slices.Contains(keepTerms.Roles, post.Role) {
-			g = access.Widen(g, post, units)
+		if slices.Contains(enterTermsPolicy.Roles, post.Role) {
+			g = access.WidenGrant(g, post, units)
 		}
 	}
 	return g.Paths, err
 }
 
-func (s *Service) listTerms(ctx context.Context, in *committeesInput) (*rest.Reply[TermList], error) {
+func (s *Service) listTerms(ctx context.Context, in *unitInput) (*rest.Reply[TermList], error) {
 	rules, err := s.Terms.TermRules(ctx, access.From(ctx).District)
 	if err != nil {
 		return nil, err
@@ -76,19 +76,19 @@ func (s *Service) listTerms(ctx context.Context, in *committeesInput) (*rest.Rep
 	if err != nil {
 		return nil, err
 	}
-	enters, err := s.enters(ctx)
+	enters, err := s.editableTermPaths(ctx)
 	if err != nil {
 		return nil, err
 	}
 	today := calendar.DateOf(s.Clock.Now())
-	electing.ByEnd(terms)
+	electing.SortByEnd(terms)
 	list := TermList{Items: []TermView{}, Years: rules.Years}
 	for _, t := range terms {
-		seen := slices.ContainsFunc(access.From(ctx).Scope, func(g record.Grant) bool { return g.Everything || access.BelowAny(t.Path, g.Paths) })
-		if !seen || in.Unit != "" && !access.BelowAny(t.Path, []string{units[in.Unit].Path}) {
+		seen := slices.ContainsFunc(access.From(ctx).Scope, func(g record.Grant) bool { return g.Everything || access.IsBelowAny(t.Path, g.Paths) })
+		if !seen || in.Unit != "" && !access.IsBelowAny(t.Path, []string{units[in.Unit].Path}) {
 			continue
 		}
-		v := TermView{Community: t.Community, Name: t.Name, Street: units[t.Street].Name, Case: t.Case, Postponed: t.Postponed.Case, Soon: t.Listed(t.Rules, today), May: access.BelowAny(t.Path, enters)}
+		v := TermView{Community: t.Community, Name: t.Name, Street: units[t.Street].Name, Case: t.Case, Postponed: t.Postponed.Case, Soon: t.Listed(t.Rules, today), May: access.IsBelowAny(t.Path, enters)}
 		if !t.Ends.IsZero() {
 			v.Ends = t.Ends.String()
 		}
@@ -109,7 +109,7 @@ func (s *Service) enterTerms(ctx context.Context, in *rest.Body[TermsInput]) (*r
 	if err != nil {
 		return nil, err
 	}
-	enters, err := s.enters(ctx)
+	enters, err := s.editableTermPaths(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -117,7 +117,7 @@ func (s *Service) enterTerms(ctx context.Context, in *rest.Body[TermsInput]) (*r
 	entries := map[string]electing.TermEntry{}
 	for _, item := range in.Body.Items {
 		u, known := units[item.Community]
-		if !known || u.Level != procedure.Community || !access.BelowAny(u.Path, enters) {
+		if !known || u.Level != procedure.Community || !access.IsBelowAny(u.Path, enters) {
 			return nil, procedure.Errorf(procedure.NotFound, "term.community", "没有编码为 %.32s 的社区，或者它不归您管。", item.Community)
 		}
 		entry := electing.TermEntry{On: on, By: access.From(ctx).User.Name}

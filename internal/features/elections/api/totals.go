@@ -37,17 +37,17 @@ type StreetTotal struct {
 }
 
 // add counts an election. refilled is when its community began the latest by-election that is completed.
-func (t *StreetTotal) add(a announced, rulings electing.Rulings, refilled time.Time) {
+func (t *StreetTotal) add(a confirmedResults, rulings electing.Rulings, refilled time.Time) {
 	t.Elections++
-	first, _, voted := a.main()
+	first, _, voted := a.mainBallot()
 	switch {
 	case !voted:
 		t.Waiting++
-	case a.outcome(first).ruled(rulings).State == outcomeFailed:
+	case a.outcome(first).afterRulings(rulings).State == outcomeFailed:
 		t.Failed++
 	case slices.ContainsFunc(rulings, func(r electing.Ruling) bool { return r.Scope != "" && refilled.Before(r.At) }):
 		t.Open++
-	case a.outcome(a.ballots[len(a.ballots)-1]).ruled(rulings).State == outcomeDecided:
+	case a.outcome(a.ballots[len(a.ballots)-1]).afterRulings(rulings).State == outcomeDecided:
 		t.Decided++
 	default:
 		t.Open++
@@ -59,19 +59,19 @@ func (t *StreetTotal) add(a announced, rulings electing.Rulings, refilled time.T
 	t.Share = rules.PercentFloor(t.Took, t.Voters)
 }
 
-func (s *Service) electionTotals(ctx context.Context, in *committeesInput) (*rest.Reply[ElectionTotals], error) {
-	cases, err := s.electionCases(ctx, record.CaseFilter{Unit: in.Unit})
+func (s *Service) electionTotals(ctx context.Context, in *unitInput) (*rest.Reply[ElectionTotals], error) {
+	cases, err := s.listElectionCases(ctx, record.CaseFilter{Unit: in.Unit})
 	if err != nil {
 		return nil, err
 	}
-	planned, err := s.plannedAll(ctx, cases)
+	planned, err := s.loadSchedules(ctx, cases)
 	if err != nil {
 		return nil, err
 	}
-	return rest.ReplyOf(s.totals(ctx, cases, planned))
+	return rest.ReplyOf(s.sumByStreet(ctx, cases, planned))
 }
 
-func (s *Service) totals(ctx context.Context, cases []record.Case, planned []plannedElection) (ElectionTotals, error) {
+func (s *Service) sumByStreet(ctx context.Context, cases []record.Case, planned []plannedElection) (ElectionTotals, error) {
 	all := ElectionTotals{Streets: []StreetTotal{}, Total: StreetTotal{Street: "合计", Share: rules.PercentFloor(0, 0)}}
 	units, err := s.Access.Units(ctx)
 	if err != nil {

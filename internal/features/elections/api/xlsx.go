@@ -17,7 +17,7 @@ import (
 )
 
 // electionsXLSX exports the board as a workbook: the schedules of open elections, and the counts and statistics of all.
-func (s *Service) electionsXLSX(ctx context.Context, in *committeesInput) (*rest.Stream, error) {
+func (s *Service) electionsXLSX(ctx context.Context, in *unitInput) (*rest.Stream, error) {
 	days := table.Sheet{Name: "进度", Texts: []float64{36, 16, 12, 9}, Heads: []any{"选举", "编号", "选举日", "已过期（项）"}}
 	votes := table.Sheet{Name: "计票", Texts: []float64{36, 16, 12, 16}, Heads: []any{"选举", "编号", "投票日", "场次", "发出选票", "收回选票", "职务", "应选", "姓名", "赞成票", "当选", "当选所需票数", "差几票", "本场结果", "说明"}}
 	people := table.Sheet{Name: "构成", Texts: []float64{36, 16, 12}, Heads: []any{"选举", "编号", "选举日", "当选（人）", "妇女", "党员", "政治面貌未登记", "一肩挑", "外地户籍", "户籍未登记"}}
@@ -25,15 +25,15 @@ func (s *Service) electionsXLSX(ctx context.Context, in *committeesInput) (*rest
 		"场次", "参加投票", "投票率", "至少须参加", "还差（人）", "本场结果", "说明"}}
 	groups := table.Sheet{Name: "小组领票", Texts: []float64{36, 16, 12, 16, 12}, Heads: []any{"选举", "编号", "投票日", "场次", "居民小组", "名单人数", "已领票"}}
 	var steps []string // those of all elections, by their keys
-	cases, err := s.electionCases(ctx, record.CaseFilter{Unit: in.Unit})
+	cases, err := s.listElectionCases(ctx, record.CaseFilter{Unit: in.Unit})
 	if err != nil {
 		return nil, err
 	}
-	planned, err := s.plannedAll(ctx, cases)
+	planned, err := s.loadSchedules(ctx, cases)
 	if err != nil {
 		return nil, err
 	}
-	came, err := s.Electorates.Came(ctx, numbersOf(cases))
+	came, err := s.Electorates.Came(ctx, caseNumbers(cases))
 	if err != nil {
 		return nil, err
 	}
@@ -58,8 +58,8 @@ func (s *Service) electionsXLSX(ctx context.Context, in *committeesInput) (*rest
 		if c.State.Open() {
 			p.row.Case.Case = c
 			if len(ballots) > 0 {
-				p.describe(&p.row, count.Held{Ballot: ballots[len(ballots)-1]})
-				p.row.markRuled(rulings.About(c.Number))
+				p.addLastBallot(&p.row, count.Held{Ballot: ballots[len(ballots)-1]})
+				p.row.applyRulings(rulings.About(c.Number))
 			}
 			p.row.Rulings = rulingsOn(rulings, c, p.unit)
 			days.Rows = append(days.Rows, dayCells(p.row, &steps, &days.Heads))
@@ -76,27 +76,27 @@ func (s *Service) electionsXLSX(ctx context.Context, in *committeesInput) (*rest
 					return nil, err
 				}
 			}
-			turnouts.Rows = append(turnouts.Rows, turnoutCells(c, b, p.announced.outcome(b).ruled(rulings.About(c.Number)), sheets, papers)...)
+			turnouts.Rows = append(turnouts.Rows, turnoutCells(c, b, p.announced.outcome(b).afterRulings(rulings.About(c.Number)), sheets, papers)...)
 			for _, g := range papers.Groups {
 				groups.Rows = append(groups.Rows, []any{c.Title, c.Number, b.Day.String(), b.Kind.Title(), g.Name, g.Voters, g.Came})
 			}
 			if b.Result != nil {
-				view := electionBallot(b, p.announced, nil, "", false)
+				view := newBallotView(b, p.announced, nil, "", false)
 				view.Result.markVoided(ballots)
-				view.markRuled(rulings.About(c.Number))
+				view.applyRulings(rulings.About(c.Number))
 				votes.Rows = append(votes.Rows, countCells(c, view, b.Result.Result, rulings.About(c.Number))...)
 			}
 		}
 	}
-	figures, err := s.reported(ctx, cases, planned)
+	figures, err := s.buildStatisticsSheet(ctx, cases, planned)
 	if err != nil {
 		return nil, err
 	}
-	meetings, err := s.meetings(ctx, in.Unit)
+	meetings, err := s.buildMeetingsSheet(ctx, in.Unit)
 	if err != nil {
 		return nil, err
 	}
-	committees, err := s.committees(ctx, cases, in.Unit)
+	committees, err := s.currentCommittees(ctx, cases, in.Unit)
 	if err != nil {
 		return nil, err
 	}
@@ -104,7 +104,7 @@ func (s *Service) electionsXLSX(ctx context.Context, in *committeesInput) (*rest
 		people.Rows = append(people.Rows, append([]any{v.Title, v.Number, v.Day}, v.cells()...))
 	}
 	people.Rows = append(people.Rows, append([]any{"合计", "", ""}, committees.Total.cells()...))
-	totals, err := s.totals(ctx, cases, planned)
+	totals, err := s.sumByStreet(ctx, cases, planned)
 	if err != nil {
 		return nil, err
 	}
@@ -175,7 +175,7 @@ func turnoutCells(c record.Case, b count.Ballot, outcome BallotOutcome, sheets [
 		if s.Agreed() {
 			row[len(about)+2], row[len(about)+3] = s.First.Count.Issued, s.First.Count.Returned
 		}
-		if why := b.LeftOut(s); why != "" {
+		if why := b.WhyLeftOut(s); why != "" {
 			rows = append(rows, append(row, "", "", "", "", why))
 		} else if s.Agreed() {
 			rows = append(rows, row)
@@ -184,9 +184,9 @@ func turnoutCells(c record.Case, b count.Ballot, outcome BallotOutcome, sheets [
 	issued, returned, _ := count.Held{Ballot: b, Sheets: sheets}.Turnout()
 	q := quorumView(b, sheets)
 	total := append(slices.Clone(about), "全部", b.Election.Voters, issued, returned, noted(papers.Came),
-		b.Kind.Title(), q.Took, q.Share, positive(q.Need), positive(q.Missing), outcome.Label)
+		b.Kind.Title(), q.Took, q.Share, blankIfZero(q.Need), blankIfZero(q.Missing), outcome.Label)
 	void := 0
-	for _, station := range b.Voided() {
+	for _, station := range b.VoidStations() {
 		void += papers.Stations[station]
 	}
 	if void > 0 {
@@ -195,7 +195,7 @@ func turnoutCells(c record.Case, b count.Ballot, outcome BallotOutcome, sheets [
 	return append(rows, total)
 }
 
-func positive(n int64) any {
+func blankIfZero(n int64) any {
 	if n == 0 {
 		return ""
 	}
@@ -217,7 +217,7 @@ func countCells(c record.Case, b ElectionBallot, result rules.ElectionResult, ru
 			default:
 				elected = "当选"
 			}
-			rows = append(rows, append(slices.Clone(about), o.Label, o.Seats, v.Name, v.For, elected, positive(o.Need), positive(v.Missing), b.Outcome.Label))
+			rows = append(rows, append(slices.Clone(about), o.Label, o.Seats, v.Name, v.For, elected, blankIfZero(o.Need), blankIfZero(v.Missing), b.Outcome.Label))
 			if why := whyNoSeat(result, rulings, o.Office, v.Name); why != "" {
 				rows[len(rows)-1] = append(rows[len(rows)-1], why)
 			}

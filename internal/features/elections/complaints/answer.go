@@ -43,11 +43,11 @@ func Answers() document.Kind {
 			}
 			return nil
 		},
-		List: list,
+		List: listAnswers,
 	})
 }
 
-func list(_ context.Context, c document.Case) ([]document.Document[Answer], error) {
+func listAnswers(_ context.Context, c document.Case) ([]document.Document[Answer], error) {
 	var form struct {
 		By, Round, Reason string
 		Winners           []string
@@ -67,7 +67,7 @@ func list(_ context.Context, c document.Case) ([]document.Document[Answer], erro
 		}
 		decides := func(t record.Task) bool { return t.ID == data.Task && t.Added == "" && t.Owner == nil }
 		switch {
-		case data.What == electing.PaperDecided:
+		case data.What == electing.NoticeDecided:
 			decided, err := procedure.NoticeFacts[electing.ComplaintDecision](e)
 			if err != nil {
 				return nil, err
@@ -77,7 +77,7 @@ func list(_ context.Context, c document.Case) ([]document.Document[Answer], erro
 			}
 			a.Election, a.Decision, a.Signed = decided.Election, decided.Decision, data.Signed
 			return []document.Document[Answer]{{At: e.At, Data: func(context.Context) (Answer, error) { return a, nil }}}, nil
-		case data.What == electing.PaperAnnulled:
+		case data.What == electing.NoticeAnnulled:
 			a.Reasons = blocks.Join(blocks.Text(form.Reason), blocks.NamesRow("当选无效", form.Winners)).String()
 		case e.Note != "" && slices.ContainsFunc(c.Tasks, decides):
 			a.Reasons = e.Note

@@ -81,7 +81,7 @@ func (c *Activities) OpenBallot(ctx context.Context, o Opening) error {
 	if len(ballots) >= o.N {
 		return nil // a repeated call
 	}
-	e, stations, err := c.elect(ctx, o.Number, o.Figures)
+	e, stations, err := c.loadElection(ctx, o.Number, o.Figures)
 	if err != nil {
 		return err
 	}
@@ -109,16 +109,16 @@ func (c *Activities) loadCase(ctx context.Context, number string) (electing.Hook
 }
 
 // findUnlistedWinners returns the winners so far whose eligibility the voters' roll puts in doubt.
-func (c *Activities) unlisted(ctx context.Context, number string, seated []rules.Seated) ([]string, error) {
+func (c *Activities) findUnlistedWinners(ctx context.Context, number string, seated []rules.Seated) ([]string, error) {
 	hooks, form, err := c.loadCase(ctx, number)
 	if err != nil || hooks.Unlisted == nil {
 		return nil, err
 	}
-	return hooks.Unlisted(ctx, number, form, electedOf(seated))
+	return hooks.Unlisted(ctx, number, form, electedNames(seated))
 }
 
 // loadElection returns the election and the stations of a case's form. A settled roll overrides its number of voters.
-func (c *Activities) elect(ctx context.Context, number string, figures map[string]int64) (rules.Election, []electing.Station, error) {
+func (c *Activities) loadElection(ctx context.Context, number string, figures map[string]int64) (rules.Election, []electing.Station, error) {
 	hooks, form, err := c.loadCase(ctx, number)
 	if err != nil {
 		return rules.Election{}, nil, err
@@ -139,7 +139,7 @@ func (c *Activities) elect(ctx context.Context, number string, figures map[strin
 
 // ReadyBallot returns why a count cannot end yet, or the zero value if it can.
 func (c *Activities) ReadyBallot(ctx context.Context, number string) (procedure.BlockReason, error) {
-	return procedure.Mendable(Ready(ctx, c.Store, number))
+	return procedure.AsBlockReason(Ready(ctx, c.Store, number))
 }
 
 // Ready returns a refusal while count sheets are missing or differ. Both the API and the workflow use it.
@@ -156,7 +156,7 @@ func Ready(ctx context.Context, r Reader, number string) error {
 	if err != nil {
 		return err
 	}
-	return last.Ready(sheets)
+	return last.CheckReady(sheets)
 }
 
 // CountBallot counts the last ballot. It may be called again after a winner's election has become void.
@@ -174,13 +174,13 @@ func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err 
 	if err != nil {
 		return j, err
 	}
-	now, _, err := c.elect(ctx, o.Number, o.Figures) // the current form says who is barred or retired
+	now, _, err := c.loadElection(ctx, o.Number, o.Figures) // the current form says who is barred or retired
 	if err != nil {
 		return j, err
 	}
 	ballots[at].Election.Retired = now.Retired
 	r, err := ballots[at].Count(ballots[:at], sheets, now.Barred)
-	h, err := procedure.Mendable(err)
+	h, err := procedure.AsBlockReason(err)
 	if h.Code == CodeResult { // agreed sheets are locked, and the witness is not asked without a result
 		err = c.Store.ReopenSheets(ctx, o.Number, o.N, ballots[at].Round)
 	}
@@ -192,14 +192,14 @@ func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err 
 	if old := ballots[at].Result; old != nil {
 		r.At = old.At
 	}
-	if r.Unlisted, err = c.unlisted(ctx, o.Number, r.Result.Seated); err != nil {
+	if r.Unlisted, err = c.findUnlistedWinners(ctx, o.Number, r.Result.Seated); err != nil {
 		return j, err
 	}
 	j.Counted, j.Excess, j.Unlisted = r.summary(ballots[at]), len(r.Excess), len(r.Unlisted)
 	j.Doubtful = len(r.Doubts)
 	r.Incidents, r.Voided = ballots[at].incidentNotes(ballots[:at], sheets)
 	j.Voided = r.Voided
-	if err := c.judgeCandidates(ctx, o, ballots[at], now, &r, &j); err != nil {
+	if err := c.assessCandidates(ctx, o, ballots[at], now, &r, &j); err != nil {
 		return j, err
 	}
 	return j, c.Store.SettleBallot(ctx, o.Number, o.N, &r)

@@ -18,8 +18,8 @@ const (
 	CodeRepoll    = "count.repoll"    // it polls on another day, or for other voters
 )
 
-// inForce returns the decisions about a station that have not been revoked, oldest first.
-func (b Ballot) inForce(station string) (list []electing.Incident) {
+// decisionsInForce returns the decisions about a station that have not been revoked, oldest first.
+func (b Ballot) decisionsInForce(station string) (list []electing.Incident) {
 	for _, i := range b.Incidents {
 		switch {
 		case !slices.Contains(i.Stations, station):
@@ -32,9 +32,9 @@ func (b Ballot) inForce(station string) (list []electing.Incident) {
 	return list
 }
 
-// Latest returns the latest decision in force about a station, of the given measures or of any; zero if there is none.
-func (b Ballot) Latest(station string, measures ...electing.Measure) electing.Incident {
-	for _, i := range slices.Backward(b.inForce(station)) {
+// LatestDecision returns the latest decision in force about a station, of the given measures or of any; zero if there is none.
+func (b Ballot) LatestDecision(station string, measures ...electing.Measure) electing.Incident {
+	for _, i := range slices.Backward(b.decisionsInForce(station)) {
 		if len(measures) == 0 || slices.Contains(measures, i.Measure) {
 			return i
 		}
@@ -45,7 +45,7 @@ func (b Ballot) Latest(station string, measures ...electing.Measure) electing.In
 // Box returns what has been decided about a station.
 func (b Ballot) Box(station string) electing.BallotBox {
 	box, voting := electing.BallotBox{Name: station}, electing.BoxOpen
-	for _, i := range b.inForce(station) {
+	for _, i := range b.decisionsInForce(station) {
 		switch i.Measure {
 		case electing.Suspend:
 			box.State = electing.BoxSuspended
@@ -86,7 +86,7 @@ func SheetAt(sheets []Sheet, station string) Sheet {
 	return Sheet{Station: station}
 }
 
-func (b Ballot) inState(state electing.BoxState) (names []string) {
+func (b Ballot) stationsInState(state electing.BoxState) (names []string) {
 	for _, s := range b.Stations {
 		if b.Box(s.Name).State == state {
 			names = append(names, s.Name)
@@ -95,13 +95,13 @@ func (b Ballot) inState(state electing.BoxState) (names []string) {
 	return names
 }
 
-// Voided returns the stations whose boxes are void.
-func (b Ballot) Voided() []string { return b.inState(electing.BoxVoid) }
+// VoidStations returns the stations whose boxes are void.
+func (b Ballot) VoidStations() []string { return b.stationsInState(electing.BoxVoid) }
 
 func (b Ballot) isVoid(station string) bool { return b.Box(station).State == electing.BoxVoid }
 
-// Suspended returns the stations that await a ruling.
-func (b Ballot) Suspended() []string { return b.inState(electing.BoxSuspended) }
+// SuspendedStations returns the stations that await a ruling.
+func (b Ballot) SuspendedStations() []string { return b.stationsInState(electing.BoxSuspended) }
 
 // LastDay returns the last day on which a station of the ballot votes.
 func (b Ballot) LastDay() calendar.Date {
@@ -121,7 +121,7 @@ func (b Ballot) BoxNote(station string) string {
 	case box.State == electing.BoxSuspended:
 		return "投票已中止，票箱封存，等待处理决定。"
 	case box.State == electing.BoxVoid:
-		return "票箱已作废，其中的选票不计入；" + electing.VoidVoters(b.Latest(station).Issued[station], b.Latest(station).TakePart) + "。"
+		return "票箱已作废，其中的选票不计入；" + electing.DescribeVoidVoters(b.LatestDecision(station).Issued[station], b.LatestDecision(station).TakePart) + "。"
 	case box.State == electing.BoxRepolled:
 		return fmt.Sprintf("原来的投票作废，%s %s重新投票。", box.Day.Long(), box.Hours)
 	case !box.Day.IsZero():
@@ -133,7 +133,7 @@ func (b Ballot) BoxNote(station string) string {
 }
 
 // checkBoxUsable returns an error if a station's poll is suspended or its box is void.
-func (b Ballot) unsealed(station string) error {
+func (b Ballot) checkBoxUsable(station string) error {
 	switch b.Box(station).State {
 	case electing.BoxSuspended:
 		return procedure.Errorf(procedure.Conflict, CodeSuspended, "%s的投票已经中止，票箱封存。作出处理决定以前，不能领票，也不能计票。", station)
@@ -143,10 +143,10 @@ func (b Ballot) unsealed(station string) error {
 	return nil
 }
 
-// Issues returns an error unless the decisions in force let a station issue ballot papers today. A station that is not named in a
+// CheckIssuing returns an error unless the decisions in force let a station issue ballot papers today. A station that is not named in a
 // decision stays closed while others vote on a later day.
-func (b Ballot) Issues(station string, today calendar.Date) error {
-	if err := b.unsealed(station); err != nil {
+func (b Ballot) CheckIssuing(station string, today calendar.Date) error {
+	if err := b.checkBoxUsable(station); err != nil {
 		return err
 	}
 	own := b.Box(station).Day
@@ -159,10 +159,10 @@ func (b Ballot) Issues(station string, today calendar.Date) error {
 	return nil
 }
 
-// Admits returns an error unless a voter who holds no ballot paper may collect one at a station. discarded is the station at which a
+// CheckAdmission returns an error unless a voter who holds no ballot paper may collect one at a station. discarded is the station at which a
 // repeated poll has discarded the voter's ballot paper; empty: none has.
-func (b Ballot) Admits(station, discarded string) error {
-	repoll := b.Latest(station, electing.Repoll)
+func (b Ballot) CheckAdmission(station, discarded string) error {
+	repoll := b.LatestDecision(station, electing.Repoll)
 	switch {
 	case discarded != "" && discarded != station:
 		return procedure.Errorf(procedure.Conflict, CodeRepoll, "这位选民原来在%s领票，只能参加%[1]s的重新投票。", discarded)
@@ -172,9 +172,9 @@ func (b Ballot) Admits(station, discarded string) error {
 	return nil
 }
 
-// Counts returns an error unless the decisions in force let a station's sheet be entered now.
-func (b Ballot) Counts(station string, now time.Time) error {
-	if err := b.unsealed(station); err != nil {
+// CheckCounting returns an error unless the decisions in force let a station's sheet be entered now.
+func (b Ballot) CheckCounting(station string, now time.Time) error {
+	if err := b.checkBoxUsable(station); err != nil {
 		return err
 	}
 	box := b.Box(station)

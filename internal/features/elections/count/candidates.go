@@ -8,7 +8,7 @@ import (
 )
 
 // nextRunners returns the runners-up from whom the candidates of the ballot after result r are taken.
-func (b Ballot) runners(r Result) []rules.Runners {
+func (b Ballot) nextRunners(r Result) []rules.Runners {
 	b.Result = &r
 	switch {
 	case r.Result.Next == rules.NextSecond:
@@ -20,8 +20,8 @@ func (b Ballot) runners(r Result) []rules.Runners {
 }
 
 // assessCandidates sets r.Runners, j.Changed, j.Short and j.Unvetted. b.Result is the earlier count, if any.
-func (c *Activities) judgeCandidates(ctx context.Context, o Opening, b Ballot, list rules.Election, r *Result, j *Judged) error {
-	r.Runners = b.runners(*r)
+func (c *Activities) assessCandidates(ctx context.Context, o Opening, b Ballot, list rules.Election, r *Result, j *Judged) error {
+	r.Runners = b.nextRunners(*r)
 	if old := b.Result; old != nil && o.Revised {
 		j.Changed = old.Result.String() != r.Result.String() || !slices.Equal(old.Result.Seated, r.Result.Seated)
 	}
@@ -33,13 +33,13 @@ func (c *Activities) judgeCandidates(ctx context.Context, o Opening, b Ballot, l
 	if err != nil || hooks.Unvetted == nil {
 		return err
 	}
-	unvetted, err := hooks.Unvetted(form, electedOf(r.Result.Seated))
+	unvetted, err := hooks.Unvetted(form, electedNames(r.Result.Seated))
 	j.Unvetted = len(unvetted)
 	return err
 }
 
 // electedNames returns the names of the seated members whom this case has elected.
-func electedOf(seated []rules.Seated) (names []string) {
+func electedNames(seated []rules.Seated) (names []string) {
 	for _, s := range seated {
 		if !s.Sitting {
 			names = append(names, s.Name)

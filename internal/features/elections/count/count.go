@@ -87,14 +87,14 @@ func (h Held) Turnout() (issued, returned int64, stations int) {
 	if r := h.Ballot.Result; r != nil {
 		return r.Sheet.Issued, r.Sheet.Returned, len(h.Ballot.Stations)
 	}
-	void := h.Ballot.takingPart(false)
-	issued, returned, stations = void.Issued, void.Returned, len(h.Ballot.Voided())
+	void := h.Ballot.voidBoxTurnout(false)
+	issued, returned, stations = void.Issued, void.Returned, len(h.Ballot.VoidStations())
 	for _, s := range h.Sheets {
 		if !s.Agreed() || h.Ballot.isVoid(s.Station) {
 			continue
 		}
 		stations++
-		if h.Ballot.LeftOut(s) == "" {
+		if h.Ballot.WhyLeftOut(s) == "" {
 			issued, returned = issued+s.First.Count.Issued, returned+s.First.Count.Returned
 		}
 	}
@@ -170,10 +170,10 @@ func (s Sheet) Differences() []Difference {
 		return nil
 	}
 	known := spellings{}
-	a, b := figures(*s.First, known), figures(*s.Second, known)
+	a, b := listFigures(*s.First, known), listFigures(*s.Second, known)
 	var out []Difference
 	for _, f := range a {
-		if n := value(b, f.what); n != f.n {
+		if n := figureValue(b, f.what); n != f.n {
 			out = append(out, Difference{f.what, f.n, n})
 		}
 	}
@@ -190,7 +190,7 @@ type figure struct {
 	n    int64
 }
 
-func value(list []figure, what string) int64 {
+func figureValue(list []figure, what string) int64 {
 	i := slices.IndexFunc(list, func(f figure) bool { return f.what == what })
 	if i < 0 {
 		return 0
@@ -199,8 +199,8 @@ func value(list []figure, what string) int64 {
 }
 
 // listFigures returns all numbers of an entry, each with its label.
-func figures(e Entry, known spellings) []figure {
-	s := known.sheet(e.Count)
+func listFigures(e Entry, known spellings) []figure {
+	s := known.respellSheet(e.Count)
 	all := []figure{{"签到人数", s.SignedIn}, {"发出选票", s.Issued}, {"收回选票", s.Returned}}
 	for _, o := range s.Offices {
 		all = append(all, figure{o.Office.Label() + " 无效票", o.Void}, figure{o.Office.Label() + " 弃权票", o.Blank})
@@ -209,19 +209,19 @@ func figures(e Entry, known spellings) []figure {
 			all = append(all, figure{who + " 赞成", v.For}, figure{who + " 反对", v.Against}, figure{who + " 弃权", v.Abstain})
 		}
 	}
-	for _, name := range known.all(e.Women) {
+	for _, name := range known.respellAll(e.Women) {
 		all = append(all, figure{name + " 是妇女", 1})
 	}
 	return all
 }
 
-// HandsOut returns an error unless a station may issue ballot papers: it must belong to the ballot, and its poll must
+// CheckHandout returns an error unless a station may issue ballot papers: it must belong to the ballot, and its poll must
 // not be closed by an agreed count sheet or a result.
-func (b Ballot) HandsOut(station string, sheets []Sheet) error {
-	if err := b.has(station); err != nil {
+func (b Ballot) CheckHandout(station string, sheets []Sheet) error {
+	if err := b.checkStation(station); err != nil {
 		return err
 	}
-	if err := b.unsealed(station); err != nil {
+	if err := b.checkBoxUsable(station); err != nil {
 		return err
 	}
 	if b.Result != nil || SheetAt(sheets, station).Agreed() {
@@ -230,7 +230,7 @@ func (b Ballot) HandsOut(station string, sheets []Sheet) error {
 	return nil
 }
 
-func (b Ballot) has(station string) error {
+func (b Ballot) checkStation(station string) error {
 	if slices.ContainsFunc(b.Stations, func(o electing.Station) bool { return o.Name == station }) {
 		return nil
 	}
@@ -239,13 +239,13 @@ func (b Ballot) has(station string) error {
 
 // Check validates a station's count sheet against this ballot.
 func (b Ballot) Check(station string, s rules.CountSheet) error {
-	if err := b.has(station); err != nil {
+	if err := b.checkStation(station); err != nil {
 		return err
 	}
 	e := b.Election
 	e.Contests = b.Contests()
 	// As written, and with the lines about one person added up.
-	for _, f := range slices.Concat(e.Check(s), e.Check(b.spellings().sheet(s))) {
+	for _, f := range slices.Concat(e.Check(s), e.Check(b.knownSpellings().respellSheet(s))) {
 		if !f.Voids {
 			return procedure.Errorf(procedure.Invalid, f.Code, "%s。", f.Text)
 		}
@@ -262,12 +262,12 @@ func (b Ballot) Check(station string, s rules.CountSheet) error {
 }
 
 // CheckReady returns an error if a station is suspended, its sheet is missing, or its two entries differ.
-func (b Ballot) Ready(sheets []Sheet) error {
+func (b Ballot) CheckReady(sheets []Sheet) error {
 	for _, station := range b.Stations {
 		switch sheet := SheetAt(sheets, station.Name); {
 		case b.isVoid(station.Name):
-		case b.unsealed(station.Name) != nil:
-			return b.unsealed(station.Name)
+		case b.checkBoxUsable(station.Name) != nil:
+			return b.checkBoxUsable(station.Name)
 		case sheet.First == nil:
 			return procedure.Errorf(procedure.Conflict, CodeSheets, "%s还没有录入计票单。", station.Name)
 		case sheet.Second == nil:

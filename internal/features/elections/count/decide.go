@@ -20,7 +20,7 @@ type Deciding struct {
 // DecideStations applies a decision about polling stations to a ballot whose result is not announced.
 func (c *Activities) DecideStations(ctx context.Context, d Deciding) error {
 	ctx = d.AsOf.Context(ctx)
-	_, stations, err := c.elect(ctx, d.Number, d.Figures)
+	_, stations, err := c.loadElection(ctx, d.Number, d.Figures)
 	if err != nil {
 		return err
 	}

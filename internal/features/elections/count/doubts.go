@@ -28,7 +28,7 @@ func (d *doubts) add(check, format string, args ...any) {
 // Question returns an error if an entry that passed Check is implausible, has Ask set and has no explanation. It does
 // not read any other user's entry.
 func (b Ballot) Question(station string, e Entry) error {
-	found := b.doubts(station, e)
+	found := b.findDoubts(station, e)
 	if !e.Ask || len(found) == 0 || e.Explanation != "" {
 		return nil
 	}
@@ -40,13 +40,13 @@ func (b Ballot) Question(station string, e Entry) error {
 }
 
 // doubtsOnAgreedSheet returns the doubts and explanations of an agreed sheet. ok is false if there are no doubts.
-func (b Ballot) questioned(s Sheet) (q electing.Questioned, ok bool) {
+func (b Ballot) doubtsOnAgreedSheet(s Sheet) (q electing.Questioned, ok bool) {
 	last := s.Second // it was compared with the handouts as they stand
 	if s.First.At.After(last.At) {
 		last = s.First
 	}
 	q.Station = s.Station
-	for _, d := range b.doubts(s.Station, *last) {
+	for _, d := range b.findDoubts(s.Station, *last) {
 		q.Doubts = append(q.Doubts, d.fact)
 	}
 	for _, e := range []*Entry{s.First, s.Second} {
@@ -57,27 +57,27 @@ func (b Ballot) questioned(s Sheet) (q electing.Questioned, ok bool) {
 	return q, len(q.Doubts) > 0
 }
 
-// LeftOut returns why the ballots of a station are in no total, or "" if they count.
-func (b Ballot) LeftOut(s Sheet) string {
+// WhyLeftOut returns why the ballots of a station are in no total, or "" if they count.
+func (b Ballot) WhyLeftOut(s Sheet) string {
 	if b.isVoid(s.Station) {
 		return strings.TrimSuffix(b.BoxNote(s.Station), "。")
 	}
-	if mobile := b.mobile(s.Station); mobile > 0 && s.Agreed() && len(rules.CheckMobileBox(s.First.Count, mobile)) > 0 {
+	if mobile := b.mobileVoters(s.Station); mobile > 0 && s.Agreed() && len(rules.CheckMobileBox(s.First.Count, mobile)) > 0 {
 		return fmt.Sprintf("收回的选票多于公布的流动投票人数 %d 人，这个票箱不计票", mobile)
 	}
 	return ""
 }
 
-// mobile returns how many voters were announced for a mobile box, or 0 for any other station.
-func (b Ballot) mobile(station string) int64 {
+// mobileVoters returns how many voters were announced for a mobile box, or 0 for any other station.
+func (b Ballot) mobileVoters(station string) int64 {
 	if i := slices.IndexFunc(b.Stations, func(o electing.Station) bool { return o.Name == station }); i >= 0 {
 		return b.Stations[i].Mobile
 	}
 	return 0
 }
 
-func (b Ballot) doubts(station string, e Entry) (d doubts) {
-	s := b.spellings().sheet(e.Count)
+func (b Ballot) findDoubts(station string, e Entry) (d doubts) {
+	s := b.knownSpellings().respellSheet(e.Count)
 	switch lost := s.Issued - s.Returned; {
 	case s.Issued == 0 && s.Returned == 0:
 		d.add("是否没有人来投票", "发出和收回的选票都是 0")
@@ -86,7 +86,7 @@ func (b Ballot) doubts(station string, e Entry) (d doubts) {
 	case s.Returned == 0, b.Unreturned > 0 && lost*100 > s.Issued*b.Unreturned:
 		d.add("是否漏了票箱，或者把没有发出的选票算了进去", "发出选票 %d 张，有 %d 张没有收回", s.Issued, lost)
 	}
-	switch mobile := b.mobile(station); {
+	switch mobile := b.mobileVoters(station); {
 	case mobile > 0 && s.Returned > mobile:
 		d.add("数字无误的，这个票箱不计票", "收回选票 %d 张，公布的流动投票人只有 %d 人", s.Returned, mobile)
 	case mobile > 0 && s.Issued > mobile:
@@ -100,14 +100,14 @@ func (b Ballot) doubts(station string, e Entry) (d doubts) {
 	}
 	for _, c := range b.Contests() {
 		if i := slices.IndexFunc(s.Offices, func(o rules.OfficeCount) bool { return o.Office == c.Office }); i >= 0 {
-			d.office(c, s.Offices[i], s.Returned)
+			d.checkOffice(c, s.Offices[i], s.Returned)
 		}
 	}
 	return d
 }
 
 // checkOffice adds doubts for ballots that an office's counts leave unexplained, and for figures that seem misplaced.
-func (d *doubts) office(c rules.Contest, o rules.OfficeCount, returned int64) {
+func (d *doubts) checkOffice(c rules.Contest, o rules.OfficeCount, returned int64) {
 	label, marked := c.Office.Label(), returned-o.Void-o.Blank
 	if o.Void+o.Blank > marked {
 		d.add("是否和得票写错了行", "%s的无效票 %d 张、弃权票 %d 张，超过收回选票的一半", label, o.Void, o.Blank)
@@ -115,7 +115,7 @@ func (d *doubts) office(c rules.Contest, o rules.OfficeCount, returned int64) {
 	var marks, against int64
 	var candidates []rules.Votes
 	for _, v := range o.Votes {
-		marks, against = marks+total(v), against+v.Against
+		marks, against = marks+totalMarks(v), against+v.Against
 		if slices.Contains(c.Candidates, v.Name) {
 			candidates = append(candidates, v)
 		}
@@ -126,10 +126,10 @@ func (d *doubts) office(c rules.Contest, o rules.OfficeCount, returned int64) {
 	}
 	// Many sheets note only the votes for. One complete line shows that this one notes every mark.
 	recall := c.Office == rules.Recalled
-	if recall || slices.ContainsFunc(candidates, func(v rules.Votes) bool { return v.For < marked && total(v) >= marked }) {
+	if recall || slices.ContainsFunc(candidates, func(v rules.Votes) bool { return v.For < marked && totalMarks(v) >= marked }) {
 		for _, v := range candidates {
-			if total(v) < marked {
-				d.add("是否漏了一栏，或者数字写颠倒了", "%s%s的赞成、反对、弃权共 %d 票，比有效票少 %d 票", label, v.Name, total(v), marked-total(v))
+			if totalMarks(v) < marked {
+				d.add("是否漏了一栏，或者数字写颠倒了", "%s%s的赞成、反对、弃权共 %d 票，比有效票少 %d 票", label, v.Name, totalMarks(v), marked-totalMarks(v))
 			}
 		}
 	}
@@ -139,4 +139,4 @@ func (d *doubts) office(c rules.Contest, o rules.OfficeCount, returned int64) {
 	}
 }
 
-func total(v rules.Votes) int64 { return v.For + v.Against + v.Abstain }
+func totalMarks(v rules.Votes) int64 { return v.For + v.Against + v.Abstain }

@@ -14,23 +14,23 @@ import (
 type spellings map[string]string
 
 // knownSpellings returns the spellings of all names that the ballot already has.
-func (b Ballot) spellings() spellings {
+func (b Ballot) knownSpellings() spellings {
 	known := spellings{}
 	for _, c := range slices.Concat(b.Contests(), b.Election.Contests) {
-		known.all(c.Candidates)
+		known.respellAll(c.Candidates)
 	}
 	for _, s := range b.Election.Seated {
-		known.of(s.Name)
+		known.respell(s.Name)
 	}
-	known.all(b.Election.Women)
+	known.respellAll(b.Election.Women)
 	for _, pair := range b.Election.Relatives {
-		known.all(pair[:])
+		known.respellAll(pair[:])
 	}
 	return known
 }
 
 // respell returns the known spelling of a name, and records the name if it is new.
-func (known spellings) of(name string) string {
+func (known spellings) respell(name string) string {
 	key := identity.FoldName(name)
 	if _, seen := known[key]; !seen {
 		known[key] = name
@@ -38,23 +38,23 @@ func (known spellings) of(name string) string {
 	return known[key]
 }
 
-// all respells a list and removes duplicates.
-func (known spellings) all(names []string) (out []string) {
+// respellAll respells a list and removes duplicates.
+func (known spellings) respellAll(names []string) (out []string) {
 	for _, name := range names {
-		if name = known.of(name); !slices.Contains(out, name) {
+		if name = known.respell(name); !slices.Contains(out, name) {
 			out = append(out, name)
 		}
 	}
 	return out
 }
 
-// sheet respells a count sheet and adds up the lines that are about one person.
-func (known spellings) sheet(s rules.CountSheet) rules.CountSheet {
+// respellSheet respells a count sheet and adds up the lines that are about one person.
+func (known spellings) respellSheet(s rules.CountSheet) rules.CountSheet {
 	s.Offices = slices.Clone(s.Offices)
 	for i, o := range s.Offices {
 		s.Offices[i].Votes = slices.Clone(o.Votes)
 		for j, v := range o.Votes {
-			s.Offices[i].Votes[j].Name = known.of(v.Name)
+			s.Offices[i].Votes[j].Name = known.respell(v.Name)
 		}
 	}
 	return rules.CountSheet{}.Plus(s)
@@ -102,7 +102,7 @@ func (e Entry) Renamed(names map[string]string) Entry {
 	for from, to := range names {
 		known[identity.FoldName(from)] = to
 	}
-	e.Count, e.Women = known.sheet(e.Count), known.all(e.Women)
+	e.Count, e.Women = known.respellSheet(e.Count), known.respellAll(e.Women)
 	return e
 }
 

@@ -11,7 +11,7 @@ import (
 func (b Ballot) Quorum(sheets []Sheet) (t rules.ElectionTest, required bool) {
 	r := b.Result
 	if r == nil {
-		r = new(b.sum(slices.DeleteFunc(slices.Clone(sheets), func(s Sheet) bool { return !s.Agreed() }), b.spellings()))
+		r = new(b.sumSheets(slices.DeleteFunc(slices.Clone(sheets), func(s Sheet) bool { return !s.Agreed() }), b.knownSpellings()))
 	}
 	t, required = b.Election.Quorum(r.Sheet)
 	return t, required && b.Tie == nil

@@ -9,10 +9,10 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// RecallCount lists what CountBallot may have returned in the past, the likeliest first. It writes nothing.
-func RecallCount(ctx context.Context, c Activities, call record.PastCall) ([]any, error) {
+// PastCountResults lists what CountBallot may have returned in the past, the likeliest first. It writes nothing.
+func PastCountResults(ctx context.Context, c Activities, call record.PastCall) ([]any, error) {
 	o := call.Args[0].(Opening)
-	c.Store = unsettling{c.Store}
+	c.Store = readOnlyStore{c.Store}
 	ballots, err := c.Store.ElectionBallots(ctx, o.Number)
 	if err != nil {
 		return nil, err
@@ -43,14 +43,14 @@ func RecallCount(ctx context.Context, c Activities, call record.PastCall) ([]any
 	return []any{j, failed, vetted, short}, nil
 }
 
-// unsettling is a Store that drops the writes of a count.
-type unsettling struct{ Store }
+// readOnlyStore is a Store that drops the writes of a count.
+type readOnlyStore struct{ Store }
 
-func (unsettling) SettleBallot(context.Context, string, int, *Result) error { return nil }
-func (unsettling) ReopenSheets(context.Context, string, int, int) error     { return nil }
+func (readOnlyStore) SettleBallot(context.Context, string, int, *Result) error { return nil }
+func (readOnlyStore) ReopenSheets(context.Context, string, int, int) error     { return nil }
 
-// RecallMembers lists what CountMembers may have returned in the past. Only whether too few were left shows in the record.
-func RecallMembers(ctx context.Context, c *Activities, call record.PastCall) ([]any, error) {
+// PastMemberCounts lists what CountMembers may have returned in the past. Only whether too few were left shows in the record.
+func PastMemberCounts(ctx context.Context, c *Activities, call record.PastCall) ([]any, error) {
 	const fullCommittee = 9
 	today, err := c.CountMembers(ctx, call.Args[0].(string))
 	return []any{today, electing.Remaining{Known: true}, electing.Remaining{Known: true, Members: fullCommittee}}, err

@@ -32,7 +32,7 @@ func (a *Summaries) AnnulledElections(ctx context.Context, numbers []string) (al
 		if !about.Void() {
 			continue
 		}
-		repeated, err := a.repeated(ctx, number, about[0].Communities[0], rulings)
+		repeated, err := a.wasRepeated(ctx, number, about[0].Communities[0], rulings)
 		if err != nil {
 			return nil, fmt.Errorf("the elections after %s: %w", number, err)
 		}
@@ -42,7 +42,7 @@ func (a *Summaries) AnnulledElections(ctx context.Context, numbers []string) (al
 }
 
 // wasRepeated reports whether the community has completed a valid election after the void one with that number.
-func (a *Summaries) repeated(ctx context.Context, number, community string, rulings electing.Rulings) (bool, error) {
+func (a *Summaries) wasRepeated(ctx context.Context, number, community string, rulings electing.Rulings) (bool, error) {
 	void, err := a.Cases.Filed(ctx, number)
 	if err != nil || void == nil {
 		return false, err

@@ -11,11 +11,11 @@ import (
 // Count counts a ballot from the sheets of its stations. former are the ballots before it, in order: a run-off
 // settles the ballot that was tied. Sheets that are impossible together are refused with CodeResult.
 func (b Ballot) Count(former []Ballot, sheets []Sheet, barred []string) (Result, error) {
-	if err := b.Ready(sheets); err != nil {
+	if err := b.CheckReady(sheets); err != nil {
 		return Result{}, err
 	}
-	known := b.spellings()
-	r := b.sum(sheets, known)
+	known := b.knownSpellings()
+	r := b.sumSheets(sheets, known)
 	main, revotes := r.Sheet, []Ballot(nil)
 	if b.Tie != nil {
 		tied, earlier, err := tiedBallot(former)
@@ -28,12 +28,12 @@ func (b Ballot) Count(former []Ballot, sheets []Sheet, barred []string) (Result,
 	}
 	for _, o := range main.Offices {
 		for _, v := range o.Votes {
-			known.of(v.Name)
+			known.respell(v.Name)
 		}
 	}
 	e := b.Election
-	r.Barred = known.all(barred)
-	e.Women, e.Barred, e.BarredBefore = r.Women, r.Barred, known.all(b.Election.Barred)
+	r.Barred = known.respellAll(barred)
+	e.Women, e.Barred, e.BarredBefore = r.Women, r.Barred, known.respellAll(b.Election.Barred)
 	var err error
 	switch {
 	case b.Tie == nil:
@@ -50,22 +50,22 @@ func (b Ballot) Count(former []Ballot, sheets []Sheet, barred []string) (Result,
 		r.Result.Seated = e.Seated
 	}
 	b.Result = &r
-	r.Open = b.following()
+	r.Open = b.nextContests()
 	return r, nil
 }
 
-func (b Ballot) sum(sheets []Sheet, known spellings) Result {
+func (b Ballot) sumSheets(sheets []Sheet, known spellings) Result {
 	r := Result{Women: b.Election.Women}
 	signs := slices.ContainsFunc(sheets, func(s Sheet) bool { return s.First != nil && s.First.Count.SignedIn > 0 })
 	for _, s := range sheets {
-		if b.has(s.Station) != nil || b.isVoid(s.Station) {
+		if b.checkStation(s.Station) != nil || b.isVoid(s.Station) {
 			continue
 		}
-		if q, ok := b.questioned(s); ok {
+		if q, ok := b.doubtsOnAgreedSheet(s); ok {
 			r.Doubts = append(r.Doubts, q)
 		}
-		counted := known.sheet(s.First.Count)
-		if b.LeftOut(s) != "" {
+		counted := known.respellSheet(s.First.Count)
+		if b.WhyLeftOut(s) != "" {
 			r.Void = append(r.Void, s.Station)
 			continue
 		}
@@ -82,9 +82,9 @@ func (b Ballot) sum(sheets []Sheet, known spellings) Result {
 			}
 		}
 		// The sex of a candidate was entered at the nomination.
-		r.Women = known.all(slices.Concat(r.Women, slices.DeleteFunc(slices.Clone(s.First.Women), b.isCandidate)))
+		r.Women = known.respellAll(slices.Concat(r.Women, slices.DeleteFunc(slices.Clone(s.First.Women), b.isCandidate)))
 	}
-	r.Sheet = r.Sheet.Plus(b.takingPart(signs))
+	r.Sheet = r.Sheet.Plus(b.voidBoxTurnout(signs))
 	if len(r.Sheet.Offices) == 0 { // every box is void
 		for _, c := range b.Contests() {
 			r.Sheet.Offices = append(r.Sheet.Offices, rules.OfficeCount{Office: c.Office})
@@ -141,7 +141,7 @@ func countWithRevotes(e rules.Election, main rules.CountSheet, held []Ballot) (r
 }
 
 // nextContests returns the contests of the ballot that must follow this counted one, or nil if none does.
-func (b Ballot) following() []rules.Contest {
+func (b Ballot) nextContests() []rules.Contest {
 	if b.Election.Contests[0].Office == rules.Recalled {
 		return nil
 	}

@@ -14,10 +14,10 @@ func (b Ballot) IfVoided(former []Ballot, sheets []Sheet, boxes []electing.Ballo
 	for _, box := range boxes {
 		void.Stations, void.Issued[box.Name] = append(void.Stations, box.Name), box.Issued
 	}
-	return b.with(void).voidEffect(former, sheets, void.Stations)
+	return b.withDecision(void).voidEffect(former, sheets, void.Stations)
 }
 
-func (b Ballot) with(d electing.Decision) Ballot {
+func (b Ballot) withDecision(d electing.Decision) Ballot {
 	b.Incidents = append(slices.Clone(b.Incidents), electing.Incident{Decision: d})
 	return b
 }
@@ -29,7 +29,7 @@ func (b Ballot) voidEffect(former []Ballot, sheets []Sheet, void []string) elect
 	if err != nil {
 		return electing.VoidUnknown
 	}
-	counting := b.with(electing.Decision{Measure: electing.Resume, Stations: void})
+	counting := b.withDecision(electing.Decision{Measure: electing.Resume, Stations: void})
 	counting.Stations = slices.Clone(b.Stations)
 	for i, s := range counting.Stations {
 		if slices.Contains(void, s.Name) { // an over-full mobile box would be left out of these trials too
@@ -40,10 +40,10 @@ func (b Ballot) voidEffect(former []Ballot, sheets []Sheet, void []string) elect
 		all := slices.DeleteFunc(slices.Clone(sheets), func(s Sheet) bool { return slices.Contains(void, s.Station) })
 		unseen := b.Election.Voters - without.Sheet.Issued // the most that boxes without a known number can hold
 		for _, station := range void {
-			unseen -= b.Latest(station).Issued[station]
+			unseen -= b.LatestDecision(station).Issued[station]
 		}
 		for _, station := range void {
-			e := Entry{Count: rules.CountSheet{Issued: b.Latest(station).Issued[station]}}
+			e := Entry{Count: rules.CountSheet{Issued: b.LatestDecision(station).Issued[station]}}
 			if s := SheetAt(sheets, station); s.Agreed() {
 				e = *s.First
 			} else if e.Count.Issued == 0 {
@@ -53,7 +53,7 @@ func (b Ballot) voidEffect(former []Ballot, sheets []Sheet, void []string) elect
 			if uncounted {
 				more = max(e.Count.Issued-e.Count.Returned, 0)
 			}
-			e.Count = e.Count.Plus(b.marked(more, office, name))
+			e.Count = e.Count.Plus(b.uniformSheet(more, office, name))
 			all = append(all, Sheet{Station: station, First: &e, Second: &e})
 		}
 		r, err := counting.Count(former, all, b.Election.Barred)
@@ -63,13 +63,13 @@ func (b Ballot) voidEffect(former []Ballot, sheets []Sheet, void []string) elect
 		return electing.VoidTooFew
 	}
 	if !slices.ContainsFunc(void, func(station string) bool { return !SheetAt(sheets, station).Agreed() }) {
-		if r, err := try(false, "", ""); err == nil && outcome(r) != outcome(without.Result) {
+		if r, err := try(false, "", ""); err == nil && outcomeKey(r) != outcomeKey(without.Result) {
 			return electing.VoidChanges
 		}
 	}
 	for _, c := range b.Contests() {
-		for _, name := range append(votedFor(c, without.Sheet), "") {
-			if r, err := try(true, c.Office, name); err != nil || outcome(r) != outcome(without.Result) {
+		for _, name := range append(candidatesAndWriteIns(c, without.Sheet), "") {
+			if r, err := try(true, c.Office, name); err != nil || outcomeKey(r) != outcomeKey(without.Result) {
 				return electing.VoidMayChange
 			}
 		}
@@ -77,9 +77,9 @@ func (b Ballot) voidEffect(former []Ballot, sheets []Sheet, void []string) elect
 	return electing.VoidHarmless
 }
 
-// marked returns the count of returned ballots that all name one person, and are void for every other office. Without a name they are
+// uniformSheet returns the count of returned ballots that all name one person, and are void for every other office. Without a name they are
 // void for all.
-func (b Ballot) marked(ballots int64, office rules.Office, name string) rules.CountSheet {
+func (b Ballot) uniformSheet(ballots int64, office rules.Office, name string) rules.CountSheet {
 	s := rules.CountSheet{Returned: ballots}
 	for _, c := range b.Contests() {
 		o := rules.OfficeCount{Office: c.Office, Void: ballots}
@@ -91,7 +91,7 @@ func (b Ballot) marked(ballots int64, office rules.Office, name string) rules.Co
 	return s
 }
 
-func votedFor(c rules.Contest, s rules.CountSheet) []string {
+func candidatesAndWriteIns(c rules.Contest, s rules.CountSheet) []string {
 	names := slices.Clone(c.Candidates)
 	for _, o := range s.Offices {
 		for _, v := range o.Votes {
@@ -103,8 +103,8 @@ func votedFor(c rules.Contest, s rules.CountSheet) []string {
 	return names
 }
 
-// outcome is equal for two results that elect the same people and have the same next step.
-func outcome(r rules.ElectionResult) string {
+// outcomeKey is equal for two results that elect the same people and have the same next step.
+func outcomeKey(r rules.ElectionResult) string {
 	text := fmt.Sprint(r.State, r.Next)
 	for _, o := range r.Offices {
 		text += fmt.Sprint(o.Office, slices.Sorted(slices.Values(o.Elected)))
@@ -112,18 +112,18 @@ func outcome(r rules.ElectionResult) string {
 	return text
 }
 
-// takingPart returns the ballots of void boxes whose voters count as taking part. They are void for every office.
-func (b Ballot) takingPart(signs bool) rules.CountSheet {
+// voidBoxTurnout returns the ballots of void boxes whose voters count as taking part. They are void for every office.
+func (b Ballot) voidBoxTurnout(signs bool) rules.CountSheet {
 	var voters int64
-	for _, station := range b.Voided() {
-		if void := b.Latest(station); void.TakePart {
+	for _, station := range b.VoidStations() {
+		if void := b.LatestDecision(station); void.TakePart {
 			voters += void.Issued[station]
 		}
 	}
 	if voters == 0 {
 		return rules.CountSheet{}
 	}
-	s := b.marked(voters, "", "")
+	s := b.uniformSheet(voters, "", "")
 	s.Issued = voters
 	if signs {
 		s.SignedIn = voters
@@ -138,7 +138,7 @@ func (b Ballot) incidentNotes(former []Ballot, sheets []Sheet) (notes []string, 
 			notes = append(notes, s.Name+note)
 		}
 	}
-	if void := b.Voided(); len(void) > 0 {
+	if void := b.VoidStations(); len(void) > 0 {
 		effect = b.voidEffect(former, sheets, void)
 		notes = append(notes, effect.Text()+"。")
 	}

@@ -167,7 +167,7 @@ func Voters(from, to int) []electorate.Elector {
 		all = append(all, electorate.Elector{Name: fmt.Sprintf("示例-选%d", i), ID: "990101********0015", Group: fmt.Sprintf("%d组", 1+(i-1)/10), Home: fmt.Sprintf("%d-101", i),
 			Kind: electorate.Local, Prints: electorate.Prints{Number: fmt.Sprintf("n%d", i), Shown: fmt.Sprintf("s%d", i)}})
 	}
-	electorate.Number(all)
+	electorate.AssignNumbers(all)
 	return all
 }
 

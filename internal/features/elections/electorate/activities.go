@@ -13,7 +13,7 @@ type Activities struct{ Store Store }
 
 // ReadyElectorate returns why a roll cannot be settled yet.
 func (c *Activities) ReadyElectorate(ctx context.Context, number string, p Place) (procedure.BlockReason, error) {
-	return procedure.Mendable(Ready(ctx, c.Store, number, p))
+	return procedure.AsBlockReason(Ready(ctx, c.Store, number, p))
 }
 
 // SettleElectorate finalizes the newest version of a roll.

@@ -53,7 +53,7 @@ type Prints struct {
 	Shown  string `json:"shown,omitempty" hidden:"true"`  // of the name and of what a masked number shows
 }
 
-func printed(key identity.Key, name string, n identity.Number) Prints {
+func newPrints(key identity.Key, name string, n identity.Number) Prints {
 	p := Prints{Shown: key.Digest("shown", identity.FoldName(name), n.Shown())}
 	if n.Complete() && n.Hidden() != "" {
 		p.Number = key.Digest("number", n.Hidden())
@@ -210,7 +210,7 @@ func Ready(ctx context.Context, r Reader, number string, p Place) error {
 	if i := slices.IndexFunc(objections, func(o Appeal) bool { return o.Answered == nil }); i >= 0 {
 		return procedure.Errorf(procedure.Conflict, CodeObjection, "%s对选民名单的申诉还没有答复。", objections[i].Who)
 	}
-	twice, err := OnOthers(ctx, r, number, p)
+	twice, err := FindDuplicates(ctx, r, number, p)
 	if err != nil || len(twice) == 0 {
 		return err
 	}
@@ -218,13 +218,13 @@ func Ready(ctx context.Context, r Reader, number string, p Place) error {
 }
 
 // pageSize is how many voters Pages reads at a time.
-const eachPage = 2000
+const pageSize = 2000
 
 // Pages iterates over all voters of a roll, in pages.
 func Pages(ctx context.Context, r Reader, number string) iter.Seq2[[]Elector, error] {
 	return func(yield func([]Elector, error) bool) {
 		for after := ""; ; {
-			voters, err := r.RollVoters(ctx, number, Filter{}, after, eachPage)
+			voters, err := r.RollVoters(ctx, number, Filter{}, after, pageSize)
 			if err == nil && len(voters) == 0 || !yield(voters, err) || err != nil {
 				return
 			}
@@ -234,7 +234,7 @@ func Pages(ctx context.Context, r Reader, number string) iter.Seq2[[]Elector, er
 }
 
 // FindDuplicates returns the voters of a stored roll who are also on the roll of another community.
-func OnOthers(ctx context.Context, r Reader, number string, p Place) ([]Twice, error) {
+func FindDuplicates(ctx context.Context, r Reader, number string, p Place) ([]Twice, error) {
 	var all []Twice
 	for voters, err := range Pages(ctx, r, number) {
 		if err != nil {
@@ -250,10 +250,10 @@ func OnOthers(ctx context.Context, r Reader, number string, p Place) ([]Twice, e
 }
 
 // NormalizeName returns the form of a name in which rolls compare it.
-func Called(name string) string { return identity.BareName(name) }
+func NormalizeName(name string) string { return identity.BareName(name) }
 
 // AssignNumbers sorts the voters of a new roll by group and home, the order of door-to-door visits, and numbers them.
-func Number(voters []Elector) {
+func AssignNumbers(voters []Elector) {
 	type place struct{ group, home string }
 	order := make(map[string]place, len(voters))
 	for _, v := range voters {
@@ -266,12 +266,12 @@ func Number(voters []Elector) {
 		return cmp.Or(strings.Compare(x.group, y.group), strings.Compare(x.home, y.home))
 	})
 	for i := range voters {
-		voters[i].No = No(i + 1)
+		voters[i].No = FormatNumber(i + 1)
 	}
 }
 
-// No formats the n-th voter number, zero-padded so that numbers sort as text.
-func No(n int) string { return fmt.Sprintf("%05d", n) }
+// FormatNumber formats the n-th voter number, zero-padded so that numbers sort as text.
+func FormatNumber(n int) string { return fmt.Sprintf("%05d", n) }
 
 // Fingerprint returns the hash of a roll that its notice prints: the hex SHA-256 of the line "gongzhi voters 1"
 // followed by the voters as JSON, one per line, sorted by number. It excludes the keyed digests, so that anybody with

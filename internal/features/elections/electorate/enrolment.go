@@ -24,7 +24,7 @@ func (e Enrolment) Voter(o Occasion) (Elector, error) {
 	texts := make([]string, len(spec.Columns))
 	texts[colName], texts[colID], texts[colGroup], texts[colAddress] = e.Name, e.ID, e.Group, e.Home
 	texts[colKind], texts[colSince] = e.Kind.Label(), e.Since
-	r := read(table.Typed(spec, texts), o)
+	r := readTable(table.CheckTypedRow(spec, texts), o)
 	refuse := func(format string, args ...any) (Elector, error) {
 		return Elector{}, procedure.Errorf(procedure.Invalid, CodePerson, format, args...)
 	}
@@ -33,7 +33,7 @@ func (e Enrolment) Voter(o Occasion) (Elector, error) {
 		return refuse("%s：%s。", r.Bad[0].Column, r.Bad[0].Why)
 	case len(r.Left) > 0:
 		return refuse("%s不能列入选民名单：%s。", e.Name, r.Left[0].Why)
-	case table.Open(r.Questions) > 0:
+	case table.CountUnanswered(r.Questions) > 0:
 		return refuse("证件号码隐去了出生日期，无法核对年龄。请填写完整的号码。")
 	}
 	return r.Voters[0], nil
@@ -41,7 +41,7 @@ func (e Enrolment) Voter(o Occasion) (Elector, error) {
 
 // CheckHouseholds returns an error if add gives a household a second representative, however its address is written. It is for
 // elections by household; strike holds the roll numbers that the same correction removes.
-func Represented(ctx context.Context, r Reader, number string, strike []string, add []Elector) error {
+func CheckHouseholds(ctx context.Context, r Reader, number string, strike []string, add []Elector) error {
 	homes := map[string]string{} // the representative of each household
 	for voters, err := range Pages(ctx, r, number) {
 		if err != nil {

@@ -54,11 +54,11 @@ func NewAttendance(groups []ResidentGroup, papers []HandedOut) Attendance {
 			t.Groups[i].Came += p.Came
 		}
 	}
-	slices.SortStableFunc(t.Groups, func(a, b GroupAttendance) int { return Lower(a.Came, a.Voters, b.Came, b.Voters) })
+	slices.SortStableFunc(t.Groups, func(a, b GroupAttendance) int { return CompareTurnout(a.Came, a.Voters, b.Came, b.Voters) })
 	return t
 }
 
-// Lower compares the ratios came/voters and otherCame/otherVoters without dividing.
-func Lower(came, voters, otherCame, otherVoters int) int {
+// CompareTurnout compares the ratios came/voters and otherCame/otherVoters without dividing.
+func CompareTurnout(came, voters, otherCame, otherVoters int) int {
 	return cmp.Compare(came*otherVoters, otherCame*voters)
 }

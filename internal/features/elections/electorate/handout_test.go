@@ -16,7 +16,7 @@ func TestTraits(t *testing.T) {
 	read := func(sex, people, party string) Traits {
 		cells := make([]table.Cell, len(spec.Columns))
 		cells[colSex].Text, cells[colPeople].Text, cells[colParty].Text = sex, people, party
-		return traits(cells)
+		return readTraits(cells)
 	}
 	var c Composition
 	c.Add(read("女", "彝族", "中共预备党员"), 2)

@@ -48,7 +48,7 @@ func Read(name string, content []byte, o Occasion) (Report, error) {
 	if len(t.Rows) > 0 && !t.Has[colDeprived] {
 		t.Note("", 0, "文件里没有“被剥夺政治权利”一列，请另行核对")
 	}
-	return read(t, o), nil
+	return readTable(t, o), nil
 }
 
 // draft is a row of the file with the values that could be parsed from it.
@@ -69,12 +69,12 @@ type reader struct {
 }
 
 // readTable validates the rows of a table and returns the voters with the report.
-func read(t *table.Table, o Occasion) (report Report) {
+func readTable(t *table.Table, o Occasion) (report Report) {
 	r := reader{Table: t, Occasion: o, groups: map[string]string{}}
 	if o.Add || t.Corrected {
 		for _, v := range o.Current {
 			n, _ := identity.ReadNumber(v.ID)
-			r.drafts = append(r.drafts, &draft{row: table.Stored("现有名单第 " + v.No + " 号"), voter: v, number: n, home: storedHome(v.Home)})
+			r.drafts = append(r.drafts, &draft{row: table.NewStoredRow("现有名单第 " + v.No + " 号"), voter: v, number: n, home: parseStoredHome(v.Home)})
 			r.groups[identity.GroupKey(v.Group)] = v.Group
 		}
 		report.Kept = len(o.Current)
@@ -82,23 +82,23 @@ func read(t *table.Table, o Occasion) (report Report) {
 	places.Read(t)
 	r.wishes = slices.ContainsFunc(t.Rows, func(row *table.Row) bool { return row.Cells[colWish].Text != "" })
 	for _, row := range t.Rows {
-		r.drafts = append(r.drafts, r.person(row))
+		r.drafts = append(r.drafts, r.readPerson(row))
 	}
-	r.ages()
-	r.compare()
+	r.checkAges()
+	r.checkDuplicates()
 	for _, d := range r.drafts[report.Kept:] {
 		if d.row.Good() {
 			report.Voters = append(report.Voters, d.voter)
 		}
 	}
-	Number(report.Voters)
+	AssignNumbers(report.Voters)
 	report.Summary = t.Summary()
 	report.Rows = len(report.Voters) + report.BadRows + report.LeftRows
 	return report
 }
 
 // parseStoredHome reverses identity.Place.String as far as that is possible.
-func storedHome(home string) identity.Place {
+func parseStoredHome(home string) identity.Place {
 	switch parts := strings.SplitN(home, "-", 3); len(parts) {
 	case 2:
 		return identity.Place{Building: parts[0], Room: parts[1]}
@@ -108,19 +108,19 @@ func storedHome(home string) identity.Place {
 	return identity.Place{Room: home}
 }
 
-func (r *reader) person(row *table.Row) *draft {
+func (r *reader) readPerson(row *table.Row) *draft {
 	d := &draft{row: row, home: places.Of(row)}
 	v := &d.voter
-	v.Name, v.Traits = row.Require(colName), traits(row.Cells)
+	v.Name, v.Traits = row.Require(colName), readTraits(row.Cells)
 	if group := row.Require(colGroup); group != "" { // the first spelling of a group is its name
 		key := identity.GroupKey(group)
 		v.Group = cmp.Or(r.groups[key], group)
 		r.groups[key], row.Cells[colGroup].Text = v.Group, v.Group
 	}
-	r.number(d)
+	r.readIDNumber(d)
 	d.home.Room = d.home.Door()
 	v.Home = d.home.String()
-	if d.home.Room == "" && r.Mode == rules.HouseholdReps && !row.Faulty(colAddress) {
+	if d.home.Room == "" && r.Mode == rules.HouseholdReps && !row.IsCellRejected(colAddress) {
 		row.Reject(colRoom, "没有填写：每户派一名代表的，须写明是哪一户")
 	}
 	written := row.Require(colKind)
@@ -131,25 +131,25 @@ func (r *reader) person(row *table.Row) *draft {
 	}
 	switch {
 	case v.Kind == Worker:
-		r.months(row, colSince, r.Months, "工作", "城市居民委员会组织法第十六条", "社区工作者须写明从哪天起在本社区工作")
+		r.checkMonths(row, colSince, r.Months, "工作", "城市居民委员会组织法第十六条", "社区工作者须写明从哪天起在本社区工作")
 	case v.Kind == Resident && r.Residence > 0:
-		r.months(row, colSettled, r.Residence, "居住", r.ResidenceLaw,
+		r.checkMonths(row, colSettled, r.Residence, "居住", r.ResidenceLaw,
 			fmt.Sprintf("户籍不在本社区的须住满 %d 个月（%s），请在“%s”一列写明从哪天起居住", r.Residence, r.ResidenceLaw, r.Head(colSettled)))
 	}
 	if wish := &row.Cells[colWish]; wish.Text == "" && r.wishes {
 		wish.Text = r.AskBlank(row, colWish)
 	}
 	if row.Text(colWish) == table.No {
-		row.Leave("没有表示愿意参加选举（城市居民委员会组织法第十六条）")
+		row.LeaveOut("没有表示愿意参加选举（城市居民委员会组织法第十六条）")
 	}
 	if row.Text(colDeprived) == table.Yes {
-		row.Leave("被剥夺政治权利（城市居民委员会组织法第十六条）")
+		row.LeaveOut("被剥夺政治权利（城市居民委员会组织法第十六条）")
 	}
 	return d
 }
 
 // readIDNumber reads a row's identity number, and from it when the person comes of age.
-func (r *reader) number(d *draft) {
+func (r *reader) readIDNumber(d *draft) {
 	text := d.row.Require(colID)
 	if text == "" {
 		return
@@ -163,13 +163,13 @@ func (r *reader) number(d *draft) {
 		return
 	}
 	d.number, d.voter.ID = n, n.Shown()
-	d.voter.Prints = printed(r.Key, d.voter.Name, n)
+	d.voter.Prints = newPrints(r.Key, d.voter.Name, n)
 	d.adult = roll.ReadAdulthood(d.row, n, colBorn, colAge, r.Day)
 }
 
-// months leaves out a person who has not worked or lived here for the required months by the election day. A month or a year is enough
+// checkMonths leaves out a person who has not worked or lived here for the required months by the election day. A month or a year is enough
 // if all of its days give the same result.
-func (r *reader) months(row *table.Row, column int, months int64, doing, law, missing string) {
+func (r *reader) checkMonths(row *table.Row, column int, months int64, doing, law, missing string) {
 	if row.Text(column) == "" {
 		row.Reject(column, "没有填写：%s", missing)
 		return
@@ -185,7 +185,7 @@ func (r *reader) months(row *table.Row, column int, months int64, doing, law, mi
 	case short != last.AddMonths(int(months)).After(r.Day):
 		row.Reject(column, "到选举日是否满 %d 个月，要看是哪一天：请写成 2026-03-02", months)
 	case short:
-		row.Leave("%s起在本社区%s，到选举日不满 %d 个月（%s）", since, doing, months, law)
+		row.LeaveOut("%s起在本社区%s，到选举日不满 %d 个月（%s）", since, doing, months, law)
 	}
 }
 
@@ -196,7 +196,7 @@ const (
 
 // checkAges leaves out people who are under 18 on the election day (民法典第十七条; art. 16). It asks the importing user about those
 // whose date of birth is unknown.
-func (r *reader) ages() {
+func (r *reader) checkAges() {
 	var unknown []*draft
 	for _, d := range r.drafts {
 		switch adult := d.adult; {
@@ -204,9 +204,9 @@ func (r *reader) ages() {
 		case adult.First.IsZero():
 			unknown = append(unknown, d)
 		case adult.First.After(r.Day) && adult.First == adult.Last:
-			d.row.Leave("到选举日未满 18 周岁（%s满）", adult.First.Long())
+			d.row.LeaveOut("到选举日未满 18 周岁（%s满）", adult.First.Long())
 		case adult.First.After(r.Day):
-			d.row.Leave("到选举日未满 18 周岁")
+			d.row.LeaveOut("到选举日未满 18 周岁")
 		case adult.Last.After(r.Day):
 			d.row.Reject(colBorn, "到选举日是否满 18 周岁，要看是哪一天出生：请写成 2008-03-02")
 		}
@@ -228,13 +228,13 @@ func (r *reader) ages() {
 }
 
 // checkDuplicates rejects or leaves out the people and households that are on the roll twice.
-func (r *reader) compare() {
+func (r *reader) checkDuplicates() {
 	own := slices.DeleteFunc(slices.Clone(r.drafts), func(d *draft) bool { return !d.row.Good() })
 	mentions := make([]identity.Mention, len(own))
 	for i, d := range own {
 		mentions[i] = identity.Mention{Name: d.voter.Name, Number: d.number, Known: d.voter.Number}
 	}
-	first := identity.Compare(mentions, func(doubt identity.Doubt) bool { return r.same(own[doubt.First], own[doubt.Second]) })
+	first := identity.Compare(mentions, func(doubt identity.Doubt) bool { return r.askIfSamePerson(own[doubt.First], own[doubt.Second]) })
 	names := map[*table.Row]string{}
 	homes := roll.Homes{Table: r.Table, Places: places, Twice: func(first *roll.Home) string {
 		return fmt.Sprintf("这一户已由%s的“%s”代表，每户只有一名代表", first.Row.At(), names[first.Row])
@@ -246,7 +246,7 @@ func (r *reader) compare() {
 		case d.row.IsStored() && d.voter.Number != "":
 			numbers[d.voter.Number] = d
 		case first[i] != i && !d.row.IsStored():
-			d.row.Leave("与%s是同一人", own[first[i]].row.At())
+			d.row.LeaveOut("与%s是同一人", own[first[i]].row.At())
 			continue
 		case stored != nil:
 			d.row.Reject(colID, "与%s的“%s”号码相同", stored.row.At(), stored.voter.Name)
@@ -270,7 +270,7 @@ func (r *reader) compare() {
 	homes.Compare()
 }
 
-func (r *reader) same(a, b *draft) bool {
+func (r *reader) askIfSamePerson(a, b *draft) bool {
 	if b.row.IsStored() {
 		return false
 	}

@@ -153,10 +153,10 @@ func TestMasked(t *testing.T) {
 	}
 	r := read(t, o, rows...)
 	require.Len(t, r.Questions, 1)
-	require.Equal(t, 1, table.Open(r.Questions))
+	require.Equal(t, 1, table.CountUnanswered(r.Questions))
 	o.Answers = map[string]string{r.Questions[0].ID: "yes"}
 	r = read(t, o, rows...)
-	require.Zero(t, table.Open(r.Questions))
+	require.Zero(t, table.CountUnanswered(r.Questions))
 	require.Len(t, r.Voters, 2)
 	o.Answers = map[string]string{r.Questions[0].ID: "no"}
 	r = read(t, o, rows...)
@@ -185,7 +185,7 @@ func TestPrints(t *testing.T) {
 	one := func(name, id string) electorate.Prints {
 		o := occasion()
 		r := read(t, o, []string{name, id, "1组", "3", "1", "201", "本地户籍", "是", "", ""})
-		if table.Open(r.Questions) > 0 {
+		if table.CountUnanswered(r.Questions) > 0 {
 			o.Answers = map[string]string{r.Questions[0].ID: "yes"}
 			r = read(t, o, []string{name, id, "1组", "3", "1", "201", "本地户籍", "是", "", ""})
 		}

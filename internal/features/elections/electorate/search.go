@@ -48,16 +48,16 @@ func Search(ctx context.Context, r Reader, number string, terms []string) ([]Fou
 			return nil, err
 		}
 		for _, v := range voters {
-			name, group, home := Called(v.Name), identity.FoldName(v.Group), strings.ToLower(v.Home)
+			name, group, home := NormalizeName(v.Name), identity.FoldName(v.Group), strings.ToLower(v.Home)
 			bearers[name]++
 			for i, t := range wanted {
 				switch f := &found[i]; {
 				case t.text == "":
 				case t.no == v.No, t.name == name:
-					f.Exact = append(f.Exact, pickOf(v))
+					f.Exact = append(f.Exact, newPick(v))
 				case !strings.Contains(name, t.name) && t.name != group && !strings.Contains(home, t.text):
 				case len(f.Similar) < most:
-					f.Similar = append(f.Similar, pickOf(v))
+					f.Similar = append(f.Similar, newPick(v))
 				default:
 					f.More++
 				}
@@ -68,10 +68,10 @@ func Search(ctx context.Context, r Reader, number string, terms []string) ([]Fou
 		f := &found[i]
 		for _, picks := range [][]Pick{f.Exact, f.Similar} {
 			for j, p := range picks {
-				picks[j].Namesake = bearers[Called(p.Name)] > 1
+				picks[j].Namesake = bearers[NormalizeName(p.Name)] > 1
 			}
 		}
-		f.narrow()
+		f.applyRemark()
 	}
 	return found, nil
 }
@@ -80,7 +80,7 @@ func Search(ctx context.Context, r Reader, number string, terms []string) ([]Fou
 type searchTerm struct{ text, name, no string }
 
 func newSearchTerm(term string) searchTerm {
-	t := searchTerm{text: strings.ToLower(strings.TrimSpace(term)), name: Called(term)}
+	t := searchTerm{text: strings.ToLower(strings.TrimSpace(term)), name: NormalizeName(term)}
 	if t.name == "" { // only a remark
 		t.name = t.text
 	}
@@ -91,14 +91,14 @@ func newSearchTerm(term string) searchTerm {
 }
 
 // applyRemark moves the exact matches that the term's remark does not describe to the similar ones.
-func (f *Found) narrow() {
+func (f *Found) applyRemark() {
 	if _, remark := identity.SplitRemark(f.Term); remark == "" {
 		return
 	}
 	var others []Pick
 	f.Exact = slices.DeleteFunc(f.Exact, func(p Pick) bool {
 		line := electing.RollLine{No: p.No, Name: p.Name, Group: p.Group, Home: p.Home}
-		meant := len(electing.IndexRoll([]electing.RollLine{line}).Marked(f.Term)) > 0
+		meant := len(electing.IndexRoll([]electing.RollLine{line}).FindByRemark(f.Term)) > 0
 		if !meant {
 			others = append(others, p)
 		}
@@ -107,6 +107,6 @@ func (f *Found) narrow() {
 	f.Similar = slices.Insert(f.Similar, 0, others...)
 }
 
-func pickOf(v Elector) Pick {
+func newPick(v Elector) Pick {
 	return Pick{No: v.No, Name: v.Name, Group: v.Group, Home: v.Home, Sex: v.Sex, Kind: v.Kind}
 }

@@ -83,7 +83,7 @@ const (
 )
 
 // describeOrder returns the caption for the order of a contest's candidates, or "" if their actual order follows no rule.
-func (e election) order(r round, c rules.Contest) string {
+func (e election) describeOrder(r round, c rules.Contest) string {
 	// A candidate who has left after the ballot papers went out is still on them, and no longer on the list.
 	listed := slices.IndexFunc(e.Election.Contests, func(o rules.Contest) bool {
 		standing := slices.DeleteFunc(slices.Clone(c.Candidates), func(name string) bool { return !slices.Contains(o.Candidates, name) })
@@ -109,7 +109,7 @@ func (e election) ballotPaper(r round, title string, contests []rules.Contest) B
 		if r.Tie != nil {
 			writeIns = 0
 		}
-		p.Offices = append(p.Offices, ballotOffice(c.Office.Label(), c, e.order(r, c), writeIns))
+		p.Offices = append(p.Offices, ballotOffice(c.Office.Label(), c, e.describeOrder(r, c), writeIns))
 	}
 	add := func(text string) { p.Instructions = append(p.Instructions, text) }
 	counted := "画“○”的人数（含另选他人）"
@@ -140,15 +140,15 @@ func (e election) ballotPaper(r round, title string, contests []rules.Contest) B
 }
 
 // listBallotPapers returns a List function with a document for each poll. papers returns the sheets of a round.
-func (s Source) ballots(title string, papers func(election, round) []BallotPaper) func(context.Context, document.Case) ([]document.Document[Ballots], error) {
-	return list(s, func(ctx context.Context, e election) (docs []document.Document[Ballots], err error) {
-		rounds, err := s.rounds(ctx, e)
+func (s Source) listBallotPapers(title string, papers func(election, round) []BallotPaper) func(context.Context, document.Case) ([]document.Document[Ballots], error) {
+	return listFromRecord(s, func(ctx context.Context, e election) (docs []document.Document[Ballots], err error) {
+		rounds, err := s.loadRounds(ctx, e)
 		for _, r := range rounds {
 			if r.Known() && len(papers(e, r)) == 0 {
 				continue
 			}
 			for _, p := range e.polls(r) {
-				docs = append(docs, after(e.kase, p.Fact, ballotFor(p, title, func() Ballots {
+				docs = append(docs, listOnceKnown(e.kase, p.Fact, newBallotDocument(p, title, func() Ballots {
 					return Ballots{e.heading(p.At), p.name, p.day.Start(), r.Election.Mode.Label(), p.over, papers(e, r)}
 				}))...)
 			}
@@ -158,30 +158,30 @@ func (s Source) ballots(title string, papers func(election, round) []BallotPaper
 }
 
 // newBallotDocument returns the ballot paper of a poll. After the poll it is marked as a specimen.
-func ballotFor[T any](p poll, paper string, data func() T) document.Document[T] {
+func newBallotDocument[T any](p poll, paper string, data func() T) document.Document[T] {
 	if p.name != "" {
 		paper += "（" + p.name + "）"
 	}
 	if p.over {
 		paper += "，存档的票样"
 	}
-	d := filled(p.id, paper, data)
+	d := newDocument(p.id, paper, data)
 	d.Used = p.over
 	return d
 }
 
-func (s Source) ballot() document.Kind {
-	return document.Define(document.Spec[Ballots]{Key: "election.ballot", Title: "选票", Procedures: elects(), Template: template("ballot"), Sample: sampleBallots(),
-		List: s.ballots("选票", func(e election, r round) []BallotPaper {
+func (s Source) defineBallot() document.Kind {
+	return document.Define(document.Spec[Ballots]{Key: "election.ballot", Title: "选票", Procedures: electionKinds(), Template: template("ballot"), Sample: sampleBallots(),
+		List: s.listBallotPapers("选票", func(e election, r round) []BallotPaper {
 			return []BallotPaper{e.ballotPaper(r, "选票", r.Contests())}
 		})})
 }
 
 // defineBallotByOffice defines separate ballot papers for each office (四川 art. 27).
-func (s Source) ballotByOffice() document.Kind {
+func (s Source) defineBallotByOffice() document.Kind {
 	const title = "分职务的选票"
-	return document.Define(document.Spec[Ballots]{Key: "election.ballot_by_office", Title: title, Procedures: elects(), Template: template("ballot"), Sample: sampleBallots(),
-		List: s.ballots(title, func(e election, r round) (papers []BallotPaper) {
+	return document.Define(document.Spec[Ballots]{Key: "election.ballot_by_office", Title: title, Procedures: electionKinds(), Template: template("ballot"), Sample: sampleBallots(),
+		List: s.listBallotPapers(title, func(e election, r round) (papers []BallotPaper) {
 			if len(r.Contests()) == 1 {
 				return nil
 			}
@@ -192,13 +192,13 @@ func (s Source) ballotByOffice() document.Kind {
 		})})
 }
 
-func (s Source) preselectionBallot() document.Kind {
+func (s Source) definePreselectionBallot() document.Kind {
 	const title = "预选选票"
-	return document.Define(document.Spec[Ballots]{Key: "election.preselection_ballot", Title: title, Procedures: elects(), Template: template("ballot"), Sample: sampleBallots(),
-		List: list(s, func(_ context.Context, e election) ([]document.Document[Ballots], error) {
+	return document.Define(document.Spec[Ballots]{Key: "election.preselection_ballot", Title: title, Procedures: electionKinds(), Template: template("ballot"), Sample: sampleBallots(),
+		List: listFromRecord(s, func(_ context.Context, e election) ([]document.Document[Ballots], error) {
 			pre := e.Preselection
 			over := pre.Held || !e.kase.State.Open()
-			return after(e.kase, pre.Fact, ballotFor(poll{over: over}, title, func() Ballots {
+			return listOnceKnown(e.kase, pre.Fact, newBallotDocument(poll{over: over}, title, func() Ballots {
 				p := BallotPaper{Title: title, Instructions: []string{"这是预选：按得票多少确定正式候选人，不能另选他人。", howToMark,
 					"每个职务画“○”的人数等于或者少于应选名额的有效；多于应选名额的，这个职务的部分无效。", keepSecret}}
 				for _, c := range pre.Contests {
@@ -225,15 +225,15 @@ type OfficeHolder struct {
 	Office string `doc:"职务" help:"如：副主任"`
 }
 
-func (s Source) recallBallot() document.Kind {
+func (s Source) defineRecallBallot() document.Kind {
 	const title = "罢免票"
 	return document.Define(document.Spec[RecallBallot]{Key: "election.recall_ballot", Title: title, Procedures: []procedure.Kind{kindRecall}, Template: template("recall_ballot"),
 		Sample: RecallBallot{Heading: heading("示例社区", "居民委员会成员罢免"), Day: sampleDay(), Voters: rules.AllVoters.Label(), Members: []OfficeHolder{{"示例-丁一", "委员"}}},
-		List: list(s, func(ctx context.Context, e election) (docs []document.Document[RecallBallot], err error) {
-			rounds, err := s.rounds(ctx, e)
+		List: listFromRecord(s, func(ctx context.Context, e election) (docs []document.Document[RecallBallot], err error) {
+			rounds, err := s.loadRounds(ctx, e)
 			for _, r := range rounds {
 				for _, p := range e.polls(r) {
-					docs = append(docs, after(e.kase, p.Fact, ballotFor(p, title, func() RecallBallot {
+					docs = append(docs, listOnceKnown(e.kase, p.Fact, newBallotDocument(p, title, func() RecallBallot {
 						b := RecallBallot{Heading: e.heading(p.At), Round: p.name, Day: p.day.Start(), Voters: r.Election.Mode.Label(), Specimen: p.over}
 						for _, member := range e.People {
 							b.Members = append(b.Members, OfficeHolder{member.Name, member.Office.Label()})

@@ -50,19 +50,19 @@ func sheetOffices(contests []rules.Contest, writeIns bool) (offices []SheetOffic
 	return offices
 }
 
-func (s Source) countSheet() document.Kind {
+func (s Source) defineCountSheet() document.Kind {
 	const title = "计票单"
-	return document.Define(document.Spec[CountSheets]{Key: "election.count_sheet", Title: title, Procedures: votes(), Template: template("count_sheet"), NoArchive: true,
+	return document.Define(document.Spec[CountSheets]{Key: "election.count_sheet", Title: title, Procedures: votingKinds(), Template: template("count_sheet"), NoArchive: true,
 		Sample: CountSheets{Heading: sampleHeading(), Stations: []SheetHead{{Name: "第一投票站", Day: sampleDay()}}, Offices: sheetOffices(sampleContests(), true)},
 		List: listUntilUsed(s, func(ctx context.Context, e election) ([]document.Document[CountSheets], error) {
 			if pre := e.Preselection; pre.Known() && !pre.Held && e.kase.State.Open() {
-				return after(e.kase, pre.Fact, filled("preselection", title+"（预选）", func() CountSheets {
+				return listOnceKnown(e.kase, pre.Fact, newDocument("preselection", title+"（预选）", func() CountSheets {
 					return CountSheets{e.heading(pre.At), "预选", []SheetHead{{}}, sheetOffices(pre.Contests, false)}
 				})), nil
 			}
-			r, err := s.current(ctx, e)
+			r, err := s.currentRound(ctx, e)
 			ready := r.And(e.Arranged)
-			return after(e.kase, ready, filled(r.id(), r.title(title), func() CountSheets {
+			return listOnceKnown(e.kase, ready, newDocument(r.id(), r.title(title), func() CountSheets {
 				sheets := CountSheets{Heading: e.heading(ready.At), Round: r.name(), Offices: sheetOffices(r.Contests(), r.Tie == nil)}
 				for _, station := range r.Stations {
 					if r.Box(station.Name).State != electing.BoxVoid {

@@ -59,7 +59,7 @@ type Succession struct {
 }
 
 // finalResultFact returns the fact that the last result requires no further ballot.
-func settled(all []announced) electing.Fact {
+func finalResultFact(all []confirmedResult) electing.Fact {
 	if n := len(all); n > 0 && all[n-1].State == rules.ElectionValid && (all[n-1].Next == rules.NextCompleted || all[n-1].Next == rules.NextMayRest) {
 		return electing.Fact{At: all[n-1].At}
 	}
@@ -67,9 +67,9 @@ func settled(all []announced) electing.Fact {
 }
 
 // newCommittee returns the elected committee as of a time. all must not be empty.
-func (e election) committee(all []announced, rulings electing.Rulings, at time.Time) NewCommittee {
+func (e election) newCommittee(all []confirmedResult, rulings electing.Rulings, at time.Time) NewCommittee {
 	c := NewCommittee{Succession: Succession{Heading: e.heading(at), Filed: e.Filed.At, Mode: e.Election.Mode.Label(), HandoverDays: e.Figures["handover"]}}
-	c.Body, c.Term = fmt.Sprintf("%s第 %d 届居民委员会", c.Community, e.Term), "任期"+years(e.Figures["term"])
+	c.Body, c.Term = fmt.Sprintf("%s第 %d 届居民委员会", c.Community, e.Term), "任期"+formatYears(e.Figures["term"])
 	if e.kase.Kind == kindByElection {
 		c.Body, c.Term = c.Community+"居民委员会", "任期至本届居民委员会任期届满为止"
 	}
@@ -87,29 +87,29 @@ func (e election) committee(all []announced, rulings electing.Rulings, at time.T
 		}
 	}
 	last := all[len(all)-1]
-	for i, seat := range last.elected() {
+	for i, seat := range last.winners() {
 		if rulings.Unseats(seat.Name) { // the others keep their numbers
 			continue
 		}
-		m := e.member(all, seat)
+		m := e.describeWinner(all, seat)
 		m.Serial = fmt.Sprintf("%s-%02d", e.kase.Number, i+1)
 		c.Members = append(c.Members, m)
 	}
 	if len(last.result.Barred) > 0 {
 		c.Remarks = append(c.Remarks, strings.Join(last.result.Barred, "、")+"当选无效。")
 	}
-	if gone := e.retired(all); len(gone) > 0 {
+	if gone := e.retiredWinners(all); len(gone) > 0 {
 		c.Remarks = append(c.Remarks, strings.Join(gone, "、")+"得票过线，已经退出或者去世，不计入当选。")
 	}
-	if open := last.open(); open != "" {
+	if open := last.describeOpenSeats(); open != "" {
 		c.Remarks = append(c.Remarks, "暂缺"+open+"。")
 	}
-	c.Count, c.Remarks = len(c.Members), append(c.Remarks, annulments(rulings)...)
+	c.Count, c.Remarks = len(c.Members), append(c.Remarks, describeAnnulments(rulings)...)
 	return c
 }
 
-// retired returns those who had enough votes, and have withdrawn or died since the ballot papers went out.
-func (e election) retired(all []announced) []string {
+// retiredWinners returns those who had enough votes, and have withdrawn or died since the ballot papers went out.
+func (e election) retiredWinners(all []confirmedResult) []string {
 	var passed []string
 	for _, a := range all {
 		for _, o := range a.result.Result.Offices {
@@ -119,20 +119,20 @@ func (e election) retired(all []announced) []string {
 	return slices.DeleteFunc(slices.Clone(e.Election.Retired), func(name string) bool { return !electing.HasName(passed, name) })
 }
 
-func years(n int64) string {
+func formatYears(n int64) string {
 	if digits := []rune("一两三四五六七八九十"); n >= 1 && n <= int64(len(digits)) {
 		return string(digits[n-1]) + "年"
 	}
 	return fmt.Sprintf(" %d 年", n)
 }
 
-func (a announced) summary() string {
+func (a confirmedResult) summary() string {
 	state := map[rules.ElectionState]string{rules.ElectionValid: "有效", rules.ElectionTooFew: "参加的人数不够，不成立", rules.ElectionVoid: "无效"}[a.State]
 	return fmt.Sprintf("%s%s：有选举权 %d 人，发出选票 %d 张，收回 %d 张，%s。", a.ballot.Day.Long(), a.ballot.Kind.Title(), a.Voters, a.Issued, a.Returned, state)
 }
 
 // describeWinner returns a winner's details, with the votes from the last ballot that elected the winner and lists them.
-func (e election) member(all []announced, seat rules.Seated) Elected {
+func (e election) describeWinner(all []confirmedResult, seat rules.Seated) Elected {
 	m := Elected{Name: seat.Name, Office: officeLabel(seat.Office)}
 	if at := slices.IndexFunc(e.People, func(p electing.Person) bool { return identity.SameName(p.Name, seat.Name) }); at >= 0 {
 		p := e.People[at]
@@ -162,48 +162,48 @@ func (e election) member(all []announced, seat rules.Seated) Elected {
 }
 
 // defineOutcomeDocument defines a document that states the outcome. fact returns when the document becomes available.
-func outcome[T NewCommittee | handoverList](s Source, key, title string, procedures []procedure.Kind, fact func(election, []announced) electing.Fact) document.Kind {
+func defineOutcomeDocument[T NewCommittee | handoverList](s Source, key, title string, procedures []procedure.Kind, fact func(election, []confirmedResult) electing.Fact) document.Kind {
 	return document.Define(document.Spec[T]{Key: "election." + key, Title: title, Procedures: procedures, Template: template(key), Sample: T(sampleCommittee()),
-		List: list(s, func(ctx context.Context, e election) ([]document.Document[T], error) {
-			all, err := s.announced(ctx, e)
+		List: listFromRecord(s, func(ctx context.Context, e election) ([]document.Document[T], error) {
+			all, err := s.loadResults(ctx, e)
 			if err != nil {
 				return nil, err
 			}
 			ready := fact(e, all)
 			if !ready.Known() {
-				return after(e.kase, ready, document.Document[T]{}), nil
+				return listOnceKnown(e.kase, ready, document.Document[T]{}), nil
 			}
-			rulings, err := s.rulings(ctx, e)
-			if err != nil || len(all) == 0 || !slices.ContainsFunc(all[len(all)-1].elected(), func(s rules.Seated) bool { return !rulings.Unseats(s.Name) }) {
+			rulings, err := s.loadRulings(ctx, e)
+			if err != nil || len(all) == 0 || !slices.ContainsFunc(all[len(all)-1].winners(), func(s rules.Seated) bool { return !rulings.Unseats(s.Name) }) {
 				return nil, err
 			}
-			return after(e.kase, ready, filled("", "", func() T { return T(e.committee(all, rulings, ready.At)) })), nil
+			return listOnceKnown(e.kase, ready, newDocument("", "", func() T { return T(e.newCommittee(all, rulings, ready.At)) })), nil
 		})})
 }
 
-func filed(e election, _ []announced) electing.Fact { return e.Filed }
+func filingFact(e election, _ []confirmedResult) electing.Fact { return e.Filed }
 
 // defineFiling defines the form with which the result goes to the street (备案表, 四川 art. 37).
-func (s Source) filing() document.Kind {
-	return outcome[NewCommittee](s, "filing", "备案表", elects(), func(e election, all []announced) electing.Fact {
+func (s Source) defineFiling() document.Kind {
+	return defineOutcomeDocument[NewCommittee](s, "filing", "备案表", electionKinds(), func(e election, all []confirmedResult) electing.Fact {
 		if !e.kase.State.Open() && !e.Filed.Known() { // the case was ended before its result counted
 			return electing.Fact{}
 		}
-		if n := len(all); e.Counting || n > 0 && e.recounted(all[n-1].ballot) {
-			return settled(nil)
+		if n := len(all); e.Counting || n > 0 && e.isBeingRecounted(all[n-1].ballot) {
+			return finalResultFact(nil)
 		}
-		return settled(all)
+		return finalResultFact(all)
 	})
 }
 
 // defineCertificates defines the 当选证书, which the street issues once it has filed the result (四川 art. 37).
-func (s Source) certificates() document.Kind {
-	return outcome[NewCommittee](s, "certificates", "当选证书", elects(), filed)
+func (s Source) defineCertificates() document.Kind {
+	return defineOutcomeDocument[NewCommittee](s, "certificates", "当选证书", electionKinds(), filingFact)
 }
 
 // defineHandover defines the list of what the outgoing committee hands over (移交清单, 四川 art. 38).
-func (s Source) handover() document.Kind {
-	return outcome[handoverList](s, "handover", "移交清单", []procedure.Kind{kindElection}, filed)
+func (s Source) defineHandover() document.Kind {
+	return defineOutcomeDocument[handoverList](s, "handover", "移交清单", []procedure.Kind{kindElection}, filingFact)
 }
 
 func sampleCommittee() NewCommittee {

@@ -58,26 +58,26 @@ func sampleNominations(n Nominee) Nominations {
 	return Nominations{sampleHeading(), "主任 1 人、副主任 1 人、委员 3 人", 10, []Nominee{n}}
 }
 
-func (s Source) blankNomination() document.Kind {
+func (s Source) defineBlankNomination() document.Kind {
 	blank := Nominee{Nominators: blanks(signatureLines)}
-	return document.Define(document.Spec[Nominations]{Key: "election.nomination_form", Title: "提名表（空白）", Procedures: elects(), Template: template("nomination"),
+	return document.Define(document.Spec[Nominations]{Key: "election.nomination_form", Title: "提名表（空白）", Procedures: electionKinds(), Template: template("nomination"),
 		NoArchive: true, Sample: sampleNominations(blank),
-		List: list(s, func(_ context.Context, e election) ([]document.Document[Nominations], error) {
+		List: listFromRecord(s, func(_ context.Context, e election) ([]document.Document[Nominations], error) {
 			if !e.kase.State.Open() || e.Filed.Known() {
 				return nil, nil
 			}
-			return after(e.kase, e.Seats, filled("", "", func() Nominations { return e.nominations(e.Seats.At, blank) })), nil
+			return listOnceKnown(e.kase, e.Seats, newDocument("", "", func() Nominations { return e.nominations(e.Seats.At, blank) })), nil
 		})})
 }
 
 // defineNominations defines the filled nomination forms. They name the signing voters, so they are guarded like the roll.
-func (s Source) nominations() document.Kind {
+func (s Source) defineNominations() document.Kind {
 	const title = "提名表"
-	return document.Define(document.Spec[Nominations]{Key: "election.nominations", Title: title, Procedures: elects(), Template: template("nomination"), MayRead: s.namesVoters,
+	return document.Define(document.Spec[Nominations]{Key: "election.nominations", Title: title, Procedures: electionKinds(), Template: template("nomination"), MayRead: s.checkVoterAccess,
 		Sample: sampleNominations(Nominee{Name: "示例-丁一", No: "00012", Office: "主任", Sex: "女", Party: "中共党员", Nominator: "选民联合", Signed: 10,
 			Nominators: blanks(10), Entered: sampleDay()}),
-		List: list(s, func(_ context.Context, e election) ([]document.Document[Nominations], error) {
-			return after(e.kase, e.Nominated, document.Document[Nominations]{Data: func(ctx context.Context) (Nominations, error) {
+		List: listFromRecord(s, func(_ context.Context, e election) ([]document.Document[Nominations], error) {
+			return listOnceKnown(e.kase, e.Nominated, document.Document[Nominations]{Data: func(ctx context.Context) (Nominations, error) {
 				var all []Nominee
 				for _, p := range e.People {
 					if !p.At.IsZero() {

@@ -43,14 +43,14 @@ type Source struct {
 // Kinds returns the kinds of document in the order in which an election needs them. It calls nothing of the source.
 func Kinds(s Source) []document.Kind {
 	return []document.Kind{
-		s.blankNomination(), s.nominations(), s.preselectionBallot(), s.voterCards(), s.proxyForm(), s.proxyCards(),
-		s.ballot(), s.ballotByOffice(), s.recallBallot(), s.register(), s.countSheet(), s.report(), s.filing(), s.certificates(), s.handover(),
-		s.partyBallot(), s.partyCountSheet(), s.partyReport(),
+		s.defineBlankNomination(), s.defineNominations(), s.definePreselectionBallot(), s.defineVoterCards(), s.defineProxyForm(), s.defineProxyCards(),
+		s.defineBallot(), s.defineBallotByOffice(), s.defineRecallBallot(), s.defineRegister(), s.defineCountSheet(), s.defineReport(), s.defineFiling(), s.defineCertificates(), s.defineHandover(),
+		s.definePartyBallot(), s.definePartyCountSheet(), s.definePartyReport(),
 	}
 }
 
-func elects() []procedure.Kind { return []procedure.Kind{kindElection, kindByElection} }
-func votes() []procedure.Kind  { return append(elects(), kindRecall) }
+func electionKinds() []procedure.Kind { return []procedure.Kind{kindElection, kindByElection} }
+func votingKinds() []procedure.Kind   { return append(electionKinds(), kindRecall) }
 
 func template(name string) string {
 	text, err := templates.ReadFile("templates/" + name + ".txt")
@@ -86,8 +86,8 @@ func (e election) heading(at time.Time) Heading {
 
 func (e election) isRecall() bool { return e.kase.Kind == kindRecall }
 
-// list adapts a function of the election's record to document.Spec.List.
-func list[T any](s Source, of func(context.Context, election) ([]document.Document[T], error)) func(context.Context, document.Case) ([]document.Document[T], error) {
+// listFromRecord adapts a function of the election's record to document.Spec.List.
+func listFromRecord[T any](s Source, of func(context.Context, election) ([]document.Document[T], error)) func(context.Context, document.Case) ([]document.Document[T], error) {
 	return func(ctx context.Context, c document.Case) ([]document.Document[T], error) {
 		readRecord := s.Hooks[c.Kind].Record
 		if readRecord == nil {
@@ -103,7 +103,7 @@ func list[T any](s Source, of func(context.Context, election) ([]document.Docume
 
 // listUntilUsed is listFromRecord for a document that is filled in by hand at a poll. After the polls it is listed as used.
 func listUntilUsed[T any](s Source, of func(context.Context, election) ([]document.Document[T], error)) func(context.Context, document.Case) ([]document.Document[T], error) {
-	return list(s, func(ctx context.Context, e election) ([]document.Document[T], error) {
+	return listFromRecord(s, func(ctx context.Context, e election) ([]document.Document[T], error) {
 		docs, err := of(ctx, e)
 		if len(docs) == 0 && len(e.Counts) > 0 {
 			docs = []document.Document[T]{{Used: true}}
@@ -113,7 +113,7 @@ func listUntilUsed[T any](s Source, of func(context.Context, election) ([]docume
 }
 
 // checkVoterAccess guards a document that names voters. A recall has no roll, so its documents name none.
-func (s Source) namesVoters(ctx context.Context, c document.Case) error {
+func (s Source) checkVoterAccess(ctx context.Context, c document.Case) error {
 	if c.Kind == kindRecall {
 		return nil
 	}
@@ -125,7 +125,7 @@ func (s Source) namesVoters(ctx context.Context, c document.Case) error {
 }
 
 // listOnceKnown returns d if the fact is on record. Otherwise it returns what the fact waits for, or nil if the case has ended.
-func after[T any](c document.Case, f electing.Fact, d document.Document[T]) []document.Document[T] {
+func listOnceKnown[T any](c document.Case, f electing.Fact, d document.Document[T]) []document.Document[T] {
 	switch {
 	case f.Known():
 		d.At = f.At
@@ -136,8 +136,8 @@ func after[T any](c document.Case, f electing.Fact, d document.Document[T]) []do
 	return nil
 }
 
-// filled returns a document whose data need no further reads.
-func filled[T any](id, title string, data func() T) document.Document[T] {
+// newDocument returns a document whose data need no further reads.
+func newDocument[T any](id, title string, data func() T) document.Document[T] {
 	return document.Document[T]{ID: id, Title: title, Data: func(context.Context) (T, error) { return data(), nil }}
 }
 

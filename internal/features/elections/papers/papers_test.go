@@ -59,8 +59,8 @@ func TestInstructionsFollowTheRuleAndTheBallot(t *testing.T) {
 // A ballot that an earlier release opened keeps the order in which its names were typed.
 func TestBallotClaimsNoOrderThatItLacks(t *testing.T) {
 	t.Parallel()
-	require.Empty(t, election{}.order(round{}, rules.Contest{Candidates: []string{"潘明", "丁明"}}))
-	require.Equal(t, byStrokes, election{}.order(round{}, rules.Contest{Candidates: []string{"丁明", "潘明"}}))
+	require.Empty(t, election{}.describeOrder(round{}, rules.Contest{Candidates: []string{"潘明", "丁明"}}))
+	require.Equal(t, byStrokes, election{}.describeOrder(round{}, rules.Contest{Candidates: []string{"丁明", "潘明"}}))
 }
 
 func TestCardNamesTheStationsAsFarAsTheyFit(t *testing.T) {
@@ -72,23 +72,23 @@ func TestCardNamesTheStationsAsFarAsTheyFit(t *testing.T) {
 		}
 		return places
 	}
-	require.Equal(t, "第1站（党群服务中心一楼大厅）", placesOn(stations(1)))
-	require.Equal(t, "第1站、第2站、第3站、第4站、第5站，地点见公告", placesOn(stations(5)))
-	require.Equal(t, "见投票时间和地点公告", placesOn(stations(30)))
+	require.Equal(t, "第1站（党群服务中心一楼大厅）", formatPlaces(stations(1)))
+	require.Equal(t, "第1站、第2站、第3站、第4站、第5站，地点见公告", formatPlaces(stations(5)))
+	require.Equal(t, "见投票时间和地点公告", formatPlaces(stations(30)))
 }
 
 func TestVotersWhoWereAddedLaterStayWithTheirGroup(t *testing.T) {
 	t.Parallel()
 	one, two, late := Voter{No: "1", Group: "1组"}, Voter{No: "2", Group: "2组"}, Voter{No: "3", Group: "1组"}
-	require.Equal(t, []VoterGroup{{"1组", []Voter{one, late}}, {"2组", []Voter{two}}}, byGroup([]Voter{one, two, late}))
+	require.Equal(t, []VoterGroup{{"1组", []Voter{one, late}}, {"2组", []Voter{two}}}, groupVoters([]Voter{one, two, late}))
 }
 
 func TestBallotKeepsItsOrderWhenSomebodyOnItRetires(t *testing.T) {
 	t.Parallel()
 	e := election{Record: electing.Record{Preselected: []rules.Office{rules.Chair},
 		Election: rules.Election{Contests: []rules.Contest{{Office: rules.Chair, Candidates: []string{"潘明", "丁明"}}}}}}
-	require.Equal(t, "按预选得票多少排列", e.order(round{}, rules.Contest{Office: rules.Chair, Candidates: []string{"潘明", "王明", "丁明"}}))
-	require.Equal(t, byStrokes, e.order(round{}, rules.Contest{Office: rules.Chair, Candidates: []string{"丁明", "王明", "潘明"}}))
+	require.Equal(t, "按预选得票多少排列", e.describeOrder(round{}, rules.Contest{Office: rules.Chair, Candidates: []string{"潘明", "王明", "丁明"}}))
+	require.Equal(t, byStrokes, e.describeOrder(round{}, rules.Contest{Office: rules.Chair, Candidates: []string{"丁明", "王明", "潘明"}}))
 }
 
 func TestTemplatesCannotLeaveOutThePeople(t *testing.T) {
@@ -98,12 +98,12 @@ func TestTemplatesCannotLeaveOutThePeople(t *testing.T) {
 		kind          document.Kind
 		markup, lacks string
 	}{
-		{Source{}.ballot(), inOffice("{{候选人}}"), ""},
-		{Source{}.ballot(), inOffice(""), "{{候选人}} 或者 {{#行}}"},
-		{Source{}.ballot(), inOffice("{{#行}}{{#格}}{{类别}}{{/格}}{{/行}}"), "{{姓名}}"},
-		{Source{}.partyBallot(), "{{名额}}", "{{候选人}} 或者 {{#行}}"},
-		{Source{}.certificates(), "{{本届}}", "{{#当选人}}"},
-		{Source{}.handover(), "{{本届}}", ""},
+		{Source{}.defineBallot(), inOffice("{{候选人}}"), ""},
+		{Source{}.defineBallot(), inOffice(""), "{{候选人}} 或者 {{#行}}"},
+		{Source{}.defineBallot(), inOffice("{{#行}}{{#格}}{{类别}}{{/格}}{{/行}}"), "{{姓名}}"},
+		{Source{}.definePartyBallot(), "{{名额}}", "{{候选人}} 或者 {{#行}}"},
+		{Source{}.defineCertificates(), "{{本届}}", "{{#当选人}}"},
+		{Source{}.defineHandover(), "{{本届}}", ""},
 	} {
 		c.kind.Template = c.markup
 		_, err := c.kind.Open(nil)

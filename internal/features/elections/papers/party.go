@@ -35,7 +35,7 @@ func (e partyElection) heading(at time.Time) PartyHeading {
 	return partyHeading(e.kase.UnitName(e.Community, at), e.Term)
 }
 
-func defineParty[T any](s Source, spec document.Spec[T], of func(partyElection) []document.Document[T]) document.Kind {
+func definePartyDocument[T any](s Source, spec document.Spec[T], of func(partyElection) []document.Document[T]) document.Kind {
 	spec.Procedures = []procedure.Kind{kindParty}
 	spec.List = func(_ context.Context, c document.Case) ([]document.Document[T], error) {
 		readRecord := s.Hooks[c.Kind].PartyRecord
@@ -90,13 +90,13 @@ type PartyBallot struct {
 	OpenToOthers bool `doc:"可以另选" help:"这次投票可以另选他人"`
 }
 
-func (s Source) partyPaper(key, title string, noArchive bool) document.Kind {
+func (s Source) definePartyVoteDocument(key, title string, noArchive bool) document.Kind {
 	const label = "党组织委员"
-	return defineParty(s, document.Spec[PartyBallot]{Key: "party." + key, Title: title, Template: template("party_" + key), NoArchive: noArchive,
+	return definePartyDocument(s, document.Spec[PartyBallot]{Key: "party." + key, Title: title, Template: template("party_" + key), NoArchive: noArchive,
 		Sample: PartyBallot{PartyHeading: partyHeading("示例社区", 7), BallotOffice: ballotOffice(label, sampleContests()[2], byStrokes, 3), OpenToOthers: true}},
 		func(e partyElection) (docs []document.Document[PartyBallot]) {
 			for _, v := range e.votes() {
-				docs = append(docs, after(e.kase, v.Fact, filled(v.id, v.title(title), func() PartyBallot {
+				docs = append(docs, listOnceKnown(e.kase, v.Fact, newDocument(v.id, v.title(title), func() PartyBallot {
 					if v.id == "blank" {
 						return PartyBallot{PartyHeading: e.heading(v.At), BallotOffice: ballotOffice("", v.contest, "", 0)}
 					}
@@ -107,12 +107,12 @@ func (s Source) partyPaper(key, title string, noArchive bool) document.Kind {
 		})
 }
 
-func (s Source) partyBallot() document.Kind {
-	return s.partyPaper("ballot", "党组织选举的选票", false)
+func (s Source) definePartyBallot() document.Kind {
+	return s.definePartyVoteDocument("ballot", "党组织选举的选票", false)
 }
 
-func (s Source) partyCountSheet() document.Kind {
-	return s.partyPaper("count_sheet", "党组织选举的计票结果报告单", true)
+func (s Source) definePartyCountSheet() document.Kind {
+	return s.definePartyVoteDocument("count_sheet", "党组织选举的计票结果报告单", true)
 }
 
 // PartyReport is the written report to the superior Party committee.
@@ -154,13 +154,13 @@ type PartyLine struct {
 	WriteIn bool   `doc:"另选他人" help:"他不是批准的候选人"`
 }
 
-func (s Source) partyReport() document.Kind {
+func (s Source) definePartyReport() document.Kind {
 	sample := PartyReport{PartyHeading: partyHeading("示例社区", 7), Superior: "示例街道党工委", Seats: 1, Candidates: []string{"示例-丁一", "示例-王槐"}, Count: 1,
 		Meetings: []PartyMeeting{{sampleDay(), 40, 36, 36, 36, []PartyRound{{"第一次投票", []PartyLine{{"示例-丁一", 30, false}, {"示例-王槐", 6, false}}}}}},
 		Members:  []string{"示例-丁一"}, Secretary: "示例-丁一"}
-	return defineParty(s, document.Spec[PartyReport]{Key: "party.report", Title: "党组织选举结果的报告", Template: template("party_report"), Sample: sample},
+	return definePartyDocument(s, document.Spec[PartyReport]{Key: "party.report", Title: "党组织选举结果的报告", Template: template("party_report"), Sample: sample},
 		func(e partyElection) []document.Document[PartyReport] {
-			return after(e.kase, e.Elected, filled("", "", e.report))
+			return listOnceKnown(e.kase, e.Elected, newDocument("", "", e.report))
 		})
 }
 

@@ -16,14 +16,14 @@ type ProxyForm struct {
 	Most int64     `doc:"最多受托人数" help:"一人最多接受几人的委托"`
 }
 
-func (s Source) proxyForm() document.Kind {
-	return document.Define(document.Spec[ProxyForm]{Key: "election.proxy_form", Title: "委托书（空白）", Procedures: elects(), Template: template("proxy_form"),
+func (s Source) defineProxyForm() document.Kind {
+	return document.Define(document.Spec[ProxyForm]{Key: "election.proxy_form", Title: "委托书（空白）", Procedures: electionKinds(), Template: template("proxy_form"),
 		NoArchive: true, Sample: ProxyForm{sampleHeading(), sampleDay(), 3},
-		List: list(s, func(_ context.Context, e election) ([]document.Document[ProxyForm], error) {
+		List: listFromRecord(s, func(_ context.Context, e election) ([]document.Document[ProxyForm], error) {
 			if e.ProxyList == (electing.Fact{}) || !e.kase.State.Open() || e.Coming.Fact == (electing.Fact{}) {
 				return nil, nil
 			}
-			return after(e.kase, e.Seats, filled("", "", func() ProxyForm {
+			return listOnceKnown(e.kase, e.Seats, newDocument("", "", func() ProxyForm {
 				return ProxyForm{e.heading(e.Seats.At), e.Day.Start(), e.Figures["proxies_most"]}
 			})), nil
 		})})
@@ -46,7 +46,7 @@ type ProxyCard struct {
 }
 
 // numberProxies returns the proxies with roll numbers added for the names that match exactly one line of the roll.
-func (s Source) numbered(ctx context.Context, e election) ([]electing.Proxy, error) {
+func (s Source) numberProxies(ctx context.Context, e election) ([]electing.Proxy, error) {
 	var names []string
 	for _, p := range e.Proxies {
 		names = append(names, p.Voter, p.Agent)
@@ -66,12 +66,12 @@ func (s Source) numbered(ctx context.Context, e election) ([]electing.Proxy, err
 	return proxies, err
 }
 
-func (s Source) proxyCards() document.Kind {
+func (s Source) defineProxyCards() document.Kind {
 	const title = "委托投票证"
-	return document.Define(document.Spec[ProxyCards]{Key: "election.proxy_cards", Title: title, Procedures: elects(), Template: template("proxy_cards"),
-		NoArchive: true, MayRead: s.namesVoters,
+	return document.Define(document.Spec[ProxyCards]{Key: "election.proxy_cards", Title: title, Procedures: electionKinds(), Template: template("proxy_cards"),
+		NoArchive: true, MayRead: s.checkVoterAccess,
 		Sample: ProxyCards{sampleHeading(), sampleDay(), []ProxyCard{{"001", "示例-林二", "00002", "示例-陈一", "00001"}}},
-		List: list(s, func(_ context.Context, e election) ([]document.Document[ProxyCards], error) {
+		List: listFromRecord(s, func(_ context.Context, e election) ([]document.Document[ProxyCards], error) {
 			over := !e.kase.State.Open() || e.Coming.Fact == (electing.Fact{})
 			if over && len(e.Proxies) > 0 && len(e.Counts) > 0 {
 				return []document.Document[ProxyCards]{{Used: true}}, nil
@@ -79,9 +79,9 @@ func (s Source) proxyCards() document.Kind {
 			if over || e.ProxyList.Known() && len(e.Proxies) == 0 {
 				return nil, nil
 			}
-			return after(e.kase, e.ProxyList, document.Document[ProxyCards]{Data: func(ctx context.Context) (ProxyCards, error) {
+			return listOnceKnown(e.kase, e.ProxyList, document.Document[ProxyCards]{Data: func(ctx context.Context) (ProxyCards, error) {
 				cards := ProxyCards{Heading: e.heading(e.ProxyList.At), Day: e.Day.Start()}
-				proxies, err := s.numbered(ctx, e)
+				proxies, err := s.numberProxies(ctx, e)
 				if err != nil {
 					return cards, err
 				}

@@ -61,16 +61,16 @@ type ReportLine struct {
 	Note    string `doc:"备注" help:"如：另选他人，当选"`
 }
 
-// announced is a result as the event log has it, with its ballot.
-type announced struct {
+// confirmedResult is a result as the event log has it, with its ballot.
+type confirmedResult struct {
 	electing.Confirmed
 	ballot round
 	result count.Result
 }
 
-// announced returns the results in order. The event holds what the witness confirmed; the stored ballot may have been counted again.
-func (s Source) announced(ctx context.Context, e election) (all []announced, err error) {
-	rounds, err := s.rounds(ctx, e)
+// loadResults returns the results in order. The event holds what the witness confirmed; the stored ballot may have been counted again.
+func (s Source) loadResults(ctx context.Context, e election) (all []confirmedResult, err error) {
+	rounds, err := s.loadRounds(ctx, e)
 	if err != nil {
 		return nil, err
 	}
@@ -79,19 +79,19 @@ func (s Source) announced(ctx context.Context, e election) (all []announced, err
 		if at < 0 || c.Tally == nil {
 			continue
 		}
-		all = append(all, announced{Confirmed: c, ballot: rounds[at], result: count.Result(*c.Tally)})
+		all = append(all, confirmedResult{Confirmed: c, ballot: rounds[at], result: count.Result(*c.Tally)})
 	}
 	return all, nil
 }
 
-func (s Source) report() document.Kind {
-	return document.Define(document.Spec[Report]{Key: "election.report", Title: "选举结果报告单", Procedures: votes(), Template: template("report"), Sample: sampleReport(),
-		List: list(s, func(ctx context.Context, e election) (docs []document.Document[Report], err error) {
+func (s Source) defineReport() document.Kind {
+	return document.Define(document.Spec[Report]{Key: "election.report", Title: "选举结果报告单", Procedures: votingKinds(), Template: template("report"), Sample: sampleReport(),
+		List: listFromRecord(s, func(ctx context.Context, e election) (docs []document.Document[Report], err error) {
 			title := "选举结果报告单"
 			if e.isRecall() {
 				title = "罢免投票结果报告单"
 			}
-			all, err := s.announced(ctx, e)
+			all, err := s.loadResults(ctx, e)
 			times := map[int]int{}
 			for i, a := range all {
 				d := document.Document[Report]{ID: a.ballot.id(), Title: a.ballot.title(title), At: a.At, Data: func(ctx context.Context) (Report, error) {
@@ -106,27 +106,27 @@ func (s Source) report() document.Kind {
 			if err != nil || e.Coming.Fact == (electing.Fact{}) {
 				return docs, err
 			}
-			return append(docs, after(e.kase, electing.Fact{WaitsFor: "监票人确认计票结果以后"}, document.Document[Report]{Title: title})...), nil
+			return append(docs, listOnceKnown(e.kase, electing.Fact{WaitsFor: "监票人确认计票结果以后"}, document.Document[Report]{Title: title})...), nil
 		})})
 }
 
-func (s Source) fillReport(ctx context.Context, e election, title string, a announced, later []announced) (Report, error) {
+func (s Source) fillReport(ctx context.Context, e election, title string, a confirmedResult, later []confirmedResult) (Report, error) {
 	b, result := a.ballot, a.result.Result
 	r := Report{Heading: e.heading(a.At), Title: title, Round: b.name(), Day: b.Day.Start(), Mode: b.Election.Mode.Label(), Voters: a.Voters,
-		Issued: a.result.Sheet.Issued, Returned: a.result.Sheet.Returned, Turnout: a.turnout(), Outcome: result.String(), Remarks: a.remarks(later, e.Election.Retired)}
-	rulings, err := s.rulings(ctx, e)
+		Issued: a.result.Sheet.Issued, Returned: a.result.Sheet.Returned, Turnout: a.describeTurnout(), Outcome: result.String(), Remarks: a.remarks(later, e.Election.Retired)}
+	rulings, err := s.loadRulings(ctx, e)
 	if err != nil {
 		return r, err
 	}
-	r.Remarks = append(r.Remarks, annulments(rulings)...)
-	if e.recounted(b) && len(later) == 0 {
+	r.Remarks = append(r.Remarks, describeAnnulments(rulings)...)
+	if e.isBeingRecounted(b) && len(later) == 0 {
 		r.Remarks = append(r.Remarks, "这次投票正在重新清点，以清点以后的报告单为准。")
 	}
 	for _, o := range a.result.Sheet.Offices {
-		r.Offices = append(r.Offices, a.office(o))
+		r.Offices = append(r.Offices, a.reportOffice(o))
 	}
 	if !e.isRecall() {
-		r.Seated, r.Open = a.seated(), a.open()
+		r.Seated, r.Open = a.describeWinners(), a.describeOpenSeats()
 	}
 	if b.Result == nil || !reflect.DeepEqual(b.Result.Sheet, a.result.Sheet) { // the sheets are no longer those of this result
 		return r, nil
@@ -139,7 +139,7 @@ func (s Source) fillReport(ctx context.Context, e election, title string, a anno
 		}
 		if at := slices.IndexFunc(sheets, func(s count.Sheet) bool { return s.Station == station.Name && s.Agreed() }); at >= 0 {
 			line.Issued, line.Returned = fmt.Sprint(sheets[at].First.Count.Issued), fmt.Sprint(sheets[at].First.Count.Returned)
-			line.Note = cmp.Or(line.Note, b.LeftOut(sheets[at]))
+			line.Note = cmp.Or(line.Note, b.WhyLeftOut(sheets[at]))
 		}
 		r.Stations = append(r.Stations, line)
 	}
@@ -147,7 +147,7 @@ func (s Source) fillReport(ctx context.Context, e election, title string, a anno
 }
 
 // describeTurnout words the turnout test. It returns "" for a tie-break, whose result repeats the tied ballot's test.
-func (a announced) turnout() string {
+func (a confirmedResult) describeTurnout() string {
 	for _, t := range a.result.Result.Tests {
 		if a.ballot.Tie != nil || !strings.Contains(t.Rule, "turnout") || t.Whole == 0 {
 			continue
@@ -162,7 +162,7 @@ func (a announced) turnout() string {
 	return ""
 }
 
-func (a announced) office(o rules.OfficeCount) ReportOffice {
+func (a confirmedResult) reportOffice(o rules.OfficeCount) ReportOffice {
 	var contest rules.Contest
 	if at := slices.IndexFunc(a.ballot.Contests(), func(c rules.Contest) bool { return c.Office == o.Office }); at >= 0 {
 		contest = a.ballot.Contests()[at]
@@ -202,20 +202,20 @@ func (a announced) office(o rules.OfficeCount) ReportOffice {
 }
 
 // winners returns the members whom the case has elected so far.
-func (a announced) elected() []rules.Seated {
+func (a confirmedResult) winners() []rules.Seated {
 	return slices.DeleteFunc(slices.Clone(a.result.Result.Seated), func(s rules.Seated) bool { return s.Sitting })
 }
 
-func (a announced) seated() string {
+func (a confirmedResult) describeWinners() string {
 	var names []string
-	for _, s := range a.elected() {
+	for _, s := range a.winners() {
 		names = append(names, officeLabel(s.Office)+s.Name)
 	}
 	return strings.Join(names, "、")
 }
 
 // describeOpenSeats lists the seats that a valid ballot has left open. They are unknown while a tie-break is due.
-func (a announced) open() string {
+func (a confirmedResult) describeOpenSeats() string {
 	var open []string
 	switch result := a.result.Result; {
 	case result.State != rules.ElectionValid || result.Revote != nil:
@@ -233,14 +233,14 @@ func (a announced) open() string {
 	return strings.Join(open, "、")
 }
 
-func (a announced) remarks(later []announced, retired []string) (remarks []string) {
+func (a confirmedResult) remarks(later []confirmedResult, retired []string) (remarks []string) {
 	r := a.result
 	remarks = slices.Concat(r.Incidents, electing.Tally(r).StationRemarks())
 	if len(r.Unlisted) > 0 {
 		remarks = append(remarks, strings.Join(r.Unlisted, "、")+"不在选民名单上，由街道在备案时认定有没有被选举权。")
 	}
-	for _, s := range a.elected() {
-		if slices.ContainsFunc(later, func(l announced) bool { return electing.HasName(l.result.Barred, s.Name) }) {
+	for _, s := range a.winners() {
+		if slices.ContainsFunc(later, func(l confirmedResult) bool { return electing.HasName(l.result.Barred, s.Name) }) {
 			remarks = append(remarks, s.Name+"的当选后来公告无效。")
 		} else if electing.HasName(retired, s.Name) {
 			remarks = append(remarks, s.Name+"后来退出或者去世，不计入当选。")
@@ -252,12 +252,12 @@ func (a announced) remarks(later []announced, retired []string) (remarks []strin
 	return remarks
 }
 
-func (s Source) rulings(ctx context.Context, e election) (electing.Rulings, error) {
+func (s Source) loadRulings(ctx context.Context, e election) (electing.Rulings, error) {
 	all, err := s.Rulings(ctx)
 	return all.About(e.kase.Number), err
 }
 
-func annulments(rulings electing.Rulings) (sentences []string) {
+func describeAnnulments(rulings electing.Rulings) (sentences []string) {
 	for _, r := range rulings {
 		if r.Scope != "" {
 			sentences = append(sentences, r.Text)

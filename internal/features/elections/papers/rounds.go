@@ -38,8 +38,10 @@ func (r round) title(paper string) string {
 	return paper + "（" + r.name() + "）"
 }
 
-// recounted reports whether the round's announced result has been taken back, and its sheets are being entered again.
-func (e election) recounted(r round) bool { return r.over && r.Result == nil && e.kase.State.Open() }
+// isBeingRecounted reports whether the round's announced result has been taken back, and its sheets are being entered again.
+func (e election) isBeingRecounted(r round) bool {
+	return r.over && r.Result == nil && e.kase.State.Open()
+}
 
 // poll is an occasion for which ballot papers are printed: the day of a round, or a day on which some of its stations vote again.
 type poll struct {
@@ -56,15 +58,15 @@ func (e election) polls(r round) []poll {
 		if r.Box(station.Name).State != electing.BoxRepolled {
 			continue
 		}
-		decided := r.Latest(station.Name, electing.Repoll)
+		decided := r.LatestDecision(station.Name, electing.Repoll)
 		all = append(all, poll{electing.Fact{At: decided.At}, fmt.Sprintf("%d-%d", r.N, i+1), strings.TrimPrefix(r.name()+"，"+station.Name+"重新投票", "，"),
-			decided.Day, r.over && !e.recounted(r)})
+			decided.Day, r.over && !e.isBeingRecounted(r)})
 	}
 	return all
 }
 
 // loadRounds returns the ballots of a case in order. The last may be only announced, or await its announcement.
-func (s Source) rounds(ctx context.Context, e election) ([]round, error) {
+func (s Source) loadRounds(ctx context.Context, e election) ([]round, error) {
 	stored, err := s.Counts.ElectionBallots(ctx, e.kase.Number)
 	if err != nil {
 		return nil, err
@@ -95,11 +97,11 @@ func (s Source) rounds(ctx context.Context, e election) ([]round, error) {
 	return append(all, next), err
 }
 
-// current returns the ballot that is being held, is counted again or comes next. Its Fact is zero if there is none.
-func (s Source) current(ctx context.Context, e election) (round, error) {
-	all, err := s.rounds(ctx, e)
+// currentRound returns the ballot that is being held, is counted again or comes next. Its Fact is zero if there is none.
+func (s Source) currentRound(ctx context.Context, e election) (round, error) {
+	all, err := s.loadRounds(ctx, e)
 	for _, r := range slices.Backward(all) {
-		if r.N > 0 && (e.Counting && e.kase.State.Open() || e.recounted(r)) {
+		if r.N > 0 && (e.Counting && e.kase.State.Open() || e.isBeingRecounted(r)) {
 			return r, err
 		}
 	}

@@ -50,7 +50,7 @@ const (
 )
 
 // formatPlaces lists the polling stations briefly enough for a voter card. A voter may go to any of them.
-func placesOn(places []electing.Place) string {
+func formatPlaces(places []electing.Place) string {
 	var full, names []string
 	for _, p := range places {
 		if p.Mobile == 0 {
@@ -66,7 +66,7 @@ func placesOn(places []electing.Place) string {
 }
 
 // requireSettledRoll returns the fact then, unless the imported roll is unsettled or erased. Without a roll, forms are blank.
-func (s Source) rollFact(ctx context.Context, e election, then electing.Fact) (electing.Fact, error) {
+func (s Source) requireSettledRoll(ctx context.Context, e election, then electing.Fact) (electing.Fact, error) {
 	r, err := s.Rolls.Electorate(ctx, e.kase.Number)
 	switch {
 	case err != nil || r.Anonymous:
@@ -90,7 +90,7 @@ func (e election) representatives() []Voter {
 }
 
 // loadVoters reads the whole roll for a document and logs the printing. Without a roll it returns the representatives.
-func (s Source) voters(ctx context.Context, e election, paper string) (all []Voter, err error) {
+func (s Source) loadVoters(ctx context.Context, e election, paper string) (all []Voter, err error) {
 	for page, err := range electorate.Pages(ctx, s.Rolls, e.kase.Number) {
 		if err != nil {
 			return nil, err
@@ -106,7 +106,7 @@ func (s Source) voters(ctx context.Context, e election, paper string) (all []Vot
 }
 
 // groupVoters groups voters by residents' group. Roll order does not, because voters who were added later come last.
-func byGroup(voters []Voter) (groups []VoterGroup) {
+func groupVoters(voters []Voter) (groups []VoterGroup) {
 	at := map[string]int{}
 	for _, v := range voters {
 		if _, seen := at[v.Group]; !seen {
@@ -118,13 +118,13 @@ func byGroup(voters []Voter) (groups []VoterGroup) {
 	return groups
 }
 
-func (s Source) voterCards() document.Kind {
+func (s Source) defineVoterCards() document.Kind {
 	const title = "选民证"
-	return document.Define(document.Spec[VoterCards]{Key: "election.voter_cards", Title: title, Procedures: elects(), Template: template("voter_cards"),
-		NoArchive: true, MayRead: s.namesVoters,
-		Sample: VoterCards{sampleHeading(), title, sampleDay(), "8:00 至 17:00", "第一投票站（党群服务中心）", byGroup(sampleVoters())},
+	return document.Define(document.Spec[VoterCards]{Key: "election.voter_cards", Title: title, Procedures: electionKinds(), Template: template("voter_cards"),
+		NoArchive: true, MayRead: s.checkVoterAccess,
+		Sample: VoterCards{sampleHeading(), title, sampleDay(), "8:00 至 17:00", "第一投票站（党群服务中心）", groupVoters(sampleVoters())},
 		List: listUntilUsed(s, func(ctx context.Context, e election) ([]document.Document[VoterCards], error) {
-			ready, err := s.rollFact(ctx, e, e.Arranged)
+			ready, err := s.requireSettledRoll(ctx, e, e.Arranged)
 			if !e.kase.State.Open() || e.Coming.Fact == (electing.Fact{}) { // nobody votes any more
 				return nil, err
 			}
@@ -132,13 +132,13 @@ func (s Source) voterCards() document.Kind {
 			if len(e.Counts) > 0 {
 				ready = ready.And(e.Coming.Fact)
 			}
-			return after(e.kase, ready, document.Document[VoterCards]{Data: func(ctx context.Context) (VoterCards, error) {
-				voters, err := s.voters(ctx, e, title)
+			return listOnceKnown(e.kase, ready, document.Document[VoterCards]{Data: func(ctx context.Context) (VoterCards, error) {
+				voters, err := s.loadVoters(ctx, e, title)
 				if len(voters) == 0 {
 					voters = make([]Voter, cardsOnPage)
 				}
 				holder := map[rules.ElectionMode]string{rules.HouseholdReps: "（户代表）", rules.ResidentReps: "（居民代表）"}[e.Election.Mode]
-				return VoterCards{e.heading(ready.At), title + holder, day.Start(), e.Hours, placesOn(e.Places), byGroup(voters)}, err
+				return VoterCards{e.heading(ready.At), title + holder, day.Start(), e.Hours, formatPlaces(e.Places), groupVoters(voters)}, err
 			}}), err
 		})})
 }
@@ -157,13 +157,13 @@ type Register struct {
 	Voters  []Voter   `doc:"选民,required" help:"全部选民，按居民小组排列；流动票箱和没有导入名单的是空行"`
 }
 
-func (s Source) register() document.Kind {
+func (s Source) defineRegister() document.Kind {
 	const title = "发票登记册"
-	return document.Define(document.Spec[Register]{Key: "election.register", Title: title, Procedures: votes(), Template: template("register"),
-		NoArchive: true, MayRead: s.namesVoters,
+	return document.Define(document.Spec[Register]{Key: "election.register", Title: title, Procedures: votingKinds(), Template: template("register"),
+		NoArchive: true, MayRead: s.checkVoterAccess,
 		Sample: Register{Heading: sampleHeading(), Station: "第一投票站", Day: sampleDay(), OnRoll: 3, Proxies: 1, ByProxy: true, Voters: sampleVoters()},
 		List: listUntilUsed(s, func(ctx context.Context, e election) (docs []document.Document[Register], err error) {
-			r, err := s.current(ctx, e)
+			r, err := s.currentRound(ctx, e)
 			if err != nil {
 				return nil, err
 			}
@@ -171,29 +171,29 @@ func (s Source) register() document.Kind {
 			if e.ProxyList != (electing.Fact{}) {
 				ready = ready.And(e.ProxyList)
 			}
-			if ready, err = s.rollFact(ctx, e, ready); !ready.Known() {
-				return after(e.kase, ready, document.Document[Register]{}), err
+			if ready, err = s.requireSettledRoll(ctx, e, ready); !ready.Known() {
+				return listOnceKnown(e.kase, ready, document.Document[Register]{}), err
 			}
 			for i, station := range r.Stations {
 				if r.Box(station.Name).State == electing.BoxVoid {
 					continue
 				}
 				docs = append(docs, document.Document[Register]{ID: fmt.Sprintf("%d-%d", r.N, i+1), Title: r.title(title) + "：" + station.Name, At: ready.At,
-					Data: func(ctx context.Context) (Register, error) { return s.registerAt(ctx, e, r, station, ready.At) }})
+					Data: func(ctx context.Context) (Register, error) { return s.fillRegister(ctx, e, r, station, ready.At) }})
 			}
 			return docs, nil
 		})})
 }
 
-// registerAt lists the whole roll at a polling station, because no voter is assigned to one. A mobile box gets empty lines.
-func (s Source) registerAt(ctx context.Context, e election, r round, station electing.Station, at time.Time) (Register, error) {
+// fillRegister lists the whole roll at a polling station, because no voter is assigned to one. A mobile box gets empty lines.
+func (s Source) fillRegister(ctx context.Context, e election, r round, station electing.Station, at time.Time) (Register, error) {
 	reg := Register{Heading: e.heading(at), Round: r.name(), Station: station.Name, Day: r.dayAt(station.Name), Note: r.BoxNote(station.Name),
 		OnRoll: r.Election.Voters, Mobile: station.Mobile, Proxies: len(e.Proxies), ByProxy: r.Election.Mode != rules.ResidentReps}
 	if station.Mobile > 0 {
 		reg.Voters = make([]Voter, station.Mobile)
 		return reg, nil
 	}
-	voters, err := s.voters(ctx, e, "发票登记册")
+	voters, err := s.loadVoters(ctx, e, "发票登记册")
 	if err != nil {
 		return reg, err
 	}
@@ -207,7 +207,7 @@ func (s Source) registerAt(ctx context.Context, e election, r round, station ele
 		}
 		return reg, err
 	}
-	proxies, err := s.numbered(ctx, e)
+	proxies, err := s.numberProxies(ctx, e)
 	agents := map[string]string{}
 	for _, p := range proxies {
 		agents[p.VoterNo] = electing.WithRollNumber(p.Agent, p.AgentNo)
@@ -216,7 +216,7 @@ func (s Source) registerAt(ctx context.Context, e election, r round, station ele
 		voters[i].Agent = agents[voters[i].No]
 	}
 	reg.OnRoll = int64(len(voters))
-	for _, g := range byGroup(voters) {
+	for _, g := range groupVoters(voters) {
 		reg.Voters = append(reg.Voters, g.Voters...)
 	}
 	return reg, err

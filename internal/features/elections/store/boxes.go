@@ -51,7 +51,7 @@ func (r *Reader) knownSheets(ctx context.Context, number string, b count.Ballot)
 		if err != nil {
 			return nil, err
 		}
-		repoll := b.Latest(row.Station, electing.Repoll)
+		repoll := b.LatestDecision(row.Station, electing.Repoll)
 		switch at := slices.IndexFunc(sheets, func(o count.Sheet) bool { return o.Station == row.Station }); {
 		case row.Round != b.Round && (!s.Agreed() || repoll.Measure != "" && row.Round <= repoll.Round):
 		case at < 0:

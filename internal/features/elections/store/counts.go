@@ -31,7 +31,7 @@ func (r ballotRow) ballot() (count.Ballot, error) {
 	return b, err
 }
 
-func newRow(number string, b count.Ballot) (ballotRow, error) {
+func newBallotRow(number string, b count.Ballot) (ballotRow, error) {
 	row := ballotRow{CaseNumber: number, N: b.N}
 	var err error
 	if b.Result != nil {
@@ -54,7 +54,7 @@ type sheetRow struct {
 
 func (sheetRow) TableName() string { return "count_sheets" }
 
-func noBallot(number string, n int) error {
+func ballotNotFound(number string, n int) error {
 	return db.NotFound(count.CodeBallot, "办件 %.40s 没有第 %d 次投票", number, n)
 }
 
@@ -65,7 +65,7 @@ func (r *Reader) ElectionBallots(ctx context.Context, number string) ([]count.Ba
 
 // CountSheets implements count.Reader.
 func (r *Reader) CountSheets(ctx context.Context, number string, n int) ([]count.Sheet, error) {
-	ballot, err := db.One[ballotRow](r.db.Read(ctx).Where("case_number = ? AND n = ?", number, n), "the ballot", noBallot(number, n))
+	ballot, err := db.One[ballotRow](r.db.Read(ctx).Where("case_number = ? AND n = ?", number, n), "the ballot", ballotNotFound(number, n))
 	if err != nil {
 		return nil, err
 	}
@@ -122,7 +122,7 @@ func (r *Reader) LastBallots(ctx context.Context, numbers []string) (map[string]
 
 // OpenBallot implements count.Store.
 func (w *Writer) OpenBallot(ctx context.Context, number string, b count.Ballot) error {
-	row, err := newRow(number, b)
+	row, err := newBallotRow(number, b)
 	if err != nil {
 		return err
 	}
@@ -144,7 +144,7 @@ func (w *Writer) EnterCount(ctx context.Context, number string, n int, station s
 		if b.Result != nil {
 			return db.Conflict(count.CodeBallot, "第 %d 次投票已经计票，不能再录入计票单", n)
 		}
-		if err := cmp.Or(b.Counts(station, e.At), b.Closed(e.At)); err != nil {
+		if err := cmp.Or(b.CheckCounting(station, e.At), b.Closed(e.At)); err != nil {
 			return err
 		}
 		if err := b.Check(station, e.Count); err != nil {
@@ -195,7 +195,7 @@ func (w *Writer) EnterCount(ctx context.Context, number string, n int, station s
 func (w *Writer) SettleBallot(ctx context.Context, number string, n int, r *count.Result) error {
 	return w.changeBallot(ctx, number, n, func(tx *gorm.DB, b *count.Ballot) error {
 		if r == nil && b.Result != nil {
-			return nextRound(tx, number, b, b.RecountOf(b.Round).Stations)
+			return startNextRound(tx, number, b, b.RecountOf(b.Round).Stations)
 		}
 		b.Result = r
 		return nil
@@ -214,7 +214,7 @@ func (w *Writer) ReopenSheets(ctx context.Context, number string, n, round int) 
 
 func (w *Writer) changeBallot(ctx context.Context, number string, n int, f func(*gorm.DB, *count.Ballot) error) error {
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
-		row, err := db.One[ballotRow](db.ForUpdate(tx).Where("case_number = ? AND n = ?", number, n), "the ballot", noBallot(number, n))
+		row, err := db.One[ballotRow](db.ForUpdate(tx).Where("case_number = ? AND n = ?", number, n), "the ballot", ballotNotFound(number, n))
 		if err != nil {
 			return err
 		}
@@ -225,7 +225,7 @@ func (w *Writer) changeBallot(ctx context.Context, number string, n int, f func(
 		if err := f(tx, &b); err != nil {
 			return err
 		}
-		after, err := newRow(number, b)
+		after, err := newBallotRow(number, b)
 		if err != nil || after == row {
 			return err
 		}

@@ -101,7 +101,7 @@ func testNames(t *testing.T, b bundle) {
 	require.NoError(t, b.OpenBallot(ctx, c.Case, aBallot(1)))
 	require.NoError(t, b.SettleBallot(ctx, c.Case, 1, &count.Result{Signed: []string{"示例-李四"}, Result: rules.ElectionResult{State: rules.ElectionValid}}))
 	s := storetest.Begin(c.Case, storetest.Initiator, procedure.Started{Filing: *c.Filing, Title: "换届选举"})
-	s.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{Notice: c.Case + ".n2", What: election.PaperFinal, Title: "正式候选人", Text: "名单如下。"})
+	s.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{Notice: c.Case + ".n2", What: election.NoticeFinal, Title: "正式候选人", Text: "名单如下。"})
 	s.Add(procedure.BallotCounted, procedure.SystemEngine, "", procedure.Counted{Ballot: 1, State: rules.ElectionValid})
 	storetest.AppendAll(t, b.Bundle, s)
 	storetest.AppendAll(t, b.Bundle, s) // told twice, it is the same
@@ -114,5 +114,5 @@ func testNames(t *testing.T, b bundle) {
 	require.NotContains(t, string(events[0].Data), "示例")
 	v, err := b.VerifyCase(ctx, c.Case)
 	require.NoError(t, err)
-	require.True(t, v.Whole(), "%+v", v)
+	require.True(t, v.IsIntact(), "%+v", v)
 }

@@ -61,21 +61,21 @@ type voterRow struct {
 
 func (voterRow) TableName() string { return "electorate_voters" }
 
-func (r voterRow) whose() string { return fmt.Sprintf("voter %s %d", r.No, r.Since) }
+func (r voterRow) encryptionLabel() string { return fmt.Sprintf("voter %s %d", r.No, r.Since) }
 
-func (r voterRow) voter(people rolls.Roll) (electorate.Elector, error) {
+func (r voterRow) decrypt(people rolls.Roll) (electorate.Elector, error) {
 	if r.Body == "" {
 		return electorate.Elector{No: r.No, Name: rolls.Erased, Group: r.Residents}, nil
 	}
-	return rolls.Open[electorate.Elector](people, r.whose(), r.Body)
+	return rolls.Open[electorate.Elector](people, r.encryptionLabel(), r.Body)
 }
 
-func open(people rolls.Roll, rows []voterRow) ([]electorate.Elector, error) {
-	return db.Convert(rows, func(r voterRow) (electorate.Elector, error) { return r.voter(people) })
+func decryptVoters(people rolls.Roll, rows []voterRow) ([]electorate.Elector, error) {
+	return db.Convert(rows, func(r voterRow) (electorate.Elector, error) { return r.decrypt(people) })
 }
 
 func newVoterRow(people rolls.Roll, number string, since int, v electorate.Elector) (voterRow, error) {
-	row := voterRow{CaseNumber: number, No: v.No, Since: since, Residents: v.Group, Name: people.Name(electorate.Called(v.Name)), Number: v.Number, Shown: v.Shown}
+	row := voterRow{CaseNumber: number, No: v.No, Since: since, Residents: v.Group, Name: people.Name(electorate.NormalizeName(v.Name)), Number: v.Number, Shown: v.Shown}
 	if err := db.CheckText(row.Residents); err != nil {
 		return row, err
 	}
@@ -83,11 +83,11 @@ func newVoterRow(people rolls.Roll, number string, since int, v electorate.Elect
 	if row.Traits, err = db.Encode(v.Traits); err != nil {
 		return row, err
 	}
-	row.Body, err = people.Seal(row.whose(), v)
+	row.Body, err = people.Seal(row.encryptionLabel(), v)
 	return row, err
 }
 
-func searched(v electorate.Elector) rolls.Text {
+func searchText(v electorate.Elector) rolls.Text {
 	return rolls.Text{No: v.No, Texts: []string{v.Name, v.Home}}
 }
 
@@ -118,11 +118,11 @@ func (r *Reader) ElectorateVersions(ctx context.Context, number string) ([]elect
 
 // ElectorateGroups implements electorate.Reader.
 func (r *Reader) ElectorateGroups(ctx context.Context, number string) ([]electorate.ResidentGroup, error) {
-	return groups(r.db.Read(ctx).Where("case_number = ? AND until = 0", number))
+	return countGroups(r.db.Read(ctx).Where("case_number = ? AND until = 0", number))
 }
 
 // countGroups counts the voters that a query selects by group, in roll order.
-func groups(voters *gorm.DB) ([]electorate.ResidentGroup, error) {
+func countGroups(voters *gorm.DB) ([]electorate.ResidentGroup, error) {
 	var all []electorate.ResidentGroup
 	result := voters.Model(&voterRow{}).Select("residents AS name, COUNT(*) AS voters").Group("residents").Order("MIN(no)").Scan(&all)
 	return all, db.ErrorOf(result, "count the groups of a voters' roll")
@@ -141,11 +141,11 @@ func (r *Reader) RollVoters(ctx context.Context, number string, f electorate.Fil
 		}
 		return q
 	}
-	rows, err := rolls.Chosen[voterRow](people, r.db.Read(ctx), f.Text, after, limit, chosen)
+	rows, err := rolls.ReadMatching[voterRow](people, r.db.Read(ctx), f.Text, after, limit, chosen)
 	if err != nil {
 		return nil, fmt.Errorf("read a voters' roll: %w", err)
 	}
-	return open(people, rows)
+	return decryptVoters(people, rows)
 }
 
 // FormerRoll implements electorate.Reader.
@@ -189,32 +189,32 @@ func (r *Reader) Compositions(ctx context.Context, numbers []string) (map[string
 
 // Namesakes implements electorate.Reader.
 func (r *Reader) Namesakes(ctx context.Context, number string, names []string) ([]electing.RollLine, error) {
-	return r.linesCalled(ctx, number, names, "until = 0")
+	return r.findLinesByName(ctx, number, names, "until = 0")
 }
 
 // StruckOff implements electing.Electorates.
 func (r *Reader) StruckOff(ctx context.Context, number string, names []string) ([]electing.RollLine, error) {
-	return r.linesCalled(ctx, number, names, "until > 0")
+	return r.findLinesByName(ctx, number, names, "until > 0")
 }
 
 // findLinesByName returns the roll lines with one of the names. versions is an SQL condition on the roll's versions.
-func (r *Reader) linesCalled(ctx context.Context, number string, names []string, versions string) ([]electing.RollLine, error) {
+func (r *Reader) findLinesByName(ctx context.Context, number string, names []string, versions string) ([]electing.RollLine, error) {
 	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
 		return nil, err
 	}
 	var called []string
 	for _, name := range names {
-		called = append(called, people.Names(electorate.Called(name))...)
+		called = append(called, people.Names(electorate.NormalizeName(name))...)
 	}
 	slices.Sort(called)
 	var lines []electing.RollLine
-	for part := range slices.Chunk(slices.Compact(called), lookedFor) {
+	for part := range slices.Chunk(slices.Compact(called), lookupBatch) {
 		var rows []voterRow
 		if err := r.db.Read(ctx).Where("case_number = ? AND name IN ?", number, part).Where(versions).Find(&rows).Error; err != nil {
 			return nil, fmt.Errorf("look for names on a voters' roll: %w", err)
 		}
-		voters, err := open(people, rows)
+		voters, err := decryptVoters(people, rows)
 		if err != nil {
 			return nil, err
 		}
@@ -227,7 +227,7 @@ func (r *Reader) linesCalled(ctx context.Context, number string, names []string,
 }
 
 // lookupBatch is how many people one statement looks up.
-const lookedFor = 500
+const lookupBatch = 500
 
 // OnRolls implements electorate.Reader.
 func (r *Reader) OnRolls(ctx context.Context, number string, p electorate.Place, voters []electorate.Elector) ([]electorate.Twice, error) {
@@ -246,7 +246,7 @@ func (r *Reader) OnRolls(ctx context.Context, number string, p electorate.Place,
 		numbers[i], community[roll.CaseNumber] = roll.CaseNumber, roll.Community
 	}
 	var found []electorate.Twice
-	for part := range slices.Chunk(voters, lookedFor) {
+	for part := range slices.Chunk(voters, lookupBatch) {
 		var known, shown []string
 		for _, v := range part {
 			shown = append(shown, v.Shown)

@@ -77,7 +77,7 @@ func testElectorate(t *testing.T, b bundle) {
 	theirs[1].Number = "" // masked there
 	_, err = b.BringElectorate(ctx, "XW-XJ-2026-002", other, theirs, v)
 	require.NoError(t, err)
-	twice, err := electorate.OnOthers(ctx, b, number, at)
+	twice, err := electorate.FindDuplicates(ctx, b, number, at)
 	require.NoError(t, err)
 	require.Equal(t, []electorate.Twice{{No: "00003", Name: "示例-选3", Case: "XW-XJ-2026-002", Community: "0202"}, {No: "00004", Name: "示例-选4", Case: "XW-XJ-2026-002", Community: "0202"}}, twice)
 	storetest.Refused(t, electorate.Ready(ctx, b, number, at), electorate.CodeTwice)

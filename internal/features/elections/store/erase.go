@@ -26,7 +26,7 @@ func (w *Writer) eraseNames(tx *gorm.DB, number string) error {
 		}
 	}
 	for _, row := range objections {
-		row.Body, err = rolls.Reseal(people, row.whose(), row.Body, func(o electorate.Appeal) electorate.Appeal {
+		row.Body, err = rolls.Reseal(people, row.encryptionLabel(), row.Body, func(o electorate.Appeal) electorate.Appeal {
 			return electorate.Appeal{ID: o.ID, Text: rolls.Erased, At: o.At, Due: o.Due, Upheld: o.Upheld, Answered: o.Answered, By: o.By}
 		})
 		if err != nil {

@@ -11,7 +11,7 @@ import (
 )
 
 // encryptFormerRoll encrypts the voters and objections of a roll that an earlier release stored in plain text.
-func (w *Writer) sealFormer(tx *gorm.DB, number string) error {
+func (w *Writer) encryptFormerRoll(tx *gorm.DB, number string) error {
 	people, err := w.rolls.Roll(tx, number)
 	if err != nil {
 		return err
@@ -19,7 +19,7 @@ func (w *Writer) sealFormer(tx *gorm.DB, number string) error {
 	var last voterRow
 	for {
 		var rows []voterRow
-		if err := tx.Where("case_number = ? AND (no, since) > (?, ?)", number, last.No, last.Since).Order("no, since").Limit(batch).Find(&rows).Error; err != nil {
+		if err := tx.Where("case_number = ? AND (no, since) > (?, ?)", number, last.No, last.Since).Order("no, since").Limit(batchSize).Find(&rows).Error; err != nil {
 			return fmt.Errorf("read the voters: %w", err)
 		}
 		if len(rows) == 0 {
@@ -31,9 +31,9 @@ func (w *Writer) sealFormer(tx *gorm.DB, number string) error {
 			if err != nil {
 				return err
 			}
-			rows[i].Name, rows[i].Body = people.Name(electorate.Called(v.Name)), people.SealText(row.whose(), row.Body)
+			rows[i].Name, rows[i].Body = people.Name(electorate.NormalizeName(v.Name)), people.SealText(row.encryptionLabel(), row.Body)
 			if row.Until == 0 {
-				texts = append(texts, searched(v))
+				texts = append(texts, searchText(v))
 			}
 		}
 		if err := db.Replace(tx, "case_number", "no", "since").Create(&rows).Error; err != nil {
@@ -49,7 +49,7 @@ func (w *Writer) sealFormer(tx *gorm.DB, number string) error {
 		return err
 	}
 	for i, row := range objections {
-		objections[i].Body = people.SealText(row.whose(), row.Body)
+		objections[i].Body = people.SealText(row.encryptionLabel(), row.Body)
 	}
-	return db.Replace(tx, "case_number", "id").CreateInBatches(&objections, batch).Error
+	return db.Replace(tx, "case_number", "id").CreateInBatches(&objections, batchSize).Error
 }

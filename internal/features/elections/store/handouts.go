@@ -63,7 +63,7 @@ func (r *Reader) Attendance(ctx context.Context, number string, ballot int) (ele
 	if last.Version > 0 { // a later election day may have another roll
 		roll = r.db.Read(ctx).Where("case_number = ? AND since <= ? AND (until = 0 OR until > ?)", number, last.Version, last.Version)
 	}
-	list, err := groups(roll)
+	list, err := countGroups(roll)
 	return electorate.NewAttendance(list, papers), err
 }
 
@@ -95,7 +95,7 @@ func (w *Writer) HandOut(ctx context.Context, number string, h electorate.Handou
 	if err := db.CheckText(h.No, h.Station, h.By, h.Name); err != nil {
 		return h, err
 	}
-	err := w.change(ctx, number, func(tx *gorm.DB, roll *rollRow) error {
+	err := w.changeRoll(ctx, number, func(tx *gorm.DB, roll *rollRow) error {
 		if !roll.Settled {
 			return db.Conflict(electorate.CodeHandout, "选民名单还没有确定，不能登记领票")
 		}
@@ -115,7 +115,7 @@ func (w *Writer) HandOut(ctx context.Context, number string, h electorate.Handou
 				if err != nil {
 					return err
 				}
-				who, err := voter.voter(people)
+				who, err := voter.decrypt(people)
 				if err != nil {
 					return err
 				}
@@ -124,7 +124,7 @@ func (w *Writer) HandOut(ctx context.Context, number string, h electorate.Handou
 			h = first
 			return nil
 		}
-		if err := admit(tx, number, h); err != nil {
+		if err := checkAdmission(tx, number, h); err != nil {
 			return err
 		}
 		row := handoutRow{CaseNumber: number, Ballot: h.Ballot, No: h.No, Turn: last.Turn + 1, Version: roll.Version, Residents: voter.Residents,
@@ -143,7 +143,7 @@ func (w *Writer) TakeBackHandout(ctx context.Context, number string, h electorat
 	if err := db.CheckText(h.Name); err != nil {
 		return err
 	}
-	return w.change(ctx, number, func(tx *gorm.DB, _ *rollRow) error {
+	return w.changeRoll(ctx, number, func(tx *gorm.DB, _ *rollRow) error {
 		result := tx.Model(&handoutRow{}).Where("case_number = ? AND ballot = ? AND no = ? AND back_at = 0", number, h.Ballot, h.No).
 			Updates(map[string]any{"back_by": h.Name, "back_at": db.Micros(h.At)})
 		return db.ErrorOf(result, "take back that a voter has collected a ballot paper")

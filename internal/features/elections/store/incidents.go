@@ -36,7 +36,7 @@ func (w *Writer) AddIncident(ctx context.Context, number string, n int, i electi
 		for _, station := range i.Stations {
 			var err error
 			papers := tx.Model(&handoutRow{}).Where("case_number = ? AND ballot = ? AND station = ?", number, n, station)
-			switch revoked := before.Latest(station); {
+			switch revoked := before.LatestDecision(station); {
 			case i.Measure == electing.Repoll:
 				err = papers.Where("back_at = 0").Updates(map[string]any{"back_by": discardMark(*b, i.ID), "back_at": db.Micros(i.At)}).Error
 			case i.Measure == electing.Revoke && revoked.Measure == electing.Repoll:
@@ -50,14 +50,14 @@ func (w *Writer) AddIncident(ctx context.Context, number string, n int, i electi
 			}
 		}
 		if i.Measure == electing.Repoll {
-			return nextRound(tx, number, b, i.Stations)
+			return startNextRound(tx, number, b, i.Stations)
 		}
 		return nil
 	})
 }
 
-// admit refuses a handout that the decisions about the ballot's stations rule out. The caller has locked the roll.
-func admit(tx *gorm.DB, number string, h electorate.Handout) error {
+// checkAdmission refuses a handout that the decisions about the ballot's stations rule out. The caller has locked the roll.
+func checkAdmission(tx *gorm.DB, number string, h electorate.Handout) error {
 	var row ballotRow
 	if err := tx.Where("case_number = ? AND n = ?", number, h.Ballot).Limit(1).Find(&row).Error; err != nil {
 		return fmt.Errorf("read the ballot: %w", err)
@@ -69,22 +69,22 @@ func admit(tx *gorm.DB, number string, h electorate.Handout) error {
 	if err != nil || len(b.Incidents) == 0 {
 		return err
 	}
-	if err := b.Issues(h.Station, calendar.DateOf(h.At)); err != nil {
+	if err := b.CheckIssuing(h.Station, calendar.DateOf(h.At)); err != nil {
 		return err
 	}
-	discarded, err := discardedAt(tx, number, h.Ballot, []string{h.No})
+	discarded, err := readDiscarded(tx, number, h.Ballot, []string{h.No})
 	if err != nil {
 		return err
 	}
-	return b.Admits(h.Station, discarded[h.No])
+	return b.CheckAdmission(h.Station, discarded[h.No])
 }
 
 // Discarded returns, for those of some voters whose ballot paper a repeated poll has discarded, the station that issued it.
 func (r *Reader) Discarded(ctx context.Context, number string, ballot int, voters []string) (map[string]string, error) {
-	return discardedAt(r.db.Read(ctx), number, ballot, voters)
+	return readDiscarded(r.db.Read(ctx), number, ballot, voters)
 }
 
-func discardedAt(tx *gorm.DB, number string, ballot int, voters []string) (map[string]string, error) {
+func readDiscarded(tx *gorm.DB, number string, ballot int, voters []string) (map[string]string, error) {
 	var rows []handoutRow
 	if err := tx.Where("case_number = ? AND ballot = ? AND no IN ? AND back_by LIKE ?", number, ballot, voters, discardedBy+"%").Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the discarded ballot papers: %w", err)

@@ -22,7 +22,7 @@ type objectionRow struct {
 
 func (objectionRow) TableName() string { return "electorate_objections" }
 
-func (r objectionRow) whose() string { return "objection " + r.ID }
+func (r objectionRow) encryptionLabel() string { return "objection " + r.ID }
 
 // RollObjections implements electorate.Reader.
 func (r *Reader) RollObjections(ctx context.Context, number string) ([]electorate.Appeal, error) {
@@ -35,7 +35,7 @@ func (r *Reader) RollObjections(ctx context.Context, number string) ([]electorat
 		return nil, err
 	}
 	return db.Convert(rows, func(row objectionRow) (electorate.Appeal, error) {
-		return rolls.Open[electorate.Appeal](people, row.whose(), row.Body)
+		return rolls.Open[electorate.Appeal](people, row.encryptionLabel(), row.Body)
 	})
 }
 
@@ -45,16 +45,16 @@ func (w *Writer) AddRollObjection(ctx context.Context, number string, o electora
 	if err := db.CheckText(o.ID, o.Who, o.Voter, o.Text); err != nil {
 		return o, err
 	}
-	err := w.change(ctx, number, func(tx *gorm.DB, row *rollRow) error {
+	err := w.changeRoll(ctx, number, func(tx *gorm.DB, row *rollRow) error {
 		if row.Settled {
-			return settled()
+			return settledError()
 		}
 		people, err := w.rolls.Roll(tx, number)
 		if err != nil {
 			return err
 		}
 		kept := objectionRow{CaseNumber: number, ID: o.ID, At: db.Micros(o.At)}
-		if kept.Body, err = people.Seal(kept.whose(), o); err != nil {
+		if kept.Body, err = people.Seal(kept.encryptionLabel(), o); err != nil {
 			return err
 		}
 		return db.ErrorOf(db.Once(tx, "case_number", "id").Create(&kept), "keep the objection")
@@ -67,7 +67,7 @@ func (w *Writer) AnswerRollObjection(ctx context.Context, number string, o elect
 	if err := db.CheckText(o.Answer, o.By); err != nil {
 		return err
 	}
-	return w.change(ctx, number, func(tx *gorm.DB, _ *rollRow) error {
+	return w.changeRoll(ctx, number, func(tx *gorm.DB, _ *rollRow) error {
 		row, err := db.One[objectionRow](tx.Where("case_number = ? AND id = ?", number, o.ID), "the objection", db.NotFound(electorate.CodeObjection, "没有编号为 %.40q 的申诉", o.ID))
 		if err != nil {
 			return err
@@ -76,7 +76,7 @@ func (w *Writer) AnswerRollObjection(ctx context.Context, number string, o elect
 		if err != nil {
 			return err
 		}
-		old, err := rolls.Open[electorate.Appeal](people, row.whose(), row.Body)
+		old, err := rolls.Open[electorate.Appeal](people, row.encryptionLabel(), row.Body)
 		switch {
 		case err != nil:
 			return err
@@ -86,7 +86,7 @@ func (w *Writer) AnswerRollObjection(ctx context.Context, number string, o elect
 		}
 		old.Answer, old.Upheld, old.Answered, old.By = o.Answer, o.Upheld, db.CleanPtr(o.Answered), o.By
 		row.Answered = true
-		if row.Body, err = people.Seal(row.whose(), old); err != nil {
+		if row.Body, err = people.Seal(row.encryptionLabel(), old); err != nil {
 			return err
 		}
 		return db.ErrorOf(tx.Save(&row), "answer the objection")

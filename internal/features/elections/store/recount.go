@@ -16,7 +16,7 @@ func (w *Writer) ChangeBallot(ctx context.Context, number string, n int, f func(
 }
 
 // startNextRound drops a ballot's result and sets aside the sheets of the stations (none: all). It copies the other sheets.
-func nextRound(tx *gorm.DB, number string, b *count.Ballot, stations []string) error {
+func startNextRound(tx *gorm.DB, number string, b *count.Ballot, stations []string) error {
 	var kept []sheetRow
 	if len(stations) > 0 {
 		if err := tx.Where("case_number = ? AND n = ? AND round = ? AND station NOT IN ?", number, b.N, b.Round, stations).Find(&kept).Error; err != nil {
@@ -25,7 +25,7 @@ func nextRound(tx *gorm.DB, number string, b *count.Ballot, stations []string) e
 	}
 	b.Result = nil
 	b.Round++
-	return carryOver(tx, kept, b.Round)
+	return copySheetsToRound(tx, kept, b.Round)
 }
 
 // restoreSheet copies the sheet with a key, if there is one, to a later round.
@@ -34,10 +34,10 @@ func restoreSheet(tx *gorm.DB, key sheetRow, round int) error {
 	if err := tx.Where("case_number = ? AND n = ? AND round = ? AND station = ?", key.CaseNumber, key.N, key.Round, key.Station).Find(&rows).Error; err != nil {
 		return fmt.Errorf("read the count sheet: %w", err)
 	}
-	return carryOver(tx, rows, round)
+	return copySheetsToRound(tx, rows, round)
 }
 
-func carryOver(tx *gorm.DB, rows []sheetRow, round int) error {
+func copySheetsToRound(tx *gorm.DB, rows []sheetRow, round int) error {
 	for _, row := range rows {
 		sheet, err := db.Decode[count.Sheet](row.Body)
 		if err != nil {

@@ -46,8 +46,8 @@ func New(s *core.Store, hooks map[procedure.Kind]electing.Hooks) *Store {
 	w := &Writer{db: s.DB(), rolls: s.Rolls()}
 	s.RegisterPersonal("elections", core.Personal{
 		Rolls:      gorm.Expr("SELECT case_number FROM electorates"),
-		SealFormer: w.sealFormer,
-		Sealed:     sealedColumns(s.Rolls()),
+		SealFormer: w.encryptFormerRoll,
+		Sealed:     encryptedColumns(s.Rolls()),
 		Erase:      map[personal.Part]func(*gorm.DB, string) error{personal.Names: w.eraseNames},
 	})
 	r := s.Reader()

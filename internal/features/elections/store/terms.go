@@ -30,14 +30,14 @@ type termRow struct {
 
 func (termRow) TableName() string { return "terms" }
 
-func civilDay(text string) (calendar.Date, error) {
+func parseOptionalDay(text string) (calendar.Date, error) {
 	if text == "" {
 		return calendar.Date{}, nil
 	}
 	return calendar.ParseDate(text)
 }
 
-func dayText(d calendar.Date) string {
+func formatOptionalDay(d calendar.Date) string {
 	if d.IsZero() {
 		return ""
 	}
@@ -46,7 +46,7 @@ func dayText(d calendar.Date) string {
 
 // TermRules returns the figures by which Terms computes in a district.
 func (r *Reader) TermRules(ctx context.Context, district string) (electing.TermRules, error) {
-	loadRules := r.hooks[r.renewingKind()].TermRules
+	loadRules := r.hooks[r.fullElectionKind()].TermRules
 	if loadRules == nil {
 		return electing.TermRules{}, nil
 	}
@@ -57,8 +57,8 @@ func (r *Reader) TermRules(ctx context.Context, district string) (electing.TermR
 	return loadRules(own)
 }
 
-// renewingKind returns the procedure that elects committees for a whole term; empty: there is none.
-func (r *Reader) renewingKind() procedure.Kind {
+// fullElectionKind returns the procedure that elects committees for a whole term; empty: there is none.
+func (r *Reader) fullElectionKind() procedure.Kind {
 	for kind, hooks := range r.hooks {
 		if hooks.TermRules != nil {
 			return kind
@@ -85,7 +85,7 @@ func (r *Reader) Terms(ctx context.Context) ([]electing.Term, error) {
 	if err != nil {
 		return nil, err
 	}
-	elections, err := r.renewals(ctx, rulings)
+	elections, err := r.readTermElections(ctx, rulings)
 	if err != nil {
 		return nil, err
 	}
@@ -96,7 +96,7 @@ func (r *Reader) Terms(ctx context.Context) ([]electing.Term, error) {
 			}
 		}
 	}
-	kind := r.renewingKind()
+	kind := r.fullElectionKind()
 	terms, rules := []electing.Term{}, map[string]electing.TermRules{}
 	for _, u := range units {
 		if u.Level != procedure.Community || u.Disabled {
@@ -104,7 +104,7 @@ func (r *Reader) Terms(ctx context.Context) ([]electing.Term, error) {
 		}
 		t := elections[u.Code]
 		t.Community, t.Name, t.Street, t.Path, t.Kind = u.Code, u.Name, u.Parent, u.Path, kind
-		if err := kept[u.Code].into(&t); err != nil {
+		if err := kept[u.Code].copyTo(&t); err != nil {
 			return nil, fmt.Errorf("the term of %s: %w", u.Code, err)
 		}
 		if _, read := rules[u.District]; !read {
@@ -113,27 +113,27 @@ func (r *Reader) Terms(ctx context.Context) ([]electing.Term, error) {
 			}
 		}
 		t.Rules, t.Postponed = rules[u.District], rulings.In(u.Code).Postponed()
-		t.Reckon(t.Rules)
+		t.ComputeEnd(t.Rules)
 		terms = append(terms, t)
 	}
 	return terms, nil
 }
 
-func (r termRow) into(t *electing.Term) (err error) {
-	if t.Entry.Ends, err = civilDay(r.Ends); err != nil {
+func (r termRow) copyTo(t *electing.Term) (err error) {
+	if t.Entry.Ends, err = parseOptionalDay(r.Ends); err != nil {
 		return err
 	}
-	if t.Entry.On, err = civilDay(r.Entered); err != nil {
+	if t.Entry.On, err = parseOptionalDay(r.Entered); err != nil {
 		return err
 	}
 	t.Entry.By = r.ByName
-	t.Told, err = civilDay(r.Told)
+	t.Told, err = parseOptionalDay(r.Told)
 	return err
 }
 
 // readTermElections returns for each community the day of its last election and the election under way. An election that was
 // abandoned or declared void began no term.
-func (r *Reader) renewals(ctx context.Context, rulings electing.Rulings) (map[string]electing.Term, error) {
+func (r *Reader) readTermElections(ctx context.Context, rulings electing.Rulings) (map[string]electing.Term, error) {
 	var rows []struct {
 		Number, Form string
 		Open         bool
@@ -142,7 +142,7 @@ func (r *Reader) renewals(ctx context.Context, rulings electing.Rulings) (map[st
 	err := r.db.Read(ctx).Table("cases").Select("cases.number, cases.open, filings.form, COALESCE(ballots.body, '') AS ballot").
 		Joins("JOIN filings ON filings.case_number = cases.number").
 		Joins("LEFT JOIN ballots ON ballots.case_number = cases.number AND ballots.result <> ''").
-		Where("cases.kind = ? AND (cases.open OR cases.state = ?)", string(r.renewingKind()), string(procedure.Completed)).
+		Where("cases.kind = ? AND (cases.open OR cases.state = ?)", string(r.fullElectionKind()), string(procedure.Completed)).
 		Order("cases.number, ballots.n").Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the elections: %w", err)
@@ -172,11 +172,11 @@ func (r *Reader) renewals(ctx context.Context, rulings electing.Rulings) (map[st
 func (w *Writer) EnterTerms(ctx context.Context, entries map[string]electing.TermEntry) error {
 	rows := make([]termRow, 0, len(entries))
 	for community, e := range entries {
-		rows = append(rows, termRow{Community: community, Ends: dayText(e.Ends), Entered: e.On.String(), ByName: e.By})
+		rows = append(rows, termRow{Community: community, Ends: formatOptionalDay(e.Ends), Entered: e.On.String(), ByName: e.By})
 	}
 	slices.SortFunc(rows, byCommunity)
 	err := w.db.Script(ctx, func(c *db.Script) error {
-		auditEntries, err := termAudits(c.TX, rows)
+		auditEntries, err := termAuditEntries(c.TX, rows)
 		if err != nil {
 			return err
 		}
@@ -197,7 +197,7 @@ func (w *Writer) EnterTerms(ctx context.Context, entries map[string]electing.Ter
 }
 
 // termAuditEntries returns the audit entries for changed ends of terms: one per street, covering all its communities.
-func termAudits(tx *gorm.DB, rows []termRow) ([]record.AuditEntry, error) {
+func termAuditEntries(tx *gorm.DB, rows []termRow) ([]record.AuditEntry, error) {
 	if _, known := record.AuditActorOf(tx.Statement.Context); !known || len(rows) == 0 {
 		return nil, nil
 	}

@@ -14,21 +14,21 @@ import (
 )
 
 // batchSize is how many rows one statement writes: few enough for SQLite's limit on parameters.
-const batch = 500
+const batchSize = 500
 
-func noRoll(number string) error {
+func rollNotFound(number string) error {
 	return db.NotFound(electorate.CodeNone, "办件 %.40s 还没有选民名单", number)
 }
 
-// change runs f while a roll is locked, and saves what f changed of it.
-func (w *Writer) change(ctx context.Context, number string, f func(*gorm.DB, *rollRow) error) error {
+// changeRoll runs f while a roll is locked, and saves what f changed of it.
+func (w *Writer) changeRoll(ctx context.Context, number string, f func(*gorm.DB, *rollRow) error) error {
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		row, err := readRoll(db.ForUpdate(tx), number)
 		if err != nil {
 			return err
 		}
 		if row.CaseNumber == "" {
-			return noRoll(number)
+			return rollNotFound(number)
 		}
 		before := row
 		if err := f(tx, &row); err != nil || row == before {
@@ -38,7 +38,7 @@ func (w *Writer) change(ctx context.Context, number string, f func(*gorm.DB, *ro
 	})
 }
 
-func settled() error {
+func settledError() error {
 	return db.Conflict(electorate.CodeSettled, "申诉已经处理，选民名单已经确定，不能再改（城市居民委员会组织法（2025年修订）第十七条）。推迟选举、需要重新核实的，由街道另定选举日。")
 }
 
@@ -51,12 +51,12 @@ func (w *Writer) BringElectorate(ctx context.Context, number string, p electorat
 	if err := db.Once(w.db.Write(ctx), "case_number").Create(&first).Error; err != nil {
 		return v, fmt.Errorf("begin a voters' roll: %w", err)
 	}
-	err := w.change(ctx, number, func(tx *gorm.DB, row *rollRow) error {
+	err := w.changeRoll(ctx, number, func(tx *gorm.DB, row *rollRow) error {
 		if row.Settled {
-			return settled()
+			return settledError()
 		}
 		v.Fingerprint, v.Voters = electorate.Fingerprint(voters), len(voters)
-		latest, err := newest(tx, *row)
+		latest, err := readNewestVersion(tx, *row)
 		if err != nil {
 			return err
 		}
@@ -77,12 +77,12 @@ func (w *Writer) BringElectorate(ctx context.Context, number string, p electorat
 			return err
 		}
 		row.LastNo = len(voters)
-		return add(tx, people, row, voters, v)
+		return insertVersion(tx, people, row, voters, v)
 	})
 	return v, err
 }
 
-func newest(tx *gorm.DB, row rollRow) (versionRow, error) {
+func readNewestVersion(tx *gorm.DB, row rollRow) (versionRow, error) {
 	var v versionRow
 	if row.Version == 0 {
 		return v, nil
@@ -92,15 +92,15 @@ func newest(tx *gorm.DB, row rollRow) (versionRow, error) {
 }
 
 // insertVersion stores version v of a roll, and the voters whom that version adds.
-func add(tx *gorm.DB, people rolls.Roll, row *rollRow, voters []electorate.Elector, v electorate.Edition) error {
-	for part := range slices.Chunk(voters, batch) {
+func insertVersion(tx *gorm.DB, people rolls.Roll, row *rollRow, voters []electorate.Elector, v electorate.Edition) error {
+	for part := range slices.Chunk(voters, batchSize) {
 		rows, texts := make([]voterRow, len(part)), make([]rolls.Text, len(part))
 		for i, voter := range part {
 			var err error
 			if rows[i], err = newVoterRow(people, row.CaseNumber, v.Version, voter); err != nil {
 				return err
 			}
-			texts[i] = searched(voter)
+			texts[i] = searchText(voter)
 		}
 		if err := people.AddTexts(tx, texts); err != nil {
 			return err
@@ -119,9 +119,9 @@ func add(tx *gorm.DB, people rolls.Roll, row *rollRow, voters []electorate.Elect
 
 // CorrectElectorate implements electorate.Store.
 func (w *Writer) CorrectElectorate(ctx context.Context, number string, strike []string, more []electorate.Elector, v electorate.Edition) (electorate.Edition, error) {
-	err := w.change(ctx, number, func(tx *gorm.DB, row *rollRow) error {
+	err := w.changeRoll(ctx, number, func(tx *gorm.DB, row *rollRow) error {
 		if row.Settled {
-			return settled()
+			return settledError()
 		}
 		v.Version = row.Version + 1
 		for _, no := range strike {
@@ -138,7 +138,7 @@ func (w *Writer) CorrectElectorate(ctx context.Context, number string, strike []
 		if err != nil {
 			return err
 		}
-		voters, err := open(people, rows)
+		voters, err := decryptVoters(people, rows)
 		if err != nil {
 			return err
 		}
@@ -148,31 +148,31 @@ func (w *Writer) CorrectElectorate(ctx context.Context, number string, strike []
 				return db.Conflict(electorate.CodePerson, "%s已在名单上：第 %s 号", more[i].Name, voters[at].No)
 			}
 			row.LastNo++
-			more[i].No = electorate.No(row.LastNo)
+			more[i].No = electorate.FormatNumber(row.LastNo)
 			voters = append(voters, more[i])
 		}
 		if len(voters) == 0 {
 			return db.Invalid(electorate.CodeEmpty, "这样名单上就没有人了")
 		}
 		v.Fingerprint, v.Voters = electorate.Fingerprint(voters), len(voters)
-		return add(tx, people, row, more, v)
+		return insertVersion(tx, people, row, more, v)
 	})
 	return v, err
 }
 
 // SettleElectorate implements electorate.Store.
 func (w *Writer) SettleElectorate(ctx context.Context, number string) (int64, error) {
-	return w.settle(ctx, number, true)
+	return w.setSettled(ctx, number, true)
 }
 
 // ReopenElectorate implements electorate.Store.
 func (w *Writer) ReopenElectorate(ctx context.Context, number string) error {
-	_, err := w.settle(ctx, number, false)
+	_, err := w.setSettled(ctx, number, false)
 	return err
 }
 
-func (w *Writer) settle(ctx context.Context, number string, settled bool) (voters int64, err error) {
-	err = w.change(ctx, number, func(_ *gorm.DB, row *rollRow) error {
+func (w *Writer) setSettled(ctx context.Context, number string, settled bool) (voters int64, err error) {
+	err = w.changeRoll(ctx, number, func(_ *gorm.DB, row *rollRow) error {
 		row.Settled = settled && row.Version > 0
 		voters = int64(row.Voters)
 		return nil

@@ -12,27 +12,27 @@ import (
 )
 
 // rollReaderRoles may read who is on a roll and how they voted without organising the vote, because an audit needs that.
-var readers = []procedure.Role{procedure.Auditor}
+var rollReaderRoles = []procedure.Role{procedure.Auditor}
 
 // loadedPoll is a poll loaded for one request, with its case and the caller's rights.
 type loadedPoll struct {
-	kase  record.Case
-	of    procedure.Procedure
-	poll  ballot.Poll
-	who   *access.Principal // in the posts that see the case
-	actor procedure.Actor   // in which post, and for whom, the person acts
-	mine  bool              // the person organises the vote
-	enter bool              // the person may enter what came in on paper or at the door
+	kase        record.Case
+	proc        procedure.Procedure
+	poll        ballot.Poll
+	who         *access.Principal // in the posts that see the case
+	actor       procedure.Actor   // in which post, and for whom, the person acts
+	isOrganiser bool              // the person organises the vote
+	canEnter    bool              // the person may enter what came in on paper or at the door
 }
 
 // loadPoll reads the poll of a case. If the session cannot see the case, the poll is not found.
-func (h *Handlers) load(ctx context.Context, number string) (loadedPoll, error) {
+func (h *Handlers) loadPoll(ctx context.Context, number string) (loadedPoll, error) {
 	kase, err := h.Access.VisibleCase(ctx, number)
 	if err != nil {
 		return loadedPoll{}, err
 	}
 	of, _ := h.Cases.Procedure(kase.Kind)
-	m := loadedPoll{kase: kase, of: of}
+	m := loadedPoll{kase: kase, proc: of}
 	if m.poll, err = h.Store.Poll(ctx, number); err != nil {
 		return loadedPoll{}, err
 	}
@@ -44,16 +44,16 @@ func (h *Handlers) load(ctx context.Context, number string) (loadedPoll, error) 
 		return loadedPoll{}, err
 	}
 	seats := m.who.Seats(kase.Kind)
-	if m.actor, m.mine = access.Acting(seats, of.Organisers, m.poll.Unit, units); m.mine {
-		m.enter = true
+	if m.actor, m.isOrganiser = access.FindVoteActor(seats, of.Organisers, m.poll.Unit, units); m.isOrganiser {
+		m.canEnter = true
 		return m, nil
 	}
-	m.actor, m.enter = access.Acting(seats, access.Enterers(of), m.poll.Unit, units)
+	m.actor, m.canEnter = access.FindVoteActor(seats, access.Enterers(of), m.poll.Unit, units)
 	return m, nil
 }
 
 // refuseWithoutRole returns the error for a user who has none of the roles at the organising unit or its street.
-func onlyPosts(roles []procedure.Role) error {
+func refuseWithoutRole(roles []procedure.Role) error {
 	var titles []string
 	for _, r := range roles {
 		if !slices.Contains(titles, r.Title()) {
@@ -63,26 +63,26 @@ func onlyPosts(roles []procedure.Role) error {
 	return procedure.Errorf(procedure.Forbidden, "poll.forbidden", "只有组织本次表决的单位或者所在街道的这些岗位可以这样做：%s。请交给他们办理。", strings.Join(titles, "、"))
 }
 
-func (h *Handlers) organised(ctx context.Context, number string) (loadedPoll, error) {
-	m, err := h.load(ctx, number)
-	if err == nil && !m.mine {
-		return m, onlyPosts(m.of.Organisers)
+func (h *Handlers) loadAsOrganiser(ctx context.Context, number string) (loadedPoll, error) {
+	m, err := h.loadPoll(ctx, number)
+	if err == nil && !m.isOrganiser {
+		return m, refuseWithoutRole(m.proc.Organisers)
 	}
 	return m, err
 }
 
-func (h *Handlers) entering(ctx context.Context, number string) (loadedPoll, error) {
-	m, err := h.load(ctx, number)
-	if err == nil && !m.enter {
-		return m, onlyPosts(access.Enterers(m.of))
+func (h *Handlers) loadForEntry(ctx context.Context, number string) (loadedPoll, error) {
+	m, err := h.loadPoll(ctx, number)
+	if err == nil && !m.canEnter {
+		return m, refuseWithoutRole(access.Enterers(m.proc))
 	}
 	return m, err
 }
 
 // loadForDoor loads a poll for a caller who may take ballots at the door: one who may enter paper ballots, or a canvasser while
 // the poll is not over. A canvasser need not see the case.
-func (h *Handlers) atDoor(ctx context.Context, number string) (loadedPoll, error) {
-	m, refusal := h.entering(ctx, number)
+func (h *Handlers) loadForDoor(ctx context.Context, number string) (loadedPoll, error) {
+	m, refusal := h.loadForEntry(ctx, number)
 	if procedure.AsError(refusal) == nil {
 		return m, refusal
 	}
@@ -91,28 +91,28 @@ func (h *Handlers) atDoor(ctx context.Context, number string) (loadedPoll, error
 	if err != nil && procedure.AsError(err) == nil {
 		return m, err
 	}
-	if !canvasses(p, who.User.ID) {
+	if !isCanvasser(p, who.User.ID) {
 		return m, refusal
 	}
 	kase, err := h.Reader.Case(ctx, access.Everything, number)
 	of, _ := h.Cases.Procedure(kase.Kind)
-	return loadedPoll{kase: kase, of: of, poll: p, actor: who.Actor()}, err
+	return loadedPoll{kase: kase, proc: of, poll: p, actor: who.Actor()}, err
 }
 
-// canvasses reports whether a user is a canvasser of a poll that is not over.
-func canvasses(p ballot.Poll, user string) bool {
-	return running(p) && slices.ContainsFunc(p.Canvassers, func(c ballot.Canvasser) bool { return c.User == user })
+// isCanvasser reports whether a user is a canvasser of a poll that is not over.
+func isCanvasser(p ballot.Poll, user string) bool {
+	return isRunning(p) && slices.ContainsFunc(p.Canvassers, func(c ballot.Canvasser) bool { return c.User == user })
 }
 
 // loadForRollAccess loads a poll, and refuses if the caller may not read who is on its roll or that data has been erased.
-func (h *Handlers) persons(ctx context.Context, number string) (loadedPoll, error) {
-	m, err := h.load(ctx, number)
+func (h *Handlers) loadForRollAccess(ctx context.Context, number string) (loadedPoll, error) {
+	m, err := h.loadPoll(ctx, number)
 	switch {
 	case err != nil:
 		return m, err
 	case m.poll.Anonymous:
 		return m, errErased
-	case !m.knows():
+	case !m.canReadRoll():
 		return m, procedure.Errorf(procedure.Forbidden, "poll.persons", "名册和表决票涉及个人信息，只有组织本次表决的单位和审计可以查看。")
 	}
 	return m, nil
@@ -120,40 +120,42 @@ func (h *Handlers) persons(ctx context.Context, number string) (loadedPoll, erro
 
 var errErased = procedure.Errorf(procedure.NotFound, "roll.erased", "保存期满，名单上的个人信息已经删除。")
 
-func (m loadedPoll) knows() bool { return m.enter || m.who.Has(readers...) }
+func (m loadedPoll) canReadRoll() bool { return m.canEnter || m.who.Has(rollReaderRoles...) }
 
-// MaySeePapers returns an error unless the session may read the files attached to a vote's ballots. A photo of a
+// CheckAttachmentAccess returns an error unless the session may read the files attached to a vote's ballots. A photo of a
 // ballot shows the choice, so while results are hidden only its uploader reads it.
-func (h *Handlers) MaySeePapers(ctx context.Context, number string) error {
-	m, err := h.persons(ctx, number)
-	if err == nil && hidden(m.poll) {
+func (h *Handlers) CheckAttachmentAccess(ctx context.Context, number string) error {
+	m, err := h.loadForRollAccess(ctx, number)
+	if err == nil && hidesChoices(m.poll) {
 		err = procedure.Errorf(procedure.NotFound, "attachment.not_found", "开票以前不公开各户的选择，票的照片到开票以后才能查看。")
 	}
 	return err
 }
 
-// running reports whether the ballots of a poll may still change.
-func running(p ballot.Poll) bool { return p.State == ballot.Preparing || p.TakesSheets() }
+// isRunning reports whether the ballots of a poll may still change.
+func isRunning(p ballot.Poll) bool { return p.State == ballot.Preparing || p.TakesSheets() }
 
 // hidesChoices reports whether all choices are secret now. In a poll with hidden results they are until the close, and for ever if
 // it was voided before; otherwise a user who can end a vote could read them. In every poll they are during entry after the close.
-func hidden(p ballot.Poll) bool {
-	return p.Entering || p.Hidden && (running(p) || p.State == ballot.Void && p.Result == nil)
+func hidesChoices(p ballot.Poll) bool {
+	return p.Entering || p.Hidden && (isRunning(p) || p.State == ballot.Void && p.Result == nil)
 }
 
 // isPrintable reports whether letters and ballot papers may be printed: the roll is frozen, and the vote is held here and not over.
-func printable(p ballot.Poll) bool { return p.Frozen && running(p) && !p.Entering && p.Platform == "" }
+func isPrintable(p ballot.Poll) bool {
+	return p.Frozen && isRunning(p) && !p.Entering && p.Platform == ""
+}
 
 // rights returns what the session may do to the vote now. The store may still refuse.
 func (m loadedPoll) rights() PollRights {
 	p := m.poll
 	open := p.State == ballot.Open
 	return PollRights{
-		People: m.knows() && !p.Anonymous,
-		Import: m.mine && p.State == ballot.Preparing && !p.Frozen, Letters: m.mine && printable(p),
-		Enter: m.enter && p.TakesSheets(), Remind: m.mine && open,
-		Door: p.TakesSheets() && (m.enter || canvasses(p, m.who.User.ID)), Canvassers: m.mine && running(p) && p.Platform == "",
+		People: m.canReadRoll() && !p.Anonymous,
+		Import: m.isOrganiser && p.State == ballot.Preparing && !p.Frozen, Letters: m.isOrganiser && isPrintable(p),
+		Enter: m.canEnter && p.TakesSheets(), Remind: m.isOrganiser && open,
+		Door: p.TakesSheets() && (m.canEnter || isCanvasser(p, m.who.User.ID)), Canvassers: m.isOrganiser && isRunning(p) && p.Platform == "",
 		Resume:     p.Held && m.who.Has(procedure.Admin),
-		Objections: m.mine && p.State != ballot.Void, Certify: m.mine && p.Platform != "" && p.Result == nil && p.State != ballot.Void,
+		Objections: m.isOrganiser && p.State != ballot.Void, Certify: m.isOrganiser && p.Platform != "" && p.Result == nil && p.State != ballot.Void,
 	}
 }

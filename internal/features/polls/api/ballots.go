@@ -14,7 +14,7 @@ import (
 
 const ballotsSuffix = "/ballots"
 
-func spaced(number string) string {
+func formatBallotNumber(number string) string {
 	var groups []string
 	for group := range slices.Chunk([]byte(number), 4) {
 		groups = append(groups, string(group))
@@ -22,7 +22,7 @@ func spaced(number string) string {
 	return strings.Join(groups, " ")
 }
 
-// ballotsPage has the two lists of a vote: each choice with the numbers under which it was cast, and who has voted.
+// buildBallotsPage has the two lists of a vote: each choice with the numbers under which it was cast, and who has voted.
 type ballotsPage struct {
 	Poll   ballot.Poll
 	Back   string
@@ -44,8 +44,8 @@ type castBallots struct {
 }
 
 // buildBallotsPage returns the two lists of a sealed, counted vote. A voter can recognise only their own ballot on them.
-func (h *Handlers) ballotsPage(ctx context.Context, poll ballot.Poll) (any, error) {
-	if !listed(poll) {
+func (h *Handlers) buildBallotsPage(ctx context.Context, poll ballot.Poll) (any, error) {
+	if !hasBallotList(poll) {
 		return nil, htmlpage.Message{Status: http.StatusNotFound, Title: "票表还没有公布", Text: "计票以后在这里查看。"}
 	}
 	read := func(after string, limit int) ([]ballot.CountedVoter, error) {
@@ -71,4 +71,4 @@ func (h *Handlers) ballotsPage(ctx context.Context, poll ballot.Poll) (any, erro
 	return page, nil
 }
 
-func listed(p ballot.Poll) bool { return p.Sealed && exportable(p) }
+func hasBallotList(p ballot.Poll) bool { return p.Sealed && isExportable(p) }

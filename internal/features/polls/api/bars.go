@@ -55,10 +55,10 @@ func publicBars(r ballot.Result) []ResultBar {
 		case r.Withholds(t):
 			area.Tests = append(area.Tests, BarTest{Words: "同意的面积不公布，须 " + t.Ratio.String(), Met: t.Met})
 		default:
-			area.Tests = append(area.Tests, barTest(t, r.Totals))
+			area.Tests = append(area.Tests, newBarTest(t, r.Totals))
 			area.Parts = []BarPart{
-				{"cast", "参与表决", squareMetres(t.Left), along(0, all), along(t.Left, all)},
-				{"silent", "未参与", squareMetres(all - t.Left), along(t.Left, all), along(all-t.Left, all)},
+				{"cast", "参与表决", formatArea(t.Left), formatBarShare(0, all), formatBarShare(t.Left, all)},
+				{"silent", "未参与", formatArea(all - t.Left), formatBarShare(t.Left, all), formatBarShare(all-t.Left, all)},
 			}
 		}
 	}
@@ -77,13 +77,13 @@ func resultBars(v rules.Verdict) []ResultBar {
 func newBar(v rules.Verdict, m rules.Measure) ResultBar {
 	t := v.Totals
 	b := ResultBar{Name: measureTitle(t.Counting, m)}
-	amount := grouped
+	amount := formatCount
 	if m == rules.Area {
-		b.Name, amount = b.Name+"（平方米）", squareMetres
+		b.Name, amount = b.Name+"（平方米）", formatArea
 	}
 	all, drawn := m.In(t.All), int64(0)
 	add := func(part, name string, n int64) {
-		b.Parts = append(b.Parts, BarPart{part, name, amount(n), along(drawn, all), along(n, all)})
+		b.Parts = append(b.Parts, BarPart{part, name, amount(n), formatBarShare(drawn, all), formatBarShare(n, all)})
 		drawn += n
 	}
 	add("yes", "同意", m.In(t.Yes))
@@ -95,7 +95,7 @@ func newBar(v rules.Verdict, m rules.Measure) ResultBar {
 		if !test.Quorum() {
 			followers = max(followers, test.Left-m.In(t.Yes))
 		}
-		b.Tests = append(b.Tests, barTest(test, t))
+		b.Tests = append(b.Tests, newBarTest(test, t))
 	}
 	if followers > 0 {
 		add("follows", "未表决，按多数计入同意", followers)
@@ -111,17 +111,17 @@ func newBar(v rules.Verdict, m rules.Measure) ResultBar {
 	return b
 }
 
-func barTest(test rules.TestResult, t rules.Totals) BarTest {
+func newBarTest(test rules.TestResult, t rules.Totals) BarTest {
 	line := BarTest{Words: test.Fraction(t.Counting), Quorum: test.Quorum(), Met: test.Met}
 	if needed := test.Needed(t.Counting); needed != "" {
 		line.Words += "，至少要 " + needed
-		line.At = along(test.Ratio.Least(test.Right), test.Measure.In(t.All))
+		line.At = formatBarShare(test.Ratio.Least(test.Right), test.Measure.In(t.All))
 	}
 	return line
 }
 
 // formatBarShare formats n as a percentage of all, at most 100%.
-func along(n, all int64) string {
+func formatBarShare(n, all int64) string {
 	if all <= 0 {
 		return "0%"
 	}

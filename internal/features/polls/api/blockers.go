@@ -12,21 +12,21 @@ import (
 	"gongzhi/procedure"
 )
 
-// blockers checks the precondition of each answer of a task, as the workflow will.
-func (h *Handlers) blockers(ctx context.Context, p procedure.Procedure, t record.Task) (map[procedure.Answer]cases.Blocker, error) {
+// findBlockers checks the precondition of each answer of a task, as the workflow will.
+func (h *Handlers) findBlockers(ctx context.Context, p procedure.Procedure, t record.Task) (map[procedure.Answer]cases.Blocker, error) {
 	blocked := map[procedure.Answer]cases.Blocker{}
 	stage, _ := p.Stage(t.Stage)
 	for _, option := range stage.Options {
 		shown := time.Time{}
 		if option.Requires == procedure.OnShownRoll {
 			var err error
-			if shown, err = h.shownSince(ctx, t.Case); err != nil {
+			if shown, err = h.rollDisplayStart(ctx, t.Case); err != nil {
 				return nil, err
 			}
 		}
-		err := ballot.Ready(ctx, h.Store, t.Case, option.Requires, shown)
+		err := ballot.CheckPrecondition(ctx, h.Store, t.Case, option.Requires, shown)
 		if refusal := procedure.AsError(err); refusal != nil {
-			blocked[option.Answer] = cases.Blocker{Why: refusal, First: firstStep(t.Case, option.Requires, refusal.Code)}
+			blocked[option.Answer] = cases.Blocker{Why: refusal, First: firstStepFor(t.Case, option.Requires, refusal.Code)}
 		} else if err != nil {
 			return nil, err
 		}
@@ -35,7 +35,7 @@ func (h *Handlers) blockers(ctx context.Context, p procedure.Procedure, t record
 }
 
 // firstStepFor returns the page on which the user can meet a precondition, or nil if another answer of the same task meets it.
-func firstStep(number string, on procedure.Precondition, code string) *cases.FirstStep {
+func firstStepFor(number string, on procedure.Precondition, code string) *cases.FirstStep {
 	board := "/polls/" + url.PathEscape(number)
 	switch code {
 	case ballot.CodeRoll:
@@ -54,8 +54,8 @@ func firstStep(number string, on procedure.Precondition, code string) *cases.Fir
 }
 
 // rollDisplayStart returns when the latest display of the roll began, or the zero time.
-func (h *Handlers) shownSince(ctx context.Context, number string) (time.Time, error) {
-	shown, err := h.rollShown(ctx, number)
+func (h *Handlers) rollDisplayStart(ctx context.Context, number string) (time.Time, error) {
+	shown, err := h.loadRollDisplay(ctx, number)
 	if err != nil || shown == nil {
 		return time.Time{}, err
 	}
@@ -63,7 +63,7 @@ func (h *Handlers) shownSince(ctx context.Context, number string) (time.Time, er
 }
 
 // loadRollDisplay returns the deadline of the latest display of the roll, or nil before the first.
-func (h *Handlers) rollShown(ctx context.Context, number string) (*record.Deadline, error) {
+func (h *Handlers) loadRollDisplay(ctx context.Context, number string) (*record.Deadline, error) {
 	deadlines, err := h.Reader.CaseDeadlines(ctx, number)
 	i := slices.IndexFunc(deadlines, func(d record.Deadline) bool { return d.Clock == "roll" })
 	if err != nil || i < 0 {

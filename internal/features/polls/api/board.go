@@ -15,21 +15,21 @@ import (
 	"gongzhi/server/rest"
 )
 
-const shownRuns = 20
+const shownLetterRuns = 20
 
 // Board returns the organiser's view of a vote. It reads the store's running totals, never ballots, so it is as fast
 // with a million voters as with ten.
 func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board], error) {
-	m, err := h.load(ctx, in.Number)
+	m, err := h.loadPoll(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
-	p, err := h.dated(ctx, m.kase.Kind, m.poll)
+	p, err := h.withVotingWindow(ctx, m.kase.Kind, m.poll)
 	if err != nil {
 		return nil, err
 	}
 	m.poll.Opens = p.Opens
-	b := Board{Poll: blindCertified(p, m.who.User.ID), Now: h.Clock.Now(), May: m.rights(), Secrecy: m.secrecy()}
+	b := Board{Poll: redactCertified(p, m.who.User.ID), Now: h.Clock.Now(), May: m.rights(), Secrecy: m.secrecy()}
 	if b.Notice, err = p.Rule.Notice(p.Options.Counting); err != nil {
 		return nil, err
 	}
@@ -41,7 +41,7 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 		b.Channels = append(b.Channels, ChannelCount{Channel: c, Label: c.Label(), Ballots: channels[c]})
 		b.Turnout.Ballots += channels[c]
 	}
-	if b.Cells, err = h.cells(ctx, p, m.knows()); err != nil {
+	if b.Cells, err = h.loadCells(ctx, p, m.canReadRoll()); err != nil {
 		return nil, err
 	}
 	totals, err := h.Store.Totals(ctx, p.Number)
@@ -53,12 +53,12 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 	if b.Sheets, err = h.Store.SheetCounts(ctx, p.Number); err != nil {
 		return nil, err
 	}
-	if m.mine {
-		if b.Days, err = h.days(ctx, m.kase.Kind, p); err != nil {
+	if m.isOrganiser {
+		if b.Days, err = h.previewVotingDays(ctx, m.kase.Kind, p); err != nil {
 			return nil, err
 		}
 	}
-	stands := standing{p, totals, channels}
+	stands := pollStanding{p, totals, channels}
 	stands.poll.Hidden = p.Hidden || b.Secrecy.Restricted
 	if b.Forecast, err = stands.forecast(); err != nil {
 		return nil, err
@@ -70,18 +70,18 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 		return nil, err
 	}
 	b.Left = windowLeft(p, b.Now)
-	if b.Prospects, err = h.prospects(ctx, stands); err != nil {
+	if b.Prospects, err = h.assessProspects(ctx, stands); err != nil {
 		return nil, err
 	}
 	if b.May.People {
-		if b.Letters, err = h.Store.LetterRuns(ctx, p.Number, shownRuns); err != nil {
+		if b.Letters, err = h.Store.LetterRuns(ctx, p.Number, shownLetterRuns); err != nil {
 			return nil, err
 		}
 		if b.Readings, err = h.Readings.Of(ctx, p.Number); err != nil {
 			return nil, err
 		}
 	}
-	if b.Gaps, err = h.gaps(ctx, p); err != nil {
+	if b.Gaps, err = h.loadGaps(ctx, p); err != nil {
 		return nil, err
 	}
 	if b.Witnesses, err = h.Store.Sendings(ctx, p.Number); err != nil {
@@ -90,17 +90,17 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 	if b.Checkpoint, err = h.lastCheckpoint(ctx, p.Number); err != nil {
 		return nil, err
 	}
-	if err := h.guide(ctx, m.kase.Kind, &b); err != nil {
+	if err := h.addGuidance(ctx, m.kase.Kind, &b); err != nil {
 		return nil, err
 	}
 	if b.Secrecy.Restricted {
-		b.restrict()
+		b.removeNonPublic()
 	}
 	return rest.Answer(b), nil
 }
 
 // addGuidance adds to a board the vote's timeline, the caller's next step and the preview of the next notice.
-func (h *Handlers) guide(ctx context.Context, kind procedure.Kind, b *Board) error {
+func (h *Handlers) addGuidance(ctx context.Context, kind procedure.Kind, b *Board) error {
 	desk, err := h.Cases.Desk(ctx, b.Poll.Number)
 	if err != nil {
 		return err
@@ -118,9 +118,9 @@ func (h *Handlers) guide(ctx context.Context, kind procedure.Kind, b *Board) err
 		imported = &versions[0].At
 	}
 	b.May.Letters = b.May.Letters && b.Poll.Opens != nil // no letter without dates
-	b.Path = pathOf(b.Poll, desk.Deadlines, imported, len(runs) > 0)
-	b.Next = nextOf(b.Poll, desk.Tasks, b.May, len(runs) > 0)
-	b.Paper, err = h.paper(ctx, kind, b.Poll, desk.Tasks, versions)
+	b.Path = buildTimeline(b.Poll, desk.Deadlines, imported, len(runs) > 0)
+	b.Next = findNextStep(b.Poll, desk.Tasks, b.May, len(runs) > 0)
+	b.Paper, err = h.previewNotice(ctx, kind, b.Poll, desk.Tasks, versions)
 	return err
 }
 
@@ -145,24 +145,26 @@ func (h *Handlers) lastCheckpoint(ctx context.Context, number string) (*ballot.C
 
 // loadCells returns the turnout by building, without hidden choices and without groups so small that they reveal a vote.
 // Only callers who may read each voter's choice get choices: a building that voted unanimously reveals all its voters.
-func (h *Handlers) cells(ctx context.Context, p ballot.Poll, readsChoices bool) ([]ballot.Cell, error) {
+func (h *Handlers) loadCells(ctx context.Context, p ballot.Poll, readsChoices bool) ([]ballot.Cell, error) {
 	cells, err := h.Store.Cells(ctx, p.Number)
 	if err != nil {
 		return nil, err
 	}
 	merged := mergeCells(cells)
-	if readsChoices && !hidden(p) {
+	if readsChoices && !hidesChoices(p) {
 		suppressSmallCells(merged)
 		return merged, nil
 	}
 	for i := range merged {
-		silence(&merged[i])
+		clearChoices(&merged[i])
 		merged[i].Quiet = !readsChoices
 	}
 	return merged, nil
 }
 
-func silence(c *ballot.Cell) { c.Yes, c.No, c.Abstain = rules.Weight{}, rules.Weight{}, rules.Weight{} }
+func clearChoices(c *ballot.Cell) {
+	c.Yes, c.No, c.Abstain = rules.Weight{}, rules.Weight{}, rules.Weight{}
+}
 
 // suppressSmallCells hides the choices of cells with fewer than SmallCell ballots, because those who visit the
 // households know who has voted. If the hidden cells together are still too small, the next smallest is hidden too,
@@ -182,7 +184,7 @@ func suppressSmallCells(cells []ballot.Cell) {
 		}
 		sum += c.Ballots
 		c.Quiet = true
-		silence(c)
+		clearChoices(c)
 	}
 }
 
@@ -190,7 +192,7 @@ func suppressSmallCells(cells []ballot.Cell) {
 // the smallest other building joins it, because it could otherwise be derived by subtraction from the totals.
 func mergeCells(cells []ballot.Cell) []ballot.Cell {
 	cells = slices.Clone(cells)
-	slices.SortFunc(cells, func(a, b ballot.Cell) int { return natural(a.Building, b.Building) })
+	slices.SortFunc(cells, func(a, b ballot.Cell) int { return compareBuildings(a.Building, b.Building) })
 	var large, small []ballot.Cell
 	var voters int64 // of the small cells
 	for _, c := range cells {
@@ -213,12 +215,12 @@ func mergeCells(cells []ballot.Cell) []ballot.Cell {
 		}
 		small = append(small, large[least])
 		large = slices.Delete(large, least, least+1)
-		slices.SortFunc(small, func(a, b ballot.Cell) int { return natural(a.Building, b.Building) })
+		slices.SortFunc(small, func(a, b ballot.Cell) int { return compareBuildings(a.Building, b.Building) })
 	}
-	return append(large, joined(small))
+	return append(large, sumCells(small))
 }
 
-func joined(cells []ballot.Cell) ballot.Cell {
+func sumCells(cells []ballot.Cell) ballot.Cell {
 	sum := cells[0]
 	names := []string{sum.Building}
 	for _, c := range cells[1:] {
@@ -256,7 +258,7 @@ func buildingNames(names []string) string {
 }
 
 // compareBuildings compares names of buildings as numbers if both are (2 before 10), and otherwise as text.
-func natural(a, b string) int {
+func compareBuildings(a, b string) int {
 	x, errX := strconv.Atoi(strings.TrimSuffix(a, "号楼"))
 	y, errY := strconv.Atoi(strings.TrimSuffix(b, "号楼"))
 	if errX == nil && errY == nil && x != y {

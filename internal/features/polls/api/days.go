@@ -27,11 +27,11 @@ type daysInput struct {
 	Body DaysInput
 }
 
-// farthestDay is how many days ahead a vote may end. A notice cannot be taken back, so a mistyped year is refused.
-const farthestDay = 366
+// maxDaysAhead is how many days ahead a vote may end. A notice cannot be taken back, so a mistyped year is refused.
+const maxDaysAhead = 366
 
 // previewVotingDays returns the days that the notice would name today, or nil if they are fixed. p comes from withVotingWindow.
-func (h *Handlers) days(ctx context.Context, kind procedure.Kind, p ballot.Poll) (*DaysView, error) {
+func (h *Handlers) previewVotingDays(ctx context.Context, kind procedure.Kind, p ballot.Poll) (*DaysView, error) {
 	if p.State != ballot.Preparing || p.Opens != nil || p.Platform != "" {
 		return nil, nil
 	}
@@ -70,15 +70,15 @@ func (h *Handlers) loadSchedule(ctx context.Context, kind procedure.Kind, number
 
 // ChooseDays sets the voting days that the notice is going to name.
 func (h *Handlers) ChooseDays(ctx context.Context, in *daysInput) (*rest.Done, error) {
-	m, err := h.organised(ctx, in.Number)
+	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
-	p, err := h.dated(ctx, m.kase.Kind, m.poll)
+	p, err := h.withVotingWindow(ctx, m.kase.Kind, m.poll)
 	if err != nil {
 		return nil, err
 	}
-	now, err := h.days(ctx, m.kase.Kind, p)
+	now, err := h.previewVotingDays(ctx, m.kase.Kind, p)
 	if err != nil {
 		return nil, err
 	}
@@ -90,7 +90,7 @@ func (h *Handlers) ChooseDays(ctx context.Context, in *daysInput) (*rest.Done, e
 		return nil, procedure.Invalidf("poll.days", "公告期满才能表决：今天发布公告，最早%s开始。", now.Earliest.Long())
 	case days.Last.Before(days.First):
 		return nil, procedure.Invalidf("poll.days", "最后一天不能早于第一天。")
-	case calendar.DateOf(h.Clock.Now()).DaysUntil(days.Last) > farthestDay:
+	case calendar.DateOf(h.Clock.Now()).DaysUntil(days.Last) > maxDaysAhead:
 		return nil, procedure.Invalidf("poll.days", "最后一天在一年以后，请核对年份。")
 	}
 	return &rest.Done{}, h.Store.ChooseDays(ctx, in.Number, days)

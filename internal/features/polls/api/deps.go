@@ -95,5 +95,5 @@ type Reader interface {
 
 // Messages adds messages to the outbox. Tell is idempotent by source and holder.
 type Messages interface {
-	Tell(ctx context.Context, list []notify.Message) error
+	QueueMessages(ctx context.Context, list []notify.Message) error
 }

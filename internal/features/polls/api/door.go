@@ -38,22 +38,22 @@ type canvassersInput struct {
 	Body CanvassersInput
 }
 
-const doorSheets = 2000
+const maxSearchedSheets = 2000
 
 func doorPage(number string) string { return "/polls/" + url.PathEscape(number) + "/door" }
 
 // Door returns the possible witnesses, and the door ballots that wait for the caller.
 func (h *Handlers) Door(ctx context.Context, in *PollPath) (*rest.Reply[DoorView], error) {
-	m, err := h.atDoor(ctx, in.Number)
+	m, err := h.loadForDoor(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
 	p, me := m.poll, m.actor.User
 	v := DoorView{
-		Number: p.Number, Title: p.Title, Question: p.Question, Told: readBy(p), Proxies: p.Proxies,
+		Number: p.Number, Title: p.Title, Question: p.Question, Told: describeWhoReadsChoices(p), Proxies: p.Proxies,
 		Open: p.TakesSheets(), Entering: p.Entering, Witnesses: []ballot.Canvasser{}, Waiting: []string{},
 	}
-	witnesses, err := h.doorWitnesses(ctx, m)
+	witnesses, err := h.loadDoorWitnesses(ctx, m)
 	if err != nil {
 		return nil, err
 	}
@@ -62,20 +62,20 @@ func (h *Handlers) Door(ctx context.Context, in *PollPath) (*rest.Reply[DoorView
 			v.Witnesses = append(v.Witnesses, ballot.Canvasser{User: u.ID, Name: u.Name})
 		}
 	}
-	sheets, err := h.Store.WaitingSheets(ctx, p.Number, doorSheets)
+	sheets, err := h.Store.WaitingSheets(ctx, p.Number, maxSearchedSheets)
 	if err != nil {
 		return nil, err
 	}
 	for _, s := range sheets {
-		if secondAtDoor(s.Sheet) == me || s.State == ballot.SheetDifferent && s.Channel == ballot.Door && s.First.By == me {
+		if nextDoorEnterer(s.Sheet) == me || s.State == ballot.SheetDifferent && s.Channel == ballot.Door && s.First.By == me {
 			v.Waiting = append(v.Waiting, s.Voter)
 		}
 	}
 	return rest.Answer(v), nil
 }
 
-// secondAtDoor returns the account that has to enter a waiting door ballot next; empty if none is known.
-func secondAtDoor(s ballot.Sheet) string {
+// nextDoorEnterer returns the account that has to enter a waiting door ballot next; empty if none is known.
+func nextDoorEnterer(s ballot.Sheet) string {
 	if s.First.By != s.WitnessUser {
 		return s.WitnessUser
 	}
@@ -85,8 +85,8 @@ func secondAtDoor(s ballot.Sheet) string {
 	return ""
 }
 
-// doorWitnesses returns the accounts that may witness a ballot at the door: the posts that enter ballots, and the canvassers.
-func (h *Handlers) doorWitnesses(ctx context.Context, m loadedPoll) ([]record.User, error) {
+// loadDoorWitnesses returns the accounts that may witness a ballot at the door: the posts that enter ballots, and the canvassers.
+func (h *Handlers) loadDoorWitnesses(ctx context.Context, m loadedPoll) ([]record.User, error) {
 	units, err := h.Access.Units(ctx)
 	if err != nil {
 		return nil, err
@@ -98,7 +98,7 @@ func (h *Handlers) doorWitnesses(ctx context.Context, m loadedPoll) ([]record.Us
 	for _, c := range m.poll.Canvassers {
 		filters = append(filters, record.UserFilter{ID: c.User, InUse: true})
 	}
-	enters := func(p record.Post) bool { return access.Serves(p, access.Enterers(m.of), m.poll.Unit, units) }
+	enters := func(p record.Post) bool { return access.Serves(p, access.Enterers(m.proc), m.poll.Unit, units) }
 	var witnesses []record.User
 	for _, f := range filters {
 		users, err := h.Reader.Users(ctx, f)
@@ -107,7 +107,7 @@ func (h *Handlers) doorWitnesses(ctx context.Context, m loadedPoll) ([]record.Us
 		}
 		for _, u := range users {
 			listed := slices.ContainsFunc(witnesses, func(w record.User) bool { return w.ID == u.ID })
-			if !listed && (f.ID != "" && h.holds(u, access.AnyPost) || h.holds(u, enters)) {
+			if !listed && (f.ID != "" && h.holdsPost(u, access.AnyPost) || h.holdsPost(u, enters)) {
 				witnesses = append(witnesses, u)
 			}
 		}
@@ -115,7 +115,7 @@ func (h *Handlers) doorWitnesses(ctx context.Context, m loadedPoll) ([]record.Us
 	return witnesses, nil
 }
 
-func (h *Handlers) holds(u record.User, match func(record.Post) bool) bool {
+func (h *Handlers) holdsPost(u record.User, match func(record.Post) bool) bool {
 	today := h.Clock.Today()
 	return slices.ContainsFunc(u.Posts, func(p record.Post) bool {
 		return !p.Waits && p.From <= today && (p.To == "" || today <= p.To) && match(p)
@@ -125,11 +125,11 @@ func (h *Handlers) holds(u record.User, match func(record.Post) bool) bool {
 // CastAtDoor records a ballot collected at the door. It needs a photo of the signed sheet and counts only once a
 // witness has confirmed it from their own account. A proxy ballot needs a second person, as on paper.
 func (h *Handlers) CastAtDoor(ctx context.Context, in *doorInput) (*rest.Reply[DoorResult], error) {
-	m, err := h.atDoor(ctx, in.Number)
+	m, err := h.loadForDoor(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
-	files, err := h.Cases.UsableFiles(ctx, papers(in.Body.Files, in.Body.Signed))
+	files, err := h.Cases.UsableFiles(ctx, attachmentIDs(in.Body.Files, in.Body.Signed))
 	if err != nil {
 		return nil, err
 	}
@@ -145,15 +145,15 @@ func (h *Handlers) CastAtDoor(ctx context.Context, in *doorInput) (*rest.Reply[D
 	sheet, receipt, err := h.enterSheet(ctx, m, ballot.Cast{
 		Number: in.Number, Voter: in.Body.Voter, Choice: in.Body.Choice, Channel: ballot.Door, Request: requestKey(m.actor.User, rest.CallOf(ctx).Key),
 		By: m.actor, Second: witness, Proxy: in.Body.Proxy, Files: in.Body.Files, Signed: in.Body.Signed,
-		Received: in.Body.Received, DoorOnly: !m.enter,
+		Received: in.Body.Received, DoorOnly: !m.canEnter,
 	})
 	if err != nil {
 		return nil, err
 	}
 	if witness.User != "" && sheet.Waiting() {
-		h.tellWitness(ctx, m, witness, sheet.Voter)
+		h.notifyWitness(ctx, m, witness, sheet.Voter)
 	}
-	out := DoorResult{Sheet: blind(sheet, m.actor.User, false)}
+	out := DoorResult{Sheet: redactSheet(sheet, m.actor.User, false)}
 	if receipt != nil {
 		out.ReceiptView = h.receiptView(ctx, *receipt)
 	}
@@ -169,7 +169,7 @@ func (h *Handlers) findWitness(ctx context.Context, m loadedPoll, in DoorInput) 
 	if named(access.From(ctx).User) {
 		return procedure.Actor{}, procedure.Invalidf("poll.witness", "见证人不能是录入人自己。")
 	}
-	users, err := h.doorWitnesses(ctx, m)
+	users, err := h.loadDoorWitnesses(ctx, m)
 	if err != nil {
 		return procedure.Actor{}, err
 	}
@@ -187,20 +187,20 @@ func (h *Handlers) findWitness(ctx context.Context, m loadedPoll, in DoorInput) 
 func isPicture(a record.Attachment) bool { return a.Type == "image/png" || a.Type == "image/jpeg" }
 
 // notifyWitness asks a witness to confirm door ballots, at most once a day. The ballot is stored, so a failure is only logged.
-func (h *Handlers) tellWitness(ctx context.Context, m loadedPoll, witness procedure.Actor, voter string) {
+func (h *Handlers) notifyWitness(ctx context.Context, m loadedPoll, witness procedure.Actor, voter string) {
 	to := procedure.Holder{Unit: m.poll.Unit, User: witness.User, UserName: witness.Name}
-	message := h.news(m.kase, "witness."+witness.User+"."+h.Clock.Today(), to)
+	message := h.newMessage(m.kase, "witness."+witness.User+"."+h.Clock.Today(), to)
 	message.Subject = "请确认入户票"
 	message.Remark = m.actor.Name + "录入了由您见证的 " + voter + " 号入户票。请对照原票再录一遍，才能计票。今天再有的，列在同一页上。"
 	message.Page = doorPage(m.poll.Number)
-	if err := h.Messages.Tell(ctx, []notify.Message{message}); err != nil {
+	if err := h.Messages.QueueMessages(ctx, []notify.Message{message}); err != nil {
 		h.Logger.WarnContext(ctx, "the witness of a door ballot was not told", "case", m.poll.Number, "error", err)
 	}
 }
 
 // NameCanvassers replaces the people who may take ballots at the door, and notifies each of them once.
 func (h *Handlers) NameCanvassers(ctx context.Context, in *canvassersInput) (*rest.Done, error) {
-	m, err := h.organised(ctx, in.Number)
+	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -218,11 +218,11 @@ func (h *Handlers) NameCanvassers(ctx context.Context, in *canvassersInput) (*re
 		if err != nil {
 			return nil, err
 		}
-		if id == "" || len(users) == 0 || !h.holds(users[0], inDistrict) {
+		if id == "" || len(users) == 0 || !h.holdsPost(users[0], inDistrict) {
 			return nil, procedure.Invalidf("poll.canvasser", "本区没有在用的账号「%.64s」。", id)
 		}
 		people = append(people, ballot.Canvasser{User: id, Name: users[0].Name})
-		message := h.news(m.kase, "canvasser."+id, procedure.Holder{Unit: m.poll.Unit, User: id, UserName: users[0].Name})
+		message := h.newMessage(m.kase, "canvasser."+id, procedure.Holder{Unit: m.poll.Unit, User: id, UserName: users[0].Name})
 		message.Subject = "请您入户收票"
 		message.Remark = m.actor.Name + "指定您上门收票。表决期间两人同去，拍下签名的表决票，各录一遍。"
 		message.Page = doorPage(in.Number)
@@ -231,5 +231,5 @@ func (h *Handlers) NameCanvassers(ctx context.Context, in *canvassersInput) (*re
 	if err := h.Store.NameCanvassers(ctx, in.Number, people); err != nil {
 		return nil, err
 	}
-	return &rest.Done{}, h.Messages.Tell(ctx, messages)
+	return &rest.Done{}, h.Messages.QueueMessages(ctx, messages)
 }

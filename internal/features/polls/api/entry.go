@@ -15,7 +15,7 @@ import (
 // Sheets lists the entered paper ballots. Another person's entry is hidden until both agree, so that the two entries
 // are independent.
 func (h *Handlers) Sheets(ctx context.Context, in *sheetsInput) (*rest.Reply[record.Page[ballot.Sheet]], error) {
-	m, err := h.persons(ctx, in.Number)
+	m, err := h.loadForRollAccess(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -23,19 +23,19 @@ func (h *Handlers) Sheets(ctx context.Context, in *sheetsInput) (*rest.Reply[rec
 	if err != nil {
 		return nil, err
 	}
-	out := page(sheets, in.Limit, func(s ballot.Sheet) string { return s.Voter })
+	out := cutPage(sheets, in.Limit, func(s ballot.Sheet) string { return s.Voter })
 	out.Items = slices.Clone(out.Items)
 	for i, sheet := range out.Items {
-		if running(m.poll) || m.poll.Result == nil { // after the count no entry can be copied any more
-			out.Items[i] = blind(sheet, m.who.User.ID, hidden(m.poll))
+		if isRunning(m.poll) || m.poll.Result == nil { // after the count no entry can be copied any more
+			out.Items[i] = redactSheet(sheet, m.who.User.ID, hidesChoices(m.poll))
 		}
 	}
 	return rest.Answer(out), nil
 }
 
-// blind removes from a sheet what a user may not see: the other person's entry before both agree, and every choice
+// redactSheet removes from a sheet what a user may not see: the other person's entry before both agree, and every choice
 // while results are hidden.
-func blind(s ballot.Sheet, user string, hidden bool) ballot.Sheet {
+func redactSheet(s ballot.Sheet, user string, hidden bool) ballot.Sheet {
 	cover := func(e *ballot.Entry) *ballot.Entry {
 		if e == nil || !hidden && (s.State == ballot.SheetCounted || e.By == user) {
 			return e
@@ -52,8 +52,8 @@ func blind(s ballot.Sheet, user string, hidden bool) ballot.Sheet {
 	return s
 }
 
-// blindCertified removes the figures of a certified result that another person has entered and nobody has confirmed.
-func blindCertified(p ballot.Poll, user string) ballot.Poll {
+// redactCertified removes the figures of a certified result that another person has entered and nobody has confirmed.
+func redactCertified(p ballot.Poll, user string) ballot.Poll {
 	if c := p.Imported; c != nil && c.Second == "" && c.By != user {
 		covered := *c
 		covered.Totals = rules.Totals{Counting: c.Totals.Counting}
@@ -65,11 +65,11 @@ func blindCertified(p ballot.Poll, user string) ballot.Poll {
 // EnterSheet stores one person's entry of a paper ballot (double entry). The ballot is accepted when a second person
 // enters the same.
 func (h *Handlers) EnterSheet(ctx context.Context, in *sheetInput) (*rest.Reply[SheetResult], error) {
-	m, err := h.entering(ctx, in.Number)
+	m, err := h.loadForEntry(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
-	if _, err := h.Cases.UsableFiles(ctx, papers(in.Body.Files, in.Body.Signed)); err != nil {
+	if _, err := h.Cases.UsableFiles(ctx, attachmentIDs(in.Body.Files, in.Body.Signed)); err != nil {
 		return nil, err
 	}
 	sheet, receipt, err := h.enterSheet(ctx, m, ballot.Cast{
@@ -79,7 +79,7 @@ func (h *Handlers) EnterSheet(ctx context.Context, in *sheetInput) (*rest.Reply[
 	if err != nil {
 		return nil, err
 	}
-	out := SheetResult{Sheet: blind(sheet, m.actor.User, false)}
+	out := SheetResult{Sheet: redactSheet(sheet, m.actor.User, false)}
 	if receipt != nil {
 		out.Receipt = new(h.receiptView(ctx, *receipt))
 	}
@@ -93,14 +93,14 @@ func (h *Handlers) enterSheet(ctx context.Context, m loadedPoll, c ballot.Cast) 
 		return err
 	})
 	if err == nil {
-		h.afterEntry(ctx, m)
+		h.refreshSecondEntryTask(ctx, m)
 	}
 	return sheet, receipt, err
 }
 
 // SetAside records that a paper ballot does not count, and why.
 func (h *Handlers) SetAside(ctx context.Context, in *asideInput) (*rest.Reply[ballot.Sheet], error) {
-	m, err := h.entering(ctx, in.Number)
+	m, err := h.loadForEntry(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -108,11 +108,11 @@ func (h *Handlers) SetAside(ctx context.Context, in *asideInput) (*rest.Reply[ba
 	if err != nil {
 		return nil, err
 	}
-	h.afterEntry(ctx, m)
-	return rest.Answer(blind(sheet, m.actor.User, true)), nil
+	h.refreshSecondEntryTask(ctx, m)
+	return rest.Answer(redactSheet(sheet, m.actor.User, true)), nil
 }
 
-func papers(files []string, signed string) []string {
+func attachmentIDs(files []string, signed string) []string {
 	if signed == "" {
 		return files
 	}
@@ -121,7 +121,7 @@ func papers(files []string, signed string) []string {
 
 // MarkSigned records that a voter signed for a ballot sheet.
 func (h *Handlers) MarkSigned(ctx context.Context, in *signedInput) (*rest.Done, error) {
-	if _, err := h.entering(ctx, in.Number); err != nil {
+	if _, err := h.loadForEntry(ctx, in.Number); err != nil {
 		return nil, err
 	}
 	return &rest.Done{}, h.Store.MarkSigned(ctx, in.Number, in.Body.Voter, h.Clock.Mapping().Case)
@@ -130,7 +130,7 @@ func (h *Handlers) MarkSigned(ctx context.Context, in *signedInput) (*rest.Done,
 // SaveCertified stores the result of an official platform (double entry). It is not counted until a second person has
 // entered the same from the certificate.
 func (h *Handlers) SaveCertified(ctx context.Context, in *certifiedInput) (*rest.Reply[ballot.Certified], error) {
-	m, err := h.organised(ctx, in.Number)
+	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}

@@ -14,7 +14,7 @@ import (
 	"gongzhi/procedure"
 )
 
-const listedSheets = 10
+const maxSheetsInMessage = 10
 
 func entryPage(number string) string { return "/polls/" + number + "?tab=ballots" }
 
@@ -24,14 +24,14 @@ func hasLateEntry(p ballot.Poll) bool {
 }
 
 // notifyLateEntry notifies the organiser and the canvassers, once, of the last day for entering ballots after the close.
-func (h *Handlers) tellLateEntry(ctx context.Context, kase record.Case, p ballot.Poll) error {
+func (h *Handlers) notifyLateEntry(ctx context.Context, kase record.Case, p ballot.Poll) error {
 	if !hasLateEntry(p) || !h.Clock.Now().Before(*p.EntryUntil) {
 		return nil
 	}
 	compose := func(occasion string, to procedure.Holder, page string) notify.Message {
-		message := h.news(kase, occasion, to)
+		message := h.newMessage(kase, occasion, to)
 		message.Subject = "已收到的票还可以录入"
-		message.Remark = "表决已经截止，不再收票。截止以前收到的纸质票和入户票，可以录到" + lastDay(*p.EntryUntil) + " 24:00。" +
+		message.Remark = "表决已经截止，不再收票。截止以前收到的纸质票和入户票，可以录到" + formatLastDay(*p.EntryUntil) + " 24:00。" +
 			"提前开票的，开票以后不能再录，请尽快录完。"
 		message.Page = page
 		return message
@@ -41,26 +41,26 @@ func (h *Handlers) tellLateEntry(ctx context.Context, kase record.Case, p ballot
 		to := procedure.Holder{Unit: p.Unit, User: c.User, UserName: c.Name}
 		messages = append(messages, compose("entry."+c.User, to, doorPage(p.Number)))
 	}
-	return h.Messages.Tell(ctx, messages)
+	return h.Messages.QueueMessages(ctx, messages)
 }
 
 // notifyWaitingSheets sends each user the numbers of the ballots that wait for their second entry: once when a ballot has waited
 // overnight, and daily from the last day of voting on.
-func (h *Handlers) tellWaitingSheets(ctx context.Context, kase record.Case, p ballot.Poll) error {
+func (h *Handlers) notifyWaitingSheets(ctx context.Context, kase record.Case, p ballot.Poll) error {
 	if !p.TakesSheets() {
 		return nil
 	}
-	sheets, err := h.Store.WaitingSheets(ctx, p.Number, doorSheets)
+	sheets, err := h.Store.WaitingSheets(ctx, p.Number, maxSearchedSheets)
 	if err != nil || len(sheets) == 0 {
 		return err
 	}
-	staff, err := h.entryStaff(ctx, kase, p)
+	staff, err := h.loadEntryStaff(ctx, kase, p)
 	if err != nil {
 		return err
 	}
 	waiting := map[string][]ballot.Sheet{}
 	for _, s := range sheets {
-		for _, e := range staff.asked(s.Sheet) {
+		for _, e := range staff.chooseEnterers(s.Sheet) {
 			waiting[e.ID] = append(waiting[e.ID], s.Sheet)
 		}
 	}
@@ -71,9 +71,9 @@ func (h *Handlers) tellWaitingSheets(ctx context.Context, kase record.Case, p ba
 		if !due {
 			continue
 		}
-		message := h.news(kase, "second."+e.ID+"."+day.String(), procedure.Holder{Unit: p.Unit, User: e.ID, UserName: e.Name})
+		message := h.newMessage(kase, "second."+e.ID+"."+day.String(), procedure.Holder{Unit: p.Unit, User: e.ID, UserName: e.Name})
 		message.Subject = "请录第二遍"
-		message.Remark = listSheets(own) + "等您对照原票再录一遍，录完才能开票。" + describeLastDay(p)
+		message.Remark = formatSheetNumbers(own) + "等您对照原票再录一遍，录完才能开票。" + describeLastDay(p)
 		message.Page = doorPage(p.Number)
 		if !e.doorOnly && slices.ContainsFunc(own, func(s ballot.Sheet) bool { return s.Channel != ballot.Door }) {
 			message.Page = entryPage(p.Number)
@@ -83,7 +83,7 @@ func (h *Handlers) tellWaitingSheets(ctx context.Context, kase record.Case, p ba
 	if len(messages) == 0 {
 		return nil
 	}
-	return h.Messages.Tell(ctx, messages)
+	return h.Messages.QueueMessages(ctx, messages)
 }
 
 // reminderDay returns the latest day, up to today, on which a person is to be reminded of their sheets.
@@ -108,13 +108,13 @@ func reminderDay(sheets []ballot.Sheet, now, closes time.Time) (day calendar.Dat
 	return calendar.DateOf(latest).AddDays(1), true
 }
 
-func listSheets(sheets []ballot.Sheet) string {
+func formatSheetNumbers(sheets []ballot.Sheet) string {
 	var numbers []string
-	for _, s := range sheets[:min(len(sheets), listedSheets)] {
+	for _, s := range sheets[:min(len(sheets), maxSheetsInMessage)] {
 		numbers = append(numbers, s.Voter)
 	}
 	list := strings.Join(numbers, "、")
-	if len(sheets) > listedSheets {
+	if len(sheets) > maxSheetsInMessage {
 		return fmt.Sprintf("%s 号等 %d 张票", list, len(sheets))
 	}
 	return list + " 号票"
@@ -124,9 +124,9 @@ func listSheets(sheets []ballot.Sheet) string {
 func describeLastDay(p ballot.Poll) string {
 	switch {
 	case hasLateEntry(p):
-		return "计票的最后一天是" + lastDay(*p.EntryUntil) + "。"
+		return "计票的最后一天是" + formatLastDay(*p.EntryUntil) + "。"
 	case p.Entering:
-		return "表决已在" + lastDay(*p.Closes) + "截止，请今天录完。"
+		return "表决已在" + formatLastDay(*p.Closes) + "截止，请今天录完。"
 	}
-	return "表决" + lastDay(*p.Closes) + " 24:00 截止，随后计票。"
+	return "表决" + formatLastDay(*p.Closes) + " 24:00 截止，随后计票。"
 }

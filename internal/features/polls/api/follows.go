@@ -14,7 +14,7 @@ type Follows struct {
 	Fails  []string `json:"fails" doc:"what follows when it does not"`
 }
 
-func follows(p ballot.Poll) Follows {
+func describeConsequences(p ballot.Poll) Follows {
 	f := Follows{Plain: []string{}}
 	if p.Frozen {
 		f.Plain = p.Rule.Plain(p.Options.Counting, p.All)

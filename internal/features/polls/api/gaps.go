@@ -13,8 +13,8 @@ type GapView struct {
 	Text string `json:"text" doc:"缺少表决记录第 10 至 12 条，共 3 条"`
 }
 
-// gaps returns the gaps in a vote's ledger, oldest first. It usually needs no query.
-func (h *Handlers) gaps(ctx context.Context, p ballot.Poll) ([]GapView, error) {
+// loadGaps returns the gaps in a vote's ledger, oldest first. It usually needs no query.
+func (h *Handlers) loadGaps(ctx context.Context, p ballot.Poll) ([]GapView, error) {
 	if p.Gaps == 0 {
 		return nil, nil
 	}
@@ -28,7 +28,7 @@ func (h *Handlers) gaps(ctx context.Context, p ballot.Poll) ([]GapView, error) {
 
 // Resume accepts the gap in a held vote's ledger, so that the vote takes ballots again.
 func (h *Handlers) Resume(ctx context.Context, in *resumeInput) (*rest.None, error) {
-	m, err := h.load(ctx, in.Number)
+	m, err := h.loadPoll(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}

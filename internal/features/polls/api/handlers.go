@@ -17,13 +17,13 @@ import (
 type Handlers struct {
 	Deps
 
-	guesses *guesses
+	guesses *guessLimiter
 	exports chan struct{} // a slot for each export that is being written
 }
 
 // New returns the handlers.
 func New(d Deps) *Handlers {
-	return &Handlers{Deps: d, guesses: newGuesses(), exports: make(chan struct{}, maxExports)}
+	return &Handlers{Deps: d, guesses: newGuessLimiter(), exports: make(chan struct{}, maxExports)}
 }
 
 // Module returns what the handlers add to the program.
@@ -33,15 +33,15 @@ func (h *Handlers) Module() module.Module {
 		Schemas: rest.Schemas{Aliases: []rest.Alias{rest.EnumOf[ballot.PollState]()}},
 		Cases: &cases.Extension{
 			Serves:   func(p procedure.Procedure) bool { return p.Board == procedure.Polls },
-			Blockers: h.blockers, MayReadBallotFiles: h.MaySeePapers,
+			Blockers: h.findBlockers, MayReadBallotFiles: h.CheckAttachmentAccess,
 		},
 		Topic: record.Topic{Title: "表决"},
 		Menu: func(role procedure.Role) []string {
-			return module.Entry("votes", h.Access.Follows(role, procedure.Polls))
+			return module.Entry("votes", h.Access.FollowsBoard(role, procedure.Polls))
 		},
 		Checks: []module.Check{
-			module.NewCheck("表决记录的情况", func(ctx context.Context) ([]string, error) { return h.Store.HeldPolls(ctx) }, heldPolls),
-			module.NewCheck("见证人收到的检查点", func(ctx context.Context) (map[string][]ballot.Sent, error) { return h.Store.FailedSendings(ctx) }, unwitnessed),
+			module.NewCheck("表决记录的情况", func(ctx context.Context) ([]string, error) { return h.Store.HeldPolls(ctx) }, reportHeldPolls),
+			module.NewCheck("见证人收到的检查点", func(ctx context.Context) (map[string][]ballot.Sent, error) { return h.Store.FailedSendings(ctx) }, reportFailedSendings),
 		},
 	}
 }

@@ -9,17 +9,17 @@ import (
 	"gongzhi/internal/module"
 )
 
-// heldPolls reports the votes with missing ballots after an older backup was restored.
-func heldPolls(numbers []string) (all []module.Condition) {
+// reportHeldPolls reports the votes with missing ballots after an older backup was restored.
+func reportHeldPolls(numbers []string) (all []module.Condition) {
 	for _, number := range numbers {
 		all = append(all, module.Condition{Level: module.LevelDown, Text: "表决 " + number + " 缺少签过名的记录，已停止收票，等系统管理员在表决板上决定"})
 	}
 	return all
 }
 
-// unwitnessed reports the votes with a witness who does not receive checkpoints, and so could not prove tampering
+// reportFailedSendings reports the votes with a witness who does not receive checkpoints, and so could not prove tampering
 // later.
-func unwitnessed(failed map[string][]ballot.Sent) (all []module.Condition) {
+func reportFailedSendings(failed map[string][]ballot.Sent) (all []module.Condition) {
 	for _, number := range slices.Sorted(maps.Keys(failed)) {
 		for _, s := range failed[number] {
 			all = append(all, module.Condition{Level: module.LevelDegraded, Text: fmt.Sprintf("表决 %s 的检查点送不到见证人 %s：%s（试了 %d 次，还在重试）", number, s.Witness, s.Reason, s.Failures)})

@@ -25,7 +25,7 @@ import (
 // outbox keeps the messages of the handlers, each source once.
 type outbox struct{ list []notify.Message }
 
-func (o *outbox) Tell(_ context.Context, list []notify.Message) error {
+func (o *outbox) QueueMessages(_ context.Context, list []notify.Message) error {
 	for _, m := range list {
 		known := false
 		for _, old := range o.list {

@@ -59,10 +59,10 @@ type PollNext struct {
 
 // List lists the votes of the cases that the session sees.
 func (h *Handlers) List(ctx context.Context, in *pollsInput) (*rest.Reply[record.Page[PollRow]], error) {
-	return rest.ReplyOf(h.pollPage(ctx, in.PollQuery, in.After, in.Limit))
+	return rest.ReplyOf(h.loadPollPage(ctx, in.PollQuery, in.After, in.Limit))
 }
 
-func (h *Handlers) pollPage(ctx context.Context, q PollQuery, after string, limit int) (out record.Page[PollRow], _ error) {
+func (h *Handlers) loadPollPage(ctx context.Context, q PollQuery, after string, limit int) (out record.Page[PollRow], _ error) {
 	polls, err := h.Store.PollPage(ctx, access.From(ctx).Scope, ballot.PollFilter{State: q.State, Unit: q.Unit, Text: q.Text, After: after, Limit: limit})
 	if err != nil {
 		return out, err
@@ -73,7 +73,7 @@ func (h *Handlers) pollPage(ctx context.Context, q PollQuery, after string, limi
 	}
 	out.Next = polls.Next
 	for _, l := range polls.Items {
-		row, err := h.pollRow(ctx, l)
+		row, err := h.buildPollRow(ctx, l)
 		if err != nil {
 			return out, err
 		}
@@ -83,11 +83,11 @@ func (h *Handlers) pollPage(ctx context.Context, q PollQuery, after string, limi
 	return out, nil
 }
 
-func (h *Handlers) pollRow(ctx context.Context, l ballot.Listed) (PollRow, error) {
+func (h *Handlers) buildPollRow(ctx context.Context, l ballot.Listed) (PollRow, error) {
 	p := l.Poll
 	row := PollRow{
 		Number: p.Number, Title: p.Title, Estate: p.Estate, Unit: p.Unit, Rule: p.Rule.Title, Counting: p.Options.Counting.Label(), Platform: p.Platform, State: p.State,
-		Opens: p.Opens, Closes: p.Closes, Extended: p.Extended, Result: outcome(p),
+		Opens: p.Opens, Closes: p.Closes, Extended: p.Extended, Result: outcomeLabel(p),
 		Passed: p.Result != nil && p.Result.Verdict.Outcome == rules.Passed,
 		Next:   PollNext{Title: l.Case.NextTitle, Who: l.Case.NextWho, Day: l.Case.NextDay, Card: l.Case.Card, State: l.Case.State},
 	}
@@ -104,6 +104,6 @@ func (h *Handlers) pollRow(ctx context.Context, l ballot.Listed) (PollRow, error
 		row.Turnout.Ballots += n
 	}
 	p.Hidden = p.Hidden || p.WithholdAreas // a forecast changes with single ballots
-	row.Prospects, err = h.prospects(ctx, standing{p, l.Totals, l.Channels})
+	row.Prospects, err = h.assessProspects(ctx, pollStanding{p, l.Totals, l.Channels})
 	return row, err
 }

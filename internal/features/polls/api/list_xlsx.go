@@ -20,8 +20,8 @@ var stateTitles = map[ballot.PollState]string{
 
 // ListXLSX exports all pages of the list of votes. It is made of the list's rows, so it shows nothing that the list hides.
 func (h *Handlers) ListXLSX(ctx context.Context, in *PollQuery) (*rest.Stream, error) {
-	rows, err := cases.AllPages(func(after string, limit int) (record.Page[PollRow], error) {
-		return h.pollPage(ctx, *in, after, limit)
+	rows, err := cases.ReadAllForExport(func(after string, limit int) (record.Page[PollRow], error) {
+		return h.loadPollPage(ctx, *in, after, limit)
 	}, func(p PollRow) string { return p.Number })
 	if err != nil {
 		return nil, err

@@ -25,10 +25,10 @@ type TestView struct {
 var groupTitles = map[rules.Group]string{rules.Everybody: "全体", rules.Participants: "参与", rules.Agreeing: "同意"}
 
 // measures evaluates the rule's tests on the ballots so far: those of heads, and those of the area if the rule has any.
-func (v standing) measures() ([]MeasureView, error) {
+func (v pollStanding) measures() ([]MeasureView, error) {
 	p := v.poll
 	rule := p.Rule
-	if running(p) && rule.Silent == rules.SilentFollows {
+	if isRunning(p) && rule.Silent == rules.SilentFollows {
 		rule.Silent = rules.SilentAbsent // the majority that non-voters follow is known only at the close
 	}
 	verdict, err := rules.Judge(rule, v.totals)
@@ -41,22 +41,22 @@ func (v standing) measures() ([]MeasureView, error) {
 		if t.Measure == rules.Area && len(views) == 1 {
 			views = append(views, MeasureView{Measure: rules.Area, Title: measureTitle(c, rules.Area), Unit: "平方米"})
 		}
-		if hidden(p) && !t.Quorum() {
+		if hidesChoices(p) && !t.Quorum() {
 			continue
 		}
 		i := 0
 		if t.Measure == rules.Area {
 			i = 1
 		}
-		views[i].Tests = append(views[i].Tests, testView(t, c))
+		views[i].Tests = append(views[i].Tests, newTestView(t, c))
 	}
 	return views, nil
 }
 
-func testView(t rules.TestResult, c rules.Counting) TestView {
-	amount := grouped
+func newTestView(t rules.TestResult, c rules.Counting) TestView {
+	amount := formatCount
 	if t.Measure == rules.Area {
-		amount = squareMetres
+		amount = formatArea
 	}
 	v := TestView{
 		Key: t.Key, Title: groupTitles[t.Part] + "／" + groupTitles[t.Whole], Quorum: t.Quorum(), Met: t.Met, Ratio: t.Ratio.String(),

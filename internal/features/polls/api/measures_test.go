@@ -11,16 +11,16 @@ import (
 )
 
 // twelve is an open vote of twelve owners with 80 m² each, of whom some have voted.
-func twelve(yes, no int64) standing {
+func twelve(yes, no int64) pollStanding {
 	weight := func(n int64) rules.Weight { return rules.Weight{Heads: n, Area: n * 8_000} }
 	rule, _ := rules.FindConsentRule("cc278.special")
-	return standing{
+	return pollStanding{
 		poll:   ballot.Poll{Terms: ballot.Terms{Rule: rule, Options: rules.RollOptions{Counting: rules.ByOwner}}, State: ballot.Open, All: weight(12)},
 		totals: rules.Totals{Counting: rules.ByOwner, All: weight(12), Yes: weight(yes), No: weight(no)},
 	}
 }
 
-func (v standing) tests(t *testing.T, measure int) []TestView {
+func (v pollStanding) tests(t *testing.T, measure int) []TestView {
 	t.Helper()
 	views, err := v.measures()
 	require.NoError(t, err)

@@ -28,7 +28,7 @@ import (
 var pageFiles embed.FS
 
 var (
-	pageFuncs       = template.FuncMap{"spaced": spaced, "area": squareMetres, "moment": formatMoment, "threshold": formatThreshold, "qr": qrURL}
+	pageFuncs       = template.FuncMap{"spaced": formatBallotNumber, "area": formatArea, "moment": formatMoment, "threshold": formatThreshold, "qr": qrURL}
 	noticeTemplate  = htmlpage.Screen(pageFiles, pageFuncs, "page.html")
 	wallTemplate    = htmlpage.Wall(pageFiles, pageFuncs, "roll.html")
 	ballotsTemplate = htmlpage.Wall(pageFiles, pageFuncs, "ballots.html")
@@ -72,9 +72,9 @@ func (h *Handlers) Page(g *gin.Context) {
 	case err != nil || number == "" || strings.Contains(number, "/") || !reads || roll && ballots:
 		err = errNoPoll
 	case roll:
-		err = h.sendList(g, number, wallTemplate, h.rollPage)
+		err = h.sendList(g, number, wallTemplate, h.buildWallPage)
 	case ballots:
-		err = h.sendList(g, number, ballotsTemplate, h.ballotsPage)
+		err = h.sendList(g, number, ballotsTemplate, h.buildBallotsPage)
 	default:
 		err = h.sendNotice(g, number)
 	}
@@ -108,13 +108,13 @@ func (h *Handlers) sendList(g *gin.Context, number string, t htmlpage.Template, 
 }
 
 func (h *Handlers) sendNotice(g *gin.Context, number string) error {
-	poll, err := h.publicView(g.Request.Context(), number)
+	poll, err := h.loadPublicView(g.Request.Context(), number)
 	if err != nil {
 		return err
 	}
 	page := noticePage{Poll: poll, Self: urlpath.PublicPage(number), State: pollStates[poll.State]}
 	if poll.State == ballot.Preparing {
-		shown, err := h.rollShown(g.Request.Context(), number)
+		shown, err := h.loadRollDisplay(g.Request.Context(), number)
 		if err != nil {
 			return err
 		}
@@ -136,19 +136,19 @@ func (h *Handlers) sendNotice(g *gin.Context, number string) error {
 }
 
 func (h *Handlers) checkReceipt(g *gin.Context, number, asked string) (*receiptCheck, error) {
-	proof, err := h.Checkpointer.Proof(g.Request.Context(), number, tracker(asked))
+	proof, err := h.Checkpointer.Proof(g.Request.Context(), number, normalizeTracker(asked))
 	if refusal, ok := errors.AsType[*procedure.Error](err); ok {
 		return &receiptCheck{Why: refusal.Message}, nil
 	}
 	check := &receiptCheck{Proof: &proof, Place: proof.Index + 1, Listed: ballot.ListedAs(proof.Leaf)}
 	if choice, at, ok := ballot.ReadLeaf(proof.Leaf); ok {
-		check.Cast = choice.Label() + "，" + h.shortTime(at) + " 收到"
+		check.Cast = choice.Label() + "，" + h.formatShortTime(at) + " 收到"
 	}
 	return check, err
 }
 
 // formatShortTime formats a time in China Standard Time, and omits the year if it is the current one.
-func (h *Handlers) shortTime(t time.Time) string {
+func (h *Handlers) formatShortTime(t time.Time) string {
 	t, now := t.In(calendar.Zone), h.Clock.Now().In(calendar.Zone)
 	if t.Year() != now.Year() {
 		return t.Format("2006年1月2日 15:04")
@@ -182,9 +182,9 @@ func (p noticePage) Heads() string { return headUnit(p.Poll.counting) + "数" }
 
 // Weight formats a weight.
 func (p noticePage) Weight(w rules.Weight) string {
-	text := grouped(w.Heads) + " " + headUnit(p.Poll.counting)
+	text := formatCount(w.Heads) + " " + headUnit(p.Poll.counting)
 	if p.ByArea() {
-		text += "，专有部分面积 " + squareMetres(w.Area) + " 平方米"
+		text += "，专有部分面积 " + formatArea(w.Area) + " 平方米"
 	}
 	return text
 }
@@ -199,12 +199,12 @@ func formatThreshold(r rules.Ratio) string {
 }
 
 // formatArea formats an area given in 0.01 m² as square metres: 5,440.00.
-func squareMetres(area int64) string {
+func formatArea(area int64) string {
 	cents := strconv.FormatInt(100+area%100, 10)
-	return grouped(area/100) + "." + cents[1:]
+	return formatCount(area/100) + "." + cents[1:]
 }
 
-func grouped(n int64) string {
+func formatCount(n int64) string {
 	digits := strconv.FormatInt(n, 10)
 	var b strings.Builder
 	for i, d := range digits {

@@ -25,7 +25,7 @@ type Paper struct {
 
 // previewNotice returns the notice that the next answer of an open task would publish, or nil if there is none. It uses the same
 // sources of texts and dates as the case. versions are those of the roll, newest first.
-func (h *Handlers) paper(ctx context.Context, kind procedure.Kind, p ballot.Poll, tasks []cases.OpenTask, versions []ballot.RollVersion) (*Paper, error) {
+func (h *Handlers) previewNotice(ctx context.Context, kind procedure.Kind, p ballot.Poll, tasks []cases.OpenTask, versions []ballot.RollVersion) (*Paper, error) {
 	hooks := h.Hooks[kind]
 	if hooks.Paper == nil || len(tasks) == 0 {
 		return nil, nil
@@ -59,7 +59,7 @@ func (h *Handlers) paper(ctx context.Context, kind procedure.Kind, p ballot.Poll
 
 // withVotingWindow fills in Opens and Closes of a poll whose notice was published before notices named the voting days. Such a
 // poll opens when the notice's period ends.
-func (h *Handlers) dated(ctx context.Context, kind procedure.Kind, p ballot.Poll) (ballot.Poll, error) {
+func (h *Handlers) withVotingWindow(ctx context.Context, kind procedure.Kind, p ballot.Poll) (ballot.Poll, error) {
 	if p.Opens != nil || !p.Frozen || p.State != ballot.Preparing || p.Platform != "" {
 		return p, nil
 	}

@@ -30,7 +30,7 @@ type NextStep struct {
 }
 
 // buildTimeline returns the steps of a vote with their dates and states. letters is whether letters have been printed.
-func pathOf(p ballot.Poll, deadlines []record.Deadline, imported *time.Time, letters bool) []PathStep {
+func buildTimeline(p ballot.Poll, deadlines []record.Deadline, imported *time.Time, letters bool) []PathStep {
 	clock := func(name string) (from, until, state string) {
 		i := slices.IndexFunc(deadlines, func(d record.Deadline) bool { return d.Clock == name })
 		if i < 0 {
@@ -88,7 +88,7 @@ func pathOf(p ballot.Poll, deadlines []record.Deadline, imported *time.Time, let
 }
 
 // findNextStep returns what the caller should do next, or nil if it is another user's turn.
-func nextOf(p ballot.Poll, tasks []cases.OpenTask, may PollRights, letters bool) *NextStep {
+func findNextStep(p ballot.Poll, tasks []cases.OpenTask, may PollRights, letters bool) *NextStep {
 	page := "/polls/" + url.PathEscape(p.Number)
 	for _, t := range tasks {
 		if !t.Mine {

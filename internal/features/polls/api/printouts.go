@@ -88,12 +88,12 @@ func (h *Handlers) documents() []document.Kind {
 	voter := printedVoter{No: "0001", Names: []string{"示例-陈一"}, Address: "1号楼1单元101室", Area: "80.00"}
 	code, _ := document.QRCode("示例", 36) // only a long text fails
 	return []document.Kind{
-		definePrintout(h, "poll.letters", "投票口令信", lettersTemplate, h.printing, h.printLetters,
+		definePrintout(h, "poll.letters", "投票口令信", lettersTemplate, h.loadForPrinting, h.printLetters,
 			printedLetter{voter, "0000-0000-0000-0000", "https://vote.example.cn/v", code}),
-		definePrintout(h, "poll.sheets", "表决票", sheetsTemplate, h.printing, h.printSheets, printedSheet{voter, code}),
-		definePrintout(h, "poll.visits", "走访单", visitsTemplate, h.persons, h.printVisits,
+		definePrintout(h, "poll.sheets", "表决票", sheetsTemplate, h.loadForPrinting, h.printSheets, printedSheet{voter, code}),
+		definePrintout(h, "poll.visits", "走访单", visitsTemplate, h.loadForRollAccess, h.printVisits,
 			printedBuilding{"1 号楼", 1, []printedVisit{{voter, "13900000000"}}}),
-		h.tallyKind(),
+		h.defineTallySheet(),
 	}
 }
 
@@ -117,12 +117,12 @@ func definePrintout[T any](h *Handlers, key, title, template string, load func(c
 		if err := h.Readings.Print(ctx, m.kase, title, ""); err != nil {
 			return out, err
 		}
-		out.ReadBy = readBy(m.poll)
+		out.ReadBy = describeWhoReadsChoices(m.poll)
 		out.Items, err = fill(ctx, m, f, voters)
 		return out, err
 	}
 	return document.Define(document.Spec[printout[T]]{Key: key, Title: title, Procedures: pollProcedures, Template: template, NoArchive: true,
-		Sample: printout[T]{samplePoll, readBy(ballot.Poll{}), []T{sample}},
+		Sample: printout[T]{samplePoll, describeWhoReadsChoices(ballot.Poll{}), []T{sample}},
 		MayRead: func(ctx context.Context, c document.Case) error {
 			if _, err := load(ctx, c.Number); !isConflict(err) {
 				return err
@@ -135,10 +135,10 @@ func definePrintout[T any](h *Handlers, key, title, template string, load func(c
 			switch {
 			case err != nil && !isConflict(err):
 				return nil, err
-			case err != nil && p.Platform != "", !p.Frozen && !running(p):
+			case err != nil && p.Platform != "", !p.Frozen && !isRunning(p):
 				return nil, nil
 			case err != nil, !p.Frozen:
-				return append(docs, document.Document[printout[T]]{ID: "1", WaitsFor: "清册确定、表决公告发布以后", Used: p.Frozen && !printable(p)}), nil
+				return append(docs, document.Document[printout[T]]{ID: "1", WaitsFor: "清册确定、表决公告发布以后", Used: p.Frozen && !isPrintable(p)}), nil
 			}
 			f := ballot.VoterFilter{Building: c.Filter["building"], Silent: c.Filter["silent"] == "true", Text: c.Filter["text"]}
 			all, size := int(p.Voters), batchSize
@@ -165,7 +165,7 @@ func isConflict(err error) bool {
 }
 
 func (h *Handlers) describePoll(ctx context.Context, p ballot.Poll) (printedPoll, error) {
-	head, err := h.pollHead(ctx, p)
+	head, err := h.buildPollHead(ctx, p)
 	out := printedPoll{Project: p.Title, Question: p.Question, Effect: p.Effect, Organiser: head.Organiser, Rule: head.Notice,
 		Revisable: p.Revisable, ByProxy: head.ByProxy, Personal: head.Personal.Text, Link: head.PublicLink}
 	if !strings.Contains(p.Title, p.Estate) {
@@ -186,7 +186,7 @@ func describeVoter(v ballot.Voter) printedVoter {
 		out.Units = strings.Join(v.Units, "、")
 	}
 	if v.Weight.Area > 0 {
-		out.Area = squareMetres(v.Weight.Area)
+		out.Area = formatArea(v.Weight.Area)
 	}
 	return out
 }
@@ -220,7 +220,7 @@ func (h *Handlers) printSheets(_ context.Context, m loadedPoll, _ ballot.VoterFi
 }
 
 func (h *Handlers) printVisits(_ context.Context, _ loadedPoll, _ ballot.VoterFilter, voters []ballot.Voter) (out []printedBuilding, _ error) {
-	for _, b := range byBuilding(voters, func(v ballot.Voter) string { return v.Building }) {
+	for _, b := range groupByBuilding(voters, func(v ballot.Voter) string { return v.Building }) {
 		visits := make([]printedVisit, len(b.Lines))
 		for i, v := range b.Lines {
 			visits[i] = printedVisit{describeVoter(v), v.Contact}

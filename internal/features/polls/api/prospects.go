@@ -20,30 +20,30 @@ type Prospects struct {
 	Latest  *time.Time `json:"latest,omitempty" doc:"the same, should the window be extended as the notice allows"`
 }
 
-// standing is a poll with everything that its prospects depend on.
-type standing struct {
+// pollStanding is a poll with everything that its prospects depend on.
+type pollStanding struct {
 	poll     ballot.Poll
 	totals   rules.Totals
 	channels map[ballot.Channel]int64
 }
 
 // forecast predicts whether the vote is already decided. It returns nil while choices are hidden or the roll is not frozen.
-func (v standing) forecast() (*rules.Forecast, error) {
+func (v pollStanding) forecast() (*rules.Forecast, error) {
 	p := v.poll
-	if hidden(p) || p.All.Heads == 0 {
+	if hidesChoices(p) || p.All.Heads == 0 {
 		return nil, nil
 	}
 	// A paper ballot may replace a web ballot, so ballots are final only if none came from the web, or after the close.
-	final := !running(p) || !p.Revisable && v.channels[ballot.Web] == 0
+	final := !isRunning(p) || !p.Revisable && v.channels[ballot.Web] == 0
 	f, err := rules.Predict(p.Rule, v.totals, final)
 	return &f, err
 }
 
-func (h *Handlers) prospects(ctx context.Context, v standing) (Prospects, error) {
+func (h *Handlers) assessProspects(ctx context.Context, v pollStanding) (Prospects, error) {
 	p := v.poll
 	switch {
 	case p.State != ballot.Open:
-		return resting(p), nil
+		return prospectsWhenNotOpen(p), nil
 	case p.Closes == nil:
 		return Prospects{}, fmt.Errorf("the poll %s is open without end", p.Number)
 	}
@@ -52,9 +52,9 @@ func (h *Handlers) prospects(ctx context.Context, v standing) (Prospects, error)
 		return Prospects{}, err
 	}
 	o := Prospects{Chance: "open", Until: p.Closes}
-	end := lastDay(*p.Closes)
+	end := formatLastDay(*p.Closes)
 	if f != nil && f.Prospect != rules.Open {
-		return decided(o, *f, end), nil
+		return prospectsWhenDecided(o, *f, end), nil
 	}
 	o.Text = "在" + end + "截止之前都还可以通过，截止时没有达到比例的，不能通过。"
 	more, err := p.Rule.Extendable(v.totals)
@@ -65,22 +65,22 @@ func (h *Handlers) prospects(ctx context.Context, v standing) (Prospects, error)
 	if err != nil {
 		return o, err
 	}
-	d, err := procedure.Extended(cal, *p.Closes, p.Extension)
+	d, err := procedure.ExtendedDeadline(cal, *p.Closes, p.Extension)
 	if err != nil {
 		return o, err
 	}
 	o.Latest = &d.Due
-	o.Text = fmt.Sprintf("在%s截止之前都还可以通过；截止时参与不足规定比例的，按公告延长一次 %d 日，到%s为止，此后不能再通过。", end, p.Extension, lastDay(d.Due))
+	o.Text = fmt.Sprintf("在%s截止之前都还可以通过；截止时参与不足规定比例的，按公告延长一次 %d 日，到%s为止，此后不能再通过。", end, p.Extension, formatLastDay(d.Due))
 	return o, nil
 }
 
-func resting(p ballot.Poll) Prospects {
+func prospectsWhenNotOpen(p ballot.Poll) Prospects {
 	o := Prospects{Chance: "over", Certain: true}
 	switch p.State {
 	case ballot.Preparing:
 		o = Prospects{Chance: "waiting", Text: "表决还没有开始，时间以表决公告为准。"}
 		if p.Opens != nil && p.Closes != nil {
-			o.Text = "表决还没有开始，" + calendar.DateOf(*p.Opens).Long() + "开始，" + lastDay(*p.Closes) + "截止。"
+			o.Text = "表决还没有开始，" + calendar.DateOf(*p.Opens).Long() + "开始，" + formatLastDay(*p.Closes) + "截止。"
 		}
 		if p.Platform != "" {
 			o.Text = "在" + p.Platform + "表决，结果以该平台认证的为准。"
@@ -92,9 +92,9 @@ func resting(p ballot.Poll) Prospects {
 		}
 	case ballot.Counted:
 		o.Certain = false // until 询异 is over the count may be looked at again
-		o.Text = "初步统计结果是" + outcome(p) + "，询异结束后确定。"
+		o.Text = "初步统计结果是" + outcomeLabel(p) + "，询异结束后确定。"
 	case ballot.Final:
-		o.Text = "结果是" + outcome(p) + "，已经确定。"
+		o.Text = "结果是" + outcomeLabel(p) + "，已经确定。"
 	default:
 		o.Text = "表决已作废，没有结果。"
 	}
@@ -102,7 +102,7 @@ func resting(p ballot.Poll) Prospects {
 }
 
 // prospectsWhenDecided completes o for an open vote that is decided, or would be if no ballot changed.
-func decided(o Prospects, f rules.Forecast, end string) Prospects {
+func prospectsWhenDecided(o Prospects, f rules.Forecast, end string) Prospects {
 	o.Certain = f.Certain
 	switch {
 	case f.Prospect == rules.WillFail && f.Certain:
@@ -126,6 +126,6 @@ func windowLeft(p ballot.Poll, now time.Time) *procedure.TimeLeft {
 }
 
 // formatLastDay formats the day at whose end a period closes.
-func lastDay(closes time.Time) string {
+func formatLastDay(closes time.Time) string {
 	return calendar.DateOf(procedure.LastMoment(closes)).Long()
 }

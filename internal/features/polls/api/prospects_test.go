@@ -73,7 +73,7 @@ func TestProspects(t *testing.T) {
 				c.change(&p)
 			}
 			totals := rules.Totals{Counting: rules.ByOwner, All: weight(12), Yes: weight(c.yes), No: weight(c.no)}
-			got, err := h.prospects(t.Context(), standing{p, totals, map[ballot.Channel]int64{ballot.Web: c.web, ballot.Paper: c.yes + c.no - c.web}})
+			got, err := h.assessProspects(t.Context(), pollStanding{p, totals, map[ballot.Channel]int64{ballot.Web: c.web, ballot.Paper: c.yes + c.no - c.web}})
 			require.NoError(t, err)
 			require.Equal(t, c.chance, got.Chance)
 			require.Equal(t, c.certain, got.Certain)
@@ -90,11 +90,11 @@ func TestProspects(t *testing.T) {
 	verdict, err := rules.Judge(p.Rule, totals)
 	require.NoError(t, err)
 	p.State, p.Result = ballot.Counted, &ballot.Result{Totals: totals, Verdict: verdict}
-	got, err := h.prospects(t.Context(), standing{p, totals, nil})
+	got, err := h.assessProspects(t.Context(), pollStanding{p, totals, nil})
 	require.NoError(t, err)
 	require.Equal(t, Prospects{Chance: "over", Text: "初步统计结果是参与未达规定比例，表决不成立，询异结束后确定。"}, got)
 	p.State = ballot.Final
-	got, err = h.prospects(t.Context(), standing{p, totals, nil})
+	got, err = h.assessProspects(t.Context(), pollStanding{p, totals, nil})
 	require.NoError(t, err)
 	require.True(t, got.Certain)
 }

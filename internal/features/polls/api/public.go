@@ -23,18 +23,18 @@ const (
 
 // Public returns the public view of a vote.
 func (h *Handlers) Public(ctx context.Context, in *PollPath) (*rest.Reply[PublicPoll], error) {
-	return rest.ReplyOf(h.publicView(ctx, in.Number))
+	return rest.ReplyOf(h.loadPublicView(ctx, in.Number))
 }
 
 // loadPublicView returns the public data of a vote: its terms, its roll's fingerprint, its checkpoints and its result.
-func (h *Handlers) publicView(ctx context.Context, number string) (PublicPoll, error) {
+func (h *Handlers) loadPublicView(ctx context.Context, number string) (PublicPoll, error) {
 	p, err := h.Store.Poll(ctx, number)
 	if err != nil {
 		return PublicPoll{}, err
 	}
 	v := PublicPoll{LegalKind: p.LegalKind, State: p.State, Extended: p.Extended, Hidden: p.Hidden, Proxies: p.Proxies, Rule: p.Rule, Frozen: p.Frozen,
-		Result: p.PublicResult(), Now: h.Clock.Now(), counting: p.Options.Counting, Listed: listed(p)}
-	if v.PollHead, err = h.pollHead(ctx, p); err != nil {
+		Result: p.PublicResult(), Now: h.Clock.Now(), counting: p.Options.Counting, Listed: hasBallotList(p)}
+	if v.PollHead, err = h.buildPollHead(ctx, p); err != nil {
 		return v, err
 	}
 	versions, err := h.Store.RollVersions(ctx, number)
@@ -49,7 +49,7 @@ func (h *Handlers) publicView(ctx context.Context, number string) (PublicPoll, e
 	if v.Checkpoints, err = h.Store.LastCheckpoints(ctx, number, shownCheckpoints); err != nil {
 		return v, err
 	}
-	if v.Gaps, err = h.gaps(ctx, p); err != nil {
+	if v.Gaps, err = h.loadGaps(ctx, p); err != nil {
 		return v, err
 	}
 	for i := range v.Gaps {
@@ -68,14 +68,14 @@ func (h *Handlers) publicView(ctx context.Context, number string) (PublicPoll, e
 	if c := p.Imported; c != nil && p.Result != nil {
 		v.Certified = &PublicCertified{Platform: c.Platform, Document: c.Document, Totals: c.Totals}
 	}
-	if exportable(p) {
+	if isExportable(p) {
 		v.Export = rest.Path(ctx, urlpath.API+"/public/polls/"+url.PathEscape(number)+"/export")
 	}
 	return v, nil
 }
 
 // isExportable reports whether a vote has ballots to export: it is counted, and was not held on an official platform.
-func exportable(p ballot.Poll) bool {
+func isExportable(p ballot.Poll) bool {
 	return (p.State == ballot.Counted || p.State == ballot.Final) && p.Imported == nil
 }
 
@@ -84,11 +84,11 @@ func (h *Handlers) Receipt(ctx context.Context, in *receiptPath) (*rest.Reply[ba
 	if _, err := h.Store.Poll(ctx, in.Number); err != nil {
 		return nil, err
 	}
-	return rest.ReplyOf(h.Checkpointer.Proof(ctx, in.Number, tracker(in.Tracker)))
+	return rest.ReplyOf(h.Checkpointer.Proof(ctx, in.Number, normalizeTracker(in.Tracker)))
 }
 
 // normalizeTracker upper-cases a typed tracker, drops dashes and spaces, and reads O as 0 and I or L as 1.
-func tracker(text string) string {
+func normalizeTracker(text string) string {
 	text = strings.ToUpper(strings.NewReplacer("-", "", " ", "").Replace(text))
 	return strings.NewReplacer("O", "0", "I", "1", "L", "1").Replace(text)
 }
@@ -99,14 +99,14 @@ func (h *Handlers) Export(ctx context.Context, in *PollPath) (*rest.Stream, erro
 	if err != nil {
 		return nil, err
 	}
-	return h.export(ctx, p, in.Number+".ndjson", ballot.Export)
+	return h.streamExport(ctx, p, in.Number+".ndjson", ballot.Export)
 }
 
 // streamExport streams the output of write as a download. It reads the whole poll, so at most maxExports run at once.
-func (h *Handlers) export(ctx context.Context, p ballot.Poll, name string,
+func (h *Handlers) streamExport(ctx context.Context, p ballot.Poll, name string,
 	write func(context.Context, io.Writer, ballot.Reader, ballot.Secret, string) error,
 ) (*rest.Stream, error) {
-	if !exportable(p) {
+	if !isExportable(p) {
 		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeNotOpen, "表决结束并完成计票以后，才能下载表决数据。")
 	}
 	secret, err := h.Secret.Of(ctx, p.Number)

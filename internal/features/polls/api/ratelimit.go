@@ -22,42 +22,42 @@ const (
 	guessAddresses = 100_000 // remembered at most
 )
 
-// guesses rate-limits wrong codes by address, within this process.
-type guesses struct {
-	mu sync.Mutex
-	by map[netip.Prefix]time.Time // when an address has its full burst again; each wrong code adds guessEvery
+// guessLimiter rate-limits wrong codes by address, within this process.
+type guessLimiter struct {
+	mu       sync.Mutex
+	clearsAt map[netip.Prefix]time.Time // when an address has its full burst again; each wrong code adds guessEvery
 }
 
-func newGuesses() *guesses { return &guesses{by: map[netip.Prefix]time.Time{}} }
+func newGuessLimiter() *guessLimiter { return &guessLimiter{clearsAt: map[netip.Prefix]time.Time{}} }
 
 // countWrongCode records a wrong code from an address. A positive wait means that the address is over its limit for that long.
-func (g *guesses) wrong(from netip.Prefix, now time.Time) (wait time.Duration) {
+func (g *guessLimiter) countWrongCode(from netip.Prefix, now time.Time) (wait time.Duration) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	forgotten, known := g.by[from]
+	forgotten, known := g.clearsAt[from]
 	if forgotten.Before(now) {
 		forgotten = now
 	}
 	if wait = forgotten.Sub(now) - (guessBurst-1)*guessEvery; wait > 0 {
 		return wait
 	}
-	if !known && len(g.by) >= guessAddresses {
+	if !known && len(g.clearsAt) >= guessAddresses {
 		g.sweep(now)
 	}
-	g.by[from] = forgotten.Add(guessEvery)
+	g.clearsAt[from] = forgotten.Add(guessEvery)
 	return 0
 }
 
 // sweep drops the addresses that have their full burst again, and all addresses if the map is still full.
-func (g *guesses) sweep(now time.Time) {
-	maps.DeleteFunc(g.by, func(_ netip.Prefix, forgotten time.Time) bool { return !forgotten.After(now) })
-	if len(g.by) >= guessAddresses {
-		clear(g.by)
+func (g *guessLimiter) sweep(now time.Time) {
+	maps.DeleteFunc(g.clearsAt, func(_ netip.Prefix, forgotten time.Time) bool { return !forgotten.After(now) })
+	if len(g.clearsAt) >= guessAddresses {
+		clear(g.clearsAt)
 	}
 }
 
 // rateLimitKey returns the client's IPv4 address, or the /64 of one IPv6 customer.
-func (h *Handlers) guesser(r *http.Request) netip.Prefix {
+func (h *Handlers) rateLimitKey(r *http.Request) netip.Prefix {
 	a, err := netip.ParseAddr(h.Proxies.Client(r))
 	if err != nil {
 		return netip.Prefix{}
@@ -74,8 +74,8 @@ func (h *Handlers) guesser(r *http.Request) netip.Prefix {
 var errCode = rest.NewProblem(http.StatusNotFound, ballot.CodeCode, "没有这个投票口令。请对照信上的 16 位字符核对后再输；字母大小写、空格和横线没有关系。")
 
 // refuseWrongCode counts a wrong code, and returns errCode or, over the limit, a 429 error.
-func (h *Handlers) wrongCode(ctx context.Context) error {
-	wait := h.guesses.wrong(h.guesser(rest.RequestOf(ctx)), h.Clock.Engine())
+func (h *Handlers) refuseWrongCode(ctx context.Context) error {
+	wait := h.guesses.countWrongCode(h.rateLimitKey(rest.RequestOf(ctx)), h.Clock.Engine())
 	if wait <= 0 {
 		return errCode
 	}

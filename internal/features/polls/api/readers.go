@@ -7,7 +7,7 @@ const choiceReaders = "社区书记和主任、业委会、监票人、街道和
 
 // describeWhoReadsChoices returns the text that informs voters who can read their choice, before and after the close. It is
 // shown on the letter, the ballot paper, the voter's page and the public page.
-func readBy(p ballot.Poll) string {
+func describeWhoReadsChoices(p ballot.Poll) string {
 	if p.Platform != "" {
 		return p.Disclosure()
 	}

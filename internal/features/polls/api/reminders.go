@@ -16,7 +16,7 @@ import (
 // Remind returns how many have not voted and where to print their letters, and notifies the posts that serve the
 // buildings. It reads totals, not voters.
 func (h *Handlers) Remind(ctx context.Context, in *reminderInput) (*rest.Reply[Reminder], error) {
-	m, err := h.organised(ctx, in.Number)
+	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -45,14 +45,14 @@ func (h *Handlers) Remind(ctx context.Context, in *reminderInput) (*rest.Reply[R
 		return nil, procedure.Invalidf("poll.building", "清册里没有这栋楼。")
 	}
 	if r.Silent > 0 {
-		r.Told, err = h.tell(ctx, m, in.Body.Building, r.Silent)
+		r.Told, err = h.notifyVisitors(ctx, m, in.Body.Building, r.Silent)
 	}
 	return rest.Answer(r), err
 }
 
 // notifyVisitors sends the number of non-voters to the organising unit's posts that go from door to door, and returns the posts'
 // titles. Each gets at most one message a day for each building.
-func (h *Handlers) tell(ctx context.Context, m loadedPoll, building string, silent int64) ([]string, error) {
+func (h *Handlers) notifyVisitors(ctx context.Context, m loadedPoll, building string, silent int64) ([]string, error) {
 	users, err := h.Reader.Users(ctx, record.UserFilter{Unit: m.poll.Unit, InUse: true})
 	if err != nil {
 		return nil, err
@@ -65,7 +65,7 @@ func (h *Handlers) tell(ctx context.Context, m loadedPoll, building string, sile
 	var told []string
 	for _, u := range users {
 		for _, p := range u.Posts {
-			if p.Unit != m.poll.Unit || !slices.Contains(visitors, p.Role) {
+			if p.Unit != m.poll.Unit || !slices.Contains(visitorRoles, p.Role) {
 				continue
 			}
 			if name := p.UnitName + p.Role.Title(); !slices.Contains(told, name) {
@@ -75,8 +75,8 @@ func (h *Handlers) tell(ctx context.Context, m loadedPoll, building string, sile
 			}
 		}
 	}
-	return told, h.Messages.Tell(ctx, list)
+	return told, h.Messages.QueueMessages(ctx, list)
 }
 
-// visitors are the posts that serve the buildings of a unit.
-var visitors = []procedure.Role{procedure.CommunityDirector, procedure.PartySecretary, procedure.OwnersCommittee}
+// visitorRoles are the posts that serve the buildings of a unit.
+var visitorRoles = []procedure.Role{procedure.CommunityDirector, procedure.PartySecretary, procedure.OwnersCommittee}

@@ -58,6 +58,6 @@ func TestAnonymousVoteVerifies(t *testing.T) {
 		require.True(t, recounted.OK())
 		require.NoError(t, ballot.VerifyProof(servertest.Read[ballot.Proof](t, anybody.Do(http.MethodGet, w.WithTracker(public+"/receipts/{tracker}"), nil)), key))
 		require.Len(t, servertest.Read[pollapi.OpenedVote](t, anybody.Do(http.MethodPost, "/vote/open", map[string]string{"code": codeOf(w, "0001")})).Ballots, 1)
-		require.True(t, servertest.Read[record.Verification](t, auditor.Do(http.MethodGet, "/cases/"+servertest.PollNumber+"/verify", nil)).Whole())
+		require.True(t, servertest.Read[record.Verification](t, auditor.Do(http.MethodGet, "/cases/"+servertest.PollNumber+"/verify", nil)).IsIntact())
 	}
 }

@@ -18,7 +18,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-const maxRoll = 10 << 20
+const maxRollBytes = 10 << 20
 
 var rollImport = roll.Import{Name: "清册", NotAccepted: "roll.accept", NoReason: "roll.why", Unanswered: "roll.questions", BadRows: "roll.bad_lines"}
 
@@ -39,14 +39,14 @@ func (h *Handlers) RollTemplate(_ context.Context, in *templateInput) (*rest.Str
 
 // readRoll validates and parses an uploaded roll. It reuses the unit's earlier answers to questions about the same headings.
 func (h *Handlers) readRoll(ctx context.Context, file huma.FormFile, answered string, add bool, p ballot.Poll) (ballot.Report, error) {
-	upload, err := rest.TableUpload(file, answered, maxRoll)
+	upload, err := rest.TableUpload(file, answered, maxRollBytes)
 	if err != nil {
 		return ballot.Report{}, err
 	}
 	if why := table.CheckName(upload.Name); why != "" {
 		return ballot.Report{}, procedure.Invalidf("file.type", "%s。", why)
 	}
-	if err := upload.CheckSize(maxRoll, errRollTooLarge); err != nil {
+	if err := upload.CheckSize(maxRollBytes, errRollTooLarge); err != nil {
 		return ballot.Report{}, err
 	}
 	answers, err := roll.Answers(ctx, h.TableAnswers, p.Unit, upload.Answers)
@@ -68,7 +68,7 @@ func (h *Handlers) readRoll(ctx context.Context, file huma.FormFile, answered st
 
 // CheckRoll validates a roll file and returns the report. It is a dry run of ImportRoll.
 func (h *Handlers) CheckRoll(ctx context.Context, in *rollCheckInput) (*rest.Reply[RollReport], error) {
-	m, err := h.organised(ctx, in.Number)
+	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -91,7 +91,7 @@ func (h *Handlers) CheckRoll(ctx context.Context, in *rollCheckInput) (*rest.Rep
 			return nil, err
 		}
 		r.Voters, r.Total, r.Fingerprint = len(voters), total, ballot.Fingerprint(file.Lines)
-		r.Excluded = roll.Reported(excluded)
+		r.Excluded = roll.TruncateList(excluded)
 		m.poll.Exposure = ballot.VotersExposure(voters)
 		r.Reveals, r.Risk = m.poll.Reveals(), m.poll.Risk()
 	}
@@ -100,7 +100,7 @@ func (h *Handlers) CheckRoll(ctx context.Context, in *rollCheckInput) (*rest.Rep
 
 // ImportRoll stores a new version of the roll. Nothing is stored unless the person has accepted the report.
 func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.Reply[ballot.RollVersion], error) {
-	m, err := h.organised(ctx, in.Number)
+	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -111,7 +111,7 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 	if m.poll.Frozen || m.poll.State != ballot.Preparing {
 		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeRoll, "清册已经确定，不能再改。")
 	}
-	why, err := h.whyRoll(ctx, in.Number, form.Why)
+	why, err := h.checkRollReason(ctx, in.Number, form.Why)
 	if err != nil {
 		return nil, err
 	}
@@ -133,7 +133,7 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 	if err != nil {
 		return nil, err
 	}
-	if err := h.TableAnswers.KeepTableAnswers(ctx, m.poll.Unit, table.Kept(file.Questions), m.actor.Title(), h.Clock.Now()); err != nil {
+	if err := h.TableAnswers.SaveTableAnswers(ctx, m.poll.Unit, table.ReusableAnswers(file.Questions), m.actor.Title(), h.Clock.Now()); err != nil {
 		return nil, err
 	}
 	next := 0
@@ -151,7 +151,7 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 }
 
 // checkRollReason returns the reason to store with a new version of the roll. A correction must state one, for the roll's history.
-func (h *Handlers) whyRoll(ctx context.Context, number, why string) (string, error) {
+func (h *Handlers) checkRollReason(ctx context.Context, number, why string) (string, error) {
 	why = strings.TrimSpace(why)
 	if err := rest.OneLine("why", why); err != nil {
 		return "", err
@@ -169,7 +169,7 @@ func (h *Handlers) whyRoll(ctx context.Context, number, why string) (string, err
 
 // Roll returns the versions of a vote's roll and the objections to it.
 func (h *Handlers) Roll(ctx context.Context, in *PollPath) (*rest.Reply[RollView], error) {
-	m, err := h.load(ctx, in.Number)
+	m, err := h.loadPoll(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -177,13 +177,13 @@ func (h *Handlers) Roll(ctx context.Context, in *PollPath) (*rest.Reply[RollView
 	if v.Versions, err = h.Store.RollVersions(ctx, in.Number); err != nil {
 		return nil, err
 	}
-	v.Objections, err = h.objections(ctx, m, "roll")
+	v.Objections, err = h.loadObjections(ctx, m, "roll")
 	return rest.Answer(v), err
 }
 
 // RollLines returns a page of a roll, and records the access to personal data in the audit log.
 func (h *Handlers) RollLines(ctx context.Context, in *rollLinesInput) (*rest.Reply[record.Page[ballot.Line]], error) {
-	m, err := h.persons(ctx, in.Number)
+	m, err := h.loadForRollAccess(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -199,11 +199,11 @@ func (h *Handlers) RollLines(ctx context.Context, in *rollLinesInput) (*rest.Rep
 			l.Owners[i].Person = "" // only for counting; it must not identify anybody to the client
 		}
 	}
-	return rest.Answer(page(lines, in.Limit, func(l ballot.Line) string { return l.Code })), nil
+	return rest.Answer(cutPage(lines, in.Limit, func(l ballot.Line) string { return l.Code })), nil
 }
 
 // cutPage returns the first limit items as a page. Read limit+1 items, so that it can tell whether a next page exists.
-func page[T any](items []T, limit int, key func(T) string) record.Page[T] {
+func cutPage[T any](items []T, limit int, key func(T) string) record.Page[T] {
 	if len(items) <= limit {
 		return record.Page[T]{Items: items}
 	}
@@ -212,9 +212,9 @@ func page[T any](items []T, limit int, key func(T) string) record.Page[T] {
 }
 
 // loadObjections returns a poll's objections. For a caller who may not read the roll it removes who made them.
-func (h *Handlers) objections(ctx context.Context, m loadedPoll, about string) ([]ballot.Objection, error) {
+func (h *Handlers) loadObjections(ctx context.Context, m loadedPoll, about string) ([]ballot.Objection, error) {
 	list, err := h.Store.Objections(ctx, m.poll.Number, about)
-	if err != nil || m.knows() {
+	if err != nil || m.canReadRoll() {
 		return list, err
 	}
 	list = slices.Clone(list)
@@ -235,7 +235,7 @@ const withheldText = "（可能写有本人的选择，不显示）"
 
 // Objections lists the objections to a vote's roll, its result, or both.
 func (h *Handlers) Objections(ctx context.Context, in *objectionsInput) (*rest.Reply[record.Page[ballot.Objection]], error) {
-	m, err := h.load(ctx, in.Number)
+	m, err := h.loadPoll(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -245,7 +245,7 @@ func (h *Handlers) Objections(ctx context.Context, in *objectionsInput) (*rest.R
 	}
 	var all []ballot.Objection
 	for _, a := range about {
-		list, err := h.objections(ctx, m, a)
+		list, err := h.loadObjections(ctx, m, a)
 		if err != nil {
 			return nil, err
 		}
@@ -257,7 +257,7 @@ func (h *Handlers) Objections(ctx context.Context, in *objectionsInput) (*rest.R
 // Object records an objection made at the counter or in writing. The organiser enters it, as residents have no
 // account.
 func (h *Handlers) Object(ctx context.Context, in *objectInput) (*rest.Reply[ballot.Objection], error) {
-	if _, err := h.organised(ctx, in.Number); err != nil {
+	if _, err := h.loadAsOrganiser(ctx, in.Number); err != nil {
 		return nil, err
 	}
 	o, err := h.Store.AddObjection(ctx, in.Number, ballot.Objection{
@@ -268,7 +268,7 @@ func (h *Handlers) Object(ctx context.Context, in *objectInput) (*rest.Reply[bal
 
 // AnswerObjection records the organiser's answer to an objection.
 func (h *Handlers) AnswerObjection(ctx context.Context, in *answerObjectionInput) (*rest.Done, error) {
-	m, err := h.organised(ctx, in.Number)
+	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}

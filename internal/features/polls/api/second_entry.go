@@ -20,8 +20,8 @@ const secondEntryPause = time.Hour
 // sampledSheets is how many waiting sheets decide who holds the task.
 const sampledSheets = 50
 
-// afterEntry updates the task after a sheet has changed. A failure is only logged: the reminders repeat the update.
-func (h *Handlers) afterEntry(ctx context.Context, m loadedPoll) {
+// refreshSecondEntryTask updates the task after a sheet has changed. A failure is only logged: the reminders repeat the update.
+func (h *Handlers) refreshSecondEntryTask(ctx context.Context, m loadedPoll) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
 	defer cancel()
 	if err := h.updateSecondEntry(ctx, m.kase, m.poll, true); err != nil {
@@ -59,12 +59,12 @@ func (h *Handlers) updateSecondEntry(ctx context.Context, kase record.Case, p ba
 	if paused {
 		return nil
 	}
-	staff, err := h.entryStaff(ctx, kase, p)
+	staff, err := h.loadEntryStaff(ctx, kase, p)
 	if err != nil {
 		return err
 	}
-	posts := staff.askedPosts(sheets)
-	if open && (slices.Contains(posts, last.Holder.Role) || staff.passedOn(last.Holder)) {
+	posts := staff.chooseRoles(sheets)
+	if open && (slices.Contains(posts, last.Holder.Role) || staff.isTransferred(last.Holder)) {
 		return nil
 	}
 	return h.Signal(ctx, []string{p.Number}, procedure.SheetSignal, procedure.Holder{Unit: kase.Unit, Role: posts[0]})
@@ -77,16 +77,16 @@ type enterer struct {
 	doorOnly bool             // a canvasser without a post that enters paper
 }
 
-// entryStaff is everybody who may enter ballots of a poll today.
+// loadEntryStaff is everybody who may enter ballots of a poll today.
 type entryStaff struct {
 	people    []enterer
 	roles     []procedure.Role // that enter paper ballots, by preference: the witness of the count, the organiser, then the others
 	organiser procedure.Role
 }
 
-func (h *Handlers) entryStaff(ctx context.Context, kase record.Case, p ballot.Poll) (entryStaff, error) {
+func (h *Handlers) loadEntryStaff(ctx context.Context, kase record.Case, p ballot.Poll) (entryStaff, error) {
 	of, _ := h.Cases.Procedure(kase.Kind)
-	users, err := h.doorWitnesses(ctx, loadedPoll{kase: kase, of: of, poll: p})
+	users, err := h.loadDoorWitnesses(ctx, loadedPoll{kase: kase, proc: of, poll: p})
 	if err != nil {
 		return entryStaff{}, err
 	}
@@ -98,9 +98,9 @@ func (h *Handlers) entryStaff(ctx context.Context, kase record.Case, p ballot.Po
 	staff.roles = append([]procedure.Role{procedure.Witness, kase.InitiatorRole}, access.Enterers(of)...)
 	enters := func(post record.Post) bool { return access.Serves(post, access.Enterers(of), p.Unit, units) }
 	for _, u := range users {
-		person := enterer{User: u, doorOnly: !h.holds(u, enters)}
+		person := enterer{User: u, doorOnly: !h.holdsPost(u, enters)}
 		for _, role := range access.Enterers(of) {
-			if h.holds(u, func(post record.Post) bool { return post.Role == role && post.Unit == kase.Unit }) {
+			if h.holdsPost(u, func(post record.Post) bool { return post.Role == role && post.Unit == kase.Unit }) {
 				person.posts = append(person.posts, role)
 			}
 		}
@@ -111,12 +111,12 @@ func (h *Handlers) entryStaff(ctx context.Context, kase record.Case, p ballot.Po
 
 // chooseEnterers returns the users to ask for the next entry of a sheet. It takes the first group with an eligible user: the two
 // people of differing entries or of a door ballot, the witness of the count, the unit's other posts, the street.
-func (staff entryStaff) asked(s ballot.Sheet) []enterer {
+func (staff entryStaff) chooseEnterers(s ballot.Sheet) []enterer {
 	preferences := []func(enterer) bool{
 		func(e enterer) bool {
 			return s.State == ballot.SheetDifferent && (e.ID == s.First.By || e.ID == s.Second.By)
 		},
-		func(e enterer) bool { return s.IsWitness(e.ID, e.Name) || e.ID == secondAtDoor(s) },
+		func(e enterer) bool { return s.IsWitness(e.ID, e.Name) || e.ID == nextDoorEnterer(s) },
 		func(e enterer) bool { return slices.Contains(e.posts, procedure.Witness) },
 		func(e enterer) bool { return len(e.posts) > 0 },
 		func(e enterer) bool { return !e.doorOnly },
@@ -137,10 +137,10 @@ func (staff entryStaff) asked(s ballot.Sheet) []enterer {
 
 // chooseRoles returns the unit's roles that are held by a user chosen for one of the sheets, the preferred one first. If there is
 // none, it returns the role of the organiser, who can set a ballot aside.
-func (staff entryStaff) askedPosts(sheets []ballot.WaitingSheet) []procedure.Role {
+func (staff entryStaff) chooseRoles(sheets []ballot.WaitingSheet) []procedure.Role {
 	asked := map[procedure.Role]bool{}
 	for _, s := range sheets {
-		for _, e := range staff.asked(s.Sheet) {
+		for _, e := range staff.chooseEnterers(s.Sheet) {
 			for _, role := range e.posts {
 				asked[role] = true
 			}
@@ -153,7 +153,7 @@ func (staff entryStaff) askedPosts(sheets []ballot.WaitingSheet) []procedure.Rol
 }
 
 // isTransferred reports whether the task is with a named user or a role that chooseRoles never returns. Such a task is not moved.
-func (staff entryStaff) passedOn(h procedure.Holder) bool {
+func (staff entryStaff) isTransferred(h procedure.Holder) bool {
 	escalated := h.Role == procedure.StreetOffice && h.Role != staff.organiser
 	return h.User != "" || escalated || !slices.Contains(staff.roles, h.Role)
 }

@@ -22,12 +22,12 @@ func TestSecretaryIsAskedWhereNobodyWitnessesTheCount(t *testing.T) {
 		organiser: procedure.CommunityDirector,
 	}
 	sheet := ballot.Sheet{State: ballot.SheetOnce, First: &ballot.Entry{By: "director"}}
-	require.Equal(t, []enterer{secretary}, staff.asked(sheet))
-	require.Equal(t, []procedure.Role{procedure.PartySecretary}, staff.askedPosts([]ballot.WaitingSheet{{Sheet: sheet}}))
+	require.Equal(t, []enterer{secretary}, staff.chooseEnterers(sheet))
+	require.Equal(t, []procedure.Role{procedure.PartySecretary}, staff.chooseRoles([]ballot.WaitingSheet{{Sheet: sheet}}))
 
 	different := ballot.Sheet{State: ballot.SheetDifferent, First: sheet.First, Second: &ballot.Entry{By: "street"}}
-	require.Equal(t, []enterer{street, director}, staff.asked(different))
+	require.Equal(t, []enterer{street, director}, staff.chooseEnterers(different))
 
 	staff.people = []enterer{canvasser, street, director}
-	require.Equal(t, []enterer{street}, staff.asked(sheet), "nobody else is left in the unit")
+	require.Equal(t, []enterer{street}, staff.chooseEnterers(sheet), "nobody else is left in the unit")
 }

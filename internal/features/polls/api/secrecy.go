@@ -20,13 +20,13 @@ type Secrecy struct {
 
 func (m loadedPoll) secrecy() Secrecy {
 	p := m.poll
-	return Secrecy{Reveals: p.Reveals(), Risk: p.Risk(), Told: readBy(p), Restricted: p.WithholdAreas && !m.knows(),
-		MayWithhold: m.mine && !p.WithholdAreas && p.CheckWithhold() == nil}
+	return Secrecy{Reveals: p.Reveals(), Risk: p.Risk(), Told: describeWhoReadsChoices(p), Restricted: p.WithholdAreas && !m.canReadRoll(),
+		MayWithhold: m.isOrganiser && !p.WithholdAreas && p.CheckWithhold() == nil}
 }
 
-// restrict removes from a board whatever is not public in a vote that withholds areas. Running
+// removeNonPublic removes from a board whatever is not public in a vote that withholds areas. Running
 // totals go too: the difference between two readings is one voter's choice.
-func (b *Board) restrict() {
+func (b *Board) removeNonPublic() {
 	b.Poll.Result, b.Totals, b.Forecast = b.Poll.PublicResult(), nil, nil
 	for i, m := range b.Measures {
 		b.Measures[i].Tests = slices.DeleteFunc(m.Tests, func(t TestView) bool { return !t.Quorum })
@@ -36,11 +36,11 @@ func (b *Board) restrict() {
 // WithholdAreas makes a vote publish, of the area of each choice, only whether the thresholds are met. It is idempotent
 // and cannot be undone.
 func (h *Handlers) WithholdAreas(ctx context.Context, in *PollPath) (*rest.Done, error) {
-	m, err := h.organised(ctx, in.Number)
+	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil || m.poll.WithholdAreas {
 		return &rest.Done{}, err
 	}
-	p, err := h.dated(ctx, m.kase.Kind, m.poll)
+	p, err := h.withVotingWindow(ctx, m.kase.Kind, m.poll)
 	if err != nil {
 		return nil, err
 	}
@@ -52,17 +52,17 @@ func (h *Handlers) WithholdAreas(ctx context.Context, in *PollPath) (*rest.Done,
 
 // FullExport streams the export with the exact areas, for those who may read each voter's choice anyway.
 func (h *Handlers) FullExport(ctx context.Context, in *PollPath) (*rest.Stream, error) {
-	m, err := h.load(ctx, in.Number)
+	m, err := h.loadPoll(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
-	if !m.knows() {
+	if !m.canReadRoll() {
 		return nil, procedure.Errorf(procedure.Forbidden, "poll.persons", "完整的表决数据只有%s可以下载。公开的数据在表决的公开页面上。", choiceReaders)
 	}
-	if exportable(m.poll) {
+	if isExportable(m.poll) {
 		if err := h.Readings.Read(ctx, m.kase); err != nil {
 			return nil, err
 		}
 	}
-	return h.export(ctx, m.poll, in.Number+"（完整，不得公开）.ndjson", ballot.FullExport)
+	return h.streamExport(ctx, m.poll, in.Number+"（完整，不得公开）.ndjson", ballot.FullExport)
 }

@@ -57,11 +57,11 @@ type countRow struct {
 }
 
 func newCountRow(name string, w, all rules.Weight, withheld bool) countRow {
-	row := countRow{Name: name, Heads: grouped(w.Heads), Area: "不公布", Share: rules.PercentFloor(w.Heads, all.Heads)}
+	row := countRow{Name: name, Heads: formatCount(w.Heads), Area: "不公布", Share: rules.PercentFloor(w.Heads, all.Heads)}
 	if withheld {
 		return row
 	}
-	row.Area = squareMetres(w.Area)
+	row.Area = formatArea(w.Area)
 	if all.Area > 0 {
 		row.Share += " / " + rules.PercentFloor(w.Area, all.Area)
 	}
@@ -79,14 +79,14 @@ func countRows(r ballot.Result) []countRow {
 	}
 }
 
-func (h *Handlers) tallyKind() document.Kind {
+func (h *Handlers) defineTallySheet() document.Kind {
 	return document.Define(document.Spec[tallySheet]{Key: "poll.tally", Title: "计票表", Procedures: pollProcedures, Template: tallyTemplate,
 		NoArchive: true, OnePage: true,
 		Sample: tallySheet{printedPoll: samplePoll, LegalKind: "居民表决", RuleTitle: "过半数同意", Heads: "户数", Outcome: "通过",
 			Rows:  []countRow{{Name: "清册总数", Heads: "80", Share: "100.00%"}, {Name: "同意", Heads: "60", Share: "75.00%"}},
 			Tests: []tallyTest{{"同意的户数占全体的比例", "75.00%（60/80）", "超过 1/2", true, true}}},
 		MayRead: func(ctx context.Context, c document.Case) error {
-			_, err := h.load(ctx, c.Number)
+			_, err := h.loadPoll(ctx, c.Number)
 			return err
 		},
 		List: func(ctx context.Context, c document.Case) ([]document.Document[tallySheet], error) {
@@ -120,7 +120,7 @@ func (h *Handlers) readTally(ctx context.Context, number string) (tallySheet, er
 	sheet := tallySheet{LegalKind: legalKinds[p.LegalKind], RuleTitle: p.Rule.Title, Extended: p.Extended, Counted: formatMoment(r.At),
 		Internal: p.WithholdAreas && !r.AreasWithheld, Heads: headUnit(p.Options.Counting) + "数", ByArea: p.Options.Counting == rules.ByOwner,
 		Rows: slices.Insert(countRows(*r), 1, newCountRow("收回有效票", cast, t.All, false)), Marks: r.Marks(), Outcome: verdict.Outcome.Label(),
-		Proof:   fmt.Sprintf("清册第 %d 版，核对码 %s。账本 %s 条，根 %s。", r.Roll, r.Print, grouped(r.Leaves), r.Root),
+		Proof:   fmt.Sprintf("清册第 %d 版，核对码 %s。账本 %s 条，根 %s。", r.Roll, r.Print, formatCount(r.Leaves), r.Root),
 		Printed: formatMoment(b.Now)}
 	for _, test := range verdict.Tests {
 		sheet.Tests = append(sheet.Tests, tallyTest{test.Title, test.Shown, formatThreshold(test.Ratio), test.Decides, test.Met})
@@ -139,7 +139,7 @@ func (h *Handlers) readTally(ctx context.Context, number string) (tallySheet, er
 	} else {
 		var channels []string
 		for _, c := range b.Channels {
-			channels = append(channels, c.Label+" "+grouped(c.Ballots)+" 张")
+			channels = append(channels, c.Label+" "+formatCount(c.Ballots)+" 张")
 		}
 		sheet.Channels = strings.Join(channels, "，")
 	}

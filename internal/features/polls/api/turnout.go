@@ -16,7 +16,7 @@ import (
 )
 
 // urgentDays is how many days before a vote opens or closes its reminders become urgent.
-const lastMornings = 3
+const urgentDays = 3
 
 // sendReminders sends the messages of running votes about letters, turnout and ballots to enter, and updates the tasks of second
 // entries. It is idempotent.
@@ -31,16 +31,16 @@ func (h *Handlers) sendReminders(ctx context.Context) error {
 	}
 	var failures []error
 	for _, number := range append(numbers, announced...) {
-		if err := h.remindOf(ctx, number); err != nil {
+		if err := h.sendPollReminders(ctx, number); err != nil {
 			failures = append(failures, fmt.Errorf("reminders of the poll %s: %w", number, err))
 		}
 	}
 	return errors.Join(failures...)
 }
 
-func (h *Handlers) remindOf(ctx context.Context, number string) error {
+func (h *Handlers) sendPollReminders(ctx context.Context, number string) error {
 	p, err := h.Store.Poll(ctx, number)
-	if err != nil || !running(p) {
+	if err != nil || !isRunning(p) {
 		return err
 	}
 	kase, err := h.Reader.Case(ctx, access.Everything, number)
@@ -52,37 +52,37 @@ func (h *Handlers) remindOf(ctx context.Context, number string) error {
 		return err
 	}
 	unprinted := len(runs) == 0
-	if unprinted && printable(p) {
-		if err := h.tellLetters(ctx, kase, p); err != nil {
+	if unprinted && isPrintable(p) {
+		if err := h.remindToPrintLetters(ctx, kase, p); err != nil {
 			return err
 		}
 	}
-	if err := h.tellTurnout(ctx, kase, p, unprinted); err != nil {
+	if err := h.notifyTurnout(ctx, kase, p, unprinted); err != nil {
 		return err
 	}
-	return errors.Join(h.tellLateEntry(ctx, kase, p), h.tellWaitingSheets(ctx, kase, p), h.updateSecondEntry(ctx, kase, p, false))
+	return errors.Join(h.notifyLateEntry(ctx, kase, p), h.notifyWaitingSheets(ctx, kase, p), h.updateSecondEntry(ctx, kase, p, false))
 }
 
 // remindToPrintLetters reminds the organiser when the notice is published, shortly before the vote opens, and when it has opened.
-func (h *Handlers) tellLetters(ctx context.Context, kase record.Case, p ballot.Poll) error {
+func (h *Handlers) remindToPrintLetters(ctx context.Context, kase record.Case, p ballot.Poll) error {
 	first := calendar.DateOf(*p.Opens)
 	occasion := "announced"
 	switch left := calendar.DateOf(h.Clock.Now()).DaysUntil(first); {
 	case left <= 0:
 		occasion = "open"
-	case left <= lastMornings:
+	case left <= urgentDays:
 		occasion = "soon"
 	}
-	message := h.news(kase, "letters."+occasion, organiserOf(kase))
+	message := h.newMessage(kase, "letters."+occasion, organiserOf(kase))
 	message.Subject = "请打印投票口令信"
 	message.Remark = "表决从" + first.Long() + "起，投票口令信还没有打印。请打印并送到每户，没有信不能在网上表决。"
 	message.Page = "/polls/" + p.Number
-	return h.Messages.Tell(ctx, []notify.Message{message})
+	return h.Messages.QueueMessages(ctx, []notify.Message{message})
 }
 
 // notifyTurnout notifies the organiser once that turnout is enough. Until then it reports the shortfall, at half time and on
 // each of the last days.
-func (h *Handlers) tellTurnout(ctx context.Context, kase record.Case, p ballot.Poll, unprinted bool) error {
+func (h *Handlers) notifyTurnout(ctx context.Context, kase record.Case, p ballot.Poll, unprinted bool) error {
 	now := h.Clock.Now()
 	if p.State != ballot.Open || !now.Before(*p.Closes) {
 		return nil
@@ -96,16 +96,16 @@ func (h *Handlers) tellTurnout(ctx context.Context, kase record.Case, p ballot.P
 		return err
 	}
 	occasion, subject := "half", "还需要走访"
-	text += "。" + lastDay(*p.Closes) + " 24:00 截止。"
+	text += "。" + formatLastDay(*p.Closes) + " 24:00 截止。"
 	switch {
 	case enough:
 		occasion, subject = "enough", "参与已达到比例"
 	case now.Sub(*p.Opens) < p.Closes.Sub(now):
 		return nil
-	case calendar.DateOf(now).DaysUntil(calendar.DateOf(procedure.LastMoment(*p.Closes))) < lastMornings:
+	case calendar.DateOf(now).DaysUntil(calendar.DateOf(procedure.LastMoment(*p.Closes))) < urgentDays:
 		occasion = h.Clock.Today()
 	}
-	message := h.news(kase, "turnout."+occasion, organiserOf(kase))
+	message := h.newMessage(kase, "turnout."+occasion, organiserOf(kase))
 	message.Subject, message.Remark = subject, text
 	message.Page = "/polls/" + p.Number
 	if !enough {
@@ -118,7 +118,7 @@ func (h *Handlers) tellTurnout(ctx context.Context, kase record.Case, p ballot.P
 			message.Remark += "是否延长，按截止时已经录完的票判断。"
 		}
 	}
-	return h.Messages.Tell(ctx, []notify.Message{message})
+	return h.Messages.QueueMessages(ctx, []notify.Message{message})
 }
 
 // describeTurnout compares participation with each test of the rule that is measured against the whole roll: with fewer ballots the
@@ -140,9 +140,9 @@ func describeTurnout(p ballot.Poll, totals rules.Totals) (text string, enough bo
 		if t.Whole != rules.Everybody {
 			continue
 		}
-		amount, unit, present := grouped, headUnit(p.Options.Counting), turnout.Cast.Heads
+		amount, unit, present := formatCount, headUnit(p.Options.Counting), turnout.Cast.Heads
 		if t.Measure == rules.Area {
-			amount, unit, present = squareMetres, "平方米", turnout.Cast.Area
+			amount, unit, present = formatArea, "平方米", turnout.Cast.Area
 		}
 		if t.Quorum() {
 			present = t.Left // with those whom the rule counts because they have signed
@@ -163,7 +163,7 @@ func describeTurnout(p ballot.Poll, totals rules.Totals) (text string, enough bo
 }
 
 // newMessage returns a message about a vote, without its text. A recipient gets only one message for each occasion.
-func (h *Handlers) news(kase record.Case, occasion string, to procedure.Holder) notify.Message {
+func (h *Handlers) newMessage(kase record.Case, occasion string, to procedure.Holder) notify.Message {
 	return notify.Message{
 		Source: "vote." + kase.Number + "." + occasion, Kind: notify.VoteNews, To: to, At: h.Clock.Now(),
 		Case: kase.Number, Title: kase.Title, Procedure: kase.Kind,

@@ -13,12 +13,12 @@ import (
 	"gongzhi/server/rest"
 )
 
-// byCode returns the poll and voter numbers of a personal code. The code itself never appears in an error or in the
+// findVoterByCode returns the poll and voter numbers of a personal code. The code itself never appears in an error or in the
 // log.
-func (h *Handlers) byCode(ctx context.Context, code string) (number, no string, err error) {
+func (h *Handlers) findVoterByCode(ctx context.Context, code string) (number, no string, err error) {
 	number, no, err = h.Store.VoterByCode(ctx, ballot.CodeHash(code))
 	if _, refused := errors.AsType[*procedure.Error](err); refused {
-		err = h.wrongCode(ctx)
+		err = h.refuseWrongCode(ctx)
 	}
 	return number, no, err
 }
@@ -26,7 +26,7 @@ func (h *Handlers) byCode(ctx context.Context, code string) (number, no string, 
 // OpenVote returns the vote of a personal code and the voter's ballots. While the vote is open, this is recorded as
 // what the rules call logging in (rules.SilentAbstains).
 func (h *Handlers) OpenVote(ctx context.Context, in *rest.Body[CodeInput]) (*rest.Reply[OpenedVote], error) {
-	number, no, err := h.byCode(ctx, in.Body.Code)
+	number, no, err := h.findVoterByCode(ctx, in.Body.Code)
 	if err != nil {
 		return nil, err
 	}
@@ -45,15 +45,15 @@ func (h *Handlers) OpenVote(ctx context.Context, in *rest.Body[CodeInput]) (*res
 			return nil, err
 		}
 	}
-	head, err := h.pollHead(ctx, p)
+	head, err := h.buildPollHead(ctx, p)
 	if err != nil {
 		return nil, err
 	}
 	o := OpenedVote{
-		Poll:  OpenedPoll{PollHead: head, State: p.State, Result: outcome(p)},
+		Poll:  OpenedPoll{PollHead: head, State: p.State, Result: outcomeLabel(p)},
 		Voter: OpenedVoter{Masked: v.Masked, Units: v.Units, Weight: v.Weight}, Now: now,
 	}
-	if o.Ballots, err = h.ownBallots(ctx, p.Number, v.No); err != nil {
+	if o.Ballots, err = h.loadReceipts(ctx, p.Number, v.No); err != nil {
 		return nil, err
 	}
 	o.MayVote = mayVote(p, now, o.Ballots)
@@ -73,7 +73,7 @@ func mayVote(p ballot.Poll, now time.Time, cast []ReceiptView) bool {
 const shownBallots = 50
 
 // loadReceipts returns a voter's receipts, newest first. Every leaf is public, but only the code links leaves to their voter.
-func (h *Handlers) ownBallots(ctx context.Context, number, voter string) ([]ReceiptView, error) {
+func (h *Handlers) loadReceipts(ctx context.Context, number, voter string) ([]ReceiptView, error) {
 	receipts, err := h.Store.Ballots(ctx, number, voter)
 	if err != nil {
 		return nil, err
@@ -89,13 +89,13 @@ func (h *Handlers) ownBallots(ctx context.Context, number, voter string) ([]Rece
 // CastVote casts a web ballot. It is idempotent: a repeated request returns the same receipt. The idempotency key is
 // scoped to the voter, because two voters may send the same key.
 func (h *Handlers) CastVote(ctx context.Context, in *rest.Body[VoteInput]) (*rest.Reply[ReceiptView], error) {
-	number, no, err := h.byCode(ctx, in.Body.Code)
+	number, no, err := h.findVoterByCode(ctx, in.Body.Code)
 	if err != nil {
 		return nil, err
 	}
 	r, err := h.Box.Cast(ctx, ballot.Cast{
 		Number: number, Voter: no, Choice: in.Body.Choice, Channel: ballot.Web, Request: requestKey(no, rest.CallOf(ctx).Key),
-		Notice: personal.Told(personal.Resident, in.Body.Notice).Version,
+		Notice: personal.NoticeVersion(personal.Resident, in.Body.Notice).Version,
 	})
 	if err != nil {
 		return nil, err
@@ -107,7 +107,7 @@ func (h *Handlers) CastVote(ctx context.Context, in *rest.Body[VoteInput]) (*res
 func requestKey(whose, key string) string { return idempotency.Digest(whose, key) }
 
 // outcomeLabel returns the result in one word, or "" before the count.
-func outcome(p ballot.Poll) string {
+func outcomeLabel(p ballot.Poll) string {
 	if p.Result == nil {
 		return ""
 	}

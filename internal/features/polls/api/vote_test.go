@@ -24,7 +24,7 @@ func (restless) Ballots(context.Context, string, string) ([]ballot.Receipt, erro
 func TestOpenedBallotsAreBounded(t *testing.T) {
 	t.Parallel()
 	h := New(Deps{Store: restless{}, PublicURL: "https://vote.example"})
-	shown, err := h.ownBallots(t.Context(), "XW-BJ-2026-001", "0003")
+	shown, err := h.loadReceipts(t.Context(), "XW-BJ-2026-001", "0003")
 	require.NoError(t, err)
 	require.Len(t, shown, shownBallots)
 	require.Equal(t, []int{shownBallots + 2, 3}, []int{shown[0].N, shown[shownBallots-1].N})

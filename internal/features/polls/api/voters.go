@@ -14,11 +14,11 @@ import (
 
 // Voters returns a page of the door-to-door list, in the order of voter numbers.
 func (h *Handlers) Voters(ctx context.Context, in *votersInput) (*rest.Reply[record.Page[VoterView]], error) {
-	m, err := h.persons(ctx, in.Number)
+	m, err := h.loadForRollAccess(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
-	voters, err := h.voters(ctx, in.Number, ballot.VoterFilter{Building: in.Building, Silent: in.Silent, Text: in.Text}, in.After, in.Limit)
+	voters, err := h.loadVoterPage(ctx, in.Number, ballot.VoterFilter{Building: in.Building, Silent: in.Silent, Text: in.Text}, in.After, in.Limit)
 	if err != nil {
 		return nil, err
 	}
@@ -34,7 +34,7 @@ func (h *Handlers) Voters(ctx context.Context, in *votersInput) (*rest.Reply[rec
 	for _, v := range voters.Items {
 		view := VoterView{No: v.No, Units: v.Units, Building: v.Building, Address: v.Address, Names: v.Names, Speaker: v.Speaker, Contact: v.Contact,
 			Weight: v.Weight, Developer: v.Developer, Signed: v.Signed, Voted: v.Choice != "", Channel: v.Channel}
-		if !hidden(m.poll) {
+		if !hidesChoices(m.poll) {
 			view.Choice = v.Choice
 		}
 		out.Items = append(out.Items, view)
@@ -42,15 +42,15 @@ func (h *Handlers) Voters(ctx context.Context, in *votersInput) (*rest.Reply[rec
 	return rest.Answer(out), nil
 }
 
-func (h *Handlers) voters(ctx context.Context, number string, f ballot.VoterFilter, after string, limit int) (record.Page[ballot.Voter], error) {
+func (h *Handlers) loadVoterPage(ctx context.Context, number string, f ballot.VoterFilter, after string, limit int) (record.Page[ballot.Voter], error) {
 	voters, err := h.Store.Voters(ctx, number, f, after, limit+1)
-	return page(voters, limit, func(v ballot.Voter) string { return v.No }), err
+	return cutPage(voters, limit, func(v ballot.Voter) string { return v.No }), err
 }
 
 // VoterBallots returns every version of one voter's ballot. A leaf's text and its tracker reveal the choice, so they
 // are hidden with it.
 func (h *Handlers) VoterBallots(ctx context.Context, in *voterPath) (*rest.Reply[record.Page[BallotView]], error) {
-	m, err := h.persons(ctx, in.Number)
+	m, err := h.loadForRollAccess(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -73,7 +73,7 @@ func (h *Handlers) VoterBallots(ctx context.Context, in *voterPath) (*rest.Reply
 	for _, r := range receipts {
 		came := papers[r.N]
 		b := BallotView{N: r.N, Channel: r.Channel, At: r.At, Counts: r.N == v.N, By: came.By.Name, Second: came.Second.Name, Proxy: came.Proxy, Notice: came.Notice}
-		if !hidden(m.poll) {
+		if !hidesChoices(m.poll) {
 			b.Choice, b.Tracker, b.Leaf = r.Choice, r.Tracker, r.Leaf
 			if b.Files, err = h.Reader.Attachments(ctx, came.Files); err != nil {
 				return nil, err
@@ -86,16 +86,16 @@ func (h *Handlers) VoterBallots(ctx context.Context, in *voterPath) (*rest.Reply
 
 // Letters returns a page of the personal codes to print.
 func (h *Handlers) Letters(ctx context.Context, in *lettersInput) (*rest.Reply[Letters], error) {
-	m, err := h.printing(ctx, in.Number)
+	m, err := h.loadForPrinting(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
-	voters, err := h.voters(ctx, in.Number, ballot.VoterFilter{Building: in.Body.Building, Silent: in.Body.Silent}, in.Body.After, in.Body.Limit)
+	voters, err := h.loadVoterPage(ctx, in.Number, ballot.VoterFilter{Building: in.Body.Building, Silent: in.Body.Silent}, in.Body.After, in.Body.Limit)
 	if err != nil {
 		return nil, err
 	}
 	out := Letters{Next: voters.Next}
-	if out.Poll, err = h.pollHead(ctx, m.poll); err != nil {
+	if out.Poll, err = h.buildPollHead(ctx, m.poll); err != nil {
 		return nil, err
 	}
 	if err := h.Readings.Print(ctx, m.kase, "投票口令信", in.Body.After); err != nil {
@@ -136,15 +136,15 @@ func (h *Handlers) issueLetters(ctx context.Context, m loadedPoll, in LettersInp
 
 // loadForPrinting loads a poll for its organiser to print letters or ballot papers. Both name the voter and the voting days, so
 // it refuses until the roll is frozen and the days are fixed.
-func (h *Handlers) printing(ctx context.Context, number string) (loadedPoll, error) {
-	m, err := h.organised(ctx, number)
+func (h *Handlers) loadForPrinting(ctx context.Context, number string) (loadedPoll, error) {
+	m, err := h.loadAsOrganiser(ctx, number)
 	if err != nil {
 		return m, err
 	}
-	if !printable(m.poll) {
+	if !isPrintable(m.poll) {
 		return m, procedure.Errorf(procedure.Conflict, ballot.CodeRoll, "在本平台表决的，清册确定以后、表决结束以前才能打印投票口令信和表决票。")
 	}
-	if m.poll, err = h.dated(ctx, m.kase.Kind, m.poll); err != nil {
+	if m.poll, err = h.withVotingWindow(ctx, m.kase.Kind, m.poll); err != nil {
 		return m, err
 	}
 	if m.poll.Opens == nil {
@@ -155,11 +155,11 @@ func (h *Handlers) printing(ctx context.Context, number string) (loadedPoll, err
 
 // PrintSheets returns the numbered ballot sheets to print.
 func (h *Handlers) PrintSheets(ctx context.Context, in *printSheetsInput) (*rest.Reply[PrintSheets], error) {
-	m, err := h.printing(ctx, in.Number)
+	m, err := h.loadForPrinting(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
-	voters, err := h.voters(ctx, in.Number, ballot.VoterFilter{Building: in.Building, Silent: in.Silent}, in.After, in.Limit)
+	voters, err := h.loadVoterPage(ctx, in.Number, ballot.VoterFilter{Building: in.Building, Silent: in.Silent}, in.After, in.Limit)
 	if err != nil {
 		return nil, err
 	}
@@ -170,11 +170,11 @@ func (h *Handlers) PrintSheets(ctx context.Context, in *printSheetsInput) (*rest
 	for _, v := range voters.Items {
 		out.Items = append(out.Items, PrintSheet{No: v.No, Address: v.Address, Names: v.Names, Speaker: v.Speaker, Units: v.Units, Weight: v.Weight})
 	}
-	out.Poll, err = h.pollHead(ctx, m.poll)
+	out.Poll, err = h.buildPollHead(ctx, m.poll)
 	return rest.Answer(out), err
 }
 
-func (h *Handlers) pollHead(ctx context.Context, p ballot.Poll) (PollHead, error) {
+func (h *Handlers) buildPollHead(ctx context.Context, p ballot.Poll) (PollHead, error) {
 	notice, err := p.Rule.Notice(p.Options.Counting)
 	if err != nil {
 		return PollHead{}, err
@@ -183,8 +183,8 @@ func (h *Handlers) pollHead(ctx context.Context, p ballot.Poll) (PollHead, error
 	return PollHead{
 		Number: p.Number, Title: p.Title, Question: p.Question, Effect: p.Effect, Estate: p.Estate, Organiser: cmp.Or(p.Host, units[p.Unit].Name), Notice: notice,
 		Opens: p.Opens, Closes: p.Closes, Revisable: p.Revisable, ByProxy: p.Proxies > 0, Counting: p.Options.Counting.Label(), PublicLink: h.publicLink(ctx, p.Number),
-		ReadBy: readBy(p), Personal: h.Periods.Notice(),
-		Follows: follows(p),
+		ReadBy: describeWhoReadsChoices(p), Personal: h.Periods.Notice(),
+		Follows: describeConsequences(p),
 	}, err
 }
 

@@ -33,28 +33,28 @@ type building[T any] struct {
 	Lines []T
 }
 
-func (h *Handlers) rollPage(ctx context.Context, poll ballot.Poll) (any, error) {
+func (h *Handlers) buildWallPage(ctx context.Context, poll ballot.Poll) (any, error) {
 	if poll.Anonymous {
 		return nil, htmlpage.Message{Status: http.StatusGone, Title: "清册已经删除", Text: "保存期满，清册上的个人信息已经删除。表决结果和回执照常可以核对。"}
 	}
-	shown, err := h.rollShown(ctx, poll.Number)
+	shown, err := h.loadRollDisplay(ctx, poll.Number)
 	if err != nil {
 		return nil, err
 	}
 	if shown == nil { // it is still being made
 		return nil, htmlpage.Message{Status: http.StatusNotFound, Title: "清册还没有公示", Text: "公示以后在这里查看。"}
 	}
-	roll, lines, err := ballot.Wall(ctx, h.Store, poll.Number)
+	roll, lines, err := ballot.ReadWallRoll(ctx, h.Store, poll.Number)
 	if err != nil {
 		return nil, err
 	}
-	head, err := h.pollHead(ctx, poll)
+	head, err := h.buildPollHead(ctx, poll)
 	if err != nil {
 		return nil, err
 	}
 	page := wallPage{Poll: poll, Roll: roll, Total: roll.Total.Text(poll.Options.Counting), Host: head.Organiser,
 		Owner: poll.Options.Counting.Label(), ByArea: poll.Options.Counting == rules.ByOwner, Back: urlpath.PublicPage(poll.Number),
-		Buildings: byBuilding(lines, func(l ballot.WallLine) string { return l.Building })}
+		Buildings: groupByBuilding(lines, func(l ballot.WallLine) string { return l.Building })}
 	if shown.State == "running" {
 		page.Until = shown.Deadline.Day.Long()
 	}
@@ -62,7 +62,7 @@ func (h *Handlers) rollPage(ctx context.Context, poll ballot.Poll) (any, error) 
 }
 
 // groupByBuilding returns the groups in the order of compareBuildings, and adds 号楼 to names that are only a number.
-func byBuilding[T any](lines []T, nameOf func(T) string) []building[T] {
+func groupByBuilding[T any](lines []T, nameOf func(T) string) []building[T] {
 	at := map[string]int{}
 	var all []building[T]
 	for _, l := range lines {
@@ -75,7 +75,7 @@ func byBuilding[T any](lines []T, nameOf func(T) string) []building[T] {
 		}
 		all[i].Lines = append(all[i].Lines, l)
 	}
-	slices.SortStableFunc(all, func(a, b building[T]) int { return natural(a.Name, b.Name) })
+	slices.SortStableFunc(all, func(a, b building[T]) int { return compareBuildings(a.Name, b.Name) })
 	for i := range all {
 		if _, err := strconv.Atoi(all[i].Name); err == nil {
 			all[i].Name += " 号楼"

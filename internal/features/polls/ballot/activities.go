@@ -113,7 +113,7 @@ type Finished struct {
 
 // splitRefusal separates a refusal, which people must fix, from any other error.
 func splitRefusal(err error) (why string, other error) {
-	h, other := procedure.Mendable(err)
+	h, other := procedure.AsBlockReason(err)
 	return h.Why, other
 }
 
@@ -124,7 +124,7 @@ func (c *Activities) PreparePoll(ctx context.Context, t Terms) error {
 
 // FreezeRoll turns the newest roll into voters.
 func (c *Activities) FreezeRoll(ctx context.Context, number string) (Frozen, error) {
-	f, err := c.frozen(ctx, number)
+	f, err := c.ensureFrozen(ctx, number)
 	if err != nil {
 		f = Frozen{}
 		f.Why, err = splitRefusal(err)
@@ -132,7 +132,7 @@ func (c *Activities) FreezeRoll(ctx context.Context, number string) (Frozen, err
 	return f, err
 }
 
-func (c *Activities) frozen(ctx context.Context, number string) (Frozen, error) {
+func (c *Activities) ensureFrozen(ctx context.Context, number string) (Frozen, error) {
 	p, err := c.Store.Poll(ctx, number)
 	if err != nil {
 		return Frozen{}, err
@@ -164,26 +164,26 @@ func (c *Activities) freeze(ctx context.Context, p Poll, v RollVersion) error {
 		return err
 	}
 	return c.Store.FreezeRoll(ctx, p.Number, v.Version, codeSecret.Codes(p.Number, v.Voters), func(yield func(Voter, error) bool) {
-		roll, lines, err := countLines(rollLines(ctx, c.Store, p.Number, v.Version), v.Lines, p.Options)
+		roll, lines, err := countLines(iterateRollLines(ctx, c.Store, p.Number, v.Version), v.Lines, p.Options)
 		if err != nil {
 			yield(Voter{}, err)
 			return
 		}
-		buildVoters(p.Number, lines, roll, secret)(yield)
+		iterateVoters(p.Number, lines, roll, secret)(yield)
 	})
 }
 
 // iterateRollLines yields the lines of a version of the roll; 0 is the newest. It reads the next page while one is consumed.
-func rollLines(ctx context.Context, r Reader, number string, version int) iter.Seq2[Line, error] {
+func iterateRollLines(ctx context.Context, r Reader, number string, version int) iter.Seq2[Line, error] {
 	return func(yield func(Line, error) bool) {
 		var reading sync.WaitGroup
 		defer reading.Wait()
-		next, err := r.RollLines(ctx, number, version, "", page)
+		next, err := r.RollLines(ctx, number, version, "", pageSize)
 		for ; err == nil && len(next) > 0; reading.Wait() {
 			part := next
 			next = nil
-			if len(part) == page {
-				reading.Go(func() { next, err = r.RollLines(ctx, number, version, part[page-1].Code, page) })
+			if len(part) == pageSize {
+				reading.Go(func() { next, err = r.RollLines(ctx, number, version, part[pageSize-1].Code, pageSize) })
 			}
 			for _, l := range part {
 				if !yield(l, nil) {
@@ -199,7 +199,7 @@ func rollLines(ctx context.Context, r Reader, number string, version int) iter.S
 
 // ReadyPoll returns the unmet precondition of an answer, if any.
 func (c *Activities) ReadyPoll(ctx context.Context, r Answering) (procedure.BlockReason, error) {
-	return procedure.Mendable(Ready(ctx, c.Store, r.Number, r.Stands, r.Shown))
+	return procedure.AsBlockReason(CheckPrecondition(ctx, c.Store, r.Number, r.Stands, r.Shown))
 }
 
 // RollHead returns the summary of the newest roll for its notice.
@@ -319,7 +319,7 @@ func (c *Activities) count(ctx context.Context, number string) (Tally, error) {
 	var t rules.Totals
 	switch {
 	case p.Imported != nil || p.State == Preparing:
-		if err := certified(p); err != nil {
+		if err := checkCertified(p); err != nil {
 			return Tally{}, err
 		}
 		t = p.Imported.Totals
@@ -373,7 +373,7 @@ func (c *Activities) recount(ctx context.Context, number string) (rules.Totals, 
 
 // FinishPoll ends 询异 and makes the result final, unless an objection to the result is unanswered.
 func (c *Activities) FinishPoll(ctx context.Context, number string) (f Finished, err error) {
-	if err = answered(ctx, c.Store, number, "result", "结果"); err == nil {
+	if err = checkObjectionsAnswered(ctx, c.Store, number, "result", "结果"); err == nil {
 		err = c.Store.FinishPoll(ctx, number)
 	}
 	f.Why, err = splitRefusal(err)

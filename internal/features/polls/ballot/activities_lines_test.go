@@ -29,7 +29,7 @@ func (r numbered) RollLines(_ context.Context, _ string, _ int, after string, li
 func TestRollLines_EachOnceOrAnError(t *testing.T) {
 	t.Parallel()
 	read := func(r numbered) (n int, _ error) {
-		for l, err := range rollLines(t.Context(), r, "A", 1) {
+		for l, err := range iterateRollLines(t.Context(), r, "A", 1) {
 			if err != nil {
 				return n, err
 			}
@@ -38,12 +38,12 @@ func TestRollLines_EachOnceOrAnError(t *testing.T) {
 		}
 		return n, nil
 	}
-	for _, n := range []int{0, 1, page - 1, page, page + 1, 3 * page} {
+	for _, n := range []int{0, 1, pageSize - 1, pageSize, pageSize + 1, 3 * pageSize} {
 		got, err := read(numbered{n: n, readable: n})
 		require.NoError(t, err)
 		require.Equal(t, n, got)
 	}
-	got, err := read(numbered{n: 3 * page, readable: page})
+	got, err := read(numbered{n: 3 * pageSize, readable: pageSize})
 	require.ErrorIs(t, err, io.ErrUnexpectedEOF)
-	require.Equal(t, 2*page, got)
+	require.Equal(t, 2*pageSize, got)
 }

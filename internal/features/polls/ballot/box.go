@@ -29,23 +29,23 @@ type Box struct {
 	Clock func(time.Time) time.Time // turns the database's time into case time
 
 	once   sync.Once
-	writer groupcommit.Writer[*boxed]
+	writer groupcommit.Writer[*queuedBallot]
 }
 
-type boxed struct {
-	cast Cast
-	end  Accepted
+type queuedBallot struct {
+	cast   Cast
+	result Accepted
 }
 
 // Cast blocks until the ballot is accepted or refused, or ctx ends. If ctx ends first, the ballot may still be
 // accepted; repeating the request returns its receipt.
 func (b *Box) Cast(ctx context.Context, c Cast) (Receipt, error) {
-	b.once.Do(func() { b.writer.Write, b.writer.Most, b.writer.Budget = b.write, maxBallots, batchTimeout })
-	in := &boxed{cast: c}
+	b.once.Do(func() { b.writer.Write, b.writer.Most, b.writer.Budget = b.writeBatch, maxBallots, batchTimeout })
+	in := &queuedBallot{cast: c}
 	if err := b.writer.Do(ctx, in); err != nil {
 		return Receipt{}, err
 	}
-	return in.end.Receipt, in.end.Err
+	return in.result.Receipt, in.result.Err
 }
 
 // Wait blocks until all queued ballots are written. Call it after the last Cast and before closing the store.
@@ -53,7 +53,7 @@ func (b *Box) Wait() { b.writer.Wait() }
 
 // writeBatch casts a batch of ballots. A refusal is the result of its ballot; any other error fails the batch. Ballots of a failed
 // batch may have been stored anyway, and repeating the request then returns the receipt.
-func (b *Box) write(ctx context.Context, in []*boxed) error {
+func (b *Box) writeBatch(ctx context.Context, in []*queuedBallot) error {
 	casts := make([]Cast, len(in))
 	for i, one := range in {
 		casts[i] = one.cast
@@ -66,7 +66,7 @@ func (b *Box) write(ctx context.Context, in []*boxed) error {
 		if _, refused := errors.AsType[*procedure.Error](end.Err); end.Err != nil && !refused {
 			return end.Err
 		}
-		in[i].end = end
+		in[i].result = end
 	}
 	return nil
 }

@@ -16,9 +16,9 @@ const (
 	// SignEvery is the interval at which SignOpenPolls should run: twice in the 60 s that may lie between checkpoints.
 	SignEvery = 30 * time.Second
 	// minCheckpointAge is how old the last checkpoint must be before a proof request signs a new one, which limits their number.
-	settle = 20 * time.Second
-	// kept is how many leaves of all ledgers together stay in memory, 64 bytes each.
-	kept = 4_000_000
+	minCheckpointAge = 20 * time.Second
+	// maxCachedLeaves is how many leaves of all ledgers together stay in memory, 64 bytes each.
+	maxCachedLeaves = 4_000_000
 )
 
 // ErrForked means that the ledger in the database is not the one that was signed before: a leaf was changed, removed or moved.
@@ -51,7 +51,7 @@ type Checkpointer struct {
 // SignOpenPolls signs a checkpoint for every open poll that has grown. The failure of one poll does not stop the others.
 func (k *Checkpointer) SignOpenPolls(ctx context.Context) error {
 	return forEachPoll(ctx, k.Store.OpenPolls, func(ctx context.Context, number string) error {
-		_, err := k.checkpoint(ctx, number, false)
+		_, err := k.signAndCopy(ctx, number, false)
 		return err
 	})
 }
@@ -69,12 +69,12 @@ func forEachPoll(ctx context.Context, list func(context.Context) ([]string, erro
 
 // Checkpoint returns a checkpoint of the whole ledger: the last one if nothing was added since, or a new one.
 func (k *Checkpointer) Checkpoint(ctx context.Context, number string) (Checkpoint, error) {
-	return k.checkpoint(ctx, number, true)
+	return k.signAndCopy(ctx, number, true)
 }
 
 // signAndCopy signs a poll's ledger if it has grown and copies the checkpoint out. It signs an empty ledger only if demanded.
-func (k *Checkpointer) checkpoint(ctx context.Context, number string, demanded bool) (Checkpoint, error) {
-	poll, kept, err := k.whole(ctx, number)
+func (k *Checkpointer) signAndCopy(ctx context.Context, number string, demanded bool) (Checkpoint, error) {
+	poll, kept, err := k.loadVerifiedPoll(ctx, number)
 	if err != nil {
 		return Checkpoint{}, err
 	}
@@ -85,13 +85,13 @@ func (k *Checkpointer) checkpoint(ctx context.Context, number string, demanded b
 	if err != nil {
 		return c, err
 	}
-	return c, k.copyOut(number, c, kept)
+	return c, k.saveCopy(number, c, kept)
 }
 
 // sign returns the last checkpoint of a poll, or signs a new one when the ledger has grown.
 func (k *Checkpointer) sign(ctx context.Context, poll Poll) (Checkpoint, error) {
 	number := poll.Number
-	l := k.ledger(poll)
+	l := k.cachedLedger(poll)
 	l.signing.Lock()
 	defer l.signing.Unlock()
 	if l.last != nil && l.last.Size >= poll.Leaves {
@@ -149,12 +149,12 @@ func (k *Checkpointer) Proof(ctx context.Context, number, tracker string) (Proof
 	if err != nil {
 		return Proof{}, err
 	}
-	c, err := k.covering(ctx, poll, row.Index)
+	c, err := k.checkpointCovering(ctx, poll, row.Index)
 	if err != nil {
 		return Proof{}, err
 	}
-	l := k.ledger(poll)
-	if known, _ := l.view(); known < c.Size {
+	l := k.cachedLedger(poll)
+	if known, _ := l.snapshot(); known < c.Size {
 		if _, err := l.Extend(ctx); err != nil {
 			return Proof{}, err
 		}
@@ -171,12 +171,12 @@ func (k *Checkpointer) Proof(ctx context.Context, number, tracker string) (Proof
 }
 
 // checkpointCovering returns a checkpoint that covers the leaf at index. It refuses if it is too early to sign a new one.
-func (k *Checkpointer) covering(ctx context.Context, poll Poll, index int64) (Checkpoint, error) {
-	if last := k.ledger(poll).lastCheckpoint(); last != nil {
+func (k *Checkpointer) checkpointCovering(ctx context.Context, poll Poll, index int64) (Checkpoint, error) {
+	if last := k.cachedLedger(poll).lastCheckpoint(); last != nil {
 		if last.Size > index {
 			return *last, nil
 		}
-		if k.Now().Sub(last.At) < settle {
+		if k.Now().Sub(last.At) < minCheckpointAge {
 			return Checkpoint{}, refuse(procedure.Conflict, CodeReceipt, "这张票刚刚收到，一分钟内写入签名检查点，请稍后再查")
 		}
 	}
@@ -189,9 +189,9 @@ func (l *Ledger) lastCheckpoint() *Checkpoint {
 	return l.last
 }
 
-// ledger returns a poll's cached ledger, and evicts the least recently used ones when too many leaves are in memory.
+// cachedLedger returns a poll's cached ledger, and evicts the least recently used ones when too many leaves are in memory.
 // A cached ledger is invalid after an older backup was restored.
-func (k *Checkpointer) ledger(p Poll) *Ledger {
+func (k *Checkpointer) cachedLedger(p Poll) *Ledger {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	number := p.Number
@@ -205,15 +205,15 @@ func (k *Checkpointer) ledger(p Poll) *Ledger {
 		k.ledgers[number] = l
 	}
 	k.recent = append(slices.DeleteFunc(k.recent, func(other string) bool { return other == number }), number)
-	k.forget(kept)
+	k.evictLedgers(maxCachedLeaves)
 	return l
 }
 
 // evictLedgers drops the least recently used ledgers until at most limit leaves are cached. The most recent one always stays.
-func (k *Checkpointer) forget(limit int64) {
+func (k *Checkpointer) evictLedgers(limit int64) {
 	leaves := int64(0)
 	for i := len(k.recent) - 1; i >= 0; i-- {
-		size, _ := k.ledgers[k.recent[i]].view()
+		size, _ := k.ledgers[k.recent[i]].snapshot()
 		leaves += size
 		if leaves > limit && i < len(k.recent)-1 {
 			for _, number := range k.recent[:i+1] {

@@ -46,13 +46,13 @@ var choicePoints = func() (points [3]*edwards25519.Point) {
 	for i := range points {
 		var value [32]byte // little end first
 		value[10*i] = 1
-		points[i] = new(edwards25519.Point).ScalarMult(scalar(value[:]), valuePoint)
+		points[i] = new(edwards25519.Point).ScalarMult(decodeScalar(value[:]), valuePoint)
 	}
 	return points
 }()
 
 // decodeScalar decodes a little-endian number below the order of the group, and panics on any other.
-func scalar(canonical []byte) *edwards25519.Scalar {
+func decodeScalar(canonical []byte) *edwards25519.Scalar {
 	s, err := new(edwards25519.Scalar).SetCanonicalBytes(canonical)
 	if err != nil {
 		panic(err) // the callers encode the number themselves
@@ -61,7 +61,7 @@ func scalar(canonical []byte) *edwards25519.Scalar {
 }
 
 // reduceToScalar reduces 64 random bytes to a scalar with a practically uniform distribution.
-func reduced(wide []byte) *edwards25519.Scalar {
+func reduceToScalar(wide []byte) *edwards25519.Scalar {
 	s, err := new(edwards25519.Scalar).SetUniformBytes(wide)
 	if err != nil {
 		panic(err) // the callers pass 64 bytes
@@ -72,7 +72,7 @@ func reduced(wide []byte) *edwards25519.Scalar {
 func randomScalar() *edwards25519.Scalar {
 	var wide [64]byte
 	_, _ = rand.Read(wide[:]) // never fails
-	return reduced(wide[:])
+	return reduceToScalar(wide[:])
 }
 
 // Commit returns a commitment to a choice in poll number. The salt, in hexadecimal, goes only on the voter's receipt;
@@ -103,7 +103,7 @@ func Commit(number string, c Choice) (salt, sealed string) {
 		}
 		digest.Write(begun.Bytes())
 	}
-	challenges[chosen] = reduced(digest.Sum(nil))
+	challenges[chosen] = reduceToScalar(digest.Sum(nil))
 	challenges[chosen].Subtract(challenges[chosen], others)
 	responses[chosen] = new(edwards25519.Scalar).MultiplyAdd(challenges[chosen], secret, once)
 

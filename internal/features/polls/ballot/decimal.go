@@ -16,9 +16,9 @@ const exactDigits = 15
 
 // parseArea converts an area in m² to 0.01 m² exactly, or returns why it is invalid. stored means that the text is a spreadsheet's
 // stored number, which may have an exponent and more than exactDigits digits.
-func area(text string, stored bool) (int64, string) {
+func parseArea(text string, stored bool) (int64, string) {
 	if stored {
-		if plain, ok := storedDecimal(text); ok {
+		if plain, ok := expandStoredNumber(text); ok {
 			text = plain
 		}
 	}
@@ -30,7 +30,7 @@ var (
 	thousands = regexp.MustCompile(`^[0-9]{1,3}(,[0-9]{3})+(\.[0-9]+)?$`)
 )
 
-func plainArea(text string) string {
+func stripAreaFormatting(text string) string {
 	text = strings.TrimSpace(areaUnit.ReplaceAllString(text, ""))
 	if thousands.MatchString(text) {
 		text = strings.ReplaceAll(text, ",", "")
@@ -39,7 +39,7 @@ func plainArea(text string) string {
 }
 
 // expandStoredNumber rewrites a spreadsheet's stored number without an exponent, rounded to exactDigits. It uses no floats.
-func storedDecimal(text string) (string, bool) {
+func expandStoredNumber(text string) (string, bool) {
 	mantissa, power, scientific := strings.Cut(strings.ToUpper(text), "E")
 	exponent := 0
 	if scientific {
@@ -50,7 +50,7 @@ func storedDecimal(text string) (string, bool) {
 	}
 	whole, part, _ := strings.Cut(mantissa, ".")
 	all := whole + part
-	if len(all) > 40 || !digits(all) {
+	if len(all) > 40 || !isDigits(all) {
 		return "", false
 	}
 	// The number is 0.all × 10^point.
@@ -82,4 +82,4 @@ func storedDecimal(text string) (string, bool) {
 	return kept[:point] + "." + kept[point:], true
 }
 
-func digits(text string) bool { return text != "" && strings.Trim(text, "0123456789") == "" }
+func isDigits(text string) bool { return text != "" && strings.Trim(text, "0123456789") == "" }

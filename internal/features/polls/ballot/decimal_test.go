@@ -46,7 +46,7 @@ func TestArea(t *testing.T) {
 		{"79.999999999", true, 0, "小数多于两位"},
 		{"1E-3", true, 0, "小数多于两位"},
 	} {
-		n, why := area(c.text, c.stored)
+		n, why := parseArea(c.text, c.stored)
 		assert.Equal(t, c.want, n, c.text)
 		if c.why == "" {
 			assert.Empty(t, why, c.text)
@@ -63,13 +63,13 @@ func TestAreaIsExact(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		n := rapid.Int64Range(1, maxArea).Draw(t, "area")
 		text := fmt.Sprintf("%d.%02d", n/100, n%100)
-		got, why := area(text, false)
+		got, why := parseArea(text, false)
 		assert.Equal(t, n, got, why)
 		binary, err := strconv.ParseFloat(text, 64)
 		assert.NoError(t, err)
 		for _, form := range []byte{'g', 'e'} {
 			stored := strconv.FormatFloat(binary, form, 17, 64)
-			got, why = area(stored, true)
+			got, why = parseArea(stored, true)
 			assert.Equal(t, n, got, "%s %s", stored, why)
 		}
 	})

@@ -132,7 +132,7 @@ func Export(ctx context.Context, w io.Writer, r Reader, s Secret, number string)
 		return err
 	}
 	poll.Result = poll.PublicResult()
-	return export(ctx, w, r, s, poll)
+	return writeExport(ctx, w, r, s, poll)
 }
 
 // FullExport is Export with the areas that a vote withholds from the public.
@@ -141,10 +141,10 @@ func FullExport(ctx context.Context, w io.Writer, r Reader, s Secret, number str
 	if err != nil {
 		return err
 	}
-	return export(ctx, w, r, s, poll)
+	return writeExport(ctx, w, r, s, poll)
 }
 
-func export(ctx context.Context, w io.Writer, r Reader, s Secret, poll Poll) error {
+func writeExport(ctx context.Context, w io.Writer, r Reader, s Secret, poll Poll) error {
 	number := poll.Number
 	switch {
 	case poll.Imported != nil:
@@ -163,29 +163,29 @@ func export(ctx context.Context, w io.Writer, r Reader, s Secret, poll Poll) err
 	if err != nil {
 		return err
 	}
-	if header.Format, err = formatOf(ctx, r, poll); err != nil {
+	if header.Format, err = chooseExportFormat(ctx, r, poll); err != nil {
 		return err
 	}
 	e := newExporter(w)
 	e.areasWithheld = header.AreasWithheld
-	e.line(header)
-	voters := e.roll
+	e.writeLine(header)
+	voters := e.writeRoll
 	if poll.Sealed {
-		voters = e.lists
+		voters = e.writeLists
 	}
 	if err := voters(ctx, r, number, poll.Rule.Silent == rules.SilentAbstains); err != nil {
 		return err
 	}
-	if err := e.ledger(ctx, r, number); err != nil {
+	if err := e.writeLedger(ctx, r, number); err != nil {
 		return err
 	}
 	for _, c := range checkpoints {
-		e.line(map[string]exportCheckpoint{"checkpoint": {Size: c.Size, Root: c.Root, Note: c.Note}})
+		e.writeLine(map[string]exportCheckpoint{"checkpoint": {Size: c.Size, Root: c.Root, Note: c.Note}})
 	}
-	return e.seal(s, number)
+	return e.signAndFlush(s, number)
 }
 
-func formatOf(ctx context.Context, r Reader, p Poll) (string, error) {
+func chooseExportFormat(ctx context.Context, r Reader, p Poll) (string, error) {
 	if p.WithholdAreas {
 		return withheldFormat, nil
 	}
@@ -245,42 +245,42 @@ func newExporter(w io.Writer) *exporter {
 	return e
 }
 
-func (e *exporter) line(v any) {
+func (e *exporter) writeLine(v any) {
 	if e.err == nil {
 		e.err = e.enc.Encode(v)
 	}
 }
 
-// roll writes the masked roll and its fingerprint: the SHA-256 of one line a voter, its fields separated by tabs.
-func (e *exporter) roll(ctx context.Context, r Reader, number string, signed bool) error {
+// writeRoll writes the masked roll and its fingerprint: the SHA-256 of one line a voter, its fields separated by tabs.
+func (e *exporter) writeRoll(ctx context.Context, r Reader, number string, signed bool) error {
 	sum, count, after := sha256.New(), int64(0), ""
 	var text []byte
 	var line struct {
 		Voter exportVoter `json:"voter"`
 	}
 	for {
-		voters, err := r.MaskedVoters(ctx, number, after, page)
+		voters, err := r.MaskedVoters(ctx, number, after, pageSize)
 		if err != nil {
 			return fmt.Errorf("voters of %s after %q: %w", number, after, err)
 		}
 		for _, v := range voters {
-			line.Voter = exportVoter{Pseudonym: v.Pseudonym, Masked: oneLine(v.Masked), Building: oneLine(v.Building),
+			line.Voter = exportVoter{Pseudonym: v.Pseudonym, Masked: replaceControlChars(v.Masked), Building: replaceControlChars(v.Building),
 				Heads: v.Weight.Heads, Area: v.Weight.Area, Signed: signed && v.Signed}
 			text = fmt.Appendf(text[:0], "%s\t%s\t%s\t%d\t%d\n", line.Voter.Pseudonym, line.Voter.Masked, line.Voter.Building, v.Weight.Heads, v.Weight.Area)
 			sum.Write(text)
-			e.line(&line)
+			e.writeLine(&line)
 			count, after = count+1, v.No
 		}
-		if len(voters) < page || e.err != nil {
+		if len(voters) < pageSize || e.err != nil {
 			break
 		}
 	}
-	e.line(map[string]any{"masked": map[string]any{"voters": count, "fingerprint": hex.EncodeToString(sum.Sum(nil))}})
+	e.writeLine(map[string]any{"masked": map[string]any{"voters": count, "fingerprint": hex.EncodeToString(sum.Sum(nil))}})
 	return e.err
 }
 
 // writeLists writes the two lists of a sealed vote, and the sums of salts that open their totals.
-func (e *exporter) lists(ctx context.Context, r Reader, number string, signed bool) error {
+func (e *exporter) writeLists(ctx context.Context, r Reader, number string, signed bool) error {
 	var line struct {
 		Listed ListedVoter `json:"listed"`
 	}
@@ -289,7 +289,7 @@ func (e *exporter) lists(ctx context.Context, r Reader, number string, signed bo
 	}
 	l, err := PublishLists(read, signed, func(v ListedVoter) {
 		line.Listed = v
-		e.line(&line)
+		e.writeLine(&line)
 	})
 	if err != nil {
 		return fmt.Errorf("lists of %s: %w", number, err)
@@ -298,9 +298,9 @@ func (e *exporter) lists(ctx context.Context, r Reader, number string, signed bo
 		l.Area = "" // with it, guessed areas could be tested against the commitments
 	}
 	for _, b := range l.Ballots {
-		e.line(map[string]ListedBallot{"ballot": b})
+		e.writeLine(map[string]ListedBallot{"ballot": b})
 	}
-	e.line(map[string]any{"lists": exportLists{Voters: l.Voters, Ballots: int64(len(l.Ballots)), Fingerprint: l.Fingerprint, Heads: l.Heads, Area: l.Area}})
+	e.writeLine(map[string]any{"lists": exportLists{Voters: l.Voters, Ballots: int64(len(l.Ballots)), Fingerprint: l.Fingerprint, Heads: l.Heads, Area: l.Area}})
 	return e.err
 }
 
@@ -310,33 +310,33 @@ type exportLeaf struct {
 	Hash  string `json:"hash"`
 }
 
-func (e *exporter) ledger(ctx context.Context, r Reader, number string) error {
+func (e *exporter) writeLedger(ctx context.Context, r Reader, number string) error {
 	var line struct {
 		Leaf LeafRow `json:"leaf"`
 	}
 	for from := int64(0); ; {
-		rows, err := r.Leaves(ctx, number, from, page)
+		rows, err := r.Leaves(ctx, number, from, pageSize)
 		if err != nil {
 			return fmt.Errorf("leaves of %s from %d: %w", number, from, err)
 		}
 		for _, row := range rows {
 			if strings.HasPrefix(row.Text, leafSalted) {
 				hash := tlog.RecordHash([]byte(row.Text))
-				e.line(map[string]exportLeaf{"leaf": {Index: row.Index, Hash: hex.EncodeToString(hash[:])}})
+				e.writeLine(map[string]exportLeaf{"leaf": {Index: row.Index, Hash: hex.EncodeToString(hash[:])}})
 				continue
 			}
 			line.Leaf = row
-			e.line(&line)
+			e.writeLine(&line)
 		}
 		from += int64(len(rows))
-		if len(rows) < page || e.err != nil {
+		if len(rows) < pageSize || e.err != nil {
 			return e.err
 		}
 	}
 }
 
 // signAndFlush appends a signature over the digest of all lines, so that a later change of the file is detected.
-func (e *exporter) seal(s Secret, number string) error {
+func (e *exporter) signAndFlush(s Secret, number string) error {
 	if e.err != nil {
 		return e.err
 	}
@@ -344,7 +344,7 @@ func (e *exporter) seal(s Secret, number string) error {
 	if err != nil {
 		return err
 	}
-	e.line(map[string]string{"seal": signed})
+	e.writeLine(map[string]string{"seal": signed})
 	if e.err != nil {
 		return e.err
 	}
@@ -352,7 +352,7 @@ func (e *exporter) seal(s Secret, number string) error {
 }
 
 // replaceControlChars replaces control characters with spaces, so that a field cannot contain the fingerprint's separators.
-func oneLine(s string) string {
+func replaceControlChars(s string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsControl(r) {
 			return ' '

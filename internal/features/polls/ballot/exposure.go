@@ -72,12 +72,12 @@ func (p Poll) Risk() string {
 // sheet and the voter's page all show it.
 func (p Poll) Disclosure() string {
 	if p.Hidden || p.WithholdAreas || p.Platform != "" {
-		return p.published()
+		return p.describePublishedData()
 	}
-	return "表决期间，看得到本办件的工作人员都看得到各选项的合计，对比前后两次，能推知刚投票的人选了什么。" + p.published()
+	return "表决期间，看得到本办件的工作人员都看得到各选项的合计，对比前后两次，能推知刚投票的人选了什么。" + p.describePublishedData()
 }
 
-func (p Poll) published() string {
+func (p Poll) describePublishedData() string {
 	const unanimous = "投票的人都选得一样时，每个人的选择也就公开了。"
 	switch {
 	case p.Platform != "" && p.Reveals():

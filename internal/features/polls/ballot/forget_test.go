@@ -21,16 +21,16 @@ func TestLedgersUsedLongestAgoAreForgotten(t *testing.T) {
 	t.Parallel()
 	k := Checkpointer{Store: threeLeaves{}}
 	for _, number := range []string{"a", "b", "a", "c"} {
-		_, err := k.ledger(Poll{Terms: Terms{Number: number}}).Extend(t.Context())
+		_, err := k.cachedLedger(Poll{Terms: Terms{Number: number}}).Extend(t.Context())
 		require.NoError(t, err)
 	}
 	require.Equal(t, []string{"b", "a", "c"}, k.recent)
-	k.forget(9)
+	k.evictLedgers(9)
 	require.Len(t, k.ledgers, 3)
-	k.forget(8)
+	k.evictLedgers(8)
 	require.Equal(t, []string{"a", "c"}, k.recent)
 	require.Len(t, k.ledgers, 2)
 	require.NotContains(t, k.ledgers, "b")
-	k.forget(1)
+	k.evictLedgers(1)
 	require.Equal(t, []string{"c"}, k.recent, "the one in use stays")
 }

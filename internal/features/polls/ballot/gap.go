@@ -46,14 +46,14 @@ type Copies interface {
 	Write(number, note string) error
 }
 
-// Held returns the error that refuses additions to a ledger with a gap.
-func Held() error {
+// HeldError returns the error that refuses additions to a ledger with a gap.
+func HeldError() error {
 	return refuse(procedure.Conflict, CodeHeld, "这次表决的数据是从较早的备份恢复的，工作人员核对以后才能继续收票，请稍后再来")
 }
 
 // DetectRollbacks compares every externally stored checkpoint with the database. Call it before the first ballot is accepted.
 // report is called for each poll that differs or cannot be compared.
-func (k *Checkpointer) Look(ctx context.Context, report func(number string, err error)) error {
+func (k *Checkpointer) DetectRollbacks(ctx context.Context, report func(number string, err error)) error {
 	if k.Copies == nil {
 		return nil
 	}
@@ -62,7 +62,7 @@ func (k *Checkpointer) Look(ctx context.Context, report func(number string, err 
 		return fmt.Errorf("checkpoints outside of the database: %w", err)
 	}
 	for _, number := range numbers {
-		_, _, err := k.whole(ctx, number)
+		_, _, err := k.loadVerifiedPoll(ctx, number)
 		if refusal, ok := errors.AsType[*procedure.Error](err); ok && refusal.Code == CodePoll {
 			err = errors.New("was signed, and is not in the database: it is older than the vote")
 		}
@@ -73,9 +73,9 @@ func (k *Checkpointer) Look(ctx context.Context, report func(number string, err 
 	return nil
 }
 
-// whole reads a poll and the external checkpoints that its ledger is consistent with. It holds the poll if signed
+// loadVerifiedPoll reads a poll and the external checkpoints that its ledger is consistent with. It holds the poll if signed
 // entries are missing.
-func (k *Checkpointer) whole(ctx context.Context, number string) (Poll, []Checkpoint, error) {
+func (k *Checkpointer) loadVerifiedPoll(ctx context.Context, number string) (Poll, []Checkpoint, error) {
 	var notes []string
 	if k.Copies != nil {
 		var err error
@@ -88,17 +88,17 @@ func (k *Checkpointer) whole(ctx context.Context, number string) (Poll, []Checkp
 	case err != nil:
 		return poll, nil, err
 	case poll.Held:
-		return poll, nil, Held()
+		return poll, nil, HeldError()
 	case poll.State == Counted || poll.State == Final || poll.State == Void:
 		return poll, nil, nil
 	}
 	var kept []Checkpoint
 	for _, signed := range notes {
-		c, err := k.own(ctx, number, signed)
+		c, err := k.openOwnCheckpoint(ctx, number, signed)
 		if err != nil {
 			return poll, nil, err
 		}
-		same, err := k.continues(ctx, poll, c)
+		same, err := k.extendsCheckpoint(ctx, poll, c)
 		if err != nil {
 			return poll, nil, err
 		}
@@ -133,7 +133,7 @@ func (k *Checkpointer) readCopies(ctx context.Context, number string) ([]string,
 }
 
 // openOwnCheckpoint parses a checkpoint's note, and fails unless it is signed with the poll's key.
-func (k *Checkpointer) own(ctx context.Context, number, signed string) (Checkpoint, error) {
+func (k *Checkpointer) openOwnCheckpoint(ctx context.Context, number, signed string) (Checkpoint, error) {
 	key, err := VerifierOf(ctx, k.Secret, number)
 	if err != nil {
 		return Checkpoint{}, err
@@ -146,11 +146,11 @@ func (k *Checkpointer) own(ctx context.Context, number, signed string) (Checkpoi
 }
 
 // extendsCheckpoint reports whether the ledger begins with the leaves that a checkpoint covers.
-func (k *Checkpointer) continues(ctx context.Context, p Poll, c Checkpoint) (bool, error) {
+func (k *Checkpointer) extendsCheckpoint(ctx context.Context, p Poll, c Checkpoint) (bool, error) {
 	if c.Size > p.Leaves {
 		return false, nil
 	}
-	l := k.ledger(p)
+	l := k.cachedLedger(p)
 	if last := l.lastCheckpoint(); last != nil && last.Note == c.Note {
 		return true, nil
 	}
@@ -162,7 +162,7 @@ func (k *Checkpointer) continues(ctx context.Context, p Poll, c Checkpoint) (boo
 }
 
 // saveCopy stores a checkpoint outside the database, unless another process has stored a later one there.
-func (k *Checkpointer) copyOut(number string, c Checkpoint, kept []Checkpoint) error {
+func (k *Checkpointer) saveCopy(number string, c Checkpoint, kept []Checkpoint) error {
 	if k.Copies == nil || slices.ContainsFunc(kept, func(other Checkpoint) bool { return other.Size > c.Size }) {
 		return nil
 	}

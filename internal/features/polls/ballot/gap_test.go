@@ -61,7 +61,7 @@ func TestOlderCopyIsHeld(t *testing.T) {
 			k = checkpointer(s)
 			k.Copies = kept
 			var told error
-			require.NoError(t, k.Look(t.Context(), func(_ string, err error) { told = err }))
+			require.NoError(t, k.DetectRollbacks(t.Context(), func(_ string, err error) { told = err }))
 			require.ErrorContains(t, told, c.says, name)
 		}
 		require.True(t, s.poll.Held)
@@ -94,7 +94,7 @@ func TestVoteThatIsGone(t *testing.T) {
 	var told []string
 	report := func(number string, err error) { told = append(told, number+": "+err.Error()) }
 	k.Copies = drawer{number: signed.Note, "XW-ZR-2026-015": signed.Note}
-	require.NoError(t, k.Look(t.Context(), report))
+	require.NoError(t, k.DetectRollbacks(t.Context(), report))
 	require.Equal(t, []string{"XW-ZR-2026-015: was signed, and is not in the database: it is older than the vote"}, told)
 }
 

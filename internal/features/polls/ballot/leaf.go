@@ -36,13 +36,13 @@ func LeafText(number, pseudonym string, n int, c Choice, w rules.Weight, ch Chan
 		leafBallot, number, pseudonym, n, c, w.Heads, w.Area, ch, at.UTC().Format(leafTime), rule)
 }
 
-// Salted returns the ledger entry of a ballot in a sealed vote. The salt comes from Commit.
-func Salted(text, salt string) string {
+// SaltLeaf returns the ledger entry of a ballot in a sealed vote. The salt comes from Commit.
+func SaltLeaf(text, salt string) string {
 	return leafSalted + strings.TrimPrefix(text, leafBallot) + "salt " + salt + "\n"
 }
 
 // splitSalt splits a ballot's leaf into its unsalted text and its salt. The salt is empty if the vote is not sealed.
-func unsalted(text string) (plain, salt string) {
+func splitSalt(text string) (plain, salt string) {
 	body, sealed := strings.CutPrefix(text, leafSalted)
 	if !sealed {
 		return text, ""
@@ -53,15 +53,15 @@ func unsalted(text string) (plain, salt string) {
 
 // ListedAs returns the number of a ballot on the published list of ballots, or "" if the vote is not sealed.
 func ListedAs(text string) string {
-	_, salt := unsalted(text)
+	_, salt := splitSalt(text)
 	if salt == "" {
 		return ""
 	}
 	return listNumber(salt)
 }
 
-func saltOf(text string) (*edwards25519.Scalar, error) {
-	_, salt := unsalted(text)
+func parseSalt(text string) (*edwards25519.Scalar, error) {
+	_, salt := splitSalt(text)
 	b, err := hex.DecodeString(salt)
 	if err != nil {
 		return nil, fmt.Errorf("salt: %w", err)
@@ -77,7 +77,7 @@ func saltOf(text string) (*edwards25519.Scalar, error) {
 func ReadLeaf(text string) (c Choice, at time.Time, ok bool) {
 	var number, pseudonym, channel, moment, rule string
 	var n, heads, area int64
-	text, _ = unsalted(text)
+	text, _ = splitSalt(text)
 	_, err := fmt.Sscanf(text, leafBallot+"\npoll %s\nvoter %s\nn %d\nchoice %s\nheads %d\narea %d\nchannel %s\nat %s\nrule %s\n",
 		&number, &pseudonym, &n, &c, &heads, &area, &channel, &moment, &rule)
 	if err != nil {

@@ -8,9 +8,9 @@ import (
 	"golang.org/x/mod/sumdb/tlog"
 )
 
-const page = 2000
+const pageSize = 2000
 
-type leaves interface {
+type leafReader interface {
 	Leaves(ctx context.Context, number string, from int64, limit int) ([]LeafRow, error)
 }
 
@@ -18,7 +18,7 @@ type leaves interface {
 // lazily and incrementally, and is safe for concurrent use.
 type Ledger struct {
 	number string
-	from   leaves
+	from   leafReader
 	gaps   int // Poll.Gaps when the ledger was cached
 
 	extending sync.Mutex // one goroutine reads new leaves
@@ -31,15 +31,15 @@ type Ledger struct {
 }
 
 // NewLedger returns the ledger of a poll, with no leaves loaded.
-func NewLedger(number string, from leaves) *Ledger { return &Ledger{number: number, from: from} }
+func NewLedger(number string, from leafReader) *Ledger { return &Ledger{number: number, from: from} }
 
 // Extend loads the leaves accepted since the last call, and returns the new size.
 func (l *Ledger) Extend(ctx context.Context) (int64, error) {
 	l.extending.Lock()
 	defer l.extending.Unlock()
-	size, hashes := l.view()
+	size, hashes := l.snapshot()
 	for {
-		rows, err := l.from.Leaves(ctx, l.number, size, page)
+		rows, err := l.from.Leaves(ctx, l.number, size, pageSize)
 		if err != nil {
 			return 0, fmt.Errorf("leaves of %s from %d: %w", l.number, size, err)
 		}
@@ -48,7 +48,7 @@ func (l *Ledger) Extend(ctx context.Context) (int64, error) {
 				return 0, fmt.Errorf("ledger of %s: leaf %d is missing", l.number, size)
 			}
 			// Readers hold a shorter slice of the same array, in which nothing changes.
-			added, err := tlog.StoredHashes(size, []byte(row.Text), stored(hashes))
+			added, err := tlog.StoredHashes(size, []byte(row.Text), newHashReader(hashes))
 			if err != nil {
 				return 0, fmt.Errorf("ledger of %s: %w", l.number, err)
 			}
@@ -58,7 +58,7 @@ func (l *Ledger) Extend(ctx context.Context) (int64, error) {
 		l.mu.Lock()
 		l.size, l.hashes = size, hashes
 		l.mu.Unlock()
-		if len(rows) < page {
+		if len(rows) < pageSize {
 			return size, nil
 		}
 	}
@@ -66,29 +66,29 @@ func (l *Ledger) Extend(ctx context.Context) (int64, error) {
 
 // Root returns the root of the tree over the first size leaves, which must have been loaded.
 func (l *Ledger) Root(size int64) (tlog.Hash, error) {
-	known, hashes := l.view()
+	known, hashes := l.snapshot()
 	if size < 0 || size > known {
 		return tlog.Hash{}, fmt.Errorf("ledger of %s has %d leaves, not %d", l.number, known, size)
 	}
-	return tlog.TreeHash(size, stored(hashes))
+	return tlog.TreeHash(size, newHashReader(hashes))
 }
 
 // Prove returns the inclusion proof of the leaf at index in the tree over the first size leaves.
 func (l *Ledger) Prove(size, index int64) (tlog.RecordProof, error) {
-	known, hashes := l.view()
+	known, hashes := l.snapshot()
 	if size > known {
 		return nil, fmt.Errorf("ledger of %s has %d leaves, not %d", l.number, known, size)
 	}
-	return tlog.ProveRecord(size, index, stored(hashes))
+	return tlog.ProveRecord(size, index, newHashReader(hashes))
 }
 
-func (l *Ledger) view() (int64, []tlog.Hash) {
+func (l *Ledger) snapshot() (int64, []tlog.Hash) {
 	l.mu.RLock()
 	defer l.mu.RUnlock()
 	return l.size, l.hashes
 }
 
-func stored(hashes []tlog.Hash) tlog.HashReader {
+func newHashReader(hashes []tlog.Hash) tlog.HashReader {
 	return tlog.HashReaderFunc(func(indexes []int64) ([]tlog.Hash, error) {
 		found := make([]tlog.Hash, len(indexes))
 		for i, index := range indexes {

@@ -10,7 +10,7 @@ import (
 // Check compares a poll's ledger with its last checkpoint in the database and with those in Copies, and writes nothing. It returns the
 // largest checkpoint, or one that the ledger contradicts, and the problems in Chinese. It skips checkpoints whose gap is recorded.
 func (k *Checkpointer) Check(ctx context.Context, p Poll, gaps []Gap) (newest Checkpoint, faults []string, _ error) {
-	size, err := k.ledger(p).Extend(ctx)
+	size, err := k.cachedLedger(p).Extend(ctx)
 	switch {
 	case ctx.Err() != nil:
 		return newest, nil, ctx.Err()
@@ -32,12 +32,12 @@ func (k *Checkpointer) Check(ctx context.Context, p Poll, gaps []Gap) (newest Ch
 		if slices.ContainsFunc(gaps, func(g Gap) bool { return g.Note == signed }) {
 			continue
 		}
-		c, err := k.own(ctx, p.Number, signed)
+		c, err := k.openOwnCheckpoint(ctx, p.Number, signed)
 		if err != nil {
 			faults = append(faults, "有一个检查点已经损坏，或者不是用这个表决密钥签的")
 			continue
 		}
-		if same, err := k.continues(ctx, p, c); err != nil || !same {
+		if same, err := k.extendsCheckpoint(ctx, p, c); err != nil || !same {
 			faults = append(faults, Gap{Size: c.Size, Leaves: size}.Text())
 			newest = c // a server that finds this checkpoint will hold the poll
 			break

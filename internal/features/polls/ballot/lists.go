@@ -56,13 +56,13 @@ func PublishLists(read func(after string, limit int) ([]CountedVoter, error), si
 	sum := sha256.New()
 	heads, area := edwards25519.NewScalar(), edwards25519.NewScalar()
 	for after := ""; ; {
-		voters, err := read(after, page)
+		voters, err := read(after, pageSize)
 		if err != nil {
 			return Lists{}, fmt.Errorf("voters after %q: %w", after, err)
 		}
 		for _, v := range voters {
 			after = v.No
-			line := ListedVoter{Masked: oneLine(v.Masked), Building: oneLine(v.Building), Heads: v.Weight.Heads, Area: v.Weight.Area,
+			line := ListedVoter{Masked: replaceControlChars(v.Masked), Building: replaceControlChars(v.Building), Heads: v.Weight.Heads, Area: v.Weight.Area,
 				Signed: signed && v.Signed, Sealed: v.Sealed}
 			fmt.Fprintf(sum, "voter\t%s\t%s\t%d\t%d\t%t\t%s\n", line.Masked, line.Building, line.Heads, line.Area, line.Signed, line.Sealed)
 			each(line)
@@ -70,15 +70,15 @@ func PublishLists(read func(after string, limit int) ([]CountedVoter, error), si
 			if v.Choice == "" {
 				continue
 			}
-			salt, err := saltOf(v.Leaf)
+			salt, err := parseSalt(v.Leaf)
 			if err != nil {
 				return Lists{}, fmt.Errorf("ballot of voter %s: %w", v.No, err)
 			}
 			l.Ballots = append(l.Ballots, ListedBallot{Number: ListedAs(v.Leaf), Choice: v.Choice})
-			heads.MultiplyAdd(salt, whole(v.Weight.Heads), heads)
-			area.MultiplyAdd(salt, whole(v.Weight.Area), area)
+			heads.MultiplyAdd(salt, weightScalar(v.Weight.Heads), heads)
+			area.MultiplyAdd(salt, weightScalar(v.Weight.Area), area)
 		}
-		if len(voters) < page {
+		if len(voters) < pageSize {
 			break
 		}
 	}
@@ -92,8 +92,8 @@ func PublishLists(read func(after string, limit int) ([]CountedVoter, error), si
 }
 
 // weightScalar converts a weight, which is never negative, to a scalar.
-func whole(n int64) *edwards25519.Scalar {
+func weightScalar(n int64) *edwards25519.Scalar {
 	var text [32]byte
 	binary.LittleEndian.PutUint64(text[:], uint64(n))
-	return scalar(text[:])
+	return decodeScalar(text[:])
 }

@@ -6,12 +6,12 @@ import (
 	"strings"
 )
 
-// packed stores a roll's lines compactly and without pointers for the garbage collector to scan. A roll of a million
+// packedLines stores a roll's lines compactly and without pointers for the garbage collector to scan. A roll of a million
 // lines is thus decrypted once, not again after its heads are counted.
-type packed struct{ all strings.Builder }
+type packedLines struct{ all strings.Builder }
 
 // typicalPackedSize is the size in bytes of a packed line with one owner and a telephone number.
-const usualPacked = 64
+const typicalPackedSize = 64
 
 // homeTexts and ownerTexts return the text fields that newVoter needs.
 func homeTexts(l *Line) [7]*string {
@@ -20,34 +20,34 @@ func homeTexts(l *Line) [7]*string {
 
 func ownerTexts(o *Owner) [2]*string { return [...]*string{&o.Name, &o.Person} }
 
-func (p *packed) add(l Line) {
+func (p *packedLines) add(l Line) {
 	for _, text := range homeTexts(&l) {
-		p.text(*text)
+		p.writeText(*text)
 	}
 	if l.Developer {
-		p.number(1)
+		p.writeNumber(1)
 	} else {
-		p.number(0)
+		p.writeNumber(0)
 	}
-	p.number(len(l.Owners))
+	p.writeNumber(len(l.Owners))
 	for _, o := range l.Owners {
 		for _, text := range ownerTexts(&o) {
-			p.text(*text)
+			p.writeText(*text)
 		}
 	}
 }
 
-func (p *packed) number(n int) {
+func (p *packedLines) writeNumber(n int) {
 	p.all.Write(binary.AppendUvarint(make([]byte, 0, binary.MaxVarintLen64), uint64(n)))
 }
 
-func (p *packed) text(s string) {
-	p.number(len(s))
+func (p *packedLines) writeText(s string) {
+	p.writeNumber(len(s))
 	p.all.WriteString(s)
 }
 
 // lines yields the lines in the order in which they were added.
-func (p *packed) lines() iter.Seq[Line] {
+func (p *packedLines) lines() iter.Seq[Line] {
 	return func(yield func(Line) bool) {
 		rest := p.all.String()
 		number := func() int {

@@ -19,7 +19,7 @@ func TestPacked_MakesTheSameVoters(t *testing.T) {
 		return []string{"", "", fmt.Sprint(random.IntN(9)), "示例-𠮷\x00\n", strings.Repeat("长", random.IntN(200))}[random.IntN(5)]
 	}
 	var lines []Line
-	var all packed
+	var all packedLines
 	for range 500 {
 		l := Line{Code: text(), Building: text(), Stair: text(), Floor: text(), Room: text(), AreaSource: text(), Buyer: text(), Voter: text(),
 			Guardian: text(), Contact: text(), Area: random.Int64N(9), Developer: random.IntN(2) == 0, Delivered: random.IntN(2) == 0}
@@ -32,9 +32,9 @@ func TestPacked_MakesTheSameVoters(t *testing.T) {
 	n := 0
 	for l := range all.lines() {
 		for _, e := range []rules.RollEntry{{Key: "1"}, {Key: "1", Developer: true}} {
-			want, err := voter(e, lines[n:n+1])
+			want, err := newVoter(e, lines[n:n+1])
 			require.NoError(t, err)
-			got, err := voter(e, []Line{l})
+			got, err := newVoter(e, []Line{l})
 			require.NoError(t, err)
 			require.Equal(t, want, got)
 		}

@@ -10,9 +10,9 @@ import (
 // CodeShown refuses to freeze a roll that has not been on display for its days.
 const CodeShown = "poll.shown"
 
-// Ready returns a refusal if the precondition of an answer is not met. Both the API's list of actions and the
+// CheckPrecondition returns a refusal if the precondition of an answer is not met. Both the API's list of actions and the
 // workflow use it. shown is when the display of the roll began.
-func Ready(ctx context.Context, r Reader, number string, on procedure.Precondition, shown time.Time) error {
+func CheckPrecondition(ctx context.Context, r Reader, number string, on procedure.Precondition, shown time.Time) error {
 	switch on {
 	case procedure.OnRoll:
 		_, err := newestRoll(ctx, r, number)
@@ -25,15 +25,15 @@ func Ready(ctx context.Context, r Reader, number string, on procedure.Preconditi
 		if v.At.After(shown) {
 			return refuse(procedure.Conflict, CodeShown, "清册第 %d 版是公示开始以后导入的，须重新公示，期满才能冻结", v.Version)
 		}
-		return answered(ctx, r, number, "roll", "清册")
+		return checkObjectionsAnswered(ctx, r, number, "roll", "清册")
 	case procedure.OnResult:
 		p, err := r.Poll(ctx, number)
 		if err != nil {
 			return err
 		}
-		return certified(p)
+		return checkCertified(p)
 	case procedure.OnObjections:
-		return answered(ctx, r, number, "result", "结果")
+		return checkObjectionsAnswered(ctx, r, number, "result", "结果")
 	case procedure.OnSheets:
 		p, err := r.Poll(ctx, number)
 		if err != nil || !p.TakesSheets() {
@@ -43,7 +43,7 @@ func Ready(ctx context.Context, r Reader, number string, on procedure.Preconditi
 		if err != nil {
 			return err
 		}
-		return SheetsWaiting(sheets.Waiting)
+		return CheckNoSheetsWaiting(sheets.Waiting)
 	}
 	return nil
 }
@@ -60,7 +60,7 @@ func newestRoll(ctx context.Context, r Reader, number string) (RollVersion, erro
 }
 
 // checkCertified refuses unless the result of an official platform has been entered and confirmed by a second person.
-func certified(p Poll) error {
+func checkCertified(p Poll) error {
 	switch {
 	case p.Imported == nil:
 		return refuse(procedure.Conflict, CodeResult, "官方平台的认证结果还没有录入")
@@ -71,7 +71,7 @@ func certified(p Poll) error {
 }
 
 // checkObjectionsAnswered refuses while an objection about the roll or the result is open. to names that subject in Chinese.
-func answered(ctx context.Context, r Reader, number, about, to string) error {
+func checkObjectionsAnswered(ctx context.Context, r Reader, number, about, to string) error {
 	objections, err := r.Objections(ctx, number, about)
 	if err != nil {
 		return err

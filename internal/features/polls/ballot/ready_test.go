@@ -44,7 +44,7 @@ func TestReady(t *testing.T) {
 			t.Parallel()
 			option, ok := tc.stage.Option(tc.answer)
 			require.True(t, ok)
-			err := ballot.Ready(t.Context(), &tc.kept, "", option.Requires, tc.shown)
+			err := ballot.CheckPrecondition(t.Context(), &tc.kept, "", option.Requires, tc.shown)
 			if tc.code == "" {
 				require.NoError(t, err)
 				return
@@ -61,7 +61,7 @@ func TestWall_ShowsNoPerson(t *testing.T) {
 	t.Parallel()
 	k := &kept{lines: []ballot.Line{{Code: "1-1-101", Building: "1", Area: 8850, Contact: "13800001001", Voter: "王小明",
 		Owners: []ballot.Owner{{Name: "王小明", ID: "990101********1001"}, {Name: "李秀英", ID: "990101********1002"}}}}}
-	_, wall, err := ballot.Wall(t.Context(), k, "")
+	_, wall, err := ballot.ReadWallRoll(t.Context(), k, "")
 	require.NoError(t, err)
 	require.Equal(t, []ballot.WallLine{{Building: "1", Code: "1-1-101", Area: 8850, Names: "王*、李*", Speaker: "王*"}}, wall)
 }

@@ -110,7 +110,7 @@ func TestAddressesInDoubt(t *testing.T) {
 		content := located("坐落", c.first, c.second)
 		report := read(t, "a.csv", content, rules.ByOwner)
 		require.Len(t, report.Questions, 1, c.first)
-		require.Equal(t, 1, table.Open(report.Questions))
+		require.Equal(t, 1, table.CountUnanswered(report.Questions))
 		o := ballot.Occasion{Counting: rules.ByOwner, Answers: map[string]string{report.Questions[0].ID: c.answer}}
 		report, err := ballot.ReadRoll("a.csv", content, o, ballot.DefaultLimits())
 		require.NoError(t, err)

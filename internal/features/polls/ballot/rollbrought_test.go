@@ -61,7 +61,7 @@ func TestBroughtRolls(t *testing.T) {
 			report, err = ballot.ReadRoll(file, content, ballot.Occasion{Counting: rules.ByOwner, Answers: answers}, ballot.DefaultLimits())
 			require.NoError(t, err, file)
 		}
-		assert.Zero(t, table.Open(report.Questions), file)
+		assert.Zero(t, table.CountUnanswered(report.Questions), file)
 		assert.Len(t, report.Lines, want.good, "%s %v", file, report.Bad)
 		var blamed []int
 		for _, b := range report.Bad {

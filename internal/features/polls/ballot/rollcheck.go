@@ -22,7 +22,7 @@ type checker struct {
 	// byFloor means that room numbers restart on each floor, so a generated code must include the floor.
 	byFloor bool
 	// hasHandoverDates: some row has a date of handover. marksOnlyDelivered: the column 已交付 has yes in some rows, never no.
-	handedOver, ticked bool
+	hasHandoverDates, marksOnlyDelivered bool
 }
 
 // draft is a row of the file with the line parsed from it, which may be incomplete.
@@ -34,10 +34,10 @@ type draft struct {
 }
 
 // addCurrentLines adds the lines of the current version as the first drafts, so that the file's rows are compared with them.
-func (k *checker) keepCurrent() {
+func (k *checker) addCurrentLines() {
 	for _, l := range k.Current {
 		l.Owners = slices.Clone(l.Owners)
-		d := &draft{row: table.Stored("现有清册的 " + l.Code + " "), line: l, numbers: make([]identity.Number, len(l.Owners))}
+		d := &draft{row: table.NewStoredRow("现有清册的 " + l.Code + " "), line: l, numbers: make([]identity.Number, len(l.Owners))}
 		for i, o := range l.Owners {
 			d.numbers[i], _ = identity.ReadNumber(o.ID)
 		}
@@ -46,26 +46,26 @@ func (k *checker) keepCurrent() {
 	}
 }
 
-func (k *checker) read() {
+func (k *checker) readRows() {
 	k.places().Read(k.Table)
 	if k.Counting == rules.ByOwner {
-		k.joinOwners()
+		k.mergeOwnerRows()
 		k.splitParking()
 		says := func(f field, text string) bool {
 			return slices.ContainsFunc(k.Rows, func(row *table.Row) bool { return k.text(row, f) != "" && (text == "" || k.text(row, f) == text) })
 		}
-		k.handedOver, k.ticked = says(fieldHandover, ""), says(fieldDelivered, table.Yes) && !says(fieldDelivered, table.No)
+		k.hasHandoverDates, k.marksOnlyDelivered = says(fieldHandover, ""), says(fieldDelivered, table.Yes) && !says(fieldDelivered, table.No)
 	}
-	k.byFloor = k.roomsByFloor()
+	k.byFloor = k.numbersRoomsByFloor()
 	for _, row := range k.Rows {
 		r := rowReader{checker: k, draft: &draft{row: row}}
-		r.read()
+		r.readRow()
 		k.drafts = append(k.drafts, r.draft)
 	}
-	k.compare()
+	k.compareLines()
 }
 
-func (k *checker) report() (report Report) {
+func (k *checker) buildReport() (report Report) {
 	var read int64
 	for _, d := range k.drafts {
 		if d.row.IsStored() {
@@ -81,15 +81,15 @@ func (k *checker) report() (report Report) {
 	}
 	if k.Counting == rules.ByOwner {
 		total, _ := k.Total(k.at[fieldArea])
-		if stated, why := area(plainArea(total.Text), total.Number); why == "" && stated != read {
-			k.Note("", 0, "文件里写的合计是 %s 平方米，读到的各行加起来是 %s 平方米，请核对", areaText(stated), areaText(read))
+		if stated, why := parseArea(stripAreaFormatting(total.Text), total.Number); why == "" && stated != read {
+			k.Note("", 0, "文件里写的合计是 %s 平方米，读到的各行加起来是 %s 平方米，请核对", formatArea(stated), formatArea(read))
 		}
 	}
 	report.Summary = k.Summary()
 	return report
 }
 
-func areaText(area int64) string { return fmt.Sprintf("%d.%02d", area/100, area%100) }
+func formatArea(area int64) string { return fmt.Sprintf("%d.%02d", area/100, area%100) }
 
 // text returns what a row has in a field: nothing if this roll has no such column, or if the cell is unusable.
 func (k *checker) text(row *table.Row, f field) string {
@@ -99,11 +99,11 @@ func (k *checker) text(row *table.Row, f field) string {
 	return row.Text(k.at[f])
 }
 
-func (k *checker) blame(d *draft, f field, format string, args ...any) {
+func (k *checker) rejectDraft(d *draft, f field, format string, args ...any) {
 	d.row.Reject(k.at[f], format, args...)
 }
 
-func (k *checker) head(f field) string { return k.Head(k.at[f]) }
+func (k *checker) heading(f field) string { return k.Head(k.at[f]) }
 
 type rowReader struct {
 	*checker
@@ -116,12 +116,14 @@ func (r rowReader) cell(f field) *table.Cell { return &r.draft.row.Cells[r.at[f]
 
 func (r rowReader) require(f field) string { return r.draft.row.Require(r.at[f]) }
 
-func (r rowReader) reject(f field, format string, args ...any) { r.blame(r.draft, f, format, args...) }
+func (r rowReader) reject(f field, format string, args ...any) {
+	r.rejectDraft(r.draft, f, format, args...)
+}
 
 // hyphens replaces the dashes that users type in a code with ASCII hyphens.
 var hyphens = strings.NewReplacer("‐", "-", "‑", "-", "–", "-", "—", "-", "−", "-")
 
-func (r rowReader) read() {
+func (r rowReader) readRow() {
 	l := &r.draft.line
 	r.readPlace()
 	l.Buyer, l.Contact, l.Guardian = r.get(fieldBuyer), r.get(fieldContact), r.get(fieldGuardian)
@@ -136,16 +138,16 @@ func (r rowReader) read() {
 	if r.Counting != rules.ByOwner {
 		return
 	}
-	l.AreaSource, l.Delivered = areaSource(r.require(fieldSource)), r.delivered()
+	l.AreaSource, l.Delivered = parseAreaSource(r.require(fieldSource)), r.readDelivered()
 	if text := r.require(fieldArea); text != "" {
 		var why string
-		if l.Area, why = area(plainArea(text), r.cell(fieldArea).Number); why != "" {
+		if l.Area, why = parseArea(stripAreaFormatting(text), r.cell(fieldArea).Number); why != "" {
 			r.reject(fieldArea, "%s", why)
 		} else {
-			r.cell(fieldArea).Text = areaText(l.Area)
+			r.cell(fieldArea).Text = formatArea(l.Area)
 		}
 	}
-	r.readHolding()
+	r.checkHolding()
 }
 
 // readPlace reads the home's address, use and code. An unreadable address is reported once, not for each missing part.
@@ -154,11 +156,11 @@ func (r rowReader) readPlace() {
 	p := r.places().Of(row)
 	l.Building, l.Stair, l.Floor, l.Room = p.Building, p.Stair, p.Floor, p.Room
 	if r.Counting == rules.ByOwner {
-		l.Use = use(r.require(fieldUse))
+		l.Use = parseUse(r.require(fieldUse))
 	}
 	if r.Has[r.at[fieldAddress]] && r.cell(fieldBuilding).Text == "" {
 		r.require(fieldAddress)
-		if row.Faulty(r.at[fieldAddress]) {
+		if row.IsCellRejected(r.at[fieldAddress]) {
 			return
 		}
 	}
@@ -170,12 +172,12 @@ func (r rowReader) readPlace() {
 	case l.Room == "":
 		r.reject(fieldRoom, "没有填写，文件里又没有“编号”一列，无法与别处区分")
 	default:
-		l.Code = r.codeOf(*l)
+		l.Code = r.generateCode(*l)
 	}
 }
 
-// roomsByFloor reports whether rooms are numbered anew on each floor: 2 on the third and 2 on the fourth.
-func (k *checker) roomsByFloor() bool {
+// numbersRoomsByFloor reports whether rooms are numbered anew on each floor: 2 on the third and 2 on the fourth.
+func (k *checker) numbersRoomsByFloor() bool {
 	floors := map[identity.Place]string{}
 	again := func(p identity.Place) bool {
 		floor := p.Floor
@@ -184,20 +186,20 @@ func (k *checker) roomsByFloor() bool {
 		floors[p] = floor
 		return there && first != floor
 	}
-	return (!k.Has[k.at[fieldCode]] || k.Corrected) && (slices.ContainsFunc(k.drafts, func(d *draft) bool { return again(place(d.line)) }) ||
+	return (!k.Has[k.at[fieldCode]] || k.Corrected) && (slices.ContainsFunc(k.drafts, func(d *draft) bool { return again(placeOf(d.line)) }) ||
 		slices.ContainsFunc(k.Rows, func(row *table.Row) bool { return again(k.places().Of(row)) }))
 }
 
 // generateCode builds a code from the address, for a row without one: 1-1-101. Residents of one home also get a serial number.
-func (k *checker) codeOf(l Line) string {
+func (k *checker) generateCode(l Line) string {
 	var parts []string
 	room := l.Room
 	if k.byFloor {
-		room = place(l).Door()
+		room = placeOf(l).Door()
 	}
 	for _, part := range []string{l.Building, l.Stair, room} {
 		for _, word := range []string{"号楼", "号", "楼", "幢", "栋", "座", "单元", "室"} {
-			if rest := strings.TrimSuffix(part, word); digits(rest) {
+			if rest := strings.TrimSuffix(part, word); isDigits(rest) {
 				part = rest
 			}
 		}
@@ -219,7 +221,7 @@ func (k *checker) codeOf(l Line) string {
 }
 
 // readDelivered reports whether a home was handed over to its buyer. It assumes so if the file has no information on it.
-func (r rowReader) delivered() bool {
+func (r rowReader) readDelivered() bool {
 	row, column := r.draft.row, r.at[fieldDelivered]
 	word, text := r.get(fieldDelivered), r.get(fieldHandover)
 	if word == "" && !r.draft.line.Developer {
@@ -237,12 +239,12 @@ func (r rowReader) delivered() bool {
 			r.reject(fieldHandover, "%s", why)
 		}
 		return why != "" || r.Day.IsZero() || !first.After(r.Day)
-	case r.ticked && !row.Faulty(column):
+	case r.marksOnlyDelivered && !row.IsCellRejected(column):
 		word = r.AskBlank(row, column)
-	case r.handedOver && !r.Has[column]:
+	case r.hasHandoverDates && !r.Has[column]:
 		answer, _ := r.Ask(table.Question{
-			Row: row.Number, Column: r.head(fieldHandover), About: "handover",
-			Text:    fmt.Sprintf("%s没有“%s”。没有这个日期的房屋，都还没有交付吗？", row.At(), r.head(fieldHandover)),
+			Row: row.Number, Column: r.heading(fieldHandover), About: "handover",
+			Text:    fmt.Sprintf("%s没有“%s”。没有这个日期的房屋，都还没有交付吗？", row.At(), r.heading(fieldHandover)),
 			Choices: []table.Choice{{Value: answerNo, Label: "还没有交付，由建设单位投票"}, {Value: answerYes, Label: "已经交付，由业主投票"}},
 		})
 		word = yesOrNo(answer != answerNo)

@@ -44,13 +44,13 @@ const (
 )
 
 // parseUse converts a word of the column 用途. It returns "" for an unknown word.
-func use(word string) rules.UnitUse {
+func parseUse(word string) rules.UnitUse {
 	return map[string]rules.UnitUse{"住宅": rules.Residential, "非住宅": rules.NonResidential, "车位": rules.Parking}[word]
 }
 
 // parseAreaSource converts a word of the column 面积来源. It returns "" for an unknown word.
 // The order of trust is the court's: register, survey, contract (最高法建筑物区分所有权解释第八条).
-func areaSource(word string) string {
+func parseAreaSource(word string) string {
 	return map[string]string{"登记簿": "register", "实测": "survey", "合同": "contract"}[word]
 }
 
@@ -61,7 +61,7 @@ type layout struct {
 }
 
 // newLayout returns the columns for a unit of counting. Certificates of title are omitted: only the source of the area is needed.
-func layoutOf(c rules.Counting, limits Limits) (layout, error) {
+func newLayout(c rules.Counting, limits Limits) (layout, error) {
 	all := commonColumns()
 	code, ids := &all[fieldCode], &all[fieldIDs]
 	switch c {
@@ -84,7 +84,7 @@ func layoutOf(c rules.Counting, limits Limits) (layout, error) {
 	for f, column := range all {
 		l.at[f] = -1
 		if column.Head != "" {
-			column.Shared = c != rules.ByResident && slices.Contains(ofHome, field(f))
+			column.Shared = c != rules.ByResident && slices.Contains(homeFields, field(f))
 			l.at[f], l.spec.Columns = len(l.spec.Columns), append(l.spec.Columns, column)
 		}
 	}
@@ -100,7 +100,7 @@ func layoutOf(c rules.Counting, limits Limits) (layout, error) {
 }
 
 // homeFields are the columns that identify a home and give its weight.
-var ofHome = []field{fieldCode, fieldBuilding, fieldStair, fieldFloor, fieldRoom, fieldUse, fieldArea, fieldSource, fieldAddress}
+var homeFields = []field{fieldCode, fieldBuilding, fieldStair, fieldFloor, fieldRoom, fieldUse, fieldArea, fieldSource, fieldAddress}
 
 func (l layout) places() roll.Places {
 	return roll.Places{Estate: l.at[fieldEstate], Building: l.at[fieldBuilding], Stair: l.at[fieldStair], Floor: l.at[fieldFloor], Room: l.at[fieldRoom],
@@ -132,7 +132,7 @@ var areaUnits = []string{"平方米", "㎡", "平米", "平方"}
 
 func addOwnerColumns(all *[fields]table.Column) {
 	all[fieldCode].Note, all[fieldCode].Example = "专有部分的编号，全表不得重复", "1-1-101"
-	all[fieldUse] = table.Column{Head: "用途", Kind: table.Word, Required: true, Max: 20, Words: []string{"住宅", "非住宅", "车位"}, Means: useMeaning,
+	all[fieldUse] = table.Column{Head: "用途", Kind: table.Word, Required: true, Max: 20, Words: []string{"住宅", "非住宅", "车位"}, Means: normalizeUse,
 		Note: "住宅、非住宅、车位之一", Example: "住宅",
 		Also: []string{"房屋用途", "规划用途", "房屋规划用途", "证载用途", "设计用途", "房屋性质", "房屋类型", "物业类型"},
 		// A cellar that is registered with its home has no vote, one with a title of its own has (最高法建筑物区分所有权解释第二条).
@@ -152,14 +152,14 @@ func addOwnerColumns(all *[fields]table.Column) {
 	all[fieldNames] = table.Column{Head: "业主姓名", Kind: table.Name, Several: true, Required: true, Max: 600, Note: "几个人之间用分号隔开；尚未出售的可以不填", Example: "示例-张一；示例-李二",
 		Also: []string{"姓名", "业主", "业主名称", "产权人", "产权人姓名", "产权人名称", "权利人", "权利人姓名", "权利人名称", "所有权人", "所有权人姓名",
 			"房屋所有权人", "所有人", "房主", "房主姓名", "业主姓名名称"},
-		More:  coOwners("", "姓名"),
+		More:  coOwnerHeadings("", "姓名"),
 		Means: table.Synonyms(map[string]string{unsoldName: "未售 未售出 未出售 尚未出售 未销售 待售 在售 库存 开发商 开发商所有 建设单位 建设单位所有"})}
 	ids := &all[fieldIDs]
-	ids.Several, ids.Max, ids.More = true, 600, coOwners("身份证", "身份证号", "身份证号码", "证件号", "证件号码")
+	ids.Several, ids.Max, ids.More = true, 600, coOwnerHeadings("身份证", "身份证号", "身份证号码", "证件号", "证件号码")
 	ids.Note = "与姓名一一对应，用分号隔开；完整的号码先用来判断是否同一人，再隐去出生日期；没有买受人标识时必填"
 	ids.Example = "990101********0015；990101********0028"
 	all[fieldShares] = table.Column{Head: "份额", Kind: table.Amount, Several: true, Max: 600, Note: "分数，与姓名一一对应，用分号隔开，合计等于 1", Example: "1/2；1/2",
-		Also: []string{"共有份额", "产权份额", "所占份额", "占有份额", "持有份额"}, More: coOwners("份额")}
+		Also: []string{"共有份额", "产权份额", "所占份额", "占有份额", "持有份额"}, More: coOwnerHeadings("份额")}
 	all[fieldBuyer] = table.Column{Head: "买受人标识", Max: 40, Also: []string{"买受人编号", "业主标识", "买受人代码"},
 		Note: "相同的文字是同一买受人，名下各单元合计一票人数；要么每行都填，要么都不填", Example: "K002"}
 	all[fieldDeveloper] = table.YesNo(table.Column{Head: "建设单位所有", Max: 10, Note: "尚未出售的填“是”；建设单位名下各单元合计一票人数", Example: table.No,
@@ -181,7 +181,7 @@ func addOwnerColumns(all *[fields]table.Column) {
 	all[fieldSpaceArea] = table.Column{Head: "车位面积", Kind: table.Amount, Max: 20, Extra: true, Units: areaUnits, Also: []string{"车位建筑面积", "车库面积"}}
 }
 
-func coOwners(endings ...string) (heads []string) {
+func coOwnerHeadings(endings ...string) (heads []string) {
 	for _, who := range []string{"共有人", "共有权人", "共有产权人", "共同产权人", "其他产权人", "其他共有人"} {
 		for _, ending := range endings {
 			heads = append(heads, who+ending)
@@ -201,7 +201,7 @@ var (
 	landUse = regexp.MustCompile(`^[^/]+地/`)
 )
 
-func useMeaning(text string) string {
+func normalizeUse(text string) string {
 	if strings.Contains(text, "/") {
 		text = landUse.ReplaceAllString(text, "")
 	}
@@ -210,7 +210,7 @@ func useMeaning(text string) string {
 
 // Template returns an empty roll to fill in and import. format is "xlsx" or "csv".
 func Template(c rules.Counting, format string) ([]byte, error) {
-	l, err := layoutOf(c, DefaultLimits())
+	l, err := newLayout(c, DefaultLimits())
 	if err != nil {
 		return nil, err
 	}

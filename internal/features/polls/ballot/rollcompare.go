@@ -10,15 +10,15 @@ import (
 )
 
 // compareLines rejects the lines that contradict an earlier one. Rejected lines are compared too, so that all duplicates show.
-func (k *checker) compare() {
-	codes := seen{}
+func (k *checker) compareLines() {
+	codes := firstSeen{}
 	for i, d := range k.drafts {
 		if first := codes.add(d.line.Code, i); first >= 0 {
-			k.blame(d, k.codeField(d), "与%s重复", k.drafts[first].row.At())
+			k.rejectDraft(d, k.codeField(d), "与%s重复", k.drafts[first].row.At())
 		}
 	}
 	k.compareHomes()
-	k.comparePeople()
+	k.identifyPeople()
 	switch k.Counting {
 	case rules.ByOwner:
 		k.compareBuyers()
@@ -40,10 +40,10 @@ func (k *checker) codeField(d *draft) field {
 }
 
 // firstSeen maps each text to the index of its first occurrence.
-type seen map[string]int
+type firstSeen map[string]int
 
 // add records text at index i, and returns the index of an earlier occurrence or -1. It ignores the empty text.
-func (s seen) add(text string, i int) int {
+func (s firstSeen) add(text string, i int) int {
 	if text == "" {
 		return -1
 	}
@@ -55,7 +55,7 @@ func (s seen) add(text string, i int) int {
 }
 
 // placeOf returns the address of a line's home. The code stands in for a missing room.
-func place(l Line) identity.Place {
+func placeOf(l Line) identity.Place {
 	if l.Room == "" {
 		return identity.Place{Building: l.Building, Stair: l.Stair, Room: l.Code}
 	}
@@ -68,7 +68,7 @@ func (k *checker) compareHomes() {
 	homes := roll.Homes{Table: k.Table, Places: k.places(), Twice: func(first *roll.Home) string { return "与" + first.Row.At() + "是同一处" }}
 	placed := slices.DeleteFunc(slices.Clone(k.drafts), func(d *draft) bool { return d.line.Building == "" })
 	for _, d := range placed {
-		homes.All = append(homes.All, &roll.Home{Place: place(d.line), Row: d.row, Code: d.line.Code, Use: string(d.line.Use), Parking: d.line.Use == rules.Parking})
+		homes.All = append(homes.All, &roll.Home{Place: placeOf(d.line), Row: d.row, Code: d.line.Code, Use: string(d.line.Use), Parking: d.line.Use == rules.Parking})
 	}
 	if k.Counting == rules.ByResident {
 		homes.NameBuildings()
@@ -82,13 +82,13 @@ func (k *checker) compareHomes() {
 
 // compareResidents rejects residents who are listed twice, and so would vote twice.
 func (k *checker) compareResidents() {
-	people := seen{}
+	people := firstSeen{}
 	for i, d := range k.drafts {
-		if !identified(d.line) || len(d.line.Owners) == 0 {
+		if !hasAllOwnerIDs(d.line) || len(d.line.Owners) == 0 {
 			continue
 		}
-		if first := people.add(ownerSet(d.line), i); first >= 0 {
-			k.blame(d, fieldNames, "与%s是同一人", k.drafts[first].row.At())
+		if first := people.add(ownerSetKey(d.line), i); first >= 0 {
+			k.rejectDraft(d, fieldNames, "与%s是同一人", k.drafts[first].row.At())
 		}
 	}
 }
@@ -99,7 +99,7 @@ func (k *checker) compareBuyers() {
 	keyed, keyless, first := 0, 0, -1
 	for i, d := range k.drafts {
 		switch {
-		case d.row.Rejected() || byDeveloper(d.line) || len(d.line.Owners) == 0:
+		case d.row.Rejected() || isVotedByDeveloper(d.line) || len(d.line.Owners) == 0:
 		case d.line.Buyer == "":
 			keyless++
 		default:
@@ -112,47 +112,47 @@ func (k *checker) compareBuyers() {
 	if keyed == 0 {
 		return
 	}
-	keys, owners := seen{}, seen{}
+	keys, owners := firstSeen{}, firstSeen{}
 	for i, d := range k.drafts {
 		l := d.line
-		if byDeveloper(l) || len(l.Owners) == 0 {
+		if isVotedByDeveloper(l) || len(l.Owners) == 0 {
 			continue
 		}
 		switch stray := keyed < keyless; { // the few are mistaken, not the many
 		case stray && l.Buyer != "":
-			k.blame(d, fieldBuyer, "另有 %d 行没有填写买受人标识：请把这一格清空，填写证件号码；或者每行都填买受人标识", keyless)
+			k.rejectDraft(d, fieldBuyer, "另有 %d 行没有填写买受人标识：请把这一格清空，填写证件号码；或者每行都填买受人标识", keyless)
 			continue
 		case stray:
 			continue
 		case l.Buyer == "":
-			k.blame(d, fieldBuyer, "%s填写了买受人标识，这一行没有填写", k.drafts[first].row.At())
+			k.rejectDraft(d, fieldBuyer, "%s填写了买受人标识，这一行没有填写", k.drafts[first].row.At())
 			continue
 		}
 		if first := keys.add(l.Buyer, i); first >= 0 && !sameOwners(k.drafts[first].line, l) {
-			k.blame(d, fieldBuyer, "与%s的买受人标识相同，业主却不同", k.drafts[first].row.At())
+			k.rejectDraft(d, fieldBuyer, "与%s的买受人标识相同，业主却不同", k.drafts[first].row.At())
 			continue
 		}
-		if !identified(l) {
+		if !hasAllOwnerIDs(l) {
 			continue
 		}
-		if first := owners.add(ownerSet(l), i); first >= 0 && k.drafts[first].line.Buyer != l.Buyer {
-			k.blame(d, fieldBuyer, "与%s的业主相同，买受人标识却不同", k.drafts[first].row.At())
+		if first := owners.add(ownerSetKey(l), i); first >= 0 && k.drafts[first].line.Buyer != l.Buyer {
+			k.rejectDraft(d, fieldBuyer, "与%s的业主相同，买受人标识却不同", k.drafts[first].row.At())
 		}
 	}
 }
 
 // sameOwners compares the owners of two units, by their names alone where an id is missing.
 func sameOwners(a, b Line) bool {
-	if identified(a) && identified(b) {
-		return ownerSet(a) == ownerSet(b)
+	if hasAllOwnerIDs(a) && hasAllOwnerIDs(b) {
+		return ownerSetKey(a) == ownerSetKey(b)
 	}
-	return ofOwners(a, func(o Owner) string { return identity.FoldName(o.Name) }) == ofOwners(b, func(o Owner) string { return identity.FoldName(o.Name) })
+	return joinSortedOwners(a, func(o Owner) string { return identity.FoldName(o.Name) }) == joinSortedOwners(b, func(o Owner) string { return identity.FoldName(o.Name) })
 }
 
 // ownerSetKey returns a key that identifies the set of a line's owners, whatever their order.
-func ownerSet(l Line) string { return ofOwners(l, ownerID) }
+func ownerSetKey(l Line) string { return joinSortedOwners(l, ownerID) }
 
-func ofOwners(l Line, what func(Owner) string) string {
+func joinSortedOwners(l Line, what func(Owner) string) string {
 	texts := make([]string, len(l.Owners))
 	for i, o := range l.Owners {
 		texts[i] = what(o)

@@ -52,7 +52,7 @@ type Occasion struct {
 // ReadRoll reads a roll from a file. name is the file's name, of which only the extension is used. It returns an error only where the file
 // cannot be read as a roll at all.
 func ReadRoll(name string, content []byte, o Occasion, limits Limits) (Report, error) {
-	l, err := layoutOf(o.Counting, limits)
+	l, err := newLayout(o.Counting, limits)
 	if err != nil {
 		return Report{}, err
 	}
@@ -62,15 +62,15 @@ func ReadRoll(name string, content []byte, o Occasion, limits Limits) (Report, e
 	}
 	k := &checker{Table: t, layout: l, Occasion: o, codes: map[string]int{}}
 	if o.Add || t.Corrected {
-		k.keepCurrent()
+		k.addCurrentLines()
 	}
-	k.read()
-	return k.report(), nil
+	k.readRows()
+	return k.buildReport(), nil
 }
 
 // CurrentLines returns the newest version of a roll, for Occasion.Current.
 func CurrentLines(ctx context.Context, r Reader, number string) (lines []Line, _ error) {
-	for l, err := range rollLines(ctx, r, number, 0) {
+	for l, err := range iterateRollLines(ctx, r, number, 0) {
 		if err != nil {
 			return nil, err
 		}

@@ -13,7 +13,7 @@ import (
 const maxOwners = 100
 
 // shareInName matches a share written inside a name: 张三（50%）.
-var shareNamed = regexp.MustCompile(`[0-9][%％]`)
+var shareInName = regexp.MustCompile(`[0-9][%％]`)
 
 // readOwners reads the names with their ids and shares, one for each name. An unsold home needs no name: it is the developer's.
 func (r rowReader) readOwners() {
@@ -23,14 +23,14 @@ func (r rowReader) readOwners() {
 	case text == unsoldName:
 		r.reject(fieldNames, "不是姓名；没有卖出的，请在“建设单位所有”一列填“是”")
 		return
-	case shareNamed.MatchString(text):
+	case shareInName.MatchString(text):
 		r.reject(fieldNames, "里面有份额，请把份额填在“份额”一列")
 		return
 	case r.require(fieldNames) == "":
 		return
 	}
 	numbers, why := identity.ReadNumbers(r.get(fieldIDs))
-	shares := r.shares()
+	shares := r.readShareTexts()
 	names := []string{r.get(fieldNames)}
 	if r.Counting == rules.ByOwner {
 		var more []string
@@ -94,7 +94,7 @@ func (r rowReader) readAges() {
 }
 
 // checkHolding checks that the owners match the form of ownership, that the voter is an owner, and that the buyer is identifiable.
-func (r rowReader) readHolding() {
+func (r rowReader) checkHolding() {
 	l := r.draft.line
 	if len(l.Owners) == 0 {
 		return
@@ -118,14 +118,14 @@ func (r rowReader) readHolding() {
 	if len(l.Owners) > 1 && l.Voter != "" && !slices.ContainsFunc(l.Owners, named) {
 		r.reject(fieldVoter, "不是这个单元的业主")
 	}
-	if !byDeveloper(l) && l.Buyer == "" && !identified(l) {
+	if !isVotedByDeveloper(l) && l.Buyer == "" && !hasAllOwnerIDs(l) {
 		r.reject(fieldIDs, "没有证件号码，也没有买受人标识，无法判断是否同一买受人")
 	}
 }
 
-// byDeveloper reports whether the developer votes for a unit: it is unsold, or sold and not yet delivered (最高法建筑物区分所有权解释第九条).
-func byDeveloper(l Line) bool { return l.Developer || !l.Delivered }
+// isVotedByDeveloper reports whether the developer votes for a unit: it is unsold, or sold and not yet delivered (最高法建筑物区分所有权解释第九条).
+func isVotedByDeveloper(l Line) bool { return l.Developer || !l.Delivered }
 
-func identified(l Line) bool {
+func hasAllOwnerIDs(l Line) bool {
 	return !slices.ContainsFunc(l.Owners, func(o Owner) bool { return o.ID == "" })
 }

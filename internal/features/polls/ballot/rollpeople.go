@@ -12,29 +12,29 @@ import (
 )
 
 // rollPerson is one person of a roll, merged from all lines that mention the person.
-type someone struct {
-	number string // digest of the complete number, where the roll hides a part of it
-	old    string // digest of a number with 15 places, of which one is computed
-	text   string // the first of the ways in which name and id are written
-	code   string // the lowest code of the person's lines
-	other  bool   // name and id are written in several ways
+type rollPerson struct {
+	number      string // digest of the complete number, where the roll hides a part of it
+	oldNumber   string // digest of a number with 15 places, of which one is computed
+	text        string // the first of the ways in which name and id are written
+	code        string // the lowest code of the person's lines
+	hasVariants bool   // name and id are written in several ways
 }
 
 // identifyPeople decides which owners are the same person, while the identity numbers are still unmasked. It sets Owner.Person
 // where the stored name and masked id would not be enough to tell.
-func (k *checker) comparePeople() {
+func (k *checker) identifyPeople() {
 	type place struct{ draft, owner int }
 	var mentions []identity.Mention
-	before := remember(k.Current)
+	before := collectNumberDigests(k.Current)
 	var places []place
 	for i, d := range k.drafts {
 		for j, o := range d.line.Owners {
-			mentions = append(mentions, k.mention(d, o, j, before))
+			mentions = append(mentions, k.newMention(d, o, j, before))
 			places = append(places, place{i, j})
 		}
 	}
-	for _, i := range filledDown(mentions) {
-		k.blame(k.drafts[places[i].draft], fieldIDs, "许多姓名不同的人都是这一个号码，可能是向下填充造成的，请核对")
+	for _, i := range findFilledDownNumbers(mentions) {
+		k.rejectDraft(k.drafts[places[i].draft], fieldIDs, "许多姓名不同的人都是这一个号码，可能是向下填充造成的，请核对")
 		mentions[i].Number, mentions[i].Known = identity.Number{}, ""
 	}
 	first := make([]int, len(mentions))
@@ -44,7 +44,7 @@ func (k *checker) comparePeople() {
 	if k.Counting != rules.ByHousehold {
 		first = identity.Compare(mentions, func(d identity.Doubt) bool {
 			a, b := places[d.First], places[d.Second]
-			return k.samePerson(k.drafts[a.draft], k.drafts[b.draft], a.owner, b.owner, d.OneNumber)
+			return k.askSamePerson(k.drafts[a.draft], k.drafts[b.draft], a.owner, b.owner, d.OneNumber)
 		})
 		storedAs := map[string]int{} // those whom the current version has as one person stay one
 		same := map[int]int{}
@@ -63,26 +63,26 @@ func (k *checker) comparePeople() {
 			}
 		}
 	}
-	people := map[int]*someone{}
+	people := map[int]*rollPerson{}
 	for i, m := range mentions {
 		d := k.drafts[places[i].draft]
 		o := d.line.Owners[places[i].owner]
 		text := o.Name + "\t" + o.ID
 		p := people[first[i]]
 		if p == nil {
-			p = &someone{text: text, code: d.line.Code}
+			p = &rollPerson{text: text, code: d.line.Code}
 			people[first[i]] = p
 		}
-		p.other = p.other || text != p.text
+		p.hasVariants = p.hasVariants || text != p.text
 		p.text, p.code = min(p.text, text), min(p.code, d.line.Code)
 		p.number = max(p.number, m.Known)
 		if hidden := m.Number.Hidden(); hidden != "" && !m.Number.Complete() {
-			p.old = max(p.old, k.numbered(hidden))
+			p.oldNumber = max(p.oldNumber, k.digestNumber(hidden))
 		}
 	}
 	holders, numbers := map[string]int{}, map[string]int{} // how many people are written so, or have the number
 	for i, p := range people {
-		p.number = cmp.Or(p.number, p.old)
+		p.number = cmp.Or(p.number, p.oldNumber)
 		numbers[p.number]++
 		if !mentions[i].Number.IsZero() {
 			holders[p.text]++
@@ -90,7 +90,7 @@ func (k *checker) comparePeople() {
 	}
 	for i, at := range places {
 		p := people[first[i]]
-		if p.number == "" && (k.Counting == rules.ByHousehold || !p.other && holders[p.text] < 2) {
+		if p.number == "" && (k.Counting == rules.ByHousehold || !p.hasVariants && holders[p.text] < 2) {
 			continue
 		}
 		person := p.number
@@ -106,7 +106,7 @@ func (k *checker) comparePeople() {
 
 // findFilledDownNumbers returns the indexes of the mentions whose number is shared by implausibly many names, as when a spreadsheet
 // cell was copied down a column. Asking the user about each such pair would never end.
-func filledDown(mentions []identity.Mention) []int {
+func findFilledDownNumbers(mentions []identity.Mention) []int {
 	names := map[identity.Number]map[string]bool{}
 	most := func(n identity.Number) int {
 		if n.Complete() {
@@ -134,22 +134,24 @@ func filledDown(mentions []identity.Mention) []int {
 	return found
 }
 
-// byNumber begins each Person that is the digest of a complete number: a later version of the roll finds the same one.
-const byNumber = "n"
+// numberDigestPrefix begins each Person that is the digest of a complete number: a later version of the roll finds the same one.
+const numberDigestPrefix = "n"
 
-func (k *checker) numbered(number string) string { return byNumber + k.Key.Digest("number", number) }
+func (k *checker) digestNumber(number string) string {
+	return numberDigestPrefix + k.Key.Digest("number", number)
+}
 
-func remembered(code string, o Owner) string {
+func ownerLineKey(code string, o Owner) string {
 	return code + "\t" + identity.FoldName(o.Name) + "\t" + o.ID
 }
 
-// remember returns the digests of the masked identity numbers in a version of a roll, so that a file with masked numbers keeps them.
-func remember(lines []Line) map[string]string {
+// collectNumberDigests returns the digests of the masked identity numbers in a version of a roll, so that a file with masked numbers keeps them.
+func collectNumberDigests(lines []Line) map[string]string {
 	before := map[string]string{}
 	for _, l := range lines {
 		for _, o := range l.Owners {
-			if strings.HasPrefix(o.Person, byNumber) {
-				before[remembered(l.Code, o)] = o.Person
+			if strings.HasPrefix(o.Person, numberDigestPrefix) {
+				before[ownerLineKey(l.Code, o)] = o.Person
 			}
 		}
 	}
@@ -157,12 +159,12 @@ func remember(lines []Line) map[string]string {
 }
 
 // newMention describes owner i of a line for identity.Compare. For a unit that the developer votes for, only the name is used.
-func (k *checker) mention(d *draft, o Owner, i int, before map[string]string) identity.Mention {
+func (k *checker) newMention(d *draft, o Owner, i int, before map[string]string) identity.Mention {
 	m := identity.Mention{Name: o.Name, Number: d.numbers[i], Known: o.Person}
 	if n := m.Number; n.Complete() && n.Hidden() != "" {
-		m.Known = k.numbered(n.Hidden())
+		m.Known = k.digestNumber(n.Hidden())
 	} else if m.Known == "" && len(before) > 0 {
-		m.Known = before[remembered(d.line.Code, o)]
+		m.Known = before[ownerLineKey(d.line.Code, o)]
 	}
 	switch l := d.line; {
 	case k.Counting != rules.ByOwner:
@@ -182,7 +184,7 @@ const (
 )
 
 // askSamePerson asks the user whether owner i of a is owner j of b. Two stored lines are compared without a question.
-func (k *checker) samePerson(a, b *draft, i, j int, oneNumber bool) bool {
+func (k *checker) askSamePerson(a, b *draft, i, j int, oneNumber bool) bool {
 	x, y := a.line.Owners[i], b.line.Owners[j]
 	if a.row.IsStored() && b.row.IsStored() {
 		return ownerID(x) == ownerID(y)
@@ -196,7 +198,7 @@ func (k *checker) samePerson(a, b *draft, i, j int, oneNumber bool) bool {
 		text = fmt.Sprintf("%s的“%s”和%s的“%s”姓名相近，证件号码看得见的数位相同。是同一人吗？", a.row.At(), table.Shorten(x.Name), b.row.At(), table.Shorten(y.Name))
 	}
 	answer, _ := k.Ask(table.Question{
-		Row: b.row.Number, Column: k.head(fieldNames), Text: text,
+		Row: b.row.Number, Column: k.heading(fieldNames), Text: text,
 		About:   fmt.Sprintf("person\n%s\n%s\n%s\n%s\n%s\n%s", a.line.Code, x.Name, x.ID, b.line.Code, y.Name, y.ID),
 		Choices: []table.Choice{{Value: answerYes, Label: "同一人"}, {Value: answerNo, Label: "不是同一人"}},
 	})
@@ -207,15 +209,15 @@ func (k *checker) samePerson(a, b *draft, i, j int, oneNumber bool) bool {
 // import, and the user is asked about anybody who turns 18 within a year.
 func (k *checker) checkAges() {
 	for _, d := range k.drafts {
-		if age, young := k.young(d, 0, "满，列入清册", "不满，不列入"); young {
-			k.blame(d, fieldNames, "未满十八周岁：表决日还没有定，按今天 %s计算是 %d 周岁", k.Day.Long(), age)
+		if age, young := k.isMinor(d, 0, "满，列入清册", "不满，不列入"); young {
+			k.rejectDraft(d, fieldNames, "未满十八周岁：表决日还没有定，按今天 %s计算是 %d 周岁", k.Day.Long(), age)
 		}
 	}
 }
 
 // isMinor reports whether an owner is under 18, and the age. If the owner may be 18 when voting begins, it asks the user, with yes
 // and no as the labels of the answers.
-func (k *checker) young(d *draft, owner int, yes, no string) (age int, young bool) {
+func (k *checker) isMinor(d *draft, owner int, yes, no string) (age int, young bool) {
 	if k.Day.IsZero() || owner >= len(d.adult) || !d.adult[owner].Last.After(k.Day) {
 		return 0, false
 	}
@@ -228,7 +230,7 @@ func (k *checker) young(d *draft, owner int, yes, no string) (age int, young boo
 	}
 	name := d.line.Owners[owner].Name
 	answer, _ := k.Ask(table.Question{
-		Row: d.row.Number, Column: k.head(fieldNames), About: "age\n" + d.line.Code + "\n" + name,
+		Row: d.row.Number, Column: k.heading(fieldNames), About: "age\n" + d.line.Code + "\n" + name,
 		Text:    fmt.Sprintf("%s的“%s”到%s才满十八周岁。表决从哪天开始还没有定：到那天满十八周岁吗？", d.row.At(), table.Shorten(name), from.Long()),
 		Choices: []table.Choice{{Value: answerYes, Label: yes}, {Value: answerNo, Label: no}},
 	})
@@ -240,7 +242,7 @@ func (k *checker) checkGuardians() {
 	var spoken map[string]bool // sets of owners whose guardian another row names
 	for _, d := range k.drafts {
 		l := d.line
-		if byDeveloper(l) || l.Guardian != "" || len(l.Owners) == 0 {
+		if isVotedByDeveloper(l) || l.Guardian != "" || len(l.Owners) == 0 {
 			continue
 		}
 		voters := l.Owners // any of them may be chosen
@@ -250,7 +252,7 @@ func (k *checker) checkGuardians() {
 		children := 0
 		for j, o := range l.Owners {
 			if slices.Contains(voters, o) {
-				if _, young := k.young(d, j, "满，由本人投票", "不满，由监护人投票"); !young {
+				if _, young := k.isMinor(d, j, "满，由本人投票", "不满，由监护人投票"); !young {
 					break
 				}
 				children++
@@ -263,12 +265,12 @@ func (k *checker) checkGuardians() {
 			spoken = map[string]bool{}
 			for _, other := range k.drafts {
 				if other.line.Guardian != "" {
-					spoken[ownerSet(other.line)] = true
+					spoken[ownerSetKey(other.line)] = true
 				}
 			}
 		}
-		if !spoken[ownerSet(l)] {
-			k.blame(d, fieldGuardian, "“%s”未满十八周岁，由监护人投票，请填写监护人的姓名", table.Shorten(voters[0].Name))
+		if !spoken[ownerSetKey(l)] {
+			k.rejectDraft(d, fieldGuardian, "“%s”未满十八周岁，由监护人投票，请填写监护人的姓名", table.Shorten(voters[0].Name))
 		}
 	}
 }

@@ -71,7 +71,7 @@ func TestOneHomeWithoutItsStair(t *testing.T) {
 	} {
 		report := brought(t, rules.ByOwner, c.answer, c.rows...)
 		assert.Len(t, report.Questions, c.questions, name)
-		assert.Zero(t, table.Open(report.Questions), name)
+		assert.Zero(t, table.CountUnanswered(report.Questions), name)
 		if c.bad == "" {
 			assert.Empty(t, report.Bad, name)
 		} else if assert.Len(t, report.Bad, 1, name) {

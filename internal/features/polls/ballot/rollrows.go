@@ -14,17 +14,17 @@ import (
 
 // mergeOwnerRows merges the rows of co-owners into the first row of their home. In such a row the home's columns are empty, are
 // merged cells shared with the row above, or are repeated.
-func (k *checker) joinOwners() {
+func (k *checker) mergeOwnerRows() {
 	area := k.at[fieldArea]
 	var last, origin *table.Row      // origin has the area that the rows below it may share
 	homes := map[string]*table.Row{} // where each home stands first
 	for _, row := range k.Rows {
 		into, name := last, row.Cells[k.at[fieldNames]]
 		if name.Text == "" || name.Joined || last == nil || last.Sheet != row.Sheet || !k.Continues(row) {
-			home := k.homeOf(row)
+			home := k.homeKey(row)
 			if into = homes[home]; into == nil {
 				homes[home] = row
-			} else if home == "" || !k.again(into, row) {
+			} else if home == "" || !k.isCoOwnerRow(into, row) {
 				into = nil
 			}
 		}
@@ -45,13 +45,13 @@ func (k *checker) joinOwners() {
 }
 
 // homeKey returns a key that is equal for rows with the same home, area and use, or "" for a row without a code or room.
-func (k *checker) homeOf(row *table.Row) string {
+func (k *checker) homeKey(row *table.Row) string {
 	p, code := k.places().Of(row), hyphens.Replace(k.text(row, fieldCode))
 	if code == "" && p.Room == "" {
 		return ""
 	}
 	size := k.text(row, fieldArea)
-	if n, why := area(plainArea(size), row.Cells[k.at[fieldArea]].Number); why == "" {
+	if n, why := parseArea(stripAreaFormatting(size), row.Cells[k.at[fieldArea]].Number); why == "" {
 		size = strconv.FormatInt(n, 10)
 	}
 	floor := p.Floor
@@ -62,7 +62,7 @@ func (k *checker) homeOf(row *table.Row) string {
 }
 
 // isCoOwnerRow reports whether a row repeats an earlier row's home for another owner, as land registers do. It asks the user.
-func (k *checker) again(before, row *table.Row) bool {
+func (k *checker) isCoOwnerRow(before, row *table.Row) bool {
 	first, next := identity.Parts(k.text(before, fieldNames)), identity.Parts(k.text(row, fieldNames))
 	named := func(n string) bool {
 		return slices.ContainsFunc(first, func(o string) bool { return identity.SameName(n, o) })
@@ -71,7 +71,7 @@ func (k *checker) again(before, row *table.Row) bool {
 		return false // the same line twice
 	}
 	answer, _ := k.Ask(table.Question{
-		Row: row.Number, Column: k.head(fieldNames), About: "owners in rows",
+		Row: row.Number, Column: k.heading(fieldNames), About: "owners in rows",
 		Text: fmt.Sprintf("%s和%s是同一处房屋，业主分别是“%s”和“%s”。这样的几行，写的是同一处的共有人吗？",
 			before.At(), row.At(), table.Shorten(first[0]), table.Shorten(next[0])),
 		Choices: []table.Choice{{Value: answerYes, Label: "是共有人，合为一处"}, {Value: answerNo, Label: "不是，逐行指出来"}},
@@ -89,7 +89,7 @@ func (k *checker) splitParking() {
 	split, bare := 0, 0
 	k.Split(func(row, second *table.Row) bool {
 		number, area := row.Cells[space], row.Cells[size]
-		if row.Faulty(space) || row.Faulty(size) {
+		if row.IsCellRejected(space) || row.IsCellRejected(size) {
 			return false
 		}
 		for _, r := range []*table.Row{row, second} {

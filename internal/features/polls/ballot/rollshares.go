@@ -21,9 +21,9 @@ var (
 )
 
 // parseShare returns the numerator and denominator of a share: 50%, 0.5 and 二分之一 are 1/2.
-func fraction(share string) (num, den string) {
+func parseShare(share string) (num, den string) {
 	share = aroundShare.Replace(share)
-	if plain, ok := storedDecimal(share); ok && len(share) > exactDigits {
+	if plain, ok := expandStoredNumber(share); ok && len(share) > exactDigits {
 		share = plain
 	}
 	if m := spokenShare.FindStringSubmatch(share); m != nil {
@@ -48,8 +48,8 @@ func fraction(share string) (num, den string) {
 	return num, den
 }
 
-// shares returns the shares as they are written, one for each owner.
-func (r rowReader) shares() []string {
+// readShareTexts returns the shares as they are written, one for each owner.
+func (r rowReader) readShareTexts() []string {
 	text := r.get(fieldShares)
 	if text == "" {
 		return nil
@@ -66,7 +66,7 @@ func (r rowReader) shares() []string {
 func (r rowReader) readShares(owners []Owner, shares []string) {
 	sum, hint := new(big.Rat), ""
 	for i, share := range shares {
-		num, den := fraction(share)
+		num, den := parseShare(share)
 		n, errNum := strconv.ParseUint(num, 10, 63)
 		d, errDen := strconv.ParseUint(den, 10, 63)
 		switch {

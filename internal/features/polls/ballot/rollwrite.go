@@ -12,7 +12,7 @@ import (
 
 // RollFile writes a roll as a .csv file that round-trips through ReadRoll.
 func RollFile(lines []Line, c rules.Counting) ([]byte, error) {
-	l, err := layoutOf(c, DefaultLimits())
+	l, err := newLayout(c, DefaultLimits())
 	if err != nil {
 		return nil, err
 	}
@@ -32,7 +32,7 @@ func RollFile(lines []Line, c rules.Counting) ([]byte, error) {
 	}
 	for _, line := range lines {
 		for i, col := range cols {
-			row[i] = line.cell(col)
+			row[i] = line.cellText(col)
 		}
 		if err := w.Write(table.SafeRow(row)); err != nil {
 			return nil, fmt.Errorf("ballot: roll: %w", err)
@@ -42,7 +42,7 @@ func RollFile(lines []Line, c rules.Counting) ([]byte, error) {
 	return out.Bytes(), w.Error()
 }
 
-func (l Line) cell(f field) string {
+func (l Line) cellText(f field) string {
 	switch f {
 	case fieldCode:
 		return l.Code
@@ -57,18 +57,18 @@ func (l Line) cell(f field) string {
 	case fieldUse:
 		return map[rules.UnitUse]string{rules.Residential: "住宅", rules.NonResidential: "非住宅", rules.Parking: "车位"}[l.Use]
 	case fieldArea:
-		return areaText(l.Area)
+		return formatArea(l.Area)
 	case fieldSource:
 		return map[string]string{"register": "登记簿", "survey": "实测", "contract": "合同"}[l.AreaSource]
 	case fieldNames:
-		return l.ofOwners(func(o Owner) string { return o.Name })
+		return l.joinOwners(func(o Owner) string { return o.Name })
 	case fieldIDs:
-		return l.ofOwners(func(o Owner) string { return o.ID })
+		return l.joinOwners(func(o Owner) string { return o.ID })
 	case fieldShares:
 		if len(l.Owners) == 0 || l.Owners[0].Den == 0 {
 			return ""
 		}
-		return l.ofOwners(func(o Owner) string { return fmt.Sprintf("%d/%d", o.Num, o.Den) })
+		return l.joinOwners(func(o Owner) string { return fmt.Sprintf("%d/%d", o.Num, o.Den) })
 	case fieldBuyer:
 		return l.Buyer
 	case fieldDeveloper:
@@ -88,7 +88,7 @@ func (l Line) cell(f field) string {
 	return "" // 持有方式 follows from the owners
 }
 
-func (l Line) ofOwners(what func(Owner) string) string {
+func (l Line) joinOwners(what func(Owner) string) string {
 	parts := make([]string, len(l.Owners))
 	for i, o := range l.Owners {
 		parts[i] = what(o)

@@ -86,7 +86,7 @@ func (s Secret) Codes(number string, voters int) iter.Seq2[string, Digest] {
 func CodeHash(code string) Digest {
 	text := append(make([]byte, 0, 64), "gongzhi code 1\n"...)
 	for _, r := range code {
-		if r = codeRune(r); r >= 0 {
+		if r = normalizeCodeRune(r); r >= 0 {
 			text = utf8.AppendRune(text, r)
 		}
 	}
@@ -94,7 +94,7 @@ func CodeHash(code string) Digest {
 }
 
 // normalizeCodeRune returns the canonical form of a character of a code, or -1 for a separator.
-func codeRune(r rune) rune {
+func normalizeCodeRune(r rune) rune {
 	if r >= '！' && r <= '～' { // full width
 		r -= '！' - '!'
 	}

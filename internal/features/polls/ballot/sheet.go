@@ -86,8 +86,8 @@ func (s Sheet) Admits(user, name string) bool {
 	return user != s.First.By && (s.Witness == "" || s.IsWitness(user, name) || s.IsWitness(s.First.By, s.First.Name))
 }
 
-// Begun reports whether anybody has ever entered the sheet.
-func (s Sheet) Begun() bool {
+// WasEntered reports whether anybody has ever entered the sheet.
+func (s Sheet) WasEntered() bool {
 	return s.First != nil || slices.ContainsFunc(s.Former, func(f FormerSheet) bool { return len(f.Entries) > 0 })
 }
 
@@ -124,8 +124,8 @@ type WaitingSheet struct {
 // CodeWaiting refuses to count while a paper ballot waits for its second entry.
 const CodeWaiting = "poll.sheets_waiting"
 
-// SheetsWaiting returns the refusal to count while n paper ballots wait, or nil if none does.
-func SheetsWaiting(n int64) error {
+// CheckNoSheetsWaiting returns the refusal to count while n paper ballots wait, or nil if none does.
+func CheckNoSheetsWaiting(n int64) error {
 	if n == 0 {
 		return nil
 	}

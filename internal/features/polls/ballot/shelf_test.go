@@ -153,7 +153,7 @@ func (s *shelf) cast(i int, c ballot.Choice) string {
 	text := ballot.LeafText(number, v.Pseudonym, v.N, c, v.Weight, ballot.Web, opens.Add(time.Duration(len(s.leaves))*time.Second), "cc278.special")
 	if s.poll.Sealed {
 		salt, sealed := ballot.Commit(number, c)
-		text = ballot.Salted(text, salt)
+		text = ballot.SaltLeaf(text, salt)
 		if s.counted == nil {
 			s.counted = map[string]ballot.CountedVoter{}
 		}

@@ -17,9 +17,9 @@ import (
 // DeveloperName is the default name of the developer, used if no line names it.
 const DeveloperName = "建设单位"
 
-// InOrder returns the indexes of the lines in delivery order for letters: by building, stair, floor and room,
+// DeliveryOrder returns the indexes of the lines in delivery order for letters: by building, stair, floor and room,
 // comparing numbers numerically. Lines without an address are sorted by code.
-func InOrder(lines []Line) []int32 {
+func DeliveryOrder(lines []Line) []int32 {
 	order, keys := make([]int32, len(lines)), make([]string, len(lines)) // sort indexes: a roll may be large
 	for i, l := range lines {
 		order[i] = int32(i)
@@ -35,7 +35,7 @@ func InOrder(lines []Line) []int32 {
 // units. In a larger roll all numbers are padded to the same width, so they sort as text. It also returns the roll's
 // total weight and the codes of the units that do not count.
 func BuildVoters(number string, lines []Line, o rules.RollOptions, s Secret) ([]Voter, rules.Weight, []string, error) {
-	order := InOrder(lines)
+	order := DeliveryOrder(lines)
 	each := func(yield func(Line, error) bool) {
 		for _, i := range order {
 			if !yield(lines[i], nil) {
@@ -48,7 +48,7 @@ func BuildVoters(number string, lines []Line, o rules.RollOptions, s Secret) ([]
 		return nil, rules.Weight{}, nil, err
 	}
 	voters := make([]Voter, 0, len(roll.Entries))
-	for v, err := range buildVoters(number, again, roll, s) {
+	for v, err := range iterateVoters(number, again, roll, s) {
 		if err != nil {
 			return nil, rules.Weight{}, nil, err
 		}
@@ -62,14 +62,14 @@ func BuildVoters(number string, lines []Line, o rules.RollOptions, s Secret) ([]
 // to the fields that newVoter needs.
 func countLines(lines iter.Seq2[Line, error], n int, o rules.RollOptions) (rules.Roll, iter.Seq[Line], error) {
 	units := make([]rules.RollUnit, 0, n)
-	var kept packed
-	kept.all.Grow(n * usualPacked)
+	var kept packedLines
+	kept.all.Grow(n * typicalPackedSize)
 	for l, err := range lines {
 		if err != nil {
 			return rules.Roll{}, nil, err
 		}
 		kept.add(l)
-		u := rollUnit(l, o)
+		u := newRollUnit(l, o)
 		u.Place = int64(len(units) + 1)
 		units = append(units, u)
 	}
@@ -84,7 +84,7 @@ func countLines(lines iter.Seq2[Line, error], n int, o rules.RollOptions) (rules
 }
 
 // iterateVoters yields a voter for each head as soon as all its lines are read. lines must be in the order that countLines had.
-func buildVoters(number string, lines iter.Seq[Line], roll rules.Roll, s Secret) iter.Seq2[Voter, error] {
+func iterateVoters(number string, lines iter.Seq[Line], roll rules.Roll, s Secret) iter.Seq2[Voter, error] {
 	return func(yield func(Voter, error) bool) {
 		keys := s.deriver()
 		further := map[string]int{} // heads by the codes of their units after the first
@@ -112,7 +112,7 @@ func buildVoters(number string, lines iter.Seq[Line], roll rules.Roll, s Secret)
 			}
 			mine = append(append(mine[:0], come[i]...), l)
 			delete(come, i)
-			v, err := voter(e, mine)
+			v, err := newVoter(e, mine)
 			if err != nil {
 				yield(Voter{}, err)
 				return
@@ -134,14 +134,14 @@ func VoterNo(n, all int) string {
 
 // newRollUnit converts a line for rules.CountRoll. The buyer key identifies the buyer; without one the owners do. An owner without
 // an id cannot be matched with the owners of other units, so that unit is counted alone.
-func rollUnit(l Line, o rules.RollOptions) rules.RollUnit {
+func newRollUnit(l Line, o rules.RollOptions) rules.RollUnit {
 	u := rules.RollUnit{Code: l.Code, Area: l.Area, Use: l.Use}
 	if o.Counting != rules.ByOwner {
 		// Fields that only an owners' roll may have are passed on, so that CountRoll refuses them.
 		u.Developer = l.Developer
 		return u
 	}
-	u.Developer = byDeveloper(l)
+	u.Developer = isVotedByDeveloper(l)
 	if l.Buyer != "" {
 		u.Owners = append(u.Owners, "buyer\t"+l.Buyer)
 	}
@@ -161,7 +161,7 @@ func rollUnit(l Line, o rules.RollOptions) rules.RollUnit {
 }
 
 // newVoter builds the voter of one head from its lines, without a number or pseudonym.
-func voter(e rules.RollEntry, lines []Line) (Voter, error) {
+func newVoter(e rules.RollEntry, lines []Line) (Voter, error) {
 	v := Voter{Key: e.Key, Units: e.Units, Building: lines[0].Building, Weight: e.Weight, Developer: e.Developer}
 	people := lines
 	if e.Developer {
@@ -193,7 +193,7 @@ func voter(e rules.RollEntry, lines []Line) (Voter, error) {
 	if v.Speaker == "" && len(v.Names) == 1 {
 		v.Speaker = v.Names[0] // joint owners have still to choose one of them
 	}
-	v.Address = address(lines[0])
+	v.Address = formatAddress(lines[0])
 	v.Masked = maskCode(e.Key)
 	if n := len(lines); n > 1 {
 		v.Address += fmt.Sprintf("等%d处", n)
@@ -204,12 +204,12 @@ func voter(e rules.RollEntry, lines []Line) (Voter, error) {
 }
 
 // formatAddress returns a unit's address, such as 1号楼1单元101室, or its code if it has no room.
-func address(l Line) string {
+func formatAddress(l Line) string {
 	var b strings.Builder
 	for _, part := range []struct{ text, word string }{{l.Building, "号楼"}, {l.Stair, "单元"}, {l.Room, "室"}} {
 		switch {
 		case part.text == "":
-		case digits(part.text):
+		case isDigits(part.text):
 			b.WriteString(part.text + part.word)
 		default:
 			b.WriteString(part.text)

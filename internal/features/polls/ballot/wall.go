@@ -18,23 +18,23 @@ type WallLine struct {
 	Speaker  string // who votes for joint owners or for a minor, masked
 }
 
-// Wall returns the newest version of a roll for the notice board, sorted by code.
-func Wall(ctx context.Context, r Reader, number string) (RollVersion, []WallLine, error) {
+// ReadWallRoll returns the newest version of a roll for the notice board, sorted by code.
+func ReadWallRoll(ctx context.Context, r Reader, number string) (RollVersion, []WallLine, error) {
 	v, err := newestRoll(ctx, r, number)
 	if err != nil {
 		return v, nil, err
 	}
 	wall := make([]WallLine, 0, v.Lines)
-	for l, err := range rollLines(ctx, r, number, v.Version) {
+	for l, err := range iterateRollLines(ctx, r, number, v.Version) {
 		if err != nil {
 			return v, nil, err
 		}
-		wall = append(wall, l.wall())
+		wall = append(wall, l.wallLine())
 	}
 	return v, wall, nil
 }
 
-func (l Line) wall() WallLine {
+func (l Line) wallLine() WallLine {
 	w := WallLine{Building: l.Building, Code: l.Code, Area: l.Area}
 	names := make([]string, len(l.Owners))
 	for i, o := range l.Owners {

@@ -48,55 +48,55 @@ func (w *Writer) Cast(ctx context.Context, casts []ballot.Cast, clock func(time.
 }
 
 // ballotTx is the state of a transaction that casts ballots: the locked polls with their pending changes, and the attachments.
-type ballots struct {
-	script *db.Script
-	order  []string
-	polls  map[string]*pollBallots
-	papers papers
+type ballotTx struct {
+	script      *db.Script
+	order       []string
+	polls       map[string]*pollBallots
+	attachments lockedAttachments
 }
 
 // pollBallots is the state of one locked poll in a ballotTx.
 type pollBallots struct {
-	row     pollRow
-	people  rolls.Roll
-	terms   ballot.Terms
-	at      time.Time
-	voters  map[string]*voterRow
-	before  map[string]int             // n of a voter whose ballot has changed, before this transaction
-	given   map[string]leafRow         // by request
-	agents  map[string]map[string]bool // whom an agent represents, by ballot.AgentKey
-	listed  map[string]bool            // voters whose door ballot is backed by a signed list
-	leaves  []leafRow
-	changed []string           // voters, in the order of their first change
-	sums    map[string]*sumRow // by building: what is added
+	row          pollRow
+	people       rolls.Roll
+	terms        ballot.Terms
+	at           time.Time
+	voters       map[string]*voterRow
+	before       map[string]int             // n of a voter whose ballot has changed, before this transaction
+	accepted     map[string]leafRow         // by request
+	agents       map[string]map[string]bool // whom an agent represents, by ballot.AgentKey
+	onSignedList map[string]bool            // voters whose door ballot is backed by a signed list
+	leaves       []leafRow
+	changed      []string           // voters, in the order of their first change
+	sums         map[string]*sumRow // by building: what is added
 }
 
 // cast validates one ballot and queues its changes for save.
-func (b *ballots) cast(c ballot.Cast) (ballot.Receipt, error) {
+func (b *ballotTx) cast(c ballot.Cast) (ballot.Receipt, error) {
 	p, ok := b.polls[c.Number]
 	if !ok {
-		return ballot.Receipt{}, noPoll(c.Number)
+		return ballot.Receipt{}, errNoPoll(c.Number)
 	}
-	if old, ok := p.given[c.Request]; ok {
-		return old.again(p.people, c)
+	if old, ok := p.accepted[c.Request]; ok {
+		return old.replayReceipt(p.people, c)
 	}
-	if err := attended(c); err != nil {
+	if err := checkAttestation(c); err != nil {
 		return ballot.Receipt{}, err
 	}
-	v, err := p.admit(c, p.row.within(p.at))
+	v, err := p.checkBallot(c, p.row.checkVotingWindow(p.at))
 	if err != nil {
 		return ballot.Receipt{}, err
 	}
-	if err := b.papers.usable(c); err != nil {
+	if err := b.attachments.checkUsable(c); err != nil {
 		return ballot.Receipt{}, err
 	}
-	b.papers.use(c)
+	b.attachments.attachToCase(c)
 	return p.accept(v, c)
 }
 
 // replayReceipt returns the receipt for a repeated request, even after the close. It refuses if the ballot differs from the leaf.
-func (r leafRow) again(people rolls.Roll, c ballot.Cast) (ballot.Receipt, error) {
-	agent, err := people.OpenAgent(r.Proxy)
+func (r leafRow) replayReceipt(people rolls.Roll, c ballot.Cast) (ballot.Receipt, error) {
+	agent, err := people.DecryptAgent(r.Proxy)
 	if err != nil {
 		return ballot.Receipt{}, err
 	}
@@ -107,8 +107,8 @@ func (r leafRow) again(people rolls.Roll, c ballot.Cast) (ballot.Receipt, error)
 }
 
 // checkBallot returns the ballot's voter, or a refusal. untimely is the result of the caller's check of the voting window.
-func (p *pollBallots) admit(c ballot.Cast, untimely error) (*voterRow, error) {
-	if err := wellFormed(c); err != nil {
+func (p *pollBallots) checkBallot(c ballot.Cast, untimely error) (*voterRow, error) {
+	if err := validateCast(c); err != nil {
 		return nil, err
 	}
 	if untimely != nil {
@@ -116,16 +116,16 @@ func (p *pollBallots) admit(c ballot.Cast, untimely error) (*voterRow, error) {
 	}
 	v, ok := p.voters[c.Voter]
 	if !ok {
-		return nil, noVoter(c.Voter)
+		return nil, errNoVoter(c.Voter)
 	}
-	if err := p.mayReplace(v, c); err != nil {
+	if err := p.checkReplacement(v, c); err != nil {
 		return nil, err
 	}
-	return v, p.mayRepresent(c)
+	return v, p.checkProxy(c)
 }
 
 // validateCast makes the checks that do not need the poll.
-func wellFormed(c ballot.Cast) error {
+func validateCast(c ballot.Cast) error {
 	if err := db.CheckText(append([]string{c.Request, c.Proxy, c.Signed, c.By.Name, c.Second.Name}, c.Files...)...); err != nil {
 		return err
 	}
@@ -142,7 +142,7 @@ func wellFormed(c ballot.Cast) error {
 
 // checkAttestation requires two people for a paper ballot, a witness and a photo of the signed sheet for a door ballot, and a
 // mandate for either if it is cast by proxy.
-func attended(c ballot.Cast) error {
+func checkAttestation(c ballot.Cast) error {
 	mandate := strings.TrimSpace(c.Proxy) != ""
 	twoPeople := c.By.User != "" && c.Second.User != "" && c.By.User != c.Second.User
 	switch {
@@ -159,13 +159,13 @@ func attended(c ballot.Cast) error {
 // checkReplacement refuses a ballot that may not replace the voter's current one. In a revisable vote a web ballot replaces a web
 // or door ballot, because the voter's own word outranks the collectors'. A paper or door ballot replaces a web ballot only with a
 // signed list (签字清单). Nothing replaces a paper ballot or one that is backed by that list.
-func (p *pollBallots) mayReplace(v *voterRow, c ballot.Cast) error {
+func (p *pollBallots) checkReplacement(v *voterRow, c ballot.Cast) error {
 	if v.N == 0 {
 		return nil
 	}
 	counts := ballot.Channel(v.Channel)
 	switch {
-	case counts == ballot.Door && c.Channel == ballot.Web && p.terms.Revisable && !p.listed[v.No]:
+	case counts == ballot.Door && c.Channel == ballot.Web && p.terms.Revisable && !p.onSignedList[v.No]:
 		return nil
 	case counts != ballot.Web:
 	case c.Channel == ballot.Web && p.terms.Revisable:
@@ -179,7 +179,7 @@ func (p *pollBallots) mayReplace(v *voterRow, c ballot.Cast) error {
 }
 
 // checkProxy validates the proxy, and limits how many voters one person represents (domain: 潍坊, an owner three at most).
-func (p *pollBallots) mayRepresent(c ballot.Cast) error {
+func (p *pollBallots) checkProxy(c ballot.Cast) error {
 	agent := ballot.AgentKey(c.Proxy)
 	switch {
 	case agent == "":
@@ -188,7 +188,7 @@ func (p *pollBallots) mayRepresent(c ballot.Cast) error {
 		return db.Conflict(ballot.CodeProxy, "本次表决不允许委托他人代投")
 	case agent == c.Voter:
 		return db.Invalid(ballot.CodeProxy, "受托人不能是本人")
-	case numeric(agent) && p.voters[agent] == nil:
+	case isNumeric(agent) && p.voters[agent] == nil:
 		return db.Invalid(ballot.CodeProxy, "受托人：清册上没有第 %.20s 号", agent)
 	}
 	represented := p.agents[agent]
@@ -198,7 +198,7 @@ func (p *pollBallots) mayRepresent(c ballot.Cast) error {
 	return nil
 }
 
-func numeric(text string) bool { return strings.Trim(text, "0123456789") == "" }
+func isNumeric(text string) bool { return strings.Trim(text, "0123456789") == "" }
 
 // accept appends the ballot to the pending leaves, makes it the voter's current one and updates the running sums.
 func (p *pollBallots) accept(v *voterRow, c ballot.Cast) (ballot.Receipt, error) {
@@ -206,7 +206,7 @@ func (p *pollBallots) accept(v *voterRow, c ballot.Cast) (ballot.Receipt, error)
 	if err != nil {
 		return ballot.Receipt{}, err
 	}
-	p.given[c.Request] = leaf
+	p.accepted[c.Request] = leaf
 	p.leaves = append(p.leaves, leaf)
 	p.row.Leaves++
 	p.row.Ballots++
@@ -218,10 +218,10 @@ func (p *pollBallots) accept(v *voterRow, c ballot.Cast) (ballot.Receipt, error)
 	}
 	switch {
 	case v.N > 0:
-		p.count(v, v.Choice, -1)
-		*p.row.channel(v.Channel)--
+		p.adjustSum(v, v.Choice, -1)
+		*p.row.channelCounter(v.Channel)--
 	case v.Signed:
-		p.count(v, sumSigned, -1)
+		p.adjustSum(v, sumSigned, -1)
 	}
 	if v.Proxy != "" {
 		delete(p.agents[ballot.AgentKey(v.Proxy)], v.No)
@@ -231,9 +231,9 @@ func (p *pollBallots) accept(v *voterRow, c ballot.Cast) (ballot.Receipt, error)
 	v.N = leaf.N
 	v.Leaf = leaf.Idx
 	v.Proxy = strings.TrimSpace(c.Proxy)
-	p.listed[v.No] = c.Signed != ""
-	p.count(v, v.Choice, 1)
-	*p.row.channel(v.Channel)++
+	p.onSignedList[v.No] = c.Signed != ""
+	p.adjustSum(v, v.Choice, 1)
+	*p.row.channelCounter(v.Channel)++
 	if agent := ballot.AgentKey(v.Proxy); agent != "" {
 		p.addRepresented(agent, v.No)
 	}
@@ -248,7 +248,7 @@ func (p *pollBallots) addRepresented(agent, voter string) {
 }
 
 // channelCounter returns the field that counts the current ballots of a channel.
-func (r *pollRow) channel(name string) *int64 {
+func (r *pollRow) channelCounter(name string) *int64 {
 	switch ballot.Channel(name) {
 	case ballot.Paper:
 		return &r.Paper
@@ -259,21 +259,21 @@ func (r *pollRow) channel(name string) *int64 {
 }
 
 // adjustSum adds a voter to the building's sum of a choice (sign 1), or subtracts the voter (sign -1).
-func (p *pollBallots) count(v *voterRow, choice string, sign int64) {
+func (p *pollBallots) adjustSum(v *voterRow, choice string, sign int64) {
 	row, ok := p.sums[v.Building]
 	if !ok {
 		row = &sumRow{}
 		p.sums[v.Building] = row
 	}
-	row.of(choice).add(sign, v.weight())
+	row.sumFor(choice).add(sign, v.weight())
 }
 
 func (p *pollBallots) newLeaf(v *voterRow, c ballot.Cast) (leafRow, error) {
-	by, err := actorText(c.By)
+	by, err := encodeActor(c.By)
 	if err != nil {
 		return leafRow{}, err
 	}
-	second, err := actorText(c.Second)
+	second, err := encodeActor(c.Second)
 	if err != nil {
 		return leafRow{}, err
 	}
@@ -286,12 +286,12 @@ func (p *pollBallots) newLeaf(v *voterRow, c ballot.Cast) (leafRow, error) {
 	if p.terms.Sealed {
 		var salt string
 		salt, sealed = ballot.Commit(p.row.Number, c.Choice)
-		text = ballot.Salted(text, salt)
+		text = ballot.SaltLeaf(text, salt)
 	}
 	return leafRow{
 		Poll: p.row.Number, Idx: p.row.Leaves, Kind: leafBallot, Request: c.Request, Voter: v.No, N: v.N + 1,
 		Choice: string(c.Choice), Channel: string(c.Channel), At: db.Micros(p.at), Text: text, Tracker: ballot.Tracker(text), Sealed: sealed,
-		ByActor: by, SecondActor: second, Proxy: p.people.Agent(strings.TrimSpace(c.Proxy)), SignedList: c.Signed, Notice: c.Notice, Files: files,
+		ByActor: by, SecondActor: second, Proxy: p.people.EncryptAgent(strings.TrimSpace(c.Proxy)), SignedList: c.Signed, Notice: c.Notice, Files: files,
 	}, nil
 }
 
@@ -311,7 +311,7 @@ func (w *Writer) MarkSigned(ctx context.Context, number, voter string, clock fun
 		if err != nil {
 			return err
 		}
-		if err := row.within(row.since(now)); err != nil && row.State != string(ballot.Preparing) && db.Micros(now) >= row.Opens {
+		if err := row.checkVotingWindow(row.notBeforeLastLeaf(now)); err != nil && row.State != string(ballot.Preparing) && db.Micros(now) >= row.Opens {
 			return err // sheets are handed out, and signed for, before the window too
 		}
 		v, err := takeVoter[voterRow](tx, number, voter)
@@ -325,7 +325,7 @@ func (w *Writer) MarkSigned(ctx context.Context, number, voter string, clock fun
 			return nil
 		}
 		p := pollBallots{row: row, sums: map[string]*sumRow{}}
-		p.count(&v, sumSigned, 1)
+		p.adjustSum(&v, sumSigned, 1)
 		return p.saveSums(script)
 	})
 }

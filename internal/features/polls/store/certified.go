@@ -44,7 +44,7 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, c ballot.Cert
 			return db.Conflict(ballot.CodeResult, "表决 %s 在本系统进行，不能以外来的结果代替表决票", number)
 		}
 		audit := func(what string) error {
-			return core.Audit(tx, record.AuditEntry{Kind: record.AuditOperation, What: what, Thing: number, Name: terms.Title, Changes: certifiedFigures(c)})
+			return core.Audit(tx, record.AuditEntry{Kind: record.AuditOperation, What: what, Thing: number, Name: terms.Title, Changes: describeCertified(c)})
 		}
 		what := "录入认证结果"
 		if p.Certified != "" {
@@ -99,7 +99,7 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, c ballot.Cert
 	return cmp.Or(err, differs)
 }
 
-func certifiedFigures(c ballot.Certified) []record.AuditChange {
+func describeCertified(c ballot.Certified) []record.AuditChange {
 	t := c.Totals
 	return []record.AuditChange{{Name: "证明编号", After: c.Document}, {Name: "同意", After: t.Yes.Text(t.Counting)}, {Name: "不同意", After: t.No.Text(t.Counting)},
 		{Name: "弃权", After: t.Abstain.Text(t.Counting)}, {Name: "已签收未投票", After: t.Signed.Text(t.Counting)}}

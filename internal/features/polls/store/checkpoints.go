@@ -61,6 +61,6 @@ func (r *Reader) Checkpoints(ctx context.Context, number string) ([]ballot.Check
 
 // LastCheckpoints lists the newest checkpoints of a poll, newest first.
 func (r *Reader) LastCheckpoints(ctx context.Context, number string, limit int) ([]ballot.Checkpoint, error) {
-	q := r.db.Read(ctx).Where("poll = ?", number).Order("size DESC").Limit(pageOf(limit))
+	q := r.db.Read(ctx).Where("poll = ?", number).Order("size DESC").Limit(limitOrDefault(limit))
 	return db.List(q, "the last checkpoints", checkpointRow.checkpoint)
 }

@@ -18,7 +18,7 @@ func (w *Writer) EndVoting(
 ) (entering bool, err error) {
 	err = w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
 		entering = p.Entering
-		if entering || p.ledgerClosed() {
+		if entering || p.isLedgerClosed() {
 			return nil
 		}
 		at, err := w.closingTime(tx, p, clock)
@@ -60,7 +60,7 @@ func (w *Writer) ClosePoll(ctx context.Context, number string, clock func(time.T
 }
 
 func (w *Writer) closePoll(tx *gorm.DB, p *pollRow, clock func(time.Time) time.Time) error {
-	if p.ledgerClosed() {
+	if p.isLedgerClosed() {
 		return nil
 	}
 	at, err := w.closingTime(tx, p, clock)
@@ -71,13 +71,13 @@ func (w *Writer) closePoll(tx *gorm.DB, p *pollRow, clock func(time.Time) time.T
 	if err != nil {
 		return err
 	}
-	if err := ballot.SheetsWaiting(waiting); err != nil {
+	if err := ballot.CheckNoSheetsWaiting(waiting); err != nil {
 		return err
 	}
 	return w.closeLedger(tx, p, at)
 }
 
-func (r pollRow) ledgerClosed() bool {
+func (r pollRow) isLedgerClosed() bool {
 	state := ballot.PollState(r.State)
 	return state == ballot.Closed && !r.Entering || state == ballot.Counted || state == ballot.Final
 }
@@ -90,13 +90,13 @@ func (w *Writer) closingTime(tx *gorm.DB, p *pollRow, clock func(time.Time) time
 	case p.State == string(ballot.Void):
 		return time.Time{}, db.Conflict(ballot.CodeOver, "表决 %s 已作废", p.Number)
 	case p.Held:
-		return time.Time{}, ballot.Held()
+		return time.Time{}, ballot.HeldError()
 	}
 	now, err := w.pollTime(tx, clock)
 	if err != nil {
 		return time.Time{}, err
 	}
-	at := p.since(now)
+	at := p.notBeforeLastLeaf(now)
 	if db.Micros(at) < p.Closes {
 		return time.Time{}, db.Conflict(ballot.CodeEarly, "表决 %s 尚未到截止时间", p.Number)
 	}
@@ -118,7 +118,7 @@ func (w *Writer) closeLedger(tx *gorm.DB, p *pollRow, at time.Time) error {
 	text := ballot.CloseText(p.Number, totals, p.Ballots, at)
 	if terms.Sealed {
 		read := func(after string, limit int) ([]ballot.CountedVoter, error) {
-			return countedVoters(tx, p.Number, after, limit)
+			return readCountedVoters(tx, p.Number, after, limit)
 		}
 		lists, err := ballot.PublishLists(read, terms.Rule.Silent == rules.SilentAbstains, func(ballot.ListedVoter) {})
 		if err != nil {

@@ -27,13 +27,13 @@ func storeCodes(c *db.Script, v pollRollRow, codes iter.Seq2[string, ballot.Dige
 		all = append(all, code{hash, no})
 	}
 	if len(all) != v.Voters {
-		return otherRoll(v)
+		return errRollMismatch(v)
 	}
 	slices.SortFunc(all, func(a, b code) int {
 		return cmp.Compare(binary.BigEndian.Uint64(a.hash[:]), binary.BigEndian.Uint64(b.hash[:]))
 	})
 	rows := c.Bulk("poll_codes", "hash poll no")
-	for part := range slices.Chunk(all, frozenAtOnce) {
+	for part := range slices.Chunk(all, voterBatchSize) {
 		for i := range part {
 			rows.Row(part[i].hash[:], v.Poll, part[i].no)
 		}
@@ -46,13 +46,13 @@ func storeCodes(c *db.Script, v pollRollRow, codes iter.Seq2[string, ballot.Dige
 
 // codeLookup is the search for one personal code. Lookups that arrive during a query share the next query, because a query costs
 // more than its rows.
-type lookup struct {
+type codeLookup struct {
 	hash     ballot.Digest
 	poll, no string
 }
 
-func newLookups(r *db.Reader) *groupcommit.Writer[*lookup] {
-	return &groupcommit.Writer[*lookup]{Most: 64, Budget: 30 * time.Second, Write: func(ctx context.Context, all []*lookup) error {
+func newCodeLookups(r *db.Reader) *groupcommit.Writer[*codeLookup] {
+	return &groupcommit.Writer[*codeLookup]{Most: 64, Budget: 30 * time.Second, Write: func(ctx context.Context, all []*codeLookup) error {
 		hashes := make([][]byte, len(all))
 		for i, l := range all {
 			hashes[i] = l.hash[:]
@@ -77,7 +77,7 @@ func newLookups(r *db.Reader) *groupcommit.Writer[*lookup] {
 
 // VoterByCode returns the poll and voter numbers for the hash of a personal code.
 func (r *Reader) VoterByCode(ctx context.Context, hash ballot.Digest) (number, no string, _ error) {
-	l := &lookup{hash: hash}
+	l := &codeLookup{hash: hash}
 	if err := r.lookups.Do(ctx, l); err != nil {
 		return "", "", err
 	}

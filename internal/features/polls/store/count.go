@@ -12,7 +12,7 @@ import (
 	"gongzhi/store/db"
 )
 
-type counted struct {
+type voterTally struct {
 	heads, area int64
 	n           int64 // of the newest ballot found; 0: none
 	choice      ballot.Choice
@@ -26,12 +26,12 @@ func countBallots(tx *gorm.DB, number string, counting rules.Counting) (rules.To
 	if err := tx.Raw("SELECT COUNT(*) FROM poll_voters WHERE poll = ?", number).Scan(&size).Error; err != nil {
 		return rules.Totals{}, fmt.Errorf("count the roll: %w", err)
 	}
-	voters := make([]counted, 0, size)
+	voters := make([]voterTally, 0, size)
 	place := make(map[string]int32, size) // in voters, by number
 	// Declared outside the closures, to avoid an allocation for each row.
 	var no, choice string
 	var n int64
-	var v counted
+	var v voterTally
 	read := func(rows *sql.Rows) error {
 		err := rows.Scan(&no, &v.heads, &v.area, &v.signed)
 		place[no] = int32(len(voters))
@@ -64,7 +64,7 @@ func countBallots(tx *gorm.DB, number string, counting rules.Counting) (rules.To
 		row.Roll.add(1, w)
 		switch {
 		case v.n > 0:
-			row.of(string(v.choice)).add(1, w)
+			row.sumFor(string(v.choice)).add(1, w)
 		case v.signed:
 			row.Signed.add(1, w)
 		}
@@ -74,11 +74,11 @@ func countBallots(tx *gorm.DB, number string, counting rules.Counting) (rules.To
 
 // CountedVoters lists the voters of a sealed vote with the ballots that count, in the order of their numbers, after a number.
 func (r *Reader) CountedVoters(ctx context.Context, number, after string, limit int) ([]ballot.CountedVoter, error) {
-	return countedVoters(r.db.Read(ctx), number, after, pageOf(limit))
+	return readCountedVoters(r.db.Read(ctx), number, after, limitOrDefault(limit))
 }
 
-func countedVoters(q *gorm.DB, number, after string, limit int) ([]ballot.CountedVoter, error) {
-	list := make([]ballot.CountedVoter, 0, min(limit, maxAtOnce))
+func readCountedVoters(q *gorm.DB, number, after string, limit int) ([]ballot.CountedVoter, error) {
+	list := make([]ballot.CountedVoter, 0, min(limit, maxPreallocatedRows))
 	var v ballot.CountedVoter
 	read := func(rows *sql.Rows) error {
 		err := rows.Scan(&v.No, &v.Masked, &v.Building, &v.Weight.Heads, &v.Weight.Area, &v.Signed, &v.Choice, &v.Leaf, &v.Sealed)

@@ -10,14 +10,14 @@ import (
 
 var _ ops.Votes = (*Reader)(nil)
 
-type watchedRow struct {
+type pollWithUnitName struct {
 	Row      pollRow `gorm:"embedded"`
 	UnitName string
 }
 
 // OpenVotes implements ops.Votes.
 func (r *Reader) OpenVotes(ctx context.Context) ([]ops.Vote, error) {
-	var rows []watchedRow
+	var rows []pollWithUnitName
 	err := r.db.Read(ctx).Table("polls").Select(pollColumns + ", coalesce(units.name, '') AS unit_name").
 		Joins("LEFT JOIN units ON units.code = polls.unit").Where("polls.state = 'open'").Order("polls.number").Find(&rows).Error
 	if err != nil {
@@ -27,11 +27,11 @@ func (r *Reader) OpenVotes(ctx context.Context) ([]ops.Vote, error) {
 	for i, row := range rows {
 		numbers[i] = row.Row.Number
 	}
-	sums, err := r.sumsOf(ctx, numbers)
+	sums, err := r.loadSums(ctx, numbers)
 	if err != nil {
 		return nil, err
 	}
-	return db.Convert(rows, func(watched watchedRow) (ops.Vote, error) {
+	return db.Convert(rows, func(watched pollWithUnitName) (ops.Vote, error) {
 		row := watched.Row
 		p, err := row.poll()
 		v := ops.Vote{

@@ -15,12 +15,12 @@ func (w *Writer) erasePhones(tx *gorm.DB, number string) error {
 		return err
 	}
 	err = rewriteLines(tx, number, func(row pollLineRow) (string, error) {
-		return rolls.Reseal(people, row.whose(), row.Body, func(l ballot.Line) ballot.Line { l.Contact = ""; return l })
+		return rolls.Reseal(people, row.encryptionLabel(), row.Body, func(l ballot.Line) ballot.Line { l.Contact = ""; return l })
 	})
 	if err != nil {
 		return err
 	}
-	return resealPersons(tx, people, number, func(p Person) Person { p.Contact = ""; return p })
+	return reencryptPersons(tx, people, number, func(p Person) Person { p.Contact = ""; return p })
 }
 
 // eraseNames erases all data about a poll's voters that was not published. Exports and receipts verify as before.
@@ -29,11 +29,11 @@ func (w *Writer) eraseNames(tx *gorm.DB, number string) error {
 	if err != nil {
 		return err
 	}
-	if err := resealPersons(tx, people, number, func(Person) Person { return Person{} }); err != nil {
+	if err := reencryptPersons(tx, people, number, func(Person) Person { return Person{} }); err != nil {
 		return err
 	}
 	err = rewriteObjections(tx, number, func(row objectionRow) (string, error) {
-		return rolls.Reseal(people, objectionOf(row.ID), row.Body, func(o ballot.Objection) ballot.Objection {
+		return rolls.Reseal(people, objectionLabel(row.ID), row.Body, func(o ballot.Objection) ballot.Objection {
 			return ballot.Objection{ID: o.ID, About: o.About, Text: rolls.Erased, At: o.At, Upheld: o.Upheld, Answered: o.Answered, By: o.By}
 		})
 	})
@@ -54,10 +54,10 @@ func (w *Writer) eraseNames(tx *gorm.DB, number string) error {
 	return people.DropTexts(tx)
 }
 
-func resealPersons(tx *gorm.DB, people rolls.Roll, number string, change func(Person) Person) error {
+func reencryptPersons(tx *gorm.DB, people rolls.Roll, number string, change func(Person) Person) error {
 	return rewritePersons(tx, number, func(rows []personRow) (err error) {
 		for i, row := range rows {
-			if rows[i].Body, err = rolls.Reseal(people, personOf(row.No), row.Body, change); err != nil {
+			if rows[i].Body, err = rolls.Reseal(people, personLabel(row.No), row.Body, change); err != nil {
 				return err
 			}
 		}

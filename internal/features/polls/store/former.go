@@ -11,19 +11,19 @@ import (
 )
 
 // encryptLegacyData encrypts the personal data of a poll that was stored before rolls were encrypted.
-func (w *Writer) sealFormer(tx *gorm.DB, number string) error {
+func (w *Writer) encryptLegacyData(tx *gorm.DB, number string) error {
 	people, err := w.rolls.Roll(tx, number)
 	if err != nil {
 		return err
 	}
-	err = rewriteLines(tx, number, func(row pollLineRow) (string, error) { return people.SealText(row.whose(), row.Body), nil })
+	err = rewriteLines(tx, number, func(row pollLineRow) (string, error) { return people.SealText(row.encryptionLabel(), row.Body), nil })
 	if err != nil {
 		return err
 	}
-	if err := sealPersons(tx, people, number); err != nil {
+	if err := encryptPersons(tx, people, number); err != nil {
 		return err
 	}
-	if err := sealAgents(tx, people, number); err != nil {
+	if err := encryptAgents(tx, people, number); err != nil {
 		return err
 	}
 	var sheets []sheetRow
@@ -31,23 +31,23 @@ func (w *Writer) sealFormer(tx *gorm.DB, number string) error {
 		return fmt.Errorf("read the sheets: %w", err)
 	}
 	for i, row := range sheets {
-		sheets[i].Body = people.SealText(row.whose(), row.Body)
+		sheets[i].Body = people.SealText(row.encryptionLabel(), row.Body)
 	}
 	if err := db.Replace(tx, "poll", "voter").CreateInBatches(&sheets, rollBatch).Error; err != nil {
 		return fmt.Errorf("seal the sheets: %w", err)
 	}
-	return rewriteObjections(tx, number, func(row objectionRow) (string, error) { return people.SealText(objectionOf(row.ID), row.Body), nil })
+	return rewriteObjections(tx, number, func(row objectionRow) (string, error) { return people.SealText(objectionLabel(row.ID), row.Body), nil })
 }
 
 // encryptAgents encrypts the names of proxies. They are not part of the leaves' texts, so the ledger stays valid.
-func sealAgents(tx *gorm.DB, people rolls.Roll, number string) error {
+func encryptAgents(tx *gorm.DB, people rolls.Roll, number string) error {
 	var agents []string
 	if err := tx.Model(&leafRow{}).Where("poll = ? AND proxy <> ''", number).Distinct().Pluck("proxy", &agents).Error; err != nil {
 		return fmt.Errorf("read who represents somebody: %w", err)
 	}
 	for _, agent := range agents {
 		for _, of := range []any{&leafRow{}, &voterRow{}} {
-			if err := tx.Model(of).Where("poll = ? AND proxy = ?", number, agent).Update("proxy", people.Agent(agent)).Error; err != nil {
+			if err := tx.Model(of).Where("poll = ? AND proxy = ?", number, agent).Update("proxy", people.EncryptAgent(agent)).Error; err != nil {
 				return fmt.Errorf("seal who represents somebody: %w", err)
 			}
 		}
@@ -55,7 +55,7 @@ func sealAgents(tx *gorm.DB, people rolls.Roll, number string) error {
 	return nil
 }
 
-func sealPersons(tx *gorm.DB, people rolls.Roll, number string) error {
+func encryptPersons(tx *gorm.DB, people rolls.Roll, number string) error {
 	return rewritePersons(tx, number, func(rows []personRow) error {
 		texts := make([]rolls.Text, len(rows))
 		for i, row := range rows {
@@ -63,7 +63,7 @@ func sealPersons(tx *gorm.DB, people rolls.Roll, number string) error {
 			if err != nil {
 				return err
 			}
-			texts[i], rows[i].Body = searched(v), people.SealText(personOf(row.No), row.Body)
+			texts[i], rows[i].Body = searchTexts(v), people.SealText(personLabel(row.No), row.Body)
 		}
 		return people.AddTexts(tx, texts)
 	})

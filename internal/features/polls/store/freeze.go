@@ -15,40 +15,40 @@ import (
 )
 
 // rollFreezer stores the voters of a roll that is being frozen. It holds two batches in memory: one is filled while one is written.
-type freezing struct {
+type rollFreezer struct {
 	script  *db.Script
 	writing errgroup.Group // writes the codes or the previous batch
 	number  string
 	people  rolls.Roll
-	made    *batch
-	written *batch
+	filling *voterBatch
+	written *voterBatch
 	check   *rollCheck
 	sums    map[string]*sumRow // by building
 	areas   []int64            // of every voter
 }
 
-type batch struct {
+type voterBatch struct {
 	voters, persons *db.Bulk
 	texts           []*rolls.Texts
 	size            int
 	first, last     string // their numbers
 }
 
-const frozenAtOnce = 32 * rollBatch
+const voterBatchSize = 32 * rollBatch
 
-func newFreezing(c *db.Script, people rolls.Roll, version pollRollRow) *freezing {
-	empty := func() *batch {
-		return &batch{
+func newRollFreezer(c *db.Script, people rolls.Roll, version pollRollRow) *rollFreezer {
+	empty := func() *voterBatch {
+		return &voterBatch{
 			voters:  c.Bulk("poll_voters", "poll no pseudonym masked building heads area code_hash choice channel n leaf proxy signed"),
 			persons: c.Bulk("poll_persons", "poll no body"),
 		}
 	}
-	return &freezing{script: c, number: version.Poll, people: people, made: empty(), written: empty(), check: newRollCheck(version),
+	return &rollFreezer{script: c, number: version.Poll, people: people, filling: empty(), written: empty(), check: newRollCheck(version),
 		sums: map[string]*sumRow{}}
 }
 
 // save stores the codes and the voters. It writes the codes while it waits for the first voter.
-func (f *freezing) save(codes iter.Seq2[string, ballot.Digest], voters iter.Seq2[ballot.Voter, error]) error {
+func (f *rollFreezer) save(codes iter.Seq2[string, ballot.Digest], voters iter.Seq2[ballot.Voter, error]) error {
 	defer f.writing.Wait() // nothing outlives the transaction
 	f.writing.Go(func() error { return storeCodes(f.script, f.check.version, codes) })
 	for v, err := range voters {
@@ -58,7 +58,7 @@ func (f *freezing) save(codes iter.Seq2[string, ballot.Digest], voters iter.Seq2
 		if err := f.add(v); err != nil {
 			return err
 		}
-		if f.made.size == frozenAtOnce {
+		if f.filling.size == voterBatchSize {
 			if err := f.flush(); err != nil {
 				return err
 			}
@@ -67,7 +67,7 @@ func (f *freezing) save(codes iter.Seq2[string, ballot.Digest], voters iter.Seq2
 	if err := f.flush(); err != nil {
 		return err
 	}
-	if err := f.check.whole(); err != nil {
+	if err := f.check.verify(); err != nil {
 		return err
 	}
 	if err := f.writing.Wait(); err != nil {
@@ -77,24 +77,24 @@ func (f *freezing) save(codes iter.Seq2[string, ballot.Digest], voters iter.Seq2
 	return db.ErrorOf(f.script.TX.CreateInBatches(sums, rollBatch), "store the sums")
 }
 
-func (f *freezing) add(v ballot.Voter) error {
+func (f *rollFreezer) add(v ballot.Voter) error {
 	if v.No == "" || v.Pseudonym == "" || v.Key == "" || len(v.Units) == 0 || v.Weight.Heads < 1 || v.Weight.Area < 0 {
 		return db.Invalid(ballot.CodeRoll, "清册中第 %.20q 号不完整：须有编号、代号、户号，且计一票以上", v.No)
 	}
-	person, err := f.people.Seal(personOf(v.No), &Person{
+	person, err := f.people.Seal(personLabel(v.No), &Person{
 		Key: v.Key, Units: v.Units, Address: v.Address, Names: v.Names, Speaker: v.Speaker, Contact: v.Contact, Developer: v.Developer,
 	})
 	if err != nil {
 		return err
 	}
-	b := f.made
+	b := f.filling
 	if b.size == 0 {
 		b.first = v.No
 	}
 	if b.size%rollBatch == 0 {
 		b.texts = append(b.texts, &rolls.Texts{})
 	}
-	if err := b.texts[len(b.texts)-1].Add(searched(v)); err != nil {
+	if err := b.texts[len(b.texts)-1].Add(searchTexts(v)); err != nil {
 		return err
 	}
 	b.voters.Row(f.number, v.No, v.Pseudonym, v.Masked, v.Building, v.Weight.Heads, v.Weight.Area, "", "", "", int64(0), int64(-1), "", false)
@@ -114,19 +114,19 @@ func (f *freezing) add(v ballot.Voter) error {
 }
 
 // flush waits for the previous write, and then starts to write the current batch in the background.
-func (f *freezing) flush() error {
+func (f *rollFreezer) flush() error {
 	if err := f.writing.Wait(); err != nil {
 		return err
 	}
-	f.made, f.written = f.written, f.made
-	f.made.size, f.made.texts = 0, nil
+	f.filling, f.written = f.written, f.filling
+	f.filling.size, f.filling.texts = 0, nil
 	f.writing.Go(func() error { return f.write(f.written) })
 	return nil
 }
 
-func (f *freezing) write(b *batch) error {
+func (f *rollFreezer) write(b *voterBatch) error {
 	err := b.voters.Write()
-	if db.Twice(err) {
+	if db.IsDuplicateKey(err) {
 		return db.Invalid(ballot.CodeRoll, "清册中有编号出现两次，在第 %s 号至第 %s 号之间", b.first, b.last)
 	}
 	if err != nil {

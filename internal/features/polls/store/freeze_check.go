@@ -33,23 +33,23 @@ func (c *rollCheck) add(v ballot.Voter) {
 }
 
 // verify refuses duplicate pseudonyms or units, and voters who do not add up to the version's figures.
-func (c *rollCheck) whole() error {
+func (c *rollCheck) verify() error {
 	switch v := c.version; {
-	case twice(c.pseudonyms):
+	case hasDuplicates(c.pseudonyms):
 		return db.Invalid(ballot.CodeRoll, "清册中有代号出现两次")
-	case twice(c.units):
+	case hasDuplicates(c.units):
 		return db.Invalid(ballot.CodeRoll, "清册中有户号出现两次")
 	case v.Voters == 0, len(c.pseudonyms) != v.Voters, len(c.units)+v.Excluded != v.Lines, c.total != rules.Weight{Heads: v.Heads, Area: v.Area}:
-		return otherRoll(v)
+		return errRollMismatch(v)
 	}
 	return nil
 }
 
-func twice(list []uint64) bool {
+func hasDuplicates(list []uint64) bool {
 	slices.Sort(list)
 	return len(slices.Compact(list)) < len(list)
 }
 
-func otherRoll(v pollRollRow) error {
+func errRollMismatch(v pollRollRow) error {
 	return db.Conflict(ballot.CodeRoll, "计票清册与表决 %s 的清册第 %d 版不符：清册可能刚被更正，请重新核对", v.Poll, v.Version)
 }

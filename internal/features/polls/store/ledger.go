@@ -50,9 +50,9 @@ func (r leafRow) receipt() (ballot.Receipt, error) {
 
 // lockBallots locks the polls of the ballots, always in the order of their numbers, and reads what is needed to validate the
 // ballots. It reads the clock after locking, so a ballot that waited for the lock until after the close is late.
-func (w *Writer) lockBallots(script *db.Script, casts []ballot.Cast, clock func(time.Time) time.Time, hopeful bool) (*ballots, error) {
+func (w *Writer) lockBallots(script *db.Script, casts []ballot.Cast, clock func(time.Time) time.Time, hopeful bool) (*ballotTx, error) {
 	tx := script.TX
-	b := &ballots{script: script, polls: map[string]*pollBallots{}}
+	b := &ballotTx{script: script, polls: map[string]*pollBallots{}}
 	byPoll := map[string][]ballot.Cast{}
 	for _, c := range casts {
 		byPoll[c.Number] = append(byPoll[c.Number], c)
@@ -70,13 +70,13 @@ func (w *Writer) lockBallots(script *db.Script, casts []ballot.Cast, clock func(
 	if err != nil {
 		return nil, err
 	}
-	if b.papers, err = lockPapers(tx, casts); err != nil {
+	if b.attachments, err = lockAttachments(tx, casts); err != nil {
 		return nil, err
 	}
 	for _, row := range rows {
 		p := &pollBallots{
-			row: row, at: row.since(now), voters: map[string]*voterRow{}, before: map[string]int{}, given: map[string]leafRow{},
-			agents: map[string]map[string]bool{}, listed: map[string]bool{}, sums: map[string]*sumRow{},
+			row: row, at: row.notBeforeLastLeaf(now), voters: map[string]*voterRow{}, before: map[string]int{}, accepted: map[string]leafRow{},
+			agents: map[string]map[string]bool{}, onSignedList: map[string]bool{}, sums: map[string]*sumRow{},
 		}
 		if p.people, err = w.rolls.Roll(tx, row.Number); err != nil {
 			return nil, err
@@ -84,10 +84,10 @@ func (w *Writer) lockBallots(script *db.Script, casts []ballot.Cast, clock func(
 		if p.terms, err = row.terms(); err != nil {
 			return nil, err
 		}
-		if err := p.read(tx, byPoll[row.Number]); err != nil {
+		if err := p.loadVoters(tx, byPoll[row.Number]); err != nil {
 			return nil, err
 		}
-		if err := p.readGiven(tx, byPoll[row.Number], hopeful); err != nil {
+		if err := p.loadAcceptedRequests(tx, byPoll[row.Number], hopeful); err != nil {
 			return nil, err
 		}
 		b.order = append(b.order, row.Number)
@@ -97,7 +97,7 @@ func (w *Writer) lockBallots(script *db.Script, casts []ballot.Cast, clock func(
 }
 
 // loadVoters loads the voters and proxies that the ballots name.
-func (p *pollBallots) read(tx *gorm.DB, casts []ballot.Cast) error {
+func (p *pollBallots) loadVoters(tx *gorm.DB, casts []ballot.Cast) error {
 	var numbers, agents []string
 	for _, c := range casts {
 		numbers = append(numbers, c.Voter)
@@ -112,7 +112,7 @@ func (p *pollBallots) read(tx *gorm.DB, casts []ballot.Cast) error {
 	}
 	var atDoor []int64
 	for i, v := range voters {
-		if voters[i].Proxy, err = p.people.OpenAgent(v.Proxy); err != nil {
+		if voters[i].Proxy, err = p.people.DecryptAgent(v.Proxy); err != nil {
 			return err
 		}
 		p.voters[v.No] = &voters[i]
@@ -120,17 +120,17 @@ func (p *pollBallots) read(tx *gorm.DB, casts []ballot.Cast) error {
 			atDoor = append(atDoor, v.Leaf)
 		}
 	}
-	if err := p.readListed(tx, atDoor); err != nil {
+	if err := p.loadSignedListVoters(tx, atDoor); err != nil {
 		return err
 	}
 	if len(agents) == 0 {
 		return nil
 	}
-	return p.readAgents(tx, agents)
+	return p.loadRepresented(tx, agents)
 }
 
 // loadAcceptedRequests loads the leaves of requests that were accepted before. With hopeful it skips voters without a ballot.
-func (p *pollBallots) readGiven(tx *gorm.DB, casts []ballot.Cast, hopeful bool) error {
+func (p *pollBallots) loadAcceptedRequests(tx *gorm.DB, casts []ballot.Cast, hopeful bool) error {
 	var requests []string
 	for _, c := range casts {
 		if v := p.voters[c.Voter]; !hopeful || v == nil || v.N > 0 {
@@ -146,13 +146,13 @@ func (p *pollBallots) readGiven(tx *gorm.DB, casts []ballot.Cast, hopeful bool) 
 		return fmt.Errorf("read the ledger: %w", err)
 	}
 	for _, leaf := range leaves {
-		p.given[leaf.Request] = leaf
+		p.accepted[leaf.Request] = leaf
 	}
 	return nil
 }
 
 // loadRepresented loads the voters whom the given proxies already represent. Spellings vary, so it compares all those of the poll.
-func (p *pollBallots) readAgents(tx *gorm.DB, agents []string) error {
+func (p *pollBallots) loadRepresented(tx *gorm.DB, agents []string) error {
 	var spellings []string
 	err := tx.Model(&voterRow{}).Where("poll = ? AND proxy <> ''", p.row.Number).Distinct().Pluck("proxy", &spellings).Error
 	if err != nil {
@@ -160,7 +160,7 @@ func (p *pollBallots) readAgents(tx *gorm.DB, agents []string) error {
 	}
 	asked := map[string]string{} // agents by what is written of them
 	for _, written := range spellings {
-		name, err := p.people.OpenAgent(written)
+		name, err := p.people.DecryptAgent(written)
 		if err != nil {
 			return err
 		}
@@ -183,7 +183,7 @@ func (p *pollBallots) readAgents(tx *gorm.DB, agents []string) error {
 }
 
 // loadSignedListVoters notes which of the given door ballots are backed by a signed list.
-func (p *pollBallots) readListed(tx *gorm.DB, leaves []int64) error {
+func (p *pollBallots) loadSignedListVoters(tx *gorm.DB, leaves []int64) error {
 	if len(leaves) == 0 {
 		return nil
 	}
@@ -193,7 +193,7 @@ func (p *pollBallots) readListed(tx *gorm.DB, leaves []int64) error {
 		return fmt.Errorf("read the signed lists: %w", err)
 	}
 	for _, no := range voters {
-		p.listed[no] = true
+		p.onSignedList[no] = true
 	}
 	return nil
 }
@@ -207,8 +207,8 @@ func (r leafRow) values() []any {
 }
 
 // save writes the accepted ballots, with a few statements for each poll.
-func (b *ballots) save() error {
-	if err := b.papers.save(b.script.TX); err != nil {
+func (b *ballotTx) save() error {
+	if err := b.attachments.save(b.script.TX); err != nil {
 		return err
 	}
 	for _, number := range b.order {
@@ -240,7 +240,7 @@ func (p *pollBallots) saveVoters(c *db.Script) error {
 		var values []any
 		for _, no := range part {
 			v := p.voters[no]
-			values = append(values, no, v.Choice, v.Channel, v.N, v.Leaf, p.people.Agent(v.Proxy), p.before[no])
+			values = append(values, no, v.Choice, v.Channel, v.N, v.Leaf, p.people.EncryptAgent(v.Proxy), p.before[no])
 		}
 		// column1 to column7 are what both databases call the columns of VALUES. The versions are compared by a difference, which
 		// no index serves: from 37 rows on SQLite would otherwise walk the whole roll by an index that it makes of column7.

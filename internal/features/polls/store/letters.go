@@ -66,7 +66,7 @@ func (w *Writer) AddLetters(ctx context.Context, number, after string, l ballot.
 
 // LetterRuns lists the runs of letters, newest first.
 func (r *Reader) LetterRuns(ctx context.Context, number string, limit int) ([]ballot.LetterRun, error) {
-	return db.List(r.db.Read(ctx).Where("poll = ?", number).Order("n DESC").Limit(pageOf(limit)), "the runs of letters", letterRow.run)
+	return db.List(r.db.Read(ctx).Where("poll = ?", number).Order("n DESC").Limit(limitOrDefault(limit)), "the runs of letters", letterRow.run)
 }
 
 // Papers returns the attachments and officials of each version of a voter's ballot, by version.
@@ -82,16 +82,16 @@ func (r *Reader) Papers(ctx context.Context, number, voter string) (map[int]ball
 	}
 	all := make(map[int]ballot.Papers, len(rows))
 	for _, row := range rows {
-		if all[row.N], err = row.papers(people); err != nil {
+		if all[row.N], err = row.decodeEvidence(people); err != nil {
 			return nil, err
 		}
 	}
 	return all, nil
 }
 
-func (r leafRow) papers(people rolls.Roll) (p ballot.Papers, err error) {
+func (r leafRow) decodeEvidence(people rolls.Roll) (p ballot.Papers, err error) {
 	p.Notice = r.Notice
-	if p.Proxy, err = people.OpenAgent(r.Proxy); err != nil {
+	if p.Proxy, err = people.DecryptAgent(r.Proxy); err != nil {
 		return p, err
 	}
 	if p.Files, err = db.Decode[[]string](r.Files); err != nil {

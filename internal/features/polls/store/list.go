@@ -9,7 +9,7 @@ import (
 	"gongzhi/store/db"
 )
 
-var newest = db.Descending("polls", "prepared", "number")
+var newestFirst = db.Descending("polls", "prepared", "number")
 
 // PollPage lists the polls whose cases the scope may see, newest first, with their running totals and their cases.
 func (r *Reader) PollPage(ctx context.Context, s record.Scope, f ballot.PollFilter) (record.Page[ballot.Listed], error) {
@@ -18,7 +18,7 @@ func (r *Reader) PollPage(ctx context.Context, s record.Scope, f ballot.PollFilt
 	if f.State != "" {
 		q = q.Where("state = ?", string(f.State))
 	}
-	rows, next, err := db.ReadPage(newest, q, f.After, f.Limit, func(p pollRow) (int64, string) { return p.Prepared, p.Number })
+	rows, next, err := db.ReadPage(newestFirst, q, f.After, f.Limit, func(p pollRow) (int64, string) { return p.Prepared, p.Number })
 	if err != nil {
 		return page, err
 	}
@@ -27,7 +27,7 @@ func (r *Reader) PollPage(ctx context.Context, s record.Scope, f ballot.PollFilt
 	for i, row := range rows {
 		numbers[i] = row.Number
 	}
-	sums, err := r.sumsOf(ctx, numbers)
+	sums, err := r.loadSums(ctx, numbers)
 	if err != nil {
 		return page, err
 	}

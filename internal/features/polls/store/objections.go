@@ -42,17 +42,17 @@ func (w *Writer) AddObjection(ctx context.Context, number string, o ballot.Objec
 	}
 	err := w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
 		if o.ID != "" {
-			old, found, err := w.objection(tx, number, o.ID)
+			old, found, err := w.loadObjection(tx, number, o.ID)
 			if err != nil {
 				return err
 			}
 			if found {
-				return sameObjection(old, &o)
+				return replayObjection(old, &o)
 			}
 		}
 		switch {
 		case o.About == aboutRoll && (p.Frozen || p.State != string(ballot.Preparing)):
-			return frozenRoll(number)
+			return errRollFrozen(number)
 		case o.About == aboutResult && p.State != string(ballot.Counted):
 			return db.Conflict(ballot.CodeResult, "表决 %s 不在结果询异期内", number)
 		}
@@ -63,7 +63,7 @@ func (w *Writer) AddObjection(ctx context.Context, number string, o ballot.Objec
 		if o.ID == "" {
 			o.ID = strconv.FormatInt(n+1, 10)
 		}
-		body, err := w.sealObjection(tx, number, o)
+		body, err := w.encryptObjection(tx, number, o)
 		if err != nil {
 			return err
 		}
@@ -74,7 +74,7 @@ func (w *Writer) AddObjection(ctx context.Context, number string, o ballot.Objec
 }
 
 // replayObjection sets o to the objection stored under the same id, or refuses if their contents differ.
-func sameObjection(old ballot.Objection, o *ballot.Objection) error {
+func replayObjection(old ballot.Objection, o *ballot.Objection) error {
 	if old.About != o.About || old.Who != o.Who || old.Line != o.Line || old.Text != o.Text {
 		return db.Conflict(ballot.CodeAgain, "编号为 %.40q 的异议已有不同的内容", o.ID)
 	}
@@ -82,17 +82,17 @@ func sameObjection(old ballot.Objection, o *ballot.Objection) error {
 	return nil
 }
 
-func objectionOf(id string) string { return "objection " + id }
+func objectionLabel(id string) string { return "objection " + id }
 
-func (w *Writer) sealObjection(tx *gorm.DB, number string, o ballot.Objection) (string, error) {
+func (w *Writer) encryptObjection(tx *gorm.DB, number string, o ballot.Objection) (string, error) {
 	people, err := w.rolls.Roll(tx, number)
 	if err != nil {
 		return "", err
 	}
-	return people.Seal(objectionOf(o.ID), o)
+	return people.Seal(objectionLabel(o.ID), o)
 }
 
-func (w *Writer) objection(tx *gorm.DB, number, id string) (ballot.Objection, bool, error) {
+func (w *Writer) loadObjection(tx *gorm.DB, number, id string) (ballot.Objection, bool, error) {
 	row, found, err := db.Optional[objectionRow](tx.Where("poll = ? AND id = ?", number, id), "the objection")
 	if !found {
 		return ballot.Objection{}, false, err
@@ -101,7 +101,7 @@ func (w *Writer) objection(tx *gorm.DB, number, id string) (ballot.Objection, bo
 	if err != nil {
 		return ballot.Objection{}, false, err
 	}
-	o, err := rolls.Open[ballot.Objection](people, objectionOf(id), row.Body)
+	o, err := rolls.Open[ballot.Objection](people, objectionLabel(id), row.Body)
 	return o, true, err
 }
 
@@ -114,7 +114,7 @@ func (w *Writer) AnswerObjection(ctx context.Context, number string, o ballot.Ob
 		return db.Invalid(ballot.CodeObjection, "须写明答复、答复人和时间")
 	}
 	return w.changePoll(ctx, number, func(tx *gorm.DB, _ *pollRow) error {
-		old, found, err := w.objection(tx, number, o.ID)
+		old, found, err := w.loadObjection(tx, number, o.ID)
 		switch {
 		case err != nil:
 			return err
@@ -128,7 +128,7 @@ func (w *Writer) AnswerObjection(ctx context.Context, number string, o ballot.Ob
 		old.Upheld = o.Upheld
 		old.Answered = db.CleanPtr(o.Answered)
 		old.By = o.By
-		body, err := w.sealObjection(tx, number, old)
+		body, err := w.encryptObjection(tx, number, old)
 		if err != nil {
 			return err
 		}
@@ -153,6 +153,6 @@ func (r *Reader) Objections(ctx context.Context, number, about string) ([]ballot
 		return nil, err
 	}
 	return db.Convert(rows, func(row objectionRow) (ballot.Objection, error) {
-		return rolls.Open[ballot.Objection](people, objectionOf(row.ID), row.Body)
+		return rolls.Open[ballot.Objection](people, objectionLabel(row.ID), row.Body)
 	})
 }

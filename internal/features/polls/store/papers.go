@@ -13,38 +13,38 @@ import (
 )
 
 // attachmentRow has the columns of an attachment that ballots need.
-type paperRow struct {
+type attachmentRow struct {
 	ID         string `gorm:"primaryKey"`
 	CaseNumber string
 	Ballot     bool
 	ByUser     string
 }
 
-func (paperRow) TableName() string { return "attachments" }
+func (attachmentRow) TableName() string { return "attachments" }
 
 // lockedAttachments are the attachments of a transaction's ballots, by id. They stay locked until the transaction ends.
-type papers map[string]*paperRow
+type lockedAttachments map[string]*attachmentRow
 
-func lockPapers(tx *gorm.DB, casts []ballot.Cast) (papers, error) {
+func lockAttachments(tx *gorm.DB, casts []ballot.Cast) (lockedAttachments, error) {
 	var ids []string
 	for _, c := range casts {
-		ids = append(ids, filesOf(c)...)
+		ids = append(ids, attachmentIDs(c)...)
 	}
 	if len(ids) == 0 {
 		return nil, nil // on the web
 	}
-	var rows []paperRow
+	var rows []attachmentRow
 	if err := db.ForUpdate(tx).Where("id IN ?", ids).Order("id").Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the files of ballots: %w", err)
 	}
-	p := papers{}
+	p := lockedAttachments{}
 	for i, row := range rows {
 		p[row.ID] = &rows[i]
 	}
 	return p, nil
 }
 
-func filesOf(c ballot.Cast) []string {
+func attachmentIDs(c ballot.Cast) []string {
 	if c.Signed == "" {
 		return c.Files
 	}
@@ -53,27 +53,27 @@ func filesOf(c ballot.Cast) []string {
 
 // checkUsable refuses, with the same error, an attachment that does not exist or that another user uploaded. It also refuses one
 // of another case, which this case's readers must not see.
-func (p papers) usable(c ballot.Cast) error {
-	for _, id := range filesOf(c) {
+func (p lockedAttachments) checkUsable(c ballot.Cast) error {
+	for _, id := range attachmentIDs(c) {
 		row, ok := p[id]
 		switch {
 		case !ok || row.ByUser != c.By.User:
-			return record.NoFile(id)
+			return record.ErrNoFile(id)
 		case row.CaseNumber != "" && row.CaseNumber != c.Number:
-			return record.UsedFile(id)
+			return record.ErrUsedFile(id)
 		}
 	}
 	return nil
 }
 
 // attachToCase assigns a ballot's attachments to its case, so that users who may see its ballots may see them.
-func (p papers) use(c ballot.Cast) {
-	for _, id := range filesOf(c) {
+func (p lockedAttachments) attachToCase(c ballot.Cast) {
+	for _, id := range attachmentIDs(c) {
 		p[id].CaseNumber, p[id].Ballot = c.Number, true
 	}
 }
 
-func (p papers) save(tx *gorm.DB) error {
+func (p lockedAttachments) save(tx *gorm.DB) error {
 	for _, id := range slices.Sorted(maps.Keys(p)) {
 		if !p[id].Ballot { // its ballot was refused
 			continue

@@ -79,7 +79,7 @@ func decodeOptional[T any](text string, to *T) (err error) {
 	return err
 }
 
-func noPoll(number string) error {
+func errNoPoll(number string) error {
 	return db.NotFound(ballot.CodePoll, "没有编号为 %.40q 的表决", number)
 }
 
@@ -120,15 +120,15 @@ func (w *Writer) PreparePoll(ctx context.Context, t ballot.Terms) error {
 
 // lockPoll reads a poll's row and locks it until the transaction ends.
 func lockPoll(tx *gorm.DB, number string) (pollRow, error) {
-	return db.One[pollRow](db.ForUpdate(tx).Where("number = ?", number), "the poll", noPoll(number))
+	return db.One[pollRow](db.ForUpdate(tx).Where("number = ?", number), "the poll", errNoPoll(number))
 }
 
 // changePoll runs f while the poll is locked, and saves what f changed of its row.
 func (w *Writer) changePoll(ctx context.Context, number string, f func(tx *gorm.DB, p *pollRow) error) error {
-	return w.scriptPoll(ctx, number, func(c *db.Script, p *pollRow) error { return f(c.TX, p) })
+	return w.changePollInScript(ctx, number, func(c *db.Script, p *pollRow) error { return f(c.TX, p) })
 }
 
-func (w *Writer) scriptPoll(ctx context.Context, number string, f func(c *db.Script, p *pollRow) error) error {
+func (w *Writer) changePollInScript(ctx context.Context, number string, f func(c *db.Script, p *pollRow) error) error {
 	return w.db.Script(ctx, func(c *db.Script) error {
 		tx := c.TX
 		p, err := lockPoll(tx, number)
@@ -269,7 +269,7 @@ func (w *Writer) pollTime(tx *gorm.DB, clock func(time.Time) time.Time) (time.Ti
 }
 
 // notBeforeLastLeaf returns the later of at and the last leaf's time, so that a ledger's times never run backwards.
-func (r pollRow) since(at time.Time) time.Time {
+func (r pollRow) notBeforeLastLeaf(at time.Time) time.Time {
 	if db.Micros(at) < r.LastAt {
 		return db.Moment(r.LastAt)
 	}
@@ -277,22 +277,22 @@ func (r pollRow) since(at time.Time) time.Time {
 }
 
 // checkVotingWindow refuses unless the poll is open, is not held, and Opens <= at < Closes.
-func (r pollRow) within(at time.Time) error {
+func (r pollRow) checkVotingWindow(at time.Time) error {
 	switch ballot.PollState(r.State) {
 	case ballot.Preparing:
-		return notOpen()
+		return errNotOpen()
 	case ballot.Open:
 		if r.Held {
-			return ballot.Held()
+			return ballot.HeldError()
 		}
 		if db.Micros(at) < r.Opens {
-			return notOpen()
+			return errNotOpen()
 		}
 		if db.Micros(at) < r.Closes {
 			return nil
 		}
 	}
-	return pollOver()
+	return errPollOver()
 }
 
 func (r pollRow) takesSheets() bool {
@@ -301,23 +301,23 @@ func (r pollRow) takesSheets() bool {
 
 // checkEntryWindow refuses the entry of a paper ballot outside the voting window and the days for late entry. A ballot that was
 // entered before (begun) can be completed until the count.
-func (r pollRow) withinEntry(at time.Time, begun bool) error {
+func (r pollRow) checkEntryWindow(at time.Time, begun bool) error {
 	switch {
-	case r.ledgerClosed():
+	case r.isLedgerClosed():
 		return db.Conflict(ballot.CodeOver, "已经开票，不能再录入。截止以前收到的票，请监票人写进监票意见，或者在询异期内登记为对结果的异议")
 	case !r.Entering || !r.takesSheets():
-		return r.within(at)
+		return r.checkVotingWindow(at)
 	case r.Held:
-		return ballot.Held()
+		return ballot.HeldError()
 	case !begun && db.Micros(at) >= r.EntryUntil:
 		return db.Conflict(ballot.CodeOver, "截止后录入的期限已过，这张票不能计入。请登记为不计入，写明原因")
 	}
 	return nil
 }
 
-func notOpen() error { return db.Conflict(ballot.CodeNotOpen, "投票尚未开始") }
+func errNotOpen() error { return db.Conflict(ballot.CodeNotOpen, "投票尚未开始") }
 
-func pollOver() error {
+func errPollOver() error {
 	return db.Conflict(ballot.CodeOver, "投票已经截止，这张票不能计入")
 }
 
@@ -329,7 +329,7 @@ func (r pollRow) terms() (ballot.Terms, error) {
 }
 
 // encodeActor returns an actor as JSON, or "" for the zero actor.
-func actorText(a procedure.Actor) (string, error) {
+func encodeActor(a procedure.Actor) (string, error) {
 	if a == (procedure.Actor{}) {
 		return "", nil
 	}

@@ -13,20 +13,20 @@ import (
 
 // Poll finds a poll by the number of its case.
 func (r *Reader) Poll(ctx context.Context, number string) (ballot.Poll, error) {
-	row, err := r.poll(ctx, number)
+	row, err := r.loadPollRow(ctx, number)
 	if err != nil {
 		return ballot.Poll{}, err
 	}
 	return row.poll()
 }
 
-func (r *Reader) poll(ctx context.Context, number string) (pollRow, error) {
-	return db.One[pollRow](r.db.Read(ctx).Where("number = ?", number), "the poll", noPoll(number))
+func (r *Reader) loadPollRow(ctx context.Context, number string) (pollRow, error) {
+	return db.One[pollRow](r.db.Read(ctx).Where("number = ?", number), "the poll", errNoPoll(number))
 }
 
 // PollsOf lists the polls that a unit organised, newest first.
 func (r *Reader) PollsOf(ctx context.Context, unit string, limit int) ([]ballot.Poll, error) {
-	q := r.db.Read(ctx).Where("unit = ?", unit).Order("prepared DESC, number DESC").Limit(pageOf(limit))
+	q := r.db.Read(ctx).Where("unit = ?", unit).Order("prepared DESC, number DESC").Limit(limitOrDefault(limit))
 	return db.List(q, "polls", pollRow.poll)
 }
 
@@ -58,7 +58,7 @@ func (r *Reader) CountBallots(ctx context.Context, number string) (rules.Totals,
 
 // Channels counts the ballots that count, by channel.
 func (r *Reader) Channels(ctx context.Context, number string) (map[ballot.Channel]int64, error) {
-	row, err := r.poll(ctx, number)
+	row, err := r.loadPollRow(ctx, number)
 	if err != nil {
 		return nil, err
 	}
@@ -71,7 +71,7 @@ func (r pollRow) channels() map[ballot.Channel]int64 {
 
 // Leaves lists the ledger from an index on, in order.
 func (r *Reader) Leaves(ctx context.Context, number string, from int64, limit int) ([]ballot.LeafRow, error) {
-	list := make([]ballot.LeafRow, 0, min(pageOf(limit), maxAtOnce))
+	list := make([]ballot.LeafRow, 0, min(limitOrDefault(limit), maxPreallocatedRows))
 	var leaf ballot.LeafRow
 	read := func(rows *sql.Rows) error {
 		err := rows.Scan(&leaf.Index, &leaf.Text)
@@ -79,7 +79,7 @@ func (r *Reader) Leaves(ctx context.Context, number string, from int64, limit in
 		return err
 	}
 	err := db.Each(r.db.Read(ctx), read, "SELECT idx, text FROM poll_leaves WHERE poll = ? AND idx >= ? ORDER BY idx LIMIT ?",
-		[]any{number, from, pageOf(limit)})
+		[]any{number, from, limitOrDefault(limit)})
 	if err != nil {
 		return nil, fmt.Errorf("read the ledger: %w", err)
 	}

@@ -48,12 +48,14 @@ type pollLineRow struct {
 
 func (pollLineRow) TableName() string { return "poll_lines" }
 
-func (r pollLineRow) whose() string { return "line " + strconv.Itoa(r.Version) + " " + r.Code }
+func (r pollLineRow) encryptionLabel() string {
+	return "line " + strconv.Itoa(r.Version) + " " + r.Code
+}
 
 // rollBatch rows go into one statement: few enough for the parameters that SQLite allows.
 const rollBatch = 500
 
-func frozenRoll(number string) error {
+func errRollFrozen(number string) error {
 	return db.Conflict(ballot.CodeRoll, "表决 %s 的清册已经确定，不能更改", number)
 }
 
@@ -65,9 +67,9 @@ func (w *Writer) AddRoll(ctx context.Context, number string, lines []ballot.Line
 	v.At = db.Clean(v.At)
 	err := w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
 		if p.Frozen || p.State != string(ballot.Preparing) {
-			return frozenRoll(number)
+			return errRollFrozen(number)
 		}
-		newest, err := rollVersion(tx, number, p.Roll)
+		newest, err := loadRollVersion(tx, number, p.Roll)
 		if err != nil {
 			return err
 		}
@@ -95,14 +97,14 @@ func (w *Writer) AddRoll(ctx context.Context, number string, lines []ballot.Line
 			return err
 		}
 		place := int64(1)
-		for part := range slices.Chunk(ballot.InOrder(lines), rollBatch) {
+		for part := range slices.Chunk(ballot.DeliveryOrder(lines), rollBatch) {
 			rows := make([]pollLineRow, len(part))
 			for i, at := range part {
 				rows[i] = pollLineRow{Poll: number, Version: v.Version, Code: lines[at].Code, Place: place}
 				if err := db.CheckText(rows[i].Code); err != nil {
 					return err
 				}
-				if rows[i].Body, err = people.Seal(rows[i].whose(), lines[at]); err != nil {
+				if rows[i].Body, err = people.Seal(rows[i].encryptionLabel(), lines[at]); err != nil {
 					return err
 				}
 				place++
@@ -117,7 +119,7 @@ func (w *Writer) AddRoll(ctx context.Context, number string, lines []ballot.Line
 }
 
 // loadRollVersion reads a version of the roll. It returns the zero row for version 0.
-func rollVersion(tx *gorm.DB, number string, version int) (pollRollRow, error) {
+func loadRollVersion(tx *gorm.DB, number string, version int) (pollRollRow, error) {
 	var row pollRollRow
 	if version == 0 {
 		return row, nil
@@ -128,31 +130,31 @@ func rollVersion(tx *gorm.DB, number string, version int) (pollRollRow, error) {
 
 // FreezeRoll stores the voters of a version, which must be the newest. Freezing a frozen roll changes nothing.
 func (w *Writer) FreezeRoll(ctx context.Context, number string, of int, codes iter.Seq2[string, ballot.Digest], voters iter.Seq2[ballot.Voter, error]) error {
-	return w.scriptPoll(ctx, number, func(c *db.Script, p *pollRow) error {
+	return w.changePollInScript(ctx, number, func(c *db.Script, p *pollRow) error {
 		tx := c.TX
 		switch {
 		case p.Frozen:
 			return nil
 		case p.State != string(ballot.Preparing):
-			return frozenRoll(number)
+			return errRollFrozen(number)
 		case p.Roll == 0:
 			return db.Conflict(ballot.CodeRoll, "表决 %s 还没有清册", number)
 		}
-		if err := allAnswered(tx, number); err != nil {
+		if err := checkRollObjectionsAnswered(tx, number); err != nil {
 			return err
 		}
-		version, err := rollVersion(tx, number, p.Roll)
+		version, err := loadRollVersion(tx, number, p.Roll)
 		if err != nil {
 			return err
 		}
 		if of != version.Version {
-			return otherRoll(version)
+			return errRollMismatch(version)
 		}
 		people, err := w.rolls.Roll(tx, number)
 		if err != nil {
 			return err
 		}
-		f := newFreezing(c, people, version)
+		f := newRollFreezer(c, people, version)
 		if err := f.save(codes, voters); err != nil {
 			return err
 		}
@@ -167,7 +169,7 @@ func (w *Writer) FreezeRoll(ctx context.Context, number string, of int, codes it
 	})
 }
 
-func allAnswered(tx *gorm.DB, number string) error {
+func checkRollObjectionsAnswered(tx *gorm.DB, number string) error {
 	var open int64
 	err := tx.Model(&objectionRow{}).Where("poll = ? AND about = ? AND answered = ?", number, aboutRoll, false).Count(&open).Error
 	if err != nil {

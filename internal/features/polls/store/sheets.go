@@ -29,7 +29,7 @@ type sheetRow struct {
 
 func (sheetRow) TableName() string { return "poll_sheets" }
 
-func (r sheetRow) whose() string { return "sheet " + r.Voter }
+func (r sheetRow) encryptionLabel() string { return "sheet " + r.Voter }
 
 // sheetDoc is the stored form of a sheet. It adds the fields that the API does not return.
 type sheetDoc struct {
@@ -62,18 +62,18 @@ func (w *Writer) EnterSheet(
 		}
 		p, ok := b.polls[c.Number]
 		if !ok {
-			return noPoll(c.Number)
+			return errNoPoll(c.Number)
 		}
 		if doc, err = readSheet(tx, p.people, c.Number, c.Voter); err != nil {
 			return err
 		}
-		if known, err := p.readBefore(doc, c); known || err != nil {
+		if known, err := p.isRepeatedEntry(doc, c); known || err != nil {
 			if err == nil && doc.State == ballot.SheetCounted {
-				receipt, err = countedSheet(tx, c)
+				receipt, err = loadSheetReceipt(tx, c)
 			}
 			return err
 		}
-		if c.DoorOnly && (doc.Aside != nil || doc.Waiting() && !doc.takenBy(c.By)) {
+		if c.DoorOnly && (doc.Aside != nil || doc.Waiting() && !doc.wasTakenBy(c.By)) {
 			return procedure.Errorf(procedure.Forbidden, ballot.CodeSheet, "第 %s 号已有别人经手的票，请交给组织者", c.Voter)
 		}
 		if doc.Waiting() {
@@ -82,12 +82,12 @@ func (w *Writer) EnterSheet(
 			anew := ballot.Sheet{Voter: c.Voter, Witness: witness.Name, WitnessUser: witness.User, Former: doc.History()}
 			doc = sheetDoc{Sheet: anew, Readings: doc.Readings}
 		}
-		if err := b.papers.usable(c); err != nil {
+		if err := b.attachments.checkUsable(c); err != nil {
 			return err
 		}
-		b.papers.use(c)
+		b.attachments.attachToCase(c)
 		doc.replaceWitness(c.By.User, witness)
-		if receipt, err = p.enter(&doc, c); err != nil {
+		if receipt, err = p.applyEntry(&doc, c); err != nil {
 			return err
 		}
 		if doc.Second != nil {
@@ -109,7 +109,7 @@ func (w *Writer) EnterSheet(
 // replaceWitness lets the user who first entered a waiting door ballot restart it with another witness. Earlier entries are kept.
 func (doc *sheetDoc) replaceWitness(user string, witness ballot.Canvasser) {
 	same := witness.Name == doc.Witness && witness.User == doc.WitnessUser
-	if doc.Channel != ballot.Door || witness.Name == "" || same || doc.visitor().By != user {
+	if doc.Channel != ballot.Door || witness.Name == "" || same || doc.oldestEntry().By != user {
 		return
 	}
 	doc.Witness, doc.WitnessUser = witness.Name, witness.User
@@ -118,12 +118,12 @@ func (doc *sheetDoc) replaceWitness(user string, witness ballot.Canvasser) {
 	}
 }
 
-// takenBy reports whether a person was one of the two at the door.
-func (doc *sheetDoc) takenBy(a procedure.Actor) bool {
-	return doc.Channel == ballot.Door && (doc.visitor().By == a.User || doc.IsWitness(a.User, a.Name))
+// wasTakenBy reports whether a person was one of the two at the door.
+func (doc *sheetDoc) wasTakenBy(a procedure.Actor) bool {
+	return doc.Channel == ballot.Door && (doc.oldestEntry().By == a.User || doc.IsWitness(a.User, a.Name))
 }
 
-func (doc *sheetDoc) visitor() ballot.Entry {
+func (doc *sheetDoc) oldestEntry() ballot.Entry {
 	if len(doc.Past) > 0 {
 		return doc.Past[0]
 	}
@@ -131,9 +131,9 @@ func (doc *sheetDoc) visitor() ballot.Entry {
 }
 
 // isRepeatedEntry reports whether the request has already made its entry. It refuses a request that was used for another ballot.
-func (p *pollBallots) readBefore(doc sheetDoc, c ballot.Cast) (bool, error) {
+func (p *pollBallots) isRepeatedEntry(doc sheetDoc, c ballot.Cast) (bool, error) {
 	old, known := doc.Readings[c.Request]
-	_, other := p.given[c.Request]
+	_, other := p.accepted[c.Request]
 	if known && (old.Choice != c.Choice || old.Proxy != c.Proxy || old.By != c.By.User) || other && !known {
 		return false, db.Conflict(ballot.CodeAgain, "同一请求编号已用于另一张票，请换用新的编号")
 	}
@@ -142,17 +142,17 @@ func (p *pollBallots) readBefore(doc sheetDoc, c ballot.Cast) (bool, error) {
 
 // applyEntry validates the first or second entry of a sheet and adds it to doc. If both agree, it accepts the ballot and returns
 // the receipt.
-func (p *pollBallots) enter(doc *sheetDoc, c ballot.Cast) (*ballot.Receipt, error) {
+func (p *pollBallots) applyEntry(doc *sheetDoc, c ballot.Cast) (*ballot.Receipt, error) {
 	if c.By.User == "" {
 		return nil, db.Invalid(ballot.CodeSheet, "缺少录入人")
 	}
 	c.Signed = cmp.Or(doc.Signed, c.Signed)
 	c.Files = union(doc.Files, c.Files)
-	v, err := p.admit(c, p.row.withinEntry(p.at, doc.Begun()))
+	v, err := p.checkBallot(c, p.row.checkEntryWindow(p.at, doc.WasEntered()))
 	if err != nil {
 		return nil, err
 	}
-	if err := p.noteReceipt(doc, c.Received); err != nil {
+	if err := p.setReceivedTime(doc, c.Received); err != nil {
 		return nil, err
 	}
 	entry := ballot.Entry{Choice: c.Choice, Proxy: c.Proxy, By: c.By.User, Name: c.By.Name, At: p.at}
@@ -161,7 +161,7 @@ func (p *pollBallots) enter(doc *sheetDoc, c ballot.Cast) (*ballot.Receipt, erro
 	}
 	if doc.State == ballot.SheetOnce && !doc.Admits(entry.By, entry.Name) {
 		return nil, db.Conflict(ballot.CodeSheet, "第 %s 号是入户票，须由见证人%s用自己的账号确认。他不能确认的，请%s在「入户表决」里重录，改写见证人",
-			c.Voter, doc.Witness, doc.visitor().Name)
+			c.Voter, doc.Witness, doc.oldestEntry().Name)
 	}
 	doc.Signed, doc.Files = c.Signed, c.Files
 	doc.Readings[c.Request] = entry
@@ -191,15 +191,15 @@ func (p *pollBallots) enter(doc *sheetDoc, c ballot.Cast) (*ballot.Receipt, erro
 	}
 	doc.State, doc.Late = ballot.SheetCounted, p.row.Entering
 	c.By, c.Second = doc.FirstBy, c.By
-	if err := attended(c); err != nil {
+	if err := checkAttestation(c); err != nil {
 		return nil, err
 	}
 	receipt, err := p.accept(v, c)
 	return &receipt, err
 }
 
-// noteReceipt refuses a ballot that was received after the close, and records the time of receipt with the first entry.
-func (p *pollBallots) noteReceipt(doc *sheetDoc, stated time.Time) error {
+// setReceivedTime refuses a ballot that was received after the close, and records the time of receipt with the first entry.
+func (p *pollBallots) setReceivedTime(doc *sheetDoc, stated time.Time) error {
 	closes := db.Moment(p.row.Closes)
 	switch {
 	case !stated.IsZero() && !stated.Before(closes):
@@ -232,7 +232,7 @@ func readSheet(tx *gorm.DB, people rolls.Roll, number, voter string) (sheetDoc, 
 	if !found {
 		return sheetDoc{Sheet: ballot.Sheet{Voter: voter}, Readings: map[string]ballot.Entry{}}, err
 	}
-	return rolls.Open[sheetDoc](people, row.whose(), row.Body)
+	return rolls.Open[sheetDoc](people, row.encryptionLabel(), row.Body)
 }
 
 func saveSheet(tx *gorm.DB, people rolls.Roll, number string, doc sheetDoc) (err error) {
@@ -240,14 +240,14 @@ func saveSheet(tx *gorm.DB, people rolls.Roll, number string, doc sheetDoc) (err
 	if doc.State == ballot.SheetAside {
 		row.State, row.Aside = string(ballot.SheetOnce), true
 	}
-	if row.Body, err = people.Seal(row.whose(), doc); err != nil {
+	if row.Body, err = people.Seal(row.encryptionLabel(), doc); err != nil {
 		return err
 	}
 	return db.ErrorOf(db.Replace(tx, "poll", "voter").Create(&row), "keep the sheet")
 }
 
 // loadSheetReceipt returns the receipt of the voter's latest paper or door ballot.
-func countedSheet(tx *gorm.DB, c ballot.Cast) (*ballot.Receipt, error) {
+func loadSheetReceipt(tx *gorm.DB, c ballot.Cast) (*ballot.Receipt, error) {
 	var leaf leafRow
 	err := tx.Where("poll = ? AND voter = ? AND channel <> ?", c.Number, c.Voter, ballot.Web).Order("n DESC").Take(&leaf).Error
 	if err != nil {
@@ -273,7 +273,7 @@ func (r *Reader) Sheets(
 		q = q.Where("state = ? AND NOT aside", state)
 	}
 	var rows []sheetRow
-	if err := q.Order("voter").Limit(pageOf(limit)).Find(&rows).Error; err != nil {
+	if err := q.Order("voter").Limit(limitOrDefault(limit)).Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the sheets: %w", err)
 	}
 	people, err := r.rolls.Roll(r.db.Read(ctx), number)
@@ -281,7 +281,7 @@ func (r *Reader) Sheets(
 		return nil, err
 	}
 	return db.Convert(rows, func(row sheetRow) (ballot.Sheet, error) {
-		doc, err := rolls.Open[sheetDoc](people, row.whose(), row.Body)
+		doc, err := rolls.Open[sheetDoc](people, row.encryptionLabel(), row.Body)
 		return doc.Sheet, err
 	})
 }

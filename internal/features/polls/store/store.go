@@ -28,7 +28,7 @@ type Reader struct {
 	db      *db.Reader
 	core    *core.Reader
 	rolls   *rolls.Safe
-	lookups *groupcommit.Writer[*lookup]
+	lookups *groupcommit.Writer[*codeLookup]
 }
 
 // Writer has the methods that write.
@@ -40,7 +40,7 @@ type Writer struct {
 
 // NewReader returns the read-only half on the core's connections.
 func NewReader(r *core.Reader) *Reader {
-	return &Reader{db: r.ReadDB(), core: r, rolls: r.Rolls(), lookups: newLookups(r.ReadDB())}
+	return &Reader{db: r.ReadDB(), core: r, rolls: r.Rolls(), lookups: newCodeLookups(r.ReadDB())}
 }
 
 // New returns the store on the core's database, and registers its personal data with the core.
@@ -48,8 +48,8 @@ func New(s *core.Store) *Store {
 	w := &Writer{db: s.DB(), rolls: s.Rolls(), now: s.EngineTime}
 	s.RegisterPersonal("polls", core.Personal{
 		Rolls:      gorm.Expr("SELECT number FROM polls"),
-		SealFormer: w.sealFormer,
-		Sealed:     sealedColumns(s.Rolls()),
+		SealFormer: w.encryptLegacyData,
+		Sealed:     encryptedColumns(s.Rolls()),
 		Erase:      map[personal.Part]func(*gorm.DB, string) error{personal.Phones: w.erasePhones, personal.Names: w.eraseNames},
 	})
 	return &Store{NewReader(s.Reader()), w}

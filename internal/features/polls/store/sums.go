@@ -37,7 +37,7 @@ type sum struct {
 const sumSigned = "signed"
 
 // sumFor returns the sum of a choice or of sumSigned.
-func (r *sumRow) of(choice string) *sum {
+func (r *sumRow) sumFor(choice string) *sum {
 	switch choice {
 	case string(ballot.Yes):
 		return &r.Yes
@@ -79,7 +79,7 @@ const (
 )
 
 // deltaValues returns the sums as parameters, in the order of moveSums.
-func (r *sumRow) moved() []any {
+func (r *sumRow) deltaValues() []any {
 	var values []any
 	for _, s := range []sum{r.Yes, r.No, r.Abstain, r.Signed} {
 		values = append(values, s.Voters, s.Heads, s.Area)
@@ -92,7 +92,7 @@ func (p *pollBallots) saveSums(c *db.Script) error {
 	for part := range db.Pieces(slices.Sorted(maps.Keys(p.sums))) {
 		var values []any
 		for _, building := range part {
-			values = append(append(values, building), p.sums[building].moved()...)
+			values = append(append(values, building), p.sums[building].deltaValues()...)
 		}
 		err := c.Change(len(part), moveSums+db.Repeated(movedSums, len(part))+moveSumsEnd, append(values, p.row.Number)...)
 		if err != nil {
@@ -128,12 +128,12 @@ func (r *Reader) Totals(ctx context.Context, number string) (rules.Totals, error
 	if err != nil {
 		return rules.Totals{}, err
 	}
-	sums, err := r.sumsOf(ctx, []string{number})
+	sums, err := r.loadSums(ctx, []string{number})
 	return sums[number].totals(p.Options.Counting), err
 }
 
 // loadSums returns the running sums of each given poll, added up over its buildings.
-func (r *Reader) sumsOf(ctx context.Context, numbers []string) (map[string]sumRow, error) {
+func (r *Reader) loadSums(ctx context.Context, numbers []string) (map[string]sumRow, error) {
 	if len(numbers) == 0 {
 		return nil, nil
 	}

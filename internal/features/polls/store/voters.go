@@ -55,25 +55,25 @@ type Person struct {
 	Developer bool     `json:"developer,omitempty"`
 }
 
-type knownVoter struct {
+type voterWithPerson struct {
 	Row  voterRow `gorm:"embedded"`
 	Body string
 }
 
-func known(q *gorm.DB) *gorm.DB {
+func selectVotersWithPersons(q *gorm.DB) *gorm.DB {
 	return q.Table("poll_voters").Select(voterColumns + ", poll_persons.body").Joins("JOIN poll_persons USING (poll, no)")
 }
 
-func personOf(no string) string { return "person " + no }
+func personLabel(no string) string { return "person " + no }
 
 // searchTexts returns the texts by which a search finds a voter.
-func searched(v ballot.Voter) rolls.Text {
+func searchTexts(v ballot.Voter) rolls.Text {
 	return rolls.Text{No: v.No, Texts: slices.Concat([]string{v.Address}, v.Names, v.Units)}
 }
 
-func (r knownVoter) voter(people rolls.Roll) (ballot.Voter, error) {
+func (r voterWithPerson) voter(people rolls.Roll) (ballot.Voter, error) {
 	row := r.Row
-	p, err := rolls.Open[Person](people, personOf(row.No), r.Body)
+	p, err := rolls.Open[Person](people, personLabel(row.No), r.Body)
 	return ballot.Voter{
 		Key: p.Key, Units: p.Units, Address: p.Address, Names: p.Names, Speaker: p.Speaker, Contact: p.Contact, Developer: p.Developer,
 		No: row.No, Pseudonym: row.Pseudonym, Building: row.Building, Masked: row.Masked, Weight: row.weight(),
@@ -83,13 +83,13 @@ func (r knownVoter) voter(people rolls.Roll) (ballot.Voter, error) {
 
 func (r voterRow) weight() rules.Weight { return rules.Weight{Heads: r.Heads, Area: r.Area} }
 
-func noVoter(no string) error {
+func errNoVoter(no string) error {
 	return db.NotFound(ballot.CodeVoter, "清册上没有第 %.20s 号", no)
 }
 
-const maxAtOnce = 4096
+const maxPreallocatedRows = 4096
 
-func pageOf(limit int) int {
+func limitOrDefault(limit int) int {
 	if limit < 1 {
 		return 1000
 	}
@@ -108,8 +108,8 @@ func (r *Reader) Voters(ctx context.Context, number string, f ballot.VoterFilter
 			return nil, fmt.Errorf("read the building: %w", err)
 		}
 	}
-	rows, err := rolls.Chosen[knownVoter](people, r.db.Read(ctx), f.Text, after, pageOf(limit), func() *gorm.DB {
-		q := known(r.db.Read(ctx)).Where("poll = ? AND no > ?", number, after).Order("no")
+	rows, err := rolls.ReadMatching[voterWithPerson](people, r.db.Read(ctx), f.Text, after, limitOrDefault(limit), func() *gorm.DB {
+		q := selectVotersWithPersons(r.db.Read(ctx)).Where("poll = ? AND no > ?", number, after).Order("no")
 		if f.Building != "" {
 			q = q.Where("building = ? AND no BETWEEN ? AND ?", f.Building, building.FirstNo, building.LastNo)
 		}
@@ -124,12 +124,12 @@ func (r *Reader) Voters(ctx context.Context, number string, f ballot.VoterFilter
 	if err != nil {
 		return nil, fmt.Errorf("read voters: %w", err)
 	}
-	return db.Convert(rows, func(row knownVoter) (ballot.Voter, error) { return row.voter(people) })
+	return db.Convert(rows, func(row voterWithPerson) (ballot.Voter, error) { return row.voter(people) })
 }
 
 // MaskedVoters lists the voters as the public roll shows them, in the order of their numbers, after a number.
 func (r *Reader) MaskedVoters(ctx context.Context, number, after string, limit int) ([]ballot.MaskedVoter, error) {
-	list := make([]ballot.MaskedVoter, 0, min(pageOf(limit), maxAtOnce))
+	list := make([]ballot.MaskedVoter, 0, min(limitOrDefault(limit), maxPreallocatedRows))
 	var v ballot.MaskedVoter
 	read := func(rows *sql.Rows) error {
 		err := rows.Scan(&v.No, &v.Pseudonym, &v.Masked, &v.Building, &v.Weight.Heads, &v.Weight.Area, &v.Signed)
@@ -137,7 +137,7 @@ func (r *Reader) MaskedVoters(ctx context.Context, number, after string, limit i
 		return err
 	}
 	err := db.Each(r.db.Read(ctx), read, `SELECT no, pseudonym, masked, building, heads, area, signed FROM poll_voters
-		WHERE poll = ? AND no > ? ORDER BY no LIMIT ?`, []any{number, after, pageOf(limit)})
+		WHERE poll = ? AND no > ? ORDER BY no LIMIT ?`, []any{number, after, limitOrDefault(limit)})
 	if err != nil {
 		return nil, fmt.Errorf("read the masked roll: %w", err)
 	}
@@ -146,7 +146,7 @@ func (r *Reader) MaskedVoters(ctx context.Context, number, after string, limit i
 
 // Voter finds a voter by number.
 func (r *Reader) Voter(ctx context.Context, number, no string) (ballot.Voter, error) {
-	row, err := takeVoter[knownVoter](known(r.db.Read(ctx)), number, no)
+	row, err := takeVoter[voterWithPerson](selectVotersWithPersons(r.db.Read(ctx)), number, no)
 	if err != nil {
 		return ballot.Voter{}, err
 	}
@@ -157,8 +157,8 @@ func (r *Reader) Voter(ctx context.Context, number, no string) (ballot.Voter, er
 	return row.voter(people)
 }
 
-func takeVoter[R voterRow | knownVoter](q *gorm.DB, number, no string) (R, error) {
-	return db.One[R](q.Where("poll = ? AND no = ?", number, no), "the voter", noVoter(no))
+func takeVoter[R voterRow | voterWithPerson](q *gorm.DB, number, no string) (R, error) {
+	return db.One[R](q.Where("poll = ? AND no = ?", number, no), "the voter", errNoVoter(no))
 }
 
 // RollVersions lists the versions of a roll, newest first.
@@ -169,7 +169,7 @@ func (r *Reader) RollVersions(ctx context.Context, number string) ([]ballot.Roll
 // RollLines lists the lines of a version in the order of the roll, after a code; version 0 is the newest.
 func (r *Reader) RollLines(ctx context.Context, number string, version int, after string, limit int) ([]ballot.Line, error) {
 	if version == 0 {
-		p, err := r.poll(ctx, number)
+		p, err := r.loadPollRow(ctx, number)
 		if err != nil {
 			return nil, err
 		}
@@ -186,12 +186,12 @@ func (r *Reader) RollLines(ctx context.Context, number string, version int, afte
 	if err != nil {
 		return nil, err
 	}
-	rows := make([]pollLineRow, 0, pageOf(limit))
+	rows := make([]pollLineRow, 0, limitOrDefault(limit))
 	err = db.Each(r.db.Read(ctx), func(found *sql.Rows) error {
 		rows = append(rows, pollLineRow{Poll: number, Version: version})
 		return found.Scan(&rows[len(rows)-1].Code, &rows[len(rows)-1].Body)
 	}, "SELECT code, body FROM poll_lines WHERE poll = ? AND version = ? AND (place, code) > (?, ?) ORDER BY place, code LIMIT ?",
-		[]any{number, version, place, after, pageOf(limit)})
+		[]any{number, version, place, after, limitOrDefault(limit)})
 	if err != nil {
 		return nil, fmt.Errorf("read the roll: %w", err)
 	}
@@ -201,7 +201,7 @@ func (r *Reader) RollLines(ctx context.Context, number string, version int, afte
 		opening.Go(func() (err error) {
 			var room []byte
 			for i := first; i < min(first+rollBatch, len(rows)) && err == nil; i++ {
-				err = people.OpenInto(&lines[i], &room, rows[i].whose(), rows[i].Body)
+				err = people.OpenInto(&lines[i], &room, rows[i].encryptionLabel(), rows[i].Body)
 			}
 			return err
 		})

@@ -23,12 +23,12 @@ import (
 const overtakenReason = "本人已在网上表决，以网上的为准"
 
 // selectUnfinishedSheets selects the sheets that are neither counted nor set aside, of voters with a ballot (voted) or without one.
-func unfinished(tx *gorm.DB, number string, voted bool) *gorm.DB {
+func selectUnfinishedSheets(tx *gorm.DB, number string, voted bool) *gorm.DB {
 	return tx.Model(&sheetRow{}).Where("poll = ? AND state <> ? AND NOT aside", number, ballot.SheetCounted).
 		Where("(SELECT n > 0 FROM poll_voters v WHERE v.poll = poll_sheets.poll AND v.no = poll_sheets.voter) = ?", voted)
 }
 
-func openSheets(tx, query *gorm.DB, safe *rolls.Safe, number string) ([]sheetDoc, error) {
+func decryptSheets(tx, query *gorm.DB, safe *rolls.Safe, number string) ([]sheetDoc, error) {
 	var rows []sheetRow
 	if err := query.Order("voter").Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the sheets: %w", err)
@@ -40,22 +40,24 @@ func openSheets(tx, query *gorm.DB, safe *rolls.Safe, number string) ([]sheetDoc
 	if err != nil {
 		return nil, err
 	}
-	return db.Convert(rows, func(row sheetRow) (sheetDoc, error) { return rolls.Open[sheetDoc](people, row.whose(), row.Body) })
+	return db.Convert(rows, func(row sheetRow) (sheetDoc, error) {
+		return rolls.Open[sheetDoc](people, row.encryptionLabel(), row.Body)
+	})
 }
 
-// replacingSheets returns the unfinished sheets that are to replace a web ballot by a signed list.
-func replacingSheets(tx *gorm.DB, safe *rolls.Safe, number string) ([]sheetDoc, error) {
-	docs, err := openSheets(tx, unfinished(tx, number, true), safe, number)
+// loadReplacingSheets returns the unfinished sheets that are to replace a web ballot by a signed list.
+func loadReplacingSheets(tx *gorm.DB, safe *rolls.Safe, number string) ([]sheetDoc, error) {
+	docs, err := decryptSheets(tx, selectUnfinishedSheets(tx, number, true), safe, number)
 	return slices.DeleteFunc(docs, func(doc sheetDoc) bool { return doc.Signed == "" }), err
 }
 
 // countWaiting counts the sheets that hold up the count.
 func countWaiting(tx *gorm.DB, safe *rolls.Safe, number string) (int64, error) {
 	var n int64
-	if err := unfinished(tx, number, false).Count(&n).Error; err != nil {
+	if err := selectUnfinishedSheets(tx, number, false).Count(&n).Error; err != nil {
 		return 0, fmt.Errorf("count the waiting sheets: %w", err)
 	}
-	replacing, err := replacingSheets(tx, safe, number)
+	replacing, err := loadReplacingSheets(tx, safe, number)
 	return n + int64(len(replacing)), err
 }
 
@@ -74,11 +76,11 @@ func (r *Reader) SheetCounts(ctx context.Context, number string) (c ballot.Sheet
 // WaitingSheets returns the sheets that hold up the count: at most limit of voters without a ballot, then those that replace one.
 func (r *Reader) WaitingSheets(ctx context.Context, number string, limit int) ([]ballot.WaitingSheet, error) {
 	tx := r.db.Read(ctx)
-	docs, err := openSheets(tx, unfinished(tx, number, false).Limit(limit), r.rolls, number)
+	docs, err := decryptSheets(tx, selectUnfinishedSheets(tx, number, false).Limit(limit), r.rolls, number)
 	if err != nil {
 		return nil, err
 	}
-	replacing, err := replacingSheets(tx, r.rolls, number)
+	replacing, err := loadReplacingSheets(tx, r.rolls, number)
 	if err != nil {
 		return nil, err
 	}
@@ -122,7 +124,7 @@ func (w *Writer) SetAside(
 			return err
 		}
 		doc.State = ballot.SheetAside
-		doc.Aside = &ballot.Aside{Reason: reason, By: by.User, Name: by.Name, At: p.since(now)}
+		doc.Aside = &ballot.Aside{Reason: reason, By: by.User, Name: by.Name, At: p.notBeforeLastLeaf(now)}
 		if err := saveSheet(tx, people, number, doc); err != nil {
 			return err
 		}
@@ -133,7 +135,7 @@ func (w *Writer) SetAside(
 
 // setAsideOvertaken sets aside the unfinished sheets of voters who have a ballot. The caller has checked that none of them waits.
 func setAsideOvertaken(tx *gorm.DB, safe *rolls.Safe, number string, at time.Time) error {
-	docs, err := openSheets(tx, unfinished(tx, number, true), safe, number)
+	docs, err := decryptSheets(tx, selectUnfinishedSheets(tx, number, true), safe, number)
 	if err != nil || len(docs) == 0 {
 		return err
 	}

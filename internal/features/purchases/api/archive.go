@@ -18,9 +18,9 @@ import (
 
 // addArchiveFiles adds offers, letters, remedies and the contract's ledger to the archive of a case. A file that names or quotes a
 // bidder has a Label, so that a redacted export leaves it out.
-func (s *Service) purchaseArchive(ctx context.Context, c record.Case, list *cases.Archive) error {
-	for _, add := range []func(context.Context, record.Case, *cases.Archive) error{s.originFiles, s.offerFiles, s.committeeFiles, s.letterFiles, s.placementFiles, s.remedyFiles,
-		s.contractFiles, s.projectFiles} {
+func (s *Service) addArchiveFiles(ctx context.Context, c record.Case, list *cases.Archive) error {
+	for _, add := range []func(context.Context, record.Case, *cases.Archive) error{s.archiveParentLink, s.archiveOffers, s.archiveCommittee, s.archiveLetters, s.archivePlacements, s.archiveRemedies,
+		s.archiveContracts, s.archiveProjectLinks} {
 		if err := add(ctx, c, list); err != nil {
 			return err
 		}
@@ -34,7 +34,7 @@ func textFile(lines ...string) func(context.Context) ([]byte, error) {
 }
 
 // archiveOffers adds the suppliers' offers, if they are opened and the session may read them.
-func (s *Service) offerFiles(ctx context.Context, c record.Case, list *cases.Archive) error {
+func (s *Service) archiveOffers(ctx context.Context, c record.Case, list *cases.Archive) error {
 	if s.Hooks[c.Kind].Tender == nil {
 		return nil
 	}
@@ -52,7 +52,7 @@ func (s *Service) offerFiles(ctx context.Context, c record.Case, list *cases.Arc
 			list.Add(part, cases.ArchiveFile{Name: name, What: what, At: r.At, Link: page, Label: words.firm + "的密码重设记录", Content: textFile(name, what)})
 		}
 		if offers.Body.State != "open" && (round < rounds || !c.State.Open()) {
-			if err := s.unopenedOffers(ctx, c, round, part, list); err != nil {
+			if err := s.archiveUnopenedOffers(ctx, c, round, part, list); err != nil {
 				return err
 			}
 		}
@@ -93,9 +93,9 @@ func (s *Service) offerFiles(ctx context.Context, c record.Case, list *cases.Arc
 	return nil
 }
 
-// unopenedOffers lists the offers of a round that has ended without an opening, by time and fingerprint only.
-func (s *Service) unopenedOffers(ctx context.Context, c record.Case, round int, part string, list *cases.Archive) error {
-	v, err := s.openedOffers(ctx, c.Number, round)
+// archiveUnopenedOffers lists the offers of a round that has ended without an opening, by time and fingerprint only.
+func (s *Service) archiveUnopenedOffers(ctx context.Context, c record.Case, round int, part string, list *cases.Archive) error {
+	v, err := s.loadOpenedOffers(ctx, c.Number, round)
 	if err != nil || v.last.No == 0 {
 		return err
 	}
@@ -142,7 +142,7 @@ func finalLines(name string, f FinalPriceRound) []string {
 }
 
 // archiveLetters adds the suppliers' letters that have not become cases of their own.
-func (s *Service) letterFiles(ctx context.Context, c record.Case, list *cases.Archive) error {
+func (s *Service) archiveLetters(ctx context.Context, c record.Case, list *cases.Archive) error {
 	if s.Hooks[c.Kind].Tender == nil {
 		return nil
 	}
@@ -172,7 +172,7 @@ func (s *Service) linkedCases(ctx context.Context, c record.Case) (all []record.
 	}
 	letters, err := s.Bidding.Store.Letters(ctx, c.Number)
 	for _, l := range letters {
-		number, err := s.registeredAs(ctx, l)
+		number, err := s.letterCaseNumber(ctx, l)
 		if err != nil {
 			return nil, err
 		}
@@ -189,13 +189,13 @@ func (s *Service) linkedCases(ctx context.Context, c record.Case) (all []record.
 }
 
 // archiveRemedies adds the text of each 询问, 质疑 and 投诉 with its answers and documents. Their attachments come with the linked cases.
-func (s *Service) remedyFiles(ctx context.Context, c record.Case, list *cases.Archive) error {
+func (s *Service) archiveRemedies(ctx context.Context, c record.Case, list *cases.Archive) error {
 	linked, err := s.linkedCases(ctx, c)
 	if err != nil {
 		return err
 	}
 	for _, child := range linked {
-		r, err := s.remedyOf(ctx, child)
+		r, err := s.loadRemedy(ctx, child)
 		if err != nil {
 			return err
 		}
@@ -223,13 +223,13 @@ func (s *Service) remedyFiles(ctx context.Context, c record.Case, list *cases.Ar
 }
 
 // archiveContracts adds the books of a case's contracts, cancelled ones too.
-func (s *Service) contractFiles(ctx context.Context, c record.Case, list *cases.Archive) error {
+func (s *Service) archiveContracts(ctx context.Context, c record.Case, list *cases.Archive) error {
 	all, err := s.Contracts.Contracts(ctx)
 	for _, summary := range slices.Backward(all) {
 		if summary.Case != c.Number {
 			continue
 		}
-		h, err := s.contract(ctx, summary.ID)
+		h, err := s.loadContract(ctx, summary.ID)
 		if err != nil {
 			return err
 		}
@@ -247,7 +247,7 @@ func (s *Service) contractFiles(ctx context.Context, c record.Case, list *cases.
 
 func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
 
-func bookLines(h heldContract, place func(code string) string) []string {
+func bookLines(h visibleContract, place func(code string) string) []string {
 	b := h.book
 	lines := []string{"合同编号：" + b.Number, "合同名称：" + b.Title, "承接单位：" + b.Provider.Label() + " " + b.Provider.Code, "合同金额：" + rules.Yuan(b.Price) + " 元",
 		"期限：" + b.Term.From + " 至 " + b.Term.Until, fmt.Sprintf("付款期限：%d 日", b.PayWithin), "采购预算：" + rules.Yuan(b.Budget) + " 元"}

@@ -23,7 +23,7 @@ func archiveWordsOf(c record.Case) archiveWords {
 }
 
 // archiveProjectLinks adds, for each project of a call, a pointer to the project's own archive.
-func (s *Service) projectFiles(ctx context.Context, c record.Case, list *cases.Archive) error {
+func (s *Service) archiveProjectLinks(ctx context.Context, c record.Case, list *cases.Archive) error {
 	if c.Kind != callKind {
 		return nil
 	}

@@ -11,8 +11,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// committeeFiles adds what happened to each member of the last evaluation: links, declarations, scores and replacements.
-func (s *Service) committeeFiles(ctx context.Context, c record.Case, list *cases.Archive) error {
+// archiveCommittee adds what happened to each member of the last evaluation: links, declarations, scores and replacements.
+func (s *Service) archiveCommittee(ctx context.Context, c record.Case, list *cases.Archive) error {
 	if s.Hooks[c.Kind].Standings == nil {
 		return nil
 	}

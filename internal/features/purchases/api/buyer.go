@@ -10,15 +10,15 @@ import (
 	"gongzhi/procedure"
 )
 
-// conductor returns the actor as which the session conducts the tender of a case: as the buyer, or as the agent to whom the case has given
+// tenderActor returns the actor as which the session conducts the tender of a case: as the buyer, or as the agent to whom the case has given
 // a task, while the mandate lasts. An agent has no part in the contract.
-func (s *Service) conductor(ctx context.Context, c record.Case) (by procedure.Actor, may bool, err error) {
+func (s *Service) tenderActor(ctx context.Context, c record.Case) (by procedure.Actor, may bool, err error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return by, false, err
 	}
 	who := access.From(ctx)
-	if by, may = access.Acting(who.Seats(c.Kind), access.Buyers, c.Unit, units); may {
+	if by, may = access.FindVoteActor(who.Seats(c.Kind), access.Buyers, c.Unit, units); may {
 		return by, true, nil
 	}
 	raw, err := s.Reader.CaseForm(ctx, c.Number)

@@ -119,12 +119,12 @@ type ContractRights struct {
 	Review bool `json:"review,omitempty" doc:"the review of budget that somebody else has added"`
 }
 
-var serving = []procedure.Role{procedure.StreetOffice, procedure.CommunityDirector}
+var serviceRecordRoles = []procedure.Role{procedure.StreetOffice, procedure.CommunityDirector}
 
-func (s *Service) sees(ctx context.Context, codes []string, units map[string]record.Unit) bool {
+func (s *Service) canSeeAnyUnit(ctx context.Context, codes []string, units map[string]record.Unit) bool {
 	return slices.ContainsFunc(codes, func(code string) bool {
 		return slices.ContainsFunc(access.From(ctx).Scope, func(g record.Grant) bool {
-			return len(g.Kinds) == 0 && (g.Everything || access.BelowAny(units[code].Path, g.Paths))
+			return len(g.Kinds) == 0 && (g.Everything || access.IsBelowAny(units[code].Path, g.Paths))
 		})
 	})
 }
@@ -141,8 +141,8 @@ func (s *Service) visibleContracts(ctx context.Context, unit string) ([]Contract
 	today, rows := s.Clock.Today(), []ContractRow{}
 	for _, c := range all {
 		about := append([]string{c.Unit}, c.Communities...)
-		within := unit == "" || slices.ContainsFunc(about, func(code string) bool { return access.BelowAny(units[code].Path, []string{units[unit].Path}) })
-		if !within || !s.sees(ctx, about, units) {
+		within := unit == "" || slices.ContainsFunc(about, func(code string) bool { return access.IsBelowAny(units[code].Path, []string{units[unit].Path}) })
+		if !within || !s.canSeeAnyUnit(ctx, about, units) {
 			continue
 		}
 		row := ContractRow{Summary: c, Buyer: units[c.Unit].Name}
@@ -171,21 +171,21 @@ func (s *Service) listContracts(ctx context.Context, in *contractsInput) (*rest.
 }
 
 // visibleContract is a contract that the session sees, with the actors as which it may write each kind of entry.
-type heldContract struct {
-	id                      string
-	book                    *contracts.Book
-	units                   map[string]record.Unit
-	buyer, server, reviewer procedure.Actor
-	may                     ContractRights
+type visibleContract struct {
+	id                               string
+	book                             *contracts.Book
+	units                            map[string]record.Unit
+	buyer, serviceRecorder, reviewer procedure.Actor
+	may                              ContractRights
 }
 
-// serves reports whether the session may write and reverse the service records of a community.
-func (h heldContract) serves(community string) bool {
-	return h.may.Buy || h.may.Serve && access.BelowAny(h.units[community].Path, []string{h.units[h.server.Unit].Path})
+// canRecordService reports whether the session may write and reverse the service records of a community.
+func (h visibleContract) canRecordService(community string) bool {
+	return h.may.Buy || h.may.Serve && access.IsBelowAny(h.units[community].Path, []string{h.units[h.serviceRecorder.Unit].Path})
 }
 
 // loadContract reads a contract with the session's rights to it. A contract that the session may not see is not found.
-func (s *Service) contract(ctx context.Context, id string) (h heldContract, err error) {
+func (s *Service) loadContract(ctx context.Context, id string) (h visibleContract, err error) {
 	h.id = id
 	if h.book, err = s.Contracts.Contract(ctx, id); err != nil {
 		return h, err
@@ -193,33 +193,33 @@ func (s *Service) contract(ctx context.Context, id string) (h heldContract, err 
 	if h.units, err = s.Access.Units(ctx); err != nil {
 		return h, err
 	}
-	if !s.sees(ctx, append([]string{h.book.Unit}, h.book.Communities...), h.units) {
+	if !s.canSeeAnyUnit(ctx, append([]string{h.book.Unit}, h.book.Communities...), h.units) {
 		return h, procedure.Errorf(procedure.NotFound, contracts.CodeNone, "没有这份合同。")
 	}
 	seats := access.From(ctx).Seats("") // a delegation that is limited to some procedures does not cover contracts
-	h.buyer, h.may.Buy = access.Acting(seats, access.Buyers, h.book.Unit, h.units)
-	h.reviewer, h.may.Review = access.Acting(seats, reviewing, h.book.Unit, h.units)
-	h.server, h.may.Serve = h.buyer, h.may.Buy
+	h.buyer, h.may.Buy = access.FindVoteActor(seats, access.Buyers, h.book.Unit, h.units)
+	h.reviewer, h.may.Review = access.FindVoteActor(seats, budgetReviewerRoles, h.book.Unit, h.units)
+	h.serviceRecorder, h.may.Serve = h.buyer, h.may.Buy
 	for _, community := range h.book.Communities {
 		if !h.may.Serve {
-			h.server, h.may.Serve = access.Acting(seats, serving, community, h.units)
+			h.serviceRecorder, h.may.Serve = access.FindVoteActor(seats, serviceRecordRoles, community, h.units)
 		}
 	}
 	return h, nil
 }
 
 func (s *Service) getContract(ctx context.Context, in *rest.IDPath) (*rest.Reply[ContractView], error) {
-	h, err := s.contract(ctx, in.ID)
+	h, err := s.loadContract(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
-	limits, err := s.limits(ctx, h.book.Unit, h.book.Case)
+	limits, err := s.loadLimits(ctx, h.book.Unit, h.book.Case)
 	if err != nil {
 		return nil, err
 	}
 	v := s.contractView(h, limits)
 	if b := h.book; b.Case != "" && b.Channel != rules.Grant && !b.Void && v.Termination == nil {
-		cancelled, _, err := s.cancelledInCase(ctx, b)
+		cancelled, _, err := s.isCancelledInCase(ctx, b)
 		if err != nil {
 			return nil, err
 		}
@@ -227,20 +227,20 @@ func (s *Service) getContract(ctx context.Context, in *rest.IDPath) (*rest.Reply
 			v.Terminable, v.Dues = true, []contracts.Due{{Day: calendar.DateOf(s.Clock.Now()).String(), What: cancelledText(b)}}
 		}
 	}
-	if err := s.viewCase(ctx, h.book, &v); err != nil {
+	if err := s.addCaseState(ctx, h.book, &v); err != nil {
 		return nil, err
 	}
-	if err := s.offerActions(ctx, h, &v); err != nil {
+	if err := s.addLineActions(ctx, h, &v); err != nil {
 		return nil, err
 	}
-	v.Said, err = s.heard(ctx, h)
+	v.Said, err = s.communityFeedback(ctx, h)
 	return rest.Answer(v), err
 }
 
 // ledgerAccounts are the accounts in the order in which the contract's page shows them.
-var accounts = []contracts.Account{contracts.Funds, contracts.Granted, contracts.Open, contracts.Owed, contracts.Claim, contracts.Paid, contracts.Held, contracts.Given, contracts.Forfeit}
+var ledgerAccounts = []contracts.Account{contracts.Funds, contracts.Granted, contracts.Open, contracts.Owed, contracts.Claim, contracts.Paid, contracts.Held, contracts.Given, contracts.Forfeit}
 
-func (s *Service) contractView(h heldContract, l contracts.Limits) ContractView {
+func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractView {
 	b := h.book
 	place := func(code string) string { return h.units[code].Name }
 	if b.Void {
@@ -261,7 +261,7 @@ func (s *Service) contractView(h heldContract, l contracts.Limits) ContractView 
 	for _, bond := range b.Bonds {
 		v.Bonds = append(v.Bonds, ContractDeposit{bond, bond.Kind.Title(), b.Returned(bond.Kind).String(), b.Refund(bond.Kind).Kept})
 	}
-	for _, a := range accounts {
+	for _, a := range ledgerAccounts {
 		v.Accounts = append(v.Accounts, ContractAccount{a, a.Title(), b.Balances[a]})
 	}
 	for _, e := range slices.Backward(b.Entries) {
@@ -284,16 +284,16 @@ func (s *Service) contractView(h heldContract, l contracts.Limits) ContractView 
 }
 
 // addLineActions marks the lines of the view that the session can reverse or review.
-func (s *Service) offerActions(ctx context.Context, h heldContract, v *ContractView) error {
+func (s *Service) addLineActions(ctx context.Context, h visibleContract, v *ContractView) error {
 	for i := range v.Lines {
 		line := &v.Lines[i]
 		e, undoable := h.book.Entries[line.Seq-1], h.book.Undoable(line.Seq) && !v.Closed
 		line.Undo = undoable && (e.Payment != nil || e.Return != nil)
-		line.Reverse = undoable && (v.May.Buy || e.Work != nil && h.serves(e.Work.Community))
+		line.Reverse = undoable && (v.May.Buy || e.Work != nil && h.canRecordService(e.Work.Community))
 		if !line.Pending || v.Closed {
 			continue
 		}
-		by, may, err := s.reviewerOf(ctx, h, line.Seq)
+		by, may, err := s.reviewActor(ctx, h, line.Seq)
 		if err != nil {
 			return err
 		}

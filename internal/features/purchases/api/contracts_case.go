@@ -12,7 +12,7 @@ import (
 )
 
 // loadContractCase returns the case of a contract, or the zero value if there is none.
-func (s *Service) caseOf(ctx context.Context, b *contracts.Book) (record.Case, error) {
+func (s *Service) loadContractCase(ctx context.Context, b *contracts.Book) (record.Case, error) {
 	if b.Case == "" {
 		return record.Case{}, nil
 	}
@@ -24,21 +24,21 @@ func (s *Service) caseOf(ctx context.Context, b *contracts.Book) (record.Case, e
 }
 
 // isArchived reports whether a book is closed with its case. A book with an open obligation stays open until that is met.
-func archived(b *contracts.Book, kase record.Case) bool {
+func isArchived(b *contracts.Book, kase record.Case) bool {
 	return (kase.State == procedure.Completed || kase.State == procedure.Revoked) && b.Finished() && !b.Unsettled()
 }
 
 // checkEntryAgainstCase refuses an entry that would contradict the contract's case, and marks one that the case must record.
-func (s *Service) fitCase(ctx context.Context, h heldContract, e *contracts.Entry) error {
+func (s *Service) checkEntryAgainstCase(ctx context.Context, h visibleContract, e *contracts.Entry) error {
 	b := h.book
-	kase, err := s.caseOf(ctx, b)
+	kase, err := s.loadContractCase(ctx, b)
 	if err != nil || kase.Number == "" || slices.ContainsFunc(b.Entries, func(o contracts.Entry) bool { return o.Key == e.Key }) {
 		return err
 	}
-	if archived(b, kase) && kase.Kind == purchasing.Small {
+	if isArchived(b, kase) && kase.Kind == purchasing.Small {
 		return procedure.Errorf(procedure.Conflict, contracts.CodeClosed, "办件 %s 已经办结，台账不能再登记或者冲销。发现有错的，请写书面说明，经街道负责人签字后与档案一同保存。", b.Case)
 	}
-	if archived(b, kase) {
+	if isArchived(b, kase) {
 		return procedure.Errorf(procedure.Conflict, contracts.CodeClosed,
 			"办件 %s 已经归档，台账随档案封存，不能再登记或者冲销（政府采购法第四十二条）。发现有错的，请写书面说明，经街道负责人签字后与档案一同保存。", b.Case)
 	}
@@ -46,7 +46,7 @@ func (s *Service) fitCase(ctx context.Context, h heldContract, e *contracts.Entr
 		if b.Subject(*e).Termination == nil {
 			return nil
 		}
-		if other, err := s.bookOf(ctx, b.Case); err != nil || other == "" {
+		if other, err := s.findContractID(ctx, b.Case); err != nil || other == "" {
 			return err
 		}
 		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "采购 %s 已经登记了新的合同：须先作废它，才能冲销这次解除。", b.Case)
@@ -92,33 +92,33 @@ func (s *Service) checkVoid(ctx context.Context, b *contracts.Book, hooks purcha
 		}
 	}
 	h, err := procedure.ReadState(ctx, s.Reader, b.Case, purchasing.FoldHistory)
-	if err == nil && len(purchasing.Unrecorded(b.ForCase(), h)) > 0 {
+	if err == nil && len(purchasing.UnrecordedCorrections(b.ForCase(), h)) > 0 {
 		return procedure.Errorf(procedure.Conflict, contracts.CodeVoid, "请先在办件 %s 里办理「更正验收和支付」，再作废。", b.Case)
 	}
 	return err
 }
 
-// viewCase adds to the page of a contract whether it is closed, or whether its case has a correction to record.
-func (s *Service) viewCase(ctx context.Context, b *contracts.Book, v *ContractView) error {
-	kase, err := s.caseOf(ctx, b)
+// addCaseState adds to the page of a contract whether it is closed, or whether its case has a correction to record.
+func (s *Service) addCaseState(ctx context.Context, b *contracts.Book, v *ContractView) error {
+	kase, err := s.loadContractCase(ctx, b)
 	if err != nil {
 		return err
 	}
 	v.Small = kase.Kind == purchasing.Small
-	if v.Closed = archived(b, kase); v.Closed {
+	if v.Closed = isArchived(b, kase); v.Closed {
 		v.May = ContractRights{}
 	}
 	if !kase.State.Open() || kase.Number == "" || !slices.ContainsFunc(b.Entries, func(e contracts.Entry) bool { return e.Corrects }) {
 		return nil
 	}
 	h, err := procedure.ReadState(ctx, s.Reader, b.Case, purchasing.FoldHistory)
-	v.Unrecorded = len(purchasing.Unrecorded(b.ForCase(), h)) > 0
+	v.Unrecorded = len(purchasing.UnrecordedCorrections(b.ForCase(), h)) > 0
 	return err
 }
 
 // openChangeRevocation opens the task for a new change notice, if the contract's case has published a change that is now reversed.
-func (s *Service) revokeChange(ctx context.Context, b *contracts.Book) error {
-	kase, err := s.caseOf(ctx, b)
+func (s *Service) openChangeRevocation(ctx context.Context, b *contracts.Book) error {
+	kase, err := s.loadContractCase(ctx, b)
 	settles := s.Hooks[kase.Kind].Settles
 	if err != nil || settles == nil {
 		return err

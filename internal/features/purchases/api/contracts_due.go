@@ -12,7 +12,7 @@ import (
 
 // paymentDeadline returns the last day to pay the money that an acceptance or a settlement makes due. The project of a grant has
 // periods of its own, which its book follows.
-func (s *Service) payBy(ctx context.Context, b *contracts.Book, e contracts.Entry) (calendar.Date, error) {
+func (s *Service) paymentDeadline(ctx context.Context, b *contracts.Book, e contracts.Entry) (calendar.Date, error) {
 	var day calendar.Date
 	due := purchasing.AfterAcceptance
 	switch {
@@ -23,13 +23,13 @@ func (s *Service) payBy(ctx context.Context, b *contracts.Book, e contracts.Entr
 	default:
 		day, due = e.Settlement.Day, purchasing.AfterSettlement
 	}
-	kase, err := s.caseOf(ctx, b)
+	kase, err := s.loadContractCase(ctx, b)
 	if err != nil {
 		return day, err
 	}
 	paymentStage := s.Hooks[kase.Kind].PaymentStage
 	if paymentStage == nil {
-		return s.after(ctx, day, b.PayWithin, calendar.Day)
+		return s.periodEnd(ctx, day, b.PayWithin, calendar.Day)
 	}
 	stage := paymentStage(due)
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, b.Case)
@@ -45,5 +45,5 @@ func (s *Service) payBy(ctx context.Context, b *contracts.Book, e contracts.Entr
 	if err != nil {
 		return day, err
 	}
-	return s.after(ctx, day, int(filed.Figures[stage.Within.Figure]), stage.Within.Unit)
+	return s.periodEnd(ctx, day, int(filed.Figures[stage.Within.Figure]), stage.Within.Unit)
 }

@@ -21,7 +21,7 @@ func (s *Service) completeForm(ctx context.Context, c record.Case, t record.Task
 		Number string `json:"contract_no"`
 	}
 	_ = json.Unmarshal(form, &typed) // the intake reports a malformed form
-	other, err := s.numbered(ctx, c, typed.Number)
+	other, err := s.findContractByNumber(ctx, c, typed.Number)
 	var found procedure.Findings
 	if other != nil {
 		found.Block("purchase.contract_no", field, "合同台账里已经有编号为 %s 的合同（%s）：请给这份合同另编一个号", other.Number, other.Title)
@@ -30,7 +30,7 @@ func (s *Service) completeForm(ctx context.Context, c record.Case, t record.Task
 }
 
 // findContractByNumber returns the buyer's contract with a number, or nil. It skips void contracts and the one in force of case c.
-func (s *Service) numbered(ctx context.Context, c record.Case, number string) (*contracts.Summary, error) {
+func (s *Service) findContractByNumber(ctx context.Context, c record.Case, number string) (*contracts.Summary, error) {
 	if oneLine(number) == "" {
 		return nil, nil
 	}

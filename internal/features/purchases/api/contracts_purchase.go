@@ -22,7 +22,7 @@ type ContractAwaited struct {
 }
 
 // listAwaitedContracts lists the signed contracts of open purchases that the session has yet to register.
-func (s *Service) awaitedContracts(ctx context.Context, _ *rest.None) (*rest.Reply[[]ContractAwaited], error) {
+func (s *Service) listAwaitedContracts(ctx context.Context, _ *rest.None) (*rest.Reply[[]ContractAwaited], error) {
 	list := []ContractAwaited{}
 	who := access.From(ctx)
 	if _, may := access.Buyer(who, ""); !may {
@@ -59,12 +59,12 @@ func (s *Service) awaitedContracts(ctx context.Context, _ *rest.None) (*rest.Rep
 
 // contractLink returns the link from a purchase to its contract. The id is empty if the session has yet to register the contract, and
 // the result is nil if there is nothing to open or register.
-func (s *Service) contractOf(ctx context.Context, kase record.Case) (*cases.CaseContract, error) {
+func (s *Service) contractLink(ctx context.Context, kase record.Case) (*cases.CaseContract, error) {
 	signedContract := s.Hooks[kase.Kind].SignedContract
 	if signedContract == nil {
 		return nil, nil
 	}
-	if id, err := s.bookOf(ctx, kase.Number); err != nil || id != "" {
+	if id, err := s.findContractID(ctx, kase.Number); err != nil || id != "" {
 		return &cases.CaseContract{ID: id}, err
 	}
 	if by, may := access.Buyer(access.From(ctx), kase.Unit); !may || by.Unit != kase.Unit || !kase.State.Open() {
@@ -78,11 +78,11 @@ func (s *Service) contractOf(ctx context.Context, kase record.Case) (*cases.Case
 }
 
 // communityFeedback returns what the communities have answered in the purchase of a contract, if the session accepts the service.
-func (s *Service) heard(ctx context.Context, h heldContract) ([]string, error) {
+func (s *Service) communityFeedback(ctx context.Context, h visibleContract) ([]string, error) {
 	if !h.may.Buy {
 		return nil, nil
 	}
-	kase, err := s.caseOf(ctx, h.book)
+	kase, err := s.loadContractCase(ctx, h.book)
 	heard := s.Hooks[kase.Kind].Heard
 	if err != nil || heard == nil {
 		return nil, err
@@ -102,7 +102,7 @@ func (s *Service) ledgerBlockers(ctx context.Context, p procedure.Procedure, t r
 	}
 	blocker := cases.Blocker{Why: found.Lacks, Says: found.Says}
 	if blocker.Why != nil {
-		if blocker.First, err = s.toBook(ctx, t.Case, found.First); err != nil {
+		if blocker.First, err = s.ledgerStep(ctx, t.Case, found.First); err != nil {
 			return nil, err
 		}
 	}
@@ -127,8 +127,8 @@ func (s *Service) openAmendment(ctx context.Context, number, stage string) error
 }
 
 // ledgerStep returns a link to the book of a purchase's contract, or to its registration if there is none. label is optional.
-func (s *Service) toBook(ctx context.Context, number, label string) (*cases.FirstStep, error) {
-	id, err := s.bookOf(ctx, number)
+func (s *Service) ledgerStep(ctx context.Context, number, label string) (*cases.FirstStep, error) {
+	id, err := s.findContractID(ctx, number)
 	if id == "" {
 		return &cases.FirstStep{Label: "登记合同", Link: "/contracts/new?case=" + url.QueryEscape(number)}, err
 	}
@@ -136,7 +136,7 @@ func (s *Service) toBook(ctx context.Context, number, label string) (*cases.Firs
 }
 
 // findContractID returns the id of the contract in force of a case, or "".
-func (s *Service) bookOf(ctx context.Context, number string) (string, error) {
+func (s *Service) findContractID(ctx context.Context, number string) (string, error) {
 	all, err := s.Contracts.Contracts(ctx)
 	if i := slices.IndexFunc(all, func(c contracts.Summary) bool { return c.Of(number) }); i >= 0 {
 		return all[i].ID, err

@@ -18,7 +18,7 @@ import (
 // checkTermsAgainstCase refuses a contract that differs from the award of its purchase, or that the purchase has not signed yet:
 // signing waits for the end of the period for a 质疑. It completes the entry with the case's values, its warnings and what a second
 // person must review. id is that of the contract if the request was sent before.
-func (s *Service) fromPurchase(ctx context.Context, id string, e *contracts.Entry) error {
+func (s *Service) checkTermsAgainstCase(ctx context.Context, id string, e *contracts.Entry) error {
 	terms := *e.Agreed
 	kase, err := s.Access.VisibleCase(ctx, terms.Case)
 	if err != nil {
@@ -38,13 +38,13 @@ func (s *Service) fromPurchase(ctx context.Context, id string, e *contracts.Entr
 	if signed == nil {
 		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "采购 %s 还没有签订合同：质疑期满、办理「签订合同」以后才能登记（政府采购质疑和投诉办法（财政部令第94号）第十条、政府采购法第四十六条）。", terms.Case)
 	}
-	switch other, err := s.bookOf(ctx, terms.Case); {
+	switch other, err := s.findContractID(ctx, terms.Case); {
 	case err != nil:
 		return err
 	case other != "" && other != id:
 		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "采购 %s 的合同已经登记。撤销后重新签订的，先作废原来的登记；已经付款的，登记解除。", terms.Case)
 	}
-	if other, err := s.numbered(ctx, kase, signed.Number); err != nil {
+	if other, err := s.findContractByNumber(ctx, kase, signed.Number); err != nil {
 		return err
 	} else if other != nil { // another contract has taken the number since the signing
 		signed.Number = ""
@@ -58,7 +58,7 @@ func (s *Service) fromPurchase(ctx context.Context, id string, e *contracts.Entr
 
 // checkTermsWithoutCase checks a contract without a case against the purchase limits, together with all other purchases of its buyer
 // and of the units merged into it. It completes the entry with its warnings and with what a case would have required.
-func (s *Service) withoutCase(ctx context.Context, id string, e *contracts.Entry, who procedure.Filer, l contracts.Limits) error {
+func (s *Service) checkTermsWithoutCase(ctx context.Context, id string, e *contracts.Entry, who procedure.Filer, l contracts.Limits) error {
 	terms := *e.Agreed
 	earlier, err := s.otherPurchases(ctx, id, terms.Unit, who)
 	if err != nil {
@@ -68,18 +68,18 @@ func (s *Service) withoutCase(ctx context.Context, id string, e *contracts.Entry
 		return err
 	}
 	e.Warnings = terms.DoubtsWithoutCase(l, earlier)
-	e.Demands, err = s.demands(ctx, terms, who, l, earlier)
+	e.Demands, err = s.describeCaseDemands(ctx, terms, who, l, earlier)
 	return err
 }
 
 // checkSupplementWithoutCase checks a supplement to a contract without a case against the purchase limit, and marks it for review.
-func (s *Service) supplementWithoutCase(ctx context.Context, h heldContract, e *contracts.Entry) error {
+func (s *Service) checkSupplementWithoutCase(ctx context.Context, h visibleContract, e *contracts.Entry) error {
 	b := h.book
 	if e.Supplement == nil || b.Case != "" || slices.ContainsFunc(b.Entries, func(o contracts.Entry) bool { return o.Key == e.Key }) {
 		return nil
 	}
 	who := procedure.Filer{Actor: h.buyer, District: access.DistrictOf(b.Unit, h.units)}
-	limits, err := s.limits(ctx, b.Unit, "")
+	limits, err := s.loadLimits(ctx, b.Unit, "")
 	if err != nil {
 		return err
 	}
@@ -92,7 +92,7 @@ func (s *Service) supplementWithoutCase(ctx context.Context, h heldContract, e *
 		return err
 	}
 	e.Pending = true
-	e.Demands, err = s.demands(ctx, terms, who, limits, earlier)
+	e.Demands, err = s.describeCaseDemands(ctx, terms, who, limits, earlier)
 	return err
 }
 
@@ -123,9 +123,9 @@ func (s *Service) otherPurchases(ctx context.Context, id, unit string, who proce
 	return earlier, nil
 }
 
-// doubtProviderCode warns of a credit code under which another organisation has shown a mandate on the suppliers' pages. It considers
+// warnOfProviderCode warns of a credit code under which another organisation has shown a mandate on the suppliers' pages. It considers
 // only suppliers with whom the buyer deals: otherwise the warning would reveal who has registered to bid.
-func (s *Service) doubtProviderCode(ctx context.Context, e *contracts.Entry) error {
+func (s *Service) warnOfProviderCode(ctx context.Context, e *contracts.Entry) error {
 	p := e.Agreed.Provider
 	owner, _, err := s.Bidding.Store.Supplier(ctx, p.Code)
 	if procedure.AsError(err) != nil { // nobody has registered it
@@ -145,13 +145,13 @@ func (s *Service) doubtProviderCode(ctx context.Context, e *contracts.Entry) err
 	return nil
 }
 
-// inForce refuses acceptance and payment under a contract that a remedy has cancelled in its purchase, and the ground "annulled" for any other
+// checkContractInForce refuses acceptance and payment under a contract that a remedy has cancelled in its purchase, and the ground "annulled" for any other
 // contract of a purchase.
-func (s *Service) inForce(ctx context.Context, b *contracts.Book, e ContractEntry) error {
+func (s *Service) checkContractInForce(ctx context.Context, b *contracts.Book, e ContractEntry) error {
 	if b.Case == "" || b.Termination() != nil || e.Acceptance == nil && e.Payment == nil && e.Termination == nil {
 		return nil
 	}
-	cancelled, known, err := s.cancelledInCase(ctx, b)
+	cancelled, known, err := s.isCancelledInCase(ctx, b)
 	if err != nil || !known {
 		return err
 	}
@@ -170,7 +170,7 @@ func (s *Service) checkSettlement(ctx context.Context, b *contracts.Book, e *con
 	if !b.Unsettled() {
 		return nil
 	}
-	kase, err := s.caseOf(ctx, b)
+	kase, err := s.loadContractCase(ctx, b)
 	checkSettlement := s.Hooks[kase.Kind].CheckSettlement
 	if checkSettlement == nil || err != nil {
 		return err
@@ -189,8 +189,8 @@ func cancelledText(b *contracts.Book) string {
 }
 
 // isCancelledInCase reports whether a remedy has cancelled a contract. known is false if no case records the signing.
-func (s *Service) cancelledInCase(ctx context.Context, b *contracts.Book) (cancelled, known bool, err error) {
-	kase, err := s.caseOf(ctx, b)
+func (s *Service) isCancelledInCase(ctx context.Context, b *contracts.Book) (cancelled, known bool, err error) {
+	kase, err := s.loadContractCase(ctx, b)
 	signedContract := s.Hooks[kase.Kind].SignedContract
 	if err != nil || signedContract == nil {
 		return false, false, err

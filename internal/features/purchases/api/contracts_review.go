@@ -15,8 +15,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// reviewing are the roles that review added budget. A colleague of the clerk may, so that a vacant post blocks no payment.
-var reviewing = []procedure.Role{procedure.StreetHead, procedure.StreetOffice}
+// budgetReviewerRoles are the roles that review added budget. A colleague of the clerk may, so that a vacant post blocks no payment.
+var budgetReviewerRoles = []procedure.Role{procedure.StreetHead, procedure.StreetOffice}
 
 // requireSecondPerson refuses an approval from an account that the proposer controls. The book refuses the proposer's own.
 func (s *Service) requireSecondPerson(ctx context.Context, b *contracts.Book, r contracts.Review) error {
@@ -30,8 +30,8 @@ func (s *Service) requireSecondPerson(ctx context.Context, b *contracts.Book, r 
 	return s.Access.RequireTwoPeople(ctx, access.Step{Title: title, Case: b.Case, Unit: b.Unit}, record.Act{User: first.By.User, At: first.At})
 }
 
-// demands says in Chinese what a case would have required of a contract that has none.
-func (s *Service) demands(ctx context.Context, t contracts.Terms, who procedure.Filer, l contracts.Limits, earlier []rules.Bought) (string, error) {
+// describeCaseDemands says in Chinese what a case would have required of a contract that has none.
+func (s *Service) describeCaseDemands(ctx context.Context, t contracts.Terms, who procedure.Filer, l contracts.Limits, earlier []rules.Bought) (string, error) {
 	if t.Channel == rules.Grant {
 		return "公益创投须经征集、评审和公示，这些不在本系统里。", nil
 	}
@@ -40,7 +40,7 @@ func (s *Service) demands(ctx context.Context, t contracts.Terms, who procedure.
 		return "", err
 	}
 	text := "同一品目全年的预算合计 " + rules.Yuan(total) + " 元，"
-	if warning := purchasing.Prohibited(t.Title, t.Item); warning != "" {
+	if warning := purchasing.ProhibitedWarning(t.Title, t.Item); warning != "" {
 		text = warning + "。" + text
 	}
 	if t.Channel != rules.BelowLimit {
@@ -59,13 +59,13 @@ func (s *Service) demands(ctx context.Context, t contracts.Terms, who procedure.
 // recheckReview returns what a case would have required of a pending contract or supplement without a case, by the year's current
 // total, and "" for any other entry. It refuses an approval that brings the purchases below the limit up to that limit; contracts that
 // are not approved do not count towards it.
-func (s *Service) recheckReview(ctx context.Context, h heldContract, r contracts.Review) (string, error) {
+func (s *Service) recheckReview(ctx context.Context, h visibleContract, r contracts.Review) (string, error) {
 	b := h.book
 	if b.Case != "" || !b.IsAgreement(r.Seq) || !b.AwaitsReview(r.Seq) {
 		return "", nil
 	}
 	who := procedure.Filer{Actor: procedure.Actor{Unit: b.Unit}, District: access.DistrictOf(b.Unit, h.units)}
-	limits, err := s.limits(ctx, b.Unit, "")
+	limits, err := s.loadLimits(ctx, b.Unit, "")
 	if err != nil {
 		return "", err
 	}
@@ -75,7 +75,7 @@ func (s *Service) recheckReview(ctx context.Context, h heldContract, r contracts
 	}
 	terms := b.Terms
 	terms.Budget = max(terms.Budget, b.Total())
-	demands, err := s.demands(ctx, terms, who, limits, others)
+	demands, err := s.describeCaseDemands(ctx, terms, who, limits, others)
 	if err != nil || !r.Approved || terms.Channel != rules.BelowLimit {
 		return demands, err
 	}
@@ -98,7 +98,7 @@ func (s *Service) recheckReview(ctx context.Context, h heldContract, r contracts
 }
 
 // hasIndependentHead reports whether the buyer has a head who did not write the entry seq.
-func (s *Service) headAvailable(ctx context.Context, b *contracts.Book, seq int) (bool, error) {
+func (s *Service) hasIndependentHead(ctx context.Context, b *contracts.Book, seq int) (bool, error) {
 	manned, err := s.Reader.Manned(ctx, procedure.Holder{Unit: b.Unit, Role: procedure.StreetHead}, s.Clock.Today())
 	if err != nil || !manned {
 		return false, err
@@ -109,12 +109,12 @@ func (s *Service) headAvailable(ctx context.Context, b *contracts.Book, seq int)
 
 // reviewActor returns the actor as which the session may review an entry. A contract or supplement is reviewed by the head of the
 // street or the district's government office, and by a colleague of the clerk only if no head is available.
-func (s *Service) reviewerOf(ctx context.Context, h heldContract, seq int) (by procedure.Actor, may bool, err error) {
+func (s *Service) reviewActor(ctx context.Context, h visibleContract, seq int) (by procedure.Actor, may bool, err error) {
 	if !h.book.IsAgreement(seq) {
 		return h.reviewer, h.may.Review, nil
 	}
 	seats := access.From(ctx).Seats("")
-	if by, may = access.Acting(seats, []procedure.Role{procedure.StreetHead}, h.book.Unit, h.units); may {
+	if by, may = access.FindVoteActor(seats, []procedure.Role{procedure.StreetHead}, h.book.Unit, h.units); may {
 		return by, true, nil
 	}
 	for _, seat := range seats {
@@ -122,13 +122,13 @@ func (s *Service) reviewerOf(ctx context.Context, h heldContract, seq int) (by p
 			return seat.Actor, true, nil
 		}
 	}
-	available, err := s.headAvailable(ctx, h.book, seq)
+	available, err := s.hasIndependentHead(ctx, h.book, seq)
 	return h.reviewer, h.may.Review && !available, err
 }
 
 // contractReviewers returns the posts that are asked to review a contract or a supplement.
-func (s *Service) toldOfContract(ctx context.Context, b *contracts.Book, seq int) ([]procedure.Holder, error) {
-	if available, err := s.headAvailable(ctx, b, seq); err != nil || available {
+func (s *Service) contractReviewers(ctx context.Context, b *contracts.Book, seq int) ([]procedure.Holder, error) {
+	if available, err := s.hasIndependentHead(ctx, b, seq); err != nil || available {
 		return []procedure.Holder{{Unit: b.Unit, Role: procedure.StreetHead}}, err
 	}
 	units, err := s.Access.Units(ctx)
@@ -141,7 +141,7 @@ func (s *Service) toldOfContract(ctx context.Context, b *contracts.Book, seq int
 }
 
 // notifyReviewers queues a message to the reviewers of each entry that awaits its review.
-func (s *Service) tellReviewers(ctx context.Context, id string, b *contracts.Book) (err error) {
+func (s *Service) notifyReviewers(ctx context.Context, id string, b *contracts.Book) (err error) {
 	var list []notify.Message
 	for _, e := range b.Entries {
 		if !b.AwaitsReview(e.Seq) {
@@ -155,7 +155,7 @@ func (s *Service) tellReviewers(ctx context.Context, id string, b *contracts.Boo
 			} else if b.Case != "" {
 				what = "有预付款的合同"
 			}
-			if told, err = s.toldOfContract(ctx, b, e.Seq); err != nil {
+			if told, err = s.contractReviewers(ctx, b, e.Seq); err != nil {
 				return err
 			}
 		}
@@ -164,7 +164,7 @@ func (s *Service) tellReviewers(ctx context.Context, id string, b *contracts.Boo
 				TaskTitle: what, From: e.By.Title(), Contract: id, To: to})
 		}
 	}
-	return s.Outbox.Tell(ctx, list)
+	return s.Outbox.QueueMessages(ctx, list)
 }
 
 // contractsToReview lists the contracts with an entry that the session may review.

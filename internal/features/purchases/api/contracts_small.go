@@ -11,9 +11,9 @@ import (
 
 // checkAgainstSmallPurchases refuses a payment whose voucher a purchase without a contract has used, and a supplement to the contract of
 // a small purchase, which nobody would have approved.
-func (s *Service) checkAgainstSmallPurchases(ctx context.Context, h heldContract, e ContractEntry) error {
+func (s *Service) checkAgainstSmallPurchases(ctx context.Context, h visibleContract, e ContractEntry) error {
 	if e.Supplement != nil {
-		kase, err := s.caseOf(ctx, h.book)
+		kase, err := s.loadContractCase(ctx, h.book)
 		if err != nil {
 			return err
 		}

@@ -34,7 +34,7 @@ type ContractEntry struct {
 	Review      *contracts.Review      `json:"review,omitempty"`
 }
 
-func (e ContractEntry) parts() (n int) {
+func (e ContractEntry) countSetFields() (n int) {
 	for _, there := range []bool{e.Work != nil, e.Acceptance != nil, e.Payment != nil, e.Undo != nil, e.Void != nil, e.Supplement != nil, e.Change != nil, e.Fund != nil, e.Refund != nil, e.Settlement != nil, e.Return != nil, e.Termination != nil, e.Review != nil} {
 		if there {
 			n++
@@ -46,7 +46,7 @@ func (e ContractEntry) parts() (n int) {
 var errNotBuying = procedure.Errorf(procedure.Forbidden, "contract.forbidden", "只有购买服务的街道可以登记合同、验收和支付；社区可以填写服务记录。请切换到相应的岗位。")
 
 // periodEnd returns the last day of a period of n units that is counted from day.
-func (s *Service) after(ctx context.Context, day calendar.Date, n int, unit calendar.Unit) (calendar.Date, error) {
+func (s *Service) periodEnd(ctx context.Context, day calendar.Date, n int, unit calendar.Unit) (calendar.Date, error) {
 	if !day.Valid() {
 		return calendar.Date{}, procedure.Invalidf(contracts.CodeDay, "请填写日期。")
 	}
@@ -58,8 +58,8 @@ func (s *Service) after(ctx context.Context, day calendar.Date, n int, unit cale
 	return due.Day, err
 }
 
-// limits returns the limits on a unit's contract: those that its case was filed with, or without a case those in force in the district.
-func (s *Service) limits(ctx context.Context, unit, number string) (contracts.Limits, error) {
+// loadLimits returns the limits on a unit's contract: those that its case was filed with, or without a case those in force in the district.
+func (s *Service) loadLimits(ctx context.Context, unit, number string) (contracts.Limits, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return contracts.Limits{}, err
@@ -74,7 +74,7 @@ func (s *Service) limits(ctx context.Context, unit, number string) (contracts.Li
 			return contracts.Limits{}, err
 		}
 	}
-	return contracts.LoadLimits(filed.Over(buyer))
+	return contracts.LoadLimits(filed.WithFallback(buyer))
 }
 
 // requestKey identifies the entry of a request, so that it is written once however often it is sent.
@@ -83,9 +83,9 @@ func requestKey(ctx context.Context) string {
 	return idempotency.Digest(call.User, call.Key)
 }
 
-// write adds an entry to a book, and returns the book.
-func (s *Service) write(ctx context.Context, id string, by procedure.Actor, of contracts.Terms, e contracts.Entry) (*contracts.Book, error) {
-	limits, err := s.limits(ctx, of.Unit, of.Case)
+// appendEntry adds an entry to a book, and returns the book.
+func (s *Service) appendEntry(ctx context.Context, id string, by procedure.Actor, of contracts.Terms, e contracts.Entry) (*contracts.Book, error) {
+	limits, err := s.loadLimits(ctx, of.Unit, of.Case)
 	if err != nil {
 		return nil, err
 	}
@@ -94,7 +94,7 @@ func (s *Service) write(ctx context.Context, id string, by procedure.Actor, of c
 }
 
 // streetOfTerms returns the street that a new contract belongs to: that of its purchase, or else of its first community.
-func (s *Service) streetOf(ctx context.Context, terms contracts.Terms, units map[string]record.Unit) string {
+func (s *Service) streetOfTerms(ctx context.Context, terms contracts.Terms, units map[string]record.Unit) string {
 	if kase, err := s.Access.VisibleCase(ctx, terms.Case); err == nil {
 		return kase.Unit
 	}
@@ -117,7 +117,7 @@ func (s *Service) attemptRegistration(ctx context.Context, in *rest.Body[contrac
 		return nil, err
 	}
 	terms := in.Body
-	by, may := access.Buyer(access.From(ctx), s.streetOf(ctx, terms, units))
+	by, may := access.Buyer(access.From(ctx), s.streetOfTerms(ctx, terms, units))
 	if !may {
 		return nil, errNotBuying
 	}
@@ -139,7 +139,7 @@ func (s *Service) attemptRegistration(ctx context.Context, in *rest.Body[contrac
 	call := rest.CallOf(ctx)
 	const length = 16 // of an id: short enough for an address
 	id := idempotency.Digest("contract", call.User, call.Key)[:length]
-	limits, err := s.limits(ctx, terms.Unit, terms.Case)
+	limits, err := s.loadLimits(ctx, terms.Unit, terms.Case)
 	if err != nil {
 		return nil, err
 	}
@@ -148,14 +148,14 @@ func (s *Service) attemptRegistration(ctx context.Context, in *rest.Body[contrac
 	}
 	entry := contracts.Entry{Agreed: &terms, Pending: terms.Case == ""}
 	if terms.Case != "" {
-		err = s.fromPurchase(ctx, id, &entry)
+		err = s.checkTermsAgainstCase(ctx, id, &entry)
 	} else {
-		err = s.withoutCase(ctx, id, &entry, procedure.Filer{Actor: by, District: access.DistrictOf(by.Unit, units)}, limits)
+		err = s.checkTermsWithoutCase(ctx, id, &entry, procedure.Filer{Actor: by, District: access.DistrictOf(by.Unit, units)}, limits)
 	}
 	if err != nil {
 		return nil, err
 	}
-	if err := s.doubtProviderCode(ctx, &entry); err != nil {
+	if err := s.warnOfProviderCode(ctx, &entry); err != nil {
 		return nil, err
 	}
 	doubts, err := terms.ProviderDoubts(ctx, s.Contracts)
@@ -168,15 +168,15 @@ func (s *Service) attemptRegistration(ctx context.Context, in *rest.Body[contrac
 		if terms.Bonds[i].Kind != contracts.BidBond {
 			continue
 		}
-		if terms.Bonds[i].Due, err = s.after(ctx, terms.Signed, limits.BondReturn, calendar.Workday); err != nil {
+		if terms.Bonds[i].Due, err = s.periodEnd(ctx, terms.Signed, limits.BondReturn, calendar.Workday); err != nil {
 			return nil, err
 		}
 	}
-	book, err := s.write(ctx, id, by, terms, entry)
+	book, err := s.appendEntry(ctx, id, by, terms, entry)
 	if err != nil {
 		return nil, err
 	}
-	if err := s.tellReviewers(ctx, id, book); err != nil {
+	if err := s.notifyReviewers(ctx, id, book); err != nil {
 		return nil, err
 	}
 	return s.getContract(ctx, &rest.IDPath{ID: id})
@@ -184,7 +184,7 @@ func (s *Service) attemptRegistration(ctx context.Context, in *rest.Body[contrac
 
 // writeContract adds an entry to the book of a contract.
 func (s *Service) writeContract(ctx context.Context, in *rest.IDBody[ContractEntry]) (*rest.Reply[ContractView], error) {
-	h, err := s.contract(ctx, in.ID)
+	h, err := s.loadContract(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -197,7 +197,7 @@ func (s *Service) writeContract(ctx context.Context, in *rest.IDBody[ContractEnt
 }
 
 func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntry]) (*rest.Reply[ContractView], error) {
-	h, err := s.contract(ctx, in.ID)
+	h, err := s.loadContract(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -208,9 +208,9 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 	work := h.book.Subject(e).Work
 	switch {
 	case work != nil:
-		by, may = h.server, h.may.Serve
+		by, may = h.serviceRecorder, h.may.Serve
 	case b.Review != nil:
-		if by, may, err = s.reviewerOf(ctx, h, b.Review.Seq); err != nil {
+		if by, may, err = s.reviewActor(ctx, h, b.Review.Seq); err != nil {
 			return nil, err
 		}
 		if !may && h.book.IsAgreement(b.Review.Seq) {
@@ -220,13 +220,13 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 	if !may {
 		return nil, errNotBuying
 	}
-	if in.Body.parts() != 1 {
+	if in.Body.countSetFields() != 1 {
 		return nil, procedure.Invalidf(contracts.CodeEntry, "一次只登记一项。")
 	}
-	if work != nil && !h.serves(work.Community) {
+	if work != nil && !h.canRecordService(work.Community) {
 		return nil, procedure.Invalidf(contracts.CodeEntry, "只能填写、冲销本社区的服务记录。")
 	}
-	if err := s.fitCase(ctx, h, &e); err != nil {
+	if err := s.checkEntryAgainstCase(ctx, h, &e); err != nil {
 		return nil, err
 	}
 	if b.Review != nil {
@@ -238,7 +238,7 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 		}
 	}
 	if b.Acceptance != nil {
-		if b.Acceptance.PayBy, err = s.payBy(ctx, h.book, e); err != nil {
+		if b.Acceptance.PayBy, err = s.paymentDeadline(ctx, h.book, e); err != nil {
 			return nil, err
 		}
 	}
@@ -246,42 +246,42 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 		if err := s.checkSettlement(ctx, h.book, &e); err != nil {
 			return nil, err
 		}
-		if b.Settlement.PayBy, err = s.payBy(ctx, h.book, e); err != nil {
+		if b.Settlement.PayBy, err = s.paymentDeadline(ctx, h.book, e); err != nil {
 			return nil, err
 		}
 	}
 	if t := b.Termination; t != nil {
-		if t.PayBy, err = s.after(ctx, t.Day, h.book.PayWithin, calendar.Day); err != nil {
+		if t.PayBy, err = s.periodEnd(ctx, t.Day, h.book.PayWithin, calendar.Day); err != nil {
 			return nil, err
 		}
 	}
 	if err := s.checkAgainstSmallPurchases(ctx, h, b); err != nil {
 		return nil, err
 	}
-	if err := s.supplementWithoutCase(ctx, h, &e); err != nil {
+	if err := s.checkSupplementWithoutCase(ctx, h, &e); err != nil {
 		return nil, err
 	}
-	if err := s.inForce(ctx, h.book, b); err != nil {
+	if err := s.checkContractInForce(ctx, h.book, b); err != nil {
 		return nil, err
 	}
-	book, err := s.write(ctx, in.ID, by, h.book.Terms, e)
+	book, err := s.appendEntry(ctx, in.ID, by, h.book.Terms, e)
 	if err != nil {
 		return nil, err
 	}
-	if err := s.followUp(ctx, in.ID, book, e.Key); err != nil {
+	if err := s.requestFollowUp(ctx, in.ID, book, e.Key); err != nil {
 		return nil, err
 	}
 	return s.getContract(ctx, &in.IDPath)
 }
 
-// followUp asks for what a written entry needs: a review, or an amendment of the contract's case.
-func (s *Service) followUp(ctx context.Context, id string, b *contracts.Book, key string) error {
+// requestFollowUp asks for what a written entry needs: a review, or an amendment of the contract's case.
+func (s *Service) requestFollowUp(ctx context.Context, id string, b *contracts.Book, key string) error {
 	e := b.Entries[slices.IndexFunc(b.Entries, func(e contracts.Entry) bool { return e.Key == key })]
 	switch {
 	case e.Pending:
-		return s.tellReviewers(ctx, id, b)
+		return s.notifyReviewers(ctx, id, b)
 	case e.Undo != nil && (b.Subject(e).Supplement != nil || b.Subject(e).Change != nil):
-		return s.revokeChange(ctx, b)
+		return s.openChangeRevocation(ctx, b)
 	case e.Corrects:
 		return s.openAmendment(ctx, b.Case, purchasing.CorrectionStage)
 	case e.Termination != nil && e.Termination.Ground != contracts.Annulled && b.Case != "":

@@ -11,7 +11,7 @@ import (
 )
 
 // exportContracts returns a workbook with a row for each contract that the session sees.
-func (s *Service) contractsXLSX(ctx context.Context, in *ContractFilter) (*rest.Stream, error) {
+func (s *Service) exportContracts(ctx context.Context, in *ContractFilter) (*rest.Stream, error) {
 	rows, err := s.visibleContracts(ctx, in.Unit)
 	if err != nil {
 		return nil, err
@@ -41,8 +41,8 @@ func (s *Service) contractsXLSX(ctx context.Context, in *ContractFilter) (*rest.
 }
 
 // exportContract returns a workbook of one contract: its milestones item by item, its entries and its postings.
-func (s *Service) contractXLSX(ctx context.Context, in *rest.IDPath) (*rest.Stream, error) {
-	h, err := s.contract(ctx, in.ID)
+func (s *Service) exportContract(ctx context.Context, in *rest.IDPath) (*rest.Stream, error) {
+	h, err := s.loadContract(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}

@@ -52,16 +52,16 @@ type Deps struct {
 // Service holds the handlers.
 type Service struct {
 	Deps
-	listings cache[[]listedNotice]    // by case number, until the case's next event
-	tenders  cache[purchasing.Tender] // by case number, until the case's next event
-	uploads  uploads
-	examined cache[committee.File] // by blob key, because a report is checked whenever typing pauses
-	aside    func(func())          // runs a function without delaying the response
+	listings        cache[[]listedNotice]    // by case number, until the case's next event
+	tenders         cache[purchasing.Tender] // by case number, until the case's next event
+	uploads         uploads
+	examined        cache[committee.File] // by blob key, because a report is checked whenever typing pauses
+	runInBackground func(func())          // runs a function without delaying the response
 }
 
 // New returns the service.
 func New(d Deps) *Service {
-	return &Service{Deps: d, aside: func(f func()) { go f() }}
+	return &Service{Deps: d, runInBackground: func(f func()) { go f() }}
 }
 
 const moduleName = "purchases"
@@ -75,11 +75,11 @@ func (s *Service) Module() module.Module {
 			Names:    map[reflect.Type]string{reflect.TypeFor[purchasing.ConsortiumMember](): "ProcedureConsortiumMember"},
 			Aliases:  []rest.Alias{rest.EnumOf[bidding.Trust](), rest.EnumOf[contracts.BondKind]()},
 		},
-		Cases: &cases.Extension{Serves: s.servesPurchase, Blockers: s.ledgerBlockers, Complete: s.completeForm, Detail: s.purchaseDetail, Archive: s.purchaseArchive,
+		Cases: &cases.Extension{Serves: s.servesPurchase, Blockers: s.ledgerBlockers, Complete: s.completeForm, Detail: s.addCaseDetail, Archive: s.addArchiveFiles,
 			NoticeText: s.printedText, MarkNotices: s.markNotices},
 		Topic: record.Topic{Title: "购买服务"},
 		Menu: func(role procedure.Role) []string {
-			return module.Entry("contracts", slices.Contains(serving, role) || role == procedure.StreetHead || role == procedure.UnitReader || slices.Contains(access.DistrictRoles, role))
+			return module.Entry("contracts", slices.Contains(serviceRecordRoles, role) || role == procedure.StreetHead || role == procedure.UnitReader || slices.Contains(access.DistrictRoles, role))
 		},
 	}
 }
@@ -105,5 +105,5 @@ type Reader interface {
 
 // Outbox queues messages to officials and suppliers. Tell is idempotent by source and holder.
 type Outbox interface {
-	Tell(ctx context.Context, list []notify.Message) error
+	QueueMessages(ctx context.Context, list []notify.Message) error
 }

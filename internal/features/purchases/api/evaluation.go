@@ -53,12 +53,12 @@ type meeting struct {
 
 var errNoEvaluation = procedure.Conflictf("evaluation.none", "这个办件没有评审，或者还没有发布公告。")
 
-func (s *Service) meetingOf(ctx context.Context, c record.Case) (meeting, error) {
+func (s *Service) loadMeeting(ctx context.Context, c record.Case) (meeting, error) {
 	hooks := s.Hooks[c.Kind]
 	if hooks.Standings == nil {
 		return meeting{}, errNoEvaluation
 	}
-	t, invites, err := s.tenderOf(ctx, c)
+	t, invites, err := s.loadTender(ctx, c)
 	if err == nil && !invites {
 		err = errNoEvaluation
 	}
@@ -66,14 +66,14 @@ func (s *Service) meetingOf(ctx context.Context, c record.Case) (meeting, error)
 }
 
 // completedReport is the form of an evaluation report, completed with the stored marks and the signs of collusion.
-type completed struct {
+type completedReport struct {
 	form     json.RawMessage
 	report   committee.Report
 	members  []committee.Member
 	findings []procedure.Finding
 }
 
-func (s *Service) complete(ctx context.Context, m meeting, form json.RawMessage) (c completed, err error) {
+func (s *Service) buildCompletedReport(ctx context.Context, m meeting, form json.RawMessage) (c completedReport, err error) {
 	standings, err := m.hooks.Standings(ctx, m.Case, form, s.Clock.Now())
 	if err != nil {
 		return c, err
@@ -84,7 +84,7 @@ func (s *Service) complete(ctx context.Context, m meeting, form json.RawMessage)
 	if c.members, err = s.Committees.Members(ctx, m.Meeting); err != nil {
 		return c, err
 	}
-	signs, err := s.signs(ctx, m, standings)
+	signs, err := s.findCollusionSigns(ctx, m, standings)
 	if err != nil {
 		return c, err
 	}
@@ -98,21 +98,21 @@ func (s *Service) completeReport(ctx context.Context, c record.Case, t record.Ta
 	if s.Hooks[c.Kind].EvaluationStage != t.Stage {
 		return form, nil, nil
 	}
-	m, err := s.meetingOf(ctx, c)
+	m, err := s.loadMeeting(ctx, c)
 	if err != nil {
 		return nil, nil, err
 	}
-	done, err := s.complete(ctx, m, form)
+	done, err := s.buildCompletedReport(ctx, m, form)
 	return done.form, done.findings, err
 }
 
 // loadTypedReport returns the meeting of a case and the report that the session is typing for it.
-func (s *Service) typing(ctx context.Context, number string, form json.RawMessage) (meeting, cases.TypedForm, error) {
+func (s *Service) loadTypedReport(ctx context.Context, number string, form json.RawMessage) (meeting, cases.TypedForm, error) {
 	c, err := s.Access.VisibleCase(ctx, number)
 	if err != nil {
 		return meeting{}, cases.TypedForm{}, err
 	}
-	m, err := s.meetingOf(ctx, c)
+	m, err := s.loadMeeting(ctx, c)
 	if err != nil {
 		return m, cases.TypedForm{}, err
 	}
@@ -123,10 +123,10 @@ func (s *Service) typing(ctx context.Context, number string, form json.RawMessag
 // completeDraft completes a typed report for the drafts of its documents. Any other form, and the form of a user who does not hold the
 // report's task, is returned unchanged.
 func (s *Service) completeDraft(ctx context.Context, number, stage string, form json.RawMessage) (json.RawMessage, error) {
-	m, typed, err := s.typing(ctx, number, form)
-	done := completed{form: form}
+	m, typed, err := s.loadTypedReport(ctx, number, form)
+	done := completedReport{form: form}
 	if err == nil && typed.Task.Stage == stage {
-		done, err = s.complete(ctx, m, typed.Form)
+		done, err = s.buildCompletedReport(ctx, m, typed.Form)
 	}
 	if rest.Refusal(err) != "" {
 		return form, nil
@@ -140,11 +140,11 @@ type TypedEvaluation struct {
 }
 
 func (s *Service) computeEvaluation(ctx context.Context, in *rest.CaseBody[TypedEvaluation]) (*rest.Reply[Evaluation], error) {
-	m, typed, err := s.typing(ctx, in.Number, in.Body.Form)
+	m, typed, err := s.loadTypedReport(ctx, in.Number, in.Body.Form)
 	if err != nil {
 		return nil, err
 	}
-	done, err := s.complete(ctx, m, typed.Form)
+	done, err := s.buildCompletedReport(ctx, m, typed.Form)
 	if err != nil {
 		return nil, err
 	}
@@ -157,7 +157,7 @@ func (s *Service) caseEvaluation(ctx context.Context, in *rest.CasePath) (*rest.
 	if err != nil || slices.Contains(hidden, "sheets") {
 		return none, err
 	}
-	m, err := s.meetingOf(ctx, c)
+	m, err := s.loadMeeting(ctx, c)
 	if errors.Is(err, errNoEvaluation) {
 		return none, nil
 	}
@@ -168,7 +168,7 @@ func (s *Service) caseEvaluation(ctx context.Context, in *rest.CasePath) (*rest.
 	if err != nil || task.Answer != procedure.Submit {
 		return none, err
 	}
-	var stored completed
+	var stored completedReport
 	if stored.form, err = s.Reader.CaseForm(ctx, in.Number); err != nil {
 		return nil, err
 	}
@@ -195,7 +195,7 @@ func (s *Service) evaluationTask(ctx context.Context, m meeting) (last record.Ta
 	return last, err
 }
 
-func (s *Service) evaluationView(ctx context.Context, m meeting, c completed, sitting int) (*rest.Reply[Evaluation], error) {
+func (s *Service) evaluationView(ctx context.Context, m meeting, c completedReport, sitting int) (*rest.Reply[Evaluation], error) {
 	standings, err := m.hooks.Standings(ctx, m.Case, c.form, s.Clock.Now())
 	v := Evaluation{Standings: &standings, Members: []CommitteeMember{}, Signs: append([]purchasing.Sign{}, c.report.Signs...)}
 	for _, member := range c.members {
@@ -204,7 +204,7 @@ func (s *Service) evaluationView(ctx context.Context, m meeting, c completed, si
 		switch {
 		case member.Link == nil:
 			row.Link = "none"
-		case !s.linkInTime(member.Link, sitting):
+		case !s.isLinkValid(member.Link, sitting):
 			row.Link = "expired"
 		case member.Declared():
 			row.Link = "used"
@@ -217,6 +217,6 @@ func (s *Service) evaluationView(ctx context.Context, m meeting, c completed, si
 	return rest.Answer(v), err
 }
 
-func (s *Service) linkInTime(l *committee.Link, sitting int) bool {
+func (s *Service) isLinkValid(l *committee.Link, sitting int) bool {
 	return l.Sitting == sitting && s.Clock.Engine().Before(l.Until)
 }

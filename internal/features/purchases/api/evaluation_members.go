@@ -25,7 +25,7 @@ type ScoringLink struct {
 }
 
 func (s *Service) inviteMember(ctx context.Context, in *rest.CaseBody[ScoringInvitation]) (*rest.Reply[ScoringLink], error) {
-	m, typed, err := s.typing(ctx, in.Number, in.Body.Form)
+	m, typed, err := s.loadTypedReport(ctx, in.Number, in.Body.Form)
 	if err != nil {
 		return nil, err
 	}
@@ -69,7 +69,7 @@ type MemberChange struct {
 }
 
 func (s *Service) changeMember(ctx context.Context, in *rest.CaseBody[MemberChange]) (*struct{}, error) {
-	m, typed, err := s.typing(ctx, in.Number, json.RawMessage("{}"))
+	m, typed, err := s.loadTypedReport(ctx, in.Number, json.RawMessage("{}"))
 	if err != nil {
 		return nil, err
 	}

@@ -31,7 +31,7 @@ func (s *Service) meetingOffers(ctx context.Context, m meeting) (all []openedOff
 }
 
 // findOffer returns the online offer of a bidder, and false if the bidder submitted on paper.
-func offerOf(offers []openedOffer, name, code string) (openedOffer, bool) {
+func findOffer(offers []openedOffer, name, code string) (openedOffer, bool) {
 	firms := make([]identity.Firm, len(offers))
 	for i, o := range offers {
 		firms[i] = identity.Firm{Name: o.Supplier.Name, Code: o.Supplier.Code}
@@ -42,8 +42,8 @@ func offerOf(offers []openedOffer, name, code string) (openedOffer, bool) {
 	return openedOffer{}, false
 }
 
-// signs compares the offers of all bidders, qualified or not. The sums that a call's proposals ask for are not compared: their projects differ.
-func (s *Service) signs(ctx context.Context, m meeting, standings purchasing.Standings) ([]purchasing.Sign, error) {
+// findCollusionSigns compares the offers of all bidders, qualified or not. The sums that a call's proposals ask for are not compared: their projects differ.
+func (s *Service) findCollusionSigns(ctx context.Context, m meeting, standings purchasing.Standings) ([]purchasing.Sign, error) {
 	if standings.Informal {
 		return nil, nil
 	}
@@ -57,11 +57,11 @@ func (s *Service) signs(ctx context.Context, m meeting, standings purchasing.Sta
 		if m.tender.Call == nil {
 			bid.Price = b.FirstPrice
 		}
-		o, _ := offerOf(offers, b.Name, b.Code)
+		o, _ := findOffer(offers, b.Name, b.Code)
 		bid.Contact, bid.Phone, bid.Mail, bid.Statement = o.Supplier.Contact, o.Supplier.Phone, o.Supplier.Mail, o.Statement
 		for _, f := range o.Files {
 			known := committee.File{Name: f.Name, SHA256: f.SHA256}
-			bid.Files = append(bid.Files, s.examine(ctx, f.Key, known, func() ([]byte, error) { return s.Bidding.File(ctx, o.round, o.Offer, f) }))
+			bid.Files = append(bid.Files, s.examineFile(ctx, f.Key, known, func() ([]byte, error) { return s.Bidding.File(ctx, o.round, o.Offer, f) }))
 		}
 		bids = append(bids, bid)
 	}
@@ -78,7 +78,7 @@ func (s *Service) buyersTemplate(ctx context.Context, m meeting) (committee.Temp
 	papers, err := s.Reader.Attachments(ctx, ids)
 	template := committee.Template{Text: m.tender.Need}
 	for _, a := range papers {
-		template.Files = append(template.Files, s.examine(ctx, a.SHA256, committee.File{Name: a.Name, SHA256: a.SHA256}, func() ([]byte, error) {
+		template.Files = append(template.Files, s.examineFile(ctx, a.SHA256, committee.File{Name: a.Name, SHA256: a.SHA256}, func() ([]byte, error) {
 			blob, err := s.Cases.Blobs.Open(ctx, a.SHA256)
 			if err != nil {
 				return nil, err
@@ -90,9 +90,9 @@ func (s *Service) buyersTemplate(ctx context.Context, m meeting) (committee.Temp
 	if err != nil {
 		return template, err
 	}
-	_, issued, err := s.issuedTo(ctx, m.Case, nil)
+	_, issued, err := s.loadIssuedDocuments(ctx, m.Case, nil)
 	for _, d := range issued {
-		template.Files = append(template.Files, s.examine(ctx, m.Case+"/"+d.Kind.Key+"/"+d.ID, committee.File{Name: d.Title}, func() ([]byte, error) {
+		template.Files = append(template.Files, s.examineFile(ctx, m.Case+"/"+d.Kind.Key+"/"+d.ID, committee.File{Name: d.Title}, func() ([]byte, error) {
 			file, err := s.Cases.FillIssued(ctx, d.Kind, m.kase, d.Document)
 			if err != nil {
 				return nil, err
@@ -105,7 +105,7 @@ func (s *Service) buyersTemplate(ctx context.Context, m meeting) (committee.Temp
 
 // examineFile returns the digest and authors of a file, cached by key. If the file cannot be read it returns known, so that the report
 // can still be sent.
-func (s *Service) examine(ctx context.Context, key string, known committee.File, read func() ([]byte, error)) committee.File {
+func (s *Service) examineFile(ctx context.Context, key string, known committee.File, read func() ([]byte, error)) committee.File {
 	if f, cached := s.examined.get(key, 0); cached {
 		f.Name = known.Name
 		return f

@@ -53,12 +53,12 @@ func (s *Service) expertPages() http.Handler {
 	pages.GET(expertsPath+"/enter.js", func(g *gin.Context) {
 		g.FileFromFS("templates/experts/enter.js", http.FS(templates))
 	})
-	pages.POST(expertsPath, s.expertRoute(s.enterExpert))
+	pages.POST(expertsPath, s.expertRoute(s.openExpertLink))
 	pages.POST(expertsPath+"/:id/declare", s.expertRoute(s.declareTies))
 	pages.GET(expertsPath+"/:id", s.expertRoute(s.showScoring))
 	pages.POST(expertsPath+"/:id", s.expertRoute(s.saveMarks))
 	pages.POST(expertsPath+"/:id/recuse", s.expertRoute(s.recuseLater))
-	pages.GET(expertsPath+"/:id/files/:bidder/:file", s.expertFile)
+	pages.GET(expertsPath+"/:id/files/:bidder/:file", s.serveExpertFile)
 	missing := func(g *gin.Context) { s.showExpert(g, expertPage{}, errLink) }
 	pages.NoRoute(missing)
 	pages.NoMethod(missing)
@@ -106,13 +106,13 @@ func (s *Service) admitExpert(ctx context.Context, id string, proves func(*commi
 	if err != nil {
 		return v, err
 	}
-	if v.meeting, err = s.meetingOf(ctx, c); err != nil {
+	if v.meeting, err = s.loadMeeting(ctx, c); err != nil {
 		return v, err
 	}
 	if v.task, err = s.evaluationTask(ctx, v.meeting); err != nil {
 		return v, err
 	}
-	if v.meeting.Meeting != v.member.Meeting || !v.task.Unfinished() || !s.linkInTime(v.member.Link, v.task.Round) {
+	if v.meeting.Meeting != v.member.Meeting || !v.task.Unfinished() || !s.isLinkValid(v.member.Link, v.task.Round) {
 		return v, errLink
 	}
 	return v, nil
@@ -123,13 +123,13 @@ func browserCookie(g *gin.Context) string {
 	return cookie
 }
 
-func usedBy(g *gin.Context) func(*committee.Member) bool {
+func matchesBrowser(g *gin.Context) func(*committee.Member) bool {
 	return func(m *committee.Member) bool { return m.UsedBy(browserCookie(g)) }
 }
 
 // openExpertLink checks the secret of a link and shows the declaration. It stores nothing, so the clerk or a chat program can open a
 // link without using it up.
-func (s *Service) enterExpert(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
+func (s *Service) openExpertLink(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
 	typed := form.Line("link")
 	id, secret, _ := strings.Cut(typed[strings.LastIndexByte(typed, '#')+1:], ".")
 	v, err := s.admitExpert(ctx, id, func(m *committee.Member) bool { return m.Opens(secret) })
@@ -197,7 +197,7 @@ func (s *Service) declareTies(ctx context.Context, g *gin.Context, form rest.For
 // admitBrowser is admitExpert for the browser to which the member's link is bound.
 func (s *Service) admitBrowser(ctx context.Context, g *gin.Context) (expertVisit, error) {
 	v, err := s.admitExpert(ctx, g.Param("id"), (*committee.Member).Declared)
-	if err == nil && !usedBy(g)(&v.member) {
+	if err == nil && !matchesBrowser(g)(&v.member) {
 		err = errOtherBrowser
 	}
 	return v, err
@@ -209,7 +209,7 @@ func (s *Service) recuseLater(ctx context.Context, g *gin.Context, form rest.For
 	if err != nil {
 		return expertPage{}, err
 	}
-	refused := s.changeAsExpert(ctx, g, v, usedBy(g), func(m *committee.Member, act committee.Act) error { return m.Recuse(act, form.Line("tie")) })
+	refused := s.changeAsExpert(ctx, g, v, matchesBrowser(g), func(m *committee.Member, act committee.Act) error { return m.Recuse(act, form.Line("tie")) })
 	if refused == nil {
 		return expertPage{Show: "recused"}, nil
 	}
@@ -241,7 +241,7 @@ func (s *Service) saveMarks(ctx context.Context, g *gin.Context, form rest.Form)
 	case v.task.Suspended != nil:
 		refused = procedure.Conflictf(committee.CodeMarks, "这个项目已经暂停，恢复以后才能打分。这次填的还没有保存。")
 	default:
-		refused = s.changeAsExpert(ctx, g, v, usedBy(g), func(m *committee.Member, act committee.Act) error { return m.Score(act, sheets) })
+		refused = s.changeAsExpert(ctx, g, v, matchesBrowser(g), func(m *committee.Member, act committee.Act) error { return m.Score(act, sheets) })
 	}
 	if refused == nil {
 		return expertPage{next: v.path() + "?saved=1"}, nil
@@ -250,8 +250,8 @@ func (s *Service) saveMarks(ctx context.Context, g *gin.Context, form rest.Form)
 	return page, cmp.Or(err, refused)
 }
 
-// expertFile sends a file of a qualified bidder's offer.
-func (s *Service) expertFile(g *gin.Context) {
+// serveExpertFile sends a file of a qualified bidder's offer.
+func (s *Service) serveExpertFile(g *gin.Context) {
 	ctx, cancel := context.WithTimeout(g.Request.Context(), rest.ExportTimeout)
 	defer cancel()
 	if err := s.sendExpertFile(ctx, g); err != nil {
@@ -272,7 +272,7 @@ func (s *Service) sendExpertFile(ctx context.Context, g *gin.Context) error {
 	file, _ := strconv.Atoi(g.Param("file"))
 	var o openedOffer
 	if all := v.member.Link.Bidders; bidder >= 1 && bidder <= len(all) {
-		o, _ = offerOf(offers, all[bidder-1].Name, all[bidder-1].Code)
+		o, _ = findOffer(offers, all[bidder-1].Name, all[bidder-1].Code)
 	}
 	if file < 1 || file > len(o.Files) {
 		return procedure.Errorf(procedure.NotFound, "attachment.not_found", "没有这个文件，请回到前一页。")

@@ -87,8 +87,8 @@ func (s *Service) scoringPage(ctx context.Context, v expertVisit, typed func(com
 	page.Ceiling = tenderView{Tender: tender}.CeilingYuan()
 	for i, b := range link.Bidders {
 		row := &page.Bidders[i]
-		row.Finals = bidderFinals(finals, identity.Firm{Name: b.Name, Code: b.Code})
-		if o, online := offerOf(offers, b.Name, b.Code); online {
+		row.Finals = describeFinalPrices(finals, identity.Firm{Name: b.Name, Code: b.Code})
+		if o, online := findOffer(offers, b.Name, b.Code); online {
 			row.showOffer(o, fmt.Sprintf("%s/files/%d", v.path(), i+1))
 		}
 		var saved []string
@@ -111,7 +111,7 @@ func (s *Service) scoringPage(ctx context.Context, v expertVisit, typed func(com
 }
 
 // describeFinalPrices returns a line for each of a bidder's final prices. A sealed round has none.
-func bidderFinals(rounds []FinalPriceRound, bidder identity.Firm) (lines []string) {
+func describeFinalPrices(rounds []FinalPriceRound, bidder identity.Firm) (lines []string) {
 	for _, r := range rounds {
 		firms := make([]identity.Firm, len(r.Prices))
 		for i, e := range r.Prices {
@@ -152,5 +152,5 @@ func (s *Service) storedSigns(ctx context.Context, m meeting) ([]purchasing.Sign
 	if err != nil {
 		return nil, err
 	}
-	return s.signs(ctx, m, standings)
+	return s.findCollusionSigns(ctx, m, standings)
 }

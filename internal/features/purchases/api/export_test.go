@@ -5,11 +5,11 @@ package api
 const (
 	MaxRegistered      = maxRegistered
 	MaxRegisteredDaily = maxRegisteredDaily
-	MaxSent            = maxSent
-	PlainSupplier      = plainSupplier
-	SentFor            = sentFor
+	MaxSent            = maxSentCodes
+	PlainSupplier      = plainSupplierCookie
+	SentFor            = sentCodeLifetime
 	SupplierIdle       = supplierIdle
 )
 
 // AnswerLast has what is done after an answer be done before it.
-func (s *Service) AnswerLast() { s.aside = func(f func()) { f() } }
+func (s *Service) AnswerLast() { s.runInBackground = func(f func()) { f() } }

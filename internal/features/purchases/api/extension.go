@@ -13,9 +13,9 @@ func (s *Service) servesPurchase(p procedure.Procedure) bool {
 	return hooks.Tender != nil || hooks.SignedContract != nil || hooks.Settles != nil
 }
 
-// purchaseDetail says on the page of a case whether it takes offers, and links its contract.
-func (s *Service) purchaseDetail(ctx context.Context, d *cases.CaseDetail) (err error) {
+// addCaseDetail says on the page of a case whether it takes offers, and links its contract.
+func (s *Service) addCaseDetail(ctx context.Context, d *cases.CaseDetail) (err error) {
 	d.Procedure.Tenders = s.Hooks[d.Case.Kind].Tender != nil
-	d.Contract, err = s.contractOf(ctx, d.Case)
+	d.Contract, err = s.contractLink(ctx, d.Case)
 	return err
 }

@@ -76,7 +76,7 @@ func lotStatus(c record.Case, lot purchasing.Lot) string {
 }
 
 // archiveParentLink links the archive of a lot or a renewal to the case that it continues, which has the earlier documents.
-func (s *Service) originFiles(ctx context.Context, c record.Case, list *cases.Archive) error {
+func (s *Service) archiveParentLink(ctx context.Context, c record.Case, list *cases.Archive) error {
 	if s.Hooks[c.Kind].Lots == nil || c.Parent == "" {
 		return nil
 	}
@@ -124,7 +124,7 @@ func (s *Service) addLotStatus(ctx context.Context, v *lotView, who *bidding.Sup
 	if err != nil {
 		return err
 	}
-	t, invites, err := s.tenderOf(ctx, c)
+	t, invites, err := s.loadTender(ctx, c)
 	if err != nil || !invites {
 		return err
 	}

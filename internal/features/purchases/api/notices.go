@@ -60,7 +60,7 @@ type PlacementEntry struct {
 }
 
 // caseNotices holds the notices of a case, with their publication duties and placements.
-type published struct {
+type caseNotices struct {
 	notices []record.Notice
 	duties  map[string]purchasing.NoticeDuty
 	records []placement.Placement
@@ -68,12 +68,12 @@ type published struct {
 }
 
 // publishesNotices reports whether this feature handles the notices of a kind of case.
-func (s *Service) advertises(kind procedure.Kind) bool {
+func (s *Service) publishesNotices(kind procedure.Kind) bool {
 	return s.Hooks[kind].NoticeDuties != nil || s.servesPurchase(procedure.Procedure{Kind: kind})
 }
 
-func (s *Service) published(ctx context.Context, c record.Case) (p published, err error) {
-	if !s.advertises(c.Kind) {
+func (s *Service) loadNotices(ctx context.Context, c record.Case) (p caseNotices, err error) {
+	if !s.publishesNotices(c.Kind) {
 		return p, nil
 	}
 	if p.notices, err = s.Reader.CaseNotices(ctx, c.Number); err != nil || len(p.notices) == 0 {
@@ -91,7 +91,7 @@ func (s *Service) published(ctx context.Context, c record.Case) (p published, er
 	if err != nil {
 		return p, err
 	}
-	events, err := s.everyEvent(ctx, c.Number)
+	events, err := s.loadEvents(ctx, c.Number)
 	if err != nil {
 		return p, err
 	}
@@ -110,7 +110,7 @@ func (s *Service) published(ctx context.Context, c record.Case) (p published, er
 // invitationMedium returns where and when a notice that invites suppliers was published, or "" if that is not recorded. For a lot's
 // excerpt it returns the placement of the project's notice.
 func (s *Service) invitationMedium(ctx context.Context, c record.Case, notice string) (string, calendar.Date, error) {
-	p, err := s.published(ctx, c)
+	p, err := s.loadNotices(ctx, c)
 	if err != nil {
 		return "", calendar.Date{}, err
 	}
@@ -119,7 +119,7 @@ func (s *Service) invitationMedium(ctx context.Context, c record.Case, notice st
 		if err != nil {
 			return "", calendar.Date{}, err
 		}
-		if p, err = s.published(ctx, project); err != nil {
+		if p, err = s.loadNotices(ctx, project); err != nil {
 			return "", calendar.Date{}, err
 		}
 		notice = ""
@@ -147,8 +147,8 @@ func viewPlacement(p placement.Placement) PlacementView {
 // otherwise the post that files such cases.
 func (s *Service) noticePublisher(ctx context.Context, c record.Case) (procedure.Actor, bool, error) {
 	p, _ := s.Cases.Procedure(c.Kind)
-	if !s.advertises(c.Kind) || s.servesPurchase(p) {
-		return s.conductor(ctx, c)
+	if !s.publishesNotices(c.Kind) || s.servesPurchase(p) {
+		return s.tenderActor(ctx, c)
 	}
 	by, may := access.From(ctx).ActorFor(procedure.Holder{Unit: c.Unit, Role: p.Initiator}, c.Kind)
 	return by, may, nil
@@ -159,7 +159,7 @@ func (s *Service) casePlacements(ctx context.Context, in *rest.CasePath) (*rest.
 	if err != nil {
 		return nil, err
 	}
-	p, err := s.published(ctx, c)
+	p, err := s.loadNotices(ctx, c)
 	if err != nil {
 		return nil, err
 	}
@@ -199,7 +199,7 @@ func (s *Service) placeNotice(ctx context.Context, in *rest.CaseBody[PlacementEn
 	if !may {
 		return nil, procedure.Errorf(procedure.Forbidden, "placement.forbidden", "只有发布公告的单位或者它委托的代理机构可以登记。请切换到相应的岗位。")
 	}
-	p, err := s.published(ctx, c)
+	p, err := s.loadNotices(ctx, c)
 	if err != nil {
 		return nil, err
 	}
@@ -234,8 +234,8 @@ func (s *Service) placeNotice(ctx context.Context, in *rest.CaseBody[PlacementEn
 }
 
 // archivePlacements adds where each notice appeared, and which required placements are not recorded.
-func (s *Service) placementFiles(ctx context.Context, c record.Case, list *cases.Archive) error {
-	p, err := s.published(ctx, c)
+func (s *Service) archivePlacements(ctx context.Context, c record.Case, list *cases.Archive) error {
+	p, err := s.loadNotices(ctx, c)
 	for _, n := range p.notices {
 		var lines []string
 		at := n.From

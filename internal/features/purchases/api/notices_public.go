@@ -32,7 +32,7 @@ func (s *Service) publicNotices(ctx context.Context, v supplierVisit, number str
 	if err != nil {
 		return nil, err
 	}
-	p, err := s.published(ctx, c)
+	p, err := s.loadNotices(ctx, c)
 	if err != nil {
 		return nil, err
 	}
@@ -71,8 +71,8 @@ func (s *Service) casePage(ctx context.Context, v supplierVisit) (supplierPage, 
 	return supplierPage{Show: "announced", Title: notices[0].Title, Notices: notices}, nil
 }
 
-// noticeFile sends an attachment that is public with a notice.
-func (s *Service) noticeFile(ctx context.Context, g *gin.Context) error {
+// sendNoticeFile sends an attachment that is public with a notice.
+func (s *Service) sendNoticeFile(ctx context.Context, g *gin.Context) error {
 	none := procedure.Errorf(procedure.NotFound, "attachment.not_found", "没有这个文件，请回到公告重新下载。")
 	c, err := s.Reader.Case(ctx, access.Everything, g.Param("number"))
 	if procedure.AsError(err) != nil {
@@ -81,7 +81,7 @@ func (s *Service) noticeFile(ctx context.Context, g *gin.Context) error {
 	if err != nil {
 		return err
 	}
-	p, err := s.published(ctx, c)
+	p, err := s.loadNotices(ctx, c)
 	if err != nil {
 		return err
 	}
@@ -111,12 +111,12 @@ type listedNotice struct {
 	early                   bool
 }
 
-// listed returns the notices of a case, oldest first.
-func (s *Service) listed(ctx context.Context, c record.Case) (list []listedNotice, err error) {
+// loadListedNotices returns the notices of a case, oldest first.
+func (s *Service) loadListedNotices(ctx context.Context, c record.Case) (list []listedNotice, err error) {
 	if cached, found := s.listings.get(c.Number, c.Seq); found {
 		return cached, nil
 	}
-	p, err := s.published(ctx, c)
+	p, err := s.loadNotices(ctx, c)
 	if err != nil {
 		return nil, err
 	}
@@ -157,7 +157,7 @@ func (s *Service) homePage(ctx context.Context, v supplierVisit) (supplierPage, 
 	if err != nil {
 		return page, err
 	}
-	all, err := s.casesOf(ctx, s.advertises, nil)
+	all, err := s.loadCasesOfKinds(ctx, s.publishesNotices, nil)
 	if err != nil {
 		return page, err
 	}
@@ -167,7 +167,7 @@ func (s *Service) homePage(ctx context.Context, v supplierVisit) (supplierPage, 
 		if old || slices.ContainsFunc(page.Open, func(t tenderView) bool { return t.Number == c.Number }) {
 			continue
 		}
-		list, err := s.listed(ctx, c)
+		list, err := s.loadListedNotices(ctx, c)
 		if err != nil {
 			return page, err
 		}

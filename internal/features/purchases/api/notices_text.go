@@ -32,7 +32,7 @@ func withOrigin(text, origin string) string {
 }
 
 // voidMark returns the suffix for the title of a void notice, or "".
-func (p published) voidMark(n record.Notice) string {
+func (p caseNotices) voidMark(n record.Notice) string {
 	if p.duties[n.ID].Void == "" {
 		return ""
 	}
@@ -40,7 +40,7 @@ func (p published) voidMark(n record.Notice) string {
 }
 
 // voidLine returns the reason why a notice is void, or "".
-func (p published) voidLine(n record.Notice) string {
+func (p caseNotices) voidLine(n record.Notice) string {
 	if why := p.duties[n.ID].Void; why != "" {
 		return "已作废：" + why + "。"
 	}
@@ -48,11 +48,11 @@ func (p published) voidLine(n record.Notice) string {
 }
 
 // text returns the text of a notice, headed by the reason if it is void.
-func (p published) text(n record.Notice) string { return blocks.Text(p.voidLine(n), n.Text).String() }
+func (p caseNotices) text(n record.Notice) string { return blocks.Text(p.voidLine(n), n.Text).String() }
 
 // markNotices implements cases.Extension.MarkNotices.
 func (s *Service) markNotices(ctx context.Context, c record.Case, notices []record.Notice) error {
-	p, err := s.published(ctx, c)
+	p, err := s.loadNotices(ctx, c)
 	for i, n := range notices {
 		notices[i].Title, notices[i].Text = n.Title+p.voidMark(n), p.text(n)
 		notices[i].Body = blocks.Join(blocks.Text(p.voidLine(n)), n.Body)
@@ -61,7 +61,7 @@ func (s *Service) markNotices(ctx context.Context, c record.Case, notices []reco
 }
 
 // label returns the title of a notice, with its position, part and day if the case has others of that title.
-func (p published) label(n record.Notice) string {
+func (p caseNotices) label(n record.Notice) string {
 	same := slices.DeleteFunc(slices.Clone(p.notices), func(o record.Notice) bool { return o.Title != n.Title })
 	if len(same) < 2 {
 		return n.Title + p.voidMark(n)
@@ -76,7 +76,7 @@ func (p published) label(n record.Notice) string {
 
 // publicFiles returns the attachments that are public with a notice.
 func (s *Service) publicFiles(ctx context.Context, duty purchasing.NoticeDuty) ([]record.Attachment, error) {
-	files, err := s.attachments(ctx, duty.Files)
+	files, err := s.loadAttachments(ctx, duty.Files)
 	return slices.DeleteFunc(files, func(f record.Attachment) bool { return !strings.Contains(f.Name, duty.FileWord) }), err
 }
 

@@ -92,16 +92,16 @@ type openedRounds struct {
 
 // loadOpenedOffers returns the offers of round no. With 0 it returns those that count now: of all rounds of an extended call for
 // projects, or of the last round of a purchase.
-func (s *Service) openedOffers(ctx context.Context, number string, no int) (v openedRounds, err error) {
+func (s *Service) loadOpenedOffers(ctx context.Context, number string, no int) (v openedRounds, err error) {
 	v.state = "none"
 	c, err := s.Access.VisibleCase(ctx, number)
 	if err != nil {
 		return v, err
 	}
-	if _, may, err := s.conductor(ctx, c); err != nil || !may && !cases.Examines(ctx) {
+	if _, may, err := s.tenderActor(ctx, c); err != nil || !may && !cases.IsExaminer(ctx) {
 		return v, err
 	}
-	t, invites, err := s.tenderOf(ctx, c)
+	t, invites, err := s.loadTender(ctx, c)
 	v.count = len(t.Rounds)
 	if err != nil || !invites || no > v.count {
 		return v, err
@@ -147,7 +147,7 @@ type offersInput struct {
 }
 
 func (s *Service) caseOffers(ctx context.Context, in *offersInput) (*rest.Reply[CaseOffers], error) {
-	opened, err := s.openedOffers(ctx, in.Number, in.Round)
+	opened, err := s.loadOpenedOffers(ctx, in.Number, in.Round)
 	v := CaseOffers{State: opened.state, Offers: []OpenedOffer{}, Round: opened.last.No, Rounds: opened.count}
 	if err != nil || v.State == "none" {
 		return rest.Answer(v), err
@@ -183,7 +183,7 @@ func (s *Service) caseOffers(ctx context.Context, in *offersInput) (*rest.Reply[
 			return nil, err
 		}
 		line := OpenedOffer{Print: o.Fingerprint, Supplier: o.Supplier.Name, Code: o.Supplier.Code, Contact: o.Supplier.Contact, Phone: o.Supplier.Phone,
-			Fen: o.Price, Members: o.Members, Project: o.Project, Statement: o.Statement, At: o.At, Files: []OpenedFile{}, Trust: known.mandate(mandates).Trust(),
+			Fen: o.Price, Members: o.Members, Project: o.Project, Statement: o.Statement, At: o.At, Files: []OpenedFile{}, Trust: known.visibleMandate(mandates).Trust(),
 			AfterReset: slices.Contains(afterReset, o.Fingerprint)}
 		for _, l := range o.Lines {
 			line.Lines = append(line.Lines, BudgetLine(l))
@@ -213,7 +213,7 @@ func (s *Service) offerFile(ctx context.Context, in *offerFileInput) (*rest.Stre
 
 func (s *Service) openOfferFile(ctx context.Context, in *offerFileInput) (f bidding.File, _ []byte, _ error) {
 	missing := procedure.Errorf(procedure.NotFound, bidding.CodeNone, "没有这份响应文件，或者还没有开启。")
-	opened, err := s.openedOffers(ctx, in.Number, in.Round)
+	opened, err := s.loadOpenedOffers(ctx, in.Number, in.Round)
 	if err != nil {
 		return f, nil, err
 	}

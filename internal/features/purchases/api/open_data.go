@@ -22,8 +22,8 @@ const openDataPath = "/api/v1/public/ocds/"
 var (
 	errNotPublic = procedure.Errorf(procedure.NotFound, "ocds.none", "没有这个编号的采购，或者它还没有发布过公告。小额采购没有公开的开放数据。")
 	ocidPrefix   = regexp.MustCompile(`^ocds-[a-z0-9]{6}$`)
-	// publishers are the roles that set the prefix of their district.
-	publishers = []procedure.Role{procedure.Admin, procedure.GovernmentOffice}
+	// prefixSetterRoles are the roles that set the prefix of their district.
+	prefixSetterRoles = []procedure.Role{procedure.Admin, procedure.GovernmentOffice}
 )
 
 // PrefixQuery replaces the district's ocid prefix for one request.
@@ -41,8 +41,8 @@ type publicReleasesInput struct {
 	PrefixQuery
 }
 
-// disclosure returns the public record of a case. It is empty for an unknown number, and for a procedure without open data.
-func (s *Service) disclosure(ctx context.Context, number string) (record.Case, purchasing.Disclosure, error) {
+// loadDisclosure returns the public record of a case. It is empty for an unknown number, and for a procedure without open data.
+func (s *Service) loadDisclosure(ctx context.Context, number string) (record.Case, purchasing.Disclosure, error) {
 	kase, err := s.Reader.Case(ctx, access.Everything, number)
 	if procedure.AsError(err) != nil {
 		return kase, purchasing.Disclosure{}, nil
@@ -66,11 +66,11 @@ func (s *Service) disclosure(ctx context.Context, number string) (record.Case, p
 	return kase, d, err
 }
 
-// sources reads the purchase or the call to which a case belongs, with its lots or projects and their books. It completes pub.
-func (s *Service) sources(ctx context.Context, number string, pub *contracts.Publication) ([]contracts.Source, error) {
-	root, d, err := s.disclosure(ctx, number)
+// loadReleaseSources reads the purchase or the call to which a case belongs, with its lots or projects and their books. It completes pub.
+func (s *Service) loadReleaseSources(ctx context.Context, number string, pub *contracts.Publication) ([]contracts.Source, error) {
+	root, d, err := s.loadDisclosure(ctx, number)
 	if err == nil && d.Parent != "" {
-		root, d, err = s.disclosure(ctx, d.Parent)
+		root, d, err = s.loadDisclosure(ctx, d.Parent)
 	}
 	if err != nil || len(d.Notices) == 0 {
 		return nil, err
@@ -78,7 +78,7 @@ func (s *Service) sources(ctx context.Context, number string, pub *contracts.Pub
 	pub.Unit, pub.Buyer = root.Unit, cmp.Or(d.Notices[0].Buyer, root.UnitName)
 	pub.Page = func(number string) string { return s.Proxies.Origin(ctx, s.PublicURL) + tenderPath(number) }
 	if d.Renews != "" {
-		_, prior, err := s.disclosure(ctx, d.Renews)
+		_, prior, err := s.loadDisclosure(ctx, d.Renews)
 		if err != nil {
 			return nil, err
 		}
@@ -94,7 +94,7 @@ func (s *Service) sources(ctx context.Context, number string, pub *contracts.Pub
 	for i, member := range append([]string{root.Number}, d.Parts...) {
 		part := d
 		if i > 0 {
-			if _, part, err = s.disclosure(ctx, member); err != nil {
+			if _, part, err = s.loadDisclosure(ctx, member); err != nil {
 				return nil, err
 			}
 		}
@@ -120,7 +120,7 @@ func (s *Service) renewalsOf(ctx context.Context, number string, d purchasing.Di
 		return nil, nil
 	}
 	for _, child := range d.Parts {
-		_, next, err := s.disclosure(ctx, child)
+		_, next, err := s.loadDisclosure(ctx, child)
 		if err != nil {
 			return nil, err
 		}
@@ -159,12 +159,12 @@ func (s *Service) prefixOf(ctx context.Context, unit string, q PrefixQuery) (str
 
 // contractRelease returns the current state of a contract as open data.
 func (s *Service) contractRelease(ctx context.Context, in *releaseInput) (*rest.Reply[contracts.Release], error) {
-	h, err := s.contract(ctx, in.ID)
+	h, err := s.loadContract(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
 	pub := contracts.Publication{URI: "urn:gongzhi:contract:" + in.ID, Unit: h.book.Unit, Buyer: h.units[h.book.Unit].Name}
-	sources, err := s.sources(ctx, h.book.Case, &pub)
+	sources, err := s.loadReleaseSources(ctx, h.book.Case, &pub)
 	if err != nil {
 		return nil, err
 	}
@@ -179,7 +179,7 @@ func (s *Service) contractRelease(ctx context.Context, in *releaseInput) (*rest.
 // that the release of a contract has.
 func (s *Service) publicReleases(ctx context.Context, in *publicReleasesInput) (*rest.Reply[json.RawMessage], error) {
 	pub := contracts.Publication{URI: "urn:gongzhi:purchase:" + url.PathEscape(in.Purchase)}
-	sources, err := s.sources(ctx, in.Purchase, &pub)
+	sources, err := s.loadReleaseSources(ctx, in.Purchase, &pub)
 	if err != nil || len(sources) == 0 {
 		return nil, cmp.Or(err, error(errNotPublic))
 	}
@@ -213,7 +213,7 @@ func (s *Service) publicPurchases(ctx context.Context, in *rest.Paging) (*rest.R
 	}
 	page.Next = found.Next
 	for _, c := range found.Items {
-		_, d, err := s.disclosure(ctx, c.Number)
+		_, d, err := s.loadDisclosure(ctx, c.Number)
 		if err != nil {
 			return nil, err
 		}
@@ -235,11 +235,11 @@ type OpenDataSettings struct {
 	May bool `json:"may"`
 }
 
-// publisher returns the session's district, and whether one of its posts may set the prefix there.
-func (s *Service) publisher(ctx context.Context) (district string, may bool, err error) {
+// prefixDistrict returns the session's district, and whether one of its posts may set the prefix there.
+func (s *Service) prefixDistrict(ctx context.Context) (district string, may bool, err error) {
 	units, err := s.Access.Units(ctx)
 	for _, seat := range access.From(ctx).Seats("") {
-		if slices.Contains(publishers, seat.Post.Role) {
+		if slices.Contains(prefixSetterRoles, seat.Post.Role) {
 			return access.DistrictOf(seat.Post.Unit, units), true, err
 		}
 		district = cmp.Or(district, access.DistrictOf(seat.Post.Unit, units))
@@ -247,8 +247,8 @@ func (s *Service) publisher(ctx context.Context) (district string, may bool, err
 	return district, false, err
 }
 
-func (s *Service) openData(ctx context.Context, _ *rest.None) (*rest.Reply[OpenDataSettings], error) {
-	district, may, err := s.publisher(ctx)
+func (s *Service) getOpenData(ctx context.Context, _ *rest.None) (*rest.Reply[OpenDataSettings], error) {
+	district, may, err := s.prefixDistrict(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -257,7 +257,7 @@ func (s *Service) openData(ctx context.Context, _ *rest.None) (*rest.Reply[OpenD
 }
 
 func (s *Service) setOpenData(ctx context.Context, in *rest.Body[OpenDataPrefix]) (*rest.Reply[OpenDataSettings], error) {
-	district, _, err := s.publisher(ctx)
+	district, _, err := s.prefixDistrict(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -267,5 +267,5 @@ func (s *Service) setOpenData(ctx context.Context, in *rest.Body[OpenDataPrefix]
 	if err := s.Contracts.SetOpenDataPrefix(ctx, district, in.Body.Prefix); err != nil {
 		return nil, err
 	}
-	return s.openData(ctx, nil)
+	return s.getOpenData(ctx, nil)
 }

@@ -25,13 +25,13 @@ const suppliersPath = "/gys"
 
 // Suppliers have a session cookie of their own, so that a supplier is never mistaken for an official or the reverse.
 const (
-	secureSupplier = "__Host-gongzhi-gys"
-	plainSupplier  = "gongzhi-gys"
-	keySupplier    = "supplier"
-	supplierIdle   = 2 * time.Hour // an offer is not written in half an hour
+	secureSupplierCookie = "__Host-gongzhi-gys"
+	plainSupplierCookie  = "gongzhi-gys"
+	supplierSessionKey   = "supplier"
+	supplierIdle         = 2 * time.Hour // an offer is not written in half an hour
 )
 
-// supplierPage is what the template shows.
+// supplierRoute is what the template shows.
 type supplierPage struct {
 	Show      string // the file in templates/pages
 	Title     string
@@ -46,7 +46,7 @@ type supplierPage struct {
 	Lots      []lotView // of the tender, or of the project whose lot it is
 	Letters   []ownLetter
 	Notices   []publicNotice // of one case, the newest first
-	Documents []paperLink
+	Documents []documentLink
 	Board     noticeBoard
 	Mandate   *mandateView
 	Confirm   *confirmation
@@ -93,45 +93,45 @@ func (s *Service) supplierPages() http.Handler {
 		{post, "/login", s.supplierLogin, false},
 		{post, "/logout", s.supplierLogout, false},
 		{get, "/password", s.showForgotten, false},
-		{post, "/password", s.sendResetCode, false},
+		{post, "/password", s.requestResetCode, false},
 		{get, "/password/new", s.showNewPassword, false},
 		{post, "/password/new", s.renewPassword, false},
 		{get, "/unit", s.showMandate, true},
-		{post, "/unit", s.sendMandate, true},
+		{post, "/unit", s.uploadMandate, true},
 		{get, "/cg/:number", s.casePage, false},
-		{post, "/cg/:number/offer", s.putOffer, true},
-		{post, "/cg/:number/offer/check", s.checkOffer, true},
-		{post, "/cg/:number/edit", s.aboutTender, true},
+		{post, "/cg/:number/offer", s.submitOffer, true},
+		{post, "/cg/:number/offer/check", s.previewOffer, true},
+		{post, "/cg/:number/edit", s.loadTenderPage, true},
 		{get, "/cg/:number/receipt", s.receiptPage, true},
-		{post, "/cg/:number/final/check", s.checkFinal, true},
-		{post, "/cg/:number/final", s.putFinal, true},
+		{post, "/cg/:number/final/check", s.previewFinalPrice, true},
+		{post, "/cg/:number/final", s.submitFinalPrice, true},
 		{post, "/cg/:number/final/leave", s.leaveTalks, true},
-		{post, "/cg/:number/withdraw", s.dropOffer, true},
+		{post, "/cg/:number/withdraw", s.withdrawOffer, true},
 		{post, "/cg/:number/letter", s.sendLetter, true},
-		{get, "/cg/:number/rounds", s.ownRounds, true},
+		{get, "/cg/:number/rounds", s.ownRoundsPage, true},
 	} {
 		takesFiles := r.method == post && (r.path == "/unit" || r.path == "/cg/:number/offer" || r.path == "/cg/:number/letter")
-		pages.Handle(r.method, suppliersPath+r.path, s.supplierPage(r.handle, r.known, takesFiles))
+		pages.Handle(r.method, suppliersPath+r.path, s.supplierRoute(r.handle, r.known, takesFiles))
 	}
-	pages.GET(suppliersPath+"/cg/:number/papers/:file", s.supplierDownload(s.tenderPaper))
-	pages.GET(suppliersPath+"/cg/:number/files/:file", s.supplierDownload(s.letterFile))
-	pages.GET(suppliersPath+"/cg/:number/ws/:kind/:id", s.supplierDownload(s.supplierDocument))
-	pages.GET(suppliersPath+"/cg/:number/notices/:file", s.supplierDownload(s.noticeFile))
+	pages.GET(suppliersPath+"/cg/:number/papers/:file", s.supplierDownload(s.sendTenderAttachment))
+	pages.GET(suppliersPath+"/cg/:number/files/:file", s.supplierDownload(s.sendLetterFile))
+	pages.GET(suppliersPath+"/cg/:number/ws/:kind/:id", s.supplierDownload(s.sendSupplierDocument))
+	pages.GET(suppliersPath+"/cg/:number/notices/:file", s.supplierDownload(s.sendNoticeFile))
 	missing := func(g *gin.Context) {
 		s.showSupplier(g, supplierPage{}, procedure.Errorf(procedure.NotFound, "route.not_found", "没有这个页面，请核对网址。"))
 	}
 	pages.NoRoute(missing)
 	pages.NoMethod(missing)
-	return rest.NoStore(s.Auth.WithSession(secureSupplier, plainSupplier, pages))
+	return rest.NoStore(s.Auth.WithSession(secureSupplierCookie, plainSupplierCookie, pages))
 }
 
 // supplierRoute wraps a page handler; known requires a signed-in supplier. The request's time limit begins once its files have
 // arrived, which takes minutes over a slow line. Only signed-in suppliers' files are read, so that nobody else can fill the memory.
-func (s *Service) supplierPage(handle supplierHandler, known, takesFiles bool) gin.HandlerFunc {
+func (s *Service) supplierRoute(handle supplierHandler, known, takesFiles bool) gin.HandlerFunc {
 	return func(g *gin.Context) {
 		v := supplierVisit{Context: g}
 		var page supplierPage
-		who, err := s.supplier(g.Request.Context())
+		who, err := s.signedInSupplier(g.Request.Context())
 		v.who = who
 		if g.Request.Method == http.MethodPost {
 			files := int64(0)
@@ -154,7 +154,7 @@ func (s *Service) supplierPage(handle supplierHandler, known, takesFiles bool) g
 		ctx, cancel := context.WithTimeout(g.Request.Context(), rest.RequestTimeout)
 		defer cancel()
 		if err == nil && who != nil && takesFiles { // the session may have been ended while the files arrived
-			who, err = s.supplier(ctx)
+			who, err = s.signedInSupplier(ctx)
 			v.who = who
 		}
 		switch {
@@ -188,7 +188,7 @@ func (s *Service) showSupplier(g *gin.Context, page supplierPage, err error) {
 		rest.SeeOther(g, page.next)
 		return
 	}
-	page.Sends, page.Mails = s.sendsCodes(), s.sendsOver(notify.Mail)
+	page.Sends, page.Mails = s.describeCodeChannels(), s.canSendOver(notify.Mail)
 	page.Framed = g.GetHeader("Sec-Fetch-Dest") == "iframe"
 	page.Today = calendar.DateOf(s.Clock.Now()).Long()
 	cmp.Or(pageTemplates[page.Show], pageTemplates["error"]).Send(g, s.Logger, status, page)
@@ -200,16 +200,16 @@ func (s *Service) supplierDownload(send func(context.Context, *gin.Context) erro
 		ctx, cancel := context.WithTimeout(g.Request.Context(), rest.ExportTimeout)
 		defer cancel()
 		if err := send(ctx, g); err != nil {
-			who, _ := s.supplier(ctx) // for the header only
+			who, _ := s.signedInSupplier(ctx) // for the header only
 			s.showSupplier(g, supplierPage{Who: who}, err)
 		}
 	}
 }
 
 // signedInSupplier returns the supplier of the session, or nil.
-func (s *Service) supplier(ctx context.Context) (*bidding.Supplier, error) {
+func (s *Service) signedInSupplier(ctx context.Context) (*bidding.Supplier, error) {
 	var who bidding.Supplier
-	valid, err := s.Auth.CheckSession(ctx, keySupplier, supplierIdle, func(id string) (_ string, err error) {
+	valid, err := s.Auth.CheckSession(ctx, supplierSessionKey, supplierIdle, func(id string) (_ string, err error) {
 		var hash string
 		who, hash, err = s.Bidding.Store.SupplierByID(ctx, id)
 		return access.Fingerprint(hash), err
@@ -220,6 +220,6 @@ func (s *Service) supplier(ctx context.Context) (*bidding.Supplier, error) {
 	return &who, nil
 }
 
-func (s *Service) enterSupplier(ctx context.Context, who bidding.Supplier, passwordHash string) error {
-	return s.Auth.StartSession(ctx, keySupplier, who.ID, access.Fingerprint(passwordHash))
+func (s *Service) signInSupplier(ctx context.Context, who bidding.Supplier, passwordHash string) error {
+	return s.Auth.StartSession(ctx, supplierSessionKey, who.ID, access.Fingerprint(passwordHash))
 }

@@ -24,7 +24,7 @@ const maxRegistered = 20
 const maxRegisteredDaily = 50
 
 func registerPage(form rest.Form) supplierPage {
-	return supplierPage{Show: "register", Title: "供应商注册", Form: form, Personal: personal.Newest(personal.Supplier)}
+	return supplierPage{Show: "register", Title: "供应商注册", Form: form, Personal: personal.CurrentNotice(personal.Supplier)}
 }
 
 func loginPage(form rest.Form) supplierPage {
@@ -32,12 +32,12 @@ func loginPage(form rest.Form) supplierPage {
 }
 
 // returnForm returns a form that remembers the purchase from which the visitor came to sign in.
-func cameFrom(v supplierVisit) rest.Form {
+func returnForm(v supplierVisit) rest.Form {
 	return rest.Form{Values: url.Values{"cg": {v.Query("cg")}}}
 }
 
 // redirectBack redirects to the purchase that the form remembers, or to the home page.
-func backTo(form rest.Form) supplierPage {
+func redirectBack(form rest.Form) supplierPage {
 	if number := form.Line("cg"); number != "" {
 		return supplierPage{next: tenderPath(number)}
 	}
@@ -45,20 +45,20 @@ func backTo(form rest.Form) supplierPage {
 }
 
 func (s *Service) showRegister(_ context.Context, v supplierVisit) (supplierPage, error) {
-	return registerPage(cameFrom(v)), nil
+	return registerPage(returnForm(v)), nil
 }
 
 func (s *Service) showSupplierLogin(_ context.Context, v supplierVisit) (supplierPage, error) {
-	return loginPage(cameFrom(v)), nil
+	return loginPage(returnForm(v)), nil
 }
 
 // shownNoticeVersion returns the version of the privacy notice that the form showed.
-func shownNotice(form rest.Form) int {
+func shownNoticeVersion(form rest.Form) int {
 	version, err := strconv.Atoi(form.Get("notice"))
 	if err != nil {
 		return 0
 	}
-	return personal.Told(personal.Supplier, version).Version
+	return personal.NoticeVersion(personal.Supplier, version).Version
 }
 
 func (s *Service) registerSupplier(ctx context.Context, v supplierVisit) (supplierPage, error) {
@@ -68,17 +68,17 @@ func (s *Service) registerSupplier(ctx context.Context, v supplierVisit) (suppli
 	}
 	who, err := bidding.Supplier{
 		ID: rand.Text(), Code: v.form.Get("code"), Name: v.form.Get("name"), Contact: v.form.Get("contact"), Phone: v.form.Get("phone"), Mail: v.form.Get("mail"), At: s.Clock.Now(),
-		Notice: shownNotice(v.form),
+		Notice: shownNoticeVersion(v.form),
 	}.Check()
 	if err != nil {
 		return page, err
 	}
-	reached := notify.Usual()
+	reached := notify.DefaultQuietHours()
 	reached.Address = who.Mail
 	if err := reached.Check(); err != nil {
 		return page, err
 	}
-	password, err := newPassword(v.form, who.Code)
+	password, err := readNewPassword(v.form, who.Code)
 	if err != nil {
 		return page, err
 	}
@@ -103,7 +103,7 @@ func (s *Service) registerSupplier(ctx context.Context, v supplierVisit) (suppli
 	if err := s.Bidding.Store.AddSupplier(ctx, who, hash); err != nil {
 		return page, err
 	}
-	return backTo(v.form), s.enterSupplier(ctx, who, hash)
+	return redirectBack(v.form), s.signInSupplier(ctx, who, hash)
 }
 
 var errSupplierLogin = rest.NewProblem(http.StatusUnauthorized, "login.failed", "统一社会信用代码或者密码不正确。密码被重设的，原来的密码已经失效，请点「忘记密码」。连续输错 5 次，15 分钟内不能从此处登录。")
@@ -128,7 +128,7 @@ func (s *Service) supplierLogin(ctx context.Context, v supplierVisit) (supplierP
 	if !ok {
 		return page, errSupplierLogin
 	}
-	return backTo(v.form), s.enterSupplier(ctx, who, hash)
+	return redirectBack(v.form), s.signInSupplier(ctx, who, hash)
 }
 
 func (s *Service) supplierLogout(ctx context.Context, _ supplierVisit) (supplierPage, error) {

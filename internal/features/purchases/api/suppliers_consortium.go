@@ -24,7 +24,7 @@ type memberRow struct {
 	Small             bool
 }
 
-func (r memberRow) blank() bool { return r.Name+r.Code+r.Share == "" && !r.Small }
+func (r memberRow) isBlank() bool { return r.Name+r.Code+r.Share == "" && !r.Small }
 
 func memberRows(form rest.Form) []memberRow {
 	rows := make([]memberRow, purchasing.MaxMembers)
@@ -48,9 +48,9 @@ type memberForm struct {
 func (p supplierPage) MemberForm() memberForm {
 	const shown = 3 // with the lead
 	rows := memberRows(p.Form)
-	typed := func(r memberRow) bool { return !r.blank() }
+	typed := func(r memberRow) bool { return !r.isBlank() }
 	return memberForm{Lead: rows[0], Shown: rows[1:shown], More: rows[shown:], Typed: slices.ContainsFunc(rows, typed),
-		TypedAll: slices.ContainsFunc(rows[shown:], typed), LeadMayBeSmall: identity.NonEnterprise(p.Who.Code) == ""}
+		TypedAll: slices.ContainsFunc(rows[shown:], typed), LeadMayBeSmall: identity.NonEnterpriseKind(p.Who.Code) == ""}
 }
 
 // Excluded returns why the signed-in supplier cannot take part, or "".
@@ -58,18 +58,18 @@ func (p supplierPage) Excluded() string {
 	if p.Who == nil || !p.Tender.Reserved {
 		return ""
 	}
-	return purchasing.ReservedAgainst([]identity.Firm{{Name: p.Who.Name, Code: p.Who.Code}})
+	return purchasing.ReserveExclusion([]identity.Firm{{Name: p.Who.Name, Code: p.Who.Code}})
 }
 
 // readMembers reads the members of a consortium from the offer form, or nil if the supplier bids alone. It refuses firms that the
 // notice excludes. It does not look at other offers, because a refusal would disclose them.
 func readMembers(t purchasing.Tender, lead bidding.Supplier, form rest.Form) (members []purchasing.ConsortiumMember, err error) {
-	if rows := memberRows(form); slices.ContainsFunc(rows, func(r memberRow) bool { return !r.blank() }) {
+	if rows := memberRows(form); slices.ContainsFunc(rows, func(r memberRow) bool { return !r.isBlank() }) {
 		if !t.Consortia {
 			return nil, procedure.Errorf(procedure.Invalid, purchasing.CodeConsortium, "这次不接受联合体，请单独递交。")
 		}
 		rows[0].Name, rows[0].Code = lead.Name, lead.Code
-		for _, r := range slices.DeleteFunc(rows, memberRow.blank) {
+		for _, r := range slices.DeleteFunc(rows, memberRow.isBlank) {
 			m := purchasing.ConsortiumMember{Name: r.Name, Small: r.Small}
 			m.Code, _ = identity.CreditCode(r.Code)
 			m.Share, _ = strconv.ParseInt(strings.TrimRight(norm.NFKC.String(r.Share), "% "), 10, 64) // CheckMembers refuses what is no share
@@ -77,7 +77,7 @@ func readMembers(t purchasing.Tender, lead bidding.Supplier, form rest.Form) (me
 		}
 		err = purchasing.CheckMembers(members)
 	}
-	if why := purchasing.ReservedAgainst(purchasing.Firms(identity.Firm{Name: lead.Name, Code: lead.Code}, members)); t.Reserved && why != "" {
+	if why := purchasing.ReserveExclusion(purchasing.Firms(identity.Firm{Name: lead.Name, Code: lead.Code}, members)); t.Reserved && why != "" {
 		err = procedure.Errorf(procedure.Forbidden, bidding.CodeSocial, "%s。", why)
 	}
 	return members, err

@@ -14,28 +14,28 @@ import (
 // written to it. Both are the supplier's own acts and already known to the buyer, so the bound can be neither
 // forged by an official nor used to learn of a sealed offer.
 type dealings struct {
-	// with holds the suppliers by id, each with the deadline of its last opened offer; zero if it has only written.
-	with map[string]time.Time
+	// lastOpened holds the suppliers by id, each with the deadline of its last opened offer; zero if it has only written.
+	lastOpened map[string]time.Time
 	// sealed holds the start of each of the buyer's rounds that await their opening.
 	sealed []time.Time
 }
 
 func (d dealings) has(supplier string) bool {
-	_, has := d.with[supplier]
+	_, has := d.lastOpened[supplier]
 	return has
 }
 
 // visibleMandate returns the last of a supplier's mandates that the buyer may see. Uploading one during a sealed round suggests an
 // offer, so it is withheld until an opening. A mandate that answers a rejection made during that round is shown, because the supplier
 // could have made an offer without it.
-func (d dealings) mandate(all bidding.Mandates) (shown bidding.Mandate) {
+func (d dealings) visibleMandate(all bidding.Mandates) (shown bidding.Mandate) {
 	for _, m := range all {
 		first := slices.IndexFunc(shown.Verdicts, func(v bidding.Verdict) bool { return !v.Confirmed })
 		suggestsOffer := func(from time.Time) bool {
 			answers := first >= 0 && !shown.Verdicts[first].At.Before(from) && !shown.Verdicts[first].At.After(m.At)
 			return !m.At.Before(from) && !answers
 		}
-		if !m.At.Before(d.with[m.Supplier]) && slices.ContainsFunc(d.sealed, suggestsOffer) {
+		if !m.At.Before(d.lastOpened[m.Supplier]) && slices.ContainsFunc(d.sealed, suggestsOffer) {
 			break
 		}
 		shown = m
@@ -45,7 +45,7 @@ func (d dealings) mandate(all bidding.Mandates) (shown bidding.Mandate) {
 
 // dealingsIn returns the dealings, with the given suppliers, of the buyer of some purchases.
 func (s *Service) dealingsIn(ctx context.Context, tenders []tenderView, suppliers []string) (dealings, error) {
-	d := dealings{with: map[string]time.Time{}}
+	d := dealings{lastOpened: map[string]time.Time{}}
 	for _, t := range tenders {
 		if t.Running && t.last.Taking && !t.last.Opened {
 			d.sealed = append(d.sealed, t.last.From)
@@ -56,7 +56,7 @@ func (s *Service) dealingsIn(ctx context.Context, tenders []tenderView, supplier
 		}
 		for _, l := range letters {
 			if !d.has(l.Supplier.ID) && slices.Contains(suppliers, l.Supplier.ID) {
-				d.with[l.Supplier.ID] = time.Time{}
+				d.lastOpened[l.Supplier.ID] = time.Time{}
 			}
 		}
 		for i, r := range t.Rounds {
@@ -68,8 +68,8 @@ func (s *Service) dealingsIn(ctx context.Context, tenders []tenderView, supplier
 				return d, err
 			}
 			for _, id := range bidders {
-				if r.Until.After(d.with[id]) {
-					d.with[id] = r.Until
+				if r.Until.After(d.lastOpened[id]) {
+					d.lastOpened[id] = r.Until
 				}
 			}
 		}
@@ -79,7 +79,7 @@ func (s *Service) dealingsIn(ctx context.Context, tenders []tenderView, supplier
 
 // dealingsOf returns the dealings of the units for which buys is true.
 func (s *Service) dealingsOf(ctx context.Context, buys func(unit string) bool, suppliers ...string) (dealings, error) {
-	all, err := s.invitations(ctx, nil)
+	all, err := s.listTenders(ctx, nil)
 	if err != nil {
 		return dealings{}, err
 	}
@@ -92,7 +92,7 @@ func (s *Service) unitDealings(ctx context.Context, street string, suppliers ...
 	if err != nil {
 		return dealings{}, err
 	}
-	return s.dealingsOf(ctx, func(unit string) bool { return within(units, unit, street) }, suppliers...)
+	return s.dealingsOf(ctx, func(unit string) bool { return isWithinUnit(units, unit, street) }, suppliers...)
 }
 
 // ownDealings returns the dealings of the streets for which the session buys.
@@ -103,7 +103,7 @@ func (s *Service) ownDealings(ctx context.Context, suppliers ...string) (dealing
 	}
 	seats := access.From(ctx).Seats("")
 	return s.dealingsOf(ctx, func(unit string) bool {
-		_, buys := access.Acting(seats, access.Buyers, unit, units)
+		_, buys := access.FindVoteActor(seats, access.Buyers, unit, units)
 		return buys
 	}, suppliers...)
 }
@@ -121,12 +121,12 @@ func (s *Service) ownSupplier(ctx context.Context, id string) (k bidding.Known, 
 		return k, err
 	}
 	all, err := s.Bidding.Store.Mandates(ctx, id)
-	k.Mandate = d.mandate(all)
+	k.Mandate = d.visibleMandate(all)
 	return k, err
 }
 
-// streetsOf returns the dealings of each unit that deals with a supplier.
-func (s *Service) streetsOf(ctx context.Context, all []tenderView, supplier string) (map[string]dealings, error) {
+// dealingsByStreet returns the dealings of each unit that deals with a supplier.
+func (s *Service) dealingsByStreet(ctx context.Context, all []tenderView, supplier string) (map[string]dealings, error) {
 	byUnit := map[string][]tenderView{}
 	for _, t := range all {
 		byUnit[t.unit] = append(byUnit[t.unit], t)

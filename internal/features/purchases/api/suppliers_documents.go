@@ -18,8 +18,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// paperLink is a document that a supplier can download.
-type paperLink struct {
+// documentLink is a document that a supplier can download.
+type documentLink struct {
 	Title, URL string
 	// Own: it is addressed to the supplier. Otherwise it is public.
 	Own bool
@@ -37,7 +37,7 @@ func (s *Service) addDocuments(ctx context.Context, page *supplierPage, who *bid
 			if l.Supplier.ID != who.ID {
 				continue
 			}
-			number, err := s.registeredAs(ctx, l)
+			number, err := s.letterCaseNumber(ctx, l)
 			if err != nil {
 				return err
 			}
@@ -45,7 +45,7 @@ func (s *Service) addDocuments(ctx context.Context, page *supplierPage, who *bid
 		}
 	}
 	for _, number := range numbers {
-		links, err := s.supplierPapers(ctx, number, who)
+		links, err := s.supplierDocumentLinks(ctx, number, who)
 		if err != nil {
 			return err
 		}
@@ -54,20 +54,20 @@ func (s *Service) addDocuments(ctx context.Context, page *supplierPage, who *bid
 	return nil
 }
 
-// supplierPapers lists the documents of a purchase or a 质疑 that a supplier may read, the newest first. who is nil without a login.
-func (s *Service) supplierPapers(ctx context.Context, number string, who *bidding.Supplier) (links []paperLink, err error) {
-	_, issued, err := s.issuedTo(ctx, number, who)
+// supplierDocumentLinks lists the documents of a purchase or a 质疑 that a supplier may read, the newest first. who is nil without a login.
+func (s *Service) supplierDocumentLinks(ctx context.Context, number string, who *bidding.Supplier) (links []documentLink, err error) {
+	_, issued, err := s.loadIssuedDocuments(ctx, number, who)
 	for _, d := range slices.Backward(issued) {
 		if d.Reply {
 			d.Title += " " + number
 		}
-		links = append(links, paperLink{Title: d.Title, URL: tenderPath(number) + "/ws/" + d.Kind.Key + "/" + url.PathEscape(d.ID), Own: !d.Public})
+		links = append(links, documentLink{Title: d.Title, URL: tenderPath(number) + "/ws/" + d.Kind.Key + "/" + url.PathEscape(d.ID), Own: !d.Public})
 	}
 	return links, err
 }
 
-// issuedTo returns a case with the documents that a supplier may read. An unknown case has none.
-func (s *Service) issuedTo(ctx context.Context, number string, who *bidding.Supplier) (c record.Case, readable []papers.Issued, err error) {
+// loadIssuedDocuments returns a case with the documents that a supplier may read. An unknown case has none.
+func (s *Service) loadIssuedDocuments(ctx context.Context, number string, who *bidding.Supplier) (c record.Case, readable []papers.Issued, err error) {
 	c, err = s.Reader.Case(ctx, access.Everything, number)
 	if procedure.AsError(err) != nil {
 		return c, nil, nil
@@ -83,7 +83,7 @@ func (s *Service) issuedTo(ctx context.Context, number string, who *bidding.Supp
 	for _, d := range issued {
 		may := d.Public || who != nil && d.To == who.Code
 		if d.Reply && who != nil {
-			if may, err = s.sentBy(ctx, c, who); err != nil {
+			if may, err = s.isSentBy(ctx, c, who); err != nil {
 				return c, nil, err
 			}
 		}
@@ -94,10 +94,10 @@ func (s *Service) issuedTo(ctx context.Context, number string, who *bidding.Supp
 	return c, readable, err
 }
 
-// sentBy reports whether a case was made of a letter from a supplier's account. Anybody can register under a credit code, so the code in
+// isSentBy reports whether a case was made of a letter from a supplier's account. Anybody can register under a credit code, so the code in
 // the case's form proves nothing.
-func (s *Service) sentBy(ctx context.Context, c record.Case, who *bidding.Supplier) (bool, error) {
-	remedy, err := s.remedyOf(ctx, c)
+func (s *Service) isSentBy(ctx context.Context, c record.Case, who *bidding.Supplier) (bool, error) {
+	remedy, err := s.loadRemedy(ctx, c)
 	if err != nil || remedy == nil {
 		return false, err
 	}
@@ -106,15 +106,15 @@ func (s *Service) sentBy(ctx context.Context, c record.Case, who *bidding.Suppli
 		if l.Supplier.ID != who.ID {
 			continue
 		}
-		if as, err := s.registeredAs(ctx, l); err != nil || as == c.Number {
+		if as, err := s.letterCaseNumber(ctx, l); err != nil || as == c.Number {
 			return err == nil, err
 		}
 	}
 	return false, err
 }
 
-// remedyOf returns the 询问, 质疑 or 投诉 that a case is, or nil.
-func (s *Service) remedyOf(ctx context.Context, c record.Case) (*purchasing.Remedy, error) {
+// loadRemedy returns the 询问, 质疑 or 投诉 that a case is, or nil.
+func (s *Service) loadRemedy(ctx context.Context, c record.Case) (*purchasing.Remedy, error) {
 	dossier := s.Hooks[c.Kind].Dossier
 	if dossier == nil {
 		return nil, nil
@@ -123,13 +123,13 @@ func (s *Service) remedyOf(ctx context.Context, c record.Case) (*purchasing.Reme
 	return d.Remedy, err
 }
 
-// supplierDocument sends a document as a Word file.
-func (s *Service) supplierDocument(ctx context.Context, g *gin.Context) error {
-	who, err := s.supplier(ctx)
+// sendSupplierDocument sends a document as a Word file.
+func (s *Service) sendSupplierDocument(ctx context.Context, g *gin.Context) error {
+	who, err := s.signedInSupplier(ctx)
 	if err != nil {
 		return err
 	}
-	c, issued, err := s.issuedTo(ctx, g.Param("number"), who)
+	c, issued, err := s.loadIssuedDocuments(ctx, g.Param("number"), who)
 	if err != nil {
 		return err
 	}

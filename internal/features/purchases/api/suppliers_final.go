@@ -67,8 +67,8 @@ func (s *Service) finalDue(ctx context.Context, t tenderView, who *bidding.Suppl
 }
 
 // loadFinalPage returns the page of a purchase and its last round of final prices.
-func (s *Service) aboutFinal(ctx context.Context, v supplierVisit) (page supplierPage, f bidding.Final, err error) {
-	if page, err = s.aboutTender(ctx, v); err != nil {
+func (s *Service) loadFinalPage(ctx context.Context, v supplierVisit) (page supplierPage, f bidding.Final, err error) {
+	if page, err = s.loadTenderPage(ctx, v); err != nil {
 		return page, f, err
 	}
 	t := page.Tender
@@ -83,8 +83,8 @@ func (s *Service) aboutFinal(ctx context.Context, v supplierVisit) (page supplie
 }
 
 // previewFinalPrice shows a final price for confirmation. It stores nothing.
-func (s *Service) checkFinal(ctx context.Context, v supplierVisit) (supplierPage, error) {
-	page, f, err := s.aboutFinal(ctx, v)
+func (s *Service) previewFinalPrice(ctx context.Context, v supplierVisit) (supplierPage, error) {
+	page, f, err := s.loadFinalPage(ctx, v)
 	if err != nil {
 		return page, err
 	}
@@ -92,7 +92,7 @@ func (s *Service) checkFinal(ctx context.Context, v supplierVisit) (supplierPage
 	if !invited || !page.Finals[0].Taking {
 		return page, procedure.Errorf(procedure.Conflict, bidding.CodeOver, "现在不能提交最后报价：已经截止、已经提交过，或者贵单位不在受邀之列。有疑问的，请马上联系采购单位。")
 	}
-	c := confirming(v.form.Values)
+	c := newConfirmation(v.form.Values)
 	if c.Readings == nil {
 		fen, err := bidding.ReadFinal(v.form.Get("price"))
 		if err != nil {
@@ -105,8 +105,8 @@ func (s *Service) checkFinal(ctx context.Context, v supplierVisit) (supplierPage
 	return page, nil
 }
 
-func (s *Service) putFinal(ctx context.Context, v supplierVisit) (supplierPage, error) {
-	page, f, err := s.aboutFinal(ctx, v)
+func (s *Service) submitFinalPrice(ctx context.Context, v supplierVisit) (supplierPage, error) {
+	page, f, err := s.loadFinalPage(ctx, v)
 	if err != nil {
 		return page, err
 	}
@@ -120,7 +120,7 @@ func (s *Service) putFinal(ctx context.Context, v supplierVisit) (supplierPage, 
 
 // leaveTalks records that a supplier names no final price.
 func (s *Service) leaveTalks(ctx context.Context, v supplierVisit) (supplierPage, error) {
-	page, f, err := s.aboutFinal(ctx, v)
+	page, f, err := s.loadFinalPage(ctx, v)
 	if err != nil {
 		return page, err
 	}

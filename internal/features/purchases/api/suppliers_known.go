@@ -69,7 +69,7 @@ func (s *Service) listSuppliers(ctx context.Context, _ *rest.None) (*rest.Reply[
 		if err != nil {
 			return nil, err
 		}
-		k.Mandate = d.mandate(mandates)
+		k.Mandate = d.visibleMandate(mandates)
 		list = append(list, knownSupplier(k))
 	}
 	slices.SortStableFunc(list, func(a, b KnownSupplier) int {

@@ -34,7 +34,7 @@ type ownLetter struct {
 }
 
 // letterCaseNumber returns the number of the case that was filed for a letter, or "".
-func (s *Service) registeredAs(ctx context.Context, l bidding.Letter) (string, error) {
+func (s *Service) letterCaseNumber(ctx context.Context, l bidding.Letter) (string, error) {
 	c, err := s.Reader.Command(ctx, l.Key())
 	if procedure.AsError(err) != nil {
 		return "", nil
@@ -56,18 +56,18 @@ func (s *Service) ownLetters(ctx context.Context, number string, who *bidding.Su
 			continue
 		}
 		v := ownLetter{Title: l.About.Title(), Points: l.Points, At: preciseTime(l.At), State: "采购单位还没有登记。", at: l.At, id: l.ID, Path: tenderPath(number)}
-		if v.Files, err = s.enclosed(ctx, l); err != nil {
+		if v.Files, err = s.letterAttachments(ctx, l); err != nil {
 			return nil, err
 		}
 		if l.About == purchasing.AboutCall {
 			v.State = "街道已经收到。对拟资助名单的异议，处理结果写在资助名单公告里。"
 		}
-		as, err := s.registeredAs(ctx, l)
+		as, err := s.letterCaseNumber(ctx, l)
 		if err != nil {
 			return nil, err
 		}
 		if as != "" {
-			if err := s.letterProgress(ctx, as, &v); err != nil {
+			if err := s.addLetterProgress(ctx, as, &v); err != nil {
 				return nil, err
 			}
 		}
@@ -76,8 +76,8 @@ func (s *Service) ownLetters(ctx context.Context, number string, who *bidding.Su
 	return own, err
 }
 
-// letterProgress adds how far the case of a letter has come, and the opinions that are meant for its sender.
-func (s *Service) letterProgress(ctx context.Context, number string, v *ownLetter) error {
+// addLetterProgress adds how far the case of a letter has come, and the opinions that are meant for its sender.
+func (s *Service) addLetterProgress(ctx context.Context, number string, v *ownLetter) error {
 	v.State = "已经登记，编号 " + number + "，正在办理。"
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, number)
 	if procedure.AsError(err) != nil { // it has not started yet
@@ -92,7 +92,7 @@ func (s *Service) letterProgress(ctx context.Context, number string, v *ownLette
 
 // sendLetter stores a supplier's letter to the buyer. It becomes a case, and so a task, at once.
 func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage, error) {
-	page, err := s.aboutTender(ctx, v)
+	page, err := s.loadTenderPage(ctx, v)
 	if err = cmp.Or(err, v.unread); err != nil {
 		return page, err
 	}
@@ -103,7 +103,7 @@ func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage
 	if err != nil {
 		return page, err
 	}
-	files, err := enclosures(page, v.form.Files, earlier)
+	files, err := checkEnclosures(page, v.form.Files, earlier)
 	if err != nil {
 		return page, err
 	}
@@ -129,14 +129,14 @@ func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage
 	if err := s.Bidding.Store.AddLetter(ctx, l, s.Bidding.Clock); err != nil {
 		return page, err
 	}
-	if err := s.startLetter(ctx, l.Case, l.ID, files); err != nil { // the letter is kept: it stops the signing, and the buyer can register it
+	if err := s.startLetterCase(ctx, l.Case, l.ID, files); err != nil { // the letter is kept: it stops the signing, and the buyer can register it
 		s.Logger.WarnContext(ctx, "case of a letter is not confirmed yet", "case", l.Case, "error", err)
-		if kept, err := s.enclosed(ctx, l); err != nil || len(kept) < len(files) {
+		if kept, err := s.letterAttachments(ctx, l); err != nil || len(kept) < len(files) {
 			return page, procedure.Errorf(procedure.Conflict, bidding.CodeLetter, "来函已经收到，附件没有存下。请重新选择同样的附件，再发送一次。")
 		}
 	}
 	// A repeated letter has the same key, so the outbox drops its message.
-	return supplierPage{next: page.Tender.Path + "?done=letter"}, s.Outbox.Tell(ctx, []notify.Message{{
+	return supplierPage{next: page.Tender.Path + "?done=letter"}, s.Outbox.QueueMessages(ctx, []notify.Message{{
 		Source: l.Key(), Kind: notify.Written, At: s.Clock.Now(), Case: l.Case, Title: page.Tender.Title, TaskTitle: l.About.Title(),
 		To: procedure.Holder{Unit: page.Tender.unit, Role: procedure.StreetOffice},
 	}})
@@ -161,7 +161,7 @@ type SupplierLetter struct {
 
 // loadReadableLetters returns the letters about a purchase that the session may read. may reports whether it may also register them;
 // the agent and the examiners of the case only read.
-func (s *Service) addressed(ctx context.Context, number string) (all []bidding.Letter, c record.Case, may bool, err error) {
+func (s *Service) loadReadableLetters(ctx context.Context, number string) (all []bidding.Letter, c record.Case, may bool, err error) {
 	if c, err = s.Access.VisibleCase(ctx, number); err != nil {
 		return nil, c, false, err
 	}
@@ -169,8 +169,8 @@ func (s *Service) addressed(ctx context.Context, number string) (all []bidding.L
 	if err != nil {
 		return nil, c, false, err
 	}
-	if _, may = access.Acting(access.From(ctx).Seats(c.Kind), access.Buyers, c.Unit, units); !may && !cases.Examines(ctx) {
-		if _, conducts, err := s.conductor(ctx, c); err != nil || !conducts {
+	if _, may = access.FindVoteActor(access.From(ctx).Seats(c.Kind), access.Buyers, c.Unit, units); !may && !cases.IsExaminer(ctx) {
+		if _, conducts, err := s.tenderActor(ctx, c); err != nil || !conducts {
 			return nil, c, false, err
 		}
 	}
@@ -179,19 +179,19 @@ func (s *Service) addressed(ctx context.Context, number string) (all []bidding.L
 }
 
 func (s *Service) caseLetters(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]SupplierLetter], error) {
-	all, c, may, err := s.addressed(ctx, in.Number)
+	all, c, may, err := s.loadReadableLetters(ctx, in.Number)
 	list := []SupplierLetter{}
 	if err != nil || len(all) == 0 {
 		return rest.Answer(list), err
 	}
-	t, _, err := s.tenderOf(ctx, c)
+	t, _, err := s.loadTender(ctx, c)
 	if err != nil {
 		return nil, err
 	}
 	for _, l := range all {
 		v := SupplierLetter{ID: l.ID, Title: l.About.Title(), Question: l.About == purchasing.AboutQuestion, Supplier: l.Supplier.Name,
 			Contact: l.Supplier.Contact, Phone: l.Supplier.Phone, Points: l.Points, At: l.At, May: may, Here: l.About == purchasing.AboutCall, Round: roundAt(t, l.At)}
-		if v.Case, err = s.registeredAs(ctx, l); err != nil {
+		if v.Case, err = s.letterCaseNumber(ctx, l); err != nil {
 			return nil, err
 		}
 		if v.Notes, err = s.letterNotes(ctx, l, c, v.Case); err != nil {
@@ -216,7 +216,7 @@ type LetterJudgement struct {
 // registerLetter answers the task that registers a timely 质疑, and returns the case of any letter. It first files a letter that has no
 // case yet. It refuses an untimely 质疑, which is closed by its own task.
 func (s *Service) registerLetter(ctx context.Context, in *letterInput) (*cases.FilingResult, error) {
-	all, c, may, err := s.addressed(ctx, in.Number)
+	all, c, may, err := s.loadReadableLetters(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -239,7 +239,7 @@ func (s *Service) registerLetter(ctx context.Context, in *letterInput) (*cases.F
 	if err != nil {
 		return nil, err
 	}
-	reply, err := s.Cases.Begin(ctx, filed, "")
+	reply, err := s.Cases.StartStored(ctx, filed, "")
 	if err != nil || reply.Case == nil {
 		return reply, err
 	}
@@ -252,10 +252,10 @@ func (s *Service) registerLetter(ctx context.Context, in *letterInput) (*cases.F
 		if _, err := s.Cases.ActOnTask(ctx, rest.CallOf(ctx), desk.Tasks[at].ID, accept); err != nil {
 			return nil, err
 		}
-		return s.Cases.Begin(ctx, filed, "")
+		return s.Cases.StartStored(ctx, filed, "")
 	}
 	if slices.ContainsFunc(desk.Tasks, func(t record.Task) bool { return t.Stage == purchasing.LetterDismissal }) {
-		return nil, s.untimely(ctx, *f, filed.Case)
+		return nil, s.refuseUntimely(ctx, *f, filed.Case)
 	}
 	return reply, nil
 }

@@ -27,14 +27,14 @@ type enclosure struct {
 }
 
 // checkEnclosures validates the files of a letter, and the quota that they share with the supplier's earlier letters.
-func enclosures(page supplierPage, sent []rest.FormFile, earlier []ownLetter) ([]enclosure, error) {
+func checkEnclosures(page supplierPage, sent []rest.FormFile, earlier []ownLetter) ([]enclosure, error) {
 	if len(sent) == 0 {
 		return nil, nil
 	}
 	if page.Tender.Call != nil {
 		return nil, procedure.Invalidf(bidding.CodeLetter, "这里只收文字。有材料的，请书面交给街道。")
 	}
-	files, err := offeredFiles(sent)
+	files, err := checkUploadedFiles(sent)
 	all, size := make([]enclosure, len(files)), int64(0)
 	for i, f := range files {
 		sum := sha256.Sum256(sent[i].Content)
@@ -52,8 +52,8 @@ func enclosures(page supplierPage, sent []rest.FormFile, earlier []ownLetter) ([
 	return all, err
 }
 
-// keepEnclosures stores the files of a letter as attachments of its sender.
-func (s *Service) keepEnclosures(ctx context.Context, files []enclosure, by procedure.Actor) (ids []string, err error) {
+// storeEnclosures stores the files of a letter as attachments of its sender.
+func (s *Service) storeEnclosures(ctx context.Context, files []enclosure, by procedure.Actor) (ids []string, err error) {
 	for _, f := range files {
 		a := record.Attachment{ID: rand.Text(), Name: f.Name, Type: f.Type, Size: int64(f.Size), SHA256: f.SHA256, By: by.User, ByName: by.Name, Unit: by.Unit, At: s.Clock.Now()}
 		if err := s.Cases.Blobs.Put(ctx, a.SHA256, f.content, a.Type); err != nil {
@@ -67,14 +67,14 @@ func (s *Service) keepEnclosures(ctx context.Context, files []enclosure, by proc
 	return ids, nil
 }
 
-func (s *Service) attachments(ctx context.Context, ids []string) ([]record.Attachment, error) {
+func (s *Service) loadAttachments(ctx context.Context, ids []string) ([]record.Attachment, error) {
 	if len(ids) == 0 {
 		return nil, nil
 	}
 	return s.Reader.Attachments(ctx, ids)
 }
 
-func (s *Service) enclosed(ctx context.Context, l bidding.Letter) ([]record.Attachment, error) {
+func (s *Service) letterAttachments(ctx context.Context, l bidding.Letter) ([]record.Attachment, error) {
 	filed, err := s.Reader.Command(ctx, l.Key())
 	if procedure.AsError(err) != nil {
 		return nil, nil
@@ -82,7 +82,7 @@ func (s *Service) enclosed(ctx context.Context, l bidding.Letter) ([]record.Atta
 	if err != nil {
 		return nil, err
 	}
-	return s.attachments(ctx, filed.Files)
+	return s.loadAttachments(ctx, filed.Files)
 }
 
 // addAnswer adds the answer that closed the case of a letter, with its files. The advice of added signers is not part of it.
@@ -97,16 +97,16 @@ func (s *Service) addAnswer(ctx context.Context, desk record.Desk, v *ownLetter)
 		}
 		if slices.ContainsFunc(desk.Tasks, func(t record.Task) bool { return t.ID == a.Task && t.Added == "" && t.Answer == a.Answer }) {
 			v.Answer, v.Answered = a.Note, preciseTime(a.At)
-			v.AnswerFiles, err = s.attachments(ctx, a.Files)
+			v.AnswerFiles, err = s.loadAttachments(ctx, a.Files)
 			return err
 		}
 	}
 	return nil
 }
 
-// letterFile sends a supplier a file of one of its letters, or of the answer to one.
-func (s *Service) letterFile(ctx context.Context, g *gin.Context) error {
-	who, err := s.supplier(ctx)
+// sendLetterFile sends a supplier a file of one of its letters, or of the answer to one.
+func (s *Service) sendLetterFile(ctx context.Context, g *gin.Context) error {
+	who, err := s.signedInSupplier(ctx)
 	if err != nil {
 		return err
 	}

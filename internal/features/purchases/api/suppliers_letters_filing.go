@@ -47,7 +47,7 @@ func (s *Service) fileLetter(ctx context.Context, l bidding.Letter, f letterFili
 	if procedure.AsError(err) == nil {
 		return stored, err
 	}
-	ids, err := s.keepEnclosures(ctx, files, f.who.Actor)
+	ids, err := s.storeEnclosures(ctx, files, f.who.Actor)
 	if err != nil {
 		return record.Command{}, err
 	}
@@ -60,7 +60,7 @@ func (s *Service) fileLetter(ctx context.Context, l bidding.Letter, f letterFili
 }
 
 // startLetterCase files and starts the case of a letter that has just been stored.
-func (s *Service) startLetter(ctx context.Context, number, id string, files []enclosure) error {
+func (s *Service) startLetterCase(ctx context.Context, number, id string, files []enclosure) error {
 	about, err := s.Reader.Case(ctx, access.Everything, number)
 	if err != nil {
 		return err
@@ -105,7 +105,7 @@ func (s *Service) letterNotes(ctx context.Context, l bidding.Letter, about recor
 }
 
 // refuseUntimely returns the error for a 质疑 that came outside its period. The error names the case in which it is closed.
-func (s *Service) untimely(ctx context.Context, f letterFiling, number string) error {
+func (s *Service) refuseUntimely(ctx context.Context, f letterFiling, number string) error {
 	check, err := f.intake.Check(ctx, f.form, f.who, s.Clock.Now())
 	if err != nil {
 		return err

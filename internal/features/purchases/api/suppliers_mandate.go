@@ -32,7 +32,7 @@ func (s *Service) mandatePage(ctx context.Context, v supplierVisit) (supplierPag
 	all, err := s.Bidding.Store.Mandates(ctx, v.who.ID)
 	form := v.form
 	if form.Values == nil {
-		form = cameFrom(v)
+		form = returnForm(v)
 	}
 	page := supplierPage{Show: "mandate", Title: "单位核实", Form: form, Mandate: viewMandate(all.Last())}
 	if err != nil {
@@ -52,12 +52,12 @@ func (s *Service) showMandate(ctx context.Context, v supplierVisit) (supplierPag
 
 // uploadMandate stores a letter of authorisation with the organisation's stamp. Nothing records from which purchase the supplier
 // comes.
-func (s *Service) sendMandate(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *Service) uploadMandate(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, earlier, err := s.mandatePage(ctx, v)
 	if err = cmp.Or(err, v.unread); err != nil {
 		return page, err
 	}
-	files, err := offeredFiles(v.form.Files)
+	files, err := checkUploadedFiles(v.form.Files)
 	if err != nil {
 		return page, err
 	}
@@ -81,10 +81,10 @@ func (s *Service) sendMandate(ctx context.Context, v supplierVisit) (supplierPag
 		}
 		earlier = append(earlier, m)
 	}
-	if err := s.askForReview(ctx, earlier); err != nil {
+	if err := s.notifyOfMandate(ctx, earlier); err != nil {
 		return page, err
 	}
-	t, err := s.invited(ctx, v.form.Line("cg"))
+	t, err := s.findTender(ctx, v.form.Line("cg"))
 	if procedure.AsError(err) != nil {
 		return supplierPage{next: suppliersPath + "/unit?done=sent"}, nil
 	}
@@ -93,7 +93,7 @@ func (s *Service) sendMandate(ctx context.Context, v supplierVisit) (supplierPag
 
 // notifyOfMandate notifies the streets that may see a supplier's last mandate that it awaits review. The message is named after the
 // first mandate since the last review, so a street gets it once. It names no purchase.
-func (s *Service) askForReview(ctx context.Context, all bidding.Mandates) error {
+func (s *Service) notifyOfMandate(ctx context.Context, all bidding.Mandates) error {
 	first := len(all)
 	for first > 0 && all[first-1].Trust() == bidding.Waiting {
 		first--
@@ -102,20 +102,20 @@ func (s *Service) askForReview(ctx context.Context, all bidding.Mandates) error 
 		return nil
 	}
 	last := all.Last()
-	tenders, err := s.invitations(ctx, nil)
+	tenders, err := s.listTenders(ctx, nil)
 	if err != nil {
 		return err
 	}
-	streets, err := s.streetsOf(ctx, tenders, last.Supplier)
+	streets, err := s.dealingsByStreet(ctx, tenders, last.Supplier)
 	if err != nil {
 		return err
 	}
 	var list []notify.Message
 	for unit, d := range streets {
-		if d.mandate(all).ID == last.ID {
+		if d.visibleMandate(all).ID == last.ID {
 			list = append(list, notify.Message{Source: "mandate." + all[first].ID, Kind: notify.Mandate, At: last.At, Title: "授权委托书", TaskTitle: "授权委托书",
 				To: procedure.Holder{Unit: unit, Role: procedure.StreetOffice}})
 		}
 	}
-	return s.Outbox.Tell(ctx, list)
+	return s.Outbox.QueueMessages(ctx, list)
 }

@@ -42,10 +42,10 @@ var announcedNotices = []string{"change", "void", "result", "list", "nobody"}
 // TellSuppliers queues a mail or an SMS for suppliers about recent events in the purchases in which they take part. A message only points
 // to the supplier's pages.
 func (s *Service) TellSuppliers(ctx context.Context) error {
-	if s.sendsCodes() == "" {
+	if s.describeCodeChannels() == "" {
 		return nil
 	}
-	tenders, err := s.invitations(ctx, nil)
+	tenders, err := s.listTenders(ctx, nil)
 	if err != nil {
 		return err
 	}
@@ -55,19 +55,19 @@ func (s *Service) TellSuppliers(ctx context.Context) error {
 		if t.changed.Before(since) {
 			continue
 		}
-		events, err := s.everyEvent(ctx, t.Number)
+		events, err := s.loadEvents(ctx, t.Number)
 		failed = append(failed, err)
 		for _, e := range events {
 			if !e.At.Before(since) {
-				failed = append(failed, s.tellOfEvent(ctx, t, e))
+				failed = append(failed, s.notifyOfEvent(ctx, t, e))
 			}
 		}
 	}
 	return errors.Join(failed...)
 }
 
-func (s *Service) tellOfEvent(ctx context.Context, t tenderView, e procedure.Event) error {
-	_, _, to, err := s.message(ctx, t, e)
+func (s *Service) notifyOfEvent(ctx context.Context, t tenderView, e procedure.Event) error {
+	_, _, to, err := s.composeMessage(ctx, t, e)
 	if err != nil || len(to) == 0 {
 		return err
 	}
@@ -82,10 +82,10 @@ func (s *Service) tellOfEvent(ctx context.Context, t tenderView, e procedure.Eve
 	return errors.Join(failed...)
 }
 
-// tellOfReset queues the message that officials have requested or confirmed a new password. It also queues one for a credit code without
+// notifyOfReset queues the message that officials have requested or confirmed a new password. It also queues one for a credit code without
 // an account, because the time taken must not reveal whether there is one. The reset is already stored, so a failure is only logged.
-func (s *Service) tellOfReset(ctx context.Context, r bidding.Recovery) {
-	who, err := s.resetAccount(ctx, r.Code)
+func (s *Service) notifyOfReset(ctx context.Context, r bidding.Recovery) {
+	who, err := s.findSupplier(ctx, r.Code)
 	if err == nil {
 		err = s.queueMessage(ctx, who, messageRef{Reset: r.ID, Code: r.Code, Confirmed: r.Confirmed})
 	}
@@ -100,8 +100,8 @@ func (s *Service) queueMessage(ctx context.Context, who bidding.Supplier, ref me
 	if err != nil {
 		return err
 	}
-	way, _ := s.wayTo(who)
-	return s.Outbox.Tell(ctx, []notify.Message{{
+	way, _ := s.channelTo(who)
+	return s.Outbox.QueueMessages(ctx, []notify.Message{{
 		Source: fmt.Sprintf("supplier.%s%s.%t", ref.Alias, ref.Reset, ref.Confirmed), Kind: notify.ToExternal, At: s.Clock.Now(),
 		External: &notify.External{Module: moduleName, Channel: way, Ref: encoded},
 	}})
@@ -121,7 +121,7 @@ func (s *Service) sendMessage(ctx context.Context, p notify.Parcel) error {
 
 // sendEventMessage sends the message about an event, if it still concerns the supplier.
 func (s *Service) sendEventMessage(ctx context.Context, id string, ref messageRef) error {
-	t, err := s.invited(ctx, ref.Case)
+	t, err := s.findTender(ctx, ref.Case)
 	if err != nil {
 		return err
 	}
@@ -129,7 +129,7 @@ func (s *Service) sendEventMessage(ctx context.Context, id string, ref messageRe
 	if err != nil || len(events) == 0 {
 		return cmp.Or[error](err, errOutdated)
 	}
-	subject, text, to, err := s.message(ctx, t, events[0])
+	subject, text, to, err := s.composeMessage(ctx, t, events[0])
 	if err != nil {
 		return err
 	}
@@ -139,7 +139,7 @@ func (s *Service) sendEventMessage(ctx context.Context, id string, ref messageRe
 	}
 	for _, who := range to {
 		if key.MessageAlias(ref.Seq, who.ID) == ref.Alias {
-			return s.writeTo(ctx, id, who, subject, "“"+t.Title+"”（"+t.Number+"）"+text+"请登录供应商网页查看。")
+			return s.sendToSupplier(ctx, id, who, subject, "“"+t.Title+"”（"+t.Number+"）"+text+"请登录供应商网页查看。")
 		}
 	}
 	return errOutdated
@@ -153,7 +153,7 @@ func (s *Service) sendResetMessage(ctx context.Context, id string, ref messageRe
 		return cmp.Or[error](err, errOutdated)
 	}
 	r := all[i]
-	who, err := s.resetAccount(ctx, r.Code)
+	who, err := s.findSupplier(ctx, r.Code)
 	if err != nil {
 		return err
 	}
@@ -161,11 +161,11 @@ func (s *Service) sendResetMessage(ctx context.Context, id string, ref messageRe
 	if ref.Confirmed {
 		subject, text = "贵单位的密码已经重设", describeReset(r)+"。原来的密码已经失效。"
 	}
-	return s.writeTo(ctx, id, who, subject, text+"不是贵单位要求的，请在供应商网页点「忘记密码」重新设置，核对递交的文件，并向区里的督查部门反映。")
+	return s.sendToSupplier(ctx, id, who, subject, text+"不是贵单位要求的，请在供应商网页点「忘记密码」重新设置，核对递交的文件，并向区里的督查部门反映。")
 }
 
 // composeMessage returns the message to suppliers about an event, and its recipients. Most events have no recipient.
-func (s *Service) message(ctx context.Context, t tenderView, e procedure.Event) (subject, text string, to []bidding.Supplier, err error) {
+func (s *Service) composeMessage(ctx context.Context, t tenderView, e procedure.Event) (subject, text string, to []bidding.Supplier, err error) {
 	var p struct {
 		Stage, What, Case string
 		Answer            procedure.Answer
@@ -234,7 +234,7 @@ func (s *Service) participants(ctx context.Context, t tenderView) (all []bidding
 func (s *Service) senderOf(ctx context.Context, purchase, registered string) ([]bidding.Supplier, error) {
 	letters, err := s.Bidding.Store.Letters(ctx, purchase)
 	for _, l := range letters {
-		if as, err := s.registeredAs(ctx, l); err != nil {
+		if as, err := s.letterCaseNumber(ctx, l); err != nil {
 			return nil, err
 		} else if as == registered {
 			return []bidding.Supplier{l.Supplier}, nil

@@ -11,7 +11,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-const maxOffered = 5
+const maxOfferFiles = 5
 
 // preciseTime formats a time in Chinese, to the second.
 func preciseTime(t time.Time) string {
@@ -56,7 +56,7 @@ func (s *Service) readOffer(page supplierPage, v supplierVisit) (o bidding.Offer
 // confirmOffer turns the page of a tender into the one that shows an offer for confirmation and takes its files. Files are chosen
 // last, so that no correction of the sum loses them.
 func confirmOffer(page supplierPage, o bidding.Offer) supplierPage {
-	c := confirming(page.Form.Values)
+	c := newConfirmation(page.Form.Values)
 	if c.Readings == nil {
 		c.Offer = page.Tender.viewOffer(o)
 		c.Price = c.Offer.Price
@@ -66,8 +66,8 @@ func confirmOffer(page supplierPage, o bidding.Offer) supplierPage {
 }
 
 // previewOffer shows an offer for confirmation, or asks what an ambiguous sum means. It stores nothing.
-func (s *Service) checkOffer(ctx context.Context, v supplierVisit) (supplierPage, error) {
-	page, err := s.aboutTender(ctx, v)
+func (s *Service) previewOffer(ctx context.Context, v supplierVisit) (supplierPage, error) {
+	page, err := s.loadTenderPage(ctx, v)
 	if err != nil {
 		return page, err
 	}
@@ -75,15 +75,15 @@ func (s *Service) checkOffer(ctx context.Context, v supplierVisit) (supplierPage
 		return page, procedure.Errorf(procedure.Conflict, bidding.CodeLate, "已经过了截止时间，或者已经终止，不能再递交；截止以前递交的仍然有效。")
 	}
 	o, err := s.readOffer(page, v)
-	if err != nil && confirming(v.form.Values).Readings == nil {
+	if err != nil && newConfirmation(v.form.Values).Readings == nil {
 		return page, err
 	}
 	return confirmOffer(page, o), nil
 }
 
 // submitOffer seals and stores an offer. Nothing of it is stored unsealed.
-func (s *Service) putOffer(ctx context.Context, v supplierVisit) (supplierPage, error) {
-	page, err := s.aboutTender(ctx, v)
+func (s *Service) submitOffer(ctx context.Context, v supplierVisit) (supplierPage, error) {
+	page, err := s.loadTenderPage(ctx, v)
 	if err != nil {
 		return page, err
 	}
@@ -95,7 +95,7 @@ func (s *Service) putOffer(ctx context.Context, v supplierVisit) (supplierPage, 
 	if t.Taking { // what is refused from here on can be sent again with other files
 		page = confirmOffer(page, o)
 	}
-	if o.Files, err = offeredFiles(v.form.Files); cmp.Or(v.unread, err) != nil {
+	if o.Files, err = checkUploadedFiles(v.form.Files); cmp.Or(v.unread, err) != nil {
 		return page, cmp.Or(v.unread, err)
 	}
 	if err := markAgreement(&o, v.form.Files); err != nil {
@@ -112,9 +112,9 @@ func (s *Service) putOffer(ctx context.Context, v supplierVisit) (supplierPage, 
 }
 
 // checkUploadedFiles validates the number, names and types of uploaded files, and returns them without their content.
-func offeredFiles(sent []rest.FormFile) ([]bidding.File, error) {
-	if len(sent) > maxOffered {
-		return nil, procedure.Invalidf("offer.files", "最多上传 %d 个文件，请合并以后重新上传。", maxOffered)
+func checkUploadedFiles(sent []rest.FormFile) ([]bidding.File, error) {
+	if len(sent) > maxOfferFiles {
+		return nil, procedure.Invalidf("offer.files", "最多上传 %d 个文件，请合并以后重新上传。", maxOfferFiles)
 	}
 	files := make([]bidding.File, len(sent))
 	for i, f := range sent {
@@ -134,8 +134,8 @@ func offeredFiles(sent []rest.FormFile) ([]bidding.File, error) {
 	return files, nil
 }
 
-func (s *Service) dropOffer(ctx context.Context, v supplierVisit) (supplierPage, error) {
-	page, err := s.aboutTender(ctx, v)
+func (s *Service) withdrawOffer(ctx context.Context, v supplierVisit) (supplierPage, error) {
+	page, err := s.loadTenderPage(ctx, v)
 	if err != nil {
 		return page, err
 	}

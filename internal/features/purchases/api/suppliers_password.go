@@ -20,20 +20,20 @@ import (
 // A supplier that has forgotten its password gets a reset code: by mail or SMS if the installation sends any, otherwise from an
 // official who has checked its credentials.
 const (
-	sentFor     = 15 * time.Minute // of a code sent by mail or SMS
-	givenFor    = 24 * time.Hour   // of a code that an official hands over
-	maxSent     = 3                // to one account within auth.LockFor
-	resetLength = 12
+	sentCodeLifetime  = 15 * time.Minute // of a code sent by mail or SMS
+	givenCodeLifetime = 24 * time.Hour   // of a code that an official hands over
+	maxSentCodes      = 3                // to one account within auth.LockFor
+	resetLength       = 12
 )
 
 // newResetCode returns a random code without the easily misread digits 0, 1, 8 and 9.
 func newResetCode() string { return rand.Text()[:resetLength] }
 
-func readResetCode(typed string) string {
+func normalizeResetCode(typed string) string {
 	return strings.ToUpper(strings.NewReplacer("-", "", " ", "", "－", "").Replace(typed))
 }
 
-func spokenCode(code string) string { return strings.Join(chunks(code), "-") }
+func hyphenateCode(code string) string { return strings.Join(chunks(code), "-") }
 
 func forgottenPage(form rest.Form) supplierPage {
 	return supplierPage{Show: "forgotten", Title: "忘记密码", Form: form}
@@ -44,31 +44,31 @@ func newPasswordPage(form rest.Form) supplierPage {
 }
 
 func (s *Service) showForgotten(_ context.Context, v supplierVisit) (supplierPage, error) {
-	return forgottenPage(cameFrom(v)), nil
+	return forgottenPage(returnForm(v)), nil
 }
 
 func (s *Service) showNewPassword(_ context.Context, v supplierVisit) (supplierPage, error) {
-	return newPasswordPage(cameFrom(v)), nil
+	return newPasswordPage(returnForm(v)), nil
 }
 
 // describeCodeChannels names in Chinese the channels over which reset codes can be sent, or returns "".
-func (s *Service) sendsCodes() string {
+func (s *Service) describeCodeChannels() string {
 	var ways []string
-	if s.sendsOver(notify.Mail) {
+	if s.canSendOver(notify.Mail) {
 		ways = append(ways, "邮箱")
 	}
-	if s.sendsOver(notify.SMS) {
+	if s.canSendOver(notify.SMS) {
 		ways = append(ways, "手机")
 	}
 	return strings.Join(ways, "或者")
 }
 
-func (s *Service) sendsOver(way notify.Channel) bool {
+func (s *Service) canSendOver(way notify.Channel) bool {
 	return s.Post != nil && slices.Contains(s.Channels, way)
 }
 
 // requestResetCode gives every visitor the same response at once. The account and its address are looked up in the background.
-func (s *Service) sendResetCode(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *Service) requestResetCode(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page := forgottenPage(v.form)
 	code, err := bidding.ReadCode(v.form.Get("code"))
 	if err != nil {
@@ -81,13 +81,13 @@ func (s *Service) sendResetCode(ctx context.Context, v supplierVisit) (supplierP
 	if !allowed {
 		return page, rest.NewProblem(http.StatusTooManyRequests, "supplier.too_many", "从这里申请得太多，请 15 分钟以后再试。").RetryIn(int(auth.LockFor.Seconds()))
 	}
-	ways := s.sendsCodes()
+	ways := s.describeCodeChannels()
 	if ways != "" {
 		ctx := context.WithoutCancel(ctx)
-		s.aside(func() {
+		s.runInBackground(func() {
 			ctx, cancel := context.WithTimeout(ctx, rest.RequestTimeout)
 			defer cancel()
-			if err := s.reachSupplier(ctx, code); err != nil {
+			if err := s.deliverResetCode(ctx, code); err != nil {
 				s.Logger.WarnContext(ctx, "a code for a new password was not sent", "error", err)
 			}
 		})
@@ -101,15 +101,15 @@ func (s *Service) sendResetCode(ctx context.Context, v supplierVisit) (supplierP
 }
 
 // deliverResetCode sends a reset code to the supplier with a credit code, if there is one and it can be reached.
-func (s *Service) reachSupplier(ctx context.Context, code string) error {
-	who, err := s.resetAccount(ctx, code)
+func (s *Service) deliverResetCode(ctx context.Context, code string) error {
+	who, err := s.findSupplier(ctx, code)
 	if err != nil {
 		return err
 	}
-	if way, _ := s.wayTo(who); way == "" {
+	if way, _ := s.channelTo(who); way == "" {
 		return nil
 	}
-	if allowed, err := s.Auth.Throttle(ctx, "code "+suppliersPath+" "+who.ID, "", auth.LockFor, maxSent); err != nil || !allowed {
+	if allowed, err := s.Auth.Throttle(ctx, "code "+suppliersPath+" "+who.ID, "", auth.LockFor, maxSentCodes); err != nil || !allowed {
 		return err
 	}
 	secret := newResetCode()
@@ -117,28 +117,28 @@ func (s *Service) reachSupplier(ctx context.Context, code string) error {
 	if err != nil {
 		return err
 	}
-	if err := s.Bidding.Store.SaveReset(ctx, who.ID, bidding.Reset{Code: hash, Until: s.Clock.Engine().Add(sentFor)}); err != nil {
+	if err := s.Bidding.Store.SaveReset(ctx, who.ID, bidding.Reset{Code: hash, Until: s.Clock.Engine().Add(sentCodeLifetime)}); err != nil {
 		return err
 	}
 	// Only the hash of a code is stored, so this message cannot wait in the outbox. The supplier can ask for another.
-	return s.writeTo(ctx, rand.Text(), who, "设置新密码",
-		"重设码 "+spokenCode(secret)+"，15 分钟内有效，用来设置“政府购买服务·供应商”网页的新密码。不是您申请的，请不要告诉任何人。")
+	return s.sendToSupplier(ctx, rand.Text(), who, "设置新密码",
+		"重设码 "+hyphenateCode(secret)+"，15 分钟内有效，用来设置“政府购买服务·供应商”网页的新密码。不是您申请的，请不要告诉任何人。")
 }
 
-// wayTo returns how a supplier is reached. The channel is empty if it cannot be.
-func (s *Service) wayTo(who bidding.Supplier) (notify.Channel, notify.Choice) {
+// channelTo returns how a supplier is reached. The channel is empty if it cannot be.
+func (s *Service) channelTo(who bidding.Supplier) (notify.Channel, notify.Choice) {
 	switch {
-	case s.sendsOver(notify.Mail) && who.Mail != "":
+	case s.canSendOver(notify.Mail) && who.Mail != "":
 		return notify.Mail, notify.Choice{Address: who.Mail}
-	case s.sendsOver(notify.SMS) && mobile(who.Phone) != "":
-		return notify.SMS, notify.Choice{Phone: mobile(who.Phone)}
+	case s.canSendOver(notify.SMS) && mobileNumber(who.Phone) != "":
+		return notify.SMS, notify.Choice{Phone: mobileNumber(who.Phone)}
 	}
 	return "", notify.Choice{}
 }
 
-// writeTo makes one attempt to send a supplier a message. A repeated attempt has the same id.
-func (s *Service) writeTo(ctx context.Context, id string, who bidding.Supplier, subject, text string) error {
-	way, choice := s.wayTo(who)
+// sendToSupplier makes one attempt to send a supplier a message. A repeated attempt has the same id.
+func (s *Service) sendToSupplier(ctx context.Context, id string, who bidding.Supplier, subject, text string) error {
+	way, choice := s.channelTo(who)
 	if way == "" {
 		return &retry.PermanentError{Reason: "没有能用的邮箱或者手机号"}
 	}
@@ -147,7 +147,7 @@ func (s *Service) writeTo(ctx context.Context, id string, who bidding.Supplier, 
 }
 
 // mobileNumber returns the 11 digits of a Chinese mobile number, or "" if phone is not one.
-func mobile(phone string) string {
+func mobileNumber(phone string) string {
 	digits := strings.Map(func(r rune) rune {
 		if r < '0' || r > '9' {
 			return -1
@@ -200,15 +200,15 @@ func (s *Service) renewPassword(ctx context.Context, v supplierVisit) (supplierP
 	if err != nil {
 		return page, err
 	}
-	password, err := newPassword(v.form, code)
+	password, err := readNewPassword(v.form, code)
 	if err != nil {
 		return page, err
 	}
-	who, err := s.resetAccount(ctx, code)
+	who, err := s.findSupplier(ctx, code)
 	if err != nil {
 		return page, err
 	}
-	reset, err := s.matchReset(ctx, who, code, readResetCode(v.form.Get("reset")))
+	reset, err := s.matchReset(ctx, who, code, normalizeResetCode(v.form.Get("reset")))
 	if err != nil {
 		return page, err
 	}
@@ -220,11 +220,11 @@ func (s *Service) renewPassword(ctx context.Context, v supplierVisit) (supplierP
 	if err := s.Bidding.Store.ResetPassword(ctx, reset, hash); err != nil {
 		return page, err
 	}
-	return backTo(v.form), s.enterSupplier(ctx, who, hash)
+	return redirectBack(v.form), s.signInSupplier(ctx, who, hash)
 }
 
-// newPassword reads a password that is typed twice.
-func newPassword(form rest.Form, code string) (string, error) {
+// readNewPassword reads a password that is typed twice.
+func readNewPassword(form rest.Form, code string) (string, error) {
 	password := form.Get("password")
 	if err := auth.CheckPassword(code, password); err != nil {
 		return "", err

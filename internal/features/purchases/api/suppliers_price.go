@@ -43,8 +43,8 @@ type confirmation struct {
 	Fields url.Values
 }
 
-// confirming starts the confirmation of a form, with the readings of its price if that is ambiguous.
-func confirming(typed url.Values) *confirmation {
+// newConfirmation starts the confirmation of a form, with the readings of its price if that is ambiguous.
+func newConfirmation(typed url.Values) *confirmation {
 	c := &confirmation{Fields: url.Values{}}
 	for name, values := range typed {
 		if name != "price" {

@@ -88,7 +88,7 @@ func (s *Service) lastOfficialReset(ctx context.Context, who *bidding.Supplier) 
 
 // receiptPage shows the receipts of the current round on a page of their own, to print or, with ?save, to download.
 func (s *Service) receiptPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
-	page, err := s.aboutTender(ctx, v)
+	page, err := s.loadTenderPage(ctx, v)
 	if err != nil {
 		return page, err
 	}

@@ -20,7 +20,7 @@ import (
 // one reveals nothing, and a code cannot be obtained alone in advance of an offer.
 
 // resetDeciderRoles returns the roles that decide a reset: the head of the requesting street, and the district's confirmers.
-func reviewers() []procedure.Role {
+func resetDeciderRoles() []procedure.Role {
 	return append([]procedure.Role{procedure.StreetHead}, access.Confirmers...)
 }
 
@@ -63,8 +63,8 @@ type SupplierResetDecision struct {
 	Why       string `json:"why,omitempty" maxLength:"200" doc:"needed where it is not confirmed"`
 }
 
-// within reports whether a unit is another one or lies below it.
-func within(units map[string]record.Unit, unit, above string) bool {
+// isWithinUnit reports whether a unit is another one or lies below it.
+func isWithinUnit(units map[string]record.Unit, unit, above string) bool {
 	return units[above].Path != "" && strings.HasPrefix(units[unit].Path, units[above].Path)
 }
 
@@ -106,7 +106,7 @@ func (s *Service) requestReset(ctx context.Context, by procedure.Actor, code str
 		return nil, err
 	}
 	secret := newResetCode()
-	r := bidding.Recovery{ID: rand.Text(), Code: code, Until: s.Clock.Engine().Add(givenFor), At: s.Clock.Now(), By: by, UnitName: units[by.Unit].Name}
+	r := bidding.Recovery{ID: rand.Text(), Code: code, Until: s.Clock.Engine().Add(givenCodeLifetime), At: s.Clock.Now(), By: by, UnitName: units[by.Unit].Name}
 	if r.Secret, err = s.Auth.Hash(ctx, secret); err != nil {
 		return nil, err
 	}
@@ -117,12 +117,12 @@ func (s *Service) requestReset(ctx context.Context, by procedure.Actor, code str
 	if err := s.Bidding.Store.RequestRecovery(ctx, r); err != nil {
 		return nil, err
 	}
-	s.tellOfReset(ctx, r)
-	return rest.Answer(ResetCode{Code: spokenCode(secret), Until: r.At.Add(givenFor), ID: r.ID, Pending: true}), s.askForDecision(ctx, r, units[by.Unit].District, known)
+	s.notifyOfReset(ctx, r)
+	return rest.Answer(ResetCode{Code: hyphenateCode(secret), Until: r.At.Add(givenCodeLifetime), ID: r.ID, Pending: true}), s.askForDecision(ctx, r, units[by.Unit].District, known)
 }
 
 // findSupplier returns the supplier with a credit code, or the zero value if there is no such account.
-func (s *Service) resetAccount(ctx context.Context, code string) (bidding.Supplier, error) {
+func (s *Service) findSupplier(ctx context.Context, code string) (bidding.Supplier, error) {
 	who, _, err := s.Bidding.Store.Supplier(ctx, code)
 	if procedure.AsError(err) != nil {
 		return bidding.Supplier{}, nil
@@ -132,7 +132,7 @@ func (s *Service) resetAccount(ctx context.Context, code string) (bidding.Suppli
 
 // resetSubject returns the supplier of a request, or the zero value, and whether the requesting street deals with it.
 func (s *Service) resetSubject(ctx context.Context, r bidding.Recovery) (who bidding.Supplier, known bool, err error) {
-	if who, err = s.resetAccount(ctx, r.Code); err != nil {
+	if who, err = s.findSupplier(ctx, r.Code); err != nil {
 		return who, false, err
 	}
 	d, err := s.unitDealings(ctx, r.By.Unit, who.ID)
@@ -141,14 +141,14 @@ func (s *Service) resetSubject(ctx context.Context, r bidding.Recovery) (who bid
 
 // withResetSeat switches the context to the session's most senior post that is concerned with a request, and reports whether there is
 // one.
-func resetSeat(ctx context.Context, units map[string]record.Unit, r bidding.Recovery) (_ context.Context, concerned bool) {
+func withResetSeat(ctx context.Context, units map[string]record.Unit, r bidding.Recovery) (_ context.Context, concerned bool) {
 	for _, roles := range [][]procedure.Role{access.Confirmers, {procedure.StreetHead}, access.Buyers} {
 		match := func(p record.Post) bool {
 			area := p.Unit
 			if slices.Contains(access.Confirmers, p.Role) {
 				area = cmp.Or(units[p.Unit].District, p.Unit)
 			}
-			return slices.Contains(roles, p.Role) && within(units, r.By.Unit, area)
+			return slices.Contains(roles, p.Role) && isWithinUnit(units, r.By.Unit, area)
 		}
 		if in := access.Prefer(ctx, match); match(access.From(in).Active) {
 			return in, true
@@ -158,7 +158,7 @@ func resetSeat(ctx context.Context, units map[string]record.Unit, r bidding.Reco
 }
 
 // checkResetDecider returns why the user, in the post that withResetSeat chose, may not decide a request, or nil.
-func mayDecideReset(ctx context.Context, r bidding.Recovery, known bool) *procedure.Error {
+func checkResetDecider(ctx context.Context, r bidding.Recovery, known bool) *procedure.Error {
 	who := access.From(ctx)
 	switch {
 	case slices.Contains(access.Confirmers, who.Active.Role) && who.User.ID != r.By.User:
@@ -174,15 +174,15 @@ func mayDecideReset(ctx context.Context, r bidding.Recovery, known bool) *proced
 func (s *Service) viewReset(ctx context.Context, r bidding.Recovery) (SupplierReset, error) {
 	v := SupplierReset{ID: r.ID, Code: r.Code, State: r.State(s.Clock.Engine()), At: r.At, By: r.By.Name, UnitName: r.UnitName, Second: r.Second.Name, Why: r.Why}
 	if v.State != bidding.Requested {
-		if mayDecideReset(ctx, r, false) != nil {
+		if checkResetDecider(ctx, r, false) != nil {
 			return v, nil
 		}
-		who, err := s.resetAccount(ctx, r.Code)
+		who, err := s.findSupplier(ctx, r.Code)
 		v.Name = who.Name
 		return v, err
 	}
 	who, known, err := s.resetSubject(ctx, r)
-	no := mayDecideReset(ctx, r, known)
+	no := checkResetDecider(ctx, r, known)
 	v.MayDecide = no == nil
 	if !v.MayDecide {
 		v.WhyNot = no.Message
@@ -208,7 +208,7 @@ func (s *Service) listResets(ctx context.Context, _ *rest.None) (*rest.Reply[[]S
 	}
 	list := []SupplierReset{}
 	for _, r := range slices.Backward(all) {
-		if ctx, concerned := resetSeat(ctx, units, r); concerned && len(list) < resetsListed {
+		if ctx, concerned := withResetSeat(ctx, units, r); concerned && len(list) < resetsListed {
 			v, err := s.viewReset(ctx, r)
 			if err != nil {
 				return nil, err
@@ -233,7 +233,7 @@ func (s *Service) decideReset(ctx context.Context, in *rest.IDBody[SupplierReset
 	if i := slices.IndexFunc(all, func(r bidding.Recovery) bool { return r.ID == in.ID }); i >= 0 {
 		r = all[i]
 	}
-	ctx, concerned := resetSeat(ctx, units, r)
+	ctx, concerned := withResetSeat(ctx, units, r)
 	if !concerned {
 		return nil, procedure.Errorf(procedure.NotFound, bidding.CodeNoRecovery, "没有这项申请。")
 	}
@@ -241,12 +241,12 @@ func (s *Service) decideReset(ctx context.Context, in *rest.IDBody[SupplierReset
 	if err != nil {
 		return nil, err
 	}
-	if no := mayDecideReset(ctx, r, known); no != nil {
+	if no := checkResetDecider(ctx, r, known); no != nil {
 		return nil, no
 	}
 	var unusable string
 	if in.Body.Confirmed {
-		if err := s.mayConfirmReset(ctx, units, r, who, known); err != nil {
+		if err := s.checkResetConfirmation(ctx, units, r, who, known); err != nil {
 			return nil, err
 		}
 		if unusable, err = s.Auth.Hash(ctx, rand.Text()); err != nil {
@@ -258,13 +258,13 @@ func (s *Service) decideReset(ctx context.Context, in *rest.IDBody[SupplierReset
 		return nil, err
 	}
 	if r.Confirmed {
-		s.tellOfReset(ctx, r)
+		s.notifyOfReset(ctx, r)
 	}
 	return rest.ReplyOf(s.viewReset(ctx, r))
 }
 
-// mayConfirmReset makes the checks that only a confirmation needs.
-func (s *Service) mayConfirmReset(ctx context.Context, units map[string]record.Unit, r bidding.Recovery, who bidding.Supplier, known bool) error {
+// checkResetConfirmation makes the checks that only a confirmation needs.
+func (s *Service) checkResetConfirmation(ctx context.Context, units map[string]record.Unit, r bidding.Recovery, who bidding.Supplier, known bool) error {
 	if !known {
 		if err := s.requireNewcomer(ctx, units, r, who); err != nil {
 			return err
@@ -282,11 +282,11 @@ func (s *Service) requireNewcomer(ctx context.Context, units map[string]record.U
 	if who.ID == "" {
 		return procedure.Conflictf(bidding.CodeArea, "这个统一社会信用代码没有注册过。请点「不同意」，让对方直接注册。")
 	}
-	all, err := s.invitations(ctx, nil)
+	all, err := s.listTenders(ctx, nil)
 	if err != nil {
 		return err
 	}
-	streets, err := s.streetsOf(ctx, all, who.ID)
+	streets, err := s.dealingsByStreet(ctx, all, who.ID)
 	if err != nil {
 		return err
 	}

@@ -37,7 +37,7 @@ func (s *Service) askForDecision(ctx context.Context, r bidding.Recovery, distri
 	for _, to := range deciders {
 		asks = append(asks, notify.Message{Source: "reset." + first.ID, Kind: notify.Mandate, At: r.At, Title: title, TaskTitle: title, To: to})
 	}
-	return s.Outbox.Tell(ctx, asks)
+	return s.Outbox.QueueMessages(ctx, asks)
 }
 
 // resetDeciders returns the street's head if the street deals with the supplier and has a head who is not the requester.

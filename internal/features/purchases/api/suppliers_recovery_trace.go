@@ -89,7 +89,7 @@ func (s *Service) ownResets(ctx context.Context, who *bidding.Supplier, mandates
 	if err != nil || len(all) == 0 {
 		return nil, err
 	}
-	tenders, err := s.invitations(ctx, nil)
+	tenders, err := s.listTenders(ctx, nil)
 	if err != nil {
 		return nil, err
 	}

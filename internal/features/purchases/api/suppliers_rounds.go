@@ -64,8 +64,8 @@ func roundState(r purchasing.TenderRound) string {
 }
 
 // ownRoundsPage shows everything that a supplier has submitted and written about a purchase, the last round first.
-func (s *Service) ownRounds(ctx context.Context, v supplierVisit) (supplierPage, error) {
-	page, err := s.aboutTender(ctx, v)
+func (s *Service) ownRoundsPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
+	page, err := s.loadTenderPage(ctx, v)
 	if err != nil {
 		return page, err
 	}

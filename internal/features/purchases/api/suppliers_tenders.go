@@ -86,7 +86,7 @@ func (c *cache[V]) put(key string, version int64, value V) {
 }
 
 // loadTender returns the tender of a case. ok is false if the case has never invited suppliers.
-func (s *Service) tenderOf(ctx context.Context, c record.Case) (t purchasing.Tender, ok bool, err error) {
+func (s *Service) loadTender(ctx context.Context, c record.Case) (t purchasing.Tender, ok bool, err error) {
 	readTender := s.Hooks[c.Kind].Tender
 	if readTender == nil {
 		return t, false, nil
@@ -98,7 +98,7 @@ func (s *Service) tenderOf(ctx context.Context, c record.Case) (t purchasing.Ten
 	if err != nil {
 		return t, false, err
 	}
-	events, err := s.everyEvent(ctx, c.Number)
+	events, err := s.loadEvents(ctx, c.Number)
 	if err != nil {
 		return t, false, err
 	}
@@ -109,7 +109,7 @@ func (s *Service) tenderOf(ctx context.Context, c record.Case) (t purchasing.Ten
 	return t, len(t.Rounds) > 0, nil
 }
 
-func (s *Service) everyEvent(ctx context.Context, number string) (all []procedure.Event, err error) {
+func (s *Service) loadEvents(ctx context.Context, number string) (all []procedure.Event, err error) {
 	const page = 500
 	for {
 		events, err := s.Reader.Events(ctx, number, int64(len(all)), page)
@@ -138,7 +138,7 @@ func (s *Service) viewTender(c record.Case, t purchasing.Tender) tenderView {
 }
 
 // loadCasesOfKinds returns all cases of the wanted kinds, regardless of the session's scope. open is that of record.CaseFilter.
-func (s *Service) casesOf(ctx context.Context, wanted func(procedure.Kind) bool, open *bool) (all []record.Case, err error) {
+func (s *Service) loadCasesOfKinds(ctx context.Context, wanted func(procedure.Kind) bool, open *bool) (all []record.Case, err error) {
 	f := record.CaseFilter{Open: open, Limit: 200}
 	for kind := range s.Hooks {
 		if wanted(kind) {
@@ -155,13 +155,13 @@ func (s *Service) casesOf(ctx context.Context, wanted func(procedure.Kind) bool,
 }
 
 // listTenders returns the purchases that have invited suppliers, regardless of the session's scope.
-func (s *Service) invitations(ctx context.Context, open *bool) (all []tenderView, err error) {
-	found, err := s.casesOf(ctx, func(kind procedure.Kind) bool { return s.Hooks[kind].Tender != nil }, open)
+func (s *Service) listTenders(ctx context.Context, open *bool) (all []tenderView, err error) {
+	found, err := s.loadCasesOfKinds(ctx, func(kind procedure.Kind) bool { return s.Hooks[kind].Tender != nil }, open)
 	if err != nil {
 		return nil, err
 	}
 	for _, c := range found {
-		t, invites, err := s.tenderOf(ctx, c)
+		t, invites, err := s.loadTender(ctx, c)
 		if err != nil {
 			return nil, err
 		}
@@ -182,7 +182,7 @@ func (s *Service) supplierHome(ctx context.Context, v supplierVisit) (supplierPa
 	if v.who == nil { // what has ended is of interest only to those who took part
 		open = new(true)
 	}
-	all, err := s.invitations(ctx, open)
+	all, err := s.listTenders(ctx, open)
 	if err != nil {
 		return page, err
 	}
@@ -225,8 +225,8 @@ func (s *Service) addReceipts(ctx context.Context, views []tenderView, who *bidd
 	return err
 }
 
-// invited finds a purchase that has invited suppliers.
-func (s *Service) invited(ctx context.Context, number string) (v tenderView, err error) {
+// findTender finds a purchase that has invited suppliers.
+func (s *Service) findTender(ctx context.Context, number string) (v tenderView, err error) {
 	none := procedure.Errorf(procedure.NotFound, "tender.not_found", "没有这个采购或者征集，也可能还没有发布公告。请核对网址。")
 	c, err := s.Reader.Case(ctx, access.Everything, number)
 	if procedure.AsError(err) != nil {
@@ -235,7 +235,7 @@ func (s *Service) invited(ctx context.Context, number string) (v tenderView, err
 	if err != nil {
 		return v, err
 	}
-	t, invites, err := s.tenderOf(ctx, c)
+	t, invites, err := s.loadTender(ctx, c)
 	if err != nil {
 		return v, err
 	}
@@ -244,16 +244,16 @@ func (s *Service) invited(ctx context.Context, number string) (v tenderView, err
 	}
 	v = s.viewTender(c, t)
 	if t.Call != nil {
-		if v.Call, err = s.placed(ctx, *t.Call); err != nil {
+		if v.Call, err = s.withCommunityNames(ctx, *t.Call); err != nil {
 			return v, err
 		}
 	}
-	v.Papers, err = s.attachments(ctx, v.last.Papers)
+	v.Papers, err = s.loadAttachments(ctx, v.last.Papers)
 	return v, err
 }
 
 // withCommunityNames returns a copy of a call with the names of its communities in place of their codes.
-func (s *Service) placed(ctx context.Context, c purchasing.Call) (*purchasing.Call, error) {
+func (s *Service) withCommunityNames(ctx context.Context, c purchasing.Call) (*purchasing.Call, error) {
 	units, err := s.Access.Units(ctx)
 	c.Needs = slices.Clone(c.Needs)
 	for i, n := range c.Needs {
@@ -263,7 +263,7 @@ func (s *Service) placed(ctx context.Context, c purchasing.Call) (*purchasing.Ca
 }
 
 func (s *Service) tenderPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
-	page, err := s.aboutTender(ctx, v)
+	page, err := s.loadTenderPage(ctx, v)
 	if err != nil {
 		return page, err
 	}
@@ -284,8 +284,8 @@ func (s *Service) tenderPage(ctx context.Context, v supplierVisit) (supplierPage
 }
 
 // loadTenderPage returns the page of one purchase, without its documents.
-func (s *Service) aboutTender(ctx context.Context, v supplierVisit) (supplierPage, error) {
-	t, err := s.invited(ctx, v.Param("number"))
+func (s *Service) loadTenderPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
+	t, err := s.findTender(ctx, v.Param("number"))
 	if err != nil {
 		return supplierPage{}, err
 	}
@@ -320,8 +320,8 @@ func (s *Service) aboutTender(ctx context.Context, v supplierVisit) (supplierPag
 }
 
 // sendTenderAttachment sends a public attachment of a tender.
-func (s *Service) tenderPaper(ctx context.Context, g *gin.Context) error {
-	t, err := s.invited(ctx, g.Param("number"))
+func (s *Service) sendTenderAttachment(ctx context.Context, g *gin.Context) error {
+	t, err := s.findTender(ctx, g.Param("number"))
 	if err != nil {
 		return err
 	}

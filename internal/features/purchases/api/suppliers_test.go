@@ -148,12 +148,12 @@ func TestNoticeBeforeAnAccountIsUsed(t *testing.T) {
 	t.Parallel()
 	m := newMarket(t)
 	page := get((&purchasestest.Browser{M: m}), "/gys/register")
-	require.Contains(t, page, personal.Newest(personal.Supplier).Text)
+	require.Contains(t, page, personal.CurrentNotice(personal.Supplier).Text)
 	form := purchasestest.Registration(purchasestest.Sunny)
 	_, version, _ := strings.Cut(page, `name="notice" value="`)
 	form.Set("notice", version[:1])
 	require.Equal(t, http.StatusSeeOther, (&purchasestest.Browser{M: m}).Post("/gys/register", form).Code)
-	require.Equal(t, personal.Newest(personal.Supplier).Version, m.Number("SELECT notice FROM suppliers"))
+	require.Equal(t, personal.CurrentNotice(personal.Supplier).Version, m.Number("SELECT notice FROM suppliers"))
 
 	told := servertest.Read[personal.Notice](t, m.Client().Do(http.MethodGet, "/session/notice", nil))
 	for _, c := range []struct{ says, kept int }{{0, 0}, {99, 0}, {told.Version, told.Version}, {0, told.Version}} {

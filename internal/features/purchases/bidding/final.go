@@ -77,7 +77,7 @@ func (s Safe) openFinal(ctx context.Context, f Final, paperDue bool) (prices []O
 	if err != nil {
 		return nil, false, err
 	}
-	kept, err := s.Store.RoundOffers(ctx, key.name(f.Round, ""))
+	kept, err := s.Store.RoundOffers(ctx, key.pseudonym(f.Round, ""))
 	if err != nil || paperDue || len(kept) < len(f.Invited) {
 		return nil, false, err
 	}
@@ -122,7 +122,7 @@ func (s Safe) putFinal(ctx context.Context, f Final, o Offer) error {
 	if err != nil {
 		return err
 	}
-	h := Handover{Round: key.name(f.Round, ""), Bidder: key.name(f.Round, o.Supplier.ID), Until: f.Round.Until, Once: true}
+	h := Handover{Round: key.pseudonym(f.Round, ""), Bidder: key.pseudonym(f.Round, o.Supplier.ID), Until: f.Round.Until, Once: true}
 	_, err = s.Store.PutOffer(ctx, h, s.Clock, func(at time.Time) ([]byte, error) {
 		o.At = at
 		return key.sealOffer(f.Round, h.Bidder, o)

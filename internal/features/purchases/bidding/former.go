@@ -27,7 +27,7 @@ func Keep(r procedure.Rules) (time.Duration, error) {
 }
 
 // retention returns how long the files of a case's replaced and withdrawn offers are retained.
-func (s Safe) keep(ctx context.Context, number string) (time.Duration, error) {
+func (s Safe) retention(ctx context.Context, number string) (time.Duration, error) {
 	if s.Filed == nil {
 		return Keep(procedure.Filing{})
 	}
@@ -40,7 +40,7 @@ func (s Safe) keep(ctx context.Context, number string) (time.Duration, error) {
 
 // encryptFileKeys encrypts the blob keys of an offer's files apart from the offer, so that the files can be deleted without opening
 // it. A bidder's pseudonym does not reveal the purchase, so one key serves all rounds.
-func (k Key) sealFiles(bidder string, files []File) ([]byte, error) {
+func (k Key) encryptFileKeys(bidder string, files []File) ([]byte, error) {
 	if len(files) == 0 {
 		return nil, nil
 	}
@@ -48,7 +48,7 @@ func (k Key) sealFiles(bidder string, files []File) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("encode the keys of files: %w", err)
 	}
-	return k.lock(Round{}).Seal("files "+bidder, padded(text)), nil
+	return k.roundLock(Round{}).Seal("files "+bidder, padToBlock(text)), nil
 }
 
 func blobKeys(files []File) (keys []string) {
@@ -60,7 +60,7 @@ func blobKeys(files []File) (keys []string) {
 
 // Formers returns a supplier's replaced and withdrawn offers, by index in rounds.
 func (s Safe) Formers(ctx context.Context, rounds []Round, supplier string) (map[int][]Former, error) {
-	at, bidders, err := s.bidders(ctx, rounds, supplier)
+	at, bidders, err := s.bidderPseudonyms(ctx, rounds, supplier)
 	if err != nil {
 		return nil, err
 	}
@@ -78,7 +78,7 @@ func (s Safe) Replaced(ctx context.Context, r Round) ([]Former, error) {
 	if err != nil {
 		return nil, err
 	}
-	round := key.name(r, "")
+	round := key.pseudonym(r, "")
 	if _, err := s.Store.EndRound(ctx, round, r.Until, s.Clock); err != nil {
 		return nil, err
 	}
@@ -96,7 +96,7 @@ func (s Safe) Clear(ctx context.Context) (n int, err error) {
 		return 0, err
 	}
 	for _, f := range due {
-		text, err := key.open(Round{}, "files "+f.Bidder, f.Files)
+		text, err := key.decrypt(Round{}, "files "+f.Bidder, f.Files)
 		if err != nil {
 			return n, err
 		}
@@ -104,7 +104,7 @@ func (s Safe) Clear(ctx context.Context) (n int, err error) {
 		if err := json.Unmarshal(text, &keys); err != nil {
 			return n, fmt.Errorf("decode the keys of files: %w", err)
 		}
-		if err := s.delete(ctx, keys); err != nil {
+		if err := s.deleteBlobs(ctx, keys); err != nil {
 			return n, err
 		}
 		if err := s.Store.ClearOffer(ctx, f); err != nil {
@@ -116,7 +116,7 @@ func (s Safe) Clear(ctx context.Context) (n int, err error) {
 }
 
 // deleteBlobs deletes files. A missing file is not an error, because the program may have stopped during an earlier attempt.
-func (s Safe) delete(ctx context.Context, keys []string) error {
+func (s Safe) deleteBlobs(ctx context.Context, keys []string) error {
 	for _, key := range keys {
 		if err := s.Blobs.Delete(ctx, key); err != nil {
 			return fmt.Errorf("delete a file of an offer: %w", err)

@@ -53,7 +53,7 @@ func readLine(text string) (l Line, err error) {
 	switch {
 	case err != nil && len(rules.YuanReadings(amount)) > 0:
 		return l, procedure.Errorf(procedure.Invalid, CodeLines, "预算明细里%.60s的金额%s。", name, err)
-	case err != nil || name == "" || utf8.RuneCountInString(name) > maxName || !utf8.ValidString(name) || strings.ContainsFunc(name, control):
+	case err != nil || name == "" || utf8.RuneCountInString(name) > maxName || !utf8.ValidString(name) || strings.ContainsFunc(name, isForbiddenControl):
 		return l, procedure.Errorf(procedure.Invalid, CodeLines, "预算明细每行写一项：先写名称，空一格，再写金额，如：志愿者补贴 12000。请检查“%.60s”。", text)
 	case spaced && notGrouped == nil:
 		return l, procedure.Errorf(procedure.Invalid, CodeLines, "预算明细“%.60s”的金额是 %s 元，还是 %s 元？金额里请不要空格，名称末尾的数字请带上单位。",
@@ -69,7 +69,7 @@ func (o Offer) Proposes(c purchasing.Call) (Offer, error) {
 		return o, procedure.Errorf(procedure.Forbidden, CodeSocial, "这次征集只限民政部门登记的社会组织，您登记的统一社会信用代码不是社会组织的。")
 	}
 	var err error
-	if o.Project, err = line(o.Project, "项目名称", maxName); err != nil {
+	if o.Project, err = readTextField(o.Project, "项目名称", maxName); err != nil {
 		return o, err
 	}
 	if o.Price < 1 || o.Price > c.Most {

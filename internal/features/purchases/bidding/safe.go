@@ -32,11 +32,11 @@ type Safe struct {
 
 // Put encrypts and stores an offer, replacing the supplier's earlier one. The files of a refused offer are deleted.
 func (s Safe) Put(ctx context.Context, r Round, o Offer) (Receipt, error) {
-	return s.put(ctx, r, o, Offer{})
+	return s.putReplacing(ctx, r, o, Offer{})
 }
 
-// put is Put for an offer that may share files with current, the one it replaces.
-func (s Safe) put(ctx context.Context, r Round, o, current Offer) (Receipt, error) {
+// putReplacing is Put for an offer that may share files with current, the one it replaces.
+func (s Safe) putReplacing(ctx context.Context, r Round, o, current Offer) (Receipt, error) {
 	if err := o.Check(); err != nil {
 		return Receipt{}, err
 	}
@@ -48,20 +48,20 @@ func (s Safe) put(ctx context.Context, r Round, o, current Offer) (Receipt, erro
 	if err != nil {
 		return Receipt{}, err
 	}
-	round, bidder := key.name(r, ""), key.name(r, o.Supplier.ID)
-	files, err := common.sealFiles(bidder, o.Files)
+	round, bidder := key.pseudonym(r, ""), key.pseudonym(r, o.Supplier.ID)
+	files, err := common.encryptFileKeys(bidder, o.Files)
 	if err != nil {
 		return Receipt{}, err
 	}
-	keep, err := s.keep(ctx, r.Case)
+	keep, err := s.retention(ctx, r.Case)
 	if err != nil {
 		return Receipt{}, err
 	}
 	h := Handover{Round: round, Bidder: bidder, Until: r.Until, Files: files, Keep: keep, Replaces: current.Fingerprint}
-	if h.Unshared, err = common.sealFiles(bidder, without(current.Files, o.Files)); err != nil {
+	if h.Unshared, err = common.encryptFileKeys(bidder, filesNotIn(current.Files, o.Files)); err != nil {
 		return Receipt{}, err
 	}
-	added := without(o.Files, current.Files)
+	added := filesNotIn(o.Files, current.Files)
 	for _, f := range added {
 		h.Size += int64(f.Size)
 	}
@@ -73,7 +73,7 @@ func (s Safe) put(ctx context.Context, r Round, o, current Offer) (Receipt, erro
 		return Receipt{}, err // the offer may have been stored, so its files must stay
 	}
 	if err != nil {
-		return Receipt{}, errors.Join(err, s.delete(context.WithoutCancel(ctx), blobKeys(added)))
+		return Receipt{}, errors.Join(err, s.deleteBlobs(context.WithoutCancel(ctx), blobKeys(added)))
 	}
 	return Receipt{At: kept.At, Fingerprint: Fingerprint(kept.Body), Files: len(o.Files)}, nil
 }
@@ -84,8 +84,8 @@ func (s Safe) Drop(ctx context.Context, r Round, supplier string) error {
 	if err != nil {
 		return err
 	}
-	round, bidder := key.name(r, ""), key.name(r, supplier)
-	keep, err := s.keep(ctx, r.Case)
+	round, bidder := key.pseudonym(r, ""), key.pseudonym(r, supplier)
+	keep, err := s.retention(ctx, r.Case)
 	if err != nil {
 		return err
 	}
@@ -94,7 +94,7 @@ func (s Safe) Drop(ctx context.Context, r Round, supplier string) error {
 
 // Receipts returns a supplier's receipts, by index in rounds.
 func (s Safe) Receipts(ctx context.Context, rounds []Round, supplier string) (map[int]Receipt, error) {
-	at, bidders, err := s.bidders(ctx, rounds, supplier)
+	at, bidders, err := s.bidderPseudonyms(ctx, rounds, supplier)
 	if err != nil {
 		return nil, err
 	}
@@ -119,7 +119,7 @@ func (s Safe) Unopened(ctx context.Context, r Round) (all []Receipt, err error) 
 	if err != nil {
 		return nil, err
 	}
-	kept, err := s.Store.RoundOffers(ctx, key.name(r, ""))
+	kept, err := s.Store.RoundOffers(ctx, key.pseudonym(r, ""))
 	for _, k := range kept {
 		all = append(all, Receipt{At: k.At, Fingerprint: Fingerprint(k.Body)})
 	}
@@ -141,7 +141,7 @@ func (s Safe) PutFile(ctx context.Context, r Round, supplier, name, kind string,
 	if err != nil {
 		return File{}, err
 	}
-	sealed := key.lock(r).Seal("file "+supplier, content)
+	sealed := key.roundLock(r).Seal("file "+supplier, content)
 	sum := sha256.Sum256(sealed)
 	f := File{Name: name, Type: kind, Size: len(content), Key: hex.EncodeToString(sum[:])}
 	if err := s.Blobs.Put(ctx, f.Key, sealed, "application/octet-stream"); err != nil {
@@ -165,18 +165,18 @@ func (s Safe) File(ctx context.Context, r Round, o Offer, f File) ([]byte, error
 	if err != nil {
 		return nil, err
 	}
-	return key.open(r, "file "+o.Supplier.ID, content)
+	return key.decrypt(r, "file "+o.Supplier.ID, content)
 }
 
 // bidderPseudonyms returns a supplier's pseudonym in each round, and the index in rounds of each pseudonym.
-func (s Safe) bidders(ctx context.Context, rounds []Round, supplier string) (at map[string]int, bidders []string, _ error) {
+func (s Safe) bidderPseudonyms(ctx context.Context, rounds []Round, supplier string) (at map[string]int, bidders []string, _ error) {
 	at, bidders = map[string]int{}, make([]string, len(rounds))
 	for i, r := range rounds {
 		key, err := s.Key.Of(ctx, r.Case)
 		if err != nil {
 			return nil, nil, err
 		}
-		bidders[i] = key.name(r, supplier)
+		bidders[i] = key.pseudonym(r, supplier)
 		at[bidders[i]] = i
 	}
 	return at, bidders, nil

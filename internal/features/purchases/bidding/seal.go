@@ -37,7 +37,7 @@ func (k Key) derive(r Round, purpose, who string) seal.Key {
 
 // pseudonym returns the stored name of a round, or with who that of a supplier within it. Rows of two purchases cannot be joined by
 // it.
-func (k Key) name(r Round, who string) string {
+func (k Key) pseudonym(r Round, who string) string {
 	name := k.derive(r, "name", who)
 	return hex.EncodeToString(name[:16])
 }
@@ -48,37 +48,37 @@ func (k Key) MessageAlias(seq int64, supplier string) string {
 	return hex.EncodeToString(alias[:16])
 }
 
-func (k Key) lock(r Round) seal.Lock { return k.derive(r, "seal", "").Lock() }
+func (k Key) roundLock(r Round) seal.Lock { return k.derive(r, "seal", "").Lock() }
 
-func (k Key) open(r Round, owner string, sealed []byte) ([]byte, error) {
-	content, ok := k.lock(r).Open(owner, sealed)
+func (k Key) decrypt(r Round, owner string, sealed []byte) ([]byte, error) {
+	content, ok := k.roundLock(r).Open(owner, sealed)
 	if !ok {
-		return nil, broken()
+		return nil, undecryptableError()
 	}
 	return content, nil
 }
 
-func broken() error {
+func undecryptableError() error {
 	return procedure.Errorf(procedure.Conflict, CodeBroken, "有一份响应文件打不开：它在数据库里被改动过，或者系统换了密钥。请联系系统管理员，用备份核对（政府采购法第四十二条：采购文件不得变造）。")
 }
 
-// step is the block size to which an offer is padded, so that its length does not reveal an extra digit of the price.
-const step = 1024
+// paddingBlock is the block size to which an offer is padded, so that its length does not reveal an extra digit of the price.
+const paddingBlock = 1024
 
 func (k Key) sealOffer(r Round, bidder string, o Offer) ([]byte, error) {
 	text, err := json.Marshal(o)
 	if err != nil {
 		return nil, fmt.Errorf("encode an offer: %w", err)
 	}
-	return k.lock(r).Seal(bidder, padded(text)), nil
+	return k.roundLock(r).Seal(bidder, padToBlock(text)), nil
 }
 
-func padded(text []byte) []byte {
-	return append(text, bytes.Repeat([]byte(" "), step-len(text)%step)...)
+func padToBlock(text []byte) []byte {
+	return append(text, bytes.Repeat([]byte(" "), paddingBlock-len(text)%paddingBlock)...)
 }
 
 func (k Key) openOffer(r Round, bidder string, sealed []byte) (o Offer, err error) {
-	text, err := k.open(r, bidder, sealed)
+	text, err := k.decrypt(r, bidder, sealed)
 	if err != nil {
 		return o, err
 	}

@@ -18,7 +18,7 @@ func (s Safe) Submit(ctx context.Context, r Round, o Offer, contents [][]byte) (
 	if err != nil {
 		return Receipt{}, err
 	}
-	bidder := key.name(r, o.Supplier.ID)
+	bidder := key.pseudonym(r, o.Supplier.ID)
 	stored, err := s.Store.SealedOffers(ctx, []string{bidder})
 	if err != nil {
 		return Receipt{}, err
@@ -42,10 +42,10 @@ func (s Safe) Submit(ctx context.Context, r Round, o Offer, contents [][]byte) (
 		}
 		f.Key = keys[f.SHA256]
 	}
-	if o.repeats(current) {
+	if o.hasSameContent(current) {
 		return Receipt{At: stored[0].At, Fingerprint: current.Fingerprint, Files: len(current.Files)}, nil
 	}
-	used, err := s.Store.Usage(ctx, key.name(r, ""), bidder)
+	used, err := s.Store.Usage(ctx, key.pseudonym(r, ""), bidder)
 	if err != nil {
 		return Receipt{}, err
 	}
@@ -62,16 +62,16 @@ func (s Safe) Submit(ctx context.Context, r Round, o Offer, contents [][]byte) (
 		}
 		o.Files[i].Key = keys[f.SHA256]
 	}
-	return s.put(ctx, r, o, current)
+	return s.putReplacing(ctx, r, o, current)
 }
 
-func (o Offer) repeats(stored Offer) bool {
+func (o Offer) hasSameContent(stored Offer) bool {
 	return stored.Fingerprint != "" && o.Price == stored.Price && o.Project == stored.Project && o.Statement == stored.Statement &&
 		slices.Equal(o.Lines, stored.Lines) && slices.Equal(o.Members, stored.Members) && slices.Equal(o.Files, stored.Files)
 }
 
-// without returns the files, each blob once, whose blobs are not among others.
-func without(files, others []File) (rest []File) {
+// filesNotIn returns the files, each blob once, whose blobs are not among others.
+func filesNotIn(files, others []File) (rest []File) {
 	for _, f := range files {
 		same := func(g File) bool { return g.Key == f.Key }
 		if !slices.ContainsFunc(others, same) && !slices.ContainsFunc(rest, same) {
@@ -88,12 +88,12 @@ func (s Safe) Bidders(ctx context.Context, r Round, suppliers []string) (ids []s
 	if err != nil {
 		return nil, err
 	}
-	stored, err := s.Store.RoundOffers(ctx, key.name(r, ""))
+	stored, err := s.Store.RoundOffers(ctx, key.pseudonym(r, ""))
 	if err != nil || len(stored) == 0 {
 		return nil, err
 	}
 	for _, id := range suppliers {
-		name := key.name(r, id)
+		name := key.pseudonym(r, id)
 		if slices.ContainsFunc(stored, func(o Sealed) bool { return o.Bidder == name }) {
 			ids = append(ids, id)
 		}

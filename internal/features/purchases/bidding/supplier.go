@@ -80,21 +80,21 @@ func (s Supplier) Check() (Supplier, error) {
 		title string
 		most  int
 	}{{&s.Name, "单位名称", 60}, {&s.Contact, "联系人", 30}, {&s.Phone, "电话", 30}} {
-		if *f.value, err = line(*f.value, f.title, f.most); err != nil {
+		if *f.value, err = readTextField(*f.value, f.title, f.most); err != nil {
 			return s, err
 		}
 	}
 	if s.Mail = strings.TrimSpace(s.Mail); len(s.Mail) > 100 {
 		return s, procedure.Errorf(procedure.Invalid, CodeField, "邮箱地址太长，请换一个；没有的可以不填。")
 	}
-	if digits := strings.Count(strings.Map(digit, s.Phone), "0"); digits < 7 {
+	if digits := strings.Count(strings.Map(digitToZero, s.Phone), "0"); digits < 7 {
 		return s, procedure.Errorf(procedure.Invalid, CodeField, "请填写能联系到您的电话号码。")
 	}
 	return s, nil
 }
 
 // digitToZero maps every digit to 0 and drops all other characters, for strings.Map.
-func digit(r rune) rune {
+func digitToZero(r rune) rune {
 	if r >= '0' && r <= '9' {
 		return '0'
 	}
@@ -102,15 +102,15 @@ func digit(r rune) rune {
 }
 
 // readTextField collapses the white space of a required field and validates it. title names the field in the error.
-func line(typed, title string, most int) (string, error) {
+func readTextField(typed, title string, most int) (string, error) {
 	text := strings.Join(strings.Fields(typed), " ")
-	if n := utf8.RuneCountInString(text); n == 0 || n > most || !utf8.ValidString(text) || strings.ContainsFunc(text, control) {
+	if n := utf8.RuneCountInString(text); n == 0 || n > most || !utf8.ValidString(text) || strings.ContainsFunc(text, isForbiddenControl) {
 		return "", procedure.Errorf(procedure.Invalid, CodeField, "请填写%s，最多 %d 个字。", title, most)
 	}
 	return text, nil
 }
 
 // isForbiddenControl reports whether r is a control or text-direction character other than a line feed or a tab.
-func control(r rune) bool {
+func isForbiddenControl(r rune) bool {
 	return r < ' ' && r != '\n' && r != '\t' || r == 0x7f || r >= 0x202a && r <= 0x202e || r >= 0x2066 && r <= 0x2069
 }

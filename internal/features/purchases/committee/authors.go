@@ -36,7 +36,7 @@ func Examine(name string, content []byte) File {
 	for _, author := range append(officeAuthors(content), pdfAuthor(content)) {
 		author = strings.TrimSpace(author)
 		readable := utf8.ValidString(author) && utf8.RuneCountInString(author) <= maxAuthor && !strings.ContainsFunc(author, unicode.IsControl)
-		if readable && letters(author) != "" && !slices.Contains(defaultAuthors, letters(author)) && !slices.Contains(f.Authors, author) {
+		if readable && foldText(author) != "" && !slices.Contains(defaultAuthors, foldText(author)) && !slices.Contains(f.Authors, author) {
 			f.Authors = append(f.Authors, author)
 		}
 	}

@@ -17,29 +17,29 @@ func (m *Member) ReadMarks(typed func(Cell) string) (sheets []purchasing.Sheet, 
 	for b, bidder := range m.Link.Bidders {
 		marks := make([]string, len(m.Link.Criteria))
 		for c := range marks {
-			marks[c] = strings.TrimSpace(strings.Map(halfWidth, typed(Cell{b, c})))
+			marks[c] = strings.TrimSpace(strings.Map(toHalfWidth, typed(Cell{b, c})))
 		}
 		if !slices.ContainsFunc(marks, func(mark string) bool { return mark != "" }) {
 			continue
 		}
 		total := int64(0)
 		for c, criterion := range m.Link.Criteria {
-			switch n := purchasing.Hundredths(marks[c]); {
+			switch n := purchasing.ParseHundredths(marks[c]); {
 			case marks[c] == "":
 				wrong[Cell{b, c}] = "这一项还没有打分，不给分的请填 0"
 			case n < 0 || n > criterion.Most*100:
 				wrong[Cell{b, c}] = fmt.Sprintf("请填 0 至 %d 之间的数，最多两位小数", criterion.Most)
 			default:
-				marks[c], total = purchasing.Points(n), total+n
+				marks[c], total = purchasing.FormatPoints(n), total+n
 			}
 		}
-		sheets = append(sheets, purchasing.Sheet{Expert: m.Name, Bidder: bidder.Label, Marks: strings.Join(marks, " "), Total: purchasing.Points(total), Online: true})
+		sheets = append(sheets, purchasing.Sheet{Expert: m.Name, Bidder: bidder.Label, Marks: strings.Join(marks, " "), Total: purchasing.FormatPoints(total), Online: true})
 	}
 	return sheets, wrong
 }
 
-// halfWidth converts the digits and full stops of a Chinese keyboard.
-func halfWidth(r rune) rune {
+// toHalfWidth converts the digits and full stops of a Chinese keyboard.
+func toHalfWidth(r rune) rune {
 	switch {
 	case r >= '０' && r <= '９':
 		return r - '０' + '0'

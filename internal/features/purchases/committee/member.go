@@ -108,20 +108,24 @@ func digest(secret string) string {
 	return hex.EncodeToString(sum[:])
 }
 
-func matches(stored, secret string) bool {
+func matchesDigest(stored, secret string) bool {
 	return subtle.ConstantTimeCompare([]byte(stored), []byte(digest(secret))) == 1
 }
 
 // Opens reports whether a secret is that of the member's link.
-func (m *Member) Opens(secret string) bool { return m.Link != nil && matches(m.Link.Digest, secret) }
+func (m *Member) Opens(secret string) bool {
+	return m.Link != nil && matchesDigest(m.Link.Digest, secret)
+}
 
 // Declared reports whether the member has declared independence through the present link.
 func (m *Member) Declared() bool { return m.Link != nil && m.Link.Browser != "" }
 
 // UsedBy reports whether a cookie is that of the browser which keeps the link.
-func (m *Member) UsedBy(cookie string) bool { return m.Declared() && matches(m.Link.Browser, cookie) }
+func (m *Member) UsedBy(cookie string) bool {
+	return m.Declared() && matchesDigest(m.Link.Browser, cookie)
+}
 
-func (m *Member) record(a Act, what, text string) {
+func (m *Member) addHistory(a Act, what, text string) {
 	m.History = append(m.History, Entry{At: a.At, By: a.By, What: what, Text: text})
 }
 
@@ -148,7 +152,7 @@ func (m *Member) Invite(a Act, link Link, secret, why string) (err error) {
 	}
 	link.Digest, link.Browser = digest(secret), ""
 	m.Link = &link
-	m.record(a, what, text)
+	m.addHistory(a, what, text)
 	return nil
 }
 
@@ -156,7 +160,7 @@ func (m *Member) Invite(a Act, link Link, secret, why string) (err error) {
 func (m *Member) Revoke(a Act) {
 	if m.Link != nil {
 		m.Link = nil
-		m.record(a, "收回打分链接", "")
+		m.addHistory(a, "收回打分链接", "")
 	}
 }
 
@@ -169,7 +173,7 @@ func (m *Member) Ask(a Act, what string) (err error) {
 		return err
 	}
 	m.Asked = what
-	m.record(a, "请本人复核", what)
+	m.addHistory(a, "请本人复核", what)
 	return nil
 }
 
@@ -179,7 +183,7 @@ func (m *Member) Replace(a Act, why string) (err error) {
 		return err
 	}
 	m.Replaced, m.Link, m.Asked = why, nil, ""
-	m.record(a, "更换", why)
+	m.addHistory(a, "更换", why)
 	return nil
 }
 
@@ -189,7 +193,7 @@ func (m *Member) Reinstate(a Act, why string) (err error) {
 		return err
 	}
 	m.Replaced = ""
-	m.record(a, "撤销更换", why)
+	m.addHistory(a, "撤销更换", why)
 	return nil
 }
 
@@ -197,7 +201,7 @@ func (m *Member) Reinstate(a Act, why string) (err error) {
 func (m *Member) Declare(a Act, cookie string) {
 	if !m.Declared() {
 		m.Link.Browser = digest(cookie)
-		m.record(a, "声明没有利害关系", "")
+		m.addHistory(a, "声明没有利害关系", "")
 	}
 }
 
@@ -207,7 +211,7 @@ func (m *Member) Recuse(a Act, tie string) (err error) {
 		return err
 	}
 	m.Replaced, m.Link, m.Asked = "本人声明有利害关系，回避："+tie, nil, ""
-	m.record(a, "声明有利害关系，回避", tie)
+	m.addHistory(a, "声明有利害关系，回避", tie)
 	return nil
 }
 
@@ -235,6 +239,6 @@ func (m *Member) Score(a Act, sheets []purchasing.Sheet) error {
 		what = "复核以后维持原来的分"
 	}
 	m.Sheets, m.Asked = sheets, ""
-	m.record(a, what, strings.Join(changes, "；"))
+	m.addHistory(a, what, strings.Join(changes, "；"))
 	return nil
 }

@@ -53,8 +53,8 @@ var traits = []trait{
 	{"phone", "%s留的%s相同", func(b Bid, _ Template) [][2]string { return [][2]string{{phoneDigits(b.Phone), "电话"}} }},
 	{"mail", "%s留的%s相同", func(b Bid, _ Template) [][2]string { return [][2]string{{strings.ToLower(b.Mail), "邮箱"}} }},
 	{"text", "%s写的%s相同", func(b Bid, t Template) [][2]string {
-		text := letters(b.Statement)
-		if utf8.RuneCountInString(text) < minStatement || strings.Contains(letters(t.Text), text) {
+		text := foldText(b.Statement)
+		if utf8.RuneCountInString(text) < minStatement || strings.Contains(foldText(t.Text), text) {
 			return nil
 		}
 		return [][2]string{{text, "说明"}}
@@ -82,7 +82,7 @@ var traits = []trait{
 // Signs returns the signs of collusion among bids (after 财政部令第87号 art. 37): one for each kind and group of bidders. They prove nothing.
 func Signs(bids []Bid, template Template) (all []purchasing.Sign) {
 	for _, t := range traits {
-		all = append(all, t.shared(bids, template)...)
+		all = append(all, t.findSharedSigns(bids, template)...)
 	}
 	return append(all, pricePatterns(bids)...)
 }
@@ -91,8 +91,8 @@ func newSign(kind string, bidders []string, text string) purchasing.Sign {
 	return purchasing.Sign{Key: kind + "-" + digest(strings.Join(slices.Sorted(slices.Values(bidders)), "\n"))[:8], Text: text, Bidders: bidders}
 }
 
-// shared returns a sign for each group of bidders that has a value of the trait in common.
-func (t trait) shared(bids []Bid, template Template) (all []purchasing.Sign) {
+// findSharedSigns returns a sign for each group of bidders that has a value of the trait in common.
+func (t trait) findSharedSigns(bids []Bid, template Template) (all []purchasing.Sign) {
 	var values [][2]string
 	holders := map[string][]string{}
 	for _, b := range bids {
@@ -155,7 +155,7 @@ func pricePatterns(bids []Bid) (all []purchasing.Sign) {
 // phoneDigits returns the digits of a number without the country's code and the trunk prefix.
 func phoneDigits(phone string) string {
 	digits := strings.TrimLeft(strings.Map(func(r rune) rune {
-		if r = halfWidth(r); r < '0' || r > '9' {
+		if r = toHalfWidth(r); r < '0' || r > '9' {
 			return -1
 		}
 		return r
@@ -167,7 +167,7 @@ func phoneDigits(phone string) string {
 }
 
 // foldText returns the letters and digits of a text, in lower case.
-func letters(text string) string {
+func foldText(text string) string {
 	return strings.Map(func(r rune) rune {
 		if !unicode.IsLetter(r) && !unicode.IsDigit(r) {
 			return -1

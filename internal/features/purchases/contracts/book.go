@@ -65,14 +65,14 @@ type ItemState struct {
 
 // Settled reports whether nothing is left to accept.
 func (s Stage) Settled() bool {
-	return !slices.ContainsFunc(s.Items, ItemState.open)
+	return !slices.ContainsFunc(s.Items, ItemState.isOpen)
 }
 
-func (s Stage) stopped() bool {
+func (s Stage) hasStoppedItem() bool {
 	return slices.ContainsFunc(s.Items, func(i ItemState) bool { return i.Verdict == Stopped })
 }
 
-func (i ItemState) open() bool { return i.Verdict == "" || i.Verdict == Rework }
+func (i ItemState) isOpen() bool { return i.Verdict == "" || i.Verdict == Rework }
 
 // Fold builds a book from its entries. It does not validate them again, because limits may have changed since they were accepted.
 func Fold(entries []Entry) (*Book, error) {
@@ -84,7 +84,7 @@ func Fold(entries []Entry) (*Book, error) {
 		b.apply(e)
 	}
 	for i, s := range b.Stages {
-		b.Stages[i].Refused = b.Rejected() || b.refused(s.seq)
+		b.Stages[i].Refused = b.Rejected() || b.isRefused(s.seq)
 	}
 	return b, nil
 }
@@ -93,12 +93,12 @@ func Fold(entries []Entry) (*Book, error) {
 // false. A refusal leaves b unchanged.
 func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bool, err error) {
 	if i := slices.IndexFunc(b.Entries, func(o Entry) bool { return o.Key == e.Key }); i >= 0 {
-		if !b.Entries[i].same(e) {
-			return b, false, conflict(CodeMoved, "这个请求已用于另一项登记，请刷新页面后重试。")
+		if !b.Entries[i].hasSameContent(e) {
+			return b, false, conflictf(CodeMoved, "这个请求已用于另一项登记，请刷新页面后重试。")
 		}
 		return b, false, nil
 	}
-	if err := b.judge(e, l, today); err != nil {
+	if err := b.checkEntry(e, l, today); err != nil {
 		return b, false, err
 	}
 	if e.Acceptance != nil {
@@ -110,7 +110,7 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 }
 
 // hasSameContent reports whether two entries are equal apart from their author, time and the fields that the server computes.
-func (e Entry) same(o Entry) bool {
+func (e Entry) hasSameContent(o Entry) bool {
 	e.Seq, e.By, e.At, e.Pending, e.Demands, e.Corrects = o.Seq, o.By, o.At, o.Pending, o.Demands, o.Corrects
 	e.Warnings = o.Warnings
 	one, err := json.Marshal(e)
@@ -123,13 +123,13 @@ func (b *Book) apply(e Entry) {
 	b.Entries = append(b.Entries, e)
 	switch {
 	case e.Agreed != nil:
-		b.agree(e.Seq, *e.Agreed)
+		b.applyTerms(e.Seq, *e.Agreed)
 	case e.Work != nil:
-		b.Stages[e.Work.Milestone-1].count(*e.Work)
+		b.Stages[e.Work.Milestone-1].addWork(*e.Work)
 	case e.Acceptance != nil:
-		b.accept(e.Seq, *e.Acceptance)
+		b.applyAcceptance(e.Seq, *e.Acceptance)
 	case e.Payment != nil:
-		b.pay(e.Seq, *e.Payment)
+		b.applyPayment(e.Seq, *e.Payment)
 	case e.Undo != nil:
 		b.reverse(e.Seq, b.Subject(e))
 	case e.Void != nil:
@@ -141,18 +141,18 @@ func (b *Book) apply(e Entry) {
 			b.Stages[i].Accepted, b.Stages[i].PayBy = 0, calendar.Date{}
 		}
 	case e.Supplement != nil:
-		b.stage(e.Seq, e.Supplement.Milestone, e.Supplement.Number)
+		b.addStage(e.Seq, e.Supplement.Milestone, e.Supplement.Number)
 	case e.Change != nil:
 		b.Stages[e.Change.Milestone-1].Due = e.Change.Due
 	case e.Fund != nil && !e.Pending:
-		b.grant(e.Seq, *e.Fund)
+		b.applyFund(e.Seq, *e.Fund)
 	case e.Review != nil && e.Review.Approved && b.Entries[e.Review.Seq-1].Fund != nil:
-		b.grant(e.Seq, *b.Entries[e.Review.Seq-1].Fund)
+		b.applyFund(e.Seq, *b.Entries[e.Review.Seq-1].Fund)
 	case e.Refund != nil:
-		b.post(e.Seq, Held, Given, b.bond(e.Refund.Kind).Fen-e.Refund.Kept)
+		b.post(e.Seq, Held, Given, b.findBond(e.Refund.Kind).Fen-e.Refund.Kept)
 		b.post(e.Seq, Held, Forfeit, e.Refund.Kept)
 	case e.Settlement != nil:
-		b.settle(e.Seq, *e.Settlement)
+		b.applySettlement(e.Seq, *e.Settlement)
 	case e.Termination != nil:
 		b.terminate(e.Seq, *e.Termination)
 	case e.Return != nil:
@@ -160,7 +160,7 @@ func (b *Book) apply(e Entry) {
 	}
 }
 
-func (b *Book) agree(seq int, t Terms) {
+func (b *Book) applyTerms(seq int, t Terms) {
 	b.Terms, b.Balances = t, map[Account]int64{}
 	for account := range accountTitles {
 		b.Balances[account] = 0
@@ -172,11 +172,11 @@ func (b *Book) agree(seq int, t Terms) {
 		b.post(seq, Given, Held, bond.Fen)
 	}
 	for _, m := range t.Milestones {
-		b.stage(seq, m, "")
+		b.addStage(seq, m, "")
 	}
 }
 
-func (b *Book) stage(seq int, m Milestone, supplement string) {
+func (b *Book) addStage(seq int, m Milestone, supplement string) {
 	s := Stage{Milestone: m, Supplement: supplement, seq: seq, agreedDue: m.Due}
 	for _, item := range m.Items {
 		s.Items = append(s.Items, ItemState{Item: item})
@@ -192,14 +192,14 @@ func (b *Book) stage(seq int, m Milestone, supplement string) {
 	b.Stages = append(b.Stages, s)
 }
 
-func (s *Stage) count(w Work) {
+func (s *Stage) addWork(w Work) {
 	s.Served, s.Asked, s.Satisfied = s.Served+w.People, s.Asked+w.Asked, s.Satisfied+w.Satisfied
 	if w.Opinion != "" {
 		s.Heard = append(s.Heard, Heard{w.Community, w.Opinion})
 	}
 }
 
-func (s *Stage) judge(a Acceptance) {
+func (s *Stage) setVerdicts(a Acceptance) {
 	for _, j := range a.Items {
 		item := &s.Items[j.Item-1]
 		item.Verdict, item.Why = j.Verdict, j.Why
@@ -213,28 +213,28 @@ func (s *Stage) judge(a Acceptance) {
 	}
 }
 
-func (b *Book) accept(seq int, a Acceptance) {
+func (b *Book) applyAcceptance(seq int, a Acceptance) {
 	s := &b.Stages[a.Milestone-1]
-	s.judge(a)
+	s.setVerdicts(a)
 	for _, j := range a.Items {
-		if item := s.Items[j.Item-1]; !item.open() {
+		if item := s.Items[j.Item-1]; !item.isOpen() {
 			b.post(seq, Open, Owed, item.Taken)
 			b.post(seq, Open, Claim, item.Fen-item.Taken)
 		}
 	}
-	s.PayBy = b.payBy(a.Milestone, s.Paid)
+	s.PayBy = b.nextPaymentDeadline(a.Milestone, s.Paid)
 }
 
-func (b *Book) pay(seq int, p Payment) {
+func (b *Book) applyPayment(seq int, p Payment) {
 	s := &b.Stages[p.Milestone-1]
 	s.Paid += p.Fen
 	b.post(seq, Owed, Claim, p.Fen)
 	b.post(seq, Funds, Paid, p.Fen)
-	s.PayBy = b.payBy(p.Milestone, s.Paid)
+	s.PayBy = b.nextPaymentDeadline(p.Milestone, s.Paid)
 }
 
 // nextPaymentDeadline returns the deadline of the first acceptance of a milestone that the sum paid does not cover, or zero.
-func (b *Book) payBy(milestone int, paid int64) calendar.Date {
+func (b *Book) nextPaymentDeadline(milestone int, paid int64) calendar.Date {
 	switch s := b.Stages[milestone-1]; {
 	case paid >= s.Accepted:
 		return calendar.Date{}
@@ -247,7 +247,7 @@ func (b *Book) payBy(milestone int, paid int64) calendar.Date {
 		if e.Acceptance == nil || e.Acceptance.Milestone != milestone {
 			continue
 		}
-		paid -= b.value(*e.Acceptance)
+		paid -= b.acceptedValue(*e.Acceptance)
 		if paid < 0 {
 			return e.Acceptance.PayBy
 		}
@@ -255,7 +255,7 @@ func (b *Book) payBy(milestone int, paid int64) calendar.Date {
 	return calendar.Date{}
 }
 
-func (b *Book) bond(kind BondKind) Bond {
+func (b *Book) findBond(kind BondKind) Bond {
 	for _, bond := range b.Bonds {
 		if bond.Kind == kind {
 			return bond

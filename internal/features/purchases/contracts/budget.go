@@ -17,8 +17,8 @@ type Review struct {
 	Why      string `json:"why,omitempty" maxLength:"500" doc:"of a refusal"`
 }
 
-// review returns the entry that has decided on a pending one, or nil.
-func (b *Book) review(seq int) *Entry {
+// findReview returns the entry that has decided on a pending one, or nil.
+func (b *Book) findReview(seq int) *Entry {
 	if i := slices.IndexFunc(b.Entries, func(e Entry) bool { return e.Review != nil && e.Review.Seq == seq }); i >= 0 {
 		return &b.Entries[i]
 	}
@@ -27,11 +27,11 @@ func (b *Book) review(seq int) *Entry {
 
 // AwaitsReview reports whether an entry needs a second person, and none has decided.
 func (b *Book) AwaitsReview(seq int) bool {
-	return seq >= 1 && seq <= len(b.Entries) && b.Entries[seq-1].Pending && !b.Undone(seq) && b.review(seq) == nil
+	return seq >= 1 && seq <= len(b.Entries) && b.Entries[seq-1].Pending && !b.Undone(seq) && b.findReview(seq) == nil
 }
 
-func (b *Book) refused(seq int) bool {
-	r := b.review(seq)
+func (b *Book) isRefused(seq int) bool {
+	r := b.findReview(seq)
 	return r != nil && !r.Review.Approved
 }
 
@@ -39,65 +39,65 @@ func (b *Book) refused(seq int) bool {
 func (b *Book) grantedFunds() []Fund {
 	funds := slices.Clone(b.Entries[0].Agreed.Funds)
 	for _, e := range b.Standing() {
-		if e.Fund != nil && !b.AwaitsReview(e.Seq) && !b.refused(e.Seq) {
+		if e.Fund != nil && !b.AwaitsReview(e.Seq) && !b.isRefused(e.Seq) {
 			funds = append(funds, *e.Fund)
 		}
 	}
 	return funds
 }
 
-func (b *Book) grant(seq int, f Fund) {
+func (b *Book) applyFund(seq int, f Fund) {
 	b.Funds = b.grantedFunds()
 	b.post(seq, Granted, Funds, f.Fen)
 }
 
 // checkFund validates added budget. No year needs more than the whole contract costs.
-func (b *Book) judgeFund(f Fund, today calendar.Date) error {
+func (b *Book) checkFund(f Fund, today calendar.Date) error {
 	if err := f.check(b.Terms); err != nil {
 		return err
 	}
 	if until, _ := calendar.ParseDate(b.Term.Until); f.Year > max(until.Year+1, today.Year) {
-		return invalid(CodeBudget, "合同 %s 到期，用不到 %d 年的预算：请核对年度。", until, f.Year)
+		return invalidf(CodeBudget, "合同 %s 到期，用不到 %d 年的预算：请核对年度。", until, f.Year)
 	}
 	if !strings.ContainsFunc(f.Basis, unicode.IsDigit) {
-		return invalid(CodeBudget, "“%.40s”不是批复文件：请照预算批复填写文号，如“财预〔2027〕12号”。", f.Basis)
+		return invalidf(CodeBudget, "“%.40s”不是批复文件：请照预算批复填写文号，如“财预〔2027〕12号”。", f.Basis)
 	}
 	have := b.FundsOf(f.Year)
 	for _, e := range b.Standing() {
-		if e.Fund == nil || e.Fund.Year != f.Year || b.refused(e.Seq) {
+		if e.Fund == nil || e.Fund.Year != f.Year || b.isRefused(e.Seq) {
 			continue
 		}
 		if e.Fund.Fen == f.Fen && identity.SameReference(e.Fund.Basis, f.Basis) {
-			return conflict(CodeTwice, "%s 批复的这笔预算已经登记在第 %d 笔。", e.Fund.Basis, e.Seq)
+			return conflictf(CodeTwice, "%s 批复的这笔预算已经登记在第 %d 笔。", e.Fund.Basis, e.Seq)
 		}
 		if b.AwaitsReview(e.Seq) {
 			have += e.Fund.Fen
 		}
 	}
 	if most := max(b.Budget, b.Total()); have+f.Fen > most {
-		return conflict(CodeBudget, "%d 年已有预算 %s 元（含待复核的），最多再增加 %s 元：一年的预算不超过采购预算或者合同总额 %s 元。批复里还有其他项目的，只填这份合同的部分。",
+		return conflictf(CodeBudget, "%d 年已有预算 %s 元（含待复核的），最多再增加 %s 元：一年的预算不超过采购预算或者合同总额 %s 元。批复里还有其他项目的，只填这份合同的部分。",
 			f.Year, rules.Yuan(have), rules.Yuan(max(most-have, 0)), rules.Yuan(most))
 	}
 	return nil
 }
 
-func (b *Book) judgeReview(e Entry) error {
+func (b *Book) checkReview(e Entry) error {
 	r := e.Review
 	switch {
 	case !b.AwaitsReview(r.Seq):
-		return conflict(CodeEntry, "第 %d 笔不在等待复核：它不须复核，或者已经复核、冲销。请刷新页面。", r.Seq)
+		return conflictf(CodeEntry, "第 %d 笔不在等待复核：它不须复核，或者已经复核、冲销。请刷新页面。", r.Seq)
 	case b.IsAgreement(r.Seq) && b.Entries[r.Seq-1].By.User == e.By.User:
-		return conflict(CodeSecond, "合同和补充合同须由登记人以外的人复核：%s。", Confirmers)
+		return conflictf(CodeSecond, "合同和补充合同须由登记人以外的人复核：%s。", Confirmers)
 	case b.Entries[r.Seq-1].By.User == e.By.User:
-		return conflict(CodeSecond, "增加的预算须由另一个人复核：请街道负责人或者社区办的另一位同事办理。登记错的，可以自己冲销。")
-	case !r.Approved && blank(r.Why):
-		return invalid(CodeEntry, "请写明为什么不同意。")
+		return conflictf(CodeSecond, "增加的预算须由另一个人复核：请街道负责人或者社区办的另一位同事办理。登记错的，可以自己冲销。")
+	case !r.Approved && isBlank(r.Why):
+		return invalidf(CodeEntry, "请写明为什么不同意。")
 	}
 	return nil
 }
 
-// overdrawn reports whether the payments of some year exceed its budget and what the year before has left.
-func (b *Book) overdrawn() bool {
+// isOverdrawn reports whether the payments of some year exceed its budget and what the year before has left.
+func (b *Book) isOverdrawn() bool {
 	return slices.ContainsFunc(b.Standing(), func(e Entry) bool {
 		if e.Payment == nil {
 			return false
@@ -133,7 +133,7 @@ func (b *Book) Drawn(year int) int64 {
 }
 
 // availableFunds returns what can still be paid in a year: the rest of its own budget, and then that of the year before.
-func (b *Book) available(year int) int64 {
+func (b *Book) availableFunds(year int) int64 {
 	own := b.FundsOf(year) - b.Drawn(year)
 	if b.PaidIn(year+1) > b.FundsOf(year+1) { // the next year has drawn on this one, so this one never went beyond its own
 		return own

@@ -18,12 +18,12 @@ type closing struct {
 }
 
 // fixFinalSum sets what the provider gets in all, and stops the items that were not accepted.
-func (b *Book) close(seq int, day calendar.Date, total int64, payBy calendar.Date) {
+func (b *Book) fixFinalSum(seq int, day calendar.Date, total int64, payBy calendar.Date) {
 	b.closing = &closing{seq: seq, day: day, total: total, payBy: payBy, before: slices.Clone(b.Stages)}
 	for i := range b.Stages {
 		b.Stages[i].Items = slices.Clone(b.Stages[i].Items)
 		for j := range b.Stages[i].Items {
-			if item := &b.Stages[i].Items[j]; item.open() {
+			if item := &b.Stages[i].Items[j]; item.isOpen() {
 				b.post(seq, Open, Claim, item.Fen)
 				item.Verdict = Stopped
 			}
@@ -47,31 +47,31 @@ func (b *Book) Back() int64 {
 }
 
 // surplusName returns the Chinese word for the money that the provider must return.
-func (b *Book) surplus() string {
+func (b *Book) surplusName() string {
 	if b.Channel == rules.Grant {
 		return "结余"
 	}
 	return "预付款"
 }
 
-func (b *Book) judgeReturn(r Return, today calendar.Date) error {
+func (b *Book) checkReturn(r Return, today calendar.Date) error {
 	if b.closing == nil {
-		return conflict(CodeEntry, "资助结算或者合同解除以后才有须退回的款项。支付写错的，可以冲销。")
+		return conflictf(CodeEntry, "资助结算或者合同解除以后才有须退回的款项。支付写错的，可以冲销。")
 	}
-	if err := cmp.Or(ruled(rules.CheckMoney("退回金额", r.Fen)), b.since(r.Day, today)); err != nil {
+	if err := cmp.Or(fromRuleError(rules.CheckMoney("退回金额", r.Fen)), b.checkDaySinceSigning(r.Day, today)); err != nil {
 		return err
 	}
-	if blank(r.Voucher) {
-		return invalid(CodeEntry, "请填写收款凭证号。")
+	if isBlank(r.Voucher) {
+		return invalidf(CodeEntry, "请填写收款凭证号。")
 	}
 	if err := b.checkVoucher(Entry{Return: &r}); err != nil {
 		return err
 	}
 	if back := b.Back(); r.Fen > back {
-		return conflict(CodeAbove, "退回 %s 元超过须退回的%s %s 元。", rules.Yuan(r.Fen), b.surplus(), rules.Yuan(back))
+		return conflictf(CodeAbove, "退回 %s 元超过须退回的%s %s 元。", rules.Yuan(r.Fen), b.surplusName(), rules.Yuan(back))
 	}
 	if t := b.Termination(); t != nil && r.Day.Before(t.Day) { // the surplus of a grant may come back before it is settled
-		return invalid(CodeDay, "合同%s才解除，退回的日期不能早于这一天（民法典第五百六十六条）。请核对凭证；款项确实先到的，填写解除日期，在凭证号后写明到账日期。", t.Day.Long())
+		return invalidf(CodeDay, "合同%s才解除，退回的日期不能早于这一天（民法典第五百六十六条）。请核对凭证；款项确实先到的，填写解除日期，在凭证号后写明到账日期。", t.Day.Long())
 	}
 	var paid int64 // by that day
 	for _, e := range b.Standing() {
@@ -80,7 +80,7 @@ func (b *Book) judgeReturn(r Return, today calendar.Date) error {
 		}
 	}
 	if r.Fen > paid {
-		return invalid(CodeDay, "到%s只支付了 %s 元：退回的日期不能早于支付的日期。", r.Day.Long(), rules.Yuan(paid))
+		return invalidf(CodeDay, "到%s只支付了 %s 元：退回的日期不能早于支付的日期。", r.Day.Long(), rules.Yuan(paid))
 	}
 	return nil
 }
@@ -88,7 +88,7 @@ func (b *Book) judgeReturn(r Return, today calendar.Date) error {
 // What is Entry.What with the book's word for the money that comes back.
 func (b *Book) What(e Entry) string {
 	if e.Return != nil {
-		return "退回" + b.surplus()
+		return "退回" + b.surplusName()
 	}
 	return e.What()
 }

@@ -19,9 +19,9 @@ const Registration = 1
 const Confirmers = "请街道负责人或者区政府办在合同页上点「复核合同」；负责人空缺或者就是登记人的，社区办的另一位同事也可以复核"
 
 // Rejected reports whether the reviewer has refused the contract.
-func (b *Book) Rejected() bool { return b.refused(Registration) }
+func (b *Book) Rejected() bool { return b.isRefused(Registration) }
 
-func (t Terms) advances() (fen int64) {
+func (t Terms) advanceTotal() (fen int64) {
 	for _, m := range t.Milestones {
 		if m.Advance {
 			fen += m.Sum()
@@ -33,8 +33,8 @@ func (t Terms) advances() (fen int64) {
 // UnagreedAdvance describes in Chinese an advance beyond that of the case, if it needs a review: that of a small purchase, whose approvers
 // see none, and any other of more than half the price. Otherwise it returns "".
 func (t Terms) UnagreedAdvance(kind procedure.Kind, c purchasing.SignedContract) string {
-	fen := t.advances()
-	if t.Channel == rules.Grant || fen <= FromPurchase(t.Case, c).advances() || kind != purchasing.Small && 2*fen <= t.Price {
+	fen := t.advanceTotal()
+	if t.Channel == rules.Grant || fen <= FromPurchase(t.Case, c).advanceTotal() || kind != purchasing.Small && 2*fen <= t.Price {
 		return ""
 	}
 	return fmt.Sprintf("合同金额 %s 元里有预付款 %s 元，比办件 %s 里写的多。", rules.Yuan(t.Price), rules.Yuan(fen), t.Case)
@@ -43,11 +43,11 @@ func (t Terms) UnagreedAdvance(kind procedure.Kind, c purchasing.SignedContract)
 func (b *Book) checkConfirmed() error {
 	switch {
 	case b.AwaitsReview(Registration) && b.Case != "":
-		return conflict(CodeSecond, "预付款比办件里写的多，这份合同复核同意以后才能支付（本平台设定）：%s。", Confirmers)
+		return conflictf(CodeSecond, "预付款比办件里写的多，这份合同复核同意以后才能支付（本平台设定）：%s。", Confirmers)
 	case b.AwaitsReview(Registration):
-		return conflict(CodeSecond, "这份合同没有办件，复核同意以后才能支付（本平台设定）：%s。", Confirmers)
+		return conflictf(CodeSecond, "这份合同没有办件，复核同意以后才能支付（本平台设定）：%s。", Confirmers)
 	case b.Rejected():
-		return conflict(CodeSecond, "这份合同复核没有通过，不能支付。请点「作废登记」，改正以后重新登记，或者先办理采购。")
+		return conflictf(CodeSecond, "这份合同复核没有通过，不能支付。请点「作废登记」，改正以后重新登记，或者先办理采购。")
 	}
 	return nil
 }
@@ -61,9 +61,9 @@ func (b *Book) checkSupplementConfirmed(s Stage) error {
 	switch {
 	case s.Supplement == "":
 	case b.AwaitsReview(s.seq):
-		return conflict(CodeSecond, "补充合同 %s 复核同意以后才能支付（本平台设定）：%s。", s.Supplement, Confirmers)
-	case b.refused(s.seq):
-		return conflict(CodeSecond, "补充合同 %s 复核没有通过，不能支付。请在「经过」里冲销第 %d 笔。", s.Supplement, s.seq)
+		return conflictf(CodeSecond, "补充合同 %s 复核同意以后才能支付（本平台设定）：%s。", s.Supplement, Confirmers)
+	case b.isRefused(s.seq):
+		return conflictf(CodeSecond, "补充合同 %s 复核没有通过，不能支付。请在「经过」里冲销第 %d 笔。", s.Supplement, s.seq)
 	}
 	return nil
 }
@@ -78,14 +78,14 @@ func (b *Book) WithSupplement(s Supplement, l Limits, earlier []rules.Bought) (T
 	}
 	choice, err := t.chooseChannel(earlier, l)
 	if err == nil && !slices.Contains(choice.Open, rules.BelowLimit) {
-		return t, invalid(rules.CodePurchaseSplit, "加上这份补充合同，同一品目全年合计 %s 元，达到采购限额 %s 元，不能再自行采购。追加的部分请办理「政府购买服务」。",
+		return t, invalidf(rules.CodePurchaseSplit, "加上这份补充合同，同一品目全年合计 %s 元，达到采购限额 %s 元，不能再自行采购。追加的部分请办理「政府购买服务」。",
 			rules.Yuan(choice.Total), rules.Yuan(l.Thresholds.Limit*100))
 	}
-	return t, ruled(err)
+	return t, fromRuleError(err)
 }
 
 // YearTotal returns the budget of a contract together with the buyer's other purchases of the same item in the same year.
 func (t Terms) YearTotal(l Limits, earlier []rules.Bought) (int64, error) {
 	choice, err := t.chooseChannel(earlier, l)
-	return choice.Total, ruled(err)
+	return choice.Total, fromRuleError(err)
 }

@@ -8,34 +8,34 @@ import (
 	"gongzhi/rules"
 )
 
-// since refuses a day before the contract or after today.
-func (b *Book) since(day, today calendar.Date) error {
+// checkDaySinceSigning refuses a day before the contract or after today.
+func (b *Book) checkDaySinceSigning(day, today calendar.Date) error {
 	if day.IsZero() || day.Before(b.Signed) || day.After(today) {
-		return invalid(CodeDay, "日期须在合同签订日 %s和今天 %s之间。", b.Signed.Long(), today.Long())
+		return invalidf(CodeDay, "日期须在合同签订日 %s和今天 %s之间。", b.Signed.Long(), today.Long())
 	}
 	return nil
 }
 
-func (b *Book) begun(day calendar.Date) error {
+func (b *Book) checkServiceBegun(day calendar.Date) error {
 	if day.String() < b.Term.From {
-		return invalid(CodeDay, "服务从 %s 开始，日期不能早于这一天。", b.Term.From)
+		return invalidf(CodeDay, "服务从 %s 开始，日期不能早于这一天。", b.Term.From)
 	}
 	return nil
 }
 
-// judgeAcceptanceDay refuses an acceptance before its work can have begun, or before an earlier acceptance of the same milestone.
+// checkAcceptanceDay refuses an acceptance before its work can have begun, or before an earlier acceptance of the same milestone.
 // The milestone of a supplement begins when the supplement is signed.
-func (b *Book) judgeAcceptanceDay(a Acceptance, today calendar.Date) error {
-	if err := cmp.Or(b.since(a.Day, today), b.begun(a.Day)); err != nil {
+func (b *Book) checkAcceptanceDay(a Acceptance, today calendar.Date) error {
+	if err := cmp.Or(b.checkDaySinceSigning(a.Day, today), b.checkServiceBegun(a.Day)); err != nil {
 		return err
 	}
 	s := b.Stages[a.Milestone-1]
 	for _, e := range b.Standing() {
 		switch {
 		case e.Supplement != nil && e.Supplement.Number == s.Supplement && a.Day.Before(e.Supplement.Signed):
-			return invalid(CodeDay, "补充合同 %s 才签订，验收日期不能早于这一天。", e.Supplement.Signed)
+			return invalidf(CodeDay, "补充合同 %s 才签订，验收日期不能早于这一天。", e.Supplement.Signed)
 		case e.Acceptance != nil && e.Acceptance.Milestone == a.Milestone && a.Day.Before(e.Acceptance.Day):
-			return invalid(CodeDay, "上一次验收在 %s，再次验收的日期不能早于这一天。", e.Acceptance.Day)
+			return invalidf(CodeDay, "上一次验收在 %s，再次验收的日期不能早于这一天。", e.Acceptance.Day)
 		}
 	}
 	return nil
@@ -56,12 +56,12 @@ func (b *Book) acceptanceDoubts(a Acceptance) (found procedure.Findings) {
 	return found
 }
 
-// judgePaymentDay refuses a payment that would make the sum paid by some day exceed the sum accepted by that day.
-func (b *Book) judgePaymentDay(p Payment) error {
+// checkPaymentDay refuses a payment that would make the sum paid by some day exceed the sum accepted by that day.
+func (b *Book) checkPaymentDay(p Payment) error {
 	s := b.Stages[p.Milestone-1]
 	if b.Channel == rules.Grant && b.closing != nil {
 		if p.Day.Before(b.closing.day) {
-			return invalid(CodeDay, "%s 才结算，支付日期不能早于这一天。", b.closing.day)
+			return invalidf(CodeDay, "%s 才结算，支付日期不能早于这一天。", b.closing.day)
 		}
 		return nil
 	}
@@ -76,7 +76,7 @@ func (b *Book) judgePaymentDay(p Payment) error {
 	}
 	for _, day := range days {
 		if accepted := b.acceptedBy(p.Milestone, day); b.paidBy(p.Milestone, day)+p.Fen > accepted {
-			return invalid(CodeDay, "到 %s 为止，“%s”只验收了 %s 元：支付日期不能早于验收日期，请核对凭证%s。", day, s.Name, rules.Yuan(accepted), b.by("政府采购法实施条例第四十五条、第五十一条"))
+			return invalidf(CodeDay, "到 %s 为止，“%s”只验收了 %s 元：支付日期不能早于验收日期，请核对凭证%s。", day, s.Name, rules.Yuan(accepted), b.cite("政府采购法实施条例第四十五条、第五十一条"))
 		}
 	}
 	return nil
@@ -96,14 +96,14 @@ func (b *Book) paidBy(milestone int, day calendar.Date) (fen int64) {
 func (b *Book) acceptedBy(milestone int, day calendar.Date) (fen int64) {
 	for _, e := range b.Standing() {
 		if a := e.Acceptance; a != nil && a.Milestone == milestone && !a.Day.After(day) {
-			fen += b.value(*a)
+			fen += b.acceptedValue(*a)
 		}
 	}
 	return fen
 }
 
 // acceptedValue returns what one acceptance adds to the sum owed.
-func (b *Book) value(a Acceptance) (fen int64) {
+func (b *Book) acceptedValue(a Acceptance) (fen int64) {
 	for _, j := range a.Items {
 		switch j.Verdict {
 		case Passed:
@@ -116,24 +116,24 @@ func (b *Book) value(a Acceptance) (fen int64) {
 }
 
 // checkSettlementDay refuses a settlement that is dated before an acceptance or a payment.
-func (b *Book) judgeSettlementDay(day calendar.Date) error {
+func (b *Book) checkSettlementDay(day calendar.Date) error {
 	for _, e := range b.Standing() {
 		if e.Acceptance != nil && day.Before(e.Acceptance.Day) || e.Payment != nil && day.Before(e.Payment.Day) {
-			return invalid(CodeDay, "结算日期不能早于第 %d 笔%s的日期。", e.Seq, e.What())
+			return invalidf(CodeDay, "结算日期不能早于第 %d 笔%s的日期。", e.Seq, e.What())
 		}
 	}
 	return nil
 }
 
-// judgeTerminationDay refuses a termination that is dated before accepted work can have begun, or before work that was accepted in full was
+// checkTerminationDay refuses a termination that is dated before accepted work can have begun, or before work that was accepted in full was
 // done. The acceptance itself may come later.
-func (b *Book) judgeTerminationDay(day calendar.Date) error {
+func (b *Book) checkTerminationDay(day calendar.Date) error {
 	for i, s := range b.Stages {
 		if s.Advance || s.Accepted == 0 {
 			continue
 		}
 		if day.Before(s.Due) && s.Accepted == s.Sum() && b.acceptedBy(i+1, day) < s.Accepted {
-			return invalid(CodeDay, "“%s”到 %s 期满，已经全额验收：解除以后不再履行，解除日期不能早于这部分服务完成的日期（民法典第五百六十六条）。"+
+			return invalidf(CodeDay, "“%s”到 %s 期满，已经全额验收：解除以后不再履行，解除日期不能早于这部分服务完成的日期（民法典第五百六十六条）。"+
 				"请核对解除的文书；文书送达以后又继续服务的，填写服务完成的日期，在事实里写明。", s.Name, s.Due)
 		}
 		start := b.Term.From
@@ -148,7 +148,7 @@ func (b *Book) judgeTerminationDay(day calendar.Date) error {
 			}
 		}
 		if day.String() < start {
-			return invalid(CodeDay, "“%s”已经验收，这部分服务 %s 以后才有：解除日期不能早于这一天，请核对解除的文书。", s.Name, start)
+			return invalidf(CodeDay, "“%s”已经验收，这部分服务 %s 以后才有：解除日期不能早于这一天，请核对解除的文书。", s.Name, start)
 		}
 	}
 	return nil

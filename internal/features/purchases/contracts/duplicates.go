@@ -10,7 +10,7 @@ import (
 const anyYear = 0
 
 // asPayment returns the payment or the return that an entry records as a Payment, or nil for any other entry.
-func (e Entry) voucher() *Payment {
+func (e Entry) asPayment() *Payment {
 	if r := e.Return; r != nil {
 		return &Payment{Fen: r.Fen, Day: r.Day, Voucher: r.Voucher}
 	}
@@ -18,13 +18,13 @@ func (e Entry) voucher() *Payment {
 }
 
 // paymentsWithVoucher returns the book's payments of a year that have the voucher of e. If e is a return, it searches the returns.
-func (b *Book) withVoucher(e Entry, year int) (found []Payment) {
+func (b *Book) paymentsWithVoucher(e Entry, year int) (found []Payment) {
 	for _, o := range b.Entries {
-		old := o.voucher()
+		old := o.asPayment()
 		if old == nil || (o.Return == nil) != (e.Return == nil) || b.Undone(o.Seq) || year != anyYear && old.Day.Year != year {
 			continue
 		}
-		if identity.SameReference(old.Voucher, e.voucher().Voucher) {
+		if identity.SameReference(old.Voucher, e.asPayment().Voucher) {
 			found = append(found, *old)
 		}
 	}
@@ -33,19 +33,19 @@ func (b *Book) withVoucher(e Entry, year int) (found []Payment) {
 
 // checkVoucher refuses a payment or a return whose voucher the book already has.
 func (b *Book) checkVoucher(e Entry) error {
-	if found := b.withVoucher(e, anyYear); len(found) > 0 {
+	if found := b.paymentsWithVoucher(e, anyYear); len(found) > 0 {
 		return b.refuseDuplicate(found[0])
 	}
 	return nil
 }
 
 func (b *Book) refuseDuplicate(old Payment) error {
-	return conflict(CodeTwice, "凭证 %s 的 %s 元已于 %s 登记在合同 %s 里，不能重复登记。一张凭证确有几笔的，在凭证号后写明第几笔。",
+	return conflictf(CodeTwice, "凭证 %s 的 %s 元已于 %s 登记在合同 %s 里，不能重复登记。一张凭证确有几笔的，在凭证号后写明第几笔。",
 		old.Voucher, rules.Yuan(old.Fen), old.Day, b.Number)
 }
 
 // Numbered reports whether an entry brings a number that must be unique among the contracts of its buyer.
-func (e Entry) Numbered() bool { return e.Agreed != nil || e.voucher() != nil }
+func (e Entry) Numbered() bool { return e.Agreed != nil || e.asPayment() != nil }
 
 // CheckUnique compares an entry with this book, which is another one of the same buyer. It refuses the same contract number, and the
 // same sum on the same voucher. One voucher can pay several contracts, so another sum only raises a doubt. Vouchers are numbered anew each year.
@@ -53,10 +53,10 @@ func (b *Book) CheckUnique(e Entry) (doubts procedure.Findings, err error) {
 	switch {
 	case b.Void || len(b.Entries) == 0:
 	case e.Agreed != nil && identity.SameReference(e.Agreed.Number, b.Number):
-		return nil, conflict(CodeNumber, "编号为 %.60s 的合同已经登记。", b.Number)
-	case e.voucher() != nil:
-		for _, old := range b.withVoucher(e, e.voucher().Day.Year) {
-			if old.Fen == e.voucher().Fen {
+		return nil, conflictf(CodeNumber, "编号为 %.60s 的合同已经登记。", b.Number)
+	case e.asPayment() != nil:
+		for _, old := range b.paymentsWithVoucher(e, e.asPayment().Day.Year) {
+			if old.Fen == e.asPayment().Fen {
 				return nil, b.refuseDuplicate(old)
 			}
 			doubts.Doubt(CodeTwice, "voucher", "凭证 %s 也登记在合同 %s 里：请核对是不是一张凭证有几笔", old.Voucher, b.Number)

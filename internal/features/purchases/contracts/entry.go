@@ -166,7 +166,7 @@ func (e Entry) What() string {
 }
 
 // milestoneNumber returns the position of the milestone that an entry is about, from 1, or 0.
-func (e Entry) milestone() int {
+func (e Entry) milestoneNumber() int {
 	switch {
 	case e.Work != nil:
 		return e.Work.Milestone
@@ -182,11 +182,11 @@ func (e Entry) milestone() int {
 
 func (e Entry) movesMoney() bool { return e.Payment != nil || e.Return != nil }
 
-func blank(text string) bool { return strings.TrimSpace(text) == "" }
+func isBlank(text string) bool { return strings.TrimSpace(text) == "" }
 
-const shortestReason = 4
+const minReasonRunes = 4
 
 // isReason reports whether a text is long enough to be a reason. A word such as 无 is not.
 func isReason(text string) bool {
-	return utf8.RuneCountInString(strings.TrimSpace(text)) >= shortestReason
+	return utf8.RuneCountInString(strings.TrimSpace(text)) >= minReasonRunes
 }

@@ -21,8 +21,8 @@ type Settlement struct {
 func (b *Book) Unsettled() bool { return b.Channel == rules.Grant && !b.Void && b.closing == nil }
 
 // applySettlement fixes the final sum of a grant. Nothing is left to accept, and the last instalment becomes what is still due.
-func (b *Book) settle(seq int, s Settlement) {
-	b.close(seq, s.Day, s.Spent, s.PayBy)
+func (b *Book) applySettlement(seq int, s Settlement) {
+	b.fixFinalSum(seq, s.Day, s.Spent, s.PayBy)
 	for i := range b.Stages {
 		stage := &b.Stages[i]
 		b.post(seq, Owed, Claim, stage.Accepted-stage.Paid)
@@ -35,16 +35,16 @@ func (b *Book) settle(seq int, s Settlement) {
 	}
 }
 
-func (b *Book) judgeSettlement(s Settlement, today calendar.Date) error {
+func (b *Book) checkSettlement(s Settlement, today calendar.Date) error {
 	switch {
 	case b.Channel != rules.Grant:
-		return conflict(CodeEntry, "购买服务按成交价支付，不用结算。")
+		return conflictf(CodeEntry, "购买服务按成交价支付，不用结算。")
 	case b.closing != nil:
-		return conflict(CodeTwice, "资助已经结算。写错的，先冲销那一笔。")
+		return conflictf(CodeTwice, "资助已经结算。写错的，先冲销那一笔。")
 	case s.Spent < 0 || s.Spent > b.Price:
-		return invalid(CodeAbove, "认定的支出须在 0 至协议金额 %s 元之间。", rules.Yuan(b.Price))
-	case blank(s.Text):
-		return invalid(CodeEntry, "请写明谁核对了票据，核减了什么。")
+		return invalidf(CodeAbove, "认定的支出须在 0 至协议金额 %s 元之间。", rules.Yuan(b.Price))
+	case isBlank(s.Text):
+		return invalidf(CodeEntry, "请写明谁核对了票据，核减了什么。")
 	}
-	return cmp.Or(b.since(s.Day, today), b.judgeSettlementDay(s.Day))
+	return cmp.Or(b.checkDaySinceSigning(s.Day, today), b.checkSettlementDay(s.Day))
 }

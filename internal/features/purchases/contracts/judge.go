@@ -11,168 +11,168 @@ import (
 	"gongzhi/rules"
 )
 
-// judge refuses an entry that law, contract or budget do not admit.
-func (b *Book) judge(e Entry, l Limits, today calendar.Date) error {
+// checkEntry refuses an entry that law, contract or budget do not admit.
+func (b *Book) checkEntry(e Entry, l Limits, today calendar.Date) error {
 	switch {
 	case e.Agreed != nil && len(b.Entries) > 0:
-		return conflict(CodeTwice, "合同已经登记。")
+		return conflictf(CodeTwice, "合同已经登记。")
 	case e.Agreed != nil:
 		if e.Agreed.Signed.After(today) {
-			return invalid(CodeDay, "签订日期不能晚于今天。")
+			return invalidf(CodeDay, "签订日期不能晚于今天。")
 		}
 		err := e.Agreed.Check(l.PurchaseRule, l.PayMost)
 		if no, note := procedure.AsError(err), l.Local.Note("term", "term_long"); no != nil && no.Code == rules.CodeTerm && note != "" {
-			return invalid(no.Code, "%s%s。", strings.TrimSuffix(no.Message, "。"), note)
+			return invalidf(no.Code, "%s%s。", strings.TrimSuffix(no.Message, "。"), note)
 		}
 		return err
 	case len(b.Entries) == 0:
-		return conflict(CodeNone, "合同还没有登记。")
+		return conflictf(CodeNone, "合同还没有登记。")
 	case b.Void:
-		return conflict(CodeVoid, "合同登记已经作废，不能再登记。")
+		return conflictf(CodeVoid, "合同登记已经作废，不能再登记。")
 	case b.Termination() != nil && (e.Work != nil || e.Acceptance != nil || e.Supplement != nil || e.Change != nil):
-		return conflict(CodeMilestone, "合同已经解除，只能再登记支付、退回和退还保证金。还需要这项服务的，请重新采购。")
+		return conflictf(CodeMilestone, "合同已经解除，只能再登记支付、退回和退还保证金。还需要这项服务的，请重新采购。")
 	case e.Void != nil:
-		return b.judgeVoid(*e.Void)
+		return b.checkVoid(*e.Void)
 	case e.Work != nil:
-		return b.judgeWork(*e.Work, today)
+		return b.checkWork(*e.Work, today)
 	case e.Acceptance != nil:
-		return b.judgeAcceptance(*e.Acceptance, today)
+		return b.checkAcceptance(*e.Acceptance, today)
 	case e.Payment != nil:
-		return b.judgePayment(*e.Payment, today)
+		return b.checkPayment(*e.Payment, today)
 	case e.Undo != nil:
-		return b.judgeUndo(*e.Undo)
+		return b.checkUndo(*e.Undo)
 	case e.Supplement != nil:
-		return b.judgeSupplement(*e.Supplement, l, today)
+		return b.checkSupplement(*e.Supplement, l, today)
 	case e.Change != nil:
-		return b.judgeChange(*e.Change)
+		return b.checkChange(*e.Change)
 	case e.Fund != nil:
-		return b.judgeFund(*e.Fund, today)
+		return b.checkFund(*e.Fund, today)
 	case e.Review != nil:
-		return b.judgeReview(e)
+		return b.checkReview(e)
 	case e.Refund != nil:
-		return b.judgeRefund(*e.Refund, today)
+		return b.checkRefund(*e.Refund, today)
 	case e.Settlement != nil:
-		return b.judgeSettlement(*e.Settlement, today)
+		return b.checkSettlement(*e.Settlement, today)
 	case e.Termination != nil:
-		return b.judgeTermination(*e.Termination, today)
+		return b.checkTermination(*e.Termination, today)
 	case e.Return != nil:
-		return b.judgeReturn(*e.Return, today)
+		return b.checkReturn(*e.Return, today)
 	}
-	return invalid(CodeEntry, "没有写明要登记什么。")
+	return invalidf(CodeEntry, "没有写明要登记什么。")
 }
 
 // stageAt returns the milestone at a position, from 1, or an error if there is none or it was reversed.
-func (b *Book) at(milestone int) (Stage, error) {
+func (b *Book) stageAt(milestone int) (Stage, error) {
 	if milestone < 1 || milestone > len(b.Stages) || b.Stages[milestone-1].Reversed {
-		return Stage{}, invalid(CodeMilestone, "合同没有第 %d 个节点。", milestone)
+		return Stage{}, invalidf(CodeMilestone, "合同没有第 %d 个节点。", milestone)
 	}
 	return b.Stages[milestone-1], nil
 }
 
-func (b *Book) judgeWork(w Work, today calendar.Date) error {
-	s, err := b.at(w.Milestone)
+func (b *Book) checkWork(w Work, today calendar.Date) error {
+	s, err := b.stageAt(w.Milestone)
 	if err != nil {
 		return err
 	}
 	const most = 1_000_000 // people in one record
 	switch {
 	case s.Settled():
-		return conflict(CodeMilestone, "节点“%s”已经验收完毕，不能再补服务记录。", s.Name)
-	case blank(w.Text):
-		return invalid(CodeEntry, "请写明做了什么。")
+		return conflictf(CodeMilestone, "节点“%s”已经验收完毕，不能再补服务记录。", s.Name)
+	case isBlank(w.Text):
+		return invalidf(CodeEntry, "请写明做了什么。")
 	case w.People < 0 || w.People > most:
-		return invalid(CodeEntry, "服务人次无效。")
+		return invalidf(CodeEntry, "服务人次无效。")
 	case w.Satisfied < 0 || w.Satisfied > w.Asked || w.Asked > most:
-		return invalid(CodeOpinion, "满意的人数须在听取意见的人数之内。")
+		return invalidf(CodeOpinion, "满意的人数须在听取意见的人数之内。")
 	case !slices.Contains(b.Communities, w.Community):
-		return invalid(CodeEntry, "这个社区不在合同的服务范围内。")
+		return invalidf(CodeEntry, "这个社区不在合同的服务范围内。")
 	}
-	return cmp.Or(b.since(w.Day, today), b.begun(w.Day))
+	return cmp.Or(b.checkDaySinceSigning(w.Day, today), b.checkServiceBegun(w.Day))
 }
 
-func (b *Book) judgeAcceptance(a Acceptance, today calendar.Date) error {
-	s, err := b.at(a.Milestone)
+func (b *Book) checkAcceptance(a Acceptance, today calendar.Date) error {
+	s, err := b.stageAt(a.Milestone)
 	if err != nil {
 		return err
 	}
 	if s.Settled() {
-		return conflict(CodeMilestone, "节点“%s”已经验收完毕。写错的，先在「经过」里冲销那次验收。", s.Name)
+		return conflictf(CodeMilestone, "节点“%s”已经验收完毕。写错的，先在「经过」里冲销那次验收。", s.Name)
 	}
 	seen := map[int]bool{}
 	for _, j := range a.Items {
-		if j.Item < 1 || j.Item > len(s.Items) || seen[j.Item] || !s.Items[j.Item-1].open() {
-			return invalid(CodeMilestone, "验收的服务内容无效：没有这一项，或者已经验收。")
+		if j.Item < 1 || j.Item > len(s.Items) || seen[j.Item] || !s.Items[j.Item-1].isOpen() {
+			return invalidf(CodeMilestone, "验收的服务内容无效：没有这一项，或者已经验收。")
 		}
 		seen[j.Item] = true
 		item := s.Items[j.Item-1]
 		switch {
 		case j.Verdict.Title() == "" || j.Verdict == Stopped:
-			return invalid(CodeMilestone, "请选择“%s”的验收结论。", item.Name)
-		case j.Verdict != Passed && blank(j.Why):
-			return invalid(CodeMilestone, "“%s”没有通过验收，请写明原因。", item.Name)
+			return invalidf(CodeMilestone, "请选择“%s”的验收结论。", item.Name)
+		case j.Verdict != Passed && isBlank(j.Why):
+			return invalidf(CodeMilestone, "“%s”没有通过验收，请写明原因。", item.Name)
 		case j.Verdict == Reduced && (j.Fen < 0 || j.Fen >= item.Fen):
-			return invalid(CodeMilestone, "“%s”减价后的金额须低于原来的 %s 元。", item.Name, rules.Yuan(item.Fen))
+			return invalidf(CodeMilestone, "“%s”减价后的金额须低于原来的 %s 元。", item.Name, rules.Yuan(item.Fen))
 		}
 	}
 	for i, item := range s.Items {
-		if item.open() && !seen[i+1] {
-			return invalid(CodeMilestone, "“%s”还没有验收结论：须逐项验收%s。", item.Name, b.by("政府采购法实施条例第四十五条"))
+		if item.isOpen() && !seen[i+1] {
+			return invalidf(CodeMilestone, "“%s”还没有验收结论：须逐项验收%s。", item.Name, b.cite("政府采购法实施条例第四十五条"))
 		}
 	}
 	// Below the limit a street also buys goods and services for itself, which have no recipients to hear.
 	unheard := b.Channel == rules.BelowLimit && a.Asked == 0 && a.Satisfied == 0
-	if !unheard && (a.Asked < 1 || a.Asked > 1_000_000 || a.Satisfied < 0 || a.Satisfied > a.Asked || blank(a.Opinion)) {
-		return invalid(CodeOpinion, "验收公共服务须邀请服务对象参加并出具意见：请填写听取了多少人的意见、其中多少人满意，以及意见内容%s。", b.by("政府采购法实施条例第四十五条"))
+	if !unheard && (a.Asked < 1 || a.Asked > 1_000_000 || a.Satisfied < 0 || a.Satisfied > a.Asked || isBlank(a.Opinion)) {
+		return invalidf(CodeOpinion, "验收公共服务须邀请服务对象参加并出具意见：请填写听取了多少人的意见、其中多少人满意，以及意见内容%s。", b.cite("政府采购法实施条例第四十五条"))
 	}
 	if a.PayBy.Before(a.Day) {
-		return invalid(CodeDay, "付款期限早于验收日。")
+		return invalidf(CodeDay, "付款期限早于验收日。")
 	}
-	return cmp.Or(checkGroup(a.Group), b.judgeAcceptanceDay(a, today))
+	return cmp.Or(checkGroup(a.Group), b.checkAcceptanceDay(a, today))
 }
 
-func (b *Book) judgePayment(p Payment, today calendar.Date) error {
-	s, err := b.at(p.Milestone)
+func (b *Book) checkPayment(p Payment, today calendar.Date) error {
+	s, err := b.stageAt(p.Milestone)
 	if err != nil {
 		return err
 	}
-	if err := cmp.Or(b.checkConfirmed(), b.checkSupplementConfirmed(s), ruled(rules.CheckMoney("支付金额", p.Fen)), b.since(p.Day, today)); err != nil {
+	if err := cmp.Or(b.checkConfirmed(), b.checkSupplementConfirmed(s), fromRuleError(rules.CheckMoney("支付金额", p.Fen)), b.checkDaySinceSigning(p.Day, today)); err != nil {
 		return err
 	}
-	if blank(p.Voucher) {
-		return invalid(CodeEntry, "请填写支付凭证号。")
+	if isBlank(p.Voucher) {
+		return invalidf(CodeEntry, "请填写支付凭证号。")
 	}
 	if err := b.checkVoucher(Entry{Payment: &p}); err != nil {
 		return err
 	}
 	if due := s.Accepted - s.Paid; p.Fen > due {
-		return conflict(CodeAbove, "支付 %s 元超过节点“%s”已验收未付的 %s 元：按合同约定和验收结果支付%s。",
-			rules.Yuan(p.Fen), s.Name, rules.Yuan(due), b.by("政府采购法实施条例第四十五条、第五十一条"))
+		return conflictf(CodeAbove, "支付 %s 元超过节点“%s”已验收未付的 %s 元：按合同约定和验收结果支付%s。",
+			rules.Yuan(p.Fen), s.Name, rules.Yuan(due), b.cite("政府采购法实施条例第四十五条、第五十一条"))
 	}
-	if err := b.judgePaymentDay(p); err != nil {
+	if err := b.checkPaymentDay(p); err != nil {
 		return err
 	}
-	if left := b.available(p.Day.Year); p.Fen > left {
-		return conflict(CodeBudget, "支付 %s 元超过 %d 年预算和上年结转剩余的 %s 元%s。这一年另有预算的，先点「增加年度预算」，经另一个人复核后再登记支付。", rules.Yuan(p.Fen), p.Day.Year, rules.Yuan(left), b.by("政府采购法第六条：严格按照批准的预算执行"))
+	if left := b.availableFunds(p.Day.Year); p.Fen > left {
+		return conflictf(CodeBudget, "支付 %s 元超过 %d 年预算和上年结转剩余的 %s 元%s。这一年另有预算的，先点「增加年度预算」，经另一个人复核后再登记支付。", rules.Yuan(p.Fen), p.Day.Year, rules.Yuan(left), b.cite("政府采购法第六条：严格按照批准的预算执行"))
 	}
 	return nil
 }
 
-func (b *Book) judgeVoid(v Void) error {
+func (b *Book) checkVoid(v Void) error {
 	if b.Balances[Paid] > 0 || slices.ContainsFunc(b.Standing(), func(e Entry) bool { return e.Refund != nil || e.Return != nil }) {
-		return conflict(CodeVoid, "已经付款或者退还保证金的合同不能作废。支付、退还写错的，先冲销。")
+		return conflictf(CodeVoid, "已经付款或者退还保证金的合同不能作废。支付、退还写错的，先冲销。")
 	}
-	if blank(v.Why) {
-		return invalid(CodeEntry, "请写明为什么作废。")
+	if isBlank(v.Why) {
+		return invalidf(CodeEntry, "请写明为什么作废。")
 	}
 	return nil
 }
 
-func (b *Book) judgeSupplement(s Supplement, l Limits, today calendar.Date) error {
+func (b *Book) checkSupplement(s Supplement, l Limits, today calendar.Date) error {
 	if b.Channel == rules.Grant {
-		return conflict(CodeAbove, "资助金额在征集时已经确定，不能签补充合同。")
+		return conflictf(CodeAbove, "资助金额在征集时已经确定，不能签补充合同。")
 	}
-	if blank(s.Number) || blank(s.Why) {
-		return invalid(CodeTerms, "请填写补充合同的编号和理由。")
+	if isBlank(s.Number) || isBlank(s.Why) {
+		return invalidf(CodeTerms, "请填写补充合同的编号和理由。")
 	}
 	earlier := int64(0)
 	for _, stage := range b.Stages {
@@ -180,7 +180,7 @@ func (b *Book) judgeSupplement(s Supplement, l Limits, today calendar.Date) erro
 			continue
 		}
 		if stage.Supplement != "" && identity.SameReference(stage.Supplement, s.Number) || stage.Name == s.Milestone.Name {
-			return conflict(CodeTwice, "补充合同 %s 或者节点“%s”已经登记。", s.Number, s.Milestone.Name)
+			return conflictf(CodeTwice, "补充合同 %s 或者节点“%s”已经登记。", s.Number, s.Milestone.Name)
 		}
 		if stage.Supplement != "" {
 			earlier += stage.Sum()
@@ -194,49 +194,49 @@ func (b *Book) judgeSupplement(s Supplement, l Limits, today calendar.Date) erro
 	if err != nil {
 		return err
 	}
-	if err := cmp.Or(s.Milestone.check(from, until), b.since(s.Signed, today)); err != nil {
+	if err := cmp.Or(s.Milestone.check(from, until), b.checkDaySinceSigning(s.Signed, today)); err != nil {
 		return err
 	}
 	if s.Milestone.Due.Before(s.Signed) {
-		return invalid(CodeDay, "补充的服务不能在补充合同签订以前完成：请核对两个日期。")
+		return invalidf(CodeDay, "补充的服务不能在补充合同签订以前完成：请核对两个日期。")
 	}
 	if s.Signed.After(until) {
-		return conflict(CodeDay, "合同已于 %s 到期，不能再签补充合同（政府采购法第四十九条：在合同履行中）。", until)
+		return conflictf(CodeDay, "合同已于 %s 到期，不能再签补充合同（政府采购法第四十九条：在合同履行中）。", until)
 	}
-	return ruled(l.CheckSupplement(b.Price, earlier, s.Milestone.Sum()))
+	return fromRuleError(l.CheckSupplement(b.Price, earlier, s.Milestone.Sum()))
 }
 
-func (b *Book) judgeChange(c Change) error {
-	s, err := b.at(c.Milestone)
+func (b *Book) checkChange(c Change) error {
+	s, err := b.stageAt(c.Milestone)
 	if err != nil {
 		return err
 	}
 	if s.Settled() {
-		return conflict(CodeMilestone, "节点“%s”已经验收完毕，不能再变更。", s.Name)
+		return conflictf(CodeMilestone, "节点“%s”已经验收完毕，不能再变更。", s.Name)
 	}
-	if blank(c.Why) {
-		return invalid(CodeEntry, "请写明为什么变更。")
+	if isBlank(c.Why) {
+		return invalidf(CodeEntry, "请写明为什么变更。")
 	}
 	if c.Due.String() < b.Term.From || c.Due.String() > b.Term.Until {
-		return invalid(CodeDay, "完成日期须在合同期限 %s 至 %s 之内：不得擅自变更合同期限%s。", b.Term.From, b.Term.Until, b.by("政府采购法第五十条"))
+		return invalidf(CodeDay, "完成日期须在合同期限 %s 至 %s 之内：不得擅自变更合同期限%s。", b.Term.From, b.Term.Until, b.cite("政府采购法第五十条"))
 	}
 	return nil
 }
 
-func (b *Book) judgeRefund(r Refund, today calendar.Date) error {
-	if b.bond(r.Kind).Fen == 0 {
-		return invalid(CodeBond, "合同没有这种保证金。")
+func (b *Book) checkRefund(r Refund, today calendar.Date) error {
+	if b.findBond(r.Kind).Fen == 0 {
+		return invalidf(CodeBond, "合同没有这种保证金。")
 	}
 	if day := b.Returned(r.Kind); !day.IsZero() {
-		return conflict(CodeBond, "%s已于 %s 退还。写错的，先冲销那一笔。", r.Kind.Title(), day)
+		return conflictf(CodeBond, "%s已于 %s 退还。写错的，先冲销那一笔。", r.Kind.Title(), day)
 	}
-	switch bond := b.bond(r.Kind).Fen; {
+	switch bond := b.findBond(r.Kind).Fen; {
 	case r.Kept < 0 || r.Kept > bond:
-		return invalid(CodeBond, "扣留的金额须在 0 至 %s 元之间。", rules.Yuan(bond))
+		return invalidf(CodeBond, "扣留的金额须在 0 至 %s 元之间。", rules.Yuan(bond))
 	case r.Kept > 0 && r.Kind != PerformanceBond:
-		return invalid(CodeBond, "合同已经签订，投标保证金须全部退还（政府采购法实施条例第三十三条）。")
-	case r.Kept > 0 && blank(r.Why):
-		return invalid(CodeBond, "请写明违约的事实，以及合同怎样约定扣留。")
+		return invalidf(CodeBond, "合同已经签订，投标保证金须全部退还（政府采购法实施条例第三十三条）。")
+	case r.Kept > 0 && isBlank(r.Why):
+		return invalidf(CodeBond, "请写明违约的事实，以及合同怎样约定扣留。")
 	}
-	return b.since(r.Day, today)
+	return b.checkDaySinceSigning(r.Day, today)
 }

@@ -44,7 +44,7 @@ func (b *Book) Booked(place int) purchasing.BookedMilestone {
 		return purchasing.BookedMilestone{}
 	}
 	s := b.Stages[place-1]
-	m := purchasing.BookedMilestone{Name: s.Name, Due: s.agreedDue, Advance: s.Advance, Stopped: s.stopped(), Owed: s.Accepted - s.Paid, PayBy: s.PayBy}
+	m := purchasing.BookedMilestone{Name: s.Name, Due: s.agreedDue, Advance: s.Advance, Stopped: s.hasStoppedItem(), Owed: s.Accepted - s.Paid, PayBy: s.PayBy}
 	for _, e := range b.Standing() { // a part that is paid already keeps its deadline
 		if a := e.Acceptance; a != nil && a.Milestone == place && s.PayBy.IsZero() && s.Accepted > 0 {
 			m.PayBy = a.PayBy
@@ -83,14 +83,14 @@ func (b *Book) ForCase() *purchasing.ContractBook {
 		}
 	}
 	if t := b.Termination(); t != nil {
-		told.Termination, told.TerminatedOn = b.terminated(*t), t.Day
+		told.Termination, told.TerminatedOn = b.describeTermination(*t), t.Day
 	}
 	if b.closing != nil {
 		told.Spent = &b.closing.total
 	}
 	told.Back, told.Owed = b.Back(), b.Balances[Owed]
 	for _, e := range b.Entries {
-		if e.Payment != nil && !b.Undone(e.Seq) && b.frozen(e) {
+		if e.Payment != nil && !b.Undone(e.Seq) && b.isInFinalSum(e) {
 			told.PaidBefore += e.Payment.Fen
 		}
 		if (e.Supplement != nil || e.Change != nil) && !b.Undone(e.Seq) {
@@ -101,7 +101,7 @@ func (b *Book) ForCase() *purchasing.ContractBook {
 			told.Changes = append(told.Changes, purchasing.Revoked+b.Line(subject, nil))
 		}
 		if e.Corrects {
-			told.Corrections = append(told.Corrections, purchasing.BookCorrection{Milestone: b.Booked(subject.milestone()).Name, Acceptance: subject.Acceptance != nil,
+			told.Corrections = append(told.Corrections, purchasing.BookCorrection{Milestone: b.Booked(subject.milestoneNumber()).Name, Acceptance: subject.Acceptance != nil,
 				Text: fmt.Sprintf("合同 %s 第 %d 笔：%s", b.Number, e.Seq, procedure.FullStop(b.Line(e, nil)))})
 		}
 		if e.Return != nil && !b.Undone(e.Seq) {
@@ -121,7 +121,7 @@ func (b *Book) ForCase() *purchasing.ContractBook {
 
 // MilestoneOf returns the milestone that an entry, or the entry that it reverses, is about.
 func (b *Book) MilestoneOf(e Entry) purchasing.BookedMilestone {
-	return b.Booked(b.Subject(e).milestone())
+	return b.Booked(b.Subject(e).milestoneNumber())
 }
 
 // Corrects reports whether an entry changes what the case has taken over of its milestone. It refuses to reverse a termination or a
@@ -129,7 +129,7 @@ func (b *Book) MilestoneOf(e Entry) purchasing.BookedMilestone {
 func (b *Book) Corrects(e Entry, taken purchasing.Taken) (bool, error) {
 	switch subject := b.Subject(e); {
 	case e.Undo != nil && (subject.Termination != nil || subject.Settlement != nil) && taken.Closing:
-		return false, conflict(CodeEntry, "办件 %s 已经确认这次%s，并按它继续办理，不能再冲销。其中的事实有误的，请在办件后面的环节里写明，随档案保存。", b.Case, subject.What())
+		return false, conflictf(CodeEntry, "办件 %s 已经确认这次%s，并按它继续办理，不能再冲销。其中的事实有误的，请在办件后面的环节里写明，随档案保存。", b.Case, subject.What())
 	case subject.Acceptance != nil:
 		return taken.Accepted || taken.Assessed && e.Undo != nil, nil
 	case subject.Payment != nil:

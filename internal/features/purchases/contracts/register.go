@@ -25,25 +25,25 @@ func (t Terms) MatchCase(c purchasing.SignedContract) (Terms, error) {
 		{c.ProviderCode == "" || t.Provider.Code == c.ProviderCode, c.Provider + "的统一社会信用代码是 " + c.ProviderCode},
 		{len(t.Provider.Members) == 0 || slices.Equal(t.Provider.Members, c.Members), "承接单位是" + known.Provider.Label()},
 		{t.Price == known.Price, "金额是 " + rules.Yuan(known.Price) + " 元"},
-		{c.Bond == 0 || (&Book{Terms: t}).bond(PerformanceBond).Fen == c.Bond, "履约保证金是 " + rules.Yuan(c.Bond) + " 元"},
+		{c.Bond == 0 || (&Book{Terms: t}).findBond(PerformanceBond).Fen == c.Bond, "履约保证金是 " + rules.Yuan(c.Bond) + " 元"},
 		{t.Channel == c.Channel, "方式是" + c.Channel.Label()},
 		{slices.Equal(sorted(t.Communities), sorted(c.Communities)), fmt.Sprintf("服务的是选定的 %d 个社区", len(c.Communities))},
-		{withinTerm(t.Term, c.Term), "期限是 " + c.Term.From + " 至 " + c.Term.Until},
+		{isWithinTerm(t.Term, c.Term), "期限是 " + c.Term.From + " 至 " + c.Term.Until},
 	} {
 		if !fact.same {
-			return t, invalid(CodePurchase, "办件 %s 里%s：登记须与办件一致，请从办件里点「登记合同」带入%s。", t.Case, fact.is, known.by("政府采购法第四十六条"))
+			return t, invalidf(CodePurchase, "办件 %s 里%s：登记须与办件一致，请从办件里点「登记合同」带入%s。", t.Case, fact.is, known.cite("政府采购法第四十六条"))
 		}
 	}
 	if name, taken := c.Others[t.Provider.Code]; taken && c.ProviderCode == "" {
-		return t, invalid(CodePurchase, "%s 是%s的统一社会信用代码：请对照%s的登记证书填写。", t.Provider.Code, name, c.Provider)
+		return t, invalidf(CodePurchase, "%s 是%s的统一社会信用代码：请对照%s的登记证书填写。", t.Provider.Code, name, c.Provider)
 	}
 	switch {
 	case c.Earliest == c.Signed && t.Signed != c.Signed:
-		return t, invalid(CodePurchase, "办件 %s 里的签订日期是%s：登记须与办件一致。", t.Case, c.Signed.Long())
+		return t, invalidf(CodePurchase, "办件 %s 里的签订日期是%s：登记须与办件一致。", t.Case, c.Signed.Long())
 	case t.Signed.Before(c.Earliest) || t.Signed.After(c.Signed):
-		return t, invalid(CodePurchase, "办件 %s 从%s起才可以签订，%s已经办理了签订：请填写合同上的日期，须在这两天之间。", t.Case, c.Earliest.Long(), c.Signed.Long())
+		return t, invalidf(CodePurchase, "办件 %s 从%s起才可以签订，%s已经办理了签订：请填写合同上的日期，须在这两天之间。", t.Case, c.Earliest.Long(), c.Signed.Long())
 	case slices.ContainsFunc(t.Bonds, func(b Bond) bool { return b.Kind == BidBond }):
-		return t, invalid(CodePurchase, "投标保证金在采购办件里退还，这里不再登记。")
+		return t, invalidf(CodePurchase, "投标保证金在采购办件里退还，这里不再登记。")
 	}
 	t.Provider.Name, t.Provider.Members = c.Provider, c.Members
 	t.Item, t.Budget = c.Item, c.Budget
@@ -52,7 +52,7 @@ func (t Terms) MatchCase(c purchasing.SignedContract) (Terms, error) {
 }
 
 // isWithinTerm reports whether a term is the agreed one, or is postponed by less than a year without being longer.
-func withinTerm(term, agreed rules.Term) bool {
+func isWithinTerm(term, agreed rules.Term) bool {
 	var days [4]calendar.Date
 	for i, text := range []string{term.From, term.Until, agreed.From, agreed.Until} {
 		day, err := calendar.ParseDate(text)
@@ -107,7 +107,7 @@ func (t Terms) matchParts(parts []Milestone) error {
 		}
 		switch {
 		case m.Advance && t.Channel == rules.Grant && !due.IsZero() && m.Due != due:
-			return invalid(CodePurchase, "办件 %s 里首期款的拨付期限是%s：登记须与办件一致。", t.Case, due.Long())
+			return invalidf(CodePurchase, "办件 %s 里首期款的拨付期限是%s：登记须与办件一致。", t.Case, due.Long())
 		case m.Advance:
 			advance -= m.Sum()
 		case at >= 0:
@@ -118,11 +118,11 @@ func (t Terms) matchParts(parts []Milestone) error {
 		}
 	}
 	if t.Channel == rules.Grant && advance != 0 {
-		return invalid(CodePurchase, "预付的金额与办件 %s 里的首期款不同：登记须与办件一致。", t.Case)
+		return invalidf(CodePurchase, "预付的金额与办件 %s 里的首期款不同：登记须与办件一致。", t.Case)
 	}
 	for i, p := range parts {
 		if sums[i] <= 0 || sums[i] > p.Sum() {
-			return invalid(CodePurchase, "办件 %s 里“%s”到%s为止，金额 %s 元：这一期须有验收后支付的节点，合计不超过这个金额。", t.Case, p.Name, p.Due.Long(), rules.Yuan(p.Sum()))
+			return invalidf(CodePurchase, "办件 %s 里“%s”到%s为止，金额 %s 元：这一期须有验收后支付的节点，合计不超过这个金额。", t.Case, p.Name, p.Due.Long(), rules.Yuan(p.Sum()))
 		}
 		last[i].SetOff = p.Sum() + p.SetOff - sums[i]
 	}
@@ -133,15 +133,15 @@ func (t Terms) matchParts(parts []Milestone) error {
 func (t Terms) CheckWithoutCase(l Limits, earlier []rules.Bought) error {
 	from, err := calendar.ParseDate(t.Term.From)
 	if err != nil || !t.Signed.Valid() {
-		return invalid(CodeDay, "请填写签订日期和履行的第一天。")
+		return invalidf(CodeDay, "请填写签订日期和履行的第一天。")
 	}
 	if from.Before(t.Signed) {
-		return invalid(CodeDay, "%s才签订，履行不能从%s开始：不得先服务、后补合同。请核对两个日期，履行期限从签订日或者以后算起。", t.Signed.Long(), from.Long())
+		return invalidf(CodeDay, "%s才签订，履行不能从%s开始：不得先服务、后补合同。请核对两个日期，履行期限从签订日或者以后算起。", t.Signed.Long(), from.Long())
 	}
 	if t.Channel == rules.Grant {
 		return t.checkGrant(from, l)
 	}
-	return ruled(t.checkChannel(earlier, l))
+	return fromRuleError(t.checkChannel(earlier, l))
 }
 
 // DoubtsWithoutCase returns what the reviewer of a contract without a case should verify.
@@ -161,7 +161,7 @@ func (t Terms) DoubtsWithoutCase(l Limits, earlier []rules.Bought) (found proced
 			similar[i].Item = t.Item
 		}
 	}
-	if blank(t.Distinct) && t.checkChannel(similar, l) != nil {
+	if isBlank(t.Distinct) && t.checkChannel(similar, l) != nil {
 		found.Doubt(rules.CodePurchaseSplit, "distinct", "本年度有品目相近的采购，合并计算就不能采用%s，登记时没有写「与相近品目的区别」：请核对是不是化整为零", t.Channel.Label())
 	}
 	return found
@@ -171,7 +171,7 @@ func (t Terms) DoubtsWithoutCase(l Limits, earlier []rules.Bought) (found proced
 func (t Terms) checkGrant(from calendar.Date, l Limits) error {
 	last := from.AddMonths(l.GrantMonths).AddDays(-1)
 	if t.Term.Until > last.String() {
-		return invalid(CodeDay, "资助的项目最长 %d 个月，最迟%s结束（%s）。", l.GrantMonths, last.Long(), l.Local.Cite("project_term"))
+		return invalidf(CodeDay, "资助的项目最长 %d 个月，最迟%s结束（%s）。", l.GrantMonths, last.Long(), l.Local.Cite("project_term"))
 	}
 	return nil
 }
@@ -201,8 +201,8 @@ func (t Terms) budgetYear() int {
 }
 
 // describeDistinction returns the sentence that says why the item was not counted with a similar one, or "".
-func (t Terms) distinction() string {
-	if blank(t.Distinct) {
+func (t Terms) describeDistinction() string {
+	if isBlank(t.Distinct) {
 		return ""
 	}
 	return "与相近品目的区别：" + procedure.FullStop(t.Distinct)

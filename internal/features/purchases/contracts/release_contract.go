@@ -12,7 +12,7 @@ import (
 )
 
 // termPeriod returns a term from its first to its last second, or zero if it is not known.
-func period(t rules.Term) ocdsPeriod {
+func termPeriod(t rules.Term) ocdsPeriod {
 	from, err := calendar.ParseDate(t.From)
 	until, err2 := calendar.ParseDate(t.Until)
 	if err != nil || err2 != nil {
@@ -23,19 +23,19 @@ func period(t rules.Term) ocdsPeriod {
 
 // announcedContract maps a contract that is known from its notice only.
 func announcedContract(a award) ocdsContract {
-	c := ocdsContract{AwardID: a.ID, Title: a.contract.Title, Status: "active", Period: period(a.contract.Term), Value: cny(a.Fen), DateSigned: a.contract.Signed.Start()}
+	c := ocdsContract{AwardID: a.ID, Title: a.contract.Title, Status: "active", Period: termPeriod(a.contract.Term), Value: cny(a.Fen), DateSigned: a.contract.Signed.Start()}
 	c.Implementation.Transactions, c.Implementation.Milestones = []ocdsTransaction{}, []ocdsMilestone{}
 	return c
 }
 
 // applyContractNotice adds a contract to its award. It fixes the contract's id: the number, or the award's id if that is unknown or
 // taken.
-func (p *process) sign(n purchasing.Notice) (tags []string) {
-	a := p.award(n.Award)
+func (p *process) applyContractNotice(n purchasing.Notice) (tags []string) {
+	a := p.findAward(n.Award)
 	if a == nil || n.Contract == nil {
 		return nil
 	}
-	a.contract, a.contractID, a.contractNotices = n.Contract, n.Contract.Number, p.document(n, "contractNotice")
+	a.contract, a.contractID, a.contractNotices = n.Contract, n.Contract.Number, p.noticeDocuments(n, "contractNotice")
 	if a.contractID == "" || slices.ContainsFunc(p.awards, func(o award) bool { return o.ID != a.ID && o.contractID == a.contractID }) {
 		a.contractID = a.ID
 	}
@@ -46,7 +46,7 @@ func (p *process) sign(n purchasing.Notice) (tags []string) {
 func (p *process) contractOf(a award) (c ocdsContract, found bool) {
 	switch {
 	case a.book != nil:
-		c = a.book.contract(a.ID, p.buyer, a.suppliers[0])
+		c = a.book.toOCDSContract(a.ID, p.buyer, a.suppliers[0])
 	case a.contract != nil:
 		c = announcedContract(a)
 	default:
@@ -62,8 +62,8 @@ func (p *process) contractOf(a award) (c ocdsContract, found bool) {
 	return c, true
 }
 
-// transactions lists payments and returns. A reversed one stays, and a transaction with the negative amount offsets it.
-func (b *Book) transactions(buyer, supplier ocdsRef) []ocdsTransaction {
+// ocdsTransactions lists payments and returns. A reversed one stays, and a transaction with the negative amount offsets it.
+func (b *Book) ocdsTransactions(buyer, supplier ocdsRef) []ocdsTransaction {
 	all := []ocdsTransaction{}
 	for _, e := range b.Entries {
 		var t ocdsTransaction
@@ -76,7 +76,7 @@ func (b *Book) transactions(buyer, supplier ocdsRef) []ocdsTransaction {
 			continue
 		}
 		if e.Undo != nil {
-			t.ID, t.Date, t.Value.Amount = t.ID+"-reversal", second(e.At), -t.Value.Amount
+			t.ID, t.Date, t.Value.Amount = t.ID+"-reversal", releaseTime(e.At), -t.Value.Amount
 		}
 		all = append(all, t)
 	}
@@ -84,8 +84,8 @@ func (b *Book) transactions(buyer, supplier ocdsRef) []ocdsTransaction {
 }
 
 // toOCDSContract converts the entries of a book that are not reversed.
-func (b *Book) contract(award string, buyer, supplier ocdsRef) ocdsContract {
-	c := ocdsContract{ID: b.Number, AwardID: award, Title: b.Title, Status: "active", Period: period(b.Term), Value: cny(b.Total()), DateSigned: b.Signed.Start(), number: b.Number}
+func (b *Book) toOCDSContract(award string, buyer, supplier ocdsRef) ocdsContract {
+	c := ocdsContract{ID: b.Number, AwardID: award, Title: b.Title, Status: "active", Period: termPeriod(b.Term), Value: cny(b.Total()), DateSigned: b.Signed.Start(), number: b.Number}
 	if b.closing != nil {
 		c.Value = cny(b.closing.total)
 	}
@@ -98,10 +98,10 @@ func (b *Book) contract(award string, buyer, supplier ocdsRef) ocdsContract {
 	} else if t != nil && t.Day.String() < b.Term.Until {
 		c.Period.End = t.Day.End().Add(-time.Second)
 	}
-	c.Implementation.Transactions, c.Implementation.Milestones = b.transactions(buyer, supplier), []ocdsMilestone{}
+	c.Implementation.Transactions, c.Implementation.Milestones = b.ocdsTransactions(buyer, supplier), []ocdsMilestone{}
 	for i, s := range b.Stages {
 		if !s.Reversed {
-			c.Implementation.Milestones = append(c.Implementation.Milestones, b.milestone(i+1, s))
+			c.Implementation.Milestones = append(c.Implementation.Milestones, b.toOCDSMilestone(i+1, s))
 		}
 	}
 	for _, e := range b.Standing() {
@@ -113,31 +113,31 @@ func (b *Book) contract(award string, buyer, supplier ocdsRef) ocdsContract {
 		case e.Supplement != nil:
 			amend(e.Supplement.Signed.Start(), "追加相同的服务", "签订补充合同 %s，增加 %s 元。", e.Supplement.Number, rules.Yuan(e.Supplement.Milestone.Sum()))
 		case e.Change != nil:
-			amend(second(e.At), "变更完成日期", "“%s”改为%s完成。", b.Stages[e.Change.Milestone-1].Name, e.Change.Due.Long())
+			amend(releaseTime(e.At), "变更完成日期", "“%s”改为%s完成。", b.Stages[e.Change.Milestone-1].Name, e.Change.Due.Long())
 		case e.Settlement != nil:
 			amend(e.Settlement.Day.Start(), "资助结算", "认定支出 %s 元。", rules.Yuan(e.Settlement.Spent))
 		case e.Termination != nil:
-			amend(e.Termination.Day.Start(), e.Termination.Ground.Title(), "%s", b.terminated(*e.Termination))
+			amend(e.Termination.Day.Start(), e.Termination.Ground.Title(), "%s", b.describeTermination(*e.Termination))
 		}
 	}
 	return c
 }
 
 // toOCDSMilestone converts a milestone. The status of an advance follows what was paid, and that of work what was accepted.
-func (b *Book) milestone(place int, s Stage) ocdsMilestone {
+func (b *Book) toOCDSMilestone(place int, s Stage) ocdsMilestone {
 	m := ocdsMilestone{ID: fmt.Sprint(place), Title: s.Name, Type: "delivery", DueDate: s.Due.Start()}
 	var done int64
 	var last time.Time
 	for _, e := range b.Standing() {
 		switch {
-		case e.milestone() != place:
+		case e.milestoneNumber() != place:
 		case s.Advance && e.Payment != nil:
 			done += e.Payment.Fen
 			if e.Payment.Day.Start().After(last) {
 				last = e.Payment.Day.Start()
 			}
 		case e.Acceptance != nil:
-			done, last = done+b.value(*e.Acceptance), e.Acceptance.Day.Start()
+			done, last = done+b.acceptedValue(*e.Acceptance), e.Acceptance.Day.Start()
 		}
 	}
 	reviewed := slices.ContainsFunc(s.Items, func(i ItemState) bool { return i.Verdict != "" })
@@ -158,7 +158,7 @@ func (b *Book) milestone(place int, s Stage) ocdsMilestone {
 }
 
 // releaseTag returns the OCDS tag of an entry, or "" if the entry does not change the open data.
-func (b *Book) tag(e Entry) string {
+func (b *Book) releaseTag(e Entry) string {
 	switch subject := b.Subject(e); {
 	case subject.Work != nil || subject.Fund != nil || subject.Review != nil:
 		return ""

@@ -49,17 +49,17 @@ type change struct {
 }
 
 // releaseTime returns a time in China's zone, cut to the second. Merge tools order releases by the text of their dates.
-func second(t time.Time) time.Time { return t.In(calendar.Zone).Truncate(time.Second) }
+func releaseTime(t time.Time) time.Time { return t.In(calendar.Zone).Truncate(time.Second) }
 
 // Releases returns the public history of a purchase or a call, which comes first among the sources, with its lots or projects.
 // It has no releases while nothing is public.
 func Releases(pub Publication, sources []Source) (Release, error) {
-	processes, err := replay(pub, sources, "")
+	processes, err := replaySources(pub, sources, "")
 	var all []ocdsRelease
 	for _, p := range processes {
 		all = append(all, p.releases...)
 	}
-	return pub.pack(all), err
+	return pub.newPackage(all), err
 }
 
 // nameScheme identifies a supplier whose credit code is not known.
@@ -68,14 +68,14 @@ const nameScheme = "CN-GONGZHI-NAME"
 // LatestRelease returns the present state of the process of one contract, which comes first in it, even if it is not public yet.
 // A contract without notices is a process of its own.
 func LatestRelease(pub Publication, sources []Source, b StoredBook) (Release, error) {
-	processes, err := replay(pub, sources, b.ID)
+	processes, err := replaySources(pub, sources, b.ID)
 	at := slices.IndexFunc(processes, func(p *process) bool {
 		return slices.ContainsFunc(p.releases, func(r ocdsRelease) bool {
 			return slices.ContainsFunc(r.Contracts, func(c ocdsContract) bool { return c.number == b.Number })
 		})
 	})
 	if at < 0 && err == nil {
-		processes, err = run(pub, b.alone())
+		processes, err = applyChanges(pub, b.standaloneChanges())
 	}
 	if err != nil {
 		return Release{}, err
@@ -91,10 +91,10 @@ func LatestRelease(pub Publication, sources []Source, b StoredBook) (Release, er
 			r.Parties[i].Identifier = ocdsIdentifier{nameScheme, party.ID, party.Name}
 		}
 	}
-	return pub.pack([]ocdsRelease{r}), nil
+	return pub.newPackage([]ocdsRelease{r}), nil
 }
 
-func (pub Publication) pack(releases []ocdsRelease) Release {
+func (pub Publication) newPackage(releases []ocdsRelease) Release {
 	r := Release{URI: pub.URI, Version: "1.1", Publisher: named{pub.Buyer}, Releases: releases}
 	for _, o := range releases {
 		if o.Date.After(r.PublishedDate) {
@@ -107,16 +107,16 @@ func (pub Publication) pack(releases []ocdsRelease) Release {
 	return r
 }
 
-// replay runs the notices and the public entries of some cases in the order of their times. The book with the id preview needs no notice.
-func replay(pub Publication, sources []Source, preview string) ([]*process, error) {
+// replaySources runs the notices and the public entries of some cases in the order of their times. The book with the id preview needs no notice.
+func replaySources(pub Publication, sources []Source, preview string) ([]*process, error) {
 	var changes []change
 	for _, s := range sources {
 		var signed purchasing.Notice
 		for _, n := range s.Notices {
 			if n.Contract != nil {
-				n.Contract, signed = s.numbered(n, preview), n
+				n.Contract, signed = s.contractWithNumber(n, preview), n
 			}
-			changes = append(changes, change{n.ID, n.Process, n.At, n.Retries, func(p *process) ([]string, error) { return p.announce(n), nil }})
+			changes = append(changes, change{n.ID, n.Process, n.At, n.Retries, func(p *process) ([]string, error) { return p.applyNotice(n), nil }})
 		}
 		for _, b := range s.Books {
 			if n, found := s.noticeOf(b.Book, b.ID == preview); found {
@@ -125,7 +125,7 @@ func replay(pub Publication, sources []Source, preview string) ([]*process, erro
 		}
 		for _, n := range s.Renewals {
 			changes = append(changes, change{id: n.ID, process: signed.Process, at: n.At, apply: func(p *process) ([]string, error) {
-				if a := p.award(signed.Award); a != nil {
+				if a := p.findAward(signed.Award); a != nil {
 					a.renewals = append(a.renewals, pub.relation(n.Process, "renewalProcess"))
 				}
 				return []string{"contractUpdate"}, nil
@@ -133,12 +133,12 @@ func replay(pub Publication, sources []Source, preview string) ([]*process, erro
 		}
 	}
 	slices.SortStableFunc(changes, func(a, b change) int { return a.at.Compare(b.at) })
-	return run(pub, changes)
+	return applyChanges(pub, changes)
 }
 
-// numbered returns the contract of a notice with the number under which it was registered by then, if it was. A previewed book always
+// contractWithNumber returns the contract of a notice with the number under which it was registered by then, if it was. A previewed book always
 // gives its number: released clients read it from the id.
-func (s Source) numbered(n purchasing.Notice, preview string) *purchasing.PublicContract {
+func (s Source) contractWithNumber(n purchasing.Notice, preview string) *purchasing.PublicContract {
 	c := *n.Contract
 	for _, b := range s.Books {
 		if own, found := s.noticeOf(b.Book, false); !found || own.ID != n.ID {
@@ -175,7 +175,7 @@ func (s Source) noticeOf(b *Book, preview bool) (awarded purchasing.Notice, foun
 // changes returns a change for each entry after a notice. Those before it make one change, at the time of the notice.
 func (b StoredBook) changes(n purchasing.Notice) (all []change) {
 	for i, e := range b.Entries {
-		tag, at := b.tag(e), e.At
+		tag, at := b.releaseTag(e), e.At
 		if !e.At.After(n.At) {
 			if i+1 < len(b.Entries) && !b.Entries[i+1].At.After(n.At) {
 				continue
@@ -190,7 +190,7 @@ func (b StoredBook) changes(n purchasing.Notice) (all []change) {
 		}
 		all = append(all, change{id: fmt.Sprintf("%s-%d", b.ID, e.Seq), process: n.Process, at: at, apply: func(p *process) ([]string, error) {
 			then, err := Fold(b.Entries[:i+1])
-			switch a := p.award(n.Award); {
+			switch a := p.findAward(n.Award); {
 			case err != nil || a == nil:
 			case !then.Void:
 				a.book, a.bookID = then, b.ID
@@ -203,14 +203,14 @@ func (b StoredBook) changes(n purchasing.Notice) (all []change) {
 	return all
 }
 
-// alone returns the changes of a contract that is a process of its own. Voiding it withdraws the process.
-func (b StoredBook) alone() []change {
+// standaloneChanges returns the changes of a contract that is a process of its own. Voiding it withdraws the process.
+func (b StoredBook) standaloneChanges() []change {
 	all := b.changes(purchasing.Notice{Process: b.ID, Award: b.Number})
 	for i, c := range all {
 		all[i].apply = func(p *process) ([]string, error) {
 			if i == 0 {
 				p.tender = ocdsTender{ID: cmp.Or(b.Case, b.ID), Title: b.Item, Status: "complete", Value: cny(b.Budget), Category: "services",
-					Method: method(b.Channel, b.Case != "" && b.Channel == rules.Grant), Details: b.Channel.Label()}
+					Method: ocdsMethod(b.Channel, b.Case != "" && b.Channel == rules.Grant), Details: b.Channel.Label()}
 				p.awards = []award{p.newAward(purchasing.PublicAward{ID: b.Number, Firms: b.Provider.firms(), Fen: b.Price})}
 			}
 			tags, err := c.apply(p)
@@ -224,11 +224,11 @@ func (b StoredBook) alone() []change {
 }
 
 // applyChanges applies changes in order. Each that alters its process makes a release, at least a second after the one before.
-func run(pub Publication, changes []change) (all []*process, err error) {
+func applyChanges(pub Publication, changes []change) (all []*process, err error) {
 	for _, c := range changes {
 		i := slices.IndexFunc(all, func(p *process) bool { return p.id == c.process })
 		if i < 0 {
-			i, all = len(all), append(all, pub.begin(c))
+			i, all = len(all), append(all, pub.newProcess(c))
 		}
 		p := all[i]
 		tags, err := c.apply(p)
@@ -236,23 +236,23 @@ func run(pub Publication, changes []change) (all []*process, err error) {
 			return nil, err
 		}
 		r := p.state()
-		now, err := r.tree()
+		now, err := r.jsonTree()
 		if err != nil {
 			return nil, err
 		}
 		if len(tags) == 0 || p.tender.Status == "" || reflect.DeepEqual(now, p.last) {
 			continue
 		}
-		r.OCID, r.ID, r.Date, r.Tag, r.earlier = pub.Prefix+"-"+p.id, c.id, second(c.at), tags, p.said
+		r.OCID, r.ID, r.Date, r.Tag, r.earlier = pub.Prefix+"-"+p.id, c.id, releaseTime(c.at), tags, p.merged
 		if n := len(p.releases); n > 0 && !r.Date.After(p.releases[n-1].Date) {
 			r.Date = p.releases[n-1].Date.Add(time.Second)
 		}
-		p.releases, p.last, p.said = append(p.releases, r), now, overlay(p.said, now, unchanged)
+		p.releases, p.last, p.merged = append(p.releases, r), now, overlay(p.merged, now, keepValue)
 	}
 	return all, nil
 }
 
-func (pub Publication) begin(c change) *process {
+func (pub Publication) newProcess(c change) *process {
 	p := &process{id: c.process, page: pub.Page, buyer: ocdsRef{pub.Unit, pub.Buyer}, tender: ocdsTender{ID: c.process}}
 	if other := cmp.Or(c.retries, pub.Renews); other != "" {
 		relationship := map[bool]string{true: "unsuccessfulProcess", false: "prior"}[c.retries != ""]

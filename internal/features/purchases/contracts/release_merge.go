@@ -10,14 +10,14 @@ import (
 // MarshalJSON writes the release, and sets to null what an earlier one has said and this one does not. The standard's merge routine would
 // keep it otherwise.
 func (r ocdsRelease) MarshalJSON() ([]byte, error) {
-	now, err := r.tree()
+	now, err := r.jsonTree()
 	if err != nil {
 		return nil, err
 	}
-	return json.Marshal(overlay(r.earlier, now, nulled))
+	return json.Marshal(overlay(r.earlier, now, nullOut))
 }
 
-func (r ocdsRelease) tree() (tree any, err error) {
+func (r ocdsRelease) jsonTree() (tree any, err error) {
 	type plain ocdsRelease
 	raw, err := json.Marshal(plain(r))
 	if err != nil {
@@ -66,17 +66,17 @@ func idOf(v any) any {
 	return object["id"]
 }
 
-func unchanged(v any) any { return v }
+func keepValue(v any) any { return v }
 
 // nullOut returns the JSON that deletes a value in a merge. The schema requires the ids of objects, and admits no null for an object
 // or a list of objects.
-func nulled(v any) any {
+func nullOut(v any) any {
 	switch v := v.(type) {
 	case map[string]any:
 		all := maps.Clone(v)
 		for name, field := range v {
 			if name != "id" && name != "awardID" {
-				all[name] = nulled(field)
+				all[name] = nullOut(field)
 			}
 		}
 		return all
@@ -86,7 +86,7 @@ func nulled(v any) any {
 		}
 		all := make([]any, len(v))
 		for i := range v {
-			all[i] = nulled(v[i])
+			all[i] = nullOut(v[i])
 		}
 		return all
 	}

@@ -32,7 +32,7 @@ type process struct {
 
 	releases []ocdsRelease
 	last     any // the state at the last release, as a JSON tree
-	said     any // all states so far, overlaid
+	merged   any // all states so far, overlaid
 }
 
 type award struct {
@@ -51,7 +51,7 @@ type award struct {
 	renewals        []ocdsRelated
 }
 
-func (p *process) award(id string) *award {
+func (p *process) findAward(id string) *award {
 	if i := slices.IndexFunc(p.awards, func(a award) bool { return a.ID == id }); i >= 0 {
 		return &p.awards[i]
 	}
@@ -61,13 +61,13 @@ func (p *process) award(id string) *award {
 func (p *process) newAward(public purchasing.PublicAward) award {
 	a := award{PublicAward: public}
 	for i, firm := range a.Firms {
-		a.suppliers = append(a.suppliers, p.ref(firm, fmt.Sprintf("%s-%d", a.ID, i+1)))
+		a.suppliers = append(a.suppliers, p.firmRef(firm, fmt.Sprintf("%s-%d", a.ID, i+1)))
 	}
 	return a
 }
 
-// ref identifies a firm by its credit code. One without a code keeps the id that it got when it was first named.
-func (p *process) ref(firm purchasing.ConsortiumMember, id string) ocdsRef {
+// firmRef identifies a firm by its credit code. One without a code keeps the id that it got when it was first named.
+func (p *process) firmRef(firm purchasing.ConsortiumMember, id string) ocdsRef {
 	if firm.Code != "" {
 		return ocdsRef{firm.Code, firm.Name}
 	}
@@ -79,16 +79,16 @@ func (p *process) ref(firm purchasing.ConsortiumMember, id string) ocdsRef {
 }
 
 // noticeDocuments returns the link to a notice on the public page of its case, or nil if n has no text of its own.
-func (p *process) document(n purchasing.Notice, kind string) []ocdsDocument {
+func (p *process) noticeDocuments(n purchasing.Notice, kind string) []ocdsDocument {
 	if n.Heading == "" || n.Repeats {
 		return nil
 	}
-	return []ocdsDocument{{n.ID, kind, n.Heading, p.page(n.Case), second(n.At), "text/html"}}
+	return []ocdsDocument{{n.ID, kind, n.Heading, p.page(n.Case), releaseTime(n.At), "text/html"}}
 }
 
 // ocdsMethod returns the OCDS procurement method of a channel. With a public invitation anybody can take part, whatever the channel is
 // called.
-func method(c rules.Channel, invited bool) string {
+func ocdsMethod(c rules.Channel, invited bool) string {
 	switch {
 	case c == rules.SoleSource || c == rules.Grant && !invited:
 		return "direct"
@@ -99,7 +99,7 @@ func method(c rules.Channel, invited bool) string {
 }
 
 // applyNotice updates the process from a notice, and returns the tags of its release.
-func (p *process) announce(n purchasing.Notice) (tags []string) {
+func (p *process) applyNotice(n purchasing.Notice) (tags []string) {
 	t := &p.tender
 	p.buyer.Name = cmp.Or(n.Buyer, p.buyer.Name)
 	if n.Channel != "" || len(n.Awards) > 0 {
@@ -118,40 +118,40 @@ func (p *process) announce(n purchasing.Notice) (tags []string) {
 		if n.Budget > 0 {
 			t.Status, p.planning.Budget.Amount, kind = "planned", cny(n.Budget), "plannedProcurementNotice"
 		}
-		p.planning.Documents = slices.Concat(p.planning.Documents, p.document(n, kind))
+		p.planning.Documents = slices.Concat(p.planning.Documents, p.noticeDocuments(n, kind))
 	case n.Step == purchasing.Amended && n.Lot > 0:
 		tags = append(tags, p.amendLot(n))
 	case n.Channel != "" && n.Lot == 0: // a lot only repeats the invitation
-		tags = append(tags, p.invite(n))
+		tags = append(tags, p.applyInvitation(n))
 	case n.Step == purchasing.Failed:
 		tags = append(tags, "tenderUpdate")
-		p.end(n.Lot, "unsuccessful")
+		p.setFinalStatus(n.Lot, "unsuccessful")
 	case n.Step == purchasing.Cancelled:
 		tags = append(tags, map[bool]string{true: "tenderCancellation", false: "tenderUpdate"}[n.Lot == 0])
-		p.end(n.Lot, "cancelled")
+		p.setFinalStatus(n.Lot, "cancelled")
 	}
 	if kind := tenderDocuments[n.Step]; kind != "" {
-		t.Documents = slices.Concat(t.Documents, p.document(n, kind))
+		t.Documents = slices.Concat(t.Documents, p.noticeDocuments(n, kind))
 	}
 	for _, public := range n.Awards {
 		a := p.newAward(public)
-		a.at, a.lot = second(n.At), n.Lot
+		a.at, a.lot = releaseTime(n.At), n.Lot
 		if n.Step == purchasing.Awarded {
-			a.notices = p.document(n, "awardNotice")
+			a.notices = p.noticeDocuments(n, "awardNotice")
 		}
 		p.awards = append(p.awards, a)
 	}
 	for i, firm := range n.Tenderers {
-		ref := p.ref(firm, fmt.Sprintf("%s-t%d", n.ID, i+1))
+		ref := p.firmRef(firm, fmt.Sprintf("%s-t%d", n.ID, i+1))
 		if !slices.ContainsFunc(p.tenderers, func(o ocdsRef) bool { return o.ID == ref.ID }) {
 			p.tenderers = append(p.tenderers, ref)
 		}
 	}
 	if len(n.Awards) > 0 {
 		tags = append(tags, "award")
-		p.end(n.Lot, "complete")
+		p.setFinalStatus(n.Lot, "complete")
 	}
-	return append(tags, p.sign(n)...)
+	return append(tags, p.applyContractNotice(n)...)
 }
 
 // tenderDocuments are the document types of the notices that belong to the tender.
@@ -160,22 +160,22 @@ var tenderDocuments = map[purchasing.Step]string{purchasing.Invited: "tenderNoti
 
 var awardCriteria = map[purchasing.AwardBasis]string{purchasing.LowestPrice: "priceOnly", purchasing.HighestScore: "ratedCriteria"}
 
-func (p *process) invite(n purchasing.Notice) (tag string) {
+func (p *process) applyInvitation(n purchasing.Notice) (tag string) {
 	t := &p.tender
-	t.Title, t.Description, t.Value, t.Category, t.Term = n.Title, n.Need, cny(cmp.Or(n.Ceiling, n.Budget)), "services", period(n.Term)
+	t.Title, t.Description, t.Value, t.Category, t.Term = n.Title, n.Need, cny(cmp.Or(n.Ceiling, n.Budget)), "services", termPeriod(n.Term)
 	t.Criteria, t.CriteriaDetails, p.planning.Budget.Amount = awardCriteria[n.Basis], n.Criteria, cny(n.Budget)
 	defer p.sumLots()
-	t.Method, t.Details = method(n.Channel, true), n.Channel.Label()
+	t.Method, t.Details = ocdsMethod(n.Channel, true), n.Channel.Label()
 	if n.Step == purchasing.Contracted {
 		t.Details, t.Rationale = "续签", n.Renewal
 	} else if n.Renewal != "" {
 		t.Description = strings.TrimSpace(t.Description + "\n续签：" + n.Renewal)
 	}
 	if !n.Closes.IsZero() {
-		t.Period = ocdsPeriod{cmp.Or(t.Period.Start, second(n.At)), second(n.Closes)}
+		t.Period = ocdsPeriod{cmp.Or(t.Period.Start, releaseTime(n.At)), releaseTime(n.Closes)}
 	}
 	if n.Step == purchasing.Amended {
-		p.amend(n, "")
+		p.addAmendment(n, "")
 		return "tenderAmendment"
 	}
 	t.Status, t.Lots = "active", nil
@@ -185,8 +185,8 @@ func (p *process) invite(n purchasing.Notice) (tag string) {
 	return "tender"
 }
 
-func (p *process) amend(n purchasing.Notice, scope string) {
-	p.tender.Amendments = append(slices.Clone(p.tender.Amendments), ocdsAmendment{n.ID, second(n.At), "澄清、修改采购文件", scope + cmp.Or(n.Change, "更正公告")})
+func (p *process) addAmendment(n purchasing.Notice, scope string) {
+	p.tender.Amendments = append(slices.Clone(p.tender.Amendments), ocdsAmendment{n.ID, releaseTime(n.At), "澄清、修改采购文件", scope + cmp.Or(n.Change, "更正公告")})
 }
 
 // amendLot applies the correction of one lot.
@@ -197,7 +197,7 @@ func (p *process) amendLot(n purchasing.Notice) (tag string) {
 		p.sumLots()
 	}
 	if !n.Repeats {
-		p.amend(n, fmt.Sprintf("第 %d 包\n", n.Lot))
+		p.addAmendment(n, fmt.Sprintf("第 %d 包\n", n.Lot))
 	}
 	return "tenderAmendment"
 }
@@ -212,8 +212,8 @@ func (p *process) sumLots() {
 	}
 }
 
-// end sets the status of a lot, or with 0 that of the tender and its open lots. A tender with lots ends with the last of them.
-func (p *process) end(lot int, status string) {
+// setFinalStatus sets the status of a lot, or with 0 that of the tender and its open lots. A tender with lots ends with the last of them.
+func (p *process) setFinalStatus(lot int, status string) {
 	t := &p.tender
 	t.Lots = slices.Clone(t.Lots)
 	for i := range t.Lots {
@@ -243,7 +243,7 @@ func (p *process) state() ocdsRelease {
 			if i == 0 && firm.Code == "" && a.book != nil { // only the register has asked for it
 				firm.Code = a.book.Provider.Code
 			}
-			r.party(a.suppliers[i], firm.Code, "supplier")
+			r.addPartyRole(a.suppliers[i], firm.Code, "supplier")
 		}
 		if a.cancelled {
 			o.Status = "cancelled"
@@ -254,8 +254,8 @@ func (p *process) state() ocdsRelease {
 			continue
 		}
 		for _, t := range c.Implementation.Transactions {
-			r.party(t.Payer, "", "payer")
-			r.party(t.Payee, "", "payee")
+			r.addPartyRole(t.Payer, "", "payer")
+			r.addPartyRole(t.Payee, "", "payee")
 		}
 		r.Contracts = append(r.Contracts, c)
 	}
@@ -266,16 +266,16 @@ func (p *process) state() ocdsRelease {
 		if slices.Contains(p.codeless, ref) {
 			code = ""
 		}
-		r.party(ref, code, "tenderer")
+		r.addPartyRole(ref, code, "tenderer")
 	}
 	if p.agency != "" {
 		r.Tender.Entity = ocdsRef{"agency-" + p.agency, p.agency}
-		r.party(r.Tender.Entity, "", "procuringEntity")
+		r.addPartyRole(r.Tender.Entity, "", "procuringEntity")
 	}
 	return r
 }
 
-func (r *ocdsRelease) party(ref ocdsRef, code, role string) {
+func (r *ocdsRelease) addPartyRole(ref ocdsRef, code, role string) {
 	i := slices.IndexFunc(r.Parties, func(o ocdsParty) bool { return o.ID == ref.ID })
 	if i < 0 {
 		i, r.Parties = len(r.Parties), append(r.Parties, ocdsParty{ocdsRef: ref})

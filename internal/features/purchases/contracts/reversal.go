@@ -35,29 +35,29 @@ func (b *Book) Undoable(seq int) bool {
 		return false
 	}
 	e := b.Entries[seq-1]
-	return e.Agreed == nil && e.Undo == nil && e.Review == nil && (e.Fund == nil || !b.refused(seq))
+	return e.Agreed == nil && e.Undo == nil && e.Review == nil && (e.Fund == nil || !b.isRefused(seq))
 }
 
-// frozen reports whether the final sum was computed from an entry.
-func (b *Book) frozen(e Entry) bool {
+// isInFinalSum reports whether the final sum was computed from an entry.
+func (b *Book) isInFinalSum(e Entry) bool {
 	return b.closing != nil && e.Seq < b.closing.seq && e.Work == nil && e.Refund == nil && (e.Fund == nil || !b.AwaitsReview(e.Seq))
 }
 
-func (b *Book) judgeUndo(u Undo) error {
+func (b *Book) checkUndo(u Undo) error {
 	if !b.Undoable(u.Seq) {
-		return invalid(CodeEntry, "第 %d 笔不能冲销：没有这一笔，它已经冲销，或者本身是冲销、复核。合同本身登记错的，点「作废登记」。", u.Seq)
+		return invalidf(CodeEntry, "第 %d 笔不能冲销：没有这一笔，它已经冲销，或者本身是冲销、复核。合同本身登记错的，点「作废登记」。", u.Seq)
 	}
-	if blank(u.Why) {
-		return invalid(CodeEntry, "请写明为什么冲销。")
+	if isBlank(u.Why) {
+		return invalidf(CodeEntry, "请写明为什么冲销。")
 	}
 	e := b.Entries[u.Seq-1]
-	if b.frozen(e) {
+	if b.isInFinalSum(e) {
 		closing := b.Entries[b.closing.seq-1]
-		return conflict(CodeEntry, "第 %d 笔%s是按这一笔算的，须先冲销它。办件已经确认结算、解除的，不能再冲销。", closing.Seq, closing.What())
+		return conflictf(CodeEntry, "第 %d 笔%s是按这一笔算的，须先冲销它。办件已经确认结算、解除的，不能再冲销。", closing.Seq, closing.What())
 	}
 	for _, later := range slices.Backward(b.Standing()) {
 		if later.Seq > e.Seq && b.dependsOn(later, e) {
-			return conflict(CodeEntry, "第 %d 笔%s是在这一笔的基础上登记的：请先冲销第 %d 笔，改正以后再重新登记。", later.Seq, later.What(), later.Seq)
+			return conflictf(CodeEntry, "第 %d 笔%s是在这一笔的基础上登记的：请先冲销第 %d 笔，改正以后再重新登记。", later.Seq, later.What(), later.Seq)
 		}
 	}
 	after, err := Fold(append(slices.Clone(b.Entries), Entry{Seq: len(b.Entries) + 1, Undo: &u}))
@@ -66,8 +66,8 @@ func (b *Book) judgeUndo(u Undo) error {
 		return err
 	case e.Acceptance != nil:
 		return after.checkPaidWithinAccepted(e.Acceptance.Milestone)
-	case e.Fund != nil && after.overdrawn():
-		return conflict(CodeBudget, "这笔预算已经用于支付：请先登记正确的预算并经复核，或者冲销那些支付。")
+	case e.Fund != nil && after.isOverdrawn():
+		return conflictf(CodeBudget, "这笔预算已经用于支付：请先登记正确的预算并经复核，或者冲销那些支付。")
 	}
 	return nil
 }
@@ -76,11 +76,11 @@ func (b *Book) judgeUndo(u Undo) error {
 func (b *Book) dependsOn(later, e Entry) bool {
 	switch {
 	case e.Acceptance != nil:
-		return later.Acceptance != nil && later.milestone() == e.milestone()
+		return later.Acceptance != nil && later.milestoneNumber() == e.milestoneNumber()
 	case e.Change != nil:
-		return (later.Acceptance != nil || later.Change != nil) && later.milestone() == e.milestone()
+		return (later.Acceptance != nil || later.Change != nil) && later.milestoneNumber() == e.milestoneNumber()
 	case e.Supplement != nil:
-		return later.milestone() == b.addedBy(e.Seq)
+		return later.milestoneNumber() == b.milestoneAddedBy(e.Seq)
 	case e.Settlement != nil || e.Termination != nil:
 		return later.movesMoney()
 	}
@@ -88,7 +88,7 @@ func (b *Book) dependsOn(later, e Entry) bool {
 }
 
 // milestoneAddedBy returns the position of the milestone that the supplement in entry seq has added.
-func (b *Book) addedBy(seq int) int {
+func (b *Book) milestoneAddedBy(seq int) int {
 	return 1 + slices.IndexFunc(b.Stages, func(s Stage) bool { return s.seq == seq })
 }
 
@@ -96,7 +96,7 @@ func (b *Book) addedBy(seq int) int {
 func (b *Book) checkPaidWithinAccepted(milestone int) error {
 	for _, e := range slices.Backward(b.Standing()) {
 		if p := e.Payment; p != nil && p.Milestone == milestone && b.paidBy(milestone, p.Day) > b.acceptedBy(milestone, p.Day) {
-			return conflict(CodeAbove, "这次验收的款项已经支付，冲销以后支付就超过了验收的数额：请先冲销第 %d 笔支付（%s 元），重新验收以后再按凭证登记。", e.Seq, rules.Yuan(p.Fen))
+			return conflictf(CodeAbove, "这次验收的款项已经支付，冲销以后支付就超过了验收的数额：请先冲销第 %d 笔支付（%s 元），重新验收以后再按凭证登记。", e.Seq, rules.Yuan(p.Fen))
 		}
 	}
 	return nil
@@ -106,7 +106,7 @@ func (b *Book) checkPaidWithinAccepted(milestone int) error {
 func (b *Book) reverse(seq int, e Entry) {
 	b.undone[e.Seq] = true
 	posted := e.Seq
-	if r := b.review(e.Seq); r != nil && e.Fund != nil {
+	if r := b.findReview(e.Seq); r != nil && e.Fund != nil {
 		posted = r.Seq
 	}
 	for _, p := range slices.Clone(b.Postings) {
@@ -116,7 +116,7 @@ func (b *Book) reverse(seq int, e Entry) {
 	}
 	switch {
 	case e.Supplement != nil:
-		s := &b.Stages[b.addedBy(e.Seq)-1]
+		s := &b.Stages[b.milestoneAddedBy(e.Seq)-1]
 		s.Reversed, s.Accepted, s.PayBy = true, 0, calendar.Date{}
 		for i := range s.Items {
 			s.Items[i].Verdict, s.Items[i].Taken = Stopped, 0
@@ -143,7 +143,7 @@ func (b *Book) reverse(seq int, e Entry) {
 	case e.Payment != nil:
 		s := &b.Stages[e.Payment.Milestone-1]
 		s.Paid -= e.Payment.Fen
-		s.PayBy = b.payBy(e.Payment.Milestone, s.Paid)
+		s.PayBy = b.nextPaymentDeadline(e.Payment.Milestone, s.Paid)
 	}
 }
 
@@ -152,7 +152,7 @@ func (b *Book) recountWork(milestone int) {
 	s.Served, s.Asked, s.Satisfied, s.Heard = 0, 0, 0, nil
 	for _, e := range b.Standing() {
 		if e.Work != nil && e.Work.Milestone == milestone {
-			s.count(*e.Work)
+			s.addWork(*e.Work)
 		}
 	}
 }
@@ -165,8 +165,8 @@ func (b *Book) recountAcceptances(milestone int) {
 	}
 	for _, e := range b.Standing() {
 		if e.Acceptance != nil && e.Acceptance.Milestone == milestone {
-			s.judge(*e.Acceptance)
+			s.setVerdicts(*e.Acceptance)
 		}
 	}
-	s.PayBy = b.payBy(milestone, s.Paid)
+	s.PayBy = b.nextPaymentDeadline(milestone, s.Paid)
 }

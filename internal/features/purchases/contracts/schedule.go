@@ -22,7 +22,7 @@ const (
 	colAdvance
 )
 
-var schedule = table.Spec{
+var scheduleSpec = table.Spec{
 	Name: "合同节点表", Code: "schedule", Subject: colItem,
 	Limits: table.Limits{File: MaxBytes, Unpacked: 20 << 20, Rows: 500, Columns: 100},
 	Columns: []table.Column{
@@ -41,7 +41,7 @@ var schedule = table.Spec{
 }
 
 // Template returns an empty schedule as an .xlsx file.
-func Template() ([]byte, error) { return table.Template(schedule, "xlsx") }
+func Template() ([]byte, error) { return table.Template(scheduleSpec, "xlsx") }
 
 // Schedule is the result of reading a contract's milestones from a file. Nothing is stored.
 type Schedule struct {
@@ -52,7 +52,7 @@ type Schedule struct {
 
 // ReadSchedule reads milestones from a table. answers resolve the questions of an earlier Schedule.
 func ReadSchedule(name string, content []byte, answers map[string]string) (Schedule, error) {
-	t, err := table.Read(name, content, schedule, answers)
+	t, err := table.Read(name, content, scheduleSpec, answers)
 	if err != nil {
 		return Schedule{}, err
 	}
@@ -62,8 +62,8 @@ func ReadSchedule(name string, content []byte, answers map[string]string) (Sched
 		if n > 0 && row.Cells[colName].Text == "" {
 			row.Cells[colName] = t.Rows[n-1].Cells[colName]
 		}
-		if isPart(t, row) {
-			row.Leave("已经算在上面一项里")
+		if isSubItem(t, row) {
+			row.LeaveOut("已经算在上面一项里")
 			continue
 		}
 		if !t.Has[colAdvance] && strings.Contains(row.Text(colName)+row.Text(colItem), "预付") {
@@ -71,7 +71,7 @@ func ReadSchedule(name string, content []byte, answers map[string]string) (Sched
 				Text:    "“" + table.Shorten(row.Text(colName)) + "”里写着预付。它是不经验收先付的吗？",
 				Choices: []table.Choice{{Value: table.Yes, Label: "是预付，不经验收"}, {Value: table.No, Label: "不是，验收后付"}}})
 		}
-		heads = s.add(row, heads)
+		heads = s.addRow(row, heads)
 		if fen := row.Cells[colFen]; fen.Joined && n > 0 && t.Rows[n-1].Cells[colFen].Text != "" {
 			for _, r := range t.Rows[n-1 : n+1] {
 				r.Reject(colFen, "是合并单元格，看不出每一项各是多少，请拆开后逐项填写")
@@ -93,7 +93,7 @@ var subItem = regexp.MustCompile(`^\s*([（(]?其中|[（(][0-9][)）]|[①-⑨]
 
 // isSubItem reports whether a row only details the item above it. It asks the user once about rows that look so, unless the first row
 // looks so too.
-func isPart(t *table.Table, row *table.Row) bool {
+func isSubItem(t *table.Table, row *table.Row) bool {
 	if subItem.MatchString(t.Rows[0].Text(colItem)) || !subItem.MatchString(row.Text(colItem)) && !strings.HasPrefix(row.Text(colName), "其中") {
 		return false
 	}
@@ -104,10 +104,10 @@ func isPart(t *table.Table, row *table.Row) bool {
 }
 
 // addRow adds the item of a row or rejects the row, and returns heads with the row's milestone.
-func (s *Schedule) add(row *table.Row, heads []Milestone) []Milestone {
+func (s *Schedule) addRow(row *table.Row, heads []Milestone) []Milestone {
 	line := func(text string) string { return strings.Join(strings.Fields(text), " ") }
 	m := Milestone{Name: line(row.Require(colName)), Advance: row.Text(colAdvance) == table.Yes}
-	item := Item{Name: line(row.Require(colItem)), Standard: line(row.Text(colStandard)), Fen: amount(row)}
+	item := Item{Name: line(row.Require(colItem)), Standard: line(row.Text(colStandard)), Fen: readItemPrice(row)}
 	named := func(other Milestone) bool { return other.Name == m.Name }
 	at := slices.IndexFunc(heads, named)
 	if at < 0 || row.Cells[colDue].Text != "" {
@@ -138,7 +138,7 @@ func (s *Schedule) add(row *table.Row, heads []Milestone) []Milestone {
 	return heads
 }
 
-func amount(row *table.Row) int64 {
+func readItemPrice(row *table.Row) int64 {
 	if row.Require(colFen) == "" {
 		return 0
 	}

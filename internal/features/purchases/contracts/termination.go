@@ -60,7 +60,7 @@ func (b *Book) Termination() *Termination {
 }
 
 // acceptedAndAdvanced returns the value of the accepted items, and the sum of the agreed advances.
-func (b *Book) worth() (accepted, advances int64) {
+func (b *Book) acceptedAndAdvanced() (accepted, advances int64) {
 	for _, s := range b.Stages {
 		if s.Advance && !s.Reversed {
 			advances += s.Sum()
@@ -108,33 +108,33 @@ func (b *Book) CutShort() (place int) {
 	return place
 }
 
-func (b *Book) judgeTermination(t Termination, today calendar.Date) error {
-	accepted, advances := b.worth()
+func (b *Book) checkTermination(t Termination, today calendar.Date) error {
+	accepted, advances := b.acceptedAndAdvanced()
 	switch {
 	case b.Channel == rules.Grant:
-		return conflict(CodeEntry, "资助协议提前终止的，请登记结算。")
+		return conflictf(CodeEntry, "资助协议提前终止的，请登记结算。")
 	case b.Termination() != nil:
-		return conflict(CodeTwice, "合同已经解除。")
+		return conflictf(CodeTwice, "合同已经解除。")
 	case !b.Terminable() && (t.Ground != Annulled || b.Case == ""): // a cancelled contract must make way for the next one
-		return conflict(CodeEntry, "全部服务已经验收，没有可以解除的部分：请按验收结果支付。")
+		return conflictf(CodeEntry, "全部服务已经验收，没有可以解除的部分：请按验收结果支付。")
 	case b.Balances[Open] == 0 && t.Ground != Annulled && t.Day.After(b.Stages[b.CutShort()-1].Due):
-		return invalid(CodeDay, "那一天服务已经期满，也已经验收，没有可以解除的部分。请核对解除的文书；不是提前解除的，按验收结果支付。")
-	case t.Ground.Title() == "" || blank(t.Why):
-		return invalid(CodeEntry, "不得擅自终止合同：请选择解除的事由，并写明事实和依据的文书（政府采购法第五十条）。")
+		return invalidf(CodeDay, "那一天服务已经期满，也已经验收，没有可以解除的部分。请核对解除的文书；不是提前解除的，按验收结果支付。")
+	case t.Ground.Title() == "" || isBlank(t.Why):
+		return invalidf(CodeEntry, "不得擅自终止合同：请选择解除的事由，并写明事实和依据的文书（政府采购法第五十条）。")
 	case t.Earned < 0 || t.Earned > advances:
-		return invalid(CodeAbove, "抵作价款的预付款须在 0 至约定的预付款 %s 元之间。", rules.Yuan(advances))
+		return invalidf(CodeAbove, "抵作价款的预付款须在 0 至约定的预付款 %s 元之间。", rules.Yuan(advances))
 	case t.Earned < b.Earned():
-		return invalid(CodeAbove, "已经验收的各期从预付款里扣回了 %s 元，这是它们价款的一部分：抵作价款的预付款不能少于这个数。", rules.Yuan(b.Earned()))
+		return invalidf(CodeAbove, "已经验收的各期从预付款里扣回了 %s 元，这是它们价款的一部分：抵作价款的预付款不能少于这个数。", rules.Yuan(b.Earned()))
 	case t.Earned > 0 && accepted == 0:
-		return invalid(CodeAbove, "还没有验收过任何服务，预付款须全部退回。已经做了一部分的，先逐项验收，减价接收（民法典第五百六十六条）。")
+		return invalidf(CodeAbove, "还没有验收过任何服务，预付款须全部退回。已经做了一部分的，先逐项验收，减价接收（民法典第五百六十六条）。")
 	}
-	return cmp.Or(b.since(t.Day, today), b.judgeTerminationDay(t.Day))
+	return cmp.Or(b.checkDaySinceSigning(t.Day, today), b.checkTerminationDay(t.Day))
 }
 
 // terminate stops the open items, limits what is owed to the value of the accepted work, and frees the rest of the budget.
 func (b *Book) terminate(seq int, t Termination) {
-	accepted, _ := b.worth()
-	b.close(seq, t.Day, accepted+t.Earned, t.PayBy)
+	accepted, _ := b.acceptedAndAdvanced()
+	b.fixFinalSum(seq, t.Day, accepted+t.Earned, t.PayBy)
 	due := max(b.closing.total-b.Balances[Paid], 0)
 	for _, advance := range []bool{false, true} { // accepted work is paid first
 		for i := range b.Stages {
@@ -145,7 +145,7 @@ func (b *Book) terminate(seq int, t Termination) {
 			owed := min(s.Accepted-s.Paid, due)
 			b.post(seq, Owed, Claim, s.Accepted-s.Paid-owed)
 			s.Accepted, due = s.Paid+owed, due-owed
-			s.PayBy = b.payBy(i+1, s.Paid)
+			s.PayBy = b.nextPaymentDeadline(i+1, s.Paid)
 		}
 	}
 	b.Freed = max(b.Balances[Funds]-b.Balances[Owed], 0)
@@ -153,7 +153,7 @@ func (b *Book) terminate(seq int, t Termination) {
 }
 
 // describeTermination returns the public text of a termination: day, ground and sum.
-func (b *Book) terminated(t Termination) string {
+func (b *Book) describeTermination(t Termination) string {
 	text := fmt.Sprintf("与%s的合同 %s 于%s解除，事由：%s。", b.Provider.Label(), b.Number, t.Day.Long(), t.Ground.Title())
 	if in := b.Termination(); in == nil || *in != t { // it was reversed
 		return text

@@ -104,7 +104,7 @@ func TestTerminationRefused(t *testing.T) {
 	p.refused(CodeEntry, Entry{Undo: &Undo{Seq: 2, Why: "写错"}})
 	p.refused(CodeMilestone, Entry{Supplement: &Supplement{Number: "B1", Signed: p.today, Why: "增加",
 		Milestone: Milestone{Name: "新增", Due: day(t, "2027-11-30"), Items: []Item{{Name: "照护", Fen: 1}}}}})
-	contract := p.book.contract("a", ocdsRef{}, ocdsRef{})
+	contract := p.book.toOCDSContract("a", ocdsRef{}, ocdsRef{})
 	require.Equal(t, []string{"terminated", "notMet"}, []string{contract.Status, contract.Implementation.Milestones[2].Status})
 
 	done := started(t)

@@ -125,7 +125,7 @@ func (m Milestone) Sum() (fen int64) {
 }
 
 // cite returns an article in brackets for an error message, or "". The laws on purchases apply neither to a grant nor below the limit.
-func (t Terms) by(article string) string {
+func (t Terms) cite(article string) string {
 	if t.Channel == rules.Grant || t.Channel == rules.BelowLimit && strings.HasPrefix(article, "政府采购法") {
 		return ""
 	}
@@ -133,58 +133,58 @@ func (t Terms) by(article string) string {
 }
 
 // fromRuleError converts an error of package rules to a refusal that users see, and returns any other error unchanged.
-func ruled(err error) error {
+func fromRuleError(err error) error {
 	if own, ok := errors.AsType[*rules.Error](err); ok {
 		return procedure.Errorf(procedure.Invalid, own.Code, "%s", procedure.FullStop(own.Text))
 	}
 	return err
 }
 
-func invalid(code, format string, args ...any) error {
+func invalidf(code, format string, args ...any) error {
 	return procedure.Errorf(procedure.Invalid, code, format, args...)
 }
 
-func conflict(code, format string, args ...any) error {
+func conflictf(code, format string, args ...any) error {
 	return procedure.Errorf(procedure.Conflict, code, format, args...)
 }
 
 // Check validates terms against the law and for consistency. maxPayDays is the longest payment period that a contract may allow.
 func (t Terms) Check(r rules.PurchaseRule, maxPayDays int) error {
 	for _, text := range []struct{ is, name string }{{t.Number, "合同编号"}, {t.Title, "合同名称"}, {t.Item, "采购品目"}, {t.Provider.Name, "承接单位"}} {
-		if blank(text.is) {
-			return invalid(CodeTerms, "请填写%s。", text.name)
+		if isBlank(text.is) {
+			return invalidf(CodeTerms, "请填写%s。", text.name)
 		}
 	}
 	if code, valid := identity.CreditCode(t.Provider.Code); !valid || code != t.Provider.Code {
-		return invalid(CodeTerms, "统一社会信用代码应为 18 位数字和大写字母，末位是校验码。请对照登记证书。")
+		return invalidf(CodeTerms, "统一社会信用代码应为 18 位数字和大写字母，末位是校验码。请对照登记证书。")
 	}
 	if t.Channel.Label() == "" || len(t.Communities) == 0 {
-		return invalid(CodeTerms, "请选择采购方式，以及为哪些社区服务。")
+		return invalidf(CodeTerms, "请选择采购方式，以及为哪些社区服务。")
 	}
-	if err := cmp.Or(ruled(rules.CheckMoney("合同金额", t.Price)), ruled(rules.CheckMoney("采购预算", t.Budget)), t.checkTerm(r)); err != nil {
+	if err := cmp.Or(fromRuleError(rules.CheckMoney("合同金额", t.Price)), fromRuleError(rules.CheckMoney("采购预算", t.Budget)), t.checkTerm(r)); err != nil {
 		return err
 	}
 	from, _ := calendar.ParseDate(t.Term.From)
 	until, _ := calendar.ParseDate(t.Term.Until)
 	switch {
 	case t.Price > t.Budget:
-		return invalid(CodeBudget, "合同金额 %s 元超过预算 %s 元%s。", rules.Yuan(t.Price), rules.Yuan(t.Budget), t.by("政府采购法第六条：严格按照批准的预算执行"))
+		return invalidf(CodeBudget, "合同金额 %s 元超过预算 %s 元%s。", rules.Yuan(t.Price), rules.Yuan(t.Budget), t.cite("政府采购法第六条：严格按照批准的预算执行"))
 	case t.Signed.IsZero() || t.Signed.After(until):
-		return invalid(CodeDay, "签订日期不能晚于合同止日。")
+		return invalidf(CodeDay, "签订日期不能晚于合同止日。")
 	case t.PayWithin < 1 || t.PayWithin > maxPayDays:
-		return invalid(CodeTerms, "付款期限须在 1 至 %d 日之间%s。", maxPayDays, t.by("保障中小企业款项支付条例第九条"))
+		return invalidf(CodeTerms, "付款期限须在 1 至 %d 日之间%s。", maxPayDays, t.cite("保障中小企业款项支付条例第九条"))
 	case len(t.Funds) == 0:
-		return invalid(CodeBudget, "请填写已经批复的年度预算%s。", t.by("政府采购法第六条：没有预算的项目不得采购"))
+		return invalidf(CodeBudget, "请填写已经批复的年度预算%s。", t.cite("政府采购法第六条：没有预算的项目不得采购"))
 	}
 	for i, f := range t.Funds {
 		if slices.ContainsFunc(t.Funds[:i], func(o Fund) bool { return o.Year == f.Year }) {
-			return invalid(CodeBudget, "%d 年的预算写了两次。", f.Year)
+			return invalidf(CodeBudget, "%d 年的预算写了两次。", f.Year)
 		}
 		if err := f.check(t); err != nil {
 			return err
 		}
 		if f.Fen > t.Budget {
-			return invalid(CodeBudget, "%d 年的预算 %s 元超过采购预算 %s 元：批复里还有其他项目的，只填这份合同的部分。", f.Year, rules.Yuan(f.Fen), rules.Yuan(t.Budget))
+			return invalidf(CodeBudget, "%d 年的预算 %s 元超过采购预算 %s 元：批复里还有其他项目的，只填这份合同的部分。", f.Year, rules.Yuan(f.Fen), rules.Yuan(t.Budget))
 		}
 	}
 	return cmp.Or(t.Provider.checkMembers(), t.checkBonds(r), t.checkMilestones(from, until))
@@ -193,43 +193,43 @@ func (t Terms) Check(r rules.PurchaseRule, maxPayDays int) error {
 // checkTerm checks the contract's duration against the legal limit. The duration of a grant is set by its call instead.
 func (t Terms) checkTerm(r rules.PurchaseRule) error {
 	if err := cmp.Or(calendar.CheckTyped(t.Term.From), calendar.CheckTyped(t.Term.Until)); err != nil {
-		return invalid(CodeDay, "期限的起止%s。", err)
+		return invalidf(CodeDay, "期限的起止%s。", err)
 	}
 	if t.Channel != rules.Grant {
-		return ruled(r.CheckTerm(t.Term))
+		return fromRuleError(r.CheckTerm(t.Term))
 	}
 	from, err := calendar.ParseDate(t.Term.From)
 	until, err2 := calendar.ParseDate(t.Term.Until)
 	if err != nil || err2 != nil || until.Before(from) {
-		return invalid(CodeDay, "协议期限须写明起止日期，止日不早于起日。")
+		return invalidf(CodeDay, "协议期限须写明起止日期，止日不早于起日。")
 	}
 	return nil
 }
 
 func (f Fund) check(t Terms) error {
 	if f.Year < t.Signed.Year || f.Year > t.Signed.Year+4 {
-		return invalid(CodeBudget, "%d 年不在合同期内。", f.Year)
+		return invalidf(CodeBudget, "%d 年不在合同期内。", f.Year)
 	}
-	if blank(f.Basis) {
-		return invalid(CodeBudget, "请写明 %d 年预算的批复文件。", f.Year)
+	if isBlank(f.Basis) {
+		return invalidf(CodeBudget, "请写明 %d 年预算的批复文件。", f.Year)
 	}
-	return ruled(rules.CheckMoney("年度预算", f.Fen))
+	return fromRuleError(rules.CheckMoney("年度预算", f.Fen))
 }
 
 func (t Terms) checkBonds(r rules.PurchaseRule) error {
 	for i, b := range t.Bonds {
 		if b.Kind.Title() == "" || slices.ContainsFunc(t.Bonds[:i], func(o Bond) bool { return o.Kind == b.Kind }) {
-			return invalid(CodeBond, "保证金的种类无效，或者写了两次。")
+			return invalidf(CodeBond, "保证金的种类无效，或者写了两次。")
 		}
 		err := r.CheckBidBond(b.Fen, t.Budget)
 		if b.Kind == PerformanceBond {
 			err = r.CheckPerformanceBond(b.Fen, t.Price)
 		}
-		if err := cmp.Or(ruled(err), ruled(rules.CheckMoney(b.Kind.Title(), b.Fen))); err != nil {
+		if err := cmp.Or(fromRuleError(err), fromRuleError(rules.CheckMoney(b.Kind.Title(), b.Fen))); err != nil {
 			return err
 		}
 		if b.Due.Before(t.Signed) {
-			return invalid(CodeDay, "请填写%s最迟哪一天退还。", b.Kind.Title())
+			return invalidf(CodeDay, "请填写%s最迟哪一天退还。", b.Kind.Title())
 		}
 	}
 	return nil
@@ -238,11 +238,11 @@ func (t Terms) checkBonds(r rules.PurchaseRule) error {
 func (t Terms) checkMilestones(from, until calendar.Date) error {
 	sum := int64(0)
 	if !slices.ContainsFunc(t.Milestones, func(m Milestone) bool { return !m.Advance }) {
-		return invalid(CodeMilestone, "至少有一个节点须验收后支付%s。", t.by("政府采购法实施条例第四十五条"))
+		return invalidf(CodeMilestone, "至少有一个节点须验收后支付%s。", t.cite("政府采购法实施条例第四十五条"))
 	}
 	for i, m := range t.Milestones {
 		if slices.ContainsFunc(t.Milestones[:i], func(o Milestone) bool { return o.Name == m.Name }) {
-			return invalid(CodeMilestone, "节点“%.60s”写了两次。", m.Name)
+			return invalidf(CodeMilestone, "节点“%.60s”写了两次。", m.Name)
 		}
 		earliest := from
 		if m.Advance && t.Signed.Before(from) { // it may be due before the service begins
@@ -254,24 +254,24 @@ func (t Terms) checkMilestones(from, until calendar.Date) error {
 		sum += m.Sum()
 	}
 	if sum != t.Price {
-		return invalid(CodeTerms, "各节点合计 %s 元，合同金额是 %s 元：两者须相等。", rules.Yuan(sum), rules.Yuan(t.Price))
+		return invalidf(CodeTerms, "各节点合计 %s 元，合同金额是 %s 元：两者须相等。", rules.Yuan(sum), rules.Yuan(t.Price))
 	}
 	return nil
 }
 
 func (m Milestone) check(from, until calendar.Date) error {
-	if blank(m.Name) || len(m.Items) == 0 {
-		return invalid(CodeMilestone, "每个节点须有名称，并写明至少一项服务内容。")
+	if isBlank(m.Name) || len(m.Items) == 0 {
+		return invalidf(CodeMilestone, "每个节点须有名称，并写明至少一项服务内容。")
 	}
 	if m.Due.Before(from) || m.Due.After(until) {
-		return invalid(CodeDay, "节点“%s”的完成日期须在合同期限 %s 至 %s 之内。", m.Name, from, until)
+		return invalidf(CodeDay, "节点“%s”的完成日期须在合同期限 %s 至 %s 之内。", m.Name, from, until)
 	}
 	for i, item := range m.Items {
-		if blank(item.Name) || slices.ContainsFunc(m.Items[:i], func(o Item) bool { return o.Name == item.Name }) {
-			return invalid(CodeMilestone, "节点“%s”的服务内容“%.60s”没有名称或者写了两次。", m.Name, item.Name)
+		if isBlank(item.Name) || slices.ContainsFunc(m.Items[:i], func(o Item) bool { return o.Name == item.Name }) {
+			return invalidf(CodeMilestone, "节点“%s”的服务内容“%.60s”没有名称或者写了两次。", m.Name, item.Name)
 		}
 		if err := rules.CheckMoney("“"+item.Name+"”的金额", item.Fen); err != nil {
-			return ruled(err)
+			return fromRuleError(err)
 		}
 	}
 	return nil

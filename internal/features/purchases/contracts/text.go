@@ -17,11 +17,11 @@ func (b *Book) Line(e Entry, place func(code string) string) string {
 	stage := func(n int) string { return "“" + b.Stages[n-1].Name + "”" }
 	switch {
 	case e.Agreed != nil:
-		return fmt.Sprintf("%s与%s签订合同，金额 %s 元。", on(e.Agreed.Signed), e.Agreed.Provider.Label(), yuan(e.Agreed.Price)) + e.Agreed.distinction() + e.Agreed.renaming()
+		return fmt.Sprintf("%s与%s签订合同，金额 %s 元。", on(e.Agreed.Signed), e.Agreed.Provider.Label(), yuan(e.Agreed.Price)) + e.Agreed.describeDistinction() + e.Agreed.describeRenaming()
 	case e.Work != nil:
-		return fmt.Sprintf("%s在%s服务 %d 人次（%s）：%s", on(e.Work.Day), place(e.Work.Community), e.Work.People, stage(e.Work.Milestone), e.Work.Text) + e.Work.heard()
+		return fmt.Sprintf("%s在%s服务 %d 人次（%s）：%s", on(e.Work.Day), place(e.Work.Community), e.Work.People, stage(e.Work.Milestone), e.Work.Text) + e.Work.describeFeedback()
 	case e.Acceptance != nil:
-		return b.accepted(*e.Acceptance)
+		return b.describeAcceptance(*e.Acceptance)
 	case e.Payment != nil:
 		return fmt.Sprintf("%s支付 %s 元（%s），凭证 %s。", on(e.Payment.Day), yuan(e.Payment.Fen), stage(e.Payment.Milestone), e.Payment.Voucher)
 	case e.Void != nil:
@@ -55,7 +55,7 @@ func (b *Book) Line(e Entry, place func(code string) string) string {
 	case e.Fund != nil:
 		return fmt.Sprintf("%d 年预算增加 %s 元（%s）。", e.Fund.Year, yuan(e.Fund.Fen), e.Fund.Basis)
 	case e.Refund != nil:
-		text := fmt.Sprintf("%s退还%s %s 元。", on(e.Refund.Day), e.Refund.Kind.Title(), yuan(b.bond(e.Refund.Kind).Fen-e.Refund.Kept))
+		text := fmt.Sprintf("%s退还%s %s 元。", on(e.Refund.Day), e.Refund.Kind.Title(), yuan(b.findBond(e.Refund.Kind).Fen-e.Refund.Kept))
 		if e.Refund.Kept > 0 {
 			text += fmt.Sprintf("因违约扣留 %s 元：%s", yuan(e.Refund.Kept), e.Refund.Why)
 		}
@@ -63,14 +63,14 @@ func (b *Book) Line(e Entry, place func(code string) string) string {
 	case e.Settlement != nil:
 		return fmt.Sprintf("%s结算，认定支出 %s 元：%s", on(e.Settlement.Day), yuan(e.Settlement.Spent), e.Settlement.Text)
 	case e.Termination != nil:
-		return b.terminated(*e.Termination) + "事实和依据：" + procedure.FullStop(e.Termination.Why)
+		return b.describeTermination(*e.Termination) + "事实和依据：" + procedure.FullStop(e.Termination.Why)
 	case e.Return != nil:
-		return fmt.Sprintf("%s退回%s %s 元，凭证 %s。", on(e.Return.Day), b.surplus(), yuan(e.Return.Fen), e.Return.Voucher)
+		return fmt.Sprintf("%s退回%s %s 元，凭证 %s。", on(e.Return.Day), b.surplusName(), yuan(e.Return.Fen), e.Return.Voucher)
 	}
 	return ""
 }
 
-func (w Work) heard() string {
+func (w Work) describeFeedback() string {
 	text := ""
 	if w.Asked > 0 {
 		text = fmt.Sprintf("\n听取 %d 人的意见，%d 人满意。", w.Asked, w.Satisfied)
@@ -81,7 +81,7 @@ func (w Work) heard() string {
 	return text
 }
 
-func (b *Book) accepted(a Acceptance) string {
+func (b *Book) describeAcceptance(a Acceptance) string {
 	s := b.Stages[a.Milestone-1]
 	items := make([]string, len(a.Items))
 	for i, j := range a.Items {
@@ -111,7 +111,7 @@ func (s Stage) Early(a Acceptance) string {
 		return ""
 	}
 	text := fmt.Sprintf("提前验收：约定%s完成，早了 %d 日。", s.Due.Long(), a.Day.DaysUntil(s.Due))
-	if blank(a.WhyEarly) {
+	if isBlank(a.WhyEarly) {
 		return text
 	}
 	return text + "提前完成的情况：" + procedure.FullStop(a.WhyEarly)
@@ -146,7 +146,7 @@ func (b *Book) Dues(today calendar.Date, l Limits) []Due {
 		}
 	}
 	if back := b.Back(); back > 0 {
-		add(b.closing.payBy, "收回%s %s 元", b.surplus(), rules.Yuan(back))
+		add(b.closing.payBy, "收回%s %s 元", b.surplusName(), rules.Yuan(back))
 	}
 	for _, bond := range b.Bonds {
 		if b.Returned(bond.Kind).IsZero() {

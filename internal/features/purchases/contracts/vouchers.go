@@ -12,7 +12,7 @@ func WithVoucher(ctx context.Context, r Reader, unit, voucher string, year int) 
 	books, err := readBooks(ctx, r, func(s Summary) bool { return s.Unit == unit })
 	payment := Entry{Payment: &Payment{Voucher: voucher, Day: calendar.Date{Year: year}}}
 	for _, b := range books {
-		if !b.Void && len(b.withVoucher(payment, year)) > 0 {
+		if !b.Void && len(b.paymentsWithVoucher(payment, year)) > 0 {
 			return b.Number, nil
 		}
 	}

@@ -41,32 +41,32 @@ type Item struct {
 	Why      string `doc:"问题" help:"整改、减价的理由"`
 }
 
-func (s Source) acceptance() document.Kind {
+func (s Source) acceptanceKind() document.Kind {
 	return document.Define(document.Spec[Acceptance]{
 		Key: "purchase.acceptance", Title: "验收书", Procedures: []procedure.Kind{purchaseKind, projectKind, purchasing.Small},
-		Template: template("acceptance"), Sample: sample.acceptances(sampleBooks())[0].data, OnePage: true,
+		Template: readTemplates("acceptance"), Sample: sample.acceptances(sampleBooks())[0].data, OnePage: true,
 		List: func(ctx context.Context, c document.Case) ([]document.Document[Acceptance], error) {
 			registered := false // a book in force that has no certificate was ended before any acceptance, so none will come
-			return list(s, withBooks(s, func(f file, books []book) []paper[Acceptance] {
+			return newListFunc(s, withBooks(s, func(f caseFile, books []book) []actDocument[Acceptance] {
 				registered = slices.ContainsFunc(books, func(b book) bool { return b.Summary(b.id).Of(f.Number) })
 				return f.acceptances(books)
-			}), func(f file) (string, string) {
-				return "", when(!registered && !f.Divided && f.Kind != purchasing.Small, "登记合同以后") // most small purchases have no contract
+			}), func(f caseFile) (string, string) {
+				return "", textIf(!registered && !f.Divided && f.Kind != purchasing.Small, "登记合同以后") // most small purchases have no contract
 			})(ctx, c)
 		},
 	})
 }
 
 // acceptances returns the certificates of all acceptances, and a blank one for each part that is still to be accepted.
-func (f file) acceptances(books []book) (all []paper[Acceptance]) {
+func (f caseFile) acceptances(books []book) (all []actDocument[Acceptance]) {
 	for _, b := range books {
 		times := map[int]int{}
 		for _, e := range b.Entries {
 			if a := e.Acceptance; a != nil {
-				act := purchasing.Act{At: e.At, Void: cmp.Or(when(b.Undone(e.Seq), "这次验收的登记已经冲销"), when(b.Void, "合同的登记已经作废"))}
-				p := f.certificate(b, act, a.Milestone, times[a.Milestone]+1)
+				act := purchasing.Act{At: e.At, Void: cmp.Or(textIf(b.Undone(e.Seq), "这次验收的登记已经冲销"), textIf(b.Void, "合同的登记已经作废"))}
+				p := f.newCertificate(b, act, a.Milestone, times[a.Milestone]+1)
 				p.id = fmt.Sprintf("%s-%d", b.id, e.Seq)
-				p.data.fill(b.Stages[a.Milestone-1], *a)
+				p.data.fillVerdicts(b.Stages[a.Milestone-1], *a)
 				all = append(all, p)
 				if !b.Undone(e.Seq) {
 					times[a.Milestone]++
@@ -75,7 +75,7 @@ func (f file) acceptances(books []book) (all []paper[Acceptance]) {
 		}
 		for n, stage := range b.Stages {
 			if !stage.Settled() && !stage.Reversed && !b.Void && f.State.Open() {
-				p := f.certificate(b, purchasing.Act{At: b.Entries[len(b.Entries)-1].At, Draft: true}, n+1, times[n+1]+1)
+				p := f.newCertificate(b, purchasing.Act{At: b.Entries[len(b.Entries)-1].At, Draft: true}, n+1, times[n+1]+1)
 				p.id, p.title = fmt.Sprintf("%s-blank-%d", b.id, n+1), "空白"+p.title
 				p.data.leaveBlank(stage)
 				all = append(all, p)
@@ -86,32 +86,32 @@ func (f file) acceptances(books []book) (all []paper[Acceptance]) {
 }
 
 // newCertificate returns a certificate without its verdicts. nth counts the acceptances of the milestone.
-func (f file) certificate(b book, act purchasing.Act, milestone, nth int) paper[Acceptance] {
-	part := b.Stages[milestone-1].Name + when(nth > 1, fmt.Sprintf("，第 %d 次验收", nth))
+func (f caseFile) newCertificate(b book, act purchasing.Act, milestone, nth int) actDocument[Acceptance] {
+	part := b.Stages[milestone-1].Name + textIf(nth > 1, fmt.Sprintf("，第 %d 次验收", nth))
 	d := Acceptance{Head: f.head(act, purchasing.Project{Number: cmp.Or(f.ProjectNumber, f.Number), Title: b.Title, Channel: b.Channel}, "供现场填写、签字，验收结果尚未登记"),
-		ContractNumber: b.Number, Provider: b.Provider.Label(), Term: longDay(b.Term.From) + "至" + longDay(b.Term.Until), Places: f.places(act, b.Communities), Part: part,
+		ContractNumber: b.Number, Provider: b.Provider.Label(), Term: formatISODay(b.Term.From) + "至" + formatISODay(b.Term.Until), Places: f.communityNames(act, b.Communities), Part: part,
 		Group: slices.Repeat([]string{""}, spareRows)}
-	return paper[Acceptance]{Act: act, title: "验收书·" + part, data: d}
+	return actDocument[Acceptance]{Act: act, title: "验收书·" + part, data: d}
 }
 
-func (d *Acceptance) fill(stage contracts.Stage, a contracts.Acceptance) {
+func (d *Acceptance) fillVerdicts(stage contracts.Stage, a contracts.Acceptance) {
 	var agreed, taken int64
 	count := map[contracts.Verdict]int{}
 	for _, j := range a.Items {
 		item := stage.Items[j.Item-1]
 		fen := map[contracts.Verdict]int64{contracts.Passed: item.Fen, contracts.Reduced: j.Fen}[j.Verdict]
 		d.Items = append(d.Items, Item{Name: item.Name, Standard: item.Standard, Agreed: yuan(item.Fen), Verdict: j.Verdict.Title(),
-			Taken: when(j.Verdict != contracts.Rework, rules.Yuan(fen)), Why: j.Why})
+			Taken: textIf(j.Verdict != contracts.Rework, rules.Yuan(fen)), Why: j.Why})
 		agreed, taken = agreed+item.Fen, taken+fen
 		count[j.Verdict]++
 	}
 	d.Verdict = fmt.Sprintf("本次验收 %d 项", len(a.Items))
 	for _, v := range []contracts.Verdict{contracts.Passed, contracts.Reduced, contracts.Rework} {
-		d.Verdict += when(count[v] > 0, fmt.Sprintf("，%s %d 项", v.Title(), count[v]))
+		d.Verdict += textIf(count[v] > 0, fmt.Sprintf("，%s %d 项", v.Title(), count[v]))
 	}
-	d.Verdict += "。" + stage.Early(a) + when(count[contracts.Rework] > 0, "须整改的项目，整改以后再次验收。")
-	d.Day, d.Agreed, d.Taken = day(a.Day), yuan(agreed), rules.Yuan(taken)
-	d.Asked, d.Satisfied, d.Opinion = when(a.Asked > 0, fmt.Sprint(a.Asked)), when(a.Asked > 0, fmt.Sprint(a.Satisfied)), a.Opinion
+	d.Verdict += "。" + stage.Early(a) + textIf(count[contracts.Rework] > 0, "须整改的项目，整改以后再次验收。")
+	d.Day, d.Agreed, d.Taken = formatDay(a.Day), yuan(agreed), rules.Yuan(taken)
+	d.Asked, d.Satisfied, d.Opinion = textIf(a.Asked > 0, fmt.Sprint(a.Asked)), textIf(a.Asked > 0, fmt.Sprint(a.Satisfied)), a.Opinion
 	if len(a.Group) > 0 {
 		d.Group = a.Group
 	}

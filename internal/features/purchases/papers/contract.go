@@ -36,8 +36,8 @@ type Part struct {
 	Sum  string `doc:"本期金额" help:"元"`
 }
 
-func (f file) clauses(a purchasing.Act, p purchasing.Project, fen int64) Clauses {
-	return Clauses{Need: lines(p.Need), Places: f.places(a, p.Communities), Term: term(p), Renewal: p.Renewal, Sum: sum(fen), Parts: make([]Part, spareRows),
+func (f caseFile) clauses(a purchasing.Act, p purchasing.Project, fen int64) Clauses {
+	return Clauses{Need: nonBlankLines(p.Need), Places: f.communityNames(a, p.Communities), Term: formatTerm(p), Renewal: p.Renewal, Sum: formatSum(fen), Parts: make([]Part, spareRows),
 		PayWithin: strconv.FormatInt(f.Figures["payment"], 10), Reserved: p.SmallOnly || p.Reserved > 0}
 }
 
@@ -68,15 +68,15 @@ type Signer struct {
 	Phone   string `doc:"电话" help:"没有登记的留空"`
 }
 
-func parties(c purchasing.Contract, book *contracts.Book) Parties {
+func newParties(c purchasing.Contract, book *contracts.Book) Parties {
 	p := Parties{ContractNumber: orBlank(c.ContractNumber), Provider: c.Provider.Name, Consortium: len(c.Provider.Members) > 0,
 		Address: orBlank(c.Contact.Address), Phone: orBlank(c.Contact.Phone)}
 	if book != nil && c.ContractNumber == "" {
 		p.ContractNumber = book.Number
 	}
 	for n, m := range c.Provider.Members {
-		p.Signers = append(p.Signers, Signer{Role: cmp.Or(when(n == 0, "乙方（联合体牵头方）"), "乙方（联合体成员）"), Name: m.Name, Code: orBlank(m.Code),
-			Share: cmp.Or(when(m.Share > 0, fmt.Sprintf("%d%%", m.Share)), "＿＿%"), Address: blank, Phone: blank})
+		p.Signers = append(p.Signers, Signer{Role: cmp.Or(textIf(n == 0, "乙方（联合体牵头方）"), "乙方（联合体成员）"), Name: m.Name, Code: orBlank(m.Code),
+			Share: cmp.Or(textIf(m.Share > 0, fmt.Sprintf("%d%%", m.Share)), "＿＿%"), Address: blank, Phone: blank})
 	}
 	if !p.Consortium {
 		p.Signers = []Signer{{Role: "乙方", Name: c.Provider.Name, Code: orBlank(c.Provider.Code)}}
@@ -92,7 +92,7 @@ type book struct {
 }
 
 // loadBooks returns the books that were registered for a case, void ones too, the oldest first.
-func (s Source) books(ctx context.Context, number string) (all []book, err error) {
+func (s Source) loadBooks(ctx context.Context, number string) (all []book, err error) {
 	registered, err := s.Contracts.Contracts(ctx)
 	for _, c := range registered {
 		if c.Case != number {
@@ -119,52 +119,52 @@ func bookOf(c purchasing.Contract, books []book) *contracts.Book {
 }
 
 // withBooks adapts a function that needs the books of a case for newListFunc.
-func withBooks[T any](s Source, papers func(file, []book) []paper[T]) func(context.Context, file) ([]paper[T], error) {
-	return func(ctx context.Context, f file) ([]paper[T], error) {
-		books, err := s.books(ctx, f.Number)
+func withBooks[T any](s Source, papers func(caseFile, []book) []actDocument[T]) func(context.Context, caseFile) ([]actDocument[T], error) {
+	return func(ctx context.Context, f caseFile) ([]actDocument[T], error) {
+		books, err := s.loadBooks(ctx, f.Number)
 		return papers(f, books), err
 	}
 }
 
 // signedHead returns the head of a contract or an agreement. ended is the format of its status after a termination.
-func (f file) signedHead(c purchasing.Contract, ended string) Head {
+func (f caseFile) signedHead(c purchasing.Contract, ended string) Head {
 	h := f.head(c.Act, c.Project, "待签文本，双方签字盖章以后生效")
-	h.Day = day(c.SignedOn)
+	h.Day = formatDay(c.SignedOn)
 	if !c.TerminatedOn.IsZero() && h.Status == "" {
-		h.Status = fmt.Sprintf(ended, day(c.TerminatedOn)) + "。以下是签订时的文本"
+		h.Status = fmt.Sprintf(ended, formatDay(c.TerminatedOn)) + "。以下是签订时的文本"
 	}
 	return h
 }
 
-func (s Source) contract() document.Kind {
+func (s Source) contractKind() document.Kind {
 	return document.Define(document.Spec[Contract]{
 		Key: contractKey, Title: "合同", Procedures: []procedure.Kind{purchaseKind},
-		Template: template("contract", "clauses", "signatures"), Sample: sample.contracts(nil)[0].data,
-		List: list(s, withBooks(s, file.contracts), func(f file) (string, string) {
-			return "", when(!f.Divided && !f.OwnContract, cmp.Or(when(f.Renewal, "续签的预算落实以后"), "公告结果以后"))
+		Template: readTemplates("contract", "clauses", "signatures"), Sample: sample.contracts(nil)[0].data,
+		List: newListFunc(s, withBooks(s, caseFile.contracts), func(f caseFile) (string, string) {
+			return "", textIf(!f.Divided && !f.OwnContract, cmp.Or(textIf(f.Renewal, "续签的预算落实以后"), "公告结果以后"))
 		}),
 	})
 }
 
-func (f file) contracts(books []book) (all []paper[Contract]) {
+func (f caseFile) contracts(books []book) (all []actDocument[Contract]) {
 	for _, c := range f.Contracts {
 		b := bookOf(c, books)
-		d := Contract{Head: f.signedHead(c, "本合同已于%s解除"), Clauses: f.clauses(c.Act, c.Project, c.Provider.Final), Parties: parties(c, b)}
+		d := Contract{Head: f.signedHead(c, "本合同已于%s解除"), Clauses: f.clauses(c.Act, c.Project, c.Provider.Final), Parties: newParties(c, b)}
 		if c.PayWithin > 0 {
 			d.PayWithin = strconv.Itoa(c.PayWithin)
 		}
-		d.Bond = when(c.Bond > 0, sum(c.Bond))
+		d.Bond = textIf(c.Bond > 0, formatSum(c.Bond))
 		if len(c.Parts) > 0 {
 			d.Parts = nil
 		}
 		for _, p := range c.Parts {
 			if p.Advance {
-				d.Advance = sum(p.Fen) + "，" + day(p.Due) + "以前支付"
+				d.Advance = formatSum(p.Fen) + "，" + formatDay(p.Due) + "以前支付"
 			} else {
-				d.Parts = append(d.Parts, Part{Name: p.Name, Due: day(p.Due), Sum: yuan(p.Fen)})
+				d.Parts = append(d.Parts, Part{Name: p.Name, Due: formatDay(p.Due), Sum: yuan(p.Fen)})
 			}
 		}
-		all = append(all, paper[Contract]{Act: c.Act, id: awardID(c.Round, c.Place), title: "合同" + when(len(all) > 0, fmt.Sprintf("·第 %d 份", len(all)+1)), data: d})
+		all = append(all, actDocument[Contract]{Act: c.Act, id: awardID(c.Round, c.Place), title: "合同" + textIf(len(all) > 0, fmt.Sprintf("·第 %d 份", len(all)+1)), data: d})
 	}
 	return all
 }
@@ -188,19 +188,19 @@ type Agreement struct {
 // instalments are the conditions on which the parts of a grant are paid.
 var instalments = []Part{{Name: "首期款", Due: "签订本协议以后"}, {Name: "中期款", Due: "通过中期评估以后"}, {Name: "尾款", Due: "验收、结算以后"}}
 
-func (s Source) agreement() document.Kind {
+func (s Source) agreementKind() document.Kind {
 	return document.Define(document.Spec[Agreement]{
 		Key: "grant.agreement", Title: "资助协议", Procedures: []procedure.Kind{projectKind},
-		Template: template("agreement", "signatures"), Sample: sampleGrant.agreements(nil)[0].data,
-		List: list(s, withBooks(s, file.agreements), func(file) (string, string) { return "", "" }),
+		Template: readTemplates("agreement", "signatures"), Sample: sampleGrant.agreements(nil)[0].data,
+		List: newListFunc(s, withBooks(s, caseFile.agreements), func(caseFile) (string, string) { return "", "" }),
 	})
 }
 
-func (f file) agreements(books []book) (all []paper[Agreement]) {
+func (f caseFile) agreements(books []book) (all []actDocument[Agreement]) {
 	for _, c := range f.Contracts {
-		d := Agreement{Head: f.signedHead(c, "本项目已于%s终止"), Parties: parties(c, bookOf(c, books)), Call: c.Call, Source: orBlank(c.Source), Places: f.places(c.Act, c.Communities),
-			Term: term(c.Project), Midterm: day(c.Midterm), Sum: sum(c.Provider.Final), Payment: f.Figures["payment"], Refund: f.Figures["refund"],
-			Asked: when(c.Provider.First > c.Provider.Final, yuan(c.Provider.First))}
+		d := Agreement{Head: f.signedHead(c, "本项目已于%s终止"), Parties: newParties(c, bookOf(c, books)), Call: c.Call, Source: orBlank(c.Source), Places: f.communityNames(c.Act, c.Communities),
+			Term: formatTerm(c.Project), Midterm: formatDay(c.Midterm), Sum: formatSum(c.Provider.Final), Payment: f.Figures["payment"], Refund: f.Figures["refund"],
+			Asked: textIf(c.Provider.First > c.Provider.Final, yuan(c.Provider.First))}
 		for _, part := range instalments {
 			for _, p := range c.Parts {
 				if p.Name == part.Name {
@@ -211,7 +211,7 @@ func (f file) agreements(books []book) (all []paper[Agreement]) {
 				d.Parts = append(d.Parts, part)
 			}
 		}
-		all = append(all, paper[Agreement]{Act: c.Act, id: "agreement", title: "资助协议", data: d})
+		all = append(all, actDocument[Agreement]{Act: c.Act, id: "agreement", title: "资助协议", data: d})
 	}
 	return all
 }

@@ -22,7 +22,7 @@ type Bidder struct {
 	Review string `doc:"资格审查" help:"通过，或者未通过和理由；还没有审查的为空"`
 }
 
-func bidders(bids []purchasing.Bid) (all []Bidder) {
+func bidderRows(bids []purchasing.Bid) (all []Bidder) {
 	for _, b := range bids {
 		row := Bidder{Name: b.Name, Code: b.Code, First: yuan(b.First)}
 		switch {
@@ -51,31 +51,31 @@ type Opening struct {
 // spareRows are added to a draft for what is written in by hand.
 const spareRows = 3
 
-func (s Source) opening() document.Kind {
+func (s Source) openingKind() document.Kind {
 	return document.Define(document.Spec[Opening]{
-		Key: "purchase.opening", Title: "开标记录", Procedures: []procedure.Kind{purchaseKind}, MayRead: mayReadEvaluation,
-		Template: template("opening"), Sample: sample.openings()[0].data, OnePage: true,
-		List: list(s, func(_ context.Context, f file) ([]paper[Opening], error) { return f.openings(), nil }, func(f file) (string, string) {
-			return "", when(f.competes(), "响应截止以后")
+		Key: "purchase.opening", Title: "开标记录", Procedures: []procedure.Kind{purchaseKind}, MayRead: checkReadsEvaluation,
+		Template: readTemplates("opening"), Sample: sample.openings()[0].data, OnePage: true,
+		List: newListFunc(s, func(_ context.Context, f caseFile) ([]actDocument[Opening], error) { return f.openings(), nil }, func(f caseFile) (string, string) {
+			return "", textIf(f.takesOffers(), "响应截止以后")
 		}),
 	})
 }
 
-func when(holds bool, text string) string {
+func textIf(holds bool, text string) string {
 	if holds {
 		return text
 	}
 	return ""
 }
 
-func (f file) openings() (all []paper[Opening]) {
+func (f caseFile) openings() (all []actDocument[Opening]) {
 	for _, o := range f.Openings {
-		d := Opening{Head: f.head(o.Act, o.Project, "供现场核对、签字，开标结果尚未登记"), Closes: closing(o.Project), Place: orBlank(o.Place),
-			Ceiling: yuan(cmp.Or(o.Ceiling, o.Budget)), Count: strconv.Itoa(len(o.Bids)), Bidders: bidders(o.Bids), Negotiated: negotiated(o.Channel)}
+		d := Opening{Head: f.head(o.Act, o.Project, "供现场核对、签字，开标结果尚未登记"), Closes: formatClosingTime(o.Project), Place: orBlank(o.Place),
+			Ceiling: yuan(cmp.Or(o.Ceiling, o.Budget)), Count: strconv.Itoa(len(o.Bids)), Bidders: bidderRows(o.Bids), Negotiated: isNegotiated(o.Channel)}
 		if o.Draft {
 			d.Count, d.Bidders = "＿＿", append(d.Bidders, make([]Bidder, spareRows)...)
 		}
-		all = append(all, paper[Opening]{Act: o.Act, id: strconv.Itoa(o.Round), title: "开标记录", data: d})
+		all = append(all, actDocument[Opening]{Act: o.Act, id: strconv.Itoa(o.Round), title: "开标记录", data: d})
 	}
 	return all
 }
@@ -104,31 +104,31 @@ type ScoreRow struct {
 
 const biddersInTable = 5
 
-func (s Source) scoreSheet() document.Kind {
+func (s Source) scoreSheetKind() document.Kind {
 	return document.Define(document.Spec[ScoreSheet]{
-		Key: "purchase.score_sheet", Title: "评分表", Procedures: []procedure.Kind{purchaseKind, callKind}, MayRead: mayReadEvaluation,
-		Template: template("score_sheet"), Sample: sample.scoreSheets()[0].data,
-		List: list(s, func(_ context.Context, f file) ([]paper[ScoreSheet], error) { return f.scoreSheets(), nil }, func(f file) (string, string) {
-			return "", when(f.competes() && scored(f.Channel) && len(f.Evaluations) == 0, "开始评审以后")
+		Key: "purchase.score_sheet", Title: "评分表", Procedures: []procedure.Kind{purchaseKind, callKind}, MayRead: checkReadsEvaluation,
+		Template: readTemplates("score_sheet"), Sample: sample.scoreSheets()[0].data,
+		List: newListFunc(s, func(_ context.Context, f caseFile) ([]actDocument[ScoreSheet], error) { return f.scoreSheets(), nil }, func(f caseFile) (string, string) {
+			return "", textIf(f.takesOffers() && isScored(f.Channel) && len(f.Evaluations) == 0, "开始评审以后")
 		}),
 	})
 }
 
-func valid(e purchasing.Evaluation) []purchasing.Bid {
+func validBids(e purchasing.Evaluation) []purchasing.Bid {
 	return slices.DeleteFunc(slices.Clone(e.Bids), func(b purchasing.Bid) bool { return b.Invalid != "" })
 }
 
-func (f file) scoreSheets() (all []paper[ScoreSheet]) {
+func (f caseFile) scoreSheets() (all []actDocument[ScoreSheet]) {
 	for _, e := range f.Evaluations {
-		if !scored(e.Channel) || len(valid(e)) == 0 {
+		if !isScored(e.Channel) || len(validBids(e)) == 0 {
 			continue
 		}
 		if e.Draft && len(e.Members) == 0 {
-			all = append(all, paper[ScoreSheet]{Act: e.Act, id: fmt.Sprintf("%d-blank", e.Round), title: "空白评分表", data: f.scoreSheetData(e, -1)})
+			all = append(all, actDocument[ScoreSheet]{Act: e.Act, id: fmt.Sprintf("%d-blank", e.Round), title: "空白评分表", data: f.scoreSheetData(e, -1)})
 		}
 		for n := range e.Members {
 			if e.Draft || slices.ContainsFunc(e.Bids, func(b purchasing.Bid) bool { return marksOf(b, n).Total != "" }) {
-				all = append(all, paper[ScoreSheet]{Act: e.Act, id: fmt.Sprintf("%d-%d", e.Round, n+1), title: fmt.Sprintf("第 %d 位评审人员的评分表", n+1), data: f.scoreSheetData(e, n)})
+				all = append(all, actDocument[ScoreSheet]{Act: e.Act, id: fmt.Sprintf("%d-%d", e.Round, n+1), title: fmt.Sprintf("第 %d 位评审人员的评分表", n+1), data: f.scoreSheetData(e, n)})
 			}
 		}
 	}
@@ -143,17 +143,17 @@ func marksOf(b purchasing.Bid, member int) purchasing.Marks {
 }
 
 // scoreSheetData returns the sheet of the member with an index, or a blank one for -1.
-func (f file) scoreSheetData(e purchasing.Evaluation, member int) ScoreSheet {
+func (f caseFile) scoreSheetData(e purchasing.Evaluation, member int) ScoreSheet {
 	d := ScoreSheet{Head: f.head(e.Act, e.Project, "供评审人员打分、签字，尚未登记"), Member: blank}
 	if member >= 0 {
 		d.Member = orBlank(e.Members[member].Name)
 	}
 	if !e.Day.IsZero() {
-		d.Day = day(e.Day)
+		d.Day = formatDay(e.Day)
 	}
-	for bids := range slices.Chunk(valid(e), biddersInTable) {
+	for bids := range slices.Chunk(validBids(e), biddersInTable) {
 		var t ScoreTable
-		for _, factor := range factors(e.Project) {
+		for _, factor := range scoredFactors(e.Project) {
 			t.Rows, t.Most = append(t.Rows, ScoreRow{Factor: factor}), t.Most+factor.Most
 		}
 		for _, b := range bids {
@@ -184,13 +184,13 @@ type Result struct {
 }
 
 // resultRows returns the rows of the qualified bidders, the ranked ones first.
-func results(e purchasing.Evaluation, members int) (all []Result) {
+func resultRows(e purchasing.Evaluation, members int) (all []Result) {
 	bids := slices.DeleteFunc(slices.Clone(e.Bids), func(b purchasing.Bid) bool { return b.Qualified != nil && !*b.Qualified })
 	slices.SortStableFunc(bids, func(a, b purchasing.Bid) int { return cmp.Or(a.Rank, len(bids)+1) - cmp.Or(b.Rank, len(bids)+1) })
 	for _, b := range bids {
-		r := Result{Rank: when(b.Rank > 0, strconv.Itoa(b.Rank)), Name: b.Name, First: yuan(b.First), Final: yuan(b.Final), Evaluated: b.Evaluated,
+		r := Result{Rank: textIf(b.Rank > 0, strconv.Itoa(b.Rank)), Name: b.Name, First: yuan(b.First), Final: yuan(b.Final), Evaluated: b.Evaluated,
 			OtherScore: b.OtherScore, PriceScore: b.PriceScore, Total: b.Total}
-		notes := []string{when(b.Invalid != "", b.Invalid+"："+orBlank(b.Why)), when(b.Small, "小微企业"), b.Note}
+		notes := []string{textIf(b.Invalid != "", b.Invalid+"："+orBlank(b.Why)), textIf(b.Small, "小微企业"), b.Note}
 		r.Note = strings.Join(slices.DeleteFunc(notes, func(n string) bool { return n == "" }), "；")
 		for n := range members {
 			r.ByMember = append(r.ByMember, marksOf(b, n).Total)
@@ -209,19 +209,19 @@ type Summary struct {
 	Results []Result `doc:"结果,required" help:"按名次排列"`
 }
 
-func (s Source) scoreSummary() document.Kind {
+func (s Source) scoreSummaryKind() document.Kind {
 	return document.Define(document.Spec[Summary]{
-		Key: "purchase.score_summary", Title: "评分汇总表", Procedures: []procedure.Kind{purchaseKind, callKind}, MayRead: mayReadEvaluation,
-		Template: template("score_summary"), Sample: sample.summaries()[0].data, OnePage: true,
-		List: list(s, func(_ context.Context, f file) ([]paper[Summary], error) { return f.summaries(), nil }, func(f file) (string, string) {
-			return "", when(f.competes() && scored(f.Channel) && len(f.Evaluations) == 0, "开始评审以后")
+		Key: "purchase.score_summary", Title: "评分汇总表", Procedures: []procedure.Kind{purchaseKind, callKind}, MayRead: checkReadsEvaluation,
+		Template: readTemplates("score_summary"), Sample: sample.summaries()[0].data, OnePage: true,
+		List: newListFunc(s, func(_ context.Context, f caseFile) ([]actDocument[Summary], error) { return f.summaries(), nil }, func(f caseFile) (string, string) {
+			return "", textIf(f.takesOffers() && isScored(f.Channel) && len(f.Evaluations) == 0, "开始评审以后")
 		}),
 	})
 }
 
-func (f file) summaries() (all []paper[Summary]) {
+func (f caseFile) summaries() (all []actDocument[Summary]) {
 	for _, e := range f.Evaluations {
-		if !scored(e.Channel) || e.Failed {
+		if !isScored(e.Channel) || e.Failed {
 			continue
 		}
 		d := Summary{Head: f.head(e.Act, e.Project, "供评审人员核对、签字，尚未登记"), Members: make([]string, spareRows), Priced: e.Channel != rules.Grant, Weight: e.Weight}
@@ -231,11 +231,11 @@ func (f file) summaries() (all []paper[Summary]) {
 		for _, m := range e.Members {
 			d.Members = append(d.Members, m.Name)
 		}
-		d.Results = results(e, len(d.Members))
+		d.Results = resultRows(e, len(d.Members))
 		if !e.Day.IsZero() {
-			d.Day = day(e.Day)
+			d.Day = formatDay(e.Day)
 		}
-		all = append(all, paper[Summary]{Act: e.Act, id: strconv.Itoa(e.Round), title: "评分汇总表", data: d})
+		all = append(all, actDocument[Summary]{Act: e.Act, id: strconv.Itoa(e.Round), title: "评分汇总表", data: d})
 	}
 	return all
 }

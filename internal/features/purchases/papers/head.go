@@ -47,9 +47,9 @@ type Head struct {
 }
 
 // head returns the common placeholders of an act. draft is the status note that a draft shows.
-func (f file) head(a purchasing.Act, p purchasing.Project, draft string) Head {
+func (f caseFile) head(a purchasing.Act, p purchasing.Project, draft string) Head {
 	h := Head{Words: wordsOf(p.Channel), Project: p.Title, Number: p.Number, Method: p.Channel.Label(), Buyer: f.UnitName(f.Unit, a.At), Agency: p.Agency.Name,
-		Day: dayOf(a.At), Lawful: p.Channel != rules.BelowLimit && p.Channel != rules.Grant}
+		Day: formatDayOf(a.At), Lawful: p.Channel != rules.BelowLimit && p.Channel != rules.Grant}
 	if a.Round > 1 {
 		h.Project += fmt.Sprintf("（第 %d 次）", a.Round)
 	}
@@ -62,7 +62,7 @@ func (f file) head(a purchasing.Act, p purchasing.Project, draft string) Head {
 	return h
 }
 
-func (f file) places(a purchasing.Act, codes []string) string {
+func (f caseFile) communityNames(a purchasing.Act, codes []string) string {
 	names := make([]string, len(codes))
 	for i, code := range codes {
 		names[i] = f.UnitName(code, a.At)
@@ -70,10 +70,10 @@ func (f file) places(a purchasing.Act, codes []string) string {
 	return orBlank(strings.Join(names, "、"))
 }
 
-func term(p purchasing.Project) string { return day(p.From) + "至" + day(p.Until) }
+func formatTerm(p purchasing.Project) string { return formatDay(p.From) + "至" + formatDay(p.Until) }
 
 // formatClosingTime returns the moment at which offers close and are opened.
-func closing(p purchasing.Project) string {
+func formatClosingTime(p purchasing.Project) string {
 	switch {
 	case p.Closes.IsZero():
 		return blankDay + "＿＿时＿＿分"
@@ -83,8 +83,8 @@ func closing(p purchasing.Project) string {
 	return p.Closes.Long() + " " + p.ClosesAt
 }
 
-func negotiated(c rules.Channel) bool {
+func isNegotiated(c rules.Channel) bool {
 	return c == rules.Talks || c == rules.Negotiation || c == rules.SoleSource
 }
 
-func scored(c rules.Channel) bool { return c == rules.Tender || c == rules.Talks || c == rules.Grant }
+func isScored(c rules.Channel) bool { return c == rules.Tender || c == rules.Talks || c == rules.Grant }

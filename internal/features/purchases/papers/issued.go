@@ -19,7 +19,7 @@ type Issued struct {
 
 // Issued returns the documents of a case that suppliers may have, the newest of each kind last. It has no drafts.
 func (s Source) Issued(ctx context.Context, c document.Case, kinds []document.Kind) (all []Issued, err error) {
-	f, err := s.read(ctx, c)
+	f, err := s.loadCaseFile(ctx, c)
 	if err != nil {
 		return nil, err
 	}
@@ -32,24 +32,24 @@ func (s Source) Issued(ctx context.Context, c document.Case, kinds []document.Ki
 		}
 	}
 	for _, p := range f.solicitations() {
-		add(solicitationKey, p.Act, p.untyped(), Issued{Public: true})
+		add(solicitationKey, p.Act, p.toUntypedDocument(), Issued{Public: true})
 	}
 	for n, p := range f.awardLetters() { // a draft, which a list may lack, comes last
-		add(awardLetterKey, p.Act, p.untyped(), Issued{To: f.Awards[n].Winner.Code})
+		add(awardLetterKey, p.Act, p.toUntypedDocument(), Issued{To: f.Awards[n].Winner.Code})
 	}
 	for _, p := range f.replies() {
-		add(replyKey, p.Act, p.untyped(), Issued{Reply: true})
+		add(replyKey, p.Act, p.toUntypedDocument(), Issued{Reply: true})
 	}
 	if len(f.Contracts) == 0 || c.Kind != purchaseKind {
 		return all, nil
 	}
-	books, err := s.books(ctx, c.Number)
+	books, err := s.loadBooks(ctx, c.Number)
 	for n, p := range f.contracts(books) {
-		add(contractKey, p.Act, p.untyped(), Issued{Public: f.Contracts[n].Published, To: f.Contracts[n].Provider.Code})
+		add(contractKey, p.Act, p.toUntypedDocument(), Issued{Public: f.Contracts[n].Published, To: f.Contracts[n].Provider.Code})
 	}
 	return all, err
 }
 
-func (p paper[T]) untyped() document.Document[any] {
-	return paper[any]{Act: p.Act, id: p.id, title: p.title, data: p.data}.document()
+func (p actDocument[T]) toUntypedDocument() document.Document[any] {
+	return actDocument[any]{Act: p.Act, id: p.id, title: p.title, data: p.data}.toDocument()
 }

@@ -29,28 +29,28 @@ type AwardLetter struct {
 	Fee        string `doc:"代理费" help:"由成交供应商支付的，元"`
 }
 
-func (s Source) awardLetter() document.Kind {
+func (s Source) awardLetterKind() document.Kind {
 	return document.Define(document.Spec[AwardLetter]{
 		Key: awardLetterKey, Title: "成交通知书", Procedures: []procedure.Kind{purchaseKind},
-		Template: template("award_letter"), Sample: sample.awardLetters()[0].data, OnePage: true,
-		List: list(s, func(_ context.Context, f file) ([]paper[AwardLetter], error) { return f.awardLetters(), nil }, func(f file) (string, string) {
-			return wordsOf(f.Channel).Win + "通知书", when(f.competes(), "公告结果以后")
+		Template: readTemplates("award_letter"), Sample: sample.awardLetters()[0].data, OnePage: true,
+		List: newListFunc(s, func(_ context.Context, f caseFile) ([]actDocument[AwardLetter], error) { return f.awardLetters(), nil }, func(f caseFile) (string, string) {
+			return wordsOf(f.Channel).Win + "通知书", textIf(f.takesOffers(), "公告结果以后")
 		}),
 	})
 }
 
 func awardID(round, place int) string { return fmt.Sprintf("%d-%d", round, place) }
 
-func (f file) awardLetters() (all []paper[AwardLetter]) {
+func (f caseFile) awardLetters() (all []actDocument[AwardLetter]) {
 	for _, a := range f.Awards {
-		if a.Draft && !readsEvaluation(f.Case) { // the winner is not public yet
+		if a.Draft && !canReadEvaluation(f.Case) { // the winner is not public yet
 			continue
 		}
-		d := AwardLetter{Head: f.head(a.Act, a.Project, "结果尚未公告，不得发出"), Winner: a.Winner.Name, Consortium: len(a.Winner.Members) > 0, Sum: sum(a.Winner.Final),
-			Term: term(a.Project), Places: f.places(a.Act, a.Communities), Signing: f.Figures["signing"], SignBy: day(a.SignBy),
-			Contact: "联系人：" + orBlank(a.Contact.Name) + "；电话：" + orBlank(a.Contact.Phone), Fee: when(a.WinnerPays, yuan(a.AgencyFee))}
-		title := d.Win + "通知书" + when(a.Place > 1, fmt.Sprintf("·第 %d 名", a.Place))
-		all = append(all, paper[AwardLetter]{Act: a.Act, id: awardID(a.Round, a.Place), title: title, data: d})
+		d := AwardLetter{Head: f.head(a.Act, a.Project, "结果尚未公告，不得发出"), Winner: a.Winner.Name, Consortium: len(a.Winner.Members) > 0, Sum: formatSum(a.Winner.Final),
+			Term: formatTerm(a.Project), Places: f.communityNames(a.Act, a.Communities), Signing: f.Figures["signing"], SignBy: formatDay(a.SignBy),
+			Contact: "联系人：" + orBlank(a.Contact.Name) + "；电话：" + orBlank(a.Contact.Phone), Fee: textIf(a.WinnerPays, yuan(a.AgencyFee))}
+		title := d.Win + "通知书" + textIf(a.Place > 1, fmt.Sprintf("·第 %d 名", a.Place))
+		all = append(all, actDocument[AwardLetter]{Act: a.Act, id: awardID(a.Round, a.Place), title: title, data: d})
 	}
 	return all
 }
@@ -69,21 +69,21 @@ type Reply struct {
 	ComplainBy string   `doc:"最迟投诉日" help:"还没有那一年的放假安排时为空"`
 }
 
-func (s Source) reply() document.Kind {
+func (s Source) replyKind() document.Kind {
 	return document.Define(document.Spec[Reply]{
 		Key: replyKey, Title: "质疑答复函", Procedures: []procedure.Kind{challengeKind},
-		Template: template("reply"), Sample: sample.replies()[0].data, OnePage: true,
-		List: list(s, func(_ context.Context, f file) ([]paper[Reply], error) { return f.replies(), nil }, func(file) (string, string) { return "", "登记质疑以后" }),
+		Template: readTemplates("reply"), Sample: sample.replies()[0].data, OnePage: true,
+		List: newListFunc(s, func(_ context.Context, f caseFile) ([]actDocument[Reply], error) { return f.replies(), nil }, func(caseFile) (string, string) { return "", "登记质疑以后" }),
 	})
 }
 
-func (f file) replies() []paper[Reply] {
+func (f caseFile) replies() []actDocument[Reply] {
 	if f.Remedy == nil || f.Remedy.Reply == nil {
 		return nil
 	}
 	r, reply := f.Remedy, f.Remedy.Reply
 	d := Reply{Head: f.head(reply.Act, purchasing.Project{Number: r.Number, Title: r.Project, Channel: f.Channel}, "尚未答复，签发以前不得送出"),
-		By: r.By, Received: day(r.Received), About: r.About, Points: lines(r.Points), Reasons: lines(orBlank(reply.Reasons)), Ruling: orBlank(reply.Ruling),
-		Authority: cmp.Or(reply.Authority, "本级财政部门"), Complaint: f.Figures["complaint"], ComplainBy: when(!reply.ComplainBy.IsZero(), day(reply.ComplainBy))}
-	return []paper[Reply]{{Act: reply.Act, id: "reply", title: "质疑答复函", data: d}}
+		By: r.By, Received: formatDay(r.Received), About: r.About, Points: nonBlankLines(r.Points), Reasons: nonBlankLines(orBlank(reply.Reasons)), Ruling: orBlank(reply.Ruling),
+		Authority: cmp.Or(reply.Authority, "本级财政部门"), Complaint: f.Figures["complaint"], ComplainBy: textIf(!reply.ComplainBy.IsZero(), formatDay(reply.ComplainBy))}
+	return []actDocument[Reply]{{Act: reply.Act, id: "reply", title: "质疑答复函", data: d}}
 }

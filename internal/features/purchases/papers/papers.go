@@ -38,15 +38,15 @@ type Source struct {
 
 // Kinds returns the kinds of document in the order of a purchase.
 func (s Source) Kinds() []document.Kind {
-	return []document.Kind{s.solicitation(), s.opening(), s.scoreSheet(), s.scoreSummary(), s.report(), s.awardLetter(), s.reply(), s.contract(),
-		s.agreement(), s.acceptance()}
+	return []document.Kind{s.solicitationKind(), s.openingKind(), s.scoreSheetKind(), s.scoreSummaryKind(), s.reportKind(), s.awardLetterKind(), s.replyKind(), s.contractKind(),
+		s.agreementKind(), s.acceptanceKind()}
 }
 
 //go:embed templates
 var templates embed.FS
 
-// template joins the markup of some files.
-func template(names ...string) string {
+// readTemplates joins the markup of some files.
+func readTemplates(names ...string) string {
 	var all strings.Builder
 	for _, name := range names {
 		text, err := templates.ReadFile("templates/" + name + ".txt")
@@ -70,14 +70,14 @@ func unsentIn(ctx context.Context) purchasing.Unsent {
 	return u
 }
 
-// file is a case with its dossier.
-type file struct {
+// caseFile is a case with its dossier.
+type caseFile struct {
 	document.Case
 	purchasing.Dossier
 	page string // the address of its public page
 }
 
-func (s Source) read(ctx context.Context, c document.Case) (f file, err error) {
+func (s Source) loadCaseFile(ctx context.Context, c document.Case) (f caseFile, err error) {
 	f.Case = c
 	if s.Page != nil {
 		f.page = s.Page(c.Number)
@@ -88,8 +88,8 @@ func (s Source) read(ctx context.Context, c document.Case) (f file, err error) {
 	return f, err
 }
 
-// paper is a document with the act that it records.
-type paper[T any] struct {
+// actDocument is a document with the act that it records.
+type actDocument[T any] struct {
 	purchasing.Act
 	id, title string
 	data      T
@@ -97,16 +97,16 @@ type paper[T any] struct {
 
 // newListFunc returns the List function of a kind. waits says what the first document of an open case waits for, or "" if it will have
 // none.
-func list[T any](s Source, papers func(context.Context, file) ([]paper[T], error), waits func(file) (title, what string)) func(context.Context, document.Case) ([]document.Document[T], error) {
+func newListFunc[T any](s Source, papers func(context.Context, caseFile) ([]actDocument[T], error), waits func(caseFile) (title, what string)) func(context.Context, document.Case) ([]document.Document[T], error) {
 	return func(ctx context.Context, c document.Case) (all []document.Document[T], err error) {
-		f, err := s.read(ctx, c)
+		f, err := s.loadCaseFile(ctx, c)
 		if err != nil {
 			return nil, err
 		}
 		found, err := papers(ctx, f)
 		for _, p := range found {
 			if stage := unsentIn(ctx).Stage; stage == "" || p.Draft && p.Stage == stage {
-				all = append(all, p.document())
+				all = append(all, p.toDocument())
 			}
 		}
 		if title, what := waits(f); len(all) == 0 && what != "" && c.State.Open() {
@@ -117,7 +117,7 @@ func list[T any](s Source, papers func(context.Context, file) ([]paper[T], error
 }
 
 // toDocument returns the entry for a list of documents. Titles name nobody, because the index of a redacted archive keeps them.
-func (p paper[T]) document() document.Document[T] {
+func (p actDocument[T]) toDocument() document.Document[T] {
 	var notes []string
 	if p.Round > 1 {
 		notes = append(notes, fmt.Sprintf("第 %d 次采购", p.Round))
@@ -137,19 +137,19 @@ func (p paper[T]) document() document.Document[T] {
 // evaluationFields are the private fields of the forms that documents of the evaluation print.
 var evaluationFields = []string{"bidders", "offers", "judges", "sheets"}
 
-func readsEvaluation(c document.Case) bool {
+func canReadEvaluation(c document.Case) bool {
 	return !slices.ContainsFunc(c.Hidden, func(field string) bool { return slices.Contains(evaluationFields, field) })
 }
 
-func mayReadEvaluation(_ context.Context, c document.Case) error {
-	if readsEvaluation(c) {
+func checkReadsEvaluation(_ context.Context, c document.Case) error {
+	if canReadEvaluation(c) {
 		return nil
 	}
 	return procedure.Errorf(procedure.Forbidden, "document.private", "开标和评审的文书，只有办理评审、定标的岗位和督查、审计能看。")
 }
 
-// competes reports whether the case itself takes and evaluates offers.
-func (f file) competes() bool { return !f.Divided && !f.Renewal }
+// takesOffers reports whether the case itself takes and evaluates offers.
+func (f caseFile) takesOffers() bool { return !f.Divided && !f.Renewal }
 
 // Blanks stand for facts that the case lacks, and are filled by hand.
 const (
@@ -159,18 +159,18 @@ const (
 
 func orBlank(text string) string { return cmp.Or(strings.TrimSpace(text), blank) }
 
-func day(d calendar.Date) string {
+func formatDay(d calendar.Date) string {
 	if d.IsZero() {
 		return blankDay
 	}
 	return fmt.Sprintf("%d年%d月%d日", d.Year, d.Month, d.Day)
 }
 
-func dayOf(t time.Time) string {
+func formatDayOf(t time.Time) string {
 	if t.IsZero() {
 		return blankDay
 	}
-	return day(calendar.DateOf(t))
+	return formatDay(calendar.DateOf(t))
 }
 
 // yuan formats an amount for a table; an unknown one is empty.
@@ -181,15 +181,15 @@ func yuan(fen int64) string {
 	return rules.Yuan(fen)
 }
 
-// sum formats an amount in figures and in capital words.
-func sum(fen int64) string {
+// formatSum formats an amount in figures and in capital words.
+func formatSum(fen int64) string {
 	if rules.CheckMoney("", fen) != nil {
 		return blank + "元（大写：" + blank + "）"
 	}
 	return rules.Yuan(fen) + " 元（大写：" + rules.CapitalYuan(fen) + "）"
 }
 
-func lines(text string) (all []string) {
+func nonBlankLines(text string) (all []string) {
 	for line := range strings.Lines(text) {
 		if line = strings.TrimSpace(line); line != "" {
 			all = append(all, line)
@@ -198,8 +198,8 @@ func lines(text string) (all []string) {
 	return all
 }
 
-// longDay formats a day of a contract's term, which the book has validated.
-func longDay(iso string) string {
+// formatISODay formats a day of a contract's term, which the book has validated.
+func formatISODay(iso string) string {
 	d, _ := calendar.ParseDate(iso)
-	return day(d)
+	return formatDay(d)
 }

@@ -43,18 +43,18 @@ type Member struct {
 	Role string `doc:"身份" help:"评审专家或者采购人代表"`
 }
 
-func (s Source) report() document.Kind {
+func (s Source) reportKind() document.Kind {
 	return document.Define(document.Spec[Report]{
-		Key: "purchase.report", Title: "评审报告", Procedures: []procedure.Kind{purchaseKind}, MayRead: mayReadEvaluation,
-		Template: template("report"), Sample: sample.reports()[0].data,
-		List: list(s, s.reports, func(f file) (string, string) {
-			return wordsOf(f.Channel).Report, when(f.competes(), "开始评审以后")
+		Key: "purchase.report", Title: "评审报告", Procedures: []procedure.Kind{purchaseKind}, MayRead: checkReadsEvaluation,
+		Template: readTemplates("report"), Sample: sample.reports()[0].data,
+		List: newListFunc(s, s.loadReports, func(f caseFile) (string, string) {
+			return wordsOf(f.Channel).Report, textIf(f.takesOffers(), "开始评审以后")
 		}),
 	})
 }
 
-// reports returns the reports of a case, each with the medium of its round's notice and the day on which it appeared there.
-func (s Source) reports(ctx context.Context, f file) ([]paper[Report], error) {
+// loadReports returns the reports of a case, each with the medium of its round's notice and the day on which it appeared there.
+func (s Source) loadReports(ctx context.Context, f caseFile) ([]actDocument[Report], error) {
 	for n, e := range f.Evaluations {
 		medium, day, err := s.Medium(ctx, f.Case, e.Notice)
 		if err != nil {
@@ -67,24 +67,24 @@ func (s Source) reports(ctx context.Context, f file) ([]paper[Report], error) {
 	return f.reports(), nil
 }
 
-func (f file) reports() (all []paper[Report]) {
+func (f caseFile) reports() (all []actDocument[Report]) {
 	for _, e := range f.Evaluations {
-		d := Report{Head: f.head(e.Act, e.Project, "供评审人员核对、签字，尚未送交"), Scoring: scoringOf(e.Project), Announced: dayOf(e.Announced), Medium: orBlank(e.Medium), Closes: closing(e.Project),
-			Place: orBlank(e.Place), Met: day(e.Day), Ceiling: yuan(cmp.Or(e.Ceiling, e.Budget)), Replaced: e.Replaced, Bidders: bidders(e.Bids),
-			Negotiated: negotiated(e.Channel), Talks: lines(e.Talks), Finals: lines(e.Finals), Collusion: e.Collusion, Results: results(e, 0), Conclusion: conclusion(e), Dissent: lines(e.Dissent)}
+		d := Report{Head: f.head(e.Act, e.Project, "供评审人员核对、签字，尚未送交"), Scoring: scoringOf(e.Project), Announced: formatDayOf(e.Announced), Medium: orBlank(e.Medium), Closes: formatClosingTime(e.Project),
+			Place: orBlank(e.Place), Met: formatDay(e.Day), Ceiling: yuan(cmp.Or(e.Ceiling, e.Budget)), Replaced: e.Replaced, Bidders: bidderRows(e.Bids),
+			Negotiated: isNegotiated(e.Channel), Talks: nonBlankLines(e.Talks), Finals: nonBlankLines(e.Finals), Collusion: e.Collusion, Results: resultRows(e, 0), Conclusion: conclusion(e), Dissent: nonBlankLines(e.Dissent)}
 		if e.TieRule != "" {
-			d.Deductions = f.smallFirms(e.Project)
+			d.Deductions = f.smallFirmTerms(e.Project)
 		}
 		if !e.Day.IsZero() {
 			d.Day = d.Met
 		}
 		for _, m := range e.Members {
-			d.Members = append(d.Members, Member{Name: m.Name, Role: cmp.Or(when(m.Expert, "评审专家"), "采购人代表")})
+			d.Members = append(d.Members, Member{Name: m.Name, Role: cmp.Or(textIf(m.Expert, "评审专家"), "采购人代表")})
 		}
 		if len(d.Members) == 0 {
 			d.Members = make([]Member, spareRows)
 		}
-		all = append(all, paper[Report]{Act: e.Act, id: strconv.Itoa(e.Round), title: d.Report, data: d})
+		all = append(all, actDocument[Report]{Act: e.Act, id: strconv.Itoa(e.Round), title: d.Report, data: d})
 	}
 	return all
 }
@@ -95,12 +95,12 @@ func conclusion(e purchasing.Evaluation) []string {
 	slices.SortStableFunc(ranked, func(a, b purchasing.Bid) int { return a.Rank - b.Rank })
 	switch {
 	case e.Failed:
-		return []string{fmt.Sprintf("有效的响应有 %d 家，数量不足，不推荐候选供应商，本次采购终止。", len(valid(e)))}
+		return []string{fmt.Sprintf("有效的响应有 %d 家，数量不足，不推荐候选供应商，本次采购终止。", len(validBids(e)))}
 	case len(ranked) == 0:
 		return []string{"推荐的候选供应商、顺序和理由：" + strings.Repeat(blank, 2)}
 	}
 	order := "按评审价由低到高"
-	if scored(e.Channel) {
+	if isScored(e.Channel) {
 		order = "按总分由高到低，总分相同的按报价由低到高"
 	}
 	all := []string{order + "，推荐" + wordsOf(e.Channel).Win + "候选供应商如下："}
@@ -108,7 +108,7 @@ func conclusion(e purchasing.Evaluation) []string {
 		all[0] = "经协商，推荐成交供应商如下："
 	}
 	for _, b := range ranked {
-		all = append(all, fmt.Sprintf("第 %d 名：%s，报价 %s 元%s。", b.Rank, b.Name, yuan(b.Final), when(b.Total != "", "，总分 "+b.Total)))
+		all = append(all, fmt.Sprintf("第 %d 名：%s，报价 %s 元%s。", b.Rank, b.Name, yuan(b.Final), textIf(b.Total != "", "，总分 "+b.Total)))
 	}
 	if e.Tie != "" {
 		all = append(all, "并列的供应商怎样排序："+procedure.FullStop(e.Tie))

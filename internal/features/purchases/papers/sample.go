@@ -18,7 +18,7 @@ func sampleDay(month time.Month, n int) calendar.Date {
 	return calendar.Date{Year: 2027, Month: month, Day: n}
 }
 
-func samples() (purchase, grant file) {
+func samples() (purchase, grant caseFile) {
 	act := func(month time.Month, n int) purchasing.Act {
 		return purchasing.Act{At: sampleDay(month, n).Start(), Round: 1}
 	}

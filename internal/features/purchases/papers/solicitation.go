@@ -71,9 +71,9 @@ type Factor struct {
 }
 
 // scoredFactors returns the factors of a project. A project that names none has a single factor for all points beside the price.
-func factors(p purchasing.Project) (all []Factor) {
+func scoredFactors(p purchasing.Project) (all []Factor) {
 	criteria := p.Criteria
-	if len(criteria) == 0 && scored(p.Channel) && p.Weight < 100 {
+	if len(criteria) == 0 && isScored(p.Channel) && p.Weight < 100 {
 		criteria = []purchasing.Criterion{{Name: "价格以外的因素", Most: 100 - p.Weight}}
 	}
 	for _, c := range criteria {
@@ -87,20 +87,22 @@ func factors(p purchasing.Project) (all []Factor) {
 }
 
 func scoringOf(p purchasing.Project) Scoring {
-	return Scoring{Scored: scored(p.Channel), Weight: p.Weight, Factors: factors(p), TieRule: p.TieRule}
+	return Scoring{Scored: isScored(p.Channel), Weight: p.Weight, Factors: scoredFactors(p), TieRule: p.TieRule}
 }
 
-func (s Source) solicitation() document.Kind {
+func (s Source) solicitationKind() document.Kind {
 	return document.Define(document.Spec[Solicitation]{
 		Key: solicitationKey, Title: "采购文件", Procedures: []procedure.Kind{purchaseKind},
-		Template: template("solicitation", "clauses", "response_forms"), Sample: sample.solicitations()[0].data,
-		List: list(s, func(_ context.Context, f file) ([]paper[Solicitation], error) { return f.solicitations(), nil }, func(file) (string, string) { return "", "" }),
+		Template: readTemplates("solicitation", "clauses", "response_forms"), Sample: sample.solicitations()[0].data,
+		List: newListFunc(s, func(_ context.Context, f caseFile) ([]actDocument[Solicitation], error) {
+			return f.solicitations(), nil
+		}, func(caseFile) (string, string) { return "", "" }),
 	})
 }
 
-func (f file) solicitations() (all []paper[Solicitation]) {
+func (f caseFile) solicitations() (all []actDocument[Solicitation]) {
 	for _, s := range f.Solicitations {
-		p := paper[Solicitation]{Act: s.Act, id: fmt.Sprintf("%d-%d", s.Round, len(s.Corrections)+1), title: wordsOf(s.Channel).Documents, data: f.solicitationData(s)}
+		p := actDocument[Solicitation]{Act: s.Act, id: fmt.Sprintf("%d-%d", s.Round, len(s.Corrections)+1), title: wordsOf(s.Channel).Documents, data: f.solicitationData(s)}
 		if n := len(s.Corrections); n > 0 {
 			p.title += fmt.Sprintf("·第 %d 次更正后", n)
 		} else if s.Replaced {
@@ -114,26 +116,26 @@ func (f file) solicitations() (all []paper[Solicitation]) {
 	return all
 }
 
-func (f file) solicitationData(s purchasing.Solicitation) Solicitation {
+func (f caseFile) solicitationData(s purchasing.Solicitation) Solicitation {
 	d := Solicitation{Head: f.head(s.Act, s.Project, "供审查使用，尚未发布"), Scoring: scoringOf(s.Project), Clauses: f.clauses(s.Act, s.Project, 0),
-		Budget: yuan(s.Budget), Ceiling: yuan(cmp.Or(s.Ceiling, s.Budget)), Deposit: yuan(s.Deposit), Closes: closing(s.Project), Place: orBlank(s.Place), Page: orBlank(f.page),
+		Budget: yuan(s.Budget), Ceiling: yuan(cmp.Or(s.Ceiling, s.Budget)), Deposit: yuan(s.Deposit), Closes: formatClosingTime(s.Project), Place: orBlank(s.Place), Page: orBlank(f.page),
 		Contact: fmt.Sprintf("联系人：%s；电话：%s；地址：%s", orBlank(s.Contact.Name), orBlank(s.Contact.Phone), orBlank(s.Contact.Address)),
-		Special: lines(s.Qualifications), Consortia: s.Consortia, SmallFirms: f.smallFirms(s.Project), Competes: s.TieRule != "", Negotiated: negotiated(s.Channel),
+		Special: nonBlankLines(s.Qualifications), Consortia: s.Consortia, SmallFirms: f.smallFirmTerms(s.Project), Competes: s.TieRule != "", Negotiated: isNegotiated(s.Channel),
 		Challenge: f.Figures["challenge"], Signing: f.Figures["signing"], RefundLosers: f.Figures["bond_losers"], RefundWinner: f.Figures["bond_winner"]}
 	switch {
 	case s.Replaced && d.Status == "":
 		d.Status = "本文件已经更正，以更正后的文件为准"
-	case s.Draft && s.DefaultScoring && scored(s.Channel):
+	case s.Draft && s.DefaultScoring && isScored(s.Channel):
 		d.Status += "。评审办法还没有填写，这里是默认办法"
 	}
 	for _, c := range s.Corrections {
-		d.Corrections = append(d.Corrections, Correction{Day: dayOf(c.At), Text: orBlank(c.Text)})
+		d.Corrections = append(d.Corrections, Correction{Day: formatDayOf(c.At), Text: orBlank(c.Text)})
 	}
 	for _, l := range s.Lots {
 		if len(l.Communities) == 0 {
 			l.Communities = s.Communities
 		}
-		d.Lots = append(d.Lots, Lot{Title: l.Title, Need: lines(l.Need), Places: f.places(s.Act, l.Communities), Budget: yuan(l.Budget),
+		d.Lots = append(d.Lots, Lot{Title: l.Title, Need: nonBlankLines(l.Need), Places: f.communityNames(s.Act, l.Communities), Budget: yuan(l.Budget),
 			Deposit: yuan(l.Deposit), Ceiling: yuan(cmp.Or(l.Ceiling, l.Budget))})
 	}
 	if s.Agency.Name != "" {
@@ -147,7 +149,7 @@ func (f file) solicitationData(s purchasing.Solicitation) Solicitation {
 }
 
 // smallFirmTerms returns the terms for small and medium firms (财库〔2020〕46号 art. 12).
-func (f file) smallFirms(p purchasing.Project) (terms []string) {
+func (f caseFile) smallFirmTerms(p purchasing.Project) (terms []string) {
 	switch {
 	case p.SmallOnly:
 		terms = append(terms, "本项目专门面向中小企业采购，只有中小企业可以参加。")

@@ -53,7 +53,7 @@ func listAcceptance(_ context.Context, c document.Case) ([]document.Document[acc
 	data, doc := acceptance{Approved: rules.Yuan(f.Amount)}, document.Document[acceptance]{}
 	var passed *record.Task // the acceptance, unless a later answer has sent the case back to it
 	var last *record.Task   // the last acceptance that passed, unless the delivery failed afterwards
-	since, _ := answers(c)
+	since, _ := answeredTasks(c)
 	for _, t := range since {
 		switch {
 		case t.Stage == purchasing.SmallAcceptance && t.Answer == procedure.Submit:
@@ -70,7 +70,7 @@ func listAcceptance(_ context.Context, c document.Case) ([]document.Document[acc
 		doc.Title, doc.At = "验收单（空白）", c.Tasks[open].OpenedAt
 	case passed != nil:
 		doc.At, data.Passed, data.Day, data.Opinion, data.Clerk = *passed.ClosedAt, true, f.AcceptedOn.Start(), passed.Opinion, passed.ActorName
-		data.Final, data.Capital, data.Overrun = rules.Yuan(f.Final), rules.CapitalYuan(f.Final), overrun(c, f, *passed)
+		data.Final, data.Capital, data.Overrun = rules.Yuan(f.Final), rules.CapitalYuan(f.Final), describeOverrun(c, f, *passed)
 	case c.State.Open():
 		return []document.Document[acceptance]{{WaitsFor: "批准购买以后；须签合同的，验收登记在合同里"}}, nil
 	case last != nil && f.Final > 0: // accepted, and given up afterwards
@@ -88,7 +88,7 @@ func listAcceptance(_ context.Context, c document.Case) ([]document.Document[acc
 }
 
 // describeOverrun says by how much the final sum exceeds the approved one and whether it may be paid, or returns "".
-func overrun(c document.Case, f purchasing.SmallForm, accepted record.Task) string {
+func describeOverrun(c document.Case, f purchasing.SmallForm, accepted record.Task) string {
 	if f.Final <= f.Amount {
 		return ""
 	}

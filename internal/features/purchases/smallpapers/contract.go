@@ -50,7 +50,7 @@ func listContract(c document.Case, ledger contracts.Reader) ([]document.Document
 	}
 	data := contract{From: f.From.Start(), Until: f.LastDay().Start(), Amount: rules.Yuan(f.Amount), Capital: rules.CapitalYuan(f.Amount)}
 	var doc document.Document[contract]
-	since, _ := answers(c)
+	since, _ := answeredTasks(c)
 	since = slices.DeleteFunc(since, func(t record.Task) bool { return t.Stage != purchasing.SmallSigning })
 	open := slices.IndexFunc(c.Tasks, func(t record.Task) bool { return t.Stage == purchasing.SmallSigning && t.Unfinished() })
 	switch {

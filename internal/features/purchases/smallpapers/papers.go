@@ -36,7 +36,7 @@ func purchaseOf(c document.Case, f purchasing.SmallForm, at time.Time) Purchase 
 
 // answeredTasks returns the answered tasks of the application's current version in order, and the task that submitted that version,
 // which is nil for the first version.
-func answers(c document.Case) (since []record.Task, revision *record.Task) {
+func answeredTasks(c document.Case) (since []record.Task, revision *record.Task) {
 	done := slices.DeleteFunc(slices.Clone(c.Tasks), func(t record.Task) bool { return t.State != record.TaskDone || t.Added != "" })
 	slices.SortFunc(done, func(a, b record.Task) int { return cmp.Compare(a.Seq, b.Seq) })
 	for _, t := range done {

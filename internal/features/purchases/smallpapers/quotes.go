@@ -47,19 +47,19 @@ func listQuotes(_ context.Context, c document.Case) ([]document.Document[compari
 		return nil, err
 	}
 	at, clerk := c.StartedAt, c.InitiatorName
-	if _, revision := answers(c); revision != nil {
+	if _, revision := answeredTasks(c); revision != nil {
 		at, clerk = *revision.ClosedAt, revision.ActorName
 	}
 	tier, _, _ := strings.Cut(f.Assessment, "\n") // the other lines are hints for the approver
-	data := comparison{Purchase: purchaseOf(c, f, at), Quotes: ranked(f), Amount: rules.Yuan(f.Amount), WhyFew: f.WhyFew, Assessment: tier, Clerk: clerk}
+	data := comparison{Purchase: purchaseOf(c, f, at), Quotes: rankQuotes(f), Amount: rules.Yuan(f.Amount), WhyFew: f.WhyFew, Assessment: tier, Clerk: clerk}
 	if f.PassesOverLowest() {
 		data.WhyChosen = f.WhyChosen
 	}
 	return []document.Document[comparison]{{At: at, Data: func(context.Context) (comparison, error) { return data, nil }}}, nil
 }
 
-// ranked returns all quotes from the lowest up.
-func ranked(f purchasing.SmallForm) (rows []quote) {
+// rankQuotes returns all quotes from the lowest up.
+func rankQuotes(f purchasing.SmallForm) (rows []quote) {
 	all := append([]purchasing.Quote{{Name: f.Supplier, Price: f.Amount}}, f.Quotes...)
 	slices.SortStableFunc(all, func(a, b purchasing.Quote) int { return cmp.Compare(a.Price, b.Price) })
 	for _, q := range all {

@@ -27,19 +27,19 @@ type supplierRow struct {
 func (supplierRow) TableName() string { return "suppliers" }
 
 // suppliersRoll names the roll whose key encrypts the suppliers' contact details.
-const suppliers = "suppliers"
+const suppliersRoll = "suppliers"
 
 // contactColumns returns the encrypted columns, by the label under which each is encrypted.
-func (r *supplierRow) reached() map[string]*string {
+func (r *supplierRow) contactColumns() map[string]*string {
 	return map[string]*string{"contact " + r.ID: &r.Contact, "phone " + r.ID: &r.Phone, "mail " + r.ID: &r.Mail}
 }
 
-func (r supplierRow) supplier(safe *rolls.Safe) (bidding.Supplier, error) {
-	people, err := safe.Standing(suppliers)
+func (r supplierRow) decrypt(safe *rolls.Safe) (bidding.Supplier, error) {
+	people, err := safe.StandaloneRoll(suppliersRoll)
 	if err != nil {
 		return bidding.Supplier{}, err
 	}
-	for whose, column := range r.reached() {
+	for whose, column := range r.contactColumns() {
 		if *column, err = people.OpenText(whose, *column); err != nil {
 			return bidding.Supplier{}, err
 		}
@@ -47,20 +47,20 @@ func (r supplierRow) supplier(safe *rolls.Safe) (bidding.Supplier, error) {
 	return bidding.Supplier{ID: r.ID, Code: r.Code, Name: r.Name, Contact: r.Contact, Phone: r.Phone, Mail: r.Mail, At: db.Moment(r.At), Notice: r.Notice}, nil
 }
 
-func (r *supplierRow) seal(safe *rolls.Safe) error {
-	people, err := safe.Standing(suppliers)
+func (r *supplierRow) encryptContacts(safe *rolls.Safe) error {
+	people, err := safe.StandaloneRoll(suppliersRoll)
 	if err != nil {
 		return err
 	}
-	for whose, column := range r.reached() {
+	for whose, column := range r.contactColumns() {
 		*column = people.SealText(whose, *column)
 	}
 	return nil
 }
 
 // encryptOldSuppliers encrypts the contact details that were stored before they had a key.
-func (w *Writer) sealFormer(tx *gorm.DB, roll string) error {
-	if roll != suppliers {
+func (w *Writer) encryptOldSuppliers(tx *gorm.DB, roll string) error {
+	if roll != suppliersRoll {
 		return nil
 	}
 	var rows []supplierRow
@@ -68,7 +68,7 @@ func (w *Writer) sealFormer(tx *gorm.DB, roll string) error {
 		return fmt.Errorf("read the suppliers: %w", err)
 	}
 	for i := range rows {
-		if err := rows[i].seal(w.safe); err != nil {
+		if err := rows[i].encryptContacts(w.safe); err != nil {
 			return err
 		}
 	}
@@ -93,27 +93,27 @@ type offerRow struct {
 
 func (offerRow) TableName() string { return "offers" }
 
-func (r offerRow) sealed() (bidding.Sealed, error) {
+func (r offerRow) toSealed() (bidding.Sealed, error) {
 	return bidding.Sealed{Bidder: r.Bidder, At: db.Moment(r.At), Body: r.Body}, nil
 }
 
-func (r *Reader) supplier(ctx context.Context, where, value string) (who bidding.Supplier, password string, err error) {
+func (r *Reader) findSupplier(ctx context.Context, where, value string) (who bidding.Supplier, password string, err error) {
 	row, err := db.One[supplierRow](r.db.Read(ctx).Where(where, value), "a supplier", db.NotFound(bidding.CodeSupplier, "没有这家供应商。"))
 	if err != nil {
 		return who, "", err
 	}
-	who, err = row.supplier(r.safe)
+	who, err = row.decrypt(r.safe)
 	return who, row.Password, err
 }
 
 // Supplier implements bidding.Reader.
 func (r *Reader) Supplier(ctx context.Context, code string) (bidding.Supplier, string, error) {
-	return r.supplier(ctx, "code = ?", code)
+	return r.findSupplier(ctx, "code = ?", code)
 }
 
 // SupplierByID implements bidding.Reader.
 func (r *Reader) SupplierByID(ctx context.Context, id string) (bidding.Supplier, string, error) {
-	return r.supplier(ctx, "id = ?", id)
+	return r.findSupplier(ctx, "id = ?", id)
 }
 
 // SealedOffers implements bidding.Reader.
@@ -126,7 +126,7 @@ func (r *Reader) SealedOffers(ctx context.Context, bidders []string) ([]bidding.
 		}
 		all = append(all, rows...)
 	}
-	return db.Convert(all, offerRow.sealed)
+	return db.Convert(all, offerRow.toSealed)
 }
 
 // AddSupplier implements bidding.Store.
@@ -135,7 +135,7 @@ func (w *Writer) AddSupplier(ctx context.Context, s bidding.Supplier, passwordHa
 		return err
 	}
 	row := supplierRow{ID: s.ID, Code: s.Code, Name: s.Name, Contact: s.Contact, Phone: s.Phone, Password: passwordHash, Mail: s.Mail, At: db.Micros(s.At), Notice: s.Notice}
-	if err := row.seal(w.safe); err != nil {
+	if err := row.encryptContacts(w.safe); err != nil {
 		return err
 	}
 	added := db.Once(w.db.Write(ctx), "code").Create(&row)
@@ -144,7 +144,7 @@ func (w *Writer) AddSupplier(ctx context.Context, s bidding.Supplier, passwordHa
 
 // withRoundLock runs f in a transaction that holds the lock of a round. The clock is read once the lock is held, so a request that
 // waited past the deadline is late.
-func (w *Writer) locked(ctx context.Context, round string, clock func(time.Time) time.Time, f func(tx *gorm.DB, now time.Time) error) error {
+func (w *Writer) withRoundLock(ctx context.Context, round string, clock func(time.Time) time.Time, f func(tx *gorm.DB, now time.Time) error) error {
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		row := roundRow{Name: round}
 		if err := db.Once(tx, "name").Create(&row).Error; err != nil {
@@ -161,7 +161,7 @@ func (w *Writer) locked(ctx context.Context, round string, clock func(time.Time)
 	})
 }
 
-func late() error {
+func lateError() error {
 	return db.Conflict(bidding.CodeLate, "已经过了截止时间，不能再递交、修改或者撤回；截止以前递交的仍然有效（政府采购货物和服务招标投标管理办法第三十三条、第三十四条）。")
 }
 
@@ -169,18 +169,18 @@ func late() error {
 func (w *Writer) PutOffer(
 	ctx context.Context, h bidding.Handover, clock func(time.Time) time.Time, seal func(at time.Time) ([]byte, error),
 ) (kept bidding.Sealed, err error) {
-	err = w.locked(ctx, h.Round, clock, func(tx *gorm.DB, now time.Time) error {
+	err = w.withRoundLock(ctx, h.Round, clock, func(tx *gorm.DB, now time.Time) error {
 		if !now.Before(h.Until) {
-			return late()
+			return lateError()
 		}
-		used, err := usage(tx, h.Round, h.Bidder)
+		used, err := readUsage(tx, h.Round, h.Bidder)
 		if err != nil {
 			return err
 		}
 		if err := used.Admit(h.Size); err != nil {
 			return err
 		}
-		if _, err := retire(tx, h, now, true); err != nil {
+		if _, err := retireOffer(tx, h, now, true); err != nil {
 			return err
 		}
 		body, err := seal(now)
@@ -191,7 +191,7 @@ func (w *Writer) PutOffer(
 		if err := db.Replace(tx, "bidder").Create(&row).Error; err != nil {
 			return fmt.Errorf("keep an offer: %w", err)
 		}
-		kept, err = row.sealed()
+		kept, err = row.toSealed()
 		return err
 	})
 	return kept, err
@@ -199,11 +199,11 @@ func (w *Writer) PutOffer(
 
 // DropOffer implements bidding.Store.
 func (w *Writer) DropOffer(ctx context.Context, h bidding.Handover, clock func(time.Time) time.Time) error {
-	return w.locked(ctx, h.Round, clock, func(tx *gorm.DB, now time.Time) error {
+	return w.withRoundLock(ctx, h.Round, clock, func(tx *gorm.DB, now time.Time) error {
 		if !now.Before(h.Until) {
-			return late()
+			return lateError()
 		}
-		was, err := retire(tx, h, now, false)
+		was, err := retireOffer(tx, h, now, false)
 		if err == nil && !was {
 			err = db.NotFound(bidding.CodeNone, "您没有递交过响应文件，或者已经撤回。")
 		}
@@ -214,7 +214,7 @@ func (w *Writer) DropOffer(ctx context.Context, h bidding.Handover, clock func(t
 // EndRound implements bidding.Store.
 func (w *Writer) EndRound(ctx context.Context, round string, until time.Time, clock func(time.Time) time.Time) ([]bidding.Sealed, error) {
 	var rows []offerRow
-	err := w.locked(ctx, round, clock, func(tx *gorm.DB, now time.Time) error {
+	err := w.withRoundLock(ctx, round, clock, func(tx *gorm.DB, now time.Time) error {
 		if now.Before(until) {
 			return db.Conflict(bidding.CodeSealed, "响应文件到截止时间才能开启，在此以前谁也不能查看（招标投标法第二十二条、第三十六条）。")
 		}
@@ -223,5 +223,5 @@ func (w *Writer) EndRound(ctx context.Context, round string, until time.Time, cl
 	if err != nil {
 		return nil, err
 	}
-	return db.Convert(rows, offerRow.sealed)
+	return db.Convert(rows, offerRow.toSealed)
 }

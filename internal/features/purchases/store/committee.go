@@ -31,7 +31,7 @@ func (memberRow) TableName() string { return "committee_members" }
 // memberKey is the purpose of the key that names and encrypts the members of a case's committees.
 const memberKey = "gongzhi committee 1 "
 
-func openMember(tx *gorm.DB, safe *rolls.Safe, row memberRow) (m committee.Member, err error) {
+func decryptMember(tx *gorm.DB, safe *rolls.Safe, row memberRow) (m committee.Member, err error) {
 	m.ID, m.Meeting = row.ID, committee.Meeting{Case: row.CaseNumber, Round: row.Round}
 	if row.Body == "" {
 		return m, nil
@@ -50,7 +50,7 @@ func openMember(tx *gorm.DB, safe *rolls.Safe, row memberRow) (m committee.Membe
 // Members implements committee.Store.
 func (r *Reader) Members(ctx context.Context, of committee.Meeting) ([]committee.Member, error) {
 	q := r.db.Read(ctx).Where("case_number = ? AND round = ?", of.Case, of.Round).Order("place, id")
-	return db.List(q, "a committee", func(row memberRow) (committee.Member, error) { return openMember(r.db.Read(ctx), r.safe, row) })
+	return db.List(q, "a committee", func(row memberRow) (committee.Member, error) { return decryptMember(r.db.Read(ctx), r.safe, row) })
 }
 
 // Member implements committee.Store.
@@ -62,7 +62,7 @@ func (r *Reader) Member(ctx context.Context, id string) (committee.Member, error
 	if err := r.db.Read(ctx).Where("id = ?", id).Limit(1).Find(&row).Error; err != nil {
 		return committee.Member{}, fmt.Errorf("read a member of a committee: %w", err)
 	}
-	return openMember(r.db.Read(ctx), r.safe, row)
+	return decryptMember(r.db.Read(ctx), r.safe, row)
 }
 
 // ChangeMember implements committee.Store. The audit log, which administrators read, gets neither the member's full name nor the marks.
@@ -81,7 +81,7 @@ func (w *Writer) ChangeMember(ctx context.Context, of committee.Meeting, name st
 		if err != nil {
 			return err
 		}
-		if m, err = openMember(tx, w.safe, row); err != nil {
+		if m, err = decryptMember(tx, w.safe, row); err != nil {
 			return err
 		}
 		if row.Body == "" {

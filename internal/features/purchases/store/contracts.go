@@ -47,31 +47,31 @@ func (r *Reader) Contracts(ctx context.Context) ([]contracts.Summary, error) {
 
 // Contract implements contracts.Reader.
 func (r *Reader) Contract(ctx context.Context, id string) (*contracts.Book, error) {
-	row, err := db.One[contractRow](r.db.Read(ctx).Where("id = ?", id), "a contract", none())
+	row, err := db.One[contractRow](r.db.Read(ctx).Where("id = ?", id), "a contract", noContractError())
 	if err != nil {
 		return nil, err
 	}
-	b, err := book(r.db.Read(ctx), row)
+	b, err := loadBook(r.db.Read(ctx), row)
 	if err == nil && len(b.Entries) == 0 {
-		return nil, broken() // not even the terms are left
+		return nil, alteredContractError() // not even the terms are left
 	}
 	return b, err
 }
 
-func none() error { return db.NotFound(contracts.CodeNone, "没有这份合同。") }
+func noContractError() error { return db.NotFound(contracts.CodeNone, "没有这份合同。") }
 
-func broken() error {
+func alteredContractError() error {
 	return db.Conflict(contracts.CodeBroken, "这份合同的记录在数据库里被改动过。请联系系统管理员，用备份核对。")
 }
 
-// book folds the entries of a contract up to the first that was changed.
-func book(tx *gorm.DB, row contractRow) (*contracts.Book, error) {
+// loadBook folds the entries of a contract up to the first that was changed.
+func loadBook(tx *gorm.DB, row contractRow) (*contracts.Book, error) {
 	var rows []entryRow
 	if err := tx.Where("contract = ?", row.ID).Order("seq").Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read a contract: %w", err)
 	}
 	head, whole := "", 0
-	for whole < len(rows) && rows[whole].Seq == whole+1 && rows[whole].Chain == link(head, rows[whole].Body) {
+	for whole < len(rows) && rows[whole].Seq == whole+1 && rows[whole].Chain == chainHash(head, rows[whole].Body) {
 		head = rows[whole].Chain
 		whole++
 	}
@@ -91,7 +91,7 @@ func book(tx *gorm.DB, row contractRow) (*contracts.Book, error) {
 }
 
 // chainHash returns the hash of an entry, which covers all entries before it.
-func link(before, body string) string {
+func chainHash(before, body string) string {
 	sum := sha256.Sum256([]byte(before + "\n" + body))
 	return hex.EncodeToString(sum[:])
 }
@@ -118,20 +118,20 @@ func (w *Writer) WriteContract(ctx context.Context, id string, e contracts.Entry
 		case errors.Is(err, gorm.ErrRecordNotFound) && e.Agreed != nil:
 			return db.Conflict(contracts.CodeNumber, "编号为 %.60s 的合同已经登记。", e.Agreed.Number)
 		case errors.Is(err, gorm.ErrRecordNotFound):
-			return none()
+			return noContractError()
 		case err != nil:
 			return fmt.Errorf("lock a contract: %w", err)
 		}
-		before, err := book(tx, row)
+		before, err := loadBook(tx, row)
 		if err != nil {
 			return err
 		}
 		if before.Broken > 0 {
-			return broken()
+			return alteredContractError()
 		}
 		var duplicate error // reported only for an entry that is valid and new
 		for _, o := range others {
-			other, err := book(tx, o)
+			other, err := loadBook(tx, o)
 			if err != nil {
 				return err
 			}
@@ -149,7 +149,7 @@ func (w *Writer) WriteContract(ctx context.Context, id string, e contracts.Entry
 		if duplicate != nil {
 			return duplicate
 		}
-		return keep(tx, row, b, before.Head)
+		return saveLastEntry(tx, row, b, before.Head)
 	})
 	if err != nil {
 		return nil, err
@@ -172,7 +172,7 @@ func lockOthers(tx *gorm.DB, id string, e contracts.Entry) ([]contractRow, error
 }
 
 // saveLastEntry stores the last entry of a book, and updates the contract's summary.
-func keep(tx *gorm.DB, row contractRow, b *contracts.Book, head string) error {
+func saveLastEntry(tx *gorm.DB, row contractRow, b *contracts.Book, head string) error {
 	last := b.Entries[len(b.Entries)-1]
 	body, err := db.Encode(last)
 	if err != nil {
@@ -185,7 +185,7 @@ func keep(tx *gorm.DB, row contractRow, b *contracts.Book, head string) error {
 	if row.Summary, err = db.Encode(b.Summary(row.ID)); err != nil {
 		return err
 	}
-	row.Head = link(head, body)
+	row.Head = chainHash(head, body)
 	if err := tx.Create(&entryRow{Contract: row.ID, Seq: last.Seq, Body: body, Chain: row.Head}).Error; err != nil {
 		return fmt.Errorf("write into a contract: %w", err)
 	}

@@ -25,12 +25,12 @@ type formerRow struct {
 
 func (formerRow) TableName() string { return "former_offers" }
 
-func (r formerRow) former() (bidding.Former, error) {
+func (r formerRow) toFormer() (bidding.Former, error) {
 	return bidding.Former{Bidder: r.Bidder, At: db.Moment(r.At), Fingerprint: r.Print, Ended: db.Moment(r.Ended), Replaced: r.Replaced, Clears: db.Moment(r.Clears), Files: r.Files}, nil
 }
 
 // retireOffer moves the offer of a bidder to the former offers, and reports whether there was one.
-func retire(tx *gorm.DB, h bidding.Handover, now time.Time, replaced bool) (was bool, err error) {
+func retireOffer(tx *gorm.DB, h bidding.Handover, now time.Time, replaced bool) (was bool, err error) {
 	var old []offerRow
 	if err := tx.Where("bidder = ? AND round = ?", h.Bidder, h.Round).Find(&old).Error; err != nil {
 		return false, fmt.Errorf("read the former offer: %w", err)
@@ -65,12 +65,12 @@ func (r *Reader) FormerOffers(ctx context.Context, bidders []string) ([]bidding.
 		}
 		all = append(all, rows...)
 	}
-	return db.Convert(all, formerRow.former)
+	return db.Convert(all, formerRow.toFormer)
 }
 
 // FormerOffersOf implements bidding.Reader.
 func (r *Reader) FormerOffersOf(ctx context.Context, round string) ([]bidding.Former, error) {
-	return db.List(r.db.Read(ctx).Where("round = ?", round).Order("ended, at"), "the former offers of a round", formerRow.former)
+	return db.List(r.db.Read(ctx).Where("round = ?", round).Order("ended, at"), "the former offers of a round", formerRow.toFormer)
 }
 
 // maxCleared is how many offers are cleared at a time.
@@ -90,7 +90,7 @@ func (w *Writer) UnclearedOffers(ctx context.Context, clock func(time.Time) time
 	if err != nil {
 		return nil, err
 	}
-	return db.Convert(rows, formerRow.former)
+	return db.Convert(rows, formerRow.toFormer)
 }
 
 // ClearOffer implements bidding.Store.

@@ -33,7 +33,7 @@ type recoveryRow struct {
 
 func (recoveryRow) TableName() string { return "supplier_recoveries" }
 
-func (r recoveryRow) recovery() (bidding.Recovery, error) {
+func (r recoveryRow) toRecovery() (bidding.Recovery, error) {
 	v, err := db.Decode[bidding.Recovery](r.Body)
 	v.Secret = r.Secret
 	return v, err
@@ -48,8 +48,8 @@ func saveRecovery(tx *gorm.DB, r bidding.Recovery) error {
 	return db.ErrorOf(result, "save a password reset")
 }
 
-func recoveries(query *gorm.DB) ([]bidding.Recovery, error) {
-	return db.List(query.Order("at, id"), "password resets", recoveryRow.recovery)
+func listRecoveries(query *gorm.DB) ([]bidding.Recovery, error) {
+	return db.List(query.Order("at, id"), "password resets", recoveryRow.toRecovery)
 }
 
 // voidCodes voids a supplier's sent code and the codes of all its resets.
@@ -79,9 +79,9 @@ func lockSupplier(tx *gorm.DB, where, value string) (row supplierRow, err error)
 // Recoveries implements bidding.Reader.
 func (r *Reader) Recoveries(ctx context.Context, code string) ([]bidding.Recovery, error) {
 	if code == "" {
-		return recoveries(r.db.Read(ctx))
+		return listRecoveries(r.db.Read(ctx))
 	}
-	return recoveries(r.db.Read(ctx).Where("code = ?", code))
+	return listRecoveries(r.db.Read(ctx).Where("code = ?", code))
 }
 
 // RequestRecovery implements bidding.Store.
@@ -90,7 +90,7 @@ func (w *Writer) RequestRecovery(ctx context.Context, r bidding.Recovery) error 
 		if _, err := lockSupplier(tx, "code = ?", r.Code); err != nil {
 			return err
 		}
-		earlier, err := recoveries(tx.Where("code = ? AND secret <> ''", r.Code))
+		earlier, err := listRecoveries(tx.Where("code = ? AND secret <> ''", r.Code))
 		if err != nil {
 			return err
 		}
@@ -123,7 +123,7 @@ func (w *Writer) DecideRecovery(ctx context.Context, r bidding.Recovery, d biddi
 		if err := db.ForUpdate(tx).Where("id = ?", r.ID).Take(&row).Error; err != nil {
 			return fmt.Errorf("lock a password reset: %w", err)
 		}
-		if r, err = row.recovery(); err != nil {
+		if r, err = row.toRecovery(); err != nil {
 			return err
 		}
 		if r, err = r.Decide(d, now); err != nil {

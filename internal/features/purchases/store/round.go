@@ -12,10 +12,10 @@ import (
 
 // Usage implements bidding.Reader.
 func (r *Reader) Usage(ctx context.Context, round, bidder string) (bidding.Usage, error) {
-	return usage(r.db.Read(ctx), round, bidder)
+	return readUsage(r.db.Read(ctx), round, bidder)
 }
 
-func usage(tx *gorm.DB, round, bidder string) (u bidding.Usage, err error) {
+func readUsage(tx *gorm.DB, round, bidder string) (u bidding.Usage, err error) {
 	var rows []struct {
 		Bidder string
 		Size   int64
@@ -35,5 +35,5 @@ func usage(tx *gorm.DB, round, bidder string) (u bidding.Usage, err error) {
 
 // RoundOffers returns the encrypted offers of a round in order of arrival.
 func (r *Reader) RoundOffers(ctx context.Context, round string) ([]bidding.Sealed, error) {
-	return db.List(r.db.Read(ctx).Where("round = ?", round).Order("at, bidder"), "the offers", offerRow.sealed)
+	return db.List(r.db.Read(ctx).Where("round = ?", round).Order("at, bidder"), "the offers", offerRow.toSealed)
 }

@@ -44,9 +44,9 @@ func NewReader(r *core.Reader) *Reader {
 func New(s *core.Store) *Store {
 	w := &Writer{db: s.DB(), safe: s.Rolls()}
 	s.RegisterPersonal("purchases", core.Personal{
-		Rolls:      gorm.Expr("SELECT '" + suppliers + "'"),
-		SealFormer: w.sealFormer,
-		Sealed:     sealedColumns(s.Rolls()),
+		Rolls:      gorm.Expr("SELECT '" + suppliersRoll + "'"),
+		SealFormer: w.encryptOldSuppliers,
+		Sealed:     encryptedColumns(s.Rolls()),
 	})
 	return &Store{NewReader(s.Reader()), w}
 }

@@ -23,7 +23,7 @@ type mandateRow struct {
 
 func (mandateRow) TableName() string { return "supplier_mandates" }
 
-func (r mandateRow) mandate() (bidding.Mandate, error) {
+func (r mandateRow) toMandate() (bidding.Mandate, error) {
 	if r.ID == "" {
 		return bidding.Mandate{}, nil
 	}
@@ -41,7 +41,7 @@ func (r *Reader) Mandates(ctx context.Context, supplier string) (bidding.Mandate
 	if err != nil {
 		return nil, err
 	}
-	return db.Convert(rows, mandateRow.mandate)
+	return db.Convert(rows, mandateRow.toMandate)
 }
 
 // Suppliers implements bidding.Reader.
@@ -59,11 +59,11 @@ func (r *Reader) Suppliers(ctx context.Context) ([]bidding.Known, error) {
 		last[m.Supplier] = m
 	}
 	all, err := db.Convert(rows, func(s supplierRow) (bidding.Known, error) {
-		who, err := s.supplier(r.safe)
+		who, err := s.decrypt(r.safe)
 		if err != nil {
 			return bidding.Known{}, err
 		}
-		m, err := last[s.ID].mandate()
+		m, err := last[s.ID].toMandate()
 		return bidding.Known{Supplier: who, Mandate: m}, err
 	})
 	slices.SortStableFunc(all, func(a, b bidding.Known) int { return cmp.Compare(b.Mandate.At.UnixMicro(), a.Mandate.At.UnixMicro()) })
@@ -87,7 +87,7 @@ func (w *Writer) AddMandate(ctx context.Context, m bidding.Mandate) error {
 		if err != nil {
 			return err
 		}
-		earlier, err := db.Convert(rows, mandateRow.mandate)
+		earlier, err := db.Convert(rows, mandateRow.toMandate)
 		if err != nil {
 			return err
 		}
@@ -115,7 +115,7 @@ func (w *Writer) JudgeMandate(ctx context.Context, supplier, id string, v biddin
 		if row.ID == "" {
 			return db.NotFound(bidding.CodeMandate, "没有这份授权委托书。")
 		}
-		if m, err = row.mandate(); err != nil {
+		if m, err = row.toMandate(); err != nil {
 			return err
 		}
 		before := len(m.Verdicts)
@@ -132,13 +132,13 @@ func (w *Writer) JudgeMandate(ctx context.Context, supplier, id string, v biddin
 		if !v.Confirmed {
 			what = "不予通过授权委托书"
 		}
-		return w.noteSupplier(tx, what, supplier, m.Last().Why)
+		return w.auditSupplier(tx, what, supplier, m.Last().Why)
 	})
 	return m, err
 }
 
 // auditSupplier writes to the audit log what an official did about a supplier.
-func (w *Writer) noteSupplier(tx *gorm.DB, what, supplier, why string) error {
+func (w *Writer) auditSupplier(tx *gorm.DB, what, supplier, why string) error {
 	var row supplierRow
 	if err := tx.Where("id = ?", supplier).Take(&row).Error; err != nil {
 		return fmt.Errorf("read the supplier: %w", err)

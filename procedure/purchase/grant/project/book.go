@@ -15,16 +15,16 @@ import (
 // Payments, acceptances and the settlement are entered in the contract ledger. The case reads them there.
 
 // milestonesOfStage returns the ledger's milestones paid at the stage First or Second; for any other stage, those paid at Rest.
-func (f Form) booked(b *purchasing.ContractBook, stage string) []purchasing.BookedMilestone {
+func (f Form) milestonesOfStage(b *purchasing.ContractBook, stage string) []purchasing.BookedMilestone {
 	return slices.DeleteFunc(slices.Clone(b.Milestones), func(m purchasing.BookedMilestone) bool {
 		if stage == First.Name || stage == Second.Name {
-			return f.paidIn(m) != stage
+			return f.payingStage(m) != stage
 		}
-		return f.paidIn(m) != Rest.Name
+		return f.payingStage(m) != Rest.Name
 	})
 }
 
-func (f Form) paidIn(m purchasing.BookedMilestone) string {
+func (f Form) payingStage(m purchasing.BookedMilestone) string {
 	switch {
 	case m.Advance:
 		return First.Name
@@ -44,17 +44,17 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 		return nil, err
 	}
 	if book == nil {
-		return purchasing.Lacks("", "project.unregistered", "资助协议还没有登记。拨款、验收和结算登记在合同里，这里直接读取。"), nil
+		return purchasing.BlockStage("", "project.unregistered", "资助协议还没有登记。拨款、验收和结算登记在合同里，这里直接读取。"), nil
 	}
-	r, err := i.read(ctx, number)
+	r, err := i.readRecord(ctx, number)
 	if err != nil || r == nil {
 		return nil, err
 	}
 	f := r.Form
-	if slices.Contains([]string{First.Name, Second.Name, Acceptance.Name}, stage) && slices.ContainsFunc(f.booked(book, stage), func(m purchasing.BookedMilestone) bool {
+	if slices.Contains([]string{First.Name, Second.Name, Acceptance.Name}, stage) && slices.ContainsFunc(f.milestonesOfStage(book, stage), func(m purchasing.BookedMilestone) bool {
 		return m.Stopped || m.Advance && book.Spent != nil && len(m.Payments) == 0
 	}) {
-		return purchasing.Lacks("", "project.settled", "协议已经在合同里结算，这一期不再履行：请在本办件里办理「%s」。", Termination.Title), nil
+		return purchasing.BlockStage("", "project.settled", "协议已经在合同里结算，这一期不再履行：请在本办件里办理「%s」。", Termination.Title), nil
 	}
 	if stage == Settlement.Name || stage == Closing.Name {
 		if s := purchase.SettleCorrections(r.State.History, stage, book); s != nil {
@@ -65,34 +65,34 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	case Correction.Name:
 		return f.settleCorrection(r.State, book), nil
 	case Acceptance.Name:
-		for _, m := range f.booked(book, stage) {
+		for _, m := range f.milestonesOfStage(book, stage) {
 			bad := slices.ContainsFunc(m.Items, func(item purchasing.AcceptedItem) bool { return !item.Passed })
 			if m.Unjudged || bad && !m.Judged.After(r.State.Accepted) {
-				return purchasing.Lacks("", "project.unjudged", "请先在合同里逐项验收“%s”，结论自动带到这里。", m.Name), nil
+				return purchasing.BlockStage("", "project.unjudged", "请先在合同里逐项验收“%s”，结论自动带到这里。", m.Name), nil
 			}
 		}
 	case Settlement.Name:
 		if book.Spent == nil {
-			return purchasing.Lacks("", "project.unsettled", "请先在合同里登记结算，认定的支出自动带到这里。"), nil
+			return purchasing.BlockStage("", "project.unsettled", "请先在合同里登记结算，认定的支出自动带到这里。"), nil
 		}
 	case Refund.Name:
 		if book.Back > 0 {
-			return purchasing.Lacks("", "project.unreturned", "还有结余 %s 元没有退回：收到后在合同里登记。", rules.Yuan(book.Back)), nil
+			return purchasing.BlockStage("", "project.unreturned", "还有结余 %s 元没有退回：收到后在合同里登记。", rules.Yuan(book.Back)), nil
 		}
 		return &purchasing.Settlement{Says: strings.Join(book.Returns, "")}, nil
 	case Closing.Name:
 		if len(book.Left) > 0 {
-			return purchasing.Lacks("", "project.left", "合同还有没办完的事，不能归档：%s。", strings.Join(book.Left, "；")), nil
+			return purchasing.BlockStage("", "project.left", "合同还有没办完的事，不能归档：%s。", strings.Join(book.Left, "；")), nil
 		}
 	default:
-		return paidFor(f.booked(book, stage)), nil
+		return settleInstalment(f.milestonesOfStage(book, stage)), nil
 	}
 	return &purchasing.Settlement{}, nil
 }
 
 // CheckSettlement is part of purchasing.Hooks: a project is settled after its last day, or once its case has asked for that.
 func (i intake) CheckSettlement(ctx context.Context, number string, today calendar.Date) error {
-	r, err := i.read(ctx, number)
+	r, err := i.readRecord(ctx, number)
 	if err != nil || r == nil || !r.Filed.State.Open() || today.After(r.Form.Until) || r.State.Settling {
 		return err
 	}
@@ -100,14 +100,14 @@ func (i intake) CheckSettlement(ctx context.Context, number string, today calend
 }
 
 // settleInstalment returns the payments of an instalment, or blocks the stage while it is unaccepted or unpaid.
-func paidFor(milestones []purchasing.BookedMilestone) *purchasing.Settlement {
+func settleInstalment(milestones []purchasing.BookedMilestone) *purchasing.Settlement {
 	s := &purchasing.Settlement{}
 	for _, m := range milestones {
 		switch {
 		case m.Unjudged:
-			return purchasing.Lacks("", "project.unjudged", "请先在合同里逐项验收“%s”，验收后才能拨付。", m.Name)
+			return purchasing.BlockStage("", "project.unjudged", "请先在合同里逐项验收“%s”，验收后才能拨付。", m.Name)
 		case m.Owed > 0:
-			return purchasing.Lacks("", "project.unpaid", "“%s”的 %s 元还没有拨付：请先在合同里登记支付。", m.Name, rules.Yuan(m.Owed))
+			return purchasing.BlockStage("", "project.unpaid", "“%s”的 %s 元还没有拨付：请先在合同里登记支付。", m.Name, rules.Yuan(m.Owed))
 		}
 		s.Says += strings.Join(m.Payments, "")
 	}

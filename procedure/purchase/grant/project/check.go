@@ -40,11 +40,11 @@ var stageChecks = map[string]struct {
 	check   func(*checker)
 	propose func(*checker) map[string]any // values for the fields that nobody has filled in yet; may be nil
 }{
-	"":              {check: (*checker).filing},
-	Agreement.Name:  {check: (*checker).agreement, propose: (*checker).agreementProposals},
-	Acceptance.Name: {booked: true, check: (*checker).acceptance, propose: (*checker).acceptanceProposals},
-	Correction.Name: {booked: true, check: (*checker).correction, propose: (*checker).correctionProposals},
-	Settlement.Name: {booked: true, check: (*checker).settlement, propose: (*checker).settlementProposals},
+	"":              {check: (*checker).checkFiling},
+	Agreement.Name:  {check: (*checker).checkAgreement, propose: (*checker).agreementProposals},
+	Acceptance.Name: {booked: true, check: (*checker).checkAcceptance, propose: (*checker).acceptanceProposals},
+	Correction.Name: {booked: true, check: (*checker).deriveCorrection, propose: (*checker).correctionProposals},
+	Settlement.Name: {booked: true, check: (*checker).checkSettlement, propose: (*checker).settlementProposals},
 }
 
 // Check validates a form at a stage; the empty stage is the filing.
@@ -61,7 +61,7 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 	return result
 }
 
-func (k *checker) filing() {
+func (k *checker) checkFiling() {
 	if k.Call == nil {
 		k.Block("project.call", "call", "没有找到这个编号的公益创投")
 		return
@@ -76,7 +76,7 @@ func (k *checker) agreementProposals() map[string]any {
 	if k.Call == nil || !k.form.From.IsZero() {
 		return nil
 	}
-	first, second, rest := instalments(k.form.Fen, k.Pack)
+	first, second, rest := splitInstalments(k.form.Fen, k.Pack)
 	from, until := k.Call.From, k.Call.Until
 	if from.Before(k.Today) {
 		from = k.Today
@@ -89,7 +89,7 @@ func (k *checker) agreementProposals() map[string]any {
 }
 
 // checkAgreement checks the communities and dates, and that the instalments add up to the grant and leave a last one.
-func (k *checker) agreement() {
+func (k *checker) checkAgreement() {
 	f := k.form
 	if len(f.Communities) == 0 || k.Call != nil && slices.ContainsFunc(f.Communities, func(c string) bool { return !slices.Contains(k.Call.Communities(), c) }) {
 		k.Block("project.communities", "communities", "请选择项目服务哪些社区：须是征集公告里的社区")
@@ -131,7 +131,7 @@ func (k *checker) acceptanceProposals() map[string]any {
 }
 
 // checkAcceptance checks that every item has the ledger's verdict, and that users of the service took part.
-func (k *checker) acceptance() {
+func (k *checker) checkAcceptance() {
 	f := k.form
 	if len(f.Checked) == 0 {
 		k.Block("form.required", "checked", "请按协议逐项填写验收结果")
@@ -170,7 +170,7 @@ func (k *checker) settlementProposals() map[string]any {
 }
 
 // checkSettlement checks the recognised expenses, and states the amount still to be paid or refunded.
-func (k *checker) settlement() {
+func (k *checker) checkSettlement() {
 	f := k.form
 	switch {
 	case f.Spent == nil:

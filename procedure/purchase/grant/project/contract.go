@@ -11,8 +11,8 @@ import (
 	"gongzhi/rules"
 )
 
-// parts are the instalments as the contract ledger has them. The first is an advance, due on the day that the case has set.
-func (f Form) parts(firstDue calendar.Date) (all []purchasing.ContractPart) {
+// contractParts are the instalments as the contract ledger has them. The first is an advance, due on the day that the case has set.
+func (f Form) contractParts(firstDue calendar.Date) (all []purchasing.ContractPart) {
 	for _, p := range []purchasing.ContractPart{
 		{Name: "首期款", Due: firstDue, Fen: f.First, Advance: true}, {Name: "中期款", Due: f.Mid, Fen: f.Second}, {Name: "尾款", Due: f.Until, Fen: f.Rest},
 	} {
@@ -25,7 +25,7 @@ func (f Form) parts(firstDue calendar.Date) (all []purchasing.ContractPart) {
 
 // SignedContract is part of purchasing.Hooks: the agreement on the grant.
 func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.SignedContract, error) {
-	r, err := i.read(ctx, number)
+	r, err := i.readRecord(ctx, number)
 	if err != nil || r == nil {
 		return nil, err
 	}
@@ -42,9 +42,9 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 		due = f.Until
 	}
 	p, _ := call.At(f.Place)
-	c := &purchasing.SignedContract{Title: title(p), Item: rules.Grant.Label(), Communities: f.Communities, Channel: rules.Grant, Provider: p.Name,
+	c := &purchasing.SignedContract{Title: projectTitle(p), Item: rules.Grant.Label(), Communities: f.Communities, Channel: rules.Grant, Provider: p.Name,
 		Others: map[string]string{}, Budget: f.Fen, BudgetLine: call.Source, Earliest: cmp.Or(f.SignedOn, s.Opened),
-		Signed: cmp.Or(f.SignedOn, calendar.DateOf(s.Signing.At)), Term: rules.Term{From: f.From.String(), Until: f.Until.String()}, Parts: f.parts(due)}
+		Signed: cmp.Or(f.SignedOn, calendar.DateOf(s.Signing.At)), Term: rules.Term{From: f.From.String(), Until: f.Until.String()}, Parts: f.contractParts(due)}
 	c.ProviderCode, _ = identity.CreditCode(p.Code)
 	for _, other := range call.Proposals {
 		if other.Code != "" && other.Code != p.Code {

@@ -10,16 +10,16 @@ import (
 )
 
 // Correction is the amendment that follows a reversal in the contract ledger.
-var Correction = purchase.CorrectionOf("实施", []string{"checked", "heard", "satisfied"}, "改动记入经过，项目结果按更正以后的公布",
+var Correction = purchase.NewCorrectionStage("实施", []string{"checked", "heard", "satisfied"}, "改动记入经过，项目结果按更正以后的公布",
 	Midterm.Name, Mending.Name, Second.Name, WaitEnd, Opinion.Name, Acceptance.Name, Rework.Name, Settlement.Name, Rest.Name, Refund.Name, Closing.Name)
 
 // TakenOver is part of purchasing.Hooks. It reports which ledger entries the case has recorded; of acceptances, only the last.
 func (i intake) TakenOver(ctx context.Context, number string, m purchasing.BookedMilestone) (t purchasing.Taken, err error) {
-	r, err := i.read(ctx, number)
+	r, err := i.readRecord(ctx, number)
 	if err != nil || r == nil {
 		return t, err
 	}
-	paidIn, s := r.Form.paidIn(m), r.State
+	paidIn, s := r.Form.payingStage(m), r.State
 	t.Assessed = paidIn == Rest.Name && s.HasPassed(Acceptance.Name)
 	t.Accepted, t.Paid = t.Assessed && s.HasEntered(Settlement.Name), s.HasPassed(paidIn)
 	t.Closing, t.Returned = s.HasPassed(Settlement.Name), s.HasPassed(Refund.Name)
@@ -35,7 +35,7 @@ func (k *checker) correctionProposals() map[string]any {
 }
 
 // deriveCorrection stores the values of correctionProposals, or clears the fields.
-func (k *checker) correction() {
+func (k *checker) deriveCorrection() {
 	k.derived = map[string]any{"checked": nil, "heard": nil, "satisfied": nil}
 	maps.Copy(k.derived, k.correctionProposals())
 }
@@ -43,9 +43,9 @@ func (k *checker) correction() {
 // settleCorrection holds the amendment back until a reversed acceptance is made again, unless the settlement has ended that. Nothing of it
 // is public yet.
 func (f Form) settleCorrection(s State, book *purchasing.ContractBook) *purchasing.Settlement {
-	for _, m := range f.booked(book, Acceptance.Name) {
+	for _, m := range f.milestonesOfStage(book, Acceptance.Name) {
 		if m.Unjudged && slices.ContainsFunc(book.Corrections, func(c purchasing.BookCorrection) bool { return c.Acceptance && c.Milestone == m.Name }) {
-			return purchasing.Lacks("", "project.unjudged", "“%s”的验收已经冲销：请先在合同里重新逐项验收，结论自动带到这里。", m.Name)
+			return purchasing.BlockStage("", "project.unjudged", "“%s”的验收已经冲销：请先在合同里重新逐项验收，结论自动带到这里。", m.Name)
 		}
 	}
 	return purchase.SettleCorrections(s.History, Correction.Name, book)

@@ -12,7 +12,7 @@ import (
 
 // Dossier is part of purchasing.Hooks: a project has its agreement.
 func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Unsent) (d purchasing.Dossier, err error) {
-	r, err := i.read(ctx, number)
+	r, err := i.readRecord(ctx, number)
 	if err != nil || r == nil {
 		return d, err
 	}
@@ -21,10 +21,10 @@ func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Un
 	var c purchasing.Contract
 	var f Form
 	switch {
-	case s.Awaits(Agreement.Name):
+	case s.IsStageOpen(Agreement.Name):
 		c.Act = purchasing.DraftAct(s.History, Agreement.Name)
 		f, err = r.DraftForm(Procedure(), Agreement, unsent)
-	case s.Signing != nil && !purchasing.Uploaded(s.History, Agreement.Name, *s.Signing):
+	case s.Signing != nil && !purchasing.RequiredUpload(s.History, Agreement.Name, *s.Signing):
 		c.Act = purchasing.Act{At: s.Signing.At, Stage: Agreement.Name}
 		f, err = r.FormAt(*s.Signing)
 	default:
@@ -44,7 +44,7 @@ func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Un
 	c.Round, c.Place, c.Call, c.Source, c.Midterm, c.SignedOn = 1, f.Place, call.Title, call.Source, f.Mid, f.SignedOn
 	c.Project = purchasing.Project{Number: number, Title: p.Title, Communities: f.Communities, Channel: rules.Grant, From: f.From, Until: f.Until,
 		Contact: purchasing.Party{Name: call.Contact.Name, Phone: call.Contact.Phone, Address: call.Contact.Address}}
-	c.Provider, c.Parts = purchasing.Bid{Name: p.Name, Code: p.Code, First: p.Price, Final: f.Fen}, f.parts(calendar.Date{})
+	c.Provider, c.Parts = purchasing.Bid{Name: p.Name, Code: p.Code, First: p.Price, Final: f.Fen}, f.contractParts(calendar.Date{})
 	if !c.Draft {
 		c.SignedOn = cmp.Or(f.SignedOn, calendar.DateOf(c.At))
 	}

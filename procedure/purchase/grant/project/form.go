@@ -59,7 +59,7 @@ func (f Form) Facts(title, street string) Facts {
 }
 
 // splitInstalments divides a grant by the rule pack's shares, in whole yuan. The last instalment takes the remainder.
-func instalments(fen int64, pack rules.Pack) (first, second, rest int64) {
+func splitInstalments(fen int64, pack rules.Pack) (first, second, rest int64) {
 	const yuan = 100 // nobody transfers single fen
 	share := func(key string) int64 { return fen * pack.Figures[key].Value / 100 / yuan * yuan }
 	first = share("first_share")
@@ -67,5 +67,5 @@ func instalments(fen int64, pack rules.Pack) (first, second, rest int64) {
 	return first, second, fen - first - second
 }
 
-// title names a project: 楼道互助（示例-暖阳社工）.
-func title(p grant.Proposal) string { return fmt.Sprintf("%s（%s）", p.Title, p.Name) }
+// projectTitle names a project: 楼道互助（示例-暖阳社工）.
+func projectTitle(p grant.Proposal) string { return fmt.Sprintf("%s（%s）", p.Title, p.Name) }

@@ -49,8 +49,8 @@ func (i intake) loadBook(ctx context.Context, f Form, who procedure.Filer, c *Co
 	if err != nil || book == nil {
 		return err
 	}
-	milestones := f.booked(book, who.Stage)
-	c.Accepted, c.Spent, c.Paid = purchase.Judged(milestones), book.Spent, book.PaidBefore
+	milestones := f.milestonesOfStage(book, who.Stage)
+	c.Accepted, c.Spent, c.Paid = purchase.CollectVerdicts(milestones), book.Spent, book.PaidBefore
 	for _, m := range milestones {
 		c.Heard, c.Satisfied = c.Heard+m.Asked, c.Satisfied+m.Satisfied
 	}
@@ -77,7 +77,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ tim
 		return procedure.Filing{}, "", err
 	}
 	p, _ := call.At(form.Place)
-	facts := form.Facts(title(p), names[0])
+	facts := form.Facts(projectTitle(p), names[0])
 	if form.Spent != nil && who.Case != "" {
 		book, err := i.ContractBook(ctx, who.Case)
 		if err != nil {

@@ -119,7 +119,7 @@ func TestParts(t *testing.T) {
 	t.Parallel()
 	f := helping(t)
 	f.Second, f.Rest = 0, f.Second+f.Rest
-	require.Equal(t, []purchasing.ContractPart{{Name: "首期款", Due: day(t, "2026-10-15"), Fen: 25_000_00, Advance: true}, {Name: "尾款", Due: f.Until, Fen: 25_000_00}}, f.parts(day(t, "2026-10-15")))
+	require.Equal(t, []purchasing.ContractPart{{Name: "首期款", Due: day(t, "2026-10-15"), Fen: 25_000_00, Advance: true}, {Name: "尾款", Due: f.Until, Fen: 25_000_00}}, f.contractParts(day(t, "2026-10-15")))
 }
 
 // shelf has one project and the contract ledger.

@@ -58,7 +58,7 @@ func (s *State) apply(m procedure.Moment, payload any) (err error) {
 	return err
 }
 
-// read reads a project. It returns nil if there is no such case.
-func (i intake) read(ctx context.Context, number string) (*purchasing.Record[Form, State], error) {
+// readRecord reads a project. It returns nil if there is no such case.
+func (i intake) readRecord(ctx context.Context, number string) (*purchasing.Record[Form, State], error) {
 	return purchasing.ReadRecord[Form](ctx, i, number, Fold)
 }

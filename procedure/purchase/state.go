@@ -3,7 +3,8 @@ package purchase
 import (
 	"cmp"
 	"context"
-	"fmt"
+	"regexp"
+	"strconv"
 	"time"
 
 	"gongzhi/calendar"
@@ -159,8 +160,11 @@ func (i intake) requireRecord(ctx context.Context, number string) (*Record, erro
 	return purchasing.RequireRecord[Form](ctx, i, number, Fold)
 }
 
-// CandidateSubject is the subject of the task that decides on a candidate. Fold reads the place from it.
+// CandidateSubject is the subject of the task that decides on a candidate. Fold takes its first number as the place, so
+// its words may change.
 const CandidateSubject = "第 %d 名候选供应商"
+
+var firstNumber = regexp.MustCompile(`\d+`)
 
 // Fold computes the state of a purchase from its events. The writer of a notice passes only some types of events (procedure.Writer): what
 // follows from tasks, waits, clocks and the entries of stages is then missing.
@@ -194,8 +198,8 @@ func (s *State) apply(m procedure.Moment, payload any) error {
 	case procedure.Left:
 		s.leaveStage(m, p)
 	case procedure.Opened:
-		if p.Stage == Decided {
-			_, _ = fmt.Sscanf(p.Subject, CandidateSubject, &s.Candidate) // the task of an added signer may have no subject
+		if place, err := strconv.Atoi(firstNumber.FindString(p.Subject)); err == nil && p.Stage == Decided {
+			s.Candidate = place // the task of an added signer may have no subject
 		}
 	case procedure.Answered:
 		return s.addAnswer(s.Answers[len(s.Answers)-1])

@@ -2,6 +2,7 @@ package purchase
 
 import (
 	"encoding/json"
+	"fmt"
 	"testing"
 	"time"
 
@@ -83,6 +84,17 @@ func TestFoldVoidsResultsAndEndsRounds(t *testing.T) {
 	require.Equal(t, winnerDeclined, s.Results[0].Void.Cause)
 	require.Len(t, s.Rounds, 2)
 	require.False(t, s.Contracted)
+}
+
+func TestCandidateDoesNotDependOnWording(t *testing.T) {
+	t.Parallel()
+	opened := func(stage, subject string) procedure.Event {
+		return eventOn(t, "2026-10-20", procedure.TaskOpened, procedure.Opened{Stage: stage, Subject: subject})
+	}
+	for _, subject := range []string{fmt.Sprintf(CandidateSubject, 12), "第 12 名候选供应商", "候选人（排名12）"} {
+		s := folded(t, opened(Decided, subject), opened(Decided, ""), opened(Payment.Name, "第 3 期"))
+		require.Equal(t, 12, s.Candidate, subject)
+	}
 }
 
 func TestFoldRefusesWhatItCannotRead(t *testing.T) {

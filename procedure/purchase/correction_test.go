@@ -55,3 +55,19 @@ func TestCorrectionPublishesOnlyAcceptances(t *testing.T) {
 	recorded := []procedure.Event{{Type: procedure.TaskAnswered, Data: json.RawMessage(`{"stage":"correction","answer":"publish"}`), Note: "冲销支付\n冲销验收"}}
 	require.NotContains(t, derived(recorded...), "corrected")
 }
+
+func TestRecordedCorrectionDoesNotDependOnWording(t *testing.T) {
+	t.Parallel()
+	const reference = "合同 HT-1 第 4 笔："
+	book := &purchasing.ContractBook{Corrections: []purchasing.BookCorrection{
+		{Reference: reference, Text: reference + "冲销支付。", At: day(t, "2027-06-02").Start()},
+	}}
+	unrecordedAfter := func(on, note string) []purchasing.BookCorrection {
+		answer := eventOn(t, on, procedure.TaskAnswered, procedure.Answered{Stage: Correction.Name, Answer: procedure.Publish})
+		answer.Note = note
+		return purchasing.UnrecordedCorrections(book, folded(t, answer).History)
+	}
+	require.Empty(t, unrecordedAfter("2027-06-03", reference+"另一种写法。"))
+	require.Len(t, unrecordedAfter("2027-06-03", "合同 HT-1 第 5 笔：冲销支付。"), 1, "another entry")
+	require.Len(t, unrecordedAfter("2027-06-01", reference+"另一种写法。"), 1, "a voided registration")
+}

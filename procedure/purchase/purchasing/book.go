@@ -32,7 +32,10 @@ type ContractBook struct {
 type BookCorrection struct {
 	Milestone  string // its name; empty for money that came back
 	Acceptance bool   // false: it concerns money
-	Text       string // in Chinese; it identifies the entry
+	Text       string // in Chinese
+	// Reference names the contract and the entry, and begins Text. Stored answers are found by it, so its format must not change.
+	Reference string
+	At        time.Time // when the entry was made
 }
 
 // BookedMilestone is a milestone in the contract ledger. Money is in fen.

@@ -26,7 +26,13 @@ type Taken struct {
 func UnrecordedCorrections(book *ContractBook, h procedure.History) []BookCorrection {
 	return slices.DeleteFunc(slices.Clone(book.Corrections), func(c BookCorrection) bool {
 		return slices.ContainsFunc(h.Answers, func(a procedure.TaskAnswer) bool {
-			return a.Stage == CorrectionStage && a.Answer == procedure.Publish && strings.Contains(a.Note, c.Text)
+			return a.Stage == CorrectionStage && a.Answer == procedure.Publish && c.isQuotedBy(a)
 		})
 	})
+}
+
+// isQuotedBy reports whether an answer quotes the correction, in today's words or in others. An answer in other words must be later than
+// the entry: an earlier one may refer to a voided registration under the same number.
+func (c BookCorrection) isQuotedBy(a procedure.TaskAnswer) bool {
+	return strings.Contains(a.Note, c.Text) || a.At.After(c.At) && strings.Contains(a.Note, c.Reference)
 }

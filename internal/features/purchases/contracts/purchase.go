@@ -101,8 +101,9 @@ func (b *Book) ForCase() *purchasing.ContractBook {
 			told.Changes = append(told.Changes, purchasing.Revoked+b.Line(subject, nil))
 		}
 		if e.Corrects {
+			reference := fmt.Sprintf("合同 %s 第 %d 笔：", b.Number, e.Seq)
 			told.Corrections = append(told.Corrections, purchasing.BookCorrection{Milestone: b.Booked(subject.milestoneNumber()).Name, Acceptance: subject.Acceptance != nil,
-				Text: fmt.Sprintf("合同 %s 第 %d 笔：%s", b.Number, e.Seq, procedure.FullStop(b.Line(e, nil)))})
+				Text: reference + procedure.FullStop(b.Line(e, nil)), Reference: reference, At: e.At})
 		}
 		if e.Return != nil && !b.Undone(e.Seq) {
 			told.Returns = append(told.Returns, b.Line(e, nil))

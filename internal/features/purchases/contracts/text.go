@@ -34,7 +34,7 @@ func (b *Book) Line(e Entry, place func(code string) string) string {
 	case e.Undo != nil:
 		p := b.Entries[e.Undo.Seq-1].Payment
 		return fmt.Sprintf("冲销第 %d 笔支付 %s 元（凭证 %s）：%s", e.Undo.Seq, yuan(p.Fen), p.Voucher, e.Undo.Why)
-	case e.Supplement != nil:
+	case e.Supplement != nil: // this line and the next must keep their words: a purchase knows by them what it has published
 		return fmt.Sprintf("%s签订补充合同 %s，增加 %s 元：%s", on(e.Supplement.Signed), e.Supplement.Number, yuan(e.Supplement.Milestone.Sum()), e.Supplement.Why)
 	case e.Change != nil:
 		return fmt.Sprintf("%s改为%s完成：%s", stage(e.Change.Milestone), on(e.Change.Due), e.Change.Why)

@@ -177,8 +177,6 @@ type Option struct {
 	Said    string `json:"said,omitempty"` // the answer as the record sums it up: 「已提交」; empty: the common word
 	Effect  Effect `json:"effect"`         // what it does to the control flow
 	Opinion bool   `json:"opinion"`        // an opinion is compulsory
-	// Instructs is set if the label tells the user what to write. Documents then show Word in its place.
-	Instructs bool `json:"-"`
 	// Attachment: at least one file is compulsory (拨付凭证).
 	Attachment bool `json:"attachment,omitempty"`
 	Danger     bool `json:"danger,omitempty"`

@@ -63,7 +63,7 @@ var (
 		Basis: legalBasis(lawCommittee+"第二十六条", "T"), Seat: Outgoing, EscalateTo: street, Options: publishOptions("公布会议通知")}
 	Audit = procedure.Stage{Name: "audit", Title: "离任审计", Segment: "筹备", Does: "公布居民委员会主任的离任审计结果", Undated: planned,
 		Basis: legalBasis(lawCommittee+"第三十八条", "T"), Seat: street, RecusalRule: communityRecuses,
-		Options: []procedure.Option{{Answer: procedure.Publish, Label: "写明审计结果并公布", Instructs: true, Effect: procedure.Forward, Opinion: true}}}
+		Options: []procedure.Option{{Answer: procedure.Publish, Label: "写明审计结果并公布", Effect: procedure.Forward, Opinion: true}}}
 	Committee = procedure.Stage{Name: "committee", Title: "选举委员会", Segment: "筹备", Does: "推选居民选举委员会，登记并公布名单", Undated: planned,
 		Basis: legalBasis(lawCommittee+"第十五条", "T"), Seat: Outgoing, EscalateTo: street,
 		Editing: procedure.Editing{Corrects: true, Asks: []string{"organisers", "reserves", "meetings"}},
@@ -125,7 +125,7 @@ var (
 	Meeting = procedure.Stage{Name: "candidates_meeting", Title: "候选人见面会", Segment: "投票", Does: "组织候选人与居民见面，回答居民的问题", Undated: planned,
 		RecusalRule: candidatesRecuse,
 		Basis:       legalBasis(lawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street,
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "见面会已经召开，写明时间、地点和问答情况", Instructs: true, Said: "见面会已经召开", Effect: procedure.Forward, Opinion: true}}}
+		Options: []procedure.Option{{Answer: procedure.Submit, Label: "见面会已经召开，写明时间、地点和问答情况", Said: "见面会已经召开", Effect: procedure.Forward, Opinion: true}}}
 	Count = procedure.Stage{Name: "count", Title: "投票计票", Segment: "投票", Does: "组织投票，当日开箱计票，两人分别录入计票单", Next: "录入计票单", Undated: atOnce,
 		RecusalRule: candidatesRecuse,
 		Basis:       legalBasis(lawCommittee+"第十九条", "T"), Seat: organisers, EscalateTo: street, Options: []procedure.Option{

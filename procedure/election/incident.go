@@ -66,7 +66,7 @@ var PollRuling = procedure.Stage{Name: "poll_ruling", Title: "中止投票的处
 	Editing: procedure.Editing{Corrects: true,
 		Asks: []string{"boxes", "every_box", "outcome", "poll_day", "poll_hours", "poll_open", "box_voters"}, Anew: true,
 		Irrevocable: true}, Binding: true, RecusalRule: communityRecuses,
-	Options: []procedure.Option{{Answer: procedure.Submit, Label: "写明理由，公布处理决定", Instructs: true, Said: "已决定", Effect: procedure.Forward, Opinion: true, After: "决定立即生效并公布"}}}
+	Options: []procedure.Option{{Answer: procedure.Submit, Label: "写明理由，公布处理决定", Said: "已决定", Effect: procedure.Forward, Opinion: true, After: "决定立即生效并公布"}}}
 
 // The amendments for what goes wrong at polling stations. Each concerns one ballot; only an added station stays for later ones.
 var (

@@ -106,7 +106,7 @@ func newApproval(d *cases.CaseDetail, of document.Case) (approval, error) {
 	c := d.Case
 	a := approval{Name: formName(c), Title: c.Title, ShortTitle: c.Title, Resident: isFiledByResident(c), Unit: c.UnitName, Clerk: c.InitiatorName,
 		Filed: calendar.DateOf(c.StartedAt).Long(), Closed: c.ClosedAt != nil, Standing: cmp.Or(c.Result, describeProgress(of.Procedure, d)), Tallies: tallyStages(d.Tasks),
-		Opinions: append(opinionRows(of.Procedure, d.Tasks), endingRows(of)...), Seals: []string{"申请单位", "受理单位", "审定单位"}, AsOf: formatMoment(lastChangeTime(c)), Events: d.Head.Seq, Hash: d.Head.Hash}
+		Opinions: append(opinionRows(d.Tasks), endingRows(of)...), Seals: []string{"申请单位", "受理单位", "审定单位"}, AsOf: formatMoment(lastChangeTime(c)), Events: d.Head.Seq, Hash: d.Head.Hash}
 	if runes := []rune(c.Title); len(runes) > titleLength {
 		a.ShortTitle = string(runes[:titleLength-1]) + "…"
 	}

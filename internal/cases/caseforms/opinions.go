@@ -14,13 +14,13 @@ import (
 )
 
 // opinionRows lists the tasks that have ended, by stage and round in the order in which these began.
-func opinionRows(p procedure.Procedure, tasks []cases.TaskView) (all []opinion) {
+func opinionRows(tasks []cases.TaskView) (all []opinion) {
 	ended := slices.DeleteFunc(slices.Clone(tasks), func(t cases.TaskView) bool { return t.Unfinished() || t.ClosedAt == nil || wasNotNeeded(t) })
 	slices.SortStableFunc(ended, func(a, b cases.TaskView) int { return a.OpenedAt.Compare(b.OpenedAt) })
 	for _, group := range groupBy(ended, func(t cases.TaskView) string { return fmt.Sprint(t.Stage, "#", t.Round) }) {
 		for _, t := range group {
 			o := opinion{Stage: group[0].Title, Unit: t.Holder.UnitName, By: cmp.Or(t.ActorName, "系统"), At: formatMoment(*t.ClosedAt),
-				Text: strings.TrimSpace(describeOutcome(p, t) + "\n" + t.Opinion)}
+				Text: strings.TrimSpace(describeOutcome(t) + "\n" + t.Opinion)}
 			if t.Round > 1 {
 				o.Stage += fmt.Sprintf("（第 %d 轮）", t.Round)
 			}
@@ -59,10 +59,12 @@ func wasNotNeeded(t cases.TaskView) bool {
 }
 
 // describeOutcome returns how a task ended. If the answer's button is an instruction to the user, the answer's recorded wording is used.
-func describeOutcome(p procedure.Procedure, t cases.TaskView) string {
-	stage, _ := p.Stage(t.Stage)
-	if o, _ := stage.Option(t.Answer); o.Instructs && t.Added == "" {
-		return o.Word()
+// Only the label shows that, because districts write their own labels and a stage's labels can differ from case to case.
+func describeOutcome(t cases.TaskView) string {
+	for _, o := range t.Options {
+		if o.Label == t.Label && o.Effect == procedure.Forward && strings.Contains(o.Label, "写明") {
+			return o.Word()
+		}
 	}
 	return cmp.Or(t.Label, t.WhyClosed)
 }

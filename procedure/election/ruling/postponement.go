@@ -37,7 +37,7 @@ var (
 		}}
 	Follow = procedure.Stage{Name: "follow", Title: "另定日期", Segment: "批复", Does: "到没有改成日期的选举里另定日期", Undated: "在原定的投票日以前办理",
 		Seat: procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtInitiator}, Basis: election.MoveDay.Basis,
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "都已处理，写明情况", Instructs: true, Said: "已处理", Effect: procedure.Forward, Opinion: true, Last: true}}}
+		Options: []procedure.Option{{Answer: procedure.Submit, Label: "都已处理，写明情况", Said: "已处理", Effect: procedure.Forward, Opinion: true, Last: true}}}
 )
 
 // Postponements returns the procedure 换届延期.

@@ -31,10 +31,10 @@ func (d Deadline) StateName(waits []Wait, tasks []Task) string {
 	return "到期后结束"
 }
 
-// isAwaitedBy reports whether a wait is for the end of the deadline's period.
+// isAwaitedBy reports whether a wait is for the end of the deadline's period. A wait for voters is not.
 func (d Deadline) isAwaitedBy(w Wait) bool {
 	if w.What == "" {
 		return formerAwaits(w, d)
 	}
-	return w.Outside && w.What == d.Clock
+	return w.Court == procedure.Time && w.What == d.Clock
 }

@@ -14,7 +14,8 @@ func TestDeadlineStateName(t *testing.T) {
 	t.Parallel()
 	due := time.Date(2026, 12, 31, 0, 0, 0, 0, calendar.Zone)
 	early := due.Add(-time.Second)
-	display := []Wait{{What: "k", Outside: true, For: "别的说法"}}
+	display := []Wait{{What: "k", Court: procedure.Time, Outside: true, For: "别的说法"}}
+	voting := []Wait{{What: "k", Court: "业主、居民", Outside: true, For: "投票"}}
 	ended := func(clock string) []Task {
 		return []Task{{Clock: clock, DropCause: procedure.DropCaseEnded, WhyClosed: "别的说法"}}
 	}
@@ -28,6 +29,7 @@ func TestDeadlineStateName(t *testing.T) {
 		"missed":                   {due, nil, nil, "到期后结束"},
 		"waited out":               {due, display, nil, "已届满"},
 		"display cut short":        {early, display, nil, "中途停止"},
+		"voting was cut short":     {early, voting, nil, "按期结束"},
 		"dropped with its case":    {early, nil, ended("k"), "中途停止"},
 		"another task was dropped": {early, nil, ended("other"), "按期结束"},
 		"a code outranks words":    {early, nil, []Task{{Clock: "k", DropCause: procedure.DropUnneeded, WhyClosed: "办件已结束"}}, "按期结束"},

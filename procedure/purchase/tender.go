@@ -19,7 +19,8 @@ func (intake) Tender(raw []byte, events []procedure.Event) (purchasing.Tender, e
 // no offers, and a divided one takes them in its lots.
 func (f Form) tender(rounds []purchasing.TenderRound) purchasing.Tender {
 	t := purchasing.Tender{Title: f.Title, Need: f.Need, Channel: f.Channel.Label(), Budget: f.Budget, Ceiling: f.Ceiling,
-		Consortia: f.AdmitsConsortia(), Reserved: f.isForSmallFirmsOnly(), Final: priceIsFinal(f.Channel), Rounds: slices.Clone(rounds)}
+		Consortia: f.AdmitsConsortia(), Reserved: f.isForSmallFirmsOnly(), Final: priceIsFinal(f.Channel),
+		Negotiated: isNegotiated(f.Channel), Rounds: slices.Clone(rounds)}
 	if last := t.Last(); last != nil && !f.Open.IsZero() {
 		last.Until = f.Closes()
 	}

@@ -47,6 +47,7 @@ func TestTender(t *testing.T) {
 	require.True(t, rounds[0].Opened)
 
 	require.False(t, of().Final, "the price is negotiated")
+	require.True(t, of().Negotiated)
 	f.Channel = rules.Tender
 	require.True(t, of().Final)
 	f.Channel = rules.SoleSource

@@ -20,6 +20,8 @@ type Tender struct {
 	Reserved bool
 	// Final: an offer's price is not negotiated.
 	Final bool
+	// Negotiated is set if the buyer can call for final prices.
+	Negotiated bool
 	// Call holds the terms where organisations propose their own projects (公益创投); nil for a purchase.
 	Call *Call
 	// Rounds are those of the purchase, each with offers of its own; none: suppliers were not invited yet.

@@ -11,7 +11,6 @@ import (
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
-	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
 
@@ -153,7 +152,7 @@ func (s *Service) caseOffers(ctx context.Context, in *offersInput) (*rest.Reply[
 		return rest.Answer(v), err
 	}
 	v.Until = &opened.last.Until
-	v.Negotiated = opened.tender.Channel == rules.Talks.Label() || opened.tender.Channel == rules.Negotiation.Label()
+	v.Negotiated = opened.tender.Negotiated
 	if v.Finals, err = s.buyerFinals(ctx, opened.tender, opened.last); err != nil {
 		return nil, err
 	}

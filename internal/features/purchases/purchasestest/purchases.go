@@ -88,7 +88,7 @@ func Invites(w *servertest.World) Market {
 	kase, err := w.Case(w.T.Context(), access.Everything, Bought)
 	require.NoError(w.T, err)
 	require.Equal(w.T, "XW-01", kase.Unit, "the street must have filed the case")
-	tender := &purchasing.Tender{Title: "居家养老<b>服务</b>", Need: "送餐", Channel: "竞争性磋商", Budget: 960_000_00,
+	tender := &purchasing.Tender{Title: "居家养老<b>服务</b>", Need: "送餐", Channel: "竞争性磋商", Negotiated: true, Budget: 960_000_00,
 		Rounds: []purchasing.TenderRound{{Until: calendar.Date{Year: 2026, Month: 9, Day: 22}.Start(), Taking: true, Papers: []string{"f9"}}}}
 	Hook(w, w.Kind.Kind, func(h *purchasing.Hooks) {
 		h.Tender = func([]byte, []procedure.Event) (purchasing.Tender, error) { return *tender, nil }

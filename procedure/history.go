@@ -173,6 +173,9 @@ func (h *History) add(m Moment, payload any) {
 // IsStageOpen reports whether the case is currently at the stage.
 func (h History) IsStageOpen(stage string) bool { return h.Closing == nil && h.open[stage] }
 
+// IsUnfinished reports whether the case has entered a stage and not left it. A case that ends early does not leave its open stages.
+func (h History) IsUnfinished(stage string) bool { return h.open[stage] }
+
 // HasEntered reports whether the case has ever come to a stage.
 func (h History) HasEntered(stage string) bool {
 	return slices.ContainsFunc(h.Entries, func(e StageEntry) bool { return e.Stage == stage })

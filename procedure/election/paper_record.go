@@ -24,7 +24,7 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (r electing
 	listing := []string{Final.Name, StandDown.Name, EarlyLeave.Name, Revetting.Name, MoveDay.Name, Arrange.Name, MoveNext.Name, NewDay.Name}
 	r = electing.Record{Community: f.Community, Subject: f.title(""), Figures: s.Pinned.Figures, Quota: f.quotaNote(), Day: f.Day,
 		Hours: f.Hours, Places: PlacesOf(f.Stations), Counts: s.Confirmed(listing...),
-		Counting: s.AwaitsAny(Count.Name, Witnessing.Name),
+		Counting: s.IsAnyUnfinished(Count.Name, Witnessing.Name),
 		Seats:    electing.Fact{WaitsFor: "定下选举方式和名额以后"},
 		Arranged: s.Fact(Place.Name, procedure.Submit, "公布投票时间和地点以后"),
 		Filed:    s.Fact(Review.Name, procedure.Agree, "街道备案以后"), FiledBy: s.DecidingUnit(Review.Name, procedure.Agree)}
@@ -46,7 +46,7 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (r electing
 		r.Representatives = f.Representatives
 	} else {
 		r.ProxyList = s.Fact(Proxies.Name, procedure.Submit, "公布委托投票名单以后（没有人委托的，提交空的名单）")
-		if s.IsStageOpen(Place.Name) { // the day has moved, and the list is published again
+		if s.IsUnfinished(Place.Name) { // the day has moved, and the list is published again
 			r.ProxyList = r.Arranged
 		}
 	}
@@ -75,15 +75,15 @@ func (f Form) comingBallot(s State, counts []electing.Confirmed) electing.Coming
 	waits := func(what string) electing.Coming { return electing.Coming{Fact: electing.Fact{WaitsFor: what}} }
 	called := s.SinceCount().LastExit(procedure.Submit, Final.Name, Arrange.Name, NewDay.Name)
 	switch {
-	case s.AwaitsAny(Renomination.Name, Revetting.Name):
+	case s.IsAnyUnfinished(Renomination.Name, Revetting.Name):
 		return waits("补充提名经街道审查以后")
-	case s.IsStageOpen(NewDay.Name):
+	case s.IsUnfinished(NewDay.Name):
 		return waits("另定选举日以后")
-	case len(counts) == 0 && (called.Stage == "" || s.AwaitsAny(Preselection.Name, Final.Name)):
+	case len(counts) == 0 && (called.Stage == "" || s.IsAnyUnfinished(Preselection.Name, Final.Name)):
 		return waits("公布正式候选人以后")
 	case called.Stage == "" && slices.Contains([]rules.ElectionNext{rules.NextCompleted, rules.NextMayRest}, counts[len(counts)-1].Next):
 		return electing.Coming{}
-	case called.Stage == "" || s.IsStageOpen(Arrange.Name):
+	case called.Stage == "" || s.IsUnfinished(Arrange.Name):
 		return waits("公布再次投票的日期以后")
 	case called.Stage == Arrange.Name:
 		return electing.Coming{Fact: electing.Fact{At: called.At}, Day: f.Next}
@@ -102,7 +102,7 @@ func PlacesOf(stations []Station) []electing.Place {
 
 // lastPreselection returns the pre-selection that is due or was held last. Its nominees are those of the last list that was too long.
 func (s State) lastPreselection() electing.Preselection {
-	due := s.IsStageOpen(Preselection.Name)
+	due := s.IsUnfinished(Preselection.Name)
 	if !due && !s.HasPassed(Preselection.Name) {
 		return electing.Preselection{}
 	}

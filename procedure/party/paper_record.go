@@ -28,11 +28,11 @@ func buildRecord(raw []byte, events []procedure.Event) (r electing.PartyRecord, 
 		Superior: s.DecidingUnit(Approve.Name, procedure.Agree),
 		Approved: s.Fact(Approve.Name, procedure.Agree, "街道党工委批准候选人以后"), Elected: electing.Fact{WaitsFor: "党员大会选出委员以后"}}
 	t := f.countVotes(figures, f.Due)
-	if s.IsStageOpen(Runoff.Name) {
+	if s.IsUnfinished(Runoff.Name) {
 		r.RunoffDue.At = s.LastPassed(Base.Name)
 		r.Runoff = rules.Contest{Office: rules.PartyMember, Seats: f.Seats - int64(len(t.elected)+len(t.confirm)), Candidates: strokes.Sorted(t.tied)}
 	}
-	if s.AwaitsAny(Assembly.Name, Base.Name, Runoff.Name) || !s.IsStageOpen(Session.Name) && s.LastPassed(Session.Name).IsZero() {
+	if s.IsAnyUnfinished(Assembly.Name, Base.Name, Runoff.Name) || !s.IsUnfinished(Session.Name) && s.LastPassed(Session.Name).IsZero() {
 		return r, nil
 	}
 	r.Elected = electing.Fact{At: s.LastPassed(Assembly.Name, Base.Name, Runoff.Name, Session.Name)}
@@ -47,7 +47,7 @@ func buildRecord(raw []byte, events []procedure.Event) (r electing.PartyRecord, 
 	case s.Ruling == procedure.Object:
 		r.Ruling = doubtful + "的赞成票超过实到会人数的一半、没有超过应到会人数的一半，经街道党工委认定没有当选。"
 	}
-	if !s.IsStageOpen(Session.Name) { // while it is open, the form may still name a secretary whom the street has not approved
+	if !s.IsUnfinished(Session.Name) { // while it is open, the form may still name a secretary whom the street has not approved
 		r.Secretary = listedSpelling(r.Members, f.Secretary)
 		for _, name := range f.Deputies {
 			r.Deputies = append(r.Deputies, listedSpelling(r.Members, name))

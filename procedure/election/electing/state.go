@@ -65,8 +65,10 @@ func (s State) SinceCount() State {
 	return s
 }
 
-// AwaitsAny reports whether one of the stages is open.
-func (s State) AwaitsAny(stages ...string) bool { return slices.ContainsFunc(stages, s.IsStageOpen) }
+// IsAnyUnfinished reports whether one of the stages is open, or was open when the case ended.
+func (s State) IsAnyUnfinished(stages ...string) bool {
+	return slices.ContainsFunc(stages, s.IsUnfinished)
+}
 
 // LastExit returns the latest end of one of the stages with the answer; zero if there is none.
 func (s State) LastExit(answer procedure.Answer, stages ...string) procedure.StageExit {
@@ -91,7 +93,7 @@ func (s State) DecidingUnit(stage string, answer procedure.Answer) string {
 
 // Fact returns the fact that a stage has ended with the answer and has not been opened again.
 func (s State) Fact(stage string, answer procedure.Answer, waitsFor string) Fact {
-	if exit := s.LastExit(answer, stage); exit.Stage != "" && !s.IsStageOpen(stage) {
+	if exit := s.LastExit(answer, stage); exit.Stage != "" && !s.IsUnfinished(stage) {
 		return Fact{At: exit.At}
 	}
 	return Fact{WaitsFor: waitsFor}

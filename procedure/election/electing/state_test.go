@@ -42,6 +42,12 @@ func TestFold(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, Fact{WaitsFor: "以后"}, s.Fact("final", procedure.Submit, "以后"), "the stage is open again")
 
+	add(procedure.CaseClosed, procedure.Closed{})
+	s, err = Fold(events)
+	require.NoError(t, err)
+	require.Equal(t, Fact{WaitsFor: "以后"}, s.Fact("final", procedure.Submit, "以后"), "the end of the case does not finish the stage")
+	require.True(t, s.IsAnyUnfinished("arrange", "final"))
+
 	events[3].Fields = json.RawMessage(`{"women":1}`)
 	_, err = Fold(events)
 	require.Error(t, err)

@@ -200,7 +200,7 @@ func queryComponent[T any](ctx context.Context, s *Service, what string, ask fun
 	case refused:
 		return nil, procedure.FullStop(refusal.Message)
 	case bounded.Err() != nil:
-		return nil, fmt.Sprintf("%s在 %d 秒内没有回答。", what, int(componentTimeout.Seconds()))
+		return nil, fmt.Sprintf("%s在 %g 秒内没有回答。", what, s.componentTimeout.Seconds())
 	}
 	return nil, what + "答不上来，原因已写入日志。"
 }

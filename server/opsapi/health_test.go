@@ -69,7 +69,7 @@ func TestOpsHealth_PartsFailAlone(t *testing.T) {
 		return nil, procedure.Errorf(procedure.NotFound, "engine.namespace", "引擎里没有命名空间")
 	}
 	v := servertest.Read[opsapi.HealthView](t, c.Do(http.MethodGet, "/ops/health", nil))
-	require.Equal(t, opsapi.EngineView{Error: "流程引擎在 2 秒内没有回答。"}, v.Engine)
+	require.Equal(t, opsapi.EngineView{Error: "流程引擎在 0.005 秒内没有回答。"}, v.Engine)
 	require.Equal(t, opsapi.DatabaseView{Figures: &opsapi.DatabaseFigures{Kind: "sqlite", Limit: 5}}, v.Database)
 	require.Empty(t, v.Queues[0].Error)
 	require.Len(t, v.Queues[0].Lanes, 1)

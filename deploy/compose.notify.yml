@@ -1,5 +1,5 @@
-# Lets messages leave the platform: mail and robots. The worker sends them and is connected to the outside for it; the server only
-# says which channels there are. The password of the mail server comes from .env (GONGZHI_SMTP_PASSWORD), like the other secrets.
+# Lets messages leave the platform: mail and robots. The worker sends them and is connected to the outside for it; the server needs
+# the same settings. The password of the mail server comes from .env (GONGZHI_SMTP_PASSWORD), like the other secrets.
 # For robots alone, or a mail server without a login, that line stays empty: GONGZHI_SMTP_PASSWORD=
 #   docker compose -f docker-compose.yml -f deploy/compose.notify.yml up --build
 services:

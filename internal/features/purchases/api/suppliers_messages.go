@@ -109,6 +109,10 @@ func (s *Service) queueMessage(ctx context.Context, who bidding.Supplier, ref me
 
 // sendMessage implements module.Module.SendExternal.
 func (s *Service) sendMessage(ctx context.Context, p notify.Parcel) error {
+	// A server has chosen the channel. A worker that lacks its settings retries, so that the health page shows the message.
+	if !s.canSendOver(p.External.Channel) {
+		return errors.New(notify.Unconfigured(p.External.Channel))
+	}
 	var ref messageRef
 	if err := json.Unmarshal(p.External.Ref, &ref); err != nil {
 		return err

@@ -77,6 +77,18 @@ func TestMessageToASupplierIsRetriedAndNamesNobody(t *testing.T) {
 	failure = &retry.PermanentError{Reason: "邮件地址无效"}
 	correct()
 	require.Equal(t, 1, count("state = 'dropped'"), "a supplier's wrong address does not degrade the system's health")
+
+	failure = nil
+	m.AppendEvents(purchasestest.Bought, procedure.NewEvent(procedure.NoticePosted, m.App.Clock.Now(), procedure.SystemEngine, "", procedure.Posted{What: "change"}))
+	m.Touch(purchasestest.Bought)
+	require.NoError(t, service.TellSuppliers(t.Context()))
+	service.Channels = nil
+	sendQueued(m)
+	require.Equal(t, 1, count("state = 'queued'"), "the message waits while the worker lacks the mail settings")
+	service.Channels = []notify.Channel{notify.Mail}
+	m.After(10 * time.Second)
+	sendQueued(m)
+	require.Equal(t, 2, count("state = 'sent'"))
 }
 
 func TestSuppliersAreToldOnce(t *testing.T) {

@@ -48,6 +48,10 @@ func jobMetrics(r *jobs.Runner) telemetry.Source {
 
 const eraseExpiredEvery = 10 * time.Minute
 
+// updateFeedEvery limits the changes that wait for a position while nobody reads the feed. The next reader would otherwise have to number
+// them all within the time limit of its request, and begin again after each timeout.
+const updateFeedEvery = time.Minute
+
 // eraseExpired erases the personal data whose retention period is over. It runs in a server, which has the files.
 func (c *services) eraseExpired(ctx context.Context) error {
 	return errors.Join(c.store.EraseExpired(ctx, c.periods, c.clock.Now()), c.store.RemoveErasedFiles(ctx, c.blobs.Delete))

@@ -62,8 +62,8 @@ func numberChanges(c *db.Script) error {
 	return nil
 }
 
-// updateFeed makes the feed contain every change that was committed before the call.
-func (s *Store) updateFeed(ctx context.Context) error {
+// UpdateFeed makes the feed contain every change that was committed before the call.
+func (s *Store) UpdateFeed(ctx context.Context) error {
 	var waiting bool
 	if err := s.db.Read(ctx).Raw("SELECT EXISTS (SELECT 1 FROM new_changes)").Row().Scan(&waiting); err != nil {
 		return fmt.Errorf("look for new changes: %w", err)
@@ -76,7 +76,7 @@ func (s *Store) updateFeed(ctx context.Context) error {
 
 // Changes returns the feed after a position, oldest first.
 func (s *Store) Changes(ctx context.Context, after int64, limit int) ([]record.Change, error) {
-	if err := s.updateFeed(ctx); err != nil {
+	if err := s.UpdateFeed(ctx); err != nil {
 		return nil, err
 	}
 	return db.List(s.db.Read(ctx).Where("id > ?", after).Order("id").Limit(limit), "the feed", changeRow.change)
@@ -84,7 +84,7 @@ func (s *Store) Changes(ctx context.Context, after int64, limit int) ([]record.C
 
 // LastChange returns the position of the newest change, where a new reader begins. It is 0 if the feed is empty.
 func (s *Store) LastChange(ctx context.Context) (int64, error) {
-	if err := s.updateFeed(ctx); err != nil {
+	if err := s.UpdateFeed(ctx); err != nil {
 		return 0, err
 	}
 	var last int64

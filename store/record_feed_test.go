@@ -34,6 +34,18 @@ func TestAnAppendDoesNotWaitForTheFeed(t *testing.T) {
 	require.EqualValues(t, events, last)
 }
 
+func TestUpdateFeedLeavesNoChangeWaiting(t *testing.T) {
+	t.Parallel()
+	b := openPostgres(t)
+	events, err := appendCase(t, b, 1)
+	require.NoError(t, err)
+	require.NoError(t, b.UpdateFeed(t.Context()))
+	var waiting, numbered int
+	require.NoError(t, b.Raw(t).QueryRow("SELECT (SELECT count(*) FROM new_changes), (SELECT count(*) FROM changes)").Scan(&waiting, &numbered))
+	require.Zero(t, waiting)
+	require.Equal(t, events, numbered)
+}
+
 // A change that was written first and committed last must not get a position that a reader has passed.
 func TestALateCommitComesLaterInTheFeed(t *testing.T) {
 	t.Parallel()

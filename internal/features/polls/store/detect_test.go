@@ -64,3 +64,24 @@ func testOpsLost(t *testing.T, b bundle) {
 	require.NoError(t, b.VoidPoll(t.Context(), sure.Number))
 	require.Empty(t, look())
 }
+
+// A vote that withholds its areas is hidden from operators, whether that was filed or decided later.
+func testOpenVotesHideWithheldAreas(t *testing.T, b bundle) {
+	storetest.SaveTree(t, b.Bundle)
+	plain, filed, later := terms("XW-BJ-2026-001"), terms("XW-BJ-2026-002"), terms("XW-BJ-2026-003")
+	filed.WithholdAreas = true
+	later.Sealed = true // only a sealed vote can withhold its areas after filing
+	require.NoError(t, b.PreparePoll(t.Context(), later))
+	require.NoError(t, b.pollStore.WithholdAreas(t.Context(), later.Number))
+	for _, terms := range []ballot.Terms{plain, filed, later} {
+		openPoll(t, b, terms, 10)
+	}
+
+	votes, err := b.pollStore.Reader.OpenVotes(t.Context())
+	require.NoError(t, err)
+	hidden := map[string]bool{}
+	for _, v := range votes {
+		hidden[v.Case] = v.Hidden
+	}
+	require.Equal(t, map[string]bool{plain.Number: false, filed.Number: true, later.Number: true}, hidden)
+}

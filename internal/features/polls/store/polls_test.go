@@ -63,6 +63,7 @@ var suite = map[string]func(*testing.T, bundle){
 	"Guards":          testPollGuards,
 	"VersionGuard":    testPollVersionGuard,
 	"Watched/Lost":    testOpsLost,
+	"Watched/Areas":   testOpenVotesHideWithheldAreas,
 }
 
 // bundle is the core store with that of the feature.

@@ -1,0 +1,27 @@
+package main
+
+import (
+	"log/slog"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/embedded"
+	"gongzhi/internal/installation/datadir"
+	"gongzhi/internal/installation/filestore"
+)
+
+// The attachments' address is a URL, in which these folder names would mean something else unless they are escaped.
+func TestAttachmentsStayInTheDataFolder(t *testing.T) {
+	for _, name := range []string{"数据#1", "100%", "a%20b"} {
+		u := &up{data: filepath.Join(t.TempDir(), name)}
+		cfg, _, err := u.prepareConfig(t.Context(), &embedded.Server{}, slog.New(slog.DiscardHandler))
+		require.NoError(t, err, name)
+		bucket, err := filestore.Open(t.Context(), cfg.BlobURL)
+		require.NoError(t, err, name)
+		require.NoError(t, filestore.Blobs{Bucket: bucket}.Put(t.Context(), "paper", []byte("text"), "text/plain"), name)
+		require.NoError(t, bucket.Close())
+		require.FileExists(t, filepath.Join(u.data, datadir.FilesFolder, "paper"))
+	}
+}

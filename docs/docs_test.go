@@ -176,7 +176,7 @@ var (
 )
 
 // runs tells whether our programs have the commands of a line, and the last of them its flags. A command and its flags are made in one
-// function; flags that several commands share, in one called flags.
+// function; flags that several commands share, in one called addFlags.
 func (p project) runs(line string) bool {
 	m := running.FindStringSubmatch(line)
 	if m == nil {
@@ -204,9 +204,9 @@ func (p project) runs(line string) bool {
 			return false
 		}
 	}
-	shared := strings.Join(slices.DeleteFunc(slices.Clone(makers), func(f string) bool { return !strings.Contains(f, ") flags(") }), "")
+	shared := strings.Join(slices.DeleteFunc(slices.Clone(makers), func(f string) bool { return !strings.Contains(f, ") addFlags(") }), "")
 	return slices.ContainsFunc(last, func(f string) bool {
-		if strings.Contains(f, ".flags(") {
+		if strings.Contains(f, ".addFlags(") {
 			f += shared
 		}
 		return !slices.ContainsFunc(args, func(arg string) bool {

@@ -64,6 +64,13 @@ func TestBlackOut(t *testing.T) {
 	require.Equal(t, []string{Papers + "1"}, a.RemovedAttachments())
 }
 
+func TestBlackOutReachesTheBlocksOfANotice(t *testing.T) {
+	t.Parallel()
+	a := made(t, `{"note":"甲、乙\n住址：丙","names":["甲","乙"],"rows":[{"head":"住址","text":"丙"}],"by":"孙一鸣和孙一"}`)
+	require.NoError(t, a.BlackOut([]string{"甲、乙", "住址：丙"}, nil))
+	require.NotRegexp(t, "[甲乙丙]", string(a.Texts["a"]))
+}
+
 // However often it is blacked out it holds, no salt of a black letter is left, and no letter can be changed or written back.
 func TestOnlyBlackingOutHolds(t *testing.T) {
 	t.Parallel()

@@ -66,10 +66,13 @@ func (a *Archive) BlackOut(words, keep []string) error {
 	return nil
 }
 
-// wordPattern returns a pattern that matches a word both as it is and JSON-escaped.
+// blockSeparators lets a pattern match in the JSON of a notice's blocks, where a list has no 、 between its names and a row no ：.
+var blockSeparators = strings.NewReplacer("、", `(?:、|",")`, "：", `(?:：|","text":")`)
+
+// wordPattern returns a pattern that matches a word both as it is and in JSON.
 func wordPattern(word string) (*regexp.Regexp, error) {
 	quoted, _ := json.Marshal(word) // a string cannot fail
-	return regexp.Compile(regexp.QuoteMeta(word) + "|" + regexp.QuoteMeta(string(quoted[1:len(quoted)-1])))
+	return regexp.Compile(regexp.QuoteMeta(word) + "|" + blockSeparators.Replace(regexp.QuoteMeta(string(quoted[1:len(quoted)-1]))))
 }
 
 func (a *Archive) hasMatch(p *regexp.Regexp) bool {
